@@ -81,6 +81,7 @@ func isTar(head []byte) bool {
 	if err != nil {
 		return false
 	}
+
 	sum := int64(0)
 	for i, c := range head[:512] {
 		if i >= 148 && i < 156 {
@@ -94,13 +95,15 @@ func isTar(head []byte) bool {
 // detectAndRead detects whether r is compressed, an archive, an evidence file or a log, and reads it accordingly. depth
 // is the number of enclosing layers; a compressed tar counts as one.
 func (sr *sourceReader) detectAndRead(name string, r io.Reader, depth int) {
-	br := getPeekReader(r)
-	defer putPeekReader(br)
-	head, err := br.Peek(headBytes)
+	peeker := getPeekReader(r)
+	defer putPeekReader(peeker)
+
+	head, err := peeker.Peek(headBytes)
 	if len(head) == 0 && err != nil && err != io.EOF {
 		sr.fail(name, fmt.Errorf("read %s: %w", name, err))
 		return
 	}
+
 	kind := detectContainer(head)
 	if kind != containerNone && supportKind(name, nil) == evidence.KindSupportFile { // such as a compressed profile
 		kind = containerNone
@@ -110,24 +113,27 @@ func (sr *sourceReader) detectAndRead(name string, r io.Reader, depth int) {
 			name, sr.opt.Limits.Depth))
 		return
 	}
+
 	switch kind {
 	case containerGzip, containerZstd:
-		in := &countingReader{r: br}
-		z, err := newDecompressor(in, kind)
+		compressed := &countingReader{r: peeker}
+		decompressor, err := newDecompressor(compressed, kind)
 		if err != nil {
 			sr.fail(name, fmt.Errorf("read %s: %w", name, err))
 			return
 		}
-		defer z.Close()
-		sr.readDecompressed(name, &limitedDecompressor{name: name, r: z, in: &in.n, lim: sr.opt.Limits}, depth)
+		defer decompressor.Close()
+
+		limited := &limitedDecompressor{name: name, r: decompressor, in: &compressed.n, lim: sr.opt.Limits}
+		sr.readDecompressed(name, limited, depth)
 	case containerTar:
-		sr.readTar(name, br, depth+1)
+		sr.readTar(name, peeker, depth+1)
 	case containerZip:
-		sr.readZip(name, br, depth+1)
+		sr.readZip(name, peeker, depth+1)
 	case containerUnsupported, containerCpio, containerJournal:
 		sr.fail(name, fmt.Errorf("%s: %s", name, unsupportedFormatMessages[kind]))
 	default:
-		sr.readLogOrEvidence(name, br)
+		sr.readLogOrEvidence(name, peeker)
 	}
 }
 
@@ -155,6 +161,7 @@ func (sr *sourceReader) readDecompressed(name string, r io.Reader, depth int) {
 		sr.readTar(name, br, depth+1)
 		return
 	}
+
 	// A file that the user named is always read, and so is a damaged one, whose error must be reported.
 	namedByUser := !sr.inDirectory && name == sr.root
 	damaged := err != nil && err != io.EOF
@@ -175,20 +182,24 @@ type limitedDecompressor struct {
 	declared int64 // the size of the whole output according to a zip archive, or 0
 	lim      Limits
 	held     [][]byte // decompressed, but not yet returned
-	err      error    // follows held
+	err      error    // returned once held is empty
 }
 
 func (d *limitedDecompressor) Read(p []byte) (int, error) {
 	if len(d.held) == 0 && d.err == nil && d.nearsRatioLimit() {
 		d.holdBack()
 	}
+
 	if len(d.held) > 0 {
 		n := copy(p, d.held[0])
-		if d.held[0] = d.held[0][n:]; len(d.held[0]) == 0 {
-			d.held[0], d.held = nil, d.held[1:]
+		d.held[0] = d.held[0][n:]
+		if len(d.held[0]) == 0 {
+			d.held[0] = nil
+			d.held = d.held[1:]
 		}
 		return n, nil
 	}
+
 	if d.err != nil {
 		return 0, d.err
 	}
@@ -200,16 +211,20 @@ func (d *limitedDecompressor) Read(p []byte) (int, error) {
 func (d *limitedDecompressor) holdBack() {
 	var previous []byte
 	buf := make([]byte, 32<<10)
+
 	for d.err == nil && d.nearsRatioLimit() {
 		var n int
-		if n, d.err = d.decompress(buf); n == 0 {
+		n, d.err = d.decompress(buf)
+		if n == 0 {
 			continue
 		}
+
 		if !bytes.Equal(buf[:n], previous) { // such output mostly repeats, and then needs no more memory
 			previous = bytes.Clone(buf[:n])
 		}
 		d.held = append(d.held, previous)
 	}
+
 	if d.out > ratioExemptBytes && checkExpansion(d.name, d.out, *d.in, d.lim) != nil {
 		d.held = nil
 	}
@@ -225,6 +240,7 @@ func (d *limitedDecompressor) nearsRatioLimit() bool {
 func (d *limitedDecompressor) decompress(p []byte) (int, error) {
 	n, err := d.r.Read(p)
 	d.out += int64(n)
+
 	if e := checkExpansion(d.name, d.out, *d.in, d.lim); e != nil {
 		return n, e
 	}
@@ -250,18 +266,19 @@ func checkExpansion(name string, out, in int64, lim Limits) error {
 
 // readTar reads the members of a tar archive in order.
 func (sr *sourceReader) readTar(name string, r *bufio.Reader, depth int) {
-	t := tar.NewReader(r)
+	archive := tar.NewReader(r)
 	for entry := 1; !sr.stopped; entry++ {
 		if sr.ctx.Err() != nil {
 			sr.fail(name, fmt.Errorf("read %s: %w", name, sr.ctx.Err()))
 			return
 		}
-		h, err := t.Next()
+
+		header, err := archive.Next()
 		if err == io.EOF {
 			if !skipToNextTar(r) {
 				return
 			}
-			t = tar.NewReader(r)
+			archive = tar.NewReader(r)
 			continue
 		}
 		if err != nil && !errors.Is(err, tar.ErrInsecurePath) {
@@ -272,16 +289,18 @@ func (sr *sourceReader) readTar(name string, r *bufio.Reader, depth int) {
 			sr.fail(name, fmt.Errorf("read %s: entry %d: %w%s", name, entry, err, hint))
 			return
 		}
+
 		if entry > sr.opt.Limits.Entries {
 			sr.fail(name, tooManyEntriesError(name, entry, sr.opt.Limits))
 			return
 		}
-		switch h.Typeflag {
+
+		switch header.Typeflag {
 		case tar.TypeReg, '\x00', tar.TypeGNUSparse:
-			sr.readMember(name, h.Name, entry, t, depth)
+			sr.readMember(name, header.Name, entry, archive, depth)
 		case tar.TypeDir, tar.TypeXGlobalHeader:
 		default:
-			sr.rejectMember(name, h.Name, entry, "is a "+tarTypeName(h.Typeflag)+", not a file")
+			sr.rejectMember(name, header.Name, entry, "is a "+tarTypeName(header.Typeflag)+", not a file")
 		}
 	}
 }
@@ -328,20 +347,26 @@ func (sr *sourceReader) readMember(archive, name string, entry int, r io.Reader,
 		sr.rejectMember(archive, name, entry, "has a path outside the archive")
 		return
 	}
+
 	br := bufio.NewReaderSize(r, headBytes)
 	head, err := br.Peek(headBytes)
 	if err != nil && err != io.EOF && len(head) == 0 {
 		sr.fail(archive+"/"+name, fmt.Errorf("read %s/%s: %w", archive, name, err))
 		return
 	}
+
 	if path.Base(name) == "manifest.json" && IsOwnOutput(head) {
 		sr.isBundle = true // the members that follow are copies of logs
 	}
-	if head, br = extendHead(name, head, br); looksLikeLog(name, head) {
-		from := len(sr.sources)
-		sr.detectAndRead(archive+"/"+name, br, depth)
-		for i := from; i < len(sr.sources); i++ {
-			sr.sources[i].Copy = sr.isBundle
-		}
+
+	head, br = extendHead(name, head, br)
+	if !looksLikeLog(name, head) {
+		return
+	}
+
+	from := len(sr.sources)
+	sr.detectAndRead(archive+"/"+name, br, depth)
+	for i := from; i < len(sr.sources); i++ {
+		sr.sources[i].Copy = sr.isBundle
 	}
 }

@@ -42,7 +42,9 @@ type zonesByOrigin map[Origin]*time.Location
 // NewCalendar returns a Calendar that, if no log shows a year, assumes that the logs began in the year up to latest.
 func NewCalendar(latest time.Time) *Calendar {
 	return &Calendar{
-		known: map[string]time.Time{}, starts: map[[2]string]time.Time{}, zones: map[string]zonesByOrigin{},
+		known:  map[string]time.Time{},
+		starts: map[[2]string]time.Time{},
+		zones:  map[string]zonesByOrigin{},
 		latest: latest,
 	}
 }
@@ -61,10 +63,11 @@ func (c *Calendar) LearnStart(source, stream string, start time.Time) {
 	c.starts[[2]string{source, stream}] = start
 }
 
-// LearnZone provides the zone of some lines of a source, and reports whether that is news.
+// LearnZone provides the zone of some lines of a source, and reports whether the Calendar had a different zone or none.
 func (c *Calendar) LearnZone(source string, origin Origin, zone *time.Location) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	if c.zones[source] == nil {
 		c.zones[source] = zonesByOrigin{}
 	}
@@ -85,6 +88,7 @@ func (c *Calendar) zonesOf(source string) zonesByOrigin {
 	if c == nil {
 		return nil
 	}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return maps.Clone(c.zones[source])
@@ -95,6 +99,7 @@ func (c *Calendar) HasLearned() bool {
 	if c == nil {
 		return false
 	}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return !c.learned.IsZero() || len(c.starts) > 0 || len(c.zones) > 0
@@ -105,6 +110,7 @@ func (c *Calendar) startOf(source, stream string) (start time.Time, known bool) 
 	if c == nil {
 		return start, false
 	}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	start, known = c.starts[[2]string{source, stream}]
@@ -116,7 +122,9 @@ func (c *Calendar) AddYear(source string, at time.Time) time.Time {
 	if c == nil || at.Year() != 1970 {
 		return at
 	}
-	clock, yearless := streamClock{wall: fromTime(cmp.Or(c.near(source), c.assumed()))}, fromTime(at)
+
+	clock := streamClock{wall: fromTime(cmp.Or(c.near(source), c.assumed()))}
+	yearless := fromTime(at)
 	yearless.clock = event.ClockDay
 	return clock.withYear(yearless).time()
 }
@@ -126,12 +134,15 @@ func (c *Calendar) addSources(sources []*Source) {
 	if c == nil || len(sources) == 1 && sources[0].info == nil {
 		return
 	}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	have := map[string]bool{}
 	for _, s := range c.sources {
 		have[s.Name] = true
 	}
+
 	for _, s := range sources {
 		if s.info != nil && !have[s.Name] { // a pipe can be read only once
 			c.sources = append(c.sources, s)
@@ -147,6 +158,7 @@ func (c *Calendar) assumed() time.Time { return c.latest.AddDate(0, 0, 2-365/2) 
 func (c *Calendar) near(source string) time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	var previous int
 	for dir := filepath.Dir(source); ; dir = filepath.Dir(dir) {
 		isRoot := dir == filepath.Dir(dir)
@@ -158,8 +170,10 @@ func (c *Calendar) near(source string) time.Time {
 			if len(within) > previous {
 				at = firstTimestampWithYear(within)
 			}
-			c.known[dir], previous = at, len(within)
+			c.known[dir] = at
+			previous = len(within)
 		}
+
 		if !at.IsZero() {
 			return at
 		}
@@ -175,10 +189,12 @@ func firstTimestampWithYear(sources []*Source) (at time.Time) {
 	for _, src := range sources {
 		again := &Source{Name: src.Name, limit: src.limit}
 		again.limit.Calendar = nil
+
 		head, stop := context.WithCancel(context.Background())
 		records := 0
 		again.Read(head, Options{ReuseBuffers: true}, func(e *event.Event) {
-			if records++; at.IsZero() && e.Clock >= event.ClockLocal {
+			records++
+			if at.IsZero() && e.Clock >= event.ClockLocal {
 				at = e.Time
 			}
 			if !at.IsZero() || records == maxRecordsSearched/len(sources) {
@@ -186,6 +202,7 @@ func firstTimestampWithYear(sources []*Source) (at time.Time) {
 			}
 		})
 		stop()
+
 		if !at.IsZero() {
 			break
 		}
@@ -204,6 +221,7 @@ func (a *recordAssembler) inferYear(st *stream, own, wrapperTime timestamp) {
 		a.statedDate = wrapperTime
 		return
 	}
+
 	if wrapperTime.clock != event.ClockDay || st.clock.wall.hasDate() || st.clock.last.hasDate() {
 		return
 	}
@@ -211,8 +229,10 @@ func (a *recordAssembler) inferYear(st *stream, own, wrapperTime timestamp) {
 		st.clock.wall = a.statedDate
 		return
 	}
+
 	near := a.calendar.near(a.source.Name)
-	if st.yearAssumed = near.IsZero(); st.yearAssumed {
+	st.yearAssumed = near.IsZero()
+	if st.yearAssumed {
 		near = a.calendar.assumed()
 		a.source.YearAssumed = true
 	}

@@ -7,68 +7,76 @@ import (
 	"zlog/parser/format"
 )
 
-// classifyAs reports whether a line without trailing space is in format f and, if so, stores its shape in s. s must be
+// classifyAs reports whether a line without trailing space is in format f and, if so, fills in shape, which must be
 // zero.
-func (c *classifier) classifyAs(s *lineShape, f *format.Format, p []byte) bool {
+func (c *classifier) classifyAs(shape *lineShape, f *format.Format, p []byte) bool {
 	line := unsafeString(p)
 	h, ok := f.CutHeader(line)
 	if !ok {
 		return false
 	}
-	s.kind = kindText
-	s.format = f.Name
-	s.textFormat = f
-	s.unambiguous = f.IsUnambiguous(h)
-	if h.Time != "" && !c.parseTextTime(s, []byte(strings.TrimLeft(h.Time, " "))) {
-		*s = lineShape{}
+
+	shape.kind = kindText
+	shape.format = f.Name
+	shape.textFormat = f
+	shape.unambiguous = f.IsUnambiguous(h)
+	if h.Time != "" && !c.parseTextTime(shape, []byte(strings.TrimLeft(h.Time, " "))) {
+		*shape = lineShape{}
 		return false
 	}
-	s.unfiltered = h.Time == "" && h.Level >= event.LevelWarning
+	shape.unfiltered = h.Time == "" && h.Level >= event.LevelWarning
+
 	if f == &format.Logcat {
 		if h, _ := format.CutLogcatHeader(line); h.Process != "" {
-			s.headerLen = h.End
+			shape.headerLen = h.End
 		}
 	}
-	if s.headerLen > 0 || s.at.clock == event.ClockStart {
-		s.wall = c.parseStartingAtTime(p)
+	if shape.headerLen > 0 || shape.at.clock == event.ClockStart {
+		shape.wall = c.parseStartingAtTime(p)
 	}
 	return true
 }
 
-// parseTextTime stores the timestamp p of a text record in s, and reports whether it is valid. These forms are
+// parseTextTime stores the timestamp p of a text record in shape, and reports whether it is valid. These forms are
 // accepted:
 //
 //	2026-11-22T19:32:09.476Z    2026-11-22 19:32:09.476 +0100    2026-11-22T19:32:09:476Z
 //	11-22 19:32:09.476          71611.203                        0012
-func (c *classifier) parseTextTime(s *lineShape, p []byte) bool {
+func (c *classifier) parseTextTime(shape *lineShape, p []byte) bool {
+	// Some programs put a colon before the fraction.
 	var dotted [40]byte
 	if len(p) > 20 && len(p) <= len(dotted) && p[19] == ':' {
 		p = append(dotted[:0], p...)
 		p[19] = '.'
 	}
+
 	at, n, _, _ := c.parseTimestamp(p)
 	yearless := n == 0
 	if yearless {
 		at, n = parseMonthDayTime(p)
 	}
 	if n == 0 {
-		s.at, yearless = parseRelativeSeconds(p)
-		if !s.textFormat.SinceMidnight {
-			s.at.clock = event.ClockStart
+		var valid bool
+		shape.at, valid = parseRelativeSeconds(p)
+		if !shape.textFormat.SinceMidnight {
+			shape.at.clock = event.ClockStart
 		}
-		return yearless
+		return valid
 	}
+
 	if n < len(p) && p[n] == ' ' {
 		var east int64
-		if _, east, n = parseZone(p, n+1); !yearless {
+		_, east, n = parseZone(p, n+1)
+		if !yearless {
 			at.clock = event.ClockZoned
 		}
 		at.sec -= east
 	}
+
 	if yearless {
-		s.yearless = at
+		shape.yearless = at
 	} else {
-		s.at = at
+		shape.at = at
 	}
 	return n == len(p)
 }
@@ -83,6 +91,7 @@ func parseRelativeSeconds(b []byte) (timestamp, bool) {
 	if n == 0 {
 		return s, false
 	}
+
 	s.nsec, n, _ = parseFraction(b, n)
 	return s, n == len(b)
 }
@@ -93,12 +102,14 @@ func parseMonthDayTime(p []byte) (timestamp, int) {
 	if len(p) < len("11-22 19:32:09.476") || p[2] != '-' || p[5] != ' ' {
 		return timestamp{}, 0
 	}
+
 	month, hasMonth := parseTwoDigitsBetween(p, 0, 1, 12)
 	day, hasDay := parseTwoDigitsBetween(p, 3, 1, 31)
 	sec, hasTime := parseTimeOfDay(p[6:])
 	if !hasMonth || !hasDay || !hasTime {
 		return timestamp{}, 0
 	}
+
 	nsec, n, _ := parseFraction(p, len("11-22 19:32:09"))
 	return timestamp{sec: daysSinceEpoch(1970, month, day)*86400 + sec, nsec: nsec, clock: event.ClockDay}, n
 }
@@ -110,6 +121,7 @@ func (c *classifier) parseStartingAtTime(p []byte) timestamp {
 	if len(p) < length+2 || p[len(p)-1] != ')' || p[len(p)-length-2] != '(' {
 		return timestamp{}
 	}
+
 	at, n, _, _ := c.parseTimestamp(p[len(p)-length-1 : len(p)-1])
 	if n != length {
 		return timestamp{}

@@ -15,7 +15,7 @@ type streamClock struct {
 	pfxlog relativeClock
 	cSDK   relativeClock // for the C SDK, whose lines may be interleaved with pfxlog's
 	pid    int           // the process whose start cSDK was last anchored at
-	inRun  bool          // that process wrote the last record
+	inRun  bool          // the process with that ID wrote the last record
 
 	own, wrap timestamp // the last record's own time and its wrapper's, both without a zone; see inRecordZone
 }
@@ -40,25 +40,25 @@ const maxStartupSeconds = 100
 // resolve returns a record's time, given its own timestamp and its wrapper's. own.clock is ClockNone if the record has
 // no time, ClockDay for pfxlog's relative seconds, and ClockStart for the C SDK's.
 func (sc *streamClock) resolve(own, wrap timestamp) timestamp {
-	s := own
+	resolved := own
 	switch own.clock {
 	case event.ClockNone:
 		if wrap.clock == event.ClockNone {
 			return sc.last
 		}
-		s = sc.inRecordZone(wrap)
+		resolved = sc.inRecordZone(wrap)
 	case event.ClockDay, event.ClockStart:
-		c := &sc.pfxlog
+		relative := &sc.pfxlog
 		if own.clock == event.ClockStart {
-			c = &sc.cSDK
+			relative = &sc.cSDK
 		}
-		s = c.resolve(own, sc.last)
+		resolved = relative.resolve(own, sc.last)
 		if wrap.clock != event.ClockNone { // an absolute time is better
-			s = sc.withYear(wrap)
+			resolved = sc.withYear(wrap)
 		}
 	case event.ClockLocal:
 		if wrap.clock == event.ClockZoned {
-			s = inferZone(own, wrap)
+			resolved = inferZone(own, wrap)
 		} else if wrap.clock != event.ClockNone {
 			sc.own, sc.wrap = own, wrap
 		}
@@ -66,11 +66,12 @@ func (sc *streamClock) resolve(own, wrap timestamp) timestamp {
 	default:
 		sc.pfxlog.anchored = false
 	}
-	sc.last = s
+
+	sc.last = resolved
 	if hasAbsoluteTime(own, wrap) {
-		sc.dated = s
+		sc.dated = resolved
 	}
-	return s
+	return resolved
 }
 
 // isBorrowed reports whether the time at, which resolve returned for own and wrap, is that of an earlier record.
@@ -107,6 +108,7 @@ func (sc *streamClock) withYear(wrap timestamp) timestamp {
 	if wrap.clock != event.ClockDay || near.clock < event.ClockLocal {
 		return wrap
 	}
+
 	w, year := wrap.time(), near.time().Year()
 	best := wrap
 	for y := year - 1; y <= year+1; y++ {
@@ -138,6 +140,7 @@ func inferZone(own, wrap timestamp) timestamp {
 	if rest := d - time.Duration(q)*time.Second; rest > 5*time.Second || rest < -5*time.Second {
 		return own
 	}
+
 	s := own.addSeconds(q)
 	s.clock = event.ClockZoned
 	return s
@@ -164,10 +167,12 @@ func (c *relativeClock) resolve(v, last timestamp) timestamp {
 		c.origin = event.ClockStart
 		c.anchor(v, last)
 	}
+
 	c.value = v
 	s := timestamp{sec: c.base.sec + v.sec, nsec: c.base.nsec + v.nsec, clock: c.base.clock}
 	if s.nsec >= 1e9 {
-		s.sec, s.nsec = s.sec+1, s.nsec-1e9
+		s.sec++
+		s.nsec -= 1e9
 	}
 	return s
 }
@@ -194,16 +199,19 @@ func (c *relativeClock) anchor(v, last timestamp) {
 		c.base = timestamp{clock: c.origin}
 		return
 	}
+
 	if last.clock == event.ClockDay {
 		last.clock = event.ClockStart
 	}
 	if c.origin == event.ClockStart {
 		c.base = timestamp{sec: last.sec - v.sec, nsec: last.nsec - v.nsec, clock: last.clock}
 		if c.base.nsec < 0 {
-			c.base.sec, c.base.nsec = c.base.sec-1, c.base.nsec+1e9
+			c.base.sec--
+			c.base.nsec += 1e9
 		}
 		return
 	}
+
 	midnight := last.sec - (last.sec%86400+86400)%86400
 	c.base = timestamp{sec: midnight, clock: last.clock}
 	if midnight+v.sec < last.sec-12*3600 {

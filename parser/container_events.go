@@ -24,6 +24,7 @@ func (u *unwrapper) unwrapDockerEvent(line []byte, w *unwrappedLine) bool {
 		line = u.dockerEventText(line)
 		w.decoded = true
 	}
+
 	at, n, _, z := u.classifier.parseTimestamp(line)
 	if n == 0 || z == zoneNone {
 		return false
@@ -32,6 +33,7 @@ func (u *unwrapper) unwrapDockerEvent(line []byte, w *unwrappedLine) bool {
 	if !ok || !bytes.HasSuffix(details, []byte(")")) {
 		return false
 	}
+
 	i := bytes.LastIndex(details, []byte("name="))
 	isWholeKey := i > 0 && (details[i-1] == ' ' || details[i-1] == '(') // not hostname=
 	if !isWholeKey {
@@ -41,7 +43,11 @@ func (u *unwrapper) unwrapDockerEvent(line []byte, w *unwrappedLine) bool {
 	if end := bytes.IndexByte(name, ','); end >= 0 {
 		name = name[:end]
 	}
-	w.at, w.stream, w.ident, w.payload = at, name, []byte("docker"), line[n+1:]
+
+	w.at = at
+	w.stream = name
+	w.ident = []byte("docker")
+	w.payload = line[n+1:]
 	return isValidHostOrServiceName(name)
 }
 
@@ -50,6 +56,7 @@ func (u *unwrapper) dockerEventText(line []byte) []byte {
 	if !bytes.Contains(line, []byte(`"Type":"container"`)) || !event.IsJSONBytes(line) {
 		return nil
 	}
+
 	e := gjson.ParseBytes(line)
 	at := time.Unix(0, e.Get("timeNano").Int()).UTC()
 	out := fmt.Appendf(u.scratch[:0], "%s container %s %s (",
@@ -58,6 +65,7 @@ func (u *unwrapper) dockerEventText(line []byte) []byte {
 		out = fmt.Appendf(out, "%s=%s, ", k, v)
 		return true
 	})
+
 	u.scratch = append(bytes.TrimSuffix(out, []byte(", ")), ')')
 	return u.scratch
 }
@@ -76,6 +84,7 @@ var columnGap = textutil.LazyRegexp(`\s{2,}|\t`)
 //	  Warning  BackOff  1m (x4 over 5m)  kubelet  Back-off restarting failed container
 func (u *unwrapper) unwrapKubernetesEvent(line []byte, w *unwrappedLine) bool {
 	w.ident = []byte("kubelet")
+
 	if name, ok := bytes.CutPrefix(line, []byte("Name:  ")); ok {
 		w.stream = bytes.TrimSpace(name)
 		u.described = podRef{name: string(w.stream)}
@@ -84,14 +93,21 @@ func (u *unwrapper) unwrapKubernetesEvent(line []byte, w *unwrappedLine) bool {
 	if namespace, ok := bytes.CutPrefix(line, []byte("Namespace:  ")); ok {
 		u.described.namespace = string(bytes.TrimSpace(namespace))
 	}
-	if w.stream = nil; isEventTableHeading(line) {
-		w.stream, w.payload = []byte(u.described.name), bytes.TrimSpace(line)
+
+	w.stream = nil
+	if isEventTableHeading(line) {
+		w.stream = []byte(u.described.name)
+		w.payload = bytes.TrimSpace(line)
 		return true
 	}
+
 	described := u.continuesPodDescription(line)
 	if described {
-		w.stream, w.payload, w.pod = []byte(u.described.name), bytes.TrimSpace(line), u.described
+		w.stream = []byte(u.described.name)
+		w.payload = bytes.TrimSpace(line)
+		w.pod = u.described
 	}
+
 	if !bytes.Contains(line, []byte("Warning  ")) && !bytes.Contains(line, []byte("Normal  ")) {
 		return described
 	}
@@ -108,7 +124,9 @@ func (u *unwrapper) continuesPodDescription(line []byte) bool {
 
 // unwrapEventRow reports whether the columns of a line are those of an event, and stores its message and object in w.
 func unwrapEventRow(columns []string, w *unwrappedLine) bool {
-	w.payload, w.clusterEvent = []byte(columns[len(columns)-1]), true
+	w.payload = []byte(columns[len(columns)-1])
+	w.clusterEvent = true
+
 	typeColumn := slices.IndexFunc(columns, func(c string) bool { return c == "Warning" || c == "Normal" })
 	hasObject := false
 	for _, column := range columns {
@@ -119,14 +137,17 @@ func unwrapEventRow(columns []string, w *unwrappedLine) bool {
 		hasObject = typeColumn >= 0
 		switch strings.ToLower(object[1]) {
 		case "pod":
-			w.stream, w.pod = []byte(object[2]), podRef{name: object[2]}
+			w.stream = []byte(object[2])
+			w.pod = podRef{name: object[2]}
 		case "node":
 			w.stream = []byte(object[2])
 		}
 	}
+
 	if hasObject && typeColumn == 2 { // with --all-namespaces: NAMESPACE, LAST SEEN, TYPE
 		w.pod.namespace = columns[0]
 	}
+
 	if len(columns) <= 3 {
 		return false
 	}
@@ -157,6 +178,7 @@ func (a *recordAssembler) learnYearFromSystemctl(p []byte) {
 	if !ok || len(since) < 4 || !bytes.Contains(p, []byte("Active: ")) {
 		return
 	}
+
 	if at, n, _, _ := a.classifier.parseTimestamp(since[4:]); n > 0 {
 		a.root.clock.wall, a.statedDate = at, at
 	}

@@ -10,15 +10,18 @@ func (u *unwrapper) unwrapCRI(line []byte, w *unwrappedLine) bool {
 	if len(line) < 30 || line[10] != 'T' {
 		return false
 	}
+
 	at, n, _, z := u.classifier.parseTimestamp(line)
 	if n == 0 || z == zoneNone || n >= len(line) || line[n] != ' ' {
 		return false
 	}
+
 	out, rest, ok := cutWord(line[n+1:])
 	isOutputName := string(out) == "stdout" || string(out) == "stderr"
 	if !ok || !isOutputName || len(rest) == 0 {
 		return false
 	}
+
 	tag, payload := rest[:1], rest[1:]
 	if i := bytes.IndexByte(rest, ' '); i > 0 {
 		tag, payload = rest[:i], rest[i+1:]
@@ -29,7 +32,11 @@ func (u *unwrapper) unwrapCRI(line []byte, w *unwrappedLine) bool {
 	if len(tag) > 1 && tag[1] != ':' { // a colon separates further tags
 		return false
 	}
-	w.at, w.ident, w.payload, w.partial = at, out, payload, tag[0] == 'P'
+
+	w.at = at
+	w.ident = out
+	w.payload = payload
+	w.partial = tag[0] == 'P'
 	return true
 }
 
@@ -41,6 +48,7 @@ func (u *unwrapper) unwrapKubectl(line []byte, w *unwrappedLine) bool {
 	if !bytes.HasPrefix(line, []byte(head)) {
 		return false
 	}
+
 	end := bytes.IndexByte(line[:min(len(line), 600)], ']')
 	if end < 0 || end+1 < len(line) && line[end+1] != ' ' {
 		return false
@@ -49,7 +57,10 @@ func (u *unwrapper) unwrapKubectl(line []byte, w *unwrappedLine) bool {
 	if !ok {
 		return false
 	}
-	w.stream, w.ident, w.payload = pod, container, line[min(end+2, len(line)):]
+
+	w.stream = pod
+	w.ident = container
+	w.payload = line[min(end+2, len(line)):]
 	u.cutTimestamp(w)
 	return true
 }
@@ -63,12 +74,15 @@ func (u *unwrapper) unwrapCompose(line []byte, w *unwrappedLine) bool {
 	if bar < 2 || line[bar-1] != ' ' {
 		return false
 	}
+
 	name := bytes.TrimRight(line[:bar], " ")
 	rest := line[bar+1:]
 	if !isValidHostOrServiceName(name) || len(rest) > 0 && rest[0] != ' ' {
 		return false
 	}
-	w.stream, w.payload = name, rest[min(1, len(rest)):]
+
+	w.stream = name
+	w.payload = rest[min(1, len(rest)):]
 	u.cutTimestamp(w)
 	return true
 }

@@ -19,11 +19,12 @@ func isCSV(head []byte) bool {
 	if !bytes.ContainsAny(line, ",;\t") || line[0] == '{' || c.classify(line).kind != kindUnknown {
 		return false
 	}
-	t := newCSVParser(bytes.NewReader(head), head)
-	first, err := t.Read()
+
+	rows := newCSVParser(bytes.NewReader(head), head)
+	first, err := rows.Read()
 	for n := 0; n < 5 && err == nil; n++ {
 		var row []string
-		if row, err = t.Read(); len(row) != len(first) {
+		if row, err = rows.Read(); len(row) != len(first) {
 			return false
 		}
 		if rowHasRecord(&c, row) {
@@ -48,40 +49,48 @@ func rowHasRecord(c *classifier, row []string) bool {
 
 // newCSVParser returns a CSV reader that uses the most frequent separator in the first line of head.
 func newCSVParser(r io.Reader, head []byte) *csv.Reader {
-	t := csv.NewReader(r)
-	t.LazyQuotes, t.FieldsPerRecord, t.ReuseRecord = true, -1, false
+	rows := csv.NewReader(r)
+	rows.LazyQuotes = true
+	rows.FieldsPerRecord = -1
+	rows.ReuseRecord = false
+
 	line, _, _ := bytes.Cut(head, []byte("\n"))
 	best := 0
 	for _, comma := range ",;\t" {
 		if n := bytes.Count(line, []byte(string(comma))); n > best {
-			best, t.Comma = n, comma
+			best = n
+			rows.Comma = comma
 		}
 	}
-	return t
+	return rows
 }
 
 // newCSVReader returns a reader that converts each CSV row to a JSON object, keyed by the header row.
 func newCSVReader(r io.Reader, head []byte) io.Reader {
-	t := newCSVParser(r, head)
-	x := &reshapeReader{}
+	rows := newCSVParser(r, head)
+	reshaper := &reshapeReader{}
 	var names []string
 	var c classifier
-	x.next = func() error {
-		row, err := t.Read()
+
+	reshaper.next = func() error {
+		row, err := rows.Read()
 		if err != nil {
 			return err
 		}
-		line, _ := t.FieldPos(0)
+
+		line, _ := rows.FieldPos(0)
 		if names == nil {
-			if names = row; !rowHasRecord(&c, row) {
+			names = row
+			if !rowHasRecord(&c, row) {
 				return nil
 			}
 			names = []string{""}
 		}
-		x.writeRecord(line-1, rowToJSON(names, row))
+
+		reshaper.writeRecord(line-1, rowToJSON(names, row))
 		return nil
 	}
-	return x
+	return reshaper
 }
 
 // rowToJSON encodes a row as a nested object, so that no column name is mistaken for a record's own key.
@@ -98,6 +107,7 @@ func rowToJSON(names, row []string) []byte {
 		}
 		out[len(out)-1] = ','
 	}
+
 	out[len(out)-1] = '}'
 	return append(out, '}')
 }

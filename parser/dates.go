@@ -27,7 +27,9 @@ func (d *DateOptions) Configure(zones ...string) error {
 	if d.Order != "" && d.Order != DayFirst && d.Order != MonthFirst {
 		return fmt.Errorf("--date-order %s: want %s or %s", d.Order, DayFirst, MonthFirst)
 	}
-	d.Zone, d.NodeZones = nil, map[string]*time.Location{}
+
+	d.Zone = nil
+	d.NodeZones = map[string]*time.Location{}
 	for _, arg := range zones {
 		equals := strings.LastIndexByte(arg, '=')
 		name := arg[equals+1:]
@@ -82,33 +84,39 @@ func (c *classifier) parseLocalizedDate(p string) timestamp {
 	if len(p) > 40 {
 		return timestamp{}
 	}
-	f := localizedDate().FindStringSubmatch(p)
-	if f == nil {
+	match := localizedDate().FindStringSubmatch(p)
+	if match == nil {
 		return timestamp{}
 	}
-	day, month, layout := f[1], f[3], "2 1 2006 15:04:05"
-	a, _ := strconv.Atoi(f[1])
-	b, _ := strconv.Atoi(f[3])
+
+	day, month := match[1], match[3]
+	layout := "2 1 2006 15:04:05"
+	first, _ := strconv.Atoi(match[1])
+	second, _ := strconv.Atoi(match[3])
 	switch {
-	case f[4] != "":
-		day, month, layout = f[5], f[4], "2 Jan 2006 15:04:05"
-	case a > 12 || f[2] == ".": // dates with dots always start with the day
+	case match[4] != "":
+		day, month = match[5], match[4]
+		layout = "2 Jan 2006 15:04:05"
+	case first > 12 || match[2] == ".": // dates with dots always start with the day
 		c.dateOrder = DayFirst
-	case b > 12:
+	case second > 12:
 		c.dateOrder = MonthFirst
-	case c.dateOrder == "" && a != b:
+	case c.dateOrder == "" && first != second:
 		if c.ambiguousDate == "" {
 			c.ambiguousDate = strings.Clone(p)
 		}
 		return timestamp{}
 	}
-	if f[4] == "" && c.dateOrder == MonthFirst {
+	if match[4] == "" && c.dateOrder == MonthFirst {
 		day, month = month, day
 	}
-	text := day + " " + month + " " + f[6] + " " + f[7]
-	if f[8] != "" {
-		text, layout = text+" "+f[8], strings.Replace(layout, "15", "3", 1)+" PM"
+
+	text := day + " " + month + " " + match[6] + " " + match[7]
+	if match[8] != "" {
+		text += " " + match[8]
+		layout = strings.Replace(layout, "15", "3", 1) + " PM"
 	}
+
 	t, err := time.Parse(layout, text)
 	if err != nil {
 		return timestamp{}
@@ -125,12 +133,17 @@ func (a *recordAssembler) applyZone(st *stream, s timestamp) timestamp {
 	if s.clock != event.ClockLocal || !a.convertsTimes() {
 		return s
 	}
+
 	zone := a.nodeZones[Origin{File: st.key.file, Host: st.key.host}]
 	if zone != nil {
 		s.clock = event.ClockZoned
-	} else if zone = a.zone; zone == nil {
+	} else {
+		zone = a.zone
+	}
+	if zone == nil {
 		return s
 	}
+
 	offsetAt := func(sec int64) int64 {
 		_, east := time.Unix(sec, 0).In(zone).Zone()
 		return int64(east)
@@ -138,6 +151,7 @@ func (a *recordAssembler) applyZone(st *stream, s timestamp) timestamp {
 	const day = 86400
 	first, second := s.addSeconds(-offsetAt(s.sec-day)), s.addSeconds(-offsetAt(s.sec+day))
 	fits := func(t timestamp) bool { return t.sec+offsetAt(t.sec) == s.sec }
+
 	if first == second || !fits(second) {
 		return first
 	}

@@ -51,50 +51,64 @@ func (u *unwrapper) unwrapDocument(line []byte, w *unwrappedLine) bool {
 	if len(line) < 2 || line[0] != '{' || line[len(line)-1] != '}' {
 		return false
 	}
+
 	keys, ok := u.scannerAt(0).fields(unsafeString(line))
 	if !ok {
 		return false
 	}
-	if u.sawRecord = hasOwnMessage(keys); u.sawRecord {
+	u.sawRecord = hasOwnMessage(keys)
+	if u.sawRecord {
 		return false
 	}
-	d := shipperDocument{u: u, textRank: len(event.ShipperLineFields), nameRank: len(event.ShipperNodeFields)}
+
+	doc := shipperDocument{u: u, textRank: len(event.ShipperLineFields), nameRank: len(event.ShipperNodeFields)}
 	hasCaller := hasKey(keys, "func")
-	d.visitObject(keys, "", 0)
-	if d.record == "" && hasCaller && d.textRank < len(event.ShipperLineFields) { // a record whose keys were renamed
+	doc.visitObject(keys, "", 0)
+	if doc.record == "" && hasCaller && doc.hasText() { // a record whose keys were renamed
 		u.sawRecord = true
 		return false
 	}
-	payload := d.record
-	if payload == "" && d.details != "" && d.textRank < len(event.ShipperLineFields) {
-		payload = d.rebuildSplitRecord()
-		d.record = payload
+
+	payload := doc.record
+	if payload == "" && doc.details != "" && doc.hasText() {
+		payload = doc.rebuildSplitRecord()
+		doc.record = payload
 	} else if payload == "" {
-		payload = strings.TrimRight(d.text, "\r\n")
-	} else if d.recordKey != u.lineKey {
-		u.lineKey = strings.Clone(d.recordKey)
+		payload = strings.TrimRight(doc.text, "\r\n")
+	} else if doc.recordKey != u.lineKey {
+		u.lineKey = strings.Clone(doc.recordKey)
 	}
 	u.scratch = append(u.scratch[:0], payload...)
+
 	switch {
-	case d.hasRecordList:
+	case doc.hasRecordList:
 		u.sawRecordList = true
 		return false
-	case d.record == "" && u.lastKind == wrapDocument: // accept any text, even an empty one
-		if d.textRank == len(event.ShipperLineFields) {
+	case doc.record == "" && u.lastKind == wrapDocument: // accept any text, even an empty one
+		if !doc.hasText() {
 			return false
 		}
 	case !u.classifier.isRecognized(u.scratch):
 		return false
 	}
-	if d.nameRank >= event.ShipperPodFields {
-		d.name = u.streamName(d.name, d.container)
+
+	if doc.nameRank >= event.ShipperPodFields {
+		doc.name = u.streamName(doc.name, doc.container)
 	}
-	u.names = append(append(u.names[:0], d.name...), d.container...)
-	w.payload, w.stream, w.ident, w.at = u.scratch, u.names[:len(d.name)], u.names[len(d.name):], d.at
+	u.names = append(append(u.names[:0], doc.name...), doc.container...)
+
+	w.payload = u.scratch
+	w.stream = u.names[:len(doc.name)]
+	w.ident = u.names[len(doc.name):]
+	w.at = doc.at
+	w.decoded = true
 	// The document's own level hides the record's from the filter, and some encoders escape ordinary letters.
-	w.bypassFilter, w.decoded = mayBeWarning(u.scratch) || bytes.Contains(line, []byte(`\u00`)), true
+	w.bypassFilter = mayBeWarning(u.scratch) || bytes.Contains(line, []byte(`\u00`))
 	return true
 }
+
+// hasText reports whether the document has a field whose name suggests a log line.
+func (d *shipperDocument) hasText() bool { return d.textRank < len(event.ShipperLineFields) }
 
 // hasOwnMessage reports whether an object with these fields is itself a record of logrus, slog or hclog.
 func hasOwnMessage(fields []jsonField) bool {
@@ -126,14 +140,16 @@ func (u *unwrapper) scannerAt(depth int) *jsonScanner {
 
 // visitObject inspects the fields of an object. path is the object's dotted path, including the final dot.
 func (d *shipperDocument) visitObject(keys []jsonField, path string, depth int) {
-	// an OpenTelemetry attribute
+	// An OpenTelemetry attribute is an object with a key and a value.
 	if len(keys) == 2 && keys[0].key == "key" && keys[0].raw == "" && keys[1].key == "value" {
 		d.visitValue(path+d.u.scannerAt(depth).stringValue(&keys[0].jsonValue), &keys[1].jsonValue, depth)
 		return
 	}
+
 	for i := range keys {
 		k := &keys[i]
-		if d.visitValue(path+k.key, &k.jsonValue, depth); d.fieldCount >= maxDocumentFields {
+		d.visitValue(path+k.key, &k.jsonValue, depth)
+		if d.fieldCount >= maxDocumentFields {
 			return
 		}
 	}
@@ -168,27 +184,30 @@ func (d *shipperDocument) visitValue(key string, v *jsonValue, depth int) {
 // visitArray inspects the elements of an array; Kibana wraps every field in one. An array of several records sets
 // hasRecordList.
 func (d *shipperDocument) visitArray(key, raw string, depth int) {
-	before, records := d.record, 0
-	gjson.Parse(raw).ForEach(func(_, r gjson.Result) bool {
+	firstRecord := d.record
+	records := 0
+	gjson.Parse(raw).ForEach(func(_, element gjson.Result) bool {
 		d.record = ""
-		v := fromGJSON(r)
+		v := fromGJSON(element)
 		d.visitValue(key, &v, depth)
 		if d.record != "" {
-			before = cmp.Or(before, d.record)
+			firstRecord = cmp.Or(firstRecord, d.record)
 			records++
 		}
 		return records < 2 && d.fieldCount < maxDocumentFields
 	})
-	d.record = before
+
+	d.record = firstRecord
 	d.hasRecordList = d.hasRecordList || records > 1
 }
 
 // visitString checks whether a string field holds the record, the node name, the level or the time.
-func (d *shipperDocument) visitString(key, s string, depth int) {
-	if strings.IndexByte(s, 0x1b) >= 0 {
-		s = string(stripColors([]byte(s)))
+func (d *shipperDocument) visitString(key, value string, depth int) {
+	if strings.IndexByte(value, 0x1b) >= 0 {
+		value = string(stripColors([]byte(value)))
 	}
-	if line := strings.TrimSpace(s); d.record == "" && strings.HasPrefix(line, "{") {
+
+	if line := strings.TrimSpace(value); d.record == "" && strings.HasPrefix(line, "{") {
 		if keys, ok := d.u.scannerAt(depth + 1).fields(line); ok && isRecord(keys, line) {
 			d.record, d.recordKey = line, key
 			return
@@ -196,27 +215,28 @@ func (d *shipperDocument) visitString(key, s string, depth int) {
 			d.visitObject(keys, "", depth+1)
 		}
 	} else if d.record == "" && len(line) > minRecordBytes && d.u.classifier.classify([]byte(line)).unambiguous {
-		d.record, d.recordKey = strings.TrimRight(s, "\r\n"), key
+		d.record, d.recordKey = strings.TrimRight(value, "\r\n"), key
 		return
 	}
-	k := d.u.roleOf(key)
+
+	role := d.u.roleOf(key)
 	if key == d.u.lineKey { // this field held the record in earlier lines
-		k.line = -1
+		role.line = -1
 	}
-	if k.line < d.textRank || k.line < 0 { // in Loki's [time, line] pairs, the line comes last
-		d.text, d.textRank = s, k.line
+	if role.line < d.textRank || role.line < 0 { // in Loki's [time, line] pairs, the line comes last
+		d.text, d.textRank = value, role.line
 	}
-	if k.node < d.nameRank && isValidHostOrServiceName([]byte(s)) {
-		d.name, d.nameRank = s, k.node
+	if role.node < d.nameRank && isValidHostOrServiceName([]byte(value)) {
+		d.name, d.nameRank = value, role.node
 	}
-	if k.level {
-		d.level = cmp.Or(d.level, s)
+	if role.level {
+		d.level = cmp.Or(d.level, value)
 	}
-	if k.container && isValidHostOrServiceName([]byte(s)) {
-		d.container = cmp.Or(d.container, s)
+	if role.container && isValidHostOrServiceName([]byte(value)) {
+		d.container = cmp.Or(d.container, value)
 	}
-	if k.time && d.at.clock == event.ClockNone {
-		d.at = d.u.classifier.parseTimeField([]byte(s))
+	if role.time && d.at.clock == event.ClockNone {
+		d.at = d.u.classifier.parseTimeField([]byte(value))
 	}
 }
 
@@ -243,6 +263,7 @@ func parseUnixTime(text string) timestamp {
 	if fraction != "" && !isDigits([]byte(fraction)) {
 		return timestamp{}
 	}
+
 	digits := whole[10:] + fraction
 	sec, _ := strconv.ParseInt(whole[:10], 10, 64)
 	nsec, _ := strconv.ParseInt((digits + "000000000")[:9], 10, 32)
@@ -260,6 +281,7 @@ func (u *unwrapper) streamName(host, container string) string {
 	if host == "" || container == "" {
 		return cmp.Or(container, host)
 	}
+
 	known, ok := u.hosts[container]
 	switch {
 	case !ok && len(u.hosts) < maxStreams:
@@ -283,25 +305,30 @@ type fieldRole struct {
 
 // roleOf returns the role of the field with the given path, caching the result.
 func (u *unwrapper) roleOf(key string) fieldRole {
-	if k, ok := u.roles[key]; ok {
-		return k
+	if role, ok := u.roles[key]; ok {
+		return role
 	}
-	k := fieldRole{line: fieldNameRank(event.ShipperLineFields, key), node: fieldNameRank(event.ShipperNodeFields, key)}
+
+	role := fieldRole{
+		line: fieldNameRank(event.ShipperLineFields, key),
+		node: fieldNameRank(event.ShipperNodeFields, key),
+	}
 	switch strings.ToLower(strings.TrimLeft(key[strings.LastIndexByte(key, '.')+1:], "_@")) {
 	case "container_name", "containername", "container", "tag":
-		k.container = true
+		role.container = true
 	case "timestamp", "time", "ts", "timeunixnano", "timegenerated", "date":
-		k.time = true
+		role.time = true
 	case "level", "severity", "severity_text", "severitytext", "status":
-		k.level = true
+		role.level = true
 	}
+
 	if u.roles == nil || len(u.roles) >= maxDocumentFields {
 		u.roles = map[string]fieldRole{}
 	}
 	if len(key) <= maxFieldPathBytes {
-		u.roles[strings.Clone(key)] = k
+		u.roles[strings.Clone(key)] = role
 	}
-	return k
+	return role
 }
 
 // fieldNameRank returns the index of the first of names that the dotted path key ends in, or len(names) if there is
@@ -321,19 +348,21 @@ func fieldNameRank(names []string, key string) int {
 
 // isRecord reports whether an object's keys identify it as a log record. Of duplicate keys, the first counts.
 func isRecord(keys []jsonField, raw string) bool {
-	var seen, text uint
+	var seen, stringKeys uint
 	for i := range keys {
 		bit := recordKeyBit(keys[i].key)
 		if seen&bit == 0 && keys[i].raw == "" {
-			text |= bit
+			stringKeys |= bit
 		}
 		seen |= bit
 	}
-	for _, sign := range recordKeySets {
-		if text&sign == sign {
+
+	for _, keySet := range recordKeySets {
+		if stringKeys&keySet == keySet {
 			return true
 		}
 	}
+
 	f, h := format.Detect(raw)
 	return f.IsUnambiguous(h)
 }
@@ -375,11 +404,11 @@ func recordKeyBit(key string) uint {
 // mayBeShipperDocument reports whether a JSON line that looks like a record should be checked for being a shipper's
 // document. The check costs as much as parsing, so it is limited to lines without a message and those chosen by
 // shouldCheckForEnvelope.
-func (a *recordAssembler) mayBeShipperDocument(p []byte, s *lineShape, line int) bool {
-	if s.kind == kindText {
+func (a *recordAssembler) mayBeShipperDocument(p []byte, shape *lineShape, line int) bool {
+	if shape.kind == kindText {
 		return p[0] == '{' // some text formats, such as winston's, are JSON
 	}
-	if s.kind != kindJSON || s.format != formatPfxlogJSON {
+	if shape.kind != kindJSON || shape.format != formatPfxlogJSON {
 		return false
 	}
 	return a.shouldCheckForEnvelope(line) || !bytes.Contains(p, []byte(`"msg":`))

@@ -25,9 +25,9 @@ type envelope struct {
 	text   []byte          // the decoded string
 
 	learned bool
-	key     string // under which the last record was found; may be empty
-	width   int    // number of fields in that line
-	caller  []byte // function that logged that line, if it names one
+	key     string // the key under which the last record was found; may be empty
+	width   int    // number of fields in the last line that held a record
+	caller  []byte // function that logged the last such line, if it names one
 	padded  bool   // the record began with a space; rsyslog keeps the one that follows the tag
 }
 
@@ -48,14 +48,17 @@ func (u *unwrapper) unwrapQuoted(line []byte, w *unwrappedLine) bool {
 	if !bytes.ContainsAny(line, `"'`) {
 		return false
 	}
+
 	e.split(line, &u.classifier)
 	i := u.findPayloadField(line)
 	if i < 0 {
 		return false
 	}
+
 	f := &e.fields[i]
 	e.text = f.unquote(e.text[:0])
-	w.payload, w.decoded = bytes.TrimRight(e.text, "\r\n"), true
+	w.payload = bytes.TrimRight(e.text, "\r\n")
+	w.decoded = true
 	if e.padded {
 		w.payload = bytes.TrimPrefix(w.payload, []byte(" "))
 	}
@@ -67,56 +70,67 @@ func (u *unwrapper) unwrapQuoted(line []byte, w *unwrappedLine) bool {
 
 // findPayloadField returns the index of the field that holds the log line, or -1.
 func (u *unwrapper) findPayloadField(line []byte) int {
-	e := &u.envelope
-	hasMessage := e.index("msg") >= 0
+	env := &u.envelope
+	hasMessage := env.index("msg") >= 0
 	// A line that names its calling function is usually a record that merely quotes something. It is an envelope only
 	// if it relays the quotation as its whole message, or under a key that shippers use.
-	caller := e.value("func", "function")
+	caller := env.value("func", "function")
 	isRecord := hasMessage && caller != nil
-	for i := range e.fields {
-		f := &e.fields[i]
-		if f.quote == 0 || len(f.value) < len("panic: x") || isErrorDetailKey(f.key) {
+
+	for i := range env.fields {
+		field := &env.fields[i]
+		if field.quote == 0 || len(field.value) < len("panic: x") || isErrorDetailKey(field.key) {
 			continue
 		}
-		relayed := string(f.key) == "msg" && e.level() < event.LevelWarning
-		if isRecord && !relayed && fieldNameRank(event.ShipperLineFields,
-			string(f.key)) == len(event.ShipperLineFields) {
+		relayed := string(field.key) == "msg" && env.level() < event.LevelWarning
+		if isRecord && !relayed && !isShipperLineField(field.key) {
 			continue
 		}
-		e.text = f.unquote(e.text[:0])
-		kind := u.innermostKind(e.text)
+
+		env.text = field.unquote(env.text[:0])
+		kind := u.innermostKind(env.text)
 		if kind == kindUnknown {
 			continue
 		}
-		if kind == kindDump && (isRecord || e.isWarningMessage()) {
+		if kind == kindDump && (isRecord || env.isWarningMessage()) {
 			continue // the program reports a panic in its own record, rather than relaying a crash
 		}
-		if hasMessage && e.index("level") >= 0 && u.isRecordAfterFreeText(e.text) {
+		if hasMessage && env.index("level") >= 0 && u.isRecordAfterFreeText(env.text) {
 			continue // a message may repeat what a remote client sent, which must not pass for a record
 		}
-		at, _ := format.FindRecord(unsafeString(line[:f.start]))
-		if at > 0 || at == 0 && !bytes.HasSuffix(line[:f.start], []byte("=")) {
+
+		at, _ := format.FindRecord(unsafeString(line[:field.start]))
+		if at > 0 || at == 0 && !bytes.HasSuffix(line[:field.start], []byte("=")) {
 			return -1 // the quotation is part of a record that begins earlier
 		}
-		if e.key != string(f.key) {
-			e.key = string(f.key)
+
+		if env.key != string(field.key) {
+			env.key = string(field.key)
 		}
-		e.learned, e.width, e.padded = true, len(e.fields), e.text[0] == ' '
-		e.caller = append(e.caller[:0], caller...)
+		env.learned = true
+		env.width = len(env.fields)
+		env.padded = env.text[0] == ' '
+		env.caller = append(env.caller[:0], caller...)
 		return i
 	}
+
 	// No field holds a record, but the line may have the form of the envelopes before it.
-	hasOtherCaller := isRecord && !bytes.Equal(caller, e.caller)
-	if !e.learned || hasOtherCaller {
+	hasOtherCaller := isRecord && !bytes.Equal(caller, env.caller)
+	if !env.learned || hasOtherCaller {
 		return -1
 	}
-	keyIsAmbiguous := hasMessage || e.key == ""
-	if keyIsAmbiguous && len(e.fields) != e.width {
+	keyIsAmbiguous := hasMessage || env.key == ""
+	if keyIsAmbiguous && len(env.fields) != env.width {
 		return -1
 	}
-	return slices.IndexFunc(e.fields, func(f envelopeField) bool {
-		return string(f.key) == e.key && (f.quote != 0 || e.key != "")
+	return slices.IndexFunc(env.fields, func(field envelopeField) bool {
+		return string(field.key) == env.key && (field.quote != 0 || env.key != "")
 	})
+}
+
+// isShipperLineField reports whether shippers store the log line under this key.
+func isShipperLineField(key []byte) bool {
+	return fieldNameRank(event.ShipperLineFields, string(key)) < len(event.ShipperLineFields)
 }
 
 // isWarningMessage reports whether the line has a message, and a level of warning or above.
@@ -131,6 +145,7 @@ func (u *unwrapper) isRecordAfterFreeText(text []byte) bool {
 	if u.classifier.classify(text).kind != kindUnknown {
 		return false
 	}
+
 	probe := u.newProbeUnwrapper()
 	k := probe.unwrap(text, &probe.classifier, &unwrappedLine{})
 	return k == wrapPrefix || k == wrapQuoted
@@ -148,31 +163,35 @@ func isErrorDetailKey(key []byte) bool {
 
 // readEnvelopeTimeAndNode fills in the time and the node name from the fields other than the payload.
 func (u *unwrapper) readEnvelopeTimeAndNode(line []byte, payload int, w *unwrappedLine) {
-	e := &u.envelope
-	best := len(event.ShipperNodeFields)
-	for i := range e.fields {
-		f := &e.fields[i]
-		if i == payload || len(f.value) == 0 {
+	env := &u.envelope
+	bestRank := len(event.ShipperNodeFields)
+	for i := range env.fields {
+		field := &env.fields[i]
+		if i == payload || len(field.value) == 0 {
 			continue
 		}
-		meaning := u.roleOf(unsafeString(f.key))
-		rank := meaning.node
-		if len(f.parent) > 0 {
-			rank = min(rank, u.roleOf(string(f.parent)+"."+string(f.key)).node)
+
+		role := u.roleOf(unsafeString(field.key))
+		rank := role.node
+		if len(field.parent) > 0 {
+			rank = min(rank, u.roleOf(string(field.parent)+"."+string(field.key)).node)
 		}
-		if rank < best && isValidHostOrServiceName(f.value) {
-			w.stream, best = f.value, rank
+		if rank < bestRank && isValidHostOrServiceName(field.value) {
+			w.stream = field.value
+			bestRank = rank
 		}
+
 		if w.at.clock != event.ClockNone {
 			continue
 		}
-		if meaning.time {
-			w.at = u.classifier.parseTimeField(f.value)
-		} else if at, n, _, _ := u.classifier.parseTimestamp(f.value); n == len(f.value) {
+		if role.time {
+			w.at = u.classifier.parseTimeField(field.value)
+		} else if at, n, _, _ := u.classifier.parseTimestamp(field.value); n == len(field.value) {
 			w.at = at
 		}
 	}
-	if prefix := line[:e.fields[payload].start]; w.stream == nil && !bytes.ContainsAny(prefix, `{"'=`) {
+
+	if prefix := line[:env.fields[payload].start]; w.stream == nil && !bytes.ContainsAny(prefix, `{"'=`) {
 		var named unwrappedLine
 		u.prefixes.parseTimeAndStream(u, prefix, &named)
 		w.stream = named.stream
@@ -217,12 +236,16 @@ func (e *envelope) split(line []byte, stamps *classifier) {
 			i++
 			continue
 		}
+
 		i = end
 		if rest := bytes.TrimLeft(line[i:], " "); len(rest) > 0 && (rest[0] == ':' || rest[0] == '=') {
 			key = f.value
 			continue
 		}
-		f.parent, f.key, key = parent, key, nil
+
+		f.parent = parent
+		f.key = key
+		key = nil
 		e.fields = append(e.fields, f)
 	}
 }
@@ -243,9 +266,11 @@ func nextToken(line []byte, i int, stamps *classifier) (envelopeField, int) {
 		}
 		return envelopeField{value: line[i:], start: i}, len(line)
 	}
+
 	if _, n, _, _ := stamps.parseTimestamp(line[i:]); n > 0 {
 		return envelopeField{value: line[i : i+n], start: i}, i + n
 	}
+
 	for end < len(line) && isNameByte(line[end]) {
 		end++
 	}
@@ -276,12 +301,15 @@ func (f *envelopeField) unquote(out []byte) []byte {
 		out, _ = appendUnescaped(out, f.value)
 		return out
 	}
+
 	for s := unsafeString(f.value); s != ""; {
 		plain := strings.IndexByte(s, '\\')
 		if plain < 0 {
 			return append(out, s...)
 		}
-		out, s = append(out, s[:plain]...), s[plain:]
+		out = append(out, s[:plain]...)
+		s = s[plain:]
+
 		r, multibyte, rest, err := strconv.UnquoteChar(s, f.quote)
 		switch {
 		case err != nil: // an unknown escape stands for its second byte
@@ -304,7 +332,8 @@ func followsQuote(p []byte, rest string) bool {
 		if i < 0 {
 			return false
 		}
-		if from += i; from > 0 && p[from-1] == '"' {
+		from += i
+		if from > 0 && p[from-1] == '"' {
 			return true
 		}
 	}
@@ -312,14 +341,14 @@ func followsQuote(p []byte, rest string) bool {
 
 // mayBeEnvelope reports whether a line that looks like a record could be a shipper's envelope with a level and message
 // of its own. Unless thorough is set, it rules out lines that name a calling function, as nearly all of OpenZiti's do.
-func mayBeEnvelope(p []byte, s *lineShape, thorough bool) bool {
+func mayBeEnvelope(p []byte, shape *lineShape, thorough bool) bool {
 	switch {
-	case s.kind == kindJSON:
-		if s.format == FormatEvents {
+	case shape.kind == kindJSON:
+		if shape.format == FormatEvents {
 			return false
 		}
 		return thorough || !hasCallerKey(p)
-	case s.textFormat == &format.Logrus || s.textFormat == &format.SlogText:
+	case shape.textFormat == &format.Logrus || shape.textFormat == &format.SlogText:
 		return thorough || !bytes.Contains(p, []byte(" func="))
 	}
 	return false
@@ -332,14 +361,15 @@ func hasCallerKey(p []byte) bool { return followsQuote(p, `func":`) || followsQu
 //
 //	2026-11-22T19:32:09.476Z [INFO]  task: panic: runtime error: …
 //	2026/11/22 19:32:09 INFO {"level":"error",…}
-func (u *unwrapper) unwrapSupervisorRecord(line []byte, s *lineShape, w *unwrappedLine) bool {
-	if s.textFormat != &format.Golog && s.textFormat != &format.Hclog {
+func (u *unwrapper) unwrapSupervisorRecord(line []byte, shape *lineShape, w *unwrappedLine) bool {
+	if shape.textFormat != &format.Golog && shape.textFormat != &format.Hclog {
 		return false
 	}
-	h, _ := s.textFormat.CutHeader(unsafeString(line))
+	h, _ := shape.textFormat.CutHeader(unsafeString(line))
 	if h.Level >= event.LevelWarning {
 		return false
 	}
+
 	if n, payload := u.prefixes.findRecord(&u.classifier, line); n > 0 {
 		// At most the name of a task may come between the level and the record.
 		if n > h.End && len(bytes.Fields(line[h.End:n])) > 1 || u.innermostKind(payload) == kindUnknown {
@@ -347,6 +377,7 @@ func (u *unwrapper) unwrapSupervisorRecord(line []byte, s *lineShape, w *unwrapp
 		}
 		u.relaying = true
 	}
+
 	*w = unwrappedLine{}
 	return u.relaying && u.unwrapPrefix(line, w)
 }

@@ -32,18 +32,23 @@ const (
 
 func newEventQueue(emit func(*event.Event), borrowed bool) *eventQueue {
 	q := &eventQueue{
-		emit: emit, borrowed: borrowed, batch: new(eventBatch),
-		full: make(chan *eventBatch, queuedBatches), empty: make(chan *eventBatch, queuedBatches),
+		emit:     emit,
+		borrowed: borrowed,
+		batch:    new(eventBatch),
+		full:     make(chan *eventBatch, queuedBatches),
+		empty:    make(chan *eventBatch, queuedBatches),
 	}
 	for range queuedBatches - 1 {
 		q.empty <- new(eventBatch)
 	}
+
 	q.emitter.Go(func() {
 		defer func() { // after a panic, the parser must not block
 			for b := range q.full {
 				q.empty <- b
 			}
 		}()
+
 		for b := range q.full {
 			events := b.events // read once, because b may share a cache line with the batch being filled
 			for i := range events {
@@ -57,25 +62,29 @@ func newEventQueue(emit func(*event.Event), borrowed bool) *eventQueue {
 
 // add queues a copy of e.
 func (q *eventQueue) add(e *event.Event) {
-	b := q.batch
-	b.events = append(b.events, *e)
-	c := &b.events[len(b.events)-1]
-	b.fields, c.Fields = appendPart(b.fields, e.Fields)
-	b.marks, c.Marks = appendPart(b.marks, e.Marks)
+	batch := q.batch
+	batch.events = append(batch.events, *e)
+	queued := &batch.events[len(batch.events)-1]
+	batch.fields, queued.Fields = appendPart(batch.fields, e.Fields)
+	batch.marks, queued.Marks = appendPart(batch.marks, e.Marks)
+
 	if q.borrowed {
-		c.Text = b.keep(e.Text)
+		queued.Text = batch.keep(e.Text)
 		keep := func(s string) string {
 			if at, ok := offsetIn(e.Text, s); ok {
-				return c.Text[at : at+len(s)]
+				return queued.Text[at : at+len(s)]
 			}
-			return b.keep(s)
+			return batch.keep(s)
 		}
-		c.Msg, c.Func, c.File = keep(e.Msg), keep(e.Func), keep(e.File)
-		for i, f := range c.Fields {
-			c.Fields[i] = event.Field{Key: keep(f.Key), Value: keep(f.Value)}
+		queued.Msg = keep(e.Msg)
+		queued.Func = keep(e.Func)
+		queued.File = keep(e.File)
+		for i, f := range queued.Fields {
+			queued.Fields[i] = event.Field{Key: keep(f.Key), Value: keep(f.Value)}
 		}
 	}
-	if len(b.events) == maxBatchEvents {
+
+	if len(batch.events) == maxBatchEvents {
 		q.flush()
 	}
 }
@@ -85,9 +94,13 @@ func (q *eventQueue) flush() {
 	if len(q.batch.events) == 0 {
 		return
 	}
+
 	q.full <- q.batch
 	b := <-q.empty
-	b.events, b.fields, b.marks, b.text = b.events[:0], b.fields[:0], b.marks[:0], b.text[:0]
+	b.events = b.events[:0]
+	b.fields = b.fields[:0]
+	b.marks = b.marks[:0]
+	b.text = b.text[:0]
 	q.batch = b
 }
 
@@ -107,7 +120,7 @@ func (b *eventBatch) keep(s string) string {
 // offsetIn returns the offset of part in text, and whether part was sliced from text.
 func offsetIn(text, part string) (int, bool) {
 	at := uintptr(unsafe.Pointer(unsafe.StringData(part))) - //nolint:gosec // only compares addresses
-		uintptr(unsafe.Pointer(unsafe.StringData(text))) //nolint:gosec // likewise
+		uintptr(unsafe.Pointer(unsafe.StringData(text))) //nolint:gosec // only compares addresses
 	return int(at), at <= uintptr(len(text)) && len(part) <= len(text)-int(at)
 }
 

@@ -35,6 +35,7 @@ func inspectEvidence(name string, head []byte) (kind evidence.Kind, isLog bool) 
 	if kind := supportKind(name, head); kind != "" {
 		return kind, false
 	}
+
 	kind, other := evidence.Inspect(name, head)
 	if kind == "" {
 		return "", false
@@ -48,6 +49,7 @@ func inspectEvidence(name string, head []byte) (kind evidence.Kind, isLog bool) 
 	if hasRecordWithin(other, len(other)) || errorWords().Match(other) {
 		return kind, true
 	}
+
 	// Log lines can pass for part of a YAML file, and are then missing from other.
 	isYAMLConfig := kind == evidence.KindConfig && head[0] != '{'
 	return kind, isYAMLConfig && hasRecord(head)
@@ -63,6 +65,7 @@ func hasTimedRecord(head []byte) bool {
 	var c classifier
 	var u unwrapper
 	defer u.release()
+
 	for line := range bytes.Lines(head) {
 		var w unwrappedLine
 		line = bytes.TrimSpace(line)
@@ -90,6 +93,7 @@ func extendHead(name string, head []byte, r *bufio.Reader) ([]byte, *bufio.Reade
 	if !needsWholeFile(name, head) {
 		return head, r
 	}
+
 	r = bufio.NewReaderSize(r, int(evidence.KindConfig.MaxBytes()))
 	head, _ = r.Peek(r.Size())
 	return head, r
@@ -104,16 +108,20 @@ func (sr *sourceReader) readLogOrEvidence(name string, r *bufio.Reader) {
 	head, _ := r.Peek(headBytes)
 	head, r = extendHead(name, head, r)
 	kind, isLog := inspectEvidence(name, head)
+
 	isUnidentified := kind == "" && sr.tap == nil // ReadRaw passes such a file on as it is
 	nameDecides := isLog || isUnidentified
 	if byName := evidence.KindByName(name); nameDecides && byName != "" && !hasRecord(ToUTF8(head)) {
 		// Parsing it as evidence explains what is wrong with it.
-		kind, isLog = cmp.Or(kind, byName), false
+		kind = cmp.Or(kind, byName)
+		isLog = false
 	}
+
 	if !isLog && isStackSample(kind, head) {
-		head = bytes.Clone(head) // r moves on
+		head = bytes.Clone(head) // reading from r overwrites head
 		isLog, r = sr.showsKnownBug(name, r)
 	}
+
 	if kind != "" && !isLog {
 		whole := readEvidence(name, kind, r)
 		if whole.Err == nil && len(whole.Data) > len(head) && whole.Data[0] != '{' && evidence.KindByName(name) == "" {
@@ -125,13 +133,18 @@ func (sr *sourceReader) readLogOrEvidence(name string, r *bufio.Reader) {
 		}
 		r = bufio.NewReaderSize(bytes.NewReader(whole.Data), 2*headBytes)
 	}
+
 	session := sessionReaders.Get().(*bufio.Reader)
-	defer func() { session.Reset(nil); sessionReaders.Put(session) }()
+	defer func() {
+		session.Reset(nil)
+		sessionReaders.Put(session)
+	}()
 	session.Reset(r)
 	if rest, ok := sr.cutCLIOutput(name, session); ok {
 		session.Reset(bytes.NewReader(rest))
 		kind, isLog = inspectEvidence(name, rest[:min(len(rest), headBytes)])
 	}
+
 	sr.longHead, _ = session.Peek(2 * headBytes)
 	sr.readLog(name, session, sr.longHead[:min(len(sr.longHead), headBytes)])
 	if isLog && (kind.IsParsed() || kind == evidence.KindUnknownForm) {
@@ -158,6 +171,7 @@ func (sr *sourceReader) cutCLIOutput(name string, r *bufio.Reader) ([]byte, bool
 	if !errors.Is(err, io.EOF) {
 		return nil, false
 	}
+
 	log = ToUTF8(log)
 	rest, kind := evidence.CutFromLog(name, log)
 	if kind != "" && sr.opt.Evidence != nil {
@@ -202,6 +216,7 @@ func (sr *sourceReader) emitScrubbedEvidence(file EvidenceFile) {
 		sr.sources = append(sr.sources,
 			diagnosis.Source{Name: file.Name, Gaps: []diagnosis.Gap{}, Evidence: true, Notice: notice})
 	}
+
 	switch canCopy, notice := file.Kind.CanCopy(); {
 	case file.Kind == evidence.KindCollection || file.Kind == evidence.KindSummary:
 	case !canCopy:

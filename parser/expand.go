@@ -25,7 +25,8 @@ import (
 func Expand(paths []string, stdin io.Reader, lim Limits) ([]*Source, []error) {
 	head := getBuffer()
 	defer putBuffer(head)
-	x := &pathExpander{
+
+	expander := &pathExpander{
 		workDir:      sync.OnceValues(os.Getwd),
 		stdin:        stdin,
 		limit:        lim.withDefaults(DefaultLimits()),
@@ -33,18 +34,20 @@ func Expand(paths []string, stdin io.Reader, lim Limits) ([]*Source, []error) {
 		resolvedDirs: map[string]string{},
 		head:         head[:headBytes:headBytes],
 	}
+
 	if len(paths) > maxFiles {
 		return nil, []error{errTooManyFiles}
 	}
-	for _, p := range paths {
-		if err := x.addPath(p); errors.Is(err, errTooManyFiles) {
-			return nil, []error{fmt.Errorf("%s: %w", p, err)}
+	for _, path := range paths {
+		if err := expander.addPath(path); errors.Is(err, errTooManyFiles) {
+			return nil, []error{fmt.Errorf("%s: %w", path, err)}
 		} else if err != nil {
-			x.errs = append(x.errs, err)
+			expander.errs = append(expander.errs, err)
 		}
 	}
-	lim.Calendar.addSources(x.sources)
-	return x.sources, x.errs
+
+	lim.Calendar.addSources(expander.sources)
+	return expander.sources, expander.errs
 }
 
 // maxFiles is the largest number of files that Expand accepts.
@@ -77,6 +80,7 @@ func (e *pathExpander) addPath(p string) error {
 		e.add(&Source{Name: "-", stdin: e.stdin}, "-")
 		return nil
 	}
+
 	info, err := os.Stat(p)
 	switch {
 	case err == nil && info.IsDir():
@@ -86,6 +90,7 @@ func (e *pathExpander) addPath(p string) error {
 	case strings.ContainsAny(p, "*?[{"):
 		return e.addGlob(p)
 	}
+
 	var pe *fs.PathError
 	if errors.As(err, &pe) {
 		pe.Op = "open"
@@ -94,34 +99,37 @@ func (e *pathExpander) addPath(p string) error {
 }
 
 // addGlob adds the files that match a pattern, and the logs in matching directories unless ** already covers them.
-func (e *pathExpander) addGlob(p string) error {
-	found, err := doublestar.FilepathGlob(p, doublestar.WithFailOnIOErrors(), doublestar.WithNoFollow())
+func (e *pathExpander) addGlob(pattern string) error {
+	matches, err := doublestar.FilepathGlob(pattern, doublestar.WithFailOnIOErrors(), doublestar.WithNoFollow())
 	if err != nil {
-		return fmt.Errorf("%s: %w", p, err)
+		return fmt.Errorf("%s: %w", pattern, err)
 	}
-	slices.Sort(found)
+	slices.Sort(matches)
+
 	used := false
-	deep := strings.Contains(p, "**")
-	for _, f := range found {
-		info, err := os.Stat(f)
+	isRecursive := strings.Contains(pattern, "**")
+	for _, match := range matches {
+		info, err := os.Stat(match)
 		switch {
 		case err != nil:
 			continue
-		case info.IsDir() && deep:
+		case info.IsDir() && isRecursive:
 			continue
 		case info.IsDir():
-			err = e.addDirectory(f)
-		case deep:
-			if likely, _, _ := e.sniff(f); !likely {
+			err = e.addDirectory(match)
+		case isRecursive:
+			if likely, _, _ := e.sniff(match); !likely {
 				continue
 			}
 			before := len(e.sources)
-			if err = e.addFile(f, info); len(e.sources) > before {
+			err = e.addFile(match, info)
+			if len(e.sources) > before {
 				e.sources[before].inDirectory = true
 			}
 		default:
-			err = e.addFile(f, info)
+			err = e.addFile(match, info)
 		}
+
 		used = true
 		if errors.Is(err, errTooManyFiles) || len(e.sources) > maxFiles {
 			return errTooManyFiles
@@ -130,8 +138,9 @@ func (e *pathExpander) addGlob(p string) error {
 			e.errs = append(e.errs, err)
 		}
 	}
+
 	if !used {
-		return fmt.Errorf("%s: no file matches", p)
+		return fmt.Errorf("%s: no file matches", pattern)
 	}
 	return nil
 }
@@ -145,11 +154,13 @@ func (e *pathExpander) addFile(p string, info fs.FileInfo) error {
 	case !info.Mode().IsRegular():
 		return fmt.Errorf("open %s: is a device or socket, not a file", p)
 	}
+
 	f, err := os.Open(p)
 	if err != nil {
 		return err
 	}
 	f.Close()
+
 	e.add(&Source{Name: p, size: info.Size(), info: info}, e.canonicalPath(p))
 	return nil
 }
@@ -160,47 +171,56 @@ type candidateFile struct {
 	info                fs.FileInfo
 }
 
-// addDirectory adds the logs under p. It opens files only after checking that there are not too many.
-func (e *pathExpander) addDirectory(p string) error {
-	if info, err := os.Lstat(p); err == nil && info.Mode()&fs.ModeSymlink != 0 {
-		p += string(filepath.Separator) // follow a symlink that was named explicitly
+// addDirectory adds the logs under dir. It opens files only after checking that there are not too many.
+func (e *pathExpander) addDirectory(dir string) error {
+	if info, err := os.Lstat(dir); err == nil && info.Mode()&fs.ModeSymlink != 0 {
+		dir += string(filepath.Separator) // follow a symlink that was named explicitly
 	}
+
 	var files []candidateFile
-	root, logs, before := e.canonicalPath(p), len(e.sources), len(e.errs)
-	err := filepath.WalkDir(p, func(name string, d fs.DirEntry, err error) error {
+	root := e.canonicalPath(dir)
+	logs := len(e.sources)
+	errsBefore := len(e.errs)
+	err := filepath.WalkDir(dir, func(name string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
 			e.errs = append(e.errs, err)
 			return nil
-		case name != p && isHiddenOrJournalStore(name, d):
-			if d.IsDir() {
+		case name != dir && isHiddenOrJournalStore(name, entry):
+			if entry.IsDir() {
 				return fs.SkipDir
 			}
 			return nil
-		case d.IsDir() || isExcludedName(d.Name()) || isSnapshotMetadata(filepath.ToSlash(name)) || isSystemFile(name):
+		case entry.IsDir(), isExcludedName(entry.Name()):
+			return nil
+		case isSnapshotMetadata(filepath.ToSlash(name)), isSystemFile(name):
 			return nil
 		}
-		named := isLogName(strings.ToLower(d.Name()))
-		if named {
-			if logs++; logs > maxFiles {
+
+		hasLogName := isLogName(strings.ToLower(entry.Name()))
+		if hasLogName {
+			logs++
+			if logs > maxFiles {
 				return errTooManyFiles
 			}
 		}
-		info, err := d.Info()
-		below, _ := filepath.Rel(p, name)
+
+		info, err := entry.Info()
+		below, _ := filepath.Rel(dir, name)
 		place := filepath.Join(root, below)
-		if d.Type()&fs.ModeSymlink != 0 {
+		if entry.Type()&fs.ModeSymlink != 0 {
 			info, err = os.Stat(name) // follow symlinks to files, but not to directories
 			place = e.resolveSymlinks(place)
 		}
 		if err != nil { // a dangling symlink, or a file that was just deleted
-			if named {
+			if hasLogName {
 				e.errs = append(e.errs, err)
 			}
 			return nil
 		}
+
 		// An empty file is worth reporting only if it should have been a log.
-		isOfInterest := info.Size() > 0 || strings.Contains(strings.ToLower(d.Name()), ".log")
+		isOfInterest := info.Size() > 0 || strings.Contains(strings.ToLower(entry.Name()), ".log")
 		if info.Mode().IsRegular() && isOfInterest {
 			files = append(files, candidateFile{name, place, info})
 		}
@@ -209,14 +229,17 @@ func (e *pathExpander) addDirectory(p string) error {
 	if err != nil {
 		return err
 	}
+
 	found := false
 	for _, f := range files {
-		if found = e.addCandidate(f) || found; len(e.sources) > maxFiles {
+		found = e.addCandidate(f) || found
+		if len(e.sources) > maxFiles {
 			return errTooManyFiles
 		}
 	}
-	if !found && len(e.errs) == before {
-		return fmt.Errorf("%s: no logs in this directory", p)
+
+	if !found && len(e.errs) == errsBefore {
+		return fmt.Errorf("%s: no logs in this directory", dir)
 	}
 	return nil
 }
@@ -240,6 +263,7 @@ func (e *pathExpander) addCandidate(f candidateFile) bool {
 		}
 		return true
 	}
+
 	s := &Source{Name: f.name, size: f.info.Size(), info: f.info, inDirectory: true}
 	if int64(n) == f.info.Size() && e.cachedBytes < maxCachedBytes && detectContainer(e.head[:n]) == containerNone {
 		text := bytes.Clone(e.head[:n])
@@ -258,6 +282,7 @@ func (e *pathExpander) sniff(name string) (likely, opened bool, n int) {
 		return isLogName(strings.ToLower(filepath.Base(name))), false, 0
 	}
 	defer f.Close()
+
 	n, _ = io.ReadFull(f, e.head)
 	head := e.head[:n]
 	if needsWholeFile(name, head) {
@@ -290,13 +315,15 @@ func (e *pathExpander) resolveSymlinks(path string) string {
 	if base == "" {
 		return path
 	}
+
 	dir = filepath.Clean(dir)
-	folder, known := e.resolvedDirs[dir]
+	resolvedDir, known := e.resolvedDirs[dir]
 	if !known {
-		folder = e.resolveSymlinks(dir)
-		e.resolvedDirs[dir] = folder
+		resolvedDir = e.resolveSymlinks(dir)
+		e.resolvedDirs[dir] = resolvedDir
 	}
-	path = filepath.Join(folder, base)
+
+	path = filepath.Join(resolvedDir, base)
 	if info, err := os.Lstat(path); err == nil && info.Mode()&fs.ModeSymlink != 0 {
 		if target, err := filepath.EvalSymlinks(path); err == nil {
 			return target

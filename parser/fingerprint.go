@@ -35,6 +35,7 @@ func (f *fingerprinter) add(at timestamp, line []byte) {
 	if len(f.head) < maxHeadSamples {
 		f.head = append(f.head, f.end)
 	}
+
 	if at.sec == f.last && len(f.samples) > 0 {
 		return
 	}
@@ -45,6 +46,7 @@ func (f *fingerprinter) add(at timestamp, line []byte) {
 	if at.sec%f.stride != 0 {
 		return
 	}
+
 	if at.nsec == 0 {
 		f.wholeSeconds++
 	}
@@ -55,11 +57,12 @@ func (f *fingerprinter) add(at timestamp, line []byte) {
 	if len(f.samples) < maxFingerprintSamples {
 		return
 	}
+
 	f.stride *= 2
 	kept := f.samples[:0]
-	for _, x := range f.samples {
-		if x.Time/1000%f.stride == 0 {
-			kept = append(kept, x)
+	for _, sample := range f.samples {
+		if sample.Time/1000%f.stride == 0 {
+			kept = append(kept, sample)
 		}
 	}
 	f.samples = kept

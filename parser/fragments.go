@@ -8,10 +8,10 @@ import (
 // partialLine accumulates the fragments of a line that a log collector split.
 type partialLine struct {
 	text  []byte
-	ident []byte   // its writer; fragments from other writers may be interleaved
-	info  lineInfo // of the first fragment
+	ident []byte   // the line's writer; fragments from other writers may be interleaved
+	info  lineInfo // describes the first fragment
 	at    timestamp
-	inner bool // it was split by an inner wrapper
+	inner bool // an inner wrapper split the line
 }
 
 // IncompleteLine is listed in diagnosis.Source.Lost if a source ends before the last fragment of a split line.
@@ -33,33 +33,37 @@ func (a *recordAssembler) isFragment(w *unwrappedLine) bool {
 
 // addFragment adds a fragment of a split line, and processes the line once it is complete. It returns false if w is a
 // whole line.
-func (a *recordAssembler) addFragment(st *stream, w *unwrappedLine, m *lineInfo) bool {
-	i := slices.IndexFunc(st.partials, func(p partialLine) bool { return bytes.Equal(p.ident, w.ident) })
+func (a *recordAssembler) addFragment(st *stream, w *unwrappedLine, info *lineInfo) bool {
+	i := slices.IndexFunc(st.partials, func(partial partialLine) bool { return bytes.Equal(partial.ident, w.ident) })
 	if i < 0 && !w.partial {
 		return false
 	}
+
 	if i < 0 {
 		if len(st.partials) == maxPartialLines {
-			a.completePartial(st, 0, m.line)
+			a.completePartial(st, 0, info.line)
 		}
 		i = len(st.partials)
-		st.partials = append(st.partials, partialLine{ident: bytes.Clone(w.ident), info: *m, at: w.at, inner: w.nested})
+		st.partials = append(st.partials,
+			partialLine{ident: bytes.Clone(w.ident), info: *info, at: w.at, inner: w.nested})
 	} else {
 		a.source.Continuation++
 		first := &st.partials[i].info
 		first.lines++
-		first.cutBytes += m.cutBytes
-		first.last = m.last
+		first.cutBytes += info.cutBytes
+		first.last = info.last
 	}
-	p := &st.partials[i]
-	if n := len(w.payload) - (a.maxLineBytes - len(p.text)); n > 0 {
-		p.info.cutBytes += n
-		a.source.CutBytes += int64(n)
-		w.payload = w.payload[:len(w.payload)-n]
+
+	partial := &st.partials[i]
+	if excess := len(w.payload) - (a.maxLineBytes - len(partial.text)); excess > 0 {
+		partial.info.cutBytes += excess
+		a.source.CutBytes += int64(excess)
+		w.payload = w.payload[:len(w.payload)-excess]
 	}
-	p.text = append(p.text, w.payload...)
+	partial.text = append(partial.text, w.payload...)
+
 	if !w.partial {
-		a.completePartial(st, i, m.line)
+		a.completePartial(st, i, info.line)
 		return true
 	}
 	a.limitMemory(st)
@@ -70,9 +74,13 @@ func (a *recordAssembler) addFragment(st *stream, w *unwrappedLine, m *lineInfo)
 func (a *recordAssembler) completePartial(st *stream, i, line int) {
 	p := st.partials[i]
 	st.partials = slices.Delete(st.partials, i, i+1)
+
 	p.text = stripColors(p.text)
-	p.info.wanted, p.info.marksComplete, p.info.marks = true, false, nil
+	p.info.wanted = true
+	p.info.marksComplete = false
+	p.info.marks = nil
 	st.lastUsed = max(st.lastUsed, line)
+
 	s := a.classifier.classify(p.text)
 	a.addPayload(st, p.text, p.ident, &s, p.at, &p.info)
 }

@@ -32,9 +32,9 @@ const pileUpField = "goroutines"
 
 var pileUpLine = textutil.LazyRegexp(`\n\.\.\.(\d+) goroutines have this stack$`)
 
-// stackCount is the goroutines that are in the same functions.
+// stackCount counts the goroutines whose stacks have the same functions.
 type stackCount struct {
-	text  []byte // of the first
+	text  []byte // the stack of the first goroutine
 	line  int
 	count int
 }
@@ -78,6 +78,7 @@ func (c *goroutineCounter) noteID(header []byte) {
 		earlier := c.takePileUps()
 		c.earlier = earlier
 	}
+
 	if c.ids == nil {
 		c.ids = map[string]bool{}
 	}
@@ -95,12 +96,15 @@ func (c *goroutineCounter) endGoroutine() {
 		}
 		c.stacks[string(c.functions)] = &stackCount{bytes.Clone(c.current.text), c.current.line, 1}
 	}
-	c.current.line, c.functions = 0, c.functions[:0]
+
+	c.current.line = 0
+	c.functions = c.functions[:0]
 }
 
 // takePileUps returns the largest pile-ups in order of line, and resets the counter.
 func (c *goroutineCounter) takePileUps() (found []*stackCount) {
 	c.endGoroutine()
+
 	for _, s := range c.stacks {
 		if s.count >= minPileUp && float64(s.count) > maxPerConnection*float64(c.connections) {
 			found = append(found, s)
@@ -109,6 +113,7 @@ func (c *goroutineCounter) takePileUps() (found []*stackCount) {
 	if len(found) == 0 { // the last dump may be cut off
 		found = c.earlier
 	}
+
 	*c = goroutineCounter{}
 	slices.SortFunc(found, func(a, b *stackCount) int {
 		return cmp.Or(b.count-a.count, a.line-b.line, bytes.Compare(a.text, b.text))
@@ -125,7 +130,11 @@ func (a *recordAssembler) emitPileUps(st *stream) {
 		var ev event.Event
 		st.fillEvent(&ev, a.source.Name, false)
 		a.setProgram(&ev, st, false)
-		ev.Line, ev.Lines, ev.Cut, ev.Silence = pile.line, max(1, st.line+st.lines-pile.line), 0, 0
+		ev.Line = pile.line
+		ev.Lines = max(1, st.line+st.lines-pile.line)
+		ev.Cut = 0
+		ev.Silence = 0
+
 		a.emit(WithDump(&ev, string(pile.text)+fmt.Sprintf(pileUpLineFormat, pile.count)))
 	}
 }

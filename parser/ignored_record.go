@@ -28,56 +28,61 @@ type ignoredLine struct {
 }
 
 // keepIgnored copies an ignored line of w if it starts or continues a record that may yet count.
-func (a *recordAssembler) keepIgnored(w *writer, line *unwrappedLine, s *lineShape, m *lineInfo) {
+func (a *recordAssembler) keepIgnored(w *writer, line *unwrappedLine, shape *lineShape, info *lineInfo) {
 	if w.record == nil || !w.record.assembled.held {
-		mayCount := s.kind == kindDump || s.kind == kindText && m.wanted
+		mayCount := shape.kind == kindDump || shape.kind == kindText && info.wanted
 		if !mayCount || a.writers.owners == nil || w.kind == logcatWriter {
 			return
 		}
-		w.startRecord(line, s, m)
+		w.startRecord(line, shape, info)
 	}
 	if len(w.record.lines) == maxReplayedLines {
 		return
 	}
 
-	kept := ignoredLine{*line, a.wrapper, *m}
+	kept := ignoredLine{*line, a.wrapper, *info}
 	kept.payload = bytes.Clone(line.payload)
 	kept.stream = bytes.Clone(line.stream)
 	kept.ident = bytes.Clone(line.ident)
 	kept.unit = strings.Clone(line.unit)
-	kept.info.marks, kept.info.marksComplete = nil, false
+	kept.info.marks = nil
+	kept.info.marksComplete = false
 	w.record.lines = append(w.record.lines, kept)
 }
 
-// keepWanted makes the rest of a record count whose first line does.
-func (w *writer) keepWanted(line *unwrappedLine, s *lineShape, m *lineInfo) {
-	if s.kind == kindDump || s.kind == kindText {
-		w.startRecord(line, s, m)
+// keepWanted starts a record whose first line counts, so that its remaining lines count too.
+func (w *writer) keepWanted(line *unwrappedLine, shape *lineShape, info *lineInfo) {
+	if shape.kind == kindDump || shape.kind == kindText {
+		w.startRecord(line, shape, info)
 		w.record.counts = true
 	}
 }
 
 // startRecord replaces the record of w with the one that starts with line.
-func (w *writer) startRecord(line *unwrappedLine, s *lineShape, m *lineInfo) {
+func (w *writer) startRecord(line *unwrappedLine, shape *lineShape, info *lineInfo) {
 	if w.record == nil {
 		w.record = &ignoredRecord{}
 	}
+
 	r := w.record
-	r.lines, r.counts, r.failuresBefore = r.lines[:0], false, w.failures
+	r.lines = r.lines[:0]
+	r.counts = false
+	r.failuresBefore = w.failures
 	r.assembled.goroutines = goroutineCounter{}
-	r.assembled.hold(s, trimTrailingSpace(line.payload), line.ident, m)
+	r.assembled.hold(shape, trimTrailingSpace(line.payload), line.ident, info)
 }
 
 // continuesWantedRecord adds a line to the ignored record of w that it continues, if any, and reports whether that
 // record counts. If this line is the first to show that, the earlier lines are replayed.
-func (a *recordAssembler) continuesWantedRecord(w *writer, line *unwrappedLine, s *lineShape, m *lineInfo) bool {
+func (a *recordAssembler) continuesWantedRecord(w *writer, line *unwrappedLine, shape *lineShape, info *lineInfo) bool {
 	r := w.record
 	if r == nil || !r.assembled.held {
 		return false
 	}
+
 	text := trimTrailingSpace(line.payload)
-	isEmptyFragment := len(text) == 0 && s.kind == kindUnknown
-	if isEmptyFragment || !r.assembled.isContinuation(s, text, line.ident) {
+	isEmptyFragment := len(text) == 0 && shape.kind == kindUnknown
+	if isEmptyFragment || !r.assembled.isContinuation(shape, text, line.ident) {
 		r.assembled.held = false
 		return false
 	}
@@ -86,7 +91,7 @@ func (a *recordAssembler) continuesWantedRecord(w *writer, line *unwrappedLine, 
 		return r.counts
 	}
 
-	r.assembled.appendLine(text, m)
+	r.assembled.appendLine(text, info)
 	isRelayedCrash := w.isSupervisor && r.assembled.kind == kindDump && hasZitiLocation(unsafeString(text))
 	r.counts = w.owner == ownedByZiti || isRelayedCrash || a.wantsRecord(r)
 	if r.counts {
@@ -123,6 +128,7 @@ func (a *recordAssembler) replay(w *writer) {
 			a.addOwnUnwrapped(&line.unwrappedLine, line.wrapper, &s, &line.info)
 		}
 	}
+
 	a.wrapper = current
 	w.hasRecords = true
 	w.failures = w.record.failuresBefore

@@ -18,35 +18,38 @@ func (u *unwrapper) unwrapJournalJSON(line []byte, w *unwrappedLine) bool {
 	if line[0] != '{' || !bytes.Contains(line, []byte(`"__REALTIME_TIMESTAMP"`)) {
 		return false
 	}
-	r := u.scannerAt(0)
-	ms, ok := r.fields(unsafeString(line))
+
+	scanner := u.scannerAt(0)
+	fields, ok := scanner.fields(unsafeString(line))
 	if !ok {
 		return false
 	}
+
 	var host, container, tag, pid string
 	message := &jsonField{}
-	for i := range ms {
-		switch m := &ms[i]; m.key {
+	for i := range fields {
+		switch field := &fields[i]; field.key {
 		case "MESSAGE":
-			message = m
+			message = field
 		case "_HOSTNAME":
-			host = r.stringValue(&m.jsonValue)
+			host = scanner.stringValue(&field.jsonValue)
 		case "CONTAINER_NAME":
-			container = r.stringValue(&m.jsonValue)
+			container = scanner.stringValue(&field.jsonValue)
 		case "SYSLOG_IDENTIFIER":
-			tag = r.stringValue(&m.jsonValue)
+			tag = scanner.stringValue(&field.jsonValue)
 		case "_SYSTEMD_UNIT":
-			w.unit = r.stringValue(&m.jsonValue)
+			w.unit = scanner.stringValue(&field.jsonValue)
 		case "_PID":
-			pid = r.stringValue(&m.jsonValue)
+			pid = scanner.stringValue(&field.jsonValue)
 		case "CONTAINER_PARTIAL_MESSAGE": // Docker's driver splits lines at 16 KB, and journald at 48 KB
-			w.partial = w.partial || r.stringValue(&m.jsonValue) == "true"
+			w.partial = w.partial || scanner.stringValue(&field.jsonValue) == "true"
 		case "_LINE_BREAK":
-			w.partial = w.partial || r.stringValue(&m.jsonValue) == "line-max"
+			w.partial = w.partial || scanner.stringValue(&field.jsonValue) == "line-max"
 		case "__REALTIME_TIMESTAMP":
-			w.at = parseUnixMicros(r.stringValue(&m.jsonValue))
+			w.at = parseUnixMicros(scanner.stringValue(&field.jsonValue))
 		}
 	}
+
 	if strings.HasPrefix(message.raw, `["`) { // the field has several values; use the first
 		gjson.Parse(message.raw).ForEach(func(_, v gjson.Result) bool {
 			message = &jsonField{jsonValue: fromGJSON(v)}
@@ -54,6 +57,7 @@ func (u *unwrapper) unwrapJournalJSON(line []byte, w *unwrappedLine) bool {
 		})
 		w.bypassFilter = true
 	}
+
 	u.scratch = u.scratch[:0]
 	w.omitted = message.raw == "null"
 	switch {
@@ -66,8 +70,11 @@ func (u *unwrapper) unwrapJournalJSON(line []byte, w *unwrappedLine) bool {
 	default:
 		u.scratch = append(u.scratch, message.text...)
 	}
-	w.payload, w.decoded = u.scratch, true
-	host, w.inContainer = u.streamName(host, container), container != ""
+	w.payload = u.scratch
+	w.decoded = true
+
+	host = u.streamName(host, container)
+	w.inContainer = container != ""
 	u.names = append(append(append(append(u.names[:0], host...), tag...), '['), pid...)
 	w.stream, w.ident = u.names[:len(host)], u.names[len(host):]
 	return true
@@ -75,7 +82,8 @@ func (u *unwrapper) unwrapJournalJSON(line []byte, w *unwrappedLine) bool {
 
 // appendByteArray decodes a JSON array of numbers and appends the bytes to out.
 func appendByteArray(out []byte, list string) []byte {
-	from, n := len(out), 0
+	from := len(out)
+	n := 0
 	for i := 1; i < len(list); i++ {
 		switch c := list[i]; {
 		case isDigit(c) && n <= 0xff:
@@ -121,23 +129,27 @@ func (u *unwrapper) unwrapJournalShort(line []byte, w *unwrappedLine) bool {
 //	2026-11-22T19:22:42.208486+00:00 host ziti[123]: …
 //	Sun 2026-11-22 19:22:42 UTC host ziti[123]: …
 func (u *unwrapper) unwrapJournalISO(line []byte, w *unwrappedLine) bool {
-	full := len(line) > 4 && line[3] == ' ' && !isDigit(line[0])
-	if full {
+	isShortFull := len(line) > 4 && line[3] == ' ' && !isDigit(line[0])
+	if isShortFull {
 		line = line[4:]
 	}
+
 	at, n, _, z := u.classifier.parseTimestamp(line)
-	if n == 0 || n >= len(line) || line[n] != ' ' || full != (line[10] == ' ') {
+	if n == 0 || n >= len(line) || line[n] != ' ' || isShortFull != (line[10] == ' ') {
 		return false
 	}
+
 	rest := line[n+1:]
-	if full {
+	if isShortFull {
 		var name []byte
-		if name, rest, _ = cutWord(rest); string(name) == "UTC" || string(name) == "GMT" {
+		name, rest, _ = cutWord(rest)
+		if string(name) == "UTC" || string(name) == "GMT" {
 			at.clock = event.ClockZoned
 		}
 	} else if _, own, _, _ := u.classifier.parseTimestamp(rest); z == zoneNone || own > 0 {
 		return false // the record's timestamp is not a hostname
 	}
+
 	w.at = at
 	return u.cutHostAndTag(rest, w)
 }
@@ -149,11 +161,15 @@ func (u *unwrapper) cutHostAndTag(p []byte, w *unwrappedLine) bool {
 	if !ok || !isValidHostOrServiceName(host) {
 		return false
 	}
+
 	colon := bytes.IndexByte(rest[:min(len(rest), 256)], ':')
 	if colon <= 0 || bytes.IndexByte(rest[:colon], ' ') >= 0 || !isWordEnd(rest, colon+1) {
 		return false
 	}
-	w.stream, w.ident, w.payload = host, rest[:colon], rest[min(colon+2, len(rest)):]
+
+	w.stream = host
+	w.ident = rest[:colon]
+	w.payload = rest[min(colon+2, len(rest)):]
 	if string(host) == "localhost" { // does not identify a host
 		w.stream = nil
 	}
@@ -170,25 +186,29 @@ func parseSyslogTime(p []byte) (at timestamp, rest []byte, ok bool) {
 	if len(p) < 16 || p[3] != ' ' || p[6] != ' ' {
 		return at, nil, false
 	}
+
 	const months = "JanFebMarAprMayJunJulAugSepOctNovDec"
-	m := bytes.Index([]byte(months), p[:3])
-	isMonth := m >= 0 && m%3 == 0
+	monthAt := bytes.Index([]byte(months), p[:3])
+	isMonth := monthAt >= 0 && monthAt%3 == 0
 	isDay := isDigitOrSpace(p[4]) && isDigit(p[5])
 	if !isMonth || !isDay {
 		return at, nil, false
 	}
-	d := int(p[5] - '0')
+
+	day := int(p[5] - '0')
 	if p[4] != ' ' {
-		d += 10 * int(p[4]-'0')
+		day += 10 * int(p[4]-'0')
 	}
+
 	sec, ok := parseTimeOfDay(p[7:15])
-	if !ok || d < 1 || d > 31 {
+	if !ok || day < 1 || day > 31 {
 		return at, nil, false
 	}
 	nsec, n, _ := parseFraction(p, 15)
 	if n >= len(p) || p[n] != ' ' {
 		return at, nil, false
 	}
-	at = timestamp{sec: daysSinceEpoch(1970, m/3+1, d)*86400 + sec, nsec: nsec, clock: event.ClockDay}
+
+	at = timestamp{sec: daysSinceEpoch(1970, monthAt/3+1, day)*86400 + sec, nsec: nsec, clock: event.ClockDay}
 	return at, p[n+1:], true
 }

@@ -19,7 +19,7 @@ type journalExport struct {
 	key        []byte   // key of the binary value being read
 	binary     bool
 	header     []byte
-	remaining  int64 // remaining bytes of that value; -1 while its length is being read
+	remaining  int64 // remaining bytes of the binary value; -1 while its length is being read
 	message    []byte
 	hasMessage bool
 	host       []byte
@@ -43,19 +43,25 @@ func (e *journalExport) add(raw []byte, cut, limit int) (over bool) {
 		e.addBinary(raw, cut, limit)
 		return false
 	}
+
 	p := bytes.TrimSuffix(raw, []byte("\r"))
 	if len(p) == 0 {
 		return true
 	}
+
 	key, value, ok := bytes.Cut(p, []byte("="))
 	if !ok {
-		e.binary, e.remaining, e.header = true, -1, e.header[:0]
+		e.binary = true
+		e.remaining = -1
+		e.header = e.header[:0]
 		e.key = append(e.key[:0], key[:min(len(key), 64)]...)
 		if string(key) == "MESSAGE" {
-			e.message, e.hasMessage = e.message[:0], true
+			e.message = e.message[:0]
+			e.hasMessage = true
 		}
 		return false
 	}
+
 	e.setField(key, value)
 	return false
 }
@@ -64,7 +70,8 @@ func (e *journalExport) setField(key, value []byte) {
 	short := value[:min(len(value), 256)]
 	switch string(key) {
 	case "MESSAGE":
-		e.message, e.hasMessage = append(e.message[:0], value...), true
+		e.message = append(e.message[:0], value...)
+		e.hasMessage = true
 	case "_HOSTNAME":
 		e.host = append(e.host[:0], short...)
 	case "CONTAINER_NAME":
@@ -87,7 +94,8 @@ func (e *journalExport) addBinary(raw []byte, cut, limit int) {
 		e.header = append(e.header, raw[:n]...)
 		raw = raw[n:]
 		if len(e.header) < 8 {
-			if e.header = append(e.header, '\n'); len(e.header) < 8 {
+			e.header = append(e.header, '\n')
+			if len(e.header) < 8 {
 				return
 			}
 			e.remaining = e.valueLength()
@@ -95,14 +103,18 @@ func (e *journalExport) addBinary(raw []byte, cut, limit int) {
 		}
 		e.remaining = e.valueLength()
 	}
+
 	take := min(int64(len(raw)), e.remaining)
 	if string(e.key) == "MESSAGE" && len(e.message) < limit {
 		e.message = append(e.message, raw[:min(int(take), limit-len(e.message))]...)
 	}
-	if e.remaining -= int64(len(raw)) + int64(cut); e.remaining <= 0 {
+
+	e.remaining -= int64(len(raw)) + int64(cut)
+	if e.remaining <= 0 {
 		e.binary = false
 		return
 	}
+
 	if string(e.key) == "MESSAGE" && len(e.message) < limit {
 		e.message = append(e.message, '\n')
 	}
@@ -136,7 +148,8 @@ func (e *journalExport) reset() {
 func (e *journalExport) unwrap(w *unwrappedLine) {
 	*w = unwrappedLine{payload: stripColors(e.message), stream: e.host, unit: unsafeString(e.unit), at: e.at}
 	if len(e.container) > 0 {
-		w.stream, w.inContainer = e.container, true
+		w.stream = e.container
+		w.inContainer = true
 	}
 	e.tag = append(append(e.tag, '['), e.pid...)
 	w.ident = e.tag

@@ -20,13 +20,22 @@ import (
 //
 // Compact JSON, as encoders write it, is parsed in one pass. Anything else falls back to gjson.
 func (j *jsonScanner) parseRecord(ev *event.Event) {
-	o := eventBuilder{jsonScanner: j, ev: ev}
-	if ev.Cut > 0 || ev.Torn || !o.scanRecord(ev.Text) {
-		ev.Msg, ev.Level, ev.Func, ev.File, ev.Fields = "", 0, "", "", ev.Fields[:0]
+	b := eventBuilder{jsonScanner: j, ev: ev}
+	if ev.Cut == 0 && !ev.Torn && b.scanRecord(ev.Text) {
+		b.deriveMissingMessage()
+		if j.ascii {
+			return
+		}
+	} else {
+		// A failed scan may have filled in part of the event.
+		ev.Msg = ""
+		ev.Level = event.LevelUnknown
+		ev.Func = ""
+		ev.File = ""
+		ev.Fields = ev.Fields[:0]
 		parseRecordSlow(ev)
-	} else if o.deriveMissingMessage(); j.ascii {
-		return
 	}
+
 	ev.Msg = strings.ToValidUTF8(ev.Msg, "\uFFFD")
 }
 
@@ -36,13 +45,14 @@ func parseRecordSlow(ev *event.Event) {
 		ev.Msg = ev.Text
 		return
 	}
-	o := eventBuilder{ev: ev}
+
+	b := eventBuilder{ev: ev}
 	gjson.Parse(ev.Text).ForEach(func(k, v gjson.Result) bool {
-		x := fromGJSON(v)
-		o.addField(k.String(), &x)
+		value := fromGJSON(v)
+		b.addField(k.String(), &value)
 		return true
 	})
-	o.deriveMissingMessage()
+	b.deriveMissingMessage()
 }
 
 // eventBuilder fills in an event from the fields of a JSON record.
@@ -61,13 +71,15 @@ func (b *eventBuilder) addField(key string, v *jsonValue) {
 		if b.hasMessage {
 			addJSONField(ev, key, v)
 		} else {
-			b.hasMessage, ev.Msg = true, v.text
+			b.hasMessage = true
+			ev.Msg = v.text
 		}
 	case "level", "@level":
 		if b.hasLevel {
 			addJSONField(ev, key, v)
 		} else {
-			b.hasLevel, ev.Level = true, event.ParseLevel(v.text)
+			b.hasLevel = true
+			ev.Level = event.ParseLevel(v.text)
 		}
 	case "func":
 		setIfEmpty(&ev.Func, v.text)
@@ -102,6 +114,7 @@ func (b *eventBuilder) setSlogSource(raw string) bool {
 	if b.jsonScanner == nil {
 		return b.setSlogSourceSlow(raw)
 	}
+
 	if b.inner == nil {
 		b.inner = &jsonScanner{}
 	}
@@ -109,6 +122,7 @@ func (b *eventBuilder) setSlogSource(raw string) bool {
 	if !ok {
 		return b.setSlogSourceSlow(raw)
 	}
+
 	var function, file, line *jsonValue
 	for i := range keys {
 		switch v := &keys[i].jsonValue; {
@@ -120,12 +134,14 @@ func (b *eventBuilder) setSlogSource(raw string) bool {
 			line = v
 		}
 	}
+
 	switch {
 	case function == nil:
 		return false
 	case line != nil && line.raw == "": // line is a string
 		return b.setSlogSourceSlow(raw)
 	}
+
 	setIfEmpty(&b.ev.Func, b.stringValue(function)) // the outer scanner's strings live as long as the event
 	if file != nil && b.ev.File == "" && file.text != "" {
 		b.ev.File = b.stringValue(file) + ":"
@@ -142,6 +158,7 @@ func (b *eventBuilder) setSlogSourceSlow(raw string) bool {
 	if !f.Exists() {
 		return false
 	}
+
 	setIfEmpty(&b.ev.Func, f.String())
 	if file := gjson.Get(raw, "file").String(); b.ev.File == "" && file != "" {
 		b.ev.File = file + ":" + gjson.Get(raw, "line").Raw
@@ -154,11 +171,13 @@ func (b *eventBuilder) deriveMissingMessage() {
 	if b.hasMessage {
 		return
 	}
+
 	ev := b.ev
 	hasEventKeys := b.namespace != "" && (b.eventType != "" || b.timestampText != "")
 	switch {
 	case !b.hasLevel && hasEventKeys: // from the controller's event stream
-		ev.Level, ev.Msg = event.LevelInfo, b.namespace
+		ev.Level = event.LevelInfo
+		ev.Msg = b.namespace
 		if b.eventType != "" {
 			ev.Msg += " " + b.eventType
 		}

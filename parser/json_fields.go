@@ -18,10 +18,12 @@ func (v *jsonValue) isArray() bool { return v.raw != "" && v.raw[0] == '[' }
 // scanCompactFields returns the fields of a compact JSON object in order. They are valid until the next call. It
 // returns false for anything that the fast scanner cannot handle, and never accepts invalid JSON.
 func (j *jsonScanner) scanCompactFields(s string) ([]jsonField, bool) {
-	j.fieldBuf, j.text = j.fieldBuf[:0], j.text[:0]
+	j.fieldBuf = j.fieldBuf[:0]
+	j.text = j.text[:0]
 	if cap(j.text) > maxRetainedTextBytes {
 		j.text = nil
 	}
+
 	if len(s) < 2 || s[0] != '{' || s[len(s)-1] != '}' {
 		return nil, false
 	}
@@ -31,14 +33,17 @@ func (j *jsonScanner) scanCompactFields(s string) ([]jsonField, bool) {
 	if !j.indexQuotes(s[:len(s)-1]) {
 		return nil, false
 	}
+
 	quotes := j.quotes
 	for i := 1; i < len(s)-1; i++ {
 		if s[i] == ' ' && i > 1 {
 			i++
 		}
+
 		j.fieldBuf = append(j.fieldBuf, jsonField{})
-		m := &j.fieldBuf[len(j.fieldBuf)-1]
-		if m.key, i, quotes = m.scanField(s, i, quotes); i < 0 || s[i] != ',' && i < len(s)-1 {
+		field := &j.fieldBuf[len(j.fieldBuf)-1]
+		field.key, i, quotes = field.scanField(s, i, quotes)
+		if i < 0 || s[i] != ',' && i < len(s)-1 {
 			return nil, false
 		}
 		if i == len(s)-2 { // trailing comma
@@ -63,6 +68,7 @@ func (j *jsonScanner) fields(s string) ([]jsonField, bool) {
 	if len(s) < 2 || s[0] != '{' || !event.IsJSON(s) {
 		return nil, false
 	}
+
 	all := j.fieldBuf[:0]
 	gjson.Parse(s).ForEach(func(k, v gjson.Result) bool {
 		all = append(all, jsonField{k.Str, fromGJSON(v)})
@@ -94,16 +100,24 @@ func (v *jsonValue) scanField(s string, i int, quotes []quotePos) (string, int, 
 		return "", -1, nil
 	}
 	key := s[i+1 : to]
-	i, quotes = to+2, quotes[2:]
+
+	i = to + 2
+	quotes = quotes[2:]
 	if s[i] == ' ' {
 		i++
 	}
+
 	if len(quotes) >= 2 && quotes[0].offset() == i {
 		to = quotes[1].offset()
-		v.text, v.raw, v.object, v.escaped = s[i+1:to], "", false, quotes[1].escaped()
+		v.text = s[i+1 : to]
+		v.raw = ""
+		v.object = false
+		v.escaped = quotes[1].escaped()
 		return key, to + 1, quotes[2:]
 	}
-	if i, quotes = v.scanNonString(s, i, quotes); i >= len(s) {
+
+	i, quotes = v.scanNonString(s, i, quotes)
+	if i >= len(s) {
 		i = -1
 	}
 	return key, i, quotes

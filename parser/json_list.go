@@ -24,10 +24,12 @@ func isJSONList(head []byte) bool {
 	if endsLineWithBrace && trailingObjectStart().Match(head) {
 		return true
 	}
+
 	text := bytes.TrimLeft(head, " \t\r\n")
 	if len(text) < 2 || text[0] != '{' && text[0] != '[' {
 		return false
 	}
+
 	inner := bytes.TrimLeft(text[1:], " \t\r")
 	line, _, ended := bytes.Cut(text, []byte("\n"))
 	switch {
@@ -44,6 +46,7 @@ func isJSONList(head []byte) bool {
 		if !bytes.Contains(line, []byte(`":[`)) && !bytes.Contains(line, []byte(`": [`)) {
 			return false // the object contains no array
 		}
+
 		var u unwrapper
 		defer u.release()
 		var w unwrappedLine
@@ -98,7 +101,7 @@ func (l *jsonListReader) writeNextValue() error {
 				continue
 			}
 		case '[':
-			_ = l.r.UnreadByte() // it is not possible after Peek
+			_ = l.r.UnreadByte() // UnreadByte would fail after opensArray has called Peek
 			if !l.opensArray() {
 				return l.copyTextLine(l.line)
 			}
@@ -106,6 +109,7 @@ func (l *jsonListReader) writeNextValue() error {
 			l.openArrays++
 			continue
 		}
+
 		from := l.line
 		if err := l.r.UnreadByte(); err != nil {
 			return err
@@ -113,6 +117,7 @@ func (l *jsonListReader) writeNextValue() error {
 		if c != '{' && (c != '"' || l.openArrays == 0) {
 			return l.copyTextLine(from)
 		}
+
 		if err := l.readValue(""); err != nil && !errors.Is(err, io.EOF) || len(l.text) == 0 {
 			return err
 		}
@@ -133,11 +138,13 @@ func (l *jsonListReader) copyTextLine(from int) error {
 	line, err := l.r.ReadBytes('\n')
 	l.line += bytes.Count(line, []byte("\n"))
 	line = bytes.TrimRight(line, "\r\n")
+
 	message, opens := bytes.CutSuffix(line, []byte(": {"))
 	if !opens || err != nil {
 		l.writeRecord(from, line)
 		return err
 	}
+
 	l.writeRecord(from, message)
 	if err := l.readValue("{"); err != nil && !errors.Is(err, io.EOF) {
 		return err
@@ -149,13 +156,15 @@ func (l *jsonListReader) copyTextLine(from int) error {
 // readValue reads the rest of an object or string into l.text. begun is the part that was already consumed.
 func (l *jsonListReader) readValue(begun string) error {
 	l.text = append(l.text[:0], begun...)
-	depth, quoted := len(begun), false
+	depth := len(begun)
+	quoted := false
 	for {
 		c, err := l.r.ReadByte()
 		if err != nil {
 			return err
 		}
 		l.text = append(l.text, c)
+
 		switch {
 		case c == '\n':
 			l.line++
@@ -172,6 +181,7 @@ func (l *jsonListReader) readValue(begun string) error {
 		case c == '}' || c == ']':
 			depth--
 		}
+
 		if depth == 0 && !quoted {
 			return nil
 		}
@@ -198,10 +208,12 @@ func (l *jsonListReader) writeRecords(line int) {
 // writeFlattened outputs v, or each element of the list of records that v contains. Elements are output together with
 // the fields around the list, which may name the node.
 func (l *jsonListReader) writeFlattened(line int, v gjson.Result, context string, depth int) {
-	list, rest := gjson.Result{}, ""
+	var list gjson.Result
+	var rest string
 	if depth < maxDocumentDepth && v.IsObject() && !isRecordOrRecordList(v.Raw, true) {
 		list, rest = findRecordList(v, 0)
 	}
+
 	if !list.Exists() {
 		record := v.Raw
 		if context != "" {
@@ -212,6 +224,7 @@ func (l *jsonListReader) writeFlattened(line int, v gjson.Result, context string
 		l.writeRecord(line, []byte(record))
 		return
 	}
+
 	rest = strings.Trim(rest+","+context, ",")
 	list.ForEach(func(_, element gjson.Result) bool {
 		l.writeFlattened(line, element, rest, depth+1)
@@ -253,6 +266,7 @@ func isRecordOrRecordList(raw string, direct bool) bool {
 		keys, ok := u.scannerAt(0).fields(raw)
 		return ok && isRecord(keys, raw)
 	}
+
 	d := shipperDocument{u: &u, textRank: 1, nameRank: 1}
 	d.visitArray("", raw, 0)
 	return d.record != "" || d.hasRecordList

@@ -34,44 +34,55 @@ func load8[T string | []byte](s T, i int) uint64 {
 // indexQuotes stores in j.quotes the opening and closing quote of every string in s, examining 64 bytes at a time. It
 // returns false for a control character, an invalid escape, an unterminated string or too many strings.
 func (j *jsonScanner) indexQuotes(s string) bool {
-	q, n, escapes := j.quotes[:cap(j.quotes)], 0, quotePos(0)
+	index := j.quotes[:cap(j.quotes)]
+	n := 0                 // quotes found so far
+	escapes := quotePos(0) // 1 if the open string contains an escape
 	j.ascii = true
+
 	for i := 0; i < len(s); {
 		if n > maxQuotes {
 			return false
 		}
-		if n+chunkBytes > len(q) {
-			q = append(q, make([]quotePos, n+chunkBytes)...)
-			q = q[:cap(q)]
+		if n+chunkBytes > len(index) {
+			index = append(index, make([]quotePos, n+chunkBytes)...)
+			index = index[:cap(index)]
 		}
-		from, x := min(i, len(s)-chunkBytes), chunkMasks{}
+
+		// The last chunk overlaps the previous one, whose bytes are masked out with seen.
+		from := min(i, len(s)-chunkBytes)
+		var masks chunkMasks
 		if from < 0 {
-			from, x = 0, scanShortChunk(s)
+			from = 0
+			masks = scanShortChunk(s)
 		} else if quotes, plain := scanSimpleChunk(s[from : from+chunkBytes]); plain {
-			x.quotes = quotes
+			masks.quotes = quotes
 		} else {
-			x = scanChunk(s[from : from+chunkBytes])
+			masks = scanChunk(s[from : from+chunkBytes])
 		}
+
 		seen := uint64(1)<<(i-from) - 1
-		if x.special&^seen != 0 && !j.acceptNonASCIIBytes(s[from:], x.special&^seen) {
+		if masks.special&^seen != 0 && !j.acceptNonASCIIBytes(s[from:], masks.special&^seen) {
 			return false
 		}
 		i = from + chunkBytes
-		quotes, slashes := x.quotes&^seen, x.slashes&^seen
+
+		quotes, slashes := masks.quotes&^seen, masks.slashes&^seen
 		if slashes == 0 {
 			first := n
 			for ; quotes != 0; quotes &= quotes - 1 {
-				q[n] = quotePos(from+bits.TrailingZeros64(quotes)) << 1
+				index[n] = quotePos(from+bits.TrailingZeros64(quotes)) << 1
 				n++
 			}
 			if n > first {
-				q[first] |= escapes
+				index[first] |= escapes
 				escapes = 0
 			}
 			continue
 		}
+
+		// Validate the escapes.
 		begin, escaped := findEscapes(slashes)
-		for odd := escaped &^ (x.quotes | x.slashes); odd != 0; odd &= odd - 1 {
+		for odd := escaped &^ (masks.quotes | masks.slashes); odd != 0; odd &= odd - 1 {
 			if !isEscape(s[from+bits.TrailingZeros64(odd):]) {
 				return false
 			}
@@ -82,23 +93,27 @@ func (j *jsonScanner) indexQuotes(s string) bool {
 			}
 			i++
 		}
+
+		// Store the quotes that are not escaped.
 		for quotes &^= escaped; ; quotes &= quotes - 1 {
 			before := quotes&-quotes - 1 // the bits below the next quote; all bits if there is none
 			if begin&before != 0 {
 				if n&1 == 0 { // a backslash outside a string
 					return false
 				}
-				begin, escapes = begin&^before, 1
+				begin &^= before
+				escapes = 1
 			}
 			if quotes == 0 {
 				break
 			}
-			q[n] = quotePos(from+bits.TrailingZeros64(quotes))<<1 | escapes
+			index[n] = quotePos(from+bits.TrailingZeros64(quotes))<<1 | escapes
 			escapes = 0
 			n++
 		}
 	}
-	j.quotes = q[:n]
+
+	j.quotes = index[:n]
 	return n&1 == 0
 }
 

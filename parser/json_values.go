@@ -34,6 +34,7 @@ func (b *eventBuilder) scanRecord(s string) bool {
 	if len(s) == 2 {
 		return true
 	}
+
 	end := len(s) - 1 // end of the part that is scanned
 	timed := endsWithTime(s)
 	if timed {
@@ -42,12 +43,14 @@ func (b *eventBuilder) scanRecord(s string) bool {
 	if !b.indexQuotes(s[:end]) {
 		return false
 	}
+
 	var v jsonValue
 	quotes := b.quotes
 	for i := 1; ; i++ { // s[i] starts a key
 		if s[i] == ' ' && i > 1 {
 			i++
 		}
+
 		if len(quotes) < 2 || quotes[0].offset() != i || quotes[1].escaped() {
 			return false
 		}
@@ -57,27 +60,38 @@ func (b *eventBuilder) scanRecord(s string) bool {
 			return false
 		}
 		key := s[i+1 : to]
-		if i = to + 2; s[i] == ' ' {
+
+		i = to + 2
+		if s[i] == ' ' {
 			i++
 		}
+
 		if len(quotes) >= 2 && quotes[0].offset() == i {
 			to = quotes[1].offset()
-			v.text, v.raw, v.object = s[i+1:to], "", false
+			v.text = s[i+1 : to]
+			v.raw = ""
+			v.object = false
 			if quotes[1].escaped() {
 				v.text = b.unescape(v.text)
 			}
 			quotes = quotes[2:]
 			i = to + 1
-		} else if i, quotes = v.scanNonString(s[:end+1], i, quotes); i < 0 || i > end {
-			return false
+		} else {
+			i, quotes = v.scanNonString(s[:end+1], i, quotes)
+			if i < 0 || i > end {
+				return false
+			}
 		}
+
 		b.addField(key, &v)
 		if i == end {
 			break
-		} else if s[i] != ',' {
+		}
+		if s[i] != ',' {
 			return false
 		}
 	}
+
 	if timed && b.hasTime {
 		addJSONField(b.ev, "time", &jsonValue{text: s[len(s)-logrusSuffixLen+len(`"time":"`) : len(s)-2]})
 	}
@@ -104,7 +118,8 @@ func endsWithTime(s string) bool {
 // quotes. The offset is -1 if the value needs the slow path.
 func (v *jsonValue) scanNonString(s string, i int, quotes []quotePos) (int, []quotePos) {
 	var end int
-	v.object, v.escaped = false, false
+	v.object = false
+	v.escaped = false
 	switch c := s[min(i, len(s)-1)]; {
 	case isDigit(c):
 		for end = i + 1; isDigit(s[end]); {
@@ -127,12 +142,15 @@ func (v *jsonValue) scanNonString(s string, i int, quotes []quotePos) (int, []qu
 		end = i + 5
 	case strings.HasPrefix(s[i:], "null"):
 		end = i + 4
-		v.text, v.raw = "", s[i:end]
+		v.text = ""
+		v.raw = s[i:end]
 		return end, quotes
 	default:
 		return -1, nil
 	}
-	v.text, v.raw = s[i:end], s[i:end]
+
+	v.text = s[i:end]
+	v.raw = s[i:end]
 	return end, quotes
 }
 
@@ -145,11 +163,13 @@ func scanNested(s string, i int, quotes []quotePos) (int, []quotePos) {
 			if len(quotes) < 2 {
 				return -1, nil
 			}
-			i, quotes = quotes[1].offset(), quotes[2:]
+			i = quotes[1].offset()
+			quotes = quotes[2:]
 		case '{', '[':
 			depth++
 		case '}', ']':
-			if depth--; depth == 0 {
+			depth--
+			if depth == 0 {
 				return i + 1, quotes
 			}
 		}

@@ -11,22 +11,24 @@ import (
 // runtime, the node's shipper, a queue, the store's export.
 const maxLayers = 4
 
-// unwrapNested removes the wrappers inside the payload of w, which u has unwrapped already. It updates w and stores
-// the shape of the final payload in s.
+// unwrapNested removes the wrappers inside the payload of w, which u has unwrapped already. It updates w, and fills
+// in shape for the final payload.
 //
 // A layer is removed only if it leads to a record, or if the same writer's last record had that layer too. Other text,
 // such as the lines of other programs in a journal, is left as it is.
-func (u *unwrapper) unwrapNested(w *unwrappedLine, outer wrapperKind, s *lineShape) {
-	u.classifier.classifyPayload(s, w)
+func (u *unwrapper) unwrapNested(w *unwrappedLine, outer wrapperKind, shape *lineShape) {
+	u.classifier.classifyPayload(shape, w)
 	for ; u.depth+1 < maxLayers; u = u.inner {
-		if s.kind != kindUnknown && !mayBeEnvelope(w.payload, s, false) {
+		if shape.kind != kindUnknown && !mayBeEnvelope(w.payload, shape, false) {
 			break
 		}
+
 		var in unwrappedLine
-		k := u.unwrapInner(w, s, &in)
+		k := u.unwrapInner(w, shape, &in)
 		if k == wrapNone {
 			break
 		}
+
 		// The inner wrapper is closer to the program, so its name and time are better, unless it is a mere prefix.
 		if len(in.stream) > 0 && (k != wrapPrefix || len(w.stream) == 0) {
 			w.stream = in.stream
@@ -38,26 +40,34 @@ func (u *unwrapper) unwrapNested(w *unwrappedLine, outer wrapperKind, s *lineSha
 		if in.at.clock >= event.ClockLocal || w.at.clock == event.ClockNone {
 			w.at = in.at
 		}
-		w.payload, w.partial, w.omitted = in.payload, in.partial, in.omitted
-		w.decoded, w.nested = true, true
+
+		w.payload = in.payload
+		w.partial = in.partial
+		w.omitted = in.omitted
+		w.decoded = true
+		w.nested = true
 		w.bypassFilter = w.bypassFilter || in.bypassFilter || mayBeWarning(in.payload)
-		if outer = k; w.partial {
-			*s = lineShape{}
+
+		outer = k
+		if w.partial {
+			*shape = lineShape{}
 			return
 		}
-		u.classifier.classifyPayload(s, w)
+		u.classifier.classifyPayload(shape, w)
 	}
 }
 
-// unwrapInner removes one wrapper from the payload of w, whose shape is s, and stores the result in the argument in. It
-// returns the kind of wrapper removed, or wrapNone.
-func (u *unwrapper) unwrapInner(w *unwrappedLine, s *lineShape, in *unwrappedLine) wrapperKind {
+// unwrapInner removes one wrapper from the payload of w, which has the given shape, and stores the result in the
+// argument in. It returns the kind of wrapper removed, or wrapNone.
+func (u *unwrapper) unwrapInner(w *unwrappedLine, shape *lineShape, in *unwrappedLine) wrapperKind {
 	if u.inner == nil {
 		u.inner = u.newInnerUnwrapper()
 	}
-	inner, p := u.inner, trimAfterObject(w.payload)
+	inner := u.inner
+	p := trimAfterObject(w.payload)
+
 	switch {
-	case s.kind != kindUnknown:
+	case shape.kind != kindUnknown:
 		if inner.unwrapDocument(p, in) {
 			inner.lastKind = wrapDocument
 			return wrapDocument
@@ -70,10 +80,12 @@ func (u *unwrapper) unwrapInner(w *unwrappedLine, s *lineShape, in *unwrappedLin
 	case bytes.HasPrefix(p, dockerPrefix) && inner.unwrapDocker(p, in):
 		return wrapDocker
 	case inner.lastKind != wrapNone && (inner.lastKind != wrapPrefix || bytes.Equal(inner.ident, w.ident)):
-		if *in = (unwrappedLine{}); wrappers[inner.lastKind].unwrap(inner, p, in) {
+		*in = unwrappedLine{}
+		if wrappers[inner.lastKind].unwrap(inner, p, in) {
 			return inner.lastKind
 		}
 	}
+
 	if u.innermostKind(p) == kindUnknown {
 		return wrapNone
 	}
@@ -94,6 +106,7 @@ func (u *unwrapper) innermostKind(p []byte) lineKind {
 	case s.kind != kindUnknown || len(p) <= minRecordBytes || u.depth+1 >= maxLayers:
 		return kindUnknown
 	}
+
 	probe := u.newProbeUnwrapper()
 	var w unwrappedLine
 	if probe.unwrap(p, &probe.classifier, &w) == wrapNone {
@@ -107,7 +120,9 @@ func (u *unwrapper) newProbeUnwrapper() *unwrapper {
 	if u.probe == nil {
 		u.probe = u.newInnerUnwrapper()
 	}
-	u.probe.lastKind, u.probe.prefixes.patterns, u.probe.envelope.learned = wrapNone, nil, false
+	u.probe.lastKind = wrapNone
+	u.probe.prefixes.patterns = nil
+	u.probe.envelope.learned = false
 	return u.probe
 }
 
@@ -116,17 +131,18 @@ func (u *unwrapper) newInnerUnwrapper() *unwrapper {
 	return &unwrapper{depth: u.depth + 1, classifier: classifier{dateOrder: u.classifier.dateOrder}}
 }
 
-// classifyPayload stores in s the shape of the payload of w, after removing the colors and spaces that a wrapper left
-// in it.
-func (c *classifier) classifyPayload(s *lineShape, w *unwrappedLine) {
+// classifyPayload fills in shape for the payload of w, after removing the colors and spaces that a wrapper left in it.
+func (c *classifier) classifyPayload(shape *lineShape, w *unwrappedLine) {
 	if w.decoded {
 		w.payload = trimAfterObject(stripColors(w.payload))
 	}
-	c.classifyInto(s, w.payload)
-	if s.kind == kindUnknown && len(w.payload) > 0 && w.payload[0] == ' ' {
+
+	c.classifyInto(shape, w.payload)
+	if shape.kind == kindUnknown && len(w.payload) > 0 && w.payload[0] == ' ' {
 		rest := bytes.TrimLeft(w.payload, " ")
 		if trimmed := c.classify(rest); trimmed.kind > kindBlank {
-			w.payload, *s = rest, trimmed
+			w.payload = rest
+			*shape = trimmed
 		}
 	}
 }

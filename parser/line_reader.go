@@ -69,12 +69,15 @@ const maxSpansPerBatch = 8 << 10
 func (l *lineReader) prefill(ctx context.Context) bool {
 	l.buf = getBuffer()
 	for l.prefillErr == nil && l.prefilled < len(l.buf) {
-		var n int
-		if l.prefillErr = ctx.Err(); l.prefillErr == nil {
-			n, l.prefillErr = l.r.Read(l.buf[l.prefilled:])
-			l.onRead(n)
-			l.prefilled += n
+		l.prefillErr = ctx.Err()
+		if l.prefillErr != nil {
+			break
 		}
+
+		var n int
+		n, l.prefillErr = l.r.Read(l.buf[l.prefilled:])
+		l.onRead(n)
+		l.prefilled += n
 	}
 	return l.prefillErr != nil
 }
@@ -84,6 +87,7 @@ func (l *lineReader) run(ctx context.Context) error {
 	if l.buf == nil {
 		l.buf = getBuffer()
 	}
+
 	have := l.prefilled // bytes in buf
 	if have > 0 && bytes.IndexByte(l.buf[:have], '\n') >= 0 {
 		have = l.submitLines(have)
@@ -91,12 +95,14 @@ func (l *lineReader) run(ctx context.Context) error {
 	if l.prefillErr != nil {
 		return l.finish(have, l.prefillErr)
 	}
+
 	for {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
+
 		if have == len(l.buf) && have < l.maxLineBytes+1 {
-			l.buf = append(l.buf, make([]byte, min(have, l.maxLineBytes+1-have))...)
+			l.buf = append(l.buf, make([]byte, min(have, l.maxLineBytes+1-have))...) // grow, up to the line limit
 		} else if have == len(l.buf) {
 			rest, err := l.readLongLine(ctx)
 			have = rest
@@ -105,10 +111,12 @@ func (l *lineReader) run(ctx context.Context) error {
 			}
 			continue
 		}
+
 		n, err := l.r.Read(l.buf[have:])
 		l.onRead(n)
 		fresh := l.buf[have : have+n]
 		have += n
+
 		if bytes.IndexByte(fresh, '\n') >= 0 {
 			have = l.submitLines(have)
 		}
@@ -127,6 +135,7 @@ func (l *lineReader) submitLines(have int) int {
 	if end == 0 {
 		return have
 	}
+
 	rest := l.buf[end:have]
 	l.submit(l.buf[:end], 0, false)
 	if len(l.buf) < len(rest) {
@@ -144,16 +153,19 @@ func (l *lineReader) readLongLine(ctx context.Context) (have int, err error) {
 	case i >= 0: // the limit is below blockSize
 		return l.submitLines(len(l.buf)), nil
 	}
+
 	if l.buf[0] == 0 { // a file that was truncated while open starts with NULs; the line follows them
 		l.droppedNULs = true
 		return max(1, copy(l.buf, trimLeadingNULs(l.buf))), nil // keep one byte to show that a line has started
 	}
+
 	cut := len(l.buf) - l.maxLineBytes
 	spare := make([]byte, 32<<10)
 	for {
 		if err := ctx.Err(); err != nil {
 			return 0, err
 		}
+
 		n, err := l.r.Read(spare)
 		l.onRead(n)
 		i := bytes.IndexByte(spare[:n], '\n')
@@ -162,6 +174,7 @@ func (l *lineReader) readLongLine(ctx context.Context) (have int, err error) {
 		} else {
 			cut += i
 		}
+
 		if i >= 0 || err != nil {
 			l.submit(l.buf[:l.maxLineBytes], cut, i < 0)
 			if i < 0 {
@@ -174,13 +187,15 @@ func (l *lineReader) readLongLine(ctx context.Context) (have int, err error) {
 
 // submitFullBuffer submits a line that exactly fills the buffer, after reading ahead to see whether it is the last.
 func (l *lineReader) submitFullBuffer(ctx context.Context) (have int, err error) {
-	spare, n := make([]byte, 32<<10), 0
+	spare := make([]byte, 32<<10)
+	n := 0
 	for n == 0 && err == nil {
 		if err = ctx.Err(); err == nil {
 			n, err = l.r.Read(spare)
 			l.onRead(n)
 		}
 	}
+
 	l.submit(l.buf, 0, n == 0)
 	return copy(l.buf, spare[:n]), err
 }
@@ -228,9 +243,16 @@ func (l *lineReader) filterAndDeliver(text []byte, cut int, final bool) {
 // resetBlock makes text the content of the current block.
 func (l *lineReader) resetBlock(text []byte, cut int, final bool) {
 	b := &l.current
-	b.text, b.cutBytes, b.droppedNULs, b.final = text, cut, l.droppedNULs, final
+	b.text = text
+	b.cutBytes = cut
+	b.droppedNULs = l.droppedNULs
+	b.final = final
 	l.droppedNULs = false
-	b.scanned, b.splitOffset, b.marks, b.lines = false, 0, b.marks[:0], b.lines[:0]
+
+	b.scanned = false
+	b.splitOffset = 0
+	b.marks = b.marks[:0]
+	b.lines = b.lines[:0]
 }
 
 // filterAndIndex runs the filter over a block and indexes its first lines.
@@ -254,34 +276,44 @@ func (b *block) indexNextLines(l *lineReader, stamps *classifier, marks []event.
 			end, next = pos+i, pos+i+1
 		}
 		raw := b.text[pos:end]
+
 		wanted := l.filter == nil
-		likely := wanted
+		wantedAsRecord := wanted
 		for len(marks) > 0 && marks[0].At < next {
-			if m := &marks[0]; !m.Weak {
-				wanted, likely = true, likely || m.PassesExtraChecks(raw, m.At-pos)
+			if mark := &marks[0]; !mark.Weak {
+				wanted = true
+				wantedAsRecord = wantedAsRecord || mark.PassesExtraChecks(raw, mark.At-pos)
 			}
 			marks = marks[1:]
 		}
-		at, plain := stamps.logrusJSONTime(raw[:min(len(raw), l.maxLineBytes)])
-		if !wanted && l.includeWarnings && !(l.filterMarksWarnings && plain) {
+
+		at, isLogrusJSON := stamps.logrusJSONTime(raw[:min(len(raw), l.maxLineBytes)])
+		if !wanted && l.includeWarnings && !(l.filterMarksWarnings && isLogrusJSON) {
 			wanted = mayBeWarning(raw)
-			likely = wanted
+			wantedAsRecord = wanted
 		}
-		quiet := plain && !wanted && next < len(b.text) && len(raw) <= l.maxLineBytes
-		if quiet && run != nil && run.skippable && at.sec == run.at.sec && at.nsec >= run.at.nsec {
-			run.end, run.next, run.at = end, next, at
+
+		skippable := isLogrusJSON && !wanted && next < len(b.text) && len(raw) <= l.maxLineBytes
+		if skippable && run != nil && run.skippable && at.sec == run.at.sec && at.nsec >= run.at.nsec {
+			run.end = end
+			run.next = next
+			run.at = at
 			run.extraLines++
 		} else {
 			b.lines = append(b.lines, lineSpan{})
 			run = &b.lines[len(b.lines)-1]
-			run.end, run.next, run.first, run.at = end, next, at, at
+			run.end = end
+			run.next = next
+			run.first = at
+			run.at = at
 			run.wanted = wanted
-			run.wantedAsRecord = likely
-			run.logrusJSON = plain
-			run.skippable = quiet
+			run.wantedAsRecord = wantedAsRecord
+			run.logrusJSON = isLogrusJSON
+			run.skippable = skippable
 		}
 		pos = next
 	}
+
 	b.splitOffset = pos
 }
 
@@ -292,12 +324,16 @@ func sortMarks(marks []event.Mark) {
 		if marks[i-1].At <= marks[i].At {
 			continue
 		}
-		m, j := marks[i], i
+
+		m := marks[i]
+		j := i
 		for ; j > 0 && marks[j-1].At > m.At; j-- {
 			marks[j] = marks[j-1]
 		}
 		marks[j] = m
-		if moves += i - j; moves > 8*len(marks) {
+
+		moves += i - j
+		if moves > 8*len(marks) {
 			slices.SortStableFunc(marks, func(x, y event.Mark) int { return cmp.Compare(x.At, y.At) })
 			return
 		}
@@ -318,17 +354,19 @@ func (l *lineReader) deliverBlock(b *block) {
 // the offset after those lines.
 func (l *lineReader) deliverSpans(b *block, marks []event.Mark, pos int) ([]event.Mark, int) {
 	for i := range b.lines {
-		x := &b.lines[i]
-		skippable := x.skippable && !l.isAloneAfterPause(x) && !l.assembler.hasNovel(x.at, b.text[pos:x.end])
-		if skippable && l.assembler.skipRecords(x.first, x.at, x.extraLines+1, b.text[pos:x.end]) {
-			pos = x.next
+		span := &b.lines[i]
+		skippable := span.skippable && !l.isAloneAfterPause(span) &&
+			!l.assembler.hasNovel(span.at, b.text[pos:span.end])
+		if skippable && l.assembler.skipRecords(span.first, span.at, span.extraLines+1, b.text[pos:span.end]) {
+			pos = span.next
 			continue
 		}
-		for ; x.extraLines > 0; x.extraLines-- {
+
+		for ; span.extraLines > 0; span.extraLines-- {
 			end := pos + bytes.IndexByte(b.text[pos:], '\n')
 			one := lineSpan{end: end, next: end + 1, logrusJSON: true}
 			one.at, _ = l.consumerClassifier.logrusJSONTime(b.text[pos:end])
-			if skippable && l.assembler.skipRecords(one.at, x.at, x.extraLines+1, b.text[pos:x.end]) {
+			if skippable && l.assembler.skipRecords(one.at, span.at, span.extraLines+1, b.text[pos:span.end]) {
 				break
 			}
 			if !skippable || !l.assembler.skipRecords(one.at, one.at, 1, b.text[pos:end]) {
@@ -336,39 +374,44 @@ func (l *lineReader) deliverSpans(b *block, marks []event.Mark, pos int) ([]even
 			}
 			pos = one.next
 		}
-		if x.extraLines > 0 {
-			pos = x.next
+		if span.extraLines > 0 {
+			pos = span.next
 			continue
 		}
-		marks = l.deliverLine(b, x, pos, marks)
-		pos = x.next
+
+		marks = l.deliverLine(b, span, pos, marks)
+		pos = span.next
 	}
 	return marks, pos
 }
 
-// isAloneAfterPause reports whether x is a single line that follows a pause. Such a line is never skipped, so asking
+// isAloneAfterPause reports whether span is a single line that follows a pause. Such a line is never skipped, so asking
 // whether it is novel would compute its kind twice.
-func (l *lineReader) isAloneAfterPause(x *lineSpan) bool {
-	return x.extraLines == 0 && !x.at.isSameOrNextSecondAfter(l.assembler.root.clock.last)
+func (l *lineReader) isAloneAfterPause(span *lineSpan) bool {
+	return span.extraLines == 0 && !span.at.isSameOrNextSecondAfter(l.assembler.root.clock.last)
 }
 
 // deliverLine passes one line to the assembler and returns the marks that follow it.
-func (l *lineReader) deliverLine(b *block, x *lineSpan, pos int, marks []event.Mark) []event.Mark {
+func (l *lineReader) deliverLine(b *block, span *lineSpan, pos int, marks []event.Mark) []event.Mark {
 	b.lineMarks = b.lineMarks[:0]
-	for len(marks) > 0 && marks[0].At < x.next {
+	for len(marks) > 0 && marks[0].At < span.next {
 		if id := marks[0].ID; id != event.WarningLevelMarkID && marks[0].At >= pos {
 			b.lineMarks = append(b.lineMarks, id)
 		}
 		marks = marks[1:]
 	}
-	raw, cut := b.text[pos:x.end], b.cutBytes
+
+	raw := b.text[pos:span.end]
+	cut := b.cutBytes
 	if len(raw) > l.maxLineBytes || b.droppedNULs && pos == 0 {
 		// Shorter lines are left to the assembler, since NULs can be data in a journal export.
 		raw = trimLeadingNULs(raw)
 	}
 	if len(raw) > l.maxLineBytes {
-		raw, cut = raw[:l.maxLineBytes], len(raw)-l.maxLineBytes
+		cut = len(raw) - l.maxLineBytes
+		raw = raw[:l.maxLineBytes]
 	}
-	l.assembler.addLine(raw, cut, b.lineMarks, x, b.final && x.next == len(b.text))
+
+	l.assembler.addLine(raw, cut, b.lineMarks, span, b.final && span.next == len(b.text))
 	return marks
 }

@@ -19,8 +19,8 @@ type LiveReader struct {
 	assembler   *recordAssembler
 	lines       lineReader
 	partial     []byte // the unterminated last line, up to one byte over the limit
-	overflow    int    // further bytes of that line that were dropped
-	droppedNULs int    // leading NULs of that line that were dropped
+	overflow    int    // further bytes of the last line that were dropped
+	droppedNULs int    // leading NULs of the last line that were dropped
 	started     bool
 }
 
@@ -46,6 +46,7 @@ func (l *LiveReader) Resume(src diagnosis.Source) {
 	l.started = src.Bytes > 0
 	l.assembler.source = src
 	l.assembler.source.Gaps = slices.Clone(src.Gaps)
+
 	switch src.Format {
 	case "":
 	case formatPfxlogJSON:
@@ -55,16 +56,19 @@ func (l *LiveReader) Resume(src diagnosis.Source) {
 	default:
 		*l.assembler.formatCounts.of(src.Format) = src.Events
 	}
+
 	l.assembler.pieces.restore(src.Streams)
 	l.assembler.switchFile(l.assembler.pieces.file)
 	if k := wrapperNamed(src.Wrapper); k != wrapNone {
 		l.assembler.wrapperCounts[k] = src.Events
 	}
+
 	if !src.Last.IsZero() {
 		first, last := fromTime(src.First.Time), fromTime(src.Last.Time)
 		l.assembler.times = timeRange{first, last}
 		if !l.assembler.convertsTimes() {
-			l.assembler.root.clock.last, l.assembler.resumedAt = last, last
+			l.assembler.root.clock.last = last
+			l.assembler.resumedAt = last
 		}
 	}
 }
@@ -81,7 +85,10 @@ func (l *LiveReader) Write(p []byte) (int, error) {
 		}
 		l.started = true
 	}
+
 	l.assembler.source.Bytes += int64(n)
+
+	// Complete the line that the previous call left unterminated.
 	if len(l.partial) > 0 {
 		i := bytes.IndexByte(p, '\n')
 		if i < 0 {
@@ -92,6 +99,8 @@ func (l *LiveReader) Write(p []byte) (int, error) {
 		p = p[i+1:]
 		l.processPartial(false)
 	}
+
+	// Deliver the whole lines.
 	if i := bytes.LastIndexByte(p, '\n'); i >= 0 {
 		for block := p[:i+1]; len(block) > 0; {
 			end := len(block)
@@ -107,6 +116,7 @@ func (l *LiveReader) Write(p []byte) (int, error) {
 		}
 		p = p[i+1:]
 	}
+
 	l.appendPartial(p)
 	return n, nil
 }
@@ -119,12 +129,15 @@ func (l *LiveReader) appendPartial(p []byte) {
 			l.partial = append(l.partial, p...)
 			return
 		} else if l.overflow == 0 {
-			l.partial, p = append(l.partial, p[:room]...), p[room:]
+			l.partial = append(l.partial, p[:room]...)
+			p = p[room:]
 		}
+
 		if l.partial[0] != 0 {
 			l.overflow += len(p)
 			return
 		}
+
 		had := len(l.partial)
 		// Keep at least one byte, to show that a line has started.
 		l.partial = l.partial[:max(1, copy(l.partial, trimLeadingNULs(l.partial)))]
@@ -140,7 +153,10 @@ func (l *LiveReader) processPartial(last bool) {
 	} else {
 		l.lines.filterAndDeliver(l.partial, 0, last)
 	}
-	l.partial, l.overflow, l.droppedNULs = l.partial[:0], 0, 0
+
+	l.partial = l.partial[:0]
+	l.overflow = 0
+	l.droppedNULs = 0
 	if cap(l.partial) > blockSize {
 		l.partial = nil
 	}

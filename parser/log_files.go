@@ -12,25 +12,31 @@ func looksLikeLog(name string, head []byte) bool {
 	if isHiddenPath(name) || isExcludedName(path.Base(name)) || isSnapshotMetadata(name) || isSystemFile(name) {
 		return false
 	}
+
 	if kind, _ := inspectEvidence(name, head); kind != "" {
 		return true
 	}
+
 	ext := strings.ToLower(path.Ext(name))
 	if ext == ".yaml" || ext == ".yml" || ext == ".pem" || ext == ".crt" || IsOwnOutput(head) {
 		return false
 	}
-	switch m := detectContainer(head); {
-	case m == containerNone:
-	case m == containerZip: // office documents and Java archives are zips too
+
+	switch container := detectContainer(head); {
+	case container == containerNone:
+	case container == containerZip: // office documents and Java archives are zips too
 		return strings.HasSuffix(strings.ToLower(name), ".zip")
 	default:
 		return true
 	}
+
 	base := strings.ToLower(path.Base(name))
 	if isLogName(base) {
 		return true
 	}
-	if head = ToUTF8(head); isBinary(head) {
+
+	head = ToUTF8(head)
+	if isBinary(head) {
 		return false
 	}
 	if !strings.Contains(base, ".") {
@@ -102,9 +108,11 @@ func hasRecordWithin(head []byte, lines int) bool {
 	for n := 0; n < lines && len(head) > 0; n++ {
 		var line []byte
 		line, head, _ = bytes.Cut(head, []byte("\n"))
-		if line = bytes.TrimSpace(line); len(line) == 0 {
+		line = bytes.TrimSpace(line)
+		if len(line) == 0 {
 			continue
 		}
+
 		var w unwrappedLine
 		if s := c.classify(line); s.kind > kindBlank || u.unwrap(line, &c, &w) != wrapNone || startsExportEntry(line) {
 			return true

@@ -11,31 +11,33 @@ var nonBreakingSpace = []byte("\u00a0")
 
 // normalize removes color codes from a line and replaces non-breaking spaces. Either may have hidden a literal from the
 // filter, so it runs the filter again. Once a line has needed this, the fast path is off for the rest of the source.
-func (a *recordAssembler) normalize(p []byte, m *lineInfo) []byte {
-	bare := bareColorCodeLen(p) > 0 // web pages drop the escape character but keep the rest of a color code
-	hasColors := bare || bytes.IndexByte(p, 0x1b) >= 0
+func (a *recordAssembler) normalize(p []byte, info *lineInfo) []byte {
+	hasBareColor := bareColorCodeLen(p) > 0 // web pages drop the escape character but keep the rest of a color code
+	hasColors := hasBareColor || bytes.IndexByte(p, 0x1b) >= 0
 	if !hasColors && !hasNonBreakingSpace(p) {
 		return p
 	}
+
 	a.needsNormalizing = true
 	a.normalized = appendWithoutColors(a.normalized[:0], p)
-	if bare {
+	if hasBareColor {
 		a.normalized = stripBareColors(a.normalized)
 	}
 	if bytes.Contains(a.normalized, nonBreakingSpace) {
 		a.normalized = bytes.ReplaceAll(a.normalized, nonBreakingSpace, []byte(" "))
 	}
-	if a.filter != nil && !m.wanted {
-		m.marks = nil
+
+	if a.filter != nil && !info.wanted {
+		info.marks = nil
 		for _, mark := range a.filter(a.source.Name, a.normalized, nil) {
-			m.wanted = m.wanted || !mark.Weak
+			info.wanted = info.wanted || !mark.Weak
 			if mark.ID != event.WarningLevelMarkID {
-				m.marks = append(m.marks, mark.ID)
+				info.marks = append(info.marks, mark.ID)
 			}
 		}
-		m.wanted = m.wanted || a.includeWarnings && mayBeWarning(a.normalized)
+		info.wanted = info.wanted || a.includeWarnings && mayBeWarning(a.normalized)
 	} else {
-		m.marksComplete = false
+		info.marksComplete = false
 	}
 	return a.normalized
 }
@@ -61,8 +63,11 @@ func appendWithoutColors(out, s []byte) []byte {
 			return append(out, s...)
 		}
 		out = append(out, s[:i]...)
-		if s = s[i:]; len(s) < 2 || s[1] != '[' {
-			out, s = append(out, s[0]), s[1:]
+
+		s = s[i:]
+		if len(s) < 2 || s[1] != '[' {
+			out = append(out, s[0])
+			s = s[1:]
 			continue
 		}
 		for s = s[2:]; len(s) > 0 && (isDigit(s[0]) || s[0] == ';'); {

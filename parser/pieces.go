@@ -62,6 +62,7 @@ func (ps *pieceSet) start(key pieceKey) *piece {
 	if len(ps.all) == maxPieces {
 		return p
 	}
+
 	if ps.hosts[key.host] {
 		p.id += diagnosis.StreamSeparator + strconv.Itoa(len(ps.all))
 	}
@@ -71,8 +72,10 @@ func (ps *pieceSet) start(key pieceKey) *piece {
 
 func (ps *pieceSet) add(p *piece) {
 	if ps.current == nil {
-		ps.current, ps.hosts = map[pieceKey]*piece{}, map[string]bool{}
+		ps.current = map[pieceKey]*piece{}
+		ps.hosts = map[string]bool{}
 	}
+
 	ps.all = append(ps.all, p)
 	ps.current[p.key] = p
 	ps.hosts[p.key.host] = true
@@ -89,10 +92,13 @@ func (ps *pieceSet) cutBefore(st *stream, from, to time.Time) {
 	landing := to.Sub(st.leap.first.time())
 	next.cut.Returns = landing > -time.Second && landing < from.Sub(to)/20 &&
 		from.Sub(st.leap.last.time()) < from.Sub(to)/20
-	next.clock, next.yearAssumed = st.clock, st.yearAssumed
+
+	next.clock = st.clock
+	next.yearAssumed = st.yearAssumed
 	if st.key.host != "" {
 		next.process = st.process
 	}
+
 	next.dump.closed = true
 	st.wasCut = true
 	st.piece = next
@@ -100,9 +106,11 @@ func (ps *pieceSet) cutBefore(st *stream, from, to time.Time) {
 
 // count adds a record to the piece.
 func (p *piece) count(line int, at timestamp, wrapper wrapperKind) {
-	if p.records++; p.records == 1 {
+	p.records++
+	if p.records == 1 {
 		p.firstLine = line
 	}
+
 	p.earlier = p.times
 	if last := p.times.last; at.sec-last.sec > p.leap.last.sec-p.leap.first.sec && last.hasDate() {
 		p.leap = timeRange{last, at}
@@ -121,20 +129,25 @@ func (p *piece) noteUnit(unit string) {
 // noteProcess records the executable that wrote ev. If another one takes over after a silence, a new piece starts with
 // ev, unless the lines have process IDs that tell executables apart.
 func (a *recordAssembler) noteProcess(ev *event.Event, st *stream, process string) {
-	if st.process = cmp.Or(st.process, process); process == "" || process == st.process || st.mixed {
+	st.process = cmp.Or(st.process, process)
+	if process == "" || process == st.process || st.mixed {
 		return
 	}
+
 	tookOver := st.cut != nil && st.cut.To.After(st.cut.From) // a second change means that they share the log
 	if ev.Silence == 0 || tookOver || st.key.host != "" {
 		st.mixed = true
 		return
 	}
-	at, wrapper := st.times.last, st.wrapper
+
+	at := st.times.last
+	wrapper := st.wrapper
 	st.times = st.earlier
 	st.records--
 	a.pieces.cutBefore(st, ev.Time.Add(-ev.Silence), ev.Time)
 	st.count(ev.Line, at, wrapper)
-	st.process, ev.Stream = process, st.id
+	st.process = process
+	ev.Stream = st.id
 }
 
 // parseFileHeader returns the name in a line that tail and head print above each file:
@@ -154,10 +167,12 @@ func (a *recordAssembler) switchFile(name string) {
 		st.noteOpenDump()
 		a.flush(st)
 	}
+
 	clear(a.streams)
 	a.pieces.file = name
 	a.lastStream, a.root = nil, nil
 	a.root = a.streamFor(nil)
+
 	a.unwrapper.lastKind = wrapNone
 	a.inspectUntil = a.source.Lines + inspectFirstLines
 }
@@ -171,19 +186,36 @@ func (ps *pieceSet) summarize() []diagnosis.Stream {
 		if p.records == 0 && p.key.host == "" && p.key.file == "" && strings.TrimSpace(dump.Rest) == "" {
 			continue
 		}
+
 		s := diagnosis.Stream{
-			ID: p.id, Host: p.key.host, File: p.key.file, Process: p.process, Version: p.program.version,
-			Wrapper: wrappers[p.wrapper].name, Records: p.records, Cut: p.cut, Mixed: p.mixed,
-			First: p.times.first.time(), Last: p.times.last.time(), Zoned: p.times.last.clock == event.ClockZoned,
-			YearAssumed: p.yearAssumed, FirstLine: p.firstLine, Fingerprint: p.fingerprint.summary(),
-			UndatedRun: p.undatedRun, LastRun: p.clock.run(), Dump: dump, Units: p.units,
+			ID:          p.id,
+			Host:        p.key.host,
+			File:        p.key.file,
+			Process:     p.process,
+			Version:     p.program.version,
+			Wrapper:     wrappers[p.wrapper].name,
+			Records:     p.records,
+			Cut:         p.cut,
+			Mixed:       p.mixed,
+			First:       p.times.first.time(),
+			Last:        p.times.last.time(),
+			Zoned:       p.times.last.clock == event.ClockZoned,
+			YearAssumed: p.yearAssumed,
+			FirstLine:   p.firstLine,
+			Fingerprint: p.fingerprint.summary(),
+			UndatedRun:  p.undatedRun,
+			LastRun:     p.clock.run(),
+			Dump:        dump,
+			Units:       p.units,
 		}
 		if p.wasCut {
 			s.LastRun = p.earlierRun
 		}
 		if p.program.number > 0 {
-			s.Program, s.Kind = programs[p.program.number-1].Name, programs[p.program.number-1].Kind
+			s.Program = programs[p.program.number-1].Name
+			s.Kind = programs[p.program.number-1].Kind
 		}
+
 		all = append(all, s)
 	}
 	return all
@@ -194,28 +226,39 @@ func (ps *pieceSet) restore(streams []diagnosis.Stream) {
 	programs, _ := loadPrograms()
 	*ps = pieceSet{}
 	ps.start(pieceKey{})
-	for _, s := range streams {
+
+	for _, saved := range streams {
 		p := &piece{
-			id: s.ID, key: pieceKey{file: s.File, host: s.Host}, cut: s.Cut, process: s.Process, mixed: s.Mixed,
-			records: s.Records, yearAssumed: s.YearAssumed, wrapper: wrapperNamed(s.Wrapper),
+			id:          saved.ID,
+			key:         pieceKey{file: saved.File, host: saved.Host},
+			cut:         saved.Cut,
+			process:     saved.Process,
+			mixed:       saved.Mixed,
+			records:     saved.Records,
+			yearAssumed: saved.YearAssumed,
+			wrapper:     wrapperNamed(saved.Wrapper),
 		}
-		if first := ps.current[p.key]; first != nil && s.Host != "" && first.process != s.Process {
-			p.key.process = s.Process
+		if first := ps.current[p.key]; first != nil && saved.Host != "" && first.process != saved.Process {
+			p.key.process = saved.Process
 		}
-		p.program.version = s.Version
-		p.program.number = 1 + slices.IndexFunc(programs, func(x program) bool {
-			return x.Kind == s.Kind && (x.Process == s.Process || s.Mixed)
+
+		p.program.version = saved.Version
+		p.program.number = 1 + slices.IndexFunc(programs, func(candidate program) bool {
+			return candidate.Kind == saved.Kind && (candidate.Process == saved.Process || saved.Mixed)
 		})
-		if !s.First.IsZero() {
-			p.times = timeRange{fromTime(s.First), fromTime(s.Last)}
+
+		if !saved.First.IsZero() {
+			p.times = timeRange{fromTime(saved.First), fromTime(saved.Last)}
 		}
-		if !s.LastRun.Start.IsZero() {
-			p.clock.continueRun(s.LastRun)
+		if !saved.LastRun.Start.IsZero() {
+			p.clock.continueRun(saved.LastRun)
 		}
-		if s.Zoned {
+		if saved.Zoned {
 			p.times.last.clock = event.ClockZoned
 		}
-		if ps.file = s.File; s.ID == "" {
+
+		ps.file = saved.File
+		if saved.ID == "" {
 			*ps.all[0] = *p
 		} else {
 			ps.add(p)

@@ -48,27 +48,31 @@ func (u *unwrapper) unwrapPrefix(line []byte, w *unwrappedLine) bool {
 	if bytes.HasPrefix(line, []byte(`{"`)) { // a record inside a JSON object is not behind a prefix
 		return false
 	}
-	x := &u.prefixes
-	for i, shape := range x.patterns {
-		n := matchPrefix(line, shape)
+
+	prefixes := &u.prefixes
+	for i, pattern := range prefixes.patterns {
+		n := matchPrefix(line, pattern)
 		if n > 0 && u.classifier.isRecognized(line[n:]) {
-			x.moveToFront(i)
-			return x.fillUnwrappedLine(u, line, n, line[n:], w)
+			prefixes.moveToFront(i)
+			return prefixes.fillUnwrappedLine(u, line, n, line[n:], w)
 		}
 	}
-	if n, payload := x.findRecord(&u.classifier, line); n > 0 {
+
+	if n, payload := prefixes.findRecord(&u.classifier, line); n > 0 {
 		if endsInQuote(line[:n]) && u.unwrapQuoted(line, &unwrappedLine{}) {
 			return false // an envelope, which also has text after the record
 		}
-		x.learn(line[:n])
+		prefixes.learn(line[:n])
 		w.decoded = len(payload) > 0 && &payload[0] != &line[n]
-		return x.fillUnwrappedLine(u, line, n, payload, w)
+		return prefixes.fillUnwrappedLine(u, line, n, payload, w)
 	}
+
+	// The line has no record, so cut it where the longest known pattern ends.
 	longest := 0
-	for _, shape := range x.patterns {
-		longest = max(longest, matchPrefix(line, shape))
+	for _, pattern := range prefixes.patterns {
+		longest = max(longest, matchPrefix(line, pattern))
 	}
-	return longest > 0 && x.fillUnwrappedLine(u, line, longest, line[longest:], w)
+	return longest > 0 && prefixes.fillUnwrappedLine(u, line, longest, line[longest:], w)
 }
 
 // endsInQuote reports whether a prefix ends with a quotation mark, ignoring spaces.
@@ -90,6 +94,7 @@ func (l *prefixLearner) findRecord(c *classifier, line []byte) (int, []byte) {
 		default:
 			continue
 		}
+
 		payload := line[i:]
 		if line[i] == '{' {
 			payload = trimClosingSuffix(line[:i], trimAfterObject(l.unquote(payload)))
@@ -97,16 +102,18 @@ func (l *prefixLearner) findRecord(c *classifier, line []byte) (int, []byte) {
 		if len(payload) == 0 {
 			continue
 		}
+
 		inQuotes := bytes.Count(line[:i], []byte(`"`))%2 == 1
 		wasUnescaped := &payload[0] != &line[i]
 		isQuotedObject := line[i-1] == '"' && wasUnescaped // "{\"level\":…}"
 		if inQuotes && !isQuotedObject {
 			continue // inside another program's quoted message
 		}
+
 		tries++
 		switch s := c.classify(payload); s.kind {
 		case kindUnknown:
-			// another collector's JSON wrapper
+			// It may be another collector's JSON wrapper.
 			if bytes.HasPrefix(payload, []byte(`{"`)) && event.IsJSONBytes(bytes.TrimRight(payload, " \t\r")) {
 				return i, payload
 			}
@@ -183,6 +190,7 @@ func (l *prefixLearner) learn(prefix []byte) {
 		case b == '\t':
 			b = ' '
 		}
+
 		n := len(l.pattern)
 		repeats := n > 0 && l.pattern[n-1] == b
 		if repeats && b == 'w' {
@@ -194,12 +202,14 @@ func (l *prefixLearner) learn(prefix []byte) {
 		}
 		l.pattern = append(l.pattern, b)
 	}
+
 	for i, known := range l.patterns {
 		if bytes.Equal(known, l.pattern) {
 			l.moveToFront(i)
 			return
 		}
 	}
+
 	if len(l.patterns) < maxPrefixPatterns {
 		l.patterns = append(l.patterns, nil)
 	}
@@ -209,9 +219,9 @@ func (l *prefixLearner) learn(prefix []byte) {
 }
 
 func (l *prefixLearner) moveToFront(i int) {
-	shape := l.patterns[i]
+	pattern := l.patterns[i]
 	copy(l.patterns[1:], l.patterns[:i])
-	l.patterns[0] = shape
+	l.patterns[0] = pattern
 }
 
 // matchPrefix returns the length of the prefix of line that matches a learned pattern, or 0. If the line ends with the
@@ -219,10 +229,10 @@ func (l *prefixLearner) moveToFront(i int) {
 func matchPrefix(line, pattern []byte) int {
 	i := 0
 	for k, b := range pattern {
-		last := len(bytes.TrimLeft(pattern[k:], " ")) == 0
+		onlySpacesLeft := len(bytes.TrimLeft(pattern[k:], " ")) == 0
 		switch {
 		case i == len(line):
-			if last {
+			if onlySpacesLeft {
 				return i
 			}
 			return 0
@@ -238,7 +248,7 @@ func matchPrefix(line, pattern []byte) int {
 				return 0
 			}
 			i++
-			if last {
+			if onlySpacesLeft {
 				continue // further spaces are the payload's indentation
 			}
 			for i < len(line) && isSpaceOrTab(line[i]) {
@@ -268,7 +278,10 @@ func (l *prefixLearner) fillUnwrappedLine(u *unwrapper, line []byte, n int, payl
 		l.lastParsed = unwrappedLine{}
 		l.parseTimeAndStream(u, l.last, &l.lastParsed)
 	}
-	w.at, w.stream, w.ident = l.lastParsed.at, l.lastParsed.stream, l.lastParsed.ident
+
+	w.at = l.lastParsed.at
+	w.stream = l.lastParsed.stream
+	w.ident = l.lastParsed.ident
 	return true
 }
 
@@ -276,30 +289,37 @@ func (l *prefixLearner) fillUnwrappedLine(u *unwrapper, line []byte, n int, payl
 // shippers use, or else the second-to-last word that can be a name; the last is the process.
 func (l *prefixLearner) parseTimeAndStream(u *unwrapper, line []byte, w *unwrappedLine) {
 	l.names = l.names[:0]
-	labeled, rank := []byte(nil), len(event.ShipperNodeFields)
+	var labeled []byte
+	rank := len(event.ShipperNodeFields)
+
 	prefix := line
 	for len(prefix) > 0 {
 		if at, size, _, _ := u.classifier.parseTimestamp(prefix); size > 0 {
-			if prefix = prefix[size:]; w.at.clock == event.ClockNone {
+			prefix = prefix[size:]
+			if w.at.clock == event.ClockNone {
 				w.at = at
 			}
 			continue
 		}
 		if w.at.clock == event.ClockNone {
 			if at, rest, ok := parseCtime(prefix); ok {
-				w.at, prefix = at, rest
+				w.at = at
+				prefix = rest
 				continue
 			}
 			if at, rest, ok := parseSyslogTime(prefix); ok {
-				w.at, prefix = at, rest
+				w.at = at
+				prefix = rest
 				continue
 			}
 		}
+
 		end := wordOrTimeEnd(prefix)
 		if end == 0 {
 			prefix = prefix[1:]
 			continue
 		}
+
 		word := prefix[:end]
 		prefix = prefix[end:]
 		value, isKey := bytes.CutPrefix(prefix, []byte("="))
@@ -311,7 +331,8 @@ func (l *prefixLearner) parseTimeAndStream(u *unwrapper, line []byte, w *unwrapp
 				end++
 			}
 			if r := l.labelRank(string(word)); r < rank && end > 0 {
-				labeled, rank = value[:end], r
+				labeled = value[:end]
+				rank = r
 			}
 			prefix = value[end:]
 		case isTimeOfDay(word):
@@ -321,6 +342,7 @@ func (l *prefixLearner) parseTimeAndStream(u *unwrapper, line []byte, w *unwrapp
 			l.names = append(l.names, word)
 		}
 	}
+
 	l.nameStream(line, labeled, w)
 }
 
@@ -343,9 +365,12 @@ func (l *prefixLearner) nameStream(line, labeled []byte, w *unwrappedLine) {
 	if len(l.names) > maxPrefixNames || l.serial {
 		l.names = l.names[:0]
 	}
-	l.reportAs, w.ident = wrapPrefix, anonymousIdent
+
+	l.reportAs = wrapPrefix
+	w.ident = anonymousIdent
 	end := bytes.TrimRight(line, " ")
 	l.endsInKey = bytes.IndexAny(end, ":=") == len(end)-1 || bytes.HasSuffix(end, []byte("("))
+
 	if len(l.names) > 0 && bytes.HasPrefix(line, l.names[0]) {
 		switch rest := line[len(l.names[0]):]; {
 		case bytes.HasPrefix(rest, []byte(":")):
@@ -354,13 +379,15 @@ func (l *prefixLearner) nameStream(line, labeled []byte, w *unwrappedLine) {
 			l.reportAs = wrapStern
 		}
 	}
+
 	switch k := len(l.names); {
 	case labeled != nil:
 		w.stream = labeled
 	case k == 1:
 		w.stream = l.names[0]
 	case k > 1:
-		w.stream, w.ident = l.names[k-2], l.names[k-1]
+		w.stream = l.names[k-2]
+		w.ident = l.names[k-1]
 	}
 }
 
@@ -386,6 +413,7 @@ func mayBeHostOrProcessName(word []byte) bool {
 		bytes.Contains(word, []byte(".go:")) {
 		return false
 	}
+
 	if i := bytes.IndexByte(word, ':'); i > 0 {
 		word = word[:i]
 	}
@@ -393,6 +421,7 @@ func mayBeHostOrProcessName(word []byte) bool {
 	if !found {
 		level = word
 	}
+
 	switch strings.ToLower(string(level)) {
 	case "f", "notice", "crit", "alert", "emerg", "stdout", "stderr", "utc", "gmt", "am", "pm", "data", "description":
 		return false

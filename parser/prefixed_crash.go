@@ -19,7 +19,7 @@ const maxCrashHeaderLines = 12
 
 // detectPrefixedCrash buffers an unrecognized line that may belong to a crash dump. At the first goroutine header it
 // learns the prefix and replays the buffered lines. It reports whether it has processed p.
-func (a *recordAssembler) detectPrefixedCrash(p []byte, m *lineInfo) bool {
+func (a *recordAssembler) detectPrefixedCrash(p []byte, info *lineInfo) bool {
 	x := &a.crash
 	if x.replaying { // a line is replayed only once
 		return false
@@ -34,7 +34,7 @@ func (a *recordAssembler) detectPrefixedCrash(p []byte, m *lineInfo) bool {
 		for i := range lines {
 			a.unwrapAndAddLine(lines[i], &metas[i])
 		}
-		a.unwrapAndAddLine(p, m)
+		a.unwrapAndAddLine(p, info)
 		x.replaying = false
 		return true
 	}
@@ -42,7 +42,7 @@ func (a *recordAssembler) detectPrefixedCrash(p []byte, m *lineInfo) bool {
 		x.lines, x.infos = x.lines[:0], x.infos[:0]
 	}
 	if at > 0 || len(x.lines) > 0 {
-		kept := *m
+		kept := *info
 		kept.marks, kept.marksComplete = nil, false
 		x.lines, x.infos = append(x.lines, bytes.Clone(p)), append(x.infos, kept)
 	}

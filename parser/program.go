@@ -96,29 +96,33 @@ func (a *recordAssembler) shouldSampleForProgram(st *stream, line int) bool {
 // setProgram sets ev.Program from the event's source code location, or else from its stream. If learn is set, it also
 // updates the stream's program and version.
 func (a *recordAssembler) setProgram(ev *event.Event, st *stream, learn bool) {
-	list, _ := loadPrograms()
+	programs, _ := loadPrograms()
 	n := a.programNumber(ev)
 	if n > 0 && (learn || ev.Silence > 0) { // these records are parsed whatever the filter wants
-		a.noteProcess(ev, st, list[n-1].Process)
+		a.noteProcess(ev, st, programs[n-1].Process)
 		isFirst := st.program.number == 0
 		takesPrecedence := learn && n < st.program.number
 		if isFirst || takesPrecedence {
 			st.program.number = n
 		}
 	}
+
 	ev.ProgramTentative = false
 	if n == 0 {
 		n = st.program.number
-		ev.ProgramTentative = n == 0 || list[n-1].mayBeEmbedded()
+		ev.ProgramTentative = n == 0 || programs[n-1].mayBeEmbedded()
 	}
-	if ev.Program = ""; n > 0 {
-		ev.Program = list[n-1].Name
+
+	ev.Program = ""
+	if n > 0 {
+		ev.Program = programs[n-1].Name
 	}
+
 	if !learn || ev.Level != event.LevelInfo || n == 0 {
 		return
 	}
-	if list[n-1].version != nil {
-		if found := list[n-1].version.FindStringSubmatch(ev.Msg); found != nil {
+	if programs[n-1].version != nil {
+		if found := programs[n-1].version.FindStringSubmatch(ev.Msg); found != nil {
 			st.program.version = strings.Clone(found[1])
 		}
 	} else if len(ev.Fields) > 3 { // the startup message has both version and revision
@@ -139,8 +143,10 @@ func (a *recordAssembler) programNumber(ev *event.Event) int {
 	if len(ev.Fields) > 0 && ev.Fields[0].Key == "@module" {
 		place = ev.Fields[0].Value
 	}
+
 	if place != string(a.lastPlace) {
-		a.lastPlace, a.lastProgram = append(a.lastPlace[:0], place...), a.lookUpProgram(place)
+		a.lastPlace = append(a.lastPlace[:0], place...)
+		a.lastProgram = a.lookUpProgram(place)
 	}
 	return a.lastProgram
 }
@@ -153,6 +159,7 @@ func (a *recordAssembler) lookUpProgram(place string) int {
 	if n, ok := a.programCache[place]; ok {
 		return n
 	}
+
 	if len(a.programCache) >= maxProgramCacheEntries {
 		clear(a.programCache)
 	}

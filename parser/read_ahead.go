@@ -22,6 +22,7 @@ func (l *lineReader) readAll(ctx context.Context, ahead bool) error {
 	l.current = getBlock()
 	defer putBlock(&l.current)
 	defer func() { putBuffer(l.buf) }()
+
 	if !ahead || l.prefill(ctx) { // an input of one block needs no second goroutine
 		l.onBlock = func() {
 			l.current.filterAndIndex(l, &l.classifier)
@@ -29,7 +30,9 @@ func (l *lineReader) readAll(ctx context.Context, ahead bool) error {
 		}
 		return l.run(ctx)
 	}
-	full, empty := make(chan block, readAheadBlocks), make(chan block, readAheadBlocks)
+
+	full := make(chan block, readAheadBlocks)
+	empty := make(chan block, readAheadBlocks)
 	for range readAheadBlocks - 1 {
 		empty <- getBlock()
 	}
@@ -37,36 +40,44 @@ func (l *lineReader) readAll(ctx context.Context, ahead bool) error {
 		if len(full) > 0 { // the caller is behind, so filter the block here
 			l.current.filterAndIndex(l, &l.classifier)
 		}
-		b := <-empty
-		if b.buf == nil {
-			b.buf = getBuffer()
+		blk := <-empty
+		if blk.buf == nil {
+			blk.buf = getBuffer()
 		}
 		full <- l.current
-		l.buf, l.current = b.buf, b
+		l.buf = blk.buf
+		l.current = blk
 	}
+
 	var err error
 	var reader panics.Group
 	reader.Go(func() {
 		defer close(full)
 		err = l.run(ctx)
 	})
+
 	queue := newEventQueue(l.assembler.emit, l.assembler.reuseBuffers)
 	l.assembler.emit = queue.add
-	defer func() { l.assembler.emit = queue.emit; queue.close() }()
+	defer func() {
+		l.assembler.emit = queue.emit
+		queue.close()
+	}()
+
 	var stamps classifier
-	for b := range full {
-		if !b.scanned {
-			b.filterAndIndex(l, &stamps)
+	for blk := range full {
+		if !blk.scanned {
+			blk.filterAndIndex(l, &stamps)
 		}
-		l.deliverBlock(&b)
+		l.deliverBlock(&blk)
 		queue.flush()
-		empty <- b
+		empty <- blk
 	}
+
 	reader.Wait()
 	for len(empty) > 0 {
-		b := <-empty
-		putBuffer(b.buf)
-		putBlock(&b)
+		blk := <-empty
+		putBuffer(blk.buf)
+		putBlock(&blk)
 	}
 	return err
 }

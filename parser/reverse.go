@@ -27,6 +27,7 @@ func reverseIfNewestFirst(name string, b *bufio.Reader) (io.Reader, int, error) 
 	if !isNewestFirst(head) {
 		return b, 0, nil
 	}
+
 	text, err := io.ReadAll(io.LimitReader(b, maxReversedBytes+1))
 	if err == nil && len(text) > maxReversedBytes {
 		err = fmt.Errorf(
@@ -38,9 +39,10 @@ func reverseIfNewestFirst(name string, b *bufio.Reader) (io.Reader, int, error) 
 	if err != nil {
 		return nil, 0, err
 	}
-	t := &reverseReader{text: bytes.TrimSuffix(text, []byte("\n"))}
-	t.next = t.writeLastRemainingLine
-	return t, bytes.Count(t.text, []byte("\n")) + 1, nil
+
+	reversed := &reverseReader{text: bytes.TrimSuffix(text, []byte("\n"))}
+	reversed.next = reversed.writeLastRemainingLine
+	return reversed, bytes.Count(reversed.text, []byte("\n")) + 1, nil
 }
 
 // writeLastRemainingLine outputs the last remaining line.
@@ -61,20 +63,24 @@ func isNewestFirst(head []byte) bool {
 	var c classifier
 	var u unwrapper
 	defer u.release()
+
 	var last timestamp
 	var elapsed time.Duration // net change since the first line
 	falls, rises := 0, 0
 	for len(head) > 0 {
 		line, rest, whole := bytes.Cut(head, []byte("\n"))
-		if head = rest; !whole && falls > 0 {
+		head = rest
+		if !whole && falls > 0 {
 			break
 		}
 		if len(line) == 0 { // padding that preserves line numbers; see reshapeReader
 			continue
 		}
+
 		at := c.classify(bytes.TrimRight(line, "\r")).at
 		if w := (unwrappedLine{}); at.clock == event.ClockNone && u.unwrap(line, &c, &w) != wrapNone {
-			if at = c.classify(w.payload).at; at.clock == event.ClockNone {
+			at = c.classify(w.payload).at
+			if at.clock == event.ClockNone {
 				at = w.at
 			}
 		}
@@ -82,8 +88,10 @@ func isNewestFirst(head []byte) bool {
 			last = at
 			continue
 		}
+
 		step := at.since(last)
-		switch elapsed += step; {
+		elapsed += step
+		switch {
 		case step < 0:
 			falls++
 		case step > 0:
@@ -94,5 +102,6 @@ func isNewestFirst(head []byte) bool {
 		}
 		last = at
 	}
+
 	return falls > 2 && falls >= fallsPerRise*rises && elapsed < 0
 }

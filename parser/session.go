@@ -16,11 +16,11 @@ import (
 
 // A Command is one run of a program from commands.yaml in a terminal session.
 type Command struct {
-	Name      string // its words without options, which are the same when it is tried again
+	Name      string // the command's words without options, which are the same when it is tried again
 	Line, End int    // the command line, and the last line of its output
-	Answered  bool   // it printed something, or another command follows it
-	Failed    bool   // it printed an error
-	Succeeded bool   // it reported success, or returned without printing anything
+	Answered  bool   // the command printed something, or another command follows it
+	Failed    bool   // the command printed an error
+	Succeeded bool   // the command reported success, or returned without printing anything
 }
 
 // FormatSession is the format of the lines by which commands report success.
@@ -84,8 +84,8 @@ type terminalSession struct {
 	commands []Command
 	kind     *commandKind // of the last command; nil unless its output is understood
 	text     string       // the last command line so far
-	pod      podRef       // that the last command names
-	until    int          // the last line that can be its output
+	pod      podRef       // the pod that the last command names
+	until    int          // the last line that can be the last command's output
 	open     bool         // the command line ends with a backslash
 }
 
@@ -100,9 +100,11 @@ func parseCommandLine(p []byte) (text string, kind *commandKind, prompted bool) 
 		!bytes.Contains(head, []byte("kubectl ")) {
 		return "", nil, false
 	}
+
 	n := len(prompt().Find(head))
 	p = p[n:min(len(p), maxCommandBytes)]
 	text = strings.Replace(string(p[len(commandPrefix().Find(p)):]), ".exe ", " ", 1)
+
 	for _, k := range commandKinds() {
 		if k.command.MatchString(text) {
 			return text, k, n > 0
@@ -112,7 +114,7 @@ func parseCommandLine(p []byte) (text string, kind *commandKind, prompted bool) 
 }
 
 // addCommandLine counts p and reports true if it is a command line, part of one, or a bare prompt.
-func (a *recordAssembler) addCommandLine(p []byte, m *lineInfo) bool {
+func (a *recordAssembler) addCommandLine(p []byte, info *lineInfo) bool {
 	s := &a.session
 	if s.open {
 		s.text = s.text[:min(len(s.text)-1, maxCommandBytes)] + " " + string(p)
@@ -121,21 +123,33 @@ func (a *recordAssembler) addCommandLine(p []byte, m *lineInfo) bool {
 		if !prompted && (kind == nil || sentence().MatchString(text)) {
 			return false
 		}
+
 		a.flush(a.root)
-		a.properties.lines, a.crash, a.unwrapper.described = 0, crashBuffer{replaying: a.crash.replaying}, podRef{}
-		if c := s.current(m.line); c != nil && !c.Answered {
-			c.Answered, c.Succeeded = true, true
+		a.properties.lines = 0
+		a.crash = crashBuffer{replaying: a.crash.replaying}
+		a.unwrapper.described = podRef{}
+		if c := s.current(info.line); c != nil && !c.Answered {
+			c.Answered = true
+			c.Succeeded = true
 		}
-		if s.kind, s.text = nil, text; kind != nil && !kind.Reads && len(s.commands) < maxCommands {
-			s.kind, a.source.Session = kind, true
-			s.commands = append(s.commands, Command{Line: m.line})
+
+		s.kind = nil
+		s.text = text
+		if kind != nil && !kind.Reads && len(s.commands) < maxCommands {
+			s.kind = kind
+			a.source.Session = true
+			s.commands = append(s.commands, Command{Line: info.line})
 		}
 	}
-	s.open, s.until = strings.HasSuffix(s.text, `\`), m.line+maxCommandOutput
-	if c := s.current(m.line); c != nil {
-		c.Name, c.End = s.kind.name(s.text), m.line
+
+	s.open = strings.HasSuffix(s.text, `\`)
+	s.until = info.line + maxCommandOutput
+	if c := s.current(info.line); c != nil {
+		c.Name = s.kind.name(s.text)
+		c.End = info.line
 		s.pod = podOfCommand(s.text)
 	}
+
 	a.source.Continuation++
 	return true
 }
@@ -159,18 +173,22 @@ func (s *terminalSession) label(fields []event.Field, line int) []event.Field {
 // addOutput notes a line that follows a command, and reports whether it says that the command succeeded.
 func (s *terminalSession) addOutput(p []byte, line int) bool {
 	c := s.current(line)
-	if s.open = false; c == nil || len(p) == 0 {
+	s.open = false
+	if c == nil || len(p) == 0 {
 		return false
 	}
-	c.End, c.Answered, c.Failed = line, true, c.Failed || s.kind.isError(p)
+
+	c.End = line
+	c.Answered = true
+	c.Failed = c.Failed || s.kind.isError(p)
 	success := s.kind.success != nil && s.kind.success.Match(p)
 	c.Succeeded = (c.Succeeded || success) && !c.Failed
 	return success
 }
 
 // ends reports whether p is a command's last word, a success or an error, and so no part of the record before it.
-func (s *terminalSession) ends(p []byte, m *lineInfo) bool {
-	return m.success || s.owns(m.line) && s.kind.isError(p)
+func (s *terminalSession) ends(p []byte, info *lineInfo) bool {
+	return info.success || s.owns(info.line) && s.kind.isError(p)
 }
 
 // isError reports whether a line of a command's output says that it failed.
@@ -184,17 +202,19 @@ func (k *commandKind) name(text string) string {
 	if k.Shows || k.Exact {
 		return strings.Join(strings.Fields(text), " ")
 	}
+
 	var words []string
-	value := false
+	isOptionValue := false
 	for word := range strings.FieldsSeq(text) {
 		if strings.IndexByte("|>;&", word[0]) >= 0 {
 			break
 		}
-		if word[0] != '-' && word != `\` && !value {
+		if word[0] != '-' && word != `\` && !isOptionValue {
 			words = append(words, word)
 		}
-		value = word[0] == '-' && !strings.Contains(word, "=") && !slices.Contains(transparentOptions, word)
+		isOptionValue = word[0] == '-' && !strings.Contains(word, "=") && !slices.Contains(transparentOptions, word)
 	}
+
 	name := strings.Join(words, " ")
 	for _, from := range textutil.SortedKeys(k.Same) {
 		name = regexp.MustCompile(from).ReplaceAllString(name, k.Same[from])

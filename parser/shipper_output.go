@@ -23,12 +23,14 @@ func (u *unwrapper) unwrapTAI64N(line []byte, w *unwrappedLine) bool {
 	if _, err := hex.Decode(label[:], line[1:length]); err != nil {
 		return false
 	}
+
 	w.at = timestamp{
 		sec:   int64(binary.BigEndian.Uint32(label[4:])) - leapSeconds,
 		nsec:  int32(binary.BigEndian.Uint32(label[8:]) % 1e9),
 		clock: event.ClockZoned,
 	}
-	w.ident, w.payload = anonymousIdent, line[min(length+1, len(line)):]
+	w.ident = anonymousIdent
+	w.payload = line[min(length+1, len(line)):]
 	return true
 }
 
@@ -45,12 +47,15 @@ func (u *unwrapper) unwrapFluentBit(line []byte, w *unwrappedLine) bool {
 	if len(line) == 0 || line[0] != '[' || !bytes.HasSuffix(line, []byte("}]")) {
 		return false
 	}
+
 	header := fluentBitHeader().FindSubmatch(line)
 	if header == nil || len(header[0]) > len(line)-len("}]") {
 		return false
 	}
+
 	body := line[len(header[0]) : len(line)-len("}]")]
-	keys, fields := fluentBitKey().FindAllSubmatchIndex(body, -1), map[string]string{}
+	keys := fluentBitKey().FindAllSubmatchIndex(body, -1)
+	fields := map[string]string{}
 	for i, key := range keys {
 		value := body[key[1]:]
 		if i+1 < len(keys) {
@@ -65,6 +70,7 @@ func (u *unwrapper) unwrapFluentBit(line []byte, w *unwrappedLine) bool {
 		}
 		fields[string(body[key[2]:key[3]])] = string(value)
 	}
+
 	first := func(names []string) (string, bool) {
 		for _, name := range names {
 			if value, ok := fields[name]; ok {
@@ -75,13 +81,17 @@ func (u *unwrapper) unwrapFluentBit(line []byte, w *unwrappedLine) bool {
 	}
 	if record, ok := first(event.ShipperLineFields); ok && fields["level"] == "" {
 		host, _ := first(event.ShipperNodeFields)
-		w.payload, w.stream = []byte(record), []byte(host)
+		w.payload = []byte(record)
+		w.stream = []byte(host)
 	} else {
 		w.payload, _ = json.Marshal(fields)
 	}
+
 	w.at, _ = parseRelativeSeconds(header[2])
 	w.at.clock = event.ClockZoned
-	w.ident, w.decoded, w.bypassFilter = header[1], true, true
+	w.ident = header[1]
+	w.decoded = true
+	w.bypassFilter = true
 	return true
 }
 
@@ -95,15 +105,18 @@ func hasSerialPrefixes(head []byte) bool {
 	var c classifier
 	var u unwrapper
 	defer u.release()
+
 	seen := map[string]bool{}
 	for line := range bytes.Lines(head) {
 		var w unwrappedLine
-		if line = trimTrailingSpace(bytes.TrimSuffix(line, []byte("\n"))); c.classify(line).kind != kindUnknown {
+		line = trimTrailingSpace(bytes.TrimSuffix(line, []byte("\n")))
+		if c.classify(line).kind != kindUnknown {
 			break
 		}
 		if u.unwrap(line, &c, &w) != wrapPrefix {
 			break
 		}
+
 		if seen[string(w.stream)] || !serialNumber().Match(w.stream) {
 			return false
 		}

@@ -30,7 +30,9 @@ func (d *dumpEnds) addLeadingLine(p []byte, kind lineKind, line int) {
 		d.closed = true
 		return
 	}
-	if d.RestEnd = line; len(d.rest)+len(p) < maxDumpBytes {
+
+	d.RestEnd = line
+	if len(d.rest)+len(p) < maxDumpBytes {
 		d.rest = append(append(d.rest, '\n'), p...)
 	}
 }
@@ -38,13 +40,15 @@ func (d *dumpEnds) addLeadingLine(p []byte, kind lineKind, line int) {
 // noteOpenDump records the dump that st is holding at the end of its file, if any.
 func (st *stream) noteOpenDump() {
 	if st.held && st.kind == kindDump && st.line > st.dump.RestEnd {
-		st.dump.OpenLine, st.dump.Open = st.line, string(st.text)
+		st.dump.OpenLine = st.line
+		st.dump.Open = string(st.text)
 	}
 }
 
 func (d *dumpEnds) summary() diagnosis.DumpEnds {
 	ends := d.DumpEnds
-	if ends.OnlyRest = !d.closed && len(d.rest) > 0; d.hasStack || ends.OnlyRest {
+	ends.OnlyRest = !d.closed && len(d.rest) > 0
+	if d.hasStack || ends.OnlyRest {
 		ends.Rest = string(d.rest)
 	}
 	return ends
@@ -54,7 +58,9 @@ func (d *dumpEnds) summary() diagnosis.DumpEnds {
 func WithDump(e *event.Event, text string) *event.Event {
 	whole := *e
 	whole.Text = text[:min(len(text), maxDumpBytes)]
-	whole.Fields, whole.Marks, whole.Marked = nil, nil, false
+	whole.Fields = nil
+	whole.Marks = nil
+	whole.Marked = false
 	parseDump(&whole)
 	return &whole
 }

@@ -22,7 +22,7 @@ const (
 
 // stream is the parsing state for one host, container or pod within a source.
 type stream struct {
-	*piece                            // the one that is being read
+	*piece                            // the piece that is being read
 	name      string                  // the host, container or pod
 	lastUsed  int                     // number of the stream's most recent line
 	processes map[string]*hostProcess // by name and process ID
@@ -56,33 +56,48 @@ type stream struct {
 }
 
 // hold keeps a record until it is known to be complete.
-func (st *stream) hold(s *lineShape, text, ident []byte, m *lineInfo) {
-	st.held, st.emitted, st.kind, st.format = true, false, s.kind, s.textFormat
+func (st *stream) hold(shape *lineShape, text, ident []byte, info *lineInfo) {
+	st.held = true
+	st.emitted = false
+	st.kind = shape.kind
+	st.format = shape.textFormat
 	st.text = append(st.text[:0], text...)
 	st.ident = append(st.ident[:0], ident...)
-	st.line, st.lines, st.cutBytes, st.wanted = m.line, m.lines, m.cutBytes, m.wanted
-	st.marks, st.marksComplete = append(st.marks[:0], m.marks...), m.marksComplete
+
+	st.line = info.line
+	st.lines = info.lines
+	st.cutBytes = info.cutBytes
+	st.wanted = info.wanted
+	st.marks = append(st.marks[:0], info.marks...)
+	st.marksComplete = info.marksComplete
 	st.lastLineLen = len(text)
-	st.inStacks, st.ended, st.remaining = false, false, maxContinuationBytes
-	if s.kind == kindDump {
-		st.inStacks, st.remaining = isGoroutineHeader(text) || text[0] == '#', max(0, maxDumpBytes-len(text))
-		st.goroutines.addLine(text, m.line)
+
+	st.inStacks = false
+	st.ended = false
+	st.remaining = maxContinuationBytes
+	if shape.kind == kindDump {
+		st.inStacks = isGoroutineHeader(text) || text[0] == '#'
+		st.remaining = max(0, maxDumpBytes-len(text))
+		st.goroutines.addLine(text, info.line)
 	}
 }
 
 // appendLine adds a continuation line to the held record, truncating it at the size limit.
-func (st *stream) appendLine(text []byte, m *lineInfo) {
-	st.lines += m.lines
+func (st *stream) appendLine(text []byte, info *lineInfo) {
+	st.lines += info.lines
 	st.lastLineLen = len(text)
-	st.wanted = st.wanted || m.wanted
-	st.marksComplete = st.marksComplete && m.marksComplete && len(st.marks) < maxMarks
+	st.wanted = st.wanted || info.wanted
+	st.marksComplete = st.marksComplete && info.marksComplete && len(st.marks) < maxMarks
 	if st.marksComplete {
-		st.marks = append(st.marks, m.marks...)
+		st.marks = append(st.marks, info.marks...)
 	}
+
 	if st.kind == kindDump {
 		st.inStacks = st.inStacks || isGoroutineHeader(text)
-		st.goroutines.addLine(text, m.line)
+		st.goroutines.addLine(text, info.line)
 	}
+
+	// Truncate the line if it exceeds the remaining size.
 	if n := min(len(text), max(0, st.remaining-1)); n < len(text) || st.remaining == 0 {
 		st.cutBytes += len(text) - n
 		st.remaining = min(st.remaining, 1)
@@ -91,18 +106,19 @@ func (st *stream) appendLine(text []byte, m *lineInfo) {
 			return
 		}
 	}
-	st.cutBytes += m.cutBytes
+
+	st.cutBytes += info.cutBytes
 	st.remaining -= len(text) + 1
 	st.text = append(append(st.text, '\n'), text...)
 }
 
 // isContinuation reports whether a line continues the held record. A record spans lines only if its text contains
 // newlines, and interleaved output from another program must not become part of it.
-func (st *stream) isContinuation(s *lineShape, p, ident []byte) bool {
+func (st *stream) isContinuation(shape *lineShape, p, ident []byte) bool {
 	if !st.held || !bytes.Equal(ident, st.ident) {
 		return false
 	}
-	switch s.kind {
+	switch shape.kind {
 	case kindUnknown:
 		if st.kind == kindDump {
 			return !st.inStacks || isDumpStackLine(p)
@@ -111,8 +127,8 @@ func (st *stream) isContinuation(s *lineShape, p, ident []byte) bool {
 	case kindBlank:
 		return st.kind == kindDump
 	case kindText: // the header repeats, and the rest looks like a continuation
-		return s.headerLen > 0 && s.textFormat == st.format && bytes.HasPrefix(st.text, p[:s.headerLen]) &&
-			looksLikeContinuation(p[s.headerLen:])
+		return shape.headerLen > 0 && shape.textFormat == st.format && bytes.HasPrefix(st.text, p[:shape.headerLen]) &&
+			looksLikeContinuation(p[shape.headerLen:])
 	case kindDump:
 		return st.kind == kindDump && !startsNewDump(p, st.inStacks)
 	}
@@ -156,9 +172,21 @@ func (st *stream) bufferedBytes() int {
 func (st *stream) fillEvent(ev *event.Event, source string, reuseBuffers bool) {
 	fields := ev.Fields[:0]
 	*ev = event.Event{} // a full literal would be built elsewhere and copied
-	ev.Source, ev.Stream, ev.Line, ev.Lines, ev.Cut = source, st.id, st.line, st.lines, st.cutBytes
-	ev.Time, ev.Clock, ev.Untimed, ev.Silence = st.at.time(), st.at.clock, st.untimed, st.silence
-	ev.Fields, ev.Marks, ev.Marked, ev.Checksum = fields, st.marks, st.marksComplete, st.fingerprint.end.Checksum
+
+	ev.Source = source
+	ev.Stream = st.id
+	ev.Line = st.line
+	ev.Lines = st.lines
+	ev.Cut = st.cutBytes
+	ev.Time = st.at.time()
+	ev.Clock = st.at.clock
+	ev.Untimed = st.untimed
+	ev.Silence = st.silence
+	ev.Fields = fields
+	ev.Marks = st.marks
+	ev.Marked = st.marksComplete
+	ev.Checksum = st.fingerprint.end.Checksum
+
 	if reuseBuffers {
 		ev.Text = unsafeString(st.text)
 	} else {
@@ -177,9 +205,9 @@ func (st *stream) parse(ev *event.Event) {
 }
 
 // followIdentityDump reports whether the next line is part of an identity dump, which lasts until the next record.
-func (st *stream) followIdentityDump(s *lineShape, line []byte) bool {
+func (st *stream) followIdentityDump(shape *lineShape, line []byte) bool {
 	switch {
-	case s.kind > kindBlank: // the next record
+	case shape.kind > kindBlank: // the next record
 		st.inIdentityDump = false
 	case st.held && !st.inIdentityDump:
 		st.inIdentityDump = evidence.StartsDump(line)

@@ -71,6 +71,7 @@ func isQuotedPrintable(head []byte) bool {
 	if soft < 3 || 2*soft <= bytes.Count(head, []byte("\n")) {
 		return false
 	}
+
 	const maxLineBytes = 76
 	for line := range bytes.Lines(head) {
 		if len(bytes.TrimRight(line, "\r\n")) > maxLineBytes {
@@ -83,23 +84,27 @@ func isQuotedPrintable(head []byte) bool {
 // newDecodingReader returns a reader that applies decode to each line of r. If joinSoftBreaks is set, it first joins
 // lines at soft line breaks.
 func newDecodingReader(r io.Reader, decode func([]byte) []byte, joinSoftBreaks bool) io.Reader {
-	x, b := &reshapeReader{}, bufio.NewReaderSize(r, 64<<10)
+	reshaper := &reshapeReader{}
+	lines := bufio.NewReaderSize(r, 64<<10)
 	line := 0
-	x.next = func() error {
+
+	reshaper.next = func() error {
 		var whole []byte
 		from := line
 		for {
-			part, err := b.ReadBytes('\n')
+			part, err := lines.ReadBytes('\n')
 			whole = append(whole, part...)
-			if line++; err == nil && joinSoftBreaks && bytes.HasSuffix(bytes.TrimRight(part, "\r\n"), []byte("=")) &&
-				len(whole) < maxJSONValueBytes {
+			line++
+			isBroken := joinSoftBreaks && bytes.HasSuffix(bytes.TrimRight(part, "\r\n"), []byte("="))
+			if err == nil && isBroken && len(whole) < maxJSONValueBytes {
 				continue
 			}
+
 			if len(whole) > 0 {
-				x.writeRecord(from, bytes.TrimRight(decode(whole), "\r\n"))
+				reshaper.writeRecord(from, bytes.TrimRight(decode(whole), "\r\n"))
 			}
 			return err
 		}
 	}
-	return x
+	return reshaper
 }

@@ -34,15 +34,19 @@ func (u *unwrapper) unwrapSyslog3164(line []byte, w *unwrappedLine) bool {
 	if u.unwrapJournalShort(p, w) || u.unwrapJournalISO(p, w) {
 		return true
 	}
+
 	at, rest, ok := parseSyslogTime(p) // messages from a local socket have no host
 	if !ok {
 		return false
 	}
+
 	colon := bytes.IndexByte(rest[:min(len(rest), 256)], ':')
 	if colon <= 0 || bytes.IndexByte(rest[:colon], ' ') >= 0 {
 		return false
 	}
-	w.at, w.ident = at, rest[:colon]
+
+	w.at = at
+	w.ident = rest[:colon]
 	w.payload = bytes.TrimPrefix(rest[colon+1:], []byte(" "))
 	return true
 }
@@ -53,6 +57,7 @@ func (u *unwrapper) unwrapSyslog5424(line []byte, w *unwrappedLine) bool {
 	if !ok || !bytes.HasPrefix(p, []byte("1 ")) {
 		return false
 	}
+
 	when, p, ok1 := cutWord(p[2:])
 	host, p, ok2 := cutWord(p)
 	start := p
@@ -63,6 +68,7 @@ func (u *unwrapper) unwrapSyslog5424(line []byte, w *unwrappedLine) bool {
 	if !(ok1 && ok2 && ok3 && ok4 && ok5) {
 		return false
 	}
+
 	if at, n, _, z := u.classifier.parseTimestamp(when); n == len(when) && z != zoneNone {
 		w.at = at
 	} else if string(when) != "-" {
@@ -71,11 +77,13 @@ func (u *unwrapper) unwrapSyslog5424(line []byte, w *unwrappedLine) bool {
 	if p, ok = cutStructuredData(p); !ok {
 		return false
 	}
+
 	p = bytes.TrimPrefix(bytes.TrimPrefix(p, []byte(" ")), []byte("\xef\xbb\xbf"))
 	if string(host) != "-" {
 		w.stream = host
 	}
-	w.ident, w.payload = ident, p
+	w.ident = ident
+	w.payload = p
 	return true
 }
 
@@ -88,6 +96,7 @@ func cutStructuredData(p []byte) (rest []byte, ok bool) {
 	if len(p) == 0 || p[0] != '[' {
 		return nil, false
 	}
+
 	quoted := false
 	for i := 0; i < len(p); i++ {
 		switch {
@@ -96,7 +105,8 @@ func cutStructuredData(p []byte) (rest []byte, ok bool) {
 		case p[i] == '"':
 			quoted = !quoted
 		case p[i] == ']' && !quoted:
-			if rest = p[i+1:]; !bytes.HasPrefix(rest, []byte("[")) { // no further element follows
+			rest = p[i+1:]
+			if !bytes.HasPrefix(rest, []byte("[")) { // no further element follows
 				return rest, true
 			}
 		}

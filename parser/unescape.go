@@ -41,6 +41,7 @@ func appendUnescaped[T string | []byte](out []byte, s T) (text []byte, end int) 
 		for ; i < len(s) && s[i] != '\\' && s[i] != '"'; i, n = i+1, n+1 {
 			out[n] = s[i]
 		}
+
 		switch {
 		case i == len(s) || s[i] == '"':
 			return out[:n], i
@@ -81,7 +82,11 @@ var unescapeTable = func() (all [256]byte) {
 	for i := range all {
 		all[i] = byte(i)
 	}
-	all['b'], all['f'], all['n'], all['r'], all['t'] = '\b', '\f', '\n', '\r', '\t'
+	all['b'] = '\b'
+	all['f'] = '\f'
+	all['n'] = '\n'
+	all['r'] = '\r'
+	all['t'] = '\t'
 	return all
 }()
 

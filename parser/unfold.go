@@ -39,6 +39,7 @@ func detectTerminalWidth(head []byte) (width int, first []byte) {
 	if len(lines) < 2*minMidWordBreaks || len(lines[0]) > 0 && startsExportEntry(lines[0]) {
 		return 0, nil
 	}
+
 	lines = lines[:len(lines)-1] // the last line may be truncated
 	for _, l := range lines {
 		width = max(width, countColumns(l))
@@ -46,29 +47,36 @@ func detectTerminalWidth(head []byte) (width int, first []byte) {
 	if width < minTerminalWidth || width > maxTerminalWidth || !isWrappedAt(lines, width, lines[0]) {
 		return 0, nil
 	}
-	// the first line may be a notice, such as "Attaching to ctrl1"
-	if first = typicalLine(lines); !isWrappedAt(lines, width, first) {
+
+	// The first line may be a notice, such as "Attaching to ctrl1".
+	first = typicalLine(lines)
+	if !isWrappedAt(lines, width, first) {
 		return 0, nil
 	}
+
 	return width, first
 }
 
 // isWrappedAt reports whether lines were wrapped at width: nearly all lines of that length continue on the next, many
 // in the middle of a word.
 func isWrappedAt(lines [][]byte, width int, first []byte) bool {
-	full, continued, cut := 0, 0, map[string]bool{}
+	var full, continued int
+	cut := map[string]bool{} // the distinct lines that end in the middle of a word
 	for i, l := range lines[:len(lines)-1] {
 		if countColumns(l) != width {
 			continue
 		}
+
 		full++
 		if next := lines[i+1]; !haveSimilarRecordStart(next, first) {
 			continued++
-			if l = bytes.TrimRight(l, "\r"); len(next) > 0 && isNameByte(next[0]) && isNameByte(l[len(l)-1]) {
+			l = bytes.TrimRight(l, "\r")
+			if len(next) > 0 && isNameByte(next[0]) && isNameByte(l[len(l)-1]) {
 				cut[string(l)] = true
 			}
 		}
 	}
+
 	return len(cut) >= minMidWordBreaks && 3*len(cut) >= full && 8*continued >= 7*full
 }
 
@@ -84,7 +92,8 @@ func typicalLine(lines [][]byte) (first []byte) {
 			}
 		}
 		if alike > best {
-			best, first = alike, l
+			best = alike
+			first = l
 		}
 	}
 	return first
@@ -103,6 +112,7 @@ func haveSimilarRecordStart(a, b []byte) bool {
 	if object := []byte(`{"`); bytes.HasPrefix(a, object) {
 		return bytes.HasPrefix(b, object)
 	}
+
 	named := a[3] == ' ' && b[3] == ' '
 	for i := range prefixLen {
 		x, y := a[i], b[i]
@@ -137,18 +147,22 @@ func (r *unfoldReader) rejoinNextLine() error {
 			ended := line[len(line)-1] == '\n'
 			line = bytes.TrimRight(line, "\r\n")
 			n := countColumns(line)
+
 			if r.atEdge && !haveSimilarRecordStart(line, r.recordStart) && len(r.held) < maxJSONValueBytes {
 				r.held = append(r.held, line...)
 			} else {
 				r.flush()
-				r.held, r.from = append(r.held[:0], line...), r.line
+				r.held = append(r.held[:0], line...)
+				r.from = r.line
 			}
+
 			r.atEdge = n == r.width
 			if ended && n < r.width {
 				r.restoreTrailingSpaces(line, r.width-n)
 			}
 			r.line++
 		}
+
 		if err != nil {
 			r.flush()
 			return err
@@ -166,10 +180,12 @@ func (r *unfoldReader) restoreTrailingSpaces(line []byte, missing int) {
 	if missing >= 3 && !inOpenObject {
 		return // the line ended by itself
 	}
+
 	next, _ := r.r.Peek(len(r.recordStart))
 	if haveSimilarRecordStart(next, r.recordStart) || bytes.HasPrefix(next, []byte("\n")) {
 		return // nothing continues the line
 	}
+
 	r.atEdge = true
 	r.held = append(r.held, bytes.Repeat([]byte(" "), missing)...)
 }
@@ -189,26 +205,28 @@ const minWordWrapLength = 70
 
 // isWordWrapped reports whether p is the rest of the held record, wrapped between two words: p starts in the middle of
 // a sentence, and the previous line was long.
-func (st *stream) isWordWrapped(p, ident []byte, m *lineInfo) bool {
+func (st *stream) isWordWrapped(p, ident []byte, info *lineInfo) bool {
 	isOpenRecord := st.held && !st.ended && st.kind != kindDump
-	isNextLine := st.line+st.lines == m.line
+	isNextLine := st.line+st.lines == info.line
 	if !isOpenRecord || !isNextLine {
 		return false
 	}
 	if len(ident) > 0 || len(p) == 0 { // wrapping neither repeats a collector's prefix nor leaves an empty line
 		return false
 	}
-	if m.boxed {
+	if info.boxed {
 		return true
 	}
+
 	startsMidSentence := p[0] >= 'a' && p[0] <= 'z'
 	return st.lastLineLen >= minWordWrapLength && startsMidSentence && !format.IsStackFrame(unsafeString(p))
 }
 
 // appendWordWrapped appends the rest of a word-wrapped line to the held record, separated by a space.
-func (st *stream) appendWordWrapped(p []byte, m *lineInfo) {
+func (st *stream) appendWordWrapped(p []byte, info *lineInfo) {
 	from := len(st.text)
-	if st.appendLine(p, m); len(st.text) > from {
+	st.appendLine(p, info)
+	if len(st.text) > from {
 		st.text[from] = ' '
 	}
 }

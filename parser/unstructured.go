@@ -23,24 +23,27 @@ const maxGaps = 100
 // addUnstructured counts a line that is not a record, and emits it if it may concern an OpenZiti program. Such lines
 // come from systemd, package scripts, shells and CLIs, or are partial records. They are rare, so they bypass the
 // filter.
-func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTime timestamp, m *lineInfo) {
+func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTime timestamp, info *lineInfo) {
 	a.learnYearFromSystemctl(p)
 	if evidence.IsCLIOutput(p) { // the log is too long for cutCLIOutput, or the output is in a wrapper
 		a.source.Skipped = []diagnosis.SkipReason{evidence.InsideLog}
 	}
+
 	st.wrapper = cmp.Or(st.wrapper, a.wrapper)
 	relevant := a.mentionsKnownProgram(p)
+
 	program := ""
-	if m.clusterEvent {
+	if info.clusterEvent {
 		program = deploymentProgram
-	} else if a.session.owns(m.line) {
+	} else if a.session.owns(info.line) {
 		program = a.session.kind.Program
 	}
+
 	switch {
-	case m.success:
+	case info.success:
 		a.source.Events++
 		a.countFormat(FormatSession)
-	case relevant && wrapperTime.clock != event.ClockNone, a.session.owns(m.line), m.described:
+	case relevant && wrapperTime.clock != event.ClockNone, a.session.owns(info.line), info.described:
 		a.source.Continuation++ // from systemd, a command or Kubernetes
 	default:
 		a.source.Unparsed++
@@ -48,6 +51,7 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 	if relevant {
 		a.recordJournaldSuppression(st, p, wrapperTime)
 	}
+
 	if !a.emitUnstructured {
 		return
 	}
@@ -55,37 +59,43 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 		return
 	}
 	a.unstructuredCount++
+
 	// Events leave in line order. The exception is a crash dump, which systemd's lines about the exit often interrupt.
 	if st.held && !st.emitted && st.kind != kindDump {
 		st.emitted = true
 		a.emitHeld(st)
 	}
+
 	own, n, _, _ := a.classifier.parseTimestamp(p)
 	if n > 0 && n < len(p) && p[n] == ' ' && wrapperTime.clock == event.ClockNone { // docker logs -t
-		wrapperTime, p = own, bytes.TrimLeft(p[n:], " ")
+		wrapperTime = own
+		p = bytes.TrimLeft(p[n:], " ")
 	}
+
 	a.inferYear(st, timestamp{}, wrapperTime)
 	at := st.clock.inRecordZone(wrapperTime)
 	if at.clock == event.ClockNone {
 		at = st.clock.last
 	}
-	if at = a.applyZone(st, at); relevant {
+	at = a.applyZone(st, at)
+	if relevant {
 		st.times.extend(at)
 		a.times.extend(at) // the log goes on after the process has exited
 	}
+
 	text := a.eventText(p)
 	a.ev = event.Event{
 		Source: a.source.Name,
-		Line:   m.line,
-		Lines:  m.lines,
+		Line:   info.line,
+		Lines:  info.lines,
 		Stream: st.id,
 		Time:   at.time(),
 		Clock:  at.clock,
 		Msg:    text,
 		Text:   text,
-		Fields: a.session.label(a.fields[:0], m.line),
-		Marks:  m.marks,
-		Marked: m.marksComplete,
+		Fields: a.session.label(a.fields[:0], info.line),
+		Marks:  info.marks,
+		Marked: info.marksComplete,
 		Loose:  true,
 
 		Untimed:  isBorrowed(at, timestamp{}, wrapperTime),
@@ -145,6 +155,7 @@ func (a *recordAssembler) recordJournaldSuppression(st *stream, p []byte, wrappe
 	if !ok || !found || err != nil || len(a.source.Gaps) >= maxGaps {
 		return
 	}
+
 	from, to := a.applyZone(st, st.clock.last), a.applyZone(st, st.clock.inRecordZone(wrapperTime))
 	a.recordLoss(from.time(), to.time(), fmt.Sprintf(
 		"journald dropped %d lines of %s because of rate limiting (RateLimitBurst in journald.conf)", n, unit))

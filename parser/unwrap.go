@@ -86,7 +86,7 @@ type unwrappedLine struct {
 	bypassFilter bool   // bypass the filter, which cannot see the payload in the raw line
 	decoded      bool   // the payload does not appear verbatim in the raw line
 	clusterEvent bool   // the payload is the message of a Kubernetes event
-	pod          podRef // that a line of kubectl is about
+	pod          podRef // the pod that a line of kubectl is about
 	inContainer  bool   // a journal names the container that wrote the line
 	nested       bool   // more than one wrapper was removed
 }
@@ -132,15 +132,18 @@ func (u *unwrapper) release() {
 // is accepted only around a recognizable payload, unless it was the last one to match.
 func (u *unwrapper) unwrap(line []byte, c *classifier, w *unwrappedLine) wrapperKind {
 	if u.lastKind != wrapNone {
-		if *w = (unwrappedLine{}); wrappers[u.lastKind].unwrap(u, line, w) {
+		*w = (unwrappedLine{})
+		if wrappers[u.lastKind].unwrap(u, line, w) {
 			return u.lastKind
 		}
 	}
+
 	for k := wrapDocker; k <= wrapQuoted; k++ {
 		if k == u.lastKind {
 			continue
 		}
-		if *w = (unwrappedLine{}); !wrappers[k].unwrap(u, line, w) {
+		*w = (unwrappedLine{})
+		if !wrappers[k].unwrap(u, line, w) {
 			continue
 		}
 		if k == wrapCompose || k == wrapTimestamp {
@@ -148,6 +151,7 @@ func (u *unwrapper) unwrap(line []byte, c *classifier, w *unwrappedLine) wrapper
 				continue
 			}
 		}
+
 		u.lastKind = k
 		return k
 	}
@@ -172,7 +176,9 @@ func (u *unwrapper) unwrapTimestamp(line []byte, w *unwrappedLine) bool {
 	if f, _ := format.Detect(unsafeString(line)); f != nil { // the timestamp is part of the record
 		return false
 	}
-	w.at, w.ident, w.payload = at, anonymousIdent, line[min(n+1, len(line)):]
+	w.at = at
+	w.ident = anonymousIdent
+	w.payload = line[min(n+1, len(line)):]
 	return true
 }
 

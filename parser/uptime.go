@@ -15,25 +15,25 @@ import (
 //	(9554)[      112.410]   ERROR …
 
 // followRun keeps the clock of st on the run of the process that wrote a record without a date.
-func (a *recordAssembler) followRun(st *stream, s *lineShape, record []byte) {
+func (a *recordAssembler) followRun(st *stream, shape *lineShape, record []byte) {
 	pid, clock := processID(record), &st.clock
-	stepsBack := s.at.before(clock.cSDK.value)
-	if s.wall.hasDate() || pid != clock.pid || stepsBack { // the piece may end here
+	stepsBack := shape.at.before(clock.cSDK.value)
+	if shape.wall.hasDate() || pid != clock.pid || stepsBack { // the piece may end here
 		st.earlierRun = cmp.Or(clock.run(), st.earlierRun)
 	}
 	mayHaveRestarted := stepsBack && pid < diagnosis.MinDistinctPID // a restarted container gets the same low PID
 	switch {
-	case s.wall.hasDate():
+	case shape.wall.hasDate():
 		clock.pid, clock.inRun = pid, true
 	case st.times.last.clock == event.ClockNone && pid != 0:
-		uptime := s.at.since(timestamp{})
+		uptime := shape.at.since(timestamp{})
 		st.undatedRun = &diagnosis.Run{PID: pid, Uptime: uptime}
 		if start, known := a.calendar.startOf(a.source.Name, st.id); known {
 			clock.continueRun(diagnosis.Run{PID: pid, Uptime: uptime, Start: start})
 		}
 	case pid == clock.pid && clock.inRun && !mayHaveRestarted:
-		clock.cSDK.value = s.at // a step back is no restart
-	case pid != clock.pid || clock.cSDK.value.since(s.at) > 2*time.Second:
+		clock.cSDK.value = shape.at // a step back is no restart
+	case pid != clock.pid || clock.cSDK.value.since(shape.at) > 2*time.Second:
 		clock.inRun = false
 	}
 }

@@ -42,7 +42,7 @@ func JSONWarningLiterals() []string {
 	} {
 		all = append(all, `level":"`+word, `level": "`+word)
 	}
-	// spellings that only zlog accepts
+	// Only zlog accepts these spellings.
 	for _, word := range []string{`err"`, `ERR"`, `Err"`, `err+`, `ERR+`, `Err+`, `\u00`} {
 		all = append(all, `level":"`+word, `level": "`+word)
 	}
@@ -56,6 +56,7 @@ func mayBeWarning(raw []byte) bool {
 	if f, h := format.Detect(unsafeString(raw)); f != nil && h.Level != event.LevelUnknown {
 		return h.Level >= event.LevelWarning
 	}
+
 	hasLevel := false
 	for rest := raw; ; { // find "level" by its rarest letter
 		i := bytes.IndexByte(rest, 'v')
@@ -67,6 +68,7 @@ func mayBeWarning(raw []byte) bool {
 		if !bytes.HasPrefix(word, []byte("level")) {
 			continue
 		}
+
 		value := bytes.TrimLeft(word[len("level"):], `"\`) // quotes are escaped inside JSON
 		if len(value) == 0 || value[0] != ':' && value[0] != '=' {
 			continue
@@ -76,12 +78,14 @@ func mayBeWarning(raw []byte) bool {
 		}
 		hasLevel = true
 	}
+
 	if hasLevel {
 		return false
 	}
 	if hasWarningLetter(raw) {
 		return true
 	}
+
 	for i, at := range multimatch.Candidates(warningMatcher, raw) {
 		if l := &warningLiterals[i]; at >= l.prefixLen && bytes.HasPrefix(raw[at-l.prefixLen:], l.text) {
 			return true

@@ -49,9 +49,11 @@ func detectWrapping(head []byte) *wrapping {
 		}
 		lines = append(lines, line)
 	}
+
 	for i := range lines[:min(len(lines), maxPrefaceLines)] {
 		w := &wrapping{quoted: bytes.HasPrefix(lines[i], []byte(">"))}
-		if w.recordStart = bytes.Clone(w.text(lines[i])); w.startsTimedRecord(lines[i:]) {
+		w.recordStart = bytes.Clone(w.text(lines[i]))
+		if w.startsTimedRecord(lines[i:]) {
 			if w.measure(lines[i:]) {
 				return w
 			}
@@ -79,7 +81,8 @@ func (w *wrapping) startsTimedRecord(lines [][]byte) bool {
 // another line, and nearly always because its first word did not fit.
 func (w *wrapping) measure(lines [][]byte) bool {
 	var breaks [][2][]byte
-	records, inRecord := 0, false
+	records := 0
+	inRecord := false
 	for i, line := range lines {
 		text := w.text(line)
 		switch {
@@ -91,6 +94,7 @@ func (w *wrapping) measure(lines [][]byte) bool {
 		case inRecord:
 			breaks = append(breaks, [2][]byte{lines[i-1], line})
 		}
+
 		if inRecord {
 			w.longest = max(w.longest, countColumns(line))
 			if hasInnerSpace(text) {
@@ -98,21 +102,25 @@ func (w *wrapping) measure(lines [][]byte) bool {
 			}
 		}
 	}
-	forced, atEdge, spaces, betweenWords, sentences := 0, 0, 0, 0, 0
-	shapes := map[string]bool{} // the last words of the lines that were broken
-	for _, b := range breaks {
-		shapes[string(b[0][bytes.LastIndexByte(b[0], ' ')+1:])] = true
-		forced += countIf(w.isFull(b[0], b[1], 1))
-		atEdge += countIf(countColumns(b[0]) > w.longest-maxLostSpaces)
-		betweenWords += countIf(bytes.ContainsAny(b[0][len(b[0])-1:], ")]:,") && isNameByte(w.text(b[1])[0]))
-		sentences += countIf(startsSentence(w.text(b[1])))
-		spaces += countIf(bytes.HasSuffix(b[0], []byte(" ")))
+
+	var forced, atEdge, spaces, betweenWords, sentences int // numbers of breaks
+	shapes := map[string]bool{}                             // the last words of the lines that were broken
+	for _, pair := range breaks {
+		line, next := pair[0], pair[1]
+		shapes[string(line[bytes.LastIndexByte(line, ' ')+1:])] = true
+		forced += countIf(w.isFull(line, next, 1))
+		atEdge += countIf(countColumns(line) > w.longest-maxLostSpaces)
+		betweenWords += countIf(bytes.ContainsAny(line[len(line)-1:], ")]:,") && isNameByte(w.text(next)[0]))
+		sentences += countIf(startsSentence(w.text(next)))
+		spaces += countIf(bytes.HasSuffix(line, []byte(" ")))
 	}
+
 	// Repeats of a message that was broken once all end at one column. A window's width is usually a round number.
 	isRound := (w.longest-len(lines[0])+len(w.recordStart))%4 == 0
 	isCoincidence := betweenWords == len(breaks) || len(shapes) == 1 && !isRound
 	w.atColumn = 8*atEdge >= 7*len(breaks) && !isCoincidence && w.longest <= maxWrapWidth
 	w.keepsSpaces = spaces > 0
+
 	// The longest line is full by definition, so its repeats prove little. The output of a command may follow them.
 	if 2*sentences > len(breaks) || len(shapes) == 1 && len(breaks) < 3 {
 		return false
@@ -164,10 +172,12 @@ func firstWord(text []byte) []byte {
 
 // separator returns what the break between two lines has replaced.
 func (w *wrapping) separator(line, next []byte) string {
-	text, columns := w.text(line), countColumns(line)
+	text := w.text(line)
+	columns := countColumns(line)
 	if w.atColumn {
 		return "   "[:max(0, min(maxLostSpaces, w.longest-columns))]
 	}
+
 	lastWord := text[bytes.LastIndexByte(text, ' ')+1:]
 	room := w.longest - (len(line) - len(text))
 	isCut := columns == w.longest && w.longest <= maxWrapWidth && len(lastWord) >= minCutWord &&
@@ -181,11 +191,14 @@ func (w *wrapping) separator(line, next []byte) string {
 
 // newUnwrapReader returns a reader that rejoins the records of r, and removes their quotes.
 func newUnwrapReader(r io.Reader, w *wrapping) io.Reader {
-	x, b := &reshapeReader{}, bufio.NewReaderSize(r, 64<<10)
+	reshaper := &reshapeReader{}
+	lines := bufio.NewReaderSize(r, 64<<10)
 	var record, previous []byte
-	number, from, inRecord := 0, 0, false
-	x.next = func() error {
-		line, err := b.ReadBytes('\n')
+	var number, from int // the numbers of the current line and of the record's first line
+	inRecord := false
+
+	reshaper.next = func() error {
+		line, err := lines.ReadBytes('\n')
 		if len(line) > 0 {
 			line = bytes.TrimRight(line, "\r\n")
 			text := w.text(line)
@@ -194,18 +207,20 @@ func newUnwrapReader(r io.Reader, w *wrapping) io.Reader {
 				record = append(append(record, w.separator(previous, line)...), text...)
 			} else {
 				if number > 0 {
-					x.writeRecord(from, record)
+					reshaper.writeRecord(from, record)
 				}
-				record, from = append(record[:0], text...), number
+				record = append(record[:0], text...)
+				from = number
 				inRecord = len(text) > 0 && text[0] != '\t' && w.startsRecord(text)
 			}
 			previous = line
 			number++
 		}
+
 		if err != nil && number > 0 {
-			x.writeRecord(from, record)
+			reshaper.writeRecord(from, record)
 		}
 		return err
 	}
-	return x
+	return reshaper
 }

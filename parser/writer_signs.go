@@ -70,22 +70,22 @@ func hasZitiLocation(text string) bool {
 }
 
 // isZitiRecord reports whether an OpenZiti program wrote a record. Unlike a mention, a location in JSON shows that.
-func isZitiRecord(p []byte, s *lineShape) bool {
-	if s.kind != kindJSON && s.kind != kindText {
+func isZitiRecord(p []byte, shape *lineShape) bool {
+	if shape.kind != kindJSON && shape.kind != kindText {
 		return false
 	}
-	return hasZitiFormat(p, s) || s.format == formatSlogJSON && hasZitiLocation(unsafeString(p))
+	return hasZitiFormat(p, shape) || shape.format == formatSlogJSON && hasZitiLocation(unsafeString(p))
 }
 
 // hasZitiFormat reports whether a record is in a format that only OpenZiti writes.
-func hasZitiFormat(p []byte, s *lineShape) bool {
-	switch s.format {
+func hasZitiFormat(p []byte, shape *lineShape) bool {
+	switch shape.format {
 	case format.Pfxlog.Name, format.Client.Name, format.APIError.Name, format.CommandReply.Name:
 		return true
 	case FormatEvents:
-		return len(s.source) > 0 || bytes.HasPrefix(p, zitiEventPrefix)
+		return len(shape.source) > 0 || bytes.HasPrefix(p, zitiEventPrefix)
 	case formatPfxlogJSON: // any JSON with a time has this format, but few have pfxlog's layout of it
-		return s.at.clock == event.ClockLocal && bytes.Contains(p, []byte(`"level":"`))
+		return shape.at.clock == event.ClockLocal && bytes.Contains(p, []byte(`"level":"`))
 	}
 	return false
 }

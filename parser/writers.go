@@ -42,12 +42,12 @@ func (k writerKey) namesCommonProgram() bool {
 type writer struct {
 	writerKey
 	owner        ownership
-	isSupervisor bool // see writers.yaml
-	isCommon     bool // likewise
+	isSupervisor bool // it runs or watches other programs; see writers.yaml
+	isCommon     bool // it is a common program, such as nginx; see writers.yaml
 	isChosen     bool // it is a file that the user named, or that counted when a bundle was made
 	hasRecords   bool // one of its records counted
 
-	// These count the lines before it was known to be OpenZiti's.
+	// These count the lines before the writer was known to be OpenZiti's.
 	ignored, assumed int
 	records          int // among the assumed lines
 	failures         failureCounts
@@ -66,7 +66,7 @@ type writerSet struct {
 	readSign func(*event.Event) event.Sign // from Owners.NewSignReader; nil until it is needed
 	parsed   event.Event                   // see parseLine
 
-	last      *writer // of the last line that named one
+	last      *writer // the writer of the last line that named one
 	lastIdent []byte
 	lastLine  int
 }
@@ -86,13 +86,16 @@ func (ws *writerSet) open(key writerKey, unit string) *writer {
 	if w := ws.all[key]; w != nil {
 		return w
 	}
-	key.place, key.name = strings.Clone(key.place), strings.Clone(key.name)
+
+	key.place = strings.Clone(key.place)
+	key.name = strings.Clone(key.name)
 	w := &writer{writerKey: key}
 	isProcess := key.kind == taggedWriter || key.kind == logcatWriter
 	if len(ws.all) == maxWriters || ws.owners == nil && !isProcess {
 		w.owner = ownedByZiti
 		return w
 	}
+
 	ws.all[key] = w
 	w.isSupervisor = key.kind == taggedWriter && isSupervisorName(key.name)
 	w.isCommon = key.namesCommonProgram()
@@ -100,6 +103,7 @@ func (ws *writerSet) open(key writerKey, unit string) *writer {
 		w.owner = ws.owners.settled[key]
 		w.isCommon = w.isCommon || ws.owners.common[key]
 	}
+
 	isInZitiPod := key.kind == containerWriter && !w.isCommon && isZitiName(key.place)
 	if w.owner == ownedByZiti || isZitiName(key.name) || isZitiName(unit) || isInZitiPod || ws.owners.expects(w) {
 		ws.claim(w, unit)
@@ -114,6 +118,7 @@ func (ws *writerSet) claim(w *writer, unit string) {
 	if w.kind != taggedWriter && w.kind != unitWriter || len(ws.units) == maxUnits {
 		return
 	}
+
 	if unit == "" {
 		unit = w.name + ".service"
 	}
@@ -121,11 +126,11 @@ func (ws *writerSet) claim(w *writer, unit string) {
 }
 
 // ofWrapped returns the writer of a line that had a wrapper of kind k.
-func (ws *writerSet) ofWrapped(w *unwrappedLine, k wrapperKind, s *lineShape, line int) *writer {
+func (ws *writerSet) ofWrapped(w *unwrappedLine, k wrapperKind, shape *lineShape, line int) *writer {
 	if len(ws.lastIdent) == 0 || !bytes.Equal(w.ident, ws.lastIdent) || ws.last.place != string(w.stream) {
 		kind, name := writerOf(w, k)
 		if kind == fileWriter {
-			return ws.ofBare(w.payload, s, line)
+			return ws.ofBare(w.payload, shape, line)
 		}
 		ws.last = ws.open(writerKey{kind, unsafeString(w.stream), unsafeString(name)}, w.unit)
 		ws.lastIdent = append(ws.lastIdent[:0], w.ident...)
@@ -136,17 +141,19 @@ func (ws *writerSet) ofWrapped(w *unwrappedLine, k wrapperKind, s *lineShape, li
 
 // ofBare returns the writer of a line for which no wrapper names one. journalctl and systemctl indent the lines that
 // continue another.
-func (ws *writerSet) ofBare(p []byte, s *lineShape, line int) *writer {
-	if s.textFormat == &format.Logcat {
+func (ws *writerSet) ofBare(p []byte, shape *lineShape, line int) *writer {
+	if shape.textFormat == &format.Logcat {
 		if h, _ := format.CutLogcatHeader(unsafeString(p)); h.Process != "" {
 			return ws.open(writerKey{logcatWriter, ws.file.place + ws.file.name, h.Process}, "")
 		}
 	}
-	if s.kind != kindUnknown || len(p) == 0 {
+	if shape.kind != kindUnknown || len(p) == 0 {
 		return ws.file
 	}
+
 	if unit := unitOfHeading(p); unit != nil {
-		ws.last, ws.lastIdent = ws.open(writerKey{kind: unitWriter, name: string(unit)}, ""), nil
+		ws.last = ws.open(writerKey{kind: unitWriter, name: string(unit)}, "")
+		ws.lastIdent = nil
 	} else if !ws.continuesLast(p, line) {
 		return ws.file
 	}
@@ -174,20 +181,22 @@ func (ws *writerSet) relayedBy(supervisor *writer) *writer {
 
 // isProvenBy reports whether the format or the words of a line show that w is, wraps or embeds an OpenZiti program. If
 // they show a common program instead, it notes that.
-func (w *writer) isProvenBy(p []byte, s *lineShape) bool {
+func (w *writer) isProvenBy(p []byte, shape *lineShape) bool {
 	if w.isSupervisor {
 		return false
 	}
 	if w.kind == logcatWriter { // Android's own processes name the application's package too
 		return isSDKLogcatLine(unsafeString(p))
 	}
-	if w.isCommon && s.kind == kindUnknown { // it may log a command or a URL
+	if w.isCommon && shape.kind == kindUnknown { // it may log a command or a URL
 		return false
 	}
-	if hasZitiFormat(p, s) {
+	if hasZitiFormat(p, shape) {
 		return true
 	}
-	signs, text := loadWriterSigns(), strings.ToLower(unsafeString(p))
+
+	signs := loadWriterSigns()
+	text := strings.ToLower(unsafeString(p))
 	switch {
 	case containsAny(text, signs.Locations):
 		return true
@@ -212,14 +221,14 @@ func (w *writer) hasRoleName() bool {
 }
 
 // assumesZiti reports whether a line counts although nothing has shown its writer to be OpenZiti's yet.
-func (a *recordAssembler) assumesZiti(w *writer, line *unwrappedLine, s *lineShape) bool {
+func (a *recordAssembler) assumesZiti(w *writer, line *unwrappedLine, shape *lineShape) bool {
 	switch {
 	case w.owner == ownedByOther, w.kind == unitWriter, w.kind == logcatWriter:
 		return false
 	case w.kind == fileWriter: // no second reading would take back the lines of a live vault.log
 		return !w.isCommon || !a.writers.isLive || w.hasRoleName()
 	case a.writers.owners == nil:
-		return s.kind != kindUnknown || w.hasRecords || !bytes.HasSuffix(line.ident, []byte("]"))
+		return shape.kind != kindUnknown || w.hasRecords || !bytes.HasSuffix(line.ident, []byte("]"))
 	case w.isSupervisor, w.isCommon:
 		return false
 	case w.kind == containerWriter:
@@ -227,78 +236,82 @@ func (a *recordAssembler) assumesZiti(w *writer, line *unwrappedLine, s *lineSha
 	case a.writers.isLive && len(a.writers.units) > 0 && !w.hasRoleName():
 		return false
 	}
-	return s.kind > kindBlank || line.partial || w.hasRecords
+	return shape.kind > kindBlank || line.partial || w.hasRecords
 }
 
 // ignores reports whether a line of w is another program's and, if so, counts it.
-func (a *recordAssembler) ignores(w *writer, line *unwrappedLine, s *lineShape, m *lineInfo) bool {
-	if w.isSupervisor && isZitiRecord(line.payload, s) {
+func (a *recordAssembler) ignores(w *writer, line *unwrappedLine, shape *lineShape, info *lineInfo) bool {
+	if w.isSupervisor && isZitiRecord(line.payload, shape) {
 		w = a.writers.relayedBy(w)
 	}
+
 	sign := event.NoSign
 	if w.owner != ownedByZiti {
-		sign = a.signOf(w, line, s, m)
+		sign = a.signOf(w, line, shape, info)
 	}
 	if sign == event.ProofOfZiti && w.owner == undecided {
 		a.writers.claim(w, line.unit)
 	}
-	isInWantedRecord := w.record != nil && a.continuesWantedRecord(w, line, s, m)
+	isInWantedRecord := w.record != nil && a.continuesWantedRecord(w, line, shape, info)
 
 	switch {
 	case w.owner == ownedByZiti:
 		if w.kind == unitWriter && bytes.Contains(line.payload, []byte("Active: active (running)")) {
 			a.source.UnitRunning = true
 		}
-	case isInWantedRecord, m.described, a.isAboutZiti(w, line.payload, s):
+	case isInWantedRecord, info.described, a.isAboutZiti(w, line.payload, shape):
 		return false
-	case a.assumesZiti(w, line, s):
-		if w.assumed++; s.kind == kindJSON || s.kind == kindText || a.wrapper == wrapCRI || a.wrapper == wrapDocker {
+	case a.assumesZiti(w, line, shape):
+		w.assumed++
+		if shape.kind == kindJSON || shape.kind == kindText || a.wrapper == wrapCRI || a.wrapper == wrapDocker {
 			w.records++
 		}
 		w.failures.add(sign)
-	case a.isWantedAnyway(line, s, m):
-		w.keepWanted(line, s, m)
+	case a.isWantedAnyway(line, shape, info):
+		w.keepWanted(line, shape, info)
 	default:
-		a.ignore(w, line, s, m)
+		a.ignore(w, line, shape, info)
 		w.noteIgnoredFailure(sign, line.payload)
 		return true
 	}
-	w.hasRecords = w.hasRecords || s.kind > kindBlank
+	w.hasRecords = w.hasRecords || shape.kind > kindBlank
 	return false
 }
 
 // ignore counts a line as another program's.
-func (a *recordAssembler) ignore(w *writer, line *unwrappedLine, s *lineShape, m *lineInfo) {
+func (a *recordAssembler) ignore(w *writer, line *unwrappedLine, shape *lineShape, info *lineInfo) {
 	w.ignored++
 	a.source.Ignored++
 	if !a.writers.isLive {
-		a.source.IgnoredLines.Add(m.line, m.lines)
+		a.source.IgnoredLines.Add(info.line, info.lines)
 	}
-	a.properties.lines = 0 // those are recounted as if they were unparsed
-	a.keepIgnored(w, line, s, m)
+	a.properties.lines = 0 // claimPropertyLines would recount them as if they were unparsed
+	a.keepIgnored(w, line, shape, info)
 }
 
 // signOf returns what a line shows about its writer, who is not known to be OpenZiti's.
-func (a *recordAssembler) signOf(w *writer, line *unwrappedLine, s *lineShape, m *lineInfo) event.Sign {
-	if w.owner == undecided && w.isProvenBy(line.payload, s) {
+func (a *recordAssembler) signOf(w *writer, line *unwrappedLine, shape *lineShape, info *lineInfo) event.Sign {
+	if w.owner == undecided && w.isProvenBy(line.payload, shape) {
 		return event.ProofOfZiti
 	}
+
 	ws := &a.writers
-	if ws.owners == nil || ws.owners.NewSignReader == nil || !w.isUnfamiliar() || !mayMatchRule(line, s, m) {
+	if ws.owners == nil || ws.owners.NewSignReader == nil || !w.isUnfamiliar() || !mayMatchRule(line, shape, info) {
 		return event.NoSign
 	}
+
 	if ws.readSign == nil {
 		ws.readSign = ws.owners.NewSignReader()
 	}
-	return ws.readSign(a.parseLine(line, s))
+	return ws.readSign(a.parseLine(line, shape))
 }
 
 // isAboutZiti reports whether a line is what a supervisor or a script says about an OpenZiti program.
-func (a *recordAssembler) isAboutZiti(w *writer, p []byte, s *lineShape) bool {
+func (a *recordAssembler) isAboutZiti(w *writer, p []byte, shape *lineShape) bool {
 	if w.kind == logcatWriter {
 		return isZitiName(unsafeString(p))
 	}
-	if w.isCommon || w.kind == fileWriter || s.kind == kindJSON || s.kind == kindText {
+	if w.isCommon || w.kind == fileWriter || shape.kind == kindJSON || shape.kind == kindText {
 		return false
 	}
 	if isZitiName(unsafeString(p)) {
@@ -308,46 +321,48 @@ func (a *recordAssembler) isAboutZiti(w *writer, p []byte, s *lineShape) bool {
 }
 
 // isWantedAnyway asks Owners.Wants about a line of another program.
-func (a *recordAssembler) isWantedAnyway(line *unwrappedLine, s *lineShape, m *lineInfo) bool {
+func (a *recordAssembler) isWantedAnyway(line *unwrappedLine, shape *lineShape, info *lineInfo) bool {
 	owners := a.writers.owners
-	if owners == nil || owners.Wants == nil || !mayMatchRule(line, s, m) {
+	if owners == nil || owners.Wants == nil || !mayMatchRule(line, shape, info) {
 		return false
 	}
-	return owners.Wants(a.parseLine(line, s))
+	return owners.Wants(a.parseLine(line, shape))
 }
 
 // mayMatchRule reports whether a line passes or bypasses the filter.
-func mayMatchRule(line *unwrappedLine, s *lineShape, m *lineInfo) bool {
-	if s.kind == kindBlank || len(line.payload) == 0 {
+func mayMatchRule(line *unwrappedLine, shape *lineShape, info *lineInfo) bool {
+	if shape.kind == kindBlank || len(line.payload) == 0 {
 		return false
 	}
-	return m.wanted || line.bypassFilter || s.unfiltered || s.kind == kindUnknown || s.kind == kindDump
+	return info.wanted || line.bypassFilter || shape.unfiltered || shape.kind == kindUnknown || shape.kind == kindDump
 }
 
 // parseLine returns one line as an event without a position or a time. The event is valid until the next call.
-func (a *recordAssembler) parseLine(line *unwrappedLine, s *lineShape) *event.Event {
+func (a *recordAssembler) parseLine(line *unwrappedLine, shape *lineShape) *event.Event {
 	text := unsafeString(line.payload)
 	ev := &a.writers.parsed
 	*ev = event.Event{Text: text, Fields: ev.Fields[:0]}
-	switch s.kind {
+
+	switch shape.kind {
 	case kindJSON:
 		a.json.text = a.json.text[:0]
 		a.json.parseRecord(ev)
 	case kindText:
-		s.textFormat.Parse(ev, text)
+		shape.textFormat.Parse(ev, text)
 	case kindDump:
 		parseDump(ev)
 	default:
-		ev.Msg, ev.Loose = text, true
+		ev.Msg = text
+		ev.Loose = true
 	}
 	return ev
 }
 
 // ignoresBare is ignores for a line without a wrapper.
-func (a *recordAssembler) ignoresBare(p []byte, s *lineShape, m *lineInfo) bool {
-	isRecordOfFile := s.kind != kindUnknown && s.textFormat != &format.Logcat
+func (a *recordAssembler) ignoresBare(p []byte, shape *lineShape, info *lineInfo) bool {
+	isRecordOfFile := shape.kind != kindUnknown && shape.textFormat != &format.Logcat
 	if file := a.writers.file; isRecordOfFile && file.owner == ownedByZiti && file.hasRecords {
 		return false
 	}
-	return a.ignores(a.writers.ofBare(p, s, m.line), &unwrappedLine{payload: p}, s, m)
+	return a.ignores(a.writers.ofBare(p, shape, info.line), &unwrappedLine{payload: p}, shape, info)
 }

@@ -39,6 +39,7 @@ func AndroidPlaceEnd(header, rest string) int {
 func cutClient(line string) (Header, bool) {
 	rest := trimPID(line)
 	h, word, ok := cutBracketedTimeAndLevel(rest)
+
 	ok = ok && (len(rest) < len(line) || isClientLine(word, h.Time, rest[h.End:]))
 	h.End += len(line) - len(rest)
 	return h, ok
@@ -54,6 +55,7 @@ func isClientLine(word, stamp, after string) bool {
 	default:
 		return true
 	}
+
 	isUptime := len(stamp) == len("        0.000")
 	isISOTime := len(stamp) > 10 && stamp[10] == 'T'
 	if isUptime || isISOTime || strings.HasPrefix(after, "\t") {
@@ -89,33 +91,40 @@ func isDotNetClass(s string) bool {
 
 // parseClient parses a line of the form "[time] LEVEL module:file.c:123 func() text". The module is stored in the field
 // @module, as it is for Raft.
-func parseClient(ev *event.Event, s, more string) string {
-	h, _ := cutClient(s)
-	header := s[:h.End]
-	ev.Level, s = h.Level, trimBlanks(s[h.End:])
+func parseClient(ev *event.Event, line, more string) string {
+	h, _ := cutClient(line)
+	header := line[:h.End]
+	ev.Level = h.Level
+	line = trimBlanks(line[h.End:])
+
 	// In 2021, the Windows client added this prefix to lines from the C SDK.
-	if len(s) > len("SDKe: ") && strings.HasPrefix(s, "SDK") && s[4:6] == ": " {
-		s = s[6:]
+	if len(line) > len("SDKe: ") && strings.HasPrefix(line, "SDK") && line[4:6] == ": " {
+		line = line[6:]
 	}
-	if end := AndroidPlaceEnd(header, s); end > 0 {
-		place, _, _ := strings.Cut(s[:androidPlaceWidth], " ")
+
+	if end := AndroidPlaceEnd(header, line); end > 0 {
+		place, _, _ := strings.Cut(line[:androidPlaceWidth], " ")
 		setLocation(ev, place)
-		ev.Msg = s[end:]
+		ev.Msg = line[end:]
 		return more
 	}
-	place, rest := cutWord(s)
+
+	place, rest := cutWord(line)
 	rest = strings.TrimLeft(rest, " ")
 	place, short := strings.CutSuffix(place, ":")
 	if !IsSourceLocation(place) {
-		parseNLog(ev, s)
+		parseNLog(ev, line)
 		return more
 	}
+
 	ev.Msg = rest
 	setLocation(ev, place)
 	name, text := cutWord(rest)
 	if open := strings.IndexByte(name, '('); !short && open >= 0 && strings.HasSuffix(name, ")") {
-		ev.Func, ev.Msg = name[:open], text
+		ev.Func = name[:open]
+		ev.Msg = text
 	}
+
 	if ev.Msg == "" && more != "" { // the message was wrapped onto indented lines
 		ev.Msg = strings.Join(strings.Fields(more), " ")
 		return ""
@@ -145,13 +154,16 @@ func parseNLog(ev *event.Event, s string) {
 	if class, _, ok := strings.Cut(s, "    "); ok && isDotNetClass(class) { // tabs became spaces when pasted
 		s = strings.ReplaceAll(s, "    ", "\t")
 	}
+
 	class, text, ok := strings.Cut(s, "\t")
 	if !ok {
 		ev.Msg = s
 		return
 	}
+
 	text, exception, _ := strings.Cut(text, "\t")
-	ev.Func, ev.Msg = class, text
+	ev.Func = class
+	ev.Msg = text
 	if exception != "" {
 		ev.Add("error", exception)
 	}

@@ -17,7 +17,9 @@ var CommandReply = Format{
 	CutHeader:      cutCommandReply,
 	WarningMarkers: []string{`{"Success":f`, `{"Success": f`, `{ "Success":`},
 	ParseLine: func(ev *event.Event, line, more string) string {
-		ev.Level, ev.File, ev.Msg = event.LevelError, "ziti-edge-tunnel", gjson.Get(line, "Error").String()
+		ev.Level = event.LevelError
+		ev.File = "ziti-edge-tunnel"
+		ev.Msg = gjson.Get(line, "Error").String()
 		ev.Add("Success", "false")
 		return more
 	},

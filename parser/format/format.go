@@ -102,7 +102,8 @@ func (h Header) hasValidTime() bool { return h.Time == "" || isNumeric(h.Time, "
 // Parse fills in ev from a raw record, which may span several lines.
 func (f *Format) Parse(ev *event.Event, text string) {
 	line, more, _ := strings.Cut(text, "\n")
-	if more = f.ParseLine(ev, strings.TrimRight(line, "\r"), more); more != "" {
+	more = f.ParseLine(ev, strings.TrimRight(line, "\r"), more)
+	if more != "" {
 		ev.Msg += "\n" + more
 	}
 	if !utf8.ValidString(ev.Msg) {

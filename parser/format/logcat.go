@@ -51,14 +51,16 @@ func CutLogcatHeader(line string) (h LogcatHeader, ok bool) {
 	if !isNumeric(date, "-") || !isNumeric(clock, ":.") || strings.Count(clock, ":") != 2 {
 		return h, false
 	}
+
 	h.Time = line[:len(date)+1+len(clock)]
 	if strings.HasPrefix(rest, "+") || strings.HasPrefix(rest, "-") {
 		var zone string
 		zone, rest, _ = strings.Cut(rest, " ")
 		h.Time = line[:len(h.Time)+1+len(zone)]
 	}
+
 	text := ""
-	if len(rest) > 2 && rest[1] == '/' {
+	if len(rest) > 2 && rest[1] == '/' { // -v time
 		var head string
 		head, text, ok = strings.Cut(rest[2:], "):")
 		open := strings.LastIndexByte(head, '(')
@@ -66,15 +68,18 @@ func CutLogcatHeader(line string) (h LogcatHeader, ok bool) {
 			return h, false
 		}
 		h.Level, ok = parseLogcatLevel(rest[:1])
-		h.Tag, h.Process, text = head[:open], head[open+1:], strings.TrimPrefix(text, " ")
+		h.Tag = head[:open]
+		h.Process = head[open+1:]
+		text = strings.TrimPrefix(text, " ")
 		h.Process = strings.TrimLeft(h.Process[strings.IndexByte(h.Process, ':')+1:], " ")
-	} else {
+	} else { // -v threadtime
 		var thread, word string
 		for range 4 { // optional user, process ID, thread ID, level
 			h.Process, thread = thread, word
 			word, rest, _ = strings.Cut(strings.TrimLeft(rest, " "), " ")
 			h.Level, ok = parseLogcatLevel(word)
-			if ok = ok && isNumeric(h.Process, "") && isNumeric(thread, ""); ok {
+			ok = ok && isNumeric(h.Process, "") && isNumeric(thread, "")
+			if ok {
 				break
 			}
 		}
@@ -85,7 +90,9 @@ func CutLogcatHeader(line string) (h LogcatHeader, ok bool) {
 			h.Tag, ok = strings.CutSuffix(rest, ":")
 		}
 	}
-	h.Tag, h.End = strings.TrimRight(h.Tag, " "), len(line)-len(text)
+
+	h.Tag = strings.TrimRight(h.Tag, " ")
+	h.End = len(line) - len(text)
 	return h, ok && !strings.HasPrefix(text, `{"`) // embedded JSON is parsed as a separate record
 }
 
@@ -103,15 +110,19 @@ func parseLogcatLevel(s string) (event.Level, bool) {
 // parseLogcat parses a Logcat record and strips the repeated header from its continuation lines.
 func parseLogcat(ev *event.Event, s, more string) string {
 	h, _ := CutLogcatHeader(s)
-	ev.Level, ev.Msg = h.Level, s[h.End:]
+	ev.Level = h.Level
+	ev.Msg = s[h.End:]
+
 	if inner, ok := cutClient(ev.Msg); ok && inner.hasValidTime() {
 		return parseClient(ev, ev.Msg, "")
 	}
+
 	if place, function, _ := strings.Cut(h.Tag, " "); IsSourceLocation(place) {
 		setLocation(ev, place)
 		ev.Func, _, _ = strings.Cut(function, "(")
 	} else if h.Tag != "" {
 		ev.Add("@module", h.Tag)
 	}
+
 	return strings.TrimPrefix(strings.ReplaceAll("\n"+more, "\n"+s[:h.End], "\n"), "\n")
 }

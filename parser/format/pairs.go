@@ -37,9 +37,11 @@ func cutPair(s string) (key, value, rest string, ok bool) {
 			return "", "", "", false
 		}
 	}
+
 	if key == "" {
 		return "", "", "", false
 	}
+
 	if strings.HasPrefix(s, `"`) {
 		if q, err := strconv.QuotedPrefix(s); err == nil {
 			return key, unquote(q), s[len(q):], true
@@ -62,15 +64,16 @@ func unquote(q string) string {
 func isKey(s string) bool {
 	words := 0
 	for w := range strings.SplitSeq(s, " ") {
-		if words++; words > 3 || !IsIdentifierLike(w) {
+		words++
+		if words > 3 || !IsIdentifierLike(w) {
 			return false
 		}
 	}
 	return true
 }
 
-// IsIdentifierLike reports whether s is not empty and consists only of ASCII letters, digits and the characters - _ . @
-// /.
+// IsIdentifierLike reports whether s is not empty and consists only of ASCII letters, digits and the characters in
+// "-_.@/".
 func IsIdentifierLike(s string) bool {
 	for i := range len(s) {
 		c := s[i]

@@ -43,10 +43,12 @@ func cutLevelWithoutTime(line string) (h Header, word string, ok bool) {
 	if end < len("INFO") || padding > maxPadding {
 		return Header{}, "", false
 	}
+
 	word = rest[:end]
 	if h.Level, ok = parseLevelWord(word); !ok {
 		return Header{}, "", false
 	}
+
 	h.End = padding + end
 	return h, word, beginsWithLocation(strings.TrimLeft(rest[end:], " \t"))
 }
@@ -57,6 +59,7 @@ func beginsWithLocation(s string) bool {
 	if end < 0 {
 		return false
 	}
+
 	name, colon := strings.CutSuffix(s[:end], ":")
 	if IsSourceLocation(name) {
 		return isSourceFile(name[:strings.LastIndexByte(name, ':')])
@@ -64,6 +67,7 @@ func beginsWithLocation(s string) bool {
 	if isDotNetClass(name) {
 		return true
 	}
+
 	// pfxlog follows the function with a colon, a [context] or |channels|.
 	rest := s[end:]
 	endsLikeFunction := colon || strings.HasPrefix(rest, " [") || strings.HasPrefix(rest, " |")
@@ -84,10 +88,12 @@ func cutBracketedTimeAndLevel(line string) (h Header, word string, ok bool) {
 	if !strings.HasPrefix(line, "[") {
 		return cutLevelWithoutTime(line)
 	}
+
 	end := strings.IndexByte(line[:min(len(line), 48)], ']')
 	if end < 2 {
 		return h, "", false
 	}
+
 	from := end + 1
 	for from < len(line) && line[from] == ' ' {
 		from++
@@ -99,7 +105,9 @@ func cutBracketedTimeAndLevel(line string) (h Header, word string, ok bool) {
 	if h.End == len(line) || line[h.End] != ' ' && line[h.End] != '\t' {
 		return Header{}, "", false
 	}
-	h.Time, word = line[1:end], line[from:h.End]
+
+	h.Time = line[1:end]
+	word = line[from:h.End]
 	h.Level, ok = parseLevelWord(word)
 	return h, word, ok && (strings.IndexByte(h.Time, '.') > 0 || strings.IndexByte(h.Time, ':') > 0)
 }
@@ -132,35 +140,43 @@ func parseLevelWord(word string) (event.Level, bool) {
 func parsePfxlog(ev *event.Event, s, more string) string {
 	parsePfxlogLine(ev, s)
 	if more != "" && strings.HasPrefix(ev.Msg, "{") { // a field value contains a newline
-		ev.Func, ev.Fields = "", ev.Fields[:0]
+		ev.Func = ""
+		ev.Fields = ev.Fields[:0]
 		parsePfxlogLine(ev, s+"\n"+more)
 		return ""
 	}
 	return more
 }
 
-func parsePfxlogLine(ev *event.Event, s string) {
-	h, _, _ := cutBracketedTimeAndLevel(s)
-	ev.Level, s = h.Level, strings.TrimPrefix(s[h.End:], " ")
-	full := s
-	if i := strings.IndexAny(s, " :"); i >= 0 {
-		ev.Func, s = s[:i], s[i:]
+func parsePfxlogLine(ev *event.Event, line string) {
+	h, _, _ := cutBracketedTimeAndLevel(line)
+	ev.Level = h.Level
+	line = strings.TrimPrefix(line[h.End:], " ")
+
+	full := line
+	if i := strings.IndexAny(line, " :"); i >= 0 {
+		ev.Func, line = line[:i], line[i:]
 	}
-	if rest, ok := strings.CutPrefix(s, " |"); ok {
+
+	if rest, ok := strings.CutPrefix(line, " |"); ok {
 		if channels, after, ok := strings.Cut(rest, "|"); ok {
 			ev.Add("_channels", channels)
-			s = after
+			line = after
 		}
 	}
-	if rest, ok := strings.CutPrefix(s, " ["); ok {
+
+	if rest, ok := strings.CutPrefix(line, " ["); ok {
 		if context, after, ok := strings.Cut(rest, "]: "); ok {
 			ev.Add("_context", context)
-			s = ": " + after
+			line = ": " + after
 		}
 	}
-	msg, ok := strings.CutPrefix(s, ":")
+
+	msg, ok := strings.CutPrefix(line, ":")
 	if !ok {
-		ev.Func, ev.Fields, ev.Msg = "", ev.Fields[:0], full
+		ev.Func = ""
+		ev.Fields = ev.Fields[:0]
+		ev.Msg = full
 		return
 	}
 	ev.Msg = parseBracketedFields(ev, strings.TrimPrefix(msg, " "))
@@ -173,6 +189,7 @@ func hasUnclosedFields(text string) bool {
 	if !ok || strings.IndexByte(fields, '=') < 0 {
 		return false
 	}
+
 	var ev event.Event
 	fields = text[len(text)-len(fields)-1:]
 	return parseBracketedFields(&ev, fields) == fields && len(ev.Fields) == 0
@@ -185,12 +202,14 @@ func parseBracketedFields(ev *event.Event, s string) string {
 	if !strings.HasPrefix(s, "{") {
 		return s
 	}
+
 	before := len(ev.Fields)
 	for rest := s[1:]; ; {
 		key, after, ok := strings.Cut(rest, "=[")
 		if !ok || key == "" || len(key) > 128 || strings.ContainsAny(key, "[]{}=") {
 			break
 		}
+
 		end := valueEnd(after, true)
 		if end < 0 {
 			end = valueEnd(after, false)
@@ -198,6 +217,7 @@ func parseBracketedFields(ev *event.Event, s string) string {
 		if end < 0 {
 			break
 		}
+
 		ev.Add(key, after[:end])
 		rest = after[end+1:]
 		if strings.HasPrefix(rest, "}") {
@@ -205,6 +225,7 @@ func parseBracketedFields(ev *event.Event, s string) string {
 		}
 		rest = rest[1:]
 	}
+
 	ev.Fields = ev.Fields[:before]
 	return s
 }
@@ -223,6 +244,7 @@ func valueEnd(s string, balanced bool) int {
 				depth--
 				continue
 			}
+
 			next := s[i+1:]
 			if next == "}" || strings.HasPrefix(next, "} ") || startsWithKey(next) {
 				return i

@@ -30,7 +30,8 @@ var WinstonCrash = Format{
 	WarningMarkers: []string{"Z error: "},
 	ParseLine: func(ev *event.Event, line, more string) string {
 		h, _ := cutWinstonCrash(line)
-		ev.Level, ev.Msg = h.Level, line[h.End+len(": "):]
+		ev.Level = h.Level
+		ev.Msg = line[h.End+len(": "):]
 		return more
 	},
 	IsIncomplete: func(text string) bool { // the next line repeats the exception
@@ -59,6 +60,7 @@ func cutWinston(line string) (h Header, ok bool) {
 	if h, ok = cutWinstonBare(line); !ok {
 		return h, false
 	}
+
 	// A shipper's document has the same keys, and a whole log line as its message.
 	msg := gjson.Get(line, "message").Str
 	return h, strings.Contains(strings.ToLower(msg), "browzer") && !strings.ContainsAny(msg, "{[=")
@@ -68,11 +70,14 @@ func cutWinstonBare(line string) (h Header, ok bool) {
 	if !strings.HasPrefix(line, `{"`) || !strings.HasSuffix(line, "}") {
 		return h, false
 	}
+
 	level := gjson.Get(line, "level")
 	if h.Level, ok = parseWinstonLevel(level.Str); !ok {
 		return h, false
 	}
-	h.Time, h.End = gjson.Get(line, "timestamp").Str, level.Index+len(level.Raw)-1
+
+	h.Time = gjson.Get(line, "timestamp").Str
+	h.End = level.Index + len(level.Raw) - 1
 	return h, len(h.Time) == winstonTimeLen && gjson.Get(line, "message").Exists()
 }
 
@@ -83,12 +88,14 @@ func cutVersionedWinston(line string) (h Header, ok bool) {
 	if !strings.HasPrefix(line, `{"`) || !strings.HasPrefix(rest[len(level):], `","message":"`) {
 		return h, false
 	}
+
 	h.Level, ok = parseWinstonLevel(level)
 	h.End = len(before) + len(`"level":"`) + len(level)
 	_, at, found := strings.Cut(rest, `","timestamp":"`)
 	if !ok || !found || len(at) <= winstonTimeLen || !strings.HasPrefix(at[winstonTimeLen:], `","version":"`) {
 		return h, false
 	}
+
 	h.Time = at[:winstonTimeLen]
 	return h, true
 }
@@ -97,8 +104,11 @@ func cutWinstonCrash(line string) (h Header, ok bool) {
 	if len(line) < winstonTimeLen {
 		return h, false
 	}
+
 	rest := line[winstonTimeLen:]
-	h.Time, h.Level, h.End = line[:winstonTimeLen], event.LevelError, winstonTimeLen+len(" error")
+	h.Time = line[:winstonTimeLen]
+	h.Level = event.LevelError
+	h.End = winstonTimeLen + len(" error")
 	return h, strings.HasPrefix(rest, " error: uncaughtException: ") ||
 		strings.HasPrefix(rest, " error: unhandledRejection: ")
 }
