@@ -15,10 +15,10 @@ import (
 type Expr struct {
 	text     string
 	once     sync.Once // guards the fields below
-	groups   []string  // their names, by number
+	groups   []string  // the names of the groups, by number
 	re       func() *regexp.Regexp
-	chain    *literalChain   // equivalent to the pattern; nil if it needs package regexp
-	simple   *simplePattern  // likewise
+	chain    *literalChain   // equivalent to the pattern; nil if the pattern is not that simple
+	simple   *simplePattern  // equivalent to the pattern; nil if the pattern is not that simple
 	required []*literalChain // every match contains one of these
 }
 
@@ -52,8 +52,12 @@ func (e *Expr) parse() error {
 	if err != nil {
 		return err
 	}
-	e.groups, e.chain, e.required = tree.CapNames(), newLiteralChain(tree), requiredChains(tree)
-	e.simple, e.re = newSimplePattern(tree), textutil.LazyRegexp(e.text)
+
+	e.groups = tree.CapNames()
+	e.chain = newLiteralChain(tree)
+	e.required = requiredChains(tree)
+	e.simple = newSimplePattern(tree)
+	e.re = textutil.LazyRegexp(e.text)
 	return nil
 }
 
@@ -86,6 +90,7 @@ func (e *Expr) Matches(text string) bool {
 	if e.chain != nil {
 		return e.chain.matches(text)
 	}
+
 	if !e.mayMatch(text) {
 		return false
 	}
@@ -112,6 +117,7 @@ func (e *Expr) FirstGroup(text string) string {
 	if (e.simple == nil || e.simple.prefix.text == "") && !e.mayMatch(text) {
 		return ""
 	}
+
 	var groups groupOffsets
 	if _, decided := e.simple.find(text, &groups); decided {
 		return text[groups[2]:groups[3]]
@@ -125,6 +131,7 @@ func (e *Expr) FirstGroup(text string) string {
 // NamedGroups returns a function that looks up the groups of the first match by name, or nil if there is no match.
 func (e *Expr) NamedGroups(text string) func(name string) string {
 	e.ensureParsed()
+
 	var groups groupOffsets
 	found, decided := e.simple.find(text, &groups)
 	offsets := groups[:]
@@ -135,6 +142,7 @@ func (e *Expr) NamedGroups(text string) func(name string) string {
 	if !found {
 		return nil
 	}
+
 	return func(name string) string {
 		if i := slices.Index(e.groups, name); i > 0 && offsets[2*i] >= 0 {
 			return text[offsets[2*i]:offsets[2*i+1]]

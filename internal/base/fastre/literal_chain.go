@@ -14,18 +14,22 @@ type literalChain struct{ links [][]needle }
 
 // newLiteralChain returns the chain that is equivalent to re, or nil if re is not that simple.
 func newLiteralChain(re *syntax.Regexp) *literalChain {
-	c, texts := new(literalChain), []string(nil)
+	c := new(literalChain)
+	var texts []string
 	for _, p := range concatParts(re) {
 		if p.Op == syntax.OpStar && p.Sub[0].Op == syntax.OpAnyCharNotNL {
 			c.addLink(texts)
 			texts = nil
 			continue
 		}
-		if texts = crossProduct(texts, expandLiterals(p)); texts == nil {
+		texts = crossProduct(texts, expandLiterals(p))
+		if texts == nil {
 			return nil
 		}
 	}
-	if c.addLink(texts); len(c.links) == 0 {
+
+	c.addLink(texts)
+	if len(c.links) == 0 {
 		return nil
 	}
 	return c
@@ -37,10 +41,12 @@ func requiredChains(re *syntax.Regexp) []*literalChain {
 	for re.Op == syntax.OpCapture {
 		re = re.Sub[0]
 	}
+
 	branches := []*syntax.Regexp{re}
 	if re.Op == syntax.OpAlternate {
 		branches = re.Sub
 	}
+
 	var out []*literalChain
 	for _, branch := range branches {
 		c := new(literalChain)
@@ -59,6 +65,7 @@ func (c *literalChain) addRequired(re *syntax.Regexp) {
 		c.addLink(texts)
 		return
 	}
+
 	switch re.Op {
 	case syntax.OpCapture, syntax.OpConcat, syntax.OpPlus:
 		for _, sub := range re.Sub {
@@ -104,7 +111,8 @@ func expandLiterals(re *syntax.Regexp) []string {
 	case syntax.OpConcat:
 		var out []string
 		for _, sub := range re.Sub {
-			if out = crossProduct(out, expandLiterals(sub)); out == nil {
+			out = crossProduct(out, expandLiterals(sub))
+			if out == nil {
 				return nil
 			}
 		}
@@ -113,7 +121,8 @@ func expandLiterals(re *syntax.Regexp) []string {
 		var out []string
 		for _, sub := range re.Sub {
 			texts := expandLiterals(sub)
-			if out = append(out, texts...); texts == nil || len(out) > maxAlternatives {
+			out = append(out, texts...)
+			if texts == nil || len(out) > maxAlternatives {
 				return nil
 			}
 		}
@@ -134,6 +143,7 @@ func crossProduct(texts, next []string) []string {
 	if len(texts)*len(next) > maxAlternatives {
 		return nil
 	}
+
 	var out []string
 	for _, a := range texts {
 		for _, b := range next {
@@ -148,6 +158,7 @@ func (c *literalChain) matches(text string) bool {
 	if len(c.links) == 1 { // no literal has a line break
 		return c.matchesLine(text)
 	}
+
 	for more := true; more; {
 		var line string
 		line, text, more = strings.Cut(text, "\n")
@@ -165,6 +176,7 @@ func (c *literalChain) matchesLine(line string) bool {
 		if i == len(c.links)-1 && strings.HasSuffix(line, texts[0].text) { // far cheaper than a search
 			break
 		}
+
 		end := -1
 		for _, t := range texts {
 			if i := t.index(line); i >= 0 && (end < 0 || i+len(t.text) < end) {

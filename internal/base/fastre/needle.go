@@ -25,17 +25,20 @@ func newNeedle(text string) needle {
 // index returns strings.Index(s, n.text).
 func (n needle) index(s string) int {
 	const maxMisses = 16 // after that, the byte is not rare in s
-	at, last := 0, len(s)-len(n.text)
+	at := 0
+	last := len(s) - len(n.text)
 	for misses := 0; misses < maxMisses && at <= last && n.text != ""; misses++ {
 		skip := strings.IndexByte(s[at+n.rare:last+n.rare+1], n.text[n.rare])
 		if skip < 0 {
 			return -1
 		}
-		if at += skip; hasPrefix(s[at:], n.text) {
+		at += skip
+		if hasPrefix(s[at:], n.text) {
 			return at
 		}
 		at++
 	}
+
 	if skip := strings.Index(s[at:], n.text); skip >= 0 {
 		return at + skip
 	}

@@ -13,7 +13,7 @@ import (
 // It backtracks, so it gives up on a text that takes too long, and package regexp decides that text.
 type simplePattern struct {
 	first  *patternStep
-	prefix needle // every match starts with it
+	prefix needle // the literal with which every match starts
 }
 
 // A patternStep is one element of a simplePattern. A nil step is the end of the pattern.
@@ -106,12 +106,14 @@ func compileRepeat(re *syntax.Regexp, least, most int, lazy bool, next *patternS
 	default:
 		return nil, false
 	}
+
 	class := new([256]bool)
 	for i := 0; i < len(ranges); i += 2 {
 		for r := ranges[i]; r <= min(ranges[i+1], utf8.RuneSelf-1); r++ {
 			class[r] = true
 		}
 	}
+
 	step := &patternStep{op: syntax.OpRepeat, class: class, plain: class, min: least, max: most, lazy: lazy, next: next}
 	if lazy {
 		step.plain = new([256]bool)
@@ -140,19 +142,26 @@ func (p *simplePattern) find(text string, groups *groupOffsets) (found, decided 
 	if p == nil {
 		return false, false
 	}
+
 	var s patternSearch
-	s.text, s.groups, s.budget = text, groups, maxStepsPerByte*(len(text)+16)
+	s.text = text
+	s.groups = groups
+	s.budget = maxStepsPerByte * (len(text) + 16)
+
 	for at := 0; at <= len(text) && !found && s.budget > 0; at++ {
 		skip := p.prefix.index(text[at:])
 		if skip < 0 || at > 0 && p.first.op == syntax.OpBeginText {
 			break
 		}
-		if at += skip; p.first != nil && p.first.op == syntax.OpLiteral { // it is the prefix
+
+		at += skip
+		if p.first != nil && p.first.op == syntax.OpLiteral { // the first step is the prefix, which has just matched
 			found = s.match(p.first.next, at+len(p.first.text))
 		} else {
 			found = s.match(p.first, at)
 		}
 	}
+
 	return found, s.budget > 0
 }
 
@@ -165,9 +174,11 @@ type patternSearch struct {
 
 // match reports whether step and its successors match at an offset.
 func (s *patternSearch) match(step *patternStep, at int) bool {
-	if s.budget--; step == nil || s.budget <= 0 {
+	s.budget--
+	if step == nil || s.budget <= 0 {
 		return step == nil
 	}
+
 	switch step.op {
 	case syntax.OpLiteral:
 		return hasPrefix(s.text[at:], step.text) && (step.next == nil || s.match(step.next, at+len(step.text)))
@@ -204,6 +215,7 @@ func (s *patternSearch) matchRepeat(step *patternStep, at int) bool {
 	if step.max >= 0 {
 		limit = min(limit, at+step.max)
 	}
+
 	end := at
 	for {
 		from := end
@@ -211,6 +223,7 @@ func (s *patternSearch) matchRepeat(step *patternStep, at int) bool {
 			end++
 		}
 		s.budget -= end - from
+
 		if step.lazy && end-at >= step.min && s.match(step.next, end) {
 			return true
 		}
@@ -223,6 +236,7 @@ func (s *patternSearch) matchRepeat(step *patternStep, at int) bool {
 		}
 		end++
 	}
+
 	for follows := step.next.literalPrefix(); !step.lazy && end-at >= step.min; end-- {
 		if hasPrefix(s.text[end:], follows) && s.match(step.next, end) {
 			return true

@@ -52,6 +52,7 @@ func (n Network) Write(dir string) (Truth, error) {
 	if err := s.loadTemplates(); err != nil {
 		return Truth{}, err
 	}
+
 	s.startTunnelers()
 	for minute := time.Duration(0); s.now < n.Duration && s.err == nil; s.now += n.DialInterval {
 		if s.now >= minute {
@@ -60,6 +61,7 @@ func (n Network) Write(dir string) (Truth, error) {
 		}
 		s.dial()
 	}
+
 	for _, l := range s.logs {
 		s.err = errors.Join(s.err, l.Flush(), l.file.Close())
 	}
@@ -89,7 +91,9 @@ var placeholder = regexp.MustCompile(`\{(start|node|router|client|service|circui
 
 func (s *simulation) loadTemplates() error {
 	var lines map[string]string
-	s.templates, s.values = map[string][]string{}, map[string]string{"start": Start.Format("2006-01-02T15:04:05.000")}
+	s.templates = map[string][]string{}
+	s.values = map[string]string{"start": Start.Format("2006-01-02T15:04:05.000")}
+
 	err := yaml.Unmarshal(linesYAML, &lines)
 	for name, line := range lines {
 		s.templates[name] = strings.Split(placeholder.ReplaceAllString(line, "\n$1\n"), "\n")
@@ -101,7 +105,8 @@ func name(kind string, i int) string { return kind + strconv.Itoa(i+1) }
 
 func (s *simulation) startTunnelers() {
 	for i := range s.Hosts {
-		s.values["router"], s.values["service"] = name("router", i%s.Routers), name("service", i)
+		s.values["router"] = name("router", i%s.Routers)
+		s.values["service"] = name("service", i)
 		s.log(name("host", i), "tunneler-starts", "tunneler-authenticates", "tunneler-hosts", "channel-connects",
 			"router-connects")
 	}
@@ -112,7 +117,8 @@ func (s *simulation) startTunnelers() {
 
 // selectClient makes the following lines about a client and its edge router, and returns the client's name.
 func (s *simulation) selectClient(i int) string {
-	s.values["client"], s.values["router"] = name("client", i), name("router", i%s.Routers)
+	s.values["client"] = name("client", i)
+	s.values["router"] = name("router", i%s.Routers)
 	s.values["port"] = strconv.Itoa(32768 + s.random.IntN(28000))
 	return s.values["client"]
 }
@@ -123,22 +129,30 @@ func (s *simulation) dial() {
 	s.selectClient(client)
 	host := (client + s.random.IntN(3)) % s.Hosts
 	router, service := name("router", host%s.Routers), name("service", host)
-	s.values["router"], s.values["service"] = router, service
+	s.values["router"] = router
+	s.values["service"] = service
 	s.values["circuit"] = strconv.FormatUint(s.random.Uint64(), 36)
+
 	s.log(router, "router-sends-dial")
 	s.log(name("host", host), "host-receives-dial")
+
 	if service != FailingService {
 		return
 	}
-	t, now := &s.truth, Start.Add(s.now)
-	t.Dials++
+
+	truth := &s.truth
+	now := Start.Add(s.now)
+	truth.Dials++
 	if s.now < s.OutageFrom || s.now >= s.OutageUntil {
 		return
 	}
-	if t.Failed++; t.Failed == 1 {
-		t.FirstFailure = now
+
+	truth.Failed++
+	if truth.Failed == 1 {
+		truth.FirstFailure = now
 	}
-	t.LastFailure = now
+	truth.LastFailure = now
+
 	s.log(name("host", host), "backend-refuses")
 	s.log(router, "route-fails")
 	s.log(name("ctrl", client%s.Controllers), "circuit-fails")
@@ -147,10 +161,12 @@ func (s *simulation) dial() {
 // addNoise simulates one minute of what happens besides dials.
 func (s *simulation) addNoise() {
 	about := func(every time.Duration) bool { return s.random.IntN(int(every/time.Minute)) == 0 }
+
 	for _, i := range s.away {
 		s.log(s.selectClient(i), "channel-connects", "router-connects")
 	}
 	s.away = s.away[:0]
+
 	for i := range s.Clients {
 		if about(12 * time.Hour) {
 			s.log(s.selectClient(i), "channel-closes", "router-disconnects")
@@ -160,8 +176,10 @@ func (s *simulation) addNoise() {
 			s.log(name("client", i), "tunneler-refreshes")
 		}
 	}
+
 	for i := range s.Routers {
-		if s.values["router"] = name("router", i); about(time.Hour) {
+		s.values["router"] = name("router", i)
+		if about(time.Hour) {
 			s.log(s.values["router"], "port-scan")
 			s.log(name("ctrl", s.random.IntN(s.Controllers)), "router-subscribes")
 		}
@@ -173,30 +191,37 @@ func (s *simulation) log(node string, lines ...string) {
 	if s.err != nil || s.OnlyHosts && !strings.HasPrefix(node, "host") {
 		return
 	}
-	l := s.logs[node]
-	if l == nil {
-		l = &logFile{}
-		if l.file, s.err = os.Create(filepath.Join(s.dir, node+".log")); s.err != nil {
+
+	out := s.logs[node]
+	if out == nil {
+		out = &logFile{}
+		out.file, s.err = os.Create(filepath.Join(s.dir, node+".log"))
+		if s.err != nil {
 			return
 		}
-		l.Writer, s.logs[node] = bufio.NewWriter(l.file), l
+		out.Writer = bufio.NewWriter(out.file)
+		s.logs[node] = out
 	}
+
 	s.values["node"] = node
+
 	for _, line := range lines {
 		parts := s.templates[line]
 		isJSON := strings.HasPrefix(parts[0], "{")
 		if !isJSON {
-			fmt.Fprintf(l, "(5461)[%13.3f] ", s.now.Seconds())
+			fmt.Fprintf(out, "(5461)[%13.3f] ", s.now.Seconds())
 		}
+
 		for i, part := range parts {
 			if i%2 == 1 {
 				part = s.values[part]
 			}
-			fmt.Fprint(l, part) // Flush reports errors
+			fmt.Fprint(out, part) // Flush reports errors
 		}
+
 		if isJSON {
-			fmt.Fprintf(l, `,"time":"%s"}`, Start.Add(s.now).Format("2006-01-02T15:04:05.000Z"))
+			fmt.Fprintf(out, `,"time":"%s"}`, Start.Add(s.now).Format("2006-01-02T15:04:05.000Z"))
 		}
-		fmt.Fprintln(l)
+		fmt.Fprintln(out)
 	}
 }

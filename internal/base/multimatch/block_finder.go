@@ -101,25 +101,29 @@ const (
 
 func hash4(v uint32) uint32 { return v * 0x9E3779B1 >> (32 - hashBits) }
 
-func newWuManber(ls []Literal, lines *GramCounts) *wuManber {
-	if len(ls) == 0 {
+func newWuManber(literals []Literal, lines *GramCounts) *wuManber {
+	if len(literals) == 0 {
 		return nil
 	}
+
 	w := &wuManber{m: math.MaxUint8, shift: new([1 << hashBits]uint8), tags: new([1 << tagBits / 64]uint64)}
-	for _, l := range ls {
+	for _, l := range literals {
 		w.m = min(w.m, len(l.Text))
 	}
+
 	for i := range w.shift {
 		w.shift[i] = uint8(w.m - 3)
 	}
-	order := make([]*Literal, len(ls))
-	for i := range ls {
-		order[i] = &ls[i]
+
+	order := make([]*Literal, len(literals))
+	for i := range literals {
+		order[i] = &literals[i]
 	}
 	slices.SortStableFunc(order, func(a, b *Literal) int { return cmp.Compare(len(a.Text), len(b.Text)) })
-	w.slots = bits.Len(uint(len(ls)))
+
+	w.slots = bits.Len(uint(len(literals)))
 	w.start = make([]int32, 1<<w.slots+2)
-	windows := make([]window, len(ls))
+	windows := make([]window, len(literals))
 	for i, l := range order {
 		at := w.cheapestWindow(l.Text, lines)
 		for end := 4; end <= w.m; end++ {
@@ -132,13 +136,17 @@ func newWuManber(ls []Literal, lines *GramCounts) *wuManber {
 		w.tags[bit/64] |= 1 << (bit % 64)
 		w.start[w.slot(tag)+2]++
 	}
+
 	for i := range w.start[1:] {
 		w.start[i+1] += w.start[i]
 	}
-	w.all, w.texts = make([]window, len(ls)), make([]Literal, len(ls))
+
+	w.all = make([]window, len(literals))
+	w.texts = make([]Literal, len(literals))
 	for i, l := range order { // start[slot+1] is the slot's insertion point, and finally its end
 		next := &w.start[w.slot(windows[i].tag)+1]
-		w.all[*next], w.texts[*next] = windows[i], *l
+		w.all[*next] = windows[i]
+		w.texts[*next] = *l
 		*next++
 	}
 	return w
@@ -198,11 +206,13 @@ func (w *wuManber) find(b []byte, out []Hit) []Hit {
 	if w == nil || len(b) < minInterleaved || len(b) > math.MaxInt32 {
 		return scanRange(w, b, 0, len(b), out)
 	}
+
 	var ends, last [ScanParts]int
 	for i := range ends {
 		ends[i], last[i] = i*len(b)/ScanParts, (i+1)*len(b)/ScanParts-1
 	}
 	ends[0], last[ScanParts-1] = w.m, len(b)
+
 	var stops [maxStops]int32
 	for {
 		n := w.scan(b, &ends, &last, &stops)
@@ -213,6 +223,7 @@ func (w *wuManber) find(b []byte, out []Hit) []Hit {
 			out = compareWindow(w, b, int(end), out)
 		}
 	}
+
 	for i, end := range ends {
 		out = scanRange(w, b, end, last[i], out)
 	}
@@ -232,6 +243,8 @@ func (w *wuManber) scan(b []byte, ends, last *[ScanParts]int, stops *[maxStops]i
 		if rounds <= 0 {
 			return n
 		}
+
+		// Separate variables stay in registers.
 		e0, e1, e2, e3, e4, e5 := ends[0], ends[1], ends[2], ends[3], ends[4], ends[5]
 		for ; rounds > 0; rounds-- {
 			e0, n = advanceWindow(e0, shift[hash4(load4(b, e0))], stops, n)

@@ -37,8 +37,11 @@ func New(literals []string) *Filter {
 	if s.stride < 1 || len(literals) == 0 {
 		return nil
 	}
+
 	size := max(6, bits.Len(uint(bitsPerGram*len(literals)*s.stride-1)))
-	s.shift, s.bitmap = 32-size, make([]uint64, 1<<size/64)
+	s.shift = 32 - size
+	s.bitmap = make([]uint64, 1<<size/64)
+
 	for i, t := range literals {
 		for end := 4; end < 4+s.stride; end++ {
 			x := gramBefore(t, end)
@@ -62,7 +65,9 @@ func gramBefore[T string | []byte](text T, end int) uint32 {
 // false negatives. s must not be nil.
 func Candidates[T string | []byte](s *Filter, text T) iter.Seq2[int, int] {
 	return func(yield func(int, int) bool) {
-		bitmap, shift, stride := s.bitmap, s.shift, s.stride
+		bitmap := s.bitmap
+		shift := s.shift
+		stride := s.stride
 		for end := 4; end <= len(text); end += stride {
 			x := gramBefore(text, end)
 			if h := hash(x, shift); bitmap[h/64]>>(h%64)&1 == 0 {

@@ -36,7 +36,8 @@ func NewSmallFinder(ls []Literal) SmallFinder {
 		if len(l.Text) <= MinLiteral {
 			f.tiny = append(f.tiny, l)
 		} else {
-			f.texts, texts = append(f.texts, l), append(texts, l.Text)
+			f.texts = append(f.texts, l)
+			texts = append(texts, l.Text)
 		}
 	}
 	f.filter = New(texts)
@@ -55,6 +56,7 @@ func (f *SmallFinder) Find(text string, out []Hit) []Hit {
 			out = append(out, Hit{at, l.Owner})
 		}
 	}
+
 	if f.filter == nil {
 		return out
 	}
@@ -79,46 +81,54 @@ const (
 	slotBits   = 12
 )
 
-// NewRecordFinder returns a finder for ls, which must be at least MinLiteral bytes long.
-func NewRecordFinder(ls []Literal) *RecordFinder {
-	l := &RecordFinder{}
+// NewRecordFinder returns a finder for literals, which must be at least MinLiteral bytes long.
+func NewRecordFinder(literals []Literal) *RecordFinder {
+	f := &RecordFinder{}
+
 	counts := make([]uint8, 1<<16) // by hash, how often an eight-byte sequence occurs
-	for _, x := range ls {
-		for end := anchorSize; end <= len(x.Text); end++ {
-			if n := &counts[anchorHash(load8(x.Text, end))>>(seenBits-16)]; *n < 255 {
+	for _, literal := range literals {
+		for end := anchorSize; end <= len(literal.Text); end++ {
+			if n := &counts[anchorHash(load8(literal.Text, end))>>(seenBits-16)]; *n < 255 {
 				*n++
 			}
 		}
 	}
-	blocks, short := make([]anchor, 0, len(ls)), []Literal(nil)
-	for _, x := range ls {
-		if len(x.Text) < anchorSize {
-			short = append(short, x)
+
+	anchors := make([]anchor, 0, len(literals))
+	var short []Literal
+	for _, literal := range literals {
+		if len(literal.Text) < anchorSize {
+			short = append(short, literal)
 			continue
 		}
+
 		rarest, minCount := 0, uint8(255)
-		for end := anchorSize; end <= len(x.Text); end++ {
-			if n := counts[anchorHash(load8(x.Text, end))>>(seenBits-16)]; n < minCount {
+		for end := anchorSize; end <= len(literal.Text); end++ {
+			if n := counts[anchorHash(load8(literal.Text, end))>>(seenBits-16)]; n < minCount {
 				rarest, minCount = end-anchorSize, n
 			}
 		}
-		letters := load8(x.Text, rarest+anchorSize)
-		blocks = append(blocks, anchor{letters, rarest, x})
+
+		letters := load8(literal.Text, rarest+anchorSize)
+		anchors = append(anchors, anchor{letters, rarest, literal})
 		h := anchorHash(letters)
-		l.seen[h/64] |= 1 << (h % 64)
-		l.start[anchorSlot(h)+1]++
+		f.seen[h/64] |= 1 << (h % 64)
+		f.start[anchorSlot(h)+1]++
 	}
-	for i := range l.start[1:] {
-		l.start[i+1] += l.start[i]
+
+	for i := range f.start[1:] {
+		f.start[i+1] += f.start[i]
 	}
-	l.short, l.all = NewSmallFinder(short), make([]anchor, len(blocks))
-	next := l.start
-	for _, x := range blocks {
-		at := &next[anchorSlot(anchorHash(x.bytes))]
-		l.all[*at] = x
+
+	f.short = NewSmallFinder(short)
+	f.all = make([]anchor, len(anchors))
+	next := f.start
+	for _, a := range anchors {
+		at := &next[anchorSlot(anchorHash(a.bytes))]
+		f.all[*at] = a
 		*at++
 	}
-	return l
+	return f
 }
 
 // Anchors returns the substring by which f recognizes each literal, with the literal's owner. A finder that is built

@@ -15,17 +15,20 @@ func SplitCommand(line string) ([]string, error) {
 		inArg, escaping bool
 		quote           rune
 	)
+
 	for _, r := range line {
 		switch {
 		case escaping:
 			arg.WriteRune(r)
 			escaping = false
 		case r == '\\' && quote != '\'':
-			escaping, inArg = true, true
+			escaping = true
+			inArg = true
 		case quote != 0 && r == quote:
 			quote = 0
 		case quote == 0 && (r == '\'' || r == '"'):
-			quote, inArg = r, true
+			quote = r
+			inArg = true
 		case quote == 0 && (r == ' ' || r == '\t' || r == '\n'):
 			if inArg {
 				args = append(args, arg.String())
@@ -37,6 +40,7 @@ func SplitCommand(line string) ([]string, error) {
 			inArg = true
 		}
 	}
+
 	switch {
 	case escaping:
 		return nil, errors.New("the command ends with a backslash")
@@ -45,6 +49,7 @@ func SplitCommand(line string) ([]string, error) {
 	case inArg:
 		args = append(args, arg.String())
 	}
+
 	if len(args) == 0 {
 		return nil, errors.New("no command specified")
 	}

@@ -25,13 +25,17 @@ func escape(s string, multiline bool) string {
 	copied, marks := 0, 0
 	for i := 0; i < len(s); {
 		if c := s[i]; c >= 0x20 && c < 0x7f || multiline && (c == '\n' || c == '\t') {
-			i, marks = i+1, 0
+			i++
+			marks = 0
 			continue
 		}
+
 		r, size := utf8.DecodeRuneInString(s[i:])
-		if marks++; !unicode.In(r, unicode.Mn, unicode.Me) {
+		marks++
+		if !unicode.In(r, unicode.Mn, unicode.Me) {
 			marks = 0
 		}
+
 		if invalid := r == utf8.RuneError && size == 1; invalid {
 			fmt.Fprintf(&b, `%s\x%02x`, s[copied:i], s[i])
 			copied = i + size
@@ -42,6 +46,7 @@ func escape(s string, multiline bool) string {
 		}
 		i += size
 	}
+
 	if copied == 0 {
 		return s
 	}

@@ -39,23 +39,27 @@ func Parse(s string) (Spec, error) {
 	if s == "" {
 		return Spec{}, nil
 	}
+
 	s = strings.TrimSuffix(strings.TrimPrefix(s, "≥"), " UTC")
 	if uptime, err := time.ParseDuration(s); err == nil && s[0] == '+' {
 		return At(time.Unix(0, 0).UTC().Add(uptime)), nil
 	}
+
 	for _, layout := range yearlessLayouts {
 		if t, err := time.Parse(layout, s); err == nil {
 			return Spec{at: t, isYearless: true}, nil
 		}
 	}
-	if w, ok := namedTimes[s]; ok {
-		return w, nil
+
+	if named, ok := namedTimes[s]; ok {
+		return named, nil
 	}
 	if d, err := parseAgo(s); err == nil && d > 0 {
 		return Spec{before: d}, nil
 	}
+
 	for _, layout := range timeLayouts {
-		// zone abbreviations other than UTC are ambiguous
+		// Zone abbreviations other than UTC are ambiguous.
 		if t, err := time.Parse(layout, s); err == nil &&
 			(t.Location() == time.UTC || !strings.HasSuffix(layout, "MST")) {
 			return Spec{at: t}, nil
@@ -66,9 +70,11 @@ func Parse(s string) (Spec, error) {
 			return Spec{at: t, isTimeOfDay: true}, nil
 		}
 	}
+
 	if n, err := strconv.ParseInt(strings.TrimPrefix(s, "@"), 10, 64); err == nil && s[0] == '@' {
 		return Spec{at: time.Unix(n, 0).UTC()}, nil
 	}
+
 	return Spec{}, fmt.Errorf("%q: want a time such as 2026-11-22T19:32:20Z, a time of day such as 19:32:20, "+
 		"or a duration before the end of the logs such as 10m", s)
 }
@@ -82,6 +88,7 @@ var timeUnits = map[string]time.Duration{
 // parseAgo parses a duration into the past, such as "2h", "-2h", "2h ago" or "1 day 2 hours ago".
 func parseAgo(s string) (time.Duration, error) {
 	s = strings.TrimPrefix(strings.TrimSpace(strings.TrimSuffix(s, "ago")), "-")
+
 	sum := time.Duration(0)
 	parts := strings.Fields(s)
 	for i := 0; i < len(parts); i++ {
@@ -145,6 +152,7 @@ func (s Spec) Resolve(begin, end time.Time) time.Time {
 	case !s.isTimeOfDay:
 		return s.at
 	}
+
 	y, m, d := end.UTC().Date()
 	at := time.Date(y, m, d, s.at.Hour(), s.at.Minute(), s.at.Second(), s.at.Nanosecond(), time.UTC)
 	if before := at.AddDate(0, 0, -1); at.After(end) && !before.Before(begin) {
