@@ -22,7 +22,7 @@ type Advice struct {
 	OnlineRouters   int    `json:"online_routers"` // among the common ones
 	Dial            bool   `json:"dial"`
 	Bind            bool   `json:"bind"`
-	Alone           bool   `json:"alone,omitempty"` // it was the command's only row, so the user asked about it
+	Alone           bool   `json:"alone,omitempty"` // the row was the command's only one, so the user asked about it
 	Asked           bool   `json:"asked,omitempty"` // the command line names the identity
 }
 
@@ -68,6 +68,7 @@ func readAdvice(lines [][]byte, visit func(Advice)) (n int) {
 		guide := lines[:min(len(lines), maxAdviceGuideLines)]
 		n = 1 + slices.IndexFunc(guide, func(l []byte) bool { return bytes.HasPrefix(l, []byte(adviceGuideEnd)) })
 	}
+
 	inDetail := false // the lines below a row repeat what its numbers say
 	for n < len(lines) {
 		row, used := parseAdviceRow(lines[n:])
@@ -75,7 +76,8 @@ func readAdvice(lines [][]byte, visit func(Advice)) (n int) {
 		case used > 0:
 			row.Line = n + 1
 			visit(row)
-			n, inDetail = n+used, false
+			n += used
+			inDetail = false
 			continue
 		case n == 0:
 			return 0
@@ -101,12 +103,25 @@ func parseAdviceRow(lines [][]byte) (Advice, int) {
 		if startsRow != (i == 0) {
 			break
 		}
+
 		text += strings.TrimRight(string(line), "\r\n")
 		if m := adviceRow().FindStringSubmatch(strings.TrimSpace(text)); m != nil {
-			number := func(i int) int { n, _ := strconv.Atoi(m[i]); return n }
-			return Advice{Identity: m[1], IdentityRouters: number(2), Service: m[3], ServiceRouters: number(4),
-				OnlineRouters: number(5), CommonRouters: number(6), Dial: m[7] == "Y", Bind: m[8] == "Y"}, i + 1
+			number := func(i int) int {
+				n, _ := strconv.Atoi(m[i])
+				return n
+			}
+			return Advice{
+				Identity:        m[1],
+				IdentityRouters: number(2),
+				Service:         m[3],
+				ServiceRouters:  number(4),
+				OnlineRouters:   number(5),
+				CommonRouters:   number(6),
+				Dial:            m[7] == "Y",
+				Bind:            m[8] == "Y",
+			}, i + 1
 		}
+
 		if m := adviceOrphan().FindStringSubmatch(strings.TrimSpace(text)); m != nil && m[2] != "" {
 			return Advice{Identity: m[1]}, i
 		} else if m != nil {
@@ -122,37 +137,44 @@ func (s *Set) addAdvice(p part) error {
 		row.Position = p.at(row.Line)
 		rows = append(rows, row)
 	})
-	c := p.command
-	isCommandKnown := c.entity == adviceEntity
-	isUnfiltered := isCommandKnown && c.scope == scopeAll && !c.piped
-	asksForPair := c.service != "" && c.identity != ""
-	asksForAll := isCommandKnown && c.service == "" && c.identity == ""
+
+	cmd := p.command
+	isCommandKnown := cmd.entity == adviceEntity
+	isUnfiltered := isCommandKnown && cmd.scope == scopeAll && !cmd.piped
+	asksForPair := cmd.service != "" && cmd.identity != ""
+	asksForAll := isCommandKnown && cmd.service == "" && cmd.identity == ""
+
 	// The advisor lists the services of one identity after another, or the reverse, and does not mark its end.
 	showsGroups := isUnfiltered && !asksForPair
 	group := func(row Advice) listing {
-		l := listing{Of: adviceEntity}
-		if c.byIdentity {
-			l.Identity = row.Identity
+		list := listing{Of: adviceEntity}
+		if cmd.byIdentity {
+			list.Identity = row.Identity
 		} else {
-			l.Service = row.Service
+			list.Service = row.Service
 		}
-		return l
+		return list
 	}
+
 	for i, row := range rows {
 		row.Alone = len(rows) == 1 && row.Identity != defaultAdmin && !asksForAll
-		row.Asked = isCommandKnown && c.identity != ""
+		row.Asked = isCommandKnown && cmd.identity != ""
 		s.mergeAdvice(row)
-		l := group(row)
-		endsGroup := c.finished
+
+		list := group(row)
+		endsGroup := cmd.finished
 		if i+1 < len(rows) {
 			next := group(rows[i+1])
-			endsGroup = next.Identity != l.Identity || next.Service != l.Service
+			endsGroup = next.Identity != list.Identity || next.Service != list.Service
 		}
-		if l.Position = row.Position; showsGroups && endsGroup {
-			s.addComplete(p, l)
+
+		list.Position = row.Position
+		if showsGroups && endsGroup {
+			s.addComplete(p, list)
 		}
 	}
-	if showsGroups && c.finished && asksForAll && len(rows) > 0 {
+
+	if showsGroups && cmd.finished && asksForAll && len(rows) > 0 {
 		s.addComplete(p, listing{Position: p.Position, Of: adviceEntity})
 	}
 	return nil

@@ -55,6 +55,7 @@ func (s *Set) addCertificates(p part) error {
 	for _, c := range certificates {
 		c.Position = p.at(c.Line)
 	}
+
 	file := &certificateFile{Source: p.Source, Certificates: certificates, path: p.Source}
 	if p.name != "" {
 		file.path = dirOf(p.Source) + "/" + p.name
@@ -69,7 +70,8 @@ func parseCertificates(name string, data []byte) ([]*Certificate, error) {
 	var certificates []*Certificate
 	var block []byte
 	number := 0
-	begin := 0
+	begin := 0 // the line on which the open block begins, or 0
+
 	for line := range bytes.Lines(data) {
 		number++
 		line = bytes.TrimSpace(line)
@@ -84,10 +86,12 @@ func parseCertificates(name string, data []byte) ([]*Certificate, error) {
 		if begin == 0 {
 			continue
 		}
+
 		block = append(append(block, line...), '\n')
 		if string(line) != certificateEnd {
 			continue
 		}
+
 		decoded, _ := pem.Decode(block)
 		if decoded == nil {
 			return nil, &lineError{begin, "malformed certificate: invalid base64; copy the file again"}
@@ -99,6 +103,7 @@ func parseCertificates(name string, data []byte) ([]*Certificate, error) {
 		certificates = append(certificates, newCertificate(parsed, Position{name, begin}))
 		begin = 0
 	}
+
 	if begin > 0 {
 		return nil, &lineError{begin, "truncated certificate: the END line is missing; copy the file again"}
 	}
@@ -115,10 +120,17 @@ func newCertificate(parsed *x509.Certificate, at Position) *Certificate {
 	fingerprint := sha1.Sum(parsed.Raw) //nolint:gosec // See the import.
 	key := sha256.Sum256(slices.Concat(parsed.RawSubject, parsed.RawSubjectPublicKeyInfo))
 	c := &Certificate{
-		Position: at, CommonName: parsed.Subject.CommonName, Hosts: slices.Clone(parsed.DNSNames),
-		NotBefore: parsed.NotBefore, NotAfter: parsed.NotAfter, CA: parsed.IsCA,
-		Fingerprint: hex.EncodeToString(fingerprint[:]), KeyID: hex.EncodeToString(key[:16]), parsed: parsed,
+		Position:    at,
+		CommonName:  parsed.Subject.CommonName,
+		Hosts:       slices.Clone(parsed.DNSNames),
+		NotBefore:   parsed.NotBefore,
+		NotAfter:    parsed.NotAfter,
+		CA:          parsed.IsCA,
+		Fingerprint: hex.EncodeToString(fingerprint[:]),
+		KeyID:       hex.EncodeToString(key[:16]),
+		parsed:      parsed,
 	}
+
 	for _, ip := range parsed.IPAddresses {
 		c.Hosts = append(c.Hosts, ip.String())
 	}
@@ -208,9 +220,11 @@ func pathToAnchor(leaf *Certificate, chain, anchors []*Certificate, usable func(
 		}
 		return list[i]
 	}
+
 	if slices.ContainsFunc(anchors, func(c *Certificate) bool { return c.Fingerprint == leaf.Fingerprint }) {
 		return []*Certificate{leaf}
 	}
+
 	var path []*Certificate
 	for c := leaf; c != nil && !slices.Contains(path, c); c = find(chain, c.SignedBy) {
 		path = append(path, c)

@@ -134,6 +134,7 @@ type Node struct {
 func (s *Set) Check(logs Logs, now func() time.Time) *Report {
 	s.resolveFileRelations()
 	r := &Report{set: s, logs: logs, Time: logs.End, TimeSource: "logs", Skipped: slices.Clone(s.skipped)}
+
 	if collected := s.latestCollectionTime(); !collected.IsZero() && !collected.Before(r.Time) {
 		r.Time = collected
 		r.TimeSource = "collection"
@@ -142,10 +143,12 @@ func (s *Set) Check(logs Logs, now func() time.Time) *Report {
 		r.Time = now()
 		r.TimeSource = "clock"
 	}
+
 	r.State = newState(s, logs.Inventory)
 	r.indexMembersAndLogs()
 	r.identifyNodes()
 	r.indexNodes()
+
 	r.checkMemberLists()
 	for _, n := range r.Nodes {
 		r.checkConfig(n)
@@ -163,8 +166,10 @@ func (s *Set) Check(logs Logs, now func() time.Time) *Report {
 	r.checkValidations()
 	r.checkAdvice()
 	r.checkClients()
+
 	r.skipIncompleteLists()
 	r.skipWhatNeedsLogs()
+
 	slices.SortStableFunc(r.Outcomes, func(a, b Outcome) int {
 		return slices.Index(CheckNames, string(a.Check)) - slices.Index(CheckNames, string(b.Check))
 	})
@@ -204,6 +209,7 @@ func (r *Report) identifyNodes() {
 		uses[n.Name]++
 		r.Nodes = append(r.Nodes, n)
 	}
+
 	for _, n := range r.Nodes {
 		if uses[n.Name] > 1 && n.Config.Node == "" {
 			n.Name = cmp.Or(n.object, n.Source)
@@ -221,6 +227,7 @@ func defaultName(c *Config) string {
 	if !genericName().MatchString(name) && name != "-" {
 		return name
 	}
+
 	id := c.id()
 	if c.Kind == diagnosis.Router { // a router's ID is random
 		id = ""
@@ -239,6 +246,7 @@ func (r *Report) findLoggedNode(n *Node) *diagnosis.Node {
 			return kindFits && (also == nil || also(l))
 		})
 	}
+
 	inv := r.logs.Inventory
 	dir := dirOf(n.Source)
 	logged := cmp.Or(
@@ -249,6 +257,7 @@ func (r *Report) findLoggedNode(n *Node) *diagnosis.Node {
 	if logged != nil || r.set.configIn(dir) != n.Config {
 		return logged
 	}
+
 	// One configuration and one log in a directory belong together, unless they contradict each other.
 	unnamed := r.set.inCollection(n.Source) || genericName().MatchString(stem(n.Source))
 	return find(r.index.logsAt[logPlace{dir: dir}], func(l *diagnosis.Node) bool {

@@ -38,8 +38,7 @@ func (id *Identity) chains() []presentedChain {
 func (n *Node) meshChains() []presentedChain {
 	id := n.Identities[0]
 	return slices.DeleteFunc(id.chains(), func(p presentedChain) bool {
-		return slices.Contains(id.Alternates,
-			p.PEMSetting)
+		return slices.Contains(id.Alternates, p.PEMSetting)
 	})
 }
 
@@ -62,6 +61,7 @@ func (r *Report) checkCertificates(n *Node) {
 		}
 		r.checkSANs(n, id)
 	}
+
 	if slices.ContainsFunc(n.pemSettings(), func(l *PEMSetting) bool { return l.Certificates == nil }) {
 		r.skip(n.Source, CertificatesMissing)
 	}
@@ -83,7 +83,7 @@ func (n *Node) renewalOf(id *Identity, chain presentedChain) Renewal {
 
 // checkDates checks a leaf and the CA certificates that it needs. Other certificates in a bundle do not matter.
 func (r *Report) checkDates(o Outcome, chain presentedChain, renewal Renewal) {
-	valid := func(c *Certificate) bool { return c.validAt(r.Time) }
+	valid := func(cert *Certificate) bool { return cert.validAt(r.Time) }
 	leaf := chain.leaf()
 	needed := pathToAnchor(leaf, chain.Certificates, chain.ca, valid)
 	if needed == nil {
@@ -91,31 +91,34 @@ func (r *Report) checkDates(o Outcome, chain presentedChain, renewal Renewal) {
 	}
 	if needed == nil { // without an anchor, only the leaf and its direct issuer are known to be needed
 		needed = []*Certificate{leaf}
-		issuers := slices.DeleteFunc(slices.Clone(chain.Certificates), func(c *Certificate) bool {
-			return c.KeyID != leaf.SignedBy || c.SignedBy == c.KeyID
+		issuers := slices.DeleteFunc(slices.Clone(chain.Certificates), func(cert *Certificate) bool {
+			return cert.KeyID != leaf.SignedBy || cert.SignedBy == cert.KeyID
 		})
 		if len(issuers) > 0 && !slices.ContainsFunc(issuers, valid) {
 			needed = append(needed, issuers[0])
 		}
 	}
 	r.noteExpiries(needed, renewal)
-	invalid := slices.IndexFunc(needed, func(c *Certificate) bool { return !valid(c) })
-	c := needed[max(invalid, 0)]
+
+	invalid := slices.IndexFunc(needed, func(cert *Certificate) bool { return !valid(cert) })
+	cert := needed[max(invalid, 0)]
 	const layout = "2006-01-02 15:04 UTC"
-	date := c.NotAfter.UTC()
+	date := cert.NotAfter.UTC()
 	detail := "notAfter="
-	if r.Time.Before(c.NotBefore) {
+	if r.Time.Before(cert.NotBefore) {
 		o.Check = NotYetValid
-		date = c.NotBefore.UTC()
+		date = cert.NotBefore.UTC()
 		detail = "notBefore="
 	}
-	o.Cited = []Citation{citeCertificate(c, o.Nodes[0], detail+date.Format(time.RFC3339))}
+	o.Cited = []Citation{citeCertificate(cert, o.Nodes[0], detail+date.Format(time.RFC3339))}
+
 	if invalid < 0 {
 		r.add(o)
 		o.Check = NotYetValid
 		r.add(o)
 		return
 	}
+
 	role := chain.role
 	if invalid > 0 {
 		role = "CA"
@@ -123,7 +126,7 @@ func (r *Report) checkDates(o Outcome, chain presentedChain, renewal Renewal) {
 	when := map[string]string{
 		"logs": "the end of the logs", "collection": "the time of collection", "clock": "the current time",
 	}[r.TimeSource]
-	o.fail("role", role, "subject", c.CommonName, "file", c.baseFileName(), "date", date.Format(layout),
+	o.fail("role", role, "subject", cert.CommonName, "file", cert.baseFileName(), "date", date.Format(layout),
 		"when", when, "time", r.Time.UTC().Format(layout))
 	r.add(o)
 }
@@ -137,9 +140,11 @@ func (r *Report) checkUnreferencedLeafDates() {
 		server bool
 	}
 	useOf := func(c *Certificate) use { return use{c.CommonName, len(c.Hosts) > 0} }
+
+	// Find the leaf that is current for each use.
 	authorities := authoritiesByKey{}
-	belongsToNode := r.nodeCertificateTest()
-	current, inUse := map[use]*Certificate{}, map[use]bool{}
+	current := map[use]*Certificate{}
+	inUse := map[use]bool{}
 	for _, file := range r.set.certificates {
 		leaf := leafOf(file.Certificates)
 		if leaf.CA {
@@ -149,9 +154,12 @@ func (r *Report) checkUnreferencedLeafDates() {
 		known := current[useOf(leaf)]
 		lastsLonger := known == nil || !inUse[useOf(leaf)] && !leaf.NotAfter.Before(known.NotAfter)
 		if file.Used || leaf.validAt(r.Time) && lastsLonger {
-			current[useOf(leaf)], inUse[useOf(leaf)] = leaf, file.Used
+			current[useOf(leaf)] = leaf
+			inUse[useOf(leaf)] = file.Used
 		}
 	}
+
+	belongsToNode := r.nodeCertificateTest()
 	for _, file := range r.set.certificates {
 		leaf := leafOf(file.Certificates)
 		newer := current[useOf(leaf)]
@@ -159,15 +167,18 @@ func (r *Report) checkUnreferencedLeafDates() {
 		if file.Used || leaf.CA || superseded {
 			continue
 		}
+
 		if len(r.Nodes) > 0 && !belongsToNode(leaf) {
 			if !leaf.validAt(r.Time) {
 				r.skip(file.Source, UnusedCertificate)
 			}
 			continue
 		}
+
 		o := Outcome{Check: Expired, Nodes: []string{r.subjectName(leaf)}}
 		o.Mentions = append([]string{leaf.CommonName}, leaf.Hosts...)
 		o.addValues("node", o.Nodes[0])
+
 		renewal := renewAtIssuer
 		if _, isRouter := r.set.routers.get(leaf.CommonName); isRouter {
 			renewal = renewRouter
@@ -176,6 +187,7 @@ func (r *Report) checkUnreferencedLeafDates() {
 			renewal = renewController
 			o.addValues("kind", string(diagnosis.Controller))
 		}
+
 		issuers := authorities.issuersOf(file.Certificates)
 		chain := presentedChain{&PEMSetting{Certificates: file.Certificates}, "client", issuers}
 		if useOf(leaf).server {
@@ -220,24 +232,26 @@ func (r *Report) subjectName(c *Certificate) string {
 
 func (r *Report) checkSANs(n *Node, id *Identity) {
 	servers := append([]*PEMSetting{id.Server}, id.Alternates...)
-	if slices.ContainsFunc(servers, func(l *PEMSetting) bool { return l.leaf() == nil }) {
+	if slices.ContainsFunc(servers, func(setting *PEMSetting) bool { return setting.leaf() == nil }) {
 		return
 	}
+
 	var leaves []*Certificate
-	for _, l := range append(servers, id.Client) {
-		for _, c := range l.certificates() {
-			if !c.CA || c == l.leaf() {
+	for _, setting := range append(servers, id.Client) {
+		for _, c := range setting.certificates() {
+			if !c.CA || c == setting.leaf() {
 				leaves = append(leaves, c)
 			}
 		}
 	}
+
 	leaf := id.Server.leaf()
 	o := n.newOutcome(HostNotInSANs)
 	var uncovered []string
-	known := false
+	hasHost := false
 	for _, address := range id.Addresses {
 		host := address.host()
-		known = known || host != ""
+		hasHost = hasHost || host != ""
 		if host == "" && address.usesEnvVar() {
 			r.skip(n.Source, AddressIsVariable)
 		}
@@ -247,9 +261,10 @@ func (r *Report) checkSANs(n *Node, id *Identity) {
 			o.Cited = append(o.Cited, n.cite(address))
 		}
 	}
-	if !known {
+	if !hasHost {
 		return
 	}
+
 	o.Cited = append(o.Cited, citeCertificate(leaf, n.Name, "SANs="+strings.Join(leaf.Hosts, ", ")))
 	if len(uncovered) > 0 {
 		o.Mentions = append(o.Mentions, uncovered...)
@@ -267,6 +282,7 @@ func (r *Report) checkSPIFFEID(n *Node) {
 		ids := strings.Join(leaf.SPIFFEIDs, ",")
 		o = n.newOutcome(SPIFFEID, citeCertificate(leaf, n.Name, "URI SANs="+cmp.Or(ids, "none")))
 		o.addValues("role", chain.role, "file", leaf.baseFileName(), "spiffe", ids)
+
 		switch _, id := leaf.trustDomainAndID(); {
 		case ids == "":
 			o.fail("problem", "missing")
@@ -303,12 +319,14 @@ func (r *Report) checkDuplicateIDs() {
 		}
 		others := firstFew(earlier[n.meshID()])
 		earlier[n.meshID()] = append(earlier[n.meshID()], n)
+
 		for _, p := range others {
 			// Two configurations that name one certificate file are one node.
 			if p.Advertise.Value == n.Advertise.Value || p.leaf().Position == n.leaf().Position ||
 				r.inSeparateClusters(n, p) {
 				continue
 			}
+
 			o := n.newOutcome(DuplicateID, p.citeID(), p.cite(p.Advertise), n.citeID(), n.cite(n.Advertise))
 			o.Nodes = append(o.Nodes, p.Name)
 			o.fail("shared", n.meshID(), "other", p.Name, "address", n.Advertise.Value, "other-address",
@@ -331,10 +349,7 @@ func (r *Report) chainVerifiers(n *Node, routers map[string][]*Node) []*Node {
 
 // checkTrust verifies each controller's chains against the CA bundles of its peers and routers.
 func (r *Report) checkTrust() {
-	rejectedBy := map[*Node][]*Node{}
-	var failures []Outcome
-	var owners []*Node
-	routers := map[string][]*Node{}
+	routers := map[string][]*Node{} // by the addresses of their controllers
 	for _, n := range r.Nodes {
 		for _, e := range n.Endpoints {
 			if known := routers[e.Value]; len(known) == 0 || known[len(known)-1] != n {
@@ -342,6 +357,10 @@ func (r *Report) checkTrust() {
 			}
 		}
 	}
+
+	rejectedBy := map[*Node][]*Node{}
+	var failures []Outcome
+	var owners []*Node // the node of each failure
 	for _, n := range r.Nodes {
 		verifiers := r.chainVerifiers(n, routers)
 		peersUnknown := len(verifiers) == 0 && n.clustered()
@@ -351,6 +370,7 @@ func (r *Report) checkTrust() {
 		if len(verifiers) == 0 || len(n.meshChains()) == 0 {
 			continue
 		}
+
 		o, rejecting := n.verifyChains(verifiers)
 		switch {
 		case o.Failed:
@@ -361,6 +381,7 @@ func (r *Report) checkTrust() {
 			r.add(o)
 		}
 	}
+
 	// When controllers reject each other, report the one that more nodes reject. On a tie, report the one that is
 	// not a member, or else the last.
 	blame := func(n *Node) []int {
@@ -396,14 +417,14 @@ func (r *Report) checkTrustWithoutConfigs() {
 	if len(r.Nodes) > 0 || len(chains) < 2 {
 		return
 	}
+
 	// A file with only an intermediate is more likely a signing certificate than a bundle.
 	bundles = slices.DeleteFunc(bundles, func(file *certificateFile) bool {
 		return !slices.ContainsFunc(file.Certificates, func(c *Certificate) bool { return c.SignedBy == c.KeyID })
 	})
-	inferred := &Report{set: r.set}
-	anchored := false
+
 	anchors := authoritiesByKey{}
-	named := map[string][]*certificateFile{}
+	named := map[string][]*certificateFile{} // the bundles, by the phrases in their paths
 	for _, bundle := range bundles {
 		anchors.add(bundle.Certificates)
 		for _, element := range splitPath(bundle.Source) {
@@ -414,6 +435,9 @@ func (r *Report) checkTrustWithoutConfigs() {
 			}
 		}
 	}
+
+	inferred := &Report{set: r.set}
+	anchored := false
 	for _, id := range slices.Sorted(maps.Keys(chains)) {
 		// A controller can also have a web certificate under another root, so prefer a chain that reaches a bundle.
 		trusted := slices.IndexFunc(chains[id], func(chain *certificateFile) bool {
@@ -421,6 +445,7 @@ func (r *Report) checkTrustWithoutConfigs() {
 			return pathToAnchor(leafOf(list), list, anchors.issuersOf(list), anyCertificate) != nil
 		})
 		anchored = anchored || trusted >= 0
+
 		identity := &Identity{}
 		chain := &PEMSetting{Certificates: chains[id][max(trusted, 0)].Certificates}
 		identity.Server = chain
@@ -433,11 +458,13 @@ func (r *Report) checkTrustWithoutConfigs() {
 		} else if own := named[id]; len(own) == 1 {
 			identity.CA = &PEMSetting{Certificates: own[0].Certificates}
 		}
+
 		inferred.Nodes = append(inferred.Nodes, &Node{Name: id, ID: id, Config: &Config{
 			Kind: diagnosis.Controller, Cluster: &ClusterSection{}, Advertise: Setting{Value: id},
 			Identities: []*Identity{identity},
 		}})
 	}
+
 	if anchored {
 		inferred.indexMembersAndLogs()
 		inferred.indexNodes()
@@ -464,6 +491,7 @@ func (n *Node) verifyChains(verifiers []*Node) (o Outcome, rejecting []*Node) {
 		if len(rejecting) == 0 {
 			continue
 		}
+
 		if other := rejecting[0].trustDomain(); other != "" && n.trustDomain() != "" && other != n.trustDomain() {
 			o.addValues("domain", n.trustDomain(), "other-domain", other)
 		}

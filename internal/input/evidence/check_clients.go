@@ -40,12 +40,14 @@ func (r *Report) checkClients() {
 	slices.SortStableFunc(files, func(a, b *clientFile) int {
 		return cmp.Or(b.at.Compare(a.at), strings.Compare(b.source, a.source))
 	})
+
 	adapters := map[string]map[string]string{} // by capture
 	for _, f := range files {
 		if len(f.adapters) > 0 {
 			adapters[r.set.captureOf(f.source)] = f.adapters
 		}
 	}
+
 	nodes, latest := r.nodesOfCaptures()
 	judges := r.postureJudges()
 	type subject struct {
@@ -69,6 +71,7 @@ func (r *Report) checkClients() {
 			}
 		}
 	}
+
 	for _, result := range r.clients {
 		r.add(result.outcome())
 	}
@@ -86,6 +89,7 @@ func withStatusesDated(files []*clientFile) []*clientFile {
 			}
 		}
 	}
+
 	var out []*clientFile
 	for _, f := range files {
 		dated := *f
@@ -136,12 +140,14 @@ func (r *Report) skipUnknownSessions() {
 	if slices.ContainsFunc(r.logs.Nodes, isClient) {
 		return
 	}
+
 	dumped := map[string]bool{}
 	for _, c := range r.clients {
 		if c.Kind != KindTunnelStatus && c.Check == NotAuthenticated {
 			dumped[c.Subject] = true
 		}
 	}
+
 	for _, c := range r.clients {
 		if c.Kind == KindTunnelStatus && c.Check == IdentityDisabled && !c.Failed && !dumped[c.Subject] {
 			r.skip(c.Source, SessionUnknown)
@@ -159,6 +165,7 @@ func (r *Report) nodesOfCaptures() (nodes, latest map[string]string) {
 			nodeOf[source] = n.Name
 		}
 	}
+
 	byDevice := map[string]string{}
 	ends := map[string]time.Time{}
 	for _, l := range r.set.deviceLogs {
@@ -184,6 +191,7 @@ func (f *clientFile) check(adapters map[string]string) (results []clientResult) 
 			Quotes: slices.Clone(quotes[:min(len(quotes), maxNamedServices)]), Count: len(quotes),
 		})
 	}
+
 	for _, id := range f.identities {
 		addList := func(check Check, faulty []quote) {
 			if len(faulty) > 0 {
@@ -192,10 +200,12 @@ func (f *clientFile) check(adapters map[string]string) (results []clientResult) 
 				add(check, false, id.name, id.name, id.state)
 			}
 		}
-		if id.obstacle != "" { // the rest follows from it
+
+		if id.obstacle != "" { // any other failure follows from the obstacle
 			add(id.obstacle, true, id.name, id.name, id.state)
 			continue
 		}
+
 		for _, check := range sessionChecks {
 			if check != NotAuthenticated || f.kind != KindTunnelStatus {
 				addList(check, nil)
@@ -211,6 +221,7 @@ func (f *clientFile) check(adapters map[string]string) (results []clientResult) 
 			addList(NoRouterConnected, id.disconnected)
 		}
 	}
+
 	table := newRouteTable(f.routes, adapters)
 	cite := func(r route) quote {
 		return quote{r.line, table.nameOf(r), fmt.Sprintf("prefix length %d, metric %d", r.to.Bits(), r.metric)}
@@ -236,6 +247,7 @@ func (c *clientResult) outcome() Outcome {
 	if more := c.Count - len(names); more > 0 {
 		names = append(names, fmt.Sprintf("%d more", more))
 	}
+
 	if c.Check != RouteTaken {
 		o.Mentions = []string{c.Subject}
 	}
@@ -258,6 +270,7 @@ func (a *aliaser) clients(results []clientResult) {
 		case c.quotesRouters():
 			quoted = a.Router
 		}
+
 		c.Subject = subject(c.Subject)
 		c.Source = a.File(c.Source)
 		c.Node = a.Node(c.Node)

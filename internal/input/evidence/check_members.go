@@ -17,13 +17,16 @@ func (r *Report) checkMemberLists() {
 			settled[Member{ID: leader.ID, Address: leader.Address}] = true
 		}
 	}
+
 	for _, list := range r.set.memberLists {
 		if len(list.voters()) == 0 { // an uninitialized controller
 			continue
 		}
+
 		r.checkLeader(list)
 		r.checkVersions(list)
 		r.checkDisconnectedVoters(list)
+
 		switch leader := list.leader(); {
 		case leader == nil || settled[Member{ID: leader.ID, Address: leader.Address}]:
 		case list.Owner == "":
@@ -34,6 +37,7 @@ func (r *Report) checkMemberLists() {
 			r.skip(list.Source, ListFromFollower)
 		}
 	}
+
 	for _, pair := range r.splitClusterPairs() {
 		a, b := pair[0], pair[1]
 		o := r.memberOutcome(SeparateClusters, a, *a.leader())
@@ -57,6 +61,7 @@ func (r *Report) splitClusterPairs() [][2]*MemberList {
 		order          int
 		leader, voters string
 	}
+
 	views := map[controller][]view{}
 	seen := map[[2]string]bool{}
 	var pairs [][2]*MemberList
@@ -65,12 +70,14 @@ func (r *Report) splitClusterPairs() [][2]*MemberList {
 		if leader == nil {
 			continue
 		}
+
 		b := view{list, i, leader.ID, strings.Join(list.voters(), "\x00")}
 		key := [2]string{leader.Address, b.voters}
 		if seen[key] {
 			continue
 		}
 		seen[key] = true
+
 		first := b
 		for _, m := range list.Members {
 			c := controller{m.ID, hostOf(m.Address)}
@@ -101,6 +108,7 @@ func (r *Report) checkLeader(list *MemberList) {
 	if r.logs.HasLeader && !r.isNewerThanLogs(list) {
 		return
 	}
+
 	voters := slices.DeleteFunc(slices.Clone(list.Members), func(m Member) bool { return !m.Voter })
 	var disconnected []string
 	for _, m := range voters {
@@ -108,6 +116,7 @@ func (r *Report) checkLeader(list *MemberList) {
 			disconnected = append(disconnected, r.memberName(m))
 		}
 	}
+
 	o := r.memberOutcome(NoLeader, list, voters...)
 	o.Lists = map[string][]string{"disconnected": disconnected}
 	o.fail("disconnected", textutil.And(disconnected), "voters", strconv.Itoa(len(voters)),
@@ -132,10 +141,12 @@ func (r *Report) checkVersions(list *MemberList) {
 		}
 		logged[m.Version] = true
 	}
+
 	recovered := (r.logs.Writable || len(logged) == 1) && !r.isNewerThanLogs(list)
 	if len(rows) < 2 || len(listed) > 1 && recovered {
 		return
 	}
+
 	o := r.memberOutcome(MixedVersions, list, rows...)
 	if len(listed) > 1 {
 		o.fail("versions", textutil.And(described))
@@ -150,6 +161,7 @@ func (r *Report) checkDisconnectedVoters(list *MemberList) {
 	if leader == nil {
 		return
 	}
+
 	down := list.disconnectedVoters()
 	if len(down) == 0 {
 		r.add(r.memberOutcome(VoterDisconnected, list, *leader))
@@ -157,6 +169,7 @@ func (r *Report) checkDisconnectedVoters(list *MemberList) {
 	if list.Owner != leader.ID {
 		return
 	}
+
 	voters := len(list.voters())
 	for _, m := range down {
 		o := r.memberOutcome(VoterDisconnected, list, m)

@@ -22,6 +22,7 @@ func (r *Report) checkFingerprints() {
 			nodes[n.ID] = n
 		}
 	}
+
 	for _, file := range r.set.certificates {
 		// Without a configuration, a client certificate is recognized by having no DNS or IP SANs.
 		leaf := leafOf(file.Certificates)
@@ -30,11 +31,13 @@ func (r *Report) checkFingerprints() {
 			clients[leaf.CommonName] = append(clients[leaf.CommonName], leaf)
 		}
 	}
+
 	for _, router := range r.set.routers.Rows {
 		leaves := clients[router.ID]
 		if len(leaves) == 0 || len(router.Fingerprints) == 0 {
 			continue
 		}
+
 		name := router.Name
 		if n := nodes[router.ID]; n != nil {
 			name = n.Name
@@ -44,6 +47,7 @@ func (r *Report) checkFingerprints() {
 				citeCertificate(leaves[0], name, "SHA-1 fingerprint="+leaves[0].Fingerprint),
 				{router.Position, KindRouters, name, "id=" + router.ID + " fingerprint=" + router.Fingerprints[0]},
 			}}
+
 		if !slices.ContainsFunc(leaves,
 			func(c *Certificate) bool { return slices.Contains(router.Fingerprints, c.Fingerprint) }) {
 			o.fail("node", name, "router", router.Name, "id", router.ID, "file", leaves[0].baseFileName())
@@ -63,6 +67,7 @@ func (r *Report) checkOfflineTerminators() {
 		if r.State.ofService[service] == nil {
 			continue
 		}
+
 		var ids []string
 		for _, t := range terminators {
 			router := r.State.routerOf(t)
@@ -72,11 +77,14 @@ func (r *Report) checkOfflineTerminators() {
 			}
 			ids = append(ids, router.ID)
 		}
-		if slices.Sort(ids); len(ids) > 0 {
+
+		slices.Sort(ids)
+		if len(ids) > 0 {
 			key := strings.Join(slices.Compact(ids), "\x00")
 			stranded[key] = append(stranded[key], terminators[0])
 		}
 	}
+
 	for _, key := range slices.Sorted(maps.Keys(stranded)) {
 		r.add(r.offlineRoutersOutcome(strings.Split(key, "\x00"), stranded[key]))
 	}
@@ -98,10 +106,12 @@ func (r *Report) checkAllRoutersOffline() {
 	if list == nil || len(list.Names) == 0 || r.Failure(OfflineRouters) != nil || r.Failure(Fingerprint) != nil {
 		return
 	}
+
 	hasLogs := len(r.logs.Nodes) > 0 || !r.logs.End.IsZero()
 	if !list.isUnfiltered() && (hasLogs || r.State.AnyRouterOnline().Truth == logic.Yes) {
 		return
 	}
+
 	if a := r.State.anyOnline(list, list.Names); a.Truth == logic.No {
 		o := Outcome{Check: AllRoutersOffline, Nodes: list.Names, Mentions: list.Names, Cited: a.Cited}
 		o.Lists = map[string][]string{"routers": list.Names}
@@ -114,13 +124,16 @@ func (r *Report) checkAllRoutersOffline() {
 // not have changed their outcome is not missed.
 func (r *Report) skipIncompleteLists() {
 	s := r.set
-	terminators, routers := s.firstListing(terminatorEntity), s.firstListing(routerEntity)
-	someTerminators, someRouters := s.partialListing(terminatorEntity), s.partialListing(routerEntity)
+	terminators := s.firstListing(terminatorEntity)
+	routers := s.firstListing(routerEntity)
+	someTerminators := s.partialListing(terminatorEntity)
+	someRouters := s.partialListing(routerEntity)
 	offline := slices.IndexFunc(s.routers.Rows, func(router Router) bool { return !router.Online })
 	mayHaveOfflineRouter := offline >= 0 || someRouters != nil
 	mayNeedUnlistedTerminator := mayHaveOfflineRouter || len(s.terminators.Rows) == 0
+
 	switch {
-	case s.hasEmptyList && (routers == nil || terminators == nil): // it may be the missing one
+	case s.hasEmptyList && (routers == nil || terminators == nil): // the empty list may be the missing one
 	case r.Failure(AllRoutersOffline) != nil:
 	case routers == nil && len(s.terminators.Rows) > 0:
 		r.skip(s.terminators.Rows[0].Source, RoutersMissing)
@@ -129,9 +142,11 @@ func (r *Report) skipIncompleteLists() {
 	case someTerminators != nil && mayNeedUnlistedTerminator:
 		r.skip(someTerminators.Source, ListIncomplete)
 	}
+
 	if someLinks := s.partialListing(linkEntity); someLinks != nil {
 		r.skip(someLinks.Source, ListIncomplete)
 	}
+
 	isUnlistedRouter := func(n *Node) bool {
 		_, listed := s.routers.get(n.ID)
 		return n.Kind == diagnosis.Router && n.ID != "" && !listed
@@ -151,6 +166,7 @@ func (r *Report) skipWhatNeedsLogs() {
 	if i := slices.IndexFunc(s.links.Rows, isDown); i >= 0 {
 		r.skip(s.links.Rows[i].Source, LinkDown, s.links.Rows[i].Dialer, s.links.Rows[i].Acceptor)
 	}
+
 	if len(r.logs.Nodes) > 0 {
 		return
 	}
@@ -184,6 +200,7 @@ func (r *Report) offlineRoutersOutcome(routerIDs []string, terminators []Termina
 		o.Mentions = append(o.Mentions, id, router.Name)
 		o.Cited = append(o.Cited, router.cite())
 	}
+
 	slices.SortFunc(terminators, func(a, b Terminator) int { return strings.Compare(a.ServiceName, b.ServiceName) })
 	var services []string
 	for i, t := range terminators {
@@ -196,6 +213,7 @@ func (r *Report) offlineRoutersOutcome(routerIDs []string, terminators []Termina
 	if more := len(terminators) - len(services); more > 0 {
 		services = append(services, textutil.Count(more, "other service", "other services"))
 	}
+
 	mayHaveOthers := func(t Terminator) bool { return r.State.allTerminatorsOf(t.ServiceName) == nil }
 	o.addValues("unfiltered", strconv.FormatBool(!slices.ContainsFunc(terminators, mayHaveOthers)))
 	o.fail("node", o.Nodes[0], "routers", textutil.And(o.Nodes), "router-count", strconv.Itoa(len(o.Nodes)),

@@ -68,6 +68,7 @@ type quote struct {
 func (s *Set) addClientFile(name string, kind Kind, data []byte) error {
 	f := &clientFile{source: name, kind: kind}
 	text := strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(normalize(data)))
+
 	var err error
 	switch kind {
 	case KindHostNetwork:
@@ -80,6 +81,7 @@ func (s *Set) addClientFile(name string, kind Kind, data []byte) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}
+
 	if kind == KindTunnelStatus && len(f.identities) == 0 {
 		s.skipped = append(s.skipped, Skip{name, NoIdentities})
 	}
@@ -134,22 +136,27 @@ func (f *clientFile) parseStatus(text string) error {
 	if !ok {
 		return errIncompleteState
 	}
+
 	if start := data.Get("StartTime").Time(); !start.IsZero() {
 		uptime := time.Duration(data.Get("Duration").Int()) * time.Millisecond
 		f.at = start.Add((uptime%uptimePeriod + uptimePeriod) % uptimePeriod)
 	}
+
 	lineAt := lineFinder(text)
 	for _, row := range data.Get("Identities").ForEach {
 		id := &identityState{name: cmp.Or(row.Get("Name").Str, stem(row.Get("Identifier").Str))}
 		id.posture = judgeOfVersion(row.Get("ControllerVersion").Str)
 		f.at = notBefore(f.at, row.Get("ServiceUpdatedTime").Time().Add(-time.Minute))
+
 		for _, flag := range []struct {
 			key      string
 			is       gjson.Type
 			obstacle Check
 		}{
-			{"Active", gjson.False, IdentityDisabled}, {"NeedsExtAuth", gjson.True, LoginPending},
-			{"MfaNeeded", gjson.True, MFAPending}, {"Loaded", gjson.False, NotAuthenticated},
+			{"Active", gjson.False, IdentityDisabled},
+			{"NeedsExtAuth", gjson.True, LoginPending},
+			{"MfaNeeded", gjson.True, MFAPending},
+			{"Loaded", gjson.False, NotAuthenticated},
 			{"Loaded", gjson.True, ""}, // set after a failed attempt to authenticate too, and never cleared
 		} {
 			if value := row.Get(flag.key); value.Type == flag.is {
@@ -158,6 +165,7 @@ func (f *clientFile) parseStatus(text string) error {
 				break
 			}
 		}
+
 		for _, service := range row.Get("Services").ForEach {
 			// A service that the identity only hosts is never accessible, but lists no posture check.
 			failing := service.Get("PostureChecks.#(IsPassing==false)")
@@ -168,6 +176,7 @@ func (f *clientFile) parseStatus(text string) error {
 				id.blocked = append(id.blocked, quote{lineAt(accessible.Index), service.Get("Name").Str, state})
 			}
 		}
+
 		f.identities = append(f.identities, id)
 	}
 	return nil

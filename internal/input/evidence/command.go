@@ -38,7 +38,7 @@ const (
 type command struct {
 	entity            entity // "" if zlog does not use such output
 	scope             scope
-	service, identity string // whose entities it lists: names or IDs
+	service, identity string // the service or identity whose entities the command lists: a name or an ID
 	config            string // the config that it shows
 	line, controller  string // for a member list: the line with its prompt, and the controller that it selects
 	byIdentity        bool   // the policy advisor groups its rows by identity, rather than by service
@@ -80,7 +80,7 @@ func parseCommand(text string) command {
 		switch word := words[i]; word {
 		case "|", ">":
 			c.piped = true
-		case "'", `"`, `\`: // the line goes on
+		case "'", `"`, `\`: // the command continues on the next line
 			c.scope = scopeUnstated
 		case "-j", "--output-json", "-q", "--quiet", "--include-valid", "--fix-invalid":
 		case "-i", "--cli-identity", "--timeout":
@@ -88,25 +88,34 @@ func parseCommand(text string) command {
 		default:
 			if word[0] == '-' {
 				c.scope = scopeFiltered
-			} else if args = append(args, unquoteWord(word)); strings.Contains(word, "$") {
+				continue
+			}
+			args = append(args, unquoteWord(word))
+			if strings.Contains(word, "$") {
 				c.scope = scopeUnstated
 			}
 		}
 	}
+
 	c.readArguments(append(args, "", "", "", ""))
 	if c.scope == scopeUnstated {
-		c.service, c.identity, c.config = "", "", ""
+		c.service = ""
+		c.identity = ""
+		c.config = ""
 	}
 	return c
 }
 
-// readArguments requires at least five arguments, of which the missing ones are empty.
+// readArguments sets what the command lists from its positional arguments. It requires at least five, of which the
+// missing ones are empty.
 func (c *command) readArguments(args []string) {
 	filter := args[2]
 	switch verb, noun := args[0], args[1]; {
 	case verb == "policy-advisor":
-		c.entity, c.byIdentity = adviceEntity, noun == "identities"
-		if c.service, c.identity = args[2], args[3]; c.byIdentity {
+		c.entity = adviceEntity
+		c.byIdentity = noun == "identities"
+		c.service, c.identity = args[2], args[3]
+		if c.byIdentity {
 			c.service, c.identity = c.identity, c.service
 		}
 		return
@@ -116,19 +125,26 @@ func (c *command) readArguments(args []string) {
 		}
 	case verb == "show":
 		if noun == "config" {
-			c.entity, c.config = configEntity, args[2]
+			c.entity = configEntity
+			c.config = args[2]
 		}
 		return
 	case noun == "service":
-		c.entity, c.service, filter = entities[args[2]], args[3], args[4]
+		c.entity = entities[args[2]]
+		c.service = args[3]
+		filter = args[4]
 	case noun == "identity":
-		c.entity, c.identity, filter = entities[args[2]], args[3], args[4]
+		c.entity = entities[args[2]]
+		c.identity = args[3]
+		filter = args[4]
 	default:
 		c.entity = entities[noun]
 		if entities[args[2]] != "" { // such as "list edge-router-policy edge-routers NAME"
-			c.entity, filter = entities[args[2]], noun
+			c.entity = entities[args[2]]
+			filter = noun
 		}
 	}
+
 	filter = strings.TrimSpace(pagingClause().ReplaceAllString(filter, ""))
 	service := serviceFilter().FindStringSubmatch(filter)
 	// A filter may name the same service twice: service.name="web" or service.id="web"

@@ -87,11 +87,13 @@ func newConfig(name string, doc *yaml.Node) (*Config, error) {
 	if v := root.get("v").setting(); v.Value != "3" && !v.usesEnvVar() {
 		return nil, &lineError{max(v.Line, 1), `unsupported configuration version; OpenZiti requires "v: 3"`}
 	}
+
 	c := &Config{Source: name, Kind: diagnosis.Router, CtrlLine: root.get("ctrl").line}
 	identity, err := c.addIdentity(root.get("identity"))
 	if err != nil {
 		return nil, err
 	}
+
 	for _, key := range []string{"ctrl.listener", "db", "cluster", "raft"} {
 		if root.get(key).node != nil {
 			c.Kind = diagnosis.Controller
@@ -137,6 +139,7 @@ func (s *Set) addConfig(p part) error {
 	if err != nil {
 		return err
 	}
+
 	moveLines(doc, p)
 	c, err := newConfig(p.Source, doc)
 	if located, ok := errors.AsType[*lineError](err); ok {
@@ -164,6 +167,7 @@ func (c *Config) readController(root yamlNode, identity *Identity) error {
 	c.Advertise = root.get("ctrl.options.advertiseAddress").setting()
 	identity.Server = cmp.Or(identity.Server, identity.Client)
 	identity.addAdvertisedAddress(c.Advertise)
+
 	for _, listener := range root.get("web").items() {
 		c.APIAddress = root.get("edge.api.address").setting()
 		served := identity
@@ -174,6 +178,7 @@ func (c *Config) readController(root yamlNode, identity *Identity) error {
 			}
 			served.Server = cmp.Or(served.Server, served.Client)
 		}
+
 		clientAPI := slices.ContainsFunc(listener.get("apis").items(), func(api yamlNode) bool {
 			binding := api.get("binding").setting()
 			return binding.Value == "edge-client" || binding.usesEnvVar()
@@ -197,6 +202,7 @@ func (c *Config) readRouter(root yamlNode, identity *Identity) {
 			c.Endpoints = append(c.Endpoints, item.setting())
 		}
 	}
+
 	for _, listener := range root.get("link.listeners").items() {
 		identity.addAdvertisedAddress(listener.get("advertise").setting())
 	}
@@ -224,14 +230,17 @@ func (c *Config) addIdentity(n yamlNode) (*Identity, error) {
 	if len(c.pemSettings())+len(alternates) > maxLocations || len(c.Identities) > maxLocations {
 		return nil, &lineError{n.line, fmt.Sprintf("more than %d certificate settings", maxLocations)}
 	}
+
 	var errs []error
 	locate := func(n yamlNode) *PEMSetting {
 		l, err := c.readPEMSetting(n.setting())
 		errs = append(errs, err)
 		return l
 	}
+
 	id := &Identity{Client: locate(n.get("cert")), Server: locate(n.get("server_cert")), CA: locate(n.get("ca"))}
 	id.hasOneKey = usesOneKey(n.get("key").setting(), n.get("server_key").setting())
+
 	keys := []yamlNode{n.get("key"), n.get("server_key")}
 	for _, alternate := range alternates {
 		if l := locate(alternate.get("server_cert")); l != nil {
@@ -244,6 +253,7 @@ func (c *Config) addIdentity(n yamlNode) (*Identity, error) {
 			c.keyPaths = append(c.keyPaths, filePath(value))
 		}
 	}
+
 	c.Identities = append(c.Identities, id)
 	return id, errors.Join(errs...)
 }
@@ -258,6 +268,7 @@ func (c *Config) readPEMSetting(s Setting) (*PEMSetting, error) {
 	if s.Value == "" {
 		return nil, nil
 	}
+
 	l := &PEMSetting{Setting: s}
 	l.Value = ""
 	switch {
@@ -376,6 +387,7 @@ func lookup(n *yaml.Node, name string, visited map[*yaml.Node]bool) (key, value 
 	if n == nil || n.Kind != yaml.MappingNode || visited[n] {
 		return nil, nil
 	}
+
 	visited[n] = true
 	var merged []*yaml.Node
 	for i := len(n.Content) - 2; i >= 0; i -= 2 {
@@ -388,6 +400,7 @@ func lookup(n *yaml.Node, name string, visited map[*yaml.Node]bool) (key, value 
 			merged = append(merged, value)
 		}
 	}
+
 	for _, m := range merged {
 		if key, value := lookup(m, name, visited); key != nil {
 			return key, value

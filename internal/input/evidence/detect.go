@@ -70,17 +70,23 @@ func CutFromLog(name string, log []byte) (rest []byte, kind Kind) {
 		return log, ""
 	}
 	s := split(name, log)
-	if s.parts = slices.DeleteFunc(s.parts, isLeftInLog); len(s.parts) == 0 {
+	s.parts = slices.DeleteFunc(s.parts, isLeftInLog)
+	if len(s.parts) == 0 {
 		return log, ""
 	}
-	parts, number, end := s.parts, 0, s.parts[0].lastLine()
+
+	parts := s.parts
+	number := 0
+	end := s.parts[0].lastLine()
 	return editLines(log, func(line []byte) []byte {
 		number++
 		for len(parts) > 0 && end < number {
-			if parts = parts[1:]; len(parts) > 0 {
+			parts = parts[1:]
+			if len(parts) > 0 {
 				end = parts[0].lastLine()
 			}
 		}
+
 		switch {
 		case len(parts) == 0 || number < parts[0].Line:
 			return line
@@ -125,6 +131,7 @@ func isConfig(name string, text []byte) bool {
 		KindByName(name) != KindConfig {
 		return false
 	}
+
 	sections := len(configSection().FindAll(text, 2))
 	if configVersion().Match(text) {
 		return sections > 0 || KindByName(name) == KindConfig

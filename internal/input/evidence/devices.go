@@ -26,6 +26,7 @@ func (s *Set) AssignDevices(sources []diagnosis.Source) {
 		}
 	}
 	s.nameCaptures()
+
 	shared := s.sharedDevices()
 	s.deviceLogs = nil
 	for i := range sources {
@@ -39,6 +40,7 @@ func (s *Set) AssignDevices(sources []diagnosis.Source) {
 		if !known {
 			continue
 		}
+
 		s.deviceLogs = append(s.deviceLogs, deviceLog{src.Name, device, src.Last.Time})
 		for j := range src.Streams {
 			stream := &src.Streams[j]
@@ -64,6 +66,7 @@ func (s *Set) nameCaptures() {
 			identities[capture] = append(identities[capture], id.name)
 		}
 	}
+
 	for capture := range s.captures {
 		names := slices.CompactFunc(hosts[capture], strings.EqualFold)
 		if len(names) == 0 && len(identities[capture]) > 0 {

@@ -10,6 +10,7 @@ func (r *Report) EntityNames() (services, routers []string) {
 			routers = append(routers, router.Name)
 		}
 	}
+
 	for _, t := range r.set.terminators.Rows {
 		if t.RouterName != t.RouterID {
 			routers = append(routers, t.RouterName)
@@ -18,6 +19,7 @@ func (r *Report) EntityNames() (services, routers []string) {
 			services = append(services, t.ServiceName)
 		}
 	}
+
 	for _, l := range r.set.links.Rows {
 		routers = append(routers, l.Dialer, l.Acceptor)
 	}
@@ -30,6 +32,7 @@ func (r *Report) EntityNames() (services, routers []string) {
 	for _, c := range r.set.serviceConfigs {
 		services = append(services, c.Service)
 	}
+
 	for _, c := range r.clients {
 		for _, q := range c.Quotes {
 			if c.quotesServices() {
@@ -39,6 +42,7 @@ func (r *Report) EntityNames() (services, routers []string) {
 			}
 		}
 	}
+
 	return slices.DeleteFunc(services, isEmpty), slices.DeleteFunc(routers, isEmpty)
 }
 

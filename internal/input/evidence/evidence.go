@@ -50,7 +50,7 @@ type Set struct {
 	captures      map[string]diagnosis.Device // by directory; see AssignDevices
 	deviceLogs    []deviceLog
 	sharedClients []clientResult // from summaries
-	sharedLogs    []deviceLog    // likewise
+	sharedLogs    []deviceLog    // from summaries
 }
 
 // Add parses the configurations, certificates and lists in a UTF-8 file, for which Detect or KindByName returned kind.
@@ -66,9 +66,11 @@ func (s *Set) Add(name string, kind Kind, data []byte) error {
 	if err := s.countFile(name); err != nil || spec.parse == nil {
 		return err
 	}
+
 	if spec.isWhole {
 		return spec.parse(s, part{Position: Position{name, 1}, kind: kind, text: data})
 	}
+
 	found := partsOf(name, kind, data)
 	if found.hasOtherOutput {
 		s.skipped = append(s.skipped, Skip{name, OutputUnused})
@@ -88,9 +90,11 @@ func (s *Set) AddFromLog(name string, log []byte) {
 
 func (s *Set) countFile(name string) error {
 	s.linked = false
-	if s.files++; s.files > maxFiles+1 {
+	s.files++
+	if s.files > maxFiles+1 {
 		return ErrFull
-	} else if s.files > maxFiles {
+	}
+	if s.files > maxFiles {
 		return fmt.Errorf("%s: more than %d configurations, certificates and lists; provide those of one network", name,
 			maxFiles)
 	}
@@ -109,6 +113,7 @@ func (s *Set) addParts(name string, parts []part) error {
 		case p.kind != KindSecret:
 			s.skipped = append(s.skipped, Skip{name, cmp.Or(spec.unused, OutputUnused)})
 		}
+
 		switch located, isLocated := errors.AsType[*lineError](err); {
 		case err == nil:
 		case p.kind == KindConfig && originalName(name) != name: // a backup, perhaps replaced because it is malformed

@@ -66,6 +66,7 @@ func (r *Report) CheckJoin(n *Node) []JoinCheck {
 			j.lists = append(j.lists, list)
 		}
 	}
+
 	j.checkUninitialized()
 	j.checkConfig()
 	j.checkID()
@@ -121,8 +122,7 @@ func (j *joinChecker) findPassedCheck(check Check, n *Node) (Position, bool) {
 // uninitializedList returns the node's own member list if it has no voters.
 func (r *Report) uninitializedList(n *Node) *MemberList {
 	return uniqueMatch(r.set.memberLists, func(l *MemberList) bool {
-		return len(l.voters()) == 0 &&
-			n.HasNameOrAddress(l.Owner)
+		return len(l.voters()) == 0 && n.HasNameOrAddress(l.Owner)
 	})
 }
 
@@ -142,6 +142,7 @@ func (j *joinChecker) checkUninitialized() {
 			return
 		}
 	}
+
 	switch own := j.uninitializedList(j.node); {
 	case own != nil:
 		j.record(c.OK("%s is uninitialized: its member list has no voters.", name), own.Position)
@@ -160,12 +161,14 @@ func (j *joinChecker) checkConfig() {
 			"Without its configuration, it is unknown whether %s would bootstrap its own cluster.", n.Name), Position{})
 		return
 	}
+
 	// A controller must run the cluster's version, so assume that one if its own is unknown.
 	assumed := *n
 	j.forEachOtherMember(func(m Member, _ Position) { assumed.Version = cmp.Or(assumed.Version, m.Version) })
 	if !assumed.clustered() {
 		assumed.Version = n.Version
 	}
+
 	switch o, known := assumed.selfBootstrapOutcome(); {
 	case o.Failed:
 		j.recordFailure(diagnosis.CheckNoBootstrap, o)
@@ -177,6 +180,7 @@ func (j *joinChecker) checkConfig() {
 			"If %s runs 1.1, it bootstraps its own cluster unless raft.minClusterSize is 2 or more.", n.Name),
 			o.Cited[0].Position)
 	}
+
 	at, valid := j.findPassedCheck(SettingMissing, n)
 	switch {
 	case j.recordFailures(diagnosis.CheckConfig, []*Node{n}, SectionIgnored, SettingMissing, APIAddress):
@@ -204,6 +208,7 @@ func (j *joinChecker) checkID() {
 	c := diagnosis.CheckUniqueID
 	n := j.node
 	peers := slices.DeleteFunc(j.peers(n), func(p *Node) bool { return p.ID == "" })
+
 	var holder Member
 	var at Position
 	j.forEachOtherMember(func(m Member, position Position) {
@@ -212,6 +217,7 @@ func (j *joinChecker) checkID() {
 			at = position
 		}
 	})
+
 	switch {
 	case holder.ID != "":
 		j.record(c.Problem("preflight-new-id", "%s has the ID %s of the member at %s, which adding it would remove.",
@@ -243,6 +249,7 @@ func (j *joinChecker) checkID() {
 func (j *joinChecker) checkVersion() {
 	c := diagnosis.CheckVersion
 	n := j.node
+
 	var other Member
 	var at Position
 	compare := func(m Member, position Position) {
@@ -255,6 +262,7 @@ func (j *joinChecker) checkVersion() {
 	for _, p := range j.peers(n) {
 		compare(Member{ID: p.Name, Version: p.Version}, Position{})
 	}
+
 	version := majorMinorNumber(other.Version)
 	switch {
 	case n.Version != "" && other.Version != "" && n.Version != other.Version:
@@ -285,6 +293,7 @@ func (j *joinChecker) checkCertificates() {
 		_, ok := j.findPassedCheck(Untrusted, n)
 		return !ok
 	})
+
 	failed := j.recordFailures(c, all, Expired, NotYetValid, SPIFFEID, Untrusted)
 	switch id := n.Identities[0]; {
 	case id.hasOneKey && id.Client.leaf().hasOtherKeyThan(id.Server.leaf()):
@@ -317,12 +326,14 @@ func (j *joinChecker) checkCluster() {
 	if j.recordFailures(c, nil, NoLeader, VoterDisconnected) {
 		return
 	}
+
 	// The joining controller appears in a list once it is connected. Its version has its own check.
 	versions := map[string]bool{"": true}
 	j.forEachOtherMember(func(m Member, _ Position) { versions[m.Version] = true })
 	if len(versions) > 2 && j.recordFailures(c, nil, MixedVersions) {
 		return
 	}
+
 	for _, list := range j.lists {
 		if leader := list.leader(); leader != nil &&
 			list.find(func(m Member) bool { return m.Voter && !m.Connected }) == nil {

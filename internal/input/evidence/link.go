@@ -19,15 +19,18 @@ func (s *Set) resolveFileRelations() {
 		return
 	}
 	s.linked = true
+
 	s.dropBackups()
 	s.verifySignatures()
 	s.assignCertificates()
 	s.dropVariants()
+
 	s.configsByDir = map[string][]*Config{}
 	s.collectionDirs = map[string]bool{}
 	for _, c := range s.configs {
 		s.configsByDir[dirOf(c.Source)] = append(s.configsByDir[dirOf(c.Source)], c)
 	}
+
 	for _, collection := range s.collections {
 		s.collectionDirs[collection.dir] = true
 		for dir, version := range collection.Versions {
@@ -36,6 +39,8 @@ func (s *Set) resolveFileRelations() {
 			}
 		}
 	}
+
+	// Find the controller that produced each member list.
 	ids := s.controllerIDs()
 	perFile := map[string]int{}
 	for _, list := range s.memberLists {
@@ -69,6 +74,7 @@ func (s *Set) verifySignatures() {
 		}
 	}
 	all = slices.DeleteFunc(all, func(c *Certificate) bool { return c.parsed == nil })
+
 	issuers := map[string][]*Certificate{}
 	seen := map[string]bool{}
 	for _, c := range all {
@@ -77,6 +83,7 @@ func (s *Set) verifySignatures() {
 			issuers[string(c.parsed.RawSubject)] = append(issuers[string(c.parsed.RawSubject)], c)
 		}
 	}
+
 	signedBy := map[string]string{} // by fingerprint
 	for _, c := range all {
 		if _, done := signedBy[c.Fingerprint]; !done {
@@ -134,20 +141,21 @@ func (s *Set) assignCertificates() {
 			candidates[c] = append(candidates[c], file)
 		}
 	}
+
 	for _, c := range s.configs {
-		for _, l := range c.pemSettings() {
-			if l.Value == "" {
+		for _, setting := range c.pemSettings() {
+			if setting.Value == "" {
 				continue
 			}
-			files := highestScoring(candidates[certPathRef{c, l.Value}],
-				func(f *certificateFile) int { return countCommonPathSuffix(f.path, l.Value) })
+			files := highestScoring(candidates[certPathRef{c, setting.Value}],
+				func(f *certificateFile) int { return countCommonPathSuffix(f.path, setting.Value) })
 			files = highestScoring(files, func(f *certificateFile) int {
-				return countCommonLeadingDirs(f.Source,
-					c.Source)
+				return countCommonLeadingDirs(f.Source, c.Source)
 			})
-			l.Certificates = nil
+
+			setting.Certificates = nil
 			if len(files) == 1 {
-				l.Certificates = files[0].Certificates
+				setting.Certificates = files[0].Certificates
 				files[0].Used = true
 			}
 		}
@@ -164,6 +172,7 @@ func bestRefsForFile(file *certificateFile, refs map[refKey][]certPathRef) []cer
 			nearest = dir
 		}
 	}
+
 	var claims []certPathRef
 	for _, suffix := range pathSuffixes(file.path) {
 		if longer := refs[refKey{nearest, suffix}]; longer != nil {
@@ -171,6 +180,7 @@ func bestRefsForFile(file *certificateFile, refs map[refKey][]certPathRef) []cer
 		}
 	}
 	claims = slices.Clone(claims)
+
 	perConfig := map[*Config]int{}
 	for _, c := range claims {
 		perConfig[c.config]++
@@ -212,9 +222,11 @@ func controllerNamedIn(ids map[string][]string, texts ...string) string {
 		for _, phrase := range phrases(text) {
 			matches = append(matches, firstFew(ids[phrase])...)
 		}
-		if slices.Sort(matches); len(matches) == 0 {
+		slices.Sort(matches)
+		if len(matches) == 0 {
 			continue
 		}
+
 		// In "ctrl-2.txt", the ID ctrl-2 wins over the ID ctrl.
 		longest := highestScoring(slices.Compact(slices.Clone(matches)), func(id string) int { return len(id) })
 		if len(longest) == 1 && !slices.ContainsFunc(matches,
@@ -257,6 +269,7 @@ func (s *Set) controllerIDs() map[string][]string {
 			}
 		}
 	}
+
 	idAt := map[string]string{}
 	for _, l := range s.memberLists {
 		for _, m := range l.Members {
@@ -266,6 +279,7 @@ func (s *Set) controllerIDs() map[string][]string {
 			}
 		}
 	}
+
 	for _, c := range s.configs {
 		if c.Kind == diagnosis.Controller {
 			add(cmp.Or(idAt[c.Advertise.Value], c.id(), defaultName(c)), defaultName(c), firstLabel(c.host()))

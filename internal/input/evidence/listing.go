@@ -33,6 +33,7 @@ func (s *Set) addPage(p part, of entity, rows map[string]string, total int) {
 	if c.piped && !containsAny(p.text, []string{`"totalCount"`, "results: "}) { // jq may have dropped rows
 		total = unknownTotal
 	}
+
 	key := fmt.Sprintf("%s %s %q %q %d", of, c.scope, c.service, c.identity, total)
 	if total == unknownTotal || len(rows) >= total { // the next is another list
 		key += fmt.Sprint(p.Position)
@@ -40,14 +41,17 @@ func (s *Set) addPage(p part, of entity, rows map[string]string, total int) {
 	s.listings.add(key, listing{Position: p.Position, Of: of, Scope: c.scope, Service: c.service, Identity: c.identity,
 		ids: map[string]bool{}, named: map[string]bool{"": true}})
 	l, _ := s.listings.get(key)
+
 	before := len(l.Names)
 	for id, name := range rows {
-		if l.ids[id] = true; !l.named[name] {
+		l.ids[id] = true
+		if !l.named[name] {
 			l.named[name] = true
 			l.Names = append(l.Names, name)
 		}
 	}
 	slices.Sort(l.Names[before:])
+
 	l.Complete = total != unknownTotal && len(l.ids) >= total
 	if l.Complete && l.isUnfiltered() && l.Source == p.Source {
 		s.noteComplete(l, l.Position)
@@ -56,7 +60,8 @@ func (s *Set) addPage(p part, of entity, rows map[string]string, total int) {
 
 // addComplete records that p has all rows of a listing that has no pages.
 func (s *Set) addComplete(p part, l listing) {
-	l.Scope, l.Complete = scopeAll, true
+	l.Scope = scopeAll
+	l.Complete = true
 	s.listings.add(fmt.Sprint(l.key(), l.Position), l)
 	s.noteComplete(&l, p.Position)
 }
@@ -97,6 +102,7 @@ const maxCitedNames = 5
 func (l *listing) cite() Citation {
 	kind := map[entity]Kind{terminatorEntity: KindTerminators, routerEntity: KindRouters, linkEntity: KindLinks,
 		configEntity: KindServiceConfigs, adviceEntity: KindAdvice, validationEntity: KindValidation}[l.Of]
+
 	text := "the complete list of " + string(l.Of)
 	if l.Of == adviceEntity {
 		text = "the complete output of the policy advisor"

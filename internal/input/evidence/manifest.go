@@ -28,6 +28,7 @@ func manifestParts(p part) []part {
 		}
 		return nil
 	}
+
 	root := yamlNode{node: doc}
 	var parts []part
 	seen := map[*yaml.Node]bool{} // aliases could repeat a large value many times
@@ -43,6 +44,7 @@ func manifestParts(p part) []part {
 				if value.Kind != yaml.ScalarNode {
 					continue
 				}
+
 				found := manifestValue(p, value, field == "data" && object.get("kind").setting().Value == "Secret")
 				found.name = object.get("metadata.name").setting().Value + "/" + values.Content[i].Value
 				if found.kind != "" {
@@ -63,6 +65,7 @@ func manifestValue(manifest part, value *yaml.Node, base64 bool) part {
 		p.Line++
 		p.encoded = false
 	}
+
 	p.kind = KindConfig
 	if !isConfig("", p.text) {
 		p.kind = detectPEM(p.text)

@@ -37,6 +37,7 @@ func memberTableSpan(text []byte) (from, to int) {
 	if !bytes.Contains(text, []byte("VOTER")) {
 		return 0, 0
 	}
+
 	separator := ""
 	offset := 0
 	borders := 0
@@ -82,21 +83,23 @@ func parseMemberTables(p part) ([]*MemberList, error) {
 	tables := map[string]*memberTable{} // by label
 	separator := ""
 	number := 0
+
 	for line := range bytes.Lines(p.text) {
 		number++
 		if label, found := cutMemberHeader(line); found != "" {
 			separator = found
 			_, row, _ := strings.Cut(string(line), separator)
-			t := &memberTable{
+			table := &memberTable{
 				list:    &MemberList{Position: p.at(number), label: label},
 				columns: strings.Split(strings.ToLower(strings.Join(splitCells(row, separator), "|")), "|"),
 				hasTop:  tables[label] != nil && tables[label].atBorder,
 			}
-			tables[label] = t
-			all = append(all, t)
-			lists = append(lists, t.list)
+			tables[label] = table
+			all = append(all, table)
+			lists = append(lists, table.list)
 			continue
 		}
+
 		if label, ok := cutBorder(string(line)); ok {
 			if tables[label] == nil {
 				tables[label] = &memberTable{}
@@ -104,25 +107,29 @@ func parseMemberTables(p part) ([]*MemberList, error) {
 			tables[label].atBorder = true
 			continue
 		}
+
 		label, row, found := strings.Cut(string(line), separator)
-		t := tables[strings.TrimSpace(label)]
-		inTable := found && t != nil && t.list != nil
+		table := tables[strings.TrimSpace(label)]
+		inTable := found && table != nil && table.list != nil
 		if !inTable || strings.Trim(row, separator+"-+: \r\n") == "" {
 			continue
 		}
+
 		cells := splitCells(row, separator)
-		if len(cells) != len(t.columns) || !slices.Contains(t.columns, "leader") ||
-			!slices.Contains(t.columns, "connected") {
+		if len(cells) != len(table.columns) || !slices.Contains(table.columns, "leader") ||
+			!slices.Contains(table.columns, "connected") {
 			return nil, &lineError{number, "truncated member list: columns are missing; save the output again"}
 		}
-		t.atBorder = false
-		t.list.Members = append(t.list.Members, newMember(p.at(number).Line, func(field string) string {
-			if i := slices.Index(t.columns, field); i >= 0 {
+
+		table.atBorder = false
+		table.list.Members = append(table.list.Members, newMember(p.at(number).Line, func(field string) string {
+			if i := slices.Index(table.columns, field); i >= 0 {
 				return cells[i]
 			}
 			return ""
 		}))
 	}
+
 	if slices.ContainsFunc(all, (*memberTable).truncated) {
 		return nil, &lineError{number, "truncated member list: the table has no bottom border; save the output again"}
 	}

@@ -20,6 +20,7 @@ func (r *Report) Recovery(check Check, nodes []string) *Citation {
 	if r.Failure(check) != nil {
 		return nil
 	}
+
 	var first *Citation
 	for _, name := range nodes {
 		cited := r.citeRecovery(check, name, nodes)
@@ -50,6 +51,7 @@ func (r *Report) citeRecovery(check Check, name string, nodes []string) *Citatio
 	case SeparateClusters, NoLeader, MixedVersions, VoterDisconnected:
 		return r.citeMemberRecovery(check, name, nodes)
 	}
+
 	if i := slices.IndexFunc(r.Nodes, func(n *Node) bool { return n.Name == name }); i >= 0 {
 		switch n := r.Nodes[i]; {
 		case check == DuplicateID && n.ID != "":
@@ -63,6 +65,7 @@ func (r *Report) citeRecovery(check Check, name string, nodes []string) *Citatio
 			return nil // the certificate that failed may be the one that is missing
 		}
 	}
+
 	for _, o := range r.Outcomes {
 		if o.Check == check && o.Nodes[0] == name {
 			return &o.Cited[0]
@@ -89,7 +92,11 @@ func (r *Report) citeMemberRecovery(check Check, name string, nodes []string) *C
 		connected := func(name string) *Member {
 			return list.find(func(m Member) bool { return m.Connected && r.memberName(m) == name })
 		}
-		isOutside := func(name string) bool { m := connected(name); return m == nil || !m.Voter }
+		isOutside := func(name string) bool {
+			m := connected(name)
+			return m == nil || !m.Voter
+		}
+
 		switch row := connected(name); {
 		case list.leader() == nil:
 		case check == NoLeader && list.find(func(m Member) bool { return r.memberName(m) == name }) != nil:

@@ -36,6 +36,7 @@ var (
 func (f *clientFile) parseNetwork(text string) {
 	f.hostname = firstGroup(firstSetting(), text)
 	f.adapters = map[string]string{}
+
 	adapter := ""
 	for i, line := range strings.Split(text, "\n") {
 		line = strings.TrimRight(line, " \r")
@@ -43,12 +44,18 @@ func (f *clientFile) parseNetwork(text string) {
 		if address := firstGroup(adapterAddress(), line); address != "" {
 			f.adapters[address] = adapter
 		}
+
 		m := windowsRoute().FindStringSubmatch(line)
 		if m != nil {
 			m[2] = "/" + strconv.Itoa(maskBits(m[2]))
-		} else if m = linuxRoute().FindStringSubmatch(line); m == nil {
+		} else {
+			m = linuxRoute().FindStringSubmatch(line)
+		}
+		if m == nil {
 			continue
-		} else if m[1] == "default" {
+		}
+
+		if m[1] == "default" {
 			m[1] = "0.0.0.0"
 			m[2] = "/0"
 		}
@@ -85,6 +92,7 @@ func newRouteTable(routes []route, names map[string]string) *routeTable {
 		if t.isOwn(r) && r.to.Addr().IsGlobalUnicast() {
 			t.own = append(t.own, r)
 		}
+
 		rival, known := t.best[r.to]
 		winsTie := known && r.metric == rival.metric && t.isOwn(r)
 		if !known || r.metric < rival.metric || winsTie {

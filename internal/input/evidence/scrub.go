@@ -24,6 +24,7 @@ func Scrub(kind Kind, data []byte) ([]byte, error) {
 	} else if spec.scrub == nil {
 		return nil, fmt.Errorf("secrets cannot be removed from this type of file (%s); leave it out", kind)
 	}
+
 	canCopy, _ := kind.CanCopy()
 	var out []byte
 	line := 1
@@ -32,10 +33,13 @@ func Scrub(kind Kind, data []byte) ([]byte, error) {
 		if ok, _ := p.kind.CanCopy(); p.kind != kind && !(ok && canCopy) {
 			continue
 		}
+
 		text, err := p.kind.spec().scrub(p.text)
 		if err != nil {
 			return nil, err
 		}
+
+		// Pad the output, so that the part starts on its original line.
 		start := len(out)
 		if start > 0 && out[start-1] != '\n' {
 			out = append(out, '\n')
@@ -48,6 +52,7 @@ func Scrub(kind Kind, data []byte) ([]byte, error) {
 			}
 			out = append(out, strings.Repeat("\n", max(gap, 0))...)
 		}
+
 		out = append(out, text...)
 		line += countLines(out[start:])
 	}
@@ -84,6 +89,7 @@ func scrubConfig(data []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	scrubNode(root, "", false)
 	var encoded bytes.Buffer
 	encoder := yaml.NewEncoder(&encoded)
@@ -91,12 +97,15 @@ func scrubConfig(data []byte) ([]byte, error) {
 	if err := encoder.Encode(root); err != nil {
 		return nil, fmt.Errorf("encode YAML: %w", err)
 	}
+
 	copied, err := parseYAML(encoded.Bytes())
 	if err != nil {
 		return nil, err
 	}
 	original := map[int]int{}
 	mapLines(copied, root, original)
+
+	// Insert blank lines, so that each setting is on its original line.
 	var out []byte
 	number := 0
 	written := 0
@@ -115,6 +124,7 @@ func scrubNode(n *yaml.Node, key string, secret bool) {
 	n.LineComment = ""
 	n.FootComment = ""
 	secret = secret || secretKey().MatchString(key)
+
 	switch n.Kind {
 	case yaml.MappingNode:
 		for i := 0; i+1 < len(n.Content); i += 2 {
@@ -186,6 +196,7 @@ func scrubList(data []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var out []byte
 	copied := 0
 	rowsOf(string(data)).ForEach(func(_, row gjson.Result) bool {

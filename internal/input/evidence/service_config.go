@@ -89,9 +89,11 @@ func (s *Set) addServiceConfigs(p part) error {
 	if err != nil {
 		return err
 	}
+
 	if p.command.entity != configEntity {
 		p.command = command{}
 	}
+
 	before := len(s.serviceConfigs)
 	used := map[string]string{}
 	addRow := func(row gjson.Result, line int) {
@@ -99,6 +101,7 @@ func (s *Set) addServiceConfigs(p part) error {
 			used[fieldText(row, "id")] = ""
 		}
 	}
+
 	switch value := gjson.ParseBytes(text); {
 	case value.IsArray() || value.Get("data").IsArray():
 		var total int
@@ -110,6 +113,7 @@ func (s *Set) addServiceConfigs(p part) error {
 	default:
 		s.addServiceConfig(p, 1, typeOfConfig(value), p.command.config, value)
 	}
+
 	if len(s.serviceConfigs) == before {
 		s.skipped = append(s.skipped, Skip{p.Source, OutputUnused})
 	}
@@ -133,10 +137,16 @@ func (s *Set) addServiceConfig(p part, line int, configType, name string, data g
 
 func (s *Set) addDestination(p part, line int, configType, name string, data gjson.Result) {
 	c := ServiceConfig{Position: p.at(line), Type: configType, Name: name, Service: p.command.service}
-	addresses, ports, protocols := "addresses", "portRanges", "protocols"
+
+	addresses := "addresses"
+	ports := "portRanges"
+	protocols := "protocols"
 	if configType != interceptV1 {
-		c.ForwardsAddress, c.ForwardsPort = data.Get("forwardAddress").Bool(), data.Get("forwardPort").Bool()
-		addresses, ports, protocols = "address", "port", "protocol"
+		c.ForwardsAddress = data.Get("forwardAddress").Bool()
+		c.ForwardsPort = data.Get("forwardPort").Bool()
+		addresses = "address"
+		ports = "port"
+		protocols = "protocol"
 		if c.ForwardsAddress {
 			addresses = "allowedAddresses"
 		}
@@ -147,6 +157,7 @@ func (s *Set) addDestination(p part, line int, configType, name string, data gjs
 			protocols = "allowedProtocols"
 		}
 	}
+
 	for _, address := range data.Get(addresses).Array() {
 		c.Addresses = append(c.Addresses, strings.Clone(address.Str))
 	}
@@ -159,6 +170,7 @@ func (s *Set) addDestination(p part, line int, configType, name string, data gjs
 			c.Protocols = append(c.Protocols, protocol)
 		}
 	}
+
 	s.serviceConfigs = append(s.serviceConfigs, c)
 }
 

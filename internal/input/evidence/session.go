@@ -13,27 +13,33 @@ func (s *splitter) addSession(p part) {
 		[]string{"ziti "})) {
 		lines = slices.Collect(bytes.Lines(p.text))
 	}
+
 	rest := p // not added yet
 	offset := 0
 	for i := 0; i < len(lines); {
 		kind, n := findTable(lines[i:])
 		if n == 0 {
-			kind, n = KindAdvice, findAdvice(lines[i:])
+			kind = KindAdvice
+			n = findAdvice(lines[i:])
 		}
 		if n == 0 {
-			kind, n = KindValidation, readValidations(lines[i:]).lines
+			kind = KindValidation
+			n = readValidations(lines[i:]).lines
 		}
+
 		isCommand := n == 0 && isCommandLine(lines[i])
 		if n == 0 && !isCommand {
 			offset += len(lines[i])
 			i++
 			continue
 		}
+
 		s.addOutput(rest.slice(0, offset, ""))
 		end := offset
 		for _, line := range lines[i : i+max(n, 1)] {
 			end += len(line)
 		}
+
 		switch {
 		case isCommand:
 			s.other = append(s.other, lines[i]...)
@@ -43,8 +49,10 @@ func (s *splitter) addSession(p part) {
 		default:
 			s.addPrinted(rest.slice(offset, end, kind))
 		}
+
 		i += max(n, 1)
-		rest, offset = rest.slice(end, len(rest.text), ""), 0
+		rest = rest.slice(end, len(rest.text), "")
+		offset = 0
 	}
 	s.addOutput(rest)
 }
@@ -68,13 +76,15 @@ func (s *splitter) startCommand(line []byte, number int) {
 		s.parts[n-1].lastLine() == number-1 {
 		s.parts[n-1].command.finished = true
 	}
-	s.pending, s.inTool = parseCommands(line), toolCommand().Match(line)
+	s.pending = parseCommands(line)
+	s.inTool = toolCommand().Match(line)
 }
 
 // addPrinted adds the output of the next pending command.
 func (s *splitter) addPrinted(p part) {
 	if len(s.pending) > 0 {
-		p.command, s.pending = s.pending[0], s.pending[1:]
+		p.command = s.pending[0]
+		s.pending = s.pending[1:]
 	}
 	s.parts = append(s.parts, p)
 }

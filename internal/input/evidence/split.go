@@ -15,7 +15,7 @@ type part struct {
 	text     []byte
 	encoded  bool    // text was decoded, so its lines are not those of the file
 	name     string  // object/key, if it is from a Kubernetes manifest
-	command  command // that printed it, if the file shows one
+	command  command // the command that printed the part, if the file shows one
 }
 
 func (p part) lastLine() int { return p.Line + countLines(bytes.TrimSuffix(p.text, []byte("\n"))) }
@@ -50,7 +50,9 @@ func split(name string, data []byte) *splitter {
 	s := &splitter{}
 	file := part{Position: Position{name, 1}, text: normalize(data)}
 	section := file
-	start, offset, number := 0, 0, 0
+	var start, offset int // of the current section and line
+	number := 0
+
 	for line := range bytes.Lines(file.text) {
 		number++
 		isContent := line[0] == '{' || line[0] == '}' || line[0] == ' ' || line[0] == '#'
@@ -58,10 +60,12 @@ func split(name string, data []byte) *splitter {
 			section.text = file.text[start:offset]
 			s.addSection(section)
 			s.startCommand(line, number)
-			section.Line, start = number+1, offset+len(line)
+			section.Line = number + 1
+			start = offset + len(line)
 		}
 		offset += len(line)
 	}
+
 	section.text = file.text[start:]
 	s.addSection(section)
 	return s
@@ -110,7 +114,8 @@ func (s *splitter) addOutput(p part) {
 		from, to := memberTableSpan(p.text)
 		s.addSlice(p, from, to, KindMembers)
 		if len(s.pending) > 0 && s.pending[0].entity == memberEntity && isOneTable(p.text[from:to]) {
-			s.parts[len(s.parts)-1].command, s.pending = s.pending[0], nil
+			s.parts[len(s.parts)-1].command = s.pending[0]
+			s.pending = nil
 		}
 	case s.addJSON(p):
 	case bytes.Contains(start, []byte("-----BEGIN ")) &&
@@ -163,6 +168,7 @@ func (s *splitter) addConfig(p part) bool {
 	if !isConfig(p.Source, p.text) {
 		return false
 	}
+
 	from := -1
 	offset := 0
 	for line := range bytes.Lines(p.text) {
@@ -179,12 +185,14 @@ func (s *splitter) addConfig(p part) bool {
 		}
 		offset += len(line)
 	}
+
 	if from < 0 {
 		from = offset
 	}
 	if firstContentLine(p.text[:from]) == nil {
 		from = 0
 	}
+
 	s.addSlice(p, from, len(p.text), KindConfig)
 	return true
 }
@@ -204,6 +212,7 @@ func (s *splitter) addJSON(p part) bool {
 		}
 		from += len(line)
 	}
+
 	rest := p.slice(from, len(p.text), "")
 	before := len(s.parts)
 	for jsonStart().Match(rest.text) {
@@ -212,6 +221,7 @@ func (s *splitter) addJSON(p part) bool {
 		if !mayStartEvidence(head) {
 			break
 		}
+
 		end := len(rest.text)
 		decoder := json.NewDecoder(bytes.NewReader(rest.text))
 		if decoder.Decode(new(anyJSON)) == nil { // otherwise, parsing the part reports the error
@@ -221,12 +231,14 @@ func (s *splitter) addJSON(p part) bool {
 		if kind == "" {
 			break
 		}
+
 		if firstContentLine(p.text[:from]) != nil {
 			s.pending = nil
 		}
 		s.addPrinted(rest.slice(0, end, kind))
 		rest = rest.slice(end, len(rest.text), "")
 	}
+
 	if len(s.parts) == before {
 		return false
 	}

@@ -50,36 +50,55 @@ type listingKey struct {
 
 func newState(set *Set, inv *inventory.Inventory) *State {
 	s := &State{
-		inventory: inv, names: map[string]string{}, isService: map[string]bool{},
-		terminators: map[string][]Terminator{}, routers: map[string]*Router{}, links: map[[2]string]*Link{},
-		isLinked: map[string]bool{}, advice: map[string]*Advice{}, byIdentity: map[string][]*Advice{},
-		byService: map[string][]*Advice{}, configs: map[string][]*ServiceConfig{},
-		complete: map[listingKey]*listing{}, ofService: map[string]*listing{},
+		inventory:   inv,
+		names:       map[string]string{},
+		isService:   map[string]bool{},
+		terminators: map[string][]Terminator{},
+		routers:     map[string]*Router{},
+		links:       map[[2]string]*Link{},
+		isLinked:    map[string]bool{},
+		advice:      map[string]*Advice{},
+		byIdentity:  map[string][]*Advice{},
+		byService:   map[string][]*Advice{},
+		configs:     map[string][]*ServiceConfig{},
+		complete:    map[listingKey]*listing{},
+		ofService:   map[string]*listing{},
 	}
+
 	if inv != nil {
 		for _, pair := range inv.Pairs() {
 			s.names[pair.ID] = pair.Name
 		}
 	}
+
 	for _, t := range set.terminators.Rows {
 		s.terminators[t.ServiceName] = append(s.terminators[t.ServiceName], t)
-		s.names[t.ServiceID], s.isService[t.ServiceName] = t.ServiceName, true
+		s.names[t.ServiceID] = t.ServiceName
+		s.isService[t.ServiceName] = true
 	}
+
 	for i := range set.routers.Rows {
 		r := &set.routers.Rows[i]
-		s.routers[r.ID], s.routers[r.Name], s.names[r.ID] = r, r, r.Name
+		s.routers[r.ID] = r
+		s.routers[r.Name] = r
+		s.names[r.ID] = r.Name
 	}
+
 	for i := range set.links.Rows {
 		l := &set.links.Rows[i]
-		s.isLinked[l.Dialer], s.isLinked[l.Acceptor] = true, true
+		s.isLinked[l.Dialer] = true
+		s.isLinked[l.Acceptor] = true
 		if known := s.links[[2]string{l.Dialer, l.Acceptor}]; known == nil || !known.Up {
-			s.links[[2]string{l.Dialer, l.Acceptor}], s.links[[2]string{l.Acceptor, l.Dialer}] = l, l
+			s.links[[2]string{l.Dialer, l.Acceptor}] = l
+			s.links[[2]string{l.Acceptor, l.Dialer}] = l
 		}
 	}
+
 	delete(s.names, "")
 	for i, c := range set.serviceConfigs {
 		s.configs[s.name(c.Service)] = append(s.configs[s.name(c.Service)], &set.serviceConfigs[i])
 	}
+
 	s.indexAdvice(slices.Clone(set.advice.Rows))
 	s.indexListings(set)
 	s.anyRouter = s.findOnlineRouter(set.routers.Rows)
@@ -92,7 +111,8 @@ func (s *State) indexAdvice(rows []Advice) {
 	})
 	for i := range rows {
 		row := &rows[i]
-		s.advice[adviceKey(row.Identity, row.Service)], s.isService[row.Service] = row, true
+		s.advice[adviceKey(row.Identity, row.Service)] = row
+		s.isService[row.Service] = true
 		if row.isPair() {
 			s.byIdentity[row.Identity] = append(s.byIdentity[row.Identity], row)
 			s.byService[row.Service] = append(s.byService[row.Service], row)
@@ -109,6 +129,7 @@ func (s *State) indexListings(set *Set) {
 		if !l.Complete || l.Scope == scopeFiltered {
 			continue
 		}
+
 		key := listingKey{l.Of, s.name(l.Service), s.name(l.Identity)}
 		if known := s.complete[key]; known == nil || l.isUnfiltered() || !known.isUnfiltered() {
 			s.complete[key] = l
@@ -204,9 +225,11 @@ func (s *State) HasInstance(service, instance string) (a Answer, others []string
 			return proven(true, t.cite()), nil
 		}
 		if !slices.Contains(others, *t.Instance) {
-			cited, others = append(cited, t.cite()), append(others, *t.Instance)
+			cited = append(cited, t.cite())
+			others = append(others, *t.Instance)
 		}
 	}
+
 	if len(rows) == 0 || s.allTerminatorsOf(rows[0].ServiceName) == nil {
 		return Answer{}, nil
 	}
@@ -254,7 +277,8 @@ func (s *State) anyOnline(l *listing, routers []string) Answer {
 // Linked reports whether a link between two routers is up, whichever of them dialed it.
 func (s *State) Linked(a, b string) Answer {
 	a, b = s.name(a), s.name(b)
-	link, whole := s.links[[2]string{a, b}], s.whole(linkEntity)
+	link := s.links[[2]string{a, b}]
+	whole := s.whole(linkEntity)
 	var cited Citation
 	switch {
 	case link != nil:
@@ -266,6 +290,7 @@ func (s *State) Linked(a, b string) Answer {
 	case whole != nil:
 		cited = whole.cite()
 	}
+
 	// A log may be named differently from its router.
 	isRouter := func(name string) bool { return s.routers[name] != nil || s.isLinked[name] }
 	if whole != nil && whole.isUnfiltered() && isRouter(a) && isRouter(b) {
@@ -290,6 +315,7 @@ func (s *State) HasBinder(service string) Answer {
 	if i := slices.IndexFunc(rows, func(row *Advice) bool { return row.Bind }); i >= 0 {
 		return proven(true, rows[i].cite())
 	}
+
 	service, _ = s.serviceName(service)
 	orphan := s.advice[adviceKey("", service)]
 	switch {
@@ -310,9 +336,11 @@ func (s *State) access(identity, service string, allows func(*Advice) bool) Answ
 	if row := s.pair(identity, service); row != nil {
 		return proven(allows(row), row.cite())
 	}
+
 	identity = s.name(identity)
 	service, isName := s.serviceName(service)
-	withIdentity, withService := s.byIdentity[identity], s.byService[service]
+	withIdentity := s.byIdentity[identity]
+	withService := s.byService[service]
 	if row := s.advice[adviceKey(identity, "")]; row != nil && withIdentity == nil {
 		return proven(false, row.cite())
 	}
@@ -373,6 +401,7 @@ func (s *State) IdentityHasOnlineRouter(identity string) Answer {
 	if l := s.ofOwner(routerEntity, "", identity); l != nil {
 		return s.anyOnline(l, l.Names)
 	}
+
 	var decisive *Advice // an online router outranks the rows that cover all of the identity's routers
 	for _, row := range s.byIdentity[identity] {
 		decides := row.sharesOnlineRouter() || row.CommonRouters == row.IdentityRouters
@@ -384,6 +413,7 @@ func (s *State) IdentityHasOnlineRouter(identity string) Answer {
 	if decisive != nil {
 		return proven(decisive.sharesOnlineRouter(), decisive.cite())
 	}
+
 	if a := s.AnyRouterOnline(); a.Truth != logic.Yes {
 		return a
 	}
@@ -425,7 +455,8 @@ func (s *State) ShareOnlineRouter(identity, service string) Answer {
 // commonRouters returns the routers that are in the listings of both an identity and a service, and those listings.
 func (s *State) commonRouters(identity, service string) (common []string, own, other *listing) {
 	service, _ = s.serviceName(service)
-	own, other = s.ofOwner(routerEntity, "", s.name(identity)), s.ofOwner(routerEntity, service, "")
+	own = s.ofOwner(routerEntity, "", s.name(identity))
+	other = s.ofOwner(routerEntity, service, "")
 	if own != nil && other != nil {
 		common = slices.DeleteFunc(slices.Clone(own.Names),
 			func(r string) bool { return !slices.Contains(other.Names, r) })

@@ -72,14 +72,25 @@ func (r *Report) RedactedJSON(leftOut bool, alias AliasFuncs) []byte {
 	if len(s.configs)+len(s.certificates)+len(s.memberLists)+len(s.collections)+rows == 0 && !leftOut {
 		return nil
 	}
+
 	// Encoding and decoding makes a deep copy that has none of the unexported fields.
 	var out reducedSet
 	data, _ := json.Marshal(reducedSet{
-		Schema: summarySchema, Configs: s.configs, Certificates: s.certificates, MemberLists: s.memberLists,
-		Terminators: storedTerminators{Rows: s.terminators.Rows}, Routers: s.routers.Rows, Links: s.links.Rows,
-		Advice: s.advice.Rows, ServiceConfigs: s.serviceConfigs, Listings: s.listings.Rows,
-		Validations: s.validations.Rows,
-		Collections: s.collections, Clients: r.clients, Devices: s.deviceLogs, LeftOut: leftOut,
+		Schema:         summarySchema,
+		Configs:        s.configs,
+		Certificates:   s.certificates,
+		MemberLists:    s.memberLists,
+		Terminators:    storedTerminators{Rows: s.terminators.Rows},
+		Routers:        s.routers.Rows,
+		Links:          s.links.Rows,
+		Advice:         s.advice.Rows,
+		ServiceConfigs: s.serviceConfigs,
+		Listings:       s.listings.Rows,
+		Validations:    s.validations.Rows,
+		Collections:    s.collections,
+		Clients:        r.clients,
+		Devices:        s.deviceLogs,
+		LeftOut:        leftOut,
 	})
 	_ = json.Unmarshal(data, &out)
 
@@ -91,6 +102,7 @@ func (r *Report) RedactedJSON(leftOut bool, alias AliasFuncs) []byte {
 			}
 		}
 	}
+
 	for i, c := range out.Configs {
 		c.Node = a.Node(r.Nodes[i].Name)
 		c.Version = a.version(r.Nodes[i].Version)
@@ -104,6 +116,7 @@ func (r *Report) RedactedJSON(leftOut bool, alias AliasFuncs) []byte {
 	a.policies(&out)
 	a.clients(out.Clients)
 	a.devices(out.Devices)
+
 	for _, c := range out.Collections {
 		c.Versions = nil
 		c.Units = nil
@@ -114,6 +127,7 @@ func (r *Report) RedactedJSON(leftOut bool, alias AliasFuncs) []byte {
 				Required: m.Required}
 		}
 	}
+
 	data, _ = json.MarshalIndent(out, "", "  ")
 	return append(data, '\n')
 }
@@ -127,6 +141,7 @@ type aliaser struct {
 
 func (a *aliaser) config(c *Config) {
 	c.Source = a.File(c.Source)
+
 	omit := func(s *Setting) {
 		if s.Value != "" {
 			s.Value = "(omitted)"
@@ -141,6 +156,7 @@ func (a *aliaser) config(c *Config) {
 			}
 		}
 	}
+
 	c.Advertise.Value = a.address(c.Advertise.Value)
 	c.APIAddress.Value = a.address(c.APIAddress.Value)
 	addresses := [][]Setting{c.ClientAddresses, c.Endpoints}
@@ -152,6 +168,7 @@ func (a *aliaser) config(c *Config) {
 			list[i].Value = a.address(list[i].Value)
 		}
 	}
+
 	for _, l := range c.pemSettings() {
 		l.Value = ""
 		a.certificates(l.Certificates)
@@ -170,6 +187,7 @@ func (a *aliaser) certificates(list []*Certificate) {
 				hosts = append(hosts, a.Host(host))
 			}
 		}
+
 		for i, id := range c.SPIFFEIDs {
 			parts := strings.Split(strings.TrimPrefix(id, "spiffe://"), "/")
 			parts[0] = a.Host(parts[0])
@@ -180,6 +198,7 @@ func (a *aliaser) certificates(list []*Certificate) {
 			}
 			c.SPIFFEIDs[i] = "spiffe://" + strings.Join(parts, "/")
 		}
+
 		if c.CA || strings.Contains(c.CommonName, " ") {
 			c.CommonName = a.Name(c.CommonName)
 		} else {
@@ -204,6 +223,7 @@ func (a *aliaser) lists(s *reducedSet) {
 			m.Version = a.version(m.Version)
 		}
 	}
+
 	for i := range s.Routers {
 		r := &s.Routers[i]
 		r.Source = a.File(r.Source)
@@ -213,6 +233,7 @@ func (a *aliaser) lists(s *reducedSet) {
 			r.Fingerprints[j] = a.Fingerprint(fingerprint)
 		}
 	}
+
 	for i := range s.Terminators.Rows {
 		t := &s.Terminators.Rows[i]
 		t.Source = a.File(t.Source)
@@ -225,17 +246,27 @@ func (a *aliaser) lists(s *reducedSet) {
 			t.Instance = new(a.Identity(*t.Instance))
 		}
 	}
+
 	for i := range s.Links {
 		l := &s.Links[i]
-		l.Source, l.ID, l.Dialer, l.Acceptor = a.File(l.Source), a.ID(l.ID), a.Router(l.Dialer), a.Router(l.Acceptor)
+		l.Source = a.File(l.Source)
+		l.ID = a.ID(l.ID)
+		l.Dialer = a.Router(l.Dialer)
+		l.Acceptor = a.Router(l.Acceptor)
 	}
+
 	for i := range s.Validations {
 		v := &s.Validations[i]
-		v.Source, v.ID, v.RouterID = a.File(v.Source), a.ID(v.ID), a.Node(v.RouterID)
+		v.Source = a.File(v.Source)
+		v.ID = a.ID(v.ID)
+		v.RouterID = a.Node(v.RouterID)
 	}
+
 	for i := range s.Listings {
 		l := &s.Listings[i]
-		l.Source, l.Service, l.Identity = a.File(l.Source), a.Service(l.Service), a.Identity(l.Identity)
+		l.Source = a.File(l.Source)
+		l.Service = a.Service(l.Service)
+		l.Identity = a.Identity(l.Identity)
 		alias := a.Service
 		if l.Of == routerEntity {
 			alias = a.Router
@@ -250,11 +281,16 @@ func (a *aliaser) lists(s *reducedSet) {
 func (a *aliaser) policies(s *reducedSet) {
 	for i := range s.Advice {
 		row := &s.Advice[i]
-		row.Source, row.Identity, row.Service = a.File(row.Source), a.Identity(row.Identity), a.Service(row.Service)
+		row.Source = a.File(row.Source)
+		row.Identity = a.Identity(row.Identity)
+		row.Service = a.Service(row.Service)
 	}
+
 	for i := range s.ServiceConfigs {
 		c := &s.ServiceConfigs[i]
-		c.Source, c.Service, c.Name = a.File(c.Source), a.Service(c.Service), a.Name(c.Name)
+		c.Source = a.File(c.Source)
+		c.Service = a.Service(c.Service)
+		c.Name = a.Name(c.Name)
 		for j, address := range c.Addresses {
 			c.Addresses[j] = a.addressPattern(address)
 		}
@@ -289,6 +325,7 @@ func (a *aliaser) address(address string) string {
 	case parts == nil:
 		return a.Name(address)
 	}
+
 	host := a.Host(hostOf(address))
 	if strings.Contains(host, ":") {
 		host = "[" + host + "]"
@@ -321,6 +358,7 @@ func (s *Set) addSummary(p part) error {
 	if err := json.Unmarshal(data, &in); err != nil || !in.valid() {
 		return errors.New("invalid evidence summary; create the bundle again")
 	}
+
 	for _, list := range in.MemberLists {
 		list.summarized = true
 	}
@@ -344,6 +382,7 @@ func (s *Set) addSummarizedLists(in *reducedSet) {
 	if rows := in.Routers; len(in.Listings) == 0 && len(rows) > 0 {
 		s.addRouterPage(part{Position: rows[0].Position}, rows, totalOf(in.RouterTotal, len(rows)))
 	}
+
 	for _, t := range in.Terminators.Rows {
 		s.mergeTerminator(t)
 	}
@@ -371,6 +410,7 @@ func (s *reducedSet) valid() bool {
 	if slices.ContainsFunc(s.Clients, func(c clientResult) bool { return len(c.Quotes) == 0 }) {
 		return false
 	}
+
 	for _, c := range s.Configs {
 		if c == nil || len(c.Identities) == 0 || slices.Contains(c.Identities, nil) {
 			return false

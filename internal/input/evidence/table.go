@@ -114,16 +114,20 @@ func (r *tableReader) readHeader() []string {
 	if mayBeBorder := first[0] == '+' || first[0] == '|' || first[0] >= 0x80; !mayBeBorder {
 		return nil
 	}
+
 	line, _ := r.peek()
 	for ; isRule(line) && r.next < maxWrappedLines; line, _ = r.peek() {
 		r.next++
 	}
+
 	i := slices.IndexFunc(tableMarkers, func(m string) bool { return strings.HasPrefix(strings.TrimSpace(line), m) })
 	if i < 0 {
 		return nil
 	}
-	r.separator, r.width = separators[i], textutil.Width(line)
+	r.separator = separators[i]
+	r.width = textutil.Width(line)
 	r.next++
+
 	// A wrapped header goes on until the border below it.
 	rest := r.lines[r.next:min(len(r.lines), r.next+maxWrappedLines)]
 	if n := slices.IndexFunc(rest, func(l []byte) bool { return isRule(string(l)) }); n > 0 {
@@ -133,6 +137,7 @@ func (r *tableReader) readHeader() []string {
 			r.isWrapped = true
 		}
 	}
+
 	cells := strings.Split(strings.Join(strings.Fields(line), ""), r.separator)
 	r.header = cells[1 : len(cells)-1]
 	return r.header
@@ -167,7 +172,8 @@ func (r *tableReader) readRows() *table {
 // readRow returns the cells of the next row, which may be wrapped, or nil if it is malformed.
 func (r *tableReader) readRow() []string {
 	piece, _ := r.peek()
-	text, first := piece, r.next
+	text := piece
+	first := r.next
 	for r.next++; strings.Count(text, r.separator) <= len(r.header); r.next++ {
 		if textutil.Width(piece) < r.width { // the spaces at its end were trimmed
 			text += " "
@@ -178,6 +184,7 @@ func (r *tableReader) readRow() []string {
 		}
 		text += piece
 	}
+
 	cells := splitCells(text, r.separator)
 	if len(cells) != len(r.header)+2 {
 		r.next = first + 1
