@@ -33,17 +33,20 @@ func (in *instance) collectAdvice(ctx context.Context, commands []*command) {
 			}
 			continue
 		}
+
 		rows, scrubErr := evidence.Scrub(evidence.KindAdvice, data)
 		if scrubErr != nil {
 			err = scrubErr
 			continue
 		}
+
 		// As in a terminal session, the prompts show what was asked and that the output is complete.
 		session := slices.Concat([]byte("$ ziti "+strings.Join(adviceArgs, " ")+"\n"), rows)
 		if err == nil {
 			session = append(session, "$\n"...)
 		}
 		in.store(file{path.Join(in.dir, name), cmd.String(), inMemory(session)})
+
 		if errors.Is(err, errTooLarge) {
 			err = &commandError{command: cmd.String(), reason: fmt.Sprintf(
 				"kept only the first %d KiB; run it for one service to get the rest", maxAdviceBytes>>10)}
@@ -53,6 +56,7 @@ func (in *instance) collectAdvice(ctx context.Context, commands []*command) {
 		}
 		break
 	}
+
 	if err != nil {
 		in.recordFailedCommand(ctx, in.dir, what, err, false)
 	}

@@ -97,21 +97,25 @@ func (o *Options) Validate() error {
 			return fmt.Errorf("--ssh %q: want a host name, user@host or an alias from your SSH configuration", host)
 		}
 	}
+
 	for _, config := range o.Configs {
 		if !path.IsAbs(config) || !isYAMLName(config) {
 			return fmt.Errorf("--config %q: want the absolute path of a .yml or .yaml file", config)
 		}
 	}
+
 	for _, log := range o.Logs {
 		if !path.IsAbs(log) || evidence.KindByName(log) != "" || evidence.Detect(log, nil) != "" {
 			return fmt.Errorf("--log %q: want the absolute path of a log file", log)
 		}
 	}
+
 	for _, namespace := range o.Namespaces {
 		if !isValidObjectName(namespace) {
 			return fmt.Errorf("--namespace %q: not a valid namespace", namespace)
 		}
 	}
+
 	hasKubeOptions := len(o.Namespaces) > 0 || o.AllNamespaces || o.Context != ""
 	switch {
 	case strings.ContainsFunc(o.Context, unicode.IsControl): // kubeconfig allows any name, and no shell sees it
@@ -138,19 +142,21 @@ func Run(ctx context.Context, opt Options) (*Result, error) {
 	if err := opt.Validate(); err != nil {
 		return nil, err
 	}
+
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	c := newCollector(opt)
 	c.cancel = cancel
+
 	c.collect(ctx, maxParallel)
 	r := c.result
 	if err := context.Cause(ctx); err != nil {
 		r.Close()
 		return nil, err
 	}
+
 	slices.SortFunc(r.files, func(a, b file) int { return cmp.Compare(a.name, b.name) })
-	slices.SortStableFunc(r.Manifest.Missed, func(a,
-		b evidence.CollectionFailure) int {
+	slices.SortStableFunc(r.Manifest.Missed, func(a, b evidence.CollectionFailure) int {
 		return cmp.Compare(a.Target, b.Target)
 	})
 	for _, f := range r.files {
@@ -165,16 +171,19 @@ func Plan(ctx context.Context, opt Options) ([]string, error) {
 	if err := opt.Validate(); err != nil {
 		return nil, err
 	}
+
 	var lines []string
 	add := func(line string) {
 		if !slices.Contains(lines, line) {
 			lines = append(lines, line)
 		}
 	}
+
 	if len(opt.Hosts) > 0 {
 		add("# HOST is " + textutil.Or(opt.Hosts) + ". COMMAND is each of the indented lines, which run on HOST.")
 		opt.Hosts = []string{"HOST"}
 	}
+
 	opt.Progress = nil
 	c := newCollector(opt)
 	c.plan = func(cmd *command) {
@@ -217,6 +226,7 @@ func (c *collector) collect(ctx context.Context, parallel int) {
 			task()
 		})
 	}
+
 	for _, h := range c.hosts() {
 		start(func() { h.collect(ctx) })
 	}
@@ -231,7 +241,7 @@ func (c *collector) collect(ctx context.Context, parallel int) {
 // inWindow reports whether t is in the time range of Options.Since.
 func (c *collector) inWindow(t time.Time) bool { return !t.Before(c.Time.Add(-c.Since)) }
 
-// window describes that range.
+// window describes the time range of Options.Since.
 func (c *collector) window() string { return "in the last " + textutil.Duration(c.Since) }
 
 func (c *collector) progress(target, format string, args ...any) {
@@ -296,10 +306,12 @@ func (r *Result) WriteArchive(ctx context.Context, w io.Writer) error {
 	if err != nil {
 		return err
 	}
+
 	var size int64
 	for _, f := range r.files {
 		size += f.data.Size()
 	}
+
 	phase := progress.Start(ctx, "compressing", size)
 	compressed := gzip.NewWriter(w)
 	archive := tar.NewWriter(compressed)
@@ -315,6 +327,7 @@ func (r *Result) WriteArchive(ctx context.Context, w io.Writer) error {
 			return err
 		}
 	}
+
 	if err := archive.Close(); err != nil {
 		return err
 	}

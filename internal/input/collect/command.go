@@ -66,7 +66,8 @@ func (c *collector) run(ctx context.Context, cmd *command, w io.Writer, limit in
 	stderr, err = c.runOnce(ctx, cmd, w, limit)
 	// Merged output would already hold the refusal.
 	if err != nil && cmd.withoutSudo != nil && !cmd.mergeStderr && sudoRefusal.MatchString(err.Error()+"\n"+stderr) {
-		cmd.args, cmd.withoutSudo = cmd.withoutSudo(), nil
+		cmd.args = cmd.withoutSudo()
+		cmd.withoutSudo = nil
 		return c.runOnce(ctx, cmd, w, limit)
 	}
 	return stderr, err
@@ -83,6 +84,7 @@ func (c *collector) runOnce(ctx context.Context, cmd *command, w io.Writer, limi
 		c.plan(cmd)
 		return "", nil
 	}
+
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	ctx, cancel := c.withTimeout(ctx, cmd)
@@ -90,17 +92,20 @@ func (c *collector) runOnce(ctx context.Context, cmd *command, w io.Writer, limi
 
 	var messages tailBuffer
 	process := exec.CommandContext(ctx, cmd.args[0], cmd.args[1:]...) //nolint:gosec // The commands are fixed.
-	process.Stdout, process.Stderr = &limitWriter{w: w, left: limit, stop: stop}, &messages
+	process.Stdout = &limitWriter{w: w, left: limit, stop: stop}
+	process.Stderr = &messages
 	if cmd.mergeStderr {
 		both := io.MultiWriter(&messages, process.Stdout)
 		process.Stdout, process.Stderr = both, both
 	}
 	process.WaitDelay = 5 * time.Second // for a descendant that keeps the pipes open, such as an SSH control master
 	killWithChildren(process)
+
 	err = process.Run()
 	if (err == nil || errors.Is(err, exec.ErrWaitDelay)) && ctx.Err() == nil {
 		return string(messages), nil
 	}
+
 	failure := &commandError{command: cmd.String(), status: process.ProcessState.ExitCode(), cause: context.Cause(ctx)}
 	switch {
 	case errors.Is(failure.cause, errTimeout):
@@ -108,9 +113,11 @@ func (c *collector) runOnce(ctx context.Context, cmd *command, w io.Writer, limi
 	case failure.cause != nil:
 		failure.reason = failure.cause.Error()
 	case errors.Is(err, exec.ErrNotFound):
-		failure.status, failure.reason = statusNotFound, cmd.args[0]+" is not installed"
+		failure.status = statusNotFound
+		failure.reason = cmd.args[0] + " is not installed"
 	default:
-		if failure.reason = lastStderrLine(string(messages)); failure.reason == "" {
+		failure.reason = lastStderrLine(string(messages))
+		if failure.reason == "" {
 			failure.reason = err.Error()
 		}
 	}
@@ -133,9 +140,11 @@ type limitWriter struct {
 
 func (l *limitWriter) Write(p []byte) (int, error) {
 	n, err := l.w.Write(p[:min(int64(len(p)), l.left)])
-	if l.left -= int64(n); err == nil && n < len(p) {
+	l.left -= int64(n)
+	if err == nil && n < len(p) {
 		err = errTooLarge
 	}
+
 	if err != nil {
 		l.stop(err)
 	}
@@ -198,7 +207,8 @@ var plainWord = regexp.MustCompile(`^[A-Za-z0-9_./:@%+,-][A-Za-z0-9_./:@%+,=-]*$
 func quote(args []string) string {
 	words := make([]string, len(args))
 	for i, arg := range args {
-		if words[i] = arg; !plainWord.MatchString(arg) {
+		words[i] = arg
+		if !plainWord.MatchString(arg) {
 			words[i] = "'" + strings.ReplaceAll(arg, "'", `'\''`) + "'"
 		}
 	}

@@ -53,7 +53,9 @@ func (h *host) findContainers(ctx context.Context, engine string, seen map[strin
 		if _, ours := imageName(p.image); !ours || seen[c.ID] && h.plan == nil {
 			continue
 		}
-		switch seen[c.ID] = true; {
+
+		seen[c.ID] = true
+		switch {
 		case !isValidObjectName(name):
 			h.recordMissed(ctx, evidence.CollectionFailure{
 				Target: h.name, What: "a container", Reason: "its name is not valid", Required: true,
@@ -85,11 +87,13 @@ func (h *host) inspectContainers(ctx context.Context, engine string) ([]*contain
 	if err != nil || len(ids) == 0 {
 		return nil, err
 	}
+
 	out, err = h.output(ctx, h.commandWithOptionalSudo(append([]string{engine, "container", "inspect"}, ids...)...),
 		256<<20)
 	if h.plan != nil {
 		return placeholderContainers(), nil
 	}
+
 	// If a container was removed in the meantime, the command fails but still prints the others.
 	var all []*container
 	if json.Unmarshal(out, &all) != nil || len(all) == 0 || slices.Contains(all, nil) {
@@ -103,7 +107,8 @@ func placeholderContainers() []*container {
 	var all []*container
 	for _, program := range []string{controller, router} {
 		c := &container{Name: "CONTAINER"}
-		c.Config.Image, c.State.Running = program, true
+		c.Config.Image = program
+		c.State.Running = true
 		all = append(all, c)
 	}
 	return all
@@ -115,18 +120,21 @@ func (h *host) containerInstance(engine, name string, c *container) *instance {
 	if in.program == controller || in.program == router {
 		in.configs = p.configs("/" + in.program + "/config.yml")
 	}
+
 	in.logs = []logSource{{name: name + ".log", what: "the log", required: true, command: func(lines int) *command {
 		cmd := h.commandWithOptionalSudo(engine, "logs", "--timestamps", h.logRangeFlag(lines), name)
 		cmd.mergeStderr = true
 		return cmd
 	}}}
+
 	finished, _ := time.Parse(time.RFC3339Nano, c.State.FinishedAt)
-	if s := c.State; s.OOMKilled && h.inWindow(finished) {
-		text := fmt.Sprintf("container was OOM-killed (program=%s exitCode=%d)", in.program, s.ExitCode)
+	if state := c.State; state.OOMKilled && h.inWindow(finished) {
+		text := fmt.Sprintf("container was OOM-killed (program=%s exitCode=%d)", in.program, state.ExitCode)
 		in.status = func(context.Context) (file, bool) {
 			return statusFile(in.dir, name, engine+" container inspect "+name, []statusLine{{finished, engine, text}})
 		}
 	}
+
 	in.copyFile = func(ctx context.Context, file string) ([]byte, *command, error) {
 		cmd := h.commandWithOptionalSudo(engine, "cp", name+":"+file, "-")
 		data, err := h.output(ctx, cmd, evidence.KindConfig.MaxBytes())
@@ -135,6 +143,7 @@ func (h *host) containerInstance(engine, name string, c *container) *instance {
 		}
 		return data, cmd, err
 	}
+
 	if !c.State.Running || c.State.Restarting {
 		return in
 	}

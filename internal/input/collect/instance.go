@@ -53,12 +53,14 @@ func (in *instance) collect(ctx context.Context) {
 			})
 		}
 	}
+
 	if in.status != nil {
 		if status, ok := in.status(ctx); ok {
 			in.store(status)
 			in.progress(in.dir, "collected the status")
 		}
 	}
+
 	if len(in.configs) == 0 {
 		return
 	}
@@ -79,6 +81,7 @@ func (in *instance) collectEvidence(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	// Parse the original, since the scrubbed copy may have lost the paths of the keys.
 	config, err := evidence.ParseConfig(name, data)
 	if err == nil {
@@ -87,8 +90,10 @@ func (in *instance) collectEvidence(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("%s was left out, because secrets cannot be removed from it: %w", name, err)
 	}
+
 	in.program = programOfConfig(config)
 	in.progress(in.dir, "collected the configuration")
+
 	certificates, keys := config.CertificatePaths()
 	for _, key := range keys {
 		in.recordMissed(ctx, evidence.CollectionFailure{Target: in.dir, What: key,
@@ -97,6 +102,7 @@ func (in *instance) collectEvidence(ctx context.Context) error {
 	for _, certificate := range certificates {
 		in.collectCertificate(ctx, path.Dir(name), certificate)
 	}
+
 	in.collectVersionAndLists(ctx, config.Kind == diagnosis.Controller, config.Clustered())
 	return nil
 }
@@ -129,9 +135,12 @@ func (in *instance) collectCertificate(ctx context.Context, dir, name string) {
 			Reason: "its path depends on an environment variable"})
 		return
 	}
-	if full = path.Clean(full); !path.IsAbs(full) {
+
+	full = path.Clean(full)
+	if !path.IsAbs(full) {
 		full = path.Join(dir, full)
 	}
+
 	data, cmd, err := in.readFile(ctx, full, "sed", "-n", certOnlySedScript)
 	if err == nil && in.plan == nil {
 		err = in.storeScrubbed(path.Join("certs", archivePath(full)), cmd, evidence.KindCertificates, data)
@@ -157,12 +166,14 @@ func (in *instance) readFile(ctx context.Context, name string, reader ...string)
 		}
 		execErr = err
 	}
+
 	data, cmd, err := in.copyFile(ctx, name)
 	switch {
 	case errors.Is(err, errNoCopy):
 		err = cmp.Or(execErr, err)
 	case err == nil && execErr != nil && reader[0] == "cat": // the file exists, so it is exec that does not work
-		in.exec, in.execErr = nil, execErr
+		in.exec = nil
+		in.execErr = execErr
 	}
 	return data, cmd, err
 }
@@ -177,6 +188,7 @@ func (in *instance) collectVersionAndLists(ctx context.Context, isController, cl
 		}
 		return
 	}
+
 	ziti := in.process.binary()
 	out, err := in.output(ctx, in.asUser(ziti, "--version"), 1<<10)
 	if err != nil {
@@ -186,13 +198,16 @@ func (in *instance) collectVersionAndLists(ctx context.Context, isController, cl
 		in.result.Manifest.Versions[in.dir] = string(version)
 		in.mu.Unlock()
 	}
+
 	if !isController || isNotInstalled(err) {
 		return
 	}
+
 	// A standalone controller would log an error for this request.
 	if clustered {
 		in.collectList(ctx, "members.txt", "the member list", evidence.KindMembers, in.memberLists(ctx))
 	}
+
 	cli := func(args ...string) []*command {
 		args = append([]string{ziti}, args...)
 		if in.asSudoUser != nil {
@@ -203,6 +218,7 @@ func (in *instance) collectVersionAndLists(ctx context.Context, isController, cl
 	list := func(api, entity, what string, kind evidence.Kind) bool {
 		return in.collectList(ctx, entity+".json", what, kind, cli(api, "list", entity, "-j", "limit none"))
 	}
+
 	// All of these need an existing login, so if the first fails, so would the others.
 	if list("edge", "terminators", "the terminator list", evidence.KindTerminators) {
 		list("edge", "edge-routers", "the edge router list", evidence.KindRouters)
@@ -226,6 +242,7 @@ func (in *instance) collectList(ctx context.Context, name, what string, kind evi
 			break
 		}
 	}
+
 	if err != nil {
 		in.recordFailedCommand(ctx, in.dir, what, err, false)
 	}

@@ -48,15 +48,18 @@ func (c *collector) findPods(ctx context.Context) []*instance {
 	if len(namespaces) == 0 {
 		namespaces = []string{""}
 	}
+
 	var instances []*instance
 	for _, namespace := range namespaces {
-		target, cmd := kubeTarget, c.kubectl(namespace, "get", "pods", "--output=json")
+		target := kubeTarget
+		cmd := c.kubectl(namespace, "get", "pods", "--output=json")
 		if len(namespaces) > 1 {
 			target = path.Join(kubeTarget, namespace)
 		}
 		if c.AllNamespaces {
 			cmd.args = append(cmd.args, "--all-namespaces")
 		}
+
 		var list struct{ Items []pod }
 		if err := c.kubectlJSON(ctx, cmd, &list); err != nil {
 			c.recordFailedCommand(ctx, target, "the list of pods", err, true)
@@ -65,12 +68,14 @@ func (c *collector) findPods(ctx context.Context) []*instance {
 		if c.plan != nil {
 			list.Items = placeholderPods(cmp.Or(namespace, "NAMESPACE"))
 		}
+
 		before := len(instances)
 		for i := range list.Items {
 			if in := c.podInstance(ctx, &list.Items[i], len(namespaces) > 1 || c.AllNamespaces); in != nil {
 				instances = append(instances, in)
 			}
 		}
+
 		if len(instances) == before {
 			reason := "found no OpenZiti pods; check --namespace, or use --all-namespaces"
 			if c.AllNamespaces {
@@ -88,7 +93,8 @@ func placeholderPods(namespace string) []pod {
 	var pods []pod
 	for _, program := range []string{controller, router, tunneler} {
 		var p pod
-		p.Metadata.Name, p.Metadata.Namespace = "POD", namespace
+		p.Metadata.Name = "POD"
+		p.Metadata.Namespace = namespace
 		p.Spec.Containers = []podContainer{{Name: program, Image: program}, {Name: "CONTAINER", Image: program}}
 		for _, container := range p.Spec.Containers {
 			p.Status.ContainerStatuses = append(p.Status.ContainerStatuses, containerStatus{
@@ -110,6 +116,7 @@ func (c *collector) podInstance(ctx context.Context, p *pod, byNamespace bool) *
 	if byNamespace {
 		dir = path.Join(kubeTarget, namespace, name)
 	}
+
 	switch valid := isValidObjectName(name) && isValidObjectName(namespace); {
 	case main == nil:
 		for _, container := range p.Spec.Containers {
@@ -135,11 +142,13 @@ func (c *collector) podInstance(ctx context.Context, p *pod, byNamespace bool) *
 	if config := helmConfigs[program]; config != "" {
 		in.configs = in.process.configs(config)
 	}
+
 	in.logs = c.podLogs(ctx, dir, p, main)
 	in.status = func(ctx context.Context) (file, bool) { return c.podStatus(ctx, dir, p, main) }
 	in.copyFile = func(ctx context.Context, file string) ([]byte, *command, error) {
 		return c.readConfigMap(ctx, p, main, file)
 	}
+
 	if p.status(main.Name).State.Running == nil {
 		return in
 	}
@@ -171,6 +180,7 @@ func (c *collector) podLogs(ctx context.Context, dir string, p *pod, main *podCo
 			return c.kubectl(p.Metadata.Namespace, append(args, extra...)...)
 		}
 	}
+
 	var sources []logSource
 	status := p.status(main.Name)
 	if status.hasRun() {
@@ -183,11 +193,13 @@ func (c *collector) podLogs(ctx context.Context, dir string, p *pod, main *podCo
 		}
 		c.recordMissed(ctx, evidence.CollectionFailure{Target: dir, What: "the log", Reason: reason, Required: true})
 	}
+
 	if status.hasPreviousLog() {
 		sources = append(sources, logSource{
 			name: name + ".log.1", what: "the log of the previous run", command: logs(main.Name, "--previous"),
 		})
 	}
+
 	for _, helper := range p.helpers(main) {
 		if p.status(helper.Name).hasRun() {
 			sources = append(sources, logSource{
@@ -211,11 +223,13 @@ func (c *collector) readConfigMap(
 	if !isValidObjectName(name) {
 		return nil, nil, errNoCopy
 	}
+
 	var configMap struct{ Data map[string]string }
 	cmd := c.kubectl(p.Metadata.Namespace, "get", "configmap", name, "--output=json")
 	if err := c.kubectlJSON(ctx, cmd, &configMap); err != nil || c.plan != nil {
 		return nil, cmd, err
 	}
+
 	value, ok := configMap.Data[key]
 	if !ok {
 		return nil, cmd, errors.New("the ConfigMap " + name + " has no key " + printable(key))

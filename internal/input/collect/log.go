@@ -52,12 +52,14 @@ func (in *instance) collectLog(ctx context.Context, source logSource) (logConten
 			err = nil
 		}
 	}
+
 	isEmpty := data == nil || data.Size() == 0 || isEmptyJournal(data)
 	// After a failure, one line of merged output is the error message.
 	isOnlyError := err != nil && cmd.mergeStderr && lines <= 1
 	if isEmpty || isOnlyError {
 		return logContent{}, err
 	}
+
 	head, _ := io.ReadAll(io.NewSectionReader(data, 0, inspectedBytes))
 	content := inspectLog(ctx, head)
 	switch {
@@ -67,6 +69,7 @@ func (in *instance) collectLog(ctx context.Context, source logSource) (logConten
 	case source.convertText != nil && int64(len(head)) == data.Size():
 		data = inMemory(source.convertText(head))
 	}
+
 	in.store(file{path.Join(in.dir, source.name), cmd.String(), data})
 	in.progress(in.dir, "collected %s (%s)", source.what, formatSize(data.Size()))
 	return content, err
@@ -74,7 +77,8 @@ func (in *instance) collectLog(ctx context.Context, source logSource) (logConten
 
 // inspectLog parses the start of a log.
 func inspectLog(ctx context.Context, head []byte) logContent {
-	content, programs := logContent{lines: true}, map[string]bool{}
+	content := logContent{lines: true}
+	programs := map[string]bool{}
 	sources, _ := parser.Expand([]string{"-"}, bytes.NewReader(head), parser.DefaultLimits())
 	for _, source := range sources {
 		for _, stats := range source.Read(ctx, parser.Options{}, func(*event.Event) {}) {
@@ -84,6 +88,7 @@ func inspectLog(ctx context.Context, head []byte) logContent {
 			}
 		}
 	}
+
 	switch {
 	case programs["controller"]:
 		content.program = controller
@@ -106,11 +111,13 @@ func (in *instance) spool(ctx context.Context, cmd *command) (*io.SectionReader,
 		_, err := in.run(ctx, cmd, nil, 0)
 		return nil, 0, err
 	}
+
 	spool, err := in.newSpool()
 	if err != nil {
 		in.cancel(err)
 		return nil, 0, err
 	}
+
 	counter := &lineCounter{}
 	stderr, err := in.run(ctx, cmd, io.MultiWriter(spool, counter), in.MaxLogBytes)
 	if writeErr := spool.Flush(); writeErr != nil {
@@ -118,6 +125,7 @@ func (in *instance) spool(ctx context.Context, cmd *command) (*io.SectionReader,
 			fileio.StripPathError(writeErr)))
 		return nil, 0, writeErr
 	}
+
 	if err == nil && !cmd.mergeStderr && journalDenied.MatchString(stderr) {
 		err = &commandError{command: cmd.String(), reason: "insufficient permissions to read the system journal"}
 	}
@@ -136,7 +144,8 @@ type lineCounter struct {
 
 func (c *lineCounter) Write(p []byte) (int, error) {
 	if i := bytes.LastIndexByte(p, '\n'); i >= 0 {
-		c.lines, c.complete = c.lines+bytes.Count(p, []byte("\n")), c.total+int64(i)+1
+		c.lines += bytes.Count(p, []byte("\n"))
+		c.complete = c.total + int64(i) + 1
 	}
 	c.total += int64(len(p))
 	return len(p), nil

@@ -99,9 +99,11 @@ func (p process) configs(fallback string) []string {
 		}
 		return []string{path.Join(p.env["ZITI_HOME"], p.env[variable]+".yaml")}
 	}
+
 	switch {
 	case p.runs("edge", "quickstart"): // 2.x and "quickstart ha" add a directory for the instance
-		home, instance := p.option("--home"), cmp.Or(p.option("--instance-id"), "instance-1")
+		home := p.option("--home")
+		instance := cmp.Or(p.option("--instance-id"), "instance-1")
 		paths = []string{path.Join(home, "ctrl.yaml"), path.Join(home, instance, "ctrl.yaml")}
 	case p.runs("run-controller.sh"):
 		paths = namedAfter("ZITI_CTRL_NAME")
@@ -116,6 +118,7 @@ func (p process) configs(fallback string) []string {
 			paths = []string{path.Join(p.workDir, p.words[i])}
 		}
 	}
+
 	paths = slices.DeleteFunc(paths, func(name string) bool { return !plainPath.MatchString(name) })
 	if len(paths) > 0 {
 		return paths

@@ -31,13 +31,16 @@ func (h *host) collectUnits(ctx context.Context) (found bool) {
 		if log.records && named[unit] == "" { // a process with its own configuration may run outside the unit
 			h.recordUnitState(ctx, in, unit)
 		}
+
 		exists := log.lines || named[unit] != ""
 		if len(in.configs) > 0 {
 			err := in.collectEvidence(ctx)
-			if exists = exists || !isNotInstalled(err) && !isMissingFile(err); exists && err != nil {
+			exists = exists || !isNotInstalled(err) && !isMissingFile(err)
+			if exists && err != nil {
 				h.recordFailedCommand(ctx, in.dir, "the configuration", err, false)
 			}
 		}
+
 		hasLog := log.records || h.findLogFile(ctx, in, unit, named[unit])
 		journalFailed := journalErr != nil && !isNotInstalled(journalErr) // reported below, once for all units
 		if !hasLog && !journalFailed {
@@ -45,9 +48,11 @@ func (h *host) collectUnits(ctx context.Context) (found bool) {
 		}
 		found = found || exists
 	}
+
 	if journalErr != nil && !isNotInstalled(journalErr) {
 		h.recordFailedCommand(ctx, h.name, "the journal", journalErr, true)
 	}
+
 	for i, config := range others {
 		in := h.instance(fmt.Sprintf("config-%d", i+1), config)
 		in.collect(ctx)
@@ -81,10 +86,13 @@ func (h *host) unitInstance(unit, config string) *instance {
 	if config == "" {
 		config = "/var/lib/" + unit + "/config.yml"
 	}
+
 	in := h.instance(unit, config)
-	if in.program = unit; unit == tunneler { // it has only identity files, which hold private keys
+	in.program = unit
+	if unit == tunneler { // a tunneler has only identity files, which hold private keys
 		in.configs = nil
 	}
+
 	in.memberLists = func(ctx context.Context) []*command {
 		commands := []*command{in.exec(memberListOnHost...)}
 		// The 1.x unit has DynamicUser=yes, so its agent socket is in a private /tmp.
@@ -109,6 +117,7 @@ func (h *host) reportUnitWithoutLog(ctx context.Context, in *instance, unit stri
 	if !exists && !inUse {
 		return false
 	}
+
 	missed := evidence.CollectionFailure{
 		Target: in.dir, What: "the log", Required: inUse || named || !known,
 		Reason: "the journal has no OpenZiti messages " + h.window() + "; raise --since, or name a log file with --log",
