@@ -24,6 +24,7 @@ func (r *Recording) Write(p []byte) (int, error) {
 		r.head = append(r.head, p...)
 		return len(p), nil
 	}
+
 	var err error
 	if r.rest == nil {
 		r.rest, err = CreateTemp()
@@ -31,7 +32,9 @@ func (r *Recording) Write(p []byte) (int, error) {
 	if err == nil {
 		_, err = r.rest.Write(p)
 	}
-	if r.size += int64(len(p)); err != nil || r.size > maxRecordedBytes {
+
+	r.size += int64(len(p))
+	if err != nil || r.size > maxRecordedBytes {
 		r.Discard()
 	}
 	return len(p), nil

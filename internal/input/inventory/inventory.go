@@ -115,11 +115,13 @@ func (inv *Inventory) Add(ref rules.Reference, by string) *Entity {
 	kind := Kind(ref.Kind)
 	e := inv.alias(nil, kind, ref.Name, byName)
 	e = inv.alias(e, kind, ref.ID, byID)
+
 	if ref.Host != "" {
 		address := ref.Host
 		if ref.Port != "" && (kind == Backend || isLocalOrIP(ref.Host)) { // several may share the host
 			address += ":" + ref.Port
 		}
+
 		// A host is usually named after the node that runs on it.
 		label, _, _ := strings.Cut(ref.Host, ".")
 		isNode := kind == Controller || kind == Router
@@ -131,6 +133,7 @@ func (inv *Inventory) Add(ref rules.Reference, by string) *Entity {
 		}
 		e = inv.alias(e, kind, address, byAddress)
 	}
+
 	if ref.Channel != "" {
 		k := key{kind, by + " ch" + ref.Channel}
 		if e == nil {
@@ -160,11 +163,12 @@ func (inv *Inventory) alias(e *Entity, kind Kind, word string, q quality) *Entit
 	if word == "" {
 		return e
 	}
+
 	known := inv.byKey[key{kind, word}].Resolve()
 	switch {
 	case known == nil:
 		if e == nil {
-			e = (&Entity{Kind: kind})
+			e = &Entity{Kind: kind}
 			if kind == Service {
 				inv.services = append(inv.services, e)
 			}
@@ -180,12 +184,13 @@ func (inv *Inventory) alias(e *Entity, kind Kind, word string, q quality) *Entit
 		e.needs = append(e.needs, known.needs...)
 		e.Host = cmp.Or(e.Host, known.Host)
 	}
+
 	if q > e.quality {
 		e.Name = word
 		e.quality = q
 	}
 	e.Kind = cmp.Or(e.Kind, known.kindOr(""))
-	if e.Kind == "" && q == byName { // another log says what it is
+	if e.Kind == "" && q == byName { // another log shows the kind of the node
 		e.Kind = kind
 	}
 	return e

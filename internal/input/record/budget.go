@@ -91,10 +91,12 @@ func (s *Store) dropText(budget Budget) {
 	byMessage := map[*message][]*sample{}
 	for _, l := range s.logs {
 		for i := range l.samples {
-			x := &l.samples[i]
-			byMessage[x.of.message] = append(byMessage[x.of.message], x)
+			kept := &l.samples[i]
+			byMessage[kept.of.message] = append(byMessage[kept.of.message], kept)
 		}
 	}
+
+	// Find how many samples each message may keep.
 	allowance := minSamples + sort.Search(maxSamples-minSamples, func(extra int) bool {
 		total := 0
 		for _, all := range byMessage {
@@ -102,6 +104,7 @@ func (s *Store) dropText(budget Budget) {
 		}
 		return total > budget.Samples/2
 	})
+
 	for _, all := range byMessage {
 		if all[0].of.routine {
 			s.keepSamples(all, max(minSamples, allowance/10))
@@ -109,8 +112,9 @@ func (s *Store) dropText(budget Budget) {
 			s.keepSamples(all, allowance)
 		}
 	}
+
 	for _, l := range s.logs {
-		l.samples = slices.DeleteFunc(l.samples, func(x sample) bool { return x.line == nil })
+		l.samples = slices.DeleteFunc(l.samples, func(kept sample) bool { return kept.line == nil })
 	}
 	s.recount()
 }
@@ -120,6 +124,7 @@ func (s *Store) keepSamples(all []*sample, n int) {
 	if len(all) <= n {
 		return
 	}
+
 	all[0].of.message.frequent = true
 	older := all[1 : len(all)-n/2]
 	slices.SortFunc(older, func(a, b *sample) int {
@@ -147,12 +152,14 @@ func (s *Store) dropOldLines(budget Budget) {
 	if s.used.Ticks > budget.Ticks {
 		s.countOldSuccesses()
 	}
+
 	for before := math.Inf(1); s.used.load(budget) > target && s.used.load(budget) < before; s.recount() {
 		before = s.used.load(budget)
 		largest := 0.0
 		for _, l := range s.logs {
 			largest = max(largest, l.usage().load(budget))
 		}
+
 		for _, l := range s.logs {
 			if l.usage().load(budget) > largest/2 {
 				s.giveUp(l, l.ticks.length/4)
@@ -178,6 +185,7 @@ func (l *Log) countOldSuccesses() {
 			failures = append(failures, t.at)
 		}
 	}
+
 	runs := map[uint32]*tick{}
 	for i, t := range l.ticks.all {
 		switch role := l.series[t.series].role; {
@@ -202,12 +210,14 @@ func (s *Store) giveUp(l *Log, n int) {
 	for i, of := range l.series {
 		keys[i] = of.stateKey()
 	}
+
 	latest := map[string]*tick{}
 	for _, t := range l.ticks.all {
 		if key := keys[t.series]; key != "" {
 			latest[key] = t
 		}
 	}
+
 	const maxKept = 2000
 	kept := 0
 	for _, t := range l.ticks.all {
@@ -231,6 +241,7 @@ func (l *Log) removeEmptyTicks() {
 	ticks := l.ticks
 	all := l.series
 	samples := l.samples
+
 	l.ticks = tickList{}
 	l.series = nil
 	l.samples = nil
@@ -239,6 +250,7 @@ func (l *Log) removeEmptyTicks() {
 		of.last = nil
 		of.message.series = 0
 	}
+
 	for _, t := range ticks.all {
 		if len(samples) > 0 && samples[0].seq == t.seq {
 			if t.count > 0 {
@@ -249,6 +261,7 @@ func (l *Log) removeEmptyTicks() {
 		if t.count == 0 {
 			continue
 		}
+
 		of := all[t.series]
 		if of.last == nil {
 			of.number = uint32(len(l.series))
@@ -261,5 +274,6 @@ func (l *Log) removeEmptyTicks() {
 		t.series = of.number
 		of.last = l.ticks.add(*t)
 	}
+
 	maps.DeleteFunc(l.byKey, func(_ string, of *series) bool { return of.last == nil })
 }

@@ -30,7 +30,7 @@ type series struct {
 
 	runStart              int64
 	runLength             *int // in ticks; shared with the samples of the run
-	startups, transitions int  // those of its log, at last
+	startups, transitions int  // the log's counts when the last tick was added
 }
 
 const (
@@ -54,14 +54,16 @@ const (
 func (s *Store) seriesOf(l *Log, line []*event.Match) *series {
 	var msg *message
 	level := allCaptures
-	if IsTraced(line[0]) && line[0].Level < event.LevelWarning { // all of its captures are subjects
+	if IsTraced(line[0]) && line[0].Level < event.LevelWarning { // all of the line's captures are subjects
 		level = subjectOnly
 	}
+
 	for ; ; level++ {
 		key, signatures := s.seriesKey(line, level)
 		if of := l.byKey[string(key)]; of != nil {
 			return of
 		}
+
 		msg = l.messages[string(signatures)]
 		if msg == nil {
 			msg = &message{}
@@ -70,11 +72,13 @@ func (s *Store) seriesOf(l *Log, line []*event.Match) *series {
 		if level < subjectOnly && msg.series >= maxDetailedSeries*int(level+1) {
 			continue
 		}
+
 		of := &series{message: msg, number: uint32(len(l.series)), role: s.roleOf(line), model: cloneLine(line, "")}
 		of.routine = of.role <= success || of.role == networkState && line[0].Capture(capture.State) == "up"
 		for _, m := range of.model {
 			m.Captures = slices.DeleteFunc(m.Captures, func(c event.Field) bool { return !s.inKey(m, c.Key, level) })
 		}
+
 		l.byKey[string(key)] = of
 		l.series = append(l.series, of)
 		msg.series++
@@ -90,6 +94,7 @@ func (s *Store) seriesKey(line []*event.Match, level detail) (key, signatures []
 		key = append(append(key, m.Signature...), 0)
 	}
 	n := len(key)
+
 	if level < subjectOnly && !IsTraced(line[0]) { // a flood of one message must not absorb the lines of another
 		key = binary.LittleEndian.AppendUint32(key, line[0].Words)
 	}
@@ -106,6 +111,7 @@ func (s *Store) seriesKey(line []*event.Match, level detail) (key, signatures []
 			}
 		}
 	}
+
 	s.keyBuf = key
 	return key, key[:n]
 }
@@ -135,6 +141,7 @@ func (l *Log) countInLastTick(of *series, at time.Time) bool {
 	if of.role.isTraced() {
 		return false
 	}
+
 	isStartup := of.role == startup
 	restarted := !isStartup && !l.startupFolded && of.startups != l.startups
 	if restarted || at.Sub(of.minuteStart).Abs() > time.Minute {
@@ -142,6 +149,7 @@ func (l *Log) countInLastTick(of *series, at time.Time) bool {
 		of.minuteTicks = 0
 	}
 	of.minuteTicks++
+
 	repeatsInRestartLoop := l.startupFolded && !isStartup && of.minuteTicks > 1
 	floods := of.minuteTicks > maxTicksPerMinute || repeatsInRestartLoop
 	counted := floods && of.last != nil && of.last.absorb(&tick{at: at.UnixMicro(), count: 1})
@@ -160,10 +168,12 @@ func (l *Log) startsRun(of *series, t *tick) bool {
 		l.transitions++
 		l.lastState = of
 	}
+
 	restarted := of.startups != l.startups
 	changed := of.transitions != l.transitions && (of.role == stateChange || of.role == stateFailure)
 	of.startups = l.startups
 	of.transitions = l.transitions
+
 	switch {
 	case of.last == nil || restarted || changed:
 		return true

@@ -32,7 +32,7 @@ type Store struct {
 	seq    int
 	keyBuf []byte
 
-	countedTicks int // those that the last countOldSuccesses left
+	countedTicks int // the ticks that the last countOldSuccesses left
 
 	// Hold reports whether a line must not be given up. It may be nil.
 	Hold func(source string, line int) bool
@@ -42,7 +42,7 @@ type Store struct {
 type Log struct {
 	streams.Key
 	Truncated       bool      // its oldest lines were given up
-	UnobservedUntil time.Time // the time of the last of those
+	UnobservedUntil time.Time // the time of the last line that was given up
 
 	ticks    tickList
 	series   []*series // by tick.series
@@ -55,7 +55,7 @@ type Log struct {
 	startups      int
 	startupFolded bool    // the last startup line was only counted, so the next lines belong to no known process
 	transitions   int     // how often the state of the node has changed
-	lastState     *series // of the last such change
+	lastState     *series // the series of the last change of state
 }
 
 // New returns an empty Store. Without traits, every signature is a failure.
@@ -119,6 +119,7 @@ func (s *Store) Rename(from, to string) bool {
 	if slices.ContainsFunc(s.logs, func(l *Log) bool { return l.Source == to }) {
 		return false
 	}
+
 	for _, l := range s.logs {
 		if l.Source != from {
 			continue
@@ -126,6 +127,7 @@ func (s *Store) Rename(from, to string) bool {
 		delete(s.byKey, l.Key)
 		l.Source = to
 		s.byKey[l.Key] = l
+
 		for _, x := range l.samples {
 			setSource(x.line, to)
 		}
@@ -146,6 +148,7 @@ func (s *Store) log(key streams.Key) *Log {
 	if s.last != nil && s.last.Key == key {
 		return s.last
 	}
+
 	s.last = s.byKey[key]
 	if s.last == nil {
 		key.Stream = strings.Clone(key.Stream)
@@ -161,6 +164,7 @@ func (s *Store) addTick(l *Log, of *series, t tick, line []*event.Match) {
 	t.series = of.number
 	t.seq = uint32(s.seq + 1 - l.seqBase)
 	s.seq += len(of.model)
+
 	t.startsRun = l.startsRun(of, &t)
 	if t.startsRun {
 		of.runStart = t.at
@@ -171,9 +175,11 @@ func (s *Store) addTick(l *Log, of *series, t tick, line []*event.Match) {
 	}
 	of.last = l.ticks.add(t)
 	s.used.Ticks++
+
 	if of.role == dialSuccess {
 		return
 	}
+
 	if t.startsRun {
 		of.runLength = new(int)
 	}
@@ -182,14 +188,16 @@ func (s *Store) addTick(l *Log, of *series, t tick, line []*event.Match) {
 	if line == nil || isRoutine {
 		return
 	}
-	x := sample{seq: t.seq, of: of, runLength: of.runLength, ordinal: *of.runLength}
-	x.line = cloneLine(line, of.model[0].Text)
+
+	kept := sample{seq: t.seq, of: of, runLength: of.runLength, ordinal: *of.runLength}
+	kept.line = cloneLine(line, of.model[0].Text)
 	for i := range line {
-		x.line[i].Seq = l.seqBase + int(t.seq) + i
+		kept.line[i].Seq = l.seqBase + int(t.seq) + i
 	}
+
 	if len(l.samples) == cap(l.samples) {
 		l.samples = slices.Grow(l.samples, len(l.samples))
 	}
-	l.samples = append(l.samples, x)
+	l.samples = append(l.samples, kept)
 	s.used.Samples++
 }

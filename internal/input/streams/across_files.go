@@ -11,7 +11,8 @@ import (
 // findClockSteps sets Step and SetBack on each piece. After a clock was set back, only the names of the rotated files
 // show their order.
 func (plan *Plan) findClockSteps() {
-	previous, total := map[Log]*Piece{}, map[Log]time.Duration{}
+	previous := map[Log]*Piece{}
+	total := map[Log]time.Duration{}
 	for _, p := range plan.OldestFirst() {
 		if p.Resumes && p.stepBack() > minReportedStep {
 			p.Step = p.Cut
@@ -21,7 +22,8 @@ func (plan *Plan) findClockSteps() {
 		if p.Step != nil && !p.Step.Returns {
 			total[p.Log] += p.Step.From.Sub(p.Step.To)
 		}
-		previous[p.Log], p.SetBack = p, total[p.Log]
+		previous[p.Log] = p
+		p.SetBack = total[p.Log]
 	}
 }
 
@@ -38,11 +40,14 @@ func stepBetweenFiles(older, newer *Piece) *diagnosis.Cut {
 // spreadMixed marks all pieces of a rotated log as Mixed if the executable changes more than once in it, as in
 // that of a quickstart. One file alone may show a single change, which looks like two logs that were concatenated.
 func (plan *Plan) spreadMixed() {
-	previous, changes, isRotated := map[Log]*Piece{}, map[Log]int{}, map[Log]bool{}
+	previous := map[Log]*Piece{}
+	changes := map[Log]int{}
+	isRotated := map[Log]bool{}
 	for _, p := range plan.OldestFirst() {
 		if p.Host != "" || p.Process == "" {
 			continue
 		}
+
 		before := cmp.Or(previous[p.Log], p)
 		previous[p.Log] = p
 		isRotated[p.Log] = isRotated[p.Log] || before.Source != p.Source
@@ -52,6 +57,7 @@ func (plan *Plan) spreadMixed() {
 			changes[p.Log]++
 		}
 	}
+
 	for _, p := range plan.Pieces {
 		p.Mixed = p.Mixed || isRotated[p.Log] && changes[p.Log] > 1
 	}

@@ -31,6 +31,7 @@ func FindSplitDumps(sources []diagnosis.Source) SplitDumps {
 			}
 		}
 	}
+
 	for _, pieces := range logs {
 		slices.SortStableFunc(pieces, func(a, b *Piece) int {
 			return cmp.Or(byRotation(a, b), a.First.Compare(b.First))
@@ -45,6 +46,7 @@ func FindSplitDumps(sources []diagnosis.Source) SplitDumps {
 			}
 		}
 	}
+
 	for _, pieces := range exports {
 		for _, p := range pieces {
 			found.completeFromOverlap(p, pieces)
@@ -104,6 +106,7 @@ func (d SplitDumps) completeFromOverlap(p *Piece, exports []*Piece) {
 				d.restEnd[other.Key] = 1
 			}
 		}
+
 		for i := 0; i < len(open) && d.whole[at] == ""; i++ {
 			if open[i] == '\n' && strings.HasPrefix(other.Dump.Rest+"\n", open[i:]+"\n") {
 				d.whole[at] = open[:i] + other.Dump.Rest

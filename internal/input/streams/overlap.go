@@ -36,10 +36,10 @@ type Overlaps struct {
 // An overlap is the part of a stream that another one has too.
 type overlap struct {
 	kept         *candidate
-	complete     bool // that is all of it
-	startsWithin bool // it includes the start of the stream
+	complete     bool // the overlap is the whole stream
+	startsWithin bool // the overlap includes the start of the stream
 	mirror       bool // see diagnosis.MirrorLog
-	byTime       bool // one of them is redacted, so only their times can be compared
+	byTime       bool // one of the streams is redacted, so only their times can be compared
 }
 
 // A candidate is a stream that is compared with the others.
@@ -59,17 +59,20 @@ func FindOverlaps(sources []diagnosis.Source, edges *Edges) Overlaps {
 	if len(all) < 2 {
 		return found
 	}
+
 	index := newSampleIndex(all)
 	for _, c := range all {
 		if main := mirroredBy(c, all); main != nil {
 			found.byStream[c.Key] = []overlap{{kept: main, complete: true, mirror: true}}
 			continue
 		}
+
 		matching := index.matches(c)
 		byRank := func(a, b *candidate) int { return a.rank - b.rank }
 		for _, kept := range slices.SortedFunc(maps.Keys(matching), byRank) {
 			found.compare(c, kept, matching[kept], index.stride)
 		}
+
 		if !slices.ContainsFunc(found.byStream[c.Key], func(o overlap) bool { return o.complete }) {
 			index.add(c)
 		}
@@ -141,12 +144,14 @@ func rankCandidates(sources []diagnosis.Source, edges *Edges) []*candidate {
 			}
 		}
 	}
+
 	for _, list := range [][]*candidate{originals, copies} {
 		slices.SortStableFunc(list, func(a, b *candidate) int {
 			return cmp.Or(b.Records-a.Records, strings.Count(a.Source, "/")-strings.Count(b.Source, "/"),
 				len(a.Source)-len(b.Source))
 		})
 	}
+
 	all := slices.Concat(originals, copies)
 	for i, c := range all {
 		c.rank = i
@@ -176,6 +181,7 @@ func (o *Overlaps) compare(c, kept *candidate, matching int, stride int64) {
 	if c.Device.Name != "" && kept.Device.Name != "" && c.Device.Key != kept.Device.Key {
 		return
 	}
+
 	mostMatch := matching > 0 && c.samplesMatch(kept, matching, stride)
 	shared := max(c.startsWithEndOf(kept), kept.startsWithEndOf(c))
 	if shared > 0 && !mostMatch && !agreeThroughout(c.Fingerprint, kept.Fingerprint) {
@@ -186,9 +192,11 @@ func (o *Overlaps) compare(c, kept *candidate, matching int, stride int64) {
 	if !mostMatch && (shared == 0 || mayBeCoincidence) {
 		return
 	}
+
 	if !isNamedAlike(c, kept) && !c.comparesByTime(kept) && c.whole.differsFrom(kept.whole) {
 		return // peers log the same lines for a while, which may be all that two rotated files have in common
 	}
+
 	// Two nodes that log the same lines do so over the same period.
 	staggered := isNamedAlike(c, kept) && !(c.First.Equal(kept.First) && c.Last.Equal(kept.Last))
 	copied := isNamedAlike(c, kept) && c.source.Bytes == kept.source.Bytes && matching >= minMatchingSecondsCopied
@@ -202,6 +210,7 @@ func (o *Overlaps) compare(c, kept *candidate, matching int, stride int64) {
 		})
 		return
 	}
+
 	x := overlap{kept: kept, byTime: c.comparesByTime(kept), startsWithin: !c.First.Before(kept.First)}
 	x.complete = c.isWithin(kept) && (shared == 0 || shared == c.Records)
 	o.byStream[c.Key] = append(o.byStream[c.Key], x)
@@ -210,14 +219,17 @@ func (o *Overlaps) compare(c, kept *candidate, matching int, stride int64) {
 // samplesMatch reports whether c and kept are one log, given the number of fingerprint samples that they share.
 func (c *candidate) samplesMatch(kept *candidate, matching int, stride int64) bool {
 	a, b := c.Fingerprint, kept.Fingerprint
-	required, byTime := minMatchingSeconds, c.comparesByTime(kept)
+	required := minMatchingSeconds
+	byTime := c.comparesByTime(kept)
 	if byTime || haveSameWriter(c, kept) { // the copy may hold all of a very short log
 		required = min(required, len(a.Samples))
 	}
+
 	sparser, denser := commonSeconds(a, b, stride)
 	if matching*4 < sparser && !isNamedAlike(c, kept) {
 		return false
 	}
+
 	conflict := false
 	if !byTime { // the index has each sample only for the first stream with it
 		matching, conflict = compareSamples(a, b, stride)
@@ -225,6 +237,7 @@ func (c *candidate) samplesMatch(kept *candidate, matching int, stride int64) bo
 	if conflict || matching < required || matching*100 < minMatchingPercent*sparser {
 		return false
 	}
+
 	if byTime || c.mayBeSelectionFrom(kept) {
 		return true
 	}
@@ -237,6 +250,7 @@ func (c *candidate) mayBeSelectionFrom(o *candidate) bool {
 	if c.Fingerprint.Coarse || !c.isWithin(o) || c.namesOtherHostThan(o) {
 		return false
 	}
+
 	seconds := make(map[int64]bool, len(o.Fingerprint.Samples))
 	for _, s := range o.Fingerprint.Samples {
 		seconds[s.Time/1000] = true
@@ -263,6 +277,7 @@ func (c *candidate) startsWithEndOf(earlier *candidate) int {
 	if !hasEnd || earlier.First.Sub(c.First) > Jitter || !isNamedAlike(c, earlier) {
 		return 0
 	}
+
 	if earlier.IsInOlderFile(c.Piece) && earlier.age > 0 && c.First.Equal(earlier.Last) {
 		return 0 // logrotate repeats no lines, but a process can log the same line twice in one instant
 	}
@@ -352,7 +367,7 @@ type sampleIndex struct {
 	stride    int64 // a power of two; only every stride-th second is compared
 	hasCopies bool
 	samples   map[diagnosis.FingerprintSample]*candidate // the first stream with each
-	times     map[sampleTime]*candidate                  // the same, without the texts; only if there are copies
+	times     map[sampleTime]*candidate                  // samples without their texts; only if there are copies
 	alike     map[string][]*candidate                    // by shortName
 }
 
@@ -363,6 +378,7 @@ func newSampleIndex(all []*candidate) *sampleIndex {
 		total += len(c.Fingerprint.Samples)
 		x.hasCopies = x.hasCopies || c.source.Copy
 	}
+
 	for ; total > maxComparedSeconds; total /= 2 {
 		x.stride *= 2
 	}
@@ -381,6 +397,7 @@ func (x *sampleIndex) add(c *candidate) {
 			x.times[at] = cmp.Or(x.times[at], c)
 		}
 	}
+
 	if name := c.shortName(); len(x.alike[name]) < maxComparedEnds {
 		x.alike[name] = append(x.alike[name], c)
 	}

@@ -21,6 +21,7 @@ func FindStarts(sources []diagnosis.Source) map[Key]time.Time {
 		}
 		return process{pid, p.Host, path.Base(p.Log.File)}
 	}
+
 	var undated []*Piece
 	dated := map[process][]*Piece{}
 	for i := range sources {
@@ -34,6 +35,7 @@ func FindStarts(sources []diagnosis.Source) map[Key]time.Time {
 			}
 		}
 	}
+
 	starts := map[Key]time.Time{}
 	for _, p := range undated {
 		var runs []diagnosis.Run
@@ -45,6 +47,7 @@ func FindStarts(sources []diagnosis.Source) map[Key]time.Time {
 				runs = append(runs, other.LastRun)
 			}
 		}
+
 		if len(runs) == 1 || len(runs) > 1 && runs[0].PID >= diagnosis.MinDistinctPID {
 			starts[p.Key] = runs[0].Start
 		}

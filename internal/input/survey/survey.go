@@ -61,6 +61,7 @@ func (s *Survey) Add(e *event.Event) {
 	if !isNovel {
 		return
 	}
+
 	l := s.logOf(e)
 	number := s.typeOf(e)
 	last := l.latest[number]
@@ -79,7 +80,8 @@ func (s *Survey) Add(e *event.Event) {
 		if last != nil {
 			a.ordinal = last.ordinal + 1
 		}
-		l.latest[number], l.all = a, append(l.all, a)
+		l.latest[number] = a
+		l.all = append(l.all, a)
 	}
 }
 
@@ -117,10 +119,12 @@ func (s *Survey) hasNovelError(e *event.Event) bool {
 	if s.warnings == nil {
 		s.warnings = new(event.RecentKinds)
 	}
+
 	text, found := e.Field("error")
 	if !found {
 		text = e.Msg
 	}
+
 	hash := event.HashText(event.HashText(event.HashText(1, e.Source), e.Stream), e.Func[max(0, len(e.Func)-endBytes):])
 	hash = event.HashLetters(hash, text[max(0, len(text)-endBytes):])
 	return s.warnings.Add(event.HashPeriod(hash, e.Time.Unix()), 0)
@@ -137,9 +141,12 @@ func (s *Survey) logOf(e *event.Event) *log {
 		if s.byKey == nil {
 			s.byKey = map[streams.Key]*log{}
 		}
-		s.byKey[key], s.logs = l, append(s.logs, l)
+		s.byKey[key] = l
+		s.logs = append(s.logs, l)
 	}
-	l.begin, s.last = event.Earlier(l.begin, e.Time), l
+
+	l.begin = event.Earlier(l.begin, e.Time)
+	s.last = l
 	return l
 }
 
@@ -194,12 +201,16 @@ func join(name string, logs []*log, r Resolver) *Node {
 		if !l.fullAt.IsZero() {
 			n.FullAt = cmp.Or(n.FullAt, l.fullAt.Add(-offset))
 		}
+
 		for _, a := range l.all {
 			line := *a.Line
-			line.Node, line.At, line.LastAt = name, line.Time.Add(-offset), line.Time.Add(-offset)
+			line.Node = name
+			line.At = line.Time.Add(-offset)
+			line.LastAt = line.Time.Add(-offset)
 			all = append(all, &Appearance{Line: &line, Type: a.Type, Until: a.Until.Add(-offset), IsText: a.IsText})
 		}
 	}
+
 	slices.SortStableFunc(all, func(a, b *Appearance) int { return a.Line.At.Compare(b.Line.At) })
 	latest := map[string]*Appearance{}
 	for _, a := range all {
@@ -207,7 +218,10 @@ func join(name string, logs []*log, r Resolver) *Node {
 			last.Until = event.Later(last.Until, a.Until)
 			continue
 		}
-		if a.Previous, latest[a.Type] = latest[a.Type], a; a.IsText {
+
+		a.Previous = latest[a.Type]
+		latest[a.Type] = a
+		if a.IsText {
 			n.Texts = append(n.Texts, a)
 		} else {
 			n.Appearances = append(n.Appearances, a)
