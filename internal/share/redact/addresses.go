@@ -34,6 +34,7 @@ var addressKeywords = []string{
 
 // certNamesPattern captures the SANs in an x509 error: "certificate is valid for a, b, not c", "is valid for: [a, b]".
 var certNamesPattern = newLazyRegexp(`valid for:? \[?([^\n"\]]+?)(?:\]|, not |: |$)`)
+
 var certExpectedHostPattern = newLazyRegexp(`valid for .+?, not ([A-Za-z0-9_.\-]+)|provided host: \[([^\]]*)\]`)
 
 // redactAddresses replaces email addresses, hostnames and IP addresses in s. If knownOnly is set, it replaces only
@@ -45,11 +46,13 @@ func (r *Redactor) redactAddresses(s string, knownOnly bool) string {
 	if knownOnly {
 		return r.redactKnownAddresses(s)
 	}
+
 	if strings.IndexByte(s, '@') >= 0 {
 		s = r.replaceMatches(s, emailPattern, func(v string) string { return r.replaceValue(Email, v) })
 	}
 	s = r.redactPhoneCardAndMAC(s)
 	s = r.redactIPs(s, false)
+
 	if mayMatchURLHost(s) {
 		s = r.replaceMatches(s, urlHostPattern, r.redactURLHost)
 	}
@@ -59,6 +62,7 @@ func (r *Redactor) redactAddresses(s string, knownOnly bool) string {
 	if mayMatchHostPort(s) {
 		s = r.replaceMatches(s, hostPortPattern, r.redactHostInPhrase)
 	}
+
 	if strings.Contains(s, "valid for") || strings.Contains(s, "provided host") {
 		s = r.replaceMatches(s, certNamesPattern, func(list string) string {
 			parts := strings.FieldsFunc(list, func(c rune) bool { return c == ',' || c == ' ' })
@@ -76,6 +80,7 @@ func (r *Redactor) redactAddresses(s string, knownOnly bool) string {
 			return r.redactHost(v)
 		})
 	}
+
 	return r.redactDomains(s, false)
 }
 
@@ -86,6 +91,7 @@ func replaceListItem(list, word, replacement string) string {
 		}
 		return list[i] == ' ' || list[i] == ','
 	}
+
 	for i := 0; i+len(word) <= len(list); i++ {
 		end := i + len(word)
 		if list[i:end] == word && isBoundary(i-1) && isBoundary(end) {
@@ -122,13 +128,16 @@ func (r *Redactor) redactHost(v string) string {
 	if r.isAllowedHost(name) {
 		return v
 	}
+
 	star := ""
 	if strings.HasPrefix(name, "*.") {
-		star, name = "*.", name[2:]
+		star = "*."
+		name = name[2:]
 	}
 	if !strings.Contains(name, ".") && r.allowedValues[strings.ToLower(name)] {
 		return v
 	}
+
 	first, _, dotted := strings.Cut(name, ".")
 	distinctive := len(first) > 3 && strings.ContainsAny(first, "-0123456789") && !isDigits(first)
 	if dotted && distinctive && !r.isExempt(Host, first) {
@@ -146,6 +155,7 @@ func (r *Redactor) isAllowedHost(v string) bool {
 	if _, ok := parseIP(v); ok {
 		return true
 	}
+
 	low := strings.ToLower(v)
 	for {
 		if r.allowedHosts[low] {
@@ -177,12 +187,14 @@ func (r *Redactor) redactIPs(s string, knownOnly bool) string {
 			i++
 			continue
 		}
+
 		end := i + 1
 		for end < len(s) && isIPByte(s[end]) {
 			end++
 		}
 		from, to := i, end
 		i = end
+
 		if to-from < 3 || to-from > 60 || !hasIPSeparators(s[from:to]) {
 			continue
 		}
@@ -214,8 +226,11 @@ func (r *Redactor) findIP(s string, from, to int, knownOnly bool) (alias string,
 			return "", 0, 0
 		}
 		end = zoneEnd(s, end)
-	} else if addr, start, end = findIPv4(s, from, to); !addr.IsValid() {
-		return "", 0, 0
+	} else {
+		addr, start, end = findIPv4(s, from, to)
+		if !addr.IsValid() {
+			return "", 0, 0
+		}
 	}
 	return r.aliasForIP(addr, s[start:end], knownOnly), start, end
 }
@@ -226,6 +241,7 @@ func findIPv6(s string, from, to int) (addr netip.Addr, start, end int) {
 	if run := s[from:to]; strings.Count(run, ":") < 2 || !strings.ContainsAny(run, "0123456789") {
 		return netip.Addr{}, 0, 0
 	}
+
 	start, end = trimIPv6Punctuation(s, from, to)
 	if start > 0 && isWordByte(s[start-1]) && !followsEscape(s, start) { // "node:fd00::1": the run starts inside a word
 		start += strings.IndexByte(s[start:end], ':') + 1
@@ -233,6 +249,7 @@ func findIPv6(s string, from, to int) (addr netip.Addr, start, end int) {
 	if dot := strings.IndexByte(s[start:end], '.'); dot > 0 && strings.Count(s[start:end], ".") < 3 {
 		end = start + dot // a port or a file extension, rather than an embedded IPv4 address
 	}
+
 	if addr, err := netip.ParseAddr(s[start:end]); err == nil && addr.Is6() {
 		return addr, start, end
 	}
@@ -270,12 +287,14 @@ func findIPv4(s string, from, to int) (addr netip.Addr, start, end int) {
 		if !isDigit(s[start]) || continuesWordOrNumber(s, start) {
 			continue
 		}
+
 		end = start
 		for end < to && (isDigit(s[end]) || s[end] == '.') {
 			end++
 		}
 		text := strings.TrimRight(s[start:end], ".")
 		end = start + len(text)
+
 		endsWord := end == len(s) || !isWordByte(s[end]) || s[end] == '_'
 		if strings.Count(text, ".") == 3 && endsWord && !followsVersionWord(s, start) {
 			if addr, err := netip.ParseAddr(text); err == nil {
@@ -308,6 +327,7 @@ func (r *Redactor) aliasForIP(a netip.Addr, text string, knownOnly bool) string 
 	if r.isAllowed(text) || !a.Is4() && r.allowedValues[a.Unmap().String()] { // IPv4 has only one spelling
 		return ""
 	}
+
 	alias := ""
 	if !knownOnly && !r.isOwnMatch(text) {
 		r.countReplacement(IP)
@@ -315,6 +335,7 @@ func (r *Redactor) aliasForIP(a netip.Addr, text string, knownOnly bool) string 
 	} else if v := r.aliases.find(a.Unmap().WithZone("").String()); v != nil {
 		alias = r.aliases.useAlias(v)
 	}
+
 	if _, zone, _ := strings.Cut(text, "%"); zone != "" && alias != "" {
 		return alias + "%" + r.aliases.aliasFor(Name, zone)
 	}
@@ -329,17 +350,18 @@ var versionWords = strings.Fields(`version release build ver rev revision oid sc
 // followsVersionWord reports whether the dotted quad at s[i] is a version number, because it follows a word such as
 // "version" or a product name and a slash.
 func followsVersionWord(s string, i int) bool {
-	p := strings.ToLower(strings.TrimRight(s[max(0, i-24):i], ` :="'[(`))
-	for _, w := range versionWords {
-		before, ok := strings.CutSuffix(p, w)
+	preceding := strings.ToLower(strings.TrimRight(s[max(0, i-24):i], ` :="'[(`))
+	for _, word := range versionWords {
+		before, ok := strings.CutSuffix(preceding, word)
 		if !ok {
 			continue
 		}
 		isWholeWord := !isWordByte(byteAt(before, len(before)-1))
-		if isWholeWord || len(w) > 3 { // "ver" must not match "server"
+		if isWholeWord || len(word) > 3 { // "ver" must not match "server"
 			return true
 		}
 	}
+
 	if i > 1 && s[i-1] == '/' {
 		start := i - 1
 		for start > 0 && isWordByte(s[start-1]) {

@@ -16,6 +16,7 @@ func (r *Redactor) Alias(c Class, value string) string {
 	if r.mode == Off || value == "" {
 		return value
 	}
+
 	r.finishLearning()
 	_, err := netip.ParseAddr(value)
 	switch {

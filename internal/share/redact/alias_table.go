@@ -126,6 +126,7 @@ func (t *aliasTable) insert(v aliasEntry) *aliasEntry {
 	if low != v.text {
 		low = t.copyToArena(low)
 	}
+
 	t.positions[low] = int32(len(t.entries))
 	t.entries = append(t.entries, v)
 	return &t.entries[len(t.entries)-1]
@@ -133,14 +134,16 @@ func (t *aliasTable) insert(v aliasEntry) *aliasEntry {
 
 // aliasForIP returns the alias for an IP address, such as net-1.ip-3. Addresses in the same subnet (/24, or /64 for
 // IPv6) share the net number. An IPv4-mapped address has the alias of its IPv4 address.
-func (t *aliasTable) aliasForIP(a netip.Addr) string {
-	a = a.Unmap().WithZone("")
+func (t *aliasTable) aliasForIP(addr netip.Addr) string {
+	addr = addr.Unmap().WithZone("")
+
 	var buf [48]byte
-	text := a.AppendTo(buf[:0])
+	text := addr.AppendTo(buf[:0])
 	if i, ok := t.positions[string(text)]; ok {
 		t.markWritten(&t.entries[i])
 		return t.entries[i].alias
 	}
+
 	switch {
 	case t.readOnly:
 		t.missed = true
@@ -148,13 +151,15 @@ func (t *aliasTable) aliasForIP(a netip.Addr) string {
 	case t.subnets == nil:
 		return t.insert(aliasEntry{text: t.copyToArena(string(text)), class: IP, alias: "net-1.ip-1"}).alias
 	}
-	p := subnetOf(a)
-	if t.subnets[p] == 0 {
+
+	subnet := subnetOf(addr)
+	if t.subnets[subnet] == 0 {
 		t.lastSubnet++
-		t.subnets[p] = t.lastSubnet
+		t.subnets[subnet] = t.lastSubnet
 	}
+
 	t.lastNumber[IP]++
-	alias := t.copyToArena("net-" + strconv.Itoa(t.subnets[p]) + ".ip-" + strconv.Itoa(t.lastNumber[IP]))
+	alias := t.copyToArena("net-" + strconv.Itoa(t.subnets[subnet]) + ".ip-" + strconv.Itoa(t.lastNumber[IP]))
 	t.insert(aliasEntry{text: t.copyToArena(string(text)), class: IP, written: !t.learning, alias: alias})
 	return alias
 }
@@ -171,6 +176,7 @@ func subnetOf(a netip.Addr) netip.Prefix {
 // isAlias reports whether s has the form of an alias. Aliases are never replaced, which makes redaction idempotent.
 func (r *Redactor) isAlias(s string) bool {
 	s = strings.TrimPrefix(s, "*")
+
 	dash := len(s)
 	for dash > 0 && isDigit(s[dash-1]) {
 		dash--
@@ -181,6 +187,7 @@ func (r *Redactor) isAlias(s string) bool {
 	if s[dash] == '0' && dash < len(s)-1 { // aliases are not padded, so user-017 is a real name
 		return false
 	}
+
 	word := s[:dash-1]
 	if net, ok := strings.CutPrefix(word, "net-"); ok {
 		if address, zone, ok := strings.Cut(s, "%"); ok {
@@ -202,13 +209,14 @@ func (r *Redactor) avoidAlias(name string) {
 
 // Map returns every value that was replaced, sorted by alias. The result is private and must not be shared.
 func (r *Redactor) Map() []Entry {
-	out := []Entry{}
 	writtenForID := map[string]bool{}
 	for _, v := range r.aliases.entries {
 		if v.written && v.isID {
 			writtenForID[v.alias] = true
 		}
 	}
+
+	out := []Entry{}
 	for _, ids := range []bool{true, false} { // a reader that keeps one value per alias ends up with the name
 		for _, v := range r.aliases.entries {
 			if (v.written || writtenForID[v.alias]) && v.isID == ids {
@@ -216,6 +224,7 @@ func (r *Redactor) Map() []Entry {
 			}
 		}
 	}
+
 	sort.SliceStable(out, func(i, j int) bool {
 		if a, b := out[i].Class.aliasPrefix(), out[j].Class.aliasPrefix(); a != b {
 			return a < b
@@ -232,26 +241,28 @@ func aliasNumber(token string) int {
 
 // LoadMap loads the redaction map of an earlier run, so that its values keep their aliases.
 func (r *Redactor) LoadMap(entries []Entry) error {
-	for i, e := range entries {
-		dash := strings.LastIndexByte(e.Token, '-')
-		if dash < 0 || !isDigits(e.Token[dash+1:]) || e.Value == "" ||
-			!classNamePattern.get().MatchString(string(e.Class)) {
-			return fmt.Errorf("entry %d (%q) is not a valid alias", i+1, e.Token)
+	for i, entry := range entries {
+		dash := strings.LastIndexByte(entry.Token, '-')
+		if dash < 0 || !isDigits(entry.Token[dash+1:]) || entry.Value == "" ||
+			!classNamePattern.get().MatchString(string(entry.Class)) {
+			return fmt.Errorf("entry %d (%q) is not a valid alias", i+1, entry.Token)
 		}
-		r.classes[e.Class] = true
-		if !r.isAlias(e.Token) {
-			return fmt.Errorf("entry %d (%q) is not a valid alias", i+1, e.Token)
+		r.classes[entry.Class] = true
+		if !r.isAlias(entry.Token) {
+			return fmt.Errorf("entry %d (%q) is not a valid alias", i+1, entry.Token)
 		}
-		prefix := e.Class.aliasPrefix()
-		r.aliases.lastNumber[prefix] = max(r.aliases.lastNumber[prefix], aliasNumber(e.Token))
-		if a, err := netip.ParseAddr(e.Value); err == nil && e.Class == IP {
-			n, _, _ := strings.Cut(strings.TrimPrefix(e.Token, "net-"), ".")
+
+		prefix := entry.Class.aliasPrefix()
+		r.aliases.lastNumber[prefix] = max(r.aliases.lastNumber[prefix], aliasNumber(entry.Token))
+		if a, err := netip.ParseAddr(entry.Value); err == nil && entry.Class == IP {
+			n, _, _ := strings.Cut(strings.TrimPrefix(entry.Token, "net-"), ".")
 			r.aliases.subnets[subnetOf(a)], _ = strconv.Atoi(n)
 			r.aliases.lastSubnet = max(r.aliases.lastSubnet, r.aliases.subnets[subnetOf(a)])
 		}
-		if r.aliases.find(e.Value) == nil {
-			r.aliases.insert(aliasEntry{text: e.Value, alias: e.Token, class: e.Class, written: true})
-			r.addKnownValue(e.Class, e.Value)
+
+		if r.aliases.find(entry.Value) == nil {
+			r.aliases.insert(aliasEntry{text: entry.Value, alias: entry.Token, class: entry.Class, written: true})
+			r.addKnownValue(entry.Class, entry.Value)
 		}
 	}
 	return nil

@@ -57,12 +57,14 @@ func (r *Redactor) redactCommandLine(line string) string {
 	if at < 0 {
 		return line
 	}
+
 	command := r.replaceMatches(line[at:], numberedWordPattern, func(word string) string {
 		if toolWords[word] {
 			return word
 		}
 		return r.replaceValue(Word, word)
 	})
+
 	sp := splicer{src: command}
 	for from, to := range r.unknownWords(command) {
 		word := command[from:to]

@@ -18,6 +18,7 @@ func startsWithShape(s, shape string) bool {
 	if len(s) < len(shape) {
 		return false
 	}
+
 	for i := range len(shape) {
 		switch shape[i] {
 		case '?', s[i]:

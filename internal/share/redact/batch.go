@@ -42,20 +42,24 @@ const (
 )
 
 // enqueue adds a line to the pending batch, first dispatching that batch if it is full or belongs to another stream.
-func (s *Stream) enqueue(line []byte, t batchLine, emit func([]byte)) {
+func (s *Stream) enqueue(line []byte, queued batchLine, emit func([]byte)) {
 	r := s.r
 	if r.pending.stream != s || len(r.pending.text) >= maxBatchBytes || len(r.pending.lines) >= maxBatchLines {
 		r.dispatchBatch()
 	}
+
 	text := borrowString(line)
-	if !t.verbatim {
-		text = s.advance(text, &t)
+	if !queued.verbatim {
+		text = s.advance(text, &queued)
 	}
+
 	r.pending.reserve()
-	t.from = len(r.pending.text)
+	queued.from = len(r.pending.text)
 	r.pending.text = append(r.pending.text, text...)
-	t.to = len(r.pending.text)
-	r.pending.stream, r.pending.emit, r.pending.lines = s, emit, append(r.pending.lines, t)
+	queued.to = len(r.pending.text)
+	r.pending.stream = s
+	r.pending.emit = emit
+	r.pending.lines = append(r.pending.lines, queued)
 }
 
 // reserve gives a large batch its full size at once. Growing it with append would allocate five times as much.
@@ -75,7 +79,10 @@ func (r *Redactor) Flush() {
 // ReleaseBuffers calls Flush, and frees the memory that only speeds up the redaction of many lines.
 func (r *Redactor) ReleaseBuffers() {
 	r.Flush()
-	r.pending, r.running, r.workers, r.learned = &batch{}, &batch{}, nil, nil
+	r.pending = &batch{}
+	r.running = &batch{}
+	r.workers = nil
+	r.learned = nil
 	r.clearCaches()
 }
 
@@ -92,12 +99,14 @@ func (r *Redactor) dispatchBatch() {
 	default:
 		r.processSequentially(b, b.lines, b.emit)
 	}
-	r.pending.text, r.pending.lines = r.pending.text[:0], r.pending.lines[:0]
+	r.pending.text = r.pending.text[:0]
+	r.pending.lines = r.pending.lines[:0]
 }
 
 // processSequentially learns from or redacts the given lines of b on the calling goroutine.
 func (r *Redactor) processSequentially(b *batch, lines []batchLine, emit func([]byte)) {
 	r.current = b.stream
+
 	for i := range lines {
 		t := &lines[i]
 		if s := borrowString(b.text[t.from:t.to]); r.learning {
@@ -107,6 +116,7 @@ func (r *Redactor) processSequentially(b *batch, lines []batchLine, emit func([]
 			emit(r.out)
 		}
 	}
+
 	r.current = nil
 	b.stream.collectCounts(r)
 }
@@ -118,6 +128,7 @@ func (r *Redactor) startWorkers(b *batch) {
 			r.workers = append(r.workers, r.newWorker(r.learning))
 		}
 	}
+
 	from := 0
 	for i, w := range r.workers {
 		to := len(b.lines)
@@ -125,7 +136,8 @@ func (r *Redactor) startWorkers(b *batch) {
 			end := len(b.text) * (i + 1) / numWorkers
 			to, _ = slices.BinarySearchFunc(b.lines, end, func(t batchLine, at int) int { return t.from - at })
 		}
-		b.shares[i], from = b.lines[from:to], to
+		b.shares[i] = b.lines[from:to]
+		from = to
 		b.wg.Go(func() { w.processWorkerLines(b, b.shares[i]) })
 	}
 }
@@ -138,6 +150,7 @@ func (r *Redactor) awaitBatch() {
 		return
 	}
 	b.wg.Wait()
+
 	for i, w := range r.workers {
 		if w.aliases.missed {
 			r.workers = nil
@@ -146,10 +159,12 @@ func (r *Redactor) awaitBatch() {
 			r.processSequentially(b, b.shares[i], b.emit)
 			continue
 		}
-		if r.mergeWorker(w, b.stream); b.emit != nil {
+		r.mergeWorker(w, b.stream)
+		if b.emit != nil {
 			b.emit(w.out)
 		}
 	}
+
 	b.lines = b.lines[:0]
 	if slices.ContainsFunc(r.workers, func(w *Redactor) bool { return w.numMerged > maxWorkerValues }) {
 		r.workers = nil
@@ -162,7 +177,7 @@ const maxWorkerValues = 8 << 10
 // workerState holds the fields that are used only by a Redactor that is a worker of another Redactor.
 type workerState struct {
 	learningWorker bool     // the worker is learning, with its own aliasTable
-	newlyAllowed   []string // values passed to Keep since the last merge
+	newlyAllowed   []string // values passed to KeepNodeNames since the last merge
 	numMerged      int      // number of table entries already merged
 }
 
@@ -170,26 +185,53 @@ type workerState struct {
 // worker has a read-only view of r's.
 func (r *Redactor) newWorker(learn bool) *Redactor {
 	w := *r
-	w.fieldCache, w.prefixCache, w.keyCache = map[string]*fieldInfo{}, map[string]string{}, keyCache{}
-	w.textCache, w.secretsCache, w.keptWords = resultCache{}, resultCache{}, map[string]int{}
-	w.offsets, w.members, w.out, w.jsonBuf, w.pendingCounts = nil, nil, nil, nil, nil
-	w.pending, w.running, w.workers, w.learned, w.prober = nil, nil, nil, nil, nil
-	w.cacheBudget = maxCacheBytes / numWorkers
-	w.knownIndex.lowerBuf, w.secretIndex.lowerBuf, w.compoundIndex.lowerBuf = nil, nil, nil
 	w.workerState = workerState{learningWorker: learn}
+
+	// Each worker has its own caches.
+	w.fieldCache = map[string]*fieldInfo{}
+	w.prefixCache = map[string]string{}
+	w.keyCache = keyCache{}
+	w.textCache = resultCache{}
+	w.secretsCache = resultCache{}
+	w.cacheBudget = maxCacheBytes / numWorkers
+
+	// Goroutines must not share counters or scratch space.
+	w.keptWords = map[string]int{}
+	w.pendingCounts = nil
+	w.offsets = nil
+	w.members = nil
+	w.out = nil
+	w.jsonBuf = nil
+	w.knownIndex.lowerBuf = nil
+	w.secretIndex.lowerBuf = nil
+	w.compoundIndex.lowerBuf = nil
+	w.prober = nil
+
+	// A worker does not queue lines or have workers.
+	w.pending = nil
+	w.running = nil
+	w.workers = nil
+	w.learned = nil
+
 	if learn {
-		w.aliases, w.allowedValues = newAliasTable(), maps.Clone(r.allowedValues)
-		w.aliases.learning, w.aliases.subnets = true, nil
+		w.aliases = newAliasTable()
+		w.allowedValues = maps.Clone(r.allowedValues)
+		w.aliases.learning = true
+		w.aliases.subnets = nil
 		return &w
 	}
+
 	view := *r.aliases
-	w.aliases, view.lowerBuf, view.readOnly = &view, nil, true
+	view.lowerBuf = nil
+	view.readOnly = true
+	w.aliases = &view
 	return &w
 }
 
 // processWorkerLines learns from or redacts a worker's share of b. It stops early if a line needs a new alias.
 func (r *Redactor) processWorkerLines(b *batch, lines []batchLine) {
-	r.current, r.out = b.stream, r.out[:0]
+	r.current = b.stream
+	r.out = r.out[:0]
 	for i := 0; i < len(lines) && !r.aliases.missed; i++ {
 		t := &lines[i]
 		if s := borrowString(b.text[t.from:t.to]); r.learning {
@@ -203,16 +245,20 @@ func (r *Redactor) processWorkerLines(b *batch, lines []batchLine) {
 // mergeWorker merges the counts, unknown words and learned values of worker w into r and s.
 func (r *Redactor) mergeWorker(w *Redactor, s *Stream) {
 	s.collectCounts(w)
+
 	for _, word := range slices.Sorted(maps.Keys(w.keptWords)) {
 		r.countKeptWord(word, w.keptWords[word])
 	}
 	clear(w.keptWords)
+
 	for _, v := range w.aliases.newlyWritten {
 		v.written = true
 	}
 	w.aliases.newlyWritten = w.aliases.newlyWritten[:0]
+
 	r.KeepNodeNames(w.newlyAllowed...)
 	w.newlyAllowed = w.newlyAllowed[:0]
+
 	if !w.learning {
 		return
 	}
@@ -224,6 +270,7 @@ func (r *Redactor) mergeWorker(w *Redactor, s *Stream) {
 				continue
 			}
 		}
+
 		if v.class != Secret && r.isAllowed(v.text) {
 			continue
 		}

@@ -36,11 +36,11 @@ func (r *Redactor) clearCaches() {
 // lookupCache returns the redacted form of s from m, if it is cached. A hit adds the cached replacements to the counts,
 // as if s had been redacted again.
 func (r *Redactor) lookupCache(m resultCache, s string) (string, bool) {
-	x, ok := m[s]
+	result, ok := m[s]
 	if ok {
-		r.pendingCounts = append(r.pendingCounts, x.counts...)
+		r.pendingCounts = append(r.pendingCounts, result.counts...)
 	}
-	return x.out, ok
+	return result.out, ok
 }
 
 // checkpoint records the redactor's counters before a text is redacted, so that storeCache can see what changed.
@@ -72,22 +72,26 @@ func (r *Redactor) storeCache(m resultCache, s, out string, since checkpoint) {
 	if r.plain || len(s) > maxCachedTextBytes || !r.testAndMarkSeen(s) {
 		return
 	}
+
 	notedWord := since.numNoted != r.numNoted
 	addedValue := since.numEntries != len(r.aliases.entries) && out != s
 	if notedWord || addedValue {
 		return
 	}
-	if r.cacheBudget -= len(s) + len(out) + cacheEntryOverhead; r.cacheBudget < 0 {
+
+	r.cacheBudget -= len(s) + len(out) + cacheEntryOverhead
+	if r.cacheBudget < 0 {
 		r.clearCaches()
 		return
 	}
+
 	s = strings.Clone(s)
-	x := cachedResult{out: s}
+	result := cachedResult{out: s}
 	if out != s {
-		x.out = strings.Clone(out)
+		result.out = strings.Clone(out)
 	}
 	if n := len(r.pendingCounts) - since.numCounts; n > 0 {
-		x.counts = append(make([]Class, 0, n), r.pendingCounts[since.numCounts:]...)
+		result.counts = append(make([]Class, 0, n), r.pendingCounts[since.numCounts:]...)
 	}
-	m[s] = x
+	m[s] = result
 }

@@ -59,22 +59,25 @@ var classNamePattern = newLazyRegexp(`^[a-z]{2,20}$`)
 
 // Load parses a redaction configuration and reports all of its errors. The name is used in error messages.
 func Load(name string, data []byte) (*Config, error) {
-	c := &Config{}
-	d := yaml.NewDecoder(bytes.NewReader(data))
-	d.KnownFields(true)
-	if err := d.Decode(c); err != nil && !errors.Is(err, io.EOF) {
+	config := &Config{}
+	decoder := yaml.NewDecoder(bytes.NewReader(data))
+	decoder.KnownFields(true)
+	if err := decoder.Decode(config); err != nil && !errors.Is(err, io.EOF) {
 		return nil, fmt.Errorf("%s: %s", name, strings.TrimPrefix(err.Error(), "yaml: "))
 	}
+
 	var errs []error
-	if c.Version > 1 {
-		errs = append(errs, fmt.Errorf("%s: version %d requires a newer zlog", name, c.Version))
+	if config.Version > 1 {
+		errs = append(errs, fmt.Errorf("%s: version %d requires a newer zlog", name, config.Version))
 	}
-	for i := range c.Patterns {
-		p := &c.Patterns[i]
+
+	for i := range config.Patterns {
+		p := &config.Patterns[i]
 		if !classNamePattern.get().MatchString(string(p.Class)) {
 			errs = append(errs,
 				fmt.Errorf("%s: pattern %d: class %q: want 2 to 20 lower-case letters", name, i+1, p.Class))
 		}
+
 		p.compiled = &lazyRegexp{text: p.Regex}
 		re, err := regexp.Compile(p.Regex)
 		if err != nil {
@@ -82,21 +85,25 @@ func Load(name string, data []byte) (*Config, error) {
 		} else if re.MatchString("") {
 			errs = append(errs, fmt.Errorf("%s: pattern %d: regex %q matches the empty string", name, i+1, p.Regex))
 		}
-		if p.minMode = Standard; p.Mode != "" {
+
+		p.minMode = Standard
+		if p.Mode != "" {
 			if p.minMode, err = ParseMode(p.Mode); err != nil {
 				errs = append(errs, fmt.Errorf("%s: pattern %d: mode %w", name, i+1, err))
 			}
 		}
 	}
-	for i, command := range c.Commands {
+
+	for i, command := range config.Commands {
 		if strings.TrimSpace(command.Name) == "" {
 			errs = append(errs, fmt.Errorf("%s: command %d has no name", name, i+1))
 		}
 	}
-	for k := range c.Keys {
-		if !classNamePattern.get().MatchString(string(k)) {
-			errs = append(errs, fmt.Errorf("%s: keys: class %q: want 2 to 20 lower-case letters", name, k))
+
+	for class := range config.Keys {
+		if !classNamePattern.get().MatchString(string(class)) {
+			errs = append(errs, fmt.Errorf("%s: keys: class %q: want 2 to 20 lower-case letters", name, class))
 		}
 	}
-	return c, errors.Join(errs...)
+	return config, errors.Join(errs...)
 }

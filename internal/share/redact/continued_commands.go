@@ -14,7 +14,8 @@ import (
 // maxCommandBytes limits the earlier text that each line is searched with. A longer command loses its middle.
 const maxCommandBytes = 1 << 10
 
-// continueCommand moves past line, and returns the earlier lines of the command that it continues, or "".
+// continueCommand updates the stream's state with line. It returns the earlier lines of the command that line
+// continues, or "".
 func (s *Stream) continueCommand(line string) string {
 	earlier := s.command
 	if earlier == "" && !mayContinue(line) {
@@ -24,7 +25,9 @@ func (s *Stream) continueCommand(line string) string {
 	if text == "" { // a paste may be double-spaced
 		return ""
 	}
-	if s.command = ""; endsInContinuation(text) {
+
+	s.command = ""
+	if endsInContinuation(text) {
 		s.command = earlier + strings.TrimSpace(text[:len(text)-1]) + " "
 	}
 	if n := len(s.command); n > maxCommandBytes {
@@ -61,10 +64,12 @@ func (r *Redactor) redactContinuedCommand(earlier, line string) string {
 	if endsInContinuation(text) {
 		text = text[:len(text)-1]
 	}
+
 	values := slices.Clone(r.probe(func(p *Redactor) { p.appendLineAlone(nil, earlier+text) }))
 	if len(values) > maxOwnValues {
 		return r.replaceValue(Secret, line)
 	}
+
 	slices.SortStableFunc(values, func(a, b aliasEntry) int { return len(b.text) - len(a.text) })
 	for _, v := range values {
 		if v.alias == "" || v.class == IP || v.class == Path { // addresses and paths need no context
@@ -79,5 +84,6 @@ func (r *Redactor) redactContinuedCommand(earlier, line string) string {
 	return line
 }
 
-// blanksPattern matches what separates the words of a command, if one text has all its lines. That may be escaped.
+// blanksPattern matches the whitespace and line continuations between the words of a command whose lines are all in
+// one text. The newlines may be escaped.
 var blanksPattern = newLazyRegexp(`^(?:[ \t]|[\\^\x60]+[ \t]*(?:\r?\n|(?:\\+r)?\\+n|$)>*)+`)

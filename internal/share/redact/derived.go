@@ -43,12 +43,14 @@ func (r *Redactor) fragmentsOf(d *diagnosis.Diagnosis) map[string]bool {
 	if r.mode < Standard {
 		return nil
 	}
+
 	fragments := map[string]bool{}
 	for _, e := range d.Evidence {
 		kept := map[string]bool{}
 		for _, word := range fragmentPattern.get().FindAllString(r.redactClipped(e.Text), -1) {
 			kept[word] = true
 		}
+
 		for _, word := range fragmentPattern.get().FindAllString(e.Text, -1) {
 			if kept[word] || len(word) > maxLabelBytes {
 				continue

@@ -3,8 +3,8 @@
 //
 // Redaction takes two passes over the input:
 //
-//	Learn  finds the private values in every line
-//	Copy   replaces them, using field names, known log statements, patterns and the learned values
+//	Learn          finds the private values in every line
+//	QueueRedacted  replaces them, using field names, known log statements, patterns and the learned values
 //
 // Each value is replaced by an alias that shows its class, such as host-2 or identity-7. A value has the same alias
 // everywhere in a run. Aliases are numbered in order of appearance, and those of servers by name, so the same input

@@ -12,12 +12,14 @@ func (r *Redactor) redactDomains(s string, knownOnly bool) string {
 	if strings.IndexByte(s, '.') < 0 && !strings.Contains(s, "ip-") {
 		return s
 	}
+
 	sp := splicer{src: s}
 	for i := 0; i < len(s); {
-		if n := labelRuneLen(s[i:]); n == 0 {
+		if labelRuneLen(s[i:]) == 0 {
 			i++
 			continue
 		}
+
 		from, to := i, dottedNameEnd(s, i)
 		i = to
 		for to > from && (s[to-1] == '.' || s[to-1] == '-') {
@@ -26,6 +28,7 @@ func (r *Redactor) redactDomains(s string, knownOnly bool) string {
 		if from > 1 && s[from-1] == '\\' && strings.IndexByte("nrt", s[from]) >= 0 {
 			from++
 		}
+
 		isFunctionCall := byteAt(s, to) == '('
 		if to-from < 4 || to-from > 253 || isFunctionCall {
 			continue
@@ -34,6 +37,7 @@ func (r *Redactor) redactDomains(s string, knownOnly bool) string {
 		if name == "" {
 			continue
 		}
+
 		out := name
 		if knownOnly {
 			if v := r.aliases.find(name); v != nil && !r.isAllowedHost(name) {
@@ -76,6 +80,7 @@ func (r *Redactor) domainOfFileName(name string) string {
 		if c := name[end]; c != '.' && c != '-' && c != '_' {
 			continue
 		}
+
 		if !inFileName && name[end] == '.' {
 			extension := name[end+1 : lettersEnd(name, end+1)]
 			inFileName = fileExtensions[extension] && !programExtensions[extension]
@@ -141,37 +146,42 @@ func isEC2Hostname(s string) bool {
 
 // isDomain reports whether the dotted name s looks like a DNS name.
 func isDomain(s string) bool {
-	at := strings.LastIndexByte(s, '.')
-	if at <= 0 || strings.Contains(s, "..") {
+	lastDot := strings.LastIndexByte(s, '.')
+	if lastDot <= 0 || strings.Contains(s, "..") {
 		return false
 	}
-	tld := s[at+1:]
+	tld := s[lastDot+1:]
 	if !topLevelDomains[strings.ToLower(tld)] && !strings.HasPrefix(strings.ToLower(tld), "xn--") {
 		return false
 	}
-	lower, upper, letters := true, true, false
-	for i := 0; i < at; i++ {
+
+	lower, upper := true, true
+	hasLetters := false
+	for i := 0; i < lastDot; i++ {
 		c := s[i]
 		switch {
 		case c >= utf8.RuneSelf:
-			letters = true
+			hasLetters = true
 		case c >= 'a' && c <= 'z':
-			upper, letters = false, true
+			upper = false
+			hasLetters = true
 		case c >= 'A' && c <= 'Z':
-			lower, letters = false, true
+			lower = false
+			hasLetters = true
 		}
 	}
-	allUpper := tld == strings.ToUpper(tld)
-	if !letters && !lower {
+	if !hasLetters && !lower {
 		return false
 	}
+
+	allUpper := tld == strings.ToUpper(tld)
 	switch {
 	case ambiguousTLDs[strings.ToLower(tld)]:
 		if !lower || allUpper {
 			return false // an identifier such as target.ID
 		}
 		// Two plain words, such as edge.api, are an identifier too.
-		return strings.Count(s, ".") >= 2 || strings.ContainsAny(s[:at], "-0123456789")
+		return strings.Count(s, ".") >= 2 || strings.ContainsAny(s[:lastDot], "-0123456789")
 	case allUpper:
 		return upper
 	}

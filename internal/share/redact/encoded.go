@@ -15,24 +15,29 @@ func (r *Redactor) redactEncoded(s string, depth int) string {
 	if depth >= maxDepth {
 		return s
 	}
+
 	sp := splicer{src: s}
 	for i := 0; i < len(s); {
 		if !isEncodedByte(s[i]) {
 			i++
 			continue
 		}
-		end, percent := i, false
+
+		end := i
+		hasPercent := false
 		for end < len(s) && isEncodedByte(s[end]) {
-			percent = percent || s[end] == '%'
+			hasPercent = hasPercent || s[end] == '%'
 			end++
 		}
-		run, from := s[i:end], i
+		run := s[i:end]
+		from := i
 		i = end
 		if len(run) < 8 {
 			continue
 		}
+
 		var out string
-		if percent {
+		if hasPercent {
 			out = r.redactURLEncoded(run, depth)
 		} else {
 			out = r.redactBase64OrHex(run, depth)
@@ -53,22 +58,23 @@ func isEncodedByte(c byte) bool {
 var basicAuthPattern = newLazyRegexp(`^[A-Za-z0-9._@+\-]{1,64}:[!-~]{3,128}$`)
 
 func (r *Redactor) redactURLEncoded(run string, depth int) string {
-	n := strings.Count(run, "%")
-	// in password=a%26b, the & is part of the value
+	// In password=a%26b, the & is part of the value.
 	if key, value, ok := strings.Cut(run, "="); ok && r.classOfFreeTextKey(key) == Secret {
 		if v, err := url.QueryUnescape(value); err == nil && !isBlankSecret(v) && !r.isAlias(v) {
 			return key + "=" + r.replaceValue(Secret, v)
 		}
 	}
+
 	plain, err := url.QueryUnescape(run)
 	if err != nil {
 		if plain, err = url.PathUnescape(run); err != nil {
 			return run
 		}
 	}
-	if plain == run || n == 0 || !isPrintable(plain) {
+	if plain == run || !strings.Contains(run, "%") || !isPrintable(plain) {
 		return run
 	}
+
 	out := r.redactOnce(plain, depth+1)
 	if r.mode >= Standard {
 		out = r.redactUnknownWords(out, r.mode >= Strict)
@@ -94,6 +100,7 @@ func (r *Redactor) redactBase64OrHex(run string, depth int) string {
 	if strings.IndexByte(run, '.') >= 0 {
 		return run
 	}
+
 	if len(run)%2 == 0 && len(run) >= 12 && isHex(run) {
 		if raw, err := hex.DecodeString(run); err == nil {
 			if out, ok := r.redactDecoded(raw, depth); ok {
@@ -102,35 +109,39 @@ func (r *Redactor) redactBase64OrHex(run string, depth int) string {
 			return run
 		}
 	}
+
 	if !r.plain && !mayBeBase64Text(run) {
 		return run
 	}
 	body := strings.TrimRight(run, "=")
-	enc := base64.RawStdEncoding
+	encoding := base64.RawStdEncoding
 	if strings.ContainsAny(body, "-_") {
-		enc = base64.RawURLEncoding
+		encoding = base64.RawURLEncoding
 	}
 	if len(body)%4 == 1 { // truncated
 		body = body[:len(body)-1]
 	}
-	raw, err := enc.DecodeString(body)
+	raw, err := encoding.DecodeString(body)
 	if err != nil {
 		return run
 	}
+
 	if len(run) >= 12 && bytes.IndexByte(raw, ':') > 0 && basicAuthPattern.get().Match(raw) {
 		return r.replaceValue(Secret, run)
 	}
+
 	out, ok := r.redactDecoded(raw, depth)
 	if !ok {
 		return run
 	}
+
 	if strings.HasSuffix(run, "=") {
-		if enc == base64.RawURLEncoding {
+		if encoding == base64.RawURLEncoding {
 			return base64.URLEncoding.EncodeToString([]byte(out))
 		}
 		return base64.StdEncoding.EncodeToString([]byte(out))
 	}
-	return enc.EncodeToString([]byte(out))
+	return encoding.EncodeToString([]byte(out))
 }
 
 // redactDecoded redacts decoded bytes if they are text, and reports whether anything changed.
@@ -148,6 +159,7 @@ func isPrintable(s string) bool {
 	if !utf8.ValidString(s) {
 		return false
 	}
+
 	nonASCII := 0
 	for _, c := range s {
 		if isBinaryRune(c) {
@@ -183,12 +195,14 @@ func mayBeBase64Text(run string) bool {
 	if len(run) < 8 || strings.IndexByte(run[:8], '=') >= 0 {
 		return true
 	}
+
 	var bits uint64
 	for i := range 8 {
 		bits = bits<<6 | uint64(base64Values[run[i]])
 	}
 	var decoded [8]byte
 	binary.BigEndian.PutUint64(decoded[:], bits)
+
 	for rest := decoded[2:]; utf8.FullRune(rest); {
 		c, size := utf8.DecodeRune(rest)
 		if isBinaryRune(c) || c == utf8.RuneError && size == 1 {

@@ -19,31 +19,33 @@ var entityClasses = map[string]Class{"router": Router, "tunneler": Tunneler, "se
 // DeclareEntities makes the aliases of entities follow their roles, and gives an ID the alias of its name. Call it
 // after DeclareNodes and before learning. Values keep the aliases that they have from an earlier map.
 func (r *Redactor) DeclareEntities(entities []diagnosis.Entity) {
-	for _, e := range entities {
-		class, ok := entityClasses[e.Kind]
+	for _, entity := range entities {
+		class, ok := entityClasses[entity.Kind]
 		if !ok || r.mode < Standard {
 			continue
 		}
-		r.avoidAlias(e.Name)
-		values := e.IDs
+		r.avoidAlias(entity.Name)
+
+		values := entity.IDs
 		switch {
-		case e.Logged: // DeclareNodes has decided whether its name is private
-		case len(e.IDs) > 0:
-			r.Declare(class, e.Name)
+		case entity.Logged: // DeclareNodes has decided whether its name is private
+		case len(entity.IDs) > 0:
+			r.Declare(class, entity.Name)
 		default:
-			values = []string{e.Name} // a name or an ID
+			values = []string{entity.Name} // a name or an ID
 		}
 		for _, v := range values {
 			if r.mode < Strict && isGeneratedID(v) {
 				continue // only strict mode hides generated IDs
 			}
-			numbered := class == Router && !e.Logged && strings.ContainsAny(v, "0123456789") // er2
+			numbered := class == Router && !entity.Logged && strings.ContainsAny(v, "0123456789") // er2
 			if numbered || !r.onlyCommonWords(v) {
 				r.Declare(class, v)
 			}
 		}
-		if e.Paired {
-			r.links = append(r.links, entityLink{class, e.Name, e.IDs[0], !e.Logged})
+
+		if entity.Paired {
+			r.links = append(r.links, entityLink{class, entity.Name, entity.IDs[0], !entity.Logged})
 		}
 	}
 }
@@ -59,6 +61,7 @@ func (r *Redactor) DeclareAffected(res *diagnosis.Result) {
 			}
 		}
 	}
+
 	for _, tally := range res.Unrecovered {
 		declare(Service, []string{tally.Service})
 	}
@@ -72,19 +75,24 @@ func (r *Redactor) DeclareAffected(res *diagnosis.Result) {
 
 // linkAliases gives each ID the alias of its name, if that name is private.
 func (r *Redactor) linkAliases() {
-	for _, l := range r.links {
-		name := r.aliases.find(l.name)
-		if name == nil || r.isExempt(name.class, l.name) || r.isExempt(l.class, l.id) {
+	for _, link := range r.links {
+		name := r.aliases.find(link.name)
+		if name == nil || r.isExempt(name.class, link.name) || r.isExempt(link.class, link.id) {
 			continue
 		}
-		isPrivateName := l.declared || name.searchable || r.mode >= Strict
-		isDistinctiveID := len(l.id) >= minSearchBytes && !r.isCommonWord(l.id)
+		isPrivateName := link.declared || name.searchable || r.mode >= Strict
+		isDistinctiveID := len(link.id) >= minSearchBytes && !r.isCommonWord(link.id)
 		if !isPrivateName || !isDistinctiveID {
 			continue
 		}
-		class, alias := name.class, r.aliases.useAlias(name)
-		if id := r.aliases.findOrInsert(class, l.id); !id.written {
-			id.class, id.alias, id.isID, id.searchable = class, alias, true, false // indexed again, by its new class
+
+		class := name.class
+		alias := r.aliases.useAlias(name)
+		if id := r.aliases.findOrInsert(class, link.id); !id.written {
+			id.class = class
+			id.alias = alias
+			id.isID = true
+			id.searchable = false // so that it is indexed again, under its new class
 			r.indexForFreeTextSearch(id)
 		}
 	}

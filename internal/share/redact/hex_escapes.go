@@ -15,6 +15,7 @@ func (r *Redactor) redactHexEscaped(s string, depth int) string {
 	if depth >= maxDepth || !strings.Contains(s, `\x`) && !strings.Contains(s, `\u00`) {
 		return s
 	}
+
 	return escapedRunPattern.get().ReplaceAllStringFunc(s, func(run string) string {
 		plain := hexEscapePattern.get().ReplaceAllStringFunc(run, func(e string) string {
 			c, _ := strconv.ParseUint(e[len(e)-2:], 16, 8)
@@ -23,10 +24,12 @@ func (r *Redactor) redactHexEscaped(s string, depth int) string {
 		if !isPrintable(plain) {
 			return run
 		}
+
 		out := r.redactOnce(plain, depth+1)
 		if out == plain {
 			return run
 		}
+
 		var b strings.Builder
 		for i := 0; i < len(out); i++ {
 			if c := out[i]; c < ' ' || c == '"' || c == '\\' || c == '\'' || c >= 0x7f {

@@ -16,10 +16,12 @@ func (r *Redactor) redactHTMLQuoted(s string, depth int) (string, bool) {
 	if depth >= maxDepth || strings.IndexByte(s, '&') < 0 {
 		return s, false
 	}
+
 	for _, q := range htmlQuotes {
 		if !strings.Contains(s, q.entity) {
 			continue
 		}
+
 		parts := strings.Split(s, q.quote) // so that every quote in a decoded part was an entity
 		for i, part := range parts {
 			if strings.Contains(part, q.entity) {
@@ -27,6 +29,7 @@ func (r *Redactor) redactHTMLQuoted(s string, depth int) (string, bool) {
 				parts[i] = strings.ReplaceAll(r.redactOnce(plain, depth+1), q.quote, q.entity)
 			}
 		}
+
 		if len(parts) == 1 {
 			return parts[0], true
 		}

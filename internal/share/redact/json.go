@@ -25,6 +25,7 @@ func jsonEnd(s string, i, depth int) int {
 	if i >= len(s) || depth > maxDepth {
 		return -1
 	}
+
 	switch s[i] {
 	case '"':
 		return stringEnd(s, i)
@@ -33,27 +34,34 @@ func jsonEnd(s string, i, depth int) int {
 		if s[i] == '[' {
 			closing = ']'
 		}
-		object := closing == '}'
+		isObject := closing == '}'
+
 		i = skipSpace(s, i+1)
 		if i < len(s) && s[i] == closing {
 			return i + 1
 		}
+
 		for {
-			if object {
+			if isObject {
 				if i >= len(s) || s[i] != '"' {
 					return -1
 				}
-				if i = stringEnd(s, i); i < 0 {
+				i = stringEnd(s, i)
+				if i < 0 {
 					return -1
 				}
-				if i = skipSpace(s, i); i >= len(s) || s[i] != ':' {
+				i = skipSpace(s, i)
+				if i >= len(s) || s[i] != ':' {
 					return -1
 				}
 				i = skipSpace(s, i+1)
 			}
-			if i = jsonEnd(s, i, depth+1); i < 0 {
+
+			i = jsonEnd(s, i, depth+1)
+			if i < 0 {
 				return -1
 			}
+
 			i = skipSpace(s, i)
 			if i >= len(s) {
 				return -1
@@ -67,6 +75,7 @@ func jsonEnd(s string, i, depth int) int {
 			i = skipSpace(s, i+1)
 		}
 	}
+
 	start := i
 	for i < len(s) && (isWordByte(s[i]) || s[i] == '-' || s[i] == '+' || s[i] == '.') {
 		i++
@@ -90,22 +99,24 @@ func scanString(s string, i int) (int, bool) {
 			return j + 1, true
 		}
 	}
+
 	plain := true
 	for i++; ; i++ {
 		n := strings.IndexByte(s[min(i, len(s)):], '"')
 		if n < 0 {
 			return -1, false
 		}
-		in := s[i : i+n]
-		if strings.IndexByte(in, '\n') >= 0 {
+		segment := s[i : i+n]
+		if strings.IndexByte(segment, '\n') >= 0 {
 			return -1, false
 		}
+
 		i += n
-		if strings.IndexByte(in, '\\') < 0 {
+		if strings.IndexByte(segment, '\\') < 0 {
 			return i + 1, plain
 		}
 		plain = false
-		if countBackslashesBefore(in, len(in))%2 == 0 {
+		if countBackslashesBefore(segment, len(segment))%2 == 0 {
 			return i + 1, false
 		}
 	}
@@ -121,19 +132,26 @@ func skipSpace(s string, i int) int {
 // scanObject appends the members of the JSON object at the start of s to r.members. It returns the end of the object,
 // or -1 if it is malformed.
 func (r *Redactor) scanObject(s string) int {
-	i, begin := skipSpace(s, 1), len(r.members)
+	i := skipSpace(s, 1)
+	begin := len(r.members)
 	if i < len(s) && s[i] == '}' {
 		return i + 1
 	}
+
 	for i < len(s) && s[i] == '"' {
 		m := jsonMember{keyFrom: i}
-		if m.keyTo = stringEnd(s, i); m.keyTo < 0 {
+		m.keyTo = stringEnd(s, i)
+		if m.keyTo < 0 {
 			break
 		}
-		if i = skipSpace(s, m.keyTo); i >= len(s) || s[i] != ':' {
+
+		i = skipSpace(s, m.keyTo)
+		if i >= len(s) || s[i] != ':' {
 			break
 		}
-		if m.from = skipSpace(s, i+1); m.from < len(s) && s[m.from] == '"' {
+
+		m.from = skipSpace(s, i+1)
+		if m.from < len(s) && s[m.from] == '"' {
 			m.to, m.unescaped = scanString(s, m.from)
 		} else {
 			m.to = jsonEnd(s, m.from, 0)
@@ -141,9 +159,12 @@ func (r *Redactor) scanObject(s string) int {
 		if m.to < 0 {
 			break
 		}
+
 		m.key = unquoteJSON(s[m.keyFrom:m.keyTo])
 		r.members = append(r.members, m)
-		if i = skipSpace(s, m.to); i >= len(s) {
+
+		i = skipSpace(s, m.to)
+		if i >= len(s) {
 			break
 		}
 		if s[i] == '}' {
@@ -154,6 +175,7 @@ func (r *Redactor) scanObject(s string) int {
 		}
 		i = skipSpace(s, i+1)
 	}
+
 	r.members = r.members[:begin]
 	return -1
 }
@@ -172,46 +194,59 @@ func (r *Redactor) appendObject(dst []byte, s string, ctx objectContext, depth i
 	}
 	end := len(r.members)
 	defer func() { r.members = r.members[:begin] }()
-	if ctx.inRecord = ctx.inRecord || isRecord(r.members[begin:end]); ctx.inRecord && r.mode >= Standard {
+
+	ctx.inRecord = ctx.inRecord || isRecord(r.members[begin:end])
+	if ctx.inRecord && r.mode >= Standard {
 		return r.appendJSONRecord(dst, s, begin, end, depth)
 	}
-	ms := r.members[begin:end:end]
-	for i := range ms {
-		ms[i].info = r.lookupKey(ms[i].key)
+
+	members := r.members[begin:end:end]
+	for i := range members {
+		members[i].info = r.lookupKey(members[i].key)
 	}
-	kinds := classesFromSiblings(s, ms)
-	ofPod := ctx.entityClass == Pod || r.describesPod(ms)
-	inner := ctx.entityClass
-	if kinds != nil || ctx.entityClass == "" {
-		inner = classFromEntityType(s, ms, ctx.entityClass)
+	siblingClasses := classesFromSiblings(s, members)
+	ofPod := ctx.entityClass == Pod || r.describesPod(members)
+	nameClass := ctx.entityClass
+	if siblingClasses != nil || ctx.entityClass == "" {
+		nameClass = classFromEntityType(s, members, ctx.entityClass)
 	}
+
 	last := 0
-	for i := range ms {
-		m := &ms[i]
+	for i := range members {
+		m := &members[i]
 		if name := r.redactMemberName(s[m.keyFrom:m.keyTo], m.key, depth); name != s[m.keyFrom:m.keyTo] {
-			dst, last = append(append(dst, s[last:m.keyFrom]...), name...), m.keyTo
+			dst = append(dst, s[last:m.keyFrom]...)
+			dst = append(dst, name...)
+			last = m.keyTo
 		}
-		class, key := m.info.class, m.info.normalized
-		if kinds != nil && kinds[i] != "" {
-			class = kinds[i]
+
+		class := m.info.class
+		key := m.info.normalized
+		if siblingClasses != nil && siblingClasses[i] != "" {
+			class = siblingClasses[i]
 		}
 		switch {
 		case class != "":
 		case ofPod && key == "namespace":
 			class = Namespace
-		case inner != "" && key == "name":
-			class = inner
-		case inner != "" && s[m.from] == '{' && wrapperKeys[key]:
-			dst, last = append(dst, s[last:m.from]...), m.to
-			dst = r.appendObject(dst, s[m.from:m.to], objectContext{entityClass: inner}, depth+1)
+		case nameClass != "" && key == "name":
+			class = nameClass
+		case nameClass != "" && s[m.from] == '{' && wrapperKeys[key]:
+			dst = append(dst, s[last:m.from]...)
+			last = m.to
+			dst = r.appendObject(dst, s[m.from:m.to], objectContext{entityClass: nameClass}, depth+1)
 			continue
 		case m.info.harmless && m.unescaped && isRecordHeader(s[m.from+1:m.to-1]):
 			continue
 		}
+
 		if value := r.redactJSONValue(s[m.from:m.to], m.key, class, depth); value != s[m.from:m.to] {
-			dst, last = append(append(dst, s[last:m.from]...), value...), m.to
+			dst = append(dst, s[last:m.from]...)
+			dst = append(dst, value...)
+			last = m.to
 		}
 	}
+
 	return append(dst, s[last:]...)
 }
 
@@ -223,6 +258,7 @@ func (r *Redactor) redactMemberName(raw, key string, depth int) string {
 	} else {
 		out = r.redactKnownValues(key)
 	}
+
 	if out != key {
 		return quoteJSONLike(out, raw)
 	}
@@ -263,6 +299,7 @@ func (r *Redactor) redactJSONValue(raw, key string, class Class, depth int) stri
 		}
 		return r.redactArray(raw, key, class, depth)
 	}
+
 	if class == Secret && raw != "null" && raw != "true" && raw != "false" {
 		if out := r.replaceValue(Secret, raw); out != raw {
 			return strconv.Quote(out)
@@ -278,37 +315,45 @@ func (r *Redactor) redactArray(s, key string, class Class, depth int) string {
 		return r.redactTooDeep(s, maxDepth+1)
 	}
 	r.learnArguments(s, key, depth)
+
 	var b strings.Builder
-	last, flag := 0, Class("")
+	last := 0
+	classFromFlag := Class("")
 	for i := skipSpace(s, 1); i < len(s) && s[i] != ']'; {
 		end := jsonEnd(s, i, 0)
 		if end < 0 {
 			break
 		}
-		c := class
-		if c == "" {
-			c = flag
+
+		elementClass := class
+		if elementClass == "" {
+			elementClass = classFromFlag
 		}
+
 		b.WriteString(s[last:i])
 		if alias, ok := r.redactListedMAC(s[i:end]); ok {
 			b.WriteString(alias)
 		} else {
-			b.WriteString(r.redactJSONValue(s[i:end], key, c, depth+1))
+			b.WriteString(r.redactJSONValue(s[i:end], key, elementClass, depth+1))
 		}
 		last = end
-		flag = ""
+
+		classFromFlag = ""
 		if arg := s[i:end]; len(arg) > 3 && arg[1] == '-' {
 			name := normalizeKey(unquoteJSON(arg))
 			if !strings.ContainsAny(name, "= ") && secretClass(name) == Secret || name == "p" {
-				flag = Secret
+				classFromFlag = Secret
 			}
 		} else if last-len(arg) < 3 && secretHeaders[normalizeKey(unquoteJSON(arg))] { // ["Cookie","sid=…"]
-			flag = Secret
+			classFromFlag = Secret
 		}
-		if i = skipSpace(s, end); i < len(s) && s[i] == ',' {
+
+		i = skipSpace(s, end)
+		if i < len(s) && s[i] == ',' {
 			i = skipSpace(s, i+1)
 		}
 	}
+
 	b.WriteString(s[last:])
 	return b.String()
 }
@@ -322,33 +367,39 @@ func (r *Redactor) learnArguments(s, key string, depth int) {
 	if !r.learning || depth > maxDepth {
 		return
 	}
+
 	key = normalizeKey(key)
 	mayHoldCommand := strings.HasPrefix(key, "arg") || strings.HasPrefix(key, "c") // args, argv, cmd, command
 	if !mayHoldCommand {
 		return
 	}
+
 	var args []string
 	for i := skipSpace(s, 1); i < len(s) && s[i] == '"'; {
 		end := jsonEnd(s, i, 0)
 		args = append(args, unquoteJSON(s[i:end]))
-		if i = skipSpace(s, end); i < len(s) && s[i] == ',' {
+		i = skipSpace(s, end)
+		if i < len(s) && s[i] == ',' {
 			i = skipSpace(s, i+1)
 		}
 	}
+
 	if len(args) > 2 {
-		now := r.current
+		current := r.current
 		r.current = nil // the elements are counted when they are redacted
 		r.redactOnce(strings.Join(args, " "), depth+1)
-		r.current = now
+		r.current = current
 	}
 }
 
 // redactSecretObject replaces every string and number in a JSON object that is the value of a secret's key.
 func (r *Redactor) redactSecretObject(s string) string {
-	begin, last := len(r.members), 0
+	begin := len(r.members)
+	last := 0
 	r.scanObject(s)
 	end := len(r.members)
 	defer func() { r.members = r.members[:begin] }()
+
 	var b strings.Builder
 	for i := begin; i < end; i++ {
 		m := r.members[i]
@@ -365,18 +416,21 @@ func decodeByteArray(s string) (string, bool) {
 	if len(s) < 16 || !isDigit(s[1]) || strings.ContainsAny(s, `"{.-`) {
 		return "", false
 	}
-	var nums []uint8
-	var wide []int
-	if json.Unmarshal([]byte(s), &wide) != nil {
+
+	var numbers []int
+	if json.Unmarshal([]byte(s), &numbers) != nil {
 		return "", false
 	}
-	for _, n := range wide {
+
+	var decoded []uint8
+	for _, n := range numbers {
 		if n < 0 || n > 255 {
 			return "", false
 		}
-		nums = append(nums, uint8(n))
+		decoded = append(decoded, uint8(n))
 	}
-	text := string(nums)
+
+	text := string(decoded)
 	if !utf8.ValidString(text) {
 		text = strings.ToValidUTF8(text, "\uFFFD")
 	}
@@ -391,6 +445,7 @@ func unquoteJSON(s string) string {
 	if strings.IndexByte(in, '\\') < 0 {
 		return in
 	}
+
 	if out, ok := unescapeASCII(in); ok {
 		return out
 	}
@@ -411,10 +466,13 @@ func unescapeASCII(s string) (string, bool) {
 			out = append(out, c)
 			continue
 		}
-		if i++; i == len(s) {
+
+		i++
+		if i == len(s) {
 			return "", false
 		}
-		switch c = s[i]; c {
+		c = s[i]
+		switch c {
 		case '"', '\\', '/':
 		case 'n':
 			c = '\n'

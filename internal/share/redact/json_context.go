@@ -6,10 +6,10 @@ import "strings"
 var wrapperKeys = newStringSet(`initialstate finalstate entity data attributes state`)
 
 // classFromEntityType returns the class of the entity named by the entityType or entity member of the JSON object s,
-// whose members are ms. If they imply no class, it returns fallback.
-func classFromEntityType(s string, ms []jsonMember, fallback Class) Class {
-	for _, m := range ms {
-		if f := m.info.normalized; f == "entitytype" || f == "entity" && s[m.from] == '"' {
+// whose members are given. If they imply no class, it returns fallback.
+func classFromEntityType(s string, members []jsonMember, fallback Class) Class {
+	for _, m := range members {
+		if key := m.info.normalized; key == "entitytype" || key == "entity" && s[m.from] == '"' {
 			if c := entityClass(unquoteJSON(s[m.from:m.to])); c != "" {
 				return c
 			}
@@ -38,9 +38,12 @@ func entityClass(kind string) Class {
 // classesFromSiblings returns each member's class as implied by the other members, as in
 // {"name":"password","value":"…"} and {"entityType":"services","name":"…"}. It returns nil if the object has neither
 // form.
-func classesFromSiblings(s string, ms []jsonMember) []Class {
-	name, kind, value := -1, -1, -1
-	for i, m := range ms {
+func classesFromSiblings(s string, members []jsonMember) []Class {
+	// The positions of the members that give a name, an entity type and a value.
+	name := -1
+	kind := -1
+	value := -1
+	for i, m := range members {
 		switch m.info.normalized {
 		case "name", "key", "k", "header", "field", "option", "param":
 			if name < 0 {
@@ -52,17 +55,19 @@ func classesFromSiblings(s string, ms []jsonMember) []Class {
 			value = i
 		}
 	}
+
 	if name < 0 || value < 0 && kind < 0 {
 		return nil
 	}
-	out := make([]Class, len(ms))
+
+	classes := make([]Class, len(members))
 	if value >= 0 {
-		out[value] = secretClass(normalizeKey(unquoteJSON(s[ms[name].from:ms[name].to])))
+		classes[value] = secretClass(normalizeKey(unquoteJSON(s[members[name].from:members[name].to])))
 	}
-	if kind >= 0 && ms[name].info.normalized == "name" {
-		out[name] = entityClass(unquoteJSON(s[ms[kind].from:ms[kind].to]))
+	if kind >= 0 && members[name].info.normalized == "name" {
+		classes[name] = entityClass(unquoteJSON(s[members[kind].from:members[kind].to]))
 	}
-	return out
+	return classes
 }
 
 // indentedNamePattern matches a name in indented JSON, which is redacted line by line and so has no context:
@@ -79,6 +84,7 @@ func (r *Redactor) redactIndentedName(line string) string {
 	if at > 0 {
 		return line[:at] + r.redactIndentedName(line[at:])
 	}
+
 	line = r.replaceMatches(line, listedHostPattern, r.redactHost)
 	item := strings.Trim(line, " \t\r,")
 	if alias, ok := r.redactListedMAC(item); ok {

@@ -7,10 +7,10 @@ import (
 
 // isRecord reports whether a JSON object is an OpenZiti log record, with a message and a level, or an OpenZiti event,
 // with a namespace and a type or timestamp.
-func isRecord(ms []jsonMember) bool {
-	message, level, namespace, event := false, false, false, false
-	for i := range ms {
-		switch ms[i].key {
+func isRecord(members []jsonMember) bool {
+	var message, level, namespace, event bool
+	for i := range members {
+		switch members[i].key {
 		case "msg":
 			message = true
 		case "level":
@@ -21,6 +21,7 @@ func isRecord(ms []jsonMember) bool {
 			event = true
 		}
 	}
+
 	isLogRecord := message && level
 	isEvent := namespace && event
 	return isLogRecord || isEvent
@@ -32,38 +33,47 @@ func (r *Redactor) appendJSONRecord(dst []byte, s string, begin, end, depth int)
 	last := 0
 	for i := begin; i < end; i++ {
 		m := r.members[i]
-		k := r.lookupField(m.key)
-		if k.unknownName {
-			dst = append(append(dst, s[last:m.keyFrom]...), r.redactMemberName(s[m.keyFrom:m.keyTo], m.key, depth)...)
+		field := r.lookupField(m.key)
+		if field.unknownName {
+			dst = append(dst, s[last:m.keyFrom]...)
+			dst = append(dst, r.redactMemberName(s[m.keyFrom:m.keyTo], m.key, depth)...)
 			last = m.keyTo
-		} else if k.compoundName {
-			dst, last = append(append(dst, s[last:m.keyFrom]...), r.redactKnownValues(s[m.keyFrom:m.keyTo])...), m.keyTo
+		} else if field.compoundName {
+			dst = append(dst, s[last:m.keyFrom]...)
+			dst = append(dst, r.redactKnownValues(s[m.keyFrom:m.keyTo])...)
+			last = m.keyTo
 		}
+
 		dst = append(dst, s[last:m.from]...)
-		if last = m.to; m.unescaped { // aliases need no escaping
-			dst = append(r.appendField(append(dst, '"'), k, s[m.from+1:m.to-1], depth), '"')
+		last = m.to
+		if m.unescaped { // aliases need no escaping
+			dst = append(dst, '"')
+			dst = r.appendField(dst, field, s[m.from+1:m.to-1], depth)
+			dst = append(dst, '"')
 			continue
 		}
-		dst = r.appendRecordValue(dst, k, s[m.from:m.to], depth)
+		dst = r.appendRecordValue(dst, field, s[m.from:m.to], depth)
 	}
 	return append(dst, s[last:]...)
 }
 
 // appendRecordValue appends raw, the JSON value of a record's field, in redacted form.
-func (r *Redactor) appendRecordValue(dst []byte, k *fieldInfo, raw string, depth int) []byte {
+func (r *Redactor) appendRecordValue(dst []byte, field *fieldInfo, raw string, depth int) []byte {
 	switch raw[0] {
 	case '"':
 		if strings.IndexByte(raw, '\\') < 0 { // aliases need no escaping
-			return append(r.appendField(append(dst, '"'), k, raw[1:len(raw)-1], depth), '"')
+			return append(r.appendField(append(dst, '"'), field, raw[1:len(raw)-1], depth), '"')
 		}
-		text, from := unquoteJSON(raw), len(dst)
-		if dst = r.appendField(dst, k, text, depth); r.learning || string(dst[from:]) == text {
+		text := unquoteJSON(raw)
+		from := len(dst)
+		dst = r.appendField(dst, field, text, depth)
+		if r.learning || string(dst[from:]) == text {
 			return append(dst[:from], raw...)
 		}
 		out := quoteJSONLike(string(dst[from:]), raw)
 		return append(dst[:from], out...)
 	case '{':
-		if k.holds == holdsSecret {
+		if field.holds == holdsSecret {
 			return append(dst, r.redactSecretObject(raw)...)
 		}
 		if depth > maxDepth {
@@ -71,10 +81,11 @@ func (r *Redactor) appendRecordValue(dst []byte, k *fieldInfo, raw string, depth
 		}
 		return r.appendObject(dst, raw, objectContext{inRecord: true}, depth+1)
 	case '[':
-		return r.appendRecordArray(dst, k, raw, depth+1)
+		return r.appendRecordArray(dst, field, raw, depth+1)
 	}
-	if isPrivateLiteral(k.class, raw) {
-		if out := r.replaceValue(k.class, raw); out != raw {
+
+	if isPrivateLiteral(field.class, raw) {
+		if out := r.replaceValue(field.class, raw); out != raw {
 			return strconv.AppendQuote(dst, out)
 		}
 	}
@@ -93,8 +104,8 @@ func isPrivateLiteral(c Class, raw string) bool {
 	return false
 }
 
-// appendRecordArray appends the redacted JSON array s, treating each element as a value of field k.
-func (r *Redactor) appendRecordArray(dst []byte, k *fieldInfo, s string, depth int) []byte {
+// appendRecordArray appends the redacted JSON array s, treating each element as a value of field.
+func (r *Redactor) appendRecordArray(dst []byte, field *fieldInfo, s string, depth int) []byte {
 	if depth > maxDepth {
 		return append(dst, r.redactTooDeep(s, maxDepth+1)...)
 	}
@@ -104,14 +115,17 @@ func (r *Redactor) appendRecordArray(dst []byte, k *fieldInfo, s string, depth i
 		if end < 0 {
 			break
 		}
+
 		dst = append(dst, s[last:i]...)
 		if alias, ok := r.redactListedMAC(s[i:end]); ok {
 			dst = append(dst, alias...)
 		} else {
-			dst = r.appendRecordValue(dst, k, s[i:end], depth)
+			dst = r.appendRecordValue(dst, field, s[i:end], depth)
 		}
 		last = end
-		if i = skipSpace(s, end); i < len(s) && s[i] == ',' {
+
+		i = skipSpace(s, end)
+		if i < len(s) && s[i] == ',' {
 			i = skipSpace(s, i+1)
 		}
 	}
@@ -147,89 +161,100 @@ var genericKeys = newStringSet(`value val values data input args arg env content
 
 // lookupField returns the fieldInfo for the named field of a record.
 func (r *Redactor) lookupField(name string) *fieldInfo {
-	if k, ok := r.fieldCache[name]; ok {
-		return k
+	if field, ok := r.fieldCache[name]; ok {
+		return field
 	}
+
 	// By default, only generated IDs are kept.
-	k := &fieldInfo{name: strings.Clone(name), holds: holdsPrivate, class: ID}
-	f := normalizeKey(name)
-	c := r.classOf(name)
+	field := &fieldInfo{name: strings.Clone(name), holds: holdsPrivate, class: ID}
+	normalized := normalizeKey(name)
+	class := r.classOf(name)
 	switch {
-	case c == Secret:
-		k.holds, k.class = holdsSecret, Secret
-	case r.configuredKeys[f] != "":
-		k.class = c
-	case recordHeaderKeys[f]:
-		k.holds = holdsHeader
-	case harmlessKeys[f]:
-		k.holds = holdsHarmless
-	case messageKeys[f]:
-		k.holds = holdsMessage
-	case c != "":
-		k.class = c
-	case strings.HasSuffix(f, "ids"), hasAnySuffix(name, "Id", "ID"), f == "id", strings.Contains(f, "fingerprint"),
-		strings.HasSuffix(f, "id") && strings.ContainsAny(name, "-_ "):
-		k.class = ID
-	case hasAnySuffix(f, "path", "file", "dir"):
-		k.class = Path
+	case class == Secret:
+		field.holds = holdsSecret
+		field.class = Secret
+	case r.configuredKeys[normalized] != "":
+		field.class = class
+	case recordHeaderKeys[normalized]:
+		field.holds = holdsHeader
+	case harmlessKeys[normalized]:
+		field.holds = holdsHarmless
+	case messageKeys[normalized]:
+		field.holds = holdsMessage
+	case class != "":
+		field.class = class
+	case strings.HasSuffix(normalized, "ids"), hasAnySuffix(name, "Id", "ID"), normalized == "id",
+		strings.Contains(normalized, "fingerprint"),
+		strings.HasSuffix(normalized, "id") && strings.ContainsAny(name, "-_ "):
+		field.class = ID
+	case hasAnySuffix(normalized, "path", "file", "dir"):
+		field.class = Path
 	case isAddressKey(name):
-		k.class = Host
-	case genericKeys[f]:
-		k.class = Word
-	case strings.HasSuffix(f, "name"):
-		k.class = Name
+		field.class = Host
+	case genericKeys[normalized]:
+		field.class = Word
+	case strings.HasSuffix(normalized, "name"):
+		field.class = Name
 	}
-	k.isNodeName = r.nodeNameKeys[f]
+
+	field.isNodeName = r.nodeNameKeys[normalized]
 	// A map may be keyed by address, and tls:10.0.0.1:6262 consists of common words and numbers.
-	k.unknownName = r.configuredKeys[f] == "" && (!r.isCommonCompound(name) || strings.ContainsAny(name, "0123456789:"))
-	k.compoundName = r.configuredKeys[f] == "" && strings.ContainsAny(name, ".-")
+	field.unknownName = r.configuredKeys[normalized] == "" &&
+		(!r.isCommonCompound(name) || strings.ContainsAny(name, "0123456789:"))
+	field.compoundName = r.configuredKeys[normalized] == "" && strings.ContainsAny(name, ".-")
+
 	if len(r.fieldCache) < maxCachedKeys {
-		r.fieldCache[k.name] = k
+		r.fieldCache[field.name] = field
 	}
-	return k
+	return field
 }
 
 // maxCachedKeys limits the caches of field names and line prefixes, which hostile input could make unique per line.
 const maxCachedKeys = 1 << 14
 
-// appendField appends v, the text of field k, in redacted form. It uses the field's cache where that is faster.
-func (r *Redactor) appendField(dst []byte, k *fieldInfo, v string, depth int) []byte {
-	if k.holds == holdsHeader && !k.isNodeName && isRecordHeader(v) {
+// appendField appends v, the text of field, in redacted form. It uses the field's cache where that is faster.
+func (r *Redactor) appendField(dst []byte, field *fieldInfo, v string, depth int) []byte {
+	if field.holds == holdsHeader && !field.isNodeName && isRecordHeader(v) {
 		return append(dst, v...)
 	}
-	isFasterUncached := k.holds == holdsPrivate && len(v) < minCachedValueBytes
+
+	isFasterUncached := field.holds == holdsPrivate && len(v) < minCachedValueBytes
 	if isFasterUncached || r.current == nil || depth > maxCachedDepth {
-		return r.appendFieldUncached(dst, k, v, depth)
+		return r.appendFieldUncached(dst, field, v, depth)
 	}
-	if k.generation != r.cacheGeneration || k.cache == nil {
-		k.cache, k.generation = resultCache{}, r.cacheGeneration
+
+	if field.generation != r.cacheGeneration || field.cache == nil {
+		field.cache = resultCache{}
+		field.generation = r.cacheGeneration
 	}
-	if out, ok := r.lookupCache(k.cache, v); ok {
+	if out, ok := r.lookupCache(field.cache, v); ok {
 		return append(dst, out...)
 	}
-	start, from := r.newCheckpoint(), len(dst)
-	dst = r.appendFieldUncached(dst, k, v, depth)
-	if k.generation == r.cacheGeneration {
-		r.storeCache(k.cache, v, string(dst[from:]), start)
+
+	start := r.newCheckpoint()
+	from := len(dst)
+	dst = r.appendFieldUncached(dst, field, v, depth)
+	if field.generation == r.cacheGeneration {
+		r.storeCache(field.cache, v, string(dst[from:]), start)
 	}
 	return dst
 }
 
-// appendFieldUncached appends v, the text of field k, to dst in redacted form, without using the field's cache.
-func (r *Redactor) appendFieldUncached(dst []byte, k *fieldInfo, v string, depth int) []byte {
+// appendFieldUncached appends v, the text of field, to dst in redacted form, without using the field's cache.
+func (r *Redactor) appendFieldUncached(dst []byte, field *fieldInfo, v string, depth int) []byte {
 	switch {
-	case k.isNodeName:
+	case field.isNodeName:
 		r.KeepNodeNames(v)
-	case k.holds == holdsHeader:
+	case field.holds == holdsHeader:
 		return append(dst, r.redactUntilStable(v, depth+1)...)
-	case k.holds == holdsHarmless && isVersionQuad(k.name, v):
+	case field.holds == holdsHarmless && isVersionQuad(field.name, v):
 		return append(dst, v...)
-	case k.holds == holdsHarmless:
+	case field.holds == holdsHarmless:
 		return r.redactKnownInTail(r.appendPresumedHarmless(dst, v), len(dst))
-	case k.holds == holdsMessage:
+	case field.holds == holdsMessage:
 		return r.appendFreeText(dst, v, depth)
 	}
-	return r.redactKnownInTail(r.appendPrivate(dst, k.class, v, depth), len(dst))
+	return r.redactKnownInTail(r.appendPrivate(dst, field.class, v, depth), len(dst))
 }
 
 // redactUnknownMessage redacts an OpenZiti message that matches no known statement. It replaces pattern matches, then
@@ -256,12 +281,15 @@ func (r *Redactor) redactObjectsInMessage(s string, depth int) (string, bool) {
 		if end < 0 {
 			break
 		}
+
 		if at > last {
 			dst = r.appendFreeText(dst, s[last:at], depth+1)
 		}
 		dst = r.appendObject(dst, s[at:end], objectContext{inRecord: true}, depth+1)
-		last, from = end, end
+		last = end
+		from = end
 	}
+
 	if last == 0 {
 		return "", false
 	}

@@ -15,31 +15,37 @@ func (r *Redactor) redactPairs(s string, depth int) string {
 	if strings.IndexByte(s, '=') < 0 && strings.IndexByte(s, ':') < 0 {
 		return s
 	}
+
 	sp := splicer{src: s}
 	for i := 1; i < len(s); i++ {
 		if s[i] != '=' && s[i] != ':' {
 			continue
 		}
+
 		key, quoted := keyBefore(s, i)
 		if len(key) < 1 {
 			continue
 		}
 		class := r.classOfFreeTextKey(key)
 		if class == "" {
-			if class = dnAttributeClass(s, key, i); class == "" {
+			class = dnAttributeClass(s, key, i)
+			if class == "" {
 				continue
 			}
 		}
 		if quoted && endsInQueryParam(s[:strings.LastIndex(s[:i], key)]) {
 			continue // the end of a quoted URL: Post "https://ctrl/authenticate?method=password": EOF
 		}
+
 		from, to := valueAfter(s, i, normalizeKey(key))
 		if from < sp.last || from >= to {
 			continue
 		}
-		v := s[from:to]
-		out := r.redactPairValue(class, key, v, s[i] == '=' || quoted || s[from-1] == '[' || s[from-1] == '"', depth)
-		if out == v {
+
+		value := s[from:to]
+		delimited := s[i] == '=' || quoted || s[from-1] == '[' || s[from-1] == '"'
+		out := r.redactPairValue(class, key, value, delimited, depth)
+		if out == value {
 			continue
 		}
 		sp.replace(from, to, out)
@@ -54,6 +60,7 @@ func endsInQueryParam(s string) bool {
 	if !ok {
 		return false
 	}
+
 	start := len(s)
 	for start > 0 && isWordByte(s[start-1]) {
 		start--
@@ -85,12 +92,14 @@ func dnAttributeClass(s, key string, i int) Class {
 	if c == "" {
 		return ""
 	}
-	before, after := strings.TrimRight(s[:i-len(key)], " "), strings.IndexByte(s[i:], ',')
+
+	before := strings.TrimRight(s[:i-len(key)], " ")
+	comma := strings.IndexByte(s[i:], ',')
 	if strings.HasSuffix(before, ",") && strings.Contains(before, "=") {
 		return c
 	}
-	if after > 0 {
-		rest := strings.TrimLeft(s[i+after+1:], " ")
+	if comma > 0 {
+		rest := strings.TrimLeft(s[i+comma+1:], " ")
 		if end := strings.IndexByte(rest, '='); end > 0 && dnAttributes[strings.ToLower(rest[:end])] != "" {
 			return c
 		}
@@ -118,19 +127,21 @@ func (r *Redactor) redactPairValue(class Class, key, v string, delimited bool, d
 	if isBlankSecret(v) || r.isAlias(v) {
 		return v
 	}
+
 	switch class {
 	case Secret:
-		f := normalizeKey(key)
+		normalized := normalizeKey(key)
 		if !delimited {
 			if r.isProseWord(strings.ToLower(strings.Trim(v, ".,;"))) {
 				return v
 			}
-			isEnglishWord := ambiguousSecretKeys[f] || strings.Contains(f, "token") && !strings.ContainsAny(key, "-_")
+			isEnglishWord := ambiguousSecretKeys[normalized] ||
+				strings.Contains(normalized, "token") && !strings.ContainsAny(key, "-_")
 			if isEnglishWord && !looksRandom(v) {
 				return v
 			}
 		}
-		if !isCredentialHeader(f) && isFormattingArtifact(v) {
+		if !isCredentialHeader(normalized) && isFormattingArtifact(v) {
 			return v
 		}
 		return r.replaceValue(Secret, v)
@@ -176,9 +187,12 @@ func keyBefore(s string, i int) (string, bool) {
 	quoted := false
 	if end > 0 && (s[end-1] == '"' || s[end-1] == '\'') {
 		quoted = true
-		for end--; end > 0 && s[end-1] == '\\'; end-- {
+		end--
+		for end > 0 && s[end-1] == '\\' {
+			end--
 		}
 	}
+
 	start := end
 	for start > 0 && end-start < 64 {
 		c := s[start-1]
@@ -187,6 +201,7 @@ func keyBefore(s string, i int) (string, bool) {
 		}
 		start--
 	}
+
 	key := strings.TrimLeft(s[start:end], "-.@")
 	if start >= 1 && s[start-1] == '\\' && len(key) > 1 && strings.IndexByte("nrt", key[0]) >= 0 {
 		key = key[1:]
@@ -209,6 +224,7 @@ func valueAfter(s string, i int, key string) (from, to int) {
 	if from >= len(s) {
 		return 0, 0
 	}
+
 	if s[from] == '[' {
 		return from + 1, closingBracket(s, from)
 	}
@@ -221,6 +237,7 @@ func valueAfter(s string, i int, key string) (from, to int) {
 	if start, end, ok := quotedValueAt(s, from); ok {
 		return start, end
 	}
+
 	to = unquotedValueEnd(s, from, isCredentialHeader(key))
 	if s[i] == '=' && isDistinguishedNameKey(key) {
 		to = capitalizedWordsEnd(s, to)
@@ -268,7 +285,8 @@ func closingBracket(s string, open int) int {
 		case '[':
 			depth++
 		case ']':
-			if depth--; depth == 0 {
+			depth--
+			if depth == 0 {
 				return i
 			}
 		}
@@ -286,6 +304,7 @@ func quotedValueAt(s string, i int) (from, to int, ok bool) {
 	if open == len(s) || s[open] != '"' && s[open] != '\'' {
 		return 0, 0, false
 	}
+
 	backslashes := open - i
 	for to = open + 1; to < len(s); to++ {
 		if s[to] == s[open] && countBackslashesBefore(s, to) == backslashes {
@@ -313,6 +332,7 @@ func unquotedValueEnd(s string, from int, header bool) int {
 			break
 		}
 	}
+
 	if header {
 		return to
 	}
@@ -345,13 +365,15 @@ func isUnterminatedObject(s string) bool {
 	if !strings.HasPrefix(s, `{"`) && !strings.HasPrefix(s, `{\`) {
 		return false
 	}
+
 	open := 0
 	for i := range min(len(s), maxObjectScan) {
 		switch s[i] {
 		case '{':
 			open++
 		case '}':
-			if open--; open == 0 {
+			open--
+			if open == 0 {
 				return false
 			}
 		}
@@ -369,6 +391,7 @@ func skipQuotedParam(s string, to *int) bool {
 	if open >= len(s) || s[open] != '"' || *to == 0 || s[*to-1] != '=' {
 		return false
 	}
+
 	mark := s[*to : open+1]
 	end := strings.Index(s[open+1:], mark)
 	if end < 0 {

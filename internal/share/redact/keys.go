@@ -17,6 +17,7 @@ func normalizeKey(key string) string {
 	if plain {
 		return key
 	}
+
 	var b [64]byte
 	out := b[:0]
 	for i := 0; i < len(key) && len(out) < len(b); i++ {
@@ -53,23 +54,25 @@ var metadataSuffixes = strings.Fields(`id type count name audience audiences exp
 	age valid error enabled required minutes seconds bucket used remaining kind algorithm alg version hint state len
 	attempts attempt changed failures errors usage source provider`)
 
-// secretClass returns Secret if the normalized key f names a secret, and "" otherwise.
-func secretClass(f string) Class {
-	if secretKeys[f] {
+// secretClass returns Secret if a normalized key names a secret, and "" otherwise.
+func secretClass(key string) Class {
+	if secretKeys[key] {
 		return Secret
 	}
-	hit := strings.HasSuffix(f, "pwd")
-	for _, w := range secretKeyWords {
-		if strings.Contains(f, w) {
-			hit = true
+
+	hasSecretWord := strings.HasSuffix(key, "pwd")
+	for _, word := range secretKeyWords {
+		if strings.Contains(key, word) {
+			hasSecretWord = true
 			break
 		}
 	}
-	if !hit {
+	if !hasSecretWord {
 		return ""
 	}
-	for _, h := range metadataSuffixes {
-		if strings.HasSuffix(f, h) {
+
+	for _, suffix := range metadataSuffixes {
+		if strings.HasSuffix(key, suffix) {
 			return ""
 		}
 	}
@@ -91,9 +94,11 @@ func (r *Redactor) lookupKey(key string) *keyInfo {
 	if info, ok := r.keyCache[r.mode][key]; ok {
 		return info
 	}
+
 	key = strings.Clone(key)
-	f := normalizeKey(key)
-	info := &keyInfo{normalized: f, class: r.classOfUncached(key), harmless: harmlessKeys[f]}
+	normalized := normalizeKey(key)
+	info := &keyInfo{normalized: normalized, class: r.classOfUncached(key), harmless: harmlessKeys[normalized]}
+
 	if r.keyCache[r.mode] == nil {
 		r.keyCache[r.mode] = map[string]*keyInfo{}
 	}
@@ -109,42 +114,46 @@ func (r *Redactor) classOf(key string) Class { return r.lookupKey(key).class }
 // classOfUncached returns the class that a field's name implies for its values, or "" if there is none. It does not use
 // the cache.
 func (r *Redactor) classOfUncached(key string) Class {
-	f := normalizeKey(key)
-	if c, ok := r.configuredKeys[f]; ok {
-		if (c == Pod || c == Namespace) && r.mode < Strict {
+	normalized := normalizeKey(key)
+	if class, ok := r.configuredKeys[normalized]; ok {
+		if (class == Pod || class == Namespace) && r.mode < Strict {
 			return ""
 		}
-		return c
+		return class
 	}
+
 	if at := strings.Index(key, "secret-"); at >= 0 && at+7 < len(key) && isDigit(key[at+7]) {
 		return "" // the key contains an alias
 	}
-	if c := secretClass(f); c != "" {
-		return c
+	if class := secretClass(normalized); class != "" {
+		return class
 	}
+
 	switch {
-	case strings.HasSuffix(f, "hostname") || strings.HasSuffix(f, "dnsname"):
+	case strings.HasSuffix(normalized, "hostname") || strings.HasSuffix(normalized, "dnsname"):
 		return Host
-	case strings.HasSuffix(f, "username"):
+	case strings.HasSuffix(normalized, "username"):
 		return User
-	case strings.HasSuffix(f, "servicename") || strings.HasSuffix(f, "service") && len(f) > 7:
+	case strings.HasSuffix(normalized, "servicename") ||
+		strings.HasSuffix(normalized, "service") && len(normalized) > 7:
 		return Service
-	case strings.HasSuffix(f, "identityname"):
+	case strings.HasSuffix(normalized, "identityname"):
 		return Identity
-	case strings.HasSuffix(f, "routername"):
+	case strings.HasSuffix(normalized, "routername"):
 		return Router
-	case strings.HasSuffix(f, "email"):
+	case strings.HasSuffix(normalized, "email"):
 		return Email
-	case hasAnySuffix(f, "macaddress", "macaddresses"):
+	case hasAnySuffix(normalized, "macaddress", "macaddresses"):
 		return Device
 	}
+
 	if r.mode < Strict {
 		return ""
 	}
 	switch {
-	case strings.Contains(f, "fingerprint") || strings.HasSuffix(f, "thumbprint"):
+	case strings.Contains(normalized, "fingerprint") || strings.HasSuffix(normalized, "thumbprint"):
 		return Fingerprint
-	case hasAnySuffix(key, "Id", "ID", "Ids", "_id") || f == "id":
+	case hasAnySuffix(key, "Id", "ID", "Ids", "_id") || normalized == "id":
 		return ID
 	}
 	return ""
@@ -161,6 +170,7 @@ func (r *Redactor) redactField(key string, class Class, s string, depth int) str
 	if class != "" && class.minMode() > r.mode { // the value is kept, but may contain a secret
 		return r.redactOnce(s, depth+1)
 	}
+
 	switch class {
 	case "":
 		if out := r.redactOnce(s, depth+1); out != s || r.mode < Standard || !isAddressKey(key) {
@@ -200,26 +210,28 @@ func (r *Redactor) isHarmlessField(key, value string) bool {
 
 // redactNameField redacts the value of a field that holds the name of a user, identity, service or router.
 func (r *Redactor) redactNameField(class Class, s string, depth int) string {
-	v := strings.TrimSpace(s)
-	if _, err := netip.ParseAddr(v); err == nil || len(v) > 256 || strings.ContainsAny(v, "\n{}") {
+	name := strings.TrimSpace(s)
+	if _, err := netip.ParseAddr(name); err == nil || len(name) > 256 || strings.ContainsAny(name, "\n{}") {
 		return r.redactOnce(s, depth+1)
 	}
-	if (class == Service || class == Router) && r.onlyCommonWords(v) {
+	if (class == Service || class == Router) && r.onlyCommonWords(name) {
 		return r.searchCommonText(s)
 	}
-	if strings.Contains(v, "://") || strings.HasPrefix(v, "tls:") || strings.HasPrefix(v, "/") {
+	if strings.Contains(name, "://") || strings.HasPrefix(name, "tls:") || strings.HasPrefix(name, "/") {
 		return r.redactOnce(s, depth+1)
 	}
-	if r.isExempt(class, v) {
+
+	if r.isExempt(class, name) {
 		return s
 	}
-	if emailPattern.get().MatchString(v) && emailPattern.get().FindString(v) == v {
+
+	if emailPattern.get().MatchString(name) && emailPattern.get().FindString(name) == name {
 		class = Email
 	}
-	if out := r.redactOnce(v, depth+1); onlyAliases(r, out) { // a host, an address or an alias
-		return strings.Replace(s, v, out, 1)
+	if out := r.redactOnce(name, depth+1); onlyAliases(r, out) { // a host, an address or an alias
+		return strings.Replace(s, name, out, 1)
 	}
-	return strings.Replace(s, v, r.replaceValue(class, v), 1)
+	return strings.Replace(s, name, r.replaceValue(class, name), 1)
 }
 
 // onlyAliases reports whether s consists of one or more aliases and separators.
@@ -252,6 +264,7 @@ func (r *Redactor) redactHostField(s string, depth int) string {
 	if strings.Count(s, " ") > 0 && !strings.Contains(s, ",") {
 		return r.redactOnce(s, depth+1)
 	}
+
 	parts := strings.Split(s, ",")
 	for i, p := range parts {
 		v := strings.TrimSpace(p)

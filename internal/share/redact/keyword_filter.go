@@ -23,6 +23,7 @@ func newKeywordFilter[P any](patterns []P, keywordOf func(P) string) *keywordFil
 	if len(patterns) > maxKeywords {
 		panic("redact: too many keywords for a keywordFilter")
 	}
+
 	f := &keywordFilter{}
 	for k, p := range patterns {
 		keyword := keywordOf(p)
@@ -45,8 +46,11 @@ func (f *keywordFilter) candidates(s string) uint64 {
 		c := s[i]
 		allBits |= c
 		found |= three & f[3][c]
-		one, two, three = f[0][c], one&f[1][c], two&f[2][c]
+		three = two & f[2][c]
+		two = one & f[1][c]
+		one = f[0][c]
 	}
+
 	if allBits >= 0x80 {
 		return 1<<64 - 1
 	}

@@ -43,31 +43,38 @@ func (r *Redactor) indexForFreeTextSearch(v *aliasEntry) {
 	if v.searchable {
 		return
 	}
-	c, text := v.class, v.text
-	tooShort := len(text) < minDistinctiveBytes(c, text)
+
+	class := v.class
+	text := v.text
+	tooShort := len(text) < minDistinctiveBytes(class, text)
 	tooLong := len(text) > maxSearchBytes || strings.Contains(text, "\n")
-	if tooShort || tooLong || c == IP {
+	if tooShort || tooLong || class == IP {
 		return // ambiguous, or found by other means
 	}
-	exactly := false
+
+	matchCase := false
 	if !r.learningWorker && r.isCommonWord(text) {
 		if text[0] < 'A' || text[0] > 'Z' || lowerByte(text[1]) != text[1] {
 			return
 		}
-		exactly = true // "Max" is a name, "max" is not
+		matchCase = true // "Max" is a name, "max" is not
 	}
+
 	if r.aliases.readOnly {
 		r.aliases.missed = true
 		return
 	}
-	if v.searchable, v.matchCase = true, exactly; r.learningWorker { // the main redactor indexes it in mergeWorker
+	v.searchable = true
+	v.matchCase = matchCase
+	if r.learningWorker { // the main redactor indexes it in mergeWorker
 		return
 	}
+
 	r.knownIndex.add(lowerASCII(text))
-	if c == Secret {
+	if class == Secret {
 		r.secretIndex.add(lowerASCII(text))
 	}
-	if c.isChosenName() {
+	if class.isChosenName() {
 		r.indexName(text)
 	}
 	if !r.learning {
@@ -109,6 +116,7 @@ func (r *Redactor) redactIndexed(index *valueIndex, s string) string {
 	if r.learning || len(index.lengths) == 0 {
 		return s
 	}
+
 	sp := splicer{src: s}
 	low := index.lowerBuf[:0]
 	for i := 0; i+minSearchBytes <= len(s); i++ {
@@ -123,10 +131,12 @@ func (r *Redactor) redactIndexed(index *valueIndex, s string) string {
 		if lengths == nil {
 			continue
 		}
+
 		low = low[:0]
 		for j := i; j < min(len(s), i+lengths[0]); j++ {
 			low = append(low, lowerByte(s[j]))
 		}
+
 		for _, n := range lengths {
 			end := i + n
 			if end > len(s) || endsInsideWord(s, end) {
@@ -136,20 +146,22 @@ func (r *Redactor) redactIndexed(index *valueIndex, s string) string {
 			if !known {
 				continue
 			}
-			v := &r.aliases.entries[at]
-			if !r.isPrivateOccurrence(v, s, i, end) {
+			entry := &r.aliases.entries[at]
+			if !r.isPrivateOccurrence(entry, s, i, end) {
 				continue
 			}
-			alias := r.aliases.aliasFor(v.class, v.text)
-			if v.class == Path && s[i] == '/' { // still an absolute path
+
+			alias := r.aliases.aliasFor(entry.class, entry.text)
+			if entry.class == Path && s[i] == '/' { // still an absolute path
 				alias = "/" + alias
 			}
 			sp.replace(i, end, alias)
-			r.countReplacement(v.class)
+			r.countReplacement(entry.class)
 			i = end - 1
 			break
 		}
 	}
+
 	index.lowerBuf = low
 	return sp.finish()
 }

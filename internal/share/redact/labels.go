@@ -17,6 +17,7 @@ func (r *Redactor) DeclareLabels(res *diagnosis.Result, namesIn func(label strin
 	if r.mode < Standard {
 		return
 	}
+
 	for i := range res.Sources {
 		source := &res.Sources[i]
 		r.noteDerivedNames(fileStem(source.Name), namesIn) // a log may be named after its pod
@@ -31,6 +32,7 @@ func (r *Redactor) DeclareLabels(res *diagnosis.Result, namesIn func(label strin
 			r.noteDerivedNames(lines.Pod, namesIn)
 		}
 	}
+
 	for i := range res.Nodes {
 		r.declareLabel(Word, strings.TrimSuffix(res.Nodes[i].CustomUnit, ".service"))
 	}

@@ -29,7 +29,10 @@ func newLazyRegexp(text string) *lazyRegexp {
 
 // get returns the compiled expression. It panics if the pattern is invalid.
 func (r *lazyRegexp) get() *regexp.Regexp {
-	r.once.Do(func() { r.re, r.literal = regexp.MustCompile(r.text), requiredLiteral(r.text) })
+	r.once.Do(func() {
+		r.re = regexp.MustCompile(r.text)
+		r.literal = requiredLiteral(r.text)
+	})
 	return r.re
 }
 
@@ -49,6 +52,7 @@ func requiredLiteral(pattern string) string {
 	if err != nil || re.Op != syntax.OpConcat {
 		return ""
 	}
+
 	var longest []rune
 	for _, sub := range re.Sub {
 		// U+FFFD also matches any invalid byte.

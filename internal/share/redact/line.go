@@ -17,31 +17,35 @@ func (r *Redactor) appendRedacted(dst []byte, s string) []byte {
 	if r.mode < Standard || len(s) < 3 {
 		return append(dst, r.redactUntilStable(s, 0)...)
 	}
+
 	s = r.redactSecretsOnly(s)
-	at, h := findRecord(s)
+	at, header := findRecord(s)
 	// Any program may have written a tagged line.
-	if logcat, ok := format.CutLogcatHeader(s[max(at, 0):][:h.End]); ok && logcat.Tag != "" {
-		dst, s = append(dst, r.redactUntilStable(s[:at+h.End], 0)...), s[at+h.End:]
+	if logcat, ok := format.CutLogcatHeader(s[max(at, 0):][:header.End]); ok && logcat.Tag != "" {
+		dst = append(dst, r.redactUntilStable(s[:at+header.End], 0)...)
+		s = s[at+header.End:]
 		if strings.Contains(logcat.Tag, ".c:") { // the tag is a source location in the C SDK
 			if out, ok := r.appendMessage(dst, s, 0); ok {
 				return out
 			}
 			return r.appendFreeText(dst, s, 0)
 		}
-		at, h = findRecord(s)
+		at, header = findRecord(s)
 	}
 	if at >= 0 {
-		if out, ok := r.appendRecord(r.appendCollectorPrefix(dst, s[:at]), s[at:], h.End); ok {
+		if out, ok := r.appendRecord(r.appendCollectorPrefix(dst, s[:at]), s[at:], header.End); ok {
 			return out
 		}
 	}
+
 	if out, ok := r.appendMessage(dst, s, 0); ok {
 		return out
 	}
-	all := r.mode >= Strict || r.isLoneName(s)
-	out := r.redactUnknownWords(r.redactTerminalNames(r.redactCommandLine(r.redactUntilStable(s, 0))), all)
+
+	replaceAll := r.mode >= Strict || r.isLoneName(s)
+	out := r.redactUnknownWords(r.redactTerminalNames(r.redactCommandLine(r.redactUntilStable(s, 0))), replaceAll)
 	for range 3 { // replacing a word such as "build" can expose an address
-		next := r.redactUnknownWords(r.redactUntilStable(out, 0), all)
+		next := r.redactUnknownWords(r.redactUntilStable(out, 0), replaceAll)
 		if r.mode < Strict || next == out {
 			break
 		}

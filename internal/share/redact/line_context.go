@@ -16,13 +16,15 @@ func (r *Redactor) appendStreamLine(dst []byte, t *batchLine, s string) []byte {
 	if !t.dependsOnPrevious() {
 		return r.appendLineAlone(dst, s)
 	}
-	own := slices.Clone(r.probe(func(p *Redactor) { p.appendLineAlone(nil, s) }))
-	slices.SortStableFunc(own, func(a, b aliasEntry) int { return len(b.text) - len(a.text) })
-	if len(own) > maxOwnValues {
+
+	ownValues := slices.Clone(r.probe(func(p *Redactor) { p.appendLineAlone(nil, s) }))
+	slices.SortStableFunc(ownValues, func(a, b aliasEntry) int { return len(b.text) - len(a.text) })
+	if len(ownValues) > maxOwnValues {
 		return append(dst, r.replaceValue(Secret, s)...)
 	}
-	out := string(r.appendContinuedLine(nil, t, s, own))
-	for _, v := range own {
+
+	out := string(r.appendContinuedLine(nil, t, s, ownValues))
+	for _, v := range ownValues {
 		if v.alias != "" && v.class != IP { // an address needs no key, and another's alias may be spelled like it
 			out = r.replaceWord(out, v.class, v.text)
 		}
@@ -45,10 +47,12 @@ func (r *Redactor) appendContinuedLine(dst []byte, t *batchLine, s string, own [
 	}
 	if t.inPEM {
 		r.countReplacement(Secret)
-		if dst = append(dst, r.aliases.aliasFor(Secret, "PEM block")...); s == "" {
+		dst = append(dst, r.aliases.aliasFor(Secret, "PEM block")...)
+		if s == "" {
 			return dst
 		}
 	}
+
 	if w := t.wrapped; w != nil {
 		s = r.replaceWrappedSecret(s, w, own)
 	}
@@ -65,6 +69,7 @@ func (r *Redactor) appendContinuedLine(dst []byte, t *batchLine, s string, own [
 			return append(append(dst, s[:len(s)-len(value)]...), redacted...)
 		}
 	}
+
 	return r.appendLineAlone(dst, s)
 }
 
@@ -75,7 +80,9 @@ func (r *Redactor) replaceWrappedSecret(s string, w *wrappedSecret, own []aliasE
 	if slices.ContainsFunc(own, isTransformed) { // it was decoded or has another inside, so its end is unknown
 		to = len(s)
 	}
-	head, rest := s[:w.from]+r.replaceValue(Secret, s[w.from:to]), s[to:]
+
+	head := s[:w.from] + r.replaceValue(Secret, s[w.from:to])
+	rest := s[to:]
 	for _, v := range own {
 		if v.class == Secret {
 			rest = r.replaceWord(rest, Secret, v.text)
@@ -102,6 +109,7 @@ func (r *Redactor) replaceWord(s string, c Class, value string) string {
 	}
 	isInWord := func(i int) bool { return isWordByte(byteAt(s, i)) || byteAt(s, i) == '-' }
 	startsWord := func(i int) bool { return !isInWord(i-1) || followsEscape(s, i) }
+
 	sp := splicer{src: s}
 	for to := 0; ; {
 		i := strings.Index(s[to:], value)
@@ -120,12 +128,15 @@ func (r *Redactor) replaceWord(s string, c Class, value string) string {
 	}
 }
 
-// probe returns the values that redact finds, without learning them. They are valid until the next call.
+// probe returns the private values that the function redact finds, without learning them. The result is valid until
+// the next call.
 func (r *Redactor) probe(redact func(*Redactor)) []aliasEntry {
 	if r.prober == nil {
 		r.prober = r.newWorker(true)
-		r.prober.learning, r.prober.current = true, nil
+		r.prober.learning = true
+		r.prober.current = nil
 	}
+
 	table := r.prober.aliases
 	clear(table.positions)
 	clear(r.prober.prefixCache)

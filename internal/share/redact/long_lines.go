@@ -15,14 +15,16 @@ func LongLineNotice(n int) string {
 }
 
 // OmitLongLine returns the notice that replaces a line of n bytes, of which only head was read. Call it instead of
-// Learn or Copy. The head is dropped, because the context that identifies a secret may be in the missing part, and the
-// line is assumed to open a PEM block. In mode Off, the head is kept.
+// Learn or QueueRedacted. The head is dropped, because the context that identifies a secret may be in the missing part,
+// and the line is assumed to open a PEM block. In mode Off, the head is kept.
 func (s *Stream) OmitLongLine(head []byte, n int) []byte {
 	if s.r.mode == Off {
 		return fmt.Appendf(head[:len(head):len(head)], " [zlog: omitted %d more bytes]", n-len(head))
 	}
 	s.lineNumber++
-	s.inPEM, s.inPEMHeader, s.pendingKey = true, false, ""
+	s.inPEM = true
+	s.inPEMHeader = false
+	s.pendingKey = ""
 	return []byte(LongLineNotice(n))
 }
 
@@ -33,6 +35,7 @@ func (r *Redactor) redactClipped(s string) string {
 	if !cut {
 		return r.RedactText(s)
 	}
+
 	s = s[:r.unterminatedSecretStart(s)]
 	s = s[:strings.LastIndexAny(s, " \t\n\"',;")+1]
 	s = s[:r.partialValueStart(s)]
@@ -74,6 +77,7 @@ func (r *Redactor) partialValueStart(s string) int {
 	if r.sortedKnown == nil || r.sortedKnown.tableSize != len(r.aliases.entries) {
 		r.sortedKnown = newSortedValueList(r.aliases.entries)
 	}
+
 	low := lowerASCII(s)
 	for i := max(0, len(low)-maxSearchBytes); i+minSearchBytes <= len(low); i++ {
 		if i > 0 && isWordByte(low[i-1]) && isWordByte(low[i]) {
@@ -94,14 +98,14 @@ type sortedValueList struct {
 }
 
 func newSortedValueList(values []aliasEntry) *sortedValueList {
-	x := &sortedValueList{tableSize: len(values)}
+	list := &sortedValueList{tableSize: len(values)}
 	for i := range values {
 		if values[i].searchable {
-			x.texts = append(x.texts, lowerASCII(values[i].text))
+			list.texts = append(list.texts, lowerASCII(values[i].text))
 		}
 	}
-	slices.Sort(x.texts)
-	return x
+	slices.Sort(list.texts)
+	return list
 }
 
 // hasProperPrefix reports whether any value starts with s and is longer than s.

@@ -12,7 +12,9 @@ func (r *Redactor) appendMessage(dst []byte, s string, depth int) ([]byte, bool)
 	if out, ok := r.appendStatement(dst, s, depth); ok {
 		return out, true
 	}
-	from, at := len(dst), 0
+
+	from := len(dst)
+	at := 0
 	for range maxErrorSplits {
 		n := strings.Index(s[at:], ": ")
 		if n < 0 {
@@ -25,6 +27,7 @@ func (r *Redactor) appendMessage(dst []byte, s string, depth int) ([]byte, bool)
 			}
 		}
 	}
+
 	return dst[:from], false
 }
 
@@ -39,12 +42,14 @@ func (r *Redactor) appendStatement(dst []byte, s string, depth int) ([]byte, boo
 	if r.statements.literal[text] {
 		return append(dst, s...), true
 	}
+
 	begin := len(r.offsets)
 	stmt, marks := r.statements.find(text, r.offsets, r.plain)
 	r.offsets = marks
 	if stmt == nil {
 		return dst, false
 	}
+
 	at := 0
 	for i := range stmt.placeholders {
 		from, to := r.offsets[begin+2*i], r.offsets[begin+2*i+1]
@@ -55,6 +60,7 @@ func (r *Redactor) appendStatement(dst []byte, s string, depth int) ([]byte, boo
 		dst = r.redactKnownInTail(r.appendPlaceholder(dst, &stmt.placeholders[i], text[from:to], depth+1), len(dst))
 		at = to
 	}
+
 	r.offsets = r.offsets[:begin]
 	return append(dst, s[at:]...), true
 }
@@ -129,18 +135,23 @@ func (r *Redactor) appendSDKPrefix(dst []byte, s string, depth int) ([]byte, str
 			return dst, s
 		}
 	}
+
 	if end == 0 || end == len(s) || strings.IndexByte(" :(", s[end]) < 0 || depth > maxDepth {
 		return dst, s
 	}
-	// no message follows: controller[ctrl1] url[https://…]
+	// No message follows in controller[ctrl1] url[https://…].
 	if s[end] != '(' && !strings.Contains(strings.TrimLeft(s[end:], " :"), " ") {
 		return dst, s
 	}
+
 	dst = append(dst, r.redactUnknownMessage(s[:end], depth+1)...)
 	if to := strings.Index(s[end:], ") "); s[end] == '(' && to > 0 { // the service name
-		dst = append(r.appendPrivate(append(dst, '('), Service, s[end+1:end+to], depth+1), ')')
+		dst = append(dst, '(')
+		dst = r.appendPrivate(dst, Service, s[end+1:end+to], depth+1)
+		dst = append(dst, ')')
 		end += to + 1
 	}
+
 	colon := end
 	for end < len(s) && (s[end] == ' ' || s[end] == ':') {
 		end++

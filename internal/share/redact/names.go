@@ -30,10 +30,13 @@ func (r *Redactor) indexName(name string) {
 	if isGeneratedID(name) {
 		return
 	}
+
 	distinctive := false
 	for word := range r.distinctiveWords(name) {
-		r.nameWords[strings.ToLower(word)], distinctive = true, true
+		r.nameWords[strings.ToLower(word)] = true
+		distinctive = true
 	}
+
 	// A value made of common words, or a word with punctuation around it, could match the fixed text of a message.
 	inner := strings.TrimFunc(name, func(c rune) bool { return !isLetterOrDigit(c) })
 	if distinctive && !looksLikeHost(inner) {

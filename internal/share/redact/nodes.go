@@ -22,29 +22,34 @@ func (r *Redactor) DeclareNodes(res *diagnosis.Result, dir string) {
 	if r.mode < Standard {
 		return
 	}
-	ofServers := map[string]bool{} // stems of files and directories
+
+	serverStems := map[string]bool{} // stems of files and directories
 	for _, n := range res.Nodes {
 		r.avoidAlias(n.Name)
 		if !isServer(&n) {
 			continue
 		}
+
 		r.KeepNodeNames(n.ID)
 		r.serverNames = append(r.serverNames, n.Name)
 		for _, source := range n.Sources {
 			r.KeepNodeNames(fileStem(source))
 			r.serverNames = append(r.serverNames, fileStem(source))
 			for _, stem := range pathStems(source, dir) {
-				ofServers[stem] = true
+				serverStems[stem] = true
 			}
 		}
 	}
+
 	// Servers are numbered in the order of their names, which also orders the lines that they logged at the same time.
 	byName := func(a, b diagnosis.Node) int { return strings.Compare(a.Name, b.Name) }
 	for _, n := range slices.SortedStableFunc(slices.Values(res.Nodes), byName) {
-		r.declareNode(&n, dir, ofServers)
+		r.declareNode(&n, dir, serverStems)
 	}
+
 	for _, s := range res.Sources {
 		r.severalDirs = r.severalDirs || path.Dir(s.Name) != path.Dir(res.Sources[0].Name)
+
 		// The name of a certificate or list tells the checks which node it belongs to.
 		stem := fileStem(s.Name)
 		ofServer := s.Evidence && !evidence.Kind(s.Format).IsClientState() && !evidence.Kind(s.Format).IsUnused()
@@ -53,8 +58,9 @@ func (r *Redactor) DeclareNodes(res *diagnosis.Result, dir string) {
 		if isPublic && r.aliases.find(stem) == nil {
 			r.KeepNodeNames(stem)
 		}
+
 		for _, stem := range pathStems(s.Name, dir) {
-			if !ofServer && !ofServers[stem] && !r.isCommonText(stem) {
+			if !ofServer && !serverStems[stem] && !r.isCommonText(stem) {
 				r.privateStems[stem] = true
 			}
 		}
@@ -66,7 +72,7 @@ func isServer(n *diagnosis.Node) bool {
 }
 
 // declareNode reserves the alias of a server, and declares the name of any other node and the names of its files.
-func (r *Redactor) declareNode(n *diagnosis.Node, dir string, ofServers map[string]bool) {
+func (r *Redactor) declareNode(n *diagnosis.Node, dir string, serverStems map[string]bool) {
 	class, hasRole := roleClasses[n.Kind]
 	if isServer(n) {
 		if couldBeNodeName(n.Name) && looksLikeHost(n.Name) && !r.isExempt(class, n.Name) && !r.isCommonWord(n.Name) {
@@ -74,10 +80,11 @@ func (r *Redactor) declareNode(n *diagnosis.Node, dir string, ofServers map[stri
 		}
 		return
 	}
+
 	if !hasRole {
 		class = Node
 	}
-	if name := nameWithoutPath(n); !r.isGenericName(name, hasRole) && !ofServers[name] {
+	if name := nameWithoutPath(n); !r.isGenericName(name, hasRole) && !serverStems[name] {
 		r.Declare(class, name)
 		if v := r.aliases.find(name); v != nil && hasRole { // before the many identities that only a field names
 			r.aliases.reserveNumber(v)
@@ -85,9 +92,10 @@ func (r *Redactor) declareNode(n *diagnosis.Node, dir string, ofServers map[stri
 	} else if hasRole && r.isCommonWord(name) && !r.classes[Class(name)] && !isProgramName(name) {
 		r.wordNames = append(r.wordNames, name)
 	}
+
 	for _, source := range n.Sources {
 		for _, stem := range pathStems(source, dir) {
-			if !r.isCommonText(stem) && !ofServers[stem] {
+			if !r.isCommonText(stem) && !serverStems[stem] {
 				r.Declare(Name, stem)
 			}
 		}
@@ -166,6 +174,7 @@ func (r *Redactor) RedactFileName(name string) string {
 		return name
 	}
 	r.finishLearning()
+
 	dir, base := path.Split(name)
 	stem, suffix := splitFileName(base)
 	out := r.RedactText(r.redactPrivateStem(stem))
@@ -177,6 +186,7 @@ func (r *Redactor) RedactFileName(name string) string {
 			return out + suffix
 		}
 	}
+
 	parents := strings.Split(dir, "/")
 	for i, parent := range parents {
 		parentStem, ext := splitFileName(parent)

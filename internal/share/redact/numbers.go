@@ -16,17 +16,19 @@ func (r *Redactor) redactPhoneCardAndMAC(s string) string {
 	if strings.IndexByte(s, '+') >= 0 || strings.IndexByte(s, ' ') >= 0 && hasPhoneKeyword(s) {
 		s = r.replaceMatches(s, phonePattern, func(v string) string { return r.replaceValue(Phone, v) })
 	}
-	longest, run := 0, 0
+
+	mostDigits, numDigits := 0, 0
 	for i := range len(s) {
 		switch c := s[i]; {
 		case isDigit(c):
-			run++
-			longest = max(longest, run)
+			numDigits++
+			mostDigits = max(mostDigits, numDigits)
 		case c != ' ' && c != '-':
-			run = 0
+			numDigits = 0
 		}
 	}
-	if longest >= 13 {
+
+	if mostDigits >= 13 {
 		s = r.replaceMatches(s, cardPattern, func(v string) string {
 			if !isCardNumber(v) {
 				return v
@@ -34,6 +36,7 @@ func (r *Redactor) redactPhoneCardAndMAC(s string) string {
 			return r.replaceValue(Secret, v)
 		})
 	}
+
 	return r.redactMACs(s)
 }
 
@@ -50,18 +53,22 @@ func hasPhoneKeyword(s string) bool {
 
 // isCardNumber reports whether s has at least 13 digits and passes the Luhn check.
 func isCardNumber(s string) bool {
-	sum, n := 0, 0
+	sum := 0
+	numDigits := 0
 	for i := len(s) - 1; i >= 0; i-- {
 		if !isDigit(s[i]) {
 			continue
 		}
-		d := int(s[i] - '0')
-		if n++; n%2 == 0 {
-			if d *= 2; d > 9 {
-				d -= 9
+
+		digit := int(s[i] - '0')
+		numDigits++
+		if numDigits%2 == 0 {
+			digit *= 2
+			if digit > 9 {
+				digit -= 9
 			}
 		}
-		sum += d
+		sum += digit
 	}
-	return n >= 13 && sum%10 == 0
+	return numDigits >= 13 && sum%10 == 0
 }

@@ -16,12 +16,14 @@ func newRuleTexts(load func() []string) ruleTexts {
 	return sync.OnceValue(func() string { return "\n" + strings.Join(load(), "\n") + "\n" })
 }
 
-// contains reports whether a text has phrase, other than within longer words. t may be nil.
+// contains reports whether one of the texts has phrase, other than within longer words. t may be nil.
 func (t ruleTexts) contains(phrase string) bool {
 	if t == nil || strings.HasSuffix(phrase, "\n") {
 		return false
 	}
-	for all, at := t(), 0; ; at++ {
+
+	all := t()
+	for at := 0; ; at++ {
 		n := strings.Index(all[at:], phrase)
 		if n < 0 {
 			return false
@@ -41,16 +43,18 @@ func (r *Redactor) KeepCommands(load func() []string) { r.ruleCommands = newRule
 func (r *Redactor) KeepSentences(load func() []string) { r.ruleSentences = newRuleTexts(load) }
 
 // redactOwnText redacts the values in a sentence or command that zlog wrote.
-func (r *Redactor) redactOwnText(s string, t fieldTreatment) string {
-	r.ownText = t
+func (r *Redactor) redactOwnText(s string, treatment fieldTreatment) string {
+	r.ownText = treatment
 	defer func() { r.ownText = asText }()
-	switch s = r.redactDerivedNames(s); t {
+
+	s = r.redactDerivedNames(s)
+	switch treatment {
 	case asCommand:
 		s = r.redactCommand(s)
 	case asRuleText:
 		s = r.RedactKnown(s)
 	default:
-		s = dropRepeatedKinds(r.redactLearnedWords(r.searchProse(s, t)))
+		s = dropRepeatedKinds(r.redactLearnedWords(r.searchProse(s, treatment)))
 	}
 	return r.redactFragments(s)
 }
@@ -108,12 +112,13 @@ func (r *Redactor) isWordOfCommand(s string, from, to int) bool {
 	return r.ruleCommands.contains("\n" + s[:to])
 }
 
-// isWordOfSentence reports whether some rule's sentence has s[from:to] with two of the same neighbors. One would prove
-// little, because "the" also precedes values.
+// isWordOfSentence reports whether some rule's sentence has s[from:to] with two of the same neighboring words. A single
+// neighbor would prove little, because "the" also precedes values.
 func (r *Redactor) isWordOfSentence(s string, from, to int) bool {
 	if strings.ContainsAny(s[from:to], "0123456789.") || !r.ruleSentences.contains(s[from:to]) {
 		return false
 	}
+
 	before, after := previousWordStart(s, from), nextWordEnd(s, to)
 	for _, phrase := range []string{
 		s[before:after], s[previousWordStart(s, before):to], s[from:nextWordEnd(s, after)],

@@ -66,28 +66,30 @@ var syslogHostPattern = newLazyRegexp(
 func (r *Redactor) redactNamesInProse(s string) string {
 	low := strings.ToLower(s)
 	for i := range phrasePatterns {
-		p := &phrasePatterns[i]
-		if !strings.Contains(low, p.keyword) {
+		phrase := &phrasePatterns[i]
+		if !strings.Contains(low, phrase.keyword) {
 			continue
 		}
-		s = r.replaceMatches(s, p.re, func(v string) string {
+		s = r.replaceMatches(s, phrase.re, func(v string) string {
 			switch {
-			case r.commonWords[strings.ToLower(v)], proseWords[v], p.unquoted && r.onlyCommonWords(v),
-				r.isExempt(p.class, v), isDigits(v), strings.ContainsAny(v, "=%{}"), uuidPattern.get().MatchString(v),
-				p.class == Host && (hasFileExtension(v) || r.startsWithAlias(v)),
-				p.class == Email && moduleVersionPattern.get().MatchString(v):
+			case r.commonWords[strings.ToLower(v)], proseWords[v], phrase.unquoted && r.onlyCommonWords(v),
+				r.isExempt(phrase.class, v), isDigits(v), strings.ContainsAny(v, "=%{}"),
+				uuidPattern.get().MatchString(v),
+				phrase.class == Host && (hasFileExtension(v) || r.startsWithAlias(v)),
+				phrase.class == Email && moduleVersionPattern.get().MatchString(v):
 				return v
-			case p.class == Host:
+			case phrase.class == Host:
 				return r.redactHost(v)
 			case onlyAliases(r, v):
 				return v
 			}
-			return r.replaceValue(p.class, v)
+			return r.replaceValue(phrase.class, v)
 		})
 	}
+
 	if mayHaveSyslogPrefix(s) {
 		s = r.replaceMatches(s, syslogHostPattern, func(v string) string {
-			// a log level or a container's stream
+			// The word in the host's position may be a log level or a container's stream.
 			if levelNames[strings.ToUpper(v)] || v == "stdout" || v == "stderr" || !looksLikeHost(v) {
 				return v
 			}
@@ -135,6 +137,7 @@ var (
 // kept if it has a known extension and consists of common words.
 func (r *Redactor) redactPodsIDsAndPaths(s string) string {
 	s = r.redactPods(s)
+
 	if strings.Count(s, "-") >= 4 {
 		s = r.replaceMatches(s, uuidPattern, func(v string) string { return r.replaceValue(ID, v) })
 	}
@@ -144,17 +147,20 @@ func (r *Redactor) redactPodsIDsAndPaths(s string) string {
 	if len(s) >= 32 {
 		s = r.replaceMatches(s, hexHashPattern, func(v string) string { return r.replaceValue(Fingerprint, v) })
 	}
+
 	if strings.ContainsAny(s, `/\`) {
 		s = r.replaceMatches(s, pathPattern, func(v string) string {
 			dir, file := path.Split(v)
 			if !hasFileExtension(file) {
 				dir, file = v, ""
 			}
+
 			inner := strings.Trim(dir, "/")
 			if inner == "" || r.isAlias(inner) || apiPathPattern.get().MatchString(v) ||
 				goSourceDirPattern.get().MatchString(v) || r.isOwnMatch(v) {
 				return v
 			}
+
 			if r.isExempt(Path, strings.TrimRight(dir, `/\`)) {
 				return dir + r.redactBaseName(file)
 			}

@@ -68,11 +68,11 @@ func (r *Redactor) redactPodField(c Class, s string, depth int) string {
 
 // describesPod reports whether an object has a pod field, so that its "namespace" refers to Kubernetes rather than to
 // an OpenZiti event. It returns false below mode Strict.
-func (r *Redactor) describesPod(ms []jsonMember) bool {
+func (r *Redactor) describesPod(members []jsonMember) bool {
 	if r.mode < Strict {
 		return false
 	}
-	for _, m := range ms {
+	for _, m := range members {
 		if m.info.class == Pod {
 			return true
 		}

@@ -31,19 +31,21 @@ func mayMatchHostPort(s string) bool {
 		if i+2 >= len(s) || !isDigits(s[i+1:i+3]) {
 			continue
 		}
+
 		from := i
 		for from > 0 && isHostByte(s[from-1]) {
 			from--
 		}
-		host := from
+		hostStart := from
 		for from > 0 && strings.IndexByte(`'"[`, s[from-1]) >= 0 {
 			from--
 		}
-		parted := from
+		separatorEnd := from
 		for from > 0 && strings.IndexByte(" :=", s[from-1]) >= 0 {
 			from--
 		}
-		if host < i && from < parted && endsInAddressKeyword(s[:from]) {
+
+		if hostStart < i && from < separatorEnd && endsInAddressKeyword(s[:from]) {
 			return true
 		}
 	}
@@ -70,6 +72,7 @@ func mayMatchNetErrorHost(s string) bool {
 			return true
 		}
 	}
+
 	for rest := s; ; {
 		_, behind, found := strings.Cut(rest, "->")
 		if !found {

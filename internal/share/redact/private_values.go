@@ -20,6 +20,7 @@ func (r *Redactor) appendPrivate(dst []byte, c Class, v string, depth int) []byt
 	case r.isAllowed(v):
 		return append(dst, v...)
 	}
+
 	if known := r.aliases.find(v); known != nil && known.class.minMode() <= r.mode {
 		r.countReplacement(known.class)
 		r.indexForFreeTextSearch(known)
@@ -54,6 +55,7 @@ func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int
 		}
 		return append(dst, r.redactBase64OrHex(v, depth)...) // an encoded name or address looks like an ID
 	}
+
 	if out, ok := r.appendComposite(dst, c, v, depth); ok {
 		return out
 	}
@@ -63,10 +65,14 @@ func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int
 	if v[0] == '/' || c == Path || isWindowsPath(v) { // the name of an identity file also names its client
 		return r.appendPath(dst, v)
 	}
+
 	// The C SDK logs a name and an ID together: controller[ctrl1/ctrl1].
 	if name, id, ok := strings.Cut(v, "/"); ok && couldBeNodeName(name) && couldBeNodeName(id) && depth <= maxDepth {
-		return r.appendPrivate(append(r.appendPrivate(dst, c, name, depth+1), '/'), c, id, depth+1)
+		dst = r.appendPrivate(dst, c, name, depth+1)
+		dst = append(dst, '/')
+		return r.appendPrivate(dst, c, id, depth+1)
 	}
+
 	r.learnHostOf(v)
 	return r.appendName(dst, c, v)
 }
@@ -83,7 +89,7 @@ func mayBeID(c Class, v string) bool {
 	return true
 }
 
-// beforeHost has what precedes the host in a URL, a transport address or a network error.
+// beforeHost lists the prefixes that precede the host in a URL, a transport address or a network error.
 var beforeHost = []string{"://", "tls:", "tcp:", "udp:", "dial tcp ", "dial udp "}
 
 // learnHostOf learns the host in a value that is replaced as a whole, because other lines may name it alone. The
@@ -109,7 +115,9 @@ func (r *Redactor) appendComposite(dst []byte, c Class, v string, depth int) ([]
 		}
 	}
 	if len(v) > 2 && v[0] == '\'' && strings.IndexByte(v[1:], '\'') == len(v)-2 { // the quotes belong to the message
-		return append(r.appendPrivate(append(dst, '\''), c, v[1:len(v)-1], depth+1), '\''), true
+		dst = append(dst, '\'')
+		dst = r.appendPrivate(dst, c, v[1:len(v)-1], depth+1)
+		return append(dst, '\''), true
 	}
 	if v[0] == '{' && c == Service { // the parts of a service's configuration are not services
 		c = Name
@@ -117,11 +125,13 @@ func (r *Redactor) appendComposite(dst []byte, c Class, v string, depth int) ([]
 	if strings.IndexByte("{[&(", v[0]) >= 0 || strings.HasPrefix(v, "map[") {
 		return r.appendGoValue(dst, c, v, depth+1), true
 	}
+
 	if mayBeStatement(v) {
 		if out, ok := r.appendMessage(dst, v, depth+1); ok {
 			return out, true
 		}
 	}
+
 	if n := strings.Count(v, ", "); n > 0 && n == strings.Count(v, " ") { // a comma-separated list
 		for i, item := range strings.Split(v, ", ") {
 			if i > 0 {
@@ -151,9 +161,11 @@ func (r *Redactor) appendName(dst []byte, c Class, v string) []byte {
 	isConstant := strings.Contains(v, "_") && strings.ToUpper(v) == v // CONTROLLER_UNAVAILABLE
 	isEntityClass := c == Node || c == Service || c == Router || c == Name
 	isEntityName := isEntityClass && couldBeNodeName(v) && !isConstant
+
 	if !c.isPersonal() && !isEntityName && r.isStateOrType(v) {
 		return append(dst, r.searchCommonText(v)...)
 	}
+
 	if c == ID || c == Fingerprint || c == Path || c == Word { // not generated, so a person chose it
 		c = Name
 	}
@@ -168,7 +180,9 @@ func (r *Redactor) appendLinkKey(dst []byte, v string, depth int) []byte {
 			dst = append(dst, "->"...)
 		}
 		if scheme, id, ok := strings.Cut(part, ":"); ok && isScheme(scheme) && !strings.Contains(id, ":") {
-			dst, part = append(append(dst, scheme...), ':'), id
+			dst = append(dst, scheme...)
+			dst = append(dst, ':')
+			part = id
 		}
 		dst = r.appendPrivate(dst, ID, part, depth)
 	}
@@ -195,25 +209,29 @@ const maxAllowedValueBytes = 64
 // appendAddress appends v with its host replaced, and reports whether v is an address such as tls:ctrl1.acme.com:6262,
 // 10.0.0.1:443 or https://hera/edge. If expectHost is set, a single word also counts as a host.
 func (r *Redactor) appendAddress(dst []byte, v string, expectHost bool) ([]byte, bool) {
-	from, rest := len(dst), v
+	from := len(dst)
+	rest := v
 	scheme := strings.IndexByte(v, ':')
 	if scheme > 0 && isScheme(v[:scheme]) {
 		n := scheme + 1
 		if strings.HasPrefix(v[n:], "//") {
 			n += 2
 		}
-		dst, rest, expectHost = append(dst, v[:n]...), v[n:], true
+		dst = append(dst, v[:n]...)
+		rest = v[n:]
+		expectHost = true
 	}
-	host, tail := rest, ""
+
 	slash := strings.LastIndexByte(rest, '/')
-	if slash > 0 && isDigits(rest[slash+1:]) &&
-		strings.IndexByte(rest[:slash], '/') < 0 { // 10.88.40.2/24
-		if a, err := netip.ParseAddr(rest[:slash]); err == nil {
-			if t := r.aliasForIP(a, rest[:slash], false); t != "" {
-				return append(append(dst, t...), rest[slash:]...), true
+	if slash > 0 && isDigits(rest[slash+1:]) && strings.IndexByte(rest[:slash], '/') < 0 { // 10.88.40.2/24
+		if addr, err := netip.ParseAddr(rest[:slash]); err == nil {
+			if alias := r.aliasForIP(addr, rest[:slash], false); alias != "" {
+				return append(append(dst, alias...), rest[slash:]...), true
 			}
 		}
 	}
+
+	host, tail := rest, ""
 	if strings.HasPrefix(rest, "[") {
 		end := strings.IndexByte(rest, ']')
 		if end < 0 {
@@ -224,6 +242,7 @@ func (r *Redactor) appendAddress(dst []byte, v string, expectHost bool) ([]byte,
 	} else if end := strings.IndexAny(rest, ":/"); end >= 0 && strings.Count(rest, ":") < 2 {
 		host, tail = rest[:end], rest[end:]
 	}
+
 	urlPath := strings.TrimPrefix(tail, "]")
 	port, isPort := strings.CutPrefix(urlPath, ":")
 	if isPort {
@@ -238,11 +257,14 @@ func (r *Redactor) appendAddress(dst []byte, v string, expectHost bool) ([]byte,
 	if hasPath && !apiPathPattern.get().MatchString(urlPath) {
 		return dst[:from], false
 	}
+
 	host, ok := r.redactAddressHost(host, expectHost || isPort)
 	if !ok {
 		return dst[:from], false
 	}
-	return r.appendURLPath(append(append(dst, host...), tail[:len(tail)-len(urlPath)]...), urlPath), true
+	dst = append(dst, host...)
+	dst = append(dst, tail[:len(tail)-len(urlPath)]...)
+	return r.appendURLPath(dst, urlPath), true
 }
 
 func isPortNumber(s string) bool { return len(s) <= len("65535") && isDigits(s) }
@@ -275,16 +297,18 @@ func (r *Redactor) appendPath(dst []byte, v string) []byte {
 			return append(dst, r.redactAddresses(out, false)...)
 		}
 	}
+
 	for i := 0; i < len(v); {
 		end := i
 		for end < len(v) && v[end] != '/' && v[end] != '\\' {
 			end++
 		}
-		part, ending := v[i:end], ""
+		part, extension := v[i:end], ""
 		if hasFileExtension(part) {
 			dot := strings.LastIndexByte(part, '.')
-			part, ending = part[:dot], part[dot:]
+			part, extension = part[:dot], part[dot:]
 		}
+
 		switch {
 		case hasAnySuffix(v[:i], `Users\`, `Users\\`): // even if it is a common word, such as max
 			dst = append(dst, r.replaceValue(User, part)...)
@@ -299,7 +323,8 @@ func (r *Redactor) appendPath(dst []byte, v string) []byte {
 			}
 			dst = append(dst, r.replaceValue(c, part)...)
 		}
-		dst = append(dst, ending...)
+
+		dst = append(dst, extension...)
 		if end < len(v) {
 			dst = append(dst, v[end])
 			end++
@@ -326,6 +351,7 @@ func (r *Redactor) appendGoValue(dst []byte, c Class, v string, depth int) []byt
 	if depth > maxDepth {
 		return append(dst, r.replaceValue(Name, v)...)
 	}
+
 	for i := 0; i < len(v); {
 		if strings.HasPrefix(v[i:], "map[") {
 			dst = append(dst, "map["...)
@@ -338,11 +364,13 @@ func (r *Redactor) appendGoValue(dst []byte, c Class, v string, depth int) []byt
 			i++
 			continue
 		}
+
 		key, from := goFieldAt(v, i)
 		if key != "" {
 			dst = append(dst, v[i:from]...)
 		}
 		to := goValueEnd(v, from, key != "")
+
 		if inner := v[from:to]; inner != "" && strings.IndexByte("{[&", inner[0]) >= 0 {
 			dst = r.appendGoValue(dst, c, inner, depth+1)
 		} else if key != "" {
@@ -368,6 +396,7 @@ func goFieldAt(v string, i int) (string, int) {
 	if name == "" || byteAt(v, end) != ':' {
 		return "", i
 	}
+
 	// These colons belong to a value: 19:32:09, tls:ctrl1, fd00::1.
 	if isDigit(name[0]) || isScheme(name) || strings.HasPrefix(v[end:], "::") {
 		return "", i
@@ -384,7 +413,8 @@ func goValueEnd(v string, i int, named bool) int {
 		case '{', '[', '(':
 			open++
 		case '}', ']', ')':
-			if open--; open < 0 {
+			open--
+			if open < 0 {
 				return j
 			}
 			if open == 0 && strings.IndexByte("{[&", v[i]) >= 0 {

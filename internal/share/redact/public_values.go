@@ -20,6 +20,7 @@ func isScalar(v string) bool {
 	if isGitCommit {
 		return true
 	}
+
 	i := 0
 	if len(v) < 7 && v[0] == ':' { // a port
 		i = 1
@@ -30,6 +31,7 @@ func isScalar(v string) bool {
 	if i == len(v) || i > 1 || !isDigit(v[i]) {
 		return false
 	}
+
 	// 2026-11-22T19:32:09.475Z, 2026-11-22 19:32:09 +0000 UTC m=+0.01
 	if len(v) > 18 && len(v) < 64 && v[i+4] == '-' && v[i+7] == '-' {
 		return strings.Trim(v, "0123456789-:.+TZUCmMSE= ") == ""
@@ -40,16 +42,16 @@ func isScalar(v string) bool {
 // isNumberTimeOrVersion reports whether v[i:], which starts with a digit, is a number with an optional unit, a
 // duration, a time of day or a version.
 func isNumberTimeOrVersion(v string, i int) bool {
-	run, letters, dots := 0, 0, 0
+	var digitRun, letters, dots int
 	for ; i < len(v); i++ {
 		switch c := v[i]; {
 		case isDigit(c):
-			run++
+			digitRun++
 			maxDigits := 12
 			if letters == 0 && dots == 0 {
 				maxDigits = 8 // a longer plain number may be a phone or account number
 			}
-			if run > maxDigits {
+			if digitRun > maxDigits {
 				return false
 			}
 			continue
@@ -65,7 +67,7 @@ func isNumberTimeOrVersion(v string, i int) bool {
 		default:
 			return false
 		}
-		run = 0
+		digitRun = 0
 	}
 	return dots < 3 && letters < 8
 }
@@ -96,36 +98,43 @@ func isLowerHexWithDigit(v string) bool {
 // isRandomMixedCase reports whether v switches often between lowercase, uppercase and digits, and has no long run of
 // letters that could be a word.
 func isRandomMixedCase(v string) bool {
-	last, changes, wordLen, longest, hasVowel := byte(charSeparator), 0, 0, 0, false
+	lastKind := byte(charSeparator)
+	var changes, wordLen, longestWord int
+	hasVowel := false
 	for i := 0; i < len(v); i++ {
 		flags := idCharKinds[v[i]]
 		if flags == charInvalid {
 			return false
 		}
+
 		kind := flags &^ vowelFlag
-		capitalized := last == charUpper && kind == charLower && wordLen == 1
-		if kind != last && !capitalized {
-			if kind != charSeparator && last != charSeparator {
+		capitalized := lastKind == charUpper && kind == charLower && wordLen == 1
+		if kind != lastKind && !capitalized {
+			if kind != charSeparator && lastKind != charSeparator {
 				changes++
 			}
-			wordLen, hasVowel = 0, false
+			wordLen = 0
+			hasVowel = false
 		}
-		last = kind
-		if last == charLower || last == charUpper {
+		lastKind = kind
+
+		if lastKind == charLower || lastKind == charUpper {
 			wordLen++
-			if hasVowel = hasVowel || flags&vowelFlag != 0; hasVowel {
-				longest = max(longest, wordLen)
+			hasVowel = hasVowel || flags&vowelFlag != 0
+			if hasVowel {
+				longestWord = max(longestWord, wordLen)
 			}
 		}
 	}
+
 	// The more random v looks otherwise, the longer the word that it may contain by chance.
 	switch {
 	case changes >= 8 && len(v) > 20:
-		return longest < 7
+		return longestWord < 7
 	case changes >= 3:
-		return longest < 5
+		return longestWord < 5
 	case changes == 2:
-		return longest < 3
+		return longestWord < 3
 	}
 	return false
 }
@@ -140,17 +149,17 @@ const (
 	vowelFlag = 8
 )
 
-var idCharKinds = func() (k [256]byte) {
+var idCharKinds = func() (kinds [256]byte) {
 	for chars, kind := range map[string]byte{
 		".-_": charSeparator, "0123456789": charDigit,
 		"bcdfghjklmnpqrstvwxz": charLower, "aeiouy": charLower | vowelFlag,
 		"BCDFGHJKLMNPQRSTVWXZ": charUpper, "AEIOUY": charUpper | vowelFlag,
 	} {
 		for _, c := range []byte(chars) {
-			k[c] = kind
+			kinds[c] = kind
 		}
 	}
-	return k
+	return kinds
 }()
 
 // hasHashLength reports whether v is as long as a SHA-1 or SHA-256 hash in hex.

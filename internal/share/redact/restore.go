@@ -19,39 +19,43 @@ type Restoration struct {
 // Restore replaces the aliases in text, in any letter case, with their values from a redaction map. Secrets keep their
 // aliases, because the text may be shown or forwarded.
 func Restore(text string, entries []Entry) Restoration {
-	known := &Redactor{classes: map[Class]bool{}}
+	aliasChecker := &Redactor{classes: map[Class]bool{}}
 	for _, c := range builtinClasses {
-		known.classes[c] = true
+		aliasChecker.classes[c] = true
 	}
 	byAlias := map[string]Entry{}
-	for _, e := range entries {
-		byAlias[e.Token] = e // a name follows the ID that shares its alias
-		known.classes[e.Class] = true
+	for _, entry := range entries {
+		byAlias[entry.Token] = entry // a name follows the ID that shares its alias
+		aliasChecker.classes[entry.Class] = true
 	}
-	var out Restoration
+
+	var result Restoration
 	seen := map[string]bool{}
 	sp := splicer{src: text}
 	for _, span := range aliasCandidatePattern.get().FindAllStringIndex(text, -1) {
 		from, to := span[0], span[1]
 		alias := strings.ToLower(text[from:to])
-		if !known.isAlias(alias) || strings.HasPrefix(alias, string(Secret)+"-") {
+		if !aliasChecker.isAlias(alias) || strings.HasPrefix(alias, string(Secret)+"-") {
 			continue
 		}
-		e, found := byAlias[alias]
+
+		entry, found := byAlias[alias]
 		if !seen[alias] && found {
-			out.Restored = append(out.Restored, e)
+			result.Restored = append(result.Restored, entry)
 		} else if !seen[alias] {
-			out.Unknown = append(out.Unknown, alias)
+			result.Unknown = append(result.Unknown, alias)
 		}
 		seen[alias] = true
+
 		if strings.HasSuffix(text[:from], "/") { // an absolute path became /path-1
-			e.Value = strings.TrimPrefix(e.Value, "/")
+			entry.Value = strings.TrimPrefix(entry.Value, "/")
 		}
 		if found {
-			sp.replace(from, to, e.Value)
+			sp.replace(from, to, entry.Value)
 		}
 	}
-	out.Text = sp.finish()
-	slices.Sort(out.Unknown)
-	return out
+
+	result.Text = sp.finish()
+	slices.Sort(result.Unknown)
+	return result
 }

@@ -21,6 +21,7 @@ func (r *Redactor) redactSecretCommands(s string) string {
 		if i < maxKeywords && candidates&(1<<i) == 0 {
 			continue
 		}
+
 		c := &r.secretCommands[i]
 		sp := splicer{src: s}
 		for at := 0; ; {
@@ -38,34 +39,40 @@ func (r *Redactor) redactSecretCommands(s string) string {
 // maxCommandWords limits how many words after a command's name count as its flags and arguments.
 const maxCommandWords = 32
 
-// redactArguments replaces the secrets among the words that follow offset at, the end of c's name. It returns the
-// offset at which to look for the next command.
-func (r *Redactor) redactArguments(sp *splicer, c *SecretCommand, at int) int {
-	s, next := sp.src, at
-	arguments, flag := 0, "" // flag awaits its value
+// redactArguments replaces the secrets among the words that follow offset at, the end of the command's name. It
+// returns the offset at which to look for the next command.
+func (r *Redactor) redactArguments(sp *splicer, command *SecretCommand, at int) int {
+	s := sp.src
+	next := at
+	arguments := 0
+	flag := "" // the flag that awaits its value
 	for range maxCommandWords {
 		from, to, end := nextShellWord(s, at)
 		if end == at {
 			break
 		}
-		word, secret := s[from:to], false
+
+		word := s[from:to]
+		isSecret := false
 		switch {
 		case flag != "":
-			secret, flag = slices.Contains(c.Flags, flag), ""
+			isSecret = slices.Contains(command.Flags, flag)
+			flag = ""
 		case strings.HasPrefix(word, "-") && to == end: // not quoted
 			name, _, attached := strings.Cut(word, "=")
 			if attached {
 				from, to, end = shellWordAt(s, from+len(name)+1)
-				secret = slices.Contains(c.Flags, name)
-			} else if c.takesValue(name) {
+				isSecret = slices.Contains(command.Flags, name)
+			} else if command.takesValue(name) {
 				flag = name
 			}
 		default:
 			arguments++
 			// "zrok enable failed" is a sentence.
-			secret = arguments == c.Argument && (arguments > 1 || !r.isProse(strings.TrimSuffix(word, ":")))
+			isSecret = arguments == command.Argument && (arguments > 1 || !r.isProse(strings.TrimSuffix(word, ":")))
 		}
-		if secret && !isBlankSecret(s[from:to]) {
+
+		if isSecret && !isBlankSecret(s[from:to]) {
 			sp.replace(from, to, r.replaceValue(Secret, s[from:to]))
 			next = end
 		}
@@ -88,7 +95,8 @@ func nextShellWord(s string, at int) (from, to, end int) {
 	if start == at || start == len(s) || strings.IndexByte("|;&", s[start]) >= 0 {
 		return at, at, at
 	}
-	if from, to, end = shellWordAt(s, start); end == start {
+	from, to, end = shellWordAt(s, start)
+	if end == start {
 		return at, at, at
 	}
 	return from, to, end

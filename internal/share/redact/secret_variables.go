@@ -15,6 +15,7 @@ func endsInSecretName(line string) bool {
 	for start > 0 && isHostByte(line[start-1]) {
 		start--
 	}
+
 	before, variable := line[:start], line[start:] // - name: ZITI_PWD
 	if !strings.HasSuffix(strings.TrimRight(before, " \"':"), "name") {
 		return false

@@ -126,12 +126,14 @@ func (r *Redactor) redactSecrets(s string) string {
 	if candidates == 0 {
 		return s
 	}
+
 	low := strings.ToLower(s)
 	for i := 0; i < len(secretPatterns) && candidates>>i != 0; i++ {
 		p := &secretPatterns[i]
 		if candidates&(1<<i) == 0 || !strings.Contains(low, p.keyword) {
 			continue
 		}
+
 		out := r.replaceMatches(s, p.re, func(v string) string {
 			if r.isAlias(v) || isBlankSecret(v) || !r.meetsCondition(p.condition, v) {
 				return v
@@ -142,7 +144,8 @@ func (r *Redactor) redactSecrets(s string) string {
 			return r.replaceValue(Secret, v)
 		})
 		if out != s {
-			s, low = out, strings.ToLower(out)
+			s = out
+			low = strings.ToLower(out)
 			candidates = r.keywordCandidates(secretKeywords(), s)
 		}
 	}
@@ -185,7 +188,8 @@ func (r *Redactor) redactOneTimeCodes(s string) string {
 func mayHaveCodeKey(s string) bool {
 	for {
 		var found bool
-		if _, s, found = strings.Cut(s, "ode"); !found || s == "" {
+		_, s, found = strings.Cut(s, "ode")
+		if !found || s == "" {
 			return false
 		}
 		if s[0] == '"' || s[0] == '\\' {
@@ -217,21 +221,22 @@ func hasDigitAndNonNumeric(v string) bool {
 
 // looksRandom reports whether v resembles a random token: it has several digits, or a mix of upper and lower case.
 func looksRandom(v string) bool {
-	digit, upper, low := 0, 0, 0
+	var digits, upper, lower int
 	for i := 0; i < len(v); i++ {
 		switch c := v[i]; {
 		case isDigit(c):
-			digit++
+			digits++
 		case c >= 'A' && c <= 'Z' && i > 0:
 			upper++
 		case c >= 'a' && c <= 'z':
-			low++
+			lower++
 		}
 	}
-	if strings.Contains(v, "://") || strings.Contains(v, "/") && digit == 0 {
+
+	if strings.Contains(v, "://") || strings.Contains(v, "/") && digits == 0 {
 		return false
 	}
-	return digit > 1 || upper > 2 && low > 2
+	return digits > 1 || upper > 2 && lower > 2
 }
 
 // pemBlockPattern matches a complete PEM or SSH2 key block. Its newlines may be escaped or encoded.
@@ -242,13 +247,20 @@ var pemBlockPattern = newLazyRegexp(
 var unterminatedPEMPattern = newLazyRegexp(
 	`(?s)(?:-----BEGIN [A-Z0-9 ]+-----|---- BEGIN SSH2 [A-Z0-9 ]+----)((?:\\.|[^"\\])*)`)
 
-const pemBegin, pemEnd, ssh2Begin, ssh2End = "-----BEGIN ", "-----END ", "---- BEGIN SSH2 ", "---- END SSH2 "
+// The markers of PEM and SSH2 key blocks.
+const (
+	pemBegin  = "-----BEGIN "
+	pemEnd    = "-----END "
+	ssh2Begin = "---- BEGIN SSH2 "
+	ssh2End   = "---- END SSH2 "
+)
 
 // redactPEM replaces the PEM blocks in s, whatever their type, including one that is not terminated.
 func (r *Redactor) redactPEM(s string) string {
 	if !strings.Contains(s, "BEGIN ") {
 		return s
 	}
+
 	s = pemBlockPattern.get().ReplaceAllStringFunc(s, func(v string) string {
 		r.countReplacement(Secret)
 		return r.aliases.aliasFor(Secret, normalizePEM(v))
@@ -307,6 +319,7 @@ func isPEMBodyLine(s string) bool {
 			return true
 		}
 	}
+
 	fields := strings.Fields(t)
 	last := strings.Trim(fields[len(fields)-1], `"'},`)
 	if base64PrefixPattern.get().FindString(last) != last {

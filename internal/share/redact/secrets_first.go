@@ -5,10 +5,14 @@ package redact
 // URL paths.
 func (r *Redactor) redactSecretsOnly(s string) string {
 	mode := r.mode
-	r.mode, r.secretsPass = Secrets, true
+	r.mode = Secrets
+	r.secretsPass = true
 	r.textCache, r.secretsCache = r.secretsCache, r.textCache // cached results depend on the level
+
 	s = r.redactUntilStable(s, 0)
+
 	r.textCache, r.secretsCache = r.secretsCache, r.textCache
-	r.mode, r.secretsPass = mode, false
+	r.mode = mode
+	r.secretsPass = false
 	return s
 }

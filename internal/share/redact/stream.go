@@ -25,8 +25,8 @@ type Stream struct {
 	learnedCounts   map[Class]int            // values found while learning
 }
 
-// RewoundStream returns the named stream, positioned at its first line. Pass all lines to Learn, then call Source again
-// and pass them to Copy.
+// RewoundStream returns the named stream, positioned at its first line. Pass all lines to Learn, then call
+// RewoundStream again and pass them to QueueRedacted.
 func (r *Redactor) RewoundStream(name string) *Stream {
 	for _, s := range r.sources {
 		if s.Name == name || s.previousName == name {
@@ -34,6 +34,7 @@ func (r *Redactor) RewoundStream(name string) *Stream {
 			return s
 		}
 	}
+
 	s := &Stream{
 		Name:          name,
 		r:             r,
@@ -49,12 +50,19 @@ func (r *Redactor) RewoundStream(name string) *Stream {
 // rewind resets the stream for another pass over its lines.
 func (s *Stream) rewind() {
 	s.r.Flush()
-	for to, p := range s.partials {
-		s.unterminated[to] = p.firstLine
+	for stream, record := range s.partials {
+		s.unterminated[stream] = record.firstLine
 	}
 	clear(s.partials)
-	s.lineNumber, s.inPEM, s.inPEMHeader, s.headlessPEM, s.pendingKey = 0, false, false, false, ""
-	s.afterSecretName, s.wrap, s.command = false, wrapState{}, ""
+
+	s.lineNumber = 0
+	s.inPEM = false
+	s.inPEMHeader = false
+	s.headlessPEM = false
+	s.pendingKey = ""
+	s.afterSecretName = false
+	s.wrap = wrapState{}
+	s.command = ""
 }
 
 // Learn records the private values in a line, so that they are also replaced where they appear without context. Learn
@@ -65,7 +73,8 @@ func (s *Stream) Learn(line []byte) {
 	}
 	if !s.r.learning {
 		s.r.Flush()
-		s.r.learning, s.r.aliases.learning = true, true
+		s.r.learning = true
+		s.r.aliases.learning = true
 		s.r.clearCaches()
 	}
 	s.enqueue(line, batchLine{}, nil)
@@ -90,7 +99,7 @@ func (s *Stream) RedactLine(line []byte) string {
 	return string(out)
 }
 
-// QueueVerbatim is like Copy but does not redact text.
+// QueueVerbatim is like QueueRedacted but does not redact text.
 func (s *Stream) QueueVerbatim(text []byte, newline bool, emit func([]byte)) {
 	s.enqueue(text, batchLine{verbatim: true, newline: newline}, emit)
 }
@@ -106,9 +115,12 @@ var colorCodePattern = newLazyRegexp(`(?:\x1b|\\+u001[bB])\[[0-9;]*[mK]`)
 func (s *Stream) advance(line string, t *batchLine) string {
 	if line == "" && !s.inPEM { // excerpts have millions of them
 		s.lineNumber++
-		s.afterSecretName, s.pendingKey, t.verbatim = false, "", true
+		s.afterSecretName = false
+		s.pendingKey = ""
+		t.verbatim = true
 		return ""
 	}
+
 	if strings.Contains(line, "\x1b[") || strings.Contains(line, `\u001`) {
 		line = colorCodePattern.get().ReplaceAllString(line, "")
 	}
@@ -117,25 +129,36 @@ func (s *Stream) advance(line string, t *batchLine) string {
 		t.verbatim = true
 		return text
 	}
-	t.pendingKey, t.afterSecretName, t.command = s.pendingKey, s.afterSecretName, s.continueCommand(text)
+
+	t.pendingKey = s.pendingKey
+	t.afterSecretName = s.afterSecretName
+	t.command = s.continueCommand(text)
 	s.afterSecretName = endsInSecretName(text)
 	s.pendingKey = s.r.trailingSensitiveKey(text)
+
 	if s.inPEM || looksLikePEMBody(text) {
 		rest, end := cutPEMEnd(text)
 		s.headlessPEM = s.headlessPEM || !s.inPEM
 		if !end && s.continuesPEM(text) {
-			s.inPEM, s.inPEMHeader = true, strings.HasSuffix(text, `\`)
-			t.inPEM, s.wrap.inSecret = true, true
+			s.inPEM = true
+			s.inPEMHeader = strings.HasSuffix(text, `\`)
+			t.inPEM = true
+			s.wrap.inSecret = true
 			if s.headlessPEM { // it may be a piece of a wrapped token, which a report quotes within its record
 				t.wrapped = &wrappedSecret{head: strings.Clone(text[strings.LastIndexByte(text, ' ')+1:])}
 			}
 			return ""
 		}
-		if s.headlessPEM, s.inPEMHeader = false, false; end {
-			text, t.inPEM = rest, true
+		s.headlessPEM = false
+		s.inPEMHeader = false
+		if end {
+			text = rest
+			t.inPEM = true
 		}
 	}
-	s.inPEM, t.wrapped = opensPEMBlock(text), s.findWrappedSecret(text)
+
+	s.inPEM = opensPEMBlock(text)
+	t.wrapped = s.findWrappedSecret(text)
 	return text
 }
 
@@ -175,6 +198,7 @@ func looksLikePEMBody(line string) bool {
 	if last := line[len(line)-1]; !isWordByte(last) && strings.IndexByte("=+/ ", last) < 0 {
 		return false // most lines end in a brace
 	}
+
 	start := strings.LastIndexByte(line, ' ') + 1
 	prefix, word := line[:start], line[start:]
 	if len(word) < minWidth || len(word) > maxWidth {
@@ -207,39 +231,43 @@ const maxJoinedBytes = 1 << 20
 //	2026-11-22T19:32:09.475123457Z stdout F GciOiJS…"}
 func (s *Stream) joinFragments(line string) (string, bool) {
 	s.lineNumber++
-	c := parseFragment(line)
-	if c.stream == "" {
+	piece := parseFragment(line)
+	if piece.stream == "" {
 		return line, true
 	}
-	p, inProgress := s.partials[c.stream]
+
+	record, inProgress := s.partials[piece.stream]
 	switch {
-	case !c.partial && !inProgress: // the line was not split
+	case !piece.partial && !inProgress: // the line was not split
 		return line, true
-	case c.partial && s.hasIncompleteRecord(c.stream, s.lineNumber): // its last fragment never comes
+	case piece.partial && s.hasIncompleteRecord(piece.stream, s.lineNumber): // its last fragment never comes
 		return line, true
 	case !inProgress:
-		p.firstLine = s.lineNumber
+		record.firstLine = s.lineNumber
 	}
-	if p.omitted > 0 || len(p.text)+len(c.text) > maxJoinedBytes {
-		p.text, p.omitted = "", p.omitted+len(p.text)+len(c.text)
+
+	if record.omitted > 0 || len(record.text)+len(piece.text) > maxJoinedBytes {
+		record.omitted += len(record.text) + len(piece.text)
+		record.text = ""
 	} else {
-		p.text = strings.Clone(p.text + c.text) // concatenation does not copy if p.text is empty
+		record.text = strings.Clone(record.text + piece.text) // concatenation does not copy if record.text is empty
 	}
-	if c.partial {
-		s.partials[strings.Clone(c.stream)] = p
-		return c.head + c.tail, c.tail != ""
+
+	if piece.partial {
+		s.partials[strings.Clone(piece.stream)] = record
+		return piece.head + piece.tail, piece.tail != ""
 	}
-	delete(s.partials, c.stream)
-	if p.omitted > 0 {
-		return c.head + LongLineNotice(p.omitted) + c.minimalTail, c.hasFields
+	delete(s.partials, piece.stream)
+	if record.omitted > 0 {
+		return piece.head + LongLineNotice(record.omitted) + piece.minimalTail, piece.hasFields
 	}
-	return c.head + p.text + c.tail, true
+	return piece.head + record.text + piece.tail, true
 }
 
-// hasIncompleteRecord reports whether the fragment on line number of the output stream named to belongs to a record
-// whose last fragment was missing in the previous pass over the log.
-func (s *Stream) hasIncompleteRecord(to string, number int) bool {
-	return s.unterminated[to] > 0 && number >= s.unterminated[to]
+// hasIncompleteRecord reports whether the fragment on the given line of an output stream belongs to a record whose last
+// fragment was missing in the previous pass over the log.
+func (s *Stream) hasIncompleteRecord(stream string, lineNumber int) bool {
+	return s.unterminated[stream] > 0 && lineNumber >= s.unterminated[stream]
 }
 
 // fragment is a line in a container runtime's log format, split into its envelope and its text.
@@ -275,6 +303,7 @@ func parseCRIFragment(line string) fragment {
 	if len(line) < headEnd {
 		return fragment{}
 	}
+
 	stream, tag, _ := strings.Cut(line[timeEnd+1:headEnd], " ")
 	if stream != "stdout" && stream != "stderr" {
 		return fragment{}
@@ -298,17 +327,18 @@ func parseDockerFragment(line string) fragment {
 	if end < 0 {
 		return fragment{}
 	}
+
 	text, tail := line[len(dockerPrefix):end-1], line[end-1:]
-	to := "docker"
+	stream := "docker"
 	if strings.Contains(tail, `"stream":"stderr"`) {
-		to = "docker, stderr"
+		stream = "docker, stderr"
 	}
 	return fragment{
 		head:        dockerPrefix,
 		text:        text,
 		tail:        tail,
 		minimalTail: `\n"}`,
-		stream:      to,
+		stream:      stream,
 		partial:     len(text) >= dockerFragmentBytes && !strings.HasSuffix(text, `\n`),
 	}
 }
@@ -325,19 +355,26 @@ func parseJournaldFragment(line string) fragment {
 	if end < 0 {
 		return fragment{}
 	}
+
 	_, container, _ := strings.Cut(line, `"CONTAINER_NAME":"`)
 	container, _, _ = strings.Cut(container, `"`)
 	return fragment{
-		head: line[:from], text: line[from : end-1], tail: line[end-1:], minimalTail: line[end-1:], hasFields: true,
-		stream: "journald " + container, partial: strings.Contains(line, `"CONTAINER_PARTIAL_MESSAGE":"true"`),
+		head:        line[:from],
+		text:        line[from : end-1],
+		tail:        line[end-1:],
+		minimalTail: line[end-1:],
+		stream:      "journald " + container,
+		partial:     strings.Contains(line, `"CONTAINER_PARTIAL_MESSAGE":"true"`),
+		hasFields:   true,
 	}
 }
 
-// RenameSource renames a stream. Source still finds it under its previous name.
+// RenameSource renames a stream. RewoundStream still finds it under its previous name.
 func (r *Redactor) RenameSource(from, to string) {
 	for _, s := range r.sources {
 		if s.Name == from {
-			s.previousName, s.Name = from, to
+			s.previousName = from
+			s.Name = to
 		}
 	}
 }

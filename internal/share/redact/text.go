@@ -14,6 +14,7 @@ func (r *Redactor) redactOnce(s string, depth int) string {
 	if r.current == nil || depth > maxCachedDepth {
 		return r.redactUncached(s, depth)
 	}
+
 	if out, ok := r.lookupCache(r.textCache, s); ok {
 		return out
 	}
@@ -32,6 +33,7 @@ func (r *Redactor) redactUncached(s string, depth int) string {
 			return out
 		}
 	}
+
 	s = r.redactHexEscaped(r.redactSecretCommands(r.redactPEM(s)), depth)
 	s, done := r.redactHTMLQuoted(s, depth)
 	if done {
@@ -71,6 +73,7 @@ func (r *Redactor) redactEmbeddedJSON(s string, depth int) (string, bool) {
 	out := r.jsonBuf[:0]
 	r.jsonBuf = nil // nested calls must not share the buffer
 	defer func() { r.jsonBuf = out }()
+
 	last := 0
 	for i := 0; i < len(s); i++ {
 		if s[i] != '{' && s[i] != '[' {
@@ -81,6 +84,7 @@ func (r *Redactor) redactEmbeddedJSON(s string, depth int) (string, bool) {
 		if first != '"' && !isListOfObjects {
 			continue // brackets in a message, as in ch{ctrl} or service[wiki]
 		}
+
 		end := jsonEnd(s, i, 0)
 		if end < 0 {
 			if s[i] == '{' && len(s)-i > 4096 {
@@ -94,12 +98,16 @@ func (r *Redactor) redactEmbeddedJSON(s string, depth int) (string, bool) {
 		if i > last {
 			out = append(out, r.redactOnce(s[last:i], depth+1)...)
 		}
-		key, class := "", Class("")
+
+		key := ""
+		class := Class("")
 		if previous := byteAt(s, i-1); previous == ':' || previous == '=' || previous == ' ' {
-			if key = keyForValueAt(s, i); key != "" { // a key in truncated JSON or in free text
+			key = keyForValueAt(s, i)
+			if key != "" { // a key in truncated JSON or in free text
 				class = r.classOf(key)
 			}
 		}
+
 		if class != "" {
 			out = append(out, r.redactJSONValue(s[i:end], key, class, depth+1)...)
 		} else if s[i] == '{' {
@@ -107,8 +115,10 @@ func (r *Redactor) redactEmbeddedJSON(s string, depth int) (string, bool) {
 		} else {
 			out = append(out, r.redactArray(s[i:end], "", "", depth+1)...)
 		}
-		last, i = end, end-1
+		last = end
+		i = end - 1
 	}
+
 	if last == 0 {
 		return "", false
 	}
@@ -144,12 +154,12 @@ func (r *Redactor) redactConfigPatterns(s string) string {
 			if r.isAlias(v) || r.allowedValues[strings.ToLower(v)] {
 				return v
 			}
-			if t := r.replaceValue(p.Class, v); t != v {
-				return t
+			if alias := r.replaceValue(p.Class, v); alias != v {
+				return alias
 			}
-			t := r.aliases.aliasFor(p.Class, v) // the pattern's mode is lower than that of its class
+			alias := r.aliases.aliasFor(p.Class, v) // the pattern's mode is lower than that of its class
 			r.countReplacement(p.Class)
-			return t
+			return alias
 		})
 	}
 	return s
@@ -167,6 +177,7 @@ func (r *Redactor) replaceMatches(s string, re *lazyRegexp, f func(string) strin
 				break
 			}
 		}
+
 		if from >= sp.last && from < to {
 			sp.replace(from, to, f(s[from:to]))
 		}

@@ -20,6 +20,7 @@ func findRecord(s string) (int, format.Header) {
 	if object >= 0 {
 		near = near[:object]
 	}
+
 	if at, h := format.FindRecord(near); at >= 0 { // a later object is part of the message: cmd <{"Command":…
 		return at, h
 	}
@@ -49,21 +50,28 @@ func (r *Redactor) appendRecord(dst []byte, s string, at int) ([]byte, bool) {
 	if strings.HasPrefix(s, "time=") || strings.HasPrefix(s, "level=") {
 		return r.appendLogfmt(dst, s)
 	}
+
 	at += len(s[at:]) - len(strings.TrimLeft(s[at:], " "))
 	dst = append(dst, s[:at]...)
-	place := cmp.Or(format.AndroidPlaceEnd(s[:at], s[at:]), sourceLocationEnd(s[at:]))
+	locationEnd := cmp.Or(format.AndroidPlaceEnd(s[:at], s[at:]), sourceLocationEnd(s[at:]))
 	s = s[at:]
-	dst = append(dst, s[:place]...)
-	s = s[place:]
+	dst = append(dst, s[:locationEnd]...)
+	s = s[locationEnd:]
+
 	if strings.HasPrefix(s, "[") { // the name of a channel or listener
 		if end := strings.Index(s, "]: "); end > 0 {
-			dst = append(r.appendFreeText(append(dst, '['), s[1:end], 1), "]: "...)
+			dst = append(dst, '[')
+			dst = r.appendFreeText(dst, s[1:end], 1)
+			dst = append(dst, "]: "...)
 			s = s[end+3:]
 		}
 	}
+
 	dst, s = r.appendPfxlogFields(dst, s)
-	blank := len(s) - len(strings.TrimLeft(s, " "))
-	dst, s = append(dst, s[:blank]...), s[blank:]
+	numBlanks := len(s) - len(strings.TrimLeft(s, " "))
+	dst = append(dst, s[:numBlanks]...)
+	s = s[numBlanks:]
+
 	if out, ok := r.appendMessage(dst, s, 0); ok {
 		return out, true
 	}
@@ -109,23 +117,28 @@ func (r *Redactor) appendPfxlogFields(dst []byte, s string) ([]byte, string) {
 	if !strings.HasPrefix(s, "{") {
 		return dst, s
 	}
-	from, at := len(dst), 1
+
+	from := len(dst)
+	at := 1
 	dst = append(dst, '{')
 	for {
 		eq := strings.Index(s[at:], "=[")
 		if eq < 1 {
 			return dst[:from], s
 		}
-		value := at + eq + 2
-		end := value
+
+		valueStart := at + eq + 2
+		end := valueStart
 		for end < len(s) && !endsPfxlogValue(s, end) {
 			end++
 		}
 		if end == len(s) {
 			return dst[:from], s
 		}
-		dst = append(dst, s[at:value]...)
-		dst = append(r.appendField(dst, r.lookupField(s[at:at+eq]), s[value:end], 1), ']')
+
+		dst = append(dst, s[at:valueStart]...)
+		dst = r.appendField(dst, r.lookupField(s[at:at+eq]), s[valueStart:end], 1)
+		dst = append(dst, ']')
 		if s[end+1] == '}' {
 			return append(dst, '}'), s[end+2:]
 		}
@@ -179,34 +192,38 @@ func (r *Redactor) appendLogfmt(dst []byte, s string) ([]byte, bool) {
 			i++
 			continue
 		}
+
 		if !hasKeyAt(s, i, "=") {
 			return dst[:from], false
 		}
-		value := i + strings.IndexByte(s[i:], '=') + 1
-		k := r.lookupField(s[i : value-1])
-		dst = append(dst, s[i:value]...)
-		if value < len(s) && s[value] == '"' {
-			end := stringEnd(s, value)
-			text, err := "", error(nil)
+		valueStart := i + strings.IndexByte(s[i:], '=') + 1
+		field := r.lookupField(s[i : valueStart-1])
+		dst = append(dst, s[i:valueStart]...)
+
+		if valueStart < len(s) && s[valueStart] == '"' {
+			end := stringEnd(s, valueStart)
+			var text string
+			var err error
 			if end > 0 {
-				text, err = strconv.Unquote(s[value:end])
+				text, err = strconv.Unquote(s[valueStart:end])
 			}
 			if end < 0 || err != nil {
 				return dst[:from], false
 			}
-			if out := string(r.appendField(nil, k, text, 1)); out != text {
+			if out := string(r.appendField(nil, field, text, 1)); out != text {
 				dst = strconv.AppendQuote(dst, out)
 			} else {
-				dst = append(dst, s[value:end]...)
+				dst = append(dst, s[valueStart:end]...)
 			}
 			i = end
 			continue
 		}
-		end := value
+
+		end := valueStart
 		for end < len(s) && s[end] != ' ' {
 			end++
 		}
-		dst = r.appendField(dst, k, s[value:end], 1)
+		dst = r.appendField(dst, field, s[valueStart:end], 1)
 		i = end
 	}
 	return dst, true
@@ -229,6 +246,7 @@ func (r *Redactor) appendCollectorPrefix(dst []byte, s string) []byte {
 	for to < len(s) && isHostByte(s[to-1]) && isHostByte(s[to]) { // the number in ctrl-2 is not a time
 		to++
 	}
+
 	between := s[from:to]
 	known, ok := r.prefixCache[between]
 	if !ok {
@@ -242,5 +260,8 @@ func (r *Redactor) appendCollectorPrefix(dst []byte, s string) []byte {
 		}
 		r.prefixCache[strings.Clone(between)] = known
 	}
-	return append(append(append(dst, s[:from]...), known...), s[to:]...)
+
+	dst = append(dst, s[:from]...)
+	dst = append(dst, known...)
+	return append(dst, s[to:]...)
 }

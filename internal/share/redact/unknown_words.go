@@ -65,6 +65,7 @@ func (r *Redactor) looksLikeName(word string) bool {
 	if isGeneratedID(word) || flagPattern.get().MatchString(word) {
 		return false
 	}
+
 	isName := isUpper(word[0])
 	for i := range len(word) {
 		c := word[i]
@@ -92,11 +93,13 @@ func (r *Redactor) unknownWords(s string) iter.Seq2[int, int] {
 					end++
 				}
 				if isSourceLocation(s[i:end]) || strings.HasSuffix(s[:i], "created by ") {
-					i, checked = end, end
+					i = end
+					checked = end
 					continue
 				}
 				checked = end
 			}
+
 			from := i
 			for i < len(s) && !isWordSeparator(s[i]) {
 				i++
@@ -107,6 +110,7 @@ func (r *Redactor) unknownWords(s string) iter.Seq2[int, int] {
 			if hasFileExtension(word) && !programExtensions[word[strings.LastIndexByte(word, '.')+1:]] { // petra.yml
 				word = word[:strings.LastIndexByte(word, '.')]
 			}
+
 			if r.isHarmlessWord(word) {
 				continue
 			}
@@ -145,6 +149,7 @@ func isSourceLocation(s string) bool {
 	if strings.HasPrefix(s, "*") && strings.Contains(s, ".") { // a type, such as *net.OpError
 		return true
 	}
+
 	call := strings.IndexByte(s, '(')
 	if call < 0 {
 		call = len(s)
@@ -161,6 +166,7 @@ func (r *Redactor) redactQuotedNames(s string, depth int) string {
 		if s[i] != '[' && s[i] != '\'' && s[i] != '"' {
 			continue
 		}
+
 		closing := s[i]
 		if closing == '[' {
 			closing = ']'
@@ -169,12 +175,14 @@ func (r *Redactor) redactQuotedNames(s string, depth int) string {
 		if end < 0 {
 			break
 		}
+
 		if c := classFromPrecedingWords(s[:i], holdsPrivate); c != Name && c != ID && endsInClassKeyword(s[:i]) {
 			out = r.appendPrivate(append(out, s[last:i+1]...), c, s[i+1:i+1+end], depth+1)
 			last = i + 1 + end
 		}
 		i += end + 1
 	}
+
 	if out == nil {
 		return s
 	}
@@ -202,7 +210,7 @@ func (r *Redactor) noteUnknownWord(word string) {
 }
 
 func (r *Redactor) countKeptWord(word string, times int) {
-	if _, there := r.keptWords[word]; there || len(r.keptWords) < maxKeptWords {
+	if _, known := r.keptWords[word]; known || len(r.keptWords) < maxKeptWords {
 		r.keptWords[strings.Clone(word)] += times
 	}
 }

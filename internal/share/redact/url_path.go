@@ -14,7 +14,9 @@ func (r *Redactor) appendURLPath(dst []byte, s string) []byte {
 		if end < 0 {
 			return r.appendURLPart(dst, s)
 		}
-		dst, s = append(r.appendURLPart(dst, s[:end]), s[end]), s[end+1:]
+		dst = r.appendURLPart(dst, s[:end])
+		dst = append(dst, s[end])
+		s = s[end+1:]
 	}
 	return dst
 }
@@ -27,6 +29,7 @@ func (r *Redactor) appendURLPart(dst []byte, part string) []byte {
 			plain = decoded
 		}
 	}
+
 	out := ""
 	switch {
 	case isScalar(plain) || r.isAlias(plain):
@@ -38,6 +41,7 @@ func (r *Redactor) appendURLPart(dst []byte, part string) []byte {
 	default:
 		out = r.redactUnknownWords(r.redactUntilStable(plain, 1), true)
 	}
+
 	if out == plain {
 		return append(dst, part...)
 	}

@@ -18,20 +18,24 @@ func (r *Redactor) redactWindowsAccounts(s string) string {
 	if strings.IndexByte(s, '\\') < 0 {
 		return s
 	}
+
 	sp := splicer{src: s}
 	for at := 0; at < len(s); {
 		m := windowsAccountPattern.get().FindStringSubmatchIndex(s[at:])
 		if m == nil {
 			break
 		}
-		from, slash, name, to := at+m[2], at+m[3], at+m[4], at+m[5]
+
+		from, slash := at+m[2], at+m[3]   // the domain
+		userStart, to := at+m[4], at+m[5] // the user
 		at = to
-		domainName, user := s[from:slash], strings.TrimRight(s[name:to], ".-$")
+		domainName := s[from:slash]
+		user := strings.TrimRight(s[userStart:to], ".-$")
 		if user == "" || !r.isWindowsAccount(s[:from], domainName, user) {
 			continue
 		}
 		sp.replace(from, slash, r.replaceValue(Host, domainName))
-		sp.replace(name, name+len(user), r.replaceValue(User, user))
+		sp.replace(userStart, userStart+len(user), r.replaceValue(User, user))
 	}
 	return sp.finish()
 }
@@ -39,15 +43,17 @@ func (r *Redactor) redactWindowsAccounts(s string) string {
 // isWindowsAccount reports whether domain\user is an account, judging by both words and the preceding text. It rejects
 // escapes such as EOF\terror and prose such as READ\WRITE.
 func (r *Redactor) isWindowsAccount(before, domainName, user string) bool {
-	lowArea, low := strings.ToLower(domainName), strings.ToLower(user)
-	if r.isAlias(user) || wellKnownDomains[lowArea] || hasFileExtension(user) {
+	lowerDomain := strings.ToLower(domainName)
+	lowerUser := strings.ToLower(user)
+	if r.isAlias(user) || wellKnownDomains[lowerDomain] || hasFileExtension(user) {
 		return false
 	}
-	commonDomain := r.isProseWord(lowArea)
+
+	commonDomain := r.isProseWord(lowerDomain)
 	words := strings.Fields(strings.ToLower(before[max(0, len(before)-64):])) // only the last word matters
 	hasKeyword := len(words) > 0 && accountKeywords[strings.Trim(words[len(words)-1], `"'=([,:;{`)]
 	if strings.IndexByte("abfnrtuvx", user[0]) >= 0 { // \n, \t, \u003e, \x16
-		rest := low[1:]
+		rest := lowerUser[1:]
 		if rest == "" || r.isProseWord(rest) || isDigit(rest[0]) {
 			return false // the text after the escape makes sense alone
 		}
@@ -55,10 +61,11 @@ func (r *Redactor) isWindowsAccount(before, domainName, user string) bool {
 			return false
 		}
 	}
+
 	if hasKeyword {
 		return true
 	}
-	if commonDomain && r.isProseWord(low) {
+	if commonDomain && r.isProseWord(lowerUser) {
 		return false
 	}
 	return r.isAlias(domainName) || isDomain(domainName) || isNetBIOSName(domainName)

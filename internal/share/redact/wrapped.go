@@ -21,8 +21,8 @@ const (
 
 // wrapState is what a Stream remembers of its last line that was not blank.
 type wrapState struct {
-	previous []byte // its end, without margins; empty if it cannot have been wrapped
-	inSecret bool   // it ended in a piece of a secret
+	previous []byte // the end of the line, without margins; empty if the line cannot have been wrapped
+	inSecret bool   // the line ended in a piece of a secret
 }
 
 // wrappedSecret is the part of a secret that follows a line break.
@@ -37,14 +37,18 @@ func (s *Stream) findWrappedSecret(line string) *wrappedSecret {
 	if text == "" {
 		return nil
 	}
+
 	w := &s.wrap
 	found := s.r.findContinuation(w, text)
-	w.previous, w.inSecret = w.previous[:0], found != nil && found.to == len(text)
+	w.previous = w.previous[:0]
+	w.inSecret = found != nil && found.to == len(text)
 	if text[len(text)-1] != '}' { // the end of a JSON record
 		w.previous = append(w.previous, text[max(0, len(text)-maxWrapWidth):]...)
 	}
+
 	if found != nil {
-		found.from, found.to = from+found.from, from+found.to
+		found.from += from
+		found.to += from
 	}
 	return found
 }
@@ -56,7 +60,8 @@ func trimMargins(line string) (from int, text string) {
 		return 0, line
 	}
 	text = strings.TrimLeft(line, " \t>│")
-	from, text = len(line)-len(text), strings.TrimRight(text, " \t\r\\│")
+	from = len(line) - len(text)
+	text = strings.TrimRight(text, " \t\r\\│")
 	if at := strings.LastIndexByte(text, ' ') + 1; at > 0 && isEncodedPiece(text[at:]) &&
 		hasAnySuffix(strings.TrimRight(text[:at], " "), "]:", "|", "stdout F", "stderr F") {
 		return from + at, text[at:]
@@ -98,12 +103,14 @@ func (r *Redactor) findSecretAcross(first, second string) *wrappedSecret {
 	if r.isAlias(first[tokenStart(first):]) { // already redacted
 		return nil
 	}
+
 	joined := first[max(0, lastField-maxKeyBytes):]
 	if word := strings.TrimSuffix(first[lastField:], ":"); !inKey && len(word) > 2 && r.isCommonWord(word) {
 		joined += " " // the break took the place of a space
 	}
 	seam := len(joined)
 	joined += second
+
 	var found *wrappedSecret
 	for _, secret := range r.listSecrets(joined) {
 		start := max(0, seam-len(secret)+1)
@@ -112,8 +119,10 @@ func (r *Redactor) findSecretAcross(first, second string) *wrappedSecret {
 		if at < 0 || found != nil && found.from <= from {
 			continue
 		}
-		if found = (&wrappedSecret{from: from, to: to}); from < 0 {
-			// An HTTP header extends to the end of its line, and so would take all of the second.
+
+		found = &wrappedSecret{from: from, to: to}
+		if from < 0 {
+			// An HTTP header extends to the end of its line, and so would take all of the second line.
 			word, _, _ := strings.Cut(second[:to], " ")
 			found = &wrappedSecret{to: len(word), head: strings.Clone(secret[:-from])}
 		}
@@ -218,12 +227,15 @@ func isEncodedPiece(s string) bool {
 	if len(s) < minEncodedBytes || tokenEnd(s) < len(s) {
 		return false
 	}
+
 	var seen [charDigit + 1]bool
-	changes, last := 0, byte(charInvalid)
+	changes := 0
+	last := byte(charInvalid)
 	for i := range len(s) {
 		if kind := idCharKinds[s[i]] &^ vowelFlag; kind >= charLower && kind != last {
 			changes++
-			last, seen[kind] = kind, true
+			last = kind
+			seen[kind] = true
 		}
 	}
 	return seen[charLower] && seen[charUpper] && changes*5 >= len(s)*2
