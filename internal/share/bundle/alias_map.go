@@ -30,10 +30,12 @@ func LockMap(ctx context.Context, name string, onWait func()) (*MapLock, error) 
 	if name == "" {
 		return nil, nil
 	}
+
 	m := &MapLock{name: name, unlock: func() {}}
 	if info, err := os.Stat(name); err == nil && !info.Mode().IsRegular() {
 		return m, nil
 	}
+
 	target := name
 	if resolved, err := filepath.EvalSymlinks(name); err == nil {
 		target = resolved
@@ -57,6 +59,7 @@ func (m *MapLock) Write(r *redact.Redactor) error {
 	if m.hasChanged() {
 		return fmt.Errorf("--map %s: another program changed the map meanwhile; run this command again", m.name)
 	}
+
 	data, err := json.MarshalIndent(r.Map(), "", "  ")
 	if err != nil {
 		return err

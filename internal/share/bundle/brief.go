@@ -29,37 +29,41 @@ var sectionLimits = [numSections]int{unexplained: 60, changes: 12, recognized: 6
 // messages, changes and recognized messages.
 func Brief(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redactor) (*report.Brief, error) {
 	progress.Start(ctx, "ranking messages", 0)
-	s := newRanking(o, findUnknownFiles(ctx, in, o))
-	b := &report.Brief{}
-	sections := s.rank(b)
-	sections[changes] = s.newMessages()
+	ranker := newRanking(o, findUnknownFiles(ctx, in, o))
+	brief := &report.Brief{}
+	sections := ranker.rank(brief)
+	sections[changes] = ranker.newMessages()
 
 	// The groups are redacted as unrecognized messages of the result, which also collects their context.
 	res := *o.Result
-	unrecognized := s.unknown.sharedMessages(res.Unrecognized)
+	unrecognized := ranker.unknown.sharedMessages(res.Unrecognized)
 	res.Unrecognized = slices.Concat(unrecognized, slices.Concat(sections[:]...))
 	res.Events = slices.Concat(res.Events, stopsAndStarts(o))
 	extended := *o
 	extended.Result = &res
-	shared, err := newReport(in, &extended, r, CitedLines, s.unknown).redact(ctx)
+	shared, err := newReport(in, &extended, r, CitedLines, ranker.unknown).redact(ctx)
 	if err != nil {
 		return nil, err
 	}
-	b.Page = shared.Page
-	b.Result.Events, b.Restarts = b.Result.Events[:len(o.Result.Events)], b.Result.Events[len(o.Result.Events):]
-	all := b.Result.Unrecognized
+
+	brief.Page = shared.Page
+	numEvents := len(o.Result.Events)
+	brief.Restarts = brief.Result.Events[numEvents:]
+	brief.Result.Events = brief.Result.Events[:numEvents]
+	all := brief.Result.Unrecognized
 	take := func(n int) (head []diagnosis.Unknown) {
 		head, all = all[:n:n], all[n:]
 		return head
 	}
-	b.Result.Unrecognized = take(len(unrecognized))
-	for i, list := range [numSections]*[]diagnosis.Unknown{&b.Unexplained, &b.Changes, &b.Recognized} {
+	brief.Result.Unrecognized = take(len(unrecognized))
+	for i, list := range [numSections]*[]diagnosis.Unknown{&brief.Unexplained, &brief.Changes, &brief.Recognized} {
 		*list = take(len(sections[i]))
 	}
-	b.Entities = slices.DeleteFunc(o.Entities(), func(e diagnosis.Entity) bool { return !e.Involved })
-	r.RedactEntities(b.Entities)
-	b.Working = r.RedactServiceNames(workingServices(o))
-	return b, nil
+
+	brief.Entities = slices.DeleteFunc(o.Entities(), func(e diagnosis.Entity) bool { return !e.Involved })
+	r.RedactEntities(brief.Entities)
+	brief.Working = r.RedactServiceNames(workingServices(o))
+	return brief, nil
 }
 
 // workingServices returns the services that were dialed successfully during the leading incident, and never in vain.
@@ -68,14 +72,17 @@ func workingServices(o *analysis.Outcome) []string {
 	if len(found) == 0 || found[0].From.IsZero() {
 		return nil
 	}
-	d, dials := found[0], o.History.Dials
-	from, to := d.From.Time, event.Later(d.Last.Time, d.Until.Time)
-	if d.Status == diagnosis.Ongoing {
+
+	leading := found[0]
+	dials := o.History.Dials
+	from := leading.From.Time
+	to := event.Later(leading.Last.Time, leading.Until.Time)
+	if leading.Status == diagnosis.Ongoing {
 		to = o.History.End()
 	}
 	isDuring := func(at time.Time) bool { return at.Sub(from) > event.Nearby && to.Sub(at) > event.Nearby }
 	works := func(service string) bool {
-		if d.Impact != nil && slices.Contains(d.Impact.Services, service) {
+		if leading.Impact != nil && slices.Contains(leading.Impact.Services, service) {
 			return false
 		}
 		if dials.Tally(service, from, to).Failed > 0 {

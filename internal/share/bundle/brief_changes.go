@@ -41,6 +41,7 @@ func (s *ranking) firstAppearances(ofText bool) (all []*survey.Appearance) {
 			surveyed[node] = true
 		}
 	}
+
 	slices.SortStableFunc(all, func(a, b *survey.Appearance) int { return a.Line.At.Compare(b.Line.At) })
 	seen := map[string]bool{}
 	return slices.DeleteFunc(all, func(a *survey.Appearance) bool {

@@ -58,6 +58,7 @@ func (s *ranking) findPeriods() {
 			all = append(all, [2]time.Time{from.Add(-leadTime), to.Add(time.Minute)})
 		}
 	}
+
 	slices.SortFunc(all, func(a, b [2]time.Time) int { return a[0].Compare(b[0]) })
 	for _, p := range all {
 		if last := len(s.periods) - 1; last >= 0 && !p[0].After(s.periods[last][1]) {
@@ -76,13 +77,16 @@ func (s *ranking) rank(b *report.Brief) (sections [numSections][]diagnosis.Unkno
 	if all := slices.Concat(groups[:]...); s.incident.IsZero() && len(all) > 0 {
 		s.incident = slices.MinFunc(all, s.byScore).at // without a finding, the most notable error marks the incident
 	}
+
 	for section, list := range groups {
 		slices.SortFunc(list, s.byScore)
 		for _, g := range list[:min(len(list), sectionLimits[section])] {
 			sections[section] = append(sections[section], g.Unknown)
 		}
 	}
-	b.UnexplainedTypes, b.RecognizedTypes = len(groups[unexplained]), len(groups[recognized])
+
+	b.UnexplainedTypes = len(groups[unexplained])
+	b.RecognizedTypes = len(groups[recognized])
 	return sections
 }
 
@@ -117,23 +121,31 @@ func (s *ranking) recognizedGroups() (all []*messageGroup) {
 		if seen[m.Position()] || !s.isNotable(m) || !s.isAsked(m) || s.unknown.omitsLine(line.Source, line.Line) {
 			continue
 		}
+
 		seen[m.Position()] = true
 		if _, known := reasons[line]; !known {
 			reasons[line] = cmp.Or(s.outcome.Rules.InnermostReason(line.Text), &rules.Reason{}).ID
 		}
+
 		key := [2]string{m.Signature, reasons[line]}
-		g := groups[key]
-		if g == nil {
-			g = &messageGroup{Unknown: s.lineOf(line), at: m.At}
-			g.Count, g.First.Time = 0, m.At
-			groups[key], all = g, append(all, g)
-		} else if lead := s.incident.Add(-time.Minute); g.at.Before(lead) && !m.At.Before(lead) {
+		group := groups[key]
+		if group == nil {
+			group = &messageGroup{Unknown: s.lineOf(line), at: m.At}
+			group.Count = 0
+			group.First.Time = m.At
+			groups[key] = group
+			all = append(all, group)
+		} else if lead := s.incident.Add(-time.Minute); group.at.Before(lead) && !m.At.Before(lead) {
 			example := s.lineOf(line)
-			g.Source, g.Line, g.Text, g.at = example.Source, example.Line, example.Text, m.At
+			group.Source = example.Source
+			group.Line = example.Line
+			group.Text = example.Text
+			group.at = m.At
 		}
-		g.Count += m.Count
-		g.Last.Time = event.Later(g.Last.Time, m.LastAt)
-		g.during += s.countDuring(m)
+
+		group.Count += m.Count
+		group.Last.Time = event.Later(group.Last.Time, m.LastAt)
+		group.during += s.countDuring(m)
 	}
 	return all
 }
@@ -172,6 +184,7 @@ func (s *ranking) isRoutine(g *messageGroup) bool {
 	if len(s.periods) == 0 || g.First.IsZero() || outside <= rareCount {
 		return false
 	}
+
 	var problem time.Duration
 	for _, p := range s.periods {
 		problem += p[1].Sub(p[0])

@@ -35,7 +35,8 @@ func cacheLast[K comparable, V any](compute func(K) V) func(K) V {
 		mu.Lock()
 		defer mu.Unlock()
 		if last == nil || *last != key {
-			value, last = compute(key), &key
+			value = compute(key)
+			last = &key
 		}
 		return value
 	}

@@ -46,28 +46,31 @@ func citedLines(r *diagnosis.Result) map[string][]int {
 }
 
 // readContext returns the redacted lines around those that the report cites in src, by member.
-func (rep *Report) readContext(ctx context.Context, src *parser.Source) map[int][]diagnosis.ContextLine {
-	names := rep.logs.members[src.Name]
-	if !slices.ContainsFunc(names, func(name string) bool { return len(rep.cited[name]) > 0 }) {
+func (r *Report) readContext(ctx context.Context, src *parser.Source) map[int][]diagnosis.ContextLine {
+	names := r.logs.members[src.Name]
+	if !slices.ContainsFunc(names, func(name string) bool { return len(r.cited[name]) > 0 }) {
 		return nil
 	}
+
 	lines := map[int][]diagnosis.ContextLine{}
 	member := -1
 	var stream *redact.Stream
-	src.ReadRaw(ctx, rep.input.Limits, func(l parser.RawLine) {
+	src.ReadRaw(ctx, r.input.Limits, func(l parser.RawLine) {
 		if l.Member >= len(names) {
 			return
 		}
-		cited := rep.cited[names[l.Member]]
+		cited := r.cited[names[l.Member]]
 		if len(cited) == 0 {
 			return
 		}
 		if l.Member != member {
-			member, stream = l.Member, rep.Redactor.ArchiveMemberStream(src.Name, l.Member)
+			member = l.Member
+			stream = r.Redactor.ArchiveMemberStream(src.Name, l.Member)
 		}
+
 		i := sort.SearchInts(cited, l.Number-reportContextLines)
 		isContext := i < len(cited) && cited[i] <= l.Number+reportContextLines
-		if !isContext || rep.omitsLine(names[member], l.Number) {
+		if !isContext || r.omitsLine(names[member], l.Number) {
 			skipLine(stream, l)
 			return
 		}
@@ -77,19 +80,19 @@ func (rep *Report) readContext(ctx context.Context, src *parser.Source) map[int]
 }
 
 // redactContext returns the redacted lines around each cited line.
-func (rep *Report) redactContext(ctx context.Context) []diagnosis.Context {
+func (r *Report) redactContext(ctx context.Context) []diagnosis.Context {
 	progress.Start(ctx, "redacting the report", 0)
 	contexts := []diagnosis.Context{}
-	for _, src := range rep.input.Open() {
-		byMember := rep.readContext(ctx, src)
-		for i, name := range rep.logs.members[src.Name] {
+	for _, src := range r.input.Open() {
+		byMember := r.readContext(ctx, src)
+		for i, name := range r.logs.members[src.Name] {
 			lines := byMember[i]
-			for _, at := range rep.cited[name] {
+			for _, at := range r.cited[name] {
 				from := sort.Search(len(lines), func(k int) bool { return lines[k].Number >= at-reportContextLines })
 				to := sort.Search(len(lines), func(k int) bool { return lines[k].Number > at+reportContextLines })
-				c := diagnosis.Context{Source: rep.logName(name), Line: at, Lines: slices.Clone(lines[from:to])}
-				if rep.scope == CitedLines {
-					rep.renumberIfReversed(name, &c)
+				c := diagnosis.Context{Source: r.logName(name), Line: at, Lines: slices.Clone(lines[from:to])}
+				if r.scope == CitedLines {
+					r.renumberIfReversed(name, &c)
 				}
 				contexts = append(contexts, c)
 			}
@@ -100,8 +103,8 @@ func (rep *Report) redactContext(ctx context.Context) []diagnosis.Context {
 
 // renumberIfReversed converts the line numbers in c from reading order to file order if the named log was read in
 // reverse.
-func (rep *Report) renumberIfReversed(name string, c *diagnosis.Context) {
-	for _, s := range rep.original.Sources {
+func (r *Report) renumberIfReversed(name string, c *diagnosis.Context) {
+	for _, s := range r.original.Sources {
 		if s.Name == name && s.ReversedLines > 0 {
 			c.Line = s.ReversedLines + 1 - c.Line
 			for i := range c.Lines {

@@ -44,23 +44,26 @@ type Copies struct {
 func CopyLogs(
 	ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redactor, opts CopyOptions,
 ) (*Copies, error) {
-	unknown, warn := findUnknownFiles(ctx, in, o), false
+	unknown := findUnknownFiles(ctx, in, o)
+	warn := false
 	if sources := o.Result.Sources; len(sources) == 1 {
-		unknown, warn = nil, unknown.notice(&sources[0]) != ""
+		warn = unknown.notice(&sources[0]) != ""
+		unknown = nil
 	}
-	rep := newReport(in, o, r, WholeLogs, unknown)
-	rep.learnPrivateValues(ctx)
-	copies, err := rep.writeCopies(ctx, opts)
+
+	shared := newReport(in, o, r, WholeLogs, unknown)
+	shared.learnPrivateValues(ctx)
+	copies, err := shared.writeCopies(ctx, opts)
 	if err == nil && warn {
-		copies.Warnings = append(copies.Warnings, rep.logName(o.Result.Sources[0].Name)+": "+unsafeCopyNotice)
+		copies.Warnings = append(copies.Warnings, shared.logName(o.Result.Sources[0].Name)+": "+unsafeCopyNotice)
 	}
 	return copies, err
 }
 
-func (rep *Report) writeCopies(ctx context.Context, opts CopyOptions) (*Copies, error) {
-	in, r, logName := rep.input, rep.Redactor, rep.logName
-	sources := in.Open()
-	names := copyNames(sources, rep.logs.members, logName, opts.snapshot)
+func (r *Report) writeCopies(ctx context.Context, opts CopyOptions) (*Copies, error) {
+	sources := r.input.Open()
+	names := copyNames(sources, r.logs.members, r.logName, opts.snapshot)
+
 	dir := &copyDir{}
 	if opts.Stream == nil {
 		err := checkOverwrite(sources, names, opts.Dir)
@@ -72,10 +75,12 @@ func (rep *Report) writeCopies(ctx context.Context, opts CopyOptions) (*Copies, 
 		}
 		defer dir.close()
 	}
-	result, phase := &Copies{}, startPass(ctx, "redacting logs", rep.original)
-	for _, src := range in.Open() {
-		c := &copier{opts: opts, dir: dir, redactor: r, source: src.Name, names: names[src.Name], member: -1}
-		logs := rep.readShared(ctx, src, phase, func(l parser.RawLine) {
+
+	result := &Copies{}
+	phase := startPass(ctx, "redacting logs", r.original)
+	for _, src := range r.input.Open() {
+		c := &copier{opts: opts, dir: dir, redactor: r.Redactor, source: src.Name, names: names[src.Name], member: -1}
+		logs := r.readShared(ctx, src, phase, func(l parser.RawLine) {
 			if !l.Evidence || !opts.snapshot {
 				c.line(l)
 			}
@@ -84,31 +89,35 @@ func (rep *Report) writeCopies(ctx context.Context, opts CopyOptions) (*Copies, 
 			if opts.Stream == nil {
 				err = fmt.Errorf("write to %s: %w", opts.Dir, fileio.StripPathError(err))
 			}
-			return nil, fmt.Errorf("%s: %w", r.RedactFileName(src.Name), err)
+			return nil, fmt.Errorf("%s: %w", r.Redactor.RedactFileName(src.Name), err)
 		}
+
 		if c.longLines > 0 {
 			result.Warnings = append(result.Warnings, fmt.Sprintf(
 				"%s: omitted %s longer than %d bytes: too long to redact",
-				logName(src.Name), textutil.Count(c.longLines, "line", "lines"), in.Limits.Line))
+				r.logName(src.Name), textutil.Count(c.longLines, "line", "lines"), r.input.Limits.Line))
 		}
 		for _, log := range logs {
 			if log.Notice != "" {
-				result.Warnings = append(result.Warnings, logName(log.Name)+": "+log.Notice)
+				result.Warnings = append(result.Warnings, r.logName(log.Name)+": "+log.Notice)
 			}
 			if log.Error != "" {
-				result.Errors = append(result.Errors, r.RedactReadError(log.Name, log.Error))
+				result.Errors = append(result.Errors, r.Redactor.RedactReadError(log.Name, log.Error))
 			}
 		}
 	}
-	for _, s := range rep.original.Sources {
-		if notice := rep.unknown.notice(&s); notice != "" {
-			result.Warnings = append(result.Warnings, logName(s.Name)+": "+notice)
+
+	for _, s := range r.original.Sources {
+		if notice := r.unknown.notice(&s); notice != "" {
+			result.Warnings = append(result.Warnings, r.logName(s.Name)+": "+notice)
 		}
 	}
-	if result.Files = len(dir.pending); result.Files == 0 && len(result.Errors) > 0 && opts.Stream == nil {
+
+	result.Files = len(dir.pending)
+	if result.Files == 0 && len(result.Errors) > 0 && opts.Stream == nil {
 		return result, nil
 	}
-	if err := opts.Map.Write(r); err != nil {
+	if err := opts.Map.Write(r.Redactor); err != nil {
 		return nil, err
 	}
 	if result.Files > 0 {
@@ -162,7 +171,9 @@ func (c *copier) startMember(member int) error {
 	if err := c.endMember(); err != nil {
 		return err
 	}
-	c.member, c.stream = member, c.redactor.ArchiveMemberStream(c.source, member)
+
+	c.member = member
+	c.stream = c.redactor.ArchiveMemberStream(c.source, member)
 	if c.opts.Stream != nil {
 		c.out = bufio.NewWriter(c.opts.Stream)
 		return nil
@@ -170,11 +181,13 @@ func (c *copier) startMember(member int) error {
 	if member >= len(c.names) {
 		return errors.New("the input changed while it was being read")
 	}
+
 	f, err := c.dir.create(c.names[member])
 	if err != nil {
 		return err
 	}
-	c.file, c.out = f, bufio.NewWriterSize(f, 64<<10)
+	c.file = f
+	c.out = bufio.NewWriterSize(f, 64<<10)
 	return nil
 }
 
@@ -203,10 +216,12 @@ func checkOverwrite(sources []*parser.Source, names map[string][]string, dir str
 			inputName[info] = s.Name
 		}
 	}
+
 	earlier := map[string]bool{}
 	for _, name := range knownCopies(dir) {
 		earlier[name] = true
 	}
+
 	for _, s := range sources {
 		for _, name := range names[s.Name] {
 			path := filepath.Join(dir, name)
@@ -254,35 +269,38 @@ func recordCopies(dir string, names map[string][]string) error {
 func copyNames(
 	sources []*parser.Source, members map[string][]string, redactName func(string) string, keepLayout bool,
 ) map[string][]string {
-	ambiguous, seen, used := map[string]bool{}, map[string]bool{}, map[string]bool{}
-	parts := map[string][][]string{}
+	ambiguous := map[string]bool{}
+	seen := map[string]bool{}
+	used := map[string]bool{}
+	elementsBySource := map[string][][]string{}
 	dirs := map[string]bool{}
 	for _, src := range sources { // in order, because aliases are numbered on first use
 		for _, name := range members[src.Name] {
-			p := safePathElements(redactName(name))
-			base := p[len(p)-1]
+			elements := safePathElements(redactName(name))
+			base := elements[len(elements)-1]
 			ambiguous[base] = seen[base]
 			seen[base] = true
 			dirs[filepath.Dir(name)] = true
-			parts[src.Name] = append(parts[src.Name], p)
+			elementsBySource[src.Name] = append(elementsBySource[src.Name], elements)
 		}
 	}
-	out := map[string][]string{}
+
+	names := map[string][]string{}
 	for _, src := range sources {
-		for _, p := range parts[src.Name] {
-			base := p[len(p)-1]
+		for _, elements := range elementsBySource[src.Name] {
+			base := elements[len(elements)-1]
 			name := base
 			if ambiguous[base] || keepLayout && len(dirs) > 1 {
-				name = strings.Join(p, "/")
+				name = strings.Join(elements, "/")
 			}
 			for n := 2; used[name]; n++ {
 				name = fmt.Sprintf("%d-%s", n, base)
 			}
 			used[name] = true
-			out[src.Name] = append(out[src.Name], name)
+			names[src.Name] = append(names[src.Name], name)
 		}
 	}
-	return out
+	return names
 }
 
 // safePathElements splits a log name into path elements that are safe to create.
@@ -292,10 +310,12 @@ func safePathElements(name string) []string {
 	}
 	var clean []string
 	for _, p := range strings.FieldsFunc(name, func(c rune) bool { return c == '/' || c == '\\' }) {
-		if p = strings.TrimLeft(p, ".-"); p != "" {
+		p = strings.TrimLeft(p, ".-")
+		if p != "" {
 			clean = append(clean, p)
 		}
 	}
+
 	if len(clean) == 0 {
 		return []string{"log"}
 	}

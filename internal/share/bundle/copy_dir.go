@@ -30,6 +30,7 @@ func openCopyDir(ctx context.Context, name string) (*copyDir, error) {
 	if err := os.MkdirAll(name, 0o700); err != nil {
 		return nil, err
 	}
+
 	ctx, giveUp := context.WithCancelCause(ctx)
 	defer giveUp(nil)
 	unlock, err := fileio.Lock(ctx, filepath.Join(name, ".zlog-lock"), func() {
@@ -41,6 +42,7 @@ func openCopyDir(ctx context.Context, name string) (*copyDir, error) {
 	if err != nil {
 		return nil, fmt.Errorf("write to %s: %w", name, err)
 	}
+
 	entries, _ := os.ReadDir(name)
 	for _, entry := range entries {
 		if strings.HasPrefix(entry.Name(), partialCopyPrefix) {
@@ -79,7 +81,8 @@ func (d *copyDir) close() {
 	for _, f := range d.pending {
 		f.Discard()
 	}
-	if d.unlock(); d.created {
+	d.unlock()
+	if d.created {
 		_ = os.Remove(d.name)
 	}
 }

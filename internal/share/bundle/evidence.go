@@ -14,15 +14,15 @@ const evidenceFile = "evidence.json"
 
 // evidenceSummary returns the redacted content of evidenceFile, or nil if there is no evidence. As a side effect, the
 // redactor learns every private value in it.
-func (rep *Report) evidenceSummary() []byte {
+func (r *Report) evidenceSummary() []byte {
 	as := func(c redact.Class) func(string) string {
-		return func(value string) string { return rep.Redactor.Alias(c, value) }
+		return func(value string) string { return r.Redactor.Alias(c, value) }
 	}
-	leftOut := slices.ContainsFunc(rep.original.Sources, func(s diagnosis.Source) bool {
+	leftOut := slices.ContainsFunc(r.original.Sources, func(s diagnosis.Source) bool {
 		return slices.Contains(s.Skipped, ev.NotRecognized) || slices.Contains(s.Skipped, ev.LeftOut)
 	})
-	return rep.outcome.Evidence.RedactedJSON(leftOut, ev.AliasFuncs{
-		File: rep.logName, Text: rep.Redactor.RedactText,
+	return r.outcome.Evidence.RedactedJSON(leftOut, ev.AliasFuncs{
+		File: r.logName, Text: r.Redactor.RedactText,
 		Node: as(redact.Node), Host: as(redact.Host), Service: as(redact.Service), Router: as(redact.Router),
 		Identity: as(redact.Identity), Name: as(redact.Name), ID: as(redact.ID), Fingerprint: as(redact.Fingerprint),
 	})

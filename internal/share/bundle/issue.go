@@ -25,36 +25,40 @@ func IssueFile(archive string) string {
 }
 
 // shrink replaces an archive that exceeds MaxSize with the most complete one that fits.
-func (w *writer) shrink(ctx context.Context, a *Archive) (*Archive, error) {
+func (w *writer) shrink(ctx context.Context, archive *Archive) (*Archive, error) {
 	reason := fmt.Sprintf("the archive would be %s, and attachments are limited to %s",
-		textutil.Size(a.Data.Size()), textutil.Size(w.opts.MaxSize))
+		textutil.Size(archive.Data.Size()), textutil.Size(w.opts.MaxSize))
+
 	progress.Start(ctx, "analyzing logs", 0)
-	o, err := w.opts.Analyzer.Analyze(ctx, w.rep.input.Open(), nil) // the first history was dropped
+	o, err := w.opts.Analyzer.Analyze(ctx, w.report.input.Open(), nil) // the first history was dropped
 	if err != nil {
 		return nil, err
 	}
+
 	matchers := []*rules.Matcher{nil} // for the smallest excerpts
-	if a.Manifest.Logs == "whole" {
-		matchers = []*rules.Matcher{w.rep.outcome.Rules.Matcher(), nil}
+	if archive.Manifest.Logs == "whole" {
+		matchers = []*rules.Matcher{w.report.outcome.Rules.Matcher(), nil}
 	}
 	for _, counted := range matchers {
-		a, err = w.archive(ctx, w.rep.selectExcerpt(ctx, o, counted), reason)
-		if err != nil || a.Data.Size() <= w.opts.MaxSize {
-			return a, err
+		archive, err = w.archive(ctx, w.report.selectExcerpt(ctx, o, counted), reason)
+		if err != nil || archive.Data.Size() <= w.opts.MaxSize {
+			return archive, err
 		}
 	}
+
 	reason += "; only the cited lines and their context are included"
 	for _, n := range []int{excerptContextLines, reportContextLines, 0} {
 		keep := lineSet{}
-		for name, lines := range w.rep.cited {
+		for name, lines := range w.report.cited {
 			for _, line := range lines {
 				keep.add(name, line-n, line+n)
 			}
 		}
-		if a, err = w.archive(ctx, keep, reason); err != nil || a.Data.Size() <= w.opts.MaxSize {
-			return a, err
+		if archive, err = w.archive(ctx, keep, reason); err != nil || archive.Data.Size() <= w.opts.MaxSize {
+			return archive, err
 		}
 	}
+
 	return nil, fmt.Errorf("bundle --issue: the archive is %s even with only the cited lines; "+
-		"narrow it down with --since, --until or --only", textutil.Size(a.Data.Size()))
+		"narrow it down with --since, --until or --only", textutil.Size(archive.Data.Size()))
 }

@@ -28,19 +28,23 @@ type unknownFiles lineSet
 func findUnknownFiles(ctx context.Context, in Input, o *analysis.Outcome) unknownFiles {
 	res := o.Result.Clone()
 	res.RestoreLineNumbers()
+
 	files := lineSet{}
 	var names []string
 	for _, s := range res.Sources {
 		isLog := s.UsableEvents() > 0 && s.Format != diagnosis.FormatPlainText // any file may quote an error
 		if !s.Evidence && !isLog && s.Lines > s.Blank {
-			files[s.Name], names = &lineNumbers{}, append(names, s.Name)
+			files[s.Name] = &lineNumbers{}
+			names = append(names, s.Name)
 		}
 	}
+
 	for e := range evidence(res) {
 		if files[e.Source] != nil {
 			files.add(e.Source, e.Line, e.Line+strings.Count(e.Text, "\n"))
 		}
 	}
+
 	var lists []string
 	ignored := ignoredLines(o.Result)
 	for _, src := range in.Open() {
@@ -59,6 +63,7 @@ func findUnknownFiles(ctx context.Context, in Input, o *analysis.Outcome) unknow
 			}
 		})
 	}
+
 	for _, s := range res.Sources {
 		kept := files[s.Name]
 		if kept == nil || slices.Contains(lists, s.Name) {
@@ -113,18 +118,19 @@ func ignoredLines(r *diagnosis.Result) map[string]diagnosis.LineSet {
 
 // omitsLine reports whether a line of the named log is not shared. Other programs' lines are shared only if the user
 // asks for whole logs.
-func (rep *Report) omitsLine(name string, line int) bool {
-	return rep.unknown.omitsLine(name, line) || rep.scope != WholeLogs && rep.ignored[name].Has(line)
+func (r *Report) omitsLine(name string, line int) bool {
+	return r.unknown.omitsLine(name, line) || r.scope != WholeLogs && r.ignored[name].Has(line)
 }
 
 // readShared is like src.ReadRaw, but skips the files that are left out and blanks the lines that are.
-func (rep *Report) readShared(
+func (r *Report) readShared(
 	ctx context.Context, src *parser.Source, phase *progress.Phase, fn func(parser.RawLine),
 ) []diagnosis.Source {
-	names := rep.logs.members[src.Name]
-	return src.ReadRaw(ctx, rep.input.Limits, func(l parser.RawLine) {
-		if phase.Add(1); l.Member < len(names) && rep.omitsLine(names[l.Member], l.Number) {
-			if rep.unknown.omitsFile(names[l.Member]) {
+	names := r.logs.members[src.Name]
+	return src.ReadRaw(ctx, r.input.Limits, func(l parser.RawLine) {
+		phase.Add(1)
+		if l.Member < len(names) && r.omitsLine(names[l.Member], l.Number) {
+			if r.unknown.omitsFile(names[l.Member]) {
 				return
 			}
 			l.Text, l.Cut = nil, 0
@@ -134,11 +140,11 @@ func (rep *Report) readShared(
 }
 
 // leftOut returns the redacted names of the files that are left out, entirely or in part.
-func (rep *Report) leftOut() []string {
+func (r *Report) leftOut() []string {
 	var names []string
-	for _, s := range rep.original.Sources {
-		if rep.unknown.notice(&s) != "" {
-			names = append(names, rep.logName(s.Name))
+	for _, s := range r.original.Sources {
+		if r.unknown.notice(&s) != "" {
+			names = append(names, r.logName(s.Name))
 		}
 	}
 	return names

@@ -44,6 +44,7 @@ func Open(name string) (b Reader, release func(), err error) {
 		f.Close()
 		temp.RemoveAll()
 	}
+
 	info, err := f.Stat()
 	switch {
 	case err != nil:
@@ -85,18 +86,22 @@ func Is(name string) bool {
 	case !info.Mode().IsRegular() || !slices.Contains([]string{".gz", ".tgz", ".tar", ".zip"}, ext):
 		return false
 	}
+
 	b, release, err := Open(name)
 	if err != nil {
 		return false
 	}
 	defer release()
-	found, files := false, 0
+
+	found := false
+	files := 0
 	_ = b(func(file string, r io.Reader) error {
 		if path.Base(file) == manifestFile {
 			found = isManifest(r)
 			return fs.SkipAll
 		}
-		if files++; files > 64 {
+		files++
+		if files > 64 {
 			return fs.SkipAll
 		}
 		return nil
@@ -126,6 +131,7 @@ func (read Reader) scan() (*contents, error) {
 		if len(c.files) == maxFiles {
 			return fmt.Errorf("more than %d files", maxFiles)
 		}
+
 		if data := metadata[name]; data != nil {
 			if *data, err = io.ReadAll(io.LimitReader(r, maxMetadataBytes+1)); err != nil {
 				return err
@@ -135,6 +141,7 @@ func (read Reader) scan() (*contents, error) {
 			}
 			r = bytes.NewReader(*data)
 		}
+
 		h := sha256.New()
 		size, err := io.Copy(h, r)
 		c.files[name] = diagnosis.BundleFile{Name: name, Size: size, SHA256: hex.EncodeToString(h.Sum(nil))}
@@ -163,13 +170,15 @@ func (read Reader) walk(visit func(name string, r io.Reader) error) error {
 	found := false
 	err := read(func(name string, _ io.Reader) error {
 		if dir, file := path.Split(name); file == manifestFile && (!found || len(dir) < len(root)) {
-			root, found = dir, true
+			root = dir
+			found = true
 		}
 		return nil
 	})
 	if err != nil {
 		return err
 	}
+
 	return read(func(name string, r io.Reader) error {
 		inside, ok := strings.CutPrefix(name, root)
 		if !ok || !filepath.IsLocal(inside) || strings.ContainsAny(inside, "\\\x00\n") {
@@ -191,6 +200,7 @@ func walkTarball(data *io.SectionReader, visit func(name string, r io.Reader) er
 	if err != nil {
 		return err
 	}
+
 	limit := min(maxBundleBytes, 1<<20+maxRatio*data.Size())
 	rest := &io.LimitedReader{R: z, N: limit + 1}
 	err = walkTar(rest, visit)
@@ -224,28 +234,31 @@ func walkTar(data io.Reader, visit func(name string, r io.Reader) error) error {
 }
 
 func walkZip(data *io.SectionReader, visit func(name string, r io.Reader) error) error {
-	z, err := zip.NewReader(data, data.Size())
+	archive, err := zip.NewReader(data, data.Size())
 	if err != nil {
 		return err
 	}
+
 	limit := min(maxBundleBytes, 1<<20+maxRatio*data.Size())
-	left := limit + 1
-	for _, f := range z.File {
+	remaining := limit + 1
+	for _, f := range archive.File {
 		switch {
 		case f.Mode().IsDir() || isJunk(f.Name):
 			continue
 		case !f.Mode().IsRegular():
 			return fmt.Errorf("%q is not a regular file", f.Name)
 		}
+
 		r, err := f.Open()
 		if err != nil {
 			return err
 		}
-		rest := &io.LimitedReader{R: r, N: left}
+
+		rest := &io.LimitedReader{R: r, N: remaining}
 		err = visit(f.Name, rest)
-		left = rest.N
+		remaining = rest.N
 		r.Close()
-		if left <= 0 {
+		if remaining <= 0 {
 			return fmt.Errorf("decompresses to more than %d bytes", limit)
 		}
 		if err != nil {
@@ -265,6 +278,7 @@ func dirReader(dir string) Reader {
 			if !d.Type().IsRegular() {
 				return fmt.Errorf("%q is not a regular file", name)
 			}
+
 			f, err := os.Open(name)
 			if err != nil {
 				return err

@@ -36,10 +36,12 @@ func NewRedactor(pack fs.FS, opts RedactOptions) (*redact.Redactor, error) {
 		return nil, statements.err
 	}
 	known := *statements.config
+
 	files, _ := fs.Glob(pack, "pack/*/*.yaml") // reports list the rule files, whose names are not private
 	for _, f := range files {
 		known.Common = append(known.Common, strings.FieldsFunc(f, func(c rune) bool { return c < 'a' || c > 'z' })...)
 	}
+
 	configs := []*redact.Config{&known}
 	for _, name := range opts.Configs {
 		data, err := fileio.ReadText(name, maxConfigBytes)
@@ -52,10 +54,12 @@ func NewRedactor(pack fs.FS, opts RedactOptions) (*redact.Redactor, error) {
 		}
 		configs = append(configs, c)
 	}
+
 	r, err := redact.New(opts.Level, configs...)
 	if err != nil {
 		return nil, err
 	}
+
 	r.KeepSentences(func() []string {
 		set, err := builtin.Load(pack, nil)
 		if err != nil {
@@ -63,6 +67,7 @@ func NewRedactor(pack fs.FS, opts RedactOptions) (*redact.Redactor, error) {
 		}
 		return cachedSentences(set)
 	})
+
 	if err := loadMap(r, opts.MapFile); err != nil {
 		return nil, fmt.Errorf("--map %s: cannot continue the existing map: %w; remove it or choose another file",
 			opts.MapFile, err)
@@ -79,43 +84,49 @@ type logIndex struct {
 
 // learnPrivateValues passes the logs, the evidence and the result to the redactor, so that it knows all private values
 // before it redacts anything. Every output learns the whole input, whatever it shares, and so gets the same aliases.
-// It also indexes the logs, and registers them under their names relative to rep.dir.
-func (rep *Report) learnPrivateValues(ctx context.Context) {
-	in, r := rep.input, rep.Redactor
+// It also indexes the logs, and registers them under their names relative to r.dir.
+func (r *Report) learnPrivateValues(ctx context.Context) {
+	redactor := r.Redactor
 	index := logIndex{members: map[string][]string{}, longLines: map[string]map[int]int{}}
-	phase := startPass(ctx, "finding private values", rep.original)
-	for _, src := range in.Open() {
+	phase := startPass(ctx, "finding private values", r.original)
+
+	for _, src := range r.input.Open() {
 		member := -1
 		var stream *redact.Stream
-		long := map[int]map[int]int{}
-		logs := src.ReadRaw(ctx, in.Limits, func(l parser.RawLine) {
-			if phase.Add(1); l.Member != member {
-				member, stream = l.Member, r.RewoundStream(memberKey(src.Name, l.Member))
+		longLines := map[int]map[int]int{}
+		logs := src.ReadRaw(ctx, r.input.Limits, func(l parser.RawLine) {
+			phase.Add(1)
+			if l.Member != member {
+				member = l.Member
+				stream = redactor.RewoundStream(memberKey(src.Name, l.Member))
 			}
+
 			if l.Cut == 0 {
 				stream.Learn(l.Text)
 				return
 			}
 			stream.OmitLongLine(l.Text, len(l.Text)+l.Cut)
-			if long[member] == nil {
-				long[member] = map[int]int{}
+			if longLines[member] == nil {
+				longLines[member] = map[int]int{}
 			}
-			long[member][l.Number] = len(l.Text) + l.Cut
+			longLines[member][l.Number] = len(l.Text) + l.Cut
 		})
+
 		for i, log := range logs {
-			r.RenameSource(memberKey(src.Name, i), strings.TrimPrefix(log.Name, rep.dir))
-			if rep.unknown.omitsFile(log.Name) {
-				r.ForgetSource(memberKey(src.Name, i))
+			redactor.RenameSource(memberKey(src.Name, i), strings.TrimPrefix(log.Name, r.dir))
+			if r.unknown.omitsFile(log.Name) {
+				redactor.ForgetSource(memberKey(src.Name, i))
 			}
 			index.members[src.Name] = append(index.members[src.Name], log.Name)
-			index.longLines[log.Name] = long[i]
+			index.longLines[log.Name] = longLines[i]
 		}
 	}
-	rep.logs = index
+	r.logs = index
+
 	// Some values are recognized only in a certificate, in a list or as the name of a node. Trial runs alias them.
-	rep.evidenceSummary()
-	r.RedactResult(rep.resultToRedact())
-	r.RedactFileName(rep.dir)
+	r.evidenceSummary()
+	redactor.RedactResult(r.resultToRedact())
+	redactor.RedactFileName(r.dir)
 }
 
 // memberKey identifies a log within a source. An archive member's name is known only after it has been read.

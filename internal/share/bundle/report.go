@@ -58,56 +58,61 @@ func Redact(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redact
 	return newReport(in, o, r, scope, findUnknownFiles(ctx, in, o)).redact(ctx)
 }
 
-// redact fills in rep.Page and returns rep.
-func (rep *Report) redact(ctx context.Context) (*Report, error) {
-	r := rep.Redactor
-	rep.learnPrivateValues(ctx)
-	if rep.scope != WholeLogs {
-		r.ResetCounts() // count only what is shared
+// redact fills in r.Page and returns r.
+func (r *Report) redact(ctx context.Context) (*Report, error) {
+	redactor := r.Redactor
+	r.learnPrivateValues(ctx)
+	if r.scope != WholeLogs {
+		redactor.ResetCounts() // count only what is shared
 	}
-	contexts := rep.redactContext(ctx)
-	res := rep.resultToRedact()
-	if rep.scope == CitedLines { // there is no copy, so cite the original files
+
+	contexts := r.redactContext(ctx)
+	res := r.resultToRedact()
+	if r.scope == CitedLines { // there is no copy, so cite the original files
 		res.RestoreLineNumbers()
 	}
-	r.RedactResult(res)
-	res.Redaction = countRedactions(r)
-	rep.Page = report.Page{Result: res, Contexts: contexts, SourceDir: r.RedactFileName(rep.dir)}
-	return rep, ctx.Err()
+	redactor.RedactResult(res)
+	res.Redaction = countRedactions(redactor)
+
+	r.Page = report.Page{Result: res, Contexts: contexts, SourceDir: redactor.RedactFileName(r.dir)}
+	return r, ctx.Err()
 }
 
-// newReport returns a Report without a Page, and tells r what the analysis knows about the input. Everything that is
-// shared starts here, so that all outputs replace the same names.
-func newReport(in Input, o *analysis.Outcome, r *redact.Redactor, scope Scope, unknown unknownFiles) *Report {
+// newReport returns a Report without a Page, and tells redactor what the analysis knows about the input. Everything
+// that is shared starts here, so that all outputs replace the same names.
+func newReport(in Input, o *analysis.Outcome, redactor *redact.Redactor, scope Scope, unknown unknownFiles) *Report {
 	res := o.Result.Clone()
 	res.Unrecognized = unknown.sharedMessages(res.Unrecognized)
 	res.RestoreLineNumbers() // a log with its newest line first is read, and copied, from its end
 	dir := commonDir(in.Open())
-	r.KeepNodeNames(o.Evidence.Names()...)
-	r.DeclareNodes(res, dir)
-	r.DeclareEntities(o.Entities())
-	declareEntityNames(o.Evidence, r)
-	r.DeclareAffected(res)
-	r.DeclareLabels(o.Result, o.Rules.NamesInLabel) // the copy lacks them
-	set := o.Rules                                  // the redactor must not keep all of o alive
-	r.KeepCommands(func() []string { return cachedCommands(set) })
+
+	redactor.KeepNodeNames(o.Evidence.Names()...)
+	redactor.DeclareNodes(res, dir)
+	redactor.DeclareEntities(o.Entities())
+	declareEntityNames(o.Evidence, redactor)
+	redactor.DeclareAffected(res)
+	redactor.DeclareLabels(o.Result, o.Rules.NamesInLabel) // the clone has no labels
+
+	set := o.Rules // the redactor must not keep all of o alive
+	redactor.KeepCommands(func() []string { return cachedCommands(set) })
+
 	return &Report{
-		Redactor: r, input: in, scope: scope, outcome: o,
+		Redactor: redactor, input: in, scope: scope, outcome: o,
 		original: res, cited: citedLines(res), dir: dir, unknown: unknown, ignored: ignoredLines(o.Result),
 	}
 }
 
 // resultToRedact returns a copy of the result with the names and notices that the report shows.
-func (rep *Report) resultToRedact() *diagnosis.Result {
-	res := rep.original.Clone()
-	if rep.Redactor.Mode() != redact.Off {
-		rep.logs.omitLongLines(res)
+func (r *Report) resultToRedact() *diagnosis.Result {
+	res := r.original.Clone()
+	if r.Redactor.Mode() != redact.Off {
+		r.logs.omitLongLines(res)
 	}
 	for i := range res.Sources {
 		s := &res.Sources[i]
-		s.Notice = cmp.Or(rep.unknown.notice(s), s.Notice)
+		s.Notice = cmp.Or(r.unknown.notice(s), s.Notice)
 	}
-	res.RenameSources(func(name string) string { return strings.TrimPrefix(name, rep.dir) })
+	res.RenameSources(func(name string) string { return strings.TrimPrefix(name, r.dir) })
 	return res
 }
 
@@ -121,8 +126,8 @@ func startPass(ctx context.Context, name string, res *diagnosis.Result) *progres
 }
 
 // logName returns the name under which the report shows a log.
-func (rep *Report) logName(name string) string {
-	return rep.Redactor.RedactFileName(strings.TrimPrefix(name, rep.dir))
+func (r *Report) logName(name string) string {
+	return r.Redactor.RedactFileName(strings.TrimPrefix(name, r.dir))
 }
 
 // commonDir returns the directory that contains all sources, with a trailing slash, or "".

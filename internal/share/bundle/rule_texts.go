@@ -23,6 +23,7 @@ func ruleCommands(set *rules.Set) []string {
 			commands = append(commands, form.Command)
 		}
 	}
+
 	slices.Sort(commands)
 	return slices.Compact(commands)
 }
@@ -36,6 +37,7 @@ func ruleSentences(set *rules.Set) []string {
 			texts = append(texts, c.Cause, c.ResolvedMeaning, c.Check, c.Headline)
 		}
 	}
+
 	for _, d := range set.Diagnoses {
 		add(d.Causes.Get(), d.Title, d.Headline, d.ResolvedHeadline, d.Summary, d.ResolvedSummary)
 		add(nil, d.Cause, d.Prevention)
@@ -49,10 +51,12 @@ func ruleSentences(set *rules.Set) []string {
 			add(nil, c.Expect)
 		}
 	}
+
 	for _, s := range set.Signatures {
 		add(s.Causes.Get(), s.Title, s.Headline, s.ResolvedHeadline, s.Meaning.Get(), s.ResolvedMeaning)
 		add(nil, s.HarmlessNote, s.Remedy.Get())
 	}
+
 	for _, f := range set.FaultTexts() {
 		add(f.Causes.Get(), f.Title, f.Claim, f.Headline, f.ResolvedHeadline, f.Summary, f.ResolvedSummary)
 	}
@@ -65,19 +69,22 @@ func ruleSentences(set *rules.Set) []string {
 	for _, s := range cachedSteps(set) {
 		add(s.Causes, s.Do, s.RunOn, s.Warning, s.Case, s.Write, s.Expect)
 	}
+
 	slices.Sort(texts)
 	return slices.Compact(texts)
 }
 
 func ruleSteps(set *rules.Set) (steps []rules.RemediationStep) {
 	for _, d := range set.Diagnoses {
-		steps = append(append(steps, d.Remedy.Get()...), d.AfterRecovery.Get()...)
+		steps = append(steps, d.Remedy.Get()...)
+		steps = append(steps, d.AfterRecovery.Get()...)
 	}
 	for _, s := range set.Signatures {
 		steps = append(steps, s.Steps.Get()...)
 	}
 	for _, f := range set.FaultTexts() {
-		steps = append(append(steps, f.Steps.Get()...), f.ResolvedSteps.Get()...)
+		steps = append(steps, f.Steps.Get()...)
+		steps = append(steps, f.ResolvedSteps.Get()...)
 	}
 	for _, r := range set.Reasons() {
 		steps = append(steps, r.Steps.Get()...)

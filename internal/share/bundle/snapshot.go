@@ -11,16 +11,17 @@ import (
 )
 
 // WriteSnapshot writes what a bundle has for diagnosis to the empty directory dir: a redacted copy of each log, and the
-// summary of the evidence. rep's scope must be WholeLogs.
-func (rep *Report) WriteSnapshot(ctx context.Context, dir string) error {
-	copies, err := rep.writeCopies(ctx, CopyOptions{Dir: dir, snapshot: true})
+// summary of the evidence. The scope of r must be WholeLogs.
+func (r *Report) WriteSnapshot(ctx context.Context, dir string) error {
+	copies, err := r.writeCopies(ctx, CopyOptions{Dir: dir, snapshot: true})
 	if err != nil {
 		return err
 	}
-	if len(copies.Errors) > 0 && !rep.outcome.ReadFailed { // otherwise the report names what is missing
+	if len(copies.Errors) > 0 && !r.outcome.ReadFailed { // otherwise the report names what is missing
 		return errors.New("the input changed while it was being read: " + copies.Errors[0])
 	}
-	summary := rep.evidenceSummary()
+
+	summary := r.evidenceSummary()
 	if summary == nil {
 		return nil
 	}

@@ -37,25 +37,27 @@ type citation struct {
 // Verify checks a bundle's files against its manifest, and its report's evidence against its logs. It returns an error
 // only if b cannot be read as a bundle.
 func Verify(ctx context.Context, b Reader) (*Verification, error) {
-	c, err := b.scan()
+	content, err := b.scan()
 	if err != nil {
 		return nil, err
 	}
-	var m diagnosis.Manifest
-	if err := json.Unmarshal(c.manifest, &m); err != nil || m.Schema != diagnosis.BundleSchema {
+
+	var manifest diagnosis.Manifest
+	if err := json.Unmarshal(content.manifest, &manifest); err != nil || manifest.Schema != diagnosis.BundleSchema {
 		return nil, errors.New("not a zlog bundle: manifest.json is missing or invalid")
 	}
-	v := &Verification{Files: len(m.Files)}
-	v.checkFiles(&m, c.files)
-	var r diagnosis.Result
-	if err := json.Unmarshal(c.report, &r); err != nil {
+	v := &Verification{Files: len(manifest.Files)}
+	v.checkFiles(&manifest, content.files)
+
+	var result diagnosis.Result
+	if err := json.Unmarshal(content.report, &result); err != nil {
 		v.problem("report.json is invalid: %v", err)
 		return v, nil
 	}
-	if r.Verdict != m.Verdict || !slices.Equal(diagnosisIDs(&r), m.Diagnoses) {
+	if result.Verdict != manifest.Verdict || !slices.Equal(diagnosisIDs(&result), manifest.Diagnoses) {
 		v.problem("the verdict or findings in report.json differ from those in the manifest")
 	}
-	return v, v.checkCitations(ctx, b, &m, &r)
+	return v, v.checkCitations(ctx, b, &manifest, &result)
 }
 
 func (v *Verification) problem(format string, args ...any) {
@@ -86,6 +88,7 @@ func (v *Verification) checkCitations(ctx context.Context, b Reader, m *diagnosi
 			fileOf[f.Source] = f.Name
 		}
 	}
+
 	var all []*citation
 	byFile := map[string]map[int][]*citation{}
 	for _, d := range slices.Concat(r.Diagnoses, r.Inconclusive) {
@@ -101,6 +104,7 @@ func (v *Verification) checkCitations(ctx context.Context, b Reader, m *diagnosi
 			byFile[c.file][e.Line] = append(byFile[c.file][e.Line], c)
 		}
 	}
+
 	// First compare raw lines, which is cheap, then parse the logs that still have unconfirmed citations.
 	for _, confirm := range confirmPasses {
 		err := b.walk(func(name string, log io.Reader) error {
@@ -113,6 +117,7 @@ func (v *Verification) checkCitations(ctx context.Context, b Reader, m *diagnosi
 			return err
 		}
 	}
+
 	v.Citations = len(all)
 	for _, c := range all {
 		if c.file == "" {
@@ -155,7 +160,8 @@ func confirmRecords(ctx context.Context, log io.Reader, cited map[int][]*citatio
 	for _, s := range sources {
 		s.Read(ctx, parser.Options{IncludeUnstructured: true}, func(e *event.Event) {
 			for _, c := range cited[e.Line] {
-				c.confirmed, c.record = c.confirmed || c.matches(e.Text), e.Text
+				c.confirmed = c.confirmed || c.matches(e.Text)
+				c.record = e.Text
 			}
 		})
 	}
@@ -179,6 +185,7 @@ func (c *citation) matches(record string) bool {
 	if c.Text == "" {
 		return true
 	}
+
 	// Either text may have been clipped.
 	short, long := c.Text, record
 	if len(short) > len(long) {
