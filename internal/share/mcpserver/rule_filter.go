@@ -17,14 +17,20 @@ func (s *snapshot) matchRules(ctx context.Context, patterns []string) (map[uint3
 	if len(patterns) == 0 {
 		return nil, nil
 	}
+
 	set := s.analyzer.Rules
 	signatures, cited, known := s.resolveRules(func(id string) bool {
-		return slices.ContainsFunc(patterns, func(p string) bool { ok, _ := path.Match(p, id); return ok })
+		return slices.ContainsFunc(patterns, func(pattern string) bool {
+			ok, _ := path.Match(pattern, id)
+			return ok
+		})
 	})
 	if !known {
 		return nil, errors.New("invalid filter: no finding or rule has that ID; use one that diagnose returns")
 	}
-	ids, matcher := map[uint32]bool{}, set.Matcher()
+
+	ids := map[uint32]bool{}
+	matcher := set.Matcher()
 	add := func(source string, line int) {
 		if id, ok := s.index.Find(source, line); ok {
 			ids[id] = true
@@ -33,6 +39,7 @@ func (s *snapshot) matchRules(ctx context.Context, patterns []string) (map[uint3
 	for _, e := range cited {
 		add(e.Source, e.Line)
 	}
+
 	options := parser.Options{
 		Limits:              s.analyzer.Limits,
 		Filter:              set.Prefilter(parser.JSONWarningLiterals(), nil),
@@ -58,9 +65,11 @@ func (s *snapshot) resolveRules(
 	signatures = map[string]bool{}
 	for _, sig := range s.analyzer.Rules.Signatures {
 		if wanted(sig.ID) {
-			signatures[sig.ID], known = true, true
+			signatures[sig.ID] = true
+			known = true
 		}
 	}
+
 	for _, rule := range s.analyzer.Rules.Diagnoses {
 		if !wanted(rule.ID) {
 			continue
@@ -74,9 +83,11 @@ func (s *snapshot) resolveRules(
 			}
 		}
 	}
+
 	for _, d := range s.findings() {
 		if wanted(d.ID) {
-			cited, known = append(cited, d.Evidence...), true
+			cited = append(cited, d.Evidence...)
+			known = true
 		}
 	}
 	for _, row := range s.result.Signatures {

@@ -45,6 +45,7 @@ func (s *snapshot) load(ctx context.Context, opts Options) (err error) {
 	if s.original, err = opts.Snapshot(ctx, s.dir); err != nil {
 		return err
 	}
+
 	var files []string
 	err = filepath.WalkDir(s.dir, func(name string, d fs.DirEntry, err error) error {
 		if err == nil && !d.IsDir() && !strings.HasPrefix(d.Name(), ".") {
@@ -56,13 +57,16 @@ func (s *snapshot) load(ctx context.Context, opts Options) (err error) {
 		problems := append([]string{"no log lines could be read"}, summary.ForResult(s.original).Limitations...)
 		return cmp.Or(err, errors.New(strings.Join(problems, "; ")))
 	}
+
 	s.analyzer = opts.Analyzer
 	s.sources, _ = parser.Expand(files, nil, s.analyzer.Limits)
 	o, err := s.analyzer.Analyze(ctx, s.sources, nil)
 	if err != nil {
 		return err
 	}
-	s.result, s.entities = o.Result, o.Entities()
+
+	s.result = o.Result
+	s.entities = o.Entities()
 	s.subjects = o.Subjects()
 	s.result.RenameSources(s.relative)
 	if err := s.buildIndex(ctx, o); err != nil {
@@ -85,6 +89,7 @@ func (s *snapshot) buildIndex(ctx context.Context, o *analysis.Outcome) error {
 	s.index = index.New(func(chunk io.Reader, emit func(*event.Event)) {
 		parse(context.Background(), "-", chunk, emit)
 	})
+
 	nodes := map[[2]string]string{} // by source and stream
 	for _, src := range s.sources {
 		name := s.relative(src.Name)
@@ -94,24 +99,33 @@ func (s *snapshot) buildIndex(ctx context.Context, o *analysis.Outcome) error {
 			}
 			e.Source = name
 		}
+
 		if src.IsPlainText() {
 			f, err := s.index.Open(name, src.Name)
 			if err != nil {
 				return err
 			}
-			parse(ctx, src.Name, f.Reader(src.Size()), func(e *event.Event) { noteNode(e); f.Add(e, 0) })
+			parse(ctx, src.Name, f.Reader(src.Size()), func(e *event.Event) {
+				noteNode(e)
+				f.Add(e, 0)
+			})
 			continue
 		}
+
 		spool, err := s.temp.NewSpool() // the records are not lines of the file, so the index needs its own copy
 		if err != nil {
 			return err
 		}
 		f := s.index.AddSpooled(name, spool.File, 0)
-		src.Read(ctx, options, func(e *event.Event) { noteNode(e); err = cmp.Or(err, f.Spool(e)) })
+		src.Read(ctx, options, func(e *event.Event) {
+			noteNode(e)
+			err = cmp.Or(err, f.Spool(e))
+		})
 		if err != nil {
 			return err
 		}
 	}
+
 	s.nodeOf = func(source, stream string) string { return nodes[[2]string{source, stream}] }
 	s.index.SetClock(func(source, stream string) time.Duration {
 		for _, n := range s.result.Nodes {
@@ -121,6 +135,7 @@ func (s *snapshot) buildIndex(ctx context.Context, o *analysis.Outcome) error {
 		}
 		return 0
 	})
+
 	s.index.Merge()
 	return nil
 }
@@ -142,10 +157,12 @@ func (s *snapshot) search(ctx context.Context, filter string, offset, limit int)
 		return nil, 0, fmt.Errorf("invalid filter: %w", err)
 	}
 	q = cmp.Or(q, &query.Query{})
+
 	ruled, err := s.matchRules(ctx, q.RulePatterns())
 	if err != nil {
 		return nil, 0, err
 	}
+
 	var matched []bool // by record ID
 	err = s.index.Scan(ctx, q.Scan(s.index, s.nodeOf), func(found []uint32, _, _ int64) {
 		for _, id := range found {
@@ -156,9 +173,11 @@ func (s *snapshot) search(ctx context.Context, filter string, offset, limit int)
 			}
 		}
 	})
+
 	for row, seen := 0, 0; seen < total && len(ids) < limit; row++ {
 		if id := s.index.At(row); int(id) < len(matched) && matched[id] {
-			if seen++; seen > offset {
+			seen++
+			if seen > offset {
 				ids = append(ids, id)
 			}
 		}
@@ -182,10 +201,12 @@ func (s *snapshot) recordsAroundLine(source string, line, before, after int) ([]
 	if !ok || line > s.result.Sources[i].Lines {
 		return nil, fmt.Errorf("%s has no record at line %d", source, line)
 	}
+
 	sameLog := func(e *event.Event) bool { return e.Source == source }
 	neighbors := func(step, n int) (ids []uint32) {
 		for row := s.index.Row(id); len(ids) < n; {
-			if row = s.index.Next(row, step, sameLog); row < 0 {
+			row = s.index.Next(row, step, sameLog)
+			if row < 0 {
 				break
 			}
 			ids = append(ids, s.index.At(row))

@@ -37,12 +37,14 @@ func (r *messageReader) Read(p []byte) (int, error) {
 			_, err = r.in.ReadSlice('\n')
 			line = []byte("?") // too long to parse
 		}
-		if line = bytes.TrimSpace(line); len(line) == 0 {
+		line = bytes.TrimSpace(line)
+		if len(line) == 0 {
 			if err != nil {
 				return 0, err
 			}
 			continue
 		}
+
 		code, problem := checkMessage(line)
 		if code == 0 {
 			r.pending = append(bytes.Clone(line), '\n')
@@ -53,6 +55,7 @@ func (r *messageReader) Read(p []byte) (int, error) {
 			return 0, err
 		}
 	}
+
 	n := copy(p, r.pending)
 	r.pending = r.pending[n:]
 	return n, nil
