@@ -148,6 +148,10 @@ func (dg *Diagnosis) dropResolvedTexts(n *yaml.Node) {
 
 func (l *fileLoader) addRecipe(id string, n *yaml.Node) {
 	l.set.redefinesAdvice = l.set.redefinesAdvice || l.set.recipes[id] != nil
+	if !l.file.Builtin {
+		l.set.recordOverride(id, n)
+	}
+
 	r := copyOf(l.set.recipes[id])
 	l.d.read(n, r)
 	l.set.recipes[id] = r

@@ -29,6 +29,7 @@ func (i DetectedInstallation) inFallbackShell(st diagnosis.Step) diagnosis.Step 
 	on := i.adaptRunOn(st.RunOn)
 	st.Command, on.Manner = b.String(), i.typ.Fallback.RunOn
 	st.SetRunOn(on)
+	st.Shell = shellOf(on.Manner)
 	return st
 }
 

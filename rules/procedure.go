@@ -88,7 +88,7 @@ func (s *Set) Procedure(r *Recipe, target Target) *Procedure {
 	s.separateRecipeVariables(all)
 	p.Setup, p.Steps = all[:len(p.Setup)], all[len(p.Setup):]
 	for i, st := range p.Steps {
-		if id, ok := strings.CutPrefix(st.Command, "zlog rules show "); ok && s.recipes[id] != nil {
+		if s.recipes[st.RefersTo] != nil && st.Command == showCommand+st.RefersTo {
 			p.Steps[i].Command += Target{Version: version, Installation: in}.flags()
 		}
 	}

@@ -89,22 +89,13 @@ func (s *RemediationStep) unfilled(open *Guard) diagnosis.Step {
 		StartsStopped: s.isFor(Stopped) && acts, Conditional: s.isConditional(),
 		Introduces: s.introducesRecipe(), ForInnerError: s.Recipe == InnerError,
 		Write: strings.TrimRight(s.Write, "\n"), Expect: s.Expect, AppliesRepair: s.appliesAnyRepair(),
-		Resumes:     s.Resumes,
-		Starts:      s.calls("@start", "@restart", "@enable"),
-		NeedsLeader: s.calls("@cluster add", "@cluster remove", "@cluster transfer-leadership"),
-		AddsMember:  s.calls("@cluster add"),
+		Resumes: s.Resumes, Actions: actionsOf(s.Command), Shell: shellOf(s.RunOn), RefersTo: referenceIn(s.Command),
 	}
 	open.unstatedIn(s.Case).applyTo(&st)
 	if s.LastResort != "" {
 		st.Summary = open.prefixWithConditions(s.LastResort)
 	}
 	return st.WithCase(s.Case)
-}
-
-// calls reports whether the command of the step has one of some actions, each of which may have its first argument.
-func (s *RemediationStep) calls(actions ...string) bool {
-	words := strings.Join(strings.Fields(s.Command), " ") + " "
-	return slices.ContainsFunc(actions, func(action string) bool { return strings.Contains(words, action+" ") })
 }
 
 // isConditional reports whether the rule leaves it to the reader whether the step applies.

@@ -2,67 +2,112 @@
 version: 1
 
 recipes:
-  - id: recipe-confirm-fix # ends the plan of an ongoing incident whose rule has no confirmation
+  # These end the plan of an ongoing incident whose rule has no confirmation. plan/confirm.go chooses one.
+  - id: recipe-confirm-fix
     title: Confirm a fix
+    steps:
+      - confirm: Export fresh logs into new-logs/, and confirm the fix by comparing them with the logs just analyzed.
+        command: zlog new-logs/ --after "${LOGS:?the path of these logs}"
+        expect: this problem listed as resolved.
+
+  - id: recipe-confirm-files
+    title: Confirm a fix in the changed files
+    steps:
+      - confirm: Confirm the fix by running zlog on the changed files. The finding then disappears.
+
+  - id: recipe-confirm-command
+    title: Confirm that a command succeeds
+    steps:
+      - confirm: Confirm that the command now succeeds.
+
+  - id: recipe-confirm-cluster
+    title: Confirm that a cluster has recovered
     steps:
       - confirm: Confirm that the cluster has recovered.
         command: '@cluster list'
         run-on: the leader
         expect: one leader, and every member connected.
-        if: {known: cluster}
-      - confirm: Confirm the fix by running zlog on the changed files. The finding then disappears.
-        if: {known: files}
-      - confirm: Confirm that the command now succeeds.
-        if: {known: by-command}
+
+  - id: recipe-confirm-status
+    title: Confirm that a controller or router stays up
+    steps:
       - repair: If the process is still down, start it.
         command: '@start {unit}'
         run-on: the affected host
-        if: {known: by-status, unknown: started}
+        if: {known: left-down}
       - confirm: Confirm after a few minutes that the process has stayed up.
         command: '@status {unit}'
         run-on: the affected host
         expect: it is running, and has not restarted in those minutes.
-        if: {known: by-status}
+
+  - id: recipe-confirm-control-channel
+    title: Confirm that a router reaches its controller
+    steps:
       - confirm: Confirm that {all-from} can connect to {to}.
         command: ziti fabric list routers 'limit none'
         expect: ONLINE is true. In a cluster, log in to that controller first.
-        if: {known: by-router-list}
+
+  - id: recipe-confirm-link
+    title: Confirm that two routers have a link
+    steps:
       - confirm: Confirm that {from} has a link to {to}.
         command: ziti fabric list links 'limit none'
         expect: a link between the two routers, with the status "up".
-        if: {known: by-link-list}
+
+  - id: recipe-confirm-dial-arrives
+    title: Confirm that a dial reaches its host
+    steps:
       - confirm: Confirm the fix by connecting to {services} from {client|an affected client}.
         expect: a response, and a new incoming connection in the log on {hosts}.
-        if: {known: by-host-log}
+
+  - id: recipe-confirm-any-dial
+    title: Confirm that a dial succeeds
+    steps:
       - confirm: Confirm the fix by connecting to {services} from {client|an affected client}.
-        if: {known: by-dial}
-      # Each of these is printed as one step with the call of --after, which is dropped after a pipe.
+
+  # The two steps of each of the next three recipes are printed as one. The call of --after is dropped after a pipe.
+  - id: recipe-confirm-startup
+    title: Confirm from new logs that a process stays up
+    steps:
       - confirm: Confirm that {nodes} can start and stay up for a few minutes.
-        if: {known: by-start}
+      - recipe: recipe-compare-new-logs
+
+  - id: recipe-confirm-connection
+    title: Confirm from new logs that a node connects
+    steps:
       - confirm: Confirm that {from} connects to {to}.
-        if: {known: by-connection}
+      - recipe: recipe-compare-new-logs
+
+  - id: recipe-confirm-logged-attempt
+    title: Confirm from new logs that an operation succeeds
+    steps:
       - confirm: Confirm that the next attempt to {operation} succeeds.
-        if: {known: by-line, unknown: no-operation}
+      - recipe: recipe-compare-new-logs
+
+  - id: recipe-compare-new-logs
+    title: Compare new logs with the old ones
+    steps:
       - confirm: Export fresh logs into new-logs/, and compare them with the logs just analyzed.
         command: zlog new-logs/ --after "${LOGS:?the path of these logs}"
         expect: this problem listed as resolved.
-        if: {known: [by-start, by-connection]}
-      - confirm: Export fresh logs into new-logs/, and compare them with the logs just analyzed.
-        command: zlog new-logs/ --after "${LOGS:?the path of these logs}"
-        expect: this problem listed as resolved.
-        if: {known: by-line, unknown: no-operation}
-      - confirm: Export fresh logs into new-logs/, and confirm the fix by comparing them with the logs just analyzed.
-        command: zlog new-logs/ --after "${LOGS:?the path of these logs}"
-        expect: this problem listed as resolved.
-        if: {known: by-line, unknown: operation}
+
+  - id: recipe-confirm-zrok-retry
+    title: Confirm that a zrok command succeeds
+    steps:
       - confirm: Confirm the fix by repeating the zrok command or request that failed.
-        if: {known: by-zrok}
+
+  - id: recipe-confirm-attempt
+    title: Confirm that an operation succeeds
+    steps:
       - confirm: Confirm that the next attempt to {operation} succeeds, with no new error on {named-hosts}.
-        if: {known: by-retry, unknown: no-host}
+        if: {known: named-hosts}
       - confirm: Confirm that the next attempt to {operation} succeeds.
-        if: {known: by-retry, unknown: named-hosts}
+        if: {unknown: named-hosts}
+
+  - id: recipe-confirm-new-version
+    title: Confirm that an upgrade fixed a bug
+    steps:
       - confirm: Confirm that the new version is running, and that repeating what failed no longer logs this error.
-        if: {known: by-version}
 
   - id: recipe-export-full-log # the plan of an excerpt that does not show whether its errors persisted
     title: Analyze the full log

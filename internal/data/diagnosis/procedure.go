@@ -75,6 +75,7 @@ func ReplaceRecipes(steps []Step, replace func(reference *Step, recipe []Step) b
 		}
 		before, reference := SummarizeRecipe(out, steps[0])
 		reference.Command, reference.Purpose = "zlog rules show "+recipe.ID, steps[0].Purpose
+		reference.RefersTo = recipe.ID
 		reference.Danger = cmp.Or(reference.Danger, procedureWarning(steps[:n]))
 		if i := slices.IndexFunc(steps[:n], func(s Step) bool { return s.Impact == ImpactReset }); i >= 0 {
 			reference.Impact, reference.Member = ImpactReset, steps[i].Member

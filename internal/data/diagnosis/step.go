@@ -39,9 +39,6 @@ type Step struct {
 	Risky         bool   `json:"-"` // it widens access, grants privileges or deletes something
 	AsksRunning   bool   `json:"-"` // it finds out whether the process on Machine is running
 	StartsStopped bool   `json:"-"` // it starts the process on Machine, if that has stopped
-	Starts        bool   `json:"-"` // its command starts or restarts a process
-	NeedsLeader   bool   `json:"-"` // its command changes the members or the leader of a cluster
-	AddsMember    bool   `json:"-"` // its command adds a controller to a cluster
 	AppliesRepair bool   `json:"-"` // it only starts or restarts a process, as any repair requires
 	Resumes       bool   `json:"-"` // it repeats an operation that had failed, or confirms that
 	ForInnerError bool   `json:"-"` // it holds the place of the steps for the error that a line wraps
@@ -49,6 +46,9 @@ type Step struct {
 	Conditional   bool   `json:"-"` // Do opens with a condition that the reader must test
 	Retry         string `json:"-"` // the part of Do that remains if its command cannot compare the logs
 
+	Actions  Action  `json:"-"` // what its command does
+	Shell    Shell   `json:"-"` // the shell that runs its command
+	RefersTo string  `json:"-"` // the ID of the rule or recipe that its command only prints
 	Upgrades Upgrade `json:"-"` // the controllers that it upgrades, if any
 
 	Recipe *Recipe `json:"recipe,omitempty"` // the shared procedure that the step belongs to, if any
@@ -244,14 +244,11 @@ func (s Step) Paste() string {
 		}
 		return r
 	}, strings.Join(notes, "; "))
-	if s.InPowerShell() { // it has no ":", and a comment is safe there
+	if s.Shell == PowerShell { // it has no ":", and a comment is safe there
 		return "# " + note + "\n" + s.Command
 	}
 	return ": '" + note + "'\n" + s.Command
 }
-
-// InPowerShell reports whether the command is for PowerShell, and not for a POSIX shell.
-func (s Step) InPowerShell() bool { return strings.Contains(s.Machine, "PowerShell") }
 
 // IsLastResort reports whether only the full procedure has the step, while a summary refers to it.
 func (s Step) IsLastResort() bool { return s.Recipe == nil && s.Summary != "" }

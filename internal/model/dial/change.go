@@ -46,7 +46,7 @@ func (r *reader) addChange(l *processLog, m *event.Match) {
 	if kind := m.Capture(capture.Kind); kind != "" {
 		subject := strings.TrimSpace(kind + " " + cmp.Or(m.Capture(capture.Name), c.Service))
 		c.Description = subject + " was " + m.Capture(capture.Did)
-		if strings.HasSuffix(c.Description, " from") {
+		if m.Capture(capture.NamesClient) != "" {
 			c.Description += " " + cmp.Or(l.client, l.stream, "a tunneler")
 		}
 		if by := m.Capture(capture.By); by != "" {

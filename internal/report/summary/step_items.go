@@ -53,7 +53,7 @@ func checksVariables(s diagnosis.Step) bool {
 }
 
 func assumesPackage(s diagnosis.Step) bool {
-	if strings.HasPrefix(s.Command, "zlog rules show ") { // a reference may have replaced the command that assumed it
+	if s.RefersTo != "" { // a reference may have replaced the command that assumed it
 		return s.AssumesPackage && strings.Contains(s.Command, "--installation package")
 	}
 	return s.AssumesPackage
@@ -67,7 +67,7 @@ func stepItem(s diagnosis.Step) Item {
 	s.Command = rules.LayOutCommand(s.Command)
 	return Item{
 		Text: EnsurePeriod(s.Instruction()), Warning: EnsurePeriod(s.Danger), Command: s.Command, Paste: s.Paste(),
-		Write: s.Write, Check: labeled("Expect", s.Expect), InPowerShell: s.InPowerShell(),
+		Write: s.Write, Check: labeled("Expect", s.Expect), InPowerShell: s.Shell == diagnosis.PowerShell,
 	}
 }
 

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -87,14 +86,14 @@ func hostsOf(steps []diagnosis.Step, nodes []diagnosis.Node) []diagnosis.Node {
 	})
 }
 
-// startOrQuery matches a command that starts a node or, in its group, one that needs a running controller or router.
-var startOrQuery = textutil.LazyRegexp(` start |--replicas=1|(\bziti (?:agent|edge|fabric) |openssl s_client )`)
-
 // queriesBeforeStart reports whether a step needs a running node before any step starts one.
 func queriesBeforeStart(steps []diagnosis.Step) bool {
 	for _, st := range steps {
-		if m := startOrQuery().FindStringSubmatch(st.Command); m != nil {
-			return m[1] != ""
+		if st.Calls(diagnosis.StartProcess | diagnosis.RestartProcess) {
+			return false
+		}
+		if st.Calls(diagnosis.CallAgent | diagnosis.Connect) {
+			return true
 		}
 	}
 	return false

@@ -129,6 +129,7 @@ const (
 	Forwarding   = "forwarding"
 	Misaddressed = "misaddressed"
 	Needless     = "needless"
+	NamesClient  = "names-client"
 	NeedsLeader  = "needs-leader"
 	Newcomer     = "newcomer"
 	NoCluster    = "no-cluster"

@@ -94,6 +94,7 @@ var captures = map[Effect][]Capture{
 		Capture{Name: "why", Words: []Vocabulary{closed(stages + " unsure"), open(reasons)}}),
 	DialChange: append(AnyValue("by did entity kind local name router version"),
 		OneOf("anonymous", "yes"),
+		OneOf("names-client", "yes"), // the name of the client that logged the line completes "did"
 		Capture{Name: "touches", Words: []Vocabulary{open(stages + " " + reasons)}, IsList: true},
 		Capture{Name: "makes", Words: []Vocabulary{open(reasons), open(reasons)}}),
 	DialName: append(AnyValue("addresses client egress ingress ports router router-host router-id server service-id"),

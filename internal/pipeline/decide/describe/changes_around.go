@@ -63,7 +63,7 @@ func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 		turn := func(when string) diagnosis.Turn {
 			at := diagnosis.Time{Time: l.From}
 			what := nodeSubject(c.Scope, name) + " started " + when + "."
-			return diagnosis.Turn{Time: at, Kind: diagnosis.NodeRestarted, What: what}
+			return diagnosis.Turn{Time: at, Kind: diagnosis.NodeRestarted, What: what, Node: name}
 		}
 		ahead, left := inc.From.Sub(l.From), inc.Until.Sub(l.From)
 		isAtEnd := inc.Status == diagnosis.Resolved && left >= -event.Nearby && left <= finding.Together

@@ -5,6 +5,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/internal/pipeline/logtest"
 )
 
 func TestConfirmation(t *testing.T) {
@@ -36,7 +37,8 @@ func TestConfirmation(t *testing.T) {
 		{"a host logs the dials", proof(hosted, affects("s1")), "by-host-log t2"},
 		{"but not those of every service", proof(hosted, affects("s1", "s2")), "by-dial anyone"},
 		{"a crashed server has a status", proof("failed@r1 0", crashed, quiet), "start by-status ziti-router"},
-		{"a step starts it", proof("failed@r1 0", crashed, having(step{Do: "Restart it."})), "by-status ziti-router"},
+		{"a step starts it", proof("failed@r1 0", crashed, having(step{Actions: diagnosis.RestartProcess})), "by-status ziti-router"},
+		{"a word does not", proof("failed@r1 0", crashed, having(step{Do: "It cannot start."})), "start by-status ziti-router"},
 		{"its supervisor does", proof("failed@r1 0", crashed, loops), "by-status ziti-router"},
 		{"a crashed process must stay up", proof("failed@t1 0", crashed), "by-start"},
 		{"its log would not show a start", proof("failed@t1 0", crashed, quiet), ""},
@@ -47,15 +49,36 @@ func TestConfirmation(t *testing.T) {
 		{"its log level hides that", proof("lost@r1 0", quiet), "by-retry"},
 		{"only another program logs one", proof("offline 1; up@r1 0"), "by-retry"},
 		{"this node has logged it before", proof("offline 1; up 0"), "by-line"},
-		{"a diagnosis names its recovery", proof("failed 0", func(d *draft) { d.ID = "outage" }), "by-line"},
+		{"a diagnosis names its recovery", newDraft("failed 0", func(d *draft) { d.ID = "outage" }).chooseProof().recipe, generalRecipe},
 		{"an operation without a success line", proof("unenrolled 0"), "by-retry"},
 		{"a supervisor's operation cannot be retried", proof("script 0"), ""},
 	})
 }
 
+func TestConfirmation_UsersRecipeGetsReleasedFlags(t *testing.T) {
+	own := logtest.LoadRules(`
+recipes:
+  - id: recipe-confirm-fix
+    title: Confirm
+    steps:
+      - {confirm: "Ask the NOC about {unit}.", if: {known: by-status, unknown: started}}
+      - {confirm: Dial., if: {known: by-dial}}
+`)()
+	d := newDraft("failed@r1 0", crashed)
+	value := confirmationValues.Values(d, nil)
+	values := map[string]string{"unit": value("unit"), "left-down": value("left-down")}
+
+	d.Finding.Scope.Rules = own
+	steps := d.formerConfirmation(d.chooseProof().name, func(name string) string { return values[name] })
+	check(t, []row{
+		{"the override is noticed", own.HasUserSteps(generalRecipe), "true"},
+		{"its conditions hold", instructions(steps), "Ask the NOC about ziti-router."},
+	})
+}
+
 func TestJoinComparison_KeepsHostAndWarning(t *testing.T) {
 	retry := step{Do: "Print.", Machine: "the kiosk", Danger: "it is billed."}
-	joined := joinComparison(list(retry, step{Do: "Compare.", Command: "zlog new/ --after <logs>"}))[0]
+	joined := joinComparison(list(retry, step{Do: "Compare.", Actions: diagnosis.CompareLogs}))[0]
 	check(t, []row{
 		{"the host", joined.Do, "On the kiosk, print. Compare."},
 		{"the warning", joined.Danger, retry.Danger},

@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"regexp"
 	"slices"
 
 	"zlog/internal/data/diagnosis"
@@ -29,13 +28,15 @@ func (d *draft) wouldExitAgain() bool {
 	return d.isExit() && d.hasNode(func(n diagnosis.Node) bool { return n.CrashLoop != nil || d.neverRan(n) })
 }
 
-var mentionsStart = regexp.MustCompile(`(?i)\b(re)?start\b`)
+// startsProcess reports whether a step starts or restarts a process, with a command or as the repair of a stopped one.
+func startsProcess(st diagnosis.Step) bool {
+	return st.Calls(diagnosis.StartProcess|diagnosis.RestartProcess) || st.StartsStopped
+}
 
 // leavesProcessDown reports whether a process has exited, and neither its supervisor nor a step starts it again.
 func (d *draft) leavesProcessDown() bool {
 	isDown := func(n diagnosis.Node) bool { return n.State == diagnosis.MemberCrashed && n.CrashLoop == nil }
-	starts := func(st diagnosis.Step) bool { return mentionsStart.MatchString(st.Do + " " + st.Script) }
-	return d.hasNode(isDown) && !slices.ContainsFunc(d.Remediation, starts)
+	return d.hasNode(isDown) && !slices.ContainsFunc(d.Remediation, startsProcess)
 }
 
 // hasNode reports whether one of the finding's nodes passes a test.

@@ -53,22 +53,18 @@ recipes:
   - {id: recipe-scheduled-job, title: Job, steps: [{investigate: Job., run-on: "{place|the affected host}"}]}
   - {id: recipe-start-after-bug, title: Start, steps: [{restore: "Start {unit|it}."}]}
   - {id: recipe-stopped-unit, title: Start, steps: [{restore: "Start {unit}."}]}
-  - id: recipe-confirm-fix
-    title: Confirm
-    steps:
-      - {confirm: "files", if: {known: files}}
-      - {confirm: "by-command", if: {known: by-command}}
-      - {confirm: "cluster", if: {known: cluster}}
-      - {confirm: "by-host-log {hosts}", if: {known: by-host-log}}
-      - {confirm: "by-dial {client|anyone}", if: {known: by-dial}}
-      - {confirm: "by-router-list", if: {known: by-router-list}}
-      - {confirm: "by-link-list", if: {known: by-link-list}}
-      - {confirm: "by-start", if: {known: by-start}}
-      - {confirm: "by-connection {from} {to}", if: {known: by-connection}}
-      - {confirm: "by-line", if: {known: by-line}}
-      - {confirm: "by-retry", if: {known: by-retry}}
-      - {repair: "start", if: {known: by-status, unknown: started}}
-      - {confirm: "by-status {unit}", if: {known: by-status}}
+  - {id: recipe-confirm-files, title: Confirm, steps: [{confirm: files}]}
+  - {id: recipe-confirm-command, title: Confirm, steps: [{confirm: by-command}]}
+  - {id: recipe-confirm-cluster, title: Confirm, steps: [{confirm: cluster}]}
+  - {id: recipe-confirm-dial-arrives, title: Confirm, steps: [{confirm: "by-host-log {hosts}"}]}
+  - {id: recipe-confirm-any-dial, title: Confirm, steps: [{confirm: "by-dial {client|anyone}"}]}
+  - {id: recipe-confirm-control-channel, title: Confirm, steps: [{confirm: by-router-list}]}
+  - {id: recipe-confirm-link, title: Confirm, steps: [{confirm: by-link-list}]}
+  - {id: recipe-confirm-startup, title: Confirm, steps: [{confirm: by-start}]}
+  - {id: recipe-confirm-connection, title: Confirm, steps: [{confirm: "by-connection {from} {to}"}]}
+  - {id: recipe-confirm-logged-attempt, title: Confirm, steps: [{confirm: by-line}]}
+  - {id: recipe-confirm-attempt, title: Confirm, steps: [{confirm: by-retry}]}
+  - {id: recipe-confirm-status, title: Confirm, steps: [{repair: start, if: {known: left-down}}, {confirm: "by-status {unit}"}]}
 signatures:
   - {id: lost, FAILURE, operation: connect, program: router}
   - {id: offline, FAILURE, operation: connect, program: controller}

@@ -157,7 +157,7 @@ func (a *stepAdapter) assumePackage(st diagnosis.Step, version string) diagnosis
 // command is not adapted, so it needs the setup step even if the commands for the affected node do not.
 func (a *stepAdapter) hasAgentOfUnknownInstallation(all []diagnosis.Step, about []string) bool {
 	return slices.ContainsFunc(all, func(st diagnosis.Step) bool {
-		if !strings.Contains(st.Command, "ziti agent ") {
+		if !st.Calls(diagnosis.CallAgent) {
 			return false
 		}
 		home, _ := a.targetInstallation(commandsOnHost(st, all), st.RunOn, about)
@@ -167,7 +167,7 @@ func (a *stepAdapter) hasAgentOfUnknownInstallation(all []diagnosis.Step, about 
 
 // isLeftCrashed reports whether a step is for a node that has crashed, and no earlier step may have stopped it.
 func (a *stepAdapter) isLeftCrashed(st diagnosis.Step, earlier []diagnosis.Step) bool {
-	mayStop := func(o diagnosis.Step) bool { return o.Impact != "" || strings.Contains(o.Script, "@stop ") }
+	mayStop := func(o diagnosis.Step) bool { return o.Impact != "" || o.Calls(diagnosis.StopProcess) }
 	return st.Recipe == nil && !slices.ContainsFunc(earlier, mayStop) &&
 		slices.ContainsFunc(a.crashed, st.RunOn.StartsWith)
 }

@@ -10,6 +10,9 @@ import (
 // leaderRecipe has the step that precedes those which need a leader, if the plan does not restore one.
 const leaderRecipe = "recipe-restore-leader"
 
+// needLeader are the actions that only a leader can perform.
+const needLeader = diagnosis.AddMember | diagnosis.RemoveMember | diagnosis.TransferLeader
+
 // restoreLeaderFirst makes sure that, in a cluster without a leader, a step that restores one precedes any that needs
 // one.
 func (d *draft) restoreLeaderFirst() {
@@ -31,7 +34,7 @@ func firstInNeedOfLeader(steps []diagnosis.Step) int {
 			isOtherAlternative := earlier.Case != "" && earlier.Case != st.Case
 			return !isOtherAlternative && bringsBack(earlier)
 		}
-		if !st.NeedsLeader || slices.ContainsFunc(steps[:i], restores) {
+		if !st.Calls(needLeader) || slices.ContainsFunc(steps[:i], restores) {
 			continue
 		}
 

@@ -11,6 +11,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 // investigateRecipe has the first step of a resolved incident whose rule has nothing to investigate.
@@ -28,7 +29,7 @@ func restoresService(st diagnosis.Step) bool {
 
 // bringsBack reports whether a step starts a process, or restores it in another way.
 func bringsBack(st diagnosis.Step) bool {
-	return st.Starts || st.StartsStopped || st.Purpose == diagnosis.ToRestore
+	return startsProcess(st) || st.Purpose == diagnosis.ToRestore
 }
 
 // confirmsPlan reports whether a step shows that the whole plan worked, and not only an alternative or a recipe.
@@ -158,7 +159,7 @@ func (d *draft) onlyPrevents(i int) bool {
 	}
 	repairs := withPurpose(diagnosis.ToRepair)
 	endsOutage := func(st diagnosis.Step) bool {
-		return repairs(st) || strings.HasPrefix(st.Script, "@start ") && !d.hasCrashed()
+		return repairs(st) || st.Calls(diagnosis.StartProcess) && !d.hasCrashed()
 	}
 	return slices.ContainsFunc(d.Remediation[:i], endsOutage) && !slices.ContainsFunc(d.Remediation[i:], repairs)
 }
@@ -190,14 +191,20 @@ func (d *draft) placeToSearch() []string {
 
 // recipeSteps returns the steps of a recipe that fits any incident.
 func (d *draft) recipeSteps(id string, values map[string]string) []diagnosis.Step {
+	return d.recipeStepsWith(id, func(name string) string { return values[name] })
+}
+
+// recipeStepsWith is recipeSteps for values that are computed on demand.
+func (d *draft) recipeStepsWith(id string, value fill.ValueFunc) []diagnosis.Step {
 	set := d.Finding.Scope.Rules
 	recipe := set.Recipe(id)
 	if recipe == nil {
 		return nil
 	}
+
 	lists := map[string][]string{"place": d.placeToSearch(), "named-hosts": d.Nodes}
 	at := rules.LineContext{Lists: func(name string) []string { return lists[name] }}
-	return set.Steps(recipe.Steps.Get(), func(name string) string { return values[name] }, at)
+	return set.Steps(recipe.Steps.Get(), value, at)
 }
 
 // restoreConsequences puts first what restores the service after the ongoing consequences of an ongoing finding.

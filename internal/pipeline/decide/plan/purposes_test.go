@@ -127,7 +127,7 @@ func TestRestoreOnce(t *testing.T) {
 }
 
 func TestOrderForOngoing_PreventionAfterStart(t *testing.T) {
-	start := step{Do: "Restore.", Purpose: diagnosis.ToRestore, Script: "@start a"}
+	start := step{Do: "Restore.", Purpose: diagnosis.ToRestore, Actions: diagnosis.StartProcess}
 	ordered, steps := after((*draft).orderForOngoing), having(start, prevent, confirm)
 	check(t, []row{
 		{"the restore ends the outage", ordered("failed 0", steps), "Restore. Confirm. Prevent."},

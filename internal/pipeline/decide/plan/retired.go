@@ -14,7 +14,7 @@ const retiredRecipe = "recipe-leave-retired"
 // only about such members, nothing else is worth repairing either.
 func (d *draft) leaveRetiredStopped() {
 	h := d.Finding.Scope.History
-	addsMember := func(st diagnosis.Step) bool { return st.AddsMember }
+	addsMember := func(st diagnosis.Step) bool { return st.Calls(diagnosis.AddMember) }
 	if !h.HasRemovals() || slices.ContainsFunc(d.Remediation, addsMember) {
 		return
 	}
