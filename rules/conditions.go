@@ -52,7 +52,7 @@ const (
 // readNode implements nodeReader.
 func (c *Condition) readNode(d *decoder, n *yaml.Node) {
 	if n.Kind != yaml.MappingNode || len(n.Content) == 0 {
-		d.fail(n, "expected field conditions, such as {msg: some text}")
+		d.failWithExample(n, "expected field conditions, such as {msg: some text}")
 		return
 	}
 	seen := map[string]bool{}

@@ -25,7 +25,7 @@ func (l *fileLoader) each(kind string, nodes []ruleNode, add func(id string, n *
 		id := ruleID(r.node)
 		l.d.rule = id
 		if id == "" {
-			l.d.fail(r.node, "this %s has no id", kind)
+			l.failWithoutID(kind, r.node)
 		} else if where := l.recordDefinition(ruleKey{kind, id}); where != "" {
 			l.d.fail(r.node, "this %s is already defined in %s", kind, where)
 		} else {
@@ -33,6 +33,20 @@ func (l *fileLoader) each(kind string, nodes []ruleNode, add func(id string, n *
 		}
 	}
 	l.d.rule = ""
+}
+
+// failWithoutID reports a rule that has no ID. The other errors of a signature are reported too, because its author has
+// probably guessed the form.
+func (l *fileLoader) failWithoutID(kind string, n *yaml.Node) {
+	if kind != "signature" {
+		l.d.fail(n, "this %s has no id", kind)
+		return
+	}
+
+	l.d.failWithExample(n, "this signature has no id")
+	if n.Kind == yaml.MappingNode {
+		l.d.read(n, &Signature{})
+	}
 }
 
 // recordDefinition records a definition. If it is a duplicate, claim returns where the first one is.

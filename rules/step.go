@@ -56,10 +56,12 @@ type RemediationStep struct {
 	Stage       string   `yaml:",stage" json:"-"`        // use for: STAGE-fails
 }
 
+// plainStep is a RemediationStep that is decoded like any other struct.
+type plainStep RemediationStep
+
 // readNode implements nodeReader.
 func (s *RemediationStep) readNode(d *decoder, n *yaml.Node) {
-	type plain RemediationStep
-	d.read(n, (*plain)(s))
+	d.read(n, (*plainStep)(s))
 	for _, in := range []struct {
 		text    string
 		purpose diagnosis.Purpose

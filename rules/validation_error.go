@@ -26,6 +26,8 @@ type ValidationError struct {
 	Col     int    `json:"col"`
 	Rule    string `json:"rule"` // the rule's ID; "" outside a rule
 	Message string `json:"what"` // the message, including any hint
+
+	needsExample bool // see ValidationErrors.Example
 }
 
 func (e ValidationError) String() string {
@@ -51,7 +53,9 @@ func (e *ValidationErrors) add(p position, rule, format string, args ...any) {
 			}
 		}
 	}
-	*e = append(*e, ValidationError{p.file, p.line, p.col, rule, fmt.Sprintf(format, args...)})
+	*e = append(*e, ValidationError{
+		File: p.file, Line: p.line, Col: p.col, Rule: rule, Message: fmt.Sprintf(format, args...),
+	})
 }
 
 // maxErrorsShown limits the errors in one message. More than that usually means that one mistake is repeated.
@@ -65,6 +69,8 @@ func (e ValidationErrors) Error() string {
 	}
 	if more := len(e) - maxErrorsShown; more > 0 {
 		lines = append(lines, fmt.Sprintf("%d more not shown; run \"zlog rules check\" to list all errors", more))
+	} else if example := e.Example(); example != "" {
+		lines = append(lines, example)
 	}
 	return strings.Join(lines, "\n")
 }

@@ -6,8 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"zlog/internal/base/textutil"
-
 	"go.yaml.in/yaml/v3"
 )
 
@@ -31,7 +29,7 @@ func (d *decoder) parseFile(data string) *yaml.Node {
 	var root, second yaml.Node
 	if err := dec.Decode(&root); err != nil {
 		if !errors.Is(err, io.EOF) {
-			d.errs = append(d.errs, syntaxError(d.file, err))
+			d.errs = append(d.errs, syntaxError(d.file, data, err))
 		}
 		return nil
 	}
@@ -39,7 +37,7 @@ func (d *decoder) parseFile(data string) *yaml.Node {
 		d.fail(&second, "a rule file must be a single YAML document; remove the --- separator")
 		return nil
 	} else if !errors.Is(err, io.EOF) {
-		d.errs = append(d.errs, syntaxError(d.file, err))
+		d.errs = append(d.errs, syntaxError(d.file, data, err))
 		return nil
 	}
 	if len(root.Content) == 0 || root.Content[0].Tag == "!!null" {
@@ -69,19 +67,4 @@ func (d *decoder) checkStructure(n *yaml.Node, depth int) bool {
 		ok = d.checkStructure(c, depth+1) && ok
 	}
 	return ok
-}
-
-var yamlErrorLinePattern = textutil.LazyRegexp(`^yaml: (?:line (\d+): )?(.*)$`)
-
-// syntaxError converts an error of the YAML library, such as "yaml: line 3: did not find expected key", keeping its
-// line.
-func syntaxError(file string, err error) ValidationError {
-	m := ValidationError{File: file, Message: "invalid YAML: " + strings.TrimPrefix(err.Error(), "yaml: ")}
-	if p := yamlErrorLinePattern().FindStringSubmatch(err.Error()); p != nil {
-		m.Message = "invalid YAML: " + p[2]
-		if m.Line, _ = strconv.Atoi(p[1]); m.Line > 0 {
-			m.Col = 1
-		}
-	}
-	return m
 }

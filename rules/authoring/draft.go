@@ -55,7 +55,7 @@ func Draft(e *event.Event, line, other string) ([]byte, error) {
 	addPair(sig, "meaning", stringNode("TODO state the cause, then the impact.", true))
 	if e.Level >= event.LevelWarning {
 		step := mappingNode()
-		addPair(step, "do", stringNode("TODO describe the first step, starting with a verb.", true))
+		addPair(step, "repair", stringNode("TODO say what removes the cause, starting with a verb.", true))
 		addPair(sig, "steps", sequenceNode(step))
 	}
 	samples := mappingNode()

@@ -1,0 +1,98 @@
+package rules
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+)
+
+// smallestRule has what a signature needs to be reported with a cause and a step.
+const smallestRule = `signatures:
+  - id: site-upload-failed
+    title: Audit upload failed
+    severity: error
+    when: {msg: upload failed}
+    meaning: The bucket is full.  # optional
+    steps:                        # optional
+      - repair: Raise the quota of the bucket.
+`
+
+// exampleNote follows the errors of an author who has guessed the form of a rule.
+var exampleNote = "\nThe smallest rule file:\n\n  " +
+	strings.ReplaceAll(strings.TrimSpace(smallestRule), "\n", "\n  ") +
+	"\n\nTo draft one from a log line, run \"zlog rules new FILE:LINE\"."
+
+// A guess lists the words that other tools use for one of our keys.
+type guess struct{ key, words string }
+
+const (
+	ruleListWords  = "rules rule patterns errors"
+	conditionWords = "pattern patterns regex regexp match matches message msg condition conditions contains query"
+	meaningWords   = "diagnosis description explanation"
+	remedyWords    = "remediation fix solution resolution recommendation action actions"
+)
+
+// guesses has the guessed keys of each part of a rule file.
+var guesses = map[reflect.Type][]guess{
+	reflect.TypeFor[Signature](): {
+		{"when", conditionWords}, {"meaning", meaningWords + " summary"}, {"steps", remedyWords},
+		{"title", "name"}, {"severity", "level priority"}, {"samples", "example examples"},
+	},
+	reflect.TypeFor[Diagnosis](): {
+		{"when", conditionWords}, {"summary", meaningWords + " meaning"}, {"remedy", remedyWords + " steps"},
+		{"title", "name"}, {"severity", "level priority"},
+	},
+	reflect.TypeFor[plainStep](): {{"repair", remedyWords + " description text step"}, {"command", "run cmd shell"}},
+}
+
+// failUnknownKey reports a key that the struct type t does not have, and names the one that was probably meant.
+func (d *decoder) failUnknownKey(key *yaml.Node, t reflect.Type) {
+	for _, g := range guesses[t] {
+		if slices.Contains(strings.Fields(g.words), strings.ToLower(key.Value)) {
+			d.failWithExample(key, "unknown key %q; use %q", key.Value, g.key)
+			return
+		}
+	}
+
+	namesRules := slices.Contains(strings.Fields(ruleListWords), key.Value)
+	if t == reflect.TypeFor[document]() && (namesRules || d.isSignatureKey(key.Value)) {
+		d.failWithExample(key, `unknown key %q; list rules about one line under "signatures", others under "diagnoses"`,
+			key.Value)
+		return
+	}
+	d.fail(key, "unknown key %q%s", key.Value, didYouMean(key.Value, currentKeys(t)))
+}
+
+func (d *decoder) isSignatureKey(key string) bool {
+	_, ok := d.fieldIndexByKey(reflect.TypeFor[Signature]())[key]
+	return ok
+}
+
+// failNotMapping reports a node that should be a mapping with the keys of the struct type t.
+func (d *decoder) failNotMapping(n *yaml.Node, t reflect.Type) {
+	switch t {
+	case reflect.TypeFor[document]():
+		d.failWithExample(n, `expected a mapping; put each rule in a list under "signatures"`)
+	case reflect.TypeFor[plainStep]():
+		d.failWithExample(n, `expected a step, such as "- repair: Restart the router."`)
+	default:
+		d.fail(n, "expected a mapping")
+	}
+}
+
+// failWithExample is like fail, for an error that the smallest rule helps to fix.
+func (d *decoder) failWithExample(n *yaml.Node, format string, args ...any) {
+	d.fail(n, format, args...)
+	d.errs[len(d.errs)-1].needsExample = true
+}
+
+// Example returns the smallest rule file, as a note that starts with a blank line, if it helps to fix any of the
+// errors. Otherwise it returns "".
+func (e ValidationErrors) Example() string {
+	if slices.ContainsFunc(e, func(m ValidationError) bool { return m.needsExample }) {
+		return exampleNote
+	}
+	return ""
+}
