@@ -63,6 +63,11 @@ func TestFormats_ShowTheAssembledContent(t *testing.T) {
 				if !strings.Contains(format, "TUI") && len(wants) > len(answer) { // the TUI shows one finding at a time
 					wants = append(wants, assembledIntroductions(outcome.Result)...)
 				}
+				if format == "TUI" { // it lists those under "What changed"
+					wants = slices.DeleteFunc(wants, func(want string) bool {
+						return slices.Contains(coincidences(outcome.Result), want)
+					})
+				}
 				got := withoutLayout(out)
 				for _, want := range wants {
 					if !strings.Contains(got, withoutLayout(want)) {
@@ -91,6 +96,22 @@ func assembledAnswer(r *diagnosis.Result) []string {
 	for _, s := range slices.Concat(summary.Actions(r, d), summary.Causes(d), cite.Reasoning(d), summary.Background(d)) {
 		for _, item := range s.Items {
 			texts = append(texts, item.Label+item.Text, item.Warning, item.Check)
+		}
+	}
+	return texts
+}
+
+// coincidences returns the changes and new messages that are not known to be related to the leading finding of r.
+func coincidences(r *diagnosis.Result) (texts []string) {
+	d := summary.ForResult(r).Finding
+	if d == nil {
+		return nil
+	}
+
+	unrelated := slices.DeleteFunc(slices.Clone(d.Changes), func(e diagnosis.Evidence) bool { return e.Key })
+	for _, s := range summary.NewCiter(r).Reasoning(&diagnosis.Diagnosis{Changes: unrelated, NewMessages: d.NewMessages}) {
+		for _, item := range s.Items {
+			texts = append(texts, item.Text)
 		}
 	}
 	return texts

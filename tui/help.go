@@ -44,6 +44,7 @@ var keyHelp = []struct {
 	{"Read the log", []helpEntry{
 		{"wrap", "Wrap long lines, or stop wrapping"},
 		{"fold", "Fold repeated messages, or unfold them"},
+		{"states", "Show or hide a column per node's state"},
 		{"explain", "Hide or show the meaning of the line"},
 		{"left right", "Scroll left or right"},
 		{"far-left far-right", "Scroll to the start, or far to the right"},

@@ -9,6 +9,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"zlog/internal/base/table"
 	"zlog/internal/data/event"
 )
 
@@ -64,6 +65,7 @@ var keyTests = map[string]struct {
 	"explain":             {[]string{"2"}, func(s *testScreen) bool { return !strings.Contains(s.text(), "Meaning") }},
 	"log-alone":           {[]string{"2"}, func(s *testScreen) bool { return !strings.Contains(s.text(), "Meaning") }},
 	"wrap":                {[]string{"2"}, func(s *testScreen) bool { return s.m.log.wraps }},
+	"states":              {[]string{"2"}, shows("state columns need at least two nodes")},
 	"fold":                {[]string{"2"}, shows("this row stands for 6 lines through 19:36:59")},
 	"select":              {[]string{"2"}, func(s *testScreen) bool { return s.m.log.selecting }},
 	"follow":              {[]string{"LIVE", "2", "g"}, func(s *testScreen) bool { return s.m.log.follow && s.m.log.cur == 59 }},
@@ -403,10 +405,11 @@ func TestAnswer_ScrollingShowsEveryLine(t *testing.T) {
 
 func TestList_JAndKMoveUntilTextIsTyped(t *testing.T) {
 	s := newTestScreen(t, 80, 24)
+	s.m.answer.finding.DecidedBy = []table.Rule{{Says: "One."}, {Says: "Two."}, {Says: "Three."}}
 	if s.press("R", "jjk"); s.m.prompt.cur != 1 {
 		t.Errorf("the cursor is not in the second row:\n%s", s.text())
 	}
-	for typed, want := range map[string]int{"evidence ": 3, "/evidence ": 3, "/jwt": 0} {
+	for typed, want := range map[string]int{"decided ": 3, "/decided ": 3, "/jwt": 0} {
 		if s.press("esc", "R", typed); len(s.m.prompt.items) != want {
 			t.Errorf("%q does not leave %d rows:\n%s", typed, want, s.text())
 		}

@@ -48,6 +48,9 @@ func (l *logPage) draw(m *Model, w, h int) []string {
 	if l.rowCount(m) == 0 {
 		return append(out, l.emptyMessage(m, w)...)
 	}
+	if !l.showDetails {
+		out = append(out, l.stateLegend(m, w)...)
+	}
 	h -= len(out)
 	y := m.bodyTop + len(out)
 	if l.showDetails {
@@ -253,17 +256,6 @@ func (l *logPage) formatRow(m *Model, e *event.Event, row, w, h int) []string {
 	return []string{l.formatRecord(m, e, lead, w)}
 }
 
-// maxGutterLanes returns how many lanes leave enough of a row of w cells for the message.
-func maxGutterLanes(w int) int {
-	switch {
-	case w >= 100:
-		return 5
-	case w >= 72:
-		return 3
-	}
-	return 0
-}
-
 // formatLead returns what precedes the message of a record: its time, its mark, its level and its node.
 func (l *logPage) formatLead(m *Model, e *event.Event, id uint32, w int) string {
 	sign := " "
@@ -284,7 +276,7 @@ func (l *logPage) formatLead(m *Model, e *event.Event, id uint32, w int) string 
 	}
 	left := when + sign
 	level, style := m.levelSymbol(e.Level.String())
-	if lanes := m.answer.lanes; len(lanes) > 1 && len(lanes) <= maxGutterLanes(w) {
+	if lanes := l.stateColumns(m, w); len(lanes) > 0 {
 		left += m.laneGutter(lanes, node, at, level, style)
 	} else {
 		left += style(level) + " "
@@ -310,32 +302,6 @@ func (l *logPage) formatRecord(m *Model, e *event.Event, lead string, w int) str
 		text = m.styles.level(e.Level).Render(text)
 	}
 	return lead + text
-}
-
-// laneGutter renders one symbol per node for its state at the given time, so that two leaders appear side by side. The
-// column of the node that logged the record shows the level symbol instead.
-func (m *Model) laneGutter(lanes []rankedLane, node string, at time.Time, level string,
-	style func(...string) string) string {
-	if end := m.result.Timeline.To.Time; at.After(end) { // the record is newer than the result
-		at = end
-	}
-	found := false
-	p := stateWriter{m: m}
-	for i := range lanes {
-		if lanes[i].Node == node {
-			p.writeStyled(style(level) + " ")
-			found = true
-			continue
-		}
-		state := laneStateBetween(lanes[i].Lane, at, at)
-		p.writeState(state, m.symbols.verticalState(state)+" ")
-	}
-	if !found { // the node has no lane or is in another cluster
-		p.writeStyled(style(level) + " ")
-	} else if len(lanes) < len(m.result.Timeline.Lanes) {
-		p.writeStyled("  ")
-	}
-	return p.String()
 }
 
 // drawDetails renders the detail view of the current record.

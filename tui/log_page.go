@@ -17,7 +17,8 @@ type logPage struct {
 	version         uint64
 	scrollX         int // horizontal scroll offset in cells
 	wraps           bool
-	pageRows        int // rows that PgUp and PgDn move by while lines are wrapped
+	showStates      bool // each row has a column for the state of each node
+	pageRows        int  // rows that PgUp and PgDn move by while lines are wrapped
 	fold            foldState
 	follow          bool
 	seenCount       int // length of the log when follow mode was paused

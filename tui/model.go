@@ -138,7 +138,7 @@ func (m *Model) handleMsg(msg tea.Msg) tea.Cmd {
 			return nil
 		}
 		m.applyUpdate(msg.update)
-		return tea.Batch(m.waitForUpdate(), m.log.refresh(m), m.log.retrySearchAsWords(m), m.applyInitialView())
+		return tea.Batch(m.waitForUpdate(), m.log.refresh(m), m.log.widenSearch(m), m.applyInitialView())
 	case reanalyzedMsg:
 		return m.applyReanalysis(msg)
 	case scanProgressMsg:

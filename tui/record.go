@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/charmbracelet/x/ansi"
+
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 )
@@ -39,7 +41,7 @@ func qualifiedMessage(e *event.Event) string {
 }
 
 // fitMessage formats a record for a row of w cells. A failure that is too long gives up its other fields, and then the
-// first links of its error chain, because the last name the cause. Any other record loses its end.
+// middle of its error chain, because the end names the cause. Any other record loses its end.
 func (m *Model) fitMessage(e *event.Event, w int) string {
 	text := qualifiedMessage(e)
 	i := slices.IndexFunc(e.Fields, func(f event.Field) bool {
@@ -58,28 +60,49 @@ func (m *Model) fitMessage(e *event.Event, w int) string {
 // chainSeparator matches what precedes the next error in a chain.
 var chainSeparator = regexp.MustCompile(`: |\b(?:` + strings.Join(errorFields, "|") + `)=`)
 
-// fitErrorChain returns one unbroken part of a chain of errors, in w cells. It never leaves out words in the middle,
-// which could reverse the meaning. If the errors that fit are too short to stand alone, the one before them loses its
-// end instead. If there is room, it starts at the address that those errors are about.
+// fitErrorChain shortens a chain of errors to w cells. It keeps the start of the message, which says what failed, and
+// as many of the last errors as fit. Each part starts where an error or its address does, because leaving out the first
+// words of an error could reverse its meaning.
 func fitErrorChain(text string, w int) string {
+	const gap = " … "
+	separators := chainSeparator.FindAllStringIndex(text, maxChainErrors)
+	if width(text) <= w || len(separators) == 0 {
+		return truncate(text, w)
+	}
+
+	message := strings.TrimSpace(text[:separators[0][0]])
+	cause := strings.TrimSpace(text[separators[len(separators)-1][1]:])
+	head := firstWords(message, max(w-width(gap+cause), w*2/5))
+	room := w - width(head+gap)
+
+	tail := cause
+	var starts []int
+	for _, at := range separators {
+		starts = append(starts, at[1])
+	}
+	for _, at := range addressWord.FindAllStringIndex(text, maxChainErrors) {
+		starts = append(starts, at[0])
+	}
+	for _, start := range starts {
+		longer := strings.TrimSpace(text[start:])
+		if start > len(head) && len(longer) > len(tail) && width(longer) <= room {
+			tail = longer
+		}
+	}
+	return head + gap + truncate(tail, room)
+}
+
+// firstWords returns the words at the start of text that fit in w cells, or as much of the first word as fits.
+func firstWords(text string, w int) string {
 	if width(text) <= w {
 		return text
 	}
-	shown := text
-	for _, at := range chainSeparator.FindAllStringIndex(text, maxChainErrors) {
-		rest := "… " + strings.TrimLeft(text[at[1]:], " ")
-		if width(shown) <= w || width(rest) < w/3 {
-			break
-		}
-		shown = rest
+
+	start := ansi.Truncate(text, w+1, "")
+	if space := strings.LastIndexByte(start, ' '); space > w/2 {
+		return strings.TrimRight(start[:space], " ,;")
 	}
-	for _, at := range addressWord.FindAllStringIndex(text, maxChainErrors) {
-		fromAddress := "… " + text[at[0]:]
-		if len(fromAddress) > len(shown) && width(fromAddress) <= w {
-			return fromAddress
-		}
-	}
-	return truncate(shown, w)
+	return ansi.Truncate(text, w, "")
 }
 
 // addressWord matches a host and port, with any scheme, as in "read tcp 10.0.0.7:41022->10.0.1.4:3022: read: EOF".

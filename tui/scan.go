@@ -244,7 +244,7 @@ func (l *logPage) handleScanProgress(m *Model, msg scanProgressMsg) tea.Cmd {
 		if l.emptyingTerm = ""; msg.last && len(j.ids) == 0 {
 			next = tea.Batch(next, l.findEmptyingTerm(m))
 		}
-	} else if wider := l.retrySearchAsWords(m); wider != nil {
+	} else if wider := l.widenSearch(m); wider != nil {
 		next = wider
 	} else {
 		l.finishPendingJump(m, msg.last)

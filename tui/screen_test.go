@@ -64,6 +64,35 @@ func TestSearch_ShowsHiddenMatch(t *testing.T) {
 	}
 }
 
+func TestSearch_FallsBackToFuzzyWords(t *testing.T) {
+	for typed, want := range map[string]string{
+		"leadership": "of 54\n", "ledership": "of 54 (fuzzy)", "zzzz": "no matches for zzzz", "ldr9": "no matches",
+	} {
+		s := newTestScreen(t, 80, 24)
+		s.press("2", "/")
+		s.typeText(typed)
+		s.press("enter")
+		if got := s.text(); !strings.Contains(got, want) {
+			t.Errorf("searching for %q does not show %q:\n%s", typed, want, got)
+		}
+	}
+}
+
+func TestLog_StateColumnsAreOptionalAndHaveALegend(t *testing.T) {
+	s := newTestScreen(t, 80, 24)
+	s.press("2")
+	s.m.answer.lanes = append(s.m.answer.lanes, rankedLane{Lane: &diagnosis.Lane{Node: "ctrl2"}})
+	without := s.text()
+
+	s.press("|")
+	if got := s.text(); !strings.Contains(got, "columns ctrl1, ctrl2") || !strings.Contains(got, "╳ down") {
+		t.Errorf("there is no legend:\n%s", got)
+	}
+	if strings.Contains(without, "columns ") {
+		t.Errorf("the columns are on by default:\n%s", without)
+	}
+}
+
 func TestSearch_CountsWithinFilter(t *testing.T) {
 	s := newTestScreen(t, 80, 24)
 	s.press("2", "f")

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 	"strconv"
@@ -18,8 +19,12 @@ type search struct {
 	*query.Query
 	pendingStep int          // direction in which to jump once matches arrive; 0 for none
 	skipCurrent bool         // the first jump skips a match on the cursor's line
-	fallback    *query.Query // the words of a phrase as separate terms, for when the phrase does not occur
+	typed       *query.Query // as the user typed it; see widenSearch
+	fuzzy       *query.Query // the same with fuzzy words, or nil
 }
+
+// isFuzzy reports whether the search has fallen back to fuzzy words.
+func (srch *search) isFuzzy() bool { return srch.Query == srch.fuzzy }
 
 // highlightMatches highlights the matches in text, which must not be styled yet.
 func (srch *search) highlightMatches(m *Model, text string) string {
@@ -115,6 +120,9 @@ func (l *logPage) searchStatus(m *Model) string {
 		} else {
 			t = textutil.Count(n, "match", "matches")
 		}
+		if l.activeSearch != nil && l.activeSearch.isFuzzy() {
+			t += " (fuzzy)"
+		}
 	}
 	if l.searchJob.running && !l.searchJob.isRerun {
 		t += " so far (" + strconv.Itoa(l.searchJob.percent()) + "%)"
@@ -170,7 +178,7 @@ func (m *Model) searchFor(q *query.Query) tea.Cmd {
 			if previous == nil {
 				return m.log.startSearch(m, nil)
 			}
-			return m.log.startSearch(m, previous.Query)
+			return m.log.startSearch(m, previous.typed)
 		})
 	}
 	cmd := m.log.startSearch(m, q)
@@ -218,25 +226,34 @@ func longestFixedText(msg string) string {
 
 func (l *logPage) startSearch(m *Model, q *query.Query) tea.Cmd {
 	l.searchJob.stop()
-	l.searchJob.ids, l.activeSearch = nil, nil
+	l.searchJob.ids = nil
+	l.activeSearch = nil
 	if q == nil {
 		return nil
 	}
-	l.activeSearch = &search{Query: q}
-	if phrase := q.AsPhrase(); phrase != nil {
-		l.activeSearch.Query, l.activeSearch.fallback = phrase, q
-	}
+
+	l.activeSearch = &search{Query: cmp.Or(q.AsPhrase(), q), typed: q, fuzzy: q.AsFuzzy()}
 	return l.searchJob.start(m, jobSearch, l.activeSearch.Query)
 }
 
-// retrySearchAsWords searches for the separate words once it is certain that the phrase does not occur.
-func (l *logPage) retrySearchAsWords(m *Model) tea.Cmd {
+// widenSearch starts a looser search once it is certain that the current one finds nothing. A phrase is followed by its
+// separate words, and those by a fuzzy search.
+func (l *logPage) widenSearch(m *Model) tea.Cmd {
+	srch := l.activeSearch
 	stillReading := m.resultVersion == 0 || len(m.latest.Loading) > 0
-	if l.activeSearch == nil || l.activeSearch.fallback == nil || l.searchJob.running || stillReading ||
-		len(l.hits()) > 0 {
+	if srch == nil || srch.isFuzzy() || l.searchJob.running || stillReading || len(l.hits()) > 0 {
 		return nil
 	}
-	l.activeSearch.Query, l.activeSearch.fallback = l.activeSearch.fallback, nil
-	m.notify("the exact phrase was not found; searching for lines that match every term")
-	return l.searchJob.start(m, jobSearch, l.activeSearch.Query)
+
+	switch {
+	case srch.Query != srch.typed:
+		srch.Query = srch.typed
+		m.notify("the exact phrase was not found; searching for lines that match every term")
+	case srch.fuzzy != nil && len(l.searchJob.ids) == 0: // a word that the filter hides is not misspelled
+		srch.Query = srch.fuzzy
+		m.notify("no exact match; searching for words with these letters in order")
+	default:
+		return nil
+	}
+	return l.searchJob.start(m, jobSearch, srch.Query)
 }

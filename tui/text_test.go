@@ -201,20 +201,20 @@ func (r *blockingReader) Read(b []byte) (int, error) {
 	return n, nil
 }
 
-func TestFitErrorChain_NeverCutsTheMiddle(t *testing.T) {
+func TestFitErrorChain_KeepsTheStartAndTheCause(t *testing.T) {
 	const chain = "tunnel failed  error=unable to dial service 'wiki' (dial failed: service wiki has no online terminators)"
 	for _, c := range []struct {
 		text  string
 		width int
 		want  string
 	}{
-		{chain, 90, "… unable to dial service 'wiki' (dial failed: service wiki has no online terminators)"},
-		{chain, 50, "… service wiki has no online terminators)"},
-		{"rx error: read tcp 10.0.0.7:41022->10.0.1.4:3022: read: connection timed out", 50, "… 10.0.1.4:3022: read: connection timed out"},
-		{"hosted service: connect to tcp:db.example:5432 failed: connection timed out", 52, "… tcp:db.example:5432 failed: connection timed out"},
-		{chain, 30, "… service wiki has no online …"},
+		{chain, 100, "tunnel failed … unable to dial service 'wiki' (dial failed: service wiki has no online terminators)"},
+		{chain, 60, "tunnel failed … service wiki has no online terminators)"},
+		{chain, 40, "tunnel failed … service wiki has no onl…"},
+		{"rx error: read tcp 10.0.0.7:41022->10.0.1.4:3022: read: connection timed out", 56, "rx error … 10.0.1.4:3022: read: connection timed out"},
+		{"unable to get or connect raft peer channel  error=dial tcp: connection refused", 50, "unable to get or connect raft … connection refused"},
 		{"heartbeat not received in time, closing the control channel", 30, "heartbeat not received in tim…"},
-		{"could not read the hello message of the peer: EOF", 30, "could not read the hello mess…"},
+		{"could not read the hello message of the peer: EOF", 30, "could not read the hello … EOF"},
 	} {
 		if got := fitErrorChain(c.text, c.width); got != c.want {
 			t.Errorf("in %d cells: got %q, want %q", c.width, got, c.want)

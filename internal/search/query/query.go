@@ -98,6 +98,12 @@ func Parse(s string, known Names) (*Query, error) {
 		return nil, nil
 	}
 
+	q.compileHighlight()
+	return q, nil
+}
+
+// compileHighlight sets q.Highlight from the terms.
+func (q *Query) compileHighlight() {
 	var patterns []string
 	for _, t := range q.Terms {
 		if t.highlight != "" && !t.Negated {
@@ -107,7 +113,6 @@ func Parse(s string, known Names) (*Query, error) {
 	if len(patterns) > 0 {
 		q.Highlight, _ = regexp.Compile("(?i)" + strings.Join(patterns, "|")) // each part is known to be valid
 	}
-	return q, nil
 }
 
 // logLinePrefix matches the start of a log line in the common formats.
@@ -234,11 +239,7 @@ func parseTextTerm(s string) (Term, error) {
 	}
 
 	if letters, ok := strings.CutPrefix(strings.ToLower(s), "~"); ok && len(letters) > 1 {
-		text := []byte(letters)
-		return Term{
-			Description: "fuzzy match",
-			matchLine:   func(_, low []byte) bool { return matchFuzzyWord(low, text) },
-		}, nil
+		return fuzzyTerm(letters), nil
 	}
 
 	var alternatives [][]byte
