@@ -35,7 +35,7 @@ func (s *Set) Misspellings(contexts []fill.Reference) (errs, warnings Validation
 				part, _, _ = strings.Cut(part, ".")
 				head += "." + part
 			}
-			if known[head] || slices.Contains(supplied, head) {
+			if known[head] || slices.Contains(supplied, head) || strings.HasPrefix(name, fieldPrefix) {
 				continue
 			}
 			names := slices.Concat(textutil.SortedKeys(known), supplied)

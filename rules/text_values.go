@@ -19,8 +19,12 @@ const (
 	finalWord   = `(?:^|: |\()([^\s()]+)$`
 )
 
-// ValuesIn returns the values of a record that the texts of sig name, each as both NAME and .NAME. Unlike captures,
-// they are read only from the line that is explained, so they cost nothing while matching and never tell lines apart.
+// fieldPrefix starts a placeholder for a field of the line, such as {field.server-id}.
+const fieldPrefix = "field."
+
+// ValuesIn returns the values of a record that the texts of sig name, each as both NAME and .NAME, and its fields as
+// field.NAME. Unlike captures, they are read only from the line that is explained, so they cost nothing while matching
+// and never tell lines apart.
 func (sig *Signature) ValuesIn(e *event.Event) fill.ValueFunc {
 	values := map[string]string{}
 	for i := range sig.Texts {
@@ -47,7 +51,13 @@ func (sig *Signature) ValuesIn(e *event.Event) fill.ValueFunc {
 	if host, port := fill.SplitEndpoint(values["endpoint"]); host != "" {
 		values["host"], values["port"] = host, port
 	}
-	return func(name string) string { return values[strings.TrimPrefix(name, ".")] }
+	return func(name string) string {
+		if field, ok := strings.CutPrefix(name, fieldPrefix); ok {
+			value, _ := e.Field(field)
+			return value
+		}
+		return values[strings.TrimPrefix(name, ".")]
+	}
 }
 
 // isAmbiguous reports whether the arguments of a text could also be divided at another place:

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"zlog/internal/data/event"
+	"zlog/rules/fill"
 )
 
 func TestValuesIn_NamesTheVerbs(t *testing.T) {
@@ -34,6 +35,16 @@ func TestValuesIn_NamesTheVerbs(t *testing.T) {
 			if got := strings.TrimSpace(value(".x") + value("host") + " " + value(".port")); got != c.want {
 				t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 			}
+		}
+	}
+}
+
+func TestValuesIn_ReadsFields(t *testing.T) {
+	for logged, want := range map[string]string{"2500000000": "2.5s", "500.408954ms": "500ms", "soon": "a while"} {
+		e := event.Event{Fields: []event.Field{{Key: "server-id", Value: "ctrl3"}, {Key: "wait", Value: logged}}}
+		got := fill.Prose("{field.server-id} {field.wait.duration|a while} {field.term|later}", new(Signature).ValuesIn(&e))
+		if got != "ctrl3 "+want+" later" {
+			t.Errorf("%s: got %q", logged, got)
 		}
 	}
 }

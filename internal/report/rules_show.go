@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 	"zlog/rules"
+	"zlog/rules/fill"
 	"zlog/rules/authoring"
 )
 
@@ -80,7 +81,7 @@ func Rule(w io.Writer, set *rules.Set, id string, o TextOptions) error {
 
 func (tw *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
 	tw.ruleTitle(s.Title, s.ID, "signature", string(s.Severity), s.Category, disabledLabel(s.Enabled))
-	tw.ruleText(s.Meaning.Get(), s.HarmlessNote, s.Remedy.Get())
+	tw.ruleText(fill.General(s.Meaning.Get()), s.HarmlessNote, s.Remedy.Get())
 	if s.Bug != nil {
 		tw.ruleText(s.Bug.DescribeCauseAndFix(""))
 	}

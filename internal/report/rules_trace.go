@@ -11,6 +11,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/report/summary"
 	"zlog/rules"
+	"zlog/rules/fill"
 	"zlog/rules/solve"
 )
 
@@ -164,7 +165,7 @@ func SignatureTrace(w io.Writer, result *rules.Inspection, o TextOptions) error 
 	if result.Hits == 0 {
 		p.ruleText("No line matched.")
 	} else {
-		p.ruleText(sig.Meaning.Get(), sig.HarmlessNote)
+		p.ruleText(fill.General(sig.Meaning.Get()), sig.HarmlessNote)
 		p.heading(textutil.Count(result.Hits, "line", "lines")+" matched", "")
 	}
 	for _, s := range result.First {

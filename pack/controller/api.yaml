@@ -127,7 +127,7 @@ signatures:
     harmless-note: >-
       This is expected when a client sends an invalid request, such as one with an unknown client ID or no redirect
       URI.
-    meaning: The OIDC provider logs every failed request in its own format, with the reason in `oidc_error`.
+    meaning: The OIDC provider logs every failed request in its own format, with the reason.
     causes:
       - cause: A misconfigured client, scanner or test sent the request.
         confirmed-by: [client not found, missing redirect_uri]

@@ -154,7 +154,7 @@ signatures:
     retried: {}
     meaning: >-
       A committed change could not be written to this controller's database and will not be retried. If other members
-      applied the same `index`, this controller's data has diverged.
+      applied the same entry, this controller's data has diverged.
     causes:
       - cause: The request was invalid, for example because of a duplicate name.
         check: every member logs the same `index` and `error`.

@@ -121,9 +121,7 @@ signatures:
     harmless-note: >-
       This is expected while the controllers of a new cluster are still starting. The controller retries every six
       seconds.
-    meaning: >-
-      A controller listed in `raft.bootstrapMembers`, or `raft.initialMembers` in 1.2 and 1.3, is not responding. The
-      `error` field gives the reason.
+    meaning: A controller listed in `raft.bootstrapMembers`, or `raft.initialMembers` in 1.2 and 1.3, is not responding.
     causes:
       - cause: The other controller has not started yet.
         confirmed-by: [connection refused]
@@ -151,8 +149,8 @@ signatures:
     capture:
       cluster: clusterId
     meaning: >-
-      The bootstrapping controller generated the `clusterId` that all members share. Two different IDs in one
-      network's logs indicate two clusters.
+      The bootstrapping controller generated the cluster ID that all members share. Two different IDs in one network's
+      logs indicate two clusters.
     causes:
       - The first controller was initialized. The same message on a second controller means that there are two clusters.
     samples:

@@ -321,9 +321,7 @@ signatures:
       - {msg: failed to create Edge Management API factory}
       - {msg: failed to create Edge Client API factory}
       - {msg: failed to create OIDC API factory}
-    meaning: >-
-      An API could not be registered at startup, before any port was opened. The reason is in `error` or at the end of
-      the message.
+    meaning: An API could not be registered at startup, before any port was opened.
     causes:
       - Two APIs use the same binding name, which is a bug in this version or custom build.
     remedy: Revert to the last working version, and report the error. No setting causes it.

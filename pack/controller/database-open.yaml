@@ -164,9 +164,9 @@ signatures:
       - msg: {is: initializing fsm}
     effect: storage-opened
     meaning: >-
-      A clustered controller has locked `raft.db` and is opening `dbPath`. This normally follows `starting
-      ziti-controller` within a second. If it never appears, the controller is silently waiting for another process to
-      release `raft.db`.
+      A clustered controller has locked `raft.db` and is opening {field.dbPath|its database}. This normally follows
+      `starting ziti-controller` within a second. If it never appears, the controller is silently waiting for another
+      process to release `raft.db`.
     causes:
       - A clustered controller logs this at every startup.
     samples:

@@ -401,8 +401,8 @@ signatures:
     effect: operation-succeeded
     capture: {action: {text: restore}}
     meaning: >-
-      The file in `path` replaces the cluster's data, discarding all later changes. Every member restarts, so the
-      cluster briefly has no leader.
+      The cluster's data is replaced with {field.path|the file}, discarding all later changes. Every member restarts, so
+      the cluster briefly has no leader.
     causes:
       - An operator ran `ziti agent cluster restore-from-db <path>`, if no restart precedes the message.
       - A new cluster is migrating from its `db:` setting at first startup.

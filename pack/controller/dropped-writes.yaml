@@ -11,7 +11,7 @@ signatures:
       - {msg: {is: initialized router data model from db}}
     effect: model-loaded
     capture: [index]
-    meaning: In a cluster, `index` is the last Raft entry that the database claims to contain.
+    meaning: In a cluster, the database claims to contain the Raft entries up to {index|the logged index}.
     samples:
       match:
         - '{"index":912,"level":"info","msg":"initialized router data model from db","time":"2026-04-02T08:00:00.000Z"}'

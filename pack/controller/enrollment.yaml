@@ -507,4 +507,4 @@ signatures:
       - identity and authenticator created, enrollment success # controller/model/enrollment_mod_ca.go
       - identity created, enrollment success # controller/model/enrollment_mod_ca.go
     capture: [determinedName, requestedName, fingerprint, externalId, authenticatorId, identityId]
-    meaning: The new identity's name is in `determinedName`. Other enrollment methods do not log success.
+    meaning: The new identity's name is {determinedName|in the message}. Other enrollment methods do not log success.

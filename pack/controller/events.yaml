@@ -201,7 +201,7 @@ signatures:
     effect: sees-leader
     capture:
       leader: leaderId
-    meaning: This controller recognizes the member in `leaderId` as the Raft leader.
+    meaning: This controller recognizes {leader|a member} as the Raft leader.
     samples:
       match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:42.208486814Z","eventType":"state.has_leader","leaderId":"ctrl1"}']
       no-match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:33.979082604Z","eventType":"state.is_leaderless"}']

@@ -117,8 +117,8 @@ signatures:
       - error closing snapshot db # controller/raft/fsm.go, from 1.2.0
       - failed to removed snapshot after failing to mark snapshot # controller/storage/boltz/db.go
     meaning: >-
-      The file is shown in `path` or `error`. Delete it only if its name ends in `.stage`, the controller is stopped,
-      and `ctrl-ha.db` is in the same directory and last started successfully. Do not delete any other file.
+      The message names the file. Delete it only if its name ends in `.stage`, the controller is stopped, and
+      `ctrl-ha.db` is in the same directory and last started successfully. Do not delete any other file.
 
   - id: session-cleanup-failed
     title: Controller failed to clean up after a deleted API session
@@ -168,8 +168,8 @@ signatures:
     effect: operation-succeeded
     capture: {path: path, action: {text: backup}}
     meaning: >-
-      The database was copied to `path` before an upgrade or repair, or on request. This is a problem only if repeated
-      restarts each create a copy: see `older-program-on-newer-database`.
+      The database was copied to {field.path|another file} before an upgrade or repair, or on request. This is a problem
+      only if repeated restarts each create a copy: see `older-program-on-newer-database`.
 
   - id: settings-sent
     title: Controller sent settings to a router and logged a false error
@@ -435,7 +435,8 @@ signatures:
     program: controller
     texts:
       - failed to parse address # controller/raft/mesh/mesh.go
-    meaning: The value in `address` is not of the form `tls:host:port`, so the controller did not contact that peer.
+    meaning: >-
+      {field.address|The address} is not of the form `tls:host:port`, so the controller did not contact that peer.
     steps:
       - repair: Correct the address in the `ziti agent cluster add` command or the configured member list, and retry.
     samples:

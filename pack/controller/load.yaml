@@ -123,10 +123,10 @@ signatures:
       - {msg: {is: handshake failed}} # see tls-handshake-rate-limited
     meaning: >-
       The write was rejected, which API clients see as HTTP 429. In 2.0 and later, the same error can mean that the
-      leader was unreachable or did not respond within 5 seconds, as `cause` will show.
+      leader was unreachable or did not respond within 5 seconds.
     resolved-meaning: >-
       The write was rejected, which API clients saw as HTTP 429. In 2.0 and later, the same error can mean that the
-      leader was unreachable or did not respond within 5 seconds, as `cause` shows.
+      leader was unreachable or did not respond within 5 seconds.
     causes:
       - >-
         A bulk import or mass terminator creation after an outage is flooding the controller, in which case there is

@@ -12,8 +12,8 @@ signatures:
     unless:
       - {error: already present}
     meaning: >-
-      The TLS handshake succeeded, but the controller then closed the connection for the reason in `error`. The dialer
-      sees only a closed connection.
+      The TLS handshake succeeded, but the controller then closed the connection. The dialer sees only a closed
+      connection.
     causes:
       - The dialing controller belongs to a cluster with a different ID.
       - The dialing controller's certificate has no SPIFFE ID or is from an untrusted CA.
@@ -156,9 +156,7 @@ signatures:
       - {msg: [write error, tx error], func: multiChannelImpl, level: [warning, error, fatal, panic]}
       - {msg: {is: error closing underlay}, error: failed to send closeNotify alert}
     harmless-note: This is expected when the remote end closes the connection, and a disconnect message follows.
-    meaning: >-
-      The remote end disconnected, usually with `connection reset by peer`. The message does not show why.
-      `_context` identifies the channel type.
+    meaning: The remote end disconnected, usually with `connection reset by peer`. The message does not show why.
     samples:
       match:
         - '{"_context":"ch{ctrl.mesh}-\u003eu{classic}-\u003ei{ctrl1/lvBl}","error":"write tcp 127.0.0.1:47766-\u003e127.0.1.1:6262: write: connection reset by peer","file":"github.com/openziti/channel/v4@v4.2.28/impl.go:469","func":"github.com/openziti/channel/v4.(*channelImpl).tx","level":"error","msg":"write error","time":"2026-11-22T19:46:02.018Z"}'
@@ -182,9 +180,7 @@ signatures:
       - {msg: {is: rx error}, level: [warning, error, fatal, panic]}
     effect: connection-broke
     harmless-note: This is expected alongside the disconnect message when a peer or router stops.
-    meaning: >-
-      The remote end disconnected, usually with `connection reset by peer`. The message does not show why.
-      `_context` identifies the channel type.
+    meaning: The remote end disconnected, usually with `connection reset by peer`. The message does not show why.
     causes:
       - The remote process exited or was killed, in which case a disconnect is logged in the same second.
       - A firewall or load balancer reset the connection, in which case the remote process keeps running.

@@ -163,8 +163,8 @@ signatures:
       A few messages with gaps of up to a few seconds are expected during a member restart or load spike. The cluster
       works as long as it has quorum.
     meaning: >-
-      The voter in `server-id` has not responded for `fields.time` nanoseconds. Raft stops logging this after three
-      lease timeouts, so silence does not indicate recovery.
+      {peer|A voter} has not responded to the leader for {field.fields.time.duration|longer than the lease timeout}.
+      Raft stops logging this after three lease timeouts, so silence does not indicate recovery.
     causes:
       - The voter stopped or crashed, in which case the leader's dials fail with `connection refused`.
       - The network is partitioned, in which case the dials time out.

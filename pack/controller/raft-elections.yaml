@@ -12,9 +12,9 @@ signatures:
     capture:
       leader: last-leader-id
     harmless-note: >-
-      An empty `last-leader-id` is expected after startup, initialization or stepping down. Otherwise, one message
+      This is expected after startup, initialization or stepping down, when no leader is known. Otherwise, one message
       followed by a new leader within seconds is a normal failover.
-    meaning: The follower stopped receiving heartbeats from the leader in `last-leader-id`.
+    meaning: The follower received no heartbeat in time from {leader|a leader}.
     causes:
       - This is the first election after startup or initialization, in which case `last-leader-id` is empty.
       - The leader stopped or crashed, in which case its log ends or shows a shutdown just before.
@@ -138,8 +138,7 @@ signatures:
     capture:
       self: {field: node, regex: '^Node at (\S+) '}
       term: term
-    meaning: >-
-      The controller started an election for `term`. Repeats with the same term mean that it is failing the pre-vote.
+    meaning: The controller started an election. Repeats with the same term mean that it is failing the pre-vote.
     causes:
       - The leader stopped responding, in which case `heartbeat timeout reached` appears just before.
       - This is the first election after startup or initialization.
@@ -190,8 +189,8 @@ signatures:
       A few failures around a startup or restart are harmless. Pre-vote keeps a controller that cannot win from
       disrupting the cluster.
     meaning: >-
-      The controller could not get a majority to support an election, so the term is unchanged. The `refused` count
-      includes unreachable voters.
+      The controller could not get a majority to support an election, so the term is unchanged. An unreachable voter
+      counts as a refusal.
     causes:
       - The other voters are unreachable, in which case `failed to make requestVote RPC` appears at the same time.
       - >-
@@ -215,7 +214,8 @@ signatures:
       term: term
       tally: tally
     meaning: >-
-      The controller is leader for `term` with `tally` votes. A tally of 1 means that it is its cluster's only voter.
+      The controller has the votes of a majority, and is now the leader. A tally of 1 means that it is its cluster's
+      only voter.
     causes:
       - A majority of voters elected it.
       - It just bootstrapped a new cluster, with a tally of 1. Two controllers that do so have formed two clusters.
@@ -260,8 +260,8 @@ signatures:
       leader: leader-id
       address: leader-address
     meaning: >-
-      `leader-id` is empty at startup and just after stepping down. A leader that immediately follows another leader,
-      with no election, has been absorbed by a different cluster.
+      A follower knows no leader at startup and just after stepping down. A leader that immediately follows another
+      leader, with no election, has been absorbed by a different cluster.
     causes:
       - The controller just started.
       - The controller lost an election or stepped down for a higher term.
@@ -284,7 +284,9 @@ signatures:
     capture:
       address: from
     harmless-note: A few rejections are expected after a restart or brief interruption, and they protect the current leader.
-    meaning: The controller in `from` lost contact with the leader, but this one still recognizes it.
+    meaning: >-
+      The controller at {address|the other end} lost contact with the leader, but this one still recognizes
+      {field.leader-id|that leader}.
     causes:
       - The leader just failed and this controller has not timed out yet, in which case an election follows.
       - The requester restarted or stalled briefly, in which case the messages soon stop.
@@ -307,7 +309,8 @@ signatures:
     effect: vote-refused
     capture:
       address: from
-    meaning: The controller in `from` considers itself a member but is not in this controller's member list.
+    meaning: >-
+      The controller at {address|the other end} considers itself a member but is not in this controller's member list.
     causes:
       - >-
         The requester was removed but is still running, in which case the leader logged `removed peer, stopping
@@ -341,8 +344,8 @@ signatures:
       - {msg: rejecting pre-vote request since node is not a voter}
     harmless-note: This is harmless if the requester gets the current list from the leader shortly afterward.
     meaning: >-
-      The controller in `from` considers itself a voter, but this one lists it as a non-voter. One of their member
-      lists is stale.
+      The controller at {field.from|the other end} considers itself a voter, but this one lists it as a non-voter. One
+      of their member lists is stale.
     causes:
       - The requester was demoted while it was down and is catching up.
       - The leader cannot reach the requester, so it never catches up.
@@ -366,8 +369,8 @@ signatures:
       - {msg: rejecting pre-vote request since our last index is greater}
     harmless-note: This protects committed writes, and an up-to-date voter usually wins within seconds.
     meaning: >-
-      This controller has a newer log than `candidate`, so it withheld its vote. The election can still succeed as
-      long as a majority is reachable.
+      This controller has a newer log than the candidate at {field.candidate|the other end}, so it withheld its vote.
+      The election can still succeed as long as a majority is reachable.
     causes:
       - The candidate was down or stalled and is still behind.
       - >-
@@ -396,7 +399,7 @@ signatures:
       - {msg: failed to make requestVote RPC}
     harmless-note: This is expected in any election while a member is down. The election succeeds if a majority responds.
     meaning: >-
-      The candidate could not reach the voter in `target`. An EOF or msgpack error means only that no valid response
+      The candidate could not reach {field.target.ID|a voter}. An EOF or msgpack error means only that no valid response
       arrived in time.
     causes:
       - cause: Nothing accepts connections at the voter's address, as when it is stopped.

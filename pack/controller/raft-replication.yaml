@@ -17,8 +17,8 @@ signatures:
       This is expected while a follower catches up. It has done so once `pipelining replication` appears for that
       peer.
     meaning: >-
-      The follower is missing the previous entry, has a conflicting one or could not store the new ones. The leader
-      resends from index `next`, where 1 means that the follower's log is empty.
+      {peer|The follower} is missing the previous entry, has a conflicting one or could not store the new ones. The
+      leader resends from an earlier entry, or from the first if the follower's log is empty.
     causes:
       - A new member joined, which causes one message with `next` 1 right after `added peer, starting replication`.
       - A member restarted or was offline, which causes one message with `next` just past its last index.
@@ -46,9 +46,9 @@ signatures:
     when:
       - {msg: previous log term mis-match}
     meaning: >-
-      Both have an entry at the same index, but from different terms (`ours` and `remote`). A few mismatches can be a
-      former leader's uncommitted writes. Many, or any on a separately bootstrapped controller, mean that two
-      histories were joined.
+      The follower and the leader have an entry at the same index, but from different terms. A few mismatches can be a
+      former leader's uncommitted writes. Many, or any on a separately bootstrapped controller, mean that two histories
+      were joined.
     causes:
       - >-
         A former leader rejoined with uncommitted writes, in which case one `clearing log suffix` follows, above every
@@ -220,8 +220,8 @@ signatures:
       Expect about one every two seconds while a member is down or restarting. The cluster works as long as it has
       quorum.
     meaning: >-
-      The follower at `peer` is unreachable for the reason in `error`. A single down member can generate thousands of
-      these messages.
+      The leader cannot reach the follower at {field.peer|its advertised address}. A single down member can generate
+      thousands of these messages.
     causes:
       - cause: Nothing accepts connections at the follower's address, as when it is stopped.
         confirmed-by: [connection refused]
@@ -253,7 +253,8 @@ signatures:
       - {msg: failed to pipeline appendEntries}
       - {msg: failed to start pipeline replication to}
     harmless-note: This is expected alongside failed heartbeats while a member is down or restarting.
-    meaning: The follower in `peer` falls behind until replication resumes. The `error` field gives the reason.
+    meaning: >-
+      {field.peer.ID|The follower} falls behind until replication resumes.
     causes:
       - The follower is unreachable, in which case heartbeats to it fail with the same error.
       - cause: Both controllers dialed simultaneously, and the duplicate connection was harmlessly dropped.
@@ -300,8 +301,8 @@ signatures:
       servers: servers
       index: index
     meaning: >-
-      The `index` and `servers` fields show the membership stored on disk. Index 0 with servers `[[]]` means that the
-      data directory is empty.
+      The message shows the membership stored on disk. Index 0 with servers `[[]]` means that the data directory is
+      empty.
     causes:
       - >-
         The controller started. On an existing member, index 0 indicates lost data, and the same index at every

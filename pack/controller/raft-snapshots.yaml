@@ -10,7 +10,7 @@ signatures:
       - {msg: installing snapshot on}
       - {msg: {is: opening snapshot}}
     meaning: >-
-      The follower in `peer` is too far behind to catch up from the log. Versions before 1.5 do not log this, except
+      {field.peer|The follower} is too far behind to catch up from the log. Versions before 1.5 do not log this, except
       1.1.19 and 1.1.20.
     causes:
       - The follower was offline during many writes.
@@ -102,7 +102,7 @@ signatures:
     when:
       - {msg: skipping application of old log}
     harmless-note: This is harmless and prevents an entry from being applied twice.
-    meaning: The controller had previously applied the entry at `index`.
+    meaning: The controller had previously applied this entry.
     causes:
       - A snapshot was just restored.
     remedy: No action is needed.
@@ -148,7 +148,7 @@ signatures:
     versions: ">=1.2.0"
     when:
       - {msg: "current index, no need to restore snapshot"}
-    meaning: The database (`currentIndex`) is at least as recent as the snapshot (`newIndex`).
+    meaning: The database is at least as recent as the snapshot.
     causes:
       - The leader resent a snapshot that this controller had already applied.
     samples:

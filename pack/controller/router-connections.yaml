@@ -14,8 +14,8 @@ signatures:
       In 1.6.6 and later, links use several underlays. A failure is expected while a link is closing or its peer is
       restarting.
     meaning: >-
-      An additional connection for a link, control channel or edge connection failed or was rejected, for the reason in
-      `error`. It is retried while the channel stays open.
+      An additional connection for a link, control channel or edge connection failed or was rejected. It is retried
+      while the channel stays open.
     samples:
       match:
         - 'time="2026-11-22T19:49:18Z" level=error msg="dial of new underlay failed" func="github.com/openziti/channel/v4.(*multiChannelImpl).DialUnderlay" file="github.com/openziti/channel/v4@v4.3.11/multi.go:540" _context="ch{l/6r5}->u{classic}->i{hlHa/f1c4}" error="new underlay for ''f1c4'' not accepted: multi-channel is closed" underlayType=link.default'
@@ -35,8 +35,8 @@ signatures:
       One disconnect is expected when the router or controller restarts. Investigate only if many routers disconnect
       together or one does so repeatedly.
     meaning: >-
-      The controller lost its connection to the router in `routerId`; the message does not show which end closed it.
-      It reroutes the circuits that use the router's links, and removes those that have no other path.
+      The controller lost its connection to {router|a router}; the message does not show which end closed it. It
+      reroutes the circuits that use the router's links, and removes those that have no other path.
     causes:
       - The router restarted or was deleted, in which case only one `routerId` is affected.
       - The controller closed the channel, just after logging `heartbeat not received in time` or `router deleted`.
@@ -89,9 +89,7 @@ signatures:
       givenFps: givenFps
       routerId: [routerId, {field: text, regex: 'routerId: ([^,)\s]+)'}]
       router: [routerId, {field: text, regex: 'routerId: ([^,)\s]+)'}]
-    meaning: >-
-      The router presented a certificate that the controller does not have on record, and was rejected. `fp` is the
-      expected fingerprint and `givenFp` (`givenFps` in older versions) is the presented one.
+    meaning: The router presented a certificate that the controller does not have on record, and was rejected.
     resolved-meaning: The router presented a certificate that the controller did not have on record.
     causes:
       - cause: >-
@@ -227,7 +225,7 @@ signatures:
       error: [error, msg]
     meaning: >-
       The TLS handshake succeeded, but the controller's own certificate verification failed and it closed the
-      connection. Older versions do not log the `routerId`.
+      connection. Older versions do not log the router's ID.
     causes:
       - cause: The router's certificate has expired or a clock is wrong; the error shows both times.
         if: {not-text: [no certificates provided]}

@@ -22,8 +22,8 @@ signatures:
       - fabric controller exited with error # ziti/run/run_controller.go, from 2.0.0
     capture: [nodeId, cause, error]
     meaning: >-
-      The reason is in `cause` or at the end of `error`. `error starting ziti-controller` points to the config file,
-      `unable to create` to the database, certificates or cluster, and `exited with error` usually to a port.
+      The controller exited during its startup. `error starting ziti-controller` points to the config file, `unable to
+      create` to the database, certificates or cluster, and `exited with error` usually to a port.
     resolved-meaning: The controller exited during its startup, so it served no clients or routers in that time.
     causes:
       - cause: A setting, file or certificate is invalid.

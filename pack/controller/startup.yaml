@@ -52,8 +52,8 @@ signatures:
     capture:
       error: error
     meaning: >-
-      Raft, its storage or the database failed to initialize, so the controller exits. The reason is in `error`; the
-      `panic: (*logrus.Entry)` that follows is a side effect.
+      Raft, its storage or the database failed to initialize, so the controller exits. The `panic: (*logrus.Entry)` that
+      follows is a side effect.
     causes:
       - cause: The database could not be initialized, for the reason in the innermost parentheses.
         if: {text: [failed to init FSM]}
@@ -156,8 +156,8 @@ signatures:
       id: nodeId
       version: version
     meaning: >-
-      A new controller process logged its `nodeId` and version. Two startups with no shutdown between them indicate a
-      crash, a kill or two processes sharing a log.
+      A new controller process logged its ID and version. Two startups with no shutdown between them indicate a crash, a
+      kill or two processes sharing a log.
     causes:
       - An administrator or systemd started the controller.
       - The controller is in a restart loop, if it starts several times in a few minutes.
@@ -178,8 +178,8 @@ signatures:
     capture:
       error: error
     meaning: >-
-      The controller exits for the reason in `error`, before it knows its node ID. Version 1.x panics with the same
-      error and exit status 2; 2.x exits with status 1.
+      The controller exits with this error before it knows its node ID. Version 1.x panics with the same error and exit
+      status 2; 2.x exits with status 1.
     causes:
       - cause: The config file path is wrong.
         if: {text: [no such file or directory], not-text: [identity, controller database]}
@@ -285,8 +285,7 @@ signatures:
     when:
       - {msg: failed to register with shared listener}
     meaning: >-
-      The listener in `_context` could not bind its port, for the reason in `error`. "Shared listener" refers to
-      services sharing a port within one process.
+      The listener could not bind its port. "Shared listener" refers to services sharing a port within one process.
     causes:
       - cause: Another process is using the port.
         if: {text: [address already in use]}

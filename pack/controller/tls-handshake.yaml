@@ -104,7 +104,8 @@ signatures:
       - {msg: "http: TLS handshake error from"}
     harmless-note: This is expected from port scans, health checks and clients that time out.
     meaning: >-
-      The client in `remote` did not complete a handshake with the listener in `_context`.
+      The client at {field.remote|the other end} did not complete a handshake with the listener on {field._context|this
+      host}.
     causes:
       - cause: The client closed the connection, as TCP health checks and port scans do.
         if: {text: [EOF, connection reset by peer]}

@@ -378,7 +378,7 @@ signatures:
       - hosted_service[%s] client[%s] unsupported protocol %s when binding source address # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
     capture: [service, client]
     meaning: >-
-      The service connects to its backend server from the address in `sourceIp`, and this host cannot bind that
+      The service connects to its backend server from the source address in its config, and this host cannot bind that
       address.
     causes:
       - cause: The address is not assigned to any local interface.

@@ -208,11 +208,8 @@ signatures:
     when:
       - {msg: {prefix: 'panic: (*logrus.Entry) 0x'}}
     effect: panicked
-    meaning: >-
-      The address after `panic:` is meaningless. The reason for the exit (status 2) is in the `msg` and `error` fields
-      of the preceding line.
-    resolved-meaning: >-
-      The process exited with status 2. The reason is in the `msg` and `error` fields of the line before `panic:`.
+    meaning: The address after `panic:` is meaningless. The reason for the exit (status 2) is in the preceding line.
+    resolved-meaning: The process exited with status 2. The reason is in the line before `panic:`.
     causes:
       - The error in the preceding line was fatal; at startup, it usually concerns the database or Raft files.
     steps:

@@ -11,7 +11,7 @@ signatures:
     effect: router-starting
     capture:
       release: version
-    meaning: The router loaded its config and logged its `routerId` and `version`.
+    meaning: The router loaded its config and logged its ID and version.
     samples:
       match:
         - '{"arch":"amd64","build-date":"2020-01-01 01:01:01","configFile":"/etc/ziti/router1/router.yml","file":"github.com/openziti/ziti/ziti/run/run_router.go:76","func":"github.com/openziti/ziti/ziti/run.(*RouterAction).Run","go-version":"go1.26.8","level":"info","msg":"starting ziti router","os":"linux","revision":"local","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:43.141Z","version":"v0.0.0"}'
@@ -401,7 +401,7 @@ signatures:
       - {msg: pulse failed to send heartbeat}
       - {msg: handleUnresponded failed to send heartbeat}
     harmless-note: This is expected while that connection is being re-established.
-    meaning: The heartbeat timed out on the connection in `channelId`.
+    meaning: The heartbeat could not be written to the connection in time.
     causes:
       - The peer is restarting, if `reconnection attempt` messages appear nearby.
       - The connection is hung, if this repeats every few seconds with no reconnect attempts.

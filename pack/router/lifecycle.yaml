@@ -16,8 +16,8 @@ signatures:
       - {text: 'loading controller endpoints from [%s]', quote: endpoints-loading} # router/router.go
     capture: [version, routerId, configFile]
     meaning: >-
-      The router logs its `version` and `routerId`, then each listener: `xgress listener [edge]` for clients and
-      `Xlink listener` for links. It can serve clients once it connects to a controller.
+      The router logs its version and ID, then each listener: `xgress listener [edge]` for clients and `Xlink listener`
+      for links. It can serve clients once it connects to a controller.
 
   - id: story-link-ended
     title: Router link closed

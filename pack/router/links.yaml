@@ -14,7 +14,7 @@ signatures:
       router: routerId
       ip: {field: address, regex: '^\w+:([0-9.]+|net-\d+\.ip-\d+):\d+$'} # also matches the redacted form
     meaning: >-
-      The controller resent the link listener address of the router in `routerId`. In 1.6.6 and earlier, the router
+      The controller resent the link listener address of {router|another router}. In 1.6.6 and earlier, the router
       ignores a changed address and keeps dialing the old one.
     samples:
       match:

@@ -296,8 +296,8 @@ signatures:
       - failed to unmarshal app data # router/xgress_edge_tunnel/tunneler.go, from 1.1.8
     capture: [configId, identity, error]
     meaning: >-
-      The config in `configId`, or the `appData` of the router's identity, is not a JSON object. The built-in tunneler
-      continues without it.
+      A service config, or the `appData` of the router's identity, is not a JSON object. The built-in tunneler continues
+      without it.
     causes:
       - {id: config-data, if: {text: [config data]}}
       - {id: app-data, if: {text: [app data]}}

@@ -250,8 +250,8 @@ signatures:
       - local config at unsupported version; nothing applied (likely a programming error in the YAML translator) # router/managedconfig/registry.go, from 2.1.0-pre1
     capture: [baseType, version, supported]
     meaning: >-
-      The router translated the section for `baseType` to a version that it does not support, which is a bug. It
-      applies neither that section nor a controller-managed config of the same type.
+      The router translated the section for {baseType|one config type} to a version that it does not support, which is a
+      bug. It applies neither that section nor a controller-managed config of the same type.
     steps:
       - repair: Return to the last router version that worked.
         run-on: the router's host
@@ -589,5 +589,5 @@ signatures:
       - Packet is not an IP Packet # router/xgress_geneve/listener_linux.go
     capture: [error]
     meaning: >-
-      A gateway load balancer packet could not be decoded or forwarded, which is harmless if occasional. If every
-      packet fails, something else is sending to UDP port 6081, or the host is rejecting the packets (see `error`).
+      A gateway load balancer packet could not be decoded or forwarded, which is harmless if occasional. If every packet
+      fails, something else is sending to UDP port 6081, or the host is rejecting the packets.

@@ -71,7 +71,7 @@ signatures:
     capture: [ctrlId, index, renew]
     meaning: >-
       The router has received its data model, or asked to renew its subscription, which it does every 5 minutes without
-      waiting for a response. `index` should be nearly the same on all routers.
+      waiting for a response. The index of the data model should be nearly the same on all routers.
 
   - id: router-data-model-cache-read
     title: Router looked for its cached data model
@@ -141,9 +141,9 @@ signatures:
       remote: [dest, destId]
       instance: [linkId, newLinkId]
     meaning: >-
-      The link to the router in `dest`, `destId` or `routerId` is up, which resolves any earlier `error dialing link`
-      for it. The controller can route over the link once notified. A link can still fail after its router has been
-      verified, and a notification is also logged if it could not be sent.
+      The link to {dest,routerId|the other router} is up, which resolves any earlier `error dialing link` for it. The
+      controller can route over the link once notified. A link can still fail after its router has been verified, and a
+      notification is also logged if it could not be sent.
     samples:
       match:
         - '{"destId":"rb","level":"info","linkId":"l1","msg":"accepted new link","time":"2026-04-02T08:00:00.000Z"}'

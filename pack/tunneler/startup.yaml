@@ -444,7 +444,7 @@ signatures:
       - {text: stopping pipe, file: tunnel/tunnel.go}
     capture: [service, circuitId]
     meaning: >-
-      The `circuitId` identifies the connection. A hosting tunneler logs `successful connection` once it reaches the
+      The circuit ID identifies the connection. A hosting tunneler logs `successful connection` once it reaches the
       backend server.
 
   - id: story-tunnel-name-resolved

@@ -11,6 +11,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 // Options configures Write.
@@ -244,7 +245,7 @@ func fromSignature(sig *rules.Signature) *exportedRule {
 		title:        sig.Title,
 		category:     sig.Category,
 		severity:     sig.Severity,
-		cause:        oneLine(sig.Meaning.Get()),
+		cause:        oneLine(fill.General(sig.Meaning.Get())),
 		remedy:       oneLine(sig.Remedy.Get()),
 		harmlessWhen: oneLine(sig.HarmlessNote),
 		links:        sig.References,

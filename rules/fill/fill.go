@@ -4,6 +4,7 @@ package fill
 import (
 	"cmp"
 	"strings"
+	"time"
 	"unicode"
 
 	"zlog/internal/base/textutil"
@@ -52,7 +53,7 @@ func FirstKnown(preferred, fallback ValueFunc) ValueFunc {
 
 // First returns the value of the first known name in a comma-separated list. NAME.host and NAME.port are the parts of
 // an address. NAME.function (formerly NAME.words) and NAME.called are the qualified and the bare name of the first
-// function of a stack.
+// function of a stack. NAME.duration is a duration, or a number of nanoseconds, in a readable form.
 func (value ValueFunc) First(names string) string {
 	for name := range strings.SplitSeq(names, ",") {
 		if v := value(name); v != "" {
@@ -64,6 +65,8 @@ func (value ValueFunc) First(names string) string {
 				return QualifiedTopFunction(value(name[:dot]))
 			case "called":
 				return BareTopFunction(value(name[:dot]))
+			case "duration":
+				return readableDuration(value(name[:dot]))
 			}
 		}
 		of, isHost := strings.CutSuffix(name, ".host")
@@ -76,6 +79,17 @@ func (value ValueFunc) First(names string) string {
 				return port
 			}
 			return host
+		}
+	}
+	return ""
+}
+
+// readableDuration rounds a logged duration. JSON logs have nanoseconds, and other formats a unit. It returns "" for
+// any other text.
+func readableDuration(logged string) string {
+	for _, unit := range []string{"", "ns"} {
+		if d, err := time.ParseDuration(logged + unit); err == nil {
+			return textutil.Duration(d)
 		}
 	}
 	return ""
@@ -95,6 +109,9 @@ func Prose(text string, value ValueFunc) string {
 		return cmp.Or(v, FallbackText(name, words))
 	}))
 }
+
+// General returns prose as it reads without a log line: each placeholder becomes its fallback text or else <name>.
+func General(text string) string { return Prose(text, func(string) string { return "" }) }
 
 // FallbackText returns what prose shows for an unknown value: the given words or else, for link.address, <address>.
 func FallbackText(name, words string) string {

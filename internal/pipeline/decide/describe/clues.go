@@ -96,7 +96,8 @@ func describeKnownCause(d *diagnosis.Diagnosis, advice *finding.Advice, c *findi
 	}
 	logged := nodeSubject(c.Scope, line.Node) + " logged this at " + event.TimeOfDay(line.At) + ", " + when + "."
 	meaning := narratorOf(c).Tell(sig.Meaning.Get(), sig.ResolvedMeaning)
-	d.Summary, d.Quotation, d.Aside = textutil.AppendSentence(logged, fill.Prose(meaning, line.Capture)), "", ""
+	d.Summary = textutil.AppendSentence(logged, fill.Prose(meaning, loggedValues(c.Scope, sig, line)))
+	d.Quotation, d.Aside = "", ""
 	d.Cause, d.Alternatives = "", []diagnosis.AlternativeCause{}
 	at := rules.LineContext{Text: line.Text, Shows: sharedCauses(c)}
 	subject := cluePlaceholders.Values(c, nil)
