@@ -24,7 +24,8 @@ func (l *Loader) followFiles(ctx context.Context) {
 		}
 		l.following.Store(false)
 	}()
-	by := map[*follow.File]*lineBuffer{}
+
+	buffers := map[*follow.File]*lineBuffer{}
 	paths := follow.Paths(l.filePaths())
 	names := func() []string {
 		var out []string
@@ -38,35 +39,37 @@ func (l *Loader) followFiles(ctx context.Context) {
 		}
 		return out
 	}
-	f := follow.New(ctx, follow.Options{Names: names, Dirs: paths.Dirs, Wants: paths.MayMatch}, follow.Sink{
+
+	follower := follow.New(ctx, follow.Options{Names: names, Dirs: paths.Dirs, Wants: paths.MayMatch}, follow.Sink{
 		Open: func(f *follow.File) int64 {
 			s, err := l.ensureFollowedInput(f.Name)
 			if err != nil {
 				l.recordUnreadable(f.Name, err)
 				return 0
 			}
-			by[f] = &lineBuffer{spooler: s.spooler}
+			buffers[f] = &lineBuffer{spooler: s.spooler}
 			return 0
 		},
 		Data: func(f *follow.File, p []byte) error {
-			if t := by[f]; t != nil {
-				return t.write(p)
+			if buffer := buffers[f]; buffer != nil {
+				return buffer.write(p)
 			}
 			return nil
 		},
 		Moved: func(*follow.File, string) {}, // a rotated file keeps its input
 		Ended: func(f *follow.File) {
-			if t := by[f]; t != nil {
-				_ = t.flush()
-				delete(by, f)
+			if buffer := buffers[f]; buffer != nil {
+				_ = buffer.flush()
+				delete(buffers, f)
 			}
 		},
 		Error: l.recordUnreadable,
 	})
-	defer f.Close()
+	defer follower.Close()
+
 	for ctx.Err() == nil {
-		if !f.Read() {
-			f.Wait(ctx, 0)
+		if !follower.Read() {
+			follower.Wait(ctx, 0)
 		}
 	}
 }
@@ -119,6 +122,7 @@ func (l *Loader) ensureFollowedInput(name string) (*input, error) {
 	}
 	p.followed = true
 	s := &input{src: l.newSource(name, strings.NewReader("")), spooler: p}
+
 	l.inputMu.Lock()
 	defer l.inputMu.Unlock()
 	l.inputs = append(l.inputs, s)
@@ -159,6 +163,7 @@ func (b *lineBuffer) write(p []byte) error {
 	if i == 0 {
 		i = len(p)
 	}
+
 	if err := b.flush(); err != nil {
 		return err
 	}

@@ -34,10 +34,13 @@ func (l *ignoreList) accept(pattern, reason string) (undo func() error, err erro
 	if err := (&diagnosis.Accepted{}).AddIgnoreFile(l.file, pattern); err != nil {
 		return nil, err
 	}
+
 	entry := pattern + "\n"
-	if reason = strings.Join(strings.Fields(reason), " "); reason != "" {
+	reason = strings.Join(strings.Fields(reason), " ")
+	if reason != "" {
 		entry = "# " + reason + "\n" + entry
 	}
+
 	text, err := fileio.ReadText(l.file, maxIgnoreFileBytes)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
@@ -45,6 +48,7 @@ func (l *ignoreList) accept(pattern, reason string) (undo func() error, err erro
 	if len(text) > 0 && text[len(text)-1] != '\n' {
 		entry = "\n" + entry
 	}
+
 	f, err := os.OpenFile(l.file, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644) //nolint:gosec // meant to be shared
 	if err != nil {
 		return nil, err
@@ -56,6 +60,7 @@ func (l *ignoreList) accept(pattern, reason string) (undo func() error, err erro
 	if err != nil {
 		return nil, fmt.Errorf("write %s: %w", l.file, err)
 	}
+
 	l.mu.Lock()
 	l.patterns = append(l.patterns, pattern)
 	l.mu.Unlock()
@@ -69,6 +74,7 @@ func (l *ignoreList) remove(pattern, entry string) error {
 	if i := slices.Index(l.patterns, pattern); i >= 0 {
 		l.patterns = slices.Delete(l.patterns, i, i+1)
 	}
+
 	text, err := fileio.ReadText(l.file, maxIgnoreFileBytes)
 	if err != nil {
 		return err
@@ -77,6 +83,7 @@ func (l *ignoreList) remove(pattern, entry string) error {
 	if i < 0 {
 		return fmt.Errorf("%s has changed; remove %s from it manually", l.file, pattern)
 	}
+
 	left := string(text[:i]) + string(text[i+len(entry):])
 	if left == "" {
 		return os.Remove(l.file)

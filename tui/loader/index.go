@@ -16,19 +16,23 @@ import (
 // indexAll adds every record to the index: first the static sources, one at a time, then the growing ones as complete
 // lines arrive.
 func (l *Loader) indexAll(ctx context.Context) error {
-	o := &sortScheduler{l: l, nextSortAt: 256}
+	sorter := &sortScheduler{l: l, nextSortAt: 256}
 	growing := l.following.Load()
 	for _, s := range l.allInputs() {
 		if s.spooler != nil {
 			growing = true
 			continue
 		}
-		if err := l.indexFile(ctx, s, o); err != nil {
+		if err := l.indexFile(ctx, s, sorter); err != nil {
 			return err
 		}
-		l.publish(ctx, func(u *tui.Update) { l.indexedBytes[s.src.Name] = -1; u.Loading = l.progress() })
+		l.publish(ctx, func(u *tui.Update) {
+			l.indexedBytes[s.src.Name] = -1
+			u.Loading = l.progress()
+		})
 	}
-	o.sortNow(ctx)
+
+	sorter.sortNow(ctx)
 	if growing {
 		return l.indexGrowing(ctx)
 	}
@@ -47,16 +51,17 @@ func (l *Loader) redate(ctx context.Context) error {
 }
 
 // indexFile indexes a static file or archive. Read errors are left for the analysis to report.
-func (l *Loader) indexFile(ctx context.Context, s *input, o *sortScheduler) error {
+func (l *Loader) indexFile(ctx context.Context, s *input, sorter *sortScheduler) error {
 	name := s.src.Name
 	opt := parser.Options{Limits: l.analysis.Limits, IncludeUnstructured: true, Progress: func(n int64) {
 		if l.indexedBytes[name] != n {
 			l.mu.Lock()
 			l.indexedBytes[name] = n
 			l.mu.Unlock()
-			o.sortIfDue(ctx)
+			sorter.sortIfDue(ctx)
 		}
 	}}
+
 	if !s.container {
 		f, err := l.index.Open(name, name)
 		if err != nil {
@@ -65,6 +70,7 @@ func (l *Loader) indexFile(ctx context.Context, s *input, o *sortScheduler) erro
 		l.read(ctx, name, f.Reader(s.src.Size()), opt, func(e *event.Event) { f.Add(e, 0) })
 		return ctx.Err()
 	}
+
 	var read []diagnosis.Source
 	err := l.spoolRecords(ctx, func(emit func(*event.Event)) { read = s.src.Read(ctx, opt, emit) })
 	for i := range read {
@@ -85,6 +91,7 @@ func (l *Loader) spoolRecords(ctx context.Context, read func(emit func(*event.Ev
 		}
 		l.spool = spool
 	}
+
 	var f *index.File
 	var member string
 	var end int64
@@ -92,12 +99,14 @@ func (l *Loader) spoolRecords(ctx context.Context, read func(emit func(*event.Ev
 	if info, err := l.spool.Stat(); err == nil {
 		end = info.Size()
 	}
+
 	read(func(e *event.Event) {
 		if f == nil || e.Source != member {
 			if f != nil {
 				end = f.End()
 			}
-			f, member = l.index.AddSpooled(e.Source, l.spool, end), e.Source
+			f = l.index.AddSpooled(e.Source, l.spool, end)
+			member = e.Source
 		}
 		if failed == nil && f.End() < fileio.MaxTempBytes {
 			failed = f.Spool(e)
@@ -148,18 +157,19 @@ type growingSource struct {
 
 // indexGrowing indexes new data from the spoolers until all of them have finished.
 func (l *Loader) indexGrowing(ctx context.Context) error {
-	var segs []*growingSource
+	var sources []*growingSource
 	known := map[*input]bool{}
 	for {
 		ended := l.spoolersDone()
 		for _, s := range l.allInputs() {
 			if s.spooler != nil && !known[s] {
 				known[s] = true
-				segs = append(segs, &growingSource{input: s})
+				sources = append(sources, &growingSource{input: s})
 			}
 		}
+
 		before := l.index.Added()
-		for _, g := range segs {
+		for _, g := range sources {
 			if err := l.indexNewLines(ctx, g, ended); err != nil {
 				return err
 			}
@@ -168,6 +178,7 @@ func (l *Loader) indexGrowing(ctx context.Context) error {
 			l.index.Merge()
 			l.publish(ctx, func(*tui.Update) {})
 		}
+
 		if ended {
 			return ctx.Err()
 		}
@@ -185,6 +196,7 @@ func (l *Loader) indexNewLines(ctx context.Context, g *growingSource, ended bool
 	if to == 0 && !ended {
 		return nil
 	}
+
 	if g.file == nil && g.input.spooler.isArchiveOrCompressed() {
 		if !ended || g.lastRecordOpen {
 			return nil
@@ -194,6 +206,7 @@ func (l *Loader) indexNewLines(ctx context.Context, g *growingSource, ended bool
 			l.read(ctx, g.input.src.Name, g.input.spooler.newReader(), parser.Options{}, emit)
 		})
 	}
+
 	if g.file == nil {
 		g.file = l.index.AddGrowing(g.input.src.Name, g.input.spooler.spool)
 		opt := parser.Options{Limits: l.analysis.Limits, IncludeUnstructured: true}
@@ -202,7 +215,9 @@ func (l *Loader) indexNewLines(ctx context.Context, g *growingSource, ended bool
 	if to <= g.file.End() {
 		return nil
 	}
-	first, last := true, 0
+
+	first := true
+	last := 0 // the last line of the last record
 	base := g.lines
 	g.emit = func(e *event.Event) {
 		if first && g.lastRecordOpen && e.Line > base+1 { // leading lines continue the previous record
@@ -212,10 +227,13 @@ func (l *Loader) indexNewLines(ctx context.Context, g *growingSource, ended bool
 		last = e.Line + e.Lines - 1
 		g.file.Add(e, 0)
 	}
+
 	_, _ = io.Copy(g.parser, g.file.Reader(to)) // the analysis reports what cannot be read
-	if g.parser.Flush(true); ended {
+	g.parser.Flush(true)
+	if ended {
 		g.parser.End()
 	}
+
 	g.lines = g.file.Lines()
 	if first && g.lastRecordOpen {
 		g.file.ExtendLastRecord(g.lines - base)

@@ -118,6 +118,7 @@ func (l *Loader) Snapshot(ctx context.Context) (o *analysis.Outcome, open func()
 func (l *Loader) checkStillReadable(now *diagnosis.Result) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	wasRead := map[string]bool{}
 	for _, s := range l.latest.Result.Sources {
 		wasRead[s.Name] = s.Error == ""
@@ -221,7 +222,9 @@ func (l *Loader) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	l.analysis, l.unreadable = a, bad
+
+	l.analysis = a
+	l.unreadable = bad
 	live := false
 	for _, s := range sources {
 		in, err := l.newInput(s)
@@ -234,6 +237,7 @@ func (l *Loader) run(ctx context.Context) error {
 		l.inputs = append(l.inputs, in)
 	}
 	close(l.ready)
+
 	var wg sync.WaitGroup
 	errs := make([]error, 2)
 	for _, s := range l.allInputs() {
@@ -246,14 +250,22 @@ func (l *Loader) run(ctx context.Context) error {
 		l.following.Store(true)
 		wg.Go(func() { l.followFiles(ctx) })
 	}
-	l.publish(ctx, func(u *tui.Update) { u.Live = live; u.Loading = l.progress() })
+	l.publish(ctx, func(u *tui.Update) {
+		u.Live = live
+		u.Loading = l.progress()
+	})
+
 	wg.Go(func() { errs[0] = panics.Catch(func() error { return l.runAnalysisLoop(ctx, live) }) })
 	wg.Go(func() { errs[1] = panics.Catch(func() error { return l.indexAll(ctx) }) })
 	wg.Wait()
+
 	if a.Limits.Calendar.HasLearned() {
 		errs = append(errs, panics.Catch(func() error { return l.redate(ctx) }))
 	}
-	l.publish(ctx, func(u *tui.Update) { u.Live, u.Loading = false, nil })
+	l.publish(ctx, func(u *tui.Update) {
+		u.Live = false
+		u.Loading = nil
+	})
 	return errors.Join(errs...)
 }
 
@@ -309,13 +321,16 @@ func (l *Loader) runAnalysisLoop(ctx context.Context, live bool) error {
 		total += s.src.Size()
 		part += min(s.src.Size(), previewBytes)
 	}
+
 	if !live && part < total/2 {
 		if err := l.analyze(ctx, previewBytes, float64(part)/float64(total)); err != nil {
 			return err
 		}
 	}
+
 	for {
-		began, seen := time.Now(), l.spooledBytes()
+		began := time.Now()
+		seen := l.spooledBytes()
 		ended := l.spoolersDone()
 		if err := l.analyze(ctx, 0, 1); err != nil || ended {
 			return err
@@ -371,6 +386,7 @@ func (l *Loader) spooledBytes() int64 {
 func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error {
 	l.analyzing.Lock()
 	defer l.analyzing.Unlock()
+
 	var sources []*parser.Source
 	for _, s := range l.allInputs() {
 		var r io.Reader
@@ -395,6 +411,7 @@ func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error 
 		}
 		sources = append(sources, l.newSource(s.src.Name, r))
 	}
+
 	o, err := l.diagnose(ctx, sources)
 	if err != nil {
 		return err
@@ -402,17 +419,25 @@ func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error 
 	if l.opt.FillCommands != nil {
 		l.opt.FillCommands(o)
 	}
-	st, result := o.History, o.Result
-	nodeOf, moments := cachedNodeNames(st.Set), o.Timeline()
+
+	nodeOf := cachedNodeNames(o.History.Set)
+	moments := o.Timeline()
 	subjects := o.Subjects()
-	l.index.SetClock(st.OffsetOf)
+	l.index.SetClock(o.History.OffsetOf)
 	if limit == 0 {
 		l.index.Merge()
 	}
+
 	l.publish(ctx, func(u *tui.Update) {
-		u.Result, u.Share, u.Events, u.States, u.NodeOf = result, share, moments, o.Views.StatesAt, nodeOf
+		u.Result = o.Result
+		u.Share = share
+		u.Events = moments
+		u.States = o.Views.StatesAt
+		u.NodeOf = nodeOf
 		u.CircuitIn = o.Rules.CircuitIn
-		u.Subjects, u.Dials, u.Changes = subjects, o.Network.Runs, o.Changes
+		u.Subjects = subjects
+		u.Dials = o.Network.Runs
+		u.Changes = o.Changes
 	})
 	return nil
 }

@@ -22,6 +22,7 @@ func (l *Loader) Meaning(e *event.Event) *tui.Meaning {
 	default:
 		return nil
 	}
+
 	m := l.analysis.Rules.Meaning(e)
 	if m == nil || m.Signature == nil {
 		out := &tui.Meaning{Template: rules.Template(e)}
@@ -30,6 +31,7 @@ func (l *Loader) Meaning(e *event.Event) *tui.Meaning {
 		}
 		return out
 	}
+
 	out := &tui.Meaning{ID: m.Signature.ID, Title: m.Title, Means: m.Summary, Harmless: m.HarmlessNote}
 	for _, c := range m.Causes {
 		out.Causes = append(out.Causes, c.Cause)
@@ -40,6 +42,7 @@ func (l *Loader) Meaning(e *event.Event) *tui.Meaning {
 // RuleLines reads the input again and calls found for each line that matches a signature whose ID matches pattern.
 func (l *Loader) RuleLines(ctx context.Context, pattern string, found func(source string, line int)) error {
 	<-l.ready
+
 	known := false
 	for _, sig := range l.analysis.Rules.Signatures {
 		ok, err := path.Match(pattern, sig.ID)
@@ -51,6 +54,7 @@ func (l *Loader) RuleLines(ctx context.Context, pattern string, found func(sourc
 	if !known {
 		return fmt.Errorf("no rule matches %q", pattern)
 	}
+
 	emit := func(e *event.Event) {
 		for _, m := range l.analysis.Rules.Match(e) {
 			if ok, _ := path.Match(pattern, m.Signature); ok {
@@ -66,6 +70,7 @@ func (l *Loader) RuleLines(ctx context.Context, pattern string, found func(sourc
 		IncludeUnstructured: true,
 		Limits:              l.analysis.Limits,
 	}
+
 	for _, s := range l.allInputs() {
 		if s.spooler != nil {
 			l.read(ctx, s.src.Name, s.spooler.newReader(), opt, emit)
@@ -86,10 +91,12 @@ func cachedNodeNames(st *nodes.Set) func(source, stream string) string {
 	return func(source, stream string) string {
 		mu.Lock()
 		defer mu.Unlock()
+
 		k := [2]string{source, stream}
 		name, ok := known[k]
 		if !ok {
-			if name = st.NodeOf(source, stream); name == "" {
+			name = st.NodeOf(source, stream)
+			if name == "" {
 				name = diagnosis.StreamHost(stream)
 			}
 			if name == "" && source != "-" {
