@@ -68,6 +68,7 @@ func openActions() []action {
 		return func(m *Model) tea.Cmd { return m.answer.cycleIncident(m, step) }
 	}
 	const hintTree = "needs an effect or a procedure"
+
 	return []action{
 		{name: "expand", key: newBinding("Enter", "expand", "enter"), footerRank: 1,
 			enabled: onKind(func(u *answerItem) bool { return u.folds && !u.open }), disabledHint: hintTree, run: into},
@@ -207,6 +208,7 @@ func logActions() []action {
 	hit := func(step int) func(*Model) tea.Cmd {
 		return func(m *Model) tea.Cmd { _ = m.showPage(viewLog); return m.log.jumpToNextHit(m, step, false) }
 	}
+
 	return []action{
 		{name: "search", key: newBinding("/", "search", "/"), footerRank: 4,
 			run: func(m *Model) tea.Cmd { return m.openPrompt(promptSearch) }},
@@ -352,6 +354,7 @@ func timeActions() []action {
 	}
 	half := func(m *Model) tea.Cmd { return columns(max(8, m.w/2))(m) }
 	scale := func(d int) func(*Model) tea.Cmd { return func(m *Model) tea.Cmd { return m.zoom(d) } }
+
 	return []action{
 		{
 			name:         "earlier",

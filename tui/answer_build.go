@@ -30,12 +30,18 @@ func (p *answerPage) build(m *Model, w int) {
 
 // layOut regenerates the page's items, and reports whether the first screen has the first step, if there is one.
 func (p *answerPage) layOut(m *Model, w int) (showsStep bool) {
-	p.items, p.finding, p.laterIncident, p.bestEvidenceKey = nil, nil, nil, ""
+	p.items = nil
+	p.finding = nil
+	p.laterIncident = nil
+	p.bestEvidenceKey = ""
+
 	list := m.incidents()
 	i := list.index(p.chosen)
 	if i < 0 && list.count > 0 {
-		i, p.chosen = 0, list.all[0].key()
+		i = 0
+		p.chosen = list.all[0].key()
 	}
+
 	var root *chainLink
 	if i >= 0 {
 		p.finding = list.all[i].occurrence(p.chosen)
@@ -46,6 +52,7 @@ func (p *answerPage) layOut(m *Model, w int) (showsStep bool) {
 	}
 	p.lanes = rankLanes(m.result, root)
 	p.services = m.failingServices(root)
+
 	b := &answerBuilder{page: p, m: m, w: w}
 	if list.count > 1 {
 		b.addIncidentList(list.all[:list.count], i)

@@ -37,10 +37,12 @@ func (b *answerBuilder) addChain(root *chainLink, height int) {
 	c := &chainBuilder{root: root, answers: map[*chainLink]*summary.Answer{}}
 	for _, c.size = range chainSizes {
 		c.answerBuilder = &answerBuilder{page: &answerPage{chosen: b.page.chosen}, m: b.m, w: b.w}
-		if c.build(); c.lineCount() <= height {
+		c.build()
+		if c.lineCount() <= height {
 			break
 		}
 	}
+
 	folded := b.lineCount() + c.lineCount()
 	c.answerBuilder = b
 	c.build()
@@ -51,10 +53,15 @@ func (c *chainBuilder) build() {
 	effects := c.root.descendants()
 	c.chooseEffects(effects)
 	day := c.chooseClock(effects)
-	title, hint, total := "Evidence", "", len(c.evidenceOf(c.root))
+
+	title := "Evidence"
+	total := len(c.evidenceOf(c.root))
 	for _, e := range effects {
-		title, total = "Evidence and effects", total+len(c.evidenceOf(e))
+		title = "Evidence and effects"
+		total += len(c.evidenceOf(e))
 	}
+
+	hint := ""
 	quotes := c.quotesOf(c.root)
 	switch {
 	case c.page.showAllEvidence:
@@ -62,6 +69,7 @@ func (c *chainBuilder) build() {
 	case total > len(quotes):
 		hint = "Space: all " + plural(total, "quote")
 	}
+
 	if len(quotes)+len(effects) > 0 {
 		c.addHeading(title, strings.Trim(day+" · "+hint, " ·"))
 	}
@@ -82,6 +90,7 @@ func (c *chainBuilder) chooseEffects(effects []*chainLink) {
 		}
 		return 0
 	}
+
 	c.shown = map[*chainLink]bool{}
 	for candidates := slices.Clone(c.root.effects); len(candidates) > 0 && len(c.shown) < room; {
 		next := slices.MaxFunc(candidates, func(a, b *chainLink) int {
@@ -108,6 +117,7 @@ func (c *chainBuilder) chooseClock(effects []*chainLink) string {
 			}
 		}
 	}
+
 	for day := range days {
 		if c.clock.Days && len(days) == 1 {
 			c.clock.Days = false
@@ -131,12 +141,14 @@ func (c *chainBuilder) addLink(l *chainLink, branch, indent string) {
 	if l.incident.cause != c.root.incident {
 		u.parent = linkKey(l.incident.cause)
 	}
+
 	inner := indent + "  "
 	if len(c.shownEffects(l)) > 0 {
 		inner = indent + c.m.symbols.verticalBar + " "
 	}
 	u.lines = c.formatLink(l, c.m.styles.dim.Render(branch)+c.foldSymbol(open)+" ", inner, open)
 	c.add(u)
+
 	if open {
 		c.addContents(l, inner)
 	}
@@ -170,11 +182,13 @@ func (c *chainBuilder) addEffects(l *chainLink, indent string, hidden int) {
 // before the further lines, rather than truncated.
 func (c *chainBuilder) formatLink(l *chainLink, lead, indent string, whole bool) []string {
 	d := l.finding
-	title, nodes := cmp.Or(d.Headline, d.Title), summary.NodesWithLines(d)
+	title := cmp.Or(d.Headline, d.Title)
 	if at := c.clock.At(incidentStart(d)); at != "" {
 		lead += c.m.styles.dim.Render(at) + "  "
 	}
+
 	var facts []string
+	nodes := summary.NodesWithLines(d)
 	if len(c.m.result.Nodes) > 1 &&
 		slices.ContainsFunc(nodes, func(n string) bool { return !strings.Contains(title, n) }) {
 		where := nodeList(nodes)
@@ -183,16 +197,20 @@ func (c *chainBuilder) formatLink(l *chainLink, lead, indent string, whole bool)
 		}
 		facts = append(facts, sanitize(where))
 	}
-	if rootOngoing := c.root.finding.Status == diagnosis.Ongoing; d.Status == diagnosis.Ongoing && !rootOngoing {
+	rootOngoing := c.root.finding.Status == diagnosis.Ongoing
+	if d.Status == diagnosis.Ongoing && !rootOngoing {
 		facts = append(facts, "ongoing")
 	} else if d.Status == diagnosis.Resolved && rootOngoing {
 		facts = append(facts, "resolved")
 	}
-	room, right := min(c.w, 120)-1-width(lead), ""
+
+	room := min(c.w, 120) - 1 - width(lead)
+	right := ""
 	if text := strings.Join(facts, " · "); text != "" && width(text) < room/2 {
 		right = "  " + text
 	}
 	room -= width(right)
+
 	rows := []string{sanitize(title)}
 	if whole && title != "" {
 		rows = wrap(sanitize(title), room)

@@ -46,8 +46,10 @@ func (c *chainBuilder) evidenceOf(l *chainLink) (rows []diagnosis.Evidence) {
 
 // addQuotes adds the evidence of l in aligned columns after indent. parent is the key of the row that folds it.
 func (c *chainBuilder) addQuotes(l *chainLink, indent, parent string) {
-	rows, d := c.quotesOf(l), l.finding
-	places, times, placeWidth, timeWidth := make([]string, len(rows)), make([]string, len(rows)), 0, 0
+	rows := c.quotesOf(l)
+	places := make([]string, len(rows))
+	times := make([]string, len(rows))
+	var placeWidth, timeWidth int
 	for i, q := range rows {
 		if q.Source != "" && c.w >= minPlaceWidth {
 			places[i] = truncateLeft(sanitize(q.Location), c.w/4) + "  "
@@ -56,25 +58,32 @@ func (c *chainBuilder) addQuotes(l *chainLink, indent, parent string) {
 			rows[i].Author = q.Node
 		}
 		times[i] = q.Qualify(c.clock.At(q.Time))
-		placeWidth, timeWidth = max(placeWidth, width(places[i])), max(timeWidth, width(times[i]))
+		placeWidth = max(placeWidth, width(places[i]))
+		timeWidth = max(timeWidth, width(times[i]))
 	}
+
 	context := c.answerOf(l).QuoteContext()
-	heaviest, note := -1, ""
+	heaviest := -1
+	note := "" // of the last quote that has one, which the next does not repeat
 	for i := range rows {
 		q := &rows[i]
 		key := fmt.Sprint("line ", q.Source, ":", q.Line, " ", q.Time.UnixNano())
 		if l != c.root { // an effect may cite the same line as its cause
 			key += parent
 		} else if q.Weight > heaviest && !c.page.showAllEvidence {
-			heaviest, c.page.bestEvidenceKey = q.Weight, key
+			heaviest = q.Weight
+			c.page.bestEvidenceKey = key
 		}
+
 		if q.Note == note {
 			q.Note = ""
 		} else if q.Note != "" {
 			note = q.Note
 		}
+
 		lead := indent + fitWidth(places[i], placeWidth) + fitWidth(times[i], timeWidth) + "  "
-		u := answerItem{key: key, parent: parent, time: q.Time, source: q.Source, line: q.Line, ignorePattern: d.ID}
+		u := answerItem{key: key, parent: parent, time: q.Time, source: q.Source, line: q.Line}
+		u.ignorePattern = l.finding.ID
 		u.lines = c.formatQuote(q, lead, indent, context)
 		c.add(u)
 	}
@@ -88,10 +97,13 @@ func (c *chainBuilder) formatQuote(q *summary.Quote, lead, indent, context strin
 	margin := width(lead)
 	rows := c.wrapQuote(text, q.Note, c.w-1-margin)
 	if below := c.wrapQuote(text, q.Note, c.w-3-width(indent)); 1+len(below) < len(rows) {
-		rows, margin = append([]string{""}, below...), width(indent)+2
+		rows = append([]string{""}, below...)
+		margin = width(indent) + 2
 	}
+
 	for i := range rows {
-		rows[i], lead = c.m.styles.dim.Render(lead)+rows[i], fitWidth(indent, margin)
+		rows[i] = c.m.styles.dim.Render(lead) + rows[i]
+		lead = fitWidth(indent, margin)
 	}
 	return rows
 }

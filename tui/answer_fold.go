@@ -8,18 +8,24 @@ import (
 
 // setUnfolded unfolds or folds the row under the cursor, and scrolls to show what it contains.
 func (p *answerPage) setUnfolded(m *Model, open bool) {
-	key, at := p.currentItem().key, p.cur
+	key := p.currentItem().key
+	at := p.cur
 	if p.unfolded == nil {
 		p.unfolded = map[string]bool{}
 	}
-	p.unfolded[key], p.builtFor = open, answerCacheKey{}
+	p.unfolded[key] = open
+
 	before := p.n
+	p.builtFor = answerCacheKey{}
 	p.sync(m)
 	if key == foldEffects || key == foldIncidents && open { // the row gives way to those that it stood for
 		p.cur = min(at, len(p.items)-1)
 		p.shareCursorWithPages(m)
 	}
-	p.atInitialCursor, p.scrolled, p.n = false, false, 0
+
+	p.atInitialCursor = false
+	p.scrolled = false
+	p.n = 0
 	for i := range p.items {
 		p.n += len(p.items[i].lines)
 	}
@@ -44,7 +50,9 @@ func (p *answerPage) fold(m *Model) tea.Cmd {
 	if u.open {
 		p.setUnfolded(m, false)
 	} else if i := slices.IndexFunc(p.items, func(o answerItem) bool { return o.key == u.parent }); i >= 0 {
-		p.cur, p.atInitialCursor, p.scrolled = i, false, false
+		p.cur = i
+		p.atInitialCursor = false
+		p.scrolled = false
 		p.shareCursorWithPages(m)
 	}
 	return nil

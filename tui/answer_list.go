@@ -29,10 +29,12 @@ func (b *answerBuilder) addIncidentList(found []*incident, chosen int) {
 		}
 		to = from + rows
 	}
+
 	timeWidth := 0
 	for _, in := range found {
 		timeWidth = max(timeWidth, width(in.When))
 	}
+
 	for i := from; i < to; i++ {
 		in := found[i]
 		sign, style := b.m.statusSymbol(in.Status)
@@ -44,9 +46,11 @@ func (b *answerBuilder) addIncidentList(found []*incident, chosen int) {
 		if isHeadline {
 			textStyle = b.m.styles.bold.Render
 		}
+
 		lead := fmt.Sprintf("%s %*d ", mark, len(strconv.Itoa(len(found))), i+1) +
 			style.Render(sign+" "+fitWidth(in.When, timeWidth)) + "  "
-		room, effects := b.w-1-width(lead), ""
+		room := b.w - 1 - width(lead)
+		effects := ""
 		if n := in.countEffects(); n > 0 && i != chosen && b.w >= 60 {
 			effects = "  +" + plural(n, "effect")
 		}
@@ -56,6 +60,7 @@ func (b *answerBuilder) addIncidentList(found []*incident, chosen int) {
 		if isHeadline {
 			lines = wrap(sanitize(in.Title), room)
 		}
+
 		u := b.incidentItem("incident ", in.Finding, in.key())
 		u.inIncidentList = true
 		for _, l := range lines {
@@ -64,6 +69,7 @@ func (b *answerBuilder) addIncidentList(found []*incident, chosen int) {
 		}
 		b.add(u)
 	}
+
 	if folds {
 		b.unfoldedLines += to - from - rows
 		label := "Show fewer incidents"
@@ -81,6 +87,7 @@ func (b *answerBuilder) addOccurrences(in *incident, effects int) {
 	if len(all) < 2 {
 		return
 	}
+
 	label := plural(len(all), "occurrence")
 	for i, o := range all {
 		if in.occurrenceKey(o) == b.page.chosen {
@@ -91,6 +98,7 @@ func (b *answerBuilder) addOccurrences(in *incident, effects int) {
 		label += " · " + plural(n, "effect") + " at other times"
 	}
 	b.addFold(foldOccurrences, "", label)
+
 	if !b.unfolded(foldOccurrences) {
 		return
 	}

@@ -10,6 +10,7 @@ func (p *answerPage) move(m *Model, d int) {
 	if len(p.items) == 0 {
 		return
 	}
+
 	p.atInitialCursor = false
 	switch {
 	case d != 1 && d != -1:
@@ -20,6 +21,7 @@ func (p *answerPage) move(m *Model, d int) {
 	default:
 		p.moveToNextItem(d)
 	}
+
 	p.scrolled = true
 	p.shareCursorWithPages(m)
 }
@@ -37,6 +39,7 @@ func (p *answerPage) moveToNextItem(d int) {
 		}
 		return
 	}
+
 	was := p.cur
 	p.cur = at
 	if first, last := p.cursorLineRange(); p.h > 0 && max(first+1-p.h-p.top, p.top-last+1) > p.maxScrollStep() {
@@ -52,7 +55,8 @@ func (p *answerPage) firstVisibleItem() int {
 	n, best := 0, p.cur
 	for i := range p.items {
 		if p.items[i].key != "" && n < p.top+p.h-1 {
-			if best = i; n >= p.top {
+			best = i
+			if n >= p.top {
 				break
 			}
 		}
@@ -94,14 +98,18 @@ func (p *answerPage) cursorLineRange() (first, last int) {
 
 func (p *answerPage) moveToEdge(m *Model, end bool) {
 	p.sync(m)
-	p.atInitialCursor, p.scrolled = false, false
+	p.atInitialCursor = false
+	p.scrolled = false
+
 	for i := range p.items {
 		if p.items[i].key != "" {
-			if p.cur = i; !end {
+			p.cur = i
+			if !end {
 				break
 			}
 		}
 	}
+
 	if !end {
 		p.top = 0
 	}

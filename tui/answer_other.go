@@ -17,6 +17,7 @@ func (b *answerBuilder) addOtherFindings(a *summary.Answer, others []*incident) 
 		b.appendWrapped(&u, b.m.symbols.info+" ", n, b.m.styles.plain.Render)
 		b.add(u)
 	}
+
 	timeWidth := 0
 	for _, in := range others {
 		timeWidth = max(timeWidth, width(a.Clock.At(incidentStart(in.Finding))))
@@ -25,6 +26,7 @@ func (b *answerBuilder) addOtherFindings(a *summary.Answer, others []*incident) 
 		if in.cause != nil {
 			continue
 		}
+
 		d := in.Finding
 		u := b.incidentItem("also ", d, in.key())
 		right := " " + summary.Words(d.Role)
@@ -37,6 +39,7 @@ func (b *answerBuilder) addOtherFindings(a *summary.Answer, others []*incident) 
 		}
 		b.add(u)
 	}
+
 	if len(b.m.result.Unrecognized) == 0 && b.m.hasParsedLines() {
 		b.addText(b.m.styles.dim.Render, b.m.symbols.info+" No unrecognized warnings or errors.")
 	}
@@ -44,6 +47,7 @@ func (b *answerBuilder) addOtherFindings(a *summary.Answer, others []*incident) 
 	for _, list := range b.m.cite().KnownMessages() {
 		b.addMessages(list, "")
 	}
+
 	b.addSections("", summary.MissingData(b.m.result)...)
 	if b.m.latest.Live || b.page.finding == nil {
 		b.addLatestLines()

@@ -99,16 +99,20 @@ func (p *answerPage) sync(m *Model) {
 	if key == p.builtFor && p.items != nil {
 		return
 	}
+
 	was := ""
 	if p.cur < len(p.items) {
 		was = p.items[p.cur].key
 	}
-	isFirstBuild, hadFinding := p.items == nil, p.finding != nil
+	isFirstBuild := p.items == nil
+	hadFinding := p.finding != nil
 	justLoaded := p.builtFor.incomplete && !incomplete && p.atInitialCursor
 	strip := p.strip
+
 	p.build(m, max(answerWidth(m.w), minWidth))
 	key.chosen = p.chosen
 	p.builtFor = key
+
 	p.cur = slices.IndexFunc(p.items, func(u answerItem) bool { return u.key != "" && u.key == was })
 	lostCursor := p.cur < 0 || isFirstBuild
 	layoutChanged := p.atInitialCursor && p.strip != strip
@@ -121,7 +125,9 @@ func (p *answerPage) sync(m *Model) {
 
 // selectBestEvidence moves the cursor to the most informative evidence line.
 func (p *answerPage) selectBestEvidence(m *Model) {
-	p.atInitialCursor, p.scrolled = false, false
+	p.atInitialCursor = false
+	p.scrolled = false
+
 	p.cur = max(0, slices.IndexFunc(p.items, func(u answerItem) bool { return u.key != "" }))
 	if i := slices.IndexFunc(p.items, func(u answerItem) bool {
 		return u.key != "" && !u.inIncidentList &&
@@ -170,7 +176,9 @@ func (p *answerPage) selectIncident(m *Model, key incidentKey) {
 			foldIncidents:   p.unfolded[foldIncidents],
 			foldOccurrences: p.unfolded[foldOccurrences] && key.finding == p.chosen.finding,
 		}
-		p.chosen, p.showAllEvidence, p.unfolded = key, false, kept
+		p.chosen = key
+		p.showAllEvidence = false
+		p.unfolded = kept
 		m.strip.zoomLevel = 0
 		p.sync(m)
 	}
@@ -265,17 +273,20 @@ func answerWidth(w int) int {
 func (p *answerPage) drawItems(m *Model, w, h int) []string {
 	p.sync(m)
 	var lines []string
-	var unitAt []int // item index of each line
+	var itemAt []int // item index of each line
 	for i, u := range p.items {
 		for k := range u.lines {
 			lines = append(lines, u.renderLine(m, k, i == p.cur && u.key != "", w))
-			unitAt = append(unitAt, i)
+			itemAt = append(itemAt, i)
 		}
 	}
+
 	p.resize(len(lines), h)
 	first, last := p.cursorLineRange()
 	if at := p.incidentRow(); p.atInitialCursor && last > h && at >= 0 && at < p.cur { // too tall: start in the list
-		p.cur, p.top, p.atInitialCursor = at, 0, false
+		p.cur = at
+		p.top = 0
+		p.atInitialCursor = false
 		p.shareCursorWithPages(m)
 		return p.drawItems(m, w, h)
 	}
@@ -286,10 +297,12 @@ func (p *answerPage) drawItems(m *Model, w, h int) []string {
 		p.top = min(max(p.top, last-h), first)
 	}
 	p.resize(len(lines), h)
-	for y, i := range unitAt[p.top:min(p.top+h, len(lines))] {
+
+	for y, i := range itemAt[p.top:min(p.top+h, len(lines))] {
 		m.clickTargets = append(m.clickTargets,
 			clickTarget{m.bodyTop + y, 0, m.w, func(m *Model) tea.Cmd { return p.click(m, i) }})
 	}
+
 	out := lines[p.top:min(p.top+h, len(lines))]
 	if below := len(lines) - p.top - h; below > 0 && h > 4 {
 		out = append(slices.Clone(out[:h-1]),
@@ -319,7 +332,9 @@ func (p *answerPage) click(m *Model, i int) tea.Cmd {
 	case p.cur == i:
 		return m.openSelected()
 	case p.items[i].key != "":
-		if p.cur, p.scrolled = i, true; p.items[i].inIncidentList {
+		p.cur = i
+		p.scrolled = true
+		if p.items[i].inIncidentList {
 			p.selectIncident(m, p.items[i].incident)
 		}
 		p.shareCursorWithPages(m)
@@ -346,18 +361,7 @@ func (p *answerPage) openSelected(m *Model) tea.Cmd {
 	case u.source != "":
 		return m.openLine(u.source, u.line)
 	case u.finding != nil:
-		was := p.chosen
-		if was != u.incident {
-			m.pushUndo(func(m *Model) tea.Cmd { p.selectIncident(m, was); p.selectBestEvidence(m); return nil })
-		}
-		p.selectIncident(m, u.incident)
-		if u.inIncidentList {
-			delete(p.unfolded, foldIncidents)
-			p.builtFor = answerCacheKey{}
-			p.sync(m)
-		}
-		p.selectBestEvidence(m)
-		m.unseenKey = ""
+		p.openIncident(m, u)
 		return nil
 	case u.step.Command != "":
 		return m.copyCommand()
@@ -370,6 +374,27 @@ func (p *answerPage) openSelected(m *Model) tea.Cmd {
 		return m.showPage(viewLog)
 	}
 	return m.copy("the text", u.text())
+}
+
+// openIncident selects the incident that u stands for. Esc returns to the previous one.
+func (p *answerPage) openIncident(m *Model, u *answerItem) {
+	previous := p.chosen
+	if previous != u.incident {
+		m.pushUndo(func(m *Model) tea.Cmd {
+			p.selectIncident(m, previous)
+			p.selectBestEvidence(m)
+			return nil
+		})
+	}
+
+	p.selectIncident(m, u.incident)
+	if u.inIncidentList {
+		delete(p.unfolded, foldIncidents)
+		p.builtFor = answerCacheKey{}
+		p.sync(m)
+	}
+	p.selectBestEvidence(m)
+	m.unseenKey = ""
 }
 
 // isText reports whether the item has nothing to unfold, no incident to select and no command.

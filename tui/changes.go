@@ -39,11 +39,14 @@ func surveyLog(ctx context.Context, log Log) *survey {
 		if row%rowsPerCheck == 0 && ctx.Err() != nil {
 			return nil
 		}
+
 		id := log.At(row)
 		number := log.Type(id)
 		i, known := indexOf[number]
 		if !known {
-			i, indexOf[number], s.types = len(s.types), len(s.types), append(s.types, nil)
+			i = len(s.types)
+			indexOf[number] = i
+			s.types = append(s.types, nil)
 		}
 		s.types[i] = append(s.types[i], id)
 	}
@@ -55,6 +58,7 @@ func (m *Model) showChanges() tea.Cmd {
 	if m.survey != nil && m.survey.version == m.opt.Log.Version() {
 		return m.listChanges(m.cursorTime, 0)
 	}
+
 	m.openList(lineList{title: "What changed", subtitle: "Reading " + plural(m.opt.Log.Len(), "line") + "…"}, nil, 0)
 	ctx, cancel := context.WithCancel(context.Background())
 	log, p := m.opt.Log, m.prompt
@@ -84,6 +88,7 @@ func (m *Model) listChanges(at time.Time, size int) tea.Cmd {
 	periods := periodsAround(cmp.Or(at, end))
 	size = max(0, min(size, len(periods)-1))
 	p := period{event.Later(periods[size].from, begin), event.Earlier(periods[size].to, end.Add(time.Millisecond))}
+
 	var items []promptItem
 	add := func(e diagnosis.Moment, label string) {
 		items = append(items, lineItem(formatClockSeconds(e.Time.Time)+" "+label+e.What, e.Source, e.Line, e.Time.Time))
@@ -97,6 +102,7 @@ func (m *Model) listChanges(at time.Time, size int) tea.Cmd {
 		}
 	}
 	sortItemsByTime(items)
+
 	changes := len(items) // they stay at the top, because a restart brings dozens of new messages
 	baseline := p.from.Sub(begin)
 	subtitle := "The logs start here, so no message can be called new."
@@ -112,6 +118,7 @@ func (m *Model) listChanges(at time.Time, size int) tea.Cmd {
 		}
 	}
 	sortItemsByTime(items[changes:])
+
 	m.openList(lineList{
 		title:    "What changed, " + m.formatTime(p.from) + " to " + formatClockSeconds(p.to),
 		subtitle: subtitle + " Left, Right: 15 min, 2 h, whole day",
@@ -137,6 +144,7 @@ func (m *Model) unusualMessage(ids []uint32, p period, baseline time.Duration) (
 	earlier := countBefore(p.from)
 	within := ids[earlier:max(earlier, countBefore(p.to))]
 	expected := float64(earlier) * p.to.Sub(p.from).Seconds() / baseline.Seconds()
+
 	var kind string
 	switch {
 	case len(within) == 0:
@@ -150,7 +158,9 @@ func (m *Model) unusualMessage(ids []uint32, p period, baseline time.Duration) (
 	default:
 		return promptItem{}, false
 	}
-	e, at := &log.Events(within[:1])[0], log.CorrectedTime(within[0])
+
+	e := &log.Events(within[:1])[0]
+	at := log.CorrectedTime(within[0])
 	level, _ := m.levelSymbol(e.Level.String())
 	text := fmt.Sprintf("%s %-5s %4d %s %s ", formatClockSeconds(at), kind, len(within), m.histogram(within, p), level)
 	if m.w >= 100 {
@@ -158,6 +168,7 @@ func (m *Model) unusualMessage(ids []uint32, p period, baseline time.Duration) (
 	}
 	item := lineItem(text+m.fitMessage(m.withNames(e), max(m.w-1-width(text), minWidth)), e.Source, e.Line, at)
 	item.isQuote = true
+
 	item.run = func(m *Model) tea.Cmd {
 		m.log.applyFilter(m, nil)
 		m.openLine(e.Source, e.Line)
@@ -174,6 +185,7 @@ func (m *Model) histogram(ids []uint32, p period) string {
 	for _, id := range ids {
 		counts[max(0, strip.column(m.opt.Log.CorrectedTime(id)))]++
 	}
+
 	var b strings.Builder
 	bars := m.symbols.bars
 	for _, n := range counts {

@@ -17,7 +17,7 @@ func (m *Model) clockOffset(id uint32) time.Duration {
 
 // describeCorrection gives the original time of a record, or returns "" if its clock was not corrected.
 func (m *Model) describeCorrection(id uint32) string {
-	offset, format := m.clockOffset(id), "Logged as %s, by a clock that is %s ahead of the others."
+	offset := m.clockOffset(id)
 	if offset == 0 {
 		return ""
 	}
@@ -25,6 +25,8 @@ func (m *Model) describeCorrection(id uint32) string {
 	if !summary.HasDate(diagnosis.Time{Time: logged}) {
 		return "Logged without a date. The time is estimated from shared events."
 	}
+
+	format := "Logged as %s, by a clock that is %s ahead of the others."
 	if offset < 0 {
 		format = "Logged as %s, by a clock that is %s behind the others."
 	}
@@ -34,7 +36,8 @@ func (m *Model) describeCorrection(id uint32) string {
 // onCommonClock returns a predicate that calls keep with the corrected time of each record. It is for the methods of
 // Log that pass records with the time that was logged, and is not safe for concurrent use.
 func (m *Model) onCommonClock(keep func(*event.Event) bool) func(*event.Event) bool {
-	offsets, nodeOf := map[string]time.Duration{}, m.latest.NodeOf
+	nodeOf := m.latest.NodeOf
+	offsets := map[string]time.Duration{}
 	for i := range m.result.Nodes {
 		if n := &m.result.Nodes[i]; n.ClockOffsetMS != 0 {
 			offsets[n.Name] = time.Duration(n.ClockOffsetMS) * time.Millisecond
@@ -43,13 +46,15 @@ func (m *Model) onCommonClock(keep func(*event.Event) bool) func(*event.Event) b
 	if keep == nil || nodeOf == nil || len(offsets) == 0 {
 		return keep
 	}
+
 	var corrected event.Event
 	var offset time.Duration
 	return func(e *event.Event) bool {
 		if e.Source != corrected.Source || e.Stream != corrected.Stream {
 			offset = offsets[nodeOf(e.Source, e.Stream)]
 		}
-		if corrected = *e; !e.Time.IsZero() {
+		corrected = *e
+		if !e.Time.IsZero() {
 			corrected.Time = e.Time.Add(-offset)
 		}
 		return keep(&corrected)

@@ -133,8 +133,10 @@ func (m *Model) openCompareView(a, b compareSide, facts ...eventPair) tea.Cmd {
 	p.align()
 	if len(facts) > 0 {
 		p.pairs = append(facts, p.pairs...)
-		p.n, p.firstDiff = len(p.pairs), -1
+		p.n = len(p.pairs)
+		p.firstDiff = -1
 	}
+
 	if len(p.pairs) == 0 {
 		return m.notifyError("no events to compare")
 	}
@@ -162,16 +164,19 @@ var variableTextPattern = regexp.MustCompile(`[0-9]+(\.[0-9]+)?(ms|s|m|h)?|tls:\
 // comparisonKeys returns a key for each event such that equivalent events have equal keys. Numbers and addresses are
 // ignored. Nodes are identified by name if the two sides share any, otherwise by order of appearance.
 func comparisonKeys(all []diagnosis.Moment, shared map[string]bool) []string {
-	names, order := map[string]string{}, []string{}
+	names := map[string]string{}
+	var order []string
 	for i := range all {
 		if n := all[i].Node; names[n] == "" && n != "" {
-			if names[n] = fmt.Sprintf("<%c>", 'a'+len(names)%26); len(shared) > 0 {
+			names[n] = fmt.Sprintf("<%c>", 'a'+len(names)%26)
+			if len(shared) > 0 {
 				names[n] = "<" + n + ">"
 			}
 			order = append(order, n)
 		}
 	}
 	slices.SortFunc(order, func(a, b string) int { return len(b) - len(a) })
+
 	var out []string
 	for i := range all {
 		what := all[i].What
@@ -206,17 +211,21 @@ func (v *compareView) align() {
 	v.b.events = v.b.events[:min(len(v.b.events), maxComparedEvents)]
 	both := sharedNodes(v.a.events, v.b.events)
 	a, b := comparisonKeys(v.a.events, both), comparisonKeys(v.b.events, both)
-	lcs := make([][]int, len(a)+1)
+
+	lcs := make([][]int, len(a)+1) // lcs[i][j] is the length for a[i:] and b[j:]
 	for i := range lcs {
 		lcs[i] = make([]int, len(b)+1)
 	}
 	for i := len(a) - 1; i >= 0; i-- {
 		for j := len(b) - 1; j >= 0; j-- {
-			if lcs[i][j] = max(lcs[i+1][j], lcs[i][j+1]); a[i] == b[j] {
+			if a[i] == b[j] {
 				lcs[i][j] = lcs[i+1][j+1] + 1
+			} else {
+				lcs[i][j] = max(lcs[i+1][j], lcs[i][j+1])
 			}
 		}
 	}
+
 	for i, j := 0, 0; i < len(a) || j < len(b); {
 		switch {
 		case i < len(a) && j < len(b) && a[i] == b[j]:
@@ -230,8 +239,9 @@ func (v *compareView) align() {
 			j++
 		}
 	}
+
 	v.n = len(v.pairs)
-	// prefer an event on the left side only
+	// An event that only the left side has is preferred as the first difference.
 	v.firstDiff = slices.IndexFunc(v.pairs, func(q eventPair) bool { return q.b == nil })
 	if v.firstDiff < 0 {
 		v.firstDiff = slices.IndexFunc(v.pairs, func(q eventPair) bool { return q.a == nil })
@@ -283,6 +293,7 @@ func (v *compareView) draw(m *Model, w, h int) []string {
 		other = truncateLeft(other, half-6)
 	}
 	out := []string{m.heading(v.a.name, "", half+1) + "   " + m.heading(other, "", half)}
+
 	low := 5
 	if h < 12 {
 		low = 0
@@ -296,6 +307,7 @@ func (v *compareView) draw(m *Model, w, h int) []string {
 		m.addRowClickTarget(i, m.bodyTop+len(out), w)
 		out = append(out, m.renderRow(text, i == v.cur, w))
 	}
+
 	for len(out) < h-low {
 		out = append(out, "")
 	}
@@ -311,18 +323,24 @@ func (v *compareView) drawSelected(m *Model, w int) []string {
 	if q.fact != "" {
 		return m.drawFact(q, w)
 	}
-	title, who, o := "Selected event", "In both", q.a
+
+	title := "Selected event"
 	if v.cur == v.firstDiff {
 		title = "First difference"
 	}
+
+	who := "In both"
+	moment := q.a
 	switch {
 	case q.b == nil:
 		who = "Only in “" + sanitize(v.a.name) + "”"
 	case q.a == nil:
-		who, o = "Only in “"+sanitize(v.b.name)+"”", q.b
+		who = "Only in “" + sanitize(v.b.name) + "”"
+		moment = q.b
 	}
+
 	out := []string{m.heading(title, "d: next difference", w)}
-	for _, l := range wrap(who+": "+sanitize(o.Node)+" "+sanitize(o.What)+".", w-2) {
+	for _, l := range wrap(who+": "+sanitize(moment.Node)+" "+sanitize(moment.What)+".", w-2) {
 		out = append(out, " "+l)
 	}
 	return out

@@ -36,6 +36,7 @@ func (m *Model) compareIncidents(x, y *diagnosis.Diagnosis) tea.Cmd {
 	slices.SortStableFunc(facts, func(p, q eventPair) int {
 		return generic.Btoi(p.a.What == p.b.What) - generic.Btoi(q.a.What == q.b.What)
 	})
+
 	a, b := m.incidentEvents(x), m.incidentEvents(y)
 	xFrom, xTo := latestOccurrenceRange(x)
 	yFrom, yTo := latestOccurrenceRange(y)
@@ -47,18 +48,22 @@ func (m *Model) compareIncidents(x, y *diagnosis.Diagnosis) tea.Cmd {
 
 // factsOf returns the same properties, in the same order, for any incident.
 func (m *Model) factsOf(d *diagnosis.Diagnosis) []incidentFact {
-	a, impact := m.summaryOf(d), cmp.Or(d.Impact, &diagnosis.Impact{})
+	a := m.summaryOf(d)
+	impact := cmp.Or(d.Impact, &diagnosis.Impact{})
 	fact := func(label string, values ...string) incidentFact {
 		return incidentFact{label, diagnosis.Moment{What: strings.Join(slices.Sorted(slices.Values(values)), ", ")}}
 	}
+
 	evidence, lasted := fact("Evidence"), fact("Lasted")
 	if lines := a.DecidingFirst(a.Evidence); len(lines) > 0 {
 		q := m.cite().Quote(lines[0])
-		evidence.What, evidence.Source, evidence.Line = q.Message.String(), q.Source, q.Line
+		evidence.What = q.Message.String()
+		evidence.Source, evidence.Line = q.Source, q.Line
 	}
 	if from, to := latestOccurrenceRange(d); d.Status == diagnosis.Resolved && to.After(from) {
 		lasted.What = textutil.Duration(to.Sub(from))
 	}
+
 	return []incidentFact{
 		fact("Incident", summary.Title(d)), fact("At fault", d.Place...), evidence,
 		fact("Began", a.Clock.At(incidentStart(d))), lasted, fact("Status", statusWords[d.Status]),
@@ -72,7 +77,8 @@ func (m *Model) drawFact(q *eventPair, w int) []string {
 	out := []string{m.heading(q.fact, "d: next difference", w)}
 	add := func(label, text string) {
 		for _, l := range wrapAtMost(sanitize(text), w-factLabelWidth-2, 2) {
-			out, label = append(out, " "+m.styles.accent.Render(fitWidth(label, factLabelWidth))+l), ""
+			out = append(out, " "+m.styles.accent.Render(fitWidth(label, factLabelWidth))+l)
+			label = ""
 		}
 	}
 	add("Left", q.a.What)

@@ -51,6 +51,7 @@ func (m *Model) copy(what, text string) tea.Cmd {
 	if text == "" {
 		return m.notifyError("nothing to copy here")
 	}
+
 	c := m.clipboard
 	return func() tea.Msg {
 		if seq, method := c.sequence(text); seq != "" && c.out != nil {
@@ -77,9 +78,11 @@ func writeNewFile(dir, base, ext string, write func(io.Writer) error) (string, e
 		return "", err
 	}
 	defer temp.Discard()
+
 	if err := write(temp); err != nil {
 		return "", err
 	}
+
 	for n := 1; n < 1000; n++ {
 		name := base + ext
 		if n > 1 {
@@ -94,8 +97,10 @@ func writeNewFile(dir, base, ext string, write func(io.Writer) error) (string, e
 			return "", err
 		}
 		f.Close() // it only reserves the name
+
 		temp.Target = name
-		if err = temp.Commit(); err != nil {
+		err = temp.Commit()
+		if err != nil {
 			_ = os.Remove(name)
 		}
 		if full, e := filepath.Abs(name); e == nil {
@@ -173,6 +178,7 @@ func (m *Model) copyRows(from, to int) tea.Cmd {
 		return m.notifyError("too many lines to copy (" + textutil.Thousands(to-from+1) +
 			"); press Ctrl-S to save them to a file")
 	}
+
 	var ids []uint32
 	for r := from; r <= to; r++ {
 		ids = append(ids, m.log.idAt(m, r))

@@ -45,6 +45,7 @@ func (p *filesPage) draw(m *Model, w, h int) []string {
 		}
 		out = append(out, " "+m.styles.accent.Render(t))
 	}
+
 	all := m.result.Sources
 	if len(all) == 0 {
 		if len(out) == 0 {
@@ -52,6 +53,7 @@ func (p *filesPage) draw(m *Model, w, h int) []string {
 		}
 		return out
 	}
+
 	y := len(out)
 	p.resize(len(all), max(1, min(len(all), (h-y)/2)))
 	for i := p.top; i < min(p.top+p.h, len(all)); i++ {
@@ -64,12 +66,14 @@ func (p *filesPage) draw(m *Model, w, h int) []string {
 		case s.Unparsed > 0 || len(s.Gaps) > 0 || s.CutBytes > 0:
 			sign, style = m.symbols.warning, m.styles.warning
 		}
+
 		right := " " + fitWidth(sanitize(s.Node), m.nodeWidth()) + fmt.Sprintf(" %15s", plural(s.Lines, "line"))
 		left := style.Render(fitWidth(sign, 2)) + " "
 		room := w - 1 - width(left) - width(right)
 		name := fitWidth(truncateLeft(m.sourceLabel(s.Name), room), room)
 		out = append(out, m.renderRow(left+name+right, i == p.cur, w))
 	}
+
 	for _, l := range p.drawDetails(m, w) {
 		if len(out) < h {
 			out = append(out, l)
@@ -99,6 +103,7 @@ func (p *filesPage) drawDetails(m *Model, w int) []string {
 	for _, warning := range row.Warnings {
 		text.addParagraph("Warning", warning, m.styles.warning.Render)
 	}
+
 	text.addParagraph("File", row.Detail, plain)
 	for i, column := range sources.Columns {
 		if i > 0 && !column.Numeric { // the detail has the name and the numbers
@@ -111,6 +116,7 @@ func (p *filesPage) drawDetails(m *Model, w int) []string {
 			text.addParagraph("State", describeRow(nodes, nodes.Rows[i]), plain)
 		}
 	}
+
 	for _, note := range sources.Notes {
 		text.addParagraph("Note", note, m.styles.dim.Render)
 	}
@@ -136,7 +142,8 @@ func (m *Model) describeUnreadSources() string {
 		if s.Error == "" && s.Events > 0 {
 			continue
 		}
-		if n++; n <= 10 {
+		n++
+		if n <= 10 {
 			t += "\n" + m.symbols.danger + " " + m.sourceLabel(s.Name) + ": " + unreadReason(s)
 		}
 	}

@@ -3,6 +3,7 @@ package tui
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"sort"
 	"strings"
 
@@ -49,34 +50,39 @@ func (m *Model) frame() []string {
 	if m.view == viewAnswer {
 		m.answer.sync(m) // the time strip depends on the chosen incident and the layout
 	}
+
 	lines := m.headlineRows()
 	lines = append(lines, m.tabs(len(lines)))
 	fillsPage := m.prompt != nil && m.prompt.fillsPage()
 	if m.compare == nil && !fillsPage {
 		lines = append(lines, m.drawStrip(m.w, len(lines))...)
 	}
+
 	bottom := m.bottomLines()
 	lines = lines[:max(0, min(len(lines), m.h-len(bottom)))] // a dialog may cover the time strip
 	m.bodyTop = len(lines)
-	body := m.h - len(lines) - len(bottom)
-	var over []string
+	bodyHeight := m.h - len(lines) - len(bottom)
+
+	var panel []string
 	if m.prompt != nil {
-		room := max(body*2/3, 2)
+		room := max(bodyHeight*2/3, 2)
 		if fillsPage {
-			room = body
+			room = bodyHeight
 		}
-		over = m.prompt.drawPanel(m, m.w, room)
+		panel = m.prompt.drawPanel(m, m.w, room)
 	}
-	over = over[:min(len(over), max(body, 0))]
-	left := max(body-len(over), 0)
+	panel = panel[:min(len(panel), max(bodyHeight, 0))]
+
+	pageHeight := max(bodyHeight-len(panel), 0)
 	var page []string
-	if left > 0 {
-		page = m.page().draw(m, m.w, left)
+	if pageHeight > 0 {
+		page = m.page().draw(m, m.w, pageHeight)
 	}
-	for len(page) < left {
+	for len(page) < pageHeight {
 		page = append(page, "")
 	}
-	return append(append(append(lines, page[:left]...), over...), bottom...)
+
+	return slices.Concat(lines, page[:pageHeight], panel, bottom)
 }
 
 // tooSmallMessage returns the lines to show when the terminal is below the minimum size.
@@ -94,19 +100,24 @@ func (m *Model) headline() string {
 	if m.resultVersion == 0 {
 		return m.styles.bold.Render("Reading logs" + m.symbols.ellipsis)
 	}
+
 	a := cmp.Or(m.answer.laterIncident, m.overallSummary())
 	head, aside := a.Headline, a.Subtitle
 	mark := a.Status
 	if d := m.unseenFinding(); d != nil {
 		about := summary.ForFinding(m.result, d)
-		head, aside, mark = "NEW: "+about.Headline, about.Subtitle+" "+m.symbols.dot+" press 1 to open", about.Status
+		head = "NEW: " + about.Headline
+		aside = about.Subtitle + " " + m.symbols.dot + " press 1 to open"
+		mark = about.Status
 	} else if a.Status == summary.StatusHealthy && (m.latest.Live || m.latest.Share < 1) {
 		head += " so far"
 	}
+
 	sign, style := m.statusSymbol(mark)
 	left := style.Bold(true).Render(sign + " " + sanitize(head))
 	for _, t := range []string{aside, afterSeparator(aside, " · ")} {
-		if t = sanitize(t); width(left)+2+width(t) <= m.w {
+		t = sanitize(t)
+		if width(left)+2+width(t) <= m.w {
 			return left + strings.Repeat(" ", m.w-width(left)-width(t)) + m.styles.dim.Render(t)
 		}
 	}
@@ -344,9 +355,11 @@ func (m *Model) keyHint(key, desc string) string {
 // heading renders title in a horizontal rule of w cells. The string right is placed at the end of the rule if it fits.
 func (m *Model) heading(title, right string, w int) string {
 	title = truncate(sanitize(title), w-7)
-	if right = sanitize(right); width(title)+width(right)+12 > w {
+	right = sanitize(right)
+	if width(title)+width(right)+12 > w {
 		right = ""
 	}
+
 	out := m.styles.dim.Render(strings.Repeat(m.symbols.rule, 2)) + " " + m.styles.bold.Render(title) + " "
 	if right != "" {
 		right = " " + right + " " + strings.Repeat(m.symbols.rule, 2)

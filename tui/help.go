@@ -159,11 +159,13 @@ func (m *Model) helpItems() (items []promptItem) {
 			item := promptItem{group: g.title, name: e.actions, key: keysOf(list), desc: e.text}
 			item.run = func(m *Model) tea.Cmd { return m.notifyError(item.key + ": " + list[0].disabledHint) }
 			if i := slices.IndexFunc(list, func(a action) bool { return a.enabled == nil || a.enabled(m) }); i >= 0 {
-				item.enabled, item.run = true, list[i].run
+				item.enabled = true
+				item.run = list[i].run
 			}
 			items = append(items, item)
 		}
 	}
+
 	for _, g := range []HelpGroup{filterHelp, symbolHelp(m.symbols)} {
 		for _, row := range g.Rows {
 			items = append(items, promptItem{
@@ -204,10 +206,14 @@ const (
 
 // drawHelp renders the screenful of the help that has the cursor, in two columns if there is room.
 func (p *prompt) drawHelp(m *Model, w, h int) []string {
-	columns, rows, columnWidth := 1, max(h-1, 1), w
+	rows := max(h-1, 1)
+	columns := 1
+	columnWidth := w
 	if w >= 2*helpColumnWidth {
-		columns, columnWidth = 2, (w-3)/2
+		columns = 2
+		columnWidth = (w - 3) / 2
 	}
+
 	var lines []string
 	cursor := 0
 	p.helpPages = nil
@@ -228,11 +234,13 @@ func (p *prompt) drawHelp(m *Model, w, h int) []string {
 		}
 		lines = append(lines, m.renderRow("  "+text, i == p.cur, columnWidth))
 	}
+
 	lines = lines[cursor-cursor%(rows*columns):]
 	hint := "Enter: run, Esc: close"
 	if len(lines) > rows*columns {
 		hint = "PgDn: more, " + hint
 	}
+
 	out := []string{m.heading("Keys", hint, w)}
 	lines = append(lines, make([]string, rows*columns)...)
 	if columns == 1 {

@@ -35,6 +35,7 @@ func (m *Model) addIgnore(pattern, reason string) tea.Cmd {
 	if err != nil {
 		return m.notifyError("cannot update .zlogignore: " + err.Error())
 	}
+
 	chosen := m.answer.chosen
 	m.pushUndo(func(m *Model) tea.Cmd {
 		if err := undo(); err != nil {
@@ -99,6 +100,7 @@ func (m *Model) applyInitialView() tea.Cmd {
 	if m.opt.Log.Len() == 0 || m.resultVersion == 0 {
 		return nil // a later update tries again
 	}
+
 	var cmd tea.Cmd
 	if m.opt.At != "" {
 		source, line, ok := m.parseLocation(m.opt.At)
@@ -111,6 +113,7 @@ func (m *Model) applyInitialView() tea.Cmd {
 			cmd = m.openLine(source, line)
 		}
 	}
+
 	if m.opt.Filter != "" {
 		q, err := m.parseQuery(m.opt.Filter)
 		if err != nil {
@@ -120,6 +123,7 @@ func (m *Model) applyInitialView() tea.Cmd {
 			cmd = tea.Batch(cmd, m.filterBy(q))
 		}
 	}
+
 	m.opt.At, m.opt.Filter = "", ""
 	return cmd
 }

@@ -44,6 +44,7 @@ func newIncidentList(r *diagnosis.Result, a *summary.Answer) *incidentList {
 	if len(rows) == 0 && a.Finding != nil {
 		rows = []summary.FindingRow{{Finding: a.Finding, Status: a.Status, Title: a.Headline}}
 	}
+
 	l := &incidentList{count: len(rows)}
 	for _, row := range rows {
 		l.all = append(l.all, &incident{FindingRow: row})
@@ -54,12 +55,14 @@ func newIncidentList(r *diagnosis.Result, a *summary.Answer) *incidentList {
 			l.all = append(l.all, &incident{FindingRow: summary.FindingRow{Finding: d, Title: summary.Title(d)}})
 		}
 	}
+
 	seen := map[string]int{} // one rule can have several findings on the same nodes, such as one per service
 	for _, in := range l.all {
 		key := findingKey(in.Finding)
 		in.id = key + strings.Repeat("+", seen[key])
 		seen[key]++
 	}
+
 	causedBy := summary.LinkConsequences(r)
 	for _, in := range l.all[l.count:] {
 		if i := slices.IndexFunc(l.all, func(c *incident) bool { return c.Finding == causedBy[in.Finding] }); i >= 0 {
@@ -108,12 +111,22 @@ func during(d *diagnosis.Diagnosis, o diagnosis.Occurrence) *diagnosis.Diagnosis
 	if len(d.Occurrences) < 2 || o.From.Equal(d.From.Time) {
 		return d
 	}
+
 	c := *d
-	c.First, c.From, c.Last, c.Until, c.Status = o.From, o.From, o.Last, o.Until, o.Status
-	c.Title, c.Headline, c.Dial, c.Impact, c.Members = d.TitleOf(&o), "", nil, nil, nil
+	c.First = o.From
+	c.From = o.From
+	c.Last = o.Last
+	c.Until = o.Until
+	c.Status = o.Status
+	c.Title = d.TitleOf(&o)
 	if len(o.Nodes) > 0 {
 		c.Nodes = o.Nodes
 	}
+
+	c.Headline = ""
+	c.Dial = nil
+	c.Impact = nil
+	c.Members = nil
 	return &c
 }
 
@@ -138,6 +151,7 @@ func (in *incident) chain(d *diagnosis.Diagnosis) *chainLink {
 	}
 	this := slices.DeleteFunc(slices.Clone(in.Finding.Occurrences),
 		func(o diagnosis.Occurrence) bool { return !o.From.Equal(d.From.Time) })
+
 	for _, e := range in.effects {
 		times := e.Finding.Occurrences
 		i := slices.IndexFunc(times, coincides(this))
@@ -150,6 +164,7 @@ func (in *incident) chain(d *diagnosis.Diagnosis) *chainLink {
 			link.effects = append(link.effects, e.chain(e.Finding))
 		}
 	}
+
 	slices.SortStableFunc(link.effects,
 		func(a, b *chainLink) int { return incidentStart(a.finding).Compare(incidentStart(b.finding).Time) })
 	return link

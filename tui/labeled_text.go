@@ -16,16 +16,19 @@ func (t *labeledText) addParagraph(label, text string, style func(...string) str
 	if text == "" {
 		return
 	}
-	ind := t.indent
+
+	indent := t.indent
 	if t.w < minInlineLabelWidth {
-		if ind = 1; label != "" {
+		indent = 1
+		if label != "" {
 			t.lines = append(t.lines, t.m.styles.accent.Render(" "+label))
 			label = ""
 		}
 	}
+
 	for _, part := range sanitizeLines(text) {
-		for _, l := range wrap(part, min(t.w-ind-1, 110)) {
-			t.lines = append(t.lines, t.m.styles.accent.Render(fitWidth(" "+label, ind))+style(l))
+		for _, l := range wrap(part, min(t.w-indent-1, 110)) {
+			t.lines = append(t.lines, t.m.styles.accent.Render(fitWidth(" "+label, indent))+style(l))
 			label = ""
 		}
 	}

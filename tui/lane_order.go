@@ -35,6 +35,7 @@ func involvedNodes(r *diagnosis.Result, root *chainLink) map[string]involvement 
 	if root == nil {
 		return parts
 	}
+
 	add := func(part involvement, nodes ...string) {
 		for _, n := range nodes {
 			if old, ok := parts[n]; n != "" && (!ok || part < old) {
@@ -42,6 +43,7 @@ func involvedNodes(r *diagnosis.Result, root *chainLink) map[string]involvement 
 			}
 		}
 	}
+
 	for _, lane := range r.Timeline.Lanes {
 		for _, in := range lane.Incidents {
 			if string(in.Finding) == root.finding.ID {
@@ -50,6 +52,7 @@ func involvedNodes(r *diagnosis.Result, root *chainLink) map[string]involvement 
 		}
 	}
 	add(reporting, root.finding.Nodes...) // a finding that leads no incident has no spans
+
 	for _, l := range append(root.descendants(), root) {
 		d := l.finding
 		add(observing, d.Nodes...)
@@ -72,7 +75,8 @@ type rankedLane struct {
 // rankLanes returns the lanes in order of their part in the incident that root leads, which may be nil, and then by
 // name. With several clusters, it returns only the lanes of the incident's cluster.
 func rankLanes(r *diagnosis.Result, root *chainLink) []rankedLane {
-	parts, nodes := involvedNodes(r, root), map[string]*diagnosis.Node{}
+	parts := involvedNodes(r, root)
+	nodes := map[string]*diagnosis.Node{}
 	aboutController := false
 	for i := range r.Nodes {
 		n := &r.Nodes[i]
@@ -81,6 +85,7 @@ func rankLanes(r *diagnosis.Result, root *chainLink) []rankedLane {
 			aboutController = true
 		}
 	}
+
 	var out []rankedLane
 	for i := range r.Timeline.Lanes {
 		l := &r.Timeline.Lanes[i]
@@ -88,6 +93,7 @@ func rankLanes(r *diagnosis.Result, root *chainLink) []rankedLane {
 		if len(r.Clusters) > 1 && root != nil && root.finding.Cluster != "" && n.Cluster != root.finding.Cluster {
 			continue
 		}
+
 		part, ok := parts[l.Node]
 		switch {
 		case ok && part.isAffected() && n.Name == "":
@@ -100,6 +106,7 @@ func rankLanes(r *diagnosis.Result, root *chainLink) []rankedLane {
 		}
 		out = append(out, rankedLane{l, part})
 	}
+
 	slices.SortFunc(out, func(a, b rankedLane) int {
 		return cmp.Or(cmp.Compare(a.part, b.part), strings.Compare(a.Node, b.Node))
 	})

@@ -67,10 +67,14 @@ func (p *prompt) openListItem(m *Model) tea.Cmd {
 	if p.cur < 0 || p.cur >= len(p.items) || p.items[p.cur].run == nil {
 		return nil
 	}
-	history, view, filter := slices.Clone(m.history), m.view, m.log.query
+	history := slices.Clone(m.history)
+	view := m.view
+	filter := m.log.query
+
 	m.prompt = nil
 	cmd := p.items[p.cur].run(m)
 	m.history = history
+
 	m.pushUndo(func(m *Model) tea.Cmd {
 		m.view, m.prompt = view, p
 		if m.log.query == filter {

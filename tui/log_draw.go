@@ -48,6 +48,7 @@ func (l *logPage) draw(m *Model, w, h int) []string {
 	if l.rowCount(m) == 0 {
 		return append(out, l.emptyMessage(m, w)...)
 	}
+
 	if !l.showDetails {
 		out = append(out, l.stateLegend(m, w)...)
 	}
@@ -56,6 +57,7 @@ func (l *logPage) draw(m *Model, w, h int) []string {
 	if l.showDetails {
 		return append(out, l.drawDetails(m, w, h)...)
 	}
+
 	switch {
 	case m.hideExplanation || h < 13:
 		return append(out, l.drawRows(m, w, h, y)...)
@@ -64,15 +66,16 @@ func (l *logPage) draw(m *Model, w, h int) []string {
 		left := l.drawRows(m, w-side-3, h, y)
 		return append(out, m.joinColumns(left, w-side-3, m.explanation(l.currentID(m), side, h), side, h)...)
 	}
-	low := max(2, min(h-minLogRows, 6))
+
+	paneHeight := max(2, min(h-minLogRows, 6))
 	if l.rowCount(m)+3 <= h-9 {
-		low = max(low, 9)
+		paneHeight = max(paneHeight, 9)
 	}
-	top := l.drawRows(m, w, h-low, y)
-	for len(top) < h-low {
-		top = append(top, "")
+	rows := l.drawRows(m, w, h-paneHeight, y)
+	for len(rows) < h-paneHeight {
+		rows = append(rows, "")
 	}
-	return append(append(out, top...), m.explanation(l.currentID(m), w, low)...)
+	return slices.Concat(out, rows, m.explanation(l.currentID(m), w, paneHeight))
 }
 
 // queryHeader returns the line that shows the current filter, search and folding, or "" if there are none.
@@ -109,27 +112,32 @@ func (l *logPage) drawRows(m *Model, w, h, y int) []string {
 	} else {
 		l.resize(n, h)
 	}
+
 	if !l.hasID {
 		l.id, l.hasID = l.idAt(m, l.cur), true
 		l.cursorTime = m.opt.Log.CorrectedTime(l.id)
 	}
+
 	ids := make([]uint32, 0, h)
 	for r := l.top; r < min(l.top+h, l.top+l.h+1, n); r++ { // a wrapped row may be partly visible
 		ids = append(ids, l.idAt(m, r))
 	}
+
 	var out []string
 	var rowAt []int // log row of each output line; -1 for a separator
 	cursor := 0
 	addSeparators := func(texts []string) {
 		for _, s := range texts {
-			out, rowAt = append(out, m.styles.dim.Render(truncate(strings.Repeat(" ", 13)+s, w))), append(rowAt, -1)
+			out = append(out, m.styles.dim.Render(truncate(strings.Repeat(" ", 13)+s, w)))
+			rowAt = append(rowAt, -1)
 		}
 	}
 	for i, e := range m.opt.Log.Events(ids) {
 		row := l.top + i
 		addSeparators(l.separatorsAbove(m, row))
 		for _, text := range l.formatRow(m, &e, row, w, h) {
-			out, rowAt = append(out, l.highlightLine(m, text, ids[i], row == l.cur, w)), append(rowAt, row)
+			out = append(out, l.highlightLine(m, text, ids[i], row == l.cur, w))
+			rowAt = append(rowAt, row)
 		}
 		if row == l.cur {
 			cursor = len(out) - 1
@@ -138,6 +146,7 @@ func (l *logPage) drawRows(m *Model, w, h, y int) []string {
 	if l.top+len(ids) == n {
 		addSeparators(l.separators(m, m.opt.Log.CorrectedTime(l.idAt(m, n-1)), time.Time{}))
 	}
+
 	if l.wraps { // the viewport already holds the cursor, so clip only the end
 		end := min(len(out), max(h, cursor+1))
 		out, rowAt = out[:end], rowAt[:end]

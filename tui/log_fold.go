@@ -51,17 +51,24 @@ func foldRepeats(log Log, n int, idAt func(row int) uint32) *foldedRows {
 		row  int
 		last time.Time
 	}
-	f, open := &foldedRows{}, map[kind]*openRun{}
+
+	f := &foldedRows{}
+	open := map[kind]*openRun{}
 	for row := range n {
 		id := idAt(row)
 		e := log.Head(id)
 		k := kind{e.Source, e.Stream, log.Type(id), e.Level}
+
 		run := open[k]
 		if run == nil || e.Time.Sub(run.last).Abs() > maxRepeatPause {
 			run = &openRun{row: len(f.ids)}
-			open[k], f.ids, f.runs = run, append(f.ids, id), append(f.runs, repeatRun{})
+			open[k] = run
+			f.ids = append(f.ids, id)
+			f.runs = append(f.runs, repeatRun{})
 		}
-		run.last, f.runs[run.row] = e.Time, repeatRun{f.runs[run.row].count + 1, id}
+		run.last = e.Time
+		f.runs[run.row].count++
+		f.runs[run.row].lastID = id
 	}
 	return f
 }
@@ -76,7 +83,8 @@ func (l *logPage) folded() *foldedRows {
 
 // toggleFold folds or unfolds repeats, keeping the cursor on its record.
 func (l *logPage) toggleFold(m *Model) tea.Cmd {
-	l.fold.on, l.fold.latest = !l.fold.on, nil
+	l.fold.on = !l.fold.on
+	l.fold.latest = nil
 	l.restoreCursor(m)
 	return nil
 }
@@ -89,14 +97,18 @@ func (l *logPage) requestFold(m *Model) tea.Cmd {
 	if l.filterJob.running && !l.filterJob.isRerun {
 		return nil // the matches of a new filter are still arriving
 	}
+
 	log := m.opt.Log
-	input, idAt := foldInput{log.Version(), l.query, log.Len()}, log.At
+	input := foldInput{log.Version(), l.query, log.Len()}
+	idAt := log.At
 	if ids := l.filterJob.ids; l.query != nil {
-		input.matches, idAt = len(ids), func(row int) uint32 { return ids[row] }
+		input.matches = len(ids)
+		idAt = func(row int) uint32 { return ids[row] }
 	}
 	if l.fold.latest != nil && l.fold.latest.input == input {
 		return nil
 	}
+
 	l.fold.running = true
 	return func() tea.Msg {
 		f := foldRepeats(log, input.matches, idAt)
@@ -107,7 +119,8 @@ func (l *logPage) requestFold(m *Model) tea.Cmd {
 
 // applyFold shows the rows that requestFold computed.
 func (l *logPage) applyFold(m *Model, f *foldedRows) {
-	if l.fold.running = false; !l.fold.on {
+	l.fold.running = false
+	if !l.fold.on {
 		return
 	}
 	l.fold.latest = f
@@ -118,7 +131,8 @@ func (l *logPage) applyFold(m *Model, f *foldedRows) {
 func (l *logPage) reveal(m *Model, id uint32) int {
 	if f := l.folded(); f != nil && !l.isFilteredOut(m, id) {
 		if row, found := m.searchRecords(f.ids, id); !found {
-			f.ids, f.runs = slices.Insert(f.ids, row, id), slices.Insert(f.runs, row, repeatRun{1, id})
+			f.ids = slices.Insert(f.ids, row, id)
+			f.runs = slices.Insert(f.runs, row, repeatRun{1, id})
 			l.n = len(f.ids)
 		}
 	}

@@ -16,7 +16,9 @@ func (l *logPage) jumpToRecord(m *Model, id uint32) {
 		l.filterJob.stop()
 		m.notify("turned off the filter, which hid this line; press x to restore it")
 	}
-	l.showDetails, l.n = false, l.rowCount(m)
+
+	l.showDetails = false
+	l.n = l.rowCount(m)
 	if l.h < 2 { // the page has not been drawn yet
 		l.h = max(m.h/2, 8)
 	}
@@ -29,6 +31,7 @@ func (l *logPage) jumpToGap(m *Model, step int) tea.Cmd {
 	if l.rowCount(m) == 0 {
 		return m.notifyError("no lines")
 	}
+
 	log := m.opt.Log
 	here := log.Row(l.currentID(m))
 	last := log.CorrectedTime(log.At(here))
@@ -43,6 +46,7 @@ func (l *logPage) jumpToGap(m *Model, step int) tea.Cmd {
 	if best >= 0 && step < 0 { // searching backward finds the line before the gap
 		best++
 	}
+
 	comesBefore := func(a, b int) bool { return (b-a)*step > 0 } // in the direction of the jump
 	leadsAway := func(row int) bool { return row >= 0 && row != here }
 	for _, s := range m.outages() {
@@ -54,6 +58,7 @@ func (l *logPage) jumpToGap(m *Model, step int) tea.Cmd {
 			best = row
 		}
 	}
+
 	if !leadsAway(best) {
 		return m.notifyError("no gap " + map[int]string{1: "after", -1: "before"}[step] + " this line")
 	}
@@ -68,7 +73,8 @@ func (l *logPage) jumpToLevel(m *Model, step int, minLevel event.Level) tea.Cmd 
 	keep := func(e *event.Event) bool { return e.Level >= minLevel }
 	word := "error"
 	if minLevel == event.LevelWarning {
-		keep, word = func(e *event.Event) bool { return e.Level == event.LevelWarning }, "warning"
+		keep = func(e *event.Event) bool { return e.Level == event.LevelWarning }
+		word = "warning"
 	}
 	return l.jumpToNextWhere(m, step, keep, word)
 }
@@ -87,6 +93,7 @@ func (l *logPage) jumpToNextWhere(m *Model, step int, keep func(*event.Event) bo
 			}
 		}
 	}
+
 	if row < 0 {
 		return m.notifyError("no " + word + " " + map[int]string{1: "after", -1: "before"}[step] + " this line")
 	}
@@ -116,6 +123,7 @@ func (l *logPage) jumpAmong(m *Model, ids []uint32, step int, noun string) tea.C
 	if len(ids) == 0 {
 		return m.notifyError("no " + noun)
 	}
+
 	here := m.opt.Log.Row(l.id)
 	i := sort.Search(len(ids), func(i int) bool { return m.opt.Log.Row(ids[i]) >= here })
 	switch {
@@ -124,6 +132,7 @@ func (l *logPage) jumpAmong(m *Model, ids []uint32, step int, noun string) tea.C
 	case i < len(ids) && ids[i] == l.id && l.hasID:
 		i++
 	}
+
 	if i < 0 || i >= len(ids) {
 		m.notify("no more " + noun + "; wrapped around")
 		i = (i + len(ids)) % len(ids)

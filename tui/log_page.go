@@ -112,6 +112,7 @@ func (l *logPage) goTo(m *Model, row int, centered bool) {
 		l.hasID = false
 		return
 	}
+
 	row = max(0, min(row, l.n-1))
 	if centered && (row < l.top || row >= l.top+l.h) {
 		l.center(row)
@@ -120,6 +121,7 @@ func (l *logPage) goTo(m *Model, row int, centered bool) {
 	}
 	l.id, l.hasID = l.idAt(m, l.cur), true
 	l.detailScroll.top = 0
+
 	t, e := m.opt.Log.CorrectedTime(l.id), m.opt.Log.Head(l.id)
 	if !t.IsZero() {
 		l.cursorTime = t
@@ -129,9 +131,11 @@ func (l *logPage) goTo(m *Model, row int, centered bool) {
 
 // enter moves the cursor to the line, or else the time, that was selected on another page.
 func (l *logPage) enter(m *Model) {
-	if l.n = l.rowCount(m); l.n == 0 || l.follow && m.latest.Live {
+	l.n = l.rowCount(m)
+	if l.n == 0 || l.follow && m.latest.Live {
 		return
 	}
+
 	id, found := m.locate(m.selected.source, m.selected.line)
 	switch {
 	case found && m.selected.at.Equal(m.cursorTime):
@@ -143,9 +147,11 @@ func (l *logPage) enter(m *Model) {
 	default:
 		id = m.opt.Log.At(m.opt.Log.RowAtTime(m.cursorTime))
 	}
+
 	l.stopFollowing(m)
 	l.showDetails = false
-	at, row := m.cursorTime, l.reveal(m, id)
+	at := m.cursorTime
+	row := l.reveal(m, id)
 	l.h = max(l.h, m.h/2, 8) // the page may not have been drawn yet
 	l.center(row)
 	l.goTo(m, row, true)
@@ -160,6 +166,7 @@ func (l *logPage) refresh(m *Model) tea.Cmd {
 	}
 	l.version = v
 	l.evidenceCache = nil
+
 	var cmds []tea.Cmd
 	if l.query != nil {
 		cmds = append(cmds, l.filterJob.rerun(m, jobFilter))
@@ -173,10 +180,12 @@ func (l *logPage) refresh(m *Model) tea.Cmd {
 
 // restoreCursor moves the cursor back to its record after the rows have changed.
 func (l *logPage) restoreCursor(m *Model) {
-	if l.n = l.rowCount(m); l.n == 0 {
+	l.n = l.rowCount(m)
+	if l.n == 0 {
 		l.cur, l.top = 0, 0
 		return
 	}
+
 	switch {
 	case m.latest.Live && l.follow:
 		l.moveTo(l.n - 1)
@@ -188,6 +197,7 @@ func (l *logPage) restoreCursor(m *Model) {
 		l.cur, l.top = row, row-off
 		l.resize(l.n, l.h)
 	}
+
 	if t := m.opt.Log.CorrectedTime(l.currentID(m)); m.view == viewLog && !t.IsZero() { // a filter may hide l.id
 		l.cursorTime, m.cursorTime = t, t
 	}
@@ -213,8 +223,10 @@ func (l *logPage) move(m *Model, d int) {
 	if d < 0 {
 		l.stopFollowing(m)
 	}
+
 	top := l.top
-	if l.goTo(m, l.cur+d, false); l.wraps {
+	l.goTo(m, l.cur+d, false)
+	if l.wraps {
 		l.top = top // rows differ in height, so fitWrapped does the scrolling
 	}
 }
@@ -244,7 +256,8 @@ func (l *logPage) rowTexts(*Model) []string { return nil }
 
 func (l *logPage) openSelected(m *Model) tea.Cmd {
 	if l.rowCount(m) > 0 {
-		l.showDetails, l.detailScroll.top = !l.showDetails, 0
+		l.showDetails = !l.showDetails
+		l.detailScroll.top = 0
 	}
 	return nil
 }
@@ -265,9 +278,13 @@ func (l *logPage) applyFilter(m *Model, q *query.Query) tea.Cmd {
 	if l.query == nil {
 		l.savedID, l.savedOffset = l.id, l.cur-l.top
 	}
-	l.query, l.disabledQuery, l.filterJob.ids = q, nil, nil
+
+	l.query = q
+	l.disabledQuery = nil
+	l.filterJob.ids = nil
 	if q == nil {
-		if l.restoreCursor(m); l.id == l.savedID { // the cursor did not move, so restore the viewport too
+		l.restoreCursor(m)
+		if l.id == l.savedID { // the cursor did not move, so restore the viewport too
 			l.top = l.cur - l.savedOffset
 			l.resize(l.n, l.h)
 		}
@@ -286,7 +303,8 @@ func (l *logPage) toggleFilter(m *Model) tea.Cmd {
 
 // toggleSelection starts a selection at the cursor, or cancels it.
 func (l *logPage) toggleSelection(m *Model) tea.Cmd {
-	if l.selecting = !l.selecting; l.selecting {
+	l.selecting = !l.selecting
+	if l.selecting {
 		l.selectionStart = l.currentID(m)
 	}
 	return nil

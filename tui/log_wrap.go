@@ -13,7 +13,8 @@ const minWrapWidth = 30
 
 // toggleWrap turns the wrapping of long lines on or off.
 func (l *logPage) toggleWrap(*Model) tea.Cmd {
-	l.wraps, l.scrollX = !l.wraps, 0
+	l.wraps = !l.wraps
+	l.scrollX = 0
 	return nil
 }
 
@@ -22,22 +23,28 @@ func (l *logPage) wrapRecord(m *Model, e *event.Event, lead string, w, h int) []
 	var out []string
 	margin := width(lead)
 	if w-1-margin < minWrapWidth && h > 1 {
-		out, lead, margin = []string{lead}, "  ", 2
+		out = []string{lead}
+		lead = "  "
+		margin = 2
 	}
-	room, message := w-1-margin, m.formatMessage(m.withNames(e))
+
+	room := w - 1 - margin
+	message := m.formatMessage(m.withNames(e))
 	lines := wrapAtMost(message, room, h-len(out))
 	if s := l.activeSearch; s != nil && s.Highlight != nil && !s.Highlight.MatchString(message) {
 		if excerpt := stripANSI(s.highlightRow(m, "", e.Text, room)); excerpt != "" && len(out)+len(lines) < h {
 			lines = append(lines, excerpt) // the match is in a part of the raw line that is not shown
 		}
 	}
+
 	for _, text := range lines {
 		if l.activeSearch != nil {
 			text = l.activeSearch.highlightMatches(m, text)
 		} else if e.Level >= event.LevelWarning {
 			text = m.styles.level(e.Level).Render(text)
 		}
-		out, lead = append(out, lead+text), strings.Repeat(" ", margin)
+		out = append(out, lead+text)
+		lead = strings.Repeat(" ", margin)
 	}
 	return out
 }
@@ -52,7 +59,9 @@ func (l *logPage) fitWrapped(n, h int, heightOf func(row int) int) {
 		}
 		return rows, room
 	}
-	l.n, l.cur = n, max(0, min(l.cur, n-1))
+
+	l.n = n
+	l.cur = max(0, min(l.cur, n-1))
 	above, room := countFitting(l.cur-1, max(0, min(l.top, l.cur))-1, -1, h-heightOf(l.cur))
 	below, room := countFitting(l.cur+1, n, 1, room)
 	if l.cur+below == n-1 { // fill the screen at the end of the log

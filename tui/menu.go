@@ -63,9 +63,12 @@ func (m *Model) openCopyMenu() tea.Cmd {
 		n.items = nil
 		add("y", "selected lines", (*Model).copySelected)
 	}
+
 	var copied tea.Cmd
 	if m.isOnCommand() {
-		n.title, n.optional, copied = "or copy", true, m.copyCommand()
+		n.title = "or copy"
+		n.optional = true
+		copied = m.copyCommand()
 		add("c", "", func(*Model) tea.Cmd { return nil }) // out of habit, y is followed by c
 	} else if m.answer.nextCommand() >= 0 {
 		add("c", "command", (*Model).copyCommand)
@@ -75,6 +78,7 @@ func (m *Model) openCopyMenu() tea.Cmd {
 		add("f", "finding", (*Model).copyFinding)
 	}
 	add("v", "screen", (*Model).copyView)
+
 	m.dialog = n
 	return copied
 }

@@ -91,7 +91,9 @@ func New(opt Options) *Model {
 	}
 	m := &Model{opt: opt, styles: newStyles(opt.Color), symbols: newSymbols(opt.ASCII), result: &diagnosis.Result{}}
 	m.clipboard = clipboard{env: opt.Env, dir: opt.Dir}
-	m.answer, m.log, m.time = &answerPage{}, newLogPage(), &timePage{}
+	m.answer = &answerPage{}
+	m.log = newLogPage()
+	m.time = &timePage{}
 	m.pages = [viewCount]page{m.answer, m.log, m.time, &filesPage{}}
 	m.actions = actions()
 	return m
@@ -154,7 +156,9 @@ func (m *Model) handleMsg(msg tea.Msg) tea.Cmd {
 	case *foldedRows:
 		m.log.applyFold(m, msg)
 	case histogramMsg:
-		m.strip.counts, m.strip.countedKey, m.strip.requestedKey = msg.counts, msg.key, msg.key
+		m.strip.counts = msg.counts
+		m.strip.countedKey = msg.key
+		m.strip.requestedKey = msg.key
 	case countMsg:
 		if m.prompt != nil {
 			return m.prompt.handleCount(m, msg)
@@ -173,7 +177,8 @@ func (m *Model) handleMsg(msg tea.Msg) tea.Cmd {
 	case noteMsg:
 		m.note, m.noteIsError = msg.text, msg.isError
 	case *receipt:
-		m.dialog, m.note = msg, ""
+		m.dialog = msg
+		m.note = ""
 	case savingMsg:
 		m.notify(msg.text)
 		return msg.next
@@ -226,6 +231,7 @@ func (m *Model) applyUpdate(u Update) {
 	if u.Serial < m.latest.Serial { // a reanalysis and the loader can overtake each other
 		return
 	}
+
 	changed := u.Result != nil && u.Result != m.latest.Result
 	if m.latest.Live && !u.Live && u.Err == nil {
 		m.notify(endOfInput)
@@ -233,6 +239,7 @@ func (m *Model) applyUpdate(u Update) {
 	if d := m.firstNewRootCause(u.Result); changed && u.Live && m.resultVersion > 0 && d != nil {
 		m.unseenKey = findingKey(d)
 	}
+
 	m.latest = u
 	if changed {
 		m.setResult(u.Result)
@@ -244,11 +251,17 @@ func (m *Model) applyUpdate(u Update) {
 
 // setResult replaces the displayed result and invalidates the caches that depend on it.
 func (m *Model) setResult(r *diagnosis.Result) {
-	m.result, m.cachedSummary, m.cachedIncidents = r, nil, nil
-	m.cachedNames, m.cachedCiter = nil, nil
-	m.unusualGap = 0
+	m.result = r
 	m.resultVersion++
-	m.log.evidenceCache, m.log.timeCache = nil, time.Time{}
+
+	m.cachedSummary = nil
+	m.cachedIncidents = nil
+	m.cachedNames = nil
+	m.cachedCiter = nil
+	m.unusualGap = 0
+	m.log.evidenceCache = nil
+	m.log.timeCache = time.Time{}
+
 	m.answer.learn(m)
 }
 
@@ -288,12 +301,14 @@ func (m *Model) handleKey(k tea.KeyMsg) tea.Cmd {
 	if m.tooSmall() {
 		return nil
 	}
+
 	if m.dialog == nil { // a dialog may show the note
 		m.note = ""
 	}
 	if m.log.activeSearch != nil {
 		m.log.activeSearch.pendingStep = 0 // any key cancels a pending jump to a match
 	}
+
 	switch {
 	case k.Paste && m.prompt == nil:
 		return m.notifyError("open a prompt with /, f or : before pasting")
@@ -302,8 +317,9 @@ func (m *Model) handleKey(k tea.KeyMsg) tea.Cmd {
 	case m.dialog != nil:
 		return m.dialog.handleKey(m, k)
 	}
+
 	name := k.String()
-	var other *action
+	var disabled *action // the last one that is bound to the key
 	several := false
 	for i := range m.actions {
 		a := &m.actions[i]
@@ -313,14 +329,16 @@ func (m *Model) handleKey(k tea.KeyMsg) tea.Cmd {
 		if a.enabled == nil || a.enabled(m) {
 			return a.run(m)
 		}
-		several = other != nil
-		other = a
+		several = disabled != nil
+		disabled = a
 	}
+
 	if several {
-		return m.notifyError(other.key.Help().Key + " does not apply here")
+		return m.notifyError(disabled.key.Help().Key + " does not apply here")
 	}
-	if other != nil {
-		return m.notifyError(other.key.Help().Key + " (" + other.key.Help().Desc + "): " + other.disabledHint)
+	if disabled != nil {
+		help := disabled.key.Help()
+		return m.notifyError(help.Key + " (" + help.Desc + "): " + disabled.disabledHint)
 	}
 	return m.notifyError(sanitize(name) + " is not bound; press ? for help")
 }

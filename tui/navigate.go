@@ -151,6 +151,7 @@ func (m *Model) handleMouse(e tea.MouseMsg) tea.Cmd {
 	if m.tooSmall() {
 		return nil
 	}
+
 	rows := 0
 	switch e.Button {
 	case tea.MouseButtonWheelDown:
@@ -158,6 +159,7 @@ func (m *Model) handleMouse(e tea.MouseMsg) tea.Cmd {
 	case tea.MouseButtonWheelUp:
 		rows = -3
 	}
+
 	switch {
 	case m.prompt != nil:
 		m.prompt.step(rows)
@@ -177,7 +179,8 @@ func (m *Model) handleMouse(e tea.MouseMsg) tea.Cmd {
 
 // toggleMouse turns mouse capture on or off. While it is off, the terminal selects text on drag.
 func (m *Model) toggleMouse() tea.Cmd {
-	if m.mouseOn = !m.mouseOn; m.mouseOn {
+	m.mouseOn = !m.mouseOn
+	if m.mouseOn {
 		m.notify("mouse capture on: click and scroll; press F2 to select text again")
 		return tea.EnableMouseCellMotion
 	}

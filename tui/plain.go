@@ -158,12 +158,14 @@ func plainCommands() []plainCommand {
 func RunPlain(ctx context.Context, opt Options, in io.Reader, out io.Writer) error {
 	opt.Color = false
 	m := New(opt)
-	m.w, m.h, m.clipboard.out = 80, 24, out
+	m.w, m.h = 80, 24
+	m.clipboard.out = out
 	if opt.Width > 0 {
 		m.w = opt.Width
 	}
 	p := &plainSession{m: m, out: bufio.NewWriter(out), commands: plainCommands()}
 	defer m.cancelScans()
+
 	lines := make(chan string)
 	go func() {
 		defer close(lines)
@@ -175,6 +177,7 @@ func RunPlain(ctx context.Context, opt Options, in io.Reader, out io.Writer) err
 			}
 		}
 	}()
+
 	p.printWrapped("zlog: reading logs. Type help for a list of commands, or quit to exit.")
 	updates, typed := opt.Updates, lines
 	for !p.quit && p.out.Flush() == nil {
@@ -256,12 +259,15 @@ func (p *plainSession) applyUpdate(u Update) {
 	for _, d := range p.m.result.Diagnoses {
 		before[d.ID] = true
 	}
-	first, changed := p.m.resultVersion == 0, u.Result != nil && u.Result != p.m.latest.Result
+
+	first := p.m.resultVersion == 0
+	changed := u.Result != nil && u.Result != p.m.latest.Result
 	p.m.applyUpdate(u)
 	p.m.log.version = 0
 	if !changed {
 		p.printNote()
 	}
+
 	switch {
 	case u.Err != nil:
 		p.printWrapped("Error: %s", sanitize(u.Err.Error()))
@@ -290,6 +296,7 @@ func (p *plainSession) execute(line string) {
 	if line == "" {
 		line = p.lastCommand
 	}
+
 	name, arg, _ := strings.Cut(line, " ")
 	if strings.HasPrefix(line, "/") {
 		name, arg = "/", line[1:]
@@ -297,6 +304,7 @@ func (p *plainSession) execute(line string) {
 	if n := atoiOrZero(line); n > 0 {
 		name, arg = "finding", line
 	}
+
 	for i := range p.commands {
 		for _, v := range p.commands[i].names {
 			if v == name {
@@ -306,6 +314,7 @@ func (p *plainSession) execute(line string) {
 			}
 		}
 	}
+
 	if name == "" {
 		p.printWrapped("Type help for a list of commands.")
 		return

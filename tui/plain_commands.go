@@ -29,13 +29,16 @@ func (p *plainSession) copy(n string) {
 		p.printWrapped("This finding has no command.")
 		return
 	}
+
 	at := defaultCommandIndex(all)
 	if n != "" {
-		if at = atoiOrZero(n) - 1; at < 0 || at >= len(all) {
+		at = atoiOrZero(n) - 1
+		if at < 0 || at >= len(all) {
 			p.printWrapped("There is no command %s; the finding has %s.", sanitize(n), plural(len(all), "command"))
 			return
 		}
 	}
+
 	p.runTeaCmd(p.m.copy("“"+all[at].Command+"”", all[at].Paste))
 	p.printLabeled("Warning", all[at].Warning)
 }

@@ -77,9 +77,12 @@ func (p *plainSession) printFinding(n int) {
 		p.printWrapped("There is no finding %d. The logs have %s.", n, plural(len(list.all), "finding"))
 		return
 	}
+
 	in := list.all[n-1]
-	d, a := in.Finding, p.m.summaryOf(in.Finding)
+	d := in.Finding
+	a := p.m.summaryOf(d)
 	p.selectIncident(in.key())
+
 	name := fmt.Sprintf("Finding %d", n)
 	if n <= list.count {
 		name = fmt.Sprintf("Incident %d of %d", n, list.count)
@@ -90,6 +93,7 @@ func (p *plainSession) printFinding(n int) {
 	p.printLabeled("Status", summary.EnsurePeriod(spoken(a.Subtitle)))
 	p.printLabeled("Summary", a.Cause)
 	p.printLabeled("Impact", a.Impact)
+
 	for _, row := range a.Turns {
 		p.printLabeled("At "+row.At, row.What)
 	}
@@ -100,10 +104,12 @@ func (p *plainSession) printFinding(n int) {
 	if d.Dial != nil {
 		p.printLabeled("Dial path", describeDialPath(d.Dial.Path))
 	}
+
 	p.printChain(in.chain(d))
 	if len(d.Occurrences) > 1 {
 		p.printWrapped("It occurred %d times. Type occurrence to list them.", len(d.Occurrences))
 	}
+
 	next, rest := a.Plan()
 	p.printSections(slices.Concat(next, rest, summary.Causes(d), p.m.cite().Reasoning(d), summary.Background(d)))
 	p.printWrapped("Rule %s. Evidence: %s.", sanitize(summary.DescribeRule(d)), plural(len(d.Evidence), "line"))

@@ -70,6 +70,7 @@ func (m *Model) openPrompt(kind promptKind) tea.Cmd {
 	in.Prompt = ""
 	in.TextStyle, in.Cursor.Style = m.styles.plain, m.styles.cursor
 	in.Cursor.SetMode(2) // no blinking, so that the screen is redrawn only on changes
+
 	p := &prompt{kind: kind, input: in, cur: -1}
 	m.prompt = p
 	switch kind {
@@ -86,6 +87,7 @@ func (m *Model) openPrompt(kind promptKind) tea.Cmd {
 		p.allItems, p.cur = m.compareChoices(), 0
 		p.filterItems()
 	}
+
 	p.input.Focus()
 	return p.refreshSuggestions(m)
 }
@@ -126,6 +128,7 @@ func (p *prompt) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	if was == "" {
 		key = p.shortcutFor(key)
 	}
+
 	switch {
 	case key == "esc":
 		p.stop()
@@ -144,7 +147,9 @@ func (p *prompt) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 		p.step(promptMoveKeys[key])
 		return nil
 	}
-	if p.input, _ = p.input.Update(k); p.input.Value() == was {
+
+	p.input, _ = p.input.Update(k)
+	if p.input.Value() == was {
 		return nil
 	}
 	return p.refreshSuggestions(m)
@@ -195,12 +200,14 @@ func (p *prompt) submit(m *Model) tea.Cmd {
 	if p.kind == promptList {
 		return p.openListItem(m)
 	}
+
 	text := p.input.Value()
 	if p.cur >= 0 && p.cur < len(p.items) && p.kind != promptFilter && p.kind != promptSearch {
 		p.stop()
 		m.prompt = nil
 		return p.items[p.cur].run(m)
 	}
+
 	switch p.kind {
 	case promptPalette, promptHelp:
 		m.prompt = nil
@@ -221,6 +228,7 @@ func (p *prompt) submit(m *Model) tea.Cmd {
 		m.prompt = nil
 		return m.restartWithLogs(strings.TrimSpace(text))
 	}
+
 	if p.cur >= 0 && p.cur < len(p.items) {
 		text = p.items[p.cur].name
 	}
@@ -229,6 +237,7 @@ func (p *prompt) submit(m *Model) tea.Cmd {
 		p.warning = err.Error()
 		return nil
 	}
+
 	p.stop()
 	m.prompt = nil
 	if q != nil {
@@ -236,6 +245,7 @@ func (p *prompt) submit(m *Model) tea.Cmd {
 			_ = m.notifyError(doubt)
 		}
 	}
+
 	if q != nil || m.view == viewLog {
 		_ = m.showPage(viewLog)
 	}
@@ -278,17 +288,19 @@ func (p *prompt) drawPanel(m *Model, w, h int) []string {
 	case promptOpen:
 		return []string{m.heading("Open more logs", "file, directory or archive", w)}
 	}
-	title, right, n := "Commands", "", min(h-1, 12)
+
+	title, right := "Commands", ""
 	switch p.kind {
 	case promptCompare:
 		title, right = "Compare with", "or type the path to other logs"
 	case promptFocus:
 		title, right = "Focus on", "type a name, an ID or an address"
 	}
+
 	out := []string{m.heading(title, right, w)}
-	n = max(1, n)
-	top := max(0, p.cur-n+1)
-	for i := top; i < min(top+n, len(p.items)); i++ {
+	rows := max(1, min(h-1, 12))
+	top := max(0, p.cur-rows+1)
+	for i := top; i < min(top+rows, len(p.items)); i++ {
 		c := p.items[i]
 		t := c.name
 		if p.kind == promptFocus {
@@ -312,6 +324,7 @@ func (p *prompt) filterItems() {
 	if text == "" {
 		return
 	}
+
 	names := make([]string, len(p.allItems))
 	for i, c := range p.allItems {
 		names[i] = c.name + " " + c.desc + " " + c.key
@@ -320,6 +333,7 @@ func (p *prompt) filterItems() {
 	for _, hit := range fuzzy.Find(text, names) {
 		p.items = append(p.items, p.allItems[hit.Index])
 	}
+
 	rank := func(c promptItem) int { // prefix matches first, then enabled items
 		if p.kind == promptFocus && c.name == text {
 			return -1
@@ -334,7 +348,9 @@ func (p *prompt) filterItems() {
 		return n
 	}
 	slices.SortStableFunc(p.items, func(a, b promptItem) int { return rank(a) - rank(b) })
-	if p.cur = min(0, len(p.items)-1); p.kind == promptCompare && strings.ContainsAny(text, "/.") {
+
+	p.cur = min(0, len(p.items)-1)
+	if p.kind == promptCompare && strings.ContainsAny(text, "/.") {
 		p.cur = -1 // the text looks like a path
 	}
 }

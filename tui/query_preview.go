@@ -24,7 +24,10 @@ type countMsg struct {
 func (p *prompt) previewQuery(m *Model) tea.Cmd {
 	p.stop()
 	p.counts = matchCounts{seq: p.counts.seq + 1, total: -1}
-	p.warning, p.items, p.cur = "", nil, -1
+	p.warning = ""
+	p.items = nil
+	p.cur = -1
+
 	q, err := m.parseQuery(p.input.Value())
 	if err != nil {
 		p.warning = err.Error()
@@ -33,9 +36,11 @@ func (p *prompt) previewQuery(m *Model) tea.Cmd {
 	if q == nil {
 		return nil
 	}
+
 	p.counts.query = q
 	p.warning = sanitize(q.Warning(m.knownNames()))
 	p.addSuggestions(m, q)
+
 	queries := []*query.Query{q}
 	for _, t := range q.Terms {
 		p.counts.perTerm = append(p.counts.perTerm, -1)
@@ -66,6 +71,7 @@ func (p *prompt) startCounting(m *Model, queries []*query.Query) tea.Cmd {
 	ctx, cancel := context.WithCancel(context.Background())
 	p.counts.cancel = cancel
 	seq, log := p.counts.seq, m.opt.Log
+
 	var next tea.Cmd
 	for i, q := range slices.Backward(queries) {
 		if q == nil || len(q.RulePatterns()) > 0 { // a rule: term would have to read the logs again
@@ -80,6 +86,7 @@ func (p *prompt) startCounting(m *Model, queries []*query.Query) tea.Cmd {
 			return msg
 		}
 	}
+
 	if next == nil || log.Len() <= largeLog {
 		return next
 	}
@@ -150,6 +157,7 @@ func (p *prompt) drawPreview(m *Model, w, h int) []string {
 		}
 		return plural(n, "line")
 	}
+
 	if p.counts.query == nil {
 		hint := `this|that  !not  "exact text"  key=value  /regex/  ~fuzzy  ctrl2  error  20:00-20:05`
 		if p.warning != "" {
@@ -157,6 +165,7 @@ func (p *prompt) drawPreview(m *Model, w, h int) []string {
 		}
 		return []string{m.heading("", "", w), m.styles.dim.Render(truncate(" "+hint, w))}
 	}
+
 	title := map[promptKind]string{promptFilter: "Filter", promptSearch: "Search"}[p.kind]
 	right := number(p.counts.total)
 	if len(p.counts.perTerm) > 1 {
@@ -166,6 +175,7 @@ func (p *prompt) drawPreview(m *Model, w, h int) []string {
 		return []string{m.heading(title, "exact phrase: "+number(p.counts.phrase), w)}
 	}
 	out := []string{m.heading(title, right, w)}
+
 	row := func(text, label string, n int) string {
 		right := " " + number(n) + " "
 		left := fitWidth(sanitize(text), min(max(w/3, 16), 40)) + " "
@@ -178,6 +188,7 @@ func (p *prompt) drawPreview(m *Model, w, h int) []string {
 		}
 		out = append(out, "  "+row(t.Text, label, p.counts.perTerm[i]))
 	}
+
 	if p.warning != "" {
 		out = append(out, m.styles.warning.Render(truncate(m.symbols.danger+" "+p.warning, w)))
 	}
@@ -200,15 +211,19 @@ type emptyFilterMsg struct {
 
 // findEmptyingTerm returns a command that finds the first filter term that excludes all remaining lines.
 func (l *logPage) findEmptyingTerm(m *Model) tea.Cmd {
-	q, seq, log := l.query, l.filterJob.seq, m.opt.Log
+	q := l.query
 	if q == nil || len(q.Terms) < 2 || len(q.RulePatterns()) > 0 {
 		return nil
 	}
+
 	var scans []Scan
 	for i := range q.Terms[:len(q.Terms)-1] {
 		part := &query.Query{Terms: q.Terms[:i+1], Day: q.Day}
 		scans = append(scans, m.scanFor(part))
 	}
+
+	seq := l.filterJob.seq
+	log := m.opt.Log
 	return func() tea.Msg {
 		for i, s := range scans {
 			ctx, cancel := context.WithCancel(context.Background())

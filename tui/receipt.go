@@ -19,7 +19,9 @@ func (r *receipt) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 		r.move(rows)
 		return nil
 	}
-	if m.dialog = nil; k.Type == tea.KeyEsc {
+
+	m.dialog = nil
+	if k.Type == tea.KeyEsc {
 		return nil
 	}
 	return m.handleKey(k)
@@ -36,6 +38,7 @@ func (r *receipt) draw(m *Model) []string {
 			lines = append(lines, indent+l)
 		}
 	}
+
 	r.resize(len(lines), min(len(lines), m.h/2))
 	keys := m.keyHint("Esc", "close")
 	if r.n > r.h {

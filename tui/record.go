@@ -124,6 +124,7 @@ func (m *Model) recordDetailLines(e *event.Event, id uint32, w int) []string {
 	for _, f := range e.Fields {
 		s.indent = max(s.indent, min(width(sanitize(f.Key))+2, 17))
 	}
+
 	plain := m.styles.plain.Render
 	level := m.styles.level(e.Level).Render(levelName(e.Level))
 	head := formatTimestamp(m.opt.Log.CorrectedTime(id)) + "  " + m.nodeName(e.Source, e.Stream) + "  " + level
@@ -131,6 +132,7 @@ func (m *Model) recordDetailLines(e *event.Event, id uint32, w int) []string {
 		head = "after " + head
 	}
 	s.lines = append(s.lines, " "+head)
+
 	s.addParagraph("Clock", m.describeCorrection(id), plain)
 	s.addParagraph("Message", truncateBytes(e.Msg, 16<<10), m.styles.plain.Render)
 	for _, f := range e.Fields {
@@ -142,10 +144,12 @@ func (m *Model) recordDetailLines(e *event.Event, id uint32, w int) []string {
 			s.addParagraph("", truncateBytes(f.Value, 8<<10), plain)
 		}
 	}
+
 	k := m.cachedMeaning(id, e)
 	for _, t := range m.explanationParts(e, k) {
 		s.addParagraph(t.label, t.text, t.style)
 	}
+
 	s.addParagraph("Rule", k.ID, m.styles.dim.Render)
 	if e.Func != "" || e.File != "" {
 		s.addParagraph("Code", strings.TrimSpace(e.Func+"  "+e.File), m.styles.dim.Render)
@@ -161,6 +165,7 @@ func (m *Model) recordDetailLines(e *event.Event, id uint32, w int) []string {
 	if e.Cut > 0 {
 		s.addParagraph("Truncated", plural(e.Cut, "byte")+" omitted", m.styles.warning.Render)
 	}
+
 	s.lines = append(s.lines, "", m.heading("Raw line", "", w))
 	for _, part := range sanitizeLines(truncateBytes(strings.TrimRight(e.Text, "\n"), 64<<10)) {
 		s.lines = append(s.lines, wrap(part, w)...)

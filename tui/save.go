@@ -11,50 +11,65 @@ import (
 // save writes the current view to a new file and reports its path. The Log page saves the raw lines that pass the
 // filter, the Answer page saves Markdown, and other pages save their text.
 func (m *Model) save() tea.Cmd {
-	dir := m.opt.Dir
-	if !onPage(viewLog)(m) {
-		texts, ext := m.page().rowTexts(m), ".txt"
-		if d := m.answer.finding; onPage(viewAnswer)(m) && d != nil {
-			texts, ext = strings.Split(m.markdown(d), "\n"), ".md"
-		}
-		if len(texts) == 0 {
-			return m.notifyError("nothing to save here")
-		}
-		return func() tea.Msg {
-			name, err := writeNewFile(dir, "zlog-view", ext, func(w io.Writer) error { return writeLines(w, texts) })
-			return savedNote("unredacted view", name, err)
-		}
+	if onPage(viewLog)(m) {
+		return m.saveLogLines()
 	}
-	n, log := m.opt.Log.Len(), m.opt.Log
+
+	texts, ext := m.page().rowTexts(m), ".txt"
+	if d := m.answer.finding; onPage(viewAnswer)(m) && d != nil {
+		texts, ext = strings.Split(m.markdown(d), "\n"), ".md"
+	}
+	if len(texts) == 0 {
+		return m.notifyError("nothing to save here")
+	}
+
+	dir := m.opt.Dir
+	return func() tea.Msg {
+		name, err := writeNewFile(dir, "zlog-view", ext, func(w io.Writer) error { return writeLines(w, texts) })
+		return savedNote("unredacted view", name, err)
+	}
+}
+
+// saveLogLines saves the raw lines that pass the filter, including the repeats that are folded.
+func (m *Model) saveLogLines() tea.Cmd {
 	if m.log.rowCount(m) == 0 {
 		return m.notifyError("nothing to save here")
 	}
-	var ids []uint32 // nil if there is no filter
-	if m.log.query != nil {
-		ids, n = m.log.filterJob.ids, len(m.log.filterJob.ids) // with the repeats that are folded
+
+	log := m.opt.Log
+	n := log.Len()
+	idAt := log.At
+	if ids := m.log.filterJob.ids; m.log.query != nil {
+		n = len(ids)
+		idAt = func(row int) uint32 { return ids[row] }
 	}
+
+	dir := m.opt.Dir
 	return whileSaving(nil, func() tea.Msg {
 		name, err := writeNewFile(dir, "zlog-view", ".log", func(w io.Writer) error {
-			b := bufio.NewWriterSize(w, 1<<20)
-			for at := 0; at < n; at += 256 {
-				part := make([]uint32, 0, 256)
-				for i := at; i < min(at+256, n); i++ {
-					if ids != nil {
-						part = append(part, ids[i])
-					} else {
-						part = append(part, log.At(i))
-					}
-				}
-				for _, e := range log.Events(part) {
-					if _, err := b.WriteString(e.Text + "\n"); err != nil {
-						return err
-					}
-				}
-			}
-			return b.Flush()
+			return writeRecords(w, log, n, idAt)
 		})
 		return savedNote(plural(n, "unredacted line"), name, err)
 	})
+}
+
+// writeRecords writes the text of the n records that idAt returns.
+func writeRecords(w io.Writer, log Log, n int, idAt func(row int) uint32) error {
+	const batchSize = 256
+	b := bufio.NewWriterSize(w, 1<<20)
+	for at := 0; at < n; at += batchSize {
+		batch := make([]uint32, 0, batchSize)
+		for row := at; row < min(at+batchSize, n); row++ {
+			batch = append(batch, idAt(row))
+		}
+
+		for _, e := range log.Events(batch) {
+			if _, err := b.WriteString(e.Text + "\n"); err != nil {
+				return err
+			}
+		}
+	}
+	return b.Flush()
 }
 
 func writeLines(w io.Writer, lines []string) error {

@@ -50,7 +50,9 @@ func (j *scanJob) stop() {
 		j.cancel()
 		j.cancel = nil
 	}
-	j.running, j.isRerun, j.stale = false, false, false
+	j.running = false
+	j.isRerun = false
+	j.stale = false
 	j.seq++
 }
 
@@ -80,8 +82,15 @@ func (j *scanJob) start(m *Model, kind jobKind, q *query.Query) tea.Cmd {
 	if q == nil {
 		return nil
 	}
+
 	ctx, cancel := context.WithCancel(context.Background())
-	j.cancel, j.running, j.err, j.done, j.query, j.startedAt = cancel, true, nil, 0, q, time.Now()
+	j.cancel = cancel
+	j.running = true
+	j.err = nil
+	j.done = 0
+	j.query = q
+	j.startedAt = time.Now()
+
 	ch := make(chan scanProgressMsg)
 	head := scanProgressMsg{kind: kind, seq: j.seq, next: ch}
 	scan := m.scanFor(q)
@@ -106,50 +115,61 @@ func receive[M any](ch <-chan M) tea.Cmd {
 // cost of sorting them.
 func (m *Model) scan(ctx context.Context, head scanProgressMsg, q *query.Query, scan Scan, ch chan<- scanProgressMsg) {
 	defer close(ch)
+
 	log := m.opt.Log
 	var all []uint32
 	sent := -1
-	ruleMatches, err := m.findRuleMatches(ctx, q)
 	found := func(ids []uint32, done, total int64) {
 		all = append(all, ids...)
-		last := done >= total && ids == nil
-		if last || len(all) > 2*sent && len(all) < 1<<20 {
-			msg := head
-			msg.done, msg.total, msg.last = done, total, last
-			msg.ids = log.SortByRow(all)
-			if last {
-				select {
-				case ch <- msg:
-				case <-ctx.Done():
-				}
-				return
-			}
-			select {
-			case ch <- msg:
-				sent = len(all)
-			default:
-			}
-			return
-		}
 		msg := head
-		msg.done, msg.total, msg.progressOnly = done, total, true
-		select { // report progress if the receiver is ready
-		case ch <- msg:
+		msg.done, msg.total = done, total
+		msg.last = done >= total && ids == nil
+
+		switch {
+		case msg.last:
+			msg.ids = log.SortByRow(all)
+			sendOrCancel(ctx, ch, msg)
+		case len(all) > 2*sent && len(all) < 1<<20:
+			msg.ids = log.SortByRow(all)
+			if sendIfReady(ch, msg) {
+				sent = len(all)
+			}
 		default:
+			msg.progressOnly = true
+			sendIfReady(ch, msg)
 		}
 	}
+
+	ruleMatches, err := m.findRuleMatches(ctx, q)
 	if err == nil && ruleMatches != nil {
 		err = m.scanRecords(ctx, scan, ruleMatches, found)
 	} else if err == nil {
 		err = log.Scan(ctx, scan, found)
 	}
+
 	if err != nil && ctx.Err() == nil {
 		msg := head
-		msg.err, msg.last = err, true
-		select {
-		case ch <- msg:
-		case <-ctx.Done():
-		}
+		msg.err = err
+		msg.last = true
+		sendOrCancel(ctx, ch, msg)
+	}
+}
+
+// sendOrCancel sends msg to ch, unless ctx is done first.
+func sendOrCancel(ctx context.Context, ch chan<- scanProgressMsg, msg scanProgressMsg) {
+	select {
+	case ch <- msg:
+	case <-ctx.Done():
+	}
+}
+
+// sendIfReady sends msg to ch if its receiver is waiting, and reports whether it did.
+func sendIfReady(ch chan<- scanProgressMsg, msg scanProgressMsg) bool {
+	select {
+	case ch <- msg:
+		return true
+	default:
+		return false
 	}
 }
 
@@ -218,10 +238,12 @@ func (l *logPage) handleScanProgress(m *Model, msg scanProgressMsg) tea.Cmd {
 		j.running = false
 		return m.notifyError(msg.err.Error())
 	}
+
 	j.done, j.total = msg.done, msg.total
 	if msg.progressOnly || j.isRerun && !msg.last {
 		return receive(msg.next)
 	}
+
 	var next tea.Cmd
 	j.ids = msg.ids
 	if msg.last {
@@ -230,18 +252,22 @@ func (l *logPage) handleScanProgress(m *Model, msg scanProgressMsg) tea.Cmd {
 			pause := min(time.Since(j.startedAt), 10*time.Second)
 			next = tea.Tick(pause, func(time.Time) tea.Msg { return rerunMsg{msg.kind, seq} })
 		}
-		j.running, j.isRerun, j.stale = false, false, false
+		j.running = false
+		j.isRerun = false
+		j.stale = false
 		if j.cancel != nil {
 			j.cancel()
 			j.cancel = nil
 		}
 	}
+
 	if msg.kind == jobFilter {
 		l.restoreCursor(m)
 		if !l.hasID && l.n > 0 {
 			l.goTo(m, 0, false)
 		}
-		if l.emptyingTerm = ""; msg.last && len(j.ids) == 0 {
+		l.emptyingTerm = ""
+		if msg.last && len(j.ids) == 0 {
 			next = tea.Batch(next, l.findEmptyingTerm(m))
 		}
 	} else if wider := l.widenSearch(m); wider != nil {
@@ -258,7 +284,9 @@ func (l *logPage) finishPendingJump(m *Model, scanEnded bool) {
 	if search == nil || search.pendingStep == 0 {
 		return
 	}
-	step, hasHits := search.pendingStep, len(l.searchJob.ids) > 0
+
+	step := search.pendingStep
+	hasHits := len(l.searchJob.ids) > 0
 	if !hasHits && !scanEnded {
 		return
 	}

@@ -162,27 +162,32 @@ func (m *Model) legend(w int) string {
 func (p *timePage) drawEvents(m *Model, w, h, y int) []string {
 	all := m.latest.Events
 	p.resize(len(all), h)
+
 	if p.nameWidthVersion != m.resultVersion {
-		p.nameWidth, p.nameWidthVersion = m.nodeWidth(), m.resultVersion
+		p.nameWidth = m.nodeWidth()
+		p.nameWidthVersion = m.resultVersion
 		for i := range all {
 			if !all[i].IsIncident() {
 				p.nameWidth = max(p.nameWidth, min(width(sanitize(all[i].Node)), 20))
 			}
 		}
 	}
-	nw := p.nameWidth
+
 	var out []string
 	cursor := 0
-	var marks []int
+	var eventAt []int // index of the event in each line; -1 for a separator
 	for i := p.top; i < min(p.top+h, len(all)); i++ {
 		o := &all[i]
 		if between := p.separator(m, i); between != "" {
-			out, marks = append(out, m.styles.dim.Render(truncate(between, w))), append(marks, -1)
+			out = append(out, m.styles.dim.Render(truncate(between, w)))
+			eventAt = append(eventAt, -1)
 		}
 		if i == p.cur {
 			cursor = len(out)
 		}
-		name := fitWidth(sanitize(o.Node), max(nw, min(width(sanitize(o.Node)), w/3))) // a list of nodes may overflow
+
+		nameWidth := max(p.nameWidth, min(width(sanitize(o.Node)), w/3)) // a list of nodes may overflow
+		name := fitWidth(sanitize(o.Node), nameWidth)
 		left := formatClock(o.Time.Time) + "  " + m.renderInNodeColor(o.Node, name) + "  "
 		text := sanitize(o.What)
 		if o.Count > 1 {
@@ -196,8 +201,10 @@ func (p *timePage) drawEvents(m *Model, w, h, y int) []string {
 			if o.Kind == diagnosis.IncidentResolved {
 				sign, style = m.statusSymbol(summary.StatusHealthy)
 			}
-			left, text = formatClock(o.Time.Time)+"  ", style.Render(sign+" "+text)
+			left = formatClock(o.Time.Time) + "  "
+			text = style.Render(sign + " " + text)
 		}
+
 		right := ""
 		if o.Source != "" {
 			right = "  " + m.formatLocation(o.Source, o.Line)
@@ -207,9 +214,9 @@ func (p *timePage) drawEvents(m *Model, w, h, y int) []string {
 		}
 		out = append(out, m.renderRow(left+fitWidth(text, w-1-width(left)-width(right))+m.styles.dim.Render(right),
 			i == p.cur, w))
-		marks = append(marks, i)
+		eventAt = append(eventAt, i)
 	}
-	return m.clipToViewport(out, marks, cursor, y, w, h)
+	return m.clipToViewport(out, eventAt, cursor, y, w, h)
 }
 
 // separator returns the row to insert before event i for a date change or a long pause, or "".

@@ -307,7 +307,9 @@ func (m *Model) nodeStatesAtCursor() []diagnosis.State {
 		return nil
 	}
 	if m.statesTime != m.cursorTime || m.statesVersion != m.resultVersion {
-		m.cachedStates, m.statesTime, m.statesVersion = m.latest.States(m.cursorTime), m.cursorTime, m.resultVersion
+		m.cachedStates = m.latest.States(m.cursorTime)
+		m.statesTime = m.cursorTime
+		m.statesVersion = m.resultVersion
 	}
 	return m.cachedStates
 }
@@ -353,6 +355,7 @@ func (s *timeStrip) drawIncidents(m *Model, found []*diagnosis.Diagnosis, here i
 			}
 		}
 	}
+
 	p := stateWriter{m: m}
 	for c := range present {
 		switch {
@@ -374,6 +377,7 @@ func (s *timeStrip) drawHistogram(m *Model, here int) string {
 	if len(s.counts) == s.cols {
 		maxCount = max(slices.Max(s.counts), len(m.symbols.bars)) // a single error must not draw a full bar
 	}
+
 	for c := range s.cols {
 		switch {
 		case maxCount > 0 && s.counts[c] > 0:
@@ -401,6 +405,7 @@ func (s *timeStrip) drawAxis(m *Model, w int) string {
 	if !summary.HasDate(diagnosis.Time{Time: s.from}) {
 		layout = "15:04:05"
 	}
+
 	line, margin := "", m.stripMargin()
 	if !m.cursorTime.IsZero() {
 		line = " at " + m.cursorTimeText()
@@ -409,6 +414,7 @@ func (s *timeStrip) drawAxis(m *Model, w int) string {
 	if n := len(m.answer.lanes) - len(rows.nodes) - len(rows.running); n > 0 && !m.hidesLanes() {
 		more = "  +" + plural(n, "node")
 	}
+
 	room := w - 1 - len(more)
 	for t := s.from.Add(-1).Truncate(step).Add(step); s.column(t) >= 0; t = t.Add(step) {
 		if x, text := margin+s.column(t), t.UTC().Format(layout); x > len(line) && x+len(text) <= room {
@@ -431,8 +437,10 @@ func (s *timeStrip) requestHistogram(m *Model) tea.Cmd {
 	if key == s.requestedKey || s.cols == 0 || !s.to.After(s.from) || m.opt.Log.Len() == 0 || s.busy() {
 		return nil
 	}
+
 	s.requestedKey = key
-	log, frame := m.opt.Log, *s
+	log := m.opt.Log
+	frame := *s
 	return func() tea.Msg {
 		counts := make([]int, key.cols)
 		seen := 0 // return from Next regularly to release the log's lock
@@ -467,13 +475,16 @@ func (s *timeStrip) zoomBy(m *Model, d int) tea.Cmd {
 	if !b.After(a) {
 		return m.notifyError("the logs have no time range to zoom into")
 	}
+
 	if s.zoomLevel == 0 { // start from the automatically chosen range
 		for s.zoomLevel < 40 && b.Sub(a)>>(s.zoomLevel+1) >= s.to.Sub(s.from) {
 			s.zoomLevel++
 		}
 	}
+
 	s.zoomLevel = min(max(s.zoomLevel, 0)+d, 40)
-	if s.center = m.cursorTime; s.zoomLevel <= 0 {
+	s.center = m.cursorTime
+	if s.zoomLevel <= 0 {
 		s.zoomLevel = -1
 	}
 	return nil
@@ -485,10 +496,12 @@ func (s *timeStrip) zoomToRange(m *Model, from, to time.Time) tea.Cmd {
 	if !b.After(a) || from.IsZero() {
 		return m.notifyError("the logs have no time range to zoom into")
 	}
+
 	for s.zoomLevel = 0; s.zoomLevel < 40 && b.Sub(a)>>(s.zoomLevel+1) > to.Sub(from); {
 		s.zoomLevel++
 	}
-	if s.center = from.Add(to.Sub(from) / 2); s.zoomLevel == 0 {
+	s.center = from.Add(to.Sub(from) / 2)
+	if s.zoomLevel == 0 {
 		s.zoomLevel = -1
 	}
 	return nil
