@@ -49,8 +49,7 @@ logs are included. Files that are neither logs nor evidence are left out and lis
 		RunE: func(cc *cobra.Command, args []string) error { return e.writeBundle(cc, in, x, bf, args) },
 	}
 	in.register(e, c)
-	in.registerInstallation(c)
-	groupFlags(c.Flags(), inputGroup, "installation")
+	in.registerDeployment(c)
 	x.register(c)
 	e.addRedactionVerbosityFlags(c)
 	f := c.Flags()

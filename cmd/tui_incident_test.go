@@ -83,7 +83,9 @@ func TestTUI_SmallScreenHasTheFirstStep(t *testing.T) {
 	t.Parallel()
 	s, _, last := loadTUI(t, false, nil, filepath.Join(networkFixtures, "partial-upgrade"))
 	s.resize(80, 24)
-	onOneLine := func(text string) string { return strings.Join(strings.Fields(strings.ReplaceAll(text, "\\\n", "")), " ") }
+	onOneLine := func(text string) string {
+		return strings.Join(strings.Fields(strings.ReplaceAll(text, "\\\n", "")), " ")
+	}
 	command := onOneLine(last.Result.Diagnoses[0].Remediation[0].Command)
 	if command == "" || !strings.Contains(onOneLine(s.text()), command) {
 		t.Errorf("the first screen lacks the command %q:\n%s", command, s.text())

@@ -52,7 +52,7 @@ func TestAnswer_ProcedureFitsTheInstallation(t *testing.T) {
 		want, refused []string
 	}{
 		"default":    {log(""), nil, []string{"recipe-swap-widget --ziti-version 1.6.8`", "4 steps, which --verbose shows"}, []string{"sudo mv"}},
-		"member":     {log(""), nil, []string{"recipe-swap-widget --node ctrl1 --ziti-version 1.6.8"}, nil},
+		"member":     {log(""), []string{"-v"}, []string{"2.1 On ctrl1, "}, []string{"--node ctrl1"}},
 		"emphasis":   {log(""), []string{"--color", "always"}, []string{"\x1b[1;31mWarning: its data is lost"}, nil},
 		"complete":   {log(""), []string{"-v"}, []string{"sudo mv", "systemctl start", "Celebrate"}, []string{"no complete procedure"}},
 		"withheld":   {log(cri), []string{"-v"}, []string{"--installation kubernetes", "no complete procedure", "netfoundry.io/docs"}, []string{"--replicas", "Celebrate"}},

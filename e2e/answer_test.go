@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"fmt"
 	"maps"
 	"path/filepath"
 	"regexp"
@@ -74,7 +73,7 @@ var (
 	evidenceSection = regexp.MustCompile(`(?m)^(Evidence|Unrecognized errors).*\n(.+\n)*`)
 	stepsSection    = regexp.MustCompile(`(?m)^Next steps.*\n((?:.+\n)*)`)
 	commandLine     = regexp.MustCompile(`(?m)^( {7}| {9,})\S.*$`)
-	stepStart       = regexp.MustCompile(`(?m)^(?: {2,3}\d+\.| {5}[a-z]\.| {8}Then,?) `)
+	stepStart       = regexp.MustCompile(`(?m)^(?: {2,3}\d+\.| {5}[a-z]\.| {8}Then,?| +\d+[a-z]?\.\d+) `)
 	choiceHeading   = regexp.MustCompile(`(?m)^ +\d+\. (Do the first that applies|Choose one):\n`)
 	blockBoundary   = regexp.MustCompile(`(?m)\n\n|^ +\d+\. |^ +(Warning|Expect): `)
 	sentenceEnd     = regexp.MustCompile(`[.:](?: |$)`)
@@ -116,13 +115,6 @@ func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) 
 		}
 		return 0
 	}
-	var recipes [][]diagnosis.Step // those that are long enough to be collapsed, in order
-	diagnosis.ReplaceRecipes(procedure, func(_ *diagnosis.Step, recipe []diagnosis.Step) bool {
-		if diagnosis.RecipeLength(recipe) > diagnosis.MaxInlineSteps {
-			recipes = append(recipes, recipe)
-		}
-		return false
-	})
 	normalize := func(s string) string { return strings.ToLower(strings.TrimRight(unwrap(s), ".:")) }
 	plan := choiceHeading.ReplaceAllString(section[1], "")
 	for _, step := range procedure { // a "Then" inside an instruction starts no step, wherever it wraps
@@ -138,15 +130,14 @@ func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) 
 			continue
 		}
 		var sources, warnings []string
-		if len(recipes) > 0 &&
-			strings.Contains(instruction, fmt.Sprintf("(%d steps, which --verbose shows)", diagnosis.RecipeLength(recipes[0]))) {
-			sources = append(sources, recipes[0][0].Do)
-			if slices.ContainsFunc(recipes[0], func(step diagnosis.Step) bool { return step.Danger != "" }) {
-				warnings = append(warnings, "") // any warning; the recipe has the details
-			}
-			recipes = recipes[1:]
-		}
 		for _, step := range procedure {
+			hasWarning := func(part diagnosis.Step) bool {
+				return strings.HasPrefix(part.Number, step.Number+".") && part.Danger != ""
+			}
+			isCollapsed := strings.HasPrefix(instruction, normalize(step.Instruction())+" (")
+			if isCollapsed && slices.ContainsFunc(procedure, hasWarning) {
+				warnings = append(warnings, "") // any warning; the parts have the details
+			}
 			if strings.HasPrefix(instruction, normalize(step.Instruction())) ||
 				strings.HasPrefix(instruction, normalize(step.WithoutCase().Instruction())) {
 				sources = append(sources, step.Do)

@@ -119,9 +119,15 @@ func analyzeOnce(t *testing.T, args ...string) *fixtureRun {
 // diagnoseFixture returns a copy of the report for a fixture.
 func diagnoseFixture(t *testing.T, path string) *diagnosis.Result {
 	t.Helper()
-	run, r := analyzeOnce(t, path), &diagnosis.Result{}
+	return diagnoseArguments(t, []string{path})
+}
+
+// diagnoseArguments is diagnoseFixture for a fixture that needs several arguments.
+func diagnoseArguments(t *testing.T, args []string) *diagnosis.Result {
+	t.Helper()
+	run, r := analyzeOnce(t, args...), &diagnosis.Result{}
 	if err := json.Unmarshal(run.report, r); err != nil {
-		t.Fatalf("%s: %v, stderr: %s", path, err, run.errOut)
+		t.Fatalf("%s: %v, stderr: %s", args, err, run.errOut)
 	}
 	return r
 }

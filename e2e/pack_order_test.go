@@ -15,24 +15,26 @@ import (
 var destroys = regexp.MustCompile(`\$ .*(mv ctrl-ha\.db|re-enroll edge-router|(restore|init)-from-db|` +
 	`recipe-(rejoin-node|fresh-data|enrol-router))`)
 
+// briefSteps returns the steps of the default answer for a procedure, as instructions and commands.
+func briefSteps(steps []diagnosis.Step) (brief []diagnosis.Step) {
+	sections, _ := summary.BriefSteps("", diagnosis.HeadRecipes(steps), "")
+	for _, section := range sections {
+		for _, item := range section.Items {
+			brief = append(brief, diagnosis.Step{Do: item.Text, Command: item.Command, Number: item.Position.Label()})
+		}
+	}
+	return brief
+}
+
 func TestPackOrder_DefaultAnswerHasTheWholeRepair(t *testing.T) {
 	t.Parallel()
-	needed := func(steps []diagnosis.Step) (n int) {
-		for i, st := range steps {
-			if i > 0 && st.Recipe != nil && st.RecipeCase == "" && diagnosis.InSameChoice(steps[i-1].Case, st.Case) {
-				continue // a choice within a recipe counts as one step
-			}
-			isHeading := st.Command == "" && strings.HasSuffix(st.Do, ":")
-			if !isHeading && st.Purpose != diagnosis.ToPrevent && st.Purpose != diagnosis.ToInvestigate {
-				n += max(1, st.Collapsed)
-			}
-		}
-		return n
-	}
 	for _, p := range packProcedures(t) {
-		r := &diagnosis.Result{Diagnoses: []diagnosis.Diagnosis{{ID: p.id, Title: p.id, Remediation: p.steps}}}
-		if got, want := needed(summary.ForFinding(r, &r.Diagnoses[0]).NextSteps()), needed(p.steps); got != want {
-			t.Errorf("%s: the answer covers %d of %d steps", p.id, got, want)
+		brief := briefSteps(p.steps)
+		for _, at := range diagnosis.Positions(diagnosis.HeadRecipes(p.steps)) {
+			isShown := func(st diagnosis.Step) bool { return st.Number == at.Label() }
+			if at.Within == "" && !slices.ContainsFunc(brief, isShown) {
+				t.Errorf("%s: the answer lacks step %s", p.id, at.Label())
+			}
 		}
 	}
 }
@@ -150,8 +152,7 @@ func TestPackOrder_LastResortIsOnlyInTheFullProcedure(t *testing.T) {
 			continue
 		}
 		seen++
-		r := &diagnosis.Result{Diagnoses: []diagnosis.Diagnosis{{ID: p.id, Title: p.id, Remediation: p.steps}}}
-		next := summary.ForFinding(r, &r.Diagnoses[0]).NextSteps()
+		next := briefSteps(p.steps)
 		if indexStep(p.steps, destroys) < 0 || indexStep(next, destroys) >= 0 || indexStep(next, pointer) < 0 {
 			t.Errorf("%s: the answer must refer to the reset without showing it: %v", p.id, next)
 		}

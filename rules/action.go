@@ -32,8 +32,8 @@ type ActionForm struct {
 	Omit      bool   `yaml:"omit"`      // the action is not needed there
 }
 
-// packageInstallation is the installation type for which commands are written.
-const packageInstallation = "package"
+// PackageInstallation is the installation type for which commands are written.
+const PackageInstallation = "package"
 
 // addActions adds the actions of one rule file. They replace earlier ones with the same names.
 func (s *Set) addActions(d *decoder, root *yaml.Node, more []Action) {
@@ -125,7 +125,7 @@ func (c *actionCall) form(in DetectedInstallation, version string) *ActionForm {
 		}
 		return f
 	}
-	if in.ID() == packageInstallation || slices.Contains(c.action.Also, in.ID()) {
+	if in.ID() == PackageInstallation || slices.Contains(c.action.Also, in.ID()) {
 		return &ActionForm{Command: c.action.Command}
 	}
 	return nil

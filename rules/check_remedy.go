@@ -58,12 +58,17 @@ func (c *checker) checkRemedy(p position, id, key string, list []RemediationStep
 		if t.Upgrades != "" && !slices.Contains(validUpgrades, t.Upgrades) {
 			c.fail(p, id, "%s: invalid upgrades %q; use controller, older-controller or affected-node", key, t.Upgrades)
 		}
-		r := c.set.recipes[t.Recipe]
+		if t.Replaces != "" && t.Replaces != diagnosis.RestOfProcedure && t.Replaces != diagnosis.RestOfRepair {
+			c.fail(p, id, "%s: invalid replaces %q; use procedure or repair", key, t.Replaces)
+		}
+		r, referred := c.set.recipes[t.Recipe], c.set.recipes[referenceIn(t.Command)]
 		switch {
 		case t.Recipe == "" && t.Do == "":
 			c.fail(p, id, "%s: a step needs do or recipe", key)
+		case t.Recipe == "" && referred != nil:
+			c.checkRecipeArgs(p, id, referred, t.With)
 		case t.Recipe == "" && len(t.With) > 0:
-			c.fail(p, id, "%s: with is allowed only together with recipe", key)
+			c.fail(p, id, "%s: with is allowed only together with recipe, or a command that shows one", key)
 		case t.Recipe == "", t.Recipe == InnerError:
 		case t.Command+t.Write+t.Expect+t.RunOn+t.Member+string(t.Impact)+string(t.Upgrades) != "":
 			c.fail(p, id, "%s: a step with recipe may only add do, warning, with, versions and conditions", key)

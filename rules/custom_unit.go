@@ -14,7 +14,7 @@ type customUnit struct{ name, packaged string }
 // WithUnit returns i for a process of some kind that a unit runs. Only a process directly on a Linux host is
 // controlled through its unit, and the packaged unit of another kind of process is not taken for its own.
 func (i DetectedInstallation) WithUnit(unit string, kind diagnosis.Kind) DetectedInstallation {
-	if i.ID() == packageInstallation && i.detector.set.programOfUnit(unit) == "" && !strings.HasPrefix(unit, "-") {
+	if i.ID() == PackageInstallation && i.detector.set.programOfUnit(unit) == "" && !strings.HasPrefix(unit, "-") {
 		i.unit = customUnit{name: unit, packaged: i.detector.set.UnitOf(kind, "")}
 	}
 	return i

@@ -16,7 +16,9 @@ type Recipe struct {
 	Title    string   `yaml:"title"`
 	Summary  string   `yaml:"summary"`  // when to use the procedure, and what it does
 	Requires []string `yaml:"requires"` // what must be true before the first step
-	// Prepare holds requirements that have a command. Like Requires, they are shown only by "rules show".
+	// Instead says when another recipe fits better. Only "rules show" prints it, since a rule has made that choice.
+	Instead []string `yaml:"instead"`
+	// Prepare holds requirements that have a command. Like Requires, they are omitted if a step inserts the recipe.
 	Prepare []RemediationStep `yaml:"prepare"`
 	// Purpose is that of all its steps, unless the step that inserts it has one.
 	Purpose diagnosis.Purpose `yaml:"purpose"`
@@ -121,7 +123,7 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 		used[r.ID] = true
 		inner := *l
 		inner.value, inner.Lists = t.With.valuesFrom(l.value), t.With.listsFrom(l)
-		out = append(out, t.insert(r, inner.expand(inner.applicableSteps(r.Steps.Get()), used), &open)...)
+		out = append(out, t.insert(r, inner.expand(inner.applicableSteps(l.stepsOf(r)), used), &open)...)
 		l.platformsOf = inner.platformsOf
 	}
 	return out
@@ -155,6 +157,7 @@ func (s *RemediationStep) insert(r *Recipe, steps []diagnosis.Step, open *Guard)
 			st.Recipe, st.Setup = &diagnosis.Recipe{ID: r.ID, Title: r.Title}, st.Setup || r.Once
 			st.Purpose, st.Risky = cmp.Or(s.Purpose, r.Purpose, st.Purpose), s.Risky
 			st.Summary, st.Risk, st.RecipeCase = s.Do, s.Warning, s.Case
+			st.RecipeArguments = s.With.arguments()
 		}
 		st.Resumes = st.Resumes || s.Resumes
 		steps[i] = st.WithCase(s.Case)
@@ -167,6 +170,7 @@ func (ts Terms) substituteInStep(st *diagnosis.Step) {
 	for _, text := range append(proseOf(st), &st.Command, &st.Machine, &st.Member) {
 		*text = ts.substitute(*text)
 	}
+	st.Arguments = mapArguments(st.Arguments, ts.substitute)
 }
 
 // substitute replaces a recipe's placeholders in text with the arguments in ts.
@@ -264,6 +268,8 @@ func (l *LineContext) expandAndFillSteps(list []RemediationStep, value fill.Valu
 		st.SetRunOn(fill.RunOn(st.Machine, value, l.Lists))
 		st.Summary, st.Risk = fill.Prose(st.Summary, inSummary), fill.Prose(st.Risk, inSummary)
 		l.set.setScript(st, st.Command, value)
+		st.Arguments = fillArguments(st.Arguments, value)
+		st.RecipeArguments = fillArguments(st.RecipeArguments, value)
 		if st.Member != "" {
 			st.Member = fill.Substitute(st.Member, value.First)
 			if st.Member == "" { // the member is unknown, and may not be an affected node

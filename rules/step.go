@@ -22,7 +22,7 @@ type RemediationStep struct {
 	Impact   diagnosis.StepImpact `yaml:"impact,takes"`   // what it does to a cluster member: stop, remove or reset
 	Member   string               `yaml:"member"`         // that member; by default, each affected node
 	Recipe   string               `yaml:"recipe"`         // a recipe to insert, which Do and Warning summarize
-	With     Terms                `yaml:"with"`           // values for the recipe's placeholders
+	With     Terms                `yaml:"with"`           // values for a recipe that it inserts or refers to
 
 	Case   string `yaml:"case" json:",omitempty"`   // makes it an alternative: a condition, "to ..." or "otherwise"
 	Write  string `yaml:"write" json:",omitempty"`  // lines to put in a file
@@ -36,6 +36,8 @@ type RemediationStep struct {
 	Upgrades diagnosis.Upgrade `yaml:"upgrades" json:",omitempty"`
 	// Resumes marks a step that repeats a failed operation. It also ends the plan of a finding that explains that.
 	Resumes bool `yaml:"resumes" json:",omitempty"`
+	// Replaces says what a reader who follows the step must skip: the rest of its procedure, or of the repair.
+	Replaces diagnosis.Scope `yaml:"replaces" json:",omitempty"`
 	// LastResort is what the default answer says in place of a step that only the full procedure should have.
 	LastResort string `yaml:"last-resort" json:",omitempty"`
 	// Translated is set if For comes from former keys; see keepsPlace.
@@ -92,6 +94,7 @@ func (s *RemediationStep) unfilled(open *Guard) diagnosis.Step {
 		Introduces: s.introducesRecipe(), ForInnerError: s.Recipe == InnerError,
 		Write: strings.TrimRight(s.Write, "\n"), Expect: s.Expect, AppliesRepair: s.appliesAnyRepair(),
 		Resumes: s.Resumes, Actions: actionsOf(s.Command), Shell: shellOf(s.RunOn), RefersTo: referenceIn(s.Command),
+		Arguments: s.referenceArguments(), Outline: diagnosis.Outline{Replaces: s.Replaces},
 	}
 	open.unstatedIn(s.Case).applyTo(&st)
 	if s.LastResort != "" {

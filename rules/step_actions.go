@@ -46,20 +46,6 @@ func actionsOf(script string) (actions diagnosis.Action) {
 	return actions
 }
 
-// showCommand prints a rule or a recipe. A step with this command refers to it.
-const showCommand = "zlog rules show "
-
-// referenceIn returns the ID of the rule or recipe that a script only prints, or "".
-func referenceIn(script string) string {
-	arguments, isReference := strings.CutPrefix(strings.TrimSpace(script), showCommand)
-	if !isReference || strings.Contains(arguments, "\n") {
-		return ""
-	}
-
-	id, _, _ := strings.Cut(arguments, " ")
-	return id
-}
-
 // shellOf returns the shell that the run-on text of a rule or an installation names.
 func shellOf(runOn string) diagnosis.Shell {
 	if strings.Contains(runOn, "PowerShell") {

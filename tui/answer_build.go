@@ -120,7 +120,7 @@ func (b *answerBuilder) addBlankLine() {
 func (b *answerBuilder) addFinding(root *chainLink) {
 	d := root.incident.Finding
 	a := b.m.summaryOf(d)
-	plan := a.Outline()
+	plan := summary.StepList(summary.StepsTitle(d), a.Steps)
 	isReported := root.finding == d // the explanation and the steps describe only the reported occurrence
 	b.addWarnings(b.m.overallSummary().Alerts)
 	if isReported {
@@ -132,19 +132,19 @@ func (b *answerBuilder) addFinding(root *chainLink) {
 	} else {
 		b.addText(b.m.styles.dim.Render, string(d.Severity)+" · "+describeTime(a.Clock, root.finding))
 		b.addText(b.m.styles.plain.Render, root.finding.Title)
-		for i := range plan.Steps {
-			plan.Steps[i].Title = "Next steps for the occurrence at " + a.Clock.At(d.From)
+		for i := range plan {
+			plan[i].Title = "Next steps for the occurrence at " + a.Clock.At(d.From)
 		}
 	}
 	b.addChain(root, b.roomBeforeStep(plan))
-	b.hidesStep = len(plan.Steps) > 0 && b.roomBeforeStep(plan) < 0
+	b.hidesStep = len(plan) > 0 && b.roomBeforeStep(plan) < 0
 	b.addPlan(d.ID, plan)
 	b.addWarnings(b.m.overallSummary().Limitations)
 	if isReported {
 		b.addMembers(a.Members)
 		b.addTurns(a.TurnsBelowHeadline())
 	}
-	b.addSections(d.ID, plan.Confirmation...)
+	b.addSections(d.ID, summary.Confirmation(d)...)
 	b.addDetails(d)
 }
 

@@ -3,20 +3,23 @@ package tui
 import (
 	"cmp"
 	"fmt"
-	"strconv"
 	"strings"
 
 	"zlog/internal/report/summary"
 )
 
 // addPlan adds the next steps. ignorePattern is what the ignore key hides on them.
-func (b *answerBuilder) addPlan(ignorePattern string, plan summary.Outline) {
-	for _, s := range plan.Steps {
+func (b *answerBuilder) addPlan(ignorePattern string, plan []summary.Section) {
+	for _, s := range plan {
 		b.addHeading(s.Title, "s: select, ↓: next, y: copy")
-		for i, step := range s.Items {
-			u := b.stepItem(step, step.Margin(1))
-			u.key, u.ignorePattern, u.inPlan = fmt.Sprint("step ", i), ignorePattern, true
-			if u.procedure = plan.Procedures[i]; len(u.procedure) > 0 {
+		for i, step := range summary.Procedures(s.Items) {
+			u := b.stepItem(step.Item, step.Margin(1))
+			u.key = fmt.Sprint("step ", i)
+			u.ignorePattern = ignorePattern
+			u.inPlan = true
+			u.procedure = step.Steps
+
+			if len(u.procedure) > 0 {
 				b.addProcedure(u)
 			} else {
 				b.add(u)
@@ -29,9 +32,8 @@ func (b *answerBuilder) addPlan(ignorePattern string, plan summary.Outline) {
 // addProcedure adds a step that stands for a procedure, and the steps of that if it is unfolded.
 func (b *answerBuilder) addProcedure(parent answerItem) {
 	parent.folds, parent.open = true, b.unfolded(parent.key)
-	count := parent.procedure[len(parent.procedure)-1].Number
 	indent := strings.Repeat(" ", len(parent.step.Margin(1)))
-	label := plural(count, "step")
+	label := plural(parent.step.Parts, "step")
 	if !parent.open {
 		label += " (Enter: expand)"
 	}
@@ -44,7 +46,7 @@ func (b *answerBuilder) addProcedure(parent answerItem) {
 	bar := indent + b.m.styles.dim.Render(b.m.symbols.verticalBar) + " "
 	inner := &answerBuilder{m: b.m, w: b.w - width(bar), inset: width(bar)}
 	for i, step := range parent.procedure {
-		u := inner.stepItem(step, step.Margin(len(strconv.Itoa(count))))
+		u := inner.stepItem(step, step.PartMargin())
 		u.key, u.parent = fmt.Sprint(parent.key, ".", i), parent.key
 		u.ignorePattern, u.inPlan = parent.ignorePattern, true
 		for k := range u.lines {
@@ -123,17 +125,22 @@ func (b *answerBuilder) appendFileLines(u *answerItem, indent, code string) {
 
 // roomBeforeStep returns the number of lines that can still be added before the first step leaves the first screen.
 // Unfolded rows do not count, so that unfolding never changes the layout.
-func (b *answerBuilder) roomBeforeStep(plan summary.Outline) int {
+func (b *answerBuilder) roomBeforeStep(plan []summary.Section) int {
 	frame := len(b.m.headlineRows()) + 3 // with the tabs, the "more lines" indicator and the footer
 	frame += b.m.stripHeight(b.page.strip)
 	trial := &answerBuilder{page: &answerPage{}, m: b.m, w: b.w}
-	for _, s := range plan.Steps {
+	for _, s := range plan {
 		shown := 1
-		if len(s.Items) > 1 && s.Items[1].Letter() != "" { // the first item is only the heading of a choice
+		if len(s.Items) > 1 && s.Items[1].Level == 0 && s.Items[1].Letter() != "" { // the first only heads a choice
 			shown++
 		}
-		s.Items, s.Note = s.Items[:shown], ""
-		trial.addPlan("", summary.Outline{Steps: []summary.Section{s}, Procedures: plan.Procedures})
+		for shown < len(s.Items) && s.Items[shown].Level > 0 {
+			shown++
+		}
+
+		s.Items = s.Items[:shown]
+		s.Note = ""
+		trial.addPlan("", []summary.Section{s})
 	}
 	return b.m.h - frame - (b.lineCount() - b.unfoldedLines) - min(trial.lineCount(), b.m.h/3)
 }

@@ -93,7 +93,7 @@ func assembledAnswer(r *diagnosis.Result) []string {
 			texts = append(texts, q.Location, q.Phrase)
 		}
 	}
-	for _, s := range slices.Concat(summary.Actions(r, d), summary.Causes(d), cite.Reasoning(d), summary.Background(d)) {
+	for _, s := range slices.Concat(summary.Actions(d), summary.Causes(d), cite.Reasoning(d), summary.Background(d)) {
 		for _, item := range s.Items {
 			texts = append(texts, item.Label+item.Text, item.Warning, item.Check)
 		}

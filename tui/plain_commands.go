@@ -46,7 +46,7 @@ func (p *plainSession) copy(n string) {
 // shellCommands returns the actions of the selected finding that have a command.
 func (m *Model) shellCommands() (all []summary.Item) {
 	if d := m.answer.finding; d != nil {
-		for _, s := range summary.Actions(m.result, d) {
+		for _, s := range summary.Actions(d) {
 			all = append(all, s.Items...)
 		}
 	}

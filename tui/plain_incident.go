@@ -110,8 +110,7 @@ func (p *plainSession) printFinding(n int) {
 		p.printWrapped("It occurred %d times. Type occurrence to list them.", len(d.Occurrences))
 	}
 
-	next, rest := a.Plan()
-	p.printSections(slices.Concat(next, rest, summary.Causes(d), p.m.cite().Reasoning(d), summary.Background(d)))
+	p.printSections(slices.Concat(a.Plan(), summary.Causes(d), p.m.cite().Reasoning(d), summary.Background(d)))
 	p.printWrapped("Rule %s. Evidence: %s.", sanitize(summary.DescribeRule(d)), plural(len(d.Evidence), "line"))
 }
 
@@ -182,7 +181,7 @@ func (p *plainSession) printSections(sections []summary.Section) {
 		for _, item := range s.Items {
 			label := cmp.Or(item.Label, s.Label, s.Title)
 			if s.Kind == summary.KindSteps {
-				p.printLabeled(fmt.Sprintf("%s %d%s", label, item.Number, item.Letter()), item.Text)
+				p.printLabeled(label+" "+item.Position.Label(), item.Text)
 				p.printLabeled("Warning", item.Warning)
 				p.printCommand("Command", item.Command)
 				p.printCommand("Write", item.Write)

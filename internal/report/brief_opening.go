@@ -65,10 +65,13 @@ func briefSteps(a *summary.Answer) *briefSection {
 	}
 	s.heading = summary.StepsTitle(a.Finding)
 	m := &markdownBuilder{}
-	for _, item := range summary.StepItems(a.NextSteps()) {
-		m.writeStep(item)
+	plan, _ := summary.BriefSteps(s.heading, a.Steps, "in the full report")
+	for _, section := range plan {
+		for _, item := range section.Items {
+			m.writeStep(item)
+		}
+		m.writeParagraphs(section.Note)
 	}
-	m.writeParagraphs(summary.Assumption(a.NextSteps()))
 	if m.b.Len() > 0 {
 		s.items = []string{m.b.String()} // one item, because half of a repair can do harm
 	}

@@ -69,9 +69,7 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 		if d.Resolved {
 			stepsTitle = summary.StepsTitle(f)
 		}
-		if steps = a.NextSteps(); o.Verbose {
-			steps = f.Remediation
-		}
+		steps = a.Steps
 		switch {
 		case d.Unknown:
 			why = strings.TrimSpace(why + " If the name is correct: " + a.Explanation)
@@ -109,7 +107,7 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 			t.dialEvidence("Evidence", withNames(d, r), status, head+" "+why)
 		}
 		t.dialEvidence(changesTitle, changes, status, "")
-		t.stepList(stepsTitle, steps)
+		t.briefStepList(stepsTitle, steps)
 	}
 	isExplained := d.Incident != nil && (d.Incident.HasInferredPlace() || d.IncidentFailures == 0)
 	if len(d.Missing) > 0 && !d.Unknown && !isExplained {

@@ -43,7 +43,7 @@ func WriteCurrentState(w io.Writer, a *summary.Answer, hint string, o TextOption
 
 func (tw *termWriter) firstStep(steps []diagnosis.Step) {
 	if len(steps) > 0 {
-		tw.stepList("First step", steps[:1])
+		tw.briefStepList("First step", summary.FirstStep(steps))
 		tw.line()
 	}
 }

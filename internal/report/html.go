@@ -30,16 +30,17 @@ var pageJS string
 // pageTemplate is parsed on first use, to keep startup fast.
 var pageTemplate = sync.OnceValue(func() *template.Template {
 	return template.Must(template.New("page.html").Funcs(template.FuncMap{
-		"iso":     func(t diagnosis.Time) string { return formatTime(t, "2006-01-02T15:04:05.000Z") },
-		"dated":   func(t diagnosis.Time) bool { return !t.IsZero() && summary.HasDate(t) },
-		"split":   splitAtBackticks,
-		"options": splitAtOptions,
-		"odd":     func(n int) bool { return n%2 == 1 },
-		"join":    func(s []string) string { return strings.Join(s, ", ") },
-		"build":   summary.DescribeBuild,
-		"hops":    HopLabels,
-		"items":   summary.StepItems,
-		"assumed": summary.Assumption,
+		"iso":        func(t diagnosis.Time) string { return formatTime(t, "2006-01-02T15:04:05.000Z") },
+		"dated":      func(t diagnosis.Time) bool { return !t.IsZero() && summary.HasDate(t) },
+		"split":      splitAtBackticks,
+		"options":    splitAtOptions,
+		"odd":        func(n int) bool { return n%2 == 1 },
+		"join":       func(s []string) string { return strings.Join(s, ", ") },
+		"build":      summary.DescribeBuild,
+		"hops":       HopLabels,
+		"items":      summary.StepItems,
+		"procedures": summary.Procedures,
+		"assumed":    summary.Assumption,
 	}).ParseFS(pageTemplates, "page/*.html"))
 })
 
@@ -186,9 +187,9 @@ func (h *htmlPage) addRows(r *diagnosis.Result, a *summary.Answer) {
 	h.RowsImpact = a.ImpactOfAll(r)
 }
 
-// addTopSteps adds the steps of the default answer.
+// addTopSteps adds the plan of the finding that the header describes.
 func (h *htmlPage) addTopSteps(a *summary.Answer) {
-	h.TopSteps = summary.ReferToProcedure(a.NextSteps(), "in the full procedure below")
+	h.TopSteps = a.Steps
 	if len(h.TopSteps) > 0 {
 		h.StepsTitle = summary.StepsTitle(a.Finding)
 	}
@@ -221,7 +222,7 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 		pd := pageDiagnosis{
 			Diagnosis: *d, Ref: anchorOf(r, d), Heading: summary.Title(d), When: a.Clock.When(d),
 			Why: summary.ForFinding(r, d).Cause, ImpactText: a.FullImpact(r, d),
-			Rule: summary.DescribeRule(d), Actions: summary.Actions(r, d),
+			Rule: summary.DescribeRule(d), Actions: summary.Actions(d),
 			Details: slices.Concat(summary.Causes(d), cite.Reasoning(d), summary.Background(d)),
 		}
 		if d.ExplainedBy != "" {
@@ -230,6 +231,8 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 		evidence, note := summary.Limit(d.Evidence, maxPageEvidence, "lines of evidence")
 		if d == a.Finding {
 			evidence, note = withKeyEvidence(evidence, a)
+			isInHeader := func(s summary.Section) bool { return s.Kind == summary.KindSteps && len(a.Steps) > 0 }
+			pd.Actions = slices.DeleteFunc(pd.Actions, isInHeader)
 		}
 		for j, e := range cite.FullEvidence(evidence) {
 			pe := pageEvidence{Quote: e, Ref: fmt.Sprintf("%se%d", pd.Ref, j+1)}

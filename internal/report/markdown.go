@@ -341,15 +341,28 @@ func (m *markdownBuilder) writeItems(s summary.Section) {
 	}
 }
 
-func (m *markdownBuilder) writeStep(s summary.Item) {
-	marker := fmt.Sprintf("%d. ", s.Number)
-	indent := strings.Repeat(" ", len(marker)) // anything less would end the list item
-	if s.Alternative > 0 {                     // Markdown has no lettered lists
-		marker, indent = indent+"- **"+s.Letter()+".** ", indent+"  "
+// stepMarker returns what opens the list item of a step, and the indentation of its content. Anything less would end
+// the item. Markdown has neither lettered lists nor numbers such as 3.1, so those steps get bullets.
+func stepMarker(s summary.Item) (marker, indent string) {
+	marker = fmt.Sprintf("%d. ", s.Root().Number)
+	indent = strings.Repeat(" ", len(marker))
+	if s.Root().Alternative > 0 && (s.Level > 0 || s.Alternative > 0) {
+		marker = indent + "- **" + s.Root().Letter() + ".** "
+		indent += "  "
 	}
+	if s.Level > 0 {
+		marker = indent + "- **" + s.Position.Label() + "** "
+		indent += "  "
+	}
+
 	if s.Continues {
-		marker = indent
+		return indent, indent
 	}
+	return marker, indent
+}
+
+func (m *markdownBuilder) writeStep(s summary.Item) {
+	marker, indent := stepMarker(s)
 	m.printf("%s%s\n\n", marker, escapeProse(s.Text))
 	if s.Warning != "" {
 		m.printf("%s**Warning:** %s\n\n", indent, escapeProse(s.Warning))

@@ -30,9 +30,9 @@ func Procedure(w io.Writer, proc *rules.Procedure, o TextOptions) error {
 	}
 	p.ruleTitle(proc.Title, proc.ID, textutil.Count(len(diagnosis.Numbered(proc.Steps)), "step", "steps"))
 	p.ruleText(proc.Summary)
-	if len(proc.Requires)+len(proc.Setup) > 0 {
+	if len(proc.Instead)+len(proc.Requires)+len(proc.Setup) > 0 {
 		p.heading("Before you start", "")
-		for _, text := range proc.Requires {
+		for _, text := range slices.Concat(proc.Instead, proc.Requires) {
 			p.wrapped(span{"  - ", bold}, summary.EnsurePeriod(text), plain)
 		}
 		for _, step := range summary.StepItems(proc.Setup) {

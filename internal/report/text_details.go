@@ -77,7 +77,7 @@ func (t *textReport) placeAndProcedure(d *diagnosis.Diagnosis) {
 	if d.Dial != nil {
 		t.dialPath(d.Dial.Path)
 	}
-	t.sections(slices.Concat(summary.Causes(d), summary.Actions(t.r, d)))
+	t.sections(slices.Concat(summary.Causes(d), summary.Actions(d)))
 }
 
 // collectConsequences returns the diagnoses that d caused, directly or indirectly, and adds them to shown.
@@ -120,7 +120,7 @@ func (t *textReport) otherEvents(shown map[*diagnosis.Diagnosis]bool) {
 	for _, d := range informational {
 		t.minorFinding(d)
 		for _, s := range summary.StepItems(d.Remediation) {
-			t.step("    - ", s, map[string]bool{})
+			t.step(strings.Repeat("  ", s.Level)+"    - ", s, map[string]bool{})
 		}
 	}
 	if len(recovered) > 0 {

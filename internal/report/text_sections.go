@@ -19,10 +19,10 @@ func (tw *termWriter) sections(sections []summary.Section) {
 			lead := "  - "
 			switch s.Kind {
 			case summary.KindSteps:
-				if i > 0 && s.Items[i-1].Alternative > 0 && !item.Continues {
+				if i > 0 && leavesAlternative(s.Items[i-1], item) {
 					clear(defined) // the reader may have skipped that alternative
 				}
-				tw.step("  "+item.Margin(len(fmt.Sprint(s.Items[len(s.Items)-1].Number))), item, defined)
+				tw.step("  "+item.Margin(len(fmt.Sprint(s.Items[len(s.Items)-1].Root().Number))), item, defined)
 				continue
 			case summary.KindCommands:
 				tw.writeIndentedCommand(2, item.Command)
@@ -46,6 +46,24 @@ func (tw *termWriter) sections(sections []summary.Section) {
 			tw.wrapped(indentBy(0), s.Note, dim)
 		}
 	}
+}
+
+// leavesAlternative reports whether the item that follows previous is outside an alternative or a procedure that
+// previous is in.
+func leavesAlternative(previous, item summary.Item) bool {
+	if item.Level != previous.Level {
+		return item.Level < previous.Level
+	}
+	return previous.Alternative > 0 && !item.Continues
+}
+
+// onlyInVerbose completes "(8 steps, ...)" for a procedure that the default output omits.
+const onlyInVerbose = "which --verbose shows"
+
+// briefStepList is stepList without the parts of long procedures.
+func (tw *termWriter) briefStepList(title string, steps []diagnosis.Step) {
+	sections, _ := summary.BriefSteps(title, steps, onlyInVerbose)
+	tw.sections(sections)
 }
 
 // stepList writes numbered steps under a title.

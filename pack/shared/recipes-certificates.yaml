@@ -24,6 +24,8 @@ recipes:
       - case: the service does not exist
         do: Stop here and reissue the certificates instead.
         command: zlog rules show recipe-controller-certificate
+        with: {node: '{node}'}
+        replaces: procedure
         warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
         versions: '>=2.0'
         if: {platform: package}
@@ -42,6 +44,8 @@ recipes:
       - case: the controller is in a cluster, or runs an image before 1.6.6
         do: Stop here and reissue the certificates instead.
         command: zlog rules show recipe-controller-certificate
+        with: {node: '{node}'}
+        replaces: procedure
         warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
         versions: <2.0
         if: {platform: [package, docker]}
@@ -93,11 +97,12 @@ recipes:
     title: Reissue a controller's certificates
     purpose: repair
     summary: Issue new server and client certificates from the same CA, install them and restart the controller.
-    requires:
+    instead:
       - >-
         If the certificates have only expired, try `zlog rules show recipe-renew-certificates` first. With Helm, always
         use that, because cert-manager owns them.
       - If the controller has a different root CA from the cluster, use `zlog rules show recipe-change-ca` instead.
+    requires:
       - >-
         Locate the CA. In a package or image, PKI_ROOT is /var/lib/ziti-controller/pki or /ziti-controller/pki, CA_NAME
         is `intermediate`, and both keys are named `server`.
@@ -178,6 +183,8 @@ recipes:
         warning: >-
           this procedure then ends with a reset. If this controller has the data to keep, stop here, and change the CA
           of the other cluster's controllers instead.
+        with: {node: '{node}', keep: '{other}'}
+        if: {unknown: compared}
       # pki/root also holds the key of that member's intermediate, which must stay behind.
       - do: Export the cluster's root CA, and move root-ca.tar to {node|the affected host}.
         command: |-
@@ -232,19 +239,29 @@ recipes:
         warning: routers and identities that enrolled under the old root can no longer connect to this controller.
         impact: stop
         member: '{node}'
+      - do: Reset the controller and add it.
+        command: zlog rules show recipe-fresh-data
+        with: {node: '{node}', other: '{other}', compared: 'yes'}
+        warning: anything that exists only on this controller will be lost, so repeat its changes afterward.
+        if: {known: compared}
       - case: this controller bootstrapped its own cluster
         do: Reset it and add it.
         command: zlog rules show recipe-fresh-data
+        with: {node: '{node}', other: '{other}'}
         warning: >-
           anything that exists only on this controller will be lost, so repeat its changes afterward. Never add it with
           its own data; Raft cannot merge two histories.
+        if: {unknown: compared}
       - case: otherwise
         do: Start the controller.
         command: '@start ziti-controller'
         run-on: '{node|the affected host}'
+        if: {unknown: compared}
       - case: otherwise
         do: Add the controller, unless it is already a member.
         command: zlog rules show recipe-add-member
+        with: {address: '{node.address}', other: '{other}'}
+        if: {unknown: compared}
       - do: Re-enroll any routers and identities that enrolled under the old root. For a router, follow this procedure.
         command: zlog rules show recipe-enrol-router
         warning: re-enrolling invalidates the current certificate immediately.

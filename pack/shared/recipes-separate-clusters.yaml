@@ -80,8 +80,10 @@ recipes:
         if: {known: rest}
       # After a join, neither configuration can be trusted to elect the other controller, so its data must be restored.
       - case: to keep {node|the second controller}'s data
-        do: Stop here, and restore its backup on {node|that controller}. Then reset and add the other controllers.
-        command: zlog rules show recipe-restore-alone
+        do: Restore its backup on {node|that controller}. Then reset and add the other controllers.
+        command: zlog rules show recipe-keep-joiner-data
+        with: {keep: '{node}', node: '{keep}'}
+        replaces: repair
         warning: >-
           anything that exists only on the other controllers will be lost. Repeat their changes afterward, or revoked
           access will return.
@@ -93,9 +95,11 @@ recipes:
         if: {unknown: joined}
       - case: to keep {node|the second controller}'s data
         do: >-
-          Stop here, and reset {keep|the first controller} instead. If its cluster has other members, stop them first,
-          and reset each in turn.
+          Reset {keep|the first controller} instead. If its cluster has other members, stop them first, and reset each
+          in turn.
         command: zlog rules show recipe-fresh-data
+        with: {node: '{keep}', other: '{node}', compared: 'yes'}
+        replaces: repair
         warning: >-
           anything that exists only in that cluster will be lost. Repeat its changes afterward, or revoked access will
           return.
@@ -110,8 +114,10 @@ recipes:
       - case: to keep {keep|the joining controller}'s data
         do: Continue with the next step.
       - case: to keep {node|the leader}'s data
-        do: Stop here, and reset {keep|the joining controller} instead.
+        do: Reset {keep|the joining controller} instead.
         command: zlog rules show recipe-rejoin-node
+        with: {node: '{keep}', other: '{node}', backed-up: 'yes', compared: 'yes'}
+        replaces: repair
         warning: >-
           anything that exists only on {keep|that controller} will be lost. Repeat its changes afterward, or revoked
           access will return.
@@ -131,6 +137,8 @@ recipes:
       - recipe: recipe-fresh-data
         with: {node: each of the other controllers, other: '{keep|the controller that joined}', compared: 'yes'}
         if: {known: node.other-voters}
+      - do: If the cluster had any other member, reset it and add it in the same way.
+        if: {unknown: node.other-voters}
 
   - id: recipe-choose-either-data
     title: Choose which of two clusters to keep, if the logs favor neither
@@ -139,6 +147,7 @@ recipes:
       - case: to keep {first|the first controller}'s data
         do: Reset {second|the second controller}, and add it back to the cluster.
         command: zlog rules show recipe-rejoin-node
+        with: {node: '{second}', other: '{first}', backed-up: 'yes', compared: 'yes'}
         warning: >-
           anything that exists only on {second|that controller} will be lost. Repeat its changes afterward, or revoked
           access will return. Do not initialize it after the reset.
@@ -147,7 +156,8 @@ recipes:
         member: '{second}'
       - case: to keep {second|the second controller}'s data
         do: Restore its backup on {second|that controller}. Then reset and add the other controllers.
-        command: zlog rules show recipe-restore-alone
+        command: zlog rules show recipe-keep-joiner-data
+        with: {keep: '{second}', node: '{first}'}
         warning: >-
           anything that exists only on the other controllers will be lost. Repeat their changes afterward, or revoked
           access will return.
@@ -157,6 +167,7 @@ recipes:
           Reset {second|the second controller}. Then add it to {first|the first controller}'s cluster. If the
           cluster that you discard has other members, stop them first, and reset each in turn.
         command: zlog rules show recipe-fresh-data
+        with: {node: '{second}', other: '{first}', compared: 'yes'}
         warning: >-
           anything that exists only on {second|the second controller} will be lost. Repeat its changes afterward, or
           revoked access will return. Do not initialize it after the reset.
@@ -168,6 +179,7 @@ recipes:
           Reset {first|the first controller}. Then add it to {second|the second controller}'s cluster. If the
           cluster that you discard has other members, stop them first, and reset each in turn.
         command: zlog rules show recipe-fresh-data
+        with: {node: '{first}', other: '{second}', compared: 'yes'}
         warning: >-
           anything that exists only on {first|the first controller} will be lost. Repeat its changes afterward, or
           revoked access will return. Do not initialize it after the reset.

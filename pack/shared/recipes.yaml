@@ -178,11 +178,12 @@ recipes:
     summary: >-
       Stop the controller, move its data aside, start it uninitialized and add it to the cluster, which sends it the
       current data. Anything that exists only on this controller will be lost.
+    instead:
+      - If the cluster lists this controller, use `zlog rules show recipe-rejoin-node` instead.
     prepare:
-      - do: >-
-          Confirm that the cluster has a leader, and does not list this controller. If it is listed, use `zlog rules
-          show recipe-rejoin-node` instead.
+      - do: Confirm that the cluster has a leader, and does not list this controller.
         command: '@cluster list'
+        expect: no row for it with VOTER true. Otherwise, first repeat the command with `remove ID` in place of `list`.
         run-on: '{other|a healthy member}'
     steps:
       - do: '{do|Stop the controller.}'
@@ -385,9 +386,10 @@ recipes:
     summary: >-
       Add the member again at its new address while another member leads. It keeps its data and its voter status.
       Afterward, the member list shows it once, as connected.
-    requires:
+    instead:
       - If it is the only member, use `zlog rules show recipe-move-only-member` instead.
-      - If the member is a voter, confirm that the other voters are running and are a majority without it.
+    requires:
+      - If the member is a voter, confirm that there are other voters, and that a majority runs without it.
       - Confirm that the member is running at the new address, and that its certificate's SANs include that address.
     steps:
       # The moved member's own list marks no leader: a follower knows none, and ListMembers compares addresses.
@@ -433,6 +435,8 @@ recipes:
           If {node|the controller} is one of only two voters and there is no leader, it cannot be removed. Stop here and
           reset it in place instead.
         command: zlog rules show recipe-reset-in-place
+        with: {node: '{node}', other: '{other}', compared: '{compared}'}
+        replaces: procedure
         warning: the other voter must have the data to keep, because its data replaces this controller's.
         if: {unknown: [node.other-voters, has-leader]}
       - do: Back up the database.
@@ -460,17 +464,20 @@ recipes:
     title: Restore a backup to a cluster that has a leader
     purpose: repair
     summary: Restore the backup on the leader, which replaces the data on every member and restarts each one.
+    instead:
+      - If the cluster has no leader, use `zlog rules show recipe-recover-without-quorum` instead.
+      - >-
+        On 2.0.3 or later, use `zlog rules show recipe-restore-alone` instead if writes do not persist, or the cluster
+        has been rebuilt since the backup.
     requires:
       - >-
-        Confirm that the cluster has a leader. If it does not, use `zlog rules show recipe-recover-without-quorum`
-        instead.
-      - >-
-        On 2.0.3 or later, confirm that writes persist, and that the cluster has not been rebuilt since the backup.
-        Otherwise, use `zlog rules show recipe-restore-alone` instead.
+        Confirm that the cluster has a leader. On 2.0.3 or later, also confirm that writes persist, and that the cluster
+        has not been rebuilt since the backup. Do not continue otherwise.
       - Copy the backup to the leader.
     steps:
       - do: Restore to a new cluster instead, because 1.2 and 1.3 cannot restore to a running one.
         command: zlog rules show recipe-restore-alone
+        replaces: procedure
         warning: that procedure stops every member, and all changes since the backup will be lost.
         versions: '>=1.2 <1.4'
       - recipe: recipe-fetch-copy
@@ -804,8 +811,7 @@ recipes:
         run-on: '{node|the affected host}'
         warning: >-
           do this only if every snapshot predates the loss; a later one contains the empty database. Unpacking any but
-          the newest snapshot loses changes, so restore an older one with `zlog rules show recipe-restore-alone`
-          instead.
+          the newest snapshot loses changes; an older one must be restored like a backup instead.
       - do: Start the controller, which replays the changes made since the snapshot.
         command: '@start ziti-controller'
         run-on: '{node|the affected host}'

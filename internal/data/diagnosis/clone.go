@@ -41,10 +41,14 @@ func (r *Result) Clone() *Result {
 		for k, e := range d.Clues {
 			c.Clues[k].Total = e.Total
 		}
+		for k, check := range d.Confirm {
+			c.Confirm[k].Hidden = check.Hidden
+		}
 		for k, st := range d.Remediation {
 			to := &c.Remediation[k]
 			to.ReadOnly, to.Summary, to.Risk, to.Introduces = st.ReadOnly, st.Summary, st.Risk, st.Introduces
 			to.Actions, to.Shell, to.RefersTo = st.Actions, st.Shell, st.RefersTo
+			to.Outline = st.Outline
 			to.RunOn.Place, to.Retry = st.RunOn.Place, st.Retry // these are parts of Machine and Do
 		}
 	}

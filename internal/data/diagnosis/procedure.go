@@ -2,6 +2,7 @@ package diagnosis
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 	"strings"
 )
@@ -23,18 +24,34 @@ func RecipeLength(recipe []Step) int {
 // MissingFlags returns the flags of "zlog rules show" that the reader must supply to select one branch of a procedure,
 // each with a placeholder. It returns none if the steps can be followed as they are.
 func MissingFlags(steps []Step) []string {
+	var flags []string
+	if BranchesByVersion(steps) {
+		flags = append(flags, "--ziti-version <version>")
+	}
+	if BranchesByInstallation(steps) {
+		flags = append(flags, "--installation <type>")
+	}
+	return flags
+}
+
+// BranchesByVersion reports whether a procedure has steps for different versions, and is too long to show them all.
+func BranchesByVersion(steps []Step) bool {
+	steps = tooLongToMix(steps)
+	return slices.ContainsFunc(steps, func(s Step) bool { return s.Versions != steps[0].Versions })
+}
+
+// BranchesByInstallation is BranchesByVersion for types of installation.
+func BranchesByInstallation(steps []Step) bool {
+	return slices.ContainsFunc(tooLongToMix(steps), func(s Step) bool { return s.OpenPlatform })
+}
+
+// tooLongToMix returns the steps of a procedure without its setup, or nil if they are few.
+func tooLongToMix(steps []Step) []Step {
 	steps = slices.DeleteFunc(slices.Clone(steps), func(s Step) bool { return s.Setup })
 	if len(steps) <= maxMixedSteps {
 		return nil
 	}
-	var flags []string
-	if slices.ContainsFunc(steps, func(s Step) bool { return s.Versions != steps[0].Versions }) {
-		flags = append(flags, "--ziti-version <version>")
-	}
-	if slices.ContainsFunc(steps, func(s Step) bool { return s.OpenPlatform }) {
-		flags = append(flags, "--installation <type>")
-	}
-	return flags
+	return steps
 }
 
 // AddFlags appends to a command those of some flags, each with its value, that it does not have yet.
@@ -64,30 +81,72 @@ func AskForBranch(steps []Step, addKnown func(Step) Step) []Step {
 // that reference.
 func ReplaceRecipes(steps []Step, replace func(reference *Step, recipe []Step) bool) []Step {
 	out := steps[:0:0]
-	for len(steps) > 0 {
-		n, recipe := 1, steps[0].Recipe
-		if recipe == nil {
-			out, steps = append(out, steps[0]), steps[1:]
+	for run := range recipeRuns(steps) {
+		first := run[0]
+		if first.Recipe == nil {
+			out = append(out, first)
 			continue
 		}
-		for n < len(steps) && steps[n].SharesRecipeWith(steps[0]) {
-			n++
+
+		before, reference := SummarizeRecipe(out, first)
+		reference.Command = "zlog rules show " + first.Recipe.ID
+		reference.RefersTo = first.Recipe.ID
+		reference.Arguments = first.RecipeArguments
+		reference.Purpose = first.Purpose
+		reference.Danger = cmp.Or(reference.Danger, ProcedureWarning(run))
+		if i := slices.IndexFunc(run, func(s Step) bool { return s.Impact == ImpactReset }); i >= 0 {
+			reference.Impact = ImpactReset
+			reference.Member = run[i].Member
 		}
-		before, reference := SummarizeRecipe(out, steps[0])
-		reference.Command, reference.Purpose = "zlog rules show "+recipe.ID, steps[0].Purpose
-		reference.RefersTo = recipe.ID
-		reference.Danger = cmp.Or(reference.Danger, procedureWarning(steps[:n]))
-		if i := slices.IndexFunc(steps[:n], func(s Step) bool { return s.Impact == ImpactReset }); i >= 0 {
-			reference.Impact, reference.Member = ImpactReset, steps[i].Member
-		}
-		if replace(&reference, steps[:n]) {
+
+		if replace(&reference, run) {
 			out = slices.Concat(before, []Step{reference})
 		} else {
-			out = append(out, steps[:n]...)
+			out = append(out, run...)
 		}
-		steps = steps[n:]
 	}
 	return out
+}
+
+// HeadRecipes makes each recipe of more than MaxInlineSteps one step, with the steps of the recipe as its parts.
+func HeadRecipes(steps []Step) []Step {
+	out := steps[:0:0]
+	for run := range recipeRuns(steps) {
+		if run[0].Recipe == nil || RecipeLength(run) <= MaxInlineSteps {
+			out = append(out, run...)
+			continue
+		}
+
+		before, heading := SummarizeRecipe(out, run[0])
+		heading.PartsWarning = ProcedureWarning(run)
+		heading.IsOptional = heading.Conditional
+		out = slices.Concat(before, []Step{heading})
+		for _, part := range run {
+			if part.RecipeCase != "" {
+				part = part.WithoutCase()
+			}
+			part.Level = 1
+			part.OwnCase = part.Case
+			out = append(out, part)
+		}
+	}
+	return out
+}
+
+// recipeRuns yields the steps of each recipe together, and every other step alone.
+func recipeRuns(steps []Step) iter.Seq[[]Step] {
+	return func(yield func([]Step) bool) {
+		for len(steps) > 0 {
+			n := 1
+			for steps[0].Recipe != nil && n < len(steps) && steps[n].SharesRecipeWith(steps[0]) {
+				n++
+			}
+			if !yield(steps[:n]) {
+				return
+			}
+			steps = steps[n:]
+		}
+	}
 }
 
 // SharesRecipeWith reports whether s is in the same recipe and alternative as first, which must have a recipe.
@@ -112,8 +171,8 @@ func HasImpact(steps []Step, impact StepImpact) bool {
 	return slices.ContainsFunc(steps, func(s Step) bool { return s.Impact == impact })
 }
 
-// procedureWarning says what is at stake in a procedure. If no step affects a member, that is its first warning.
-func procedureWarning(steps []Step) string {
+// ProcedureWarning says what is at stake in a procedure. If no step affects a member, that is its first warning.
+func ProcedureWarning(steps []Step) string {
 	switch {
 	case HasImpact(steps, ImpactReset):
 		return "this procedure replaces a controller's data. Read all of it before you start."

@@ -13,6 +13,7 @@ import (
 // Step is one remediation step. It must never be shown without its host, versions and warning, so its methods format
 // those for every output.
 type Step struct {
+	Number   string     `json:"number,omitempty"` // as every view shows it: "3", "2b" or "3.1"; see NumberSteps
 	Do       string     `json:"do"`
 	Command  string     `json:"command"`
 	Machine  string     `json:"machine,omitempty"` // where to run it, such as "the leader's host"; may be empty
@@ -24,6 +25,7 @@ type Step struct {
 	Case     string     `json:"case,omitempty"`    // the alternative that it belongs to; see WithCase
 	Write    string     `json:"write,omitempty"`   // lines to put in a file
 	Expect   string     `json:"expect,omitempty"`  // the result, and what another result means
+	Next     string     `json:"next,omitempty"`    // a sentence on where to continue, unless that is the following step
 	// AssumesPackage is set if Command is for the Linux package only because the installation is unknown.
 	AssumesPackage bool `json:"assumes_package,omitempty"`
 
@@ -33,7 +35,6 @@ type Step struct {
 	// What a summary shows in place of a whole recipe or a last resort: an instruction and a warning, if any.
 	Summary, Risk string `json:"-"`
 	RecipeCase    string `json:"-"` // the alternative that its whole recipe belongs to
-	Collapsed     int    `json:"-"` // in a summary, how many steps of a recipe it stands for
 	Setup         bool   `json:"-"` // it is from a recipe that is marked once
 	OpenPlatform  bool   `json:"-"` // it is for some platforms only, and the platform is unknown
 	Risky         bool   `json:"-"` // it widens access, grants privileges or deletes something
@@ -51,7 +52,36 @@ type Step struct {
 	RefersTo string  `json:"-"` // the ID of the rule or recipe that its command only prints
 	Upgrades Upgrade `json:"-"` // the controllers that it upgrades, if any
 
+	// The values for the recipe that it refers to, and for the one that it belongs to, until the plan is complete.
+	Arguments, RecipeArguments []RecipeArgument `json:"-"`
+
+	Outline `json:"-"`
+
 	Recipe *Recipe `json:"recipe,omitempty"` // the shared procedure that the step belongs to, if any
+}
+
+// An Outline relates a step to the procedures of its plan.
+type Outline struct {
+	Level        int    // how many steps it is a part of
+	OwnCase      string // of a part, its Case among the other parts; see InProcedure
+	IsOptional   bool   // its parts are followed only under a condition that it states
+	PartsWarning string // what is at stake in its parts, for a view that omits them
+	Procedure    int    // identifies the procedure in its parts, if another step may point to them
+	SameAs       int    // the Procedure that it points to, instead of having parts
+	Replaces     Scope  // what a reader who follows it must skip
+}
+
+// A RecipeArgument is the value of one of a recipe's placeholders.
+type RecipeArgument struct{ Name, Value string }
+
+// Argument returns a value that the step passes to the recipe that it refers to.
+func (s Step) Argument(name string) (value string, given bool) {
+	for _, argument := range s.Arguments {
+		if argument.Name == name {
+			return argument.Value, true
+		}
+	}
+	return "", false
 }
 
 // Purpose is what a step is for. It decides whether and where the step appears in the plan for an incident.

@@ -44,7 +44,11 @@ func TestStep_PasteIsSafeInPowerShell(t *testing.T) {
 		"a’;whoami;‘":              ": 'on aʼ;whoami;ʼ'\nls",
 		"a’;whoami, in PowerShell": "# on aʼ;whoami, in PowerShell\nls",
 	} {
-		if got := (Step{Command: "ls", Machine: machine}).Paste(); got != want {
+		st := Step{Command: "ls", Machine: machine}
+		if want[0] == '#' {
+			st.Shell = PowerShell
+		}
+		if got := st.Paste(); got != want {
 			t.Errorf("%q, want %q", got, want)
 		}
 	}

@@ -44,7 +44,7 @@ func (sess *Session) answerQuestion(rec *smallInputRecorder, out *Outcome) {
 	}
 	if len(known) > 0 && 2*len(known) >= len(events) { // any prose has a line that resembles some message
 		best := slices.MaxFunc(known, func(a, b describe.Message) int { return int(a.Rank() - b.Rank()) })
-		planned := plan.Message(a.Rules, describe.Interpreted(best), best.Meaning, a.Installations)
+		planned := plan.Message(a.Rules, describe.Interpreted(best), best.Meaning, a.Installations, a.ZitiVersion)
 		r.Inconclusive = []diagnosis.Diagnosis{planned}
 	}
 }

@@ -55,7 +55,7 @@ func (sess *Session) newScope(
 		return s.Repeats != "" && h.Plan.IsRepeat(s.Name)
 	})
 	s := &finding.Scope{
-		Installations: sess.analyzer.Installations,
+		Installations: sess.analyzer.Installations, GivenVersion: sess.analyzer.ZitiVersion,
 		Logs: solve.NewLogs(sess.analyzer.Rules, solve.Input{
 			Matches: v.Matches, Facts: slices.Concat(v.Facts, dials.Facts, sess.commandFacts(sources)), Nodes: v.Nodes,
 			Missing: h.Coverage.IncompleteLogReason, End: h.ObservedUntil(), NodeName: h.Inventory.ControllerName,

@@ -1,5 +1,5 @@
 "use strict";
-// The page is readable without this script, which only copies commands and expands link targets.
+// The page is readable without this script, which only copies commands and expands what is linked or printed.
 (function(){
 var all=function(s){return Array.prototype.slice.call(document.querySelectorAll(s))},live=document.getElementById("live");
 all("button.copy").forEach(function(b){b.hidden=false;b.addEventListener("click",function(){
@@ -14,5 +14,6 @@ var open=function(){
   var d=e.tagName==="LI"&&e.querySelector("details");if(d)d.open=true;
   e.scrollIntoView({block:"center"});
 };
+window.addEventListener("beforeprint",function(){all("details.procedure").forEach(function(d){d.open=true})});
 window.addEventListener("hashchange",open);open();
 })();

@@ -44,9 +44,12 @@ type Item struct {
 
 	InPowerShell bool // Command is not for a POSIX shell
 
-	Number      int  // of a step, or of the choice that it is part of
-	Alternative int  // its position in that choice, from 1
-	Continues   bool // it has the same number and letter as the previous step
+	diagnosis.Position      // of a step
+	Level              int  // how many steps it is a part of
+	IsLong             bool // a summary omits its parts
+
+	root   diagnosis.Position // of the outermost step that it is a part of, or its own
+	digits int                // the width of the highest number at its level
 
 	Label  string // in a section of quotes, the kind or subject of Text
 	Source string // with Line, the log record that the item is about
@@ -57,18 +60,22 @@ type Item struct {
 // LabeledText returns the text of i with its label and its reference, if it has them.
 func (i Item) LabeledText() string { return join(": ", i.Label, join(" ", i.Text, i.See)) }
 
-// Actions returns the full procedure for d, and the commands that confirm the diagnosis.
-func Actions(r *diagnosis.Result, d *diagnosis.Diagnosis) []Section {
-	return append(StepList(StepsTitle(d), d.Remediation), nonEmpty(confirmation(d))...)
+// Actions returns the whole plan for d, and the commands that confirm its cause.
+func Actions(d *diagnosis.Diagnosis) []Section {
+	return append(StepList(StepsTitle(d), d.Remediation), Confirmation(d)...)
 }
 
-func confirmation(d *diagnosis.Diagnosis) Section {
+// Confirmation returns a section for the commands that confirm the cause of d, if the plan leaves a need for any.
+func Confirmation(d *diagnosis.Diagnosis) []Section {
 	confirm := Section{Kind: KindCommands, Title: "To confirm the cause (read-only)"}
 	for _, c := range d.Confirm {
+		if c.Hidden {
+			continue
+		}
 		command := rules.LayOutCommand(c.Command)
 		confirm.add(Item{Command: command, Paste: command, Check: labeled("Expected", c.Expect)})
 	}
-	return confirm
+	return nonEmpty(confirm)
 }
 
 // StepList returns a section for steps, if there are any.

@@ -3,34 +3,61 @@ package summary
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/rules"
 )
 
-// StepItems lays out a plan for every view. A choice gets one number, and each of its alternatives a letter.
+// StepItems lays out a plan for every view. A choice gets one number, and each of its alternatives a letter. The parts of
+// step 3 follow it as 3.1, 3.2 and so on.
 func StepItems(steps []diagnosis.Step) (items []Item) {
-	rest := steps
-	for n, part := range diagnosis.Numbered(steps) {
-		isChoice := part[0].Case != part[len(part)-1].Case
-		if isChoice {
-			items = append(items, Item{Number: n + 1, Text: choiceHeading(part)})
+	positions := diagnosis.Positions(steps)
+	digits := map[string]int{} // by the step that the numbers are within
+	for _, at := range positions {
+		digits[at.Within] = len(strconv.Itoa(at.Number))
+	}
+
+	var root diagnosis.Position
+	previous := map[int]diagnosis.Step{} // by level
+	for i, at := range positions {
+		st := steps[i].InProcedure()
+		if st.Level == 0 {
+			root = at
 		}
-		alternative := 0
-		for i, st := range part {
-			item := stepItem(st)
-			if item.Continues = i > 0 && part[i-1].Case == st.Case; item.Continues {
-				item.Text = continuation(st.WithoutCase(), part[i-1])
-			} else if isChoice {
-				alternative++
-			}
-			item.Text += ExplainBlanks(item.Command)
-			item.Number, item.Alternative, item.LosesData = n+1, alternative, losesData(rest)
-			items, rest = append(items, item), rest[1:]
+
+		if at.Alternative == 1 && !at.Continues {
+			heading := Item{Text: choiceHeading(steps, positions, i), Level: st.Level, root: root, digits: digits[at.Within]}
+			heading.Position = diagnosis.Position{Within: at.Within, Number: at.Number}
+			items = append(items, heading)
 		}
+
+		item := stepItem(st)
+		if at.Continues {
+			item.Text = continuation(st.WithoutCase(), previous[st.Level])
+		}
+		item.Text += ExplainBlanks(item.Command)
+		item.sayWhereToContinue(st.Next)
+		item.Position = at
+		item.Level = st.Level
+		item.IsLong = isLong(partsOf(steps, i))
+		item.LosesData = losesData(steps[i:])
+		item.root = root
+		item.digits = digits[at.Within]
+		items = append(items, item)
+		previous[st.Level] = st
 	}
 	return items
+}
+
+// sayWhereToContinue adds a sentence to the last thing that the reader sees of a step.
+func (i *Item) sayWhereToContinue(sentence string) {
+	if i.Command+i.Write+i.Check == "" {
+		i.Text = join(" ", i.Text, sentence)
+	} else {
+		i.Check = join(" ", i.Check, sentence)
+	}
 }
 
 // Assumption returns the note that follows some steps, about what their commands assume of the installation, or "".
@@ -87,9 +114,12 @@ func ExplainBlanks(words ...string) string {
 	return ""
 }
 
-func choiceHeading(choice []diagnosis.Step) string {
-	if slices.ContainsFunc(choice, diagnosis.Step.IsPreference) {
-		return "Choose one:"
+// choiceHeading introduces the choice that steps[first] opens.
+func choiceHeading(steps []diagnosis.Step, positions []diagnosis.Position, first int) string {
+	for i, at := range positions {
+		if at.Numeral() == positions[first].Numeral() && steps[i].InProcedure().IsPreference() {
+			return "Choose one:"
+		}
 	}
 	return "Do the first that applies:"
 }
@@ -109,24 +139,52 @@ func continuation(s, previous diagnosis.Step) string {
 	return EnsurePeriod(then + diagnosis.LowerFirstWord(s.Instruction()))
 }
 
-// Letter returns the letter of the alternative that a step belongs to, or "".
-func (i Item) Letter() string {
-	const letters = 26
-	if i.Alternative == 0 {
-		return ""
+// Margin returns what precedes a step in fixed-width text: "2. ", "   a. ", "   2.1 ", or as many spaces if it continues
+// the previous step. digits is the width of the plan's numbers.
+func (i Item) Margin(digits int) string {
+	if i.Level == 0 {
+		return i.withLetter(fmt.Sprintf("%*d. ", digits, i.Number))
 	}
-	return string(rune('a' + (i.Alternative-1)%letters))
+
+	root := Item{Position: i.root}
+	return strings.Repeat(" ", len(root.Margin(digits))) + i.PartMargin()
 }
 
-// Margin returns what precedes a step in fixed-width text: "2. ", "   a. ", or as many spaces if it continues the
-// previous step. digits is the width of the numbers.
-func (i Item) Margin(digits int) string {
-	margin := fmt.Sprintf("%*d. ", digits, i.Number)
+// PartMargin returns the margin of a part, without the indentation of the outermost step that it belongs to.
+func (i Item) PartMargin() string {
+	const indentPerLevel = 2
+	indent := strings.Repeat(" ", indentPerLevel*(i.Level-1))
+	return i.withLetter(fmt.Sprintf("%s%s.%-*d ", indent, i.Within, i.digits, i.Number))
+}
+
+// withLetter returns the margin of a step, given that of its number.
+func (i Item) withLetter(margin string) string {
 	if i.Alternative > 0 {
 		margin = fmt.Sprintf("%*s%s. ", len(margin), "", i.Letter())
 	}
 	if i.Continues {
-		return fmt.Sprintf("%*s", len(margin), "")
+		return strings.Repeat(" ", len(margin))
 	}
 	return margin
+}
+
+// Root returns the position of the outermost step that an item is a part of, or its own.
+func (i Item) Root() diagnosis.Position { return i.root }
+
+// A Procedure is a step of a plan with its parts, if it has any, for a view that folds them.
+type Procedure struct {
+	Item
+	Steps []Item
+}
+
+// Procedures groups the parts among items below their steps.
+func Procedures(items []Item) (procedures []Procedure) {
+	for _, item := range items {
+		if last := len(procedures) - 1; item.Level > 0 && last >= 0 {
+			procedures[last].Steps = append(procedures[last].Steps, item)
+		} else {
+			procedures = append(procedures, Procedure{Item: item})
+		}
+	}
+	return procedures
 }

@@ -1,6 +1,7 @@
 package summary
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -8,43 +9,61 @@ import (
 	"zlog/internal/data/diagnosis"
 )
 
-// NextSteps returns the steps of the default answer. It omits none, but only refers to a last resort.
-func (a *Answer) NextSteps() (steps []diagnosis.Step) {
-	for _, st := range a.Steps {
-		if st.IsLastResort() {
-			reference := diagnosis.Step{Do: st.Summary, Summary: st.Summary, Versions: st.Versions, Purpose: st.Purpose}
-			st = reference.WithCase(st.Case)
-		}
-		steps = append(steps, st)
-	}
-	return steps
+// Plan returns the whole plan of a, which must have a finding, and the commands that confirm its cause.
+func (a *Answer) Plan() []Section {
+	return append(StepList(StepsTitle(a.Finding), a.Steps), Confirmation(a.Finding)...)
 }
 
-// ReferToProcedure sends the reader of each collapsed procedure to the place that has it with the names and paths in
-// the logs. where completes "(8 steps, ...)".
-func ReferToProcedure(steps []diagnosis.Step, where string) []diagnosis.Step {
-	steps = slices.Clone(steps)
-	for i := range steps {
-		if s := &steps[i]; s.Collapsed > 0 {
-			s.Do = fmt.Sprintf("%s (%d steps, %s).", strings.TrimRight(s.Do, ".:"), s.Collapsed, where)
-			s.Command = ""
+// BriefSteps returns a section for steps, if there are any, without the parts of long procedures and the details of a
+// last resort. The steps keep their numbers. where completes "(8 steps, ...)". isWhole reports that nothing is omitted.
+func BriefSteps(title string, steps []diagnosis.Step, where string) (sections []Section, isWhole bool) {
+	var shown []diagnosis.Step
+	isWhole = true
+	at := diagnosis.Positions(steps)
+	for i := 0; i < len(steps); i++ {
+		st, parts := steps[i], partsOf(steps, i)
+		switch {
+		case st.IsLastResort():
+			st = diagnosis.Step{Do: st.Summary, Versions: st.Versions, Purpose: st.Purpose}.WithCase(st.Case)
+		case isLong(parts):
+			st.Do = fmt.Sprintf("%s (%d steps, %s).", strings.TrimRight(st.Do, ".:"), at[i].Parts, where)
+			st.Danger = cmp.Or(st.Danger, st.PartsWarning)
+			if diagnosis.HasImpact(parts, diagnosis.ImpactReset) {
+				st.Impact = diagnosis.ImpactReset
+			}
+		default:
+			shown = append(shown, st)
+			continue
 		}
+
+		shown = append(shown, st)
+		isWhole = false
+		i += len(parts)
 	}
-	return steps
+	return StepList(title, shown), isWhole
 }
 
-// Plan returns the steps of the default answer, for a view that goes on to show the rest. a must have a finding.
-func (a *Answer) Plan() (next, rest []Section) {
-	d, steps := a.Finding, a.NextSteps()
-	if slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Collapsed > 0 || s.IsLastResort() }) {
-		rest = StepList("Full procedure", d.Remediation)
-		rest[0].Label = "Procedure step"
+// FirstStep returns the first of some steps, with its parts.
+func FirstStep(steps []diagnosis.Step) []diagnosis.Step {
+	if len(steps) == 0 {
+		return nil
 	}
-	next = StepList(StepsTitle(d), ReferToProcedure(steps, "in the full procedure below"))
-	if len(rest) > 0 && next[0].Note != "" {
-		rest[0].Note = ""
+	return steps[:1+len(partsOf(steps, 0))]
+}
+
+// partsOf returns the parts of steps[i], with their own parts.
+func partsOf(steps []diagnosis.Step, i int) []diagnosis.Step {
+	end := i + 1
+	for end < len(steps) && steps[end].Level > steps[i].Level {
+		end++
 	}
-	return next, append(rest, nonEmpty(confirmation(d))...)
+	return steps[i+1 : end]
+}
+
+// isLong reports whether a summary omits the parts of a step.
+func isLong(parts []diagnosis.Step) bool {
+	pointsElsewhere := func(st diagnosis.Step) bool { return st.SameAs != 0 }
+	return len(parts) > diagnosis.MaxInlineSteps || slices.ContainsFunc(parts, pointsElsewhere)
 }
 
 // StepsTitle returns the heading for the steps of d. Those of a resolved incident that do not investigate it are for
@@ -57,39 +76,19 @@ func StepsTitle(d *diagnosis.Diagnosis) string {
 }
 
 // losesData reports whether the first of steps discards a controller's data, so that its warning must stand out from
-// the others. A step without a command may introduce the procedure that follows it, and then stands for all of it.
+// the others. A step stands for its parts, and for a short recipe that it introduces.
 func losesData(steps []diagnosis.Step) bool {
-	n := 1
-	for steps[0].Command == "" && steps[0].Recipe == nil && n < len(steps) && steps[n].Recipe != nil {
+	n := 1 + len(partsOf(steps, 0))
+	for steps[0].Introduces && n < len(steps) && steps[n].Recipe != nil {
 		n++
 	}
 	return diagnosis.HasImpact(steps[:n], diagnosis.ImpactReset)
 }
 
-// collapseProcedures replaces each long recipe with one step that refers to it, so that a summary never stops halfway
-// through a procedure.
-func collapseProcedures(steps []diagnosis.Step, nodes []diagnosis.Node) []diagnosis.Step {
-	return diagnosis.ReplaceRecipes(steps, func(reference *diagnosis.Step, recipe []diagnosis.Step) bool {
-		reference.Command += diagnosis.RecipeFlags(hostsOf(recipe, nodes))
-		reference.Collapsed = diagnosis.RecipeLength(recipe)
-		return reference.Collapsed > diagnosis.MaxInlineSteps
-	})
-}
-
-// hostsOf returns the nodes that the steps of a procedure name or, if they name none, the only node.
-func hostsOf(steps []diagnosis.Step, nodes []diagnosis.Node) []diagnosis.Node {
-	return slices.DeleteFunc(slices.Clone(nodes), func(n diagnosis.Node) bool {
-		return !slices.ContainsFunc(steps, func(s diagnosis.Step) bool {
-			isOnlyMember := len(nodes) == 1 && n.Kind == diagnosis.Controller && s.Impact != ""
-			return n.Name == s.RunOn.Place || isOnlyMember
-		})
-	})
-}
-
 // queriesBeforeStart reports whether a step needs a running node before any step starts one.
 func queriesBeforeStart(steps []diagnosis.Step) bool {
 	for _, st := range steps {
-		if st.Calls(diagnosis.StartProcess | diagnosis.RestartProcess) {
+		if st.Calls(diagnosis.StartProcess) {
 			return false
 		}
 		if st.Calls(diagnosis.CallAgent | diagnosis.Connect) {

@@ -38,6 +38,7 @@ type Scope struct {
 	Since   time.Time // the start of the requested time range
 
 	Installations rules.GivenInstallations
+	GivenVersion  string // the OpenZiti version that the user has given for nodes that log none
 
 	// The quality of the input, which limits what can be concluded from it.
 	Excerpt *diagnosis.Excerpt // set if it is only a fragment of a log

@@ -46,7 +46,7 @@ func TestUnedited_OneOwner(t *testing.T) {
 		{"a schedule", instructions(steps(finding.Advice{}, scheduled)), "Job."},
 		{"its job is where the connections fail", steps(finding.Advice{}, scheduled, unstable)[0].RunOn.Hosts, "[r1]"},
 		{"a confirmed cause outranks it", instructions(steps(finding.Advice{Meaning: proven}, scheduled)), "Repair."},
-		{"a pasted message", instructions(Message(testRules(), diagnosis.Diagnosis{}, inner, rules.GivenInstallations{}).Remediation), "Look."},
+		{"a pasted message", instructions(Message(testRules(), diagnosis.Diagnosis{}, inner, rules.GivenInstallations{}, "").Remediation), "Look."},
 	})
 }
 

@@ -16,15 +16,19 @@ type depth int
 
 const (
 	gathered depth = iota // the steps as the rules give them
+	pasted                // fit to be shown for a message that is not even a candidate
 	readable              // fit to be shown for a candidate that is no finding
 	complete              // fitted to the incident and the cluster
 )
 
-// edits make a plan. Each is applied to all findings before the next.
-var edits = []struct {
+// An edit is one pass over a plan.
+type edit struct {
 	apply func(*draft)
 	from  depth
-}{
+}
+
+// edits make a plan. Each is applied to all findings before the next.
+var edits = []edit{
 	{(*draft).takeStepsOfOwner, gathered},
 
 	// Choose and order them.
@@ -32,17 +36,17 @@ var edits = []struct {
 	{(*draft).notePrevention, complete},
 	{(*draft).selectForResolved, complete},
 	{(*draft).orderForOngoing, complete},
-	{(*draft).askForBranch, readable},
+	{(*draft).askForBranch, pasted},
 	{(*draft).fitMembers, complete},
-	{(*draft).warnOfUpgrades, readable},
+	{(*draft).warnOfUpgrades, pasted},
 	{(*draft).leaveRetiredStopped, complete},
 
 	// Write their commands and hosts. Adapting needs the roles that nameHosts replaces.
-	{(*draft).adaptToInstallations, readable},
-	{(*draft).separateHostVariables, readable},
-	{(*draft).simplifyCommands, readable},
+	{(*draft).adaptToInstallations, pasted},
+	{(*draft).separateHostVariables, pasted},
+	{(*draft).simplifyCommands, pasted},
 	{(*draft).fillPastedPod, readable},
-	{(*draft).nameHosts, readable},
+	{(*draft).nameHosts, pasted},
 
 	// Finish the plan. Only now do equal steps look the same.
 	{(*draft).restoreConsequences, complete},
@@ -53,8 +57,16 @@ var edits = []struct {
 	{(*draft).deferDestructiveSteps, readable},
 	{(*draft).useUnitStates, complete},
 	{(*draft).assumePackageInPointers, readable},
-	{(*draft).settleChoices, readable},
-	{(*draft).warnInShortRecipes, readable},
+	{(*draft).settleChoices, pasted},
+	{(*draft).warnInShortRecipes, pasted},
+	{(*draft).includeProcedures, pasted},
+	{(*draft).hideNeedlessChecks, readable},
+}
+
+// editsOfParts are the edits that write the commands of a procedure which a step refers to.
+var editsOfParts = []func(*draft){
+	(*draft).warnOfUpgrades, (*draft).adaptToInstallations, (*draft).separateHostVariables, (*draft).simplifyCommands,
+	(*draft).settleChoices,
 }
 
 // A Planner holds what the plans of one result have in common.
@@ -62,6 +74,8 @@ type Planner struct {
 	set     *rules.Set
 	nodes   []diagnosis.Node // of all clusters
 	adapter *stepAdapter
+
+	givenVersion string // of the controllers and routers, if the user has said
 
 	// Only complete plans need these.
 	history  *history.History
@@ -74,7 +88,8 @@ type draft struct {
 	*Planner
 	finding.Described
 
-	all []*draft // the findings that are planned together, including this one
+	depth depth
+	all   []*draft // the findings that are planned together, including this one
 }
 
 // New returns the Planner for some ranked findings. It adds to the nodes of r how each is installed, which package
@@ -82,7 +97,7 @@ type draft struct {
 func New(r *diagnosis.Result, whole *finding.Scope, found []*finding.Linked, files *evidence.Report) *Planner {
 	return &Planner{
 		set: whole.Rules, nodes: r.Nodes, adapter: detectInstallations(found, r, whole),
-		history: whole.History, evidence: files, wasReset: map[*finding.Linked]bool{},
+		givenVersion: whole.GivenVersion, history: whole.History, evidence: files, wasReset: map[*finding.Linked]bool{},
 	}
 }
 
@@ -104,41 +119,41 @@ func Unedited(c finding.Described) diagnosis.Diagnosis {
 // meaning is nil if the text fits several rules.
 func Message(
 	set *rules.Set, described diagnosis.Diagnosis, meaning *rules.Meaning, given rules.GivenInstallations,
+	version string,
 ) diagnosis.Diagnosis {
-	p := &Planner{set: set, adapter: newStepAdapter(set, given)}
-	d := draft{Planner: p, Described: finding.Described{Diagnosis: described}}
+	p := &Planner{set: set, adapter: newStepAdapter(set, given), givenVersion: version}
+	d := draft{Planner: p, Described: finding.Described{Diagnosis: described}, depth: pasted}
 	if meaning == nil {
 		d.replace([]diagnosis.Step{{Do: "Paste the whole line for an exact answer."}})
 		return d.Diagnosis
 	}
 	d.replace(stepsOrRemedy(meaning.Steps, meaning.Remedy))
-	d.askForBranch()
-	d.warnOfUpgrades()
-	d.adaptToInstallations()
-	d.separateHostVariables()
-	d.simplifyCommands()
-	d.nameHosts()
-	d.settleChoices()
-	d.warnInShortRecipes()
+	applyEdits([]*draft{&d}, pasted, pasted)
 	return d.Diagnosis
 }
 
 func (p *Planner) run(to depth, found ...finding.Described) []diagnosis.Diagnosis {
 	drafts := make([]*draft, len(found))
 	for i := range found {
-		drafts[i] = &draft{Planner: p, Described: found[i], all: drafts}
+		drafts[i] = &draft{Planner: p, Described: found[i], depth: to, all: drafts}
 	}
+	applyEdits(drafts, gathered, to)
+
+	out := make([]diagnosis.Diagnosis, len(drafts))
+	for i, d := range drafts {
+		out[i] = d.Diagnosis
+	}
+	return out
+}
+
+// applyEdits applies the edits whose depth lies between two others.
+func applyEdits(drafts []*draft, from, to depth) {
 	for _, edit := range edits {
-		if to < edit.from {
+		if edit.from < from || edit.from > to {
 			continue
 		}
 		for _, d := range drafts {
 			edit.apply(d)
 		}
 	}
-	out := make([]diagnosis.Diagnosis, len(drafts))
-	for i, d := range drafts {
-		out[i] = d.Diagnosis
-	}
-	return out
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/rules"
@@ -97,7 +98,8 @@ func (a *stepAdapter) selectedSteps(id, pointer string) []diagnosis.Step {
 // A referredRecipe is what a reference needs to know about a recipe.
 type referredRecipe struct {
 	steps   []diagnosis.Step // with all their branches
-	targets []diagnosis.Node
+	kind    diagnosis.Kind   // of the nodes that it acts on; may be ""
+	targets []diagnosis.Node // the nodes of that kind
 }
 
 // recipe expands a recipe once, because many findings refer to the same few.
@@ -106,7 +108,12 @@ func (a *stepAdapter) recipe(id string) *referredRecipe {
 		a.recipes = map[string]*referredRecipe{}
 	}
 	if a.recipes[id] == nil {
-		a.recipes[id] = &referredRecipe{a.set.Procedure(a.set.Recipe(id), rules.Target{}).Steps, a.possibleTargets(id)}
+		kind := a.targetKind(id)
+		a.recipes[id] = &referredRecipe{
+			steps:   a.set.Procedure(a.set.Recipe(id), rules.Target{}).Steps,
+			kind:    kind,
+			targets: generic.Filter(a.nodes, func(n diagnosis.Node) bool { return kind != "" && n.Kind == kind }),
+		}
 	}
 	return a.recipes[id]
 }
@@ -126,13 +133,12 @@ func (a *stepAdapter) affectedMember(st diagnosis.Step, about []string) (diagnos
 	return n, n.Kind == diagnosis.Controller && !namedAfterFile && rules.IsPlainName(n.Name)
 }
 
-// possibleTargets returns the nodes of the kind that a recipe acts on.
-func (a *stepAdapter) possibleTargets(id string) []diagnosis.Node {
-	var kind diagnosis.Kind
+// targetKind returns the kind of node that a recipe acts on, or "".
+func (a *stepAdapter) targetKind(id string) (kind diagnosis.Kind) {
 	for _, st := range a.set.ExpandSteps([]rules.RemediationStep{{Recipe: id}}) {
 		target, _ := a.detector.StepTargetKind(st.Command, st.Machine)
 		byCommand, _ := a.detector.StepTargetKind(st.Command, "")
 		kind = cmp.Or(kind, target, byCommand)
 	}
-	return slices.DeleteFunc(slices.Clone(a.nodes), func(n diagnosis.Node) bool { return kind == "" || n.Kind != kind })
+	return kind
 }

@@ -58,5 +58,6 @@ func NameInput(d *diagnosis.Diagnosis, in Input) {
 		}
 		steps = append(steps, st)
 	}
+	diagnosis.NumberSteps(steps)
 	d.Remediation = steps
 }

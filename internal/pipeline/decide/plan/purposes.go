@@ -32,11 +32,6 @@ func bringsBack(st diagnosis.Step) bool {
 	return startsProcess(st) || st.Purpose == diagnosis.ToRestore
 }
 
-// confirmsPlan reports whether a step shows that the whole plan worked, and not only an alternative or a recipe.
-func confirmsPlan(st diagnosis.Step) bool {
-	return st.Purpose == diagnosis.ToConfirm && st.Case == "" && st.Recipe == nil
-}
-
 // notePrevention repeats the advice of the steps that prevent the problem in a field of its own.
 func (d *draft) notePrevention() {
 	var advice []string
@@ -135,7 +130,7 @@ func (d *draft) orderForOngoing() {
 		switch {
 		case restoresService(st):
 			restores = append(restores, st)
-		case confirmsPlan(st):
+		case st.ConfirmsPlan():
 			confirmation = append(confirmation, st)
 		case d.onlyPrevents(i):
 			prevention = append(prevention, st)

@@ -28,11 +28,11 @@ func (d *draft) resumeOperations() {
 
 	// The plan ends with the confirmation, and then with advice for the future, which would now be a distraction.
 	repair := d.Remediation
-	if end := slices.IndexFunc(repair, confirmsPlan); end >= 0 {
+	if end := slices.IndexFunc(repair, diagnosis.Step.ConfirmsPlan); end >= 0 {
 		repair = repair[:end+1]
 	}
-	if slices.ContainsFunc(resumed, confirmsPlan) {
-		repair = slices.DeleteFunc(repair, confirmsPlan)
+	if slices.ContainsFunc(resumed, diagnosis.Step.ConfirmsPlan) {
+		repair = slices.DeleteFunc(repair, diagnosis.Step.ConfirmsPlan)
 	}
 	d.Remediation = slices.Concat(repair, resumed)
 }

@@ -1,0 +1,164 @@
+package e2e
+
+import (
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"zlog/internal/base/testscope"
+	"zlog/internal/data/diagnosis"
+)
+
+var (
+	// A recipe that follows an upgrade keeps its reference, since the logs show the version before it.
+	recipeReference = regexp.MustCompile(`rules show\s+recipe-[\w-]+`)
+	afterUpgrade    = regexp.MustCompile(`rules show recipe-[^|&;:]*?--ziti-version\s+(<|&lt;|"\$\{)`)
+
+	textMargin     = regexp.MustCompile(`(?m)^ +(\d+\.|[a-z]\.|\d+[a-z]?(?:\.\d+[a-z]?)+) +(\S+ ?\S*)`)
+	markdownMargin = regexp.MustCompile(`(?m)^(?:(\d+\.)| +- \*\*([\da-z.]+)\*\*) (\S+ ?\S*)`)
+)
+
+// stepLabels returns the label of each step in a list, given its margin and its first words.
+func stepLabels(margins [][]string) (labels []string) {
+	numeral := ""
+	for _, m := range margins {
+		label := strings.TrimSuffix(strings.Join(m[1:len(m)-1], ""), ".")
+		if label[0] >= 'a' {
+			label = numeral + label
+		} else {
+			numeral = label
+		}
+
+		if words := m[len(m)-1]; words != "Choose one:" && words != "Do the" {
+			labels = append(labels, label)
+		}
+	}
+	return labels
+}
+
+func TestPlans_AreWholeAndNumberedAlikeInEveryView(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	for dir, args := range testscope.SampleMap(t, fixtureArguments(t), 30) {
+		t.Run(filepath.ToSlash(dir), func(t *testing.T) {
+			t.Parallel()
+			r := diagnoseArguments(t, args)
+			if len(r.Diagnoses) == 0 || isInfo(r.Diagnoses[0]) {
+				return
+			}
+
+			out := t.TempDir()
+			markdown, html := filepath.Join(out, "report.md"), filepath.Join(out, "report.html")
+			_, verbose, _ := runZlog(t, "", append([]string{"-v", "-o", "text", "-o", markdown, "-o", html}, args...)...)
+			views := map[string]string{"--verbose": verbose, "Markdown": readText(t, markdown), "HTML": readText(t, html)}
+
+			mayWithhold := slices.ContainsFunc(r.Diagnoses, isHedged)
+			for name, text := range views {
+				text = afterUpgrade.ReplaceAllString(unwrap(strings.ReplaceAll(text, "\\\n", "")), "")
+				if found := recipeReference.FindString(text); found != "" && !mayWithhold {
+					t.Errorf("%s sends the reader to %q", name, found)
+				}
+			}
+			checkNumbers(t, r.Diagnoses[0].Remediation, analyzeOnce(t, args...).answer, verbose, views["Markdown"])
+		})
+	}
+}
+
+// isHedged reports whether a finding is unconfirmed, which withholds its destructive procedures.
+func isHedged(d diagnosis.Diagnosis) bool {
+	return slices.ContainsFunc(d.Remediation, func(st diagnosis.Step) bool {
+		return strings.Contains(st.Do, "unless the diagnosis is confirmed")
+	}) || d.Confidence == diagnosis.Possible
+}
+
+// checkNumbers requires the numbers of a plan in the full views, and those outside long procedures in the brief one.
+func checkNumbers(t *testing.T, plan []diagnosis.Step, brief, verbose, markdown string) {
+	t.Helper()
+	var want []string
+	for _, st := range plan {
+		if !slices.Contains(want, st.Number) {
+			want = append(want, st.Number)
+		}
+	}
+	section := stepsSection.FindStringSubmatch(verbose)
+	if len(want) == 0 || section == nil {
+		return
+	}
+
+	if got := stepLabels(textMargin.FindAllStringSubmatch(section[1], -1)); !slices.Equal(got, want) {
+		t.Errorf("--verbose has the steps %v, and the JSON %v", got, want)
+	}
+
+	_, list, _ := strings.Cut(markdown, "**Next steps")
+	got := stepLabels(markdownMargin.FindAllStringSubmatch(list, -1))
+	if len(got) < len(want) || !slices.Equal(got[:len(want)], want) {
+		t.Errorf("the Markdown has the steps %v, and the JSON %v", got, want)
+	}
+
+	if section = stepsSection.FindStringSubmatch(brief); section != nil {
+		isPart := func(label string) bool { return strings.Contains(label, ".") }
+		got = slices.DeleteFunc(stepLabels(textMargin.FindAllStringSubmatch(section[1], -1)), isPart)
+		if !slices.Equal(got, slices.DeleteFunc(want, isPart)) {
+			t.Errorf("the default answer has the steps %v, and the JSON %v", got, want)
+		}
+	}
+}
+
+var skipToStep = regexp.MustCompile(`skip to step ([\da-z.]+)\.$`)
+
+// followChoice returns the steps that a reader performs who picks one letter in the choice with a number.
+func followChoice(plan []diagnosis.Step, number, letter string) (path []diagnosis.Step) {
+	skipTo := ""
+	for i, st := range plan {
+		rest, isInChoice := strings.CutPrefix(st.Number, number)
+		isOtherAlternative := isInChoice && rest != "" && rest[0] >= 'a' && !strings.HasPrefix(rest, letter)
+		if isOtherAlternative || skipTo != "" && st.Number != skipTo {
+			continue
+		}
+
+		path = append(path, st)
+		skipTo = ""
+		hasParts := i+1 < len(plan) && strings.HasPrefix(plan[i+1].Number, st.Number+".")
+		isMandatory := strings.Count(st.Number, ".") <= strings.Count(number, ".")+1 && isInChoice
+		if st.Next == "" || hasParts || !isMandatory {
+			continue
+		}
+
+		skipTo = "the end"
+		if m := skipToStep.FindStringSubmatch(st.Next); m != nil {
+			skipTo = m[1]
+		}
+	}
+	return path
+}
+
+func TestPlans_NoPathResetsBothClusters(t *testing.T) {
+	t.Parallel()
+	keeps, checked := regexp.MustCompile(`^to keep (\S+)'s data$`), 0
+	for dir, args := range fixtureArguments(t) {
+		for _, d := range diagnoseArguments(t, args).Diagnoses {
+			for i, choice := range d.Remediation {
+				kept, last := keeps.FindStringSubmatch(choice.Case), len(choice.Number)-1
+				inherits := i > 0 && d.Remediation[i-1].Case == choice.Case
+				if kept == nil || inherits || choice.Number[last] < 'a' {
+					continue
+				}
+
+				checked++
+				path := followChoice(d.Remediation, choice.Number[:last], choice.Number[last:])
+				resets := func(st diagnosis.Step) bool { return st.Impact == diagnosis.ImpactReset && st.Member == kept[1] }
+				restores := func(st diagnosis.Step) bool { return strings.Contains(st.Command, "-from-db") }
+				for k, st := range path {
+					if resets(st) && !slices.ContainsFunc(path[k:], restores) {
+						t.Errorf("%s: after choosing %s, step %s resets %s", dir, choice.Number, st.Number, kept[1])
+					}
+				}
+			}
+		}
+	}
+	if checked < 8 {
+		t.Errorf("only %d alternatives were checked", checked)
+	}
+}

@@ -1,0 +1,144 @@
+package plan
+
+import (
+	"cmp"
+	"slices"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/rules"
+	"zlog/rules/fill"
+)
+
+// These arguments of a reference are flags of "zlog rules show", and not placeholders.
+const (
+	versionFlag      = "ziti-version"
+	installationFlag = "installation"
+)
+
+// referredSteps returns the steps of the recipe that a step refers to, with the nodes, paths and version of the
+// incident. It returns none if they depend on a version that is unknown.
+func (d *draft) referredSteps(reference diagnosis.Step) []diagnosis.Step {
+	arguments := d.argumentsOf(reference)
+	targets := d.adapter.recipe(reference.RefersTo).targets
+
+	// The recipe may be about a peer, so the finding's own nodes say nothing about its hosts.
+	part := &draft{Planner: d.Planner, Described: d.Described, depth: d.depth}
+	part.Nodes = nil
+	part.Confirm = nil
+	if named := d.nodesNamed(arguments["node"]); len(named) > 0 {
+		targets = named
+		part.Nodes = []string{named[0].Name}
+	}
+	if in, err := d.adapter.detector.ByID(arguments[installationFlag]); err == nil && in.ID() != "" {
+		planner := *d.Planner
+		planner.adapter = newStepAdapter(d.set, rules.GivenInstallations{All: in})
+		part.Planner = &planner
+		targets = nil
+	}
+
+	expand := func(installation string) []diagnosis.Step {
+		at := rules.LineContext{Installation: installation, Nameless: diagnosis.OnlyNameless(d.nodes)}
+		steps := d.set.ReferredSteps(d.set.Recipe(reference.RefersTo), textutil.SortedKeys(arguments),
+			d.withMemberProperties(arguments), at)
+		return fitVersions(steps, d.versionsOf(targets, reference))
+	}
+	part.Remediation = expand(part.adapter.installationOf(targets))
+	if diagnosis.BranchesByInstallation(part.Remediation) {
+		part.Remediation = assumingPackage(expand(rules.PackageInstallation))
+	}
+	if diagnosis.BranchesByVersion(part.Remediation) {
+		return nil
+	}
+
+	for _, edit := range editsOfParts {
+		edit(part)
+	}
+	part.nameUnknownHosts(d.adapter.recipe(reference.RefersTo).kind)
+	return part.Remediation
+}
+
+// argumentsOf returns the known values of the placeholders of the recipe that a step refers to.
+func (d *draft) argumentsOf(reference diagnosis.Step) map[string]string {
+	arguments := map[string]string{}
+	if member, isKnown := d.adapter.affectedMember(reference, d.Nodes); isKnown {
+		arguments["node"] = member.Name
+	}
+	for _, argument := range reference.Arguments {
+		if argument.Value != "" {
+			arguments[argument.Name] = argument.Value
+		}
+	}
+
+	// With two clusters, the leader may be on either side, so the rule must name the other controller.
+	if d.Finding == nil || len(d.nodesNamed(arguments["node"])) == 0 || len(d.Finding.Choice().Sides) > 0 {
+		return arguments
+	}
+	if now := d.Finding.Scope.History.Now(); now.Leader != "" && now.Leader != arguments["node"] {
+		arguments["other"] = cmp.Or(arguments["other"], now.Leader)
+		arguments["has-leader"] = "yes"
+	}
+	return arguments
+}
+
+// withMemberProperties returns arguments as values, with what the history shows about the controllers among them.
+func (d *draft) withMemberProperties(arguments map[string]string) fill.ValueFunc {
+	value := func(name string) string { return arguments[name] }
+	if d.Finding == nil {
+		return value
+	}
+	return withClusterState(d.Finding, value)
+}
+
+func (d *draft) nodesNamed(name string) []diagnosis.Node {
+	return generic.Filter(d.nodes, func(n diagnosis.Node) bool { return n.Name == name })
+}
+
+// versionsOf returns the versions that the targets of a reference may run.
+func (d *draft) versionsOf(targets []diagnosis.Node, reference diagnosis.Step) (possible []rules.VersionRange) {
+	if reference.Versions != "" { // the logs have left that condition to the reader
+		only, _ := rules.ParseVersionRange(reference.Versions)
+		return []rules.VersionRange{only}
+	}
+
+	// Members that do not show their version are taken to run that of the others.
+	for _, n := range targets {
+		if n.Version != "" || !slices.ContainsFunc(targets, func(o diagnosis.Node) bool { return o.Version != "" }) {
+			possible = append(possible, d.Finding.Scope.PossibleVersions(n.Name))
+		}
+	}
+	if len(possible) == 0 {
+		return []rules.VersionRange{d.set.PossibleVersions(d.givenVersion, nil)}
+	}
+	return possible
+}
+
+// installationOf returns the type of installation that some nodes share or, without any, that the user has given.
+func (a *stepAdapter) installationOf(targets []diagnosis.Node) string {
+	if len(targets) == 0 && !a.given.All.IsDesktop() {
+		return a.given.All.ID()
+	}
+	if !a.haveOneInstallation(targets) {
+		return ""
+	}
+	return a.installations[targets[0].Name].ID()
+}
+
+func assumingPackage(steps []diagnosis.Step) []diagnosis.Step {
+	for i := range steps {
+		steps[i].AssumesPackage = steps[i].Command != ""
+	}
+	return steps
+}
+
+// nameUnknownHosts keeps a procedure from calling its target "the affected host", which would be the finding's node.
+func (d *draft) nameUnknownHosts(kind diagnosis.Kind) {
+	for i := range d.Remediation {
+		st := &d.Remediation[i]
+		if kind != "" && len(d.Nodes) == 0 && d.set.MeansAffectedNode(st.RunOn.Place) {
+			st.SetRunOn(diagnosis.RunOn{Place: "that " + string(kind), Manner: st.RunOn.Manner})
+		}
+	}
+	d.nameHosts()
+}
