@@ -31,6 +31,14 @@ func TestExplain_MangledLines(t *testing.T) {
 		`ctrl1 (ziti)[4415]: ziti-controller.service: Failed to deter`:                                                            "package-service-user-missing",
 		`panic: runtime error: invalid memory address or nil pointer dereference`:                                                 "segv",
 		`the kettle is on`: "",
+
+		`Cluster running without leeder`:                              "leaderless-threshold",
+		`error sending data state to roter`:                           "router-rules-not-sent",
+		`service X has no ter`:                                        "dial-service-no-terminators",
+		`cannot open /etc/resolv.conf: Permission denied`:             "tunneler-dns-not-set",
+		`cannot open /opt/identities/laptop.json: Permission denied`:  "",
+		`could not set the window title: The parameter is incorrect.`: "",
+		`cluster running without coffee`:                              "",
 	} {
 		got := ""
 		if m := set.Interpret(text, read).Meaning; m != nil && m.Signature != nil {

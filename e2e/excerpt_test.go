@@ -68,8 +68,8 @@ func TestExcerpt_OneSignatureIsInconclusive(t *testing.T) {
 			t.Errorf("%s: verdict %s, inconclusive %v", input, r.Verdict, r.Inconclusive)
 			continue
 		}
-		if d := r.Inconclusive[0]; !strings.Contains(d.Cause, twoBootstraps) || len(d.Remediation) == 0 {
-			t.Errorf("%s: cause %q, steps %v", input, d.Cause, d.Remediation)
+		if d := r.Inconclusive[0]; !strings.Contains(d.Caveat, twoBootstraps) || len(d.Alternatives) == 0 || len(d.Remediation) == 0 {
+			t.Errorf("%s: caveat %q, causes %v, steps %v", input, d.Caveat, d.Alternatives, d.Remediation)
 		}
 		if code, _, _ := runZlog(t, input); code != 0 {
 			t.Errorf("%s: exit status %d, want 0", input, code)

@@ -19,7 +19,7 @@ func (s *Set) ClosestSignature(piece string) *Signature {
 	for _, sig := range s.Signatures {
 		for _, text := range sig.messages() {
 			has := splitWords(text)
-			n := longestCommonRun(words, has)
+			n := longestCommonRun(words, has).words
 			if n < minCommonWords {
 				continue
 			}
@@ -82,22 +82,39 @@ func splitWords(text string) []string {
 	return words
 }
 
-// longestCommonRun returns the length of the longest run of words that both piece and text contain. The last word of
-// piece may be truncated.
-func longestCommonRun(piece, text []string) int {
-	row, longest := make([]int, len(text)+1), 0
+// A commonRun is a run of words that a piece of text shares with a message.
+type commonRun struct {
+	words    int  // not counting the message's variable parts
+	from, to int  // its position among the words of the piece
+	isCut    bool // the piece ends inside the last word
+}
+
+// longestCommonRun returns the longest run of words that both piece and text contain. The last word of piece may be
+// truncated.
+func longestCommonRun(piece, text []string) (longest commonRun) {
+	row := make([]commonRun, len(text)+1)
 	for i, x := range piece {
 		mayBeTruncated := i == len(piece)-1 && len(x) > 1
 		for j := len(text); j > 0; j-- {
+			run := row[j-1]
+			if run.to == 0 {
+				run.from = i
+			}
+			run.to = i + 1
+
 			switch w := text[j-1]; {
 			case w == "":
-				row[j] = row[j-1]
 			case w == x, mayBeTruncated && strings.HasPrefix(w, x):
-				row[j] = row[j-1] + 1
+				run.words++
+				run.isCut = w != x
 			default:
-				row[j] = 0
+				run = commonRun{}
 			}
-			longest = max(longest, row[j])
+
+			row[j] = run
+			if run.words > 0 && run.words >= longest.words {
+				longest = run
+			}
 		}
 	}
 	return longest

@@ -31,6 +31,12 @@ func (c *HarmlessCondition) DependsOnEpisode() bool {
 	return c.Times > 0 || c.Lasts.Duration > 0 || c.Recovers.Duration > 0
 }
 
+// RestsOnOtherLine reports whether c holds only if another line of the node shows that the message was routine or has
+// ended. Such a condition can be trusted in an excerpt too.
+func (c *HarmlessCondition) RestsOnOtherLine() bool {
+	return !c.DependsOnEpisode() && (len(c.Then) > 0 || len(c.After) > 0 || c.Stop.Duration > 0)
+}
+
 // HarmlessConditions returns the conditions under which the lines of sig are harmless.
 func (s *Set) HarmlessConditions(sig *Signature) []HarmlessCondition {
 	if s.usesRetryDefaults(sig) && !s.needsRecovery(sig) {

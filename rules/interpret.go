@@ -13,7 +13,7 @@ import (
 // Interpretation is what can be said about a pasted line, a fragment of one, a phrase or an error code.
 type Interpretation struct {
 	Meaning    *Meaning    // nil if no single rule stands out
-	Approx     bool        // Meaning is of the closest message, not of one that the text matches
+	Approx     bool        // no rule matches: Meaning is of the message that the text copies, if there is one
 	Candidates []Candidate // other rules whose messages contain the text, the closest first
 
 	// The rest is set if there is no Meaning.
@@ -37,7 +37,7 @@ var (
 )
 
 // Interpret explains text. It tries, in order: the text as a log record, as a bare or truncated message, as a phrase
-// from a known message, and as an approximation of one.
+// from a known message, and as a retyped copy of one. A message that is merely similar is only a candidate.
 func (s *Set) Interpret(text string, read ParseFunc) Interpretation {
 	if n := len(text); n > 2 && text[0] == text[n-1] && strings.IndexByte("\"'`", text[0]) >= 0 {
 		text = text[1 : n-1]
@@ -64,10 +64,14 @@ func (s *Set) Interpret(text string, read ParseFunc) Interpretation {
 		x.Meaning = s.Describe(x.Candidates[0].Signature, nil, LineContext{Text: phrase, partial: true}, noValues)
 		x.Approx, x.Candidates = len(x.Candidates) > 1, x.Candidates[1:]
 	} else if len(x.Candidates) == 0 {
-		if sig := s.nearestMessage(phrase); sig != nil && generic {
+		switch sig := s.nearestMessage(phrase); {
+		case sig == nil:
+		case generic:
 			x.Candidates = []Candidate{{Signature: sig}}
-		} else if sig != nil {
+		case slices.ContainsFunc(append(truncatedValues(phrase), phrase, e.Msg), sig.isCopiedIn):
 			x.Meaning, x.Approx = s.Describe(sig, nil, LineContext{Text: phrase, partial: true}, noValues), true
+		case sig.Bug == nil: // a few shared words explain nothing, and do not even suggest a bug
+			x.Candidates, x.Approx = []Candidate{{Signature: sig}}, true
 		}
 	}
 	if x.Meaning == nil {

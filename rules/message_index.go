@@ -38,6 +38,7 @@ type messagePattern struct {
 	parts     []string
 	size      int  // number of literal characters
 	short     bool // too short to match inside a longer message
+	hasValues bool // the text has variable parts
 	generic   bool // matches only if no other text does
 	file      string
 	level     event.Level
@@ -117,6 +118,7 @@ func (r messageRef) compile(set *Set) *messagePattern {
 		st.parts, st.file, st.level, st.generic = t.literalParts(), t.File, event.ParseLevel(t.Level), t.Generic
 		st.size = totalLiteralLen(st.parts)
 		st.short = st.size < minEmbeddedTextLen
+		st.hasValues = strings.Contains(t.Text, "%")
 	} else {
 		st.frames, st.size = sig.unversionedFrames(), len(strings.Join(sig.Frames, ""))
 		st.fatal = sig.Bug != nil && sig.Severity == diagnosis.Critical
@@ -232,9 +234,7 @@ func (s *textSelector) consider(st *messagePattern, value string, depth int) {
 	if st.program == "cli" && hasOtherAuthor {
 		return
 	}
-	// A short text such as "cannot open %s: %s" is known by its source file. In a record without one, it must be the
-	// whole message.
-	if st.short && st.file != "" && s.File == "" && !strings.HasPrefix(value, st.parts[0]) {
+	if st.short && st.file != "" && s.File == "" && !s.fitsWithoutFile(st, value) {
 		return
 	}
 	switch sig := s.set.Signatures[st.signature]; {
@@ -243,6 +243,13 @@ func (s *textSelector) consider(st *messagePattern, value string, depth int) {
 	case s.best.messagePattern == nil || s.beats(&c, &s.best):
 		s.best = c
 	}
+}
+
+// fitsWithoutFile reports whether a short text that is known by its source file matches a record that names no file.
+// It must be the whole message. One such as "cannot open %s: %s" fits anything, so the record must show its origin.
+func (s *textSelector) fitsWithoutFile(st *messagePattern, value string) bool {
+	showsOrigin := s.Program != "" || s.Func != ""
+	return strings.HasPrefix(value, st.parts[0]) && (showsOrigin || !st.hasValues)
 }
 
 // beats reports whether a explains the record better than b. A specific error beats the message that wraps it.

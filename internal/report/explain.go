@@ -25,7 +25,7 @@ type Explanation struct {
 	References []string           `json:"references"`
 	Defect     *diagnosis.Defect  `json:"defect"`
 
-	Approximate bool        `json:"approximate,omitempty"` // ID is the closest rule, not an exact match
+	Approximate bool        `json:"approximate,omitempty"` // ID, or else the candidate, is not an exact match
 	Candidates  []Candidate `json:"candidates,omitempty"`  // other rules that match
 	Error       string      `json:"error,omitempty"`       // the innermost error of a line that is not known
 	// Diagnosis is what this line and the preceding ones show together, if that is more than each shows alone.
@@ -120,6 +120,8 @@ func Findings(w io.Writer, r *diagnosis.Result, found []*diagnosis.Diagnosis, o 
 func explanationHeadline(x *Explanation) (head, status string) {
 	title := strings.TrimSuffix(x.Title, ".")
 	switch {
+	case x.Approximate && !x.Known:
+		return "No rule matches this message, but a similar one is known", ""
 	case x.Approximate:
 		return title, "closest known message, not an exact match · " + x.ID
 	case x.IsRule:

@@ -331,6 +331,54 @@ signatures:
           CLI.
         command: ziti version; ziti edge version
 
+  - id: cli-flag-unknown
+    title: Unknown command-line flag
+    category: commands
+    severity: warning
+    program: cli
+    texts:
+      - 'unknown flag: --%s' # github.com/spf13/pflag
+      - 'Error: unknown flag: --%s' # pasted without its command
+      - 'unknown shorthand flag: %s in -%s' # github.com/spf13/pflag
+    meaning: The installed version of the command does not have this flag, so it did nothing.
+    causes:
+      - cause: The flag is misspelled, or belongs to another command.
+        check: run the command with `--help`.
+      - cause: The instructions were written for a different version.
+        check: run `ziti version`.
+    steps:
+      - check: Run the same command with `--help`, and compare the flag with those that it lists.
+      - check: If the flag is from a guide, compare the version that the guide was written for with yours.
+        command: ziti version
+      - repair: Repeat the command with one of the listed flags.
+    samples:
+      match:
+        - 'Error: unknown flag: --attributes'
+        - "Error: unknown shorthand flag: 'z' in -z"
+      no-match:
+        - 'Error: unknown command "lsit" for "ziti edge"'
+
+  - id: cli-flag-missing
+    title: Required command-line flag or value is missing
+    category: commands
+    severity: warning
+    program: cli
+    texts:
+      - required flag(s) "%s" not set # github.com/spf13/cobra
+      - 'flag needs an argument: %s' # github.com/spf13/pflag
+    meaning: The command did nothing, because it needs the flag that the error names, with a value.
+    steps:
+      - check: Run the same command with `--help` to see what the flag takes.
+      - repair: Repeat the command with the flag and its value.
+      - check: If a guide omits the flag, compare the version that the guide was written for with yours.
+        command: ziti version
+    samples:
+      match:
+        - 'Error: required flag(s) "config-file" not set'
+        - 'Error: flag needs an argument: --role-attributes'
+      no-match:
+        - 'Error: unknown flag: --attributes'
+
   - id: api-unhandled-error
     title: Controller API returned an unhandled error
     category: commands

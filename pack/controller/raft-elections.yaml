@@ -11,6 +11,7 @@ signatures:
     effect: lost-leader
     capture:
       leader: last-leader-id
+    harmless: [{then: [raft-election-won], within: 10s}]
     harmless-note: >-
       This is expected after startup, initialization or stepping down, when no leader is known. Otherwise, one message
       followed by a new leader within seconds is a normal failover.
@@ -71,7 +72,7 @@ signatures:
     when:
       - {msg: "no known peers, aborting election"}
     effect: waiting
-    harmless: [{then: [edge-initialized]}]
+    harmless: [{then: [edge-initialized, raft-prev-log-not-found, bootstrap-complete]}] # it joined, or bootstrapped
     harmless-note: A new controller logs this once at startup, then waits to be initialized or added.
     meaning: >-
       The controller has no Raft configuration. It has not been initialized or added to a cluster, or it cannot find

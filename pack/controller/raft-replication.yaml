@@ -13,6 +13,7 @@ signatures:
       peer: {shared: peer}
       address: {shared: address}
       next: next
+    harmless: [{then: [raft-pipelining], within: 1m, same: [peer]}]
     harmless-note: >-
       This is expected while a follower catches up. It has done so once `pipelining replication` appears for that
       peer.

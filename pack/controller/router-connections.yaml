@@ -325,6 +325,7 @@ signatures:
       - {msg: 'out of order event detected, currentIndex'}
     unless:
       - {type: DataState_Event_PublicKey, error: 'receivedIndex: 0,'} # router-skipped-known-keys
+    harmless: [{after: [router-reached-controller], within: 10s}]
     harmless-note: >-
       A few are expected when a reconnect replays old events. Routers on 1.1 also log a few with `receivedIndex` 0 on
       every connect.

@@ -11,7 +11,9 @@ signatures:
     effect: waiting
     capture:
       address: [{field: msg, regex: "cluster add (tls:[^' ]+)' against"}]
-    harmless: [{then: [edge-initialized]}]
+    harmless:
+      - {then: [edge-initialized]}
+      - {then: [raft-prev-log-not-found, raft-election-won], within: 30s} # it repeats if the cluster has no admin
     harmless-note: This is expected on a new clustered controller until it is initialized or joins a cluster.
     meaning: >-
       The database had no default admin at that time. Joining a cluster copies one, so do not run the `init` command

@@ -249,6 +249,7 @@ signatures:
     retried: {once: true, success: [story-name-resolved]} # only an answered query is read from logs
     texts:
       - {text: 'cannot open %s: %s', file: resolvers.c} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, from 0.22.0
+      - 'cannot open /etc/resolv.conf: %s' # pasted without its source file
       - 'run as ''root'' or manually update your resolver configuration. Ziti DNS must be the first resolver: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, from 0.22.0
       - 'Backup location: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - 'EOF received while appending to: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c

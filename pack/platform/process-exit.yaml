@@ -148,6 +148,7 @@ signatures:
     severity: error
     when:
       - {msg: {is: error accepting connection}, error: closed}
+    harmless: [{stop: 10s}]
     harmless-note: A clean shutdown can log this at error level.
     meaning: The accept loop ended because its listener was closed.
     causes:

@@ -476,7 +476,7 @@ signatures:
         if: {text: [not supported by TLS driver]}
       - id: windows-key-store
         cause: The key store cannot hold the key, a known problem on some Windows hosts (openziti/desktop-edge-win#852).
-        if: {text: ['unsupported EC key size[2048]', 'The parameter is incorrect']}
+        if: {text: ['unsupported EC key size[2048]', ']: The parameter is incorrect']}
     steps:
       - repair: >-
           Upgrade Desktop Edge to 2.7.1.7 or later, and add the identity again. These versions enroll without the key

@@ -145,7 +145,7 @@ signatures:
     texts:
       - 'failed to submit MFA code: %s/%s' # ziti-sdk-c/library/auth_queries.c, from 1.1.0
       - 'error during verify MFA call: %s - %s - %s' # ziti-sdk-c/library/auth_queries.c, from 0.22.0
-      - {text: 'totp failed: %s', file: oidc.c} # ziti-sdk-c/library/oidc.c, from 1.1.0
+      - 'totp failed: %s' # ziti-sdk-c/library/oidc.c, from 1.1.0
       - 'oidc[internal] totp failed: %s' # ziti-sdk-c/library/oidc.c, newer releases
       - 'TOTP verify failed: %s %s [%s] %s' # ziti-sdk-c/library/oidc.c, from 1.18.0
       - TOTP is not required or completed # ziti-sdk-c/library/oidc.c

@@ -109,21 +109,22 @@ recipes:
     steps:
       - confirm: Confirm that the new version is running, and that repeating what failed no longer logs this error.
 
-  - id: recipe-export-full-log # the plan of an excerpt that does not show whether its errors persisted
+  - id: recipe-export-full-log # joins the plan of an excerpt that does not show whether its errors persisted
     title: Analyze the full log
     steps:
-      - investigate: Export the full log on each controller, each under a different file name.
+      - investigate: >-
+          Export the full log on each controller, each under a different file name, and run `zlog` on them together.
         command: '@log ziti-controller > controller-full.log'
         if: {known: of-controller}
-      - investigate: Export the router's full log.
+      - investigate: Export the router's full log, and run `zlog` on that file.
         command: '@log ziti-router > router-full.log'
         if: {known: of-router}
-      - investigate: Export the tunneler's full log.
-        if: {known: of-tunneler}
-      - investigate: Export the full log of the process that logged these lines.
-        if: {known: of-other}
-      - investigate: Copy what you exported into logs/, and analyze it.
+      - investigate: Export the tunneler's full log into logs/, and analyze it.
         command: zlog logs/
+        if: {known: of-tunneler}
+      - investigate: Export the full log of the process that logged these lines into logs/, and analyze it.
+        command: zlog logs/
+        if: {known: of-other}
 
   - id: recipe-start-after-bug # begins the plan of a crash whose known bug has only steps for prevention
     title: Start a process after a known crash

@@ -6,6 +6,7 @@ type Excerpt struct {
 	From     Time `json:"from"`  // zero if no line has a timestamp
 	To       Time `json:"to"`
 	Filtered bool `json:"filtered"` // it contains only warnings and errors
+	Routine  bool `json:"-"`        // it has warnings, and shows that each was routine or has ended
 }
 
 // IDs of Result.NotAssessable entries about the input as a whole.

@@ -57,6 +57,8 @@ type Step struct {
 
 	Outline `json:"-"`
 
+	FetchesLog bool `json:"-"` // it exports the full log of an excerpt
+
 	Recipe *Recipe `json:"recipe,omitempty"` // the shared procedure that the step belongs to, if any
 }
 

@@ -112,7 +112,9 @@ func (d *decision) judge() {
 		c.doubts = finding.OfKind(result.Found, finding.Doubt)
 		c.judged = generic.Filter(result.Found, func(j *finding.Judged) bool { return j.Kind != finding.Doubt })
 		c.brief = result.Brief
-		c.open = assess.Open{Scope: c.scope, Client: d.Client, Unsettled: result.Unsettled}
+		c.open = assess.Open{
+			Scope: c.scope, Client: d.Client, Unsettled: result.Unsettled, HasRoutine: result.HasRoutine,
+		}
 		for id, disposition := range result.Ledger {
 			d.ledger.Note(id, disposition)
 		}

@@ -51,6 +51,11 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 	case r.Reason == diagnosis.FilesSkipped:
 		a.Headline = "Not enough data: part of the input was not checked"
 		a.Explanation = "No problems were found in the rest."
+	case r.Reason == diagnosis.TooShort && r.Excerpt != nil && r.Excerpt.Routine:
+		a.Headline = "No problem in these " + textutil.Count(r.Excerpt.Lines, "line", "lines") +
+			", but they are too few to be sure"
+		a.Subtitle = join(" · ", describeNodes(r), a.Clock.logSpan(r))
+		a.Explanation = "Each warning was routine or has ended. To be sure, analyze the full logs."
 	case r.Reason == diagnosis.TooShort || r.Reason == diagnosis.OnlyWarnings:
 		a.Headline, a.Explanation = excerptHeadline(r), describeHarmlessMessages(r)
 	case r.HasLimitation(diagnosis.WriterIgnored):

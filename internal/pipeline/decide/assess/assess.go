@@ -20,6 +20,8 @@ import (
 type Open struct {
 	Scope  *finding.Scope
 	Doubts []diagnosis.Diagnosis // the warnings and errors that an excerpt does not show to be harmless
+	// HasRoutine is set if the excerpt has warnings that it does show to be harmless. It is still no all-clear.
+	HasRoutine bool
 
 	Unsettled []health.Outage    // episodes that are no outage, and may not have ended
 	Bursts    []health.Outage    // the interruptions, in order
@@ -162,17 +164,26 @@ func addOpenQuestions(r *diagnosis.Result, clusters []Open) {
 		for _, c := range clusters {
 			r.Inconclusive = append(r.Inconclusive, c.Doubts...)
 		}
-		if len(r.Inconclusive) > 0 || lacksContext(r, clusters) {
-			r.NotAssessable = append(r.NotAssessable, diagnosis.Unassessed{
-				ID:     diagnosis.ShortExcerpt,
-				Reason: "the excerpt does not show whether its warnings and errors are harmless",
-				Need:   "the full logs",
-			})
-		}
+		addShortExcerpt(r, clusters)
 	}
 	for _, c := range clusters {
 		r.NotAssessable = append(r.NotAssessable, c.Scope.Blind...)
 	}
+}
+
+// addShortExcerpt records why an excerpt with warnings or errors cannot support an all-clear.
+func addShortExcerpt(r *diagnosis.Result, clusters []Open) {
+	limitation := diagnosis.Unassessed{ID: diagnosis.ShortExcerpt, Need: "the full logs"}
+	switch {
+	case len(r.Inconclusive) > 0 || lacksContext(r, clusters):
+		limitation.Reason = "the excerpt does not show whether its warnings and errors are harmless"
+	case r.Excerpt != nil && slices.ContainsFunc(clusters, func(c Open) bool { return c.HasRoutine }):
+		limitation.Reason = "the excerpt shows no problem, but is too short to rule one out"
+		r.Excerpt.Routine = true
+	default:
+		return
+	}
+	r.NotAssessable = append(r.NotAssessable, limitation)
 }
 
 // lacksContext reports whether r is about an excerpt with unknown messages, or with nothing but warnings and errors.

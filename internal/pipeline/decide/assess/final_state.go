@@ -73,7 +73,7 @@ func (c *Open) addTooEarly(r *diagnosis.Result, lines []*event.Match) *diagnosis
 	}
 	// An excerpt lacks the rest of its log, whereas only time can settle these lines.
 	d.Cause, d.Remediation = "The logs end too soon to show whether this is an outage.", []diagnosis.Step{}
-	d.Headline = "" // "too early to tell" is its only hedge
+	d.Headline, d.Caveat = "", "" // "too early to tell" is its only hedge
 	if reason := c.Scope.Rules.InnermostReason(lines[len(lines)-1].Text); reason != nil {
 		d.Summary, d.Quotation, d.Aside = reason.Meaning.Get(), "", "" // the title already says what failed
 	}

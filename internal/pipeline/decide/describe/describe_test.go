@@ -193,20 +193,20 @@ func TestAlone_Doubt(t *testing.T) {
 		sig.HarmlessNote = "Once is harmless."
 		c.Signature, c.Rule = &sig, testRules().Diagnosis("plain")
 	})
-	const open, retried = "A longer log would show whether this persisted.", " (a retry succeeded)"
+	const retried = " (a retry succeeded)"
 	check(t, []row{
 		{"a notice has its own steps", text("notice 0"), "Fix."},
 		{"or asks for the log", text("named@x 0"), "Export the full log of the process that logged these lines."},
-		{"a known error is no notice", text("notice@t1 0 | no space left"), open + " Export the tunneler's full log."},
-		{"a controller's failure", text("failed 0"), open + " Export the full log on each controller."},
-		{"a router's failure", text("failed@r1 0"), open + " Export the router's full log."},
-		{"causes with a check are listed", doubt("caused 0").Alternatives, "[{A proxy Look.}]"},
+		{"a known error is no notice", text("notice@t1 0 | no space left"), "Export the tunneler's full log."},
+		{"a controller's failure", text("failed 0"), "Export the full log on each controller."},
+		{"a router's failure", text("failed@r1 0"), "Export the router's full log."},
+		{"its causes are listed", doubt("caused 0").Alternatives, "[{A proxy Look.}]"},
 		{"a retry succeeded", strings.HasSuffix(doubt("caused 0; up 1 | connected").Headline, retried), true},
 		{"at the same address", doubt("failed 0 address=a:1; up 1 | a:1").Headline, "Failure" + retried},
 		{"it then needs no longer log", text("caused 0; up 1 | connected"), ""},
-		{"at another address", doubt("failed 0 address=a:1; up 1 | b:1").Cause, open},
-		{"earlier, or on another node", doubt("failed 1; up 0; up@c2 2").Cause, open},
-		{"a premise of a fault", premise.Cause, `This can be a symptom of "Fault" (plain).`},
+		{"at another address", doubt("failed 0 address=a:1; up 1 | b:1").Headline, ""},
+		{"earlier, or on another node", doubt("failed 1; up 0; up@c2 2").Headline, ""},
+		{"a premise of a fault", premise.Caveat, `This can be a symptom of "Fault" (plain).`},
 		{"is not called harmless", strings.Contains(premise.Headline, "harmless"), false},
 	})
 }

@@ -12,43 +12,41 @@ import (
 	"zlog/rules"
 )
 
-const needsLongerLog = "A longer log would show whether this persisted."
-
-// describeDoubt says what the lines of an excerpt mean, and which fault they suggest or else when they are harmless.
+// describeDoubt says what the lines of an excerpt mean, what may have caused them and when they are harmless.
 func describeDoubt(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linked) {
-	last := c.LastLine()
-	value := loggedValues(c.Scope, c.Signature, last)
-	m := c.Scope.Rules.Describe(c.Signature, nil, rules.LineContext{Text: last.Text}, value)
+	set, last := c.Scope.Rules, c.LastLine()
+	m := set.Describe(c.Signature, nil, rules.LineContext{Text: last.Text}, loggedValues(c.Scope, c.Signature, last))
 	d.Title = m.Title
 	d.Summary = m.Summary
-	d.Cause = c.Signature.HarmlessNote
+	d.Caveat = c.Signature.HarmlessNote
 	d.References = append(d.References, c.Signature.References...)
-	for _, cause := range m.Causes {
-		if cause.Check != "" {
-			d.Alternatives = append(d.Alternatives, diagnosis.AlternativeCause{Cause: cause.Cause, Check: cause.Check})
-		}
-	}
-	set := c.Scope.Rules
+
 	isAttempt := set.RetrySettings(c.Signature) != nil || c.Signature.Operation != ""
 	isNotice := c.Rule == nil && !isAttempt && set.InnermostReason(last.Text) == nil
 	hasRemedy := len(m.Steps) > 0 || m.Remedy != ""
 	advice.Meaning = m
-	switch {
-	case isNotice && hasRemedy:
-		advice.IsNotice = true
-	case succeededLater(c):
-		advice.Retried = true
+	advice.IsNotice = isNotice && hasRemedy
+	advice.Retried = !advice.IsNotice && succeededLater(c)
+	if advice.Retried {
 		d.Headline = textutil.PastTense(d.Title) + " (a retry succeeded)"
 		return
-	case c.Rule != nil:
-		d.Cause = `This can be a symptom of "` + c.Rule.Title + `" (` + c.Rule.ID + ")."
-		return
-	case !isNotice:
-		d.Cause = strings.TrimSpace(d.Cause + " " + needsLongerLog)
 	}
-	if c.Signature.HarmlessNote != "" && !endsInExit(c) {
+
+	d.Cause, d.Alternatives = rules.SplitCauses(m)
+	switch {
+	case c.Rule != nil && (d.Cause == "" || showsSymptom(c)):
+		d.Caveat = `This can be a symptom of "` + c.Rule.Title + `" (` + c.Rule.ID + ")."
+	case c.Rule == nil && c.Signature.HarmlessNote != "" && !endsInExit(c):
 		d.Headline = d.Title + " (may be harmless)"
 	}
+}
+
+// showsSymptom reports whether the last line of c is one of the errors by which an operator notices its fault.
+func showsSymptom(c *finding.Linked) bool {
+	at := c.LastLine().Position()
+	return slices.ContainsFunc(c.Rule.Symptoms, func(id string) bool {
+		return slices.ContainsFunc(c.Scope.Of(id), func(m *event.Match) bool { return m.Position() == at })
+	})
 }
 
 // succeededLater reports whether the node that logged the last line of c then logged a success of the same operation.

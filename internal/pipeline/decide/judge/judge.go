@@ -35,6 +35,8 @@ type Result struct {
 	Brief     []health.Outage   // the episodes that are no outage
 	Unsettled []health.Outage   // the episodes, brief or excused, that are no outage although nothing ended them
 	Ledger    Ledger            // why each dismissed signature is no finding
+
+	HasRoutine bool // the other lines of an excerpt show that one of its warnings was routine
 }
 
 // Run judges the candidates in the logs of one cluster.

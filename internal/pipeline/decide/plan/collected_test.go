@@ -70,6 +70,8 @@ func TestCollected_FillsPods(t *testing.T) {
 	filled := func(namespace, id, command string, dirs ...string) string {
 		return fill(namespace, diagnosis.Result{Diagnoses: citing(id, command, dirs...)})
 	}
+	doubt := citing("failed", "ls", "b")
+	doubt[0].Remediation[0].FetchesLog = true
 	check(t, []row{
 		{"a message of Kubernetes is about its pod", filled("edge", "script", logs, "a", "a"), "kubectl -n ziti logs a-0"},
 		{"it comes from two pods", filled("edge", "script", logs, "a", "b"), logs},
@@ -77,8 +79,8 @@ func TestCollected_FillsPods(t *testing.T) {
 		{"there is none", filled("edge", "failed", logs, "a"), logs},
 		{"a deployment decides it", filled("edge", "failed", "kubectl -n <namespace> get deployment/a", "a"), "kubectl -n ziti get deployment/a"},
 		{"a name that is special to a shell", filled("a b", "script", logs, "b"), logs},
-		{"a doubt needs a longer collection", fill("edge", diagnosis.Result{Inconclusive: citing("failed", "ls", "b")}), "zlog collect --kube -n edge --since 7d"},
-		{"an unknown message does not", fill("edge", diagnosis.Result{Inconclusive: citing("", "ls", "b")}), "ls"},
+		{"a doubt needs a longer collection", fill("edge", diagnosis.Result{Inconclusive: doubt}), "zlog collect --kube -n edge --since 7d"},
+		{"its other steps stay", fill("edge", diagnosis.Result{Inconclusive: citing("failed", "ls", "b")}), "ls"},
 	})
 }
 

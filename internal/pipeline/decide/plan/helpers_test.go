@@ -45,7 +45,7 @@ network:
   units: {controller: ziti-controller, router: ziti-router}
   generic-names: [router, tunneler]
 recipes:
-  - {id: recipe-export-full-log, title: Export, steps: [{do: Export it., if: {known: of-controller}}, {do: Copy it.}]}
+  - {id: recipe-export-full-log, title: Export, steps: [{do: Export it., if: {known: of-controller}}]}
   - {id: recipe-restart, title: Restart, steps: [{do: Restart., command: ctl restart}]}
   - {id: recipe-long, title: Long, steps: [{do: A., versions: "<2.0"}, {do: B.}, {do: C.}, {do: D.}, {do: E.}, {do: F.}]}
   - {id: recipe-report, title: Report, steps: [{do: Report.}]}
@@ -76,7 +76,7 @@ signatures:
   - {id: open-bug, FAILURE, bug: {issue: "a/b#2", unaffected: {title: Ordinary, remedy: Retry.}}}
   - {id: failed, FAILURE}
   - {id: wrapper, title: Failure, category: raft, severity: error, texts: ["unable to load the widget catalog file: %v"]}
-  - {id: caused, FAILURE, steps: [{do: List., command: ls}, {do: Wipe., warning: Data is lost.}]}
+  - {id: caused, FAILURE, steps: [{check: List., command: ls}, {do: Wipe., warning: Data is lost.}]}
   - {id: units, FAILURE, steps: [{recipe: recipe-restart}]}
   - {id: up, INFO, program: router}
 diagnoses:

@@ -26,12 +26,12 @@ func (d *draft) stepsOfUnknown() (steps []diagnosis.Step) {
 	return slices.Concat(steps, d.set.UnknownErrorSteps(program))
 }
 
-// stepsOfSimilar returns the first steps of a rule that may not apply, up to one that has a risk, and then a pointer.
+// stepsOfSimilar returns the checks with which a rule that may not apply begins, and then a pointer to that rule.
 func stepsOfSimilar(set *rules.Set, sig *rules.Signature, text string) (steps []diagnosis.Step) {
 	const maxSteps = 3
 	for _, st := range set.Describe(sig, nil, rules.LineContext{Text: text}, func(string) string { return "" }).Steps {
 		hasRisk := st.Danger != "" || st.Recipe != nil || st.Impact != ""
-		if hasRisk || len(steps) == maxSteps {
+		if hasRisk || !st.Purpose.Looks() || len(steps) == maxSteps {
 			break
 		}
 		steps = append(steps, st)
@@ -39,32 +39,28 @@ func stepsOfSimilar(set *rules.Set, sig *rules.Signature, text string) (steps []
 	return append(steps, diagnosis.Step{Do: "Compare it with that rule.", Command: "zlog rules show " + sig.ID})
 }
 
-// stepsOfDoubt returns the steps that would settle whether the lines of an excerpt are a problem.
+// stepsOfDoubt returns the steps of the rule that matches the lines of an excerpt, and one that asks for the full logs.
+// That step follows a plan that begins by looking at the system, and precedes any other.
 func (d *draft) stepsOfDoubt() []diagnosis.Step {
-	steps := stepsOrRemedy(d.Advice.Meaning.Steps, d.Advice.Meaning.Remedy)
-	if d.Advice.IsNotice {
-		return steps
-	}
 	if d.Advice.Retried {
 		return nil
 	}
-	export := d.exportSteps()
-	if len(steps) == 0 {
-		return export
+
+	steps := stepsOrRemedy(d.Advice.Meaning.Steps, d.Advice.Meaning.Remedy)
+	asksForLogs := func(st diagnosis.Step) bool { return st.Command == analyzeFullLogs }
+	switch {
+	case d.Advice.IsNotice || slices.ContainsFunc(steps, asksForLogs):
+		return steps
+	case len(steps) > 0 && steps[0].Purpose.Looks():
+		return slices.Concat(steps, d.exportSteps())
 	}
-	if d.set.HasUserSteps(d.ID) && !slices.ContainsFunc(steps, isDestructive) { // or the user's edit would seem ignored
-		return slices.Concat(export, steps)
-	}
-	first := steps[0]
-	d.set.SimplifyReadOnly(&first)
-	if first.ReadOnly { // a look at the system may settle it sooner than a longer log
-		return slices.Concat(steps[:1], export)
-	}
-	return export
+	return slices.Concat(d.exportSteps(), steps)
 }
 
-// exportRecipe has the steps that fetch a complete log.
-const exportRecipe = "recipe-export-full-log"
+const (
+	exportRecipe    = "recipe-export-full-log" // has the step that fetches a complete log
+	analyzeFullLogs = "zlog logs/"             // the command with which a rule asks for them itself
+)
 
 // exportSteps returns the steps of exportRecipe for the kind of the finding's node.
 func (d *draft) exportSteps() []diagnosis.Step {
@@ -72,5 +68,10 @@ func (d *draft) exportSteps() []diagnosis.Step {
 	if !slices.Contains([]diagnosis.Kind{diagnosis.Controller, diagnosis.Router, diagnosis.Tunneler}, kind) {
 		kind = "other"
 	}
-	return d.recipeSteps(exportRecipe, map[string]string{"of-" + string(kind): "yes"})
+
+	steps := d.recipeSteps(exportRecipe, map[string]string{"of-" + string(kind): "yes"})
+	for i := range steps {
+		steps[i].FetchesLog = true
+	}
+	return steps
 }

@@ -58,12 +58,15 @@ func TestAlone_Inconclusive(t *testing.T) {
 	}
 	fix := &rules.Meaning{Steps: list(repair, look)}
 	open := &rules.Meaning{Steps: list(look, repair), Causes: []rules.Cause{{Cause: "A", Check: "a"}, {Cause: "B", Check: "b"}}}
+	checked := &rules.Meaning{Steps: list(step{Do: "Look.", Purpose: diagnosis.ToCheck}, repair)}
+	asks := &rules.Meaning{Steps: list(step{Do: "Analyze.", Command: analyzeFullLogs}, repair)}
 	check(t, []row{
 		{"an unknown message", verbs(finding.Unknown, finding.Advice{}), "[Report.]"},
 		{"its error has one remedy", verbs(finding.Unknown, finding.Advice{Meaning: fix}), "[Repair. Look.]"},
 		{"its error has several causes", verbs(finding.Unknown, finding.Advice{Meaning: open}), "[Look. Repair. Report.]"},
-		{"a doubt needs the full log, and no repair", verbs(finding.Doubt, finding.Advice{Meaning: fix}), "[Export Copy]"},
-		{"a look may settle it sooner", verbs(finding.Doubt, finding.Advice{Meaning: open}), "[Look. Export Copy]"},
+		{"the full log precedes a repair", verbs(finding.Doubt, finding.Advice{Meaning: fix}), "[Export Repair. Look.]"},
+		{"a look may settle it sooner", verbs(finding.Doubt, finding.Advice{Meaning: checked}), "[Look. Repair. Export]"},
+		{"a rule asks for the logs itself", verbs(finding.Doubt, finding.Advice{Meaning: asks}), "[Analyze. Repair.]"},
 		{"a longer log adds nothing to a notice", verbs(finding.Doubt, finding.Advice{Meaning: fix, IsNotice: true}), "[Repair. Look.]"},
 		{"a retry succeeded", verbs(finding.Doubt, finding.Advice{Meaning: fix, Retried: true}), "[]"},
 	})

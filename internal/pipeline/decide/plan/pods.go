@@ -23,16 +23,8 @@ func (in *Collected) fillPodNames() {
 	if len(all) == 0 {
 		return
 	}
-	for i, d := range in.Result.Inconclusive {
-		if len(d.Evidence) == 0 || d.Unmatched {
-			continue
-		}
-		if pod, ok := in.Evidence.PodOf(d.Evidence[0].Source); ok { // the steps would export a journal
-			in.Result.Inconclusive[i].Remediation = []diagnosis.Step{{
-				Do:      "Collect a longer period.",
-				Command: fillVariables("zlog collect --kube -n <namespace> --since 7d", pod),
-			}}
-		}
+	for i := range in.Result.Inconclusive {
+		in.collectInsteadOfExport(&in.Result.Inconclusive[i])
 	}
 	for _, d := range slices.Concat(in.Result.Diagnoses, in.Result.Inconclusive) {
 		pod, ok := in.citedPod(&d)
@@ -128,4 +120,19 @@ func fillVariables(command string, pod evidence.Pod) string {
 	values := map[string]string{"NAMESPACE": pod.Namespace, "POD": pod.Name, "DEPLOYMENT": pod.Deployment}
 	maps.DeleteFunc(values, func(_, value string) bool { return isUnsafe(value) })
 	return fill.SetVariables(command, values)
+}
+
+// collectInsteadOfExport replaces the step that would export a journal, if the lines of d were collected from a pod.
+func (in *Collected) collectInsteadOfExport(d *diagnosis.Diagnosis) {
+	at := slices.IndexFunc(d.Remediation, func(st diagnosis.Step) bool { return st.FetchesLog })
+	if at < 0 || len(d.Evidence) == 0 {
+		return
+	}
+
+	if pod, ok := in.Evidence.PodOf(d.Evidence[0].Source); ok {
+		d.Remediation[at] = diagnosis.Step{
+			Do:      "Collect a longer period.",
+			Command: fillVariables("zlog collect --kube -n <namespace> --since 7d", pod),
+		}
+	}
 }
