@@ -15,7 +15,10 @@ func (p *answerPage) firstStep() int {
 
 // selectFirstStep moves the cursor to the first step. If the plan does not fit below it, its heading moves to the top.
 func (p *answerPage) selectFirstStep() {
-	p.cur, p.atInitialCursor, p.scrolled = p.firstStep(), false, false
+	p.cur = p.firstStep()
+	p.atInitialCursor = false
+	p.scrolled = false
+
 	start, _ := p.cursorLineRange()
 	end := start
 	for _, u := range p.items {
@@ -58,14 +61,20 @@ func (m *Model) copyCommand() tea.Cmd {
 	if next < 0 {
 		return m.notifyError("this finding has no command; press y, then f to copy the finding")
 	}
-	if p.cur = next; p.items[next].folds {
+
+	p.cur = next
+	if p.items[next].folds {
 		p.setUnfolded(m, true)
 		p.cur = p.nextCommand()
 	}
+
 	u := p.currentItem()
-	p.atInitialCursor, p.scrolled, p.copiedKey = false, false, u.key
+	p.atInitialCursor = false
+	p.scrolled = false
+	p.copiedKey = u.key
 	first, _ := p.cursorLineRange()
 	p.top = min(p.top, first)
+
 	if u.step.Warning != "" {
 		return m.copy("the selected command and its warning", u.step.Paste)
 	}
