@@ -49,7 +49,7 @@ logs are included. Files that are neither logs nor evidence are left out and lis
 		RunE: func(cc *cobra.Command, args []string) error { return e.writeBundle(cc, in, x, bf, args) },
 	}
 	in.register(e, c)
-	in.registerDeployment(c)
+	in.registerDeployment(e, c)
 	x.register(c)
 	e.addRedactionVerbosityFlags(c)
 	f := c.Flags()

@@ -36,7 +36,7 @@ Use --save to write the logs to a directory and try other commands on them.`,
 	c.Flags().StringVar(&dir, "save", "", "`DIR` write the logs to this directory instead of diagnosing them")
 	e.addVerbosityFlags(c, "the headline", "every step, the reasoning, the timeline and more evidence")
 	c.Flags().StringVar(&in.zitiVersion, "ziti-version", "", "`VERSION` show the steps for this OpenZiti version")
-	in.registerInstallation(c)
+	in.registerInstallation(e, c)
 	_ = c.MarkFlagDirname("save")
 	c.RunE = func(cc *cobra.Command, _ []string) error {
 		names, err := fs.Glob(e.pack, demoLogs+"/*.log")

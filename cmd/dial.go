@@ -34,7 +34,7 @@ func dialCommand(e *env) *cobra.Command {
 	}
 	in.register(e, c)
 	formats := addOutputFlags(c, "text", "text", "json")
-	in.registerDeployment(c)
+	in.registerDeployment(e, c)
 	e.addVerbosityFlags(c, "the headline", "all evidence, every step and the list of sources")
 	f := c.Flags()
 	f.StringVar(&service, "service", "", "`NAME` name or ID of the service")

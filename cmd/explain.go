@@ -51,7 +51,7 @@ needs the paths that the answer was given.`,
 	}
 	in := &inputFlags{}
 	in.registerZone(c)
-	in.registerInstallation(c)
+	in.registerInstallation(e, c)
 	formats := addOutputFlags(c, "text", "text", "json")
 	e.addVerbosityFlags(c, "the headline", "every cause, related messages and the whole log line")
 	return e.withRules(c, func(cc *cobra.Command, set *rules.Set, args []string) error {

@@ -71,6 +71,7 @@ var commandGroups = []struct {
 func (e *env) printHelp(c *cobra.Command, args []string) {
 	h := &helpWriter{allFlags: !slices.Contains(args, "-h"), width: min(helpWidth, terminalWidth(e.out))}
 	if c.HasParent() {
+		e.describeInstallations(c)
 		h.commandHelp(c)
 	} else {
 		h.rootHelp(c)

@@ -1,6 +1,7 @@
 package cmd
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,12 +13,40 @@ import (
 	"zlog/rules"
 )
 
+// installationNames stands for the values of --installation in its usage, until help is printed. They are in the pack,
+// which a command does not load before it has parsed its flags.
+const installationNames = "{installations}"
+
 // registerInstallation adds --installation to a command that prints steps.
-func (in *inputFlags) registerInstallation(c *cobra.Command) {
-	types := []string{"package", "docker", "kubernetes", "windows", "macos"}
+func (in *inputFlags) registerInstallation(e *env, c *cobra.Command) {
 	c.Flags().StringArrayVar(&in.installations, "installation", nil,
-		"`TYPE` write commands for "+textutil.Or(types)+"; repeat as NODE=TYPE for single nodes")
-	registerFlagCompletions(c, "installation", types)
+		"`TYPE` write commands for "+installationNames+"; repeat as NODE=TYPE for single nodes")
+	e.completeInstallations(c)
+}
+
+// completeInstallations makes the shell complete the values of --installation.
+func (e *env) completeInstallations(c *cobra.Command) {
+	_ = c.RegisterFlagCompletionFunc("installation",
+		func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
+			return e.listInstallations(), cobra.ShellCompDirectiveNoFileComp
+		})
+}
+
+// describeInstallations lists the values of --installation in its usage, if c has that flag.
+func (e *env) describeInstallations(c *cobra.Command) {
+	if f := c.Flags().Lookup("installation"); f != nil {
+		names := cmp.Or(textutil.Or(e.listInstallations()), "this installation type")
+		f.Usage = strings.Replace(f.Usage, installationNames, names, 1)
+	}
+}
+
+// listInstallations returns the values of --installation, or nil if the rules cannot be loaded.
+func (e *env) listInstallations() []string {
+	set, err := e.loadRules(nil)
+	if err != nil {
+		return nil
+	}
+	return set.InstallationDetector().Names()
 }
 
 // parseInstallations parses the values of --installation.

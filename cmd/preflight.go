@@ -22,7 +22,7 @@ func preflightCommand(e *env) *cobra.Command {
   zlog preflight --joiner ctrl3 ctrl1.log ctrl2.log ctrl3.log`,
 	}
 	in.register(e, c)
-	in.registerInstallation(c)
+	in.registerInstallation(e, c)
 	groupFlags(c.Flags(), inputGroup, "installation")
 	joiner := c.Flags().String("joiner", "", "`NAME` name of the joining controller")
 	e.addVerbosityFlags(c, "the headline", "the steps for every check, and the list of sources")

@@ -40,7 +40,7 @@ post or an AI assistant.`,
   zlog report logs/ -o sarif=results.json --level strict`,
 	}
 	in.register(e, c)
-	in.registerDeployment(c)
+	in.registerDeployment(e, c)
 	x.register(c)
 	e.addRedactionVerbosityFlags(c)
 	formats := addOutputFlags(c, "markdown", reportFormats()...)

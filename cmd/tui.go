@@ -43,7 +43,7 @@ Logs can be piped in. Without a terminal, the report is printed instead.`,
   journalctl -f -u ziti-controller -o cat | zlog tui`,
 	}
 	in.register(e, c)
-	in.registerDeployment(c)
+	in.registerDeployment(e, c)
 	sf.register(c)
 	c.RunE = func(cc *cobra.Command, args []string) error { return e.runTUI(cc, in, sf, args, "") }
 	return c

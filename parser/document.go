@@ -8,10 +8,11 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/tidwall/gjson"
+
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/parser/format"
-
-	"github.com/tidwall/gjson"
 )
 
 // Limits on how much of a JSON document is inspected.
@@ -39,6 +40,7 @@ type shipperDocument struct {
 	name          string // the node's name
 	nameRank      int
 	container     string
+	inContainer   bool   // a field other than a tag names a container
 	details       string // an object with a record's fields, whose message and level were moved or renamed
 	level         string
 	at            timestamp
@@ -101,6 +103,7 @@ func (u *unwrapper) unwrapDocument(line []byte, w *unwrappedLine) bool {
 	w.stream = u.names[:len(doc.name)]
 	w.ident = u.names[len(doc.name):]
 	w.at = doc.at
+	w.origin = doc.envelope()
 	w.decoded = true
 	// The document's own level hides the record's from the filter, and some encoders escape ordinary letters.
 	w.bypassFilter = mayBeWarning(u.scratch) || bytes.Contains(line, []byte(`\u00`))
@@ -109,6 +112,17 @@ func (u *unwrapper) unwrapDocument(line []byte, w *unwrappedLine) bool {
 
 // hasText reports whether the document has a field whose name suggests a log line.
 func (d *shipperDocument) hasText() bool { return d.textRank < len(event.ShipperLineFields) }
+
+// envelope returns what the document says about the container that wrote its line, or "".
+func (d *shipperDocument) envelope() diagnosis.Envelope {
+	switch {
+	case d.nameRank < event.ShipperPodFields:
+		return diagnosis.PodField
+	case d.inContainer:
+		return diagnosis.ContainerField
+	}
+	return ""
+}
 
 // hasOwnMessage reports whether an object with these fields is itself a record of logrus, slog or hclog.
 func hasOwnMessage(fields []jsonField) bool {
@@ -234,6 +248,7 @@ func (d *shipperDocument) visitString(key, value string, depth int) {
 	}
 	if role.container && isValidHostOrServiceName([]byte(value)) {
 		d.container = cmp.Or(d.container, value)
+		d.inContainer = d.inContainer || !role.tag
 	}
 	if role.time && d.at.clock == event.ClockNone {
 		d.at = d.u.classifier.parseTimeField([]byte(value))
@@ -301,6 +316,7 @@ func (u *unwrapper) streamName(host, container string) string {
 type fieldRole struct {
 	line, node             int
 	container, time, level bool
+	tag                    bool // it holds the name of a container only if the line is from one
 }
 
 // roleOf returns the role of the field with the given path, caching the result.
@@ -314,8 +330,11 @@ func (u *unwrapper) roleOf(key string) fieldRole {
 		node: fieldNameRank(event.ShipperNodeFields, key),
 	}
 	switch strings.ToLower(strings.TrimLeft(key[strings.LastIndexByte(key, '.')+1:], "_@")) {
-	case "container_name", "containername", "container", "tag":
+	case "container_name", "containername", "container":
 		role.container = true
+	case "tag":
+		role.container = true
+		role.tag = true
 	case "timestamp", "time", "ts", "timeunixnano", "timegenerated", "date":
 		role.time = true
 	case "level", "severity", "severity_text", "severitytext", "status":

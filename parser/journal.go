@@ -5,9 +5,10 @@ import (
 	"strconv"
 	"strings"
 
-	"zlog/internal/data/event"
-
 	"github.com/tidwall/gjson"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // unwrapJournalJSON unwraps a line from journalctl -o json. A message with unprintable bytes, such as color codes, is
@@ -75,6 +76,10 @@ func (u *unwrapper) unwrapJournalJSON(line []byte, w *unwrappedLine) bool {
 
 	host = u.streamName(host, container)
 	w.inContainer = container != ""
+	if w.inContainer {
+		w.origin = diagnosis.ContainerField
+	}
+
 	u.names = append(append(append(append(u.names[:0], host...), tag...), '['), pid...)
 	w.stream, w.ident = u.names[:len(host)], u.names[len(host):]
 	return true
@@ -177,6 +182,9 @@ func (u *unwrapper) cutHostAndTag(p []byte, w *unwrappedLine) bool {
 		container, _, _ := bytes.Cut(w.ident[slash+1:], []byte("["))
 		w.stream = []byte(u.streamName(string(host), string(container)))
 		w.inContainer = true
+	}
+	if bytes.HasPrefix(w.ident, []byte("docker/")) { // other tags with a slash may be the paths of programs
+		w.origin = diagnosis.ContainerField
 	}
 	return true
 }

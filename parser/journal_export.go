@@ -3,6 +3,8 @@ package parser
 import (
 	"bytes"
 	"encoding/binary"
+
+	"zlog/internal/data/diagnosis"
 )
 
 // journalExport assembles the entries of journalctl -o export. An entry ends with an empty line. A binary value follows
@@ -150,6 +152,7 @@ func (e *journalExport) unwrap(w *unwrappedLine) {
 	if len(e.container) > 0 {
 		w.stream = e.container
 		w.inContainer = true
+		w.origin = diagnosis.ContainerField
 	}
 	e.tag = append(append(e.tag, '['), e.pid...)
 	w.ident = e.tag

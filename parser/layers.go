@@ -2,7 +2,9 @@ package parser
 
 import (
 	"bytes"
+	"cmp"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/parser/format"
 )
@@ -10,6 +12,14 @@ import (
 // maxLayers is how many wrappers are removed from one line. Each hop of a log pipeline may add one: the container
 // runtime, the node's shipper, a queue, the store's export.
 const maxLayers = 4
+
+// innerOrigins is what the wrappers of container runtimes show inside another wrapper. Only the outermost is reported.
+var innerOrigins = [wrapCount]diagnosis.Envelope{
+	wrapDocker:  diagnosis.ContainerField,
+	wrapCompose: diagnosis.ContainerField,
+	wrapCRI:     diagnosis.PodField,
+	wrapKubectl: diagnosis.PodField,
+}
 
 // unwrapNested removes the wrappers inside the payload of w, which u has unwrapped already. It updates w, and fills
 // in shape for the final payload.
@@ -44,6 +54,7 @@ func (u *unwrapper) unwrapNested(w *unwrappedLine, outer wrapperKind, shape *lin
 		w.payload = in.payload
 		w.partial = in.partial
 		w.omitted = in.omitted
+		w.origin = cmp.Or(w.origin, innerOrigins[k], in.origin)
 		w.decoded = true
 		w.nested = true
 		w.bypassFilter = w.bypassFilter || in.bypassFilter || mayBeWarning(in.payload)

@@ -30,6 +30,7 @@ type piece struct {
 	process     string // the first executable that was recognized
 	mixed       bool
 	units       []string // see diagnosis.Stream.Units
+	envelope    diagnosis.Envelope
 	wrapper     wrapperKind
 	records     int
 	firstLine   int // of the first record
@@ -126,6 +127,14 @@ func (p *piece) noteUnit(unit string) {
 	}
 }
 
+// noteEnvelope records the envelope of a line, which may have none.
+func (a *recordAssembler) noteEnvelope(st *stream, envelope diagnosis.Envelope) {
+	if st.envelope == "" && envelope != "" {
+		st.envelope = envelope
+		a.source.Envelope = cmp.Or(a.source.Envelope, envelope)
+	}
+}
+
 // noteProcess records the executable that wrote ev. If another one takes over after a silence, a new piece starts with
 // ev, unless the lines have process IDs that tell executables apart.
 func (a *recordAssembler) noteProcess(ev *event.Event, st *stream, process string) {
@@ -207,6 +216,7 @@ func (ps *pieceSet) summarize() []diagnosis.Stream {
 			LastRun:     p.clock.run(),
 			Dump:        dump,
 			Units:       p.units,
+			Envelope:    p.envelope,
 		}
 		if p.wasCut {
 			s.LastRun = p.earlierRun

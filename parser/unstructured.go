@@ -68,6 +68,9 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 
 	own, n, _, _ := a.classifier.parseTimestamp(p)
 	if n > 0 && n < len(p) && p[n] == ' ' && wrapperTime.clock == event.ClockNone { // docker logs -t
+		if hasNanoseconds(p[:n]) {
+			a.noteEnvelope(st, diagnosis.RuntimeTimestamp)
+		}
 		wrapperTime = own
 		p = bytes.TrimLeft(p[n:], " ")
 	}

@@ -2,7 +2,9 @@ package parser
 
 import (
 	"bytes"
+	"cmp"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/parser/format"
 )
 
@@ -89,6 +91,8 @@ type unwrappedLine struct {
 	pod          podRef // the pod that a line of kubectl is about
 	inContainer  bool   // a journal names the container that wrote the line
 	nested       bool   // more than one wrapper was removed
+
+	origin diagnosis.Envelope // what shows that a container wrote the line, if anything
 }
 
 // unwrapper removes wrappers from the lines of one source. It tries the most recently matched wrapper first.
@@ -179,7 +183,17 @@ func (u *unwrapper) unwrapTimestamp(line []byte, w *unwrappedLine) bool {
 	w.at = at
 	w.ident = anonymousIdent
 	w.payload = line[min(n+1, len(line)):]
+	if hasNanoseconds(line[:n]) {
+		w.origin = cmp.Or(w.origin, diagnosis.RuntimeTimestamp)
+	}
 	return true
+}
+
+// hasNanoseconds reports whether an RFC 3339 time has nine decimals, as Docker and the kubelet write it. The tools
+// that add a time to any program's output, such as ts and rsyslog, write at most six.
+func hasNanoseconds(stamp []byte) bool {
+	const point, decimals = len("2006-01-02T15:04:05"), 9
+	return len(stamp) > point+decimals && stamp[point] == '.' && isDigits(stamp[point+1:point+1+decimals])
 }
 
 // cutTimestamp removes a leading timestamp from the payload of w, if there is one.

@@ -143,12 +143,12 @@ func (c *checker) checkGuard(p position, id string, g *Guard) {
 		}
 	}
 	for _, name := range g.Platform {
-		if platformNames[name] == "" {
-			c.fail(p, id, "if: invalid platform %q; use linux, windows, macos, docker or kubernetes", name)
+		if !c.set.isPlatform(name) {
+			c.fail(p, id, "if: invalid platform %q; use %s", name, c.set.listPlatforms())
 		}
 	}
 	for _, name := range slices.Concat(g.OnlyFor, g.ExceptFor) {
-		if programKinds[name] == nil && platformNames[name] == "" {
+		if programKinds[name] == nil && !c.set.isPlatform(name) {
 			c.fail(p, id, "if: %q is neither a program nor a platform", name)
 		}
 	}

@@ -142,7 +142,8 @@ func LoadCompiled(data, sum string, files []File, checks []string) (*Set, error)
 	for _, p := range c.Programs {
 		s.programs[p.Name] = strings.Fields(p.Value)
 	}
-	s.retryDefaults, s.lineValues, s.installations, s.clues = c.RetryDefaults, c.LineValues, c.Installations, c.Clues
+	s.retryDefaults, s.lineValues, s.clues = c.RetryDefaults, c.LineValues, c.Clues
+	s.setInstallations(c.Installations)
 	s.network, s.actions = c.Network, c.Actions
 	for _, a := range c.Operations {
 		s.operations[a.Name] = a

@@ -120,7 +120,8 @@ func decoded[T any](t *testing.T, text string) (value T) {
 
 func TestGuard_UnknownNames(t *testing.T) {
 	_, err := loadGuardRules(t,
-		"    steps: [{do: x, stage: tcp, if: {program: routr, operation: login, platform: bsd}}]\n")
+		"    steps: [{do: x, stage: tcp, if: {program: routr, operation: login, platform: bsd}}]\n"+
+			"installations: {types: [{id: docker}]}\n")
 	for _, want := range []string{`"tcp-fails"`, `did you mean "router"`, `operation "login"`, `platform "bsd"`} {
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("error %v does not contain %s", err, want)

@@ -34,7 +34,8 @@ type Target struct {
 // flags returns the flags of "zlog rules show" for the known parts of t, each after a space.
 func (t Target) flags() string {
 	var b strings.Builder
-	for _, flag := range (Terms{{"node", t.Node}, {"ziti-version", t.Version}, {"installation", t.Installation.ID()}}) {
+	flags := Terms{{"node", t.Node}, {"ziti-version", t.Version}, {"installation", t.Installation.Name()}}
+	for _, flag := range flags {
 		if word := fill.ShellQuote(flag.Value); word != "" {
 			b.WriteString(" --" + flag.Name + " " + word)
 		}
@@ -86,6 +87,9 @@ func (s *Set) Procedure(r *Recipe, target Target) *Procedure {
 	p.Setup = p.adapt(s, p.Setup, version, in)
 	all := slices.Concat(p.Setup, p.adapt(s, steps, version, in))
 	s.separateRecipeVariables(all)
+	for i := range all {
+		in.UseOtherToolInStep(&all[i])
+	}
 	p.Setup, p.Steps = all[:len(p.Setup)], all[len(p.Setup):]
 	for i, st := range p.Steps {
 		if s.recipes[st.RefersTo] != nil && st.Command == showCommand+st.RefersTo {

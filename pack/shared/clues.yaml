@@ -51,8 +51,6 @@ clues:
     linux: '/var/lib/|/opt/openziti/|/etc/(?:systemd|resolv\.conf)|systemd(?:\[\d+\]|-resolved)|/dev/net/tun|\biptables\b|\.so\.\d'
     windows: '\b[A-Za-z]:\\\\?(?i:Windows|Program Files|ProgramData|Users)\b|\b(?:connectex|wsarecv|wsasend): |(?i:wintun)|ZitiDesktopEdge|ZitiUpdateService'
     macos: '/Library/(?:Group Containers|Application Support)/|\butun\d|PacketTunnelProvider|CZiti'
-    docker: '(?:^|[\s"\[=:(])/ziti-(?:controller|router|edge-tunnel)/|127\.0\.0\.11:53'
-    kubernetes: '/etc/ziti/config/ziti-router\.yaml|/etc/ziti/ziti-controller\.yaml|/persistent/(?:raft|ctrl)'
   programs: # identifies the source of an unlabeled line, such as a stack trace; the first match counts
     - {program: deployment, pattern: '/templates/[\w./-]+\.(?:ya?ml|tpl|txt)'} # a chart is named after what it deploys
     - {program: zrok, pattern: 'openziti/zrok|/zrok/cmd/|\bzrok2?\b'}

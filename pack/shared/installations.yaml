@@ -24,9 +24,15 @@ installations:
       wrappers: {compose: docker compose, docker-json: docker}
       borrows: package # the journald and syslog drivers
       # The quickstart image keeps its configuration in /persistent.
-      pattern: '(?:^|[\s"\[=:(])(?:/ziti-(?:controller|router|edge-tunnel)/|/persistent/[\w.-]+\.yaml)'
+      pattern: '(?:^|[\s"\[=:(])(?:/ziti-(?:controller|router|edge-tunnel)/|/persistent/[\w.-]+\.yaml|/(?:bootstrap\.bash|entrypoint\.bash|docker-entrypoint\.sh): )|configuration in ''/ziti-(?:controller|router)'''
       lookups: 'lookup \S+ on 127\.0\.0\.11:53'
+      envelopes: [runtime-timestamp, container-field]
       tool: docker
+      other-tools:
+        - id: podman
+          replace:
+            '\bdocker cp -L ': 'podman cp ' # it has no such option
+            '\bdocker (compose|container|cp|create|exec|images?|info|inspect|kill|login|logs|network|pause|port|ps|pull|restart|rm|run|start|stats|stop|system|top|update|volume)\b': podman ${1}
       orchestrator: {tool: docker compose, names: {container: '{compose|the Compose service}'}}
       names: {container: '^(.+?)(?:[-_]\d+)?$', compose: '^(.+?)(?:[-_]\d+)?$'}
       unsupported: '(?:systemctl|journalctl) [^;|&]*(?:ziti|MY_UNIT)|nsenter|/var/lib/(?:private/)?ziti|/opt/openziti| exec [^;|&]*\$\{?(?:DATADIR|MY_COPY)|ziti-edge-tunnel run|sudo (?:apt|dpkg) .*openziti|sudo ziti tunnel '
@@ -65,7 +71,12 @@ installations:
       excludes: PowerShell|Windows
       wrappers: {cri: "", kubectl: "", stern: ""}
       labeled: [kubectl] # a timestamp alone may be from `docker logs -t`
-      pattern: '/etc/ziti/config/ziti-router\.yaml|/etc/ziti/ziti-controller\.yaml|/persistent/(?:raft|ctrl)|\b(?:Liveness|Readiness|Startup) probe failed: |Back-off restarting failed container|Error: (?:INSTALLATION|UPGRADE) FAILED: '
+      envelopes: [runtime-timestamp, container-field, pod-field]
+      borrows: docker # the same images, and the same log files where Docker is the runtime
+      # The controller's chart puts the names of its Services in the certificates.
+      certificates: 'valid for:? \[?(?:[\w.*:-]+,? )*[\w-]+-(?:ctrl|client|mgmt)\.[\w-]+\.svc\b'
+      # A tunneler's identity file is named after the release and the chart.
+      pattern: '/etc/ziti/config/(?:ziti-router\.yaml|endpoints|[\w.-]+\.(?:cert|cas|key)\b)|/etc/ziti/(?:ziti-controller\.yaml|ctrl-plane-|edge-signer/|web-(?:client-)?identity/)|/persistent/(?:raft|ctrl|cluster\.)|/ziti-edge-tunnel/[\w.-]*ziti-(?:host|edge-tunnel)[\w.-]*-identity\.|\b(?:Liveness|Readiness|Startup) probe failed: |Back-off restarting failed container|Error: (?:INSTALLATION|UPGRADE) FAILED: '
       # A host outside the cluster may be given such a name too, but neither asks the cluster's DNS nor gets an address.
       lookups: 'lookup \S+\.svc(?:\.cluster\.local)?\.? on [\d.]+\.0\.10:53|\.svc\.cluster\.local\b.*dial tcp \d|dial tcp \d.*\.svc\.cluster\.local\b'
       # Only a deployment's pod has a hash, which has no vowels. The chart names the volume claim after the deployment.
@@ -179,3 +190,16 @@ signatures:
     meaning: The startup script left the configuration unchanged. This is expected on every startup after the first.
     samples:
       match: ['INFO: config file exists in /ziti-router/config.yml']
+
+  - id: entrypoint-data-found
+    title: Entrypoint found an existing database or identity
+    category: deployment
+    severity: info
+    program: deployment
+    texts:
+      - {text: 'INFO: database file exists: %s', level: info} # dist/dist-packages/linux/openziti-controller/bootstrap.bash
+      - {text: 'INFO: noop because BoltDB exists in %s', level: info} # charts/ziti-controller/templates/configmap.yaml
+      - {text: 'INFO: found identity file %s', level: info} # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh
+    meaning: The startup script left the file unchanged. This is expected on every startup after the first.
+    samples:
+      match: ['INFO: found identity file /ziti-edge-tunnel/ziti_id.json']

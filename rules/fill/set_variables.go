@@ -5,17 +5,19 @@ import (
 	"strings"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 )
 
 // unknownValue matches the forms in which a command has a value that was not known: "${MY_POD:?the pod}" and <pod>.
-var unknownValue = textutil.LazyRegexp(`"\$\{MY_([A-Z_]+)(?::\?[^}]*)?\}"|<([a-z]+)>`)
+var unknownValue = textutil.LazyRegexp(`"\$\{MY_([A-Z0-9_]+)(?::\?[^}]*)?\}"|<([a-z]+)>`)
 
 // SetVariables completes a command with values that became known after it was written. They are keyed by names such as
 // POD, and must need no quoting.
 func SetVariables(command string, values map[string]string) string {
 	valueOf := func(variable string) string {
 		name := unknownValue().FindStringSubmatch(variable)
-		return values[strings.ToUpper(name[1]+name[2])]
+		withoutHost, _, _ := strings.Cut(name[1], diagnosis.HostMarker)
+		return values[strings.ToUpper(withoutHost+name[2])]
 	}
 	check := VariableCheck().FindString(command)
 	command = unknownValue().ReplaceAllStringFunc(command[len(check):], func(variable string) string {

@@ -1,6 +1,7 @@
 package diagnosis
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -28,6 +29,11 @@ type Step struct {
 	Next     string     `json:"next,omitempty"`    // a sentence on where to continue, unless that is the following step
 	// AssumesPackage is set if Command is for the Linux package only because the installation is unknown.
 	AssumesPackage bool `json:"assumes_package,omitempty"`
+	// AssumesInstallation is the type that Command is for, such as docker, if the logs show only that it is one of
+	// several.
+	AssumesInstallation string `json:"assumes_installation,omitempty"`
+	// Target is the node that Command was adapted to, if it acts on exactly one.
+	Target string `json:"-"`
 
 	RunOn    RunOn  `json:"-"` // the parts of Machine; see SetRunOn
 	Script   string `json:"-"` // Command with its named actions, until it has been adapted to an installation
@@ -119,7 +125,7 @@ func RecipeFlags(nodes []Node) string {
 			versions[" --ziti-version "+m[1]] = true
 		}
 		if n.Installation != "" {
-			installations[" --installation "+n.Installation] = true
+			installations[" --installation "+cmp.Or(n.Tool, n.Installation)] = true
 		}
 	}
 	flags := ""

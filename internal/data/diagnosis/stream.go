@@ -27,6 +27,7 @@ type Stream struct {
 	Mixed       bool        `json:"mixed,omitempty"` // it has lines of several executables, as a quickstart does
 	Program     string      `json:"-"`               // see parser/programs.yaml
 	Units       []string    `json:"-"`               // the first two systemd units that its records name
+	Envelope    Envelope    `json:"-"`               // the first that its lines had
 	FirstLine   int         `json:"-"`               // the line of its first record
 	Fingerprint Fingerprint `json:"-"`
 	Dump        DumpEnds    `json:"-"`
@@ -116,4 +117,14 @@ const (
 	MainLog      LogRole = "main"      // the tunneler's
 	CompanionLog LogRole = "companion" // that of a user interface or a monitor
 	MirrorLog    LogRole = "mirror"    // a system log that repeats the main one, and adds only crashes
+)
+
+// An Envelope is something around a line that shows that a container wrote it, whatever the wrapper is.
+type Envelope string
+
+// The envelopes. The installation types in the pack list them by these names.
+const (
+	RuntimeTimestamp Envelope = "runtime-timestamp" // from docker logs or kubectl logs with --timestamps
+	ContainerField   Envelope = "container-field"   // a journal or a log shipper names the container
+	PodField         Envelope = "pod-field"         // a log shipper names the pod
 )

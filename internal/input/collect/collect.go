@@ -203,6 +203,7 @@ func newCollector(opt Options) *collector {
 	manifest := evidence.Collection{
 		Schema: evidence.CollectionSchema, Time: opt.Time.UTC().Truncate(time.Second),
 		Versions: map[string]string{}, Units: map[string]string{}, Pods: map[string]evidence.Pod{},
+		ComposeServices: map[string]string{},
 	}
 	if opt.withTimeout == nil {
 		opt.withTimeout = func(ctx context.Context, _ *command) (context.Context, context.CancelFunc) {

@@ -117,6 +117,7 @@ func placeholderContainers() []*container {
 func (h *host) containerInstance(engine, name string, c *container) *instance {
 	p := c.process()
 	in := &instance{collector: h.collector, dir: path.Join(h.name, engine, name), program: p.program(), process: p}
+	h.recordComposeService(in.dir, c.Config.Labels["com.docker.compose.service"])
 	if in.program == controller || in.program == router {
 		in.configs = p.configs("/" + in.program + "/config.yml")
 	}
@@ -155,6 +156,16 @@ func (h *host) containerInstance(engine, name string, c *container) *instance {
 		return []*command{in.exec(p.binary(), "agent", "cluster", "list")}
 	}
 	return in
+}
+
+func (c *collector) recordComposeService(dir, service string) {
+	if !isValidObjectName(service) {
+		return
+	}
+
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.result.Manifest.ComposeServices[dir] = service
 }
 
 // logRangeFlag returns the option of docker and kubectl that selects the time window or the latest lines.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 )
@@ -21,7 +22,10 @@ type Collection struct {
 	// Units maps the directory of each systemd unit to its ActiveState, such as "active" or "failed".
 	Units map[string]string `json:"units,omitempty"`
 	// Pods maps the directory of each pod to its names.
-	Pods   map[string]Pod      `json:"pods,omitempty"`
+	Pods map[string]Pod `json:"pods,omitempty"`
+	// ComposeServices maps the directory of each container that Compose created to its service.
+	ComposeServices map[string]string `json:"compose_services,omitempty"`
+
 	Files  []CollectedFile     `json:"files,omitempty"`
 	Missed []CollectionFailure `json:"missed,omitempty"`
 
@@ -77,6 +81,29 @@ func (r *Report) PodOf(source string) (Pod, bool) {
 		}
 	}
 	return Pod{}, false
+}
+
+// A Container is a container as "zlog collect" found it.
+type Container struct {
+	Engine  string // the program that read its log, such as docker
+	Name    string
+	Service string // its Compose service, if any
+}
+
+// ContainerOf returns the container from which "zlog collect" read a source, and whether there is one. Its files are in
+// the directory HOST/ENGINE/NAME.
+func (r *Report) ContainerOf(source string) (Container, bool) {
+	for _, c := range r.set.collections {
+		dir := strings.TrimPrefix(dirOf(source), c.dir+"/")
+		found := Container{Engine: path.Base(path.Dir(dir)), Name: path.Base(dir), Service: c.ComposeServices[dir]}
+		isItsLog := func(f CollectedFile) bool {
+			return path.Dir(f.Name) == dir && strings.Contains(f.Command, found.Engine+" logs ")
+		}
+		if slices.ContainsFunc(c.Files, isItsLog) {
+			return found, true
+		}
+	}
+	return Container{}, false
 }
 
 // A Unit is a systemd unit as "zlog collect" found it.

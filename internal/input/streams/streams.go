@@ -89,7 +89,9 @@ func streamsOf(src *diagnosis.Source) []diagnosis.Stream {
 	if len(src.Streams) > 0 || src.IsIgnored() {
 		return src.Streams
 	}
-	return []diagnosis.Stream{{First: src.First.Time, Last: src.Last.Time, Records: src.Events, Wrapper: src.Wrapper}}
+	return []diagnosis.Stream{{
+		First: src.First.Time, Last: src.Last.Time, Records: src.Events, Wrapper: src.Wrapper, Envelope: src.Envelope,
+	}}
 }
 
 func newPiece(source string, s diagnosis.Stream) *Piece {

@@ -66,6 +66,10 @@ func Assumption(steps []diagnosis.Step) string {
 	if slices.ContainsFunc(steps, assumesPackage) {
 		notes = append(notes, "Commands assume the Linux package. Use --installation TYPE to change that.")
 	}
+	if i := slices.IndexFunc(steps, assumesContainer); i >= 0 {
+		name := rules.Capitalize(steps[i].AssumesInstallation)
+		notes = append(notes, "Commands for a container assume "+name+". Use --installation TYPE to change that.")
+	}
 	if slices.ContainsFunc(steps, entersNamespace) {
 		notes = append(notes, "nsenter reaches the agent's socket, which a 1.x package keeps in a private /tmp.")
 	}
@@ -85,6 +89,8 @@ func assumesPackage(s diagnosis.Step) bool {
 	}
 	return s.AssumesPackage
 }
+
+func assumesContainer(s diagnosis.Step) bool { return s.AssumesInstallation != "" && s.Command != "" }
 
 func entersNamespace(s diagnosis.Step) bool {
 	return strings.Contains(s.Command, "nsenter ") && strings.Contains(s.Command, "ziti agent ")

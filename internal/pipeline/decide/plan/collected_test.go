@@ -109,3 +109,26 @@ func TestFillPastedPod(t *testing.T) {
 	}
 	check(t, []row{{"a line about the pod", filled(4), "kubectl logs a-0"}, {"a later line", filled(5), "kubectl logs <pod>"}})
 }
+
+func TestCollected_FillsContainers(t *testing.T) {
+	const command = `docker start "${MY_CONTAINER_ON_ER1:?the name}"; docker compose ps <compose>`
+	const manifest = `"compose_services": {"h/docker/a-1": "a"}, "files": [
+		{"name": "h/docker/a-1/log", "command": "docker logs a-1"},
+		{"name": "h/docker/$(b)/log", "command": "docker logs b"},
+		{"name": "h/systemd/c/log", "command": "journalctl -u c"}]`
+	filled := func(target string, sources ...string) string {
+		r := diagnosis.Result{
+			Nodes:     list(diagnosis.Node{Name: "er1", Sources: sources}),
+			Diagnoses: list(diagnosis.Diagnosis{Remediation: list(step{Command: command, Target: target})}),
+		}
+		(&Collected{Result: &r, Rules: testRules(), Evidence: collection(manifest)}).Fill()
+		return r.Diagnoses[0].Remediation[0].Command
+	}
+
+	check(t, []row{
+		{"a step for the node", filled("er1", "h/docker/a-1/log"), "docker start a-1; docker compose ps a"},
+		{"a step for another", filled("", "h/docker/a-1/log"), command},
+		{"a node with a second origin", filled("er1", "h/docker/a-1/log", "h/systemd/c/log"), command},
+		{"a name that is special to a shell", filled("er1", "h/docker/$(b)/log"), command},
+	})
+}

@@ -1,26 +1,36 @@
 package plan
 
 import (
+	"maps"
 	"path"
 	"slices"
 	"strings"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/input/evidence"
 	"zlog/internal/model/history"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
 
-// detectInstallations records in r how each node is installed.
-func detectInstallations(found []*finding.Linked, r *diagnosis.Result, whole *finding.Scope) *stepAdapter {
+// detectInstallations records in r how each node is installed. files may be nil.
+func detectInstallations(
+	found []*finding.Linked, r *diagnosis.Result, whole *finding.Scope, files *evidence.Report,
+) *stepAdapter {
 	a := newStepAdapter(whole.Rules, whole.Installations)
 	a.nodes, a.runsV2 = r.Nodes, runsV2(r.Nodes, whole)
 	a.panicKinds = panicKinds(found)
-	a.detectFromWrappers(whole.History)
-	a.detectFromMessages(found, whole.History)
+
+	texts := textsByNode(found, whole.History)
+	possible := a.detectFromWrappers(whole.History)
+	a.detectFromMessages(texts, possible, whole.History)
 	a.detectWindows(found)
+	a.detectFromCollection(files)
+	a.detectFromCertificates(texts)
+	a.assumeContainers(possible)
 	a.applyGiven()
+
 	a.detectUnits(whole.History)
 	a.markClustered(whole)
 	for _, p := range whole.History.Parts() {
@@ -30,13 +40,20 @@ func detectInstallations(found []*finding.Linked, r *diagnosis.Result, whole *fi
 			}
 		}
 	}
+
 	for i := range r.Nodes {
 		n := &r.Nodes[i]
+		in := a.installations[n.Name]
 		if len(n.Sources) == 1 {
 			file, _, _ := strings.Cut(path.Base(n.Sources[0]), ".")
-			a.installations[n.Name] = a.installations[n.Name].WithFileName(file)
+			in = in.WithFileName(file)
 		}
-		n.Installation, n.CustomUnit = a.installations[n.Name].ID(), a.installations[n.Name].CustomUnit()
+		in.Node = n.Name
+		a.installations[n.Name] = in
+
+		n.Installation = in.ID()
+		n.Tool = in.OtherTool()
+		n.CustomUnit = in.CustomUnit()
 	}
 	return a
 }
@@ -68,13 +85,36 @@ func (a *stepAdapter) markClustered(whole *finding.Scope) {
 	}
 }
 
-func (a *stepAdapter) detectFromWrappers(history *history.History) {
+// possibleTypes has, by node name, the installations that the envelope of its log leaves open, the likeliest first.
+type possibleTypes map[string][]rules.DetectedInstallation
+
+// allow reports whether the envelope of a node's log, if it has one, fits an installation.
+func (p possibleTypes) allow(node string, in rules.DetectedInstallation) bool {
+	isSame := func(o rules.DetectedInstallation) bool { return o.ID() == in.ID() }
+	return len(p[node]) == 0 || slices.ContainsFunc(p[node], isSame)
+}
+
+// detectFromWrappers records the installations that the wrappers of the logs imply, and returns those that they allow.
+func (a *stepAdapter) detectFromWrappers(history *history.History) possibleTypes {
+	possible := possibleTypes{}
 	for _, p := range history.Plan.Pieces {
 		node := history.NodeOf(p.Source, p.ID)
-		if _, known := a.installations[node]; node != "" && (p.Kind != "" || !known) {
-			a.installations[node] = a.detector.ByWrapper(p.Wrapper, p.Host)
+		if _, known := a.installations[node]; node == "" || p.Kind == "" && known {
+			continue
+		}
+
+		possible[node] = a.detector.ByEnvelope(p.Envelope)
+		in := a.detector.ByWrapper(p.Wrapper, p.Host)
+		switch {
+		case possible.allow(node, in):
+			a.installations[node] = in
+		case len(possible[node]) == 1:
+			a.installations[node] = possible[node][0]
+		default:
+			a.installations[node] = rules.DetectedInstallation{}
 		}
 	}
+	return possible
 }
 
 // maxDetectionLines is how many of a node's lines are searched for signs of its installation. Startup lines, which show
@@ -84,8 +124,9 @@ const maxDetectionLines = 200
 // maxEvidenceRead is how many lines of each finding are searched before those.
 const maxEvidenceRead = 20
 
-func (a *stepAdapter) detectFromMessages(found []*finding.Linked, history *history.History) {
-	texts := map[string][]string{} // by node
+// textsByNode returns the lines of each node that are searched for signs of its installation.
+func textsByNode(found []*finding.Linked, history *history.History) map[string][]string {
+	texts := map[string][]string{}
 	add := func(lines []*event.Match, limit int) {
 		for _, m := range lines[:min(len(lines), limit)] {
 			if len(texts[m.Node]) < maxDetectionLines {
@@ -93,18 +134,27 @@ func (a *stepAdapter) detectFromMessages(found []*finding.Linked, history *histo
 			}
 		}
 	}
+
 	for _, c := range found {
 		add(c.AllLines(), maxEvidenceRead)
 	}
 	for _, n := range history.Nodes {
 		add(n.Matches, maxDetectionLines)
 	}
+	return texts
+}
+
+func (a *stepAdapter) detectFromMessages(texts map[string][]string, possible possibleTypes, history *history.History) {
 	for _, n := range a.nodes {
-		shown := firstDetected(texts[n.Name], a.detector.ByText)
+		shown := a.detector.ByText(texts[n.Name]...)
 		isServer := n.Kind == diagnosis.Controller || n.Kind == diagnosis.Router // clients repeat the errors of others
 		if shown.ID() == "" && isServer {
-			shown = firstDetected(texts[n.Name], a.detector.ByLookup)
+			shown = a.detector.ByLookup(texts[n.Name]...)
 		}
+		if !possible.allow(n.Name, shown) && !shown.IsDesktop() { // a container can have the package's paths
+			continue
+		}
+
 		byWrapper, node := a.installations[n.Name], history.Node(n.Name)
 		isWrapperWrong := shown.CanLookLike(byWrapper) && node != nil && !a.showsPackagedUnit(node)
 		if byWrapper.ID() == "" || isWrapperWrong {
@@ -113,26 +163,79 @@ func (a *stepAdapter) detectFromMessages(found []*finding.Linked, history *histo
 	}
 }
 
-func firstDetected(texts []string, detect func(string) rules.DetectedInstallation) rules.DetectedInstallation {
-	for _, text := range texts {
-		if in := detect(text); in.ID() != "" {
-			return in
+// detectFromCollection lets "zlog collect" overrule the logs, since it knows where it read each. The names of its pods
+// and containers are private, so they are filled in later; see private.go.
+func (a *stepAdapter) detectFromCollection(files *evidence.Report) {
+	if files == nil {
+		return
+	}
+
+	for _, n := range a.nodes {
+		for _, source := range n.Sources {
+			if container, ok := files.ContainerOf(source); ok {
+				in, _ := a.detector.ByID(container.Engine)
+				a.overrule(n.Name, in)
+			} else if _, ok := files.PodOf(source); ok {
+				for _, in := range a.detector.ByEnvelope(diagnosis.PodField) {
+					a.overrule(n.Name, in)
+				}
+			}
 		}
 	}
-	return rules.DetectedInstallation{}
 }
 
-// applyGiven lets the user overrule the logs. If both agree, the names that the logs have supplied remain.
+// detectFromCertificates recognizes the installation of the controllers by the names in a certificate. The node that
+// rejected the certificate may be installed in any way.
+func (a *stepAdapter) detectFromCertificates(texts map[string][]string) {
+	for _, n := range a.nodes {
+		if in := a.detector.ByCertificate(texts[n.Name]...); in.ID() != "" {
+			a.controllers = in
+		}
+	}
+
+	for _, n := range a.nodes {
+		if n.Kind == diagnosis.Controller && a.installations[n.Name].ID() == "" {
+			a.installations[n.Name] = a.controllers
+		}
+	}
+}
+
+// assumeContainers gives a type to each node that is only known to run in some container: that of another node of its
+// kind, or else the likeliest.
+func (a *stepAdapter) assumeContainers(possible possibleTypes) {
+	shown := maps.Clone(a.installations)
+	for _, n := range a.nodes {
+		if shown[n.Name].ID() != "" || len(possible[n.Name]) == 0 {
+			continue
+		}
+
+		in := possible[n.Name][0]
+		in.Assumed = true
+		for _, peer := range a.nodes {
+			if peer.Kind == n.Kind && possible.allow(n.Name, shown[peer.Name]) {
+				in = shown[peer.Name].WithoutProgramName()
+				break
+			}
+		}
+		a.installations[n.Name] = in
+	}
+}
+
+// applyGiven lets the user overrule everything else.
 func (a *stepAdapter) applyGiven() {
 	for _, n := range a.nodes {
-		detected := a.installations[n.Name]
 		given, isNamed := a.given.ByNode[n.Name]
-		if !isNamed && !detected.IsDesktop() {
+		if !isNamed && !a.installations[n.Name].IsDesktop() {
 			given = a.given.All
 		}
-		if given.ID() != "" && given.ID() != detected.ID() {
-			a.installations[n.Name] = given
-		}
+		a.overrule(n.Name, given)
+	}
+}
+
+// overrule sets the installation of a node, unless in is unknown.
+func (a *stepAdapter) overrule(node string, in rules.DetectedInstallation) {
+	if in.ID() != "" {
+		a.installations[node] = in.Overruling(a.installations[node])
 	}
 }
 

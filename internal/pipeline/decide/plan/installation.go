@@ -17,6 +17,7 @@ type stepAdapter struct {
 	set           *rules.Set
 	detector      *rules.InstallationDetector
 	installations map[string]rules.DetectedInstallation // by node name
+	controllers   rules.DetectedInstallation            // as their certificates show it
 	given         rules.GivenInstallations
 	nodes         []diagnosis.Node
 	panicKinds    map[string]diagnosis.Kind  // by node name, the component that its stack trace shows
@@ -35,8 +36,8 @@ func newStepAdapter(set *rules.Set, given rules.GivenInstallations) *stepAdapter
 
 // ForInstallation adapts steps that are about no particular node. The installation may be unknown.
 func ForInstallation(set *rules.Set, steps []diagnosis.Step, in rules.DetectedInstallation) []diagnosis.Step {
-	steps = newStepAdapter(set, rules.GivenInstallations{All: in}).adaptSteps(steps, nil)
-	return finishFor(set, steps, in)
+	a := newStepAdapter(set, rules.GivenInstallations{All: in})
+	return a.finish(a.adaptSteps(steps, nil))
 }
 
 // ForCluster adapts steps for the controllers among some nodes. about is the one that the steps call the affected host.
@@ -47,21 +48,22 @@ func ForCluster(
 	a := newStepAdapter(set, given)
 	a.nodes = nodes
 	for _, n := range nodes {
-		if in, err := a.detector.ByID(n.Installation); err == nil {
+		if in, err := a.detector.ByID(cmp.Or(n.Tool, n.Installation)); err == nil {
 			in.Clustered = true
 			a.installations[n.Name] = in
 		}
 	}
-	return finishFor(set, a.adaptSteps(steps, []string{about}), given.All)
+	return a.finish(a.adaptSteps(steps, []string{about}))
 }
 
-// finishFor completes the adapted steps of a plan that belongs to no finding.
-func finishFor(set *rules.Set, steps []diagnosis.Step, in rules.DetectedInstallation) []diagnosis.Step {
-	set.SeparateHostVariables(steps)
+// finish completes the adapted steps of a plan that belongs to no finding.
+func (a *stepAdapter) finish(steps []diagnosis.Step) []diagnosis.Step {
+	a.set.SeparateHostVariables(steps)
 	for i := range steps {
 		steps[i].Command = rules.ReplaceZlogArguments(rules.SimplifyZlogCalls(steps[i].Command),
-			"--installation <type>", "--installation "+cmp.Or(in.ID(), "<type>"))
+			"--installation <type>", "--installation "+cmp.Or(a.given.All.Name(), "<type>"))
 	}
+	a.useOtherTools(steps)
 	return diagnosis.SettleChoices(steps)
 }
 
@@ -121,6 +123,7 @@ func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 		if home.ID() == "" {
 			st = a.assumePackage(st, version)
 		}
+		noteTarget(&st, original, home)
 		isSame := func(o diagnosis.Step) bool { return o.Command == st.Command && o.Case == st.Case }
 		duplicate := original.Command != st.Command && st.Command != "" && slices.ContainsFunc(all, isSame)
 		if needed && !duplicate {
@@ -128,6 +131,16 @@ func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 		}
 	}
 	return out
+}
+
+// noteTarget records in an adapted step which node it acts on, and whether its command rests on an assumption.
+func noteTarget(st *diagnosis.Step, original diagnosis.Step, home rules.DetectedInstallation) {
+	if len(st.RunOn.Hosts) < 2 {
+		st.Target = home.Node
+	}
+	if home.Assumed && st.Command != original.Command {
+		st.AssumesInstallation = home.ID()
+	}
 }
 
 // withNote adds a note to a step. Its sentence is omitted if the reader has passed it on the way to this step.
@@ -220,12 +233,22 @@ func (a *stepAdapter) targetInstallation(
 	case isOnlyWindows && a.detector.IsLocal(on.Place) && runsOnDesktop:
 		return a.installations[a.nodes[0].Name], "" // the reader's own shell is probably that of the only log
 	case needsServer && a.given.All.IsDesktop():
+	case kind != "" && len(same) == 0:
+		return a.unseenInstallation(kind), ""
 	case kind == "" && a.detector.PresumesPackage(command) && a.areInstalledAlike():
 		return a.installations[a.nodes[0].Name].WithoutProgramName(), ""
 	case kind != "" || one || a.detector.PresumesPackage(command):
 		return a.given.All, ""
 	}
 	return rules.DetectedInstallation{}, ""
+}
+
+// unseenInstallation returns the installation of the nodes of a kind, if none of them has a log.
+func (a *stepAdapter) unseenInstallation(kind diagnosis.Kind) rules.DetectedInstallation {
+	if kind == diagnosis.Controller && a.given.All.ID() == "" {
+		return a.controllers
+	}
+	return a.given.All
 }
 
 // areInstalledAlike reports whether all nodes have one known installation, which is not that of a user's computer.
@@ -242,4 +265,16 @@ func (a *stepAdapter) haveOneInstallation(nodes []diagnosis.Node) bool {
 	return len(nodes) > 0 && generic.Every(nodes, func(n diagnosis.Node) bool {
 		return a.installations[n.Name].ID() == a.installations[nodes[0].Name].ID()
 	})
+}
+
+// markAssumedPointers marks each reference to a recipe whose installation is only assumed.
+func (d *draft) markAssumedPointers() {
+	for _, name := range d.Nodes {
+		in := d.adapter.installations[name]
+		for i := range d.Remediation {
+			if st := &d.Remediation[i]; in.Assumed && strings.Contains(st.Command, "--installation "+in.ID()) {
+				st.AssumesInstallation = in.ID()
+			}
+		}
+	}
 }

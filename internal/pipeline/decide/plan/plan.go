@@ -57,10 +57,12 @@ var edits = []edit{
 	{(*draft).deferDestructiveSteps, readable},
 	{(*draft).useUnitStates, complete},
 	{(*draft).assumePackageInPointers, readable},
+	{(*draft).markAssumedPointers, readable},
 	{(*draft).settleChoices, pasted},
 	{(*draft).warnInShortRecipes, pasted},
 	{(*draft).includeProcedures, pasted},
 	{(*draft).hideNeedlessChecks, readable},
+	{(*draft).useOtherTools, pasted},
 }
 
 // editsOfParts are the edits that write the commands of a procedure which a step refers to.
@@ -96,7 +98,7 @@ type draft struct {
 // describe needs too. whole holds the logs of all clusters, and files may be nil.
 func New(r *diagnosis.Result, whole *finding.Scope, found []*finding.Linked, files *evidence.Report) *Planner {
 	return &Planner{
-		set: whole.Rules, nodes: r.Nodes, adapter: detectInstallations(found, r, whole),
+		set: whole.Rules, nodes: r.Nodes, adapter: detectInstallations(found, r, whole, files),
 		givenVersion: whole.GivenVersion, history: whole.History, evidence: files, wasReset: map[*finding.Linked]bool{},
 	}
 }

@@ -27,14 +27,14 @@ func (in *Collected) fillPodNames() {
 		in.collectInsteadOfExport(&in.Result.Inconclusive[i])
 	}
 	for _, d := range slices.Concat(in.Result.Diagnoses, in.Result.Inconclusive) {
-		pod, ok := in.citedPod(&d)
-		if ok {
-			in.adaptUnidentifiedProgram(&d, pod)
+		for i := range d.Remediation {
+			st := &d.Remediation[i]
+			if pod, ok := onlyOrigin(in.sourcesOf(st.Target), in.Evidence.PodOf); ok {
+				st.Command = fillVariables(st.Command, pod)
+			}
 		}
-		// Other findings have steps for other nodes too, but Kubernetes' own messages concern only their pod.
-		if sig := in.Rules.Signature(d.ID); sig == nil || sig.Program != "deployment" {
-			pod = evidence.Pod{}
-		}
+
+		pod, _ := onlyOrigin(in.runtimeSources(&d), in.Evidence.PodOf)
 		completeCommands(&d, func(command string) string { return fillNamespace(fillVariables(command, pod), all) })
 	}
 }
@@ -50,37 +50,6 @@ func completeCommands(d *diagnosis.Diagnosis, complete func(command string) stri
 	for i := range d.Alternatives {
 		d.Alternatives[i].Check = complete(d.Alternatives[i].Check)
 	}
-}
-
-// adaptUnidentifiedProgram rewrites the steps for a pod whose log, such as a lone panic, does not show that it is one.
-func (in *Collected) adaptUnidentifiedProgram(d *diagnosis.Diagnosis, pod evidence.Pod) {
-	node := d.Evidence[0].Node
-	unidentified := func(n diagnosis.Node) bool { return n.Name == node && n.Installation == "" }
-	if !slices.ContainsFunc(in.Result.Nodes, unidentified) {
-		return
-	}
-	installation := in.Rules.InstallationDetector().ByWrapper("kubectl", pod.Name)
-	for i, st := range d.Remediation {
-		if st.Machine == "" || st.Machine == node {
-			adapted, _ := installation.AdaptStep(st, "")
-			adapted.SetRunOn(st.RunOn)
-			adapted.AssumesPackage = false
-			d.Remediation[i] = adapted
-		}
-	}
-}
-
-// citedPod returns the pod from which all evidence of a finding was collected, and whether there is one.
-func (in *Collected) citedPod(d *diagnosis.Diagnosis) (pod evidence.Pod, ok bool) {
-	for _, e := range d.Evidence {
-		cited, found := in.Evidence.PodOf(e.Source)
-		if !found || ok && cited != pod {
-			return evidence.Pod{}, false
-		}
-		pod = cited
-		ok = true
-	}
-	return pod, ok
 }
 
 // fillNamespace fills in the namespace of the deployment that a command names, or else the one that all pods are in.

@@ -61,7 +61,8 @@ func (a *stepAdapter) addContextToPointers(st diagnosis.Step, about []string) di
 				}
 				targets := a.recipe(m[1]).targets
 				if len(targets) == 0 && !a.given.All.IsDesktop() {
-					targets = []diagnosis.Node{{Installation: a.given.All.ID()}}
+					in := a.unseenInstallation(a.recipe(m[1]).kind)
+					targets = []diagnosis.Node{{Installation: in.ID(), Tool: in.OtherTool()}}
 				}
 				return pointer + diagnosis.RecipeFlags(targets)
 			})

@@ -18,10 +18,48 @@ type Collected struct {
 	Evidence *evidence.Report
 }
 
-// Fill completes the commands in the result with namespaces, pods and paths.
+// Fill completes the commands in the result with namespaces, pods, containers and paths.
 func (in *Collected) Fill() {
 	in.fillPodNames()
+	in.fillContainerNames()
 	in.fillPaths()
+}
+
+// sourcesOf returns the sources of a node, if there is one with that name.
+func (in *Collected) sourcesOf(node string) []string {
+	for _, n := range in.Result.Nodes {
+		if n.Name == node {
+			return n.Sources
+		}
+	}
+	return nil
+}
+
+// runtimeSources returns the sources that a finding quotes, if it is about a message of a runtime or an entrypoint. All
+// its steps then concern that pod or container, whereas other findings have steps for other nodes too.
+func (in *Collected) runtimeSources(d *diagnosis.Diagnosis) []string {
+	if sig := in.Rules.Signature(d.ID); sig == nil || sig.Program != "deployment" {
+		return nil
+	}
+
+	var sources []string
+	for _, e := range d.Evidence {
+		sources = append(sources, e.Source)
+	}
+	return sources
+}
+
+// onlyOrigin returns the pod or container from which all the sources were collected, and whether there is one.
+func onlyOrigin[T comparable](sources []string, originOf func(source string) (T, bool)) (T, bool) {
+	var only, none T
+	for _, source := range sources {
+		origin, ok := originOf(source)
+		if !ok || only != none && origin != only {
+			return none, false
+		}
+		only = origin
+	}
+	return only, only != none
 }
 
 // These stand for the input in a zlog command. Redacted output keeps them, because paths are private.

@@ -44,7 +44,8 @@ func (d *draft) referredSteps(reference diagnosis.Step) []diagnosis.Step {
 			d.withMemberProperties(arguments), at)
 		return fitVersions(steps, d.versionsOf(targets, reference))
 	}
-	part.Remediation = expand(part.adapter.installationOf(targets))
+	kind := d.adapter.recipe(reference.RefersTo).kind
+	part.Remediation = expand(part.adapter.installationOf(targets, kind))
 	if diagnosis.BranchesByInstallation(part.Remediation) {
 		part.Remediation = assumingPackage(expand(rules.PackageInstallation))
 	}
@@ -55,7 +56,7 @@ func (d *draft) referredSteps(reference diagnosis.Step) []diagnosis.Step {
 	for _, edit := range editsOfParts {
 		edit(part)
 	}
-	part.nameUnknownHosts(d.adapter.recipe(reference.RefersTo).kind)
+	part.nameUnknownHosts(kind)
 	return part.Remediation
 }
 
@@ -114,10 +115,10 @@ func (d *draft) versionsOf(targets []diagnosis.Node, reference diagnosis.Step) (
 	return possible
 }
 
-// installationOf returns the type of installation that some nodes share or, without any, that the user has given.
-func (a *stepAdapter) installationOf(targets []diagnosis.Node) string {
+// installationOf returns the type of installation that some nodes share or, without any, that of their kind.
+func (a *stepAdapter) installationOf(targets []diagnosis.Node, kind diagnosis.Kind) string {
 	if len(targets) == 0 && !a.given.All.IsDesktop() {
-		return a.given.All.ID()
+		return a.unseenInstallation(kind).ID()
 	}
 	if !a.haveOneInstallation(targets) {
 		return ""
