@@ -66,7 +66,7 @@ signatures:
       file or directory`.
 
   - id: package-check-refuses-clustered
-    title: Controller package's pre-start database check failed
+    title: Controller's pre-start database check failed
     category: controllers
     severity: critical
     program: controller
@@ -78,8 +78,8 @@ signatures:
       database: {field: text, regex: "database file '(/[^']+)' is"}
       directory: {field: text, regex: "database file '(/[^']+)/[^/']+' is"}
     meaning: >-
-      The 1.x package requires a writable `db:` file before it starts the controller. A cluster configuration has no
-      `db:`, so it always fails with `realpath: missing operand` and an empty file name.
+      The 1.x package and image look for the `db:` file before they start the controller. A cluster configuration has
+      no `db:`, so that check always fails with `realpath: missing operand` and an empty file name.
     causes:
       - cause: The configuration is clustered, with `cluster:` or `raft:` and no `db:`.
         check: run `grep -nE "^(db|cluster|raft):" /var/lib/ziti-controller/config.yml`.
@@ -111,7 +111,17 @@ signatures:
         warning: >-
           do not add `db:` to a cluster configuration. A controller with no Raft data would bootstrap a new cluster
           from that file.
+        if: {only-for: [package]}
       - case: the controller is clustered
+        repair: Disable the check in the service's `environment` in the Compose file, and run `docker compose up -d`.
+        write: 'ZITI_BOOTSTRAP_DATABASE: "false"'
+        run-on: the controller's host
+        warning: >-
+          do not add `db:` to a cluster configuration. A controller with no Raft data would bootstrap a new cluster
+          from that file.
+        if: {except-for: [package]}
+      - case: the controller is clustered
+        if: {only-for: [package]}
         repair: >-
           Note when the certificates expire, because they are no longer renewed automatically. Before then, follow `zlog
           rules show recipe-controller-certificate`.
@@ -233,6 +243,7 @@ signatures:
       - cause: A joining controller was not given the first controller's root CA certificate and key.
         check: run `ls root/certs root/keys` in the directory that `ZITI_CLUSTER_NODE_PKI` names.
         if: {text: [ZITI_CLUSTER_NODE_PKI is required, root CA cert not found, root CA key not found]}
+      - {id: no-address, if: {text: [ZITI_CTRL_ADVERTISED_ADDRESS]}}
       - {id: root-ca-missing, if: {text: [root CA cert not found, root CA key not found]}}
     steps:
       - repair: Fix the error that the script printed before this message.
@@ -247,7 +258,7 @@ signatures:
           if either of the first two is `true`, the script can create a separate cluster. Protect the root CA key in the
           copy.
         versions: '>=2.0'
-        for: not something-went-wrong
+        for: not something-went-wrong or no-address
       - repair: Set the reported variable in the container environment or answer file.
         warning: >-
           do not change `ZITI_CTRL_ADVERTISED_ADDRESS` after setup. Certificates, routers and clients all depend on
