@@ -49,10 +49,16 @@ type Tally struct {
 	Unknown          []Subject
 }
 
-// OfAll is Of for several subjects.
+// OfAll is Of for several subjects. It reads the spans of a node only once, however many connections it has.
 func OfAll(hist *history.History, subjects []Subject, since time.Time) (t Tally) {
+	indexes := peerIndexes{}
 	for _, s := range subjects {
-		switch state := Of(hist, s, since); state.Condition {
+		indexed := s
+		if c, ok := s.(Connection); ok {
+			indexed = indexedConnection{c, indexes}
+		}
+
+		switch state := Of(hist, indexed, since); state.Condition {
 		case Working:
 			t.Working = append(t.Working, state)
 		case Failing:

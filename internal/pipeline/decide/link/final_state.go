@@ -23,8 +23,14 @@ func (n *network) isStillDown(f *finding.Failure) bool {
 		if f.Own {
 			return isFailing(status.Process{Node: name}) && n.isInLastLoop(name, f)
 		}
-		return f.Layer == rules.ControlLayer && slices.ContainsFunc(status.ControlChannels(n.History, name), isFailing)
+		return f.Layer == rules.ControlLayer && n.hasLostControlChannel(name)
 	})
+}
+
+// hasLostControlChannel reports whether a control channel of a node is down at the end of the logs.
+func (n *network) hasLostControlChannel(name string) bool {
+	channels := status.ControlChannels(n.History, name)
+	return len(status.OfAll(n.History, channels, time.Time{}).Failing) > 0
 }
 
 // isInLastLoop reports whether the crash loop in which the log of a node ends had begun by the end of f.
