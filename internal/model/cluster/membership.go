@@ -174,28 +174,32 @@ func (raft *Raft) MissingMembers() []MissingMember {
 // IsWaitingToJoin reports whether the node's last process was still waiting to be added when it exited or its log
 // ended.
 func IsWaitingToJoin(n *nodes.Node) bool {
-	waits := false
-	member := false
-	for _, m := range n.Significant {
-		switch {
-		case m.Effect == effect.Started:
-			waits = false
-			member = false
-		case m.Effect == effect.Waiting:
-			waits = !member
-		case m.Effect == effect.BecameLeader, m.Effect == effect.BecameCandidate, m.Effect == effect.LogShort,
-			m.Effect == effect.Replicating, raftlog.FollowsLeader(m),
-			m.Effect == effect.SeesLeader, m.Effect == effect.Leads:
-			waits = false
-			member = true
-		}
-	}
+	waits := hasOnlyWaited(n)
 	if last := n.LastLifetime(); waits && last != nil {
 		for _, st := range n.Streams {
 			if l := len(st.Applied); l > 0 && st.Applied[l-1].Index > maxBootstrapIndex &&
 				!st.Applied[l-1].At().Add(-n.Offset).Before(last.From) {
 				return false
 			}
+		}
+	}
+	return waits
+}
+
+// hasOnlyWaited reports whether a controller has said since its last start that it waits for a cluster, and nothing
+// that only a member logs. It reads backward, because the last lines of a member settle that.
+func hasOnlyWaited(n *nodes.Node) bool {
+	waits := false
+	for _, m := range slices.Backward(n.Significant) {
+		switch {
+		case m.Effect == effect.Started:
+			return waits
+		case m.Effect == effect.Waiting:
+			waits = true
+		case m.Effect == effect.BecameLeader, m.Effect == effect.BecameCandidate, m.Effect == effect.LogShort,
+			m.Effect == effect.Replicating, raftlog.FollowsLeader(m),
+			m.Effect == effect.SeesLeader, m.Effect == effect.Leads:
+			return false
 		}
 	}
 	return waits

@@ -130,7 +130,9 @@ func joiningControllers(s *finding.Scope, all []*finding.Candidate) []string {
 			}
 		}
 	}
+
 	var dialed, refusing, added, bootstrapped []string
+	bootstraps := s.History.Bootstraps()
 	for _, m := range event.Logged(lines...) {
 		switch address := m.Capture(capture.Address); {
 		case m.Effect == effect.RefusedCluster && address != "": // a member dials the controller that it adds
@@ -139,7 +141,7 @@ func joiningControllers(s *finding.Scope, all []*finding.Candidate) []string {
 			refusing = append(refusing, m.Node)
 		case m.Effect == effect.MembersChanged && address != "":
 			added = []string{m.Capture(capture.Member), address}
-		case !slices.Contains(bootstrapped, m.Node) && slices.Contains(s.History.Bootstraps(), m):
+		case !slices.Contains(bootstrapped, m.Node) && slices.Contains(bootstraps, m):
 			bootstrapped = append(bootstrapped, m.Node)
 		}
 	}
