@@ -23,6 +23,7 @@ var actionsByPrefix = []struct {
 	{[]string{"@cluster remove", "ziti agent cluster remove"}, diagnosis.RemoveMember},
 	{[]string{"@cluster transfer-leadership", "ziti agent cluster transfer-leadership"}, diagnosis.TransferLeader},
 	{[]string{"@cluster", "@controller", "@agent", "ziti agent"}, diagnosis.CallAgent},
+	{[]string{"zlog logs/"}, diagnosis.AnalyzeLogs},
 	{[]string{"ziti edge", "ziti fabric", "openssl s_client", "@inspect-certificate", "@inspect-control-certificate",
 		"@inspect-link-certificate"}, diagnosis.Connect},
 }

@@ -10,8 +10,8 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 	"zlog/rules"
-	"zlog/rules/fill"
 	"zlog/rules/authoring"
+	"zlog/rules/fill"
 )
 
 // Procedure writes a recipe: what it achieves, its prerequisites and its steps. If the steps branch on a version or an

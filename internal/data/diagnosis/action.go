@@ -14,6 +14,7 @@ const (
 	TransferLeader                    // makes another controller the leader
 	CallAgent                         // talks to the agent of a running process
 	Connect                           // needs the port of a running controller or router
+	AnalyzeLogs                       // runs zlog on the full logs that the reader has gathered
 	CompareLogs                       // runs zlog with --after
 )
 

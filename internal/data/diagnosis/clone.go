@@ -31,6 +31,7 @@ func (r *Result) Clone() *Result {
 		d, c := &r.Diagnoses[i], &clone.Diagnoses[i]
 		c.Permanent, c.SharedTitle, c.PlacesDiffer = d.Permanent, d.SharedTitle, d.PlacesDiffer
 		c.SummaryAt, c.HeadlineLacksStatus = d.SummaryAt, d.HeadlineLacksStatus
+		c.HeadlineHasTime = d.HeadlineHasTime
 		c.Quotation, c.QuoteWhole, c.Unquoted, c.Aside = d.Quotation, d.QuoteWhole, d.Unquoted, d.Aside
 		if d.Dial != nil {
 			copy(c.Dial.Path, d.Dial.Path)

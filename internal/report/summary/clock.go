@@ -127,12 +127,10 @@ func (c Clock) daysOrTime(d *diagnosis.Diagnosis) string {
 	return first + "–" + last
 }
 
-var hourAndMinute = regexp.MustCompile(`\b\d\d:\d\d\b`)
-
 // ownStart says since when d has been going on. It returns "" if d recurs, has a time in its title, or began together
 // with lead.
 func (c Clock) ownStart(d, lead *diagnosis.Diagnosis) string {
-	if len(d.Occurrences) > 1 || hourAndMinute.MatchString(d.TitleOfAll()) {
+	if len(d.Occurrences) > 1 || d.HeadlineHasTime {
 		return ""
 	}
 	start := startOf(d)

@@ -24,6 +24,7 @@ func describeFault(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 	summary := cmp.Or(pick(c, "", text.ResolvedSummary), text.Summary)
 	steps := text.Steps.Get()
 	d.Headline, d.HeadlineLacksStatus = headline, false
+	d.HeadlineHasTime = slices.Contains(fill.Names(text.Headline), "time")
 	if fault.Reason != nil && summary == "" {
 		summary = narratorOf(c).Tell(fault.Reason.Meaning.Get(), fault.Reason.ResolvedMeaning)
 		steps = fault.Reason.Steps.Get()

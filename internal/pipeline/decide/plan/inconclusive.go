@@ -47,7 +47,7 @@ func (d *draft) stepsOfDoubt() []diagnosis.Step {
 	}
 
 	steps := stepsOrRemedy(d.Advice.Meaning.Steps, d.Advice.Meaning.Remedy)
-	asksForLogs := func(st diagnosis.Step) bool { return st.Command == analyzeFullLogs }
+	asksForLogs := func(st diagnosis.Step) bool { return st.Calls(diagnosis.AnalyzeLogs) }
 	switch {
 	case d.Advice.IsNotice || slices.ContainsFunc(steps, asksForLogs):
 		return steps
@@ -57,10 +57,8 @@ func (d *draft) stepsOfDoubt() []diagnosis.Step {
 	return slices.Concat(d.exportSteps(), steps)
 }
 
-const (
-	exportRecipe    = "recipe-export-full-log" // has the step that fetches a complete log
-	analyzeFullLogs = "zlog logs/"             // the command with which a rule asks for them itself
-)
+// exportRecipe has the step that fetches a complete log.
+const exportRecipe = "recipe-export-full-log"
 
 // exportSteps returns the steps of exportRecipe for the kind of the finding's node.
 func (d *draft) exportSteps() []diagnosis.Step {

@@ -103,5 +103,6 @@ func (in *Collected) collectInsteadOfExport(d *diagnosis.Diagnosis) {
 			Do:      "Collect a longer period.",
 			Command: fillVariables("zlog collect --kube -n <namespace> --since 7d", pod),
 		}
+		diagnosis.NumberSteps(d.Remediation)
 	}
 }
