@@ -58,10 +58,13 @@ func TestContainerPlan_ContinuesAfterEditButNotAfterMissingBackup(t *testing.T) 
 	t.Parallel()
 	const editConfig = "sudoedit /var/lib/ziti-controller/config.yml"
 	for _, c := range []struct{ typ, command, write, want, refused string }{
-		{"kubernetes", editConfig, "", `helm upgrade.*reset`, "sudo"},
-		{"docker", editConfig, "", `container's volume.*reset`, "sudo"},
-		{"kubernetes", "", "db: ctrl.db", `helm upgrade.*db: ctrl.db.*reset`, "sudo"},
-		{"docker", "sudo systemctl edit ziti-controller", "[Service]\nLimitNOFILE=9", `nofile: 9.*reset`, "Service"},
+		{"kubernetes", editConfig, "", `helm .*upgrade.*reset`, "sudo"},
+		{"docker", editConfig, "", `--entrypoint vi .*config.yml.*reset`, "sudo"},
+		{"kubernetes", "@edit-config ziti-controller", "db: ctrl.db", `helm .*upgrade.*db: ctrl.db.*reset`, "sudo"},
+		{"docker", "@set-open-files ziti-controller 9", "", `nofile: 9.*reset`, `\[Service`},
+		{"docker", "sudo systemctl edit ziti-controller", "[Service]\nLimitNOFILE=9", `Compose file.*reset`, "sudo"},
+		{"docker", "sudo cp -n /backup/ctrl.db /srv/ctrl.db", "", `cp -n /backup/ctrl.db /srv/ctrl.db`, "docker cp"},
+		{"kubernetes", "sudo openssl x509 -noout -in /etc/ziti/a.crt", "", `-- cat /etc/ziti/a.crt . openssl x509 -noout.*reset`, "sudo"},
 		{"kubernetes", "sudo grep db: /etc/ziti/a.yaml", "", `describe configmap .*grep db:.*reset`, "sudo"},
 		{"kubernetes", "@back-up-data /data /safe", "", `flock.*tar .*reset`, "sudo"},
 		{"kubernetes", "sudo tar -cf /safe/data.tar /data", "", "omits the steps", "reset"},

@@ -32,7 +32,7 @@ func TestPackCommands_AdaptToInstallation(t *testing.T) {
 		{"package", "@agent stats -t router", "sudo ziti agent stats -t router"},
 		{"compose", "sudo systemctl restart ziti-router", "docker compose restart ziti-router"},
 		{"compose", "@log-recent ziti-router 10m | grep 'a; b'", "docker compose logs --since 10m ziti-router 2>&1 | grep 'a; b'"},
-		{"compose", "@list-data ziti-router", "docker compose exec ziti-router ls -la /ziti-router/"},
+		{"compose", "@list-data ziti-router", "docker compose run --rm --no-deps -T --entrypoint env ziti-router ls -la /ziti-router/"},
 		{"compose", "@log-since ziti-router '2026-03-02 08:00 UTC' > er.log", "docker compose logs --since '2026-03-02T08:00:00Z' ziti-router > er.log 2>&1"},
 		{"compose", "@restore-owner ziti-router && @restart ziti-router", "docker compose restart ziti-router"},
 		{"windows", "@log-last ziti-edge-tunnel 50 | @search 'a | b'", `Get-Content "C:\Program Files (x86)\NetFoundry Inc\Ziti Desktop Edge\logs\service\ziti-tunneler.log*" -Tail 50 | Select-String -SimpleMatch 'a | b'`},

@@ -33,6 +33,10 @@ type sandbox struct {
 	running bool   // a controller holds the locks on its databases
 	provide bool   // create each input just before a program needs it
 
+	// container makes this sandbox a host, whose docker, kubectl and helm act on that container. Without one, the
+	// commands that they run use the files of this sandbox.
+	container *fakeContainer
+
 	lock      sync.Mutex // the stages of a pipeline run concurrently
 	programs  []string   // those that the command called
 	inputs    []string   // what was created for it, relative to root; a directory ends with a slash
@@ -173,11 +177,17 @@ func (s *sandbox) prepare(ctx context.Context, call []string) ([]string, error) 
 		if call[0] == s.missing || call[0] == "flock" && s.running {
 			return []string{"false"}, nil
 		}
+		if s.container != nil && isContainerTool(call[0]) {
+			return call, nil
+		}
 		inner := innerCall(call)
 		if len(inner) == 0 {
 			break
 		}
 		call = inner
+	}
+	if s.container != nil {
+		s.container.checkHostCall(call)
 	}
 	call = slices.Clone(call)
 	for i := 1; i < len(call); i++ {
@@ -212,6 +222,10 @@ func innerCall(call []string) []string {
 			return call[3:]
 		}
 		return call[1:]
+	case "env":
+		if len(call) > 1 && !strings.HasPrefix(call[1], "-") {
+			return call[1:]
+		}
 	case "flock":
 		return after("-n", 1)
 	case "docker":
@@ -223,6 +237,9 @@ func innerCall(call []string) []string {
 		}
 		return after("busybox", 0)
 	case "kubectl":
+		if slices.Contains(call, "--overrides=") { // the pod has no image
+			return []string{"false"}
+		}
 		var pod struct {
 			Spec struct{ Containers []struct{ Command []string } }
 		}
@@ -294,6 +311,13 @@ func (s *sandbox) execute(ctx context.Context, call []string) error {
 	hc := interp.HandlerCtx(ctx)
 	if call[0] == "sh" && len(call) > 2 && call[1] == "-c" {
 		return s.shell(ctx, call[2], hc.Dir, hc.Stdin, hc.Stdout, call[min(4, len(call)):])
+	}
+	if s.container != nil && isContainerTool(call[0]) {
+		return s.container.call(ctx, call)
+	}
+	if slices.Equal(call, []string{"cat"}) && hc.Stdin != nil {
+		_, err := io.Copy(hc.Stdout, hc.Stdin)
+		return err
 	}
 	if !slices.Contains(fileTools, call[0]) {
 		fmt.Fprintln(hc.Stdout, call[0])

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -11,7 +12,8 @@ import (
 )
 
 // An Action is something that steps do in a different way in each type of installation, such as restarting a process.
-// A command calls it as "@restart ziti-router". A command that may contain such calls is a script.
+// A command calls it as "@restart ziti-router". A command that may contain such calls is a script. An action without a
+// Command adds nothing to a step, except where one of its forms fits.
 type Action struct {
 	Name    string       `yaml:"name"`
 	Args    []string     `yaml:"args"`    // if the last starts with "...", it takes all remaining words
@@ -19,6 +21,8 @@ type Action struct {
 	Also    []string     `yaml:"also"`    // the other installation types in which Command works
 	Forms   []ActionForm `yaml:"forms"`   // the first that fits is used
 	Warning string       `yaml:"warning"` // a sentence that is added to the warning of every step that calls it
+	Write   string       `yaml:"write"`   // the lines to put in the file that Command opens
+	ByName  bool         `yaml:"by-name"` // Command has other uses too, so writing it out is not a call
 }
 
 // An ActionForm is the command of an action in one type of installation.
@@ -28,8 +32,11 @@ type ActionForm struct {
 	Versions  string `yaml:"versions"`  // it fits only these OpenZiti versions
 	Clustered bool   `yaml:"clustered"` // it fits only a controller that runs Raft
 	Unknown   string `yaml:"unknown"`   // it fits only if the log does not give this name, such as deployment
-	Command   string `yaml:"command"`   // empty if the action is not possible there
+	Command   string `yaml:"command"`   // may call other actions; empty if the action is not possible there
 	Omit      bool   `yaml:"omit"`      // the action is not needed there
+	Note      string `yaml:"note"`      // a sentence to add to the step
+	Write     string `yaml:"write"`     // replaces the lines to write
+	Expect    string `yaml:"expect"`    // replaces the expected result
 }
 
 // PackageInstallation is the installation type for which commands are written.
@@ -38,7 +45,7 @@ const PackageInstallation = "package"
 // addActions adds the actions of one rule file. They replace earlier ones with the same names.
 func (s *Set) addActions(d *decoder, root *yaml.Node, more []Action) {
 	for _, a := range more {
-		if !IsID(a.Name) || a.Command == "" {
+		if !IsID(a.Name) || a.Command == "" && len(a.Forms) == 0 {
 			d.fail(mappingValue(root, "actions"), "action %q needs a name in lowercase and a command", a.Name)
 		}
 		hasSameName := func(o Action) bool { return o.Name == a.Name }
@@ -96,7 +103,7 @@ func (c *actionCall) expand(form string) string {
 	command := fill.ReplacePlaceholders(form, func(p, name, _ string) string {
 		name, asTime := strings.CutSuffix(name, ".rfc3339")
 		if i := slices.Index(c.action.Args, "..."+name); i >= 0 {
-			return strings.Join(c.args[i:], " ")
+			return strings.ReplaceAll(strings.Join(c.args[i:], " "), "\\\n ", "\\\n  ") // indent a continued line
 		}
 		switch i := slices.Index(c.action.Args, name); {
 		case i < 0:
@@ -124,6 +131,9 @@ func (c *actionCall) form(in DetectedInstallation, version string) *ActionForm {
 			return nil
 		}
 		return f
+	}
+	if c.action.Command == "" {
+		return &ActionForm{Omit: true}
 	}
 	if in.ID() == PackageInstallation || slices.Contains(c.action.Also, in.ID()) {
 		return &ActionForm{Command: c.action.Command}
@@ -156,18 +166,33 @@ func (s *Set) DefaultCommand(script string) string {
 	if !strings.Contains(script, "@") {
 		return script
 	}
-	var b strings.Builder
+
+	var chain commandChain
 	for command, after := range fill.SimpleCommands(script) {
 		if call := s.parseCall(command); call != nil && call.isValid() {
 			command = call.expand(call.action.Command)
 		}
-		b.WriteString(command + after)
+		chain.add(command, after)
 	}
-	return b.String()
+	return chain.String()
 }
 
-// addActionWarnings adds to an unfilled step the warnings of the actions that it calls.
-func (s *Set) addActionWarnings(st *diagnosis.Step) {
+// A commandChain joins simple commands, some of which may be omitted.
+type commandChain struct {
+	strings.Builder
+	pending string // the separator after the last command
+}
+
+// add appends a command, unless it is empty. after separates it from the next.
+func (c *commandChain) add(command, after string) {
+	if command != "" {
+		c.WriteString(c.pending + command)
+		c.pending = after
+	}
+}
+
+// addActionTexts adds to an unfilled step the warnings and the lines to write of the actions that it calls.
+func (s *Set) addActionTexts(st *diagnosis.Step) {
 	if !strings.Contains(st.Command, "@") {
 		return
 	}
@@ -175,6 +200,7 @@ func (s *Set) addActionWarnings(st *diagnosis.Step) {
 	for command := range fill.SimpleCommands(fill.WithoutPlaceholders(st.Command)) {
 		if call := s.parseCall(command); call != nil && call.isValid() {
 			st.AddWarning(call.action.Warning)
+			st.Write = cmp.Or(st.Write, call.expand(call.action.Write))
 		}
 	}
 }

@@ -26,6 +26,7 @@
 //   - Selecting causes: cause.go, open_causes.go, cause_checks.go.
 //   - Selecting steps and expanding recipes: guard.go, step.go, choices.go, remedy.go, procedure.go.
 //   - Finding the values that package fill inserts: line_values.go, text_values.go.
-//   - Adapting commands to an installation: installation.go, action.go, host_variables.go, unit.go, custom_unit.go.
+//   - Adapting commands to an installation: installation.go, action.go, adaptation.go, host_variables.go, unit.go,
+//     custom_unit.go.
 //   - Breaking long commands into lines: command_layout.go.
 package rules

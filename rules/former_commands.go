@@ -2,6 +2,7 @@ package rules
 
 import (
 	"regexp"
+	"strconv"
 	"strings"
 
 	"zlog/internal/base/fastre"
@@ -17,18 +18,20 @@ type Rewrite struct {
 	Clustered bool   `yaml:"clustered"`  // it applies only to a controller that runs Raft
 }
 
-// rewritten returns the result of the first rewrite that matches a simple command, or nil.
-func (i DetectedInstallation) rewritten(command, version string) *ActionForm {
+// rewritten returns the result of the first rewrite that matches a simple command, and whether there is one.
+func (i DetectedInstallation) rewritten(command, version string) (replacement string, found bool) {
 	for _, r := range i.typ.Rewrites {
 		re := fastre.Cached(anchorPattern(r.Match)).Regexp()
 		at := re.FindStringSubmatchIndex(command)
 		fitsInstallation := !r.Clustered || i.Clustered
 		if at != nil && fitsInstallation && fitsKnownVersion(r.Versions, version) {
-			replacement := string(re.ExpandString(nil, r.Replace, command, at))
-			return &ActionForm{Command: replacement, Omit: replacement == "" || replacement == ":"}
+			if replacement = string(re.ExpandString(nil, r.Replace, command, at)); replacement == ":" {
+				return "", true
+			}
+			return replacement, true
 		}
 	}
-	return nil
+	return "", false
 }
 
 // optionalWords are the parts of an action's command that a rule may leave out.
@@ -36,31 +39,56 @@ var optionalWords = strings.NewReplacer(
 	"sudo ", "(?:sudo )?", " --no-pager", "(?: --no-pager)?", " -w 5", "(?: -w 5)?",
 	" --app-type controller", "(?: --app-type controller)?")
 
-// spelledOutCall returns the call that a simple command amounts to if it is the command of an action, or nil. Units
-// other than OpenZiti's do not count.
+// spelledOutCall returns the call that a simple command amounts to if it is the command of an action, or nil.
 func (s *Set) spelledOutCall(command string) *actionCall {
 	for i := range s.actions {
 		a := &s.actions[i]
 		program, _, _ := strings.Cut(strings.TrimPrefix(a.Command, "sudo "), " ")
-		if !strings.Contains(command, program) {
+		isIdentifiedByCommand := program != "" && a.Write == "" && !a.ByName
+		if !isIdentifiedByCommand || !strings.Contains(command, program) {
 			continue
 		}
-		pattern := regexp.QuoteMeta(a.Command)
-		for _, arg := range a.Args {
-			name, rest := strings.CutPrefix(arg, "...")
-			word := `([^\s'"]+|'[^']*'|"[^"]*")`
-			if name == "unit" {
-				word = `(ziti-(?:controller|router|edge-tunnel))`
-			} else if rest {
-				word = `((?:[^r>]|r[^u])[^>]*?)` // ziti-edge-tunnel run starts the process itself
-			}
-			pattern = strings.ReplaceAll(pattern, `\{`+name+`\}`, word)
-		}
-		re := fastre.Cached(anchorPattern(optionalWords.Replace(pattern) + `( > \S+)?`)).Regexp()
-		m := re.FindStringSubmatch(command)
-		if len(m) > len(a.Args) {
-			return &actionCall{name: a.Name, action: a, args: m[1 : 1+len(a.Args)], redirect: m[len(m)-1]}
+		if call := a.matchCommand(command); call != nil {
+			return call
 		}
 	}
 	return nil
+}
+
+// matchCommand returns the call of the action that has a command, or nil.
+func (a *Action) matchCommand(command string) *actionCall {
+	pattern := regexp.QuoteMeta(a.Command)
+	for n, arg := range a.Args {
+		group := "(?P<" + strconv.Itoa(n) + ">" + argumentPattern(arg) + ")"
+		pattern = strings.ReplaceAll(pattern, `\{`+strings.TrimPrefix(arg, "...")+`\}`, group)
+	}
+
+	re := fastre.Cached(anchorPattern(optionalWords.Replace(pattern) + `( > \S+)?`)).Regexp()
+	m := re.FindStringSubmatch(command)
+	if m == nil {
+		return nil
+	}
+
+	call := &actionCall{name: a.Name, action: a, redirect: m[len(m)-1]}
+	for n := range a.Args {
+		group := re.SubexpIndex(strconv.Itoa(n))
+		if group < 0 { // the command does not show this argument
+			return nil
+		}
+		call.args = append(call.args, m[group])
+	}
+	return call
+}
+
+// argumentPattern returns a pattern for the values of an argument. Units and files other than OpenZiti's do not count.
+func argumentPattern(arg string) string {
+	switch {
+	case arg == "unit":
+		return `ziti-(?:controller|router|edge-tunnel)`
+	case arg == "config-file":
+		return `"\$.(?:MY_)?CONFIG[^"]*"|/etc/ziti/\S+\.yaml`
+	case strings.HasPrefix(arg, "..."):
+		return `(?:[^r>]|r[^u])[^>]*?` // ziti-edge-tunnel run starts the process itself
+	}
+	return `[^\s'"]+|'[^']*'|"[^"]*"`
 }

@@ -47,7 +47,7 @@ func isNodeName(host string) bool { return host != "" && !strings.ContainsAny(ho
 func (s *Set) renameHostVariables(steps []diagnosis.Step, suffix func(hosts []string, i int) string) {
 	for _, typ := range s.installations.Types {
 		for _, name := range typ.Names {
-			renameVariable(steps, "MY_"+strings.ToUpper(name.Name), suffix)
+			renameVariable(steps, "MY_"+strings.ToUpper(strings.ReplaceAll(name.Name, "-", "_")), suffix)
 		}
 	}
 }

@@ -113,7 +113,7 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 		r := l.set.recipes[t.Recipe]
 		if r == nil {
 			st := t.unfilled(&open)
-			l.set.addActionWarnings(&st)
+			l.set.addActionTexts(&st)
 			out = append(out, st)
 			continue
 		}

@@ -16,7 +16,7 @@ var actionsByPrefix = []struct {
 }{
 	{[]string{"@start", "@enable", "systemctl start", "systemctl enable --now", "docker start"},
 		diagnosis.StartProcess},
-	{[]string{"@restart", "systemctl restart", "docker restart", "docker compose up"},
+	{[]string{"@restart", "systemctl restart", "docker restart", "docker compose up", "@start-tunneler-with-token"},
 		diagnosis.RestartProcess},
 	{[]string{"@stop", "@disable", "systemctl stop", "docker stop"}, diagnosis.StopProcess},
 	{[]string{"@cluster add", "ziti agent cluster add"}, diagnosis.AddMember},

@@ -418,6 +418,7 @@ signatures:
         repair: >-
           Add a browser-trusted certificate for a separate hostname under `identity.alt_server_certs`, then restart
           the controller.
+        command: '@edit-config ziti-controller'
         write: |
           alt_server_certs:
             - server_cert: <fullchain-file>

@@ -36,7 +36,7 @@ signatures:
         run-on: the controller's host
         for: readonly-state
       - check: If the error involves the database or disk space, check the disk.
-        command: df -h
+        command: '@df -h'
         expect: free space on the database's file system. Otherwise, move old logs off it or enlarge it.
         run-on: the controller's host
         for: database-not-open
@@ -260,11 +260,12 @@ signatures:
       - The certificate was renewed without that SAN.
     steps:
       - check: List the SANs of the server certificate, whose path is `server_cert` in the configuration.
-        command: sudo openssl x509 -noout -ext subjectAltName -in {.server-cert|the server certificate}
+        command: '@check-pem {.server-cert|the server certificate} x509 -noout -ext subjectAltName'
         expect: the names that `edge.api.address` may use.
         run-on: the controller's host
       - case: clients use one of those SANs
         repair: Set the host in `edge.api.address` and in the matching `address` under `web` to that name.
+        command: '@set-advertised-host ziti-controller'
       - case: clients use one of those SANs
         recipe: recipe-restart-controller
       - case: otherwise

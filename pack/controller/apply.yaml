@@ -179,7 +179,7 @@ signatures:
         repair: Fix the reported error and repeat the change.
       - case: other members applied the change
         check: Check this controller's disk.
-        command: df -h {.datadir|the cluster.dataDir path}
+        command: '@df -h {.datadir|the cluster.dataDir path}'
         expect: free space. Otherwise, make room first.
         run-on: this controller's host
       - case: other members applied the change

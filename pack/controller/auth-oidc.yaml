@@ -197,6 +197,7 @@ signatures:
         if: {text: [not covered by any active server certificate SAN]}
     steps:
       - repair: Add the hostnames that clients use to the `edge-oidc` API under `web`, keeping existing entries.
+        command: '@edit-config ziti-controller'
         write: |
           - binding: edge-oidc
             options:

@@ -202,6 +202,7 @@ signatures:
         for: any
       - case: otherwise
         repair: 'Remove the entry with `binding: tunnel` from `listeners` in the configuration.'
+        command: '@edit-config ziti-router'
         run-on: the router's host
       - repair: Restart the router if it has exited or the error persists.
         command: '@restart ziti-router'

@@ -33,11 +33,12 @@ diagnoses:
       - repair: >-
           Correct the line that the error names in the configuration file. Check the indentation, quotes and brackets
           there and just above it, and use spaces instead of tabs.
-        command: sudoedit /var/lib/ziti-controller/config.yml
+        command: '@open-config ziti-controller'
         run-on: '{node}'
         warning: do not change `db` or `dataDir`, or the controller will start without its data.
         for: syntax
       - repair: Write the address in the configuration with its protocol and port.
+        command: '@edit-config ziti-controller'
         write: |
           ctrl:
             options:
@@ -47,6 +48,7 @@ diagnoses:
       - repair: >-
           In the configuration, give `edge.api.address` and the `web` entry that serves `edge-client` the same address,
           the one that clients use.
+        command: '@edit-config ziti-controller'
         write: |
           edge:
             api:
@@ -64,10 +66,11 @@ diagnoses:
       - repair: >-
           Correct or remove that `binding` under `web` in the configuration. The usual ones are `edge-client`,
           `edge-management`, `edge-oidc`, `fabric` and `health-checks`.
+        command: '@edit-config ziti-controller'
         run-on: '{node}'
         for: binding
       - repair: Correct the setting that the error names, or undo the last edit of the configuration.
-        command: sudoedit /var/lib/ziti-controller/config.yml
+        command: '@open-config ziti-controller'
         run-on: '{node}'
         warning: do not change `db` or `dataDir`, or the controller will start without its data.
         for: not nil-not-string or no-version or wrong-type or syntax or address-format or api-address or timeouts or binding
@@ -143,6 +146,7 @@ diagnoses:
         for: not required-configuration or data-dir
       - case: the controller is a cluster member
         repair: Add the section, named `raft` before 1.4.
+        command: '@edit-config ziti-controller'
         write: |
           cluster:
             dataDir: <original-directory>
@@ -151,12 +155,14 @@ diagnoses:
         for: not required-configuration or data-dir
       - case: otherwise
         repair: Add the database file.
+        command: '@edit-config ziti-controller'
         write: |
           db: <original-file>
         run-on: '{node}'
         warning: with any other file, the controller starts without its data.
         for: not required-configuration or data-dir
       - repair: Add the original `dataDir`, which holds raft.db, to the existing `cluster` section (`raft` before 1.4).
+        command: '@edit-config ziti-controller'
         write: |
           cluster:
             dataDir: <original-directory>
@@ -169,6 +175,7 @@ diagnoses:
         run-on: '{node}'
         for: [required-configuration, not signing-cert]
       - repair: Set `cert` and `key` under `edge.enrollment.signingCert`. The error omits `signingCert` from the path.
+        command: '@edit-config ziti-controller'
         write: |
           edge:
             enrollment:
@@ -181,7 +188,7 @@ diagnoses:
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
-      - command: sudo grep -nE '^(db|raft|cluster):' "${CONFIG:?the configuration file}"
+      - command: '@search-config "${CONFIG:?the configuration file}" -nE ''^(db|raft|cluster):'''
         expect: no section, or one that this version does not recognize
     alternatives:
       - cause: The file is not valid YAML.
@@ -210,6 +217,7 @@ diagnoses:
       - repair: >-
           Add `advertiseAddress` to the configuration's `ctrl` section. Use the port of `ctrl.listener`, and a host
           that peers can reach and that is in the certificate's SANs.
+        command: '@edit-config ziti-controller'
         write: |
           ctrl:
             options:
@@ -221,7 +229,7 @@ diagnoses:
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
-      - command: sudo grep -n advertiseAddress "${CONFIG:?the configuration file}"
+      - command: '@search-config "${CONFIG:?the configuration file}" -n advertiseAddress'
         expect: no output
     alternatives:
       - cause: The advertised hostname is not in the certificate's SANs.
@@ -279,19 +287,19 @@ diagnoses:
           its data.
         for: not permission-denied
       - check: Find the file or directory that the service user cannot read.
-        command: sudo namei -l {bad.path|the file}
+        command: '@trace-path {bad.path|the file}'
         expect: a part of the path that another user, typically root, owns and has closed to others.
         run-on: '{node}'
         for: permission-denied
       - repair: Make the service user its owner.
-        command: sudo chown --reference=/var/lib/ziti-controller/ "${BLOCKED:?its path}"
+        command: '@give-files ziti-controller "${BLOCKED:?its path}"'
         run-on: '{node}'
         warning: change only the controller's own files, never a system directory.
         for: permission-denied
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
-      - command: sudo ls -l "${CONFIG:?the file in that command}"
+      - command: '@in-data ls -l "${CONFIG:?the file in that command}"'
         expect: a missing file, or permissions that exclude the service user
     alternatives:
       - cause: A certificate or key file is missing.
@@ -346,10 +354,7 @@ diagnoses:
         for: not address-already-in or permission-denied
       - case: the port is below 1024
         repair: Give the service the capability to bind it.
-        command: sudo systemctl edit ziti-controller
-        write: |
-          [Service]
-          AmbientCapabilities=CAP_NET_BIND_SERVICE
+        command: '@allow-low-ports ziti-controller'
         run-on: '{node}'
         for: [not address-already-in or cannot-assign-requested, any]
         risky: true

@@ -52,7 +52,7 @@ signatures:
         warning: do not delete files in the data directory.
         for: no-space-left
       - check: Check the path and its permissions.
-        command: sudo namei -l {path|the database file}
+        command: '@trace-path {path|the database file}'
         expect: a file that the service user can write to. If so, `invalid database` means that the file is corrupt.
         run-on: the controller's host
         for: not timeout or permission-denied or no-space-left
@@ -266,7 +266,7 @@ diagnoses:
     resolved-summary: '{node} did not start because the directory for {gone.path} did not exist. It has since started.'
     remedy:
       - check: Find the missing part of the path and locate any database files on the host.
-        command: sudo namei -l {gone.path}; sudo find / -xdev -name "*.db" -size +32k 2>/dev/null
+        command: '@trace-path {gone.path}; sudo find / -xdev -name "*.db" -size +32k 2>/dev/null'
         expect: the first missing directory, and then any database that is elsewhere.
         run-on: '{node}'
       - repair: >-
@@ -313,14 +313,25 @@ diagnoses:
         expect: no output. Otherwise, replace the disk first.
         run-on: '{node}'
         warning: do not modify or delete the corrupt files. The most recent data may be stored with them.
+      - case: this is a standalone controller, and the backup is in its volume
+        repair: Replace its `db:` file with that backup.
+        command: |-
+          @stop ziti-controller &&
+          @replace-database-from-volume "${SNAPSHOT:?the path of the backup in the volume}" {bad.db|the db path} &&
+          @start ziti-controller && @status ziti-controller
+        run-on: '{node}'
+        warning: all changes since the backup will be lost.
+        if: {unknown: node.other-voters, except-for: [package, macos, windows]}
+        impact: stop
+        member: '{.another}'
+        for: not clustered
+        risky: true
       - case: this is a standalone controller
         repair: Replace its `db:` file with the latest backup.
         command: |-
-          sudo test -s "${COPY:?the latest good backup}" -a ! -e {bad.db|the db path}.damaged &&
+          @check-backup "${COPY:?the latest good backup}" {bad.db|the db path} &&
           @stop ziti-controller &&
-          sudo mv -n {bad.db|the db path} {bad.db|the db path}.damaged &&
-          sudo cp -n "$COPY" {bad.db|the db path} &&
-          sudo chown --reference={bad.db|the db path}.damaged {bad.db|the db path} &&
+          @replace-database "$COPY" {bad.db|the db path} &&
           @start ziti-controller && @status ziti-controller
         run-on: '{node}'
         warning: all changes since the backup will be lost.

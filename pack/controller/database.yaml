@@ -220,7 +220,7 @@ signatures:
         repair: >-
           Restore the backup created by the upgrade, whose timestamp matches `Migrated edge datastore from`. Then
           start the older version.
-        command: sudo cp -a {.database|the database file}-{.yyyymmdd|the date}-{.hhmmss|the time as HHMMSS} {.database|the database file}
+        command: '@in-data cp -a {.database|the database file}-{.yyyymmdd|the date}-{.hhmmss|the time as HHMMSS} {.database|the database file}'
         run-on: the controller's host
         warning: >-
           this overwrites the current database, so confirm that the previous step's backup exists. All changes since

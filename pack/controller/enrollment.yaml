@@ -415,7 +415,7 @@ signatures:
         check: every enrollment fails. Read `error` and review `edge.enrollment.signingCert`.
     steps:
       - check: Check the signing certificate's validity and whether all enrollments fail.
-        command: openssl x509 -in {.signingcert|the signing certificate} -noout -subject -issuer -dates
+        command: '@check-pem {.signingcert|the signing certificate} x509 -noout -subject -issuer -dates'
         expect: a future notAfter date if the certificate is valid.
         run-on: the controller's host
       - case: they all fail
@@ -453,7 +453,7 @@ signatures:
         for: signing-failed
         warning: keep the same CA, SPIFFE ID and all existing SANs, or clients and peers will reject it.
       - check: Check that the server certificate's SANs include the host in `edge.api.address`.
-        command: openssl x509 -in {.servercert|the server certificate} -noout -ext subjectAltName
+        command: '@check-pem {.servercert|the server certificate} x509 -noout -ext subjectAltName'
         expect: that host among the names.
         run-on: the controller's host
         for: not signing-failed

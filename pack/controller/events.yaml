@@ -19,6 +19,7 @@ signatures:
     steps:
       - repair: >-
           Under `events` in the configuration, change each subscription's `type` to a value that the message lists.
+        command: '@edit-config ziti-controller'
         run-on: the controller's host
       - recipe: recipe-restart-controller
       - confirm: Confirm that the controller starts without this warning.
@@ -49,6 +50,7 @@ signatures:
       - repair: >-
           Correct the option that the error names under `events` in the configuration. To start without those events,
           comment out their entry.
+        command: '@edit-config ziti-controller'
         run-on: the controller's host
         for: not unwritable
       - repair: >-
@@ -88,6 +90,7 @@ signatures:
         repair: Start it, or restore the network to it. The controller reconnects automatically.
       - case: otherwise
         repair: Under `events` in the configuration, remove unneeded subscriptions or enlarge the buffer (default 50).
+        command: '@edit-config ziti-controller'
         write: |
           handler:
             bufferSize: 1000
@@ -348,7 +351,7 @@ signatures:
         if: {text: [failed to output event of type]}
     steps:
       - check: Check the free space in the directory set in `events`.
-        command: df -h {dir|the directory}; ls -lh {dir|the directory}
+        command: '@df -h {dir|the directory}; @in-data ls -lh {dir|the directory}'
         expect: free space. If there is none, the listing shows the largest event files.
         run-on: the controller's host
         for: not queue-full or not-formatted

@@ -278,8 +278,8 @@ diagnoses:
 
       - check: Compare the public keys of `identity.cert` and `identity.key`.
         command: |-
-          sudo openssl x509 -noout -pubkey -in "${CERT:?the identity.cert path}"
-          sudo openssl pkey -pubout -in "${KEY:?the identity.key path}"
+          @check-pem "${CERT:?the identity.cert path}" x509 -noout -pubkey
+          @check-pem "${KEY:?the identity.key path}" pkey -pubout
         run-on: '{attempt.dialer|the controller that ran the command}'
         expect: two different keys.
         for: wrong-key

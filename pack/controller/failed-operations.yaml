@@ -356,6 +356,7 @@ diagnoses:
         repair: >-
           Add these settings, keep `db`, and restart. Before OpenZiti 1.4, write `raft:` for `cluster:`. The controller
           imports the database, exits, and must be started once more. With Helm, use `zlog rules show recipe-migrate-chart` instead.
+        command: '@edit-config ziti-controller'
         write: |
           cluster:
             dataDir: <new directory>

@@ -75,8 +75,8 @@ signatures:
     steps:
       - check: Check each certificate and key under `identity`. Loading does not verify that they are a pair.
         command: |-
-          sudo openssl x509 -noout -pubkey -in {.cert|the certificate file};
-          sudo openssl pkey -pubout -in {.key|the key file}
+          @check-stored-pem {.cert|the certificate file} x509 -noout -pubkey;
+          @check-stored-pem {.key|the key file} pkey -pubout
         expect: the same public key twice. An error shows which file is damaged.
         run-on: the affected host
       - repair: >-
@@ -233,6 +233,7 @@ diagnoses:
         for: [signer, not permission-denied]
       - case: the file is elsewhere, or in a backup
         repair: Correct its path under `identity` in the configuration, or restore {lost.path|the file}.
+        command: '@edit-config ziti-controller'
         run-on: '{node}'
         for: not permission-denied or signer
       - case: a server or client certificate, or its key, is lost
@@ -241,19 +242,19 @@ diagnoses:
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
         for: not permission-denied or signer
       - check: Find the file or directory that the service user cannot read.
-        command: sudo namei -l {lost.path|the file}
+        command: '@trace-path {lost.path|the file}'
         expect: a part of the path that another user, typically root, owns and has closed to others.
         run-on: '{node}'
         for: permission-denied
       - repair: Make the service user its owner. If another application manages the file, configure a copy instead.
-        command: sudo chown --reference=/var/lib/ziti-controller/ "${BLOCKED:?its path}"
+        command: '@give-files ziti-controller "${BLOCKED:?its path}"'
         run-on: '{node}'
         warning: do not make a private key world-readable, or change a system directory.
         for: permission-denied
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
-      - command: sudo ls -l {lost.path|the file named in the message}
+      - command: '@in-data ls -l {lost.path|the file named in the message}'
         expect: a missing file, or permissions that exclude the service user
     alternatives:
       - cause: The configuration file is missing.
@@ -277,7 +278,7 @@ diagnoses:
     resolved-summary: '{node} did not start because a configured key was invalid ({bad.error}). It has since started.'
     remedy:
       - check: Check that OpenSSL can read the key without a password.
-        command: 'sudo openssl pkey -noout -passin pass: -in "${KEY:?the key file of the section in the error}"'
+        command: '@check-stored-pem "${KEY:?the key file of the section in the error}" pkey -noout -passin pass:'
         expect: an error if the key is encrypted, truncated or not a key.
         run-on: '{node}'
       - repair: Point the configuration at an unencrypted PEM copy of the key, or restore the file from a backup.
@@ -286,7 +287,7 @@ diagnoses:
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
-      - command: 'sudo openssl pkey -noout -passin pass: -in "${KEY:?the key file of the section in the error}"'
+      - command: '@check-stored-pem "${KEY:?the key file of the section in the error}" pkey -noout -passin pass:'
         expect: an error, unless only the PEM header is wrong
     alternatives:
       - cause: The key file is missing or unreadable.
@@ -315,8 +316,8 @@ diagnoses:
         if: {known: dialed}
       - check: Compare the public keys of the certificates and keys under `identity` in the configuration.
         command: |-
-          sudo openssl x509 -noout -pubkey -in "${CERT:?the certificate file}" | openssl sha256;
-          sudo openssl pkey -pubout -in "${KEY:?the key file}" | openssl sha256
+          @check-stored-pem "${CERT:?the certificate file}" x509 -noout -pubkey | openssl sha256;
+          @check-stored-pem "${KEY:?the key file}" pkey -pubout | openssl sha256
         expect: equal hashes for a matching pair. Try each key that you have.
         run-on: '{refusal.address.name,refusal.address,node|the host with the wrong key}'
       - case: a key matches
@@ -348,7 +349,7 @@ diagnoses:
       - confirm: >-
           Confirm that the two hashes are now equal, and that its peers connect again. Startup does not check the key.
     confirm:
-      - command: sudo openssl x509 -noout -pubkey -in "${CERT:?the certificate file}" | openssl sha256; sudo openssl pkey -pubout -in "${KEY:?the key file}" | openssl sha256
+      - command: '@check-stored-pem "${CERT:?the certificate file}" x509 -noout -pubkey | openssl sha256; @check-stored-pem "${KEY:?the key file}" pkey -pubout | openssl sha256'
         expect: two different hashes
     alternatives:
       - cause: A key or certificate file is missing.

@@ -81,7 +81,7 @@ signatures:
         check: only authenticate, login or enroll URLs time out.
     steps:
       - check: Check the host's load and disk.
-        command: uptime; vmstat 1 5; df -h
+        command: '@show-load; @show-activity; @df -h'
         expect: a load below the CPU count, `wa` (disk wait) near 0 and free space on a healthy host.
         run-on: the controller's host
       - case: the load is high
@@ -142,6 +142,7 @@ signatures:
           one at a time. A cluster on 2.x, or on 1.6 from 1.6.15, uses `cluster.rateLimiter.maxSize` (default 250).
           Others use the top-level `commandRateLimiter.maxQueued` (default 100), which `command.rateLimiter` overrides
           in 2.x.
+        command: '@edit-config ziti-controller'
       - confirm: Confirm that the request that failed now succeeds under the usual load.
     references: ["https://github.com/openziti/ziti/issues/4156"]
     samples:

@@ -96,7 +96,7 @@ signatures:
         check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
     steps:
       - check: Check whether the disk is full or read-only.
-        command: df -h {.database,database|the database file}; findmnt -T {.database,database|the database file}
+        command: '@df -h {.database,database|the database file}; @show-mount {.database,database|the database file}'
         expect: free space, and `rw` among the options.
         run-on: the controller's host
       - repair: If it is full or read-only, free up space or remount it, then restart the controller.
@@ -210,7 +210,7 @@ signatures:
         run-on: the affected host
         for: too-many-open
       - check: Check the certificate's expiration date.
-        command: openssl x509 -noout -enddate -in {.cert|the certificate}
+        command: '@check-pem {.cert|the certificate} x509 -noout -enddate'
         expect: the date by which the new certificate must be in use.
         run-on: the affected host
         for: not too-many-open
@@ -250,7 +250,7 @@ signatures:
         check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
     steps:
       - check: Locate and keep the pre-upgrade backup, `<database>-YYYYMMDD-HHMMSS`.
-        command: sudo ls -l {.datadir|the directory of the database}
+        command: '@in-data ls -l {.datadir|the directory of the database}'
         run-on: the controller's host
       - recipe: recipe-repair-integrity
       - confirm: Repeat the read-only check, and confirm that it finds no errors.

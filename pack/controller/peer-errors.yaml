@@ -231,7 +231,7 @@ signatures:
         check: read `error` and run `df -h DATADIR`.
     steps:
       - check: Check the disk and free up space if it is full. No other action is needed.
-        command: df -h {.datadir|the cluster.dataDir path}
+        command: '@df -h {.datadir|the cluster.dataDir path}'
         expect: free space on the database's file system.
         run-on: this controller's host
     references: ["https://github.com/openziti/ziti/issues/3501"]
@@ -258,7 +258,7 @@ signatures:
         check: read `error` and run `df -h DATADIR`.
     steps:
       - check: Check the disk and free up space if it is full.
-        command: df -h {.datadir|the cluster.dataDir path}
+        command: '@df -h {.datadir|the cluster.dataDir path}'
         expect: free space on the database's file system.
         run-on: this controller's host
       - repair: Force the member list to be rewritten by removing a nonexistent ID.
@@ -421,7 +421,7 @@ signatures:
         check: run `ziti agent cluster list`.
     steps:
       - check: Check whether the controller had data before.
-        command: sudo ls -lR {.datadir|the cluster.dataDir path}
+        command: '@in-data ls -lR {.datadir|the cluster.dataDir path}'
         expect: no file older than its installation, and nothing in `snapshots`, if it is new.
         run-on: the controller's host
         warning: >-

@@ -28,7 +28,7 @@ signatures:
     steps:
       - check: >-
           List the certificates that the peer presents on its listening port. For a control port, add `-alpn ziti-ctrl`.
-        command: openssl s_client -connect {.host}:{.port} -showcerts </dev/null
+        command: openssl s_client -alpn ziti-ctrl -connect {.host}:{.port} -showcerts </dev/null
         expect: a chain whose last issuer (`i:`) is your network's root CA.
       - case: the last issuer is one of your intermediate CAs
         repair: Point the peer's `identity.cert` and `identity.server_cert` to `.chain.pem` files, and restart it.
@@ -75,7 +75,7 @@ signatures:
     steps:
       - check: >-
           Check the dates, SANs and issuer of this node's server certificate, or of `identity.cert` if it was dialing.
-        command: sudo openssl x509 -noout -issuer -dates -ext subjectAltName -in "${CERT:?the path of that certificate}"
+        command: '@check-pem "${CERT:?the path of that certificate}" x509 -noout -issuer -dates -ext subjectAltName'
         expect: current dates, and the advertised name among the SANs.
       - case: a controller's certificate has expired
         repair: Renew it.
@@ -334,14 +334,17 @@ diagnoses:
       each other.
     remedy:
       - check: List the issuers in the `identity.cert` file, and then in `identity.server_cert`.
-        command: sudo openssl crl2pkcs7 -nocrl -certfile "${CERT:?the path of the file}" | openssl pkcs7 -print_certs -noout
+        command: |-
+          @read-file "${CERT:?the path of the file}" |
+            openssl crl2pkcs7 -nocrl -certfile /dev/stdin |
+            openssl pkcs7 -print_certs -noout
         expect: >-
           an intermediate CA as the last issuer if the file is missing that intermediate. If both files end at a root
           instead, the peers do not trust that root, even if its name matches theirs.
         run-on: '{odd,refusal.address.name,refusal.address|the rejected controller}'
       - case: the intermediate is missing
         repair: Point `identity.cert` and `identity.server_cert` to full-chain files (`*.chain.pem`), and restart.
-        command: '@restart ziti-controller'
+        command: '@edit-config ziti-controller && @restart ziti-controller'
         run-on: '{odd,refusal.address.name,refusal.address|the rejected controller}'
         warning: restart one controller at a time.
         impact: stop
@@ -436,7 +439,7 @@ diagnoses:
     remedy:
       - case: '{refusal.host,refusal.address.host|the address} is wrong'
         repair: Change it to one of the SANs, wherever `ctrl.options.advertiseAddress` or `web` has it, and restart.
-        command: '@restart ziti-controller'
+        command: '@set-advertised-host ziti-controller && @restart ziti-controller'
         run-on: '{refusal.address.name,refusal.address,node|the rejected controller}'
         warning: >-
           a member whose address changes is unreachable until it is re-added with `zlog rules show recipe-move-member`.
@@ -450,13 +453,12 @@ diagnoses:
         member: '{refusal.address.name,refusal.address,node}'
       - confirm: Confirm that the certificate covers the advertised host.
         command: |-
-          openssl s_client -alpn ziti-ctrl -connect {refusal.host,refusal.address.host|the advertised host}:{refusal.address.port,node.address.port|its port} </dev/null |
-            openssl x509 -noout -ext subjectAltName
+          @inspect-control-certificate {refusal.host,refusal.address.host|the advertised host} {refusal.address.port,node.address.port|its port}
         expect: >-
           that host among the names. If you replaced the address, test the new one. For one under `web`, use its port
           and omit `-alpn ziti-ctrl`.
     confirm:
-      - command: sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.server_cert path}"
+      - command: '@check-stored-pem "${CERT:?the identity.server_cert path}" x509 -noout -ext subjectAltName'
         expect: SANs that do not include the advertised host
     alternatives:
       - cause: The certificate belongs to a different node.

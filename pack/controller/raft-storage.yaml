@@ -96,7 +96,7 @@ signatures:
       - The controller has just logged a shutdown and already closed `raft.db`, which is harmless.
     steps:
       - repair: Free disk space or repair the volume, without touching the files in the data directory.
-        command: df -h
+        command: '@df -h'
         expect: usage well below 100% on the volume of the data directory.
         run-on: the controller's host
       - check: Check whether this member failed to restore a snapshot.

@@ -104,7 +104,7 @@ signatures:
     steps:
       - check: >-
           Search backups and old volumes for the certificate whose fingerprint matches `fp`, ignoring case and colons.
-        command: openssl x509 -noout -fingerprint -sha1 -in {.file|the certificate file}
+        command: '@check-pem {.file|the certificate file} x509 -noout -fingerprint -sha1'
         expect: a match in an old copy, or on another host if two routers share this ID.
         run-on: the router's host
       - case: two routers use this ID

@@ -60,7 +60,7 @@ signatures:
         if: {text: [could not determine edge-router membership]}
     steps:
       - check: Check the disk that holds the controller's database.
-        command: df -h
+        command: '@df -h'
         expect: free space. Otherwise, make room, without deleting anything in the controller's data directory.
         run-on: the controller's host
         for: record-unreadable
@@ -252,7 +252,7 @@ signatures:
         if: {text: [could not build initial data model]}
     steps:
       - check: Check whether the database's disk is full or read-only.
-        command: df -h; ls -l {.dbfile|the database file}
+        command: '@df -h; @in-data ls -l {.dbfile|the database file}'
         expect: free space, and a file that the service user can write to.
         run-on: the controller's host
         for: not record-unreadable
@@ -307,7 +307,7 @@ signatures:
         expect: a `fingerprint` value.
         for: not unenrolled
       - check: Compare it with the fingerprint of the certificate that the router uses, ignoring colons.
-        command: openssl x509 -noout -fingerprint -sha1 -in {.file|the certificate file}
+        command: '@check-pem {.file|the certificate file} x509 -noout -fingerprint -sha1'
         expect: the same value for the file in `identity.cert`.
         run-on: that router's host
         for: not unenrolled
@@ -368,7 +368,7 @@ signatures:
       - {id: error-logged, if: {text: [enrollment failed]}}
     steps:
       - check: Compare the router's certificate with the `fingerprint` in `ziti edge list edge-routers 'limit none' -j`.
-        command: openssl x509 -noout -fingerprint -sha1 -enddate -in {.file|the certificate file}
+        command: '@check-pem {.file|the certificate file} x509 -noout -fingerprint -sha1 -enddate'
         expect: the same value, ignoring case and colons.
         run-on: the router's host
         for: not-found-by
@@ -378,7 +378,7 @@ signatures:
         warning: this drops connections through the router, and locks it out if the fingerprints differ.
         for: not-found-by
       - check: Check when the current certificate expires.
-        command: openssl x509 -noout -enddate -in {.file|the certificate file}
+        command: '@check-pem {.file|the certificate file} x509 -noout -enddate'
         expect: the date by which the new certificate must be in use.
         run-on: the router's host
       - check: In a cluster, check that the controllers can store the new certificate.
@@ -460,7 +460,7 @@ signatures:
         if: {text: [failed to check if router exists]}
     steps:
       - check: Check the disk that holds the controller's database.
-        command: df -h
+        command: '@df -h'
         expect: free space. Otherwise, make room, without deleting anything in the controller's data directory.
         run-on: the controller's host
         for: record-unreadable
@@ -520,7 +520,7 @@ signatures:
         check: read `error` and the controller's other errors.
     steps:
       - check: Check the disk that holds the controller's database.
-        command: df -h
+        command: '@df -h'
         expect: free space. Otherwise, make room, without deleting anything in the controller's data directory.
         run-on: the controller's host
       - confirm: After five minutes, confirm that the controller has not logged this error again.
@@ -569,6 +569,7 @@ signatures:
         for: not-a-tunneler
       - case: otherwise
         repair: 'Remove the `binding: tunnel` listener from its configuration, and restart it.'
+        command: '@edit-config ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through the router.
         for: not-a-tunneler

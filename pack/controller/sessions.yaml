@@ -44,7 +44,7 @@ signatures:
       - repair: Re-authenticate, in case the API session was deleted at that moment.
         run-on: the device
       - check: If the error recurs, check the database's disk.
-        command: df -h; journalctl -k --since -1h
+        command: '@df -h; journalctl -k --since -1h'
         expect: free space, and no I/O errors.
         run-on: the controller's host
 
@@ -70,7 +70,7 @@ signatures:
         check: read `error` or the end of the message.
     steps:
       - check: Check the free disk space. The cleanup is local and needs no leader.
-        command: df -h
+        command: '@df -h'
         expect: free space on the database's file system.
         run-on: the controller's host
       - repair: If the volume is full or read-only, free up space or remount it. The next cleanup removes the sessions.
@@ -90,7 +90,7 @@ signatures:
         check: read the error at the end of the message.
     steps:
       - investigate: Check the database's disk.
-        command: df -h; journalctl -k --since -1h
+        command: '@df -h; journalctl -k --since -1h'
         expect: free space, and no I/O errors. Otherwise, enlarge or replace the volume.
         run-on: the controller's host
       - repair: Retry the dial from the client.
@@ -176,7 +176,7 @@ signatures:
       - repair: 'Ignore this message: the session no longer exists.'
         for: not-found
       - check: Check for free disk space, and free some if the database volume is full.
-        command: df -h
+        command: '@df -h'
         expect: free space on the database's file system.
         run-on: the controller's host
       - prevent: If the message contains a Go runtime error, report it with the controller version.

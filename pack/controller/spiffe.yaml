@@ -47,16 +47,19 @@ signatures:
         check: the certificate predates the move to a cluster and has no `spiffe://` URI.
     steps:
       - check: Look for an earlier, unexpired certificate that has the SPIFFE ID.
-        command: openssl x509 -noout -enddate -ext subjectAltName -in {.file|the certificate file}
+        command: '@check-stored-pem {.file|the certificate file} x509 -noout -enddate -ext subjectAltName'
         expect: a future date, and a `spiffe://` URI that names this controller.
         run-on: the controller's host
+        if: {only-for: [package, docker, macos, windows]}
       - recipe: recipe-keep-certificates
+        if: {only-for: [package, docker, macos, windows]}
       - case: you find one
         repair: Restore that certificate, and restart the controller.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: its routers and clients must fail over until it is back.
         impact: stop
+        if: {only-for: [package, docker, macos, windows]}
       - case: otherwise
         check: Look up this controller's ID in the cluster.
         command: '@cluster list'
@@ -252,13 +255,15 @@ diagnoses:
       which a clustered controller needs. The controller has since started.
     remedy:
       - check: Look for an earlier, unexpired certificate that has the SPIFFE ID.
-        command: sudo openssl x509 -noout -enddate -ext subjectAltName -in "${CERT:?a certificate file}"
+        command: '@check-stored-pem "${CERT:?a certificate file}" x509 -noout -enddate -ext subjectAltName'
         expect: a future date, and a URI that ends in `/controller/{node.id|ID}`.
         run-on: '{node|the rejected controller}'
+        if: {only-for: [package, docker, macos, windows]}
       - case: you find one
         repair: Back up the current certificate.
         command: '@back-up-certificate'
         run-on: '{node|the rejected controller}'
+        if: {only-for: [package, docker, macos, windows]}
       - case: you find one
         repair: Put the earlier one in its place, and restart the controller.
         command: '@restart ziti-controller'
@@ -266,6 +271,7 @@ diagnoses:
         warning: the restored certificate must match the key, and `ZITI_AUTO_RENEW_CERTS=true` overwrites it.
         impact: stop
         member: '{node}'
+        if: {only-for: [package, docker, macos, windows]}
       - case: otherwise
         repair: >-
           Reissue the certificate with `--spiffe-id controller/{node.id|ID}`, or with the full URI if the CA has no
@@ -274,7 +280,7 @@ diagnoses:
         with: {node: '{node|the rejected controller}', id: '{node.id}'}
         warning: keep the same CA, SANs and controller ID, or peers will reject the new certificate.
     confirm:
-      - command: sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.server_cert path}"
+      - command: '@check-stored-pem "${CERT:?the identity.server_cert path}" x509 -noout -ext subjectAltName'
         expect: no `URI:spiffe://` entry
     alternatives:
       - cause: An unrelated bug causes a panic at startup.
@@ -323,7 +329,7 @@ diagnoses:
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
-      - command: sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.server_cert path}"
+      - command: '@check-stored-pem "${CERT:?the identity.server_cert path}" x509 -noout -ext subjectAltName'
         expect: the last segment of the SPIFFE URI differs from the CN of `identity.cert`
     alternatives:
       - cause: The certificate has no SPIFFE ID.

@@ -33,7 +33,7 @@ signatures:
       - {id: file-system, if: {text: [data directory, raft snapshot store, permission denied, no space left on device, read-only file system]}}
     steps:
       - check: Find the part of the path that is missing or unusable.
-        command: sudo namei -l {dir|the cluster.dataDir path}
+        command: '@trace-path {dir|the cluster.dataDir path}'
         expect: each directory's owner and mode, down to the first that is missing.
         run-on: the controller's host
         for: no-directory
@@ -45,13 +45,13 @@ signatures:
         warning: if this controller has run before, find its data first. It would start empty in a new directory.
         for: no-directory
       - check: Check file ownership and disk space.
-        command: sudo ls -l {.datadir,directory|the cluster.dataDir path}; df -h {.datadir,directory|the cluster.dataDir path}
+        command: '@in-data ls -l {.datadir,directory|the cluster.dataDir path}; @df -h {.datadir,directory|the cluster.dataDir path}'
         expect: the service user as the owner of every file, and free space.
         run-on: the controller's host
         for: not no-directory
       - case: the owner is wrong or the disk is full
         repair: Restore the service user's ownership or free disk space, then restart the controller.
-        command: 'sudo chown -R --reference={.datadir|the cluster.dataDir path} {.datadir|the cluster.dataDir path} && @restart ziti-controller'
+        command: '@give-directory ziti-controller {.datadir|the cluster.dataDir path} && @restart ziti-controller'
         run-on: the controller's host
         warning: >-
           confirm that the service user owns the directory itself, or the controller stays locked out. Do not delete
@@ -149,7 +149,7 @@ signatures:
       - repair: >-
           If the disk is full or another user owns the files, correct that while the controller keeps running. The
           leader resends the snapshot automatically.
-        command: df -h {.datadir,node.datadir|the cluster.dataDir path}; sudo ls -l {.datadir,node.datadir|the cluster.dataDir path}
+        command: '@df -h {.datadir,node.datadir|the cluster.dataDir path}; @in-data ls -l {.datadir,node.datadir|the cluster.dataDir path}'
         expect: room for two more copies of `ctrl-ha.db`, and the service user as the owner of every file.
         run-on: this controller's host
         warning: >-
@@ -203,7 +203,7 @@ signatures:
       - repair: Free disk space or fix the permissions. You can delete any partial `ctrl-ha.db.snapshot.*` files.
         recipe: inner-error
       - repair: If `ctrl-ha.db` is missing, put the old database back.
-        command: sudo mv -n {.datadir,directory|the cluster.dataDir path}/ctrl-ha.db.previous {.datadir,directory|the cluster.dataDir path}/ctrl-ha.db
+        command: '@in-data mv -n {.datadir,directory|the cluster.dataDir path}/ctrl-ha.db.previous {.datadir,directory|the cluster.dataDir path}/ctrl-ha.db'
         run-on: this controller's host
         warning: do not start the controller without `ctrl-ha.db`; it would create an empty database.
       - repair: Start the controller to retry the restore.
@@ -332,6 +332,7 @@ signatures:
         repair: >-
           Remove `db:` from its configuration. The 1.x Linux package then needs the override in
           `zlog rules show recipe-start-without-db`.
+        command: '@edit-config ziti-controller'
         run-on: the controller's host
       - case: it is the first member of a new or restored cluster
         repair: Set `raft.minClusterSize` to 1.

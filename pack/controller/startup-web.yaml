@@ -158,10 +158,7 @@ signatures:
         impact: stop
         for: not permission-denied or stopped-serving
       - repair: Give the service the capability to use ports below 1024, and restart it.
-        command: 'sudo systemctl edit ziti-controller && @restart ziti-controller'
-        write: |
-          [Service]
-          AmbientCapabilities=CAP_NET_BIND_SERVICE
+        command: '@allow-low-ports ziti-controller && @restart ziti-controller'
         run-on: the controller's host
         warning: any other listeners of this controller are unavailable during the restart.
         impact: stop
@@ -192,10 +189,7 @@ signatures:
     steps:
       - case: to keep the port
         repair: Give the service the capability to bind it.
-        command: sudo systemctl edit {unit,.unit|the systemd unit, such as ziti-router}
-        write: |
-          [Service]
-          AmbientCapabilities=CAP_NET_BIND_SERVICE
+        command: '@allow-low-ports {unit,.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         risky: true
         for: any
@@ -228,7 +222,7 @@ signatures:
         check: compare `interface`, `bind` and `address` in the config file.
     steps:
       - check: Find the duplicate addresses.
-        command: sudo grep -nE '(interface|bind|address):' {.configuration|the configuration file}
+        command: "@search-config {.configuration|the configuration file} -nE '(interface|bind|address):'"
         expect: two entries with the same port.
         run-on: '{.at|the affected host}'
       - repair: Merge the two entries, or move the newer one to another port.
@@ -326,6 +320,7 @@ signatures:
     steps:
       - repair: >-
           Complete that `web` entry's `identity` section. You can copy `cert` and `key` from the top-level `identity`.
+        command: '@edit-config ziti-controller'
         write: |
           identity:
             cert: <client-certificate>
@@ -338,9 +333,11 @@ signatures:
       - repair: >-
           Under `web` in the configuration, correct the setting at the end of the error. An index in the error counts
           entries from 0.
+        command: '@edit-config ziti-controller'
         run-on: '{.at|the affected host}'
         for: not error-parsing-identity or console-options
       - repair: Give that binding the directory of the console's files and, for `spa`, its URL path.
+        command: '@edit-config ziti-controller'
         write: |
           options:
             location: <console-directory>
@@ -464,7 +461,7 @@ signatures:
         check: run `grep -n "v:" <file>`.
     steps:
       - check: Inspect the start of the file.
-        command: head {.file|the configuration file}
+        command: '@in-data head {.file|the configuration file}'
         expect: 'a line `v: 3`.'
         run-on: '{.at|the affected host}'
       - case: it is the wrong file
@@ -509,7 +506,7 @@ signatures:
         if: {text: [required configuration value]}
     steps:
       - check: Check that the file exists and is readable.
-        command: sudo namei -l {.file|the full path of the file}
+        command: '@trace-path {.file|the full path of the file}'
         expect: a file that the service user can read, in directories that it can enter.
         run-on: the controller's host
         for: not setting-missing
@@ -559,7 +556,7 @@ signatures:
         check: run `openssl x509 -noout -text -in SERVER_CERT | grep -A2 "Public Key Algorithm"`.
     steps:
       - check: Check the key type.
-        command: openssl x509 -noout -text -in {.server-cert|the server certificate} | grep -A2 "Public Key Algorithm"
+        command: '@check-stored-pem {.server-cert|the server certificate} x509 -noout -text | grep -A2 "Public Key Algorithm"'
         expect: an unsupported type, such as ED25519. Only RSA, P-256, P-384 and P-521 work.
         run-on: the controller's host
       - repair: >-

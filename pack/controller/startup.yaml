@@ -98,6 +98,7 @@ signatures:
         repair: >-
           Remove `db:` from its configuration. A 1.x package or image then needs `zlog rules show
           recipe-start-without-db`.
+        command: '@edit-config ziti-controller'
         run-on: the controller's host
         warning: >-
           a valid `db:` on a joining controller bootstraps a second cluster. Do not empty the data directory of a

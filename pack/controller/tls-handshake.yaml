@@ -53,8 +53,8 @@ signatures:
     steps:
       - check: Compare the certificate with each key, including other keys on the host and in backups.
         command: |-
-          sudo openssl x509 -noout -pubkey -in {.cert|the certificate file};
-          sudo openssl pkey -pubout -in {.key|the key file}
+          @check-pem {.cert|the certificate file} x509 -noout -pubkey;
+          @check-pem {.key|the key file} pkey -pubout
         expect: the same public key twice for a matching pair.
       - case: a key matches
         repair: >-

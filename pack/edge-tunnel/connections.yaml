@@ -458,10 +458,7 @@ signatures:
         if: {text: [failed to create io context]}
     steps:
       - prevent: Raise the tunneler's open file limit, which applies from its next restart.
-        command: sudo systemctl edit ziti-edge-tunnel
-        write: |
-          [Service]
-          LimitNOFILE=65535
+        command: '@set-open-files ziti-edge-tunnel 65535'
         run-on: the affected host
         for: too-many-open
       - check: Test the connection to the backend server.

@@ -392,7 +392,7 @@ signatures:
           enrollment` and retry.
       - case: otherwise
         repair: Copy new.jwt to the current directory, and enroll with it.
-        command: '@tunneler add --identity {.newname|a name for the new identity file} --jwt "$(cat new.jwt)"'
+        command: '@add-identity "$(cat new.jwt)" {.newname|a name for the new identity file}'
         run-on: the client
       - confirm: Confirm that the identity has its services.
         command: '@tunneler tunnel_status'
@@ -414,7 +414,7 @@ signatures:
     meaning: The entrypoint found no readable identity and could not enroll one.
     causes:
       - cause: The identity volume is not mounted, or the wrong volume is.
-        check: run `docker inspect <container>`.
+        check: run `docker inspect <container>` or `kubectl describe pod <pod>`.
       - cause: The identity was stored in an earlier container with no volume, and its JWT is already used.
         check: run `docker ps -a`.
       - cause: The enrollment JWT is empty, used or expired.
@@ -426,9 +426,9 @@ signatures:
       - {id: attempted, if: {text: [failed to enroll with token]}}
     steps:
       - check: Check the container's volume mounts.
-        command: docker inspect {.container}
+        command: '@show-volumes'
         expect: a volume at /ziti-edge-tunnel under `Mounts`. If the identity's volume is missing, mount it there.
-        run-on: the container host
+        run-on: the affected host
       - case: '`enroll` logged a connection or file error'
         repair: Fix it and retry with the same JWT.
         for: not not-attempted
@@ -440,15 +440,17 @@ signatures:
         command: docker cp {.oldcontainer|the old container}:/ziti-edge-tunnel .
         run-on: the container host
         warning: do not remove the old container first; it may hold the only copy of the identity.
+        if: {only-for: [package, docker, macos, windows]}
       - case: the old container still exists
         repair: Mount a volume containing the identity at /ziti-edge-tunnel, and start the container.
+        if: {only-for: [package, docker, macos, windows]}
       - case: the identity is lost or its JWT was rejected
         repair: Create a new enrollment JWT, which is valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - case: the identity is lost or its JWT was rejected
-        repair: Start the container with a volume and the JWT, in addition to its usual options.
-        command: docker run -v {.volume}:/ziti-edge-tunnel -e ZITI_ENROLL_TOKEN="$(cat new.jwt)" {.image}
-        run-on: the container host
+        repair: Start the container with the JWT, and with a volume at /ziti-edge-tunnel.
+        command: '@start-tunneler-with-token "$(cat new.jwt)"'
+        run-on: the affected host
         warning: without a volume, the new identity is lost when the container is removed.
     see-also: >-
       A container with no volume warns on its first run: `is not a mounted volume; identity renewals and updates will

@@ -29,7 +29,7 @@ diagnoses:
         risky: true
         for: any
     confirm:
-      - command: 'sudo openssl x509 -noout -subject -in "${CERT:?the identity.cert path}"'
+      - command: '@check-stored-pem "${CERT:?the identity.cert path}" x509 -noout -subject'
         expect: the same common name on both controllers
     alternatives: [{cause: The two configurations belong to different networks, check: their member lists have no address in common}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
@@ -70,7 +70,7 @@ diagnoses:
       - repair: Unless that procedure restarted {f.node}, restart it to load the new certificate.
         warning: Restart one controller at a time, to preserve quorum.
     confirm:
-      - command: "sudo openssl x509 -noout -dates -in {f.path|the path of the certificate}"
+      - command: '@check-stored-pem {f.path|the path of the certificate} x509 -noout -dates'
         expect: notAfter is in the past
     alternatives: [{cause: The file is an old copy, check: the file on the host has a later notAfter}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
@@ -114,7 +114,7 @@ diagnoses:
         for: kind-router
         risky: true
     confirm:
-      - command: "sudo openssl x509 -noout -dates -in {f.path|the path of the certificate}"
+      - command: '@check-stored-pem {f.path|the path of the certificate} x509 -noout -dates'
         expect: notBefore is in the future
     alternatives: [{cause: The certificate was replaced after the logs ended, check: notBefore is now in the past}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
@@ -137,7 +137,7 @@ diagnoses:
         impact: stop
         member: '{f.node}'
     confirm:
-      - command: 'sudo openssl x509 -noout -subject -ext subjectAltName -in "${CERT:?the path of the certificate}"'
+      - command: '@check-stored-pem "${CERT:?the path of the certificate}" x509 -noout -subject -ext subjectAltName'
         expect: no URI of the form spiffe://DOMAIN/controller/ID that matches the common name
     alternatives: [{cause: The file is an old copy, check: the file on the host has the SPIFFE ID}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
@@ -229,7 +229,7 @@ diagnoses:
         for: [not kind-controller, any]
         risky: true
     confirm:
-      - command: "sudo openssl x509 -noout -ext subjectAltName -in {f.path|the identity.server_cert path}"
+      - command: '@check-stored-pem {f.path|the identity.server_cert path} x509 -noout -ext subjectAltName'
         expect: "{f.host} is not listed"
     alternatives: [{cause: A proxy terminates TLS for this name, check: the name resolves to a proxy with its own certificate}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
@@ -245,7 +245,7 @@ diagnoses:
     cause: OpenZiti's documentation asks for one trust domain per cluster, but controllers do not enforce it.
     remedy: [{prevent: Use one trust domain the next time you issue controller certificates.}]
     confirm:
-      - command: 'sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.server_cert path}"'
+      - command: '@check-stored-pem "${CERT:?the identity.server_cert path}" x509 -noout -ext subjectAltName'
         expect: different domains after spiffe:// on the two controllers
     alternatives: [{cause: A migration to a new trust domain is in progress, check: additionalTrustDomains is set}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]

@@ -20,7 +20,7 @@ diagnoses:
         warning: Re-enrolling invalidates the enrolled certificate, and locks out any host that is using it.
         risky: true
     confirm:
-      - command: 'sudo openssl x509 -noout -fingerprint -sha1 -in "${CERT:?the identity.cert path}"'
+      - command: '@check-stored-pem "${CERT:?the identity.cert path}" x509 -noout -fingerprint -sha1'
         expect: a different fingerprint from the one in the edge router list
     alternatives: [{cause: The router renewed its certificate after one of the files was saved, check: the router is online}]
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/enrollment"]

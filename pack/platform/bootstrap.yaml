@@ -128,10 +128,12 @@ signatures:
       - repair: If you created a JWT for a router in Docker, start the container with it.
         command: ZITI_ENROLL_TOKEN="$(cat router.jwt)" docker compose up -d
         run-on: the container host, in the Compose file's directory
+        if: {only-for: [package, docker]}
       - repair: If you created it for a router in Kubernetes, pass the JWT to its Helm release.
         command: |-
           helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-router \
             --version {.chart-version|the chart version} --reuse-values --set-file enrollmentJwt=router.jwt
+        if: {only-for: [package, kubernetes]}
       - confirm: Confirm that the router is online.
         command: ziti edge list edge-routers 'limit none'
         expect: true in its ONLINE column.

@@ -31,7 +31,7 @@ signatures:
         warning: the file can contain passwords and tokens.
       - case: the release exists
         repair: Back up the database before the upgrade migrates it.
-        command: kubectl -n {.namespace} exec deploy/ziti-controller -c ziti-controller -- ziti agent controller snapshot-db --app-type controller
+        command: kubectl -n {.namespace} exec deploy/{deployment|the deployment of the controller} -c ziti-controller -- ziti agent controller snapshot-db --app-type controller
         warning: >-
           the backup is on the same volume and would be lost with it. Copy it off with `kubectl -n <namespace> exec
           deploy/ziti-controller -c ziti-controller -- cat <file> > copy.db`.
@@ -410,9 +410,9 @@ signatures:
       2, restart the controller and routers once to load the new certificates.
     steps:
       - repair: If you upgraded from chart version 2, wait for the new certificate.
-        command: kubectl -n {.namespace} wait certificate.cert-manager.io ziti-controller-web-identity-cert --for condition=Ready=True --timeout 120s
+        command: kubectl -n {.namespace} wait certificate.cert-manager.io {deployment|the deployment of the controller}-web-identity-cert --for condition=Ready=True --timeout 120s
       - repair: Restart the controller and routers.
-        command: kubectl -n {.namespace} rollout restart deployment ziti-controller ziti-router
+        command: kubectl -n {.namespace} rollout restart deployment {deployment|the deployment of the controller} {.router-deployment|the deployment of a router}
         warning: this drops connections through the routers until clients reconnect.
         impact: stop
       - repair: Keep the old PKI resources at least until every router and client has reconnected.

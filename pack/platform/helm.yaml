@@ -81,7 +81,7 @@ signatures:
       - {id: uninstalled, if: {text: [has been uninstalled]}}
     steps:
       - check: If {helm-release|the release} is a controller, check that it is running after the rollback.
-        command: kubectl -n {.namespace} get pods; kubectl -n {.namespace} logs deploy/ziti-controller -c ziti-controller --tail 30
+        command: kubectl -n {.namespace} get pods; kubectl -n {.namespace} logs deploy/{deployment|the deployment of the controller} -c ziti-controller --tail 30
         for: not uninstalled
       - case: the controller logs `Unsupported edge datastore version`
         repair: Upgrade again without `--atomic` and fix the readiness failure.

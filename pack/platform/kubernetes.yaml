@@ -516,14 +516,14 @@ signatures:
         check: the admin login times out even with the correct password.
     steps:
       - investigate: Read the `cluster-init` container's log.
-        command: kubectl -n {.namespace} logs deploy/ziti-controller -c cluster-init
+        command: kubectl -n {.namespace} logs deploy/{deployment|the deployment of the controller} -c cluster-init
         expect: "`ziti admin login failed` if the secret's password was not accepted. If it is still working, wait."
       - repair: >-
           If the password is wrong, restore `admin-password` in the secret, base64-encoded (`printf %s <password> |
           base64`).
-        command: kubectl -n {.namespace} edit secret ziti-controller-admin-secret
+        command: kubectl -n {.namespace} edit secret {deployment|the deployment of the controller}-admin-secret
       - repair: If initialization failed, restart the pod to rerun the remaining steps.
-        command: kubectl -n {.namespace} rollout restart deployment ziti-controller
+        command: kubectl -n {.namespace} rollout restart deployment {deployment|the deployment of the controller}
         warning: clients cannot authenticate with this controller while it restarts.
         impact: stop
       - confirm: Confirm that the pod is running and ready.
@@ -553,7 +553,7 @@ signatures:
         check: '`kubectl -n <namespace> get pods` shows many restarts.'
     steps:
       - investigate: Read the end of the controller's log.
-        command: kubectl -n {.namespace} logs deploy/ziti-controller -c ziti-controller --tail 50
+        command: kubectl -n {.namespace} logs deploy/{deployment|the deployment of the controller} -c ziti-controller --tail 50
         expect: a startup or a migration in progress, which needs only time. Pass any error to zlog for its repair.
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
@@ -578,12 +578,12 @@ signatures:
         check: run `kubectl get pv; kubectl get pvc -A`.
       - cause: >-
           A standalone controller was switched to `cluster.mode: cluster-init`, which ignores the existing `ctrl.db`.
-        check: run `kubectl -n <namespace> exec deploy/ziti-controller -c ziti-controller -- ls -l /persistent`.
+        check: run `kubectl -n <namespace> exec deploy/<deployment> -c ziti-controller -- ls -l /persistent`.
       - cause: '`persistence.enabled` is false, so data is lost with each pod.'
         check: run `helm -n <namespace> get values <release> -a | grep -A3 persistence`.
     steps:
       - repair: If a network existed before, stop the controller to prevent writes to the empty database.
-        command: kubectl -n {.namespace} scale deployment ziti-controller --replicas=0
+        command: kubectl -n {.namespace} scale deployment {deployment|the deployment of the controller} --replicas=0
         impact: stop
       - case: switching to `cluster-init` caused this
         check: Find the last revision before the switch.
@@ -647,7 +647,7 @@ signatures:
         check: read the job's log.
     steps:
       - investigate: Read the migration job's log. If a different job failed, read its log instead and stop here.
-        command: kubectl -n {.namespace} logs job/ziti-controller-migrate -c migrate-runner --tail 50
+        command: kubectl -n {.namespace} logs job/{deployment|the deployment of the controller}-migrate -c migrate-runner --tail 50
         expect: an error just before the exit. Pass those lines to zlog for its repair.
       - check: >-
           Find the last standalone revision and its chart version, and check in the earlier values whether the release
@@ -662,12 +662,12 @@ signatures:
           back after running as `cluster-init`; later changes would be lost.
       - case: the release has never run as `cluster-init`
         repair: Move the failed attempt's data directory aside, or the old data will not be imported.
-        command: kubectl -n {.namespace} exec deploy/ziti-controller-migrate-inspector -c wait-for-migration -- mv /persistent/raft /persistent/raft.failed
+        command: kubectl -n {.namespace} exec deploy/{deployment|the deployment of the controller}-migrate-inspector -c wait-for-migration -- mv /persistent/raft /persistent/raft.failed
         warning: do not do this if the controller has ever run as `cluster-init`; the directory then holds live data.
         risky: true
       - case: the release has never run as `cluster-init`
         repair: Delete the failed job and rerun the upgrade with `cluster-migrate`.
-        command: kubectl -n {.namespace} delete job ziti-controller-migrate
+        command: kubectl -n {.namespace} delete job {deployment|the deployment of the controller}-migrate
         warning: delete only the job, not the PVC, which holds the database.
         risky: true
 

@@ -302,6 +302,6 @@ signatures:
           `ziti-edge-tunnel add --identity <name> --jwt`.
         for: unreadable
       - repair: Download the identity's JWT again and add it to the running tunneler.
-        command: '@tunneler add --jwt "${JWT:?the contents of the JWT file}" --identity {.name|a name for the identity}'
+        command: '@add-identity "${JWT:?the contents of the JWT file}" {.name|a name for the identity}'
         run-on: the client
         for: skipping-empty

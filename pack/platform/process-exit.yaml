@@ -198,10 +198,7 @@ signatures:
         run-on: the affected host
       - case: the limit is lower than that
         repair: Raise it in the systemd unit.
-        command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
-        write: |
-          [Service]
-          LimitNOFILE=65535
+        command: '@set-open-files {.unit|the systemd unit, such as ziti-router} 65535'
         run-on: the affected host
       - case: otherwise
         repair: Look for a leak, and stop or upgrade the peer that holds most of the connections.
@@ -299,7 +296,7 @@ signatures:
         expect: a count that keeps rising if the loop is stuck. One that returns to 1 means that it is only slow.
         run-on: the controller's host
       - check: Check for high load or a full disk.
-        command: uptime; df -h
+        command: '@show-load; @df -h'
         expect: a load below the number of CPUs, and free space. Otherwise, relieve the host first.
         run-on: the controller's host
       - repair: If the count keeps increasing, save a goroutine dump for a bug report. The third failure also logs one.

@@ -180,7 +180,7 @@ diagnoses:
           it is running and connected.
         for: resolved
     confirm:
-      - command: sudo openssl x509 -noout -enddate -in "${CERT:?the identity.cert path}"
+      - command: '@check-stored-pem "${CERT:?the identity.cert path}" x509 -noout -enddate'
         expect: an expiry date in the past
     alternatives:
       - cause: A controller's certificate has expired instead.

@@ -228,8 +228,9 @@ signatures:
       - case: the address is outdated or missing
         repair: Correct `ctrl.endpoint` in the router's config. Then move aside the saved endpoints, which override it.
         command: |-
+          @set-controller-endpoint &&
           @stop ziti-router &&
-          sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/';
+          @forget-endpoints;
           @start ziti-router
         run-on: the router's host
         warning: >-

@@ -175,8 +175,9 @@ signatures:
           Make sure that `ctrl.endpoint` is correct in the router's config. Then move the endpoints file aside and
           restart the router.
         command: |-
+          @set-controller-endpoint &&
           @stop ziti-router &&
-          sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/';
+          @forget-endpoints;
           @start ziti-router
         run-on: the router's host
         warning: >-
@@ -248,17 +249,17 @@ signatures:
         run-on: the router's host
         for: [not bad-file, any]
       - check: Confirm that the router's configuration has a correct `ctrl.endpoint`.
-        command: sudo grep -n -A4 '^ctrl' {.configuration|the configuration file}
+        command: "@search-config {.configuration|the configuration file} -n -A4 '^ctrl'"
         expect: '`tls:<host>:<port>`, with the controller''s current name and control port.'
         run-on: the router's host
       - repair: If another user owns the directory or file, give them back to the service account.
-        command: '@restore-owner ziti-router'
+        command: '@repair-owner ziti-router'
         run-on: the router's host
       - repair: >-
           If the file is corrupt, move it aside and restart the router, which recreates it from the controller's list.
         command: |-
           @stop ziti-router &&
-          sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/';
+          @forget-endpoints;
           @start ziti-router
         run-on: the router's host
         warning: >-
@@ -292,11 +293,11 @@ signatures:
         check: run `ls -l` and `df -h` on the path in `error`.
     steps:
       - check: Check for free space, and who owns the router's files.
-        command: 'df -h; @list-data ziti-router'
+        command: '@df -h; @list-data ziti-router'
         expect: free space, and files that belong to the service account. If the disk is full, make room.
         run-on: the router's host
       - repair: If another user owns the files, give them back to the service account.
-        command: '@restore-owner ziti-router'
+        command: '@repair-owner ziti-router'
         run-on: the router's host
       - repair: >-
           If the file cannot be made writable, point `ctrl.endpointsFile` at a writable path and restart the router.

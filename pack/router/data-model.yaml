@@ -101,7 +101,7 @@ signatures:
         command: ziti fabric inspect connected-routers
         expect: the router in at least one controller's list. Otherwise, restore its control channel first.
       - repair: Restore ownership of the file to the service account.
-        command: '@restore-owner ziti-router'
+        command: '@repair-owner ziti-router'
         run-on: the router's host
         for: permission-denied
       - confirm: Confirm that a client can connect to a service through this router.
@@ -472,7 +472,7 @@ signatures:
         warning: upgrading restarts the router and drops its connections.
         for: unknown-format
       - check: Find the controller whose server certificate fingerprint matches the logged `kid`.
-        command: sudo openssl x509 -noout -fingerprint -sha1 -in {.server-cert|the server certificate}
+        command: '@check-pem {.server-cert|the server certificate} x509 -noout -fingerprint -sha1'
         expect: the `kid` on one controller, ignoring colons and case.
         run-on: each controller's host
       - repair: If one matches, reissue that controller's certificates.
@@ -569,14 +569,14 @@ signatures:
         if: {text: [invalid UTF-8]}
     steps:
       - check: Check for free space, and who owns the router's files.
-        command: 'df -h; @list-data ziti-router'
+        command: '@df -h; @list-data ziti-router'
         expect: >-
           free space, and files that belong to the service account. If the disk is full, make room. If the directory is
           read-only, mount it read-write.
         run-on: the router's host
         for: not not-serialized
       - repair: If another user owns the files, give them back to the service account.
-        command: '@restore-owner ziti-router'
+        command: '@repair-owner ziti-router'
         run-on: the router's host
         for: not not-serialized
       - repair: If the router runs in a container, mount its volume read-write, and let the container's user write to it.

@@ -233,10 +233,7 @@ signatures:
         if: {text: [too many open files]}
     steps:
       - repair: Raise the open file limit, which is 65535 in the package, and restart the router.
-        command: 'sudo systemctl edit ziti-router && @restart ziti-router'
-        write: |
-          [Service]
-          LimitNOFILE=<higher-limit>
+        command: '@set-open-files ziti-router 262144 && @restart ziti-router'
         run-on: "{.at|the router's host}"
         warning: restarting drops all connections through this router.
         for: too-many-open

@@ -176,7 +176,7 @@ signatures:
           Linux package), or the certificate may be saved in the wrong place and the token spent.
         for: detected-existing-key
       - repair: Move the key file aside, so that enrollment generates a new key.
-        command: sudo mv -n {.keyfile|the key file} {.keyfile|the key file}.old
+        command: '@in-data mv -n {.keyfile|the key file} {.keyfile|the key file}.old'
         run-on: the router's host
         warning: do not delete the old key; the router's current certificate needs it until enrollment succeeds.
         for: [wrong-bit-size, not permission-denied]

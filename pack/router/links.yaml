@@ -91,7 +91,7 @@ signatures:
         expect: its address in the Listeners column.
         for: expired
       - check: Check that the peer's client certificate, in `identity.cert`, is still valid.
-        command: sudo openssl x509 -noout -enddate -in {.cert|the certificate}
+        command: '@check-pem {.cert|the certificate} x509 -noout -enddate'
         expect: a future date. Otherwise, follow `zlog rules show recipe-enrol-router` instead of restarting.
         run-on: the other router's host
         for: expired

@@ -66,7 +66,7 @@ signatures:
         if: {text: [health checker]}
     steps:
       - check: Find the `healthChecks` section, and remove it to use the defaults.
-        command: sudo grep -n -A10 healthChecks {.configuration|the configuration file}
+        command: '@search-config {.configuration|the configuration file} -n -A10 healthChecks'
         run-on: the router's host
         for: health-checker
       - repair: Start the router if systemd has not already restarted it.
@@ -87,6 +87,7 @@ signatures:
     meaning: The router could not load the options of its built-in tunneler, and exited.
     steps:
       - repair: 'Correct the option that `error` names, under `binding: tunnel` in the configuration.'
+        command: '@edit-config ziti-router'
         run-on: the router's host
       - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
@@ -116,7 +117,7 @@ signatures:
         check: run `grep -n -A4 '^proxy' <configuration>`.
     steps:
       - repair: Find the `proxy` section of the router's configuration, and correct it.
-        command: sudo grep -n -A4 '^proxy' {.configuration|the configuration file}
+        command: "@search-config {.configuration|the configuration file} -n -A4 '^proxy'"
         write: |
           proxy:
             type: http
@@ -562,10 +563,7 @@ signatures:
         repair: >-
           Grant CAP_NET_RAW, keeping the existing capabilities. Without a gateway load balancer, remove the `binding:
           geneve` listener instead.
-        command: sudo systemctl edit ziti-router
-        write: |
-          [Service]
-          AmbientCapabilities=CAP_NET_RAW
+        command: '@allow-raw-sockets ziti-router'
         run-on: the router's host
         for: operation-not-permitted
         risky: true

@@ -46,7 +46,7 @@ signatures:
         run-on: the affected host
       - case: root or another user owns the identity files
         repair: Restore ownership to the service account.
-        command: '@restore-owner ziti-router'
+        command: '@repair-owner ziti-router'
         run-on: the affected host
         for: not no-such-file
       - case: the router has never been enrolled
@@ -124,7 +124,7 @@ signatures:
       - repair: >-
           Correct the value that the message names, or add a `csr` section with all of the router's addresses. It
           belongs directly under `edge:` or, without that section, at the top level.
-        command: 'sudo grep -n -A14 csr: {.configuration|the configuration file}'
+        command: '@search-config {.configuration|the configuration file} -n -A14 csr:'
         write: |
           csr:
             sans:
@@ -181,6 +181,7 @@ signatures:
     steps:
       - case: the router should serve clients
         repair: 'Add or correct the `binding: edge` entry under `listeners`.'
+        command: '@edit-config ziti-router'
         write: |
           listeners:
             - binding: edge
@@ -267,12 +268,12 @@ signatures:
       - {id: ctrl-endpoints, if: {text: [ctrl/endpoints]}}
     steps:
       - repair: "Set `endpoint: tls:<host>:<port>`, using the controller's control plane port."
-        command: sudo grep -n -A4 '^ctrl' {.configuration|the configuration file}
+        command: "@search-config {.configuration|the configuration file} -n -A4 '^ctrl'"
         run-on: the affected host
         for: not ctrl-bind or ctrl-endpoints
       - repair: >-
           Make `ctrl.endpoints` a list with one `tls:<host>:<port>` entry for each controller's control plane port.
-        command: sudo grep -n -A8 '^ctrl' {.configuration|the configuration file}
+        command: "@search-config {.configuration|the configuration file} -n -A8 '^ctrl'"
         run-on: the affected host
         for: ctrl-endpoints
       - repair: Set `ctrl.bind` to one of the host's interfaces, or remove it.
@@ -339,7 +340,7 @@ signatures:
       - repair: >-
           Correct the entry that the message names, and keep any `groups`. This is a minimal section; a router that only
           dials needs no `listeners`.
-        command: sudo grep -n -A12 '^link' {.configuration|the configuration file}
+        command: "@search-config {.configuration|the configuration file} -n -A12 '^link'"
         write: |
           link:
             dialers:
@@ -460,7 +461,7 @@ signatures:
       - {id: address-already-in, if: {text: [address already in use]}}
     steps:
       - repair: Correct the `link` setting named in the message.
-        command: sudo grep -n -A12 '^link' {.configuration|the configuration file}
+        command: "@search-config {.configuration|the configuration file} -n -A12 '^link'"
         run-on: the affected host
         for: apply-local-link
       - check: Find the process that is using the port.
@@ -481,10 +482,7 @@ signatures:
         for: not permission-denied or address-already-in or apply-local-link
       - case: the port is below 1024
         repair: Allow the router to bind ports below 1024.
-        command: sudo systemctl edit ziti-router
-        write: |
-          [Service]
-          AmbientCapabilities=CAP_NET_BIND_SERVICE
+        command: '@allow-low-ports ziti-router'
         run-on: the affected host
         for: permission-denied
         risky: true
@@ -544,15 +542,12 @@ signatures:
           cannot connect.
         for: address-already-in
       - repair: Allow the router to bind ports below 1024.
-        command: sudo systemctl edit ziti-router
-        write: |
-          [Service]
-          AmbientCapabilities=CAP_NET_BIND_SERVICE
+        command: '@allow-low-ports ziti-router'
         run-on: the affected host
         for: permission-denied
         risky: true
       - repair: Correct the `listeners` entry according to the error in parentheses.
-        command: sudo grep -n -A12 '^listeners' {.configuration|the configuration file}
+        command: "@search-config {.configuration|the configuration file} -n -A12 '^listeners'"
         run-on: the affected host
         for: [not address-already-in or permission-denied, any]
       - repair: Start the router if systemd has not already restarted it.
@@ -604,7 +599,7 @@ signatures:
       - repair: >-
           Correct the `ctrl.listeners` entry, or free its port if that is in use. A router that dials its controllers
           does not need the entry.
-        command: sudo grep -n -A8 '^ctrl' {.configuration|the configuration file}
+        command: "@search-config {.configuration|the configuration file} -n -A8 '^ctrl'"
         run-on: the affected host
         warning: >-
           do not stop another process until you know what depends on it. Do not remove the entry unless the router can
@@ -648,13 +643,14 @@ signatures:
     steps:
       - case: the address is a mistake
         repair: Set `advertise` to one that the certificate lists, and start the router.
-        command: '@start ziti-router'
+        command: '@set-advertised-host ziti-router && @start ziti-router'
         run-on: the affected host
         warning: that name must still resolve to this router, or the router will be unreachable.
       - case: otherwise
         repair: >-
           Add {advertised|the address} to `csr.sans` in the router's config: a name under `dns`, an IP address under
           `ip`.
+        command: '@set-router-sans'
         run-on: the affected host
       - case: otherwise
         repair: Re-enroll the router to get a certificate that lists it.

@@ -136,7 +136,7 @@ signatures:
         repair: >-
           Move its cached data model aside and start it. The file is `edge.db` in the configuration or, by default,
           the configuration path plus `.proto.gzip`.
-        command: 'sudo mv /var/lib/ziti-router/config.yml.proto.gzip /var/tmp/ && @start ziti-router'
+        command: '@forget-data-model && @start ziti-router'
         run-on: the rejected router's host
         warning: >-
           do not do this while the controller is down; the router cannot serve clients until it downloads a new model.

@@ -194,6 +194,7 @@ signatures:
       - cause: The controller's `edge.api.sessionTimeout` is very short.
     steps:
       - prevent: Raise `sessionTimeout` in the existing `edge.api` section of the config, and restart the controller.
+        command: '@edit-config ziti-controller'
         write: |
           edge:
             api:

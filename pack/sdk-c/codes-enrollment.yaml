@@ -169,7 +169,7 @@ signatures:
       - repair: If the certificate is untrusted or the path is not found, issue an enrollment token instead.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - repair: If you issued a token, copy new.jwt to the current directory, and enroll with it.
-        command: '@tunneler add --identity {.newname|a name for the new identity file} --jwt "$(cat new.jwt)"'
+        command: '@add-identity "$(cat new.jwt)" {.newname|a name for the new identity file}'
         run-on: the client
       - confirm: Confirm that the identity has its services.
         command: '@tunneler tunnel_status'

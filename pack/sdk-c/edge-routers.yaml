@@ -80,6 +80,7 @@ signatures:
         for: not loopback
       - case: the router advertises a loopback address
         repair: Set `advertise` in its edge listener to one that clients can reach, and restart it.
+        command: '@set-advertised-host ziti-router'
         run-on: "{router|the router's host}"
         warning: restarting drops its connections. Advertise a name in the router's SANs, or it may not start.
         for: loopback

@@ -369,6 +369,7 @@ signatures:
         run-on: the container host
         for: container
         warning: do not remove or replace the container until this is done; it may hold the only copy of the identity.
+        if: {only-for: [package, docker, macos, windows]}
       - repair: >-
           Put the copy in a writable volume, stop the old container, and start a new one with that volume and your
           existing options.
@@ -376,6 +377,15 @@ signatures:
         run-on: the container host
         for: container
         warning: replacing the container drops its connections.
+        if: {only-for: [package, docker, macos, windows]}
+      - repair: >-
+          Move the identity from its read-only Secret to the chart's volume. Save it as identity.json, and give the
+          release that file.
+        command: '@set-values ziti-edge-tunnel --set secret.existingSecretName= --set-file zitiIdentity=identity.json'
+        run-on: the affected host
+        for: container
+        warning: replacing the pod drops its connections. Keep the Secret until the new pod works.
+        if: {except-for: [package, docker, macos, windows]}
       - confirm: Confirm that the next startup no longer logs this warning.
     see-also: The problem is urgent once the tunneler logs `failed to update config file`.
 

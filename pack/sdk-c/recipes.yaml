@@ -42,7 +42,7 @@ recipes:
       - recipe: recipe-use-identity-token
         with: {host: '{host}'}
       - do: Once it works, turn the old identity off.
-        command: '@tunneler on_off_identity -i {.identity-file|its full path} -o f'
+        command: '@turn-off-identity {.identity-file|its full path}'
         run-on: '{host|the client}'
 
   - id: recipe-use-identity-token
@@ -50,13 +50,13 @@ recipes:
     purpose: repair
     steps:
       - do: Add the identity to the running tunneler.
-        command: '@tunneler add --jwt {token|the contents of new.jwt} --identity {newname|a new file name}'
+        command: '@add-identity {token|the contents of new.jwt} {newname|a new file name}'
         run-on: '{host|the client}'
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
         if: {only-for: [tunneler]}
       - do: Add the identity to the running tunneler. For an SDK application, enroll new.jwt with the ziti CLI instead.
-        command: '@tunneler add --jwt {token|the contents of new.jwt} --identity {newname|a new file name}'
+        command: '@add-identity {token|the contents of new.jwt} {newname|a new file name}'
         run-on: '{host|the client}'
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.

@@ -293,6 +293,7 @@ signatures:
         for: [connect-fails, not loopback]
       - case: the address is wrong
         repair: Correct the edge listener's `advertise` value and restart the router.
+        command: '@set-advertised-host ziti-router'
         run-on: the router's host
         warning: >-
           the router will not start unless its certificate includes the advertised name. Add a new name to

@@ -6,13 +6,13 @@ version: 1
 installations:
   targets:
     - {run-on: "the affected host|this host|its host|the host that wrote the line|this computer|the host of the program|where the program runs"}
-    - {component: controller, run-on: "(?:the|this) controller's (?:host|machine)|the controller(?: that logged the message)?", commands: 'ziti-controller|ziti agent (?:cluster|controller)|DATADIR'}
-    - {component: router, run-on: "the router(?:'s (?:host|machine))?", commands: ziti-router}
+    - {component: controller, run-on: "(?:the|this) controller's (?:host|machine)|the controller(?: that logged the message)?", commands: 'ziti-controller|ziti agent (?:cluster|controller)|DATADIR|@pki |@set-(?:controller-sans|spiffe-id|root-issuer)|-chart-certificate|@back-up-secrets'}
+    - {component: router, run-on: "the router(?:'s (?:host|machine))?", commands: 'ziti-router|@set-router-sans|@set-controller-endpoint'}
     - {component: tunneler, run-on: "the (?:client|tunneler|tunneler's (?:host|machine)|client's machine)(?: \\(.*\\))?", commands: ziti-edge-tunnel|-Service ziti}
   local: "(?:the (?:client|device|host|zrok host|sharing host|dialing host|(?:tunneler|application)'s host|host that runs the \\w+|host with the PKI directory)(?: \\(.*\\))?)?"
   # A dial's error travels from the host through the routers and the controller.
   relayed: '\[r/|reason=|message\[|\[s/|creat\w+ circuit|circuit failed|connection with terminator|dial fabric|dial service'
-  packaged: '(?:systemctl|journalctl) [^;|&]*ziti|/var/lib/(?:private/)?ziti|/opt/openziti|sudo ziti-edge-tunnel |(?:^|&& |sudo )ziti agent '
+  packaged: '(?:systemctl|journalctl) [^;|&]*ziti|/var/lib/(?:private/)?ziti|/opt/openziti|sudo ziti-edge-tunnel |(?:^|&& |sudo )ziti agent |@(?:in-data|inside|df|show-mount|trace-path|check-(?:stored-)?pem|search-config|edit-config) '
   types:
     - id: package
       excludes: PowerShell|Windows
@@ -37,31 +37,9 @@ installations:
       names: {container: '^(.+?)(?:[-_]\d+)?$', compose: '^(.+?)(?:[-_]\d+)?$'}
       unsupported: '(?:systemctl|journalctl) [^;|&]*(?:ziti|MY_UNIT)|nsenter|/var/lib/(?:private/)?ziti|/opt/openziti| exec [^;|&]*\$\{?(?:DATADIR|MY_COPY)|ziti-edge-tunnel run|sudo (?:apt|dpkg) .*openziti|sudo ziti tunnel '
       notes:
-        - match: '^sudo systemctl edit (?s:.*)LimitNOFILE=(\S+)'
-          by-hand: true
-          text: Add these lines to the service in the Compose file, and apply them with `docker compose up -d`.
-          write: "ulimits:\n  nofile: ${1}"
-        - match: '^sudo systemctl edit (?s:.*)AmbientCapabilities=CAP_NET_BIND_SERVICE$'
-          by-hand: true
-          text: Add these lines to the service in the Compose file, and apply them with `docker compose up -d`.
-          write: "sysctls: # not with host networking\n  net.ipv4.ip_unprivileged_port_start: 0"
-        - match: '^sudo systemctl edit (?s:.*)AmbientCapabilities=CAP_(\w+)'
-          by-hand: true
-          text: Add these lines to the service in the Compose file, and apply them with `docker compose up -d`.
-          write: "user: root\ncap_add: [${1}]"
-        - match: '^sudoedit \S+\nZITI_DNS_IP_RANGE=(.*)'
-          by-hand: true
-          text: A container has no env file, so add this to its arguments and recreate it.
-          write: --dns-ip-range ${1}
         - match: '^sudo systemctl edit '
           by-hand: true
           text: Make this change in the Compose file, and apply it with `docker compose up -d`.
-        - match: '^sudoedit \S+/config\.yml$'
-          by-hand: true
-          text: The configuration is config.yml in the container's volume, which `docker inspect` lists under Mounts.
-        - match: '^(?:ctrl|cluster|db|edge|link|listeners|identity|alt_server_certs|options|handler|- binding):|\b(?:in|to|from) (?:the|its) (?:configuration|(?:router|controller)''s config)'
-          text: The configuration is config.yml in the container's volume, which `docker inspect` lists under Mounts.
-        - {match: '^sudo apt install openziti=', text: 'In a container, change the image''s tag to that version.'}
         - {match: '^systemctl show .*-p (?:User|Ambient|Env|Restart)', text: Use `docker inspect` to see the container's settings.}
         - {match: '^sudo (?:chown|mount) ', by-hand: true}
         - match: '^sudo (?:chown|cp -[ap]\w*|fuser|grep -n\w*|head|ls -l\w*|mv|namei|openssl|rmdir) '
@@ -84,6 +62,8 @@ installations:
         pod: '^(.+)$'
         deployment: '^(.+)-[^aeiou.-]{6,10}-[a-z0-9]{5}$'
         claim: '^(.+)-[^aeiou.-]{6,10}-[a-z0-9]{5}$'
+        release: '^()$' # no label shows these two, but each node has its own
+        chart-version: '^()$'
       run-on: with kubectl
       # The deployment already asks for one replica, so scaling it changes nothing.
       after-crash:
@@ -92,40 +72,15 @@ installations:
         note: Kubernetes restarts a crashed pod automatically, so find out what keeps it from running.
       # Only kubectl can reach the data directory.
       unsupported: 'sudo |systemctl|journalctl|nsenter|^(?:[^k].*)?DATADIR|/var/lib/|/opt/openziti|(?:^|[;|&] *)ss '
-      rewrites:
-        - match: 'sudo openssl (x509 .*) -in ("[^"]*"|/\S+)'
-          replace: "kubectl -n {namespace|the namespace} exec pod/{pod|the pod name} -- cat ${2} |\n  openssl ${1}"
-        # Unlike the file, the ConfigMap can be read while the pod cannot start.
-        - match: 'sudo (grep .*) (?:"\$.(?:MY_)?CONFIG[^"]*"|/etc/ziti/\S+\.yaml)'
-          replace: "kubectl -n {namespace|the namespace} describe configmap {deployment|the deployment name}-config |\n  ${1}"
       notes:
-        - match: '^sudo systemctl edit (?s:.*)LimitNOFILE='
-          by-hand: true
-          text: A pod inherits this limit from its node's container runtime, so set it there.
-        - match: '^sudo systemctl edit (?s:.*)AmbientCapabilities=CAP_(\w+)'
-          by-hand: true
-          text: Give the container these settings in the release's values, and run `helm upgrade`.
-          write: "securityContext:\n  capabilities:\n    add: [${1}]"
-        - match: '^sudoedit \S+\nZITI_DNS_IP_RANGE=(.*)'
-          by-hand: true
-          text: A container has no env file, so add this to its arguments and recreate it.
-          write: --dns-ip-range ${1}
         - match: '^sudo systemctl edit '
           by-hand: true
           text: Make this change in the release's values, and run `helm upgrade`.
-        - match: '^sudoedit \S+/config\.yml$'
-          by-hand: true
-          text: The chart generates the configuration, so change the release's values and run `helm upgrade`.
-        - match: '^(?:ctrl|cluster|db|edge|link|listeners|identity|alt_server_certs|options|handler|- binding):|\b(?:in|to|from) (?:the|its) (?:configuration|(?:router|controller)''s config)'
-          text: The chart generates the configuration, so find the equivalent in the release's values and run `helm upgrade`.
         - match: '^sudo chown '
           by-hand: true
-          text: In a pod, `securityContext.fsGroup` gives the process access to its volumes.
+          text: In a pod, `podSecurityContext.fsGroup` gives the process access to its volumes.
         - {match: '^sudo mount ', by-hand: true, text: "Check `readOnly` in the pod's volumes and mounts."}
-        - {match: '^sudo apt install openziti=', text: 'In a container, change the image''s tag to that version.'}
         - {match: '^systemctl show .*-p (?:User|Ambient|Env|Restart)', text: Use `kubectl get pod -o yaml` to see the pod's settings.}
-        - match: '^sudo test -s (?s:.*)start ziti-edge-tunnel'
-          text: The file is in the pod's Secret or volume, and `kubectl delete pod` restarts the tunneler.
         - match: '^sudo (?:head|ls -l\w*|mv|namei) '
           text: To reach the files, use `kubectl exec` or, if the pod is down, a temporary pod that mounts its volumes.
 

@@ -325,7 +325,7 @@ reasons:
       - cause: The address is mistyped in the configuration.
     steps:
       - check: List the SANs of the certificate in `identity.server_cert`.
-        command: openssl x509 -noout -ext subjectAltName -in {.server-cert|the server certificate}
+        command: '@check-pem {.server-cert|the server certificate} x509 -noout -ext subjectAltName'
         expect: the only names that the configuration can use.
         run-on: '{.at|the affected host}'
       - case: the configured address is wrong
@@ -443,7 +443,7 @@ reasons:
         expect: an expiry, an unknown authority or a hostname mismatch. An unknown client can be ignored.
         run-on: "{.peer|the peer's host}"
       - check: Check the issuer and dates of this node's certificate.
-        command: openssl x509 -noout -subject -issuer -dates -in {.cert-file|the certificate file}
+        command: '@check-pem {.cert-file|the certificate file} x509 -noout -subject -issuer -dates'
         expect: a future notAfter date, and your network's CA as the issuer.
         run-on: '{.at|the affected host}'
         for: tls-fails
@@ -497,7 +497,7 @@ reasons:
         warning: do not re-enroll until you know the reason; the device may have been stolen.
         for: revoked
       - check: Check the expiry date of this node's certificate.
-        command: openssl x509 -noout -subject -dates -in {.cert-file|the certificate file}
+        command: '@check-pem {.cert-file|the certificate file} x509 -noout -subject -dates'
         expect: a notAfter date in the past, unless the certificate was revoked.
         run-on: '{.at|the affected host}'
         for: tls-fails

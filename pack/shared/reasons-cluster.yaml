@@ -46,15 +46,15 @@ reasons:
     steps:
       - investigate: Check the path, free disk space and kernel I/O errors.
         command: |-
-          sudo ls -l {.database|the database file}
-          df -h {.database|the database file}
+          @in-data ls -l {.database|the database file}
+          @df -h {.database|the database file}
           sudo dmesg | tail -50
         expect: the intended file, free space and no I/O errors. Fix a full or failing disk first.
         run-on: the controller's host
       - repair: Stop the controller, and back up its entire data directory.
         command: |-
           @stop ziti-controller &&
-          sudo cp -anT {.datadir|the directory of the database}/. {.datadir|the directory of the database}.damaged
+          @in-data cp -anT {.datadir|the directory of the database}/. {.datadir|the directory of the database}.damaged
         run-on: the controller's host
         warning: >-
           do not delete or replace anything in the data directory yet; it may be the only copy. If the disk is full or
@@ -63,12 +63,13 @@ reasons:
         for: not staged-copy
       - case: the path is wrong
         repair: Correct it in the configuration, and start the controller.
+        command: '@edit-config ziti-controller'
         for: not staged-copy
       - case: the controller is standalone
         repair: Restore the latest snapshot and start it.
         command: |-
-          sudo cp {.snapshot} {.database|the database file} &&
-          sudo chown --reference={.datadir|the directory of the database} {.database|the database file} &&
+          @in-data cp {.snapshot} {.database|the database file} &&
+          @match-owner {.datadir|the directory of the database} {.database|the database file} &&
           @start ziti-controller
         run-on: the controller's host
         warning: >-

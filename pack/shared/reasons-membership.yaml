@@ -24,6 +24,7 @@ reasons:
       - repair: >-
           Replace `db:` in the configuration with these settings, and restart the controller. Before OpenZiti 1.4, write
           `raft:` for `cluster:`. A 1.x package or image first needs `zlog rules show recipe-start-without-db`.
+        command: '@edit-config ziti-controller'
         write: |
           cluster:
             dataDir: <new directory>

@@ -45,7 +45,7 @@ reasons:
         for: outbound
         risky: true
       - check: Check who has access to the path.
-        command: sudo namei -l {.path}
+        command: '@trace-path {.path}'
         expect: the process's user can enter each directory and use the file. If so, suspect SELinux or AppArmor.
         run-on: '{.at|the affected host}'
         if: {only-for: [linux, macos]}
@@ -70,11 +70,8 @@ reasons:
         for: not not-a-file
       - repair: If the port is below 1024, add this capability to the service, and restart it.
         command: |-
-          sudo systemctl edit {.unit|the systemd unit of the process} &&
+          @allow-low-ports {.unit|the systemd unit of the process} &&
           @restart {.unit|the systemd unit of the process}
-        write: |
-          [Service]
-          AmbientCapabilities=CAP_NET_BIND_SERVICE
         run-on: '{.at|the affected host}'
         warning: restarting drops all connections through this process.
         if: {only-for: [linux]}
@@ -103,7 +100,7 @@ reasons:
         if: {only-for: [docker, kubernetes]}
     steps:
       - check: List the directory.
-        command: sudo ls -laH {.dir|the directory}
+        command: '@in-data ls -laH {.dir|the directory}'
         expect: the file, perhaps under another name. A relative path starts at the process's working directory.
         run-on: '{.at|the affected host}'
       - case: the file is elsewhere
@@ -247,8 +244,8 @@ reasons:
     steps:
       - check: Find the full file system and its largest directories.
         command: |-
-          df -h {.dir,.path}
-          df -i {.dir,.path}
+          @df -h {.dir,.path}
+          @df -i {.dir,.path}
           sudo du -xhH --max-depth=2 {.dir|the directory} | sort -h | tail -15
         expect: >-
           100% of the space or the inodes in use. Otherwise, a disk quota is exhausted. Without a path, `df -h` lists
@@ -341,7 +338,7 @@ reasons:
       - investigate: Check the system log for disk errors.
         command: |-
           sudo dmesg | tail -50
-          findmnt -T {.path}
+          @show-mount {.path}
         expect: errors that name the disk or the network file system of that path.
         run-on: '{.at|the affected host}'
       - repair: Stop the process, and copy its data to a healthy disk.
@@ -388,10 +385,7 @@ reasons:
         if: {only-for: [linux]}
     steps:
       - repair: Raise the limit. For a container, set its `nofile` ulimit instead.
-        command: sudo systemctl edit {.unit|the systemd unit of the process}
-        write: |
-          [Service]
-          LimitNOFILE=262144
+        command: '@set-open-files {.unit|the systemd unit of the process} 262144'
         run-on: '{.at|the affected host}'
         if: {only-for: [linux]}
       - repair: Restart the process, which frees its descriptors and applies any new limit.
@@ -405,10 +399,7 @@ reasons:
         expect: a number that levels off. If it only grows, connections are leaking.
         run-on: '{.at|the affected host}'
       - prevent: Raise the limit. For a container, set its `nofile` ulimit instead.
-        command: sudo systemctl edit {.unit|the systemd unit of the process}
-        write: |
-          [Service]
-          LimitNOFILE=262144
+        command: '@set-open-files {.unit|the systemd unit of the process} 262144'
         run-on: '{.at|the affected host}'
         if: {only-for: [linux]}
         for: resolved

@@ -24,8 +24,8 @@ reasons:
     steps:
       - check: Compare the public keys of the certificate and the private key.
         command: |-
-          sudo openssl x509 -noout -pubkey -in {.cert|the certificate}
-          sudo openssl pkey -pubout -in {.key}
+          @check-stored-pem {.cert|the certificate} x509 -noout -pubkey
+          @check-stored-pem {.key} pkey -pubout
         expect: the same key twice, if the files belong together.
         run-on: '{.faulty-peer|the host that owns the key pair}'
       - case: the certificate file starts with a CA
@@ -240,7 +240,7 @@ reasons:
       - repair: Set `key` in the `identity` section to the path of the certificate's private key.
         for: key-specified-for
       - check: Read the first lines of the certificate and the key.
-        command: sudo head -1 {.cert|the certificate} {.key}
+        command: '@in-data head -1 {.cert|the certificate} {.key}'
         expect: '`CERTIFICATE` and then `PRIVATE KEY`, without `ENCRYPTED`.'
         run-on: '{.at|the affected host}'
         for: not location-scheme-not or key-specified-for

@@ -85,9 +85,9 @@ recipes:
     steps:
       - do: >-
           If the image or package issued the old certificates, turn off its renewal, which would overwrite yours. Set
-          `ZITI_AUTO_RENEW_CERTS=false` for an image or the 1.x package, or disable ziti-controller-cert-renewal.timer
-          if the 2.0 package has it. For a container, run `docker compose up -d` in place of the next start or
-          restart, which would keep the old value.
+          `ZITI_AUTO_RENEW_CERTS=false` for the 1.x package, or disable ziti-controller-cert-renewal.timer if the 2.0
+          package has it. For an image, set it in the Compose file itself, which overrides .env, and run
+          `docker compose up -d` in place of the next start or restart, which would keep the old value.
         run-on: the controller's host
         warning: >-
           you must then renew the certificates yourself within a year, or peers and clients will reject the
@@ -99,21 +99,43 @@ recipes:
     summary: Issue new server and client certificates from the same CA, install them and restart the controller.
     instead:
       - >-
-        If the certificates have only expired, try `zlog rules show recipe-renew-certificates` first. With Helm, always
-        use that, because cert-manager owns them.
+        If the certificates have only expired, try `zlog rules show recipe-renew-certificates` first.
       - If the controller has a different root CA from the cluster, use `zlog rules show recipe-change-ca` instead.
     requires:
       - >-
         Locate the CA. In a package or image, PKI_ROOT is /var/lib/ziti-controller/pki or /ziti-controller/pki, CA_NAME
-        is `intermediate`, and both keys are named `server`.
+        is `intermediate`, and both keys are named `server`. With Helm, cert-manager holds the CA.
       - Note the current SANs and SPIFFE ID, which `openssl x509 -noout -ext subjectAltName -in FILE` prints.
       - If an `identity` under `web` names other files, reissue those too, from their own CA.
     steps:
+      - do: Check that cert-manager has issued the release's certificates.
+        command: '@show-controller-expiry'
+        expect: a date for each. Otherwise, `kubectl describe certificates` gives the reason.
+        run-on: '{node|the affected host}'
+        if: {except-for: [package, docker, macos, windows]}
+      - case: a hostname is missing
+        do: Give the release its additional hostnames, including those that it already has.
+        command: '@set-controller-sans'
+        run-on: '{node|the affected host}'
+        if: {except-for: [package, docker, macos, windows]}
+      - case: the SPIFFE ID is missing or wrong
+        do: Give the release its trust domain and name. Only a `cluster.mode` other than `standalone` adds the ID.
+        command: '@set-spiffe-id {id|its ID in the member list}'
+        warning: peers reject another trust domain, and a member whose ID changes.
+        run-on: '{node|the affected host}'
+        if: {except-for: [package, docker, macos, windows]}
+      - case: otherwise
+        do: Delete the Secrets of the server and client certificates, so that cert-manager reissues them.
+        command: '@reissue-chart-certificates'
+        warning: never delete the Secret of the root or the edge signer. Every router and identity depends on it.
+        run-on: '{node|the affected host}'
+        if: {except-for: [package, docker, macos, windows]}
       - do: >-
           Confirm that the CA's `keys` directory has this controller's keys. If not, copy them there under unused names,
           or replace a lost one with `ziti pki create key` and install it.
         run-on: the host that holds the CA
         warning: on another controller's host, `server` and `client` are that controller's keys. Do not use or replace them.
+        if: {only-for: [package, docker, macos, windows]}
       # The controller's ID is the common name of identity.cert, which may be this certificate.
       - do: >-
           Issue the server certificate with its current SANs and any missing ones, listing IP SANs in `IP_ADDRESSES`.
@@ -126,6 +148,7 @@ recipes:
             --spiffe-id controller/{id|its ID in the member list (any name if standalone)}
         run-on: the host that holds the CA
         warning: peers reject a CA that they do not trust, and a member whose ID changes.
+        if: {only-for: [package, docker, macos, windows]}
       - do: If `identity.cert` is a separate file, issue that client certificate with the same `--spiffe-id`.
         command: |-
           @pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the name of that CA}" \
@@ -133,6 +156,7 @@ recipes:
             --client-name {id|its ID in the member list (any name if standalone)} \
             --spiffe-id controller/{id|its ID in the member list (any name if standalone)}
         run-on: the host that holds the CA
+        if: {only-for: [package, docker, macos, windows]}
       - do: >-
           Replace the server certificate. The new chain files are in the CA's `certs` directory; if that is on another
           host, copy them here first.
@@ -141,10 +165,13 @@ recipes:
         warning: >-
           run this only on the controller that the certificate names, which may load it immediately. The old file is
           kept with a suffix such as `.~1~`.
+        if: {only-for: [package, docker, macos, windows]}
       - do: If you issued a client certificate, replace that too.
         command: '@replace-file "${NEW_CLIENT_CERT:?the path of NEW_NAME-client.chain.pem}" "${CLIENT_CERT:?the identity.cert path}"'
         run-on: '{node|the affected host}'
+        if: {only-for: [package, docker, macos, windows]}
       - recipe: recipe-keep-certificates
+        if: {only-for: [package, docker, macos, windows]}
       - do: Restart the controller.
         command: '@restart ziti-controller'
         run-on: '{node|the affected host}'
@@ -161,6 +188,12 @@ recipes:
             openssl x509 -noout -enddate -ext subjectAltName
         run-on: '{node|the affected host}'
         expect: two future dates, and the intended SANs.
+        if: {only-for: [package, docker, macos, windows]}
+      - confirm: Confirm that the new certificate is issued.
+        command: '@show-chart-certificate'
+        expect: a future date, and the intended SANs. It may take cert-manager a minute; the controller then reloads it.
+        run-on: '{node|the affected host}'
+        if: {except-for: [package, docker, macos, windows]}
 
   - id: recipe-change-ca
     title: Reissue a controller's PKI under the cluster's root CA
@@ -169,10 +202,10 @@ recipes:
       Give the controller its own intermediate CA under the cluster's root, and new certificates from it. The
       intermediate is also its enrollment signer. No other member's PKI changes.
     requires:
-      - With Helm, cert-manager owns the certificates, so give this release the cluster's root as its issuer instead.
       - >-
-        Confirm that `identity`, each `identity` under `web`, and `edge.enrollment.signingCert` name files in pki/root
-        and pki/intermediate, as a package or image does. Otherwise, adapt the paths, and point all three to the new files.
+        Without Helm, confirm that `identity`, each `identity` under `web`, and `edge.enrollment.signingCert` name files
+        in pki/root and pki/intermediate, as a package or image does. Otherwise, adapt the paths, and point all three to
+        the new files.
       - >-
         Note this controller's SANs, and the trust domain in a healthy member's SPIFFE ID. `openssl x509 -noout -ext
         subjectAltName -in FILE` prints them.
@@ -185,6 +218,27 @@ recipes:
           of the other cluster's controllers instead.
         with: {node: '{node}', keep: '{other}'}
         if: {unknown: compared}
+      - do: Back up the Secrets, which hold the old root CA.
+        command: '@back-up-secrets'
+        warning: anyone with this file can impersonate a controller.
+        run-on: '{node|the affected host}'
+        if: {except-for: [package, docker, macos, windows]}
+      - do: >-
+          Have the cluster's root issue this release's signer. The release must be in the namespace of the first member,
+          which owns that root.
+        command: '@set-root-issuer'
+        warning: routers and identities that enrolled under the old root can no longer connect to this controller.
+        run-on: '{node|the affected host}'
+        if: {except-for: [package, docker, macos, windows]}
+      - do: Stop the controller, and have cert-manager reissue its certificates from the new signer.
+        command: |-
+          @stop ziti-controller &&
+          @reissue-chart-certificates
+        warning: never delete the Secret of the root or the edge signer.
+        impact: stop
+        member: '{node}'
+        run-on: '{node|the affected host}'
+        if: {except-for: [package, docker, macos, windows]}
       # pki/root also holds the key of that member's intermediate, which must stay behind.
       - do: Export the cluster's root CA, and move root-ca.tar to {node|the affected host}.
         command: |-
@@ -193,16 +247,19 @@ recipes:
             root/certs/root.cert root/keys/root.key root/index.txt > root-ca.tar
         run-on: the healthy member that holds the root key
         warning: anyone with this file can impersonate a controller. Transfer it over SSH, and leave no copy behind.
+        if: {only-for: [package, docker, macos, windows]}
       - do: Unpack the root CA into a new directory.
         command: |-
           @in-controller-directory mkdir -m 700 pki.new &&
           @in-controller-directory tar -C pki.new -xf - < root-ca.tar
         run-on: '{node|the affected host}'
+        if: {only-for: [package, docker, macos, windows]}
       - do: Create the controller's intermediate CA.
         command: |-
           @in-controller-directory ziti pki create intermediate --pki-root pki.new --ca-name root \
             --intermediate-file intermediate --intermediate-name {id|its controller ID}-signer
         run-on: '{node|the affected host}'
+        if: {only-for: [package, docker, macos, windows]}
       - do: Issue the server certificate with the controller's current SANs, listing IP SANs in `IP_ADDRESSES`.
         command: |-
           @in-controller-directory ziti pki create server --pki-root pki.new --ca-name intermediate --server-file server \
@@ -210,6 +267,7 @@ recipes:
             --spiffe-id spiffe://"${TRUST_DOMAIN:?the trust domain of the cluster}"/controller/{id|its controller ID}
         run-on: '{node|the affected host}'
         warning: a member must keep its ID. A new controller needs an unused one, or it will displace a member.
+        if: {only-for: [package, docker, macos, windows]}
       - do: Issue the client certificate for the same key.
         command: |-
           @in-controller-directory ziti pki create client --pki-root pki.new --ca-name intermediate \
@@ -217,20 +275,24 @@ recipes:
             --client-name {id|its controller ID} \
             --spiffe-id spiffe://"${TRUST_DOMAIN:?the trust domain of the cluster}"/controller/{id|its controller ID}
         run-on: '{node|the affected host}'
+        if: {only-for: [package, docker, macos, windows]}
       - do: Delete the copies of the root key, which the controller does not need.
         command: |-
           @in-controller-directory rm pki.new/root/keys/root.key &&
           rm root-ca.tar
         run-on: '{node|the affected host}'
         warning: keep the original on the healthy member. Without it, you cannot add another controller.
+        if: {only-for: [package, docker, macos, windows]}
       - do: Turn off automatic renewal, which would drop the SPIFFE ID.
         command: zlog rules show recipe-keep-certificates
         versions: <2.0
+        if: {only-for: [package, docker, macos, windows]}
       - do: >-
           If you changed the ID or the SANs, or 1.x created the root CA, turn off automatic renewal. It would restore
           the old names or drop the SPIFFE ID.
         command: zlog rules show recipe-keep-certificates
         versions: '>=2.0'
+        if: {only-for: [package, docker, macos, windows]}
       - do: Stop the controller and switch to the new PKI. The old one is kept as pki.old.
         command: |-
           @stop ziti-controller &&
@@ -239,6 +301,7 @@ recipes:
         warning: routers and identities that enrolled under the old root can no longer connect to this controller.
         impact: stop
         member: '{node}'
+        if: {only-for: [package, docker, macos, windows]}
       - do: Reset the controller and add it.
         command: zlog rules show recipe-fresh-data
         with: {node: '{node}', other: '{other}', compared: 'yes'}

@@ -699,7 +699,9 @@ recipes:
         impact: stop
         member: '{.another}'
         if: {platform: docker}
-      - do: Change the image back to that of the other members, and wait for the new pod.
+      - do: >-
+          Change the image back to that of the other members, and wait for the new pod. Helm 4 then needs
+          `--force-conflicts` for the release's next upgrade.
         command: |-
           kubectl -n {namespace|the namespace} set image deployment/{deployment|the deployment name} \
             "*=openziti/ziti-controller:${VERSION:?the version of the other members, such as 2.0.3}" &&
@@ -793,7 +795,7 @@ recipes:
     steps:
       - do: List the snapshots with their dates, and stop the controller.
         command: |-
-          sudo ls -lR "${DATADIR:?the dataDir path}/snapshots" &&
+          @in-data ls -lR "${DATADIR:?the dataDir path}/snapshots" &&
           @stop ziti-controller
         run-on: '{node|the affected host}'
         warning: >-
@@ -803,7 +805,7 @@ recipes:
         member: '{node}'
       - do: Set the empty database aside and replace it with the newest snapshot.
         command: |-
-          sudo sh -c '
+          @in-data sh -c '
             gzip -dc "$1/snapshots/$2/state.bin" > "$1/ctrl-ha.db.new" &&
             chown --reference="$1" "$1/ctrl-ha.db.new" &&
             mv -n "$1/ctrl-ha.db" "$1/ctrl-ha.db.empty" &&
@@ -889,19 +891,7 @@ recipes:
           this replaces the router's certificates and drops its connections. The directory must be the service's, or
           the token is wasted.
         expect: '"registration complete".'
-        if: {unknown: token-dir, only-for: [package]}
-      - do: Copy router.jwt to the current directory. Then back up, enroll and restart the router.
-        command: |-
-          @back-up-router &&
-          @enroll-router "$PWD/router.jwt" &&
-          @restore-owner ziti-router &&
-          @restart ziti-router
-        run-on: "{host|the router's host}"
-        warning: >-
-          this replaces the router's certificates and drops its connections. The directory must be the service's, or
-          the token is wasted.
-        expect: '"registration complete". In a container that keeps exiting, run this within 30 seconds of its start.'
-        if: {unknown: token-dir, except-for: [package]}
+        if: {unknown: token-dir}
       - do: Enroll the router after backing up its directory, and restart it.
         command: |-
           @back-up-router &&
@@ -912,7 +902,7 @@ recipes:
         warning: >-
           this replaces the router's certificates and drops its connections. The directory must be the service's, or
           the token is wasted.
-        expect: '"registration complete". In a container that keeps exiting, run this within 30 seconds of its start.'
+        expect: '"registration complete".'
         if: {known: token-dir}
       - confirm: Confirm that the router is online.
         command: ziti edge list edge-routers 'id="{router}" or name="{router}"'

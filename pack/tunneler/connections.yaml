@@ -132,10 +132,7 @@ signatures:
       - prevent: >-
           If the load needs more descriptors than `LimitNOFILE` allows (65535 in the router package), raise it and
           restart the tunneler. Otherwise, look for a leak.
-        command: 'sudo systemctl edit ziti-router && @restart ziti-router'
-        write: |
-          [Service]
-          LimitNOFILE=<higher-limit>
+        command: '@set-open-files ziti-router 262144 && @restart ziti-router'
         run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         for: too-many-open

@@ -69,10 +69,7 @@ signatures:
         for: address-already-in
       - case: the router lacks permission to bind port 53
         repair: Grant the router these capabilities, leaving the other lines unchanged.
-        command: sudo systemctl edit ziti-router
-        write: |
-          [Service]
-          AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE
+        command: '@allow-interception ziti-router'
         run-on: the tunneler's host
         for: permission-denied
         risky: true

@@ -60,10 +60,7 @@ signatures:
       - repair: >-
           Grant the router these capabilities. In a container, use `user: root` and `cap_add: [NET_ADMIN]` instead;
           run `ziti tunnel` as root.
-        command: sudo systemctl edit ziti-router
-        write: |
-          [Service]
-          AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE
+        command: '@allow-interception ziti-router'
         run-on: the tunneler's host
         warning: the addresses then become local, so this host can no longer reach real machines that have them.
         for: operation-not-permitted

@@ -167,10 +167,7 @@ signatures:
           needed.
         command: ziti edge policy-advisor identities {.identity} -q
       - repair: If this router should intercept traffic, first grant it these capabilities.
-        command: sudo systemctl edit ziti-router
-        write: |
-          [Service]
-          AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE
+        command: '@allow-interception ziti-router'
         run-on: the tunneler's host
         warning: without these capabilities, a `tproxy` router fails to start, taking its links and clients down.
         risky: true
@@ -266,18 +263,12 @@ signatures:
         run-on: the tunneler's host
         for: not no-supported-protocols
       - repair: If CAP_NET_ADMIN is missing, grant it.
-        command: sudo systemctl edit ziti-router
-        write: |
-          [Service]
-          AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE
+        command: '@allow-interception ziti-router'
         run-on: the tunneler's host
         for: not too-many-open or no-supported-protocols
         risky: true
       - repair: Raise the open file limit.
-        command: sudo systemctl edit ziti-router
-        write: |
-          [Service]
-          LimitNOFILE=<higher-limit>
+        command: '@set-open-files ziti-router 262144'
         run-on: the tunneler's host
         for: too-many-open
       - repair: Restart the tunneler.
@@ -331,10 +322,7 @@ signatures:
         if: {text: [unexpected proxy protocol]}
     steps:
       - repair: Use a port of 1024 or above, or give the process CAP_NET_BIND_SERVICE.
-        command: sudo systemctl edit ziti-router
-        write: |
-          [Service]
-          AmbientCapabilities=CAP_NET_BIND_SERVICE
+        command: '@allow-low-ports ziti-router'
         run-on: the tunneler's host
         for: permission-denied
         risky: true
@@ -406,10 +394,7 @@ signatures:
         run-on: the tunneler's host
         for: too-many-open
       - repair: If the load needs more descriptors, raise the limit. The router package already allows 65535.
-        command: sudo systemctl edit ziti-router
-        write: |
-          [Service]
-          LimitNOFILE=<higher-limit>
+        command: '@set-open-files ziti-router 262144'
         run-on: the tunneler's host
         for: too-many-open
       - recipe: inner-error

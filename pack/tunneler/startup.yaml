@@ -136,10 +136,7 @@ signatures:
         for: [denied, not other-error or other-os]
       - case: the router runs from the Linux package
         repair: Grant the router these capabilities, and start it.
-        command: sudo systemctl edit ziti-router && @start ziti-router
-        write: |
-          [Service]
-          AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE
+        command: '@allow-interception ziti-router && @start ziti-router'
         run-on: the tunneler's host
         if: {platform: package}
         risky: true
@@ -203,10 +200,7 @@ signatures:
         for: not-installed
       - repair: >-
           Grant the tunneler these capabilities. In a container, use `user: root` and `cap_add: [NET_ADMIN]` instead.
-        command: sudo systemctl edit ziti-router
-        write: |
-          [Service]
-          AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE
+        command: '@allow-interception ziti-router'
         run-on: the tunneler's host
         for: permission-denied
         risky: true

@@ -38,6 +38,12 @@ func ruleSentences(set *rules.Set) []string {
 		}
 	}
 
+	for _, a := range set.Actions() {
+		for _, form := range a.Forms {
+			add(nil, form.Note, form.Expect)
+		}
+	}
+
 	for _, d := range set.Diagnoses {
 		add(d.Causes.Get(), d.Title, d.Headline, d.ResolvedHeadline, d.Summary, d.ResolvedSummary)
 		add(nil, d.Cause, d.Prevention)

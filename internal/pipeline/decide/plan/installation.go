@@ -73,7 +73,7 @@ func (d *draft) adaptToInstallations() {
 	d.Remediation = a.adaptSteps(d.Remediation, d.Nodes)
 	for i := range d.Confirm {
 		c := &d.Confirm[i]
-		home, version := a.targetInstallation(c.Command, diagnosis.RunOn{}, d.Nodes)
+		home, version := a.targetInstallation(c.Command+"\n"+c.Script, diagnosis.RunOn{}, d.Nodes)
 		if home.ID() == "" && strings.HasPrefix(c.Command, "sudo ") && a.areInstalledAlike() {
 			home = a.installations[a.nodes[0].Name].WithoutProgramName() // it needs root on some node's host
 		}
@@ -186,11 +186,11 @@ func (a *stepAdapter) isLeftCrashed(st diagnosis.Step, earlier []diagnosis.Step)
 }
 
 // commandsOnHost returns the command of a step, and the others that its recipe runs on the same host. One command alone
-// may not show which component runs there.
+// may not show which component runs there. The step's script follows, because an action may show that too.
 func commandsOnHost(st diagnosis.Step, all []diagnosis.Step) string {
 	host := st.RunOn.Place
 	if st.Recipe == nil || host == "" {
-		return st.Command
+		return st.Command + "\n" + st.Script
 	}
 	var commands []string
 	for _, other := range all {
@@ -198,7 +198,7 @@ func commandsOnHost(st diagnosis.Step, all []diagnosis.Step) string {
 			commands = append(commands, other.Command)
 		}
 	}
-	return strings.Join(commands, "\n")
+	return strings.Join(append(commands, st.Script), "\n")
 }
 
 // targetInstallation returns the installation and OpenZiti version that a command targets: those of the node that the

@@ -1,0 +1,257 @@
+# Actions that reach a component's files; see actions.yaml. They rely on these facts about upstream's images and charts:
+# - The controller's and the router's image run as user 2171, and have coreutils, util-linux and vi, but no openssl.
+# - A pod's first container is the component. Its paths exist only in a pod with the same mounts.
+version: 1
+
+actions:
+  - name: in-data # works even if the controller or router is down
+    args: [...command]
+    command: 'sudo {command}'
+    also: [macos]
+    forms:
+      - in: docker
+        command: |-
+          docker compose run --rm --no-deps -T --entrypoint env {compose|the Compose service} \
+            {command}
+      - in: kubernetes
+        command: |-
+          kubectl -n {namespace|the namespace} run ziti-files --rm -iq --restart=Never \
+            --image=unset --override-type=strategic --overrides="$(
+              kubectl -n {namespace|the namespace} get deployment/{deployment|the deployment name} -o json |
+              jq '.spec.template.spec | {spec: {securityContext, imagePullSecrets, volumes,
+                containers: [.containers[0] | {name: "ziti-files", image, volumeMounts}]}}')" \
+            --command -- {command}
+
+  - name: in-identities # the same for a tunneler, which may have no deployment
+    args: [...command]
+    command: 'sudo {command}'
+    also: [macos]
+    forms:
+      - {in: docker, command: '@in-data {command}'}
+      - in: kubernetes
+        command: |-
+          kubectl -n {namespace|the namespace} run ziti-files --rm -iq --restart=Never \
+            --image=unset --override-type=strategic --overrides="$(
+              kubectl -n {namespace|the namespace} get pod/{pod|the pod name} -o json |
+              jq '.spec | {spec: {nodeName, securityContext, imagePullSecrets, volumes,
+                containers: [.containers[0] | {name: "ziti-files", image, volumeMounts}]}}')" \
+            --command -- {command}
+
+  - name: inside # shorter than in-data, for a controller or router that is running
+    args: [...command]
+    command: 'sudo {command}'
+    also: [macos]
+    forms:
+      - {in: docker, command: '{tool} exec {container|the container name} {command}'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- {command}'}
+
+  - name: df
+    args: [...options]
+    command: 'df {options}'
+    also: [macos]
+    forms:
+      - {in: docker, command: '@in-data df {options}'}
+      - {in: kubernetes, command: '@inside df {options}'}
+
+  - name: show-mount
+    args: [path]
+    command: 'findmnt -T {path}'
+    forms:
+      - {in: docker, command: '@in-data findmnt -T {path}'}
+      - {in: kubernetes, command: '@in-data findmnt -T {path}'}
+
+  - name: remount
+    args: [path]
+    command: |-
+      findmnt -T {path} &&
+      sudo mount -o remount,rw "$(findmnt -no target -T {path})"
+    forms:
+      - in: docker
+        command: docker compose up -d {compose|the Compose service}
+        note: >-
+          First remove any `:ro` from the volume in the Compose file, or remount the host's file system that holds it;
+          `docker inspect` shows its Source.
+      - in: kubernetes
+        command: 'kubectl -n {namespace|the namespace} describe pod/{pod|the pod name}'
+        note: The command shows whether the pod asks for `ro`. If not, repair the storage behind its claim.
+
+  - name: trace-path
+    args: [path]
+    command: 'sudo namei -l {path}'
+    forms:
+      - {in: docker, command: '@in-data namei -l {path}'}
+      - {in: kubernetes, command: '@in-data namei -l {path}'}
+
+  - name: show-volumes # of a tunneler
+    command: docker inspect "${MY_CONTAINER:?the container name}"
+    also: [docker]
+    by-name: true
+    forms:
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} describe pod/{pod|the pod name}'}
+
+  - name: read-file
+    args: [path]
+    command: 'sudo cat {path}'
+    also: [macos]
+    forms:
+      - {in: docker, command: 'docker compose run --rm --no-deps -T --entrypoint cat {compose|the Compose service} {path}'}
+      - {in: kubernetes, command: '@in-data cat {path}'}
+
+  - name: check-pem # of a component that is running
+    args: [file, ...options]
+    command: 'sudo openssl {options} -in {file}'
+    also: [macos]
+    forms:
+      - {in: docker, command: "@read-file {file} |\n  openssl {options}"}
+      - {in: kubernetes, command: "@inside cat {file} |\n  openssl {options}"}
+
+  - name: check-stored-pem # of a component that may be down
+    args: [file, ...options]
+    command: 'sudo openssl {options} -in {file}'
+    also: [macos]
+    forms:
+      - {in: docker, command: "@read-file {file} |\n  openssl {options}"}
+      - {in: kubernetes, command: "@read-file {file} |\n  openssl {options}"}
+
+  # Unlike the file, the ConfigMap can be read without a pod.
+  - name: read-config
+    args: [unit]
+    command: 'sudo cat /var/lib/{unit}/config.yml'
+    forms:
+      - {in: docker, command: '@read-file config.yml'}
+      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} describe configmap {deployment|the deployment name}-config'}
+
+  - name: search-config
+    args: [config-file, ...options]
+    command: 'sudo grep {options} {config-file}'
+    also: [macos]
+    forms:
+      - {in: docker, command: '@in-data grep {options} {config-file}'}
+      - in: kubernetes
+        command: |-
+          kubectl -n {namespace|the namespace} describe configmap {deployment|the deployment name}-config |
+            grep {options}
+
+  - name: read-data
+    args: [unit, path]
+    command: 'sudo cat /var/lib/{unit}/{path}'
+    forms:
+      - {in: docker, command: '@read-file /{unit}/{path}'}
+
+  - name: list-data
+    args: [unit]
+    command: 'sudo ls -la /var/lib/{unit}/'
+    forms:
+      - {in: docker, command: '@in-data ls -la /{unit}/'}
+      - {in: kubernetes, first: ziti-router, command: '@in-data ls -la /etc/ziti/config/'}
+      - {in: kubernetes, first: ziti-controller, command: '@in-data ls -la /persistent/'}
+
+  - name: forget-endpoints # of a stopped router
+    command: sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'
+    forms:
+      - {in: docker, command: "@in-data sh -c 'mkdir -p old && mv --backup=numbered endpoints* old/'"}
+      - in: kubernetes
+        command: "@in-data sh -c 'cd /etc/ziti/config &&\n    mkdir -p old && mv --backup=numbered endpoints* old/'"
+
+  - name: forget-data-model # of a stopped router
+    command: sudo mv /var/lib/ziti-router/config.yml.proto.gzip /var/tmp/
+    forms:
+      - {in: docker, command: '@in-data mv --backup=numbered config.yml.proto.gzip old-model.gzip'}
+      - {in: kubernetes, command: "@in-data sh -c 'cd /etc/ziti/config &&\n    mv --backup=numbered *.proto.gzip old-model.gzip'"}
+
+  # Ownership
+  - name: restore-owner # after a command that only the package runs as root
+    args: [unit]
+    command: 'sudo chown -R --reference=/var/lib/{unit}/ /var/lib/{unit}/'
+    forms:
+      - {in: docker, first: ziti-router, omit: true}
+      - {in: kubernetes, first: ziti-router, omit: true}
+
+  - name: match-owner # of a file that in-data has created; in a container, that runs as the component's user
+    args: [reference, file]
+    command: 'sudo chown --reference={reference} {file}'
+    also: [macos]
+    by-name: true
+    forms:
+      - {in: docker, omit: true}
+      - {in: kubernetes, omit: true}
+
+  - name: repair-owner
+    args: [unit]
+    command: 'sudo chown -R --reference=/var/lib/{unit}/ /var/lib/{unit}/'
+    forms:
+      - {in: docker, command: '@give-directory {unit} /{unit}'}
+      - {in: kubernetes, command: '@set-volume-group {unit}'}
+
+  - name: give-directory # the owner of a directory gets everything in it
+    args: [unit, directory]
+    command: 'sudo chown -R --reference={directory} {directory}'
+    also: [macos]
+    forms:
+      - in: docker
+        command: |-
+          docker compose run --rm --no-deps --user root --entrypoint chown {compose|the Compose service} \
+            -R 2171 {directory}
+        note: The image runs as user 2171, unless the Compose file sets `ZIGGY_UID`.
+      - {in: kubernetes, command: '@set-volume-group {unit}'}
+
+  - name: give-files
+    args: [unit, ...paths]
+    command: 'sudo chown --reference=/var/lib/{unit}/ {paths}'
+    forms:
+      - in: docker
+        command: |-
+          docker compose run --rm --no-deps --user root --entrypoint chown {compose|the Compose service} \
+            2171 {paths}
+        note: The image runs as user 2171, unless the Compose file sets `ZIGGY_UID`.
+      - {in: kubernetes, command: '@set-volume-group {unit}'}
+
+  # A standalone controller's database. A terminating pod still holds its lock.
+  - name: check-backup
+    args: [backup, database]
+    command: 'sudo test -s {backup} -a ! -e {database}.damaged'
+    also: [macos]
+    forms:
+      - {in: docker, command: 'test -s {backup}'}
+      - {in: kubernetes, command: 'test -s {backup}'}
+
+  - name: replace-database # of a stopped controller, with a backup on the operator's host
+    args: [backup, database]
+    command: |-
+      sudo mv -n {database} {database}.damaged &&
+      sudo cp -n {backup} {database} &&
+      sudo chown --reference={database}.damaged {database}
+    also: [macos]
+    forms:
+      - in: docker
+        command: |-
+          @in-data sh -c '
+              test ! -e "$1.damaged" &&
+              cat > "$1.new" && test -s "$1.new" &&
+              flock "$1" true &&
+              mv "$1" "$1.damaged" && mv "$1.new" "$1"' sh {database} < {backup}
+      - in: kubernetes
+        command: |-
+          @in-data sh -c '
+              test ! -e "$1.damaged" &&
+              cat > "$1.new" && test -s "$1.new" &&
+              flock "$1" true &&
+              mv "$1" "$1.damaged" && mv "$1.new" "$1"' sh {database} < {backup}
+
+  - name: replace-database-from-volume
+    args: [backup, database]
+    forms:
+      - in: docker
+        command: |-
+          @in-data sh -c '
+              test ! -e "$1.damaged" &&
+              cat "$2" > "$1.new" && test -s "$1.new" &&
+              flock "$1" true &&
+              mv "$1" "$1.damaged" && mv "$1.new" "$1"' sh {database} {backup}
+      - in: kubernetes
+        command: |-
+          @in-data sh -c '
+              test ! -e "$1.damaged" &&
+              cat "$2" > "$1.new" && test -s "$1.new" &&
+              flock "$1" true &&
+              mv "$1" "$1.damaged" && mv "$1.new" "$1"' sh {database} {backup}

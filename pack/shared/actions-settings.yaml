@@ -1,0 +1,191 @@
+# The table of settings: each action changes one, in the package's files, the Compose file or the release's values. See
+# actions.yaml. A step names a key of the configuration itself, so those actions have no command for the package.
+# The values are those of the charts ziti-controller 3.2.1, ziti-router 3.0.1, ziti-host 1.3.0 and ziti-edge-tunnel 1.4.0.
+# - An image writes config.yml from its variables only at its first start. A chart generates it at every upgrade.
+# - `helm upgrade` without --version installs the newest chart. With a new value and without --reuse-values, it also
+#   discards the release's other values.
+version: 1
+
+actions:
+  - name: upgrade-release
+    args: [unit, ...options]
+    forms:
+      - in: kubernetes
+        first: ziti-controller
+        command: |-
+          helm -n {namespace|the namespace} upgrade {release|the Helm release} openziti/ziti-controller \
+            --version {chart-version|its chart version from helm list} {options}
+      - in: kubernetes
+        first: ziti-router
+        command: |-
+          helm -n {namespace|the namespace} upgrade {release|the Helm release} openziti/ziti-router \
+            --version {chart-version|its chart version from helm list} {options}
+      - in: kubernetes
+        command: |-
+          helm -n {namespace|the namespace} upgrade {release|the Helm release} openziti/{chart|its chart} \
+            --version {chart-version|its chart version from helm list} {options}
+
+  - name: set-values
+    args: [unit, ...options]
+    forms:
+      - {in: kubernetes, command: "@upgrade-release {unit} --reuse-values \\\n  {options}"}
+
+  - name: edit-values
+    args: [unit]
+    forms:
+      - in: kubernetes
+        command: |-
+          helm -n {namespace|the namespace} get values {release|the Helm release} -o yaml > release-values.yaml &&
+          vi release-values.yaml &&
+          @upgrade-release {unit} -f release-values.yaml
+
+  - name: apply-compose-file
+    forms:
+      - in: docker
+        command: docker compose up -d {compose|the Compose service}
+        note: Add the lines to its service in the Compose file, and then apply them.
+
+  # Any key of the configuration
+  - name: edit-config
+    args: [unit]
+    forms:
+      - {in: docker, command: 'docker compose run --rm --no-deps --entrypoint vi {compose|the Compose service} config.yml'}
+      - in: kubernetes
+        command: '@edit-values {unit}'
+        note: >-
+          The chart generates the configuration, so make the equivalent change in the release's values.
+          `helm show values` lists them.
+
+  - name: open-config
+    args: [unit]
+    command: 'sudoedit /var/lib/{unit}/config.yml'
+    forms:
+      - {in: docker, command: '@edit-config {unit}'}
+      - {in: kubernetes, command: '@edit-config {unit}'}
+
+  # ctrl.options.advertiseAddress and the addresses under web and edge.api; a router's advertise
+  - name: set-advertised-host
+    args: [unit]
+    forms:
+      - {in: docker, command: '@edit-config {unit}'}
+      - in: kubernetes
+        first: ziti-controller
+        command: '@set-values {unit} --set clientApi.advertisedHost={new-host|the hostname to advertise}'
+        note: If the release sets `ctrlPlane.advertisedHost`, change that too. cert-manager adds the name to the SANs.
+      - in: kubernetes
+        first: ziti-router
+        command: '@set-values {unit} --set edge.advertisedHost={new-host|the hostname to advertise}'
+      - in: kubernetes
+        command: '@edit-values {unit}'
+        note: The value is `clientApi.advertisedHost` for a controller, and `edge.advertisedHost` for a router.
+
+  # csr.sans
+  - name: set-router-sans
+    forms:
+      - {in: docker, command: '@edit-config ziti-router'}
+      - in: kubernetes
+        command: '@set-values ziti-router --set "csr.sans.dns={{names|all of its additional hostnames, comma-separated}}"'
+        note: For an IP address, the value is `csr.sans.ip`.
+
+  # cert-manager issues a chart's certificates from its values.
+  - name: set-controller-sans
+    forms:
+      - in: kubernetes
+        command: |-
+          @set-values ziti-controller --set "ctrlPlane.dnsNames={{names|those hostnames, comma-separated}}" \
+            --set "clientApi.dnsNames={{names|those hostnames, comma-separated}}"
+
+  - name: set-spiffe-id
+    args: [id]
+    forms:
+      - in: kubernetes
+        command: |-
+          @set-values ziti-controller --set cluster.nodeName={id} \
+            --set cluster.trustDomain={trust-domain|the trust domain of the cluster}
+
+  - name: set-root-issuer
+    forms:
+      - in: kubernetes
+        command: |-
+          @set-values ziti-controller --set cluster.trustDomain={trust-domain|the trust domain of the cluster} \
+            --set edgeSignerPki.alternativeIssuer.name={first|the deployment name of the first member}-edge-root-issuer \
+            --set ctrlPlaneCasBundle.configMapName={first|the deployment name of the first member}-ctrl-plane-cas &&
+          kubectl -n {namespace|the namespace} wait --for=condition=Ready --timeout=2m \
+            certificate/{deployment|the deployment name}-edge-signer-cert
+
+  # ctrl.endpoint
+  - name: set-controller-endpoint
+    forms:
+      - {in: docker, command: '@edit-config ziti-router'}
+      - {in: kubernetes, command: '@set-values ziti-router --set ctrl.endpoint={endpoint|the HOST:PORT of the controller}'}
+
+  - name: set-version
+    args: [unit, version]
+    command: |-
+      sudo apt install openziti={version} open{unit}={version} &&
+      sudo apt-mark hold openziti open{unit}
+    forms:
+      - {in: docker, command: '@apply-compose-file', write: 'image: openziti/{unit}:<version>'}
+      - {in: kubernetes, command: '@set-values {unit} --set image.tag={version}'}
+
+  - name: set-volume-size
+    args: [unit]
+    forms:
+      - in: kubernetes
+        command: '@set-values {unit} --set persistence.size={size|a larger size, such as 10Gi}'
+        note: Its storage class must allow expansion.
+
+  - name: set-volume-group
+    args: [unit]
+    forms:
+      - in: kubernetes
+        command: '@set-values {unit} --set podSecurityContext.fsGroup=2171'
+        note: Kubernetes gives this group the files at each start of the pod, except on NFS and hostPath volumes.
+
+  - name: set-open-files
+    args: [unit, limit]
+    command: 'sudo systemctl edit {unit}'
+    write: "[Service]\nLimitNOFILE={limit}"
+    forms:
+      - {in: docker, command: '@apply-compose-file', write: "ulimits:\n  nofile: {limit}"}
+      - in: kubernetes
+        command: 'kubectl -n {namespace|the namespace} get pods -o wide'
+        note: This limit has no Helm value. Set it in the container runtime of the pod's node, which the command shows.
+
+  - name: allow-low-ports
+    args: [unit]
+    command: 'sudo systemctl edit {unit}'
+    write: "[Service]\nAmbientCapabilities=CAP_NET_BIND_SERVICE"
+    forms:
+      - in: docker
+        command: '@apply-compose-file'
+        write: "sysctls: # not with host networking\n  net.ipv4.ip_unprivileged_port_start: 0"
+      - in: kubernetes
+        command: |-
+          @set-values {unit} --set-json 'podSecurityContext.sysctls=[
+              {"name": "net.ipv4.ip_unprivileged_port_start", "value": "0"}]'
+
+  # A container's added capabilities take effect only for root.
+  - name: allow-interception
+    args: [unit]
+    command: 'sudo systemctl edit {unit}'
+    write: "[Service]\nAmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE"
+    forms:
+      - {in: docker, command: '@apply-compose-file', write: "user: root\ncap_add: [NET_ADMIN]"}
+      - {in: kubernetes, command: "@set-values {unit} --set 'securityContext.runAsUser=0,securityContext.capabilities.add={NET_ADMIN}'"}
+
+  - name: allow-raw-sockets
+    args: [unit]
+    command: 'sudo systemctl edit {unit}'
+    write: "[Service]\nAmbientCapabilities=CAP_NET_RAW"
+    forms:
+      - {in: docker, command: '@apply-compose-file', write: "user: root\ncap_add: [NET_RAW]"}
+      - {in: kubernetes, command: "@set-values {unit} --set 'securityContext.runAsUser=0,securityContext.capabilities.add={NET_RAW}'"}
+
+  - name: set-dns-range
+    args: [range]
+    command: sudoedit /opt/openziti/etc/ziti-edge-tunnel.env
+    write: 'ZITI_DNS_IP_RANGE={range}'
+    forms:
+      - {in: docker, command: '@apply-compose-file', write: 'command: run --dns-ip-range {range}'}
+      - {in: kubernetes, command: "@set-values ziti-edge-tunnel --set 'image.args={--dns-ip-range,{range}}'"}
