@@ -106,12 +106,12 @@ func TestFollow_EachBackendIsAnIncident(t *testing.T) {
 		want              string
 	}{
 		{false, false, ""},
-		{true, false, "open dial-server-refuses [crm]"},
-		{true, true, "open dial-server-refuses:2 [wiki]"},
-		{false, true, "resolved dial-server-refuses [crm]"},
-		{true, true, "open dial-server-refuses [crm]"},
-		{true, false, "resolved dial-server-refuses:2 [wiki]"},
-		{false, false, "resolved dial-server-refuses [crm]"},
+		{true, false, "open host-server-unreachable [crm]"},
+		{true, true, "open host-server-unreachable:2 [wiki]"},
+		{false, true, "resolved host-server-unreachable [crm]"},
+		{true, true, "open host-server-unreachable [crm]"},
+		{true, false, "resolved host-server-unreachable:2 [wiki]"},
+		{false, false, "resolved host-server-unreachable [crm]"},
 	} {
 		appendTo(t, filepath.Join(dir, "host1.log"), hostedDials("crm", 30*i, 30*i+30, step.crmDown)...)
 		appendTo(t, filepath.Join(dir, "host2.log"), hostedDials("wiki", 30*i, 30*i+30, step.wikiDown)...)
@@ -120,7 +120,7 @@ func TestFollow_EachBackendIsAnIncident(t *testing.T) {
 		events, _ := run.events(t)
 		var got []string
 		for _, e := range events {
-			if e.Diagnosis.ID != "dial-server-refuses" {
+			if e.Diagnosis.ID != "host-server-unreachable" {
 				t.Errorf("step %d: %s of %s, which was never opened", i, e.Event, e.Diagnosis.ID)
 			}
 			if e.Event != "update" {
@@ -139,7 +139,9 @@ func TestFollow_StateOfAnotherVersionIsReadAgain(t *testing.T) {
 	dir := t.TempDir()
 	state := filepath.Join(dir, "zlog.state")
 	appendTo(t, filepath.Join(dir, "host1.log"), append(hostedDials("crm", 0, 30, true), hostedDials("crm", 30, 150, false)...)...)
-	appendTo(t, filepath.Join(dir, "host2.log"), append(hostedDials("wiki", 0, 120, false), hostedDials("wiki", 120, 150, true)...)...)
+	otherFault := strings.ReplaceAll(strings.Join(hostedDials("wiki", 120, 150, true), ""),
+		" client[anna]: connect to wiki:80 failed: connection refused", ", client[anna] client requested source IP 10.9.9.9 is not allowed")
+	appendTo(t, filepath.Join(dir, "host2.log"), append(hostedDials("wiki", 0, 120, false), otherFault)...)
 	resumeOnce(t, dir)
 
 	var saved map[string]any

@@ -78,3 +78,28 @@ func TestCrash_FatalLinesWithoutStartsAreALoop(t *testing.T) {
 		t.Errorf("want er1 in a crash loop:\n%s", out)
 	}
 }
+
+func TestAfter_UndecidedUntilDialsProveTheRepair(t *testing.T) {
+	t.Parallel()
+	const outage = workingHost + ", 09:00..09:10/20s dial-arrives wiki" +
+		", 09:00..09:10/20s backend-fails wiki unknown_node_or_service"
+	before := writeEntries(t, outage)
+	for later, want := range map[string]struct {
+		code int
+		says string
+	}{
+		"09:10:10 dial-arrives wiki":               {1, "Still present"},
+		"09:10:10..09:10:30/10s dial-arrives wiki": {2, "Wait 20s"},
+		"09:10:10..09:12/20s dial-arrives wiki":    {0, "Resolved"},
+		"09:10:10..09:10:30/10s dial-arrives wiki, 09:10:30 backend-fails wiki unknown_node_or_service": {
+			1, "Still present",
+		},
+		"09:10:10..09:12/20s dial-arrives wiki, 09:10:11..09:12/20s backend-resets": {1, "resetting"},
+		"09:10:10..09:12/20s dial-arrives wiki, 09:11:51 backend-resets":            {0, "Resolved"},
+	} {
+		code, out, _ := runZlog(t, "", "diagnose", "--after", before, writeEntries(t, outage+", "+later))
+		if code != want.code || !strings.Contains(out, want.says) {
+			t.Errorf("%s: exit status %d, want %d and %q:\n%s", later, code, want.code, want.says, out)
+		}
+	}
+}

@@ -137,7 +137,7 @@ func TestIncidents_AnswerNamesEachBackend(t *testing.T) {
 	dir := writeTunnelers(t, map[string][]phase{"alice": {
 		backendFails(60, 240, "crm", "connection refused"), backendFails(90, 240, "wiki", "connection refused"),
 	}})
-	if _, out, _ := runZlog(t, "", dir); !strings.Contains(out, "crm.test:80") || !strings.Contains(out, "wiki.test:80") {
+	if _, out, _ := runZlog(t, "", dir); !strings.Contains(out, "crm.test:80") || !strings.Contains(out, "server of wiki") {
 		t.Errorf("want both servers:\n%s", out)
 	}
 	if _, out, _ := runZlog(t, "", dir, "--finding", "2"); strings.Contains(out, "crm") || !strings.Contains(out, "wiki.test 80") {

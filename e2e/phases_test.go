@@ -45,7 +45,7 @@ func TestPhases_EachFaultHasItsOwnCauseAndTime(t *testing.T) {
 		want  []string // the start of each entry of listFaults
 	}{
 		"a restart reveals a second fault": {maskedBackend(t), []string{
-			"ongoing 09:30 Dials to wiki fail: the backend server wiki.test:80 refuses", "over 09:00 The tunneler shut down at 09:00",
+			"ongoing 09:30 The tunneler cannot connect to the backend server of wiki: connection refused", "over 09:00 The tunneler shut down at 09:00",
 		}},
 		"a fault returns after a recovery": {hostedWiki(t, []string{
 			"09:00 tunneler-stops", "09:15 tunneler-starts host er1", "09:15:01 hosts wiki", "09:15:20..09:29:40/20s dial-arrives wiki",
@@ -56,7 +56,7 @@ func TestPhases_EachFaultHasItsOwnCauseAndTime(t *testing.T) {
 		"a restart that does not help ends nothing": {hostedWiki(t, []string{
 			"09:00..09:19:40/20s backend-fails wiki connection_refused", "09:20 tunneler-stops", "09:20:05 tunneler-starts host er1",
 			"09:20:06 hosts wiki", "09:20:20..09:40/20s backend-fails wiki connection_refused",
-		}, []string{"09:40 tunneler-runs"}), []string{"ongoing 09:00 Dials to wiki fail: the backend server refuses"}},
+		}, []string{"09:40 tunneler-runs"}), []string{"ongoing 09:00 The tunneler cannot connect to the backend server of wiki: connection refused"}},
 		"the dials of others are no recovery from a fault that spares them": {hostedWiki(t, []string{
 			"09:00:10..09:50/20s dial-arrives wiki",
 		}, []string{
@@ -64,7 +64,7 @@ func TestPhases_EachFaultHasItsOwnCauseAndTime(t *testing.T) {
 		}), []string{"ongoing 09:"}},
 		"an unreachable server did not time out": {hostedWiki(t, []string{
 			"09:00..09:20/20s backend-fails wiki host_is_unreachable",
-		}, []string{"09:20 tunneler-runs"}), []string{"ongoing 09:00 Dials to wiki fail: there is no route"}},
+		}, []string{"09:20 tunneler-runs"}), []string{"ongoing 09:00 The tunneler cannot connect to the backend server of wiki: no route"}},
 	} {
 		if got := listFaults(diagnoseFiles(t, c.files)); !slices.EqualFunc(got, c.want, strings.HasPrefix) {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)

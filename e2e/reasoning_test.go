@@ -167,7 +167,7 @@ func TestReasoning_OnlyATimeoutIsCalledOne(t *testing.T) {
 			logs["host.log"] += cLine(secondsAfterEight(second), "ERROR",
 				"hosted_service[billing] client[anna]: connect to tcp:10.1.1.5:5432 failed: "+reason)
 		}
-		if d := firstFinding(t, logs); (d.ID == "dial-server-silent") != want {
+		if d := firstFinding(t, logs); strings.Contains(d.Headline, "timed out") != want {
 			t.Errorf("%s: %s", reason, d.Headline)
 		}
 	}

@@ -240,8 +240,15 @@ func (s *Set) applyMoves() {
 }
 
 // applyDiagnosisMoves extends to each diagnosis that was split from another rule whether users disabled that rule, and
-// the severity that they gave it.
+// the severity that they gave it. A diagnosis that users have overridden yields to no signature, unless they say so:
+// their changes would otherwise be lost.
 func (s *Set) applyDiagnosisMoves() {
+	for id, keys := range s.overridden {
+		if dg := s.diagByID[id]; dg != nil && !slices.Contains(keys, "yields-to") {
+			dg.YieldsTo = nil
+		}
+	}
+
 	for _, mv := range s.moves {
 		keys, from, to := s.overridden[mv.From], s.diagByID[mv.From], s.diagByID[mv.To]
 		if len(keys) == 0 {

@@ -142,6 +142,7 @@ func (tw *termWriter) diagnosisRule(set *rules.Set, d *rules.Diagnosis) {
 	tw.heading("Definition", "")
 	tw.property("Explains", d.Explains...)
 	tw.property("Suppresses", d.Suppresses...)
+	tw.property("Yields to", d.YieldsTo...)
 	tw.property("Evidence", d.Evidence...)
 	for i := range d.ResolvedBy {
 		tw.property("Resolved by", d.ResolvedBy[i].String())

@@ -228,6 +228,7 @@ diagnoses:
         check: the same connection test would succeed on the server itself.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
     evidence: [client-dial-failed, sdk-code-conn-closed, host-refused-the-client]
+    yields-to: [host-server-unreachable]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: refused}}]}]
 
   - id: dial-server-name-unknown
@@ -272,6 +273,7 @@ diagnoses:
         check: the name would resolve now.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/services/overview"]
     evidence: [client-dial-failed, sdk-code-conn-closed, host-refused-the-client]
+    yields-to: [host-server-unreachable, host-server-name-unknown]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: name-unknown}}]}]
 
   - id: dial-server-silent
@@ -325,6 +327,7 @@ diagnoses:
         check: compare it with the server's current address.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
     evidence: [client-dial-failed, sdk-code-conn-closed, host-refused-the-client]
+    yields-to: [host-server-unreachable]
     when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {step: server, why: no-answer}}]}]
 
   - id: dial-server-unreachable
@@ -374,6 +377,7 @@ diagnoses:
         check: the server would have another address than the one in the log.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
     evidence: [client-dial-failed, sdk-code-conn-closed, host-refused-the-client]
+    yields-to: [host-server-unreachable]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {step: server, why: unreachable}}]}]
 
   - id: dial-egress-offline

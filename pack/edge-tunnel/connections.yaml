@@ -223,6 +223,7 @@ signatures:
     severity: warning
     program: edge-tunnel
     operation: connect to a backend server
+    effect: backend-broke
     when: [{msg: {regex: '^br\[[\d.]+\] err = -\d+$'}, level: [warning], hint: '] err = -'}] # ziti-sdk-c/library/conn_bridge.c
     finding: true
     harmless-note: A few are expected, because some servers end a connection with a reset.

@@ -228,8 +228,16 @@ signatures:
         for: denied
       - repair: >-
           Find out why the server is not listening, and start it. `sudo ss -ltnp` must then show its port on an address
-          that the tunneler can reach.
+          that the tunneler can reach. If it has moved, edit the host config: `zlog rules show
+          recipe-correct-backend-address`.
         run-on: '{server.host|the server''s host}'
+        for: [connection-refused, server-down, not through-proxy]
+      - repair: >-
+          If a running server still refuses this test, correct its listen address or its firewall. In a container,
+          localhost is the container itself.
+        command: '@test-port {.address,.host} {.port}'
+        expect: a successful connection.
+        run-on: the affected host
         for: [connection-refused, server-down, not through-proxy]
       - investigate: Read the log of the server, to find out why it was not listening.
         run-on: "{server.host|the server's host}"
@@ -241,14 +249,25 @@ signatures:
         for: [connection-timed-out, server-down, not through-proxy]
       - repair: >-
           Start {server.host|the server's host} if it is down. Otherwise, allow the tunneler's connections to
-          {server|the server's port} through the firewalls between them.
+          {server|the server's port} through the firewalls between them. If the server has moved, edit the host config:
+          `zlog rules show recipe-correct-backend-address`.
         for: [connection-timed-out, server-down, not through-proxy]
         risky: true
       - investigate: >-
           Find out whether {server.host|the server's host} was down at that time. If it was up, look for a firewall or
           route change between it and the tunneler.
         for: [resolved, connection-timed-out, not through-proxy]
-      - repair: Restore the DNS record of {server.host|the server}, or fix the resolver on the tunneler's host.
+      - check: Look up the name where the service is hosted. The client's DNS plays no part.
+        command: '@resolve {server.host,.host|the server name}'
+        expect: no address while the fault lasts.
+        run-on: the affected host
+        for: [name-unknown, not through-proxy]
+      - case: the name is misspelled, or is only the name that clients dial
+        recipe: recipe-correct-backend-address
+        with: {service: '{service}'}
+        for: [name-unknown, not through-proxy]
+      - case: otherwise
+        repair: Restore the DNS record of {server.host|the server}, or fix the resolver on the tunneler's host.
         for: [name-unknown, not through-proxy]
       - repair: >-
           Look up the server's name here and on a host of the service that works. If the addresses differ, correct
@@ -271,7 +290,7 @@ signatures:
           If the server has a different address or port, correct them in the host config, which all hosting tunnelers
           share. This command shows that config.
         command: ziti edge list service configs {service} -j
-        for: [server-down, not through-proxy]
+        for: [server-down, not through-proxy or name-unknown]
     see-also: >-
       `client[…]` is the dialing identity, and `client_src_addr[…]` is its application's address when a tunneler
       dialed. The client sees `exceeded maximum … retries creating circuit … rejected by application`.

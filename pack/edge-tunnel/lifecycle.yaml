@@ -221,7 +221,7 @@ signatures:
     program: edge-tunnel
     operation: resolve DNS names
     texts:
-      - registered DNS entry %s -> %s # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, from 0.17.17
+      - {text: 'registered DNS entry %s -> %s', quote: name-registered} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, from 0.17.17
       - {text: 'found record[%s] for query[%s:%s]', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, from 0.17.25
     capture: [name, address]
     meaning: >-

@@ -15,7 +15,10 @@ signatures:
       - CONTROLLER_UNAVAILABLE(software caused connection abort) # ziti-sdk-c/library/ziti_ctrl.c
       - 'CONTROLLER_UNAVAILABLE[%s] software caused connection abort' # ziti-sdk-c/library/ziti.c
       - 'failed to get controller version: %s/software caused connection abort' # ziti-sdk-c/library/ziti.c, from 1.1.0
-    capture: [controller, path]
+    capture:
+      controller: controller
+      path: path
+      controller-name: {field: text, regex: 'ctrl\[https?://([^:/\]]+)'}
     harmless-note: This is expected for a minute or two after startup, sleep or a network change.
     retried: {limit: 5m}
     meaning: The connection was aborted during the TLS handshake, so the client cannot authenticate or enroll.
@@ -78,7 +81,10 @@ signatures:
       - 'auth provider is not available: %s' # ziti-sdk-c/library/ziti.c
       - 'ziti_ctx controller connections failed: ziti controller is not available' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
       - ztx[%s] failed to connect to controller due to ziti controller is not available # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.17.17
-    capture: [controller, path]
+    capture:
+      controller: controller
+      path: path
+      controller-name: {field: text, regex: 'ctrl\[https?://([^:/\]]+)'}
     harmless-note: This is expected for a minute or two after startup, sleep or a network change.
     harmless:
       - {then: [client-reached-router], within: 1m} # the network is back

@@ -363,6 +363,10 @@ signatures:
       - {text: 'removing channel[%s]: no longer available', level: info} # ziti-sdk-c/library/ziti.c, from 0.26.0
       - {text: 'ztx[%s] router %s removed', quote: edge-removed} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
       - no edge routers found # ziti-sdk-c/library/ziti.c
-    capture: {router: [router, {field: msg, regex: 'removing channel\[(.*)\]:'}, {field: msg, regex: '\] router (.+) removed$'}], identity: identity}
+    capture:
+      router: [router, {field: msg, regex: 'removing channel\[(.*)\]:'}, {field: msg, regex: '\] router (.+) removed$'}]
+      identity: identity
+      # The tunneler also logs a removal when an identity is turned off or loses its API session.
+      unlisted: {field: msg, regex: 'no longer available$', text: "yes"}
     meaning: The router was deleted, or policies no longer allow the identity to use it.
     see-also: If no routers remain, dials fail with `no suitable edge router`.

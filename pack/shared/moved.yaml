@@ -989,3 +989,12 @@ moved:
   - {from: defect-desktop-edge-win-852, to: client-key-not-created, texts: [unsupported EC key size]}
   - {from: defect-ziti-sdk-c-456, to: client-session-refused, texts: [failed to get session for service]}
   - {from: timed-out, to: udp-timed-out}
+  - {from: dial-server-refuses, to: host-server-unreachable, texts: ['connection refused']}
+  - {from: dial-server-silent, to: host-server-unreachable, texts: ['connection timed out']}
+  - {from: dial-server-unreachable, to: host-server-unreachable, texts: ['no route to host', 'is unreachable']}
+  - {from: dial-server-name-unknown, to: host-server-unreachable, texts: ['unknown node or service']}
+  - {from: dial-server-name-unknown, to: host-server-name-unknown, was: cause}
+  - {from: service-withdrawn, to: identity-turned-off, was: cause}
+  - {from: client-controller-unreachable, to: intercept-captures-controller, was: cause}
+  - {from: client-controller-tls-failed, to: intercept-captures-controller, was: cause}
+  - {from: client-dial-no-terminators, to: all-edge-routers-removed, was: cause}

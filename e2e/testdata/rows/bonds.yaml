@@ -24,8 +24,8 @@ same-request:
       - 07:00 hosts wiki
       - 08:00 dial-arrives wiki
       - 08:30..14:30/3h backend-fails wiki connection_refused
-      - 17:00..17:30 backend-fails wiki connection_refused
       - 17:30 tunneler-runs
+    anna: ['17:00..17:30 dial-fails wiki dial_tcp_192.0.2.5:80:_connect:_connection_refused']
   with: [dial-server-refuses ongoing 08:30-, '> host-server-unreachable ongoing 08:30-']
   without: [dial-server-refuses ongoing 17:00-, host-server-unreachable ongoing 08:30-]
 
@@ -40,11 +40,11 @@ apart-in-time:
       - 12:00 router-runs
     db1: [07:00 tunneler-starts db1 er1, 08:00..12:00 backend-fails wiki connection_refused, 12:00 tunneler-runs]
   with:
-    - dial-server-refuses ongoing 08:00-
+    - host-server-unreachable ongoing 08:00-
     - router-cannot-reach-controller over 09:00-09:15:10
     - link-dial-fails over 10:00-10:10
   without:
-    - dial-server-refuses ongoing 08:00-
+    - host-server-unreachable ongoing 08:00-
     - router-cannot-reach-controller over 09:00-10:10
     - '> link-dial-fails over 10:00-10:10'
 
@@ -105,8 +105,8 @@ only-host-reaches-backend:
       - 09:00..10:00/20s edge-fails er1 -111/connection_refused
       - 09:00..10:00/20s backend-fails wiki connection_refused
       - 10:00 tunneler-runs
-  with: [dial-server-refuses ongoing 09:00-, client-edge-router-unreachable ongoing 09:00-]
-  without: [client-edge-router-unreachable ongoing 09:00-, '> dial-server-refuses ongoing 09:00-']
+  with: [host-server-unreachable ongoing 09:00-, client-edge-router-unreachable ongoing 09:00-]
+  without: [client-edge-router-unreachable ongoing 09:00-, '> host-server-unreachable ongoing 09:00-']
 
 # A router's link fails from 09:00, and a client cannot reach that router from 09:30.
 no-dependency:

@@ -203,13 +203,13 @@ gave-way:
       - 09:30:20..09:36/20s backend-fails wiki connection_refused
     anna: [07:00 tunneler-starts anna er1, 09:00:20..09:29:40/20s no-terminator wiki, 09:36 tunneler-runs]
   with:
-    - dial-server-refuses ongoing 09:30:20-
+    - host-server-unreachable ongoing 09:30:20-
     - client-edge-router-unreachable over 09:00-09:30:20
     - '> client-dial-no-terminators over 09:00:20-09:30:20'
     - '> client-edge-router-lost over 09:00-09:30:20'
   without:
-    - dial-server-refuses ongoing 09:30:20-
     - client-edge-router-unreachable ongoing 09:00-
+    - host-server-unreachable ongoing 09:30:20-
     - '> client-dial-no-terminators ongoing 09:00:20-'
     - '> client-edge-router-lost ongoing 09:00-'
 

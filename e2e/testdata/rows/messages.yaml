@@ -134,3 +134,16 @@ edge-fails: 'ERROR ziti-sdk:channel.c:943 on_tls_connect() ch[0] failed to conne
 mfa-awaited: 'INFO ziti-edge-tunnel:ziti-edge-tunnel.c:717 on_event() ztx[$1.json] is requesting MFA code. Identity needs MFA'
 identity-found: 'INFO ziti-edge-tunnel:ziti-edge-tunnel.c:429 load_identities() loading identity file: $1.json'
 file-connected: 'INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx[/etc/ids/$1.json] connected to controller'
+tunneler-launches: 'INFO ziti-sdk:utils.c:169 ziti_log_init() Ziti C SDK version 1.18.7 @abc980ea(HEAD) starting at (2026-11-22T09:00:00.000)'
+controller-unavailable: 'ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:563 on_event() ztx[$1.json] failed to connect to controller due to ziti controller is not available'
+identity-file-missing: 'ERROR ziti-sdk:config.c:37 load_config_file() /var/lib/ziti/$1.json - no such file or directory'
+identity-off: |
+  INFO ziti-sdk:ziti.c:469 ziti_stop_internal() ztx[0] disabling Ziti Context
+  INFO tunnel-cbs:ziti_tunnel_ctrl.c:1133 on_ziti_event() ztx[anna] router $1 removed
+  INFO tunnel-cbs:ziti_tunnel_cbs.c:712 ziti_sdk_c_on_service() service unavailable: $2
+edge-unlisted: |
+  INFO ziti-sdk:ziti.c:1731 edge_routers_cb() ztx[0] removing channel[$1]: no longer available
+  INFO tunnel-cbs:ziti_tunnel_ctrl.c:1133 on_ziti_event() ztx[anna] router $1 removed
+host-registered: 'INFO tunnel-cbs:ziti_dns.c:349 new_ipv4_entry() registered DNS entry $1 -> 100.64.0.6'
+host-released: 'INFO tunnel-cbs:ziti_dns.c:430 ziti_dns_deregister_intercept() DNS mapping $1 -> 100.64.0.6 is now inactive'
+controller-stops: '{"level":"info","msg":"shutting down ziti-controller"}'

@@ -39,6 +39,7 @@ func (s *logSet) joinAborts() {
 		for _, o := range l.observations {
 			if abort := o.findAbort(bySocket[o.socket]); abort != nil {
 				abort.service, abort.arrival, o.isAborted = o.service, o, true
+				o.failsAfter(abort.firstTime().Sub(o.firstTime()))
 			}
 		}
 	}

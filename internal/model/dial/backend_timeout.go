@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"zlog/internal/base/generic"
+	"zlog/internal/data/event"
 	"zlog/internal/data/event/dialreason"
 )
 
@@ -20,6 +21,22 @@ func (n *Network) MayTimeOut(service string, from time.Time) bool {
 	return generic.Every(selectDials(n.outcomes(service), true, from, n.lastLine), func(o *observation) bool {
 		return o.isArrival() && o.log.end().Sub(o.firstTime()) < connectTimeout
 	})
+}
+
+// UnprovenArrival returns the first success of a service after a time if MayTimeOut holds for it, and how much longer
+// the log of its host must be to prove it. Otherwise the line is nil.
+func (n *Network) UnprovenArrival(service string, since time.Time) (line *event.Match, wait time.Duration) {
+	if failure := n.LastFailure(service); failure != nil {
+		since = event.Later(since, failure.LastAt)
+	}
+
+	arrivals := selectDials(n.outcomes(service), true, since, n.lastLine)
+	if len(arrivals) == 0 || !n.MayTimeOut(service, since) {
+		return nil, 0
+	}
+
+	first := arrivals[0]
+	return first.successLine(), connectTimeout - first.log.end().Sub(first.firstTime())
 }
 
 // supersedeInterrupted marks the arrivals whose host restarted before they could time out, as others were doing.

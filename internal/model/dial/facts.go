@@ -65,7 +65,7 @@ func (n *Network) Conclude() *Conclusions {
 			out.addDialFailsFact(groups[key])
 		}
 	}
-	out.Facts = slices.Concat(out.Facts, n.inaccessibleServiceFacts(), n.linkFacts())
+	out.Facts = slices.Concat(out.Facts, n.inaccessibleServiceFacts(), n.routerlessFacts(), n.linkFacts())
 	return out
 }
 

@@ -30,6 +30,9 @@ type observation struct {
 	isAborted    bool            // the client gave up on this arrival
 	isFinalAbort bool            // no response can follow this abort; see markFinalAborts
 	hasTimedOut  bool            // the host logged a timeout for this arrival
+	hasFailed    bool            // a node logged the failure of this arrival, timeToFail after it
+	timeToFail   time.Duration   // see failsAfter
+	pendingFor   time.Duration   // how long this arrival can take to fail, if the logs end sooner; see supersedePending
 	canFold      bool            // the line is neither recent nor quotable
 	repeats      []time.Duration // from the first dial to each later one
 	dials        int             // how many dials the observation stands for

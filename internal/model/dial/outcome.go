@@ -53,6 +53,9 @@ func (n *Network) markSuperseded() {
 	byCircuit, atHost := supersededByCircuit(all), failedArrivals(all)
 	for _, o := range all {
 		o.superseded = o.superseded || o.isAborted || byCircuit[o] || atHost[o] != nil
+		if failure := atHost[o]; failure != nil {
+			o.failsAfter(failure.time.Sub(o.time))
+		}
 	}
 	for _, observations := range n.byService {
 		supersedeUnanswered(observations)
@@ -130,6 +133,7 @@ func supersedeUnanswered(observations []*observation) {
 				continue
 			}
 			claimed[c] = true
+			a.failsAfter(f.at.Sub(a.at))
 			unanswered[a.observation] = append(unanswered[a.observation], a.at)
 			attempts--
 		}
@@ -198,9 +202,9 @@ func (n *Network) supersedePending(observations []*observation) {
 		case !o.ok:
 			failing[o.log] = o
 		case event.Later(end, o.log.node.Last).Sub(o.firstTime()).Abs() < wait:
-			o.superseded = true // the host's own error takes minutes
+			o.superseded, o.pendingFor = true, wait // the host's own error takes minutes
 		case failing[o.log] != nil && n.mayStillFail(o, failing[o.log]):
-			o.superseded = true
+			o.superseded, o.pendingFor = true, failing[o.log].latestError()
 		default:
 			delete(failing, o.log)
 			wait = 0
@@ -212,17 +216,23 @@ func (n *Network) supersedePending(observations []*observation) {
 func (n *Network) mayStillFail(arrived, earlier *observation) bool {
 	at, host := arrived.firstTime(), arrived.log.node
 	waited := host.Last.Sub(at).Abs() // the clock may have been set back since
-	if earlier.delay() > 0 {
-		return waited < earlier.delay()
-	}
 	// A host whose dials work has nothing more to log, so only the other logs may show that time has passed.
-	if at.IsZero() || !host.IsUnplaced && event.Later(n.lastLine, n.around.End).Sub(at) > connectTimeout {
+	isOverdue := at.IsZero() || !host.IsUnplaced && event.Later(n.lastLine, n.around.End).Sub(at) > connectTimeout
+	if isOverdue && earlier.delay() == 0 {
 		return false
 	}
-	if earlier.reason == dialreason.NameUnknown { // the resolver tries each of its servers in turn
-		return waited < routerWait
+	return waited < earlier.latestError()
+}
+
+// latestError returns how long after an arrival its host can log an error like that of the failure o.
+func (o *observation) latestError() time.Duration {
+	switch {
+	case o.delay() > 0:
+		return o.delay()
+	case o.reason == dialreason.NameUnknown: // the resolver tries each of its servers in turn
+		return routerWait
 	}
-	return waited < rejectionDelay
+	return rejectionDelay
 }
 
 // isArrival reports whether o is a hosting tunneler's line about an incoming dial.

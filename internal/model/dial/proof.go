@@ -24,9 +24,14 @@ func (n *Network) SuccessAt(service string, from time.Time) *event.Match {
 	if found == nil {
 		return nil
 	}
+	return found.successLine()
+}
+
+// successLine returns the position and the time of the line of o, which reports no failure.
+func (o *observation) successLine() *event.Match {
 	return &event.Match{
-		Source: found.source, Line: found.line, Node: found.log.node.Name, Count: 1,
-		Time: found.time, Last: found.time, At: found.firstTime(), LastAt: found.firstTime(),
+		Source: o.source, Line: o.line, Node: o.log.node.Name, Count: 1,
+		Time: o.time, Last: o.time, At: o.firstTime(), LastAt: o.firstTime(),
 	}
 }
 

@@ -48,6 +48,7 @@ func (n *Network) StateOf(service string, r *diagnosis.Result, works WorksFunc, 
 	} else {
 		n.judgeSuccesses(s, current)
 		n.judgeTunnelers(s, current, offline)
+		n.judgeResets(s, current)
 	}
 	return s
 }
@@ -179,6 +180,32 @@ func (n *Network) judgeTunnelers(s *ServiceState, current []*diagnosis.Diagnosis
 			s.Status, s.Incident = diagnosis.DialsAtRisk, current[i]
 		}
 	}
+}
+
+// judgeResets withdraws the all-clear for a service if a backend connection broke after each of its last dials. Some
+// servers end every connection that way, so one of the current incidents must report it, or dials must have failed.
+func (n *Network) judgeResets(s *ServiceState, current []*diagnosis.Diagnosis) {
+	if s.Status != diagnosis.DialsSucceed && s.Status != diagnosis.DialsRecovered {
+		return
+	}
+
+	d := s.Trace
+	var since time.Time
+	if failure := n.LastFailure(d.Service); failure != nil {
+		since = failure.LastAt
+	}
+	reset := n.LastReset(d.Service, since)
+	if reset == nil {
+		return
+	}
+
+	if i := slices.IndexFunc(current, func(f *diagnosis.Diagnosis) bool { return f.ID == reset.Signature }); i >= 0 {
+		s.Incident = current[i]
+	} else if s.Status == diagnosis.DialsSucceed {
+		return
+	}
+	s.Status = diagnosis.DialsAtRisk
+	d.scope = "A backend connection of " + reset.Node + " broke after each of the last dials."
 }
 
 // dependsOn reports whether l is the log of a client that dialed the service of d, or of the host that its last dial

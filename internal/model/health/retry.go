@@ -65,6 +65,8 @@ type Subject struct {
 	Name      string
 	Lines     []*event.Match
 	Successes []time.Time // in order
+	// FailsAfter reports whether the dials of a service kept failing after a start of the node. It may be nil.
+	FailsAfter func(start time.Time) bool
 }
 
 // Dials is what all logs together show about the dials of a network. Package dial documents its methods.
@@ -169,6 +171,9 @@ func (r *Retries) prepare() {
 		subject.Successes = r.withTakeover(subject)
 		track := r.track()
 		track.Successes = subject.Successes
+		if subject.FailsAfter != nil { // a new process does not log the services that it lacks
+			track.Restarts = slices.DeleteFunc(slices.Clone(track.Restarts), subject.FailsAfter)
+		}
 		lines := make([]*event.Match, 0, len(subject.Lines))
 		for _, m := range subject.Lines {
 			lines = m.AppendSplit(lines, subject.Successes)

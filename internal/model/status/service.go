@@ -60,6 +60,9 @@ func (s Service) stateFor(hist *history.History, client *diagnosis.Subject, sinc
 		if s.TimedOut && dials.MayTimeOut(s.Name, recovery.Dialed) {
 			return State{}
 		}
+		if s.NeedsDial && dials.LastReset(s.Name, recovery.Dialed) != nil {
+			return State{}
+		}
 		return State{Working, dials.SuccessAt(s.Name, recovery.Dialed), "A dial to " + s.Name + " succeeded"}
 	}
 	needsOnlyHost := !recovery.At.IsZero() || s.LackedHost && !hasFailed

@@ -3,6 +3,7 @@ package compare
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -33,6 +34,19 @@ func (in *incident) advice() string {
 			rules.CommandOnOneLine(check.Command), check.Expect)
 	}
 	return "No line shows a recovery. Retry the operation that failed, then check again."
+}
+
+// adviceOn says how to settle a doubt about a service.
+func adviceOn(doubt *status.Doubt) string {
+	if !doubt.IsPending {
+		return "The server may be resetting every connection. Send a request to " + doubt.Service +
+			", and confirm that it gets a complete response."
+	}
+
+	const step = 10 * time.Second
+	wait := doubt.Wait.Truncate(step) + step
+	return fmt.Sprintf("Its error could still follow. Wait %s, dial %s again, and check again.",
+		textutil.Duration(wait), doubt.Service)
 }
 
 // awaited describes the line that would show a subject to work.

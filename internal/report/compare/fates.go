@@ -1,6 +1,8 @@
 package compare
 
 import (
+	"slices"
+
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/health"
@@ -18,6 +20,7 @@ var fates = []func(*incident) *fate{
 	(*incident).nothingIsNewer,
 	(*incident).stillDiagnosed,
 	(*incident).wasOver,
+	(*incident).isInDoubt,
 	(*incident).diagnosedAsOver,
 }
 
@@ -75,6 +78,20 @@ func (in *incident) wasOver() *fate {
 		return nil
 	}
 	return &fate{Status: diagnosis.AlreadyResolved}
+}
+
+// isInDoubt applies if the last dials reached their host, but have not been shown to work, and nothing else is failing.
+func (in *incident) isInDoubt() *fate {
+	others := slices.Concat(in.connections(), in.processes(), in.members())
+	if in.needsRepair() || len(in.tally(others).Failing) > 0 {
+		return nil
+	}
+
+	doubt := status.DoubtAbout(in.current.History, in.services(), in.since)
+	if doubt == nil {
+		return nil
+	}
+	return &fate{Status: diagnosis.TooEarly, Line: in.cite(doubt.Line, doubt.Says), Wait: adviceOn(doubt)}
 }
 
 // diagnosedAsOver applies if the current logs include the failures, and their diagnosis shows the end of all of them.

@@ -22,7 +22,12 @@ func (in *incident) tally(subjects []status.Subject) status.Tally {
 // weighSubjects sets the state of the incident. It is failing if any subject is, and working if the subjects closest to
 // its cause are.
 func (in *incident) weighSubjects() {
-	services, connections := in.tally(in.services()), in.tally(in.connections())
+	var dialed []status.Subject
+	for _, s := range in.services() {
+		dialed = append(dialed, s)
+	}
+
+	services, connections := in.tally(dialed), in.tally(in.connections())
 	processes, members := in.tally(in.processes()), in.tally(in.members())
 	if failing := slices.Concat(processes.Failing, members.Failing, services.Failing); len(failing) > 0 {
 		in.state = failing[0]
@@ -132,7 +137,7 @@ func (in *incident) hasCarriedOn(router string) bool {
 }
 
 // services returns the services of the incident. The lines that it quotes say whose success counts.
-func (in *incident) services() (all []status.Subject) {
+func (in *incident) services() (all []status.Service) {
 	isClient := func(node string) bool { return slices.Contains(in.identity.Clients, node) }
 	var isDenial, lacksHost, isSilence bool
 	for _, e := range in.was.Evidence {

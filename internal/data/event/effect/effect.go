@@ -82,6 +82,8 @@ const (
 	Dial       Effect = "dial"        // how far a dial got, and its outcome
 	DialChange Effect = "dial-change" // something on the path started, stopped or changed
 	DialName   Effect = "dial-name"   // names and IDs, and the services that a tunneler intercepts or hosts
+
+	BackendBroke Effect = "backend-broke" // a host's established connection to a backend server failed
 )
 
 // IsStartup reports whether an effect belongs to one of the first lines that a process logs.

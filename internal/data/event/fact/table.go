@@ -167,6 +167,8 @@ var (
 	LinkLost = declare("link-lost", "A router link was down for more than a minute", linkOutages,
 		values("links first last"), oneOf("overlaps", "yes"))
 
+	RoutersRemoved = declare("routers-removed", "A tunneler's last edge router left its list", values("routers"))
+
 	ServiceNotOffered = declare("service-not-offered",
 		"A client does not receive a service that others use", values("client service one gets"))
 )

@@ -51,7 +51,9 @@ func Run(s *finding.Scope, candidates []*finding.Candidate) Result {
 	found := j.judgeRules(finding.OfKind(all, finding.Rule))
 	j.isFull = j.hasFullLogs(found)
 	j.expected = newExpectedEventWindows(j, found)
-	out := slices.Concat(found, j.judgeSignatures(finding.OfKind(all, finding.Signature), found))
+	signatures := finding.OfKind(all, finding.Signature)
+	found = j.withoutRestated(found, signatures)
+	out := slices.Concat(found, j.judgeSignatures(signatures, found))
 	for _, c := range out {
 		j.limitToInput(c)
 	}

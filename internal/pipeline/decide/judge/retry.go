@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/model/health"
 	"zlog/rules"
 	"zlog/rules/solve"
@@ -126,9 +127,19 @@ func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 		if p.carriesOn {
 			successes = withoutFalseSuccesses(successes, lines)
 		}
-		r.Subjects = append(r.Subjects, health.Subject{Name: name, Lines: lines, Successes: successes})
+		subject := health.Subject{Name: name, Lines: lines, Successes: successes}
+		if service := lines[0].Capture(capture.Service); p.Granted && p.Once && len(p.subject) > 0 && service != "" {
+			subject.FailsAfter = func(start time.Time) bool { return j.stayedUnusable(service, start) }
+		}
+		r.Subjects = append(r.Subjects, subject)
 	}
 	return r
+}
+
+// stayedUnusable reports whether the dials of a service failed around a restart, and for longer than it would explain.
+func (j *judge) stayedUnusable(service string, start time.Time) bool {
+	dials := j.Dials.Tally(service, start, start.Add(health.LateFailure))
+	return dials.Failed > 1 && dials.Dials <= dials.Failed && dials.Last.Sub(start) > event.Nearby/2
 }
 
 // sustainedOutagesOf returns the periods in which dials kept failing and sig may show why. A failed connection can be

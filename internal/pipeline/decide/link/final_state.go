@@ -51,6 +51,20 @@ func (n *network) unrecoveredDial(g *group) (last time.Time) {
 	return last
 }
 
+// awaitsDials reports whether a service of g has a pending dial that is going better than the failed ones did, and none
+// is simply failing.
+func (n *network) awaitsDials(g *group) bool {
+	if n.History.End().Sub(g.last) > event.Related { // no dial is pending for that long
+		return false
+	}
+
+	var services []status.Service
+	for _, name := range g.Services.Names() {
+		services = append(services, status.Service{Name: name})
+	}
+	return status.DoubtAbout(n.History, services, g.start) != nil
+}
+
 // membersReunited returns the last failure of an incident in which controllers briefly failed to reach each other, if
 // all of them have worked since, or else the zero time. A dial to a former address can time out after the reconnect.
 func (n *network) membersReunited(g *group) time.Time {

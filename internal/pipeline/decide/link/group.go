@@ -166,7 +166,9 @@ func merge(groups []*group) []*group {
 				if threshold == byOrigin && !cause.hasOriginOf(groups[e]) {
 					continue
 				}
-				if s := cause.explainsCached(groups[e]); s > strongest {
+				s := cause.explainsCached(groups[e])
+				winsTie := s == strongest && best >= 0 && cause.beganAtBackendWith(groups[e], groups[best])
+				if s > strongest || winsTie {
 					best, strongest = c, s
 				}
 			}
@@ -185,6 +187,13 @@ func merge(groups []*group) []*group {
 		}
 	}
 	return groups
+}
+
+// beganAtBackendWith reports whether g is a fault at a backend server that began with some effects, whereas a rival
+// cause began only later.
+func (g *group) beganAtBackendWith(effects, rival *group) bool {
+	beganTogether := g.start.Sub(effects.start).Abs() <= event.Nearby
+	return g.Lead().Layer == rules.BackendLayer && beganTogether && rival.start.Sub(effects.start) > event.Nearby
 }
 
 // explainsCached is explains for merge, which asks about most pairs many times.

@@ -82,8 +82,7 @@ func assignRoles(all []*finding.Linked) {
 	roots := map[*finding.Linked]bool{}
 	for _, c := range all {
 		namesCause := c.Kind == finding.Rule || c.Kind == finding.Check || c.IsConclusiveBug()
-		incidentHasCause := c.Incident != nil && (c.Incident.Fault != nil || c.Incident.Lead().Class == rules.Resource)
-		if namesCause || incidentHasCause {
+		if namesCause || c.Incident != nil && hasCause(c.Incident) {
 			roots[cmp.Or(c.Origin, c)] = true
 		}
 	}
@@ -106,6 +105,12 @@ func assignRoles(all []*finding.Linked) {
 		}
 		seen[c.Scope] = true
 	}
+}
+
+// hasCause reports whether an incident has a fault, an exhausted resource or a known error at a backend server.
+func hasCause(in *finding.Incident) bool {
+	lead := in.Lead()
+	return in.Fault != nil || lead.Class == rules.Resource || lead.Layer == rules.BackendLayer && lead.Class != ""
 }
 
 // lastFailedCommand returns c, unless c is the error of a command in a terminal session. It then returns the last such
