@@ -155,14 +155,17 @@ func (s *Set) SignatureFor(id string, lines []*event.Match) *Signature {
 		return sig
 	}
 	for _, mv := range s.movesTo(id) {
-		keys := s.overridden[mv.From]
-		if len(keys) == 0 || slices.ContainsFunc(lines, func(m *event.Match) bool { return !mv.covers(m) }) {
+		keys, from := s.overridden[mv.From], s.Signature(mv.From)
+		if len(keys) == 0 || from == nil { // an overridden diagnosis keeps its findings; see applyDiagnosisMoves
+			continue
+		}
+		if slices.ContainsFunc(lines, func(m *event.Match) bool { return !mv.covers(m) }) {
 			continue
 		}
 		sig = copyOf(sig)
 		for _, key := range keys {
 			if !slices.Contains(s.overridden[id], key) {
-				sig.inherit(key, s.Signature(mv.From))
+				sig.inherit(key, from)
 			}
 		}
 	}
