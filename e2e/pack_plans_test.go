@@ -28,7 +28,7 @@ func TestPackPlans_MigrationWarnsBeforeRemovingDB(t *testing.T) {
 	t.Parallel()
 	pack := builtInPack(t)
 	steps := pack.ExpandSteps(pack.Diagnosis("migration-without-database").Remedy.Get())
-	checkText(t, stepsText(steps), "(emove `db`[^!]*![^$]*recipe-start-without-db.*){2}", "")
+	checkText(t, stepsText(steps), "(emove `db`[^!]*![^$]*ZITI_BOOTSTRAP_DATABASE=false.*ExecStartPre=.*){2}", "")
 }
 
 func TestPackPlans_BackupCopiesStandaloneDatabase(t *testing.T) {

@@ -5,9 +5,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"zlog/internal/data/diagnosis"
-	"zlog/rules"
 )
 
 // stopsController matches commands that stop a controller, even briefly.
@@ -72,34 +69,5 @@ func TestPackCommands_ReferenceToDestructiveRecipeHasWarning(t *testing.T) {
 	}
 	if checked < 5 {
 		t.Errorf("only %d references were checked", checked)
-	}
-}
-
-// Prose cannot carry a warning or name a member, so a reset must be a step.
-func TestPack_ProseRemedyDoesNotReferToReset(t *testing.T) {
-	t.Parallel()
-	pack := builtInPack(t)
-	var resetsMember func(rules.RemediationStep) bool
-	resetsMember = func(st rules.RemediationStep) bool {
-		r := pack.Recipe(st.Recipe)
-		return st.Impact == diagnosis.ImpactReset || r != nil && slices.ContainsFunc(r.Steps.Get(), resetsMember)
-	}
-	var resets []string
-	for _, r := range pack.Recipes() {
-		if slices.ContainsFunc(r.Steps.Get(), resetsMember) {
-			resets = append(resets, r.ID)
-		}
-	}
-	for _, id := range []string{"recipe-rejoin-node", "recipe-fresh-data", "recipe-recover-without-quorum"} {
-		if !slices.Contains(resets, id) {
-			t.Errorf("%s is not among the recipes that reset a member: %v", id, resets)
-		}
-	}
-	for _, s := range pack.Signatures {
-		for _, id := range resets {
-			if strings.Contains(s.Remedy.Get(), id) {
-				t.Errorf("%s: the remedy refers to %s; use steps, and give the reset a warning", s.ID, id)
-			}
-		}
 	}
 }

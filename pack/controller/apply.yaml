@@ -51,8 +51,9 @@ signatures:
       - check: Check whether the router is enrolled, which is shown by `isVerified`.
         command: ziti edge list edge-routers 'id="{routerId}"' -j
         expect: true if its enrollment is complete.
-      - repair: If it is not, re-enroll it with this procedure.
+      - repair: If it is not, re-enroll it.
         command: zlog rules show recipe-enrol-router
+        with: {router: '{routerId}'}
         warning: the router is offline until the enrollment completes.
         risky: true
       - confirm: Confirm that the router is online.

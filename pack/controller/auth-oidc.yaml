@@ -243,7 +243,7 @@ signatures:
     steps:
       - repair: >-
           Reissue the certificate of {subject|that peer} with a new RSA key, or a 256-, 384- or 521-bit elliptic-curve
-          key. In this procedure, treat the old key as lost.
+          key. Treat the old key as lost.
         command: zlog rules show recipe-controller-certificate
         warning: >-
           keep the same CA, SANs and SPIFFE ID, or peers will reject it. Back up the old certificate and key first.

@@ -124,12 +124,16 @@ signatures:
         risky: true
         for: any
       - case: a cluster's only administrator is locked out
-        repair: >-
-          Add the debug administrator to a new snapshot and restore it with `zlog rules show recipe-restore-cluster`.
+        repair: Add the debug administrator to a new snapshot.
         command: '@controller snapshot-db {.copy|the backup file} && ziti ops db add-debug-admin {.copy|the backup file} {.new-username|an unused username} {.password}'
         run-on: the leader's host, as the service user
-        warning: >-
-          this procedure is untested. It restarts all controllers and discards any changes made after the snapshot.
+        warning: this procedure is untested. Change only the snapshot, and never the database of a member.
+        risky: true
+        for: any
+      - case: a cluster's only administrator is locked out
+        repair: Restore that snapshot.
+        command: zlog rules show recipe-restore-cluster
+        warning: this restarts all controllers and discards any changes made after the snapshot.
         risky: true
         for: any
       - repair: If you added a debug administrator, use it to unlock the original one, then delete it.

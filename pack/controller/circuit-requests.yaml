@@ -63,8 +63,8 @@ signatures:
         check: Check the service's configs.
         command: ziti edge list service configs {.service,serviceId|the service}
         expect: >-
-          a `host.v1` or `host.v2` config, which tunnelers require. To add one, see `zlog rules show
-          recipe-add-host-config`. If it has one, run zlog on the host's log.
+          a `host.v1` or `host.v2` config, which tunnelers require. If it has none, add one with the backend address.
+          Otherwise, run zlog on the host's log.
         for: no-host-config
       - confirm: Confirm that the service has a terminator.
         command: ziti edge list service terminators {serviceId|the service name or ID}

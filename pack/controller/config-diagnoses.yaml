@@ -401,9 +401,7 @@ diagnoses:
       - repair: >-
           Create or restore the DNS record, or add the name to the hosts file of each member and router. Routers are
           sent the same address.
-        warning: >-
-          do not change the advertised address instead. Raft keeps the old one until a leader stores another, as
-          `zlog rules show recipe-move-member` describes.
+        warning: do not change the advertised address instead. Raft keeps the old one until a leader stores another.
       - confirm: Confirm that every member has connected.
         command: '@cluster list'
         expect: one leader, and true in every row of the CONNECTED column.

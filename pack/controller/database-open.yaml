@@ -194,10 +194,14 @@ signatures:
       - {id: by-command, if: {text: [agent error performing]}}
     steps:
       - case: to join an existing cluster
+        repair: Turn off the database check, or the controller will not start without `db:`.
+        command: zlog rules show recipe-start-without-db
+        with: {node: '{node}'}
+        versions: <2.0
+        if: {platform: [package, docker]}
+        for: not by-command
+      - case: to join an existing cluster
         repair: Remove `db:`, which would bootstrap a second one, and restart the controller.
-        warning: >-
-          a 1.x package or image does not start without `db:`. First turn off its database check, as
-          `zlog rules show recipe-start-without-db` describes.
         for: not by-command
       - case: to migrate a standalone controller
         repair: Repeat the import with the absolute path of the file that `db:` named in its original configuration.
@@ -233,14 +237,19 @@ signatures:
       - {id: by-command, if: {text: [agent error performing]}}
     steps:
       - case: to start a member of an existing cluster
+        repair: Turn off the database check, or the controller will not start without `db:`.
+        command: zlog rules show recipe-start-without-db
+        with: {node: '{node}'}
+        versions: <2.0
+        if: {platform: [package, docker]}
+        for: not by-command
+      - case: to start a member of an existing cluster
         repair: Remove `db:`, which would bootstrap a second cluster, and restart the controller.
-        warning: >-
-          a 1.x package or image does not start without `db:`. First turn off its database check, as `zlog rules show
-          recipe-start-without-db` describes.
         for: not by-command
       - case: to migrate or restore
         repair: Put a copy of the file where the controller can write it, and repeat the import with its absolute path.
         command: zlog rules show recipe-place-copy
+        with: {node: '{node}'}
         warning: an import replaces the data on every member.
       - confirm: Confirm that the cluster has your data.
         command: ziti edge list identities

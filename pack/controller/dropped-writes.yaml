@@ -42,8 +42,8 @@ diagnoses:
     remedy:
       - restore: Stop making changes and enrolling identities, and keep the backup that you restored.
       - repair: >-
-          Restore that backup into a new cluster with this procedure, which downgrades to 2.0.2 for the restore. A
-          restore to the running cluster would be dropped like any other write.
+          Restore that backup into a new cluster on 2.0.2, and upgrade again afterward. A restore to the running cluster
+          would be dropped like any other write.
         command: zlog rules show recipe-restore-alone
         warning: the procedure replaces the data of every controller, and the network is down meanwhile.
         versions: <2.1

@@ -448,7 +448,7 @@ signatures:
         cause: The controller found a matching server certificate, but could not sign with its key.
         if: {text: [could not sign network JWT]}
     steps:
-      - repair: Reissue the server certificate with a new RSA key. In this procedure, treat the old key as lost.
+      - repair: Reissue the server certificate with a new RSA key. Treat the old key as lost.
         command: zlog rules show recipe-controller-certificate
         for: signing-failed
         warning: keep the same CA, SPIFFE ID and all existing SANs, or clients and peers will reject it.

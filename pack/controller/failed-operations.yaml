@@ -355,7 +355,8 @@ diagnoses:
       - case: it has the network's data
         repair: >-
           Add these settings, keep `db`, and restart. Before OpenZiti 1.4, write `raft:` for `cluster:`. The controller
-          imports the database, exits, and must be started once more. With Helm, use `zlog rules show recipe-migrate-chart` instead.
+          imports the database, exits, and must be started once more. With Helm, upgrade the release with
+          `cluster.mode=cluster-migrate` instead, and then with `cluster-init`.
         command: '@edit-config ziti-controller'
         write: |
           cluster:
@@ -369,8 +370,9 @@ diagnoses:
           a SPIFFE ID. Do not run `cluster init`, which creates an empty network.
       - case: it is new, and is to join another cluster
         repair: >-
-          Replace `db` with those settings, and restart. A 1.x package or image first needs `zlog rules show
-          recipe-start-without-db`.
+          Replace `db` with those settings, and restart. To start without `db`, 1.x first needs
+          `ZITI_BOOTSTRAP_DATABASE=false` for an image, or an empty `ExecStartPre=` for the package's unit, which stops
+          certificate renewal.
         run-on: '{attempt.ran-on|that controller}'
         warning: if `db` remains, it bootstraps a second cluster.
       - repair: Repeat the command, unless it was `cluster init`. Add a new controller with `--voter=false` at first.

@@ -239,6 +239,7 @@ diagnoses:
       - case: a server or client certificate, or its key, is lost
         repair: Reissue it.
         command: zlog rules show recipe-controller-certificate
+        with: {node: '{node}'}
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
         for: not permission-denied or signer
       - check: Find the file or directory that the service user cannot read.
@@ -325,16 +326,22 @@ diagnoses:
         run-on: '{refusal.address.name,refusal.address,node|the host with the wrong key}'
         warning: back up both files first. A lost private key cannot be recovered.
       - case: otherwise
-        repair: Reissue the certificate with this procedure.
+        repair: Reissue the certificate.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
         if: {unknown: dialed}
-      - case: otherwise
-        repair: Re-enroll a router or client. For a controller, reissue the certificate.
+      - case: a controller has no matching key
+        repair: Reissue its certificate.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
-        if: {known: dialed}
         risky: true
+        if: {known: dialed}
+        for: any
+      - case: a router or client has no matching key
+        repair: Re-enroll it.
+        warning: re-enrolling a router invalidates its certificate, and it is offline until the enrollment completes.
+        risky: true
+        if: {known: dialed}
         for: any
       - repair: Restart the process whose files you changed.
         if: {known: dialed}

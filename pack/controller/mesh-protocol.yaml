@@ -52,8 +52,9 @@ signatures:
           `ctrl.options.advertiseAddress` with a host from its SANs. Then restart the controller, and add it.
         command: zlog rules show recipe-add-member
         warning: >-
-          its standalone data is not copied, and if `db:` remains, it bootstraps a separate cluster. A 1.x package or
-          image first needs `zlog rules show recipe-start-without-db`.
+          its standalone data is not copied, and if `db:` remains, it bootstraps a separate cluster. To start without
+          `db`, 1.x first needs `ZITI_BOOTSTRAP_DATABASE=false` for an image, or an empty `ExecStartPre=` for the
+          package's unit, which stops certificate renewal.
       - recipe: recipe-confirm-members
     samples:
       match:

@@ -49,7 +49,7 @@ signatures:
           it.
         for: not certificate
       - case: it was a server or client key
-        repair: Issue a new key and certificate from the same CA. In this procedure, treat the exposed key as lost.
+        repair: Issue a new key and certificate from the same CA. Treat the exposed key as lost.
         command: zlog rules show recipe-controller-certificate
         warning: keep the SANs and the SPIFFE ID, or peers and clients will reject the controller.
         for: not certificate

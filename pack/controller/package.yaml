@@ -123,8 +123,8 @@ signatures:
       - case: the controller is clustered
         if: {only-for: [package]}
         repair: >-
-          Note when the certificates expire, because they are no longer renewed automatically. Before then, follow `zlog
-          rules show recipe-controller-certificate`.
+          Note when the certificates expire, because they are no longer renewed automatically. Before then, reissue them
+          from the same CA.
         command: openssl x509 -noout -enddate -in {.server-cert|the server certificate}
         run-on: the controller's host
       - repair: Start the controller.

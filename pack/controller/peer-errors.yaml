@@ -202,7 +202,7 @@ signatures:
         command: '@cluster list'
         expect: one leader, and the address from `ctrl.options.advertiseAddress`.
         run-on: any member
-      - repair: If the old address remains, get the procedure that moves the member.
+      - repair: If the old address remains, add the member again at its new one.
         command: zlog rules show recipe-move-member
       - confirm: Confirm that the cluster has stored the new address.
         command: '@cluster list'

@@ -80,13 +80,19 @@ signatures:
       - case: a controller's certificate has expired
         repair: Renew it.
         command: zlog rules show recipe-renew-certificates
+        with: {node: '{node}'}
         warning: this restarts the controller. In a cluster, confirm first that the other voters have quorum.
         if: {program: controller}
       - case: it lacks the name, or cannot be renewed automatically
-        repair: >-
-          Reissue it with the same CA and restart the process. For a controller, see `zlog rules show
-          recipe-controller-certificate`.
+        repair: Reissue it with the same CA.
+        command: zlog rules show recipe-controller-certificate
+        with: {node: '{node}'}
         warning: keep all existing SANs and any SPIFFE ID. Restarting drops its connections.
+        if: {only-for: [controller]}
+      - case: it lacks the name, or cannot be renewed automatically
+        repair: Reissue it with the same CA and restart the process.
+        warning: keep all existing SANs and any SPIFFE ID. Restarting drops its connections.
+        if: {except-for: [controller]}
       - case: otherwise
         repair: Read the reason in the log of {host|the rejecting host}, and correct that host's CA bundle.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
@@ -282,9 +288,15 @@ signatures:
       - The advertised address changed without a new certificate, in which case the error lists the old names.
       - The certificate has a DNS name but the peer advertises an IP address, or vice versa.
       - The hostname resolves to a different node, in which case the error lists that node's names.
-    remedy: >-
-      Add the advertised host to the existing SANs (`zlog rules show recipe-controller-certificate`), or advertise one
-      of them. A member whose address changes must be re-added: see `zlog rules show recipe-move-member`.
+    steps:
+      - case: the advertised host is correct
+        repair: Reissue the peer's certificate with that host added to its SANs.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificate.
+      - case: otherwise
+        repair: Advertise one of the existing SANs, restart the peer, and add it again at that address.
+        command: zlog rules show recipe-move-member
+        warning: a member whose address changes is unreachable until the leader adds it again at the new one.
     samples:
       match:
         - '{"error":"error dialing peer tls:127.0.1.3:6262: tls: failed to verify certificate: x509: certificate is valid for 192.0.2.10, not 127.0.3.3","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T19:32:15.525Z"}'
@@ -441,8 +453,7 @@ diagnoses:
         repair: Change it to one of the SANs, wherever `ctrl.options.advertiseAddress` or `web` has it, and restart.
         command: '@set-advertised-host ziti-controller && @restart ziti-controller'
         run-on: '{refusal.address.name,refusal.address,node|the rejected controller}'
-        warning: >-
-          a member whose address changes is unreachable until it is re-added with `zlog rules show recipe-move-member`.
+        warning: a member whose address changes is unreachable until the leader adds it again at the new one.
         impact: stop
         member: '{refusal.address.name,refusal.address,node}'
       - case: the address is correct

@@ -239,10 +239,16 @@ signatures:
         for: no-certificate
       - check: Read the verification error at the end of the message.
         for: not no-certificate
-      - repair: >-
-          If the clock is right and the router's own certificate has expired, see `zlog rules show recipe-enrol-router`.
-          For an unknown authority, enroll the router with this network. Add its CA to `identity.ca` only if that is
-          this network's own signing CA.
+      - case: the clock is right and the router's own certificate has expired
+        repair: Re-enroll the router.
+        command: zlog rules show recipe-enrol-router
+        warning: re-enrolling invalidates the router's current certificate.
+        risky: true
+        for: not no-certificate
+      - case: the authority is unknown
+        repair: >-
+          Enroll the router with this network. Add its CA to `identity.ca` only if that is this network's own signing
+          CA.
         warning: re-enrolling invalidates the router's current certificate.
         risky: true
         for: not no-certificate

@@ -424,9 +424,8 @@ signatures:
         command: "@log-recent ziti-controller 1h | grep 'incorrect fingerprint'"
         expect: no output, or a line with the ID of the rejected router.
         run-on: the controller's host
-      - repair: >-
-          If so, re-enroll that router as described in `zlog rules show recipe-enrol-router`. Otherwise, the router
-          retries the renewal automatically.
+      - repair: If so, re-enroll that router. Otherwise, the router retries the renewal automatically.
+        command: zlog rules show recipe-enrol-router
         warning: re-enrolling invalidates the router's certificates, so confirm that you have the right router.
         risky: true
       - confirm: Confirm that the router is online.

@@ -16,10 +16,14 @@ signatures:
     causes:
       - The peer's certificate was issued or renewed without `--spiffe-id`.
       - The peer presented a non-controller certificate, such as a router's.
-    remedy: >-
-      Inspect the peer's SANs with `openssl x509 -noout -ext subjectAltName -in <identity.cert>`. Reissue the
-      certificate with `--spiffe-id controller/<id>`, or the full URI if the CA has no trust domain: see `zlog rules
-      show recipe-controller-certificate`.
+    steps:
+      - check: Inspect the SANs of the peer's certificate.
+        command: sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.cert path}"
+        expect: a URI that begins with `spiffe://` and ends in `/controller/<id>`.
+        run-on: the peer's host
+      - repair: If the peer is a controller without that URI, reissue its certificates with `--spiffe-id`.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the same CA and SANs. Routers and clients trust no other CA.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -128,9 +132,11 @@ signatures:
     causes:
       - The certificate was issued without `--spiffe-id`, so only the CA has a SPIFFE URI and the logged path is empty.
       - The `--spiffe-id` value was wrong, for example `/router/x`.
-    remedy: >-
-      Reissue the controller's certificates with `--spiffe-id controller/<id>`, and keep automatic renewal from
-      overwriting them: see `zlog rules show recipe-controller-certificate`.
+    steps:
+      - repair: Reissue the controller's certificates with `--spiffe-id controller/<id>`.
+        command: zlog rules show recipe-controller-certificate
+        with: {node: '{node}'}
+        warning: keep the same CA and SANs. Routers and clients trust no other CA.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -159,8 +165,7 @@ signatures:
       - The `cluster` section is missing or misnamed, so a clustered controller started standalone.
     remedy: >-
       Before moving to a cluster, reissue the controller's certificates from the existing CA with `--spiffe-id
-      spiffe://<domain>/controller/<id>` (CLI 1.2.1 or later). Follow `zlog rules show recipe-controller-certificate`.
-      Append the generated domain to `additionalTrustDomains`.
+      spiffe://<domain>/controller/<id>` (CLI 1.2.1 or later). Append the generated domain to `additionalTrustDomains`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -186,10 +191,13 @@ signatures:
     causes:
       - The server certificate was issued without `--spiffe-id`.
       - The certificate has multiple or malformed SPIFFE URIs, as the end of the error reports.
-    remedy: >-
-      Reissue the controller's certificates with `--spiffe-id`, following `zlog rules show
-      recipe-controller-certificate`. If the CA has no trust domain, give the full URI (CLI 1.2.1 or later). Do not
-      replace the CA of an existing network; routers and clients trust no other.
+    steps:
+      - repair: >-
+          Reissue the controller's certificates with `--spiffe-id`. If the CA has no trust domain, give the full URI
+          (CLI 1.2.1 or later).
+        command: zlog rules show recipe-controller-certificate
+        with: {node: '{node}'}
+        warning: do not replace the CA of an existing network; routers and clients trust no other.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -311,6 +319,7 @@ diagnoses:
       - case: the cluster already knows this controller by the common name, or the SPIFFE ID is a mistake
         repair: Reissue the server certificate, with a SPIFFE ID that ends in that name.
         command: zlog rules show recipe-controller-certificate
+        with: {node: '{node}'}
         warning: keep the same CA and all SANs, but not the wrong SPIFFE ID. Do not rename or remove the member.
       - case: the SPIFFE ID is right
         repair: Reissue the client certificate. If the CA has no trust domain, use the full SPIFFE URI.

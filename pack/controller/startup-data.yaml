@@ -63,8 +63,8 @@ signatures:
         command: '@stop ziti-controller && @back-up-data {.datadir,directory|the cluster.dataDir path} {.safe-dir|a directory on another disk}'
         run-on: the controller's host
         warning: >-
-          if the other members have no leader, this controller may hold the newest data. Follow
-          `zlog rules show recipe-recover-without-quorum` instead of resetting it.
+          if the other members have no leader, this controller may hold the newest data. Do not reset it then; restore
+          their quorum first.
         impact: stop
         for: not file-system
       - case: '`raft.db` is corrupt'
@@ -254,10 +254,11 @@ signatures:
       - case: this is the only member and no snapshot postdates the loss
         repair: Recover the database from the newest Raft snapshot.
         command: zlog rules show recipe-model-from-snapshot
+        with: {node: '{node}'}
         warning: >-
           do this only if no snapshot postdates the loss, because such a snapshot is empty too. Do not substitute an
-          older `ctrl-ha.db`; later changes would be lost permanently. If the controller had peers that are now gone,
-          it cannot elect a leader, and `recipe-recover-without-quorum` loses the changes since the snapshot.
+          older `ctrl-ha.db`; later changes would be lost permanently. If the controller had peers that are now gone, it
+          cannot elect a leader, and rebuilding the cluster from it loses the changes since the snapshot.
       - case: this is the only member and a snapshot postdates the loss
         repair: Extract the last earlier one elsewhere, start the controller and restore that file.
         command: zlog rules show recipe-restore-cluster
@@ -329,9 +330,13 @@ signatures:
         check: look for `error dialing peer`.
     steps:
       - case: this controller should join an existing cluster
-        repair: >-
-          Remove `db:` from its configuration. The 1.x Linux package then needs the override in
-          `zlog rules show recipe-start-without-db`.
+        repair: Turn off the database check, or the controller will not start without `db:`.
+        command: zlog rules show recipe-start-without-db
+        with: {node: '{node}'}
+        versions: <2.0
+        if: {platform: [package, docker]}
+      - case: this controller should join an existing cluster
+        repair: Remove `db:` from its configuration.
         command: '@edit-config ziti-controller'
         run-on: the controller's host
       - case: it is the first member of a new or restored cluster

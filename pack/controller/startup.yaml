@@ -95,9 +95,13 @@ signatures:
       - {id: not-the-file, if: {text: [did not bootstrap in time, bootstrap only works on new clusters]}}
     steps:
       - case: this controller is, or should become, a member of an existing cluster
-        repair: >-
-          Remove `db:` from its configuration. A 1.x package or image then needs `zlog rules show
-          recipe-start-without-db`.
+        repair: Turn off the database check, or the controller will not start without `db:`.
+        command: zlog rules show recipe-start-without-db
+        with: {node: '{node}'}
+        versions: <2.0
+        if: {platform: [package, docker]}
+      - case: this controller is, or should become, a member of an existing cluster
+        repair: Remove `db:` from its configuration.
         command: '@edit-config ziti-controller'
         run-on: the controller's host
         warning: >-
@@ -117,8 +121,9 @@ signatures:
       - confirm: Once the controller is in its cluster, confirm that it has your data.
         command: ziti edge list identities
         expect: >-
-          the identities of the original network. Then remove any remaining `db:`; a 1.x package or image first needs
-          `zlog rules show recipe-start-without-db`.
+          the identities of the original network. Then remove any remaining `db:`. To start without `db`, 1.x first
+          needs `ZITI_BOOTSTRAP_DATABASE=false` for an image, or an empty `ExecStartPre=` for the package's unit, which
+          stops certificate renewal.
     references: ["https://github.com/openziti/ziti/issues/1973", "https://github.com/openziti/ziti/issues/4104"]
     samples:
       match:

@@ -22,9 +22,9 @@ signatures:
         confirmed-by: [doesn't contain any IP SANs, not valid for any names]
       - The address resolves to a different server, whose names appear in the error.
     remedy: >-
-      List the SANs with `openssl x509 -noout -ext subjectAltName -in <server cert>`. Add the missing name with `zlog
-      rules show recipe-controller-certificate`, or advertise a listed name. A member whose address changes is
-      unreachable until it is re-added: see `zlog rules show recipe-move-member`.
+      List the SANs with `openssl x509 -noout -ext subjectAltName -in <server cert>`. Reissue the certificate from the
+      same CA with the missing name added, or advertise a listed name. A member whose address changes is unreachable
+      until the leader adds it again at the new one.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -60,10 +60,14 @@ signatures:
         repair: >-
           Pair each certificate with its key (`cert` and `key`, `server_cert` and `server_key`) and restart the
           process.
-      - case: no key matches
-        repair: Reissue the controller's certificate, or re-enroll a router or an identity.
+      - case: a controller has no matching key
+        repair: Reissue its certificate.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
+        risky: true
+      - case: a router or client has no matching key
+        repair: Re-enroll it.
+        warning: re-enrolling a router invalidates its certificate, and it is offline until the enrollment completes.
         risky: true
       - confirm: Confirm that the peer connects, and that `error decrypting message` is no longer logged.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
@@ -228,10 +232,16 @@ diagnoses:
             openssl x509 -noout -subject -issuer -dates -ext subjectAltName
         expect: current dates, and the hostname that clients use among the SANs.
         run-on: '{node}'
-      - case: it is expired or missing a SAN
-        repair: Reissue it. For a router, re-enroll instead.
+      - case: a controller's certificate is expired or missing a SAN
+        repair: Reissue it.
         command: zlog rules show recipe-controller-certificate
+        with: {node: '{node}'}
         warning: do not change the CA; every router and client would need re-enrollment.
+        risky: true
+      - case: a router's certificate is expired or missing a SAN
+        repair: Re-enroll the router, after adding any missing name to `edge.csr.sans`.
+        command: zlog rules show recipe-enrol-router
+        warning: this invalidates the router's certificate, and the router is offline until the enrollment completes.
         risky: true
       - case: otherwise
         check: Run zlog on the log of a client whose address appears in `remote`.

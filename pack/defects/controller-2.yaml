@@ -104,8 +104,8 @@ signatures:
       - check: >-
           If a restore or migration was in progress, stop writing through this controller and compare its data with
           another member's.
-      - repair: >-
-          If its data is incomplete and the other members have a leader, follow `zlog rules show recipe-rejoin-node`.
+      - repair: If its data is incomplete and the other members have a leader, reset this controller and rejoin it.
+        command: zlog rules show recipe-rejoin-node
         warning: this discards the controller's data. First confirm that the other members have a complete copy.
         risky: true
 

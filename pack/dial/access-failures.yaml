@@ -331,7 +331,8 @@ diagnoses:
         command: ziti edge list identities 'name="{dial.client|the name}"' -j
         expect: one identity, with `disabled` false. An empty list means that it was deleted.
       - case: it is disabled and should have access
-        repair: Enable it (`zlog rules show recipe-enable-identity`), or wait until its `disabledUntil` time.
+        repair: Wait until its `disabledUntil` time, or enable it.
+        command: zlog rules show recipe-enable-identity
         risky: true
       - case: it was deleted by mistake
         repair: Create it again, with a token to enroll the tunneler.

@@ -103,6 +103,7 @@ signatures:
       - case: the service has no host config
         repair: Add a host config.
         command: zlog rules show recipe-add-host-config
+        with: {service: '{service-id}'}
         for: no-host-config
       - case: the advisor reports an error about routers
         recipe: recipe-give-output-back
@@ -373,9 +374,7 @@ signatures:
       - check: Find the backend address in the host config.
         command: ziti edge list service configs {service-id|the service} -j
         expect: "`address` and `port` in the config of type host.v1 or host.v2."
-      - repair: >-
-          Start the server, or correct the address and port in the host config (`zlog rules show
-          recipe-correct-backend-address`).
+      - repair: Start the server, or correct the address and port in the host config.
         for: server-down
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_CONN_REFUSED"}']

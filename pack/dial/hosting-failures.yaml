@@ -155,6 +155,7 @@ diagnoses:
       - case: a tunneler hosts the service and it has no host config
         repair: Add a host config.
         command: zlog rules show recipe-add-host-config
+        with: {service: '{dial.service}'}
         for: no-host-config
       - case: the advisor reports an error about routers
         recipe: recipe-give-output-back
@@ -204,8 +205,8 @@ diagnoses:
       - repair: Correct the DNS entry or the firewall rule that differs for {dial.host|the hosting tunneler}.
         for: others-succeed
       - repair: >-
-          Start the server at {dial.server|the service's backend address} if it is not running. If it has moved, edit
-          the host config: `zlog rules show recipe-correct-backend-address`.
+          Start the server at {dial.server|the service's backend address} if it is not running. If it has moved, correct
+          `address` and `port` in the service's host.v1 or host.v2 config.
         for: not others-succeed
       - confirm: Confirm that the server accepts connections.
         command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
@@ -571,9 +572,7 @@ diagnoses:
         run-on: '{dial.host|the hosting tunneler}'
         for: peer-error-unknown
       - case: the host cannot connect
-        repair: >-
-          Start the backend server, or correct its address in the service's host config (`zlog rules show
-          recipe-correct-backend-address`).
+        repair: Start the backend server, or correct its address in the service's host config.
         for: server-down
       - case: the destination is not allowed but should be
         repair: Add it to `allowedAddresses`, `allowedPortRanges` or `allowedProtocols` in the host config.
@@ -721,7 +720,8 @@ diagnoses:
         command: ziti edge list identities 'name="{dial.host|the name}"' -j
         expect: one identity, with `disabled` false. An empty list means that it was deleted.
       - case: it is disabled and should have access
-        repair: Enable it (`zlog rules show recipe-enable-identity`), or wait until its `disabledUntil` time.
+        repair: Wait until its `disabledUntil` time, or enable it.
+        command: zlog rules show recipe-enable-identity
         risky: true
       - case: it was deleted by mistake
         repair: Create it again, with a token to enroll the tunneler.

@@ -129,6 +129,7 @@ network:
         - case: otherwise
           repair: Create one.
           command: zlog rules show recipe-add-host-config
+          with: {service: '{service}'}
         - confirm: Confirm that the service has a terminator.
           command: ziti edge list terminators 'service.name="{service}"'
           expect: at least one row.

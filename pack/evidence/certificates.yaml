@@ -16,9 +16,7 @@ diagnoses:
       - check: "List the members to see which address currently holds the ID."
         command: '@cluster list'
         run-on: the leader
-      - repair: >-
-          Issue new client and server certificates for the other controller, setting MY_ID in this procedure to a new,
-          unique ID.
+      - repair: Issue new client and server certificates for the other controller, with a new, unique ID.
         command: zlog rules show recipe-controller-certificate
         warning: Use the same root CA, or the other controllers will reject the certificates.
       - repair: Reset that controller and add it to the cluster under its new ID.
@@ -56,14 +54,21 @@ diagnoses:
           contain it.
         warning: Do not give the CA a new key. Every router and identity enrolled under it would have to re-enroll.
         for: role-ca
-      - repair: >-
-          Renew {f.node}'s certificate through its package, image or chart. If you issued it yourself, use
-          `zlog rules show recipe-controller-certificate` instead.
+      - case: the controller's package, image or chart issued it
+        repair: Renew {f.node}'s certificate.
         command: zlog rules show recipe-renew-certificates
+        with: {node: '{f.node}'}
+        warning: Keep the same root CA, SANs and SPIFFE ID, or peers will reject the new certificate.
+        for: not kind-router
+      - case: you issued it for a controller
+        repair: Reissue {f.node}'s certificate.
+        command: zlog rules show recipe-controller-certificate
+        with: {node: '{f.node}'}
         warning: Keep the same root CA, SANs and SPIFFE ID, or peers will reject the new certificate.
         for: not kind-router
       - repair: "Re-enroll the router. If the file is in `alt_server_certs`, renew it at its issuer instead."
         command: zlog rules show recipe-enrol-router
+        with: {host: '{f.node}'}
         warning: Re-enrolling invalidates the current certificates, and the router is offline until it completes.
         for: [not kind-controller, any]
         risky: true
@@ -106,10 +111,12 @@ diagnoses:
         run-on: '{f.node} and the host that issued the certificate'
       - repair: "If the issuing host's clock was ahead, correct it and reissue the certificate."
         command: zlog rules show recipe-controller-certificate
+        with: {node: '{f.node}'}
         warning: Keep the same root CA, SANs and SPIFFE ID, or peers will reject the new certificate.
         for: not kind-router
       - repair: If the controller's clock was ahead, correct it and re-enroll the router.
         command: zlog rules show recipe-enrol-router
+        with: {host: '{f.node}'}
         warning: Re-enrolling invalidates the current certificates, and the router is offline until it completes.
         for: kind-router
         risky: true
@@ -220,11 +227,13 @@ diagnoses:
       - case: the controller needs that address
         repair: Reissue the server certificate with {f.host} added to its SANs.
         command: zlog rules show recipe-controller-certificate
+        with: {node: '{f.node}'}
         warning: Keep the existing SANs, or nodes and clients that still use them will be unable to connect.
         for: not kind-router
       - case: the router needs that address
         repair: Add {f.host} under edge.csr.sans and re-enroll the router.
         command: zlog rules show recipe-enrol-router
+        with: {host: '{f.node}'}
         warning: Re-enrolling invalidates the current certificates, and the router is offline until it completes.
         for: [not kind-controller, any]
         risky: true

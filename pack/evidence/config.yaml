@@ -25,13 +25,22 @@ diagnoses:
       - repair: "Back up the database."
         command: '@controller snapshot-db'
         run-on: "{f.node}"
-      - repair: >-
-          Reset {f.node}, then add it from the leader. If the leader already lists it, use
-          `zlog rules show recipe-rejoin-node` instead.
+      - case: the leader does not list {f.node}
+        repair: Reset {f.node}, then add it from the leader.
         command: zlog rules show recipe-fresh-data
         warning: >-
-          Anything that exists only on {f.node} will be lost. Do not initialize it after the reset; that would
-          bootstrap a second cluster again.
+          Anything that exists only on {f.node} will be lost. Do not initialize it after the reset; that would bootstrap
+          a second cluster again.
+        impact: reset
+        member: '{f.node}'
+        risky: true
+        for: any
+      - case: the leader already lists {f.node}
+        repair: Remove {f.node}, reset it and add it back.
+        command: zlog rules show recipe-rejoin-node
+        warning: >-
+          Anything that exists only on {f.node} will be lost. Do not initialize it after the reset; that would bootstrap
+          a second cluster again.
         impact: reset
         member: '{f.node}'
         risky: true

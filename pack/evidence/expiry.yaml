@@ -5,7 +5,7 @@ recipes:
   - id: expiring-controller-certificate
     title: A controller's certificate expires soon
     steps:
-      - do: "Renew the controller's certificates; see `zlog rules show recipe-renew-certificates`."
+      - do: Renew the controller's certificates through its package, image or chart, or reissue them from the same CA.
 
   - id: expiring-router-certificate
     title: A router's certificate renewal is overdue

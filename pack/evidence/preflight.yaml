@@ -23,6 +23,7 @@ recipes:
     steps:
       - do: "Reset {node|the controller} and add it back. The leader has every entry that it applied."
         command: zlog rules show recipe-rejoin-node
+        with: {node: '{node}'}
         warning: Keep a copy of its data until it has rejoined.
 
   - id: preflight-list-joiner
@@ -64,6 +65,7 @@ recipes:
       - do: >-
           Issue new certificates for {node|the joining controller}, with a unique common name and a matching SPIFFE ID.
         command: zlog rules show recipe-controller-certificate
+        with: {node: '{node}'}
         warning: Use the cluster's root CA, or the members will reject the certificates.
 
   - id: preflight-new-address

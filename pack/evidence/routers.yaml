@@ -17,6 +17,7 @@ diagnoses:
       - check: "Check whether another host holds a newer certificate and key for this router. If so, use those files."
       - repair: "Otherwise, re-enroll {f.router}."
         command: zlog rules show recipe-enrol-router
+        with: {router: '{f.router}'}
         warning: Re-enrolling invalidates the enrolled certificate, and locks out any host that is using it.
         risky: true
     confirm:

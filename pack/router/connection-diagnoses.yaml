@@ -258,11 +258,15 @@ diagnoses:
         command: '@disable ziti-router'
         run-on: the host with the copy
         warning: this drops the connections through that process.
-      - repair: >-
-          If you need both, create a separate router for the copy, and enroll it as `zlog rules show
-          recipe-use-router-token` describes.
+      - case: you need both
+        repair: Create a separate router for the copy.
         command: ziti edge create edge-router {.newname|a new name} -o router.jwt
         warning: do not re-enroll the existing router for this; that would lock out the original.
+      - case: you need both
+        repair: Enroll it with the new token.
+        command: zlog rules show recipe-use-router-token
+        with: {host: the host with the copy}
+        warning: this replaces the router's certificates, so do not run it on the original host.
       - confirm: After five minutes, confirm that dials through the router succeed, and that the conflict has ended.
         command: '@log-recent ziti-controller 5m | grep ''router already connected'''
         expect: no output.

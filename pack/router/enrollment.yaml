@@ -105,10 +105,12 @@ signatures:
         run-on: the router's host
       - check: Check the dates and SANs of the controller's API certificate.
         command: '@inspect-certificate {.host} {.port}'
-        expect: >-
-          a future notAfter date, and the token's hostname among the SANs. Otherwise, reissue it as `zlog rules show
-          recipe-controller-certificate` describes.
+        expect: a future notAfter date, and the token's hostname among the SANs.
         run-on: the router's host
+        for: tls-fails
+      - repair: If it has expired or lacks that hostname, reissue it.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificate.
         for: tls-fails
       - repair: Enroll again with the same token, and start the router.
         command: |-
@@ -195,7 +197,9 @@ signatures:
           @enroll-router {.jwt|the absolute path of the token file} &&
           @restore-owner ziti-router &&
           @start ziti-router
-        expect: '"registration complete". If the token is rejected, see `zlog rules show recipe-enrol-router`.'
+        expect: >-
+          "registration complete". If the token is rejected, get a new one with `ziti edge re-enroll edge-router`, and
+          repeat this step.
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the

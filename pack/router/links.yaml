@@ -92,7 +92,7 @@ signatures:
         for: expired
       - check: Check that the peer's client certificate, in `identity.cert`, is still valid.
         command: '@check-pem {.cert|the certificate} x509 -noout -enddate'
-        expect: a future date. Otherwise, follow `zlog rules show recipe-enrol-router` instead of restarting.
+        expect: a future date. Otherwise, re-enroll that router instead of restarting.
         run-on: the other router's host
         for: expired
       - repair: Restart the peer router with `--extend` (the default in the Linux package) to renew its certificates.

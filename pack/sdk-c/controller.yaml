@@ -272,12 +272,16 @@ signatures:
       - case: a proxy or antivirus product issued it
         repair: Exempt the address from TLS inspection.
         for: [tls-fails, error-unknown]
-      - case: the server's own certificate has expired or is untrusted
-        repair: >-
-          Reissue it from the network's CA, with `zlog rules show recipe-controller-certificate` or
-          `recipe-enrol-router`.
-        run-on: that controller or router
+      - case: a controller's own certificate has expired or is untrusted
+        repair: Reissue it from the network's CA.
+        command: zlog rules show recipe-controller-certificate
         warning: keep the same CA and SANs, or peers will reject the new certificate.
+        for: [tls-fails, error-unknown]
+        risky: true
+      - case: a router's own certificate has expired or is untrusted
+        repair: Re-enroll that router.
+        command: zlog rules show recipe-enrol-router
+        warning: this invalidates the router's certificate, and the router is offline until the enrollment completes.
         for: [tls-fails, error-unknown]
         risky: true
       - case: only clients that were offline during a CA rotation fail

@@ -144,6 +144,7 @@ signatures:
       - case: a tunneler hosts it and `ziti edge list service configs` shows no host config
         repair: Add a host config.
         command: zlog rules show recipe-add-host-config
+        with: {service: '{service}'}
         for: no-host-config
       - case: otherwise
         investigate: Look for a bind or edge router error in the log.

@@ -60,9 +60,13 @@ signatures:
           Correct the path given to `--identity`. If the identity has not been enrolled yet, create the file with
           `ziti-edge-tunnel enroll --jwt <token-file> --identity <path>`.
         for: [no-such-file, not was-removed]
-      - repair: >-
-          If you still need the identity, restore its file from a backup, or see `zlog rules show
-          recipe-enroll-identity`.
+      - case: you still need the identity and have a backup of its file
+        repair: Restore the file.
+        for: [no-such-file, was-removed]
+      - case: you still need the identity and have no backup
+        repair: Re-enroll it.
+        command: zlog rules show recipe-enroll-identity
+        risky: true
         for: [no-such-file, was-removed]
       - repair: Restart the tunneler so that it loads the file.
         warning: restarting drops the connections of every identity on this tunneler.

@@ -217,7 +217,7 @@ reasons:
         if: {not-text: [dialing link, channel.c, connectEdgeRouter, edge router]}
         for: tls-fails
       - case: a router's certificate has expired, is from another CA or is missing the name
-        repair: Re-enroll the router. If the name is missing, first add it to `edge.csr.sans`.
+        repair: Re-enroll the router, after adding any missing name to `edge.csr.sans`.
         command: zlog rules show recipe-enrol-router
         warning: the router is offline until the enrollment completes.
         if: {not-text: [ctrl, ctrlId, controller, dialing peer, edge/client]}
@@ -286,7 +286,7 @@ reasons:
         repair: Dial or advertise that name instead.
         for: tls-fails
       - case: otherwise
-        repair: Reissue the server's certificate with the dialed name. For a controller, follow this procedure.
+        repair: Reissue the controller's certificate with the dialed name.
         command: zlog rules show recipe-controller-certificate
         warning: >-
           keep all existing SANs, or other clients will reject the server. Back up the old files first; restarting drops
@@ -301,13 +301,19 @@ reasons:
         if: {text: [dialing link, channel.c, connectEdgeRouter, edge router]}
         for: tls-fails
         risky: true
-      - case: otherwise
-        repair: >-
-          Reissue the server's certificate with the dialed name. For a controller, see `zlog rules show
-          recipe-controller-certificate`. For a router, add the name to `edge.csr.sans` and re-enroll.
+      - case: the server is a controller that needs the dialed name
+        repair: Reissue its certificate with that name.
+        command: zlog rules show recipe-controller-certificate
         warning: >-
           keep all existing SANs, or other clients will reject the server. Back up the old files first; restarting drops
           the server's connections.
+        if: {not-text: [ctrl, ctrlId, controller, dialing peer, edge/client, dialing link, channel.c, connectEdgeRouter, edge router]}
+        for: tls-fails
+        risky: true
+      - case: the server is a router that needs the dialed name
+        repair: Add the name to its `edge.csr.sans`, and re-enroll it.
+        command: zlog rules show recipe-enrol-router
+        warning: keep its other SANs. The router is offline until the enrollment completes.
         if: {not-text: [ctrl, ctrlId, controller, dialing peer, edge/client, dialing link, channel.c, connectEdgeRouter, edge router]}
         for: tls-fails
         risky: true
@@ -334,12 +340,14 @@ reasons:
       - case: the controller needs that address
         repair: Reissue its certificate to include it.
         command: zlog rules show recipe-controller-certificate
+        with: {node: '{node}'}
         warning: keep all existing SANs, or peers that use them will fail. Back up the old certificate and key first.
         if: {only-for: [controller]}
         risky: true
       - case: the router needs that address
         repair: Add it to `edge.csr.sans`, and re-enroll the router.
         command: zlog rules show recipe-enrol-router
+        with: {router: '{node.routerId}', host: '{node}'}
         warning: keep all existing SANs, or peers that use them will fail. Back up the old certificate and key first.
         if: {only-for: [router]}
         risky: true
@@ -380,10 +388,12 @@ reasons:
         repair: Correct the path and restart it.
         run-on: "{.peer|the peer's host}"
         warning: restarting drops all connections through this process.
-      - case: the file is the intended one
-        repair: Reissue the certificate with the correct usage. For a controller, follow this procedure.
+      - case: the file is the intended one, and is a controller's
+        repair: Reissue the certificate with the correct usage.
         command: zlog rules show recipe-controller-certificate
         warning: back up the old certificate and key before replacing them.
+      - case: the file is the intended one, and is not a controller's
+        repair: Reissue the certificate with the correct usage, from the same CA.
 
   - id: certificate-too-weak
     summary: certificate uses an insecure algorithm or a weak key
@@ -450,12 +460,14 @@ reasons:
       - case: this controller's certificate is invalid
         repair: Reissue it.
         command: zlog rules show recipe-controller-certificate
+        with: {node: '{node}'}
         warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificate.
         if: {only-for: [controller]}
         for: tls-fails
       - case: this router's certificate is invalid
         repair: Re-enroll the router.
         command: zlog rules show recipe-enrol-router
+        with: {router: '{node.routerId}', host: '{node}'}
         warning: the router is offline until the enrollment completes.
         if: {only-for: [router]}
         for: tls-fails
@@ -504,6 +516,7 @@ reasons:
       - case: the router's certificate is no longer valid
         repair: Re-enroll the router.
         command: zlog rules show recipe-enrol-router
+        with: {router: '{node.routerId}', host: '{node}'}
         warning: the router is offline until the enrollment completes.
         if: {program: router}
         risky: true
@@ -519,6 +532,7 @@ reasons:
       - case: the controller's certificate has expired
         repair: Renew it.
         command: zlog rules show recipe-renew-certificates
+        with: {node: '{node}'}
         warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
         if: {program: controller}
         for: not revoked

@@ -23,7 +23,8 @@ reasons:
     steps:
       - repair: >-
           Replace `db:` in the configuration with these settings, and restart the controller. Before OpenZiti 1.4, write
-          `raft:` for `cluster:`. A 1.x package or image first needs `zlog rules show recipe-start-without-db`.
+          `raft:` for `cluster:`. To start without `db`, 1.x first needs `ZITI_BOOTSTRAP_DATABASE=false` for an image,
+          or an empty `ExecStartPre=` for the package's unit, which stops certificate renewal.
         command: '@edit-config ziti-controller'
         write: |
           cluster:

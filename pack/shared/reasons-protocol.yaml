@@ -310,7 +310,7 @@ reasons:
           current key.
       - repair: >-
           If every token from the identity provider fails, list the external JWT signers, and correct the issuer or
-          audience (`zlog rules show recipe-correct-signer`).
+          audience with `ziti edge update ext-jwt-signer`.
         command: ziti edge list ext-jwt-signers -j
         expect: an `issuer` or `audience` that differs from the token's `iss` or `aud` claim.
         warning: if others authenticate through this signer, changing its issuer or audience locks them out.

@@ -36,10 +36,15 @@ reasons:
         warning: >-
           move the old key aside instead of overwriting it; another certificate may depend on it. Restarting drops the
           process's connections.
-      - case: otherwise
-        repair: Reissue a controller's certificate. For a router, use `zlog rules show recipe-enrol-router` instead.
+      - case: a controller has no matching file
+        repair: Reissue its certificate.
         command: zlog rules show recipe-controller-certificate
-        warning: keep the same CA and SANs. A router is offline until its enrollment completes.
+        warning: keep the same CA and SANs, or peers will reject the new certificate.
+        risky: true
+      - case: a router has no matching file
+        repair: Re-enroll the router.
+        command: zlog rules show recipe-enrol-router
+        warning: this invalidates the router's certificate, and the router is offline until the enrollment completes.
         risky: true
 
   - id: not-tls
@@ -344,7 +349,7 @@ reasons:
         if: {text: [ctrl, ctrlId, controller, dialing peer, edge/client]}
         for: tls-fails
       - case: a router's certificate has expired or is missing the name
-        repair: Re-enroll the router. If the name is missing, first add it to `edge.csr.sans`.
+        repair: Re-enroll the router, after adding any missing name to `edge.csr.sans`.
         command: zlog rules show recipe-enrol-router
         warning: the router is offline until the enrollment completes.
         if: {not-text: [ctrl, ctrlId, controller, dialing peer, edge/client]}

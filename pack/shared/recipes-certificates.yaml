@@ -325,7 +325,7 @@ recipes:
         command: zlog rules show recipe-add-member
         with: {address: '{node.address}', other: '{other}'}
         if: {unknown: compared}
-      - do: Re-enroll any routers and identities that enrolled under the old root. For a router, follow this procedure.
+      - do: If any routers or identities enrolled under the old root, re-enroll them. These steps are for a router.
         command: zlog rules show recipe-enrol-router
         warning: re-enrolling invalidates the current certificate immediately.
       - confirm: Confirm that the controller has joined.

@@ -156,8 +156,8 @@ recipes:
         command: '@disable ziti-controller'
         run-on: '{retired|the removed controller}'
         warning: >-
-          never start it with its old data, which conflicts with the cluster's. To use it again, follow `zlog rules show
-          recipe-fresh-data`.
+          never start it with its old data, which conflicts with the cluster's. To use it again, reset its data
+          directory and add it back.
         impact: stop
         member: '{retired}'
       - confirm: Confirm that the remaining members are connected.

@@ -1,0 +1,52 @@
+package rules
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"testing"
+
+	"go.yaml.in/yaml/v3"
+)
+
+var recipeInProse = regexp.MustCompile("(rules\\s+show\\s+|`)recipe-[\\w-]+")
+
+// keysWithPointers may name a recipe. The planner includes the one in a command, and no plan prints the others.
+var keysWithPointers = []string{"command", "instead", "see-also", "summary"}
+
+// Prose cannot pass an incident's nodes and version to a recipe, or withhold a destructive one.
+func TestPack_ProseDoesNotPointToRecipe(t *testing.T) {
+	t.Parallel()
+	names, err := filepath.Glob("../pack/*/*.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for _, name := range append(names, "../rules.yaml") {
+		data, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		var document yaml.Node
+		if err := yaml.Unmarshal(data, &document); err != nil {
+			t.Fatal(err)
+		}
+		checkNoPointers(t, name, &document)
+	}
+}
+
+func checkNoPointers(t *testing.T, file string, n *yaml.Node) {
+	t.Helper()
+	if found := recipeInProse.FindString(n.Value); found != "" {
+		t.Errorf("%s:%d: %q is in prose; make it a step's command, or state the fact", file, n.Line, found)
+	}
+
+	for i, child := range n.Content {
+		isValue := n.Kind == yaml.MappingNode && i%2 == 1
+		if !isValue || !slices.Contains(keysWithPointers, n.Content[i-1].Value) {
+			checkNoPointers(t, file, child)
+		}
+	}
+}
