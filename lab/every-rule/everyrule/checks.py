@@ -123,7 +123,7 @@ def blanks(command):
 def plan(case):
     lead, text = case.failing.lead, case.failing.text
     require(lead and lead["remediation"])
-    steps = [step for step in lead["remediation"] if not step.get("recipe")]  # a recipe may be shown as a reference
+    steps = [step for step in lead["remediation"] if not step.get("recipe")]  # the parts of a procedure may be omitted
     shown = [step for step in steps if position(step, text) >= 0]
     hidden = [step for step in steps if step.get("purpose") == "repair" and step not in shown]
     if steps and not shown and len(steps) == len(lead["remediation"]):
@@ -132,6 +132,7 @@ def plan(case):
         body = words(re.split(r"^Run with ", text, flags=re.M)[0])  # the footer excuses nothing
         end = position(shown[-1], text) if shown[-1].get("purpose") == "confirm" else None
         before = body[position(shown[0], text) : end]
+        before = re.sub(r"\d+ steps which verbose shows", "", before)  # that excuses only the parts of its own step
         if not re.search(
             r"(more|further|other|remaining) (\w+ )?(step|repair)|verbose (for|shows|lists|to see)",
             before,
