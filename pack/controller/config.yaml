@@ -159,7 +159,7 @@ signatures:
       - case: otherwise
         repair: Add the host to the certificate's SANs.
         command: zlog rules show recipe-controller-certificate
-        with: {node: '{node}'}
+        with: {node: '{node.name}'}
         warning: keep the cluster's CA, the other SANs and the SPIFFE ID, or peers will reject the new certificate.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:

@@ -196,7 +196,7 @@ signatures:
       - case: to join an existing cluster
         repair: Turn off the database check, or the controller will not start without `db:`.
         command: zlog rules show recipe-start-without-db
-        with: {node: '{node}'}
+        with: {node: '{node.name}'}
         versions: <2.0
         if: {platform: [package, docker]}
         for: not by-command
@@ -239,7 +239,7 @@ signatures:
       - case: to start a member of an existing cluster
         repair: Turn off the database check, or the controller will not start without `db:`.
         command: zlog rules show recipe-start-without-db
-        with: {node: '{node}'}
+        with: {node: '{node.name}'}
         versions: <2.0
         if: {platform: [package, docker]}
         for: not by-command
@@ -249,7 +249,7 @@ signatures:
       - case: to migrate or restore
         repair: Put a copy of the file where the controller can write it, and repeat the import with its absolute path.
         command: zlog rules show recipe-place-copy
-        with: {node: '{node}'}
+        with: {node: '{node.name}'}
         warning: an import replaces the data on every member.
       - confirm: Confirm that the cluster has your data.
         command: ziti edge list identities

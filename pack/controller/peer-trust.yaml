@@ -80,13 +80,13 @@ signatures:
       - case: a controller's certificate has expired
         repair: Renew it.
         command: zlog rules show recipe-renew-certificates
-        with: {node: '{node}'}
+        with: {node: '{node.name}'}
         warning: this restarts the controller. In a cluster, confirm first that the other voters have quorum.
         if: {program: controller}
       - case: it lacks the name, or cannot be renewed automatically
         repair: Reissue it with the same CA.
         command: zlog rules show recipe-controller-certificate
-        with: {node: '{node}'}
+        with: {node: '{node.name}'}
         warning: keep all existing SANs and any SPIFFE ID. Restarting drops its connections.
         if: {only-for: [controller]}
       - case: it lacks the name, or cannot be renewed automatically

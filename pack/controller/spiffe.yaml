@@ -135,7 +135,7 @@ signatures:
     steps:
       - repair: Reissue the controller's certificates with `--spiffe-id controller/<id>`.
         command: zlog rules show recipe-controller-certificate
-        with: {node: '{node}'}
+        with: {node: '{node.name}'}
         warning: keep the same CA and SANs. Routers and clients trust no other CA.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
@@ -196,7 +196,7 @@ signatures:
           Reissue the controller's certificates with `--spiffe-id`. If the CA has no trust domain, give the full URI
           (CLI 1.2.1 or later).
         command: zlog rules show recipe-controller-certificate
-        with: {node: '{node}'}
+        with: {node: '{node.name}'}
         warning: do not replace the CA of an existing network; routers and clients trust no other.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:

@@ -254,7 +254,7 @@ signatures:
       - case: this is the only member and no snapshot postdates the loss
         repair: Recover the database from the newest Raft snapshot.
         command: zlog rules show recipe-model-from-snapshot
-        with: {node: '{node}'}
+        with: {node: '{node.name}'}
         warning: >-
           do this only if no snapshot postdates the loss, because such a snapshot is empty too. Do not substitute an
           older `ctrl-ha.db`; later changes would be lost permanently. If the controller had peers that are now gone, it
@@ -332,7 +332,7 @@ signatures:
       - case: this controller should join an existing cluster
         repair: Turn off the database check, or the controller will not start without `db:`.
         command: zlog rules show recipe-start-without-db
-        with: {node: '{node}'}
+        with: {node: '{node.name}'}
         versions: <2.0
         if: {platform: [package, docker]}
       - case: this controller should join an existing cluster

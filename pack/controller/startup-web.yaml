@@ -271,7 +271,7 @@ signatures:
       - case: otherwise
         repair: Reissue the server certificate with its existing SANs plus the new name.
         command: zlog rules show recipe-controller-certificate
-        with: {node: '{node}'}
+        with: {node: '{node.name}'}
         warning: keep the same CA and SPIFFE ID, or routers, clients and peers will reject the new certificate.
       - confirm: After a minute, confirm that the service has stayed up.
         command: '@status ziti-controller'

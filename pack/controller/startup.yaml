@@ -97,7 +97,7 @@ signatures:
       - case: this controller is, or should become, a member of an existing cluster
         repair: Turn off the database check, or the controller will not start without `db:`.
         command: zlog rules show recipe-start-without-db
-        with: {node: '{node}'}
+        with: {node: '{node.name}'}
         versions: <2.0
         if: {platform: [package, docker]}
       - case: this controller is, or should become, a member of an existing cluster

@@ -27,13 +27,13 @@ signatures:
       - case: this is a controller
         repair: Reissue its certificate with the address.
         command: zlog rules show recipe-controller-certificate
-        with: {node: '{node}'}
+        with: {node: '{node.name}'}
         warning: keep all existing SANs, or peers that use them will fail. Back up the old certificate and key first.
         risky: true
       - case: this is a router
         repair: Add the address to `edge.csr.sans` and re-enroll the router.
         command: zlog rules show recipe-enrol-router
-        with: {router: '{node.routerId}', host: '{node}'}
+        with: {router: '{node.routerId}', host: '{node.name}'}
         warning: keep the other SANs. Re-enrolling invalidates the router's current certificate.
         risky: true
       - confirm: Start the process, and confirm that it no longer logs this error.

@@ -78,7 +78,7 @@ signatures:
       - case: the router was deleted by mistake
         repair: Recreate the router and enroll it.
         command: zlog rules show recipe-recreate-router
-        with: {host: '{node}'}
+        with: {host: '{node.name}'}
         warning: enrolling replaces the router's certificates and drops its connections.
       - confirm: Confirm that the router is online.
         command: ziti fabric list routers 'limit none'
@@ -134,7 +134,7 @@ signatures:
       - repair: >-
           If the controller's log shows that the router's certificate is expired or untrusted, re-enroll the router.
         command: zlog rules show recipe-enrol-router
-        with: {router: '{node.routerId}', host: '{node}'}
+        with: {router: '{node.routerId}', host: '{node.name}'}
         warning: re-enrolling invalidates the router's current certificate.
         for: own-certificate-rejected
         risky: true

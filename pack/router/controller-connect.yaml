@@ -122,7 +122,7 @@ signatures:
       - case: it was deleted by mistake
         repair: Recreate the router and enroll it.
         command: zlog rules show recipe-recreate-router
-        with: {host: '{node}'}
+        with: {host: '{node.name}'}
         warning: enrolling replaces the router's certificates and drops its connections.
         for: not not-a-rejection
       - confirm: Confirm that the router has connected.

@@ -69,7 +69,7 @@ signatures:
       - case: files are corrupt or missing, and you have no backup
         repair: Re-enroll the router.
         command: zlog rules show recipe-enrol-router
-        with: {router: '{node.routerId}', host: '{node}'}
+        with: {router: '{node.routerId}', host: '{node.name}'}
         warning: >-
           this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
           out until you enroll it with the new token, valid for 3 hours.

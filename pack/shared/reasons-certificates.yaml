@@ -340,14 +340,13 @@ reasons:
       - case: the controller needs that address
         repair: Reissue its certificate to include it.
         command: zlog rules show recipe-controller-certificate
-        with: {node: '{node}'}
         warning: keep all existing SANs, or peers that use them will fail. Back up the old certificate and key first.
         if: {only-for: [controller]}
         risky: true
       - case: the router needs that address
         repair: Add it to `edge.csr.sans`, and re-enroll the router.
         command: zlog rules show recipe-enrol-router
-        with: {router: '{node.routerId}', host: '{node}'}
+        with: {router: '{node.routerId}'}
         warning: keep all existing SANs, or peers that use them will fail. Back up the old certificate and key first.
         if: {only-for: [router]}
         risky: true
@@ -460,14 +459,13 @@ reasons:
       - case: this controller's certificate is invalid
         repair: Reissue it.
         command: zlog rules show recipe-controller-certificate
-        with: {node: '{node}'}
         warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificate.
         if: {only-for: [controller]}
         for: tls-fails
       - case: this router's certificate is invalid
         repair: Re-enroll the router.
         command: zlog rules show recipe-enrol-router
-        with: {router: '{node.routerId}', host: '{node}'}
+        with: {router: '{node.routerId}'}
         warning: the router is offline until the enrollment completes.
         if: {only-for: [router]}
         for: tls-fails
@@ -516,7 +514,7 @@ reasons:
       - case: the router's certificate is no longer valid
         repair: Re-enroll the router.
         command: zlog rules show recipe-enrol-router
-        with: {router: '{node.routerId}', host: '{node}'}
+        with: {router: '{node.routerId}'}
         warning: the router is offline until the enrollment completes.
         if: {program: router}
         risky: true
@@ -532,7 +530,6 @@ reasons:
       - case: the controller's certificate has expired
         repair: Renew it.
         command: zlog rules show recipe-renew-certificates
-        with: {node: '{node}'}
         warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
         if: {program: controller}
         for: not revoked

@@ -38,6 +38,14 @@ func ownNode(c *finding.Linked) *nodes.Node {
 	return c.Scope.History.Node(c.Nodes[0])
 }
 
+// ownName returns the name of the node of c, unless that is only the name of its file.
+func ownName(c *finding.Linked) string {
+	if ownNode(c) == nil || c.Scope.Node(c.Nodes[0]).Nameless {
+		return ""
+	}
+	return c.Nodes[0]
+}
+
 func ownDataDir(c *finding.Linked) string {
 	if n := ownNode(c); n != nil {
 		return c.Scope.History.Property(n.Name, "datadir")
