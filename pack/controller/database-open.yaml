@@ -194,14 +194,10 @@ signatures:
       - {id: by-command, if: {text: [agent error performing]}}
     steps:
       - case: to join an existing cluster
-        repair: Turn off the database check, or the controller will not start without `db:`.
-        command: zlog rules show recipe-start-without-db
-        with: {node: '{node.name}'}
-        versions: <2.0
-        if: {platform: [package, docker]}
-        for: not by-command
-      - case: to join an existing cluster
         repair: Remove `db:`, which would bootstrap a second one, and restart the controller.
+        warning: >-
+          to start without `db`, 1.x first needs `ZITI_BOOTSTRAP_DATABASE=false` for an image, or an empty
+          `ExecStartPre=` for the package's unit, which stops certificate renewal.
         for: not by-command
       - case: to migrate a standalone controller
         repair: Repeat the import with the absolute path of the file that `db:` named in its original configuration.
@@ -237,14 +233,10 @@ signatures:
       - {id: by-command, if: {text: [agent error performing]}}
     steps:
       - case: to start a member of an existing cluster
-        repair: Turn off the database check, or the controller will not start without `db:`.
-        command: zlog rules show recipe-start-without-db
-        with: {node: '{node.name}'}
-        versions: <2.0
-        if: {platform: [package, docker]}
-        for: not by-command
-      - case: to start a member of an existing cluster
         repair: Remove `db:`, which would bootstrap a second cluster, and restart the controller.
+        warning: >-
+          to start without `db`, 1.x first needs `ZITI_BOOTSTRAP_DATABASE=false` for an image, or an empty
+          `ExecStartPre=` for the package's unit, which stops certificate renewal.
         for: not by-command
       - case: to migrate or restore
         repair: Put a copy of the file where the controller can write it, and repeat the import with its absolute path.

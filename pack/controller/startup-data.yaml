@@ -330,15 +330,12 @@ signatures:
         check: look for `error dialing peer`.
     steps:
       - case: this controller should join an existing cluster
-        repair: Turn off the database check, or the controller will not start without `db:`.
-        command: zlog rules show recipe-start-without-db
-        with: {node: '{node.name}'}
-        versions: <2.0
-        if: {platform: [package, docker]}
-      - case: this controller should join an existing cluster
         repair: Remove `db:` from its configuration.
         command: '@edit-config ziti-controller'
         run-on: the controller's host
+        warning: >-
+          to start without `db`, 1.x first needs `ZITI_BOOTSTRAP_DATABASE=false` for an image, or an empty
+          `ExecStartPre=` for the package's unit, which stops certificate renewal.
       - case: it is the first member of a new or restored cluster
         repair: Set `raft.minClusterSize` to 1.
         run-on: the controller's host

@@ -95,18 +95,13 @@ signatures:
       - {id: not-the-file, if: {text: [did not bootstrap in time, bootstrap only works on new clusters]}}
     steps:
       - case: this controller is, or should become, a member of an existing cluster
-        repair: Turn off the database check, or the controller will not start without `db:`.
-        command: zlog rules show recipe-start-without-db
-        with: {node: '{node.name}'}
-        versions: <2.0
-        if: {platform: [package, docker]}
-      - case: this controller is, or should become, a member of an existing cluster
         repair: Remove `db:` from its configuration.
         command: '@edit-config ziti-controller'
         run-on: the controller's host
         warning: >-
           a valid `db:` on a joining controller bootstraps a second cluster. Do not empty the data directory of a
-          cluster that is in use.
+          cluster that is in use. To start without `db`, 1.x first needs `ZITI_BOOTSTRAP_DATABASE=false` for an image,
+          or an empty `ExecStartPre=` for the package's unit, which stops certificate renewal.
       - case: you are migrating it to a new cluster
         repair: Set `db:` to the absolute path of the standalone database, which the service user must be able to write.
         run-on: the controller's host
