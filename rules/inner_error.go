@@ -75,7 +75,8 @@ func (s *Set) decidingReason(sig *Signature, line string) *Reason {
 	return r
 }
 
-// ReasonOfPanic returns the known error that is the value of a Go panic, or nil.
+// ReasonOfPanic returns the known error that is the value of a Go panic, if an operator can repair it. To panic on any
+// other error, such as a closed connection, is a bug, so the result is then nil.
 //
 //	panic: mkdir /srv/app/.zrok: permission denied
 func (s *Set) ReasonOfPanic(record string) *Reason {
@@ -87,8 +88,8 @@ func (s *Set) ReasonOfPanic(record string) *Reason {
 	if found == nil || found.text.Generic {
 		return nil
 	}
-	// A passing state of the process itself, such as a canceled context, is no reason: to panic on that is a bug.
-	if found.Passing && found.Owner == "self" {
+
+	if !found.Class.NamesCause() && !s.wrapperIs("repairable", headLine(value)) {
 		return nil
 	}
 	return found.Reason
