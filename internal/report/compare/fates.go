@@ -33,15 +33,19 @@ func (in *incident) fate() fate {
 	return in.ending()
 }
 
-// nothingIsNewer applies if the same logs are given again.
+// nothingIsNewer applies if the same logs are given again, or the earlier ones are files that are still being written.
 func (in *incident) nothingIsNewer() *fate {
 	isDated := event.HasDate(in.currentEnd) && event.HasDate(in.earlierEnd)
 	if !isDated || in.currentEnd.After(in.earlierEnd) || !isOpen(in.was) || isFromEvidence(in.was) {
 		return nil
 	}
-	return &fate{
-		Status: diagnosis.TooEarly, Wait: "These logs end no later than the earlier report. Export the current logs.",
+
+	wait := "These logs end no later than the earlier report. Export the current logs."
+	if in.stillDiagnosed() != nil {
+		wait = "It is ongoing at the end of these logs, which is no later than the end of the earlier ones. " +
+			"If the earlier files have grown since, run zlog without --after. Otherwise, export the current logs."
 	}
+	return &fate{Status: diagnosis.TooEarly, Wait: wait}
 }
 
 // stillDiagnosed applies if the current logs alone show an ongoing incident. Their diagnosis has weighed every success,
