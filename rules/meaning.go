@@ -217,8 +217,8 @@ func (m *Meaning) summarize(r *Reason, value fill.ValueFunc) {
 // NamesCause reports whether an error of this class says what is wrong, and not only that a connection failed.
 func (c Class) NamesCause() bool { return c != "" && c != Refused && c != Silence }
 
-// offered returns the steps that are for the version of the line, and that change nothing if none may. A step
-// whose recipe only checks or confirms gets that purpose, so that it does not pass for a repair.
+// offered returns the steps that are for the version of the line. A step whose recipe only checks or confirms gets
+// that purpose, so that it does not pass for a repair.
 func (l *LineContext) offered(list []RemediationStep) []RemediationStep {
 	for i, st := range list {
 		if r := l.set.recipes[st.Recipe]; r != nil && st.Purpose == "" && r.Purpose.Looks() {
@@ -227,23 +227,8 @@ func (l *LineContext) offered(list []RemediationStep) []RemediationStep {
 	}
 	return slices.DeleteFunc(list, func(st RemediationStep) bool {
 		versions, _ := ParseVersionRange(st.Versions)
-		if !versions.Contains(l.Version) {
-			return true
-		}
-		return l.readOnly && l.set.mayChangeSystem(st)
+		return !versions.Contains(l.Version)
 	})
-}
-
-// mayChangeSystem reports whether a step or its recipe carries a risk, or has a command that is not read-only.
-func (s *Set) mayChangeSystem(st RemediationStep) bool {
-	if st.Risky || st.Warning != "" {
-		return true
-	}
-	if st.Recipe != "" {
-		r := s.recipes[st.Recipe]
-		return r == nil || !st.Purpose.Looks() || slices.ContainsFunc(r.Steps.Get(), s.mayChangeSystem)
-	}
-	return st.Command != "" && !s.isReadOnly(st.Command)
 }
 
 // acts reports whether a step is a fix by itself.

@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
 
@@ -33,14 +34,17 @@ func (d *draft) putConfirmationFirst() {
 }
 
 // deferDestructiveSteps makes each destructive repair of an unconfirmed finding conditional, and replaces its commands
-// by the one that shows them.
+// by the one that shows them. The causes of an error in an unknown message are unconfirmed too.
 func (d *draft) deferDestructiveSteps() {
-	if !d.Advice.Unconfirmed {
+	if !d.Advice.Unconfirmed && d.Finding.Kind != finding.Unknown {
 		return
 	}
 	d.Remediation = diagnosis.ReplaceRecipes(d.Remediation, func(ref *diagnosis.Step, recipe []diagnosis.Step) bool {
 		*ref = d.addKnownFlags(*ref)
 		ref.Risky = slices.ContainsFunc(recipe, isDestructive)
+		if slices.ContainsFunc(recipe, discardsMember) {
+			ref.Conditional = false // so that it keeps the doubt
+		}
 		return ref.Risky
 	})
 	deferredCase := "" // an alternative that already has the condition, and the reference to the rule
@@ -59,9 +63,11 @@ func (d *draft) deferDestructiveSteps() {
 			st.Command, st.Write, st.Expect = "", "", ""
 			continue
 		}
-		if st.Case == "" && st.Location() == "" {
+		switch {
+		case isDecidedByTest(*st, d.Remediation[:i]):
+		case st.Case == "" && st.Location() == "":
 			st.Do = onlyIfConfirmed + " " + st.Do
-		} else { // the case or the host opens the first sentence
+		default: // the case or the host opens the first sentence
 			st.Do = textutil.AppendSentence(st.Do, onlyIfConfirmed)
 		}
 		if hidesCommand {
@@ -72,8 +78,17 @@ func (d *draft) deferDestructiveSteps() {
 	}
 }
 
-func isDestructive(st diagnosis.Step) bool {
-	return st.Risky || st.Impact == diagnosis.ImpactReset || st.Impact == diagnosis.ImpactRemove
+// isDecidedByTest reports whether a step states its own condition, and an earlier one has a test for it. No single test
+// justifies the reset or the removal of a member.
+func isDecidedByTest(st diagnosis.Step, earlier []diagnosis.Step) bool {
+	isTest := func(check diagnosis.Step) bool { return check.Purpose.Looks() && check.Expect != "" }
+	return st.Conditional && !discardsMember(st) && slices.ContainsFunc(earlier, isTest)
+}
+
+func isDestructive(st diagnosis.Step) bool { return st.Risky || discardsMember(st) }
+
+func discardsMember(st diagnosis.Step) bool {
+	return st.Impact == diagnosis.ImpactReset || st.Impact == diagnosis.ImpactRemove
 }
 
 // sourceOfRepair returns the ID of the rule from which a finding has its destructive steps.
@@ -86,6 +101,9 @@ func (d *draft) sourceOfRepair() string {
 		if d.Fault == "" && sig != nil && destroys(sig.Steps.Get()) {
 			return sig.ID
 		}
+	}
+	if m := d.Advice.Meaning; c.Kind == finding.Unknown && m != nil {
+		return m.Reason.ID
 	}
 	if c.Reason != nil && destroys(c.Reason.Steps.Get()) {
 		return c.Reason.ID
