@@ -49,8 +49,8 @@ func TestUnconfirmed_IdentityFileIsNotReplaced(t *testing.T) {
 	d := diagnoseJSON(t, startup).Diagnoses[0]
 	steps := stepsText(d.Remediation)
 	checkText(t, steps, `sudo chown.*rules show identity-never-loads`, `sudo (cp|install)|edge enroll`)
-	if n := strings.Count(steps, onlyIfConfirmed); n != 2 {
-		t.Errorf("the two alternatives that replace the file have %d conditions:\n%s", n, steps)
+	if strings.Contains(steps, onlyIfConfirmed) {
+		t.Errorf("the first step's test decides the alternatives, but they have another condition:\n%s", steps)
 	}
 }
 

@@ -60,6 +60,8 @@ const (
 	ServerDown       SharedCause = "server-down"
 	OthersSucceed    SharedCause = "others-succeed"
 	RouterOffline    SharedCause = "router-offline"
+	Clustered        SharedCause = "clustered"
+	NeverUsed        SharedCause = "never-used"
 	NoServicePolicy  SharedCause = "no-service-policy"
 	NoRouterPolicy   SharedCause = "no-router-policy"
 	NoHostConfig     SharedCause = "no-host-config"
@@ -81,7 +83,7 @@ var ListedCauses = []SharedCause{
 // SharedCauses lists the shared causes.
 var SharedCauses = append([]SharedCause{
 	AnyCause, Resolved, JustBegan, ErrorUnknown, PeerErrorUnknown, Stopped, Restarted, ClockWrong, Loopback, ServerDown,
-	OthersSucceed, Intercepted, OwnRouterDown, AddressWrong,
+	OthersSucceed, Intercepted, OwnRouterDown, AddressWrong, Clustered, NeverUsed,
 	"dns-fails", "connect-fails", "tls-fails", "response-fails",
 }, ListedCauses...)
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/logic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/rules/fill"
@@ -110,6 +111,10 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 			open = *t.If
 		}
 		t.Versions, open.Versions = intersectRanges(t.Versions, open.Versions), ""
+		if t.ClusterWarning != "" && l.judgeShared(string(Clustered), nil) == logic.No {
+			t.Warning = strings.TrimSpace(strings.TrimSuffix(t.Warning, t.ClusterWarning))
+		}
+
 		r := l.set.recipes[t.Recipe]
 		if r == nil {
 			st := t.unfilled(&open)

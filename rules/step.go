@@ -7,6 +7,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"zlog/internal/base/logic"
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/rules/fill"
 )
@@ -40,6 +41,8 @@ type RemediationStep struct {
 	Replaces diagnosis.Scope `yaml:"replaces" json:",omitempty"`
 	// LastResort is what the default answer says in place of a step that only the full procedure should have.
 	LastResort string `yaml:"last-resort" json:",omitempty"`
+	// ClusterWarning is the end of Warning. It is left out if the logs show that the controller is standalone.
+	ClusterWarning string `yaml:"cluster-warning" json:",omitempty"`
 	// Translated is set if For comes from former keys; see keepsPlace.
 	Translated bool `yaml:"-" json:",omitempty"`
 
@@ -76,6 +79,9 @@ func (s *RemediationStep) readNode(d *decoder, n *yaml.Node) {
 		} else if in.text != "" {
 			s.Do, s.Purpose = in.text, in.purpose
 		}
+	}
+	if s.ClusterWarning != "" {
+		s.Warning = textutil.AppendSentence(s.Warning, s.ClusterWarning)
 	}
 	if s.Impact == impactReset {
 		s.Impact = diagnosis.ImpactReset

@@ -105,3 +105,9 @@ func (s *Set) EndsWithProcess(sig *Signature) bool {
 func (s *Set) MayRelay(sig *Signature) bool {
 	return s.LayerOf(sig) == DialLayer && (sig.Operation == "" || s.IsOnDemand(sig.Operation))
 }
+
+// IsAboutRaft reports whether an ID is that of a signature whose lines only a clustered controller logs.
+func (s *Set) IsAboutRaft(id string) bool {
+	sig := s.Signature(id)
+	return sig != nil && (sig.Category == "raft" || sig.Category == "mesh")
+}

@@ -46,6 +46,7 @@ signatures:
     meaning: The database has no administrator, so no one can log in. The controller is standalone, so it exits.
     causes:
       - cause: The controller is new and its setup was not completed.
+        if: {state: never-used}
       - cause: >-
           An existing controller started with an empty database because a path changed or a disk or container volume
           is missing.
@@ -60,10 +61,10 @@ signatures:
       - check: >-
           Check that the intended disk or container volume is mounted at that path, and look for an older database.
         command: '@list-data ziti-controller'
-        expect: no older database, if this controller has never been in use.
+        expect: a database that is older and larger than the one in use, if the original data is there.
         run-on: the controller's host
       - case: the original data is elsewhere
-        repair: Stop the controller, fix the path or remount the volume, and start the controller.
+        repair: Stop the controller, fix the path, remount the volume or restore a backup, and start the controller.
         run-on: the controller's host
       - case: this standalone controller has never been in use
         repair: Stop the service, create the administrator, then start the service.
@@ -76,6 +77,7 @@ signatures:
         warning: >-
           do not run this if the configuration has a `cluster` or `raft` section. Keep the final `chown`, or the
           service cannot open its files.
+        for: never-used
         risky: true
       - case: this is a new cluster member
         repair: >-
@@ -83,6 +85,7 @@ signatures:
           added to a cluster.
         run-on: the controller's host
         versions: '>=1.2'
+        for: never-used
       - confirm: Confirm that the controller stays up and that you can log in.
 
   - id: cli-admin-exists

@@ -68,14 +68,14 @@ signatures:
       - repair: >-
           Copy the controller's CA bundle (`identity.ca` in its configuration) to this host, and log in with it.
           Adding the `edge-client` binding to that listener also works.
-        command: ziti edge login {.host}:{.port} -u {.username|the username} --ca {.authority|the CA file}
+        command: ziti edge login {.host}:{.port} --ca {.authority|the CA file}
         for: input-data-empty
       - check: Check that the CA bundle endpoint returns base64 data.
         command: '@curl -sk https://{.host}:{.port}/.well-known/est/cacerts | head -c 80'
         expect: text that starts with `MII`.
       - case: this is not the `address` under `web`, `bindPoints` in the controller's configuration
         repair: Log in at that address.
-        command: ziti edge login {.api-address|that address} -u {.username|the username}
+        command: ziti edge login {.api-address|that address}
       - case: the address is correct but behind a proxy
         repair: >-
           Switch to TLS passthrough (TCP or `passthrough` mode), which certificate authentication and enrollment also
@@ -116,11 +116,11 @@ signatures:
         run-on: the proxy
       - case: the certificate is from a public CA
         repair: Pass the system CA bundle. On Red Hat and Fedora, use `/etc/pki/tls/certs/ca-bundle.crt`.
-        command: ziti edge login {.host}:{.port} -u {.username|the username} --ca /etc/ssl/certs/ca-certificates.crt
+        command: ziti edge login {.host}:{.port} --ca /etc/ssl/certs/ca-certificates.crt
         versions: '>=2.0 <2.1'
       - case: the certificate is legitimate
         repair: Pass its CA file with `--ca`.
-        command: ziti edge login {.host}:{.port} -u {.username|the username} --ca {.authority|the CA file}
+        command: ziti edge login {.host}:{.port} --ca {.authority|the CA file}
         warning: >-
           do not take the CA from the untrusted connection. Get it from the administrator who issued the certificate.
       - confirm: Confirm that the CLI is logged in.
@@ -170,7 +170,7 @@ signatures:
         command: ziti edge use
       - case: the URL is wrong
         repair: Log in again with only the host and port.
-        command: ziti edge login {.host}:{.port} -u {.username|the username}
+        command: ziti edge login {.host}:{.port}
       - case: the command names an entity
         repair: Look up its current ID with `ziti edge list <type>`, and use that.
       - case: otherwise
@@ -213,10 +213,12 @@ signatures:
     operation: authenticate
     symptom: true
     texts:
-      - 'unable to authenticate to %s. Status code: 401 Unauthorized, Server returned: %s' # ziti/cmd/edge/login.go, until 1.7.2
+      - 'unable to authenticate to %s. Status code: 401 Unauthorized, Server returned' # ziti/cmd/edge/login.go, until 1.7.2
       - credential submission failed with status 401 # sdk-golang/edge-apis/clients_shared.go, from 2.0.0
       - '[POST /authenticate][401] authenticateUnauthorized' # edge-api, rest_management_api_client, from 2.0.0
       - {text: The authentication request failed, generic: true} # controller/apierror/messages.go; also logged by clients
+    capture:
+      controller-api: {shared: management-api}
     meaning: By design, the controller reports why it rejected the credentials only in its own log.
     causes:
       - cause: The password is wrong, often because the shell expanded `$` or `!`.
@@ -231,7 +233,7 @@ signatures:
         check: it logs `the controller has not yet been initialized`.
     steps:
       - check: Retry without `-p` and type the password at the prompt.
-        command: ziti edge login {.host}:{.port} -u {.username|the username}
+        command: ziti edge login {controller-api|the host and port of the controller}
         expect: a successful login if the shell or a script was passing the wrong password.
       - repair: >-
           If `ZITI_PWD` has changed since the Docker quickstart first started, set it back and recreate the containers.
@@ -352,7 +354,7 @@ signatures:
         for: not no-logins
       - case: otherwise
         repair: Log in as the user who runs the commands.
-        command: ziti edge login {.host}:{.port} -u {.username|the username}
+        command: ziti edge login {.host}:{.port}
 
   - id: cli-session-over
     title: CLI API session has expired or is not authorized
@@ -365,7 +367,10 @@ signatures:
       - the cached access token has expired and the refresh token can no longer be used to re-authenticate, please login again # ziti/util/identities.go, from 2.0.3
       - failed to refresh the access token using the cached refresh token, please login again # ziti/util/identities.go, from 2.0.3
       - 'Status code: 401 Unauthorized, Server returned: %s' # ziti/util/rest.go, until 2.0.2
+      - 'error %s in Ziti Edge Controller%s Status code: 401 Unauthorized, Server returned' # the same, before a JSON body
       - {text: The request could not be completed. The session is not authorized or the credentials are invalid, generic: true} # foundation/errorz/messages.go; also logged by clients
+    capture:
+      controller-api: {shared: management-api}
     meaning: The controller returns the same error for an invalid API session and for an identity that lacks permission.
     causes:
       - cause: The API session timed out while idle (30 minutes by default) or was removed by the controller.
@@ -377,7 +382,11 @@ signatures:
         if: {text: [cached access token has expired, failed to refresh the access token]}
     steps:
       - repair: Log in again.
-        command: ziti edge login {.host}:{.port} -u {.username|the username}
+        command: ziti edge login {controller-api}
+        if: {known: [controller-api]}
+      - repair: Log in again, to the saved controller.
+        command: ziti edge login
+        if: {unknown: [controller-api]}
       - repair: If the error recurs immediately, log in as an administrator or ask one to run the command.
 
   - id: cli-request-forbidden-on-the-way
@@ -416,7 +425,7 @@ signatures:
         check: run `ziti edge use`.
     steps:
       - repair: If you intend to make changes, log in again without `--read-only` or `--token`.
-        command: ziti edge login {.host}:{.port} -u {.username|the username}
+        command: ziti edge login {.host}:{.port}
 
   - id: cli-saved-logins-unreadable
     title: CLI cannot read or write ziti-cli.json
@@ -455,7 +464,7 @@ signatures:
         run-on: the host that runs the CLI
         for: not error-while-parsing
       - repair: If the file is corrupt, move it aside and log in again.
-        command: mv -n {.file|the path of ziti-cli.json} {.file|the path of ziti-cli.json}.old && ziti edge login {.host}:{.port} -u {.username|the username}
+        command: mv -n {.file|the path of ziti-cli.json} {.file|the path of ziti-cli.json}.old && ziti edge login {.host}:{.port}
         run-on: the host that runs the CLI
         warning: this also removes saved logins for other controllers. Keep the `.old` file, which still contains them.
         for: error-while-parsing
@@ -480,7 +489,7 @@ signatures:
         confirmed-by: [permission denied]
     steps:
       - repair: Log in again with the file's new path, or omit `--ca` to be prompted to save the controller's CA.
-        command: ziti edge login {.host}:{.port} -u {.username|the username} --ca {.authority|the CA file}
+        command: ziti edge login {.host}:{.port} --ca {.authority|the CA file}
         warning: do not answer Y to the certificate prompt unless you are sure that the server is your controller.
 
 recipes:

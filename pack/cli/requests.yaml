@@ -107,7 +107,7 @@ signatures:
         check: read the response after `Received:`.
     steps:
       - repair: Log in using the full management API path.
-        command: ziti edge login https://{.host}:{.port}/edge/management/v1 -u {.username|the username}
+        command: ziti edge login https://{.host}:{.port}/edge/management/v1
       - confirm: Confirm that the CLI is logged in.
         command: ziti edge list identities
         expect: a table of identities.
@@ -235,7 +235,7 @@ signatures:
         command: ziti edge use
         expect: the controller's address, followed by `/edge/management/v1` and nothing else.
       - repair: Log in again with only the host and port.
-        command: ziti edge login {.host}:{.port} -u {.username|the username}
+        command: ziti edge login {.host}:{.port}
 
   - id: cli-name-not-found
     title: No entity found with that name or ID

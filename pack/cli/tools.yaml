@@ -24,8 +24,8 @@ signatures:
               location: /opt/openziti/share/console
               indexFile: index.html
         run-on: the controller's host
-        warning: >-
-          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        warning: restarting interrupts logins and new dials through this controller.
+        cluster-warning: In a cluster, restart one at a time.
         for: zac
       - check: Compare the CLI and controller versions.
         command: ziti version; ziti edge version

@@ -300,6 +300,7 @@ signatures:
         command: '@cluster list'
         expect: one leader. Otherwise, start the disconnected voters, or restore the network to them.
         run-on: the controller's host
+        for: clustered
       - check: Check whether the attempts are ongoing and malicious. Continue with the next two steps only if they are.
       - repair: Authenticate to the management API and copy `token` from the response.
         command: '@curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''

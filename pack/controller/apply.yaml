@@ -247,6 +247,7 @@ signatures:
         command: '@log ziti-controller | grep ''applying log resulted in error'''
         expect: the same error on every member. Otherwise, their data may have diverged.
         run-on: each of the other members
+        for: clustered
       - repair: If the other members applied this Raft index, reset the member that failed and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on that member will be lost. Do not initialize it after the reset.

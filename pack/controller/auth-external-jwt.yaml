@@ -371,8 +371,8 @@ signatures:
           Add the provider's CA to the system trust store, then restart the controller. On Debian or Ubuntu, put its
           .crt file in /usr/local/share/ca-certificates and run `sudo update-ca-certificates`.
         run-on: the controller's host
-        warning: >-
-          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        warning: restarting interrupts logins and new dials through this controller.
+        cluster-warning: In a cluster, restart one at a time.
         for: unknown-authority
       - repair: >-
           Correct the `edge.externalJwtSigners.jwksFetch` setting that the error names, then restart the controller.
@@ -380,7 +380,8 @@ signatures:
         run-on: the controller's host
         warning: >-
           do not create or replace `allowedHostnames`; it blocks every provider that it omits. Restarting interrupts
-          logins and new dials through this controller. In a cluster, restart one at a time.
+          logins and new dials through this controller.
+        cluster-warning: In a cluster, restart one at a time.
         for: not-permitted
       - repair: Save the provider's signing certificate as provider.pem, and give it to the signer.
         command: ziti edge update ext-jwt-signer {extJwtSignerName,tokenIssuerName,name|the signer name} --cert-pem "$(cat provider.pem)"
@@ -696,9 +697,8 @@ signatures:
       - repair: If the signer still does not load, restart the controller.
         command: '@restart ziti-controller'
         run-on: the controller's host
-        warning: >-
-          authentication and new connections through this controller pause during the restart. Restart cluster members
-          one at a time.
+        warning: authentication and new connections through this controller pause during the restart.
+        cluster-warning: Restart cluster members one at a time.
         impact: stop
       - confirm: Confirm the fix by logging in through the identity provider.
 

@@ -277,6 +277,7 @@ signatures:
         command: '@cluster list'
         expect: one leader, and every voter connected.
         run-on: the controller's host
+        for: clustered
       - repair: If there is no leader, start the disconnected voters, or restore the network to them.
       - repair: Revoke the logged token manually. The client already has its replacement.
         command: ziti edge create revocation jti {tokenId}

@@ -104,9 +104,8 @@ signatures:
       - repair: Restart the controller to reset its 1.x attempt counter, or the next login will lock the identity again.
         command: '@restart ziti-controller'
         run-on: the controller that logged the message
-        warning: >-
-          authentication and new connections through this controller pause during the restart. Restart cluster members
-          one at a time, and only while there is a leader.
+        warning: authentication and new connections through this controller pause during the restart.
+        cluster-warning: Restart cluster members one at a time, and only while there is a leader.
         versions: <2.0
         impact: stop
       - case: an administrator can still log in
@@ -198,9 +197,8 @@ signatures:
           If failed passwords caused a lockout, restart the controller first, or the next login will lock it again.
         command: '@restart ziti-controller'
         run-on: the controller that logged `max attempts exceeded`
-        warning: >-
-          authentication and new connections through this controller pause during the restart. Restart cluster members
-          one at a time, and only while there is a leader.
+        warning: authentication and new connections through this controller pause during the restart.
+        cluster-warning: Restart cluster members one at a time, and only while there is a leader.
         versions: <2.0
         impact: stop
         for: username

@@ -336,7 +336,7 @@ signatures:
         for: [no-service-policy, not api-session]
       - case: Dial is N and access was removed by mistake
         repair: Recreate the Dial policy.
-        command: '@create-service-policy {.policy} Dial @{identityId} @{serviceId}'
+        command: '@create-service-policy {identityId}-{serviceId}-dial Dial @{identityId} @{serviceId}'
         risky: true
         for: not api-session
       - case: Dial is Y

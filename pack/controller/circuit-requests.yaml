@@ -375,7 +375,7 @@ signatures:
         for: [not tunnel-create-terminator, no-service-policy]
       - case: 'the client shows "Dial: N" and should have access'
         repair: Create a Dial policy.
-        command: '@create-service-policy {.policy} Dial @{.identity} @{.service,serviceName,serviceId|the service}'
+        command: '@create-service-policy {.identity}-{.service,serviceName,serviceId|the service}-dial Dial @{.identity} @{.service,serviceName,serviceId|the service}'
         risky: true
         for: [not tunnel-create-terminator, no-service-policy]
       - case: the advisor reports another error

@@ -24,6 +24,7 @@ signatures:
         command: '@log ziti-controller | grep ''failed to restore snapshot'''
         expect: no output if no restore failed.
         run-on: the controller's host
+        for: clustered
       - case: no restore failed and the messages continue
         repair: Restart the controller.
         command: '@restart ziti-controller'

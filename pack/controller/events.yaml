@@ -124,7 +124,8 @@ signatures:
       - repair: If the message keeps repeating after the broker has recovered, restart the controller.
         command: '@restart ziti-controller'
         run-on: the controller's host
-        warning: buffered events are lost, and logins pause until it is back. In a cluster, restart one at a time.
+        warning: buffered events are lost, and logins pause until it is back.
+        cluster-warning: In a cluster, restart one at a time.
         impact: stop
       - confirm: Confirm that new events reach the broker.
     samples:
@@ -304,16 +305,16 @@ signatures:
         repair: Correct the handler's `url` under `events` in the configuration, and restart the controller.
         command: '@restart ziti-controller'
         run-on: the controller's host
-        warning: >-
-          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        warning: restarting interrupts logins and new dials through this controller.
+        cluster-warning: In a cluster, restart one at a time.
         impact: stop
         if: {text: [amqp server at …dial tcp]}
       - case: the handler under `events` has the wrong address, credentials or queue settings
         repair: Correct them in the configuration, and restart the controller.
         command: '@restart ziti-controller'
         run-on: the controller's host
-        warning: >-
-          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        warning: restarting interrupts logins and new dials through this controller.
+        cluster-warning: In a cluster, restart one at a time.
         impact: stop
         if: {not-text: [amqp server at …dial tcp]}
       - confirm: Confirm that new events reach the broker. The controller reconnects automatically within 5 minutes.

@@ -322,6 +322,7 @@ signatures:
           ziti edge login {.other|the API address of another} -i second &&
           @compare-exports
         expect: the same entities. A write during the comparison also shows as a difference, so repeat it to be sure.
+        for: clustered
       - repair: If this member's data differs from that of the other members, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.

@@ -186,7 +186,8 @@ signatures:
         repair: Raise `tls.rateLimiter.maxSize` (at most 10000) in the configuration, and restart the controller.
         command: '@restart ziti-controller'
         run-on: the controller's host
-        warning: restarting makes all of its clients and routers reconnect. In a cluster, restart one at a time.
+        warning: restarting makes all of its clients and routers reconnect.
+        cluster-warning: In a cluster, restart one at a time.
         impact: stop
       - confirm: Confirm that clients connect, and that the controller logs no more `Too many requests`.
       - prevent: >-

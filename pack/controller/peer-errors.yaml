@@ -37,8 +37,8 @@ signatures:
         for: not no-mutual-tls or setting-missing
       - repair: Correct the bind point's `identity:` settings and restart the controller.
         run-on: in the `web` configuration
-        warning: >-
-          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        warning: restarting interrupts logins and new dials through this controller.
+        cluster-warning: In a cluster, restart one at a time.
       - repair: If you need the controller running before then, remove the bind point.
         run-on: in the `web` configuration
         warning: >-

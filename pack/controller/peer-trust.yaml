@@ -81,7 +81,8 @@ signatures:
         repair: Renew it.
         command: zlog rules show recipe-renew-certificates
         with: {node: '{node.name}'}
-        warning: this restarts the controller. In a cluster, confirm first that the other voters have quorum.
+        warning: this restarts the controller.
+        cluster-warning: In a cluster, confirm first that the other voters have quorum.
         if: {program: controller}
       - case: it lacks the name, or cannot be renewed automatically
         repair: Reissue it with the same CA.

@@ -223,7 +223,8 @@ signatures:
         run-on: the controller's host
         warning: >-
           do not use `--fix`, which would copy the controller's incorrect state to the routers. The restart interrupts
-          authentication and new connections, so in a cluster, restart one controller at a time.
+          authentication and new connections.
+        cluster-warning: In a cluster, restart one at a time.
         impact: stop
       - check: Once the controller is correct, validate the routers and resync those that differ.
         command: zlog rules show router-rules-not-sent
@@ -391,8 +392,8 @@ signatures:
           the controller.
         command: '@restart ziti-controller'
         run-on: the controller's host
-        warning: >-
-          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        warning: restarting interrupts logins and new dials through this controller.
+        cluster-warning: In a cluster, restart one at a time.
         impact: stop
         for: [error-logged, not not-found-by]
       - repair: If the message recurs, report it with the router and controller versions.

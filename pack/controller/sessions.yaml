@@ -22,6 +22,7 @@ signatures:
         command: '@cluster list'
         expect: one leader. Otherwise, start the disconnected voters, or restore the network to them.
         run-on: the controller's host
+        for: clustered
       - repair: Submit a new TOTP code.
         run-on: the device
 

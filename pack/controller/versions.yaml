@@ -89,7 +89,8 @@ signatures:
         with: {node: any member}
       - repair: Upgrade the older controllers to the newest version in the cluster.
         upgrades: older-controller
-        warning: do not downgrade; an older version may not read the newer data. Restart one controller at a time.
+        warning: do not downgrade; an older version may not read the newer data.
+        cluster-warning: Restart one controller at a time.
       - confirm: Confirm that the versions match, and retry the change.
         command: '@cluster list'
         expect: every member connected, with the same version.
@@ -163,7 +164,8 @@ diagnoses:
           Upgrade {behind|each controller that is behind} to {newest-version|the newest version in the cluster}:
           install that package, image or binary, and restart.
         upgrades: older-controller
-        warning: do not downgrade; an older version may not read the newer data. Restart one controller at a time.
+        warning: do not downgrade; an older version may not read the newer data.
+        cluster-warning: Restart one controller at a time.
         impact: stop
         member: '{.another}'
       - investigate: Confirm that every controller runs the same version, and upgrade any that is behind.

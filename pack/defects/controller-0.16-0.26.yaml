@@ -140,8 +140,8 @@ signatures:
     steps:
       - repair: Upgrade the controller to 0.25.10 or later and restart it, then set `certPem` on the signer.
         upgrades: controller
-        warning: >-
-          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        warning: restarting interrupts logins and new dials through this controller.
+        cluster-warning: In a cluster, restart one at a time.
 
   - id: defect-edge-987
     title: External JWT authentication returns HTTP 500 for an unknown external ID
@@ -171,8 +171,8 @@ signatures:
       - repair: Restart the controller.
         command: '@restart ziti-controller'
         run-on: "{.at|the controller's host}"
-        warning: >-
-          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        warning: restarting interrupts logins and new dials through this controller.
+        cluster-warning: In a cluster, restart one at a time.
         impact: stop
 
   - id: defect-edge-886
@@ -189,8 +189,8 @@ signatures:
       - repair: Restart the controller.
         command: '@restart ziti-controller'
         run-on: "{.at|the controller's host}"
-        warning: >-
-          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        warning: restarting interrupts logins and new dials through this controller.
+        cluster-warning: In a cluster, restart one at a time.
         impact: stop
 
   - id: defect-fabric-301
@@ -383,8 +383,8 @@ signatures:
       - repair: Restart the controller.
         command: '@restart ziti-controller'
         run-on: "{.at|the controller's host}"
-        warning: >-
-          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        warning: restarting interrupts logins and new dials through this controller.
+        cluster-warning: In a cluster, restart one at a time.
         impact: stop
 
   - id: defect-edge-571
@@ -446,8 +446,8 @@ signatures:
       - repair: Restart the controller.
         command: '@restart ziti-controller'
         run-on: "{.at|the controller's host}"
-        warning: >-
-          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        warning: restarting interrupts logins and new dials through this controller.
+        cluster-warning: In a cluster, restart one at a time.
         impact: stop
 
   - id: defect-fabric-122

@@ -314,8 +314,8 @@ signatures:
       - repair: Restart the controller.
         command: '@restart ziti-controller'
         run-on: "{.at|the controller's host}"
-        warning: >-
-          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        warning: restarting interrupts logins and new dials through this controller.
+        cluster-warning: In a cluster, restart one at a time.
         impact: stop
 
   - id: defect-edge-1253

@@ -42,8 +42,8 @@ signatures:
       no key with that ID.
     steps:
       - repair: Restart the controller. If the error persists, check the signer's JWKS endpoint or `kid`.
-        warning: >-
-          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        warning: restarting interrupts logins and new dials through this controller.
+        cluster-warning: In a cluster, restart one at a time.
       - prevent: >-
           Upgrade the controller to 1.1.14 or later. Versions 1.1.12 and 1.1.13 have this fix, but fail on a JWKS that
           contains `x5c`.

@@ -167,8 +167,8 @@ signatures:
       error is legitimate if the files were never renewed.
     steps:
       - repair: Restart the controller, now and whenever that certificate is renewed.
-        warning: >-
-          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        warning: restarting interrupts logins and new dials through this controller.
+        cluster-warning: In a cluster, restart one at a time.
 
   - id: defect-ziti-3777
     title: Controller panics during smart rerouting
@@ -442,5 +442,5 @@ signatures:
       - repair: >-
           Rule out password guessing, restart the controller to reset the count, and unlock the identity. For the
           procedure, see `zlog rules show login-locked-after-failures`.
-        warning: >-
-          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        warning: restarting interrupts logins and new dials through this controller.
+        cluster-warning: In a cluster, restart one at a time.

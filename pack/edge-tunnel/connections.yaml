@@ -545,7 +545,7 @@ signatures:
         expect: the dialed host in `addresses`, and its port in `portRanges`.
       - case: the identity should have access but has none
         repair: Create a Dial policy.
-        command: '@create-service-policy {.policy} Dial @{.identity} @{.service}'
+        command: '@create-service-policy {.identity}-{.service}-dial Dial @{.identity} @{.service}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         risky: true
       - case: otherwise

@@ -36,7 +36,7 @@ signatures:
         expect: '`Bind: Y` for the hosting identity.'
         for: no-service-policy
       - repair: If Bind access is missing, create a policy. The tunneler starts hosting automatically.
-        command: '@create-service-policy {.policy} Bind @{.identity|the name of the hosting identity} @{service}'
+        command: '@create-service-policy {.identity|the name of the hosting identity}-{service}-bind Bind @{.identity|the name of the hosting identity} @{service}'
         warning: >-
           anyone holding this identity can then receive the service's traffic, so grant Bind only to the intended
           identity.

@@ -45,11 +45,24 @@ signatures:
     category: clients
     severity: info
     when: [{msg: '{quote:identity-loaded}', hint: load_id_cb()}]
+    capture: {loaded-identity: {field: msg, regex: '^identity\[(.+)\] loaded'}}
     harmless-note: This is a routine message.
     meaning: The identity file is valid. Authentication follows.
     samples:
       match: ['(7)[        0.012]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:424 load_id_cb() identity[/etc/ids/till.json] loaded']
       no-match: ['(7)[        0.011]    WARN ziti-edge-tunnel:instance.c:39 find_tunnel_identity() Identity ztx[/etc/ids/till.json] is not loaded yet or already removed.']
+
+  - id: identity-names-controller
+    title: Client read the controller's address from its identity
+    category: clients
+    severity: info
+    when: [{msg: 'Loading ziti context with controller['}] # ziti-sdk-c/library/ziti.c
+    capture: {controller-api: {field: msg, regex: 'controller\[https://([\w.-]+:\d+)'}}
+    harmless-note: This is a routine message.
+    meaning: The client will authenticate at this address.
+    samples:
+      match: ['(7)[        0.147]    INFO ziti-sdk:ziti.c:646 ztx_init_controller() ztx[1] Loading ziti context with controller[https://ctrl.example.com:1280]']
+      no-match: ['(7)[        0.049]    INFO ziti-sdk:ziti.c:545 ziti_start_internal() ztx[1] enabling Ziti Context']
 
   - id: tunneler-sdk-initialized
     title: Tunneler initialized its SDK
@@ -123,7 +136,7 @@ signatures:
         repair: >-
           Restore the service policy or role attribute that granted it, or create a policy. For a host, use `Bind`
           instead of `Dial`.
-        command: '@create-service-policy {.policy} Dial @{.identity} @{service}'
+        command: '@create-service-policy {.identity,node.identity}-{service}-dial Dial @{.identity,node.identity} @{service}'
         warning: >-
           this grants access immediately. On an AllOf policy, adding a role narrows it and revokes access for others.
         risky: true

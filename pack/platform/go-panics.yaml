@@ -267,6 +267,7 @@ signatures:
         command: '@cluster list'
         expect: one row with true in the LEADER column.
         run-on: another member
+        for: clustered
       - case: the crash recurs and the other members have a leader
         repair: Reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node

@@ -163,7 +163,7 @@ signatures:
         expect: '"Dial: Y" for a client, or "Bind: Y" for a host.'
       - case: the identity should have access but does not
         repair: Create a service policy. For a host, change Dial to Bind.
-        command: '@create-service-policy {.policy} Dial @{identityId} @{.service}'
+        command: '@create-service-policy {identityId}-{.service}-dial Dial @{identityId} @{.service}'
         for: not posture-check-failed or not-found
         risky: true
       - case: the policies are correct

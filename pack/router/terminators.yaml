@@ -87,7 +87,7 @@ signatures:
         for: not invalid-service
         risky: true
       - repair: If the router should host the service, recreate its Bind policy.
-        command: '@create-service-policy {.policy} Bind @{routerId,node.routerId} @{service}'
+        command: '@create-service-policy {routerId,node.routerId}-{service}-bind Bind @{routerId,node.routerId} @{service}'
         for: invalid-service
         risky: true
       - confirm: Confirm that the service is hosted.
@@ -302,7 +302,7 @@ signatures:
         for: no-service-policy
       - case: Bind is N and access was removed by mistake
         repair: Recreate the Bind policy.
-        command: '@create-service-policy {.policy} Bind @{identityId} @{serviceId}'
+        command: '@create-service-policy {identityId}-{serviceId}-bind Bind @{identityId} @{serviceId}'
         risky: true
       - case: Bind is Y
         check: Look up the policy's posture checks, and bring the hosting device into compliance.

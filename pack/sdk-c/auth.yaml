@@ -37,7 +37,7 @@ signatures:
         run-on: the controller's host
         for: peer-error-unknown
       - check: Check that the identity exists and is enabled.
-        command: ziti edge list identities 'name="{.identity}"' -j
+        command: ziti edge list identities 'name="{.identity,node.identity}"' -j
         expect: one identity, with `disabled` false.
       - case: the identity was disabled by mistake
         repair: Enable it in the console, or through the management API.
@@ -46,13 +46,13 @@ signatures:
         risky: true
       - case: the identity was deleted by mistake
         recipe: recipe-recreate-identity
-        with: {identity: '{.identity}'}
+        with: {identity: '{.identity,node.identity}'}
         risky: true
       - case: many identities failed at once
         check: Rule out a database rollback or a changed auth policy before you enroll any again.
       - case: its certificate has expired or is not on record
         recipe: recipe-renew-identity
-        with: {identity: '{.identity}'}
+        with: {identity: '{.identity,node.identity}'}
         for: not ext-jwt
     see-also: >-
       The controller logs `failed to find authenticator by fingerprint`, `identity is disabled`, `not allowed by auth
@@ -83,6 +83,7 @@ signatures:
       identity: identity
       ctx: ctx
       controller: controller
+      identity-file: {field: msg, regex: '^ztx\[([^\]]+?\.json)[/\]]'}
       provider-name: {field: text, regex: 'ext_oidc\.c:\d+ \S+ oidc\[([^\]]+)\]'}
     harmless-note: >-
       A burst is expected during re-authentication if `{quote:client-connected}` follows within seconds.
@@ -130,7 +131,7 @@ signatures:
       - check: Check that the client can reach the identity provider, and read the provider's log for the reason.
         for: external-provider
       - repair: Once that is fixed, log in again.
-        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer,provider-name|the name of the external JWT signer}'
+        command: '@tunneler ext-jwt-login -i {.file,.identity-file|the full path of the identity file} -p {.signer,provider-name|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
         for: external-provider
       - repair: Log in to the identity provider again once the client has reached the controller.
@@ -138,17 +139,17 @@ signatures:
       - repair: Submit an MFA code or complete the browser login.
         for: partially-authenticated
       - repair: Enable the identity in the desktop client or with the CLI.
-        command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
+        command: '@tunneler on_off_identity -i {.file,.identity-file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
         for: ziti-context-disabled
       - repair: Back up the identity file, then restore its `.bak` copy if there is one, or enroll again.
         for: configuration-invalid
       - check: Check that the identity exists and is enabled.
-        command: ziti edge list identities 'name="{.identity}"' -j
+        command: ziti edge list identities 'name="{.identity,node.identity}"' -j
         expect: one identity, with `disabled` false. Otherwise, skip to the repair.
         for: not external-provider or controller-down or controller-unavailable
       - check: Check that the controller is reachable at the `ztAPI` address in the identity file.
-        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
+        command: '@curl -k https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
         expect: the controller's version. Otherwise, start the controller or restore the path to it.
         run-on: the client
         for: [not external-provider or controller-answered, connect-fails]
@@ -165,12 +166,12 @@ signatures:
         risky: true
       - case: the identity was deleted by mistake
         recipe: recipe-recreate-identity
-        with: {identity: '{.identity}'}
+        with: {identity: '{.identity,node.identity}'}
         for: not external-provider or controller-down or controller-unavailable
         risky: true
       - case: its certificate has expired or is not on record
         recipe: recipe-renew-identity
-        with: {identity: '{.identity}'}
+        with: {identity: '{.identity,node.identity}'}
         for: not external-provider or controller-down or controller-unavailable
       - case: the controller is reachable and the client does not recover
         repair: Restart the client, and complete any MFA or browser login.
@@ -238,7 +239,7 @@ signatures:
       - repair: Wait a minute for `{quote:client-connected}`, which confirms recovery.
         for: just-began
       - check: Check that the identity exists and is enabled.
-        command: ziti edge list identities 'name="{.identity}"' -j
+        command: ziti edge list identities 'name="{.identity,node.identity}"' -j
         expect: one identity, with `disabled` false. An empty `data` list means that it was deleted.
       - case: the identity was disabled by mistake
         repair: Enable it in the console, or through the management API.
@@ -247,7 +248,7 @@ signatures:
         risky: true
       - case: the identity was deleted by mistake
         recipe: recipe-recreate-identity
-        with: {identity: '{.identity}'}
+        with: {identity: '{.identity,node.identity}'}
         risky: true
       - case: the controller does not respond
         repair: Start the controller, or restore the path to it.
@@ -280,7 +281,7 @@ signatures:
       - cause: The controller is unreachable.
     steps:
       - check: Check that the controller is reachable.
-        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
+        command: '@curl -k https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
         expect: the controller's version, as JSON.
         run-on: the client
       - case: the controller does not respond
@@ -315,7 +316,7 @@ signatures:
       authenticate until its user signs in again in a browser.
     steps:
       - repair: Sign in again.
-        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer,provider-name|the name of the external JWT signer}'
+        command: '@tunneler ext-jwt-login -i {.file,.identity-file|the full path of the identity file} -p {.signer,provider-name|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
       - prevent: If this happens too often, lengthen the session's idle timeout at the identity provider.
     samples:
@@ -359,12 +360,12 @@ signatures:
         if: {text: [auth_method was never set up]}
     steps:
       - check: Check that the controller is reachable, and the identity provider if one is used.
-        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
+        command: '@curl -k https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
         expect: the controller's version. Otherwise, start the controller or restore the path to it.
         run-on: the client
         for: connect-fails
       - repair: If the identity uses an identity provider, log in again (ziti-edge-tunnel 1.3 and later).
-        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer,provider-name|the name of the external JWT signer}'
+        command: '@tunneler ext-jwt-login -i {.file,.identity-file|the full path of the identity file} -p {.signer,provider-name|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
     see-also: C SDK 1.18.5 fixed stuck OIDC refresh requests (openziti/ziti-sdk-c#1117).
 
@@ -532,7 +533,7 @@ signatures:
       - check: Compare the signer and the identity with the token.
         command: |-
           ziti edge list ext-jwt-signers -j
-          ziti edge list identities 'name="{.identity}"' -j
+          ziti edge list identities 'name="{.identity,node.identity}"' -j
         expect: the token's issuer and audience, and an `externalId` equal to the claim that `claimsProperty` names.
         for: not no-token
       - repair: >-
@@ -631,7 +632,7 @@ signatures:
     meaning: The request to the controller failed, so the client cannot offer a browser login.
     steps:
       - check: Check that the controller is reachable at the `ztAPI` address in the identity file.
-        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
+        command: '@curl -k https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
         expect: the controller's version.
         run-on: the client
         for: connect-fails

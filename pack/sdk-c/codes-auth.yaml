@@ -27,7 +27,7 @@ signatures:
         expect: a rejection at the time of the error, for example of an expired or unknown certificate.
         run-on: the controller's host
       - check: Check that the identity exists, is enabled and has the right auth policy.
-        command: ziti edge list identities 'name="{.identity}"' -j
+        command: ziti edge list identities 'name="{.identity,node.identity}"' -j
         expect: one identity, with `disabled` false.
       - case: it was disabled by mistake
         repair: Enable it through the management API; re-enrollment is not needed.
@@ -36,11 +36,11 @@ signatures:
         risky: true
       - case: the identity was deleted by mistake
         recipe: recipe-recreate-identity
-        with: {identity: '{.identity}'}
+        with: {identity: '{.identity,node.identity}'}
         risky: true
       - case: its certificate has expired or is not on record
         recipe: recipe-renew-identity
-        with: {identity: '{.identity}'}
+        with: {identity: '{.identity,node.identity}'}
       - confirm: Confirm the fix by opening a new connection to one of the identity's services.
 
   - id: sdk-code-not-authorized
@@ -115,7 +115,7 @@ signatures:
       - cause: The request failed, as shown by a preceding `totp request failed`.
     steps:
       - repair: Wait for the next code and submit it.
-        command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code}'
+        command: '@tunneler submit_mfa -i {.file,.identity-file|the full path of the identity file} -c {.code}'
         run-on: the client (with sudo on Linux)
       - repair: If every code is rejected, enable automatic time synchronization.
         run-on: the authenticator device and the controller's host
@@ -135,10 +135,10 @@ signatures:
       - cause: The controller did not respond, as shown by a preceding `TOTP enroll request failed`.
     steps:
       - repair: Start MFA enrollment and add the secret to an authenticator app.
-        command: '@tunneler enable_mfa -i {.file|the full path of the identity file}'
+        command: '@tunneler enable_mfa -i {.file,.identity-file|the full path of the identity file}'
         run-on: the client (with sudo on Linux)
       - repair: Verify the enrollment with the first code.
-        command: '@tunneler verify_mfa -i {.file|the full path of the identity file} -c {.code}'
+        command: '@tunneler verify_mfa -i {.file,.identity-file|the full path of the identity file} -c {.code}'
         run-on: the client (with sudo on Linux)
         warning: >-
           store the recovery codes safely. If you lose both them and the authenticator, you are locked out until an
@@ -168,7 +168,7 @@ signatures:
         expect: >-
           OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. For an ERROR row, add `| zlog` to get the repair.
       - repair: If it has access and the error persists, turn the identity off and on.
-        command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
+        command: '@tunneler on_off_identity -i {.file,.identity-file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file,.identity-file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
         warning: this drops its connections, including SSH over it, and the user must repeat any MFA or browser login.
       - repair: If the error still persists, restart the tunneler.
@@ -205,11 +205,11 @@ signatures:
         run-on: the client (with sudo on Linux)
       - case: it needs MFA
         repair: Submit a code.
-        command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code}'
+        command: '@tunneler submit_mfa -i {.file,.identity-file|the full path of the identity file} -c {.code}'
         run-on: the client (with sudo on Linux)
       - case: it needs a browser login
         repair: Open the URL that this command prints (ziti-edge-tunnel 1.3 and later).
-        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
+        command: '@tunneler ext-jwt-login -i {.file,.identity-file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
       - confirm: Confirm that the identity has its services.
         command: '@tunneler tunnel_status'

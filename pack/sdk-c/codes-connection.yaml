@@ -101,7 +101,7 @@ signatures:
         expect: 'OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. An ERROR row says what is missing.'
       - repair: >-
           If the identity should have access but has none, create a policy. For a host, use `Bind` instead of `Dial`.
-        command: '@create-service-policy {.policy|a name for the new policy} Dial @{.identity} @{.service}'
+        command: '@create-service-policy {.identity}-{.service}-dial Dial @{.identity} @{.service}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         risky: true
       - confirm: Confirm the fix by connecting to the service again from the client.

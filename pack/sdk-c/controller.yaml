@@ -113,7 +113,7 @@ signatures:
         for: unknown-system-error
         risky: true
       - check: Test the controller's API, at the `ztAPI` address in the identity file.
-        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
+        command: '@curl -k https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
         expect: the controller's version, as JSON.
         run-on: the client
         for: not lookup-failed
@@ -182,7 +182,7 @@ signatures:
       - cause: The controllers are down or have moved to a new address.
     steps:
       - check: Check that a controller is reachable, at the `ztAPI` address in the identity file.
-        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
+        command: '@curl -k https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
         expect: the controller's version, as JSON.
         run-on: the client
       - case: the controller is stopped
@@ -286,7 +286,7 @@ signatures:
         risky: true
       - case: only clients that were offline during a CA rotation fail
         recipe: recipe-renew-identity
-        with: {identity: '{.identity}'}
+        with: {identity: '{.identity,node.identity}'}
     see-also: The server logs a matching handshake error at the same time.
 
   - id: client-ca-not-loaded
@@ -389,7 +389,7 @@ signatures:
         for: enrollment-expired
         risky: true
       - repair: Issue a new enrollment token, and enroll with it within 30 minutes.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
+        command: ziti edge create enrollment ott {.identity,node.identity} -o new.jwt
         for: enrollment-expired
       - investigate: Find out which controllers are disconnected.
         command: '@cluster list'
@@ -426,7 +426,7 @@ signatures:
       - cause: The client is much older than the controller.
     steps:
       - check: Check that the address returns the controller's version.
-        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
+        command: '@curl -k https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
         expect: the controller's version, as JSON.
         run-on: the client
       - case: another server responds

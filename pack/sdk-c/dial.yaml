@@ -50,11 +50,11 @@ signatures:
         run-on: the client (Linux package)
         for: [not identity-off, error-unknown]
       - repair: Enable the identity in the desktop client or with the CLI.
-        command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
+        command: '@tunneler on_off_identity -i {.file,.identity-file|the full path of the identity file} -o t'
         run-on: the client
         for: identity-off
       - repair: If the identity should have access, create a Dial policy for the service.
-        command: '@create-service-policy {.policy|a name for the new policy} Dial @{.identity} @{.service}'
+        command: '@create-service-policy {.identity,node.identity}-{.service}-dial Dial @{.identity,node.identity} @{.service}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         for: service-not-available
         risky: true
@@ -327,7 +327,7 @@ signatures:
         expect: 'OKAY and `Dial: Y`. An ERROR row says what is missing.'
         for: [no-service-policy, not policies-failed]
       - repair: If the identity should have access but has no Dial policy, create one.
-        command: '@create-service-policy {.policy} Dial @{.identity} @{service}'
+        command: '@create-service-policy {.identity,node.identity}-{service}-dial Dial @{.identity,node.identity} @{service}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         for: not policies-failed
         risky: true
@@ -369,8 +369,8 @@ signatures:
       - case: otherwise
         repair: Turn the identity off and on.
         command: |-
-          @tunneler on_off_identity -i {.file|the full path of the identity file} -o f &&
-          @tunneler on_off_identity -i {.file|the full path of the identity file} -o t
+          @tunneler on_off_identity -i {.file,.identity-file|the full path of the identity file} -o f &&
+          @tunneler on_off_identity -i {.file,.identity-file|the full path of the identity file} -o t
         run-on: the client (with sudo on Linux)
         warning: this drops its connections, including SSH over it, and the user must repeat any MFA or browser login.
     see-also: The controller logs `responded with error` with `invalid session`.
@@ -407,8 +407,8 @@ signatures:
       - case: the identity has no routers
         repair: Create an edge router policy. To cover a group, use its `#attribute` instead of a name.
         command: |-
-          ziti edge create edge-router-policy {.identity}-routers \
-            --identity-roles @{.identity} --edge-router-roles @{.router|the name of an edge router}
+          ziti edge create edge-router-policy {.identity,node.identity}-routers \
+            --identity-roles @{.identity,node.identity} --edge-router-roles @{.router|the name of an edge router}
         risky: true
       - case: the service has none of the identity's routers
         repair: Create a service edge router policy.
@@ -456,8 +456,8 @@ signatures:
       - case: the identity has no routers
         repair: Create an edge router policy. To cover a group, use its `#attribute` instead of a name.
         command: |-
-          ziti edge create edge-router-policy {.identity}-routers \
-            --identity-roles @{.identity} --edge-router-roles @{.router|the name of an edge router}
+          ziti edge create edge-router-policy {.identity,node.identity}-routers \
+            --identity-roles @{.identity,node.identity} --edge-router-roles @{.router|the name of an edge router}
         risky: true
       - case: the service has none of the identity's routers
         repair: Create a service edge router policy.
@@ -571,7 +571,7 @@ signatures:
         expect: 'OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. An ERROR row says what is missing.'
         for: no-service-policy
       - repair: If the identity should have access, create a Dial policy.
-        command: '@create-service-policy {.policy} Dial @{identity} @{service}'
+        command: '@create-service-policy {identity}-{service}-dial Dial @{identity} @{service}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         risky: true
     see-also: The dial never reaches a router, and the controller logs nothing at INFO level.
@@ -622,7 +622,7 @@ signatures:
       - repair: Meet the posture check, for example by entering an MFA code or starting the required process.
         for: invalid-posture
       - repair: If the service exists and the identity should have access, create a Dial policy.
-        command: '@create-service-policy {.policy} Dial @{.identity} @{service}'
+        command: '@create-service-policy {.identity,node.identity}-{service}-dial Dial @{.identity,node.identity} @{service}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         for: not-found
         risky: true
@@ -639,8 +639,8 @@ signatures:
       - case: the identity has no routers
         repair: Create an edge router policy. To cover a group, use its `#attribute` instead of a name.
         command: |-
-          ziti edge create edge-router-policy {.identity}-routers \
-            --identity-roles @{.identity} --edge-router-roles @{.router|the name of an edge router}
+          ziti edge create edge-router-policy {.identity,node.identity}-routers \
+            --identity-roles @{.identity,node.identity} --edge-router-roles @{.router|the name of an edge router}
         for: no-edge-routers
         risky: true
       - case: the service has none of the identity's routers
@@ -677,8 +677,8 @@ signatures:
       - case: the identity has no routers
         repair: Create an edge router policy. To cover a group, use its `#attribute` instead of a name.
         command: |-
-          ziti edge create edge-router-policy {.identity}-routers \
-            --identity-roles @{.identity} --edge-router-roles @{.router|the name of an edge router}
+          ziti edge create edge-router-policy {.identity,node.identity}-routers \
+            --identity-roles @{.identity,node.identity} --edge-router-roles @{.router|the name of an edge router}
         risky: true
       - case: the service has none of the identity's routers
         repair: Create a service edge router policy.

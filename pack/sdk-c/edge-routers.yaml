@@ -239,12 +239,12 @@ signatures:
         run-on: that router's host
       - case: the router reports an expired or invalid client certificate
         recipe: recipe-renew-identity
-        with: {identity: '{.identity}'}
+        with: {identity: '{.identity,node.identity}'}
       - case: every router rejects it
         repair: Turn the identity off and on to re-authenticate.
         command: |-
-          @tunneler on_off_identity -i {.file|the full path of the identity file} -o f &&
-          @tunneler on_off_identity -i {.file|the full path of the identity file} -o t
+          @tunneler on_off_identity -i {.file,.identity-file|the full path of the identity file} -o f &&
+          @tunneler on_off_identity -i {.file,.identity-file|the full path of the identity file} -o t
         run-on: the client (with sudo on Linux)
         warning: this drops its connections, including SSH over it, and the user must repeat any MFA or browser login.
     see-also: >-

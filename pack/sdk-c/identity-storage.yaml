@@ -64,8 +64,8 @@ signatures:
     steps:
       - repair: Turn the identity off and on, then log in again.
         command: |-
-          @tunneler on_off_identity -i {.file|the full path of the identity file} -o f &&
-          @tunneler on_off_identity -i {.file|the full path of the identity file} -o t
+          @tunneler on_off_identity -i {.file,.identity-file|the full path of the identity file} -o f &&
+          @tunneler on_off_identity -i {.file,.identity-file|the full path of the identity file} -o t
         run-on: the client
         warning: this drops its connections, including SSH over it, and the user must repeat any MFA or browser login.
       - check: If that fails, compare the provider name with the external JWT signers.
@@ -302,7 +302,7 @@ signatures:
       - repair: >-
           Enter a new MFA code in the desktop client or with the CLI. If there is no prompt, turn the identity off and
           on.
-        command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code|the current TOTP code}'
+        command: '@tunneler submit_mfa -i {.file,.identity-file|the full path of the identity file} -c {.code|the current TOTP code}'
         run-on: the client
         for: mfa-never-been
       - check: Look up the requirements of the posture check named in the message.
@@ -338,8 +338,8 @@ signatures:
     steps:
       - repair: Turn the identity off and on, and enter a code when prompted.
         command: |-
-          @tunneler on_off_identity -i {.file|the full path of the identity file} -o f &&
-          @tunneler on_off_identity -i {.file|the full path of the identity file} -o t
+          @tunneler on_off_identity -i {.file,.identity-file|the full path of the identity file} -o f &&
+          @tunneler on_off_identity -i {.file,.identity-file|the full path of the identity file} -o t
         run-on: the client
         warning: this drops its connections, including SSH over it, and the user must repeat any MFA or browser login.
       - prevent: If the prompt keeps returning, upgrade the client.
@@ -387,7 +387,7 @@ signatures:
         if: {text: [authentication failed]}
     steps:
       - check: Check that the host can reach the controller and trusts its certificate.
-        command: '@curl https://{.host}:{.port}/edge/client/v1/version'
+        command: '@curl https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
         expect: the controller's version, as JSON, with no certificate error.
         run-on: the client
       - case: the controller does not respond
@@ -449,7 +449,7 @@ signatures:
         expect: 'OKAY and `Dial: Y`. An ERROR row says what is missing.'
         for: no-service
       - repair: If it does not but should, create a Dial policy for the service.
-        command: '@create-service-policy {.policy|a name for the new policy} Dial @{.identity} @{.service}'
+        command: '@create-service-policy {.identity}-{.service}-dial Dial @{.identity} @{.service}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         for: no-service
         risky: true

@@ -177,7 +177,7 @@ signatures:
     steps:
       - repair: >-
           Issue a new token and enroll under a new file name; the controller no longer accepts the old certificate.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
+        command: ziti edge create enrollment ott {.identity,node.identity} -o new.jwt
         for: did-not-match
       - repair: Update the application to handle `ZitiConfigEvent` and save the configuration that it receives.
         for: not-handling-ziti
@@ -186,15 +186,15 @@ signatures:
       - case: the certificate is still valid
         repair: Turn the identity off and on to retry the renewal.
         command: |-
-          @tunneler on_off_identity -i {.file|the full path of the identity file} -o f &&
-          @tunneler on_off_identity -i {.file|the full path of the identity file} -o t
+          @tunneler on_off_identity -i {.file,.identity-file|the full path of the identity file} -o f &&
+          @tunneler on_off_identity -i {.file,.identity-file|the full path of the identity file} -o t
         run-on: the client (with sudo on Linux)
         warning: >-
           this drops all of the identity's connections, and the user must repeat any MFA or browser login. With an
           expired certificate, the identity may be locked out.
       - case: the certificate has expired and authentication fails
         recipe: recipe-renew-identity
-        with: {identity: '{.identity}'}
+        with: {identity: '{.identity,node.identity}'}
       - confirm: Confirm that the identity file has a new certificate.
         command: sudo jq -r '.id.cert | ltrimstr("pem:")' {.file|the full path of the identity file} | openssl x509 -noout -enddate
         expect: a date more than 30 days away.
@@ -275,15 +275,15 @@ signatures:
       - case: the tunneler has not restarted since the error
         repair: Turn the identity off and on so that it renews and saves the certificate.
         command: |-
-          @tunneler on_off_identity -i {.file|the full path of the identity file} -o f &&
-          @tunneler on_off_identity -i {.file|the full path of the identity file} -o t
+          @tunneler on_off_identity -i {.file,.identity-file|the full path of the identity file} -o f &&
+          @tunneler on_off_identity -i {.file,.identity-file|the full path of the identity file} -o t
         run-on: the client (with sudo on Linux)
         warning: >-
           do not restart the tunneler instead; the only valid certificate is in its memory. Toggling drops the
           identity's connections, and the user must repeat any MFA or browser login.
       - case: a restart has already locked the identity out
         repair: Issue a new enrollment token.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
+        command: ziti edge create enrollment ott {.identity,node.identity} -o new.jwt
       - case: a restart has already locked the identity out
         recipe: recipe-replace-identity
       - confirm: Before any restart, confirm that the identity file was saved.
@@ -327,7 +327,7 @@ signatures:
       - repair: If the controller does not respond, restore the client's connection to it.
         for: not local-failure
       - repair: Turn the identity off and on to request a new certificate.
-        command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
+        command: '@tunneler on_off_identity -i {.file,.identity-file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file,.identity-file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
         warning: this drops all of the identity's connections, and the user must repeat any MFA or browser login.
       - confirm: Confirm the fix by opening a new connection to one of the identity's services.
@@ -447,7 +447,7 @@ signatures:
         risky: true
       - case: the key is lost
         repair: Create a new token to re-enroll the device.
-        command: ziti edge create enrollment ott {.identity} -d 1440 -o new.jwt
+        command: ziti edge create enrollment ott {.identity,node.identity} -d 1440 -o new.jwt
         risky: true
       - case: the key is lost
         recipe: recipe-use-identity-token

@@ -39,13 +39,13 @@ signatures:
         for: unauthorized
       - case: you cannot upgrade it
         repair: Note the current policy, assign one without MFA and have the user enroll in MFA.
-        command: ziti edge update identity {.identity} --auth-policy {.policy}
+        command: ziti edge update identity {.identity,node.identity} --auth-policy {.policy}
         warning: until you restore the policy, a certificate or password alone authenticates this identity.
         for: unauthorized
         risky: true
       - case: you cannot upgrade it
         repair: Restore the original policy after the user has enrolled.
-        command: ziti edge update identity {.identity} --auth-policy {.original|the original auth policy}
+        command: ziti edge update identity {.identity,node.identity} --auth-policy {.original|the original auth policy}
         for: unauthorized
       - check: Check that the identity is connected to the controller.
         command: '@tunneler tunnel_status'
@@ -53,7 +53,7 @@ signatures:
         run-on: the client (with sudo on Linux)
         for: not unauthorized
       - repair: Once it is connected, retry the MFA enrollment.
-        command: '@tunneler enable_mfa -i {.file|the full path of the identity file}'
+        command: '@tunneler enable_mfa -i {.file,.identity-file|the full path of the identity file}'
         run-on: the client
         for: not unauthorized
       - confirm: >-
@@ -118,7 +118,7 @@ signatures:
         repair: >-
           Assign an auth policy without MFA; `ziti edge list auth-policies` shows them. If the identity has enrolled in
           MFA, also use `Reset MFA` in the console.
-        command: ziti edge update identity {.identity|the identity name} -P {.policy}
+        command: ziti edge update identity {.identity,node.identity|the identity name} -P {.policy}
         warning: anyone who copies the identity file can then authenticate without a code.
         for: [not enroll-event, any]
         risky: true
@@ -196,7 +196,7 @@ signatures:
       - repair: Restart `ziti-prox-c` and enter a current code.
         for: no-code or provided-exiting
       - repair: Try the next code, then a recovery code.
-        command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code|the current TOTP code}'
+        command: '@tunneler submit_mfa -i {.file,.identity-file|the full path of the identity file} -c {.code|the current TOTP code}'
         run-on: the client (with sudo on Linux)
         for: not verify or request-failed
       - repair: Repeat the request with the next code.

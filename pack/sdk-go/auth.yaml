@@ -398,7 +398,7 @@ signatures:
         for: no-service-policy or no-router-policy or router-offline
       - case: the identity should have access but has none
         repair: Create a policy. For a host, use `Bind` instead of `Dial`.
-        command: '@create-service-policy {.policy|a name for the new policy} Dial @{.identity} @{.service}'
+        command: '@create-service-policy {.identity}-{.service}-dial Dial @{.identity} @{.service}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         risky: true
       - case: the advisor reports an error about routers

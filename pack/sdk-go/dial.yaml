@@ -136,7 +136,7 @@ signatures:
         expect: 'OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. An ERROR row says what is missing.'
         for: [access-denied, no-service-policy]
       - repair: If it should have access, create a policy. For a host, use `Bind` instead of `Dial`.
-        command: '@create-service-policy {.policy|a name for the new policy} Dial @{.identity} @{.service,service-name}'
+        command: '@create-service-policy {.identity}-{.service,service-name}-dial Dial @{.identity} @{.service,service-name}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         for: access-denied
         risky: true

@@ -205,6 +205,7 @@ reasons:
         expect: one leader, and every member connected. Otherwise, start the missing controllers.
         run-on: a controller's host
         if: {only-for: [controller, router, cli]}
+        for: clustered
       - investigate: Check the controller's load and its log at that time.
         command: |-
           uptime
@@ -253,7 +254,7 @@ reasons:
         for: not enroll
       - case: the error came from the ziti CLI
         repair: Log in again.
-        command: ziti edge login {.host}:{.port} -u {.user|the username}
+        command: ziti edge login {.host}:{.port}
         if: {only-for: [cli]}
         for: not enroll
       - case: the clocks agree and the client does not refresh its token within a minute

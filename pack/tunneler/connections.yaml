@@ -65,7 +65,7 @@ signatures:
         expect: the routers that it may use, and whether each is online.
         for: no-edge-routers
       - repair: If the identity should have access, create a Dial policy for it.
-        command: '@create-service-policy {.policy|a name for the policy} Dial @{.identity} @{service}'
+        command: '@create-service-policy {.identity}-{service}-dial Dial @{.identity} @{service}'
         for: service-not-found
         risky: true
       - recipe: recipe-reach-controller

@@ -207,7 +207,7 @@ signatures:
         expect: 'OKAY and "Bind: Y".'
         for: no-service-policy
       - repair: 'If it shows `Bind: N` for the identity that should host the service, create a Bind policy.'
-        command: '@create-service-policy {.policy|a name for the policy} Bind @{.identity} @{service}'
+        command: '@create-service-policy {.identity}-{service}-bind Bind @{.identity} @{service}'
         warning: verify the identity first, because it will receive the service's traffic.
         risky: true
       - repair: Restart `ziti tunnel` to retry the bind.

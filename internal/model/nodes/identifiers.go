@@ -25,9 +25,10 @@ type Identifiers struct {
 	RouterAt map[Hop]string // the IDs of the routers on the circuits that failed
 
 	// The log of a tunneler.
-	Identity   string // its name
-	ClientKey  string
-	EdgeRouter string // the name of the router that it last connected to
+	Identity       string // its name
+	StatedIdentity string // see Node
+	ClientKey      string
+	EdgeRouter     string // the name of the router that it last connected to
 }
 
 // A Hop is one end of a circuit.
@@ -42,6 +43,7 @@ func Identify(nodes []*Node, logs []*Identifiers, names inventory.Pairs) *Router
 	for _, l := range logs {
 		l.Node.RouterID = cmp.Or(l.RouterID, l.Node.RouterID)
 		l.Node.StatesRouterID = l.Node.StatesRouterID || l.RouterID != ""
+		l.Node.StatedIdentity = cmp.Or(l.StatedIdentity, l.Node.StatedIdentity)
 		l.Node.ConnectionEvents = append(l.Node.ConnectionEvents, l.Connections.Events()...)
 	}
 	identifyRoutersByCircuits(logs)

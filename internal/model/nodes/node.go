@@ -42,6 +42,9 @@ type Node struct {
 	Last      time.Time
 	Lifetimes []*process.Lifetime
 
+	// StatedIdentity is the name that the controller last gave a tunneler. ZitiName may be only that of its file.
+	StatedIdentity string
+
 	Nameless       bool // see diagnosis.Node
 	StatesRouterID bool // RouterID is in its own log, and not inferred from other logs
 	HasController  bool // if set, router startups and shutdowns are those of an embedded router

@@ -43,7 +43,7 @@ func (in *incident) nothingIsNewer() *fate {
 	wait := "These logs end no later than the earlier report. Export the current logs."
 	if in.stillDiagnosed() != nil {
 		wait = "It is ongoing at the end of these logs, which is no later than the end of the earlier ones. " +
-			"If the earlier files have grown since, run zlog without --after. Otherwise, export the current logs."
+			"Export the current logs or, if the earlier files are still being written, run zlog without --after."
 	}
 	return &fate{Status: diagnosis.TooEarly, Wait: wait}
 }

@@ -140,3 +140,9 @@ const (
 	Uncommitted  = "uncommitted"
 	Via          = "via"
 )
+
+// These name what a tunneler is configured with, for the steps of its other lines.
+const (
+	ControllerAPI  = "controller-api"
+	LoadedIdentity = "loaded-identity"
+)

@@ -18,6 +18,8 @@ var inferredPlaceholders = fill.Table[*finding.Linked]{
 			Value: unlessRelayed(ownConfiguration)},
 		{Name: "datadir", Says: "The data directory of the only affected node",
 			Value: unlessRelayed(ownDataDir)},
+		{Name: "controller", Says: "The address of the controller that the affected tunneler has used, if only one",
+			Value: ownController},
 		{Name: "service", Says: "An affected service",
 			Value: anyOf(failingServices)},
 		{Name: "identity", Says: "An affected identity",
@@ -83,6 +85,13 @@ func targetHosts(c *finding.Linked) (hosts []string) {
 		if e.Port != "" {
 			hosts = append(hosts, e.Host)
 		}
+	}
+	if len(hosts) > 0 {
+		return hosts
+	}
+
+	for _, router := range c.Incident.Lead().Targets.OfKind(inventory.Router).Sorted() {
+		hosts = append(hosts, router.Host) // as the controller listed it
 	}
 	return hosts
 }

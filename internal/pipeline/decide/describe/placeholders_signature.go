@@ -1,6 +1,8 @@
 package describe
 
 import (
+	"cmp"
+
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules/fill"
@@ -30,6 +32,10 @@ var signaturePlaceholders = fill.Table[signatureContext]{
 			Value: func(c signatureContext) string { return statedRouterID(ownNode(c.Linked)) }},
 		{Name: "node.datadir", Says: "The data directory of the only affected node",
 			Value: func(c signatureContext) string { return ownDataDir(c.Linked) }},
+		{Name: "node.identity", Says: "The name of the affected tunneler's identity, if it has only one",
+			Value: func(c signatureContext) string { return ownIdentity(c.Linked) }},
+		{Name: ".identity-file", Says: "The identity file that the line names, or else that tunneler's only one",
+			Value: signatureContext.identityFile},
 		{Name: "node.endpointsFile", Says: "The endpoints file that the only affected node loaded",
 			Value: func(c signatureContext) string { return ownEndpointsFile(c.Linked) }},
 	},
@@ -49,6 +55,10 @@ func (c signatureContext) unit() string {
 	}
 	node := c.Scope.Node(c.LastLine().Node)
 	return c.Scope.UnitOf(node.Name, node.Kind, c.Signature.Program)
+}
+
+func (c signatureContext) identityFile() string {
+	return cmp.Or(c.captured.First(".identity-file,identity-file"), ownIdentityFile(c.Linked))
 }
 
 func (c signatureContext) peerUnit() string {

@@ -40,6 +40,8 @@ var tests = map[rules.SharedCause]test{
 	rules.ServerDown:       {nil, question.isServerUp},
 	rules.OthersSucceed:    {question.doOtherHostsSucceed, always},
 	rules.RouterOffline:    {nil, question.areRoutersOnline},
+	rules.Clustered:        {nil, question.isStandalone},
+	rules.NeverUsed:        {nil, question.hasServedRouters},
 }
 
 // sharedCauses returns what the output of the ziti CLI, or else the history, shows about each shared cause of c.

@@ -72,7 +72,7 @@ func panicKinds(found []*finding.Linked) map[string]diagnosis.Kind {
 // markClustered records which nodes have logged Raft messages.
 func (a *stepAdapter) markClustered(whole *finding.Scope) {
 	for _, id := range whole.IDs() {
-		if sig := a.set.Signature(id); sig == nil || sig.Category != "raft" && sig.Category != "mesh" {
+		if !a.set.IsAboutRaft(id) {
 			continue
 		}
 		for _, m := range whole.Of(id) {

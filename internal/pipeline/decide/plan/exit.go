@@ -20,10 +20,10 @@ func (d *draft) isExit() bool {
 }
 
 // wouldExitAgain reports whether starting the process is futile before the repair: it was over before it had finished
-// starting, or a known bug keeps crashing it.
+// starting, it cannot be launched, or a known bug keeps crashing it.
 func (d *draft) wouldExitAgain() bool {
 	if d.Defect == nil {
-		return rules.Layer(d.Layer) == rules.ProcessLayer && d.hasNode(d.neverRan)
+		return rules.Layer(d.Layer) == rules.ProcessLayer && (d.hasNode(d.neverRan) || d.hasNode(d.failsToLaunch))
 	}
 	return d.isExit() && d.hasNode(func(n diagnosis.Node) bool { return n.CrashLoop != nil || d.neverRan(n) })
 }
@@ -49,6 +49,19 @@ func (d *draft) hasNode(passes func(diagnosis.Node) bool) bool {
 func (d *draft) neverRan(node diagnosis.Node) bool {
 	n := d.Finding.Scope.History.Node(node.Name)
 	return n != nil && n.LastLifetime() != nil && n.LastLifetime().NeverRan
+}
+
+// failsToLaunch reports whether the finding's operation failed on a node whose process had already exited, as it does
+// in a script that precedes each start.
+func (d *draft) failsToLaunch(node diagnosis.Node) bool {
+	c := d.Finding
+	if c.Signature == nil || c.Signature.Operation == "" || d.hasCrashLine(node) {
+		return false
+	}
+
+	last := c.LastLine()
+	period := c.Scope.History.PeriodsOf(node.Name).Last()
+	return last.Node == node.Name && period.State.IsDown() && last.LastAt.After(period.Since)
 }
 
 // hasCrashLine reports whether one of the finding's own lines reports a crash of a node.

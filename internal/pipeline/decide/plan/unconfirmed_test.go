@@ -22,6 +22,16 @@ func TestPutConfirmationFirst(t *testing.T) {
 	})
 }
 
+func TestIsDecidedByTest(t *testing.T) {
+	test := list(step{Purpose: diagnosis.ToCheck, Expect: "a connection."})
+	check(t, []row{
+		{"a condition after a test", isDecidedByTest(step{Conditional: true}, test), true},
+		{"no condition", isDecidedByTest(step{}, test), false},
+		{"a check without a result", isDecidedByTest(step{Conditional: true}, list(step{Purpose: diagnosis.ToCheck})), false},
+		{"a reset", isDecidedByTest(step{Conditional: true, Impact: diagnosis.ImpactReset}, test), false},
+	})
+}
+
 func TestDeferDestructiveSteps(t *testing.T) {
 	// The result says whether the instruction got a condition, and has the command.
 	deferred := func(st step, setups ...setup) string {

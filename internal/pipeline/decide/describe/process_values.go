@@ -1,0 +1,77 @@
+package describe
+
+import (
+	"slices"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
+	"zlog/internal/model/process"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules/fill"
+)
+
+// maxRelatedLines is how many of a finding's last lines are searched for a value that the very last one lacks.
+const maxRelatedLines = 8
+
+// valuesOfEarlierLines returns the values on which the recent lines of a signature's finding agree. One failure often
+// takes several lines, of which only the first names its subject.
+func valuesOfEarlierLines(c *finding.Linked) fill.ValueFunc {
+	last := c.LastLine()
+	var lines []fill.ValueFunc
+	for _, line := range c.Lines[max(len(c.Lines)-maxRelatedLines, 0):] {
+		if line != last && line.Node == last.Node && line.Signature == last.Signature && last.Follows(line) {
+			lines = append(lines, loggedValues(c.Scope, c.Signature, line))
+		}
+	}
+
+	return func(name string) string {
+		return soleValue(lines, func(value fill.ValueFunc) string { return value(name) })
+	}
+}
+
+// soleValue returns the value of those items that have one, or "" if they differ.
+func soleValue[T any](items []T, valueOf func(T) string) string {
+	var values []string
+	for _, item := range items {
+		if v := valueOf(item); v != "" {
+			textutil.AppendUnique(&values, v)
+		}
+		if len(values) > 1 {
+			return ""
+		}
+	}
+
+	if len(values) == 0 {
+		return ""
+	}
+	return values[0]
+}
+
+// ownCapture returns the one value that a capture has in the whole log of the only affected node, or "".
+func ownCapture(c *finding.Linked, name string) string {
+	n := ownNode(c)
+	if n == nil {
+		return ""
+	}
+	return soleValue(n.Matches, func(m *event.Match) string { return m.Capture(name) })
+}
+
+// ownIdentityFile returns the file of a tunneler's only identity. A log without a startup may not name all of them.
+func ownIdentityFile(c *finding.Linked) string {
+	hasStartup := func(run *process.Lifetime) bool { return run.StartLine() != nil }
+	if n := ownNode(c); n == nil || !slices.ContainsFunc(n.Lifetimes, hasStartup) {
+		return ""
+	}
+	return ownCapture(c, capture.LoadedIdentity)
+}
+
+// ownIdentity returns the name of a tunneler's only identity.
+func ownIdentity(c *finding.Linked) string {
+	if ownIdentityFile(c) == "" {
+		return ""
+	}
+	return ownNode(c).StatedIdentity
+}
+
+func ownController(c *finding.Linked) string { return ownCapture(c, capture.ControllerAPI) }
