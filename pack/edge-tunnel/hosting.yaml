@@ -228,8 +228,8 @@ signatures:
         for: denied
       - repair: >-
           Find out why the server is not listening, and start it. `sudo ss -ltnp` must then show its port on an address
-          that the tunneler can reach. If it has moved, edit the host config: `zlog rules show
-          recipe-correct-backend-address`.
+          that the tunneler can reach. If it has moved, correct `address` and `port` in the service's host.v1 or host.v2
+          config.
         run-on: '{server.host|the server''s host}'
         for: [connection-refused, server-down, not through-proxy]
       - repair: >-
@@ -249,8 +249,8 @@ signatures:
         for: [connection-timed-out, server-down, not through-proxy]
       - repair: >-
           Start {server.host|the server's host} if it is down. Otherwise, allow the tunneler's connections to
-          {server|the server's port} through the firewalls between them. If the server has moved, edit the host config:
-          `zlog rules show recipe-correct-backend-address`.
+          {server|the server's port} through the firewalls between them. If the server has moved, correct `address` and
+          `port` in the service's host.v1 or host.v2 config.
         for: [connection-timed-out, server-down, not through-proxy]
         risky: true
       - investigate: >-
