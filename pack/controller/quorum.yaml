@@ -117,16 +117,14 @@ signatures:
         command: '@cluster list'
         expect: LEADER false in every row if the cluster has lost quorum, and CONNECTED false for the missing voters.
         run-on: another member
-      - case: there is a leader, and it lists this controller at an outdated address
-        repair: Add the controller again at its new address.
-        command: zlog rules show recipe-move-member
-      - case: there is a leader, and it lists this controller correctly
-        repair: Restore the network between it and the leader.
-      - case: there is a leader, and this controller was removed
-        repair: Stop it.
-      - case: there is a leader, and this controller is new
-        repair: Add it to the cluster.
-        command: zlog rules show recipe-add-member
+      - case: there is a leader, and this controller is a member
+        repair: >-
+          Restore the network between it and the leader. If its listed address is outdated, add it again on the leader
+          at its new one, keeping its `--voter` value.
+      - case: there is a leader, but this controller is not a member
+        repair: >-
+          Stop it if it was removed. If it is new and uninitialized, add it on the leader, with `--voter=false` at
+          first.
       - case: the missing voters can be brought back
         repair: Start the controller or, if it is running, restore the network to it.
         command: '@start ziti-controller'
