@@ -41,7 +41,7 @@ def linux_commands(answer):
     """Yield the steps for a Windows host that need Linux."""
     for step in answer.lead["remediation"] if answer.lead else []:
         command = step.get("command", "")
-        is_elsewhere = re.search("controller|router|hosting|server", step.get("machine", ""))
+        is_elsewhere = re.search("controller|router|hosting|server|holds the CA", step.get("machine", ""))
         if not is_elsewhere and LINUX_COMMAND.search(f"{command}\n{step['do']}\n{step.get('expect', '')}"):
             yield "Linux command", command or step["do"]
 
