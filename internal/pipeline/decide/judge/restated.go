@@ -21,16 +21,30 @@ func (j *judge) withoutRestated(found, signatures []*finding.Judged) []*finding.
 		}
 
 		reported := j.reportedInstead(c, signatures)
-		return generic.Every(facts, func(f *event.Match) bool {
-			return slices.ContainsFunc(f.Because, func(m *event.Match) bool { return reported[m.Position()] })
-		})
+		reporterOf := func(f *event.Match) *finding.Judged {
+			for _, m := range f.Because {
+				if s := reported[m.Position()]; s != nil {
+					return s
+				}
+			}
+			return nil
+		}
+		if !generic.Every(facts, func(f *event.Match) bool { return reporterOf(f) != nil }) {
+			return false
+		}
+
+		for _, f := range facts {
+			s := reporterOf(f)
+			s.RestatedBy = append(s.RestatedBy, f)
+		}
+		return true
 	})
 }
 
 // reportedInstead returns the lines that the signatures listed under yields-to in the rule of c would report as a
-// problem that has not ended.
-func (j *judge) reportedInstead(c *finding.Judged, signatures []*finding.Judged) map[event.Position]bool {
-	reported := map[event.Position]bool{}
+// problem that has not ended, each with its signature.
+func (j *judge) reportedInstead(c *finding.Judged, signatures []*finding.Judged) map[event.Position]*finding.Judged {
+	reported := map[event.Position]*finding.Judged{}
 	for _, s := range signatures {
 		if !slices.Contains(c.Rule.YieldsTo, s.ID) {
 			continue
@@ -53,7 +67,7 @@ func (j *judge) reportedInstead(c *finding.Judged, signatures []*finding.Judged)
 		}
 
 		for _, m := range own.Lines {
-			reported[m.Position()] = true
+			reported[m.Position()] = s
 		}
 	}
 	return reported
