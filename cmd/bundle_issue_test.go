@@ -85,3 +85,20 @@ func TestBundle_CitesLogsByTheNamesOfTheirCopies(t *testing.T) {
 		}
 	}
 }
+
+// These logs are from a local build, so only the flag selects the steps.
+func TestBundle_GivenVersionSelectsTheSteps(t *testing.T) {
+	t.Parallel()
+	for version, want := range map[string]bool{"1.1.15": true, "1.6.8": false} {
+		data, errs, code := zlog(t, "", "bundle", "../testdata/logs/two-bootstrapped-join", "-o", "-",
+			"--ziti-version", version)
+		if code != exitOK {
+			t.Fatalf("exit status %d: %s", code, errs)
+		}
+
+		report := untar(t, []byte(data))["ticket/report.md"]
+		if report == "" || strings.Contains(report, "minClusterSize") != want {
+			t.Errorf("%s: want minClusterSize to be mentioned: %t\n%s", version, want, report)
+		}
+	}
+}

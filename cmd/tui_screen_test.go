@@ -324,13 +324,13 @@ func TestTUI_CopiesStepCommands(t *testing.T) {
 		return string(got)
 	}
 
+	steps := last.Result.Diagnoses[0].Remediation
+	first := slices.IndexFunc(steps, func(s diagnosis.Step) bool { return s.Command != "" })
 	got := copied(func(s *tuiDriver) { s.press("y", "c") })
-	if !strings.HasSuffix(got, last.Result.Diagnoses[0].Remediation[0].Command+"\n") ||
-		strings.Contains(got, "Warning: ") {
-		t.Errorf("the default command is %q, want that of the first step", got)
+	if !strings.HasSuffix(got, steps[first].Command+"\n") || strings.Contains(got, "Warning: ") {
+		t.Errorf("the default command is %q, want that of step %s", got, steps[first].Number)
 	}
 
-	steps := last.Result.Diagnoses[0].Remediation
 	if slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return strings.Contains(s.Command, "<logs>") }) {
 		t.Error("a command does not name the logs")
 	}
@@ -342,10 +342,10 @@ func TestTUI_CopiesStepCommands(t *testing.T) {
 		for i := 0; i < 20 && !strings.Contains(s.text(), "▌   b. "); i++ {
 			s.press("j")
 		}
-		s.press("enter")
+		s.press("enter", "j", "enter") // expands the alternative, and copies its first part
 	})
 	if !strings.HasSuffix(got, steps[risky].Command+"\n") || !strings.Contains(got, "Warning: ") {
-		t.Errorf("copied %q, want the command of step %d with its warning", got, risky+1)
+		t.Errorf("copied %q, want the command of step %s with its warning", got, steps[risky].Number)
 	}
 }
 

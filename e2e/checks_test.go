@@ -77,7 +77,8 @@ func TestChecks_OutputDecidesTheCause(t *testing.T) {
 				t.Errorf("%d findings, of which the first is %s: %s", len(findings), d.ID, d.Headline)
 			}
 			answered := slices.ContainsFunc(d.Remediation, asks)
-			if answered || stepWith(d.Remediation, c.fix) < 0 || d.Fault == "" && stepWith(d.Remediation, "create") >= 0 {
+			createsPolicy := matchesPattern(`create \S*policy`, stepsText(d.Remediation))
+			if answered || stepWith(d.Remediation, c.fix) < 0 || d.Fault == "" && createsPolicy {
 				t.Errorf("want %q, and no step that the output has answered: %+v", c.fix, d.Remediation)
 			}
 			if !slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool { return e.Source == output }) {

@@ -51,10 +51,11 @@ func TestClaims_NoDialSucceedsForAnOfflineClient(t *testing.T) {
 func TestClaims_FullDiskStatesTheDivergence(t *testing.T) {
 	t.Parallel()
 	const dir = "testdata/logs/disk-full"
+	const reset = `[Rr]eset ctrl3 and rejoin it[^(]*\(\d+ steps, which --verbose shows\)\. Warning: any change`
 	for input, want := range map[string]string{dir: "have diverged", dir + "/ctrl3.log": "failed to apply Raft index 108"} {
 		_, answer, _ := runZlog(t, "", input)
 		answer = strings.Join(strings.Fields(answer), " ")
-		if !strings.Contains(answer, want) || !strings.Contains(answer, "recipe-rejoin-node") ||
+		if !strings.Contains(answer, want) || !matchesPattern(reset, answer) ||
 			strings.Contains(answer, "Expect: no output") {
 			t.Errorf("%s: want %q and the reset, without a search for the line: %s", input, want, answer)
 		}

@@ -88,10 +88,10 @@ func TestAdvertisedAddress_PlanCoversRaftAndRouters(t *testing.T) {
 	for _, log := range committedCase("unusable-address", "ctrl1", "edge1") {
 		_, data := readLog(t, log)
 		for text, wanted := range map[string][]string{
-			string(data):                  {"advertiseAddress", "recipe-restore-alone", "endpoints file"},
-			renamed.Replace(string(data)): {"must resolve", "recipe-move-only-member"},
+			string(data):                  {"advertiseAddress", "restore-from-db", "endpoints file"},
+			renamed.Replace(string(data)): {"must resolve", "another address, in Raft", "restore-from-db"},
 		} {
-			_, answer := answerOf(t, text, "-")
+			_, answer := answerOf(t, text, "-", "--verbose", "--ziti-version", "1.6.8")
 			for _, want := range append(wanted, "advertised-address-unusable") {
 				if !strings.Contains(answer, want) || strings.Contains(answer, "was restored") {
 					t.Errorf("%s: want %q in: %s", log, want, answer)

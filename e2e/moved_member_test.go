@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -21,9 +22,16 @@ func TestMovedMember_StepsSpareLeaderAndKeepSuffrage(t *testing.T) {
 		"testdata/raft/moved":                "list, add --voter=true",
 	} {
 		d := diagnoseJSON(t, "", dir).Diagnoses[0]
+		var later []diagnosis.Step
+		if i := stepWith(d.Remediation, "later, first start or add voters"); i >= 0 {
+			later = partsOf(d.Remediation, d.Remediation[i].Number)
+			checkText(t, stepsText(later), `a majority runs without it.*while the controller leads.*cluster add `, "")
+		}
+
 		var got []string
 		for _, step := range d.Remediation {
-			if step.Purpose == diagnosis.ToConfirm {
+			isLater := slices.ContainsFunc(later, func(part diagnosis.Step) bool { return part.Number == step.Number })
+			if step.Purpose == diagnosis.ToConfirm || isLater {
 				continue
 			}
 			for _, m := range clusterCommand.FindAllStringSubmatch(step.Command, -1) {

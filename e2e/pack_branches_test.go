@@ -56,10 +56,14 @@ func recipeBranch(t *testing.T, id, version, installation string) []diagnosis.St
 func TestQuorumRecovery_AsksForWhatIsUnknown(t *testing.T) {
 	t.Parallel()
 	const both, procedure = `without-quorum --ziti-version <version> --installation <type>`, `snapshot-db`
+	const asks = `recover the cluster\. The commands depend on the OpenZiti version.* ! if the missing members can be`
+	checkText(t, stepsText(quorumRecovery(t, "v0.0.0", "")), asks, procedure)
+	checkText(t, stepsText(quorumRecovery(t, "v0.0.0", "docker")), asks, procedure+`|systemctl`)
+
 	// The other steps of this plan assume the package.
-	checkText(t, stepsText(quorumRecovery(t, "v0.0.0", "")), `without-quorum --ziti-version <version> --installation package`, procedure)
-	checkText(t, stepsText(quorumRecovery(t, "v2.0.3", "")), `--ziti-version 2.0.3 --installation package`, procedure)
-	checkText(t, stepsText(quorumRecovery(t, "v0.0.0", "docker")), `--installation docker --ziti-version <version>`, procedure)
+	checkText(t, stepsText(quorumRecovery(t, "v2.0.3", "")),
+		procedure+`.*systemctl disable.*openziti=2\.0\.2.*restore-from-db`, `--ziti-version|docker|kubectl`)
+
 	for _, subject := range []string{leaderless, "leaderless-threshold", "recipe-recover-without-quorum"} {
 		_, out, _ := runZlog(t, "", "explain", subject)
 		checkText(t, out, both, procedure)
@@ -143,11 +147,20 @@ func TestPackProcedures_EveryBranchEndsInCheck(t *testing.T) {
 
 func TestCertificateExpired_AlternativesAreSeparate(t *testing.T) {
 	t.Parallel()
-	const sequence = `systemctl restart.*systemctl restart|turn off its renewal|do not do this in a cluster`
-	checkText(t, stepsText(remediation(t, "testdata/logs/certificate-expired-2.0")),
-		`already renewed.*restart.*recipe-renew-certificates --ziti-version 2.*Otherwise.*recipe-controller-certificate.*-enddate`, sequence)
-	checkText(t, stepsText(remediation(t, "testdata/logs/certificate-expired")),
-		`Otherwise[^$]*\$ zlog rules show recipe-controller-certificate --node ctrl3`, sequence)
+	const restartsTwice = `systemctl restart.*systemctl restart`
+	const sequence = restartsTwice + `|turn off its renewal|do not do this in a cluster`
+	plan := remediation(t, "testdata/logs/certificate-expired-2.0")
+	checkText(t, stepsText(mainPath(plan)), `already renewed.*restart.*renew them.*Otherwise, reissue.*-dates`, sequence)
+
+	// A reader whose package has no renewal service reissues the certificates instead, and skips the rest.
+	checkText(t, stepsText(followChoice(partsOf(plan, "1b"), "1b.2", "a")),
+		`pki create server.*systemctl restart`, restartsTwice+`|start ziti-controller-cert-renewal`)
+	checkText(t, stepsText(followChoice(partsOf(plan, "1b"), "1b.2", "b")),
+		`start ziti-controller-cert-renewal.*systemctl restart`, sequence)
+
+	plan = remediation(t, "testdata/logs/certificate-expired")
+	checkText(t, stepsText(mainPath(plan)), `already renewed.*restart.*Otherwise, reissue`, sequence)
+	checkText(t, stepsText(partsOf(plan, "1c")), `pki create server.*on ctrl3, restart the controller`, restartsTwice)
 }
 
 func TestRenewal_UpgradedPackageFallsBackToReissuing(t *testing.T) {

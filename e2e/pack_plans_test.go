@@ -10,7 +10,7 @@ func TestPackPlans_FitWhatTheLogsShow(t *testing.T) {
 		{"e2e/testdata/login-completed", `Log in as soon`, `what changed`},
 		{"testdata/raft/slow-crash-loop", `memory limit`, `systemctl start`},
 		{"testdata/raft/only-voter-stopped", `three voters`, `OOM|one voter at a time`},
-		{"testdata/claims/moved-before-logs", `recipe-move-member`, ``},
+		{"testdata/claims/moved-before-logs", `do not continue while the controller leads.*cluster add `, `rules show`},
 		{"testdata/frequent/router-certificate-expired", `On router1, copy`, `container`},
 		{"testdata/frequent/identity-never-loads", `chown ziti:ziti /opt/`, `SDK application`},
 	} {

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
@@ -112,6 +113,22 @@ func remediation(t *testing.T, paths ...string) []diagnosis.Step {
 	return r.Diagnoses[0].Remediation
 }
 
+// partsOf returns the parts of the step with a number, with their own parts.
+func partsOf(plan []diagnosis.Step, number string) []diagnosis.Step {
+	return generic.Filter(plan, func(st diagnosis.Step) bool { return strings.HasPrefix(st.Number, number+".") })
+}
+
+// mainPath returns a plan without the parts of its alternatives. The other procedures take the place of their headings.
+func mainPath(plan []diagnosis.Step) []diagnosis.Step {
+	return generic.Filter(plan, func(st diagnosis.Step) bool {
+		root, _, isPart := strings.Cut(st.Number, ".")
+		if isAlternative := root[len(root)-1] >= 'a'; isAlternative {
+			return !isPart
+		}
+		return len(partsOf(plan, st.Number)) == 0
+	})
+}
+
 // wantedStep is a step on a host, whose instruction and command match patterns.
 type wantedStep struct{ host, do, command string }
 
@@ -134,7 +151,7 @@ func (c separateClusters) procedure(in installedAs) []wantedStep {
 		` && ziti edge login 127\.[\d.]+\.2:\S+ -i `+c.reset+` && zlog compare `+c.keep+" "+c.reset+"$")
 	step(true, "", "^Weigh the differences", "^$")
 	step(true, "", "^To keep "+c.keep+"'s data, continue", "^$")
-	step(true, "", "^To keep "+c.reset+"'s data, stop here", "^zlog rules show recipe-(restore-alone|fresh-data)")
+	step(true, "", "^To keep "+c.reset+"'s data, (restore|reset) ", "^$")
 	step(c.ending == member, c.keep, "leads", in.agent+" cluster list")
 	step(c.ending == member, c.keep, "", in.agent+" cluster remove "+c.reset+" ")
 	step(true, c.reset, "", in.stop)
@@ -157,6 +174,37 @@ func (c separateClusters) procedure(in installedAs) []wantedStep {
 	return steps
 }
 
+// otherChoice is the alternative that keeps the data of the controller that the plan would reset.
+const otherChoice = "2b"
+
+// checkOtherChoice requires that alternative to warn, to reset the other side, and to skip the rest of the repair.
+func (c separateClusters) checkOtherChoice(t *testing.T, plan []diagnosis.Step, in installedAs) {
+	t.Helper()
+	heading := plan[slices.IndexFunc(plan, func(st diagnosis.Step) bool { return st.Number == otherChoice })]
+	skip := "Afterward, skip to step " + plan[stepWith(plan, "zlog new-logs/")].Number + "."
+	if !strings.Contains(heading.Danger, "will be lost") || heading.Next != skip {
+		t.Errorf("want a warning and %q: %+v", skip, heading)
+	}
+
+	parts := partsOf(plan, otherChoice)
+	if len(parts) == 0 {
+		if c.version != "" || !strings.Contains(heading.Do, "--ziti-version") {
+			t.Errorf("the alternative has no steps: %+v", heading)
+		}
+		return
+	}
+
+	resets := func(st diagnosis.Step) bool { return st.Impact == diagnosis.ImpactReset && st.Member == c.keep }
+	if !slices.ContainsFunc(parts, resets) || parts[len(parts)-1].Next != skip {
+		t.Errorf("want a reset of %s, and then %q:\n%s", c.keep, skip, stepsText(parts))
+	}
+	for _, st := range parts {
+		if matchesPattern(in.foreign, st.Command) || st.Versions != "" {
+			t.Errorf("step %s is about another version or installation: %+v", st.Number, st)
+		}
+	}
+}
+
 func TestTwoBootstraps_OneOrderedProcedure(t *testing.T) {
 	t.Parallel()
 	// Only the API port and, without labels in the log, the Kubernetes names are left to the reader.
@@ -164,7 +212,10 @@ func TestTwoBootstraps_OneOrderedProcedure(t *testing.T) {
 	for _, c := range testscope.Sample(t, separateClusterCases, 2) {
 		for _, in := range controllerInstallations {
 			t.Run(fmt.Sprint(c.fixture, " ", c.version, " ", c.ending, " ", in.name), func(t *testing.T) {
-				got, want := remediation(t, c.install(t, in)), c.procedure(in)
+				plan := remediation(t, c.install(t, in))
+				c.checkOtherChoice(t, plan, in)
+
+				got, want := mainPath(plan), c.procedure(in)
 				if len(got) != len(want) {
 					t.Errorf("%d steps, want %d", len(got), len(want))
 				}
@@ -174,7 +225,7 @@ func TestTwoBootstraps_OneOrderedProcedure(t *testing.T) {
 					if w := want[i]; host != w.host || !matchesPattern(w.do, st.Do+st.Write+st.Expect) || !matchesPattern(w.command, command) {
 						t.Fatalf("step %d is %+v, want %+v", i+1, st, w)
 					}
-					if strings.HasPrefix(command, "zlog rules show") { // it leaves this procedure
+					if st.Number == otherChoice { // it leaves this procedure
 						continue
 					}
 					if strings.HasSuffix(st.Do, ":") || st.Versions != "" || matchesPattern(in.foreign, command) ||
@@ -208,7 +259,7 @@ func TestTwoBootstraps_AddsVoterToLargerCluster(t *testing.T) {
 			"{Suffrage:Voter ID:ctrl0 Address:tls:127.0.2.9:6262} {Suffrage:Voter ID:ctrl1 ")
 		os.WriteFile(path, []byte(log), 0o600)
 	}
-	steps := remediation(t, dir)
+	steps := mainPath(remediation(t, dir))
 	adds := slices.DeleteFunc(slices.Clone(steps), func(st diagnosis.Step) bool { return !strings.Contains(st.Command, "cluster add") })
 	if len(adds) != 1 || strings.Contains(adds[0].Command, "--voter") || !strings.Contains(adds[0].Do, "ctrl0 and ctrl1") {
 		t.Errorf("want one plain add, got %+v", adds)

@@ -1,12 +1,15 @@
 package e2e
 
 import (
+	"html"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
@@ -14,7 +17,8 @@ import (
 var (
 	// A recipe that follows an upgrade keeps its reference, since the logs show the version before it.
 	recipeReference = regexp.MustCompile(`rules show\s+recipe-[\w-]+`)
-	afterUpgrade    = regexp.MustCompile(`rules show recipe-[^|&;:]*?--ziti-version\s+(<|&lt;|"\$\{)`)
+	afterUpgrade    = regexp.MustCompile(`rules show recipe-[^|&;:]*?--ziti-version\s+(<|"\$\{)`)
+	htmlTag         = regexp.MustCompile(`<[^>]*>`)
 
 	textMargin     = regexp.MustCompile(`(?m)^ +(\d+\.|[a-z]\.|\d+[a-z]?(?:\.\d+[a-z]?)+) +(\S+ ?\S*)`)
 	markdownMargin = regexp.MustCompile(`(?m)^(?:(\d+\.)| +- \*\*([\da-z.]+)\*\*) (\S+ ?\S*)`)
@@ -22,18 +26,34 @@ var (
 
 // stepLabels returns the label of each step in a list, given its margin and its first words.
 func stepLabels(margins [][]string) (labels []string) {
-	numeral := ""
+	type choice struct {
+		numeral string
+		column  int // of its letters
+	}
+	var choices []choice
 	for _, m := range margins {
 		label := strings.TrimSuffix(strings.Join(m[1:len(m)-1], ""), ".")
-		if label[0] >= 'a' {
-			label = numeral + label
-		} else {
-			numeral = label
+		if words := m[len(m)-1]; words == "Choose one:" || words == "Do the" {
+			choices = append(choices, choice{numeral: label})
+			continue
 		}
 
-		if words := m[len(m)-1]; words != "Choose one:" && words != "Do the" {
-			labels = append(labels, label)
+		// A sentence may wrap before an address or a version, which continues no step.
+		if dot := strings.LastIndex(label, "."); dot >= 0 && !slices.Contains(labels, label[:dot]) {
+			continue
 		}
+
+		// A letter belongs to the latest choice whose first letter is in the same column.
+		column := len(m[0]) - len(strings.TrimLeft(m[0], " "))
+		if label == "a" && len(choices) > 0 {
+			choices[len(choices)-1].column = column
+		}
+		for _, c := range slices.Backward(choices) {
+			if label[0] >= 'a' && c.column == column {
+				label = c.numeral + label
+			}
+		}
+		labels = append(labels, label)
 	}
 	return labels
 }
@@ -50,9 +70,12 @@ func TestPlans_AreWholeAndNumberedAlikeInEveryView(t *testing.T) {
 			}
 
 			out := t.TempDir()
-			markdown, html := filepath.Join(out, "report.md"), filepath.Join(out, "report.html")
-			_, verbose, _ := runZlog(t, "", append([]string{"-v", "-o", "text", "-o", markdown, "-o", html}, args...)...)
-			views := map[string]string{"--verbose": verbose, "Markdown": readText(t, markdown), "HTML": readText(t, html)}
+			markdown, page := filepath.Join(out, "report.md"), filepath.Join(out, "report.html")
+			_, verbose, _ := runZlog(t, "", append([]string{"-v", "-o", "text", "-o", markdown, "-o", page}, args...)...)
+			views := map[string]string{
+				"--verbose": verbose, "Markdown": readText(t, markdown),
+				"HTML": html.UnescapeString(htmlTag.ReplaceAllString(readText(t, page), "")),
+			}
 
 			mayWithhold := slices.ContainsFunc(r.Diagnoses, isHedged)
 			for name, text := range views {
@@ -161,4 +184,22 @@ func TestPlans_NoPathResetsBothClusters(t *testing.T) {
 	if checked < 8 {
 		t.Errorf("only %d alternatives were checked", checked)
 	}
+}
+
+func TestPlans_PartsFitTheirOwnNode(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	for node, version := range map[string]string{"ctrl1": "v1.1.15", "ctrl2": "v1.6.8"} {
+		log := readText(t, "testdata/logs/two-bootstrapped-join/"+node+".log")
+		log = regexp.MustCompile(`"version":"v[\d.]+"`).ReplaceAllString(log, `"version":"`+version+`"`)
+		if err := os.WriteFile(filepath.Join(dir, node+".log"), []byte(log), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	plan := remediation(t, dir, "--installation", "ctrl1=package", "--installation", "ctrl2=kubernetes")
+	onJoiner := generic.Filter(partsOf(plan, "3"), func(st diagnosis.Step) bool {
+		return strings.HasPrefix(st.Machine, "ctrl2")
+	})
+	checkText(t, stepsText(onJoiner), `kubectl .*--replicas=0.*--replicas=1`, `systemctl|minClusterSize`)
 }

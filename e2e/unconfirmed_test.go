@@ -33,7 +33,9 @@ func TestUnconfirmed_ResetIsOnlyNamed(t *testing.T) {
 	d := diagnoseJSON(t, logNotFound+leadershipLost+nameNotUnique).Diagnoses[0]
 	checkUnconfirmed(t, &d)
 	namesReset := func(st diagnosis.Step) bool {
-		return strings.Contains(st.Do, onlyIfConfirmed) && strings.Contains(st.Do, "Reset") && st.Command == "" && st.Danger != ""
+		isWithheld := strings.HasPrefix(st.Command, "zlog rules show ") && len(partsOf(d.Remediation, st.Number)) == 0
+		return strings.Contains(st.Do, onlyIfConfirmed) && strings.Contains(st.Do, "Reset") &&
+			isWithheld && st.Danger != ""
 	}
 	if strings.Contains(d.Summary+d.Cause, "confirmed") || !slices.ContainsFunc(d.Remediation, namesReset) {
 		t.Errorf("cause %q, steps %+v", d.Cause, d.Remediation)

@@ -133,8 +133,7 @@ func TestHTML_OnlyDataLossWarningsStandOut(t *testing.T) {
 	for _, m := range regexp.MustCompile(`"danger"><b>Warning:</b> ([^<]+)`).FindAllStringSubmatch(renderHTML(t, Page{Result: r}), -1) {
 		got = append(got, m[1])
 	}
-	// The header and the finding each have the whole plan.
-	if want := slices.Repeat([]string{"loses data.", "only copy."}, 2); !slices.Equal(got, want) {
+	if want := []string{"loses data.", "only copy."}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/report/summary"
 )
 
 func newFinding(id string, status diagnosis.Status, minute int) diagnosis.Diagnosis {
@@ -45,37 +44,22 @@ func TestText_ListCoversAllOccurrences(t *testing.T) {
 	}
 }
 
-func TestSummary_RecipeReferenceKeepsVersionAndInstallation(t *testing.T) {
+func TestText_LongRecipeIsSummarizedWithItsWarning(t *testing.T) {
 	recipe := &diagnosis.Recipe{ID: "recipe-reset", Title: "Reset the member"}
 	d := newFinding("diverged", diagnosis.Ongoing, 0)
-	for _, do := range []string{"Stop it.", "Wipe it.", "Start it.", "Add it."} {
-		d.Remediation = append(d.Remediation, diagnosis.Step{Do: do, Machine: "b, with kubectl", RunOn: diagnosis.RunOn{Place: "b"}, Recipe: recipe})
-	}
-	r := &diagnosis.Result{Verdict: diagnosis.Problem, Diagnoses: []diagnosis.Diagnosis{d}, Nodes: []diagnosis.Node{
-		{Name: "a", Version: "v1.1.15", Installation: "package"}, {Name: "b", Version: "v1.6.8", Installation: "kubernetes"},
-	}}
-	const want = "zlog rules show recipe-reset --ziti-version 1.6.8 --installation kubernetes"
-	if got := summary.ForResult(r).Steps[0].Command; got != want {
-		t.Errorf("got:\n%s", got)
-	}
-}
-
-func TestText_LongRecipeIsReferencedWithItsWarning(t *testing.T) {
-	recipe := &diagnosis.Recipe{ID: "recipe-reset", Title: "Reset the member"}
-	d := newFinding("diverged", diagnosis.Ongoing, 0)
-	d.Remediation = []diagnosis.Step{
+	d.Remediation = diagnosis.HeadRecipes([]diagnosis.Step{
 		{Do: "Stop it.", Command: "stop-it", Danger: "it goes offline", Impact: diagnosis.ImpactStop, Recipe: recipe},
 		{Do: "Wipe it.", Command: "wipe-it", Danger: "its data is lost", Impact: diagnosis.ImpactReset, Recipe: recipe},
 		{Do: "Start it.", Command: "start-it", Recipe: recipe},
 		{Do: "Add it.", Command: "add-it", Recipe: recipe},
-	}
+	})
 	r := &diagnosis.Result{Verdict: diagnosis.Problem, Diagnoses: []diagnosis.Diagnosis{d}}
 	short, long := renderText(t, r, TextOptions{}), renderText(t, r, TextOptions{Verbose: true})
 	if !strings.Contains(short, "(4 steps, which --verbose shows).\n     Warning: this procedure replaces") ||
 		strings.Contains(short, "stop-it") {
 		t.Errorf("default answer:\n%s", short)
 	}
-	if !strings.Contains(long, "Warning: its data is lost.\n       wipe-it") {
+	if !strings.Contains(long, "Warning: its data is lost.\n           wipe-it") {
 		t.Errorf("verbose answer:\n%s", long)
 	}
 }

@@ -459,6 +459,7 @@ diagnoses:
           Once there is a leader, move one controller at a time. Only a leader can store a new address and send it to
           the routers.
         command: zlog rules show recipe-move-member
+        warning: do not add a member again while it leads. It would remove itself from the cluster.
         if: {known: change.displaced}
       - repair: Restore the old address, {change.old}, and restart the controller.
         run-on: '{change.member}'
@@ -468,7 +469,7 @@ diagnoses:
         if: {known: change.irreplaceable}
       - repair: >-
           To move {change.member} later, first start or add voters until the others are a majority without it, which
-          takes at least three voters in all.
+          takes at least three voters in all. Then move it.
         command: zlog rules show recipe-move-member
         if: {known: change.irreplaceable}
       - case: the move was a mistake
