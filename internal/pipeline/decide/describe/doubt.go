@@ -22,7 +22,8 @@ func describeDoubt(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 	d.References = append(d.References, c.Signature.References...)
 
 	isAttempt := set.RetrySettings(c.Signature) != nil || c.Signature.Operation != ""
-	isNotice := c.Rule == nil && !isAttempt && set.InnermostReason(last.Text) == nil
+	mayPass := c.Signature.Effect != "" && c.Signature.HarmlessNote != "" // later lines show whether the state lasted
+	isNotice := c.Rule == nil && !isAttempt && !mayPass && set.InnermostReason(last.Text) == nil
 	hasRemedy := len(m.Steps) > 0 || m.Remedy != ""
 	advice.Meaning = m
 	advice.IsNotice = isNotice && hasRemedy
