@@ -327,7 +327,7 @@ signatures:
       resolve on this host.
     steps:
       - repair: Set a valid IPv4 range, from which the address is derived, in the env file or in `--dns-ip-range`.
-        command: '@set-dns-range 100.64.0.1/10'
+        command: '@set-default-dns-range'
         run-on: the client (Linux package)
         warning: an overlapping network becomes unreachable. Tailscale and carrier-grade NAT also use this default range.
       - repair: Restart the tunneler.
@@ -407,7 +407,7 @@ signatures:
       - cause: Clients are querying a very large number of names in a wildcard domain.
     steps:
       - repair: Set a larger, unused range, such as the default below, in the env file or in `--dns-ip-range`.
-        command: '@set-dns-range 100.64.0.1/10'
+        command: '@set-default-dns-range'
         run-on: the client (Linux package)
         warning: >-
           an overlapping network becomes unreachable. Tailscale and carrier-grade NAT also use the default range.
@@ -419,7 +419,7 @@ signatures:
       - prevent: >-
           Unless the range has been enlarged since, set a larger one, or it will run out again. It applies from the next
           restart.
-        command: '@set-dns-range 100.64.0.1/10'
+        command: '@set-default-dns-range'
         run-on: the client (Linux package)
         warning: >-
           an overlapping network becomes unreachable. Tailscale and carrier-grade NAT also use this default range.

@@ -64,7 +64,8 @@ actions:
     args: [path]
     command: |-
       findmnt -T {path} &&
-      sudo mount -o remount,rw "$(findmnt -no target -T {path})"
+      target=$(findmnt -no target -T {path}) &&
+      sudo mount -o remount,rw "$target"
     forms:
       - in: docker
         command: docker compose up -d {compose|the Compose service}

@@ -182,10 +182,9 @@ actions:
       - {in: docker, command: '@apply-compose-file', write: "user: root\ncap_add: [NET_RAW]"}
       - {in: kubernetes, command: "@set-values {unit} --set 'securityContext.runAsUser=0,securityContext.capabilities.add={NET_RAW}'"}
 
-  - name: set-dns-range
-    args: [range]
+  - name: set-default-dns-range
     command: sudoedit /opt/openziti/etc/ziti-edge-tunnel.env
-    write: 'ZITI_DNS_IP_RANGE={range}'
+    write: 'ZITI_DNS_IP_RANGE=100.64.0.1/10'
     forms:
-      - {in: docker, command: '@apply-compose-file', write: 'command: run --dns-ip-range {range}'}
-      - {in: kubernetes, command: "@set-values ziti-edge-tunnel --set 'image.args={--dns-ip-range,{range}}'"}
+      - {in: docker, command: '@apply-compose-file', write: 'command: run --dns-ip-range 100.64.0.1/10'}
+      - {in: kubernetes, command: "@set-values ziti-edge-tunnel --set 'image.args={--dns-ip-range,100.64.0.1/10}'"}

@@ -57,10 +57,12 @@ reasons:
       certificate, add `-alpn ziti-ctrl` for a controller, or `-alpn ziti-edge` or `-alpn ziti-link` for a router.
     causes:
       - cause: The identity or CA bundle predates a CA change.
-        check: compare `openssl s_client -connect <host>:<port> -showcerts` with the identity's `ca`.
+        check: >-
+          compare `openssl s_client -connect <host>:<port> -showcerts` with the identity's `ca`.
+          For a controller's control port, add `-alpn ziti-ctrl`.
         if: {state: tls-fails}
       - cause: The server does not send its intermediate certificate.
-        check: '`openssl s_client -showcerts` shows only one certificate.'
+        check: '`openssl s_client -showcerts`, with `-alpn ziti-ctrl` for a control port, shows only one certificate.'
         if: {state: tls-fails}
       - cause: A proxy or antivirus product is intercepting TLS.
         check: the certificate's issuer is a corporate CA or security product.
@@ -101,7 +103,9 @@ reasons:
     see-also: A similar message containing `is before` is covered by `certificate-not-yet-valid`.
     causes:
       - cause: The certificate was not renewed.
-        check: run `openssl s_client -connect <host>:<port> </dev/null | openssl x509 -noout -dates`.
+        check: >-
+          run `openssl s_client -connect <host>:<port> </dev/null | openssl x509 -noout -dates`.
+          For a controller's control port, give `s_client` the option `-alpn ziti-ctrl`.
         if: {state: tls-fails}
       - cause: >-
           The certificate was renewed, but the process has not reloaded it. Before 2.0.0, a controller never reloads a
@@ -274,6 +278,7 @@ reasons:
       - cause: The address points to a different server or a proxy.
         check: >-
           run `openssl s_client -connect <host>:<port> </dev/null | openssl x509 -noout -subject -ext subjectAltName`.
+          For a controller's control port, give `s_client` the option `-alpn ziti-ctrl`.
         if: {state: tls-fails}
     steps:
       - check: List the certificate's SANs.
