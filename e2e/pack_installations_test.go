@@ -5,7 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/pipeline/decide"
+	"zlog/internal/report/summary"
 	"zlog/rules"
 )
 
@@ -127,5 +129,14 @@ func TestPackCommands_AddressTunnelerPod(t *testing.T) {
 	} {
 		got, _ := pack.InstallationDetector().ByWrapper("kubectl", c.pod).Command(c.script, "")
 		checkText(t, got, c.want, "")
+	}
+}
+
+func TestInstallationBlank_ListsTypesOfPack(t *testing.T) {
+	t.Parallel()
+	isDesktop := func(name string) bool { return name == "windows" || name == "macos" }
+	want := textutil.Or(slices.DeleteFunc(builtInPack(t).InstallationDetector().Names(), isDesktop))
+	if got := summary.ExplainBlanks("--installation <type>"); !strings.Contains(got, want) {
+		t.Errorf("%q does not list %s", got, want)
 	}
 }

@@ -166,10 +166,13 @@ func TestPackCommands_AgentIsReachedInPackage(t *testing.T) {
 func TestPackProcedures_RecipesHaveShortLines(t *testing.T) {
 	t.Parallel()
 	description := regexp.MustCompile(`:\?[^}]*`) // the views move it into the instruction
+	check := regexp.MustCompile(`^(: .*?") && `)  // of the variables; the views give it a line of its own
 	for _, r := range builtInPack(t).Recipes() {
 		for installation := range linePrefixes {
 			for _, st := range slices.Concat(recipeBranch(t, r.ID, "", installation), recipeBranch(t, r.ID, "v1.1.15", installation)) {
-				for line := range strings.SplitSeq(description.ReplaceAllString(st.Command, ":?"), "\n") {
+				written := check.ReplaceAllString(st.Command, "$1 &&\n")
+				both := description.ReplaceAllString(written+"\n"+rules.LayOutCommand(st.Command), ":?")
+				for line := range strings.SplitSeq(both, "\n") {
 					if len(line) > 160 {
 						t.Errorf("%s: %d characters: %s", r.ID, len(line), line)
 					}
@@ -233,10 +236,7 @@ func TestPackProcedures_KeepTheirPurposeInEveryVersion(t *testing.T) {
 func TestPackProcedures_CompleteOrWithheld(t *testing.T) {
 	t.Parallel()
 	pack := builtInPack(t)
-	withheld := map[string]bool{
-		"kubernetes recipe-controller-certificate": true, "kubernetes recipe-model-from-snapshot": true,
-		"kubernetes preflight-provide-files": true, "kubernetes recipe-change-ca": true,
-	}
+	withheld := map[string]bool{"kubernetes preflight-provide-files": true}
 	for _, typ := range []string{"package", "docker", "kubernetes"} {
 		in, err := pack.InstallationDetector().ByID(typ)
 		if err != nil {
@@ -262,7 +262,6 @@ func TestPackProcedures_KeepEssentialCommandsInContainers(t *testing.T) {
 	for id, essential := range map[string][]string{
 		"recipe-rejoin-node":   {`cluster remove`, `stop|replicas=0`, `mv .*raft\.db`, `start|replicas=1`, `cluster add`},
 		"recipe-restore-alone": restore,
-		"recipe-enrol-router":  {`cp .* && .*ziti router enroll.* && .*restart`},
 	} {
 		for name, tool := range map[string]string{"compose": "docker", "kubernetes": "kubectl"} {
 			for _, version := range []string{"v1.1.15", "v1.6.20", "v2.0.3"} {
@@ -274,6 +273,26 @@ func TestPackProcedures_KeepEssentialCommandsInContainers(t *testing.T) {
 					}
 					steps = steps[i+1:]
 				}
+			}
+		}
+	}
+}
+
+// A chart's router enrolls as its pod starts, and would try the used token again if that remained forced.
+func TestPackProcedures_EnrollRouterInContainers(t *testing.T) {
+	t.Parallel()
+	pack := builtInPack(t)
+	installations := posixInstallations(pack, "ctrl1")
+	const upgrade = `helm .* upgrade .*--version .*--reuse-values `
+	for name, want := range map[string]string{
+		"compose":    `docker .*cp .* && .*ziti router enroll.* && .*restart`,
+		"kubernetes": upgrade + `.*enrollmentJwt=.*ENROLLMENT=force; ` + upgrade + `.*ENROLLMENT=true && .*restart`,
+	} {
+		for _, version := range []string{"v1.1.15", "v1.6.20", "v2.0.3"} {
+			target := rules.Target{Version: version, Installation: installations[name]}
+			steps := pack.Procedure(pack.Recipe("recipe-enrol-router"), target).Steps
+			if indexStep(steps, regexp.MustCompile(`\$ .*`+want)) < 0 {
+				t.Errorf("%s, %s: no step matches %q", name, version, want)
 			}
 		}
 	}

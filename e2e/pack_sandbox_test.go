@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"archive/tar"
 	"bytes"
 	"compress/gzip"
 	"context"
@@ -66,18 +67,32 @@ func (s *sandbox) create(name string) {
 	}
 	err := os.MkdirAll(filepath.Join(s.root, filepath.Dir(name)), 0o700)
 	if err == nil && !strings.HasSuffix(name, "/") {
-		var content bytes.Buffer
-		if fmt.Fprintln(&content, "content of", name); filepath.Base(name) == "state.bin" { // a Raft snapshot
-			content.Reset()
-			w := gzip.NewWriter(&content)
-			fmt.Fprintln(w, "content of", name)
-			w.Close()
-		}
-		err = os.WriteFile(filepath.Join(s.root, name), content.Bytes(), 0o600)
+		err = os.WriteFile(filepath.Join(s.root, name), inputContent(name), 0o600)
 	}
 	if err != nil {
 		s.t.Error(err)
 	}
+}
+
+// inputContent returns a text that is unique to a file, in the format that its name implies.
+func inputContent(name string) []byte {
+	text := []byte("content of " + name + "\n")
+
+	var packed bytes.Buffer
+	switch {
+	case filepath.Base(name) == "state.bin": // a Raft snapshot
+		w := gzip.NewWriter(&packed)
+		w.Write(text)
+		w.Close()
+	case filepath.Ext(name) == ".tar":
+		w := tar.NewWriter(&packed)
+		w.WriteHeader(&tar.Header{Name: "member", Mode: 0o600, Size: int64(len(text))})
+		w.Write(text)
+		w.Close()
+	default:
+		return text
+	}
+	return packed.Bytes()
 }
 
 // files returns the content of every file, by its path.
@@ -331,7 +346,7 @@ func (s *sandbox) execute(ctx context.Context, call []string) error {
 	var stderr bytes.Buffer
 	tool := exec.CommandContext(ctx, call[0], call[1:]...)
 	tool.Dir, tool.Stdout, tool.Stderr = hc.Dir, hc.Stdout, &stderr
-	if call[0] == "tee" {
+	if call[0] == "tee" || call[0] == "tar" {
 		tool.Stdin = hc.Stdin
 	}
 	err := tool.Run()

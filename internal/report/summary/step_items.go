@@ -104,6 +104,9 @@ func stepItem(s diagnosis.Step) Item {
 	}
 }
 
+// serverInstallations are the pack's installation types, except those of desktops.
+const serverInstallations = "package, docker, podman or kubernetes"
+
 // ExplainBlanks returns a space and a sentence about <version> and <type>, if the words of a command ask for either.
 func ExplainBlanks(words ...string) string {
 	command := strings.Join(words, " ")
@@ -111,11 +114,11 @@ func ExplainBlanks(words ...string) string {
 	needsType := strings.Contains(command, "--installation <type>")
 	switch {
 	case needsVersion && needsType:
-		return " Replace `<version>` with your OpenZiti version, and `<type>` with package, docker or kubernetes."
+		return " Replace `<version>` with your OpenZiti version, and `<type>` with " + serverInstallations + "."
 	case needsVersion:
 		return " Replace `<version>` with your OpenZiti version."
 	case needsType:
-		return " Replace `<type>` with package, docker or kubernetes."
+		return " Replace `<type>` with " + serverInstallations + "."
 	}
 	return ""
 }
