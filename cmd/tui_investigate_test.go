@@ -33,7 +33,7 @@ func TestTUI_AnswersFollowUpQuestions(t *testing.T) {
 		{"the lines of a new message", []string{"t", "12 Sep 17:44", "enter", "C", "refused", "enter"}, `▌17:43:10.*refused`},
 		{"the whole day", []string{"C", "right", "right"}, `What changed, 13 Sep 00:00:00`},
 		{"the picker", []string{"a", "jnk"}, `service +jenkins`},
-		{"a service", []string{"a", "jenkins", "enter"}, `Incident: Dials to jenkins fail`},
+		{"a service", []string{"a", "jenkins", "enter"}, `Incident: Tunneler srv-brno cannot connect`},
 		{"a service's errors", []string{"f", "jenkins error", "enter", "g"}, `er-brno .*\(rejected by application`},
 		{"a router", []string{"a", "er-brno", "enter"}, `── router er-brno`},
 		{"a brief failure", []string{"a", "dalia", "enter", "12 Sep 17:43"}, `(?s)1 dial failed: .*refused`},
@@ -116,7 +116,7 @@ func TestState_DownFromReportedExit(t *testing.T) {
 
 func TestNodeFlag_ClientWithoutLog(t *testing.T) {
 	t.Parallel()
-	if out := expectExit(t, 1, "--node", "user-035", backendStopped); !strings.Contains(out, "Dials to jenkins fail") {
+	if out := expectExit(t, 1, "--node", "user-035", backendStopped); !strings.Contains(out, "backend server of jenkins") {
 		t.Error(out)
 	}
 	if out := expectExit(t, 1, "dial", "--node", "user-035", backendStopped); !strings.Contains(out, "fileshare  4 dials") {

@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"cmp"
 	"io/fs"
 	"maps"
 	"os"
@@ -35,8 +36,12 @@ func TestFixtures_FrequentFindingsLead(t *testing.T) {
 	if len(dirs) == 0 {
 		t.Fatal("no fixtures")
 	}
+
+	// The lists in testdata/released name these directories, so they keep the ID that a release reported.
+	moved := map[string]string{"dial-server-name-unknown": "host-server-unreachable"}
 	for _, dir := range dirs {
-		if r := diagnoseFixture(t, dir); len(r.Diagnoses) == 0 || r.Diagnoses[0].ID != filepath.Base(dir) {
+		want := cmp.Or(moved[filepath.Base(dir)], filepath.Base(dir))
+		if r := diagnoseFixture(t, dir); len(r.Diagnoses) == 0 || r.Diagnoses[0].ID != want {
 			t.Errorf("%s is not named after its first finding: %s", dir, describeDecision(r))
 		}
 	}

@@ -105,7 +105,7 @@ func TestIncidents_CauseAndPlace(t *testing.T) {
 				"b": {routerFails(180, 240, "er1", "-111/connection refused")},
 			},
 			[]string{
-				"Dials to wiki fail: the backend server refuses connections, from 11:00",
+				"Tunneler a cannot connect to the backend server of wiki: connection refused, from 11:00",
 				"Connections from a and b to router er1 are refused, from 11:00",
 			},
 		},

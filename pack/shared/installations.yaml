@@ -153,7 +153,6 @@ signatures:
     program: deployment
     texts:
       - {text: 'INFO: database file exists: %s', level: info} # dist/dist-packages/linux/openziti-controller/bootstrap.bash
-      - {text: 'INFO: noop because BoltDB exists in %s', level: info} # charts/ziti-controller/templates/configmap.yaml
       - {text: 'INFO: found identity file %s', level: info} # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh
     meaning: The startup script left the file unchanged. This is expected on every startup after the first.
     samples:

@@ -33,7 +33,7 @@ func (n *network) mapOf(g *group) (*diagnosis.IncidentMap, inventory.Set) {
 		n.mapFailure(m, f, g.core)
 	}
 	for _, f := range g.Members {
-		if d := n.dialOf(f.Of); d != nil && isLastRun(f) {
+		if d := cmp.Or(n.dialOf(f.Of), f.Of.RestatedDials()); d != nil && isLastRun(f) {
 			n.mapDial(m, d)
 		}
 	}

@@ -1,6 +1,8 @@
 package link
 
 import (
+	"cmp"
+
 	"slices"
 
 	"zlog/internal/data/diagnosis"
@@ -14,7 +16,7 @@ import (
 // the views all read this one decision. The first case that applies decides.
 func (n *network) findPlace(g *group) inventory.Set {
 	lead := g.Lead()
-	dials := n.dialOf(lead.Of)
+	dials := cmp.Or(n.dialOf(lead.Of), lead.Of.RestatedDials())
 	switch {
 	case g.Place != nil: // see keepAccount
 		return g.Place

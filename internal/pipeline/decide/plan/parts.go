@@ -50,13 +50,13 @@ type partsBuilder struct {
 }
 
 // procedureKey is the same for two references that have the same parts.
-func procedureKey(reference diagnosis.Step) string {
-	return fmt.Sprint(reference.RefersTo, reference.Arguments, reference.Member)
+func (d *draft) procedureKey(reference diagnosis.Step) string {
+	return fmt.Sprint(reference.RefersTo, d.argumentsOf(reference))
 }
 
 // register makes a reference the one to which later references to the same procedure point.
 func (b *partsBuilder) register(reference *diagnosis.Step) {
-	if key := procedureKey(*reference); b.numbers[key] == 0 {
+	if key := b.procedureKey(*reference); b.numbers[key] == 0 {
 		b.numbers[key] = len(b.numbers) + 1
 		reference.Procedure = b.numbers[key]
 	}
@@ -90,7 +90,7 @@ func (b *partsBuilder) add(st diagnosis.Step) {
 func (b *partsBuilder) expand(reference diagnosis.Step) (heading diagnosis.Step, parts []diagnosis.Step) {
 	heading = reference
 	heading.IsOptional = reference.Conditional || reference.Versions != ""
-	if number := b.numbers[procedureKey(reference)]; number != 0 && reference.Level > 0 {
+	if number := b.numbers[b.procedureKey(reference)]; number != 0 && reference.Level > 0 {
 		heading.SameAs = number
 		return heading, nil
 	}
@@ -128,7 +128,7 @@ func (b *partsBuilder) partsOf(reference diagnosis.Step) []diagnosis.Step {
 		return nil
 	}
 
-	key := procedureKey(reference) + reference.Versions
+	key := b.procedureKey(reference) + reference.Versions
 	if _, known := b.expanded[key]; !known {
 		b.expanded[key] = b.referredSteps(reference)
 	}
