@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/decide/plan"
@@ -68,8 +69,31 @@ func newGivenInput(c *cobra.Command, in *inputFlags, paths []string) givenInput 
 		return givenInput{}
 	}
 	given.Arguments = strings.Join(words, " ")
+	given.Options = planOptions(c)
 	given.After = strings.Join(append([]string{given.After}, words[forBoth:]...), " ")
 	return given
+}
+
+// planOptions returns the given flags that decide the steps of a plan, each followed by a space.
+func planOptions(c *cobra.Command) string {
+	var options strings.Builder
+	for _, name := range []string{"rules", "installation", "ziti-version"} {
+		flag := c.Flags().Lookup(name)
+		if flag == nil || !flag.Changed {
+			continue
+		}
+
+		values := []string{flag.Value.String()}
+		if list, ok := flag.Value.(pflag.SliceValue); ok {
+			values = list.GetSlice()
+		}
+		for _, value := range values {
+			if word := fill.ShellQuote(value); word != "" {
+				options.WriteString("--" + name + " " + word + " ")
+			}
+		}
+	}
+	return options.String()
 }
 
 // afterFlags gives the paths to --after, as one directory or pattern if possible, and otherwise as their shell words.

@@ -227,16 +227,15 @@ signatures:
       - repair: If the connection should be allowed, permit it in that host's outbound firewall, SELinux or AppArmor.
         for: denied
       - repair: >-
-          Find out why the server is not listening, and start it. `sudo ss -ltnp` must then show its port on an address
-          that the tunneler can reach. If it has moved, correct `address` and `port` in the service's host.v1 or host.v2
-          config.
+          Start the server if it is not running. `sudo ss -ltnp` must then show its port. If it has moved, correct
+          `address` and `port` in the service's host.v1 or host.v2 config.
         run-on: '{server.host|the server''s host}'
         for: [connection-refused, server-down, not through-proxy]
-      - repair: >-
-          If a running server still refuses this test, correct its listen address or its firewall. In a container,
-          localhost is the container itself.
+      - confirm: Confirm that the server accepts connections, and then retry the service.
         command: '@test-port {.address,.host} {.port}'
-        expect: a successful connection.
+        expect: >-
+          a successful connection. If a running server still refuses, correct its listen address or its firewall. In a
+          container, localhost is the container itself.
         run-on: the affected host
         for: [connection-refused, server-down, not through-proxy]
       - investigate: Read the log of the server, to find out why it was not listening.

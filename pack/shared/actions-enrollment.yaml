@@ -34,7 +34,7 @@ actions:
 
   - name: add-identity
     args: [token, name]
-    command: 'sudo ziti-edge-tunnel add --jwt {token} --identity {name}'
+    command: 'sudo ziti-edge-tunnel add --identity {name} --jwt {token}'
     forms:
       - in: docker
         command: |-
@@ -50,7 +50,7 @@ actions:
               test ! -e "$f" || mv "$f" "$f.$(date +%s).old" || exit; done' &&
           @start-tunneler-with-token {token}
         note: A pod enrolls only at startup, so this renames its identity file and replaces the pod.
-      - {in: windows, command: '@tunneler add --jwt {token} --identity {name}'}
+      - {in: windows, command: '@tunneler add --identity {name} --jwt {token}'}
 
   - name: start-tunneler-with-token # in a container without an identity
     args: [token]

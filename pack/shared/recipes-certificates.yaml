@@ -143,7 +143,7 @@ recipes:
           standalone controller that needs no SPIFFE ID.
         command: |-
           @pki create server --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the name of that CA}" \
-            --key-file "${KEY_NAME:?the name of the server key}" --server-file "${NEW_NAME:?an unused name such as ctrl2-renewed}"-server \
+            --key-file "${KEY_NAME:?the name of the server key}" --server-file "${NEW_NAME:?an unused name such as renewed}"-server \
             --server-name {id|its ID in the member list (any name if standalone)} --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES-}" \
             --spiffe-id controller/{id|its ID in the member list (any name if standalone)}
         run-on: the host that holds the CA
@@ -152,7 +152,7 @@ recipes:
       - do: If `identity.cert` is a separate file, issue that client certificate with the same `--spiffe-id`.
         command: |-
           @pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the name of that CA}" \
-            --key-file "${CLIENT_KEY_NAME:?the name of the key in identity.key}" --client-file "${NEW_NAME:?an unused name such as ctrl2-renewed}"-client \
+            --key-file "${CLIENT_KEY_NAME:?the name of the key in identity.key}" --client-file "${NEW_NAME:?an unused name such as renewed}"-client \
             --client-name {id|its ID in the member list (any name if standalone)} \
             --spiffe-id controller/{id|its ID in the member list (any name if standalone)}
         run-on: the host that holds the CA

@@ -15,6 +15,7 @@ const (
 	CallAgent                         // talks to the agent of a running process
 	Connect                           // needs the port of a running controller or router
 	AnalyzeLogs                       // runs zlog on the full logs that the reader has gathered
+	ShowPlan                          // runs zlog again, for the commands that this answer lacks
 	CompareLogs                       // runs zlog with --after
 )
 

@@ -50,6 +50,7 @@ func (r *Result) Clone() *Result {
 			to.ReadOnly, to.Summary, to.Risk, to.Introduces = st.ReadOnly, st.Summary, st.Risk, st.Introduces
 			to.Actions, to.Shell, to.RefersTo = st.Actions, st.Shell, st.RefersTo
 			to.Outline = st.Outline
+			to.PartsCommand = ""
 			to.RunOn.Place, to.Retry = st.RunOn.Place, st.Retry // these are parts of Machine and Do
 		}
 	}

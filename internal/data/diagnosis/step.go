@@ -74,6 +74,7 @@ type Outline struct {
 	OwnCase      string // of a part, its Case among the other parts; see InProcedure
 	IsOptional   bool   // its parts are followed only under a condition that it states
 	PartsWarning string // what is at stake in its parts, for a view that omits them
+	PartsCommand string // the command that prints its parts, likewise; it is private, so a clone lacks it
 	Procedure    int    // identifies the procedure in its parts, if another step may point to them
 	SameAs       int    // the Procedure that it points to, instead of having parts
 	Replaces     Scope  // what a reader who follows it must skip

@@ -41,7 +41,7 @@ func StepItems(steps []diagnosis.Step) (items []Item) {
 		item.sayWhereToContinue(st.Next)
 		item.Position = at
 		item.Level = st.Level
-		item.IsLong = isLong(partsOf(steps, i))
+		item.IsLong = isLong(partsOf(steps, i), at)
 		item.LosesData = losesData(steps[i:])
 		item.root = root
 		item.digits = digits[at.Within]

@@ -20,14 +20,21 @@ func BriefSteps(title string, steps []diagnosis.Step, where string) (sections []
 	var shown []diagnosis.Step
 	isWhole = true
 	at := diagnosis.Positions(steps)
+	showsPlan := func(st diagnosis.Step) bool { return st.Calls(diagnosis.ShowPlan) && st.Level == 0 }
+	hasCommand := slices.ContainsFunc(steps, showsPlan) // for the omitted parts; one is enough
+
 	for i := 0; i < len(steps); i++ {
 		st, parts := steps[i], partsOf(steps, i)
 		switch {
 		case st.IsLastResort():
 			st = diagnosis.Step{Do: st.Summary, Versions: st.Versions, Purpose: st.Purpose}.WithCase(st.Case)
-		case isLong(parts):
+		case isLong(parts, at[i]):
 			st.Do = fmt.Sprintf("%s (%d steps, %s).", strings.TrimRight(st.Do, ".:"), at[i].Parts, where)
 			st.Danger = cmp.Or(st.Danger, st.PartsWarning)
+			if !hasCommand {
+				st.Command = st.PartsCommand
+				hasCommand = true
+			}
 			if diagnosis.HasImpact(parts, diagnosis.ImpactReset) {
 				st.Impact = diagnosis.ImpactReset
 			}
@@ -60,8 +67,13 @@ func partsOf(steps []diagnosis.Step, i int) []diagnosis.Step {
 	return steps[i+1 : end]
 }
 
-// isLong reports whether a summary omits the parts of a step.
-func isLong(parts []diagnosis.Step) bool {
+// isLong reports whether a summary omits the parts of the step at a position. Those of an alternative are always too
+// long, since they would bury the alternative that applies.
+func isLong(parts []diagnosis.Step, at diagnosis.Position) bool {
+	if len(parts) > 1 && at.Alternative > 0 {
+		return true
+	}
+
 	pointsElsewhere := func(st diagnosis.Step) bool { return st.SameAs != 0 }
 	return len(parts) > diagnosis.MaxInlineSteps || slices.ContainsFunc(parts, pointsElsewhere)
 }

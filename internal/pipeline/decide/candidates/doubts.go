@@ -19,7 +19,7 @@ func Doubts(s *finding.Scope) []*finding.Candidate {
 	if s.Excerpt == nil {
 		return nil
 	}
-	premises := faultRolesBySignature(s.Rules)
+	premises := faultRolesBySignature(s)
 	best := map[event.Position]*rules.Signature{}
 	for _, m := range s.Matches {
 		sig := s.Rules.Signature(m.Signature)
@@ -91,7 +91,7 @@ func (r signatureRole) weight() int {
 }
 
 // faultRolesBySignature returns the most significant role of each signature that the diagnosis of some fault uses.
-func faultRolesBySignature(s *rules.Set) map[string]signatureRole {
+func faultRolesBySignature(s *finding.Scope) map[string]signatureRole {
 	premises := map[string]signatureRole{}
 	add := func(ids []string, p signatureRole) {
 		for _, id := range ids {
@@ -100,8 +100,8 @@ func faultRolesBySignature(s *rules.Set) map[string]signatureRole {
 			}
 		}
 	}
-	for _, dg := range s.Diagnoses {
-		if dg.Kind == "transient" || dg.Severity == diagnosis.Info {
+	for _, dg := range s.Rules.Diagnoses {
+		if dg.Kind == "transient" || dg.Severity == diagnosis.Info || lacksCauseOfRetries(s, dg) {
 			continue
 		}
 		add(dg.Evidence, signatureRole{fault: dg})
@@ -112,4 +112,12 @@ func faultRolesBySignature(s *rules.Set) map[string]signatureRole {
 		}
 	}
 	return premises
+}
+
+// lacksCauseOfRetries reports whether a diagnosis explains failed retries by an earlier line, which the logs lack. The
+// failures alone then say nothing about it.
+func lacksCauseOfRetries(s *finding.Scope, dg *rules.Diagnosis) bool {
+	isLogged := func(id string) bool { return len(s.Of(id)) > 0 }
+	mayHold := func(v rules.Variant) bool { return len(v.Steps) < 2 || slices.ContainsFunc(v.Steps[0].See, isLogged) }
+	return dg.Retried != nil && !slices.ContainsFunc(dg.When, mayHold)
 }

@@ -32,10 +32,14 @@ func dropCompletedSteps(d *diagnosis.Diagnosis, h *history.History, causeWasRese
 		d.Remediation = []diagnosis.Step{}
 		return true
 	}
-	d.Remediation = slices.DeleteFunc(d.Remediation, func(step diagnosis.Step) bool {
+	d.Remediation = withoutCompletedRemovals(d.Remediation, h)
+	return false
+}
+
+func withoutCompletedRemovals(steps []diagnosis.Step, h *history.History) []diagnosis.Step {
+	return slices.DeleteFunc(steps, func(step diagnosis.Step) bool {
 		return step.Impact == diagnosis.ImpactRemove && step.Member != "" && h.IsRemoved(step.Member)
 	})
-	return false
 }
 
 // warnOfQuorumRisk adds to each step that stops, removes or resets a member what that means for quorum.

@@ -11,8 +11,9 @@ import (
 // The earlier edits decide about a long procedure as a whole. The last puts its steps below the one that stands for it.
 
 const (
-	askForVersion      = "The commands depend on the OpenZiti version, so run zlog again with `--ziti-version VERSION`."
+	askForVersion      = "The commands depend on the version, so run zlog again."
 	needsVersionAsWell = "These commands need the version too."
+	versionCommand     = verboseCommand + "--ziti-version <version> " + inputBlank
 )
 
 // maxLevel limits how deeply procedures are nested. A user's recipes may refer to each other in a circle.
@@ -72,7 +73,6 @@ func (b *partsBuilder) add(st diagnosis.Step) {
 	}
 
 	heading, parts := b.expand(st)
-	heading.Command = ""
 	heading.RefersTo = ""
 	heading.Arguments = nil
 	heading.AssumesPackage = false
@@ -89,6 +89,7 @@ func (b *partsBuilder) add(st diagnosis.Step) {
 // has them elsewhere, or the unknown version decides them.
 func (b *partsBuilder) expand(reference diagnosis.Step) (heading diagnosis.Step, parts []diagnosis.Step) {
 	heading = reference
+	heading.Command = ""
 	heading.IsOptional = reference.Conditional || reference.Versions != ""
 	if number := b.numbers[b.procedureKey(reference)]; number != 0 && reference.Level > 0 {
 		heading.SameAs = number
@@ -97,7 +98,7 @@ func (b *partsBuilder) expand(reference diagnosis.Step) (heading diagnosis.Step,
 
 	parts = b.partsOf(reference)
 	if len(parts) == 0 {
-		heading.Do = textutil.AppendSentence(heading.Do, b.versionRequest())
+		b.requestVersion(&heading)
 		return heading, nil
 	}
 
@@ -113,12 +114,17 @@ func (b *partsBuilder) expand(reference diagnosis.Step) (heading diagnosis.Step,
 	return heading, parts
 }
 
-func (b *partsBuilder) versionRequest() string {
+// requestVersion makes the first step that needs the version ask for it.
+func (b *partsBuilder) requestVersion(st *diagnosis.Step) {
 	if b.hasAsked {
-		return needsVersionAsWell
+		st.Do = textutil.AppendSentence(st.Do, needsVersionAsWell)
+		return
 	}
+
 	b.hasAsked = true
-	return askForVersion
+	st.Do = textutil.AppendSentence(st.Do, askForVersion)
+	st.Command = versionCommand
+	st.Actions = diagnosis.ShowPlan
 }
 
 // partsOf returns the steps of the recipe that a step refers to. It returns none if the step is no reference to

@@ -53,6 +53,9 @@ func (d *draft) referredSteps(reference diagnosis.Step) []diagnosis.Step {
 		return nil
 	}
 
+	if d.Finding != nil {
+		part.Remediation = withoutCompletedRemovals(part.Remediation, d.Finding.Scope.History)
+	}
 	for _, edit := range editsOfParts {
 		edit(part)
 	}
