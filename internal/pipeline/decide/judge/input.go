@@ -44,16 +44,6 @@ func isAboutCommand(m *event.Match) bool {
 // judgeDoubt removes from the doubt c the lines that the excerpt shows to be routine or over, or that belong to a
 // resolved finding in found. It reports whether any line remains.
 func (j *judge) judgeDoubt(c *finding.Judged, found []*finding.Judged) bool {
-	logged := len(c.Lines)
-	for i, harmless := range c.Signature.Harmless {
-		if harmless.RestsOnOtherLine() {
-			c.Lines = slices.DeleteFunc(c.Lines, j.harmlessPredicate(&harmless, i))
-		}
-	}
-	if len(c.Lines) < logged {
-		j.HasRoutine = true
-	}
-
 	c.Lines = slices.DeleteFunc(c.Lines, func(m *event.Match) bool {
 		_, end := j.Span(m.Node)
 		isPast := !m.At.IsZero() && (end.Sub(m.LastAt) >= event.Related || m.LastAt.Before(j.Since))
@@ -61,6 +51,17 @@ func (j *judge) judgeDoubt(c *finding.Judged, found []*finding.Judged) bool {
 			return isResolvedWith(m, f) || isAttemptOf(m, f)
 		})
 	})
+
+	recent := len(c.Lines)
+	for i, harmless := range c.Signature.Harmless {
+		if harmless.RestsOnOtherLine() {
+			c.Lines = slices.DeleteFunc(c.Lines, j.harmlessPredicate(&harmless, i))
+		}
+	}
+	if len(c.Lines) < recent {
+		j.HasRoutine = true
+	}
+
 	markUndecided(c)
 	return len(c.Lines) > 0
 }
