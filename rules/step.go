@@ -118,7 +118,7 @@ func (s *RemediationStep) appliesAnyRepair() bool {
 		return false
 	}
 	words := fill.ShellWords(fill.WithoutPlaceholders(s.Command))
-	return len(words) == 2 && (words[0] == "@start" || words[0] == "@restart")
+	return len(words) == 2 && (words[0] == "@start" || words[0] == "@restart" || words[0] == "@recreate")
 }
 
 // introducesRecipe reports whether the step supplies the instruction and the warning for a recipe that follows it.

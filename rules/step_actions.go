@@ -16,8 +16,8 @@ var actionsByPrefix = []struct {
 }{
 	{[]string{"@start", "@enable", "systemctl start", "systemctl enable --now", "docker start"},
 		diagnosis.StartProcess},
-	{[]string{"@restart", "systemctl restart", "docker restart", "docker compose up", "@start-tunneler-with-token"},
-		diagnosis.RestartProcess},
+	{[]string{"@restart", "systemctl restart", "docker restart", "docker compose up", "@start-tunneler-with-token",
+		"@recreate", "@restart-keeping-certificates"}, diagnosis.RestartProcess},
 	{[]string{"@stop", "@disable", "systemctl stop", "docker stop"}, diagnosis.StopProcess},
 	{[]string{"@cluster add", "ziti agent cluster add"}, diagnosis.AddMember},
 	{[]string{"@cluster remove", "ziti agent cluster remove"}, diagnosis.RemoveMember},

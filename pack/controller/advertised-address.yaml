@@ -86,7 +86,7 @@ recipes:
       - recipe: recipe-copy-model
         with: {node: '{node|the controller}'}
       - do: Advertise a name that the routers can reach, and that is in the certificate's SANs.
-        command: '@edit-config ziti-controller'
+        command: '@set-advertised-address'
         write: |
           ctrl:
             options:

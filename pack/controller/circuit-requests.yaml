@@ -228,7 +228,7 @@ signatures:
         for: no-link
       - case: they have no link, and no router has an address under Listeners
         repair: Add a listener to the existing `link` section of a router that both can reach, and restart it.
-        command: '@edit-config ziti-router'
+        command: '@set-link-listener'
         write: |
           link:
             listeners:

@@ -38,7 +38,7 @@ diagnoses:
         warning: do not change `db` or `dataDir`, or the controller will start without its data.
         for: syntax
       - repair: Write the address in the configuration with its protocol and port.
-        command: '@edit-config ziti-controller'
+        command: '@set-advertised-address'
         write: |
           ctrl:
             options:
@@ -48,7 +48,7 @@ diagnoses:
       - repair: >-
           In the configuration, give `edge.api.address` and the `web` entry that serves `edge-client` the same address,
           the one that clients use.
-        command: '@edit-config ziti-controller'
+        command: '@set-advertised-address'
         write: |
           edge:
             api:
@@ -217,7 +217,7 @@ diagnoses:
       - repair: >-
           Add `advertiseAddress` to the configuration's `ctrl` section. Use the port of `ctrl.listener`, and a host
           that peers can reach and that is in the certificate's SANs.
-        command: '@edit-config ziti-controller'
+        command: '@set-advertised-address'
         write: |
           ctrl:
             options:

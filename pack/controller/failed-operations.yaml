@@ -22,6 +22,7 @@ diagnoses:
         if: {text: [refusing to bootstrap a new cluster]}
         headline: '{attempt.subject|The controller} was not initialized, because it is connected to an existing cluster'
         cause: The refusal prevented a second cluster. This controller must be added to the existing one instead.
+      - {id: has-state, if: {text: [bootstrap only works on new clusters]}}
     remedy:
       - recipe: inner-error
       - repair: Initialize the controller. The password needs at least five characters.
@@ -30,15 +31,27 @@ diagnoses:
         warning: do not initialize more than one controller. Add the others uninitialized.
         expect: success. After a timeout, wait for the next step instead of repeating it.
         if: {unknown: attempt.live-cluster}
-        for: [any, not has-peers]
+        for: [any, not has-peers or has-state]
         resumes: true
+      - repair: >-
+          Only if the network has no cluster to join, stop the controller, move its data directory aside, start it and
+          repeat the initialization.
+        warning: do not initialize it if any other controller lists voters. That bootstraps a second cluster.
+        if: {unknown: attempt.live-cluster}
+        for: has-state
       - confirm: Confirm that the cluster exists.
         command: '@cluster list'
         run-on: '{attempt.subject|the first controller}'
         expect: this controller as the only member and the leader.
         if: {unknown: attempt.live-cluster}
-        for: not has-peers
+        for: not has-peers or has-state
         resumes: true
+      - confirm: Confirm that the controller belongs to a cluster.
+        command: '@cluster list'
+        run-on: '{attempt.subject|the first controller}'
+        expect: one leader, and this controller among the members.
+        if: {unknown: attempt.live-cluster}
+        for: has-state
       - recipe: recipe-repeat-add
         with: {node: '{attempt.subject}', address: '{attempt.address}', other: '{attempt.live-cluster}', logged: '{attempt.ran-on}'}
         if: {known: attempt.live-cluster}

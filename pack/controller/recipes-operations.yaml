@@ -78,7 +78,7 @@ recipes:
     purpose: repair
     steps:
       - check: Check whether the disk limits writes.
-        command: iostat -x 5 3
+        command: '@show-disk-latency'
         expect: a `w_await` of a few milliseconds on a healthy data disk. Much more means that the disk is slow.
         run-on: the leader or the standalone controller
       - case: a script or bulk import is making many changes

@@ -59,7 +59,7 @@ signatures:
         if: {only-for: [package, docker, macos, windows]}
       - case: you find one
         repair: Restore that certificate, and restart the controller.
-        command: '@restart ziti-controller'
+        command: '@recreate ziti-controller'
         run-on: the controller's host
         warning: its routers and clients must fail over until it is back.
         impact: stop
@@ -274,7 +274,7 @@ diagnoses:
         if: {only-for: [package, docker, macos, windows]}
       - case: you find one
         repair: Put the earlier one in its place, and restart the controller.
-        command: '@restart ziti-controller'
+        command: '@restart-keeping-certificates'
         run-on: '{node|the rejected controller}'
         warning: the restored certificate must match the key, and `ZITI_AUTO_RENEW_CERTS=true` overwrites it.
         impact: stop

@@ -23,7 +23,7 @@ diagnoses:
         expect: an address under Listeners for at least one of them.
       - case: neither has one
         repair: Add a listener to the config of one and a dialer to that of the other, and restart both.
-        command: '@edit-config ziti-router'
+        command: '@set-link-listener'
         write: |
           link:
             dialers:

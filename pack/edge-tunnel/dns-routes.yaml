@@ -288,7 +288,7 @@ signatures:
         for: backup-location
       - repair: >-
           Back up /etc/resolv.conf and add {address|the tunneler's nameserver, by default 100.64.0.2,} as the first
-          `nameserver`, keeping the others. For a container, use its `--dns` option.
+          `nameserver`, keeping the others.
         command: |-
           sudo cp -n /etc/resolv.conf /etc/resolv.conf.old;
           sudo vi /etc/resolv.conf
@@ -299,12 +299,34 @@ signatures:
           all DNS lookups stall for seconds while the tunneler is stopped, so remove the entry if you uninstall it.
           DHCP or NetworkManager may overwrite the file.
         for: not-writable
+        if: {only-for: [package, macos, windows]}
+      - repair: >-
+          Make {address|the tunneler's nameserver, by default 100.64.0.2,} the first nameserver, keeping the others. With
+          host networking, back up and edit the host's /etc/resolv.conf; otherwise, set `dns` in the Compose file. Then
+          recreate the container.
+        command: '@recreate ziti-edge-tunnel'
+        run-on: the client
+        warning: >-
+          this drops the tunneler's connections. All DNS lookups stall for seconds while it is stopped, so remove the
+          entry if you uninstall it. DHCP or NetworkManager may overwrite the host's file.
+        for: not-writable
+        if: {only-for: [docker], except-for: [package, macos, windows]}
+      - repair: >-
+          Restore the chart's defaults, with which the tunneler configures the node's resolver. For pods, have CoreDNS
+          forward the intercepted domains to {address|the tunneler's nameserver, by default 100.64.0.2}.
+        command: '@allow-node-dns'
+        run-on: the client
+        warning: this replaces the pod, which drops its connections, and gives it full privileges on the node.
+        risky: true
+        for: not-writable
+        if: {except-for: [package, docker, macos, windows]}
       - prevent: >-
           To have DNS configured automatically instead, make systemd-resolved the host's resolver, and restart the
           tunneler.
         run-on: the client
         warning: running as root also works, but gives the tunneler full privileges on the host.
         for: resolved or not-writable
+        if: {only-for: [package, macos, windows]}
       - confirm: Confirm that an intercepted hostname resolves.
         command: '@resolve {.intercepted-name|an intercepted hostname}'
         expect: an address in the tunneler's DNS range, by default 100.64.0.0/10.
@@ -460,7 +482,7 @@ signatures:
         repair: >-
           Set `--dns-upstream` to a DNS server that this network reaches, or remove the option, and restart the
           tunneler.
-        command: '@restart ziti-edge-tunnel'
+        command: '@recreate ziti-edge-tunnel'
         run-on: the client
         warning: this drops all connections through the tunneler, for every identity.
       - confirm: Confirm that a hostname outside OpenZiti resolves, and that the tunneler no longer logs this error.
@@ -491,7 +513,7 @@ signatures:
           In the command or unit that starts the tunneler, set `--dns-upstream` to an IPv4 address, without a port.
         run-on: the client
       - repair: Restart the tunneler.
-        command: '@restart ziti-edge-tunnel'
+        command: '@recreate ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
         for: any

@@ -194,7 +194,7 @@ signatures:
       - case: it has moved and the old name is lost
         repair: >-
           Stop the tunneler, and back up the identity file. Update `ztAPI` and `ztAPIs` in it, and start the tunneler.
-        run-on: the client (Linux package)
+        run-on: the client
         warning: >-
           stopping the tunneler drops its connections. Keep the backup; the file holds the only copy of the private
           key.
@@ -217,7 +217,7 @@ signatures:
     steps:
       - repair: >-
           Back up the identity file, then set `ztAPI` and each `ztAPIs` entry to `https://<host>:<port>/edge/client/v1`.
-        command: sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.old
+        command: '@edit-identity {.file|the full path of the identity file}'
         run-on: the client (Linux package)
         warning: keep the backup; the file holds the only copy of the private key.
       - repair: Restart the tunneler to reload the file.

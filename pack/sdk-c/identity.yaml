@@ -60,6 +60,17 @@ signatures:
           Correct the path given to `--identity`. If the identity has not been enrolled yet, create the file with
           `ziti-edge-tunnel enroll --jwt <token-file> --identity <path>`.
         for: [no-such-file, not was-removed]
+        if: {only-for: [package, macos, windows]}
+      - repair: >-
+          In the Compose file, mount the identity's volume, or correct `ZITI_IDENTITY_DIR` and `ZITI_IDENTITY_BASENAME`,
+          from which the image builds the path. If the identity has not been enrolled yet, set `ZITI_ENROLL_TOKEN`.
+        for: [no-such-file, not was-removed]
+        if: {only-for: [docker], except-for: [package, macos, windows]}
+      - repair: >-
+          In the next step, name the identity's Secret in `secret.existingSecretName` or, if it has not been enrolled
+          yet, set `zitiEnrollToken`. Remove any `--identity` from `image.args`.
+        for: [no-such-file, not was-removed]
+        if: {except-for: [package, docker, macos, windows]}
       - case: you still need the identity and have a backup of its file
         repair: Restore the file.
         for: [no-such-file, was-removed]
@@ -71,6 +82,13 @@ signatures:
       - repair: Restart the tunneler so that it loads the file.
         warning: restarting drops the connections of every identity on this tunneler.
         for: no-such-file
+        if: {only-for: [package, macos, windows]}
+      - repair: Replace the container so that it loads the file.
+        command: '@recreate ziti-edge-tunnel'
+        run-on: the client
+        warning: this drops the connections of every identity on this tunneler.
+        for: no-such-file
+        if: {except-for: [package, macos, windows]}
       - case: the identity file has a `.bak` copy or another backup
         repair: Restore that copy, and restart the tunneler. For another backup, replace the `.bak` path.
         command: |-
@@ -497,6 +515,11 @@ signatures:
           store.
         warning: the private key is then stored in the identity file, and anyone who copies it can use the identity.
         for: windows-key-store
+        if: {only-for: [package, macos, windows]}
+      - repair: Update the image, remove any `--use-keychain` or `--key` option, and enroll again.
+        warning: the private key is then stored in the identity file, and anyone who copies it can use the identity.
+        for: windows-key-store
+        if: {except-for: [package, macos, windows]}
       - repair: Fix the application's `enroll_key_cb` so that it returns a private key, and enroll again.
         for: callback
       - repair: Generate the key on the token with `pkcs11-tool`, and enroll again.

@@ -13,13 +13,16 @@ actions:
         command: |-
           docker compose run --rm --no-deps -T --entrypoint env {compose|the Compose service} \
             {command}
-      - in: kubernetes
+      - in: kubernetes # beside the component's pod, if there is one, because only one node can attach the volume
         command: |-
           kubectl -n {namespace|the namespace} run ziti-files --rm -iq --restart=Never \
             --image=unset --override-type=strategic --overrides="$(
               kubectl -n {namespace|the namespace} get deployment/{deployment|the deployment name} -o json |
-              jq '.spec.template.spec | {spec: {securityContext, imagePullSecrets, volumes,
-                containers: [.containers[0] | {name: "ziti-files", image, volumeMounts}]}}')" \
+              jq '.spec | {spec: ((.template.spec | {securityContext, imagePullSecrets, volumes,
+                containers: [.containers[0] | {name: "ziti-files", image, volumeMounts}]}) +
+                {affinity: {podAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [
+                  {weight: 100, podAffinityTerm: {labelSelector: .selector,
+                    topologyKey: "kubernetes.io/hostname"}}]}}})}')" \
             --command -- {command}
 
   - name: in-identities # the same for a tunneler, which may have no deployment
@@ -89,6 +92,36 @@ actions:
     by-name: true
     forms:
       - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} describe pod/{pod|the pod name}'}
+
+  - name: list-identities
+    command: sudo ls -l /opt/openziti/etc/identities
+    forms:
+      - {in: docker, command: '@in-identities ls -l /ziti-edge-tunnel'}
+      - {in: kubernetes, command: '@in-identities ls -l /ziti-edge-tunnel'}
+
+  - name: edit-identity # on a host, it only makes the backup
+    args: [file]
+    command: 'sudo cp -pn {file} {file}.old'
+    also: [macos]
+    by-name: true
+    forms:
+      - in: docker
+        command: |-
+          umask 077 &&
+          @in-identities cat {file} > identity.json &&
+          cp identity.json "identity-$(date +%s).old" &&
+          vi identity.json &&
+          test -s identity.json &&
+          @in-identities sh -c 'cat > "$1"' sh {file} < identity.json
+      - in: kubernetes
+        command: |-
+          umask 077 &&
+          @in-identities cat {file} > identity.json &&
+          cp identity.json "identity-$(date +%s).old" &&
+          vi identity.json &&
+          test -s identity.json &&
+          @in-identities sh -c 'cat > "$1"' sh {file} < identity.json
+        note: If the release sets `secret.existingSecretName`, change that Secret instead.
 
   - name: read-file
     args: [path]

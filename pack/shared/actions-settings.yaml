@@ -28,6 +28,10 @@ actions:
   - name: set-values
     args: [unit, ...options]
     forms:
+      - in: kubernetes
+        first: ziti-edge-tunnel
+        command: "@upgrade-release {unit} --reuse-values \\\n  {options}"
+        note: The new pod has another name, so use that from here on.
       - {in: kubernetes, command: "@upgrade-release {unit} --reuse-values \\\n  {options}"}
 
   - name: edit-values
@@ -51,6 +55,13 @@ actions:
     forms:
       - {in: docker, command: 'docker compose run --rm --no-deps --entrypoint vi {compose|the Compose service} config.yml'}
       - in: kubernetes
+        first: ziti-controller
+        command: '@edit-values {unit}'
+        note: >-
+          The chart generates the configuration, so make the equivalent change in the release's values, which
+          `helm show values` lists. Keys of `ctrl`, `edge`, `events`, `network` and `web` that have no value go under
+          `additionalConfigs`.
+      - in: kubernetes
         command: '@edit-values {unit}'
         note: >-
           The chart generates the configuration, so make the equivalent change in the release's values.
@@ -71,13 +82,33 @@ actions:
       - in: kubernetes
         first: ziti-controller
         command: '@set-values {unit} --set clientApi.advertisedHost={new-host|the hostname to advertise}'
-        note: If the release sets `ctrlPlane.advertisedHost`, change that too. cert-manager adds the name to the SANs.
+        note: >-
+          If the release sets `ctrlPlane.advertisedHost`, change that too. cert-manager adds the name to the SANs. Use
+          the new address in any later `cluster add`.
       - in: kubernetes
         first: ziti-router
         command: '@set-values {unit} --set edge.advertisedHost={new-host|the hostname to advertise}'
       - in: kubernetes
         command: '@edit-values {unit}'
         note: The value is `clientApi.advertisedHost` for a controller, and `edge.advertisedHost` for a router.
+
+  # The same with the port, for a step that gives the lines to write
+  - name: set-advertised-address
+    forms:
+      - {in: docker, command: '@edit-config ziti-controller'}
+      - in: kubernetes
+        command: '@edit-values ziti-controller'
+        write: "clientApi:\n  advertisedHost: <host>\n  advertisedPort: <port>"
+        note: The chart derives it from these values, unless `ctrlPlane` or `additionalConfigs` overrides them.
+
+  # link.listeners; the chart always has a dialer
+  - name: set-link-listener
+    forms:
+      - {in: docker, command: '@edit-config ziti-router'}
+      - in: kubernetes
+        command: '@edit-values ziti-router'
+        write: "linkListeners:\n  transport:\n    advertisedHost: <host>\n    advertisedPort: <port>"
+        note: The chart generates the `link` section from these values.
 
   # csr.sans
   - name: set-router-sans
@@ -94,6 +125,9 @@ actions:
         command: |-
           @set-values ziti-controller --set "ctrlPlane.dnsNames={{names|those hostnames, comma-separated}}" \
             --set "clientApi.dnsNames={{names|those hostnames, comma-separated}}"
+        note: >-
+          The chart cannot add an IP address. In place of one, set `clientApi.advertisedHost` to a hostname, and add a
+          cluster member again at that address.
 
   - name: set-spiffe-id
     args: [id]
@@ -188,3 +222,16 @@ actions:
     forms:
       - {in: docker, command: '@apply-compose-file', write: 'command: run --dns-ip-range 100.64.0.1/10'}
       - {in: kubernetes, command: "@set-values ziti-edge-tunnel --set 'image.args={--dns-ip-range,100.64.0.1/10}'"}
+
+  - name: run-as-root # of a container
+    args: [unit]
+    forms:
+      - {in: docker, command: '@apply-compose-file', write: 'user: root'}
+      - {in: kubernetes, command: '@set-values {unit} --set securityContext.runAsUser=0'}
+
+  - name: allow-node-dns
+    forms:
+      - in: kubernetes
+        command: |-
+          @set-values ziti-edge-tunnel --set systemDBus.enabled=true \
+            --set securityContext.privileged=true,securityContext.runAsUser=0

@@ -6,13 +6,13 @@ version: 1
 installations:
   targets:
     - {run-on: "the affected host|this host|its host|the host that wrote the line|this computer|the host of the program|where the program runs"}
-    - {component: controller, run-on: "(?:the|this) controller's (?:host|machine)|the controller(?: that logged the message)?", commands: 'ziti-controller|ziti agent (?:cluster|controller)|DATADIR|@pki |@set-(?:controller-sans|spiffe-id|root-issuer)|-chart-certificate|@back-up-secrets'}
-    - {component: router, run-on: "the router(?:'s (?:host|machine))?", commands: 'ziti-router|@set-router-sans|@set-controller-endpoint'}
+    - {component: controller, run-on: "(?:the|this) controller's (?:host|machine)|the controller(?: that logged the message)?", commands: 'ziti-controller|ziti agent (?:cluster|controller)|DATADIR|@pki |@set-(?:advertised-address|controller-sans|spiffe-id|root-issuer)|-chart-certificate|@back-up-secrets'}
+    - {component: router, run-on: "the router(?:'s (?:host|machine))?", commands: 'ziti-router|@set-router-sans|@set-link-listener|@set-controller-endpoint'}
     - {component: tunneler, run-on: "the (?:client|tunneler|tunneler's (?:host|machine)|client's machine)(?: \\(.*\\))?", commands: ziti-edge-tunnel|-Service ziti}
   local: "(?:the (?:client|device|host|zrok host|sharing host|dialing host|(?:tunneler|application)'s host|host that runs the \\w+|host with the PKI directory)(?: \\(.*\\))?)?"
   # A dial's error travels from the host through the routers and the controller.
   relayed: '\[r/|reason=|message\[|\[s/|creat\w+ circuit|circuit failed|connection with terminator|dial fabric|dial service'
-  packaged: '(?:systemctl|journalctl) [^;|&]*ziti|/var/lib/(?:private/)?ziti|/opt/openziti|sudo ziti-edge-tunnel |(?:^|&& |sudo )ziti agent |@(?:in-data|inside|df|show-mount|trace-path|check-(?:stored-)?pem|search-config|edit-config) '
+  packaged: '(?:systemctl|journalctl) [^;|&]*ziti|/var/lib/(?:private/)?ziti|/opt/openziti|sudo ziti-edge-tunnel |(?:^|&& |sudo )ziti agent |@(?:in-data|inside|df|show-mount|trace-path|check-(?:stored-)?pem|search-config|edit-config) |@show-(?:listeners|disk-latency)|@set-advertised-address|@set-link-listener'
   types:
     - id: package
       excludes: PowerShell|Windows

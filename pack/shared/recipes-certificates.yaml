@@ -36,8 +36,7 @@ recipes:
         versions: '>=2.0'
         if: {platform: package}
       - do: >-
-          Set `ZITI_AUTO_RENEW_CERTS=true`, the default, so that the restart renews both certificates. If
-          you change it, restart with `docker compose up -d`.
+          Set `ZITI_AUTO_RENEW_CERTS=true`, the default, so that the restart renews both certificates.
         run-on: '{node|the affected host}'
         versions: '>=2.0'
         if: {platform: docker}
@@ -51,8 +50,7 @@ recipes:
         if: {platform: [package, docker]}
       - case: otherwise
         do: >-
-          Turn on renewal at startup, in /opt/openziti/etc/controller/service.env or the container's environment. Restart
-          a changed container with `docker compose up -d`.
+          Turn on renewal at startup, in /opt/openziti/etc/controller/service.env or the container's environment.
         write: |
           ZITI_BOOTSTRAP=true
           ZITI_AUTO_RENEW_CERTS=true
@@ -66,7 +64,7 @@ recipes:
         if: {platform: kubernetes}
         expect: the reason under Conditions or Events. If all are Ready, the controller only needs the restart.
       - do: Restart the controller.
-        command: '@restart ziti-controller'
+        command: '@recreate ziti-controller'
         run-on: '{node|the affected host}'
         warning: >-
           restart one controller at a time to preserve quorum. Its routers and clients must fail over or wait until it
@@ -173,7 +171,7 @@ recipes:
       - recipe: recipe-keep-certificates
         if: {only-for: [package, docker, macos, windows]}
       - do: Restart the controller.
-        command: '@restart ziti-controller'
+        command: '@recreate ziti-controller'
         run-on: '{node|the affected host}'
         warning: >-
           restart one controller at a time to preserve quorum. Its routers and clients must fail over or wait until it

@@ -188,7 +188,7 @@ signatures:
       - repair: >-
           If it does not answer, set `dnsUpstream` (`--dnsUpstream` for `ziti tunnel`) to a working server that does not
           forward to this host, then restart the tunneler.
-        command: '@restart ziti-router'
+        command: '@edit-config ziti-router && @restart ziti-router'
         run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
       - confirm: Confirm that the tunneler resolves other names. Its default address is 127.0.0.1.

@@ -223,6 +223,14 @@ signatures:
       - repair: Make the file in `resolver` writable by the tunneler's user, and by no other unprivileged user.
         run-on: the tunneler's host
         for: not-writable
+        if: {only-for: [package, macos, windows]}
+      - repair: Run the container as root, because its /etc/hosts belongs to root and is recreated at each start.
+        command: '@run-as-root ziti-router'
+        run-on: the tunneler's host
+        warning: this replaces the container, which drops its connections, and gives the process root privileges in it.
+        risky: true
+        for: not-writable
+        if: {except-for: [package, macos, windows]}
       - repair: >-
           Make the file writable by the tunneler's user only, and add it to `ReadWritePaths=` under `[Service]`. In a
           container, mount it read-write.
@@ -233,7 +241,7 @@ signatures:
         run-on: the tunneler's host
         for: no-file
       - repair: Restart the tunneler.
-        command: '@restart ziti-router'
+        command: '@recreate ziti-router'
         run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         for: any
@@ -308,7 +316,7 @@ signatures:
       - repair: >-
           Set `dnsSvcIpRange` in the router's tunnel listener (`--dnsSvcIpRange` for `ziti tunnel`) to an unused
           range, then restart the tunneler.
-        command: '@restart ziti-router'
+        command: '@edit-config ziti-router && @restart ziti-router'
         run-on: the tunneler's host
         warning: >-
           restarting drops every connection through the tunneler and, on a router, those of its other clients. Update
