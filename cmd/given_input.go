@@ -70,16 +70,32 @@ func newGivenInput(c *cobra.Command, in *inputFlags, paths []string) givenInput 
 	}
 	given.Arguments = strings.Join(words, " ")
 	given.Options = planOptions(c)
+	given.SelectsSteps = printsOnePlan(c)
 	given.After = strings.Join(append([]string{given.After}, words[forBoth:]...), " ")
 	return given
+}
+
+// planFlags decide which finding leads an answer, and what its steps are.
+var planFlags = []string{
+	"finding", "node", "only", "skip", "ongoing", "baseline", "no-ignore", "rules", "installation", "ziti-version",
+}
+
+// printsOnePlan reports whether c prints the answer that a plain diagnosis with the same planFlags would.
+func printsOnePlan(c *cobra.Command) bool {
+	return c.Flags().Lookup("step") != nil && !c.Flags().Changed("after") && !c.Flags().Changed("follow")
 }
 
 // planOptions returns the given flags that decide the steps of a plan, each followed by a space.
 func planOptions(c *cobra.Command) string {
 	var options strings.Builder
-	for _, name := range []string{"rules", "installation", "ziti-version"} {
+	for _, name := range planFlags {
 		flag := c.Flags().Lookup(name)
 		if flag == nil || !flag.Changed {
+			continue
+		}
+
+		if flag.Value.Type() == "bool" {
+			options.WriteString("--" + name + "=" + flag.Value.String() + " ")
 			continue
 		}
 

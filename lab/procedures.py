@@ -5,7 +5,7 @@ import re
 from collections.abc import Callable
 
 ASKS_FOR_VERSION = re.compile(r"depend on the version, so run zlog again|These commands need the version too")
-STANDS_FOR_PARTS = re.compile(rf"steps, which --verbose shows\)| \d+[a-z]?\.1[a-z]? |{ASKS_FOR_VERSION.pattern}")
+STANDS_FOR_PARTS = re.compile(rf"steps(, which --verbose shows)?\)| \d+[a-z]?\.1[a-z]? |{ASKS_FOR_VERSION.pattern}")
 VERSIONS = ("1.6.8", "2.0.3")
 ENDING = 6  # words that identify a step, whose beginning the answer may rephrase
 

@@ -15,26 +15,25 @@ func (a *Answer) Plan() []Section {
 }
 
 // BriefSteps returns a section for steps, if there are any, without the parts of long procedures and the details of a
-// last resort. The steps keep their numbers. where completes "(8 steps, ...)". isWhole reports that nothing is omitted.
+// last resort. The steps keep their numbers. where completes "(8 steps, ...)" if no command can print them.
+// isWhole reports that nothing is omitted.
 func BriefSteps(title string, steps []diagnosis.Step, where string) (sections []Section, isWhole bool) {
 	var shown []diagnosis.Step
 	isWhole = true
 	at := diagnosis.Positions(steps)
-	showsPlan := func(st diagnosis.Step) bool { return st.Calls(diagnosis.ShowPlan) && st.Level == 0 }
-	hasCommand := slices.ContainsFunc(steps, showsPlan) // for the omitted parts; one is enough
-
 	for i := 0; i < len(steps); i++ {
 		st, parts := steps[i], partsOf(steps, i)
 		switch {
 		case st.IsLastResort():
 			st = diagnosis.Step{Do: st.Summary, Versions: st.Versions, Purpose: st.Purpose}.WithCase(st.Case)
 		case isLong(parts, at[i]):
-			st.Do = fmt.Sprintf("%s (%d steps, %s).", strings.TrimRight(st.Do, ".:"), at[i].Parts, where)
-			st.Danger = cmp.Or(st.Danger, st.PartsWarning)
-			if !hasCommand {
-				st.Command = st.PartsCommand
-				hasCommand = true
+			count := fmt.Sprintf("%d steps", at[i].Parts)
+			if st.PartsCommand == "" {
+				count += ", " + where
 			}
+			st.Do = fmt.Sprintf("%s (%s).", strings.TrimRight(st.Do, ".:"), count)
+			st.Command = st.PartsCommand
+			st.Danger = cmp.Or(st.Danger, st.PartsWarning)
 			if diagnosis.HasImpact(parts, diagnosis.ImpactReset) {
 				st.Impact = diagnosis.ImpactReset
 			}

@@ -174,6 +174,7 @@ func (a *stepAdapter) detectFromCollection(files *evidence.Report) {
 		for _, source := range n.Sources {
 			if container, ok := files.ContainerOf(source); ok {
 				in, _ := a.detector.ByID(container.Engine)
+				in.Collected = true
 				a.overrule(n.Name, in)
 			} else if _, ok := files.PodOf(source); ok {
 				for _, in := range a.detector.ByEnvelope(diagnosis.PodField) {

@@ -13,7 +13,7 @@ import (
 const (
 	askForVersion      = "The commands depend on the version, so run zlog again."
 	needsVersionAsWell = "These commands need the version too."
-	versionCommand     = verboseCommand + "--ziti-version <version> " + inputBlank
+	versionCommand     = "zlog --verbose --ziti-version <version> " + inputBlank
 )
 
 // maxLevel limits how deeply procedures are nested. A user's recipes may refer to each other in a circle.

@@ -68,25 +68,20 @@ const (
 	afterBlank = "--after " + inputBlank
 )
 
-// verboseCommand prints the whole plan.
-const verboseCommand = "zlog --verbose "
-
 // Input says how a zlog command reads the input of this run again. Its arguments are quoted for a shell.
 type Input struct {
-	Arguments string // "" if the input cannot be named
-	Note      string // a sentence on what the reader must add to Arguments
-	After     string // the arguments that give it to --after
-	Options   string // the flags that decide the steps, each followed by a space
-	Transient bool   // it is a pipe or a query, which --after cannot read
+	Arguments    string // "" if the input cannot be named
+	Note         string // a sentence on what the reader must add to Arguments
+	After        string // the arguments that give it to --after
+	Options      string // the flags that decide the steps, each followed by a space
+	SelectsSteps bool   // --step would find the plan that this run prints
+	Transient    bool   // it is a pipe or a query, which --after cannot read
 }
 
 // NameInput gives d a copy of its steps whose zlog commands read the input.
 func NameInput(d *diagnosis.Diagnosis, in Input) {
 	steps := d.Remediation[:0:0]
 	for _, st := range d.Remediation {
-		if in.Arguments != "" && !in.Transient {
-			st.PartsCommand = verboseCommand + in.Options + in.Arguments
-		}
 		if in.Arguments != "" && st.Calls(diagnosis.ShowPlan) {
 			st.Command = rules.ReplaceZlogArguments(st.Command, inputBlank, in.Options+inputBlank)
 		}
@@ -107,6 +102,12 @@ func NameInput(d *diagnosis.Diagnosis, in Input) {
 		}
 		steps = append(steps, st)
 	}
+
 	diagnosis.NumberSteps(steps)
+	for i := range steps {
+		if in.Arguments != "" && !in.Transient && in.SelectsSteps {
+			steps[i].PartsCommand = "zlog --step " + steps[i].Number + " " + in.Options + in.Arguments
+		}
+	}
 	d.Remediation = steps
 }
