@@ -97,10 +97,19 @@ const mergeStderr = " 2>&1"
 
 var toRFC3339 = strings.NewReplacer(` UTC`, `:00Z`, " ", "T")
 
-// expand returns a form of the action with the arguments inserted. Other placeholders remain.
+// expand returns a command of the action with the call's arguments and redirection.
 func (c *actionCall) expand(form string) string {
 	form, merges := strings.CutSuffix(form, mergeStderr) // it must follow the redirection
-	command := fill.ReplacePlaceholders(form, func(p, name, _ string) string {
+	command := c.insertArgs(form) + c.redirect
+	if merges {
+		command += mergeStderr
+	}
+	return command
+}
+
+// insertArgs returns a text of the action with the arguments inserted. Other placeholders remain.
+func (c *actionCall) insertArgs(text string) string {
+	return fill.ReplacePlaceholders(text, func(p, name, _ string) string {
 		name, asTime := strings.CutSuffix(name, ".rfc3339")
 		if i := slices.Index(c.action.Args, "..."+name); i >= 0 {
 			return strings.ReplaceAll(strings.Join(c.args[i:], " "), "\\\n ", "\\\n  ") // indent a continued line
@@ -113,11 +122,7 @@ func (c *actionCall) expand(form string) string {
 		default:
 			return c.args[i]
 		}
-	}) + c.redirect
-	if merges {
-		command += mergeStderr
-	}
-	return command
+	})
 }
 
 // form returns the command of the action for an installation, or nil if it has none.
@@ -200,7 +205,7 @@ func (s *Set) addActionTexts(st *diagnosis.Step) {
 	for command := range fill.SimpleCommands(fill.WithoutPlaceholders(st.Command)) {
 		if call := s.parseCall(command); call != nil && call.isValid() {
 			st.AddWarning(call.action.Warning)
-			st.Write = cmp.Or(st.Write, call.expand(call.action.Write))
+			st.Write = cmp.Or(st.Write, call.insertArgs(call.action.Write))
 		}
 	}
 }

@@ -127,7 +127,7 @@ func (a *adaptation) recordTexts(call *actionCall, form *ActionForm) {
 
 	opensOtherFile := call.action.Write != "" && form.Command != call.action.Command
 	if opensOtherFile || form.Write != "" {
-		lines := strings.ReplaceAll(withoutVariables(call.expand(form.Write)), hiddenBrace, "{")
+		lines := strings.ReplaceAll(withoutVariables(call.insertArgs(form.Write)), hiddenBrace, "{")
 		a.write = &lines
 	}
 }
