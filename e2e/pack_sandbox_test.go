@@ -192,6 +192,9 @@ func (s *sandbox) prepare(ctx context.Context, call []string) ([]string, error) 
 		if call[0] == s.missing || call[0] == "flock" && s.running {
 			return []string{"false"}, nil
 		}
+		if call[0] == "umask" { // the interpreter lacks this builtin
+			return []string{"true"}, nil
+		}
 		if s.container != nil && isContainerTool(call[0]) {
 			return call, nil
 		}

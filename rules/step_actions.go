@@ -14,7 +14,7 @@ var actionsByPrefix = []struct {
 	prefixes []string
 	does     diagnosis.Action
 }{
-	{[]string{"@start", "@enable", "systemctl start", "systemctl enable --now", "docker start"},
+	{[]string{"@start", "@start-reinstalled", "@enable", "systemctl start", "systemctl enable --now", "docker start"},
 		diagnosis.StartProcess},
 	{[]string{"@restart", "systemctl restart", "docker restart", "docker compose up", "@start-tunneler-with-token",
 		"@recreate", "@restart-keeping-certificates"}, diagnosis.RestartProcess},

@@ -477,7 +477,7 @@ diagnoses:
         if: {unknown: node.alike-voters}
       - case: to keep all data
         repair: Start the controller.
-        command: '@start ziti-controller'
+        command: '@start-reinstalled ziti-controller'
         run-on: '{node}'
         if: {unknown: node.alike-voters}
       - case: to keep the older version, if the other members run it and have a leader

@@ -215,7 +215,7 @@ signatures:
         run-on: the controller's host
       - case: to keep all data
         repair: Start the controller.
-        command: '@start ziti-controller'
+        command: '@start-reinstalled ziti-controller'
         run-on: the controller's host
       - case: to downgrade a standalone controller
         repair: >-

@@ -279,7 +279,7 @@ diagnoses:
       - check: Compare the public keys of `identity.cert` and `identity.key`.
         command: |-
           @check-pem "${CERT:?the identity.cert path}" x509 -noout -pubkey
-          @check-pem "${KEY:?the identity.key path}" pkey -pubout
+          @check-key "${KEY:?the identity.key path}" pkey -pubout
         run-on: '{attempt.dialer|the controller that ran the command}'
         expect: two different keys.
         for: wrong-key

@@ -76,7 +76,7 @@ signatures:
       - check: Check each certificate and key under `identity`. Loading does not verify that they are a pair.
         command: |-
           @check-stored-pem {.cert|the certificate file} x509 -noout -pubkey;
-          @check-stored-pem {.key|the key file} pkey -pubout
+          @check-key {.key|the key file} pkey -pubout
         expect: the same public key twice. An error shows which file is damaged.
         run-on: the affected host
       - repair: >-
@@ -279,7 +279,7 @@ diagnoses:
     resolved-summary: '{node} did not start because a configured key was invalid ({bad.error}). It has since started.'
     remedy:
       - check: Check that OpenSSL can read the key without a password.
-        command: '@check-stored-pem "${KEY:?the key file of the section in the error}" pkey -noout -passin pass:'
+        command: '@check-key "${KEY:?the key file of the section in the error}" pkey -noout -passin pass:'
         expect: an error if the key is encrypted, truncated or not a key.
         run-on: '{node}'
       - repair: Point the configuration at an unencrypted PEM copy of the key, or restore the file from a backup.
@@ -288,7 +288,7 @@ diagnoses:
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
-      - command: '@check-stored-pem "${KEY:?the key file of the section in the error}" pkey -noout -passin pass:'
+      - command: '@check-key "${KEY:?the key file of the section in the error}" pkey -noout -passin pass:'
         expect: an error, unless only the PEM header is wrong
     alternatives:
       - cause: The key file is missing or unreadable.
@@ -318,7 +318,7 @@ diagnoses:
       - check: Compare the public keys of the certificates and keys under `identity` in the configuration.
         command: |-
           @check-stored-pem "${CERT:?the certificate file}" x509 -noout -pubkey | openssl sha256;
-          @check-stored-pem "${KEY:?the key file}" pkey -pubout | openssl sha256
+          @check-key "${KEY:?the key file}" pkey -pubout | openssl sha256
         expect: equal hashes for a matching pair. Try each key that you have.
         run-on: '{refusal.address.name,refusal.address,node|the host with the wrong key}'
       - case: a key matches
@@ -356,7 +356,7 @@ diagnoses:
       - confirm: >-
           Confirm that the two hashes are now equal, and that its peers connect again. Startup does not check the key.
     confirm:
-      - command: '@check-stored-pem "${CERT:?the certificate file}" x509 -noout -pubkey | openssl sha256; @check-stored-pem "${KEY:?the key file}" pkey -pubout | openssl sha256'
+      - command: '@check-stored-pem "${CERT:?the certificate file}" x509 -noout -pubkey | openssl sha256; @check-key "${KEY:?the key file}" pkey -pubout | openssl sha256'
         expect: two different hashes
     alternatives:
       - cause: A key or certificate file is missing.

@@ -175,7 +175,7 @@ signatures:
       - The host has too little CPU to complete handshakes, so the limiter has lowered its limit.
     steps:
       - check: Check the host's CPU load.
-        command: uptime; nproc
+        command: '@show-cpu-load'
         expect: a load average above the number of CPUs if the host is overloaded. Otherwise, the limit is too low.
         run-on: the controller's host
       - case: clients are reconnecting after an outage, and the errors are becoming rarer

@@ -269,7 +269,7 @@ diagnoses:
         if: {only-for: [package, docker, macos, windows]}
       - case: you find one
         repair: Back up the current certificate.
-        command: '@back-up-certificate'
+        command: "@stop-renewing &&\n@back-up-certificate"
         run-on: '{node|the rejected controller}'
         if: {only-for: [package, docker, macos, windows]}
       - case: you find one

@@ -54,7 +54,7 @@ signatures:
       - check: Compare the certificate with each key, including other keys on the host and in backups.
         command: |-
           @check-pem {.cert|the certificate file} x509 -noout -pubkey;
-          @check-pem {.key|the key file} pkey -pubout
+          @check-key {.key|the key file} pkey -pubout
         expect: the same public key twice for a matching pair.
       - case: a key matches
         repair: >-

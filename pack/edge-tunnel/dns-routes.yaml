@@ -76,7 +76,10 @@ signatures:
         for: not-privileged
         risky: true
       - case: it runs in Kubernetes
-        repair: Mount /dev/net/tun, and add `NET_ADMIN` to the container's `securityContext`.
+        repair: Set `securityContext.privileged=true`, the chart's default, which gives the pod /dev/net/tun.
+        command: '@set-values ziti-edge-tunnel --set securityContext.privileged=true'
+        run-on: the affected host
+        warning: a privileged pod has full access to its node.
         if: {platform: kubernetes}
         for: not-privileged
         risky: true
@@ -311,13 +314,15 @@ signatures:
           entry if you uninstall it. DHCP or NetworkManager may overwrite the host's file.
         for: not-writable
         if: {only-for: [docker], except-for: [package, macos, windows]}
-      - repair: >-
-          Restore the chart's defaults, with which the tunneler configures the node's resolver. For pods, have CoreDNS
-          forward the intercepted domains to {address|the tunneler's nameserver, by default 100.64.0.2}.
+      - repair: Restore the chart's defaults, with which the tunneler configures the node's resolver.
         command: '@allow-node-dns'
         run-on: the client
         warning: this replaces the pod, which drops its connections, and gives it full privileges on the node.
         risky: true
+        for: not-writable
+        if: {except-for: [package, docker, macos, windows]}
+      - repair: >-
+          For pods, have CoreDNS forward the intercepted domains to {address|the tunneler's nameserver, by default 100.64.0.2}.
         for: not-writable
         if: {except-for: [package, docker, macos, windows]}
       - prevent: >-

@@ -1,6 +1,7 @@
 # Actions that reach a component's files; see actions.yaml. They rely on these facts about upstream's images and charts:
 # - The controller's and the router's image run as user 2171, and have coreutils, util-linux and vi, but no openssl.
 # - A pod's first container is the component. Its paths exist only in a pod with the same mounts.
+# - The output of a container's main process goes to its log, even in a temporary one. That of `exec` does not.
 version: 1
 
 actions:
@@ -108,7 +109,7 @@ actions:
       - in: docker
         command: |-
           umask 077 &&
-          @in-identities cat {file} > identity.json &&
+          @read-secret {file} > identity.json &&
           cp identity.json "identity-$(date +%s).old" &&
           vi identity.json &&
           test -s identity.json &&
@@ -116,20 +117,59 @@ actions:
       - in: kubernetes
         command: |-
           umask 077 &&
-          @in-identities cat {file} > identity.json &&
+          kubectl -n {namespace|the namespace} exec pod/{pod|the pod name} -- cat {file} > identity.json &&
           cp identity.json "identity-$(date +%s).old" &&
           vi identity.json &&
           test -s identity.json &&
           @in-identities sh -c 'cat > "$1"' sh {file} < identity.json
         note: If the release sets `secret.existingSecretName`, change that Secret instead.
 
-  - name: read-file
+  - name: read-file # never a private key, token or identity file
     args: [path]
     command: 'sudo cat {path}'
     also: [macos]
     forms:
       - {in: docker, command: 'docker compose run --rm --no-deps -T --entrypoint cat {compose|the Compose service} {path}'}
       - {in: kubernetes, command: '@in-data cat {path}'}
+
+  - name: read-secret # the same, without a copy in a container's log
+    args: [path]
+    command: 'sudo cat {path}'
+    also: [macos]
+    by-name: true
+    forms:
+      - {in: docker, command: '@exec-in-temporary-container cat {path}'}
+      - in: kubernetes
+        command: |-
+          (kubectl -n {namespace|the namespace} run ziti-read --restart=Never \
+            --image=unset --override-type=strategic --overrides="$(
+              kubectl -n {namespace|the namespace} get deployment/{deployment|the deployment name} -o json |
+              jq '.spec | {spec: ((.template.spec | {securityContext, imagePullSecrets, volumes,
+                containers: [.containers[0] | {name: "ziti-read", image, volumeMounts}]}) +
+                {affinity: {podAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [
+                  {weight: 100, podAffinityTerm: {labelSelector: .selector,
+                    topologyKey: "kubernetes.io/hostname"}}]}}})}')" \
+            --command -- sleep 300 >&2 &&
+          kubectl -n {namespace|the namespace} wait --for=condition=Ready --timeout=2m pod/ziti-read >&2 &&
+          kubectl -n {namespace|the namespace} exec ziti-read -- cat {path};
+          kubectl -n {namespace|the namespace} delete pod ziti-read --now >&2)
+
+  - name: exec-in-temporary-container
+    args: [...command]
+    forms:
+      - in: docker
+        command: |-
+          docker exec "$(docker compose run -d --rm --no-deps --entrypoint sleep {compose|the Compose service} 30)" \
+            {command}
+
+  - name: check-key # a private key of a component that may be down
+    args: [file, ...options]
+    command: 'sudo openssl {options} -in {file}'
+    also: [macos]
+    by-name: true
+    forms:
+      - {in: docker, command: "@read-secret {file} |\n  openssl {options}"}
+      - {in: kubernetes, command: "@read-secret {file} |\n  openssl {options}"}
 
   - name: check-pem # of a component that is running
     args: [file, ...options]

@@ -25,7 +25,7 @@ reasons:
       - check: Compare the public keys of the certificate and the private key.
         command: |-
           @check-stored-pem {.cert|the certificate} x509 -noout -pubkey
-          @check-stored-pem {.key} pkey -pubout
+          @check-key {.key} pkey -pubout
         expect: the same key twice, if the files belong together.
         run-on: '{.faulty-peer|the host that owns the key pair}'
       - case: the certificate file starts with a CA
@@ -244,8 +244,8 @@ reasons:
         for: location-scheme-not
       - repair: Set `key` in the `identity` section to the path of the certificate's private key.
         for: key-specified-for
-      - check: Read the first lines of the certificate and the key.
-        command: '@in-data head -1 {.cert|the certificate} {.key}'
+      - check: Read the PEM headers of the certificate and the key.
+        command: '@in-data grep -om1 ''^-----[A-Z ]*'' {.cert|the certificate} {.key}'
         expect: '`CERTIFICATE` and then `PRIVATE KEY`, without `ENCRYPTED`.'
         run-on: '{.at|the affected host}'
         for: not location-scheme-not or key-specified-for

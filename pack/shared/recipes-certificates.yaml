@@ -155,6 +155,15 @@ recipes:
             --spiffe-id controller/{id|its ID in the member list (any name if standalone)}
         run-on: the host that holds the CA
         if: {only-for: [package, docker, macos, windows]}
+      - recipe: recipe-keep-certificates
+        if: {only-for: [package, docker, macos, windows]}
+      - do: If the container keeps restarting, stop it, because each start would overwrite the new certificates.
+        command: '@stop ziti-controller'
+        run-on: '{node|the affected host}'
+        warning: leave a working controller running, or its routers and clients must fail over.
+        impact: stop
+        member: '{node}'
+        if: {platform: docker}
       - do: >-
           Replace the server certificate. The new chain files are in the CA's `certs` directory; if that is on another
           host, copy them here first.
@@ -167,8 +176,6 @@ recipes:
       - do: If you issued a client certificate, replace that too.
         command: '@replace-file "${NEW_CLIENT_CERT:?the path of NEW_NAME-client.chain.pem}" "${CLIENT_CERT:?the identity.cert path}"'
         run-on: '{node|the affected host}'
-        if: {only-for: [package, docker, macos, windows]}
-      - recipe: recipe-keep-certificates
         if: {only-for: [package, docker, macos, windows]}
       - do: Restart the controller.
         command: '@recreate ziti-controller'
@@ -241,7 +248,7 @@ recipes:
       - do: Export the cluster's root CA, and move root-ca.tar to {node|the affected host}.
         command: |-
           install -m 600 /dev/null root-ca.tar &&
-          @in-controller-directory tar -C pki -cf - \
+          @export-from-controller-directory tar -C pki -cf - \
             root/certs/root.cert root/keys/root.key root/index.txt > root-ca.tar
         run-on: the healthy member that holds the root key
         warning: anyone with this file can impersonate a controller. Transfer it over SSH, and leave no copy behind.
