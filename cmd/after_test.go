@@ -53,7 +53,7 @@ func TestAfter_ReportsStatusOfEarlierFindings(t *testing.T) {
 		{"newer logs among the earlier", dir, nested, "✔ Resolved: ", exitOK},
 		{"complete log", old, log, "ctrl1 applied a Raft entry", exitOK},
 		{"errors continue", old, copyLines(t, log, 291, 300), "✘ Still present: ", exitFound},
-		{"no newer lines", old, copyLines(t, log, 1, 290), "Export the current logs.", exitError},
+		{"no newer lines", old, copyLines(t, log, 1, 290), "Export the current logs", exitError},
 		{"another node's log", old, "../testdata/logs/quorum-loss/ctrl2.log", "Include the log from ctrl1", exitError},
 	} {
 		t.Run(c.name, func(t *testing.T) {

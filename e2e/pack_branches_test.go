@@ -56,7 +56,7 @@ func recipeBranch(t *testing.T, id, version, installation string) []diagnosis.St
 func TestQuorumRecovery_AsksForWhatIsUnknown(t *testing.T) {
 	t.Parallel()
 	const both, procedure = `without-quorum --ziti-version <version> --installation <type>`, `snapshot-db`
-	const asks = `recover the cluster\. The commands depend on the OpenZiti version.* ! if the missing members can be`
+	const asks = `recover the cluster\. The commands depend on the version.* ! if the missing members can be`
 	checkText(t, stepsText(quorumRecovery(t, "v0.0.0", "")), asks, procedure)
 	checkText(t, stepsText(quorumRecovery(t, "v0.0.0", "docker")), asks, procedure+`|systemctl`)
 
@@ -153,7 +153,11 @@ func TestCertificateExpired_AlternativesAreSeparate(t *testing.T) {
 	checkText(t, stepsText(mainPath(plan)), `already renewed.*restart.*renew them.*Otherwise, reissue.*-dates`, sequence)
 
 	// A reader whose package has no renewal service reissues the certificates instead, and skips the rest.
-	checkText(t, stepsText(followChoice(partsOf(plan, "1b"), "1b.2", "a")),
+	reissue := followChoice(partsOf(plan, "1b"), "1b.2", "a")
+	if last := reissue[len(reissue)-1]; last.Number != "1b.2a" || !strings.HasPrefix(last.Next, "Follow steps 1c.1 to ") {
+		t.Errorf("step %s ends the renewal with %q", last.Number, last.Next)
+	}
+	checkText(t, stepsText(partsOf(plan, "1c")),
 		`pki create server.*systemctl restart`, restartsTwice+`|start ziti-controller-cert-renewal`)
 	checkText(t, stepsText(followChoice(partsOf(plan, "1b"), "1b.2", "b")),
 		`start ziti-controller-cert-renewal.*systemctl restart`, sequence)

@@ -213,7 +213,8 @@ signatures:
     operation: authenticate
     symptom: true
     texts:
-      - 'unable to authenticate to %s. Status code: 401 Unauthorized, Server returned' # ziti/cmd/edge/login.go, until 1.7.2
+      - 'unable to authenticate to %s. Status code: 401 Unauthorized, Server returned: %s' # ziti/cmd/edge/login.go, until 1.7.2
+      - 'unable to authenticate to %s. Status code: 401 Unauthorized, Server returned' # the same, before a JSON body
       - credential submission failed with status 401 # sdk-golang/edge-apis/clients_shared.go, from 2.0.0
       - '[POST /authenticate][401] authenticateUnauthorized' # edge-api, rest_management_api_client, from 2.0.0
       - {text: The authentication request failed, generic: true} # controller/apierror/messages.go; also logged by clients

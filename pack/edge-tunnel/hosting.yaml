@@ -164,8 +164,8 @@ signatures:
 
   - id: host-server-unreachable
     title: Hosting tunneler cannot connect to the backend server
-    headline: '{subject} cannot connect to the backend server of {services}: {error}'
-    resolved-headline: '{subject} could not connect to the backend server of {services} for {duration}: {error}'
+    headline: '{subject|The hosting tunneler} cannot connect to the backend server of {services}: {error}'
+    resolved-headline: '{subject|The hosting tunneler} could not connect to the backend server of {services} for {duration}: {error}'
     category: clients
     severity: error
     program: edge-tunnel

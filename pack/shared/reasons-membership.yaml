@@ -23,8 +23,7 @@ reasons:
     steps:
       - repair: >-
           Replace `db:` in the configuration with these settings, and restart the controller. Before OpenZiti 1.4, write
-          `raft:` for `cluster:`. To start without `db`, 1.x first needs `ZITI_BOOTSTRAP_DATABASE=false` for an image,
-          or an empty `ExecStartPre=` for the package's unit, which stops certificate renewal.
+          `raft:` for `cluster:`.
         command: '@edit-config ziti-controller'
         write: |
           cluster:
@@ -32,6 +31,9 @@ reasons:
           ctrl:
             options:
               advertiseAddress: tls:<host>:<port>
+        expect: >-
+          it stays up. To start without `db`, 1.x needs `ZITI_BOOTSTRAP_DATABASE=false` for an image, or an empty
+          `ExecStartPre=` for the package's unit, which stops certificate renewal.
         run-on: '{subject|the new controller''s host}'
         warning: >-
           back up its database, which is not copied into the cluster. If it has the network's data, migrate it instead,

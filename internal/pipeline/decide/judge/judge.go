@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
@@ -55,6 +56,9 @@ func Run(s *finding.Scope, candidates []*finding.Candidate) Result {
 	found = j.withoutRestated(found, signatures)
 	out := slices.Concat(found, j.judgeSignatures(signatures, found))
 	for _, c := range out {
+		if len(c.RestatedBy) > 0 && c.Confidence == diagnosis.Likely { // the traced dials confirm its lines
+			c.Confidence = diagnosis.Certain
+		}
 		j.limitToInput(c)
 	}
 	for _, c := range all {

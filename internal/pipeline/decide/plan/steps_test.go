@@ -23,7 +23,7 @@ func threeVoters(more ...string) []string {
 func newAdapter(log string) *stepAdapter {
 	c := linked(log, withHistory())
 	c.Scope.History.Matches = c.Scope.Matches
-	return detectInstallations(list(c, nil), &diagnosis.Result{Nodes: c.Scope.Nodes}, c.Scope, nil)
+	return detectInstallations(list(c), &diagnosis.Result{Nodes: c.Scope.Nodes}, c.Scope, nil)
 }
 
 func TestAdaptSteps(t *testing.T) {
