@@ -48,6 +48,8 @@ func TestLoad_ErrorMessages(t *testing.T) {
 			if got != string(want) {
 				t.Errorf("got:\n%swant:\n%s", got, want)
 			}
+
+			got, _, _ = strings.Cut(got, "\nThe smallest rule file:") // it follows the messages
 			if n := strings.Count(got, "\n"); n != 1 && !strings.HasPrefix(name, "several-") {
 				t.Errorf("got %d messages, want 1:\n%s", n, got)
 			}

@@ -47,7 +47,7 @@ func TestPlan_ProcedureOpensInPlace(t *testing.T) {
 	for i := range 9 {
 		d.Remediation = append(d.Remediation, diagnosis.Step{Do: "Run it.", Command: fmt.Sprint("part ", i+1), Recipe: recipe})
 	}
-	d.Remediation = append(d.Remediation, diagnosis.Step{Do: "Confirm it."})
+	d.Remediation = diagnosis.HeadRecipes(append(d.Remediation, diagnosis.Step{Do: "Confirm it."}))
 	s := screenWith(t, d)
 	if s.press("s", "jjj"); !strings.Contains(s.text(), "▌   ▸ 9 steps") || strings.Contains(s.text(), "part 1") {
 		t.Fatalf("the procedure is not folded:\n%s", s.text())

@@ -190,7 +190,7 @@ func (a *stepAdapter) isLeftCrashed(st diagnosis.Step, earlier []diagnosis.Step)
 func commandsOnHost(st diagnosis.Step, all []diagnosis.Step) string {
 	host := st.RunOn.Place
 	if st.Recipe == nil || host == "" {
-		return st.Command + "\n" + st.Script
+		return strings.TrimSpace(st.Command + "\n" + st.Script)
 	}
 	var commands []string
 	for _, other := range all {
@@ -198,7 +198,7 @@ func commandsOnHost(st diagnosis.Step, all []diagnosis.Step) string {
 			commands = append(commands, other.Command)
 		}
 	}
-	return strings.Join(append(commands, st.Script), "\n")
+	return strings.TrimSpace(strings.Join(append(commands, st.Script), "\n"))
 }
 
 // targetInstallation returns the installation and OpenZiti version that a command targets: those of the node that the
