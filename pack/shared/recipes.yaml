@@ -542,23 +542,8 @@ recipes:
           restore modifies the staged file, so keep the original.
         if: {known: downgraded}
       - do: Stage the backup as restore.db in the data directory.
-        command: |-
-          sudo install -m 600 "${COPY:?the path of the backup on this host}" {datadir,node.datadir|the dataDir path}/restore.db &&
-          sudo chown --reference={datadir,node.datadir|the dataDir path} {datadir,node.datadir|the dataDir path}/restore.db
+        command: '@stage-backup "${COPY:?the path of the backup on this host}" {datadir,node.datadir|the dataDir path}'
         run-on: '{node|the affected host}'
-        if: {platform: package}
-      - do: Stage the backup as restore.db in the data directory.
-        command: |-
-          docker compose exec -T {compose|the Compose service} \
-            sh -c 'cat > "$1/restore.db"' sh {datadir,node.datadir|the dataDir path} < "${COPY:?the path of the backup on this host}"
-        run-on: '{node|the affected host}'
-        if: {platform: docker}
-      - do: Stage the backup as restore.db in the data directory.
-        command: |-
-          kubectl -n {namespace|the namespace} exec -i deployment/{deployment|the deployment name} -- \
-            sh -c 'cat > "$1/restore.db"' sh {datadir,node.datadir|the dataDir path} < "${COPY:?the path of the backup on this host}"
-        run-on: '{node|the affected host}'
-        if: {platform: kubernetes}
 
   - id: recipe-test-changes
     title: Verify that writes persist after a restore
