@@ -26,7 +26,8 @@ func (s *Set) HasUserSteps(id string) bool {
 
 // HasUserChecks reports whether a user's file supplies the commands that confirm a diagnosis.
 func (s *Set) HasUserChecks(id string) bool {
-	return slices.ContainsFunc(s.AllIDs(id), func(id string) bool { return slices.Contains(s.overridden[id], "confirm") })
+	setsChecks := func(id string) bool { return slices.Contains(s.overridden[id], "confirm") }
+	return slices.ContainsFunc(s.AllIDs(id), setsChecks)
 }
 
 // An adviser is the rule that supplies the steps for a line.

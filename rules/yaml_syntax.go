@@ -18,7 +18,7 @@ var yamlErrorPrefix = textutil.LazyRegexp(`^yaml: (?:line \d+: )?`)
 const unclosedQuote = "found unexpected end of stream"
 
 // syntaxHints has the usual remedy for some messages of the YAML library.
-var syntaxHints = map[string]string{
+var syntaxHints = map[string]string{ //nolint:gosec // "token" is YAML's term, and no credential
 	"did not find expected key":                      "check the indentation and the quotes",
 	"did not find expected '-' indicator":            "check the indentation",
 	"mapping values are not allowed in this context": `check the indentation, and quote a value that contains ": "`,

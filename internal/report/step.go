@@ -11,7 +11,7 @@ import (
 	"zlog/internal/report/summary"
 )
 
-// Step writes one step of the answer's plan with all its parts, below the headline. number may also be that of a choice.
+// Step writes one step of the answer's plan with all its parts, below the headline. number may be that of a choice.
 func Step(w io.Writer, r *diagnosis.Result, number string, o TextOptions) error {
 	a := summary.ForResult(r)
 	procedures := summary.Procedures(summary.StepItems(a.Steps))

@@ -37,9 +37,9 @@ func (e Ending) IsRecovery() bool { return e == Success || e == PeerSuccess || e
 const (
 	// RetryGap is the longest pause between two retries of the same failure.
 	RetryGap = 2 * time.Minute
-	// SDKBackoff is the longest pause between two attempts of a client to authenticate or to reach an edge router. The C
-	// SDK 1.18.7 waits for a random time of up to 160 seconds (legacy_auth.c, channel.c), and the attempt can time out.
-	// The Go SDK waits for less (ziti.go).
+	// SDKBackoff is the longest pause between two attempts of a client to authenticate or to reach an edge router.
+	// The C SDK 1.18.7 waits for a random time of up to 160 seconds (legacy_auth.c, channel.c), and the attempt can
+	// time out. The Go SDK waits for less (ziti.go).
 	SDKBackoff = 160*time.Second + 20*time.Second
 	// DemandPatience is how long a failure that depends on demand must be absent before it is considered over.
 	DemandPatience = time.Hour

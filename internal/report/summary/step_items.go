@@ -10,8 +10,8 @@ import (
 	"zlog/rules"
 )
 
-// StepItems lays out a plan for every view. A choice gets one number, and each of its alternatives a letter. The parts of
-// step 3 follow it as 3.1, 3.2 and so on.
+// StepItems lays out a plan for every view. A choice gets one number, and each of its alternatives a letter. The parts
+// of step 3 follow it as 3.1, 3.2 and so on.
 func StepItems(steps []diagnosis.Step) (items []Item) {
 	positions := diagnosis.Positions(steps)
 	digits := map[string]int{} // by the step that the numbers are within
@@ -28,7 +28,8 @@ func StepItems(steps []diagnosis.Step) (items []Item) {
 		}
 
 		if at.Alternative == 1 && !at.Continues {
-			heading := Item{Text: choiceHeading(steps, positions, i), Level: st.Level, root: root, digits: digits[at.Within]}
+			heading := Item{Text: choiceHeading(steps, positions, i), Level: st.Level, root: root}
+			heading.digits = digits[at.Within]
 			heading.Position = diagnosis.Position{Within: at.Within, Number: at.Number}
 			items = append(items, heading)
 		}
@@ -148,8 +149,8 @@ func continuation(s, previous diagnosis.Step) string {
 	return EnsurePeriod(then + diagnosis.LowerFirstWord(s.Instruction()))
 }
 
-// Margin returns what precedes a step in fixed-width text: "2. ", "   a. ", "   2.1 ", or as many spaces if it continues
-// the previous step. digits is the width of the plan's numbers.
+// Margin returns what precedes a step in fixed-width text: "2. ", "   a. ", "   2.1 ", or as many spaces if it
+// continues the previous step. digits is the width of the plan's numbers.
 func (i Item) Margin(digits int) string {
 	if i.Level == 0 {
 		return i.withLetter(fmt.Sprintf("%*d. ", digits, i.Number))
