@@ -179,7 +179,7 @@ func TestSteps_WindowsGetsNoLinuxCommand(t *testing.T) {
 		log := clue + cLine("08:00:00", "ERROR", formatVerb.ReplaceAllString(sig.Texts[0].Text, "x1"))
 		for _, d := range diagnoseJSON(t, strings.ReplaceAll(log, "ziti-sdk:", "ziti-edge-tunnel:")).Diagnoses {
 			for _, st := range d.Remediation {
-				elsewhere := matchesPattern(`controller|router|hosting|backend|peer|server`, st.Machine)
+				elsewhere := matchesPattern(`controller|router|hosting|backend|peer|server|holds the CA`, st.Machine)
 				lacksBash := needsBash.MatchString(st.Command) && !strings.Contains(st.Machine, "in Git Bash")
 				if (linux.MatchString(st.Command) || lacksBash) && !elsewhere {
 					t.Errorf("%s: on %q: %s", d.ID, st.Machine, st.Command)

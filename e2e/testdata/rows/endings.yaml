@@ -208,8 +208,8 @@ gave-way:
     - '> client-dial-no-terminators over 09:00:20-09:30:20'
     - '> client-edge-router-lost over 09:00-09:30:20'
   without:
-    - client-edge-router-unreachable ongoing 09:00-
     - host-server-unreachable ongoing 09:30:20-
+    - client-edge-router-unreachable ongoing 09:00-
     - '> client-dial-no-terminators ongoing 09:00:20-'
     - '> client-edge-router-lost ongoing 09:00-'
 
