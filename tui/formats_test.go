@@ -171,7 +171,7 @@ func renderFormats(t *testing.T, r *diagnosis.Result) map[string]string {
 	}
 
 	s := &testScreen{t: t, m: New(Options{Log: noLog{}})}
-	s.send(tea.WindowSizeMsg{Width: 1000, Height: 300})
+	s.send(tea.WindowSizeMsg{Width: 1000, Height: 600})
 	s.send(updateMsg{update, true})
 	for i := 0; i < len(s.m.answer.items); i++ {
 		if len(s.m.answer.items[i].procedure) > 0 {
