@@ -8,7 +8,8 @@ import (
 	"zlog/internal/base/fastre"
 )
 
-// Users' rule files may have been written without actions. Their commands still adapt to the installation.
+// Users' rule files may have been written without actions. Their commands still adapt to the installation. A pattern
+// can mistake what a command is for, so TestPack_CallsActionsByName keeps the built-in rules from relying on one.
 
 // A Rewrite replaces one simple command in one type of installation.
 type Rewrite struct {

@@ -21,18 +21,23 @@ type InstallationNote struct {
 // NoteFor returns the first note that matches a step, or the zero value. A step that has its own command for the
 // installation needs none.
 func (i DetectedInstallation) NoteFor(original, adapted diagnosis.Step) InstallationNote {
-	if i.typ == nil || adapted.Command != "" && adapted.Command != original.Command {
+	callsAction := strings.HasPrefix(unchecked(original.Script), "@")
+	hasOwnCommand := adapted.Command != "" && (callsAction || adapted.Command != original.Command)
+	if i.typ == nil || hasOwnCommand {
 		return InstallationNote{}
 	}
+
 	written := strings.TrimSpace(unchecked(original.Command) + "\n" + original.Write)
 	if written == "" && original.Purpose == diagnosis.ToRepair {
 		written = original.Do
 	}
+
 	lostCommand := original.Command != adapted.Command
 	for _, note := range i.typ.Notes {
 		if note.ByHand && !lostCommand || !i.detector.matches(note.Match, written) {
 			continue
 		}
+
 		re := fastre.Cached(note.Match).Regexp()
 		lines := re.ExpandString(nil, note.Write, written, re.FindStringSubmatchIndex(written))
 		note.Write = string(lines)

@@ -62,7 +62,7 @@ signatures:
     meaning: Once it expires, browsers will reject every BrowZer application.
     steps:
       - check: Check the expiration date, then renew the certificate with its issuer.
-        command: openssl x509 -noout -subject -enddate -in {certificate}
+        command: '@on-host openssl x509 -noout -subject -enddate -in {certificate}'
         expect: a future notAfter date if the certificate is valid.
         run-on: the bootstrapper's host
       - confirm: Confirm that a browser shows the new expiration date.

@@ -301,7 +301,7 @@ signatures:
         confirmed-by: [no space left on device]
     steps:
       - check: Check that the output directory is writable and has free space, or the next enrollment will fail too.
-        command: df -h {folder|the directory}; ls -ld {folder|the directory}
+        command: '@on-host df -h {folder|the directory}; ls -ld {folder|the directory}'
         expect: write access for the user that runs the process, and a file system below 100%.
         run-on: the device
       - check: List the identity's authenticators, and find the one that the failed enrollment created.

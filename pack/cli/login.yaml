@@ -461,7 +461,7 @@ signatures:
         command: ls -la {configDir|the directory of ziti-cli.json}
         for: not error-while-parsing
       - repair: If root owns the file, restore your ownership.
-        command: sudo chown -R "$USER" {.own-dir|the directory of your own ziti-cli.json}
+        command: '@on-host sudo chown -R "$USER" {.own-dir|the directory of your own ziti-cli.json}'
         run-on: the host that runs the CLI
         for: not error-while-parsing
       - repair: If the file is corrupt, move it aside and log in again.

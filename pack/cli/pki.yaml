@@ -235,6 +235,6 @@ signatures:
     meaning: The CA's path length constraint allows no subordinate CAs. Nothing was created.
     steps:
       - repair: Create the intermediate directly under the root, with a path length of 1.
-        command: ziti pki create intermediate --pki-root {.pkiroot|the PKI directory} --ca-name {.rootname|the root CA name} --intermediate-file {.newname|a new name} --intermediate-name {.newname|a new name} --max-path-len 1
+        command: '@on-host ziti pki create intermediate --pki-root {.pkiroot|the PKI directory} --ca-name {.rootname|the root CA name} --intermediate-file {.newname|a new name} --intermediate-name {.newname|a new name} --max-path-len 1'
         run-on: the host with the PKI directory
       - confirm: Confirm that the PKI root has a directory for the new intermediate.

@@ -489,7 +489,7 @@ diagnoses:
     remedy:
       - prevent: If {source} is not a scanner or a monitor of yours, block it in the firewall.
     confirm:
-      - command: getent hosts {source}
+      - command: '@resolve {source}'
         expect: the name of a scanner or a load balancer
     alternatives:
       - cause: A load balancer sends the PROXY protocol.

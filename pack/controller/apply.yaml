@@ -169,7 +169,8 @@ signatures:
       - investigate: Find the `index` in the preceding `applying log resulted in error` line.
         for: no-index
       - investigate: Find the error at this index, and compare its `error` field with this controller's.
-        command: '@log ziti-controller | grep ''applying log resulted in error'' | grep -wE ''index"?[:=]\[?{index}'''
+        command: |-
+          @log ziti-controller | @search 'applying log resulted in error' | grep -wE 'index"?[:=]\[?{index}'
         expect: >-
           the same error on every member. A different one, or none although the log covers that time, means that the
           data may have diverged.
@@ -244,7 +245,7 @@ signatures:
     steps:
       - repair: Correct the request.
       - check: In a cluster, check whether the other members logged the same error at this Raft index.
-        command: '@log ziti-controller | grep ''applying log resulted in error'''
+        command: "@log ziti-controller | @search 'applying log resulted in error'"
         expect: the same error on every member. Otherwise, their data may have diverged.
         run-on: each of the other members
         for: clustered
@@ -388,7 +389,7 @@ signatures:
         upgrades: older-controller
         warning: upgrade one at a time to preserve quorum. The cluster is read-only until all versions match.
       - check: Look for the same error.
-        command: '@log ziti-controller | grep ''failed to create command'''
+        command: "@log ziti-controller | @search 'failed to create command'"
         expect: no output on a member that applied it, if its log covers that time.
         run-on: each of the other members
       - case: other members applied this index

@@ -442,7 +442,7 @@ signatures:
         check: read `error` and look for other write failures at the same time.
     steps:
       - check: If the message is frequent, check the cluster's leader and the controller's load.
-        command: '@cluster list; uptime'
+        command: '@cluster list; @show-load'
         expect: one member with true in the LEADER column.
         run-on: the controller's host
 

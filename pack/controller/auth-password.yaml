@@ -188,7 +188,7 @@ signatures:
       - {id: username, if: {field: [username]}}
     steps:
       - investigate: Find out why the identity was disabled. If an administrator meant to block it, leave it disabled.
-        command: "@log ziti-controller | grep 'max attempts exceeded'"
+        command: "@log ziti-controller | @search 'max attempts exceeded'"
         run-on: each controller's host
         expect: >-
           no output if an administrator disabled it. A line for this identity means a lockout, so first correct or stop

@@ -276,7 +276,7 @@ signatures:
       - repair: Retry the connection from the client.
         for: just-began
       - investigate: Search the controller's log for flapping links.
-        command: "@log-recent ziti-controller 1h | grep 'link fault'"
+        command: "@log-recent ziti-controller 1h | @search 'link fault'"
         expect: repeated faults of one link. Run zlog on the logs of its two routers to find out why it drops.
         run-on: the controller's host
     see-also: The circuit event's cause is `PATH_MISSING_LINK`.

@@ -77,7 +77,7 @@ signatures:
         run-on: the terminating router's host
       - case: otherwise
         check: Search the controller's log for missed heartbeats from routers on the path.
-        command: "@log-recent ziti-controller 1h | grep 'heartbeat not received'"
+        command: "@log-recent ziti-controller 1h | @search 'heartbeat not received'"
         expect: the router that is overloaded or has a poor connection. Run zlog on its log.
         run-on: the controller's host
       - prevent: >-
@@ -219,6 +219,6 @@ signatures:
         check: the controller logs `disconnected` for this `routerId`.
     steps:
       - investigate: Find the router's `disconnected` message to learn why its control channel closed.
-        command: '@log-recent ziti-controller 1h | grep disconnected'
+        command: '@log-recent ziti-controller 1h | @search disconnected'
         expect: a line with the router's ID at that time. Run zlog on that router's log for the reason.
         run-on: the controller's host

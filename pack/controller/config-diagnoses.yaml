@@ -276,7 +276,7 @@ diagnoses:
         for: not permission-denied or absent
       - case: the file is elsewhere
         repair: Correct the path in the service's command line.
-        command: sudo systemctl edit --full ziti-controller
+        command: '@edit-unit ziti-controller'
         run-on: '{node}'
         for: not permission-denied
       - case: otherwise

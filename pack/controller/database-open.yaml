@@ -34,7 +34,7 @@ signatures:
       - {id: error-bootstrapping-raft, if: {text: [error bootstrapping raft]}}
     steps:
       - check: Find the process that has the database open.
-        command: sudo fuser -v {path|the database file}
+        command: '@find-holder {path|the database file}'
         expect: the PID that holds the lock.
         run-on: the controller's host
         for: timeout
@@ -267,7 +267,7 @@ diagnoses:
     resolved-summary: '{node} did not start because the directory for {gone.path} did not exist. It has since started.'
     remedy:
       - check: Find the missing part of the path and locate any database files on the host.
-        command: '@trace-path {gone.path}; sudo find / -xdev -name "*.db" -size +32k 2>/dev/null'
+        command: '@trace-path {gone.path}; @find-databases'
         expect: the first missing directory, and then any database that is elsewhere.
         run-on: '{node}'
       - repair: >-
@@ -282,7 +282,7 @@ diagnoses:
         expect: it is still running a minute after its start.
         run-on: '{node}'
     confirm:
-      - {command: "sudo ls -ld {gone.path}", expect: "no such file or directory"}
+      - {command: '@in-data ls -ld {gone.path}', expect: "no such file or directory"}
     alternatives:
       - cause: The data volume is not mounted.
         check: run `findmnt`.
@@ -384,7 +384,7 @@ diagnoses:
     resolved-summary: '{node} could not open its storage while another process held the lock. It has since opened it.'
     remedy:
       - check: List the processes that have the database open.
-        command: sudo fuser -v {lock.path,.database|the raft.db or db file}
+        command: '@find-holder {lock.path,.database|the raft.db or db file}'
         expect: the PID that holds the lock. No output means that the lock is free again.
         run-on: '{node}'
         if: {known: lock.path}
@@ -420,7 +420,7 @@ diagnoses:
         expect: one row with `controller run`, which started at least a minute ago.
         run-on: '{node}'
     confirm:
-      - command: sudo fuser -v "${DATADIR:?the cluster.dataDir path}/raft.db"
+      - command: '@find-holder "${DATADIR:?the cluster.dataDir path}/raft.db"'
         expect: two processes
     alternatives:
       - cause: The disk is slow.

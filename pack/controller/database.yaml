@@ -21,7 +21,7 @@ signatures:
       - A snapshot restore failed, in which case this message repeats after `failed to restore snapshot`.
     steps:
       - check: In a cluster, check whether this member failed to restore a snapshot.
-        command: '@log ziti-controller | grep ''failed to restore snapshot'''
+        command: "@log ziti-controller | @search 'failed to restore snapshot'"
         expect: no output if no restore failed.
         run-on: the controller's host
         for: clustered

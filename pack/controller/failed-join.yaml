@@ -228,7 +228,9 @@ diagnoses:
         for: unresolved
 
       - check: List the issuers in the `identity.server_cert` file, and then in `identity.cert`.
-        command: sudo openssl crl2pkcs7 -nocrl -certfile "${CERT:?the path of the file}" | openssl pkcs7 -print_certs -noout
+        command: |-
+          @read-file "${CERT:?the path of the file}" |
+            openssl crl2pkcs7 -nocrl -certfile /dev/stdin | openssl pkcs7 -print_certs -noout
         run-on: '{attempt.subject|the new controller}'
         expect: >-
           an intermediate CA as the last issuer if the file is missing that intermediate. If both end at a root, it is

@@ -628,7 +628,7 @@ signatures:
       - {id: failed-remove-router, if: {text: [failed to remove router JWT]}}
     steps:
       - repair: Fix the directory's ownership before the next run.
-        command: sudo chown -R "$USER" {.folder|the directory}
+        command: '@on-host sudo chown -R "$USER" {.folder|the directory}'
         run-on: this host
       - repair: >-
           If a router enrollment token was left behind, delete only that `.jwt` file so that the next run does not

@@ -47,7 +47,7 @@ signatures:
           /var/lib/private/ziti-controller`.
     steps:
       - check: Check whether this host previously ran a controller.
-        command: ls -la /var/lib/ziti-controller/ /var/lib/private/ziti-controller/; findmnt -T /var/lib/ziti-controller
+        command: ls -la /var/lib/ziti-controller/ /var/lib/private/ziti-controller/; @show-mount /var/lib/ziti-controller
         expect: no `config.yml`, `pki` or database on a new installation.
         run-on: the controller's host, as root
       - case: it did
@@ -95,7 +95,7 @@ signatures:
         run-on: the controller's host
       - case: the controller is standalone and its database file exists
         repair: Give the file the same owner as its directory.
-        command: sudo chown --reference={.dir,directory|the directory} {.file,database|the database file}
+        command: '@give-file {.dir,directory|the directory} {.file,database|the database file}'
         run-on: the controller's host
         warning: >-
           do not start the controller if the file is missing, or it will have no data. Locate the file or restore the
@@ -103,7 +103,7 @@ signatures:
         for: not no-db
       - case: the controller is clustered
         repair: Disable the check.
-        command: sudo systemctl edit ziti-controller
+        command: '@override-unit ziti-controller'
         write: |
           [Service]
           ExecStartPre=
@@ -125,7 +125,7 @@ signatures:
         repair: >-
           Note when the certificates expire, because they are no longer renewed automatically. Before then, reissue them
           from the same CA.
-        command: openssl x509 -noout -enddate -in {.server-cert|the server certificate}
+        command: '@check-pem {.server-cert|the server certificate} x509 -noout -enddate'
         run-on: the controller's host
       - repair: Start the controller.
         command: '@start ziti-controller'

@@ -381,7 +381,7 @@ diagnoses:
         expect: one leader, and true in every row of the CONNECTED column. Add a missing new controller again.
         run-on: the leader
     confirm:
-      - command: sudo openssl verify -CAfile "${CA:?the identity.ca path}" -untrusted "${CERT:?the identity.server_cert path}" "$CERT"
+      - command: '@verify-chain "${CA:?the identity.ca path}" "${CERT:?the identity.server_cert path}"'
         expect: unable to get local issuer certificate
     alternatives:
       - cause: The certificate has expired.

@@ -287,7 +287,7 @@ diagnoses:
       - investigate: >-
           Check for a slow disk, swapping or CPU steal, in the columns `wa`, `si` and `st`. Raft must store each vote
           before the election times out.
-        command: vmstat 1 5
+        command: '@show-activity'
         expect: values near 0. Otherwise, give the host faster storage, more memory or dedicated CPU.
         run-on: '{loss.candidates}'
         if: {known: loss.candidates}
@@ -418,7 +418,7 @@ diagnoses:
         run-on: '{away.start}'
         if: {known: away.start}
       - prevent: Make the service restart after every exit, because a controller exits with status 0 to load a snapshot.
-        command: sudo systemctl edit ziti-controller
+        command: '@override-unit ziti-controller'
         write: |
           [Service]
           Restart=always

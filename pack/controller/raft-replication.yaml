@@ -195,7 +195,7 @@ signatures:
         configuration`.
     steps:
       - check: If the peer was just added, check whether it had led a cluster of its own before that.
-        command: '@log ziti-controller | grep ''entering leader state'''
+        command: "@log ziti-controller | @search 'entering leader state'"
         expect: no line from before it was added, unless it led its own cluster.
         run-on: the peer's host
       - repair: >-

@@ -61,7 +61,7 @@ signatures:
         warning: >-
           do not restart a follower that logged `failed to restore snapshot`, or it will permanently miss changes.
       - check: Check whether the follower keeps failing to restore the snapshot.
-        command: '@log ziti-controller | grep ''failed to restore snapshot'''
+        command: "@log ziti-controller | @search 'failed to restore snapshot'"
         expect: no output if no restore failed.
         run-on: the follower's host
       - repair: If the follower receives the whole snapshot but keeps failing to restore it, reset and rejoin it.

@@ -28,7 +28,7 @@ signatures:
       - repair: Check the data directory with `df -h` and `ls -l`, and fix its space or permissions. Raft then retries.
         for: not database-not-open
       - check: Check whether this member failed to restore a snapshot.
-        command: '@log ziti-controller | grep ''failed to restore snapshot'''
+        command: "@log ziti-controller | @search 'failed to restore snapshot'"
         expect: no output if no restore failed.
         run-on: the controller's host
       - repair: If no restore failed and the message persists, restart the controller.
@@ -100,7 +100,7 @@ signatures:
         expect: usage well below 100% on the volume of the data directory.
         run-on: the controller's host
       - check: Check whether this member failed to restore a snapshot.
-        command: '@log ziti-controller | grep ''failed to restore snapshot'''
+        command: "@log ziti-controller | @search 'failed to restore snapshot'"
         expect: no output if no restore failed.
         run-on: the controller's host
       - repair: If no restore failed, restart the controller.
@@ -163,7 +163,7 @@ signatures:
       - The file named in the error is on a full disk or has the wrong permissions.
     steps:
       - check: Check whether the controller has restarted since the failure, or restored a snapshot.
-        command: '@log ziti-controller | grep -E ''starting ziti-controller|(restored?|open) snapshot'' | tail'
+        command: "@log ziti-controller | @search-pattern 'starting ziti-controller|(restored?|open) snapshot' | tail"
         expect: >-
           the failure as the last line if it has done neither. A later `restored snapshot` (1.2 and later) means that it
           recovered, so stop here.

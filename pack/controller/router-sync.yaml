@@ -422,7 +422,7 @@ signatures:
         check: look for `disconnected` at the same time, which gives the `routerId`.
     steps:
       - investigate: Check whether a router has been rejected since.
-        command: "@log-recent ziti-controller 1h | grep 'incorrect fingerprint'"
+        command: "@log-recent ziti-controller 1h | @search 'incorrect fingerprint'"
         expect: no output, or a line with the ID of the rejected router.
         run-on: the controller's host
       - repair: If so, re-enroll that router. Otherwise, the router retries the renewal automatically.

@@ -39,7 +39,7 @@ diagnoses:
         impact: stop
       - prevent: Make the renewal job restart the controllers, one at a time.
     confirm:
-      - command: "@log ziti-controller | grep 'invalid kid'"
+      - command: "@log ziti-controller | @search 'invalid kid'"
         expect: the errors begin after the reload
     alternatives:
       - cause: The tokens were signed with the previous certificate.

@@ -18,7 +18,7 @@ signatures:
       - The peer presented a non-controller certificate, such as a router's.
     steps:
       - check: Inspect the SANs of the peer's certificate.
-        command: sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.cert path}"
+        command: '@check-pem "${CERT:?the identity.cert path}" x509 -noout -ext subjectAltName'
         expect: a URI that begins with `spiffe://` and ends in `/controller/<id>`.
         run-on: the peer's host
       - repair: If the peer is a controller without that URI, reissue its certificates with `--spiffe-id`.

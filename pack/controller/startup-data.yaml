@@ -163,7 +163,7 @@ signatures:
         for: corrupt
       - check: >-
           Wait a few minutes for `restored snapshot to initialized system`, which confirms success in 1.2 and later.
-        command: "@log-follow ziti-controller | grep 'restored snapshot'"
+        command: "@log-follow ziti-controller | @search 'restored snapshot'"
         run-on: this controller's host
       - repair: >-
           If that message does not appear or the controller restarted before it, reset and rejoin the controller:
@@ -300,7 +300,7 @@ signatures:
         warning: clients cannot authenticate with this controller while it is stopped.
         impact: stop
       - check: If this began with an upgrade, check whether the database was migrated.
-        command: "@log ziti-controller | grep 'Migrated'"
+        command: "@log ziti-controller | @search 'Migrated'"
         expect: no line since the upgrade, in which case you can reinstall the last working version.
         run-on: the controller's host
         warning: >-

@@ -132,7 +132,7 @@ signatures:
         run-on: the controller's host
         for: any
       - confirm: Confirm that the controller stays up.
-        command: systemctl status ziti-controller
+        command: '@status ziti-controller'
         expect: running, with no restart since yours.
         run-on: the controller's host
 

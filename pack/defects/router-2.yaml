@@ -154,7 +154,7 @@ signatures:
         run-on: the router's host
         for: any
       - confirm: Confirm that the router stays up.
-        command: systemctl status ziti-router
+        command: '@status ziti-router'
         expect: running, with no restart since yours.
         run-on: the router's host
 

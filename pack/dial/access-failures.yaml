@@ -538,7 +538,7 @@ diagnoses:
         command: systemctl list-timers 'ziti*'
         run-on: each controller's host
     confirm:
-      - command: "@log ziti-controller | grep 'reloading identity configuration'"
+      - command: "@log ziti-controller | @search 'reloading identity configuration'"
         expect: a controller logs the reload shortly before the first failed dial
     alternatives:
       - cause: >-

@@ -62,7 +62,7 @@ signatures:
       fault.
     steps:
       - investigate: Read the controller's log for the underlying error.
-        command: "@log ziti-controller | grep 'responded with error'"
+        command: "@log ziti-controller | @search 'responded with error'"
         run-on: the controller's host
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ID_GENERATION_ERR"}']
@@ -228,7 +228,7 @@ signatures:
     meaning: The service's terminator strategy failed while selecting a terminator.
     steps:
       - investigate: Read the controller's log for the underlying error.
-        command: "@log ziti-controller | grep 'responded with error'"
+        command: "@log ziti-controller | @search 'responded with error'"
         run-on: the controller's host
       - check: Check the service's terminator strategy.
         command: ziti edge list services 'id="{service-id|the service ID}"'
@@ -492,7 +492,7 @@ signatures:
         command: sudo grep 'open files' /proc/"${PID:?the PID of the router}"/limits; sudo ls /proc/"$PID"/fd | wc -l
         run-on: the terminating router
       - investigate: Read the terminating router's log for the underlying error.
-        command: "@log ziti-router | grep 'failure while handling route update'"
+        command: "@log ziti-router | @search 'failure while handling route update'"
         run-on: the terminating router
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_RESOURCES_NOT_AVAILABLE"}']

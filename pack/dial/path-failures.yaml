@@ -247,7 +247,7 @@ diagnoses:
       - case: otherwise
         repair: Raise the connection timeouts of firewalls, VPNs and load balancers on the path.
       - confirm: After the link would usually have failed, confirm that it has stayed up.
-        command: "@log-recent ziti-router 24h | grep 'link closed'"
+        command: "@log-recent ziti-router 24h | @search 'link closed'"
         expect: no line since the repair with the ID of {link.to|the other router} in `routerId`.
         run-on: '{link.from|one of the routers}'
       - investigate: Check the connection timeouts of firewalls, VPNs and load balancers on the path.

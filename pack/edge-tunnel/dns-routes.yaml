@@ -143,10 +143,7 @@ signatures:
         run-on: the client (Linux package)
         for: no-bus
       - repair: Run the service as root.
-        command: sudo systemctl edit ziti-edge-tunnel
-        write: |
-          [Service]
-          User=root
+        command: '@set-root-user ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this gives the tunneler full root privileges on the host.
         for: access-not-permitted
@@ -158,10 +155,7 @@ signatures:
         for: not refused
       - case: systemd is older than 243
         repair: Run the service as root.
-        command: sudo systemctl edit ziti-edge-tunnel
-        write: |
-          [Service]
-          User=root
+        command: '@set-root-user ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this gives the tunneler full root privileges on the host.
         for: not refused or domains-unread or no-bus or no-interface

@@ -271,7 +271,7 @@ signatures:
       - repair: >-
           Look up the server's name here and on a host of the service that works. If the addresses differ, correct
           this host's DNS or hosts entry.
-        command: getent hosts {.address,.host}
+        command: '@resolve {.address,.host}'
         run-on: the affected host
         for: [others-succeed, not local-error or no-local-port or through-proxy or name-unknown]
       - repair: >-

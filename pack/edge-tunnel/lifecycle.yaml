@@ -310,7 +310,7 @@ signatures:
         if: {text: [permission denied]}
     steps:
       - check: Check the owner and mode of the directory and its parents.
-        command: sudo namei -l {directory|the directory}
+        command: '@trace-path {directory|the directory}'
         expect: access at each level for the tunneler's user, which is `ziti` in the Linux package.
         run-on: the client
       - repair: Create the directory if it is missing, or give that user access to it.
@@ -362,11 +362,11 @@ diagnoses:
         run-on: '{node}'
       - case: permission is denied
         repair: Make the tunneler's user, which is `ziti` in the Linux package, the file's owner.
-        command: sudo chown ziti:ziti {wait.file|the path of the identity file}
+        command: '@give-to-tunneler {wait.file|the path of the identity file}'
         run-on: '{node}'
       - case: the file is damaged and has a `.bak` copy or another backup
         repair: Restore that copy, keeping the damaged file.
-        command: sudo cp -p --backup=numbered {wait.file|the path of the identity file}.bak {wait.file|the path of the identity file}
+        command: '@in-identities cp -p --backup=numbered {wait.file|the path of the identity file}.bak {wait.file|the path of the identity file}'
         run-on: '{node}'
         risky: true
       - case: it is damaged and has no backup
@@ -393,7 +393,7 @@ diagnoses:
         expect: a `Services` list under the identity.
         run-on: '{node}'
     confirm:
-      - command: sudo ls -l {wait.file|the identity file}
+      - command: '@in-identities ls -l {wait.file|the identity file}'
         expect: a file that is empty, much smaller than 5 kB or unreadable for the tunneler's user
     alternatives:
       - cause: The file is unreadable, truncated or not valid JSON.

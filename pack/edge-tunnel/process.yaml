@@ -31,7 +31,7 @@ signatures:
       - repair: Move {folder|that file} out of the way.
         for: not-directory
       - repair: Make the tunneler's user the owner.
-        command: sudo chown -R {owner|the user that runs the tunneler} {folder|the socket directory}
+        command: '@in-identities chown -R {owner|the user that runs the tunneler} {folder|the socket directory}'
         run-on: the client
         for: not not-directory
       - repair: Restart the tunneler as a service, not manually as root.
@@ -184,7 +184,7 @@ signatures:
       - cause: The `--proxy` value is not in `http://<host>:<port>` form.
     steps:
       - check: Check the service's environment.
-        command: systemctl show ziti-edge-tunnel -p Environment -p EnvironmentFiles
+        command: '@show-unit ziti-edge-tunnel -p Environment -p EnvironmentFiles'
         expect: '`HTTP_PROXY` or `http_proxy`, or a file that sets it.'
         run-on: the client (Linux package)
       - case: you need a proxy
@@ -194,10 +194,7 @@ signatures:
         run-on: the client
       - case: you need no proxy
         repair: Unset the variables. An empty value still counts as a proxy.
-        command: sudo systemctl edit ziti-edge-tunnel
-        write: |
-          [Service]
-          UnsetEnvironment=HTTP_PROXY http_proxy
+        command: '@unset-proxy ziti-edge-tunnel'
         run-on: the client (Linux package)
       - repair: Start the tunneler.
         command: '@start ziti-edge-tunnel'
@@ -372,7 +369,7 @@ signatures:
         if: {text: [File exists]}
     steps:
       - repair: Move the JWT out of the directory. The tunneler then starts with its existing identities.
-        command: sudo mv {folder|the identities directory}/{file|the name of the JWT file} /root/
+        command: '@move-identity {folder|the identities directory}/{file|the name of the JWT file} /root/'
         run-on: the client (Linux package)
         warning: >-
           do not remove the `.json` files, which hold the private keys. The only exception is a 0-byte file named

@@ -12,10 +12,9 @@ diagnoses:
       The tunneler neither authenticates with a disabled identity nor intercepts its services.
     remedy:
       - repair: "If its services are needed, enable the identity in the app or, on Linux, with this command."
-        command: >-
-          sudo ziti-edge-tunnel on_off_identity -i "${IDENTITY:?its Identifier in tunnel_status}" -o t
+        command: '@tunneler on_off_identity -i "${IDENTITY:?its Identifier in tunnel_status}" -o t'
         run-on: the client
-    confirm: [{command: sudo ziti-edge-tunnel tunnel_status, expect: '"Active": false'}]
+    confirm: [{command: '@tunneler tunnel_status', expect: '"Active": false'}]
     alternatives: [{cause: It was turned off on purpose, check: ask the user}]
     references: ["https://netfoundry.io/docs/openziti/reference/tunnelers"]
     when: [{confidence: certain, steps: [{see: "fact:client-identity-turned-off", as: f}]}]
@@ -30,10 +29,9 @@ diagnoses:
       Its services are unavailable until the user logs in with that provider.
     remedy:
       - repair: "Log in from the app or, on Linux, open the URL that this command prints."
-        command: >-
-          sudo ziti-edge-tunnel ext-jwt-login -i "${IDENTITY:?its Identifier in tunnel_status}"
+        command: '@tunneler ext-jwt-login -i "${IDENTITY:?its Identifier in tunnel_status}"'
         run-on: the client
-    confirm: [{command: sudo ziti-edge-tunnel tunnel_status, expect: '"NeedsExtAuth": true'}]
+    confirm: [{command: '@tunneler tunnel_status', expect: '"NeedsExtAuth": true'}]
     alternatives: [{cause: The state changed after it was saved, check: save it again}]
     references: ["https://netfoundry.io/docs/openziti/reference/tunnelers"]
     explains: [client-has-no-api-session]
@@ -51,10 +49,9 @@ diagnoses:
     remedy:
       - repair: "If the identity has no authenticator app yet, enroll it in MFA first."
       - repair: "Enter the code in the app or, on Linux, with this command."
-        command: >-
-          sudo ziti-edge-tunnel submit_mfa -i "${IDENTITY:?its Identifier in tunnel_status}" -c "${CODE:?the TOTP code}"
+        command: '@tunneler submit_mfa -i "${IDENTITY:?its Identifier in tunnel_status}" -c "${CODE:?the TOTP code}"'
         run-on: the client
-    confirm: [{command: sudo ziti-edge-tunnel tunnel_status, expect: '"MfaNeeded": true'}]
+    confirm: [{command: '@tunneler tunnel_status', expect: '"MfaNeeded": true'}]
     alternatives: [{cause: The state changed after it was saved, check: save it again}]
     references: ["https://netfoundry.io/docs/openziti/reference/tunnelers"]
     explains: [client-has-no-api-session]
@@ -75,7 +72,7 @@ diagnoses:
       - check: "Check that the identity exists and is enabled on the controller."
         command: >-
           ziti edge list identities 'true limit none'
-    confirm: [{command: sudo ziti-edge-tunnel dump, expect: 'an auth_state other than FullyAuthenticated'}]
+    confirm: [{command: '@tunneler dump', expect: 'an auth_state other than FullyAuthenticated'}]
     alternatives: [{cause: The tunneler had only just started, check: save the state again}]
     references: ["https://netfoundry.io/docs/openziti/reference/tunnelers"]
     when: [{confidence: certain, steps: [{see: "fact:client-has-no-api-session", as: f}]}]
@@ -93,7 +90,7 @@ diagnoses:
         command: >-
           ziti edge list posture-checks 'true limit none'
       - repair: "Bring the device into compliance, or correct the check if it is out of date."
-    confirm: [{command: sudo ziti-edge-tunnel tunnel_status, expect: '"IsPassing": false'}]
+    confirm: [{command: '@tunneler tunnel_status', expect: '"IsPassing": false'}]
     alternatives: [{cause: The device is not meant to have access, check: review the service policy}]
     references: ["https://netfoundry.io/docs/openziti/reference/tunnelers"]
     explains: [dial-posture-refused]
@@ -120,7 +117,7 @@ diagnoses:
         command: '@test-port {.host} {.port}'
         expect: a successful connection. Otherwise, correct that address, its DNS record or the firewall.
         run-on: the client
-    confirm: [{command: sudo ziti-edge-tunnel dump, expect: 'connected[N] for every channel'}]
+    confirm: [{command: '@tunneler dump', expect: 'connected[N] for every channel'}]
     alternatives: [{cause: The device had just woken up, check: save the dump again}]
     references: ["https://netfoundry.io/docs/openziti/reference/tunnelers"]
     when: [{confidence: certain, steps: [{see: "fact:client-has-no-router-connected", as: f}]}]
@@ -145,7 +142,7 @@ diagnoses:
         command: '@test-port {.host} {.port}'
         expect: a successful connection. Otherwise, correct that address, its DNS record or the firewall.
         run-on: the client
-    confirm: [{command: sudo ziti-edge-tunnel dump, expect: 'connected[N] for some channels'}]
+    confirm: [{command: '@tunneler dump', expect: 'connected[N] for some channels'}]
     alternatives: [{cause: The state changed after it was saved, check: save it again}]
     references: ["https://netfoundry.io/docs/openziti/reference/tunnelers"]
     when: [{confidence: certain, steps: [{see: "fact:client-has-router-disconnected", as: f}]}]

@@ -83,7 +83,7 @@ diagnoses:
         run-on: each router's host
       - case: the router was never enrolled
         repair: Run the openziti-router package's setup script with the enrollment token, and start the router.
-        command: sudo /opt/openziti/etc/router/bootstrap.bash && sudo systemctl enable --now ziti-router
+        command: sudo /opt/openziti/etc/router/bootstrap.bash && @enable ziti-router
         run-on: each router's host
       - case: the router is stopped
         repair: Start it.

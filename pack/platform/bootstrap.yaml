@@ -155,7 +155,8 @@ signatures:
         check: the error shows the value.
     steps:
       - check: Check where the config is mounted.
-        command: docker inspect {.container} | grep -E '"(Source|Destination)"'
+        command: |-
+          docker inspect {.container} | @search-pattern '"(Source|Destination)"'
         expect: the volume with config.yml as the `Source` of /ziti-controller or /ziti-router.
         run-on: the container host
       - case: the configuration is in another volume
@@ -191,11 +192,11 @@ signatures:
         check: run `df -h`.
     steps:
       - check: Find out which file is missing or empty.
-        command: sudo ls -l /var/lib/ziti-controller/pki/intermediate/certs /var/lib/ziti-controller/pki/intermediate/keys
+        command: '@in-controller-directory ls -l pki/intermediate/certs pki/intermediate/keys'
         run-on: the controller's host
       - case: the controller has been in use
         repair: Restore that file and config.yml from a backup, and start the controller.
-        command: '@restore-owner ziti-controller && @start ziti-controller'
+        command: '@repair-owner ziti-controller && @start ziti-controller'
         run-on: the controller's host
         warning: >-
           do not generate a replacement. It would not match, and routers and clients cannot enroll or renew without
@@ -309,7 +310,7 @@ signatures:
         run-on: the controller's host
       - case: permission was denied
         repair: Return the PKI files to the service user.
-        command: sudo chown -R ziti-controller:ziti-controller /var/lib/ziti-controller/pki
+        command: '@repair-owner ziti-controller'
         run-on: the controller's host
       - case: the signing key is missing
         repair: Copy it back to the path in the error, from a backup. A new key would not match.

@@ -187,7 +187,8 @@ signatures:
         if: {platform: kubernetes}
     steps:
       - check: Find the container's user and volume.
-        command: docker inspect {.container} | grep -E '"(User|Source|Destination)"'
+        command: |-
+          docker inspect {.container} | @search-pattern '"(User|Source|Destination)"'
         expect: a UID, and the volume's host path as `Source`. `sudo ls -ldn` on that path shows its owner.
         run-on: the container host
       - case: that user does not own the volume
@@ -230,7 +231,7 @@ signatures:
         check: run `ls -ld` on the path in the error.
     steps:
       - repair: If {host-path|the host path} is an empty directory that should be a file, remove it.
-        command: sudo rmdir {.empty-dir|that directory}
+        command: '@on-host sudo rmdir {.empty-dir|that directory}'
         run-on: the container host
       - repair: Put the correct file at that path and start the container.
         command: docker compose up -d
@@ -370,7 +371,8 @@ signatures:
         command: docker ps -a --filter name={container}
         run-on: the container host
       - check: Check whether its data is in a volume.
-        command: docker inspect {container} | grep -E '"(Source|Destination)"'
+        command: |-
+          docker inspect {container} | @search-pattern '"(Source|Destination)"'
         expect: the data directory as a `Destination`.
         run-on: the container host
         warning: >-

@@ -21,7 +21,8 @@ signatures:
       - {id: no-config, if: {text: [ZITI_BOOTSTRAP_CLUSTER]}}
     steps:
       - check: If this controller has run before, check that its volume is mounted, because config.yml is missing.
-        command: docker inspect {.container} | grep -E '"(Source|Destination)"'
+        command: |-
+          docker inspect {.container} | @search-pattern '"(Source|Destination)"'
         expect: the controller's volume as the `Source` of /ziti-controller. Otherwise, mount it before you continue.
         run-on: the affected host
         warning: with an empty volume, the controller starts as a new network that no router or client trusts.

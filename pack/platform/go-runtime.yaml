@@ -65,7 +65,7 @@ signatures:
         if: {text: [fault]}
     steps:
       - investigate: Check for a full or failing disk.
-        command: df -h; sudo dmesg | grep -i 'i/o error'
+        command: "@df -h; sudo dmesg | grep -i 'i/o error'"
         expect: free space and no I/O errors. Otherwise, free space or repair the disk first.
         run-on: the affected host
         for: unreadable-file
@@ -391,13 +391,13 @@ diagnoses:
     cause: Unless the process has about that many circuits, they are leaking or blocked, and each holds memory.
     remedy:
       - check: Save a second dump a few minutes later, and compare the counts. A leak keeps growing.
-        command: ziti agent stack
+        command: '@dump-stack'
         run-on: the affected host
       - repair: If the count grows, restart the process before it runs out of memory.
         warning: This drops its connections until clients reconnect.
       - prevent: Upgrade to the latest version. If the count still grows, report it with both dumps.
         upgrades: affected-node
-    confirm: [{command: ziti agent stack, expect: at least as many goroutines with that stack}]
+    confirm: [{command: '@dump-stack', expect: at least as many goroutines with that stack}]
     alternatives: [{cause: The process is busy, check: the count falls when the traffic does}]
     references: ["https://github.com/openziti/ziti/issues"]
     when: [{confidence: likely, steps: [{see: goroutines-share-stack, as: g}]}]

@@ -308,8 +308,8 @@ signatures:
     steps:
       - check: Compare the trust namespace with that of the controller's secret.
         command: |-
-          kubectl -n cert-manager get deploy trust-manager -o yaml | grep trust-namespace;
-          kubectl get secret -A | grep edge-signer-secret
+          kubectl -n cert-manager get deploy trust-manager -o yaml | @search trust-namespace;
+          kubectl get secret -A | @search edge-signer-secret
         expect: the same namespace twice. If they differ, follow `zlog rules show trusted-certificates-not-distributed`.
       - check: If the secret is not listed, find out why its certificate is not ready.
         command: kubectl -n {.namespace} describe certificate

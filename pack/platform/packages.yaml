@@ -51,7 +51,7 @@ signatures:
           network.
       - repair: >-
           Once the file system allows it, make the service user the owner of the data and start the service.
-        command: 'sudo chown -R {account|ziti-controller or ziti-router}:{account|ziti-controller or ziti-router} /var/lib/{account|ziti-controller or ziti-router} && @start {account|ziti-controller or ziti-router}'
+        command: '@as-package-root chown -R {account|ziti-controller or ziti-router}:{account|ziti-controller or ziti-router} /var/lib/{account|ziti-controller or ziti-router} && @start {account|ziti-controller or ziti-router}'
         run-on: the host
     see-also: A missing user also causes `status=217/USER` at startup (openziti/ziti#4149, fixed in 2.0.2).
 
@@ -167,7 +167,7 @@ signatures:
         command: grep -rn packages.openziti.org /etc/apt/sources.list.d /etc/apt/sources.list
         run-on: the host
       - repair: Move the file that does not use /usr/share/keyrings/openziti.gpg out of the directory.
-        command: sudo mv /etc/apt/sources.list.d/{.file|the file with the entry} /root/
+        command: '@on-host sudo mv /etc/apt/sources.list.d/{.file|the file with the entry} /root/'
         run-on: the host
         warning: do not move a file that lists other repositories; they would stop receiving updates.
       - repair: Update the package lists.
@@ -295,7 +295,7 @@ signatures:
         if: {text: [skipping empty]}
     steps:
       - repair: Make `ziti` the owner of the JWT file, and restart the tunneler.
-        command: 'sudo chown ziti:ziti {file|the path of the JWT file} && @restart ziti-edge-tunnel'
+        command: '@give-to-tunneler {file|the path of the JWT file} && @restart ziti-edge-tunnel'
         run-on: the client
         warning: >-
           the restart drops all OpenZiti connections on the host. To avoid it, pass the file's contents to

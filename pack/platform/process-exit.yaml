@@ -292,7 +292,7 @@ signatures:
         check: '`consecutiveFails` keeps increasing.'
     steps:
       - check: Check whether `consecutiveFails` is increasing.
-        command: "@log-recent ziti-controller 1h | grep 'watchdog interval'"
+        command: "@log-recent ziti-controller 1h | @search 'watchdog interval'"
         expect: a count that keeps rising if the loop is stuck. One that returns to 1 means that it is only slow.
         run-on: the controller's host
       - check: Check for high load or a full disk.
@@ -523,7 +523,7 @@ diagnoses:
           Set `Restart=always` in the controller's unit. Without a service manager, 2.0 and later can restart
           themselves with `cluster.restartSelfOnSnapshot: true`.
     confirm:
-      - command: systemctl show ziti-controller -p ActiveState -p Restart
+      - command: '@show-unit ziti-controller -p ActiveState -p Restart'
         expect: '`inactive`, and a policy other than `always`'
     alternatives:
       - cause: The log was collected before the restart, or the new process writes another file.

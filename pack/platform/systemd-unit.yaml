@@ -42,7 +42,7 @@ signatures:
       - repair: Install the build for this host's CPU architecture.
         for: exec-format-error
       - check: Look up the `ExecStart` path, and check with `ls -l` that it exists.
-        command: systemctl cat {.unit|the systemd unit, such as ziti-router} | grep ExecStart
+        command: systemctl cat {.unit|the systemd unit, such as ziti-router} | @search ExecStart
         run-on: the host
         for: not permission-denied or exec-format-error
       - case: /usr/bin/ziti or /opt/openziti/bin/ziti is missing
@@ -52,7 +52,7 @@ signatures:
         for: not permission-denied or exec-format-error
       - case: the path is outdated
         repair: Correct `ExecStart` in the unit.
-        command: sudo systemctl edit --full {.unit|the systemd unit, such as ziti-router}
+        command: '@edit-unit {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
         for: not permission-denied or exec-format-error
       - repair: >-
@@ -128,7 +128,7 @@ signatures:
       - {id: missing, if: {text: [No such file or directory]}}
     steps:
       - check: Look up the working directory and check that it exists.
-        command: systemctl show {.unit|the systemd unit, such as ziti-router} -p WorkingDirectory -p User
+        command: '@show-unit {.unit|the systemd unit, such as ziti-router} -p WorkingDirectory -p User'
         expect: the directory, and the user that must be able to enter it.
         run-on: the host
       - case: the directory is missing
@@ -177,7 +177,7 @@ signatures:
         if: {not-text: [File exists, Device or resource busy]}
     steps:
       - check: Find out which directory holds the data.
-        command: sudo ls -la /var/lib/{.unit|ziti-controller or ziti-router}/ /var/lib/private/{.unit|ziti-controller or ziti-router}/
+        command: '@as-package-root ls -la /var/lib/{.unit|ziti-controller or ziti-router}/ /var/lib/private/{.unit|ziti-controller or ziti-router}/'
         run-on: the host
       - case: the directory in /var/lib/private contains only MIGRATED.txt
         repair: Remove it. The next startup moves the data automatically.
@@ -188,7 +188,7 @@ signatures:
         risky: true
       - case: the data is on its own volume
         repair: Mount it under the same name in /var/lib/private instead and remove the empty mount point.
-        command: sudo rmdir /var/lib/{.unit|ziti-controller or ziti-router}
+        command: '@as-package-root rmdir /var/lib/{.unit|ziti-controller or ziti-router}'
         run-on: the host
         warning: update /etc/fstab too, or the service will fail again after a reboot.
         versions: <2.0
@@ -229,7 +229,7 @@ signatures:
         check: run `systemctl show -p EnvironmentFiles` on the unit.
     steps:
       - check: Identify the missing file.
-        command: systemctl show {.unit|the systemd unit, such as ziti-router} -p EnvironmentFiles
+        command: '@show-unit {.unit|the systemd unit, such as ziti-router} -p EnvironmentFiles'
         expect: a list of paths. Each with `ignore_errors=no` must exist.
         run-on: the host
       - repair: >-
@@ -282,7 +282,7 @@ signatures:
           host, and the restart stops everything in the container.
         risky: true
       - repair: If the error names a missing path, create it, or remove it from the unit.
-        command: sudo systemctl edit --full {.unit|the systemd unit, such as ziti-router}
+        command: '@edit-unit {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
       - confirm: Start the service, and confirm that it stays up.
     see-also: If `ExecDirectories symlinks` comes just before, see `service-data-folder-in-the-way`.
@@ -303,7 +303,7 @@ signatures:
         check: run `systemd-detect-virt; grep CapBnd /proc/1/status`.
     steps:
       - check: Check which capabilities the unit needs and whether the host is a container.
-        command: systemctl show {.unit|the systemd unit, such as ziti-router} -p AmbientCapabilities; systemd-detect-virt
+        command: '@show-unit {.unit|the systemd unit, such as ziti-router} -p AmbientCapabilities; systemd-detect-virt'
         expect: the capabilities, and then a name such as `lxc` or `docker` in a container.
         run-on: the host
       - case: the tunneler only hosts services
@@ -348,7 +348,7 @@ signatures:
           two `ExecStart` commands with no empty one between them. Otherwise, the journal names the invalid setting.
         run-on: the host
       - repair: Correct the override. To replace the command, clear the original first.
-        command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
+        command: '@override-unit {.unit|the systemd unit, such as ziti-router}'
         write: |
           [Service]
           ExecStart=

@@ -331,7 +331,7 @@ signatures:
         check: see `profile=` in the message.
     steps:
       - investigate: Find the denied operation and its profile.
-        command: sudo journalctl -k | grep apparmor= | grep ziti | tail
+        command: sudo journalctl -k | @search apparmor= | @search ziti | tail
         run-on: the host
       - repair: >-
           If the operation is legitimate, allow it in that profile and reload the profile with `apparmor_parser -r`.

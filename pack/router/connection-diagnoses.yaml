@@ -268,7 +268,7 @@ diagnoses:
         with: {host: the host with the copy}
         warning: this replaces the router's certificates, so do not run it on the original host.
       - confirm: After five minutes, confirm that dials through the router succeed, and that the conflict has ended.
-        command: '@log-recent ziti-controller 5m | grep ''router already connected'''
+        command: "@log-recent ziti-controller 5m | @search 'router already connected'"
         expect: no output.
         run-on: '{node}'
     confirm:
@@ -308,7 +308,7 @@ diagnoses:
       - investigate: List the times of the disconnects.
         command: |-
           @log ziti-router |
-            grep -E 'starting reconnection process|underlay closed.*ch.ctrl/|ch.ctrl/.*underlay closed' |
+            @search-pattern 'starting reconnection process|underlay closed.*ch.ctrl/|ch.ctrl/.*underlay closed' |
             tail -20
         expect: >-
           equal intervals if a firewall, load balancer or VPN times the connection out. If so, raise that device's

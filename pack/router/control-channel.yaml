@@ -59,7 +59,7 @@ signatures:
       - investigate: Find out why the controller rejected the connection.
         command: |-
           @log ziti-controller |
-            grep -E 'handler error|fingerprint mismatch|router disabled|enrollment incomplete|unenrolled' |
+            @search-pattern 'handler error|fingerprint mismatch|router disabled|enrollment incomplete|unenrolled' |
             tail
         expect: a line from the same time, with the reason.
         run-on: the controller's host
@@ -224,7 +224,7 @@ signatures:
         check: '`{quote:router-connected}` appears within those 30 seconds.'
     steps:
       - investigate: Find the most recent connection error.
-        command: "@log ziti-router | grep 'unable to connect controller' | tail -3"
+        command: "@log ziti-router | @search 'unable to connect controller' | tail -3"
         expect: the address that the router dialed, and why that failed.
         run-on: the router's host
       - case: the address is outdated or missing
@@ -249,7 +249,7 @@ signatures:
         run-on: the controller's host
       - case: otherwise
         investigate: Get the repair for that error.
-        command: '@log ziti-router | grep ''unable to connect controller'' | tail -3 | zlog'
+        command: "@log ziti-router | @search 'unable to connect controller' | tail -3 | zlog"
         run-on: the router's host
       - repair: Start the router if it has not restarted automatically.
         command: '@start ziti-router'
@@ -312,7 +312,7 @@ signatures:
       - investigate: If the controller was reachable, find out whether it rejected the connection.
         command: |-
           @log ziti-controller |
-            grep -E 'handler error|fingerprint mismatch|router disabled|enrollment incomplete|unenrolled' |
+            @search-pattern 'handler error|fingerprint mismatch|router disabled|enrollment incomplete|unenrolled' |
             tail
         expect: a line with the reason if it did. Pipe that line into zlog for the repair.
         run-on: the controller's host

@@ -100,7 +100,7 @@ signatures:
       - investigate: Find out why the controller rejected the connection.
         command: |-
           @log ziti-controller |
-            grep -E 'handler error|fingerprint mismatch|router disabled|enrollment incomplete|unenrolled' |
+            @search-pattern 'handler error|fingerprint mismatch|router disabled|enrollment incomplete|unenrolled' |
             tail
         expect: a line from the same time, with the reason. No line suggests that a proxy closed the connection.
         run-on: the controller's host

@@ -206,11 +206,11 @@ signatures:
       - {id: sync-strategy, if: {text: [syncStrategy, sync headers, legacy sync logic]}}
     steps:
       - repair: Wait for the automatic retry to log `finished synchronizing api sessions`.
-        command: "@log ziti-router | grep 'synchronizing api sessions' | tail -3"
+        command: "@log ziti-router | @search 'synchronizing api sessions' | tail -3"
         run-on: the router's host
         for: [just-began, not sync-strategy]
       - check: If the sync never finishes, check the controller's load and the network path to it.
-        command: uptime
+        command: '@show-load'
         expect: a load average below the number of CPU cores. A higher one means that the host is overloaded.
         run-on: the controller's host
         for: not sync-strategy

@@ -442,7 +442,7 @@ signatures:
         check: review `pool.route.handler.queue_size` and `.busy_workers` in `ziti fabric inspect metrics <router-id>`.
     steps:
       - investigate: Look for an unresponsive backend server, whose address precedes `i/o timeout`.
-        command: "@log-recent ziti-router 1h | grep 'i/o timeout'"
+        command: "@log-recent ziti-router 1h | @search 'i/o timeout'"
         expect: many lines with one address. No output means that the dial rate itself is too high.
         run-on: the router's host
       - case: a server is unresponsive

@@ -361,7 +361,7 @@ signatures:
         run-on: the container host
       - case: '`ziti.env` is empty and bind-mounted from the host'
         repair: 'Give the file to the container''s user: 2171, or 1000 in older images.'
-        command: sudo chown {.uid|the user ID} ziti.env
+        command: '@on-host sudo chown {.uid|the user ID} ziti.env'
         run-on: the container host, in the directory that holds the file
       - case: an address is missing
         repair: Set it in `.env`, beside the Compose file.

@@ -22,7 +22,7 @@ signatures:
     steps:
       - investigate: >-
           If this happens often, check the controller's log for route timeouts. Ignore occasional occurrences.
-        command: "@log-recent ziti-controller 1h | grep 'timeout creating routes'"
+        command: "@log-recent ziti-controller 1h | @search 'timeout creating routes'"
         expect: lines that name the router that is slow to respond. Without any, suspect the links.
         run-on: the controller's host
       - repair: Put the logs of the controller and of the routers on the path in logs/, and follow that answer.
@@ -104,7 +104,7 @@ signatures:
         run-on: the controller's host
       - case: the router keeps logging `unable to connect controller`
         repair: Get the repair for that error.
-        command: '@log ziti-router | grep ''unable to connect controller'' | tail -3 | zlog'
+        command: "@log ziti-router | @search 'unable to connect controller' | tail -3 | zlog"
         run-on: the router's host
       - case: otherwise
         repair: Restart the router.

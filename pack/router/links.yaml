@@ -115,7 +115,7 @@ signatures:
         for: eof
       - case: otherwise
         check: Read why the peer rejected the link.
-        command: "@log ziti-router | grep -E 'router id mismatch|unable to verify|connection handler error' | tail"
+        command: "@log ziti-router | @search-pattern 'router id mismatch|unable to verify|connection handler error' | tail"
         expect: a line with the reason. Pipe it into zlog for the repair.
         run-on: the other router's host
         for: eof
@@ -335,7 +335,7 @@ signatures:
         expect: a row with both routers and the status up.
         for: no-link
       - check: If the link is still down, check whether a controller rejected the peer's certificate.
-        command: "@log ziti-controller | grep -E 'router verification failed|fingerprint mismatch' | tail"
+        command: "@log ziti-controller | @search-pattern 'router verification failed|fingerprint mismatch' | tail"
         expect: a line with the peer's ID if it was rejected.
         run-on: the controller's host
         for: not no-controller

@@ -217,7 +217,7 @@ signatures:
       - {id: rate-limited, if: {text: [too many, busy]}}
     steps:
       - check: Check the controller's load, and whether many hosting applications are restarting.
-        command: uptime
+        command: '@show-load'
         expect: a load below the number of CPU cores. The router retries, so the errors end when the load drops.
         run-on: the controller's host
         for: rate-limited

@@ -267,8 +267,8 @@ signatures:
     steps:
       - check: Compare the public keys of the certificate and the private key.
         command: |-
-          openssl x509 -noout -pubkey -in {.cert|the certificate file} | sha256sum
-          openssl pkey -pubout -in {.key|the key file} | sha256sum
+          @check-stored-pem {.cert|the certificate file} x509 -noout -pubkey | sha256sum
+          @check-key {.key|the key file} pkey -pubout | sha256sum
         expect: identical hashes for a matching pair. Otherwise, find the key that the certificate was issued for.
         run-on: the client
       - case: the identity is already enrolled
@@ -396,7 +396,7 @@ signatures:
         check: run `ziti edge list identities 'externalId="<user>"'`.
     steps:
       - check: Look for the identity file of the earlier enrollment.
-        command: sudo ls -l /opt/openziti/etc/identities
+        command: '@list-identities'
         expect: a `.json` file for this network. If there is one, use it instead of enrolling again.
         run-on: the client (Linux package)
       - repair: If there is no identity file, add the controller by URL and log in to the identity provider.

@@ -141,7 +141,7 @@ signatures:
         command: ziti edge list edge-routers
         expect: ONLINE true. Otherwise, start a router.
       - check: If a router was connected, check the load on the hosting application and its backend server.
-        command: uptime
+        command: '@show-load'
         expect: a load average below the number of CPU cores. A higher one means that the host is overloaded.
         run-on: the hosting tunneler's host
 

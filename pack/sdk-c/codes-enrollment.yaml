@@ -19,7 +19,7 @@ signatures:
         check: run `ls -l <file>`.
     steps:
       - check: Check that the file exists and who owns it.
-        command: sudo ls -l {.file|the full path of the identity file}
+        command: '@in-identities ls -l {.file|the full path of the identity file}'
         expect: a file that the tunneler's user can read.
         run-on: the client
       - case: the file was moved or is unreadable
@@ -71,7 +71,7 @@ signatures:
       - cause: The controller rejected an identity provider's token; its log gives the reason.
     steps:
       - check: Look for an identity file from an earlier attempt, and use it if it exists.
-        command: sudo ls -l /opt/openziti/etc/identities
+        command: '@list-identities'
         expect: a `.json` file for this identity if it is already enrolled. In that case, stop here.
         run-on: the client (Linux package)
       - repair: >-
@@ -225,8 +225,10 @@ signatures:
       - cause: The key is in a keychain or hardware security module that is unavailable or belongs to another host.
     steps:
       - check: Check that the file exists, is readable by the client and contains a key.
-        command: sudo ls -l {.file|the full path of the key file}; sudo head -1 {.file|the full path of the key file}
-        expect: a file that the client's user can read, with `PRIVATE KEY` in its first line.
+        command: |-
+          @in-identities ls -l {.file|the full path of the key file};
+          @in-identities grep -o 'BEGIN [A-Z ]*' {.file|the full path of the key file}
+        expect: a file that the client's user can read, and a line that ends in `PRIVATE KEY`.
         run-on: the client
       - repair: Correct the path, the permissions or the security module's PIN.
         run-on: the client
@@ -265,7 +267,7 @@ signatures:
         check: look for a preceding `URL[…] is invalid` or OIDC error, and correct that value.
     steps:
       - repair: Back up the identity file.
-        command: sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.damaged
+        command: '@in-identities cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.damaged'
         run-on: the client
         warning: do not delete the file; it may hold the only copy of the private key.
       - case: the file is damaged and has a `.bak` copy

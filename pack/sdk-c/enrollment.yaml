@@ -129,7 +129,7 @@ signatures:
         command: zlog rules show sdk-code-missing-cert-claim
         for: missing-cert-claim
       - check: Look for an identity file from an earlier attempt that consumed the token, and use it.
-        command: sudo ls -l /opt/openziti/etc/identities
+        command: '@list-identities'
         expect: a `.json` file for this identity if it is already enrolled. In that case, stop here.
         run-on: the client (Linux package)
         for: invalid-enrollment-token
@@ -263,7 +263,7 @@ signatures:
       - cause: The tunneler's user cannot write to the identity directory.
     steps:
       - check: Check the identity directory's permissions and free space.
-        command: sudo ls -ld /opt/openziti/etc/identities; df -h /opt/openziti/etc/identities
+        command: '@inspect-identities'
         expect: write access for the user that runs the process, and a file system below 100%.
         run-on: the client (Linux package)
       - repair: Free disk space, or make the directory writable by the tunneler.

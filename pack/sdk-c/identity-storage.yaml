@@ -106,7 +106,7 @@ signatures:
           memory.
         for: failed-parse
       - check: Check the file's owner, permissions and free disk space. Do not restart the client yet.
-        command: ls -l {path|the identity file}; df -h {path|the identity file}
+        command: '@in-identities ls -l {path|the identity file}; @in-identities df -h {path|the identity file}'
         expect: write access for the user that runs the process, and a file system below 100%.
         run-on: the client
       - repair: Make the file and its directory writable by the client, or free disk space.
@@ -510,7 +510,7 @@ signatures:
         for: not not-supported-on
       - check: If the interface exists, check the tunneler's user and capabilities.
         if: {only-for: [linux]}
-        command: systemctl show ziti-edge-tunnel -p User -p AmbientCapabilities
+        command: '@show-unit ziti-edge-tunnel -p User -p AmbientCapabilities'
         expect: the user, which is root if empty, and the capabilities that systemd grants it.
         run-on: the client (Linux package)
         for: not not-supported-on

@@ -110,15 +110,15 @@ signatures:
         command: zlog rules show recipe-enroll-identity
         for: keychain
       - check: Check the identity file's owner, permissions and size.
-        command: sudo ls -l /opt/openziti/etc/identities
+        command: '@list-identities'
         expect: a file of several kilobytes that the user `ziti` can read, and possibly a `.bak` copy.
         run-on: the client (Linux package)
         for: not set-own-cert
       - case: the owner or permissions are wrong
         repair: Correct them.
         command: |-
-          sudo chown ziti:ziti {file|the full path of the identity file} &&
-          sudo chmod 0660 {file|the full path of the identity file}
+          @give-to-tunneler {file|the full path of the identity file} &&
+          @in-identities chmod 0660 {file|the full path of the identity file}
         run-on: the client (Linux package)
         warning: do not delete the file; it may hold the only copy of the private key.
         for: not set-own-cert
@@ -275,7 +275,7 @@ signatures:
       - {id: not-parsed, if: {text: [failed to parse existing config]}}
     steps:
       - check: Check permissions and free disk space. Do not restart the tunneler yet.
-        command: sudo ls -la /opt/openziti/etc/identities; df -h /opt/openziti/etc/identities
+        command: '@inspect-identities'
         expect: write access for the user that runs the process, and a file system below 100%.
         run-on: the client (Linux package)
       - repair: Free disk space if needed, and restore the tunneler's ownership of the identity files.
@@ -305,7 +305,7 @@ signatures:
       - case: a restart has already locked the identity out
         recipe: recipe-replace-identity
       - confirm: Before any restart, confirm that the identity file was saved.
-        command: sudo ls -l {.file|the full path of the identity file}
+        command: '@in-identities ls -l {.file|the full path of the identity file}'
         expect: a new modification time.
         run-on: the client (Linux package)
     see-also: >-
@@ -377,7 +377,7 @@ signatures:
       - {id: container, if: {text: [across container restarts]}}
     steps:
       - check: Check who owns the identity directory and files.
-        command: sudo ls -la /opt/openziti/etc/identities
+        command: '@inspect-identities'
         expect: write access for the user `ziti`, to the directory and to each `.json` file.
         run-on: the client (Linux package)
         for: not container

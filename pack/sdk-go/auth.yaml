@@ -290,7 +290,7 @@ signatures:
         expect: the real time, to within a few seconds.
         run-on: the router's host
       - check: Check the router's load and the network path to it.
-        command: uptime
+        command: '@show-load'
         expect: a load average below the number of CPU cores. A higher one means that the host is overloaded.
         run-on: the router's host
         for: not could-not-update
@@ -329,7 +329,7 @@ signatures:
         repair: Raise the idle timeout of the firewall or NAT device on the path.
       - case: otherwise
         check: Check the router's load.
-        command: uptime
+        command: '@show-load'
         expect: a load average below the number of CPU cores. A higher one means that the host is overloaded.
         run-on: the router's host
       - confirm: >-

@@ -343,7 +343,7 @@ signatures:
         check: compare the DNS server in the error with the one that knows the name.
     steps:
       - check: Look up the hostname, from inside the container if the tunneler runs in one.
-        command: getent hosts {host|the hostname}
+        command: '@resolve {host|the hostname}'
         expect: no address. If you get one, DNS has recovered, so retry what failed.
         run-on: the hosting tunneler's host
       - case: the name is misspelled or outdated

@@ -408,7 +408,7 @@ signatures:
       - repair: >-
           If a corrupt file remains in an identity directory, move it out and restart so that the other identities
           load.
-        command: sudo mv {.corrupt-file|the corrupt identity file} {.other-folder|another directory}/
+        command: '@move-identity {.corrupt-file|the corrupt identity file} {.other-folder|another directory}/'
         run-on: the affected host
         warning: do not delete the file; it may hold the only copy of the private key.
         for: [corrupt, not failed-scan-directory]

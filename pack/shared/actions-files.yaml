@@ -49,6 +49,18 @@ actions:
       - {in: docker, command: '{tool} exec {container|the container name} {command}'}
       - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- {command}'}
 
+  - name: on-host # for the operator's own files, which are outside any container
+    args: [...command]
+    command: '{command}'
+    also: [docker, kubernetes, macos]
+
+  - name: as-package-root # for files that only the Linux package has
+    args: [...command]
+    command: 'sudo {command}'
+    forms:
+      - {in: docker, omit: true}
+      - {in: kubernetes, omit: true}
+
   - name: df
     args: [...options]
     command: 'df {options}'
@@ -87,6 +99,25 @@ actions:
       - {in: docker, command: '@in-data namei -l {path}'}
       - {in: kubernetes, command: '@in-data namei -l {path}'}
 
+  - name: find-holder # a container sees neither the processes of another nor those of its host
+    args: [path]
+    command: 'sudo fuser -v {path}'
+    also: [macos]
+    by-name: true
+    forms:
+      - in: docker
+        command: docker ps --no-trunc --filter volume={volume|the volume that has the file}
+        expect: a second container that uses the volume. With only one, `docker top` lists its processes.
+      - in: kubernetes
+        command: 'kubectl -n {namespace|the namespace} describe pvc {claim|the volume claim}'
+        expect: a second pod under "Used By". With only one, look for a second process in that pod.
+
+  - name: find-databases
+    command: sudo find / -xdev -name "*.db" -size +32k 2>/dev/null
+    also: [docker, macos]
+    forms:
+      - {in: kubernetes, command: '@in-data ls -lR /persistent'}
+
   - name: show-volumes # of a tunneler
     command: docker inspect "${MY_CONTAINER:?the container name}"
     also: [docker]
@@ -99,6 +130,26 @@ actions:
     forms:
       - {in: docker, command: '@in-identities ls -l /ziti-edge-tunnel'}
       - {in: kubernetes, command: '@in-identities ls -l /ziti-edge-tunnel'}
+
+  - name: inspect-identities # their owners, and the free space
+    command: sudo ls -la /opt/openziti/etc/identities; df -h /opt/openziti/etc/identities
+    forms:
+      - {in: docker, command: "@in-identities sh -c 'id; ls -la /ziti-edge-tunnel; df -h /ziti-edge-tunnel'"}
+      - {in: kubernetes, command: "@in-identities sh -c 'id; ls -la /ziti-edge-tunnel; df -h /ziti-edge-tunnel'"}
+
+  # A file that a temporary container moves out of its volume is lost, so this renames it there.
+  - name: move-identity
+    args: [file, directory]
+    command: 'sudo mv {file} {directory}'
+    also: [macos]
+    by-name: true
+    forms:
+      - in: docker
+        command: '@in-identities mv -n {file} {file}.old'
+        note: In a container, renaming it keeps it on the volume.
+      - in: kubernetes
+        command: '@in-identities mv -n {file} {file}.old'
+        note: In a pod, renaming it keeps it on the volume.
 
   - name: edit-identity # on a host, it only makes the backup
     args: [file]
@@ -186,6 +237,18 @@ actions:
     forms:
       - {in: docker, command: "@read-file {file} |\n  openssl {options}"}
       - {in: kubernetes, command: "@read-file {file} |\n  openssl {options}"}
+
+  - name: verify-chain
+    args: [ca, chain]
+    command: 'sudo openssl verify -CAfile {ca} -untrusted {chain} {chain}'
+    also: [macos]
+    by-name: true
+    forms:
+      - in: docker
+        command: |-
+          @read-file {ca} > ca-copy.pem &&
+          @read-file {chain} > chain-copy.pem &&
+          openssl verify -CAfile ca-copy.pem -untrusted chain-copy.pem chain-copy.pem
 
   # Unlike the file, the ConfigMap can be read without a pod.
   - name: read-config
@@ -279,6 +342,29 @@ actions:
             2171 {paths}
         note: The image runs as user 2171, unless the Compose file sets `ZIGGY_UID`.
       - {in: kubernetes, command: '@set-volume-group {unit}'}
+
+  - name: give-file # of any component, to the owner of a directory
+    args: [directory, file]
+    command: 'sudo chown --reference={directory} {file}'
+    also: [macos]
+    by-name: true
+    forms:
+      - in: docker
+        command: |-
+          docker compose run --rm --no-deps --user root --entrypoint chown {compose|the Compose service} \
+            --reference={directory} {file}
+      - {in: kubernetes, command: '@set-volume-group any'}
+
+  - name: give-to-tunneler
+    args: [file]
+    command: 'sudo chown ziti:ziti {file}'
+    by-name: true
+    forms:
+      - in: docker
+        command: |-
+          docker compose run --rm --no-deps --user root --entrypoint chown {compose|the Compose service} \
+            {uid|the user ID of the container} {file}
+      - {in: kubernetes, command: '@set-volume-group ziti-edge-tunnel'}
 
   # A standalone controller's database. A terminating pod still holds its lock.
   - name: check-backup

@@ -49,6 +49,63 @@ actions:
         command: docker compose up -d {compose|the Compose service}
         note: Add the lines to its service in the Compose file, and then apply them.
 
+  # Any setting of the process
+  - name: show-unit
+    args: [unit, ...properties]
+    command: 'systemctl show {unit} {properties}'
+    by-name: true
+    forms:
+      - in: docker
+        command: docker inspect {container|the container name}
+        expect: the container's user and variables under `Config`, and its capabilities and limits under `HostConfig`.
+      - in: kubernetes
+        command: 'kubectl -n {namespace|the namespace} get pod/{pod|the pod name} -o yaml'
+        expect: the pod's user and capabilities under `securityContext`, and its variables under `env`.
+
+  - name: edit-unit
+    args: [unit]
+    command: 'sudo systemctl edit --full {unit}'
+    by-name: true
+    forms:
+      - in: docker
+        command: docker compose up -d {compose|the Compose service}
+        note: Make this change in the Compose file, and then apply it.
+      - {in: kubernetes, command: '@edit-values {unit}', note: Make this change in the release's values.}
+
+  - name: override-unit # for a setting that only systemd has
+    args: [unit]
+    command: 'sudo systemctl edit {unit}'
+    by-name: true
+    forms:
+      - {in: docker, omit: true}
+      - {in: kubernetes, omit: true}
+
+  - name: allow-writes # to a path outside the data directory
+    args: [unit]
+    command: 'sudo systemctl edit {unit}'
+    by-name: true
+    forms:
+      - {in: docker, command: '@edit-unit {unit}'}
+      - {in: kubernetes, command: '@edit-unit {unit}'}
+
+  - name: show-restart-policy
+    args: [unit]
+    command: 'systemctl show -p Restart {unit}'
+    by-name: true
+    forms:
+      - in: docker
+        command: docker inspect {container|the container name} | grep -A1 RestartPolicy
+        expect: '`always` or `unless-stopped`.'
+      - {in: kubernetes, omit: true} # a deployment always restarts its containers
+
+  - name: unset-proxy
+    args: [unit]
+    command: 'sudo systemctl edit {unit}'
+    write: "[Service]\nUnsetEnvironment=HTTP_PROXY http_proxy"
+    forms:
+      - {in: docker, command: '@edit-unit {unit}'}
+      - {in: kubernetes, command: '@edit-unit {unit}'}
+
   # Any key of the configuration
   - name: edit-config
     args: [unit]
@@ -228,6 +285,14 @@ actions:
     forms:
       - {in: docker, command: '@apply-compose-file', write: 'user: root'}
       - {in: kubernetes, command: '@set-values {unit} --set securityContext.runAsUser=0'}
+
+  - name: set-root-user # the same, also for a service
+    args: [unit]
+    command: 'sudo systemctl edit {unit}'
+    write: "[Service]\nUser=root"
+    forms:
+      - {in: docker, command: '@run-as-root {unit}'}
+      - {in: kubernetes, command: '@run-as-root {unit}'}
 
   - name: allow-node-dns
     forms:

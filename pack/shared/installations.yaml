@@ -1,6 +1,7 @@
 # How to recognize each installation type, and which component a step acts on. pack/shared/actions.yaml has the commands.
 # A command that is not an action is omitted where it matches `unsupported`. If it changes something, the steps that
 # depend on it go too, unless a note says that it can be done `by-hand`. Never say that of a backup or a stop.
+# The notes are only for users' rules, which may spell their commands out. Built-in rules call an action instead.
 version: 1
 
 installations:

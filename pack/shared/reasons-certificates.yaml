@@ -384,7 +384,7 @@ reasons:
         if: {state: tls-fails}
     steps:
       - check: Check the key usage and constraints of the peer's certificate.
-        command: openssl x509 -noout -ext extendedKeyUsage,keyUsage,basicConstraints -in {.file|the certificate file}
+        command: '@on-host openssl x509 -noout -ext extendedKeyUsage,keyUsage,basicConstraints -in {.file|the certificate file}'
         expect: Server Authentication for a server, Client Authentication for a client, and CA:TRUE for an issuer.
         run-on: "{.peer|the peer's host}"
         for: tls-fails
@@ -417,7 +417,7 @@ reasons:
         if: {state: tls-fails}
     steps:
       - check: Find the weak certificate in the chain.
-        command: openssl x509 -noout -text -in {.file|the certificate file}
+        command: '@on-host openssl x509 -noout -text -in {.file|the certificate file}'
         expect: SHA-1 or MD5 under Signature Algorithm, or an RSA key below 2048 bits.
         for: tls-fails
       - repair: Reissue it with SHA-256 and either an EC key or an RSA key of at least 2048 bits.

@@ -17,7 +17,7 @@ reasons:
         check: run `sudo fuser -v <database>`.
     steps:
       - check: Find the process that holds the database open.
-        command: sudo fuser -v {.database|the database file}
+        command: '@find-holder {.database|the database file}'
         expect: the PID of a second controller, or of a `ziti` command.
         run-on: the controller's host
       - repair: Stop the duplicate controller or the command.
@@ -48,7 +48,7 @@ reasons:
         command: |-
           @in-data ls -l {.database|the database file}
           @df -h {.database|the database file}
-          sudo dmesg | tail -50
+          @show-kernel-log
         expect: the intended file, free space and no I/O errors. Fix a full or failing disk first.
         run-on: the controller's host
       - repair: Stop the controller, and back up its entire data directory.
@@ -227,8 +227,8 @@ reasons:
     steps:
       - investigate: Check the disk latency and the load. In a cluster, the leader's disk matters most.
         command: |-
-          iostat -x 5 3
-          uptime
+          @show-disk-latency
+          @show-load
         expect: a `w_await` of a few milliseconds, and a load below the number of CPUs.
         run-on: the controller's host
       - case: the controller or network was just restarted

@@ -173,7 +173,7 @@ reasons:
         for: connect-fails
       - investigate: Check the peer's load and its log at that time.
         command: |-
-          uptime
+          @show-load
           @log-since {.peer-unit|the systemd unit of the peer} "{.time}"
         expect: a load below the number of CPUs, and no errors. Otherwise, add CPUs or run zlog on that log.
         run-on: "{.peer|the peer's host}"
@@ -198,12 +198,12 @@ reasons:
         check: run `openssl s_client -connect <host>:<port>`.
     steps:
       - check: Check the server's load.
-        command: uptime
+        command: '@show-load'
         expect: a load below the number of CPUs.
         run-on: the server
       - check: Test whether large packets get through.
         command: |-
-          ping -c 3 {.host}
+          @ping 3 {.host}
           ping -c 3 -M do -s 1472 {.host}
         expect: replies to both.
         run-on: '{.at|the affected host}'
@@ -545,7 +545,7 @@ reasons:
         for: dns-fails
       - case: lookups fail only at boot
         prevent: Make the service wait for the network.
-        command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
+        command: '@override-unit {.unit|the systemd unit, such as ziti-router}'
         write: |
           [Unit]
           After=network-online.target
@@ -575,7 +575,7 @@ reasons:
         if: {state: connect-fails}
     steps:
       - check: Check whether the target responds to ping.
-        command: ping -c 3 {.host}
+        command: '@ping 3 {.host}'
         expect: replies if the host is up, in which case a firewall rejects the port.
         run-on: '{.at|the affected host}'
         for: connect-fails

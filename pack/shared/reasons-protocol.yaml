@@ -208,7 +208,7 @@ reasons:
         for: clustered
       - investigate: Check the controller's load and its log at that time.
         command: |-
-          uptime
+          @show-load
           @log-since ziti-controller "{.time}"
         expect: >-
           a load above the number of CPUs, or errors to run zlog on. With neither, correct the load balancer's backend
@@ -376,7 +376,7 @@ reasons:
     steps:
       - investigate: Read the command's output after the exit status or in the preceding line.
       - check: If there is none, check the service's user and capabilities.
-        command: systemctl show {.unit|the systemd unit, such as ziti-router} -p User -p AmbientCapabilities
+        command: '@show-unit {.unit|the systemd unit, such as ziti-router} -p User -p AmbientCapabilities'
         expect: the user, which is root if empty, and the capabilities that systemd grants it.
         run-on: '{.at|the affected host}'
 

@@ -51,7 +51,7 @@ reasons:
         if: {only-for: [linux, macos]}
         for: not listen-tcp or outbound or no-path
       - check: Check the service's user and capabilities.
-        command: systemctl show {.unit|the systemd unit of the process} -p User -p AmbientCapabilities
+        command: '@show-unit {.unit|the systemd unit of the process} -p User -p AmbientCapabilities'
         expect: the user that needs access. An empty `User=` means root.
         run-on: '{.at|the affected host}'
         if: {only-for: [linux, macos]}
@@ -62,7 +62,7 @@ reasons:
       - repair: >-
           If a file has the wrong owner, give it the owner of the service's data directory, which must itself belong to
           the service's user.
-        command: sudo chown --reference={.datadir|the data directory}/ {.path|the file with the wrong owner}
+        command: '@give-file {.datadir|the data directory}/ {.path|the file with the wrong owner}'
         run-on: '{.at|the affected host}'
         warning: >-
           change only this application's files, never system directories. Do not make a private key world-readable.
@@ -212,7 +212,7 @@ reasons:
       - repair: Wait a minute for any backup or antivirus scan to finish, then retry.
         for: just-began
       - check: Find the process that is using the file.
-        command: sudo fuser -v {.path}
+        command: '@find-holder {.path}'
         expect: its name and PID. No output means that the file is free again.
         run-on: '{.at|the affected host}'
       - repair: If that process is not needed, stop it.

@@ -300,7 +300,7 @@ reasons:
     steps:
       - investigate: Check the peer's load and its log at that time.
         command: |-
-          uptime
+          @show-load
           @log-since {.peer-unit|the systemd unit of the peer} "{.time}"
         expect: a load below the number of CPUs, and no errors. Otherwise, add CPUs or run zlog on that log.
         run-on: "{.peer|the peer's host}"

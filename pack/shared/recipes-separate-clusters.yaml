@@ -53,7 +53,7 @@ recipes:
         command: |-
           ziti edge login {first-host,keep.address.host|the hostname of the first controller}:{first-port|the management API port of the first controller} -i first &&
           ziti edge login {second-host,node.address.host|the hostname of the second controller}:{second-port|the management API port of the second controller} -i second &&
-          zlog compare first second
+          @compare-exports
         expect: what only each controller has, except what it lists as not compared. Do not continue after an error.
         if: {unknown: node.id}
       - do: Repeat the comparison, with the hostname of {rest} and a new name in the second login.

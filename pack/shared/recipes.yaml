@@ -125,7 +125,7 @@ recipes:
     steps:
       - do: Turn off the Linux package's pre-start check, which requires `db:`.
         command: |-
-          systemctl cat ziti-controller | grep 'entrypoint.bash check' &&
+          systemctl cat ziti-controller | @search 'entrypoint.bash check' &&
           sudo systemctl edit ziti-controller
         write: |
           [Service]
@@ -865,7 +865,7 @@ recipes:
     requires:
       - Save the router's enrollment token as router.jwt.
     steps:
-      - do: Copy router.jwt to the current directory. Then back up, enroll and restart the router.
+      - do: Copy router.jwt to the current directory. Then enroll and restart the router.
         command: |-
           @back-up-router &&
           @enroll-router "$PWD/router.jwt" &&
@@ -877,7 +877,7 @@ recipes:
           the token is wasted.
         expect: '"registration complete".'
         if: {unknown: token-dir}
-      - do: Enroll the router after backing up its directory, and restart it.
+      - do: Enroll the router, and restart it.
         command: |-
           @back-up-router &&
           @enroll-router {token-dir}/router.jwt &&

@@ -159,7 +159,7 @@ signatures:
         check: look for `tunnel failed` with the same address in `src`.
     steps:
       - check: Look for failed dials with the sender's address in `src`.
-        command: "@log ziti-router | grep 'tunnel failed'"
+        command: "@log ziti-router | @search 'tunnel failed'"
         expect: lines to pipe into zlog for the repair. Without any, lower the application's sending rate.
         run-on: the tunneler's host
       - confirm: Send the UDP traffic again, and confirm that the drops have stopped.

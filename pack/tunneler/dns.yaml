@@ -126,7 +126,7 @@ signatures:
         check: search for `failed to start DNS resolver. using dummy resolver`.
     steps:
       - investigate: Find the resolver's startup error.
-        command: "@log ziti-router | grep 'failed to start DNS resolver'"
+        command: "@log ziti-router | @search 'failed to start DNS resolver'"
         run-on: the tunneler's host
       - repair: Fix that error, which is usually a conflict on port 53.
         command: '@show-port 53'
@@ -234,7 +234,7 @@ signatures:
       - repair: >-
           Make the file writable by the tunneler's user only, and add it to `ReadWritePaths=` under `[Service]`. In a
           container, mount it read-write.
-        command: sudo systemctl edit ziti-router
+        command: '@allow-writes ziti-router'
         run-on: the tunneler's host
         for: read-only-file
       - repair: Create the file, or correct its path in `resolver`.

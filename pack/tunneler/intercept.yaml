@@ -203,7 +203,7 @@ signatures:
         if: {not-text: [unresolvable hostname, ip range exhausted]}
     steps:
       - investigate: Compare the size of the range with the number of hostnames in use.
-        command: "@log ziti-router | grep -E 'dns intercept IP range|to resolver'"
+        command: "@log ziti-router | @search-pattern 'dns intercept IP range|to resolver'"
         expect: the first and last address of the range, then a line for each address in use.
         run-on: the tunneler's host
         for: not hosts-file
@@ -258,7 +258,7 @@ signatures:
         if: {text: [has no supported protocols]}
     steps:
       - check: Check the service's capabilities and file descriptor limit.
-        command: systemctl show ziti-router -p AmbientCapabilities -p LimitNOFILE
+        command: '@show-unit ziti-router -p AmbientCapabilities -p LimitNOFILE'
         expect: '`cap_net_admin`, and a limit of at least 65535.'
         run-on: the tunneler's host
         for: not no-supported-protocols

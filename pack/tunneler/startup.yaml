@@ -113,7 +113,7 @@ signatures:
         if: {text: [tproxy not supported on]}
     steps:
       - check: Check whether the process is root or has CAP_NET_ADMIN.
-        command: systemctl show ziti-router -p User -p AmbientCapabilities
+        command: '@show-unit ziti-router -p User -p AmbientCapabilities'
         expect: '`cap_net_admin`, or root as the user.'
         run-on: the tunneler's host
         for: not denied or other-error or other-os

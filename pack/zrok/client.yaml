@@ -620,7 +620,7 @@ signatures:
         run-on: the container host
         warning: do not add `-v`, which deletes the data volumes.
       - repair: Remove the empty directory that Docker created.
-        command: sudo rmdir {.path|the left-hand path of this mount in compose.yml}
+        command: '@on-host sudo rmdir {.path|the left-hand path of this mount in compose.yml}'
         run-on: the container host
       - repair: >-
           Copy {script|the file} to that path from the openziti/zrok repository (zrok2-bootstrap.bash is in nfpm/),

@@ -1,0 +1,90 @@
+package rules
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"go.yaml.in/yaml/v3"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/rules/fill"
+)
+
+// A pattern cannot tell a certificate from a private key, or a file on the host from one in a volume.
+func TestPack_CallsActionsByName(t *testing.T) {
+	t.Parallel()
+	set := loadPack(t)
+	names, err := filepath.Glob("../pack/*/*.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for _, name := range names {
+		data, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		var document yaml.Node
+		if err := yaml.Unmarshal(data, &document); err != nil {
+			t.Fatal(err)
+		}
+		for _, command := range commandsOfRules(&document) {
+			if pattern := patternFor(set, command.Value); pattern != "" {
+				t.Errorf("%s:%d: %q relies on %s; call an action", name, command.Line, command.Value, pattern)
+			}
+		}
+	}
+}
+
+func TestFormerCommands_StillAdapt(t *testing.T) {
+	t.Parallel()
+	for script, want := range map[string]string{
+		"sudo systemctl restart ziti-router": "being taken for @restart",
+		"sudo systemctl edit ziti-router":    "a note for docker",
+		"@on-host sudo rmdir /srv/empty":     "",
+	} {
+		if got := patternFor(loadPack(t), script); got != want {
+			t.Errorf("%q relies on %q, want %q", script, got, want)
+		}
+	}
+}
+
+// commandsOfRules returns the commands below a node, except those that define an action.
+func commandsOfRules(n *yaml.Node) (commands []*yaml.Node) {
+	for i, child := range n.Content {
+		key := ""
+		if n.Kind == yaml.MappingNode && i%2 == 1 {
+			key = n.Content[i-1].Value
+		}
+
+		if key == "command" {
+			commands = append(commands, child)
+		} else if !slices.Contains([]string{"actions", "installations"}, key) {
+			commands = append(commands, commandsOfRules(child)...)
+		}
+	}
+	return commands
+}
+
+// patternFor describes the pattern that adapts a script to a container, or returns "".
+func patternFor(set *Set, script string) string {
+	var st diagnosis.Step
+	set.setScript(&st, script, noValues)
+	for simple := range fill.SimpleCommands(strings.ReplaceAll(st.Script, "{", hiddenBrace)) {
+		if call := set.spelledOutCall(simple); call != nil {
+			return "being taken for @" + call.name
+		}
+	}
+
+	for _, id := range []string{"docker", "kubernetes"} {
+		in, _ := set.InstallationDetector().ByID(id)
+		if adapted, needed := in.AdaptStep(st, ""); needed && in.NoteFor(st, adapted).Match != "" {
+			return "a note for " + id
+		}
+	}
+	return ""
+}
