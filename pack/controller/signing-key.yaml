@@ -35,7 +35,8 @@ diagnoses:
       - repair: Restart the controllers one at a time, waiting for each to rejoin.
         command: '@restart ziti-controller'
         run-on: each controller's host
-        warning: never restart two at once, or quorum may be lost. With one controller, new dials pause.
+        warning: with one controller, new dials pause.
+        cluster-warning: In a cluster, never restart two at once, or quorum may be lost.
         impact: stop
       - prevent: Make the renewal job restart the controllers, one at a time.
     confirm:

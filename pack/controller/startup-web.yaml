@@ -567,9 +567,8 @@ signatures:
           @pki create server --pki-root {.pki-root|the PKI directory} --ca-name {.ca|the name of its CA} \
             --server-file {.new|an unused file name} --dns {.names|its comma-separated hostnames} --ip "${IP_ADDRESSES-}"
         run-on: the controller's host
-        warning: >-
-          use the original CA, because routers and clients trust no other. In a cluster, add `--spiffe-id
-          controller/NODE_ID`, or the controller will not start.
+        warning: use the original CA, because routers and clients trust no other.
+        cluster-warning: In a cluster, add `--spiffe-id controller/NODE_ID`, or the controller will not start.
       - repair: >-
           Set `server_cert` to the new chain file and `server_key` to its key in each `identity` that has the old
           certificate, including under `web`. Make them readable by the service user, and start the controller.

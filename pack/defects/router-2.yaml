@@ -18,9 +18,8 @@ signatures:
       - repair: Restart the controllers one at a time.
         command: '@restart ziti-controller'
         run-on: each controller's host
-        warning: >-
-          in a cluster, wait for each controller to rejoin, to preserve quorum. With one controller, authentication
-          and dials pause.
+        warning: with one controller, authentication and dials pause.
+        cluster-warning: In a cluster, wait for each controller to rejoin, to preserve quorum.
         impact: stop
         member: '{.another}'
       - confirm: Reconnect an affected client, and confirm that it can dial a service.
@@ -199,9 +198,8 @@ signatures:
       both controllers and routers upgraded. `invalid link destination` is normal just after a link closes.
     steps:
       - repair: If the error persists for one link, restart the controllers one at a time.
-        warning: >-
-          in a cluster, wait for each controller to rejoin, to preserve quorum. With one controller, authentication
-          and dials pause.
+        warning: with one controller, authentication and dials pause.
+        cluster-warning: In a cluster, wait for each controller to rejoin, to preserve quorum.
 
   - id: defect-ziti-3778
     title: Router deadlocks on a full data model update

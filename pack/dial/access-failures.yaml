@@ -532,7 +532,8 @@ diagnoses:
       - repair: Restart the controllers one at a time, waiting for each to rejoin.
         command: '@restart ziti-controller'
         run-on: each controller's host
-        warning: never restart two at once, or quorum may be lost. With one controller, new dials pause.
+        warning: with one controller, new dials pause.
+        cluster-warning: In a cluster, never restart two at once, or quorum may be lost.
         impact: stop
       - prevent: Check when the next renewal is due, and repeat the restarts after each one until a fix is released.
         command: systemctl list-timers 'ziti*'

@@ -73,7 +73,8 @@ diagnoses:
         for: [not kind-controller, any]
         risky: true
       - repair: Unless that procedure restarted {f.node}, restart it to load the new certificate.
-        warning: Restart one controller at a time, to preserve quorum.
+        warning: restarting drops its connections.
+        cluster-warning: Restart one controller at a time, to preserve quorum.
     confirm:
       - command: '@check-stored-pem {f.path|the path of the certificate} x509 -noout -dates'
         expect: notAfter is in the past

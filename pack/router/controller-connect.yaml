@@ -169,8 +169,8 @@ signatures:
         repair: >-
           Correct that member's `ctrl.options.advertiseAddress`, restart it, and record the new address in the cluster.
         command: zlog rules show recipe-move-member
-        warning: >-
-          the name must be in its certificate's SANs. Before the restart, check that the other voters have quorum.
+        warning: the name must be in its certificate's SANs.
+        cluster-warning: In a cluster, check before the restart that the other voters have quorum.
       - case: otherwise
         repair: >-
           Make sure that `ctrl.endpoint` is correct in the router's config. Then move the endpoints file aside and

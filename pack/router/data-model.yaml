@@ -165,9 +165,8 @@ signatures:
           routers learn the new key (openziti/ziti#4116).
         command: '@restart ziti-controller'
         run-on: each controller's host
-        warning: >-
-          in a cluster, wait for each controller to rejoin, to preserve quorum. With one controller, authentication
-          and dials pause.
+        warning: with one controller, authentication and dials pause.
+        cluster-warning: In a cluster, wait for each controller to rejoin, to preserve quorum.
         for: key-missing
         impact: stop
       - repair: If one client keeps failing instead of re-authenticating, restart it.

@@ -72,9 +72,8 @@ reasons:
           @match-owner {.datadir|the directory of the database} {.database|the database file} &&
           @start ziti-controller
         run-on: the controller's host
-        warning: >-
-          all changes since the snapshot will be lost. Do not do this in an HA cluster, where other members usually have
-          newer data.
+        warning: all changes since the snapshot will be lost.
+        cluster-warning: Do not do this in an HA cluster, where other members usually have newer data.
         for: [any, not staged-copy]
         risky: true
       - case: the file is a cluster member's ctrl-ha.db and the others have a leader

@@ -347,8 +347,9 @@ reasons:
           @back-up-data {.datadir|the data directory} {.other-disk}
         run-on: '{.at|the affected host}'
         warning: >-
-          in a cluster, confirm first that the remaining voters have quorum. Stopping drops the controller's
-          connections. Do not repair the file system before making this copy; a repair can delete corrupt files.
+          stopping drops the controller's connections. Do not repair the file system before making this copy; a repair
+          can delete corrupt files.
+        cluster-warning: In a cluster, confirm first that the remaining voters have quorum.
         if: {only-for: [controller]}
       - repair: Stop the process, and copy its data to a healthy disk.
         command: |- # not @back-up-data, whose form for Kubernetes mounts a controller's volume

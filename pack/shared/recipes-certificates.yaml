@@ -66,9 +66,8 @@ recipes:
       - do: Restart the controller.
         command: '@recreate ziti-controller'
         run-on: '{node|the affected host}'
-        warning: >-
-          restart one controller at a time to preserve quorum. Its routers and clients must fail over or wait until it
-          is back.
+        warning: its routers and clients must fail over or wait until it is back.
+        cluster-warning: Restart one controller at a time to preserve quorum.
         impact: stop
         member: '{node}'
       - confirm: Confirm that the certificates were renewed.
@@ -180,9 +179,8 @@ recipes:
       - do: Restart the controller.
         command: '@recreate ziti-controller'
         run-on: '{node|the affected host}'
-        warning: >-
-          restart one controller at a time to preserve quorum. Its routers and clients must fail over or wait until it
-          is back.
+        warning: its routers and clients must fail over or wait until it is back.
+        cluster-warning: Restart one controller at a time to preserve quorum.
         impact: stop
         member: '{node}'
       - confirm: Confirm that the new certificates are installed.
