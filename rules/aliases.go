@@ -13,15 +13,17 @@ func (s *Set) CurrentIDs(id string) []string {
 	if s.byID[id] != nil || strings.HasPrefix(id, "fact:") {
 		return []string{id}
 	}
+
 	var out []string
-	for now, sig := range s.byID {
+	for current, sig := range s.byID {
 		if slices.Contains(sig.Aliases, id) {
-			out = append(out, now)
+			out = append(out, current)
 		}
 	}
 	if out == nil {
 		return []string{id}
 	}
+
 	slices.Sort(out)
 	return out
 }
@@ -55,7 +57,7 @@ func (s *Set) WithAliases(rows []diagnosis.Signature) []diagnosis.Signature {
 
 // resolveAliases replaces former IDs in references between rules with the current ones.
 func (s *Set) resolveAliases() {
-	now := func(ids *[]string) {
+	update := func(ids *[]string) {
 		if slices.ContainsFunc(*ids, func(id string) bool { return s.CurrentIDs(id)[0] != id }) {
 			var out []string
 			for _, id := range *ids {
@@ -64,40 +66,44 @@ func (s *Set) resolveAliases() {
 			*ids = slices.Compact(out)
 		}
 	}
-	steps := func(list []Step) {
+	updateSteps := func(list []Step) {
 		for i := range list {
-			now(&list[i].See)
-			now(&list[i].Maybe)
-			now(&list[i].Absent)
+			update(&list[i].See)
+			update(&list[i].Maybe)
+			update(&list[i].Absent)
 		}
 	}
+
 	for _, dg := range s.diagByID {
-		now(&dg.Evidence)
-		now(&dg.Symptoms)
-		steps(dg.ResolvedBy)
+		update(&dg.Evidence)
+		update(&dg.Symptoms)
+		updateSteps(dg.ResolvedBy)
 		for i := range dg.When {
-			steps(dg.When[i].Steps)
+			updateSteps(dg.When[i].Steps)
 		}
 	}
+
 	for _, sig := range s.byID {
-		now(&sig.Despite)
+		update(&sig.Despite)
 		if sig.Retried != nil {
-			now(&sig.Retried.Success)
+			update(&sig.Retried.Success)
 		}
 		for i := range sig.Harmless {
 			c := &sig.Harmless[i]
-			now(&c.Then)
-			now(&c.After)
-			now(&c.Without)
+			update(&c.Then)
+			update(&c.After)
+			update(&c.Without)
 		}
 	}
+
 	for _, a := range s.operations {
-		now(&a.Success)
+		update(&a.Success)
 	}
+
 	for i := range s.Tests {
 		t := &s.Tests[i]
-		now(&t.Want)
-		now(&t.Not)
-		now(&t.Matches)
+		update(&t.Want)
+		update(&t.Not)
+		update(&t.Matches)
 	}
 }

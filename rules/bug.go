@@ -21,6 +21,7 @@ func (b *Bug) Affects(version string) (has, known bool) {
 	if since, ok := parseVersion(b.Since); ok && slices.Compare(v[:], since[:]) < 0 {
 		return false, true
 	}
+
 	newest := [3]int{}
 	for _, f := range b.Fixed {
 		fixed, ok := parseVersion(f)
@@ -50,15 +51,17 @@ func (b *Bug) IsAbsentFrom(version string) bool {
 // NearestFix returns the earliest fixed version after the given one or, if there is none, the last one listed.
 func (b *Bug) NearestFix(version string) string {
 	v, _ := parseVersion(version)
-	best, at := "", [3]int{}
+	best := ""
+	bestVersion := [3]int{}
 	for _, f := range b.Fixed {
 		fixed, ok := parseVersion(f)
 		isUpgrade := ok && slices.Compare(fixed[:], v[:]) > 0
-		isNearest := best == "" || slices.Compare(fixed[:], at[:]) < 0
+		isNearest := best == "" || slices.Compare(fixed[:], bestVersion[:]) < 0
 		if isUpgrade && isNearest {
-			best, at = f, fixed
+			best, bestVersion = f, fixed
 		}
 	}
+
 	if best == "" && len(b.Fixed) > 0 {
 		return b.Fixed[len(b.Fixed)-1]
 	}
@@ -74,6 +77,7 @@ func (b *Bug) DescribeCauseAndFix(version string) string {
 	} else if !b.IsConclusive() { // the version has the bug, but the line has other causes too
 		verb = "is probably"
 	}
+
 	switch {
 	case b.IsAbsentFrom(version):
 		return fmt.Sprintf("This resembles a known bug (%s) that %s should not have, so the cause may differ.",
@@ -123,6 +127,7 @@ func (s *Set) RulesOut(b *Bug, version, record string) bool {
 	if len(b.Fixed) == 0 || b.Product != products["controller"] {
 		return false
 	}
+
 	below := "<"
 	if b.IsConclusive() { // nothing else explains the record, and the prereleases of a fix have the same modules
 		below = "<="

@@ -33,6 +33,7 @@ func (cs *Captures) readNode(d *decoder, n *yaml.Node) {
 		var names []string
 		d.read(n, &names)
 		slices.Sort(names)
+
 		*cs = nil
 		for _, name := range slices.Compact(names) {
 			at := d.at(n)
@@ -47,6 +48,7 @@ func (cs *Captures) readNode(d *decoder, n *yaml.Node) {
 		d.fail(n, "capture: expected a mapping such as {peer: peerId}, or a list of fields")
 		return
 	}
+
 	var out []Capture
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		c := Capture{Name: n.Content[i].Value, pos: d.at(n.Content[i])}
@@ -55,19 +57,21 @@ func (cs *Captures) readNode(d *decoder, n *yaml.Node) {
 				d.fail(n.Content[i], "duplicate capture %q", c.Name)
 			}
 		}
+
 		nodes := []*yaml.Node{n.Content[i+1]}
 		if nodes[0].Kind == yaml.SequenceNode {
 			nodes = nodes[0].Content
 		}
-		for _, x := range nodes {
-			if name := mappingValue(x, "shared"); name != nil {
+		for _, node := range nodes {
+			if name := mappingValue(node, "shared"); name != nil {
 				c.From = append(c.From, d.sharedCapture(name)...)
-			} else if e, ok := readExtractor(d, x); ok {
+			} else if e, ok := readExtractor(d, node); ok {
 				c.From = append(c.From, e)
 			}
 		}
 		out = append(out, c)
 	}
+
 	sort.Slice(out, func(i, j int) bool { return out[i].Name < out[j].Name })
 	*cs = out
 }
@@ -78,6 +82,7 @@ func (d *decoder) sharedCapture(name *yaml.Node) []Extractor {
 	if !known {
 		d.fail(name, "unknown shared capture %q%s", name.Value, didYouMean(name.Value, d.shared))
 	}
+
 	from = slices.Clone(from)
 	for i := range from {
 		from[i].pos = d.at(name) // whether a constant is accepted depends on the signature that uses it
@@ -89,12 +94,14 @@ func readExtractor(d *decoder, n *yaml.Node) (Extractor, bool) {
 	if n.Kind == yaml.ScalarNode {
 		return Extractor{Field: n.Value}, true
 	}
+
 	var spec struct {
 		Field string `yaml:"field"`
 		Regex string `yaml:"regex"`
 		Text  string `yaml:"text"`
 	}
 	d.read(n, &spec)
+
 	e := Extractor{Field: spec.Field, Text: spec.Text}
 	if text := mappingValue(n, "text"); text != nil {
 		e.pos = d.at(text)
@@ -103,24 +110,28 @@ func readExtractor(d *decoder, n *yaml.Node) (Extractor, bool) {
 		d.fail(n, "capture: regex is longer than %d bytes", maxPatternLen)
 		return e, false
 	}
+
 	if spec.Regex != "" {
-		same, known := d.extracts[spec.Regex] // many rules use the same patterns
+		expr, known := d.extracts[spec.Regex] // many rules use the same patterns
 		if !known {
 			var err error
-			if same, err = fastre.Parse(spec.Regex); err != nil {
+			if expr, err = fastre.Parse(spec.Regex); err != nil {
 				d.fail(n, "capture: %v", err)
 				return e, false
 			}
 			if d.extracts == nil {
 				d.extracts = map[string]*fastre.Expr{}
 			}
-			d.extracts[spec.Regex] = same
+			d.extracts[spec.Regex] = expr
 		}
-		if e.re = same; spec.Text == "" && same.GroupCount() != 1 {
+
+		e.re = expr
+		if spec.Text == "" && expr.GroupCount() != 1 {
 			d.fail(n, "capture: regex needs exactly one group, as in 'peer (\\S+)'; write other groups as (?:…)")
 			return e, false
 		}
 	}
+
 	if e.Field == "" && e.Text == "" {
 		d.fail(n, "capture: missing field or text")
 		return e, false
@@ -131,22 +142,24 @@ func readExtractor(d *decoder, n *yaml.Node) (Extractor, bool) {
 // extract returns the captured value, or "" if e has none.
 func (c *Capture) extract(e *event.Event) string {
 	for i := range c.From {
-		x := &c.From[i]
-		if x.Text != "" && x.re == nil {
-			return x.Text
+		from := &c.From[i]
+		if from.Text != "" && from.re == nil {
+			return from.Text
 		}
-		v, ok := e.Field(x.Field)
+
+		v, ok := e.Field(from.Field)
 		if !ok {
 			continue
 		}
+
 		switch {
-		case x.Text != "":
-			if x.re.Matches(v) {
-				return x.Text
+		case from.Text != "":
+			if from.re.Matches(v) {
+				return from.Text
 			}
 			continue
-		case x.re != nil:
-			v = x.re.FirstGroup(v)
+		case from.re != nil:
+			v = from.re.FirstGroup(v)
 		}
 		if v != "" {
 			return v

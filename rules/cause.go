@@ -109,7 +109,9 @@ func bindCauses(causes *Lazy[[]Cause], steps *Lazy[[]RemediationStep]) {
 	if !strings.Contains(causes.data, `"id":`) {
 		return
 	}
-	named, list := causes.Get(), steps.Get()
+
+	named := causes.Get()
+	list := steps.Get()
 	for i := range list {
 		st := &list[i]
 		for _, c := range named {
@@ -118,6 +120,7 @@ func bindCauses(causes *Lazy[[]Cause], steps *Lazy[[]RemediationStep]) {
 			}
 		}
 	}
+
 	steps.set(list)
 	causes.set(slices.DeleteFunc(named, func(c Cause) bool { return c.Cause == "" && c.ID != "" }))
 }
@@ -143,20 +146,21 @@ func (l *LineContext) passedStage(stage string) bool {
 
 // judgeCause returns what the logs show about c, and the part of its condition that a reader must check.
 func (l *LineContext) judgeCause(c *Cause) (logic.Truth, Guard) {
-	a := l.checkApplicability(c.If)
+	guard := l.checkApplicability(c.If)
 	state := logic.Unknown
 	if c.If != nil {
 		state, _ = l.judgeAll(c.If.State, &RemediationStep{})
 	}
+
 	switch {
-	case a.ruledOut || state == logic.No:
-		return logic.No, a.open
-	case a.open.clause() != "": // the line cannot confirm a cause while the reader has something left to check
-		return l.settled[c.ID], a.open
-	case a.confirmed || state == logic.Yes || l.containsAny(c.ConfirmedBy):
-		return logic.Yes, a.open
+	case guard.ruledOut || state == logic.No:
+		return logic.No, guard.open
+	case guard.open.clause() != "": // the line cannot confirm a cause while the reader has something left to check
+		return l.settled[c.ID], guard.open
+	case guard.confirmed || state == logic.Yes || l.containsAny(c.ConfirmedBy):
+		return logic.Yes, guard.open
 	}
-	return l.settled[c.ID], a.open
+	return l.settled[c.ID], guard.open
 }
 
 // judgeAll evaluates entries of `for` or `state` for a step. One that is refuted refutes all. Otherwise one that is
@@ -164,16 +168,21 @@ func (l *LineContext) judgeCause(c *Cause) (logic.Truth, Guard) {
 func (l *LineContext) judgeAll(entries []string, st *RemediationStep) (truth logic.Truth, open Guard) {
 	for _, entry := range entries {
 		ids, negated := parseCauses(entry)
-		best, unknown := logic.No, Guard{}
+		best := logic.No
+		unknown := Guard{}
 		for _, id := range ids {
 			one, rest := l.judgeFor(id, st)
-			if best = max(best, one); one == logic.Unknown {
+			best = max(best, one)
+			if one == logic.Unknown {
 				unknown.addTests(rest)
 			}
 		}
+
 		if negated {
-			best, unknown = min(-best, logic.Unknown), Guard{NotText: unknown.Text}
+			best = min(-best, logic.Unknown)
+			unknown = Guard{NotText: unknown.Text}
 		}
+
 		if best == logic.No {
 			return logic.No, open
 		} else if best == logic.Unknown {
@@ -181,6 +190,7 @@ func (l *LineContext) judgeAll(entries []string, st *RemediationStep) (truth log
 		}
 		truth = max(truth, best)
 	}
+
 	if open.clause() != "" {
 		return logic.Unknown, open
 	}
@@ -192,6 +202,7 @@ func (l *LineContext) judgeFor(id string, st *RemediationStep) (logic.Truth, Gua
 	if c := st.cause(id); c != nil {
 		return l.judgeCause(c)
 	}
+
 	var hosts []string
 	if l.value != nil {
 		hosts = fill.RunOn(st.RunOn, l.value, l.Lists).Hosts
@@ -223,6 +234,7 @@ func (l *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause)
 	var hasRefuted, hasOpen bool
 	alone := *l
 	alone.Shows = nil
+
 	for _, c := range list {
 		truth, open := l.judgeCause(&c)
 		if truth == logic.No {
@@ -231,17 +243,24 @@ func (l *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause)
 			continue
 		}
 		hasOpen = hasOpen || open.clause() != ""
+
 		// The reader of a phrase may have the rest of its line, which is then a way to check the cause.
 		inLine := Guard{Text: open.Text, Field: open.Field}
-		c.Check, open.Text, open.Field = cmp.Or(c.Check, strings.TrimPrefix(inLine.clause(), "if ")), nil, nil
+		c.Check = cmp.Or(c.Check, strings.TrimPrefix(inLine.clause(), "if "))
+		open.Text = nil
+		open.Field = nil
 		if !open.leaveToReader() {
 			continue
 		}
-		c.Cause, c.Confirmed, c.ConfirmedBy = open.prefixWithConditions(c.Cause), truth == logic.Yes, nil
+
+		c.Cause = open.prefixWithConditions(c.Cause)
+		c.Confirmed = truth == logic.Yes
+		c.ConfirmedBy = nil
 		c.If = &Guard{State: copyOf(c.If).State}
 		if !l.canRunCommandsIn(c.Check) {
 			c.Check = ""
 		}
+
 		switch {
 		case c.Confirmed:
 			confirmed = append(confirmed, c)
@@ -251,12 +270,15 @@ func (l *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause)
 			possible = append(possible, c)
 		}
 	}
+
 	if hasRefuted && !hasOpen && len(confirmed) == 0 && len(possible) == 1 {
-		if possible[0].Confirmed = true; possible[0].ID != "" {
+		possible[0].Confirmed = true
+		if possible[0].ID != "" {
 			l.settle(possible[0].ID, logic.Yes)
 		}
 		return possible, nil
 	}
+
 	if len(confirmed) > 1 { // the line fits them all, so it establishes none
 		for i := range confirmed {
 			confirmed[i].Confirmed = false

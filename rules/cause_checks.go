@@ -22,6 +22,7 @@ func (l *LineContext) fillChecks(causes []Cause, steps []RemediationStep) {
 			if !blank().MatchString(quoted) || !l.set.isReadOnly(withoutBrackets.Replace(quoted)) {
 				return quoted
 			}
+
 			used := fill.Names(strings.Join(stepTexts(steps), " "))
 			return blank().ReplaceAllStringFunc(quoted, func(unfilled string) string {
 				name := "." + withoutBrackets.Replace(unfilled)

@@ -40,6 +40,7 @@ func (s *Set) checkCaptures() ValidationErrors {
 			}
 		}
 	}
+
 	for _, dg := range s.Diagnoses {
 		warnings = append(warnings, s.checkFactUses(dg)...)
 	}
@@ -54,6 +55,7 @@ func acceptedCaptures(sig *Signature) map[string]effect.Capture {
 	} else if slices.ContainsFunc(sig.Capture, func(c Capture) bool { return c.Name == capture.ConnectionType }) {
 		list = effect.ConnectionCaptures
 	}
+
 	byName := map[string]effect.Capture{}
 	for _, c := range list {
 		byName[c.Name] = c
@@ -69,10 +71,12 @@ func checkConstant(warnings *ValidationErrors, at position, id string, want effe
 	if value == "" {
 		return
 	}
+
 	words := strings.SplitN(value, " ", len(want.Words)) // none, if any value is accepted
 	if want.IsList {
 		words = strings.Fields(value)
 	}
+
 	for i, word := range words {
 		vocabulary := want.Words[min(i, len(want.Words)-1)]
 		if !slices.Contains(vocabulary.Words, word) && (!vocabulary.IsOpen || !tested[word]) {
@@ -102,7 +106,8 @@ type captureUses struct {
 func (s *Set) findCaptureUses() captureUses {
 	uses := captureUses{names: map[string]map[string]bool{}, testedWords: map[string]bool{}}
 	for _, dg := range s.Diagnoses {
-		references, steps := diagnosisReferences(dg), diagnosisSteps(dg)
+		references := diagnosisReferences(dg)
+		steps := diagnosisSteps(dg)
 		var ids []string
 		for i := range steps {
 			st := &steps[i]
@@ -118,6 +123,7 @@ func (s *Set) findCaptureUses() captureUses {
 				addWords(uses.testedWords, t.Value)
 			}
 		}
+
 		for _, id := range ids {
 			if uses.names[id] == nil {
 				uses.names[id] = map[string]bool{}
@@ -153,10 +159,12 @@ func (s *Set) isCaptureUsed(sig *Signature, name string, uses captureUses) bool 
 	if inDiagnosis || s.IsSubject(sig.ID, name) {
 		return true
 	}
+
 	texts := append(signatureTexts(sig), sig.Remedy.Get())
 	for _, c := range sig.Causes.Get() {
 		texts = append(texts, c.Cause, c.ResolvedMeaning, c.Check, c.Headline)
 	}
+
 	own := map[string]bool{}
 	addWords(own, fill.Names(strings.Join(texts, " "))...)
 	addWords(own, guardedNames(sig.Steps.Get(), sig.Causes.Get())...)
@@ -171,6 +179,7 @@ func guardedNames(steps []RemediationStep, causes []Cause) []string {
 			names = slices.Concat(names, g.Known, g.Unknown)
 		}
 	}
+
 	for i := range steps {
 		add(steps[i].If)
 	}

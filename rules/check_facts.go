@@ -33,10 +33,12 @@ func (s *Set) ProvidedBy(id string) Provided {
 		}
 		return provided
 	}
+
 	f := fact.ByID(id)
 	if f == nil {
 		return nil
 	}
+
 	for _, c := range f.Captures {
 		var words []string
 		for _, vocabulary := range c.Words {
@@ -68,6 +70,7 @@ func (s *Set) addDialCaptures(provided Provided) {
 			}
 		}
 	}
+
 	slices.Sort(provided[why])
 	provided[why] = slices.Compact(provided[why])
 }
@@ -80,7 +83,7 @@ type factChecker struct {
 	warnings ValidationErrors
 }
 
-// checkFactUses returns a warning for each capture or word that dg expects of a fact in vain.
+// checkFactUses returns a warning for each capture or word that dg expects of a fact that does not provide it.
 func (s *Set) checkFactUses(dg *Diagnosis) ValidationErrors {
 	c := &factChecker{set: s, rule: dg, matches: map[string][]string{}}
 	steps := diagnosisSteps(dg)
@@ -92,9 +95,11 @@ func (s *Set) checkFactUses(dg *Diagnosis) ValidationErrors {
 	for i := range steps {
 		delete(c.matches, steps[i].At) // a node hides a match of the same name
 	}
+
 	for i := range steps {
 		c.checkStep(&steps[i])
 	}
+
 	texts := strings.Join(diagnosisTexts(dg), " ")
 	for _, ref := range diagnosisReferences(dg) {
 		c.checkReference(ref, strings.Contains(texts, "{"+ref+"|"))
@@ -126,10 +131,12 @@ func (c *factChecker) resemblesCapture(ids []string, name string) bool {
 }
 
 func (c *factChecker) checkStep(st *Step) {
-	at, ids := cmp.Or(st.pos, c.rule.pos), slices.Concat(st.See, st.Maybe, st.Absent)
+	at := cmp.Or(st.pos, c.rule.pos)
+	ids := slices.Concat(st.See, st.Maybe, st.Absent)
 	for _, t := range st.Bind {
 		c.checkCapture(at, "bind", ids, t.Name)
 	}
+
 	for _, t := range st.Where {
 		c.checkCapture(at, "where", ids, t.Name)
 		for _, word := range comparedWords(t.Value) {
@@ -155,6 +162,7 @@ func (c *factChecker) checkCapture(at position, use string, ids []string, name s
 	if name == "" || len(providers) == 0 || all.Allows(name, "") {
 		return
 	}
+
 	advice := suggest(name, textutil.SortedKeys(all)).String()
 	if len(all) == 0 {
 		advice = "; it has no captures"
@@ -174,6 +182,7 @@ func (c *factChecker) checkWord(at position, ids []string, name, word string) {
 			textutil.AppendUnique(&possible, w)
 		}
 	}
+
 	if len(possible) > 0 {
 		c.warnings.add(at, c.rule.ID, "where: capture %q is never %q%s", name, word, suggest(word, possible))
 	}
@@ -184,6 +193,7 @@ func (c *factChecker) providers(ids []string) []Provided {
 	if !slices.ContainsFunc(ids, func(id string) bool { return fact.ByID(id) != nil }) {
 		return nil
 	}
+
 	var all []Provided
 	for _, id := range ids {
 		provided := c.set.ProvidedBy(id)

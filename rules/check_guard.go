@@ -24,9 +24,7 @@ func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 	for _, table := range more.Codes {
 		patterns = append(patterns, Term{"codes", table.Pattern})
 	}
-	c.Codes = append(c.Codes, more.Codes...)
-	c.UnknownError = cmp.Or(more.UnknownError, c.UnknownError)
-	c.Programs, c.Trackers = append(c.Programs, more.Programs...), slices.Concat(more.Trackers, c.Trackers)
+
 	for _, t := range patterns {
 		if _, err := regexp.Compile(t.Value); err != nil {
 			d.fail(mappingValue(root, "clues"), "%s: %v", t.Name, err)
@@ -37,10 +35,19 @@ func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 			d.fail(mappingValue(root, "clues"), "invalid versions %q; use comparisons such as \">=1.2 <2.1\"", t.Name)
 		}
 	}
-	c.Versions, c.Routine = append(c.Versions, more.Versions...), append(c.Routine, more.Routine...)
-	c.Risks, c.Rejections = append(c.Risks, more.Risks...), append(c.Rejections, more.Rejections...)
-	c.Wrappers, c.Errnos = append(c.Wrappers, more.Wrappers...), append(c.Errnos, more.Errnos...)
-	c.Stages, c.Platforms = append(c.Stages, more.Stages...), append(c.Platforms, more.Platforms...)
+
+	c.Codes = append(c.Codes, more.Codes...)
+	c.UnknownError = cmp.Or(more.UnknownError, c.UnknownError)
+	c.Programs = append(c.Programs, more.Programs...)
+	c.Trackers = slices.Concat(more.Trackers, c.Trackers)
+	c.Versions = append(c.Versions, more.Versions...)
+	c.Routine = append(c.Routine, more.Routine...)
+	c.Risks = append(c.Risks, more.Risks...)
+	c.Rejections = append(c.Rejections, more.Rejections...)
+	c.Wrappers = append(c.Wrappers, more.Wrappers...)
+	c.Errnos = append(c.Errnos, more.Errnos...)
+	c.Stages = append(c.Stages, more.Stages...)
+	c.Platforms = append(c.Platforms, more.Platforms...)
 	c.Upgrades = append(c.Upgrades, more.Upgrades...)
 }
 
@@ -54,6 +61,7 @@ func (c *checker) checkCauseAndStepGuards(p position, id string, causes []Cause,
 			}
 		}
 	}
+
 	c.checkStepConditions(p, id, steps)
 	for _, step := range steps {
 		c.checkCalls(p, id, step.Command)
@@ -68,12 +76,14 @@ func (c *checker) checkStepConditions(p position, id string, steps []Remediation
 			c.checkGuard(p, id, cause.If)
 		}
 		c.checkCauseNames(p, id, "for", step.For, &step)
+
 		if step.If != nil && len(step.If.State) > 0 {
 			c.fail(p, id, "if: state is for causes; in a step, write for: %s", step.If.State[0])
 		}
 		if step.LastResort != "" && step.Recipe != "" {
 			c.fail(p, id, "last-resort is for a single step; write command: zlog rules show %s", step.Recipe)
 		}
+
 		hasCause := slices.ContainsFunc(step.For, func(entry string) bool { return !strings.HasPrefix(entry, "not ") })
 		if risk := c.unmarkedRisk(p, id, &step); risk != "" {
 			c.fail(p, id, "the step %q %s; mark it with risky: true", Shorten(step.Do+step.Recipe, maxQuotedStep), risk)
@@ -94,6 +104,7 @@ func (c *checker) unmarkedRisk(p position, id string, step *RemediationStep) str
 	if step.Risky || !isOfPack || !isCurrent || step.Purpose.Looks() {
 		return ""
 	}
+
 	if step.Impact == diagnosis.ImpactRemove || step.Impact == diagnosis.ImpactReset {
 		return "removes or resets a member"
 	}
@@ -131,6 +142,7 @@ func (c *checker) checkGuard(p position, id string, g *Guard) {
 	if g == nil {
 		return
 	}
+
 	c.checkCauseNames(p, id, "state", g.State, &RemediationStep{})
 	for _, name := range g.Program {
 		if programKinds[name] == nil {
@@ -142,6 +154,7 @@ func (c *checker) checkGuard(p position, id string, g *Guard) {
 			c.fail(p, id, "if: unknown operation %q%s", name, didYouMean(name, c.set.operations))
 		}
 	}
+
 	for _, name := range g.Platform {
 		if !c.set.isPlatform(name) {
 			c.fail(p, id, "if: invalid platform %q; use %s", name, c.set.listPlatforms())
@@ -152,6 +165,7 @@ func (c *checker) checkGuard(p position, id string, g *Guard) {
 			c.fail(p, id, "if: %q is neither a program nor a platform", name)
 		}
 	}
+
 	if _, ok := ParseVersionRange(g.Versions); !ok {
 		c.fail(p, id, "if: invalid versions %q; use comparisons such as \">=1.2 <2.1\"", g.Versions)
 	}

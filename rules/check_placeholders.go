@@ -38,18 +38,22 @@ func (s *Set) Misspellings(contexts []fill.Reference) (errs, warnings Validation
 			if known[head] || slices.Contains(supplied, head) || strings.HasPrefix(name, fieldPrefix) {
 				continue
 			}
+
 			names := slices.Concat(textutil.SortedKeys(known), supplied)
 			i := slices.IndexFunc(names, func(want string) bool { return isTypoOf(head, want) })
 			if i < 0 {
 				continue
 			}
-			want, list := names[i], &errs
+
+			want := names[i]
+			list := &errs
 			if !known[want] && slices.Contains(warnOnly, want) {
 				list = &warnings
 			}
 			list.add(p, id, "unknown placeholder {%s}; did you mean {%s}?", name, strings.Replace(name, head, want, 1))
 		}
 	}
+
 	for _, sig := range s.Signatures {
 		known := map[string]bool{}
 		for _, c := range sig.Capture {
@@ -60,6 +64,7 @@ func (s *Set) Misspellings(contexts []fill.Reference) (errs, warnings Validation
 		}
 		check(sig.pos, sig.ID, known, signatureTexts(sig)...)
 	}
+
 	for _, dg := range s.Diagnoses {
 		check(dg.pos, dg.ID, s.boundNames(dg), diagnosisTexts(dg)...)
 	}
@@ -69,7 +74,8 @@ func (s *Set) Misspellings(contexts []fill.Reference) (errs, warnings Validation
 // boundNames returns the names that any variant of a diagnosis binds. A match of signatures also has "MATCH.CAPTURE"
 // for each capture, and "MATCH.". checkFactUses covers the matches of facts.
 func (s *Set) boundNames(dg *Diagnosis) map[string]bool {
-	names, ofFact := newScope(), map[string]bool{}
+	names := newScope()
+	ofFact := map[string]bool{}
 	known := map[string]bool{}
 	for i := range dg.When {
 		for k := range dg.When[i].Steps {
@@ -77,13 +83,15 @@ func (s *Set) boundNames(dg *Diagnosis) map[string]bool {
 			names.add(st)
 			for _, id := range slices.Concat(st.See, st.Maybe) {
 				sig := s.byID[id]
-				known[st.As+"."], ofFact[st.As+"."] = true, ofFact[st.As+"."] || sig == nil
+				known[st.As+"."] = true
+				ofFact[st.As+"."] = ofFact[st.As+"."] || sig == nil
 				for i := 0; sig != nil && i < len(sig.Capture); i++ {
 					known[st.As+"."+sig.Capture[i].Name] = true
 				}
 			}
 		}
 	}
+
 	maps.DeleteFunc(known, func(name string, _ bool) bool { return ofFact[name] })
 	maps.Copy(known, names.all())
 	return known
@@ -126,6 +134,7 @@ func isTypoOf(name, word string) bool {
 	if len(word) < minLetters || strings.HasSuffix(word, ".") || name == word+"s" || word == name+"s" {
 		return false
 	}
+
 	a, b := strings.ToLower(name), strings.ToLower(word)
 	for a != "" && b != "" && a[0] == b[0] {
 		a, b = a[1:], b[1:]
@@ -133,6 +142,7 @@ func isTypoOf(name, word string) bool {
 	for a != "" && b != "" && a[len(a)-1] == b[len(b)-1] {
 		a, b = a[:len(a)-1], b[:len(b)-1]
 	}
+
 	// Only the parts that differ are left.
 	switch {
 	case len(a) == 1 && len(b) == 1: // a letter was replaced

@@ -52,34 +52,35 @@ func (s *scope) all() map[string]bool {
 
 // checkReferences checks that the names in a step's conditions are defined. An undefined name would be compared as "",
 // and the step would silently never hold.
-func (c *checker) checkReferences(dg *Diagnosis, st *Step, n *scope) {
+func (c *checker) checkReferences(dg *Diagnosis, st *Step, known *scope) {
 	ids := append(append(append([]string{}, st.See...), st.Maybe...), st.Absent...)
 	for _, t := range st.Where {
 		c.checkCaptured(dg, st, ids, "where", t.Name)
 		for _, ref := range ReferencedNames(t.Value) {
 			head, part, dotted := strings.Cut(ref, ".")
 			switch {
-			case n.vars[ref], head == "self":
-			case n.nodes[head], head == "node":
+			case known.vars[ref], head == "self":
+			case known.nodes[head], head == "node":
 				if dotted && !slices.Contains([]string{"id", "address", "version", "cluster", "name"}, part) {
 					c.fail(st.pos, dg.ID,
 						"where: unknown node property %q; use id, address, version, cluster or name", part)
 				}
-			case n.matches[head]:
+			case known.matches[head]:
 				if !dotted {
 					c.fail(st.pos, dg.ID, "where: %q is a match; name one of its captures, such as %s.peer", head, head)
 				}
 			default:
-				c.fail(st.pos, dg.ID, "where: no earlier step defines %q%s", head, didYouMean(head, n.all()))
+				c.fail(st.pos, dg.ID, "where: no earlier step defines %q%s", head, didYouMean(head, known.all()))
 			}
 		}
 	}
+
 	for _, t := range st.Bind {
 		c.checkCaptured(dg, st, ids, "bind", t.Name)
 	}
 	for _, v := range st.NotAt {
-		if !n.nodes[v] {
-			c.fail(st.pos, dg.ID, "not-at: no earlier step has \"at: %s\"%s", v, didYouMean(v, n.nodes))
+		if !known.nodes[v] {
+			c.fail(st.pos, dg.ID, "not-at: no earlier step has \"at: %s\"%s", v, didYouMean(v, known.nodes))
 		}
 	}
 }
@@ -89,15 +90,16 @@ var alwaysSupplied = []string{"nodes", "count", "node", "member-losses", "voter-
 
 // checkSummary checks that a variant defines every placeholder in its summary, since the reader could not guess a
 // missing value. Remedies are different: there the reader fills in unknown values.
-func (c *checker) checkSummary(dg *Diagnosis, v *Variant, n *scope) {
+func (c *checker) checkSummary(dg *Diagnosis, v *Variant, known *scope) {
 	text := v.Summary
 	if text == "" {
 		text = dg.Summary
 	}
+
 	for _, ref := range ReferencedNames(text) {
 		head, _, _ := strings.Cut(ref, ".")
-		if !slices.Contains(alwaysSupplied, head) && !n.vars[ref] && !n.nodes[head] && !n.matches[head] {
-			c.fail(v.pos, dg.ID, "summary: this variant does not define %q%s", ref, didYouMean(head, n.all()))
+		if !slices.Contains(alwaysSupplied, head) && !known.vars[ref] && !known.nodes[head] && !known.matches[head] {
+			c.fail(v.pos, dg.ID, "summary: this variant does not define %q%s", ref, didYouMean(head, known.all()))
 		}
 	}
 }
@@ -115,6 +117,7 @@ func (c *checker) checkCaptured(dg *Diagnosis, st *Step, ids []string, key, name
 			has[sig.Capture[i].Name] = true
 		}
 	}
+
 	if !has[name] {
 		c.fail(st.pos, dg.ID, "%s: %s does not capture %q%s", key, strings.Join(ids, ", "), name, didYouMean(name, has))
 	}
@@ -136,6 +139,7 @@ func (c *checker) checkSamples(sig *Signature) {
 	if len(sig.When) == 0 || slices.ContainsFunc(sig.files, isUserFile) {
 		return
 	}
+
 	samples := sig.Samples.Get()
 	if len(samples.Match) == 0 {
 		c.fail(sig.pos, sig.ID, "missing samples.match; add a real log line that the signature must match")
@@ -162,6 +166,7 @@ func (c *checker) checkRemediesAndVariants(dg *Diagnosis) {
 	for _, confirm := range dg.Confirm.Get() {
 		c.checkCalls(dg.pos, dg.ID, confirm.Command)
 	}
+
 	for i := range dg.When {
 		v := &dg.When[i]
 		if v.Severity != "" && v.Severity.Rank() < 0 {

@@ -25,6 +25,7 @@ func (c *checker) checkRecipes() {
 		if !c.needsAdviceCheck(r.pos) {
 			continue
 		}
+
 		if !IsID(id) {
 			c.fail(r.pos, id, "invalid id; use lowercase letters, digits and hyphens")
 		}
@@ -35,6 +36,7 @@ func (c *checker) checkRecipes() {
 			c.fail(r.pos, id,
 				"invalid purpose %q; use restore, check, investigate, repair, confirm or prevent", r.Purpose)
 		}
+
 		c.checkRemedy(r.pos, id, "steps", r.Steps.Get())
 		c.checkRemedy(r.pos, id, "prepare", r.Prepare)
 	}
@@ -44,40 +46,46 @@ func (c *checker) checkRecipes() {
 // named key.
 func (c *checker) checkRemedy(p position, id, key string, list []RemediationStep) {
 	c.checkStepConditions(p, id, list)
-	for _, t := range list {
-		c.checkCalls(p, id, t.Command)
-		if _, ok := ParseVersionRange(t.Versions); !ok {
-			c.fail(p, id, "%s: invalid versions %q; use comparisons such as \">=1.2 <2.1\"", key, t.Versions)
+	for _, step := range list {
+		c.checkCalls(p, id, step.Command)
+		if _, ok := ParseVersionRange(step.Versions); !ok {
+			c.fail(p, id, "%s: invalid versions %q; use comparisons such as \">=1.2 <2.1\"", key, step.Versions)
 		}
+
 		switch {
-		case t.Impact != "" && !slices.Contains(validImpacts, t.Impact):
-			c.fail(p, id, "%s: invalid impact %q; use stop, remove or reset", key, t.Impact)
-		case t.Impact == "" && t.Member != "":
-			c.fail(p, id, "%s: member %q needs an impact: stop, remove or reset", key, t.Member)
+		case step.Impact != "" && !slices.Contains(validImpacts, step.Impact):
+			c.fail(p, id, "%s: invalid impact %q; use stop, remove or reset", key, step.Impact)
+		case step.Impact == "" && step.Member != "":
+			c.fail(p, id, "%s: member %q needs an impact: stop, remove or reset", key, step.Member)
 		}
-		if t.Upgrades != "" && !slices.Contains(validUpgrades, t.Upgrades) {
-			c.fail(p, id, "%s: invalid upgrades %q; use controller, older-controller or affected-node", key, t.Upgrades)
+		if step.Upgrades != "" && !slices.Contains(validUpgrades, step.Upgrades) {
+			c.fail(p, id,
+				"%s: invalid upgrades %q; use controller, older-controller or affected-node", key, step.Upgrades)
 		}
-		if t.Replaces != "" && t.Replaces != diagnosis.RestOfProcedure && t.Replaces != diagnosis.RestOfRepair {
-			c.fail(p, id, "%s: invalid replaces %q; use procedure or repair", key, t.Replaces)
+		replacesRest := step.Replaces == diagnosis.RestOfProcedure || step.Replaces == diagnosis.RestOfRepair
+		if step.Replaces != "" && !replacesRest {
+			c.fail(p, id, "%s: invalid replaces %q; use procedure or repair", key, step.Replaces)
 		}
-		r, referred := c.set.recipes[t.Recipe], c.set.recipes[referenceIn(t.Command)]
+
+		inserted := c.set.recipes[step.Recipe]
+		referred := c.set.recipes[referenceIn(step.Command)]
 		switch {
-		case t.Recipe == "" && t.Do == "":
+		case step.Recipe == "" && step.Do == "":
 			c.fail(p, id, "%s: a step needs do or recipe", key)
-		case t.Recipe == "" && referred != nil:
-			c.checkRecipeArgs(p, id, referred, t.With)
-		case t.Recipe == "" && len(t.With) > 0:
+		case step.Recipe == "" && referred != nil:
+			c.checkRecipeArgs(p, id, referred, step.With)
+		case step.Recipe == "" && len(step.With) > 0:
 			c.fail(p, id, "%s: with is allowed only together with recipe, or a command that shows one", key)
-		case t.Recipe == "", t.Recipe == InnerError:
-		case t.Command+t.Write+t.Expect+t.RunOn+t.Member+string(t.Impact)+string(t.Upgrades) != "":
+		case step.Recipe == "", step.Recipe == InnerError:
+		case step.Command+step.Write+step.Expect+step.RunOn+step.Member+string(step.Impact)+string(step.Upgrades) != "":
 			c.fail(p, id, "%s: a step with recipe may only add do, warning, with, versions and conditions", key)
-		case r == nil:
-			c.fail(p, id, "%s: unknown recipe %q%s", key, t.Recipe, didYouMean(t.Recipe, c.set.recipes))
+		case inserted == nil:
+			c.fail(p, id, "%s: unknown recipe %q%s", key, step.Recipe, didYouMean(step.Recipe, c.set.recipes))
 		default:
-			c.checkRecipeArgs(p, id, r, t.With)
+			c.checkRecipeArgs(p, id, inserted, step.With)
 		}
 	}
+
 	if c.countExpandedSteps(list, 0) > maxRemedySteps {
 		c.fail(p, id, "%s: recipes expand to more than %d steps, or a recipe includes itself", key, maxRemedySteps)
 	}
@@ -87,7 +95,8 @@ func (c *checker) checkRemedy(p position, id, key string, list []RemediationStep
 // cycles.
 func (c *checker) countExpandedSteps(list []RemediationStep, n int) int {
 	for _, t := range list {
-		if n++; n > maxRemedySteps {
+		n++
+		if n > maxRemedySteps {
 			break
 		}
 		if r := c.set.recipes[t.Recipe]; r != nil {
@@ -102,10 +111,12 @@ func (c *checker) checkRecipeArgs(p position, id string, r *Recipe, with Terms) 
 	if c.set.builtin[p.file] && !c.set.builtin[r.pos.file] {
 		return // a user's version of a recipe need not use what the pack passes to it
 	}
+
 	names := map[string]bool{}
 	use := func(name string) {
 		head, _, _ := strings.Cut(name, ".")
-		names[name], names[head] = true, true
+		names[name] = true
+		names[head] = true
 	}
 	for _, t := range r.Steps.Get() {
 		for _, text := range stepTexts([]RemediationStep{t}) {
@@ -119,6 +130,7 @@ func (c *checker) checkRecipeArgs(p position, id string, r *Recipe, with Terms) 
 			}
 		}
 	}
+
 	for _, t := range with {
 		if !names[t.Name] {
 			c.fail(p, id, "with: recipe %s has no placeholder {%s}%s", r.ID, t.Name, didYouMean(t.Name, names))

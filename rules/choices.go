@@ -17,13 +17,16 @@ func (l *LineContext) decidedCase(list []RemediationStep, i int) string {
 	for to < len(list) && diagnosis.InSameChoice(list[to-1].Case, list[to].Case) {
 		to++
 	}
+
 	var confirmed []string
 	for _, st := range list[from:to] {
 		if st.Case != "" && l.confirms(&st) {
 			confirmed = append(confirmed, st.Case)
 		}
 	}
-	if confirmed = slices.Compact(confirmed); len(confirmed) != 1 {
+
+	confirmed = slices.Compact(confirmed)
+	if len(confirmed) != 1 {
 		return ""
 	}
 	return confirmed[0]
@@ -37,6 +40,7 @@ func (l *LineContext) confirms(st *RemediationStep) bool {
 	if all, _ := l.judgeAll(st.For, st); all != logic.Yes || l.checkApplicability(st.If).ruledOut {
 		return false
 	}
+
 	causes := slices.DeleteFunc(slices.Clone(st.For), func(entry string) bool {
 		return slices.Contains(selectors, SharedCause(entry))
 	})

@@ -14,32 +14,38 @@ func (s *Set) ClosestSignature(piece string) *Signature {
 	if len(words) < minCommonWords {
 		return nil
 	}
+
 	var best *Signature
 	bestScore, ties := 0.0, 0
 	for _, sig := range s.Signatures {
 		for _, text := range sig.messages() {
-			has := splitWords(text)
-			n := longestCommonRun(words, has).words
-			if n < minCommonWords {
+			message := splitWords(text)
+			common := longestCommonRun(words, message).words
+			if common < minCommonWords {
 				continue
 			}
-			of := float64(n) / float64(len(has))
-			score := float64(n) / float64(len(words)) // most of the fragment matches
-			if n > minCommonWords {
-				score = max(score, of) // or most of the message does
+
+			messageShare := float64(common) / float64(len(message))
+			score := float64(common) / float64(len(words)) // most of the fragment matches
+			if common > minCommonWords {
+				score = max(score, messageShare) // or most of the message does
 			}
 			if score < minCommonShare {
 				continue
 			}
-			score += float64(n)/1000 + of/10_000
+
+			score += float64(common)/1000 + messageShare/10_000
 			switch {
 			case score > bestScore:
-				best, bestScore, ties = sig, score, 1
+				best = sig
+				bestScore = score
+				ties = 1
 			case score == bestScore && sig != best:
 				ties++
 			}
 		}
 	}
+
 	if ties > 1 {
 		return nil
 	}
@@ -74,6 +80,7 @@ func splitWords(text string) []string {
 	words := strings.FieldsFunc(strings.ToLower(text), func(r rune) bool {
 		return strings.ContainsRune(" \t\"'`:,;()[]{}=", r)
 	})
+
 	for i, w := range words {
 		if strings.Contains(w, "%") || w == "…" || w == "..." {
 			words[i] = ""
@@ -93,8 +100,8 @@ type commonRun struct {
 // truncated.
 func longestCommonRun(piece, text []string) (longest commonRun) {
 	row := make([]commonRun, len(text)+1)
-	for i, x := range piece {
-		mayBeTruncated := i == len(piece)-1 && len(x) > 1
+	for i, word := range piece {
+		mayBeTruncated := i == len(piece)-1 && len(word) > 1
 		for j := len(text); j > 0; j-- {
 			run := row[j-1]
 			if run.to == 0 {
@@ -104,9 +111,9 @@ func longestCommonRun(piece, text []string) (longest commonRun) {
 
 			switch w := text[j-1]; {
 			case w == "":
-			case w == x, mayBeTruncated && strings.HasPrefix(w, x):
+			case w == word, mayBeTruncated && strings.HasPrefix(w, word):
 				run.words++
-				run.isCut = w != x
+				run.isCut = w != word
 			default:
 				run = commonRun{}
 			}
@@ -137,6 +144,7 @@ func (s *Set) SimilarSignature(text, program string) (found *Signature) {
 	quotes := func(c Cause) bool {
 		return slices.ContainsFunc(c.ConfirmedBy, occurs) || c.If != nil && slices.ContainsFunc(c.If.Text, occurs)
 	}
+
 	for _, sig := range s.Signatures {
 		if sig.Bug != nil || sig.Severity == diagnosis.Info || !s.canAppearIn(sig.Program, program) {
 			continue

@@ -95,8 +95,10 @@ func (c *codecSet) codecFor(t reflect.Type) *codec {
 	if made := c.byType[t]; made != nil {
 		return made
 	}
+
 	made := &codec{}
 	c.byType[t] = made // before its elements, since types may be recursive
+
 	switch {
 	case reflect.PointerTo(t).Implements(reflect.TypeFor[selfPacker]()):
 		made.write = func(p *packer, v reflect.Value) { v.Addr().Interface().(selfPacker).pack(p) }
@@ -123,55 +125,59 @@ func (c *codecSet) codecFor(t reflect.Type) *codec {
 }
 
 func (c *codecSet) buildSlice(made *codec, t reflect.Type) {
-	of := c.codecFor(t.Elem())
+	element := c.codecFor(t.Elem())
 	made.write = func(p *packer, v reflect.Value) {
 		p.writeInt(v.Len())
 		for i := range v.Len() {
-			of.write(p, v.Index(i))
+			element.write(p, v.Index(i))
 		}
 	}
+
 	made.read = func(u *unpacker, v reflect.Value) {
 		n := u.readInt()
 		if n == 0 {
 			return
 		}
+
 		v.Grow(n)
 		v.SetLen(n)
 		for i := range n {
-			of.read(u, v.Index(i))
+			element.read(u, v.Index(i))
 		}
 	}
 }
 
 func (c *codecSet) buildPointer(made *codec, t reflect.Type) {
-	of := c.codecFor(t.Elem())
+	element := c.codecFor(t.Elem())
 	made.write = func(p *packer, v reflect.Value) {
 		if v.IsNil() {
 			p.writeInt(0)
 			return
 		}
 		p.writeInt(1)
-		of.write(p, v.Elem())
+		element.write(p, v.Elem())
 	}
+
 	made.read = func(u *unpacker, v reflect.Value) {
 		if u.readInt() == 1 {
 			v.Set(reflect.New(t.Elem()))
-			of.read(u, v.Elem())
+			element.read(u, v.Elem())
 		}
 	}
 }
 
 // buildStruct fills in a codec that writes each nonzero exported field after its 1-based index, and then a 0.
 func (c *codecSet) buildStruct(made *codec, t reflect.Type) {
-	of := make([]*codec, t.NumField())
-	for i := range of {
+	fields := make([]*codec, t.NumField())
+	for i := range fields {
 		if f := t.Field(i); f.IsExported() {
 			c.layout = append(append(c.layout, f.Name...), ' ')
-			of[i] = c.codecFor(f.Type)
+			fields[i] = c.codecFor(f.Type)
 		}
 	}
+
 	made.write = func(p *packer, v reflect.Value) {
-		for i, f := range of {
+		for i, f := range fields {
 			if f != nil && !v.Field(i).IsZero() && !(v.Field(i).Kind() == reflect.Slice && v.Field(i).Len() == 0) {
 				p.writeInt(i + 1)
 				f.write(p, v.Field(i))
@@ -179,9 +185,10 @@ func (c *codecSet) buildStruct(made *codec, t reflect.Type) {
 		}
 		p.writeInt(0)
 	}
+
 	made.read = func(u *unpacker, v reflect.Value) {
 		for i := u.readInt(); i != 0; i = u.readInt() {
-			of[i-1].read(u, v.Field(i-1))
+			fields[i-1].read(u, v.Field(i-1))
 		}
 	}
 }

@@ -24,6 +24,7 @@ func LayOutCommand(command string) string {
 	if hasFreeText(command) {
 		return command
 	}
+
 	command = withoutNeedlessCheck(command)
 	var b strings.Builder
 	var line []chainLink
@@ -31,6 +32,7 @@ func LayOutCommand(command string) string {
 		if strings.HasPrefix(call, `: "$`) && separator == " && " {
 			separator = " &&\n"
 		}
+
 		line = append(line, chainLink{call, separator})
 		if separator == "" || strings.Contains(separator, "\n") {
 			b.WriteString(breakLine(line, lastLine(b.String())))
@@ -48,10 +50,12 @@ func withoutNeedlessCheck(command string) string {
 	if len(checks) == 0 {
 		return command
 	}
+
 	first := expandedFirst(body)
 	rest := body[len(first):]
 	for _, check := range checks {
-		use, required := check[1]+"}", strings.Trim(check[0], ` "`)
+		use := check[1] + "}"
+		required := strings.Trim(check[0], ` "`)
 		if !strings.Contains(first, use) {
 			return command
 		}
@@ -67,6 +71,7 @@ func expandedFirst(command string) string {
 	for call, separator = range fill.SimpleCommands(command) {
 		break
 	}
+
 	if separator != "" && !strings.Contains(separator, "&&") {
 		return ""
 	}
@@ -110,6 +115,7 @@ func breakLine(line []chainLink, indent string) string {
 			broken.WriteString(link.separator)
 		}
 	}
+
 	if isTooWide(indent + whole.String()) {
 		return broken.String()
 	}
@@ -127,13 +133,15 @@ func isTooWide(text string) bool {
 	return false
 }
 
-// SimplifyZlogCalls writes the unknown arguments of zlog as <name>. It changes nothing, so it needs no protection.
+// SimplifyZlogCalls writes the unknown arguments of zlog as <name>. zlog changes nothing, so its calls need no
+// required variables.
 func SimplifyZlogCalls(command string) string {
 	body := unchecked(command)
 	simplified := editZlogCalls(body, func(call string) string { return blankVariables(call, command) })
 	if simplified == body {
 		return command
 	}
+
 	checks := checkedVariable().ReplaceAllStringFunc(strings.TrimSuffix(command, body), func(check string) string {
 		if strings.Contains(simplified, checkedVariable().FindStringSubmatch(check)[1]) {
 			return check

@@ -51,81 +51,96 @@ var ErrStale = errors.New("the compiled pack does not match the rule files")
 // Compile serializes s for LoadCompiled. sum is a checksum of the files that s was loaded from.
 func (s *Set) Compile(sum string) []byte {
 	s.storeAnchors()
-	c := compiledPack{Files: s.Files, Effects: textutil.SortedKeys(s.effects), Moves: s.moves}
+	pack := compiledPack{Files: s.Files, Effects: textutil.SortedKeys(s.effects), Moves: s.moves}
 	for _, name := range textutil.SortedKeys(s.shared) {
-		c.Shared = append(c.Shared, Capture{Name: name, From: s.shared[name]})
+		pack.Shared = append(pack.Shared, Capture{Name: name, From: s.shared[name]})
 	}
+
 	for _, id := range textutil.SortedKeys(s.byID) {
 		sig := s.byID[id]
 		files := strings.Join(sig.files, " ")
-		c.Signatures = append(c.Signatures, positioned[Signature]{*sig, files, sig.pos.line, sig.pos.col})
+		pack.Signatures = append(pack.Signatures, positioned[Signature]{*sig, files, sig.pos.line, sig.pos.col})
 	}
 	for _, id := range textutil.SortedKeys(s.diagByID) {
 		dg := s.diagByID[id]
 		files := strings.Join(dg.files, " ")
-		c.Diagnoses = append(c.Diagnoses, positioned[Diagnosis]{*dg, files, dg.pos.line, dg.pos.col})
+		pack.Diagnoses = append(pack.Diagnoses, positioned[Diagnosis]{*dg, files, dg.pos.line, dg.pos.col})
 	}
 	for _, id := range textutil.SortedKeys(s.recipes) {
 		r := s.recipes[id]
-		c.Recipes = append(c.Recipes, positioned[Recipe]{*r, r.pos.file, r.pos.line, r.pos.col})
+		pack.Recipes = append(pack.Recipes, positioned[Recipe]{*r, r.pos.file, r.pos.line, r.pos.col})
 	}
-	c.RetryDefaults, c.LineValues, c.Installations, c.Clues = s.retryDefaults, s.lineValues, s.installations, s.clues
-	c.Network, c.Actions, c.VariantLists = s.network, s.actions, s.variantLists
+
+	pack.RetryDefaults = s.retryDefaults
+	pack.LineValues = s.lineValues
+	pack.Installations = s.installations
+	pack.Clues = s.clues
+	pack.Network = s.network
+	pack.Actions = s.actions
+	pack.VariantLists = s.variantLists
 	for _, name := range textutil.SortedKeys(s.programs) {
-		c.Programs = append(c.Programs, Term{name, strings.Join(s.programs[name], " ")})
+		pack.Programs = append(pack.Programs, Term{name, strings.Join(s.programs[name], " ")})
 	}
 	for _, id := range textutil.SortedKeys(s.operations) {
-		c.Operations = append(c.Operations, s.operations[id])
+		pack.Operations = append(pack.Operations, s.operations[id])
 	}
 	for _, id := range textutil.SortedKeys(s.reasonByID) {
-		c.Reasons = append(c.Reasons, s.reasonByID[id])
+		pack.Reasons = append(pack.Reasons, s.reasonByID[id])
 	}
+
 	types := newCodecSet(reflect.TypeFor[compiledPack]())
 	var p packer
 	p.writeInt(types.layoutChecksum())
 	p.writeStrings(sum)
-	types.codecFor(reflect.TypeFor[compiledPack]()).write(&p, reflect.ValueOf(&c).Elem())
+	types.codecFor(reflect.TypeFor[compiledPack]()).write(&p, reflect.ValueOf(&pack).Elem())
 	return p.b
 }
 
 // LoadCompiled loads a compiled pack and then, like Load, any further files. It returns ErrStale if data was not
 // compiled with the same sum.
 func LoadCompiled(data, sum string, files []File, checks []string) (*Set, error) {
-	types, u := newCodecSet(reflect.TypeFor[compiledPack]()), unpacker{data}
+	types := newCodecSet(reflect.TypeFor[compiledPack]())
+	u := unpacker{data}
 	if u.s == "" || u.readInt() != types.layoutChecksum() || u.readString() != sum {
 		return nil, ErrStale
 	}
-	var c compiledPack
-	types.codecFor(reflect.TypeFor[compiledPack]()).read(&u, reflect.ValueOf(&c).Elem())
+
+	var pack compiledPack
+	types.codecFor(reflect.TypeFor[compiledPack]()).read(&u, reflect.ValueOf(&pack).Elem())
+
 	s := newSet()
-	s.Files, s.precompiled = c.Files, true
-	s.moves, s.variantLists = c.Moves, c.VariantLists
-	for _, f := range c.Files {
+	s.Files = pack.Files
+	s.precompiled = true
+	s.moves = pack.Moves
+	s.variantLists = pack.VariantLists
+	for _, f := range pack.Files {
 		s.builtin[f] = true
 	}
-	for _, e := range c.Effects {
+	for _, e := range pack.Effects {
 		s.effects[e] = true
 	}
-	for _, shared := range c.Shared {
+	for _, shared := range pack.Shared {
 		s.shared[shared.Name] = shared.From
 	}
+
 	lists := map[string][]string{} // shared, since most rules have the same few lists
-	at := func(files string, line, col int) ([]string, position) {
+	locate := func(files string, line, col int) ([]string, position) {
 		if lists[files] == nil {
 			lists[files] = strings.Fields(files)
 		}
 		list := lists[files]
 		return list, position{list[len(list)-1], line, col}
 	}
-	s.byID = make(map[string]*Signature, len(c.Signatures))
-	for i := range c.Signatures {
-		p := &c.Signatures[i]
-		p.Rule.files, p.Rule.pos = at(p.Files, p.Line, p.Col)
+
+	s.byID = make(map[string]*Signature, len(pack.Signatures))
+	for i := range pack.Signatures {
+		p := &pack.Signatures[i]
+		p.Rule.files, p.Rule.pos = locate(p.Files, p.Line, p.Col)
 		s.byID[p.Rule.ID] = &p.Rule
 	}
-	for i := range c.Diagnoses {
-		p := &c.Diagnoses[i]
-		p.Rule.files, p.Rule.pos = at(p.Files, p.Line, p.Col)
+	for i := range pack.Diagnoses {
+		p := &pack.Diagnoses[i]
+		p.Rule.files, p.Rule.pos = locate(p.Files, p.Line, p.Col)
 		for w := range p.Rule.When {
 			p.Rule.When[w].pos = p.Rule.pos
 			for st := range p.Rule.When[w].Steps {
@@ -134,23 +149,28 @@ func LoadCompiled(data, sum string, files []File, checks []string) (*Set, error)
 		}
 		s.diagByID[p.Rule.ID] = &p.Rule
 	}
-	for i := range c.Recipes {
-		p := &c.Recipes[i]
-		_, p.Rule.pos = at(p.Files, p.Line, p.Col)
+	for i := range pack.Recipes {
+		p := &pack.Recipes[i]
+		_, p.Rule.pos = locate(p.Files, p.Line, p.Col)
 		s.recipes[p.Rule.ID] = &p.Rule
 	}
-	for _, p := range c.Programs {
+
+	for _, p := range pack.Programs {
 		s.programs[p.Name] = strings.Fields(p.Value)
 	}
-	s.retryDefaults, s.lineValues, s.clues = c.RetryDefaults, c.LineValues, c.Clues
-	s.setInstallations(c.Installations)
-	s.network, s.actions = c.Network, c.Actions
-	for _, a := range c.Operations {
+	s.retryDefaults = pack.RetryDefaults
+	s.lineValues = pack.LineValues
+	s.clues = pack.Clues
+	s.setInstallations(pack.Installations)
+	s.network = pack.Network
+	s.actions = pack.Actions
+	for _, a := range pack.Operations {
 		s.operations[a.Name] = a
 	}
-	for _, r := range c.Reasons {
+	for _, r := range pack.Reasons {
 		s.reasonByID[r.ID] = r
 	}
+
 	return s.load(files, checks)
 }
 
@@ -197,13 +217,19 @@ func (t *Text) pack(p *packer) {
 }
 
 func (t *Text) unpack(u *unpacker) {
-	t.Text, t.File, t.Level, t.Quote = u.readString(), u.readString(), u.readString(), u.readString()
+	t.Text = u.readString()
+	t.File = u.readString()
+	t.Level = u.readString()
+	t.Quote = u.readString()
 	if names := u.readString(); names != "" {
 		t.Values = strings.Split(names, " ")
 	}
+
 	at := u.readInt()
 	t.anchor = t.Text[at : at+u.readInt()]
-	t.AtEnd, t.Generic = u.readBool(), u.readBool()
+
+	t.AtEnd = u.readBool()
+	t.Generic = u.readBool()
 	if isStated := u.readBool(); isStated {
 		t.Distinctive = new(u.readBool())
 	}
@@ -240,10 +266,13 @@ func (f *FieldCondition) pack(p *packer) {
 }
 
 func (f *FieldCondition) unpack(u *unpacker) {
-	f.Field, f.Text, f.Op = u.readString(), u.readString(), Op(u.readInt())
+	f.Field = u.readString()
+	f.Text = u.readString()
+	f.Op = Op(u.readInt())
 	for range u.readInt() {
 		f.Texts = append(f.Texts, u.readString())
 	}
+
 	switch f.Op {
 	case OpRegex:
 		f.re = fastre.Lazy(f.Text)
@@ -272,7 +301,8 @@ func (cs *Captures) unpack(u *unpacker) {
 	*cs = make(Captures, u.readInt())
 	for i := range *cs {
 		c := &(*cs)[i]
-		c.Name, c.From = u.readString(), make([]Extractor, u.readInt())
+		c.Name = u.readString()
+		c.From = make([]Extractor, u.readInt())
 		for j := range c.From {
 			x := &c.From[j]
 			x.Field = u.readString()

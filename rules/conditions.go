@@ -55,6 +55,7 @@ func (c *Condition) readNode(d *decoder, n *yaml.Node) {
 		d.failWithExample(n, "expected field conditions, such as {msg: some text}")
 		return
 	}
+
 	seen := map[string]bool{}
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		key, val := n.Content[i], n.Content[i+1]
@@ -62,6 +63,7 @@ func (c *Condition) readNode(d *decoder, n *yaml.Node) {
 			d.fail(key, "duplicate field %q; use two alternatives or one regex", key.Value)
 		}
 		seen[key.Value] = true
+
 		if key.Value == "hint" {
 			d.read(val, &c.hint)
 			continue
@@ -92,6 +94,7 @@ func (f *FieldCondition) precomputeLevelSet() {
 			}
 		}
 	}
+
 	if f.Not != nil {
 		f.Not.precomputeLevelSet()
 	}
@@ -103,6 +106,7 @@ func (f *FieldCondition) checkLevels(d *decoder, n *yaml.Node) bool {
 	if f.Field != "level" || !namesValues {
 		return true
 	}
+
 	for _, l := range append(f.Texts, f.Text) {
 		if l != "" && event.ParseLevel(l).String() != l {
 			d.fail(n, "field \"level\": invalid level %q; use trace, debug, info, warning, error, fatal or panic", l)
@@ -127,34 +131,40 @@ func readFieldCondition(d *decoder, field string, n *yaml.Node) *FieldCondition 
 		f.Text = n.Value
 		return f
 	}
+
 	if n.Kind == yaml.SequenceNode {
 		f.Op = OpIn
 		d.read(n, &f.Texts)
 		return f
 	}
+
 	if n.Kind != yaml.MappingNode || len(n.Content) != 2 {
 		d.fail(n, "field %q: expected a string or one operator, such as {is: text}", field)
 		return nil
 	}
 	key, val := n.Content[0], n.Content[1]
-	o, ok := opsByKey[key.Value]
+	op, ok := opsByKey[key.Value]
 	if !ok {
 		d.fail(key, "field %q: unknown operator %q%s", field, key.Value, didYouMean(key.Value, opsByKey))
 		return nil
 	}
-	f.Op, f.Text = o, val.Value
-	needsString := o != OpIn && o != OpNot // these take a list and a condition
+
+	f.Op = op
+	f.Text = val.Value
+	needsString := op != OpIn && op != OpNot // these take a list and a condition
 	hasString := val.Kind == yaml.ScalarNode && val.Value != ""
 	if needsString && !hasString {
 		d.fail(val, "field %q: %s needs a string", field, key.Value)
 		return nil
 	}
-	switch o {
+
+	switch op {
 	case OpRegex:
 		if len(val.Value) > maxPatternLen {
 			d.fail(val, "field %q: regex is longer than %d bytes", field, maxPatternLen)
 			return nil
 		}
+
 		re, err := fastre.Parse(val.Value)
 		if err != nil {
 			d.fail(val, "field %q: %v", field, err)
@@ -174,7 +184,8 @@ func readFieldCondition(d *decoder, field string, n *yaml.Node) *FieldCondition 
 			return nil
 		}
 	case OpNot:
-		if f.Not = readFieldCondition(d, field, val); f.Not == nil {
+		f.Not = readFieldCondition(d, field, val)
+		if f.Not == nil {
 			return nil
 		}
 	}
@@ -214,6 +225,7 @@ func (f *FieldCondition) holdsFor(e *event.Event, v string, has bool) bool {
 	if !has {
 		return false
 	}
+
 	switch f.Op {
 	case OpContains:
 		return strings.Contains(v, f.Text)
@@ -228,12 +240,15 @@ func (f *FieldCondition) holdsFor(e *event.Event, v string, has bool) bool {
 	case OpIn:
 		return slices.Contains(f.Texts, v)
 	}
+
 	other := f.Text
 	if name, ok := strings.CutPrefix(other, "$"); ok {
-		if other, has = e.Field(name); !has {
+		other, has = e.Field(name)
+		if !has {
 			return false
 		}
 	}
+
 	a, err1 := strconv.ParseFloat(v, 64)
 	b, err2 := strconv.ParseFloat(other, 64)
 	if err1 != nil || err2 != nil {

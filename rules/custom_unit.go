@@ -32,6 +32,7 @@ func (u customUnit) rename(command string) string {
 	if u.name == "" {
 		return command
 	}
+
 	command = fill.SetVariables(command, map[string]string{"UNIT": u.name})
 	return systemdCall().ReplaceAllStringFunc(command, func(call string) string {
 		words := strings.Split(call, " ")

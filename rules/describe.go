@@ -71,6 +71,7 @@ func (st *Step) String() string {
 	case len(st.Maybe) > 0:
 		verb, ids = "maybe ", st.Maybe
 	}
+
 	b.WriteString(verb + strings.Join(ids, " or "))
 	if st.At != "" {
 		b.WriteString(" at " + st.At)
@@ -81,12 +82,14 @@ func (st *Step) String() string {
 	if st.As != "" {
 		b.WriteString(" as " + st.As)
 	}
+
 	for _, t := range st.Where {
 		b.WriteString(", where " + t.Name + " " + DescribeWhere(t.Value))
 	}
 	for _, t := range st.Bind {
 		b.WriteString(", " + t.Name + " is $" + t.Value)
 	}
+
 	if st.Within.Of != "" {
 		fmt.Fprintf(&b, ", within %s to %s of %s", st.Within.From, st.Within.To, st.Within.Of)
 	}
@@ -96,6 +99,7 @@ func (st *Step) String() string {
 	if st.Before != "" {
 		b.WriteString(", before " + st.Before)
 	}
+
 	if st.Times > 1 {
 		fmt.Fprintf(&b, ", %d times", st.Times)
 		if st.In.Duration > 0 {
@@ -121,6 +125,7 @@ func DescribeWhere(want string) string {
 			return w.word + rest
 		}
 	}
+
 	if want != "" && strings.ContainsRune("<>=", rune(want[0])) {
 		return want
 	}

@@ -55,12 +55,15 @@ func ParseFailure(e *event.Event) Failure {
 	msg := headLine(e.Msg)
 	var f Failure
 	if prefix := crashPrefix().FindString(msg); prefix != "" {
-		f.Crash, msg = true, msg[len(prefix):]
+		f.Crash = true
+		msg = msg[len(prefix):]
 	}
 	msg = msg[len(errorPrefix().FindString(msg)):]
+
 	detail := errorField(e)
 	f.Error = cmp.Or(apiError(detail), apiError(e.Msg), apiError(e.Text), innermostError(headLine(detail)),
 		innermostError(msg))
+
 	if links := errorChainOffsets(msg); !strings.HasPrefix(strings.TrimSpace(msg), f.Error) {
 		end := len(msg)
 		if len(links) > 1 {
@@ -71,6 +74,7 @@ func ParseFailure(e *event.Event) Failure {
 		}
 		f.Operation = Shorten(strings.TrimRight(strings.TrimSuffix(msg[:end], "reason="), " :([,"), maxContext)
 	}
+
 	f.Error = Shorten(f.Error, maxErrorBytes)
 	return f
 }
@@ -138,6 +142,7 @@ func apiError(text string) string {
 	if at == nil {
 		return ""
 	}
+
 	object := gjson.Get(text[at[0]:], "error")
 	field, reason := object.Get("cause.field").Str, object.Get("cause.reason").Str
 	if reason != "" && !strings.Contains(reason, field) {
@@ -161,6 +166,7 @@ func innermostError(text string) string {
 	if _, reason, ok := strings.Cut(text, ", reason="); ok && reason != "" {
 		text = reason
 	}
+
 	for range maxNesting {
 		text = errorChainTail(text)
 		before, inside := cutParentheses(text)
@@ -185,6 +191,7 @@ func errorChainTail(text string) string {
 			first = i
 		}
 	}
+
 	tail := text[starts[first]:]
 	if valueList().MatchString(tail) {
 		return text
@@ -192,12 +199,14 @@ func errorChainTail(text string) string {
 	if first == 0 { // there is no wrapper
 		return tail
 	}
+
 	const maxBareWords = 5
 	words := len(strings.Fields(tail))
 	standsAlone := words > maxBareWords || words > 1 && containsConcreteValue(tail)
 	if standsAlone {
 		return tail
 	}
+
 	for i := first - 1; i >= 0 && len(text)-starts[i] <= maxContext; i-- {
 		if containsConcreteValue(text[starts[i]:starts[first]]) {
 			return text[starts[i]:]
@@ -220,7 +229,8 @@ func containsConcreteValue(text string) bool { return strings.ContainsAny(text, 
 // count.
 func errorChainOffsets(text string) []int {
 	starts := []int{0}
-	depth, quoted := 0, false
+	depth := 0
+	quoted := false
 	for i := 0; i+2 < len(text); i++ {
 		switch c := text[i]; {
 		case c == '"':
@@ -246,6 +256,7 @@ func cutParentheses(text string) (before, inside string) {
 		} else if text[i] == '(' {
 			depth--
 		}
+
 		if depth == 0 {
 			if i > 0 && text[i-1] != ' ' {
 				break
@@ -262,6 +273,7 @@ func Shorten(text string, limit int) string {
 	if len(text) <= limit {
 		return text
 	}
+
 	end := strings.LastIndexByte(text[:limit], ' ')
 	if end <= 0 {
 		for end = limit; end > 0 && !utf8.RuneStart(text[end]); {

@@ -33,9 +33,11 @@ func (c *Cause) upgrade() {
 	if c.Stage == "" && c.Assumes == "" && texts == nil {
 		return
 	}
+
 	c.If = copyOf(c.If)
 	if len(c.If.Text) == 0 {
-		c.Cause, c.If.Text = rest, texts
+		c.Cause = rest
+		c.If.Text = texts
 	}
 	c.If.State = append(c.If.State, formerStates(c.Stage, c.Assumes)...)
 	c.Stage, c.Assumes = "", ""
@@ -51,18 +53,27 @@ func (s *RemediationStep) upgradeConditions() {
 	if s.Always {
 		s.For = append(s.For, string(AnyCause))
 	}
+
 	own := Cause{ID: ownCause, If: &Guard{}, ConfirmedBy: s.ConfirmedBy}
 	if g := s.If; g != nil {
-		own.If.Text, own.If.NotText, own.If.Field = g.Text, g.NotText, g.Field
-		g.Text, g.NotText, g.Field = nil, nil, nil
+		own.If.Text = g.Text
+		own.If.NotText = g.NotText
+		own.If.Field = g.Field
+		g.Text = nil
+		g.NotText = nil
+		g.Field = nil
 	}
+
 	if rest, texts := cutOpeningCondition(s.Do, ", "); texts != nil && len(own.If.Text) == 0 {
-		s.Do, s.For = Capitalize(rest), append(s.For, openingCause)
+		s.Do = Capitalize(rest)
+		s.For = append(s.For, openingCause)
 		s.Causes = append(s.Causes, Cause{ID: openingCause, If: &Guard{Text: texts}})
 	}
 	if len(own.ConfirmedBy) > 0 || own.If.clause() != "" {
-		s.For, s.Causes = append(s.For, ownCause), append(s.Causes, own)
+		s.For = append(s.For, ownCause)
+		s.Causes = append(s.Causes, own)
 	}
+
 	s.Translated = hasOnlyFormerKeys && len(s.For) > 0
 }
 
@@ -102,7 +113,8 @@ func withStepsAfterRecovery(steps, after []RemediationStep) []RemediationStep {
 	}
 	for i := range after {
 		after[i].For = append(after[i].For, string(Resolved))
-		after[i].Purpose, after[i].Translated = diagnosis.ToInvestigate, true
+		after[i].Purpose = diagnosis.ToInvestigate
+		after[i].Translated = true
 	}
 	return append(steps, after...)
 }
@@ -117,7 +129,9 @@ func (dg *Diagnosis) upgradeSteps() {
 		advice := RemediationStep{Do: dg.Prevention, Purpose: diagnosis.ToPrevent}
 		dg.Remedy.set(append(slices.DeleteFunc(dg.Remedy.Get(), prevents), advice))
 	}
-	dg.AfterRecovery, dg.Prevention = Lazy[[]RemediationStep]{}, ""
+
+	dg.AfterRecovery = Lazy[[]RemediationStep]{}
+	dg.Prevention = ""
 }
 
 // inheritLaterSteps completes the override n, if its remedy does not say which steps are for a resolved incident. Such
@@ -127,6 +141,7 @@ func (dg *Diagnosis) inheritLaterSteps(inherited []RemediationStep, n *yaml.Node
 	if remedy == nil || len(inherited) == 0 {
 		return
 	}
+
 	steps := dg.Remedy.Get()
 	count := 1 // a single step needs no list
 	if remedy.Kind == yaml.SequenceNode {
@@ -136,6 +151,7 @@ func (dg *Diagnosis) inheritLaterSteps(inherited []RemediationStep, n *yaml.Node
 	if slices.ContainsFunc(written, func(st RemediationStep) bool { return st.Purpose != "" || st.isFor(Resolved) }) {
 		return
 	}
+
 	var kept []RemediationStep
 	for _, st := range inherited {
 		prevents := st.Purpose == diagnosis.ToPrevent
@@ -152,6 +168,7 @@ func (dg *Diagnosis) inheritLaterSteps(inherited []RemediationStep, n *yaml.Node
 	if len(kept) == 0 {
 		return
 	}
+
 	for i := range written {
 		textutil.AppendUnique(&written[i].For, string("not "+Resolved))
 	}
@@ -176,11 +193,13 @@ func cutOpeningCondition(sentence, separator string) (rest string, texts []strin
 	if !strings.Contains(sentence, "`") {
 		return sentence, nil
 	}
+
 	for _, form := range []*regexp.Regexp{quoteOpening(), ifOpening(), keptOpening()} {
 		m := form.FindStringSubmatch(sentence)
 		if m == nil || m[2] != separator {
 			continue
 		}
+
 		for _, quote := range backquoted().FindAllStringSubmatch(m[1], -1) {
 			texts = append(texts, quote[1])
 		}

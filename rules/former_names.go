@@ -8,7 +8,7 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// An spellingNormalizer replaces values that rule files may spell in more than one way with the spelling that zlog uses
+// A spellingNormalizer replaces values that rule files may spell in more than one way with the spelling that zlog uses
 // internally. The decoder calls it after reading a struct. Former names of keys are listed in the yaml tags instead.
 type spellingNormalizer interface{ upgrade() }
 

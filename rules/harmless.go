@@ -55,19 +55,22 @@ func (c *checker) checkHarmless(sig *Signature) {
 	if r := sig.Retried; r != nil {
 		c.checkRetry(sig, r)
 	}
+
 	for i := range sig.Harmless {
-		x := &sig.Harmless[i]
-		for _, id := range slices.Concat(x.Then, x.After, x.Without) {
+		harmless := &sig.Harmless[i]
+		for _, id := range slices.Concat(harmless.Then, harmless.After, harmless.Without) {
 			if c.set.byID[id] == nil {
 				c.fail(sig.pos, sig.ID, "harmless: unknown signature %q%s", id, didYouMean(id, c.set.byID))
 			}
 		}
-		for _, name := range x.Same {
+		for _, name := range harmless.Same {
 			if !slices.ContainsFunc(sig.Capture, func(of Capture) bool { return of.Name == name }) {
 				c.fail(sig.pos, sig.ID, "harmless: same: the signature does not capture %q", name)
 			}
 		}
-		if a := c.set.operations[sig.Operation]; x.Recovers.Duration > 0 && (a == nil || len(a.Success) == 0) {
+
+		operation := c.set.operations[sig.Operation]
+		if harmless.Recovers.Duration > 0 && (operation == nil || len(operation.Success) == 0) {
 			c.fail(sig.pos, sig.ID, "harmless: recovers: operation %q has no success signatures", sig.Operation)
 		}
 	}
@@ -96,6 +99,7 @@ func (sig *Signature) IsFinding() bool {
 	if sig.Finding != "" {
 		return sig.Finding == True
 	}
+
 	switch {
 	case sig.Severity.Rank() < diagnosis.Warning.Rank():
 		return false

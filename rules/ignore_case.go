@@ -13,11 +13,14 @@ func (m *Matcher) matchIgnoringCase(e *event.Event, n int) int {
 	if len(m.set.caseless) == 0 || e.Func != "" || e.File != "" {
 		return n
 	}
+
 	lower := *e
-	lower.Msg, lower.Fields = strings.ToLower(e.Msg), slices.Clone(e.Fields)
+	lower.Msg = strings.ToLower(e.Msg)
+	lower.Fields = slices.Clone(e.Fields)
 	for i := range lower.Fields {
 		lower.Fields[i].Value = strings.ToLower(lower.Fields[i].Value)
 	}
+
 	for _, sig := range m.set.caseless {
 		m.testedRaw = m.testedRaw || sig.testsRaw
 		isMatched := slices.ContainsFunc(m.matches[:n], func(o event.Match) bool { return o.Signature == sig.ID })

@@ -31,10 +31,12 @@ func (l *LineContext) judgeInnerError(sig *Signature, r *Reason) innerError {
 	if l.Error == "" || sig.Bug != nil || sig.Severity == diagnosis.Info {
 		return foreseen
 	}
+
 	wrapper := sig.Wrapper(l.Text)
 	if wrapper == "" {
 		return foreseen
 	}
+
 	if r != nil {
 		isPassingElsewhere := r.Passing && r.Owner != "self"
 		isSpecific := r.Class != "" || (isPassingElsewhere && l.set.hasSpecificError(l.Error))
@@ -44,6 +46,7 @@ func (l *LineContext) judgeInnerError(sig *Signature, r *Reason) innerError {
 		}
 		return foreseen
 	}
+
 	isVerdict := sig.Class != "" || l.set.IsRejection(l.Text) || l.set.wrapperIs("verdict", wrapper)
 	if isVerdict || !l.set.isUnknownError(sig, l.Error) {
 		return foreseen
@@ -57,6 +60,7 @@ func (s *Set) decidingReason(sig *Signature, line string) *Reason {
 	if sig.Bug != nil || sig.Severity == diagnosis.Info || s.codeReasons()[sig.ID] != nil {
 		return nil
 	}
+
 	r := cmp.Or(s.reasonOfCode(line), s.reasonOfSpelledCode(sig, line))
 	switch {
 	case r == nil && sig.Symptom:
@@ -67,6 +71,7 @@ func (s *Set) decidingReason(sig *Signature, line string) *Reason {
 	if r == nil || !sig.Symptom && sig.Wrapper(line) == "" {
 		return nil
 	}
+
 	alone := LineContext{set: s, Text: line}
 	spellsCode := slices.ContainsFunc(sig.Texts, func(t Text) bool { return s.reasonOfCode(t.Text) == r })
 	if spellsCode || len(alone.suggestedCauses(sig)) > 0 {
@@ -84,6 +89,7 @@ func (s *Set) ReasonOfPanic(record string) *Reason {
 	if !isPanic || strings.HasPrefix(value, "runtime error: ") {
 		return nil
 	}
+
 	found, _, _ := s.findReasonText(strings.ToLower(headLine(value)))
 	if found == nil || found.text.Generic {
 		return nil
@@ -97,7 +103,8 @@ func (s *Set) ReasonOfPanic(record string) *Reason {
 
 // DescribePanic explains a panic by its reason. The stack trace names the program, but its paths are not the error's.
 func (s *Set) DescribePanic(r *Reason, record string, at LineContext) *Meaning {
-	at.Text, at.program = headLine(record), s.ProgramIn(record)
+	at.Text = headLine(record)
+	at.program = s.ProgramIn(record)
 	return s.Describe(nil, r, at, noValues)
 }
 
@@ -111,6 +118,7 @@ func (s *Set) UnknownErrorIn(sig *Signature, e *event.Event) string {
 	if f.Crash || len(sig.Frames) > 0 || !s.isUnknownError(sig, inner) || s.decidingReason(sig, e.Text) != nil {
 		return ""
 	}
+
 	whole := LineContext{set: s, Text: errorText(e)}
 	if confirmed, _ := whole.causesOf(sig); len(confirmed) == 1 { // the last words are a detail of that cause
 		return ""
@@ -128,6 +136,7 @@ func (s *Set) isUnknownError(sig *Signature, failure string) bool {
 	if !isProse(failure) || s.hasSpecificError(failure) || s.IsRejection(failure) || sig.mentions(failure) {
 		return false
 	}
+
 	alone := LineContext{set: s, Text: failure}
 	return len(alone.suggestedCauses(sig)) == 0
 }
@@ -148,7 +157,9 @@ func (s *Set) wrapperIs(kind, words string) bool {
 func (sig *Signature) mentions(failure string) bool {
 	own := slices.Concat(sig.messages(), sig.Samples.Get().Match,
 		[]string{sig.Title, sig.Meaning.data, sig.Causes.data, sig.Steps.data})
-	text, words := " "+strings.Join(letterRuns(strings.Join(own, " ")), " ")+" ", letterRuns(failure)
+	text := " " + strings.Join(letterRuns(strings.Join(own, " ")), " ") + " "
+	words := letterRuns(failure)
+
 	n := min(len(words), 3)
 	for i := 0; i+n <= len(words); i++ {
 		if strings.Contains(text, " "+strings.Join(words[i:i+n], " ")+" ") {
@@ -177,6 +188,7 @@ func (l *LineContext) adviseOnUnknownError(own []RemediationStep) []diagnosis.St
 	if end == len(own) && slices.ContainsFunc(own, isRepair) { // the reader decides whether its repairs apply
 		return l.fillFromLine(own, l.value)
 	}
+
 	kept := l.fillFromLine(slices.Concat(own[:end], generic.Filter(own[end:], fitsAnyError)), l.value)
 	start := slices.IndexFunc(kept, func(st diagnosis.Step) bool { return st.AppliesRepair })
 	if start < 0 {

@@ -43,42 +43,50 @@ func (s *Set) Interpret(text string, read ParseFunc) Interpretation {
 		text = text[1 : n-1]
 	}
 	phrase := strings.Trim(text, "\"'`…. ")
-	m, e := s.matchText(text, phrase, read)
-	if rest := timePrefix().ReplaceAllString(phrase, ""); !m.hasSignature() && rest != phrase {
-		if other, _ := s.matchText(rest, rest, read); other.hasSignature() || m == nil {
-			m = other
+
+	meaning, e := s.matchText(text, phrase, read)
+	if rest := timePrefix().ReplaceAllString(phrase, ""); !meaning.hasSignature() && rest != phrase {
+		if other, _ := s.matchText(rest, rest, read); other.hasSignature() || meaning == nil {
+			meaning = other
 		}
 		phrase = rest
 	}
-	if m.hasSignature() && !(m.Signature.Bug != nil && errorCode().MatchString(phrase)) {
-		return Interpretation{Meaning: m}
+	if meaning.hasSignature() && !(meaning.Signature.Bug != nil && errorCode().MatchString(phrase)) {
+		return Interpretation{Meaning: meaning}
 	}
-	x := Interpretation{Meaning: m, Candidates: s.candidates(phrase)}
+
+	out := Interpretation{Meaning: meaning, Candidates: s.candidates(phrase)}
 	// A generic error is explained as just that, even though the messages of some rules contain it.
-	generic := m != nil && !m.hasSignature()
-	isCodeInMessages := !generic && errorCode().MatchString(phrase) && len(x.Candidates) > 0
+	generic := meaning != nil && !meaning.hasSignature()
+	isCodeInMessages := !generic && errorCode().MatchString(phrase) && len(out.Candidates) > 0
 	if isCodeInMessages || s.codeSignature(phrase) != nil {
-		return s.interpretCode(phrase, x.Candidates)
+		return s.interpretCode(phrase, out.Candidates)
 	}
-	if !generic && hasClearBestCandidate(x.Candidates, phrase) {
-		x.Meaning = s.Describe(x.Candidates[0].Signature, nil, LineContext{Text: phrase, partial: true}, noValues)
-		x.Approx, x.Candidates = len(x.Candidates) > 1, x.Candidates[1:]
-	} else if len(x.Candidates) == 0 {
+
+	if !generic && hasClearBestCandidate(out.Candidates, phrase) {
+		out.Meaning = s.Describe(out.Candidates[0].Signature, nil, LineContext{Text: phrase, partial: true}, noValues)
+		out.Approx = len(out.Candidates) > 1
+		out.Candidates = out.Candidates[1:]
+	} else if len(out.Candidates) == 0 {
 		switch sig := s.nearestMessage(phrase); {
 		case sig == nil:
 		case generic:
-			x.Candidates = []Candidate{{Signature: sig}}
+			out.Candidates = []Candidate{{Signature: sig}}
 		case slices.ContainsFunc(append(truncatedValues(phrase), phrase, e.Msg), sig.isCopiedIn):
-			x.Meaning, x.Approx = s.Describe(sig, nil, LineContext{Text: phrase, partial: true}, noValues), true
+			out.Meaning = s.Describe(sig, nil, LineContext{Text: phrase, partial: true}, noValues)
+			out.Approx = true
 		case sig.Bug == nil: // a few shared words explain nothing, and do not even suggest a bug
-			x.Candidates, x.Approx = []Candidate{{Signature: sig}}, true
+			out.Candidates = []Candidate{{Signature: sig}}
+			out.Approx = true
 		}
 	}
-	if x.Meaning == nil {
-		x.Failure, x.StackFrame = ParseFailure(e), stackFrame().MatchString(phrase)
-		x.Component = s.ComponentNoun("", e.Program, text)
+
+	if out.Meaning == nil {
+		out.Failure = ParseFailure(e)
+		out.StackFrame = stackFrame().MatchString(phrase)
+		out.Component = s.ComponentNoun("", e.Program, text)
 	}
-	return x
+	return out
 }
 
 // interpretCode explains a bare error code by the rule about that code, or by the only rule that mentions it. Any other
@@ -88,6 +96,7 @@ func (s *Set) interpretCode(code string, candidates []Candidate) Interpretation 
 	if sig == nil && len(candidates) == 1 {
 		sig = candidates[0].Signature
 	}
+
 	x := Interpretation{Candidates: slices.DeleteFunc(candidates, func(c Candidate) bool { return c.Signature == sig })}
 	if sig != nil {
 		x.Meaning = s.Describe(sig, nil, LineContext{Text: code, partial: true}, noValues)
@@ -101,6 +110,7 @@ func (s *Set) codeSignature(code string) (found *Signature) {
 	if !errorCode().MatchString(code) {
 		return nil
 	}
+
 	for _, sig := range s.Signatures {
 		last := sig.Title[strings.LastIndexByte(sig.Title, ' ')+1:]
 		name := strings.Trim(last, "()")
@@ -129,6 +139,7 @@ func (s *Set) matchText(text, phrase string, read ParseFunc) (*Meaning, *event.E
 	e := ParseRecord(text, read)
 	isRecord := e.Level != event.LevelUnknown
 	best := s.meaningOfEvent(e, !isRecord)
+
 	for _, msg := range append([]string{phrase}, truncatedValues(phrase)...) {
 		if best.hasSignature() {
 			break
@@ -166,6 +177,7 @@ func (s *Set) nearestMessage(phrase string) *Signature {
 			return sig
 		}
 	}
+
 	starts := errorChainOffsets(phrase)
 	return cmp.Or(s.uniqueSignatureByPrefix(phrase[starts[len(starts)-1]:]), s.SimilarSignature(phrase, ""))
 }
@@ -176,6 +188,7 @@ func (s *Set) uniqueSignatureByPrefix(prefix string) (found *Signature) {
 	if len(prefix) < minTruncatedMatch {
 		return nil
 	}
+
 	for _, sig := range s.Signatures {
 		if sig.Bug == nil && slices.ContainsFunc(sig.messages(), func(msg string) bool {
 			return strings.HasPrefix(msg, prefix) || strings.Contains(msg, ": "+prefix)
@@ -195,20 +208,24 @@ func (s *Set) candidates(phrase string) []Candidate {
 	if len(phrase) < multimatch.MinLiteral {
 		return nil
 	}
-	words, isCode := []string{strings.ToLower(phrase)}, errorCode().MatchString(phrase)
+
+	words := []string{strings.ToLower(phrase)}
+	isCode := errorCode().MatchString(phrase)
 	var out []Candidate
 	for _, sig := range s.Signatures {
 		c := Candidate{Signature: sig}
 		for _, msg := range sig.messages() {
 			share := float64(len(phrase)) / float64(len(msg))
 			if share > c.share && containsWordsInOrder(strings.ToLower(msg), words) {
-				c.Message, c.share = msg, share
+				c.Message = msg
+				c.share = share
 			}
 		}
 		if c.Message != "" || isCode && strings.Contains(sig.Meaning.data+sig.SeeAlso.data+sig.Causes.data, phrase) {
 			out = append(out, c)
 		}
 	}
+
 	demerits := func(c Candidate) (n int) {
 		if c.Bug != nil {
 			n += 2

@@ -28,7 +28,8 @@ func (s *Set) Literals() []Literal {
 			for _, l := range sig.When[i].literals() {
 				if !seen[l.Field+"\x00"+l.Text] {
 					seen[l.Field+"\x00"+l.Text] = true
-					l.Signature, l.Module = sig.ID, module
+					l.Signature = sig.ID
+					l.Module = module
 					out = append(out, l)
 				}
 			}
@@ -49,6 +50,7 @@ func (c *Condition) literals() []Literal {
 		if f.Field == "level" {
 			continue
 		}
+
 		switch f.Op {
 		case OpContains, OpIs, OpPrefix, OpSuffix:
 			out = append(out, Literal{Field: f.Field, Text: f.Text, Quoted: i < c.quote.fields})
@@ -71,6 +73,7 @@ func RequiredLiterals(pattern string) []string {
 	if err != nil {
 		return nil
 	}
+
 	var out []string
 	var walk func(re *syntax.Regexp)
 	walk = func(re *syntax.Regexp) {
@@ -85,6 +88,7 @@ func RequiredLiterals(pattern string) []string {
 			}
 		}
 	}
+
 	walk(re)
 	return out
 }
@@ -99,6 +103,7 @@ func (sig *Signature) sourceModule() string {
 				file, _, _ = strings.Cut(rest, " ")
 			}
 		}
+
 		parts := strings.Split(file, "/")
 		if len(parts) < 4 || !strings.Contains(parts[0], ".") {
 			continue

@@ -49,12 +49,13 @@ func (l *fileLoader) failWithoutID(kind string, n *yaml.Node) {
 	}
 }
 
-// recordDefinition records a definition. If it is a duplicate, claim returns where the first one is.
+// recordDefinition records that the file defines a rule. For a duplicate, it returns where the first definition is.
 func (l *fileLoader) recordDefinition(key ruleKey) string {
 	if l.seen[key] {
 		return "this file"
 	}
 	l.seen[key] = true
+
 	if !l.file.Builtin {
 		return ""
 	}
@@ -79,9 +80,12 @@ func (l *fileLoader) addSignature(id string, n *yaml.Node) {
 	if !l.file.Builtin {
 		l.set.recordOverride(id, n)
 	}
+
 	for _, current := range l.set.CurrentIDs(id) {
 		sig := copyOf(l.set.byID[current])
-		inherited, exceptions := sig.Capture, sig.Unless
+		inherited := sig.Capture
+		exceptions := sig.Unless
+
 		if mappingValue(n, "harmless") != nil || mappingValue(n, "retried") != nil {
 			sig.Retried = nil // overriding harmless replaces every condition, as it did before retried existed
 		}
@@ -101,6 +105,7 @@ func (l *fileLoader) addSignature(id string, n *yaml.Node) {
 		} else if isOverride && redefinesMatching(n) {
 			sig.staleNoMatch = true // the inherited samples were written for other conditions
 		}
+
 		l.d.read(n, sig)
 		if mappingValue(n, "capture") != nil {
 			sig.Capture = mergeCaptures(sig.Capture, inherited)
@@ -108,6 +113,7 @@ func (l *fileLoader) addSignature(id string, n *yaml.Node) {
 		if sig.Bug != nil && sig.Bug.Product == "" {
 			sig.Bug.Product = products[sig.Program]
 		}
+
 		if l.file.Builtin {
 			l.set.effects[string(sig.Effect)] = true
 		} else {
@@ -117,7 +123,9 @@ func (l *fileLoader) addSignature(id string, n *yaml.Node) {
 				return l.set.isInPack(alias) && l.set.isInPack(current)
 			})
 		}
-		sig.ID, sig.files = current, append(slices.Clip(sig.files), l.file.Name)
+
+		sig.ID = current
+		sig.files = append(slices.Clip(sig.files), l.file.Name)
 		l.set.byID[current] = sig
 	}
 }
@@ -136,11 +144,13 @@ func (l *fileLoader) addDiagnosis(id string, n *yaml.Node) {
 	if !l.file.Builtin && l.set.byID[id] == nil { // the keys of a signature with the same ID must stay its own
 		l.set.recordOverride(id, n)
 	}
+
 	dg := copyOf(l.set.diagByID[id])
 	inherited := dg.Remedy.Get()
 	dg.dropResolvedTexts(n)
 	l.d.read(n, dg)
 	dg.inheritLaterSteps(inherited, n)
+
 	dg.files = append(slices.Clip(dg.files), l.file.Name)
 	l.set.diagByID[id] = dg
 }
@@ -151,10 +161,12 @@ func (dg *Diagnosis) dropResolvedTexts(n *yaml.Node) {
 	if sets("title") && dg.Headline == "" {
 		dg.ResolvedHeadline = ""
 	}
+
 	if !sets("summary") && !sets("cause") && !sets("alternatives") {
 		return
 	}
-	dg.ResolvedSummary, dg.When = "", slices.Clone(dg.When)
+	dg.ResolvedSummary = ""
+	dg.When = slices.Clone(dg.When)
 	for i := range dg.When {
 		dg.When[i].ResolvedSummary = ""
 	}

@@ -35,6 +35,7 @@ func (m *Matcher) matchNonRecordText(e *event.Event) int {
 	if !strings.Contains(e.Text, "\n") {
 		return m.matchTexts(e, 0)
 	}
+
 	whole := *e // undo a terminal's line wrapping
 	whole.Text = strings.Join(strings.Fields(e.Text), " ")
 	whole.Msg = whole.Text
@@ -49,15 +50,18 @@ func (p *messagePattern) standsAlone(text string) bool {
 	} else {
 		level = ""
 	}
+
 	// Without a level such as ERROR before it, only a long text is distinctive enough.
 	isTooShort := p.short || level == "" && p.size < minStandaloneTextLen
 	if isTooShort || p.generic || p.frames != nil {
 		return false
 	}
+
 	from, to, ok := findParts(text, p.parts)
 	if !ok {
 		return false
 	}
+
 	before := strings.TrimRight(text[:from], " ")
 	after := strings.TrimLeft(strings.TrimLeftFunc(text[to:], isWordRune), " ")
 	startsAtBoundary := before == "" || strings.IndexByte(standalonePrefixes, before[len(before)-1]) >= 0

@@ -46,9 +46,11 @@ const (
 // lookup returns the cache entry for e, or nil if e is new or cannot be cached. On the second occurrence it returns an
 // entry without a key, which the caller should fill with store.
 func (c *matchCache) lookup(e *event.Event) *cacheEntry {
-	if c.digest = 0; len(e.Text) > maxCachedBytes || strings.IndexByte(e.Text, '\n') >= 0 {
+	c.digest = 0
+	if len(e.Text) > maxCachedBytes || strings.IndexByte(e.Text, '\n') >= 0 {
 		return nil
 	}
+
 	key := append(append(c.key[:0], byte(e.Level)), e.Program...)
 	for _, s := range [...]string{e.File, e.Func, e.Msg} {
 		key = append(append(key, 0), s...)
@@ -57,8 +59,11 @@ func (c *matchCache) lookup(e *event.Event) *cacheEntry {
 		f := &e.Fields[i]
 		key = append(append(append(append(key, 0), f.Key...), 0), f.Value...)
 	}
+
 	hash := maphash.Bytes(digestSeed, key)
-	c.key, c.digest = key, hash
+	c.key = key
+	c.digest = hash
+
 	if x := &c.entries[hash%maxCachedRecords]; x.key == string(key) {
 		return x
 	}
@@ -66,6 +71,7 @@ func (c *matchCache) lookup(e *event.Event) *cacheEntry {
 		*last = hash
 		return nil
 	}
+
 	x := &c.entries[hash%maxCachedRecords]
 	*x = cacheEntry{}
 	return x
@@ -73,16 +79,19 @@ func (c *matchCache) lookup(e *event.Event) *cacheEntry {
 
 // store fills x with the matches of the record that was last passed to lookup.
 func (c *matchCache) store(x *cacheEntry, matches []event.Match, set *Set) {
-	x.key, x.matches = string(c.key), make([]cachedMatch, len(matches))
+	x.key = string(c.key)
+	x.matches = make([]cachedMatch, len(matches))
 	for i := range matches {
-		of := &x.matches[i]
-		of.wording = matches[i].Wording
-		if of.Signature = set.byID[matches[i].Signature]; of.capturesRaw {
+		cached := &x.matches[i]
+		cached.wording = matches[i].Wording
+		cached.Signature = set.byID[matches[i].Signature]
+		if cached.capturesRaw {
 			continue
 		}
-		of.captures = slices.Clone(matches[i].Captures)
-		for j := range of.captures {
-			of.captures[j].Value = strings.Clone(of.captures[j].Value)
+
+		cached.captures = slices.Clone(matches[i].Captures)
+		for j := range cached.captures {
+			cached.captures[j].Value = strings.Clone(cached.captures[j].Value)
 		}
 	}
 }
@@ -92,6 +101,7 @@ func (c *matchCache) wordsOf(e *event.Event, digest uint64) uint32 {
 	if digest == 0 || c.entries[digest%maxCachedRecords].key != string(c.key) {
 		return hashWords(e)
 	}
+
 	x := &c.entries[digest%maxCachedRecords]
 	if x.words == 0 {
 		x.words = hashWords(e)

@@ -43,6 +43,7 @@ func (s *Set) Meaning(e *event.Event) *Meaning { return s.meaningOfEvent(e, fals
 // only part of a line.
 func (s *Set) meaningOfEvent(e *event.Event, fragment bool) *Meaning {
 	at := LineContext{Text: e.Text, program: e.Program, partial: fragment}
+
 	var best *Signature
 	var match, innermostBug *event.Match
 	for _, m := range s.Match(e) {
@@ -53,6 +54,7 @@ func (s *Set) meaningOfEvent(e *event.Event, fragment bool) *Meaning {
 			innermostBug = m
 		}
 	}
+
 	if best == nil {
 		// Routine lines use generic words too, as in "tunnel closed: 7168 bytes sent".
 		informational := e.Level != event.LevelUnknown && e.Level < event.LevelWarning && errorField(e) == ""
@@ -61,11 +63,13 @@ func (s *Set) meaningOfEvent(e *event.Event, fragment bool) *Meaning {
 		}
 		return nil
 	}
+
 	reason := s.ReasonFor(best, e.Text, errorText(e))
 	if reason != nil { // a fragment that includes its error has all that the conditions ask about
 		at.partial = false
 	}
 	at.Error = ParseFailure(e).Error
+
 	m := s.Describe(best, reason, at, fill.FirstKnown(match.Capture, best.ValuesIn(e)))
 	if innermostBug != nil && innermostBug != match && reason == nil {
 		m.Causes = slices.Insert(m.Causes, 0, s.byID[innermostBug.Signature].AsPossibleCause())
@@ -80,6 +84,7 @@ func (sig *Signature) Specificity() int {
 	if sig.Symptom {
 		n--
 	}
+
 	switch {
 	case len(sig.Texts)+len(sig.Frames) == 0:
 	case len(sig.When) == 0:
@@ -87,6 +92,7 @@ func (sig *Signature) Specificity() int {
 	default: // it may have matched by "when", while another signature's text fits better
 		n += 5
 	}
+
 	if sig.Bug != nil && sig.Bug.IsConclusive() {
 		n += 10
 	} else if sig.Bug != nil {
@@ -108,11 +114,13 @@ func (s *Set) ReasonFor(sig *Signature, line, failure string) *Reason {
 	if !sig.reportsFailedOperation(line) {
 		return nil
 	}
+
 	r, _, _ := s.findReason(strings.ToLower(failure))
 	describesOneSituation := sig.Operation == "" && len(sig.Texts) == 0 // so its own words for an error fit better
 	if r != nil && describesOneSituation && sig.mentionsReason(r, failure) {
 		return nil
 	}
+
 	for i := range sig.When {
 		if slices.ContainsFunc(sig.When[i].Fields, func(f FieldCondition) bool {
 			return f.Field == "msg" && f.Op == OpIs && s.InnermostReason(f.Text) == r
@@ -152,14 +160,19 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value fill.Val
 		at.program = cmp.Or(s.programOfUnit(unit), at.program, sig.Program)
 		value = withLoggedUnit(value, unit)
 	}
-	at.set, at.value = s, value
-	namesCause := false // the reason does
+	at.set = s
+	at.value = value
+
+	namesCause := false // whether the reason says what is wrong
 	if r != nil {
-		m.Title, m.SeeAlso = Capitalize(r.Summary), r.SeeAlso.Get()
+		m.Title = Capitalize(r.Summary)
+		m.SeeAlso = r.SeeAlso.Get()
 		confirmed, possible := at.classifyCauses(r.Causes.Get())
 		steps, _ := at.selectSteps(at.withoutServiceSteps(at.offered(r.Steps.Get())), lineAdvice)
-		m.Causes, m.Steps = append(confirmed, possible...), at.fillForOrigin(sig, steps)
+		m.Causes = append(confirmed, possible...)
+		m.Steps = at.fillForOrigin(sig, steps)
 		at.fillChecks(m.Causes, r.Steps.Get())
+
 		namesCause = len(confirmed) > 0 || r.Class.NamesCause()
 		at.settle(string(ErrorUnknown), logic.No)
 		if r.Passing && s.hasSpecificError(at.Text) { // each platform has its own words for a failed connection
@@ -170,18 +183,24 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value fill.Val
 		m.summarize(r, value)
 		return m
 	}
-	m.Severity, m.HarmlessNote, m.References = sig.Severity, sig.HarmlessNote, sig.References
-	m.Title, m.Remedy = sig.Title, sig.Remedy.Get()
+
+	m.Severity = sig.Severity
+	m.HarmlessNote = sig.HarmlessNote
+	m.References = sig.References
+	m.Title = sig.Title
+	m.Remedy = sig.Remedy.Get()
 	if r != nil {
 		m.Title += ": " + r.Summary
 	}
 	m.SeeAlso = sig.SeeAlso.Get()
+
 	confirmed, possible := at.causesOf(sig)
 	if len(confirmed) > 0 { // the signature explains this error better than its generic description does
 		r = nil
 		at.settle(string(ErrorUnknown), logic.No)
 	}
 	m.summarize(r, value)
+
 	if words := at.wordsOfUnprovenBug(sig); words != "" {
 		writer := cmp.Or(s.ComponentNoun(at.Kind, at.program, ""), "process")
 		if at.Anonymous {
@@ -195,6 +214,7 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value fill.Val
 	if sig.Bug != nil {
 		m.References = append([]string{sig.Bug.URL()}, m.References...)
 	}
+
 	at.fillChecks(confirmed, sig.Steps.Get())
 	at.fillChecks(possible, sig.Steps.Get())
 	at.advise(m, claim{sig: sig, confirmed: confirmed, possible: possible, reasonNamesCause: namesCause})
@@ -225,6 +245,7 @@ func (l *LineContext) offered(list []RemediationStep) []RemediationStep {
 			list[i].Purpose = r.Purpose
 		}
 	}
+
 	return slices.DeleteFunc(list, func(st RemediationStep) bool {
 		versions, _ := ParseVersionRange(st.Versions)
 		return !versions.Contains(l.Version)
@@ -242,7 +263,8 @@ func (s *Set) acts(st RemediationStep) bool {
 
 // ConfirmedCause returns the one of some causes that the logs confirm, or nil.
 func (s *Set) ConfirmedCause(list []Cause, value fill.ValueFunc, at LineContext) *Cause {
-	at.set, at.value = s, value
+	at.set = s
+	at.value = value
 	if confirmed, _ := at.classifyCauses(list); len(confirmed) == 1 {
 		return &confirmed[0]
 	}
@@ -255,6 +277,7 @@ func (l *LineContext) wordsOfUnprovenBug(sig *Signature) string {
 	if sig.Bug == nil || sig.Bug.Explains(l.Version) || len(sig.Frames) > 0 || l.partial {
 		return ""
 	}
+
 	text := jsonEscapes.Replace(l.Text)
 	for i := range sig.Texts {
 		if parts := sig.Texts[i].literalParts(); containsParts(text, parts, false) {
@@ -292,6 +315,7 @@ func SplitCauses(m *Meaning) (cause string, others []diagnosis.AlternativeCause)
 	if confirmed >= 0 || len(others) == 0 {
 		return cause, others
 	}
+
 	const maxListed = 3
 	cause = diagnosis.PossibleCausesPrefix
 	for i, r := range others[:min(len(others), maxListed)] {

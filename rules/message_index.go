@@ -61,6 +61,7 @@ func newMessageIndex(sigs []*Signature) *messageIndex {
 			s.all = append(s.all, by)
 		}
 	}
+
 	for i, sig := range sigs {
 		if len(sig.Frames) > 0 { // its texts are on other lines, and prove nothing without the stack
 			add(&frames, messageRef{signature: i}, longestUnescapedOf(sig.unversionedFrames()))
@@ -75,7 +76,9 @@ func newMessageIndex(sigs []*Signature) *messageIndex {
 			}
 		}
 	}
-	s.texts, s.frames = multimatch.NewRecordFinder(texts), multimatch.NewRecordFinder(frames)
+
+	s.texts = multimatch.NewRecordFinder(texts)
+	s.frames = multimatch.NewRecordFinder(frames)
 	return s
 }
 
@@ -100,30 +103,35 @@ func (s *Set) storeAnchors() {
 
 // pattern returns the pattern with the given index in the messageIndex.
 func (m *Matcher) pattern(i int) *messagePattern {
-	st := m.patterns[i]
-	if st == nil {
+	pattern := m.patterns[i]
+	if pattern == nil {
 		if m.patterns == nil {
 			m.patterns = map[int]*messagePattern{}
 		}
-		st = m.set.messages().all[i].compile(m.set)
-		st.index, m.patterns[i] = i, st
+		pattern = m.set.messages().all[i].compile(m.set)
+		pattern.index = i
+		m.patterns[i] = pattern
 	}
-	return st
+	return pattern
 }
 
 func (r messageRef) compile(set *Set) *messagePattern {
 	sig := set.Signatures[r.signature]
-	st := &messagePattern{signature: r.signature, program: sig.Program, panic: sig.Panic}
+	pattern := &messagePattern{signature: r.signature, program: sig.Program, panic: sig.Panic}
 	if t := r.text; t != nil {
-		st.parts, st.file, st.level, st.generic = t.literalParts(), t.File, event.ParseLevel(t.Level), t.Generic
-		st.size = totalLiteralLen(st.parts)
-		st.short = st.size < minEmbeddedTextLen
-		st.hasValues = strings.Contains(t.Text, "%")
+		pattern.parts = t.literalParts()
+		pattern.file = t.File
+		pattern.level = event.ParseLevel(t.Level)
+		pattern.generic = t.Generic
+		pattern.size = totalLiteralLen(pattern.parts)
+		pattern.short = pattern.size < minEmbeddedTextLen
+		pattern.hasValues = strings.Contains(t.Text, "%")
 	} else {
-		st.frames, st.size = sig.unversionedFrames(), len(strings.Join(sig.Frames, ""))
-		st.fatal = sig.Bug != nil && sig.Severity == diagnosis.Critical
+		pattern.frames = sig.unversionedFrames()
+		pattern.size = len(strings.Join(sig.Frames, ""))
+		pattern.fatal = sig.Bug != nil && sig.Severity == diagnosis.Critical
 	}
-	return st
+	return pattern
 }
 
 // A textMatch is a pattern that occurs in a record.
@@ -140,6 +148,7 @@ func (m *textMatch) encloses(inner *textMatch) bool {
 	if m.depth < 0 || inner.depth != m.depth {
 		return m.depth >= 0 && inner.depth > m.depth
 	}
+
 	_, end, _ := findParts(m.value, m.parts)
 	if after := m.value[end:]; strings.HasPrefix(after, ": ") || strings.HasPrefix(after, " (") {
 		end = len(m.value)
@@ -162,39 +171,43 @@ type textSelector struct {
 
 // selectText returns the text that explains a record best, and those that match alongside it.
 func (m *Matcher) selectText(e *event.Event) textSelector {
-	x := textSelector{Event: e, set: m.set, also: m.also[:0]}
-	for _, st := range m.messagesIn(e.Msg) {
-		if m.set.canAppearIn(st.program, e.Program) {
-			x.consider(st, e.Msg, 0)
+	selector := textSelector{Event: e, set: m.set, also: m.also[:0]}
+	for _, pattern := range m.messagesIn(e.Msg) {
+		if m.set.canAppearIn(pattern.program, e.Program) {
+			selector.consider(pattern, e.Msg, 0)
 		}
 	}
-	if x.best.messagePattern != nil {
-		x.author = x.best.program
+	if selector.best.messagePattern != nil {
+		selector.author = selector.best.program
 	}
+
 	// An error travels from the program that raised it to others.
 	if relayed := relayedError(e.Msg); relayed != "" {
-		for _, st := range m.messagesIn(relayed) {
-			x.consider(st, e.Msg, 0)
+		for _, pattern := range m.messagesIn(relayed) {
+			selector.consider(pattern, e.Msg, 0)
 		}
 	}
+
 	for i := range e.Fields {
 		f := &e.Fields[i]
-		for _, st := range m.messagesIn(f.Value) {
+		for _, pattern := range m.messagesIn(f.Value) {
 			depth := slices.Index(errorFields, f.Key)
 			if depth >= 0 {
 				depth++
 			}
-			x.consider(st, f.Value, depth)
+			selector.consider(pattern, f.Value, depth)
 		}
 	}
+
 	if hasStack(e.Text) {
 		m.found = m.set.messages().frames.Find(stripMajorVersions(e.Text), m.found[:0])
 		for _, h := range m.found {
-			x.consider(m.pattern(h.Owner), "", -1)
+			selector.consider(m.pattern(h.Owner), "", -1)
 		}
 	}
-	m.also = x.also
-	return x
+
+	m.also = selector.also
+	return selector
 }
 
 // messagesIn returns the patterns that occur in value. The result is valid until the next call.
@@ -202,8 +215,8 @@ func (m *Matcher) messagesIn(value string) []*messagePattern {
 	m.present = m.present[:0]
 	m.found = m.set.messages().texts.Find(value, m.found[:0])
 	for _, h := range m.found {
-		if st := m.pattern(h.Owner); containsParts(value, st.parts, st.short) {
-			m.present = append(m.present, st)
+		if pattern := m.pattern(h.Owner); containsParts(value, pattern.parts, pattern.short) {
+			m.present = append(m.present, pattern)
 		}
 	}
 	return m.present
@@ -224,20 +237,22 @@ func relayedError(msg string) string {
 }
 
 // consider evaluates a pattern that occurs in value, which is the part of the record at the given depth.
-func (s *textSelector) consider(st *messagePattern, value string, depth int) {
-	c := textMatch{messagePattern: st, score: st.fitScore(s.set, s.Event), depth: depth, value: value}
+func (s *textSelector) consider(pattern *messagePattern, value string, depth int) {
+	c := textMatch{messagePattern: pattern, score: pattern.fitScore(s.set, s.Event), depth: depth, value: value}
 	if c.score <= 0 {
 		return
 	}
+
 	// The CLI shares some API errors with the SDKs, but not their messages.
 	hasOtherAuthor := s.Program == "" && s.author != "" && s.author != "cli"
-	if st.program == "cli" && hasOtherAuthor {
+	if pattern.program == "cli" && hasOtherAuthor {
 		return
 	}
-	if st.short && st.file != "" && s.File == "" && !s.fitsWithoutFile(st, value) {
+	if pattern.short && pattern.file != "" && s.File == "" && !s.fitsWithoutFile(pattern, value) {
 		return
 	}
-	switch sig := s.set.Signatures[st.signature]; {
+
+	switch sig := s.set.Signatures[pattern.signature]; {
 	case sig.Bug != nil, sig.Effect != "" && sig.Severity == diagnosis.Info:
 		s.also = append(s.also, c)
 	case s.best.messagePattern == nil || s.beats(&c, &s.best):
@@ -247,9 +262,9 @@ func (s *textSelector) consider(st *messagePattern, value string, depth int) {
 
 // fitsWithoutFile reports whether a short text that is known by its source file matches a record that names no file.
 // It must be the whole message. One such as "cannot open %s: %s" fits anything, so the record must show its origin.
-func (s *textSelector) fitsWithoutFile(st *messagePattern, value string) bool {
+func (s *textSelector) fitsWithoutFile(pattern *messagePattern, value string) bool {
 	showsOrigin := s.Program != "" || s.Func != ""
-	return strings.HasPrefix(value, st.parts[0]) && (showsOrigin || !st.hasValues)
+	return strings.HasPrefix(value, pattern.parts[0]) && (showsOrigin || !pattern.hasValues)
 }
 
 // beats reports whether a explains the record better than b. A specific error beats the message that wraps it.
@@ -297,6 +312,7 @@ func (p *messagePattern) fitScore(set *Set, e *event.Event) int {
 	if p.level != 0 && e.Level != 0 && p.level != e.Level && !(p.level < event.LevelWarning && e.Level > p.level) {
 		return 0
 	}
+
 	own := set.canAppearIn(p.program, e.Program)
 	if e.Loose {
 		if !own || !p.standsAlone(e.Msg) || !strings.Contains(e.Text, p.panic) {
@@ -304,6 +320,7 @@ func (p *messagePattern) fitScore(set *Set, e *event.Event) int {
 		}
 		return 4 * p.size
 	}
+
 	if p.frames != nil {
 		// A log that starts with a library's lines may be from any program that embeds the library. The Windows UI
 		// logs in the tunneler's format.
@@ -316,6 +333,7 @@ func (p *messagePattern) fitScore(set *Set, e *event.Event) int {
 		}
 		return 2 * p.size
 	}
+
 	// The CLI serves no other program, so none can be quoting its errors.
 	if !own && (p.short || p.program == "cli") {
 		return 0
@@ -327,6 +345,7 @@ func (p *messagePattern) fitScore(set *Set, e *event.Event) int {
 	if p.short && !placed && p.isLoggedElsewhere(e) {
 		return 0
 	}
+
 	if p.generic {
 		return p.genericScore(e)
 	}
@@ -402,10 +421,12 @@ func (p *messagePattern) matchesStack(text string) bool {
 	if !hasStack(text) { // an ordinary line may name the function that logged it
 		return false
 	}
+
 	hasHeader := hasCrashHeader(text) || isDotNetTrace(text)
 	if p.panic != "" && hasHeader && !strings.Contains(strings.ToLower(text), strings.ToLower(p.panic)) {
 		return false
 	}
+
 	text = stripMajorVersions(text)
 	for _, f := range p.frames {
 		if !strings.Contains(text, f) {
@@ -429,6 +450,7 @@ func stripMajorVersions(text string) string {
 	if !strings.Contains(text, "/v") {
 		return text
 	}
+
 	var b strings.Builder
 	b.Grow(len(text))
 	for {
@@ -437,6 +459,7 @@ func stripMajorVersions(text string) string {
 			b.WriteString(text)
 			return b.String()
 		}
+
 		end := i + 2
 		for end < len(text) && text[end] >= '0' && text[end] <= '9' {
 			end++

@@ -28,6 +28,7 @@ func addPlainWords(hash uint32, text string) uint32 {
 	if len(text) > maxWordBytes { // without the word that the limit cuts
 		text = text[:max(0, strings.LastIndexByte(text[:maxWordBytes], ' '))]
 	}
+
 	for word := range strings.SplitSeq(text, " ") {
 		plain := plainWord(word)
 		if plain == "" {
@@ -52,6 +53,7 @@ func plainWord(word string) string {
 			break
 		}
 	}
+
 	if capitals > 1 || strings.TrimRight(word[letters:], ",:;.)") != "" {
 		return ""
 	}

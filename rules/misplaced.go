@@ -11,6 +11,7 @@ import (
 func (d *decoder) isMisplacedSignature(n *yaml.Node) bool {
 	signatureKeys := d.fieldIndexByKey(reflect.TypeFor[Signature]())
 	diagnosisKeys := d.fieldIndexByKey(reflect.TypeFor[Diagnosis]())
+
 	found := false
 	for i := 0; i < len(n.Content); i += 2 {
 		_, ofSignature := signatureKeys[n.Content[i].Value]

@@ -57,6 +57,7 @@ const (
 func (mv *Move) readNode(d *decoder, n *yaml.Node) {
 	type plain Move
 	d.read(n, (*plain)(mv))
+
 	hasConditions := mv.Quotes != "" || mv.Members != "" || len(mv.Unless) > 0
 	switch {
 	case mv.Was != "" && mv.Was != wasCause && mv.Was != wasSymptom:
@@ -85,6 +86,7 @@ func (s *Set) LineIDs(id string, lines []*event.Match) [][]string {
 	if len(lines) == 0 { // a diagnosis may rest on facts alone
 		lines = []*event.Match{{}}
 	}
+
 	var lists [][]string
 	for _, m := range lines {
 		ids := s.AllIDs(id)
@@ -107,12 +109,14 @@ func (s *Set) AddQuotedIDs(d *diagnosis.Diagnosis, rows []diagnosis.Signature) {
 		return slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool { return e.Signature == id }) ||
 			slices.ContainsFunc(rows, func(r diagnosis.Signature) bool { return r.ID == id && r.ExplainedBy == d.ID })
 	}
+
 	former := map[string][]string{} // by Was
 	for i := range s.moves {
 		mv := &s.moves[i]
 		if mv.Was == "" || mv.To != d.ID {
 			continue
 		}
+
 		holds := quotes(cmp.Or(mv.Quotes, mv.From))
 		if test := memberTests[mv.Members]; test != nil {
 			// A test of the members needs no quotation, unless the move asks for one.
@@ -126,6 +130,7 @@ func (s *Set) AddQuotedIDs(d *diagnosis.Diagnosis, rows []diagnosis.Signature) {
 	if len(former) == 0 {
 		return
 	}
+
 	var lists [][]string
 	for _, ids := range d.IDLists(s.AllIDs) {
 		lists = append(lists, slices.Concat(ids, former[wasCause]))
@@ -154,14 +159,17 @@ func (s *Set) SignatureFor(id string, lines []*event.Match) *Signature {
 	if sig == nil || len(s.overridden) == 0 {
 		return sig
 	}
+
 	for _, mv := range s.movesTo(id) {
-		keys, from := s.overridden[mv.From], s.Signature(mv.From)
+		keys := s.overridden[mv.From]
+		from := s.Signature(mv.From)
 		if len(keys) == 0 || from == nil { // an overridden diagnosis keeps its findings; see applyDiagnosisMoves
 			continue
 		}
 		if slices.ContainsFunc(lines, func(m *event.Match) bool { return !mv.covers(m) }) {
 			continue
 		}
+
 		sig = copyOf(sig)
 		for _, key := range keys {
 			if !slices.Contains(s.overridden[id], key) {
@@ -190,7 +198,8 @@ func (sig *Signature) inherit(key string, from *Signature) {
 	case "causes":
 		sig.Causes = from.Causes
 	case "remedy", "steps":
-		sig.Remedy, sig.Steps = from.Remedy, from.Steps
+		sig.Remedy = from.Remedy
+		sig.Steps = from.Steps
 	case "references":
 		sig.References = from.References
 	}
@@ -215,6 +224,7 @@ func (s *Set) applyMoves() {
 		if from == nil || to == nil {
 			continue
 		}
+
 		keys := s.overridden[mv.From]
 		disabled := slices.Contains(keys, "enabled") && from.Enabled != nil && !*from.Enabled
 		if disabled && !slices.Contains(s.overridden[mv.To], "enabled") {
@@ -223,6 +233,7 @@ func (s *Set) applyMoves() {
 		for _, exception := range from.userUnless {
 			to.Unless = slices.Concat(to.Unless, mv.restrict(&exception))
 		}
+
 		if slices.Contains(keys, "harmless") && !slices.Contains(s.overridden[mv.To], "harmless") {
 			for _, harmless := range from.Harmless {
 				for _, when := range mv.restrict(copyOf(harmless.When)) {
@@ -231,6 +242,7 @@ func (s *Set) applyMoves() {
 				}
 			}
 		}
+
 		for _, dg := range s.diagByID {
 			if !s.builtin[dg.files[0]] {
 				mv.extendSteps(dg.ResolvedBy)
@@ -253,16 +265,19 @@ func (s *Set) applyDiagnosisMoves() {
 	}
 
 	for _, mv := range s.moves {
-		keys, from, to := s.overridden[mv.From], s.diagByID[mv.From], s.diagByID[mv.To]
+		keys := s.overridden[mv.From]
+		from, to := s.diagByID[mv.From], s.diagByID[mv.To]
 		if len(keys) == 0 {
 			continue
 		}
+
 		if sig := s.Signature(mv.From); from == nil && sig != nil {
 			from = &Diagnosis{Enabled: sig.Enabled, Severity: sig.Severity}
 		}
 		if from == nil || to == nil || len(mv.Texts) > 0 || mv.Was != "" {
 			continue
 		}
+
 		inherits := func(key string) bool {
 			return slices.Contains(keys, key) && !slices.Contains(s.overridden[mv.To], key)
 		}
@@ -295,6 +310,7 @@ func (mv *Move) restrict(c *Condition) []Condition {
 	if len(mv.Texts) == 0 {
 		return []Condition{*c}
 	}
+
 	var all []Condition
 	for i := range mv.Texts {
 		fields := mv.Texts[i].condition().Fields

@@ -131,11 +131,16 @@ func (n *network) add(d *decoder, root *yaml.Node, more network) {
 			d.fail(at, "mentions: unknown kind %q; want %s", m.Kind, textutil.Or(entityKinds))
 		}
 	}
+
 	// Lookups take the first entry, so those of a later file take precedence.
-	n.Categories, n.Faults = slices.Concat(more.Categories, n.Categories), slices.Concat(more.Faults, n.Faults)
-	n.Mentions, n.Units = append(n.Mentions, more.Mentions...), slices.Concat(more.Units, n.Units)
-	n.Identifiers, n.Quoted = append(n.Identifiers, more.Identifiers...), append(n.Quoted, more.Quoted...)
-	n.Ports, n.GenericNames = slices.Concat(more.Ports, n.Ports), append(n.GenericNames, more.GenericNames...)
+	n.Categories = slices.Concat(more.Categories, n.Categories)
+	n.Faults = slices.Concat(more.Faults, n.Faults)
+	n.Mentions = append(n.Mentions, more.Mentions...)
+	n.Units = slices.Concat(more.Units, n.Units)
+	n.Identifiers = append(n.Identifiers, more.Identifiers...)
+	n.Quoted = append(n.Quoted, more.Quoted...)
+	n.Ports = slices.Concat(more.Ports, n.Ports)
+	n.GenericNames = append(n.GenericNames, more.GenericNames...)
 }
 
 // checkLayerAndClass reports values that are neither empty nor known.

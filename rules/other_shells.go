@@ -21,13 +21,17 @@ func (i DetectedInstallation) inFallbackShell(st diagnosis.Step) diagnosis.Step 
 	for call, separator := range fill.SimpleCommands(st.Command) {
 		call = strings.TrimPrefix(call, "sudo ")
 		if !i.detector.matches(anchorPattern(i.typ.Fallback.Commands), call) {
-			st.Command, st.Write, st.Expect = "", "", ""
+			st.Command = ""
+			st.Write = ""
+			st.Expect = ""
 			return st
 		}
 		b.WriteString(call + separator)
 	}
+
 	on := i.adaptRunOn(st.RunOn)
-	st.Command, on.Manner = b.String(), i.typ.Fallback.RunOn
+	st.Command = b.String()
+	on.Manner = i.typ.Fallback.RunOn
 	st.SetRunOn(on)
 	st.Shell = shellOf(on.Manner)
 	return st
@@ -64,13 +68,14 @@ var (
 // returns "" if there is no translation.
 func inPowerShell(command string) string {
 	var b strings.Builder
-	open := 0 // blocks
+	open := 0 // the number of if blocks that are not yet closed
 	for call, separator := range fill.SimpleCommands(withoutVariables(command)) {
 		translated, ok := callInPowerShell(call)
 		if !ok {
 			return ""
 		}
 		b.WriteString(translated)
+
 		switch before, after, isAnd := strings.Cut(separator, "&&"); {
 		case isAnd: // after may have the call operator
 			b.WriteString("; if ($?) {\n  " + strings.TrimLeft(after, " \n"))

@@ -57,14 +57,17 @@ func (l *LineContext) chooseAdviser(c claim) adviser {
 	if l.set.HasUserSteps(c.sig.ID) || PlacesInnerError(c.steps) {
 		return bySignature
 	}
+
 	canRepair := slices.ContainsFunc(c.steps, isRepair)
 	if canRepair && (l.hasStepForLine(c.steps) || slices.ContainsFunc(c.confirmed, explainsError)) {
 		return bySignature
 	}
+
 	presumesCause := len(c.possible) > 0 // the steps of a rule without causes presume none
 	if c.inner == unknownCause && presumesCause {
 		return byUnknownError
 	}
+
 	switch {
 	case !c.reasonHasSteps:
 		return bySignature
@@ -98,12 +101,14 @@ func repairsDamage(st RemediationStep) bool { return st.Risky && (st.Recipe != "
 func (l *LineContext) advise(m *Meaning, c claim) {
 	var forConfirmed int
 	c.steps, forConfirmed = l.selectSteps(l.withOwnUnit(l.offered(c.sig.Steps.Get())), lineAdvice)
-	c.reasonHasSteps, c.isLocalError = len(m.Steps) > 0, m.Reason != nil && m.Reason.Owner == "self"
+	c.reasonHasSteps = len(m.Steps) > 0
+	c.isLocalError = m.Reason != nil && m.Reason.Owner == "self"
 	c.reasonOnlyInvestigates = generic.Every(m.Steps,
 		func(st diagnosis.Step) bool { return st.Purpose == diagnosis.ToInvestigate })
 	if len(c.confirmed) == 0 {
 		c.inner = l.judgeInnerError(c.sig, m.Reason)
 	}
+
 	m.Causes = slices.Concat(c.confirmed, m.Causes, l.causesLeft(c))
 	switch l.chooseAdviser(c) {
 	case byReason:
@@ -147,6 +152,7 @@ func HandOver(former, steps []diagnosis.Step) []diagnosis.Step {
 		}
 		return generic.Filter(former, func(st diagnosis.Step) bool { return serves(st) && st.Case == "" })
 	}
+
 	restores := func(st diagnosis.Step) bool { return st.Purpose == diagnosis.ToRestore }
 	confirms := func(st diagnosis.Step) bool { return st.Purpose == diagnosis.ToConfirm }
 	applies := func(st diagnosis.Step) bool { return st.AppliesRepair }

@@ -29,14 +29,17 @@ func (s *Set) Prefilter(
 	for i, w := range s.alternatives {
 		limited[i] = slices.Contains(effects, s.Signatures[w.signature].Effect)
 	}
+
 	const parts = multimatch.ScanParts // bucketed by part, marks come out nearly in block order
 	return func(source string, block []byte, marks []event.Mark) []event.Mark {
 		finder, all := prefilter()
 		saturated := enough != nil && enough(source)
+
 		hits := scratch.Get().(*[]multimatch.Hit)
 		defer scratch.Put(hits)
 		found := finder.Find(block, (*hits)[:0])
 		*hits = found
+
 		var at [parts + 1]int // where each part's marks start
 		for _, h := range found {
 			at[h.At*parts/len(block)+1]++
@@ -45,6 +48,7 @@ func (s *Set) Prefilter(
 		for i := range parts {
 			at[i+1] += at[i]
 		}
+
 		marks = slices.Grow(marks, len(found))[:at[parts]]
 		for _, h := range found {
 			part := h.At * parts / len(block)
@@ -70,12 +74,13 @@ func (s *Set) prefilterFor(alarms []string) func() (*multimatch.BlockFinder, []e
 
 // newPrefilter returns a finder for the signatures' literals and for alarms, and the mark for each of them.
 func (s *Set) newPrefilter(alarms []string) (*multimatch.BlockFinder, []event.Mark) {
-	ls, all := slices.Clone(s.literals), slices.Clone(s.marks)
+	literals := slices.Clone(s.literals)
+	all := slices.Clone(s.marks)
 	for _, text := range alarms {
-		ls = append(ls, multimatch.Literal{Text: text, Owner: len(all)})
+		literals = append(literals, multimatch.Literal{Text: text, Owner: len(all)})
 		all = append(all, event.Mark{ID: event.WarningLevelMarkID})
 	}
-	return multimatch.NewBlockFinder(ls, s.countSampleGrams()), all
+	return multimatch.NewBlockFinder(literals, s.countSampleGrams()), all
 }
 
 // countSampleGrams counts the four-byte sequences in the signatures' samples, which resemble ordinary log lines.

@@ -25,6 +25,7 @@ func (s *Set) findQuotes(roots []*yaml.Node) quotes {
 	if len(roots) == 0 {
 		return q
 	}
+
 	for _, id := range textutil.SortedKeys(s.byID) {
 		for _, t := range s.byID[id].Texts {
 			q.add(t)
@@ -42,6 +43,7 @@ func (q quotes) add(t Text) {
 	if t.Quote == "" {
 		return
 	}
+
 	parts := slices.DeleteFunc(t.literalParts(), func(part string) bool { return part == "" })
 	if wording := strings.TrimRight(strings.Join(parts, variablePart), ": "); !slices.Contains(q[t.Quote], wording) {
 		q[t.Quote] = append(q[t.Quote], wording)
@@ -59,16 +61,19 @@ func (q quotes) expand(d *decoder, root *yaml.Node) {
 			visitNodes(conditions, func(n *yaml.Node) { inCondition[n] = true })
 		}
 	}
+
 	visitNodes([]*yaml.Node{root}, func(n *yaml.Node) {
 		if !strings.Contains(n.Value, "{quote:") || inCondition[n] {
 			return
 		}
+
 		n.Value = reference.ReplaceAllStringFunc(n.Value, func(found string) string {
 			groups := reference.FindStringSubmatch(found)
 			wordings := q[groups[2]]
 			if len(wordings) == 0 {
 				d.fail(n, unknownQuoteMessage, groups[2])
 			}
+
 			if groups[1] != "" {
 				return "`" + strings.Join(wordings, "` or `")
 			}

@@ -31,6 +31,7 @@ func quotedName(value string) string {
 func (s *Set) resolveQuotes() (errs ValidationErrors) {
 	ids := textutil.SortedKeys(s.byID)
 	wordings := s.quotedWordings(ids)
+
 	added := 0
 	for _, id := range ids {
 		sig := s.byID[id]
@@ -43,7 +44,8 @@ func (s *Set) resolveQuotes() (errs ValidationErrors) {
 				}
 				for _, w := range wordings[c.quote.name] {
 					all = append(all, c.spell(&w)...)
-					if added += 1 + len(c.Fields); added > maxQuotedFields {
+					added += 1 + len(c.Fields)
+					if added > maxQuotedFields {
 						errs.add(sig.pos, id, "quotes add more than %d conditions; quote fewer texts", maxQuotedFields)
 						return errs
 					}
@@ -67,6 +69,7 @@ func (s *Set) quotedWordings(ids []string) map[string][]wording {
 		}
 	}
 	delete(wordings, "")
+
 	for _, id := range ids {
 		for _, w := range s.byID[id].wordings() {
 			for _, name := range append(s.AllIDs(id), w.Quote) {
@@ -85,6 +88,7 @@ func withoutRepeatedQuotes(all []Condition) []Condition {
 		if c.quote.name == "" {
 			return false
 		}
+
 		key := c.quote.name + " " + c.String()
 		repeated := seen[key]
 		seen[key] = true
@@ -112,6 +116,7 @@ func (c *Condition) spell(w *wording) []Condition {
 	if w.condition != nil && c.quote.op != OpContains && c.quote.op != w.condition.Op {
 		return nil
 	}
+
 	out := Condition{quote: c.quote, hint: c.hint}
 	parts := w.literalParts()
 	for i, part := range parts {
@@ -130,7 +135,9 @@ func (c *Condition) spell(w *wording) []Condition {
 		}
 		out.Fields = append(out.Fields, f)
 	}
-	if out.quote.fields = len(out.Fields); out.quote.fields == 0 {
+
+	out.quote.fields = len(out.Fields)
+	if out.quote.fields == 0 {
 		return nil
 	}
 	out.Fields = append(out.Fields, c.ownFields()...)

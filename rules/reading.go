@@ -23,10 +23,12 @@ type Reading struct {
 // Read reads the line of a match.
 func (s *Set) Read(m *event.Match) Reading {
 	sig := s.Signature(m.Signature)
-	r, low := Reading{References: s.References(m.Text)}, strings.ToLower(m.Text)
+	r := Reading{References: s.References(m.Text)}
+	low := strings.ToLower(m.Text)
 	r.Reason, _, _ = s.findReason(low)
 	r.Phrase = errorPhrase(sig, r.Reason, m.Text, low)
 	r.Message = messageKey(sig, m, append(findMentions(s.network.Quoted, m.Text), r.References...))
+
 	if captured := m.Capture(capture.Error); captured != "" {
 		r.Reason = s.InnermostReason(captured)
 	}
@@ -56,6 +58,7 @@ func messageKey(sig *Signature, m *event.Match, refs []Reference) uint64 {
 			}
 		}
 	}
+
 	key := fnv.New64a()
 	key.Write(binary.LittleEndian.AppendUint32([]byte(longest), m.Words))
 	for _, name := range subjectCaptures {
@@ -90,6 +93,7 @@ func isUnquotedController(ref Reference, text string) bool {
 	case ref.ID != "" && strings.Contains(text, "i{"+ref.ID):
 		return true
 	}
+
 	if ref.Host == "" || strings.Count(text, ref.Host) != 1 {
 		return false
 	}
@@ -108,6 +112,7 @@ func errorPhrase(sig *Signature, r *Reason, line, low string) string {
 	} else if sig != nil {
 		texts = sig.Texts
 	}
+
 	phrase := ""
 	for i := 0; i < len(texts) && len(low) == len(line); i++ {
 		for _, part := range texts[i].literalParts() {

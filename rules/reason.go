@@ -51,26 +51,30 @@ type reasonText struct {
 
 func newReasonIndex(list []*Reason) *reasonIndex {
 	r := &reasonIndex{}
-	var ls []multimatch.Literal
+	var literals []multimatch.Literal
 	for _, one := range list {
 		for _, t := range one.Texts {
 			low := Text{Text: strings.ToLower(t.Text)}
-			x := reasonText{Reason: one, text: t, parts: low.literalParts(), size: t.literalLen()}
+			entry := reasonText{Reason: one, text: t, parts: low.literalParts(), size: t.literalLen()}
+
 			longest := ""
-			for _, p := range x.parts {
-				if p = strings.TrimSpace(p); len(p) > len(longest) {
+			for _, p := range entry.parts {
+				p = strings.TrimSpace(p)
+				if len(p) > len(longest) {
 					longest = p
 				}
 			}
+
 			if len(longest) >= multimatch.MinLiteral {
-				ls = append(ls, multimatch.Literal{Text: longest, Owner: len(r.all)})
+				literals = append(literals, multimatch.Literal{Text: longest, Owner: len(r.all)})
 			} else {
 				r.tiny = append(r.tiny, len(r.all))
 			}
-			r.all = append(r.all, x)
+			r.all = append(r.all, entry)
 		}
 	}
-	r.finder = multimatch.NewRecordFinder(ls)
+
+	r.finder = multimatch.NewRecordFinder(literals)
 	return r
 }
 
@@ -106,17 +110,20 @@ func (s *Set) findReasonText(low string) (best *reasonText, from, to int) {
 	for _, h := range r.finder.Find(low, nil) {
 		owners = append(owners[:len(owners):len(owners)], h.Owner)
 	}
+
 	for _, i := range owners {
-		x := &r.all[i]
-		start, end, ok := findParts(low, x.parts)
-		if !ok || x.text.AtEnd && strings.Trim(low[end:], " \"'`)]}.\\\n") != "" {
+		entry := &r.all[i]
+		start, end, ok := findParts(low, entry.parts)
+		if !ok || entry.text.AtEnd && strings.Trim(low[end:], " \"'`)]}.\\\n") != "" {
 			continue
 		}
-		if x.text.Generic && !containsWordsInOrder(low, x.parts) { // "unclosed" and "StateClosed" are not "closed"
+		// "unclosed" and "StateClosed" are not "closed".
+		if entry.text.Generic && !containsWordsInOrder(low, entry.parts) {
 			continue
 		}
-		if best == nil || x.beats(end, best, to) {
-			best, from, to = x, start, end
+		if best == nil || entry.beats(end, best, to) {
+			best = entry
+			from, to = start, end
 		}
 	}
 	return best, from, to

@@ -15,6 +15,7 @@ func (l *LineContext) fillForOrigin(sig *Signature, steps []RemediationStep) []d
 	if !l.set.IsRelayed(sig, l.Text) {
 		return l.fillFromLine(steps, l.value)
 	}
+
 	origin := *l
 	return origin.fillFromLine(steps, func(name string) string {
 		if name == ".at" {

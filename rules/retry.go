@@ -63,12 +63,14 @@ func (c *checker) checkRetry(sig *Signature, r *Retry) {
 			c.fail(sig.pos, sig.ID, "retried: success: unknown signature %q%s", id, didYouMean(id, c.set.byID))
 		}
 	}
+
 	for _, name := range r.Subject {
 		// An override may replace the captures of a built-in signature, which then has no subject.
 		if len(sig.files) == 1 && !slices.ContainsFunc(sig.Capture, func(of Capture) bool { return of.Name == name }) {
 			c.fail(sig.pos, sig.ID, "retried: subject: the signature does not capture %q", name)
 		}
 	}
+
 	operation := c.set.operations[sig.Operation]
 	inheritsSuccess := operation != nil && len(operation.Success) > 0
 	if r.Once && len(r.Success) == 0 && !inheritsSuccess {

@@ -14,6 +14,7 @@ func (s *Set) IsRoutine(e *event.Event, matches []*event.Match) bool {
 	if slices.ContainsFunc(matches, func(m *event.Match) bool { return len(s.Signature(m.Signature).Produces) > 0 }) {
 		return false
 	}
+
 	isTracked := func(m *event.Match) bool { return m.Effect != "" || s.IsSuccess(m.Signature) }
 	text := e.Func + " " + e.Msg
 	return slices.ContainsFunc(matches, isTracked) ||

@@ -11,7 +11,8 @@ type originals map[string]*Signature
 
 // findOriginals looks in s, and then in the files that are about to be added to it, so their order does not matter.
 func (s *Set) findOriginals(d *decoder, roots []*yaml.Node) originals {
-	definitions, named := map[string]*yaml.Node{}, map[string]bool{}
+	definitions := map[string]*yaml.Node{}
+	named := map[string]bool{}
 	for _, root := range roots {
 		for _, n := range signatureNodes(root) {
 			id := ruleID(n)
@@ -21,6 +22,7 @@ func (s *Set) findOriginals(d *decoder, roots []*yaml.Node) originals {
 			}
 		}
 	}
+
 	found := originals{}
 	quiet := &decoder{extracts: d.extracts, shared: d.shared} // errors are reported when each file is loaded
 	for id := range named {
@@ -39,6 +41,7 @@ func signatureNodes(root *yaml.Node) []*yaml.Node {
 	if root == nil {
 		return nil
 	}
+
 	list := mappingValue(root, "signatures")
 	if list == nil {
 		return nil
@@ -56,6 +59,7 @@ func (o originals) addSignature(l *fileLoader, id string, n *yaml.Node) {
 		l.addSignature(id, n)
 		return
 	}
+
 	base := l.set.Signature(id)
 	isNew := base == nil
 	if isNew {
@@ -68,11 +72,13 @@ func (o originals) addSignature(l *fileLoader, id string, n *yaml.Node) {
 	} else if base.SameAs != target.Value { // not an error, since a copy of an earlier pack must load
 		l.d.warnings.add(l.d.at(target), id, "same-as has no effect in an override; set each key instead")
 	}
+
 	l.addSignature(id, n)
 	sig := l.set.Signature(id)
 	if isNew {
 		sig.files = base.files
 	}
+
 	if own := cmp.Or(mappingValue(n, "bug"), mappingValue(n, "defect")); own != nil && base.Bug != nil {
 		sig.Bug = copyOf(base.Bug)
 		new(decoder).read(own, sig.Bug) // its errors have just been reported
@@ -91,6 +97,7 @@ func (o originals) inherit(l *fileLoader, target *yaml.Node) *Signature {
 		l.d.fail(target, "same-as: %q is itself the same as %q; name a signature without same-as", from.ID, from.SameAs)
 		return new(Signature)
 	}
+
 	sig := &Signature{
 		Title: from.Title, Category: from.Category, Severity: from.Severity, Finding: from.Finding,
 		HarmlessNote: from.HarmlessNote, Meaning: from.Meaning, ResolvedMeaning: from.ResolvedMeaning,

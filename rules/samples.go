@@ -28,10 +28,12 @@ func (s *Set) RunSamples(read, unfiltered ParseFunc, files map[string]bool) []Sa
 		if files != nil && !sig.definedIn(files) {
 			continue
 		}
+
 		for _, text := range sig.Samples.Get().Match {
 			failure := s.checkSample(sig, text, read, unfiltered, true)
 			out = append(out, SampleResult{sig.ID, sig.pos.String(), "match", text, failure})
 		}
+
 		if sig.staleNoMatch {
 			continue
 		}
@@ -62,6 +64,7 @@ func (s *Set) checkSample(sig *Signature, text string, read, unfiltered ParseFun
 		for _, m := range s.Match(e) {
 			hit = hit || m.Signature == sig.ID
 		}
+
 		switch {
 		case hit:
 			hits++
@@ -70,12 +73,14 @@ func (s *Set) checkSample(sig *Signature, text string, read, unfiltered ParseFun
 			near = sig.nearness(e).describe()
 		}
 	})
+
 	if !must {
 		if hits > 0 {
 			return "the signature matched it"
 		}
 		return "" // even if the prefilter skipped the line, since no signature can match it then
 	}
+
 	switch {
 	case lost != "":
 		return fmt.Sprintf("the conditions hold, but the line does not contain the hint %q", lost)
@@ -123,14 +128,18 @@ func (sig *Signature) nearness(e *event.Event) Nearness {
 				sum++
 				continue
 			}
+
 			v, has := e.Field(f.Field)
 			n.Failed = append(n.Failed, f.String()+", but "+describeField(f.Field, v, has))
 			sum += f.similarity(v)
 		}
-		if n.Score = sum / float64(len(t.Fields)); i == 0 || n.Score > best.Score {
+
+		n.Score = sum / float64(len(t.Fields))
+		if i == 0 || n.Score > best.Score {
 			best = n
 		}
 	}
+
 	for i := range sig.Unless {
 		if len(best.Failed) == 0 && sig.Unless[i].holds(e) {
 			best.Unless = sig.Unless[i].String()
@@ -152,6 +161,7 @@ func (f *FieldCondition) similarity(v string) float64 {
 	if v == "" {
 		return 0
 	}
+
 	text := f.Text
 	switch f.Op {
 	case OpRegex, OpNot, OpExists, OpGreater, OpLess: // these have no words to look for
@@ -159,6 +169,7 @@ func (f *FieldCondition) similarity(v string) float64 {
 	case OpIn:
 		text = strings.Join(f.Texts, " ")
 	}
+
 	words := strings.Fields(strings.ToLower(text))
 	v = strings.ToLower(v)
 	n := 0

@@ -40,6 +40,7 @@ func (l *TestLog) readNode(d *decoder, n *yaml.Node) {
 		l.Name = n.Value
 		return
 	}
+
 	type plain TestLog
 	d.read(n, (*plain)(l))
 	if l.Name == "" {
@@ -55,15 +56,16 @@ func (t *TestCase) Position() string { return t.pos.String() }
 // Failures describes each expectation of the test that r does not meet.
 func (t *TestCase) Failures(r *diagnosis.Result) []string {
 	var out []string
-	made, matched := map[string]bool{}, map[string]bool{}
+	reported, matched := map[string]bool{}, map[string]bool{}
 	for _, d := range r.Diagnoses {
-		made[d.ID] = true
+		reported[d.ID] = true
 	}
 	for _, s := range r.Signatures {
 		matched[s.ID] = true
 	}
+
 	for _, id := range t.Want {
-		if !made[id] {
+		if !reported[id] {
 			out = append(out, "expected "+id+", but it was not reported")
 		}
 	}
@@ -72,11 +74,12 @@ func (t *TestCase) Failures(r *diagnosis.Result) []string {
 			out = append(out, "expected a match of "+id+", but no line matched")
 		}
 	}
+
 	wanted := map[string]bool{}
 	for _, id := range t.Want {
 		wanted[id] = true
 	}
-	for _, id := range textutil.SortedKeys(made) {
+	for _, id := range textutil.SortedKeys(reported) {
 		for _, p := range t.Not {
 			if ok, _ := path.Match(p, id); ok && !wanted[id] {
 				out = append(out, id+" was reported, but the test forbids it (not: "+p+")")
@@ -84,6 +87,7 @@ func (t *TestCase) Failures(r *diagnosis.Result) []string {
 			}
 		}
 	}
+
 	if t.Verdict != "" && t.Verdict != r.Verdict {
 		out = append(out, "the verdict is "+string(r.Verdict)+"; expected "+string(t.Verdict))
 	}
@@ -102,6 +106,7 @@ func (c *checker) checkTestCase(t *TestCase) {
 	if len(t.Want)+len(t.Not)+len(t.Matches) == 0 && t.Verdict == "" {
 		fail("test asserts nothing; add want, not, matches or verdict")
 	}
+
 	for _, id := range t.Want {
 		switch sig := c.set.byID[id]; {
 		case c.set.diagByID[id] != nil || sig != nil && sig.IsFinding():
@@ -111,25 +116,28 @@ func (c *checker) checkTestCase(t *TestCase) {
 			fail("unknown diagnosis %q%s", id, didYouMean(id, c.set.diagByID))
 		}
 	}
+
 	for _, id := range t.Matches {
 		if c.set.byID[id] == nil {
 			fail("unknown signature %q%s", id, didYouMean(id, c.set.byID))
 		}
 	}
+
 	for _, p := range t.Not {
-		some := c.set.byID[p] != nil
+		matchesAny := c.set.byID[p] != nil
 		for id := range c.set.diagByID {
 			ok, err := path.Match(p, id)
 			if err != nil {
 				fail("not: invalid pattern %q", p)
 				break
 			}
-			some = some || ok
+			matchesAny = matchesAny || ok
 		}
-		if !some {
+		if !matchesAny {
 			fail("not: no diagnosis matches %q%s", p, didYouMean(p, c.set.diagByID))
 		}
 	}
+
 	switch t.Verdict {
 	case "", diagnosis.Problem, diagnosis.Healthy, diagnosis.NotAssessable:
 	default:

@@ -35,6 +35,7 @@ func (t *Text) readNode(d *decoder, n *yaml.Node) {
 		type plain Text
 		d.read(n, (*plain)(t))
 	}
+
 	if t.literalLen() < multimatch.MinLiteral && !t.AtEnd {
 		d.fail(n, "text %q has fewer than %d literal characters", t.Text, multimatch.MinLiteral)
 	}
@@ -60,7 +61,8 @@ func (t *Text) belowWarning() bool {
 func (t *Text) condition() *Condition {
 	out := &Condition{}
 	for _, p := range t.literalParts() {
-		if p = strings.TrimSpace(p); len(p) >= multimatch.MinLiteral {
+		p = strings.TrimSpace(p)
+		if len(p) >= multimatch.MinLiteral {
 			f := FieldCondition{Field: "msg", Text: p}
 			f.precomputeLevelSet()
 			out.Fields = append(out.Fields, f)
@@ -83,22 +85,26 @@ func totalLiteralLen(parts []string) int {
 // literalParts splits the text at its verbs. The first and the last part may be empty.
 func (t *Text) literalParts() []string {
 	var out []string
-	rest, from := t.Text, 0
+	rest := t.Text
+	from := 0
 	for i := 0; i+1 < len(rest); i++ {
 		if rest[i] != '%' {
 			continue
 		}
+
 		end := i + 1
 		for end < len(rest)-1 && strings.IndexByte("+-#0123456789.", rest[end]) >= 0 {
 			end++
 		}
+
 		switch c := rest[end]; {
 		case c == '%':
 			i = end
 			continue
 		case c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z':
 			out = append(out, rest[from:i])
-			from, i = end+1, end
+			from = end + 1
+			i = end
 		}
 	}
 	return append(out, rest[from:])
@@ -113,6 +119,7 @@ func findParts(text string, parts []string) (from, to int, ok bool) {
 		if last {
 			p = strings.TrimRight(p, " ")
 		}
+
 		at := strings.Index(text[to:], p)
 		bare := strings.TrimRight(p, " ")
 		beforeFinalVerb := i+2 == len(parts) && parts[i+1] == ""
@@ -125,11 +132,13 @@ func findParts(text string, parts []string) (from, to int, ok bool) {
 		if at < 0 {
 			return 0, 0, false
 		}
+
 		if from < 0 && p != "" {
 			from = to + at
 		}
 		to += at + len(p)
 	}
+
 	if parts[0] == "" {
 		from = 0
 	}
@@ -146,6 +155,7 @@ func containsParts(text string, parts []string, alone bool) bool {
 	if !ok || !alone {
 		return ok
 	}
+
 	before, after := strings.TrimRight(text[:from], " "), strings.TrimLeft(text[to:], " ")
 	startsElement := before == "" || strings.HasSuffix(before, ":")
 	endsElement := after == "" || strings.IndexByte(":([,", after[0]) >= 0

@@ -32,10 +32,13 @@ func (sig *Signature) ValuesIn(e *event.Event) fill.ValueFunc {
 		if len(t.Values) == 0 {
 			continue
 		}
-		parts, args := t.literalParts(), t.arguments(e)
+
+		parts := t.literalParts()
+		args := t.arguments(e)
 		if isAmbiguous(args, parts) {
 			continue
 		}
+
 		for k, arg := range args[:min(len(args), len(t.Values))] {
 			switch { // no literal delimits a verb at either end, so several words may be more than the value
 			case parts[k] == "":
@@ -48,9 +51,11 @@ func (sig *Signature) ValuesIn(e *event.Event) fill.ValueFunc {
 			}
 		}
 	}
+
 	if host, port := fill.SplitEndpoint(values["endpoint"]); host != "" {
 		values["host"], values["port"] = host, port
 	}
+
 	return func(name string) string {
 		if field, ok := strings.CutPrefix(name, fieldPrefix); ok {
 			value, _ := e.Field(field)
@@ -90,7 +95,8 @@ func (t *Text) arguments(e *event.Event) []string {
 //	unable to dial service 'wiki' (service 5xTq has no terminators)
 func betweenParts(text string, parts []string) []string {
 	last := len(parts) - 1
-	starts, end := make([]int, len(parts)), 0
+	starts := make([]int, len(parts))
+	end := 0
 	for _, p := range parts {
 		at := strings.Index(text[end:], p)
 		if at < 0 {
@@ -98,6 +104,7 @@ func betweenParts(text string, parts []string) []string {
 		}
 		end += at + len(p)
 	}
+
 	for i := last; i >= 0; i-- {
 		end = strings.LastIndex(text[:end], parts[i])
 		starts[i] = end
@@ -108,6 +115,7 @@ func betweenParts(text string, parts []string) []string {
 	if parts[last] == "" {
 		starts[last] = len(text)
 	}
+
 	args := make([]string, last)
 	for i := range args {
 		args[i] = text[starts[i]+len(parts[i]) : starts[i+1]]

@@ -26,6 +26,7 @@ func (s *Set) IsOnlyTimed(signature string) bool {
 	if sig == nil || sig.IsFinding() {
 		return false
 	}
+
 	failsOperation := sig.Operation != "" && sig.Severity != diagnosis.Info
 	canExplain := failsOperation || sig.Effect != ""
 	return !canExplain && !s.usages()[signature].inStep
@@ -67,6 +68,7 @@ func (s *Set) findUsages() map[string]usage {
 			all[id] = usage{u.inStep || more.inStep, u.timed || more.timed, subjects}
 		}
 	}
+
 	for _, d := range s.Diagnoses {
 		steps := slices.Clone(d.ResolvedBy)
 		for i := range d.When {
@@ -76,16 +78,19 @@ func (s *Set) findUsages() map[string]usage {
 			add(usage{inStep: true}, steps[i].See, steps[i].Maybe, steps[i].Absent)
 		}
 	}
+
 	for _, op := range s.operations {
 		add(usage{timed: true}, op.Success)
 	}
+
 	for _, sig := range s.Signatures {
 		var subjects, others []string
 		if r := s.RetrySettings(sig); r != nil {
 			subjects, others = r.Subject, r.Success
 		}
 		for _, c := range s.HarmlessConditions(sig) {
-			subjects, others = slices.Concat(subjects, c.Same), slices.Concat(others, c.Then, c.After, c.Without)
+			subjects = slices.Concat(subjects, c.Same)
+			others = slices.Concat(others, c.Then, c.After, c.Without)
 		}
 		if len(subjects)+len(others) > 0 {
 			add(usage{subjects: subjects}, []string{sig.ID})

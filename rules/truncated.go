@@ -30,24 +30,32 @@ func (m *Matcher) matchTruncated(e *event.Event) int {
 	if !cut || e.Loose || !strings.HasSuffix(e.Text, truncationMarker) || !showsFailure(e) {
 		return -1
 	}
-	best, longest := -1, minTruncatedMatch
+
+	best := -1
+	longest := minTruncatedMatch
 	isAmbiguous, isIdentified := false, false
 	for i := range m.set.messages().all {
-		st := m.pattern(i)
-		if st.frames != nil || st.generic || m.set.Signatures[st.signature].Bug != nil ||
-			!m.set.canAppearIn(st.program, e.Program) {
+		pattern := m.pattern(i)
+		if pattern.frames != nil || pattern.generic || m.set.Signatures[pattern.signature].Bug != nil ||
+			!m.set.canAppearIn(pattern.program, e.Program) {
 			continue
 		}
-		n := matchedPrefixLen(msg, st.parts)
-		if n < longest || st.fitScore(m.set, e) == 0 {
+
+		n := matchedPrefixLen(msg, pattern.parts)
+		if n < longest || pattern.fitScore(m.set, e) == 0 {
 			continue
 		}
+
 		if n > longest || best < 0 {
-			best, longest, isAmbiguous, isIdentified = st.signature, n, false, false
+			best = pattern.signature
+			longest = n
+			isAmbiguous = false
+			isIdentified = false
 		}
-		isAmbiguous = isAmbiguous || st.signature != best
-		isIdentified = isIdentified || m.set.survivesCut(st, n)
+		isAmbiguous = isAmbiguous || pattern.signature != best
+		isIdentified = isIdentified || m.set.survivesCut(pattern, n)
 	}
+
 	if isAmbiguous || !isIdentified || m.set.hasRivalCondition(best, msg, e.Program, longest) {
 		return -1
 	}
@@ -82,6 +90,7 @@ func (s *Set) survivesCut(p *messagePattern, n int) bool {
 	if isMostlyLost || strings.ContainsAny(lost, "0123456789") {
 		return false
 	}
+
 	reason, _, end := s.findReason(strings.ToLower(whole))
 	return reason == nil || end <= n
 }
@@ -92,9 +101,11 @@ func matchedPrefixLen(line string, parts []string) int {
 	n := 0
 	for _, part := range parts {
 		if i := strings.Index(line, part); i >= 0 {
-			n, line = n+len(part), line[i+len(part):]
+			n += len(part)
+			line = line[i+len(part):]
 			continue
 		}
+
 		for k := min(len(part), len(line)); k > 0; k-- {
 			if strings.HasSuffix(line, part[:k]) {
 				return n + k

@@ -16,6 +16,7 @@ func (s *Set) UnitOf(kind diagnosis.Kind, program string) string {
 	if isGoTunneler(kind, program) {
 		return ""
 	}
+
 	for _, name := range []string{program, string(kind)} {
 		for _, t := range s.network.Units {
 			if t.Name == name {
@@ -72,14 +73,18 @@ func (l *LineContext) withOwnUnit(steps []RemediationStep) []RemediationStep {
 	if unit == "" || !isGoTunneler(l.Kind, l.program) {
 		return steps
 	}
+
 	for i := range steps {
 		st := &steps[i]
 		if l.set.RunOnKind(st.RunOn) != diagnosis.Tunneler || !strings.Contains(st.Command, " "+unit) {
 			continue
 		}
+
 		st.RunOn = inParentheses().ReplaceAllString(st.RunOn, "")
 		if usesItsFiles := strings.Contains(l.set.DefaultCommand(st.Command), "/"+unit); usesItsFiles {
-			st.Command, st.Write, st.Expect = "", "", ""
+			st.Command = ""
+			st.Write = ""
+			st.Expect = ""
 		}
 		st.Command = strings.ReplaceAll(st.Command, " "+unit, " {.unit|the systemd unit that runs the tunneler}")
 	}

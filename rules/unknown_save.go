@@ -41,7 +41,9 @@ func (u *Unknowns) Restore(saved SavedUnknowns, isKnown func(text string) bool) 
 		if isKnown(g.Text) {
 			continue
 		}
-		g.stream, g.nodes = s.Stream, map[streamKey]bool{}
+
+		g.stream = s.Stream
+		g.nodes = map[streamKey]bool{}
 		for _, p := range s.Places {
 			g.nodes[streamKey{p[0], p[1]}] = true
 		}

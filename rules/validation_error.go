@@ -53,6 +53,7 @@ func (e *ValidationErrors) add(p position, rule, format string, args ...any) {
 			}
 		}
 	}
+
 	*e = append(*e, ValidationError{
 		File: p.file, Line: p.line, Col: p.col, Rule: rule, Message: fmt.Sprintf(format, args...),
 	})
@@ -67,6 +68,7 @@ func (e ValidationErrors) Error() string {
 	for i := range e[:min(len(e), maxErrorsShown)] {
 		lines = append(lines, e[i].String())
 	}
+
 	if more := len(e) - maxErrorsShown; more > 0 {
 		lines = append(lines, fmt.Sprintf("%d more not shown; run \"zlog rules check\" to list all errors", more))
 	} else if example := e.Example(); example != "" {
@@ -93,6 +95,7 @@ func (e ValidationErrors) sorted(files []string) ValidationErrors {
 		}
 		return a.Message < b.Message
 	})
+
 	var out ValidationErrors
 	for i := range e {
 		if i == 0 || e[i] != e[i-1] {

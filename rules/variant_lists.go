@@ -17,10 +17,12 @@ func (s *Set) includeVariants(dg *Diagnosis) (errs ValidationErrors) {
 	if !slices.ContainsFunc(dg.When, func(v Variant) bool { return v.Include != "" }) {
 		return nil
 	}
+
 	lists := map[string][]Variant{}
 	for _, list := range s.variantLists {
 		lists[list.ID] = list.When
 	}
+
 	var all []Variant
 	for _, v := range dg.When {
 		switch list, ok := lists[v.Include]; {
@@ -34,6 +36,7 @@ func (s *Set) includeVariants(dg *Diagnosis) (errs ValidationErrors) {
 			all = append(all, list...)
 		}
 	}
+
 	dg.When = all
 	return errs
 }

@@ -36,6 +36,7 @@ func (sig *Signature) Wrapper(line string) string {
 			closed = append(closed, t.Text)
 		}
 	}
+
 	wrapper := strings.Join(open, "\n")
 	if slices.ContainsFunc(closed, func(text string) bool { return !strings.Contains(wrapper, text) }) {
 		return ""
@@ -68,18 +69,23 @@ func (sig *Signature) errorArgument(line string) (inner string) {
 // but not confirmed: that takes its inner error.
 func (l *LineContext) causesOf(sig *Signature) (confirmed, possible []Cause) {
 	confirmed, possible = l.classifyCauses(sig.Causes.Get())
+
 	bare := *l
 	bare.reason = ""
-	if bare.Text = sig.Wrapper(l.Text); bare.Text == "" {
+	bare.Text = sig.Wrapper(l.Text)
+	if bare.Text == "" {
 		return confirmed, possible
 	}
+
 	suggested := bare.suggestedCauses(sig)
 	for i, c := range slices.Backward(confirmed) {
 		if slices.ContainsFunc(suggested, func(s Cause) bool { return s.Cause == c.Cause }) {
 			c.Confirmed = false
-			confirmed, possible = slices.Delete(confirmed, i, i+1), slices.Insert(possible, 0, c)
+			confirmed = slices.Delete(confirmed, i, i+1)
+			possible = slices.Insert(possible, 0, c)
 		}
 	}
+
 	if len(confirmed) == 1 {
 		confirmed[0].Confirmed = true
 	}

@@ -25,6 +25,7 @@ func (d *decoder) parseFile(data string) *yaml.Node {
 	if len(data) > MaxFileBytes {
 		return failFile(strconv.Itoa(len(data)) + " bytes; the limit for a rule file is " + strconv.Itoa(MaxFileBytes))
 	}
+
 	dec := yaml.NewDecoder(strings.NewReader(data))
 	var root, second yaml.Node
 	if err := dec.Decode(&root); err != nil {
@@ -33,6 +34,7 @@ func (d *decoder) parseFile(data string) *yaml.Node {
 		}
 		return nil
 	}
+
 	if err := dec.Decode(&second); err == nil {
 		d.fail(&second, "a rule file must be a single YAML document; remove the --- separator")
 		return nil
@@ -40,6 +42,7 @@ func (d *decoder) parseFile(data string) *yaml.Node {
 		d.errs = append(d.errs, syntaxError(d.file, data, err))
 		return nil
 	}
+
 	if len(root.Content) == 0 || root.Content[0].Tag == "!!null" {
 		return nil
 	}
@@ -62,6 +65,7 @@ func (d *decoder) checkStructure(n *yaml.Node, depth int) bool {
 		d.fail(n, "YAML anchors are not supported; repeat the value instead")
 		return false
 	}
+
 	ok := true
 	for _, c := range n.Content {
 		ok = d.checkStructure(c, depth+1) && ok

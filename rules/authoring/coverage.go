@@ -49,6 +49,7 @@ func MeasureCoverage(s *rules.Set, cases []LabeledCase) Coverage {
 	for _, t := range s.Tests {
 		cases = append(cases, LabeledCase{Name: t.File + ": " + t.Name, Want: t.Want, Allowed: []string{"*"}})
 	}
+
 	used := usersBySignature(s)
 	out := Coverage{Signatures: []SignatureCoverage{}, Diagnoses: []DiagnosisCoverage{}}
 	for _, sig := range s.Signatures {
@@ -59,6 +60,7 @@ func MeasureCoverage(s *rules.Set, cases []LabeledCase) Coverage {
 			HasHarmlessNote: sig.HarmlessNote != "", Remedy: sig.Remedy.Get() != "",
 		})
 	}
+
 	for _, dg := range s.Diagnoses {
 		c := DiagnosisCoverage{
 			ID:         dg.ID,
@@ -67,14 +69,15 @@ func MeasureCoverage(s *rules.Set, cases []LabeledCase) Coverage {
 			Confirm:    len(dg.Confirm.Get()),
 			References: len(dg.References),
 		}
-		for _, x := range cases {
+		for _, labeled := range cases {
 			switch {
-			case slices.Contains(x.Want, dg.ID):
-				c.Cases = append(c.Cases, x.Name)
-			case !slices.Contains(x.Allowed, dg.ID) && !slices.Contains(x.Allowed, "*"):
+			case slices.Contains(labeled.Want, dg.ID):
+				c.Cases = append(c.Cases, labeled.Name)
+			case !slices.Contains(labeled.Allowed, dg.ID) && !slices.Contains(labeled.Allowed, "*"):
 				c.Forbidden++
 			}
 		}
+
 		sort.Strings(c.Cases)
 		out.Diagnoses = append(out.Diagnoses, c)
 	}
@@ -92,6 +95,7 @@ func usersBySignature(s *rules.Set) map[string]map[string]bool {
 			used[id][dg] = true
 		}
 	}
+
 	for _, dg := range s.Diagnoses {
 		use(dg.Evidence, dg.ID)
 		for i := range dg.When {

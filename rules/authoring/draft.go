@@ -20,22 +20,25 @@ import (
 // become captures. line is the sample that must match; other, if not empty, is one that must not. The parts that the
 // author must write are marked TODO.
 func Draft(e *event.Event, line, other string) ([]byte, error) {
-	msg, err := longestUnmaskedPart(firstLine(e.Msg)), ""
+	msg := longestUnmaskedPart(firstLine(e.Msg))
+	errorText := ""
 	if v, ok := e.Field("error"); ok {
-		err = longestUnmaskedPart(firstLine(v))
+		errorText = longestUnmaskedPart(firstLine(v))
 	}
-	if len(msg) < multimatch.MinLiteral && len(err) < multimatch.MinLiteral {
+	if len(msg) < multimatch.MinLiteral && len(errorText) < multimatch.MinLiteral {
 		return nil, fmt.Errorf("%q has no constant text to match", firstLine(e.Msg))
 	}
-	id := draftID(msg + " " + err)
+
+	id := draftID(msg + " " + errorText)
 	when := mappingNode()
 	if len(msg) >= multimatch.MinLiteral {
 		addPair(when, "msg", stringNode(msg, false))
 	}
-	if len(err) >= multimatch.MinLiteral {
-		addPair(when, "error", stringNode(err, false))
+	if len(errorText) >= multimatch.MinLiteral {
+		addPair(when, "error", stringNode(errorText, false))
 	}
 	when.Style = yaml.FlowStyle
+
 	sig := mappingNode()
 	addPair(sig, "id", stringNode(id, false))
 	title := strings.TrimSpace("TODO name the component and the failure: " + firstLine(e.Msg))
@@ -48,25 +51,30 @@ func Draft(e *event.Event, line, other string) ([]byte, error) {
 	if e.Level >= event.LevelWarning { // otherwise the error would be recognized but never reported
 		addPair(sig, "finding", &yaml.Node{Kind: yaml.ScalarNode, Value: "true"})
 	}
+
 	addPair(sig, "when", sequenceNode(when))
 	if captures := draftCaptures(e); len(captures.Content) > 0 {
 		addPair(sig, "capture", captures)
 	}
+
 	addPair(sig, "meaning", stringNode("TODO state the cause, then the impact.", true))
 	if e.Level >= event.LevelWarning {
 		step := mappingNode()
 		addPair(step, "repair", stringNode("TODO say what removes the cause, starting with a verb.", true))
 		addPair(sig, "steps", sequenceNode(step))
 	}
+
 	samples := mappingNode()
 	addPair(samples, "match", sequenceNode(stringNode(line, true)))
 	if other != "" {
 		addPair(samples, "no-match", sequenceNode(stringNode(other, true)))
 	}
 	addPair(sig, "samples", samples)
+
 	doc := mappingNode()
 	addPair(doc, "version", &yaml.Node{Kind: yaml.ScalarNode, Value: "1"})
 	addPair(doc, "signatures", sequenceNode(sig))
+
 	var b strings.Builder
 	enc := yaml.NewEncoder(&b)
 	enc.SetIndent(2)
@@ -111,6 +119,7 @@ func longestUnmaskedPart(s string) string {
 	if len(s) > 1000 {
 		s = strings.ToValidUTF8(s[:1000], "")
 	}
+
 	best := ""
 	for _, part := range maskToken().Split(rules.Template(&event.Event{Msg: s}), -1) {
 		part = strings.Trim(part, " \t[](){}<>\"'`,;:=-/")
@@ -174,7 +183,9 @@ func draftCaptures(e *event.Event) *yaml.Node {
 		}
 	}
 	sort.Strings(keys)
-	m, seen := mappingNode(), map[string]bool{}
+
+	m := mappingNode()
+	seen := map[string]bool{}
 	for _, k := range keys {
 		if name := kebabCase(k); name != "" && !seen[name] {
 			seen[name] = true

@@ -18,11 +18,14 @@ func Command(command string, value ValueFunc) string {
 	var b strings.Builder
 	var required []string // variables to check before the first command
 	compound := isCompound(placeholder().ReplaceAllLiteralString(command, "x"))
-	quote, last := byte(0), 0
+	quote := byte(0)
+	last := 0
+
 	for _, at := range placeholder().FindAllStringSubmatchIndex(command, -1) {
 		b.WriteString(command[last:at[0]])
 		quote = openQuoteAfter(quote, command[last:at[0]])
 		last = at[1]
+
 		m := placeholder().FindStringSubmatch(command[at[0]:at[1]])
 		v := value.First(m[1])
 		looksLikeOption := strings.HasPrefix(v, "-") && !InsideWord(b.String())
@@ -37,15 +40,18 @@ func Command(command string, value ValueFunc) string {
 			b.WriteString(v)
 			continue
 		}
+
 		variable, ask := shellVariableForms(m[1], m[2])
 		if compound {
-			if ask = `"` + ask + `"`; !slices.Contains(required, ask) {
+			ask = `"` + ask + `"`
+			if !slices.Contains(required, ask) {
 				required = append(required, ask)
 			}
 			ask = variable
 		}
 		b.WriteString(map[byte]string{0: `"` + ask + `"`, '"': ask, '\'': `'"` + ask + `"'`}[quote])
 	}
+
 	filled := emptyQuoteRemover.Replace(strings.TrimSpace(b.String() + command[last:]))
 	if len(required) > 0 {
 		filled = ": " + strings.Join(required, " ") + " && " + filled
@@ -113,12 +119,14 @@ func shellVariableForms(name, words string) (variable, ask string) {
 			words = "the " + humanizePlaceholder(part) + " of the " + head
 		}
 	}
+
 	words = strings.Map(func(r rune) rune {
 		if strings.ContainsRune("\"`$\\'!", r) { // special to the shell even inside ${…}
 			return -1
 		}
 		return r
 	}, words)
+
 	name = "MY_" + strings.ToUpper(strings.NewReplacer(".", "_", "-", "_").Replace(variableName(name)))
 	return "${" + name + "}", "${" + name + ":?" + words + "}"
 }
@@ -132,6 +140,7 @@ func humanizePlaceholder(name string) string {
 	case "service", "identity", "router", "policy", "namespace", "container", "pod", "volume", "share", "type":
 		return name + " name"
 	}
+
 	words := strings.ToLower(wordBoundary().ReplaceAllString(name, "$1$3 $2$4"))
 	if subject, ok := strings.CutSuffix(words, " id"); ok {
 		return subject + " ID"

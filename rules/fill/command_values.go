@@ -56,6 +56,7 @@ func hasExpectedForm(v, names, before string) bool {
 		if f.form().MatchString(v) {
 			continue
 		}
+
 		if f.after != nil && f.after().MatchString(WithoutPlaceholders(before)) {
 			return false
 		}

@@ -59,6 +59,7 @@ func (value ValueFunc) First(names string) string {
 		if v := value(name); v != "" {
 			return v
 		}
+
 		if dot := strings.LastIndexByte(name, '.'); dot > 0 && value(name[:dot]) != "" {
 			switch name[dot+1:] {
 			case "function", "words":
@@ -69,6 +70,7 @@ func (value ValueFunc) First(names string) string {
 				return readableDuration(value(name[:dot]))
 			}
 		}
+
 		of, isHost := strings.CutSuffix(name, ".host")
 		of, isPort := strings.CutSuffix(of, ".port")
 		if !isHost && !isPort || of == "" { // {.host} is a parameter, not part of an address
@@ -101,7 +103,9 @@ func Prose(text string, value ValueFunc) string {
 	rest, before := text, ""
 	return strings.TrimSpace(ReplacePlaceholders(text, func(p, name, words string) string {
 		skipped, after, _ := strings.Cut(rest, p)
-		rest, before = after, before+skipped
+		rest = after
+		before += skipped
+
 		v := value.First(name)
 		if strings.Count(before, "`")%2 == 1 && strings.Contains(before[strings.LastIndexByte(before, '`'):], " ") {
 			v = ShellQuote(v)

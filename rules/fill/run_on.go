@@ -46,6 +46,7 @@ func RunOn(template string, value ValueFunc, lists ListFunc) diagnosis.RunOn {
 	if template == "" {
 		return diagnosis.RunOn{}
 	}
+
 	place, manner := SplitRunOn(template)
 	on := diagnosis.RunOn{Place: Prose(place, value), Manner: Prose(manner, value)}
 	for _, part := range placePart().FindAllString(strings.TrimPrefix(place, "on "), -1) {
@@ -62,9 +63,11 @@ func hostsOf(part string, value ValueFunc, lists ListFunc) []string {
 		}
 		return []string{Prose(part, value)}
 	}
+
 	var hosts []string
 	for words := range strings.SplitSeq(part, " and ") {
-		if words = strings.TrimSpace(words); words != "" {
+		words = strings.TrimSpace(words)
+		if words != "" {
 			hosts = append(hosts, words)
 		}
 	}

@@ -19,10 +19,12 @@ func SetVariables(command string, values map[string]string) string {
 		withoutHost, _, _ := strings.Cut(name[1], diagnosis.HostMarker)
 		return values[strings.ToUpper(withoutHost+name[2])]
 	}
+
 	check := VariableCheck().FindString(command)
 	command = unknownValue().ReplaceAllStringFunc(command[len(check):], func(variable string) string {
 		return cmp.Or(valueOf(variable), variable)
 	})
+
 	for _, variable := range unknownValue().FindAllString(check, -1) {
 		if valueOf(variable) != "" {
 			check = strings.Replace(check, " "+variable, "", 1)

@@ -57,6 +57,7 @@ func SimpleCommands(command string) iter.Seq2[string, string] {
 			if i < from || !isSeparator {
 				continue
 			}
+
 			end := len(command) - len(strings.TrimLeft(command[i:], ";|&\n "))
 			call := strings.TrimRight(command[from:i], " ")
 			if !yield(call, command[from+len(call):end]) {
