@@ -338,3 +338,18 @@ func TestWrite_ExclusionAloneIsNotARule(t *testing.T) {
 		}
 	}
 }
+
+func TestLogQLCount_ConvertsNodeLabel(t *testing.T) {
+	set := loadTestRules(t)
+	for _, lang := range []string{"logql", "loki-ruler"} {
+		got, _, err := Write(set, Options{To: lang, Node: "host.name", Skip: true}, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		countsNodes := bytes.Contains(got, []byte("count (sum by (host_name)"))
+		if !countsNodes || bytes.Contains(got, []byte("host.name")) {
+			t.Errorf("%s: want nodes to be counted by host_name, got\n%s", lang, got)
+		}
+	}
+}

@@ -51,7 +51,7 @@ func (o *Options) logQLCount(t *exportedRule) string {
 	count := "(count_over_time(" + o.logQL(t) + " [" + o.timeWindow(t).String() + "]))"
 	q := "sum" + group + " " + count + " >= " + strconv.Itoa(t.minMatches)
 	if t.minNodes > 1 {
-		byNode := strings.Join(append([]string{o.Node}, by...), ", ")
+		byNode := strings.Join(append([]string{logQLName(o.Node)}, by...), ", ")
 		q = fmt.Sprintf("(%s) and (count%s (sum by (%s) %s > 0) >= %d)", q, group, byNode, count, t.minNodes)
 	}
 	return q
