@@ -74,6 +74,7 @@ func writeSigma(opts *Options, exported []*exportedRule) ([]byte, error) {
 				base.id = fmt.Sprintf("%s-%d-step-%d", rule.id, rule.variant, len(rules)+1)
 				base.title = "A step of " + rule.title
 				base.when = stage.when
+				base.parts = stage.parts
 				docs = append(docs[:len(docs)-len(step)], sigmaDetection(base, false))
 				step = []string{base.name()}
 			}
@@ -133,8 +134,7 @@ func addSigmaTrailer(n *yaml.Node, t *exportedRule) {
 // sigmaDetection returns a Sigma detection rule, which matches a single line.
 func sigmaDetection(t *exportedRule, full bool) *yaml.Node {
 	n := sigmaMetadata(t, true, full)
-	addPair(n, "logsource", yamlMap("product", yamlString("openziti"), "service", yamlString("controller"),
-		"definition", yamlString("Controller logs in JSON, with each key as a field and the raw line in message.")))
+	addPair(n, "logsource", sigmaLogSource(t.parts))
 
 	d := &sigmaSelections{node: yamlMap()}
 	condition := d.addCondition(t.when, true)
@@ -144,6 +144,23 @@ func sigmaDetection(t *exportedRule, full bool) *yaml.Node {
 		addSigmaTrailer(n, t)
 	}
 	return n
+}
+
+// sigmaServices are the programs that have a log of their own. The lines of any other, such as an SDK or the tunneler
+// that routers embed, appear in the logs of several programs.
+var sigmaServices = []string{"controller", "router", "edge-tunnel", "desktop-win", "zrok", "cli"}
+
+// sigmaLogSource returns the logsource of a rule that consists of parts. A backend may search only the logs of the
+// service, so there is none unless all parts are from the same program.
+func sigmaLogSource(parts []signaturePart) *yaml.Node {
+	programs := slices.Compact(mapSlice(parts, func(p signaturePart) string { return p.sig.Program }))
+
+	source := yamlMap("product", yamlString("openziti"))
+	if len(programs) == 1 && slices.Contains(sigmaServices, programs[0]) {
+		addPair(source, "service", yamlString(programs[0]))
+	}
+	addPair(source, "definition", yamlString("OpenZiti logs, with each key as a field and the raw line in message."))
+	return source
 }
 
 // sigmaCorrelation returns a Sigma correlation rule that counts or orders the matches of the named rules.
