@@ -53,7 +53,17 @@ func writeSigma(opts *Options, exported []*exportedRule) ([]byte, error) {
 
 		var rules []string
 		for stage := rule; stage != nil; stage = stage.followedBy {
-			step := []string{}
+			if rule.followedBy != nil && len(stage.parts) > 1 { // each step of a sequence must be one rule
+				base := fromSignature(stage.parts[0].sig)
+				base.id = fmt.Sprintf("%s-%d-step-%d", rule.id, rule.variant, len(rules)+1)
+				base.title = "A step of " + rule.title
+				base.when = stage.when
+				base.parts = stage.parts
+				docs = append(docs, sigmaDetection(base, false))
+				rules = append(rules, base.name())
+				continue
+			}
+
 			for _, p := range stage.parts {
 				base := fromSignature(p.sig)
 				name := base.name()
@@ -66,19 +76,8 @@ func writeSigma(opts *Options, exported []*exportedRule) ([]byte, error) {
 					written[name] = true
 					docs = append(docs, sigmaDetection(base, false))
 				}
-				step = append(step, name)
+				rules = append(rules, name)
 			}
-
-			if rule.followedBy != nil && len(step) > 1 { // a step with several signatures needs one combined rule
-				base := fromSignature(stage.parts[0].sig)
-				base.id = fmt.Sprintf("%s-%d-step-%d", rule.id, rule.variant, len(rules)+1)
-				base.title = "A step of " + rule.title
-				base.when = stage.when
-				base.parts = stage.parts
-				docs = append(docs[:len(docs)-len(step)], sigmaDetection(base, false))
-				step = []string{base.name()}
-			}
-			rules = append(rules, step...)
 		}
 		docs = append(docs, opts.sigmaCorrelation(rule, rules))
 	}

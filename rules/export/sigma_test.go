@@ -84,3 +84,21 @@ func servicesByName(t *testing.T, data []byte) map[string]string {
 		}
 	}
 }
+
+func TestWriteSigma_CombinedStepKeepsOtherRules(t *testing.T) {
+	set, err := rules.Load([]rules.File{{Name: "rules.yaml", Text: rulesOfSeveralPrograms}}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	data, _, err := Write(set, Options{To: "sigma"}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	written := servicesByName(t, data)
+	for _, name := range []string{"signature-unstated", "diagnosis-router", "signature-sequence-0-step-1"} {
+		if _, ok := written[name]; !ok {
+			t.Errorf("%s is missing", name)
+		}
+	}
+}
