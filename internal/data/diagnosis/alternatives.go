@@ -16,7 +16,9 @@ func (s Step) WithCase(condition string) Step {
 	if condition == "" {
 		return s
 	}
-	s.Case, s.Conditional = condition, true
+
+	s.Case = condition
+	s.Conditional = true
 	s.Do = s.opening() + ", " + LowerFirstWord(s.Do)
 	return s
 }
@@ -26,8 +28,10 @@ func (s Step) WithoutCase() Step {
 	if s.Case == "" {
 		return s
 	}
+
 	s.Do = UpperFirst(strings.TrimPrefix(s.Do, s.opening()+", "))
-	s.Case, s.Conditional = "", false
+	s.Case = ""
+	s.Conditional = false
 	return s
 }
 

@@ -16,43 +16,67 @@ func (r *Result) Clone() *Result {
 	if err := json.Unmarshal(data, clone); err != nil {
 		panic(err)
 	}
+
 	for i, s := range r.Sources {
-		c := &clone.Sources[i]
-		c.ReversedLines, c.Zoned, c.Copy, c.Lost = s.ReversedLines, s.Zoned, s.Copy, slices.Clone(s.Lost)
-		c.Uptime, c.UnitRunning = s.Uptime, s.UnitRunning
+		to := &clone.Sources[i]
+		to.ReversedLines = s.ReversedLines
+		to.Zoned = s.Zoned
+		to.Copy = s.Copy
+		to.Lost = slices.Clone(s.Lost)
+		to.Uptime = s.Uptime
+		to.UnitRunning = s.UnitRunning
 	}
+
 	for i := range r.Nodes {
 		clone.Nodes[i].Nameless = r.Nodes[i].Nameless
 	}
 	for i := range r.Signatures {
 		clone.Signatures[i].UnprovenBug = r.Signatures[i].UnprovenBug
 	}
+
 	for i := range r.Diagnoses {
-		d, c := &r.Diagnoses[i], &clone.Diagnoses[i]
-		c.Permanent, c.SharedTitle, c.PlacesDiffer = d.Permanent, d.SharedTitle, d.PlacesDiffer
-		c.SummaryAt, c.HeadlineLacksStatus = d.SummaryAt, d.HeadlineLacksStatus
-		c.HeadlineHasTime = d.HeadlineHasTime
-		c.Quotation, c.QuoteWhole, c.Unquoted, c.Aside = d.Quotation, d.QuoteWhole, d.Unquoted, d.Aside
+		d, cloned := &r.Diagnoses[i], &clone.Diagnoses[i]
+		cloned.Permanent = d.Permanent
+		cloned.SharedTitle = d.SharedTitle
+		cloned.PlacesDiffer = d.PlacesDiffer
+		cloned.SummaryAt = d.SummaryAt
+		cloned.HeadlineLacksStatus = d.HeadlineLacksStatus
+		cloned.HeadlineHasTime = d.HeadlineHasTime
+		cloned.Quotation = d.Quotation
+		cloned.QuoteWhole = d.QuoteWhole
+		cloned.Unquoted = d.Unquoted
+		cloned.Aside = d.Aside
 		if d.Dial != nil {
-			copy(c.Dial.Path, d.Dial.Path)
+			copy(cloned.Dial.Path, d.Dial.Path)
 		}
+
 		for k, e := range d.Evidence {
-			c.Evidence[k].Message, c.Evidence[k].Total, c.Evidence[k].Recovery = e.Message, e.Total, e.Recovery
+			cloned.Evidence[k].Message = e.Message
+			cloned.Evidence[k].Total = e.Total
+			cloned.Evidence[k].Recovery = e.Recovery
 		}
 		for k, e := range d.Clues {
-			c.Clues[k].Total = e.Total
+			cloned.Clues[k].Total = e.Total
 		}
 		for k, check := range d.Confirm {
-			c.Confirm[k].Hidden = check.Hidden
+			cloned.Confirm[k].Hidden = check.Hidden
 		}
+
 		for k, st := range d.Remediation {
-			to := &c.Remediation[k]
-			to.ReadOnly, to.Summary, to.Risk, to.Introduces = st.ReadOnly, st.Summary, st.Risk, st.Introduces
-			to.Actions, to.Shell, to.RefersTo = st.Actions, st.Shell, st.RefersTo
+			to := &cloned.Remediation[k]
+			to.ReadOnly = st.ReadOnly
+			to.Summary = st.Summary
+			to.Risk = st.Risk
+			to.Introduces = st.Introduces
+			to.Actions = st.Actions
+			to.Shell = st.Shell
+			to.RefersTo = st.RefersTo
 			to.Outline = st.Outline
 			to.PartsCommand = ""
-			to.RunOn.Place, to.Retry = st.RunOn.Place, st.Retry // these are parts of Machine and Do
+			to.RunOn.Place = st.RunOn.Place // a part of Machine
+			to.Retry = st.Retry             // a part of Do
 		}
 	}
+
 	return clone
 }

@@ -103,6 +103,7 @@ func (a *Accepted) AddIgnoreFile(file, text string) error {
 			errs = append(errs, fmt.Errorf("%s:%d: %w", file, i+1, err))
 		}
 	}
+
 	if len(errs) == 0 {
 		a.lists = append(a.lists, l)
 	}
@@ -113,6 +114,7 @@ func (l *acceptedList) addPattern(line string) error {
 	if line == "" || strings.HasPrefix(line, "#") {
 		return nil
 	}
+
 	if key, template, _ := strings.Cut(line, ":"); key != line &&
 		(key+":" == unrecognizedPatternPrefix || key == "unrecognized") {
 		quoted := regexp.QuoteMeta(strings.TrimSpace(template))
@@ -120,6 +122,7 @@ func (l *acceptedList) addPattern(line string) error {
 		l.templates = append(l.templates, re)
 		return err
 	}
+
 	pattern, _, _ := strings.Cut(line, " #")
 	pattern = strings.TrimSpace(pattern)
 	if strings.ContainsAny(pattern, " \t:/") {
@@ -129,6 +132,7 @@ func (l *acceptedList) addPattern(line string) error {
 	if _, err := path.Match(pattern, ""); err != nil {
 		return fmt.Errorf("%q is not a valid pattern", pattern)
 	}
+
 	l.idPatterns = append(l.idPatterns, pattern)
 	return nil
 }
@@ -140,6 +144,7 @@ func (a *Accepted) AddBaseline(file string, r *Result) {
 		file: file, end: r.End(), quoted: map[string][]string{},
 		nodes: map[string]map[string]bool{}, lines: map[citedLine]bool{}, groups: map[unknownGroup]bool{},
 	}
+
 	for i := range r.Diagnoses {
 		d := &r.Diagnoses[i]
 		if l.nodes[d.ID] == nil {
@@ -153,9 +158,11 @@ func (a *Accepted) AddBaseline(file string, r *Result) {
 			l.quoted[d.ID] = append(l.quoted[d.ID], e.Signature)
 		}
 	}
+
 	for _, u := range r.Unrecognized {
 		l.groups[unknownGroup{u.Level, u.Template}] = true
 	}
+
 	a.lists = append(a.lists, l)
 }
 
@@ -187,6 +194,7 @@ func (a *Accepted) WithAliases(nameOf func(string) string) *Accepted {
 func (a *Accepted) Hide(r *Result) {
 	h := Hidden{Files: []string{}}
 	r.Diagnoses = a.hideDiagnoses(r.Diagnoses, &h)
+
 	count := func(n *int, file string) bool {
 		if file != "" {
 			h.addFile(file)
@@ -206,6 +214,7 @@ func (a *Accepted) Hide(r *Result) {
 	r.Unrecognized = slices.DeleteFunc(slices.Clone(r.Unrecognized), func(u Unknown) bool {
 		return count(&h.Unrecognized, a.acceptingFile(func(l *acceptedList) bool { return l.matchesUnknown(u) }))
 	})
+
 	r.Hidden = h
 }
 
@@ -217,7 +226,8 @@ func (a *Accepted) AcceptsUnknown(u Unknown) bool {
 // hideDiagnoses returns the diagnoses that are not accepted, and adds the others to h.
 func (a *Accepted) hideDiagnoses(all []Diagnosis, h *Hidden) []Diagnosis {
 	type key struct{ cluster, id string }
-	kept, hidden := all[:0:0], map[key]bool{}
+	kept := all[:0:0]
+	hidden := map[key]bool{}
 	for i, file := range a.acceptingFiles(all) {
 		if d := &all[i]; file != "" {
 			hidden[key{d.Cluster, d.ID}] = true
@@ -226,6 +236,7 @@ func (a *Accepted) hideDiagnoses(all []Diagnosis, h *Hidden) []Diagnosis {
 			kept = append(kept, *d)
 		}
 	}
+
 	for i := range kept {
 		d := &kept[i]
 		isHidden := func(id string) bool { return hidden[key{d.Cluster, id}] }
@@ -237,6 +248,7 @@ func (a *Accepted) hideDiagnoses(all []Diagnosis, h *Hidden) []Diagnosis {
 		}
 		d.Explains = slices.DeleteFunc(slices.Clone(d.Explains), isHidden)
 	}
+
 	return kept
 }
 
@@ -254,6 +266,7 @@ func (a *Accepted) acceptingFiles(all []Diagnosis) []string {
 				break
 			}
 		}
+
 		if file != "" {
 			MarkWithConsequences(all, files, i, file)
 		}
@@ -278,6 +291,7 @@ func MarkWithConsequences[T comparable](all []Diagnosis, marks []T, cause int, m
 			}
 		}
 	}
+
 	visit(cause)
 }
 
@@ -288,6 +302,7 @@ func (d *Diagnosis) IDLists(allIDs func(id string) []string) [][]string {
 	if len(lists) == 0 {
 		lists = [][]string{allIDs(d.ID)}
 	}
+
 	for i := 0; d.Fault != "" && i < len(lists); i++ {
 		lists[i] = append(slices.Clip(lists[i]), allIDs(d.Fault)...)
 	}
@@ -325,22 +340,25 @@ func (l *acceptedList) inBaseline(id string, d *Diagnosis) bool {
 	if nodes == nil {
 		return false
 	}
+
 	areListed := func(names []string) bool {
 		return !slices.ContainsFunc(names, func(n string) bool { return !nodes[n] })
 	}
 	if areListed(d.Nodes) {
 		return true
 	}
+
 	// Under another ID, the baseline may list the nodes that logged the lines instead.
 	if witnesses := l.witnesses(id, d); id != d.ID && len(witnesses) > 0 && areListed(witnesses) {
 		return true
 	}
+
 	return !d.Last.IsZero() && d.Last.UnixMilli() <= l.end.UnixMilli() &&
 		slices.ContainsFunc(d.Evidence, func(e Evidence) bool { return l.lines[citedLine{e.Text, e.Time.UnixMilli()}] })
 }
 
 // witnesses returns the nodes that logged the kinds of evidence for d that the baseline has under an ID. A rule that
-// refines a former one often names the node at fault, where the former one named these.
+// refines a former rule often names the node at fault, where the former rule named the witnesses.
 func (l *acceptedList) witnesses(id string, d *Diagnosis) (nodes []string) {
 	for _, e := range d.Evidence {
 		if slices.Contains(l.quoted[id], e.Signature) {

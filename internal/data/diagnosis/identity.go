@@ -36,17 +36,21 @@ func (d *Diagnosis) Identity() Identity {
 		id.Services = slices.Clone(d.Dial.Services)
 	}
 	if d.Impact != nil {
-		id.Services, id.Clients = append(id.Services, d.Impact.Services...), d.Impact.Clients
+		id.Services = append(id.Services, d.Impact.Services...)
+		id.Clients = d.Impact.Clients
 	}
+
 	if d.Layer == "raft" || d.Members != nil {
 		id.Members = slices.Concat(d.Place, d.Nodes)
 	}
 	if d.Map != nil {
 		id.addConnections(d.Map)
 	}
+
 	for i := 0; d.Members != nil && i < len(id.Members); i++ {
 		id.Members[i] = d.Members.nameAt(id.Members[i])
 	}
+
 	id.Services = slices.Compact(slices.Sorted(slices.Values(id.Services)))
 	id.Members = slices.Compact(slices.Sorted(slices.Values(id.Members)))
 	return id
@@ -62,6 +66,7 @@ func (t *MemberTable) nameAt(address string) string {
 			names = append(names, t.Members[i].Name)
 		}
 	}
+
 	if len(names) != 1 {
 		return address
 	}
@@ -74,6 +79,7 @@ func (id *Identity) addConnections(m *IncidentMap) {
 		if c.State != MapFailed || min(c.From, c.To) < 0 || max(c.From, c.To) >= len(m.Elements) {
 			continue
 		}
+
 		from, to := m.Elements[c.From], m.Elements[c.To]
 		if c.Kind == RaftConnection && len(id.Places) == 0 { // the map may have only the address of a named place
 			id.Members = append(id.Members, from.Name, to.Name)
@@ -91,6 +97,7 @@ func (id Identity) Renamed(name func(string) string) Identity {
 			(*list)[i] = name(node)
 		}
 	}
+
 	id.Connections = slices.Clone(id.Connections)
 	for i, c := range id.Connections {
 		id.Connections[i] = FailedConnection{c.Kind, name(c.From), name(c.To)}

@@ -74,6 +74,7 @@ func (i *Impact) Total() (sum DialTally) {
 		sum.Failed += t.Failed
 		sum.Dials += t.Dials
 	}
+
 	if slices.ContainsFunc(i.Dials, func(t DialTally) bool { return t.Dials == 0 }) {
 		sum.Dials = 0
 	}
@@ -124,6 +125,7 @@ func (i *Interruptions) Merge(o *Interruptions) *Interruptions {
 	if o == nil {
 		return i
 	}
+
 	ids := slices.Concat(i.Signatures, o.Signatures)
 	slices.Sort(ids)
 	return &Interruptions{

@@ -87,7 +87,7 @@ type MembershipChange struct {
 	Kind     ChangeKind `json:"kind"`
 	Member   string     `json:"member"`
 	Suffrage Suffrage   `json:"suffrage,omitempty"` // after the change
-	Address  string     `json:"address,omitempty"`  // likewise
+	Address  string     `json:"address,omitempty"`  // after the change
 }
 
 // ChangeKind is the type of a MembershipChange.

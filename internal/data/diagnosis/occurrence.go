@@ -107,6 +107,7 @@ func (d *Diagnosis) ReportedWindow() Window {
 			end = o.Last.Time
 		}
 	}
+
 	if d.Until.After(end) {
 		end = d.Until.Time
 	}

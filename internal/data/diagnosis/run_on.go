@@ -19,4 +19,7 @@ func (on RunOn) String() string {
 func (on RunOn) StartsWith(node string) bool { return len(on.Hosts) > 0 && on.Hosts[0] == node }
 
 // SetRunOn sets where the step is performed.
-func (s *Step) SetRunOn(on RunOn) { s.RunOn, s.Machine = on, on.String() }
+func (s *Step) SetRunOn(on RunOn) {
+	s.RunOn = on
+	s.Machine = on.String()
+}

@@ -65,11 +65,13 @@ const (
 
 // Describe returns the connection and its state as a phrase, such as "link to er-1 down".
 func (l Link) Describe() string {
-	up, to := l.Up == "yes", ""
+	up := l.Up == "yes"
+	to := ""
 	if l.Peer != "" {
 		to = " to " + l.Peer
 	}
 	state := map[string]string{"yes": " up", "no": " down", "unknown": " unknown"}[l.Up]
+
 	switch {
 	case l.Kind == Authentication && up:
 		return "authenticated"

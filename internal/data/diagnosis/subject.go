@@ -38,6 +38,7 @@ func (s *Subject) Compact() {
 		seen[word] = true
 		return repeated
 	}
+
 	s.IDs = slices.DeleteFunc(slices.Sorted(slices.Values(s.IDs)), isRepeated)
 	s.Aliases = slices.DeleteFunc(slices.Sorted(slices.Values(s.Aliases)), isRepeated)
 }
@@ -60,6 +61,7 @@ func (d *Diagnosis) Concerns(s *Subject) bool {
 	if !isService && slices.Contains(d.Nodes, s.Name) {
 		return true
 	}
+
 	hasNamesake := false
 	for _, e := range cmp.Or(d.Map, &IncidentMap{}).Elements {
 		switch {

@@ -10,6 +10,7 @@ func (r *Result) RecordSuppressed(file string, without *Result) {
 		if d.Severity.Rank() < Warning.Rank() {
 			continue
 		}
+
 		switch shown := r.severityOf(d); {
 		case shown == "":
 			r.Hidden.hide(d, file)

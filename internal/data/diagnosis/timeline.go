@@ -18,6 +18,7 @@ func (t *Timeline) StartAt(from time.Time) {
 	if !from.After(t.From.Time) || from.After(t.To.Time) {
 		return
 	}
+
 	t.From.Time = from
 	clip := func(start *Time, end Time) bool {
 		if start.Before(from) {
@@ -25,9 +26,12 @@ func (t *Timeline) StartAt(from time.Time) {
 		}
 		return !end.Before(from)
 	}
+
 	for i := range t.Lanes {
 		lane := &t.Lanes[i]
-		spans, links, incidents := lane.Spans[:0], lane.Links[:0], lane.Incidents[:0]
+		spans := lane.Spans[:0]
+		links := lane.Links[:0]
+		incidents := lane.Incidents[:0]
 		for _, s := range lane.Spans {
 			if clip(&s.From, s.To) {
 				spans = append(spans, s)
@@ -43,7 +47,10 @@ func (t *Timeline) StartAt(from time.Time) {
 				incidents = append(incidents, in)
 			}
 		}
-		lane.Spans, lane.Links, lane.Incidents = spans, links, incidents
+
+		lane.Spans = spans
+		lane.Links = links
+		lane.Incidents = incidents
 	}
 }
 

@@ -127,11 +127,13 @@ func (e *Event) Field(name string) (string, bool) {
 	case "program":
 		return e.Program, e.Program != ""
 	}
+
 	for i := range e.Fields {
 		if e.Fields[i].Key == name {
 			return e.Fields[i].Value, true
 		}
 	}
+
 	head, rest, dotted := strings.Cut(name, ".")
 	if !dotted {
 		return "", false
@@ -158,6 +160,7 @@ func (e *Event) Add(key, value string) {
 	if key == "error" && (value == "null" || value == "<nil>") {
 		return
 	}
+
 	if len(e.Fields) < 64 { // limits the quadratic duplicate check on lines with very many keys
 		for i := range e.Fields {
 			if e.Fields[i].Key == key {

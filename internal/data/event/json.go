@@ -17,6 +17,7 @@ func nestsTooDeeply[T string | []byte](s T) bool {
 	if len(s) <= maxJSONDepth {
 		return false
 	}
+
 	depth := 0
 	for i := 0; i < len(s); i++ {
 		switch s[i] {
@@ -27,7 +28,8 @@ func nestsTooDeeply[T string | []byte](s T) bool {
 				}
 			}
 		case '{', '[':
-			if depth++; depth > maxJSONDepth {
+			depth++
+			if depth > maxJSONDepth {
 				return true
 			}
 		case '}', ']':

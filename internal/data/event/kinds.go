@@ -31,6 +31,7 @@ func (r *RecentKinds) Add(kind, site uint64) bool {
 	if !r.IsNew(kind, site) {
 		return false
 	}
+
 	r.kinds[kind>>51] = tagOf(kind)
 	s := &r.sites[site>>54]
 	if s.tag != tagOf(site) {

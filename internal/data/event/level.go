@@ -40,6 +40,7 @@ func ParseLevel(s string) Level {
 	case "error":
 		return LevelError
 	}
+
 	s, _, _ = strings.Cut(strings.TrimSpace(s), "+")
 	if strings.HasPrefix(s, "DEBUG-") {
 		return LevelTrace
@@ -47,6 +48,7 @@ func ParseLevel(s string) Level {
 	if s == "" || s[1:] != strings.ToLower(s[1:]) && s != strings.ToUpper(s) {
 		return LevelUnknown
 	}
+
 	switch strings.ToLower(s) {
 	case "trace":
 		return LevelTrace

@@ -72,23 +72,32 @@ func (m *Match) CountWithin(window time.Duration) int {
 // AppendSplit appends m in parts, of which none spans one of some sorted times.
 func (m *Match) AppendSplit(parts []*Match, times []time.Time) []*Match {
 	parts = append(parts, m)
-	last, left := m.At, m.Count // the end of the latest part so far, and the lines from its start on
-	later := 0                  // the lines of the remaining repeats
+	last := m.At    // the end of the latest part so far
+	left := m.Count // the lines from the start of that part on
+	later := 0      // the lines of the remaining repeats
 	for _, r := range m.Repeats {
 		later += int(r.Count)
 	}
+
 	for _, r := range m.Repeats {
 		at := m.At.Add(r.After)
 		if i, _ := slices.BinarySearchFunc(times, last, time.Time.Compare); i < len(times) && times[i].Before(at) {
-			head, rest := *parts[len(parts)-1], *m
+			head := *parts[len(parts)-1]
 			head.Last, head.LastAt = m.Time.Add(last.Sub(m.At)), last
-			head.Count, rest.Count = left-later, later
-			head.Repeats, rest.Repeats = nil, nil
+			head.Count = left - later
+			head.Repeats = nil
+
+			rest := *m
+			rest.Count = later
+			rest.Repeats = nil
 			rest.Time, rest.At = m.Time.Add(r.After), at
-			rest.Line, rest.Like = int(r.Line), m.Quotable()
+			rest.Line = int(r.Line)
+			rest.Like = m.Quotable()
+
 			parts = append(parts[:len(parts)-1], &head, &rest)
 			left = later
 		}
+
 		last = at.Add(r.Span)
 		later -= int(r.Count)
 	}
@@ -120,12 +129,14 @@ func (m *Match) Position() Position { return Position{m.Source, m.Line} }
 // Logged returns the log lines behind some matches, in order and with one match per line. A fact stands for the matches
 // that it was derived from.
 func Logged(matches ...*Match) []*Match {
-	seen, out := map[Position]bool{}, []*Match{} // the solutions of a rule repeat the same few lines many times
+	seen := map[Position]bool{} // the solutions of a rule repeat the same few lines many times
+	out := []*Match{}
 	for i, m := range matches {
 		lines := matches[i : i+1]
 		if _, ok := m.Fact(); ok {
 			lines = m.Because
 		}
+
 		for _, l := range lines {
 			if !seen[l.Position()] {
 				seen[l.Position()] = true
@@ -133,6 +144,7 @@ func Logged(matches ...*Match) []*Match {
 			}
 		}
 	}
+
 	slices.SortStableFunc(out, ByTime)
 	return out
 }
@@ -199,14 +211,17 @@ func (m *Match) Clone(kept string) *Match {
 	for _, f := range m.Captures {
 		size += len(f.Value)
 	}
+
 	var text strings.Builder
 	text.Grow(size)
 	keep := func(s string) string {
 		text.WriteString(s)
 		return text.String()[text.Len()-len(s):]
 	}
+
 	c := *m
-	if c.Text = kept; m.Text != kept {
+	c.Text = kept
+	if m.Text != kept {
 		c.Text = keep(m.Text)
 	}
 	c.Captures = make([]Field, len(m.Captures))

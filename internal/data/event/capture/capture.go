@@ -141,7 +141,7 @@ const (
 	Via          = "via"
 )
 
-// These name what a tunneler is configured with, for the steps of its other lines.
+// The captures that name what a tunneler is configured with, for the steps of its other lines.
 const (
 	ControllerAPI  = "controller-api"
 	LoadedIdentity = "loaded-identity"
