@@ -29,11 +29,13 @@ func NewCiter(r *diagnosis.Result) *Citer {
 	c := &Citer{r: r, labels: map[string]string{}, fromStore: map[string]bool{}}
 	c.commonDir = CommonDir(r)
 	for _, s := range r.Sources {
-		c.labels[s.Name], c.fromStore[s.Name] = strings.TrimPrefix(s.Name, c.commonDir), s.Stored > 0
+		c.labels[s.Name] = strings.TrimPrefix(s.Name, c.commonDir)
+		c.fromStore[s.Name] = s.Stored > 0
 		if s.Name == "-" {
 			c.labels[s.Name] = StdinLabel
 		}
 	}
+
 	c.Clock = ClockOf(r)
 	if t := LogEnd(r); !c.Clock.Days && event.HasDate(t) {
 		c.Date = t.UTC().Format(time.DateOnly)
@@ -74,6 +76,7 @@ func (c *Citer) ShortLocation(source string, line int, node string) string {
 	if len(dirs) < 2 || c.fromStore[source] {
 		return c.Location(source, line)
 	}
+
 	dirs, file := dirs[:len(dirs)-1], dirs[len(dirs)-1]
 	var labels []string
 	if i := slices.Index(dirs, node); i >= 0 {
@@ -83,6 +86,7 @@ func (c *Citer) ShortLocation(source string, line int, node string) string {
 	for _, dir := range dirs {
 		labels = append(labels, dir+"/"+file)
 	}
+
 	for _, label := range labels {
 		isMisleading := func(s diagnosis.Source) bool {
 			if s.Name == source {

@@ -31,10 +31,12 @@ func ClockOf(r *diagnosis.Result) Clock {
 	add := func(ts ...diagnosis.Time) {
 		for _, t := range ts {
 			if HasDate(t) {
-				days[t.UTC().Format(time.DateOnly)], years[t.UTC().Year()] = true, true
+				days[t.UTC().Format(time.DateOnly)] = true
+				years[t.UTC().Year()] = true
 			}
 		}
 	}
+
 	uptime := slices.ContainsFunc(r.Sources, func(s diagnosis.Source) bool { return s.Uptime })
 	for i := range r.Sources {
 		s := &r.Sources[i]
@@ -43,6 +45,7 @@ func ClockOf(r *diagnosis.Result) Clock {
 			uptime = false // a time without a date may be this source's time of day
 		}
 	}
+
 	for i := range r.Events {
 		add(r.Events[i].Time)
 	}
@@ -50,6 +53,7 @@ func ClockOf(r *diagnosis.Result) Clock {
 		d := &r.Diagnoses[i]
 		add(d.First, d.Last, d.From, d.Until)
 	}
+
 	return Clock{Days: len(days) > 1, Years: len(years) > 1, year: r.End().UTC().Year(), uptime: uptime}
 }
 
@@ -69,11 +73,13 @@ func (c Clock) At(t diagnosis.Time) string {
 	if t.IsZero() {
 		return ""
 	}
+
 	uptime := t.Sub(time.Unix(0, 0))
 	countsFromStart := uptime < time.Hour || (c.uptime && !HasDate(t))
 	if uptime >= 0 && countsFromStart {
 		return "+" + uptime.Truncate(time.Second).String()
 	}
+
 	at := t.UTC().Format(time.TimeOnly)
 	if c.Days && HasDate(t) {
 		return c.Date(t) + " " + at
@@ -116,6 +122,7 @@ func (c Clock) daysOrTime(d *diagnosis.Diagnosis) string {
 	if len(d.Occurrences) < 2 || !HasDate(d.Occurrences[0].From) {
 		return c.Date(start)
 	}
+
 	first, last := c.Date(d.Occurrences[0].From), c.Date(d.Occurrences[len(d.Occurrences)-1].Last)
 	day, month, _ := strings.Cut(first, " ")
 	switch {
@@ -133,10 +140,12 @@ func (c Clock) ownStart(d, lead *diagnosis.Diagnosis) string {
 	if len(d.Occurrences) > 1 || d.HeadlineHasTime {
 		return ""
 	}
+
 	start := startOf(d)
 	if !HasDate(start) || start.Sub(startOf(lead).Time).Abs() <= leadUp {
 		return ""
 	}
+
 	if d.FromAtLeast {
 		return "since at least " + c.At(start)
 	}
@@ -153,10 +162,12 @@ func (c Clock) listOccurrences(d *diagnosis.Diagnosis) (out []string) {
 	} else if len(d.Occurrences) < 2 {
 		return []string{strings.TrimPrefix(c.When(d), "resolved · ")}
 	}
+
 	listed := d.Occurrences[max(0, len(d.Occurrences)-maxListedOccurrences):]
 	if n := len(d.Occurrences) - len(listed); n > 0 {
 		out = append(out, textutil.Count(n, "earlier occurrence", "earlier occurrences")+", then:")
 	}
+
 	for _, o := range listed {
 		when := c.period(o.From, diagnosis.Time{Time: o.End()})
 		if o.Status == diagnosis.Ongoing {
@@ -184,6 +195,7 @@ func (c Clock) otherOccurrenceNotes(d *diagnosis.Diagnosis) (out []string) {
 			}
 			continue
 		}
+
 		title := d.TitleOf(&o)
 		if o.Title == "" && len(o.Nodes) > 0 {
 			title += " (seen on " + textutil.AndAtMost(o.Nodes, 3, "others") + ")"
@@ -199,6 +211,7 @@ func (c Clock) period(start, end diagnosis.Time) string {
 	if to == from || !end.After(start.Time) {
 		return from
 	}
+
 	if strings.HasPrefix(from, "+") && !HasDate(end) { // an uptime of over an hour looks like a time of day
 		to = "+" + end.Sub(time.Unix(0, 0)).Truncate(time.Second).String()
 	}
@@ -253,8 +266,10 @@ func (c Clock) When(d *diagnosis.Diagnosis) string {
 	if d.Status == diagnosis.Resolved {
 		return c.whenResolved(d)
 	}
+
 	start := startOf(d)
-	from, period := c.dateTime(start), c.period(start, d.Last)
+	from := c.dateTime(start)
+	period := c.period(start, d.Last)
 	onlyAtStartup := from == "+0s" && period == from
 	switch {
 	case onlyAtStartup && (d.Status != diagnosis.Ongoing || d.SeenOnce()):
@@ -282,7 +297,8 @@ func (c Clock) When(d *diagnosis.Diagnosis) string {
 // whenResolved describes the time of a resolved finding, such as "resolved · 22 Nov 19:34:45 to 19:35:31".
 func (c Clock) whenResolved(d *diagnosis.Diagnosis) string {
 	start := startOf(d)
-	period, times := c.period(start, d.Until), len(d.Occurrences)
+	period := c.period(start, d.Until)
+	times := len(d.Occurrences)
 	occurrencesDiffer := d.SharedTitle != "" || d.PlacesDiffer
 	switch {
 	case times > 1 && occurrencesDiffer:
@@ -312,11 +328,14 @@ func requestedSpan(r *diagnosis.Result) (from, to diagnosis.Time, clipped bool) 
 	if from.IsZero() {
 		return from, to, false
 	}
+
 	if r.Filters.Since.After(from.Time) {
-		from, clipped = r.Filters.Since, true
+		from = r.Filters.Since
+		clipped = true
 	}
 	if !r.Filters.Until.IsZero() && r.Filters.Until.Before(to.Time) {
-		to, clipped = r.Filters.Until, true
+		to = r.Filters.Until
+		clipped = true
 	}
 	return from, to, clipped
 }
@@ -328,6 +347,7 @@ func (c Clock) logSpan(r *diagnosis.Result) string {
 	if from.IsZero() {
 		return ""
 	}
+
 	first, last := c.Date(from)+from.UTC().Format(" 15:04"), c.Date(to)+to.UTC().Format(" 15:04")
 	if first == last {
 		return first
@@ -347,7 +367,10 @@ func Timestamp(t diagnosis.Time) string {
 }
 
 // LogEnd returns the last time in the logs, preferring times that have a date.
-func LogEnd(r *diagnosis.Result) time.Time { _, end := LogTimeRange(r); return end }
+func LogEnd(r *diagnosis.Result) time.Time {
+	_, end := LogTimeRange(r)
+	return end
+}
 
 // LogTimeRange returns the first and last time in the logs, preferring times that have a date.
 func LogTimeRange(r *diagnosis.Result) (begin, end time.Time) {
@@ -355,6 +378,7 @@ func LogTimeRange(r *diagnosis.Result) (begin, end time.Time) {
 	for i := range r.Sources {
 		dated = dated || HasDate(r.Sources[i].Last)
 	}
+
 	for i := range r.Sources {
 		first, last := sourceSpan(r, &r.Sources[i])
 		for _, t := range []diagnosis.Time{first, last} {
@@ -378,6 +402,7 @@ func LogRange(r *diagnosis.Result) string {
 	if begin.IsZero() {
 		return ""
 	}
+
 	from, to := Timestamp(diagnosis.Time{Time: begin}), Timestamp(diagnosis.Time{Time: end})
 	if day, _, ok := strings.Cut(from, " "); ok {
 		to = strings.TrimPrefix(to, day+" ")

@@ -16,6 +16,7 @@ func clockOffset(r *diagnosis.Result, node, source string) time.Duration {
 	if !slices.ContainsFunc(r.Nodes, func(n diagnosis.Node) bool { return n.ClockOffsetMS != 0 }) {
 		return 0
 	}
+
 	var offsets []time.Duration
 	for i := range r.Nodes {
 		n := &r.Nodes[i]
@@ -27,6 +28,7 @@ func clockOffset(r *diagnosis.Result, node, source string) time.Duration {
 			offsets = append(offsets, offset)
 		}
 	}
+
 	if len(offsets) != 1 {
 		return 0
 	}
@@ -54,7 +56,9 @@ func sourceSpan(r *diagnosis.Result, s *diagnosis.Source) (first, last diagnosis
 // corrected returns l with its times on the common clock. A line that has been corrected stays as it is.
 func (l EvidenceLine) corrected(r *diagnosis.Result) EvidenceLine {
 	if at := LineTime(r, &l.Evidence); l.Logged.IsZero() && !at.Equal(l.Time.Time) {
-		l.Logged, l.Time, l.Last = l.Time, at, onCommonClock(r, l.Node, l.Source, l.Last)
+		l.Logged = l.Time
+		l.Time = at
+		l.Last = onCommonClock(r, l.Node, l.Source, l.Last)
 	}
 	return l
 }

@@ -18,6 +18,7 @@ func LinkConsequences(r *diagnosis.Result) CausedBy {
 			all = append(all, d)
 		}
 	}
+
 	links := CausedBy{}
 	for _, effect := range all[leading:] {
 		links.link(effect, all)
@@ -33,6 +34,7 @@ func (c CausedBy) link(effect *diagnosis.Diagnosis, candidates []*diagnosis.Diag
 		if !effect.IsExplainedBy(d) || c.followsFrom(d, effect) {
 			continue
 		}
+
 		score := 0
 		if slices.Contains(d.Explains, effect.ID) {
 			score += 2
@@ -40,8 +42,10 @@ func (c CausedBy) link(effect *diagnosis.Diagnosis, candidates []*diagnosis.Diag
 		if diagnosis.AnyOverlaps(d.Occurrences, effect.First.Time, effect.Last.Time) {
 			score++
 		}
+
 		if score > bestScore {
-			c[effect], bestScore = d, score
+			c[effect] = d
+			bestScore = score
 		}
 	}
 }

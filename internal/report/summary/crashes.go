@@ -27,6 +27,7 @@ func isPartOf(crash diagnosis.Crash, d *diagnosis.Diagnosis) bool {
 	if d == nil || !slices.Contains(d.Nodes, crash.Node) && !slices.Contains(d.Place, crash.Node) {
 		return false
 	}
+
 	isEarlier := crash.Restarted && d.From.Sub(crash.At.Time) > event.Nearby
 	isLater := !d.Until.IsZero() && crash.At.Sub(d.Until.Time) > event.Nearby
 	return !isEarlier && !isLater
@@ -44,9 +45,11 @@ func (a *Answer) stateCrashes(r *diagnosis.Result, crashes []diagnosis.Crash) {
 	if len(unstated) == 0 {
 		return
 	}
+
 	slices.SortStableFunc(unstated, func(x, y diagnosis.Crash) int {
 		return generic.Btoi(x.Restarted) - generic.Btoi(y.Restarted)
 	})
+
 	var sentences, others []string
 	for i, crash := range unstated {
 		if i < maxQuotedCrashes {
@@ -58,6 +61,7 @@ func (a *Answer) stateCrashes(r *diagnosis.Result, crashes []diagnosis.Crash) {
 	if len(others) > 0 {
 		sentences = append(sentences, textutil.AndAtMost(others, 3, "others")+" also exited abnormally.")
 	}
+
 	text := strings.Join(sentences, " ")
 	a.crashes = join(" ", a.crashes, text)
 	if a.Cause == "" {
@@ -84,6 +88,7 @@ func (a *Answer) labelQuotedCrash(crash diagnosis.Crash) bool {
 	if i < 0 {
 		return false
 	}
+
 	row := &a.Evidence[i]
 	row.Weight = max(row.Weight, lastToGo)
 	if crash.Kind == diagnosis.FatalError && !rules.DumpStart.MatchString(crashMessage(row.Text)) {
@@ -120,6 +125,7 @@ func (a *Answer) describeCrash(crash diagnosis.Crash, nodes []diagnosis.Node) st
 		who = "The process"
 	}
 	what := who + " " + crashVerbs[crash.Kind]
+
 	when := a.Clock.At(crash.At)
 	if when != "" && crash.Untimed {
 		when = " after " + when
@@ -129,6 +135,7 @@ func (a *Answer) describeCrash(crash diagnosis.Crash, nodes []diagnosis.Node) st
 	if crash.Count > 1 {
 		when += fmt.Sprintf(" (the last of %s exits)", textutil.Thousands(crash.Count))
 	}
+
 	since := ", and no restart is logged"
 	if crash.Restarted {
 		since = " and restarted"
@@ -137,6 +144,7 @@ func (a *Answer) describeCrash(crash diagnosis.Crash, nodes []diagnosis.Node) st
 	if message := crashMessage(crash.Text); !rules.ParseFailure(&event.Event{Msg: message}).IsLogrusPanic() {
 		since += `: "` + message + `"`
 	}
+
 	return fmt.Sprintf("%s%s%s (%s:%d).", what, when, since, path.Base(filepath.ToSlash(crash.Source)), crash.Line)
 }
 

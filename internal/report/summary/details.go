@@ -103,6 +103,7 @@ func CauseList(title string, causes []diagnosis.AlternativeCause, withChecks boo
 		}
 		s.add(item)
 	}
+
 	if len(s.Items) == 1 {
 		s.Title = strings.Replace(title, "causes", "cause", 1)
 	}

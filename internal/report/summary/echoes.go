@@ -16,6 +16,7 @@ const (
 func (a *Answer) WithoutEchoes(lines []EvidenceLine) []EvidenceLine {
 	ranked := generic.Filter(lines, func(l EvidenceLine) bool { return !l.isBarePanic(lines) })
 	slices.SortStableFunc(ranked, func(x, y EvidenceLine) int { return a.compareStrength(y, x) })
+
 	var kept []EvidenceLine
 	for _, l := range ranked {
 		if !slices.ContainsFunc(kept, l.echoes) {
@@ -42,6 +43,7 @@ func (l EvidenceLine) echoes(o EvidenceLine) bool {
 	if isProof || isAboutOthers || l.Text == "" {
 		return false
 	}
+
 	text, other := ParseMessage(l.Text).Text, ParseMessage(o.Text).Text
 	if l.Count <= 1 { // the same event on a second node, such as a shutdown, is news
 		return text == other && len(text) >= minLongMessage

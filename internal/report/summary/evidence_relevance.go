@@ -42,6 +42,7 @@ func sinceOnset(r *diagnosis.Result, d *diagnosis.Diagnosis, lines []diagnosis.E
 	if !slices.ContainsFunc(lines, func(e diagnosis.Evidence) bool { return e.Key && !e.Recovery }) {
 		return lines
 	}
+
 	persists := persistingMessages(r, d, lines)
 	dropped := map[messageKey]int{}
 	for _, e := range lines {
@@ -51,6 +52,7 @@ func sinceOnset(r *diagnosis.Result, d *diagnosis.Diagnosis, lines []diagnosis.E
 			kept = append(kept, e)
 		}
 	}
+
 	for i := range kept {
 		kept[i].Total.Count = max(0, kept[i].Total.Count-dropped[messageKeyOf(&kept[i])])
 	}
@@ -66,11 +68,13 @@ func persistingMessages(r *diagnosis.Result, d *diagnosis.Diagnosis, lines []dia
 			quotedAtOnset[messageKeyOf(&e)] = true
 		}
 	}
+
 	persists := map[messageKey]bool{}
 	for _, e := range lines {
 		if !isBeforeOnset(d, LineTime(r, &e)) {
 			continue
 		}
+
 		k := messageKeyOf(&e)
 		stillHolds := !isFailure(r, &e) || !isBeforeOnset(d, onCommonClock(r, e.Node, e.Source, e.Last))
 		followsCause := slices.ContainsFunc(lines, func(o diagnosis.Evidence) bool {
@@ -144,6 +148,7 @@ func isSideIssue(r *diagnosis.Result, d *diagnosis.Diagnosis, l EvidenceLine, ro
 	if !slices.Contains(d.Nodes, l.Node) && explainsOwnFailure(r, d, rows) {
 		return true
 	}
+
 	isBystander := len(d.Place) == 0 && !slices.Contains(d.Nodes, l.Node)
 	isLabeledOnNode := func(o EvidenceLine) bool { return o.Node == l.Node && o.isLabeled() }
 	return isBystander && slices.ContainsFunc(rows, isLabeledOnNode)

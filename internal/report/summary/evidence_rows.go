@@ -67,6 +67,7 @@ var evidenceRows = []evidenceRow{
 		if l.namesPeer {
 			return true
 		}
+
 		isFirst := l.Time.Sub(l.of.First.Time) <= time.Second
 		isProblem := l.severity.Rank() >= diagnosis.Warning.Rank()
 		return l.inTimeline && (isFirst || isProblem)
@@ -74,7 +75,7 @@ var evidenceRows = []evidenceRow{
 	{"key-failure", func(l candidateLine) bool { return l.Key && l.severity.Rank() >= diagnosis.Warning.Rank() }},
 	{"traces-a-dial", func(l candidateLine) bool { return l.Key && l.of.Dial != nil }},
 	{"key-at-the-fault", func(l candidateLine) bool { return l.Key && (l.isAtFault() || l.inTimeline) }},
-	// The reader is likely to search for it.
+	// The reader is likely to search for an error.
 	{"error", func(l candidateLine) bool { return l.severity.Rank() >= diagnosis.Error.Rank() }},
 	{"key", func(l candidateLine) bool { return l.Key }},
 	{"warning-at-the-fault", func(l candidateLine) bool {

@@ -16,6 +16,7 @@ func symptomsOf(r *diagnosis.Result, d *diagnosis.Diagnosis, rows []EvidenceLine
 			symptoms = append(symptoms, ranker.rankedLine(e))
 		}
 	}
+
 	if first := ranker.decidingRow(rows); len(symptoms) == 0 && first > 0 { // the strongest row needs no protection
 		return []EvidenceLine{rows[first]}
 	}
@@ -28,6 +29,7 @@ func (r *evidenceRanker) decidingRow(rows []EvidenceLine) int {
 	if own := slices.IndexFunc(rows, func(l EvidenceLine) bool { return l.Signature == r.d.ID }); own >= 0 {
 		return own
 	}
+
 	isFailure := func(l EvidenceLine) bool { return r.severity[l.Signature].Rank() >= diagnosis.Warning.Rank() }
 	best := slices.IndexFunc(rows, func(l EvidenceLine) bool { return l.Phrase != "" || isFailure(l) })
 	if r.d.Dial != nil && best >= 0 && !rows[best].Key { // the lines that trace a dial have no severity, but say why
@@ -36,6 +38,7 @@ func (r *evidenceRanker) decidingRow(rows []EvidenceLine) int {
 	if best < 0 || r.d.Members != nil { // single events decide what happens to a cluster, and the retries only follow
 		return best
 	}
+
 	for i, l := range rows {
 		canDecide := isFailure(l) || l.Phrase != "" && rows[best].Count == 1
 		if l.Key && canDecide && l.Count > rows[best].Count {
@@ -51,18 +54,21 @@ func keepSymptoms(rows, symptoms []EvidenceLine) []EvidenceLine {
 	if len(symptoms) == 0 {
 		return rows
 	}
+
 	for i := range rows {
 		if i == 0 || rows[i].Weight >= lastToGo || outranks(rows[i], symptoms[0], rows) {
 			rows[i].Weight += lastToGo
 		}
 	}
+
 	for _, s := range symptoms {
 		i := slices.IndexFunc(rows, func(l EvidenceLine) bool { return l.Source == s.Source && l.Line == s.Line })
 		if i < 0 && !s.Symptom && generic.Every(rows, EvidenceLine.isLabeled) {
 			continue // the proof takes all the room
 		}
 		if i < 0 {
-			i, rows = len(rows), append(rows, s)
+			i = len(rows)
+			rows = append(rows, s)
 		}
 		rows[i].Weight = max(rows[i].Weight, lastToGo)
 	}

@@ -9,7 +9,8 @@ import (
 func expiryNotes(r *diagnosis.Result) (notes []string) {
 	const maxNamed = 3
 	var renewals []string
-	files, dir := map[string][]string{}, CommonDir(r)
+	files := map[string][]string{}
+	dir := CommonDir(r)
 	for _, c := range r.Certificates {
 		if c.Renewal == "" {
 			continue
@@ -20,6 +21,7 @@ func expiryNotes(r *diagnosis.Result) (notes []string) {
 		name := sourceName(&diagnosis.Source{Name: c.Source}, dir)
 		files[c.Renewal] = append(files[c.Renewal], name+" on "+c.Expires.UTC().Format("2006-01-02 15:04 UTC"))
 	}
+
 	for _, renewal := range renewals {
 		notes = append(notes, "Expiring soon: "+textutil.AndAtMost(files[renewal], maxNamed, "others")+". "+renewal)
 	}

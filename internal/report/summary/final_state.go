@@ -11,7 +11,8 @@ import (
 // describeTooEarly is the answer for logs that end during failures that are not yet an outage.
 func (a *Answer) describeTooEarly(r *diagnosis.Result) {
 	about := ForFinding(r, &r.Inconclusive[0])
-	a.Finding, a.Evidence = about.Finding, about.Evidence
+	a.Finding = about.Finding
+	a.Evidence = about.Evidence
 	a.Headline = "Too early to tell: " + about.Headline
 	a.Explanation = paragraph(about.withoutQuotation(), paragraph(a.openFailureNotes(r)...), a.Finding.Cause)
 	a.Steps = []diagnosis.Step{
@@ -23,10 +24,13 @@ func (a *Answer) describeTooEarly(r *diagnosis.Result) {
 
 // shortOutageNotes names the latest short outages, and counts the others.
 func (a *Answer) shortOutageNotes(r *diagnosis.Result) (out []string) {
-	maxNamed, opening := 2, "At least"
+	maxNamed := 2
+	opening := "At least"
 	if r.Reason == diagnosis.ProblemFound {
-		maxNamed, opening = 1, "Separately, at least"
+		maxNamed = 1
+		opening = "Separately, at least"
 	}
+
 	earlier := max(0, len(r.ShortOutages)-maxNamed)
 	for _, o := range r.ShortOutages[earlier:] {
 		note := fmt.Sprintf("%s %s failed from %s", opening,
@@ -37,6 +41,7 @@ func (a *Answer) shortOutageNotes(r *diagnosis.Result) (out []string) {
 		}
 		out = append(out, note+".")
 	}
+
 	if earlier > 0 {
 		out = append(out, textutil.Count(earlier, "earlier short outage is", "earlier short outages are")+" not shown.")
 	}

@@ -21,6 +21,7 @@ func FitQuote(quote, phrase string, width int) string {
 	if textutil.Width(quote) <= width {
 		return quote
 	}
+
 	head, tail := firstWords(quote, width/4), lastWords(quote, width/2)
 	at := strings.LastIndex(quote, phrase)
 	if end := at + len(phrase); at < 0 || end <= len(head) || at >= len(quote)-len(tail) {

@@ -24,6 +24,7 @@ func FoldRetries(r *diagnosis.Result, d *diagnosis.Diagnosis) []diagnosis.Eviden
 	for i := range r.Signatures {
 		isRoutine[r.Signatures[i].ID] = r.Signatures[i].Severity == diagnosis.Info
 	}
+
 	type key struct {
 		source, node, signature, message string
 		occurrence                       int
@@ -40,6 +41,7 @@ func FoldRetries(r *diagnosis.Result, d *diagnosis.Diagnosis) []diagnosis.Eviden
 				k.occurrence = n
 			}
 		}
+
 		i, seen := rowOf[k]
 		isRetry := seen && !isRoutine[e.Signature] && !e.Time.IsZero()
 		addsNote := isRetry && e.Note != "" && e.Note != rows[i].Note
@@ -48,6 +50,7 @@ func FoldRetries(r *diagnosis.Result, d *diagnosis.Diagnosis) []diagnosis.Eviden
 			rows = append(rows, e)
 			continue
 		}
+
 		if e.Time.Before(rows[i].Time.Time) { // the first attempt stands for all
 			e.Note = rows[i].Note
 			rows[i], e = e, rows[i]

@@ -14,7 +14,9 @@ import (
 
 // describeHealthy fills in the answer for a result without problems.
 func (a *Answer) describeHealthy(r *diagnosis.Result) {
-	a.Status, a.Headline, a.Subtitle = StatusHealthy, "No problems found", a.describeAnalyzedInput(r)
+	a.Status = StatusHealthy
+	a.Headline = "No problems found"
+	a.Subtitle = a.describeAnalyzedInput(r)
 	if len(r.ShortOutages) > 0 && len(r.Unrecovered) == 0 {
 		a.Headline = "No current problems"
 	}
@@ -28,14 +30,18 @@ func (a *Answer) describeHealthy(r *diagnosis.Result) {
 	} else if slices.ContainsFunc(r.NotAssessable, diagnosis.Unassessed.IsLimitation) {
 		a.Headline += ", but the logs may be incomplete"
 	}
+
 	if countErrors(r.Unrecognized) > 0 {
 		a.Unrecognized = r.Unrecognized
 	}
 	if d := unjoinedClusters(r); d != nil {
 		about := ForFinding(r, d)
 		a.Headline = "No problems found, but these controllers form separate clusters"
-		a.Finding, a.Explanation, a.Evidence = d, about.Explanation, about.Evidence
+		a.Finding = d
+		a.Explanation = about.Explanation
+		a.Evidence = about.Evidence
 	}
+
 	changes := a.Clock.membershipNotes(r)
 	if len(changes) > 0 {
 		a.Members = a.Clock.Members(&r.Memberships[0].Table, false)
@@ -60,6 +66,7 @@ func (a *Answer) describeStops(all []diagnosis.Stop) string {
 		last.Time = event.Later(last.Time, stop.At.Time)
 	}
 	slices.Sort(names)
+
 	when := ""
 	if at := a.Clock.At(last); at != "" {
 		when = textutil.Plural(len(all), " at ", " by ") + at
@@ -73,6 +80,7 @@ func (a *Answer) openFailureNotes(r *diagnosis.Result) (out []string) {
 	const minRepeats = 10
 	out = a.unrecoveredNote(r)
 	out = append(out, a.disconnectionNote(r.Disconnected)...)
+
 	for _, u := range r.Unrecognized {
 		if u.Count >= minRepeats && !u.First.IsZero() && a.Unrecognized == nil {
 			return append(out, fmt.Sprintf("A warning that matches no rule was logged %s times since %s: %s",
@@ -93,6 +101,7 @@ func (a *Answer) unrecoveredNote(r *diagnosis.Result) (out []string) {
 		last.Time = event.Later(last.Time, tally.Last.Time)
 		failed += tally.Failed
 	}
+
 	if failed > 0 {
 		out = append(out, fmt.Sprintf("%s to %s failed (last at %s), and no later success is logged.",
 			textutil.Count(failed, "dial", "dials"), textutil.AndAtMost(services, 2, "other services"),
@@ -106,6 +115,7 @@ func (a *Answer) disconnectionNote(all []diagnosis.Disconnection) []string {
 	for _, d := range all {
 		peers = append(peers, d.Peer)
 	}
+
 	switch len(all) {
 	case 0:
 		return nil
@@ -149,6 +159,7 @@ func (a *Answer) eventNotes(r *diagnosis.Result) []string {
 			more++
 		}
 	}
+
 	if more > 0 {
 		out = append(out, textutil.Count(more, "more routine event is", "more routine events are")+" not shown.")
 	}
@@ -158,10 +169,13 @@ func (a *Answer) eventNotes(r *diagnosis.Result) []string {
 // eventNote returns the first sentence of a finding, with the time of the event that it describes.
 func (a *Answer) eventNote(d *diagnosis.Diagnosis) string {
 	note := strings.TrimSuffix(a.Clock.RewriteTimestamps(firstSentence(d.Summary)), ".")
-	at, first, n := a.Clock.At(d.SummaryAt), a.Clock.At(startOf(d)), len(d.Occurrences)
+	at := a.Clock.At(d.SummaryAt)
+	first := a.Clock.At(startOf(d))
+	n := len(d.Occurrences)
 	if n > 0 {
 		first = a.Clock.At(d.Occurrences[0].From)
 	}
+
 	switch {
 	case n > 1 && at != "":
 		return fmt.Sprintf("%s (%s; one of %d such events, starting %s).", note, at, n, first)
@@ -178,6 +192,7 @@ func plannedDowntimes(r *diagnosis.Result, d *diagnosis.Diagnosis) []diagnosis.S
 	if d.ID != "planned-restart" && d.ID != "router-restarted" {
 		return nil
 	}
+
 	var out []diagnosis.Span
 	for _, lane := range r.Timeline.Lanes {
 		for i, s := range lane.Spans {
@@ -188,18 +203,22 @@ func plannedDowntimes(r *diagnosis.Result, d *diagnosis.Diagnosis) []diagnosis.S
 			}
 		}
 	}
+
 	slices.SortStableFunc(out, func(a, b diagnosis.Span) int { return a.From.Compare(b.From.Time) })
 	return out
 }
 
 // restartNote sums up several planned restarts, so that a rolling restart does not read as one outage of all nodes.
 func (a *Answer) restartNote(d *diagnosis.Diagnosis, down []diagnosis.Span) string {
-	days, rolling, longest := map[string]bool{}, len(d.Nodes) > 1, time.Duration(0)
+	days := map[string]bool{}
+	rolling := len(d.Nodes) > 1
+	longest := time.Duration(0)
 	for i, s := range down {
 		days[s.From.UTC().Format(time.DateOnly)] = true
 		rolling = rolling && (i == 0 || !s.From.Before(down[i-1].To.Time))
 		longest = max(longest, s.To.Sub(s.From.Time))
 	}
+
 	note := fmt.Sprintf("%d planned restarts of %s", len(down), shortenLists(textutil.And(d.Nodes)))
 	if len(days) > 1 {
 		note += fmt.Sprintf(" on %d days", len(days))
@@ -213,32 +232,35 @@ func (a *Answer) restartNote(d *diagnosis.Diagnosis, down []diagnosis.Span) stri
 
 // interruptionNote sums up the brief failures. Those during a finding are not among them.
 func (a *Answer) interruptionNote(r *diagnosis.Result) []string {
-	i, kind := r.Interruptions, "burst"
-	if i == nil || i.Count == len(r.ShortOutages) && i.Unrecovered.IsZero() {
+	bursts := r.Interruptions
+	if bursts == nil || bursts.Count == len(r.ShortOutages) && bursts.Unrecovered.IsZero() {
 		return nil
 	}
-	if i.Longest() < event.MinRunLength {
+
+	kind := "burst"
+	if bursts.Longest() < event.MinRunLength {
 		kind = "brief " + kind
 	}
-	subject := textutil.Count(i.Count, kind, kind+"s") + " of errors"
-	isOnly := func(s diagnosis.Signature) bool { return len(i.Signatures) == 1 && s.ID == i.Signatures[0] }
+	subject := textutil.Count(bursts.Count, kind, kind+"s") + " of errors"
+	isOnly := func(s diagnosis.Signature) bool { return len(bursts.Signatures) == 1 && s.ID == bursts.Signatures[0] }
 	if k := slices.IndexFunc(r.Signatures, isOnly); k >= 0 {
-		subject = textutil.Count(i.Count, kind, kind+"s") + ` of "` + r.Signatures[k].Title + `"`
+		subject = textutil.Count(bursts.Count, kind, kind+"s") + ` of "` + r.Signatures[k].Title + `"`
 	}
 	if len(r.ShortOutages) > 0 {
 		subject = "In all, " + subject
 	} else if len(r.Diagnoses) > 0 {
 		subject = "Separately, " + subject
 	}
+
 	switch {
-	case !i.Unrecovered.IsZero():
-		return []string{subject + " occurred. No recovery is logged after " + a.Clock.At(i.Unrecovered) + "."}
-	case i.Longest() < time.Second:
+	case !bursts.Unrecovered.IsZero():
+		return []string{subject + " occurred. No recovery is logged after " + a.Clock.At(bursts.Unrecovered) + "."}
+	case bursts.Longest() < time.Second:
 		return []string{subject + " came and went."}
-	case i.Count == 1:
-		return []string{subject + " ended after " + textutil.Duration(i.Longest()) + "."}
+	case bursts.Count == 1:
+		return []string{subject + " ended after " + textutil.Duration(bursts.Longest()) + "."}
 	default:
-		return []string{subject + " came and went; the longest lasted " + textutil.Duration(i.Longest()) + "."}
+		return []string{subject + " came and went; the longest lasted " + textutil.Duration(bursts.Longest()) + "."}
 	}
 }
 
@@ -252,16 +274,19 @@ func dispositionNotes(r *diagnosis.Result) []string {
 	for _, u := range r.Unrecognized {
 		counts[u.Disposition]++
 	}
+
 	var parts []string
 	total := 0
 	for _, d := range []diagnosis.Disposition{diagnosis.Harmless, diagnosis.Recovered, diagnosis.Isolated} {
-		if total += counts[d]; counts[d] > 0 {
+		total += counts[d]
+		if counts[d] > 0 {
 			parts = append(parts, fmt.Sprintf("%d %s", counts[d], d))
 		}
 	}
 	if total == 0 {
 		return nil
 	}
+
 	if len(parts) == 1 {
 		_, reason, _ := strings.Cut(parts[0], " ")
 		return []string{"Ignored " + textutil.Count(total, "type", "types") + " of " + reason + " warning or error."}
@@ -278,6 +303,7 @@ func clusterNotes(r *diagnosis.Result) []string {
 	if len(r.Clusters) < 2 {
 		return nil
 	}
+
 	names := map[diagnosis.Verdict][]string{}
 	for _, c := range r.Clusters {
 		name := c.Name
@@ -286,6 +312,7 @@ func clusterNotes(r *diagnosis.Result) []string {
 		}
 		names[c.Verdict] = append(names[c.Verdict], name)
 	}
+
 	note := fmt.Sprintf("The logs come from %d clusters.", len(r.Clusters))
 	for _, v := range []struct {
 		verdict diagnosis.Verdict

@@ -18,6 +18,7 @@ func (a *Answer) ignoredNotes(r *diagnosis.Result) []string {
 	if names := unfamiliarNames(r, true); names != "" {
 		return []string{"Ignored errors from " + names + ". OpenZiti logs them, but so do other programs." + advice}
 	}
+
 	n := countIgnored(r)
 	if a.Finding != nil || countEvents(r) == 0 {
 		return nil
@@ -30,6 +31,7 @@ func (a *Answer) ignoredNotes(r *diagnosis.Result) []string {
 	if n < fewLines {
 		return nil
 	}
+
 	var files []string
 	for i := range r.Sources {
 		if s := &r.Sources[i]; s.IsIgnored() && s.Name != "-" {
@@ -57,6 +59,7 @@ func unfamiliarNames(r *diagnosis.Result, mayBeZiti bool) string {
 			}
 		}
 	}
+
 	if len(names) == 0 {
 		return ""
 	}

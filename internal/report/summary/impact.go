@@ -13,6 +13,7 @@ func ImpactStatement(d *diagnosis.Diagnosis) string {
 	if d.Impact == nil {
 		return ""
 	}
+
 	isCounted := func(t diagnosis.DialTally) bool { return t.Failed > 1 }
 	unnamed := func(service string) bool { return !strings.Contains(d.Headline, service) }
 	if s := d.Impact; len(s.Services) == 0 || slices.ContainsFunc(s.Services, unnamed) ||

@@ -16,20 +16,22 @@ import (
 func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 	a.Status = StatusInconclusive
 	if head, why := inputProblem(r); head != "" {
-		a.Headline, a.Explanation = head, why
+		a.Headline = head
+		a.Explanation = why
 		if r.Reason == diagnosis.NoRecords || r.Reason == diagnosis.PoorlyParsed {
 			a.Unrecognized = r.Unrecognized
 		}
 		return
 	}
+
 	a.Subtitle = a.describeAnalyzedInput(r)
 	switch {
 	case r.Reason == diagnosis.EndsFailing && len(r.Inconclusive) > 0:
 		a.describeTooEarly(r)
 	case len(r.Inconclusive) > 0:
 		about := ForFinding(r, &r.Inconclusive[0])
-		a.Headline, a.Subtitle = about.Headline,
-			join(" · ", strings.ToLower(excerptHeadline(r)), describeNodes(r), a.Clock.logSpan(r))
+		a.Headline = about.Headline
+		a.Subtitle = join(" · ", strings.ToLower(excerptHeadline(r)), describeNodes(r), a.Clock.logSpan(r))
 		if about.Finding.Unmatched {
 			a.Subtitle = join(" · ", "unrecognized error", nodesUnlessIn(about.Headline, about.Finding),
 				a.Clock.When(about.Finding))
@@ -37,7 +39,9 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 		if about.Finding.Interpreted {
 			a.Subtitle = "too few lines to confirm or rule out a problem"
 		}
-		a.Finding, a.Explanation, a.Evidence = about.Finding, about.Explanation, about.Evidence
+		a.Finding = about.Finding
+		a.Explanation = about.Explanation
+		a.Evidence = about.Evidence
 		a.Steps = about.Steps
 	case r.Reason == diagnosis.MemberLogMissing:
 		a.Headline = "Not enough data: a cluster member is unreachable, and no log shows why"
@@ -57,13 +61,15 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 		a.Subtitle = join(" · ", describeNodes(r), a.Clock.logSpan(r))
 		a.Explanation = "Each warning was routine or has ended. To be sure, analyze the full logs."
 	case r.Reason == diagnosis.TooShort || r.Reason == diagnosis.OnlyWarnings:
-		a.Headline, a.Explanation = excerptHeadline(r), describeHarmlessMessages(r)
+		a.Headline = excerptHeadline(r)
+		a.Explanation = describeHarmlessMessages(r)
 	case r.HasLimitation(diagnosis.WriterIgnored):
 		a.Headline = "Not enough data: " + unfamiliarNames(r, true) + " may use OpenZiti"
 		a.Explanation = "No problems were found in the other logs."
 	default:
 		a.Headline = "Not enough data to rule out a problem"
 	}
+
 	if a.Finding != nil {
 		a.Unrecognized = slices.DeleteFunc(slices.Clone(r.Unrecognized), func(u diagnosis.Unknown) bool {
 			isCited := func(e diagnosis.Evidence) bool { return e.Source == u.Source && e.Line == u.Line }
@@ -90,19 +96,24 @@ func explainUnparsed(lines int) string {
 
 // inputProblem returns a headline and an explanation if the input could not be read or parsed.
 func inputProblem(r *diagnosis.Result) (head, why string) {
-	lines, records, failed, noticed := 0, 0, 0, false
+	var lines, records, failed int
+	noticed := false
 	for i := range r.Sources {
 		s := &r.Sources[i]
 		// An evidence file is one record, and a skipped file has a note of its own.
-		if records += s.UsableEvents(); s.Evidence {
+		records += s.UsableEvents()
+		if s.Evidence {
 			lines += s.Events
 		} else if !slices.Contains(s.Skipped, evidence.NotRecognized) {
 			lines += s.OwnLines()
 		}
-		if noticed = noticed || s.Evidence || s.Notice != ""; s.Error != "" {
+
+		noticed = noticed || s.Evidence || s.Notice != ""
+		if s.Error != "" {
 			failed++
 		}
 	}
+
 	switch reason := r.Reason; {
 	case failed > 0 && failed == len(r.Sources) && lines == 0:
 		return "The input could not be read", ""
@@ -156,6 +167,7 @@ func describeHarmlessMessages(r *diagnosis.Result) string {
 			sentences = append(sentences, "Recognized: "+EnsurePeriod(s.Title)+" "+s.Normal)
 		}
 	}
+
 	if len(sentences) > maxDescribed || len(r.Unrecognized) > 0 {
 		return ""
 	}
@@ -163,19 +175,19 @@ func describeHarmlessMessages(r *diagnosis.Result) string {
 }
 
 func excerptHeadline(r *diagnosis.Result) string {
-	x := r.Excerpt
+	excerpt := r.Excerpt
 	switch {
-	case x == nil && r.Reason == diagnosis.TooShort:
+	case excerpt == nil && r.Reason == diagnosis.TooShort:
 		return "Not enough data: the logs of one cluster are too short"
-	case x == nil || x.Filtered && x.To.Sub(x.From.Time) >= time.Minute:
+	case excerpt == nil || excerpt.Filtered && excerpt.To.Sub(excerpt.From.Time) >= time.Minute:
 		return "Not enough data: the input has only warnings and errors"
-	case x.From.IsZero() || x.Lines == 1:
-		return "Not enough data: only " + textutil.Count(x.Lines, "line", "lines")
-	case x.To.Sub(x.From.Time) < time.Second:
-		return "Not enough data: " + textutil.Count(x.Lines, "line", "lines") + " covering less than a second"
+	case excerpt.From.IsZero() || excerpt.Lines == 1:
+		return "Not enough data: only " + textutil.Count(excerpt.Lines, "line", "lines")
+	case excerpt.To.Sub(excerpt.From.Time) < time.Second:
+		return "Not enough data: " + textutil.Count(excerpt.Lines, "line", "lines") + " covering less than a second"
 	}
-	return "Not enough data: " + textutil.Count(x.Lines, "line", "lines") + " covering " +
-		textutil.Duration(x.To.Sub(x.From.Time))
+	return "Not enough data: " + textutil.Count(excerpt.Lines, "line", "lines") + " covering " +
+		textutil.Duration(excerpt.To.Sub(excerpt.From.Time))
 }
 
 // describeUnknownErrors is the answer when errors that match no rule are all that prevents a healthy verdict.
@@ -190,12 +202,14 @@ func (a *Answer) describeUnknownErrors(r *diagnosis.Result) {
 			return
 		}
 	}
+
 	a.Headline = "Unrecognized errors in the logs"
 	a.Explanation = "No rule explains the errors below, so a problem cannot be ruled out."
 	if countErrors(r.Unrecognized) == 0 {
 		a.Headline = "Unrecognized warnings keep repeating"
 		a.Explanation = "No rule explains the warnings below, so a problem cannot be ruled out."
 	}
+
 	for _, u := range r.Unrecognized {
 		if u.Because != "" && u.Level != "warning" {
 			a.Headline = "Unrecognized error: " + u.Because

@@ -16,6 +16,7 @@ func MissingData(r *diagnosis.Result) []Section {
 			undecided.add(Item{Text: u.ID + ": " + EnsurePeriod(u.Reason)})
 		}
 	}
+
 	wanted := Section{Kind: KindList, Title: "Input that would help"}
 	for _, w := range r.Wanted {
 		wanted.add(Item{Text: w.What + ": " + EnsurePeriod(w.Why)})
@@ -41,6 +42,7 @@ func timeZoneNote(r *diagnosis.Result) string {
 		}
 		local = local || s.Format == "pfxlog-json" || s.Format == "pfxlog-text"
 	}
+
 	note := ""
 	if local {
 		note = "OpenZiti logs local time with a Z suffix. UTC is assumed; use --zone to override."
@@ -58,8 +60,10 @@ func FormatBytes(n int64) string {
 		if f < 1000 {
 			break
 		}
-		f, unit = f/1000, u
+		f /= 1000
+		unit = u
 	}
+
 	if unit == "B" {
 		return fmt.Sprintf("%d B", n)
 	}

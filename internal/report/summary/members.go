@@ -27,16 +27,19 @@ func (c Clock) Members(t *diagnosis.MemberTable, isPast bool) *MemberList {
 	if t == nil || len(t.Members) == 0 {
 		return nil
 	}
+
 	list := &MemberList{Title: "Members"}
 	if isPast {
 		list.Title = "Members during the incident"
 	} else if t.BeforeShutdown {
 		list.Title = "Members before the shutdown"
 	}
+
 	for i := range t.Members {
 		m := &t.Members[i]
 		row := MemberRow{Name: m.Name, Suffrage: string(m.Suffrage), State: c.describeMember(t, m)}
-		if row.IsAway = m.State.IsAway() || len(m.UnreachableFrom) > 0; m.Suffrage == "" {
+		row.IsAway = m.State.IsAway() || len(m.UnreachableFrom) > 0
+		if m.Suffrage == "" {
 			row.Suffrage = "member"
 		}
 		if !m.Logged && !m.MayBeLogged {
@@ -51,8 +54,10 @@ func (c Clock) Members(t *diagnosis.MemberTable, isPast bool) *MemberList {
 func (l *MemberList) Leads() (leads []string) {
 	names, suffrages := 0, 0
 	for _, r := range l.Rows {
-		names, suffrages = max(names, textutil.Width(r.Name)), max(suffrages, len(r.Suffrage))
+		names = max(names, textutil.Width(r.Name))
+		suffrages = max(suffrages, len(r.Suffrage))
 	}
+
 	for _, r := range l.Rows {
 		leads = append(leads, textutil.Pad(r.Name, names+2)+textutil.Pad(r.Suffrage, suffrages+2))
 	}
@@ -76,6 +81,7 @@ func (c Clock) describeMember(t *diagnosis.MemberTable, m *diagnosis.Member) str
 	if m.State.IsAway() {
 		return awayPhrases[m.State] + c.At(m.Since)
 	}
+
 	state := "running"
 	switch {
 	case m.State == diagnosis.MemberUnknown:
@@ -83,6 +89,7 @@ func (c Clock) describeMember(t *diagnosis.MemberTable, m *diagnosis.Member) str
 	case !m.LastSeen.IsZero() && (!m.Logged || t.At.Sub(m.LastSeen.Time) > event.Settled):
 		state = "last seen at " + c.At(m.LastSeen)
 	}
+
 	switch {
 	case m.NewAddress != "":
 		return state + ", now at " + m.NewAddress
@@ -120,15 +127,18 @@ func (c Clock) membershipNotes(r *diagnosis.Result) (notes []string) {
 	if len(r.Memberships) != 1 || len(r.Memberships[0].Changes) == 0 {
 		return nil
 	}
+
 	kindOf := func(change diagnosis.MembershipChange) string {
 		if change.Kind == diagnosis.Joined {
 			return join(" ", string(change.Kind), string(change.Suffrage))
 		}
 		return string(change.Kind)
 	}
+
 	for changes := r.Memberships[0].Changes; len(changes) > 0; {
 		var names []string
-		first, when := changes[0], "at "+c.At(changes[0].Time)
+		first := changes[0]
+		when := "at " + c.At(changes[0].Time)
 		for len(changes) > 0 && kindOf(changes[0]) == kindOf(first) &&
 			changes[0].Time.Sub(first.Time.Time) <= time.Minute {
 			textutil.AppendUnique(&names, changes[0].Member)
@@ -137,10 +147,12 @@ func (c Clock) membershipNotes(r *diagnosis.Result) (notes []string) {
 			}
 			changes = changes[1:]
 		}
+
 		form := changeSentences[kindOf(first)]
 		notes = append(notes, fmt.Sprintf(textutil.Plural(len(names), form[0], form[1]), textutil.And(names), when))
 	}
 	notes = notes[max(0, len(notes)-maxChangesTold):]
+
 	t := r.Memberships[0].Table
 	if t.Listed && !slices.ContainsFunc(t.Members, func(m diagnosis.Member) bool { return m.State.IsAway() }) {
 		notes = append(notes, describeTolerance(t))

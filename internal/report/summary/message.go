@@ -59,6 +59,7 @@ func (m Message) Format(width int) string {
 		}
 		out += sep + f
 	}
+
 	if len(m.fields) > 0 {
 		out += ")"
 	}
@@ -70,10 +71,12 @@ func (m Message) WithFieldsMentionedIn(context string) string {
 	if len(m.Text) > MaxWholeQuote {
 		m.Text = cmp.Or(m.brief, m.Text)
 	}
+
 	words := strings.FieldsFunc(context, func(r rune) bool { return strings.ContainsRune(" ,;()`\"'", r) })
 	for i := range words {
 		words[i] = strings.TrimRight(words[i], ".:")
 	}
+
 	var fields []string
 	for _, f := range m.fields {
 		_, value, _ := strings.Cut(f, "=")
@@ -81,6 +84,7 @@ func (m Message) WithFieldsMentionedIn(context string) string {
 			fields = append(fields, f)
 		}
 	}
+
 	if len(fields) == 0 {
 		return m.Text
 	}
@@ -96,6 +100,7 @@ func ParseMessage(text string) Message {
 	if short := cmp.Or(stackSummary(text), apiErrorText(text)); short != "" {
 		return Message{Text: textutil.Escape(short)}
 	}
+
 	if f, _ := format.Detect(text); f != nil {
 		var ev event.Event
 		f.Parse(&ev, text)
@@ -108,9 +113,11 @@ func ParseMessage(text string) Message {
 		}
 		return composeMessage(pairs, text)
 	}
+
 	if strings.HasPrefix(text, "{") && gjson.Valid(text) {
 		return composeMessage(parseJSONPairs(text), text)
 	}
+
 	line, _, _ := strings.Cut(text, "\n")
 	return Message{Text: strings.TrimSpace(line)}
 }
@@ -120,6 +127,7 @@ func stackSummary(text string) string {
 	if !strings.HasPrefix(text, "goroutine ") {
 		return ""
 	}
+
 	header, _, _ := strings.Cut(text, "\n")
 	_, frame, _ := strings.Cut(text, "\ngithub.com/openziti/")
 	frame, _, _ = strings.Cut(frame, "\n")
@@ -137,6 +145,7 @@ func stripColor(s string) string {
 		if at < 0 {
 			return s
 		}
+
 		end := at + 2
 		for end < len(s) && (s[end] == ';' || s[end] >= '0' && s[end] <= '9') {
 			end++
@@ -144,6 +153,7 @@ func stripColor(s string) string {
 		if end == len(s) || s[end] != 'm' {
 			return s
 		}
+
 		s = s[:at] + s[end+1:]
 	}
 }
@@ -161,7 +171,7 @@ func parseJSONPairs(text string) []keyValue {
 
 // composeMessage builds a message from a record's fields. If they contain no message, it uses the raw text.
 func composeMessage(pairs []keyValue, text string) Message {
-	msg, err, cause := "", "", ""
+	var msg, err, cause string
 	var more, long []string
 	for _, p := range pairs {
 		switch {
@@ -180,9 +190,11 @@ func composeMessage(pairs []keyValue, text string) Message {
 			long = append(long, textutil.Escape(p.key+"="+p.value))
 		}
 	}
+
 	switch {
 	case msg == "" && err == "":
-		if msg = describeCircuitEvent(pairs); msg == "" {
+		msg = describeCircuitEvent(pairs)
+		if msg == "" {
 			return Message{Text: text}
 		}
 	case msg == "":
@@ -193,6 +205,7 @@ func composeMessage(pairs []keyValue, text string) Message {
 	if !strings.Contains(msg, cause) && cause != "{}" && cause != "<nil>" {
 		msg += ": " + cause
 	}
+
 	return Message{Text: strings.TrimSpace(textutil.Escape(msg)), brief: briefText(msg), fields: append(more, long...)}
 }
 
@@ -201,7 +214,8 @@ func composeMessage(pairs []keyValue, text string) Message {
 func briefText(msg string) string {
 	const minParagraphLines = 3
 	line, rest, _ := strings.Cut(msg, "\n")
-	if line = strings.TrimSpace(line); strings.Count(rest, "\n") < minParagraphLines || strings.HasSuffix(line, ":") {
+	line = strings.TrimSpace(line)
+	if strings.Count(rest, "\n") < minParagraphLines || strings.HasSuffix(line, ":") {
 		return ""
 	}
 	return fmt.Sprintf("%s (+%d lines)", textutil.Escape(line), strings.Count(rest, "\n")+1)
@@ -214,11 +228,15 @@ func apiErrorText(text string) string {
 	if !strings.HasPrefix(text, `{"error":{`) {
 		return ""
 	}
+
 	get := func(key string) string { return gjson.Get(text, "error."+key).Str }
-	code, field, reason := get("code"), get("cause.field"), get("cause.reason")
+	code := get("code")
+	field := get("cause.field")
+	reason := get("cause.reason")
 	if code == "" || reason == "" {
 		return ""
 	}
+
 	if !strings.Contains(reason, field) {
 		reason = field + ": " + reason
 	}
@@ -232,6 +250,7 @@ func describeCircuitEvent(pairs []keyValue) string {
 	for _, p := range pairs {
 		fields[p.key] = p.value
 	}
+
 	if fields["circuit_id"] == "" || fields["event_type"] == "" {
 		return ""
 	}

@@ -62,6 +62,7 @@ func (c *Citer) KnownMessages() []MessageList {
 	during := MessageList{Title: "Other messages, logged mostly during an incident"}
 	unexplained := MessageList{Title: "Known messages without a finding"}
 	harmless := MessageList{Title: "Messages that can be harmless"}
+
 	all := c.r.OtherMessages()
 	slices.SortStableFunc(all, func(a, b *diagnosis.Signature) int { return b.Count - a.Count })
 	for _, s := range all {
@@ -78,12 +79,14 @@ func (c *Citer) KnownMessages() []MessageList {
 
 // AccountedMessages lists the known messages that KnownMessages leaves out.
 func (c *Citer) AccountedMessages() MessageList {
-	list, others := MessageList{Title: "Messages that are routine or part of a finding"}, c.r.OtherMessages()
+	list := MessageList{Title: "Messages that are routine or part of a finding"}
+	others := c.r.OtherMessages()
 	for i := range c.r.Signatures {
 		s := &c.r.Signatures[i]
 		if s.AliasOf != "" || s.Covered || slices.Contains(others, s) {
 			continue
 		}
+
 		t := c.describeSignature(s)
 		if s.ExplainedBy != "" {
 			t.Note = join(" ", "Related to finding "+s.ExplainedBy+".", t.Note)

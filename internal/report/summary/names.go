@@ -17,6 +17,7 @@ func fileNameNote(r *diagnosis.Result, d *diagnosis.Diagnosis) []string {
 	if len(r.Sources) < 2 || len(r.Nodes) < 2 {
 		return nil
 	}
+
 	var pairs []string
 	dir := CommonDir(r)
 	for i := range r.Nodes {
@@ -26,11 +27,13 @@ func fileNameNote(r *diagnosis.Result, d *diagnosis.Diagnosis) []string {
 		if !isMentioned || !hasFile || n.Name == diagnosis.ThisNode {
 			continue
 		}
+
 		file := strings.TrimPrefix(n.Sources[0], dir)
 		if !strings.Contains(file, n.Name) && !strings.Contains(n.Name, "("+file+")") {
 			pairs = append(pairs, n.Name+" is in "+file)
 		}
 	}
+
 	if len(pairs) == 0 || len(pairs) > maxFileNotes {
 		return nil
 	}
@@ -44,8 +47,10 @@ func capitalizer(r *diagnosis.Result) func(string) string {
 		names[r.Nodes[i].Name] = true
 	}
 	for i := range r.Sources {
-		names[r.Sources[i].Name], names[filepath.Base(r.Sources[i].Name)] = true, true
+		names[r.Sources[i].Name] = true
+		names[filepath.Base(r.Sources[i].Name)] = true
 	}
+
 	return func(s string) string {
 		for i, c := range s {
 			if i > 0 && strings.ContainsRune(" :,'", c) && names[s[:i]] {

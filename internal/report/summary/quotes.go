@@ -36,10 +36,12 @@ func (q Quote) String() string { return q.Annotate(q.Message.String()) }
 func (c *Citer) Quote(l EvidenceLine) Quote {
 	l = l.corrected(c.r)
 	q := Quote{EvidenceLine: l, At: l.Qualify(c.Clock.At(l.Time)), Repeats: CountSuffix(l.Count)}
-	q.Location, q.Message = c.Location(l.Source, l.Line), ParseMessage(l.Text)
+	q.Location = c.Location(l.Source, l.Line)
+	q.Message = ParseMessage(l.Text)
 	if l.Text == "" {
 		q.Message.Text = cmp.Or(l.Description, l.Label)
 	}
+
 	named := strings.Contains(c.Source(l.Source), l.Node) && !c.SharesSource(&l.Evidence)
 	if l.Source != "" && len(c.r.Nodes) > 1 && !named {
 		q.Author = l.Node
@@ -70,6 +72,7 @@ func (c *Citer) FullEvidence(lines []diagnosis.Evidence) (quotes []Quote) {
 		q.Repeats = c.Clock.asLogged(&q.EvidenceLine) + q.Repeats + c.Clock.lastRepeat(&q.Evidence)
 		quotes = append(quotes, q)
 	}
+
 	slices.SortStableFunc(quotes, func(a, b Quote) int {
 		if a.Time.IsZero() || b.Time.IsZero() {
 			return 0

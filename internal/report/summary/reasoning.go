@@ -12,25 +12,31 @@ func (c *Citer) Reasoning(d *diagnosis.Diagnosis) []Section {
 	for _, a := range d.Reasoning {
 		item := Item{Label: capitalize(Words(a.Kind)), Text: c.Clock.RewriteTimestamps(a.Text)}
 		if a.Source != "" {
-			item.Source, item.Line, item.See = a.Source, a.Line, "See "+c.Location(a.Source, a.Line)+"."
+			item.Source = a.Source
+			item.Line = a.Line
+			item.See = "See " + c.Location(a.Source, a.Line) + "."
 		}
 		arguments.add(item)
 	}
+
 	changes := Section{Kind: KindQuotes, Title: "Changes shortly before", Label: "Change"}
 	for _, e := range d.Changes {
 		changes.add(Item{Text: c.DescribeChange(&e), Source: e.Source, Line: e.Line})
 	}
+
 	clues := Section{Kind: KindQuotes, Title: "Clues", Label: "Clue"}
 	for _, e := range d.Clues {
 		q := c.Quote(EvidenceLine{Evidence: e})
 		clues.add(Item{Text: q.At + " " + q.Location + ": " + q.String(), Source: e.Source, Line: e.Line})
 	}
+
 	messages := Section{Kind: KindQuotes, Title: "New messages at the start", Label: "New message"}
 	for _, e := range d.NewMessages {
 		q := c.Quote(EvidenceLine{Evidence: e})
 		text := q.Attribute(ElideMiddleBytes(q.Message.String(), MaxWholeQuote))
 		messages.add(Item{Text: q.At + " " + q.Location + ": " + text, Source: e.Source, Line: e.Line})
 	}
+
 	return nonEmpty(arguments, clues, changes, messages)
 }
 

@@ -11,15 +11,16 @@ import (
 
 // Redaction says what was redacted, in total and in at most maxSources sources. It returns nil if r is not redacted.
 func Redaction(r *diagnosis.Result, maxSources int) []Section {
-	x := r.Redaction
-	if x == nil || x.Mode == "off" {
+	redaction := r.Redaction
+	if redaction == nil || redaction.Mode == "off" {
 		return nil
 	}
+
 	s := Section{Kind: KindQuotes, Title: "Redaction"}
 	s.add(Item{Text: fmt.Sprintf("Redacted (%s): %s. Each value has the same alias, such as host-2, throughout this "+
-		"report.", x.Mode, formatClassCounts(x.Classes))})
-	if len(x.Sources) > 1 {
-		sources, note := Limit(x.Sources, maxSources, "sources")
+		"report.", redaction.Mode, formatClassCounts(redaction.Classes))})
+	if len(redaction.Sources) > 1 {
+		sources, note := Limit(redaction.Sources, maxSources, "sources")
 		for _, source := range sources {
 			s.add(Item{Label: source.Name, Text: formatClassCounts(source.Classes)})
 		}

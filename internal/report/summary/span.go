@@ -16,10 +16,12 @@ func Spans(r *diagnosis.Result, d *diagnosis.Diagnosis) []diagnosis.Occurrence {
 		}
 		return out
 	}
+
 	from, until := startOf(d), d.Until
 	if from.IsZero() {
 		return nil
 	}
+
 	if until.IsZero() {
 		until = d.Last
 		if d.Status == diagnosis.Ongoing && r.Timeline.To.After(until.Time) {

@@ -18,6 +18,7 @@ func (a *Answer) StrongestEvidence(n int) []EvidenceLine {
 				weakest = i
 			}
 		}
+
 		if lines[weakest].Weight >= lastToGo {
 			break
 		}
@@ -31,6 +32,7 @@ func (a *Answer) DecidingFirst(lines []EvidenceLine) []EvidenceLine {
 	if len(lines) == 0 {
 		return nil
 	}
+
 	best := 0
 	for i := range lines {
 		if a.compareStrength(lines[i], lines[best]) > 0 {

@@ -55,7 +55,8 @@ func NodeTable(nodes []diagnosis.Node) Table {
 		{Name: "Starts", Numeric: true}, {Name: "Clock offset"}, {Name: "Cluster ID"},
 	}}
 	for _, n := range nodes {
-		state, offset := cmp.Or(n.DescribeState(), "none"), "not compared"
+		state := cmp.Or(n.DescribeState(), "none")
+		offset := "not compared"
 		if n.HasEstimatedDates() {
 			offset = "no dates"
 		} else if n.ClockCompared() {
@@ -64,6 +65,7 @@ func NodeTable(nodes []diagnosis.Node) Table {
 		cells := []string{n.Name, state, n.Address, n.Version, textutil.Thousands(n.Starts), offset, n.ClusterID}
 		t.Rows = append(t.Rows, Row{Cells: cells})
 	}
+
 	if len(nodes) == 0 {
 		t.Notes = []string{"No nodes could be identified in the logs."}
 	}
@@ -76,10 +78,12 @@ func (c *Citer) SourceTable() Table {
 		{Name: "Source"}, {Name: "Node"}, {Name: "Version"}, {Name: "Format"},
 		{Name: "Lines", Numeric: true}, {Name: "Unparsed", Numeric: true, Warns: true}, {Name: "From"}, {Name: "To"},
 	}}
+
 	versions := map[string]string{}
 	for _, n := range c.r.Nodes {
 		versions[n.Name] = n.Version
 	}
+
 	for i := range c.r.Sources {
 		s := &c.r.Sources[i]
 		first, last := sourceSpan(c.r, s)
@@ -113,6 +117,7 @@ func (c *Citer) accountForLines(s *diagnosis.Source) string {
 	if s.Error != "" && s.Lines == 0 {
 		return ""
 	}
+
 	out := fmt.Sprintf("%s: %s, %s in %s", c.Source(s.Name), FormatBytes(s.Bytes),
 		textutil.Count(s.Events, "message", "messages"), textutil.Count(s.Lines, "line", "lines"))
 	if s.Blank > 0 {
@@ -135,8 +140,10 @@ func (c *Citer) clockNotes() (out []string) {
 	if note := timeZoneNote(c.r); note != "" {
 		out = append(out, note)
 	}
+
 	for _, n := range c.r.Nodes {
-		offset, direction := time.Duration(n.ClockOffsetMS)*time.Millisecond, "ahead of"
+		offset := time.Duration(n.ClockOffsetMS) * time.Millisecond
+		direction := "ahead of"
 		if offset < 0 {
 			direction = "behind"
 		}

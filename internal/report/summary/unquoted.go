@@ -17,6 +17,7 @@ func (a *Answer) UnquotedErrorsNote(r *diagnosis.Result, quoted []EvidenceLine) 
 	if r.Excerpt == nil || r.Excerpt.Lines > maxPastedLines || a.Finding == nil || len(a.Suppressed) > 0 {
 		return nil
 	}
+
 	mentioned := map[string]bool{a.Finding.ID: true}
 	for _, row := range a.Rows {
 		mentioned[row.Finding.ID] = true
@@ -31,6 +32,7 @@ func (a *Answer) UnquotedErrorsNote(r *diagnosis.Result, quoted []EvidenceLine) 
 			}
 		}
 	}
+
 	var titles, bugs []string
 	for _, s := range r.Signatures {
 		isError := s.AliasOf == "" && s.Severity.Rank() >= diagnosis.Warning.Rank()
@@ -47,6 +49,7 @@ func (a *Answer) UnquotedErrorsNote(r *diagnosis.Result, quoted []EvidenceLine) 
 		titles = append(titles, textutil.Plural(len(bugs),
 			"a message that resembles the known bug ", "messages that resemble the known bugs ")+textutil.And(bugs))
 	}
+
 	if len(titles) == 0 {
 		return nil
 	}
