@@ -31,19 +31,21 @@ const (
 
 // newTimeAxis maps the range [from, to] to the pixels [a, b]. at holds the times of the events.
 func newTimeAxis(from, to time.Time, at []time.Time, a, b float64) *timeAxis {
-	x := &timeAxis{from: from, to: to}
+	axis := &timeAxis{from: from, to: to}
 	at = append(slices.DeleteFunc(slices.Clone(at), func(t time.Time) bool { return t.Before(from) || t.After(to) }),
 		from, to)
 	slices.SortFunc(at, time.Time.Compare)
-	gaps := x.gapsToFold(at, int((b-a)/pixelsPerFold))
+	gaps := axis.gapsToFold(at, int((b-a)/pixelsPerFold))
+
 	begin := from
 	for _, g := range gaps {
-		x.segments = append(x.segments, axisSegment{from: begin, to: g[0]})
+		axis.segments = append(axis.segments, axisSegment{from: begin, to: g[0]})
 		begin = g[1]
 	}
-	x.segments = append(x.segments, axisSegment{from: begin, to: to})
-	for i := range x.segments { // pad, so that no event is at the very edge
-		s := &x.segments[i]
+	axis.segments = append(axis.segments, axisSegment{from: begin, to: to})
+
+	for i := range axis.segments { // pad, so that no event is at the very edge
+		s := &axis.segments[i]
 		edge := max(s.to.Sub(s.from)/10, 2*time.Second)
 		if i > 0 {
 			s.from = s.from.Add(-min(edge, gaps[i-1][1].Sub(gaps[i-1][0])/10))
@@ -52,8 +54,9 @@ func newTimeAxis(from, to time.Time, at []time.Time, a, b float64) *timeAxis {
 			s.to = s.to.Add(min(edge, gaps[i][1].Sub(gaps[i][0])/10))
 		}
 	}
-	x.assignPixels(a, b)
-	return x
+
+	axis.assignPixels(a, b)
+	return axis
 }
 
 // newLinearAxis maps the range [from, to] to the pixels [a, b] without folding anything.
@@ -71,6 +74,7 @@ func (ta *timeAxis) gapsToFold(at []time.Time, limit int) [][2]time.Time {
 			gaps = append(gaps, [2]time.Time{at[i-1], at[i]})
 		}
 	}
+
 	length := func(g [2]time.Time) time.Duration { return g[1].Sub(g[0]) }
 	slices.SortStableFunc(gaps, func(a, b [2]time.Time) int { return int(min(max(length(b)-length(a), -1), 1)) })
 	left, n := ta.to.Sub(ta.from), 0
@@ -78,6 +82,7 @@ func (ta *timeAxis) gapsToFold(at []time.Time, limit int) [][2]time.Time {
 		left -= length(gaps[n])
 		n++
 	}
+
 	gaps = gaps[:n]
 	slices.SortFunc(gaps, func(a, b [2]time.Time) int { return a[0].Compare(b[0]) })
 	return gaps
@@ -91,11 +96,13 @@ func (ta *timeAxis) assignPixels(a, b float64) {
 	for _, s := range ta.segments {
 		total += weigh(s)
 	}
+
 	folds := float64(len(ta.segments) - 1)
 	foldWidth := min(maxFoldWidth, (b-a)/(4*max(folds, 1))) // together, at most a quarter of the axis
 	room := b - a - foldWidth*folds
 	minWidth := min(room/float64(2*len(ta.segments)), 80)
 	room -= minWidth * float64(len(ta.segments))
+
 	for i := range ta.segments {
 		s := &ta.segments[i]
 		s.left = a

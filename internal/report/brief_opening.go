@@ -16,6 +16,7 @@ func briefCourse(r *diagnosis.Result, a *summary.Answer, cite *summary.Citer) []
 	for _, row := range a.Turns {
 		lines = append(lines, row.At+" "+row.What)
 	}
+
 	if s := newStory(r, a.Finding, cite); s != nil && !a.HasPhases() {
 		lines = nil
 		for _, step := range s.steps {
@@ -31,6 +32,7 @@ func briefCourse(r *diagnosis.Result, a *summary.Answer, cite *summary.Citer) []
 			lines = append(lines, "The incident continues to the end of the logs.")
 		}
 	}
+
 	if len(lines) == 0 {
 		return nil
 	}
@@ -42,6 +44,7 @@ func briefWorking(d *diagnosis.Diagnosis, services []string) []string {
 	if d == nil {
 		return nil
 	}
+
 	var names, lines []string
 	for _, service := range services {
 		names = append(names, textutil.Escape(service))
@@ -50,6 +53,7 @@ func briefWorking(d *diagnosis.Diagnosis, services []string) []string {
 		lines = append(lines, "Dials to "+textutil.AndAtMost(names, mdMaxNames, "more")+
 			" succeeded during the incident, and the logs show none that failed.")
 	}
+
 	if d.Impact != nil && len(d.Impact.Routers) > 0 {
 		routers := textutil.AndAtMost(d.Impact.Routers, mdMaxNames, "more")
 		lines = append(lines, "The affected clients stayed connected to "+routers+".")
@@ -63,6 +67,7 @@ func briefSteps(a *summary.Answer) *briefSection {
 	if a.Finding == nil {
 		return s
 	}
+
 	s.heading = summary.StepsTitle(a.Finding)
 	m := &markdownBuilder{}
 	plan, _ := summary.BriefSteps(s.heading, a.Steps, "in the full report")
@@ -72,6 +77,7 @@ func briefSteps(a *summary.Answer) *briefSection {
 		}
 		m.writeParagraphs(section.Note)
 	}
+
 	if m.b.Len() > 0 {
 		s.items = []string{m.b.String()} // one item, because half of a repair can do harm
 	}

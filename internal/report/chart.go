@@ -122,19 +122,23 @@ func layoutChart(spec *chartSpec, width int) chart {
 		Name: map[int]string{wideChartWidth: "wide", mediumChartWidth: "middle", narrowChartWidth: "narrow"}[width],
 		W:    width, H: axisHeight, States: map[string]bool{}, spec: spec,
 	}
+
 	c.axis = newLinearAxis(spec.from, spec.to, 2, float64(width)-2)
 	if spec.fold {
 		c.axis = newTimeAxis(spec.from, spec.to, spec.eventTimes(), 2, float64(width)-2)
 	}
+
 	c.addTicks()
 	c.addPins()
 	c.Top = c.H
+
 	for i := range spec.rows {
 		c.addRow(&spec.rows[i])
 	}
 	for i := range spec.lanes {
 		c.addLane(&spec.lanes[i])
 	}
+
 	for _, row := range spec.shades {
 		for _, o := range row.spans {
 			if b, ok := c.bar("incident", row.tip, o.From, o.Until, c.Top, c.H-c.Top); ok {
@@ -172,6 +176,7 @@ func (c *chart) bar(class, tip string, from, to diagnosis.Time, y, height int) (
 	if to.Before(c.spec.from) || from.After(c.spec.to) {
 		return chartBar{}, false
 	}
+
 	const minWidth = 3
 	a, b := c.axis.position(from.Time), c.axis.position(to.Time)
 	c.States[class] = true
@@ -192,15 +197,18 @@ func (c *chart) newLane(label, detail string) chartLane {
 
 // addRow adds a lane for a finding.
 func (c *chart) addRow(row *chartRow) {
-	l, y := c.newLane(row.label, row.detail), c.H+labelHeight
+	l := c.newLane(row.label, row.detail)
+	y := c.H + labelHeight
 	l.Bars = []chartBar{{Class: "track", Tip: row.tip, X: 2, Width: float64(c.W) - 4, Y: y, Height: rowBarHeight}}
 	for _, o := range row.spans {
 		if b, ok := c.bar(row.class, row.tip, o.From, o.Until, y, rowBarHeight); ok {
 			l.Bars = append(l.Bars, b)
 		}
 	}
+
 	l.BarY, l.BarHeight = y-1, rowBarHeight+3
-	c.Lanes, c.H = append(c.Lanes, l), y+rowBarHeight+4
+	c.Lanes = append(c.Lanes, l)
+	c.H = y + rowBarHeight + 4
 }
 
 // addLane adds the state bars, the lost connections and the evidence of one node.
@@ -212,6 +220,7 @@ func (c *chart) addLane(lane *diagnosis.Lane) {
 			if s.State != layer {
 				continue
 			}
+
 			tip, text := spanLabels(c.spec.clock, lane.Node, s)
 			if n := c.spec.nodes[lane.Node]; s.State == "up" && n != nil && n.Starts == 0 {
 				tip += "\nThe log has no known startup line, so restarts are not shown."
@@ -222,23 +231,30 @@ func (c *chart) addLane(lane *diagnosis.Lane) {
 			}
 		}
 	}
+
 	links, peers := c.linkBars(lane, y+barHeight+2)
 	var details []string
 	if state := c.spec.roles[lane.Node]; state != "" {
 		details = append(details, laneDetail(state, peers))
 	}
 	if b, ok := c.finalStop(lane, y); ok {
-		bars, details = append(bars, b), append(details, describeFinalExit(c.spec.nodes[lane.Node]))
+		bars = append(bars, b)
+		details = append(details, describeFinalExit(c.spec.nodes[lane.Node]))
 	}
+
 	l := c.newLane(lane.Node, strings.TrimPrefix(strings.Join(details, " · "), " · "))
-	l.Bars, l.BarY, l.BarHeight = append(bars, links...), y-1, barHeight+3
+	l.Bars = append(bars, links...)
+	l.BarY, l.BarHeight = y-1, barHeight+3
 	for _, e := range c.spec.evidence {
 		if e.node == lane.Node && !e.time.Before(c.spec.from) && !e.time.After(c.spec.to) {
 			x := min(max(c.axis.position(e.time), 7), float64(c.W)-7)
-			l.Marks, c.States["evidence"] = append(l.Marks, chartMark{e.ref, e.tip, x, y + barHeight + 3}), true
+			l.Marks = append(l.Marks, chartMark{e.ref, e.tip, x, y + barHeight + 3})
+			c.States["evidence"] = true
 		}
 	}
-	c.Lanes, c.H = append(c.Lanes, l), y+barHeight+max(9, 5+min(len(peers), maxLinkRows)*(linkHeight+1))
+
+	c.Lanes = append(c.Lanes, l)
+	c.H = y + barHeight + max(9, 5+min(len(peers), maxLinkRows)*(linkHeight+1))
 }
 
 // finalStop returns the mark for an exit with which the logs end, and whether the chart has one. No time passes
@@ -269,6 +285,7 @@ func (c *chart) labelBar(b chartBar, text string) {
 		stops = append(stops, f.X)
 	}
 	slices.Sort(stops)
+
 	left := b.X
 	for _, stop := range stops {
 		if text != "" && min(stop, b.X+b.Width)-left >= float64(textutil.Width(text))*charWidth+2*padding {
@@ -290,10 +307,12 @@ func (c *chart) linkBars(lane *diagnosis.Lane, y int) (bars []chartBar, peers []
 		if k.Unknown {
 			tip += " or longer; no reconnect was logged"
 		}
+
 		b, ok := c.bar("link", tip, k.From, k.To, y, linkHeight)
 		if !ok {
 			continue
 		}
+
 		if !slices.Contains(peers, k.Peer) {
 			peers = append(peers, k.Peer)
 		}
@@ -306,7 +325,8 @@ func (c *chart) linkBars(lane *diagnosis.Lane, y int) (bars []chartBar, peers []
 // laneDetail says what part a node has in the incident, and which peers it lost.
 func laneDetail(state diagnosis.MapState, peers []string) string {
 	detail := map[diagnosis.MapState]string{diagnosis.MapFailed: "fault", diagnosis.MapAffected: "affected"}[state]
-	if peers = slices.DeleteFunc(slices.Clone(peers), func(p string) bool { return p == "" }); len(peers) == 0 {
+	peers = slices.DeleteFunc(slices.Clone(peers), func(p string) bool { return p == "" })
+	if len(peers) == 0 {
 		return detail
 	}
 	if detail != "" {
@@ -320,33 +340,39 @@ func (c *chart) addPins() {
 	if len(c.spec.steps) == 0 {
 		return
 	}
+
 	next := pinSpacing / 2.0
 	for _, s := range c.spec.steps {
 		x := c.axis.position(s.time)
 		c.Pins = append(c.Pins, chartPin{s, x, max(x, next), s.Phase != phaseDuring && s.Phase != phaseAfter})
 		next = max(x, next) + pinSpacing
 	}
+
 	limit := float64(c.W) - pinSpacing/2.0
 	for i := range slices.Backward(c.Pins) {
 		c.Pins[i].HeadX = math.Round(10*min(c.Pins[i].HeadX, limit)) / 10
 		limit = c.Pins[i].HeadX - pinSpacing
 	}
+
 	c.H += pinHeight
 }
 
 // spanLabels returns the tooltip of a span and the short label drawn inside it.
 func spanLabels(clock summary.Clock, node string, s diagnosis.Span) (tip, text string) {
-	length, label := textutil.Duration(s.To.Sub(s.From.Time)), s.State
+	length := textutil.Duration(s.To.Sub(s.From.Time))
+	label := s.State
 	for _, name := range stateNames {
 		if name.state == s.State {
 			label = name.label
 		}
 	}
+
 	if s.State == "down" {
 		text = label + " " + length
 	} else if s.State != "up" {
 		text = label
 	}
+
 	if s.Term != "" {
 		label += " (term " + s.Term + ")"
 	}

@@ -13,10 +13,12 @@ import (
 // if the day differs from that of the label before it.
 func (c *chart) addTicks() {
 	const gap = 12
-	taken, day := 0.0, ""
+	taken := 0.0
+	day := ""
 	add := func(t time.Time, x float64, anchor, layout string) {
 		at := diagnosis.Time{Time: t}
-		date, text := c.spec.clock.Date(at), t.UTC().Format(layout)
+		date := c.spec.clock.Date(at)
+		text := t.UTC().Format(layout)
 		switch {
 		case date == "":
 			text = c.spec.clock.At(at)
@@ -25,28 +27,35 @@ func (c *chart) addTicks() {
 		case date != day && c.spec.clock.Days:
 			text = date + " " + text
 		}
+
 		width := float64(len(text)) * charWidth
 		left := x - map[string]float64{"middle": width / 2}[anchor]
 		if left >= taken && left+width <= float64(c.W) {
 			c.Ticks = append(c.Ticks, chartText{Text: text, Anchor: anchor, X: x, Y: 12})
-			taken, day = left+width+gap, cmp.Or(date, day)
+			taken = left + width + gap
+			day = cmp.Or(date, day)
 		}
 	}
+
 	for i, s := range c.axis.segments {
 		if i > 0 {
 			c.addFold(c.axis.segments[i-1], s)
 		}
-		step, layout := tickStep(s, 90), time.TimeOnly
+
+		step := tickStep(s, 90)
+		layout := time.TimeOnly
 		if step >= 24*time.Hour {
 			layout = ""
 		} else if step >= time.Minute {
 			layout = "15:04"
 		}
-		start, date := layout, c.spec.clock.Date(diagnosis.Time{Time: s.from})
+		start := layout
+		date := c.spec.clock.Date(diagnosis.Time{Time: s.from})
 		if i < len(c.axis.segments)-1 && date != day && c.spec.clock.Days &&
 			c.axis.segments[i+1].left-s.left < float64(len(date+" "+layout))*charWidth+gap {
 			start = "" // with its time, the label would take the place of the next segment's
 		}
+
 		add(s.from, math.Round(s.left), "start", start)
 		for t := s.from.Truncate(step).Add(step); t.Before(s.to); t = t.Add(step) {
 			if x := c.axis.position(t); i == len(c.axis.segments)-1 || x < s.right-gap {
@@ -54,6 +63,7 @@ func (c *chart) addTicks() {
 			}
 		}
 	}
+
 	if len(c.Folds) > 0 {
 		c.H += foldLabelHeight
 	}
@@ -63,6 +73,7 @@ func (c *chart) addTicks() {
 func (c *chart) addFold(before, after axisSegment) {
 	gap := after.from.Sub(before.to)
 	f := chartText{Text: textutil.Duration(gap), X: math.Round(before.right+after.left) / 2, Y: 28}
+
 	half := func(f chartText) float64 { return float64(len(f.Text)+2) * smallCharWidth / 2 }
 	taken := 0.0
 	if n := len(c.Folds); n > 0 {
@@ -71,6 +82,7 @@ func (c *chart) addFold(before, after axisSegment) {
 	if f.X-half(f) < taken || f.X+half(f) > float64(c.W) {
 		f.Text = ""
 	}
+
 	c.Folds = append(c.Folds, f)
 }
 

@@ -43,17 +43,20 @@ func Checklist(r *diagnosis.Result) []diagnosis.ChecklistItem {
 	if err := yaml.Unmarshal(checklistYAML, &advice); err != nil {
 		panic(err) // the file is embedded
 	}
+
 	lead := &diagnosis.Diagnosis{}
 	if found := summary.Findings(r); len(found) > 0 {
 		lead = found[0]
 	}
 	nodes := centralNodes(r, lead)
+
 	items := slices.Concat(advice.missingLogs(r, lead), incompleteLogs(r, lead, nodes))
 	if len(items) == 0 {
 		items = append(items, diagnosis.ChecklistItem{
 			What: "logs", State: "present", Label: textutil.Count(len(r.Nodes), "node", "nodes"),
 		})
 	}
+
 	items = append(items, advice.versions(withWitnesses(r, lead, nodes))...)
 	for _, request := range advice.Items {
 		if slices.Contains(request.Layers, lead.Layer) || containsAny(lead.ID+" "+lead.Fault, request.Findings) {
@@ -77,7 +80,8 @@ func centralNodes(r *diagnosis.Result, d *diagnosis.Diagnosis) []diagnosis.Node 
 
 // withWitnesses returns the central nodes of d, followed by the other nodes whose lines are its evidence.
 func withWitnesses(r *diagnosis.Result, d *diagnosis.Diagnosis, central []diagnosis.Node) []diagnosis.Node {
-	nodes, witnesses := slices.Clone(central), summary.NodesWithLines(d)
+	nodes := slices.Clone(central)
+	witnesses := summary.NodesWithLines(d)
 	for _, n := range r.Nodes {
 		isCentral := slices.ContainsFunc(central, func(c diagnosis.Node) bool { return c.Name == n.Name })
 		if !isCentral && slices.Contains(witnesses, n.Name) {
@@ -95,11 +99,13 @@ func (c *checklistAdvice) missingLogs(r *diagnosis.Result, d *diagnosis.Diagnosi
 	if d.Map == nil {
 		return nil
 	}
+
 	window := ""
 	if from, to := summary.LogTimeRange(r); event.HasDate(from) {
 		window = fmt.Sprintf(` --since "%s UTC" --until "%s UTC"`,
 			from.UTC().Format(time.DateTime), to.UTC().Format(time.DateTime))
 	}
+
 	names := map[diagnosis.MapRole][]string{}
 	for _, e := range d.Map.Elements {
 		isWanted := slices.ContainsFunc(r.Wanted, func(w diagnosis.Wanted) bool { return w.Node == e.Name })
@@ -110,6 +116,7 @@ func (c *checklistAdvice) missingLogs(r *diagnosis.Result, d *diagnosis.Diagnosi
 			names[e.Role] = append(names[e.Role], e.Name)
 		}
 	}
+
 	var items []diagnosis.ChecklistItem
 	for _, role := range slices.Sorted(maps.Keys(names)) {
 		items = append(items, diagnosis.ChecklistItem{
@@ -136,6 +143,7 @@ func incompleteLogs(r *diagnosis.Result, d *diagnosis.Diagnosis, nodes []diagnos
 		}
 	}
 	items = items[:min(len(items), maxWantedItems)]
+
 	var unread []string
 	for _, s := range r.Sources {
 		if s.Error != "" {
@@ -159,6 +167,7 @@ func (c *checklistAdvice) versions(nodes []diagnosis.Node) []diagnosis.Checklist
 			names[c.Versions[n.Kind]] = append(names[c.Versions[n.Kind]], n.Name)
 		}
 	}
+
 	var items []diagnosis.ChecklistItem
 	for _, command := range slices.Sorted(maps.Keys(names)) {
 		items = append(items, diagnosis.ChecklistItem{
@@ -210,11 +219,13 @@ func ChecklistMarkdown(w io.Writer, m *diagnosis.Manifest) error {
 	for _, name := range m.LeftOut {
 		md.printf("| %s | left out, apart from any recognized messages |\n", escapeCell(sanitize(name)))
 	}
+
 	md.printf("\nCheck the bundle with `zlog bundle verify`, and analyze it with `zlog diagnose`.\n\n")
 	if m.Difference != "" {
 		md.printf("Rely on the reports. The redacted logs give a different diagnosis: %s.\n\n",
 			escapeMarkdown(m.Difference))
 	}
+
 	md.printf("# What support may ask for\n\n")
 	for _, a := range m.Checklist {
 		box := " "
@@ -227,6 +238,7 @@ func ChecklistMarkdown(w io.Writer, m *diagnosis.Manifest) error {
 			md.writeCodeBlock(a.Command, "  ", "sh")
 		}
 	}
+
 	_, err := io.WriteString(w, md.b.String())
 	return err
 }

@@ -45,10 +45,13 @@ const changesTitle = "Changes before the first failure"
 func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) error {
 	if in, own := d.Incident, d.Diagnosis; in != nil && own != nil && in.ID == own.ID && in.Fault == own.Fault {
 		narrowed := *d // the trace tells the same fault for this service alone
-		narrowed.Incident, d = nil, &narrowed
+		narrowed.Incident = nil
+		d = &narrowed
 	}
+
 	t := newTextReport(r, o)
-	mark, head := dialMarks[d.Status], t.dialHeadline(d)
+	mark := dialMarks[d.Status]
+	head := t.dialHeadline(d)
 	status := t.dialStatus(d)
 	if o.Quiet {
 		t.quietHeadline(mark, head, status)
@@ -61,26 +64,27 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 	stepsTitle := "Next steps"
 	var a *summary.Answer
 	path := d.Path
-	if f := cmp.Or(d.Incident, d.Diagnosis); f != nil {
-		a = summary.ForFinding(r, f)
+	if finding := cmp.Or(d.Incident, d.Diagnosis); finding != nil {
+		a = summary.ForFinding(r, finding)
 		if d.Incident != nil {
-			path = PathToFault(r, f, path)
+			path = PathToFault(r, finding, path)
 		}
 		if d.Resolved {
-			stepsTitle = summary.StepsTitle(f)
+			stepsTitle = summary.StepsTitle(finding)
 		}
 		steps = a.Steps
+
 		switch {
 		case d.Unknown:
 			why = strings.TrimSpace(why + " If the name is correct: " + a.Explanation)
 		case d.Offline != "":
 			why = t.explainOffline(d, a)
 		case d.Outdated:
-			why = fmt.Sprintf("That dial succeeded, but an outage began at %s: %s %s", t.dialTime(f.From),
-				summary.EnsurePeriod(summary.Title(f)), a.Explanation)
+			why = fmt.Sprintf("That dial succeeded, but an outage began at %s: %s %s", t.dialTime(finding.From),
+				summary.EnsurePeriod(summary.Title(finding)), a.Explanation)
 		case d.Status == diagnosis.DialsAtRisk:
-			why = fmt.Sprintf("An outage began at %s: %s %s", t.dialTime(f.From),
-				summary.EnsurePeriod(summary.Title(f)), a.Explanation)
+			why = fmt.Sprintf("An outage began at %s: %s %s", t.dialTime(finding.From),
+				summary.EnsurePeriod(summary.Title(finding)), a.Explanation)
 		case d.Status == diagnosis.DialsUnconfirmed:
 			why = a.Explanation + " These failures are too few, too brief or too old to be reported as an outage."
 		case strings.Contains(a.Explanation, why):
@@ -89,10 +93,12 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 			why = a.Explanation + " " + why
 		}
 	}
+
 	t.paragraph(strings.TrimSpace(why + " " + t.otherDials(d)))
 	if d.Status != diagnosis.DialsAtRisk { // the path is that of the dials that succeeded
 		t.dialPath(path)
 	}
+
 	changes := linesNotIn(d.Changed, d.Evidence)
 	if o.Verbose && a != nil { // the evidence can be long, so it comes last
 		t.stepList(stepsTitle, steps)
@@ -109,6 +115,7 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 		t.dialEvidence(changesTitle, changes, status, "")
 		t.briefStepList(stepsTitle, steps)
 	}
+
 	isExplained := d.Incident != nil && (d.Incident.HasInferredPlace() || d.IncidentFailures == 0)
 	if len(d.Missing) > 0 && !d.Unknown && !isExplained {
 		t.blank()
@@ -124,7 +131,8 @@ func (t *textReport) dialHeadline(d *diagnosis.Dial) string {
 	if d.Client != "" {
 		subject = "from " + d.Client + " " + subject
 	}
-	f := cmp.Or(d.Incident, d.Diagnosis)
+
+	finding := cmp.Or(d.Incident, d.Diagnosis)
 	switch {
 	case d.Suggestion != "":
 		return fmt.Sprintf("Unknown service %q; did you mean %q?", d.Service, d.Suggestion)
@@ -148,8 +156,8 @@ func (t *textReport) dialHeadline(d *diagnosis.Dial) string {
 		return d.Blocked + " is not authenticated, so it cannot dial service " + d.Service
 	case d.Status == diagnosis.DialsUnconfirmed:
 		return strings.TrimSpace("The last dial " + subject + " failed " + dialFailureLocations[d.Step])
-	case f != nil:
-		return summary.Title(f)
+	case finding != nil:
+		return summary.Title(finding)
 	}
 	return "Dials " + subject + " fail " + dialFailureLocations[d.Step]
 }
@@ -182,6 +190,7 @@ func (t *textReport) otherDials(d *diagnosis.Dial) (text string) {
 	default:
 		text = "Another client last dialed it successfully at " + t.dialTime(d.Others.At) + ". "
 	}
+
 	if d.Failed == 0 && !d.Unknown && d.Incident == nil {
 		text += untracedNote(d.UntracedDials)
 	}
@@ -201,23 +210,25 @@ func (t *textReport) dialStatus(d *diagnosis.Dial) string {
 	if d.Unknown {
 		return ""
 	}
-	f := cmp.Or(d.Incident, d.Diagnosis)
+
+	finding := cmp.Or(d.Incident, d.Diagnosis)
 	var parts []string
 	switch {
 	case d.Resolved, d.Incident != nil && d.IncidentFailures == 0:
-		parts = append(parts, t.cite.Clock.When(f))
-	case d.Failed > 0, d.Dials > 0 && f == nil:
+		parts = append(parts, t.cite.Clock.When(finding))
+	case d.Failed > 0, d.Dials > 0 && finding == nil:
 		parts = append(parts, t.dialCounts(&d.DialSummary))
 	}
-	hasCurrentDial := !d.Outdated && (f == nil || d.Client != "")
+
+	hasCurrentDial := !d.Outdated && (finding == nil || d.Client != "")
 	if summary.HasDate(d.LastAttempt) && (hasCurrentDial || d.Offline != "") {
 		parts = append(parts, "last dial "+t.dialTime(d.LastAttempt))
 	}
-	if f != nil {
+	if finding != nil {
 		if d.Status != diagnosis.DialsUnconfirmed && d.Status != diagnosis.DialsBlocked { // they are no findings
-			parts = append([]string{string(f.Severity)}, parts...)
+			parts = append([]string{string(finding.Severity)}, parts...)
 		}
-		parts = append(parts, f.Label())
+		parts = append(parts, finding.Label())
 	}
 	return strings.Join(parts, " · ")
 }
@@ -248,12 +259,14 @@ func (t *textReport) dialEvidence(title string, lines []diagnosis.Evidence, stat
 	if len(lines) == 0 {
 		return
 	}
+
 	clock := t.cite.Clock
 	clock.Days = false
 	for _, e := range lines {
 		e.Time = summary.LineTime(t.r, &e)
 		clock.Days = clock.Days || t.cite.Clock.Days && !strings.Contains(status, " "+clock.Date(e.Time))
 	}
+
 	rows := make([]summary.Quote, len(lines))
 	for i := range lines {
 		rows[i] = t.briefQuote(summary.EvidenceLine{Evidence: lines[i]}, clock)
@@ -262,6 +275,7 @@ func (t *textReport) dialEvidence(title string, lines []diagnosis.Evidence, stat
 			rows[i].Message = summary.Message{Text: lines[i].Label}
 		}
 	}
+
 	t.heading(title, "")
 	t.evidenceRows(rows, maxQuoteWidth, context)
 }
@@ -277,6 +291,7 @@ func withNames(d *diagnosis.Dial, r *diagnosis.Result) []diagnosis.Evidence {
 			}
 		}
 	}
+
 	lines := slices.Clone(d.Evidence)
 	for i, e := range lines {
 		lines[i].Note = cmp.Or(e.Note, names[lineKey(e.Source, e.Line)])
@@ -294,35 +309,38 @@ func linesNotIn(lines, evidence []diagnosis.Evidence) []diagnosis.Evidence {
 
 // DialedServices writes a line for each service that was dialed. r is the result of the same input.
 func DialedServices(w io.Writer, services []diagnosis.DialSummary, r *diagnosis.Result, o TextOptions) error {
-	p := newTextReport(r, o)
+	t := newTextReport(r, o)
 	const maxNameWidth = 40
 	width := 0
 	for _, s := range services {
 		width = min(max(width, textutil.Width(textutil.Escape(s.Service))), maxNameWidth)
 	}
+
 	if o.Quiet {
 		mark, head := dialedServicesHeadline(services)
-		p.quietHeadline(mark, head, "")
-		return p.flush(w, o)
+		t.quietHeadline(mark, head, "")
+		return t.flush(w, o)
 	}
+
 	for _, s := range services {
 		mark := statusSymbols[dialMarks[s.Status]]
 		name := textutil.Pad(textutil.Clip(textutil.Escape(s.Service), width), width)
-		p.wrapped(span{mark.text + name + "  ", mark.style}, p.dialRow(&s), plain)
+		t.wrapped(span{mark.text + name + "  ", mark.style}, t.dialRow(&s), plain)
 	}
+
 	if len(services) > 0 && services[0].UntracedDials > 0 {
-		p.blank()
-		p.wrapped(indentBy(0), untracedNote(services[0].UntracedDials), plain)
+		t.blank()
+		t.wrapped(indentBy(0), untracedNote(services[0].UntracedDials), plain)
 	}
 	if slices.ContainsFunc(services, diagnosis.DialSummary.NeedsAttention) {
-		p.blank()
-		p.wrapped(indentBy(0), `For the cause and next steps, add the name of a service after "zlog dial".`, dim)
+		t.blank()
+		t.wrapped(indentBy(0), `For the cause and next steps, add the name of a service after "zlog dial".`, dim)
 	}
 	if len(services) == 0 {
-		p.headline(summary.StatusInconclusive, noDialsHeadline, "")
-		p.paragraph("Include the logs from the client, the routers, the controllers and the hosting tunneler.")
+		t.headline(summary.StatusInconclusive, noDialsHeadline, "")
+		t.paragraph("Include the logs from the client, the routers, the controllers and the hosting tunneler.")
 	}
-	return p.flushWithSources(w)
+	return t.flushWithSources(w)
 }
 
 // dialRow says how a service is, for the list of services.
@@ -346,6 +364,7 @@ func (t *textReport) dialRow(s *diagnosis.DialSummary) string {
 	case s.Status == diagnosis.DialsRecovered:
 		counts += "; recovered"
 	}
+
 	if !s.IsRecent(t.r) {
 		counts += "; last dial " + t.dialTime(s.LastAttempt)
 	}
@@ -371,6 +390,7 @@ func dialedServicesHeadline(services []diagnosis.DialSummary) (summary.Status, s
 				names = append(names, s.Service)
 			}
 		}
+
 		if len(names) > maxNamed {
 			names = []string{fmt.Sprintf("%d of %d services", len(names), len(services))}
 		}
@@ -378,6 +398,7 @@ func dialedServicesHeadline(services []diagnosis.DialSummary) (summary.Status, s
 			return worst.mark, "Dials to " + textutil.And(names) + " " + worst.says
 		}
 	}
+
 	if len(services) == 0 {
 		return summary.StatusInconclusive, noDialsHeadline
 	}

@@ -83,23 +83,30 @@ func (tw *termWriter) dialPath(hops []diagnosis.Hop) {
 	if len(hops) == 0 {
 		return
 	}
+
 	tw.blank()
-	row, width := []span{indentBy(2)}, 2
+	row := []span{indentBy(2)}
+	width := 2
 	for i, label := range HopLabels(hops) {
 		label = textutil.Clip(textutil.Escape(label), tw.width-4)
 		if i > 0 {
 			arrow := " → "
 			if width+3+textutil.Width(label) > tw.width {
 				tw.line(row...)
-				row, width, arrow = []span{indentBy(2)}, 2, "→ "
+				row = []span{indentBy(2)}
+				width = 2
+				arrow = "→ "
 			}
-			row, width = append(row, span{arrow, dim}), width+textutil.Width(arrow)
+			row = append(row, span{arrow, dim})
+			width += textutil.Width(arrow)
 		}
+
 		style := plain
 		if hops[i].State != diagnosis.StepOK {
 			style = hopSymbols[hops[i].State].style
 		}
-		row, width = append(row, span{label, style}), width+textutil.Width(label)
+		row = append(row, span{label, style})
+		width += textutil.Width(label)
 	}
 	tw.line(row...)
 }

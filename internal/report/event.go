@@ -60,6 +60,7 @@ func describeChange(kind, why string, d *diagnosis.Diagnosis) (head []span, text
 	if !at.IsZero() {
 		when = at.UTC().Format("2006-01-02T15:04:05Z")
 	}
+
 	parts := []string{firstNonEmpty(d.Headline, d.Title)}
 	if kind == "open" { // the incident may already be over
 		parts[0] = summary.Title(d)
@@ -73,10 +74,11 @@ func describeChange(kind, why string, d *diagnosis.Diagnosis) (head []span, text
 	if kind == "open" && d.Summary != "" {
 		parts = append(parts, strings.Join(strings.Fields(d.Summary), " "))
 	}
-	_, st := severitySymbol(d.Severity)
+
+	_, kindStyle := severitySymbol(d.Severity)
 	if kind == "resolved" {
-		st = green
+		kindStyle = green
 	}
-	head = []span{{when + " ", plain}, {fmt.Sprintf("%-8s %-8s", strings.ToUpper(kind), d.Severity), st}}
+	head = []span{{when + " ", plain}, {fmt.Sprintf("%-8s %-8s", strings.ToUpper(kind), d.Severity), kindStyle}}
 	return head, strings.Join(parts, " · ")
 }

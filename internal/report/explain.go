@@ -68,36 +68,42 @@ const (
 )
 
 // Explain writes an explanation for a terminal.
-func Explain(w io.Writer, x *Explanation, o TextOptions) error {
-	p := newTermWriter(o)
-	head, status := explanationHeadline(x)
+func Explain(w io.Writer, result *Explanation, o TextOptions) error {
+	tw := newTermWriter(o)
+	head, status := explanationHeadline(result)
+
 	if o.Quiet {
-		if p.proseWidth = p.width; status != "" {
+		tw.proseWidth = tw.width
+		if status != "" {
 			head += " (" + status + ")"
 		}
-		p.wrapped(span{}, head, bold)
-		return p.flush(w, o)
+		tw.wrapped(span{}, head, bold)
+		return tw.flush(w, o)
 	}
-	if p.wrapped(span{}, head, bold); status != "" {
-		p.wrapped(indentBy(2), status, dim)
+
+	tw.wrapped(span{}, head, bold)
+	if status != "" {
+		tw.wrapped(indentBy(2), status, dim)
 	}
-	if x.Record != nil {
-		p.quoteRecord(x.Record, o.Verbose)
+	if result.Record != nil {
+		tw.quoteRecord(result.Record, o.Verbose)
 	}
+
 	switch {
-	case x.Known:
-		p.explanation(x, o.Verbose)
-		p.writeCandidateRules("Similar known messages", x.Candidates, o.Verbose)
-	case len(x.Candidates) > 0:
-		p.writeCandidateRules("Closest matches", x.Candidates, o.Verbose)
+	case result.Known:
+		tw.explanation(result, o.Verbose)
+		tw.writeCandidateRules("Similar known messages", result.Candidates, o.Verbose)
+	case len(result.Candidates) > 0:
+		tw.writeCandidateRules("Closest matches", result.Candidates, o.Verbose)
 	default:
-		p.unknownLine(x)
+		tw.unknownLine(result)
 	}
-	if len(x.Candidates) > 0 && x.Record == nil {
-		p.blank()
-		p.wrapped(span{}, "Paste the whole line for an exact answer, or run: zlog explain ID", dim)
+
+	if len(result.Candidates) > 0 && result.Record == nil {
+		tw.blank()
+		tw.wrapped(span{}, "Paste the whole line for an exact answer, or run: zlog explain ID", dim)
 	}
-	return p.flush(w, o)
+	return tw.flush(w, o)
 }
 
 // Findings writes some of the findings in r, each in full.
@@ -110,6 +116,7 @@ func Findings(w io.Writer, r *diagnosis.Result, found []*diagnosis.Diagnosis, o 
 			t.quietHeadline(a.Status, a.Headline, a.Subtitle)
 			continue
 		}
+
 		t.blank()
 		t.headline(a.Status, a.Headline, a.Subtitle+" · "+d.ID)
 		t.fullFinding(d, a.Explanation, shown)
@@ -117,24 +124,25 @@ func Findings(w io.Writer, r *diagnosis.Result, found []*diagnosis.Diagnosis, o 
 	return t.flushWithSources(w)
 }
 
-func explanationHeadline(x *Explanation) (head, status string) {
-	title := strings.TrimSuffix(x.Title, ".")
+func explanationHeadline(result *Explanation) (head, status string) {
+	title := strings.TrimSuffix(result.Title, ".")
 	switch {
-	case x.Approximate && !x.Known:
+	case result.Approximate && !result.Known:
 		return "No rule matches this message, but a similar one is known", ""
-	case x.Approximate:
-		return title, "closest known message, not an exact match · " + x.ID
-	case x.IsRule:
-		return title, string(x.Severity) + " · " + x.ID
-	case x.Kind != "":
-		return title, x.Kind + " · " + x.ID
-	case x.Known:
+	case result.Approximate:
+		return title, "closest known message, not an exact match · " + result.ID
+	case result.IsRule:
+		return title, string(result.Severity) + " · " + result.ID
+	case result.Kind != "":
+		return title, result.Kind + " · " + result.ID
+	case result.Known:
 		return title, ""
-	case len(x.Candidates) > 0:
-		return textutil.Count(len(x.Candidates), "known message contains", "known messages contain") + " this text", ""
-	case x.Hint != "":
-		return "There is no rule with this ID" + x.Hint, ""
-	case x.StackFrame:
+	case len(result.Candidates) > 0:
+		count := textutil.Count(len(result.Candidates), "known message contains", "known messages contain")
+		return count + " this text", ""
+	case result.Hint != "":
+		return "There is no rule with this ID" + result.Hint, ""
+	case result.StackFrame:
 		return "This line is part of a stack trace", ""
 	}
 	return "This message does not match a known problem", ""
@@ -154,16 +162,19 @@ func (tw *termWriter) quoteRecord(r *Record, whole bool) {
 	}
 }
 
-func (tw *termWriter) explanation(x *Explanation, verbose bool) {
-	text, causes := x.Meaning, x.Causes
+func (tw *termWriter) explanation(result *Explanation, verbose bool) {
+	text := result.Meaning
+	causes := result.Causes
 	if len(causes) > 0 && causes[0].Confirmed {
-		text, causes = text+" "+summary.EnsurePeriod(causes[0].Cause), nil
+		text += " " + summary.EnsurePeriod(causes[0].Cause)
+		causes = nil
 	}
 	tw.paragraph(text)
+
 	stepsTitle := "Next steps"
-	if x.Harmless != "" {
+	if result.Harmless != "" {
 		tw.heading("When it is harmless", "")
-		tw.wrapped(indentBy(2), summary.EnsurePeriod(x.Harmless), plain)
+		tw.wrapped(indentBy(2), summary.EnsurePeriod(result.Harmless), plain)
 		stepsTitle = "Next steps, if the message keeps appearing"
 	}
 
@@ -178,14 +189,14 @@ func (tw *termWriter) explanation(x *Explanation, verbose bool) {
 	}
 	tw.writeOmittedCount(len(causes) - len(others))
 
-	if len(x.Steps) == 0 && x.Remedy != "" {
-		tw.stepList(stepsTitle, []diagnosis.Step{{Do: x.Remedy}})
+	if len(result.Steps) == 0 && result.Remedy != "" {
+		tw.stepList(stepsTitle, []diagnosis.Step{{Do: result.Remedy}})
 	}
-	tw.stepList(stepsTitle, x.Steps)
+	tw.stepList(stepsTitle, result.Steps)
 	if verbose {
-		tw.ruleSection("See also", x.SeeAlso)
+		tw.ruleSection("See also", result.SeeAlso)
 	}
-	tw.writeUnwrappedSection("References", x.References)
+	tw.writeUnwrappedSection("References", result.References)
 }
 
 // firstUnless returns the first n elements of list, or all of them if all is set.
@@ -200,6 +211,7 @@ func (tw *termWriter) writeCandidateRules(title string, list []Candidate, verbos
 	if len(list) == 0 {
 		return
 	}
+
 	tw.heading(title, "")
 	shown := firstUnless(verbose, list, maxCandidates)
 	for _, c := range shown {
@@ -211,19 +223,20 @@ func (tw *termWriter) writeCandidateRules(title string, list []Candidate, verbos
 	tw.writeOmittedCount(len(list) - len(shown))
 }
 
-func (tw *termWriter) unknownLine(x *Explanation) {
-	if x.Hint != "" {
+func (tw *termWriter) unknownLine(result *Explanation) {
+	if result.Hint != "" {
 		return
 	}
-	if x.StackFrame {
+	if result.StackFrame {
 		tw.paragraph(`Explain the line above it that starts with "panic:" or "fatal error:" instead.`)
 		return
 	}
-	if x.Component != "" && x.Error != "" {
-		tw.paragraph(fmt.Sprintf(`The %s reported "%s".`, x.Component, strings.TrimSuffix(x.Error, ".")))
+
+	if result.Component != "" && result.Error != "" {
+		tw.paragraph(fmt.Sprintf(`The %s reported "%s".`, result.Component, strings.TrimSuffix(result.Error, ".")))
 	}
 	const analyze = "Analyze the whole log, since the preceding lines may name the cause."
-	if x.Record != nil {
+	if result.Record != nil {
 		tw.stepList("Next steps", []diagnosis.Step{{Do: analyze}})
 		return
 	}

@@ -31,35 +31,40 @@ var followUpLabels = []struct {
 // FollowUp writes the current status of an earlier report's findings, for a terminal. r is the result of the later
 // logs.
 func FollowUp(w io.Writer, f *diagnosis.FollowUp, r *diagnosis.Result, o TextOptions) error {
-	p := newTextReport(r, o)
+	t := newTextReport(r, o)
 	clock := summary.Clock{Days: f.Earlier.UTC().Format(time.DateOnly) != f.Until.UTC().Format(time.DateOnly)}
 	all := slices.Concat(f.Findings, f.New)
 	mark, head := followUpHeadline(all)
 	if f.Inconclusive != "" {
-		mark, head = summary.StatusInconclusive, head+", but the logs do not rule out another"
+		mark = summary.StatusInconclusive
+		head += ", but the logs do not rule out another"
 	}
+
 	if o.Quiet {
-		p.quietHeadline(mark, head, "")
-		return p.flush(w, o)
+		t.quietHeadline(mark, head, "")
+		return t.flush(w, o)
 	}
-	p.headline(mark, head, "")
+
+	t.headline(mark, head, "")
 	if !f.Earlier.IsZero() && !f.Until.IsZero() {
-		p.wrapped(indentBy(2), fmt.Sprintf("The earlier report ends at %s and these logs end at %s.",
+		t.wrapped(indentBy(2), fmt.Sprintf("The earlier report ends at %s and these logs end at %s.",
 			clock.At(f.Earlier), clock.At(f.Until)), dim)
 	}
+
 	for _, kind := range followUpLabels {
-		for _, x := range all {
-			if x.Status == kind.fate {
-				p.blank()
-				p.followUpFinding(clock, statusSymbols[kind.status], kind.label, &x)
+		for _, finding := range all {
+			if finding.Status == kind.fate {
+				t.blank()
+				t.followUpFinding(clock, statusSymbols[kind.status], kind.label, &finding)
 			}
 		}
 	}
+
 	if f.Inconclusive != "" {
-		p.blank()
-		p.wrapped(indentBy(0), "Run zlog without --after to see what the logs leave open.", dim)
+		t.blank()
+		t.wrapped(indentBy(0), "Run zlog without --after to see what the logs leave open.", dim)
 	}
-	return p.flushWithSources(w)
+	return t.flushWithSources(w)
 }
 
 // followUpHeadline counts the findings in each status. The most urgent status determines the symbol.
@@ -76,11 +81,13 @@ func followUpHeadline(all []diagnosis.FollowUpFinding) (mark summary.Status, hea
 		if n == 0 {
 			continue
 		}
+
 		if len(clauses) == 0 && kind.fate != diagnosis.AlreadyResolved {
 			mark = kind.status
 		}
 		clauses = append(clauses, textutil.Count(n, kind.one, kind.many))
 	}
+
 	if len(all) == 0 {
 		return mark, "No problems in the earlier report, and no new ones"
 	}
@@ -88,41 +95,47 @@ func followUpHeadline(all []diagnosis.FollowUpFinding) (mark summary.Status, hea
 }
 
 // followUpFinding writes one finding and the log line that shows its current status.
-func (t *textReport) followUpFinding(clock summary.Clock, mark span, label string, x *diagnosis.FollowUpFinding) {
-	title := label + ": " + x.Title
-	if x.Status == diagnosis.Fixed { // the earlier headline describes a state that no longer holds
-		title = label + `: the earlier finding "` + x.Title + `"`
+func (t *textReport) followUpFinding(clock summary.Clock, mark span, label string, finding *diagnosis.FollowUpFinding) {
+	title := label + ": " + finding.Title
+	if finding.Status == diagnosis.Fixed { // the earlier headline describes a state that no longer holds
+		title = label + `: the earlier finding "` + finding.Title + `"`
 	}
-	isNamed := func(node string) bool { return node == diagnosis.ThisNode || namesNode(x.Title, node) }
+	isNamed := func(node string) bool { return node == diagnosis.ThisNode || namesNode(finding.Title, node) }
 	// The witnesses of a fault are many, and their logs may be missing now, so only a single node is worth naming.
-	if len(x.Nodes) == 1 && !slices.ContainsFunc(x.Nodes, isNamed) &&
+	if len(finding.Nodes) == 1 && !slices.ContainsFunc(finding.Nodes, isNamed) &&
 		!slices.ContainsFunc(t.r.Nodes, func(n diagnosis.Node) bool { return isNamed(n.Name) }) {
-		title += " (" + x.Nodes[0] + ")"
+		title += " (" + finding.Nodes[0] + ")"
 	}
+
 	t.wrapped(mark, title, mark.style)
 	if t.o.Verbose {
-		t.wrapped(indentBy(4), x.ID, dim)
+		t.wrapped(indentBy(4), finding.ID, dim)
 	}
-	if l := x.Line; l != nil {
-		at := l.Time
-		lead := span{fmt.Sprintf("    %s  %s  ", textutil.Escape(t.cite.Location(l.Source, l.Line)), clock.At(at)), dim}
-		if l.Label == "" || textutil.Width(lead.text) > t.width/2 {
+
+	if line := finding.Line; line != nil {
+		at := line.Time
+		location := textutil.Escape(t.cite.Location(line.Source, line.Line))
+		lead := span{fmt.Sprintf("    %s  %s  ", location, clock.At(at)), dim}
+		if line.Label == "" || textutil.Width(lead.text) > t.width/2 {
 			t.line(lead)
 			lead = indentBy(6)
 		}
-		if l.Label != "" {
-			t.wrapped(lead, l.Label, plain)
+
+		if line.Label != "" {
+			t.wrapped(lead, line.Label, plain)
 		}
-		if t.o.Verbose && l.Text != "" {
-			t.wrapped(indentBy(6), "> "+l.Text, dim)
-		} else if l.Text != "" {
-			t.wrapped(indentBy(6), "> "+textutil.Clip(textutil.Escape(summary.ReadableMessage(l.Text)), 2*t.width), dim)
+		if t.o.Verbose && line.Text != "" {
+			t.wrapped(indentBy(6), "> "+line.Text, dim)
+		} else if line.Text != "" {
+			message := textutil.Escape(summary.ReadableMessage(line.Text))
+			t.wrapped(indentBy(6), "> "+textutil.Clip(message, 2*t.width), dim)
 		}
-		if x.Status != diagnosis.Fixed && clock.At(l.Last) != clock.At(at) && !l.Last.IsZero() {
-			t.wrapped(indentBy(6), "Last logged at "+clock.At(l.Last)+".", dim)
+		if finding.Status != diagnosis.Fixed && clock.At(line.Last) != clock.At(at) && !line.Last.IsZero() {
+			t.wrapped(indentBy(6), "Last logged at "+clock.At(line.Last)+".", dim)
 		}
 	}
-	if note := x.Wait + x.Basis; note != "" {
+
+	if note := finding.Wait + finding.Basis; note != "" {
 		t.wrapped(indentBy(4), note, plain)
 	}
 }

@@ -61,7 +61,8 @@ func splitAtOptions(command string) []string {
 	var parts []string
 	end := 0
 	for _, at := range commandOption().FindAllStringSubmatchIndex(command, -1) {
-		parts, end = append(parts, command[end:at[2]], command[at[2]:at[3]]), at[3]
+		parts = append(parts, command[end:at[2]], command[at[2]:at[3]])
+		end = at[3]
 	}
 	return append(parts, command[end:])
 }
@@ -123,7 +124,7 @@ type pageDiagnosis struct {
 	Shown, More                            []pageEvidence
 
 	Actions    []summary.Section // above the evidence
-	Details    []summary.Section // below it
+	Details    []summary.Section // below the evidence
 	Why        string
 	ImpactText string
 	Picture    *netmap.Picture
@@ -146,27 +147,31 @@ const maxPageMaps = 8
 // escaped by html/template, and a content security policy allows only the page's own script and style.
 func HTML(w io.Writer, p Page) error {
 	r := sanitizeResult(p.Result)
-	a, cite := summary.ForResult(r), summary.NewCiter(r)
-	v := htmlPage{
+	a := summary.ForResult(r)
+	cite := summary.NewCiter(r)
+	page := htmlPage{
 		R: r, A: a, TimeRange: summary.LogRange(r), FindingRef: anchorOf(r, a.Finding),
 		AliasNote: summary.AliasNote(r), Unredacted: summary.UnredactedWarning(r), Versions: versionGroups(r.Nodes),
 		CSS: template.CSS(pageCSS), JS: template.JS(pageJS), //nolint:gosec // embedded at build time
 	}
-	v.CSP = fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'; base-uri 'none'; form-action 'none'",
+	page.CSP = fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'; base-uri 'none'; form-action 'none'",
 		cspHash(pageCSS), cspHash(pageJS))
-	v.addTopSteps(a)
-	v.Class, v.Symbol = statusClassAndSymbol(a.Status)
+
+	page.addTopSteps(a)
+	page.Class, page.Symbol = statusClassAndSymbol(a.Status)
 	if made := p.CreatedAt; made.IsZero() {
-		v.CreatedAt = summary.Timestamp(diagnosis.Time{Time: summary.LogEnd(r)})
+		page.CreatedAt = summary.Timestamp(diagnosis.Time{Time: summary.LogEnd(r)})
 	} else {
-		v.CreatedAt = made.UTC().Format(time.DateTime)
+		page.CreatedAt = made.UTC().Format(time.DateTime)
 	}
-	v.addRows(r, a)
-	v.addDiagnoses(p, r, a, cite)
-	v.addKeyEvidence(a, cite)
-	v.Timelines = pageTimelines(r, a, cite)
-	v.addAppendices(r, cite)
-	return pageTemplate().Execute(w, v)
+
+	page.addRows(r, a)
+	page.addDiagnoses(p, r, a, cite)
+	page.addKeyEvidence(a, cite)
+	page.Timelines = pageTimelines(r, a, cite)
+	page.addAppendices(r, cite)
+
+	return pageTemplate().Execute(w, page)
 }
 
 // CountsLines reports whether a quoted line stands for several.
@@ -217,50 +222,57 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 	for _, c := range p.Contexts {
 		contexts[lineKey(sanitize(c.Source), c.Line)] = c.Lines
 	}
+
 	found := mainFindings(r, a)
 	page := func(d *diagnosis.Diagnosis) pageDiagnosis {
-		pd := pageDiagnosis{
+		finding := pageDiagnosis{
 			Diagnosis: *d, Ref: anchorOf(r, d), Heading: summary.Title(d), When: a.Clock.When(d),
 			Why: summary.ForFinding(r, d).Cause, ImpactText: a.FullImpact(r, d),
 			Rule: summary.DescribeRule(d), Actions: summary.Actions(d),
 			Details: slices.Concat(summary.Causes(d), cite.Reasoning(d), summary.Background(d)),
 		}
 		if d.ExplainedBy != "" {
-			pd.Nodes = summary.NodesWithLines(d)
+			finding.Nodes = summary.NodesWithLines(d)
 		}
+
 		evidence, note := summary.Limit(d.Evidence, maxPageEvidence, "lines of evidence")
 		if d == a.Finding {
 			evidence, note = withKeyEvidence(evidence, a)
 			isInHeader := func(s summary.Section) bool { return s.Kind == summary.KindSteps && len(a.Steps) > 0 }
-			pd.Actions = slices.DeleteFunc(pd.Actions, isInHeader)
+			finding.Actions = slices.DeleteFunc(finding.Actions, isInHeader)
 		}
+
 		for j, e := range cite.FullEvidence(evidence) {
-			pe := pageEvidence{Quote: e, Ref: fmt.Sprintf("%se%d", pd.Ref, j+1)}
+			pe := pageEvidence{Quote: e, Ref: fmt.Sprintf("%se%d", finding.Ref, j+1)}
 			for _, l := range contexts[lineKey(e.Source, e.Line)] {
 				pe.Context = append(pe.Context, diagnosis.ContextLine{Number: l.Number, Text: sanitize(l.Text)})
 			}
 			if j < maxVisibleEvidence {
-				pd.Shown = append(pd.Shown, pe)
+				finding.Shown = append(finding.Shown, pe)
 			} else {
-				pd.More = append(pd.More, pe)
+				finding.More = append(finding.More, pe)
 			}
 		}
-		pd.EvidenceNote = note
-		return pd
+		finding.EvidenceNote = note
+		return finding
 	}
+
 	for i, d := range found[:min(len(found), maxPageDiagnoses)] {
-		pd := page(d)
+		finding := page(d)
 		if len(found) > 1 {
-			pd.Number = i + 1
+			finding.Number = i + 1
 		}
 		if i < maxPageMaps && d.Alarming() {
-			pd.Picture, pd.Path = newPageMap(r, d), failingDial(r, d)
+			finding.Picture = newPageMap(r, d)
+			finding.Path = failingDial(r, d)
 		}
-		h.Findings = append(h.Findings, pd)
+		h.Findings = append(h.Findings, finding)
 	}
+
 	if a.Status == summary.StatusProblem || a.Status == summary.StatusResolved {
 		h.Lead = &h.Findings[0]
 	}
+
 	for _, d := range summary.AllDiagnoses(r) {
 		if !slices.Contains(found, d) && len(h.Findings)+len(h.Others) < maxPageDiagnoses {
 			h.Others = append(h.Others, page(d))
@@ -274,7 +286,8 @@ func (h *htmlPage) addAppendices(r *diagnosis.Result, cite *summary.Citer) {
 	h.Events = cite.Events()[:min(len(r.Events), maxPageEvents)]
 	h.EventsNote = cite.EventsNote(len(h.Events))
 	h.Tables = []summary.Table{summary.NodeTable(r.Nodes), cite.SourceTable().Limit(maxPageSources, len(r.Sources))}
-	h.Missing, h.Redaction = summary.MissingData(r), summary.Redaction(r, maxPageSources)
+	h.Missing = summary.MissingData(r)
+	h.Redaction = summary.Redaction(r, maxPageSources)
 	h.Unknown = cite.UnrecognizedMessages().Limit(maxPageUnrecognized)
 	for _, list := range append(cite.KnownMessages(), cite.AccountedMessages()) {
 		if len(list.Types) > 0 {

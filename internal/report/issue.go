@@ -30,11 +30,13 @@ func Issue(w io.Writer, p Page, name string, size int64, manifest *diagnosis.Man
 		lead := a.About(r, a.Finding)
 		a.Headline, a.Subtitle = lead.Headline, lead.Subtitle
 	}
+
 	m.writeHeadline(r, a)
 	m.writeParagraphs(a.Shorten(cmp.Or(a.Cause, a.Explanation), maxIssueProse))
 	if evidence != "" {
 		m.writeCodeBlock(evidence, "", "text")
 	}
+
 	var changes, unrecognized, others []string
 	if d := a.Finding; d != nil {
 		if impact := cmp.Or(a.Impact, summary.ImpactStatement(d), listImpact(d)); impact != "" {
@@ -50,6 +52,7 @@ func Issue(w io.Writer, p Page, name string, size int64, manifest *diagnosis.Man
 			changes = []string{"zlog linked no restart or configuration change to this incident."}
 		}
 	}
+
 	for _, u := range a.Unrecognized {
 		unrecognized = append(unrecognized, issueQuote(m.cite.QuoteUnknown(&u), ""))
 	}
@@ -58,6 +61,7 @@ func Issue(w io.Writer, p Page, name string, size int64, manifest *diagnosis.Man
 			others = append(others, row.When+": "+row.Title)
 		}
 	}
+
 	sections := []*briefSection{
 		{heading: "Unrecognized messages", fenced: true, percent: 50, items: unrecognized},
 		{heading: "Versions", percent: 15, items: bullets(versionGroups(r.Nodes))},
@@ -69,6 +73,7 @@ func Issue(w io.Writer, p Page, name string, size int64, manifest *diagnosis.Man
 	if r.Redaction != nil && slices.Contains([]string{"standard", "strict"}, r.Redaction.Mode) {
 		footer += "\nNames of the form service-N or identity-N are aliases. Please use them unchanged in replies.\n"
 	}
+
 	fitSections(sections, max(issueBytes-m.b.Len()-len(footer), issueBytes/4))
 	for _, s := range sections {
 		m.printf("%s", s.render())
@@ -98,6 +103,7 @@ func versionGroups(nodes []diagnosis.Node) []string {
 		key := strings.TrimSpace(string(n.Kind) + " " + n.Version)
 		groups[key] = append(groups[key], n.Name)
 	}
+
 	for _, key := range slices.Sorted(maps.Keys(groups)) {
 		lines = append(lines, key+": "+textutil.AndAtMost(groups[key], maxNamedNodes, "more"))
 	}
@@ -129,8 +135,10 @@ func attachmentNote(name string, size int64, m *diagnosis.Manifest) string {
 	var b strings.Builder
 	lines, kept := 0, 0
 	for _, f := range m.Files {
-		lines, kept = lines+f.Lines, kept+f.Kept
+		lines += f.Lines
+		kept += f.Kept
 	}
+
 	fmt.Fprintf(&b, "**Attached:** `%s` (%s), with the full report. `zlog diagnose` can read it. ",
 		strings.ReplaceAll(name, "`", "'"), textutil.Size(size))
 	if kept >= lines {
@@ -143,6 +151,7 @@ func attachmentNote(name string, size int64, m *diagnosis.Manifest) string {
 				escapeMarkdown(m.Why))
 		}
 	}
+
 	b.WriteString("\n")
 	for _, a := range m.Checklist {
 		if a.State != "present" {

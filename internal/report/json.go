@@ -38,6 +38,7 @@ func (e jsonEscaper) Write(p []byte) (int, error) {
 			i++
 			continue
 		}
+
 		r, n := utf8.DecodeRune(p[i:])
 		if textutil.IsHidden(r) {
 			out = append(out, p[done:i]...)
@@ -51,6 +52,7 @@ func (e jsonEscaper) Write(p []byte) (int, error) {
 		}
 		i += n
 	}
+
 	if done == 0 {
 		return e.w.Write(p)
 	}

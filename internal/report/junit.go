@@ -44,10 +44,11 @@ type junitSuite struct {
 // JUnit writes each diagnosis as a test case, which fails at severity warning or above. Unreadable or insufficient
 // input is an error. Unrecognized errors, undecided diagnoses and ignored findings are skipped tests.
 func JUnit(w io.Writer, r *diagnosis.Result) error {
-	s := &junitSuite{Name: "zlog", Cases: []junitCase{}}
+	suite := &junitSuite{Name: "zlog", Cases: []junitCase{}}
 	if end := (diagnosis.Time{Time: summary.LogEnd(r)}); summary.HasDate(end) {
-		s.Time = formatTime(end, "2006-01-02T15:04:05")
+		suite.Time = formatTime(end, "2006-01-02T15:04:05")
 	}
+
 	for i := range r.Sources {
 		src := &r.Sources[i]
 		c := junitCase{Class: "zlog.sources", Name: textutil.Escape(src.Name)}
@@ -57,26 +58,28 @@ func JUnit(w io.Writer, r *diagnosis.Result) error {
 		if src.Error != "" {
 			c.Error = newJUnitNote(src.Error, "unreadable", "")
 		}
-		s.Cases = append(s.Cases, c)
+		suite.Cases = append(suite.Cases, c)
 	}
+
 	if r.Verdict == diagnosis.NotAssessable {
-		s.Cases = append(s.Cases, junitInconclusive(summary.ForResult(r)))
+		suite.Cases = append(suite.Cases, junitInconclusive(summary.ForResult(r)))
 	}
 	aliasNote := summary.AliasNote(r)
 	for i := range r.Diagnoses {
-		s.Cases = append(s.Cases, junitDiagnosis(&r.Diagnoses[i], aliasNote))
+		suite.Cases = append(suite.Cases, junitDiagnosis(&r.Diagnoses[i], aliasNote))
 	}
-	s.Cases = append(s.Cases, junitUnassessed(r.NotAssessable)...)
+	suite.Cases = append(suite.Cases, junitUnassessed(r.NotAssessable)...)
 	for _, h := range r.Hidden.Findings {
-		s.Cases = append(s.Cases, junitHidden(&h))
+		suite.Cases = append(suite.Cases, junitHidden(&h))
 	}
-	s.tallyResults()
+	suite.tallyResults()
+
 	if _, err := io.WriteString(w, xml.Header); err != nil {
 		return err
 	}
 	enc := xml.NewEncoder(w)
 	enc.Indent("", "  ")
-	if err := enc.Encode(s); err != nil {
+	if err := enc.Encode(suite); err != nil {
 		return err
 	}
 	_, err := io.WriteString(w, "\n")
@@ -113,6 +116,7 @@ func junitInconclusive(a *summary.Answer) junitCase {
 		fmt.Fprintf(&more, "\n%d × %s:%d %s", u.Count, textutil.Escape(u.Source), u.Line,
 			textutil.Escape(clipText(u.Text)))
 	}
+
 	if len(a.Unrecognized) > 0 {
 		c.Skipped = newJUnitNote(a.Headline, "", more.String())
 	} else {
@@ -131,6 +135,7 @@ func junitUnassessed(all []diagnosis.Unassessed) []junitCase {
 		}
 		reasons[n.ID] = append(reasons[n.ID], sanitize(n.Reason))
 	}
+
 	cases := make([]junitCase, len(ids))
 	for i, id := range ids {
 		cases[i] = junitCase{

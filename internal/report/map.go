@@ -31,6 +31,7 @@ func withConsequences(r *diagnosis.Result, d *diagnosis.Diagnosis) []*diagnosis.
 	if d == nil {
 		return nil
 	}
+
 	all := []*diagnosis.Diagnosis{d}
 	for i := range r.Diagnoses {
 		if c := &r.Diagnoses[i]; c != d && c.IsExplainedBy(d) && c.Alarming() {
@@ -49,6 +50,7 @@ func nodeNotes(r *diagnosis.Result, d *diagnosis.Diagnosis) map[string]string {
 	if versions := differingVersions(r, d); versions != nil || d.Status != diagnosis.Ongoing {
 		return versions
 	}
+
 	notes := map[string]string{}
 	for _, n := range r.Nodes {
 		if n.LastState == "stopped" && (slices.Contains(d.Nodes, n.Name) || slices.Contains(d.Place, n.Name)) {
@@ -61,12 +63,15 @@ func nodeNotes(r *diagnosis.Result, d *diagnosis.Diagnosis) map[string]string {
 // differingVersions returns the version of each controller of an ongoing Raft incident, unless all have the same. A
 // node's version is that at the end of its log, so it says nothing about an earlier incident.
 func differingVersions(r *diagnosis.Result, d *diagnosis.Diagnosis) map[string]string {
-	versions, distinct := map[string]string{}, map[string]bool{}
+	versions := map[string]string{}
+	distinct := map[string]bool{}
 	for _, n := range r.Nodes {
 		if n.Kind == diagnosis.Controller && n.Version != "" && slices.Contains(d.Nodes, n.Name) {
-			versions[n.Name], distinct[n.Version] = n.Version, true
+			versions[n.Name] = n.Version
+			distinct[n.Version] = true
 		}
 	}
+
 	if d.Status != diagnosis.Ongoing || len(distinct) < 2 {
 		return nil
 	}

@@ -38,6 +38,7 @@ func buildMarkdown(r *diagnosis.Result) *markdownBuilder {
 	m := &markdownBuilder{cite: summary.NewCiter(r)}
 	m.writeSummary(r, a)
 	m.endSection("the summary")
+
 	all := summary.AllDiagnoses(r)
 	if i := slices.Index(all, a.Finding); i > 0 { // its details continue the summary
 		all = slices.Insert(slices.Delete(all, i, i+1), 0, a.Finding)
@@ -47,6 +48,7 @@ func buildMarkdown(r *diagnosis.Result) *markdownBuilder {
 		if d != a.Finding {
 			m.writeIntro(about)
 		}
+
 		if d.Role == diagnosis.Consequence && d != a.Finding { // the steps of its cause apply
 			m.writeEvidence(d, mdMaxSymptoms)
 		} else {
@@ -59,6 +61,7 @@ func buildMarkdown(r *diagnosis.Result) *markdownBuilder {
 		}
 		m.endSection(escapeMarkdown(d.Title))
 	}
+
 	m.writeParagraphs(summary.TruncationNote(len(all), mdMaxDiagnoses, "findings"))
 	m.writeAppendices(r, a.Finding)
 	return m
@@ -104,6 +107,7 @@ func (m *markdownBuilder) renderWithinLimit() string {
 	if len(out) <= mdMaxBytes {
 		return out
 	}
+
 	at := 0
 	var missing []string
 	for _, s := range m.sections {
@@ -116,6 +120,7 @@ func (m *markdownBuilder) renderWithinLimit() string {
 	if n := len(missing); n > 6 {
 		missing = append(missing[:5], fmt.Sprintf("%d more", n-5))
 	}
+
 	return out[:at] + "\nThis report was shortened to fit into a comment. Omitted: " + textutil.And(missing) +
 		". The HTML and JSON reports are complete.\n"
 }
@@ -138,7 +143,8 @@ func (m *markdownBuilder) writeParagraphs(texts ...string) {
 // writeLogText is like writeParagraphs for texts in which backticks do not mark code.
 func (m *markdownBuilder) writeLogText(texts ...string) {
 	for _, s := range texts {
-		if s = strings.TrimSpace(s); s != "" {
+		s = strings.TrimSpace(s)
+		if s != "" {
 			m.printf("%s\n\n", escapeMarkdown(s))
 		}
 	}
@@ -163,12 +169,14 @@ func (m *markdownBuilder) writeHeadline(r *diagnosis.Result, a *summary.Answer) 
 // writeSummary writes the headline, the cause and the main evidence.
 func (m *markdownBuilder) writeSummary(r *diagnosis.Result, a *summary.Answer) {
 	m.writeHeadline(r, a)
+
 	for _, row := range a.Rows {
 		m.printf("- %s %s: %s\n", statusEmoji[row.Status], escapeMarkdown(row.When), escapeMarkdown(row.Title))
 	}
 	if len(a.Rows) > 0 {
 		m.printf("\n")
 	}
+
 	if a.CountsIncidents() {
 		m.printf("### %s\n\n", escapeMarkdown(summary.Title(a.Finding)))
 	}
@@ -191,6 +199,7 @@ func (m *markdownBuilder) writeKeyEvidence(a *summary.Answer) {
 	if len(quotes) == 0 {
 		return
 	}
+
 	m.printf("| Line | Time (UTC) | Message |\n| --- | --- | --- |\n")
 	for _, q := range quotes {
 		m.writeRow(q.Location, q.At, q.String())
@@ -224,6 +233,7 @@ func (m *markdownBuilder) writeTable(t summary.Table) {
 			alignments += " --- |"
 		}
 	}
+
 	m.writeCollapsed(t.Title, func() {
 		m.writeLogText(t.Caption)
 		if len(t.Rows) > 0 {
@@ -233,6 +243,7 @@ func (m *markdownBuilder) writeTable(t summary.Table) {
 			m.writeRow(row.Cells...)
 		}
 		m.printf("\n")
+
 		for _, row := range t.Rows {
 			m.writeLogText(row.Warnings...)
 			m.writeLogText(row.Detail)
@@ -246,6 +257,7 @@ func (m *markdownBuilder) writeEvents() {
 	if len(events) == 0 {
 		return
 	}
+
 	m.writeCollapsed("Events", func() {
 		m.printf("| Time (UTC) | Node | Event | Line |\n| --- | --- | --- | --- |\n")
 		left := len(events) - mdMaxEvents
@@ -268,6 +280,7 @@ func (m *markdownBuilder) writeEvents() {
 func (m *markdownBuilder) writeIntro(a *summary.Answer) {
 	d := a.Finding
 	m.printf("### %s\n\n", escapeMarkdown(a.Headline))
+
 	facts := []string{escapeMarkdown(summary.DescribeRule(d))}
 	if len(d.Nodes) > 0 {
 		facts = append(facts, escapeMarkdown(textutil.AndAtMost(d.Nodes, mdMaxNames, "more")))
@@ -276,6 +289,7 @@ func (m *markdownBuilder) writeIntro(a *summary.Answer) {
 		facts = append(facts, escapeMarkdown(when+utcSuffix(when)))
 	}
 	m.printf("%s\n\n", strings.Join(facts, " · "))
+
 	m.writeParagraphs(a.Cause, a.Impact, ownDialPath(d).String())
 	m.writeMembers(a.Members)
 }
@@ -285,6 +299,7 @@ func (m *markdownBuilder) writeTurns(rows []summary.TurnRow) {
 	if len(rows) == 0 {
 		return
 	}
+
 	m.printf("**%s**\n\n", summary.TurnsTitle)
 	for _, row := range rows {
 		m.printf("- %s %s\n", escapeMarkdown(row.At), escapeMarkdown(row.What))
@@ -297,6 +312,7 @@ func (m *markdownBuilder) writeMembers(list *summary.MemberList) {
 	if list == nil {
 		return
 	}
+
 	m.printf("| %s | Suffrage | State |\n| --- | --- | --- |\n", list.Title)
 	for _, row := range list.Rows {
 		m.writeRow(row.Name, row.Suffrage, row.State)
@@ -336,6 +352,7 @@ func (m *markdownBuilder) writeItems(s summary.Section) {
 			m.printf("- %s\n", escapeMarkdown(item.LabeledText()))
 		}
 	}
+
 	if !strings.HasSuffix(m.b.String(), "\n\n") { // ends a list
 		m.printf("\n")
 	}
@@ -384,6 +401,7 @@ func (m *markdownBuilder) writeEvidence(d *diagnosis.Diagnosis, limit int) {
 	if len(lines) == 0 {
 		return
 	}
+
 	m.writeCollapsed("Evidence ("+textutil.Count(len(d.Evidence), "line", "lines")+")", func() {
 		for _, q := range m.cite.FullEvidence(lines) {
 			m.writeLogText(q.At + " " + q.Annotate(q.Location))
@@ -399,6 +417,7 @@ func (m *markdownBuilder) writeAppendices(r *diagnosis.Result, lead *diagnosis.D
 	if len(nodes) > mdMaxRows && lead != nil {
 		nodes = centralNodes(r, lead)
 	}
+
 	m.writeTable(summary.NodeTable(nodes).Limit(mdMaxRows, len(r.Nodes)))
 	m.writeEvents()
 	m.writeMessages(m.cite.UnrecognizedMessages())
@@ -419,6 +438,7 @@ func (m *markdownBuilder) writeMessages(list summary.MessageList) {
 	if len(list.Types) == 0 {
 		return
 	}
+
 	m.writeCollapsed(fmt.Sprintf("%s (%d)", list.Title, len(list.Types)), func() {
 		list = list.Limit(mdMaxMessages)
 		for _, t := range list.Types {

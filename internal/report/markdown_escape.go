@@ -25,6 +25,7 @@ func (m *markdownBuilder) writeCodeBlock(text, indent, lang string) {
 			run = 0
 		}
 	}
+
 	mark := strings.Repeat("`", longest+1)
 	m.printf("%s%s%s\n", indent, mark, lang)
 	for line := range strings.SplitSeq(strings.TrimRight(text, "\n"), "\n") {
@@ -75,6 +76,7 @@ func escapeProse(s string) string {
 	if strings.Contains(s, "``") {
 		return escapeMarkdown(s)
 	}
+
 	parts := splitAtBackticks(s)
 	for i, part := range parts {
 		if i%2 == 0 {

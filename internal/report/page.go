@@ -72,8 +72,10 @@ func sanitize(s string) string {
 		for end > 0 && !utf8.RuneStart(s[end]) {
 			end--
 		}
-		s, cut = s[:end], len(s)-end
+		cut = len(s) - end
+		s = s[:end]
 	}
+
 	if strings.ContainsAny(s, "\n\t") {
 		lines := strings.Split(strings.TrimRight(s, "\n"), "\n")
 		for i, l := range lines {
@@ -83,6 +85,7 @@ func sanitize(s string) string {
 	} else {
 		s = textutil.Escape(s)
 	}
+
 	if cut > 0 {
 		s += fmt.Sprintf(" … (%d more bytes)", cut)
 	}

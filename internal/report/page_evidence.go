@@ -25,14 +25,19 @@ func (h *htmlPage) addKeyEvidence(a *summary.Answer, cite *summary.Citer) {
 			to[lineKey(e.Source, e.Line)] = e.Ref
 		}
 	}
+
 	for i, q := range cite.KeyEvidence(a) {
 		row := pageKeyEvidence{Quote: q, Ref: fmt.Sprintf("p%d", i+1), To: to[lineKey(q.Source, q.Line)]}
 		row.Before = q.Attribute(shortQuote(&q, a.QuoteContext()))
 		if at := strings.LastIndex(row.Before, q.Phrase); q.Phrase != "" && at >= 0 {
-			row.Before, row.Marked, row.After = row.Before[:at], q.Phrase, row.Before[at+len(q.Phrase):]
+			message := row.Before
+			row.Before = message[:at]
+			row.Marked = q.Phrase
+			row.After = message[at+len(q.Phrase):]
 		}
 		h.KeyEvidence = append(h.KeyEvidence, row)
 	}
+
 	unknown := cite.UnknownErrors(a)
 	h.UnknownErrors = unknown[:min(len(unknown), maxPageUnrecognized)]
 }
@@ -47,12 +52,14 @@ func shortQuote(q *summary.Quote, context string) string {
 // to link to. It also returns the note on the lines that remain omitted.
 func withKeyEvidence(first []diagnosis.Evidence, a *summary.Answer) (lines []diagnosis.Evidence, note string) {
 	all := a.Finding.Evidence
-	lines, shown := slices.Clone(first), len(first)
+	lines = slices.Clone(first)
+	shown := len(first)
 	for _, l := range a.Evidence {
 		isSame := func(e diagnosis.Evidence) bool { return e.Source == l.Source && e.Line == l.Line }
 		if slices.ContainsFunc(lines, isSame) {
 			continue
 		}
+
 		if i := slices.IndexFunc(all, isSame); i >= 0 {
 			lines = append(lines, all[i])
 			shown++

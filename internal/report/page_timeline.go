@@ -34,6 +34,7 @@ func pageTimelines(r *diagnosis.Result, a *summary.Answer, cite *summary.Citer) 
 		if len(spec.lanes)+len(spec.rows) == 0 || spec.from.IsZero() || !spec.to.After(spec.from) {
 			return
 		}
+
 		spec.nodes = map[string]*diagnosis.Node{}
 		for i := range r.Nodes {
 			spec.nodes[r.Nodes[i].Name] = &r.Nodes[i]
@@ -43,12 +44,14 @@ func pageTimelines(r *diagnosis.Result, a *summary.Answer, cite *summary.Citer) 
 		}
 		all = append(all, t)
 	}
+
 	s := newStory(r, a.Finding, cite)
 	if s == nil || len(found) == 0 {
 		spec := wholeLogsChart(r, a)
 		add(pageTimeline{Notes: append(laneNote(r, &spec), leaderNote(&spec)...)}, spec)
 		return all
 	}
+
 	detail := pageTimeline{Steps: s.steps}
 	if len(found) > 1 || len(a.Finding.Occurrences) > 1 {
 		overview := pageTimeline{Heading: "All incidents"}
@@ -63,6 +66,7 @@ func pageTimelines(r *diagnosis.Result, a *summary.Answer, cite *summary.Citer) 
 			detail.Heading = "The reported occurrence"
 		}
 	}
+
 	spec := storyChart(r, a, s)
 	detail.Notes = laneNote(r, &spec)
 	if spec.from.After(r.Timeline.From.Time) || spec.to.Before(r.Timeline.To.Time) {
@@ -91,6 +95,7 @@ func leaderNote(spec *chartSpec) []string {
 			}
 		}
 	}
+
 	if first.Sub(spec.from) < startup {
 		return nil
 	}
@@ -104,11 +109,13 @@ func leaderNote(spec *chartSpec) []string {
 func wholeLogsChart(r *diagnosis.Result, a *summary.Answer) chartSpec {
 	spec := chartSpec{clock: a.Clock, from: r.Timeline.From.Time, to: r.Timeline.To.Time, fold: true}
 	found := summary.Findings(r)
+
 	spec.lanes = r.Timeline.Lanes
 	if len(found) > 0 {
 		spec.lanes = involvedFirst(spec.lanes, found[0].Place, involvedNodes(r, found[0]))
 	}
 	spec.lanes = spec.lanes[:min(len(spec.lanes), maxChartLanes)]
+
 	for _, d := range found[:min(len(found), maxPageDiagnoses)] {
 		spec.shades = append(spec.shades, findingRow(r, a, d, "incident"))
 	}
@@ -132,10 +139,12 @@ func overviewChart(r *diagnosis.Result, a *summary.Answer, found []*diagnosis.Di
 func storyChart(r *diagnosis.Result, a *summary.Answer, s *story) chartSpec {
 	spec := chartSpec{clock: a.Clock, steps: s.steps, roles: s.roles}
 	spec.from, spec.to, spec.fold = s.window(&r.Timeline)
+
 	incident := findingRow(r, a, a.Finding, "incident")
 	spec.shades = []chartRow{incident}
 	incident.label = "Incident"
 	spec.rows = []chartRow{incident}
+
 	effects := withConsequences(r, a.Finding)[1:]
 	slices.SortStableFunc(effects, func(a, b *diagnosis.Diagnosis) int { return b.Severity.Rank() - a.Severity.Rank() })
 	for _, d := range effects {
@@ -146,11 +155,13 @@ func storyChart(r *diagnosis.Result, a *summary.Answer, s *story) chartSpec {
 			spec.rows = append(spec.rows, row)
 		}
 	}
+
 	for _, l := range involvedFirst(r.Timeline.Lanes, a.Finding.Place, s.roles) {
 		if len(spec.lanes) < maxChartLanes && (s.roles[l.Node] != "" || len(r.Timeline.Lanes) <= maxLanesShownWhole) {
 			spec.lanes = append(spec.lanes, l)
 		}
 	}
+
 	for i, e := range a.Evidence {
 		if e.Source != "" && !e.Time.IsZero() {
 			spec.evidence = append(spec.evidence, chartEvidence{

@@ -13,15 +13,16 @@ import (
 
 // Preflight writes the result of the preflight checks for a terminal. result is the diagnosis of the same input.
 func Preflight(w io.Writer, r *diagnosis.Preflight, result *diagnosis.Result, o TextOptions) error {
-	p := newTextReport(result, o)
+	t := newTextReport(result, o)
 	if o.Quiet {
-		p.quietHeadline(preflightHeadline(r))
-		return p.flush(w, o)
+		t.quietHeadline(preflightHeadline(r))
+		return t.flush(w, o)
 	}
-	p.headline(preflightHeadline(r))
+
+	t.headline(preflightHeadline(r))
 	problems := r.Count(diagnosis.CheckProblem)
 
-	p.line()
+	t.line()
 	marks := map[string]span{
 		diagnosis.CheckOK: {"  ✔ ", green}, diagnosis.CheckProblem: {"  ✘ ", red},
 		diagnosis.CheckUnknown: {"  ? ", yellow},
@@ -32,7 +33,8 @@ func Preflight(w io.Writer, r *diagnosis.Preflight, result *diagnosis.Result, o 
 		if c.Source != "" {
 			text += fmt.Sprintf(" (%s:%d)", strings.TrimPrefix(c.Source, sharedDir(r.Checks)), c.Line)
 		}
-		p.wrapped(marks[c.State], text, plain)
+		t.wrapped(marks[c.State], text, plain)
+
 		if problems > 0 && c.State != diagnosis.CheckProblem && !o.Verbose {
 			continue // the steps of other checks would bury the repairs
 		}
@@ -44,7 +46,7 @@ func Preflight(w io.Writer, r *diagnosis.Preflight, result *diagnosis.Result, o 
 			}
 		}
 	}
-	p.stepList("Next steps", steps)
+	t.stepList("Next steps", steps)
 
 	notes := slices.Clone(r.Notices)
 	if !r.CheckedAt.IsZero() {
@@ -52,12 +54,12 @@ func Preflight(w io.Writer, r *diagnosis.Preflight, result *diagnosis.Result, o 
 			r.CheckedAt.UTC().Format("2006-01-02 15:04 UTC")+".")
 	}
 	if len(notes) > 0 {
-		p.line()
+		t.line()
 	}
 	for _, note := range notes {
-		p.wrapped(indentBy(0), note, plain)
+		t.wrapped(indentBy(0), note, plain)
 	}
-	return p.flushWithSources(w)
+	return t.flushWithSources(w)
 }
 
 func preflightHeadline(r *diagnosis.Preflight) (mark summary.Status, head, status string) {
@@ -86,6 +88,7 @@ func sharedDir(checks []diagnosis.Check) string {
 			sources = append(sources, c.Source)
 		}
 	}
+
 	dir := sources[0]
 	for {
 		dir = dir[:strings.LastIndexByte(strings.TrimSuffix(dir, "/"), '/')+1]

@@ -17,39 +17,44 @@ import (
 // Procedure writes a recipe: what it achieves, its prerequisites and its steps. If the steps branch on a version or an
 // installation that is unknown, it asks for that instead.
 func Procedure(w io.Writer, proc *rules.Procedure, o TextOptions) error {
-	p := newTermWriter(o)
+	tw := newTermWriter(o)
 	if missing := diagnosis.MissingFlags(proc.Steps); len(missing) > 0 {
-		p.ruleTitle(proc.Title, proc.ID)
-		p.ruleText(proc.Summary)
-		p.blank()
-		p.step("  ", summary.Item{
+		tw.ruleTitle(proc.Title, proc.ID)
+		tw.ruleText(proc.Summary)
+		tw.blank()
+		tw.step("  ", summary.Item{
 			Text:    "The steps depend on your deployment." + summary.ExplainBlanks(missing...),
 			Command: "zlog rules show " + proc.ID + proc.Flags + " " + strings.Join(missing, " "),
 		}, map[string]bool{})
-		return p.flush(w, o)
+		return tw.flush(w, o)
 	}
-	p.ruleTitle(proc.Title, proc.ID, textutil.Count(len(diagnosis.Numbered(proc.Steps)), "step", "steps"))
-	p.ruleText(proc.Summary)
+
+	tw.ruleTitle(proc.Title, proc.ID, textutil.Count(len(diagnosis.Numbered(proc.Steps)), "step", "steps"))
+	tw.ruleText(proc.Summary)
+
 	if len(proc.Instead)+len(proc.Requires)+len(proc.Setup) > 0 {
-		p.heading("Before you start", "")
+		tw.heading("Before you start", "")
 		for _, text := range slices.Concat(proc.Instead, proc.Requires) {
-			p.wrapped(span{"  - ", bold}, summary.EnsurePeriod(text), plain)
+			tw.wrapped(span{"  - ", bold}, summary.EnsurePeriod(text), plain)
 		}
 		for _, step := range summary.StepItems(proc.Setup) {
-			p.step("  - ", step, map[string]bool{})
+			tw.step("  - ", step, map[string]bool{})
 		}
 	}
+
 	switch {
 	case len(proc.Unavailable) > 0:
-		p.stepList("Steps without a command for this installation", proc.Unavailable)
-		p.blank()
-		p.wrapped(indentBy(0), "The other steps are withheld, because a partial procedure can do harm. See OpenZiti's "+
-			"documentation at "+rules.DocumentationURL+", or use --installation package to read them.", plain)
+		tw.stepList("Steps without a command for this installation", proc.Unavailable)
+		tw.blank()
+		tw.wrapped(indentBy(0), "The other steps are withheld, because a partial procedure can do harm. "+
+			"See OpenZiti's documentation at "+rules.DocumentationURL+
+			", or use --installation package to read them.", plain)
 	case len(proc.Steps) == 0:
-		p.ruleText("No step applies to this version and installation.")
+		tw.ruleText("No step applies to this version and installation.")
 	default:
-		p.stepList("Steps", proc.Steps)
+		tw.stepList("Steps", proc.Steps)
 	}
+
 	var flags []string
 	if slices.ContainsFunc(proc.Steps, func(s diagnosis.Step) bool { return s.Versions != "" }) {
 		flags = append(flags, "--ziti-version VERSION")
@@ -60,23 +65,23 @@ func Procedure(w io.Writer, proc *rules.Procedure, o TextOptions) error {
 		flags = append(flags, "--installation TYPE")
 	}
 	if len(flags) > 0 {
-		p.blank()
-		p.wrapped(indentBy(0),
+		tw.blank()
+		tw.wrapped(indentBy(0),
 			assumed+"Add "+strings.Join(flags, " and ")+" to show only the steps for your deployment.", dim)
 	}
-	return p.flush(w, o)
+	return tw.flush(w, o)
 }
 
 // Rule writes the definitions of the diagnosis and the signature with the given ID; either may be absent.
 func Rule(w io.Writer, set *rules.Set, id string, o TextOptions) error {
-	p := newTermWriter(o)
+	tw := newTermWriter(o)
 	if d := set.Diagnosis(id); d != nil {
-		p.diagnosisRule(set, d)
+		tw.diagnosisRule(set, d)
 	}
 	if s := set.Signature(id); s != nil {
-		p.signatureRule(set, s)
+		tw.signatureRule(set, s)
 	}
-	return p.flush(w, o)
+	return tw.flush(w, o)
 }
 
 func (tw *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
@@ -85,6 +90,7 @@ func (tw *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
 	if s.Bug != nil {
 		tw.ruleText(s.Bug.DescribeCauseAndFix(""))
 	}
+
 	var causes []diagnosis.AlternativeCause
 	for _, c := range s.Causes.Get() {
 		check := c.Check
@@ -92,6 +98,7 @@ func (tw *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
 		causes = append(causes, diagnosis.AlternativeCause{Cause: c.String(), Check: check})
 	}
 	tw.sections(summary.CauseList("Possible causes", causes, true))
+
 	tw.stepList("Steps", ruleSteps(set, s.Steps.Get()))
 	tw.ruleSection("See also", s.SeeAlso.Get())
 	tw.writeUnwrappedSection("References", s.References)
@@ -117,6 +124,7 @@ func (tw *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
 	tw.property("Effect", string(s.Effect))
 	tw.property("Used by", authoring.UsedBy(set, s.ID)...)
 	tw.writeRuleLocation(s.Files(), s.Position())
+
 	tw.writeUnwrappedSection("Lines that must match", s.Samples.Get().Match)
 	tw.writeUnwrappedSection("Lines that must not match", s.Samples.Get().NoMatch)
 }
@@ -130,12 +138,14 @@ func (tw *termWriter) diagnosisRule(set *rules.Set, d *rules.Diagnosis) {
 	tw.ruleTitle(d.Title, d.ID, "diagnosis", string(d.Severity), d.Kind, disabledLabel(d.Enabled))
 	tw.ruleText(d.Summary, d.Cause)
 	tw.stepList("Steps", ruleSteps(set, d.Remedy.Get()))
+
 	var checks []diagnosis.Step
 	for _, c := range d.Confirm.Get() {
 		check := rules.RemediationStep{Do: "Run this check.", Command: c.Command, Expect: c.Expect}
 		checks = append(checks, set.ExpandSteps([]rules.RemediationStep{check})...)
 	}
 	tw.stepList("To confirm", checks)
+
 	tw.sections(summary.CauseList("Alternative explanations", d.Alternatives.Get(), true))
 	tw.writeUnwrappedSection("References", d.References)
 
@@ -148,6 +158,7 @@ func (tw *termWriter) diagnosisRule(set *rules.Set, d *rules.Diagnosis) {
 		tw.property("Resolved by", d.ResolvedBy[i].String())
 	}
 	tw.writeRuleLocation(d.Files(), d.Position())
+
 	for i := range d.When {
 		tw.variantTitle(&d.When[i], i+1, "")
 		for j := range d.When[i].Steps {

@@ -16,34 +16,37 @@ import (
 )
 
 // DiagnosisTrace writes why a diagnosis is or is not in r, and how each step of its variants was evaluated.
-func DiagnosisTrace(w io.Writer, set *rules.Set, x *solve.Trace, r *diagnosis.Result, o TextOptions) error {
-	p := newTermWriter(o)
-	p.ruleTitle(x.Diagnosis.Title, x.Diagnosis.ID, "diagnosis")
-	p.ruleText(traceOutcome(set, x, r))
-	for _, v := range x.Variants {
+func DiagnosisTrace(w io.Writer, set *rules.Set, trace *solve.Trace, r *diagnosis.Result, o TextOptions) error {
+	tw := newTermWriter(o)
+	tw.ruleTitle(trace.Diagnosis.Title, trace.Diagnosis.ID, "diagnosis")
+	tw.ruleText(traceOutcome(set, trace, r))
+
+	for _, v := range trace.Variants {
 		result := " did not match"
 		if v.Holds {
 			result = " matched"
 		}
-		p.variantTitle(v.Variant, v.Number, result)
+		tw.variantTitle(v.Variant, v.Number, result)
 		for i := range v.Steps {
-			p.tracedStep(&v.Steps[i])
+			tw.tracedStep(&v.Steps[i])
 		}
 	}
-	p.tracedReasoning(r, x.Diagnosis.ID)
-	return p.flush(w, o)
+
+	tw.tracedReasoning(r, trace.Diagnosis.ID)
+	return tw.flush(w, o)
 }
 
 // FaultTrace writes how the explanations of each incident in r were tested, after whether one has the named fault.
 func FaultTrace(w io.Writer, fault string, r *diagnosis.Result, o TextOptions) error {
-	p := newTermWriter(o)
-	if !p.tracedReasoning(r, fault) {
-		p.ruleText("Not reported: no incident has the fault " + fault + ".")
+	tw := newTermWriter(o)
+	hasFault := tw.tracedReasoning(r, fault)
+	if !hasFault {
+		tw.ruleText("Not reported: no incident has the fault " + fault + ".")
 		for _, d := range summary.Findings(r) {
-			p.tracedReasoning(r, d.ID)
+			tw.tracedReasoning(r, d.ID)
 		}
 	}
-	return p.flush(w, o)
+	return tw.flush(w, o)
 }
 
 // tracedReasoning writes the reasoning and the deciding rows of the findings with an ID or a fault. It reports whether
@@ -54,11 +57,13 @@ func (tw *termWriter) tracedReasoning(r *diagnosis.Result, id string) (found boo
 		if d.ID != id && d.Fault != id {
 			continue
 		}
+
 		if d.Fault != "" {
 			tw.ruleText("Reported as " + d.Fault + ": " + summary.EnsurePeriod(d.Headline))
 			tw.sections(summary.NewCiter(r).Reasoning(d))
 			found = true
 		}
+
 		if len(d.DecidedBy) > 0 {
 			tw.heading("Rows of the decision tables that applied", "")
 		}
@@ -70,12 +75,13 @@ func (tw *termWriter) tracedReasoning(r *diagnosis.Result, id string) (found boo
 }
 
 // traceOutcome returns a sentence that says whether the traced diagnosis was reported, and if not, why.
-func traceOutcome(set *rules.Set, x *solve.Trace, r *diagnosis.Result) string {
-	id := x.Diagnosis.ID
+func traceOutcome(set *rules.Set, trace *solve.Trace, r *diagnosis.Result) string {
+	id := trace.Diagnosis.ID
 	for _, d := range r.Diagnoses {
 		if d.ID != id {
 			continue
 		}
+
 		text := fmt.Sprintf("Reported with role %s and confidence %s.", d.Role, d.Confidence)
 		if len(d.Nodes) > 0 {
 			text += " It affects " + textutil.And(d.Nodes) + "."
@@ -85,7 +91,8 @@ func traceOutcome(set *rules.Set, x *solve.Trace, r *diagnosis.Result) string {
 		}
 		return text
 	}
-	if !slices.ContainsFunc(x.Variants, func(v solve.VariantTrace) bool { return v.Holds }) {
+
+	if !slices.ContainsFunc(trace.Variants, func(v solve.VariantTrace) bool { return v.Holds }) {
 		return "Not reported: no variant matched."
 	}
 	for _, d := range r.Diagnoses {
@@ -93,7 +100,7 @@ func traceOutcome(set *rules.Set, x *solve.Trace, r *diagnosis.Result) string {
 			return "Not reported: it is suppressed by " + d.ID + "."
 		}
 	}
-	if x.Diagnosis.Symptom {
+	if trace.Diagnosis.Symptom {
 		return "Not reported: it is a symptom, and another finding names the cause."
 	}
 	return "Not reported: it is disabled, or suppressed by a diagnosis that was not reported either."
@@ -105,19 +112,24 @@ var (
 )
 
 func (tw *termWriter) tracedStep(s *solve.StepTrace) {
-	mark, text := markPassed, s.Step.String()
+	mark := markPassed
+	text := s.Step.String()
 	switch s.State {
 	case solve.StepFailed:
 		mark = markFailed
 	case solve.StepNotReached:
-		mark, text = span{"  · ", dim}, text+" (not evaluated)"
+		mark = span{"  · ", dim}
+		text += " (not evaluated)"
 	case solve.StepNotAssessable:
-		mark, text = span{"  ? ", yellow}, text+" (not enough data)"
+		mark = span{"  ? ", yellow}
+		text += " (not enough data)"
 	}
+
 	tw.wrapped(mark, text, plain)
 	if s.Why != "" {
 		tw.wrapped(indentBy(6), s.Why, plain)
 	}
+
 	for _, m := range s.Matches {
 		tw.tracedMatch(m)
 	}
@@ -141,6 +153,7 @@ func (tw *termWriter) tracedMatch(m *event.Match) {
 	if m.Count > 1 {
 		where += fmt.Sprintf(" ×%d", m.Count)
 	}
+
 	text := summary.ReadableMessage(m.Text)
 	if _, isFact := m.Fact(); isFact {
 		text = m.Signature
@@ -159,36 +172,39 @@ func (tw *termWriter) writeLocationAndMessage(indent int, where, text string) {
 
 // SignatureTrace writes the lines that matched a signature, and the conditions that similar lines failed.
 func SignatureTrace(w io.Writer, result *rules.Inspection, o TextOptions) error {
-	p := newTermWriter(o)
+	tw := newTermWriter(o)
 	sig := result.Signature
-	p.ruleTitle(sig.Title, sig.ID, "signature")
+	tw.ruleTitle(sig.Title, sig.ID, "signature")
+
 	if result.Hits == 0 {
-		p.ruleText("No line matched.")
+		tw.ruleText("No line matched.")
 	} else {
-		p.ruleText(fill.General(sig.Meaning.Get()), sig.HarmlessNote)
-		p.heading(textutil.Count(result.Hits, "line", "lines")+" matched", "")
+		tw.ruleText(fill.General(sig.Meaning.Get()), sig.HarmlessNote)
+		tw.heading(textutil.Count(result.Hits, "line", "lines")+" matched", "")
 	}
 	for _, s := range result.First {
-		p.writeLocationAndMessage(2, fmt.Sprintf("%s:%d", s.Source, s.Line), summary.ReadableMessage(s.Text))
+		tw.writeLocationAndMessage(2, fmt.Sprintf("%s:%d", s.Source, s.Line), summary.ReadableMessage(s.Text))
 	}
+
 	if len(result.Near) > 0 {
-		p.heading("Near misses", "")
+		tw.heading("Near misses", "")
 	}
 	for _, s := range result.Near {
 		where := fmt.Sprintf("%s:%d", s.Source, s.Line)
 		if s.Similar > 1 {
 			where += fmt.Sprintf(" and %d similar", s.Similar-1)
 		}
-		p.writeLocationAndMessage(2, where, summary.ReadableMessage(s.Text))
+		tw.writeLocationAndMessage(2, where, summary.ReadableMessage(s.Text))
+
 		for _, condition := range s.Held {
-			p.wrapped(markPassed, condition, plain)
+			tw.wrapped(markPassed, condition, plain)
 		}
 		for _, condition := range s.Failed {
-			p.wrapped(markFailed, condition, plain)
+			tw.wrapped(markFailed, condition, plain)
 		}
 		if s.Unless != "" {
-			p.wrapped(markFailed, "excluded by unless: "+s.Unless, plain)
+			tw.wrapped(markFailed, "excluded by unless: "+s.Unless, plain)
 		}
 	}
-	return p.flush(w, o)
+	return tw.flush(w, o)
 }

@@ -21,27 +21,31 @@ type object = map[string]any
 // becomes a rule and a result, and its evidence becomes the result's locations.
 func SARIF(w io.Writer, p Page) error {
 	r := p.Result
-	rules, results := []object{}, []object{}
-	index, hashCounts := map[string]int{}, map[string]int{}
-	s := sarifBuilder{
+	builder := sarifBuilder{
 		folder: p.SourceDir, sources: map[string]*diagnosis.Source{}, aliasNote: summary.AliasNote(p.Result),
 	}
 	for i := range r.Sources {
-		s.sources[r.Sources[i].Name] = &r.Sources[i]
+		builder.sources[r.Sources[i].Name] = &r.Sources[i]
 	}
+
+	rules, results := []object{}, []object{}
+	index := map[string]int{}
+	hashCounts := map[string]int{}
 	for i := range r.Diagnoses {
 		d := &r.Diagnoses[i]
 		if _, ok := index[d.ID]; !ok {
 			index[d.ID] = len(rules)
 			rules = append(rules, sarifRule(d))
 		}
-		result := s.result(d)
+
+		result := builder.result(d)
 		hash := fingerprint(d)
 		hashCounts[hash]++
 		result["ruleIndex"] = index[d.ID]
 		result["partialFingerprints"] = object{"primaryLocationLineHash": fmt.Sprintf("%s:%d", hash, hashCounts[hash])}
 		results = append(results, result)
 	}
+
 	notes, ok := sarifNotes(r)
 	driver := object{"name": "zlog", "version": firstNonEmpty(r.Zlog.Version, "devel"), "rules": rules}
 	run := object{
@@ -60,6 +64,7 @@ func sarifRule(d *diagnosis.Diagnosis) object {
 		cause, check := sanitize(summary.EnsurePeriod(v.Cause)), sanitize(summary.EnsurePeriod(v.Check))
 		help = append(help, "Another possible cause: "+cause+" Check: "+check)
 	}
+
 	rule := object{"id": d.ID, "shortDescription": object{"text": firstNonEmpty(d.Title)},
 		"fullDescription":      object{"text": firstNonEmpty(d.Cause, d.Title)},
 		"help":                 object{"text": strings.Join(help, "\n\n")},
@@ -80,16 +85,19 @@ func isWebURL(s string) bool {
 // sarifNotes returns the run's notifications, and whether it succeeded. A run fails if input is unreadable or
 // insufficient.
 func sarifNotes(r *diagnosis.Result) (notes []object, ok bool) {
-	notes, ok = []object{}, true
+	notes = []object{}
+	ok = true
 	note := func(level, text string) {
 		notes = append(notes, object{"level": level, "message": sarifMessage(sanitize(text))})
 	}
+
 	for i := range r.Sources {
 		if s := &r.Sources[i]; s.Error != "" {
 			ok = false
 			note("error", s.Error)
 		}
 	}
+
 	a := summary.ForResult(r)
 	for _, hidden := range a.Suppressed {
 		note("note", hidden)
@@ -124,6 +132,7 @@ func (s *sarifBuilder) result(d *diagnosis.Diagnosis) object {
 		if e.Node != "" {
 			l["logicalLocations"] = []object{{"name": textutil.Escape(e.Node), "kind": "resource"}}
 		}
+
 		if i == 0 {
 			locations = append(locations, l)
 		} else {
@@ -131,6 +140,7 @@ func (s *sarifBuilder) result(d *diagnosis.Diagnosis) object {
 			related = append(related, l)
 		}
 	}
+
 	text := firstNonEmpty(d.Summary, d.Title)
 	if steps := formatSteps(*d, s.aliasNote); steps != "" {
 		text = summary.EnsurePeriod(text) + "\n\nNext steps:\n" + steps
@@ -152,6 +162,7 @@ func (s *sarifBuilder) region(e *diagnosis.Evidence) object {
 	if !raw || e.Text == "" || len(e.Text) > maxTextBytes {
 		return object{"startLine": line, "startColumn": 1, "endLine": line + 1, "endColumn": 1}
 	}
+
 	end := len(utf16.Encode([]rune(e.Text))) + 1
 	return object{"startLine": line, "startColumn": 1, "endLine": line, "endColumn": end,
 		"snippet": object{"text": e.Text}}
@@ -192,12 +203,14 @@ func formatSteps(d diagnosis.Diagnosis, note string) string {
 	if len(d.Remediation) == 0 {
 		return ""
 	}
+
 	var b strings.Builder
 	b.WriteString(note + "\n")
 	for _, s := range summary.StepItems(d.Remediation) {
 		if s.Warning != "" {
 			s.Warning = "Warning: " + s.Warning
 		}
+
 		margin := s.Margin(1)
 		for _, text := range []string{s.Text, s.Warning, s.Command, s.Write, s.Check} {
 			for line := range strings.Lines(sanitize(text)) {
@@ -215,6 +228,7 @@ func sourceURI(folder, name string) string {
 	if name == "-" {
 		return summary.StdinLabel
 	}
+
 	name = strings.ReplaceAll(folder+name, `\`, "/")
 	if len(name) > 2 && name[1] == ':' && name[2] == '/' { // C:/logs
 		name = "/" + name

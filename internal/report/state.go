@@ -22,6 +22,7 @@ func States(w io.Writer, states []diagnosis.State, at, begin, end time.Time, wid
 		}
 		return t.UTC().Format("15:04:05.000")
 	}
+
 	fmt.Fprintf(w, "State at %s UTC\n", format(at))
 	switch {
 	case len(states) == 0:
@@ -32,8 +33,10 @@ func States(w io.Writer, states []diagnosis.State, at, begin, end time.Time, wid
 	case at.Before(begin):
 		fmt.Fprintf(w, "The logs start later, at %s.\n", format(begin))
 	}
+
 	fmt.Fprintln(w)
 	writeTable(w, stateTable(states), width)
+
 	var notes strings.Builder
 	for i := range states {
 		writeStateNotes(&notes, &states[i], at, width)
@@ -57,6 +60,7 @@ func writeStateNotes(w io.Writer, s *diagnosis.State, at time.Time, width int) {
 			writeHanging(&details, "  ", textutil.Escape(text), width)
 		}
 	}
+
 	basis := s.Node + ": " + s.Why
 	onlyLogs := s.Role == "running" && s.Certainty == "known" && s.CrashLoop == nil
 	switch {
@@ -67,6 +71,7 @@ func writeStateNotes(w io.Writer, s *diagnosis.State, at time.Time, width int) {
 	case onlyLogs:
 		basis = s.Node + ":"
 	}
+
 	writeHanging(w, "", textutil.Escape(basis), width)
 	fmt.Fprint(w, details.String())
 }
@@ -98,7 +103,8 @@ func describeLink(l diagnosis.Link) string {
 func stateTable(states []diagnosis.State) [][]string {
 	rows := [][]string{{"NODE", "TYPE", "STATE", "VOTER", "TERM", "INDEX", "VERSION", "ADDRESS"}}
 	for _, s := range states {
-		kind, role, voter, index := "", s.RoleName(), "", ""
+		var kind, voter, index string
+		role := s.RoleName()
 		if s.Kind != diagnosis.UnknownKind {
 			kind = string(s.Kind)
 		}
@@ -113,9 +119,11 @@ func stateTable(states []diagnosis.State) [][]string {
 		if s.Index > 0 {
 			index = strconv.FormatUint(s.Index, 10)
 		}
+
 		rows = append(rows, []string{textutil.Escape(s.Node), kind, role, voter, textutil.Escape(s.Term), index,
 			textutil.Escape(s.Version), textutil.Escape(s.Address)})
 	}
+
 	for c := len(rows[0]) - 1; c > 0; c-- {
 		if !slices.ContainsFunc(rows[1:], func(row []string) bool { return row[c] != "" }) {
 			for i := range rows {
@@ -128,15 +136,19 @@ func stateTable(states []diagnosis.State) [][]string {
 
 // writeTable writes a table, dropping the trailing columns that do not fit in width.
 func writeTable(w io.Writer, rows [][]string, width int) {
-	widths, total, fit := make([]int, len(rows[0])), 0, 0
+	widths := make([]int, len(rows[0]))
+	total := 0
+	fit := 0
 	for c := range widths {
 		for _, r := range rows {
 			widths[c] = max(widths[c], textutil.Width(r[c]))
 		}
-		if total += widths[c] + 2; total-2 <= width || c < 1 {
+		total += widths[c] + 2
+		if total-2 <= width || c < 1 {
 			fit = c + 1
 		}
 	}
+
 	for _, r := range rows {
 		var b strings.Builder
 		for i, c := range r[:fit] {

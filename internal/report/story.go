@@ -38,7 +38,7 @@ const (
 const (
 	// precedingEventWindow is how long before the start of an incident an event belongs to its story.
 	precedingEventWindow = 15 * time.Minute
-	followingEventWindow = 15 * time.Second // the same after its recovery
+	followingEventWindow = 15 * time.Second // how long after the recovery an event still belongs to the story
 	maxEventsPerPhase    = 3
 )
 
@@ -47,6 +47,7 @@ func newStory(r *diagnosis.Result, d *diagnosis.Diagnosis, cite *summary.Citer) 
 	if d == nil || !d.Alarming() {
 		return nil
 	}
+
 	spans := summary.Spans(r, d)
 	i := slices.IndexFunc(spans, func(o diagnosis.Occurrence) bool { return o.From.Equal(d.From.Time) })
 	if i < 0 {
@@ -56,6 +57,7 @@ func newStory(r *diagnosis.Result, d *diagnosis.Diagnosis, cite *summary.Citer) 
 		spans[i].Until.Before(r.Timeline.From.Time) {
 		return nil
 	}
+
 	s := &story{span: spans[i], roles: involvedNodes(r, d)}
 	from, until := s.span.From.Time, s.span.Until.Time
 	s.addEvents(r, cite, phaseBefore, from.Add(-precedingEventWindow), from)
@@ -70,8 +72,10 @@ func newStory(r *diagnosis.Result, d *diagnosis.Diagnosis, cite *summary.Citer) 
 			storyStep{Phase: phaseRecovery, What: what + textutil.Duration(until.Sub(from)), time: until})
 		s.addEvents(r, cite, phaseAfter, until, until.Add(followingEventWindow))
 	}
+
 	for i := range s.steps {
-		s.steps[i].Letter, s.steps[i].Clock = string(rune('A'+i)), cite.Clock.At(diagnosis.Time{Time: s.steps[i].time})
+		s.steps[i].Letter = string(rune('A' + i))
+		s.steps[i].Clock = cite.Clock.At(diagnosis.Time{Time: s.steps[i].time})
 	}
 	return s
 }
@@ -102,6 +106,7 @@ func (s *story) addEvents(r *diagnosis.Result, cite *summary.Citer, phase string
 			events = append(events, m)
 		}
 	}
+
 	isChange := func(m diagnosis.Moment) bool {
 		isStartOrExit := m.Kind == diagnosis.ProcessStarted || m.Kind == diagnosis.ProcessExited
 		// Many logs begin with a start, which is no change.
@@ -109,6 +114,7 @@ func (s *story) addEvents(r *diagnosis.Result, cite *summary.Citer, phase string
 		return phase == phaseBefore && isStartOrExit && !beginsLogs
 	}
 	s.changed = s.changed || slices.ContainsFunc(events, isChange)
+
 	rank := func(m diagnosis.Moment) time.Duration {
 		distance := m.Time.Sub(s.span.From.Time).Abs()
 		if isChange(m) {
@@ -122,6 +128,7 @@ func (s *story) addEvents(r *diagnosis.Result, cite *summary.Citer, phase string
 	if n := len(events); phase == phaseDuring && n > maxEventsPerPhase && s.span.Status == diagnosis.Resolved {
 		chosen[maxEventsPerPhase-1] = events[n-1] // it may be what ended the incident
 	}
+
 	for _, m := range events {
 		if !slices.Contains(chosen, m) {
 			continue
@@ -143,14 +150,20 @@ func (s *story) window(t *diagnosis.Timeline) (from, to time.Time, fold bool) {
 	if s.span.Until.After(to) {
 		to = s.span.Until.Time
 	}
-	margin, leadIn := max(to.Sub(from)/12, 2*time.Second), s.span.From.Sub(from)
-	if fold = s.changed && leadIn >= time.Second && leadIn < margin/2; fold {
+
+	margin := max(to.Sub(from)/12, 2*time.Second)
+	leadIn := s.span.From.Sub(from)
+	fold = s.changed && leadIn >= time.Second && leadIn < margin/2
+	if fold {
 		margin = max(leadIn/3, 2*time.Second)
 	}
-	if from = from.Add(-margin); from.Before(t.From.Time) {
+
+	from = from.Add(-margin)
+	if from.Before(t.From.Time) {
 		from = t.From.Time
 	}
-	if to = to.Add(margin); to.After(t.To.Time) {
+	to = to.Add(margin)
+	if to.After(t.To.Time) {
 		to = t.To.Time
 	}
 	return from, to, fold

@@ -26,19 +26,23 @@ var stateNames = []struct{ state, label string }{
 func SVG(w io.Writer, r *diagnosis.Result) error {
 	r = sanitizeResult(r)
 	a := summary.ForResult(r)
+
 	c := chart{W: wideChartWidth}
 	if spec := wholeLogsChart(r, a); len(spec.lanes) > 0 && !spec.from.IsZero() && spec.to.After(spec.from) {
 		c = layoutChart(&spec, wideChartWidth)
 	}
+
 	type legend struct {
 		chart
 		Whole, LegendY int
 		Legend         []chartBar
 	}
+
 	c.Title = a.Headline
 	if s := summary.LogRange(r); s != "" {
 		c.Title += " · " + s
 	}
+
 	l := legend{chart: c, Whole: c.H + 44 + 30, LegendY: c.H + 20}
 	at := 2.0
 	for _, s := range stateNames {

@@ -45,6 +45,7 @@ func (tw *termWriter) line(spans ...span) {
 	for len(spans) > 0 && strings.TrimSpace(spans[len(spans)-1].text) == "" {
 		spans = spans[:len(spans)-1]
 	}
+
 	for i, s := range spans {
 		t := textutil.Escape(s.text)
 		if i == len(spans)-1 {
@@ -56,6 +57,7 @@ func (tw *termWriter) line(spans ...span) {
 			tw.buf.WriteString(t)
 		}
 	}
+
 	tw.buf.WriteByte('\n')
 	tw.started = true
 }
@@ -74,7 +76,9 @@ func (tw *termWriter) heading(name string, note string) {
 		tw.line(span{name, bold})
 		return
 	}
-	if note = textutil.Escape(note); textutil.Width(name)+2+textutil.Width(note) > tw.width {
+
+	note = textutil.Escape(note)
+	if textutil.Width(name)+2+textutil.Width(note) > tw.width {
 		tw.line(span{name, bold})
 		tw.wrapped(indentBy(2), note, dim)
 		return

@@ -24,6 +24,7 @@ func Text(w io.Writer, r *diagnosis.Result, o TextOptions) error {
 	t := newTextReport(r, o)
 	a := summary.ForResult(r)
 	hasIncident := a.Status == summary.StatusProblem || a.Status == summary.StatusResolved
+
 	switch {
 	case o.Quiet:
 		t.proseWidth = t.width

@@ -15,6 +15,7 @@ func (t *textReport) writeEverything(a *summary.Answer) {
 	t.writeAlertsAndHeadline(a)
 	t.causedBy = summary.LinkConsequences(t.r)
 	shown := map[*diagnosis.Diagnosis]bool{}
+
 	if a.Finding != nil {
 		t.paragraph(a.Explanation)
 		t.turns(a.Turns)
@@ -23,6 +24,7 @@ func (t *textReport) writeEverything(a *summary.Answer) {
 		t.paragraph(a.Explanation)
 		t.members(a.Members)
 	}
+
 	for _, d := range summary.Findings(t.r) {
 		if !shown[d] {
 			other := summary.ForFinding(t.r, d)
@@ -31,12 +33,14 @@ func (t *textReport) writeEverything(a *summary.Answer) {
 			t.fullFinding(d, other.Explanation, shown)
 		}
 	}
+
 	t.notes(a)
 	t.otherEvents(shown)
 	t.timeline(t.cite.Events())
 	for _, list := range append(t.cite.KnownMessages(), t.cite.UnrecognizedMessages()) {
 		t.messageList(list)
 	}
+
 	t.sections(summary.MissingData(t.r))
 	t.table(summary.NodeTable(t.r.Nodes))
 	t.writeSourcesSection()
@@ -58,11 +62,13 @@ func (t *textReport) fullFinding(d *diagnosis.Diagnosis, why string, shown map[*
 	shown[d] = true
 	t.paragraph(why)
 	t.placeAndProcedure(d)
+
 	if len(d.Evidence) > 0 {
 		t.heading("Evidence", "")
 		t.allEvidence(summary.FoldRetries(t.r, d))
 	}
 	t.sections(slices.Concat(t.cite.Reasoning(d), summary.Background(d)))
+
 	if consequences := t.collectConsequences(d, shown); len(consequences) > 0 {
 		t.heading("Consequences", "")
 		for _, c := range consequences {
@@ -114,6 +120,7 @@ func (t *textReport) otherEvents(shown map[*diagnosis.Diagnosis]bool) {
 			informational = append(informational, d)
 		}
 	}
+
 	if len(informational) > 0 {
 		t.heading("Also noticed", "")
 	}
@@ -123,6 +130,7 @@ func (t *textReport) otherEvents(shown map[*diagnosis.Diagnosis]bool) {
 			t.step(strings.Repeat("  ", s.Level)+"    - ", s, map[string]bool{})
 		}
 	}
+
 	if len(recovered) > 0 {
 		t.heading("Routine events and brief failures", "")
 	}
@@ -143,17 +151,20 @@ func (t *textReport) timeline(events []summary.Event) {
 	if len(events) == 0 {
 		return
 	}
+
 	t.heading("Timeline", t.cite.Date)
 	timeWidth, nodeWidth := 0, 0
 	for _, m := range events {
 		timeWidth = max(timeWidth, len(m.At))
 		nodeWidth = min(max(nodeWidth, textutil.Width(textutil.Escape(m.Node))), 20)
 	}
+
 	for _, m := range events {
 		what := m.What
 		if m.Location != "" {
 			what += " (" + m.Location + ")"
 		}
+
 		lead := "  " + textutil.Pad(m.At, timeWidth) + "  "
 		if nodeWidth > 0 {
 			lead += textutil.Pad(textutil.Escape(m.Node), nodeWidth) + "  "
@@ -164,6 +175,7 @@ func (t *textReport) timeline(events []summary.Event) {
 		}
 		t.wrapped(span{lead, dim}, what, plain)
 	}
+
 	if note := t.cite.EventsNote(len(events)); note != "" {
 		t.wrapped(indentBy(2), note, dim)
 	}

@@ -18,17 +18,21 @@ func (t *textReport) briefEvidence(a *summary.Answer, n int) {
 	if len(a.Evidence) == 0 {
 		return
 	}
+
 	lines := a.WithoutEchoes(a.StrongestEvidence(n))
 	t.quoted = lines
+
 	clock := t.cite.Clock
 	if clock.Date(lines[0].Time) == clock.Date(lines[len(lines)-1].Time) &&
 		strings.Contains(a.Subtitle, clock.Date(lines[0].Time)) {
 		clock.Days = false // the status line already shows the day
 	}
+
 	rows := make([]summary.Quote, len(lines))
 	for i, l := range lines {
 		rows[i] = t.briefQuote(l, clock)
 	}
+
 	t.heading("Evidence", "")
 	t.evidenceRows(rows, maxQuoteWidth, a.QuoteContext())
 }
@@ -72,57 +76,64 @@ func (t *textReport) evidenceRows(rows []summary.Quote, maxWidth int, context st
 	rows = slices.Clone(rows)
 	placeWidth, timeWidth := 0, 0
 	for i := range rows {
-		r := &rows[i]
-		if textutil.Width(r.Location) > t.width/3 {
-			r.Location = t.cite.ShortLocation(r.Source, r.Line, r.Node)
+		row := &rows[i]
+		if textutil.Width(row.Location) > t.width/3 {
+			row.Location = t.cite.ShortLocation(row.Source, row.Line, row.Node)
 		}
-		if width := textutil.Width(textutil.Escape(r.Location)); width <= t.width/2 { // a longer one sticks out
+		if width := textutil.Width(textutil.Escape(row.Location)); width <= t.width/2 { // a longer one sticks out
 			placeWidth = max(placeWidth, width)
 		}
-		timeWidth = max(timeWidth, textutil.Width(r.At))
+		timeWidth = max(timeWidth, textutil.Width(row.At))
 	}
+
 	previous := ""
 	previousNote := ""
 	firstShown := map[string]string{} // the place of the first row with each long quote
-	for _, r := range rows {
-		lead := "  " + textutil.Pad(textutil.Escape(r.Location), placeWidth) + "  "
+	for _, row := range rows {
+		lead := "  " + textutil.Pad(textutil.Escape(row.Location), placeWidth) + "  "
 		if timeWidth > 0 {
-			lead += textutil.Pad(r.At, timeWidth) + "  "
+			lead += textutil.Pad(row.At, timeWidth) + "  "
 		}
 		const minRoom, indent = 36, "    "
 		room := max(1, t.width-textutil.Width(lead))
-		quote := textutil.Escape(strings.ReplaceAll(r.Message.WithFieldsMentionedIn(context), "\n", " "))
+
+		quote := textutil.Escape(strings.ReplaceAll(row.Message.WithFieldsMentionedIn(context), "\n", " "))
 		if shape := timestampPattern.ReplaceAllString(quote, ""); shape == previous && textutil.Width(quote) > room {
 			quote = "(same message)"
 		} else {
 			previous = shape
 		}
-		quote = textutil.Escape(r.Attribute(summary.FitQuote(quote, r.Phrase, maxWidth)))
+		quote = textutil.Escape(row.Attribute(summary.FitQuote(quote, row.Phrase, maxWidth)))
+
 		if brief := context != ""; brief && textutil.Width(quote) > room { // --verbose quotes every error in full
 			shown := incidentalText.ReplaceAllString(quote, "")
 			if place := firstShown[shown]; place != "" {
 				quote = "(same error as " + textutil.Escape(place) + ")"
 			} else {
-				firstShown[shown] = r.Location
+				firstShown[shown] = row.Location
 			}
 		}
-		lines := textutil.Wrap(quote+r.Repeats, room)
-		if below := textutil.Wrap(quote+r.Repeats, t.width-len(indent)); room < minRoom || len(below)+2 < len(lines) {
-			t.placeAndTime(lead, &r)
+
+		lines := textutil.Wrap(quote+row.Repeats, room)
+		below := textutil.Wrap(quote+row.Repeats, t.width-len(indent))
+		if room < minRoom || len(below)+2 < len(lines) {
+			t.placeAndTime(lead, &row)
 			lead, lines = indent, below
 		}
-		if r.Note == previousNote {
-			r.Note = ""
+
+		if row.Note == previousNote {
+			row.Note = ""
 		}
-		previousNote = cmp.Or(r.Note, previousNote)
-		t.quotedLines(lead, lines, r.Note)
+		previousNote = cmp.Or(row.Note, previousNote)
+		t.quotedLines(lead, lines, row.Note)
 	}
 }
 
 // placeAndTime writes lead, the place and time of q, above the quote. A place is never cut, so that it can be
 // pasted into zlog explain.
 func (tw *termWriter) placeAndTime(lead string, q *summary.Quote) {
-	if lead = strings.TrimRight(lead, " "); textutil.Width(lead) <= tw.width {
+	lead = strings.TrimRight(lead, " ")
+	if textutil.Width(lead) <= tw.width {
 		tw.line(span{lead, dim})
 		return
 	}
@@ -138,6 +149,7 @@ func (tw *termWriter) quotedLines(lead string, lines []string, note string) {
 	if note != "" {
 		note = "← " + textutil.Escape(note)
 	}
+
 	for i, l := range lines {
 		if i == len(lines)-1 && note != "" && textutil.Width(lead+l+"  "+note) <= tw.width {
 			tw.line(span{lead, dim}, span{l, plain}, span{"  " + note, cyan})
@@ -146,6 +158,7 @@ func (tw *termWriter) quotedLines(lead string, lines []string, note string) {
 		tw.line(span{lead, dim}, span{l, plain})
 		lead = strings.Repeat(" ", textutil.Width(lead))
 	}
+
 	if note != "" {
 		tw.wrapped(span{lead, dim}, note, cyan)
 	}

@@ -12,7 +12,7 @@ import (
 const (
 	maxIncidentEvidence = 8
 	maxIncidentEvents   = 12
-	maxEventsBefore     = 4 // of those, before the incident, unless there is room for more
+	maxEventsBefore     = 4 // events before the incident, unless there is room for more
 	maxIncidentMessages = 3 // unrecognized
 	maxIncidentSources  = 12
 )
@@ -22,11 +22,13 @@ const (
 func (t *textReport) writeLeadingIncident(a *summary.Answer) {
 	d := a.Finding
 	t.causedBy = summary.LinkConsequences(t.r)
+
 	t.writeAlertsAndHeadline(a)
 	t.causeAndImpact(a)
 	clues, _ := a.SplitClues()
 	t.turns(t.briefTurns(a, clues))
 	t.placeAndProcedure(d)
+
 	all := summary.FoldRetries(t.r, d)
 	quoted := representativeEvidence(all, a.Evidence)
 	if len(quoted) > 0 {
@@ -35,18 +37,21 @@ func (t *textReport) writeLeadingIncident(a *summary.Answer) {
 		t.writeOmittedCount(len(all) - len(quoted))
 	}
 	t.sections(slices.Concat(t.cite.Reasoning(withoutRareLines(d)), summary.Background(d)))
+
 	t.findingTitles("Consequences", t.collectConsequences(d, map[*diagnosis.Diagnosis]bool{d: true}))
 	t.timeline(t.eventsAround(d))
-	if a.Status != summary.StatusResolved { // otherwise the output begins with them
+	if a.Status != summary.StatusResolved { // otherwise the output begins with the list of findings
 		t.findingRows("Other findings", a.Rows, 1)
 	}
 	t.findingTitles("Also noticed", t.unrelatedDiagnoses())
+
 	unrecognized := t.cite.UnrecognizedMessages()
 	t.messageList(unrecognized.Limit(maxIncidentMessages))
 	t.writeOmittedCount(len(unrecognized.Types) - maxIncidentMessages)
 	t.notes(a)
 	t.sections(summary.MissingData(t.r))
 	t.writeSources(maxIncidentSources)
+
 	t.blank()
 	t.wrapped(indentBy(0), "Add --finding 1 for all evidence and messages.", dim)
 }
@@ -54,7 +59,8 @@ func (t *textReport) writeLeadingIncident(a *summary.Answer) {
 // representativeEvidence returns a few lines of all: those of the default answer, and then the first of each other
 // signature. Any room that is left goes to the earliest lines.
 func representativeEvidence(all []diagnosis.Evidence, key []summary.EvidenceLine) []diagnosis.Evidence {
-	chosen, signatures := map[int]bool{}, map[string]bool{}
+	chosen := map[int]bool{}
+	signatures := map[string]bool{}
 	for _, isWanted := range []func(*diagnosis.Evidence) bool{
 		func(e *diagnosis.Evidence) bool {
 			return slices.ContainsFunc(key,
@@ -65,10 +71,12 @@ func representativeEvidence(all []diagnosis.Evidence, key []summary.EvidenceLine
 	} {
 		for i := range all {
 			if len(chosen) < maxIncidentEvidence && isWanted(&all[i]) {
-				chosen[i], signatures[all[i].Signature] = true, true
+				chosen[i] = true
+				signatures[all[i].Signature] = true
 			}
 		}
 	}
+
 	var lines []diagnosis.Evidence
 	for i := range all {
 		if chosen[i] {
@@ -104,6 +112,7 @@ func (t *textReport) unrelatedDiagnoses() (others []*diagnosis.Diagnosis) {
 		shown[d] = true
 		t.collectConsequences(d, shown)
 	}
+
 	for i := range t.r.Diagnoses {
 		if d := &t.r.Diagnoses[i]; !shown[d] && d.Role != diagnosis.Transient {
 			others = append(others, d)

@@ -36,10 +36,12 @@ func (tw *termWriter) sections(sections []summary.Section) {
 			default:
 				tw.wrapped(span{lead, plain}, item.LabeledText(), plain)
 			}
+
 			if item.Check != "" {
 				tw.wrapped(indentBy(len(lead)), item.Check, plain)
 			}
 		}
+
 		if s.Note != "" && s.Note != tw.lastNote {
 			tw.lastNote = s.Note
 			tw.blank()
@@ -82,6 +84,7 @@ func (tw *termWriter) step(lead string, s summary.Item, defined map[string]bool)
 		instruction = strings.TrimRight(instruction, ".:") + ":"
 	}
 	tw.wrapped(span{lead, bold}, instruction, plain)
+
 	if s.Warning != "" {
 		color := yellow
 		if s.LosesData {
@@ -89,6 +92,7 @@ func (tw *termWriter) step(lead string, s summary.Item, defined map[string]bool)
 		}
 		tw.wrapped(indentBy(len(lead)), "Warning: "+s.Warning, color)
 	}
+
 	tw.writeIndentedCommand(len(lead)+2, command)
 	if command != "" && s.Write != "" {
 		tw.wrapped(indentBy(len(lead)), "Write:", plain)
@@ -117,7 +121,8 @@ func shortenVariables(command string, defined map[string]bool) (short string, de
 // writeIndentedCommand writes a command of one or more lines without wrapping it.
 func (tw *termWriter) writeIndentedCommand(indent int, command string) {
 	for line := range strings.Lines(command) {
-		if line = strings.TrimRight(line, " \r\n"); line != "" {
+		line = strings.TrimRight(line, " \r\n")
+		if line != "" {
 			tw.line(indentBy(indent), span{line, cyan})
 		}
 	}

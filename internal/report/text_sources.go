@@ -13,7 +13,7 @@ import (
 // writeSourcesSection writes the section that lists every input log, with notes on how it was read.
 func (t *textReport) writeSourcesSection() { t.writeSources(len(t.r.Sources)) }
 
-// writeSources writes that section with at most n logs. It accounts for the lines of a log only if some were not used.
+// writeSources lists at most n input logs. It accounts for the lines of a log only if some were not used.
 func (t *textReport) writeSources(n int) {
 	table := t.cite.SourceTable()
 	for i := range table.Rows {
@@ -21,6 +21,7 @@ func (t *textReport) writeSources(n int) {
 			table.Rows[i].Detail = ""
 		}
 	}
+
 	t.table(table.Limit(n, len(table.Rows)))
 	t.wrapped(indentBy(2), summary.DescribeBuild(t.r), dim)
 	t.sections(summary.Redaction(t.r, maxPageSources))
@@ -32,6 +33,7 @@ func (t *textReport) writeSources(n int) {
 // table writes the cells of a table, and then the notes on its rows.
 func (tw *termWriter) table(t summary.Table) {
 	tw.heading(t.Title, t.Caption)
+
 	widths := fitColumns(t, tw.width)
 	var names []string
 	for _, c := range t.Columns {
@@ -40,6 +42,7 @@ func (tw *termWriter) table(t summary.Table) {
 	if len(t.Rows) > 0 {
 		tw.tableRow(t.Columns, widths, names, dim)
 	}
+
 	var firstCells []string
 	for _, row := range t.Rows {
 		firstCells = append(firstCells, row.Cells[0])
@@ -47,6 +50,7 @@ func (tw *termWriter) table(t summary.Table) {
 	for i, first := range textutil.ShortenDistinct(firstCells, widths[0]) {
 		tw.tableRow(t.Columns, widths, append([]string{first}, t.Rows[i].Cells[1:]...), plain)
 	}
+
 	for _, row := range t.Rows {
 		for _, warning := range row.Warnings {
 			tw.wrapped(span{"  ! ", yellow}, warning, plain)
@@ -73,12 +77,14 @@ func fitColumns(t summary.Table, room int) []int {
 		widths[i] = min(full[i], clippedWidth)
 		room -= gap + widths[i]
 	}
+
 	for i := len(widths) - 1; i > 0 && room < 0; i-- {
 		if !t.Columns[i].Numeric {
 			room += gap + widths[i]
 			widths[i] = 0
 		}
 	}
+
 	for i := range slices.Backward(widths) {
 		if extra := min(full[i]-widths[i], room); widths[i] > 0 && extra > 0 {
 			widths[i] += extra
@@ -95,6 +101,7 @@ func (tw *termWriter) tableRow(columns []summary.Column, widths []int, cells []s
 		if columns[i].Warns && st == plain && cell.text != "0" {
 			cell.style = yellow
 		}
+
 		switch {
 		case width == 0:
 			continue

@@ -27,11 +27,13 @@ func (tw *termWriter) turns(rows []summary.TurnRow) {
 
 // briefTurns returns the account of the default answer: its turns and some rare lines, in order of time.
 func (t *textReport) briefTurns(a *summary.Answer, clues []summary.EvidenceLine) []summary.TurnRow {
-	rows, clock := a.TurnsBelowHeadline(), t.cite.Clock
+	rows := a.TurnsBelowHeadline()
+	clock := t.cite.Clock
 	isDated := func(row summary.TurnRow) bool {
 		day := clock.Date(row.Time)
 		return day == clock.Date(rows[0].Time) && strings.Contains(a.Subtitle, " "+day)
 	}
+
 	for _, l := range clues {
 		q := t.briefQuote(l, clock)
 		text := strings.ReplaceAll(q.Message.WithFieldsMentionedIn(a.QuoteContext()), "\n", " ")
@@ -40,6 +42,7 @@ func (t *textReport) briefTurns(a *summary.Answer, clues []summary.EvidenceLine)
 		rows = append(rows, summary.TurnRow{Time: q.Time, At: q.At, What: what})
 	}
 	slices.SortStableFunc(rows, func(x, y summary.TurnRow) int { return x.Time.Compare(y.Time.Time) })
+
 	if !a.HasPhases() && generic.Every(rows, isDated) { // the status line already shows the day
 		for i := range rows {
 			rows[i].At = strings.Replace(rows[i].At, clock.Date(rows[i].Time)+" ", "", 1)

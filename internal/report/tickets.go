@@ -23,8 +23,9 @@ var statusOrder = map[summary.Status]int{summary.StatusProblem: 0, summary.Statu
 
 // Tickets writes a one-line summary of each ticket, most urgent first.
 func Tickets(w io.Writer, rows []Ticket, o TextOptions) error {
-	p := newTermWriter(o)
-	p.proseWidth = p.width
+	tw := newTermWriter(o)
+	tw.proseWidth = tw.width
+
 	type summarized struct {
 		Ticket
 		*summary.Answer
@@ -39,13 +40,13 @@ func Tickets(w io.Writer, rows []Ticket, o TextOptions) error {
 			problems++
 		}
 	}
-	nameWidth = min(nameWidth, p.width/3)
-	slices.SortStableFunc(all, func(a,
-		b summarized) int {
+	nameWidth = min(nameWidth, tw.width/3)
+	slices.SortStableFunc(all, func(a, b summarized) int {
 		return cmp.Compare(statusOrder[a.Status], statusOrder[b.Status])
 	})
-	p.line(span{fmt.Sprintf("%d tickets, %d with a current problem", len(rows), problems), bold})
-	p.blank()
+
+	tw.line(span{fmt.Sprintf("%d tickets, %d with a current problem", len(rows), problems), bold})
+	tw.blank()
 	for _, t := range all {
 		text, subtitle := t.Headline, t.Subtitle
 		if t.Status == summary.StatusProblem && len(t.Rows) > 1 {
@@ -54,11 +55,13 @@ func Tickets(w io.Writer, rows []Ticket, o TextOptions) error {
 		if subtitle != "" {
 			text += " · " + subtitle
 		}
+
 		mark := statusSymbols[t.Status]
-		p.wrapped(span{mark.text + textutil.Pad(textutil.Clip(textutil.Escape(t.Name), nameWidth), nameWidth) + "  ",
+		tw.wrapped(span{mark.text + textutil.Pad(textutil.Clip(textutil.Escape(t.Name), nameWidth), nameWidth) + "  ",
 			mark.style}, text, plain)
 	}
-	p.blank()
-	p.wrapped(indentBy(0), "Run zlog TICKET for the details of one.", dim)
-	return p.flush(w, o)
+
+	tw.blank()
+	tw.wrapped(indentBy(0), "Run zlog TICKET for the details of one.", dim)
+	return tw.flush(w, o)
 }

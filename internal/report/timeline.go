@@ -26,6 +26,7 @@ func Timeline(
 		_, err := fmt.Fprintln(w, "No events found.")
 		return err
 	}
+
 	t := &timelineWriter{w: w, width: width, isRunning: isRunning}
 	var uncompared []string
 	for _, n := range all {
@@ -34,12 +35,14 @@ func Timeline(
 			uncompared = append(uncompared, textutil.Escape(n.Name))
 		}
 	}
+
 	t.columnWidth = min((width-stampWidth-2*len(all))/max(len(all), 1), 46)
 	if t.columnWidth < minColumnWidth || len(all) == 0 {
 		t.writeList(moments)
 	} else {
 		t.writeColumns(moments)
 	}
+
 	for _, n := range all {
 		if n.HasEstimatedDates() {
 			writeHanging(w, "", fmt.Sprintf("Times from %s are estimated, because its log has no dates.",
@@ -92,13 +95,15 @@ func (t *timelineWriter) writeList(moments []diagnosis.Moment) {
 
 // writeFullWidthEvent writes an event across the full width.
 func (t *timelineWriter) writeFullWidthEvent(m *diagnosis.Moment) {
-	lead, text := textutil.Pad(formatTime(m.Time, "15:04:05.000"), stampWidth)+"  ", eventText(m)
+	lead := textutil.Pad(formatTime(m.Time, "15:04:05.000"), stampWidth) + "  "
+	text := eventText(m)
 	switch m.Kind {
 	case diagnosis.IncidentStarted:
 		lead += "✘ "
 	case diagnosis.IncidentResolved:
 		lead += "✔ "
 	}
+
 	unnamed := func(node string) bool { return !namesNode(text, node) }
 	switch {
 	case m.Node == "":
@@ -107,6 +112,7 @@ func (t *timelineWriter) writeFullWidthEvent(m *diagnosis.Moment) {
 	case slices.ContainsFunc(strings.Split(m.Node, ", "), unnamed):
 		text += " (" + m.Node + ")"
 	}
+
 	writeHanging(t.w, lead, textutil.Escape(text), t.width)
 }
 
@@ -122,9 +128,11 @@ func (t *timelineWriter) writeColumns(moments []diagnosis.Moment) {
 		head += "  " + textutil.Pad(n, t.columnWidth)
 	}
 	fmt.Fprintln(t.w, strings.TrimRight(head, " "))
+
 	for i := range moments {
 		m := &moments[i]
 		t.writeDate(m)
+
 		at := map[string]bool{}
 		for _, n := range strings.Split(m.Node, ", ") {
 			at[n] = true
@@ -133,6 +141,7 @@ func (t *timelineWriter) writeColumns(moments []diagnosis.Moment) {
 			t.writeFullWidthEvent(m)
 			continue
 		}
+
 		for i, text := range textutil.Wrap(textutil.Escape(eventText(m)), t.columnWidth) {
 			line := textutil.Pad("", stampWidth)
 			if i == 0 {

@@ -43,7 +43,8 @@ func Sources(w io.Writer, r *diagnosis.Result, o TextOptions) error {
 
 // CiteMoments returns a copy of moments in which each event of a node ends with the position of its log line.
 func CiteMoments(r *diagnosis.Result, moments []diagnosis.Moment) []diagnosis.Moment {
-	cite, cited := summary.NewCiter(r), slices.Clone(moments)
+	cite := summary.NewCiter(r)
+	cited := slices.Clone(moments)
 	(&diagnosis.Result{Sources: r.Sources, Events: cited}).RestoreLineNumbers()
 	for i := range cited {
 		if m := &cited[i]; m.Source != "" && !m.IsIncident() {
@@ -64,16 +65,18 @@ func StateHeadline(w io.Writer, states []diagnosis.State, o TextOptions) error {
 		}
 		nodes[role] = append(nodes[role], states[i].Node)
 	}
+
 	for i, role := range roles {
 		roles[i] = role + ": " + strings.Join(nodes[role], ", ")
 	}
 	if len(roles) == 0 {
 		roles = []string{"No nodes found."}
 	}
-	p := newTermWriter(o)
-	p.proseWidth = p.width
-	p.wrapped(span{}, strings.Join(roles, " · "), plain)
-	return p.flush(w, o)
+
+	tw := newTermWriter(o)
+	tw.proseWidth = tw.width
+	tw.wrapped(span{}, strings.Join(roles, " · "), plain)
+	return tw.flush(w, o)
 }
 
 // StateDetails writes what States omits about each node, below its output.

@@ -16,6 +16,7 @@ func (in *incident) advice() string {
 	missing := slices.DeleteFunc(slices.Clone(in.was.Nodes), func(n string) bool { return in.nodeNames[n] != "" })
 	isUnnamed := slices.Contains(missing, diagnosis.ThisNode)
 	needsMissing := len(missing) > 0 && (len(in.nodes) == 0 || !in.canResolveFromAnyNode())
+
 	switch {
 	case isFromEvidence(in.was):
 		return "Include current copies of the configurations, certificates and lists that the earlier report used."

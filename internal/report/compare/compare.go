@@ -36,35 +36,42 @@ func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outco
 	for i := range earlier.Nodes {
 		c.nodeNames[earlier.Nodes[i].Name] = c.currentName(&earlier.Nodes[i])
 	}
-	f := &diagnosis.FollowUp{
+
+	followUp := &diagnosis.FollowUp{
 		Schema:   diagnosis.FollowUpSchema,
 		Earlier:  diagnosis.Time{Time: c.earlierEnd},
 		Until:    diagnosis.Time{Time: c.currentEnd},
 		Findings: []diagnosis.FollowUpFinding{},
 		New:      []diagnosis.FollowUpFinding{},
 	}
+
 	var known []*diagnosis.Diagnosis
 	for _, d := range summary.Findings(earlier) {
 		in := c.newIncident(d)
 		out := in.fate()
-		out.ID, out.Title, out.Nodes = d.ID, cmp.Or(out.Title, summary.Title(d)), d.Nodes
+		out.ID = d.ID
+		out.Title = cmp.Or(out.Title, summary.Title(d))
+		out.Nodes = d.Nodes
 		if out.Status == diagnosis.Fixed {
 			in.sequels = slices.DeleteFunc(in.sequels, in.leavesConnectionDown)
 		}
-		f.Findings, known = append(f.Findings, out), append(known, in.sequels...)
+		followUp.Findings = append(followUp.Findings, out)
+		known = append(known, in.sequels...)
 	}
+
 	for _, d := range summary.Findings(current.Result) {
 		isRecent := d.Last.After(c.earlierEnd) || d.Status == diagnosis.Ongoing || isFromEvidence(d)
 		if isRecent && d.Status != diagnosis.Resolved && !slices.Contains(known, d) {
-			f.New = append(f.New, diagnosis.FollowUpFinding{
+			followUp.New = append(followUp.New, diagnosis.FollowUpFinding{
 				ID: d.ID, Title: summary.Title(d), Nodes: d.Nodes, Status: diagnosis.NewFinding, Line: c.lastFailure(d),
 			})
 		}
 	}
-	if isAllClear(f) {
-		c.carryVerdict(f)
+
+	if isAllClear(followUp) {
+		c.carryVerdict(followUp)
 	}
-	return f
+	return followUp
 }
 
 // currentName returns the name of an earlier node in the current logs, or "" if its log is missing.
@@ -78,6 +85,7 @@ func (c *comparison) currentName(earlier *diagnosis.Node) string {
 	if _, last := c.spanOf(earlier.Name); name == "" && !last.IsZero() {
 		name = earlier.Name
 	}
+
 	// A controller and a router on one host both take its name, and logs on standard input have none.
 	isOtherKind := func(n diagnosis.Node) bool { return n.Name == name && kindsDiffer(n.Kind, earlier.Kind) }
 	if name != "" && !slices.ContainsFunc(c.current.Result.Nodes, isOtherKind) {
@@ -131,6 +139,7 @@ func (c *comparison) spanOf(node string) (first, last time.Time) {
 	if n := c.current.History.Node(node); n != nil {
 		return n.First, n.Last
 	}
+
 	for i := range c.current.Result.Sources {
 		s := &c.current.Result.Sources[i]
 		isSameFile := func(old diagnosis.Source) bool {
@@ -172,6 +181,7 @@ func (c *comparison) writerOfQuotedLine(node string) string {
 	if len(quoted) == 0 {
 		return ""
 	}
+
 	for _, m := range c.current.History.Matches {
 		isKnown := func(n diagnosis.Node) bool { return n.Name == m.Node }
 		if quoted[line{m.Signature, m.Time.UnixMilli()}] && !slices.ContainsFunc(c.earlier.Nodes, isKnown) {
@@ -190,6 +200,7 @@ func (c *comparison) lastFailure(d *diagnosis.Diagnosis) *diagnosis.Evidence {
 	if len(lines) == 0 {
 		return nil
 	}
+
 	latest := slices.MaxFunc(lines, func(a, b diagnosis.Evidence) int { return a.Last.Compare(b.Last.Time) })
 	return &latest
 }
@@ -205,12 +216,14 @@ func (c *comparison) cite(m *event.Match, label string) *diagnosis.Evidence {
 	if m == nil {
 		return nil
 	}
+
 	if _, isFact := m.Fact(); isFact && len(m.Because) > 0 {
 		m = m.Because[len(m.Because)-1]
 	}
 	if sig := c.rules.Signature(m.Signature); sig != nil {
 		label = cmp.Or(label, sig.Title)
 	}
+
 	e := diagnosis.Evidence{
 		Source: m.Source, Line: m.Quotable().Line, Label: label,
 		Node: m.Node, Signature: m.Signature, Text: m.Text, Count: m.Count,

@@ -17,11 +17,13 @@ import (
 
 // ending gathers what the current logs show about the incident, and lets package health decide whether it is over.
 func (in *incident) ending() fate {
-	proof, failure := in.proof(), in.recentFailure()
+	proof := in.proof()
+	failure := in.recentFailure()
 	symptom := health.Symptom{OnDemand: len(in.identity.Services) > 0 && len(in.identity.Connections) == 0}
 	if failure != nil {
 		symptom.Status = diagnosis.Ongoing
 	}
+
 	last := in.lastFailedAt()
 	observed := health.Incident{
 		Symptoms: []health.Symptom{symptom}, Last: last, ObservedUntil: last.Add(in.loggedAfter(last)),
@@ -31,6 +33,7 @@ func (in *incident) ending() fate {
 	if proof != nil {
 		observed.Recovered = in.currentEnd // at the latest
 	}
+
 	switch observed.Outcome().Status {
 	case diagnosis.Ongoing:
 		return *failure
@@ -92,9 +95,11 @@ func (in *incident) recentFailure() *fate {
 		}
 		return f
 	}
+
 	if d := in.lastFinding(); d != nil {
 		return &fate{Status: diagnosis.StillPresent, Title: summary.Title(d), Line: in.lastFailure(d)}
 	}
+
 	// A message says nothing about the time after it, unless its connection is known to stay down between retries.
 	period := event.Nearby
 	if len(status.OfAll(in.current.History, in.connections(), time.Time{}).Failing) > 0 {
@@ -115,6 +120,7 @@ func (in *incident) lastFinding() *diagnosis.Diagnosis {
 	if d := in.sequel(endsLogs); d != nil {
 		return d
 	}
+
 	r := in.current.Result
 	for i := range r.Diagnoses {
 		if d := &r.Diagnoses[i]; endsLogs(d) && in.sequel(d.IsExplainedBy) != nil {
@@ -168,6 +174,7 @@ func (in *incident) loggedAfter(at time.Time) time.Duration {
 	if len(in.nodes) == 0 {
 		return 0
 	}
+
 	var periods []time.Duration
 	for _, name := range in.nodes {
 		first, last := in.spanOf(name)

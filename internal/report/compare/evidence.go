@@ -16,6 +16,7 @@ func (in *incident) checkRanAgain() *fate {
 	if !isFromEvidence(in.was) {
 		return nil
 	}
+
 	check := evidence.Check(in.was.ID)
 	if failure := in.current.Evidence.Failure(check); failure != nil {
 		return &fate{Status: diagnosis.StillPresent, Line: citedLine(&failure.Cited[0])}

@@ -66,6 +66,7 @@ func (in *incident) isAftermath(d *diagnosis.Diagnosis) bool {
 	if lastSeen(d).Sub(d.From.Time) > health.LateFailure {
 		return false
 	}
+
 	isConcluded := in.rules.Diagnosis(d.ID) != nil || d.Severity == diagnosis.Critical
 	isFault := (isConcluded || d.ID == in.was.ID) && d.ProvisionalAt.IsZero()
 	hasLapsed := d.Members == nil && !in.isInLast(health.DefaultLimit, lastSeen(d))
@@ -104,6 +105,7 @@ func (in *incident) diagnosedAsOver() *fate {
 	if in.sequel(isOpen) != nil || in.subjectsWork() {
 		return nil
 	}
+
 	d := in.sequel(func(d *diagnosis.Diagnosis) bool {
 		// The return of one member, in its own log, does not show that the cluster is whole.
 		isOtherMembersView := in.was.Members != nil && len(in.nodes) == 0 && len(in.current.Result.Nodes) == 1
@@ -114,6 +116,7 @@ func (in *incident) diagnosedAsOver() *fate {
 	if d == nil || in.lacksLogs() && len(in.current.Result.Nodes) < len(in.earlier.Nodes) {
 		return nil
 	}
+
 	for _, name := range d.Identity().Services { // the earlier report may have aliases
 		state := status.Of(in.current.History, status.Service{Name: name}, lastSeen(d))
 		if state.Condition == status.Working && !in.outlastsActivity() {

@@ -34,6 +34,7 @@ func (c *comparison) newIncident(d *diagnosis.Diagnosis) *incident {
 			in.nodes = append(in.nodes, name)
 		}
 	}
+
 	if d.Status == diagnosis.Ongoing { // the earlier diagnosis has weighed every success up to its end
 		in.since = event.Later(in.since, c.earlierEnd)
 	}
@@ -41,10 +42,12 @@ func (c *comparison) newIncident(d *diagnosis.Diagnosis) *incident {
 		if !in.isContinuedBy(lead) {
 			continue
 		}
-		if in.sequels = append(in.sequels, lead); lead.Status != diagnosis.Resolved {
+		in.sequels = append(in.sequels, lead)
+		if lead.Status != diagnosis.Resolved {
 			in.since = event.Later(in.since, lastSeen(lead))
 		}
 	}
+
 	if !in.needsRepair() { // damaged members can work, and can fail for other causes
 		in.repeat = in.lastRepeat()
 		in.weighSubjects()
@@ -58,17 +61,20 @@ func (in *incident) isContinuedBy(lead *diagnosis.Diagnosis) bool {
 	if lead.Status == diagnosis.Resolved && lead.Until.Before(in.was.From.Time) {
 		return false
 	}
+
 	other := lead.Identity()
 	// An incident that was over can only recur, and damage can only persist. Another fault of their subjects is new.
 	if in.identity.Meets(other) && isOpen(in.was) && !in.needsRepair() {
 		return true
 	}
+
 	beganTogether := slices.ContainsFunc(lead.Occurrences, func(o diagnosis.Occurrence) bool {
 		return o.From.Sub(in.was.From.Time).Abs() <= event.Simultaneous
 	})
 	if in.identity.Differs(other) && !beganTogether {
 		return false
 	}
+
 	for i := range in.current.Result.Diagnoses {
 		d := &in.current.Result.Diagnoses[i]
 		if d != lead && !d.IsExplainedBy(lead) {
@@ -107,6 +113,7 @@ func (in *incident) lastRepeat() (last *event.Match) {
 	for _, sig := range in.current.Result.Signatures {
 		isSymptom[sig.ID] = in.hasSymptom(sig.ID)
 	}
+
 	latest := in.earlierEnd
 	for _, m := range in.current.History.Matches {
 		if isSymptom[m.Signature] && !m.InShutdown && m.LastAt.After(latest) && slices.Contains(in.nodes, m.Node) {

@@ -33,6 +33,7 @@ func (in *incident) weighSubjects() {
 		in.state = failing[0]
 		return
 	}
+
 	var proof status.Tally
 	switch {
 	case in.outlastsActivity():
@@ -54,13 +55,16 @@ func (in *incident) weighSubjects() {
 			return
 		}
 		// The services can also work without a router that is still down, so they prove nothing about one.
-		if proof = in.withoutBackingOff(connections); !proof.AllWork() && services.AllWork() && !in.blamesRouter() {
+		proof = in.withoutBackingOff(connections)
+		if !proof.AllWork() && services.AllWork() && !in.blamesRouter() {
 			proof = services
 		}
 	default:
 		proof = services
 	}
-	if in.lacking = proof.Unknown; proof.AllWork() {
+
+	in.lacking = proof.Unknown
+	if proof.AllWork() {
 		in.state = proof.Working[0]
 	}
 }
@@ -71,6 +75,7 @@ func (in *incident) outlastsActivity() bool {
 	if rule := in.rules.Diagnosis(in.was.ID); rule != nil {
 		return rule.NeedsRepair || in.isAboutRaft(rule.EffectiveLayer()) && !rule.EndsWithActivity
 	}
+
 	sig := in.rules.Signature(in.was.ID)
 	if sig == nil || !in.isAboutRaft(in.rules.LayerOf(sig)) {
 		return false
@@ -79,6 +84,7 @@ func (in *incident) outlastsActivity() bool {
 	if raftlog.ShowsNoLeader(line) || raftlog.ShowsLostContact(line) {
 		return false
 	}
+
 	retry := in.rules.RetrySettings(sig) // a failure that is retried is logged for as long as it lasts
 	return retry == nil || retry.Once
 }
@@ -115,6 +121,7 @@ func (in *incident) withoutBackingOff(t status.Tally) status.Tally {
 			return (c.From == node || c.To == node) && !slices.Contains(t.Unknown, s)
 		})
 	}
+
 	if len(in.identity.Places) > 0 && generic.Every(in.identity.Places, isBack) {
 		t.Unknown = nil
 	}
@@ -148,10 +155,12 @@ func (in *incident) services() (all []status.Service) {
 		for _, m := range in.rules.Match(line) {
 			_, reason, _ := strings.Cut(m.Capture(capture.Why), " ")
 			denied, unhosted := dial.Scope(reason)
-			isDenial, lacksHost = isDenial || denied, lacksHost || unhosted
+			isDenial = isDenial || denied
+			lacksHost = lacksHost || unhosted
 			isSilence = isSilence || dial.IsSilence(reason)
 		}
 	}
+
 	for _, name := range in.identity.Services {
 		s := status.Service{Name: name, LackedHost: lacksHost}
 		s.NeedsDial = rules.Layer(in.was.Layer) == rules.BackendLayer
@@ -192,6 +201,7 @@ func (in *incident) processes() (all []status.Subject) {
 	if !hasCrashed && !isOwn || in.lacksLogs() {
 		return nil
 	}
+
 	for _, name := range in.nodes {
 		all = append(all, status.Process{Node: name})
 	}

@@ -20,6 +20,7 @@ func (in *incident) declaredRecovery() *event.Match {
 	if sig := in.rules.Signature(in.was.ID); sig != nil && in.rules.IsFollowedBySuccess(sig) {
 		since = since.Add(event.Nearby) // the failed attempt itself ends with the success line
 	}
+
 	var successes []*event.Match
 	for _, part := range in.current.History.Parts() {
 		v := part.View()
@@ -33,6 +34,7 @@ func (in *incident) declaredRecovery() *event.Match {
 	if in.canResolveFromAnyNode() {
 		return successes[0]
 	}
+
 	last := successes[0]
 	for _, node := range in.was.Nodes {
 		i := slices.IndexFunc(successes, func(m *event.Match) bool { return m.Node == in.nodeNames[node] })

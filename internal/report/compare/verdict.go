@@ -23,6 +23,7 @@ func (c *comparison) carryVerdict(f *diagnosis.FollowUp) {
 	if r.Verdict == diagnosis.Healthy {
 		return
 	}
+
 	for _, tally := range r.Unrecovered {
 		f.New = append(f.New, undecided(diagnosis.EndsFailing, "The last dials to "+tally.Service+" failed", retry))
 	}

@@ -62,7 +62,8 @@ const maxSeparate = 3
 
 // groupMap reduces a map to boxes. notes has a remark for some nodes, by name.
 func groupMap(m *diagnosis.IncidentMap, notes map[string]string) *mapGraph {
-	keys, tiers := make([]mapKey, len(m.Elements)), assignTiers(m)
+	keys := make([]mapKey, len(m.Elements))
+	tiers := assignTiers(m)
 	size := map[mapKey]int{}
 	for i, e := range m.Elements {
 		keys[i] = mapKey{
@@ -71,12 +72,14 @@ func groupMap(m *diagnosis.IncidentMap, notes map[string]string) *mapGraph {
 		}
 		size[keys[i]]++
 	}
+
 	separate := map[mapKey]bool{}
 	for _, c := range m.Connections {
 		if a, b := keys[c.From], keys[c.To]; a == b || a.tier == controlTier && len(m.Elements) <= maxSeparate {
 			separate[a], separate[b] = size[a] <= maxSeparate, size[b] <= maxSeparate
 		}
 	}
+
 	g := &mapGraph{}
 	for i, e := range m.Elements {
 		if separate[keys[i]] {
@@ -90,6 +93,7 @@ func groupMap(m *diagnosis.IncidentMap, notes map[string]string) *mapGraph {
 	}
 	g.addOthers(m.Others)
 	slices.SortStableFunc(g.boxes, func(a, b mapGroup) int { return cmp.Compare(a.tier, b.tier) })
+
 	for _, c := range m.Connections {
 		from, to := g.indexOf(keys[c.From]), g.indexOf(keys[c.To])
 		if e := (mapEdge{min(from, to), max(from, to), c.Kind, c.State}); from != to && !slices.Contains(g.edges, e) {
@@ -111,7 +115,8 @@ func (g *mapGraph) addOthers(groups []diagnosis.MapGroup) {
 		box := mapGroup{mapKey: mapKey{tier: roleTiers[o.Role], role: o.Role}, others: o.Count}
 		for _, b := range g.boxes {
 			if b.role == o.Role && (!box.more || b.tier < box.tier) {
-				box.tier, box.more = b.tier, true
+				box.tier = b.tier
+				box.more = true
 			}
 		}
 		g.boxes = append(g.boxes, box)
@@ -125,12 +130,15 @@ func assignTiers(m *diagnosis.IncidentMap) []mapTier {
 	for i, e := range m.Elements {
 		tiers[i] = roleTiers[e.Role]
 	}
+
 	placed := map[int]bool{}
 	place := func(i int, tier mapTier) {
 		if m.Elements[i].Role == diagnosis.MapRouter && !placed[i] {
-			tiers[i], placed[i] = tier, true
+			tiers[i] = tier
+			placed[i] = true
 		}
 	}
+
 	for _, c := range m.Connections {
 		if tiers[c.From] == clientTier {
 			place(c.To, nearRouterTier)
@@ -143,6 +151,7 @@ func assignTiers(m *diagnosis.IncidentMap) []mapTier {
 			place(c.From, farRouterTier)
 		}
 	}
+
 	opposite := map[mapTier]mapTier{nearRouterTier: farRouterTier, farRouterTier: nearRouterTier}
 	for _, c := range m.Connections {
 		if c.Kind == diagnosis.LinkConnection {

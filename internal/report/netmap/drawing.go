@@ -81,25 +81,29 @@ var roleIcons = map[diagnosis.MapRole]string{
 
 // newMapBox returns a box of the given width at the origin, as high as its text needs.
 func newMapBox(g *mapGroup, width float64) mapBox {
-	b := mapBox{rect: rect{W: width, H: othersHeight}, Class: "others", Icon: roleIcons[g.role], Tip: g.caption()}
+	box := mapBox{rect: rect{W: width, H: othersHeight}, Class: "others", Icon: roleIcons[g.role], Tip: g.caption()}
 	fits := func(charWidth, indent float64) int { return max(4, int((width-2*boxPadding-indent)/charWidth)) }
 	caption := g.caption()
 	if len(caption) > fits(SmallCharWidth, 10) && g.more {
 		caption = "+" + strings.Replace(caption, " other", "", 1)
 	}
-	b.Texts = []mapText{{"role", textutil.Clip(caption, fits(SmallCharWidth, 10)), 21.5}}
+	box.Texts = []mapText{{"role", textutil.Clip(caption, fits(SmallCharWidth, 10)), 21.5}}
 	if g.others > 0 {
-		return b
+		return box
 	}
-	b.Class, b.Tip = string(g.state), g.caption()+": "+textutil.AndAtMost(g.names, maxListedNames, "more")
+
+	box.Class = string(g.state)
+	box.Tip = g.caption() + ": " + textutil.AndAtMost(g.names, maxListedNames, "more")
 	y := 24.0
 	add := func(class string, height float64, lines ...string) {
 		for _, l := range lines {
 			y += height
-			b.Texts = append(b.Texts, mapText{class, l, y})
+			box.Texts = append(box.Texts, mapText{class, l, y})
 		}
 	}
-	names, room := g.names, fits(nameCharWidth, 0)
+
+	names := g.names
+	room := fits(nameCharWidth, 0)
 	if len(names) > maxBoxNames {
 		names = names[:maxBoxNames-1]
 	}
@@ -117,7 +121,9 @@ func newMapBox(g *mapGroup, width float64) mapBox {
 	if more := len(g.names) - len(names); more > 0 {
 		add("remark", nameLineHeight, "and "+textutil.Thousands(more)+" more")
 	}
-	if room = fits(SmallCharWidth, 0); g.note != "" {
+
+	room = fits(SmallCharWidth, 0)
+	if g.note != "" {
 		lines := textutil.Wrap(g.note, room)
 		if len(lines) > maxNoteLines {
 			lines = append(lines[:maxNoteLines-1], textutil.Clip(strings.Join(lines[maxNoteLines-1:], " "), room))
@@ -125,11 +131,12 @@ func newMapBox(g *mapGroup, width float64) mapBox {
 		add("remark error", noteLineHeight, lines...)
 	}
 	if g.noLog {
-		b.Class += " no-log"
+		box.Class += " no-log"
 		add("remark", noteLineHeight, "no log")
 	}
-	b.H = y + 12
-	return b
+
+	box.H = y + 12
+	return box
 }
 
 // firstLineOfName returns the part of a name that goes on the first of two lines. It ends at a separator if the rest
@@ -169,6 +176,7 @@ type route struct {
 // addLine draws an edge. Its label takes the first free spot, or is reduced to its symbol, or is left out.
 func (d *mapDrawing) addLine(e mapEdge, r route) {
 	d.Lines = append(d.Lines, mapLine{string(e.state), r.path})
+
 	labels := []string{connectionNames[e.kind].short}
 	switch e.state {
 	case diagnosis.MapFailed:
@@ -176,6 +184,7 @@ func (d *mapDrawing) addLine(e mapEdge, r route) {
 	case diagnosis.MapWorking:
 		labels = []string{"✓ " + labels[0], "✓"}
 	}
+
 	for _, text := range labels {
 		for _, at := range r.spots {
 			w, h := tagWidth(text), float64(tagHeight)
@@ -212,6 +221,7 @@ func curve(p, q point, vertical bool) route {
 	if vertical {
 		a, b = point{p.X, (p.Y + q.Y) / 2}, point{q.X, (p.Y + q.Y) / 2}
 	}
+
 	r := route{path: fmt.Sprintf("M%sC%s %s %s", p, a, b, q)}
 	for _, t := range []float64{.5, .4, .6, .3, .7, .22, .78} {
 		u := 1 - t
@@ -227,7 +237,9 @@ func polyline(points ...point) route {
 	length := func(p, q point) float64 { return math.Hypot(q.X-p.X, q.Y-p.Y) }
 	along := func(p, q point, share float64) point { return point{p.X + (q.X-p.X)*share, p.Y + (q.Y-p.Y)*share} }
 	near := func(p, q point) point { return along(p, q, min(.5, radius/max(1, length(p, q)))) }
-	r, longest := route{path: "M" + points[0].String()}, 1
+
+	r := route{path: "M" + points[0].String()}
+	longest := 1
 	for i := 1; i < len(points); i++ {
 		if length(points[i-1], points[i]) > length(points[longest-1], points[longest]) {
 			longest = i
@@ -237,6 +249,7 @@ func polyline(points ...point) route {
 		}
 	}
 	r.path += "L" + points[len(points)-1].String()
+
 	for _, share := range []float64{.5, .35, .65, .2, .8} {
 		r.spots = append(r.spots, along(points[longest-1], points[longest], share))
 	}

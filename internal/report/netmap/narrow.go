@@ -17,10 +17,12 @@ const (
 // to the right of the boxes. The boxes that only count come last.
 func layoutNarrowMap(g *mapGraph) mapDrawing {
 	d := mapDrawing{Name: "narrow", W: NarrowWidth, Boxes: make([]mapBox, len(g.boxes))}
-	direct, width := directEdges(g), float64(narrowBoxWidth)
+	direct := directEdges(g)
+	width := float64(narrowBoxWidth)
 	if len(direct) == len(g.edges) {
 		width = d.W - 4
 	}
+
 	for i := range g.boxes {
 		if g.boxes[i].others > 0 {
 			continue
@@ -29,10 +31,12 @@ func layoutNarrowMap(g *mapGraph) mapDrawing {
 		if _, connected := direct[i]; connected {
 			gap = narrowLinkGap
 		}
+
 		d.Boxes[i] = newMapBox(&g.boxes[i], width)
 		d.Boxes[i].X, d.Boxes[i].Y = 2, d.H+gap
 		d.H += gap + d.Boxes[i].H
 	}
+
 	d.H += 8
 	column := 0.0
 	for i := range g.boxes {
@@ -42,10 +46,13 @@ func layoutNarrowMap(g *mapGraph) mapDrawing {
 		if column == 0 {
 			d.H += 8 + othersHeight
 		}
+
 		d.Boxes[i] = newMapBox(&g.boxes[i], d.W/2-6)
-		d.Boxes[i].X, d.Boxes[i].Y, column = 2+column*(d.W/2+2), d.H-othersHeight, 1-column
+		d.Boxes[i].X, d.Boxes[i].Y = 2+column*(d.W/2+2), d.H-othersHeight
+		column = 1 - column
 	}
 	d.H += 2
+
 	d.tagBoxes(g)
 	d.addLines(g.edges, narrowRoutes(&d, g, direct))
 	return d
@@ -68,12 +75,14 @@ func narrowRoutes(d *mapDrawing, g *mapGraph, direct map[int]int) []route {
 	var detours []int
 	for i, e := range g.edges {
 		if edge, ok := direct[e.to]; ok && edge == i {
-			above, x := d.Boxes[e.from], d.Boxes[e.from].X+70
+			above := d.Boxes[e.from]
+			x := d.Boxes[e.from].X + 70
 			routes[i] = polyline(point{x, above.Y + above.H}, point{x, d.Boxes[e.to].Y})
 		} else {
 			detours = append(detours, i)
 		}
 	}
+
 	length := func(i int) int { return g.edges[i].to - g.edges[i].from }
 	slices.SortStableFunc(detours, func(a, b int) int { return cmp.Compare(length(a), length(b)) })
 	var lanes [][]mapEdge
@@ -84,18 +93,25 @@ func narrowRoutes(d *mapDrawing, g *mapGraph, direct map[int]int) []route {
 			return !slices.ContainsFunc(taken, func(o mapEdge) bool { return o.from < e.to && e.from < o.to })
 		})
 		if lane < 0 {
-			lane, lanes = len(lanes), append(lanes, nil)
+			lane = len(lanes)
+			lanes = append(lanes, nil)
 		}
-		laneOf[i], lanes[lane] = lane, append(lanes[lane], e)
+		laneOf[i] = lane
+		lanes[lane] = append(lanes[lane], e)
 	}
-	right, count := 2.0+narrowBoxWidth, float64(len(lanes))
+
+	right := 2.0 + narrowBoxWidth
+	count := float64(len(lanes))
 	step := (d.W - right) / (count + 1)
 	for _, i := range detours {
-		from, to, lane := d.Boxes[g.edges[i].from], d.Boxes[g.edges[i].to], float64(laneOf[i])
-		x, inset := math.Round(right+(lane+1)*step), 10+lane*min(8, 16/count)
+		from, to := d.Boxes[g.edges[i].from], d.Boxes[g.edges[i].to]
+		lane := float64(laneOf[i])
+		x := math.Round(right + (lane+1)*step)
+		inset := 10 + lane*min(8, 16/count)
 		p, q := point{right, from.Y + from.H - inset}, point{right, to.Y + 4 + inset}
 		routes[i] = polyline(p, point{x, p.Y}, point{x, q.Y}, q)
-		routes[i].spots, routes[i].upright = polyline(point{x, p.Y}, point{x, q.Y}).spots, true
+		routes[i].spots = polyline(point{x, p.Y}, point{x, q.Y}).spots
+		routes[i].upright = true
 		d.reserved = append(d.reserved, rect{right, p.Y - 1, x - right, 2}, rect{right, q.Y - 1, x - right, 2})
 	}
 	return routes

@@ -26,6 +26,7 @@ func Draw(m *diagnosis.IncidentMap, notes map[string]string, past bool) *Picture
 		Legend: map[string]bool{}, Past: past,
 	}
 	p.Label = "Incident map. " + p.Sentences[0]
+
 	for _, b := range g.boxes {
 		p.Legend[string(b.state)] = true
 		p.Legend["others"] = p.Legend["others"] || b.others > 0

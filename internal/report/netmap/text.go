@@ -52,14 +52,17 @@ func describeMap(m *diagnosis.IncidentMap) []string {
 			sentences = append(sentences, label+": "+list+".")
 		}
 	}
+
 	add("Location of the fault", listElements(m, inState(diagnosis.MapFailed)))
 	add("Affected", listElements(m, inState(diagnosis.MapAffected)))
 	add("Related", listElements(m, inState(diagnosis.MapRelated)))
 	add("Without a log", listElements(m, func(e diagnosis.MapElement) bool { return e.Role.IsNode() && !e.Logged }))
+
 	for _, o := range m.Others {
 		others = append(others, textutil.Thousands(o.Count)+" "+roleNoun(o.Role, o.Count))
 	}
 	add("No errors attributed to this incident", textutil.And(others))
+
 	for _, state := range []diagnosis.MapState{diagnosis.MapFailed, diagnosis.MapWorking, diagnosis.MapRelated} {
 		sentences = append(sentences, describeConnections(m, state)...)
 	}
@@ -73,6 +76,7 @@ func describeConnections(m *diagnosis.IncidentMap, state diagnosis.MapState) []s
 		error    string
 		from, to []string
 	}
+
 	var fans, merged []fan
 	for _, c := range m.Connections {
 		from, to := m.Elements[c.From].Name, m.Elements[c.To].Name
@@ -84,6 +88,7 @@ func describeConnections(m *diagnosis.IncidentMap, state diagnosis.MapState) []s
 			fans[i].to = append(fans[i].to, to)
 		}
 	}
+
 	for _, f := range fans {
 		if i := slices.IndexFunc(merged, func(o fan) bool {
 			return o.kind == f.kind && o.error == f.error && slices.Equal(o.to, f.to)
@@ -93,6 +98,7 @@ func describeConnections(m *diagnosis.IncidentMap, state diagnosis.MapState) []s
 			merged = append(merged, f)
 		}
 	}
+
 	var sentences []string
 	for _, f := range merged {
 		s := connectionNames[f.kind].long + ", " + textutil.AndAtMost(f.from, maxListedNames, "more") + " to " +

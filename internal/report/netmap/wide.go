@@ -57,12 +57,14 @@ func layoutWideMap(g *mapGraph) mapDrawing {
 		g:          g, cells: make([]cell, len(g.boxes)), ports: map[port][]int{},
 	}
 	band, columns := m.assignCells()
+
 	m.top = mapMargin
 	for _, e := range g.edges {
 		if m.sides(e) == [2]side{topSide, topSide} {
 			m.top += detourStep
 		}
 	}
+
 	m.planeTop = m.top
 	if len(band) > 0 {
 		m.H = m.placeBand(band)
@@ -74,8 +76,10 @@ func layoutWideMap(g *mapGraph) mapDrawing {
 	}
 	m.placeColumns(columns)
 	m.tagBoxes(g)
+
 	m.assignPorts()
-	m.top, m.below = m.top-4, m.H
+	m.top -= 4
+	m.below = m.H
 	routes := make([]route, len(g.edges))
 	for i := range g.edges {
 		routes[i] = m.route(i)
@@ -88,14 +92,18 @@ func layoutWideMap(g *mapGraph) mapDrawing {
 // assignCells returns the boxes of the band and of each column. In a column, the boxes that are connected to the band
 // are nearest to it. In a band of three, the box with the most connections is in the middle.
 func (m *wideMap) assignCells() (band []int, columns [][]int) {
-	boxes, degree, reachesUp := m.g.boxes, map[int]int{}, map[int]int{}
+	boxes := m.g.boxes
+	degree := map[int]int{}
+	reachesUp := map[int]int{}
 	for _, e := range m.g.edges {
 		if from, to := boxes[e.from].tier == controlTier, boxes[e.to].tier == controlTier; from && to {
-			degree[e.from], degree[e.to] = degree[e.from]+1, degree[e.to]+1
+			degree[e.from]++
+			degree[e.to]++
 		} else if from || to {
 			reachesUp[e.from], reachesUp[e.to] = 1, 1
 		}
 	}
+
 	for i, b := range boxes {
 		switch last := len(columns) - 1; {
 		case b.tier == controlTier:
@@ -106,11 +114,13 @@ func (m *wideMap) assignCells() (band []int, columns [][]int) {
 			columns = append(columns, []int{i})
 		}
 	}
+
 	for _, end := range []int{0, 2} {
 		if len(band) >= 3 && degree[band[end]] > max(degree[band[1]], 1) {
 			band[1], band[end] = band[end], band[1]
 		}
 	}
+
 	for column, i := range band {
 		m.cells[i] = cell{column, -1}
 	}
@@ -148,8 +158,10 @@ func (m *wideMap) placeRow(row []int, top float64) float64 {
 	for _, i := range row {
 		height = max(height, m.Boxes[i].H)
 	}
+
 	for _, i := range row {
-		if m.Boxes[i].Y = top; m.g.boxes[i].others == 0 {
+		m.Boxes[i].Y = top
+		if m.g.boxes[i].others == 0 {
 			m.Boxes[i].H = height
 		} else if cell := m.cells[i]; cell.row <= 0 {
 			m.Boxes[i].Y += math.Round((height - othersHeight) / 2)
@@ -162,6 +174,7 @@ func (m *wideMap) placeColumns(columns [][]int) {
 	if len(columns) == 0 {
 		return
 	}
+
 	left, width, gap := m.spread(len(columns))
 	m.gap = gap
 	var rows [][]int
@@ -175,6 +188,7 @@ func (m *wideMap) placeColumns(columns [][]int) {
 			rows[row] = append(rows[row], i)
 		}
 	}
+
 	top := m.planeTop
 	for _, row := range rows {
 		m.H = m.placeRow(row, top)
@@ -191,6 +205,7 @@ func (m *wideMap) sides(e mapEdge) [2]side {
 		}
 		return topSide
 	}
+
 	switch distance := b.column - a.column; {
 	case a.inBand() && !b.inBand():
 		return [2]side{bottomSide, map[side]side{topSide: topSide, rightSide: leftSide}[upward(b)]}
@@ -214,6 +229,7 @@ func (m *wideMap) assignPorts() {
 			m.ports[p] = append(m.ports[p], i)
 		}
 	}
+
 	for p, edges := range m.ports {
 		position := func(i int) float64 {
 			other := m.Boxes[m.g.edges[i].from+m.g.edges[i].to-p.box].center()
@@ -233,6 +249,7 @@ func (m *wideMap) endOf(edge int, p port) point {
 		n := float64(len(edges))
 		return length/2 + (float64(slices.Index(edges, edge))-(n-1)/2)*min(step, (length-16)/n)
 	}
+
 	switch p.side {
 	case leftSide:
 		return point{b.X, b.Y + offset(b.H, 22)}
@@ -247,8 +264,10 @@ func (m *wideMap) endOf(edge int, p port) point {
 // route finds the course of an edge. One that cannot go straight follows the gaps between the columns.
 func (m *wideMap) route(edge int) route {
 	e := m.g.edges[edge]
-	a, b, sides := m.cells[e.from], m.cells[e.to], m.sides(e)
+	a, b := m.cells[e.from], m.cells[e.to]
+	sides := m.sides(e)
 	p, q := m.endOf(edge, port{e.from, sides[0]}), m.endOf(edge, port{e.to, sides[1]})
+
 	beside := func(at point, s side, c cell) point {
 		distance := min(10+7*float64(c.row), m.gap/2)
 		if s == leftSide {
@@ -256,6 +275,7 @@ func (m *wideMap) route(edge int) route {
 		}
 		return point{min(max(at.X+distance, 2), m.W-2), at.Y}
 	}
+
 	switch {
 	case sides == [2]side{topSide, topSide}:
 		m.top -= detourStep
@@ -264,11 +284,13 @@ func (m *wideMap) route(edge int) route {
 	case a.inBand() != b.inBand():
 		s, c := sides[0], a
 		if a.inBand() {
-			p, q, s, c = q, p, sides[1], b
+			p, q = q, p
+			s, c = sides[1], b
 		}
 		if s == topSide {
 			return curve(p, q, true)
 		}
+
 		corner := beside(p, s, c)
 		r := curve(point{corner.X, m.planeTop}, q, true)
 		r.path = polyline(p, corner, point{corner.X, m.planeTop}).path + r.path

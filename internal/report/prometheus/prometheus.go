@@ -78,6 +78,7 @@ func MetricsOf(r *diagnosis.Result) Metrics {
 		Verdict: r.Verdict, reason: r.Reason, incidents: map[incidentLabels]int{}, findings: map[findingLabels]int{},
 		lastLog: map[string]time.Time{}, expiries: r.Certificates[:min(len(r.Certificates), maxNodeMetrics)],
 	}
+
 	current, _ := r.Incidents()
 	for _, d := range current {
 		m.incidents[incidentLabelsOf(d)]++
@@ -85,6 +86,7 @@ func MetricsOf(r *diagnosis.Result) Metrics {
 	for i := range r.Diagnoses {
 		m.findings[labelsOf(&r.Diagnoses[i])]++
 	}
+
 	sourceEnd := map[string]time.Time{}
 	m.unobserved = r.HasLimitation(diagnosis.Unobserved)
 	for i := range r.Sources {
@@ -93,6 +95,7 @@ func MetricsOf(r *diagnosis.Result) Metrics {
 			m.SourceErrors++
 		}
 	}
+
 	for i := range r.Nodes {
 		node := &r.Nodes[i]
 		for _, source := range node.Sources {
@@ -101,6 +104,7 @@ func MetricsOf(r *diagnosis.Result) Metrics {
 			}
 		}
 	}
+
 	for i := range r.Sources {
 		// A log with only routine messages has no node, but its silence matters just as much.
 		s := &r.Sources[i]
@@ -113,6 +117,7 @@ func MetricsOf(r *diagnosis.Result) Metrics {
 		}
 	}
 	m.nodes = len(m.lastLog)
+
 	for i := range r.Sources {
 		if s := &r.Sources[i]; s.FormerNode != "" && s.Last.After(m.lastLog[s.FormerNode]) {
 			m.lastLog[s.FormerNode] = s.Last.Time
@@ -161,6 +166,7 @@ func Write(w io.Writer, clusters ...Metrics) error {
 	for i := range clusters {
 		clusters[i].collect(samples)
 	}
+
 	var b bytes.Buffer
 	for _, family := range metricFamilies {
 		series := samples[family.name]
@@ -172,6 +178,7 @@ func Write(w io.Writer, clusters ...Metrics) error {
 			fmt.Fprintf(&b, "%s%s %s\n", family.name, labels, strconv.FormatFloat(series[labels], 'f', -1, 64))
 		}
 	}
+
 	_, err := w.Write(b.Bytes())
 	return err
 }
@@ -183,18 +190,21 @@ func (m *Metrics) collect(samples sampleSet) {
 		}
 		samples.set(name, value, labels)
 	}
+
 	for _, v := range []diagnosis.Verdict{diagnosis.Healthy, diagnosis.Problem, diagnosis.NotAssessable} {
 		set(metricVerdict, boolValue(v == m.Verdict), "verdict", string(v))
 	}
 	if m.reason != "" {
 		set(metricReason, 1, "reason", string(m.reason))
 	}
+
 	for l, n := range m.incidents {
 		set(metricIncidents, float64(n), "id", l.id, "severity", l.severity, "status", l.status)
 	}
 	for l, n := range m.findings {
 		set(metricFindings, float64(n), "id", l.id, "severity", l.severity, "status", l.status, "role", l.role)
 	}
+
 	nodes := slices.Sorted(maps.Keys(m.lastLog))
 	for _, node := range nodes[:min(len(nodes), maxNodeMetrics)] {
 		if t := m.lastLog[node]; !t.IsZero() {
@@ -204,6 +214,7 @@ func (m *Metrics) collect(samples sampleSet) {
 	for _, c := range slices.Backward(m.expiries) {
 		set(metricExpiry, float64(c.Expires.Unix()), "file", c.Source)
 	}
+
 	set(metricNodes, float64(m.nodes))
 	if m.unobserved {
 		set(metricUnobserved, 1)
@@ -228,6 +239,7 @@ func (s sampleSet) set(name string, value float64, labels []string) {
 	if len(pairs) > 0 {
 		key = "{" + strings.Join(pairs, ",") + "}"
 	}
+
 	if s[name] == nil {
 		s[name] = map[string]float64{}
 	}
