@@ -118,10 +118,12 @@ func (a *Analyzer) analyze(
 			s.RecordTo(recording)
 		}
 	}
+
 	p, err := a.read(ctx, sources)
 	if err != nil {
 		return nil, err
 	}
+
 	all := slices.Concat(unusable, p.sources)
 	out := p.retryAsPastedText(&p.recorder, all, p.Diagnose(slices.Clone(all), false))
 	p.answerQuestion(&p.recorder, out)

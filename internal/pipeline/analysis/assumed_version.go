@@ -12,6 +12,7 @@ func (a *Analyzer) assumeVersion(nodes []diagnosis.Node) []diagnosis.Node {
 	if a.ZitiVersion == "" {
 		return nodes
 	}
+
 	for i := range nodes {
 		n := &nodes[i]
 		isZiti := n.Kind == diagnosis.Controller || n.Kind == diagnosis.Router || n.Kind == diagnosis.UnknownKind

@@ -47,6 +47,7 @@ func (sess *Session) unconfirmedCommandCaveats(sources []diagnosis.Source) (limi
 		if sources[i].Events == 0 {
 			continue // it cannot support a healthy verdict anyway
 		}
+
 		for n, c := range all {
 			again := func(later parser.Command) bool { return later.Name == c.Name }
 			if !c.Succeeded && !c.Failed && !slices.ContainsFunc(all[n+1:], again) {

@@ -14,6 +14,7 @@ import (
 func (o *Outcome) Entities() []diagnosis.Entity {
 	inv := o.History.Inventory
 	known := inv.Pairs()
+
 	var cited []rules.Reference
 	var involved []*inventory.Entity
 	for i := range o.Result.Diagnoses {
@@ -26,11 +27,13 @@ func (o *Outcome) Entities() []diagnosis.Entity {
 			}
 		}
 	}
+
 	refs := slices.Concat(known, cited)
 	added := make([]*inventory.Entity, len(refs))
 	for i, ref := range refs {
 		added[i] = inv.Add(ref, "")
 	}
+
 	ids := map[*inventory.Entity][]string{}
 	for i, e := range added {
 		e := e.Resolve()
@@ -38,23 +41,28 @@ func (o *Outcome) Entities() []diagnosis.Entity {
 			ids[e] = append(ids[e], id)
 		}
 	}
+
 	first := inventory.NewSet(append(involved, added[len(known):]...)...)
 	for service := range first.OfKind(inventory.Service) {
 		first = inventory.Union(first, service.Providers())
 	}
 	rest := inventory.Union(inv.Nodes(), inventory.NewSet(added...)).Without(first)
+
 	paired := map[[2]string]bool{}
 	for _, ref := range known {
 		paired[[2]string{ref.Name, ref.ID}] = true
 	}
+
 	var out []diagnosis.Entity
 	for _, e := range slices.Concat(first.Sorted(), rest.Sorted()) {
-		x := diagnosis.Entity{Kind: string(e.Kind), Name: e.Name, IDs: ids[e], Logged: e.Logged, Involved: first[e]}
-		x.Paired = len(x.IDs) == 1 && paired[[2]string{x.Name, x.IDs[0]}]
-		if e.Kind == inventory.Service {
-			x.DependsOn = e.Providers().Names()
+		entity := diagnosis.Entity{
+			Kind: string(e.Kind), Name: e.Name, IDs: ids[e], Logged: e.Logged, Involved: first[e],
 		}
-		out = append(out, x)
+		entity.Paired = len(entity.IDs) == 1 && paired[[2]string{entity.Name, entity.IDs[0]}]
+		if e.Kind == inventory.Service {
+			entity.DependsOn = e.Providers().Names()
+		}
+		out = append(out, entity)
 	}
 	return out
 }
@@ -69,6 +77,7 @@ func (o *Outcome) referencesOf(d *diagnosis.Diagnosis) []rules.Reference {
 			}
 		}
 	}
+
 	for _, e := range cmp.Or(d.Map, &diagnosis.IncidentMap{}).Elements {
 		if e.Role == diagnosis.MapRouter && !e.Logged && e.Name != "" { // such as the one that its clients kept
 			refs = append(refs, rules.Reference{Kind: string(inventory.Router), ID: e.Name})

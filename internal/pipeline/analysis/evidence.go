@@ -18,10 +18,12 @@ func (sess *Session) addEvidence(file parser.EvidenceFile) {
 		sess.evidence.AddFromLog(file.Name, file.Data)
 		return
 	}
+
 	source := diagnosis.Source{Name: file.Name, Format: string(file.Kind), Evidence: true, Bytes: int64(len(file.Data))}
 	if file.Err == nil {
 		file.Err = sess.evidence.Add(file.Name, file.Kind, file.Data)
 	}
+
 	switch {
 	case errors.Is(file.Err, evidence.ErrFull):
 		return
@@ -34,6 +36,7 @@ func (sess *Session) addEvidence(file parser.EvidenceFile) {
 	case evidence.HasPrivateKey(file.Data):
 		source.Notice = "the private key in this file was ignored"
 	}
+
 	if file.Err != nil {
 		source.Error = file.Err.Error()
 	} else if len(file.Data) > 0 {
@@ -44,6 +47,7 @@ func (sess *Session) addEvidence(file parser.EvidenceFile) {
 			source.Continuation = source.Lines - 1
 		}
 	}
+
 	sess.evidenceSources = append(sess.evidenceSources, source)
 }
 
@@ -53,6 +57,7 @@ func (sess *Session) appendEvidenceSources(result *diagnosis.Result, report *evi
 	for _, n := range report.Nodes {
 		nodes[n.Source] = n.Name
 	}
+
 	for _, source := range sess.evidenceSources {
 		if source.Format == string(evidence.KindCertificates) && report.TimeSource == "clock" {
 			result.CheckedAt.Time = report.Time
@@ -60,6 +65,7 @@ func (sess *Session) appendEvidenceSources(result *diagnosis.Result, report *evi
 		source.Node = nodes[source.Name]
 		result.Sources = append(result.Sources, source)
 	}
+
 	result.Certificates = sess.listCertificates(report)
 }
 
@@ -70,6 +76,7 @@ func (sess *Session) listCertificates(report *evidence.Report) (all []diagnosis.
 		all = append(all,
 			diagnosis.Certificate{Source: e.Source, Expires: diagnosis.Time{Time: e.At}, Renewal: renewal})
 	}
+
 	slices.SortFunc(all, func(a, b diagnosis.Certificate) int {
 		return cmp.Or(a.Expires.Compare(b.Expires.Time), cmp.Compare(a.Source, b.Source),
 			cmp.Compare(a.Renewal, b.Renewal))

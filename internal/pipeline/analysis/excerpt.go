@@ -20,44 +20,49 @@ const (
 // detectExcerpt describes the input if it is only a fragment of a log, and returns nil otherwise. writers are the
 // nodes that wrote the sources.
 func (sess *Session) detectExcerpt(sources []diagnosis.Source, writers []*nodes.Node) *diagnosis.Excerpt {
-	x := &diagnosis.Excerpt{}
+	excerpt := &diagnosis.Excerpt{}
 	records := 0
 	warnings := 0
 	var span time.Duration // of the longest log, which may have been rotated
 	for _, n := range writers {
 		span = max(span, n.Last.Sub(n.First))
 	}
-	sessions := true // commands print little but errors, without any filter
+
+	onlySessions := true // commands print little but errors, without any filter
 	for i := range sources {
 		s := &sources[i]
 		if s.IsIgnored() {
 			continue
 		}
-		x.Lines += s.OwnLines() - s.Blank
+
+		excerpt.Lines += s.OwnLines() - s.Blank
 		records += max(s.Events, int(s.Stored))
 		warnings += sess.countWarnings(&sources[i])
-		sessions = sessions && s.Session
+		onlySessions = onlySessions && s.Session
+
 		span = max(span, s.Last.Sub(s.First.Time))
-		if !s.First.IsZero() && (x.From.IsZero() || s.First.Before(x.From.Time)) {
-			x.From = s.First
+		if !s.First.IsZero() && (excerpt.From.IsZero() || s.First.Before(excerpt.From.Time)) {
+			excerpt.From = s.First
 		}
-		if s.Last.After(x.To.Time) {
-			x.To = s.Last
+		if s.Last.After(excerpt.To.Time) {
+			excerpt.To = s.Last
 		}
 	}
-	if x.Lines == 0 {
+	if excerpt.Lines == 0 {
 		return nil
 	}
+
 	onlyWarnings := records > 0 && warnings >= records
-	x.Filtered = onlyWarnings && !sess.unfiltered && !sessions
-	isBrief := !x.From.IsZero() && span < minLogSpan
-	if x.Filtered || isBrief || records <= maxExcerptRecords {
-		return x
+	excerpt.Filtered = onlyWarnings && !sess.unfiltered && !onlySessions
+	isBrief := !excerpt.From.IsZero() && span < minLogSpan
+	if excerpt.Filtered || isBrief || records <= maxExcerptRecords {
+		return excerpt
 	}
+
 	// A search for "error" also finds a few lines of lower levels.
 	mostlyWarnings := warnings*10 >= records*8
 	if mostlyWarnings && span < event.Related && !slices.ContainsFunc(writers, logsStartup) {
-		return x
+		return excerpt
 	}
 	return nil
 }

@@ -31,8 +31,10 @@ func (a *Analyzer) newFilter(inv *inventory.Inventory, since, until time.Time) *
 
 // selectClient prepares the filter if Node is a client.
 func (f *filter) selectClient(network *dial.Network) {
-	if f.client = network.Client(cmp.Or(f.inventory.NodeName(f.Node), f.Node)); f.client != nil {
-		f.clientRuns, f.lastSuccess = network.Runs(f.client), network.LastSuccesses(f.client)
+	f.client = network.Client(cmp.Or(f.inventory.NodeName(f.Node), f.Node))
+	if f.client != nil {
+		f.clientRuns = network.Runs(f.client)
+		f.lastSuccess = network.LastSuccesses(f.client)
 	}
 }
 
@@ -43,10 +45,12 @@ func (f *filter) concernsNode(d *diagnosis.Diagnosis) bool {
 	if d.Concerns(node) {
 		return true
 	}
+
 	isClientWithoutLog := f.client != nil && !f.client.Logged
 	if isClientWithoutLog && slices.ContainsFunc(f.clientRuns, d.Covers) {
 		return true
 	}
+
 	for service, worked := range f.lastSuccess {
 		if d.Status == diagnosis.Ongoing && d.Affects(service) && worked.Before(d.From.Time) {
 			return true
@@ -71,9 +75,11 @@ func (f *filter) skippedIncidents(all []diagnosis.Diagnosis) []bool {
 	if len(f.Skip) == 0 || len(f.Only) > 0 {
 		return skipped
 	}
+
 	isNamed := func(d *diagnosis.Diagnosis) bool {
 		return generic.Every(d.IDLists(f.Rules.AllIDs), func(ids []string) bool { return matchesAny(f.Skip, ids) })
 	}
+
 	for i := range all {
 		isNamedConsequence := func(d diagnosis.Diagnosis) bool { return d.IsExplainedBy(&all[i]) && isNamed(&d) }
 		if isNamed(&all[i]) && slices.ContainsFunc(all, isNamedConsequence) {
@@ -91,9 +97,11 @@ func (f *filter) applyTimeRange(r *diagnosis.Result) {
 			first = s.First.Time
 		}
 	}
+
 	r.Filters.Since.Time, r.Filters.Until.Time = f.since, f.until
 	startsAfterRange := !f.until.IsZero() && f.until.Before(first)
 	r.Filters.Empty = !first.IsZero() && (r.End().Before(f.since) || startsAfterRange)
+
 	if r.Filters.Empty {
 		r.Diagnoses = slices.DeleteFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return !d.Last.IsZero() })
 	} else if !f.since.IsZero() {
@@ -104,11 +112,12 @@ func (f *filter) applyTimeRange(r *diagnosis.Result) {
 // apply applies --only, --skip, --node, --ongoing and the accepted findings to r.
 func (f *filter) apply(r *diagnosis.Result) {
 	kept := []diagnosis.Diagnosis{}
-	q := &r.Filters
+	applied := &r.Filters
 	incidents := slices.Concat(r.Incidents())
 	for i := range r.Diagnoses {
 		f.Rules.AddQuotedIDs(&r.Diagnoses[i], r.Signatures)
 	}
+
 	skipped := f.skippedIncidents(r.Diagnoses)
 	for i := range r.Diagnoses {
 		d := &r.Diagnoses[i]
@@ -116,15 +125,17 @@ func (f *filter) apply(r *diagnosis.Result) {
 		if !skipped[i] && f.selects(d) && !hiddenAsPast {
 			kept = append(kept, *d)
 		} else if slices.Contains(incidents, d) {
-			q.LeftOutIncidents++
+			applied.LeftOutIncidents++
 		}
 	}
-	q.Node = f.Node
-	q.Only = slices.Clone(f.Only)
-	q.Skip = slices.Clone(f.Skip)
-	q.Ongoing = f.Ongoing
-	q.LeftOut = len(r.Diagnoses) - len(kept)
+
+	applied.Node = f.Node
+	applied.Only = slices.Clone(f.Only)
+	applied.Skip = slices.Clone(f.Skip)
+	applied.Ongoing = f.Ongoing
+	applied.LeftOut = len(r.Diagnoses) - len(kept)
 	r.Diagnoses = kept
+
 	r.Hidden.Files = []string{}
 	if f.Accepted != nil {
 		f.Accepted.WithAliases(f.inventory.NodeName).Hide(r)
@@ -132,6 +143,7 @@ func (f *filter) apply(r *diagnosis.Result) {
 			rank.Findings(r.Diagnoses)
 		}
 	}
+
 	r.Signatures = f.Rules.WithAliases(r.Signatures)
 }
 
@@ -145,6 +157,7 @@ func dropEarlierFindings(all []diagnosis.Diagnosis, since time.Time) []diagnosis
 			keep[key{d.Cluster, d.Subject, d.ExplainedBy}] = true
 		}
 	}
+
 	all = slices.DeleteFunc(all, func(d diagnosis.Diagnosis) bool { return !keep[key{d.Cluster, d.Subject, d.ID}] })
 	for i := range all {
 		d := &all[i]
@@ -166,6 +179,7 @@ func (a *Analyzer) MatchesDiagnosis(pattern string) bool {
 	for _, fault := range a.Rules.FaultTexts() {
 		ids = append(ids, fault.Label())
 	}
+
 	defined := a.Rules.Diagnosis(pattern) != nil || a.Rules.Signature(pattern) != nil // it may be disabled
 	return defined || matchesAny([]string{pattern}, ids) ||
 		strings.HasPrefix(pattern, strings.TrimSuffix(rules.UnmatchedPrefix, "-"))

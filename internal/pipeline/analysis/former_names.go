@@ -24,24 +24,29 @@ func addFormerNames(hist *history.History, all []diagnosis.Source) {
 			logs[file] = append(logs[file], s)
 		}
 	}
+
 	uses := map[string]int{} // by the end of a path
 	for file := range logs {
 		for _, end := range pathEnds(file) {
 			uses[end]++
 		}
 	}
+
 	for _, file := range textutil.SortedKeys(logs) {
 		first := &logs[file][0].Streams[0]
-		name, node := file, nodeOf[first.Device.Key]
+		name := file
+		node := nodeOf[first.Device.Key]
 		for _, end := range pathEnds(file) {
 			if uses[end] == 1 {
 				name = end
 				break
 			}
 		}
-		if name = cmp.Or(first.Host, name); node == "" || name == node {
+		name = cmp.Or(first.Host, name)
+		if node == "" || name == node {
 			continue
 		}
+
 		hist.Inventory.AddFormerName(name, node)
 		for _, s := range logs[file] {
 			s.FormerNode = name

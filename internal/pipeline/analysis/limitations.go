@@ -25,6 +25,7 @@ func (sess *Session) filteredInputCaveats(sources []diagnosis.Source, matches in
 	for i := range sources {
 		records += sources[i].Events
 	}
+
 	isLog := func(s diagnosis.Source) bool { return s.Format != parser.FormatEvents }
 	switch {
 	case sess.hasOnlyWarnings(sources) && records > maxUnfilteredWarnings:
@@ -58,6 +59,7 @@ func mostlyUnparsedCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
 	if len(names) == 0 {
 		return nil
 	}
+
 	where := textutil.Count(len(names), "log", "logs")
 	if len(names) == 1 {
 		where = sourceLabel(names[0])
@@ -123,6 +125,7 @@ func (sess *Session) unobservedCaveats(set *nodes.Set) []diagnosis.Unassessed {
 	if len(logs) == 0 {
 		return nil
 	}
+
 	period := "the first lines"
 	need := "a shorter part of the logs"
 	if !until.IsZero() {

@@ -18,11 +18,13 @@ func newerVersionCaveats(nodes []diagnosis.Node) []diagnosis.Unassessed {
 		if _, err := fmt.Sscanf(n.Version, "v%d.%d", &a, &b); err != nil {
 			continue
 		}
+
 		isNewer := a > major || a == major && b > minor
 		if isNewer && (n.Kind == diagnosis.Controller || n.Kind == diagnosis.Router) {
 			major, minor = a, b
 		}
 	}
+
 	if major == knownMajor && minor == knownMinor {
 		return nil
 	}

@@ -20,6 +20,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	history.Plan.Annotate(all)
 	addFormerNames(history, all)
 	unknown := withClockOffsets(sess.unknown.Groups(history.NodeOf), history)
+
 	res := &diagnosis.Result{
 		Schema: diagnosis.Schema, Sources: all, Nodes: a.assumeVersion(history.View().Nodes),
 		Unrecognized: sess.listUnrecognized(unknown),
@@ -27,15 +28,20 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 			Files: a.Rules.Files, Signatures: len(a.Rules.Signatures), Diagnoses: len(a.Rules.Diagnoses),
 		}},
 	}
+
 	out := &Outcome{Result: res, History: history, Network: history.Dials, Rules: a.Rules}
-	out.record, out.Survey = sess.History.Record, sess.survey.ByNode(history)
+	out.record = sess.History.Record
+	out.Survey = sess.survey.ByNode(history)
+
 	filter := a.newFilter(history.Inventory, sess.from, sess.to)
 	if a.Node != "" {
 		filter.selectClient(history.Dials)
 	}
+
 	clusters, whole := sess.buildScopes(history, all, unknown)
 	res.Excerpt = whole.Excerpt
-	out.scopes, out.whole = clusters, whole
+	out.scopes = clusters
+	out.whole = whole
 
 	var missingLogs []diagnosis.Unassessed
 	var sections panics.Group // the sections that need only the history are built concurrently with the findings
@@ -49,6 +55,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 		res.Wanted = history.Coverage.WantedInputs()
 		missingLogs = history.Coverage.MissingLogLimitations()
 	})
+
 	out.hidden = decide.Run(decide.Input{
 		Clusters: clusters, Whole: whole, Evidence: sess.evidence, Selected: filter.selects, Client: filter.client,
 		Complete: func(_ *diagnosis.Result, report *evidence.Report) {
@@ -66,12 +73,14 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 			sess.addSourcesAndLimitations(out, missingLogs)
 		},
 	}, res)
+
 	if res.Reason == diagnosis.NothingFound || res.Reason == diagnosis.EndsFailing {
 		res.Disconnected = slices.DeleteFunc(out.Views.Disconnected(), out.hidden.ExcusesLoss)
 	}
 	res.Stopped = slices.DeleteFunc(history.Stopped(a.Node), func(stop diagnosis.Stop) bool {
 		return history.IsRetired(stop.Node) && !needsRepair(res, stop.Node)
 	})
+
 	res.RestoreLineNumbers()
 	replaceNilSlices(res)
 	return out
@@ -112,11 +121,13 @@ func (sess *Session) listUnrecognized(groups []rules.UnknownGroup) []diagnosis.U
 		if !g.Last.IsZero() && g.Last.Add(-g.LastOffset).Before(sess.from) {
 			continue
 		}
+
 		if why := sess.analyzer.Rules.InnermostReason(g.Text); why != nil {
 			g.Because = why.Summary
 		}
 		list = append(list, g.Unknown)
 	}
+
 	if n := sess.unknown.Lost(); n > 0 {
 		list = append(list,
 			diagnosis.Unknown{Template: "(more templates than are kept)", Level: "warning", Count: n,
@@ -131,6 +142,7 @@ func (sess *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagno
 	res := out.Result
 	filtered := sess.filteredInputCaveats(res.Sources, len(out.History.Matches))
 	sess.appendEvidenceSources(res, out.Evidence)
+
 	for i := range res.Sources {
 		s := &res.Sources[i]
 		out.ReadFailed = out.ReadFailed || s.Error != ""
@@ -138,6 +150,7 @@ func (sess *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagno
 			s.Node = out.History.NodeOf(s.Name, "")
 		}
 	}
+
 	var stored []diagnosis.Unassessed
 	if a.Store != nil {
 		stored = a.Store.Limits(res.Sources)
@@ -147,6 +160,7 @@ func (sess *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagno
 		droppedLineCaveats(res.Sources), sess.unobservedCaveats(out.History.Set),
 		newerVersionCaveats(res.Nodes), sess.unconfirmedCommandCaveats(res.Sources), sess.otherProgramCaveats(),
 		ignoredWriterCaveats(res.Sources))
+
 	sess.reportSkipped(out)
 }
 
@@ -162,10 +176,12 @@ func briefTimeline(s *views.Views, ds []diagnosis.Diagnosis) ([]diagnosis.Moment
 			incidents = append(incidents, ds[i].Occurrences...)
 		}
 	}
+
 	if i := slices.IndexFunc(incidents,
 		func(o diagnosis.Occurrence) bool { return o.From.Equal(ds[0].From.Time) }); i > 0 {
 		incidents[0], incidents[i] = incidents[i], incidents[0] // the reported occurrence matters most
 	}
+
 	return s.KeyMoments(maxTimelineEvents, incidents)
 }
 

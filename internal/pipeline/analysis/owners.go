@@ -25,6 +25,7 @@ func (a *Analyzer) citedWriters() (names, signatures []string) {
 	if a.Earlier == nil {
 		return nil, nil
 	}
+
 	for _, d := range slices.Concat(a.Earlier.Diagnoses, a.Earlier.Inconclusive) {
 		for _, e := range d.Evidence {
 			if a.mayBeFromApplication(e) {
@@ -44,6 +45,7 @@ func (a *Analyzer) mayBeFromApplication(e diagnosis.Evidence) bool {
 	} else if sig != nil && !sig.IsBuiltin() {
 		return false
 	}
+
 	return slices.ContainsFunc(a.Earlier.Nodes, func(n diagnosis.Node) bool {
 		return n.Name == e.Node && n.Kind != diagnosis.Controller && n.Kind != diagnosis.Router &&
 			n.Kind != diagnosis.Tunneler

@@ -59,6 +59,7 @@ func newReadJobs(sources []*parser.Source) []*readJob {
 		total += s.Size()
 	}
 	fairShare := total / int64(runtime.GOMAXPROCS(0))
+
 	jobs := make([]*readJob, len(sources))
 	for i, s := range sources {
 		jobs[i] = &readJob{source: s, share: 1, readAhead: s.Size() == 0 || s.Size() > fairShare*2/3}
@@ -77,7 +78,10 @@ func (sess *Session) runJobs(ctx context.Context, jobs []*readJob, finish func(*
 		workers.Go(func() {
 			w := worker{matchers: map[*rules.Set]*rules.Matcher{}}
 			for j := range queue {
-				j.err = panics.Catch(func() error { w.read(ctx, sess, j); return nil })
+				j.err = panics.Catch(func() error {
+					w.read(ctx, sess, j)
+					return nil
+				})
 				close(j.done)
 			}
 		})
@@ -89,13 +93,15 @@ func (sess *Session) runJobs(ctx context.Context, jobs []*readJob, finish func(*
 	for {
 		for ; len(pending) < readWindow && len(jobs) > 0 && ctx.Err() == nil; jobs = jobs[1:] {
 			j := jobs[0]
-			j.done, j.readResult = make(chan struct{}), readResult{}
+			j.done = make(chan struct{})
+			j.readResult = readResult{}
 			pending = append(pending, j)
 			queue <- j
 		}
 		if len(pending) == 0 {
 			return
 		}
+
 		j := pending[0]
 		pending = pending[1:]
 		<-j.done
@@ -107,18 +113,20 @@ func (sess *Session) runJobs(ctx context.Context, jobs []*readJob, finish func(*
 }
 
 // read parses and matches the source of j.
-func (w *worker) read(ctx context.Context, r *Session, j *readJob) {
-	for parent := r; parent != nil; parent = parent.trusted {
+func (w *worker) read(ctx context.Context, sess *Session, j *readJob) {
+	for parent := sess; parent != nil; parent = parent.trusted {
 		j.forks = append(j.forks, w.fork(parent, j))
 	}
-	options := r.Options
+
+	options := sess.Options
 	options.ReadAhead = options.ReadAhead && j.readAhead
 	options.Evidence = func(file parser.EvidenceFile) { j.evidence = append(j.evidence, file) }
 	j.commands = map[string][]parser.Command{}
 	options.Commands = func(source string, commands []parser.Command) { j.commands[source] = commands }
-	if progress := r.analyzer.Progress; progress != nil {
+	if progress := sess.analyzer.Progress; progress != nil {
 		options.Progress = func(n int64) { progress(j.source.Name, n) }
 	}
+
 	j.stats = j.source.Read(ctx, options, func(e *event.Event) {
 		j.recorder.add(e)
 		j.edges.Add(e)
@@ -134,6 +142,7 @@ func (w *worker) fork(parent *Session, j *readJob) *sessionFork {
 	if w.matchers[set] == nil {
 		w.matchers[set] = set.Matcher()
 	}
+
 	f := &sessionFork{parent: parent, Session: Session{
 		analyzer: parent.analyzer, settled: parent.settled,
 		History: parent.History.Fork(j.share),
@@ -162,6 +171,7 @@ func (sess *Session) mergeSummary(j *readJob) {
 	for _, file := range j.evidence {
 		sess.Options.Evidence(file)
 	}
+
 	for i := range j.stats {
 		stats := &j.stats[i]
 		if sess.analyzer.Store != nil {

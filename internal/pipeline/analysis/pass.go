@@ -29,11 +29,14 @@ const maxHeldSources = 256
 func (p *pass) readAll(ctx context.Context, sources []*parser.Source) {
 	needsHistoryToSettle := p.analyzer.rangeDependsOnLogs() || len(p.analyzer.Limits.Dates.NodeZones) > 0
 	p.isProvisional = !needsHistoryToSettle && len(sources) <= maxHeldSources
+
 	p.runJobs(ctx, newReadJobs(sources), func(j *readJob) {
 		p.mergeSummary(j)
 		p.recorder.merge(&j.recorder)
 		p.sources = append(p.sources, j.stats...)
-		j.evidence, j.recorder = nil, smallInputRecorder{}
+		j.evidence = nil
+		j.recorder = smallInputRecorder{}
+
 		p.held = append(p.held, j)
 		if !p.isProvisional || !p.heldFitsBudget() {
 			p.mergeHeld()
@@ -60,6 +63,7 @@ func (p *pass) rereadRejoined(ctx context.Context) {
 			fork.parent.History.Discard(fork.History)
 		}
 	}
+
 	p.runJobs(ctx, jobs, func(*readJob) {})
 }
 
@@ -68,5 +72,6 @@ func (p *pass) mergeHeld() {
 	for _, j := range p.held {
 		j.mergeMatches()
 	}
-	p.held, p.isProvisional = nil, false
+	p.held = nil
+	p.isProvisional = false
 }

@@ -61,6 +61,7 @@ func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, e
 	rewind := func() bool {
 		return ctx.Err() == nil && !slices.ContainsFunc(sources, func(s *parser.Source) bool { return !s.Rewind() })
 	}
+
 	run(a.absoluteRange())
 	if owners.Settle() && rewind() {
 		run(a.absoluteRange())
@@ -68,7 +69,9 @@ func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, e
 	if completeCalendar(a.Limits.Calendar, p.sources) && rewind() {
 		run(a.absoluteRange())
 	}
-	switch changed, err := p.assignNodeZones(); {
+
+	changed, err := p.assignNodeZones()
+	switch {
 	case ctx.Err() != nil:
 	case err != nil:
 		return nil, err
@@ -77,28 +80,31 @@ func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, e
 	case changed:
 		run(a.absoluteRange())
 	}
+
 	assumed := p.settled
-	s := p.settleTimeRange()
+	learned := p.settleTimeRange()
 	if a.Store == nil {
-		s.overlaps = streams.FindOverlaps(p.sources, &p.edges)
-		s.dumps = streams.FindSplitDumps(p.sources)
-		s.programs = findInheritedPrograms(p.sources)
+		learned.overlaps = streams.FindOverlaps(p.sources, &p.edges)
+		learned.dumps = streams.FindSplitDumps(p.sources)
+		learned.programs = findInheritedPrograms(p.sources)
 	}
-	rangeMoved := !s.to.Equal(assumed.to)
-	rejoins := s.overlaps.Any() || s.dumps.Any() || s.programs.changeMatches(a.Rules, p.tentative)
-	clipsSkewedClocks := !s.to.IsZero() && len(s.offsets) > 0
+
+	rangeMoved := !learned.to.Equal(assumed.to)
+	rejoins := learned.overlaps.Any() || learned.dumps.Any() || learned.programs.changeMatches(a.Rules, p.tentative)
+	clipsSkewedClocks := !learned.to.IsZero() && len(learned.offsets) > 0
 	switch again := rangeMoved || rejoins || clipsSkewedClocks; {
 	case again && p.isProvisional && rewind():
-		p.settle(s)
+		p.settle(learned)
 		p.rereadRejoined(ctx)
 	case again && rewind():
-		run(s)
+		run(learned)
 	case ctx.Err() == nil && rangeMoved:
 		return nil, errReadOnce
 	default:
-		s.overlaps = s.overlaps.Unremoved()
-		p.settle(s)
+		learned.overlaps = learned.overlaps.Unremoved()
+		p.settle(learned)
 	}
+
 	p.mergeHeld()
 	return p, ctx.Err()
 }
@@ -124,6 +130,7 @@ func completeCalendar(c *parser.Calendar, sources []diagnosis.Source) bool {
 	if c == nil {
 		return false
 	}
+
 	year := statedYear(sources)
 	starts := streams.FindStarts(sources)
 	if !year.IsZero() {
@@ -132,6 +139,7 @@ func completeCalendar(c *parser.Calendar, sources []diagnosis.Source) bool {
 	for key, start := range starts {
 		c.LearnStart(key.Source, key.Stream, start)
 	}
+
 	return !year.IsZero() || len(starts) > 0
 }
 
@@ -157,6 +165,7 @@ func (sess *Session) settleTimeRange() settled {
 	if !a.rangeDependsOnLogs() {
 		return s
 	}
+
 	history := sess.buildHistory()
 	s.offsets = map[streams.Key]time.Duration{}
 	var begin, end time.Time
@@ -171,7 +180,9 @@ func (sess *Session) settleTimeRange() settled {
 		end = event.Later(end, p.Last.Add(-offset))
 	}
 	end = event.Later(end, history.End()) // a supervisor's lines are no records
-	s.from, s.to = a.Since.Resolve(begin, end), a.Until.Resolve(begin, end)
+
+	s.from = a.Since.Resolve(begin, end)
+	s.to = a.Until.Resolve(begin, end)
 	return s
 }
 

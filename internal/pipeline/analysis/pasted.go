@@ -33,6 +33,7 @@ func cloneEvent(e *event.Event) event.Event {
 	c := *e
 	c.Marks = nil
 	c.Marked = false
+
 	c.Fields = slices.Clone(e.Fields)
 	for _, s := range []*string{&c.Source, &c.Stream, &c.Msg, &c.Func, &c.File, &c.Text} {
 		*s = strings.Clone(*s)
@@ -61,6 +62,7 @@ func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagno
 	if rec.overflow || lines > maxExcerptRecords {
 		return strict
 	}
+
 	events, joined := joinWrappedMessages(rec.events)
 	for i := range sources {
 		s := &sources[i]
@@ -72,20 +74,23 @@ func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagno
 			records += s.Events
 		}
 	}
+
 	found := strict.Result.Verdict == diagnosis.Problem
 	foundInRecords := found && records > 0
 	if loose == 0 || foundInRecords && len(joined) == 0 {
 		return strict
 	}
+
 	again := sess.analyzer.newSession(sess.settled)
 	matcher := sess.analyzer.Rules.Matcher()
 	pasted := map[event.Position]bool{}
-	for to := again; to != nil; to = to.trusted {
-		to.evidence = sess.evidence
-		to.evidenceSources = sess.evidenceSources
-		to.pasted = pasted
-		to.commands = sess.commands
+	for target := again; target != nil; target = target.trusted {
+		target.evidence = sess.evidence
+		target.evidenceSources = sess.evidenceSources
+		target.pasted = pasted
+		target.commands = sess.commands
 	}
+
 	recognized := map[string]int{}
 	for i := range events {
 		e := &events[i]
@@ -98,7 +103,8 @@ func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagno
 			e.Loose = len(matcher.Match(e)) == 0
 			if !e.Loose {
 				recognized[e.Source]++
-				pasted[event.Position{Source: e.Source, Line: e.Line}] = e.Program == "" // else its writer is known
+				// A line that shows its program has a known writer.
+				pasted[event.Position{Source: e.Source, Line: e.Line}] = e.Program == ""
 			}
 		case records == 0: // without records, the strict match is the only evidence
 			recognized[e.Source]++
@@ -108,6 +114,7 @@ func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagno
 	if len(recognized) == 0 && len(joined) == 0 {
 		return strict
 	}
+
 	sources = slices.Clone(sources)
 	for i := range sources {
 		s := &sources[i]
@@ -116,6 +123,7 @@ func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagno
 			again.History.AddSource(*s)
 		}
 	}
+
 	lenient := again.Diagnose(sources, false)
 	accepted := lenient.Result.Hidden.Diagnoses > strict.Result.Hidden.Diagnoses // a baseline describes this reading
 	if !found || accepted || lenient.Result.Verdict == diagnosis.Problem {
@@ -135,6 +143,7 @@ func recount(s *diagnosis.Source, recognized, joined int) {
 	n := min(joined, s.Unparsed)
 	s.Continuation += n
 	s.Unparsed -= n
+
 	from := &s.Unparsed
 	if s.Session || s.Wrapper == parser.WrapperKubernetesEvents { // their output is not counted as unparsed
 		from = &s.Continuation
@@ -142,6 +151,7 @@ func recount(s *diagnosis.Source, recognized, joined int) {
 	n = min(recognized, *from)
 	s.Events += n
 	*from -= n
+
 	if n > 0 && s.Format == "" {
 		s.Format = diagnosis.FormatPlainText
 	}

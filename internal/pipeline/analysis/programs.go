@@ -43,9 +43,11 @@ func (inherited inheritedPrograms) changeMatches(set *rules.Set, samples []tenta
 	for _, sample := range samples {
 		for i, read := range sample {
 			corrected := read
-			if corrected.Program = inherited.of(&read); corrected.Program == read.Program {
+			corrected.Program = inherited.of(&read)
+			if corrected.Program == read.Program {
 				continue
 			}
+
 			matches := set.Match(&read)
 			isUnknown := len(matches) == 0 && read.Level >= event.LevelWarning // its advice depends on the program
 			mayHaveMore := i == maxTentative-1

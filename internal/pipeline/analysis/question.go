@@ -17,19 +17,23 @@ const maxQuestionMessages = 20
 // answerQuestion adds what the explain command says about a few pasted messages, if the analysis has nothing to say
 // about them. The verdict stays as it is, because a phrase or a similar message is no evidence of a problem.
 func (sess *Session) answerQuestion(rec *smallInputRecorder, out *Outcome) {
-	r, a := out.Result, sess.analyzer
-	isOpen := r.Verdict == diagnosis.NotAssessable && len(r.Diagnoses)+len(r.Inconclusive) == 0 && !out.ReadFailed
+	result := out.Result
+	a := sess.analyzer
+	foundNothing := len(result.Diagnoses)+len(result.Inconclusive) == 0
+	isOpen := result.Verdict == diagnosis.NotAssessable && foundNothing && !out.ReadFailed
 	isFiltered := !sess.from.IsZero() || !sess.to.IsZero() || a.Node != "" || len(a.Only)+len(a.Skip) > 0
 	if !isOpen || isFiltered || rec.overflow {
 		return
 	}
+
 	events, _ := joinWrappedMessages(rec.events)
-	if !isQuestion(events, r) {
+	if !isQuestion(events, result) {
 		return
 	}
 	events = slices.DeleteFunc(slices.Clone(events), func(e event.Event) bool {
 		return out.hidden.HasLine(event.Position{Source: e.Source, Line: e.Line})
 	})
+
 	var known []describe.Message
 	for i := range events {
 		e := &events[i]
@@ -42,10 +46,11 @@ func (sess *Session) answerQuestion(rec *smallInputRecorder, out *Outcome) {
 			known = append(known, m)
 		}
 	}
+
 	if len(known) > 0 && 2*len(known) >= len(events) { // any prose has a line that resembles some message
 		best := slices.MaxFunc(known, func(a, b describe.Message) int { return int(a.Rank() - b.Rank()) })
 		planned := plan.Message(a.Rules, describe.Interpreted(best), best.Meaning, a.Installations, a.ZitiVersion)
-		r.Inconclusive = []diagnosis.Diagnosis{planned}
+		result.Inconclusive = []diagnosis.Diagnosis{planned}
 	}
 }
 
@@ -62,6 +67,7 @@ func isQuestion(events []event.Event, r *diagnosis.Result) bool {
 		unseen += s.Events
 	}
 	unseen -= len(events)
+
 	fromScript := slices.ContainsFunc(r.Signatures, func(s diagnosis.Signature) bool { return s.FromScript })
 	return len(events) > 0 && len(events) <= maxQuestionMessages && unseen <= 0 && !fromScript &&
 		!slices.ContainsFunc(events, isContext)

@@ -20,6 +20,7 @@ func (sess *Session) buildScopes(
 	scopeOf := func(h *history.History, sources []diagnosis.Source) *finding.Scope {
 		return sess.newScope(h, sources, h.View(), h.Dials.Conclude())
 	}
+
 	if len(parts) == 1 {
 		whole = scopeOf(hist, all)
 		scopes = []*finding.Scope{whole}
@@ -31,12 +32,14 @@ func (sess *Session) buildScopes(
 			s.ClusterID = p.ID
 			scopes = append(scopes, s)
 		}
+
 		shared := history.View{Facts: hist.CrossClusterFacts, Nodes: whole.Nodes}
 		rest := sess.newScope(hist, all, shared, whole.Dials)
 		rest.History = history.Empty() // each node's history belongs to the scope of its cluster
 		rest.Blind = hist.Coverage.MixedSources()
 		scopes = append(scopes, rest)
 	}
+
 	for _, g := range unknown {
 		if !sess.analyzer.Accepted.AcceptsUnknown(g.Unknown) {
 			i := slices.IndexFunc(scopes, func(s *finding.Scope) bool { return s.Node(g.Node).Name != "" })
@@ -54,6 +57,7 @@ func (sess *Session) newScope(
 	distinct := slices.DeleteFunc(slices.Clone(sources), func(s diagnosis.Source) bool {
 		return s.Repeats != "" && h.Plan.IsRepeat(s.Name)
 	})
+
 	s := &finding.Scope{
 		Installations: sess.analyzer.Installations, GivenVersion: sess.analyzer.ZitiVersion,
 		Logs: solve.NewLogs(sess.analyzer.Rules, solve.Input{
@@ -64,6 +68,7 @@ func (sess *Session) newScope(
 		Excerpt: sess.detectExcerpt(distinct, h.Nodes), Quiet: h.Quiet, Pasted: sess.pasted, Wakings: h.Wakings,
 		Blind: append(h.Coverage.MixedSources(), h.Coverage.UnreachableMembers()...),
 	}
+
 	isCopy := func(s diagnosis.Source) bool { return s.Copy }
 	s.IsSelection = sess.analyzer.Store != nil || s.Excerpt != nil || slices.ContainsFunc(sources, isCopy)
 	if !s.IsSelection {

@@ -53,41 +53,45 @@ type Session struct {
 func (a *Analyzer) NewSession() *Session { return a.newSession(a.absoluteRange()) }
 
 func (a *Analyzer) newSession(s settled) *Session {
-	r := a.newSingleSession(s)
+	sess := a.newSingleSession(s)
 	if a.TrustedRules == nil {
-		return r
+		return sess
 	}
+
 	other := *a
 	other.Rules = a.TrustedRules
 	other.TrustedRules = nil
-	r.trusted = other.newSingleSession(s)
-	r.trusted.commands = r.commands
-	// prefilter marks are valid for only one rule set
-	r.Options.Filter = nil
-	r.Options.IncludeWarnings = false
-	r.Options.FilterMarksWarnings = false
-	first := r.AddEvent
-	second := r.trusted.AddEvent
-	r.AddEvent = func(e *event.Event) {
+	sess.trusted = other.newSingleSession(s)
+	sess.trusted.commands = sess.commands
+
+	// Prefilter marks are valid for only one rule set.
+	sess.Options.Filter = nil
+	sess.Options.IncludeWarnings = false
+	sess.Options.FilterMarksWarnings = false
+
+	first := sess.AddEvent
+	second := sess.trusted.AddEvent
+	sess.AddEvent = func(e *event.Event) {
 		first(e)
 		second(e)
 	}
-	r.Options.Evidence = func(file parser.EvidenceFile) {
-		r.addEvidence(file)
-		r.trusted.addEvidence(file)
+	sess.Options.Evidence = func(file parser.EvidenceFile) {
+		sess.addEvidence(file)
+		sess.trusted.addEvidence(file)
 	}
-	return r
+	return sess
 }
 
 func (a *Analyzer) newSingleSession(s settled) *Session {
-	r := &Session{
+	sess := &Session{
 		analyzer: a,
 		History:  intake.NewCollector(record.New(a.Rules, cmp.Or(a.Budget, record.BatchBudget))),
 		unknown:  rules.NewUnknowns(),
 		commands: map[string][]parser.Command{},
 		evidence: &evidence.Set{},
 	}
-	r.Options = parser.Options{
+
+	sess.Options = parser.Options{
 		Limits:              a.Limits,
 		Owners:              a.newOwners(),
 		IncludeNovel:        true,
@@ -95,21 +99,24 @@ func (a *Analyzer) newSingleSession(s settled) *Session {
 		ReuseBuffers:        true,
 		ReadAhead:           runtime.GOMAXPROCS(0) > 1,
 	}
-	r.Options.Evidence = r.addEvidence
-	r.Options.IsKnownBug = func(e *event.Event) bool {
+	sess.Options.Evidence = sess.addEvidence
+	sess.Options.IsKnownBug = func(e *event.Event) bool {
 		return slices.ContainsFunc(a.Rules.Match(e), func(m *event.Match) bool {
 			sig := a.Rules.Signature(m.Signature)
 			return sig.Bug != nil && !a.Rules.RulesOut(sig.Bug, "", m.Text)
 		})
 	}
+
 	if !a.NoPrefilter {
-		r.Options.Filter = a.Rules.Prefilter(parser.JSONWarningLiterals(), r.History.HasMaxApplied, effect.Applied)
-		r.Options.IncludeWarnings = true
-		r.Options.FilterMarksWarnings = true
+		literals := parser.JSONWarningLiterals()
+		sess.Options.Filter = a.Rules.Prefilter(literals, sess.History.HasMaxApplied, effect.Applied)
+		sess.Options.IncludeWarnings = true
+		sess.Options.FilterMarksWarnings = true
 	}
-	r.settle(s)
-	r.AddEvent = r.newEventHandler(a.Rules.Matcher())
-	return r
+
+	sess.settle(s)
+	sess.AddEvent = sess.newEventHandler(a.Rules.Matcher())
+	return sess
 }
 
 // newEventHandler returns a function that adds an event's matches to the history, or counts the event as unrecognized.
@@ -117,6 +124,7 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 	set := sess.analyzer.Rules
 	var traced, others []*event.Match
 	var copies []event.Match
+
 	// withEffect returns a copy of a match that both findings and dial tracing need. It is valid until the next event.
 	withEffect := func(m *event.Match, e effect.Effect) *event.Match {
 		copies = append(copies, *m)
@@ -124,14 +132,17 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 		c.Effect = e
 		return c
 	}
+
 	return func(e *event.Event) {
 		if !e.Loose && (e.Level >= event.LevelWarning || e.Level == event.LevelUnknown) {
 			sess.History.Warnings[streams.Key{Source: e.Source, Stream: e.Stream}]++
 		}
+
 		afterRange := !sess.to.IsZero() && sess.commonTime(e).After(sess.to)
 		if afterRange || sess.overlaps.IsRepeat(e) || isProse(e) {
 			return
 		}
+
 		if sess.dumps.Any() {
 			if sess.dumps.IsRest(e) {
 				return
@@ -140,8 +151,10 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 				e = parser.WithDump(e, text)
 			}
 		}
+
 		e.Program = sess.programs.of(e)
 		sess.survey.Add(e)
+
 		explained := false
 		traced = traced[:0]
 		others = others[:0]
@@ -154,6 +167,7 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 				}
 				continue
 			}
+
 			if m.Capture(capture.ConnectionType) != "" {
 				traced = append(traced, withEffect(m, effect.DialName))
 			}
@@ -161,6 +175,7 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 			sess.unfiltered = sess.unfiltered || m.Effect == effect.ServiceStarted
 			others = append(others, m)
 		}
+
 		if len(others) > 0 {
 			sess.History.Add(others...)
 		}
@@ -207,10 +222,12 @@ func (sess *Session) Diagnose(all []diagnosis.Source, growing bool) *Outcome {
 	if sess.trusted == nil {
 		return o
 	}
+
 	sess.trusted.History.SetSources(all, growing)
 	without := sess.trusted.buildOutcome(all)
 	before := len(o.Result.Hidden.Findings)
 	o.Result.RecordSuppressed(LocalRulesFile, without.Result)
+
 	if sess.analyzer.NoIgnore && len(o.Result.Hidden.Findings) > before {
 		return without
 	}

@@ -22,6 +22,7 @@ func (sess *Session) reportSkipped(out *Outcome) {
 		s.Skipped = slices.Concat(s.Skipped, reasons[s.Name])
 		slices.Sort(s.Skipped)
 		s.Skipped = slices.Compact(s.Skipped)
+
 		for _, reason := range s.Skipped {
 			if s.Notice != "" && !strings.HasSuffix(s.Notice, ".") {
 				s.Notice += "."
@@ -29,6 +30,7 @@ func (sess *Session) reportSkipped(out *Outcome) {
 			subjects := out.Evidence.Subjects[evidence.Skip{Source: s.Name, Reason: reason}]
 			s.Notice = strings.TrimSpace(s.Notice + " " + sess.describeSkip(reason, subjects))
 		}
+
 		if slices.ContainsFunc(s.Skipped, evidence.MayHideProblem) {
 			files++
 		}
@@ -36,6 +38,7 @@ func (sess *Session) reportSkipped(out *Outcome) {
 	if files == 0 {
 		return
 	}
+
 	result.NotAssessable = append(result.NotAssessable, diagnosis.Unassessed{
 		ID:     diagnosis.NotChecked,
 		Reason: textutil.Count(files, "file was", "files were") + " not read or not fully checked",
@@ -55,12 +58,14 @@ func skipReasons(out *Outcome) map[string][]evidence.Reason {
 			summary = sources[i].Name
 		}
 	}
+
 	for _, skip := range out.Evidence.Skipped {
 		if !listed[skip.Source] { // a bundle has a summary instead of the files
 			skip.Source = summary
 		}
 		reasons[skip.Source] = append(reasons[skip.Source], skip.Reason)
 	}
+
 	for _, name := range unrecognizedSources(out) {
 		reasons[name] = append(reasons[name], evidence.NotRecognized)
 	}
@@ -77,6 +82,7 @@ func uncheckedSources(out *Outcome) (names []string) {
 	if out.Evidence.RanAnyCheck() {
 		return nil
 	}
+
 	for i := range out.Result.Sources {
 		switch s := &out.Result.Sources[i]; {
 		case s.Events == 0:
@@ -111,11 +117,13 @@ func unrecognizedSources(out *Outcome) []string {
 	if len(usable) == 0 || len(unknown) == 0 {
 		return nil
 	}
+
 	matched := map[string]bool{}
 	for _, m := range out.History.Matches {
 		matched[m.Source] = true
 	}
 	out.Result.VisitCitations(func(source *string, _ *int) { matched[*source] = true })
+
 	var names []string
 	for _, s := range unknown {
 		isBanner := s.OwnLines()-s.Blank <= maxBannerLines && (s.Ignored > 0 || usable[streams.RotationStem(s.Name)])
@@ -130,8 +138,10 @@ func unrecognizedSources(out *Outcome) []string {
 func (sess *Session) describeSkip(reason evidence.Reason, subjects []string) string {
 	const maxNamed = 3
 	title, step := sess.noteText(string(reason))
+
 	subjects = slices.Compact(slices.Sorted(slices.Values(subjects)))
-	if subjects = slices.DeleteFunc(subjects, func(s string) bool { return s == "" }); len(subjects) > 0 {
+	subjects = slices.DeleteFunc(subjects, func(s string) bool { return s == "" })
+	if len(subjects) > 0 {
 		title += " (" + textutil.AndAtMost(subjects, maxNamed, "others") + ")"
 	}
 	return title + ". " + step
@@ -144,6 +154,7 @@ func (sess *Session) noteText(id string) (title, step string) {
 	if recipe == nil {
 		return id, ""
 	}
+
 	if steps := set.Steps(recipe.Steps.Get(), func(string) string { return "" }, rules.LineContext{}); len(steps) > 0 {
 		step = steps[0].Do
 	}

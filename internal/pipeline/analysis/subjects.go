@@ -20,10 +20,12 @@ func (o *Outcome) Subjects() []diagnosis.Subject {
 			all = append(all, client)
 			continue
 		}
+
 		all[i].IDs = append(all[i].IDs, client.IDs...)
 		all[i].Aliases = append(all[i].Aliases, client.Aliases...)
 		all[i].Compact()
 	}
+
 	o.addAddresses(all)
 	return all
 }
@@ -37,6 +39,7 @@ func (o *Outcome) addAddresses(all []diagnosis.Subject) {
 		}
 		owners[word] = s
 	}
+
 	for i := range all {
 		for _, word := range all[i].Words() {
 			if all[i].Kind != diagnosis.ServiceKind {
@@ -44,6 +47,7 @@ func (o *Outcome) addAddresses(all []diagnosis.Subject) {
 			}
 		}
 	}
+
 	for _, l := range o.record.Logs() {
 		writer := o.History.NodeOf(l.Source, l.Stream)
 		for text := range l.Texts {
@@ -58,6 +62,7 @@ func (o *Outcome) addAddresses(all []diagnosis.Subject) {
 			}
 		}
 	}
+
 	for word, s := range owners {
 		if s != nil {
 			s.Aliases = append(s.Aliases, word)
@@ -74,6 +79,7 @@ func (o *Outcome) Changes(from, to time.Time) (all []diagnosis.Moment) {
 		if !c.IsNews() {
 			continue
 		}
+
 		m := c.Line
 		all = append(all, diagnosis.Moment{
 			Time: diagnosis.Time{Time: m.Time.Add(-o.History.OffsetOf(m.Source, m.Stream))},

@@ -23,6 +23,7 @@ func (o *Outcome) TimelineOf(node string) []diagnosis.Moment {
 		events = append(events, o.precedingChanges(d, events)...)
 		events = append(events, o.incidentEvents(d)...)
 	}
+
 	since, until := o.Result.Filters.Since, o.Result.Filters.Until
 	events = slices.DeleteFunc(events, func(m diagnosis.Moment) bool {
 		beforeRange := !m.Time.IsZero() && m.Time.Before(since.Time)
@@ -36,6 +37,7 @@ func (o *Outcome) TimelineOf(node string) []diagnosis.Moment {
 			events[i].Node = node
 		}
 	}
+
 	slices.SortStableFunc(events, func(a, b diagnosis.Moment) int { return a.Time.Compare(b.Time.Time) })
 	return events
 }
@@ -53,6 +55,7 @@ func (o *Outcome) incidents(found []diagnosis.Diagnosis) []views.Incident {
 			})
 		}
 	}
+
 	listed := slices.Concat(o.Result.Incidents())
 	for _, d := range listed {
 		add(d, true)
@@ -72,6 +75,7 @@ func occurrencesOf(d *diagnosis.Diagnosis) []diagnosis.Occurrence {
 	if len(all) == 0 {
 		all = []diagnosis.Occurrence{{From: cmp.Or(d.From, d.First), Last: d.Last, Until: d.Until, Status: d.Status}}
 	}
+
 	for i := range all {
 		if len(all[i].Nodes) == 0 {
 			all[i].Nodes = d.Nodes
@@ -103,10 +107,12 @@ func (o *Outcome) involvedNodes(
 			parts[node] = cmp.Or(parts[node], part)
 		}
 	}
+
 	if !isReported(d, oc) {
 		add(diagnosis.Observer, oc.Nodes)
 		return parts
 	}
+
 	add(diagnosis.AtFault, d.Place)
 	add(diagnosis.Observer, oc.Nodes)
 	add(diagnosis.Observer, undated)
@@ -137,6 +143,7 @@ func (o *Outcome) hostsOf(services []string, entities []diagnosis.Entity) []stri
 			providers = append(providers, e.DependsOn...)
 		}
 	}
+
 	for _, n := range o.Result.Nodes {
 		if inventory.KindOf(n.Kind) == inventory.Tunneler && slices.Contains(providers, n.Name) {
 			hosts = append(hosts, n.Name)
@@ -153,6 +160,7 @@ func (o *Outcome) incidentEvents(d *diagnosis.Diagnosis) []diagnosis.Moment {
 		if isReported(d, &oc) {
 			nodes = slices.Compact(slices.Sorted(slices.Values(slices.Concat(nodes, d.Place))))
 		}
+
 		e := diagnosis.Moment{
 			Time: oc.From, Node: strings.Join(nodes, ", "), What: d.TitleOf(&oc), Count: 1,
 			Kind: diagnosis.IncidentStarted,
@@ -164,6 +172,7 @@ func (o *Outcome) incidentEvents(d *diagnosis.Diagnosis) []diagnosis.Moment {
 			}
 		}
 		events = append(events, e)
+
 		if oc.Status == diagnosis.Resolved && !oc.Until.IsZero() {
 			end := "Resolved: "
 			if o.Result.EndsAtLastFailure(d, &oc) {
@@ -182,6 +191,7 @@ func (o *Outcome) precedingChanges(d *diagnosis.Diagnosis, known []diagnosis.Mom
 	if d.Dial == nil || o.Network == nil {
 		return nil
 	}
+
 	var events []diagnosis.Moment
 	network := o.scopeOf(d.Dial.Service).Dials
 	for _, c := range network.PrecedingChanges(network.AnalyzeService(d.Dial.Service)) {

@@ -27,6 +27,7 @@ func joinWrappedMessages(events []event.Event) (out []event.Event, joined map[st
 			e.Lines += events[i].Lines
 			joined[e.Source]++
 		}
+
 		out = append(out, e)
 		events = events[n:]
 	}
@@ -47,12 +48,14 @@ func messageLength(events []event.Event) int {
 		if !e.Loose || i > 0 && !directlyFollows(e, &events[i-1]) {
 			break
 		}
+
 		text := strings.TrimSpace(e.Text)
 		depth += strings.Count(text, "[") + strings.Count(text, "(") - strings.Count(text, "]") -
 			strings.Count(text, ")")
 		if depth > 0 {
 			continue // if they never close, the line was only cut short
 		}
+
 		n = i + 1
 		isOpen := isError && (strings.HasSuffix(text, ",") || strings.HasSuffix(text, ":"))
 		if !isOpen && (n == len(events) || !inParentheses.MatchString(events[n].Text)) {

@@ -20,10 +20,12 @@ var errZoneReadOnce = errors.New("--zone NODE=ZONE requires reading the pipe twi
 // assignNodeZones tells the calendar which logs are in the zones of --zone NODE=ZONE, and reports whether any of them
 // was read in another zone. The names are checked only once, because a later analysis may be of redacted copies.
 func (sess *Session) assignNodeZones() (changed bool, err error) {
-	zones, calendar := sess.analyzer.Limits.Dates.NodeZones, sess.analyzer.Limits.Calendar
+	zones := sess.analyzer.Limits.Dates.NodeZones
+	calendar := sess.analyzer.Limits.Calendar
 	if len(zones) == 0 || calendar == nil {
 		return false, nil
 	}
+
 	h := sess.buildHistory()
 	isChecked := calendar.HasZones() || len(h.Nodes) == 0
 	var errs []error
@@ -37,6 +39,7 @@ func (sess *Session) assignNodeZones() (changed bool, err error) {
 			changed = calendar.LearnZone(p.Source, parser.Origin{File: p.File, Host: p.Host}, zones[name]) || changed
 		}
 	}
+
 	if isChecked {
 		return changed, nil
 	}
@@ -54,6 +57,7 @@ func findZonedNode(h *history.History, name string) (*nodes.Node, error) {
 		slices.Sort(names)
 		return nil, fmt.Errorf("no such node; these logs contain %s", strings.Join(names, ", "))
 	}
+
 	for _, p := range n.Pieces() {
 		if p.Log.Part > 0 {
 			return nil, errors.New("its log is part of a concatenation that does not name its nodes; pass the files")

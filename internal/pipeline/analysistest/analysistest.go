@@ -54,6 +54,7 @@ func Files(t *testing.T, logs string) map[string]string {
 	if err := yaml.Unmarshal(data, &messages); err != nil {
 		t.Fatal(err)
 	}
+
 	byNode := map[string][]string{}
 	for log := range strings.SplitSeq(logs, "; ") {
 		node, entries, _ := strings.Cut(log, ": ")
@@ -65,12 +66,14 @@ func Files(t *testing.T, logs string) map[string]string {
 // Analyze returns the analysis of some logs.
 func Analyze(t *testing.T, logs string) *analysis.Outcome {
 	t.Helper()
-	files, limits := Files(t, logs), parser.DefaultLimits()
+	files := Files(t, logs)
+	limits := parser.DefaultLimits()
 	var sources []*parser.Source
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		text := strings.NewReader(files[name])
 		sources = append(sources, parser.NewSpooledSource(name, text, text.Size(), limits))
 	}
+
 	outcome, err := (&analysis.Analyzer{Rules: Rules(t), Limits: limits}).Analyze(t.Context(), sources, nil)
 	if err != nil {
 		t.Fatal(err)

@@ -39,16 +39,19 @@ func expandEntries(t *testing.T, entries []string, messages map[string]string, d
 		at   time.Duration
 		text string
 	}
+
 	var records []record
 	for _, entry := range entries {
 		words := strings.Fields(entry)
 		if len(words) < 2 || messages[words[1]] == "" {
 			t.Fatalf("%q does not name a message of messages.yaml after its time", entry)
 		}
+
 		text := messages[words[1]]
 		for i, argument := range words[2:] {
 			text = strings.ReplaceAll(text, "$"+strconv.Itoa(i+1), strings.ReplaceAll(argument, "_", " "))
 		}
+
 		from, rest, _ := strings.Cut(words[0], "..")
 		to, every, _ := strings.Cut(rest, "/")
 		step := parseTime(t, cmp.Or(every, "1m"))
@@ -57,6 +60,7 @@ func expandEntries(t *testing.T, entries []string, messages map[string]string, d
 		}
 	}
 	slices.SortStableFunc(records, func(a, b record) int { return cmp.Compare(a.at, b.at) })
+
 	var log strings.Builder
 	for _, r := range records {
 		stamp := midnight.Add(r.at + delay).Format("2006-01-02T15:04:05.000Z")
@@ -79,6 +83,7 @@ func parseTime(t *testing.T, text string) time.Duration {
 	if parts := append(strings.Split(text, ":"), "0"); len(parts) > 2 {
 		text = parts[0] + "h" + parts[1] + "m" + parts[2] + "s"
 	}
+
 	d, err := time.ParseDuration(text)
 	if err != nil {
 		t.Fatal(err)
