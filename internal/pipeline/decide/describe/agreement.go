@@ -26,6 +26,7 @@ func agree(template string, lists fill.ListFunc) string {
 	if m == nil || len(lists.Of(m[1])) < 2 {
 		return template
 	}
+
 	subject, predicate, _ := strings.Cut(m[0], "} ")
 	words := strings.Split(predicate, " ")
 	for i, word := range words {

@@ -51,6 +51,7 @@ func summarizeAttemptError(c *finding.Linked) string {
 	if c.Attempt() == nil {
 		return ""
 	}
+
 	if reason := attemptReason(c); reason != nil {
 		return reason.Summary
 	}
@@ -122,7 +123,7 @@ func addBlockedOperations(found []*finding.Linked, out []finding.Described) {
 		root := slices.IndexFunc(found, func(c *finding.Linked) bool {
 			return c.Origin == nil && operation.IsConsequenceOf(c, len(found))
 		})
-		if root < 0 || found[root].Attempt() != nil { // that states its own failure
+		if root < 0 || found[root].Attempt() != nil { // a root that is an operation states its own failure
 			continue
 		}
 

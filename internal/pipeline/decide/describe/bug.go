@@ -18,6 +18,7 @@ func rewriteAsUnaffected(d *diagnosis.Diagnosis, bug *rules.Bug, version string)
 	d.Cause = ""
 	d.Alternatives = []diagnosis.AlternativeCause{}
 	d.Defect = nil
+
 	if m := bug.Unaffected; m != nil {
 		d.Title = cmp.Or(m.Title, d.Title)
 		d.Summary = cmp.Or(m.Meaning, d.Summary)
@@ -55,6 +56,7 @@ func attributeToBug(d *diagnosis.Diagnosis, bug *rules.Meaning) {
 	d.Summary = bug.SummaryWithBug()
 	d.Defect = bug.Signature.Bug.ForReport()
 	d.References = slices.Concat(bug.References, d.References)
+
 	other := diagnosis.AlternativeCause{Cause: ordinary.Title, Check: ordinary.EstablishedCause()}
 	d.Cause = "The same message can also have an ordinary cause."
 	d.Alternatives = slices.Insert(d.Alternatives, 0, other)

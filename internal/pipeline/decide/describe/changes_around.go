@@ -22,6 +22,7 @@ func changesAround(c *finding.Linked, d *diagnosis.Diagnosis) []diagnosis.Turn {
 	if c.Origin != nil || inc == nil || inc.Schedule != nil || inc.From.IsZero() || d.Members != nil {
 		return nil
 	}
+
 	all := editTurns(c.Scope, slices.Concat(inc.Changes, inc.LastEdits))
 	for _, name := range inc.Involved {
 		isBystander := d.Dial != nil && slices.Contains(inc.Dialers.Names(), name) && !slices.Contains(d.Place, name)
@@ -31,6 +32,7 @@ func changesAround(c *finding.Linked, d *diagnosis.Diagnosis) []diagnosis.Turn {
 			}
 		}
 	}
+
 	triggers := []*event.Match{cmp.Or(inc.Fault, &finding.Fault{}).Trigger}
 	// An edit is not quoted, and a known cause takes its place in the summary.
 	if t := relatedChange(c); t != nil && (!t.IsEdit || strings.Contains(d.Summary+d.Aside, t.Description[1:])) {
@@ -40,6 +42,7 @@ func changesAround(c *finding.Linked, d *diagnosis.Diagnosis) []diagnosis.Turn {
 		return slices.ContainsFunc(triggers,
 			func(m *event.Match) bool { return m != nil && t.Time.Sub(m.At).Abs() < time.Second })
 	})
+
 	distance := func(t diagnosis.Turn) time.Duration {
 		return min(t.Time.Sub(inc.From.Time).Abs(), t.Time.Sub(inc.Until.Time).Abs())
 	}
@@ -51,21 +54,26 @@ func changesAround(c *finding.Linked, d *diagnosis.Diagnosis) []diagnosis.Turn {
 
 // startsAround returns the last start of a node at the onset of the incident of c, and its last start at the recovery.
 func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
-	inc, node := c.Incident, c.Scope.History.Node(name)
+	inc := c.Incident
+	node := c.Scope.History.Node(name)
 	if node == nil {
 		return nil
 	}
+
 	var before, after diagnosis.Turn
 	for _, l := range node.Lifetimes {
 		if l.StartLine() == nil || l.From.Sub(node.First) <= event.Nearby { // the startup that opens a log is no change
 			continue
 		}
+
 		turn := func(when string) diagnosis.Turn {
 			at := diagnosis.Time{Time: l.From}
 			what := nodeSubject(c.Scope, name) + " started " + when + "."
 			return diagnosis.Turn{Time: at, Kind: diagnosis.NodeRestarted, What: what, Node: name}
 		}
-		ahead, left := inc.From.Sub(l.From), inc.Until.Sub(l.From)
+
+		ahead := inc.From.Sub(l.From)
+		left := inc.Until.Sub(l.From)
 		isAtEnd := inc.Status == diagnosis.Resolved && left >= -event.Nearby && left <= finding.Together
 		switch {
 		case ahead > event.Related, ahead > event.Nearby && workedSince(c, l.From):
@@ -105,6 +113,7 @@ func isPlainStart(s *finding.Scope, line *event.Match) bool {
 	if l == nil || l.StartLine() == nil || line.At.Sub(l.From) > event.Simultaneous {
 		return false
 	}
+
 	former := node.VersionAt(l.From.Add(-1))
 	return former == "" || former == node.VersionAt(line.At)
 }

@@ -22,10 +22,12 @@ func describeCheck(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 	if len(logged) == 0 {
 		logged = quoteLines(c.Scope, nil, c.Lines[max(0, len(c.Lines)-maxQuotedLogLines):])
 	}
+
 	d.Evidence = quoteLines(c.Scope, nil, event.Logged(c.Best.Evidence...)) // the values, for conditional steps
 	first := *c
 	first.Nodes = c.Outcome.Nodes[:1]
 	describeRule(d, advice, &first, nodes)
+
 	d.Evidence = d.Evidence[:0]
 	sentences := []string{d.Summary}
 	described := 1
@@ -43,9 +45,10 @@ func describeCheck(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 		sentences = append(sentences, fmt.Sprintf("The same check failed in %d cases in total.", total))
 	}
 	d.Summary = strings.Join(sentences, " ")
+
 	for _, o := range c.Outcomes() {
-		for _, x := range o.Cited {
-			cited := citeRow(x)
+		for _, row := range o.Cited {
+			cited := citeRow(row)
 			if len(d.Evidence) < maxEvidence && !slices.Contains(d.Evidence, cited) {
 				d.Evidence = append(d.Evidence, cited)
 			}
@@ -61,12 +64,14 @@ func ruledOut(c *finding.Linked, outcomes []evidence.Outcome) []diagnosis.RuledO
 	if len(outcomes) == 0 || !isOpenLogFinding || len(c.Nodes) == 0 {
 		return nil
 	}
+
 	var out []diagnosis.RuledOut
 	for _, name := range evidence.CheckNames {
 		rule := c.Scope.Rules.Diagnosis(name)
 		if rule == nil || !slices.Contains(rule.Explains, c.ID) && !slices.Contains(rule.Evidence, c.ID) {
 			continue
 		}
+
 		excluded := diagnosis.RuledOut{ID: rule.ID, Title: rule.Title}
 		failed := false
 		nodes := map[string]bool{}
@@ -82,6 +87,7 @@ func ruledOut(c *finding.Linked, outcomes []evidence.Outcome) []diagnosis.RuledO
 				}
 			}
 		}
+
 		excluded.Nodes = textutil.SortedKeys(nodes)
 		if !failed && len(nodes) == len(c.Nodes) {
 			out = append(out, excluded)

@@ -29,27 +29,33 @@ func describeClues(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 	if inc.Cause != nil {
 		describeKnownCause(d, advice, c)
 	}
+
 	for _, clue := range inc.Clues {
 		e := newEvidence(c.Scope, clue.Line)
 		if clue.Kind == finding.FirstTime && inc.From.Sub(clue.Line.At) > time.Minute {
 			clue.Kind = finding.LongBefore
 		}
-		if e.Note = clueNotes[clue.Kind]; clue.Former != nil {
+		e.Note = clueNotes[clue.Kind]
+		if clue.Former != nil {
 			which := "previous"
 			if clue.Former.At.After(clue.Line.At) {
 				which = "next good"
 			}
 			e.Note = "differs from the " + which + " start"
+
 			d.Reasoning = append(d.Reasoning, diagnosis.Argument{
 				Kind: diagnosis.Observed, Source: clue.Former.Source, Line: clue.Former.Line,
 				Text: "The " + which + " start of " + e.Node + " logged other addresses or paths.",
 			})
 		}
+
 		d.Clues = append(d.Clues, e)
 	}
+
 	for _, m := range inc.NewMessages {
 		d.NewMessages = append(d.NewMessages, newEvidence(c.Scope, m))
 	}
+
 	if why := whyCluesAreUnchecked(c); why != "" {
 		text := "which messages were new as it began, because " + why + "."
 		d.Reasoning = append(d.Reasoning, diagnosis.Argument{Kind: diagnosis.Unchecked, Text: text})
@@ -85,11 +91,13 @@ func describeKnownCause(d *diagnosis.Diagnosis, advice *finding.Advice, c *findi
 	line := c.Incident.Cause
 	sig := c.Scope.Rules.Signature(line.Signature)
 	e := newEvidence(c.Scope, line)
-	e.Key, e.Note = true, "the cause"
+	e.Key = true
+	e.Note = "the cause"
 	d.Clues = append(d.Clues, e)
 
 	ensureHeadline(d)
 	d.Headline = cmp.Or(knownCauseHeadline(c), sig.Title) + "; " + diagnosis.LowerFirstWord(d.Headline)
+
 	when := "as the failures began"
 	if delay := c.Incident.From.Sub(line.At); delay >= time.Second {
 		when = textutil.Duration(delay) + " before the first failure"
@@ -97,8 +105,11 @@ func describeKnownCause(d *diagnosis.Diagnosis, advice *finding.Advice, c *findi
 	logged := nodeSubject(c.Scope, line.Node) + " logged this at " + event.TimeOfDay(line.At) + ", " + when + "."
 	meaning := narratorOf(c).Tell(sig.Meaning.Get(), sig.ResolvedMeaning)
 	d.Summary = textutil.AppendSentence(logged, fill.Prose(meaning, loggedValues(c.Scope, sig, line)))
-	d.Quotation, d.Aside = "", ""
-	d.Cause, d.Alternatives = "", []diagnosis.AlternativeCause{}
+	d.Quotation = ""
+	d.Aside = ""
+	d.Cause = ""
+	d.Alternatives = []diagnosis.AlternativeCause{}
+
 	at := rules.LineContext{Text: line.Text, Shows: sharedCauses(c)}
 	subject := cluePlaceholders.Values(c, nil)
 	advice.Cause = &finding.Procedure{Steps: sig.Steps.Get(), Value: fill.FirstKnown(line.Capture, subject), At: at}

@@ -26,6 +26,7 @@ func identifyComponent(set *rules.Set, nodes []diagnosis.Node, node, program, te
 			who.node = node
 		}
 	}
+
 	who.noun = set.ComponentNoun(kind, program, text)
 	if who.node == who.noun {
 		who.node = ""

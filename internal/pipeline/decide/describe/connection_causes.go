@@ -31,7 +31,8 @@ func (q question) hasNoIntercept() bool {
 
 // doOthersKeepRouters reports whether, for each edge router of the failing nodes, another node stayed connected to it.
 func (q question) doOthersKeepRouters() bool {
-	used, kept := []string{}, map[string]bool{}
+	used := []string{}
+	kept := map[string]bool{}
 	noticed := q.From.Add(2 * event.Nearby) // a tunneler probes its routers once a minute
 	for _, n := range q.Scope.History.Nodes {
 		for _, s := range n.Connections.At(event.Later(noticed, q.Last.Time)).OfKind(diagnosis.EdgeRouter) {
@@ -54,11 +55,15 @@ func (q question) hasKeptAddress() bool {
 	if q.Incident == nil || q.Incident.Fault == nil || len(q.Incident.Fault.Place) != 1 {
 		return false
 	}
-	h, fault, since := q.Scope.History, q.Incident.Fault, q.From.Add(-event.Related)
+
+	h := q.Scope.History
+	fault := q.Incident.Fault
+	since := q.From.Add(-event.Related)
 	router := h.Node(fault.Place.Names()[0])
 	if router == nil || !q.keptLogging(router.Name) || !h.NextStart(router.Name, since).IsZero() {
 		return false
 	}
+
 	isRecent := func(s *health.Span) bool { return s.Time.After(since) }
 	if slices.ContainsFunc(router.Connections.OfKind(diagnosis.ControlChannel), isRecent) {
 		return false

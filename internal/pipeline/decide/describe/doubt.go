@@ -14,18 +14,20 @@ import (
 
 // describeDoubt says what the lines of an excerpt mean, what may have caused them and when they are harmless.
 func describeDoubt(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linked) {
-	set, last := c.Scope.Rules, c.LastLine()
-	m := set.Describe(c.Signature, nil, rules.LineContext{Text: last.Text}, loggedValues(c.Scope, c.Signature, last))
-	d.Title = m.Title
-	d.Summary = m.Summary
+	set := c.Scope.Rules
+	last := c.LastLine()
+	at := rules.LineContext{Text: last.Text}
+	meaning := set.Describe(c.Signature, nil, at, loggedValues(c.Scope, c.Signature, last))
+	d.Title = meaning.Title
+	d.Summary = meaning.Summary
 	d.Caveat = c.Signature.HarmlessNote
 	d.References = append(d.References, c.Signature.References...)
 
 	isAttempt := set.RetrySettings(c.Signature) != nil || c.Signature.Operation != ""
 	mayPass := c.Signature.Effect != "" && c.Signature.HarmlessNote != "" // later lines show whether the state lasted
 	isNotice := c.Rule == nil && !isAttempt && !mayPass && set.InnermostReason(last.Text) == nil
-	hasRemedy := len(m.Steps) > 0 || m.Remedy != ""
-	advice.Meaning = m
+	hasRemedy := len(meaning.Steps) > 0 || meaning.Remedy != ""
+	advice.Meaning = meaning
 	advice.IsNotice = isNotice && hasRemedy
 	advice.Retried = !advice.IsNotice && succeededLater(c)
 	if advice.Retried {
@@ -33,7 +35,7 @@ func describeDoubt(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 		return
 	}
 
-	d.Cause, d.Alternatives = rules.SplitCauses(m)
+	d.Cause, d.Alternatives = rules.SplitCauses(meaning)
 	switch {
 	case c.Rule != nil && (d.Cause == "" || showsSymptom(c)):
 		d.Caveat = `This can be a symptom of "` + c.Rule.Title + `" (` + c.Rule.ID + ")."
@@ -59,6 +61,7 @@ func succeededLater(c *finding.Linked) bool {
 	if op := c.Scope.Rules.Operation(c.Signature.Operation); op != nil {
 		successes = slices.Concat(successes, op.Success)
 	}
+
 	last := c.LastLine()
 	address := last.Capture(capture.Address)
 	return slices.ContainsFunc(successes, func(id string) bool {

@@ -15,6 +15,7 @@ func markRecoveries(d *diagnosis.Diagnosis, c *finding.Linked) {
 	if c.Kind == finding.Rule {
 		note = cmp.Or(c.Rule.RecoveryLabel, note)
 	}
+
 	isRecovery := map[event.Position]bool{}
 	for _, m := range event.Logged(c.Recoveries...) {
 		isRecovery[m.Position()] = true
@@ -22,9 +23,11 @@ func markRecoveries(d *diagnosis.Diagnosis, c *finding.Linked) {
 	for _, m := range c.Lines {
 		delete(isRecovery, m.Position())
 	}
+
 	for i := range d.Evidence {
 		if e := &d.Evidence[i]; isRecovery[event.Position{Source: e.Source, Line: e.Line}] {
-			e.Recovery, e.Note = true, cmp.Or(e.Note, note)
+			e.Recovery = true
+			e.Note = cmp.Or(e.Note, note)
 		}
 	}
 }
@@ -35,12 +38,14 @@ func quoteLastLines(d *diagnosis.Diagnosis, c *finding.Linked) {
 	if c.Incident == nil || c.Incident.Fault == nil || c.Incident.Fault.Observation {
 		return
 	}
+
 	for _, name := range d.Place {
 		node := c.Scope.History.Node(name)
 		isQuoted := slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool { return e.Node == name })
 		if isQuoted || node == nil || len(node.Matches) == 0 {
 			continue
 		}
+
 		last := node.Matches[len(node.Matches)-1].Quotable()
 		if last.At.Equal(node.Last) && last.At.Sub(d.From.Time) <= event.Simultaneous {
 			quoteTrigger(d, c, last, "its log ends at this time")

@@ -19,12 +19,15 @@ func describeFault(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 	if headline == "" {
 		return false
 	}
+
 	fault := c.Incident.Fault
 	text := c.Scope.Rules.FaultText(fault.ID)
 	summary := cmp.Or(pick(c, "", text.ResolvedSummary), text.Summary)
 	steps := text.Steps.Get()
-	d.Headline, d.HeadlineLacksStatus = headline, false
+	d.Headline = headline
+	d.HeadlineLacksStatus = false
 	d.HeadlineHasTime = slices.Contains(fill.Names(text.Headline), "time")
+
 	if fault.Reason != nil && summary == "" {
 		summary = narratorOf(c).Tell(fault.Reason.Meaning.Get(), fault.Reason.ResolvedMeaning)
 		steps = fault.Reason.Steps.Get()
@@ -32,12 +35,16 @@ func describeFault(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 			summary = d.Summary
 		}
 	}
+
 	if d.Dial != nil && fault.Reason != nil && fault.Reason.Owner == "self" {
 		d.Dial = failingAt(d.Dial, fault.Place.Names())
 	}
 	if summary != d.Summary {
-		d.Summary, d.Quotation, d.Aside = upperKind(fill.Prose(agree(summary, faultLists(c)), value)), "", ""
+		d.Summary = upperKind(fill.Prose(agree(summary, faultLists(c)), value))
+		d.Quotation = ""
+		d.Aside = ""
 	}
+
 	installation := commonInstallation(nodes, fault.Place.Names()...)
 	at := rules.LineContext{
 		Inferred: inferredValues(c), Lists: faultLists(c), Installation: installation, Shows: sharedCauses(c),
@@ -45,16 +52,20 @@ func describeFault(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 	if len(fault.Edges) > 0 {
 		at.Text = fault.Edges[0].Line.Text
 	} else if c.Signature != nil { // the fault is in the node itself, such as a full disk
-		at.Text, at.Kind = c.LastLine().Text, c.Scope.Node(c.LastLine().Node).Kind
+		at.Text = c.LastLine().Text
+		at.Kind = c.Scope.Node(c.LastLine().Node).Kind
 	}
+
 	atPlace := at
 	atPlace.Shows = func(id rules.SharedCause, _ []string) logic.Truth { return at.Shows(id, fault.Place.Names()) }
 	listCauses(d, c.Scope.Rules.OpenCauses(text.Causes.Get(), value, atPlace))
 	if d.Confidence != diagnosis.Possible { // a doubt about the lines also applies to what follows from them
 		d.Confidence = cmp.Or(text.Confidence, diagnosis.Likely)
 	}
+
 	advice.Fault = &finding.Procedure{Steps: steps, Value: value, At: at}
 	deferToError(d, advice.Fault, c, text)
+
 	d.Defect = nil
 	d.References = slices.DeleteFunc(slices.Clone(d.References), func(url string) bool {
 		return slices.ContainsFunc(c.Bugs.Possible, func(sig *rules.Signature) bool { return sig.Bug.URL() == url })
@@ -65,24 +76,32 @@ func describeFault(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 
 // deferToError replaces the causes and the steps of a fault by those of its prevailing error, if that names a cause.
 func deferToError(d *diagnosis.Diagnosis, p *finding.Procedure, c *finding.Linked, text *rules.FaultText) {
-	fault, value := c.Incident.Fault, p.Value
+	fault := c.Incident.Fault
+	value := p.Value
 	i := slices.IndexFunc(fault.Edges, func(e finding.Edge) bool {
 		return e.Reason != nil && e.Reason.Summary == value("error") && slices.Contains(text.DefersTo, e.Reason.ID)
 	})
 	if i < 0 {
 		return
 	}
+
 	edge := fault.Edges[i]
 	// The steps of an error are written from the side of the node that logs it.
 	sides := map[string]string{".peer": "others", ".host": "host", ".name": "host", ".port": "port"}
 	if slices.Contains(fault.Place.Sorted(), edge.Target) {
-		sides[".at"], sides[".peer"], sides[".faulty-peer"] = "others", "place", "place"
+		sides[".at"] = "others"
+		sides[".peer"] = "place"
+		sides[".faulty-peer"] = "place"
 	} else {
-		sides[".at"], sides[".unit"] = "place", "unit"
+		sides[".at"] = "place"
+		sides[".unit"] = "unit"
 	}
-	p.Steps, p.At.Text = edge.Reason.Steps.Get(), edge.Line.Text
+
+	p.Steps = edge.Reason.Steps.Get()
+	p.At.Text = edge.Line.Text
 	p.Value = func(name string) string { return value(sides[name]) }
 	p.At.Lists = func(name string) []string { return faultLists(c)(sides[name]) }
+
 	meaning := c.Scope.Rules.Describe(nil, edge.Reason, p.At, p.Value)
 	listCauses(d, meaning.Causes)
 	if !d.Past() {
@@ -102,6 +121,7 @@ func titleByFault(d *diagnosis.Diagnosis, set *rules.Set) {
 	if text == nil {
 		return
 	}
+
 	if d.PlacesDiffer {
 		for i := range d.Occurrences {
 			d.Occurrences[i].Title = cmp.Or(d.Occurrences[i].Title, d.Title)
@@ -117,6 +137,7 @@ func faultHeadline(c *finding.Linked) (string, fill.ValueFunc) {
 	if fault == nil || len(fault.Place) == 0 || c.Scope.Rules.FaultText(fault.ID) == nil {
 		return "", nil
 	}
+
 	text := c.Scope.Rules.FaultText(fault.ID)
 	value := fill.FirstKnown(faultValues(c), incidentValues(c))
 	return fillComplete(pick(c, text.Headline, text.ResolvedHeadline), value, faultLists(c)), value
@@ -135,6 +156,7 @@ func failingAt(dials *diagnosis.DialIncident, place []string) *diagnosis.DialInc
 	if i < 0 {
 		return dials
 	}
+
 	cut := *dials
 	cut.Path = slices.Clone(dials.Path[:i+1])
 	cut.Path[i].State = diagnosis.StepFailed
@@ -150,6 +172,7 @@ func failingAddress(set *rules.Set, edges []finding.Edge) (host, port string) {
 		if e.Port == "" && e.Class != "" {
 			e.Host, e.Port = set.AddressIn(e.Line.Text)
 		}
+
 		address := [2]string{e.Host, e.Port}
 		counts[address] += e.Line.Count
 		if e.Host != "" && (host == "" || counts[address] > 2*counts[[2]string{host, port}]) {

@@ -55,20 +55,26 @@ func Interpreted(m Message) diagnosis.Diagnosis {
 		},
 		Alternatives: []diagnosis.AlternativeCause{}, Explains: []string{}, References: []string{},
 	}
+
 	if m.Meaning == nil {
 		describeCandidates(&d, m.Candidates)
 		return d
 	}
+
 	meaning := m.Meaning
-	d.Title, d.Severity = meaning.Title, meaning.Severity
+	d.Title = meaning.Title
+	d.Severity = meaning.Severity
 	d.Summary = strings.TrimSpace(meaning.Summary + " " + meaning.HarmlessNote)
 	d.Cause, d.Alternatives = rules.SplitCauses(meaning)
 	d.References = append(d.References, meaning.References...)
+
 	switch {
 	case meaning.Signature == nil:
-		d.ID, d.Caveat = meaning.Reason.ID, "The text does not show which program logged this error."
+		d.ID = meaning.Reason.ID
+		d.Caveat = "The text does not show which program logged this error."
 	case m.Approx:
-		d.ID, d.Caveat = meaning.Signature.ID, "This is the closest known message, not an exact match."
+		d.ID = meaning.Signature.ID
+		d.Caveat = "This is the closest known message, not an exact match."
 	default:
 		d.ID = meaning.Signature.ID
 	}
@@ -78,10 +84,12 @@ func Interpreted(m Message) diagnosis.Diagnosis {
 // describeCandidates lists the first rules whose messages contain a text.
 func describeCandidates(d *diagnosis.Diagnosis, candidates []rules.Candidate) {
 	const maxListed = 3
-	d.ID, d.Title = candidates[0].ID, "The text is part of several known messages"
+	d.ID = candidates[0].ID
+	d.Title = "The text is part of several known messages"
 	if len(candidates) == 1 {
 		d.Title = "The text resembles a known message"
 	}
+
 	var titles []string
 	for _, c := range candidates[:min(len(candidates), maxListed)] {
 		titles = append(titles, fmt.Sprintf(`"%s" (%s)`, c.Title, c.ID))

@@ -22,24 +22,27 @@ func addMembers(d *diagnosis.Diagnosis, c *finding.Linked) {
 		markLosses(d, t)
 		return
 	}
+
 	h := c.Scope.History
 	if !c.IsProblem() || c.Rule.EffectiveLayer().Depth() > rules.ProcessLayer.Depth() || c.From.IsZero() {
 		return
 	}
-	s := h.Now()
+
+	snapshot := h.Now()
 	if c.Status == diagnosis.Resolved {
 		from, until := c.From.Time, c.Until.Time
 		// If it happened several times, the table shows the time that the text describes.
 		if told := c.Best.Evidence[0]; told.LastAt.After(told.At) && !told.At.Before(from) {
 			from, until = told.At, told.LastAt
 		}
-		s = h.At(from.Add(until.Sub(from) / 2))
+		snapshot = h.At(from.Add(until.Sub(from) / 2))
 	}
+
 	isMissing := func(st *cluster.Status) bool { return st.State.IsAway() && slices.Contains(c.Nodes, st.Name) }
-	if len(s.Members) > 1 && slices.ContainsFunc(s.Members, isMissing) {
-		d.Members = s.Table()
-		if c.Status == diagnosis.Ongoing && s.HasLeader() {
-			d.Summary = strings.TrimSpace(d.Summary + " " + describeMargin(s, false))
+	if len(snapshot.Members) > 1 && slices.ContainsFunc(snapshot.Members, isMissing) {
+		d.Members = snapshot.Table()
+		if c.Status == diagnosis.Ongoing && snapshot.HasLeader() {
+			d.Summary = strings.TrimSpace(d.Summary + " " + describeMargin(snapshot, false))
 		}
 	}
 }
@@ -77,7 +80,8 @@ func memberLosses(c *finding.Linked) string {
 
 // voterCount compares the voters that are left in the trouble of c with the quorum.
 func voterCount(c *finding.Linked) string {
-	t, past := c.Trouble(), c.Status == diagnosis.Resolved
+	t := c.Trouble()
+	past := c.Status == diagnosis.Resolved
 	switch {
 	case t == nil:
 		return ""
@@ -111,6 +115,7 @@ func describeMissing(members []*cluster.Status, past bool) string {
 		}
 		names[word] = append(names[word], st.Name)
 	}
+
 	var clauses []string
 	for _, word := range textutil.SortedKeys(names) {
 		clauses = append(clauses, fmt.Sprintf("%s %s %s", listNames(names[word]), be(len(names[word]), past), word))
@@ -130,15 +135,19 @@ var lossClauses = map[diagnosis.MemberState]string{
 
 // describeLosses tells how each member was lost, in order. Those that went in the same second share a clause.
 func describeLosses(t *cluster.Trouble, logsBegin time.Time, past bool) string {
-	members, at := t.Members, t.Snapshot.At
+	members := t.Members
+	at := t.Snapshot.At
 	lost := slices.DeleteFunc(slices.Clone(members), func(st *cluster.Status) bool { return !st.State.IsAway() })
 	slices.SortStableFunc(lost, func(a, b *cluster.Status) int { return a.Since.Compare(b.Since) })
+
 	var clauses []string
 	for len(lost) > 0 {
-		first, n := lost[0], 1
+		first := lost[0]
+		n := 1
 		for n < len(lost) && wereLostAlike(first, lost[n], at) {
 			n++
 		}
+
 		names := listNames(slices.Sorted(slices.Values(cluster.Names(lost[:n]))))
 		clause := fmt.Sprintf(lossClauses[first.State], names, lost[n-1].Since.UTC().Format(time.RFC3339))
 		wasSeen := slices.ContainsFunc(lost[:n], (*cluster.Status).WasSeen)
@@ -155,9 +164,11 @@ func describeLosses(t *cluster.Trouble, logsBegin time.Time, past bool) string {
 		case first.State == diagnosis.MemberSilent && first.HasLog:
 			clause += textutil.Plural(n, ", and has logged nothing since", ", and have logged nothing since")
 		}
+
 		clauses = append(clauses, clause)
 		lost = lost[n:]
 	}
+
 	running := slices.DeleteFunc(slices.Clone(members), func(st *cluster.Status) bool { return st.State.IsAway() })
 	if len(running) > 0 {
 		clause := fmt.Sprintf("%s %s running, but the other members could not connect",
@@ -196,7 +207,8 @@ func wereLostAlike(a, b *cluster.Status, at time.Time) bool {
 
 // describeShortfall counts the voters of a cluster that has too few.
 func describeShortfall(t *cluster.Trouble, past bool) string {
-	voters, missing := len(t.Snapshot.Voters()), len(t.Members)
+	voters := len(t.Snapshot.Voters())
+	missing := len(t.Members)
 	switch {
 	case voters == 1 && t.Snapshot.Listed:
 		return fmt.Sprintf("%s %s the only voter.", t.Members[0].Name, be(1, past))
@@ -222,6 +234,7 @@ func describeMargin(s *cluster.Snapshot, past bool, cutOff ...*cluster.Status) s
 			missing++
 		}
 	}
+
 	spare := voters - missing - cluster.Quorum(voters)
 	margin := "the cluster cannot lose another"
 	if spare > 0 {
@@ -229,6 +242,7 @@ func describeMargin(s *cluster.Snapshot, past bool, cutOff ...*cluster.Status) s
 	}
 	count := fmt.Sprintf("%d of %d voters %s missing, and quorum requires %d",
 		missing, voters, be(missing, past), cluster.Quorum(voters))
+
 	switch {
 	case missing == 0:
 		return "Non-voters do not count toward quorum."

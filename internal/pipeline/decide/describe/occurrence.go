@@ -21,11 +21,13 @@ func titleOccurrences(d *diagnosis.Diagnosis, c *finding.Linked) {
 	if len(d.Occurrences) < 2 || c.Reason == nil || d.Title != c.Signature.Title+": "+c.Reason.Summary {
 		return
 	}
+
 	lines := make([][]*event.Match, len(d.Occurrences))
 	for _, m := range c.Lines {
 		i := occurrenceOf(d.Occurrences, m)
 		lines[i] = append(lines[i], m)
 	}
+
 	titled := slices.Clone(d.Occurrences)
 	differ := false
 	for i := range titled {
@@ -35,6 +37,7 @@ func titleOccurrences(d *diagnosis.Diagnosis, c *finding.Linked) {
 		}
 		differ = differ || titled[i].Title != titled[0].Title
 	}
+
 	if differ {
 		d.Occurrences = titled
 		d.SharedTitle = c.Signature.Title
@@ -47,6 +50,7 @@ func titleOccurrencesByIncident(d *diagnosis.Diagnosis, c *finding.Linked) {
 	if len(c.Led) < 2 {
 		return
 	}
+
 	d.Occurrences = slices.Clone(d.Occurrences)
 	for _, inc := range c.Led {
 		d.PlacesDiffer = d.PlacesDiffer || d.Headline != "" && !hasSameCause(inc, c.Incident)
@@ -55,6 +59,7 @@ func titleOccurrencesByIncident(d *diagnosis.Diagnosis, c *finding.Linked) {
 			o.Title = cmp.Or(headlineOf(c, inc), o.Title)
 		}
 	}
+
 	if c.Incident.Fault != nil && !d.PlacesDiffer {
 		d.SharedTitle = "" // the fault is true of all, whatever their errors
 	}
@@ -77,6 +82,7 @@ func headlineOf(c *finding.Linked, inc *finding.Incident) string {
 	other := *c
 	other.Incident = inc
 	other.Status = inc.Status
+
 	headline, _ := faultHeadline(&other)
 	if sig := c.Signature; headline == "" && sig != nil {
 		template := pick(&other, sig.Headline, sig.ResolvedHeadline)
@@ -100,6 +106,7 @@ func commonErrors(c *finding.Linked, lines []*event.Match) []string {
 		}
 		total += lines[i].Count
 	}
+
 	errors := slices.DeleteFunc(textutil.SortedKeys(counts), func(e string) bool { return counts[e]*10 < total })
 	slices.SortStableFunc(errors, func(a, b string) int { return cmp.Compare(counts[b], counts[a]) })
 	return errors

@@ -20,6 +20,7 @@ func otherNodes(c *finding.Linked) []string {
 	if !slices.ContainsFunc(c.Rule.Remedy.Get(), repairsOne) {
 		return nil
 	}
+
 	others := unrecoveredNodes(c)
 	first := c.Scope.Node(c.Scope.Value("node", c.Best))
 	maps.DeleteFunc(others, func(name string, _ bool) bool { // two processes with the same ID are one controller

@@ -15,11 +15,13 @@ func explainPanic(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Lin
 	if line == nil {
 		return
 	}
+
 	set := c.Scope.Rules
 	reason := set.ReasonOfPanic(line.Text)
 	if reason == nil {
 		return
 	}
+
 	m := set.DescribePanic(reason, line.Text, advice.Rule.At)
 	d.Summary = strings.TrimSpace(d.Summary + " " + m.Summary)
 	d.Cause, d.Alternatives = rules.SplitCauses(m)

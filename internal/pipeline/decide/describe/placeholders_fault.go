@@ -110,6 +110,7 @@ func (c faultContext) subject() string {
 	if isPlaceUnnamed(c.Linked) {
 		subject = c.place()
 	}
+
 	place := c.fault.Place.Sorted()
 	hostDiffers := len(place) == 1 && place[0].Host != "" && place[0].Host != place[0].Name
 	if hostDiffers && !place[0].Logged { // without its log, the reader may not know where it runs
@@ -138,6 +139,7 @@ func (c faultContext) mainError() string {
 	if lead := c.Incident.Lead(); lead.Class == rules.Trust && lead.Reason != nil && !lead.Own {
 		return cmp.Or(lead.Reason.Summary, silence)
 	}
+
 	weights := map[string]int{}
 	for _, e := range c.fault.Edges {
 		if e.Reason == nil || e.Class == "" {
@@ -148,6 +150,7 @@ func (c faultContext) mainError() string {
 			weights[e.Reason.Summary] += math.MaxInt32
 		}
 	}
+
 	heaviest := ""
 	for _, summary := range textutil.SortedKeys(weights) {
 		if weights[summary] > weights[heaviest] {

@@ -21,37 +21,41 @@ const maxHeadlineErrorLen = 100
 // headline if all that the rule knows is that the process crashed. Diagnoses that correlate several messages are left
 // alone, since no single error decides them.
 func quoteError(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
-	ev, e := decisiveEvidence(d, c)
-	if ev == nil {
+	line, e := decisiveEvidence(d, c)
+	if line == nil {
 		return
 	}
-	f := rules.ParseFailure(e)
-	if f.Error == "" || f.IsLogrusPanic() {
+
+	failure := rules.ParseFailure(e)
+	if failure.Error == "" || failure.IsLogrusPanic() {
 		return
 	}
-	who, program := writerOf(c.Scope.Rules, nodes, ev, e)
+
+	who, program := writerOf(c.Scope.Rules, nodes, line, e)
 	isSymptom := c.Symptom || c.Signature != nil && c.Signature.Symptom
 	switch {
-	case f.Crash && isSymptom:
+	case failure.Crash && isSymptom:
 		d.Headline = ""
-		d.Title = fmt.Sprintf("%s panicked: %s", who.headlineSubject(), rules.Shorten(f.Error, maxHeadlineErrorLen))
+		shortError := rules.Shorten(failure.Error, maxHeadlineErrorLen)
+		d.Title = fmt.Sprintf("%s panicked: %s", who.headlineSubject(), shortError)
 	case c.Kind == finding.Rule:
 		return
-	case rules.IsStackDump(ev.Text):
-		if stack := zitiFramePattern().FindStringSubmatch(ev.Text); stack != nil &&
+	case rules.IsStackDump(line.Text):
+		if stack := zitiFramePattern().FindStringSubmatch(line.Text); stack != nil &&
 			!strings.Contains(d.Summary, fill.BareTopFunction(stack[1])) {
 			d.Summary = fmt.Sprintf("The dump shows a goroutine in %s. %s", fill.QualifiedTopFunction(stack[1]),
 				d.Summary)
 		}
 		return
-	case d.Role == diagnosis.Consequence || strings.Contains(d.Title+d.Summary, f.Error):
-	case f.Crash:
-		d.Quotation = fmt.Sprintf(`%s panicked with "%s".`, who.sentenceSubject(), f.Error)
+	case d.Role == diagnosis.Consequence || strings.Contains(d.Title+d.Summary, failure.Error):
+	case failure.Crash:
+		d.Quotation = fmt.Sprintf(`%s panicked with "%s".`, who.sentenceSubject(), failure.Error)
 	default:
-		d.Quotation = quotation(who, program, f.Error, ev.Text)
+		d.Quotation = quotation(who, program, failure.Error, line.Text)
 	}
-	d.Error = f.Error
-	ev.Key = ev.Key || d.Quotation != "" &&
+
+	d.Error = failure.Error
+	line.Key = line.Key || d.Quotation != "" &&
 		!slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool { return e.Key })
 }
 
@@ -62,20 +66,24 @@ func quoteUnknownError(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagno
 	if d.Role == diagnosis.Consequence || isProvenBug || restsOnKnownError(c) {
 		return
 	}
+
 	set := c.Scope.Rules
-	ev, e := decisiveEvidence(d, c)
-	if ev == nil {
-		ev, e = lastFailure(d)
+	line, e := decisiveEvidence(d, c)
+	if line == nil {
+		line, e = lastFailure(d)
 	}
-	if ev == nil || set.Signature(ev.Signature) == nil {
+	if line == nil || set.Signature(line.Signature) == nil {
 		return
 	}
-	unknown := set.UnknownErrorIn(set.Signature(ev.Signature), e)
+
+	unknown := set.UnknownErrorIn(set.Signature(line.Signature), e)
 	if unknown == "" || strings.Contains(cmp.Or(d.Headline, d.Title)+d.Summary, unknown) {
 		return
 	}
-	who, program := writerOf(set, nodes, ev, e)
-	d.Quotation, d.QuoteWhole = quotation(who, program, unknown, ev.Text), true
+
+	who, program := writerOf(set, nodes, line, e)
+	d.Quotation = quotation(who, program, unknown, line.Text)
+	d.QuoteWhole = true
 	d.Error = unknown
 }
 
@@ -87,7 +95,8 @@ func addAside(d *diagnosis.Diagnosis, sentences string) {
 // completeSummary puts the quotation of d before its summary, and the aside after it.
 func completeSummary(d *diagnosis.Diagnosis) {
 	if d.Quotation != "" || d.Aside != "" {
-		d.Unquoted, d.Summary = d.Summary, strings.TrimSpace(d.Quotation+" "+d.Summary+" "+d.Aside)
+		d.Unquoted = d.Summary
+		d.Summary = strings.TrimSpace(d.Quotation + " " + d.Summary + " " + d.Aside)
 	}
 }
 
@@ -156,6 +165,7 @@ func trimAdvice(text, record string) string {
 	if !multiline || !strings.HasSuffix(text, " …") || strings.HasSuffix(line, ":") {
 		return text
 	}
+
 	for end := strings.LastIndexByte(text, ' '); end >= minBytes; end = strings.LastIndexByte(text[:end], ' ') {
 		if strings.HasSuffix(line, text[:end]) {
 			return text[:end]
@@ -175,10 +185,12 @@ func decisiveEvidence(d *diagnosis.Diagnosis, c *finding.Linked) (best *diagnosi
 	if len(d.Evidence) == 0 || !decidedByOneLine {
 		return nil, nil
 	}
+
 	const maxParsed = 4
 	hasReason := func(e diagnosis.Evidence) bool {
 		return e.Signature == d.ID && c.Scope.Rules.ReasonFor(c.Signature, e.Text, e.Text) == c.Reason
 	}
+
 	n := 0
 	anyError := c.Signature == nil || c.Reason == nil || !slices.ContainsFunc(d.Evidence, hasReason)
 	for i := range slices.Backward(d.Evidence) {
@@ -193,6 +205,7 @@ func decisiveEvidence(d *diagnosis.Diagnosis, c *finding.Linked) (best *diagnosi
 			}
 		}
 	}
+
 	if best == nil {
 		return &d.Evidence[0], finding.Parse(d.Evidence[0].Text)
 	}

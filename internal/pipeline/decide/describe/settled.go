@@ -25,11 +25,16 @@ func describeSettled(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.
 				Nodes: []string{}, Source: s.Cited[0].Source, Line: s.Cited[0].Line})
 		case text.Headline != "":
 			isTold = true
-			d.Fault, d.Headline, d.Cause = text.Label(), fill.Prose(text.Headline, value), ""
-			d.Summary, d.Quotation, d.Aside = fill.Prose(text.Summary, value), "", ""
+			d.Fault = text.Label()
+			d.Headline = fill.Prose(text.Headline, value)
+			d.Cause = ""
+			d.Summary = fill.Prose(text.Summary, value)
+			d.Quotation = ""
+			d.Aside = ""
 			d.Alternatives = []diagnosis.AlternativeCause{}
 			advice.Settled = &finding.Procedure{Steps: text.Steps.Get(), Value: value, At: evidenceContext(d, c, nodes)}
 		}
+
 		for _, row := range s.Cited[:min(len(s.Cited), maxCitedRows)] {
 			if cited := citeRow(row); !slices.Contains(d.Evidence, cited) {
 				d.Evidence = append(d.Evidence, cited)

@@ -49,7 +49,10 @@ func sharedCauses(c *finding.Linked) func(rules.SharedCause, []string) logic.Tru
 	serverAccepted := sync.OnceValues(func() (bool, bool) { return serverAccepted(c) })
 	return func(cause rules.SharedCause, hosts []string) logic.Truth {
 		listed := slices.IndexFunc(c.Settled, func(s finding.Settlement) bool { return s.Cause == cause })
-		switch t, q := tests[cause], (question{c, hosts, serverAccepted}); {
+		t := tests[cause]
+		q := question{c, hosts, serverAccepted}
+
+		switch {
 		case listed >= 0 && c.Settled[listed].Confirmed:
 			return logic.Yes
 		case listed >= 0:
@@ -73,10 +76,12 @@ func (q question) hasErrorOfPeer() bool {
 	if q.Incident == nil {
 		return false
 	}
+
 	peers := inventory.Union(q.Incident.Lead().Targets)
 	for service := range peers.OfKind(inventory.Service) {
 		peers.Add(service.Providers().OfKind(inventory.Tunneler).Sorted()...)
 	}
+
 	atPeer := func(f *finding.Failure) bool { return !f.Of.Symptom && f.Observers.Meets(peers) }
 	return slices.ContainsFunc(q.Incident.Members[1:], atPeer) || slices.ContainsFunc(q.Lines, isErrorOfHost)
 }
@@ -115,7 +120,8 @@ func (q question) isHostRunning() bool {
 
 // keptLogging reports whether a host logged no exit, and logged until the last failure or long into a single outage.
 func (q question) keptLogging(name string) bool {
-	periods, lasted := q.Scope.History.PeriodsOf(name), q.Last.Sub(q.From.Time)
+	periods := q.Scope.History.PeriodsOf(name)
+	lasted := q.Last.Sub(q.From.Time)
 	if periods.Last().State != diagnosis.MemberRunning || lasted <= event.Nearby {
 		return false
 	}

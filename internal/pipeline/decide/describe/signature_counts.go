@@ -14,49 +14,54 @@ import (
 // Signatures counts the matches of each signature in the requested time range, and names the finding that accounts for
 // them. A signature counts as explained only if it is in every cluster. r has the described findings.
 func Signatures(r *diagnosis.Result, scopes []*finding.Scope, found []*finding.Linked) []diagnosis.Signature {
-	by := map[string]*diagnosis.Signature{}
+	byID := map[string]*diagnosis.Signature{}
 	during := map[string]int{}
 	quoted := r.QuotedSignatures()
 	incidents := slices.Concat(r.Incidents())
+
 	for _, s := range scopes {
 		explainedBy := explainers(s, found)
 		for at, m := range s.Matches {
-			t := by[m.Signature]
+			tally := byID[m.Signature]
 			// Few of the applied Raft entries are kept as matches, so their count would be wrong.
 			if !m.At.IsZero() && m.LastAt.Before(s.Since) || m.Effect == effect.Applied {
 				continue
 			}
-			if t == nil {
+
+			if tally == nil {
 				sig := s.Signature(m.Signature)
-				t = &diagnosis.Signature{ID: sig.ID, Title: sig.Title, Severity: sig.Severity,
+				tally = &diagnosis.Signature{ID: sig.ID, Title: sig.Title, Severity: sig.Severity,
 					FromScript: sig.Category == "scripts", Normal: sig.HarmlessNote,
 					First: diagnosis.Time{Time: m.At}, ExplainedBy: explainedBy[sig.ID], Covered: !quoted[sig.ID]}
 				if sig.Bug != nil && !isReportedBug(sig, found) {
-					t.Title, t.UnprovenBug = "Resembles a known bug: "+sig.Title, sig.Title
+					tally.Title = "Resembles a known bug: " + sig.Title
+					tally.UnprovenBug = sig.Title
 				}
-				by[sig.ID] = t
+				byID[sig.ID] = tally
 			}
-			t.Count += m.Count
-			t.Last.Time = event.Later(t.Last.Time, m.LastAt)
-			t.Covered = t.Covered && isCovered(r, s, at, quoted)
+
+			tally.Count += m.Count
+			tally.Last.Time = event.Later(tally.Last.Time, m.LastAt)
+			tally.Covered = tally.Covered && isCovered(r, s, at, quoted)
 			if diagnosis.IncidentAt(incidents, m.At) != nil {
-				during[t.ID] += m.Count
+				during[tally.ID] += m.Count
 			}
-			if m.At.Before(t.First.Time) {
-				t.First.Time = m.At
+			if m.At.Before(tally.First.Time) {
+				tally.First.Time = m.At
 			}
-			if i, known := slices.BinarySearch(t.Nodes, m.Node); !known {
-				t.Nodes = slices.Insert(t.Nodes, i, m.Node)
-				if explainedBy[t.ID] == "" {
-					t.ExplainedBy = ""
+			if i, known := slices.BinarySearch(tally.Nodes, m.Node); !known {
+				tally.Nodes = slices.Insert(tally.Nodes, i, m.Node)
+				if explainedBy[tally.ID] == "" {
+					tally.ExplainedBy = ""
 				}
 			}
 		}
 	}
+
 	out := []diagnosis.Signature{}
-	for _, t := range by {
-		t.InIncident = 2*during[t.ID] > t.Count
-		out = append(out, *t)
+	for _, tally := range byID {
+		tally.InIncident = 2*during[tally.ID] > tally.Count
+		out = append(out, *tally)
 	}
 	slices.SortFunc(out, func(a, b diagnosis.Signature) int {
 		return cmp.Or(cmp.Compare(b.Severity.Rank(), a.Severity.Rank()), cmp.Compare(a.ID, b.ID))
@@ -115,6 +120,7 @@ func explainers(s *finding.Scope, found []*finding.Linked) map[string]string {
 		} else if c.Kind != finding.Check {
 			continue
 		}
+
 		for _, m := range lines {
 			by[m.Signature] = cmp.Or(by[m.Signature], c.ID)
 		}

@@ -26,6 +26,7 @@ func uncertaintyOf(d *diagnosis.Diagnosis, c *finding.Linked) *uncertainty {
 	if d.Confidence != diagnosis.Possible || c.Kind == finding.Unknown {
 		return nil
 	}
+
 	guess := &uncertainty{before: `The problem may be "`, after: `"`, check: checkFullLogs}
 	isGuess := c.Kind == finding.Check || c.Kind == finding.Rule && c.Best.Variant.Confidence == diagnosis.Possible
 	switch bug := suspectedBug(c); {
@@ -46,11 +47,12 @@ func uncertaintyOf(d *diagnosis.Diagnosis, c *finding.Linked) *uncertainty {
 		return &uncertainty{after: " (may have been harmless)"}
 	case c.Unconfirmed && isAboutLifecycle(c): // an exit does not pass, but it can be intended
 		return &uncertainty{after: " (may be part of a restart)", check: "Check whether the process is running now."}
-	case c.Unconfirmed && c.Signature != nil && c.Signature.Program == "cli": // it keeps no log
+	case c.Unconfirmed && c.Signature != nil && c.Signature.Program == "cli": // the CLI keeps no log
 		return &uncertainty{after: " (may be temporary)", check: "Check whether the command still fails in this way."}
 	case c.Unconfirmed:
 		return &uncertainty{after: " (may be temporary)", check: "Confirm that the error still appears in the log."}
 	}
+
 	return &uncertainty{ // the text was pasted without the rest of its line
 		after: " (the full log may show otherwise)",
 		check: "Confirm the diagnosis by running zlog on the full log or output that contains this message.",
@@ -72,6 +74,7 @@ func qualifyUnconfirmed(d *diagnosis.Diagnosis, c *finding.Linked) {
 	if open == nil {
 		return
 	}
+
 	headline := &d.Headline
 	if d.Headline == "" {
 		headline = &d.Title
@@ -80,6 +83,7 @@ func qualifyUnconfirmed(d *diagnosis.Diagnosis, c *finding.Linked) {
 	if !isQualified {
 		*headline = open.enclose(*headline)
 	}
+
 	if d.SharedTitle != "" {
 		d.SharedTitle = open.enclose(d.SharedTitle)
 	}
@@ -93,6 +97,7 @@ func endsInExit(c *finding.Linked) bool {
 		if m.Level == event.LevelFatal || m.Effect == effect.ServiceExited {
 			return true
 		}
+
 		node := c.Scope.History.Node(m.Node)
 		if node == nil {
 			return false

@@ -15,14 +15,15 @@ import (
 // describeUnknown describes a message that no rule matches, in the log's own words.
 func describeUnknown(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linked, nodes []diagnosis.Node) {
 	set := c.Scope.Rules
-	g := c.Unknown
-	e := finding.Parse(g.Text)
-	f := rules.ParseFailure(e)
-	program := cmp.Or(g.Program, e.Program)
-	who := identifyComponent(set, nodes, g.Node, program, g.Text)
-	if len(g.Nodes) > 1 {
+	group := c.Unknown
+	e := finding.Parse(group.Text)
+	failure := rules.ParseFailure(e)
+	program := cmp.Or(group.Program, e.Program)
+	who := identifyComponent(set, nodes, group.Node, program, group.Text)
+	if len(group.Nodes) > 1 {
 		who.node = ""
 	}
+
 	what := "an error"
 	if c.Severity == diagnosis.Warning {
 		what = "a warning"
@@ -33,36 +34,40 @@ func describeUnknown(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.
 		verb = "exited with an error"
 	case c.Status == diagnosis.Ongoing:
 		verb = "keeps logging " + what
-	case g.Runs.Lasting.Lasts():
+	case group.Runs.Lasting.Lasts():
 		verb = "kept logging " + what
 	}
-	d.Title = fmt.Sprintf("%s %s: %s", who.headlineSubject(), verb, rules.Shorten(f.Error, maxHeadlineErrorLen))
-	d.Error = f.Error
+
+	shortError := rules.Shorten(failure.Error, maxHeadlineErrorLen)
+	d.Title = fmt.Sprintf("%s %s: %s", who.headlineSubject(), verb, shortError)
+	d.Error = failure.Error
 	d.Role = cmp.Or(c.Role, diagnosis.RootCause)
 	d.Evidence = []diagnosis.Evidence{{
-		Source: g.Source, Line: g.Line, Time: g.First, Node: g.Node, Text: g.Text, Count: g.Count, Last: g.Last,
-		Untimed: g.Untimed,
+		Source: group.Source, Line: group.Line, Node: group.Node, Text: group.Text, Count: group.Count,
+		Time: group.First, Last: group.Last, Untimed: group.Untimed,
 	}}
+
 	var sentences []string
-	if run := g.Runs.Lasting; run.Lasts() && !c.Conditional {
+	if run := group.Runs.Lasting; run.Lasts() && !c.Conditional {
 		sentences = append(sentences, fmt.Sprintf("It was logged %s times in %s, about every %s.",
 			textutil.Thousands(run.Count), textutil.Duration(run.Last.Sub(run.From)),
 			textutil.Duration(run.Interval())))
 	}
-	if code := set.ErrnoIn(g.Text); code != "" {
+	if code := set.ErrnoIn(group.Text); code != "" {
 		sentences = append(sentences, "On Linux, its error code is "+code+".")
 	}
-	if operation := strings.TrimSuffix(f.Operation, "."); operation != "" && operation != "An error occurred" {
+	if operation := strings.TrimSuffix(failure.Operation, "."); operation != "" && operation != "An error occurred" {
 		sentences = append(sentences, fmt.Sprintf(`The failed operation was logged as "%s".`, operation))
 	}
-	if len(f.Error) > maxHeadlineErrorLen {
-		sentences = append(sentences, fmt.Sprintf(`The full error is "%s".`, strings.TrimSuffix(f.Error, ".")))
+	if len(failure.Error) > maxHeadlineErrorLen {
+		sentences = append(sentences, fmt.Sprintf(`The full error is "%s".`, strings.TrimSuffix(failure.Error, ".")))
 	}
-	if m := set.DescribeUnknown(e, g.Text, program); m != nil {
+
+	if m := set.DescribeUnknown(e, group.Text, program); m != nil {
 		sentences = append(sentences, m.Summary)
 		advice.Meaning = m
 		d.Cause, d.Alternatives = rules.SplitCauses(m)
-	} else if sig := set.SimilarSignature(g.Text, program); sig != nil {
+	} else if sig := set.SimilarSignature(group.Text, program); sig != nil {
 		sentences = append(sentences,
 			fmt.Sprintf(`No rule matches it, but it is similar to "%s" (%s).`, sig.Title, sig.ID))
 		advice.Similar = sig
@@ -84,6 +89,7 @@ func addPrecedingUnknown(
 	if hasKnownCause || rules.HasAPIError(c.Lines[0].Text) {
 		return
 	}
+
 	first := c.Lines[0]
 	for _, u := range finding.OfKind(dropped, finding.Unknown) {
 		m := u.Lines[0]
@@ -91,6 +97,7 @@ func addPrecedingUnknown(
 		if u.Scope != c.Scope || !elsewhere && !first.Follows(m) {
 			continue
 		}
+
 		lead := One(u, nodes)
 		who := identifyComponent(c.Scope.Rules, nodes, m.Node, u.Unknown.Program, m.Text)
 		lead.Evidence[0].Key = m == c.Preceding

@@ -21,11 +21,13 @@ func loggedValues(s *finding.Scope, sig *rules.Signature, line *event.Match) fil
 	actual := map[string]string{}
 	if port := s.Dials.ActualPort(line); port != "" {
 		server := line.Capture(capture.Server)
-		actual["port"], actual[".port"] = port, port
+		actual["port"] = port
+		actual[".port"] = port
 		if i := strings.LastIndexByte(server, ':'); i >= 0 {
 			actual["server"] = server[:i+1] + port
 		}
 	}
+
 	corrected := func(name string) string { return actual[name] }
 	return fill.FirstKnown(corrected, fill.FirstKnown(line.Capture, sig.ValuesIn(finding.Parse(line.Text))))
 }
@@ -137,7 +139,9 @@ func commonInstallation(nodes []diagnosis.Node, names ...string) string {
 			types = append(types, nodes[i].Installation)
 		}
 	}
-	if types = slices.Compact(types); len(types) != 1 {
+
+	types = slices.Compact(types)
+	if len(types) != 1 {
 		return ""
 	}
 	return types[0]

@@ -42,7 +42,8 @@ func newestVersion(c *finding.Linked) string {
 
 // controllersBehind names the controllers that are not known to run newestVersion.
 func controllersBehind(c *finding.Linked) string {
-	newest, versionOf := newestVersion(c), c.Scope.History.ControllerVersions()
+	newest := newestVersion(c)
+	versionOf := c.Scope.History.ControllerVersions()
 	if newest == "" {
 		return ""
 	}
