@@ -33,6 +33,7 @@ func (j *judge) explainsAbsence(c *finding.Judged, id string, absence *event.Mat
 	if !endsProcess && !slices.Contains(c.Rule.Explains, id) {
 		return false
 	}
+
 	name := absence.Capture(capture.Member)
 	isAboutMember := func(m *event.Match) bool {
 		if endsProcess && m.Node == name {
@@ -40,6 +41,7 @@ func (j *judge) explainsAbsence(c *finding.Judged, id string, absence *event.Mat
 		}
 		return j.Peer(m) == name || m.Capture(capture.Address) == absence.Capture(capture.Address)
 	}
+
 	return slices.ContainsFunc(solutions(c), func(a *solve.Solution) bool {
 		from, to := a.Span()
 		during := !from.After(absence.LastAt) && !to.Before(absence.At.Add(-event.Nearby))

@@ -29,6 +29,7 @@ func newAttribution(found []*finding.Judged) attribution {
 		if c.Symptom {
 			continue
 		}
+
 		for _, m := range slices.Concat(c.Lines, c.Supporting) {
 			a.lines[m.Position()] = c
 		}
@@ -53,7 +54,7 @@ func (a attribution) add(k similarityKey, c *finding.Judged) {
 // down" does not account for a line about an expired certificate.
 func (a attribution) explains(sig *rules.Signature, m *event.Match, depth int) bool {
 	covers := func(c *finding.Judged) bool {
-		if m.Level == event.LevelFatal && c.IsBareLoop() { // it quotes the error, but does not explain it
+		if m.Level == event.LevelFatal && c.IsBareLoop() { // such a rule quotes the error, but does not explain it
 			return false
 		}
 		if c.IsNoiseBeside(sig) {
@@ -65,6 +66,7 @@ func (a attribution) explains(sig *rules.Signature, m *event.Match, depth int) b
 	during := func(c *finding.Judged) bool {
 		return covers(c) && diagnosis.AnyOverlaps(c.Occurrences, m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby))
 	}
+
 	if c := a.lines[m.Position()]; c != nil && covers(c) {
 		return true
 	}

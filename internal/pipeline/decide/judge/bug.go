@@ -44,9 +44,13 @@ func (j *judge) judgeBugs(c *finding.Judged) {
 			return
 		}
 		bug = c.Bugs.Confirmed.Bug
-	} else if c.Bugs.RuledOut = j.RulesOutBug(c.Signature, cmp.Or(c.Stack, c.LastLine())); c.Bugs.RuledOut {
-		c.Severity = diagnosis.Warning
+	} else {
+		c.Bugs.RuledOut = j.RulesOutBug(c.Signature, cmp.Or(c.Stack, c.LastLine()))
+		if c.Bugs.RuledOut {
+			c.Severity = diagnosis.Warning
+		}
 	}
+
 	if c.Bugs.RuledOut || !bug.Explains(version) {
 		c.Confidence = diagnosis.Possible
 	}
@@ -56,14 +60,15 @@ func (j *judge) judgeBugs(c *finding.Judged) {
 // They are only possible: a bug that its frames prove is a finding of its own.
 func (j *judge) findBugsInStack(c *finding.Judged) {
 	for _, m := range c.Best.Evidence {
-		for _, x := range j.bugMatches()[m.Position()] {
+		for _, match := range j.bugMatches()[m.Position()] {
 			// A rule that knows the value of a panic explains it better than a function that the stack passes through.
-			if !c.Rule.Symptom && x.sig.Panic == "" && strings.HasPrefix(x.Text, "panic: ") {
+			if !c.Rule.Symptom && match.sig.Panic == "" && strings.HasPrefix(match.Text, "panic: ") {
 				continue
 			}
-			isPossible := len(x.sig.Frames) > 0 && !j.RulesOutBug(x.sig, x.Match)
-			if isPossible && len(c.Bugs.Possible) < maxPossibleBugs && !slices.Contains(c.Bugs.Possible, x.sig) {
-				c.Bugs.Possible = append(c.Bugs.Possible, x.sig)
+
+			isPossible := len(match.sig.Frames) > 0 && !j.RulesOutBug(match.sig, match.Match)
+			if isPossible && len(c.Bugs.Possible) < maxPossibleBugs && !slices.Contains(c.Bugs.Possible, match.sig) {
+				c.Bugs.Possible = append(c.Bugs.Possible, match.sig)
 			}
 		}
 	}
@@ -77,28 +82,31 @@ func (j *judge) findBugs(c *finding.Judged) {
 		all = append(all, j.bugMatches()[m.Position()]...)
 	}
 	slices.SortStableFunc(all, func(a, b bugMatch) int { return cmp.Compare(a.sig.ID, b.sig.ID) })
-	for _, x := range slices.CompactFunc(all, func(a, b bugMatch) bool { return a.sig == b.sig }) {
-		if len(x.sig.Frames) == 0 && !strings.Contains(x.Text, x.sig.Panic) {
+
+	for _, match := range slices.CompactFunc(all, func(a, b bugMatch) bool { return a.sig == b.sig }) {
+		if len(match.sig.Frames) == 0 && !strings.Contains(match.Text, match.sig.Panic) {
 			// Text outside a log record can match without the words that distinguish the bug from the ordinary error.
 			continue
 		}
-		if j.RulesOutBug(x.sig, x.Match) {
+		if j.RulesOutBug(match.sig, match.Match) {
 			continue
 		}
-		has, known := x.sig.Bug.Affects(j.Node(x.Node).Version)
-		r := j.Rules.InnermostReason(x.Text)
-		innermost := x.Capture(rules.InnermostCapture) != ""
-		sufficient := r != nil && r.Class.Layer() != "" // such as an expired certificate, which needs no bug
-		hasNoOtherCause := x.sig.Bug.IsConclusive() || innermost && !sufficient
+
+		has, known := match.sig.Bug.Affects(j.Node(match.Node).Version)
+		reason := j.Rules.InnermostReason(match.Text)
+		innermost := match.Capture(rules.InnermostCapture) != ""
+		sufficient := reason != nil && reason.Class.Layer() != "" // such as an expired certificate, which needs no bug
+		hasNoOtherCause := match.sig.Bug.IsConclusive() || innermost && !sufficient
 		if has && known && hasNoOtherCause {
-			c.Bugs.Confirmed = x.sig
+			c.Bugs.Confirmed = match.sig
 			return
 		}
+
 		if len(c.Bugs.Possible) < maxPossibleBugs {
 			if !known && c.Reason == nil && innermost {
-				c.Bugs.Likely = cmp.Or(c.Bugs.Likely, x.sig)
+				c.Bugs.Likely = cmp.Or(c.Bugs.Likely, match.sig)
 			}
-			c.Bugs.Possible = append(c.Bugs.Possible, x.sig)
+			c.Bugs.Possible = append(c.Bugs.Possible, match.sig)
 		}
 	}
 }

@@ -34,10 +34,12 @@ func (j *judge) resolveByLaterRun(c *finding.Judged) {
 	if len(c.Lines) == 0 {
 		return
 	}
+
 	hasAllLines := c.Kind == finding.Signature && c.Count <= len(c.Lines) // repetitions have no line numbers
 	switch {
 	case hasAllLines && generic.Every(c.Lines, func(m *event.Match) bool { return precedesSuccess(m, runs) }):
-		c.Transient, c.Severity = true, diagnosis.Info
+		c.Transient = true
+		c.Severity = diagnosis.Info
 		c.EndOccurrences()
 	case generic.Every(c.Lines, func(m *event.Match) bool { return isSuperseded(m, c, runs) }):
 		c.EndOccurrences()
@@ -58,10 +60,12 @@ func isSuperseded(m *event.Match, c *finding.Judged, runs []*event.Match) bool {
 	if i < 0 {
 		return false
 	}
+
 	last := lastRun(runs[i], runs)
 	if slices.ContainsFunc(c.Lines, func(l *event.Match) bool { return printed(last, l) }) {
 		return false
 	}
+
 	// Repetitions are kept without their line numbers, so any later failure may be one.
 	return c.Count <= len(c.Lines) || !slices.ContainsFunc(runs[i:], func(run *event.Match) bool {
 		return run.Source == m.Source && lastRun(run, runs).Capture(CommandOutcome) == CommandFailed

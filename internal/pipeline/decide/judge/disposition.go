@@ -49,12 +49,14 @@ func (j *judge) noteDismissed(c *finding.Judged, lines []*event.Match) {
 	if c.Signature.IsFinding() || c.Signature.Severity.Rank() < diagnosis.Error.Rank() {
 		return
 	}
+
 	for node, own := range groupByNode(lines) {
 		var runs event.Runs
 		attempts := health.Attempts(own)
 		for _, at := range attempts {
 			runs.Add(at)
 		}
+
 		if begin, _ := j.Span(node); runs.Lasting.IsNew(begin) && 2*runs.Lasting.Count > len(attempts) {
 			j.Ledger.Note(c.ID, diagnosis.Unexplained)
 		}
@@ -70,6 +72,7 @@ func (j *judge) noteOpenRejections(c *finding.Judged, lines []*event.Match) {
 	if len(j.Nodes) > 1 { // the other nodes would reject a bad certificate too, and say so
 		return
 	}
+
 	isRejection := func(m *event.Match) bool {
 		reason := j.Rules.InnermostReason(m.Text)
 		return reason != nil && reason.Class == rules.Trust
@@ -79,12 +82,14 @@ func (j *judge) noteOpenRejections(c *finding.Judged, lines []*event.Match) {
 		if len(series) == 0 {
 			continue
 		}
+
 		e := health.Merge(series[len(series)-1])
 		run := event.Run{From: e.From, Last: e.Last, Count: len(health.Attempts(e.Lines))}
 		begin, end := j.Span(node)
 		if n := j.History.Node(node); n != nil {
 			begin = n.First // the span begins only at the first line that matches a rule
 		}
+
 		isNew := run.IsNew(begin) && 2*len(e.Lines) > len(own)
 		if isNew && end.Sub(e.Last) <= health.DefaultLimit && generic.Every(e.Lines, isRejection) {
 			j.Ledger.Note(c.ID, diagnosis.Unexplained)
@@ -99,6 +104,7 @@ func (j *judge) noteOpenElection(c *finding.Judged, lines []*event.Match) {
 	if !isElection || c.Signature.Severity == diagnosis.Info {
 		return
 	}
+
 	for _, run := range health.SplitAtGaps(health.Failures(lines), event.Nearby) {
 		e := health.Merge(run)
 		switch lasted := e.Last.Sub(e.From); {

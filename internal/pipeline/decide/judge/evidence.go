@@ -20,6 +20,7 @@ func (j *judge) findEvidence(c *finding.Judged) (lines []*event.Match) {
 	for _, id := range c.Rule.Evidence {
 		lines = append(lines, j.Of(id)...)
 	}
+
 	var last time.Time
 	for _, a := range solutions(c) {
 		_, to := a.Span()
@@ -28,9 +29,11 @@ func (j *judge) findEvidence(c *finding.Judged) (lines []*event.Match) {
 	if c.Rule.Layer == rules.TrustLayer {
 		lines = j.withoutProbes(lines, last, j.involvedNodes(c))
 	}
+
 	if c.Rule.Program != "any" {
 		return lines
 	}
+
 	source := health.Requests
 	if c.Rule.Retried != nil {
 		source = health.PeerRetries
@@ -42,6 +45,7 @@ func (j *judge) findEvidence(c *finding.Judged) (lines []*event.Match) {
 	if c.Rule.Retried != nil && len(slices.DeleteFunc(solutions(c), endsIsolated)) > 0 {
 		removeSolutions(c, endsIsolated)
 	}
+
 	lines = slices.DeleteFunc(lines, isolated)
 	// Other faults log the same lines, so a few late ones do not show that this one goes on.
 	isLate := func(m *event.Match) bool { return !last.IsZero() && m.At.Sub(last) > event.Related }
@@ -57,6 +61,7 @@ func (j *judge) withoutProbes(lines []*event.Match, last time.Time, involved map
 		if sig == nil || m.At.Sub(last) <= event.Simultaneous {
 			return false
 		}
+
 		text := j.Read(m)[0]
 		class := cmp.Or(sig.Class, cmp.Or(text.Reason, &rules.Reason{}).Class)
 		return len(text.References) == 0 && (class != rules.Trust || !involved[m.Node])
@@ -75,9 +80,10 @@ func (j *judge) collectSupport(c *finding.Judged, evidence []*event.Match) {
 			}
 		}
 	}
+
 	recovered := j.servicesWorkedAgain(c)
 	for _, m := range evidence {
-		isLater := !recovered.IsZero() && m.At.Sub(recovered) > event.Nearby // it is about another service
+		isLater := !recovered.IsZero() && m.At.Sub(recovered) > event.Nearby // a later line is about another service
 		during := diagnosis.Overlapping(c.Occurrences, m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby))
 		if isLater || len(during) == 0 {
 			continue
@@ -86,6 +92,7 @@ func (j *judge) collectSupport(c *finding.Judged, evidence []*event.Match) {
 			c.Supporting = append(c.Supporting, m)
 		}
 	}
+
 	c.Recoveries = event.Logged(c.Recoveries...)
 	c.Supporting = j.withoutEarlierProcess(c, event.Logged(c.Supporting...))
 }
@@ -112,13 +119,16 @@ func (j *judge) withoutEarlierProcess(c *finding.Judged, lines []*event.Match) [
 	if len(c.Occurrences) == 0 {
 		return lines
 	}
+
 	type message struct{ node, signature string }
-	from, repeated := c.Occurrences[0].From.Time, map[message]bool{}
+	from := c.Occurrences[0].From.Time
+	repeated := map[message]bool{}
 	for _, m := range lines {
 		if !m.At.Before(from) {
 			repeated[message{m.Node, m.Signature}] = true
 		}
 	}
+
 	return slices.DeleteFunc(lines, func(m *event.Match) bool {
 		if !m.LastAt.Before(from) || !repeated[message{m.Node, m.Signature}] {
 			return false
@@ -135,6 +145,7 @@ func (j *judge) dateLastFailures(c *finding.Judged) {
 	if c.Rule.Program != "any" {
 		return
 	}
+
 	unrelated := map[*event.Match]bool{}
 	for _, id := range c.Rule.Evidence {
 		for _, e := range j.connectionOutages(j.Rules.Signature(id)) {
@@ -146,6 +157,7 @@ func (j *judge) dateLastFailures(c *finding.Judged) {
 			}
 		}
 	}
+
 	related := slices.DeleteFunc(slices.Clone(c.Supporting), func(m *event.Match) bool { return unrelated[m] })
 	c.LastSeenIn(event.Logged(slices.Concat(c.Lines, related)...), c.Rule.Layer == rules.LinkLayer)
 }
@@ -156,6 +168,7 @@ func (j *judge) connectionOutages(sig *rules.Signature) (all []health.Outage) {
 	if sig == nil || sig.Retried == nil || !sig.Retried.Once {
 		return nil
 	}
+
 	policy := newRetryPolicy(j.Rules, sig)
 	for _, lines := range groupByNode(j.Of(sig.ID)) {
 		all = append(all, j.retries(policy, lines).Episodes()...)

@@ -31,36 +31,39 @@ const maxSideEffect = 30 * time.Minute
 
 // newExpectedEventWindows returns the windows of the transient findings in found, and of the controller restarts.
 func newExpectedEventWindows(j *judge, found []*finding.Judged) *expectedEventWindows {
-	x := &expectedEventWindows{judge: j, restarts: map[string][]interval{}}
+	windows := &expectedEventWindows{judge: j, restarts: map[string][]interval{}}
 	around := func(from, to time.Time) interval { return interval{from.Add(-event.Nearby), to.Add(event.Nearby)} }
+
 	for _, d := range found {
 		for _, o := range d.Occurrences {
 			switch {
 			case !d.Transient:
 			// Only the drop of a link is expected. Later failures may be what keeps the link down.
 			case d.Rule.Layer == rules.LinkLayer:
-				x.events = append(x.events, around(o.From.Time, o.From.Time))
+				windows.events = append(windows.events, around(o.From.Time, o.From.Time))
 			case o.End().Sub(o.From.Time) <= maxSideEffect && j.isTolerable(o.From.Time, o.End()):
 				for _, part := range activeParts(d, o) {
-					x.events = append(x.events, around(part.From, part.Last))
+					windows.events = append(windows.events, around(part.From, part.Last))
 				}
 			}
 		}
 	}
-	slices.SortFunc(x.events, func(a, b interval) int { return a.from.Compare(b.from) })
+	slices.SortFunc(windows.events, func(a, b interval) int { return a.from.Compare(b.from) })
+
 	for _, f := range j.Of(fact.Restart.ID) {
 		if !j.isTolerable(f.At, f.LastAt) {
 			continue
 		}
-		all := x.restarts[f.Node]
-		v := around(f.At, f.LastAt)
-		if n := len(all); n > 0 && !v.from.After(all[n-1].to) { // such as a second restart to install a snapshot
-			v.from = all[n-1].from
+
+		all := windows.restarts[f.Node]
+		window := around(f.At, f.LastAt)
+		if n := len(all); n > 0 && !window.from.After(all[n-1].to) { // such as a second restart to install a snapshot
+			window.from = all[n-1].from
 			all = all[:n-1]
 		}
-		x.restarts[f.Node] = append(all, v)
+		windows.restarts[f.Node] = append(all, window)
 	}
-	return x
+	return windows
 }
 
 // activeParts returns the periods of an occurrence of the transient finding d that can cause failures. Several restarts
@@ -86,6 +89,7 @@ func (j *judge) isTolerable(from, to time.Time) bool {
 	if to.Sub(from) <= health.DefaultLimit {
 		return true
 	}
+
 	dials := j.Dials.Tally("", from, to)
 	return dials.Failed < minFailedDials || dials.Last.Sub(dials.First.Time) <= health.RetryGap
 }
@@ -96,6 +100,7 @@ func (w *expectedEventWindows) explains(e *health.Outage) bool {
 	if w.judge.isStartupFault(e) {
 		return false
 	}
+
 	contains := func(v interval) bool { return !e.From.Before(v.from) && !event.Later(e.Last, e.Until).After(v.to) }
 	after := func(t time.Time) int {
 		return sort.Search(len(w.events), func(i int) bool { return w.events[i].from.After(t) })
@@ -103,9 +108,11 @@ func (w *expectedEventWindows) explains(e *health.Outage) bool {
 	if slices.ContainsFunc(w.events[after(e.From.Add(-2*maxSideEffect)):after(e.From)], contains) {
 		return true
 	}
+
 	if len(w.restarts) == 0 {
 		return false
 	}
+
 	peer := ""
 	for _, m := range event.Sample(e.Lines) {
 		peer = cmp.Or(peer, w.judge.Peer(m))

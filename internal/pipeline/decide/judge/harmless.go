@@ -24,10 +24,12 @@ func (j *judge) splitRetriedAndFatal(sig *rules.Signature, ms []*event.Match) (r
 	for i := range all {
 		holds[i] = j.harmlessPredicate(&all[i], i)
 	}
+
 	allRetried := j.Rules.RetrySettings(sig) != nil &&
 		!slices.ContainsFunc(all, func(c rules.HarmlessCondition) bool { return c.DependsOnEpisode() })
 	isAtRaftLayer := allRetried && j.Rules.LayerOf(sig) == rules.RaftLayer
 	isAtControlLayer := j.Rules.LayerOf(sig) == rules.ControlLayer
+
 	for _, m := range ms {
 		// Failures to reach an address that the cluster no longer uses are reported by the rules about its history.
 		harmless := isAtRaftLayer && j.History.IsAbandoned(m.Capture(capture.Address)) ||
@@ -39,6 +41,7 @@ func (j *judge) splitRetriedAndFatal(sig *rules.Signature, ms []*event.Match) (r
 				harmless = harmless || !all[i].DependsOnEpisode()
 			}
 		}
+
 		switch {
 		case harmless && m.Level != event.LevelFatal: // the process exits, whatever the text means at other levels
 		case timed && !j.exitsInLoop(m) && !j.exitsForGood(m):
@@ -93,6 +96,7 @@ func (j *judge) harmlessPredicate(c *rules.HarmlessCondition, n int) func(*event
 			return anyBetween(when[solve.SubjectKey(m, same)], m.At.Add(from), m.LastAt.Add(to)) == want
 		})
 	}
+
 	within := cmp.Or(c.Within.Duration, 1<<62)
 	if mark := " " + strconv.Itoa(n) + " "; c.When != nil {
 		all = append(all, func(m *event.Match) bool {
@@ -108,6 +112,7 @@ func (j *judge) harmlessPredicate(c *rules.HarmlessCondition, n int) func(*event
 	if len(c.Without) > 0 {
 		near(false, c.Without, c.Same, 0, within)
 	}
+
 	if c.Start.Duration > 0 {
 		near(true, startEffects, nil, -c.Start.Duration, 0)
 	}
@@ -119,6 +124,7 @@ func (j *judge) harmlessPredicate(c *rules.HarmlessCondition, n int) func(*event
 			return anyBetween(j.restartTimes(), m.At.Add(-d), m.LastAt.Add(d))
 		})
 	}
+
 	return func(m *event.Match) bool {
 		return generic.Every(all, func(holds func(*event.Match) bool) bool { return holds(m) })
 	}

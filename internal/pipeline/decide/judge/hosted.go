@@ -16,6 +16,7 @@ func (j *judge) hostedOutages(node string) []health.Outage {
 	if j.hosted != nil {
 		return j.hosted[node]
 	}
+
 	j.hosted = map[string][]health.Outage{}
 	for _, service := range j.Dials.Services() {
 		for _, p := range j.Dials.Periods(service) {

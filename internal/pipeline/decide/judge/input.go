@@ -19,6 +19,7 @@ func (j *judge) limitToInput(c *finding.Judged) {
 	if j.Excerpt == nil {
 		return
 	}
+
 	lines := c.AllLines()
 	brief := c.Last.Sub(c.First.Time) <= health.DefaultLimit // as long as a restart may take
 	conclusive := slices.ContainsFunc(lines, func(m *event.Match) bool { return !j.Rules.CanBeHarmless(m.Signature) })
@@ -28,6 +29,7 @@ func (j *judge) limitToInput(c *finding.Judged) {
 		c.Confidence = diagnosis.Possible
 		c.Unconfirmed = true
 	}
+
 	seenOnce := c.Count == 1 && len(event.Logged(lines...)) == 1
 	if seenOnce || brief && c.Confidence == diagnosis.Possible {
 		c.Doubt()

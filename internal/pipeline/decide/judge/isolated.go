@@ -25,26 +25,29 @@ type isolation struct {
 // findIsolated returns the isolation of some lines, which must be in order. source says what sets the pace of their
 // attempts.
 func (j *judge) findIsolated(lines []*event.Match, source health.Source) isolation {
-	s := health.Series{
+	series := health.Series{
 		Attempts: health.Attempts(lines), End: j.networkEnd, Source: source,
 		Successes: j.Dials.Successes,
 		Sample:    func(o health.Outage) []health.Failure { return j.sample(linesBetween(lines, o.From, o.Last)) },
 	}
+
 	seen := map[string]bool{}
 	for _, m := range lines {
 		if !seen[m.Node] {
 			seen[m.Node] = true
 			_, end := j.Span(m.Node)
-			s.End = event.Later(s.End, end)
-			s.OneUser = len(seen) == 1 && j.Node(m.Node).Kind != diagnosis.Controller
+			series.End = event.Later(series.End, end)
+			series.OneUser = len(seen) == 1 && j.Node(m.Node).Kind != diagnosis.Controller
 		}
 	}
+
 	// A burst is not isolated if other logs show that dials kept failing at that time.
-	bursts := slices.DeleteFunc(s.Isolated(), func(e health.Outage) bool {
+	bursts := slices.DeleteFunc(series.Isolated(), func(e health.Outage) bool {
 		return slices.ContainsFunc(j.sustained,
 			func(o health.Outage) bool { return e.From.After(o.From) && e.From.Before(o.Last) })
 	})
-	return isolation{decidedBy: s.DecidedBy, contains: func(m *event.Match) bool {
+
+	return isolation{decidedBy: series.DecidedBy, contains: func(m *event.Match) bool {
 		return bursts.Contain(m.At, m.LastAt) || j.Wakings[m.Node].Contain(m.At, m.LastAt)
 	}}
 }
@@ -71,7 +74,8 @@ func (j *judge) isDial(sig *rules.Signature) bool {
 // sourceOf returns what sets the pace of the failed attempts of a signature: its own retries, those of its peers, or
 // the requests of users.
 func (j *judge) sourceOf(sig *rules.Signature) health.Source {
-	layer, onDemand := j.Rules.LayerOf(sig), j.Rules.IsOnDemand(sig.Operation)
+	layer := j.Rules.LayerOf(sig)
+	onDemand := j.Rules.IsOnDemand(sig.Operation)
 	switch {
 	case sig.Program == string(diagnosis.Router) && layer == rules.EdgeLayer:
 		return health.PeerRetries

@@ -47,11 +47,14 @@ func Run(s *finding.Scope, candidates []*finding.Candidate) Result {
 	if s.Excerpt == nil {
 		_, j.networkEnd = s.History.Period()
 	}
+
 	j.sustained = s.Dials.SustainedOutages(j.longestLog())
 	j.isolatedDials = j.findIsolatedDials(finding.OfKind(all, finding.Signature))
+
 	found := j.judgeRules(finding.OfKind(all, finding.Rule))
 	j.isFull = j.hasFullLogs(found)
 	j.expected = newExpectedEventWindows(j, found)
+
 	signatures := finding.OfKind(all, finding.Signature)
 	found = j.withoutRestated(found, signatures)
 	out := slices.Concat(found, j.judgeSignatures(signatures, found))
@@ -61,6 +64,7 @@ func Run(s *finding.Scope, candidates []*finding.Candidate) Result {
 		}
 		j.limitToInput(c)
 	}
+
 	for _, c := range all {
 		switch {
 		case c.Kind == finding.Unknown:
@@ -70,10 +74,12 @@ func Run(s *finding.Scope, candidates []*finding.Candidate) Result {
 		}
 		out = append(out, c)
 	}
+
 	for _, c := range out {
 		j.resolveByLaterRun(c)
 		c.LineIDs = s.Rules.LineIDs(c.ID, c.Lines)
 	}
+
 	j.Found = out
 	j.Brief = slices.DeleteFunc(j.Brief,
 		func(e health.Outage) bool { return event.Later(e.Last, e.Until).Before(s.Since) })
@@ -99,6 +105,7 @@ func Checks(candidates []*finding.Candidate) []*finding.Judged {
 				nodes[n] = true
 			}
 		}
+
 		c.Nodes = textutil.SortedKeys(nodes)
 		c.LineIDs = c.Scope.Rules.LineIDs(c.ID, values)
 	}

@@ -22,6 +22,7 @@ func (j *judge) logOf(node string) *health.Log {
 		j.logs = map[string]*health.Log{}
 		j.silences = longSilences(j.Matches)
 	}
+
 	if j.logs[node] == nil {
 		l := &health.Log{
 			NetworkEnd: j.networkEnd, Wakings: j.Wakings[node], IsController: j.Node(node).Kind == diagnosis.Controller,
@@ -43,6 +44,7 @@ func (j *judge) addStartsAndPauses(l *health.Log, node string) {
 	if l.SilentWhenWell && !l.HidesSuccesses {
 		pauses = append(pauses, j.silences[node]...)
 	}
+
 	slices.SortStableFunc(pauses, health.ByStart)
 	for _, p := range pauses {
 		l.AddIdle(p.From, p.Last)
@@ -59,12 +61,17 @@ func startsAndDowntimes(all []*process.Lifetime) (starts []time.Time, downtimes 
 			if shutdown != nil {
 				down.From = shutdown.At
 			}
-			starts, downtimes, shutdown = append(starts, first.At), append(downtimes, down), nil
+
+			starts = append(starts, first.At)
+			downtimes = append(downtimes, down)
+			shutdown = nil
+
 			// The end of the startup also clears a failure that was logged during it.
 			if last := l.LastStartupLine; last != first && isDatedStart(last) {
 				starts = append(starts, last.At)
 			}
 		}
+
 		if shutdown == nil && l.Shutdown != nil && !l.Shutdown.At.IsZero() {
 			shutdown = l.Shutdown
 		}

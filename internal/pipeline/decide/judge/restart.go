@@ -16,6 +16,7 @@ func (j *judge) precedesCrash(m *event.Match) bool {
 	if node == nil {
 		return false
 	}
+
 	l := node.LifetimeAt(m.LastAt)
 	return l != nil && l.CrashLine() != nil && l.Ended.At.Sub(m.LastAt) <= event.Simultaneous
 }
@@ -34,15 +35,20 @@ func (j *judge) isStartupFault(e *health.Outage) bool {
 	if e.End != health.Open || len(e.Lines) == 0 {
 		return false
 	}
+
 	m := e.Lines[len(e.Lines)-1]
-	sig, node := j.Rules.Signature(m.Signature), j.History.Node(m.Node)
+	sig := j.Rules.Signature(m.Signature)
+	node := j.History.Node(m.Node)
 	if sig == nil || node == nil || node.LastLifetime() == nil || m.InShutdown {
 		return false
 	}
-	retry, layer := j.Rules.RetrySettings(sig), j.Rules.LayerOf(sig)
+
+	retry := j.Rules.RetrySettings(sig)
+	layer := j.Rules.LayerOf(sig)
 	if retry == nil || !retry.Once || layer.IsConnection() || layer == rules.RaftLayer {
 		return false
 	}
+
 	start := node.LastLifetime().StartLine()
 	return start != nil && !m.LastAt.Before(start.At) && m.LastAt.Sub(start.At) <= event.Nearby
 }

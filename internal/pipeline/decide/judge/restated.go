@@ -51,7 +51,8 @@ func (j *judge) reportedInstead(c *finding.Judged, signatures []*finding.Judged)
 		}
 
 		// Copies, because the signature is judged again with the others.
-		trial, own := *j, *s
+		trial := *j
+		own := *s
 		trial.Result = Result{Ledger: Ledger{}}
 		if !trial.judgeSignature(&own, own.Lines, true) || own.Status == diagnosis.Resolved {
 			continue

@@ -33,26 +33,29 @@ func newRetryPolicy(s *rules.Set, sig *rules.Signature) *retryPolicy {
 	p := &retryPolicy{carriesOn: s.IsFollowedBySuccess(sig)}
 	p.OnDemand = s.IsOnDemand(sig.Operation)
 	p.Granted = sig.Layer == rules.BindLayer
-	if a := s.Operation(sig.Operation); a != nil {
-		p.success = a.Success
-		p.IsControl = a.Layer == rules.ControlLayer
-		p.IsAPI = a.Layer == rules.APILayer
-		p.AtHost = p.OnDemand && a.Layer == rules.BackendLayer
+	if op := s.Operation(sig.Operation); op != nil {
+		p.success = op.Success
+		p.IsControl = op.Layer == rules.ControlLayer
+		p.IsAPI = op.Layer == rules.APILayer
+		p.AtHost = p.OnDemand && op.Layer == rules.BackendLayer
 	}
+
 	if p.applyHarmless(s.HarmlessConditions(sig)) {
 		return p
 	}
-	r := s.RetrySettings(sig)
-	if r == nil {
+
+	settings := s.RetrySettings(sig)
+	if settings == nil {
 		return nil
 	}
-	p.Limit = cmp.Or(r.Limit.Duration, health.DefaultLimit)
-	p.subject = r.Subject
-	p.Once = r.Once
-	p.success = slices.Concat(p.success, r.Success)
-	p.Provable = p.OnDemand && len(r.Success) > 0
-	if r.Noise > 0 {
-		p.Noise = newNoise(r.Noise, time.Hour, nil)
+
+	p.Limit = cmp.Or(settings.Limit.Duration, health.DefaultLimit)
+	p.subject = settings.Subject
+	p.Once = settings.Once
+	p.success = slices.Concat(p.success, settings.Success)
+	p.Provable = p.OnDemand && len(settings.Success) > 0
+	if settings.Noise > 0 {
+		p.Noise = newNoise(settings.Noise, time.Hour, nil)
 	}
 	return p
 }
@@ -67,6 +70,7 @@ func (p *retryPolicy) applyHarmless(cs []rules.HarmlessCondition) bool {
 		if !c.DependsOnEpisode() {
 			continue
 		}
+
 		found = true
 		p.Limit = max(p.Limit, c.Lasts.Duration, c.Recovers.Duration)
 		p.Once = p.Once && (c.Recovers.Duration > 0 || c.Lasts.Duration == 0)
@@ -77,6 +81,7 @@ func (p *retryPolicy) applyHarmless(cs []rules.HarmlessCondition) bool {
 			p.Noise = newNoise(c.Times, c.In.Duration, c.Same)
 		}
 	}
+
 	if found && p.Limit == 0 {
 		p.Limit = health.DefaultLimit
 		p.Once = false
@@ -98,6 +103,7 @@ func (p *retryPolicy) harmlessUntimed(j *judge, m *event.Match, n int) bool {
 	if p.RateOnly && p.Noise.In == 0 {
 		return n <= p.Noise.Times
 	}
+
 	return slices.ContainsFunc(p.success, func(id string) bool {
 		all := j.Of(id)
 		i, _ := slices.BinarySearchFunc(all, &event.Match{Seq: m.Seq}, event.ByTime)
@@ -117,6 +123,7 @@ func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 	if p.IsAPI {
 		r.Hosted = j.hostedOutages(node)
 	}
+
 	bySubject := groupBy(ms, p.subject)
 	for _, name := range textutil.SortedKeys(bySubject) {
 		lines := bySubject[name]
@@ -127,6 +134,7 @@ func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 		if p.carriesOn {
 			successes = withoutFalseSuccesses(successes, lines)
 		}
+
 		subject := health.Subject{Name: name, Lines: lines, Successes: successes}
 		if service := lines[0].Capture(capture.Service); p.Granted && p.Once && len(p.subject) > 0 && service != "" {
 			subject.FailsAfter = func(start time.Time) bool { return j.stayedUnusable(service, start) }
@@ -152,6 +160,7 @@ func (j *judge) sustainedOutagesOf(sig *rules.Signature) []health.Outage {
 	if j.Rules.LayerOf(sig).Depth() < rules.BackendLayer.Depth() {
 		return nil
 	}
+
 	runs := health.NewRuns(health.Failures(j.Of(sig.ID)))
 	return slices.DeleteFunc(slices.Clone(j.sustained), func(o health.Outage) bool {
 		if j.Rules.LayerOf(sig) == rules.BackendLayer && !j.Dials.FailureReasons(o.From, o.Last)["server"] {
@@ -185,6 +194,7 @@ func (j *judge) successTimes(p *retryPolicy, failures []*event.Match) []time.Tim
 	if own == anonymous {
 		return onNode
 	}
+
 	all := j.Times(p.success, p.subject)
 	unnamed := all[anonymous]
 	if len(unnamed) < len(onNode) {
@@ -193,6 +203,7 @@ func (j *judge) successTimes(p *retryPolicy, failures []*event.Match) []time.Tim
 			return !retriesStop && countAround(onNode, t) > countAround(all[anonymous], t)
 		})
 	}
+
 	if len(all[own]) == 0 {
 		return unnamed
 	}

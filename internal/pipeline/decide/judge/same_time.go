@@ -17,10 +17,12 @@ func dropEarlyRecoveries(c *finding.Judged) {
 		source string
 		at     int64
 	}
+
 	for i, subject := range c.Subjects {
 		if len(subject.Recoveries) == 0 {
 			continue
 		}
+
 		failures := map[moment]*event.Match{}
 		var previous []*event.Match
 		for _, a := range subject.Solutions {
@@ -31,6 +33,7 @@ func dropEarlyRecoveries(c *finding.Judged) {
 			}
 			previous = a.Required
 		}
+
 		p := *subject // a copy, because the candidate may be judged again
 		c.Subjects[i] = &p
 		p.Recoveries = slices.DeleteFunc(slices.Clone(p.Recoveries), func(recovery *event.Match) bool {
@@ -44,17 +47,20 @@ func dropEarlyRecoveries(c *finding.Judged) {
 	}
 }
 
-// withoutEarlySuccesses does the same for the failures of a signature on one node, given the signatures of its
-// successes. systemd logs "Started" before it finds that it cannot run the program, and a tunneler logs that it has
-// reached the controller and, in the same millisecond, that it still needs an MFA code.
+// withoutEarlySuccesses removes the successes that have the time of a failure but precede it in the log. failures are
+// those of one signature on one node, and signatures are those of its successes. systemd logs "Started" before it finds
+// that it cannot run the program, and a tunneler logs that it has reached the controller and, in the same millisecond,
+// that it still needs an MFA code.
 func (j *judge) withoutEarlySuccesses(signatures []string, successes []time.Time, failures []*event.Match) []time.Time {
 	if len(successes) == 0 {
 		return nil
 	}
+
 	unanswered := map[int64]event.Position{} // the last failure at each time
 	for _, m := range failures {
 		maps.Insert(unanswered, linesByTime(m))
 	}
+
 	for _, id := range signatures {
 		for _, m := range j.Of(id) {
 			if m.Node != failures[0].Node {
@@ -67,6 +73,7 @@ func (j *judge) withoutEarlySuccesses(signatures []string, successes []time.Time
 			}
 		}
 	}
+
 	return slices.DeleteFunc(slices.Clone(successes), func(at time.Time) bool {
 		_, isEarly := unanswered[at.UnixNano()]
 		return isEarly

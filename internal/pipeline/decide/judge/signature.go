@@ -21,6 +21,7 @@ import (
 func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged {
 	known := newAttribution(found)
 	var out, dismissed []*finding.Judged
+
 	// Failed requests are judged last, because an outage of anything else shows that the logs are full, and a few
 	// failed requests in full logs are stray.
 	bySource := func(a, b *finding.Judged) int { return cmp.Compare(j.sourceOf(a.Signature), j.sourceOf(b.Signature)) }
@@ -33,10 +34,12 @@ func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged 
 				return known.explains(c.Signature, m, depth) || isRaft && j.History.IsRoutine(m)
 			})
 		}
+
 		hasRule := slices.ContainsFunc(found, func(f *finding.Judged) bool { return f.ID == c.ID })
 		if hasRule {
 			continue
 		}
+
 		isReportable := c.Signature.IsFinding() || c.FailedCommand
 		if isReportable && j.judgeSignature(c, lines, !c.FailedCommand) {
 			if c.FailedCommand && c.Severity == diagnosis.Info {
@@ -51,6 +54,7 @@ func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged 
 			dismissed = append(dismissed, c)
 		}
 	}
+
 	out = slices.DeleteFunc(slices.Clone(all), func(c *finding.Judged) bool { return !slices.Contains(out, c) })
 	return append(out, j.judgeControllerSide(dismissed, out)...)
 }
@@ -83,52 +87,60 @@ type problems struct {
 func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHarmless bool) bool {
 	sig := c.Signature
 	policy := newRetryPolicy(j.Rules, c.Signature)
-	var p problems
+	var found problems
 	byNode := groupByNode(lines)
 	if policy != nil && mayBeHarmless {
 		policy.IsDial = j.isDial(sig)
 		policy.sustained = j.sustainedOutagesOf(sig)
 		isolated := j.findIsolatedOf(sig, lines)
-		policy.isolated, c.DecidedBy = isolated.contains, isolated.decidedBy
+		policy.isolated = isolated.contains
+		c.DecidedBy = isolated.decidedBy
 		policy.stray = sync.OnceValue(func() health.Periods { return j.findStray(c, lines) })
 	}
+
 	for _, node := range textutil.SortedKeys(byNode) {
 		var retried []*event.Match
 		fatal := slices.SortedStableFunc(slices.Values(byNode[node]), event.ByTime)
 		if mayBeHarmless {
 			retried, fatal = j.splitRetriedAndFatal(sig, fatal)
 		}
-		j.addRetried(&p, policy, retried)
-		j.addFatal(&p, sig, fatal)
+		j.addRetried(&found, policy, retried)
+		j.addFatal(&found, sig, fatal)
 	}
-	if len(p.lines) == 0 {
+
+	if len(found.lines) == 0 {
 		return false
 	}
-	c.Lines = slices.SortedStableFunc(slices.Values(p.lines), event.ByTime)
-	c.Retried = p.retried
-	c.DecidedBy = slices.Concat(p.decidedBy, c.DecidedBy)
+
+	c.Lines = slices.SortedStableFunc(slices.Values(found.lines), event.ByTime)
+	c.Retried = found.retried
+	c.DecidedBy = slices.Concat(found.decidedBy, c.DecidedBy)
 	c.Nodes = c.SummarizeLines()
 	c.Severity = sig.Severity
 	c.Confidence = diagnosis.Likely
 	c.Reason = c.ReasonIn(c.LastLine())
-	c.SetOccurrences(p.occurrences...)
+
+	c.SetOccurrences(found.occurrences...)
 	if !isDamage(sig) {
 		c.Age(c.Lines, func(node string) time.Time { return j.logOf(node).End })
 	}
-	c.Periodic = p.periodic
-	confirmedOngoing := p.confirmed && c.Status == diagnosis.Ongoing && j.Excerpt == nil
-	c.Lasting = confirmedOngoing && p.retried && policy.Once
-	if !p.confirmed {
-		c.ProvisionalAt = p.provisionalAt
+
+	c.Periodic = found.periodic
+	confirmedOngoing := found.confirmed && c.Status == diagnosis.Ongoing && j.Excerpt == nil
+	c.Lasting = confirmedOngoing && found.retried && policy.Once
+	if !found.confirmed {
+		c.ProvisionalAt = found.provisionalAt
 		c.Stray = !c.ProvisionalAt.IsZero() && j.isStrayRetry(c, policy.Once)
 	}
-	if l := p.latest; l != nil && !l.Last.Before(c.From.Time) {
+
+	if l := found.latest; l != nil && !l.Last.Before(c.From.Time) {
 		c.Pattern = l.Pattern
 		c.Recurrence = &finding.Recurrence{
 			Count: l.Count, From: l.From, Last: l.Last, Period: l.Period, Subject: l.Subject, Captures: policy.subject,
 			NextSuccess: l.NextSuccess,
 		}
 	}
+
 	j.judgeBugs(c)
 	return true
 }
@@ -147,6 +159,7 @@ func (j *judge) addFatal(p *problems, sig *rules.Signature, ms []*event.Match) {
 	if len(ms) == 0 {
 		return
 	}
+
 	var successes []time.Time
 	isObservable := false
 	if op := j.Rules.Operation(sig.Operation); op != nil {
@@ -154,6 +167,7 @@ func (j *judge) addFatal(p *problems, sig *rules.Signature, ms []*event.Match) {
 		isObservable = len(successes) > 0
 		successes = j.withoutEarlySuccesses(op.Success, successes, ms)
 	}
+
 	carriesOn := j.Rules.IsFollowedBySuccess(sig)
 	if carriesOn {
 		successes = withoutFalseSuccesses(successes, ms)
@@ -162,6 +176,7 @@ func (j *judge) addFatal(p *problems, sig *rules.Signature, ms []*event.Match) {
 		successes = slices.Concat(successes, j.goodStartsBetween(ms))
 		slices.SortFunc(successes, time.Time.Compare)
 	}
+
 	_, end := j.Span(ms[0].Node)
 	p.lines = append(p.lines, ms...)
 	p.confirmed = true
@@ -181,6 +196,7 @@ func (j *judge) addRetried(p *problems, policy *retryPolicy, ms []*event.Match) 
 	if len(ms) == 0 {
 		return
 	}
+
 	retries := j.retries(policy, ms)
 	retries.Expected = func(e *health.Outage) bool {
 		isExcused := j.expected.explains(e)
@@ -190,28 +206,31 @@ func (j *judge) addRetried(p *problems, policy *retryPolicy, ms []*event.Match) 
 		}
 		return isExcused
 	}
+
 	subjects, brief, unsettled := retries.Judge()
 	j.Unsettled = append(j.Unsettled, unsettled...)
 	j.Brief = append(j.Brief, brief...)
+
 	for _, list := range subjects {
-		var place []diagnosis.Occurrence
+		var occurrences []diagnosis.Occurrence
 		for i := range list {
-			one := &list[i]
-			p.lines = append(p.lines, one.Lines...)
-			place = append(place, one.Occurrence())
-			p.decidedBy = one.DecidedBy.AddTo(p.decidedBy)
-			if one.Provisional {
+			problem := &list[i]
+			p.lines = append(p.lines, problem.Lines...)
+			occurrences = append(occurrences, problem.Occurrence())
+			p.decidedBy = problem.DecidedBy.AddTo(p.decidedBy)
+
+			if problem.Provisional {
 				_, end := j.Span(ms[0].Node)
 				p.provisionalAt = event.Later(p.provisionalAt, end)
-			} else if one.End == health.Open || one.End == health.Unobserved {
+			} else if problem.End == health.Open || problem.End == health.Unobserved {
 				p.confirmed = true
 			}
-			p.periodic = p.periodic || one.Pattern == diagnosis.Periodic
-			if one.Pattern != "" && (p.latest == nil || one.Last.After(p.latest.Last)) {
-				p.latest = one
+			p.periodic = p.periodic || problem.Pattern == diagnosis.Periodic
+			if problem.Pattern != "" && (p.latest == nil || problem.Last.After(p.latest.Last)) {
+				p.latest = problem
 			}
 		}
-		p.occurrences = append(p.occurrences, place)
+		p.occurrences = append(p.occurrences, occurrences)
 	}
 }
 

@@ -15,33 +15,37 @@ import (
 // it continues to the end of the log. Any other message is conditional: it is reported only if it explains another
 // finding.
 func (j *judge) judgeUnknown(c *finding.Judged) {
-	g := c.Unknown
+	group := c.Unknown
 	c.Severity = diagnosis.Warning
 	c.Confidence = diagnosis.Possible
-	c.Nodes = g.Nodes
-	c.Count = g.Count
-	ends := g.Ends()
+	c.Nodes = group.Nodes
+	c.Count = group.Count
+	ends := group.Ends()
 	c.First.Time, c.Last.Time = ends[0].At, ends[1].At
-	isError := g.Severity >= event.LevelError
+
+	isError := group.Severity >= event.LevelError
 	if isError {
 		c.Severity = diagnosis.Error
-		c.Exits = c.FailedCommand || j.endsProcess(g)
+		c.Exits = c.FailedCommand || j.endsProcess(group)
 	}
-	begin, end := j.spanAround(g)
-	begin, end = begin.Add(-g.FirstOffset), end.Add(-g.FirstOffset)
-	whole := event.Run{From: c.First.Time, Last: c.Last.Time, Count: g.Count}
+
+	begin, end := j.spanAround(group)
+	begin, end = begin.Add(-group.FirstOffset), end.Add(-group.FirstOffset)
+	whole := event.Run{From: c.First.Time, Last: c.Last.Time, Count: group.Count}
 	c.Course = health.Counted(whole, isError && whole.IsNew(begin), end)
-	if c.Exits && len(g.Nodes) == 1 {
+	if c.Exits && len(group.Nodes) == 1 {
 		if starts := j.goodStartsBetween(ends); len(starts) > 0 && starts[len(starts)-1].After(whole.Last) {
 			crashes := []health.Outage{{From: whole.From, Last: whole.Last}}
 			c.SetOccurrences(health.PersistentOccurrences(crashes, starts, true, end))
 		}
 	}
+
 	c.Conditional = !c.Exits && c.Status != diagnosis.Ongoing
-	run := g.Runs.Lasting
-	run.From, run.Last = run.From.Add(-g.FirstOffset), run.Last.Add(-g.FirstOffset)
-	if c.Conditional && run.IsNew(begin) && len(g.Nodes)*2*run.Count > g.Count {
-		c.Course, c.Conditional = health.Counted(run, true, end), false
+	run := group.Runs.Lasting
+	run.From, run.Last = run.From.Add(-group.FirstOffset), run.Last.Add(-group.FirstOffset)
+	if c.Conditional && run.IsNew(begin) && len(group.Nodes)*2*run.Count > group.Count {
+		c.Course = health.Counted(run, true, end)
+		c.Conditional = false
 	}
 }
 
@@ -50,6 +54,7 @@ func (j *judge) endsProcess(g *rules.UnknownGroup) bool {
 	if g.Severity >= event.LevelFatal {
 		return true
 	}
+
 	last := j.Source(g.End.Source)
 	isOurPlainOutput := func() bool { return g.Loose && (last.UsableEvents() > 0 || j.Rules.ProgramIn(g.Text) != "") }
 	ours := g.Program != "" || isOurPlainOutput()
