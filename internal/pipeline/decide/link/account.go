@@ -50,10 +50,12 @@ func rejectsExitingRouter(f, exit *finding.Failure) bool {
 // keepAccount drops a fault that was inferred from failing connections, if the lead of g states why they fail. By then
 // the fault has grouped and dated the incident. It leaves only its place.
 func (g *group) keepAccount() {
-	lead, fault := g.Lead(), g.Fault
+	lead := g.Lead()
+	fault := g.Fault
 	if !lead.Account || fault == nil || fault.Reason != nil || len(fault.Edges) == 0 {
 		return
 	}
+
 	if isRejection(lead) {
 		if !accountsFor(lead, fault) && !quotesAllEdges(lead, fault) {
 			return
@@ -62,7 +64,9 @@ func (g *group) keepAccount() {
 			g.Place = fault.Place
 		}
 	}
-	g.Fault, g.Arguments = nil, nil
+
+	g.Fault = nil
+	g.Arguments = nil
 }
 
 // quotesAllEdges reports whether a fault was inferred only from lines that the diagnosis of f accounts for.
@@ -83,12 +87,15 @@ func quotesAllEdges(f *finding.Failure, fault *finding.Fault) bool {
 func accountsFor(rejection *finding.Failure, fault *finding.Fault) bool {
 	first, last := fault.Edges[0].Line.At, fault.Edges[0].Line.LastAt
 	for _, e := range fault.Edges {
-		first, last = event.Earlier(first, e.Line.At), event.Later(last, e.Line.LastAt)
+		first = event.Earlier(first, e.Line.At)
+		last = event.Later(last, e.Line.LastAt)
 	}
+
 	end := event.Later(rejection.Last, rejection.LastOccurrence().Until.Time)
 	if !involves(rejection, fault.Place, first) || last.Sub(end) > together {
 		return false
 	}
+
 	isDuring := func(m *event.Match) bool { return m.LastAt.After(first) && m.At.Before(last) }
 	isBrief := last.Sub(first) <= event.Nearby
 	return isBrief || first.Sub(rejection.Start) <= together || slices.ContainsFunc(rejection.Lines, isDuring)

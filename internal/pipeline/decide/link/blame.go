@@ -19,10 +19,12 @@ func (n *network) blame(g *group) *finding.Fault {
 	if lead.Of.IsClusterRule() {
 		return nil
 	}
+
 	fault := n.explain(g)
 	if !lead.IsFromHistory() || fault != nil && fault.IsShared {
 		return fault
 	}
+
 	// A rule about certificates has already named a node. Its answer stands, unless it blames the nodes that report
 	// the error and the fault is in the peer that they share.
 	if fault == nil || fault.Place.Meets(lead.Observers) || len(lead.Observers.OfKind(inventory.Controller)) > 0 {
@@ -42,9 +44,10 @@ func (n *network) explain(g *group) (found *finding.Fault) {
 		base.located = located
 		base.outbound = located.Outbound
 	}
+
 	g.Arguments = nil
-	for _, x := range explanations {
-		argument := x.test(base)
+	for _, explanation := range explanations {
+		argument := explanation.test(base)
 		if argument == nil || found != nil && argument.Result != diagnosis.Refuted {
 			continue
 		}
@@ -53,6 +56,7 @@ func (n *network) explain(g *group) (found *finding.Fault) {
 			found = argument.Fault
 		}
 	}
+
 	for i := 0; found == nil && len(n.Nodes) > 1 && i < len(observations); i++ {
 		if argument := observations[i].test(base); argument != nil && argument.Result == diagnosis.Supported {
 			found = argument.Fault
@@ -75,10 +79,12 @@ func edgesOf(g *group) ([]finding.Edge, rules.Class) {
 	if g.Lead().Class == rules.Trust {
 		return edges, rules.Trust
 	}
+
 	type moment struct {
 		pair
 		minute time.Time
 	}
+
 	votes := map[errorKind]int{}
 	seen := map[moment]bool{}
 	for _, e := range edges {
@@ -105,6 +111,7 @@ func withoutBystanders(g *group, edges []finding.Edge) []finding.Edge {
 		}
 		last[e.Target] = event.Later(last[e.Target], e.Line.LastAt)
 	}
+
 	isEarly := func(e *inventory.Entity) bool { return !first[e].IsZero() && first[e].Sub(g.start) <= together/2 }
 	kept := generic.Filter(edges, func(e finding.Edge) bool {
 		if isEarly(e.Target) {
@@ -114,6 +121,7 @@ func withoutBystanders(g *group, edges []finding.Edge) []finding.Edge {
 		restarted := closed[e.Target] && !isEarly(e.Observer)
 		return !brief && !restarted
 	})
+
 	if len(kept) == 0 {
 		return edges
 	}
@@ -128,6 +136,7 @@ func (n *network) locate(edges []finding.Edge, class rules.Class) *finding.Fault
 	// A controller that loses a router logs no error, but it is a witness all the same.
 	witnessed := func(e finding.Edge) bool { return shows(e) || e.Layer == rules.ControlLayer && e.Class == "" }
 	place := n.culprits(generic.Filter(edges, witnessed))
+
 	fault := &finding.Fault{Place: inventory.Set{}, Others: inventory.Set{}}
 	fault.Edges = generic.Filter(edges,
 		func(e finding.Edge) bool { return shows(e) && place[e.Observer] && !place[e.Target] })
@@ -139,6 +148,7 @@ func (n *network) locate(edges []finding.Edge, class rules.Class) *finding.Fault
 				return class == rules.Silence && e.Class == "" && place[e.Target]
 			}))
 	}
+
 	for _, e := range fault.Edges {
 		at, other := e.Target, e.Observer
 		if outbound {

@@ -23,6 +23,7 @@ func (brief BriefFailures) Bursts() (bursts []health.Outage) {
 	for i := range brief {
 		brief[i].Last = event.Later(brief[i].Last, brief[i].Until)
 	}
+
 	for _, run := range health.SplitAtGaps(joinByNode(brief), 0) {
 		bursts = append(bursts, health.Merge(run))
 	}
@@ -35,17 +36,20 @@ func (brief BriefFailures) Summarize(found []*finding.Linked) (sum *diagnosis.In
 	brief = slices.DeleteFunc(brief, func(e health.Outage) bool {
 		return slices.ContainsFunc(found, func(c *finding.Linked) bool { return isPartOf(&e, c) })
 	})
+
 	var unrecovered time.Time
 	for _, e := range brief {
 		if e.End == health.Unobserved {
 			unrecovered = event.Later(unrecovered, event.Later(e.Last, e.Until))
 		}
 	}
+
 	for _, e := range brief.Bursts() {
 		isUnrecovered := !unrecovered.Before(e.From) && !unrecovered.After(e.Last)
 		if e.Last.Sub(e.From) < time.Second && !isUnrecovered {
 			continue
 		}
+
 		one := &diagnosis.Interruptions{Count: 1, LongestMS: e.Last.Sub(e.From).Milliseconds(),
 			First: diagnosis.Time{Time: e.From}, Last: diagnosis.Time{Time: e.Last}}
 		if isUnrecovered {
@@ -70,6 +74,7 @@ func joinByNode(episodes []health.Outage) (joined []health.Outage) {
 			byNode[e.Lines[0].Node] = append(byNode[e.Lines[0].Node], e)
 		}
 	}
+
 	for _, node := range textutil.SortedKeys(byNode) {
 		slices.SortFunc(byNode[node], health.ByStart)
 		for _, run := range health.SplitAtGaps(byNode[node], event.Nearby) {
@@ -85,6 +90,7 @@ func isPartOf(e *health.Outage, c *finding.Linked) bool {
 	if c.Incident == nil || len(e.Lines) == 0 || !diagnosis.AnyOverlaps(c.Occurrences, e.From, e.Last) {
 		return false
 	}
+
 	node := e.Lines[0].Node
 	return slices.Contains(c.Nodes, node) || slices.Contains(c.Incident.Dialers.Names(), node)
 }
@@ -97,6 +103,7 @@ func (g *group) isInterruption() bool {
 	if !generic.Every(g.Members, isProvisional) {
 		return false
 	}
+
 	recoveredElsewhere := g.Status == diagnosis.Resolved && g.Lead().LastOccurrence().Status != diagnosis.Resolved
 	isStray := len(g.Members) == 1 && g.Lead().Of.Stray
 	return recoveredElsewhere || isStray

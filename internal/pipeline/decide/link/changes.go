@@ -41,6 +41,7 @@ func (n *network) findChanges(g *group) {
 	if g.start.IsZero() {
 		return
 	}
+
 	o := n.onsetOf(g)
 	for _, c := range n.changes().Between(g.start.Add(-lag), g.start.Add(event.Nearby)) {
 		switch {
@@ -48,7 +49,8 @@ func (n *network) findChanges(g *group) {
 		case c.IsKnownCause:
 			isNewBurst := g.Cause == nil || c.Line.At.Sub(g.Cause.At) > event.Nearby
 			if isNewBurst && o.isProducedBy(&c) {
-				g.Cause, g.CauseOn = c.Line, n.namedIn(c.Line)
+				g.Cause = c.Line
+				g.CauseOn = n.namedIn(c.Line)
 			}
 		case c.IsNews() && g.start.Sub(c.Line.At) <= event.Related && o.isInScope(&c):
 			g.Changes = append(g.Changes, finding.Change{
@@ -56,6 +58,7 @@ func (n *network) findChanges(g *group) {
 			})
 		}
 	}
+
 	g.LastEdits = o.lastEdits()
 }
 
@@ -65,6 +68,7 @@ func (o onset) lastEdits() (edits []finding.Change) {
 	if !ok {
 		return nil
 	}
+
 	for _, c := range o.changes().Between(from, to.Add(event.Simultaneous)) {
 		if c.IsNews() && !c.IsNewHost && o.canFollow(&c) {
 			edits = append(edits, finding.Change{Line: c.Line, Description: c.Description, Related: true})
@@ -96,6 +100,7 @@ func (n *network) onsetOf(g *group) onset {
 	if g.Fault != nil && !g.Fault.Observation {
 		o.involved = g.Fault.Place
 	}
+
 	for word, isCommon := range n.Dials.FailureReasons(g.start, g.last) {
 		if isCommon {
 			o.failing = append(o.failing, word)
@@ -135,12 +140,14 @@ func (o onset) canFollowEdit(c *change.Change) bool {
 	if o.g.Fault != nil || lead.Own || lead.Of.IsClusterRule() {
 		return false
 	}
+
 	if isNetworkError := lead.Class != "" && lead.Class != rules.Trust; isNetworkError {
 		return lead.Layer == rules.BackendLayer && c.CanBreak("server") && o.isAbout(c.Edit)
 	}
 	if c.CanBreak(o.failing...) {
 		return o.isAbout(c.Edit)
 	}
+
 	// A client that has lost a service does not dial it, so no step is known to fail.
 	isStepKnown := slices.ContainsFunc(o.failing, func(step string) bool { return step != "" })
 	return !isStepKnown && c.CanBreak("intercept") && o.isAbout(c.Edit)
@@ -154,9 +161,11 @@ func (o onset) isTooLate(c *change.Change) bool {
 
 // canFollow reports whether the incident can be the result of a restart, a reload or an edit.
 func (o onset) canFollow(c *change.Change) bool {
-	g, lead := o.g, o.g.Lead()
+	g := o.g
+	lead := o.g.Lead()
 	// An edit of the data model cannot cause a network error, or take a node down.
 	isOpen := g.Fault == nil && lead.Class == "" && !lead.Own && !lead.IsFromHistory()
+
 	switch {
 	case g.Fault != nil && g.Fault.Trigger == c.Line: // the text of the fault describes it
 		return false
@@ -168,7 +177,7 @@ func (o onset) canFollow(c *change.Change) bool {
 		first, _ := o.Span(c.Line.Node)
 		hasBefore := c.Line.At.Sub(first) > event.Nearby // the startup that opens a log is no change
 		loop := o.History.PeriodsOf(c.Line.Node).At(c.Line.At.Add(-1)).Loop()
-		if loop != nil && !loop.FirstRestart.After(c.Line.At) && !loop.FirstRestart.IsZero() { // it follows a crash
+		if loop != nil && !loop.FirstRestart.After(c.Line.At) && !loop.FirstRestart.IsZero() { // c follows a crash
 			return false
 		}
 		return hasBefore && o.involved[o.Inventory.Node(c.Line.Node)] && canFollowLocalChange(g, o.involved)
@@ -193,13 +202,15 @@ func (o onset) workedAfter(c *change.Change) bool {
 // isProducedBy reports whether a suspect logged the known cause c, and the incident is a failure that it produces: a
 // process that is down, or rejected requests at some layer. An error of the network or the host has a different cause.
 func (o onset) isProducedBy(c *change.Change) bool {
-	g, lead := o.g, o.g.Lead()
+	g := o.g
+	lead := o.g.Lead()
 	isSelfEvident := lead.Of.IsConclusiveBug() || lead.Of.Signature == o.Rules.Signature(c.Line.Signature) ||
 		lead.Of.Trouble() != nil
 	isOwnEvidence := lead.Of.Kind == finding.Rule && slices.Contains(lead.Of.Rule.Evidence, c.Line.Signature)
 	if isSelfEvident || isOwnEvidence || lead.Displaced || !slices.Contains(o.suspects, c.Line.Node) {
 		return false
 	}
+
 	breaks := func(layer rules.Layer) bool { return c.CanBreak(string(layer)) && o.concerns(c.Line, g) }
 	isDown := g.Fault != nil && slices.Contains([]string{"refusing", "down", "stopped"}, g.Fault.ID)
 	if isDown {
@@ -208,6 +219,7 @@ func (o onset) isProducedBy(c *change.Change) bool {
 	if g.Fault != nil && !g.Fault.IsShared {
 		return false
 	}
+
 	isRejection := lead.Class == "" && !lead.Own
 	return isRejection && breaks(lead.Layer)
 }
@@ -229,6 +241,7 @@ func canFollowLocalChange(g *group, involved inventory.Set) bool {
 	if hasTrigger || losesPackets || lead.Class == rules.Silence {
 		return false
 	}
+
 	isLocal := len(nodes) == 1 && lead.Layer != rules.BackendLayer && !lead.Of.IsClusterRule()
 	return isLocal && (!lead.Own || len(health.Attempts(lead.Lines)) >= 2)
 }
@@ -240,7 +253,9 @@ func unlinkedSinceRestart(h *hypothesis) answer {
 	if start == nil {
 		return no
 	}
-	h.Place, h.Trigger = inventory.NewSet(h.n.Inventory.Node(start.Node)), start
+
+	h.Place = inventory.NewSet(h.n.Inventory.Node(start.Node))
+	h.Trigger = start
 	return yes.because(start, "%s had a link until it restarted, and none afterward", start.Node)
 }
 
@@ -283,7 +298,8 @@ func (n *network) concerns(m *event.Match, g *group) bool {
 func (n *network) namedIn(m *event.Match) inventory.Set {
 	named := inventory.Set{}
 	for _, e := range n.place(m, n.Read(m)[0]).entities {
-		if e = e.Resolve(); e != nil && e.Kind != inventory.Controller {
+		e = e.Resolve()
+		if e != nil && e.Kind != inventory.Controller {
 			named.Add(e)
 		}
 	}

@@ -17,9 +17,9 @@ import (
 // network always logs something new.
 const (
 	minPoints      = 6
-	suspectPoints  = 3 // it is in the log of a suspect
-	involvedPoints = 2 // or in that of another involved node
-	namingPoints   = 2 // it names a suspect, a failing service or a failing host
+	suspectPoints  = 3 // the line is in the log of a suspect
+	involvedPoints = 2 // the line is in the log of another involved node
+	namingPoints   = 2 // the line names a suspect, a failing service or a failing host
 )
 
 var pointsOfKind = map[finding.ClueKind]int{
@@ -40,6 +40,7 @@ type clueRanker struct {
 func (n *network) newClueRanker(g *group) clueRanker {
 	r := clueRanker{network: n, g: g, suspects: n.suspectsOf(g), names: map[string]bool{}}
 	lead := g.Lead()
+
 	r.involved = slices.Clone(r.suspects)
 	if len(lead.Observers) == 1 {
 		r.involved = append(r.involved, lead.Observers.Names()...)
@@ -51,6 +52,7 @@ func (n *network) newClueRanker(g *group) clueRanker {
 	}
 	slices.Sort(r.involved)
 	r.involved = slices.Compact(r.involved)
+
 	for _, name := range slices.Concat(r.suspects, g.Services.Names()) {
 		r.names[name] = true
 	}
@@ -66,10 +68,12 @@ func (r clueRanker) best(found []finding.Clue) (clues []finding.Clue) {
 	for _, c := range found {
 		points[c] = r.pointsOf(c)
 	}
+
 	found = generic.Filter(found, func(c finding.Clue) bool { return points[c] >= minPoints })
 	slices.SortStableFunc(found, func(a, b finding.Clue) int {
 		return cmp.Or(points[b]-points[a], cmp.Compare(a.Kind, b.Kind), cmp.Compare(r.distance(a), r.distance(b)))
 	})
+
 	for _, c := range found {
 		if r.addsTo(clues, c) {
 			clues = append(clues, c)
@@ -88,9 +92,11 @@ func (r clueRanker) pointsOf(c finding.Clue) int {
 	if c.Kind == finding.MissingAtStart {
 		return points
 	}
+
 	if r.namesIncident(c.Line) {
 		points += namingPoints
 	}
+
 	isKnown := r.isKnownProblem(c.Line)
 	switch {
 	case c.Kind == finding.DifferentStart:
@@ -137,19 +143,23 @@ func (r clueRanker) addsTo(better []finding.Clue, c finding.Clue) bool {
 	if taken == maxClues || taken > 0 && c.Kind == finding.MissingAtStart {
 		return false
 	}
+
 	// Beside a suspect's clue, a line elsewhere must show that it is related.
 	isOfSuspect := func(o finding.Clue) bool { return slices.Contains(r.suspects, o.Line.Node) }
 	if !isOfSuspect(c) && slices.ContainsFunc(better, isOfSuspect) && !r.namesIncident(c.Line) {
 		return false
 	}
+
 	burst := generic.Filter(better, func(o finding.Clue) bool { return o.Line.At.Sub(c.Line.At).Abs() < time.Second })
 	isRepeat := slices.ContainsFunc(better, func(o finding.Clue) bool { return o.Type == c.Type })
 	if isRepeat || len(burst) >= maxCluesInBurst {
 		return false
 	}
+
 	if c.Kind == finding.AtEnd && r.followsSuccess(c.Line) {
 		return false
 	}
+
 	// A routine line of a startup can still show a changed setting.
 	return c.Kind == finding.DifferentStart || !r.search(r.g, c.Line.Node).isAccountedFor(c.Line)
 }

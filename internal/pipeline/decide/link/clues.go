@@ -51,6 +51,7 @@ func (n *network) findClues(g *group) {
 	if g.start.IsZero() || g.Lead().Displaced || n.Survey == nil {
 		return
 	}
+
 	r := n.newClueRanker(g)
 	var found []finding.Clue
 	for _, node := range n.History.Nodes {
@@ -58,7 +59,10 @@ func (n *network) findClues(g *group) {
 		s.isSuspect = slices.Contains(r.suspects, node.Name)
 		found = slices.Concat(found, s.lastWords(), s.differentStart(), s.firstTimes(), s.missingAtStart())
 	}
-	g.Involved, g.Clues, g.NewMessages = r.involved, r.best(found), g.newAtOnset(found)
+
+	g.Involved = r.involved
+	g.Clues = r.best(found)
+	g.NewMessages = g.newAtOnset(found)
 }
 
 // newAtOnset returns the first line of each type of message, among those found, that was new as g began.
@@ -66,6 +70,7 @@ func (g *group) newAtOnset(found []finding.Clue) (lines []*event.Match) {
 	found = generic.Filter(found,
 		func(c finding.Clue) bool { return c.Kind == finding.FirstTime || c.Kind == finding.NearOnset })
 	slices.SortStableFunc(found, func(a, b finding.Clue) int { return a.Line.At.Compare(b.Line.At) })
+
 	seen := map[string]bool{}
 	for _, c := range found {
 		isStray := c.Line.Level >= event.LevelWarning && g.start.Sub(c.Line.At) > together
@@ -91,6 +96,7 @@ func (n *network) suspectsOf(g *group) []string {
 	if g.Fault != nil && !g.Fault.Observation {
 		return generic.Filter(g.Fault.Place.Names(), hasLog)
 	}
+
 	found := inventory.Set{}
 	maps.Copy(found, lead.Targets.Without(lead.Targets.OfKind(inventory.Service)))
 	for service := range lead.Targets.OfKind(inventory.Service) {
@@ -99,6 +105,7 @@ func (n *network) suspectsOf(g *group) []string {
 	if observers := involvedObservers(lead); len(observers) <= maxSuspects {
 		maps.Copy(found, observers)
 	}
+
 	for _, node := range n.History.Nodes {
 		if e := n.Inventory.Node(node.Name); lead.Class == "" && !lead.Own && e.Kind == inventory.Controller {
 			found.Add(e)
@@ -129,6 +136,7 @@ func (s search) lastWords() []finding.Clue {
 	if end.IsZero() {
 		return nil
 	}
+
 	for _, a := range slices.Backward(s.between(end.Add(-lastWordsWindow), end)) {
 		isKnownToBeRare := s.baselineOf(a) > event.Related
 		if isKnownToBeRare && s.startOf(a.Line) == nil && !s.isAccountedFor(a.Line) && !s.isKnownProblem(a.Line) {
@@ -162,10 +170,12 @@ func (s search) endNearOnset() time.Time {
 // "Just before" the onset is longer for a failure that shows only on demand, on a new connection or after a timeout,
 // because its fault may have begun well before its first line.
 func (s search) firstTimes() (clues []finding.Clue) {
-	g, window := s.g, together
+	g := s.g
+	window := together
 	if lead := g.Lead(); lead.OnDemand || lead.Class != "" && lead.Class != rules.Refused {
 		window = event.Related
 	}
+
 	for _, a := range generic.Filter(s.between(g.start.Add(-newBefore), g.start.Add(newAfter)), s.isFirstTime) {
 		kind := finding.NearOnset
 		if ahead := g.start.Sub(a.Line.At); ahead >= reactionTime && ahead <= window {
@@ -175,6 +185,7 @@ func (s search) firstTimes() (clues []finding.Clue) {
 		}
 		clues = append(clues, finding.Clue{Kind: kind, Line: a.Line, Type: a.Type})
 	}
+
 	if from, to, ok := g.repairWindow(); ok {
 		for _, a := range generic.Filter(s.between(from, to.Add(-reactionTime)), s.isFirstTime) {
 			clues = append(clues, finding.Clue{Kind: finding.AtEnd, Line: a.Line, Type: a.Type})
@@ -187,7 +198,8 @@ func (s search) firstTimes() (clues []finding.Clue) {
 // failure until its recovery.
 func (g *group) repairWindow() (from, to time.Time, ok bool) {
 	from = event.Later(event.Earlier(g.last, g.Until.Time).Add(-together), g.start.Add(event.Nearby))
-	if to = g.Until.Time; !to.After(g.last) { // it is dated by its last failure, which the repair followed
+	to = g.Until.Time
+	if !to.After(g.last) { // the incident is dated by its last failure, which the repair followed
 		to = to.Add(event.Nearby)
 	}
 	return from, to, g.Status == diagnosis.Resolved && g.Until.After(from)
@@ -242,6 +254,7 @@ func (s search) isAccountedFor(line *event.Match) bool {
 		sameSignature := func(o *event.Match) bool { return o.Signature == m.Signature }
 		return m.Line == line.Line && m.Source == line.Source || slices.ContainsFunc(matches, sameSignature)
 	}
+
 	if s.Rules.IsRoutine(e, matches) || s.g.Cause != nil && isAlike(s.g.Cause) {
 		return true
 	}

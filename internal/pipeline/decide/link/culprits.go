@@ -25,12 +25,14 @@ func (n *network) culprits(edges []finding.Edge) inventory.Set {
 		}
 		return e
 	}
+
 	left := map[pair]bool{}
 	nodes := inventory.Set{}
 	for _, e := range edges {
 		left[pair{pooled(e.Observer, e.Target), pooled(e.Target, e.Observer), e.Class}] = true
 		nodes.Add(e.Observer, e.Target)
 	}
+
 	found := inventory.Set{}
 	suspects := append(nodes.Sorted(), nil)
 	for len(left) > 0 {
@@ -42,6 +44,7 @@ func (n *network) culprits(edges []finding.Edge) inventory.Set {
 				highest = s
 			}
 		}
+
 		maps.DeleteFunc(left, func(p pair, _ bool) bool { return p.from == best || p.to == best })
 		found.Add(best)
 		for i := 0; best == nil && i < len(edges); i++ {
@@ -67,6 +70,7 @@ func (n *network) suspicion(e *inventory.Entity, left map[pair]bool) float64 {
 			peers[p.to] = true
 		}
 	}
+
 	score := float64(len(peers))
 	kinds := map[inventory.Kind]int{}
 	for p := range peers {

@@ -19,6 +19,7 @@ func causesLoop(cause, effect *finding.Linked) bool {
 	if !effect.IsBareLoop() && !isSilentLoop(effect) || cause.Conditional {
 		return false
 	}
+
 	loops := loopsEndedBy(cause, cause.Lines)
 	return len(loops) > 0 && generic.Every(effect.Facts(), func(turn *event.Match) bool {
 		return slices.ContainsFunc(loops[turn.Node], func(loop *process.CrashLoop) bool {
@@ -37,10 +38,12 @@ func endsProcess(c *finding.Linked, lines []*event.Match) bool {
 	if len(loopsEndedBy(c, lines)) > 0 {
 		return true
 	}
+
 	// An application that exits once after a failed dial is not at fault.
 	if c.Kind != finding.Signature || c.Symptom || c.Scope.Rules.LayerOf(c.Signature) == rules.DialLayer {
 		return false
 	}
+
 	return slices.ContainsFunc(lines, func(m *event.Match) bool {
 		if m.Level < event.LevelFatal && c.Signature.Severity != diagnosis.Critical {
 			return false
@@ -56,6 +59,7 @@ func loopsEndedBy(c *finding.Linked, lines []*event.Match) map[string][]*process
 	if c.Kind != finding.Signature || c.Symptom {
 		return nil
 	}
+
 	loops := map[string][]*process.CrashLoop{}
 	for _, m := range lines {
 		loop := c.Scope.History.PeriodsOf(m.Node).At(m.LastAt).Loop()
@@ -85,6 +89,7 @@ func exitedAtLayer(s *finding.Scope, node string, at time.Time, layer rules.Laye
 		if sig == nil || sig.Severity != diagnosis.Critical || s.Rules.LayerOf(sig) != layer {
 			return false
 		}
+
 		lines := s.Of(id)
 		index := func(offset time.Duration) int {
 			return sort.Search(len(lines), func(i int) bool { return lines[i].At.Sub(at) > offset })

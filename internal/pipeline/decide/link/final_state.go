@@ -18,6 +18,7 @@ func (n *network) isStillDown(f *finding.Failure) bool {
 	if f.LastOccurrence().Status != diagnosis.Resolved {
 		return false
 	}
+
 	isFailing := func(s status.Subject) bool { return status.Of(n.History, s, time.Time{}).Condition == status.Failing }
 	return slices.ContainsFunc(f.Observers.Names(), func(name string) bool {
 		if f.Own {
@@ -72,10 +73,12 @@ func (n *network) membersReunited(g *group) time.Time {
 	if lead.Layer != rules.RaftLayer || !lead.Of.Retried || lead.Of.ProvisionalAt.IsZero() {
 		return time.Time{}
 	}
+
 	var members []status.Subject
 	for _, name := range slices.Concat(lead.Observers.Names(), lead.Targets.Names()) {
 		members = append(members, status.Member{Name: name})
 	}
+
 	if len(lead.Targets) == 0 || !status.OfAll(n.History, members, g.last).AllWork() {
 		return time.Time{}
 	}

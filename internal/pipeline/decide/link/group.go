@@ -27,8 +27,8 @@ type group struct {
 
 	related []*finding.Linked // those of its candidates that a relation has linked to another
 
-	number int        // among the groups of one call of merge
-	bonds  []strength // how strongly each of those explains it, by number
+	number int        // identifies the group during one call of merge
+	bonds  []strength // how strongly each other group explains this group, by number
 }
 
 // newGroup returns the group of some failures, with its lead first. The lead is the first failure in precedence that
@@ -36,9 +36,11 @@ type group struct {
 func newGroup(members ...*finding.Failure) *group {
 	g := &group{Incident: finding.Incident{Members: members}, core: inventory.Set{}}
 	slices.SortStableFunc(g.Members, precedence)
+
 	dated := datedMembers(members)
 	onset := earliest(dated, func(f *finding.Failure) bool { return !f.Vague })
 	g.start = earliest(dated, func(f *finding.Failure) bool { return onset.Sub(f.Start) <= lag })
+
 	// An effect never precedes its cause, unless the cause shows only on demand or takes time to be noticed.
 	i := slices.IndexFunc(members, func(f *finding.Failure) bool {
 		exits := f.Of.Symptom && (f.Own || f.Of.Severity == diagnosis.Critical)
@@ -55,6 +57,7 @@ func newGroup(members ...*finding.Failure) *group {
 	}
 	lead = originOf(lead, members)
 	g.Members = slices.Insert(slices.DeleteFunc(members, func(f *finding.Failure) bool { return f == lead }), 0, lead)
+
 	for _, f := range dated {
 		g.last = event.Later(g.last, f.Last)
 	}
@@ -70,8 +73,10 @@ func newGroup(members ...*finding.Failure) *group {
 			maps.Copy(g.core, involvedObservers(f))
 		}
 	}
+
 	slices.SortFunc(g.onsets, time.Time.Compare)
-	g.reach, g.firstEnd = g.core.WithProviders(), g.end()
+	g.reach = g.core.WithProviders()
+	g.firstEnd = g.end()
 	return g
 }
 
@@ -134,6 +139,7 @@ func groupFailures(all []*finding.Failure) []*group {
 			displaced = append(displaced, g)
 			continue
 		}
+
 		if f.Start.Sub(end) > lag {
 			done = append(done, merge(period)...)
 			period = nil
@@ -142,6 +148,7 @@ func groupFailures(all []*finding.Failure) []*group {
 		end = event.Later(end, g.end())
 	}
 	done = append(done, merge(period)...)
+
 	if len(displaced) > 0 {
 		return merge(append(done, displaced...))
 	}
@@ -152,9 +159,11 @@ func groupFailures(all []*finding.Failure) []*group {
 // bonds before it tries weaker ones, and starts again after any change, because a merged group can explain more.
 func merge(groups []*group) []*group {
 	for i, g := range groups {
-		g.number, g.bonds = i, nil
+		g.number = i
+		g.bonds = nil
 	}
 	next := len(groups)
+
 	for threshold := byOrigin; threshold >= byFit; {
 		slices.SortStableFunc(groups, func(a, b *group) int { return precedence(a.Lead(), b.Lead()) })
 		before := len(groups)
@@ -166,20 +175,24 @@ func merge(groups []*group) []*group {
 				if threshold == byOrigin && !cause.hasOriginOf(groups[e]) {
 					continue
 				}
+
 				s := cause.explainsCached(groups[e])
 				winsTie := s == strongest && best >= 0 && cause.beganAtBackendWith(groups[e], groups[best])
 				if s > strongest || winsTie {
 					best, strongest = c, s
 				}
 			}
+
 			if best >= 0 {
 				_, groups[e].Lead().JoinedBy = groups[best].explains(groups[e])
 				groups[best] = newGroup(slices.Concat(groups[best].Members, groups[e].Members)...)
-				groups[best].number, next = next, next+1
+				groups[best].number = next
+				next++
 				groups = slices.Delete(groups, e, e+1)
 				e--
 			}
 		}
+
 		if len(groups) == before {
 			threshold--
 		} else {

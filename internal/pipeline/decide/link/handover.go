@@ -10,7 +10,8 @@ import (
 // handOver moves the failed dials that outlast the cause of their own incident to another that was then under way.
 func (n *network) handOver(groups []*group) []*group {
 	for i, g := range groups {
-		kept, isCut := slices.Clone(g.Members), false
+		kept := slices.Clone(g.Members)
+		isCut := false
 		for _, o := range n.cutter().AtEndOfCause(&g.Incident, g.last) {
 			last := o.Whole.Last
 			heir := slices.IndexFunc(groups, func(h *group) bool {
@@ -20,9 +21,12 @@ func (n *network) handOver(groups []*group) []*group {
 			if heir < 0 {
 				continue
 			}
+
 			groups[heir] = newGroup(append(slices.Clone(groups[heir].Members), o.After)...)
-			kept[slices.Index(kept, o.Whole)], isCut = o.Before, true
+			kept[slices.Index(kept, o.Whole)] = o.Before
+			isCut = true
 		}
+
 		if isCut {
 			groups[i] = newGroup(slices.DeleteFunc(kept, func(f *finding.Failure) bool { return f == nil })...)
 		}
@@ -37,6 +41,7 @@ func dropBystanders(groups []*group) {
 		if len(g.core.OfKind(inventory.Controller)) > 0 && len(g.core.OfKind(inventory.Router)) == 0 {
 			continue
 		}
+
 		for _, service := range g.Services.Sorted() {
 			path := inventory.NewSet(service).WithProviders()
 			if len(path) > 1 && !g.core.Meets(path) && slices.ContainsFunc(groups, func(o *group) bool {

@@ -29,10 +29,12 @@ func Run(judged []*finding.Judged) Result {
 	for i, j := range judged {
 		all[i] = finding.NewLinked(j)
 	}
+
 	found := slices.Clone(all)
 	for _, r := range relations {
 		found = r.apply(found)
 	}
+
 	unknown := 0
 	found = slices.DeleteFunc(found, func(c *finding.Linked) bool {
 		if len(c.Explains) > 0 {
@@ -43,6 +45,7 @@ func Run(judged []*finding.Judged) Result {
 		}
 		return c.Conditional || c.Kind == finding.Unknown && unknown > maxUnknown
 	})
+
 	out := Result{All: all, Brief: map[*finding.Scope]BriefFailures{}}
 	var scopes []*finding.Scope
 	byScope := map[*finding.Scope][]*finding.Linked{}
@@ -52,16 +55,19 @@ func Run(judged []*finding.Judged) Result {
 			scopes = append(scopes, c.Scope)
 		}
 	}
+
 	for _, s := range scopes {
 		kept, brief := linkIncidents(s, byScope[s])
 		out.Found = append(out.Found, kept...)
 		out.Brief[s.Whole()] = append(out.Brief[s.Whole()], brief...)
 	}
+
 	out.Found = (&relation{holds: accountsForState, crossesClusters: true}).apply(out.Found)
 	for _, c := range finding.OfKind(out.Found, finding.Check) {
 		dateCheck(c, out.Found)
 	}
 	settleOutlasted(out.Found)
+
 	for _, c := range out.Found {
 		c.Place = namePlace(c)
 	}
@@ -69,6 +75,7 @@ func Run(judged []*finding.Judged) Result {
 	locateOutage(out.Found)
 	out.Dropped = slices.DeleteFunc(slices.Clone(all),
 		func(c *finding.Linked) bool { return slices.Contains(out.Found, c) })
+
 	rank.Sort(out.Found, (*finding.Linked).Outline)
 	if len(out.Found) > 0 {
 		adoptPrecedingReason(out.Found[0], out.Dropped)
@@ -86,6 +93,7 @@ func assignRoles(all []*finding.Linked) {
 			roots[cmp.Or(c.Origin, c)] = true
 		}
 	}
+
 	for _, c := range all {
 		c.Role = diagnosis.Contributing
 		switch {
@@ -97,6 +105,7 @@ func assignRoles(all []*finding.Linked) {
 			c.Role = diagnosis.RootCause
 		}
 	}
+
 	rank.Sort(all, (*finding.Linked).Outline)
 	seen := map[*finding.Scope]bool{}
 	for _, c := range all {
@@ -137,6 +146,7 @@ func firstLogged(c *finding.Linked, all []*finding.Linked) *finding.Linked {
 		if !untimed || !equal {
 			continue
 		}
+
 		// A line that can be harmless is not, if an error follows it at once.
 		asConfident := o.Confidence == c.Confidence || o.Unconfirmed && !o.Symptom
 		if asConfident && slices.ContainsFunc(o.Lines, c.Lines[0].Follows) {
@@ -180,6 +190,7 @@ func explain(cause, effect *finding.Linked, all []*finding.Linked, declared bool
 		effect.Origin = cmp.Or(effect.Origin, cause)
 		return
 	}
+
 	cause = cmp.Or(cause.Origin, cause)
 	for _, c := range all {
 		followsEffect := c.Origin == effect && !c.Transient
@@ -205,6 +216,7 @@ func dateCheck(c *finding.Linked, all []*finding.Linked) {
 			return
 		}
 	}
+
 	for _, m := range c.Lines {
 		c.First.Time = cmp.Or(c.First.Time, m.Time)
 		c.Last.Time = m.Last
@@ -218,6 +230,7 @@ func adoptPrecedingReason(c *finding.Linked, dropped []*finding.Linked) {
 	if c.Kind != finding.Signature || c.Reason != nil || c.Signature.Operation == "" {
 		return
 	}
+
 	var before []*event.Match
 	for _, u := range finding.OfKind(dropped, finding.Unknown) {
 		before = append(before, u.Lines[0])
@@ -227,6 +240,7 @@ func adoptPrecedingReason(c *finding.Linked, dropped []*finding.Linked) {
 			before = append(before, f.Lines[0])
 		}
 	}
+
 	givesReason := func(m, next *event.Match) bool {
 		return next.Follows(m) && c.Scope.Rules.InnermostReason(m.Text) != nil
 	}
@@ -238,6 +252,7 @@ func adoptPrecedingReason(c *finding.Linked, dropped []*finding.Linked) {
 	if c.Preceding != nil || len(c.Lines) < 2 {
 		return
 	}
+
 	// A library logs the error, and then its caller logs only that the call failed.
 	inner, outer := c.Lines[len(c.Lines)-2], c.LastLine()
 	if givesReason(inner, outer) && c.Scope.Rules.InnermostReason(outer.Text) == nil {

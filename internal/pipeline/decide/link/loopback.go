@@ -16,6 +16,7 @@ func isRefusedAtLoopback(h *hypothesis) answer {
 	if h.class != rules.Refused || len(h.Place) != 1 || len(h.Edges) == 0 {
 		return no
 	}
+
 	e := h.Edges[len(h.Edges)-1]
 	if host := h.n.dialedHost(e); inventory.IsLoopback(host) {
 		return yes.because(e.Line, "%s dialed the loopback address %s", e.Observer.Name, host)
@@ -30,6 +31,7 @@ func servedOthers(h *hypothesis) answer {
 	if running.is != logic.Unknown {
 		return running
 	}
+
 	target := h.Place.Sorted()[0].Name
 	for _, e := range h.peersOf(h.Others) {
 		at := h.n.History.NextConnect(e.Name, target, h.g.start.Add(-together))

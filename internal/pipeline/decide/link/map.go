@@ -29,6 +29,7 @@ func (n *network) mapOf(g *group) (*diagnosis.IncidentMap, inventory.Set) {
 			m.fail(e.Observer, e.Target, nil, 0)
 		}
 	}
+
 	for _, f := range g.Members {
 		n.mapFailure(m, f, g.core)
 	}
@@ -37,6 +38,7 @@ func (n *network) mapOf(g *group) (*diagnosis.IncidentMap, inventory.Set) {
 			n.mapDial(m, d)
 		}
 	}
+
 	n.mapFailingClients(m, g)
 	for _, e := range g.Stranded.Sorted() {
 		m.add(e, diagnosis.MapAffected)
@@ -46,9 +48,11 @@ func (n *network) mapOf(g *group) (*diagnosis.IncidentMap, inventory.Set) {
 			m.connect(e, n.Inventory.Find(inventory.Router, name), diagnosis.MapWorking)
 		}
 	}
+
 	n.mapRaftPeers(m, g)
 	n.mapPlace(m, g)
 	m.addDependencies()
+
 	dialers := maps.Clone(m.clients)
 	for at := range m.dials {
 		dialers.Add(at.from)
@@ -71,18 +75,21 @@ func (n *network) mapFailure(m *mapBuilder, f *finding.Failure, core inventory.S
 	for _, e := range n.failingEdges(f, core) {
 		m.fail(e.Observer, e.Target, e.Reason, e.Line.Count)
 	}
+
 	for _, line := range f.Lines {
 		r := n.readings[line]
 		observer := n.Inventory.Node(line.Node)
 		if r == nil || !n.isWarning(line.Signature) {
 			continue
 		}
+
 		// The observers of a traced dial are only the nodes on one path, so the other nodes that log it are added here.
 		if f.Layer == rules.DialLayer {
 			m.add(observer, diagnosis.MapRelated)
 		}
 		for _, e := range r.entities {
-			if e = e.Resolve(); e != nil && (e.Kind == inventory.Backend || e.Kind == inventory.IdentityProvider) {
+			e = e.Resolve()
+			if e != nil && (e.Kind == inventory.Backend || e.Kind == inventory.IdentityProvider) {
 				m.fail(observer, e, r.reason, line.Count)
 			}
 		}
@@ -110,6 +117,7 @@ func (n *network) mapFailingClients(m *mapBuilder, g *group) {
 			m.dials[ends{client, service}] = true
 		}
 	}
+
 	if len(g.Services) > 0 { // the routers' logs also show the clients that have no log
 		failing := n.Dials.FailingClients(g.Services.Names(), g.start, g.End())
 		for _, service := range g.Services.Sorted() {
@@ -118,6 +126,7 @@ func (n *network) mapFailingClients(m *mapBuilder, g *group) {
 			}
 		}
 	}
+
 	read := map[string]int{} // lines, by node
 	end := g.End()
 	for i := 0; len(g.Services) > 0 && i < len(n.Matches) && !n.Matches[i].At.After(end); i++ {
@@ -125,11 +134,13 @@ func (n *network) mapFailingClients(m *mapBuilder, g *group) {
 		if line.LastAt.Before(g.start) || read[line.Node] >= maxClientLinesRead || !n.isDialWarning(line.Signature) {
 			continue
 		}
+
 		client := n.Inventory.Find(inventory.Tunneler, line.Node)
 		if client == nil {
 			read[line.Node] = maxClientLinesRead
 			continue
 		}
+
 		read[line.Node]++
 		for _, ref := range n.Rules.References(line.Text) {
 			add(client, n.Inventory.Find(inventory.Kind(ref.Kind), cmp.Or(ref.Name, ref.ID)))
@@ -184,18 +195,21 @@ func (n *network) mapDial(m *mapBuilder, d *diagnosis.DialIncident) {
 			linkFails = true
 			continue
 		}
+
 		e := n.entityAt(hop)
 		state := diagnosis.MapRelated
 		if hop.Role == "client" || hop.State == diagnosis.StepFailed && hop.Role != "server" {
 			state = diagnosis.MapAffected
 		}
 		m.add(e, state)
+
 		switch {
 		case hop.Role == "client":
 			m.clients.Add(e)
 		case hop.Role == "host":
 			m.connect(e, service, diagnosis.MapRelated)
 		}
+
 		switch {
 		case linkFails:
 			m.fail(previous, e, nil, 0)
@@ -204,6 +218,7 @@ func (n *network) mapDial(m *mapBuilder, d *diagnosis.DialIncident) {
 		case hop.State == diagnosis.StepOK:
 			m.connect(previous, e, diagnosis.MapWorking)
 		}
+
 		if hop.Role != "controller" {
 			previous = e
 		}
@@ -234,12 +249,14 @@ func (n *network) mapPlace(m *mapBuilder, g *group) {
 		}
 		return
 	}
+
 	var reason *rules.Reason // other errors of the lead are about its connections
 	if g.Fault != nil {
 		reason = g.Fault.Reason
 	} else if lead.Class == rules.Resource || lead.Layer == rules.TrustLayer || lead.Layer == rules.BackendLayer {
 		reason = lead.Reason
 	}
+
 	isPartition := lead.Of.Trouble() != nil && len(lead.Of.Trouble().Others) > 0
 	for _, e := range g.Place.Sorted() {
 		if isPartition && m.isCutOff(e) {
@@ -256,6 +273,7 @@ func (n *network) mapRaftPeers(m *mapBuilder, g *group) {
 	if g.Fault != nil || lead.Own || lead.Layer == rules.TrustLayer || !lead.IsFromHistory() {
 		return
 	}
+
 	for _, node := range n.History.Nodes {
 		e := n.Inventory.Find(inventory.Controller, node.Name)
 		for _, s := range n.History.RaftSpans(node).At(g.midpoint()) {

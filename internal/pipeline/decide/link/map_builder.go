@@ -58,9 +58,11 @@ func newMapBuilder(inv *inventory.Inventory, class rules.Class) *mapBuilder {
 
 // add adds an element and returns it. It ignores an entity that has no name.
 func (m *mapBuilder) add(e *inventory.Entity, state diagnosis.MapState) *diagnosis.MapElement {
-	if e = e.Resolve(); e == nil || e.Name == "" {
+	e = e.Resolve()
+	if e == nil || e.Name == "" {
 		return nil
 	}
+
 	if m.elements[e] == nil {
 		m.elements[e] = &diagnosis.MapElement{Name: e.Name, State: state, Logged: e.Logged}
 	}
@@ -78,6 +80,7 @@ func (m *mapBuilder) connect(from, to *inventory.Entity, state diagnosis.MapStat
 	if !isNamed(from) || !isNamed(to) || from == to {
 		return nil
 	}
+
 	if connectionKinds[[2]inventory.Kind{from.Kind, to.Kind}] == "" || m.connections[ends{to, from}] != nil {
 		from, to = to, from
 	}
@@ -91,6 +94,7 @@ func (m *mapBuilder) connect(from, to *inventory.Entity, state diagnosis.MapStat
 		m.add(from, diagnosis.MapRelated)
 		m.add(to, diagnosis.MapRelated)
 	}
+
 	if state.Rank() > c.state.Rank() {
 		c.state = state
 	}
@@ -104,6 +108,7 @@ func (m *mapBuilder) fail(from, to *inventory.Entity, reason *rules.Reason, line
 	if c == nil || reason == nil || reason.Class == "" {
 		return
 	}
+
 	if c.errors[reason.Summary] == 0 && reason.Class == m.class {
 		c.errors[reason.Summary] = math.MaxInt32 / 2
 	}
@@ -145,6 +150,7 @@ func (m *mapBuilder) addDependencies() {
 			}
 		}
 	}
+
 	for at := range m.dials {
 		hasBothEnds := m.elements[at.from] != nil && m.elements[at.to] != nil
 		if len(m.clients) == 0 && hasBothEnds && m.connections[at] == nil {
@@ -176,6 +182,7 @@ func (m *mapBuilder) hostsAndServices() (hosts, services inventory.Set) {
 			services.Add(service)
 		}
 	}
+
 	for at, c := range m.connections {
 		if c.kind == diagnosis.HostingConnection || c.kind == diagnosis.BackendConnection {
 			hosts.Add(at.from)
@@ -189,10 +196,12 @@ func (m *mapBuilder) build() *diagnosis.IncidentMap {
 	out := &diagnosis.IncidentMap{Connections: []diagnosis.MapConnection{}, Others: []diagnosis.MapGroup{}}
 	hosts, services := m.hostsAndServices()
 	involved := m.entities().Sorted()
+
 	others := map[diagnosis.MapRole]int{}
 	for e := range inventory.Union(m.inventory.Nodes(), services).Without(m.entities()) {
 		others[m.roleOf(e, hosts)]++
 	}
+
 	index := map[*inventory.Entity]int{}
 	for _, role := range diagnosis.MapRoles {
 		for _, e := range involved {
@@ -209,6 +218,7 @@ func (m *mapBuilder) build() *diagnosis.IncidentMap {
 	if len(out.Elements) == 0 || len(out.Elements) == 1 && len(out.Others) == 0 {
 		return nil
 	}
+
 	for at, c := range m.connections {
 		connection := diagnosis.MapConnection{From: index[at.from], To: index[at.to], Kind: c.kind, State: c.state}
 		for _, summary := range textutil.SortedKeys(c.errors) {

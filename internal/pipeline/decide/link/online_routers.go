@@ -18,6 +18,7 @@ func (n *network) onlineRouters(g *group) []string {
 	if g.start.IsZero() || lead.Displaced || len(lead.Lines) == 0 || len(g.Services) == 0 {
 		return nil
 	}
+
 	// A router that has been offline since before the logs leaves no trace, and a service may depend on it.
 	workedBefore := func(service string) bool {
 		return slices.ContainsFunc(n.Dials.Periods(service),
@@ -26,6 +27,7 @@ func (n *network) onlineRouters(g *group) []string {
 	if !generic.Every(g.Services.Names(), workedBefore) {
 		return nil
 	}
+
 	var used []string
 	for _, name := range lead.Observers.Names() {
 		routers := n.edgeRoutersBefore(name, g.start)
@@ -36,6 +38,7 @@ func (n *network) onlineRouters(g *group) []string {
 	}
 	slices.Sort(used)
 	used = slices.Compact(used)
+
 	online, offline := n.History.RoutersAt(lead.Lines[0].At)
 	_, offlineLater := n.History.RoutersAt(lead.Lines[len(lead.Lines)-1].LastAt)
 	if len(offline)+len(offlineLater) > 0 || !generic.Every(used, func(router string) bool { return online[router] }) {
@@ -50,6 +53,7 @@ func (n *network) edgeRoutersBefore(name string, at time.Time) (routers []string
 	if node == nil {
 		return nil
 	}
+
 	for _, s := range node.Connections.OfKind(diagnosis.EdgeRouter) {
 		// A disconnect shows a connection too, which may be older than the log.
 		wasUp := s.State == connection.Up || s.Previous == "" && len(s.Attempts) == 0

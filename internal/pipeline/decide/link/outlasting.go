@@ -12,23 +12,28 @@ import (
 // cause that is over no longer explains what goes on, and hands it on to its own cause, if it has one. But a process
 // that has failed again and again is not known to have recovered while the consequence goes on.
 func settleOutlasted(all []*finding.Linked) {
-	for range all { // that is enough passes for the longest chain
+	for range all { // one pass for each finding is enough for the longest chain
 		changed := false
 		for _, c := range all {
 			cause := c.Origin
 			if cause == nil || !cause.Past() || !c.IsProblem() || c.Status != diagnosis.Ongoing {
 				continue
 			}
-			if changed = true; cause.Origin == nil && keepsFailing(cause) && cause.Reopen(c.Last.Time) {
+
+			changed = true
+			if cause.Origin == nil && keepsFailing(cause) && cause.Reopen(c.Last.Time) {
 				continue
 			}
+
 			cause.Explains = slices.DeleteFunc(cause.Explains, func(id string) bool { return id == c.ID })
-			if c.Origin = cause.Origin; c.Origin == c {
+			c.Origin = cause.Origin
+			if c.Origin == c {
 				c.Origin = nil
 			} else if c.Origin != nil {
 				c.Origin.Explains = append(c.Origin.Explains, c.ID)
 			}
 		}
+
 		if !changed {
 			return
 		}

@@ -17,6 +17,7 @@ import (
 func (n *network) findPlace(g *group) inventory.Set {
 	lead := g.Lead()
 	dials := cmp.Or(n.dialOf(lead.Of), lead.Of.RestatedDials())
+
 	switch {
 	case g.Place != nil: // see keepAccount
 		return g.Place
@@ -73,7 +74,8 @@ func (n *network) hopsAtFault(d *diagnosis.DialIncident) inventory.Set {
 // were down while their connections failed or, if no connection fails, those that the finding is about. A single
 // observer of a problem below critical is not at fault, because it may only be reporting the fault of a peer.
 func (n *network) controllersAtFault(g *group) inventory.Set {
-	down, raftFails := inventory.Set{}, false
+	down := inventory.Set{}
+	raftFails := false
 	for _, f := range g.Members {
 		for _, e := range n.failingEdges(f, g.core) {
 			controllers := inventory.NewSet(e.Observer, e.Target).OfKind(inventory.Controller)
@@ -85,6 +87,7 @@ func (n *network) controllersAtFault(g *group) inventory.Set {
 			}
 		}
 	}
+
 	lead := g.Lead()
 	isAboutObservers := lead.Of.Rule.Severity == diagnosis.Critical || len(lead.Observers) != 1
 	if lead.Layer == rules.RaftLayer && isAboutObservers && !raftFails {

@@ -26,6 +26,7 @@ func precedence(a, b *finding.Failure) int {
 			generic.Btoi(!namesTargetAndError(f)),
 		}
 	}
+
 	if first, second := key(a), key(b); first != second {
 		return slices.Compare(first[:], second[:])
 	}
@@ -93,10 +94,12 @@ func saysWhy(f, symptom *finding.Failure) bool {
 	if rejectsExitingRouter(f, symptom) {
 		return true
 	}
+
 	c := f.Of
 	if !isSymptomOf(c, symptom.Of) || f.OnDemand {
 		return false
 	}
+
 	accompanies := f.Observers.Meets(symptom.Observers) && f.Start.Sub(symptom.Start) <= event.Nearby
 	return accompanies && (symptom.Class == "" || c.Scope.Rules.LayerOf(c.Signature) == "")
 }

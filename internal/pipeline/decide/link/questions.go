@@ -76,6 +76,7 @@ func (h *hypothesis) onset() time.Time {
 			first = event.Earlier(first, e.Line.At)
 		}
 	}
+
 	if first.Equal(limit) || first.Before(h.g.start) {
 		return h.g.start
 	}
@@ -99,7 +100,8 @@ func (h *hypothesis) ofEach(about func(node string) answer) (a answer) {
 		if !e.Logged {
 			return notObserved.because(nil, "the log of %s was not provided", e.Name)
 		}
-		if a = about(e.Name); a.is != logic.Yes {
+		a = about(e.Name)
+		if a.is != logic.Yes {
 			break
 		}
 	}
@@ -158,6 +160,7 @@ func rejectsEveryRouter(h *hypothesis) answer {
 	if len(h.Others) < minRouters || h.g.Lead().Class != "" {
 		return no.because(nil, "only some routers were rejected")
 	}
+
 	return h.ofEach(func(node string) answer {
 		start := h.n.History.NextStart(node, h.g.start.Add(-event.Related))
 		if start.IsZero() || start.Sub(h.g.start) > event.Nearby {
@@ -230,6 +233,7 @@ func hasSymptom(h *hypothesis) answer {
 	if lead := h.g.Lead(); lead.Layer == rules.DialLayer && lead.Of.Kind == finding.Signature {
 		failures = h.g.Members
 	}
+
 	listed := h.n.Rules.FaultText(h.ID).Symptoms
 	isListed := func(f *finding.Failure) bool { return slices.Contains(listed, f.Of.ID) }
 	return plainly(slices.ContainsFunc(failures, isListed))
@@ -257,6 +261,7 @@ func loggedShutdown(h *hypothesis) answer {
 		if stop == nil || h.g.start.Sub(stop.At) > lag {
 			return no.because(nil, "%s logged no shutdown", node)
 		}
+
 		half := h.g.midpoint()
 		if next := h.n.History.NextLine(node, stop.At.Add(event.Nearby)); next != nil && next.At.Before(half) {
 			return no.because(next, "%s was running again", node)
@@ -265,6 +270,7 @@ func loggedShutdown(h *hypothesis) answer {
 			(start.Before(half) || start.Sub(stop.At) <= event.Nearby) {
 			return no.because(stop, "%s was only restarted", node)
 		}
+
 		h.Trigger = stop
 		return yes.because(stop, "%s logged its shutdown", node)
 	})
@@ -275,11 +281,13 @@ func loggedShutdown(h *hypothesis) answer {
 func keptRunning(h *hypothesis) answer {
 	from, to := h.middle()
 	return h.ofEach(func(node string) answer {
-		history, from := h.n.History, h.afterEarlyStart(node, from)
+		history := h.n.History
+		from := h.afterEarlyStart(node, from)
 		start := history.NextStart(node, from)
 		line := history.NextLine(node, from)
 		then := history.PeriodsOf(node).At(from)
 		loggedBeforeRestart := line != nil && (start.IsZero() || start.Sub(line.At) > event.Nearby)
+
 		switch {
 		case !history.Observed(node, from) || !history.EndOf(node).After(from):
 			return notObserved.because(nil, "the log of %s does not cover the incident", node)
@@ -308,6 +316,7 @@ func (h *hypothesis) afterEarlyStart(node string, from time.Time) time.Time {
 	if h.class != rules.Silence || !wasStopped || start.IsZero() {
 		return from
 	}
+
 	outlastsStop := func(e finding.Edge) bool {
 		isTimeout := e.Target.Name == node && e.Class == rules.Silence
 		return isTimeout && e.Line.LastAt.Sub(start) > max(lag, start.Sub(h.g.start))
@@ -326,6 +335,7 @@ func wasRunning(h *hypothesis) answer {
 	if own.is != logic.Unknown || len(h.Place) != 1 || !to.After(from) {
 		return own
 	}
+
 	target := h.Place.Sorted()[0]
 	for _, e := range h.peersOf(inventory.Union(h.Others, h.g.Lead().Observers)) {
 		isNew := h.n.History.NextConnect(e.Name, target.Name, from).After(from)
@@ -344,6 +354,7 @@ func fellSilent(h *hypothesis) answer {
 		line := h.n.History.NextLine(node, h.g.start.Add(-event.Simultaneous))
 		end := h.n.History.EndOf(node)
 		endsWithin := end.Sub(h.g.start) > event.Nearby && end.Before(h.g.end())
+
 		switch {
 		case line != nil && line.At.Before(to):
 			return no.because(line, "%s kept logging", node)
@@ -366,6 +377,7 @@ func worksOtherwise(h *hypothesis) answer {
 	if a.is != logic.Unknown || layers[rules.RaftLayer] {
 		return a
 	}
+
 	watched := len(h.n.Inventory.Nodes().OfKind(inventory.Controller)) > 0
 	if len(h.Place.OfKind(inventory.Controller)) > 0 {
 		watched = len(h.n.Inventory.Nodes().OfKind(inventory.Router)) > 0
@@ -373,6 +385,7 @@ func worksOtherwise(h *hypothesis) answer {
 	if watched && !layers[rules.ControlLayer] {
 		return yes.because(nil, "no control channel of %s was lost", names(h.Place))
 	}
+
 	controllers := h.n.Inventory.Nodes().OfKind(inventory.Controller)
 	clients := h.unaffected(h.n.Inventory.Nodes().OfKind(inventory.Tunneler).Sorted())
 	if maps.Equal(controllers, h.Place) && !layers[rules.APILayer] && len(clients) > 0 {
@@ -387,6 +400,7 @@ func failsOnOnePort(h *hypothesis) answer {
 	for layer := range layersAt(h.Place, h.edges) {
 		ports[h.n.Rules.PortOf(layer)] = true
 	}
+
 	if len(ports) > 1 {
 		return no.because(nil, "%s connections failed alike", textutil.And(textutil.SortedKeys(ports)))
 	}
@@ -408,6 +422,7 @@ func lostEverywhere(h *hypothesis) answer {
 	if h.class == "" && h.g.Lead().Layer != rules.ControlLayer {
 		return notObserved.because(nil, "no line says how the connections failed")
 	}
+
 	for _, a := range []answer{keptRunning(h), failsOnOnePort(h)} {
 		if a.is == logic.No && h.class != "" {
 			return answer{logic.Yes, a.Fact}
@@ -431,6 +446,7 @@ func reconnected(h *hypothesis) answer {
 			}
 			at = at.Add(event.Nearby)
 		}
+
 		seen[between] = true
 		if count == minReconnects {
 			return yes.because(nil, "%s and %s reconnected in between", e.Observer.Name, e.Target.Name)
@@ -459,6 +475,7 @@ func failsAlone(h *hypothesis) answer {
 	if a := failsOnOnePort(h); a.is == logic.No && len(h.n.Nodes) > 1 {
 		return answer{logic.Yes, a.Fact}
 	}
+
 	from, to := h.middle()
 	for _, e := range h.peersOf(h.Place) {
 		for _, target := range h.Others.Sorted() {
@@ -467,6 +484,7 @@ func failsAlone(h *hypothesis) answer {
 			}
 		}
 	}
+
 	if peers := h.unaffected(h.peersOf(h.Place)); len(peers) > 0 && len(h.Others.OfKind(inventory.Controller)) > 0 {
 		return yes.because(nil, "%s logged no such failure", names(peers))
 	}
@@ -483,6 +501,7 @@ func (h *hypothesis) unaffected(nodes []*inventory.Entity) inventory.Set {
 		isQuiet := e.Kind == inventory.Tunneler && from.Sub(last) < lag
 		return first.Before(from) && (last.After(from) || isQuiet)
 	})...)
+
 	for _, e := range h.edges {
 		if e.Target.Kind == inventory.Controller {
 			delete(found, e.Observer)

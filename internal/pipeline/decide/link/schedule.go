@@ -20,10 +20,12 @@ func findSchedules(groups []*group) {
 		}
 		byCause[cause] = append(byCause[cause], g)
 	}
+
 	for _, turns := range byCause {
 		if len(turns) < minTurns {
 			continue
 		}
+
 		schedule := scheduleOf(turns)
 		for i := 0; schedule != nil && i < len(turns); i++ {
 			turns[i].Schedule = schedule
@@ -40,6 +42,7 @@ func scheduleOf(turns []*group) *finding.Schedule {
 	first, last := turns[0], turns[len(turns)-1]
 	s := &finding.Schedule{Since: first.start, Count: len(turns)}
 	s.Every = last.start.Sub(first.start) / time.Duration(len(turns)-1)
+
 	for i, g := range turns[1:] {
 		if (g.start.Sub(turns[i].start) - s.Every).Abs() > min(s.Every/20, lag) {
 			return nil

@@ -15,14 +15,17 @@ func separateFaults(groups []*group) {
 	for _, g := range groups {
 		led[g.Lead().Of] = append(led[g.Lead().Of], g)
 	}
+
 	described := map[*finding.Linked]*finding.Fault{} // the fault that each leading candidate reports; may be nil
 	for c, all := range led {
 		described[c] = reported(all).Fault
 	}
+
 	for _, g := range slices.Backward(groups) {
 		if g.Fault == nil {
 			continue
 		}
+
 		i := slices.IndexFunc(g.Members, func(f *finding.Failure) bool { return g.Fault.Equal(described[f.Of]) })
 		if i < 0 {
 			i = slices.IndexFunc(g.Members, func(f *finding.Failure) bool {

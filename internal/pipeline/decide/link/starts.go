@@ -57,6 +57,7 @@ func (s search) differentStart() (clues []finding.Clue) {
 	if latest == nil {
 		return nil
 	}
+
 	next := s.repairingStart()
 	for _, a := range s.startupOf(latest) {
 		c := finding.Clue{Kind: finding.DifferentStart, Line: a.Line, Type: a.Type}
@@ -67,6 +68,7 @@ func (s search) differentStart() (clues []finding.Clue) {
 		if good != nil && s.startOf(good.Line) != nil && s.hasOtherSettings(a.Line, good.Line) {
 			c.Former = good.Line
 		}
+
 		canCompare := previous != nil || (next != nil && s.isNew(a))
 		isExtra := good == nil && canCompare
 		if c.Former != nil || s.standsOut(a, isExtra) {
@@ -85,6 +87,7 @@ func (s search) standsOut(a *survey.Appearance, isExtra bool) bool {
 	if !isExtra && !s.isNew(a) {
 		return false
 	}
+
 	if s.isKnownProblem(a.Line) {
 		// A member of a troubled cluster starts with many, all of them symptoms.
 		return !s.g.Lead().IsFromHistory() && !s.isAccountedFor(a.Line)
@@ -99,6 +102,7 @@ func (s search) repairingStart() *process.Lifetime {
 	if !ok {
 		return nil
 	}
+
 	for _, l := range slices.Backward(s.node.StartedBetween(from, to.Add(event.Simultaneous))) {
 		if isStartLogged(l) && !l.NeverRan {
 			return l
@@ -125,6 +129,7 @@ func (s search) hasOtherSettings(line, former *event.Match) bool {
 	if slices.Equal(settingsIn(e), settingsIn(finding.Parse(former.Text))) {
 		return false
 	}
+
 	listsMembers := func(m *event.Match) bool { return m.Effect == effect.Configured }
 	return slices.ContainsFunc(s.Rules.Match(e), listsMembers) || s.namesFailingPort(line) || !s.isAccountedFor(line)
 }
@@ -134,11 +139,13 @@ func (s search) namesFailingPort(line *event.Match) bool {
 	if s.g.Fault == nil || line.Level >= event.LevelWarning {
 		return false
 	}
+
 	leadsHere := func(e finding.Edge) bool { return e.Class != "" && e.Target.Name == line.Node }
 	i := slices.IndexFunc(s.g.Fault.Edges, leadsHere)
 	if i < 0 {
 		return false
 	}
+
 	_, port := s.Rules.AddressIn(s.g.Fault.Edges[i].Line.Text)
 	return port != "" && slices.ContainsFunc(settingsIn(finding.Parse(line.Text)),
 		func(address string) bool { return strings.HasSuffix(address, ":"+port) })
@@ -164,10 +171,12 @@ func (s search) missingAtStart() []finding.Clue {
 	if latest == nil || previous == nil || s.g.Lead().Reason != nil || s.g.Lead().Own {
 		return nil
 	}
+
 	logged := map[string]bool{}
 	for _, a := range s.log.Appearances {
 		logged[a.Type] = logged[a.Type] || latest.From.Sub(a.Until) < event.KindPeriod*time.Second
 	}
+
 	for _, a := range s.startupOf(previous) {
 		if !logged[a.Type] && a.Line.Level < event.LevelWarning && !s.isAccountedFor(a.Line) {
 			return []finding.Clue{{Kind: finding.MissingAtStart, Line: a.Line, Type: a.Type}}

@@ -19,6 +19,7 @@ func (n *network) supersededAfter(g *group, all []*group) time.Time {
 	if node == "" {
 		return time.Time{}
 	}
+
 	for _, next := range all {
 		if on, first, _ := n.failedStarts(next.Lead()); on == node && first.After(last) {
 			return last
@@ -34,11 +35,14 @@ func (n *network) failedStarts(f *finding.Failure) (node string, first, last tim
 	if !isFatal || f.LastOccurrence().Status != diagnosis.Ongoing {
 		return "", first, last
 	}
+
 	lines := generic.Filter(f.Of.Lines, func(m *event.Match) bool { return !m.LastAt.Before(f.Start) })
 	if len(lines) == 0 || !generic.Every(lines, func(m *event.Match) bool { return m.Node == lines[0].Node }) {
 		return "", first, last
 	}
-	node, first = lines[0].Node, lines[0].At
+
+	node = lines[0].Node
+	first = lines[0].At
 	for _, m := range lines {
 		last = event.Later(last, m.LastAt)
 	}
@@ -54,6 +58,7 @@ func (n *network) countProcesses(lines []*event.Match, last time.Time) int {
 	if rules.ParseFailure(&event.Event{Msg: first.Text}).Crash { // a process may panic before it logs its start
 		return len(health.Attempts(lines))
 	}
+
 	count := 1
 	if node := n.History.Node(first.Node); node != nil {
 		for _, l := range node.Lifetimes {

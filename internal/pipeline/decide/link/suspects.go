@@ -59,6 +59,7 @@ func host(h *hypothesis) *finding.Fault {
 	for service := range h.g.Lead().Targets.OfKind(inventory.Service) {
 		maps.Copy(found, service.Providers().OfKind(inventory.Tunneler))
 	}
+
 	if len(found) > 1 || len(h.n.Nodes) < 2 {
 		return nil
 	}
@@ -74,6 +75,7 @@ func reporters(h *hypothesis) *finding.Fault {
 		if !namesFault || lead.IsFromHistory() {
 			continue
 		}
+
 		fault := &finding.Fault{ID: f.Reason.ID, Reason: f.Reason, Place: inventory.Set{}}
 		isOwn := f.Reason.Owner == "self"
 		for _, m := range f.Lines {
@@ -84,12 +86,14 @@ func reporters(h *hypothesis) *finding.Fault {
 				fault.Place.Add(h.n.Inventory.Node(m.Node))
 			}
 		}
+
 		if !isOwn {
 			fault.Others = fault.Place
 			fault.Place = lead.Targets
 			withReason := generic.Filter(f.Edges, func(e finding.Edge) bool { return e.Reason == f.Reason })
 			fault.Edges = slices.Concat(withReason, lead.Edges)
 		}
+
 		if len(fault.Place) > 0 {
 			return fault
 		}
@@ -123,6 +127,7 @@ func misdated(h *hypothesis) *finding.Fault {
 	if len(lead.Observers) != 1 || h.located == nil || len(h.located.Edges) == 0 {
 		return nil
 	}
+
 	name := lead.Observers.Sorted()[0].Name
 	first, last := h.n.Span(name)
 	compared := false
@@ -135,6 +140,7 @@ func misdated(h *hypothesis) *finding.Fault {
 		}
 		compared = true
 	}
+
 	if !compared {
 		return nil
 	}

@@ -14,12 +14,14 @@ func locateOutage(ranked []*finding.Linked) {
 	if len(ranked) == 0 || !spansLogs(ranked[0]) {
 		return
 	}
+
 	outage := ranked[0]
 	lead := outage.Incident.Lead()
 	isInFabric := lead.Layer == rules.ControlLayer || lead.Layer == rules.LinkLayer
 	if !lead.OnDemand || !isInFabric || len(outage.Place) > 0 {
 		return
 	}
+
 	for _, c := range ranked[1:] {
 		if c.Scope.Whole() == outage.Scope.Whole() && (spansLogs(c) || isNoticedLate(c, outage)) {
 			c.LocatesOutage = len(c.Incident.Place.OfKind(inventory.Router, inventory.Controller)) > 0
@@ -33,7 +35,10 @@ func isNoticedLate(c, outage *finding.Linked) bool {
 	if c.Incident == nil || c.Origin != nil || c.Status != diagnosis.Ongoing {
 		return false
 	}
-	lead, dials, fault := c.Incident.Lead(), outage.Incident.Lead(), c.Incident.Fault
+
+	lead := c.Incident.Lead()
+	dials := outage.Incident.Lead()
+	fault := c.Incident.Fault
 	isUndated := fault != nil && fault.Trigger == nil && lead.Class == rules.Silence
 	return isUndated && lead.Layer == dials.Layer && lead.Observers.Meets(dials.Observers) &&
 		c.From.Sub(outage.From.Time) <= lag
