@@ -101,6 +101,7 @@ func (d *decision) listCandidates() {
 		d.undecided = append(d.undecided, undecided...)
 		inLogs = append(inLogs, listed...)
 	}
+
 	d.report = d.Evidence.Check(candidates.LogsForChecks(d.Whole, inLogs), time.Now)
 	d.checks = candidates.FromChecks(d.Whole, d.report.Outcomes)
 }
@@ -115,6 +116,7 @@ func (d *decision) judge() {
 		c.open = assess.Open{
 			Scope: c.scope, Client: d.Client, Unsettled: result.Unsettled, HasRoutine: result.HasRoutine,
 		}
+
 		for id, disposition := range result.Ledger {
 			d.ledger.Note(id, disposition)
 		}
@@ -151,6 +153,7 @@ func (d *decision) describeAndPlan() {
 	d.planner = plan.New(r, d.Whole, d.found, d.report)
 	described := describe.Findings(r.Nodes, d.found, d.linked.Dropped, d.report.Outcomes)
 	r.Diagnoses = d.planner.Findings(described)
+
 	r.Signatures = describe.Signatures(r, d.Clusters, d.found)
 	for _, s := range r.OtherMessages() {
 		s.Disposition = cmp.Or(d.ledger[s.ID], diagnosis.Harmless) // a signature that says more took its lines
@@ -163,6 +166,7 @@ func (d *decision) completeAndFilter() assess.Hidden {
 	r := d.result
 	r.Interruptions = d.interruptions
 	r.NotAssessable = mergeUndecided(d.undecided)
+
 	unfiltered := slices.Clone(r.Diagnoses)
 	d.Complete(r, d.report)
 	return findHidden(unfiltered, r.Diagnoses, d.found)
@@ -189,6 +193,7 @@ func findHidden(all, shown []diagnosis.Diagnosis, found []*finding.Linked) (hidd
 	for i := range shown {
 		delete(removed, key{shown[i].Cluster, shown[i].Subject, shown[i].ID})
 	}
+
 	for _, c := range found {
 		if d := removed[key{c.Scope.Cluster, c.Scope.Subject, c.ID}]; d != nil {
 			hidden.Add(d, c.AllLines())
@@ -207,6 +212,7 @@ func (d *decision) addDoubts(open *assess.Open, doubts []*finding.Judged) {
 		}
 		return d.planner.Alone(describe.One(c, d.result.Nodes)), true
 	}
+
 	isExcused := func(m *event.Match) bool { return open.Hidden.Excuses(open.Scope, m) }
 	for _, doubt := range doubts {
 		if generic.Every(doubt.Lines, isExcused) {
@@ -216,6 +222,7 @@ func (d *decision) addDoubts(open *assess.Open, doubts []*finding.Judged) {
 			open.Doubts = append(open.Doubts, described)
 		}
 	}
+
 	open.Describe = func(lines []*event.Match) (diagnosis.Diagnosis, bool) {
 		return describeDoubt(judge.Doubt(open.Scope, lines))
 	}
@@ -233,6 +240,7 @@ func (d *decision) firstUnknown() *diagnosis.Diagnosis {
 	if !d.Selected(c.Outline()) {
 		return nil
 	}
+
 	described := d.planner.Alone(describe.One(c, d.result.Nodes))
 	described.Role = diagnosis.RootCause
 	return &described
@@ -249,6 +257,7 @@ func mergeUndecided(all []diagnosis.Unassessed) []diagnosis.Unassessed {
 			reasons[u.ID] = append(reasons[u.ID], u.Reason)
 		}
 	}
+
 	var out []diagnosis.Unassessed
 	for _, id := range textutil.SortedKeys(reasons) {
 		why := reasons[id]
@@ -267,6 +276,7 @@ func FailedCheck(set *rules.Set, o *evidence.Outcome) *diagnosis.Diagnosis {
 	if len(found) == 0 {
 		return nil
 	}
+
 	d := plan.Unedited(describe.One(found[0], nil))
 	return &d
 }

@@ -27,13 +27,15 @@ func linkBySubject(clusters []*cluster, checks []*finding.Judged) link.Result {
 	for _, c := range clusters {
 		judged := c.judged
 		if apart := judgeApart(c.scope, divide.Subjects(c.scope, linked.Found)); apart != nil {
-			judged, isDivided = apart, true
+			judged = apart
+			isDivided = true
 		}
 		bySubject = append(bySubject, judged...)
 	}
 	if !isDivided {
 		return linked
 	}
+
 	if apart := link.Run(append(bySubject, checks...)); !divide.RepeatsFault(apart.Found) {
 		return apart
 	}
@@ -52,6 +54,7 @@ func judgeApart(s *finding.Scope, subjects []divide.Subject) (all []*finding.Jud
 			return lines[m] || shared[m] || isContext
 		})
 		part.Phase = subject.Phase
+
 		own := slices.DeleteFunc(judgeScope(part), func(c *finding.Judged) bool {
 			return !slices.ContainsFunc(slices.Concat(c.Lines, c.Facts()),
 				func(m *event.Match) bool { return lines[m] })
@@ -61,6 +64,7 @@ func judgeApart(s *finding.Scope, subjects []divide.Subject) (all []*finding.Jud
 			maps.Copy(apart, lines)
 		}
 	}
+
 	if len(all) == 0 {
 		return nil
 	}

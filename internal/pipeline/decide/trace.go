@@ -21,9 +21,14 @@ func Trace(s *finding.Scope, traced *dial.Conclusions, r *diagnosis.Result) *dia
 	if len(traced.Facts) == 0 {
 		return nil
 	}
-	alone, in := *s, s.Input
+
+	alone := *s
+	in := s.Input
 	in.Facts = traced.Facts
-	alone.Logs, alone.Dials, alone.Unknown = solve.NewLogs(s.Rules, in), traced, nil
+	alone.Logs = solve.NewLogs(s.Rules, in)
+	alone.Dials = traced
+	alone.Unknown = nil
+
 	listed, _ := candidates.FromLogs(&alone)
 	listed = slices.DeleteFunc(listed, func(c *finding.Candidate) bool {
 		return !slices.ContainsFunc(c.Facts(), func(m *event.Match) bool { return traced.Incident(m) != nil })
@@ -32,10 +37,11 @@ func Trace(s *finding.Scope, traced *dial.Conclusions, r *diagnosis.Result) *dia
 	if len(found) == 0 {
 		return nil
 	}
+
 	scratch := *r
 	scratch.Nodes = slices.Clone(r.Nodes)
 	planner := plan.New(&scratch, &alone, found, nil)
 	d := planner.Findings(describe.Findings(scratch.Nodes, found, nil, nil))[0]
-	d.Impact = nil // only an incident has one
+	d.Impact = nil // only an incident has an impact
 	return &d
 }

@@ -35,11 +35,13 @@ type Open struct {
 // or nil.
 func Run(r *diagnosis.Result, clusters []Open, unknown *diagnosis.Diagnosis) {
 	settleUnknown(r)
+
 	var weakest diagnosis.Reason
 	for _, c := range clusters {
 		if c.Scope.Cluster == "" {
 			continue
 		}
+
 		own := restrict(r, c.Scope)
 		addOpenQuestions(own, []Open{c})
 		addFinalState(own, []Open{c})
@@ -47,18 +49,22 @@ func Run(r *diagnosis.Result, clusters []Open, unknown *diagnosis.Diagnosis) {
 		if reason.Verdict() == diagnosis.NotAssessable {
 			weakest = cmp.Or(weakest, reason)
 		}
+
 		r.Clusters = append(r.Clusters, diagnosis.Cluster{
 			Name: c.Scope.Cluster, ClusterID: c.Scope.ClusterID, Nodes: nodeNames(c.Scope), Verdict: reason.Verdict(),
 		})
 	}
+
 	addOpenQuestions(r, clusters)
 	addShortOutages(r, clusters)
 	addFinalState(r, clusters)
+
 	r.Reason = verdictReason(r)
 	if r.Reason == diagnosis.NothingFound {
 		r.Reason = cmp.Or(weakest, r.Reason)
 	}
 	r.Verdict = r.Reason.Verdict()
+
 	switch {
 	case r.Verdict != diagnosis.NotAssessable || r.Reason == diagnosis.EndsFailing || unknown == nil:
 	case unknown.Severity == diagnosis.Warning:
@@ -73,6 +79,7 @@ func verdictReason(r *diagnosis.Result) diagnosis.Reason {
 	if reason := inputReason(r); reason != "" {
 		return reason
 	}
+
 	isDoubt := func(d diagnosis.Diagnosis) bool { return !d.Unmatched }
 	isLog := func(s diagnosis.Source) bool { return s.Events > 0 && s.Format != diagnosis.FormatPlainText }
 	switch {
@@ -107,12 +114,14 @@ func verdictReason(r *diagnosis.Result) diagnosis.Reason {
 func settleUnknown(r *diagnosis.Result) {
 	const minRepeats = 10
 	end := r.End()
+
 	for i := range r.Unrecognized {
 		u := &r.Unrecognized[i]
 		isCurrent := end.Sub(u.Last.Time) < event.Settled
 		keepsComing := u.Count >= minRepeats && isCurrent && u.Last.Sub(u.First.Time) >= event.MinRunLength
 		isKnownAndOver := u.Because != "" && !isCurrent
 		isOpenError := u.Level != "warning" && !isKnownAndOver
+
 		u.Disposition = diagnosis.Isolated
 		if isOpenError || keepsComing {
 			u.Disposition = diagnosis.Unexplained
@@ -136,6 +145,7 @@ func inputReason(r *diagnosis.Result) diagnosis.Reason {
 	for _, log := range streams.CountByLog(r.Sources) {
 		unreliable = unreliable || log.MostlyUnparsed()
 	}
+
 	isProblem := func(d diagnosis.Diagnosis) bool { return d.Severity.Rank() >= diagnosis.Warning.Rank() }
 	switch {
 	case slices.ContainsFunc(r.Diagnoses, isProblem):
@@ -160,12 +170,14 @@ func addOpenQuestions(r *diagnosis.Result, clusters []Open) {
 	if reason == diagnosis.ProblemFound {
 		return
 	}
+
 	if reason != diagnosis.Unreadable && reason != diagnosis.EmptyRange {
 		for _, c := range clusters {
 			r.Inconclusive = append(r.Inconclusive, c.Doubts...)
 		}
 		addShortExcerpt(r, clusters)
 	}
+
 	for _, c := range clusters {
 		r.NotAssessable = append(r.NotAssessable, c.Scope.Blind...)
 	}
@@ -218,6 +230,7 @@ func restrict(r *diagnosis.Result, s *finding.Scope) *diagnosis.Result {
 		Sources: s.Sources, Excerpt: s.Excerpt, Filters: r.Filters,
 		NotAssessable: slices.Clip(r.NotAssessable),
 	}
+
 	for _, d := range r.Diagnoses {
 		if d.Cluster == s.Cluster || d.Cluster == "" && textutil.Intersect(d.Nodes, nodeNames(s)) {
 			own.Diagnoses = append(own.Diagnoses, d)

@@ -17,6 +17,7 @@ func (c *Open) failedStarts() (lines []*event.Match) {
 		if !status.AwaitsController(n) {
 			continue
 		}
+
 		started := n.LastLifetime().From
 		attempts := generic.Filter(n.MatchesBetween(started, nodes.Never),
 			func(m *event.Match) bool { return c.isUnansweredAttempt(m, started) })
@@ -24,6 +25,7 @@ func (c *Open) failedStarts() (lines []*event.Match) {
 		if len(attempts) == 0 || attempts[0].At.Sub(started) > event.Related {
 			continue
 		}
+
 		recent := event.Later(c.Scope.Since, n.Last.Add(-event.Related))
 		isRecent := func(m *event.Match) bool { return !m.LastAt.Before(recent) }
 		lines = append(lines, generic.Filter(attempts, isRecent)...)
@@ -42,6 +44,7 @@ func (c *Open) isUnansweredAttempt(m *event.Match, since time.Time) bool {
 	if layer := set.LayerOf(sig); layer != rules.APILayer && layer != rules.ControlLayer {
 		return false
 	}
+
 	proofs := set.Successes(sig)
 	successes := c.Scope.Times(proofs, nil)[m.Node]
 	return len(proofs) > 0 && (len(successes) == 0 || successes[len(successes)-1].Before(since))

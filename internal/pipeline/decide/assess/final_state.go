@@ -28,6 +28,7 @@ func addFinalState(r *diagnosis.Result, clusters []Open) {
 	if !foundNothing && !isAllOver {
 		return
 	}
+
 	for _, c := range clusters {
 		dials := c.Scope.Dials.Select(c.Client, time.Time{})
 		tallies, failedDials := c.failingServices(dials)
@@ -35,12 +36,13 @@ func addFinalState(r *diagnosis.Result, clusters []Open) {
 			r.Unrecovered = append(r.Unrecovered, c.outlasting(earlier, tallies, failedDials)...)
 			continue
 		}
+
 		r.Unrecovered = append(r.Unrecovered, tallies...)
 		failures := c.openFailures(failedDials)
 		for _, lines := range failures {
 			c.addTooEarly(r, lines)
 		}
-		if len(failures) == 0 { // their errors would say more
+		if len(failures) == 0 { // the errors of open failures say more than a lost contact
 			c.addCutOffVoters(r)
 		}
 	}
@@ -55,6 +57,7 @@ func (c *Open) outlasting(over []*diagnosis.Diagnosis, all []diagnosis.DialTally
 		if i < 0 {
 			return false
 		}
+
 		delay := event.Nearby
 		if c.Scope.Dials.ReachOf(current[i]) == dial.ReachedHost { // the network had recovered, or it would not arrive
 			delay = event.Simultaneous
@@ -71,12 +74,18 @@ func (c *Open) addTooEarly(r *diagnosis.Result, lines []*event.Match) *diagnosis
 	if !selected {
 		return nil
 	}
+
 	// An excerpt lacks the rest of its log, whereas only time can settle these lines.
-	d.Cause, d.Remediation = "The logs end too soon to show whether this is an outage.", []diagnosis.Step{}
-	d.Headline, d.Caveat = "", "" // "too early to tell" is its only hedge
+	d.Cause = "The logs end too soon to show whether this is an outage."
+	d.Remediation = []diagnosis.Step{}
+	d.Headline = ""
+	d.Caveat = "" // "too early to tell" is the only hedge
 	if reason := c.Scope.Rules.InnermostReason(lines[len(lines)-1].Text); reason != nil {
-		d.Summary, d.Quotation, d.Aside = reason.Meaning.Get(), "", "" // the title already says what failed
+		d.Summary = reason.Meaning.Get() // the title already says what failed
+		d.Quotation = ""
+		d.Aside = ""
 	}
+
 	r.Inconclusive = append(r.Inconclusive, d)
 	settled := event.Later(lines[0].At.Add(health.DefaultLimit), c.Scope.History.End().Add(health.RetryGap))
 	r.RecheckAt.Time = event.Later(r.RecheckAt.Time, settled.Truncate(time.Minute).Add(time.Minute))
@@ -99,8 +108,10 @@ func (c *Open) addCutOffVoters(r *diagnosis.Result) {
 		if cut.By != "" {
 			summary = diagnosis.Mention(c.Scope.Nodes, cut.By) + " cannot reach " + voter + "."
 		}
-		d.Title, d.Summary = "A voter is out of contact with the cluster", diagnosis.CapitalizeThisNode(summary)
-		d.Quotation, d.Aside = "", ""
+		d.Title = "A voter is out of contact with the cluster"
+		d.Summary = diagnosis.CapitalizeThisNode(summary)
+		d.Quotation = ""
+		d.Aside = ""
 	}
 }
 
@@ -112,24 +123,27 @@ func (c *Open) failingServices(dials *dial.Network) (tallies []diagnosis.DialTal
 		if len(periods) == 0 {
 			continue
 		}
-		p := periods[len(periods)-1]
-		if p.Last.After(p.Failures.Last.Time) { // the last dial succeeded
+		period := periods[len(periods)-1]
+		if period.Last.After(period.Failures.Last.Time) { // the last dial succeeded
 			continue
 		}
-		if c.Hidden.excusesDials(p.Failures) {
+		if c.Hidden.excusesDials(period.Failures) {
 			continue
 		}
+
 		subject := status.Service{Name: service}
 		if c.Client != nil {
 			subject.Clients = []string{c.Client.Name}
 		}
 		state := status.Of(c.Scope.History, subject, c.Scope.Since)
-		isOld := c.Scope.History.End().Sub(p.Last) > health.DemandPatience
-		if state.Condition != status.Failing || isOld && !lastedMinutes(dials, p.Failures) {
+		isOld := c.Scope.History.End().Sub(period.Last) > health.DemandPatience
+		if state.Condition != status.Failing || isOld && !lastedMinutes(dials, period.Failures) {
 			continue
 		}
-		tallies = append(tallies, p.Failures)
-		recent := dials.Tally(service, event.Later(p.From, p.Last.Add(-health.DefaultLimit)), p.Last)
+
+		tallies = append(tallies, period.Failures)
+		recentFrom := event.Later(period.From, period.Last.Add(-health.DefaultLimit))
+		recent := dials.Tally(service, recentFrom, period.Last)
 		// One failed dial is no accident while a node that the service needs is stopped.
 		lacksProvider := slices.ContainsFunc(c.Scope.History.Stopped(""),
 			func(stop diagnosis.Stop) bool { return slices.Contains(dials.Providers(service), stop.Node) })
@@ -150,26 +164,31 @@ func lastedMinutes(dials *dial.Network, t diagnosis.DialTally) bool {
 // openFailures returns, by signature, the lines of what keeps failing up to the end of the logs. The signature that is
 // closest to a cause comes first. failedDials are known to be such lines.
 func (c *Open) openFailures(failedDials []*event.Match) (all [][]*event.Match) {
-	bySignature, counts := map[string][]*event.Match{}, map[string]bool{}
+	bySignature := map[string][]*event.Match{}
+	needsNoRepeat := map[string]bool{}
 	for _, e := range generic.Filter(c.Unsettled, c.isOpen) {
 		// One failed request is enough if no other log shows that the network works.
 		isSoleEvidence := e.End == health.Unobserved && len(c.Scope.Nodes) <= 2
 		for _, m := range e.Lines {
 			bySignature[m.Signature] = append(bySignature[m.Signature], m)
-			counts[m.Signature] = counts[m.Signature] || isSoleEvidence
+			needsNoRepeat[m.Signature] = needsNoRepeat[m.Signature] || isSoleEvidence
 		}
 	}
+
 	for id, lines := range groupBySignature(slices.DeleteFunc(c.failedStarts(), c.isExcused)) {
-		bySignature[id], counts[id] = lines, true
+		bySignature[id] = lines
+		needsNoRepeat[id] = true
 	}
 	for _, m := range c.errorsAt(failedDials) {
-		if counts[m.Signature] = true; bySignature[m.Signature] == nil {
+		needsNoRepeat[m.Signature] = true
+		if bySignature[m.Signature] == nil {
 			bySignature[m.Signature] = []*event.Match{m}
 		}
 	}
+
 	for _, id := range textutil.SortedKeys(bySignature) {
 		lines := c.withOtherControllers(bySignature[id])
-		if c.Scope.Rules.Signature(id) != nil && (counts[id] || c.isRepeated(lines)) {
+		if c.Scope.Rules.Signature(id) != nil && (needsNoRepeat[id] || c.isRepeated(lines)) {
 			all = append(all, slices.SortedStableFunc(slices.Values(lines), event.ByTime))
 		}
 	}
@@ -185,6 +204,7 @@ func (c *Open) withOtherControllers(lines []*event.Match) []*event.Match {
 	if !isController(last) || c.Scope.Peer(last) != "" { // a connection is the affair of its two ends
 		return lines
 	}
+
 	for _, e := range c.Unsettled {
 		if e.End.IsRecovery() || last.At.Sub(e.Last) > event.Related || c.isOpen(e) {
 			continue
@@ -212,6 +232,7 @@ func (c *Open) errorsAt(dials []*event.Match) []*event.Match {
 	if len(dials) == 0 {
 		return nil
 	}
+
 	wanted := map[event.Position]bool{}
 	for _, m := range dials {
 		wanted[m.Position()] = true
@@ -232,7 +253,9 @@ func (c *Open) isOpen(e health.Outage) bool {
 	if !c.reachesEnd(last) || c.isExcused(last) {
 		return false
 	}
-	hist, peer := c.Scope.History, c.Scope.Peer(last)
+
+	hist := c.Scope.History
+	peer := c.Scope.Peer(last)
 	isStopped := func(stop diagnosis.Stop) bool { return stop.Node == last.Node || stop.Node == peer }
 	works := func(s status.Subject) bool { return status.Of(hist, s, e.Last).Condition == status.Working }
 	if slices.ContainsFunc(hist.Stopped(""), isStopped) || works(status.Process{Node: last.Node}) {
@@ -255,7 +278,8 @@ func (c *Open) reachesEnd(m *event.Match) bool {
 // a cause before a symptom, and then the more frequent.
 func (c *Open) byDistanceFromCause(a, b []*event.Match) int {
 	distance := func(lines []*event.Match) []int {
-		sig, why := c.Scope.Rules.Signature(lines[0].Signature), c.reasonOf(lines)
+		sig := c.Scope.Rules.Signature(lines[0].Signature)
+		why := c.reasonOf(lines)
 		isSpecific := why.Class != "" && !why.Passing
 		layer := cmp.Or(c.Scope.Rules.LayerOf(sig), rules.DialLayer)
 		return []int{generic.Btoi(!isSpecific), layer.Depth(), generic.Btoi(sig.Symptom), -len(lines)}

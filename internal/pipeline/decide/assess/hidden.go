@@ -28,9 +28,11 @@ func (h *Hidden) Add(d *diagnosis.Diagnosis, lines []*event.Match) {
 	if d.Severity == diagnosis.Info {
 		return
 	}
+
 	p := hiddenProblem{d, d.Identity(), map[message]bool{}, map[event.Position]bool{}}
 	for _, m := range lines {
-		p.messages[message{m.Node, m.Signature}], p.lines[m.Position()] = true, true
+		p.messages[message{m.Node, m.Signature}] = true
+		p.lines[m.Position()] = true
 	}
 	*h = append(*h, p)
 }
@@ -75,6 +77,7 @@ func (p hiddenProblem) hasSymptom(s *finding.Scope, m *event.Match) bool {
 	if sig == nil || !sig.Symptom {
 		return false
 	}
+
 	loggedFailedDials := len(p.about.Services) > 0 && slices.Contains(p.Nodes, m.Node)
 	return loggedFailedDials || slices.Contains(p.about.Clients, m.Node)
 }

@@ -18,6 +18,7 @@ func addShortOutages(r *diagnosis.Result, clusters []Open) {
 	if !slices.Contains(assessable, verdictReason(r)) {
 		return
 	}
+
 	current, earlier := r.Incidents()
 	for _, c := range clusters {
 		r.ShortOutages = append(r.ShortOutages, c.shortOutages(slices.Concat(current, earlier))...)
@@ -31,6 +32,7 @@ func (c *Open) shortOutages(incidents []*diagnosis.Diagnosis) (all []diagnosis.S
 	if len(c.Bursts) == 0 {
 		return nil
 	}
+
 	dials := c.Scope.Dials.Select(c.Client, time.Time{})
 	for _, hidden := range c.Hidden {
 		incidents = append(incidents, hidden.Diagnosis)
@@ -38,11 +40,13 @@ func (c *Open) shortOutages(incidents []*diagnosis.Diagnosis) (all []diagnosis.S
 	isReported := func(t diagnosis.DialTally) bool {
 		return slices.ContainsFunc(incidents, func(d *diagnosis.Diagnosis) bool { return mayInclude(d, t) })
 	}
+
 	for _, e := range c.Bursts {
 		own := slices.DeleteFunc(dials.KeptFailing(e.From, e.Last), isReported)
 		if len(own) == 0 {
 			continue
 		}
+
 		t := dials.Tally("", e.From, e.Last)
 		if isReported(t) {
 			t = slices.MaxFunc(own, func(a, b diagnosis.DialTally) int { return a.Failed - b.Failed })
@@ -50,6 +54,7 @@ func (c *Open) shortOutages(incidents []*diagnosis.Diagnosis) (all []diagnosis.S
 				return slices.Contains(dials.ServicesOf([]*event.Match{m}), t.Service)
 			})
 		}
+
 		if lines := c.closestToCause(e.Lines, t); lines != nil {
 			all = append(all, diagnosis.ShortOutage{
 				First: t.First, Last: t.Last, Failed: t.Failed,
@@ -83,6 +88,7 @@ func (c *Open) closestToCause(lines []*event.Match, t diagnosis.DialTally) []*ev
 			repeated = append(repeated, own)
 		}
 	}
+
 	if len(repeated) == 0 {
 		return nil
 	}

@@ -50,12 +50,14 @@ func fromRule(s *finding.Scope, e solve.Evaluation) *finding.Candidate {
 func fromSignatures(s *finding.Scope) []*finding.Candidate {
 	best := bestSignatures(s)
 	heads := stackHeaders(s, best)
+
 	var all []*finding.Candidate
 	for _, id := range s.IDs() {
 		sig := s.Signature(id)
 		if sig == nil {
 			continue
 		}
+
 		c := newCandidate(s, finding.Signature, id)
 		canBeHarmless := s.Rules.CanBeHarmless(id) // any other signature is reported anyway
 		c.FailedCommand = slices.ContainsFunc(s.Of(id), func(m *event.Match) bool {
@@ -73,11 +75,13 @@ func fromSignatures(s *finding.Scope) []*finding.Candidate {
 		if !sig.IsFinding() && sig.Severity == diagnosis.Info && !c.FailedCommand {
 			continue
 		}
+
 		c.Signature = sig
 		c.Symptom = sig.Symptom
 		if op := s.Rules.Operation(sig.Operation); op != nil {
 			c.DependsOn = op.DependsOn
 		}
+
 		for _, m := range s.Of(id) {
 			if best[m.Position()].ID != sig.ID {
 				continue
@@ -112,6 +116,7 @@ func endsInput(s *finding.Scope, m *event.Match) bool {
 // bestSignatures returns the most specific signature of each line. A bug that its build cannot have comes last.
 func bestSignatures(s *finding.Scope) map[event.Position]*rules.Signature {
 	out := make(map[event.Position]*rules.Signature, len(s.Matches))
+
 	type key struct {
 		sig  *rules.Signature
 		text *event.Match
@@ -121,12 +126,14 @@ func bestSignatures(s *finding.Scope) map[event.Position]*rules.Signature {
 		if sig.Bug == nil || sig.Bug.Unaffected != nil {
 			return false
 		}
+
 		k := key{sig, m.Quotable()}
 		if _, known := ruledOut[k]; !known {
 			ruledOut[k] = s.RulesOutBug(sig, m)
 		}
 		return ruledOut[k]
 	}
+
 	lasts := lastingSignatures(s)
 	// Ruling out a bug searches the line, so that is left until it can change the order.
 	outranks := func(a, b *rules.Signature, m *event.Match) bool {
@@ -142,6 +149,7 @@ func bestSignatures(s *finding.Scope) map[event.Position]*rules.Signature {
 		}
 		return (a.Specificity() > b.Specificity() || isRuledOut(b, m)) && !isRuledOut(a, m)
 	}
+
 	for _, m := range s.Matches {
 		sig := s.Rules.Signature(m.Signature)
 		if best := out[m.Position()]; sig != nil && (best == nil || outranks(sig, best, m)) {
@@ -187,6 +195,7 @@ func stackHeaders(s *finding.Scope, best map[event.Position]*rules.Signature) ma
 	if len(traces) == 0 {
 		return nil
 	}
+
 	heads := map[event.Position]*event.Match{}
 	for _, m := range s.Matches {
 		if trace, ok := traces[m.Position()]; ok {
@@ -210,6 +219,7 @@ func fromUnknown(s *finding.Scope) []*finding.Candidate {
 			all = append(all, c)
 		}
 	}
+
 	slices.SortStableFunc(all, func(x, y *finding.Candidate) int {
 		a, b := x.Unknown, y.Unknown
 		return cmp.Or(cmp.Compare(b.Severity, a.Severity), cmp.Compare(b.Count/10, a.Count/10),
@@ -225,11 +235,14 @@ func wrapsException(s *finding.Scope, g *rules.UnknownGroup) bool {
 	if !g.Loose || !rules.NamesException(g.Text) {
 		return false
 	}
-	distance, isCause := maxFrames, false
+
+	distance := maxFrames
+	isCause := false
 	for i := range s.Unknown {
 		next := &s.Unknown[i]
 		if n := next.Line - g.Line; next.Source == g.Source && n > 0 && n < distance {
-			distance, isCause = n, rules.IsExceptionCause(next.Text)
+			distance = n
+			isCause = rules.IsExceptionCause(next.Text)
 		}
 	}
 	return isCause

@@ -31,6 +31,7 @@ func FromChecks(s *finding.Scope, outcomes []evidence.Outcome) []*finding.Candid
 				first = fromOutcome(s, o)
 			}
 		}
+
 		if first != nil {
 			first.Lines = explainedLines(s, first)
 			all = append(all, first)
@@ -48,6 +49,7 @@ func fromOutcome(s *finding.Scope, o *evidence.Outcome) *finding.Candidate {
 	if rule == nil {
 		return nil
 	}
+
 	own := finding.NewScope(s.Rules, solve.Input{
 		Facts: []*event.Match{o.Fact()}, Nodes: []diagnosis.Node{{Name: o.Nodes[0], Version: o.Version}},
 	})
@@ -55,6 +57,7 @@ func fromOutcome(s *finding.Scope, o *evidence.Outcome) *finding.Candidate {
 	if len(e.Subjects) == 0 {
 		return nil
 	}
+
 	c := fromRule(own, e)
 	c.Kind = finding.Check
 	c.Outcome = o
@@ -81,6 +84,7 @@ func LogsForChecks(s *finding.Scope, all []*finding.Candidate) evidence.Logs {
 	if end := (&diagnosis.Result{Sources: s.Sources}).End(); event.HasDate(end) {
 		logs.End = end
 	}
+
 	for _, m := range s.Matches {
 		switch m.Effect {
 		case effect.BecameLeader, effect.SeesLeader, effect.Leads:
@@ -145,6 +149,7 @@ func joiningControllers(s *finding.Scope, all []*finding.Candidate) []string {
 			bootstrapped = append(bootstrapped, m.Node)
 		}
 	}
+
 	if len(dialed) == 0 { // the member's log is missing
 		dialed = refusing
 	}

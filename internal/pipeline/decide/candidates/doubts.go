@@ -19,6 +19,7 @@ func Doubts(s *finding.Scope) []*finding.Candidate {
 	if s.Excerpt == nil {
 		return nil
 	}
+
 	premises := faultRolesBySignature(s)
 	best := map[event.Position]*rules.Signature{}
 	for _, m := range s.Matches {
@@ -30,6 +31,7 @@ func Doubts(s *finding.Scope) []*finding.Candidate {
 			best[m.Position()] = sig
 		}
 	}
+
 	var all []*finding.Candidate
 	for _, id := range s.IDs() {
 		c := newCandidate(s, finding.Doubt, id)
@@ -44,6 +46,7 @@ func Doubts(s *finding.Scope) []*finding.Candidate {
 			all = append(all, c)
 		}
 	}
+
 	slices.SortStableFunc(all, func(a, b *finding.Candidate) int {
 		return cmp.Or(
 			cmp.Compare(premises[b.ID].weight(), premises[a.ID].weight()),
@@ -100,10 +103,12 @@ func faultRolesBySignature(s *finding.Scope) map[string]signatureRole {
 			}
 		}
 	}
+
 	for _, dg := range s.Rules.Diagnoses {
 		if dg.Kind == "transient" || dg.Severity == diagnosis.Info || lacksCauseOfRetries(s, dg) {
 			continue
 		}
+
 		add(dg.Evidence, signatureRole{fault: dg})
 		for i := range dg.When {
 			for j := range dg.When[i].Steps {

@@ -18,6 +18,7 @@ func isAboutAnotherProgram(s *finding.Scope, e solve.Evaluation) bool {
 	if e.Rule.Program == "any" || !isLocalFault || len(e.Subjects) == 0 {
 		return false
 	}
+
 	lines := map[event.Position]bool{}
 	for _, subject := range e.Subjects {
 		for _, solution := range subject.Solutions {
@@ -29,6 +30,7 @@ func isAboutAnotherProgram(s *finding.Scope, e solve.Evaluation) bool {
 			}
 		}
 	}
+
 	for _, m := range s.Matches {
 		if sig := s.Rules.Signature(m.Signature); sig != nil && slices.Contains([]string{"cli", "zrok"}, sig.Program) {
 			delete(lines, m.Position())

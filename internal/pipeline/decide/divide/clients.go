@@ -22,11 +22,13 @@ func (d *division) byEndedError() (all []Subject) {
 		if inc.Status == diagnosis.Resolved || lead.Layer != rules.DialLayer || len(lead.Observers) != 1 {
 			continue
 		}
+
 		client := lead.Observers.Sorted()[0].Name
 		at, isProven := d.Dials.Breakthrough(client, inc.From.Time)
 		if at.IsZero() || at.Sub(inc.Last.Time) > event.Related {
 			continue
 		}
+
 		s := earlierPhase(client, at)
 		if isProven {
 			s.Phase.Ended = at
@@ -50,12 +52,14 @@ func (d *division) byReconnect() (all []Subject) {
 		if lead.Layer != rules.APILayer || len(lead.Observers) != 1 || lead.Start.Sub(inc.From.Time) < event.Nearby {
 			continue
 		}
+
 		client := lead.Observers.Sorted()[0].Name
 		back := d.lastReconnect(client, lead.Start)
 		outlastsIt := func(f *finding.Failure) bool { return f.Start.Before(back) && f.Last.After(lead.Start) }
 		if !back.After(inc.From.Time) || slices.ContainsFunc(inc.Members, outlastsIt) {
 			continue
 		}
+
 		s := earlierPhase(client, lead.Start)
 		s.Phase.Ended = back
 		s.Lines = generic.Filter(failureLines(d.Scope), func(m *event.Match) bool {
@@ -92,6 +96,7 @@ func (d *division) byAnsweredDials() (all []Subject) {
 		if inc.Fault == nil || len(inc.Fault.Place) != 1 || !inc.Lead().Layer.IsConnection() {
 			continue
 		}
+
 		client := inc.Fault.Place.Sorted()[0].Name
 		hostsIt := func(service string) bool { return slices.Contains(d.Dials.Providers(service), client) }
 		if !inc.Fault.Place.HasOnly(inventory.Tunneler) || slices.ContainsFunc(inc.Services.Names(), hostsIt) {

@@ -43,11 +43,14 @@ func (cut Cutter) AtPauses(c *finding.Linked) []*finding.Failure {
 	var next time.Time     // an occurrence after this time begins another run
 	for _, o := range c.Occurrences {
 		if len(runs) == 0 || o.From.After(next) {
-			runs, closes = append(runs, &finding.Failure{Of: c, Start: o.From.Time}), append(closes, time.Time{})
+			runs = append(runs, &finding.Failure{Of: c, Start: o.From.Time})
+			closes = append(closes, time.Time{})
 		}
+
 		f := runs[len(runs)-1]
 		f.Occurrences = append(f.Occurrences, o)
 		f.Last = event.Later(f.Last, o.Last.Time)
+
 		end, margin := f.Last, finding.Lag
 		switch {
 		case c.Trouble() != nil: // the history of the cluster shows exactly when each occurrence ended
@@ -55,13 +58,16 @@ func (cut Cutter) AtPauses(c *finding.Linked) []*finding.Failure {
 		case f.HasRecovered() && o.Until.Sub(f.Last) < finding.Lag:
 			end, margin = o.Until.Time, dial.MinRecovery/2
 		}
-		closes[len(closes)-1], next = end.Add(margin), end.Add(2*margin)
+		closes[len(closes)-1] = end.Add(margin)
+		next = end.Add(2 * margin)
 	}
+
 	for _, m := range slices.Concat(c.Lines, c.Supporting) {
 		i, _ := slices.BinarySearchFunc(closes, m.At, time.Time.Compare)
 		f := runs[min(i, len(runs)-1)]
 		f.Lines = append(f.Lines, m)
 	}
+
 	for _, f := range runs {
 		if len(f.Lines) == 0 { // one match stands for repeats in several failures
 			f.Lines = c.Lines
@@ -85,11 +91,13 @@ func (cut Cutter) AtRelapses(all []*finding.Failure) (out []*finding.Failure) {
 		}
 	}
 	slices.SortFunc(respites, func(a, b respite) int { return a.from.Compare(b.from) })
+
 	for _, f := range all {
 		if f.IsFromHistory() { // the history has dated it exactly
 			out = append(out, f)
 			continue
 		}
+
 		i := sort.Search(len(respites), func(i int) bool { return respites[i].from.After(f.Start) })
 		var attempts []time.Time
 		for ; i < len(respites) && respites[i].from.Before(f.Last); i++ {
@@ -97,7 +105,9 @@ func (cut Cutter) AtRelapses(all []*finding.Failure) (out []*finding.Failure) {
 				attempts = health.Attempts(f.Lines)
 			}
 			if before, after := cut.splitAt(f, attempts, respites[i]); after != nil {
-				out, f, attempts = append(out, before), after, nil
+				out = append(out, before)
+				f = after
+				attempts = nil
 			}
 		}
 		out = append(out, f)
@@ -120,10 +130,14 @@ func (cut Cutter) splitBetween(f *finding.Failure, last, start time.Time) (befor
 	after = &finding.Failure{Of: f.Of, Start: start, Last: f.Last}
 	before.Lines = generic.Filter(f.Lines, func(m *event.Match) bool { return m.At.Before(start) })
 	after.Lines = generic.Filter(f.Lines, func(m *event.Match) bool { return !m.LastAt.Before(start) })
+
 	for _, o := range f.Occurrences {
-		if early := o; o.From.Before(start) {
+		if o.From.Before(start) {
+			early := o
 			if !o.Last.Before(start) || o.Status != diagnosis.Resolved {
-				early.Status, early.Last.Time, early.Until.Time = diagnosis.Resolved, last, last
+				early.Status = diagnosis.Resolved
+				early.Last.Time = last
+				early.Until.Time = last
 			}
 			before.Occurrences = append(before.Occurrences, early)
 		}
@@ -132,9 +146,11 @@ func (cut Cutter) splitBetween(f *finding.Failure, last, start time.Time) (befor
 			after.Occurrences = append(after.Occurrences, o)
 		}
 	}
+
 	if len(before.Occurrences) == 0 || len(after.Occurrences) == 0 {
 		return nil, nil
 	}
+
 	cut.Characterize(before)
 	cut.Characterize(after)
 	return before, after

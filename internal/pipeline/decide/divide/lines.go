@@ -29,6 +29,7 @@ func assignLines(s *finding.Scope, phases []dial.Outage) [][]*event.Match {
 		if len(open) == 0 {
 			continue
 		}
+
 		if i, ok := phaseOf(m, namedIn(s, m), phases, open); ok {
 			own[i] = append(own[i], m)
 		}
@@ -58,6 +59,7 @@ func namedIn(s *finding.Scope, m *event.Match) inventory.Set {
 		}
 		return named
 	}
+
 	for i, text := range s.Read(lines...) {
 		named.Add(s.Inventory.Node(lines[i].Node))
 		for _, ref := range text.References {
@@ -78,11 +80,14 @@ func phaseOf(m *event.Match, named inventory.Set, phases []dial.Outage, open []i
 		}
 		return len(kept) > 0
 	}
-	services, nodes := named.OfKind(inventory.Service).Names(), named.Names()
+
+	services := named.OfKind(inventory.Service).Names()
+	nodes := named.Names()
 	namesService := narrow(func(o dial.Outage) bool { return textutil.Intersect(o.Services, services) })
 	if len(services) > 0 && !namesService {
 		return 0, false
 	}
+
 	namesNode := narrow(func(o dial.Outage) bool { return slices.Contains(nodes, o.Down) }) ||
 		narrow(func(o dial.Outage) bool { return textutil.Intersect(o.Nodes, nodes) })
 	coincides := narrow(func(o dial.Outage) bool {
@@ -92,6 +97,7 @@ func phaseOf(m *event.Match, named inventory.Set, phases []dial.Outage, open []i
 	isDuring := narrow(func(o dial.Outage) bool {
 		return o.From.Sub(m.At) <= finding.Together && m.At.Sub(o.Last) <= finding.Together
 	})
+
 	if namesService || namesNode || coincides {
 		return open[0], true
 	}

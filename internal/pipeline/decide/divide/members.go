@@ -42,6 +42,7 @@ func troubleSubjects(c *finding.Linked, found []*finding.Linked) (all []Subject)
 	if !isDivisible(len(kinds)) {
 		return nil
 	}
+
 	for _, kind := range kinds[:len(kinds)-1] {
 		if kind.Subject != nil && kind.End().After(kinds[len(kinds)-1].From) {
 			continue // members that are in trouble together are told together
@@ -61,6 +62,7 @@ func recoveredSubjects(c *finding.Linked) []Subject {
 	if !isAboutCrashes || len(back) == 0 || len(back) == len(c.Subjects) {
 		return nil
 	}
+
 	var lines []*event.Match
 	var names []string
 	for _, subject := range back {
@@ -69,6 +71,7 @@ func recoveredSubjects(c *finding.Linked) []Subject {
 			names = append(names, solution.Nodes()...)
 		}
 	}
+
 	slices.Sort(names)
 	return []Subject{memberSubject(c, textutil.And(slices.Compact(names)), lines)}
 }
@@ -85,10 +88,12 @@ func linesDuring(c *finding.Linked, troubles []*cluster.Trouble) []*event.Match 
 			lines = append(lines, generic.Filter(s.Facts, isSeen)...)
 		}
 	}
+
 	lines = generic.Filter(lines, func(m *event.Match) bool {
 		i := sort.Search(len(troubles), func(i int) bool { return m.LastAt.Sub(troubles[i].End()) <= event.Nearby })
 		return i < len(troubles) && troubles[i].From.Sub(m.At) <= event.Nearby
 	})
+
 	return append(lines, generic.Filter(c.Facts(), func(fact *event.Match) bool {
 		t := s.History.TroubleOf(fact)
 		return t != nil && t.IsRelapseOf(troubles[0])

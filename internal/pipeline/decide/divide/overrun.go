@@ -28,6 +28,7 @@ func (cut Cutter) AtEndOfCause(inc *finding.Incident, last time.Time) (all []Ove
 	if end.IsZero() || last.Sub(end) <= finding.Together {
 		return nil
 	}
+
 	for _, f := range generic.Filter(inc.Members, passesErrorOn) {
 		if f.Last.Sub(end) <= finding.Together {
 			continue
@@ -68,10 +69,12 @@ func (cut Cutter) endOfCause(inc *finding.Incident) (end time.Time) {
 	if lead.Displaced || passesErrorOn(lead) {
 		return end
 	}
+
 	for _, f := range generic.Filter(inc.Members, func(f *finding.Failure) bool { return !passesErrorOn(f) }) {
 		last := f.LastOccurrence()
 		end = event.Later(end, last.End())
 	}
+
 	services := lead.Targets.OfKind(inventory.Service).Names()
 	workedAgain := lead.OnDemand && len(services) > 0 && generic.Every(services, func(service string) bool {
 		return !cut.Dials.RecoveryOf(service, lead.Start, lead.Last).Dialed.IsZero()

@@ -28,6 +28,7 @@ func (cut Cutter) IntoTurns(all []*finding.Failure) []*finding.Failure {
 			out = append(out, f)
 			continue
 		}
+
 		for _, turn := range turns {
 			cut.Characterize(turn)
 		}

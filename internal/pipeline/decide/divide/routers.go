@@ -27,10 +27,12 @@ func (d *division) byRouter() (all []Subject) {
 		if lead := inc.Lead(); lead.Layer.Depth() < rules.ControlLayer.Depth() || lead.Class == rules.DNS {
 			continue
 		}
+
 		waves := wavesOf(d.Scope, inc)
 		if !isDivisible(len(waves)) {
 			continue
 		}
+
 		outages := make([]dial.Outage, len(waves))
 		for i, w := range waves {
 			outages[i] = w.outageIn(inc)
@@ -70,6 +72,7 @@ func wavesOf(s *finding.Scope, inc *finding.Incident) (waves []wave) {
 			if at := onset[node]; !at.IsZero() && !e.Line.At.Before(at) {
 				continue
 			}
+
 			back := s.History.NextConnect(e.Observer.Name, e.Target.Name, e.Line.At)
 			isStillAway := back.IsZero() && s.End("").Sub(e.Line.At) > event.Nearby
 			if isStillAway || back.Sub(e.Line.At) > event.Related {
@@ -77,6 +80,7 @@ func wavesOf(s *finding.Scope, inc *finding.Incident) (waves []wave) {
 			}
 		}
 	}
+
 	nodes := inventory.NewSet(slices.Collect(maps.Keys(onset))...)
 	routers := nodes.OfKind(inventory.Router).Sorted()
 	slices.SortStableFunc(routers, func(a, b *inventory.Entity) int { return onset[a].Compare(onset[b]) })
@@ -86,6 +90,7 @@ func wavesOf(s *finding.Scope, inc *finding.Incident) (waves []wave) {
 		}
 		waves[len(waves)-1].nodes.Add(router)
 	}
+
 	for tunneler := range nodes.OfKind(inventory.Tunneler) {
 		for _, w := range waves {
 			if onset[tunneler].Sub(w.onset).Abs() <= event.Related {

@@ -35,12 +35,14 @@ func (d *division) byOutage() (all []Subject) {
 		if !isDivisible(len(c.outages)) {
 			continue
 		}
+
 		for _, inc := range c.incidents {
 			divided[inc] = true
 		}
 		slices.SortStableFunc(c.outages, func(a, b dial.Outage) int { return a.Last.Compare(b.Last) })
 		all = append(all, d.subjectsOf(c.outages)...)
 	}
+
 	d.whole = slices.DeleteFunc(d.whole, func(inc *finding.Incident) bool { return divided[inc] })
 	return all
 }
@@ -55,6 +57,7 @@ func (d *division) chains() (all []*chain) {
 		if len(outages) < 2 {
 			continue
 		}
+
 		if !slices.ContainsFunc(outages, last.has) {
 			last = &chain{}
 			all = append(all, last)
@@ -68,14 +71,17 @@ func (d *division) chains() (all []*chain) {
 // outagesIn returns the outages into which inc may be divided. A fault in the network reaches each service in its own
 // time, so its incident is divided only where one outage follows another or begins with the loss of a node.
 func (d *division) outagesIn(inc *finding.Incident, deeper []*finding.Incident) []dial.Outage {
-	services, end := inc.Services.Names(), inc.Last.Time
+	services := inc.Services.Names()
+	end := inc.Last.Time
 	if inc.Status != diagnosis.Resolved { // the outage that follows may show that it is over
 		end = end.Add(event.Related)
 	}
+
 	hasPhases := inc.Schedule == nil && !inc.Lead().Displaced && d.Dials.HasBoundary(services, inc.From.Time, end)
 	if !hasPhases && !isAboutServices(inc) {
 		return nil
 	}
+
 	outages := d.Dials.SeparateOutages(inc.From.Time, end)
 	if hasPhases {
 		if phases := phasesOf(services, outages); len(phases) > 1 || !isAboutServices(inc) {
@@ -109,6 +115,7 @@ func isSameNetworkFault(phase, o dial.Outage) bool {
 	if phase.AtBackend {
 		return false
 	}
+
 	lostAnotherNode := o.Down != "" && o.Down != phase.Down
 	avoidsLostNode := phase.Down != "" && !slices.Contains(o.Nodes, phase.Down)
 	if lostAnotherNode || avoidsLostNode {

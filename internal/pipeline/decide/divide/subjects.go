@@ -53,6 +53,7 @@ func Subjects(s *finding.Scope, found []*finding.Linked) (all []Subject) {
 	for _, c := range d.found {
 		d.whole = append(d.whole, c.Led...)
 	}
+
 	taken := map[*event.Match]bool{}
 	for _, find := range finders {
 		for _, subject := range find(d) {

@@ -18,6 +18,7 @@ func (c *Linked) PredatesLogs() bool {
 	if c.LocatesOutage {
 		return true
 	}
+
 	history := c.Scope.History
 	if t := c.Trouble(); t != nil {
 		return t.From.Sub(history.Begin()) <= raftlog.MaxDetectionTime
@@ -25,6 +26,7 @@ func (c *Linked) PredatesLogs() bool {
 	if history == nil || c.From.IsZero() || len(c.Nodes) == 0 || c.beginsWithChange() {
 		return false
 	}
+
 	pause := c.usualPause()
 	before := c.From.Add(-min(pause, event.Related))
 	isObserved := func(node string) bool {
@@ -39,6 +41,7 @@ func (c *Linked) usualPause() time.Duration {
 	if c.Incident == nil {
 		return health.UsualPause(c.Lines)
 	}
+
 	for _, f := range c.Incident.Members {
 		if pause := health.UsualPause(f.Lines); pause > 0 {
 			return pause
@@ -60,10 +63,12 @@ func (c *Linked) beginsWithChange() bool {
 	if c.Kind != Rule || c.Incident == nil || !c.Incident.Lead().OnDemand {
 		return false
 	}
+
 	failsAtStart := func(m *event.Match) bool {
 		if m.At.Sub(c.From.Time) > event.Nearby {
 			return false
 		}
+
 		sig := c.Scope.Rules.Signature(m.Signature)
 		isFailedDial := m.Effect == effect.Dial && m.Capture(capture.Went) != "ok" // its signature is informational
 		isRoutine := sig != nil && sig.Severity == diagnosis.Info

@@ -32,6 +32,7 @@ func (s *Scope) Read(lines ...*event.Match) []*rules.Reading {
 	if s.readings == nil {
 		s.readings = map[readingKey]*rules.Reading{}
 	}
+
 	out := make([]*rules.Reading, len(lines))
 	var unread []int
 	for i, m := range lines {
@@ -42,6 +43,7 @@ func (s *Scope) Read(lines ...*event.Match) []*rules.Reading {
 			unread = append(unread, i)
 		}
 	}
+
 	panics.Each(len(unread), 1+len(unread)/linesPerReader, func() func(int) {
 		return func(i int) { *out[unread[i]] = s.read(lines[unread[i]]) }
 	})

@@ -78,8 +78,11 @@ func (s *Scope) Part(subject string, includes func(*event.Match) bool) *Scope {
 	in := s.Input
 	in.Matches = slices.DeleteFunc(slices.Clone(in.Matches), excludes)
 	in.Facts = slices.DeleteFunc(slices.Clone(in.Facts), excludes)
+
 	part := *s
-	part.Logs, part.Subject, part.whole = solve.NewLogs(s.Rules, in), subject, s
+	part.Logs = solve.NewLogs(s.Rules, in)
+	part.Subject = subject
+	part.whole = s
 	if subject != "" {
 		part.Unknown = nil
 	}
@@ -97,6 +100,7 @@ func (s *Scope) PossibleVersions(node string) rules.VersionRange {
 	if r, known := s.versions[node]; known {
 		return r
 	}
+
 	lines := s.History.Texts(node, maxVersionLines)
 	if s.versions == nil {
 		s.versions = map[string]rules.VersionRange{}

@@ -34,6 +34,7 @@ func Sort[T any](list []T, of func(T) *diagnosis.Diagnosis) {
 		d := of(list[i])
 		lines[key{d.Cluster, d.Subject, cmp.Or(d.ExplainedBy, d.ID)}] += d.Count
 	}
+
 	section := func(d *diagnosis.Diagnosis) int {
 		switch {
 		case d.Role == diagnosis.Transient:
@@ -47,6 +48,7 @@ func Sort[T any](list []T, of func(T) *diagnosis.Diagnosis) {
 		}
 		return currentSection
 	}
+
 	slices.SortStableFunc(list, func(x, y T) int {
 		a, b := of(x), of(y)
 		order := cmp.Compare(section(a), section(b))
@@ -54,6 +56,7 @@ func Sort[T any](list []T, of func(T) *diagnosis.Diagnosis) {
 			order = cmp.Compare(impact(b, lines[key{b.Cluster, b.Subject, b.ID}]),
 				impact(a, lines[key{a.Cluster, a.Subject, a.ID}]))
 		}
+
 		return cmp.Or(order,
 			trueFirst(a.LocatesOutage, b.LocatesOutage),
 			trueFirst(a.IsOutage() && a.Status == diagnosis.Ongoing, b.IsOutage() && b.Status == diagnosis.Ongoing),

@@ -25,6 +25,7 @@ func (q *inquiry) findRecovery() *finding.Settlement {
 		if !isSymptomOfFault(q.c, t.fault) {
 			continue
 		}
+
 		passes := func(service string) bool { return t.ask(q, service).Truth == logic.Yes }
 		switch result := q.run(t); {
 		case result == nil:
@@ -47,6 +48,7 @@ func (q *inquiry) hasUsableTerminator(service string) reply {
 			return reply{Answer: a}
 		}
 	}
+
 	if a.Truth == logic.Yes {
 		a.Truth = logic.No
 	}

@@ -27,12 +27,15 @@ func Run(found []*finding.Linked, report *evidence.Report) []*finding.Linked {
 	if state == nil || state.IsEmpty() {
 		return found
 	}
+
 	told := map[string]bool{"": true} // the identities and services whose policies a finding now describes
-	staysOpen, routersTold := false, false
+	staysOpen := false
+	routersTold := false
 	for _, c := range found {
 		if c.Incident == nil || c.Incident.Fault != nil || c.Status == diagnosis.Resolved {
 			continue
 		}
+
 		q := newInquiry(c, state)
 		c.Settled = q.settle()
 		if len(c.Settled) > 0 && c.Settled[0].Confirmed {
@@ -46,9 +49,11 @@ func Run(found []*finding.Linked, report *evidence.Report) []*finding.Linked {
 			staysOpen = staysOpen || q.asked
 		}
 	}
+
 	if staysOpen {
 		report.SkipUnproven()
 	}
+
 	isTold := func(o *evidence.Outcome) bool {
 		if o.Check == evidence.AllRoutersOffline {
 			return routersTold
@@ -127,10 +132,12 @@ func newInquiry(c *finding.Linked, state *evidence.State) *inquiry {
 	services := inventory.Union(lead.Targets.OfKind(inventory.Service), c.Incident.Services)
 	hosts := services.WithProviders().OfKind(inventory.Tunneler)
 	observers := lead.Observers.OfKind(inventory.Tunneler)
+
 	q := &inquiry{c: c, state: state, services: services.Names()}
 	q.routers = lead.Targets.OfKind(inventory.Router).Names()
 	q.aboutHost = isSymptomOfFault(c, hostsFault) || len(observers) > 0 && len(observers.Without(hosts)) == 0
-	if q.names = inventory.Union(observers, c.Incident.Dialers).Names(); q.aboutHost {
+	q.names = inventory.Union(observers, c.Incident.Dialers).Names()
+	if q.aboutHost {
 		q.names = hosts.Names()
 	}
 	if isSymptomOfFault(c, instanceFault) {
@@ -161,16 +168,19 @@ func (q *inquiry) settle() (all []finding.Settlement) {
 	} else if q.c.Signature != nil {
 		steps = q.c.Signature.Steps.Get()
 	}
+
 	for _, cause := range rules.ListedCauses {
 		if !rules.RefersTo(steps, cause) {
 			continue
 		}
+
 		var last *finding.Settlement
 		for _, t := range listTests {
 			if t.cause != cause {
 				continue
 			}
-			last, q.asked = q.run(t), true
+			last = q.run(t)
+			q.asked = true
 			if last != nil && last.Confirmed {
 				break
 			}
@@ -179,6 +189,7 @@ func (q *inquiry) settle() (all []finding.Settlement) {
 			all = append(all, *last)
 		}
 	}
+
 	slices.SortStableFunc(all, func(a, b finding.Settlement) int {
 		return generic.Btoi(b.Confirmed) - generic.Btoi(a.Confirmed)
 	})
@@ -192,11 +203,13 @@ func (q *inquiry) run(t listTest) (result *finding.Settlement) {
 	if len(services) == 0 {
 		services = []string{""} // some tests need only the identity
 	}
+
 	for _, service := range services {
 		r := t.ask(q, service)
 		if r.Truth == logic.Unknown || r.Truth == logic.Yes && result != nil {
 			continue
 		}
+
 		result = &finding.Settlement{Cause: t.cause, Confirmed: r.Truth == logic.No, Fault: t.fault,
 			Cited: r.Cited, Values: q.values(service, r.about)}
 		if result.Confirmed {
@@ -213,15 +226,20 @@ func (q *inquiry) values(service string, about []string) map[string]string {
 		"service": q.state.ServiceName(service), "names": textutil.AndAtMost(about, maxBlamed, "others"),
 		"access": "Dial", "verb": "dial", "routers": textutil.And(q.routers),
 	}
+
 	if len(about) > 0 {
-		values["name"], values["roles"] = about[0], "@"+strings.Join(about, ",@")
+		values["name"] = about[0]
+		values["roles"] = "@" + strings.Join(about, ",@")
 	}
 	if q.aboutHost {
-		values["access"], values["verb"], values["host"] = "Bind", "host", values["name"]
+		values["access"] = "Bind"
+		values["verb"] = "host"
+		values["host"] = values["name"]
 	}
 	if q.instance != nil {
 		values["instance"] = *q.instance
 	}
+
 	values["router"] = q.value(capture.Router)
 	if online := q.c.Incident.OnlineRouters; len(online) > 0 {
 		values["router"] = online[0]
@@ -243,9 +261,11 @@ func (q *inquiry) namedIdentities(service string) []string {
 // identities returns those that the questions about a service concern: the ones that the logs name, or else the
 // service's hosts. mayLackHosts reports that the service may have hosts that the output does not show.
 func (q *inquiry) identities(service string) (names []string, mayLackHosts bool) {
-	if names = q.namedIdentities(service); len(names) > 0 || !q.aboutHost {
+	names = q.namedIdentities(service)
+	if len(names) > 0 || !q.aboutHost {
 		return names, false
 	}
+
 	for _, row := range q.state.Advice(service) {
 		if row.Bind {
 			names = append(names, row.Identity)
@@ -263,9 +283,12 @@ func (q *inquiry) askEach(service string, ask func(identity string) evidence.Ans
 	for _, identity := range identities {
 		a := ask(identity)
 		r := by[a.Truth]
-		r.Truth, r.Cited, r.about = a.Truth, append(r.Cited, a.Cited...), append(r.about, identity)
+		r.Truth = a.Truth
+		r.Cited = append(r.Cited, a.Cited...)
+		r.about = append(r.about, identity)
 		by[a.Truth] = r
 	}
+
 	passed, failed := by[logic.Yes], by[logic.No]
 	switch {
 	case passed.about == nil && !mayLackHosts:
@@ -308,7 +331,8 @@ func (q *inquiry) areNamedRoutersOnline(string) (r reply) {
 		if a.Truth != logic.No {
 			return reply{}
 		}
-		r.Truth, r.Cited = logic.No, append(r.Cited, a.Cited...)
+		r.Truth = logic.No
+		r.Cited = append(r.Cited, a.Cited...)
 	}
 	return r
 }
@@ -344,11 +368,13 @@ func (q *inquiry) allowsRejectedPorts(service string) reply {
 	if q.state.HasHostConfig(service).Truth != logic.Yes {
 		return reply{}
 	}
+
 	by := map[logic.Truth]reply{}
 	for _, port := range q.rejectedPorts(service) {
 		a := q.state.AllowsPort(service, port)
 		by[a.Truth] = reply{a, append(by[a.Truth].about, strconv.Itoa(port))}
 	}
+
 	if rejected, ok := by[logic.No]; ok {
 		return rejected
 	}
@@ -361,7 +387,9 @@ func (q *inquiry) rejectedPorts(service string) []int {
 	if text == nil {
 		return nil
 	}
-	ports, since := map[int]bool{}, q.c.From.Add(-event.Nearby)
+
+	ports := map[int]bool{}
+	since := q.c.From.Add(-event.Nearby)
 	for _, id := range text.Symptoms {
 		for _, m := range q.c.Scope.Of(id) {
 			port, err := strconv.Atoi(m.Capture(capture.RejectedPort))
@@ -395,6 +423,7 @@ func (q *inquiry) areLinked(string) reply {
 	if observers := q.c.Incident.Lead().Observers.OfKind(inventory.Router); len(ends) == 1 && len(observers) == 1 {
 		ends = append(observers.Names(), ends...)
 	}
+
 	if len(ends) != 2 {
 		return reply{}
 	}
