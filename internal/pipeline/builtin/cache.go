@@ -40,6 +40,7 @@ func (p *cachedPack) compile(sum string) ([]byte, error) {
 	if data, ok := p.read(key); ok {
 		return data, nil
 	}
+
 	data, err := Compile(p.FS)
 	if err == nil {
 		_ = p.write(key, data) // the next run compiles the pack again
@@ -54,14 +55,17 @@ func (p *cachedPack) read(key string) (data []byte, ok bool) {
 	if err != nil || !info.Mode().IsRegular() || !fileio.IsPrivate(info) || info.Size() > maxCacheBytes {
 		return nil, false
 	}
+
 	f, err := os.Open(p.file)
 	if err != nil {
 		return nil, false
 	}
 	defer f.Close()
+
 	if opened, err := f.Stat(); err != nil || !os.SameFile(info, opened) {
 		return nil, false
 	}
+
 	contents := make([]byte, info.Size())
 	if _, err := io.ReadFull(f, contents); err != nil {
 		return nil, false
@@ -76,6 +80,7 @@ func (p *cachedPack) write(key string, data []byte) error {
 	if isBelowOtherUser(p.file) {
 		return fs.ErrPermission
 	}
+
 	if err := os.MkdirAll(filepath.Dir(p.file), 0o700); err != nil {
 		return err
 	}
@@ -83,6 +88,7 @@ func (p *cachedPack) write(key string, data []byte) error {
 	if err != nil {
 		return err
 	}
+
 	temp.Target = p.file // replace a symbolic link, not the file that it points to
 	contents := io.MultiReader(strings.NewReader(cacheHeader(key, data)+"\n"), bytes.NewReader(data))
 	if _, err := io.Copy(temp, contents); err != nil {
@@ -116,6 +122,7 @@ func executableChecksum() (string, error) {
 	if runtime.GOOS == "linux" {
 		name = "/proc/self/exe" // still this build after a newer one has replaced the file
 	}
+
 	sum := crc32.NewIEEE()
 	size, err := copyFile(sum, os.DirFS(filepath.Dir(name)), filepath.Base(name), make([]byte, 256<<10))
 	return fmt.Sprintf("%d bytes, %08x", size, sum.Sum32()), err

@@ -18,6 +18,7 @@ import (
 func NewScope(set *rules.Set, log string) *finding.Scope {
 	kinds := map[byte]diagnosis.Kind{'c': diagnosis.Controller, 'r': diagnosis.Router, 't': diagnosis.Tunneler}
 	in := solve.Input{Matches: ParseLog(log), NodeName: func(name string) string { return name }}
+
 	ends := map[string]time.Time{}
 	for _, m := range in.Matches {
 		if _, seen := ends[m.Node]; !seen {
@@ -25,8 +26,10 @@ func NewScope(set *rules.Set, log string) *finding.Scope {
 				Name: m.Node, Kind: kinds[m.Node[0]], ID: m.Capture(capture.ID), Version: m.Capture(capture.Version),
 			})
 		}
-		ends[m.Node], ends[""] = m.At, m.At
+		ends[m.Node] = m.At
+		ends[""] = m.At
 	}
+
 	if len(in.Nodes) == 1 {
 		in.Nodes[0].Nameless = in.Nodes[0].ID == ""
 	}
@@ -46,6 +49,7 @@ func LoadRules(text string) func() *rules.Set {
 	).Replace(text)
 	text = regexp.MustCompile(`SEE\((.*?)\)`).ReplaceAllString(text,
 		"when: [{confidence: likely, steps: [{see: [$1], at: node, as: it}]}]")
+
 	return sync.OnceValue(func() *rules.Set {
 		return must(rules.Load([]rules.File{{Name: "test.yaml", Text: text}}, evidence.CheckNames))
 	})

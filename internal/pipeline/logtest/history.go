@@ -70,6 +70,7 @@ func ConcatenatedLogMatches() []*event.Match {
 		ms = append(ms, &event.Match{Signature: what, Effect: effect.Effect(what), Source: "all.log", Line: len(ms) + 1,
 			Time: when, Last: when, Count: 1, Captures: captures})
 	}
+
 	for i, id := range []string{"ctrl1", "ctrl2"} {
 		d := time.Duration(i) * time.Minute
 		add("started", d, event.Field{Key: "id", Value: id})
@@ -80,6 +81,7 @@ func ConcatenatedLogMatches() []*event.Match {
 		add("election-won", d+2*time.Second, event.Field{Key: "term", Value: strconv.Itoa(i + 2)})
 		add("became-leader", d+2*time.Second)
 	}
+
 	add("stepped-down", 2*time.Minute)
 	add("became-candidate", 2*time.Minute+time.Second)
 	add("stopping", 3*time.Minute)

@@ -26,17 +26,23 @@ var entityKinds = map[byte]inventory.Kind{
 // NewNetwork is NewScope with the history, the dials and the facts of the log. The effect of a line defaults to its ID.
 func NewNetwork(set *rules.Set, log string) *finding.Scope {
 	s := NewScope(set, log)
-	in, collector := s.Input, NewCollector()
+	in := s.Input
+	collector := NewCollector()
 	for i, m := range in.Matches {
-		m.Line, m.Seq, m.Effect = i+1, i+1, cmp.Or(m.Effect, effect.Effect(m.Signature))
+		m.Line = i + 1
+		m.Seq = i + 1
+		m.Effect = cmp.Or(m.Effect, effect.Effect(m.Signature))
 		distinct := *m
 		distinct.Signature = fmt.Sprint(m.Signature, "-", i) // so that the store folds no repeats
 		collector.Add(&distinct)
 	}
-	s.History, s.Inventory = history.Build(collector), inventory.New()
+
+	s.History = history.Build(collector)
+	s.Inventory = inventory.New()
 	for _, n := range in.Nodes {
 		s.Inventory.AddNode(entityKinds[n.Name[0]], n.Name)
 	}
+
 	s.Dials = s.History.Dials.Conclude()
 	in.Facts = slices.Concat(s.History.Facts, s.Dials.Facts)
 	s.Logs = solve.NewLogs(set, in)
@@ -67,13 +73,16 @@ func Since(t time.Time) string {
 
 // Ongoing returns an open occurrence, given the minutes of its first and last failure.
 func Ongoing(from, last float64) (o diagnosis.Occurrence) {
-	o.Status, o.From.Time, o.Last.Time = diagnosis.Ongoing, Minute(from), Minute(last)
+	o.Status = diagnosis.Ongoing
+	o.From.Time = Minute(from)
+	o.Last.Time = Minute(last)
 	return o
 }
 
 // Resolved is Ongoing for an occurrence that ended at the minute until.
 func Resolved(from, last, until float64) diagnosis.Occurrence {
 	o := Ongoing(from, last)
-	o.Status, o.Until.Time = diagnosis.Resolved, Minute(until)
+	o.Status = diagnosis.Resolved
+	o.Until.Time = Minute(until)
 	return o
 }

@@ -47,7 +47,10 @@ func Add(add func(...*event.Match), entries ...string) {
 		if !slices.ContainsFunc(m.Captures, func(c event.Field) bool { return c.Key == "effect" }) {
 			m.Effect = effect.Effect(m.Signature)
 		}
-		m.Node, m.Seq, m.At, m.LastAt = "", 0, time.Time{}, time.Time{}
+		m.Node = ""
+		m.Seq = 0
+		m.At = time.Time{}
+		m.LastAt = time.Time{}
 		add(m)
 	}
 }
@@ -61,6 +64,7 @@ func parseEntries(log string) (matches []*event.Match) {
 		ids, node, _ := strings.Cut(fields[0], "@")
 		node = cmp.Or(node, "c1")
 		base := event.Match{Node: node, Source: node + ".log", Text: text, Count: 1}
+
 		var offsets []time.Duration
 		for _, f := range fields[1:] {
 			if key, value, ok := strings.Cut(f, "="); ok {
@@ -71,12 +75,18 @@ func parseEntries(log string) (matches []*event.Match) {
 		}
 		base.Effect = effect.Effect(base.Capture("effect"))
 		base.Silence = must(time.ParseDuration(cmp.Or(base.Capture("silence"), "0")))
+
 		for _, at := range expandTimes(offsets) {
 			line++
 			for id := range strings.SplitSeq(ids, "+") {
 				m := base
-				m.Signature, m.Line, m.Seq = id, line, line
-				m.Time, m.At, m.Last, m.LastAt = at, at, at, at
+				m.Signature = id
+				m.Line = line
+				m.Seq = line
+				m.Time = at
+				m.At = at
+				m.Last = at
+				m.LastAt = at
 				matches = append(matches, &m)
 			}
 		}
@@ -102,6 +112,7 @@ func expandTimes(offsets []time.Duration) []time.Time {
 	case len(offsets) != 3 || offsets[2] <= 0:
 		panic("logtest: want TIME, or TIME UNTIL EVERY with a positive EVERY")
 	}
+
 	times := []time.Time{Start.Add(offsets[0])}
 	for at := offsets[0] + offsets[2]; at <= offsets[1]; at += offsets[2] {
 		times = append(times, Start.Add(at))

@@ -27,6 +27,7 @@ func (logs logChecker) check(candidate string) (joiner string, checks []diagnosi
 	if j == nil {
 		return "", nil
 	}
+
 	members := slices.DeleteFunc(slices.Clone(logs.Nodes),
 		func(n *nodes.Node) bool { return n == j || n.Kind() != diagnosis.Controller })
 	return j.Name, []diagnosis.Check{
@@ -53,6 +54,7 @@ func (logs logChecker) joiningNode(name string) *nodes.Node {
 	if name != "" {
 		return logs.Node(name)
 	}
+
 	for _, n := range logs.Nodes {
 		if cluster.IsWaitingToJoin(n) && dataOriginOf(n).own == nil {
 			return n
@@ -63,33 +65,33 @@ func (logs logChecker) joiningNode(name string) *nodes.Node {
 
 // dataOrigin records where a node's data came from since it was last uninitialized. A field is nil if no line shows it.
 type dataOrigin struct {
-	blank  *event.Match // it started without data
-	own    *event.Match // it bootstrapped or led a cluster, or started with a member list
-	joined *event.Match // it received its data from a leader
+	blank  *event.Match // the node started without data
+	own    *event.Match // the node bootstrapped or led a cluster, or started with a member list
+	joined *event.Match // the node received its data from a leader
 }
 
 func dataOriginOf(n *nodes.Node) dataOrigin {
-	var h dataOrigin
+	var origin dataOrigin
 	for _, m := range n.Matches {
 		switch m.Effect {
 		case effect.Founded, effect.BecameLeader, effect.ClusterID:
-			if h.joined == nil {
-				h.own = m
+			if origin.joined == nil {
+				origin.own = m
 			}
 		case effect.Blank:
-			h = dataOrigin{blank: m}
+			origin = dataOrigin{blank: m}
 		case effect.Configured:
-			if len(raftlog.ParseServers(m.Capture(capture.Servers))) > 0 && h.joined == nil && h.own == nil {
-				h.own = m
+			if len(raftlog.ParseServers(m.Capture(capture.Servers))) > 0 && origin.joined == nil && origin.own == nil {
+				origin.own = m
 			}
 		case effect.LogShort, effect.BecameFollower:
-			isUninitialized := h.blank != nil && h.own == nil
+			isUninitialized := origin.blank != nil && origin.own == nil
 			if isUninitialized && (m.Effect == effect.LogShort || m.Capture(capture.Leader) != "") {
-				h.joined = m
+				origin.joined = m
 			}
 		}
 	}
-	return h
+	return origin
 }
 
 // leaderHasDataOf reports whether another controller leads the node's cluster and has every entry that the node
@@ -101,6 +103,7 @@ func (logs logChecker) leaderHasDataOf(n *nodes.Node, members []*nodes.Node) boo
 	if !known || n.LastPeriod().Role.Name == process.Leader || hasOwnData {
 		return false
 	}
+
 	for _, o := range members {
 		has, known := o.LastIndex(o.Last)
 		isUpToDateLeader := o.LastPeriod().Role.Name == process.Leader && known && has >= had
@@ -130,14 +133,14 @@ func cite(c diagnosis.Check, m *event.Match) diagnosis.Check {
 
 func (logs logChecker) checkUninitialized(j *nodes.Node, members []*nodes.Node) diagnosis.Check {
 	c := diagnosis.CheckUninitialized
-	switch h := dataOriginOf(j); {
-	case h.own != nil:
+	switch origin := dataOriginOf(j); {
+	case origin.own != nil:
 		return cite(c.Problem(logs.recipeForExistingData(j, members),
-			"%s is already initialized: it bootstrapped a cluster or was a member of one.", j.Name), h.own)
-	case h.joined != nil:
-		return cite(c.OK("%s started uninitialized and has already joined the cluster.", j.Name), h.joined)
-	case h.blank != nil:
-		return cite(c.OK("%s is uninitialized and has not bootstrapped a cluster.", j.Name), h.blank)
+			"%s is already initialized: it bootstrapped a cluster or was a member of one.", j.Name), origin.own)
+	case origin.joined != nil:
+		return cite(c.OK("%s started uninitialized and has already joined the cluster.", j.Name), origin.joined)
+	case origin.blank != nil:
+		return cite(c.OK("%s is uninitialized and has not bootstrapped a cluster.", j.Name), origin.blank)
 	}
 	return c.Unknown("preflight-list-joiner", "The log from %s does not show whether it is uninitialized.", j.Name)
 }
@@ -147,6 +150,7 @@ func checkIDs(j *nodes.Node, members []*nodes.Node) diagnosis.Check {
 	if j.ID == "" {
 		return c.Unknown("preflight-provide-files", "The log from %s does not show its ID.", j.Name)
 	}
+
 	for _, m := range members {
 		if m.ID == j.ID {
 			return cite(c.Problem("preflight-new-id", "%s and %s both have the ID %s.", j.Name, m.Name, j.ID),
@@ -165,6 +169,7 @@ func (logs logChecker) checkClusterIDs(j *nodes.Node, members []*nodes.Node) dia
 				m.Node, m.Capture(capture.Ours), m.Capture(capture.Theirs)), m)
 		}
 	}
+
 	if j.ClusterID == "" {
 		return c.OK("%s has not logged a cluster ID of its own.", j.Name)
 	}
@@ -174,6 +179,7 @@ func (logs logChecker) checkClusterIDs(j *nodes.Node, members []*nodes.Node) dia
 				j.Name, j.ClusterID, m.Name, m.ClusterID), j.FirstStartup())
 		}
 	}
+
 	if slices.ContainsFunc(members, func(m *nodes.Node) bool { return m.ClusterID == j.ClusterID }) {
 		return cite(c.OK("%s has the same cluster ID as the members.", j.Name), j.FirstStartup())
 	}
@@ -188,6 +194,7 @@ func checkVersions(j *nodes.Node, members []*nodes.Node) diagnosis.Check {
 		return c.Unknown("preflight-compare-versions", "The logs do not show the versions of both %s and a member.",
 			j.Name)
 	}
+
 	for _, m := range known {
 		if m.Version != j.Version {
 			return cite(c.Problem("preflight-same-version",
@@ -195,6 +202,7 @@ func checkVersions(j *nodes.Node, members []*nodes.Node) diagnosis.Check {
 				j.Name, j.Version, m.Name, m.Version), j.FirstStartup())
 		}
 	}
+
 	if j.Version == "v0.0.0" {
 		return cite(c.Unknown("preflight-compare-versions", "All controllers are local builds that report v0.0.0."),
 			j.FirstStartup())
@@ -213,6 +221,7 @@ func (logs logChecker) checkAddress(j *nodes.Node, members []*nodes.Node) diagno
 				m.Node, j.Name, j.Address, m.Capture(capture.Why)), m)
 		}
 	}
+
 	for _, m := range members {
 		if j.Address != "" && slices.Contains(m.Addresses, j.Address) {
 			return cite(c.Problem("preflight-new-address", "%s and %s both advertise %s.", j.Name, m.Name, j.Address),
@@ -258,6 +267,7 @@ func (logs logChecker) checkCertificates(j *nodes.Node) diagnosis.Check {
 				m.Capture(capture.Address)), m)
 		}
 	}
+
 	for _, m := range logs.Matches {
 		if m.Effect == effect.PeerConnected && (m.Capture(capture.Peer) == j.ID || m.Node == j.Name) {
 			return cite(c.OK("A TLS handshake between %s and a peer has succeeded.", j.Name), m)
@@ -287,6 +297,7 @@ func (logs logChecker) checkHealth(members []*nodes.Node) diagnosis.Check {
 	for _, u := range logs.Coverage.UnreachableMembers() {
 		problems = append(problems, u.Reason)
 	}
+
 	switch {
 	case len(members) == 0:
 		return c.Unknown("preflight-list-members", "No member's log was provided, so the cluster's health is unknown.")

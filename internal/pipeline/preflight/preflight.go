@@ -36,6 +36,7 @@ func Run(o *analysis.Outcome, name string) (*diagnosis.Preflight, error) {
 			result.Notices = append(result.Notices, source.Name+": "+source.Notice)
 		}
 	}
+
 	joiner := findJoiner(o, name)
 	switch {
 	case joiner != nil:
@@ -47,6 +48,7 @@ func Run(o *analysis.Outcome, name string) (*diagnosis.Preflight, error) {
 	default:
 		result.Checks = []diagnosis.Check{checkWithoutJoiner(o)}
 	}
+
 	for i := range result.Checks {
 		addSteps(&result.Checks[i], o, joiner)
 	}
@@ -55,14 +57,17 @@ func Run(o *analysis.Outcome, name string) (*diagnosis.Preflight, error) {
 
 func findJoiner(o *analysis.Outcome, name string) *evidence.Node {
 	if name == "" {
-		if name, _ = (logChecker{o.Views}).check(""); name == "" {
+		name, _ = (logChecker{o.Views}).check("")
+		if name == "" {
 			return o.Evidence.JoiningController()
 		}
 	}
+
 	candidates := o.Evidence.Controllers()
 	for _, logged := range o.Result.Nodes {
 		candidates = append(candidates, evidence.NodeFromLog(logged))
 	}
+
 	// Two controllers can share an ID, so a name takes precedence.
 	i := slices.IndexFunc(candidates, func(n *evidence.Node) bool { return n.Name == name })
 	if i < 0 {
@@ -97,6 +102,7 @@ func checkJoiner(o *analysis.Outcome, joiner *evidence.Node) []diagnosis.Check {
 		}
 		fromFiles = append(fromFiles, c.Check)
 	}
+
 	var checks []diagnosis.Check
 	for _, name := range order {
 		files := filterChecksByName(fromFiles, name)
@@ -105,6 +111,7 @@ func checkJoiner(o *analysis.Outcome, joiner *evidence.Node) []diagnosis.Check {
 			joiner.Source == "" {
 			files = logs
 		}
+
 		// The steps after the first repair a controller that has already bootstrapped.
 		if name == diagnosis.CheckNoBootstrap && len(files) == 1 && checks[0].State == diagnosis.CheckOK {
 			files[0].Steps = files[0].Steps[:min(1, len(files[0].Steps))]
@@ -136,6 +143,7 @@ func checkWithoutJoiner(o *analysis.Outcome) diagnosis.Check {
 			bootstrapped = append(bootstrapped, evidence.Citation{Position: at, Node: m.Node})
 		}
 	}
+
 	c := diagnosis.CheckJoiner
 	if len(bootstrapped) > 1 {
 		var names []string
@@ -147,6 +155,7 @@ func checkWithoutJoiner(o *analysis.Outcome) diagnosis.Check {
 		check.Source, check.Line = bootstrapped[1].Source, bootstrapped[1].Line
 		return check
 	}
+
 	if names := controllers(o); len(names) > 0 {
 		return c.Unknown("preflight-name-joiner", "The input does not show a controller that is waiting to join. "+
 			"It has %s.", textutil.And(names))
@@ -156,17 +165,20 @@ func checkWithoutJoiner(o *analysis.Outcome) diagnosis.Check {
 
 // addSteps fills in a check's steps from its recipe, and adapts them to the installation.
 func addSteps(c *diagnosis.Check, o *analysis.Outcome, joiner *evidence.Node) {
-	set, values := o.Rules, map[string]string{}
+	set := o.Rules
+	values := map[string]string{}
 	if joiner != nil {
 		values["node"] = joiner.Name
 		if !strings.Contains(joiner.Advertise.Value, "$") {
 			values["address"] = joiner.Advertise.Value
 		}
 	}
+
 	if recipe := set.Recipe(c.Recipe); recipe != nil {
 		c.Steps = set.Steps(recipe.Steps.Get(), func(name string) string { return values[name] }, rules.LineContext{})
 	}
 	c.Steps = plan.ForCluster(set, c.Steps, o.Result.Nodes, values["node"], o.Installations())
+
 	var text []string
 	for _, step := range c.Steps {
 		text = append(text, step.Instruction())
