@@ -101,6 +101,7 @@ func TestFindings_Fault(t *testing.T) {
 	at := func(e inventory.Entity) option {
 		return func(c *finding.Linked) { c.Incident.Fault.Place = inventory.NewSet(&e) }
 	}
+	statedByError := func(c *finding.Linked) { c.Incident.Fault.Reason = c.Reason }
 	path := func(node string) any {
 		c := linked("failed 0 | no space left", fault("no-space", node))
 		d := diagnosis.Diagnosis{Dial: &diagnosis.DialIncident{Path: []diagnosis.Hop{{Node: "t1"}, {Node: "r1"}, {Node: "b1"}}}}
@@ -113,6 +114,8 @@ func TestFindings_Fault(t *testing.T) {
 		{"resolved", text(two, gone, resolved), "Controller c1 was down Was down. Review."},
 		{"without a text, the lead remains", text(two, fault("other", "c1")), "Failure (c1) Meaning. Fix."},
 		{"an error supplies the text", text("failed 0 | no space left", asRule("plain"), fault("no-space", "c1")), "The controller is full Full. List."},
+		{"unless the fault has its own", text("failed 0 | no space left", gone, statedByError), "The controller is down Is down. Start."},
+		{"or was inferred without an error", stepsOf(two, fault("no-space", "c1")), ""},
 		{"a dial ends at the exhausted node", path("r1"), "[false true]"},
 		{"if that is on its path", path("r2"), "[false false false]"},
 		{"a single client", value("subject", "failed 0", func(c *finding.Linked) { c.Scope.Nodes[0].Kind = diagnosis.Client }), "the client"},
