@@ -15,7 +15,7 @@ const ignoreFile = ".zlogignore"
 
 // loadAccepted reads the baseline reports and, unless noIgnore is set, .zlogignore.
 func loadAccepted(baselines []string, noIgnore bool) (*diagnosis.Accepted, error) {
-	a := &diagnosis.Accepted{}
+	accepted := &diagnosis.Accepted{}
 	if !noIgnore {
 		text, err := fileio.ReadText(ignoreFile, maxIgnoreFileBytes)
 		switch {
@@ -23,16 +23,18 @@ func loadAccepted(baselines []string, noIgnore bool) (*diagnosis.Accepted, error
 		case err != nil:
 			return nil, err
 		default:
-			if err := a.AddIgnoreFile(ignoreFile, string(text)); err != nil {
+			if err := accepted.AddIgnoreFile(ignoreFile, string(text)); err != nil {
 				return nil, err
 			}
 		}
 	}
+
 	for _, name := range baselines {
 		data, err := fileio.ReadText(name, maxReportBytes)
 		if err != nil {
 			return nil, fmt.Errorf("--baseline: %w", err)
 		}
+
 		var r diagnosis.Result
 		if err := json.Unmarshal(data, &r); err != nil {
 			return nil, fmt.Errorf("--baseline %s: not a zlog JSON report: %w", name, err)
@@ -41,7 +43,8 @@ func loadAccepted(baselines []string, noIgnore bool) (*diagnosis.Accepted, error
 			return nil, fmt.Errorf("--baseline %s: not a zlog JSON report: schema %q, want %q; create one with -o json",
 				name, r.Schema, diagnosis.Schema)
 		}
-		a.AddBaseline(name, &r)
+
+		accepted.AddBaseline(name, &r)
 	}
-	return a, nil
+	return accepted, nil
 }

@@ -30,6 +30,7 @@ func (e *env) compareWithEarlierReport(
 			return fmt.Errorf("--after: -o %s: want text or json", o.format)
 		}
 	}
+
 	old, err := e.loadEarlier(c, *in, earlier, paths)
 	if err != nil {
 		return fmt.Errorf("--after %s: %w", strings.Join(earlier, ", "), err)
@@ -38,16 +39,21 @@ func (e *env) compareWithEarlierReport(
 	if err != nil {
 		return err
 	}
+
 	in.earlier = old
 	o, err := e.analyzeAndWarnUnreadable(c, in, paths)
 	if err != nil {
 		return err
 	}
-	f := compare.FollowUp(set, old, o)
-	if e.exitCode = followUpExitCode(f); o.ReadFailed {
+
+	followUp := compare.FollowUp(set, old, o)
+	e.exitCode = followUpExitCode(followUp)
+	if o.ReadFailed {
 		e.exitCode = exitError
 	}
-	return e.writeJSONOrText(outs, f, func() error { return report.FollowUp(e.out, f, o.Result, e.textOptions()) })
+	return e.writeJSONOrText(outs, followUp, func() error {
+		return report.FollowUp(e.out, followUp, o.Result, e.textOptions())
+	})
 }
 
 // followUpExitCode returns the exit code of diagnose --after: 1 if a problem persists or is new, 2 if it is too early
@@ -77,8 +83,9 @@ func (e *env) loadEarlier(c *cobra.Command, in inputFlags, earlier, newer []stri
 		}
 		paths = append(paths, matches...)
 	}
+
 	switch {
-	case len(paths) == len(earlier) && generic.Every(paths, isSavedReport): // the last counts, as for any other flag
+	case len(paths) == len(earlier) && generic.Every(paths, isSavedReport): // of several reports, the last counts
 		return e.readEarlierReport(paths[len(paths)-1])
 	case len(earlier) > 1 && slices.ContainsFunc(paths, isSavedReport):
 		return nil, errors.New("give either one report or any number of logs")
@@ -91,6 +98,7 @@ func isSavedReport(path string) bool {
 	if info, err := os.Stat(path); err != nil || !info.IsDir() && !info.Mode().IsRegular() {
 		return true // a look at a pipe would consume it
 	}
+
 	head := fileio.Head(path)
 	if bundle.Is(path) || parser.IsOwnOutput(head) {
 		return true
@@ -98,6 +106,7 @@ func isSavedReport(path string) bool {
 	if parser.IsLog(head) {
 		return false
 	}
+
 	var reformatted struct{ Schema string } // another tool may have changed the encoding or the order of the keys
 	data, err := fileio.ReadText(path, maxReportBytes)
 	return err == nil && json.Unmarshal(data, &reformatted) == nil && reformatted.Schema != ""
@@ -110,6 +119,7 @@ func (e *env) analyzeEarlierLogs(c *cobra.Command, in inputFlags, paths, newer [
 	if err != nil {
 		return nil, err
 	}
+
 	sources, errs := parser.Expand(paths, strings.NewReader(""), in.limits)
 	if len(errs) > 0 {
 		return nil, errors.Join(errs...)
@@ -123,10 +133,12 @@ func (e *env) analyzeEarlierLogs(c *cobra.Command, in inputFlags, paths, newer [
 	if sources, err = e.guardLogsAndDropOwnOutput(sources); err != nil {
 		return nil, err
 	}
+
 	o, err := e.analyzeWithProgress(c.Context(), a, sources, nil)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, s := range o.Result.Sources {
 		if s.Error != "" { // the findings in the unread part would pass for resolved
 			return nil, errors.New(s.Error)
@@ -152,6 +164,7 @@ func (e *env) readEarlierReport(name string) (*diagnosis.Result, error) {
 	if info, statErr := os.Stat(name); statErr != nil || err != nil && !info.IsDir() {
 		return nil, cmp.Or(statErr, err)
 	}
+
 	r := &diagnosis.Result{}
 	if err != nil || json.Unmarshal(data, r) != nil {
 		data, err := bundle.ReadReport(name)
@@ -160,6 +173,7 @@ func (e *env) readEarlierReport(name string) (*diagnosis.Result, error) {
 				"give the earlier log files instead")
 		}
 	}
+
 	if r.Schema != diagnosis.Schema {
 		return nil, fmt.Errorf("not a zlog report: schema %q, want %q", r.Schema, diagnosis.Schema)
 	}

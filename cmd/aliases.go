@@ -29,6 +29,7 @@ func (e *env) printLegend(r *redact.Redactor, res *diagnosis.Result, mapFile str
 	if e.quiet || !isTTY(e.err) || r.Mode() < redact.Standard {
 		return
 	}
+
 	if res != nil {
 		heading := "Aliases in the answer (do not share this list):\n"
 		aliases := redact.Restore(answerText(res), r.Map()).Restored
@@ -40,6 +41,7 @@ func (e *env) printLegend(r *redact.Redactor, res *diagnosis.Result, mapFile str
 			fmt.Fprintf(e.err, "  and %d more\n", more)
 		}
 	}
+
 	if mapFile == "" {
 		fmt.Fprintln(e.err, "To translate replies later, run this command again with --map aliases.json.")
 		return
@@ -66,12 +68,14 @@ func (e *env) restoreNames(mapFile string, paths []string) error {
 	if mapFile == "" {
 		return errors.New("redact: --restore requires --map FILE; to create a map, " + createMapHint)
 	}
+
 	entries, err := bundle.ReadMap(mapFile)
 	if errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("--map %s: no such file; to create it, %s", mapFile, createMapHint)
 	} else if err != nil {
 		return fmt.Errorf("--map %s: %w", mapFile, err)
 	}
+
 	if len(paths) == 0 {
 		paths = []string{"-"}
 	}
@@ -80,6 +84,7 @@ func (e *env) restoreNames(mapFile string, paths []string) error {
 		if err != nil {
 			return err
 		}
+
 		reply := redact.Restore(strings.ReplaceAll(string(text), "\r\n", "\n"), entries)
 		if _, err := io.WriteString(e.out, reply.Text); err != nil {
 			return err
@@ -96,6 +101,7 @@ func (e *env) readReply(path string) ([]byte, error) {
 	if path != "-" {
 		return fileio.ReadText(path, maxReplyBytes)
 	}
+
 	if lacksPipedInput(e.in) && isTTY(e.err) {
 		fmt.Fprintln(e.err, "Paste the reply, then press Ctrl-D (on Windows, Ctrl-Z and Enter).")
 	}

@@ -30,7 +30,9 @@ type bundleFlags struct {
 }
 
 func bundleCommand(e *env) *cobra.Command {
-	in, x, bf := &inputFlags{}, &redactionFlags{}, &bundleFlags{}
+	in := &inputFlags{}
+	redaction := &redactionFlags{}
+	flags := &bundleFlags{}
 	c := &cobra.Command{
 		Use:   "bundle [PATH...] -o ticket.tar.gz",
 		Short: "Create a redacted archive of reports and related log lines",
@@ -46,97 +48,112 @@ logs are included. Files that are neither logs nor evidence are left out and lis
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
 			return nil, cobra.ShellCompDirectiveDefault // complete file names as well as "verify"
 		},
-		RunE: func(cc *cobra.Command, args []string) error { return e.writeBundle(cc, in, x, bf, args) },
+		RunE: func(cc *cobra.Command, args []string) error { return e.writeBundle(cc, in, redaction, flags, args) },
 	}
+
 	in.register(e, c)
 	in.registerDeployment(e, c)
-	x.register(c)
+	redaction.register(c)
 	e.addRedactionVerbosityFlags(c)
+
 	f := c.Flags()
-	f.StringVarP(&bf.file, "output", "o", "", "`FILE` archive to write (.tar.gz or .zip), or - for standard output")
-	f.BoolVar(&bf.full, "full", false, "include the whole logs instead of excerpts")
-	f.BoolVar(&bf.issue, "issue", false, "for a GitHub issue: stay under 25 MB, and write the issue text to ticket.md")
-	f.Int64Var(&bf.maxSize, "max-size", bundle.MaxAttachmentBytes, "`BYTES` size limit for --issue")
+	f.StringVarP(&flags.file, "output", "o", "", "`FILE` archive to write (.tar.gz or .zip), or - for standard output")
+	f.BoolVar(&flags.full, "full", false, "include the whole logs instead of excerpts")
+	f.BoolVar(&flags.issue, "issue", false,
+		"for a GitHub issue: stay under 25 MB, and write the issue text to ticket.md")
+	f.Int64Var(&flags.maxSize, "max-size", bundle.MaxAttachmentBytes, "`BYTES` size limit for --issue")
 	_ = f.MarkHidden("max-size")
-	f.StringVar(&bf.timestamp, "time", "", "`TIME` timestamp of the bundle (default: the last time in the logs)")
+	f.StringVar(&flags.timestamp, "time", "", "`TIME` timestamp of the bundle (default: the last time in the logs)")
+
 	c.AddCommand(verifyCommand(e))
 	return c
 }
 
-func (e *env) writeBundle(c *cobra.Command, in *inputFlags, x *redactionFlags, bf *bundleFlags, paths []string) error {
+func (e *env) writeBundle(
+	c *cobra.Command, in *inputFlags, redaction *redactionFlags, flags *bundleFlags, paths []string,
+) error {
 	switch {
-	case bf.file == "":
+	case flags.file == "":
 		return errors.New("bundle: -o FILE is required, such as -o ticket.tar.gz")
-	case bf.file == "-" && bf.issue:
+	case flags.file == "-" && flags.issue:
 		return errors.New("bundle: --issue writes two files and cannot be used with -o -; use -o ticket.tar.gz")
-	case bf.file == "-" && isTTY(e.out):
+	case flags.file == "-" && isTTY(e.out):
 		return errors.New("bundle: cannot write an archive to a terminal; redirect the output or use -o ticket.tar.gz")
 	}
-	e.registerOutput("-o", bf.file)
-	if bf.issue {
-		e.registerOutput("--issue", bundle.IssueFile(bf.file))
+
+	e.registerOutput("-o", flags.file)
+	if flags.issue {
+		e.registerOutput("--issue", bundle.IssueFile(flags.file))
 	}
-	e.registerOutput("--map", x.mapFile)
-	opts, err := e.bundleOptions(in, bf)
+	e.registerOutput("--map", redaction.mapFile)
+
+	opts, err := e.bundleOptions(in, flags)
 	if err != nil {
 		return err
 	}
-	rep, err := e.newReplayableInput(c, in, paths)
+	input, err := e.newReplayableInput(c, in, paths)
 	if err != nil {
 		return err
 	}
+
 	scope := bundle.Excerpts
-	if bf.full {
+	if flags.full {
 		scope = bundle.WholeLogs
 	}
-	defer x.unlockMap()
-	shared, err := e.redactedReport(c, x, rep, scope)
+	defer redaction.unlockMap()
+	shared, err := e.redactedReport(c, redaction, input, scope)
 	if err != nil {
 		return err
 	}
-	archive, err := e.buildBundle(c.Context(), shared, opts, in, bf)
+
+	archive, err := e.buildBundle(c.Context(), shared, opts, in, flags)
 	if err != nil {
 		return err
 	}
-	if err := x.mapLock.Write(shared.Redactor); err != nil {
+
+	if err := redaction.mapLock.Write(shared.Redactor); err != nil {
 		return err
 	}
-	x.unlockMap()
-	if bf.file == "-" {
+	redaction.unlockMap()
+
+	if flags.file == "-" {
 		_, err = io.Copy(unwrapEscapingWriter(e.out), fileio.NewReaderFromStart(archive.Data))
 	} else {
-		err = fileio.WritePrivate(bf.file, fileio.NewReaderFromStart(archive.Data))
+		err = fileio.WritePrivate(flags.file, fileio.NewReaderFromStart(archive.Data))
 	}
 	if err != nil {
 		return err
 	}
+
 	if !e.quiet {
-		e.printBundleSummary(bf.file, archive)
+		e.printBundleSummary(flags.file, archive)
 	}
 	e.printBundleWarnings(archive)
-	if bf.issue {
-		if err := e.writeIssueText(bf.file, shared, archive); err != nil {
+	if flags.issue {
+		if err := e.writeIssueText(flags.file, shared, archive); err != nil {
 			return err
 		}
 	}
 	e.printRedactionSummary(shared.Redactor)
-	e.printLegend(shared.Redactor, shared.Page.Result, x.mapFile)
+	e.printLegend(shared.Redactor, shared.Page.Result, redaction.mapFile)
 	return nil
 }
 
 // buildBundle builds the archive for a redacted report, unless there is nothing to put in it.
 func (e *env) buildBundle(
-	ctx context.Context, shared *bundle.Report, opts bundle.Options, in *inputFlags, bf *bundleFlags,
+	ctx context.Context, shared *bundle.Report, opts bundle.Options, in *inputFlags, flags *bundleFlags,
 ) (*bundle.Archive, error) {
 	wasRead := func(s diagnosis.Source) bool { return s.Error == "" || s.Lines > 0 }
 	if sources := shared.Page.Result.Sources; len(sources) > 0 && !slices.ContainsFunc(sources, wasRead) {
 		return nil, errors.New("bundle: none of the input could be read, so no bundle was written")
 	}
-	if err := e.guardSavedOutput(output{file: bf.file}); err != nil {
+	if err := e.guardSavedOutput(output{file: flags.file}); err != nil {
 		return nil, err
 	}
+
 	shared.Page.CreatedAt = opts.Time
 	opts.Analyzer.Limits = in.limits // with the calendar and time zone of the analysis
+
 	ctx, meter := e.showPhases(ctx, "redacting logs")
 	defer meter.stop()
 	return bundle.Build(ctx, shared, opts)
@@ -156,14 +173,15 @@ func (e *env) printBundleWarnings(archive *bundle.Archive) {
 }
 
 // bundleOptions translates the flags and loads the rules that the bundle is checked with.
-func (e *env) bundleOptions(in *inputFlags, bf *bundleFlags) (opts bundle.Options, err error) {
-	opts = bundle.Options{Zip: strings.EqualFold(filepath.Ext(bf.file), ".zip"), Temp: &e.temp}
-	if bf.issue {
-		opts.MaxSize = bf.maxSize
+func (e *env) bundleOptions(in *inputFlags, flags *bundleFlags) (opts bundle.Options, err error) {
+	opts = bundle.Options{Zip: strings.EqualFold(filepath.Ext(flags.file), ".zip"), Temp: &e.temp}
+	if flags.issue {
+		opts.MaxSize = flags.maxSize
 	}
-	if opts.Time, err = timespec.ParseAbsolute(bf.timestamp); err != nil {
+	if opts.Time, err = timespec.ParseAbsolute(flags.timestamp); err != nil {
 		return opts, fmt.Errorf("--time %w", err)
 	}
+
 	names, err := findRuleFiles(in.rules, true)
 	if err != nil {
 		return opts, err
@@ -177,6 +195,7 @@ func (e *env) bundleOptions(in *inputFlags, bf *bundleFlags) (opts bundle.Option
 		return opts, err
 	}
 	opts.RuleFiles = append(files, custom...)
+
 	opts.Analyzer = &analysis.Analyzer{
 		Version: version(),
 		Node:    in.node,
@@ -190,6 +209,7 @@ func (e *env) bundleOptions(in *inputFlags, bf *bundleFlags) (opts bundle.Option
 	if opts.Analyzer.Rules, err = builtin.Load(e.pack, custom); err != nil {
 		return opts, err
 	}
+
 	if opts.Analyzer.Accepted, err = loadAccepted(in.baseline, in.noIgnore); err != nil {
 		return opts, err
 	}
@@ -198,26 +218,28 @@ func (e *env) bundleOptions(in *inputFlags, bf *bundleFlags) (opts bundle.Option
 }
 
 // printBundleSummary prints what was written and what support may still ask for.
-func (e *env) printBundleSummary(file string, a *bundle.Archive) {
-	m := &a.Manifest
+func (e *env) printBundleSummary(file string, archive *bundle.Archive) {
+	manifest := &archive.Manifest
 	if file == "-" {
 		file = "standard output"
 	}
 	logs := "log excerpts"
-	if m.Logs == "whole" {
+	if manifest.Logs == "whole" {
 		logs = "whole logs"
 	}
+
 	fmt.Fprintf(e.err, "Wrote %s: %d files, %s, %s, redaction: %s.\n",
-		textutil.Escape(file), len(m.Files)+1, textutil.Size(a.Data.Size()), logs, m.Redaction.Mode)
-	if kept, total := a.LineCounts(); m.Logs != "whole" && total > 0 {
+		textutil.Escape(file), len(manifest.Files)+1, textutil.Size(archive.Data.Size()), logs, manifest.Redaction.Mode)
+	if kept, total := archive.LineCounts(); manifest.Logs != "whole" && total > 0 {
 		fmt.Fprintf(e.err, "  The excerpts hold %s of %s (%d%%).\n",
 			textutil.Thousands(kept), textutil.Count(total, "log line", "log lines"), 100*int64(kept)/int64(total))
 	}
-	if m.Why != "" {
-		fmt.Fprintf(e.err, "  It contains %s because %s.\n", logs, textutil.Escape(m.Why))
+	if manifest.Why != "" {
+		fmt.Fprintf(e.err, "  It contains %s because %s.\n", logs, textutil.Escape(manifest.Why))
 	}
+
 	heading := "Support may also ask for:\n"
-	for _, item := range m.Checklist {
+	for _, item := range manifest.Checklist {
 		if item.State != "present" {
 			fmt.Fprintf(e.err, "%s  %s\n", heading, textutil.Escape(item.What))
 			if item.Command != "" {
@@ -234,10 +256,12 @@ func (e *env) writeIssueText(file string, shared *bundle.Report, a *bundle.Archi
 	if err := report.Issue(&b, shared.Page, filepath.Base(file), a.Data.Size(), &a.Manifest); err != nil {
 		return err
 	}
+
 	name := bundle.IssueFile(file)
 	if err := fileio.WritePrivate(name, &b); err != nil {
 		return err
 	}
+
 	fmt.Fprintf(e.err, "Paste %s into the issue, and attach %s.\n", textutil.Escape(name), textutil.Escape(file))
 	return nil
 }
@@ -252,16 +276,20 @@ against the logs. The bundle may be an archive, a repacked archive or an extract
 		RunE: func(cc *cobra.Command, args []string) error {
 			ctx, meter := e.showPhases(cc.Context(), "verifying")
 			defer meter.stop()
+
 			b, release, err := bundle.Open(args[0])
 			if err != nil {
 				return err
 			}
 			defer release()
+
 			name := textutil.Escape(args[0])
 			v, err := bundle.Verify(ctx, b)
-			if meter.stop(); err != nil {
+			meter.stop()
+			if err != nil {
 				return fmt.Errorf("%s: %w", name, err)
 			}
+
 			for _, problem := range v.Problems {
 				fmt.Fprintf(e.err, "zlog: %s: %s\n", name, textutil.Escape(problem))
 				e.exitCode = exitFound

@@ -33,6 +33,7 @@ func collectCommand(e *env) *cobra.Command {
   zlog collect --kube -n ziti`,
 		Args: cobra.NoArgs,
 	}
+
 	f := c.Flags()
 	f.SortFlags = false
 	e.addVerbosityFlags(c, "the headline of the diagnosis", "every step, the reasoning, the timeline and more evidence")
@@ -55,6 +56,7 @@ func collectCommand(e *env) *cobra.Command {
 	f.StringVar(&opt.Context, "context", "", "`NAME` kubectl context")
 	f.DurationVar(&opt.Timeout, "timeout", 2*time.Minute, "`DURATION` timeout for each command (default 2m)")
 	f.Int64Var(&opt.MaxLogBytes, "max-log", 256<<20, "`BYTES` keep at most this much of each log")
+
 	c.RunE = func(c *cobra.Command, _ []string) (err error) {
 		opt.Time = time.Now()
 		if os.Geteuid() == 0 && os.Getenv("SUDO_USER") != "root" {
@@ -63,6 +65,7 @@ func collectCommand(e *env) *cobra.Command {
 		if opt.Since, err = collect.ParseSince(since, opt.Time); err != nil {
 			return err
 		}
+
 		if dryRun {
 			commands, err := collect.Plan(c.Context(), opt)
 			for _, command := range commands {
@@ -70,12 +73,14 @@ func collectCommand(e *env) *cobra.Command {
 			}
 			return err
 		}
+
 		if archive == "" {
 			archive = opt.Time.UTC().Format("zlog-20060102-150405.tar.gz")
 		}
 		if err := e.writeCollection(c, opt, archive); err != nil {
 			return err
 		}
+
 		o, err := e.analyzeAndWarnUnreadable(c, &inputFlags{limits: parser.DefaultLimits()}, []string{archive})
 		if err != nil {
 			return err
@@ -92,12 +97,14 @@ func (e *env) writeCollection(c *cobra.Command, opt collect.Options, name string
 	if err := collect.CheckArchiveName(name); err != nil {
 		return err
 	}
+
 	// Fail early, but leave nothing behind if zlog is killed while it collects.
 	trial, err := fileio.CreateAtomic(name, 0o600)
 	if err != nil {
 		return err
 	}
 	trial.Discard()
+
 	ctx, meter := e.showPhases(c.Context(), "collecting")
 	defer meter.stop()
 	opt.Progress = func(target, message string) {
@@ -107,6 +114,7 @@ func (e *env) writeCollection(c *cobra.Command, opt collect.Options, name string
 		}
 		meter.printAbove(textutil.Escape(target+": "+message) + "\n")
 	}
+
 	result, err := collect.Run(ctx, opt)
 	if err != nil {
 		return err
@@ -115,6 +123,7 @@ func (e *env) writeCollection(c *cobra.Command, opt collect.Options, name string
 	if result.Empty() {
 		return errors.New("nothing was collected, so no archive was written")
 	}
+
 	archive, err := fileio.CreateAtomic(name, 0o600)
 	if err != nil {
 		return err
@@ -129,6 +138,7 @@ func (e *env) writeCollection(c *cobra.Command, opt collect.Options, name string
 	if err := archive.Commit(); err != nil {
 		return err
 	}
+
 	meter.stop()
 	fmt.Fprintf(e.err, "Wrote %s to %s. It is not redacted; to share it, use zlog bundle.\n\n",
 		textutil.Count(len(result.Manifest.Files), "file", "files"), name)

@@ -26,12 +26,14 @@ func compareCommand(e *env) *cobra.Command {
   zlog compare lists/ctrl1 lists/ctrl2`,
 		Args: cobra.ExactArgs(2),
 	}
+
 	saveDir := c.Flags().String("save", "", "`DIR` new directory for the lists (default zlog-compare-NUMBER)")
 	c.RunE = func(c *cobra.Command, args []string) error {
 		models, err := e.readModels(c.Context(), args, *saveDir)
 		if err != nil {
 			return err
 		}
+
 		text, differ := datamodel.Compare(models[args[0]], models[args[1]])
 		if differ {
 			e.exitCode = exitFound
@@ -49,6 +51,7 @@ func (e *env) readModels(ctx context.Context, args []string, saveDir string) (ma
 	if err != nil {
 		return nil, err
 	}
+
 	models := map[string]*datamodel.Model{}
 	for _, arg := range args {
 		if slices.Contains(logins, arg) {
@@ -61,6 +64,7 @@ func (e *env) readModels(ctx context.Context, args []string, saveDir string) (ma
 			return nil, err
 		}
 	}
+
 	if len(logins) == 0 {
 		return models, nil
 	}
@@ -72,6 +76,7 @@ func checkDistinctSources(ctx context.Context, args, logins []string) error {
 	if len(logins) > 0 {
 		return datamodel.CheckLogins(ctx, logins)
 	}
+
 	first, _ := os.Stat(args[0]) // Load reports a missing directory
 	second, _ := os.Stat(args[1])
 	if os.SameFile(first, second) {
@@ -89,12 +94,14 @@ func (e *env) saveModels(models map[string]*datamodel.Model, logins []string, di
 	if err != nil {
 		return fmt.Errorf("save the lists: %w; name a new directory with --save", err)
 	}
+
 	for _, login := range logins {
 		if err := models[login].Save(filepath.Join(dir, login)); err != nil {
 			os.RemoveAll(dir) // it was created above, and its lists are incomplete
 			return fmt.Errorf("save the lists: %w", err)
 		}
 	}
+
 	fmt.Fprintf(e.err, "Saved the lists in %s. Keep them private: they have enrollment tokens.\n", dir)
 	return nil
 }

@@ -64,8 +64,10 @@ func (e *env) completeNames(
 	if c.Flags().Parse(wordsAfterCursor(os.Getenv("ZLOG_COMPLETE_REST"))) == nil {
 		args = slices.Concat(args, c.Flags().Args())
 	}
+
 	ctx, cancel := context.WithTimeout(c.Context(), maxCompletionTime)
 	defer cancel()
+
 	found := make(chan []string, 1)
 	go func() { // searching a directory cannot be canceled
 		defer close(found)
@@ -76,6 +78,7 @@ func (e *env) completeNames(
 			return nil
 		})
 	}()
+
 	select {
 	case <-ctx.Done():
 		return nil
@@ -95,10 +98,12 @@ func (e *env) analyzeSmallFiles(ctx context.Context, paths []string) *analysis.O
 	if len(paths) == 0 {
 		return nil
 	}
+
 	a, err := e.newAnalyzer(in)
 	if err != nil {
 		return nil
 	}
+
 	sources, _ := parser.Expand(paths, nil, in.limits) // an argument such as a service is not a path
 	sources = slices.DeleteFunc(sources, func(s *parser.Source) bool { return s.Info() == nil })
 	var size int64
@@ -108,6 +113,7 @@ func (e *env) analyzeSmallFiles(ctx context.Context, paths []string) *analysis.O
 	if size == 0 || size > maxCompletionBytes {
 		return nil
 	}
+
 	o, err := a.Analyze(ctx, sources, nil)
 	if err != nil {
 		return nil
@@ -123,6 +129,7 @@ func wordsAfterCursor(rest string) (words []string) {
 		Env:       expand.ListEnviron(os.Environ()...),
 		ProcSubst: func(*syntax.ProcSubst) (string, error) { return "-", nil }, // a pipe, like standard input
 	}
+
 	for word, err := range syntax.NewParser().WordsSeq(strings.NewReader(rest)) {
 		if err != nil {
 			break

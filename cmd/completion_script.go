@@ -43,6 +43,7 @@ func addCompletionCommand(root *cobra.Command) {
 	completion.Long = "Generate a completion script for a shell. The help of each shell's command says how to load " +
 		"it.\n\nThe script completes commands, flags and rule IDs. It also completes service and node names from the " +
 		"logs on the command line, if these are files of at most 32 MB in total and can be read in two seconds."
+
 	for shell, s := range completionScripts {
 		findCommand(completion, shell).RunE = func(c *cobra.Command, _ []string) error {
 			noDescriptions, _ := c.Flags().GetBool("no-descriptions")

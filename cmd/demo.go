@@ -33,11 +33,13 @@ Use --save to write the logs to a directory and try other commands on them.`,
   zlog demo --save sample/ && zlog timeline sample/`,
 		Args: cobra.NoArgs,
 	}
+
 	c.Flags().StringVar(&dir, "save", "", "`DIR` write the logs to this directory instead of diagnosing them")
 	e.addVerbosityFlags(c, "the headline", "every step, the reasoning, the timeline and more evidence")
 	c.Flags().StringVar(&in.zitiVersion, "ziti-version", "", "`VERSION` show the steps for this OpenZiti version")
 	in.registerInstallation(e, c)
 	_ = c.MarkFlagDirname("save")
+
 	c.RunE = func(cc *cobra.Command, _ []string) error {
 		names, err := fs.Glob(e.pack, demoLogs+"/*.log")
 		if err != nil {
@@ -46,10 +48,12 @@ Use --save to write the logs to a directory and try other commands on them.`,
 		if dir != "" {
 			return e.saveDemo(names, dir)
 		}
+
 		a, err := e.newAnalyzer(in)
 		if err != nil {
 			return err
 		}
+
 		var sources []*parser.Source
 		for _, name := range names {
 			text, err := fs.ReadFile(e.pack, name)
@@ -59,6 +63,7 @@ Use --save to write the logs to a directory and try other commands on them.`,
 			source := parser.NewSpooledSource(path.Base(name), bytes.NewReader(text), int64(len(text)), in.limits)
 			sources = append(sources, source)
 		}
+
 		o, err := a.Analyze(cc.Context(), sources, nil)
 		if err != nil {
 			return err
@@ -84,15 +89,18 @@ func (e *env) saveDemo(names []string, dir string) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil { //nolint:gosec // the logs are public
 		return fmt.Errorf("demo: %w", err)
 	}
+
 	for _, name := range names {
 		text, err := fs.ReadFile(e.pack, name)
 		if err != nil {
 			return err
 		}
+
 		file := filepath.Join(dir, path.Base(name))
 		if saved, err := fileio.ReadText(file, int64(len(text))); err == nil && bytes.Equal(saved, text) {
 			continue
 		}
+
 		f, err := os.OpenFile(file, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o644) //nolint:gosec // the logs are public
 		if err != nil {
 			return fmt.Errorf("demo: %w", err)
@@ -104,6 +112,7 @@ func (e *env) saveDemo(names []string, dir string) error {
 		if err := f.Close(); err != nil {
 			return fmt.Errorf("demo: write %s: %w", file, err)
 		}
+
 		if !e.quiet {
 			fmt.Fprintln(e.out, file)
 		}

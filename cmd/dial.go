@@ -32,6 +32,7 @@ func dialCommand(e *env) *cobra.Command {
   zlog dial *.log`,
 		ValidArgsFunction: e.completeDialArgs,
 	}
+
 	in.register(e, c)
 	formats := addOutputFlags(c, "text", "text", "json")
 	in.registerDeployment(e, c)
@@ -42,11 +43,13 @@ func dialCommand(e *env) *cobra.Command {
 	_ = c.RegisterFlagCompletionFunc("service", e.completeServices)
 	f.Lookup("node").Usage = "`NAME` trace only the dials of this client"
 	hideFlags(f, "only", "skip", "baseline")
+
 	c.RunE = func(cc *cobra.Command, args []string) error {
 		outs, err := e.parseOutputs(formats)
 		if err != nil {
 			return err
 		}
+
 		if service == "" && len(args) > 0 && !pathExists(args[0]) {
 			service, args = args[0], args[1:]
 		}
@@ -54,18 +57,20 @@ func dialCommand(e *env) *cobra.Command {
 		if i := slices.IndexFunc(args, missing); i >= 0 {
 			return fmt.Errorf("%s: no such file or directory; usage: zlog dial [SERVICE] PATH... [flags]", args[i])
 		}
-		a, sources, bad, err := e.openSources(cc, in, args)
+
+		a, sources, unopened, err := e.openSources(cc, in, args)
 		if err != nil {
 			return err
 		}
 		a.Node = "" // it selects dials, which any finding may explain
-		o, err := e.analyzeWithProgress(cc.Context(), a, sources, bad)
+		o, err := e.analyzeWithProgress(cc.Context(), a, sources, unopened)
 		if err != nil {
 			return err
 		}
 		if err := validateNodeName(o, cmp.Or(o.History.Inventory.NodeName(in.node), in.node)); err != nil {
 			return err
 		}
+
 		e.warnUnobserved(o.Result)
 		e.input = newGivenInput(cc, in, args)
 		if service == "" {
@@ -90,6 +95,7 @@ func (e *env) listDials(outs []output, o *analysis.Outcome, node string) error {
 	case slices.ContainsFunc(services, diagnosis.DialSummary.NeedsAttention):
 		e.exitCode = exitFound
 	}
+
 	doc := map[string]any{"schema": diagnosis.DialSchema, "services": services}
 	return e.writeJSONOrText(outs, doc, func() error {
 		return report.DialedServices(e.out, services, o.Result, e.textOptions())
@@ -101,6 +107,7 @@ func (e *env) reportDial(outs []output, o *analysis.Outcome, service, node strin
 	d := o.DialReport(service, node)
 	e.input.fillFinding(d.Diagnosis)
 	e.input.fillFinding(d.Incident)
+
 	switch {
 	case o.ReadFailed || d.Status == diagnosis.NoDials:
 		e.exitCode = exitError

@@ -49,11 +49,13 @@ needs the paths that the answer was given.`,
   journalctl -u ziti-router -n 5 -o cat | zlog explain`,
 		ValidArgsFunction: e.completeIDs(""),
 	}
+
 	in := &inputFlags{}
 	in.registerZone(c)
 	in.registerInstallation(e, c)
 	formats := addOutputFlags(c, "text", "text", "json")
 	e.addVerbosityFlags(c, "the headline", "every cause, related messages and the whole log line")
+
 	return e.withRules(c, func(cc *cobra.Command, set *rules.Set, args []string) error {
 		outs, err := e.parseOutputs(formats)
 		if err != nil {
@@ -69,6 +71,7 @@ needs the paths that the answer was given.`,
 			return errors.New("explain needs a message in quotes, an ID or FILE:LINE, such as: " +
 				"zlog explain 'log not found'")
 		}
+
 		if len(args) == 0 && outs[0].file == "" { // explain each line as it arrives
 			return e.explainLines(cc.Context(), set, e.in, outs[0].format)
 		}
@@ -81,18 +84,21 @@ func (e *env) explainArguments(c *cobra.Command, set *rules.Set, args []string, 
 	if len(args) == 0 || slices.Equal(args, []string{"-"}) {
 		return e.explainLines(c.Context(), set, e.in, format)
 	}
+
 	if !e.inProcess {
 		n := len(args)
 		for n > 1 && args[n-1] != "-" && pathExists(args[n-1]) {
 			n--
 		}
 		subjects, paths := args[:n], args[n:]
+
 		var positions []position
 		for _, arg := range subjects {
 			if p, ok := parsePosition(arg, len(paths) > 0); ok {
 				positions = append(positions, p)
 			}
 		}
+
 		switch {
 		case len(positions) == n:
 			return e.explainPositions(c.Context(), set, positions, paths, format)
@@ -102,6 +108,7 @@ func (e *env) explainArguments(c *cobra.Command, set *rules.Set, args []string, 
 			return e.explainFinding(c, set, args[0], paths, format)
 		}
 	}
+
 	isPhrase := func(a string) bool { return strings.Contains(a, " ") }
 	isWord := func(a string) bool { return !strings.Contains(a, "-") || catalog.Describe(set, a) == nil }
 	if !slices.ContainsFunc(args, isPhrase) && slices.ContainsFunc(args, isWord) {
@@ -127,6 +134,7 @@ func (e *env) explainPositions(
 	if len(e.installations.ByNode) > 0 {
 		return errNoNodes
 	}
+
 	e.readsLogs = true
 	read := ruletest.NewParseFunc(ctx, nil)
 	for i, p := range positions {
@@ -134,10 +142,12 @@ func (e *env) explainPositions(
 		if err != nil {
 			return err
 		}
+
 		in := rules.Interpretation{Meaning: set.Meaning(record)}
 		if in.Meaning == nil {
 			in = set.Interpret(record.Text, read)
 		}
+
 		x := e.explainInstalled(set, i+1, in)
 		x.Record = &report.Record{Source: record.Source, Line: record.Line, Text: record.Text}
 		if err := e.writeExplanation(x, format, i > 0); err != nil {
@@ -153,12 +163,14 @@ func (e *env) explainFinding(c *cobra.Command, set *rules.Set, id string, paths 
 	zones, _ := c.Flags().GetStringArray("zone")
 	in := &inputFlags{limits: parser.DefaultLimits(), noIgnore: true, rules: extraRules, zones: zones}
 	in.installations, _ = c.Flags().GetStringArray("installation")
+
 	o, err := e.analyzeAndWarnUnreadable(c, in, paths)
 	if err != nil {
 		return err
 	}
 	e.exitCode = exitCodeForReadErrors(o)
 	o.Result = e.input.fillSteps(o.Result)
+
 	var found []*diagnosis.Diagnosis
 	for _, list := range [][]diagnosis.Diagnosis{o.Result.Diagnoses, o.Result.Inconclusive} {
 		for i := range list {
@@ -167,6 +179,7 @@ func (e *env) explainFinding(c *cobra.Command, set *rules.Set, id string, paths 
 			}
 		}
 	}
+
 	described := catalog.Describe(set, id)
 	switch {
 	case len(found) == 0 && described == nil:
@@ -177,11 +190,13 @@ func (e *env) explainFinding(c *cobra.Command, set *rules.Set, id string, paths 
 	case format == "text":
 		return report.Findings(e.out, o.Result, found, e.textOptions())
 	}
+
 	d := found[0]
 	x := newExplanation(1, rules.Interpretation{Meaning: &rules.Meaning{
 		Title: d.Title, Severity: d.Severity, Summary: d.Summary, Steps: d.Remediation, References: d.References,
 	}})
-	x.ID, x.Diagnosis = d.ID, d
+	x.ID = d.ID
+	x.Diagnosis = d
 	return e.writeExplanation(x, format, false)
 }
 
@@ -192,6 +207,7 @@ func (e *env) explainID(set *rules.Set, line int, d *catalog.Description, format
 	if format == "json" || e.quiet || d.Kind == catalog.KindReason || d.Kind == catalog.KindFault {
 		return e.writeExplanation(x, format, separate)
 	}
+
 	if separate {
 		fmt.Fprintln(e.out)
 	}
@@ -208,9 +224,11 @@ func (e *env) explainLines(ctx context.Context, set *rules.Set, in io.Reader, fo
 	if len(e.installations.ByNode) > 0 {
 		return errNoNodes
 	}
+
 	read := ruletest.NewParseFunc(ctx, nil)
 	scanner := bufio.NewScanner(in)
 	scanner.Buffer(nil, maxExplainedBytes)
+
 	var lines, ids []string
 	written := 0
 	var combined *diagnosis.Result
@@ -220,6 +238,7 @@ func (e *env) explainLines(ctx context.Context, set *rules.Set, in io.Reader, fo
 			continue
 		}
 		written++
+
 		if d := catalog.Describe(set, text); d != nil {
 			if err := e.explainID(set, n, d, format, written > 1); err != nil {
 				return err
@@ -230,27 +249,34 @@ func (e *env) explainLines(ctx context.Context, set *rules.Set, in io.Reader, fo
 			return fmt.Errorf("%s is an error that no rule matches; add the logs to see it: zlog explain %[1]s PATH",
 				text)
 		}
-		x := e.explainInstalled(set, n, set.Interpret(text, read))
-		if !x.Known && strings.Contains(text, "-") && rules.IsID(text) {
-			x.Hint = set.SuggestID(text)
+
+		explanation := e.explainInstalled(set, n, set.Interpret(text, read))
+		if !explanation.Known && strings.Contains(text, "-") && rules.IsID(text) {
+			explanation.Hint = set.SuggestID(text)
 		}
-		if combined = nil; len(lines) < maxCombinedLines {
-			lines, ids = append(lines, scanner.Text()), append(ids, x.ID)
+
+		combined = nil
+		if len(lines) < maxCombinedLines {
+			lines = append(lines, scanner.Text())
+			ids = append(ids, explanation.ID)
 			combined = e.diagnoseTogether(ctx, set, lines, ids)
 		}
 		if combined != nil {
-			x.Diagnosis = &combined.Diagnoses[0]
+			explanation.Diagnosis = &combined.Diagnoses[0]
 		}
-		if err := e.writeExplanation(x, format, written > 1); err != nil {
+
+		if err := e.writeExplanation(explanation, format, written > 1); err != nil {
 			return err
 		}
 	}
+
 	if err := scanner.Err(); err != nil {
 		return fmt.Errorf("explain: %w; a line is limited to %d bytes", err, maxExplainedBytes)
 	}
 	if written == 0 {
 		return errors.New("there is no line to explain")
 	}
+
 	if combined == nil || format == "json" {
 		return nil
 	}
@@ -262,6 +288,7 @@ func (e *env) writeExplanation(x *report.Explanation, format string, separate bo
 	if format == "json" {
 		return report.EncodeJSON(e.out, x, "")
 	}
+
 	if separate && !e.quiet {
 		fmt.Fprintln(e.out)
 	}
@@ -278,12 +305,14 @@ func (e *env) diagnoseTogether(ctx context.Context, set *rules.Set, lines, expla
 	if !strings.Contains(text, "\n") {
 		return nil
 	}
+
 	run := analysis.Analyzer{Rules: set, Limits: parser.DefaultLimits(), Installations: e.installations}
 	sources, _ := parser.Expand([]string{"-"}, strings.NewReader(text+"\n"), run.Limits)
 	o, err := run.Analyze(ctx, sources, nil)
 	if err != nil || o.Result.Verdict != diagnosis.Problem {
 		return nil
 	}
+
 	if d := &o.Result.Diagnoses[0]; d.Unmatched || slices.Contains(explained, d.ID) {
 		return nil
 	}
@@ -299,7 +328,7 @@ func (e *env) explainInstalled(set *rules.Set, line int, in rules.Interpretation
 
 // newExplanation converts an interpretation for output.
 func newExplanation(line int, in rules.Interpretation) *report.Explanation {
-	x := &report.Explanation{
+	explanation := &report.Explanation{
 		Line:        line,
 		Severity:    diagnosis.Info,
 		Causes:      []report.Cause{},
@@ -311,28 +340,41 @@ func newExplanation(line int, in rules.Interpretation) *report.Explanation {
 		StackFrame:  in.StackFrame,
 	}
 	for _, c := range in.Candidates {
-		x.Candidates = append(x.Candidates, report.Candidate{ID: c.ID, Title: c.Title, Message: c.Message})
+		explanation.Candidates = append(explanation.Candidates,
+			report.Candidate{ID: c.ID, Title: c.Title, Message: c.Message})
 	}
-	m := in.Meaning
-	if m == nil {
-		return x
+
+	meaning := in.Meaning
+	if meaning == nil {
+		return explanation
 	}
-	x.Known, x.Title, x.Severity, x.Harmless, x.Meaning = true, m.Title, m.Severity, m.HarmlessNote, m.SummaryWithBug()
-	for _, c := range m.Causes {
-		x.Causes = append(x.Causes, report.Cause{Cause: c.Cause, Check: c.Check, Confirmed: c.Confirmed})
+
+	explanation.Known = true
+	explanation.Title = meaning.Title
+	explanation.Severity = meaning.Severity
+	explanation.Harmless = meaning.HarmlessNote
+	explanation.Meaning = meaning.SummaryWithBug()
+	for _, c := range meaning.Causes {
+		explanation.Causes = append(explanation.Causes,
+			report.Cause{Cause: c.Cause, Check: c.Check, Confirmed: c.Confirmed})
 	}
-	x.Steps = append(x.Steps, diagnosis.AskForBranch(m.Steps, nil)...)
-	x.References, x.Remedy = append(x.References, m.References...), m.Remedy
-	if len(m.Steps) > 0 {
-		x.Remedy = m.Steps[0].Do
+
+	explanation.Steps = append(explanation.Steps, diagnosis.AskForBranch(meaning.Steps, nil)...)
+	explanation.References = append(explanation.References, meaning.References...)
+	explanation.Remedy = meaning.Remedy
+	if len(meaning.Steps) > 0 {
+		explanation.Remedy = meaning.Steps[0].Do
 	}
-	x.SeeAlso = m.SeeAlso
-	if m.Signature == nil {
-		if m.Reason != nil {
-			x.ID = m.Reason.ID
+	explanation.SeeAlso = meaning.SeeAlso
+
+	if meaning.Signature == nil {
+		if meaning.Reason != nil {
+			explanation.ID = meaning.Reason.ID
 		}
-		return x
+		return explanation
 	}
-	x.ID, x.IsRule, x.Defect = m.Signature.ID, true, m.Signature.Bug.ForReport()
-	return x
+	explanation.ID = meaning.Signature.ID
+	explanation.IsRule = true
+	explanation.Defect = meaning.Signature.Bug.ForReport()
+	return explanation
 }

@@ -37,6 +37,7 @@ func parsePosition(arg string, hasPaths bool) (position, bool) {
 	if colon < 1 || err != nil {
 		return position{}, false
 	}
+
 	file := arg[:colon]
 	return position{file, int(line)}, hasPaths || logFileName.MatchString(file) || containingFile(file) != ""
 }
@@ -63,6 +64,7 @@ func findNearby(name string) []string {
 	if filepath.IsAbs(name) || strings.ContainsAny(name, "*?[") {
 		return nil
 	}
+
 	var found []string
 	for range maxSearchDepth {
 		name = filepath.Join("*", name)
@@ -86,6 +88,7 @@ func readRecord(ctx context.Context, p position, paths []string) (*event.Event, 
 		return nil, fmt.Errorf("%s: no such file; add the directory or archive that contains it: zlog explain %s PATH",
 			p.file, p)
 	}
+
 	sources, errs := parser.Expand(paths, nil, parser.DefaultLimits())
 	if len(errs) > 0 {
 		return nil, errors.Join(errs...)
@@ -94,6 +97,7 @@ func readRecord(ctx context.Context, p position, paths []string) (*event.Event, 
 	if err != nil {
 		return nil, err
 	}
+
 	names := bestMatches(textutil.SortedKeys(found), p.file)
 	switch {
 	case len(names) == 0:
@@ -103,6 +107,7 @@ func readRecord(ctx context.Context, p position, paths []string) (*event.Event, 
 		return nil, fmt.Errorf("%s: %d logs have this name; use the full path, such as %s", p.file, len(names),
 			textutil.Or(names[:min(len(names), maxNamed)]))
 	}
+
 	switch log := found[names[0]]; {
 	case log.record != nil:
 		log.record.Line = p.line
@@ -116,9 +121,11 @@ func readRecord(ctx context.Context, p position, paths []string) (*event.Event, 
 // bestMatches narrows down the logs that a cited name abbreviates. It prefers the log with exactly that name, and then
 // those whose path ends with it. Of logs/a.log and logs/old/a.log, an answer cites the first as a.log.
 func bestMatches(names []string, cited string) []string {
-	if cited = filepath.Clean(cited); slices.Contains(names, cited) {
+	cited = filepath.Clean(cited)
+	if slices.Contains(names, cited) {
 		return []string{cited}
 	}
+
 	whole := slices.DeleteFunc(slices.Clone(names),
 		func(name string) bool { return !strings.HasSuffix(name, string(filepath.Separator)+cited) })
 	for _, name := range whole {
@@ -127,6 +134,7 @@ func bestMatches(names []string, cited string) []string {
 			return []string{name}
 		}
 	}
+
 	if len(whole) > 0 {
 		return whole
 	}
@@ -147,11 +155,13 @@ func findInSources(ctx context.Context, sources []*parser.Source, p position) (m
 		if !isCited(s.Name) && s.IsPlainText() { // any other source may be an archive
 			continue
 		}
+
 		records, logs := recordsAt(ctx, s, p.line)
 		for _, log := range logs {
 			if !isCited(log.Name) {
 				continue
 			}
+
 			record := records[log.Name]
 			if log.ReversedLines > 0 { // events are numbered from the end of a log that has its newest line first
 				reversed, _ := recordsAt(ctx, s, log.ReversedLines+1-p.line)
@@ -173,7 +183,9 @@ func recordsAt(ctx context.Context, s *parser.Source, line int) (map[string]*eve
 	logs := s.Read(ctx, opt, func(e *event.Event) {
 		if e.Line <= line && line < e.Line+max(e.Lines, 1) {
 			kept := *e
-			kept.Fields, kept.Marks, kept.Marked = slices.Clone(e.Fields), nil, false
+			kept.Fields = slices.Clone(e.Fields)
+			kept.Marks = nil
+			kept.Marked = false
 			records[e.Source] = &kept
 		}
 	})

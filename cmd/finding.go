@@ -15,10 +15,12 @@ func selectFinding(r *diagnosis.Result, n int) error {
 	if n == 0 {
 		return nil
 	}
+
 	found := summary.Findings(r)
 	if n < 0 || n > len(found) {
 		return fmt.Errorf("--finding %d: the report has %s", n, textutil.Count(len(found), "finding", "findings"))
 	}
+
 	chosen := *found[n-1]
 	r.Diagnoses = slices.DeleteFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool {
 		isChosen := d.ID == chosen.ID && d.Subject == chosen.Subject && slices.Equal(d.Nodes, chosen.Nodes)

@@ -22,7 +22,7 @@ type fleetFlags struct {
 }
 
 func fleetCommand(e *env) *cobra.Command {
-	ff := &fleetFlags{}
+	flags := &fleetFlags{}
 	c := &cobra.Command{
 		Use:   "fleet --from URL --cluster-label LABEL",
 		Short: "Diagnose every cluster in a log store",
@@ -41,69 +41,77 @@ could not be assessed. With --resume, only clusters with new results count.`,
   zlog fleet --from loki+https://logs.example --since 1h -o fleet.prom
   zlog fleet --from loki+https://logs.example --shard 1/3 -o json`,
 		Args: cobra.NoArgs,
-		RunE: func(c *cobra.Command, _ []string) error { return e.runFleet(c.Context(), ff) },
+		RunE: func(c *cobra.Command, _ []string) error { return e.runFleet(c.Context(), flags) },
 	}
-	ff.input.register(e, c)
+
+	flags.input.register(e, c)
 	f := c.Flags()
-	f.StringVar(&ff.clusterLabel, "cluster-label", "cluster", "`LABEL` label or field that identifies the cluster")
-	f.StringVar(&ff.shard, "shard", "", "`I/N` diagnose only the clusters of worker I of N")
-	f.StringVar(&ff.resume, "resume", "", "`FILE` report only what is new since the run that wrote FILE")
-	ff.output = addOutputFlags(c, "text", "text", "json", "prometheus")
+	f.StringVar(&flags.clusterLabel, "cluster-label", "cluster", "`LABEL` label or field that identifies the cluster")
+	f.StringVar(&flags.shard, "shard", "", "`I/N` diagnose only the clusters of worker I of N")
+	f.StringVar(&flags.resume, "resume", "", "`FILE` report only what is new since the run that wrote FILE")
+	flags.output = addOutputFlags(c, "text", "text", "json", "prometheus")
 	e.addVerbosityFlags(c, "the headline", "the root cause, nodes and line count of each cluster")
-	f.StringVar(&ff.fail, "fail-on", "warning", "`LEVEL` lowest level that exits with 1: "+textutil.Or(failOnValues))
+	f.StringVar(&flags.fail, "fail-on", "warning", "`LEVEL` lowest level that exits with 1: "+textutil.Or(failOnValues))
 	registerFlagCompletions(c, "fail-on", failOnValues)
 	return c
 }
 
-func (e *env) runFleet(ctx context.Context, ff *fleetFlags) error {
-	if e.applyStoreEnv(&ff.input.store, nil); ff.input.store.from == "" {
+func (e *env) runFleet(ctx context.Context, flags *fleetFlags) error {
+	e.applyStoreEnv(&flags.input.store, nil)
+	if flags.input.store.from == "" {
 		return errors.New("fleet requires a log store; specify --from URL")
 	}
-	outs, err := e.parseOutputs(ff.output)
+	outs, err := e.parseOutputs(flags.output)
 	if err != nil {
 		return err
 	}
-	limit, err := parseFailOn(ff.fail)
+	limit, err := parseFailOn(flags.fail)
 	if err != nil {
 		return err
 	}
-	opt, err := e.fleetOptions(ctx, ff)
+	opt, err := e.fleetOptions(ctx, flags)
 	if err != nil {
 		return err
 	}
+
 	state := &fleet.State{}
-	if ff.resume != "" {
-		if state, err = fleet.ReadState(ff.resume); err != nil {
+	if flags.resume != "" {
+		if state, err = fleet.ReadState(flags.resume); err != nil {
 			return fmt.Errorf("--resume: %w", err)
 		}
 	}
+
 	ctx, meter := e.showPhases(ctx, "diagnosing clusters")
 	clusters, err := fleet.Diagnose(ctx, *opt)
-	if meter.stop(); err != nil {
+	meter.stop()
+	if err != nil {
 		return err
 	}
+
 	shown := state.MarkNew(clusters, opt.Analysis.Rules.AllIDs)
-	if ff.resume == "" {
+	if flags.resume == "" {
 		shown = clusters
 	}
 	e.exitCode = fleetExitCode(shown, limit)
 	wasRead := func(c fleet.Cluster) bool { return c.Error == "" || c.Fetched > 0 }
 	e.readNothing = !slices.ContainsFunc(clusters, wasRead)
+
 	err = e.writeOutputs(outs, func(format string) error {
 		switch {
 		case format == "json":
 			return e.writeJSON(map[string]any{"schema": fleet.Schema, "clusters": clusters})
 		case format == "prometheus":
 			return fleet.WritePrometheus(e.out, clusters)
-		case ff.resume != "" && len(shown) == 0:
+		case flags.resume != "" && len(shown) == 0:
 			return nil // cron sends mail for any output
 		}
 		return e.printFleet(shown)
 	})
-	if err != nil || ff.resume == "" {
+	if err != nil || flags.resume == "" {
 		return err
 	}
-	if err := state.Save(ff.resume, clusters); err != nil {
+
+	if err := state.Save(flags.resume, clusters); err != nil {
 		return fmt.Errorf("--resume: %w", err)
 	}
 	return nil
@@ -114,41 +122,46 @@ func (e *env) printFleet(clusters []fleet.Cluster) error {
 		var b strings.Builder
 		return cmp.Or(fleet.WriteText(&b, clusters), e.printFirstLine(b.String()))
 	}
+
 	if err := fleet.WriteText(e.out, clusters); err != nil || !e.verbose {
 		return err
 	}
+
 	rows := [][]string{{"CLUSTER", "VERDICT", "ROOT CAUSE", "LINES", "NODES"}}
 	for i := range clusters {
 		c := &clusters[i]
 		rows = append(rows, mapSlice([]string{c.Name, string(c.Verdict), cmp.Or(c.RootCause, "-"),
 			textutil.Thousands(int(c.Stored)), strings.Join(c.Nodes, ", ")}, textutil.Escape))
 	}
+
 	fmt.Fprintln(e.out)
 	return e.printTable(rows)
 }
 
-func (e *env) fleetOptions(ctx context.Context, ff *fleetFlags) (*fleet.Options, error) {
-	shard, err := fleet.ParseShard(ff.shard)
+func (e *env) fleetOptions(ctx context.Context, flags *fleetFlags) (*fleet.Options, error) {
+	shard, err := fleet.ParseShard(flags.shard)
 	if err != nil {
 		return nil, fmt.Errorf("--shard %w", err)
 	}
-	if err := ff.input.rejectNodeZones("fleet"); err != nil {
+	if err := flags.input.rejectNodeZones("fleet"); err != nil {
 		return nil, err
 	}
-	a, err := e.newAnalyzer(&ff.input)
+
+	a, err := e.newAnalyzer(&flags.input)
 	if err != nil {
 		return nil, err
 	}
-	q, err := e.storeQuery(ctx, &ff.input.store, a, nil)
+	q, err := e.storeQuery(ctx, &flags.input.store, a, nil)
 	if err != nil {
 		return nil, err
 	}
-	if ff.input.store.explain {
-		q.Query = q.Store.AddFilter(q.Query, ff.clusterLabel, "CLUSTER")
+
+	if flags.input.store.explain {
+		q.Query = q.Store.AddFilter(q.Query, flags.clusterLabel, "CLUSTER")
 		return nil, e.explainQuery(q)
 	}
 	return &fleet.Options{
-		Analysis: a, Query: *q, Load: ff.input.loadOptions(), ClusterLabel: ff.clusterLabel, Shard: shard,
+		Analysis: a, Query: *q, Load: flags.input.loadOptions(), ClusterLabel: flags.clusterLabel, Shard: shard,
 	}, nil
 }
 
@@ -157,6 +170,7 @@ func fleetExitCode(clusters []fleet.Cluster, limit diagnosis.Severity) int {
 	if limit == failUnknown {
 		limit = diagnosis.Warning
 	}
+
 	code := exitOK
 	for i := range clusters {
 		c := &clusters[i]

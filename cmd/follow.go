@@ -38,6 +38,7 @@ func (ff *followFlags) register(c *cobra.Command) {
 	f.DurationVar(&ff.timeout, "on-finding-timeout", 30*time.Second,
 		"`TIME` with -f: timeout for the --on-finding command (default 30s)")
 	f.DurationVar(&ff.settle, "settle", time.Millisecond, "with -f: how long to wait for related lines in other logs")
+
 	addFlagAlias(f, "resume", "state")
 	hideFlags(f, "settle")
 	groupFlags(f, inputGroup, "follow")
@@ -57,19 +58,21 @@ func (ff *followFlags) validate(c *cobra.Command) error {
 
 // runFollow runs diagnose --follow.
 func (e *env) runFollow(
-	c *cobra.Command, in *inputFlags, ff *followFlags, paths []string,
+	c *cobra.Command, in *inputFlags, flags *followFlags, paths []string,
 	outs []output, limit diagnosis.Severity,
 ) error {
 	paths, err := e.inputPaths(c, in, paths)
 	if err != nil {
 		return err
 	}
+
 	ctx := c.Context()
-	cfg, err := e.followConfig(ctx, in, ff, paths)
+	cfg, err := e.followConfig(ctx, in, flags, paths)
 	if err != nil {
 		return err
 	}
 	e.setFollowOutputs(cfg, outs)
+
 	session, err := follow.NewSession(ctx, *cfg)
 	if err != nil {
 		return err
@@ -80,10 +83,12 @@ func (e *env) runFollow(
 
 	outcome, printErr := session.Run(ctx)
 	e.exitCode = exitCode(outcome, limit)
-	e.input, e.readNothing = newGivenInput(c, in, paths), readNothing(outcome.Result)
+	e.input = newGivenInput(c, in, paths)
+	e.readNothing = readNothing(outcome.Result)
 	if ctx.Err() != nil && isTTY(e.out) {
 		fmt.Fprintln(e.out) // end the line on which the terminal echoed ^C
 	}
+
 	var errs []error
 	if !errors.Is(printErr, syscall.EPIPE) {
 		errs = append(errs, printErr)
@@ -102,7 +107,7 @@ func (e *env) runFollow(
 
 // followConfig validates the flags and returns the input side of a session's configuration.
 func (e *env) followConfig(
-	ctx context.Context, in *inputFlags, ff *followFlags, paths []string,
+	ctx context.Context, in *inputFlags, flags *followFlags, paths []string,
 ) (*follow.Config, error) {
 	switch {
 	case in.store.from != "" && in.until != "":
@@ -113,13 +118,15 @@ func (e *env) followConfig(
 	if err := in.rejectNodeZones("--follow"); err != nil {
 		return nil, err
 	}
-	e.registerOutput("--resume", ff.stateFile)
+
+	e.registerOutput("--resume", flags.stateFile)
 	sources, _ := parser.Expand(paths, e.in, in.limits)
 	if _, err := e.guardLogsAndDropOwnOutput(sources); err != nil {
 		if logsMayAppear := errors.As(err, new(noLogsError)) && slices.ContainsFunc(paths, isDir); !logsMayAppear {
 			return nil, err
 		}
 	}
+
 	a, err := e.newAnalyzer(in)
 	if err != nil {
 		return nil, err
@@ -127,16 +134,17 @@ func (e *env) followConfig(
 	if !a.Until.IsAbsolute() {
 		return nil, errors.New("--until must include a date when used with --follow")
 	}
+
 	cfg := &follow.Config{
 		Analysis:  a,
 		Paths:     paths,
 		Stdin:     e.in,
-		StateFile: ff.stateFile,
-		Settle:    ff.settle,
+		StateFile: flags.stateFile,
+		Settle:    flags.settle,
 		Warn:      e.warn,
 	}
-	if ff.onFinding != "" {
-		if cfg.Hook, err = follow.NewHook(ff.onFinding, ff.timeout); err != nil {
+	if flags.onFinding != "" {
+		if cfg.Hook, err = follow.NewHook(flags.onFinding, flags.timeout); err != nil {
 			return nil, fmt.Errorf("--on-finding: %w", err)
 		}
 	}
@@ -159,6 +167,7 @@ func (e *env) setFollowOutputs(cfg *follow.Config, outs []output) {
 		}
 		return report.WriteIncidentChange(e.out, ev.Event, ev.Why, &ev.Diagnosis, e.enableColorIfWanted(e.out))
 	}
+
 	announced := map[string]bool{}
 	cfg.Observe = func(r *diagnosis.Result) { e.warnHiddenFindings(r, announced) }
 	if isTTY(e.out) && !slices.Contains(outs, output{format: "json"}) {
@@ -177,6 +186,7 @@ func (e *env) setFollowOutputs(cfg *follow.Config, outs []output) {
 			cfg.Refresh = func(r *diagnosis.Result) error { return writeMetrics(metricsFiles, r) }
 		}
 	}
+
 	streams := e.redirectedStreams()
 	cfg.IsOutput = func(name string) bool {
 		info, err := os.Stat(name)

@@ -27,6 +27,7 @@ type followScreen struct {
 func (s *followScreen) observe(r *diagnosis.Result) {
 	hasLines := slices.ContainsFunc(r.Sources, func(src diagnosis.Source) bool { return src.Lines > 0 })
 	s.isBacklog = !s.started && hasLines && !s.resumes
+
 	switch {
 	case !s.started && hasLines:
 		s.started = true
@@ -49,6 +50,7 @@ func (s *followScreen) print(ev follow.Event) error {
 	if s.isBacklog && isCovered(&ev.Diagnosis) {
 		return nil
 	}
+
 	var steps []diagnosis.Step
 	if ev.Event == follow.Open && s.result != nil && ev.Diagnosis.Alarming() {
 		steps = summary.ForFinding(s.result, &ev.Diagnosis).Steps

@@ -28,9 +28,11 @@ var gcPace struct {
 func tuneGC() {
 	gcPace.Lock()
 	defer gcPace.Unlock()
+
 	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	metrics.Read(live)
 	gcPace.awaitsFirstCycle = live[0].Value.Uint64() == 0
+
 	percent := int(100*heapTarget/max(1<<20, live[0].Value.Uint64())) - 100
 	debug.SetGCPercent(min(max(percent, minGCPercent), maxGCPercent))
 	runtime.AddCleanup(new([64]byte), func(struct{}) { tuneGC() }, struct{}{})

@@ -28,6 +28,7 @@ func newGivenInput(c *cobra.Command, in *inputFlags, paths []string) givenInput 
 			Arguments: "--from <url>", Note: "Add the same store flags and time range after --from.", Transient: true,
 		}}
 	}
+
 	var given givenInput
 	var words []string
 	if len(paths) == 0 {
@@ -38,7 +39,8 @@ func newGivenInput(c *cobra.Command, in *inputFlags, paths []string) givenInput 
 		isCommand := func(sub *cobra.Command) bool { return sub.Name() == path || sub.HasAlias(path) }
 		switch {
 		case path == "-":
-			given.Note, given.Transient = "Pipe the same logs into the command.", true
+			given.Note = "Pipe the same logs into the command."
+			given.Transient = true
 			words = append(words, path)
 			continue
 		case err == nil && !info.IsDir() && !info.Mode().IsRegular(), strings.HasPrefix(path, "/dev/fd/"):
@@ -48,11 +50,13 @@ func newGivenInput(c *cobra.Command, in *inputFlags, paths []string) givenInput 
 		}
 		words = append(words, fill.ShellQuote(path))
 	}
+
 	given.After = afterFlags(paths, words)
 	if all := oneWordFor(paths); all != "" && len(paths) > maxListedPaths {
 		words = []string{all}
 	}
 	given.paths = strings.Join(words, " ")
+
 	addFlag := func(name string, values ...string) {
 		for _, value := range values {
 			if value != "" {
@@ -62,16 +66,17 @@ func newGivenInput(c *cobra.Command, in *inputFlags, paths []string) givenInput 
 	}
 	addFlag("--since", in.since)
 	addFlag("--until", in.until)
-	forBoth := len(words) // the time range would also cut the newer logs
+	sharedFlagsStart := len(words) // --after omits the time range, which would also cut the newer logs
 	addFlag("--zone", in.zones...)
 	addFlag("--date-order", in.limits.Dates.Order)
 	if slices.Contains(words, "") { // no quoting is safe
 		return givenInput{}
 	}
+
 	given.Arguments = strings.Join(words, " ")
 	given.Options = planOptions(c)
 	given.SelectsSteps = printsOnePlan(c)
-	given.After = strings.Join(append([]string{given.After}, words[forBoth:]...), " ")
+	given.After = strings.Join(append([]string{given.After}, words[sharedFlagsStart:]...), " ")
 	return given
 }
 
@@ -120,6 +125,7 @@ func afterFlags(paths, words []string) string {
 		pattern = pattern[strings.Index(pattern, "*"):] // without the quote that closes the directory
 		all = fill.ShellQuote(filepath.Join(filepath.Dir(paths[0]), pattern))
 	}
+
 	if all != "" {
 		return "--after " + all
 	}
@@ -134,16 +140,19 @@ func oneWordFor(paths []string) string {
 	if len(paths) <= 1 {
 		return ""
 	}
+
 	var cleaned []string
 	for _, path := range paths {
 		cleaned = append(cleaned, filepath.Clean(path))
 	}
 	slices.Sort(cleaned)
+
 	dir := filepath.Dir(cleaned[0])
 	selects := func(pattern string) bool {
 		found, _ := filepath.Glob(filepath.Join(dir, pattern))
 		return slices.Equal(found, cleaned)
 	}
+
 	absolute, _ := filepath.Abs(dir)
 	working, _ := os.Getwd() // the steps write new-logs/ there
 	word := fill.ShellQuote(dir + "/")
@@ -155,6 +164,7 @@ func oneWordFor(paths []string) string {
 	case runtime.GOOS == "windows": // PowerShell expands no pattern
 		return ""
 	}
+
 	for _, pattern := range []string{"*.log", "*.txt", "*.gz", "*.log*"} {
 		if selects(pattern) {
 			return word + pattern
@@ -166,7 +176,8 @@ func oneWordFor(paths []string) string {
 // fillSteps returns a copy of r whose commands name the input. The copy must not be redacted and shared.
 func (g givenInput) fillSteps(r *diagnosis.Result) *diagnosis.Result {
 	filled := *r
-	filled.Diagnoses, filled.Inconclusive = slices.Clone(r.Diagnoses), slices.Clone(r.Inconclusive)
+	filled.Diagnoses = slices.Clone(r.Diagnoses)
+	filled.Inconclusive = slices.Clone(r.Inconclusive)
 	for _, list := range [][]diagnosis.Diagnosis{filled.Diagnoses, filled.Inconclusive} {
 		for i := range list {
 			g.fillFinding(&list[i])

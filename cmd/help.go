@@ -48,7 +48,9 @@ func hideFlags(f *pflag.FlagSet, names ...string) {
 // addFlagAlias adds a hidden flag, old, that sets the same value as the flag name.
 func addFlagAlias(f *pflag.FlagSet, name, old string) {
 	alias := *f.Lookup(name)
-	alias.Name, alias.Shorthand, alias.Hidden = old, "", true
+	alias.Name = old
+	alias.Shorthand = ""
+	alias.Hidden = true
 	f.AddFlag(&alias)
 }
 
@@ -125,16 +127,20 @@ func (h *helpWriter) commandList(c *cobra.Command) {
 			if sub == nil || !sub.IsAvailableCommand() || listed[sub] {
 				continue
 			}
+
 			if title != "" {
 				h.line("\n%s:", title)
 			}
-			title, listed[sub] = "", true
+			title = ""
+			listed[sub] = true
+
 			name := fmt.Sprintf("  %-11s ", sub.Name())
 			for _, l := range wrapWords(name, strings.Repeat(" ", len(name)), sub.Short, h.width) {
 				h.line("%s", l)
 			}
 		}
 	}
+
 	for _, g := range commandGroups {
 		var subs []*cobra.Command
 		for _, name := range g.commands {
@@ -142,6 +148,7 @@ func (h *helpWriter) commandList(c *cobra.Command) {
 		}
 		group(g.title, subs)
 	}
+
 	if len(listed) == 0 {
 		group("Commands", c.Commands())
 	}
@@ -154,6 +161,7 @@ func (h *helpWriter) commandHelp(c *cobra.Command) {
 		text = strings.ToUpper(c.Short[:1]) + c.Short[1:] + "."
 	}
 	h.paragraphs(text)
+
 	if c.Runnable() {
 		h.line("\nUsage: %s", strings.Replace(c.UseLine(), "zlog diagnose", "zlog [diagnose]", 1))
 	}
@@ -183,12 +191,14 @@ func (h *helpWriter) flagList(c *cobra.Command) {
 			omitted = true
 			continue
 		}
+
 		h.line("")
 		h.paragraphs(cmp.Or(title, "Flags") + ":")
 		for _, f := range list {
 			h.flag(f)
 		}
 	}
+
 	if omitted {
 		h.line("\nUse --help to list all flags.")
 	}
@@ -210,6 +220,7 @@ func (h *helpWriter) flag(f *pflag.Flag) {
 	if value != "" {
 		name += " " + value
 	}
+
 	for i, l := range wrapWords("", "", usage, h.width-column) {
 		switch {
 		case i > 0:
@@ -244,6 +255,7 @@ func (e *env) helpCommand(root *cobra.Command) *cobra.Command {
 			if err != nil {
 				return nil, cobra.ShellCompDirectiveNoFileComp
 			}
+
 			var out []cobra.Completion
 			for _, sub := range c.Commands() {
 				if !sub.Hidden && strings.HasPrefix(sub.Name(), typed) {
@@ -279,6 +291,7 @@ func addFlagErrorHint(c *cobra.Command, err error) error {
 				names.AddCommand(&cobra.Command{Use: f.Name, Run: func(*cobra.Command, []string) {}})
 			}
 		})
+
 		if others := commandsWithFlag(c.Root(), unknown.GetSpecifiedName()); len(others) > 0 && len(others) <= 4 {
 			return fmt.Errorf("%w; it is a flag of %s", err, textutil.And(others))
 		}
@@ -286,6 +299,7 @@ func addFlagErrorHint(c *cobra.Command, err error) error {
 			return fmt.Errorf("%w; did you mean --%s?", err, near[0])
 		}
 	}
+
 	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
 		hints := map[string]string{"int": "a number", "int64": "a number", "duration": "a duration such as 90s or 10m"}
 		if want := hints[invalid.GetFlag().Value.Type()]; want != "" {

@@ -38,6 +38,7 @@ func (e *env) handleInterrupt(sig os.Signal, signals <-chan os.Signal, done <-ch
 	default:
 		cancel()
 	}
+
 	debounce := time.NewTimer(duplicateSignalWindow)
 	secondSignal := (<-chan os.Signal)(nil)
 waiting:
@@ -61,6 +62,7 @@ waiting:
 			break waiting
 		}
 	}
+
 	fileio.RemoveUnfinished()
 	if s, ok := sig.(syscall.Signal); ok {
 		return 128 + int(s)

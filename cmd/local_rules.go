@@ -20,6 +20,7 @@ func (e *env) loadTrustedRules(set *rules.Set, extra []string) (*rules.Set, erro
 	if !slices.Contains(set.Files, analysis.LocalRulesFile) || includesFile(extra, analysis.LocalRulesFile) {
 		return nil, nil
 	}
+
 	without, err := e.loadRulesOptionalLocal(extra, false)
 	var invalid rules.ValidationErrors
 	if errors.As(err, &invalid) { // files in --rules may depend on the local rule file
@@ -37,6 +38,7 @@ func mayHideFindings(set, without *rules.Set) bool {
 	changed := func(files []string, enabled *bool) bool {
 		return slices.Contains(files, analysis.LocalRulesFile) || enabled != nil && !*enabled
 	}
+
 	for _, s := range without.Signatures {
 		if now := set.Signature(s.ID); now == nil || changed(now.Files(), now.Enabled) {
 			return true
@@ -47,6 +49,7 @@ func mayHideFindings(set, without *rules.Set) bool {
 			return true
 		}
 	}
+
 	return slices.ContainsFunc(set.Signatures, func(s *rules.Signature) bool {
 		return s.Effect != "" && slices.Contains(s.Files(), analysis.LocalRulesFile)
 	}) ||
@@ -63,6 +66,7 @@ func (e *env) warnHiddenFindings(r *diagnosis.Result, warned map[string]bool) {
 			continue
 		}
 		warned[f.ID] = true
+
 		finding := fmt.Sprintf(`the %s finding "%s"`, f.Severity, f.Title)
 		if f.ShownAs == "" {
 			e.warn(fmt.Sprintf("./%s hides %s; use --no-ignore to show it", f.File, finding))
@@ -93,6 +97,7 @@ func (e *env) warnUnloadedRules(extra []string) {
 	if loaded, err := findRuleFiles(extra, true); err != nil || includesFile(loaded, name) {
 		return
 	}
+
 	local, err := readRuleFiles([]string{name})
 	if err != nil || !ruleSection().MatchString(local[0].Text) {
 		return

@@ -75,13 +75,16 @@ func Exec(pack fs.FS) {
 func Main(args []string, in io.Reader, out, errOut io.Writer, pack fs.FS) int {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
+
 	ignoreFileSizeSignal()
 	signals := make(chan os.Signal, 2)
 	signal.Notify(signals, stopSignals()...)
 	defer signal.Stop(signals)
+
 	done := make(chan int, 1)
 	e := newEnv(in, out, errOut, pack)
 	go func() { done <- e.run(ctx, args) }()
+
 	for {
 		select {
 		case code := <-done:
@@ -94,7 +97,8 @@ func Main(args []string, in io.Reader, out, errOut io.Writer, pack fs.FS) int {
 	}
 }
 
-// newEnv returns an env whose output streams escape terminal control characters; see unescaped for exceptions.
+// newEnv returns an env whose output streams escape terminal control characters. See unwrapEscapingWriter for the
+// exceptions.
 func newEnv(in io.Reader, out, errOut io.Writer, pack fs.FS) *env {
 	return &env{
 		in:      in,
@@ -111,11 +115,13 @@ func (e *env) run(ctx context.Context, args []string) int {
 	root := rootCommand(e)
 	e.args = args
 	defer e.cleanup()
+
 	args, err := e.prependInferredCommand(root, args)
 	if err != nil {
 		fmt.Fprintf(e.err, "zlog: %v\n", err)
 		return exitError
 	}
+
 	root.SetArgs(args)
 	root.SetIn(e.in)
 	root.SetErr(e.err)
@@ -133,7 +139,7 @@ func (e *env) run(ctx context.Context, args []string) int {
 	return exitError
 }
 
-// cleanup removes the command's temporary files and releases its input pipe.
+// cleanup removes the command's temporary files.
 func (e *env) cleanup() {
 	e.temp.RemoveAll()
 }
@@ -158,10 +164,12 @@ func rootCommand(e *env) *cobra.Command {
 			return completePaths("", typed) // in addition to commands: "zlog c" may complete to ctrl1.log
 		},
 	}
+
 	c.SetVersionTemplate("zlog {{.Version}}\n")
 	c.SetFlagErrorFunc(addFlagErrorHint)
 	c.SetHelpFunc(e.printHelp)
 	c.SetHelpCommand(e.helpCommand(c))
+
 	f := c.PersistentFlags()
 	f.StringVar(&e.color, "color", "auto", "`WHEN` use color: auto, always or never")
 	f.BoolVar(&e.noPager, "no-pager", false, "do not use a pager")
@@ -170,6 +178,7 @@ func rootCommand(e *env) *cobra.Command {
 	hideFlags(f, "no-color", "colour")
 	groupFlags(f, outputGroup, "color", "no-pager")
 	registerFlagCompletions(c, "color", colorModes)
+
 	c.AddCommand(diagnoseCommand(e), tuiCommand(e), timelineCommand(e), stateCommand(e), explainCommand(e),
 		dialCommand(e), preflightCommand(e), collectCommand(e), redactCommand(e), reportCommand(e), bundleCommand(e),
 		mcpCommand(e), fleetCommand(e), rulesCommand(e), versionCommand(e), storesTopic(), demoCommand(e),
@@ -195,15 +204,16 @@ func completePaths(prefix, typed string) ([]cobra.Completion, cobra.ShellCompDir
 	if len(found) == 0 {
 		return nil, cobra.ShellCompDirectiveDefault
 	}
-	more := cobra.ShellCompDirectiveNoFileComp
+
+	directive := cobra.ShellCompDirectiveNoFileComp
 	for i, f := range found {
 		found[i] = prefix + dir + filepath.Base(f) // keep a leading ./ as typed
 		if isDir(f) {
 			found[i] += string(filepath.Separator)
-			more |= cobra.ShellCompDirectiveNoSpace
+			directive |= cobra.ShellCompDirectiveNoSpace
 		}
 	}
-	return found, more
+	return found, directive
 }
 
 // mapSlice returns the result of applying to to each element of list.

@@ -41,6 +41,7 @@ func walkManPageCommands(c *cobra.Command, visit func(*cobra.Command) error) err
 	if err := visit(c); err != nil {
 		return err
 	}
+
 	for _, sub := range c.Commands() {
 		if !hasManPage(sub) {
 			continue
@@ -65,6 +66,7 @@ func manPage(c *cobra.Command) []byte {
 	fmt.Fprintf(&b, ".TH %s 1 \"%s\" \"zlog %s\"\n",
 		escapeTroff(strings.ToUpper(manPageName(c))), manDate(), escapeTroff(version()))
 	fmt.Fprintf(&b, ".SH NAME\n%s \\- %s\n", escapeTroff(manPageName(c)), escapeTroff(c.Short))
+
 	b.WriteString(".SH SYNOPSIS\n.nf\n")
 	switch {
 	case !c.HasParent():
@@ -78,6 +80,7 @@ func manPage(c *cobra.Command) []byte {
 		b.WriteString(escapeTroff(c.CommandPath()) + " COMMAND\n")
 	}
 	b.WriteString(".fi\n")
+
 	if c.Long != "" {
 		b.WriteString(".SH DESCRIPTION\n")
 		for i, paragraph := range strings.Split(c.Long, "\n\n") {
@@ -91,6 +94,7 @@ func manPage(c *cobra.Command) []byte {
 			}
 		}
 	}
+
 	if c.HasAvailableSubCommands() {
 		b.WriteString(".SH COMMANDS\n")
 		for _, sub := range c.Commands() {
@@ -99,8 +103,10 @@ func manPage(c *cobra.Command) []byte {
 			}
 		}
 	}
+
 	writeManOptions(&b, "OPTIONS", c.NonInheritedFlags())
 	writeManOptions(&b, "GLOBAL OPTIONS", c.InheritedFlags())
+
 	if manPageName(c) == "zlog-tui" {
 		b.WriteString(".SH KEYS\nA key that starts with \\(ha is typed with Ctrl.\n")
 		for _, g := range tui.Help() {
@@ -112,9 +118,11 @@ func manPage(c *cobra.Command) []byte {
 		writeManEntries(&b, ".SH FILES", manFiles)
 		writeManEntries(&b, ".SH ENVIRONMENT", manEnvironment)
 	}
+
 	if c.Example != "" {
 		fmt.Fprintf(&b, ".SH EXAMPLES\n.nf\n%s\n.fi\n", escapeTroff(c.Example))
 	}
+
 	var also []string
 	see := func(c *cobra.Command) { also = append(also, ".BR "+escapeTroff(manPageName(c))+" (1)") }
 	if c.HasParent() {
@@ -136,11 +144,13 @@ func writeManOptions(b *bytes.Buffer, title string, flags *pflag.FlagSet) {
 	if !flags.HasAvailableFlags() {
 		return
 	}
+
 	b.WriteString(".SH " + title + "\n")
 	flags.VisitAll(func(f *pflag.Flag) {
 		if f.Hidden {
 			return
 		}
+
 		short := ""
 		if f.Shorthand != "" {
 			short = "-" + f.Shorthand + ", "
@@ -150,6 +160,7 @@ func writeManOptions(b *bytes.Buffer, title string, flags *pflag.FlagSet) {
 		if !isZero && !strings.Contains(usage, "(default") {
 			usage += " (default " + f.DefValue + ")"
 		}
+
 		fmt.Fprintf(b, ".TP\n\\fB%s\\fR", escapeTroff(short+"--"+f.Name))
 		if value != "" {
 			fmt.Fprintf(b, " \\fI%s\\fR", escapeTroff(value))
@@ -204,6 +215,7 @@ func manDate() string {
 func escapeTroff(s string) string {
 	s = strings.NewReplacer("\t", "        ", `\`, `\e`, "-", `\-`, "'", `\(aq`, "`", `\(ga`, "^", `\(ha`, "~", `\(ti`,
 		"←", `\(<-`, "→", `\(->`, "↑", `\(ua`, "↓", `\(da`).Replace(s)
+
 	lines := strings.Split(s, "\n")
 	for i, l := range lines {
 		if strings.HasPrefix(l, ".") {

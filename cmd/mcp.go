@@ -17,7 +17,8 @@ import (
 )
 
 func mcpCommand(e *env) *cobra.Command {
-	in, x := &inputFlags{limits: parser.DefaultLimits()}, &redactionFlags{}
+	in := &inputFlags{limits: parser.DefaultLimits()}
+	redaction := &redactionFlags{}
 	c := &cobra.Command{
 		Use:   "mcp PATH...",
 		Short: "Serve the logs to an AI assistant, redacted",
@@ -26,26 +27,30 @@ search a redacted snapshot of the given logs, taken at startup. zlog opens no po
 service, but the assistant may send the results to its provider.`,
 		Example: `  zlog mcp support-bundle.tar.gz --map aliases.json`,
 	}
-	x.register(c)
+
+	redaction.register(c)
 	c.Flags().StringSliceVar(&in.rules, "rules", nil, "`FILE` additional rule file or directory")
 	groupFlags(c.Flags(), rulesGroup, "rules")
+
 	c.RunE = func(cc *cobra.Command, paths []string) error {
 		if len(paths) == 0 || slices.Contains(paths, "-") {
 			return errors.New("mcp: name the log files or directories to serve; standard input carries the protocol")
 		}
-		e.registerOutput("--map", x.mapFile)
+
+		e.registerOutput("--map", redaction.mapFile)
 		var sources []*parser.Source
-		rep, inputErr := e.newReplayableInput(cc, in, paths)
+		input, inputErr := e.newReplayableInput(cc, in, paths)
 		if inputErr == nil {
 			var unopened []error
-			sources, unopened = rep.open()
+			sources, unopened = input.open()
 			inputErr = errors.Join(unopened...)
 		}
 		// A client hides what a server prints before the handshake, so it gets the error from the tools.
 		if f, ok := e.in.(*os.File); inputErr != nil && ok && isTTY(f) {
 			return inputErr
 		}
-		r, err := x.newRedactor(e.pack)
+
+		redactor, err := redaction.newRedactor(e.pack)
 		if err != nil {
 			return err
 		}
@@ -54,6 +59,7 @@ service, but the assistant may send the results to its provider.`,
 			return err
 		}
 		analyzer.IsCopy = nil // the snapshot replaces the originals, so it is not a duplicate
+
 		e.state.slowShutdown.Store(true)
 		defer catchBrokenPipe()()
 		return errors.Join(inputErr, mcpserver.Serve(cc.Context(), e.in, unwrapEscapingWriter(e.out), mcpserver.Options{
@@ -62,26 +68,29 @@ service, but the assistant may send the results to its provider.`,
 			Snapshot: func(ctx context.Context, dir string) (*diagnosis.Result, error) {
 				if inputErr != nil {
 					return nil, errors.New("zlog cannot open the logs; correct the paths in the client's " +
-						"configuration: " + r.RedactText(inputErr.Error()))
+						"configuration: " + redactor.RedactText(inputErr.Error()))
 				}
 				o, err := analyzer.Analyze(ctx, sources, nil)
 				if err != nil {
 					return nil, err
 				}
-				defer x.unlockMap()
-				r, err := e.lockMapAndNewRedactor(ctx, x) // not at startup, where waiting would delay the handshake
+
+				defer redaction.unlockMap()
+				// The map is not locked at startup, where waiting would delay the handshake.
+				redactor, err := e.lockMapAndNewRedactor(ctx, redaction)
 				if err != nil {
 					return nil, err
 				}
+
 				logs := bundle.Input{Limits: in.limits, Open: func() []*parser.Source { return sources }}
-				shared, err := bundle.Redact(ctx, logs, o, r, bundle.WholeLogs)
+				shared, err := bundle.Redact(ctx, logs, o, redactor, bundle.WholeLogs)
 				if err != nil {
 					return nil, err
 				}
 				if err := shared.WriteSnapshot(ctx, dir); err != nil {
 					return nil, err
 				}
-				return shared.Page.Result, x.mapLock.Write(r)
+				return shared.Page.Result, redaction.mapLock.Write(redactor)
 			},
 			Query: func(ctx context.Context, args ...string) ([]byte, error) {
 				return e.runInProcess(ctx, in.rules, args)
@@ -102,6 +111,7 @@ func (e *env) runInProcess(ctx context.Context, ruleFiles, args []string) ([]byt
 	if at < 0 {
 		at = len(args)
 	}
+
 	var out, errOut bytes.Buffer
 	inner := newEnv(strings.NewReader(""), &out, &errOut, e.pack)
 	inner.inProcess = true

@@ -27,6 +27,7 @@ func independentBundlePaths(paths []string) []string {
 			others = append(others, p)
 		}
 	}
+
 	isIssueFile := func(text string) bool {
 		return slices.ContainsFunc(found, func(t string) bool { return bundle.IssueFile(t) == text })
 	}
@@ -50,11 +51,13 @@ func (e *env) diagnoseBundles(c *cobra.Command, in *inputFlags, paths []string, 
 			e.exitCode = code
 		}
 	}
+
 	return e.writeText(func() error {
 		if e.quiet {
 			var b strings.Builder
 			return cmp.Or(report.Tickets(&b, rows, e.textOptions()), e.printFirstLine(b.String()))
 		}
+
 		err := report.Tickets(e.out, rows, e.textOptions())
 		for i := 0; e.verbose && err == nil && i < len(rows); i++ {
 			fmt.Fprintf(e.out, "\n%s\n", textutil.Escape(rows[i].Name))

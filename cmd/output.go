@@ -65,6 +65,7 @@ func addOutputFlags(c *cobra.Command, defaultFormat string, formats ...string) *
 	f.Var(outputValue{o, ""}, "format", "alias for --output")
 	f.Var(outputValue{o, "json"}, "json", "alias for -o json")
 	f.Lookup("json").NoOptDefVal = "true"
+
 	hideFlags(f, "format", "json")
 	groupFlags(f, outputGroup, "output")
 	for _, name := range []string{"output", "format"} {
@@ -118,6 +119,7 @@ func (o *outputFlags) parse() ([]output, error) {
 	if len(values) == 0 && o.defaultFormat != "" {
 		values = []string{o.defaultFormat}
 	}
+
 	var outs []output
 	taken := map[string]string{}
 	for _, v := range values {
@@ -125,6 +127,7 @@ func (o *outputFlags) parse() ([]output, error) {
 		if err != nil {
 			return nil, err
 		}
+
 		key := out.file
 		if key != "" {
 			key = filepath.Clean(key)
@@ -135,6 +138,7 @@ func (o *outputFlags) parse() ([]output, error) {
 		} else if ok {
 			return nil, fmt.Errorf("-o %s and -o %s write to the same file", other, v)
 		}
+
 		taken[key] = v
 		outs = append(outs, out)
 	}
@@ -146,6 +150,7 @@ func (o *outputFlags) parseValue(v string) (output, error) {
 	if format == "md" {
 		format = "markdown"
 	}
+
 	if slices.Contains(o.formats, format) {
 		if named && file == "" {
 			return output{}, fmt.Errorf("-o %s: missing file name after =", v)
@@ -158,6 +163,7 @@ func (o *outputFlags) parseValue(v string) (output, error) {
 	if format := formatByExtension[strings.ToLower(filepath.Ext(v))]; slices.Contains(o.formats, format) {
 		return output{format, v}, nil
 	}
+
 	if format == briefFormat {
 		return output{}, fmt.Errorf("-o %s: only zlog report writes a brief; use zlog report PATH... -o %s", v, v)
 	}
@@ -218,6 +224,7 @@ func (e *env) writeOutputsWithAdvice(outs []output, redactingCommand string, ren
 		}
 		failed = append(failed, err)
 	}
+
 	if len(files) > 0 && e.readsLogs && !e.quiet {
 		fmt.Fprintf(e.err, "%s %s not redacted. For a copy to share, run: %s\n",
 			textutil.And(files), textutil.Plural(len(files), "is", "are"), redactingCommand)
@@ -227,13 +234,15 @@ func (e *env) writeOutputsWithAdvice(outs []output, redactingCommand string, ren
 
 func (e *env) writeOutput(o output, render func(format string) error) error {
 	out := e.out
-	c := &outputBuffer{dest: out}
+	buffer := &outputBuffer{dest: out}
 	if o.file != "" {
-		c.dest = nil
+		buffer.dest = nil
 	}
-	e.out = c
+
+	e.out = buffer
 	err := render(o.format)
 	e.out = out
+
 	switch {
 	case err != nil:
 		return err
@@ -241,11 +250,11 @@ func (e *env) writeOutput(o output, render func(format string) error) error {
 		if err := e.guardSavedOutput(o); err != nil {
 			return err
 		}
-		return e.confirmWritten(o.file, fileio.WriteFile(o.file, c.Bytes()))
+		return e.confirmWritten(o.file, fileio.WriteFile(o.file, buffer.Bytes()))
 	case o.format == "text":
-		return e.showText(c.escaped())
+		return e.showText(buffer.escaped())
 	}
-	return e.writeStdout(c.Bytes())
+	return e.writeStdout(buffer.Bytes())
 }
 
 // writeText shows the output of render, for commands that have only a text format.
@@ -298,6 +307,7 @@ func (e *env) writeReports(outs []output, r *diagnosis.Result) error {
 	if err := e.printHeadline(outs, r); err != nil {
 		return err
 	}
+
 	r = e.input.fillSteps(r)
 	advice := "zlog report " + cmp.Or(e.input.Arguments, "PATH...") + " -o FILE"
 	return e.writeOutputsWithAdvice(outs, advice, func(format string) error {

@@ -69,6 +69,7 @@ func (e *env) guardLogsAndDropOwnOutput(sources []*parser.Source) ([]*parser.Sou
 			kept = append(kept, s)
 			continue
 		}
+
 		if i := slices.IndexFunc(streams, func(t outputFile) bool { return os.SameFile(t.info, info) }); i >= 0 {
 			if info.Size() > 0 && !isOwnReport(s) {
 				return nil, fmt.Errorf("%s is redirected to the input file %s; write to another file",
@@ -82,6 +83,7 @@ func (e *env) guardLogsAndDropOwnOutput(sources []*parser.Source) ([]*parser.Sou
 			skipErr = noLogsError(name + " is a zlog report, not a log")
 			continue
 		}
+
 		for _, t := range e.outputFiles {
 			if os.SameFile(t.info, info) {
 				return nil, fmt.Errorf("%s %s would overwrite the log %s; write to another file",
@@ -90,6 +92,7 @@ func (e *env) guardLogsAndDropOwnOutput(sources []*parser.Source) ([]*parser.Sou
 		}
 		kept = append(kept, s)
 	}
+
 	for _, t := range e.outputFiles {
 		if t.isLog {
 			return nil, fmt.Errorf("%s %s would overwrite a log; write to another file",
@@ -124,6 +127,7 @@ func readNothing(r *diagnosis.Result) bool {
 	if r.Verdict != diagnosis.NotAssessable || len(r.Diagnoses)+len(r.Inconclusive) > 0 {
 		return false
 	}
+
 	wasUsed := func(s diagnosis.Source) bool {
 		isReadableEvidence := s.Evidence && s.Error == "" && s.Lines > 0
 		return s.Events > 0 || isReadableEvidence

@@ -24,6 +24,7 @@ func (e *env) showText(text []byte) error {
 	if !e.noPager && os.Getenv("TERM") != "dumb" && e.runPager(text) {
 		return nil
 	}
+
 	headline, _, _ := bytes.Cut(text, []byte("\n"))
 	return e.writeStdout(append(append(bytes.Clone(text), '\n'), append(headline, '\n')...))
 }
@@ -42,6 +43,7 @@ func (e *env) terminalHeight() int {
 	if !ok || !term.IsTerminal(int(f.Fd())) {
 		return 0
 	}
+
 	_, height, err := term.GetSize(int(f.Fd()))
 	if err != nil {
 		return 0
@@ -60,19 +62,23 @@ func (e *env) runPager(text []byte) bool {
 	if err != nil {
 		return false
 	}
+
 	c := exec.Command(path, argv[1:]...) //nolint:gosec // the operator's own command, without a shell
 	c.Env = append(os.Environ(), "LESS="+lessOptions(), "LV=-c")
 	screen, _ := fileOf(e.out)
-	c.Stdout, c.Stderr = screen, unwrapEscapingWriter(e.err)
+	c.Stdout = screen
+	c.Stderr = unwrapEscapingWriter(e.err)
 	in, err := c.StdinPipe()
 	if err != nil {
 		return false
 	}
+
 	e.state.paging.Store(true)
 	defer e.state.paging.Store(false)
 	if c.Start() != nil {
 		return false
 	}
+
 	_, _ = io.Copy(in, bytes.NewReader(text)) // the user may quit before the end
 	in.Close()
 	_ = c.Wait()
@@ -86,6 +92,7 @@ func pagerCommand() []string {
 		if !set {
 			continue
 		}
+
 		argv, err := textutil.SplitCommand(value)
 		if err != nil || argv[0] == "cat" {
 			return nil

@@ -34,6 +34,7 @@ func (p *pipePreview) check(ctx context.Context, input []byte) string {
 		return ""
 	}
 	p.analyzed = len(input)
+
 	a := p.analyzer
 	a.Limits.Calendar = parser.NewCalendar(a.LatestStart(time.Now()))
 	sources, _ := parser.Expand([]string{"-"}, bytes.NewReader(input), a.Limits)
@@ -41,11 +42,13 @@ func (p *pipePreview) check(ctx context.Context, input []byte) string {
 	if err != nil || ctx.Err() != nil { // the analysis of the whole input reports errors
 		return ""
 	}
+
 	answer := summary.ForResult(o.Result)
 	if answer.Headline == p.headline {
 		return ""
 	}
 	p.headline = answer.Headline
+
 	var b bytes.Buffer
 	_ = report.WriteCurrentState(&b, answer, "This is the answer so far. To follow an open pipe, add -f.", p.options)
 	return b.String()
@@ -56,6 +59,7 @@ func (e *env) previewPipe(ctx context.Context, a analysis.Analyzer, pipe *fileio
 	p := pipePreview{analyzer: a, options: report.TextOptions{
 		Width: m.width, Color: e.enableColorIfWanted(e.err), ASCII: asciiLocale(),
 	}}
+
 	ctx, cancel := context.WithCancel(ctx)
 	var running sync.WaitGroup
 	running.Go(func() {
@@ -70,6 +74,7 @@ func (e *env) previewPipe(ctx context.Context, a analysis.Analyzer, pipe *fileio
 			}
 		}
 	})
+
 	return func() {
 		cancel()
 		running.Wait()

@@ -10,7 +10,8 @@ import (
 )
 
 func preflightCommand(e *env) *cobra.Command {
-	in, c := &inputFlags{}, &cobra.Command{
+	in := &inputFlags{}
+	c := &cobra.Command{
 		Use:   "preflight [PATH...]",
 		Short: "Check whether a controller can safely join a cluster",
 		Long: "Check whether a controller can safely join a cluster. Provide the configurations and certificates of " +
@@ -21,17 +22,20 @@ func preflightCommand(e *env) *cobra.Command {
 		Example: `  zlog preflight ctrl1.yml ctrl2.yml pki/ ctrl1-members.txt
   zlog preflight --joiner ctrl3 ctrl1.log ctrl2.log ctrl3.log`,
 	}
+
 	in.register(e, c)
 	in.registerInstallation(e, c)
 	groupFlags(c.Flags(), inputGroup, "installation")
 	joiner := c.Flags().String("joiner", "", "`NAME` name of the joining controller")
 	e.addVerbosityFlags(c, "the headline", "the steps for every check, and the list of sources")
 	hideFlags(c.Flags(), "node")
+
 	return e.withAnalysis(c, in, []string{"text", "json"}, func(o *analysis.Outcome, outs []output) error {
 		result, err := preflight.Run(o, *joiner)
 		if err != nil {
 			return err
 		}
+
 		if result.Count(diagnosis.CheckProblem) > 0 {
 			e.exitCode = max(e.exitCode, exitFound)
 		} else if result.Joiner == "" {

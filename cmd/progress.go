@@ -25,7 +25,7 @@ type progressMeter struct {
 	w        io.Writer
 	width    int           // terminal width in columns
 	start    time.Time     // of this meter
-	earlier  time.Duration // how long the command had run by then
+	earlier  time.Duration // how long the command had run when the meter started
 	lastDraw time.Time
 
 	phases progress.Tracker // if it has a phase, the fields below are not shown
@@ -53,6 +53,7 @@ func (e *env) newProgressMeter(sources []*parser.Source, pipe *fileio.Pipe) *pro
 	if !isTTY(e.err) || os.Getenv("TERM") == "dumb" {
 		return nil
 	}
+
 	m := &progressMeter{
 		w: unwrapEscapingWriter(e.err), width: terminalWidth(e.err), hasPipe: pipe != nil,
 		start: time.Now(), earlier: time.Since(e.started),
@@ -64,6 +65,7 @@ func (e *env) newProgressMeter(sources []*parser.Source, pipe *fileio.Pipe) *pro
 		}
 		m.size += s.Size()
 	}
+
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.timer = time.AfterFunc(meterInterval, func() { m.tick(time.Now()) })
@@ -104,11 +106,14 @@ func (m *progressMeter) update(name string, bytes int64) { m.updateAt(time.Now()
 func (m *progressMeter) updateAt(now time.Time, name string, bytes int64) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+
 	if m.read == nil {
 		m.read = map[string]int64{}
 	}
 	m.total += bytes - m.read[name]
-	m.name, m.read[name], m.lastRead = name, bytes, now
+	m.name = name
+	m.read[name] = bytes
+	m.lastRead = now
 	m.drawIfDue(now)
 }
 
@@ -116,7 +121,9 @@ func (m *progressMeter) updateAt(now time.Time, name string, bytes int64) {
 func (m *progressMeter) printAbove(lines string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if fmt.Fprint(m.w, "\r\x1b[K", lines); !m.stopped {
+
+	fmt.Fprint(m.w, "\r\x1b[K", lines)
+	if !m.stopped {
 		m.draw(time.Now())
 	}
 }
@@ -135,7 +142,8 @@ func (m *progressMeter) updateDownload(done, all, wire int64) {
 // statusLine returns the meter's text, such as "reading 1.2 GB of 3.0 GB  410.0 MB/s  ctrl1.log" or
 // "compressing 40%  12s".
 func (m *progressMeter) statusLine(now time.Time) string {
-	done, took := m.total, now.Sub(m.start)
+	done := m.total
+	took := now.Sub(m.start)
 	elapsed := fmt.Sprintf("  %ds", int((m.earlier + took).Seconds()))
 	switch phase := m.phases.String(); {
 	case phase != "":
@@ -148,6 +156,7 @@ func (m *progressMeter) statusLine(now time.Time) string {
 	case !m.hasPipe && done >= m.size && now.Sub(m.lastRead) >= readingPause:
 		return "analyzing " + summary.FormatBytes(done) + elapsed
 	}
+
 	s := "reading " + summary.FormatBytes(done)
 	if m.size >= done && m.size > 0 {
 		s += " of " + summary.FormatBytes(m.size)
@@ -165,15 +174,18 @@ func (m *progressMeter) stop() {
 	if m == nil {
 		return
 	}
+
 	m.mu.Lock()
 	defer m.mu.Unlock()
+
 	if m.timer != nil {
 		m.timer.Stop()
 	}
 	if !m.lastDraw.IsZero() {
 		fmt.Fprint(m.w, "\r\x1b[K")
 	}
-	m.stopped, m.lastDraw = true, time.Time{}
+	m.stopped = true
+	m.lastDraw = time.Time{}
 }
 
 // stoppingWriter stops a meter before it writes, for output that may reach the same terminal.

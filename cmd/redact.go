@@ -18,7 +18,8 @@ import (
 )
 
 func redactCommand(e *env) *cobra.Command {
-	in, x := &inputFlags{limits: parser.DefaultLimits()}, &redactionFlags{}
+	in := &inputFlags{limits: parser.DefaultLimits()}
+	redaction := &redactionFlags{}
 	dir := ""
 	restore := false
 	c := &cobra.Command{
@@ -34,73 +35,84 @@ With --restore, print a reply, from files or standard input, with the real names
   journalctl -u ziti-controller | zlog redact -o redacted/ --level strict
   zlog redact --restore --map aliases.json reply.txt`,
 	}
+
 	c.Flags().StringVarP(&dir, "output", "o", "", "`DIR` directory to write to, or - for standard output")
-	x.register(c)
+	redaction.register(c)
 	c.Flags().BoolVar(&restore, "restore", false, "replace the aliases in a reply with the real names from --map")
 	_ = c.MarkFlagDirname("output")
 	c.Flags().IntVar(&in.limits.Line, "max-line", in.limits.Line, "`BYTES` longest line to redact")
 	groupFlags(c.Flags(), rulesGroup, "max-line")
 	e.addRedactionVerbosityFlags(c)
+
 	c.RunE = func(cc *cobra.Command, args []string) error {
 		switch {
 		case restore && dir != "" && dir != "-":
 			return errors.New("redact: --restore prints to standard output; omit -o")
 		case restore:
-			return e.restoreNames(x.mapFile, args)
+			return e.restoreNames(redaction.mapFile, args)
 		case dir == "":
 			return errors.New("redact: -o DIR is required, such as -o redacted/")
 		}
-		e.registerOutput("--map", x.mapFile)
-		rep, err := e.newReplayableInput(cc, in, args)
+
+		e.registerOutput("--map", redaction.mapFile)
+		input, err := e.newReplayableInput(cc, in, args)
 		if err != nil {
 			return err
 		}
-		return e.redactLogs(cc.Context(), rep, x, dir)
+		return e.redactLogs(cc.Context(), input, redaction, dir)
 	}
 	return c
 }
 
 // redactLogs writes the redacted copies and prints a summary.
-func (e *env) redactLogs(ctx context.Context, rep *replayableInput, x *redactionFlags, dir string) error {
-	_, unopened := rep.open()
-	defer x.unlockMap()
-	r, err := e.lockMapAndNewRedactor(ctx, x)
+func (e *env) redactLogs(ctx context.Context, input *replayableInput, redaction *redactionFlags, dir string) error {
+	_, unopened := input.open()
+	defer redaction.unlockMap()
+	redactor, err := e.lockMapAndNewRedactor(ctx, redaction)
 	if err != nil {
 		return err
 	}
+
 	ctx, meter := e.showPhases(ctx, "analyzing logs")
 	defer meter.stop()
-	o, err := e.analyzeForNames(ctx, rep.bundleInput())
+	o, err := e.analyzeForNames(ctx, input.bundleInput())
 	if err != nil {
 		return err
 	}
-	opts := bundle.CopyOptions{Dir: dir, Map: x.mapLock}
+
+	opts := bundle.CopyOptions{Dir: dir, Map: redaction.mapLock}
 	if dir == "-" {
-		if opts.Stream = e.out; !isTTY(e.out) {
+		opts.Stream = e.out
+		if !isTTY(e.out) {
 			opts.Stream = unwrapEscapingWriter(e.out)
 		}
 		if !isRegularFile(e.out) {
 			opts.Stream = stoppingWriter{meter, opts.Stream}
 		}
 	}
-	copies, err := bundle.CopyLogs(ctx, rep.bundleInput(), o, r, opts)
-	if meter.stop(); err != nil {
+
+	copies, err := bundle.CopyLogs(ctx, input.bundleInput(), o, redactor, opts)
+	meter.stop()
+	if err != nil {
 		return fmt.Errorf("redact: %w", err)
 	}
+
 	failures := append(mapSlice(unopened, error.Error), copies.Errors...)
 	for _, message := range slices.Concat(failures, copies.Warnings) {
 		fmt.Fprintf(e.err, "zlog: %s\n", textutil.Escape(message))
 	}
 	if len(failures) > 0 {
-		if e.exitCode = exitError; copies.Files == 0 {
+		e.exitCode = exitError
+		if copies.Files == 0 {
 			return errAlreadyReported
 		}
 	}
+
 	if dir != "-" && !e.quiet {
-		e.printCopySummary(r.Summary(), dir)
+		e.printCopySummary(redactor.Summary(), dir)
 	}
-	e.printRedactionSummary(r)
-	e.printLegend(r, nil, x.mapFile)
+	e.printRedactionSummary(redactor)
+	e.printLegend(redactor, nil, redaction.mapFile)
 	return nil
 }
 

@@ -37,6 +37,7 @@ func (r *redactionFlags) register(c *cobra.Command) {
 		"`LEVEL` what to redact: off, secrets, standard (also addresses and names) or strict (also IDs and paths)")
 	f.StringArrayVar(&r.configs, "redact-config", nil, "`FILE` additional patterns, keys and exceptions, in YAML")
 	f.StringVar(&r.mapFile, "map", "", "`FILE` save the real value of each alias, and reuse the aliases already there")
+
 	addFlagAlias(f, "level", "redact")
 	groupFlags(f, redactionGroup, "level", "redact-config", "map")
 	for _, name := range []string{"level", "redact"} {
@@ -59,32 +60,35 @@ func (r *redactionFlags) newRedactor(pack fs.FS) (*redact.Redactor, error) {
 }
 
 // lockMapAndNewRedactor locks the alias map, and returns a redactor that continues it. The caller must defer
-// x.unlockMap.
-func (e *env) lockMapAndNewRedactor(ctx context.Context, x *redactionFlags) (r *redact.Redactor, err error) {
-	x.mapLock, err = bundle.LockMap(ctx, x.mapFile, func() {
-		fmt.Fprintf(e.err, "zlog: waiting for another zlog to finish with %s\n", textutil.Escape(x.mapFile))
+// redaction.unlockMap.
+func (e *env) lockMapAndNewRedactor(ctx context.Context, redaction *redactionFlags) (r *redact.Redactor, err error) {
+	redaction.mapLock, err = bundle.LockMap(ctx, redaction.mapFile, func() {
+		fmt.Fprintf(e.err, "zlog: waiting for another zlog to finish with %s\n", textutil.Escape(redaction.mapFile))
 	})
 	if err != nil {
 		return nil, err
 	}
-	return x.newRedactor(e.pack)
+	return redaction.newRedactor(e.pack)
 }
 
 func (r *redactionFlags) unlockMap() { r.mapLock.Unlock() }
 
 // redactedReport diagnoses the input and redacts the result.
 func (e *env) redactedReport(
-	c *cobra.Command, x *redactionFlags, rep *replayableInput, scope bundle.Scope,
+	c *cobra.Command, redaction *redactionFlags, input *replayableInput, scope bundle.Scope,
 ) (*bundle.Report, error) {
-	o, r, err := e.analyzeForSharing(c, x, rep)
+	o, r, err := e.analyzeForSharing(c, redaction, input)
 	if err != nil {
 		return nil, err
 	}
+
 	ctx, meter := e.showPhases(c.Context(), "finding private values")
-	shared, err := bundle.Redact(ctx, rep.bundleInput(), o, r, scope)
-	if meter.stop(); err != nil {
+	shared, err := bundle.Redact(ctx, input.bundleInput(), o, r, scope)
+	meter.stop()
+	if err != nil {
 		return nil, err
 	}
+
 	e.printReadErrors(shared.Page.Result)
 	return shared, nil
 }
@@ -99,13 +103,13 @@ func (e *env) printReadErrors(r *diagnosis.Result) {
 }
 
 // analyzeForSharing diagnoses the input and returns the outcome with a redactor for it. Unreadable logs set
-// the exit status. The caller must defer x.unlockMap.
+// the exit status. The caller must defer redaction.unlockMap.
 func (e *env) analyzeForSharing(
-	c *cobra.Command, x *redactionFlags, rep *replayableInput,
+	c *cobra.Command, redaction *redactionFlags, input *replayableInput,
 ) (*analysis.Outcome, *redact.Redactor, error) {
 	stdin := e.in
-	e.in = rep.stdinReader()
-	o, _, err := e.analyze(c, rep.in, rep.paths)
+	e.in = input.stdinReader()
+	o, _, err := e.analyze(c, input.in, input.paths)
 	e.in = stdin
 	if err != nil {
 		return nil, nil, err
@@ -113,7 +117,8 @@ func (e *env) analyzeForSharing(
 	if o.ReadFailed {
 		e.exitCode = exitError
 	}
-	r, err := e.lockMapAndNewRedactor(c.Context(), x)
+
+	r, err := e.lockMapAndNewRedactor(c.Context(), redaction)
 	return o, r, err
 }
 
@@ -124,6 +129,7 @@ func (e *env) analyzeForNames(ctx context.Context, in bundle.Input) (*analysis.O
 	if err != nil {
 		return nil, err
 	}
+
 	progress.Start(ctx, "analyzing logs", 0)
 	a := &analysis.Analyzer{Rules: set, Limits: in.Limits}
 	if a.Limits.Calendar == nil { // other dates could give other findings, and so other aliases
@@ -137,10 +143,12 @@ func (e *env) printRedactionSummary(r *redact.Redactor) {
 	if r.Mode() == redact.Off {
 		return
 	}
-	c := r.Review()
+
+	review := r.Review()
 	if !e.quiet {
-		fmt.Fprintf(e.err, "Replaced %s, %s and %s.\n", textutil.Count(c.Names, "name", "names"),
-			textutil.Count(c.Addresses, "address", "addresses"), textutil.Count(c.Secrets, "secret", "secrets"))
+		fmt.Fprintf(e.err, "Replaced %s, %s and %s.\n", textutil.Count(review.Names, "name", "names"),
+			textutil.Count(review.Addresses, "address", "addresses"),
+			textutil.Count(review.Secrets, "secret", "secrets"))
 	}
 	if e.verbose {
 		total := map[redact.Class]int{}
@@ -153,12 +161,13 @@ func (e *env) printRedactionSummary(r *redact.Redactor) {
 			fmt.Fprintf(e.err, "  %s: %s\n", class, textutil.Count(total[class], "occurrence", "occurrences"))
 		}
 	}
-	if len(c.Nodes) > 0 {
-		fmt.Fprintf(e.err, "Kept names of controllers and routers: %s\n", e.listKept(c.Nodes))
+
+	if len(review.Nodes) > 0 {
+		fmt.Fprintf(e.err, "Kept names of controllers and routers: %s\n", e.listKept(review.Nodes))
 		fmt.Fprintln(e.err, "  To replace them, use --level strict.")
 	}
-	if len(c.Left) > 0 {
-		words := mapSlice(c.Left, func(w redact.KeptWord) string { return w.Word })
+	if len(review.Left) > 0 {
+		words := mapSlice(review.Left, func(w redact.KeptWord) string { return w.Word })
 		fmt.Fprintf(e.err, "Kept words that may be names: %s\n", e.listKept(words))
 		fmt.Fprintln(e.err,
 			`  To replace them, use --level strict or list them under "names" in a --redact-config file.`)
@@ -189,33 +198,37 @@ func (e *env) newReplayableInput(c *cobra.Command, in *inputFlags, paths []strin
 	if err != nil {
 		return nil, err
 	}
-	r := &replayableInput{in: in, paths: paths, excluded: map[string]bool{}}
+
+	input := &replayableInput{in: in, paths: paths, excluded: map[string]bool{}}
 	sources, _ := parser.Expand(paths, e.in, in.limits)
 	logs, err := e.guardLogsAndDropOwnOutput(sources)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, s := range sources {
-		r.excluded[s.Name] = true
+		input.excluded[s.Name] = true
 	}
 	for _, s := range logs {
-		delete(r.excluded, s.Name)
+		delete(input.excluded, s.Name)
 	}
+
 	for _, p := range paths {
-		if p == "-" && r.stdin == nil {
+		if p == "-" && input.stdin == nil {
 			_, meter := e.showPhases(c.Context(), "reading standard input")
 			if lacksPipedInput(e.in) { // the user is typing
 				meter.stop()
 			}
-			r.stdin, err = e.temp.Buffer(e.in)
-			if meter.stop(); err != nil {
+			input.stdin, err = e.temp.Buffer(e.in)
+			meter.stop()
+			if err != nil {
 				return nil, fmt.Errorf("read standard input: %w", err)
 			}
 		} else if info, err := os.Stat(p); err == nil && info.Mode()&os.ModeNamedPipe != 0 {
 			return nil, fmt.Errorf("%s is a pipe and can be read only once; redirect it to standard input instead", p)
 		}
 	}
-	return r, nil
+	return input, nil
 }
 
 // stdinReader returns the buffered standard input from its start.

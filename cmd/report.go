@@ -23,8 +23,10 @@ const briefFormat = "brief"
 func reportFormats() []string { return append(formatNames(), briefFormat) }
 
 func reportCommand(e *env) *cobra.Command {
-	in, x := &inputFlags{}, &redactionFlags{}
-	timestamp, briefSize := "", 0
+	in := &inputFlags{}
+	redaction := &redactionFlags{}
+	timestamp := ""
+	briefSize := 0
 	c := &cobra.Command{
 		Use:   "report [PATH...] [-o FILE...]",
 		Short: "Write an HTML, Markdown, JSON, SARIF or JUnit report",
@@ -39,13 +41,15 @@ post or an AI assistant.`,
   zlog report logs/ -o brief
   zlog report logs/ -o sarif=results.json --level strict`,
 	}
+
 	in.register(e, c)
 	in.registerDeployment(e, c)
-	x.register(c)
+	redaction.register(c)
 	e.addRedactionVerbosityFlags(c)
 	formats := addOutputFlags(c, "markdown", reportFormats()...)
 	c.Flags().IntVar(&briefSize, "brief-size", report.DefaultBriefSize, "`BYTES` size limit for -o brief")
 	c.Flags().StringVar(&timestamp, "time", "", "`TIME` timestamp of the report (default: the last time in the logs)")
+
 	c.RunE = func(cc *cobra.Command, args []string) error {
 		outs, err := e.parseOutputs(formats)
 		if err != nil {
@@ -54,53 +58,61 @@ post or an AI assistant.`,
 		if briefSize < report.MinBriefSize {
 			return fmt.Errorf("--brief-size %d: must be at least %d", briefSize, report.MinBriefSize)
 		}
-		at, err := timespec.ParseAbsolute(timestamp)
+		createdAt, err := timespec.ParseAbsolute(timestamp)
 		if err != nil {
 			return fmt.Errorf("--time %w", err)
 		}
-		e.registerOutput("--map", x.mapFile)
-		rep, err := e.newReplayableInput(cc, in, args)
+
+		e.registerOutput("--map", redaction.mapFile)
+		input, err := e.newReplayableInput(cc, in, args)
 		if err != nil {
 			return err
 		}
-		defer x.unlockMap()
-		o, r, err := e.analyzeForSharing(cc, x, rep)
+
+		defer redaction.unlockMap()
+		o, redactor, err := e.analyzeForSharing(cc, redaction, input)
 		if err != nil {
 			return err
 		}
+
 		ctx, meter := e.showPhases(cc.Context(), "finding private values")
 		defer meter.stop()
+
 		render := map[string]func(io.Writer) error{}
 		var result *diagnosis.Result
 		if slices.ContainsFunc(outs, func(o output) bool { return o.format != briefFormat }) {
-			shared, err := bundle.Redact(ctx, rep.bundleInput(), o, r, bundle.CitedLines)
+			shared, err := bundle.Redact(ctx, input.bundleInput(), o, redactor, bundle.CitedLines)
 			if err != nil {
 				return err
 			}
-			shared.Page.CreatedAt, result = at, shared.Page.Result
+			shared.Page.CreatedAt = createdAt
+			result = shared.Page.Result
 			for name, write := range reportWriters {
 				render[name] = func(w io.Writer) error { return write(w, shared.Page, sharedTextOptions) }
 			}
 		}
+
 		if slices.ContainsFunc(outs, func(o output) bool { return o.format == briefFormat }) {
-			brief, err := bundle.Brief(ctx, rep.bundleInput(), o, r)
+			brief, err := bundle.Brief(ctx, input.bundleInput(), o, redactor)
 			if err != nil {
 				return err
 			}
 			result = brief.Result
 			render[briefFormat] = func(w io.Writer) error { return brief.Write(w, briefSize) }
 		}
+
 		meter.stop()
 		e.printReadErrors(result)
-		if err := x.mapLock.Write(r); err != nil {
+		if err := redaction.mapLock.Write(redactor); err != nil {
 			return err
 		}
-		x.unlockMap()
+		redaction.unlockMap()
+
 		if err := e.writeSharedReports(outs, result, render); err != nil {
 			return err
 		}
-		e.printRedactionSummary(r)
-		e.printLegend(r, result, x.mapFile)
+		e.printRedactionSummary(redactor)
+		e.printLegend(redactor, result, redaction.mapFile)
 		return nil
 	}
 	return c
@@ -111,12 +123,14 @@ func (e *env) writeSharedReports(outs []output, r *diagnosis.Result, render map[
 	if err := e.printHeadline(outs, r); err != nil {
 		return err
 	}
-	var kept []error
+
+	var refusals []error
 	for _, o := range outs {
 		if err := e.guardSavedOutput(o); err != nil {
-			kept = append(kept, err)
+			refusals = append(refusals, err)
 			continue
 		}
+
 		var b bytes.Buffer
 		err := render[o.format](&b)
 		switch {
@@ -125,7 +139,8 @@ func (e *env) writeSharedReports(outs []output, r *diagnosis.Result, render map[
 		case o.file == "":
 			err = e.writeStdout(b.Bytes())
 		default:
-			if err = fileio.WritePrivate(o.file, &b); err == nil && !e.quiet {
+			err = fileio.WritePrivate(o.file, &b)
+			if err == nil && !e.quiet {
 				fmt.Fprintf(e.err, "Wrote %s (redaction: %s)\n", textutil.Escape(o.file), r.Redaction.Mode)
 			}
 		}
@@ -133,5 +148,5 @@ func (e *env) writeSharedReports(outs []output, r *diagnosis.Result, render map[
 			return err
 		}
 	}
-	return errors.Join(kept...)
+	return errors.Join(refusals...)
 }

@@ -18,17 +18,21 @@ func (e *env) prependInferredCommand(root *cobra.Command, args []string) ([]stri
 		stripValueNames(root)
 		return e.inferCommandForCompletion(root, args), nil
 	}
-	word, at := "", firstPositional(args, func(name string) *pflag.Flag {
+
+	longFlag := func(name string) *pflag.Flag {
 		for _, c := range root.Commands() {
 			if f := c.Flag(name); f != nil {
 				return f
 			}
 		}
 		return nil
-	}, findCommand(root, "diagnose").Flags().ShorthandLookup)
+	}
+	at := firstPositional(args, longFlag, findCommand(root, "diagnose").Flags().ShorthandLookup)
+	word := ""
 	if at < len(args) {
 		word = args[at]
 	}
+
 	switch {
 	case word == "" && e.wantsHelp(args):
 		return args, nil
@@ -51,6 +55,7 @@ func (e *env) inferCommandForCompletion(root *cobra.Command, args []string) []st
 	if len(args) < 3 {
 		return args
 	}
+
 	typed, err := e.prependInferredCommand(root, args[1:len(args)-1])
 	if err != nil || len(typed) != len(args)-1 {
 		return args
@@ -78,25 +83,27 @@ func (e *env) wantsHelp(args []string) bool {
 // flag is assumed to take a value, so that the error names the flag rather than the word after it.
 func firstPositional(args []string, long, short func(string) *pflag.Flag) int {
 	for i := 0; i < len(args); i++ {
-		a := args[i]
+		arg := args[i]
 		var f *pflag.Flag
 		switch {
-		case a == "--":
+		case arg == "--":
 			return i + 1
-		case a == "-" || !strings.HasPrefix(a, "-"):
+		case arg == "-" || !strings.HasPrefix(arg, "-"):
 			return i
-		case strings.Contains(a, "="):
+		case strings.Contains(arg, "="):
 			continue
-		case strings.HasPrefix(a, "--"):
-			if f = long(a[2:]); f == nil {
+		case strings.HasPrefix(arg, "--"):
+			f = long(arg[2:])
+			if f == nil {
 				i++
 			}
 		default:
-			f = short(a[len(a)-1:])
-			if first := short(a[1:2]); first != nil && first.NoOptDefVal == "" && len(a) > 2 { // -ojson
+			f = short(arg[len(arg)-1:])
+			if first := short(arg[1:2]); first != nil && first.NoOptDefVal == "" && len(arg) > 2 { // -ojson
 				continue
 			}
 		}
+
 		if f != nil && f.NoOptDefVal == "" {
 			i++
 		}
@@ -122,6 +129,7 @@ func looksLikePath(word string) bool {
 	if _, err := os.Lstat(word); err == nil || word == "-" {
 		return true
 	}
+
 	// A pasted log line has dots and slashes too.
 	isPhrase := strings.ContainsAny(word, " \t\n")
 	return !isPhrase && strings.ContainsAny(word, "./*\\")
@@ -151,6 +159,7 @@ func unknownCommandError(parent *cobra.Command, word, detail string, args []stri
 	if suggestion == "" {
 		return fmt.Errorf("unknown command %q%s; see %s --help", word, detail, parent.CommandPath())
 	}
+
 	for _, a := range args[slices.Index(args, word)+1:] {
 		if looksLikePath(a) {
 			suggestion += " " + a
@@ -168,6 +177,7 @@ func addUsageToArgCountErrors(parent *cobra.Command) {
 		if check == nil {
 			continue
 		}
+
 		c.Args = func(c *cobra.Command, args []string) error {
 			switch {
 			case check(c, args) == nil:

@@ -53,6 +53,7 @@ func (e *env) loadPackAndGivenRules(paths []string) (*rules.Set, []string, error
 	if err != nil {
 		return nil, nil, err
 	}
+
 	set, err := builtin.Load(e.pack, own)
 	if err != nil {
 		return nil, nil, err
@@ -70,6 +71,7 @@ func (e *env) printTable(rows [][]string) error {
 	if err := w.Flush(); err != nil {
 		return err
 	}
+
 	width := terminalWidth(e.out)
 	if !isTTY(e.out) {
 		width = unlimitedWidth
@@ -87,16 +89,20 @@ func (e *env) printTable(rows [][]string) error {
 // of each later line.
 func wrapWords(first, rest, text string, width int) []string {
 	var out []string
-	line, empty := first, true
+	line := first
+	empty := true
 	for _, word := range strings.Fields(text) {
 		if !empty && utf8.RuneCountInString(line)+1+utf8.RuneCountInString(word) > width {
 			out = append(out, line)
-			line, empty = rest, true
+			line = rest
+			empty = true
 		}
+
 		if !empty {
 			line += " "
 		}
-		line, empty = line+word, false
+		line += word
+		empty = false
 	}
 	return append(out, line)
 }

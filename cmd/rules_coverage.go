@@ -22,8 +22,10 @@ func rulesCoverageCommand(e *env) *cobra.Command {
 diagnosis. A case is a directory with logs and an expect.json file.`,
 		Args: cobra.NoArgs,
 	}
+
 	formats := addOutputFlags(c, "text", "text", "json")
 	dir := c.Flags().String("cases", filepath.Join("testdata", "logs"), "`DIR` the directory that holds the cases")
+
 	return e.withRules(c, func(_ *cobra.Command, set *rules.Set, _ []string) error {
 		cases, err := ruletest.ReadCases(*dir)
 		if err != nil {
@@ -35,19 +37,21 @@ diagnosis. A case is a directory with logs and an expect.json file.`,
 	})
 }
 
-func (e *env) printCoverage(c authoring.Coverage, dir string, cases int) error {
+func (e *env) printCoverage(coverage authoring.Coverage, dir string, cases int) error {
 	itoa := strconv.Itoa
 	rows := [][]string{{"SIGNATURE", "MATCH", "NO MATCH", "USED BY", "REFERENCES", "EFFECT"}}
+
 	var sampled, used, tested int
-	for _, s := range c.Signatures {
+	for _, s := range coverage.Signatures {
 		rows = append(rows, []string{
 			s.ID, itoa(s.Match), itoa(s.NoMatch), strings.Join(s.UsedBy, ","), itoa(s.References), string(s.Effect),
 		})
 		incrementIf(&sampled, s.Match > 0)
 		incrementIf(&used, len(s.UsedBy) > 0)
 	}
+
 	rows = append(rows, []string{""}, []string{"DIAGNOSIS", "VARIANTS", "CASES", "FORBIDDEN IN", "REFERENCES", "NAMES"})
-	for _, d := range c.Diagnoses {
+	for _, d := range coverage.Diagnoses {
 		rows = append(rows, []string{
 			d.ID,
 			itoa(d.Variants),
@@ -58,13 +62,15 @@ func (e *env) printCoverage(c authoring.Coverage, dir string, cases int) error {
 		})
 		incrementIf(&tested, len(d.Cases) > 0)
 	}
+
 	if err := e.printTable(rows); err != nil {
 		return err
 	}
+
 	fmt.Fprintf(e.out, "\n%s: %d with a sample, %d used by a diagnosis.\n",
-		countNoun(len(c.Signatures), "signature"), sampled, used)
+		countNoun(len(coverage.Signatures), "signature"), sampled, used)
 	fmt.Fprintf(e.out, "%s: %d expected by a case or test.\n",
-		textutil.Count(len(c.Diagnoses), "diagnosis", "diagnoses"), tested)
+		textutil.Count(len(coverage.Diagnoses), "diagnosis", "diagnoses"), tested)
 	if cases == 0 {
 		fmt.Fprintf(e.out, "No cases found in %s; choose a directory with --cases.\n", dir)
 	} else {

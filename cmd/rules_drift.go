@@ -29,11 +29,13 @@ Texts are searched for in Go, C, shell scripts and Helm templates, except tests 
   zlog rules drift --source ~/src/ziti --source ~/src/raft --all`,
 		Args: cobra.NoArgs,
 	}
+
 	formats := addOutputFlags(c, "text", "text", "json")
 	sourceDirs := c.Flags().StringSlice("source", nil, "`DIR` a source directory; can be repeated")
 	previousDirs := c.Flags().StringSlice("previous", nil, "`DIR` the previous release of each --source")
 	all := c.Flags().Bool("all", false, "list every text, and the unknown messages even without --previous")
 	_ = c.MarkFlagRequired("source")
+
 	return e.withRules(c, func(cc *cobra.Command, set *rules.Set, _ []string) error {
 		if len(*sourceDirs) == 0 {
 			return errors.New("--source needs a directory")
@@ -42,6 +44,7 @@ Texts are searched for in Go, C, shell scripts and Helm templates, except tests 
 		if compare && len(*previousDirs) != len(*sourceDirs) {
 			return errors.New("give one --previous for each --source")
 		}
+
 		warn := func(err error) { fmt.Fprintf(e.err, "zlog: %v\n", err) }
 		source, err := drift.ReadTree(*sourceDirs, warn)
 		if err != nil {
@@ -53,6 +56,7 @@ Texts are searched for in Go, C, shell scripts and Helm templates, except tests 
 				return err
 			}
 		}
+
 		r := drift.Check(set, source, previous, ruletest.NewParseFunc(cc.Context(), nil))
 		return e.writeJSONOrTextPerFlags(formats, r, func() error { return e.printDrift(r, compare, *all) })
 	})
@@ -65,6 +69,7 @@ func (e *env) printDrift(r *drift.Report, compare, all bool) error {
 		if t.State != drift.Gone && !all {
 			continue
 		}
+
 		where := ""
 		if t.Previous != nil {
 			where = "  was " + t.Previous.String()
@@ -73,14 +78,17 @@ func (e *env) printDrift(r *drift.Report, compare, all bool) error {
 		}
 		fmt.Fprintf(e.out, "%-8s%s: %s %q%s\n", t.State, t.Signature, t.Field, t.Text, where)
 	}
+
 	if compare || all {
 		for _, u := range r.Unknown {
 			fmt.Fprintf(e.out, "unknown %s %q  %s\n", u.Level, u.Text, u.Places[0])
 		}
 	}
+
 	fmt.Fprintf(e.out, "Searched for %s in %s: %d found, %d form, %d outside, %d gone.\n",
 		countNoun(len(r.Texts), "text"), countNoun(r.Files, "file"),
 		totals[drift.Found], totals[drift.Form], totals[drift.Outside], totals[drift.Gone])
+
 	checked := textutil.Count(r.Messages, "warning or error", "warnings and errors")
 	if compare {
 		checked = textutil.Count(r.Messages, "new warning or error", "new warnings and errors")

@@ -17,7 +17,7 @@ import (
 )
 
 func rulesExportCommand(e *env) *cobra.Command {
-	var x export.Options
+	var opts export.Options
 	var filter ruleFilter
 	var file string
 	c := &cobra.Command{
@@ -38,44 +38,50 @@ matches, or --skip to omit such rules.`,
   zlog rules export --to logql --selector '{ns="ziti"}' write-rate-limited`,
 		ValidArgsFunction: e.completeIDs(""),
 	}
-	c.Flags().StringVar(&x.To, "to", "", "`LANGUAGE` "+strings.Join(export.Languages, ", "))
+
+	c.Flags().StringVar(&opts.To, "to", "", "`LANGUAGE` "+strings.Join(export.Languages, ", "))
 	c.Flags().StringVarP(&file, "output", "o", "", "`FILE` write to FILE")
-	c.Flags().StringVar(&x.Selector, "selector", "",
+	c.Flags().StringVar(&opts.Selector, "selector", "",
 		"`FILTER` stream filter; "+export.DefaultSelector+" by default, none in Elasticsearch")
-	c.Flags().StringVar(&x.Node, "node-label", "node", "`LABEL` label that identifies the node")
-	c.Flags().StringVar(&x.Cluster, "cluster-label", "",
+	c.Flags().StringVar(&opts.Node, "node-label", "node", "`LABEL` label that identifies the node")
+	c.Flags().StringVar(&opts.Cluster, "cluster-label", "",
 		"`LABEL` label that identifies the cluster, if there are several")
-	c.Flags().DurationVar(&x.Window, "window", x.Window, "`TIME` alert lookback if the rule sets none (default 10m)")
-	c.Flags().StringVar(&x.Keyword, "keyword", "", "`SUFFIX` suffix of Elasticsearch keyword fields, such as .keyword")
-	c.Flags().BoolVar(&x.Weaken, "weaken", false, "omit conditions that the language cannot express")
-	c.Flags().BoolVar(&x.Skip, "skip", false, "omit rules that the language cannot express")
+	c.Flags().DurationVar(&opts.Window, "window", opts.Window,
+		"`TIME` alert lookback if the rule sets none (default 10m)")
+	c.Flags().StringVar(&opts.Keyword, "keyword", "",
+		"`SUFFIX` suffix of Elasticsearch keyword fields, such as .keyword")
+	c.Flags().BoolVar(&opts.Weaken, "weaken", false, "omit conditions that the language cannot express")
+	c.Flags().BoolVar(&opts.Skip, "skip", false, "omit rules that the language cannot express")
 	filter.register(c)
 	registerFlagCompletions(c, "to", export.Languages)
+
 	return e.withRules(c, func(_ *cobra.Command, set *rules.Set, ids []string) error {
-		filter.alertsOnly = export.IsAlertFormat(x.To) && len(ids) == 0 && filter.severity == ""
+		filter.alertsOnly = export.IsAlertFormat(opts.To) && len(ids) == 0 && filter.severity == ""
 		choose, err := filter.predicate(set, ids)
 		if err != nil {
 			return err
 		}
-		if x.To == "" {
+		if opts.To == "" {
 			return fmt.Errorf("--to is required: %s", strings.Join(export.Languages, ", "))
 		}
-		if x.To == "sigma" && x.Selector != "" {
+		if opts.To == "sigma" && opts.Selector != "" {
 			return errors.New("--selector cannot be used with Sigma, where the converter selects the logs")
 		}
-		data, losses, err := export.Write(set, x, choose)
+
+		data, losses, err := export.Write(set, opts, choose)
 		var refused export.Losses
 		switch {
 		case errors.As(err, &refused):
 			return fmt.Errorf(
 				"%s cannot express these conditions; use --weaken to omit them or --skip to omit the rules\n%w",
-				x.To,
+				opts.To,
 				err,
 			)
 		case err != nil:
 			e.warnLossyExport(losses)
-			return fmt.Errorf("--to %s: %w", x.To, err)
+			return fmt.Errorf("--to %s: %w", opts.To, err)
 		}
+
 		e.warnLossyExport(losses)
 		for _, id := range ids {
 			if current := set.CurrentIDs(id); current[0] != id && set.Diagnosis(id) == nil {
@@ -87,6 +93,7 @@ matches, or --skip to omit such rules.`,
 		if filter.alertsOnly {
 			fmt.Fprintln(e.err, "zlog: omitted rules that do not justify an alert; select them by ID or --severity")
 		}
+
 		if file != "" {
 			e.registerOutput("-o", file)
 			if _, err := e.guardLogsAndDropOwnOutput(nil); err != nil {
@@ -108,6 +115,7 @@ func (e *env) warnLossyExport(losses export.Losses) {
 		for i+n < len(losses) && losses[i+n].Rule == losses[i].Rule {
 			n++
 		}
+
 		what := losses[i].Condition + ": " + losses[i].Why
 		if n > 1 {
 			what += fmt.Sprintf(" (and %d more)", n-1)
@@ -117,12 +125,14 @@ func (e *env) warnLossyExport(losses export.Losses) {
 		} else {
 			what = "weakened %s: " + what
 		}
+
 		if ruleIDs[what] == nil {
 			messages = append(messages, what)
 		}
 		ruleIDs[what] = append(ruleIDs[what], losses[i].Rule)
 		i += n
 	}
+
 	for _, what := range messages {
 		who := ruleIDs[what][0]
 		if n := len(ruleIDs[what]); n > 1 {
@@ -154,6 +164,7 @@ func (f *ruleFilter) entries(set *rules.Set) ([]catalog.Entry, error) {
 			return nil, fmt.Errorf("--severity: %w", err)
 		}
 	}
+
 	all := catalog.Rules(set)
 	if err := validateFilterValue("--kind", f.kind, all, func(r catalog.Entry) string { return r.Kind }); err != nil {
 		return nil, err
@@ -162,6 +173,7 @@ func (f *ruleFilter) entries(set *rules.Set) ([]catalog.Entry, error) {
 		func(r catalog.Entry) string { return r.Category }); err != nil {
 		return nil, err
 	}
+
 	rows := []catalog.Entry{}
 	for _, r := range all {
 		if f.alertsOnly && !justifiesAlert(set, r) {
@@ -193,6 +205,7 @@ func (f *ruleFilter) predicate(set *rules.Set, ids []string) (func(kind, id stri
 	if err != nil {
 		return nil, err
 	}
+
 	picked := map[string]bool{}
 	for _, r := range rows {
 		if len(ids) == 0 ||
@@ -200,6 +213,7 @@ func (f *ruleFilter) predicate(set *rules.Set, ids []string) (func(kind, id stri
 			picked[r.Kind+" "+r.ID] = true
 		}
 	}
+
 	for _, id := range ids {
 		switch {
 		case set.Signature(id) == nil && set.Diagnosis(id) == nil:

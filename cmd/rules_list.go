@@ -21,11 +21,13 @@ func rulesListCommand(e *env) *cobra.Command {
 		Example: "  zlog rules list --kind diagnosis --severity critical\n  zlog rules list --kind recipe",
 		Args:    cobra.NoArgs,
 	}
+
 	var filter ruleFilter
 	filter.register(c)
 	c.Flags().Lookup("kind").Usage = "`KIND` signature, diagnosis or recipe"
 	text := c.Flags().String("text", "", "`TEXT` list only rules whose ID, title or matched text contains TEXT")
 	formats := addOutputFlags(c, "text", "text", "json")
+
 	return e.withRules(c, func(_ *cobra.Command, set *rules.Set, _ []string) (err error) {
 		entries := catalog.Recipes(set)
 		if filter.kind != "recipe" {
@@ -33,6 +35,7 @@ func rulesListCommand(e *env) *cobra.Command {
 				return err
 			}
 		}
+
 		entries = slices.DeleteFunc(entries, func(r catalog.Entry) bool { return !r.Contains(*text) })
 		return e.printRules(catalog.WithAliases(set, entries), formats)
 	})
@@ -45,8 +48,10 @@ func rulesSearchCommand(e *env) *cobra.Command {
 		Example: "  zlog rules search quorum\n  zlog rules search 'log not found'",
 		Args:    cobra.MinimumNArgs(1),
 	}
+
 	limit := c.Flags().Int("most", 20, "`N` the maximum number of results")
 	formats := addOutputFlags(c, "text", "text", "json")
+
 	return e.withRules(c, func(cc *cobra.Command, set *rules.Set, words []string) error {
 		found := catalog.Search(set, strings.Join(words, " "), ruletest.NewParseFunc(cc.Context(), nil), *limit)
 		return e.printRules(found, formats)
@@ -71,6 +76,7 @@ func (e *env) printRules(entries []catalog.Entry, formats *outputFlags) error {
 			_, err := fmt.Fprintln(e.out, "No rules match.")
 			return err
 		}
+
 		rows := [][]string{{"KIND", "SEVERITY", "CATEGORY", "ID", "TITLE"}}
 		for _, r := range entries {
 			if r.AliasOf == "" { // aliases appear only in JSON

@@ -35,6 +35,7 @@ fields and uses the line as its sample. Replace each TODO in the draft, then run
 			if location == "" {
 				return errors.New("missing FILE:LINE, such as ctrl1.log:57")
 			}
+
 			colon := strings.LastIndex(location, ":")
 			line, err := strconv.Atoi(location[colon+1:])
 			if colon < 0 || err != nil || line < 1 {
@@ -43,6 +44,7 @@ fields and uses the line as its sample. Replace each TODO in the draft, then run
 			return e.printDraft(cc.Context(), location[:colon], line)
 		},
 	}
+
 	c.Flags().StringVar(&location, "from", "", "the log file and line number")
 	hideFlags(c.Flags(), "from")
 	return c
@@ -53,6 +55,7 @@ func (e *env) printDraft(ctx context.Context, file string, line int) error {
 	if err != nil {
 		return err
 	}
+
 	sources, errs := parser.Expand([]string{file}, nil, parser.DefaultLimits())
 	if len(errs) > 0 {
 		return errors.Join(errs...)
@@ -60,10 +63,12 @@ func (e *env) printDraft(ctx context.Context, file string, line int) error {
 	if sources, err = e.guardLogsAndDropOwnOutput(sources); err != nil {
 		return err
 	}
+
 	draft, known, err := ruletest.DraftSignature(ctx, set, sources, line)
 	if err != nil {
 		return fmt.Errorf("%s:%d: %w", file, line, err)
 	}
+
 	if len(known) > 0 {
 		fmt.Fprintf(e.err, "zlog: this line already matches %s; reuse an ID to override that rule\n",
 			strings.Join(known, ", "))
@@ -82,6 +87,7 @@ func (e *env) trimDraftHeader(draft []byte) []byte {
 		if err != nil || info.Size() == 0 || !slices.ContainsFunc(e.redirectedStreams(), isOutput) {
 			continue
 		}
+
 		text, err := fileio.ReadText(name, maxRuleFileBytes)
 		if err != nil {
 			return draft

@@ -17,6 +17,7 @@ func rulesTestCommand(e *env) *cobra.Command {
 status is 1 if any of them fails, and 2 if a rule file is invalid.`,
 		Example: "  zlog rules test\n  zlog rules test zlog.rules.yaml",
 	}
+
 	formats := addOutputFlags(c, "text", "text", "json")
 	c.RunE = func(cc *cobra.Command, paths []string) error {
 		set, files, err := e.loadPackAndGivenRules(paths)
@@ -29,6 +30,7 @@ status is 1 if any of them fails, and 2 if a rule file is invalid.`,
 			files = []string{} // a directory without rule files
 		}
 		e.printRuleWarnings(set)
+
 		r, err := ruletest.Run(cc.Context(), set, files)
 		if err != nil {
 			return err
@@ -51,6 +53,7 @@ func (e *env) printTests(r *ruletest.Report) error {
 			fmt.Fprintf(e.out, "%s: test %q: %s\n", t.Position, t.Name, failure)
 		}
 	}
+
 	_, err := fmt.Fprintf(e.out, "%s, %d failed; %s, %d failed\n",
 		countNoun(r.Samples, "sample"), len(r.Failed), countNoun(len(r.Tests), "test"), r.FailedTests())
 	return err

@@ -26,31 +26,39 @@ and why it was rejected. For a signature, show the matching lines and the condit
 
 		ValidArgsFunction: e.completeIDs(""),
 		RunE: func(cc *cobra.Command, args []string) error {
-			a, sources, unreadable, err := e.openSources(cc, in, args[1:])
+			analyzer, sources, unreadable, err := e.openSources(cc, in, args[1:])
 			if err != nil {
 				return err
 			}
-			a.Only, a.Skip, a.Node = nil, nil, ""
+
+			analyzer.Only = nil
+			analyzer.Skip = nil
+			analyzer.Node = ""
 			if len(unreadable) > 0 {
 				e.exitCode = exitError
 			}
+
 			id := args[0]
-			if a.Rules.Diagnosis(id) == nil && a.Rules.Signature(id) == nil && a.Rules.FaultText(id) == nil {
-				return unknownRuleError(a.Rules, id)
+			isKnown := analyzer.Rules.Diagnosis(id) != nil || analyzer.Rules.Signature(id) != nil ||
+				analyzer.Rules.FaultText(id) != nil
+			if !isKnown {
+				return unknownRuleError(analyzer.Rules, id)
 			}
+
 			return e.writeText(func() error {
-				if a.Rules.Diagnosis(id) != nil || a.Rules.Signature(id) == nil {
-					if err := e.traceDiagnosis(cc.Context(), a, id, sources, unreadable); err != nil {
+				if analyzer.Rules.Diagnosis(id) != nil || analyzer.Rules.Signature(id) == nil {
+					if err := e.traceDiagnosis(cc.Context(), analyzer, id, sources, unreadable); err != nil {
 						return err
 					}
 				}
-				if sig := a.Rules.Signature(id); sig != nil {
-					return e.traceSignature(cc.Context(), a, sig.ID, sources)
+				if sig := analyzer.Rules.Signature(id); sig != nil {
+					return e.traceSignature(cc.Context(), analyzer, sig.ID, sources)
 				}
 				return nil
 			})
 		},
 	}
+
 	in.register(e, c)
 	return c
 }
@@ -65,6 +73,7 @@ func (e *env) traceDiagnosis(
 	if o.ReadFailed {
 		e.exitCode = exitError
 	}
+
 	if a.Rules.Diagnosis(id) == nil {
 		return report.FaultTrace(e.out, a.Rules.FaultText(id).Label(), o.Result, e.textOptions())
 	}

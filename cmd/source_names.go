@@ -24,6 +24,7 @@ func renameDescriptorSources(r *diagnosis.Result) {
 			taken = append(taken, s.Node)
 		}
 	}
+
 	if len(names) > 0 {
 		r.RenameSources(func(name string) string { return cmp.Or(names[name], name) })
 	}

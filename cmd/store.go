@@ -69,6 +69,7 @@ func (sf *storeFlags) validate(c *cobra.Command, paths []string) error {
 		}
 		return nil
 	}
+
 	for _, name := range storeFlagNames {
 		if f := c.Flags().Lookup(name); f != nil && f.Changed {
 			return fmt.Errorf("--%s requires --from", name)
@@ -80,7 +81,8 @@ func (sf *storeFlags) validate(c *cobra.Command, paths []string) error {
 // applyStoreEnv applies ZLOG_FROM and ZLOG_QUERY if there is no other input.
 func (e *env) applyStoreEnv(sf *storeFlags, paths []string) {
 	if sf.from == "" && len(paths) == 0 && lacksPipedInput(e.in) {
-		if sf.from = os.Getenv("ZLOG_FROM"); sf.from != "" && sf.query == "" {
+		sf.from = os.Getenv("ZLOG_FROM")
+		if sf.from != "" && sf.query == "" {
 			sf.query = os.Getenv("ZLOG_QUERY")
 		}
 	}
@@ -95,6 +97,7 @@ func (e *env) storeQuery(
 	if err != nil {
 		return nil, fmt.Errorf("--from: %w", err)
 	}
+
 	credential, err := sf.credential(ctx, e.err, u.Hostname())
 	if err != nil {
 		return nil, err
@@ -102,6 +105,7 @@ func (e *env) storeQuery(
 	if credential.IsSet() && u.Scheme == "http" && !inventory.IsLoopback(u.Hostname()) {
 		e.warn("sending credentials to " + u.Host + " without TLS")
 	}
+
 	store, err := logstore.Open(sf.from, logstore.Options{
 		UserAgent: "zlog/" + version(), Credential: credential, Tenant: sf.tenant, Index: sf.index,
 		CA: sf.ca, Cert: sf.cert, Key: sf.key, Rate: sf.rate, RetryBudget: sf.retryTimeout, OnRead: onRead,
@@ -109,6 +113,7 @@ func (e *env) storeQuery(
 	if err != nil {
 		return nil, fmt.Errorf("--from: %w", err)
 	}
+
 	sel := logstore.Selection{Query: sf.query, Label: sf.label, Span: logstore.SpanOf(a, time.Now())}
 	return &logstore.Query{Selection: sel, Store: store, URL: sf.from, Warn: e.warn}, nil
 }
@@ -125,6 +130,7 @@ func (e *env) fetchLogs(ctx context.Context, in *inputFlags, a *analysis.Analyze
 	if in.fetched != nil {
 		return in.fetched, nil
 	}
+
 	var received atomic.Int64
 	q, err := e.storeQuery(ctx, &in.store, a, func(n int64) { received.Add(n) })
 	if err != nil {
@@ -133,13 +139,16 @@ func (e *env) fetchLogs(ctx context.Context, in *inputFlags, a *analysis.Analyze
 	if in.store.explain {
 		return nil, e.explainQuery(q)
 	}
+
 	opt := in.loadOptions()
-	opt.Temp, opt.UpToNow = &e.temp, a.Until == timespec.Spec{}
+	opt.Temp = &e.temp
+	opt.UpToNow = a.Until == timespec.Spec{}
 	if m := e.newProgressMeter(nil, nil); m != nil {
 		opt.Progress = func(done, total int64) { m.updateDownload(done, total, received.Load()) }
 		opt.Finished = m.stop
 		defer m.stop()
 	}
+
 	in.fetched, err = logstore.Load(ctx, q, opt)
 	return in.fetched, err
 }
@@ -155,7 +164,10 @@ func (e *env) warn(message string) { fmt.Fprintf(e.err, "zlog: %s\n", textutil.E
 
 // credential returns the credential from the first of --store-command, --store-netrc and the environment that is set.
 func (sf *storeFlags) credential(ctx context.Context, stderr io.Writer, host string) (logstore.Credential, error) {
-	token, key, user := os.Getenv("ZLOG_STORE_TOKEN"), os.Getenv("ZLOG_STORE_API_KEY"), os.Getenv("ZLOG_STORE_USER")
+	token := os.Getenv("ZLOG_STORE_TOKEN")
+	key := os.Getenv("ZLOG_STORE_API_KEY")
+	user := os.Getenv("ZLOG_STORE_USER")
+
 	switch {
 	case sf.command != "":
 		c, err := credentialFromCommand(ctx, sf.command, stderr)
@@ -184,8 +196,10 @@ func credentialFromCommand(ctx context.Context, command string, stderr io.Writer
 	if err != nil {
 		return c, err
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, credentialCommandTimeout)
 	defer cancel()
+
 	cmd := exec.CommandContext(ctx, argv[0], argv[1:]...) //nolint:gosec // the operator's own command, without a shell
 	cmd.Stderr = stderr
 	out, err := cmd.Output()
@@ -220,6 +234,7 @@ ZLOG_STORE_PASSWORD.`,
 		Example: `  zlog --from loki+https://logs.example --query '{app="ziti"}' --since 2h
   zlog --from loki+https://logs.example --explain-query`,
 	}
+
 	(&storeFlags{}).register(c)
 	return c
 }

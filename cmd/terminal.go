@@ -35,8 +35,10 @@ func (e *env) enableColorIfWanted(w io.Writer) bool {
 	if !e.wantsColor(w) {
 		return false
 	}
+
 	if c, ok := w.(*outputBuffer); ok {
-		c.color, w = true, c.dest
+		c.color = true
+		w = c.dest
 	}
 	if escaping, ok := w.(*textutil.EscapingWriter); ok {
 		escaping.AllowColor()
@@ -86,6 +88,7 @@ func sameDestination(a, b io.Writer) bool {
 	if !okA || !okB {
 		return false
 	}
+
 	infoA, errA := fileA.Stat()
 	infoB, errB := fileB.Stat()
 	return errA == nil && errB == nil && os.SameFile(infoA, infoB)
@@ -123,6 +126,7 @@ func (e *env) finalExitCode(code int) int {
 	if !ok || p.firstErr == nil || errors.Is(p.firstErr, syscall.EPIPE) {
 		return code
 	}
+
 	fmt.Fprintf(e.err, "zlog: %v\n", p.firstErr)
 	return exitError
 }
@@ -143,12 +147,14 @@ func (e *env) openStdin(paths []string) io.Reader {
 	if !ok || e.state == nil || !slices.Contains(paths, "-") {
 		return e.in
 	}
+
 	if info, err := f.Stat(); err != nil {
 		return e.in
 	} else if info.Mode().IsRegular() {
 		from, _ := f.Seek(0, io.SeekCurrent)
 		return io.NewSectionReader(f, from, info.Size()-from)
 	}
+
 	p, err := fileio.NewPipe(f)
 	if err != nil {
 		return e.in

@@ -14,18 +14,23 @@ import (
 )
 
 func timelineCommand(e *env) *cobra.Command {
-	in, c := &inputFlags{}, &cobra.Command{
+	in := &inputFlags{}
+	c := &cobra.Command{
 		Use:   "timeline [PATH...]",
 		Short: "Show events over time, with one column per node",
 		Example: `  zlog timeline ctrl1.log ctrl2.log ctrl3.log
   zlog timeline --since 2026-11-22T19:34:00Z -o json support-bundle.tar.gz
   zlog timeline -o svg=incident.svg logs/`,
 	}
+
 	in.register(e, c)
 	e.addVerbosityFlags(c, "the start and end of each incident", "the log line of each event, and the list of sources")
+
 	return e.withAnalysis(c, in, []string{"text", "json", "svg"}, func(o *analysis.Outcome, outs []output) error {
 		otherNode := func(n diagnosis.Node) bool { return in.node != "" && n.Name != in.node }
-		nodes, moments := slices.DeleteFunc(slices.Clone(o.Result.Nodes), otherNode), o.TimelineOf(in.node)
+		nodes := slices.DeleteFunc(slices.Clone(o.Result.Nodes), otherNode)
+		moments := o.TimelineOf(in.node)
+
 		return e.writeOutputs(outs, func(format string) error {
 			switch format {
 			case "json":
@@ -39,7 +44,8 @@ func timelineCommand(e *env) *cobra.Command {
 }
 
 func (e *env) printTimeline(o *analysis.Outcome, nodes []diagnosis.Node, moments []diagnosis.Moment) error {
-	r, opt := o.Result, e.textOptions()
+	r := o.Result
+	opt := e.textOptions()
 	if e.quiet || e.verbose {
 		nodes = nil // a list instead of columns, in which an event of several nodes would repeat one node's position
 	}
@@ -53,6 +59,7 @@ func (e *env) printTimeline(o *analysis.Outcome, nodes []diagnosis.Node, moments
 	case e.verbose:
 		moments = report.CiteMoments(r, moments)
 	}
+
 	if err := report.Timeline(e.out, nodes, moments, o.Views.IsRunning, opt.Width); err != nil || !e.verbose {
 		return err
 	}
@@ -60,22 +67,27 @@ func (e *env) printTimeline(o *analysis.Outcome, nodes []diagnosis.Node, moments
 }
 
 func stateCommand(e *env) *cobra.Command {
-	in, c := &inputFlags{}, &cobra.Command{
+	in := &inputFlags{}
+	c := &cobra.Command{
 		Use:   "state [PATH...]",
 		Short: "Show each node's role and connections at a given time",
 		Example: `  zlog state --at 2026-11-22T19:34:50Z ctrl1.log ctrl2.log ctrl3.log
   zlog state --at end logs/`,
 	}
+
 	in.register(e, c)
 	e.addVerbosityFlags(c, "the role of each node, on one line", "the details of each node, and the list of sources")
 	at := c.Flags().String("at", "end", "`TIME` the time to show: end, or any time that --since accepts")
+
 	return e.withAnalysis(c, in, []string{"text", "json"}, func(o *analysis.Outcome, outs []output) error {
 		when, err := parseAtFlag(o, *at)
 		if err != nil {
 			return err
 		}
+
 		otherNode := func(s diagnosis.State) bool { return in.node != "" && s.Node != in.node }
 		states := slices.DeleteFunc(append([]diagnosis.State{}, o.Views.StatesAt(when)...), otherNode)
+
 		return e.writeJSONOrText(outs, map[string]any{"at": diagnosis.Time{Time: when}, "nodes": states}, func() error {
 			if e.quiet {
 				return report.StateHeadline(e.out, states, e.textOptions())
@@ -96,6 +108,7 @@ func (e *env) withAnalysis(
 ) *cobra.Command {
 	outputs := addOutputFlags(c, "text", formats...)
 	hideFlags(c.Flags(), "only", "skip", "baseline")
+
 	c.RunE = func(cc *cobra.Command, args []string) error {
 		outs, err := e.parseOutputs(outputs)
 		if err != nil {
@@ -105,6 +118,7 @@ func (e *env) withAnalysis(
 		if err != nil {
 			return err
 		}
+
 		e.warnHiddenFindings(o.Result, map[string]bool{})
 		e.warnUnobserved(o.Result)
 		e.exitCode = exitCodeForReadErrors(o)

@@ -32,7 +32,8 @@ type tuiFlags struct {
 }
 
 func tuiCommand(e *env) *cobra.Command {
-	in, sf := &inputFlags{}, &tuiFlags{}
+	in := &inputFlags{}
+	flags := &tuiFlags{}
 	c := &cobra.Command{
 		Use:   "tui [PATH...]",
 		Short: "Browse findings and logs interactively",
@@ -42,10 +43,11 @@ Logs can be piped in. Without a terminal, the report is printed instead.`,
   zlog tui --follow /var/log/ziti/
   journalctl -f -u ziti-controller -o cat | zlog tui`,
 	}
+
 	in.register(e, c)
 	in.registerDeployment(e, c)
-	sf.register(c)
-	c.RunE = func(cc *cobra.Command, args []string) error { return e.runTUI(cc, in, sf, args, "") }
+	flags.register(c)
+	c.RunE = func(cc *cobra.Command, args []string) error { return e.runTUI(cc, in, flags, args, "") }
 	return c
 }
 
@@ -58,6 +60,7 @@ func (t *tuiFlags) register(c *cobra.Command) {
 	f.StringVar(&t.at, "at", "", "`FILE:LINE` open the log view at this line")
 	f.StringVar(&t.filter, "filter", "", "`TERMS` start with this filter applied")
 	f.BoolVar(&t.ascii, "ascii", false, "use only ASCII characters (the default without a UTF-8 locale)")
+
 	groupFlags(f, inputGroup, "follow")
 	groupFlags(f, outputGroup, "at", "filter", "plain", "ascii")
 }
@@ -66,60 +69,70 @@ func (t *tuiFlags) register(c *cobra.Command) {
 var errNoTerminal = errors.New("no terminal available for zlog tui; printing the report instead")
 
 // runTUI runs the TUI or, if there is no terminal, prints the text report.
-func (e *env) runTUI(c *cobra.Command, in *inputFlags, sf *tuiFlags, paths []string, limit diagnosis.Severity) error {
+func (e *env) runTUI(
+	c *cobra.Command, in *inputFlags, flags *tuiFlags, paths []string, limit diagnosis.Severity,
+) error {
 	if len(paths) == 0 && in.store.from == "" && lacksPipedInput(e.in) {
 		return e.printMissingInput(c)
 	}
 	if _, _, err := in.timeWindow(); err != nil {
 		return err
 	}
-	if in.store.from != "" && sf.follow {
+	if in.store.from != "" && flags.follow {
 		return errors.New(
 			"tui --follow supports only files and pipes; to follow a log store, use zlog diagnose --follow",
 		)
 	}
-	keys, done, err := e.openKeyboard()
+
+	keys, closeKeyboard, err := e.openKeyboard()
 	if err != nil || !isTTY(e.out) {
-		done()
+		closeKeyboard()
 		fmt.Fprintf(e.err, "zlog: %v\n", errNoTerminal)
 		o, err := e.analyzeAndWarnUnreadable(c, in, paths)
 		if err != nil {
 			return err
 		}
-		if e.exitCode = exitCodeForReadErrors(o); c.Name() == "diagnose" {
+
+		e.exitCode = exitCodeForReadErrors(o)
+		if c.Name() == "diagnose" {
 			e.exitCode = exitCode(o, limit)
 		}
 		return e.writeReports([]output{{format: "text"}}, o.Result)
 	}
-	defer done()
+	defer closeKeyboard()
+
 	ctx, cancel := context.WithCancel(c.Context())
 	defer cancel()
+
 	// The TUI's budget for a 1 GB log is 300 MB. The limit leaves room for the runtime and stacks.
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(204 << 20))
 	// Two extra threads keep key presses from waiting behind the log readers, because the OS preempts sooner than the
 	// Go scheduler. This halves the time from key press to redraw.
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(runtime.GOMAXPROCS(0) + 2))
+
 	var warnings bytes.Buffer // warnings are held until the TUI releases the screen
 	quiet := *e
-	quiet.err, quiet.state = &warnings, &runState{} // a signal stops the TUI, not its input
-	l := loader.Start(ctx, quiet.loaderOptions(c, in, sf.follow, paths))
+	quiet.err = &warnings
+	quiet.state = &runState{} // a signal stops the TUI, not its input
+	logs := loader.Start(ctx, quiet.loaderOptions(c, in, flags.follow, paths))
+
 	addedPath := ""
 	var saving progress.Tracker
 	defer fileio.RemoveUnfinished() // the user may quit while a file is being saved
 	opt := tui.Options{
-		Updates: l.Updates(), Log: l.Log(), Meaning: l.Meaning, RuleLines: l.RuleLines,
+		Updates: logs.Updates(), Log: logs.Log(), Meaning: logs.Meaning, RuleLines: logs.RuleLines,
 		Report: e.writeUnredacted, Kinds: formatsByReadability(),
 		WriteTicket: func(t tui.Ticket, w io.Writer) (string, error) {
-			return e.writeTicket(progress.With(ctx, &saving), in, l, t, w)
+			return e.writeTicket(progress.With(ctx, &saving), in, logs, t, w)
 		},
 		TicketPhase: saving.String,
 		Load:        func(path string) (*tui.Update, error) { return quiet.loadComparison(ctx, c, *in, path) },
-		Args:        reopenArgs(e.args), At: sf.at, Filter: sf.filter, Env: os.Getenv, Dir: ".",
-		ASCII: sf.ascii || asciiLocale(), Color: e.enableColorIfWanted(e.out), Width: terminalWidth(e.out),
+		Args:        reopenArgs(e.args), At: flags.at, Filter: flags.filter, Env: os.Getenv, Dir: ".",
+		ASCII: flags.ascii || asciiLocale(), Color: e.enableColorIfWanted(e.out), Width: terminalWidth(e.out),
 	}
 	if !in.noIgnore {
-		opt.Accept = l.Accept
-		opt.Reanalyze = func() (tui.Update, error) { return l.Reanalyze(ctx) }
+		opt.Accept = logs.Accept
+		opt.Reanalyze = func() (tui.Update, error) { return logs.Reanalyze(ctx) }
 	}
 	if len(paths) > 0 && !slices.Contains(paths, "-") {
 		opt.Open = func(path string) error {
@@ -128,20 +141,23 @@ func (e *env) runTUI(c *cobra.Command, in *inputFlags, sf *tuiFlags, paths []str
 			return err
 		}
 	}
-	if sf.plain || os.Getenv("TERM") == "dumb" {
+
+	if flags.plain || os.Getenv("TERM") == "dumb" {
 		err = tui.RunPlain(ctx, opt, keys, e.out)
 	} else {
 		screen, _ := fileOf(e.out)
 		err = tui.Run(ctx, opt, keys, screen)
 	}
+
 	cancel()
-	r, loadErr := l.Close()
+	r, loadErr := logs.Close()
 	_, _ = io.Copy(e.err, &warnings)
 	if r != nil && slices.ContainsFunc(r.Sources, func(s diagnosis.Source) bool { return s.Error != "" }) {
 		e.exitCode = exitError
 	}
+
 	if addedPath != "" && err == nil {
-		reopened := &tuiFlags{follow: sf.follow, plain: sf.plain, ascii: sf.ascii}
+		reopened := &tuiFlags{follow: flags.follow, plain: flags.plain, ascii: flags.ascii}
 		return e.runTUI(c, in, reopened, append(slices.Clone(paths), addedPath), limit)
 	}
 	if loadErr != nil && c.Context().Err() == nil && !errors.Is(loadErr, context.Canceled) {
@@ -169,11 +185,12 @@ func (e *env) loadComparison(ctx context.Context, c *cobra.Command, in inputFlag
 	if _, err := os.Stat(path); err != nil {
 		return nil, err
 	}
-	a, sources, bad, err := e.openSources(c, &in, []string{path})
+
+	a, sources, unopened, err := e.openSources(c, &in, []string{path})
 	if err != nil {
 		return nil, err
 	}
-	o, err := a.Analyze(ctx, sources, bad)
+	o, err := a.Analyze(ctx, sources, unopened)
 	if err != nil {
 		return nil, err
 	}

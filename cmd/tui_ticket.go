@@ -19,23 +19,25 @@ import (
 func (e *env) writeTicket(
 	ctx context.Context, in *inputFlags, l *loader.Loader, t tui.Ticket, w io.Writer,
 ) (string, error) {
-	scope, writeReport := bundle.CitedLines, reportWriters[t.Format]
+	scope := bundle.CitedLines
+	writeReport := reportWriters[t.Format]
 	if t.Format == tui.BundleFormat {
 		scope = bundle.Excerpts
 	} else if writeReport == nil {
 		want := textutil.Or(append(formatNames(), tui.BundleFormat))
 		return "", fmt.Errorf("unknown report format %q; want %s", t.Format, want)
 	}
-	r, err := (&redactionFlags{level: t.Level}).newRedactor(e.pack)
+	redactor, err := (&redactionFlags{level: t.Level}).newRedactor(e.pack)
 	if err != nil {
 		return "", err
 	}
+
 	progress.Start(ctx, "analyzing logs", 0)
 	o, open, err := l.Snapshot(ctx)
 	if err != nil {
 		return "", err
 	}
-	shared, err := bundle.Redact(ctx, bundle.Input{Limits: in.limits, Open: open}, o, r, scope)
+	shared, err := bundle.Redact(ctx, bundle.Input{Limits: in.limits, Open: open}, o, redactor, scope)
 	if err != nil {
 		return "", err
 	}
@@ -48,7 +50,7 @@ func (e *env) writeTicket(
 		err = background.streamBundle(ctx, in, shared, w)
 	} else {
 		err = writeReport(w, shared.Page, sharedTextOptions)
-		background.printRedactionSummary(r)
+		background.printRedactionSummary(redactor)
 	}
 	return notes.String(), err
 }
@@ -64,6 +66,7 @@ func (e *env) streamBundle(ctx context.Context, in *inputFlags, shared *bundle.R
 	if err != nil {
 		return err
 	}
+
 	e.printBundleWarnings(archive)
 	e.printRedactionSummary(shared.Redactor)
 	e.printBundleSummary("the bundle", archive)

@@ -44,6 +44,7 @@ func newBuildInfo(release string, settings []debug.BuildSetting) buildInfo {
 		Go:       runtime.Version(),
 		Platform: runtime.GOOS + "/" + runtime.GOARCH,
 	}
+
 	for _, s := range settings {
 		switch s.Key {
 		case "vcs.revision":
@@ -54,6 +55,7 @@ func newBuildInfo(release string, settings []debug.BuildSetting) buildInfo {
 			b.Modified = s.Value == "true"
 		}
 	}
+
 	if release == "" && b.Commit != "" {
 		date, _, _ := strings.Cut(b.Time, "T")
 		b.Version += fmt.Sprintf("-%s-%.7s", strings.ReplaceAll(date, "-", ""), b.Commit)
@@ -78,6 +80,7 @@ func versionCommand(e *env) *cobra.Command {
 		Use: "version", Short: "Print the version", Args: cobra.NoArgs,
 		Example: "  zlog version\n  zlog version -o json",
 	}
+
 	formats := addOutputFlags(c, "text", "text", "json")
 	c.RunE = func(*cobra.Command, []string) error {
 		return e.writeJSONOrTextPerFlags(formats, thisBuild(), func() error {
