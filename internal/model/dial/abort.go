@@ -35,10 +35,13 @@ func (s *logSet) joinAborts() {
 	for _, aborts := range bySocket {
 		sortByTime(aborts)
 	}
+
 	for _, l := range s.orderedLogs {
 		for _, o := range l.observations {
 			if abort := o.findAbort(bySocket[o.socket]); abort != nil {
-				abort.service, abort.arrival, o.isAborted = o.service, o, true
+				abort.service = o.service
+				abort.arrival = o
+				o.isAborted = true
 				o.failsAfter(abort.firstTime().Sub(o.firstTime()))
 			}
 		}
@@ -56,6 +59,7 @@ func (o *observation) findAbort(aborts []*observation) *observation {
 	if len(aborts) == 0 || !o.isArrival() {
 		return nil
 	}
+
 	delay := func(i int) time.Duration { return aborts[i].firstTime().Sub(o.firstTime()) }
 	first := sort.Search(len(aborts), func(i int) bool { return delay(i) >= minAbortDelay })
 	for i := first; i < len(aborts) && delay(i) <= maxAbortDelay; i++ {
@@ -87,11 +91,14 @@ func (l *processLog) blameBackend() {
 		if o.arrival == nil {
 			continue
 		}
+
 		at := o.firstTime()
 		_, losesDials := health.FirstBetween(lost, at.Add(-event.Nearby), at.Add(event.Nearby))
 		if o.arrival.hasTimedOut || !losesDials && o.awaitsHostTimeout() {
 			atBackend := *o.kind
-			atBackend.step, atBackend.reason, atBackend.target = "server", dialreason.NoAnswer, o.arrival.server
+			atBackend.step = "server"
+			atBackend.reason = dialreason.NoAnswer
+			atBackend.target = o.arrival.server
 			o.kind = &atBackend
 		}
 	}

@@ -28,6 +28,7 @@ func (q inquiry) persists() bool {
 	if !slices.ContainsFunc(q.failing, func(o *observation) bool { return !o.isEvent }) {
 		return false
 	}
+
 	last := q.lastFailure()
 	s := q.seriesOf(q.failing)
 	s.End = q.around.EndOf("")

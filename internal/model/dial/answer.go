@@ -33,7 +33,9 @@ func (n *Network) Report(state *ServiceState) *diagnosis.Dial {
 	for _, m := range d.evidence() {
 		out.Evidence = append(out.Evidence, n.evidence(m))
 	}
-	out.First, out.Last, out.Among = state.Tally.First, state.Tally.Last, out.IncidentDials
+
+	out.First, out.Last = state.Tally.First, state.Tally.Last
+	out.Among = out.IncidentDials
 	if out.IncidentFailures == 0 {
 		for _, o := range d.all {
 			out.First.Time = cmp.Or(out.First.Time, o.firstTime())
@@ -41,8 +43,10 @@ func (n *Network) Report(state *ServiceState) *diagnosis.Dial {
 		out.Last = out.LastAttempt
 	}
 	if n.onlyClient != nil {
-		out.Client, out.Others = n.onlyClient.Name, n.others.lastOutcome(d.Service)
+		out.Client = n.onlyClient.Name
+		out.Others = n.others.lastOutcome(d.Service)
 	}
+
 	nodes := n.nodesByStep(d)
 	for _, step := range Steps {
 		s := diagnosis.DialStep{Step: step, State: d.stateAtStep(step), Node: nodes[step],
@@ -52,6 +56,7 @@ func (n *Network) Report(state *ServiceState) *diagnosis.Dial {
 		}
 		out.Steps = append(out.Steps, s)
 	}
+
 	if known {
 		out.Incident = state.Incident
 	}
@@ -60,7 +65,8 @@ func (n *Network) Report(state *ServiceState) *diagnosis.Dial {
 
 // Summary returns the row of a state in the list of services.
 func (n *Network) Summary(state *ServiceState) diagnosis.DialSummary {
-	d, tally := state.Trace, state.Tally
+	d := state.Trace
+	tally := state.Tally
 	row := diagnosis.DialSummary{
 		Service: d.Service, Status: state.Status, Dials: d.Dials, Failed: d.Failed, Step: d.Step,
 		IncidentFailures: tally.Failed, IncidentDials: max(tally.Dials, tally.Failed), Tally: tally,
@@ -115,6 +121,7 @@ func (n *Network) suggestOrResetIfUnknown(d *Dial) (suggestion string, known boo
 	if slices.Contains(services, d.Service) {
 		return "", true
 	}
+
 	suggestion = textutil.ClosestSpelling(d.Service, slices.Values(services))
 	if i := slices.IndexFunc(services, func(s string) bool { return strings.EqualFold(s, d.Service) }); i >= 0 {
 		suggestion = services[i]
@@ -122,6 +129,7 @@ func (n *Network) suggestOrResetIfUnknown(d *Dial) (suggestion string, known boo
 	if suggestion != "" {
 		*d = Dial{Service: d.Service, Missing: []string{"a log that mentions " + d.Service}}
 	}
+
 	if more := len(services) - maxListedServices; more > 0 {
 		services = append(services[:maxListedServices], textutil.Thousands(more)+" more")
 	}
@@ -150,10 +158,12 @@ func (d *Dial) evidence() []*event.Match {
 	if len(out) > 0 {
 		limit = len(out) + 1
 	}
+
 	decisive := slices.Clone(d.decisive)
 	slices.SortStableFunc(decisive, func(a, b *observation) int {
 		return cmp.Compare(stepIndex(b.loggedBy), stepIndex(a.loggedBy))
 	})
+
 	seen := map[string]bool{}
 	for _, o := range decisive {
 		if !seen[o.match.Source] && len(out) < limit {
@@ -186,6 +196,7 @@ func (d *Dial) stateAtStep(step string) diagnosis.StepState {
 	case d.Why == dialreason.NoInstance || len(d.decisive) > 0 && d.decisive[0].reason == dialreason.NobodyHosts:
 		passed = min(passed, stepIndex("controller"))
 	}
+
 	if stepIndex(step) <= passed {
 		return diagnosis.StepOK
 	}
@@ -196,6 +207,7 @@ func (d *Dial) stateAtStep(step string) diagnosis.StepState {
 func (n *Network) nodesByStep(d *Dial) map[string]string {
 	out := map[string]string{}
 	set := func(step, name string) { out[step] = cmp.Or(out[step], name) }
+
 	observations := d.failing
 	if len(observations) == 0 {
 		observations = d.successes
@@ -206,10 +218,12 @@ func (n *Network) nodesByStep(d *Dial) map[string]string {
 			return o.clientKey != n.names.Clients.Find(d.client.clientKey())
 		})
 	}
-	c := n.captures(d)
-	set("egress-router", cmp.Or(c[capture.Egress], c[capture.To]))
-	set("host", c[capture.Host])
-	set("server", c[capture.Server])
+
+	captures := n.captures(d)
+	set("egress-router", cmp.Or(captures[capture.Egress], captures[capture.To]))
+	set("host", captures[capture.Host])
+	set("server", captures[capture.Server])
+
 	for _, o := range slices.Backward(slices.Concat(observations, lastDialOfClient(observations))) {
 		switch o.loggedBy {
 		case "client":
@@ -222,8 +236,9 @@ func (n *Network) nodesByStep(d *Dial) map[string]string {
 			set(o.loggedBy, o.log.node.Label())
 		}
 	}
+
 	set("intercept", n.failingClient(d))
-	set("ingress-router", c[capture.Router])
+	set("ingress-router", captures[capture.Router])
 	// The host that was dialed is missing, and the dials reached none of the known ones.
 	if d.Why == dialreason.NoInstance {
 		out["egress-router"], out["host"] = "", ""
@@ -251,11 +266,13 @@ func (n *Network) path(d *Dial) []diagnosis.Hop {
 	if d.Step == "" && len(d.failing) == 0 {
 		return hops
 	}
+
 	roles := map[string]string{
 		"intercept": "client", "client-login": "client", "client-session": "client", "ingress-router": "router",
 		"controller": "controller", "path": "link", "egress-router": "router", "host": "host", "server": "server",
 	}
 	nodes := n.nodesByStep(d)
+
 	for _, step := range Steps {
 		hop := diagnosis.Hop{Role: roles[step], Node: nodes[step], State: d.stateAtStep(step)}
 		hop.Nameless = slices.ContainsFunc(n.orderedLogs,
@@ -270,6 +287,7 @@ func (n *Network) path(d *Dial) []diagnosis.Hop {
 			}
 			break
 		}
+
 		optionalHost := step == "host" && d.Step != ""
 		optional := step == "egress-router" || step == "server" || optionalHost
 		uninformative := hop.Node == "" || hop.State != diagnosis.StepOK && d.Step != ""

@@ -41,11 +41,13 @@ func groupByFailingCaller(observations []*observation) map[caller][]*observation
 	if len(hasArrived) == 0 {
 		return nil
 	}
+
 	for _, o := range observations {
 		if _, hasFailed := hasArrived[callerOf(o)]; hasFailed && o.isArrival() {
 			hasArrived[callerOf(o)] = true
 		}
 	}
+
 	groupOf := func(c caller) caller {
 		if !hasArrived[c] {
 			c.socket = 0
@@ -56,6 +58,7 @@ func groupByFailingCaller(observations []*observation) map[caller][]*observation
 	for c := range hasArrived {
 		groups[groupOf(c)] = nil
 	}
+
 	for _, o := range observations {
 		if o.loggedBy != "host" || o.folded {
 			continue
@@ -73,19 +76,22 @@ func groupByFailingCaller(observations []*observation) map[caller][]*observation
 // lines.
 func pairTimeouts(lines []*observation, failed map[*observation]*observation) (rest []*observation) {
 	var waiting []*observation
-	var timeout *observation // since the last arrival
+	var timeout *observation // the timeout that was logged since the last arrival, if any
 	for _, o := range lines {
 		for len(waiting) > 0 && o.time.Sub(waiting[0].time) >= connectTimeout {
 			waiting = waiting[1:]
 		}
+
 		switch {
 		case o.ok:
 			if timeout != nil && o.time.Sub(timeout.time) <= time.Second {
 				failed[o] = timeout
 			}
-			waiting, timeout = append(waiting, o), nil
+			waiting = append(waiting, o)
+			timeout = nil
 		case o.delay() > 0 && len(waiting) > 0 && o.time.Sub(waiting[0].time) >= minConnectTimeout:
-			failed[waiting[0]], timeout = o, o
+			failed[waiting[0]] = o
+			timeout = o
 			waiting = waiting[1:]
 			continue
 		}
@@ -105,7 +111,8 @@ func pairPromptErrors(lines []*observation, failed map[*observation]*observation
 		case !o.ok:
 			later = append(later, o)
 		case len(later) > 0:
-			failed[o], later = later[0], later[1:]
+			failed[o] = later[0]
+			later = later[1:]
 		}
 	}
 }
@@ -114,21 +121,28 @@ func pairPromptErrors(lines []*observation, failed map[*observation]*observation
 // ziti-edge-tunnel 1.18.7 keeps the port in a static buffer (ziti_hosting.c), so an error shows that of the latest dial
 // to any service.
 func (o *observation) takePort(arrived *observation) {
-	own, its := strings.LastIndexByte(o.server, ':'), strings.LastIndexByte(arrived.server, ':')
-	if o.socket == 0 || o.socket != arrived.socket || own < 0 || its < 0 || o.server[own:] == arrived.server[its:] {
+	ownColon := strings.LastIndexByte(o.server, ':')
+	arrivedColon := strings.LastIndexByte(arrived.server, ':')
+	isSameDial := o.socket != 0 && o.socket == arrived.socket
+	if !isSameDial || ownColon < 0 || arrivedColon < 0 || o.server[ownColon:] == arrived.server[arrivedColon:] {
 		return
 	}
-	server := o.server[:own] + arrived.server[its:]
+
+	server := o.server[:ownColon] + arrived.server[arrivedColon:]
 	if o.withServer == nil {
 		o.withServer = map[string]*kind{}
 	}
 	if o.withServer[server] == nil {
 		corrected := *o.kind
-		corrected.server, corrected.target, corrected.run, corrected.withServer = server, server, nil, nil
+		corrected.server = server
+		corrected.target = server
+		corrected.run = nil
+		corrected.withServer = nil
 		o.withServer[server] = &corrected
 	}
+
 	o.kind = o.withServer[server]
-	o.log.actualPorts[o.match.Position()] = arrived.server[its+1:]
+	o.log.actualPorts[o.match.Position()] = arrived.server[arrivedColon+1:]
 }
 
 // ActualPort returns the port of the backend server to which a host failed to connect, if its line m shows a different

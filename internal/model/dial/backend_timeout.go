@@ -51,6 +51,7 @@ func supersedeInterrupted(observations []*observation) {
 			interrupted[restart] = true
 		}
 	}
+
 	for _, o := range observations {
 		if len(interrupted) == 0 || !o.isArrival() || o.folded {
 			continue

@@ -24,7 +24,7 @@ type changeLine struct {
 const (
 	changeLookback   = 15 * time.Minute // how far to look back if no dial succeeded earlier
 	propagationDelay = 2 * time.Minute  // how long a change can take to reach every router
-	maxFieldsNamed   = 3                // of those that an edit changed
+	maxFieldsNamed   = 3                // how many of an edit's changed fields its description names
 )
 
 // addChange records the line m as a change, if its signature says which steps it can affect.
@@ -32,10 +32,12 @@ func (r *reader) addChange(l *processLog, m *event.Match) {
 	if m.Capture(capture.Touches) == "" {
 		return
 	}
+
 	c := &changeLine{Change: change.Change{
 		Line: m, Affects: strings.Fields(m.Capture(capture.Touches)), Service: m.Capture(capture.Service),
 		Router: m.Capture(capture.Router), IsLocal: m.Capture(capture.Local) != "",
 	}}
+
 	if is := m.Capture(capture.Version); is != "" {
 		if was := l.version; was != "" && was != is {
 			c.formerVersion = was
@@ -43,6 +45,7 @@ func (r *reader) addChange(l *processLog, m *event.Match) {
 		}
 		l.version = is
 	}
+
 	if kind := m.Capture(capture.Kind); kind != "" {
 		subject := strings.TrimSpace(kind + " " + cmp.Or(m.Capture(capture.Name), c.Service))
 		c.Description = subject + " was " + m.Capture(capture.Did)
@@ -53,6 +56,7 @@ func (r *reader) addChange(l *processLog, m *event.Match) {
 			c.Description += " by " + by
 		}
 	}
+
 	if m.Capture(capture.Entity) != "" {
 		c.Edit = change.ParseEdit(m.Capture(capture.Name), m.Text)
 		if c.Edit.IsBookkeeping {
@@ -62,6 +66,7 @@ func (r *reader) addChange(l *processLog, m *event.Match) {
 			c.Description += " (" + textutil.AndAtMost(c.Edit.Fields, maxFieldsNamed, "other fields") + ")"
 		}
 	}
+
 	r.changeLines = append(r.changeLines, c)
 }
 
@@ -107,11 +112,13 @@ func (n *Network) selectChanges(d *Dial) {
 	if since.IsZero() {
 		return
 	}
+
 	from := since.Add(-changeLookback)
 	successes := n.successesOn(route{d.Service, d.failing[0].clientKey})
 	if i, _ := slices.BinarySearchFunc(successes, since, time.Time.Compare); i > 0 {
 		from = successes[i-1].Add(-propagationDelay)
 	}
+
 	routers := map[string]bool{}
 	for _, o := range d.decisive {
 		for _, key := range []string{capture.From, capture.To, capture.Router, capture.Egress} {
@@ -126,6 +133,7 @@ func (n *Network) selectChanges(d *Dial) {
 			routers[cmp.Or(n.routers.IDOf[egress], egress)] = true
 		}
 	}
+
 	involved := sync.OnceValue(func() map[string]bool {
 		return n.Involved([]string{d.Service}, textutil.SortedKeys(routers), since, d.lastFailure().lastTime())
 	})
@@ -139,6 +147,7 @@ func (n *Network) selectChanges(d *Dial) {
 			d.changes = append(d.changes, c)
 		}
 	}
+
 	d.refineReason()
 }
 
@@ -151,10 +160,12 @@ func (d *Dial) refineReason() {
 			d.originLines = append(d.originLines, c.Line)
 			d.captures[capture.Router] = c.Router
 		}
+
 		if d.Why == dialreason.RouterGone && c.Router != "" && !traced {
 			d.captures[capture.Egress] = c.Router
 			d.originLines = []*event.Match{c.Line}
 		}
+
 		isNamedEdit := c.Line.Capture(capture.Kind) != "" && c.Line.Capture(capture.Anonymous) == ""
 		if isNamedEdit && !c.IsRoutine {
 			what := c.Description

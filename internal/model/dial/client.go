@@ -18,18 +18,21 @@ func (n *Network) classifyWithoutFailures(d *Dial) {
 	if n.blameLogin(d) || n.blameAccess(d) {
 		return
 	}
+
 	succeeded := map[string]bool{} // by client
 	attributed := false
 	for _, o := range d.successes {
 		succeeded[o.clientKey] = true
 		attributed = attributed || o.clientKey != ""
 	}
+
 	hasSucceeded := func(l *processLog) bool { return succeeded[n.names.Clients.Find(l.clientKey())] }
 	for _, l := range n.possibleClients() {
 		if isClient := l.intercepts || l.steps["client"]; isClient && (d.client == nil || hasSucceeded(l)) {
 			d.client = l
 		}
 	}
+
 	knownToWork := len(d.successes) > 0 && (n.onlyClient != nil || d.successes[len(d.successes)-1].isEvent)
 	intercepts := d.client != nil && d.client.intercepted[d.Service] != nil
 	switch {
@@ -66,6 +69,7 @@ func (n *Network) blameLogin(d *Dial) bool {
 		if hosts || usesOthers || !n.isLoggedOut(d, l) {
 			continue
 		}
+
 		key := n.names.Clients.Find(l.clientKey())
 		if slices.ContainsFunc(d.successes, func(o *observation) bool {
 			return o.clientKey == key && o.isComparableWith(l) && o.lastTime().After(n.timeOf(l.authFailure))
@@ -73,6 +77,7 @@ func (n *Network) blameLogin(d *Dial) bool {
 			d.scope = l.node.Label() + " cannot authenticate with a controller, so its next dial may fail."
 			continue
 		}
+
 		d.blame(l, "client-login", dialreason.NotLoggedIn)
 		d.originLines = append(d.originLines, l.authFailure)
 		return true
@@ -94,6 +99,7 @@ func (n *Network) blameAccess(d *Dial) bool {
 		if !n.isClientInQuestion(l, d) && !withdrawn {
 			continue
 		}
+
 		d.blame(l, "intercept", dialreason.NotOffered)
 		if m := l.removed[d.Service]; m != nil {
 			d.originLines = append(d.originLines, m)
@@ -114,7 +120,10 @@ func (n *Network) isClientInQuestion(l *processLog, d *Dial) bool {
 
 // blame records that the dials of a client never reach the network.
 func (d *Dial) blame(client *processLog, step, why string) {
-	d.Step, d.Why, d.client, d.scope = step, why, client, ""
+	d.Step = step
+	d.Why = why
+	d.client = client
+	d.scope = ""
 	d.captures[capture.Client] = client.node.Label()
 }
 
@@ -152,12 +161,14 @@ func (n *Network) inaccessibleServices(client *processLog) (lacks []string) {
 	if client == nil || !client.hasStartup {
 		return nil
 	}
+
 	for _, service := range n.Services() {
 		_, wasOffered := client.hasAccess[service] // a removal has a rule of its own
 		if all := n.byService[service]; !wasOffered && all[len(all)-1].ok && !all[len(all)-1].superseded {
 			lacks = append(lacks, service)
 		}
 	}
+
 	if len(lacks) > maxInaccessibleServices {
 		return nil
 	}

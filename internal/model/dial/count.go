@@ -55,7 +55,7 @@ func (c *dialCount) merge(other *dialCount) {
 // total returns the number of dials. Each kind of log sees some or all of them, so the highest of their counts is the
 // best. The failures of a host count only if no other log shows any.
 func (c *dialCount) total() int {
-	const hosts = 6 // their position in vantagePoints
+	const hosts = 6 // the position of "host" in vantagePoints
 	if n := max(slices.Max(c.seen[:hosts]), c.accepted); n > 0 {
 		return n
 	}

@@ -25,6 +25,7 @@ func (n *Network) currentFailures(failures, successes []*observation) []*observa
 			lastSuccess[k] = event.Later(lastSuccess[k], o.lastTime())
 		}
 	}
+
 	hosted := n.lastHostedBefore(failures)
 	var since []*observation
 	for _, o := range failures {
@@ -41,6 +42,7 @@ func (n *Network) currentFailures(failures, successes []*observation) []*observa
 	if len(since) == 0 {
 		return nil
 	}
+
 	// A rarely dialed service may have too few failures of its own to tell a stray one from an outage of many services.
 	bursts := []health.Periods{n.isolatedAmong(failures), n.isolatedInNetwork()}
 	isIsolated := func(o *observation) bool {
@@ -50,6 +52,7 @@ func (n *Network) currentFailures(failures, successes []*observation) []*observa
 	if rest := slices.DeleteFunc(slices.Clone(since), isIsolated); len(rest) > 0 {
 		since = rest
 	}
+
 	sortByTime(since)
 	start := n.outageStart(since[0].service, latest(since).lastTime())
 	if spans := n.spansOf(since[0].service); len(spans) > 0 {
@@ -79,32 +82,35 @@ func (n *Network) seriesOf(failures []*observation) *health.Series {
 		health.Failure
 		at time.Time
 	}
+
 	var all []failureAt
-	s := &health.Series{
+	series := &health.Series{
 		Source: health.Requests, End: event.Later(n.around.End, n.lastLine), OneUser: true,
 		Successes: n.Successes,
 	}
-	for _, k := range failures {
-		s.OneUser = s.OneUser && k.log == failures[0].log && k.loggedBy != "controller" &&
-			k.clientKey == failures[0].clientKey
-		if k.firstTime().IsZero() {
+	for _, o := range failures {
+		series.OneUser = series.OneUser && o.log == failures[0].log && o.loggedBy != "controller" &&
+			o.clientKey == failures[0].clientKey
+		if o.firstTime().IsZero() {
 			continue
 		}
-		for _, at := range k.appendTimes(nil, k.firstTime()) {
-			all = append(all, failureAt{health.Failure{Service: k.service, Error: k.reason}, at})
+		for _, at := range o.appendTimes(nil, o.firstTime()) {
+			all = append(all, failureAt{health.Failure{Service: o.service, Error: o.reason}, at})
 		}
 	}
+
 	slices.SortFunc(all, func(a, b failureAt) int { return a.at.Compare(b.at) })
 	for _, f := range all {
-		s.Attempts = append(s.Attempts, f.at)
+		series.Attempts = append(series.Attempts, f.at)
 	}
-	s.Attempts = health.AttemptsAt(s.Attempts)
-	s.Sample = func(o health.Outage) (sample []health.Failure) {
+	series.Attempts = health.AttemptsAt(series.Attempts)
+
+	series.Sample = func(o health.Outage) (sample []health.Failure) {
 		i := sort.Search(len(all), func(i int) bool { return !all[i].at.Before(o.From) })
 		for ; i < len(all) && !all[i].at.After(o.Last); i++ {
 			sample = append(sample, all[i].Failure)
 		}
 		return sample
 	}
-	return s
+	return series
 }

@@ -67,6 +67,7 @@ func (n *Network) newDial(service string) (d *Dial, failures []*observation) {
 			failures = append(failures, o)
 		}
 	}
+
 	d.Failed = countDials(failures)
 	d.Dials = d.Failed + countDials(d.successes)
 	return d, failures
@@ -74,7 +75,8 @@ func (n *Network) newDial(service string) (d *Dial, failures []*observation) {
 
 // trace finds the step at which some of the dials of d fail or, if there are none, what keeps a client from dialing.
 func (n *Network) trace(d *Dial, failing []*observation) {
-	if d.failing = failing; len(failing) == 0 {
+	d.failing = failing
+	if len(failing) == 0 {
 		n.classifyWithoutFailures(d)
 	} else {
 		n.classifyFailures(d)
@@ -99,6 +101,7 @@ func (n *Network) knownServices() []string {
 		all = slices.AppendSeq(all, maps.Keys(l.hosts))
 		all = slices.AppendSeq(all, maps.Keys(l.bindRejected))
 	}
+
 	slices.Sort(all)
 	return slices.DeleteFunc(slices.Compact(all), func(name string) bool { return name == "" })
 }
@@ -129,6 +132,7 @@ func (d *Dial) latestFailureRun() []*observation {
 		seen[o.circuit] = true
 		run = append(run, o)
 	}
+
 	if countDials(run) < minFailedCircuits {
 		return nil
 	}
@@ -149,6 +153,7 @@ func (n *Network) classifyFailures(d *Dial) {
 			return o.lastTime().Before(first.firstTime().Add(-routerWait))
 		})
 	}
+
 	votes := map[string]int{}
 	best := ""
 	for _, o := range recent {
@@ -160,6 +165,7 @@ func (n *Network) classifyFailures(d *Dial) {
 			best = reason
 		}
 	}
+
 	d.Step, d.Why, _ = strings.Cut(best, " ")
 	d.decisive = slices.DeleteFunc(slices.Clone(recent), func(o *observation) bool {
 		return o.step != d.Step || o.reason != d.Why
@@ -167,6 +173,7 @@ func (n *Network) classifyFailures(d *Dial) {
 	if best == "" {
 		n.classifyWithoutKnownStep(d, recent)
 	}
+
 	n.traceRootCause(d)
 	n.selectChanges(d)
 	n.recordAffectedScope(d)
@@ -191,6 +198,7 @@ func (n *Network) classifyWithoutKnownStep(d *Dial, failures []*observation) {
 	}
 	d.Why = last.reason
 	d.decisive = slices.DeleteFunc(slices.Clone(failures), func(o *observation) bool { return o.reason != d.Why })
+
 	host := n.firstHostLog(d.Service)
 	switch {
 	case d.Why == dialreason.HostRefused && host != nil:
@@ -239,6 +247,7 @@ func (n *Network) hostLogs(service string) []*processLog {
 			hosts = append(hosts, l)
 		}
 	}
+
 	for _, o := range n.byService[service] {
 		if o.isAtHost() && !slices.Contains(hosts, o.log) {
 			hosts = append(hosts, o.log)

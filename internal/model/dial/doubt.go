@@ -18,7 +18,8 @@ const (
 // failsAfter records that a node logged the failure of the arrival o after a delay. The earliest report counts.
 func (o *observation) failsAfter(delay time.Duration) {
 	if !o.hasFailed || delay < o.timeToFail {
-		o.hasFailed, o.timeToFail = true, delay
+		o.hasFailed = true
+		o.timeToFail = delay
 	}
 }
 

@@ -47,6 +47,7 @@ func (n *Network) Conclude() *Conclusions {
 				continue
 			}
 			d.reportedBy = row
+
 			c := n.captures(d)
 			place := []string{
 				d.Why, c[capture.Server], c[capture.From], c[capture.To], c[capture.Host],
@@ -56,15 +57,18 @@ func (n *Network) Conclude() *Conclusions {
 			if d.Step == "egress-router" {
 				key += c[capture.Egress]
 			}
+
 			if groups[key] == nil {
 				order = append(order, key)
 			}
 			groups[key] = append(groups[key], d)
 		}
+
 		for _, key := range order {
 			out.addDialFailsFact(groups[key])
 		}
 	}
+
 	out.Facts = slices.Concat(out.Facts, n.inaccessibleServiceFacts(), n.routerlessFacts(), n.linkFacts())
 	return out
 }
@@ -100,7 +104,7 @@ const maxNamedServices = 5
 // use the first service.
 func (c *Conclusions) addDialFailsFact(group []*Dial) {
 	n := c.Network
-	f := n.newFact(fact.DialFails, func(yield func(*event.Match)) {
+	dialFails := n.newFact(fact.DialFails, func(yield func(*event.Match)) {
 		for _, d := range group {
 			for _, m := range d.originLines {
 				yield(m)
@@ -110,11 +114,13 @@ func (c *Conclusions) addDialFailsFact(group []*Dial) {
 			}
 		}
 	})
+
 	first := group[0]
 	about := diagnosis.DialIncident{
 		Service: first.Service, Path: n.path(first), Missing: first.Missing, OneClient: first.oneClient,
 		DecidedBy: first.decidedBy.AddTo(first.reportedBy.AddTo(nil)),
 	}
+
 	var services []string
 	dials := 0
 	for _, d := range group {
@@ -125,17 +131,19 @@ func (c *Conclusions) addDialFailsFact(group []*Dial) {
 		dials += d.Dials
 	}
 	about.Services = services
+
 	captures := n.captures(first)
 	captures[capture.Services] = textutil.AndAtMost(services, maxNamedServices, "other services")
 	captures[capture.ServiceCount] = strconv.Itoa(len(group))
 	captures[capture.Subject] = textutil.Plural(len(group), "service ", "services ") + captures[capture.Services]
 	captures[capture.Failed] = strconv.Itoa(about.Failed)
 	captures[capture.Dials] = strconv.Itoa(dials)
-	f.Captures = sortedFields(captures)
-	c.Facts = append(c.Facts, f)
-	c.incidents[f] = &about
+	dialFails.Captures = sortedFields(captures)
+
+	c.Facts = append(c.Facts, dialFails)
+	c.incidents[dialFails] = &about
 	if q := (inquiry{n, first}); q.hangsAtBackend() && !q.persists() {
-		c.provisional = append(c.provisional, f)
+		c.provisional = append(c.provisional, dialFails)
 	}
 }
 
@@ -146,11 +154,15 @@ func (n *Network) unnamedFailuresAround(d *Dial) []*observation {
 	if len(d.decisive) == 0 || len(d.failing) == 0 || d.decisive[0].capture(capture.To) == "" {
 		return nil
 	}
-	like, onset, last := d.decisive[0], d.Since(), d.lastFailure().lastTime()
+
+	like := d.decisive[0]
+	onset := d.Since()
+	last := d.lastFailure().lastTime()
 	alike := generic.Filter(n.outcomes(""), func(o *observation) bool {
 		return o.service == "" && !o.ok && o.reason == like.reason && o.capture(capture.To) == like.capture(capture.To)
 	})
 	slices.SortStableFunc(alike, func(a, b *observation) int { return a.lastTime().Compare(b.lastTime()) })
+
 	var worked time.Time
 	for _, at := range n.Successes(d.Service, onset, onset) {
 		if at.Before(onset) {
@@ -162,6 +174,7 @@ func (n *Network) unnamedFailuresAround(d *Dial) []*observation {
 			onset = event.Earlier(onset, o.firstTime())
 		}
 	}
+
 	return generic.Filter(alike, func(o *observation) bool {
 		leadsUp := !o.firstTime().Before(onset) && o.firstTime().Before(d.Since())
 		return leadsUp || o.lastTime().After(last)
@@ -179,6 +192,7 @@ func (n *Network) inaccessibleServiceFacts() []*event.Match {
 	if len(lacks) == 0 {
 		return nil
 	}
+
 	offered := slices.Sorted(maps.Keys(client.intercepted))
 	f := n.newFact(fact.ServiceNotOffered, func(yield func(*event.Match)) {
 		for _, service := range offered {
@@ -202,6 +216,7 @@ func (n *Network) newFact(kind *fact.Fact, evidence func(yield func(*event.Match
 			return
 		}
 		seen[m] = true
+
 		m = n.cite(m)
 		f.Because = append(f.Because, m)
 		if len(f.Because) == 1 {
@@ -212,6 +227,7 @@ func (n *Network) newFact(kind *fact.Fact, evidence func(yield func(*event.Match
 			f.Last = m.Last
 			f.LastAt = m.LastAt
 		}
+
 		if m.At.Before(f.At) {
 			f.Time = m.Time
 			f.At = m.At
@@ -244,10 +260,12 @@ func (n *Network) captures(d *Dial) map[string]string {
 			}
 		}
 	}
+
 	maps.Copy(all, d.captures)
 	for _, key := range []string{capture.Router, capture.Egress, capture.From, capture.To} {
 		all[key] = n.routers.Label(all[key])
 	}
+
 	for _, o := range d.failing {
 		switch {
 		case o.loggedBy == "client":
@@ -257,6 +275,7 @@ func (n *Network) captures(d *Dial) map[string]string {
 			all[capture.Router] = o.log.node.Label()
 		}
 	}
+
 	all[capture.Host] = cmp.Or(all[capture.Host], n.hostName(d, all[capture.Egress]))
 	all[capture.Service] = d.Service
 	all[capture.Step] = d.Step
@@ -264,6 +283,7 @@ func (n *Network) captures(d *Dial) map[string]string {
 	if since := d.Since(); event.HasDate(since) {
 		all[capture.Since] = since.UTC().Format("15:04")
 	}
+
 	cause := ""
 	if all[capture.Cause] != "" {
 		cause = "Circuit events report " + all[capture.Cause] + "."
@@ -284,6 +304,7 @@ func (n *Network) hostName(d *Dial, egress string) string {
 			return seen.log.node.Label()
 		}
 	}
+
 	if host := n.firstHostLog(d.Service); host != nil {
 		return host.node.Label()
 	}

@@ -45,6 +45,7 @@ func (f *folder) newObservation() *observation {
 	if n == 0 {
 		return &observation{}
 	}
+
 	o := f.spare[n-1]
 	f.spare = f.spare[:n-1]
 	*o = observation{}
@@ -58,6 +59,7 @@ func (f *folder) add(o *observation) {
 	if failedOnHost && namesClient {
 		f.discountRetry(o)
 	}
+
 	f.pending = append(f.pending, o)
 	if len(f.pending) == 2*foldBatch {
 		f.flush(foldBatch)
@@ -68,10 +70,13 @@ func (f *folder) add(o *observation) {
 // discountRetry makes the failure o on a hosting tunneler count as a dial only if it is the first attempt. The
 // controller retries, and the tunneler logs each attempt as if it were a new dial.
 func (f *folder) discountRetry(o *observation) {
-	from, wait := socket{client: o.client, key: o.socket}, routerWait
+	from := socket{client: o.client, key: o.socket}
+	wait := routerWait
 	if o.socket == 0 { // only an immediate retry can be told from the client's next dial
-		from.service, wait = o.service, time.Second
+		from.service = o.service
+		wait = time.Second
 	}
+
 	if first, ok := f.began[from]; ok && o.time.Sub(first).Abs() < wait {
 		o.dials--
 	} else {
@@ -85,15 +90,18 @@ func (f *folder) flush(n int) {
 	fillServices(&processLog{observations: f.pending})
 	overruled := supersededByCircuit(f.pending)
 	for arrived, failure := range failedArrivals(f.pending) {
-		overruled[arrived], arrived.hasTimedOut = true, failure.delay() > 0
+		overruled[arrived] = true
+		arrived.hasTimedOut = failure.delay() > 0
 		failure.takePort(arrived)
 	}
+
 	clear(f.counted)
 	for i, o := range f.pending {
 		if o.circuit != 0 && (i >= n || !o.canFold) {
 			f.counted[sighting{o.vantagePoint(), o.circuit, o.ok}] = true
 		}
 	}
+
 	for _, o := range f.pending[:n] {
 		switch {
 		case !o.canFold:
@@ -117,6 +125,7 @@ func (f *folder) fold(o *observation) bool {
 		}
 		f.counted[s] = true
 	}
+
 	run := o.run
 	var after time.Duration
 	if run != nil {
@@ -129,6 +138,7 @@ func (f *folder) fold(o *observation) bool {
 		o.run = o
 		return false
 	}
+
 	run.dials += o.dials
 	run.span = max(run.span, after+o.span)
 	if o.dials > 0 {
@@ -152,6 +162,7 @@ func (o *observation) between(from, to time.Time) *observation {
 	if !o.firstTime().Before(from) && !o.lastTime().After(to) {
 		return o
 	}
+
 	first, _ := slices.BinarySearch(o.repeats, from.Sub(o.firstTime()))
 	end, _ := slices.BinarySearch(o.repeats, to.Sub(o.firstTime())+1)
 	within := o.repeats[first:max(first, end)]
@@ -161,6 +172,7 @@ func (o *observation) between(from, to time.Time) *observation {
 	if len(within) == 0 {
 		return nil
 	}
+
 	part := *o
 	part.time = o.time.Add(within[0])
 	part.span = within[len(within)-1] - within[0]

@@ -32,6 +32,7 @@ func (o *observation) addIdentifiers(ids *nodes.Identifiers) {
 		ids.Clients[o.clientKey] = true
 		ids.LacksController = ids.LacksController || o.controllerUnreachable()
 	}
+
 	if o.ok || o.circuit == 0 {
 		return
 	}

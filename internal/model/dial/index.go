@@ -20,9 +20,11 @@ type timeIndex struct {
 func newTimeIndex(all []*observation) *timeIndex {
 	if len(all) > maxLeafSize {
 		x := &timeIndex{left: newTimeIndex(all[:len(all)/2]), right: newTimeIndex(all[len(all)/2:])}
-		x.first, x.last = event.Earlier(x.left.first, x.right.first), event.Later(x.left.last, x.right.last)
+		x.first = event.Earlier(x.left.first, x.right.first)
+		x.last = event.Later(x.left.last, x.right.last)
 		return x
 	}
+
 	x := &timeIndex{leaf: all}
 	for i, o := range all {
 		if i == 0 || o.firstTime().Before(x.first) {

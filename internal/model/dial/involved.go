@@ -19,9 +19,11 @@ func (n *Network) Involved(services, nodes []string, from, to time.Time) map[str
 			}
 		}
 	}
+
 	for _, node := range nodes {
 		add(node, n.routers.IDOf[node])
 	}
+
 	for _, service := range services {
 		add(service, n.names.Services.IDOf[service])
 		add(n.Providers(service)...)
@@ -35,6 +37,7 @@ func (n *Network) Involved(services, nodes []string, from, to time.Time) map[str
 			}
 		}
 	}
+
 	for _, l := range n.orderedLogs {
 		if all[l.node.Name] {
 			add(l.client, l.node.RouterID)

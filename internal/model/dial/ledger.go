@@ -12,7 +12,7 @@ import (
 // A ledger holds the outcomes of some dials in order of time. The periods of a service and every tally come from it.
 type ledger struct {
 	failures []failure
-	// successes[i] holds those just before failures[i], and the last element those after all failures.
+	// successes[i] sums up the successful dials just before failures[i]. The last element has those after all failures.
 	successes []successes
 	hasOK     bool           // the logs would show a success
 	undivided []*observation // lines that only give the number of their dials, and not the time of each
@@ -56,12 +56,14 @@ func newLedger(outcomes []*observation) *ledger {
 		}
 	}
 	slices.SortStableFunc(l.failures, func(a, b failure) int { return a.at.Compare(b.at) })
+
 	deniedSince := map[string]time.Time{} // by client
 	for _, f := range slices.Backward(l.failures) {
 		if f.isDenial() {
 			deniedSince[f.clientKey] = f.at
 		}
 	}
+
 	l.successes = make([]successes, len(l.failures)+1)
 	for _, o := range outcomes {
 		if o.ok {
@@ -69,7 +71,8 @@ func newLedger(outcomes []*observation) *ledger {
 			o.eachDial(seen, func(at time.Time, count int) {
 				s := &l.successes[l.index(at)]
 				s.add(o, count)
-				s.first, s.last = firstKnown(s.first, at), event.Later(s.last, at)
+				s.first = firstKnown(s.first, at)
+				s.last = event.Later(s.last, at)
 				if since, wasDenied := deniedSince[o.clientKey]; wasDenied && at.After(since) {
 					s.readmits = true
 				}
@@ -81,7 +84,8 @@ func newLedger(outcomes []*observation) *ledger {
 
 // eachDial calls yield for each time at which o has dials, with the number of those that are not in seen.
 func (o *observation) eachDial(seen sightings, yield func(at time.Time, count int)) {
-	first, last := o.firstTime(), time.Duration(0)
+	first := o.firstTime()
+	last := time.Duration(0)
 	yield(first, max(0, seen.newDials(o)-len(o.repeats)))
 	for _, last = range o.repeats {
 		yield(first.Add(last), 1)
@@ -101,6 +105,7 @@ func (l *ledger) tally(i, end int) (tally diagnosis.DialTally) {
 	if i >= end {
 		return tally
 	}
+
 	var failed, succeeded dialCount
 	var failing time.Time // when the last dial that failed was made
 	for _, f := range l.failures[i:end] {
@@ -110,7 +115,10 @@ func (l *ledger) tally(i, end int) (tally diagnosis.DialTally) {
 	for k := i + 1; k < end && !l.successes[k].first.After(failing); k++ {
 		succeeded.merge(&l.successes[k].dialCount)
 	}
-	tally.First.Time, tally.Last.Time, tally.Failed = l.failures[i].at, l.failures[end-1].at, failed.total()
+
+	tally.First.Time, tally.Last.Time = l.failures[i].at, l.failures[end-1].at
+	tally.Failed = failed.total()
+
 	overlaps := func(o *observation) bool {
 		return !o.firstTime().After(tally.Last.Time) && !o.lastTime().Before(tally.First.Time)
 	}

@@ -20,7 +20,7 @@ type observation struct {
 	time      time.Time    // of the first dial, on the clock of the log
 	service   string       // the name, or else the ID; it may come from another line
 	circuit   uint64       // see record.CircuitKey
-	socket    uint64       // likewise for the client's source address, in a line that has no circuit
+	socket    uint64       // the key of the client's source address, in a line that has no circuit
 	arrival   *observation // of the dial that an abort ended, or nil; see joinAborts
 	match     *event.Match // nil for a success
 	clientKey string       // the client's canonical name across all logs; see identifyClients
@@ -50,10 +50,13 @@ type kind struct {
 	step     string // the step that failed; stepUnsure if this line cannot tell
 	reason   string
 
-	loggedService, serviceID string // the name, or else the ID; and the ID, if the line has it
-	peer, clientID, client   string // the client's hostname or ID as its router logs it, its identity ID, and its name
-	server                   string
-	target                   string // of a failure; see Error
+	loggedService string // the name, or else the ID
+	serviceID     string // if the line has it
+	peer          string // the client's hostname or ID, as its router logs it
+	clientID      string // the ID of the client's identity
+	client        string // the name of the client's identity
+	server        string
+	target        string // of a failure; see Error
 
 	run        *observation     // the latest run of this kind; see folder.fold
 	withServer map[string]*kind // its copies for other backend addresses; see takePort
@@ -64,7 +67,9 @@ func (r *reader) observe(o *observation, line *record.Line, i int) {
 	l := o.log
 	l.latest = line.Time
 	l.observed++
-	o.line, o.seq = line.Number, l.observed
+
+	o.line = line.Number
+	o.seq = l.observed
 	o.time = line.Time
 	if o.loggedBy == "host" || o.isAbort {
 		o.socket = line.Circuit
@@ -75,6 +80,7 @@ func (r *reader) observe(o *observation, line *record.Line, i int) {
 	o.span = line.Span
 	o.folded = line.Count > 1
 	o.service = o.loggedService
+
 	if !o.ok {
 		o.match = line.Match(i)
 		r.failed = true
@@ -99,6 +105,7 @@ func (r *reader) newKind(model *event.Match) *kind {
 	if model.Effect != effect.Dial {
 		return nil
 	}
+
 	l := r.ensureLog(model)
 	get := model.Capture
 	k := &kind{
@@ -114,6 +121,7 @@ func (r *reader) newKind(model *event.Match) *kind {
 		client:        get(capture.Client),
 		server:        get(capture.Server),
 	}
+
 	k.step, k.reason, _ = strings.Cut(get(capture.Why), " ")
 	k.isAbort = k.loggedBy == "client" && k.reason == dialreason.Unanswered && k.loggedService == "" &&
 		get(capture.Conn) == ""

@@ -128,10 +128,15 @@ func (n *Network) traceRootCause(d *Dial) {
 	if o == nil {
 		return
 	}
-	d.Step, d.Why, d.decidedBy = o.step, o.why, rule
+
+	d.Step = o.step
+	d.Why = o.why
+	d.decidedBy = rule
 	d.originLines = slices.DeleteFunc(o.proof, func(m *event.Match) bool { return m == nil })
 	maps.Copy(d.captures, o.captures)
-	if d.Missing = nil; o.missing != "" {
+
+	d.Missing = nil
+	if o.missing != "" {
 		d.Missing = []string{o.missing}
 	}
 }
@@ -192,6 +197,7 @@ func (q inquiry) overlappingIntercept() *origin {
 		if own == nil || !q.lacksHost() || !l.dialed(q.Dial) {
 			continue
 		}
+
 		for _, other := range textutil.SortedKeys(l.interceptsAt) {
 			m := l.interceptsAt[other]
 			isSame := m.Capture(capture.Addresses) == own.Capture(capture.Addresses) &&
@@ -215,6 +221,7 @@ func (q inquiry) lostEdgeRouters(host *processLog) *origin {
 	if c == nil || len(all) < len(host.connections.EdgeRouters()) {
 		return nil
 	}
+
 	return &origin{
 		step: "egress-router", why: dialreason.HostLostRouter, proof: []*event.Match{c.Match, c.Retry()},
 		captures: map[string]string{capture.Egress: c.Peer, capture.Lost: q.timeOfDay(c.Match)},
@@ -237,20 +244,24 @@ func (q inquiry) offlineTerminatingRouter() *origin {
 			}
 		}
 	}
+
 	offline := slices.DeleteFunc(slices.Clone(outages), func(o routerOutage) bool { return !o.offline() })
 	if len(offline) == 0 || len(offline) < len(outages) && q.Why != dialreason.RouterGone {
 		return nil
 	}
-	o := offline[0]
+
+	outage := offline[0]
 	found := &origin{
-		step: "egress-router", why: dialreason.RouterGone, proof: o.disconnection(),
-		captures: map[string]string{capture.Egress: o.name}, missing: terminatingLogRequest(o.name, o.logged),
+		step: "egress-router", why: dialreason.RouterGone, proof: outage.disconnection(),
+		captures: map[string]string{capture.Egress: outage.name},
+		missing:  terminatingLogRequest(outage.name, outage.logged),
 	}
-	if o.stopped != nil {
-		found.why, found.proof = dialreason.RouterStopped, []*event.Match{o.stopped, o.disconnected}
-		found.captures[capture.Stopped] = q.timeOfDay(o.stopped)
+	if outage.stopped != nil {
+		found.why = dialreason.RouterStopped
+		found.proof = []*event.Match{outage.stopped, outage.disconnected}
+		found.captures[capture.Stopped] = q.timeOfDay(outage.stopped)
 	} else {
-		found.captures[capture.Lost] = q.timeOfDay(cmp.Or(o.disconnected, o.lost))
+		found.captures[capture.Lost] = q.timeOfDay(cmp.Or(outage.disconnected, outage.lost))
 	}
 	return found
 }

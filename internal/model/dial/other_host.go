@@ -13,7 +13,9 @@ import (
 // Takeover returns when another host took over a service, given the line in which its former host lost access to it.
 // It returns the zero time unless a later dial succeeded at another host, and for any other line.
 func (n *Network) Takeover(withdrawal *event.Match) (at time.Time) {
-	former, service, lost := n.logOf(withdrawal), withdrawal.Capture(capture.Service), withdrawal.LastAt
+	former := n.logOf(withdrawal)
+	service := withdrawal.Capture(capture.Service)
+	lost := withdrawal.LastAt
 	if former == nil || former.removed[service] == nil || former.intercepted[service] != nil {
 		return at
 	}
@@ -21,6 +23,7 @@ func (n *Network) Takeover(withdrawal *event.Match) (at time.Time) {
 	if !slices.Contains(hosts, former) || n.timeOf(former.removed[service]).Sub(lost).Abs() > event.Simultaneous {
 		return at
 	}
+
 	for _, l := range hosts {
 		served := timesOf(generic.Filter(n.outcomes(service), func(o *observation) bool {
 			return o.log == l && l.node != former.node && o.isAtHost() && o.isComparableWith(former)
@@ -29,6 +32,7 @@ func (n *Network) Takeover(withdrawal *event.Match) (at time.Time) {
 		if !found {
 			continue
 		}
+
 		if n.Tally(service, lost, next).Failed == 0 { // the first dial may come long after the move
 			ready := served[0]
 			if since := l.hostsSince[service]; !since.IsZero() {
@@ -46,19 +50,24 @@ func (n *Network) Takeover(withdrawal *event.Match) (at time.Time) {
 func supersedeRetried(observations []*observation) {
 	var retried []time.Time
 	for _, o := range retriedElsewhere(observations) {
-		o.superseded, retried = true, append(retried, o.firstTime())
+		o.superseded = true
+		retried = append(retried, o.firstTime())
 	}
 	if len(retried) == 0 {
 		return
 	}
+
 	// The terminating router and the controller logged the same attempts.
 	failures := generic.Filter(observations, func(o *observation) bool { return !o.ok && o.circuit != 0 })
-	givenUp, seen := map[uint64]bool{}, sightings{}
+	givenUp := map[uint64]bool{}
+	seen := sightings{}
 	for _, o := range failures {
-		if failedAgain := seen.newDials(o) == 0; failedAgain || o.isFinal() {
+		failedAgain := seen.newDials(o) == 0
+		if failedAgain || o.isFinal() {
 			givenUp[o.circuit] = true
 		}
 	}
+
 	for _, o := range failures {
 		_, isNear := health.FirstBetween(retried, o.firstTime().Add(-maxLogDelay), o.firstTime().Add(maxLogDelay))
 		if isNear && !givenUp[o.circuit] {
@@ -77,25 +86,29 @@ func retriedElsewhere(observations []*observation) (retried []*observation) {
 	if generic.Every(dials, func(o *observation) bool { return o.log == dials[0].log }) {
 		return nil
 	}
+
 	taken := map[*observation]bool{}
-	for i, f := range dials {
-		if f.ok || f.delay() > 0 {
+	for i, failed := range dials {
+		if failed.ok || failed.delay() > 0 {
 			continue
 		}
+
 		// The clocks of two hosts differ, so the retry may seem to come first.
 		var retry *observation
 		failedTwice := false
 		for _, o := range dials[max(0, i-maxConcurrent):min(len(dials), i+maxConcurrent)] {
 			switch {
-			case o.client != f.client || o.timeDistance(f) > maxLogDelay:
+			case o.client != failed.client || o.timeDistance(failed) > maxLogDelay:
 			case !o.ok:
 				failedTwice = failedTwice || o.dials == 0 // see folder.discountRetry
-			case retry == nil && !taken[o] && o.log.node != f.log.node && o.isComparableWith(f.log):
+			case retry == nil && !taken[o] && o.log.node != failed.log.node && o.isComparableWith(failed.log):
 				retry = o
 			}
 		}
+
 		if retry != nil && !failedTwice {
-			taken[retry], retried = true, append(retried, f)
+			taken[retry] = true
+			retried = append(retried, failed)
 		}
 	}
 	return retried
@@ -108,6 +121,7 @@ func workingHost(failures, successes []*observation) *processLog {
 	for _, o := range generic.Filter(failures, (*observation).isAtHost) {
 		failing[o.log.node.Name] = true
 	}
+
 	i := slices.IndexFunc(successes, func(o *observation) bool { return o.isAtHost() && !failing[o.log.node.Name] })
 	if len(failing) == 0 || i < 0 {
 		return nil

@@ -31,7 +31,7 @@ type Outage struct {
 	Failures   []time.Time // in order
 	AtBackend  bool        // the dials reach the hosting tunneler, and fail at the backend server
 	Nodes      []string    // the hosts and the terminating routers of its services
-	Down       string      // the one of those that went down or silent as the failures began, or ""
+	Down       string      // the member of Nodes that went down or silent as the failures began, or ""
 	// Opens is the earliest time of a line about its cause, if it closely follows another outage of its services.
 	Opens time.Time
 	// Closes is when the next outage of its services opens, if one follows closely. Ended is set if the logs show that
@@ -61,10 +61,12 @@ func (c *Conclusions) SeparateOutages(from, to time.Time) []Outage {
 	for _, service := range textutil.SortedKeys(c.byService) {
 		for _, o := range c.outagesOf(service, from, to) {
 			joined := []*serviceOutage{o}
-			if isAlone := seen.add(o); isAlone {
+			isAlone := seen.add(o)
+			if isAlone {
 				groups = append(groups, joined)
 				continue
 			}
+
 			groups = slices.DeleteFunc(groups, func(g []*serviceOutage) bool {
 				isRelated := slices.ContainsFunc(g, func(p *serviceOutage) bool { return !c.areIndependent(o, p) })
 				if isRelated {
@@ -75,6 +77,7 @@ func (c *Conclusions) SeparateOutages(from, to time.Time) []Outage {
 			groups = append(groups, joined)
 		}
 	}
+
 	all := make([]Outage, len(groups))
 	for i, g := range groups {
 		var others []Outage
@@ -100,12 +103,14 @@ func (s *outageSet) add(o *serviceOutage) (isAlone bool) {
 	if !o.AtBackend || len(o.servers) == 0 {
 		s.hasOtherFault = true
 	}
+
 	isShared := s.services[o.Services[0]]
 	s.services[o.Services[0]] = true
 	for x := range o.servers {
 		isShared = isShared || s.addresses[x.address]
 		s.addresses[x.address] = true
 	}
+
 	isLaterPhase := !o.Opens.IsZero() && s.lastFailure.Sub(o.From) < staggered
 	s.lastFailure = event.Later(s.lastFailure, o.Last)
 	hasOwnBackend := o.refused && !isShared && !s.hasOtherFault
@@ -117,19 +122,26 @@ func (o Outage) Join(others ...Outage) Outage {
 	if len(others) == 0 {
 		return o
 	}
-	o.Services, o.Nodes, o.Failures = slices.Clone(o.Services), slices.Clone(o.Nodes), slices.Clone(o.Failures)
+
+	o.Services = slices.Clone(o.Services)
+	o.Nodes = slices.Clone(o.Nodes)
+	o.Failures = slices.Clone(o.Failures)
 	for _, other := range others {
-		o.Services, o.Nodes = append(o.Services, other.Services...), append(o.Nodes, other.Nodes...)
+		o.Services = append(o.Services, other.Services...)
+		o.Nodes = append(o.Nodes, other.Nodes...)
 		o.Failures = append(o.Failures, other.Failures...)
 		o.AtBackend = o.AtBackend && other.AtBackend
 		o.Down = cmp.Or(o.Down, other.Down)
 		o.Opens = firstKnown(o.Opens, other.Opens)
-		o.Closes, o.Ended = event.Later(o.Closes, other.Closes), event.Later(o.Ended, other.Ended)
+		o.Closes = event.Later(o.Closes, other.Closes)
+		o.Ended = event.Later(o.Ended, other.Ended)
 	}
+
 	slices.Sort(o.Services)
 	slices.Sort(o.Nodes)
 	slices.SortFunc(o.Failures, time.Time.Compare)
-	o.Services, o.Nodes = slices.Compact(o.Services), slices.Compact(o.Nodes)
+	o.Services = slices.Compact(o.Services)
+	o.Nodes = slices.Compact(o.Nodes)
 	o.From, o.Last = o.Failures[0], o.Failures[len(o.Failures)-1]
 	return o
 }
@@ -157,43 +169,52 @@ func (n *Network) indexedDialsOf(service string) *indexedDials {
 // outagesOf returns the outages of one service that overlap a period.
 func (c *Conclusions) outagesOf(service string, from, to time.Time) (all []*serviceOutage) {
 	dials := c.indexedDialsOf(service)
-	failures, index := dials.failures, dials.index
+	failures := dials.failures
+	index := dials.index
 	spans := c.spansOf(service)
 	for i, s := range spans {
 		if s.last.Before(from) || s.from.After(to) {
 			continue
 		}
-		o := &serviceOutage{servers: map[server]bool{}, refused: true}
+
+		outage := &serviceOutage{servers: map[server]bool{}, refused: true}
 		first := sort.Search(len(failures), func(k int) bool { return !failures[k].Before(s.from) })
 		end := sort.Search(len(failures), func(k int) bool { return failures[k].After(s.last) })
-		o.Services, o.Failures = []string{service}, slices.Clone(failures[first:end])
-		if len(health.AttemptsAt(slices.Clone(o.Failures))) < 2 {
+		outage.Services = []string{service}
+		outage.Failures = slices.Clone(failures[first:end])
+		if len(health.AttemptsAt(slices.Clone(outage.Failures))) < 2 {
 			continue
 		}
-		o.From, o.Last, o.Opens, o.Ended = s.from, s.last, s.opens, s.ended
+
+		outage.From, outage.Last = s.from, s.last
+		outage.Opens = s.opens
+		outage.Ended = s.ended
 		if i+1 < len(spans) {
-			o.Closes = spans[i+1].opens
+			outage.Closes = spans[i+1].opens
 		}
 		if s.away != nil && s.away.isOwn {
-			o.Down = s.away.node
+			outage.Down = s.away.node
 		}
-		o.Nodes = c.Providers(service)
-		failed := index().selectDials(false, o.From, o.Last)
+		outage.Nodes = c.Providers(service)
+
+		failed := index().selectDials(false, outage.From, outage.Last)
 		atBackend := slices.DeleteFunc(slices.Clone(failed), func(k *observation) bool { return k.step != "server" })
 		for _, k := range atBackend {
 			if k.server != "" {
-				o.servers[server{k.log, k.server}] = true
-				o.refused = o.refused && k.reason == dialreason.Refused
+				outage.servers[server{k.log, k.server}] = true
+				outage.refused = outage.refused && k.reason == dialreason.Refused
 			}
 		}
-		o.AtBackend = 2*countDials(atBackend) > countDials(failed)
-		succeeded := index().selectDials(true, o.From.Add(staggered), o.Last.Add(-staggered))
-		o.total = 10*countDials(succeeded) <= countDials(failed)
+		outage.AtBackend = 2*countDials(atBackend) > countDials(failed)
+
+		succeeded := index().selectDials(true, outage.From.Add(staggered), outage.Last.Add(-staggered))
+		outage.total = 10*countDials(succeeded) <= countDials(failed)
+
 		// Before the backend server, a short first phase may be only one spell of an intermittent fault.
-		gaveWayAtBackend := o.AtBackend && !o.Closes.IsZero()
-		isPhase := !o.Opens.IsZero() || gaveWayAtBackend
-		if o.Last.Sub(o.From) >= minIncidentDuration || isPhase || c.hasFact(service) {
-			all = append(all, o)
+		gaveWayAtBackend := outage.AtBackend && !outage.Closes.IsZero()
+		isPhase := !outage.Opens.IsZero() || gaveWayAtBackend
+		if outage.Last.Sub(outage.From) >= minIncidentDuration || isPhase || c.hasFact(service) {
+			all = append(all, outage)
 		}
 	}
 	return all
@@ -207,6 +228,7 @@ func (n *Network) areIndependent(a, b *serviceOutage) bool {
 	if a.Services[0] == b.Services[0] {
 		return false
 	}
+
 	sameServer, sameNetwork := false, false
 	for x := range a.servers {
 		for y := range b.servers {
@@ -217,6 +239,7 @@ func (n *Network) areIndependent(a, b *serviceOutage) bool {
 	if sameServer {
 		return false
 	}
+
 	if a.AtBackend != b.AtBackend && a.isElsewhereThan(b) {
 		return true
 	}
@@ -227,6 +250,7 @@ func (n *Network) areIndependent(a, b *serviceOutage) bool {
 			return true
 		}
 	}
+
 	if !a.total || !b.total {
 		return false // one cause can let some dials through, so a success proves nothing
 	}

@@ -28,6 +28,7 @@ func (n *Network) outcomes(service string) []*observation {
 	if known, ok := n.outcomesOf[service]; ok {
 		return known
 	}
+
 	all := slices.Clone(n.byService[service])
 	for i := 0; service == "" && i < len(n.orderedLogs); i++ {
 		all = append(all, n.orderedLogs[i].observations...)
@@ -46,17 +47,21 @@ func (n *Network) markSuperseded() {
 	if !n.failed {
 		return
 	}
+
 	var all []*observation
 	for _, l := range n.orderedLogs {
 		all = append(all, l.observations...)
 	}
-	byCircuit, atHost := supersededByCircuit(all), failedArrivals(all)
+
+	byCircuit := supersededByCircuit(all)
+	atHost := failedArrivals(all)
 	for _, o := range all {
 		o.superseded = o.superseded || o.isAborted || byCircuit[o] || atHost[o] != nil
 		if failure := atHost[o]; failure != nil {
 			o.failsAfter(failure.time.Sub(o.time))
 		}
 	}
+
 	for _, observations := range n.byService {
 		supersedeUnanswered(observations)
 		supersedeInterrupted(observations)
@@ -72,6 +77,7 @@ func supersededByCircuit(observations []*observation) map[*observation]bool {
 	if !slices.ContainsFunc(observations, func(o *observation) bool { return !o.ok }) {
 		return out
 	}
+
 	established := map[uint64]bool{}
 	failed := map[uint64]bool{}
 	for _, o := range observations {
@@ -83,6 +89,7 @@ func supersededByCircuit(observations []*observation) map[*observation]bool {
 			established[o.circuit] = true
 		}
 	}
+
 	for _, o := range observations {
 		if failed[o.circuit] && o.ok != established[o.circuit] {
 			out[o] = true
@@ -108,6 +115,7 @@ func supersedeUnanswered(observations []*observation) {
 	for _, a := range arrivals {
 		clients[a.clientKey] = a.clientKey != ""
 	}
+
 	type claim struct {
 		arrival int
 		by      string // the kind of log
@@ -120,24 +128,28 @@ func supersedeUnanswered(observations []*observation) {
 		for end < len(arrivals) && !arrivals[end].at.After(f.at) {
 			end++
 		}
+
 		attempts := 1
 		if f.isFinal() {
 			attempts = maxAttempts
 		}
 		isNamed := f.loggedBy == "client" && clients[f.clientKey] // a router knows only the client's hostname
 		for i := end - 1; i >= max(0, end-maxConcurrent) && attempts > 0; i-- {
-			a, c := arrivals[i], claim{i, f.vantagePoint(), f.isFinal()}
+			a := arrivals[i]
+			c := claim{i, f.vantagePoint(), f.isFinal()}
 			isTooOld := f.at.Sub(a.at) > routerWait
 			isOtherClient := isNamed && a.clientKey != f.clientKey
 			if isTooOld || isOtherClient || claimed[c] {
 				continue
 			}
+
 			claimed[c] = true
 			a.failsAfter(f.at.Sub(a.at))
 			unanswered[a.observation] = append(unanswered[a.observation], a.at)
 			attempts--
 		}
 	}
+
 	for o, times := range unanswered {
 		o.discard(times)
 	}
@@ -171,8 +183,10 @@ func (o *observation) discard(times []time.Time) {
 		o.superseded = true
 		return
 	}
+
 	o.dials -= len(o.repeats) + 1 - len(kept)
-	o.time, o.span = o.time.Add(kept[0].Sub(o.firstTime())), kept[len(kept)-1].Sub(kept[0])
+	o.time = o.time.Add(kept[0].Sub(o.firstTime()))
+	o.span = kept[len(kept)-1].Sub(kept[0])
 	o.repeats = o.repeats[:0]
 	for _, at := range kept[1:] {
 		o.repeats = append(o.repeats, at.Sub(kept[0]))
@@ -186,6 +200,7 @@ func (n *Network) supersedePending(observations []*observation) {
 	// wait is how long other nodes took to give up on a dial, or 0 if one has succeeded since.
 	var wait time.Duration
 	end := event.Later(n.lastLine, n.around.End)
+
 	for _, o := range observations {
 		switch {
 		case o.isAborted:
@@ -202,9 +217,11 @@ func (n *Network) supersedePending(observations []*observation) {
 		case !o.ok:
 			failing[o.log] = o
 		case event.Later(end, o.log.node.Last).Sub(o.firstTime()).Abs() < wait:
-			o.superseded, o.pendingFor = true, wait // the host's own error takes minutes
+			o.superseded = true
+			o.pendingFor = wait // the host's own error takes minutes
 		case failing[o.log] != nil && n.mayStillFail(o, failing[o.log]):
-			o.superseded, o.pendingFor = true, failing[o.log].latestError()
+			o.superseded = true
+			o.pendingFor = failing[o.log].latestError()
 		default:
 			delete(failing, o.log)
 			wait = 0
@@ -214,7 +231,8 @@ func (n *Network) supersedePending(observations []*observation) {
 
 // mayStillFail reports whether the logs end before an arrival would have failed in the same way as an earlier dial.
 func (n *Network) mayStillFail(arrived, earlier *observation) bool {
-	at, host := arrived.firstTime(), arrived.log.node
+	at := arrived.firstTime()
+	host := arrived.log.node
 	waited := host.Last.Sub(at).Abs() // the clock may have been set back since
 	// A host whose dials work has nothing more to log, so only the other logs may show that time has passed.
 	isOverdue := at.IsZero() || !host.IsUnplaced && event.Later(n.lastLine, n.around.End).Sub(at) > connectTimeout

@@ -17,7 +17,7 @@ import (
 // proven recovery, where the error or its target changes, and where nobody dials for hours. It may include successes.
 type Period struct {
 	From, Last time.Time // the first and the last dial
-	Dials      int       // all that the logs show
+	Dials      int       // how many dials the logs show, whether or not they failed
 	// Failures counts the failed dials, and those from the first of them to the last. It is zero if the service worked.
 	Failures diagnosis.DialTally
 	Error
@@ -83,20 +83,26 @@ func (l *ledger) periods(service string, starts []time.Time) (all []Period) {
 			all = append(all, Period{From: s.first, Last: s.last, Dials: s.total()})
 		}
 	}
+
 	addSuccesses(&l.successes[0])
 	for i := 0; i < len(l.failures); {
 		end, recovered := l.endOfOutage(i, isFresh)
 		for _, part := range l.phases(i, end) {
 			tally := l.tally(part.start, part.end)
 			tally.Service = service
+
 			p := Period{From: tally.First.Time, Last: tally.Last.Time, Dials: max(tally.Dials, tally.Failed)}
-			p.Failures, p.Error, p.isFresh = tally, part.deciding.errorOf(), isFresh(part.start)
+			p.Failures = tally
+			p.Error = part.deciding.errorOf()
+			p.isFresh = isFresh(part.start)
 			p.Line.Source, p.Line.Line = part.deciding.source, part.deciding.line
 			if after := &l.successes[part.end]; !after.first.IsZero() && (part.end < end || !recovered) {
-				p.Last, p.Dials = after.last, p.Dials+after.total()
+				p.Last = after.last
+				p.Dials += after.total()
 			}
 			all = append(all, p)
 		}
+
 		if recovered {
 			addSuccesses(&l.successes[end])
 		}
@@ -111,7 +117,8 @@ func (l *ledger) endOfOutage(start int, isFresh func(int) bool) (end int, recove
 	var failed, succeeded dialCount
 	var worked time.Time // the last success during the outage
 	for end = start + 1; ; end++ {
-		f, after := l.failures[end-1], &l.successes[end]
+		f := l.failures[end-1]
+		after := &l.successes[end]
 		failed.add(f.observation, f.count)
 		hasWorked := after.canEnd(f)
 		isProven := hasWorked && isRecovery(failed.total(), succeeded.total(), after.total())
@@ -120,6 +127,7 @@ func (l *ledger) endOfOutage(start int, isFresh func(int) bool) (end int, recove
 			half := f.at.Add(-f.at.Sub(l.failures[start].at) / 2)
 			return end, isProven || hasWorked && worked.Before(half)
 		}
+
 		next := l.failures[end]
 		switch pause := next.at.Sub(f.at); {
 		case pause <= max(event.Nearby, next.delay()): // the lines may be about the same dial
@@ -128,6 +136,7 @@ func (l *ledger) endOfOutage(start int, isFresh func(int) bool) (end int, recove
 		case hasWorked && pause > maxOutagePause:
 			return end, true
 		}
+
 		if hasWorked && next.delay() == 0 && !l.hasOnlyLateTimeoutsFrom(end) {
 			succeeded.merge(&after.dialCount)
 			worked = after.last
@@ -177,8 +186,10 @@ type vote struct {
 func (l *ledger) phases(start, end int) (all []*phase) {
 	const minDials = 3
 	telling := l.telling(start, end)
+
 	// An error is in use until its last line that is not followed by a pause.
-	usedUntil, next := make([]int, len(telling)), map[Error]int{}
+	usedUntil := make([]int, len(telling))
+	next := map[Error]int{}
 	for k, i := range slices.Backward(telling) {
 		e := l.failures[i].errorOf()
 		usedUntil[k] = k
@@ -187,6 +198,7 @@ func (l *ledger) phases(start, end int) (all []*phase) {
 		}
 		next[e] = k
 	}
+
 	for k := 0; k < len(telling); {
 		p := &phase{start: telling[k], votes: map[Error]*vote{}}
 		// Sparse dials leave long pauses, so a phase also takes the lines that follow with its first error.
@@ -195,6 +207,7 @@ func (l *ledger) phases(start, end int) (all []*phase) {
 			until = max(until, usedUntil[k])
 			p.add(l.failures[telling[k]])
 		}
+
 		dials := p.decide()
 		if len(all) > 0 {
 			previous := all[len(all)-1]
@@ -209,11 +222,14 @@ func (l *ledger) phases(start, end int) (all []*phase) {
 		}
 		all = append(all, p)
 	}
+
 	all[0].start = start
 	for i, p := range all {
-		if p.end = end; i == 0 {
+		p.end = end
+		if i == 0 {
 			continue
 		}
+
 		// The other nodes log the same dial at about the same time.
 		same := l.index(l.failures[p.start].at.Add(-maxLogDelay))
 		p.start = max(same, all[i-1].start+1)
@@ -239,6 +255,7 @@ func (l *ledger) telling(start, end int) (positions []int) {
 			precise = append(precise, f.at)
 		}
 	}
+
 	for i := start; i < end; i++ {
 		f := l.failures[i]
 		if f.delay() == 0 && f.step == "server" && !f.isAbort {
@@ -246,6 +263,7 @@ func (l *ledger) telling(start, end int) (positions []int) {
 		} else if f.at.Sub(prompt) < f.delay() { // its dial was made before the error changed
 			continue
 		}
+
 		k, _ := slices.BinarySearchFunc(precise, f.at.Add(-routerWait), time.Time.Compare)
 		if f.step != stepUnsure || k == len(precise) || precise[k].Sub(f.at) > connectTimeout {
 			positions = append(positions, i)

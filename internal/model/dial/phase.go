@@ -71,21 +71,26 @@ func (n *Network) spansOf(service string) []*span {
 	if all, known := n.spans[service]; known {
 		return all
 	}
+
 	var all []*span
 	var worked *Period // since the last span
-	periods, hosts := n.Periods(service), n.hostLogs(service)
-	lastWorked, final := -1, n.lastPeriod(service)
+	periods := n.Periods(service)
+	hosts := n.hostLogs(service)
+	lastWorked := -1
+	final := n.lastPeriod(service)
 	endsFailing := final.endsFailing() && n.lastLine.Sub(final.Last) <= minPhase
 	for i, p := range periods {
 		if !p.IsFailing() {
 			lastWorked = i
 		}
 	}
+
 	for i, p := range periods {
 		if !p.IsFailing() {
 			worked = &p
 			continue
 		}
+
 		next := &span{Error: p.Error, from: p.From, last: p.Failures.Last.Time, failed: p.Failures.Failed}
 		next.succeeded = p.Dials - next.failed
 		isLast := i == len(periods)-1
@@ -95,11 +100,13 @@ func (n *Network) spansOf(service string) []*span {
 			next.Step = beforeBackend
 		}
 		next.isAftermath = len(all) > 0 && n.restartedWithoutController(hosts, all[len(all)-1], next)
+
 		if len(all) == 0 || !all[len(all)-1].absorb(next, worked) {
 			all = append(all, next)
 		}
 		worked = nil
 	}
+
 	var absences []absence
 	for _, node := range n.providers(service) {
 		absences = append(absences, n.absencesOf(node)...)
@@ -112,6 +119,7 @@ func (n *Network) spansOf(service string) []*span {
 			all = slices.Delete(all, i+1, i+2)
 		}
 	}
+
 	n.spans[service] = all
 	return all
 }
@@ -158,6 +166,7 @@ func (s *span) absorb(next *span, worked *Period) bool {
 	sparesSome := s.Error == next.Error && 2*s.succeeded > s.failed
 	recovered := worked != nil && pause >= MinRecovery && !sparesSome
 	bothArePhases := s.isSignificant() && (next.isSignificant() || next.endsLogs)
+
 	switch {
 	case pause > maxOutagePause:
 	case recovered && bothArePhases:
@@ -169,12 +178,14 @@ func (s *span) absorb(next *span, worked *Period) bool {
 	case isNewFault && s.isAtBackend():
 		next.opens = s.last.Add(event.Simultaneous)
 	case isNewFault:
-		next.opens, s.ended = event.Later(s.last, next.from.Add(-event.Simultaneous)), next.from
+		next.opens = event.Later(s.last, next.from.Add(-event.Simultaneous))
+		s.ended = next.from
 	default:
 		if !s.isSignificant() && (s.Step == "" || next.failed > s.failed) {
 			s.Error = next.Error
 		}
-		s.last, s.failed = next.last, s.failed+next.failed
+		s.last = next.last
+		s.failed += next.failed
 		s.succeeded += next.succeeded + cmp.Or(worked, &Period{}).Dials
 		return true
 	}
@@ -203,7 +214,10 @@ func (s *span) outlastsPause(next *span) bool {
 		next.opens = event.Later(next.opens, event.Earlier(s.away.until, next.from.Add(-event.Simultaneous)))
 		return false
 	}
-	s.last, s.failed, s.ended = next.last, s.failed+next.failed, next.ended
+
+	s.last = next.last
+	s.failed += next.failed
+	s.ended = next.ended
 	return true
 }
 
@@ -213,6 +227,7 @@ func (n *Network) cutAtReturn(service string, s *span, absences []absence) *span
 	if s.isAtBackend() || !s.isSignificant() {
 		return nil
 	}
+
 	for i := range absences {
 		a := &absences[i]
 		begins := a.from.Sub(s.from) <= minPhase && s.from.Sub(a.from) <= event.Related && a.from.After(s.opens)
@@ -228,14 +243,19 @@ func (n *Network) cutAtReturn(service string, s *span, absences []absence) *span
 	if s.away == nil || s.away.until.IsZero() || s.last.Sub(s.away.until) < maxCatchUp {
 		return nil
 	}
+
 	back := s.away.until
-	before, after := n.Tally(service, s.from, back), n.Tally(service, back, s.last)
+	before := n.Tally(service, s.from, back)
+	after := n.Tally(service, back, s.last)
 	rest := &span{Error: s.Error, from: after.First.Time, last: s.last, failed: after.Failed, opens: back}
 	if before.Failed == 0 || !rest.isSignificant() {
 		return nil
 	}
-	rest.ended, s.ended = s.ended, back
-	s.last, s.failed = before.Last.Time, before.Failed
+
+	rest.ended = s.ended
+	s.ended = back
+	s.last = before.Last.Time
+	s.failed = before.Failed
 	return rest
 }
 
@@ -253,6 +273,7 @@ func (n *Network) providers(service string) []*nodes.Node {
 	if known {
 		return all
 	}
+
 	logs := n.hostLogs(service)
 	for _, router := range n.terminatingRouters(&Dial{Service: service, all: n.byService[service]}) {
 		logs = append(logs, n.logsOfRouter(router)...)
@@ -262,6 +283,7 @@ func (n *Network) providers(service string) []*nodes.Node {
 			all = append(all, l.node)
 		}
 	}
+
 	n.providersOf[service] = all
 	return all
 }
@@ -279,6 +301,7 @@ func (n *Network) absencesOf(node *nodes.Node) (all []absence) {
 			all[len(all)-1].until = p.From
 		}
 	}
+
 	for _, c := range n.around.Connections[node.Name].OfKind(diagnosis.ControlChannel) {
 		if c.State == connection.Down && c.Recovery != nil && node.RouterID != "" {
 			all = append(all, absence{node: node.Name, from: c.Time, until: c.Until})

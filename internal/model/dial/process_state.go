@@ -19,12 +19,14 @@ func (n *Network) isLoggedOut(d *Dial, l *processLog) bool {
 	if l.authFailure == nil {
 		return false
 	}
+
 	first, last := n.timeOf(l.authFailure), n.timeOf(l.authRetry)
 	lasted := l.logsRecoveries || last.Sub(first) > maxBurst
 	if len(d.failing) > 0 {
 		beganTogether := first.Sub(d.Since()) <= routerWait && d.Since().Sub(last) <= minIncidentDuration
 		return (lasted || beganTogether) && n.stillApplies(d, l.authFailure)
 	}
+
 	if l.logsRecoveries {
 		return true // the log would show a later authentication
 	}
@@ -54,6 +56,7 @@ func (n *Network) shutdownBefore(d *Dial, l *processLog) *event.Match {
 	if p.State != diagnosis.MemberStopped || p.Process == nil {
 		return nil
 	}
+
 	for _, m := range []*event.Match{p.Process.Shutdown, p.Line} {
 		if m != nil && n.logOf(m) != nil && n.stillApplies(d, m) && !n.mayBeFutileRestart(d, m) {
 			return m
@@ -93,10 +96,14 @@ func (n *Network) mayBeFutileRestart(d *Dial, m *event.Match) bool {
 	if d.Why != dialreason.NobodyHosts || len(d.decisive) == 0 || m == nil {
 		return false
 	}
-	first, last, l := d.decisive[0], d.lastFailure(), n.logOf(m)
+
+	first := d.decisive[0]
+	last := d.lastFailure()
+	l := n.logOf(m)
 	if l == nil || !first.isComparableWith(l) || !last.isComparableWith(l) {
 		return false
 	}
+
 	at := n.timeOf(m)
 	return at.Sub(first.firstTime()) > health.LateFailure && last.lastTime().Sub(at) < event.Nearby
 }
@@ -120,13 +127,15 @@ func (n *Network) mayHaveHostLog(d *Dial) bool {
 func (n *Network) terminatingRouters(d *Dial) []string {
 	all := map[string]bool{}
 	add := func(router string) { all[n.routers.Name(router)] = true }
+
 	for _, service := range []string{d.Service, n.names.Services.IDOf[d.Service]} {
 		for router := range n.terminators[service] {
 			add(router)
 		}
 	}
 	for _, o := range d.all {
-		if add(o.capture(capture.Egress)); o.loggedBy == "egress-router" {
+		add(o.capture(capture.Egress))
+		if o.loggedBy == "egress-router" {
 			add(o.log.node.RouterID)
 		}
 	}
@@ -134,6 +143,7 @@ func (n *Network) terminatingRouters(d *Dial) []string {
 	if len(all) > 0 {
 		return slices.Sorted(maps.Keys(all))
 	}
+
 	for _, host := range n.hostLogs(d.Service) {
 		add(host.node.RouterID)
 		for _, router := range host.connections.EdgeRouters() {
@@ -177,6 +187,7 @@ func (n *Network) outageOf(d *Dial, name string, logs []*processLog) routerOutag
 			o.disconnected = c.Match
 		}
 	}
+
 	if len(logs) > 0 {
 		l := slices.MaxFunc(logs, func(a, b *processLog) int { return a.latest.Compare(b.latest) })
 		o.stopped = n.shutdownBefore(d, l)
@@ -185,6 +196,7 @@ func (n *Network) outageOf(d *Dial, name string, logs []*processLog) routerOutag
 			o.retry = c.Retry()
 		}
 	}
+
 	if connected && d.Why != dialreason.RouterGone {
 		o.lost = nil
 		o.retry = nil

@@ -17,10 +17,12 @@ func (n *Network) SuccessAt(service string, from time.Time) *event.Match {
 		if !o.ok {
 			continue
 		}
-		if found = o; !o.firstTime().Before(from) {
+		found = o
+		if !o.firstTime().Before(from) {
 			break
 		}
 	}
+
 	if found == nil {
 		return nil
 	}
@@ -41,6 +43,7 @@ func (n *Network) LastFailure(service string) *event.Match {
 	if len(failures) == 0 {
 		return nil
 	}
+
 	last := failures[len(failures)-1]
 	line := n.cite(last.match)
 	line.LastAt = last.at

@@ -59,7 +59,9 @@ func (n *Network) Breakthrough(client string, from time.Time) (at time.Time, isP
 	if len(attempts) < minDials {
 		return time.Time{}, false
 	}
-	last, end := latest(earlier).lastTime(), latest(own).lastTime()
+
+	last := latest(earlier).lastTime()
+	end := latest(own).lastTime()
 	later := selectDials(own, false, last.Add(1), end)
 	// Errors that alternate, as with one hung edge router of two, are both current.
 	pace := last.Sub(attempts[0]) / time.Duration(len(attempts)-1)
@@ -67,6 +69,7 @@ func (n *Network) Breakthrough(client string, from time.Time) (at time.Time, isP
 	if !hasStopped || !generic.Every(later, func(o *observation) bool { return o.reach() == ReachedHost }) {
 		return time.Time{}, false
 	}
+
 	further := servicesOf(later)
 	isProven = generic.Every(servicesOf(earlier), func(service string) bool {
 		return slices.Contains(further, service)

@@ -41,6 +41,7 @@ func Read(store *record.Store, writers []*nodes.Node, listed []Listed) *Lines {
 		f := &folder{counted: map[sighting]bool{}, began: map[socket]time.Time{}}
 		return func(i int) { readers[i].read(f, recent) }
 	})
+
 	lines := &Lines{newLogSet()}
 	for _, r := range readers {
 		lines.merge(&r.logSet)
@@ -48,6 +49,7 @@ func Read(store *record.Store, writers []*nodes.Node, listed []Listed) *Lines {
 	for _, row := range listed {
 		lines.addListed(row)
 	}
+
 	lines.nameServices()
 	lines.useServiceNames()
 	fillServices(lines.orderedLogs...)
@@ -98,6 +100,7 @@ func (r *reader) read(f *folder, recent int) {
 		}
 	}
 	f.flush(len(f.pending))
+
 	for _, l := range r.orderedLogs { // at most one
 		for _, piece := range r.pieces {
 			r.logs[piece.Key] = l
@@ -116,6 +119,7 @@ func (r *reader) add(line *record.Line, f *folder, canFold bool) {
 			f.add(o)
 			continue
 		}
+
 		l := r.ensureLog(line.Model[i])
 		l.latest = line.Time
 		m := line.Match(i)
@@ -135,6 +139,7 @@ func (s *logSet) merge(later *logSet) {
 		s.orderedLogs = append(s.orderedLogs, l)
 	}
 	maps.Copy(s.logs, later.logs)
+
 	s.names.Merge(later.names)
 	for service, routers := range later.terminators {
 		for router := range routers {

@@ -28,11 +28,13 @@ func (n *Network) countFailures() (all runningCount, byWord map[string]runningCo
 	for _, l := range n.orderedLogs {
 		failures = append(failures, generic.Filter(l.observations, func(o *observation) bool { return !o.ok })...)
 	}
+
 	groups := map[string][]*observation{}
 	for _, o := range failures {
 		groups[o.step] = append(groups[o.step], o)
 		groups[o.reason] = append(groups[o.reason], o)
 	}
+
 	byWord = map[string]runningCount{}
 	for word, group := range groups {
 		byWord[word] = newRunningCount(group)
@@ -57,6 +59,7 @@ func newRunningCount(failures []*observation) (c runningCount) {
 			o.eachDial(seen, func(at time.Time, count int) { c[i] = append(c[i], subtotal{at, count}) })
 		}
 	}
+
 	for _, sums := range c {
 		slices.SortFunc(sums, func(a, b subtotal) int { return a.at.Compare(b.at) })
 		for i := 1; i < len(sums); i++ {

@@ -37,6 +37,7 @@ func (n *Network) Recovery(e *health.Outage) (at time.Time) {
 	if _, unnamed := routes[route{}]; unnamed {
 		return time.Time{}
 	}
+
 	for r, reason := range routes {
 		next := firstKnown(e.NextSuccess(n.successesOn(r)), n.nextRepair(r.service, reason, e))
 		if next.IsZero() && r.service == "" {
@@ -53,12 +54,14 @@ func (n *Network) Recovery(e *health.Outage) (at time.Time) {
 // recoveryOfClient returns the first success on a route without a service after the intermittent failures e, if too
 // many succeeded in a row to be chance. Otherwise it returns the zero time.
 func (n *Network) recoveryOfClient(r route, e *health.Outage) time.Time {
-	times, until := n.successesOn(r), n.lastLine
+	times := n.successesOn(r)
+	until := n.lastLine
 	failures := n.logOf(e.Lines[len(e.Lines)-1]).failures
 	isLater := func(i int) bool { return failures[i].lastTime().Sub(e.Last) > event.Simultaneous }
 	if i := sort.Search(len(failures), isLater); i < len(failures) {
 		until = failures[i].firstTime()
 	}
+
 	after := func(t time.Time) int { return sort.Search(len(times), func(i int) bool { return times[i].After(t) }) }
 	first, end := after(e.Last), after(until.Add(-maxAbortDelay)) // the last dials may yet be aborted
 	isProven := isRecovery(len(health.Attempts(e.Lines)), first-after(e.From), end-first)
@@ -80,26 +83,32 @@ type ServiceRecovery struct {
 
 // RecoveryOf returns whether and when a service worked again after the failures from one time to another.
 func (n *Network) RecoveryOf(service string, from, last time.Time) (rec ServiceRecovery) {
-	reason, r := "", route{service: n.names.Services.Name(service)}
+	reason := ""
+	r := route{service: n.names.Services.Name(service)}
 	l := n.ledgerOf(service)
 	if i := l.index(last.Add(1)); i > 0 {
 		f := l.failures[i-1]
-		if reason = f.reason; f.isDenial() {
+		reason = f.reason
+		if f.isDenial() {
 			r = f.route()
 		}
 	}
+
 	signs := n.successesOn(r)
 	failures := &health.Outage{From: from, Last: last}
 	switch p := n.nextWorkingPeriod(service, last); {
 	case p == nil:
-	case reason != "" && p.From.Before(last) && areLateFailures(p.From, last, p.Last): // those of other services
+	case reason != "" && p.From.Before(last) && areLateFailures(p.From, last, p.Last):
+		// The late failures are those of other services.
 		rec.Dialed, _ = health.FirstBetween(signs, last, time.Time{})
 	case reason == "" || p.From.Before(last): // the periods do not know these failures, whose lines are not traced
 		rec.Dialed = failures.NextSuccess(signs)
 	default:
 		rec.Dialed, _ = health.FirstBetween(signs, p.From, time.Time{})
 	}
-	if rec.At = rec.Dialed; !n.leftBackendFailing(service, from, last) {
+
+	rec.At = rec.Dialed
+	if !n.leftBackendFailing(service, from, last) {
 		rec.At = firstKnown(rec.Dialed, n.nextRepair(r.service, reason, failures))
 	}
 
@@ -167,6 +176,7 @@ func (n *Network) RouteSuccesses(lines []*event.Match) (times []time.Time, logge
 	if first == nil || first.service == "" {
 		return nil, false
 	}
+
 	times = n.successesOn(first.route())
 	if isServiceWide(first.reason) {
 		times = slices.SortedFunc(slices.Values(slices.Concat(times, n.hostedAt[first.service])), time.Time.Compare)
@@ -232,10 +242,12 @@ func (n *Network) failuresBefore(m *event.Match, period time.Duration) []*observ
 	if l == nil || l.node.IsUnplaced {
 		return nil
 	}
+
 	if l.failures == nil {
 		l.failures = slices.DeleteFunc(slices.Clone(l.observations), func(o *observation) bool { return o.ok })
 		slices.SortStableFunc(l.failures, func(a, b *observation) int { return a.lastTime().Compare(b.lastTime()) })
 	}
+
 	after := func(t time.Time) int {
 		return sort.Search(len(l.failures), func(i int) bool { return l.failures[i].lastTime().After(t) })
 	}

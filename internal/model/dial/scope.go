@@ -32,6 +32,7 @@ func (n *Network) recordAffectedScope(d *Dial) {
 	if len(unaffected) == 0 || len(affected) == 0 {
 		return
 	}
+
 	working := slices.DeleteFunc(successes, func(o *observation) bool { return !unaffected[o.clientKey] })
 	others := textutil.Count(countClients(working), "other client", "other clients")
 	if d.Step == "controller" || d.Step == "path" { // these affect all clients of a router
@@ -84,6 +85,7 @@ func onlyFailingServer(failures, successes []*observation) string {
 		}
 		server = cmp.Or(o.server, server)
 	}
+
 	if slices.ContainsFunc(successes, func(o *observation) bool { return o.server != "" && o.server != server }) {
 		return server
 	}
@@ -117,6 +119,7 @@ func (n *Network) CommonFactor(services []string, from, to time.Time) string {
 	if succeeded < minDials || total < minDials {
 		return ""
 	}
+
 	for _, factor := range []struct{ step, verb string }{
 		{"ingress-router", "entered through"}, {"controller", "were routed by"}, {"client", "came from"},
 	} {
@@ -126,6 +129,7 @@ func (n *Network) CommonFactor(services []string, from, to time.Time) string {
 				byLog[o.log] = append(byLog[o.log], o)
 			}
 		}
+
 		// With only one such log, all failures would seem to be its own.
 		logs := slices.DeleteFunc(slices.Clone(n.orderedLogs), func(l *processLog) bool {
 			return !l.steps[factor.step] && (factor.step != "ingress-router" || l.node.RouterID == "")

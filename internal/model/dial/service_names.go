@@ -18,6 +18,7 @@ func (s *logSet) nameServices() {
 			}
 		}
 	}
+
 	for _, l := range s.orderedLogs {
 		for _, o := range l.observations {
 			name := o.service
@@ -34,7 +35,8 @@ func (s *logSet) nameServices() {
 // nameServicesByTime learns the names of the services that a terminating router logs only by ID, and their host only by
 // name. The router's dials must arrive at the host under one name, and those of no other ID under that name.
 func (s *logSet) nameServicesByTime() {
-	forwarded, arrived := map[string][]time.Time{}, map[string][]time.Time{}
+	forwarded := map[string][]time.Time{}
+	arrived := map[string][]time.Time{}
 	for _, l := range s.orderedLogs {
 		for _, o := range l.observations {
 			switch {
@@ -46,7 +48,9 @@ func (s *logSet) nameServicesByTime() {
 			}
 		}
 	}
-	namesOf, idCount := map[string][]string{}, map[string]int{}
+
+	namesOf := map[string][]string{}
+	idCount := map[string]int{}
 	for name, arrivals := range arrived {
 		slices.SortFunc(arrivals, time.Time.Compare)
 		for id, dials := range forwarded {
@@ -56,6 +60,7 @@ func (s *logSet) nameServicesByTime() {
 			}
 		}
 	}
+
 	for _, id := range textutil.SortedKeys(namesOf) {
 		if names := namesOf[id]; len(names) == 1 && idCount[names[0]] == 1 && names[0] != id {
 			s.names.Services.Add(names[0], id)
@@ -69,11 +74,18 @@ func (s *logSet) nameServicesByTime() {
 // arriveAs reports whether nearly all of a router's last dials coincide with one of some sorted arrivals. A busy
 // service has an arrival at any time, so most of the dials must not coincide with one if they are shifted.
 func arriveAs(dials, arrivals []time.Time) bool {
-	const minDials, maxDials, tolerance, shift = 5, 50, 500 * time.Millisecond, 3700 * time.Millisecond
+	const (
+		minDials  = 5
+		maxDials  = 50
+		tolerance = 500 * time.Millisecond
+		shift     = 3700 * time.Millisecond
+	)
+
 	hasArrival := func(at time.Time) bool {
 		i, _ := slices.BinarySearchFunc(arrivals, at.Add(-tolerance), time.Time.Compare)
 		return i < len(arrivals) && arrivals[i].Sub(at) <= tolerance
 	}
+
 	var total, hits, chance int
 	for i := len(dials) - 1; i >= 0 && total < maxDials && total-hits <= maxDials/10; i-- {
 		if dials[i].Sub(arrivals[len(arrivals)-1]) > tolerance || arrivals[0].Sub(dials[i]) > tolerance {

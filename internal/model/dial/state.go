@@ -35,13 +35,16 @@ func (n *Network) StateOf(service string, r *diagnosis.Result, works WorksFunc, 
 	if len(failing) > 0 && n.hasRecoveredFrom(d, latest(failing), works) {
 		failing = nil
 	}
+
 	s := &ServiceState{Trace: d}
-	if s.Incident, s.Tally = n.failingIn(current, d.Service, r); n.isOver(s, failing) {
+	s.Incident, s.Tally = n.failingIn(current, d.Service, r)
+	if n.isOver(s, failing) {
 		s.Incident, s.Tally = nil, diagnosis.DialTally{}
 	}
 	if len(failing) == 0 && s.Tally.Failed > 0 { // the outage is intermittent, and its last dial succeeded
 		failing = selectDials(failures, false, s.Tally.First.Time, s.Tally.Last.Time)
 	}
+
 	n.trace(d, failing)
 	if len(failing) > 0 {
 		n.judgeFailures(s, earlier, r)
@@ -65,6 +68,7 @@ func (n *Network) hasRecoveredFrom(d *Dial, last *observation, works WorksFunc) 
 	if last.time.IsZero() || !works(d.Service, clients) {
 		return false
 	}
+
 	isOld := last.log.node.Last.Sub(last.lastTime()) > maxIncidentAge
 	return isOld || slices.ContainsFunc(d.successes, func(o *observation) bool { return last.isComparableWith(o.log) })
 }
@@ -83,6 +87,7 @@ func (n *Network) failingIn(
 			return f, tally
 		}
 	}
+
 	for _, f := range incidents {
 		if f.Affects(service) || r.TracedIn(f, service) != nil {
 			return f, diagnosis.DialTally{}
@@ -110,10 +115,12 @@ func (n *Network) judgeFailures(s *ServiceState, earlier []*diagnosis.Diagnosis,
 		covering := slices.DeleteFunc(slices.Clone(earlier), func(f *diagnosis.Diagnosis) bool {
 			return last.Before(f.From.Time) || last.Sub(event.Later(f.Until.Time, f.Last.Time)) > routerWait
 		})
-		if s.Incident, s.Tally = n.failingIn(covering, d.Service, r); s.Incident != nil {
+		s.Incident, s.Tally = n.failingIn(covering, d.Service, r)
+		if s.Incident != nil {
 			s.Status = diagnosis.DialsResolved
 		}
 	}
+
 	if p := n.lastPeriod(d.Service); s.Tally.Failed == 0 && p.IsFailing() {
 		s.Tally = p.Failures
 	}
@@ -130,6 +137,7 @@ func (n *Network) judgeSuccesses(s *ServiceState, current []*diagnosis.Diagnosis
 	if !namesService {
 		s.Incident = n.threatTo(d, current)
 	}
+
 	wouldFail := d.isBlocked() && d.Why != dialreason.NotCaught
 	switch {
 	case d.Dials == 0 && (namesService || wouldFail):
@@ -138,17 +146,23 @@ func (n *Network) judgeSuccesses(s *ServiceState, current []*diagnosis.Diagnosis
 		s.Status = diagnosis.DialsFail
 	case s.Incident != nil && d.Dials > 0 && s.Incident.From.After(d.lastAttempt()):
 		s.Status = diagnosis.DialsOutdated
-		d.Step, d.Why, d.Missing, d.originLines = "", "", nil, nil // its successes say nothing about now
+		// The earlier successes say nothing about the present.
+		d.Step, d.Why = "", ""
+		d.Missing = nil
+		d.originLines = nil
 	case d.isBlocked():
 		s.Status = diagnosis.DialsBlocked
 	case d.Dials == 0:
-		s.Status, s.Incident = diagnosis.NoDials, nil
+		s.Status = diagnosis.NoDials
+		s.Incident = nil
 	case s.Incident != nil && (n.onlyClient == nil || !namesService):
 		s.Status = diagnosis.DialsAtRisk
 	case d.Failed > 0:
-		s.Status, s.Incident = diagnosis.DialsRecovered, nil
+		s.Status = diagnosis.DialsRecovered
+		s.Incident = nil
 	default:
-		s.Status, s.Incident = diagnosis.DialsSucceed, nil
+		s.Status = diagnosis.DialsSucceed
+		s.Incident = nil
 	}
 }
 
@@ -172,12 +186,17 @@ func (n *Network) judgeTunnelers(s *ServiceState, current []*diagnosis.Diagnosis
 		}
 
 		if !since.Before(d.lastAttempt()) {
-			s.Status, s.Incident, s.Offline = diagnosis.DialsOutdated, current[i], l.node.Label()
-			d.Step, d.Missing, d.scope = "", nil, says+"."
+			s.Status = diagnosis.DialsOutdated
+			s.Incident = current[i]
+			s.Offline = l.node.Label()
+			d.Step = ""
+			d.Missing = nil
+			d.scope = says + "."
 			return
 		}
 		if _, isHost := l.hosts[d.Service]; !isHost && n.onlyClient == nil { // the later dials are those of others
-			s.Status, s.Incident = diagnosis.DialsAtRisk, current[i]
+			s.Status = diagnosis.DialsAtRisk
+			s.Incident = current[i]
 		}
 	}
 }

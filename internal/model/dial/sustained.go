@@ -17,6 +17,7 @@ func (n *Network) SustainedOutages(observed time.Duration) (all []health.Outage)
 	if !n.failed {
 		return nil
 	}
+
 	for _, p := range n.subjectPools() {
 		all = append(all, p.Outages()...)
 	}
@@ -34,9 +35,11 @@ func (n *Network) subjectPools() (pools []health.Pool) {
 		p.Successes = successes
 		pools = append(pools, p)
 	}
+
 	for _, service := range textutil.SortedKeys(n.byService) {
 		add(n.outcomes(service), func(from, to time.Time) []time.Time { return n.Successes(service, from, to) })
 	}
+
 	byClient := sync.OnceValue(func() map[string][]*observation {
 		all := map[string][]*observation{}
 		for _, o := range n.outcomes("") {
@@ -62,6 +65,7 @@ func (n *Network) subjectPools() (pools []health.Pool) {
 			return timesOf(byClient()[stranded[0].clientKey], true)
 		})
 	}
+
 	for _, router := range textutil.SortedKeys(byRouter) {
 		add(byRouter[router], nil)
 	}

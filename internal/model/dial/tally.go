@@ -26,6 +26,7 @@ func (n *Network) KeptFailing(from, to time.Time) (tallies []diagnosis.DialTally
 	if to.Sub(from) < time.Minute {
 		return nil
 	}
+
 	for _, service := range append(n.Services(), "") {
 		t := n.Tally(service, from, to)
 		if t.Failed >= minDials && 2*t.Failed > t.Dials && t.Last.Sub(t.First.Time) >= time.Minute {
@@ -48,6 +49,7 @@ func (n *Network) CountUntraced(nodes map[string]bool, from, to time.Time) int {
 			failures = append(failures, o)
 		}
 	}
+
 	count := countDials(failures)
 	for _, traced := range named {
 		count -= countDials(traced)
@@ -64,6 +66,7 @@ func (n *Network) ServicesCutOffWith(services []string, from, to time.Time) (fou
 			shared[o.errorOf()] = o.step == "path" && o.target != "" || o.controllerUnreachable()
 		}
 	}
+
 	isShared := func(o *observation) bool { return shared[o.errorOf()] }
 	for _, service := range textutil.SortedKeys(n.byService) {
 		dials := n.outcomes(service)
@@ -95,11 +98,13 @@ func (n *Network) Successes(service string, from, to time.Time) (times []time.Ti
 		if !o.ok {
 			continue
 		}
+
 		first, _ := slices.BinarySearch(o.repeats, from.Sub(o.firstTime()))
 		end, _ := slices.BinarySearch(o.repeats, to.Sub(o.firstTime()))
 		near := observation{repeats: o.repeats[max(0, first-1):min(len(o.repeats), max(first, end)+1)]}
 		times = near.appendTimes(times, o.firstTime())
 	}
+
 	slices.SortFunc(times, time.Time.Compare)
 	return times
 }
@@ -121,6 +126,7 @@ func timesOf(all []*observation, ok bool) []time.Time {
 			size += 1 + len(o.repeats)
 		}
 	}
+
 	times := slices.Grow([]time.Time(nil), size)
 	for _, o := range all {
 		if o.ok == ok {
@@ -159,6 +165,7 @@ func (n *Network) HostSuccesses(node, service string, end time.Time) (times []ti
 			}
 		}
 	}
+
 	all = slices.DeleteFunc(all, func(o *observation) bool { return o.superseded || o.firstTime().After(end) })
 	return timesOf(all, true), logged
 }
@@ -213,14 +220,17 @@ func (n *Network) ServerAccepted(services []string, from, to time.Time) (fromAny
 	if len(failing) == 0 {
 		return false, false
 	}
+
 	accepted := map[string][]*observation{} // by address
 	for _, o := range selectDials(n.outcomes(""), true, to.Add(-to.Sub(from)/4), to.Add(-routerWait)) {
 		accepted[o.server] = append(accepted[o.server], o)
 	}
+
 	for s := range failing {
 		for _, o := range accepted[s.address] {
 			if at := (server{o.log, o.server}); s.is(at) {
-				fromAny, fromOther = true, fromOther || !failing[at]
+				fromAny = true
+				fromOther = fromOther || !failing[at]
 			}
 		}
 	}

@@ -18,6 +18,7 @@ func (lines *Lines) Traffic() []*clock.Traffic {
 	if len(lines.orderedLogs) < 2 {
 		return nil
 	}
+
 	all := make([]*clock.Traffic, len(lines.orderedLogs))
 	panics.Each(len(all), len(all), func() func(int) {
 		return func(i int) {
@@ -42,6 +43,7 @@ func (l *processLog) eventsWithIDs() (events []clock.Event) {
 			events = append(events, clock.Event{ID: o.circuitName(), At: o.time, IsExact: o.ok})
 		}
 	}
+
 	for _, e := range l.connections.Events() {
 		// A controller may learn of a link long after it was established.
 		linkEstablished := e.Kind == diagnosis.RouterLink && e.State == connection.Up
@@ -70,11 +72,13 @@ func (o *observation) subjects() (subjects []clock.Subject) {
 	} else if conn != "" && (o.reason != dialreason.Unanswered || o.service == "") {
 		add("connection "+conn, clock.ByConnection)
 	}
+
 	reachedHost := o.loggedBy == "host" || o.loggedBy == "egress-router" && o.ok
 	if o.service != "" && reachedHost { // a host logs no circuit
 		add("service "+o.service, clock.ByService)
 		add("hosted", clock.ByService) // the router may know only the ID of the service, and the host only its name
 	}
+
 	failedWithoutCircuit := o.circuit == 0 && o.reason != ""
 	if failedWithoutCircuit && (o.loggedBy == "controller" || o.loggedBy == "ingress-router") {
 		add("failure "+o.reason+" "+o.service, clock.ByService)

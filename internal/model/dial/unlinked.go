@@ -27,6 +27,7 @@ func (n *Network) UnlinkingRestart(from, to time.Time) *event.Match {
 	if len(d.failing) == 0 {
 		return nil
 	}
+
 	sortByTime(d.failing)
 	last := d.lastFailure()
 	for _, end := range []string{capture.To, capture.From} {
@@ -56,6 +57,7 @@ func (q inquiry) unlinkingStart(l *processLog, at time.Time) *event.Match {
 	if start == nil || q.logOf(start) == nil || q.Since().Before(previous.To.Add(-maxLogDelay)) {
 		return nil
 	}
+
 	workedSince := func(p Period) bool { return !p.IsFailing() && p.Last.After(current.From) && p.From.Before(at) }
 	services := map[string]bool{}
 	for _, o := range q.failing {
@@ -66,6 +68,7 @@ func (q inquiry) unlinkingStart(l *processLog, at time.Time) *event.Match {
 			return nil
 		}
 	}
+
 	isOnline := func(peer string) bool {
 		name := q.routers.Name(peer)
 		return !q.outageOf(q.Dial, name, q.logsOfRouter(name)).offline()
@@ -73,6 +76,7 @@ func (q inquiry) unlinkingStart(l *processLog, at time.Time) *event.Match {
 	if !slices.ContainsFunc(q.linkPeersAtExit(l.node.Name, previous), isOnline) {
 		return nil
 	}
+
 	for node, all := range q.around.Connections {
 		if slices.ContainsFunc(all, func(s *health.Span) bool {
 			return peerOfLink(s, node, l.node.Name) != "" && showsLinkActivity(s, previous.To, current.From, at)
