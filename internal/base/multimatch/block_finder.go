@@ -245,7 +245,13 @@ func (w *wuManber) scan(b []byte, ends, last *[ScanParts]int, stops *[maxStops]i
 		}
 
 		// Separate variables stay in registers.
-		e0, e1, e2, e3, e4, e5 := ends[0], ends[1], ends[2], ends[3], ends[4], ends[5]
+		e0 := ends[0]
+		e1 := ends[1]
+		e2 := ends[2]
+		e3 := ends[3]
+		e4 := ends[4]
+		e5 := ends[5]
+
 		for ; rounds > 0; rounds-- {
 			e0, n = advanceWindow(e0, shift[hash4(load4(b, e0))], stops, n)
 			e1, n = advanceWindow(e1, shift[hash4(load4(b, e1))], stops, n)
