@@ -29,6 +29,14 @@ func (d *InstallationDetector) Names() []string {
 	return names
 }
 
+// ServerNames returns those of Names that a controller or a router can have.
+func (d *InstallationDetector) ServerNames() []string {
+	return slices.DeleteFunc(d.Names(), func(name string) bool {
+		in, _ := d.ByID(name)
+		return in.IsDesktop()
+	})
+}
+
 // ByID returns the installation that one of Names stands for.
 func (d *InstallationDetector) ByID(id string) (DetectedInstallation, error) {
 	for i := range d.config.Types {

@@ -16,12 +16,22 @@ const DocumentationURL = "https://netfoundry.io/docs/openziti"
 type Procedure struct {
 	*Recipe
 	Installation string           // the ID of its type; "" if unknown
-	Flags        string           // those of "zlog rules show" that select its target
 	Setup        []diagnosis.Step // the steps of the nested recipes that are marked once, and then Prepare
 	Steps        []diagnosis.Step
 	// The steps that change something, but whose command has no form for the installation. If there are any, the
 	// procedure cannot be followed.
 	Unavailable []diagnosis.Step
+
+	target Target
+	set    *Set
+}
+
+// AskForBranch returns the step to show in place of a procedure that has steps for several versions or installations.
+func (p *Procedure) AskForBranch() diagnosis.Step {
+	st := diagnosis.Step{Do: "The steps depend on your deployment."}
+	st.PointTo(p.ID)
+	p.set.CompletePointer(&st, p.target)
+	return st
 }
 
 // Target is what a recipe is applied to. Any part may be unknown.
@@ -29,18 +39,6 @@ type Target struct {
 	Node         string // fills the recipe's {node}
 	Version      string
 	Installation DetectedInstallation
-}
-
-// flags returns the flags of "zlog rules show" for the known parts of t, each after a space.
-func (t Target) flags() string {
-	var b strings.Builder
-	flags := Terms{{"node", t.Node}, {"ziti-version", t.Version}, {"installation", t.Installation.Name()}}
-	for _, flag := range flags {
-		if word := fill.ShellQuote(flag.Value); word != "" {
-			b.WriteString(" --" + flag.Name + " " + word)
-		}
-	}
-	return b.String()
 }
 
 var plainName = textutil.LazyRegexp(`^\w[\w.-]*$`)
@@ -71,7 +69,7 @@ func (s *Set) Procedure(r *Recipe, target Target) *Procedure {
 	included, setup := map[string]bool{}, map[string]bool{}
 	in.Clustered = slices.ContainsFunc(expand(r.ID, included),
 		func(st diagnosis.Step) bool { return strings.Contains(st.Script, "@cluster ") }) || r.Clustered
-	p := &Procedure{Recipe: r, Installation: in.ID(), Flags: target.flags()}
+	p := &Procedure{Recipe: r, Installation: in.ID(), target: target, set: s}
 	for _, id := range textutil.SortedKeys(included) {
 		if id != r.ID && s.recipes[id].Once {
 			p.Setup = append(p.Setup, expand(id, setup)...)
@@ -92,8 +90,9 @@ func (s *Set) Procedure(r *Recipe, target Target) *Procedure {
 	}
 	p.Setup, p.Steps = all[:len(p.Setup)], all[len(p.Setup):]
 	for i, st := range p.Steps {
-		if s.recipes[st.RefersTo] != nil && st.Command == showCommand+st.RefersTo {
-			p.Steps[i].Command += Target{Version: version, Installation: in}.flags()
+		if s.recipes[st.RefersTo] != nil {
+			addFlag(&p.Steps[i], VersionFlag, fill.ShellQuote(version))
+			addFlag(&p.Steps[i], InstallationFlag, fill.ShellQuote(in.Name()))
 		}
 	}
 	return p

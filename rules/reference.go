@@ -12,13 +12,10 @@ import (
 // A step whose command only prints a recipe refers to it. The planner decides about that one step, and only then puts
 // the recipe's steps below it.
 
-// showCommand prints a rule or a recipe.
-const showCommand = "zlog rules show "
-
 // referenceIn returns the ID of the rule or recipe that a script only prints, or "".
 func referenceIn(script string) string {
-	arguments, isReference := strings.CutPrefix(strings.TrimSpace(script), showCommand)
-	if !isReference || strings.Contains(arguments, "\n") {
+	arguments, isReference := strings.CutPrefix(strings.TrimSpace(script), diagnosis.ShowCommand)
+	if !isReference || strings.ContainsAny(fill.WithoutPlaceholders(arguments), "\n;|&") {
 		return ""
 	}
 
@@ -26,7 +23,7 @@ func referenceIn(script string) string {
 	return id
 }
 
-// referenceFlag matches a flag of showCommand, and its value: --node {node|the affected host}
+// referenceFlag matches a flag of diagnosis.ShowCommand, and its value: --node {node|the affected host}
 var referenceFlag = textutil.LazyRegexp(` --([\w-]+)[ =](\{[^}]*\}|\S+)`)
 
 // referenceArguments returns what a reference passes to its recipe, in `with` or as flags.
@@ -35,8 +32,12 @@ func (s *RemediationStep) referenceArguments() []diagnosis.RecipeArgument {
 		return nil
 	}
 
-	arguments := s.With.arguments()
-	for _, m := range referenceFlag().FindAllStringSubmatch(s.Command, -1) {
+	return append(s.With.arguments(), flagsIn(s.Command)...)
+}
+
+// flagsIn returns the flags in the command of a reference.
+func flagsIn(command string) (arguments []diagnosis.RecipeArgument) {
+	for _, m := range referenceFlag().FindAllStringSubmatch(command, -1) {
 		arguments = append(arguments, diagnosis.RecipeArgument{Name: m[1], Value: m[2]})
 	}
 	return arguments

@@ -18,14 +18,12 @@ import (
 // installation that is unknown, it asks for that instead.
 func Procedure(w io.Writer, proc *rules.Procedure, o TextOptions) error {
 	tw := newTermWriter(o)
-	if missing := diagnosis.MissingFlags(proc.Steps); len(missing) > 0 {
+	if diagnosis.Branches(proc.Steps) {
+		ask := proc.AskForBranch()
 		tw.ruleTitle(proc.Title, proc.ID)
 		tw.ruleText(proc.Summary)
 		tw.blank()
-		tw.step("  ", summary.Item{
-			Text:    "The steps depend on your deployment." + summary.ExplainBlanks(missing...),
-			Command: "zlog rules show " + proc.ID + proc.Flags + " " + strings.Join(missing, " "),
-		}, map[string]bool{})
+		tw.step("  ", summary.Item{Text: ask.Do, Command: ask.Command}, map[string]bool{})
 		return tw.flush(w, o)
 	}
 
@@ -130,7 +128,13 @@ func (tw *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
 }
 
 func ruleSteps(set *rules.Set, list []rules.RemediationStep) []diagnosis.Step {
-	steps := diagnosis.AskForBranch(set.ExpandSteps(list), nil)
+	steps := diagnosis.ReferToBranches(set.ExpandSteps(list))
+	for i, st := range steps {
+		if set.Recipe(st.RefersTo) != nil {
+			set.CompletePointer(&steps[i], rules.Target{})
+		}
+	}
+
 	return diagnosis.WarnInRecipes(steps, len(steps))
 }
 

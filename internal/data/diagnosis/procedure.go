@@ -21,18 +21,8 @@ func RecipeLength(recipe []Step) int {
 	return len(Numbered(recipe))
 }
 
-// MissingFlags returns the flags of "zlog rules show" that the reader must supply to select one branch of a procedure,
-// each with a placeholder. It returns none if the steps can be followed as they are.
-func MissingFlags(steps []Step) []string {
-	var flags []string
-	if BranchesByVersion(steps) {
-		flags = append(flags, "--ziti-version <version>")
-	}
-	if BranchesByInstallation(steps) {
-		flags = append(flags, "--installation <type>")
-	}
-	return flags
-}
+// Branches reports whether a reader must give a version or an installation before a procedure can be followed.
+func Branches(steps []Step) bool { return BranchesByVersion(steps) || BranchesByInstallation(steps) }
 
 // BranchesByVersion reports whether a procedure has steps for different versions, and is too long to show them all.
 func BranchesByVersion(steps []Step) bool {
@@ -54,27 +44,9 @@ func tooLongToMix(steps []Step) []Step {
 	return steps
 }
 
-// AddFlags appends to a command those of some flags, each with its value, that it does not have yet.
-func AddFlags(command string, flags []string) string {
-	for _, flag := range flags {
-		if name, _, _ := strings.Cut(flag, " "); !strings.Contains(command, " "+name+" ") {
-			command += " " + flag
-		}
-	}
-	return command
-}
-
-// AskForBranch replaces each recipe that has MissingFlags by a reference that asks for them. addKnown, which may be
-// nil, adds to a reference the flags that are known.
-func AskForBranch(steps []Step, addKnown func(Step) Step) []Step {
-	return ReplaceRecipes(steps, func(reference *Step, recipe []Step) bool {
-		missing := MissingFlags(recipe)
-		if len(missing) > 0 && addKnown != nil {
-			*reference = addKnown(*reference)
-		}
-		reference.Command = AddFlags(reference.Command, missing)
-		return len(missing) > 0
-	})
+// ReferToBranches replaces each recipe that Branches by a reference to it.
+func ReferToBranches(steps []Step) []Step {
+	return ReplaceRecipes(steps, func(_ *Step, recipe []Step) bool { return Branches(recipe) })
 }
 
 // ReplaceRecipes replaces the steps of a recipe by one that refers to it, if replace returns true. replace may complete
@@ -89,8 +61,7 @@ func ReplaceRecipes(steps []Step, replace func(reference *Step, recipe []Step) b
 		}
 
 		before, reference := SummarizeRecipe(out, first)
-		reference.Command = "zlog rules show " + first.Recipe.ID
-		reference.RefersTo = first.Recipe.ID
+		reference.PointTo(first.Recipe.ID)
 		reference.Arguments = first.RecipeArguments
 		reference.Purpose = first.Purpose
 		reference.Danger = cmp.Or(reference.Danger, ProcedureWarning(run))

@@ -1,7 +1,6 @@
 package diagnosis
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -117,25 +116,20 @@ type Recipe struct {
 
 var releaseVersion = textutil.LazyRegexp(`^v?(\d+\.\d+\.\d+(?:-[a-z]+\d+)?)$`)
 
-// RecipeFlags returns the flags of "zlog rules show" that fit a recipe to some nodes. A version or an installation is
-// passed if it is known for one of them, and no other is known to differ.
-func RecipeFlags(nodes []Node) string {
-	versions, installations := map[string]bool{}, map[string]bool{}
+// CommonVersion returns the release that some nodes run, or "" if none shows one or they differ.
+func CommonVersion(nodes []Node) string {
+	common := ""
 	for _, n := range nodes {
-		if m := releaseVersion().FindStringSubmatch(n.Version); m != nil && m[1] != "0.0.0" {
-			versions[" --ziti-version "+m[1]] = true
+		m := releaseVersion().FindStringSubmatch(n.Version)
+		if m == nil || m[1] == "0.0.0" {
+			continue
 		}
-		if n.Installation != "" {
-			installations[" --installation "+cmp.Or(n.Tool, n.Installation)] = true
+		if common != "" && common != m[1] {
+			return ""
 		}
+		common = m[1]
 	}
-	flags := ""
-	for _, known := range []map[string]bool{versions, installations} {
-		if len(known) == 1 {
-			flags += textutil.SortedKeys(known)[0]
-		}
-	}
-	return flags
+	return common
 }
 
 // StepImpact is the effect that a step has on a cluster member. It is used to warn about losing quorum.
@@ -161,6 +155,24 @@ const (
 // prepositions are the words that mark a Step.Machine as a complete phrase, such as "in the console", which needs no
 // "on" in front.
 var prepositions = []string{"on", "at", "in", "where", "wherever", "from", "outside", "beside", "with", "as"}
+
+// ShowCommand prints the rule or recipe whose ID follows it.
+const ShowCommand = "zlog rules show "
+
+// DropCommand removes the command of the step, and all that the step says about it.
+func (s *Step) DropCommand() {
+	s.Command = ""
+	s.Write = ""
+	s.Expect = ""
+	s.AssumesPackage = false
+}
+
+// PointTo replaces the command of the step by the one that prints a rule or a recipe.
+func (s *Step) PointTo(id string) {
+	s.DropCommand()
+	s.Command = ShowCommand + id
+	s.RefersTo = id
+}
 
 // AddWarning appends text to the warning of the step. Like any warning, text begins in lowercase.
 func (s *Step) AddWarning(text string) {

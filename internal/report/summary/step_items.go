@@ -38,7 +38,6 @@ func StepItems(steps []diagnosis.Step) (items []Item) {
 		if at.Continues {
 			item.Text = continuation(st.WithoutCase(), previous[st.Level])
 		}
-		item.Text += ExplainBlanks(item.Command)
 		item.sayWhereToContinue(st.Next)
 		item.Position = at
 		item.Level = st.Level
@@ -84,12 +83,7 @@ func checksVariables(s diagnosis.Step) bool {
 	return strings.HasPrefix(rules.LayOutCommand(s.Command), ": ")
 }
 
-func assumesPackage(s diagnosis.Step) bool {
-	if s.RefersTo != "" { // a reference may have replaced the command that assumed it
-		return s.AssumesPackage && strings.Contains(s.Command, "--installation package")
-	}
-	return s.AssumesPackage
-}
+func assumesPackage(s diagnosis.Step) bool { return s.AssumesPackage }
 
 func assumesContainer(s diagnosis.Step) bool { return s.AssumesInstallation != "" && s.Command != "" }
 
@@ -103,25 +97,6 @@ func stepItem(s diagnosis.Step) Item {
 		Text: EnsurePeriod(s.Instruction()), Warning: EnsurePeriod(s.Danger), Command: s.Command, Paste: s.Paste(),
 		Write: s.Write, Check: labeled("Expect", s.Expect), InPowerShell: s.Shell == diagnosis.PowerShell,
 	}
-}
-
-// serverInstallations are the pack's installation types, except those of desktops.
-const serverInstallations = "package, docker, podman or kubernetes"
-
-// ExplainBlanks returns a space and a sentence about <version> and <type>, if the words of a command ask for either.
-func ExplainBlanks(words ...string) string {
-	command := strings.Join(words, " ")
-	needsVersion := strings.Contains(command, "--ziti-version <version>")
-	needsType := strings.Contains(command, "--installation <type>")
-	switch {
-	case needsVersion && needsType:
-		return " Replace `<version>` with your OpenZiti version, and `<type>` with " + serverInstallations + "."
-	case needsVersion:
-		return " Replace `<version>` with your OpenZiti version."
-	case needsType:
-		return " Replace `<type>` with " + serverInstallations + "."
-	}
-	return ""
 }
 
 // choiceHeading introduces the choice that steps[first] opens.

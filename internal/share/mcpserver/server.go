@@ -12,6 +12,7 @@ import (
 	"github.com/google/jsonschema-go/jsonschema"
 	"github.com/modelcontextprotocol/go-sdk/mcp"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/analysis"
 )
@@ -65,7 +66,8 @@ func Serve(ctx context.Context, in io.Reader, out io.Writer, opts Options) error
 		"which they fail. Without a service, list the services that were dialed.", needsLogs(s, s.dial))
 	addTool(m, "explain_message", "Explain an OpenZiti log message: its meaning, possible causes and next steps.",
 		s.explain)
-	addTool(m, "show_rule", "Show a diagnostic rule or a repair procedure.", s.rule)
+	addTool(m, "show_rule", "Show a diagnostic rule or a repair procedure. The installation type is "+
+		textutil.Or(opts.Analyzer.Rules.InstallationDetector().ServerNames())+".", s.rule)
 	return m.Run(ctx, newTransport(in, out))
 }
 

@@ -36,7 +36,7 @@ func stepsOfSimilar(set *rules.Set, sig *rules.Signature, text string) (steps []
 		}
 		steps = append(steps, st)
 	}
-	return append(steps, diagnosis.Step{Do: "Compare it with that rule.", Command: "zlog rules show " + sig.ID})
+	return append(steps, diagnosis.Step{Do: "Compare it with that rule.", Command: diagnosis.ShowCommand + sig.ID})
 }
 
 // stepsOfDoubt returns the steps of the rule that matches the lines of an excerpt, and one that asks for the full logs.

@@ -37,7 +37,7 @@ func newStepAdapter(set *rules.Set, given rules.GivenInstallations) *stepAdapter
 // ForInstallation adapts steps that are about no particular node. The installation may be unknown.
 func ForInstallation(set *rules.Set, steps []diagnosis.Step, in rules.DetectedInstallation) []diagnosis.Step {
 	a := newStepAdapter(set, rules.GivenInstallations{All: in})
-	return a.finish(a.adaptSteps(steps, nil))
+	return a.planAlone(steps, nil)
 }
 
 // ForCluster adapts steps for the controllers among some nodes. about is the one that the steps call the affected host.
@@ -53,16 +53,18 @@ func ForCluster(
 			a.installations[n.Name] = in
 		}
 	}
-	return a.finish(a.adaptSteps(steps, []string{about}))
+	return a.planAlone(steps, []string{about})
 }
 
-// finish completes the adapted steps of a plan that belongs to no finding.
-func (a *stepAdapter) finish(steps []diagnosis.Step) []diagnosis.Step {
+// planAlone adapts and completes steps that belong to no finding.
+func (a *stepAdapter) planAlone(steps []diagnosis.Step, about []string) []diagnosis.Step {
+	steps = a.adaptSteps(steps, about)
 	a.set.SeparateHostVariables(steps)
 	for i := range steps {
-		steps[i].Command = rules.ReplaceZlogArguments(rules.SimplifyZlogCalls(steps[i].Command),
-			"--installation <type>", "--installation "+cmp.Or(a.given.All.Name(), "<type>"))
+		steps[i].Command = rules.SimplifyZlogCalls(steps[i].Command)
 	}
+
+	a.completePointers(steps, about)
 	a.useOtherTools(steps)
 	return diagnosis.SettleChoices(steps)
 }
@@ -127,7 +129,7 @@ func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 		isSame := func(o diagnosis.Step) bool { return o.Command == st.Command && o.Case == st.Case }
 		duplicate := original.Command != st.Command && st.Command != "" && slices.ContainsFunc(all, isSame)
 		if needed && !duplicate {
-			out = append(out, a.addContextToPointers(withNote(st, note, out), about))
+			out = append(out, withNote(st, note, out))
 		}
 	}
 	return out
@@ -265,16 +267,4 @@ func (a *stepAdapter) haveOneInstallation(nodes []diagnosis.Node) bool {
 	return len(nodes) > 0 && generic.Every(nodes, func(n diagnosis.Node) bool {
 		return a.installations[n.Name].ID() == a.installations[nodes[0].Name].ID()
 	})
-}
-
-// markAssumedPointers marks each reference to a recipe whose installation is only assumed.
-func (d *draft) markAssumedPointers() {
-	for _, name := range d.Nodes {
-		in := d.adapter.installations[name]
-		for i := range d.Remediation {
-			if st := &d.Remediation[i]; in.Assumed && strings.Contains(st.Command, "--installation "+in.ID()) {
-				st.AssumesInstallation = in.ID()
-			}
-		}
-	}
 }

@@ -79,11 +79,3 @@ func TestNameInput(t *testing.T) {
 		{"a logged value is no placeholder", named(files, "", "zlog dial 'x <logs>' <logs>"), "[zlog dial 'x <logs>' a b]"},
 	})
 }
-
-func TestAddContextToPointers_EachGetsItsFlags(t *testing.T) {
-	const long, short = "zlog rules show recipe-long --node 'a b'", "\nzlog rules show recipe-report"
-	got := newDraft("failed 0").addKnownFlags(step{Command: long + short}).Command
-	if want := long + " --ziti-version <version>" + short; got != want {
-		t.Errorf("got %q, want %q", got, want)
-	}
-}

@@ -6,12 +6,13 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/rules"
 )
 
 // The earlier edits decide about a long procedure as a whole. The last puts its steps below the one that stands for it.
 
 const (
-	askForVersion      = "The commands depend on the version, so run zlog again."
+	askForVersion      = "The commands depend on the version, so run zlog again with your OpenZiti version."
 	needsVersionAsWell = "These commands need the version too."
 	versionCommand     = "zlog --verbose --ziti-version <version> " + inputBlank
 )
@@ -67,7 +68,6 @@ func (b *partsBuilder) register(reference *diagnosis.Step) {
 func (b *partsBuilder) add(st diagnosis.Step) {
 	st.RecipeArguments = nil
 	if !b.includes(st) {
-		st.Arguments = nil
 		b.Remediation = append(b.Remediation, st)
 		return
 	}
@@ -146,7 +146,7 @@ func (b *partsBuilder) includes(st diagnosis.Step) bool {
 	if b.set.Recipe(st.RefersTo) == nil || st.Level >= maxLevel {
 		return false
 	}
-	if _, followsUpgrade := st.Argument(versionFlag); followsUpgrade { // the logs show the version before it
+	if _, followsUpgrade := st.Argument(rules.VersionFlag); followsUpgrade { // the logs show the version before it
 		return false
 	}
 	return !b.withholds(st)

@@ -4,48 +4,38 @@ import (
 	"cmp"
 	"slices"
 
-	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/rules"
 	"zlog/rules/fill"
 )
 
-// These arguments of a reference are flags of "zlog rules show", and not placeholders.
-const (
-	versionFlag      = "ziti-version"
-	installationFlag = "installation"
-)
-
 // referredSteps returns the steps of the recipe that a step refers to, with the nodes, paths and version of the
 // incident. It returns none if they depend on a version that is unknown.
 func (d *draft) referredSteps(reference diagnosis.Step) []diagnosis.Step {
 	arguments := d.argumentsOf(reference)
-	targets := d.adapter.recipe(reference.RefersTo).targets
+	target := d.adapter.targetOf(reference, d.Nodes)
 
 	// The recipe may be about a peer, so the finding's own nodes say nothing about its hosts.
 	part := &draft{Planner: d.Planner, Described: d.Described, depth: d.depth}
 	part.Nodes = nil
 	part.Confirm = nil
-	if named := d.nodesNamed(arguments["node"]); len(named) > 0 {
-		targets = named
-		part.Nodes = []string{named[0].Name}
+	if target.isNamed {
+		part.Nodes = []string{target.nodes[0].Name}
 	}
-	if in, err := d.adapter.detector.ByID(arguments[installationFlag]); err == nil && in.ID() != "" {
+	if target.isPrescribed {
 		planner := *d.Planner
-		planner.adapter = newStepAdapter(d.set, rules.GivenInstallations{All: in})
+		planner.adapter = newStepAdapter(d.set, rules.GivenInstallations{All: target.installation})
 		part.Planner = &planner
-		targets = nil
 	}
 
 	expand := func(installation string) []diagnosis.Step {
 		at := rules.LineContext{Installation: installation, Nameless: diagnosis.OnlyNameless(d.nodes)}
 		steps := d.set.ReferredSteps(d.set.Recipe(reference.RefersTo), textutil.SortedKeys(arguments),
 			d.withMemberProperties(arguments), at)
-		return fitVersions(steps, d.versionsOf(targets, reference))
+		return fitVersions(steps, d.versionsOf(target.nodes, reference))
 	}
-	kind := d.adapter.recipe(reference.RefersTo).kind
-	part.Remediation = expand(part.adapter.installationOf(targets, kind))
+	part.Remediation = expand(target.installation.ID())
 	if diagnosis.BranchesByInstallation(part.Remediation) {
 		part.Remediation = assumingPackage(expand(rules.PackageInstallation))
 	}
@@ -59,15 +49,15 @@ func (d *draft) referredSteps(reference diagnosis.Step) []diagnosis.Step {
 	for _, edit := range editsOfParts {
 		edit(part)
 	}
-	part.nameUnknownHosts(kind)
+	part.nameUnknownHosts(d.adapter.recipe(reference.RefersTo).kind)
 	return part.Remediation
 }
 
 // argumentsOf returns the known values of the placeholders of the recipe that a step refers to.
 func (d *draft) argumentsOf(reference diagnosis.Step) map[string]string {
 	arguments := map[string]string{}
-	if member, isKnown := d.adapter.affectedMember(reference, d.Nodes); isKnown {
-		arguments["node"] = member.Name
+	if node := d.adapter.nodeArgument(reference, d.Nodes); node != "" {
+		arguments["node"] = node
 	}
 	for _, argument := range reference.Arguments {
 		if argument.Value != "" {
@@ -76,7 +66,7 @@ func (d *draft) argumentsOf(reference diagnosis.Step) map[string]string {
 	}
 
 	// With two clusters, the leader may be on either side, so the rule must name the other controller.
-	if d.Finding == nil || len(d.nodesNamed(arguments["node"])) == 0 || len(d.Finding.Choice().Sides) > 0 {
+	if d.Finding == nil || len(d.adapter.nodesNamed(arguments["node"])) == 0 || len(d.Finding.Choice().Sides) > 0 {
 		return arguments
 	}
 	if now := d.Finding.Scope.History.Now(); now.Leader != "" && now.Leader != arguments["node"] {
@@ -93,10 +83,6 @@ func (d *draft) withMemberProperties(arguments map[string]string) fill.ValueFunc
 		return value
 	}
 	return withClusterState(d.Finding, value)
-}
-
-func (d *draft) nodesNamed(name string) []diagnosis.Node {
-	return generic.Filter(d.nodes, func(n diagnosis.Node) bool { return n.Name == name })
 }
 
 // versionsOf returns the versions that the targets of a reference may run.
@@ -116,17 +102,6 @@ func (d *draft) versionsOf(targets []diagnosis.Node, reference diagnosis.Step) (
 		return []rules.VersionRange{d.set.PossibleVersions(d.givenVersion, nil)}
 	}
 	return possible
-}
-
-// installationOf returns the type of installation that some nodes share or, without any, that of their kind.
-func (a *stepAdapter) installationOf(targets []diagnosis.Node, kind diagnosis.Kind) string {
-	if len(targets) == 0 && !a.given.All.IsDesktop() {
-		return a.unseenInstallation(kind).ID()
-	}
-	if !a.haveOneInstallation(targets) {
-		return ""
-	}
-	return a.installations[targets[0].Name].ID()
 }
 
 func assumingPackage(steps []diagnosis.Step) []diagnosis.Step {

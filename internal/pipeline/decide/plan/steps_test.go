@@ -39,7 +39,6 @@ func TestAdaptSteps(t *testing.T) {
 	}
 	recipe, other := &diagnosis.Recipe{Title: "Reset"}, &diagnosis.Recipe{Title: "Other"}
 	wipe, stop, reset := step{Do: "Wipe.", Command: "ctl wipe"}, step{Do: "Stop.", Recipe: recipe}, step{Command: "ctl wipe", Recipe: recipe}
-	const pointer = "zlog rules show recipe-restart"
 	check(t, []row{
 		{"all controllers agree", commands(docker+"; up@r1 0", restartOn("")), "[docker restart]"},
 		{"they differ", commands(mixed, restartOn("")), "[ctl restart]"},
@@ -57,11 +56,6 @@ func TestAdaptSteps(t *testing.T) {
 		{"with its introduction", commands(docker, step{Do: "Start over:", Introduces: true}, stop, reset), "[Start over. (withheld)]"},
 		{"the commands of one recipe on one host", commandsOnHost(step{RunOn: runOn("h"), Recipe: recipe}, []step{{Command: "a", RunOn: runOn("h, as root"), Recipe: recipe},
 			{Command: "b", RunOn: runOn("h2"), Recipe: recipe}, {Command: "c", RunOn: runOn("h"), Recipe: other}, {Command: "d", RunOn: runOn("h")}}), "a"},
-		{"a pointer passes on what its targets show", commands(docker+"; up@r1 0 version=v1.1.0", step{Command: pointer}), list(pointer + " --installation docker")},
-		{"with an impact, the member too", commands(docker, step{Command: pointer, Impact: diagnosis.ImpactReset}), list(pointer + " --node c1 --installation docker")},
-		{"the step's own member", commands(mixed, step{Command: pointer, Impact: diagnosis.ImpactReset, Member: "c10"}), list(pointer + " --node c10")},
-		{"not one named after its file", commands("failed 0", step{Command: pointer, Impact: diagnosis.ImpactReset}), list(pointer)},
-		{"a pointer with flags is kept", commands(docker, step{Do: pointer + " --node x"}), list(pointer + " --node x")},
 		{"Raft messages mark a cluster", newAdapter(docker + "; wrapper 2; up 3").installations["c1"].Clustered, true},
 		{"others do not", newAdapter(docker).installations["c1"].Clustered, false},
 	})

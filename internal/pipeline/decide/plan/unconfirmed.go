@@ -2,7 +2,6 @@ package plan
 
 import (
 	"slices"
-	"strings"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -10,10 +9,7 @@ import (
 	"zlog/rules"
 )
 
-const (
-	showCommand     = "zlog rules show "
-	onlyIfConfirmed = "Skip this step unless the diagnosis is confirmed."
-)
+const onlyIfConfirmed = "Skip this step unless the diagnosis is confirmed."
 
 // putConfirmationFirst makes the plan of an unconfirmed, current incident begin with a step that confirms it.
 func (d *draft) putConfirmationFirst() {
@@ -40,7 +36,6 @@ func (d *draft) deferDestructiveSteps() {
 		return
 	}
 	d.Remediation = diagnosis.ReplaceRecipes(d.Remediation, func(ref *diagnosis.Step, recipe []diagnosis.Step) bool {
-		*ref = d.addKnownFlags(*ref)
 		ref.Risky = slices.ContainsFunc(recipe, isDestructive)
 		if slices.ContainsFunc(recipe, discardsMember) {
 			ref.Conditional = false // so that it keeps the doubt
@@ -53,14 +48,14 @@ func (d *draft) deferDestructiveSteps() {
 		if st.Case != deferredCase {
 			deferredCase = ""
 		}
-		isReference := strings.HasPrefix(st.Command, showCommand)
+		isReference := st.RefersTo != ""
 		refersToRisk := isReference && st.Danger != "" && !st.Purpose.Looks()
 		if !isDestructive(*st) && !refersToRisk {
 			continue
 		}
 		hidesCommand := st.Command != "" && !st.ReadOnly && !isReference
 		if hidesCommand && deferredCase != "" {
-			st.Command, st.Write, st.Expect = "", "", ""
+			st.DropCommand()
 			continue
 		}
 		switch {
@@ -73,7 +68,7 @@ func (d *draft) deferDestructiveSteps() {
 		if hidesCommand {
 			deferredCase = st.Case
 			st.Do = textutil.AppendSentence(st.Do, "The rule has the command.")
-			st.Command, st.Write, st.Expect = showCommand+d.sourceOfRepair(), "", ""
+			st.PointTo(d.sourceOfRepair())
 		}
 	}
 }

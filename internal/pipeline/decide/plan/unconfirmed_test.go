@@ -49,8 +49,8 @@ func TestDeferDestructiveSteps(t *testing.T) {
 		{"a stop destroys nothing", deferred(step{Command: "stop", Impact: diagnosis.ImpactStop, Danger: "Careful."}, isUnconfirmed), "false stop"},
 		{"the finding is confirmed", deferred(wipe), "false rm"},
 		{"a read-only command stays", deferred(step{Command: "ls", Risky: true, ReadOnly: true}, isUnconfirmed), "true ls"},
-		{"a pointer with a warning", deferred(step{Command: pointer, Danger: "Careful."}, isUnconfirmed), "true " + pointer},
-		{"one without", deferred(step{Command: pointer}, isUnconfirmed), "false " + pointer},
+		{"a pointer with a warning", deferred(step{RefersTo: "x", Command: pointer, Danger: "Careful."}, isUnconfirmed), "true " + pointer},
+		{"one without", deferred(step{RefersTo: "x", Command: pointer}, isUnconfirmed), "false " + pointer},
 		{"the command is in a bug's rule", deferred(wipe, isUnconfirmed, fromBug), "true zlog rules show corrupt"},
 		{"or in a fault's", deferred(wipe, isUnconfirmed, fromBug, func(d *draft) { d.Fault = "disk" }), "true zlog rules show disk"},
 	})

@@ -1,0 +1,97 @@
+package plan
+
+import (
+	"cmp"
+	"slices"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
+	"zlog/rules"
+)
+
+// A recipeTarget is what a reference applies its recipe to. Its parts and its pointer are both written for it.
+type recipeTarget struct {
+	nodes        []diagnosis.Node // those that it may act on
+	isNamed      bool             // the reference is for exactly one of the nodes
+	installation rules.DetectedInstallation
+	isPrescribed bool // the reference itself gives the installation
+}
+
+// targetOf returns the target of the recipe that a step refers to. about are the finding's nodes.
+func (a *stepAdapter) targetOf(reference diagnosis.Step, about []string) recipeTarget {
+	kind := a.recipe(reference.RefersTo).kind
+	target := recipeTarget{nodes: a.nodesNamed(a.nodeArgument(reference, about))}
+	target.isNamed = len(target.nodes) > 0
+	if !target.isNamed {
+		target.nodes = generic.Filter(a.nodes, func(n diagnosis.Node) bool { return kind != "" && n.Kind == kind })
+	}
+
+	name, _ := reference.Argument(rules.InstallationFlag)
+	prescribed, err := a.detector.ByID(name)
+	switch {
+	case err == nil:
+		target.installation = prescribed
+		target.isPrescribed = true
+	case a.haveOneInstallation(target.nodes):
+		target.installation = a.installations[target.nodes[0].Name]
+	case len(target.nodes) == 0 && !a.given.All.IsDesktop():
+		target.installation = a.unseenInstallation(kind)
+	}
+	return target
+}
+
+// nodeArgument returns the node that a reference passes to its recipe, or else the controller on which it declares an
+// impact, or "". A step with neither may be about a peer, and a procedure that resets a controller must not guess.
+func (a *stepAdapter) nodeArgument(reference diagnosis.Step, about []string) string {
+	if node, _ := reference.Argument(rules.NodeFlag); node != "" {
+		return node
+	}
+
+	member := reference.Member
+	if member == "" && len(about) == 1 {
+		member = about[0]
+	}
+	if reference.Impact == "" || !slices.ContainsFunc(a.nodesNamed(member), a.canName) {
+		return ""
+	}
+	return member
+}
+
+// canName reports whether a node is a controller whose name can stand in a command. A lone controller without an ID is
+// only named after its file.
+func (a *stepAdapter) canName(n diagnosis.Node) bool {
+	isNamedAfterFile := n.ID == "" && len(a.nodes) == 1
+	return n.Kind == diagnosis.Controller && !isNamedAfterFile && rules.IsPlainName(n.Name)
+}
+
+func (a *stepAdapter) nodesNamed(name string) []diagnosis.Node {
+	return generic.Filter(a.nodes, func(n diagnosis.Node) bool { return n.Name == name })
+}
+
+// A referredRecipe is what a reference needs to know about a recipe.
+type referredRecipe struct {
+	steps []diagnosis.Step // with all their branches
+	kind  diagnosis.Kind   // of the nodes that it acts on; may be ""
+}
+
+// recipe expands a recipe once, because many findings refer to the same few.
+func (a *stepAdapter) recipe(id string) *referredRecipe {
+	if a.recipes == nil {
+		a.recipes = map[string]*referredRecipe{}
+	}
+	if a.recipes[id] == nil {
+		steps := a.set.Procedure(a.set.Recipe(id), rules.Target{}).Steps
+		a.recipes[id] = &referredRecipe{steps: steps, kind: a.targetKind(id)}
+	}
+	return a.recipes[id]
+}
+
+// targetKind returns the kind of node that a recipe acts on, or "".
+func (a *stepAdapter) targetKind(id string) (kind diagnosis.Kind) {
+	for _, st := range a.set.ExpandSteps([]rules.RemediationStep{{Recipe: id}}) {
+		target, _ := a.detector.StepTargetKind(st.Command, st.Machine)
+		byCommand, _ := a.detector.StepTargetKind(st.Command, "")
+		kind = cmp.Or(kind, target, byCommand)
+	}
+	return kind
+}
