@@ -1,4 +1,4 @@
-"""What the trials add to the generator. Networks without their incidents are not affected."""
+"""Helpers for extra kinds of incident, such as those of rollouts.py. Networks without them are not affected."""
 
 import sys
 from dataclasses import dataclass

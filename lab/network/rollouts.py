@@ -1,4 +1,4 @@
-"""Eight faults that operators often meet and two harmless situations. Load them with gen-network --extra.
+"""Eight faults after a rollout, and two harmless situations. Load them with gen-network --extra.
 
 The statements are those of ziti 1.6.8 and ziti-edge-tunnel 1.18.7, unless noted. The labels are model-labelled.
 """

@@ -1,4 +1,4 @@
-"""Relatives of trials.py: seven faults and two harmless situations. Load them with gen-network --extra.
+"""Seven faults after a restart or a move, and two harmless situations. Load them with gen-network --extra.
 
 The statements are those of ziti 1.6.8 and ziti-edge-tunnel 1.18.7. The labels are model-labelled.
 """
