@@ -52,6 +52,7 @@ func (l List) Between(from, to time.Time) List {
 	if len(found) == 0 {
 		return nil
 	}
+
 	earlier := l.within(from.Add(-day), from.Add(-1)).periodsByKind(from)
 	last := map[string]time.Time{}
 	for i := range found {
@@ -91,6 +92,7 @@ func (l List) periodsByKind(before time.Time) map[string]map[time.Time]bool {
 		if all[kind] == nil {
 			all[kind] = map[time.Time]bool{}
 		}
+
 		all[kind][m.At.Truncate(event.Related)] = true
 		for k := 1; k < min(m.Count, maxPeriodsPerDay+1); k++ {
 			if at := m.At.Add(time.Duration(k) * event.Related); !at.After(m.LastAt) && at.Before(before) {

@@ -34,9 +34,11 @@ func ParseEdit(name, line string) *Edit {
 	if json.NewDecoder(strings.NewReader(record)).Decode(&states) != nil {
 		return e
 	}
+
 	before, after := states.InitialState, states.FinalState
 	e.addState(before)
 	e.addState(after)
+
 	if before != nil && after != nil {
 		changed := changedFields(before, after)
 		e.Fields = slices.DeleteFunc(changed, func(key string) bool { return slices.Contains(bookkeepingFields, key) })
@@ -53,15 +55,18 @@ func (e *Edit) Concerns(involved map[string]bool) bool {
 func (e *Edit) addState(s state) {
 	id, _ := s["id"].(string)
 	e.ID = cmp.Or(e.ID, id)
+
 	// Events do not say who has a role attribute, so an attribute counts only for the entity that it is named after.
 	for _, word := range stringsIn(id, s["name"], s["identityRoles"], s["serviceRoles"], s["edgeRouterRoles"]) {
 		e.mentions = append(e.mentions, strings.TrimLeft(word, "@#"))
 	}
+
 	roles, hasServices := s["serviceRoles"]
 	if !hasServices {
 		roles = s["identityRoles"]
 	}
 	e.selectsAll = e.selectsAll || slices.Contains(stringsIn(roles), "#all")
+
 	e.addAddresses(s["data"])
 }
 
@@ -78,6 +83,7 @@ func (e *Edit) addAddresses(data any) {
 		e.mentions = append(e.mentions, address)
 	}
 	e.mentions = append(e.mentions, stringsIn(config["allowedAddresses"])...)
+
 	terminators, _ := config["terminators"].([]any) // host.v2
 	for _, t := range terminators {
 		e.addAddresses(t)
@@ -95,11 +101,13 @@ func changedFields(before, after state) (keys []string) {
 			keys = append(keys, key)
 		}
 	}
+
 	for key := range before {
 		if _, isKept := after[key]; !isKept {
 			keys = append(keys, key)
 		}
 	}
+
 	slices.Sort(keys)
 	return keys
 }
