@@ -19,6 +19,7 @@ func Align(logs []*Log, witnesses Witnesses, traffic []*Traffic) {
 	if len(logs) < 2 {
 		return
 	}
+
 	type link struct {
 		to    int
 		delta time.Duration // the target node's clock minus the source node's
@@ -29,23 +30,25 @@ func Align(logs []*Log, witnesses Witnesses, traffic []*Traffic) {
 	for i, log := range logs {
 		rank[log] = i
 	}
+
 	for i, log := range logs {
 		if !log.hasRaftEvents() {
 			continue
 		}
-		for _, o := range witnesses[log] {
-			j := rank[o]
+		for _, witness := range witnesses[log] {
+			j := rank[witness]
 			if j <= i {
 				continue
 			}
-			if d, votes := EstimateOffset(&log.Writer, &o.Writer); votes > 0 {
+			if d, votes := EstimateOffset(&log.Writer, &witness.Writer); votes > 0 {
 				links[i] = append(links[i], link{j, d, votes})
 				links[j] = append(links[j], link{i, -d, votes})
 				log.Pairs += votes
-				o.Pairs += votes
+				witness.Pairs += votes
 			}
 		}
 	}
+
 	for _, o := range offsetsFromTraffic(rank, traffic) {
 		if slices.ContainsFunc(links[o.a], func(l link) bool { return l.to == o.b }) {
 			continue
@@ -55,6 +58,7 @@ func Align(logs []*Log, witnesses Witnesses, traffic []*Traffic) {
 		logs[o.a].dialPairs += o.events
 		logs[o.b].dialPairs += o.events
 	}
+
 	roots := slices.Clone(logs)
 	slices.SortStableFunc(roots, func(a, b *Log) int { return cmp.Compare(b.Pairs, a.Pairs) })
 	done := make([]bool, len(logs))
@@ -62,6 +66,7 @@ func Align(logs []*Log, witnesses Witnesses, traffic []*Traffic) {
 		if done[rank[root]] {
 			continue
 		}
+
 		done[rank[root]] = true
 		queue := []int{rank[root]}
 		component := []*Log{root}
@@ -78,6 +83,7 @@ func Align(logs []*Log, witnesses Witnesses, traffic []*Traffic) {
 				}
 			}
 		}
+
 		rebaseOnMajorityClock(component)
 		for _, log := range component {
 			if log.Offset > -time.Second && log.Offset < time.Second {
@@ -87,6 +93,7 @@ func Align(logs []*Log, witnesses Witnesses, traffic []*Traffic) {
 			}
 		}
 	}
+
 	inheritOffsetsByID(logs)
 }
 
@@ -99,6 +106,7 @@ func rebaseOnMajorityClock(logs []*Log) {
 		all[i] = log.Offset
 	}
 	slices.Sort(all)
+
 	best := logs[0]
 	bestCount := 0
 	for _, log := range logs {
@@ -109,6 +117,7 @@ func rebaseOnMajorityClock(logs []*Log) {
 			bestCount = to - from
 		}
 	}
+
 	confirmed := slices.ContainsFunc(logs, func(log *Log) bool {
 		return log.IsZoned() && (log.Offset-best.Offset).Abs() <= time.Second
 	})
@@ -116,9 +125,11 @@ func rebaseOnMajorityClock(logs []*Log) {
 	if !confirmed && utc >= 0 {
 		best = logs[utc]
 	}
+
 	if dated := slices.IndexFunc(logs, (*Log).logsDates); dated >= 0 && !best.logsDates() {
 		best = logs[dated]
 	}
+
 	base := best.Offset
 	for i := range logs {
 		logs[i].Offset -= base
@@ -128,14 +139,15 @@ func rebaseOnMajorityClock(logs []*Log) {
 // inheritOffsetsByID assigns each node without paired events the offset of another node with the same ID. Two processes
 // with one ID usually run on the same host.
 func inheritOffsetsByID(logs []*Log) {
-	by := map[string]*Log{}
+	byID := map[string]*Log{}
 	for _, o := range logs {
-		if o.Pairs > 0 && o.ID != "" && by[o.ID] == nil {
-			by[o.ID] = o
+		if o.Pairs > 0 && o.ID != "" && byID[o.ID] == nil {
+			byID[o.ID] = o
 		}
 	}
+
 	for _, log := range logs {
-		if o := by[log.ID]; !log.IsMeasured() && o != nil {
+		if o := byID[log.ID]; !log.IsMeasured() && o != nil {
 			log.Offset = o.Offset
 		}
 	}
@@ -171,36 +183,43 @@ func EstimateOffset(a, b *intake.Writer) (time.Duration, int) {
 			}
 		}
 	}
-	pairs = append(append(pairs, connections...), votePairs(a, b)...)
+
+	pairs = append(pairs, connections...)
+	pairs = append(pairs, votePairs(a, b)...)
 	pairs = append(pairs, appliedPairs(a, b)...)
 	if len(pairs) == 0 {
 		return 0, 0
 	}
+
 	slices.SortFunc(pairs, func(a, b eventPair) int { return cmp.Compare(a.diff, b.diff) })
 	best := 0
 	zero := 0
 	var delta time.Duration
-	w := pairWindow{map[int64]int{}, map[int64]int{}}
+	window := pairWindow{map[int64]int{}, map[int64]int{}}
 	for i, j := 0, 0; i < len(pairs); i++ {
 		for ; j < len(pairs) && pairs[j].diff-pairs[i].diff <= time.Second; j++ {
-			w.add(pairs[j], 1)
+			window.add(pairs[j], 1)
 		}
-		v := w.distinctBuckets()
-		if v > best {
-			best = v
+
+		votes := window.distinctBuckets()
+		if votes > best {
+			best = votes
 			delta = pairs[i+(j-i)/2].diff
 		}
 		if pairs[i].diff >= -time.Second && pairs[j-1].diff <= time.Second {
-			zero = max(zero, v)
+			zero = max(zero, votes)
 		}
-		w.add(pairs[i], -1)
+
+		window.add(pairs[i], -1)
 	}
+
 	if zero*2 >= best || countPairsNear(connections, 0) > countPairsNear(connections, delta) { // prefer no correction
 		return 0, zero
 	}
 	if best < MinPairs {
 		return 0, 0
 	}
+
 	// Unless a connection confirms the offset, a member may merely have applied its entries late.
 	isConfirmed := countPairsNear(connections, delta) > 0
 	if !isConfirmed && (looksLikeCatchUp(pairs, delta) || mayBeSlowDisk(delta.Abs())) {
@@ -273,6 +292,7 @@ func appliedPairs(a, b *intake.Writer) []eventPair {
 			yield(st.Applied[i])
 		}
 	}
+
 	size := 0
 	for _, st := range b.Streams {
 		size += min(len(st.Applied), 400)
@@ -281,6 +301,7 @@ func appliedPairs(a, b *intake.Writer) []eventPair {
 	for _, st := range b.Streams {
 		sample(st, func(e intake.Entry) { theirs[e.Index] = nil })
 	}
+
 	for _, st := range a.Streams {
 		for i := range st.Applied {
 			if _, asked := theirs[st.Applied[i].Index]; asked {
@@ -288,6 +309,7 @@ func appliedPairs(a, b *intake.Writer) []eventPair {
 			}
 		}
 	}
+
 	var out []eventPair
 	for _, st := range b.Streams {
 		sample(st, func(e intake.Entry) {
@@ -317,6 +339,7 @@ func votePairs(a, b *intake.Writer) []eventPair {
 		}
 	}
 	slices.SortFunc(all, func(a, b eventPair) int { return cmp.Compare(a.diff, b.diff) })
+
 	bestFit := func(exclude eventPair) (best []eventPair) {
 		for i, j := 0, 0; i < len(all); i++ {
 			for ; j < len(all) && all[j].diff-all[i].diff <= maxVoteDelay; j++ {
@@ -328,6 +351,7 @@ func votePairs(a, b *intake.Writer) []eventPair {
 		}
 		return best
 	}
+
 	best := bestFit(eventPair{})
 	if len(best) == 0 || 2*len(bestFit(best[len(best)/2])) > len(best) {
 		return nil

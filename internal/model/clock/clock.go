@@ -60,6 +60,7 @@ func (log *Log) DescribeClock() string {
 	pairs := log.Pairs + log.dialPairs
 	offset := log.Offset.Round(100 * time.Millisecond)
 	shared := textutil.Count(pairs, "shared event", "shared events")
+
 	switch {
 	case pairs > 0 && off != 0 && !log.logsDates():
 		return "without dates, and aligned by " + shared

@@ -38,6 +38,7 @@ func DetectJumps(logs []*Log, witnesses Witnesses) {
 	if len(logs) < 2 {
 		return // nothing to compare with, so avoid sorting the entries
 	}
+
 	theirs := map[*Log][]intake.Entry{}
 	for _, log := range logs {
 		if all := log.SortedEntries(); len(all) >= MinPairs {
@@ -47,6 +48,7 @@ func DetectJumps(logs []*Log, witnesses Witnesses) {
 	if len(theirs) < 2 {
 		return
 	}
+
 	for _, log := range logs {
 		log.Jump = log.findClockJump(witnesses[log], theirs)
 		log.Skew = log.findSkew(witnesses[log], theirs)
@@ -62,6 +64,7 @@ func (log *Log) findClockJump(witnesses []*Log, theirs map[*Log][]intake.Entry) 
 		for _, o := range witnesses {
 			all = append(all, pairEntries(st, theirs[o]))
 		}
+
 		for _, sh := range all {
 			by, line := sh.firstJump(st)
 			for _, other := range all {
@@ -69,6 +72,7 @@ func (log *Log) findClockJump(witnesses []*Log, theirs map[*Log][]intake.Entry) 
 					by = 0
 				}
 			}
+
 			if by != 0 && !mayBeSlowDisk(by) {
 				i := max(0, sort.SearchInts(starts, line)-1)
 				line -= starts[i]
@@ -86,11 +90,13 @@ func concatenate(pieces []*intake.Stream) (whole *intake.Stream, starts []int) {
 	if len(pieces) == 1 || !slices.ContainsFunc(pieces, func(st *intake.Stream) bool { return len(st.Applied) > 0 }) {
 		return pieces[0], []int{0}
 	}
+
 	whole = &intake.Stream{}
 	end := 0
 	for _, st := range pieces {
 		start := end
 		starts = append(starts, start)
+
 		for _, a := range st.Applied {
 			a.Line += start
 			whole.Applied = append(whole.Applied, a)
@@ -127,6 +133,7 @@ func pairEntries(st *intake.Stream, theirs []intake.Entry) sharedEntries {
 	if len(theirs) == 0 || size == 0 {
 		return sharedEntries{}
 	}
+
 	sh := sharedEntries{make([]eventPair, 0, size), make([]int, 0, size)}
 	for i := 0; i < len(st.Applied); i += step {
 		e := st.Applied[i]
@@ -142,15 +149,16 @@ func pairEntries(st *intake.Stream, theirs []intake.Entry) sharedEntries {
 
 // firstJump returns the size and line number of the first clock jump in either direction, or 0.
 func (sh sharedEntries) firstJump(st *intake.Stream) (time.Duration, int) {
-	ps := sh.pairs
-	for i := 1; i < len(ps); i++ {
-		by := ps[i].diff - ps[i-1].diff
+	pairs := sh.pairs
+	for i := 1; i < len(pairs); i++ {
+		by := pairs[i].diff - pairs[i-1].diff
 		isLastingJump := by.Abs() >= minClockJump &&
-			offsetHolds(ps, i-1, -1, jumpMinSpanBefore) && offsetHolds(ps, i, 1, jumpMinSpanAfter)
-		if !isLastingJump || isDSTChange(ps[i-1].at, ps[i].at, by) {
+			offsetHolds(pairs, i-1, -1, jumpMinSpanBefore) && offsetHolds(pairs, i, 1, jumpMinSpanAfter)
+		if !isLastingJump || isDSTChange(pairs[i-1].at, pairs[i].at, by) {
 			continue
 		}
-		jumpedForward := by > 0 && silentFor(st, ps[i-1].at, ps[i].at, by-jumpTolerance)
+
+		jumpedForward := by > 0 && silentFor(st, pairs[i-1].at, pairs[i].at, by-jumpTolerance)
 		jumpedBack := by < 0 && jumpsBackward(st, sh.lines[i-1], sh.lines[i])
 		if jumpedForward || jumpedBack {
 			return by, sh.lines[i]
@@ -171,6 +179,7 @@ func (sh sharedEntries) steadyAt(line int) bool {
 	if i == 0 || i == len(sh.pairs) {
 		return false
 	}
+
 	by := sh.pairs[i].diff - sh.pairs[i-1].diff
 	return by.Abs() < minClockJump && offsetHolds(sh.pairs, i-1, -1, jumpMinSpanBefore) &&
 		offsetHolds(sh.pairs, i, 1, jumpMinSpanAfter)
@@ -200,6 +209,7 @@ func silentFor(st *intake.Stream, from, to time.Time, length time.Duration) bool
 		if effect.IsStartup(m.Effect) {
 			return false
 		}
+
 		found = found || m.Time.Sub(last) >= length
 		last = m.Time
 	}
@@ -234,6 +244,7 @@ func findBackwardJump(st *intake.Stream, from, to int) (before, after *event.Mat
 		if b.Line < a.Line { // a crash dump is added after the lines that interrupt it
 			continue
 		}
+
 		restarted := false
 		for _, m := range st.Matches[i:min(len(st.Matches), i+maxStartupMatches)] {
 			isStartup := m.Effect == effect.Starting || m.Effect == effect.Started || m.Effect == effect.StartFailed

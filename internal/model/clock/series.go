@@ -87,6 +87,7 @@ func (index dialIndex) pair(t *Traffic) []pairing {
 	own := dialIndex{}
 	own.add(t)
 	since, expected := pairingStart(own, index)
+
 	pairs := make([]pairing, 0, expected)
 	paired := map[[2]*Dial]bool{}
 	mostReliableFirst := func(a, b Subject) int { return cmp.Or(b.Weight-a.Weight, cmp.Compare(a.Key, b.Key)) }
@@ -101,6 +102,7 @@ func (index dialIndex) pair(t *Traffic) []pairing {
 				if !isCounterpart || paired[pair] {
 					continue
 				}
+
 				if mayRecur := len(d.Subjects) > 1 && len(other.Subjects) > 1; mayRecur {
 					paired[pair] = true
 				}
@@ -125,9 +127,11 @@ func pairingStart(own, index dialIndex) (since time.Time, total int) {
 			costs = append(costs, cost{d.At, len(index[subject])})
 		}
 	}
+
 	slices.SortFunc(costs, func(a, b cost) int { return b.at.Compare(a.at) })
 	for _, c := range costs {
-		if total += c.pairs; total > maxPairsPerLog {
+		total += c.pairs
+		if total > maxPairsPerLog {
 			return c.at, total
 		}
 	}
@@ -138,6 +142,7 @@ func pairingStart(own, index dialIndex) (since time.Time, total int) {
 // sorts pairs.
 func bestOffset(pairs []pairing) (best time.Duration, most int) {
 	slices.SortFunc(pairs, func(a, b pairing) int { return cmp.Compare(a.ahead, b.ahead) })
+
 	sum := 0
 	end := 0
 	for i, p := range pairs {
@@ -168,6 +173,7 @@ func differencesBySeries(traffic []*Traffic) []difference {
 			routers.add(t)
 		}
 	}
+
 	found := make([][]difference, len(traffic))
 	panics.Each(len(found), len(found), func() func(int) {
 		return func(i int) {
@@ -187,11 +193,13 @@ func matchSeries(t *Traffic, pairs []pairing) (all []difference) {
 	for _, p := range pairs {
 		if p.weight < ByCircuit {
 			p.weight = 1
-			if byRouter[p.other] = append(byRouter[p.other], p); len(byRouter[p.other]) == 1 {
+			byRouter[p.other] = append(byRouter[p.other], p)
+			if len(byRouter[p.other]) == 1 {
 				routers = append(routers, p.other)
 			}
 		}
 	}
+
 	for _, router := range routers {
 		ahead, dials, rival := bestOffsetAndRival(byRouter[router])
 		// Two dials suffice only for an offset as unlikely as a whole number of hours.

@@ -28,6 +28,7 @@ func (log *Log) findSkew(witnesses []*Log, entries map[*Log][]intake.Entry) Skew
 		for i := range pairs {
 			pairs[i].diff += o.Offset
 		}
+
 		s := lastSkew(pairs)
 		agrees := func(by time.Duration) bool { return (by - s.By).Abs() <= jumpTolerance }
 		hasSecondWitness := slices.ContainsFunc(found, func(earlier Skew) bool { return agrees(earlier.By) })
@@ -49,6 +50,7 @@ func lastSkew(pairs []eventPair) Skew {
 		for start > 0 && (pairs[start-1].diff-last.diff).Abs() <= jumpTolerance {
 			start--
 		}
+
 		isSteady := end-start >= MinPairs && last.at.Sub(pairs[start].at) >= time.Minute
 		if isSteady && distanceFromTimeZone(last.diff) >= minClockJump {
 			return Skew{last.diff, pairs[start].at.Add(-last.diff), last.at.Add(-last.diff)}

@@ -40,10 +40,12 @@ func offsetsFromTraffic(rank map[*Log]int, traffic []*Traffic) (offsets []measur
 		_, isRanked := rank[t.Log]
 		return !isRanked || !t.Log.logsDates()
 	})
+
 	for _, d := range slices.Concat(differencesByID(dated), differencesBySeries(dated)) {
 		if d.a == d.b {
 			continue
 		}
+
 		pair := [2]*Log{d.a, d.b}
 		all[pair] = append(all[pair], d.ahead)
 		if len(all[pair]) == 1 {
@@ -53,6 +55,7 @@ func offsetsFromTraffic(rank map[*Log]int, traffic []*Traffic) (offsets []measur
 			exact[pair] = append(exact[pair], d.ahead)
 		}
 	}
+
 	for _, pair := range pairs {
 		ahead, ok := agreedOffset(all[pair], exact[pair])
 		contradictsZones := IsTimeZone(ahead) && pair[0].IsZoned() && pair[1].IsZoned()
@@ -100,11 +103,13 @@ func agreedOffset(all, exact []time.Duration) (time.Duration, bool) {
 		outliers := len(diffs) / 20
 		return diffs[len(diffs)/2], diffs[len(diffs)-1-outliers]-diffs[outliers] <= tolerance
 	}
+
 	if len(exact) >= MinPairs {
 		if offset, agreed := median(exact, time.Second); agreed && distanceFromTimeZone(offset) > 2*time.Second {
 			return offset, true
 		}
 	}
+
 	offset, agreed := median(all, maxDialTime)
 	if distanceFromTimeZone(offset) <= maxDialTime && offset.Abs() <= MaxZone {
 		// Lines that may be a timeout apart do not show that two clocks are in sync.

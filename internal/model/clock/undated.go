@@ -12,10 +12,12 @@ import (
 func PlaceUndated(logs []*Log, traffic []*Traffic) {
 	var undated []*Traffic
 	for _, t := range traffic {
-		if t.Log.IsUnplaced = !t.Log.isDated(); t.Log.IsUnplaced && len(t.Dials) > 0 {
+		t.Log.IsUnplaced = !t.Log.isDated()
+		if t.Log.IsUnplaced && len(t.Dials) > 0 {
 			undated = append(undated, t)
 		}
 	}
+
 	if len(undated) > 0 {
 		placeByDials(undated, logs, traffic)
 	}
@@ -33,6 +35,7 @@ func placeByDials(undated []*Traffic, logs []*Log, traffic []*Traffic) {
 	if len(placed) == 0 { // no log with dates has dials, so the first one without is the reference
 		undated[0].Log.place(undated[0].Log.Offset, logs)
 	}
+
 	for range 2 { // a log may share dials only with an undated one that comes after it
 		var rest []*Traffic
 		for _, t := range undated {
@@ -53,10 +56,12 @@ func (t *Traffic) placeAmong(placed dialIndex, logs []*Log) bool {
 	for i, p := range pairs {
 		pairs[i].ahead += p.other.Log.Offset
 	}
+
 	offset, weight, rival := bestOffsetAndRival(pairs)
 	if weight <= 2*max(rival, 1) {
 		return false
 	}
+
 	for _, p := range pairs {
 		if p.isAt(offset) {
 			t.Log.dialPairs++
@@ -65,6 +70,7 @@ func (t *Traffic) placeAmong(placed dialIndex, logs []*Log) bool {
 			}
 		}
 	}
+
 	t.Log.place(offset, logs)
 	return true
 }
@@ -75,6 +81,7 @@ func (log *Log) place(offset time.Duration, logs []*Log) {
 	if log.Pairs > 0 {
 		together = slices.DeleteFunc(slices.Clone(logs), func(o *Log) bool { return o.Pairs == 0 || o.isDated() })
 	}
+
 	by := offset - log.Offset
 	for _, o := range together {
 		o.Offset += by
@@ -89,6 +96,7 @@ func countFromFirstStartup(logs []*Log) {
 	if len(aligned) == 0 {
 		return
 	}
+
 	first := slices.MaxFunc(aligned, func(a, b *Log) int { return cmp.Compare(a.Offset, b.Offset) }).Offset
 	for _, log := range aligned {
 		log.Offset -= first
