@@ -181,6 +181,7 @@ func (index *successIndex) wasApplied(a attempt) bool {
 	if !a.has(capture.Uncommitted) || a.line.At.IsZero() {
 		return false
 	}
+
 	successes := index.byGoal[a.action.goal()]
 	before := successes[:indexAfter(successes, a)]
 	return len(before) > 0 && a.line.At.Sub(before[len(before)-1].line.At) <= maxCommitWait

@@ -158,7 +158,9 @@ func (raft *Raft) readAttempt(m *event.Match) attempt {
 	actsOnWriter := a.action == actionJoin || a.action == actionInit || a.action == actionBackup
 	switch {
 	case a.has(capture.Pasted) && a.action.goal() == actionAdd && IsWaitingToJoin(raft.set.Controller(m.Node)):
-		a.action, a.subject = actionJoin, raft.partyNamed(m.Node) // as the Helm chart's cluster-join container runs it
+		// The Helm chart's cluster-join container runs the add on the new controller.
+		a.action = actionJoin
+		a.subject = raft.partyNamed(m.Node)
 	case a.has(capture.Pasted) && a.action == actionJoin:
 		a.subject = party{}
 	case a.has(capture.Pasted):

@@ -48,10 +48,12 @@ func New(set *nodes.Set, commandNames []string) *Raft {
 	raft := newRaft(set, commandNames)
 	raft.collectMemberships()
 	raft.roster = newRoster(set, raft.Memberships)
+
 	for _, n := range set.Nodes {
 		spans := raft.replayPeerLines(n)
 		raft.members[n] = &memberState{spans: spans, outages: raft.findOutages(n, spans)}
 	}
+
 	raft.indexMemberships()
 	raft.findTenures()
 	return raft
@@ -62,11 +64,13 @@ func Merge(set *nodes.Set, parts []*Raft) *Raft {
 	raft := newRaft(set, parts[0].commandNames)
 	raft.parts = parts
 	raft.roster = &roster{set: set, configurations: []configuration{{}}}
+
 	for _, p := range parts {
 		raft.addMemberships(p.Memberships...)
 		raft.Tenures = append(raft.Tenures, p.Tenures...)
 		maps.Copy(raft.members, p.members)
 	}
+
 	slices.SortStableFunc(raft.Memberships, func(a, b Membership) int { return a.At.Compare(b.At) })
 	slices.SortStableFunc(raft.Tenures, func(a, b *Tenure) int { return a.From.Compare(b.From) })
 	return raft
@@ -78,6 +82,7 @@ func newRaft(set *nodes.Set, commandNames []string) *Raft {
 		members: map[*nodes.Node]*memberState{}, resolvedOutages: map[*Outage]bool{},
 	}
 	raft.controllers = sync.OnceValue(raft.findControllers)
+
 	for _, m := range set.Significant {
 		if raftlog.ShowsPeerContact(m) {
 			raft.PeerContacts = append(raft.PeerContacts, m)
@@ -94,6 +99,7 @@ func (raft *Raft) AddFacts() {
 		raft.addIndexAheadFacts(n)
 		raft.addParticipationFacts(n)
 	}
+
 	raft.roster.addTroubleFacts()
 	raft.roster.addLeaderlessFacts()
 	raft.addLeadershipFacts()
@@ -116,6 +122,7 @@ func (raft *Raft) addParticipationFacts(n *nodes.Node) {
 		}
 		raft.set.AddFact(fact.TookPart, n.Name, at, nodes.Fields("how", how), m)
 	}
+
 	for _, m := range n.Significant {
 		switch m.Effect {
 		case effect.BecameLeader:
@@ -129,12 +136,14 @@ func (raft *Raft) addParticipationFacts(n *nodes.Node) {
 			report("replicated", m)
 		}
 	}
+
 	for _, st := range n.Streams {
 		if l := len(st.Applied); l > maxBootstrapEntries || l > 0 && st.Applied[l-1].Index > maxBootstrapIndex {
 			report("applied", nil)
 			break
 		}
 	}
+
 	for _, m := range raft.set.MentionsOf(n) {
 		switch {
 		// a leader replicates to it

@@ -18,39 +18,45 @@ import (
 // addHistoryConflictFacts adds the fact history-conflict: two nodes applied different commands at the same Raft index.
 func (raft *Raft) addHistoryConflictFacts() {
 	type first struct {
-		a intake.Entry
-		n *nodes.Node
-		s *intake.Stream
+		entry  intake.Entry
+		node   *nodes.Node
+		stream *intake.Stream
 	}
+
 	if len(raft.set.Nodes) < 2 {
 		return
 	}
+
 	seen := map[uint64]first{}
 	reported := map[string]bool{}
 	for _, n := range raft.set.Nodes {
 		for _, st := range n.Streams {
-			for _, a := range st.Applied {
-				o, ok := seen[a.Index]
+			for _, entry := range st.Applied {
+				other, ok := seen[entry.Index]
 				if !ok {
-					seen[a.Index] = first{a, n, st}
+					seen[entry.Index] = first{entry, n, st}
 					continue
 				}
-				conflicts := o.n != n && o.a.Kind != a.Kind && a.Kind != 0
-				if !conflicts || reported[o.n.Name+"\x00"+n.Name] {
+
+				conflicts := other.node != n && other.entry.Kind != entry.Kind && entry.Kind != 0
+				if !conflicts || reported[other.node.Name+"\x00"+n.Name] {
 					continue
 				}
-				if raft.InDifferentClusters(o.n, n) || !raft.HaveInteracted(o.n, n) {
+				if raft.InDifferentClusters(other.node, n) || !raft.HaveInteracted(other.node, n) {
 					continue
 				}
-				here, there := raft.entryLine(n, st, a), raft.entryLine(o.n, o.s, o.a)
+
+				here := raft.entryLine(n, st, entry)
+				there := raft.entryLine(other.node, other.stream, other.entry)
 				if there.At.After(here.At) { // attribute the fact to the node that applied its entry last
 					here, there = there, here
 				}
 				if raft.wasEmptiedBetween(raft.set.Node(there.Node), there.At, here.At) {
 					continue // the earlier entry no longer existed
 				}
-				reported[o.n.Name+"\x00"+n.Name] = true
-				captures := nodes.Fields("index", strconv.Itoa(int(a.Index)), "other", there.Node)
+
+				reported[other.node.Name+"\x00"+n.Name] = true
+				captures := nodes.Fields("index", strconv.Itoa(int(entry.Index)), "other", there.Node)
 				raft.set.AddFact(fact.HistoryConflict, here.Node, here.At, captures, here, there)
 			}
 		}
@@ -81,24 +87,26 @@ func (raft *Raft) addApplyDisagreementFacts() {
 			failed[i] = cmp.Or(failed[i], m)
 		}
 	}
+
 	reported := map[string]bool{}
 	for _, n := range raft.set.Nodes {
 		for _, st := range n.Streams {
-			for k, a := range st.Applied {
-				failure := failed[a.Index]
+			for k, entry := range st.Applied {
+				failure := failed[entry.Index]
 				if failure == nil || reported[n.Name] {
 					continue
 				}
-				if k == len(st.Applied)-1 && n.Last.Sub(a.At().Add(-n.Offset)) < applyResultDelay {
+				if k == len(st.Applied)-1 && n.Last.Sub(entry.At().Add(-n.Offset)) < applyResultDelay {
 					continue
 				}
-				if n.FailedAt(a.Index) || n.HasHole(n.First, n.Last) {
+				if n.FailedAt(entry.Index) || n.HasHole(n.First, n.Last) {
 					continue // it failed here too, or the error may be in a gap
 				}
+
 				reported[n.Name] = true
-				captures := nodes.Fields("index", strconv.Itoa(int(a.Index)), "other", n.Name,
+				captures := nodes.Fields("index", strconv.Itoa(int(entry.Index)), "other", n.Name,
 					"error", failure.Capture(capture.Error))
-				at := event.Later(failure.At, a.At().Add(-n.Offset))
+				at := event.Later(failure.At, entry.At().Add(-n.Offset))
 				raft.set.AddFact(fact.ApplyDisagreement, failure.Node, at, captures, failure)
 			}
 		}
@@ -125,6 +133,7 @@ func (raft *Raft) Bootstraps() []*event.Match {
 				}
 			}
 		}
+
 		if shown != nil {
 			lines = append(lines, shown)
 		}

@@ -26,6 +26,7 @@ func (raft *Raft) addDataLossFacts(n *nodes.Node) {
 			if state == nil {
 				state = cmp.Or(raft.findMemberListing(n, before, m), exitWithState(n, before, m))
 			}
+
 			if state != nil && !raft.roster.wasRemovedBefore(m, state.At) && !previousExitInGap(n, m.At) &&
 				!raft.gaveUpOwnCluster(n, m) {
 				removal := "none"
@@ -37,6 +38,7 @@ func (raft *Raft) addDataLossFacts(n *nodes.Node) {
 				}
 				raft.set.AddFact(fact.BlankAgain, n.Name, m.At, nodes.Fields("id", n.ID, "removal", removal), m, state)
 			}
+
 			state = nil
 			before = m
 		case len(raftlog.ServersIn(m)) > 0,
@@ -64,6 +66,7 @@ func exitWithState(n *nodes.Node, before, blank *event.Match) *event.Match {
 	if before != nil {
 		since = before.At
 	}
+
 	isDated := blank.Clock >= event.ClockLocal // or else the order of its files is a guess
 	if i < 1 || !isDated || n.AppliedIndexAt(blank.At) <= maxBootstrapIndex || !appliedBetween(n, since, blank.At) {
 		return nil
@@ -86,6 +89,7 @@ func (raft *Raft) addRollbackFact(n *nodes.Node) {
 		if m.Effect != effect.LogShort || last == 0 { // an empty log is reported as blank-again
 			continue
 		}
+
 		had, known := n.LastIndex(m.At.Add(-time.Second))
 		if started := lastRestartBefore(n, m.At); known && started != nil && had > last+raftlog.MinMissingEntries {
 			captures := nodes.Fields("last", m.Capture(capture.Last), "had", strconv.Itoa(int(had)))
@@ -98,9 +102,9 @@ func (raft *Raft) addRollbackFact(n *nodes.Node) {
 // lastRestartBefore returns the startup line of the last restart before a time, or nil.
 func lastRestartBefore(n *nodes.Node, at time.Time) *event.Match {
 	var start *event.Match
-	for i, r := range n.Lifetimes {
-		if i > 0 && r.Start != nil && r.Start.At.Before(at) {
-			start = r.Start
+	for i, lifetime := range n.Lifetimes {
+		if i > 0 && lifetime.Start != nil && lifetime.Start.At.Before(at) {
+			start = lifetime.Start
 		}
 	}
 	return start
@@ -116,16 +120,18 @@ func (raft *Raft) findMemberListing(n *nodes.Node, before, blank *event.Match) *
 	if before != nil && !appliedBetween(n, before.At, blank.At) {
 		return nil
 	}
+
 	var found *event.Match
-	for _, mb := range raft.Memberships {
-		tooEarly := before != nil && mb.At.Before(before.At)
-		tooLate := mb.At.After(blank.At.Add(-2 * time.Second))
-		if mb.Node == n.Name || tooEarly || tooLate {
+	for _, membership := range raft.Memberships {
+		tooEarly := before != nil && membership.At.Before(before.At)
+		tooLate := membership.At.After(blank.At.Add(-2 * time.Second))
+		if membership.Node == n.Name || tooEarly || tooLate {
 			continue
 		}
-		for _, sv := range mb.Servers {
+
+		for _, sv := range membership.Servers {
 			if sv.ID == n.ID && (sv.Address == n.Address || n.Address == "") {
-				found = mb.Match
+				found = membership.Match
 			}
 		}
 	}
@@ -139,6 +145,7 @@ func appliedBetween(n *nodes.Node, from, to time.Time) bool {
 			return true
 		}
 	}
+
 	for _, m := range n.Significant {
 		isSnapshot := m.Effect == effect.SnapshotReceived || m.Effect == effect.SnapshotApplied
 		if isSnapshot && m.At.After(from) && m.At.Before(to) {
@@ -154,16 +161,18 @@ func (raft *Raft) leaderLogCovers(n *nodes.Node, from, to time.Time) bool {
 	hasGap := func(o *nodes.Node) bool {
 		return slices.ContainsFunc(o.Gaps, func(g nodes.Gap) bool { return !g.To.Before(from) && !g.From.After(to) })
 	}
-	for _, r := range raft.Tenures {
-		o := raft.set.Node(r.Node)
+
+	for _, tenure := range raft.Tenures {
+		o := raft.set.Node(tenure.Node)
 		ledByPeer := o != nil && o != n
-		if !ledByPeer || r.From.After(to) || r.To.Before(from) {
+		if !ledByPeer || tenure.From.After(to) || tenure.To.Before(from) {
 			continue
 		}
 		if !hasGap(o) {
 			return true
 		}
 	}
+
 	// A log that begins during a term has no tenure, but only a leader misses a follower or replicates to it.
 	return slices.ContainsFunc(raft.set.SignificantBetween(from, to.Add(event.Nearby)), func(m *event.Match) bool {
 		isLeaders := m.Effect == effect.ContactMissed || m.Effect == effect.Replicating

@@ -37,6 +37,7 @@ func (raft *Raft) compareRestoredIndex(n *nodes.Node, restore, loaded *event.Mat
 	if l := n.LifetimeAt(restore.At); l == nil || !l.EndsAfterSnapshot() {
 		return
 	}
+
 	var applied uint64
 	var next time.Time
 	for at, entry := range n.Applied() {
@@ -48,9 +49,11 @@ func (raft *Raft) compareRestoredIndex(n *nodes.Node, restore, loaded *event.Mat
 			next = at
 		}
 	}
+
 	if applied == 0 || raftlog.ParseIndex(loaded.Capture(capture.Index)) <= applied {
 		return
 	}
+
 	captures := nodes.Fields("index", loaded.Capture(capture.Index), "applied", strconv.FormatUint(applied, 10))
 	raft.set.AddFact(fact.IndexAhead, n.Name, loaded.At, captures, loaded, restore)
 	if !next.IsZero() {

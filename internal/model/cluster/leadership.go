@@ -30,6 +30,7 @@ func (raft *Raft) appearsToHaveExited(id string, at time.Time) bool {
 			return true
 		}
 	}
+
 	for _, m := range raft.set.SignificantBetween(lost.Add(-raftlog.MaxDetectionTime), lost.Add(-time.Second)) {
 		disconnected := m.Effect == effect.PeerDisconnected && m.Capture(capture.Peer) == id
 		if disconnected && m.At.Before(lost.Add(-time.Second)) && lost.Sub(m.At) < raftlog.MaxDetectionTime {
@@ -42,40 +43,43 @@ func (raft *Raft) appearsToHaveExited(id string, at time.Time) bool {
 // addLeadershipFacts adds the facts leader, leader-changed, leader-moved, leader-handed-over, failover and flapping.
 func (raft *Raft) addLeadershipFacts() {
 	var unplanned []*event.Match
-	for i, r := range raft.Tenures {
+	for i, tenure := range raft.Tenures {
 		before := raft.previousTenure(i)
-		caps := nodes.Fields("term", r.Term, "leader", r.Node)
-		raft.set.AddFact(fact.Leader, r.Node, r.From, caps, r.Start)
+		captures := nodes.Fields("term", tenure.Term, "leader", tenure.Node)
+		raft.set.AddFact(fact.Leader, tenure.Node, tenure.From, captures, tenure.Start)
 		if before == nil {
 			continue
 		}
-		caps = append(caps, nodes.Fields("from", before.Node, "how", before.EndReason)...)
-		f := raft.set.AddFact(fact.LeaderChanged, r.Node, r.From, caps, r.Start, before.end)
+
+		captures = append(captures, nodes.Fields("from", before.Node, "how", before.EndReason)...)
+		changed := raft.set.AddFact(fact.LeaderChanged, tenure.Node, tenure.From, captures, tenure.Start, before.end)
+
 		var run *process.Lifetime
 		if n := raft.set.Node(before.Node); n != nil {
 			run = n.LifetimeAt(before.To)
 		}
-		restarted := run != nil && run.Exit == process.ExitClean && run.To.Before(r.From.Add(time.Second))
+		restarted := run != nil && run.Exit == process.ExitClean && run.To.Before(tenure.From.Add(time.Second))
 		switch {
-		case r.Transferred:
-			raft.set.AddFact(fact.LeaderMoved, r.Node, r.From, caps, r.Start, before.end)
+		case tenure.Transferred:
+			raft.set.AddFact(fact.LeaderMoved, tenure.Node, tenure.From, captures, tenure.Start, before.end)
 		case restarted || before.EndReason == "stopped":
-			raft.set.AddFact(fact.LeaderHandedOver, r.Node, r.From, caps, r.Start, before.end)
-		case r.Node == before.Node && raft.roster.votersAt(r.From) < 2:
+			raft.set.AddFact(fact.LeaderHandedOver, tenure.Node, tenure.From, captures, tenure.Start, before.end)
+		case tenure.Node == before.Node && raft.roster.votersAt(tenure.From) < 2:
 			// the only voter re-elected itself
 		default:
-			if r.Node != before.Node {
-				raft.set.AddFact(fact.Failover, r.Node, r.From, caps, r.Start, before.end)
+			if tenure.Node != before.Node {
+				raft.set.AddFact(fact.Failover, tenure.Node, tenure.From, captures, tenure.Start, before.end)
 			}
-			if raft.set.Node(before.Node) == nil && raft.appearsToHaveExited(before.Node, r.From) {
+			if raft.set.Node(before.Node) == nil && raft.appearsToHaveExited(before.Node, tenure.From) {
 				continue // only its own log could show whether the exit was planned
 			}
-			if raft.roster.hasKnownCause(before, r) {
+			if raft.roster.hasKnownCause(before, tenure) {
 				continue
 			}
-			unplanned = append(unplanned, f)
+			unplanned = append(unplanned, changed)
 		}
 	}
+
 	raft.addFlappingFacts(unplanned)
 	if !raft.addSlowFlappingFacts(unplanned) {
 		raft.addStableFacts(unplanned)
@@ -91,6 +95,7 @@ func (raft *Raft) addFlappingFacts(changes []*event.Match) {
 		for flaps(end) {
 			end++
 		}
+
 		every := changes[end-1].At.Sub(changes[first].At) / time.Duration(end-first-1)
 		captures := nodes.Fields("times", strconv.Itoa(end-first), "every", textutil.ParsableDuration(every))
 		for ; k < end; k++ {
@@ -113,6 +118,7 @@ func (r *roster) hasKnownCause(before, next *Tenure) bool {
 			return true
 		}
 	}
+
 	voters := r.snapshotAt(before.To.Add(-time.Second)).Voters()
 	exited := generic.Filter(voters, func(st *Status) bool {
 		return st.HasLog && st.State.IsDown() && st.Loop() == nil
@@ -120,6 +126,7 @@ func (r *roster) hasKnownCause(before, next *Tenure) bool {
 	if len(exited) > 0 && len(voters)-len(exited) < Quorum(len(voters)) {
 		return true
 	}
+
 	ended := next.From.Add(-maxElectionPause)
 	i := sort.Search(len(r.leaderless), func(i int) bool { return r.leaderless[i].End().After(ended) })
 	return i < len(r.leaderless) && r.leaderless[i].End().Sub(next.From) <= maxElectionPause &&
@@ -159,6 +166,7 @@ func (raft *Raft) addSlowFlappingFacts(changes []*event.Match) (found bool) {
 			events = append(events, c)
 		}
 	}
+
 	tooMany := func(i int) bool {
 		return i+slowFlaps <= len(events) && events[i+slowFlaps-1].At.Sub(events[i].At) <= slowFlapWindow
 	}
@@ -166,21 +174,25 @@ func (raft *Raft) addSlowFlappingFacts(changes []*event.Match) (found bool) {
 		if !tooMany(i) {
 			continue
 		}
+
 		first := i
 		found = true
 		for tooMany(i + 1) {
 			i++
 		}
 		i += slowFlaps - 1
+
 		period := trimOutlyingChanges(events[first : i+1])
 		var because []*event.Match
 		for _, c := range slices.Backward(period) {
 			because = append(because, c.Because...)
 		}
+
 		begin, end := period[0], period[len(period)-1]
 		every := end.At.Sub(begin.At) / time.Duration(len(period)-1)
 		captures := nodes.Fields("times", strconv.Itoa(len(period)), "every",
 			textutil.ParsableDuration(every.Round(time.Minute)))
+
 		var leaders []string
 		for _, c := range period {
 			textutil.AppendUnique(&leaders, c.Node)
@@ -199,6 +211,7 @@ func trimOutlyingChanges(changes []*event.Match) []*event.Match {
 		gaps = append(gaps, changes[i].At.Sub(changes[i-1].At))
 	}
 	limit := 4 * slices.Sorted(slices.Values(gaps))[len(gaps)/2]
+
 	for gaps[0] > limit {
 		changes = changes[1:]
 		gaps = gaps[1:]

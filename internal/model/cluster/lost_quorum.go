@@ -18,13 +18,16 @@ func findLostQuorum(s *Snapshot, _ []*Status) []*Trouble {
 	if s.HasLeader() {
 		return nil
 	}
-	voters, seesAll := s.Voters(), s.showsAllMembers()
+
+	voters := s.Voters()
+	seesAll := s.showsAllMembers()
 	var t *Trouble
 	canElect := false
 	for _, witness := range s.witnesses {
 		if !witness.HasLog || !witness.IsProven() || !witness.Leaderless {
 			continue
 		}
+
 		missing := generic.Filter(voters, func(st *Status) bool { return st.isMissedBy(witness, seesAll) })
 		isTooFew := len(missing) > 0 && len(voters)-len(missing) < Quorum(len(voters))
 		wait, _ := covering(witness.member.leaderless, s.At)
@@ -36,12 +39,14 @@ func findLostQuorum(s *Snapshot, _ []*Status) []*Trouble {
 			t = &Trouble{Witness: witness, Members: missing}
 		}
 	}
+
 	if t == nil {
 		return findUnwitnessedLoss(s)
 	}
 	if canElect && slices.ContainsFunc(t.Members, t.isSevered) { // the other side is holding an election
 		return nil
 	}
+
 	if generic.Every(t.Members, t.isSevered) {
 		t.Others = generic.Filter(voters, func(st *Status) bool { return !slices.Contains(t.Members, st) })
 	}
@@ -54,6 +59,7 @@ func (st *Status) isMissedBy(witness *Status, seesAll bool) bool {
 	if st.State.IsAway() {
 		return true
 	}
+
 	f := st.failureBy(witness)
 	if f == nil {
 		return false
@@ -61,6 +67,7 @@ func (st *Status) isMissedBy(witness *Status, seesAll bool) bool {
 	if st.isSeveredFrom(witness) && !seesAll {
 		return false
 	}
+
 	// A controller that has just started refuses connections until it listens.
 	isStarting := st.HasLog && st.IsProven() && raftlog.IsConnectionRefused(f.latest) &&
 		f.latest.LastAt.Sub(f.line.At) < raftlog.MaxListenDelay
@@ -75,9 +82,11 @@ func (s *Snapshot) mayHaveUnseenLeader() bool {
 	if unseen > 0 {
 		unseen += len(generic.Filter(s.Members, s.mayFollowUnseenLeader))
 	}
+
 	possible := len(generic.Filter(s.Members, (*Status).MayVote))
 	if !s.Listed && possible == 2 {
-		unseen, possible = unseen+1, 3
+		unseen++
+		possible = 3
 	}
 	return unseen >= Quorum(possible)
 }
@@ -105,6 +114,7 @@ func findUnwitnessedLoss(s *Snapshot) []*Trouble {
 	if !s.Listed || !isTooFew || slices.ContainsFunc(voters, canWitness) {
 		return nil
 	}
+
 	t.Witness = t.LastLost()
 	isAwaited := slices.ContainsFunc(t.Witness.failures, func(f *failure) bool {
 		return f.latest.LastAt.Sub(t.Witness.Since) >= minAbsence
@@ -123,6 +133,7 @@ func findFailedElections(s *Snapshot, open []*Status) []*Trouble {
 	if s.HasLeader() || !s.showsAllMembers() {
 		return nil
 	}
+
 	voters := s.Voters()
 	candidates := generic.Filter(open, func(st *Status) bool {
 		return st.IsProven() && st.Leaderless && slices.Contains(voters, st)
@@ -132,6 +143,7 @@ func findFailedElections(s *Snapshot, open []*Status) []*Trouble {
 		!slices.ContainsFunc(leaderlessProofOf(s.At, candidates...), isElection) {
 		return nil
 	}
+
 	away := generic.Filter(voters, func(st *Status) bool { return st.State.IsAway() })
 	return []*Trouble{{Witness: candidates[0], Members: away, candidates: candidates}}
 }
@@ -154,6 +166,7 @@ func (s *Snapshot) restsOnFreshStarts() bool {
 			end = event.Later(end, st.member.node.Last)
 		}
 	}
+
 	return !slices.ContainsFunc(s.witnesses, func(st *Status) bool {
 		isFresh := st.Process != nil && st.Process.StartLine() != nil && end.Sub(st.Process.From) < maxElectionPause
 		return st.hasLeader() && !isFresh
@@ -165,6 +178,7 @@ func isLastingLoss(t *Trouble) bool {
 	started := t.Witness.Since
 	wasStopped := t.Witness.member.periods.At(started.Add(-1)).State == diagnosis.MemberStopped
 	isColdStart := wasStopped && !t.first.Before(started) && t.IsOver() && t.Until.Sub(started) <= maxColdStart
+
 	if !t.Snapshot.Listed { // an unseen voter may be about to win
 		return t.held >= raftlog.MaxListenDelay && !isColdStart
 	}

@@ -17,19 +17,23 @@ func (s *Snapshot) lacksMajority(witness *Status) bool {
 		if !st.MayVote() {
 			continue
 		}
+
 		voters++
 		if st.State.IsDown() || st.State.IsAway() && st.failureBy(witness) != nil {
 			lastLoss = event.Later(lastLoss, st.lostAt())
 			continue
 		}
+
 		present++
 		if st.Name == s.Leader {
 			lastProof = event.Later(lastProof, st.Role.Since)
 		}
 	}
+
 	// Without a list, a voter that no line names may complete the majority. Assume the smallest cluster that has one.
 	if !s.Listed && voters%2 == 0 {
-		voters, present = voters+1, present+1
+		voters++
+		present++
 	}
 	return voters > 0 && present < Quorum(voters) && !lastProof.After(lastLoss.Add(event.Simultaneous))
 }

@@ -30,11 +30,13 @@ func (raft *Raft) collectMemberships() {
 	hasRaftList := slices.ContainsFunc(raft.set.Significant, func(m *event.Match) bool {
 		return len(raftlog.ParseServers(m.Capture(capture.Servers))) > 0
 	})
+
 	lacksRaftLines := map[string]bool{} // by node, for its current process
 	for _, m := range raft.set.Significant {
 		if raftlog.OpensStorage(m.Effect) {
 			lacksRaftLines[m.Node] = m.Effect == effect.StorageOpened
 		}
+
 		list := m.Capture(capture.Servers)
 		if list == "" && (!hasRaftList || lacksRaftLines[m.Node]) {
 			list = m.Capture(capture.List)
@@ -66,6 +68,7 @@ func (raft *Raft) indexMemberships() {
 			continue
 		}
 		known[l] = true
+
 		number := m.Match.Seq
 		addTo := func(n *nodes.Node) {
 			state := raft.members[n]
@@ -73,6 +76,7 @@ func (raft *Raft) indexMemberships() {
 				state.configIDs = append(state.configIDs, number)
 			}
 		}
+
 		addTo(raft.set.Node(m.Node))
 		for _, sv := range m.Servers {
 			for _, n := range raft.set.WithID(sv.ID) {
@@ -80,6 +84,7 @@ func (raft *Raft) indexMemberships() {
 			}
 		}
 	}
+
 	for _, state := range raft.members {
 		slices.Sort(state.configIDs)
 	}
@@ -102,6 +107,7 @@ func (raft *Raft) HaveInteracted(a, b *nodes.Node) bool {
 	if a.ClusterID != "" && a.ClusterID == b.ClusterID {
 		return true
 	}
+
 	names := func(n, o *nodes.Node) bool {
 		for _, m := range n.Matches {
 			for _, k := range []string{capture.Peer, capture.Member, capture.Leader} {
@@ -146,6 +152,7 @@ func (raft *Raft) MissingMembers() []MissingMember {
 	if len(raft.parts) > 0 {
 		return nil
 	}
+
 	seen := map[string]bool{}
 	add := func(id, address, why string) {
 		if id != "" && !seen[id] && len(seen) < 1000 {
@@ -155,11 +162,13 @@ func (raft *Raft) MissingMembers() []MissingMember {
 			}
 		}
 	}
+
 	for _, m := range raft.Memberships {
 		for _, sv := range m.Servers {
 			add(sv.ID, sv.Address, "this controller is a cluster member")
 		}
 	}
+
 	for _, m := range raft.set.Significant {
 		switch m.Effect {
 		case effect.PeerConnected:

@@ -61,9 +61,11 @@ func (mb *member) leftAt(at time.Time) (since time.Time, hasLeft bool) {
 	if own := mb.ownPeriods().At(at); own.State.IsDown() {
 		return own.AwaySince, true
 	}
+
 	for _, failures := range mb.failures {
 		if f, found := covering(failures, at); found && f.isRefusal() {
-			since, hasLeft = event.Later(since, f.firstRefusal), true
+			since = event.Later(since, f.firstRefusal)
+			hasLeft = true
 		}
 	}
 	return since, hasLeft

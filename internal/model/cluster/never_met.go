@@ -22,31 +22,35 @@ func SeparateBootstrapFacts(clusters []*Raft) []*event.Match {
 	if len(clusters) < 2 || len(clusters) > maxClusterSize {
 		return nil
 	}
+
 	crossCluster := &nodes.Set{}
-	for i, p := range clusters {
-		n, bootstrap := p.soleBootstrapper()
+	for i, cluster := range clusters {
+		n, bootstrap := cluster.soleBootstrapper()
 		if n == nil {
 			continue
 		}
+
 		var others []string
 		because := []*event.Match{bootstrap}
-		for k, o := range clusters {
+		for k, other := range clusters {
 			if i == k {
 				continue
 			}
-			if !mayBeIntendedMember(n, o.set) {
+			if !mayBeIntendedMember(n, other.set) {
 				others = nil
 				break
 			}
-			if _, f := o.soleBootstrapper(); f != nil {
+
+			if _, f := other.soleBootstrapper(); f != nil {
 				because = append(because, f)
 			}
-			for _, on := range o.set.Nodes {
-				if on.IsController() {
-					textutil.AppendUnique(&others, on.Name)
+			for _, node := range other.set.Nodes {
+				if node.IsController() {
+					textutil.AppendUnique(&others, node.Name)
 				}
 			}
 		}
+
 		if len(others) > 0 {
 			captures := nodes.Fields("others", textutil.And(others))
 			crossCluster.AddFact(fact.NeverMet, n.Name, bootstrap.At, captures, because...)
@@ -70,6 +74,7 @@ func (raft *Raft) soleBootstrapper() (only *nodes.Node, bootstrap *event.Match) 
 	if only == nil || only.ID == "" || len(raft.MissingMembers()) > 0 {
 		return nil, nil
 	}
+
 	for _, m := range only.Significant {
 		if m.Effect == effect.Founded {
 			return only, m

@@ -45,39 +45,46 @@ func (raft *Raft) addLinkFacts() {
 	for _, n := range raft.set.Nodes {
 		all = append(all, raft.Outages(n)...)
 	}
+
 	for _, o := range all {
 		if o.isExplainedByPeer() {
 			captures := nodes.Fields("peer", o.ID, "address", cmp.Or(o.Address, o.peer.Address))
 			nodes.ExtendFact(raft.set.AddFact(fact.DialedWhileDown, o.Node.Name, o.From, captures, o.Evidence[0]), o.To)
 		}
+
 		if o.To.Sub(o.From) < MinOutage {
 			continue
 		}
-		peer := "unseen" // its log was not provided
+
+		peerState := "unseen" // its log was not provided
 		if o.peer != nil {
-			peer = "down"
+			peerState = "down"
 			if o.peer.RanThroughout(o.From, o.To) {
-				peer = "up"
+				peerState = "up"
 			}
 		}
+
 		scope := "one" // "one" for a single link, "all" for a partition
 		seats := raft.roster.configurationAt(o.From).seats
 		voters := generic.Filter(seats, func(s seat) bool { return s.suffrage == diagnosis.Voter })
 		if len(voters) < 3 || !hasAlternatePath(all, o, voters) {
 			scope = "all"
 		}
+
 		addr := o.Address
 		for _, v := range voters {
 			if addr == "" && v.id == o.ID {
 				addr = v.address
 			}
 		}
+
 		why := "other"
 		if o.refused+o.timeouts > 0 {
 			why = o.Cause()
 		}
+
 		captures := nodes.Fields("peer", o.ID, "address", addr, "for", textutil.ParsableDuration(o.To.Sub(o.From)),
-			"why", why, "peer-state", peer, "scope", scope)
+			"why", why, "peer-state", peerState, "scope", scope)
 		f := raft.set.AddFact(fact.LinkDown, o.Node.Name, o.From, captures, o.Evidence...)
 		nodes.ExtendFact(f, o.confirmedUntil())
 		if o.recovery != nil {
@@ -149,11 +156,11 @@ func hasAlternatePath(all []*Outage, o *Outage, voters []seat) bool {
 
 // hasConcurrentOutage reports whether there was an outage between nodes a and b, in either direction, during o.
 func hasConcurrentOutage(all []*Outage, a, b string, o *Outage) bool {
-	for _, x := range all {
-		forward := x.Node.ID == a && x.ID == b
-		backward := x.Node.ID == b && x.ID == a
+	for _, other := range all {
+		forward := other.Node.ID == a && other.ID == b
+		backward := other.Node.ID == b && other.ID == a
 		sameEnds := forward || backward
-		if sameEnds && x.From.Before(o.To) && x.To.After(o.From) {
+		if sameEnds && other.From.Before(o.To) && other.To.After(o.From) {
 			return true
 		}
 	}
@@ -183,16 +190,19 @@ func (raft *Raft) replayPeerLines(n *nodes.Node) health.Spans {
 		if raftStates[m.Effect] == "" {
 			continue
 		}
+
 		id := cmp.Or(m.Capture(capture.Peer), m.Capture(capture.Leader))
 		address := m.Capture(capture.Address)
 		if mb := raft.roster.find("", address); mb != nil && (id == "" || strings.Contains(id, ":")) {
-			if id = cmp.Or(mb.id, id); id == "" && mb.node == nil {
+			id = cmp.Or(mb.id, id)
+			if id == "" && mb.node == nil {
 				id = mb.name
 			}
 		}
 		if raftStates[m.Effect] == connection.Failed && raft.roster.isFormerAddress(id, address, m.At) {
 			continue
 		}
+
 		e := connection.Event{
 			Key: connection.Key{Kind: diagnosis.RaftPeer, Peer: cmp.Or(id, address)}, Instance: id,
 			State: raftStates[m.Effect], Time: m.At, Repeated: m.LastAt.Sub(m.At), Match: m,
@@ -200,6 +210,7 @@ func (raft *Raft) replayPeerLines(n *nodes.Node) health.Spans {
 		if peer := raft.set.FindNode(id, address); peer != nil && peer != n {
 			e.Peer = peer.Name
 		}
+
 		if dialsItself := id != "" && id == n.ID; e.Peer != "" && !dialsItself { // at its own former address
 			events = append(events, e)
 		}
@@ -216,6 +227,7 @@ func (raft *Raft) findOutages(n *nodes.Node, spans health.Spans) []*Outage {
 		if len(s.Attempts) == 0 || s.Instance == "" {
 			continue
 		}
+
 		first := s.Attempts[0]
 		o := &Outage{
 			Span: s, Node: n,
@@ -225,8 +237,10 @@ func (raft *Raft) findOutages(n *nodes.Node, spans health.Spans) []*Outage {
 		for _, m := range s.Attempts {
 			o.addFailure(m)
 		}
+
 		var recovered bool
-		if o.To, recovered = s.FailedUntil(o.refused+o.timeouts > 0); recovered {
+		o.To, recovered = s.FailedUntil(o.refused+o.timeouts > 0)
+		if recovered {
 			o.recovery = s.Recovery.Match
 		}
 		outages = append(outages, o)
@@ -239,6 +253,7 @@ func (o *Outage) addFailure(m *event.Match) {
 	if len(o.Evidence) < 8 {
 		o.Evidence = append(o.Evidence, m)
 	}
+
 	name := m.Capture(capture.ErrorName)
 	switch m.Capture(capture.Why) {
 	case "timeout":
@@ -301,6 +316,7 @@ func (raft *Raft) UnexplainedOutages() []*Outage {
 					continue
 				}
 			}
+
 			reported[o.ID] = true
 			out = append(out, o)
 		}
@@ -326,6 +342,7 @@ func (raft *Raft) peerRemovedOrSeenLater(o *Outage) bool {
 	if raft.IsRemoved(o.ID) {
 		return true
 	}
+
 	for _, m := range raft.set.Significant {
 		switch {
 		case m.At.Before(o.To):

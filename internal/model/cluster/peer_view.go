@@ -39,40 +39,43 @@ const inFlightWindow = 250 * time.Millisecond
 
 // PeerViewOfExit returns how peers saw the end of n's i-th process.
 func (raft *Raft) PeerViewOfExit(n *nodes.Node, i int) PeerView {
-	var p PeerView
-	r := n.Lifetimes[i]
+	var view PeerView
+	lifetime := n.Lifetimes[i]
 	until := raft.set.End()
 	if i+1 < len(n.Lifetimes) {
 		until = n.Lifetimes[i+1].From.Add(5 * time.Second)
 	}
-	last, known := n.LastIndex(r.To)
-	for _, o := range raft.set.Mentioning(n) {
-		isAlignedPeer := n.ID != "" && o.ID != n.ID && clock.Comparable(&o.Log, &n.Log)
-		if !isAlignedPeer || !raft.wasConnected(o, n, r.To) || exitedSilentlyAround(o, r.To) {
+	last, known := n.LastIndex(lifetime.To)
+
+	for _, peer := range raft.set.Mentioning(n) {
+		isAlignedPeer := n.ID != "" && peer.ID != n.ID && clock.Comparable(&peer.Log, &n.Log)
+		if !isAlignedPeer || !raft.wasConnected(peer, n, lifetime.To) || exitedSilentlyAround(peer, lifetime.To) {
 			continue
 		}
-		p.connected = true
-		lost := raft.firstContactLoss(o, n, r.To, until)
-		by := o.Last
+
+		view.connected = true
+		lost := raft.firstContactLoss(peer, n, lifetime.To, until)
+		by := peer.Last
 		if lost != nil {
 			by = lost.At.Add(-inFlightWindow)
 			if lost.Effect == effect.ContactMissed {
 				by = lost.At.Add(-raftlog.MaxDetectionTime)
 			}
-			if p.LostContact == nil || lost.At.Before(p.LostContact.At) {
-				p.LostContact = lost
+			if view.LostContact == nil || lost.At.Before(view.LostContact.At) {
+				view.LostContact = lost
 			}
 		}
+
 		missed := 0
-		for at, a := range o.Applied() {
+		for at, a := range peer.Applied() {
 			isNewer := known && a.Index > last
 			if isNewer && !at.After(by) && !at.After(until) {
 				missed++
 			}
 		}
-		p.MissedEntries = max(p.MissedEntries, missed)
+		view.MissedEntries = max(view.MissedEntries, missed)
 	}
-	return p
+	return view
 }
 
 // exitedSilentlyAround reports whether the node also exited silently at about the given time, too soon to notice other
@@ -122,7 +125,8 @@ func (raft *Raft) firstContactLoss(o, n *nodes.Node, after, until time.Time) *ev
 
 // WasRefusingWhileRunning reports whether peers were already getting connection refused from n while it still logged.
 func (raft *Raft) WasRefusingWhileRunning(n *nodes.Node) bool {
-	last, earlier := n.LastLifetime(), n.Last.Add(-raftlog.MaxDetectionTime)
+	last := n.LastLifetime()
+	earlier := n.Last.Add(-raftlog.MaxDetectionTime)
 	refusing := false
 	for _, m := range raft.set.MentionsOf(n) {
 		if m.At.Before(earlier) && raft.set.PeerOf(m) == n && raftlog.NamesPeer(m) {

@@ -17,6 +17,7 @@ func (raft *Raft) CompletePeriods() {
 	raft.followMembers()
 	r := raft.roster
 	r.moments = r.momentsOfChange()
+
 	times := slices.Clone(r.moments)
 	for _, l := range r.leaders {
 		times = append(times, l.At)
@@ -24,6 +25,7 @@ func (raft *Raft) CompletePeriods() {
 	for _, mb := range r.members {
 		r.findPeriods(mb, times)
 	}
+
 	for _, n := range raft.set.Nodes {
 		mb := r.byNode[n]
 		if !slices.Contains(r.members, mb) { // its own lines may still show a role
@@ -43,9 +45,11 @@ func (r *roster) findPeriods(mb *member, times []time.Time) {
 		times = append(times, p.From)
 	}
 	slices.SortFunc(times, time.Time.Compare)
+
 	for _, at := range slices.CompactFunc(times, time.Time.Equal) {
 		p := r.stateAt(mb, at)
-		if p.From = at; p.State == diagnosis.MemberRunning && p.Role.Name == "" {
+		p.From = at
+		if p.State == diagnosis.MemberRunning && p.Role.Name == "" {
 			p.Role = r.roleAt(mb, roles, p)
 		}
 		mb.periods = mb.periods.Append(p)
@@ -90,6 +94,7 @@ func (r *roster) stateAfterLastLine(mb *member, own process.Period, at time.Time
 	if lost == nil || r.isMissedOnlyByMinority(mb, lost, at) {
 		return own
 	}
+
 	since := event.Later(lost.from, own.LastSeen)
 	switch {
 	case mb.heardBetween(since.Add(raftlog.MaxDetectionTime), at): // its log was collected early
@@ -97,6 +102,7 @@ func (r *roster) stateAfterLastLine(mb *member, own process.Period, at time.Time
 	case lost.isRefusal() || own.Process != mb.node.LastLifetime():
 		return away(diagnosis.MemberCrashed, since, lost.line, own.Process)
 	}
+
 	p := away(diagnosis.MemberSilent, since, lost.line, own.Process)
 	p.LastSeen = own.LastSeen
 	return p
@@ -108,11 +114,13 @@ func (mb *member) lossAfter(lastLine, at time.Time) (lost *failure) {
 	if i := latest(mb.absences, at); i >= 0 && mb.absences[i].followsExitAt(lastLine) {
 		return mb.absences[i]
 	}
+
 	for _, failures := range mb.failures {
 		i := latest(failures, at)
 		if i < 0 {
 			continue
 		}
+
 		f := failures[i]
 		suggestsExit := f.isRefusal() && f.followsExitAt(lastLine)
 		isEarliest := lost == nil || f.line.Seq < lost.line.Seq
@@ -135,6 +143,7 @@ func (r *roster) stateFromPeers(mb *member, at time.Time) process.Period {
 	if i := latest(mb.contacts, at); i >= 0 {
 		last = mb.contacts[i]
 	}
+
 	running := process.Period{State: diagnosis.MemberRunning, Basis: process.Inferred, Line: last.Match}
 	lost, isLost := covering(mb.absences, at)
 	asksForVotes := last.Match != nil && last.Effect == effect.VoteRequested

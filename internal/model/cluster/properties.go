@@ -116,6 +116,7 @@ func valueIf(applies bool, value string) string {
 func (raft *Raft) alikeVoters(n *nodes.Node) []string {
 	now := raft.Now()
 	others := generic.Filter(now.Voters(), func(st *Status) bool { return st.Name != n.Name && !st.State.IsAway() })
+
 	versions := map[string]bool{}
 	for _, st := range others {
 		if st.HasLog && st.member.node.LastVersion() != "" {
@@ -123,6 +124,7 @@ func (raft *Raft) alikeVoters(n *nodes.Node) []string {
 		}
 	}
 	delete(versions, n.LastVersion())
+
 	if len(versions) > 0 || !slices.ContainsFunc(others, now.IsHealthy) {
 		return nil
 	}

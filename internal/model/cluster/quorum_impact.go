@@ -24,6 +24,7 @@ func (raft *Raft) QuorumRisks(steps []diagnosis.Step, nodes []string) []string {
 			targets[i] = nodes
 		}
 	}
+
 	var now *quorumState
 	for i, step := range steps {
 		if step.Impact != "" {
@@ -60,10 +61,12 @@ const (
 
 // quorumState returns the state of the voters at the end of the logs, or no voters if no log lists them.
 func (raft *Raft) quorumState() *quorumState {
-	st, now := &quorumState{raft: raft}, raft.Now()
+	st := &quorumState{raft: raft}
+	now := raft.Now()
 	if !now.Listed {
 		return st
 	}
+
 	for _, mb := range now.Voters() {
 		v := voter{id: mb.ID, name: mb.Name, address: mb.Address}
 		if mb.State.IsAway() || now.isMissed(mb) {
@@ -90,6 +93,7 @@ func (st *quorumState) applyDisruption(what diagnosis.StepImpact, members []stri
 		}
 		return "No log lists all voters, so check the member list first."
 	}
+
 	at := slices.IndexFunc(st.voters, func(v voter) bool {
 		return slices.Contains(members, v.name) || slices.Contains(members, v.id) || slices.Contains(members, v.address)
 	})
@@ -103,6 +107,7 @@ func (st *quorumState) applyDisruption(what diagnosis.StepImpact, members []stri
 	if what == diagnosis.ImpactStop && (all == 1 || st.voters[at].state == voterDown) {
 		return "" // it is the only voter, or is already down
 	}
+
 	up, down, unknown := st.otherVoters(at)
 	need := all/2 + 1
 	before := len(up) + len(unknown)
@@ -112,6 +117,7 @@ func (st *quorumState) applyDisruption(what diagnosis.StepImpact, members []stri
 	if what == diagnosis.ImpactStop && before < need { // advising to wait for quorum would block recovery
 		return "The logs show that quorum is already lost."
 	}
+
 	if what == diagnosis.ImpactRemove {
 		if all == 1 {
 			return "The only voter cannot be removed."
@@ -123,6 +129,7 @@ func (st *quorumState) applyDisruption(what diagnosis.StepImpact, members []stri
 			return fmt.Sprintf("Wait: the logs show that %s down, and no member can be removed without quorum.",
 				joinNamesWithVerb(down, "is", "are"))
 		}
+
 		all--
 		need = all/2 + 1
 		st.removed = append(st.removed, st.voters[at].id, st.voters[at].name)
@@ -130,6 +137,7 @@ func (st *quorumState) applyDisruption(what diagnosis.StepImpact, members []stri
 	} else {
 		st.voters[at].state = voterDown
 	}
+
 	left := fmt.Sprintf("%d of %s", len(up), textutil.Count(all, "voter", "voters"))
 	switch {
 	case len(up) >= need && len(members) > 1:
@@ -186,6 +194,7 @@ func (st *quorumState) describeDataCopies(members []string) string {
 		if n == nil {
 			continue
 		}
+
 		// To keep the data of another cluster, all members of this one are reset, so their copies do not count.
 		copiesSurvive := len(st.raft.ForeignTo(n.Name)) == 0
 
@@ -197,6 +206,7 @@ func (st *quorumState) describeDataCopies(members []string) string {
 				have = append(have, v.name)
 			}
 		}
+
 		if len(have) == 0 {
 			return "No log shows another member with all of its changes, so this may be the only copy."
 		}
@@ -220,6 +230,7 @@ func hasAllEntriesOf(n *nodes.Node, o *nodes.Node) bool {
 	if !known || !wanted || last < want {
 		return false
 	}
+
 	entries := map[uint64]int32{}
 	n.CopyEntriesTo(entries)
 	return !o.HasConflictingEntry(entries)

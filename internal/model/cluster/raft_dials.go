@@ -31,19 +31,24 @@ func isRaftDial(m *event.Match) bool {
 // been down since before the logs begin appears in no other way.
 func (r *roster) addDialedAddresses() {
 	var addresses []string
-	first, dialers := map[string]time.Time{}, map[string][]*member{}
+	first := map[string]time.Time{}
+	dialers := map[string][]*member{}
 	for _, m := range r.set.Significant {
 		if !isRaftDial(m) {
 			continue
 		}
-		address, writer := m.Capture(capture.Address), r.writerOf(m)
+
+		address := m.Capture(capture.Address)
+		writer := r.writerOf(m)
 		if dialers[address] == nil {
-			addresses, first[address] = append(addresses, address), m.At
+			addresses = append(addresses, address)
+			first[address] = m.At
 		}
 		if !slices.Contains(dialers[address], writer) {
 			dialers[address] = append(dialers[address], writer)
 		}
 	}
+
 	for _, address := range addresses {
 		mayBeThere := func(mb *member) bool {
 			isServed := !mb.writeAfter(first[address].Add(maxRaftDial)).IsZero() // so the leader reaches it
@@ -61,13 +66,19 @@ func (r *roster) noteVotersIn(m *event.Match) {
 	if !isRaftDial(m) {
 		return
 	}
-	writer, address := r.writerOf(m), m.Capture(capture.Address)
-	writer.suffrage, writer.tookPart = diagnosis.Voter, true
+
+	writer := r.writerOf(m)
+	address := m.Capture(capture.Address)
+	writer.suffrage = diagnosis.Voter
+	writer.tookPart = true
+
 	mb := r.find("", address)
 	if mb == nil {
 		return
 	}
-	mb.tookPart, mb.dialed = true, cmp.Or(mb.dialed, address)
+
+	mb.tookPart = true
+	mb.dialed = cmp.Or(mb.dialed, address)
 	if p, isLeaderless := covering(writer.leaderless, m.LastAt); isLeaderless && m.LastAt.Sub(p.From) > maxRaftDial {
 		mb.suffrage = diagnosis.Voter
 	}

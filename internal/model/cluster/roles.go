@@ -30,6 +30,7 @@ func replayRoles(mb *member) (all loggedRoles) {
 	if mb.node == nil {
 		return all
 	}
+
 	all.complete = !mb.node.LacksRaftLog()
 	var current process.Role
 	for _, m := range mb.node.Significant {
@@ -40,12 +41,16 @@ func replayRoles(mb *member) (all loggedRoles) {
 		case effect.Started:
 			next = process.Role{} // terms pass while it is down
 		}
+
 		if name := roleShownBy(m, current.Name); name != "" && (name != process.Waiting || mb.isOutsider) {
 			if name != next.Name {
 				next.Since = m.At
 			}
-			next.Name, next.Basis, next.Line = name, process.Logged, m
+			next.Name = name
+			next.Basis = process.Logged
+			next.Line = m
 		}
+
 		if next != current {
 			all.changes = append(all.changes, loggedRole{next, m.At})
 		}
@@ -99,12 +104,14 @@ func (r *roster) roleAt(mb *member, logged loggedRoles, p process.Period) proces
 	if leader.leader == mb {
 		elected.Since = leader.At
 	}
+
 	if p.Process == nil {
 		if leader.leader == mb {
 			return elected
 		}
 		return process.Role{}
 	}
+
 	at := p.From
 	if !p.LastSeen.IsZero() {
 		at = p.LastSeen.Add(-1)
@@ -114,12 +121,14 @@ func (r *roster) roleAt(mb *member, logged loggedRoles, p process.Period) proces
 		own = logged.changes[i].Role
 	}
 	elected.Term = own.Term
+
 	isReplaced := leader.leader != nil && leader.leader != mb && leader.At.After(at)
 	wait, isWaiting := covering(mb.uninitialized, at)
 	seeking, isSeeking := covering(mb.leaderless, at)
 	write := mb.writeAfter(p.Process.From)
 	hasApplied := !write.IsZero() && !write.After(at)
 	loggedNoRoleSinceStart := own.Name == process.Starting && logged.complete
+
 	switch {
 	case isWaiting:
 		return process.Role{Name: process.Waiting, Basis: process.Logged, Since: wait.from, Line: wait.line}

@@ -20,9 +20,10 @@ func (raft *Raft) addSameIDFacts() {
 			if !isNewPair || !a.First.Before(b.Last) || !b.First.Before(a.Last) {
 				continue
 			}
+
 			// 1.3 and earlier log a name, which two members may share
-			x, y := raft.memberIDAt(a.OwnAddresses()...), raft.memberIDAt(b.OwnAddresses()...)
-			if x == y && x != "" || a.Address == b.Address {
+			idOfA, idOfB := raft.memberIDAt(a.OwnAddresses()...), raft.memberIDAt(b.OwnAddresses()...)
+			if idOfA == idOfB && idOfA != "" || a.Address == b.Address {
 				older, newer := a, b
 				if b.First.Before(a.First) {
 					older, newer = b, a
@@ -51,6 +52,7 @@ func (raft *Raft) wasInUse(address string, removal *event.Match) bool {
 	if removal.Effect != effect.MembersChanged || address == "" {
 		return false
 	}
+
 	for _, m := range slices.Backward(raft.set.SignificantBetween(time.Time{}, removal.At.Add(-time.Millisecond))) {
 		if m.Node == removal.Node && raftlog.NamesPeer(m) && m.Capture(capture.Address) == address {
 			return !raftlog.ShowsLostContact(m)

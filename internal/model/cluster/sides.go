@@ -100,7 +100,8 @@ func (raft *Raft) addOwnHistory(side *Side, n *nodes.Node, until time.Time) {
 		switch {
 		case m.At.After(until):
 		case m.Effect == effect.Blank:
-			since, founded = m.At, time.Time{}
+			since = m.At
+			founded = time.Time{}
 		case m.Effect == effect.Founded:
 			founded = m.At
 		}

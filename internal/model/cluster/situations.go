@@ -102,6 +102,7 @@ func outlivesItsRemoval(t *Trouble) bool {
 	if !t.IsOver() {
 		return true
 	}
+
 	ranOn := func(st *Status) bool {
 		return !st.member.periods.At(t.Until.Add(event.Simultaneous)).State.IsDown()
 	}
@@ -159,6 +160,7 @@ func findPartition(s *Snapshot, open []*Status) []*Trouble {
 	if !s.HasLeader() && s.showsAllMembers() { // that is an election, or a lost quorum
 		return nil
 	}
+
 	running := generic.Filter(open, func(st *Status) bool {
 		isIdle := s.excludesMinority && st.HasLog && st.State == diagnosis.MemberRunning && !st.Leaderless
 		return (st.IsProven() || isIdle) && st.MayVote()
@@ -174,16 +176,19 @@ func findPartition(s *Snapshot, open []*Status) []*Trouble {
 	if len(ends) == 0 {
 		return nil
 	}
+
 	t := &Trouble{Members: generic.Filter(ends, func(st *Status) bool { return st.Leaderless })}
 	if !s.HasLeader() || len(t.Members) == 0 { // the first one stands for its side
 		t.Members = generic.Filter(ends, func(st *Status) bool { return !isSevered(st, ends[0]) })
 	}
 	t.Others = generic.Filter(ends, func(st *Status) bool { return !slices.Contains(t.Members, st) })
+
 	leads := func(st *Status) bool { return st.Name == s.Leader }
 	isLargerSide := len(t.Members) > len(t.Others) && !slices.ContainsFunc(t.Others, leads)
 	if len(t.Others) > 0 && (isLargerSide || slices.ContainsFunc(t.Members, leads)) {
 		t.Members, t.Others = t.Others, t.Members
 	}
+
 	t.IsPartial = slices.ContainsFunc(t.Members, func(st *Status) bool { return reachesOtherSide(s, st, t.Members) })
 	if len(t.Others) == 0 { // only members without a leader miss each other
 		return nil
@@ -208,11 +213,13 @@ func reachesOtherSide(s *Snapshot, st *Status, side []*Status) bool {
 	if request := st.member.voteRequestAt(s.At); request != nil && !slices.Contains(Names(side), request.by.name) {
 		return true
 	}
+
 	// A dial that gets no answer takes a while to fail, so only a long cut shows that the other dials succeed.
 	cut, found := covering(st.member.absences, s.At)
 	if !found || cut.until.Sub(cut.from) < minAbsence || !st.Leaderless {
 		return false
 	}
+
 	fails := func(from, to *Status) bool {
 		i := latest(to.member.failures[from.member], cut.until)
 		return i >= 0 && to.member.failures[from.member][i].until.After(cut.from)
@@ -229,6 +236,7 @@ func findAbsent(s *Snapshot, open []*Status) []*Trouble {
 		isCutOff := !st.MayVote() && slices.ContainsFunc(st.failures, func(f *failure) bool {
 			return f.isSilence() && !s.Find(f.by.name).Leaderless // in 2.1, a member that is cut off dials them all
 		})
+
 		// A leader that is cut off loses its non-voters too, and as a follower it never dials them again.
 		if !st.MayVote() && st.State == diagnosis.MemberSilent && !s.HasLeader() {
 			return false
@@ -236,9 +244,11 @@ func findAbsent(s *Snapshot, open []*Status) []*Trouble {
 		if isCutOff {
 			return true
 		}
+
 		_, isMissed := covering(st.member.absences, s.At)
 		return isMissed && st.State.IsAway() && st.State != diagnosis.MemberStalled
 	})
+
 	all := each(away, func(*Status) bool { return true })
 	for _, t := range all {
 		t.Members = away

@@ -38,9 +38,11 @@ func (raft *Raft) findStalls(mb *member) {
 	if mb.node == nil {
 		return // only its own log can show that its process went on
 	}
+
 	for _, find := range stallFinders {
 		mb.stalls = append(mb.stalls, find(raft, mb))
 	}
+
 	for _, s := range slices.Concat(mb.stalls...) {
 		if len(s.proof) > 0 {
 			captures := nodes.Fields("for", textutil.ParsableDuration(s.until.Sub(s.from)))
@@ -109,14 +111,17 @@ func (raft *Raft) findFreezes(mb *member) (all []stall) {
 		case m.Silence >= minFreeze:
 			first = m
 		}
+
 		resumes := first != nil && resumeEffects[m.Effect] && m.At.Sub(first.At) <= time.Second
 		if !resumes || !inOneLog(mb.node, first, m) {
 			continue
 		}
 		if s, found := raft.freezeBefore(mb.node, first, m); found {
-			all, first = append(all, s), nil
+			all = append(all, s)
+			first = nil
 		}
 	}
+
 	slices.SortStableFunc(all, func(a, b stall) int { return a.from.Compare(b.from) })
 	return all
 }
@@ -128,15 +133,18 @@ func (raft *Raft) freezeBefore(n *nodes.Node, first, timeout *event.Match) (s st
 	if n.HasHole(from, first.At) {
 		return s, false // the silence is a gap in the log
 	}
+
 	missed := raft.firstLostContact(n, from, timeout)
 	if missed == nil {
 		return s, false
 	}
+
 	missedFor := first.At.Sub(missed.At)
 	mayBeIdle := first.Silence < leaderLossNotice || missedFor < maxLinkFailureLeadTime
 	if timeout.Effect == effect.LostLeader && mayBeIdle {
 		return s, false // its leader or the link failed
 	}
+
 	recovery := maxFreezeRecovery
 	if missedFor < minStallNotice {
 		// The peer would have noticed sooner, unless it was frozen too.
@@ -148,6 +156,7 @@ func (raft *Raft) freezeBefore(n *nodes.Node, first, timeout *event.Match) (s st
 	if raft.dialsTimedOut(n, from, timeout.At) || !raft.reconnectedWithin(n, timeout, recovery) {
 		return s, false // the network may have failed
 	}
+
 	// An idle node may have logged nothing for minutes before it stalled.
 	if missed.At.Sub(from) > maxUnnoticedStall {
 		from = missed.At.Add(-maxLinkFailureLeadTime)
@@ -173,22 +182,24 @@ func (raft *Raft) firstLostContact(n *nodes.Node, from time.Time, resumed *event
 	mentions := raft.set.MentionsOf(n)
 	first, _ := slices.BinarySearchFunc(mentions, from,
 		func(m *event.Match, t time.Time) int { return m.At.Compare(t) })
-	for _, o := range mentions[first:] {
-		if o.At.After(resumed.At.Add(500 * time.Millisecond)) {
+	for _, mention := range mentions[first:] {
+		if mention.At.After(resumed.At.Add(500 * time.Millisecond)) {
 			break
 		}
-		switch o.Effect {
+
+		switch mention.Effect {
 		case effect.ContactMissed, effect.PeerDisconnected, effect.Unreachable:
-			if raft.set.PeerOf(o) != n || o.Capture(capture.Why) == "timeout" || o.Capture(capture.Why) == "refused" {
+			why := mention.Capture(capture.Why)
+			if raft.set.PeerOf(mention) != n || why == "timeout" || why == "refused" {
 				continue
 			}
-			if resumed.Effect == effect.LostLeader && raft.TenureAt(o.Node, resumed.At) == nil {
+			if resumed.Effect == effect.LostLeader && raft.TenureAt(mention.Node, resumed.At) == nil {
 				continue // the peer was not the leader, so the fault may be its own
 			}
-			return o
+			return mention
 		case effect.LostLeader:
-			if n.ID != "" && o.Capture(capture.Leader) == n.ID {
-				return o
+			if n.ID != "" && mention.Capture(capture.Leader) == n.ID {
+				return mention
 			}
 		}
 	}
@@ -226,6 +237,7 @@ func inOneLog(n *nodes.Node, a, b *event.Match) bool {
 	if a.Source == b.Source && a.Stream == b.Stream {
 		return true
 	}
+
 	logs := map[streams.Key]streams.Log{}
 	for _, p := range n.Pieces() {
 		logs[p.Key] = p.Log
@@ -246,10 +258,12 @@ func (raft *Raft) findPauses(mb *member) (all []stall) {
 	if len(mb.failures) == 0 {
 		return nil
 	}
+
 	minSilence := minPause
 	if slices.ContainsFunc(raft.set.Significant, isRaftDial) { // 2.1 logs no elections
 		minSilence = maxRedialPause
 	}
+
 	var logged time.Time // the last line before m
 	for i, m := range mb.node.Matches {
 		from := logged
@@ -257,6 +271,7 @@ func (raft *Raft) findPauses(mb *member) (all []stall) {
 			from = event.Later(from, mb.writes[n-1])
 		}
 		logged = event.Later(logged, m.LastAt)
+
 		if i == 0 || m.At.Sub(from) < minSilence || !ranUntil(mb.node, from, m) {
 			continue
 		}
@@ -306,6 +321,7 @@ func (raft *Raft) findMissedElections(mb *member) (all []stall) {
 		if !p.found || !p.settledAt.Equal(p.To) || l == nil {
 			continue
 		}
+
 		until := event.Earlier(l.Ended.At, cmp.Or(mb.writeAfter(p.To), nodes.Never))
 		if i+1 < len(mb.leaderless) {
 			until = event.Earlier(until, mb.leaderless[i+1].From)
@@ -313,6 +329,7 @@ func (raft *Raft) findMissedElections(mb *member) (all []stall) {
 		if next := latest(r.leaders, p.To) + 1; next < len(r.leaders) {
 			until = event.Earlier(until, r.leaders[next].At)
 		}
+
 		at := until.Add(-minPause / 2)
 		campaigns := func(peer *member) bool {
 			_, isSeeking := covering(peer.leaderless, at)
@@ -345,6 +362,7 @@ func (r *roster) awaitsElection(mb *member, from, until time.Time) bool {
 	if i < 0 || r.leaders[i].leader != nil || until.Sub(event.Later(from, r.leaders[i].At)) < minPause {
 		return false
 	}
+
 	config := r.configurationAt(from)
 	place := config.seatOf(mb)
 	return place != nil && place.suffrage == diagnosis.Voter &&

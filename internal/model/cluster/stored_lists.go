@@ -37,7 +37,8 @@ func (r *roster) splitReplayed(lists []Membership) (current, replayed []Membersh
 		case l.index() == foundingIndex, last.Match != nil && l.index() == last.index(), r.isReplayed(l, last):
 			replayed = append(replayed, l)
 		default:
-			current, last = append(current, l), l
+			current = append(current, l)
+			last = l
 		}
 	}
 	return current, replayed
@@ -50,6 +51,7 @@ func (r *roster) isReplayed(l, previous Membership) bool {
 	if r.isCatchingUp(l.Match) && !r.has(l, writer) {
 		return true
 	}
+
 	return slices.ContainsFunc(r.members, func(mb *member) bool {
 		if mb.node == nil {
 			return false
@@ -57,11 +59,13 @@ func (r *roster) isReplayed(l, previous Membership) bool {
 		if isInCluster := mb == writer || r.has(l, mb) || r.has(previous, mb); !isInCluster {
 			return false
 		}
+
 		// A cluster that is rebuilt counts from 1 again. A writer that merely lost its data gets the old entries back.
 		since := mb.foundedBefore(l.At)
 		if i := latest(mb.uninitialized, l.At); i >= 0 && mb != writer {
 			since = event.Later(since, mb.uninitialized[i].from)
 		}
+
 		if r.has(previous, mb) && previous.At.After(since) && previous.index() > l.index() {
 			return true
 		}
@@ -90,6 +94,7 @@ func (r *roster) newestReplayed(replayed []Membership) (c configuration, found b
 			newest = l
 		}
 	}
+
 	isLeftOut := func(mb *member) bool { return mb.tookPart && !r.has(newest, mb) }
 	if newest.Match == nil || slices.ContainsFunc(r.members, isLeftOut) {
 		return c, false
@@ -113,6 +118,7 @@ func (r *roster) configurationBefore(first Membership, replayed []Membership) co
 	if older.Match != nil {
 		return r.configurationIn(older)
 	}
+
 	c := r.configurationIn(first)
 	if i := slices.IndexFunc(r.members, func(mb *member) bool { return r.wasDroppedBy(first, mb) }); i >= 0 {
 		c.seats = append(c.seats, r.members[i].inferSeat())
@@ -122,6 +128,7 @@ func (r *roster) configurationBefore(first Membership, replayed []Membership) co
 		c.seats = slices.Delete(c.seats, i, i+1)
 		return c
 	}
+
 	c.listed = false // any of them may be new
 	for i, s := range c.seats {
 		c.seats[i].suffrage = s.member.suffrage

@@ -16,6 +16,7 @@ func (s *Snapshot) Table() *diagnosis.MemberTable {
 		t.Voters = len(s.Voters())
 		t.Quorum = Quorum(t.Voters)
 	}
+
 	for _, st := range s.Members {
 		row := diagnosis.Member{
 			Name: st.Name, Address: st.Address, Suffrage: st.Suffrage, State: st.State, Logged: st.HasLog,
@@ -26,6 +27,7 @@ func (s *Snapshot) Table() *diagnosis.MemberTable {
 		for i := 0; st.State == diagnosis.MemberRunning && i < len(st.failures); i++ {
 			row.UnreachableFrom = append(row.UnreachableFrom, st.failures[i].by.name)
 		}
+
 		isStoppedLater := st.member.periods.Last().State == diagnosis.MemberStopped
 		t.BeforeShutdown = t.BeforeShutdown || st.State == diagnosis.MemberRunning && isStoppedLater
 		t.Members = append(t.Members, row)
@@ -42,6 +44,7 @@ func (raft *Raft) Membership(since time.Time) *diagnosis.Membership {
 			out.Changes = append(out.Changes, c.MembershipChange)
 		}
 	}
+
 	if len(out.Table.Members) < 2 && len(out.Changes) == 0 {
 		return nil
 	}

@@ -42,13 +42,16 @@ func (raft *Raft) findTenures() {
 		raft.Tenures = append(raft.Tenures, electedTenures(n)...)
 	}
 	raft.addUnelectedTenures()
+
 	for _, t := range raft.Tenures {
 		if t.end == nil {
 			raft.endWithLog(t)
 		}
 	}
+
 	raft.addUnloggedTenures()
 	slices.SortStableFunc(raft.Tenures, func(a, b *Tenure) int { return event.ByTime(a.Start, b.Start) })
+
 	// A transfer needs an earlier leader. One without a log is known to have led only when a follower lost it.
 	for i, t := range raft.Tenures {
 		ledBefore := func(o *Tenure) bool { return o.EndReason != "unseen" || !o.To.After(t.From) }
@@ -64,8 +67,10 @@ func electedTenures(n *nodes.Node) (all []*Tenure) {
 		if role.Name != process.Leader {
 			continue
 		}
+
 		t := newTenure(n, role.Line)
-		t.Term, t.Transferred = role.Term, hadLeaderUntil(n, role.Line)
+		t.Term = role.Term
+		t.Transferred = hadLeaderUntil(n, role.Line)
 		if i+1 < len(changes) {
 			switch next := changes[i+1]; next.Name {
 			case process.Leader, process.Starting:
@@ -86,6 +91,7 @@ func newTenure(n *nodes.Node, start *event.Match) *Tenure {
 	if next == 0 {
 		return t
 	}
+
 	l := n.Lifetimes[next-1]
 	t.endBy(l.Shutdown, "stopped")
 	if l.Exit != process.ExitSnapshot { // in that case, End may be long before the exit
@@ -106,7 +112,9 @@ func (t *Tenure) includes(m *event.Match) bool {
 // endBy ends t with a line, unless that is nil or t had already ended.
 func (t *Tenure) endBy(m *event.Match, reason string) {
 	if m != nil && t.includes(m) {
-		t.To, t.end, t.EndReason = m.At, m, reason
+		t.To = m.At
+		t.end = m
+		t.EndReason = reason
 	}
 }
 
@@ -114,6 +122,7 @@ func (t *Tenure) endBy(m *event.Match, reason string) {
 // hashicorp/raft sends TimeoutNow to transfer leadership (leadershipTransfer in raft.go, v1.7).
 func hadLeaderUntil(n *nodes.Node, elected *event.Match) bool {
 	end, _ := slices.BinarySearchFunc(n.Significant, elected, event.ByTime)
+
 	// Raft and the controller each log the loss of a leader, and each has its own line for finding the next.
 	raftFoundLeader, controllerFoundLeader := false, false
 	for _, m := range slices.Backward(n.Significant[:end]) {
@@ -144,11 +153,13 @@ func (raft *Raft) addUnelectedTenures() {
 	for _, n := range raft.set.Nodes {
 		lacksRaftLog[n.Name] = n.LacksRaftLog()
 	}
+
 	last := map[*nodes.Node]*Tenure{}
 	for _, m := range raft.set.Significant {
 		if m.Effect != effect.Leads || !lacksRaftLog[m.Node] {
 			continue
 		}
+
 		n := raft.set.Node(m.Node)
 		for other, t := range last {
 			if other != n && t.includes(m) && !raft.InDifferentClusters(other, n) {
@@ -165,13 +176,17 @@ func (raft *Raft) addUnelectedTenures() {
 // endWithLog ends a tenure that is still open at the end of its leader's log. Without Raft's own lines, a leader does
 // not log that it steps down, but only that there is no leader.
 func (raft *Raft) endWithLog(t *Tenure) {
-	t.To, t.EndReason = raft.set.EndOf(t.Node), "log-end"
+	t.To = raft.set.EndOf(t.Node)
+	t.EndReason = "log-end"
+
 	mb := raft.roster.named(t.Node)
 	if mb == nil || len(mb.leaderless) == 0 {
 		return
 	}
 	if p := mb.leaderless[len(mb.leaderless)-1]; !p.found && p.From.After(t.From) && len(p.Evidence) > 0 {
-		t.To, t.end, t.EndReason = p.From, p.Evidence[0], "stepped-down"
+		t.To = p.From
+		t.end = p.Evidence[0]
+		t.EndReason = "stepped-down"
 	}
 }
 
@@ -195,27 +210,30 @@ func (raft *Raft) addInferredTenure(since, lost *event.Match) {
 	if id == "" || since == nil || raft.set.FindNode(id, "") != nil {
 		return
 	}
-	for _, r := range raft.Tenures { // merge the reports of several followers
-		if r.Node != id {
+
+	for _, tenure := range raft.Tenures { // merge the reports of several followers
+		if tenure.Node != id {
 			continue
 		}
-		overlaps := !r.From.After(lost.At) && !since.At.After(r.To)
+		overlaps := !tenure.From.After(lost.At) && !since.At.After(tenure.To)
 		if !overlaps {
 			continue
 		}
-		if r.EndReason != "unseen" {
+		if tenure.EndReason != "unseen" {
 			return
 		}
-		if since.At.Before(r.From) {
-			r.From = since.At
-			r.Start = since
+
+		if since.At.Before(tenure.From) {
+			tenure.From = since.At
+			tenure.Start = since
 		}
-		if lost.At.After(r.To) {
-			r.To = lost.At
-			r.end = lost
+		if lost.At.After(tenure.To) {
+			tenure.To = lost.At
+			tenure.end = lost
 		}
 		return
 	}
+
 	raft.Tenures = append(raft.Tenures, &Tenure{
 		Node: id, From: since.At, To: lost.At, Start: since, end: lost, EndReason: "unseen",
 	})

@@ -35,6 +35,7 @@ func (r *roster) keptLeader(t *Trouble) bool {
 		}))
 		return t.Snapshot.HasLeader() && (left == 0 || left >= Quorum(len(voters)))
 	}
+
 	i := sort.Search(len(r.leaderless), func(i int) bool { return r.leaderless[i].End().After(t.From) })
 	return t.Snapshot.HasLeader() && (i == len(r.leaderless) || !r.leaderless[i].From.Before(t.Until))
 }
@@ -50,6 +51,7 @@ func (r *roster) addFact(
 	if t.IsOver() {
 		r.set.AddFact(fact.Recovered, at.name, t.Until, nodes.Fields("trouble", key), r.recoveryAt(t.Until))
 	}
+
 	length := textutil.ParsableDuration(cmp.Or(t.Until, t.Last).Sub(t.From))
 	common := []string{"for", length, "trouble", key, "over", yesOrNo(t.IsOver())}
 	fields := nodes.Fields(slices.Concat(captures, common)...)
@@ -110,6 +112,7 @@ func (r *roster) reportRemoved(t *Trouble) {
 	if r.set.HasConcurrentDuplicate(st.member.node) {
 		return
 	}
+
 	because := slices.Concat([]*event.Match{st.Removal}, leaderlessProofOf(t.Snapshot.At, st))
 	r.addFact(t, fact.RemovedRunning, st.member, because, "id", st.ID, "address", st.Address)
 }
@@ -128,11 +131,13 @@ func (r *roster) reportNotListening(t *Trouble) {
 // seatCaptures returns what the steps need to know to add the subject of t again. OpenZiti removes a member before it
 // adds it, so another voter must lead, and the others cannot elect one unless they are a majority.
 func (r *roster) seatCaptures(t *Trouble) []string {
-	st, s := t.Subject, t.Snapshot
+	st := t.Subject
+	s := t.Snapshot
 	captures := []string{"member", st.Name, "old", st.Address}
 	if st.Suffrage != "" {
 		captures = append(captures, "voter", strconv.FormatBool(st.Suffrage == diagnosis.Voter))
 	}
+
 	if loss := r.lostQuorum(); loss != nil && !t.IsOver() && st.MayVote() && s.Leader != st.Name {
 		return append(captures, displacedCaptures(st, loss.Snapshot)...)
 	}
@@ -142,6 +147,7 @@ func (r *roster) seatCaptures(t *Trouble) []string {
 	if s.Leader != st.Name {
 		return append(captures, "other", s.Leader)
 	}
+
 	others := generic.Filter(s.Voters(), func(o *Status) bool {
 		return o != st && !o.State.IsAway() && o.NewAddress == ""
 	})
@@ -179,17 +185,20 @@ func (r *roster) reportPartition(t *Trouble) {
 	} else if t.mayHaveMoved() {
 		scope = "inbound"
 	}
+
 	leader := "unknown"
 	if t.Snapshot.HasLeader() {
 		leader = "yes"
 	} else if t.Snapshot.showsAllMembers() {
 		leader = "no"
 	}
+
 	first, peer := t.Members[0], t.Others[0]
 	reporter := r.reporterOf(first)
 	if scope == "inbound" { // the direction to test is the one that fails
 		first, peer = peer, first
 	}
+
 	because := slices.Concat(proofOf(t.Members...), proofOf(t.Others...),
 		leaderlessProofOf(t.Snapshot.At, t.Members...))
 	f := r.addFact(t, fact.Partition, reporter, because, "scope", scope,
@@ -205,8 +214,10 @@ func (r *roster) reportLostQuorum(t *Trouble) {
 		r.reportPartition(t)
 		return
 	}
+
 	voters := len(t.Snapshot.Voters())
 	need := Quorum(voters) - (voters - len(t.Members))
+
 	// The last to go is the most likely to come back, and one that was merely stopped even more so.
 	down := generic.Filter(t.Members, func(st *Status) bool { return st.State.IsDown() })
 	slices.SortStableFunc(down, func(a, b *Status) int {
@@ -218,10 +229,12 @@ func (r *roster) reportLostQuorum(t *Trouble) {
 	unreachable := generic.Filter(t.Members, func(st *Status) bool {
 		return !st.State.IsDown() && st.State != diagnosis.MemberStalled
 	})
+
 	kind := fact.QuorumLost
 	if voters-len(down) >= Quorum(voters) {
 		kind = fact.QuorumUnreachable
 	}
+
 	captures := []string{
 		"voters", strconv.Itoa(voters), "gone", strconv.Itoa(len(t.Members)), "need", strconv.Itoa(Quorum(voters)),
 		"refused", strconv.Itoa(len(down)),
@@ -240,8 +253,11 @@ func (r *roster) reportLostQuorum(t *Trouble) {
 	if len(down) > 0 && generic.Every(t.Members, isStopped) {
 		captures = append(captures, "all-stopped", "yes")
 	}
+
 	if len(down) >= need {
-		missing["start"], missing["start-later"], missing["spare"] = down[:need], down[need:], unreachable
+		missing["start"] = down[:need]
+		missing["start-later"] = down[need:]
+		missing["spare"] = unreachable
 		if len(generic.Filter(down, isStopped)) >= need {
 			captures = append(captures, "merely-stopped", "yes")
 		}
@@ -251,6 +267,7 @@ func (r *roster) reportLostQuorum(t *Trouble) {
 	} else {
 		missing["start-first"] = down
 	}
+
 	because := slices.Concat(leaderlessProofOf(t.Snapshot.At, t.Witness), proofOf(t.Members...))
 	missing.addTo(r.addFact(t, kind, t.Witness.member, because, captures...))
 }
@@ -269,6 +286,7 @@ func (r *roster) reportAbsence(t *Trouble) {
 	if len(st.failures) > 0 {
 		witness = st.failures[0].by
 	}
+
 	down := generic.Filter(t.Members, func(st *Status) bool { return st.State.IsDown() })
 	unreachable := generic.Filter(t.Members, func(st *Status) bool { return !st.State.IsDown() })
 	f := r.addFact(t, fact.MemberAway, r.reporterOf(st), proofOf(st),

@@ -11,7 +11,8 @@ func (r *roster) findUnmatchedLogs() {
 	for _, writer := range r.members {
 		for _, mb := range r.members {
 			if r.mayHaveWritten(mb, writer) {
-				mb.isUnmatched, writer.isUnmatched = true, true
+				mb.isUnmatched = true
+				writer.isUnmatched = true
 			}
 		}
 	}
