@@ -24,6 +24,7 @@ func (c *Report) clockJumpCaveats() []diagnosis.Unassessed {
 				"been concatenated", n.Name, event.TimeOfDay(before.Last), event.TimeOfDay(after.Time), after.Line)
 			backward = append(backward, diagnosis.Unassessed{ID: limitBackwardJump, Reason: reason, Need: need})
 		}
+
 		if n.Jump.By > 0 {
 			reason := fmt.Sprintf("timestamps in the log from %s jump %s ahead of the other nodes at line %d without "+
 				"a restart, so the order of nearby events is uncertain. A clock was probably changed",
@@ -44,6 +45,7 @@ func (c *Report) InputCaveats(findings []diagnosis.Diagnosis) []diagnosis.Unasse
 			unnamed++
 		}
 	}
+
 	if unnamed > 0 {
 		out = append(out, diagnosis.Unassessed{
 			ID: diagnosis.LinesUnattributed, Need: "the logs as separate files",

@@ -67,12 +67,14 @@ func (c *Report) WantedInputs() []diagnosis.Wanted {
 	for _, p := range c.parts {
 		out = append(out, p.WantedInputs()...)
 	}
+
 	for _, a := range c.raft.MissingMembers() {
 		out = append(out, diagnosis.Wanted{Node: a.ID, What: describeMemberLog(a, c.set.Begin()), Why: a.Why})
 	}
 	for _, src := range c.emptySources() {
 		out = append(out, diagnosis.Wanted{What: "the contents of " + src, Why: "it is empty"})
 	}
+
 	for _, l := range c.missingLines() {
 		out = append(out, diagnosis.Wanted{What: l.need, Why: l.why})
 	}
@@ -86,11 +88,13 @@ func (c *Report) MissingLogLimitations() []diagnosis.Unassessed {
 	for _, p := range c.parts {
 		out = append(out, p.MissingLogLimitations()...)
 	}
+
 	var names, needs []string
 	for _, a := range c.raft.MissingMembers() {
 		names = append(names, a.ID)
 		needs = append(needs, describeMemberLog(a, c.set.Begin()))
 	}
+
 	switch {
 	case len(names) == 1:
 		out = append(out, diagnosis.Unassessed{
@@ -106,6 +110,7 @@ func (c *Report) MissingLogLimitations() []diagnosis.Unassessed {
 			Need: strings.Join(needs, "; "),
 		})
 	}
+
 	for _, src := range c.emptySources() {
 		out = append(out, diagnosis.Unassessed{
 			ID: limitEmpty, Reason: src + " is empty", Need: "the contents of " + src,
@@ -128,6 +133,7 @@ func (c *Report) missingLines() []omission {
 	if len(c.parts) > 0 {
 		return nil
 	}
+
 	var out []omission
 	for _, n := range c.set.Nodes {
 		for _, g := range c.reportableGaps(n) {
@@ -137,6 +143,7 @@ func (c *Report) missingLines() []omission {
 			})
 		}
 	}
+
 	if names := c.raft.UnmatchedLogs(); len(names) > 0 && len(c.set.Nodes) > 1 {
 		subject := textutil.Plural(len(names), "the log from ", "the logs from ") + listNames(names)
 		out = append(out, omission{
@@ -147,6 +154,7 @@ func (c *Report) missingLines() []omission {
 				"Name each file after its controller's Raft ID, as in ctrl1.log",
 		})
 	}
+
 	if names := c.controllersWithoutRaftLog(); len(names) > 0 {
 		out = append(out, omission{
 			id: limitNoRaftLog,
@@ -158,6 +166,7 @@ func (c *Report) missingLines() []omission {
 				", so elections and membership changes may be missed",
 		})
 	}
+
 	if names := c.controllersWithoutStartup(); len(names) > 0 {
 		out = append(out, omission{
 			id: limitNoStartup, need: startupLogRequest(names),
@@ -218,6 +227,7 @@ func (c *Report) UnreachableMembers() []diagnosis.Unassessed {
 		}
 		return out
 	}
+
 	for _, o := range c.raft.UnexplainedOutages() {
 		out = append(out, diagnosis.Unassessed{
 			ID: diagnosis.MemberUnreachable,
@@ -268,6 +278,7 @@ func (c *Report) reportableGaps(n *nodes.Node) []nodes.Gap {
 		if c.isQuietEnd(g) {
 			continue
 		}
+
 		if k := len(out) - 1; k >= 0 && g.Kind == nodes.GapHole && out[k].Kind == nodes.GapHole {
 			out[k].To = g.To
 			out[k].MissingEntries += g.MissingEntries
@@ -288,9 +299,11 @@ func (c *Report) isQuietEnd(g nodes.Gap) bool {
 	if !atEitherEnd || length > event.Related && detectionClause(g) != "" {
 		return false
 	}
+
 	if n.Quiet && !canRecognizeStartup(n) && length < c.longestLog { // or else it is from another period
 		return true
 	}
+
 	usualPause := max(event.Settled, length/2)
 	if n.Kind() == diagnosis.Tunneler && length < 24*time.Hour { // one that is ever idle may be so for a night
 		usualPause = event.Settled
@@ -310,6 +323,7 @@ func describeGap(g nodes.Gap, subject string) string {
 	length := textutil.ParsableDuration(g.To.Sub(g.From))
 	from := formatTime(g.From)
 	to := formatTime(g.To)
+
 	switch {
 	case g.Kind == nodes.GapLate:
 		return fmt.Sprintf("%s starts %s after the other logs, when the process was already running", subject, length)

@@ -31,36 +31,42 @@ func (c *Report) findGaps() {
 		if len(n.Matches) == 0 {
 			continue
 		}
+
 		comparableTimes := !n.Last.IsZero() && event.HasDate(n.First) == event.HasDate(begin) &&
 			event.HasDate(n.Last) == event.HasDate(end)
 		startupMissing := comparableTimes && startsMidProcess(n) && canRecognizeStartup(n)
 		if startupMissing && n.Lifetimes[0].FirstLine == nil && n.First.Sub(begin) > longSilence {
 			n.Gaps = append(n.Gaps, nodes.Gap{Kind: nodes.GapLate, Node: n, From: begin, To: n.First})
 		}
-		gs := slices.Concat(c.gapsFromSkippedEntries(n), c.gapsFromUnloggedRestarts(n),
+
+		holes := slices.Concat(c.gapsFromSkippedEntries(n), c.gapsFromUnloggedRestarts(n),
 			c.gapsFromUnloggedConnections(n), gapsFromUnloggedTransitions(n), c.gapsFromUnloggedExits(n))
-		n.Gaps = append(n.Gaps, mergeGaps(gs)...)
+		n.Gaps = append(n.Gaps, mergeGaps(holes)...)
+
 		last := n.LastLifetime()
 		if last.Exit != process.ExitLogEnd || n.ContinuesAfterRange() {
 			continue
 		}
-		p := c.raft.PeerViewOfExit(n, len(n.Lifetimes)-1)
-		g := nodes.Gap{
+
+		peers := c.raft.PeerViewOfExit(n, len(n.Lifetimes)-1)
+		gap := nodes.Gap{
 			Kind:           nodes.GapEarly,
 			Node:           n,
 			From:           n.Last,
 			To:             event.Later(end, n.Last),
-			MissingEntries: p.MissedEntries,
-			PeerEvidence:   p.LostContact,
+			MissingEntries: peers.MissedEntries,
+			PeerEvidence:   peers.LostContact,
 		}
-		outlivedLog := p.ShowsTruncation() || p.NeverLostContact() && p.MissedEntries >= raftlog.MinMissingEntries
+
+		outlivedLog := peers.ShowsTruncation() ||
+			peers.NeverLostContact() && peers.MissedEntries >= raftlog.MinMissingEntries
 		switch {
-		case p.MissedEntries < raftlog.MinMissingEntries && endsDuringStartup(last, n):
-			g.Kind = nodes.GapStart
-			g.MissingEntries = 0
-			n.Gaps = append(n.Gaps, g)
+		case peers.MissedEntries < raftlog.MinMissingEntries && endsDuringStartup(last, n):
+			gap.Kind = nodes.GapStart
+			gap.MissingEntries = 0
+			n.Gaps = append(n.Gaps, gap)
 		case outlivedLog || comparableTimes && end.Sub(n.Last) > max(longSilence, normalSilence(n)):
-			n.Gaps = append(n.Gaps, g)
+			n.Gaps = append(n.Gaps, gap)
 		}
 	}
 }
@@ -102,10 +108,12 @@ func (c *Report) gapsFromUnloggedExits(n *nodes.Node) []nodes.Gap {
 		if prev.Exit != process.ExitSilent || prev.Start == nil {
 			continue
 		}
+
 		examined++
 		if examined > maxGaps {
 			break
 		}
+
 		if p := c.raft.PeerViewOfExit(n, i); p.ShowsTruncation() || p.NeverLostContact() && openedStorage(next, n) {
 			prev.Exit = process.ExitInGap
 			out = append(out, nodes.Gap{
@@ -122,10 +130,11 @@ func (c *Report) gapsFromUnloggedExits(n *nodes.Node) []nodes.Gap {
 }
 
 // mergeGaps sorts holes by time and merges those that touch or overlap.
-func mergeGaps(gs []nodes.Gap) []nodes.Gap {
-	slices.SortStableFunc(gs, func(a, b nodes.Gap) int { return a.From.Compare(b.From) })
+func mergeGaps(holes []nodes.Gap) []nodes.Gap {
+	slices.SortStableFunc(holes, func(a, b nodes.Gap) int { return a.From.Compare(b.From) })
+
 	var out []nodes.Gap
-	for _, g := range gs {
+	for _, g := range holes {
 		if k := len(out) - 1; k >= 0 && !g.From.After(out[k].To) {
 			out[k].To = event.Later(out[k].To, g.To)
 			out[k].MissingEntries = max(out[k].MissingEntries, g.MissingEntries)
@@ -144,35 +153,41 @@ func (c *Report) gapsFromSkippedEntries(n *nodes.Node) []nodes.Gap {
 	if len(c.set.Nodes) < 2 {
 		return nil
 	}
+
 	own := map[uint64]bool{}
 	for _, a := range n.Applied() {
 		own[a.Index] = true
 	}
+
 	var out []nodes.Gap
-	for _, o := range n.Witnesses {
-		if len(own) == 0 || c.raft.InDifferentClusters(o, n) {
+	for _, witness := range n.Witnesses {
+		if len(own) == 0 || c.raft.InDifferentClusters(witness, n) {
 			continue
 		}
-		theirs := o.SortedEntries()
+
+		theirs := witness.SortedEntries()
 		for _, st := range n.Streams {
 			var scattered nodes.Gap // accumulates losses that are too small to count individually
 			for i := 1; i < len(st.Applied); i++ {
-				a, b := st.Applied[i-1], st.Applied[i]
-				from, to := a.At().Add(-n.Offset), b.At().Add(-n.Offset)
-				if b.Index <= a.Index+1 || len(out) >= maxGaps {
+				previous, next := st.Applied[i-1], st.Applied[i]
+				from, to := previous.At().Add(-n.Offset), next.At().Add(-n.Offset)
+				if next.Index <= previous.Index+1 || len(out) >= maxGaps {
 					continue
 				}
+
 				var lost []intake.Entry
-				first := sort.Search(len(theirs), func(k int) bool { return theirs[k].Index > a.Index })
-				for k := first; k < len(theirs) && theirs[k].Index < b.Index; k++ {
+				first := sort.Search(len(theirs), func(k int) bool { return theirs[k].Index > previous.Index })
+				for k := first; k < len(theirs) && theirs[k].Index < next.Index; k++ {
 					if !own[theirs[k].Index] {
 						lost = append(lost, theirs[k])
 					}
 				}
+
 				if len(lost) == 0 || n.LifetimeAt(from) != n.LifetimeAt(to) ||
 					loggedEffectBetween(n, from, to, effect.SnapshotReceived, effect.Blank, effect.Started) {
 					continue
 				}
+
 				if len(lost) < raftlog.MinMissingEntries {
 					if scattered.MissingEntries == 0 {
 						scattered = nodes.Gap{Kind: nodes.GapHole, Node: n, From: n.First, To: n.Last}
@@ -180,10 +195,12 @@ func (c *Report) gapsFromSkippedEntries(n *nodes.Node) []nodes.Gap {
 					scattered.MissingEntries += len(lost)
 					continue
 				}
+
 				g := nodes.Gap{Kind: nodes.GapHole, Node: n, From: from, To: to, MissingEntries: len(lost)}
-				narrowGap(&g, lost[0].At().Add(-o.Offset), lost[len(lost)-1].At().Add(-o.Offset))
+				narrowGap(&g, lost[0].At().Add(-witness.Offset), lost[len(lost)-1].At().Add(-witness.Offset))
 				out = append(out, g)
 			}
+
 			if scattered.MissingEntries >= minScatteredEntries { // a logger that drops these lines drops others too
 				out = append(out, scattered)
 			}
@@ -213,13 +230,17 @@ func (c *Report) gapsFromUnloggedRestarts(n *nodes.Node) []nodes.Gap {
 		if o.ID == n.ID || !clock.Comparable(&o.Log, &n.Log) {
 			continue
 		}
-		for _, d := range c.raft.Outages(o) {
-			if !d.LooksLikeRestartOf(n) || !n.RanThroughout(d.From.Add(-2*time.Second), d.To.Add(2*time.Second)) {
+		for _, outage := range c.raft.Outages(o) {
+			if !outage.LooksLikeRestartOf(n) ||
+				!n.RanThroughout(outage.From.Add(-2*time.Second), outage.To.Add(2*time.Second)) {
 				continue
 			}
-			before, after := n.SilenceBounds(d.From, d.To)
+
+			before, after := n.SilenceBounds(outage.From, outage.To)
 			if !before.IsZero() && !after.IsZero() {
-				hole := nodes.Gap{Kind: nodes.GapHole, Node: n, From: before, To: after, PeerEvidence: d.Evidence[0]}
+				hole := nodes.Gap{
+					Kind: nodes.GapHole, Node: n, From: before, To: after, PeerEvidence: outage.Evidence[0],
+				}
 				out = append(out, hole)
 			}
 		}
@@ -233,6 +254,7 @@ func (c *Report) gapsFromUnloggedConnections(n *nodes.Node) []nodes.Gap {
 	if !hasInfoLines(n) {
 		return nil
 	}
+
 	var out []nodes.Gap
 	for _, m := range c.set.MentionsOf(n) {
 		if m.Effect != effect.PeerConnected || len(out) >= maxGaps {
@@ -242,6 +264,7 @@ func (c *Report) gapsFromUnloggedConnections(n *nodes.Node) []nodes.Gap {
 		if !reachedNode || !clock.Comparable(&c.set.Node(m.Node).Log, &n.Log) || c.set.HasConcurrentDuplicate(n) {
 			continue
 		}
+
 		from, to := m.At.Add(-2*time.Second), m.At.Add(2*time.Second)
 		if before, after := n.SilenceBounds(from, to); n.RanThroughout(from, to) && !before.IsZero() &&
 			!after.IsZero() {
@@ -260,17 +283,19 @@ func gapsFromUnloggedTransitions(n *nodes.Node) []nodes.Gap {
 			transitions = append(transitions, m)
 		}
 	}
+
 	var out []nodes.Gap
-	for _, r := range n.Lifetimes {
-		readOnly := r.Start == nil // the state before the log starts is unknown
-		from := r.From
+	for _, lifetime := range n.Lifetimes {
+		readOnly := lifetime.Start == nil // the state before the log starts is unknown
+		from := lifetime.From
 		for _, m := range transitions {
-			if m.At.Before(r.From) || m.At.After(r.To) {
+			if m.At.Before(lifetime.From) || m.At.After(lifetime.To) {
 				continue
 			}
+
 			switch {
 			case m.Effect == effect.ReadOnly:
-				if v := m.Capture(capture.Version); v != "" && v == r.Version && len(out) < maxGaps {
+				if v := m.Capture(capture.Version); v != "" && v == lifetime.Version && len(out) < maxGaps {
 					why := "the node reported a version mismatch with " + v + ", the version it last logged for itself"
 					out = append(out, nodes.Gap{Kind: nodes.GapHole, Node: n, From: from, To: m.At, OwnEvidence: why})
 				}
@@ -278,6 +303,7 @@ func gapsFromUnloggedTransitions(n *nodes.Node) []nodes.Gap {
 				const why = "the node left read-only mode, but no line shows it entering that mode"
 				out = append(out, nodes.Gap{Kind: nodes.GapHole, Node: n, From: from, To: m.At, OwnEvidence: why})
 			}
+
 			readOnly = m.Effect == effect.ReadOnly
 			from = m.At
 		}
@@ -315,6 +341,7 @@ func endsDuringStartup(l *process.Lifetime, n *nodes.Node) bool {
 	if n.Last.Sub(l.From) >= process.MaxStorageOpenDelay || startedBeforeLog {
 		return false
 	}
+
 	clustered := false
 	open := false
 	for _, m := range n.Significant {

@@ -23,6 +23,7 @@ func (c *Report) IncompleteLogReason(node string, from, to time.Time) string {
 		}
 		return ""
 	}
+
 	n := c.set.Node(node)
 	if n == nil {
 		return ""
@@ -48,12 +49,14 @@ func coverageReason(n *nodes.Node, from, to time.Time) string {
 	if !from.IsZero() && from.Before(n.First) && startsMidProcess(n) {
 		return "the log from " + n.Name + " starts at " + event.TimeOfDay(n.First) + ", after the process started"
 	}
+
 	last := n.LastLifetime()
 	exitUnlogged := len(n.Matches) > 0 && (last.Exit == process.ExitLogEnd || last.Exit == process.ExitSilent)
 	if !to.IsZero() && to.After(n.Last) && exitUnlogged {
 		return fmt.Sprintf("the log from %s ends at %s, %s too early",
 			n.Name, event.TimeOfDay(n.Last), textutil.ParsableDuration(to.Sub(n.Last)))
 	}
+
 	for _, g := range n.Gaps {
 		if g.Kind == nodes.GapHole && overlapsPeriod(g.From, g.To, from, to) {
 			return "the log from " + n.Name + " has a gap from " + event.TimeOfDay(g.From) +

@@ -22,7 +22,9 @@ func (c *Report) timeZoneCaveats(findings []diagnosis.Diagnosis) []diagnosis.Una
 	if len(dated) < 2 || len(c.parts) > 0 {
 		return nil
 	}
-	displaced, known := displacedLogs(dated), knownTimesOf(dated)
+
+	displaced := displacedLogs(dated)
+	known := knownTimesOf(dated)
 	var names []string
 	for _, n := range dated {
 		if !hasKnownZone(n) && (displaced[n] || known.suggestZoneFor(n, findings)) {
@@ -32,6 +34,7 @@ func (c *Report) timeZoneCaveats(findings []diagnosis.Diagnosis) []diagnosis.Una
 	if len(names) == 0 {
 		return nil
 	}
+
 	reason := "the log from " + names[0] + " may be in a different time zone; if it is, add --zone NODE=ZONE"
 	if len(names) > 1 {
 		reason = "the logs from " + textutil.AndAtMost(names, 3, "others") +
@@ -50,6 +53,7 @@ func hasKnownZone(n *nodes.Node) bool { return n.IsZoned() || n.IsMeasured() }
 func displacedLogs(dated []*nodes.Node) map[*nodes.Node]bool {
 	longest := slices.MaxFunc(dated,
 		func(a, b *nodes.Node) int { return cmp.Compare(a.Last.Sub(a.First), b.Last.Sub(b.First)) })
+
 	displaced := map[*nodes.Node]bool{}
 	for _, n := range dated {
 		start, end := n.First.Sub(longest.First), n.Last.Sub(longest.Last)
@@ -73,6 +77,7 @@ func knownTimesOf(dated []*nodes.Node) (k knownTimes) {
 		if !hasKnownZone(n) {
 			continue
 		}
+
 		if k.first.IsZero() || n.First.Before(k.first) {
 			k.first = n.First
 		}
