@@ -32,6 +32,7 @@ func ByCluster(all []*intake.Stream) (groups [][]*intake.Stream, names []string)
 	if len(groups) > 1 {
 		names = nameClusters(groups)
 	}
+
 	if len(unassigned) > 0 {
 		groups = append(groups, unassigned)
 		names = append(names, "")
@@ -45,9 +46,11 @@ func partitionByCluster(parts []*intake.Stream) (clusters [][]*intake.Stream, un
 	if len(parts) < 2 {
 		return [][]*intake.Stream{parts}, nil
 	}
+
 	logs := summarizeLogs(parts)
 	sets := newUnionFind(len(logs))
 	sets.unionByKey(logs, func(l *logSummary) []string { return l.keys })
+
 	var groups []*logGroup
 	for _, g := range groupsOf(logs, sets) {
 		if g.clusterCount() > 1 {
@@ -56,6 +59,7 @@ func partitionByCluster(parts []*intake.Stream) (clusters [][]*intake.Stream, un
 			groups = append(groups, g)
 		}
 	}
+
 	markSeparateNetworks(groups)
 	return assignStreams(groups, parts)
 }
@@ -65,39 +69,44 @@ func partitionByCluster(parts []*intake.Stream) (clusters [][]*intake.Stream, un
 func assignStreams(
 	groups []*logGroup, parts []*intake.Stream,
 ) (clusters [][]*intake.Stream, unassigned []*intake.Stream) {
-	p := &clusterPlacement{
+	placement := &clusterPlacement{
 		byStream: map[*intake.Stream]int{},
 		byDir:    map[string]int{},
 		logs:     []*logGroup{nil},
 		created:  map[string]int{},
 	}
+
 	for _, g := range groups {
 		if g.clusterCount() > 0 {
-			p.assign(g, p.newCluster())
+			placement.assign(g, placement.newCluster())
 		}
 	}
+
 	archives := map[string]bool{}
 	for _, g := range groups {
 		for _, l := range g.logs {
 			archives[archiveOf(l.dir)] = true
 		}
 	}
-	p.tickets = len(archives) > 1
+	placement.tickets = len(archives) > 1
+
 	for _, controllers := range []bool{true, false} { // a standalone controller draws the logs around it to itself
 		for _, g := range groups {
 			if g.clusterCount() == 0 && g.hasControllerStartup() == controllers {
-				p.assign(g, p.clusterFor(g))
+				placement.assign(g, placement.clusterFor(g))
 			}
 		}
 	}
-	clusters = make([][]*intake.Stream, len(p.logs)-1)
+
+	clusters = make([][]*intake.Stream, len(placement.logs)-1)
 	for _, st := range parts {
-		if c := p.byStream[st]; c > 0 {
+		if c := placement.byStream[st]; c > 0 {
 			clusters[c-1] = append(clusters[c-1], st)
 		} else {
 			unassigned = append(unassigned, st)
 		}
 	}
+
 	if len(clusters) == 0 {
 		return [][]*intake.Stream{parts}, nil
 	}
@@ -131,6 +140,7 @@ func (p *clusterPlacement) assign(g *logGroup, c int) {
 		if c == 0 {
 			continue
 		}
+
 		p.logs[c].addLog(l)
 		for dir := range ancestors(l.dir) {
 			if o := p.byDir[dir]; o == 0 {
@@ -149,11 +159,13 @@ func (p *clusterPlacement) clusterFor(g *logGroup) int {
 	if near {
 		return max(c, 0)
 	}
+
 	ticket := archiveOf(g.logs[0].dir)
 	controller := g.hasControllerStartup()
 	if !p.tickets {
 		ticket = ""
 	}
+
 	distinct := c > 0 && p.logs[c].isDistinctFrom(g)
 	switch {
 	case ticket != "" && (controller || c < 0), controller && (c < 0 || distinct):

@@ -56,13 +56,13 @@ type logGroup struct {
 }
 
 func groupsOf(logs []*logSummary, s unionFind) []*logGroup {
-	by := map[int]*logGroup{}
+	byRoot := map[int]*logGroup{}
 	var out []*logGroup
 	for i, l := range logs {
-		g := by[s.find(i)]
+		g := byRoot[s.find(i)]
 		if g == nil {
 			g = &logGroup{}
-			by[s.find(i)] = g
+			byRoot[s.find(i)] = g
 			out = append(out, g)
 		}
 		g.addLog(l)
@@ -101,13 +101,14 @@ func (g *logGroup) clusterCount() int {
 
 // hasConcurrentID reports whether two logs with the same controller ID were written at the same time.
 func (g *logGroup) hasConcurrentID() bool {
-	by := map[string][]*logSummary{}
+	byID := map[string][]*logSummary{}
 	for _, l := range g.logs {
 		for _, id := range l.ids {
-			by[id] = append(by[id], l)
+			byID[id] = append(byID[id], l)
 		}
 	}
-	for _, same := range by {
+
+	for _, same := range byID {
 		slices.SortStableFunc(same, func(a, b *logSummary) int { return a.first.Compare(b.first) })
 		var longest *logSummary
 		for _, l := range same {
@@ -143,6 +144,7 @@ func (g *logGroup) hasConflictingEntries() bool {
 	if !slices.ContainsFunc(g.logs, func(l *logSummary) bool { return l.dir != g.logs[0].dir }) {
 		return false
 	}
+
 	entries := map[uint64]int32{}
 	for _, l := range g.logs {
 		if l.HasConflictingEntry(entries) {
@@ -185,12 +187,14 @@ func markSeparateNetworks(groups []*logGroup) {
 	serving := slices.DeleteFunc(slices.Clone(groups), func(g *logGroup) bool {
 		return !slices.ContainsFunc(g.logs, (*logSummary).showsAllPeers)
 	})
+
 	groupsOfRouter := map[string]int{}
 	for _, g := range serving {
 		for _, id := range g.routers() {
 			groupsOfRouter[id]++
 		}
 	}
+
 	isShared := func(router string) bool { return groupsOfRouter[router] > 1 }
 	for _, g := range serving {
 		if routers := g.routers(); len(serving) > 1 && len(routers) > 0 && !slices.ContainsFunc(routers, isShared) {
@@ -225,6 +229,7 @@ func (g *logGroup) isDistinctFrom(o *logGroup) bool {
 	if clusterIDsDiffer || bothBootstrapped {
 		return true
 	}
+
 	bothClustered := g.clusterCount() > 0 && o.clusterCount() > 0
 	for _, a := range g.logs {
 		for _, b := range o.logs {
@@ -239,6 +244,7 @@ func (g *logGroup) isDistinctFrom(o *logGroup) bool {
 			}
 		}
 	}
+
 	if !bothClustered {
 		return false
 	}

@@ -26,12 +26,14 @@ func nameClusters(all [][]*intake.Stream) []string {
 			clusters[i] = streams
 		}
 	}
+
 	names := nameByDirectory(clusters)
 	for i, streams := range clusters {
 		if names[i] == "" {
 			names[i] = nameByControllers(streams)
 		}
 	}
+
 	seen := map[string]int{}
 	for i, n := range names {
 		seen[n]++
@@ -56,6 +58,7 @@ func nameByDirectory(clusters [][]*intake.Stream) []string {
 		order[i] = i
 	}
 	slices.SortFunc(order, func(a, b int) int { return slices.Compare(dirs[a], dirs[b]) })
+
 	from := commonPrefixLen(dirs[order[0]], dirs[order[len(order)-1]])
 	names := make([]string, len(clusters))
 	for k, i := range order {
@@ -68,6 +71,7 @@ func nameByDirectory(clusters [][]*intake.Stream) []string {
 		if to >= len(dirs[i]) {
 			continue
 		}
+
 		parts := slices.Clone(dirs[i][from : to+1])
 		for n := range parts {
 			parts[n] = archiveExtension.ReplaceAllString(parts[n], "")

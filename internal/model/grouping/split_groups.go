@@ -22,6 +22,7 @@ func (g *logGroup) splitByCluster() []*logGroup {
 	g.joinByConnections(s)
 	g.joinByRejection(s)
 	g.joinBySharedEvents(s)
+
 	parts := groupsOf(g.logs, s)
 	parts = mergeCompatible(parts, (*logGroup).dirs)
 	parts = mergeCompatible(parts, (*logGroup).ids)
@@ -51,28 +52,30 @@ func (g *logGroup) joinByRejection(s unionFind) {
 // joinBySharedEvents joins controllers that logged the same events, even if their clocks differ. It considers only IDs
 // that occur in one log, to avoid comparing many clusters that reuse the same controller names.
 func (g *logGroup) joinBySharedEvents(s unionFind) {
-	by := map[string][]int{}
+	byID := map[string][]int{}
 	for i, l := range g.logs {
 		for _, id := range l.ids {
-			by[id] = append(by[id], i)
+			byID[id] = append(byID[id], i)
 		}
 	}
+
 	var single []*intake.Writer
-	var at []int
-	for _, id := range textutil.SortedKeys(by) {
-		if len(by[id]) == 1 && len(single) < raftlog.MaxNodesToIdentify {
-			single = append(single, &intake.Writer{ID: id, Streams: g.logs[by[id][0]].Streams})
-			at = append(at, by[id][0])
+	var logIndex []int
+	for _, id := range textutil.SortedKeys(byID) {
+		if len(byID[id]) == 1 && len(single) < raftlog.MaxNodesToIdentify {
+			single = append(single, &intake.Writer{ID: id, Streams: g.logs[byID[id][0]].Streams})
+			logIndex = append(logIndex, byID[id][0])
 		}
 	}
+
 	for i, a := range single {
 		for k, b := range single[:i] {
-			if s.find(at[i]) != s.find(at[k]) {
+			if s.find(logIndex[i]) != s.find(logIndex[k]) {
 				off, votes := clock.EstimateOffset(a, b)
 				shareEvents := votes >= clock.MinPairs &&
-					(clock.IsPlausibleOffset(off) || g.logs[at[i]].dir == g.logs[at[k]].dir)
+					(clock.IsPlausibleOffset(off) || g.logs[logIndex[i]].dir == g.logs[logIndex[k]].dir)
 				if shareEvents || loggedMutualConnection(a, b) {
-					s.union(at[i], at[k])
+					s.union(logIndex[i], logIndex[k])
 				}
 			}
 		}
@@ -100,6 +103,7 @@ func (l *logSummary) fingerprints() []string {
 			out = append(out, n)
 		}
 	}
+
 	for _, st := range l.Streams {
 		for i, m := range st.Matches {
 			if i < 3 || i >= len(st.Matches)-3 {
@@ -117,6 +121,7 @@ func (g *logGroup) joinByConnections(s unionFind) {
 		from, to, at string
 		step         int64
 	}
+
 	outgoing := map[connectionKey][]int{}
 	incoming := map[connectionKey][]int{}
 	for i, l := range g.logs {
@@ -128,6 +133,7 @@ func (g *logGroup) joinByConnections(s unionFind) {
 					k := connectionKey{id, peer, at, step}
 					outgoing[k] = append(outgoing[k], i)
 				}
+
 				own := l.addresses
 				if len(own) == 0 {
 					own = []string{""}
@@ -141,6 +147,7 @@ func (g *logGroup) joinByConnections(s unionFind) {
 			}
 		}
 	}
+
 	for k, ends := range incoming {
 		for _, i := range outgoing[k] {
 			for _, o := range ends {
@@ -167,28 +174,30 @@ const maxMergeCandidates = 256
 
 // mergeCompatible joins groups that share a key and that nothing distinguishes, preferring the nearest in time.
 func mergeCompatible(parts []*logGroup, keys func(*logGroup) []string) []*logGroup {
-	by := map[string][]*logGroup{}
+	byKey := map[string][]*logGroup{}
 	var out []*logGroup
-	for _, p := range parts {
+	for _, part := range parts {
 		var best *logGroup
-		for _, k := range keys(p) {
-			for _, o := range by[k] {
-				isCandidate := o != best && !o.isDistinctFrom(p)
-				if isCandidate && (best == nil || o.timeGapTo(p) < best.timeGapTo(p)) {
+		for _, k := range keys(part) {
+			for _, o := range byKey[k] {
+				isCandidate := o != best && !o.isDistinctFrom(part)
+				if isCandidate && (best == nil || o.timeGapTo(part) < best.timeGapTo(part)) {
 					best = o
 				}
 			}
 		}
+
 		if best == nil {
 			best = &logGroup{}
 			out = append(out, best)
 		}
-		for _, l := range p.logs {
+		for _, l := range part.logs {
 			best.addLog(l)
 		}
-		for _, k := range keys(p) {
-			if !slices.Contains(by[k], best) {
-				by[k] = append(by[k][max(0, len(by[k])-maxMergeCandidates):], best)
+
+		for _, k := range keys(part) {
+			if !slices.Contains(byKey[k], best) {
+				byKey[k] = append(byKey[k][max(0, len(byKey[k])-maxMergeCandidates):], best)
 			}
 		}
 	}
