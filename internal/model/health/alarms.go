@@ -63,7 +63,8 @@ func forEachSubject(take func(*backlog) []Problem) func(*Retries) ([]Problem, bo
 	return func(r *Retries) (all []Problem, applies bool) {
 		for i, b := range r.backlogs {
 			for _, p := range take(b) {
-				p.Subject, p.list = b.subject.Name, i
+				p.Subject = b.subject.Name
+				p.list = i
 				all = append(all, p)
 			}
 		}
@@ -84,6 +85,7 @@ func forEachEpisode(isOutage func(*Retries, *Outage) bool) func(*Retries) ([]Pro
 				rest = append(rest, chain...)
 			}
 		}
+
 		b.episodes = rest
 		return found
 	})
@@ -106,7 +108,8 @@ func (r *Retries) chains(episodes []Outage) (all [][]Outage) {
 			for n < len(rest) && rest[n-1].End == Silence {
 				n++
 			}
-			all, rest = append(all, rest[:n]), rest[n:]
+			all = append(all, rest[:n])
+			rest = rest[n:]
 		}
 	}
 	return all
@@ -143,6 +146,7 @@ func (r *Retries) isPartOfSustained(e *Outage) bool {
 		if r.OnDemand {
 			return !e.Last.Before(dials.From) && !e.From.After(dials.Last)
 		}
+
 		// A connection must have been down from the start. Dials can outlast it while links back off.
 		end := event.Later(e.Last, e.Until)
 		lasted := dials.Last.Sub(end) < event.Nearby || end.Sub(dials.From) > DefaultLimit
@@ -156,6 +160,7 @@ func (r *Retries) spansHostedOutage(e *Outage) bool {
 	if r.Once && e.End == Open {
 		end = event.Later(r.Log.End, r.Log.NetworkEnd)
 	}
+
 	return slices.ContainsFunc(r.Hosted, func(dials Outage) bool {
 		beginsWith := e.From.Sub(dials.From) < event.Nearby && dials.From.Sub(e.From) < event.Related
 		return beginsWith && dials.Last.Sub(end) < event.Nearby
@@ -168,6 +173,7 @@ func (r *Retries) isOpenAtEnd(e *Outage) bool {
 	if e.End != Open || r.familiar {
 		return false
 	}
+
 	end := r.Log.End
 	if r.OnDemand || r.Log.SilentWhenWell { // the log is silent while all is well, so it lasts as long as the others
 		end = event.Later(end, r.Log.NetworkEnd)

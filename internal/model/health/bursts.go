@@ -67,6 +67,7 @@ func (s *Series) belongs(short, outage *run, near []*run) bool {
 		_, b.recovered = FirstBetween(times, from, to)
 		b.awaited = len(times) > 0
 	}
+
 	counts, rule := bursts.Decide(b)
 	s.DecidedBy = rule.AddTo(s.DecidedBy)
 	return counts

@@ -43,6 +43,7 @@ func Replay(events []connection.Event, exits []Exit) Spans {
 		}
 		r.add(&events[i])
 	}
+
 	if len(exits) > 0 {
 		r.exit(exits[0].At)
 	}
@@ -80,6 +81,7 @@ func (all Spans) Flapping() Spans {
 	if first < 0 || all[len(all)-1].Time.Sub(all[first].Time) > time.Hour {
 		return nil
 	}
+
 	for first > 0 && all[first].Time.Sub(all[first-1].Time) <= maxRelatedPause {
 		first--
 	}
@@ -126,6 +128,7 @@ func (all Spans) Connected(from, to time.Time) (always, ever []string, ok bool) 
 		if s.Peer == "" {
 			return nil, nil, false
 		}
+
 		ok = ok || s.Covers(from)
 		if s.State != connection.Up {
 			continue
@@ -135,6 +138,7 @@ func (all Spans) Connected(from, to time.Time) (always, ever []string, ok bool) 
 			always = append(always, s.Peer)
 		}
 	}
+
 	slices.Sort(always)
 	slices.Sort(ever)
 	return always, slices.Compact(ever), ok
@@ -173,6 +177,7 @@ func (r *replay) add(e *connection.Event) {
 	if state == connection.Failed {
 		state = connection.Down
 	}
+
 	s := r.current[key]
 	if r.isParallel(e) || s == nil && state == connection.Removed {
 		return
@@ -180,6 +185,7 @@ func (r *replay) add(e *connection.Event) {
 	if e.State == connection.Failed && key.Peer == "" && r.addUnnamedAttempt(e) {
 		return
 	}
+
 	// A Raft member dials a peer only while it needs it, and logs no recovery after a stall.
 	raftPeerDown := e.Kind == diagnosis.RaftPeer && state == connection.Down
 	resumes := s != nil && raftPeerDown && e.Time.Sub(s.Last) > MaxRedialPause
@@ -189,6 +195,7 @@ func (r *replay) add(e *connection.Event) {
 		s.Circuits = 0
 		r.begin(key, s)
 	}
+
 	s.Last = event.Later(s.Last, e.Time.Add(e.Repeated))
 	s.Circuits += e.Circuits
 	if e.State == connection.Failed {
@@ -205,6 +212,7 @@ func (r *replay) begin(key connection.Key, s *Span) {
 	if before := r.current[key]; before != nil {
 		before.endWith(s)
 	}
+
 	r.current[key] = s
 	r.spans = append(r.spans, s)
 }
@@ -214,6 +222,7 @@ func (r *replay) isParallel(e *connection.Event) bool {
 	if e.Kind != diagnosis.RouterLink {
 		return false
 	}
+
 	if r.instances[e.Key] == nil {
 		r.instances[e.Key] = map[string]bool{}
 	}

@@ -37,14 +37,17 @@ func Counted(lines event.Run, isProblem bool, end time.Time) Course {
 	if lines.From.IsZero() {
 		return Undated()
 	}
+
 	e := Outage{From: lines.From, Last: lines.Last, End: Unobserved}
 	switch quiet := end.Sub(e.Last); {
 	case !isProblem:
 	case quiet <= max(event.Nearby, overdueLines*lines.Interval()):
 		e.End = Open
 	case quiet > max(RetryGap, missedTurns*lines.Interval()):
-		e.End, e.Until = Silence, e.Last
+		e.End = Silence
+		e.Until = e.Last
 	}
+
 	var c Course
 	c.SetOccurrences([]diagnosis.Occurrence{e.Occurrence()})
 	return c
@@ -74,6 +77,7 @@ func (c *Course) IsBrief(limit time.Duration, end time.Time) (brief, tooSoon boo
 			return false, false
 		}
 	}
+
 	tooSoon = c.Status != diagnosis.Resolved || end.Sub(c.Until.Time) < event.Settled
 	return !tooSoon, tooSoon
 }
@@ -103,6 +107,7 @@ func (c *Course) setOccurrences(window time.Duration, places [][]diagnosis.Occur
 	if len(all) == 0 {
 		return
 	}
+
 	slices.SortStableFunc(all, func(a, b diagnosis.Occurrence) int { return a.From.Compare(b.From.Time) })
 	for _, o := range all {
 		if n := len(c.Occurrences); n > 0 && c.Occurrences[n-1].Overlaps(o.From.Add(-window), o.From.Time) {
@@ -111,6 +116,7 @@ func (c *Course) setOccurrences(window time.Duration, places [][]diagnosis.Occur
 		}
 		c.Occurrences = append(c.Occurrences, o)
 	}
+
 	status := diagnosis.Resolved
 	for _, place := range places {
 		if n := len(place); n > 0 {
@@ -118,6 +124,7 @@ func (c *Course) setOccurrences(window time.Duration, places [][]diagnosis.Occur
 		}
 	}
 	c.Status = status
+
 	last := c.Occurrences[len(c.Occurrences)-1]
 	for _, o := range c.Occurrences {
 		if o.Status == status {
@@ -139,6 +146,7 @@ func (c *Course) LastSeenIn(lines []*event.Match, mayShorten bool) {
 			last = event.Later(last, lines[n].LastAt)
 			lines = lines[:n]
 		}
+
 		prolongs := last.After(o.Last.Time) && o.Status != diagnosis.Resolved
 		shortens := last.Before(o.Last.Time) && !last.Before(o.From.Time)
 		if prolongs || shortens && mayShorten {
@@ -168,10 +176,15 @@ func (c *Course) Reopen(effect time.Time) bool {
 	if n == 0 || effect.Sub(c.Occurrences[n-1].End()) > LateFailure {
 		return false
 	}
+
 	c.Occurrences = slices.Clone(c.Occurrences)
 	last := &c.Occurrences[n-1]
-	last.Status, last.Until = diagnosis.Ongoing, diagnosis.Time{}
-	c.Status, c.From, c.Until, c.Stale = last.Status, last.From, last.Until, false
+	last.Status = diagnosis.Ongoing
+	last.Until = diagnosis.Time{}
+	c.Status = last.Status
+	c.From = last.From
+	c.Until = last.Until
+	c.Stale = false
 	return true
 }
 
@@ -180,6 +193,7 @@ func (c *Course) Doubt() {
 	if c.Status != diagnosis.Ongoing {
 		return
 	}
+
 	c.Status = diagnosis.UnknownStatus
 	for i := range c.Occurrences {
 		if c.Occurrences[i].Status == diagnosis.Ongoing {

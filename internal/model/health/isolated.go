@@ -112,6 +112,7 @@ func (s *Series) isolatedAmong(runs []*run) (found Periods) {
 		if !outage.isSteady() {
 			continue
 		}
+
 		near := slices.Concat(neighbors(runs, i, -1), neighbors(runs, i, 1))
 		for _, r := range near {
 			if isIsolated, seen := isolated[r]; seen && !isIsolated {
@@ -121,6 +122,7 @@ func (s *Series) isolatedAmong(runs []*run) (found Periods) {
 			isolated[r] = isBurst && !s.belongs(r, outage, near)
 		}
 	}
+
 	for _, r := range runs {
 		if isolated[r] {
 			found = append(found, r.Outage)

@@ -49,19 +49,21 @@ func (l *Log) idleBetween(from, to time.Time) time.Duration {
 func (l *Log) splitAtIdle(e Outage) []Outage {
 	var parts []Outage
 	i, _ := slices.BinarySearchFunc(l.idle, e.From, func(v Outage, t time.Time) int { return v.From.Compare(t) })
-	for _, v := range l.idle[i:] {
-		if !v.From.Before(event.Later(e.Last, e.Until)) {
+	for _, idle := range l.idle[i:] {
+		if !idle.From.Before(event.Later(e.Last, e.Until)) {
 			break
 		}
+
 		part := Outage{From: e.From, Last: e.From, End: Silence}
-		for len(e.Lines) > 0 && e.Lines[0].At.Before(v.Last) {
-			if m := e.Lines[0]; !m.LastAt.After(v.From) {
+		for len(e.Lines) > 0 && e.Lines[0].At.Before(idle.Last) {
+			if m := e.Lines[0]; !m.LastAt.After(idle.From) {
 				part.Last = event.Later(part.Last, m.LastAt)
 			}
 			part.Lines = append(part.Lines, e.Lines[0])
 			e.Lines = e.Lines[1:]
 		}
 		parts = append(parts, part)
+
 		if len(e.Lines) == 0 {
 			return parts
 		}

@@ -26,10 +26,12 @@ type LossEnd struct {
 func (s *Span) Conclude(around LossContext) LossEnd {
 	end := LossEnd{At: s.Until}
 	endsWithin := func(d time.Duration) bool { return !s.Until.IsZero() && s.Until.Sub(s.Last) <= d }
+
 	// Followers connect on demand, so their next connection may come days after it became possible.
 	if s.Recovery != nil && (s.Kind != diagnosis.RaftPeer || endsWithin(event.Nearby)) {
 		return end
 	}
+
 	imply := func(at time.Time, why string) {
 		at = event.Later(at, s.Last)
 		if end.At.IsZero() || at.Before(end.At) {
@@ -39,11 +41,12 @@ func (s *Span) Conclude(around LossContext) LossEnd {
 	if !around.PeerBack.IsZero() {
 		imply(around.PeerBack, s.Peer+" was back")
 	}
-	in := around.Incident
-	if in != nil && in.Status == diagnosis.Resolved {
-		imply(in.End(), "the incident ended")
+	incident := around.Incident
+	if incident != nil && incident.Status == diagnosis.Resolved {
+		imply(incident.End(), "the incident ended")
 	}
-	accounted := in != nil && in.Status != diagnosis.UnknownStatus || around.PeerStayedDown
+
+	accounted := incident != nil && incident.Status != diagnosis.UnknownStatus || around.PeerStayedDown
 	if end.Why == "" && !accounted && !endsWithin(MaxRedialPause) {
 		return LossEnd{At: s.Last, Unknown: true}
 	}

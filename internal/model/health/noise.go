@@ -20,10 +20,12 @@ func (n *Noise) exceededBy(lines []*event.Match, log *Log, assumeRare bool) map[
 	if n == nil {
 		return nil
 	}
+
 	out := map[*event.Match]bool{}
 	for _, group := range n.Groups(lines) {
 		quiet := log.End.Sub(group[len(group)-1].LastAt)
 		tooShort := !assumeRare && (log.End.Sub(log.Begin) < n.In || quiet < n.In/10)
+
 		var first, marked, count int
 		for i, m := range group {
 			count += m.CountWithin(n.In)

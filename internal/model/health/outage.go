@@ -78,15 +78,18 @@ func (b *Track) Outages(failures []Outage) []Outage {
 			e.Lines = append(e.Lines, f.Lines...)
 			continue
 		}
+
 		f.Lines = slices.Clip(f.Lines)
 		pause = 0
 		f.Until = time.Time{}
 		f.End = Open
 		out = append(out, f)
 	}
+
 	if n := len(out); n > 0 {
 		b.tryEnd(&out[n-1], time.Time{}, pause)
 	}
+
 	for i := 0; b.Elsewhere != nil && i < len(out); i++ {
 		if e := &out[i]; e.End == Open || e.End == Silence {
 			if at := b.Elsewhere(e); !at.IsZero() && (i+1 == len(out) || at.Before(out[i+1].From)) {
@@ -107,6 +110,7 @@ func (b *Track) Conclude(e *Outage, pattern diagnosis.Pattern) {
 	if b.OnDemand && e.End != Success && e.End != PeerSuccess {
 		floor = DemandPatience
 	}
+
 	switch {
 	case e.End == PeerSuccess && quiet < min(event.Nearby, e.requiredSilence(0)): // the failures paused longer before
 		e.End = Open
@@ -119,6 +123,7 @@ func (b *Track) Conclude(e *Outage, pattern diagnosis.Pattern) {
 		e.Until = e.Last
 		e.End = Silence
 	}
+
 	if e.End == Success && b.Wakings.Contain(e.Until, e.Until) { // the fault ended while the host slept
 		e.Until = e.Last
 	}
@@ -137,12 +142,14 @@ func (b *Track) tryEnd(e *Outage, next time.Time, pause time.Duration) bool {
 	if repeats && success.Sub(e.Last) > max(backoffGap, b.Limit) {
 		ok = false
 	}
+
 	horizon := next
 	if next.IsZero() {
 		horizon = b.End
 	}
 	restart, restarted := FirstBetween(b.Restarts, e.Last.Add(time.Second), horizon.Add(-b.Limit))
 	silence := next.Sub(e.Last)
+
 	switch {
 	case restarted && (!ok || success.Sub(restart) > b.Limit):
 		e.Until = restart
@@ -244,12 +251,13 @@ func PersistentOccurrences(
 	observable bool,
 	end time.Time,
 ) []diagnosis.Occurrence {
-	tl := Track{Successes: successes, End: end}
+	track := Track{Successes: successes, End: end}
 	if !observable {
-		tl.Gap = event.Unrelated
+		track.Gap = event.Unrelated
 	}
+
 	var out []diagnosis.Occurrence
-	for _, e := range tl.Outages(failures) {
+	for _, e := range track.Outages(failures) {
 		stale := e.End == Open && !observable && end.Sub(e.Last) > event.Unrelated
 		if e.End == Silence || stale {
 			e.End = Unobserved
@@ -272,13 +280,14 @@ func SeparateOccurrences(events []Outage) (out []diagnosis.Occurrence) {
 // RecurringOccurrences returns the occurrences of a diagnosis whose lines repeat for as long as the fault lasts, so
 // that silence ends it, too.
 func RecurringOccurrences(failures []Outage, successes []time.Time, end time.Time) []diagnosis.Occurrence {
-	tl := Track{Successes: successes, End: end, Gap: event.Unrelated}
+	track := Track{Successes: successes, End: end, Gap: event.Unrelated}
 	var out []diagnosis.Occurrence
 	bare := slices.Clone(failures) // their lines can be many, and only those of an outage that fell silent matter
 	for i := range bare {
 		bare[i].Lines = nil
 	}
-	for _, e := range tl.Outages(bare) {
+
+	for _, e := range track.Outages(bare) {
 		if silence := end.Sub(e.Last); e.End == Open && silence > event.Unrelated {
 			first, _ := slices.BinarySearchFunc(failures, e, ByStart)
 			if last := Merge(failures[first:]); silence > last.requiredSilence(event.Unrelated) {
@@ -302,7 +311,8 @@ func Turns(
 			o := whole
 			o.From.Time, o.Last.Time = e.From, e.Last
 			if e.End == Silence || periodic && end.Sub(e.Last) > track.Gap {
-				o.Status, o.Until = diagnosis.Resolved, o.Last
+				o.Status = diagnosis.Resolved
+				o.Until = o.Last
 			}
 			if !yield(o, e.Lines) {
 				return
@@ -360,6 +370,7 @@ func SplitAtGaps(es []Outage, gap time.Duration) [][]Outage {
 		}
 		last = event.Later(last, e.Last)
 	}
+
 	if len(es) > 0 {
 		out = append(out, es[start:])
 	}

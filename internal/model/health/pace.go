@@ -50,8 +50,10 @@ func paceAt(times []time.Time) pace {
 	if len(times) == 0 {
 		return pace{}
 	}
+
 	p := pace{attempts: len(times), last: times[len(times)-1]}
 	p.span = p.last.Sub(times[0])
+
 	recent := times[max(0, len(times)-recentAttempts):]
 	p.mean = p.last.Sub(recent[0]) / time.Duration(max(1, len(recent)-1))
 	for i := 1; i < len(recent); i++ {
@@ -73,6 +75,7 @@ func Attempts(lines []*event.Match) []time.Time {
 			times = append(times, m.At.Add(r.After))
 		}
 	}
+
 	slices.SortFunc(times, time.Time.Compare)
 	return AttemptsAt(times)
 }

@@ -38,6 +38,7 @@ func (b *backlog) takeFrequent() (found []Problem) {
 	frequent := func(episodes []Outage) Problem {
 		return Problem{Outage: Merge(episodes), Pattern: diagnosis.Frequent, Count: len(episodes)}
 	}
+
 	var rest []Outage
 	for _, near := range b.neighborhoods(b.episodes) {
 		var chains []Problem
@@ -53,12 +54,15 @@ func (b *backlog) takeFrequent() (found []Problem) {
 				brief = append(brief, chain...)
 			}
 		}
+
 		if b.isFrequent(brief, elsewhere) {
 			found = append(found, frequent(near))
 		} else {
-			found, rest = append(found, chains...), append(rest, others...)
+			found = append(found, chains...)
+			rest = append(rest, others...)
 		}
 	}
+
 	b.episodes = rest
 	return found
 }
@@ -69,6 +73,7 @@ func (r *Retries) isFrequent(episodes []Outage, elsewhere int) bool {
 	if len(episodes) < unprovenPerHour {
 		return false
 	}
+
 	all := Merge(episodes)
 	span := all.Last.Sub(all.From)
 	minSpan := r.Limit
@@ -78,6 +83,7 @@ func (r *Retries) isFrequent(episodes []Outage, elsewhere int) bool {
 	if span <= minSpan || !r.exceedsNoise(&all) {
 		return false
 	}
+
 	others := float64(elsewhere)
 	rate := others / max(1, (r.Log.End.Sub(r.Log.Begin)-span).Hours())
 	exceeds := func(counted []Outage, limit int, window time.Duration) bool {
@@ -85,6 +91,7 @@ func (r *Retries) isFrequent(episodes []Outage, elsewhere int) bool {
 		// Any of the other episodes could have been the first of such a cluster by chance.
 		return n >= limit && others*poissonTail(rate*window.Hours(), n-1) < maxChance
 	}
+
 	if r.OnDemand { // only the outages that a request runs into are logged, so each stands for several
 		return exceeds(episodes, unprovenPerHour, time.Hour) || exceeds(episodes, requestsPerWindow, requestWindow)
 	}
@@ -125,6 +132,7 @@ func (r *Retries) requestSuccesses(s Subject) (times []time.Time, logged bool) {
 		times, _ = r.Dials.RouteSuccesses(s.Lines) // such as a terminator that another controller created
 		return slices.SortedFunc(slices.Values(slices.Concat(s.Successes, times)), time.Time.Compare), true
 	}
+
 	service := s.Lines[0].Capture(capture.Service)
 	isOther := func(m *event.Match) bool { return m.Capture(capture.Service) != service }
 	if !r.AtHost || slices.ContainsFunc(s.Lines, isOther) {
@@ -139,6 +147,7 @@ func (b *backlog) takePersistent() []Problem {
 	if len(b.episodes) < minPersistentEpisodes {
 		return nil
 	}
+
 	successes, logged := b.requestSuccesses(b.subject)
 	if !logged {
 		return nil
@@ -151,10 +160,12 @@ func (b *backlog) takePersistentDials() []Problem {
 	if len(b.episodes) < minPersistentEpisodes || !b.IsDial {
 		return nil
 	}
+
 	successes, logged := b.Dials.RouteSuccesses(Merge(b.episodes).Lines)
 	if !logged {
 		return nil
 	}
+
 	// In a longer pause, the service has probably worked for other clients.
 	found := b.takeWithoutSuccess(Track{Successes: successes, Gap: MaxLull})
 	for i := range found {
@@ -192,6 +203,7 @@ func (r *Retries) takeWidespread() (found []Problem) {
 	if r.Once || len(r.Subjects) < 2 {
 		return nil
 	}
+
 	var taken Periods
 	episodes := r.untaken()
 	for _, run := range SplitAtGaps(episodes, RetryGap) {
@@ -205,9 +217,11 @@ func (r *Retries) takeWidespread() (found []Problem) {
 				Problem{Outage: all, Pattern: diagnosis.Widespread, Count: len(run), list: len(r.backlogs)})
 		}
 	}
+
 	isTaken := func(e Outage) bool { return taken.Contain(e.From, e.Last) }
 	for _, b := range r.backlogs {
-		b.episodes, b.isolated = slices.DeleteFunc(b.episodes, isTaken), slices.DeleteFunc(b.isolated, isTaken)
+		b.episodes = slices.DeleteFunc(b.episodes, isTaken)
+		b.isolated = slices.DeleteFunc(b.isolated, isTaken)
 	}
 	return found
 }
@@ -218,6 +232,7 @@ func (b *backlog) takePeriodic() []Problem {
 	if periodic == nil {
 		return nil
 	}
+
 	b.episodes = slices.DeleteFunc(b.episodes, func(e Outage) bool {
 		_, found := slices.BinarySearchFunc(periodic, e, ByStart)
 		return found
@@ -231,6 +246,7 @@ func (b *backlog) takeRising() []Problem {
 	if i < 0 {
 		return nil
 	}
+
 	rise := Problem{Outage: Merge(b.episodes[i:]), Pattern: diagnosis.Rising, Count: len(b.episodes) - i}
 	b.episodes = b.episodes[:i]
 	return []Problem{rise}
@@ -245,16 +261,19 @@ func (r *Retries) findPeriodic(episodes []Outage) ([]Outage, time.Duration) {
 	if !r.OnDemand || len(episodes) < minPeriodicRuns {
 		return nil, 0
 	}
+
 	var intervals []time.Duration
 	for i := 1; i < len(episodes); i++ {
 		intervals = append(intervals, episodes[i].From.Sub(episodes[i-1].From))
 	}
 	slices.Sort(intervals)
+
 	for _, period := range []time.Duration{intervals[len(intervals)/2].Round(time.Minute), day} {
 		run, among := longestPeriodicRun(episodes, period)
 		if len(run) < minPeriodicRuns || 2*len(run) < among {
 			continue
 		}
+
 		isNew := run[0].From.Sub(r.Log.Begin) > 2*period
 		identical := !slices.ContainsFunc(run,
 			func(e Outage) bool { return len(e.Lines) != len(run[0].Lines) })
@@ -272,6 +291,7 @@ func longestPeriodicRun(episodes []Outage, period time.Duration) (run []Outage, 
 	if period < event.Settled {
 		return nil, 0
 	}
+
 	tolerance := min(max(period/50, time.Minute), 10*time.Minute)
 	length := make([]int, len(episodes))
 	previous := make([]int, len(episodes))
@@ -279,6 +299,7 @@ func longestPeriodicRun(episodes []Outage, period time.Duration) (run []Outage, 
 	for i, e := range episodes {
 		length[i] = 1
 		previous[i] = -1
+
 		want := e.From.Add(-period)
 		k, _ := slices.BinarySearchFunc(episodes, Outage{From: want.Add(-tolerance)}, ByStart)
 		if episodes[k].From.Sub(want) <= tolerance {
@@ -289,6 +310,7 @@ func longestPeriodicRun(episodes []Outage, period time.Duration) (run []Outage, 
 			best = i
 		}
 	}
+
 	for i := best; i >= 0; i = previous[i] {
 		run = append(run, episodes[i])
 		among = best - i + 1
@@ -305,6 +327,7 @@ func (r *Retries) findRateIncrease(episodes []Outage) int {
 		minEpisodes = minEpisodes * 3 / 5
 		minPerDay /= 2
 	}
+
 	best := -1
 	bestScore := math.Inf(-1)
 	for i := 0; i+minEpisodes <= len(episodes); i++ {
@@ -315,12 +338,14 @@ func (r *Retries) findRateIncrease(episodes []Outage) int {
 		if lacksBaseline || after <= time.Hour || isOneBurst {
 			continue
 		}
+
 		n := float64(len(episodes) - i)
 		rate := n / after.Hours()
 		earlier := float64(i+1) / before.Hours()
 		if rate < rateFactor*earlier || rate*day.Hours() < minPerDay {
 			continue
 		}
+
 		// The change point with the highest likelihood.
 		if score := n*math.Log(rate) + float64(i)*math.Log(earlier); score > bestScore {
 			best = i

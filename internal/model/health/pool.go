@@ -30,7 +30,8 @@ func (p Pool) Outages() []Outage {
 func (p Pool) Surges(observed time.Duration) []Outage {
 	moments := Spaced(slices.Clone(p.Failures), event.Nearby/2) // a burst counts for little
 	return p.find(3*time.Minute, DefaultLimit, func(o Outage) bool {
-		span, count := o.Last.Sub(o.From), len(o.within(moments))
+		span := o.Last.Sub(o.From)
+		count := len(o.within(moments))
 		usual := float64(len(moments)-count) * span.Hours() / (observed - span).Hours()
 		return observed >= 2*span && float64(count) >= max(minDials, rateFactor*usual) && p.isSustained(o)
 	})
@@ -42,11 +43,13 @@ func (p Pool) find(pause, lull time.Duration, counts func(Outage) bool) (found [
 	if !OutlastsBurst(FailuresAt(p.Failures)) { // sorting the successes takes far longer
 		return nil
 	}
+
 	track := Track{Gap: pause}
 	if p.Successes != nil {
 		track.Successes = p.Successes(p.Failures[0], p.Failures[len(p.Failures)-1])
 	}
 	parts := track.Outages(FailuresAt(p.Failures))
+
 	track.Gap = lull
 	for _, whole := range track.Outages(parts) {
 		count, _ := slices.BinarySearchFunc(parts, Outage{From: whole.Last.Add(1)}, ByStart)
@@ -56,6 +59,7 @@ func (p Pool) find(pause, lull time.Duration, counts func(Outage) bool) (found [
 				found = append(found, part)
 			}
 		}
+
 		if len(found) == before && count > 1 && counts(whole) {
 			found = append(found, whole)
 		}
@@ -72,6 +76,7 @@ func (p Pool) isSustained(period Outage) bool {
 	if !OutlastsBurst(failures) {
 		return false
 	}
+
 	dials := p.Dials(period.From, period.Last)
 	if dials < minDials { // lines that are a minute apart are about different dials, even if different hops logged them
 		dials = 0
@@ -79,6 +84,7 @@ func (p Pool) isSustained(period Outage) bool {
 			dials += p.Dials(o.From, o.Last)
 		}
 	}
+
 	span := period.Last.Sub(period.From)
 	if attempts := len(AttemptsAt(slices.Clone(times))); attempts >= minDials {
 		span += 2 * span / time.Duration(attempts-1)

@@ -99,6 +99,7 @@ type Problem struct {
 // are the episodes, excused or not, that are neither a problem nor noise, and that nothing ended.
 func (r Retries) Judge() (problems [][]Problem, interruptions, unsettled []Outage) {
 	r.prepare()
+
 	problems = make([][]Problem, len(r.Subjects)+1) // the last list is for problems of many subjects
 	for found, rule := range alarms.All(&r) {
 		for _, p := range found {
@@ -110,6 +111,7 @@ func (r Retries) Judge() (problems [][]Problem, interruptions, unsettled []Outag
 	for _, list := range problems {
 		slices.SortStableFunc(list, func(a, b Problem) int { return ByStart(a.Outage, b.Outage) })
 	}
+
 	for _, b := range r.backlogs {
 		for i := range b.episodes {
 			if e := &b.episodes[i]; r.exceedsNoise(e) && r.isOpenAtEnd(e) { // stray, but the answer mentions it
@@ -120,6 +122,7 @@ func (r Retries) Judge() (problems [][]Problem, interruptions, unsettled []Outag
 	for _, e := range r.untaken() {
 		interruptions = append(interruptions, r.Log.splitAtIdle(e)...)
 	}
+
 	isUnsettled := func(e Outage) bool { return e.Until.IsZero() && e.End != Silence && r.exceedsNoise(&e) }
 	unsettled = append(generic.Filter(interruptions, isUnsettled), generic.Filter(r.excused, isUnsettled)...)
 	for i := range unsettled {
@@ -164,9 +167,11 @@ func (r *Retries) prepare() {
 		}
 		r.Once = false
 	}
+
 	r.familiar = len(SplitAtGaps(Failures(r.Lines), maxRelatedPause)) > familiarAfter
 	r.excess = r.Noise.exceededBy(r.Lines, r.Log, r.familiar)
 	r.proven = r.Noise.exceededBy(r.Lines, r.Log, true)
+
 	for _, subject := range r.Subjects {
 		subject.Successes = r.withTakeover(subject)
 		track := r.track()
@@ -174,10 +179,12 @@ func (r *Retries) prepare() {
 		if subject.FailsAfter != nil { // a new process does not log the services that it lacks
 			track.Restarts = slices.DeleteFunc(slices.Clone(track.Restarts), subject.FailsAfter)
 		}
+
 		lines := make([]*event.Match, 0, len(subject.Lines))
 		for _, m := range subject.Lines {
 			lines = m.AppendSplit(lines, subject.Successes)
 		}
+
 		b := &backlog{Retries: r, subject: subject}
 		b.episodes, b.isolated = r.findEpisodes(track, lines)
 		b.total = len(b.episodes) + len(b.isolated)
@@ -191,10 +198,12 @@ func (r *Retries) withTakeover(s Subject) []time.Time {
 	if !r.Granted || !r.Once {
 		return s.Successes
 	}
+
 	at := r.Dials.Takeover(s.Lines[len(s.Lines)-1])
 	if at.IsZero() {
 		return s.Successes
 	}
+
 	i, _ := slices.BinarySearchFunc(s.Successes, at, time.Time.Compare)
 	return slices.Insert(slices.Clone(s.Successes), i, at)
 }
@@ -202,20 +211,21 @@ func (r *Retries) withTakeover(s Subject) []time.Time {
 // untaken returns the episodes of all subjects that no row has taken, in order.
 func (r *Retries) untaken() (all []Outage) {
 	for _, b := range r.backlogs {
-		all = append(append(all, b.episodes...), b.isolated...)
+		all = append(all, b.episodes...)
+		all = append(all, b.isolated...)
 	}
 	slices.SortStableFunc(all, ByStart)
 	return all
 }
 
 // findEpisodes returns the unexpected episodes of one subject: those to be judged, and those of isolated failures.
-func (r *Retries) findEpisodes(tl *Track, ms []*event.Match) (episodes, isolated []Outage) {
-	failures := Failures(ms)
-	if slices.ContainsFunc(ms, r.Isolated) {
+func (r *Retries) findEpisodes(track *Track, lines []*event.Match) (episodes, isolated []Outage) {
+	failures := Failures(lines)
+	if slices.ContainsFunc(lines, r.Isolated) {
 		runs := SplitAtGaps(failures, RetryGap)
 		failures = nil
 		for _, run := range runs {
-			own := tl.Outages(run)
+			own := track.Outages(run)
 			if slices.ContainsFunc(own, r.goesOn) {
 				failures = append(failures, run...)
 			} else {
@@ -223,7 +233,8 @@ func (r *Retries) findEpisodes(tl *Track, ms []*event.Match) (episodes, isolated
 			}
 		}
 	}
-	return r.excuseExpected(tl.Outages(failures)), r.excuseExpected(isolated)
+
+	return r.excuseExpected(track.Outages(failures)), r.excuseExpected(isolated)
 }
 
 // excuseExpected moves the episodes that a planned event excuses to r.excused, and returns the others.
@@ -260,6 +271,7 @@ func (r *Retries) runningTime(e *Outage) time.Duration {
 	if r.Once {
 		to = cmp.Or(e.Until, r.Log.End)
 	}
+
 	if r.Granted && e.End == Success { // a host that nobody can dial logs nothing either
 		return to.Sub(e.From)
 	}
@@ -278,6 +290,7 @@ func (r *Retries) track() *Track {
 		End: r.Log.End, Limit: r.Limit, OnDemand: r.OnDemand, NeverSucceeds: r.NeverSucceeds, Wakings: r.Log.Wakings,
 		LogsRecovery: r.Recovers && !r.Log.HidesSuccesses,
 	}
+
 	switch {
 	case !r.Once && r.backsOffAtRandom():
 		t.Gap = SDKBackoff
@@ -286,9 +299,11 @@ func (r *Retries) track() *Track {
 	case !r.IsControl || t.NeverSucceeds: // the new process would log the router's reconnect
 		t.Restarts = r.Log.Starts
 	}
+
 	if !r.OnDemand && !r.IsDial { // a client whose dials work logs nothing, as if it were asleep
 		t.Asleep = r.Log.idleBetween
 	}
+
 	switch {
 	case r.Once:
 	case r.IsDial:

@@ -65,6 +65,7 @@ func (r *run) resembles(other *run) bool {
 		services[f.Service] = true
 	}
 	delete(services, "")
+
 	shared := slices.ContainsFunc(r.sample(), func(f Failure) bool { return services[f.Service] })
 	isAboutOthers := !shared && len(services) > 0 && r.service() != ""
 	return !isAboutOthers && r.hasErrorsOf(other)
@@ -77,6 +78,7 @@ func (r *run) hasErrorsOf(other *run) bool {
 	for _, f := range other.sample() {
 		errors[f.Error]++
 	}
+
 	var usual int
 	for _, f := range r.sample() {
 		if usualShare*errors[f.Error] >= len(other.sample()) {

@@ -29,6 +29,7 @@ func (c Course) Leading(led []Share, reported Outcome, since time.Time) Course {
 			out.Occurrences = append(out.Occurrences, s.Incident)
 		}
 	}
+
 	if !since.IsZero() && out.Status == diagnosis.Ongoing {
 		out.Pattern = diagnosis.Periodic
 		out.From.Time = since
@@ -62,6 +63,7 @@ func (c Course) Following(shares []Share, reported Outcome) Course {
 			all = append(all, o)
 		}
 	}
+
 	slices.SortStableFunc(all, func(a, b diagnosis.Occurrence) int { return a.From.Compare(b.From.Time) })
 	if !slices.EqualFunc(all, c.Occurrences, func(a, b diagnosis.Occurrence) bool { return a.Status == b.Status }) {
 		c.SetOccurrences(all)

@@ -21,6 +21,7 @@ func FindWakings(failures [][]*event.Match, until time.Time, lacksDNS func(*even
 			}
 		}
 	}
+
 	var spells []Outage
 	for _, episodes := range byNode {
 		slices.SortFunc(episodes, ByStart)
@@ -30,6 +31,7 @@ func FindWakings(failures [][]*event.Match, until time.Time, lacksDNS func(*even
 	}
 	spells = slices.DeleteFunc(spells, func(e Outage) bool { return e.Last.Sub(e.From) > event.Nearby })
 	slices.SortFunc(spells, ByStart)
+
 	wakings := Wakings{}
 	for _, atOnce := range SplitAtGaps(spells, event.Simultaneous) {
 		if e := atOnce[0]; len(atOnce) == 1 && !e.Last.After(until) {

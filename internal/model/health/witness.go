@@ -27,6 +27,7 @@ func AddWitnesses(byNode map[string]Spans) {
 				end := connectionEnd{to, seen.Key}
 				witnessed[end] = append(witnessed[end], seen)
 			}
+
 			switch s.Kind {
 			case diagnosis.ControlChannel:
 				add(s.Peer, s.Kind, node)
@@ -39,6 +40,7 @@ func AddWitnesses(byNode map[string]Spans) {
 			}
 		}
 	}
+
 	for _, spans := range witnessed {
 		slices.SortStableFunc(spans, byTime)
 	}
