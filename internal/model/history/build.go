@@ -40,6 +40,7 @@ func Empty() *History { return Build(intake.NewCollector(record.New(nil, record.
 func BuildWith(c *intake.Collector, in Input) *History {
 	b := &builder{Input: in, collector: c, logs: c.Arrange(in.Overlaps)}
 	unnamed := nodes.Unnamed(c.Record.Logs(), b.logs)
+
 	var hist *History
 	if groups, names := grouping.ByCluster(b.logs.Streams); len(groups) == 1 {
 		hist = b.buildCluster(b.findNodes(groups[0], unnamed), b.logs.Sources)
@@ -47,6 +48,7 @@ func BuildWith(c *intake.Collector, in Input) *History {
 	} else {
 		hist = b.combine(b.buildParts(groups, names), unnamed)
 	}
+
 	hist.Coverage.Interleaved = b.logs.Interleaved
 	hist.Since = b.logs.Since
 	hist.Plan = b.logs.Plan
@@ -75,6 +77,7 @@ func (b *builder) findNodes(group []*intake.Stream, unnamed []*nodes.Node) membe
 	all := nodes.Group(group)
 	dials := dial.Read(b.collector.Record, slices.Concat(all, unnamed), b.Listed)
 	nodes.AlignClocks(all, dials.Traffic(), b.logs.Offsets)
+
 	dials.Correlate()
 	identifiers, routerNames := dials.Identifiers()
 	return members{all, nodes.Identify(all, identifiers, routerNames), dials}
@@ -87,13 +90,16 @@ func (b *builder) buildCluster(m members, sources []diagnosis.Source) *History {
 	raft := cluster.New(set, b.logs.Commands)
 	set.DetectClockJumps(raft.InDifferentClusters)
 	report := coverage.FindGaps(set, raft)
+
 	set.FindPeriods()
 	raft.CompletePeriods()
 	b.explainCrashLoops(set)
+
 	restarts.AddFacts(set, raft, b.logs.Growing)
 	raft.AddFacts()
 	set.AddSkewFacts()
 	slices.SortStableFunc(set.Facts, event.ByTime)
+
 	hist := &History{Set: set, Raft: raft, Coverage: report, Quiet: map[string]bool{}, routers: m.routers}
 	hist.markQuietNodes(b.collector.Warnings)
 	hist.connections = hist.replayConnections()
@@ -121,6 +127,7 @@ func (b *builder) buildParts(groups [][]*intake.Stream, names []string) (parts [
 		byCluster[i] = found[i].nodes
 	}
 	nodes.QualifyNames(byCluster, names)
+
 	for i, sources := range sourcesOf(groups, b.logs.Sources) {
 		p := Part{Name: names[i], History: b.buildCluster(found[i], sources)}
 		for _, n := range p.Nodes {
@@ -135,6 +142,7 @@ func (b *builder) buildParts(groups [][]*intake.Stream, names []string) (parts [
 // that belongs to no cluster can share dials with any of them, whereas the parts must not influence each other.
 func (b *builder) combine(parts []Part, unnamed []*nodes.Node) *History {
 	hist := &History{parts: parts, Quiet: map[string]bool{}, connections: map[string]health.Spans{}}
+
 	var sets []*nodes.Set
 	var routers []*nodes.Routers
 	var rafts, named []*cluster.Raft
@@ -150,10 +158,13 @@ func (b *builder) combine(parts []Part, unnamed []*nodes.Node) *History {
 		maps.Copy(hist.Quiet, p.Quiet)
 		maps.Copy(hist.connections, p.connections)
 	}
-	hist.Set, hist.routers = nodes.Merge(sets, b.logs.Sources), nodes.MergeRouters(routers)
+
+	hist.Set = nodes.Merge(sets, b.logs.Sources)
+	hist.routers = nodes.MergeRouters(routers)
 	hist.Raft = cluster.Merge(hist.Set, rafts)
 	hist.Coverage = coverage.Merge(hist.Set, hist.Raft, reports)
 	hist.CrossClusterFacts = cluster.SeparateBootstrapFacts(named)
+
 	dials := dial.Read(b.collector.Record, slices.Concat(hist.Nodes, unnamed), b.Listed)
 	dials.Correlate()
 	b.addDials(hist, dials)
@@ -182,6 +193,7 @@ func (hist *History) completeInventory() {
 			}, "")
 		}
 	}
+
 	hist.Dials.FillInventory(inv)
 }
 
@@ -198,6 +210,7 @@ func sourcesOf(parts [][]*intake.Stream, sources []diagnosis.Source) [][]diagnos
 			}
 		}
 	}
+
 	out := make([][]diagnosis.Source, len(parts))
 	for i, n := range counts {
 		out[i] = make([]diagnosis.Source, 0, n)

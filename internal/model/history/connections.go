@@ -23,12 +23,14 @@ func (hist *History) replayConnections() map[string]health.Spans {
 			hist.namePeer(&events[i])
 		}
 		hist.nameControllersByAddress(events)
+
 		slices.SortStableFunc(events, func(a, b connection.Event) int { return a.Time.Compare(b.Time) })
 		events = slices.DeleteFunc(resolveUnnamedControllers(events), func(e connection.Event) bool {
 			return closesAtShutdown(n, e)
 		})
 		byNode[n.Name] = health.Replay(events, exits(n))
 	}
+
 	health.AddWitnesses(byNode)
 	for _, n := range hist.Nodes {
 		n.Connections = slices.DeleteFunc(slices.Clone(byNode[n.Name]), func(s *health.Span) bool {
@@ -46,11 +48,13 @@ func (hist *History) namePeer(e *connection.Event) {
 	case diagnosis.ControlChannel:
 		e.Peer = cmp.Or(hist.FindNode(e.Peer, ""), &nodes.Node{Name: e.Peer}).Name
 	case connection.FromRouter:
-		e.Kind, e.Peer = diagnosis.ControlChannel, routers.NodeName(e.Peer)
+		e.Kind = diagnosis.ControlChannel
+		e.Peer = routers.NodeName(e.Peer)
 	case connection.ReportedLink:
 		ends := routers.LinkEnds[e.Instance]
 		a, b := routers.NodeName(ends[0]), routers.NodeName(ends[1])
-		e.Ends, e.Peer = [2]string{a, b}, min(a, b)+" "+max(a, b)
+		e.Ends = [2]string{a, b}
+		e.Peer = min(a, b) + " " + max(a, b)
 	default:
 		e.Peer = routers.NodeName(e.Peer)
 	}
@@ -90,6 +94,7 @@ func (hist *History) nameControllersByAddress(events []connection.Event) {
 	if len(byAddress) < 2 {
 		return
 	}
+
 	for address, all := range byAddress {
 		peer := cmp.Or(hist.FindNode("", address), &nodes.Node{Name: address})
 		for _, e := range all {
@@ -115,12 +120,14 @@ func resolveUnnamedControllers(events []connection.Event) []connection.Event {
 			only = e.Peer
 		}
 	}
+
 	if several {
 		return slices.DeleteFunc(events, func(e connection.Event) bool {
 			ambiguous := e.Peer == "" && e.State != connection.Failed
 			return e.Kind == diagnosis.ControlChannel && (ambiguous || unnamedDown)
 		})
 	}
+
 	for i := range events {
 		if events[i].Kind == diagnosis.ControlChannel && events[i].State != connection.Failed {
 			events[i].Peer = only
@@ -135,6 +142,7 @@ func (hist *History) NextConnect(a, b string, after time.Time) (at time.Time) {
 	if hist == nil {
 		return at
 	}
+
 	for node, peer := range map[*nodes.Node]string{hist.Node(a): b, hist.Node(b): a} {
 		if node == nil {
 			continue
@@ -169,6 +177,7 @@ func (hist *History) RoutersAt(at time.Time) (online, offline map[string]bool) {
 		} else if isRouter && !p.AwaySince.IsZero() {
 			offline[n.Name] = true
 		}
+
 		for _, s := range n.Connections.At(at).OfKind(diagnosis.ControlChannel) {
 			router := s.Peer
 			if isRouter {
@@ -181,6 +190,7 @@ func (hist *History) RoutersAt(at time.Time) (online, offline map[string]bool) {
 			}
 		}
 	}
+
 	maps.DeleteFunc(online, func(router string, _ bool) bool { return offline[router] })
 	return online, offline
 }

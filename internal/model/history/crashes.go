@@ -23,6 +23,7 @@ func (hist *History) Crashes(node string, since time.Time) (all []diagnosis.Cras
 			all = append(all, crash)
 		}
 	}
+
 	slices.SortFunc(all, func(a, b diagnosis.Crash) int { return cmp.Compare(a.Node, b.Node) })
 	return all
 }
@@ -33,11 +34,13 @@ func lastCrash(n *nodes.Node, since time.Time) (crash diagnosis.Crash) {
 		if line == nil {
 			continue
 		}
+
 		restarted := i+1 < len(n.Lifetimes) || !n.Periods.Last().State.IsDown()
 		// ziti-edge-tunnel exits with status 1 on a normal restart, so a status alone shows no crash there.
 		if restarted && (line.LastAt.Before(since) || line.Effect == effect.ServiceExited) {
 			continue
 		}
+
 		quoted := line.Quotable()
 		crash = diagnosis.Crash{
 			Node: n.Name, Kind: crashKind(line), At: diagnosis.Time{Time: line.LastAt}, Untimed: line.Untimed,

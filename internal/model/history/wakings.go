@@ -16,15 +16,18 @@ func (hist *History) findWakings(set *rules.Set) health.Wakings {
 	if set == nil || hist.End().Sub(hist.Begin()) <= time.Hour {
 		return nil
 	}
+
 	until := hist.End()
 	if len(hist.Nodes) <= 2 { // no other log shows that the network works, so this may be the start of an outage
 		until = until.Add(-event.Settled)
 	}
+
 	var series [][]*event.Match
 	for _, n := range hist.Nodes {
 		if kind := n.Kind(); kind == diagnosis.Controller || kind == diagnosis.Router {
 			continue
 		}
+
 		bySignature := map[string][]*event.Match{}
 		for _, m := range n.Matches {
 			bySignature[m.Signature] = append(bySignature[m.Signature], m)
@@ -36,6 +39,7 @@ func (hist *History) findWakings(set *rules.Set) health.Wakings {
 			}
 		}
 	}
+
 	lacksDNS := map[*event.Match]bool{} // repeats share their text
 	return health.FindWakings(series, until, func(m *event.Match) bool {
 		m = m.Quotable()
