@@ -79,6 +79,7 @@ func (c *Collector) Add(line ...*event.Match) {
 		if m.Effect == effect.Applied && c.HasMaxApplied(m.Source) {
 			continue // as if the prefilter had skipped the line
 		}
+
 		if !m.Time.IsZero() {
 			s.First, s.Last = cmp.Or(s.First, m.Time), m.Time
 		}
@@ -90,10 +91,12 @@ func (c *Collector) Add(line ...*event.Match) {
 		if m.Effect == effect.ApplyFailed && len(s.failed) < MaxApplied {
 			s.failed[raftlog.ParseIndex(m.Capture(capture.Index))] = true
 		}
+
 		if m.Effect != effect.Applied || m.Silence > 0 {
 			kept = append(kept, m)
 		}
 	}
+
 	if len(kept) > 0 {
 		c.Record.Add(kept...)
 	}
@@ -112,6 +115,7 @@ func (c *Collector) stream(source, name string) *Stream {
 	if c.last != nil && c.last.Key == k {
 		return c.last
 	}
+
 	s := c.streams[k]
 	if s == nil {
 		s = &Stream{Key: k, failed: map[uint64]bool{}}
@@ -144,6 +148,7 @@ func (c *Collector) internCommand(kind string) int32 {
 	if k, ok := c.commandIDs[kind]; ok || len(c.commandIDs) > 20_000 {
 		return k // 0, meaning unknown, if the table is full
 	}
+
 	bare := stripPackages(kind)
 	k, ok := c.commandIDs[bare]
 	if !ok {
@@ -186,6 +191,7 @@ func (c *Collector) Fork(share float64) *Collector {
 func (c *Collector) Discard(fork *Collector) {
 	c.applied.mu.Lock()
 	defer c.applied.mu.Unlock()
+
 	for _, s := range fork.order {
 		delete(c.applied.bySource, s.Key.Source)
 	}
@@ -197,6 +203,7 @@ func (c *Collector) Merge(fork *Collector) {
 	for i, name := range fork.commandNames {
 		kinds[i] = c.internCommand(name)
 	}
+
 	for _, s := range fork.order {
 		for i := range s.Applied {
 			s.Applied[i].Kind = kinds[s.Applied[i].Kind]
@@ -204,6 +211,7 @@ func (c *Collector) Merge(fork *Collector) {
 		c.streams[s.Key] = s
 		c.order = append(c.order, s)
 	}
+
 	for key, n := range fork.Warnings {
 		c.Warnings[key] += n
 	}

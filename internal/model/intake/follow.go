@@ -15,6 +15,7 @@ import (
 func (c *Collector) SetSources(srcs []diagnosis.Source, growing bool) {
 	c.sources = srcs
 	c.growing = growing
+
 	rank := make(map[string]int, len(srcs))
 	for i := range srcs {
 		rank[srcs[i].Name] = i + 1
@@ -33,16 +34,19 @@ func (c *Collector) Rename(from, to string) bool {
 	if !c.Record.Rename(from, to) {
 		return false
 	}
+
 	for key, n := range maps.Clone(c.Warnings) {
 		if key.Source == from {
 			delete(c.Warnings, key)
 			c.Warnings[streams.Key{Source: to, Stream: key.Stream}] = n
 		}
 	}
+
 	for _, s := range c.order {
 		if s.Key.Source != from {
 			continue
 		}
+
 		delete(c.streams, s.Key)
 		c.addAppliedCount(to, c.applied.bySource[from])
 		c.addAppliedCount(from, -c.applied.bySource[from])
@@ -57,6 +61,7 @@ func (c *Collector) Trim(hold func(source string, line int) bool) {
 	const maxApplied = 4_000
 	c.Record.Hold = hold
 	c.Record.Shrink(record.LiveBudget)
+
 	for _, s := range c.order {
 		if n := len(s.Applied); n > 2*maxApplied {
 			s.Applied = slices.Clone(s.Applied[n-maxApplied:])
@@ -100,6 +105,7 @@ func (c *Collector) Save() Saved {
 		}
 		out.Warnings[key.Source][key.Stream] = n
 	}
+
 	for _, s := range c.order {
 		v := SavedStream{Source: s.Key.Source, Name: s.Key.Stream, First: s.First, Last: s.Last}
 		v.Saved = c.Record.Log(s.Key).Save()
@@ -109,6 +115,7 @@ func (c *Collector) Save() Saved {
 		v.Failed = slices.Sorted(maps.Keys(s.failed))
 		out.Streams = append(out.Streams, v)
 	}
+
 	for _, l := range c.Record.Logs() {
 		if c.streams[l.Key] == nil {
 			v := SavedStream{Source: l.Source, Name: l.Stream, Saved: l.Save(), OnlyTraced: true}
@@ -125,6 +132,7 @@ func (c *Collector) Restore(v Saved) error {
 			c.Warnings[streams.Key{Source: source, Stream: stream}] = n
 		}
 	}
+
 	for _, sv := range v.Streams {
 		if err := c.Record.Restore(streams.Key{Source: sv.Source, Stream: sv.Name}, sv.Saved); err != nil {
 			return err
@@ -132,6 +140,7 @@ func (c *Collector) Restore(v Saved) error {
 		if sv.OnlyTraced {
 			continue
 		}
+
 		s := c.stream(sv.Source, sv.Name)
 		s.First, s.Last = sv.First, sv.Last
 		for _, a := range sv.Applied {

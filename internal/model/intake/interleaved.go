@@ -27,20 +27,24 @@ func (s *Stream) interleavedIDs() []string {
 			ended = true
 		}
 		ended = ended || i > 0 && m.Time.Before(s.Matches[i-1].Time.Add(-2*time.Second))
+
 		id := m.Capture(capture.ID)
 		if m.Effect != effect.Started || id == "" {
 			continue
 		}
+
 		otherStillRuns := last != nil && !ended && last.Capture(capture.ID) != id
 		if otherStillRuns && (m.Time.Sub(last.Time) < concurrentStartWindow || slices.Contains(ids, id)) {
 			mixed = true
 		}
+
 		if !slices.Contains(ids, id) {
 			ids = append(ids, id)
 		}
 		last = m
 		ended = false
 	}
+
 	if !mixed {
 		return nil
 	}
@@ -75,6 +79,7 @@ func splitByID(st *Stream) []*Stream {
 		if got == "" || got == id {
 			continue
 		}
+
 		if id != "" {
 			// A process logs a few lines before the one with its ID. If time jumps backward shortly before that line,
 			// the new log starts at the jump.
@@ -85,12 +90,14 @@ func splitByID(st *Stream) []*Stream {
 					break
 				}
 			}
+
 			last := out[len(out)-1]
 			if last == st {
 				part := *st
 				last = &part
 				out[0] = &part
 			}
+
 			next := &Stream{Key: st.Key, Pieces: st.Pieces, failed: st.failed, Continues: st.Continues}
 			next.Matches = all[cut:]
 			last.Matches = all[from:cut]
@@ -102,10 +109,12 @@ func splitByID(st *Stream) []*Stream {
 					break
 				}
 			}
+
 			last.First, last.Last = timeRange(last.Matches)
 			last.Continues = false
 			last.Stub = false
 			next.First, next.Last = timeRange(next.Matches)
+
 			out = append(out, next)
 			from = cut
 		}

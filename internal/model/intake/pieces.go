@@ -32,6 +32,7 @@ func (c *Collector) Arrange(overlaps streams.Overlaps) *Logs {
 		Plan: plan, Interleaved: map[string][]string{}, Commands: c.commandNames,
 		Growing: c.growing, Since: c.from, Offsets: c.offsets,
 	}
+
 	for _, st := range c.placeStreams(plan) {
 		st.Stub = !c.growing && st.endsAtStartup()
 		if ids := st.interleavedIDs(); ids != nil {
@@ -40,6 +41,7 @@ func (c *Collector) Arrange(overlaps streams.Overlaps) *Logs {
 		}
 		logs.Streams = append(logs.Streams, splitByID(st)...)
 	}
+
 	isRepeat := func(s diagnosis.Source) bool { return plan.IsRepeat(s.Name) }
 	logs.Sources = slices.DeleteFunc(slices.Clone(c.sources), isRepeat)
 	plan.Annotate(logs.Sources)
@@ -60,6 +62,7 @@ func (c *Collector) placeStreams(plan *streams.Plan) []*Stream {
 			c.stream(p.Source, p.ID)
 		}
 	}
+
 	hasRecords := map[string]bool{}
 	for i := range c.sources {
 		hasRecords[c.sources[i].Name] = c.sources[i].Events > 0
@@ -70,6 +73,7 @@ func (c *Collector) placeStreams(plan *streams.Plan) []*Stream {
 		st.Pieces = []*streams.Piece{plan.Piece(st.Key.Source, st.Key.Stream)}
 		c.extendToPiece(st)
 	}
+
 	panics.Each(len(c.order), len(c.order), func() func(int) {
 		return func(i int) {
 			st := c.order[i]
@@ -79,12 +83,14 @@ func (c *Collector) placeStreams(plan *streams.Plan) []*Stream {
 			}
 		}
 	})
+
 	joined := map[streams.Key]*Stream{} // the copy that replaces each stream of a resumed log
 	for _, p := range plan.Pieces {
 		if p.Resumes {
 			c.resume(streams.Key{Source: p.Source, Stream: p.Cut.After}, p.Key, joined)
 		}
 	}
+
 	var all []*Stream
 	for _, st := range c.order {
 		if whole := joined[st.Key]; whole == nil {
@@ -103,6 +109,7 @@ func (c *Collector) extendToPiece(st *Stream) {
 	if p.First.IsZero() {
 		return
 	}
+
 	st.Continues = !end.IsZero() && p.Last.After(end)
 	if !st.Continues {
 		st.Last = event.Later(st.Last, p.Last)
@@ -123,6 +130,7 @@ func (c *Collector) resume(earlier, later streams.Key, joined map[streams.Key]*S
 	if x, y := first.StatedID(), next.StatedID(); x != "" && y != "" && x != y {
 		return
 	}
+
 	whole := joined[earlier]
 	if whole == nil {
 		clone := *first
@@ -131,6 +139,7 @@ func (c *Collector) resume(earlier, later streams.Key, joined map[streams.Key]*S
 		clone.failed = maps.Clone(first.failed)
 		whole = &clone
 	}
+
 	whole.Matches = append(whole.Matches, next.Matches...)
 	whole.Applied = append(whole.Applied, next.Applied...)
 	whole.Pieces = append(whole.Pieces, next.Pieces...)
@@ -138,6 +147,7 @@ func (c *Collector) resume(earlier, later streams.Key, joined map[streams.Key]*S
 	whole.First = event.Earlier(whole.First, next.First)
 	whole.Last = event.Later(whole.Last, next.Last)
 	whole.Continues = whole.Continues || next.Continues
+
 	joined[earlier] = whole
 	joined[later] = whole
 }

@@ -106,6 +106,7 @@ func SortStreams(all []*Stream) {
 		b, _ := all[j].SteadySpan()
 		return !a.IsZero() && (b.IsZero() || a.Before(b))
 	})
+
 	for i := range all {
 		for ; i > 0 && all[i].Pieces[0].IsInOlderFile(all[i-1].Pieces[0]) && all[i].Precedes(all[i-1]); i-- {
 			all[i-1], all[i] = all[i], all[i-1]
@@ -127,6 +128,7 @@ func (s *Stream) Continue(previous *Stream) {
 	s.continueTime(previous.Last)
 	s.continueSilence(previous)
 	s.orderAfter(previous)
+
 	if previous.Key.Source != s.Key.Source {
 		end := &event.Position{Source: previous.Key.Source, Line: previous.Pieces[0].SourceLines}
 		for _, m := range s.Matches {
@@ -168,6 +170,7 @@ func (s *Stream) orderAfter(previous *Stream) {
 	if from == 0 || len(s.Matches) == 0 || previous.Matches[from-1].Seq < s.Matches[0].Seq {
 		return
 	}
+
 	at := s.Matches[0].Time
 	for from > 0 && previous.Matches[from-1].Time.Equal(at) {
 		from--
@@ -175,6 +178,7 @@ func (s *Stream) orderAfter(previous *Stream) {
 	for from < len(previous.Matches) && to < len(s.Matches) && s.Matches[to].Time.Equal(at) {
 		to++
 	}
+
 	tied := slices.Concat(previous.Matches[from:], s.Matches[:to])
 	arrivals := make([]int, len(tied))
 	for i, m := range tied {

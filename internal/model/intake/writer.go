@@ -60,10 +60,12 @@ func (w *Writer) SortedEntries() []Entry {
 	if w.sorted != nil {
 		return w.sorted
 	}
+
 	all := []Entry{}
 	for _, st := range w.Streams {
 		all = append(all, st.Applied...)
 	}
+
 	byIndex := func(a, b Entry) int { return cmp.Compare(a.Index, b.Index) }
 	if !slices.IsSortedFunc(all, byIndex) { // usually due to duplicates, so removing them avoids the sort
 		seen := make(map[uint64]bool, len(all))
@@ -79,6 +81,7 @@ func (w *Writer) SortedEntries() []Entry {
 			slices.SortFunc(all, byIndex)
 		}
 	}
+
 	w.sorted = slices.CompactFunc(all, func(a, b Entry) bool { return a.Index == b.Index })
 	return w.sorted
 }
@@ -115,6 +118,7 @@ func ConnectionTimes(a, b *Writer, what effect.Effect) []time.Time {
 	if b.ID == "" {
 		return nil
 	}
+
 	var out []time.Time
 	for m := range a.Lines() {
 		if m.Effect == what && m.Capture(capture.Peer) == b.ID && len(out) < raftlog.MaxClues {
@@ -142,6 +146,7 @@ func WriterIDs(parts []*Stream) map[*Stream]string {
 		}
 		logs[st.Log()] = append(logs[st.Log()], st)
 	}
+
 	for _, sts := range logs {
 		SortStreams(sts)
 		id := ""
@@ -153,6 +158,7 @@ func WriterIDs(parts []*Stream) map[*Stream]string {
 			ids[st] = id
 		}
 	}
+
 	for _, st := range parts {
 		for i := 0; i < len(st.Matches) && ids[st] == ""; i++ {
 			if id := members[st.Matches[i].Capture(capture.Self)]; id != "" && named[id] {
