@@ -50,19 +50,23 @@ func (s *Set) endOf(n *Node, l *process.Lifetime, next time.Time, writes []time.
 	case state != "" && !survived:
 		return process.Ending{At: l.End.At, State: state, Basis: process.Logged, Line: l.End}
 	}
+
 	after := n.MatchesBetween(last, next)
 	// Its last line is at 08:00, and systemd logs "Main process exited" at 09:00.
 	if i := slices.IndexFunc(after, reportsExit); i >= 0 {
 		return process.Ending{At: after[i].At, State: diagnosis.MemberCrashed, Basis: process.Logged, Line: after[i]}
 	}
+
 	// Its log ends at 09:00, and it may still be running.
 	if next.Equal(Never) {
 		return process.Ending{At: n.Last.Add(1), Line: line}
 	}
+
 	if !slices.ContainsFunc(after, func(m *event.Match) bool { return m.Effect == effect.ServiceStarted }) {
 		last = event.Later(last, event.Earlier(l.To, next)) // that includes the lines that match no rule
 	}
 	last = event.Later(last, n.silentSince(next))
+
 	// Its last line is at 08:00, a peer loses its connection at 09:00, and it starts again at 10:00.
 	if lost := s.finalContactLoss(n, last, next); lost != nil && !s.isFirstAttemptAfter(last, lost) {
 		at := lost.At
@@ -71,11 +75,13 @@ func (s *Set) endOf(n *Node, l *process.Lifetime, next time.Time, writes []time.
 		}
 		return process.Ending{At: at, State: diagnosis.MemberCrashed, Basis: process.Inferred, Line: lost}
 	}
+
 	// Its last line is at 09:00:00, and it starts again at 09:00:20. Many clients never log a shutdown, so that shows
 	// nothing about them.
 	if next.Sub(last) <= event.Nearby && n.HasController {
 		return process.Ending{At: last.Add(1), State: diagnosis.MemberCrashed, Basis: process.Inferred, Line: line}
 	}
+
 	// Its last line is at 08:00, it starts again at 10:00, and no log shows anything in between.
 	return process.Ending{At: last.Add(1), Line: line}
 }
@@ -106,6 +112,7 @@ func (n *Node) lastSignOfLife(before time.Time, writes []time.Time) (at time.Tim
 	if i := sort.Search(len(writes), func(i int) bool { return writes[i].After(before) }); i > 0 {
 		at = writes[i-1]
 	}
+
 	end := sort.Search(len(n.Matches), func(i int) bool { return !n.Matches[i].At.Before(before) })
 	for _, m := range slices.Backward(n.Matches[:end]) {
 		beginsNext := m.Effect == effect.Starting || before.Sub(m.At) < time.Second && m.Silence > 0

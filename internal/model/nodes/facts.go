@@ -29,11 +29,13 @@ func (s *Set) AddFact(
 			f.Because = append(f.Because, m)
 		}
 	}
+
 	if len(f.Because) > 0 {
 		f.Time = f.Because[0].Time
 		f.Source, f.Line = f.Because[0].Source, f.Because[0].Line
 		f.Seq = f.Because[0].Seq
 	}
+
 	s.Facts = append(s.Facts, f)
 	return f
 }
@@ -64,11 +66,14 @@ func formatOffset(offset time.Duration) string {
 // multiple of 15 minutes is a time zone and does not count. The fact lasts for as long as Raft entries measure it.
 func (s *Set) addClockSkewFacts() {
 	for _, n := range s.Nodes {
-		offset, line := cmp.Or(n.Jump.By, n.Skew.By, n.Offset), n.FirstStartup()
+		offset := cmp.Or(n.Jump.By, n.Skew.By, n.Offset)
+		line := n.FirstStartup()
 		captures := Fields("offset", formatOffset(offset), "pairs", strconv.Itoa(n.Pairs))
 		if n.Jump.By != 0 {
-			captures, line = append(captures, Fields("line", strconv.Itoa(n.Jump.Line))...), n.Jump.Before
+			captures = append(captures, Fields("line", strconv.Itoa(n.Jump.Line))...)
+			line = n.Jump.Before
 		}
+
 		switch {
 		case n.Skew.By != 0 && event.HasDate(n.Skew.From.Add(n.Skew.By)):
 			if n.Jump.By == 0 { // the first line that was written with the wrong time

@@ -46,10 +46,12 @@ func Identify(nodes []*Node, logs []*Identifiers, names inventory.Pairs) *Router
 		l.Node.StatedIdentity = cmp.Or(l.StatedIdentity, l.Node.StatedIdentity)
 		l.Node.ConnectionEvents = append(l.Node.ConnectionEvents, l.Connections.Events()...)
 	}
+
 	identifyRoutersByCircuits(logs)
 	identifyRoutersByLinks(logs)
 	identifyDisconnectedRouter(logs, names)
 	nameRoutersByClients(logs, names)
+
 	for _, l := range logs {
 		l.Node.ZitiName = cmp.Or(l.Node.ZitiName, names.NameOf[l.Node.RouterID], l.Identity)
 	}
@@ -57,6 +59,7 @@ func Identify(nodes []*Node, logs []*Identifiers, names inventory.Pairs) *Router
 	for _, n := range nodes {
 		n.baseName = n.Name
 	}
+
 	return newRouters(logs, names)
 }
 
@@ -67,6 +70,7 @@ func identifyRoutersByCircuits(logs []*Identifiers) {
 	for _, l := range slices.Backward(logs) { // the first log counts
 		maps.Copy(routerAt, l.RouterAt)
 	}
+
 	for _, l := range logs {
 		for _, hop := range l.FailedHops {
 			l.Node.RouterID = cmp.Or(l.Node.RouterID, routerAt[hop])
@@ -83,6 +87,7 @@ func identifyRoutersByLinks(logs []*Identifiers) {
 			if e.Instance == "" {
 				continue
 			}
+
 			if ends[e.Instance] == nil {
 				ends[e.Instance] = map[string]bool{}
 			}
@@ -92,6 +97,7 @@ func identifyRoutersByLinks(logs []*Identifiers) {
 			delete(ends[e.Instance], "")
 		}
 	}
+
 	for _, l := range logs {
 		for _, e := range l.Connections.Events() {
 			both := ends[e.Instance]
@@ -122,6 +128,7 @@ func identifyDisconnectedRouter(logs []*Identifiers, names inventory.Pairs) {
 	if len(unanswered) != 1 || len(offline) != 1 || unanswered[0].Node.RouterID != "" {
 		return
 	}
+
 	for id := range offline {
 		isPeer := func(e connection.Event) bool { return e.Kind == diagnosis.RouterLink && e.Peer == id }
 		isItsLog := func(l *Identifiers) bool { return names.Name(l.Node.RouterID) == names.Name(id) }

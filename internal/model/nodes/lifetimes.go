@@ -108,16 +108,19 @@ func (n *Node) findLifetimes() {
 	n.HasController = slices.ContainsFunc(n.Matches, func(m *event.Match) bool {
 		return m.Effect == effect.Started || m.Effect == effect.Blank
 	})
+
 	var runningAt time.Time
 	if n.wasRunningAtFirstLine() {
 		runningAt = n.First
 	}
 	n.Lifetimes = process.Split(n.Matches, n.HasController, runningAt)
+
 	for _, l := range n.Lifetimes {
 		if l.Shutdown != nil {
 			n.shutdowns = append(n.shutdowns, l.Shutdown)
 		}
 	}
+
 	n.extendLifetimesToEntries()
 	if last := n.LastLifetime(); last != nil {
 		last.To = event.Later(n.Last, last.To)
@@ -131,6 +134,7 @@ func (n *Node) wasRunningAtFirstLine() bool {
 	if i < 0 {
 		return true
 	}
+
 	earlier := n.Matches[i].At.Add(-event.Nearby)
 	isOwnAndEarlier := func(m *event.Match) bool {
 		isOwn := m.Level != event.LevelUnknown || m.Effect != "" && m.Effect != effect.ServiceStarted

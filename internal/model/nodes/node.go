@@ -113,6 +113,7 @@ func (n *Node) Kind() diagnosis.Kind {
 			return kind
 		}
 	}
+
 	if n.IsController() || n.IsActiveController() {
 		return diagnosis.Controller
 	}
@@ -193,6 +194,7 @@ func (n *Node) SilenceBounds(from, to time.Time) (before, after time.Time) {
 		}
 		slices.SortFunc(n.lineTimes, time.Time.Compare)
 	}
+
 	i := sort.Search(len(n.lineTimes), func(i int) bool { return n.lineTimes[i].After(from) })
 	if i > 0 {
 		before = n.lineTimes[i-1]
@@ -216,12 +218,14 @@ func (n *Node) collectMatches() {
 		all += len(st.Matches)
 	}
 	n.Matches = make([]*event.Match, 0, all)
+
 	isDated := slices.ContainsFunc(n.Streams, func(st *intake.Stream) bool { return event.HasDate(st.First) })
 	overlapping := false // the process writes two logs, such as a separate Raft log
 	for _, st := range n.Streams {
 		first, last := st.SteadySpan()
 		overlapping = overlapping || latest.Sub(first) > streams.Jitter
 		latest = event.Later(latest, last)
+
 		for _, m := range st.Matches {
 			m.Node = n.Name
 			at := times.refine(m.Time)
@@ -230,6 +234,7 @@ func (n *Node) collectMatches() {
 			if m.Effect == effect.LinesDropped {
 				n.Dropped = append(n.Dropped, m)
 			}
+
 			n.Matches = append(n.Matches, m)
 			for i := len(n.Matches) - 1; i > 0; i-- {
 				early := n.Matches[i-1].At.Sub(n.Matches[i].At)
@@ -240,6 +245,7 @@ func (n *Node) collectMatches() {
 			}
 			breakLastMatchTieByText(n.Matches)
 		}
+
 		// A rotated file may end before the line that dates its process, and then has only times since startup.
 		if f := st.First.Add(-n.Offset); !st.First.IsZero() && event.HasDate(st.First) == isDated {
 			n.First = event.Earlier(cmp.Or(n.First, f), f)
@@ -248,6 +254,7 @@ func (n *Node) collectMatches() {
 			n.Last = l
 		}
 	}
+
 	if overlapping {
 		slices.SortStableFunc(n.Matches, event.ByTime)
 	}
@@ -277,6 +284,7 @@ func breakLastMatchTieByText(ms []*event.Match) {
 	if ms[at].Time.Nanosecond() == 0 {
 		return
 	}
+
 	for i := at - 1; i >= 0 && ms[i].At.Equal(ms[at].At); i-- {
 		a, b := ms[i], ms[at]
 		if a.Signature != b.Signature || a.Source != b.Source && !b.IsInFileAfter(a) {
@@ -285,10 +293,12 @@ func breakLastMatchTieByText(ms []*event.Match) {
 		if a.Text <= b.Text {
 			return
 		}
+
 		if a.Seq < b.Seq { // already swapped if a history was built before
 			a.Seq, b.Seq = b.Seq, a.Seq
 		}
-		a.Silence, b.Silence = 0, max(a.Silence, b.Silence) // the silence precedes the first of them
+		b.Silence = max(a.Silence, b.Silence) // the silence precedes the first of them
+		a.Silence = 0
 		ms[i], ms[at] = b, a
 		at = i
 	}

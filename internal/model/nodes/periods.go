@@ -25,38 +25,50 @@ func (s *Set) FindPeriods() {
 
 // addPeriodsOf adds the period in which the node's i-th process ran, and the one that follows it.
 func (n *Node) addPeriodsOf(i int) {
-	l, before := n.Lifetimes[i], n.Periods.Last()
+	l := n.Lifetimes[i]
+	before := n.Periods.Last()
 	end := l.Ended
 	down := process.Period{
 		From: end.At, State: end.State, Basis: end.Basis, Since: end.At, AwaySince: end.At, Line: end.Line, Process: l,
 	}
-	if l.NeverRan = n.neverFinishedStarting(l, before); l.NeverRan {
+
+	l.NeverRan = n.neverFinishedStarting(l, before)
+	if l.NeverRan {
 		down.From = l.From
 		if before.State.IsDown() {
 			down.AwaySince = before.AwaySince
 		}
 		if l.Loop != nil && before.Loop() == l.Loop && before.State.IsDown() {
-			down.State, down.Basis, down.Since, down.Line = before.State, before.Basis, before.Since, before.Line
+			down.State = before.State
+			down.Basis = before.Basis
+			down.Since = before.Since
+			down.Line = before.Line
 		}
 		n.Periods = n.Periods.Append(down)
 		return
 	}
+
 	running := process.Period{From: l.From, State: diagnosis.MemberRunning, Basis: process.Logged, Process: l}
-	if running.Line = l.StartLine(); running.Line != nil {
+	running.Line = l.StartLine()
+	if running.Line != nil {
 		running.Since = l.From
 	}
 	if i == 0 && (running.Line == nil || l.From.Sub(n.First) <= process.MaxStorageOpenDelay) {
 		running.From = n.First // the first lines match no rule
 	}
+
 	if last := n.silentSince(l.From); i == 0 && running.From.After(last) && !last.IsZero() { // no earlier line matches
 		n.Periods = n.Periods.Append(process.Period{From: last, State: diagnosis.MemberUnknown, LastSeen: last})
 	}
 	n.Periods = n.Periods.Append(running)
+
 	switch {
 	case end.State != "":
 		n.Periods = n.Periods.Append(down)
 	case i == len(n.Lifetimes)-1: // an idle process logs nothing
-		running.From, running.Basis, running.LastSeen = end.At, process.Unproven, end.At
+		running.From = end.At
+		running.Basis = process.Unproven
+		running.LastSeen = end.At
 		n.Periods = n.Periods.Append(running)
 	case end.At.Before(n.Lifetimes[i+1].From):
 		n.Periods = n.Periods.Append(process.Period{
@@ -80,6 +92,7 @@ func (n *Node) neverFinishedStarting(l *process.Lifetime, before process.Period)
 	if l.Failed || l.Loop != nil {
 		return true
 	}
+
 	// What remains is a controller that logged its crash before it completed its startup.
 	cameUp := slices.ContainsFunc(n.MatchesBetween(l.From, l.Ended.At), raftlog.ShowsStartupComplete)
 	return n.HasController && l.Ended.Basis == process.Logged && !cameUp

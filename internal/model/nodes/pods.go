@@ -24,6 +24,7 @@ func deployment(s *intake.Stream) string {
 		name = path.Base(s.Path())
 		name = strings.TrimSuffix(name, path.Ext(name))
 	}
+
 	if n := len(name) - 6; n < 0 || name[n] != '-' { // fast path
 		return ""
 	}
@@ -45,6 +46,7 @@ func podIDs(n *Node, sets ...map[string]bool) (found []string) {
 	if !podSuffix.MatchString(name) {
 		return nil
 	}
+
 	for _, ids := range sets {
 		for id := range ids {
 			if strings.Contains("-"+name, "-"+id+"-") {

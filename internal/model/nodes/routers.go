@@ -67,6 +67,7 @@ func findLinkEnds(logs []*Identifiers) map[string][2]string {
 			if !isLink || e.Instance == "" || e.State != connection.Up {
 				continue
 			}
+
 			from, to := cmp.Or(e.Origin, l.Node.RouterID), cmp.Or(e.Peer, l.Node.RouterID)
 			named := slices.DeleteFunc([]string{e.Origin, e.Peer, from, to}, func(id string) bool { return id == "" })
 			if len(named) > best[e.Instance] {

@@ -42,6 +42,7 @@ func NewSet(ns []*Node, sources []diagnosis.Source) *Set {
 		n.findLifetimes()
 		matches = append(matches, n.Matches)
 	}
+
 	s := newIndexedSet(ns, slices.Concat(matches...), sources)
 	s.resolveIdentities()
 	s.indexPeerMentions()
@@ -56,6 +57,7 @@ func Merge(parts []*Set, sources []diagnosis.Source) *Set {
 		ns = append(ns, p.Nodes...)
 		matches = append(matches, p.Matches...)
 	}
+
 	s := newIndexedSet(ns, matches, sources)
 	for _, p := range parts {
 		s.Facts = append(s.Facts, p.Facts...)
@@ -79,17 +81,20 @@ func newIndexedSet(ns []*Node, matches []*event.Match, sources []diagnosis.Sourc
 		mentions:      map[*Node][]*event.Match{},
 		mentioners:    map[*Node][]*Node{},
 	}
+
 	for i := range s.Sources {
 		if src := &s.Sources[i]; s.sourcesByName[src.Name] == nil {
 			s.sourcesByName[src.Name] = src
 		}
 	}
+
 	firstWriters := map[streams.Key]*Node{}
 	for i, n := range s.Nodes {
 		s.rank[n] = i
 		s.byName[n.Name] = cmp.Or(s.byName[n.Name], n)
 		s.Inventory.AddLog(n.Name, n.Alias)
 		s.Inventory.AddRaftID(n.Name, n.ID)
+
 		for _, p := range n.Pieces() {
 			first := streams.Key{Source: p.Source}
 			s.writers[p.Key] = cmp.Or(s.writers[p.Key], n)
@@ -98,11 +103,13 @@ func newIndexedSet(ns []*Node, matches []*event.Match, sources []diagnosis.Sourc
 		for _, a := range n.Addresses {
 			s.Inventory.AddRaftAddress(n.Name, a)
 		}
+
 		s.end = event.Later(s.end, n.Last)
 		if isBetterBegin(n.First, s.begin) {
 			s.begin = n.First
 		}
 	}
+
 	for source, n := range firstWriters {
 		s.writers[source] = cmp.Or(s.writers[source], n)
 	}
@@ -199,6 +206,7 @@ func (s *Set) indexPeerMentions() {
 			}
 		}
 	}
+
 	for n, mentions := range s.mentions {
 		writers := map[*Node]bool{}
 		for _, m := range mentions {
@@ -251,6 +259,7 @@ func (s *Set) Period() (from, to time.Time) {
 			verbose = append(verbose, all[len(all)-1])
 		}
 	}
+
 	from, to = commonPeriod(all)
 	if start, end := commonPeriod(verbose); end.After(to) {
 		return start, end
@@ -266,9 +275,11 @@ func commonPeriod(spans [][2]time.Time) (from, to time.Time) {
 		for i := range spans {
 			times[i] = spans[i][side]
 		}
-		if slices.SortFunc(times, time.Time.Compare); side == 1 {
+		slices.SortFunc(times, time.Time.Compare)
+		if side == 1 {
 			slices.Reverse(times) // prefer the widest period
 		}
+
 		for i, j := 0, 0; i < len(times); i++ {
 			for j < len(times) && times[j].Sub(times[i]).Abs() <= 2*event.Related {
 				j++
@@ -279,6 +290,7 @@ func commonPeriod(spans [][2]time.Time) (from, to time.Time) {
 			}
 		}
 	}
+
 	if len(spans) < 3 || most[1] < 2 {
 		return from, to
 	}

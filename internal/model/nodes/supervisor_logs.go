@@ -14,6 +14,7 @@ func attachSupervisorLogs(ns []*Node) []*Node {
 	isSupervisor := func(n *Node) bool {
 		return !slices.ContainsFunc(n.Streams, func(st *intake.Stream) bool { return !st.Supervisor })
 	}
+
 	var processes []*Node
 	for _, n := range ns {
 		if !isSupervisor(n) {
@@ -23,11 +24,13 @@ func attachSupervisorLogs(ns []*Node) []*Node {
 	if len(processes) == 0 || len(processes) == len(ns) {
 		return ns
 	}
+
 	alone := len(processes) == 1 && len(ns) == 2
 	return slices.DeleteFunc(ns, func(n *Node) bool {
 		if !isSupervisor(n) {
 			return false
 		}
+
 		var owners []*Node
 		for _, p := range processes {
 			if n.Streams[0].First.Year() == 1970 && event.HasDate(p.Streams[0].First) {
@@ -40,6 +43,7 @@ func attachSupervisorLogs(ns []*Node) []*Node {
 		if len(owners) != 1 {
 			return false
 		}
+
 		owners[0].Streams = append(owners[0].Streams, n.Streams...)
 		owners[0].Sources = append(owners[0].Sources, n.Sources...)
 		return true

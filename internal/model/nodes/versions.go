@@ -21,17 +21,19 @@ func (s *Set) addVersionFacts() {
 			known = append(known, n)
 		}
 	}
+
 	for i, a := range known {
 		for _, b := range known[i+1:] {
-			for _, x := range a.Lifetimes {
-				for _, y := range b.Lifetimes {
-					versionsDiffer := x.Version != "" && y.Version != "" && x.Version != y.Version
+			for _, runA := range a.Lifetimes {
+				for _, runB := range b.Lifetimes {
+					versionsDiffer := runA.Version != "" && runB.Version != "" && runA.Version != runB.Version
 					if !versionsDiffer || reported[a.Name+"\x00"+b.Name] {
 						continue
 					}
-					if x.To.Before(y.From) || y.To.Before(x.From) {
+					if runA.To.Before(runB.From) || runB.To.Before(runA.From) {
 						continue
 					}
+
 					reported[a.Name+"\x00"+b.Name] = true
 					over := "no"
 					switch {
@@ -40,8 +42,10 @@ func (s *Set) addVersionFacts() {
 					case a.HasHole(a.LastLifetime().From, s.End()) || b.HasHole(b.LastLifetime().From, s.End()):
 						over = "unknown"
 					}
-					captures := Fields("version", y.Version, "other", a.Name, "other-version", x.Version, "over", over)
-					s.AddFact(fact.VersionsDiffer, b.Name, event.Later(x.From, y.From), captures, y.Start, x.Start)
+					captures := Fields("version", runB.Version, "other", a.Name, "other-version", runA.Version,
+						"over", over)
+					since := event.Later(runA.From, runB.From)
+					s.AddFact(fact.VersionsDiffer, b.Name, since, captures, runB.Start, runA.Start)
 				}
 			}
 		}
@@ -59,6 +63,7 @@ func (s *Set) ControllerVersions() map[string]string {
 			asOf[name] = at
 		}
 	}
+
 	for _, n := range s.Nodes {
 		if _, known := versions[n.Name]; !known && (n.IsController() || n.IsActiveController()) {
 			versions[n.Name] = ""
@@ -94,6 +99,7 @@ func (n *Node) LastVersion() string {
 	if n.Version != "" {
 		return n.Version
 	}
+
 	for _, m := range slices.Backward(n.Matches) {
 		if v := m.Capture(capture.Release); v != "" {
 			return v
@@ -102,6 +108,7 @@ func (n *Node) LastVersion() string {
 			return v
 		}
 	}
+
 	for _, p := range slices.Backward(n.Pieces()) {
 		if p.Version != "" {
 			return p.Version

@@ -26,6 +26,7 @@ func selectWitnesses(ns []*Node) {
 		}
 		return
 	}
+
 	rank := map[*Node]int{}
 	ids := map[string]*Node{}
 	applied := map[*Node]int{}
@@ -38,9 +39,11 @@ func selectWitnesses(ns []*Node) {
 			applied[n] += len(st.Applied)
 		}
 	}
+
 	best := slices.Clone(ns)
 	slices.SortStableFunc(best, func(a, b *Node) int { return cmp.Compare(applied[b], applied[a]) })
 	best = slices.DeleteFunc(best[:witnessSampleSize], func(n *Node) bool { return applied[n] == 0 })
+
 	for _, n := range ns {
 		candidates := n.connectedPeers(ids)
 		for _, o := range best {
@@ -48,6 +51,7 @@ func selectWitnesses(ns []*Node) {
 				candidates = append(candidates, o)
 			}
 		}
+
 		for _, o := range candidates {
 			if o == n {
 				continue
@@ -60,6 +64,7 @@ func selectWitnesses(ns []*Node) {
 			}
 		}
 	}
+
 	for _, n := range ns {
 		slices.SortFunc(n.Witnesses, func(a, b *Node) int { return cmp.Compare(rank[a], rank[b]) })
 	}
@@ -88,6 +93,7 @@ func AlignClocks(nodes []*Node, traffic []*clock.Traffic, offsets map[streams.Ke
 	selectWitnesses(nodes)
 	logs, witnesses := clockLogs(nodes, func(_, _ *Node) bool { return true })
 	clock.Align(logs, witnesses, traffic)
+
 	for _, n := range nodes {
 		if !n.IsMeasured() { // the evidence may lie after the time range
 			n.Offset = cmp.Or(n.Offset, offsets[n.Streams[0].Pieces[0].Key])
