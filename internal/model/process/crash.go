@@ -27,10 +27,12 @@ func (l *Lifetime) noteCrash(m *event.Match, kind ExitKind) {
 	if isSameCrash && kind == ExitCrashed {
 		return
 	}
+
 	if !isSameCrash {
 		l.firstCrashLine = m
 	}
-	l.Exit, l.End = kind, m
+	l.Exit = kind
+	l.End = m
 }
 
 // isAlsoFailedStart reports whether the line of m also shows a failed start. later are the matches that follow m.
@@ -60,10 +62,15 @@ func withLastStarts(matches []*event.Match) []*event.Match {
 		isStart := effect.IsStartup(m.Effect) && m.Effect != effect.StartFailed
 		if isStart && m.Count > 1 && outlivesCrashes(m, matches[i+1:]) {
 			last := *m
-			last.Time, last.At, last.Count, last.Repeats, last.Like = m.Last, m.LastAt, 1, nil, m.Quotable()
+			last.Time = m.Last
+			last.At = m.LastAt
+			last.Count = 1
+			last.Repeats = nil
+			last.Like = m.Quotable()
 			survivors = append(survivors, &last)
 		}
 	}
+
 	if len(survivors) == 0 {
 		return matches
 	}
@@ -79,7 +86,8 @@ func outlivesCrashes(m *event.Match, later []*event.Match) (outlives bool) {
 		}
 		switch next.Effect {
 		case effect.StartFailed, effect.Panicked, effect.Crashed:
-			if outlives = next.LastAt.Before(m.LastAt); !outlives {
+			outlives = next.LastAt.Before(m.LastAt)
+			if !outlives {
 				return false
 			}
 		}

@@ -55,12 +55,14 @@ func FindLoops(all []*Lifetime) {
 			crashed = append(crashed, i)
 		}
 	}
+
 	for k := MinLoopCrashes; k <= len(crashed); k++ {
 		window := crashed[k-MinLoopCrashes : k]
 		first, last := all[window[0]], all[window[len(window)-1]]
 		if last.Ended.At.Sub(first.Ended.At) > maxLoopWindow {
 			continue
 		}
+
 		loop := first.Loop
 		if loop == nil {
 			loop = &CrashLoop{From: first.Ended.At}
@@ -69,15 +71,18 @@ func FindLoops(all []*Lifetime) {
 			loop.add(all[i])
 		}
 	}
+
 	for i := len(all) - 1; i > 0; i-- {
 		if loop := all[i-1].Loop; loop != nil && all[i].Loop != loop && loop.Until.IsZero() &&
 			!all[i].Ended.At.Before(loop.Last) {
 			loop.endWith(all[i])
 		}
 	}
+
 	for i := 1; i < len(all); i++ {
 		if loop := all[i-1].Loop; loop != nil {
-			loop.FirstRestart, loop.LastRestart = cmp.Or(loop.FirstRestart, all[i].From), all[i].From
+			loop.FirstRestart = cmp.Or(loop.FirstRestart, all[i].From)
+			loop.LastRestart = all[i].From
 		}
 	}
 }
@@ -87,6 +92,7 @@ func (c *CrashLoop) add(l *Lifetime) {
 	if l.Loop != nil {
 		return
 	}
+
 	l.Loop = c
 	c.Count += l.Crashes()
 	c.Last = event.Later(c.Last, l.Ended.At)
@@ -139,6 +145,7 @@ func FindSlowLoop(all []*Lifetime, from, last time.Time) SlowLoop {
 			turns++
 		}
 	}
+
 	if turns < MinLoopCrashes {
 		return SlowLoop{}
 	}

@@ -95,9 +95,11 @@ func (all Periods) Append(p Period) Periods {
 	if len(all) == 0 {
 		return append(all, p)
 	}
+
 	last := all.Last()
 	p.From = event.Later(p.From, last.From)
-	if last.From = p.From; last == p {
+	last.From = p.From
+	if last == p {
 		return all
 	}
 	return append(all, p)

@@ -86,11 +86,13 @@ func Split(matches []*event.Match, hasController bool, runningAt time.Time) []*L
 		run = &Lifetime{From: runningAt, To: runningAt, predatesLog: true}
 		all = append(all, run)
 	}
+
 	matches = withLastStarts(matches)
 	for i, m := range matches {
 		if m.Effect == effect.Crashed && isAlsoFailedStart(m, matches[i+1:]) {
 			continue // the line belongs to a new process, and does not end the previous one
 		}
+
 		startup := IsStartup(m, hasController)
 		isRestart := startup && run != nil && run.isSupersededBy(m)
 		if run == nil || isRestart || run.hasExitedBefore(m) {
@@ -103,6 +105,7 @@ func Split(matches []*event.Match, hasController bool, runningAt time.Time) []*L
 			}
 			all = append(all, run)
 		}
+
 		if m.Effect != effect.ServiceStarted || run.Exit == "" { // that line is about the next process
 			run.To = m.LastAt
 		}
@@ -115,6 +118,7 @@ func Split(matches []*event.Match, hasController bool, runningAt time.Time) []*L
 			run.noteStartupOrExit(m)
 		}
 	}
+
 	if run != nil {
 		run.Exit = cmp.Or(run.Exit, ExitLogEnd)
 	}
@@ -150,6 +154,7 @@ func (l *Lifetime) startsOverAt(m *event.Match) bool {
 	if m.Effect == effect.Launched {
 		return true
 	}
+
 	last := l.LastStartupLine
 	if last == nil || last.Effect != effect.RouterStarting {
 		return false
@@ -167,6 +172,7 @@ func (l *Lifetime) endBefore(next *event.Match) {
 			l.End = l.lastSnapshot
 		}
 	}
+
 	if next.Silence > 0 { // the line before the silence, matched or not, was this process's last
 		l.To = event.Later(l.To, next.At.Add(-next.Silence))
 	} else if l.Exit == ExitSilent && (startsRouterOrClient(next) || startsRouterOrClient(l.LastStartupLine)) {
