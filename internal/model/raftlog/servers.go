@@ -32,6 +32,7 @@ func ParseServers(text string) []Server {
 	if text == "" {
 		return nil
 	}
+
 	var out []Server
 	if strings.Contains(text, "{Suffrage:") {
 		for _, m := range serverStruct.FindAllStringSubmatch(text, 64) {
