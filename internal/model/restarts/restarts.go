@@ -49,32 +49,38 @@ func (f *finder) addRestartFacts(n *nodes.Node) {
 	for i := 1; i < len(n.Lifetimes); i++ {
 		prev, next := n.Lifetimes[i-1], n.Lifetimes[i]
 		if prev.Loop != nil && prev.Loop != loop {
-			loop, turns = prev.Loop, nil
+			loop = prev.Loop
+			turns = nil
 		}
-		at := next.Start
-		if at == nil && next.Failed {
-			at = next.End
+
+		startLine := next.Start
+		if startLine == nil && next.Failed {
+			startLine = next.End
 		}
-		if at == nil {
+		if startLine == nil {
 			continue
 		}
+
 		ended := prev.Ended.At
 		if prev.Ended.State == "" { // only a peer can date the exit of a process that was idle
 			ended = cmp.Or(n.Periods.At(next.From.Add(-1)).AwaySince, next.From)
 		}
 		away := next.From.Sub(ended)
 		caps := nodes.Fields("how", string(prev.Exit), "away", textutil.ParsableDuration(away), "id", n.ID)
-		restart := f.set.AddFact(fact.Restart, n.Name, ended, caps, at, prev.End)
+		restart := f.set.AddFact(fact.Restart, n.Name, ended, caps, startLine, prev.End)
 		nodes.ExtendFact(restart, next.From)
+
 		exitedSilently := prev.Exit == process.ExitSilent && prev.Start != nil
 		if exitedSilently && !f.previousProcessSurvived(n, i) && !f.exitUnconfirmed(n, i) {
-			nodes.ExtendFact(f.set.AddFact(fact.Killed, n.Name, ended, caps, lastMatchBefore(n, next.From), at),
-				next.From)
+			killed := f.set.AddFact(fact.Killed, n.Name, ended, caps, lastMatchBefore(n, next.From), startLine)
+			nodes.ExtendFact(killed, next.From)
 		}
+
 		if prev.Loop == nil {
 			continue
 		}
-		if turns = append(turns, restart); len(turns) >= process.MinLoopCrashes {
+		turns = append(turns, restart)
+		if len(turns) >= process.MinLoopCrashes {
 			k := len(turns) - 1
 			captures := append(nodes.Fields("times", strconv.Itoa(loop.Count)), caps...)
 			var fatal *event.Match
@@ -85,8 +91,9 @@ func (f *finder) addRestartFacts(n *nodes.Node) {
 			if fatal != nil || failsBeforeBanner {
 				captures = append(captures, nodes.Fields("fatal", "yes", "error", loop.Reason)...)
 			}
+
 			added := f.set.AddFact(fact.RestartLoop, n.Name, turns[k-2].At, captures,
-				at, turns[k-1].Because[0], turns[k-2].Because[0], fatal)
+				startLine, turns[k-1].Because[0], turns[k-2].Because[0], fatal)
 			nodes.ExtendFact(added, next.From)
 		}
 	}
@@ -95,7 +102,8 @@ func (f *finder) addRestartFacts(n *nodes.Node) {
 // addKilledAtEndFact adds the fact killed if the node's log ends without a shutdown and peers then get connection
 // refused.
 func (f *finder) addKilledAtEndFact(n *nodes.Node) {
-	last, end := n.LastLifetime(), n.Periods.Last()
+	last := n.LastLifetime()
+	end := n.Periods.Last()
 	isCrashed := end.State == diagnosis.MemberCrashed && end.Process == last
 	if !isCrashed || last.Exit != process.ExitLogEnd || len(n.Matches) == 0 || isTruncated(n) ||
 		last.EndsAfterSnapshot() {
@@ -104,6 +112,7 @@ func (f *finder) addKilledAtEndFact(n *nodes.Node) {
 	if last.Start != nil && !f.wasReachable(n) || f.raft.WasRefusingWhileRunning(n) {
 		return // its address may be wrong, in which case connections are refused while it runs
 	}
+
 	mentions := f.set.MentionsOf(n)
 	if i := slices.IndexFunc(mentions, func(m *event.Match) bool {
 		return raftlog.IsConnectionRefused(m) && m.At.After(last.To.Add(-time.Second))
@@ -119,6 +128,7 @@ func (f *finder) addStayedDownFact(n *nodes.Node) {
 	if last == nil || last.End == nil || n.Periods.Last().Process != last || !n.Periods.Last().State.IsDown() {
 		return
 	}
+
 	final := n.Matches[len(n.Matches)-1].Effect // an excerpt may have an election without the start before it
 	restarting := final == effect.ServiceStarted || final == effect.BecameLeader
 	if endsLog := n.Last.Sub(last.End.At) <= event.Nearby; endsLog && !restarting {
@@ -139,6 +149,7 @@ func (f *finder) addRouterRestartFacts(n *nodes.Node) {
 	if n.IsController() {
 		return
 	}
+
 	for i, next := range n.Lifetimes[min(1, len(n.Lifetimes)):] {
 		if prev := n.Lifetimes[i]; prev.Exit == process.ExitClean && next.FirstLine != nil {
 			away := nodes.Fields("away", textutil.ParsableDuration(next.From.Sub(prev.End.At)))
@@ -146,6 +157,7 @@ func (f *finder) addRouterRestartFacts(n *nodes.Node) {
 			nodes.ExtendFact(added, next.From)
 		}
 	}
+
 	// The log may end before the new process has logged anything.
 	if last := n.LastLifetime(); last != nil && last.Exit == process.ExitClean {
 		if m := n.Matches[len(n.Matches)-1]; m.Effect == effect.ServiceStarted && m.At.After(last.End.At) {
@@ -161,12 +173,14 @@ func (f *finder) addSilentLoopFacts(n *nodes.Node) {
 	if n.IsController() {
 		return
 	}
+
 	for i, next := range n.Lifetimes[min(1, len(n.Lifetimes)):] {
 		prev := n.Lifetimes[i]
 		loop := prev.Loop
 		if loop == nil || loop.Line != nil {
 			continue
 		}
+
 		captures := nodes.Fields("times", strconv.Itoa(loop.Count))
 		f.set.AddFact(fact.SilentLoop, n.Name, prev.Ended.At, captures, next.StartLine())
 		if next.From.Equal(loop.Until) { // a recovery must be later than the last failure
@@ -178,22 +192,24 @@ func (f *finder) addSilentLoopFacts(n *nodes.Node) {
 // addStartupFacts adds the fact came-up for each process that completed its startup.
 func (f *finder) addStartupFacts(n *nodes.Node) {
 	rest := n.Significant
-	for _, r := range n.Lifetimes {
-		for len(rest) > 0 && rest[0].At.Before(r.From) {
+	for _, run := range n.Lifetimes {
+		for len(rest) > 0 && rest[0].At.Before(run.From) {
 			rest = rest[1:]
 		}
-		if r.Start == nil || r.Failed {
+		if run.Start == nil || run.Failed {
 			continue
 		}
+
 		var started *event.Match
-		for ; len(rest) > 0 && !rest[0].At.After(r.To) && started == nil; rest = rest[1:] {
+		for ; len(rest) > 0 && !rest[0].At.After(run.To) && started == nil; rest = rest[1:] {
 			if raftlog.ShowsStartupComplete(rest[0]) {
 				started = rest[0]
 			}
 		}
-		if uptime := r.To.Sub(r.From); started != nil || uptime >= process.AssumeStartedAfter {
+
+		if uptime := run.To.Sub(run.From); started != nil || uptime >= process.AssumeStartedAfter {
 			captures := nodes.Fields("id", n.ID, "for", textutil.ParsableDuration(uptime))
-			f.set.AddFact(fact.CameUp, n.Name, r.From, captures, r.Start, started)
+			f.set.AddFact(fact.CameUp, n.Name, run.From, captures, run.Start, started)
 		}
 	}
 }
@@ -205,6 +221,7 @@ func (f *finder) exitUnconfirmed(n *nodes.Node, i int) bool {
 	if !f.growing {
 		return false
 	}
+
 	before := false
 	for _, m := range n.Significant {
 		if m.At.Before(n.Lifetimes[i].From) {

@@ -21,12 +21,14 @@ func (f *finder) addStuckStartFacts(n *nodes.Node) {
 	for k, l := range n.Lifetimes {
 		processOf[l.Start] = k
 	}
+
 	hadOpened := false // some line so far shows open storage
 	for i, m := range n.Matches {
 		hadOpened = hadOpened || raftlog.OpensStorage(m.Effect)
 		if m.Effect != effect.Started || end.Sub(m.At) < process.MaxStorageOpenDelay && !n.EndsAtStartup() {
 			continue
 		}
+
 		k := processOf[m]
 		isLastLine := i == len(n.Matches)-1
 		previousKeptLogging := hadOpened && logContinuesWithoutExit(n, k)
@@ -34,21 +36,23 @@ func (f *finder) addStuckStartFacts(n *nodes.Node) {
 		if !previousRuns && !f.runsInOtherLog(n, m) {
 			continue
 		}
+
 		opened := false
 		ended := false
 	after:
-		for _, o := range n.Matches[i+1:] {
-			soon := o.At.Sub(m.At) <= process.MaxStorageOpenDelay
-			switch o.Effect {
+		for _, later := range n.Matches[i+1:] {
+			soon := later.At.Sub(m.At) <= process.MaxStorageOpenDelay
+			switch later.Effect {
 			case effect.Panicked, effect.Crashed, effect.Aborted, effect.StartFailed, effect.Stopping:
 				ended = ended || soon
 			case effect.Started:
 				ended = ended || soon
 				break after
 			default: // at any later time, since a slow startup is not stuck
-				opened = opened || o.Effect == effect.ModelOpened || raftlog.OpensStorage(o.Effect)
+				opened = opened || later.Effect == effect.ModelOpened || raftlog.OpensStorage(later.Effect)
 			}
 		}
+
 		if !opened && !ended && !n.HasHole(m.At, m.At.Add(process.MaxStorageOpenDelay)) {
 			f.set.AddFact(fact.StartStuck, n.Name, m.At, nodes.Fields("id", n.ID), m)
 		}
@@ -60,6 +64,7 @@ func (f *finder) runsInOtherLog(n *nodes.Node, start *event.Match) bool {
 	if n.ID == "" {
 		return false
 	}
+
 	for _, twin := range f.set.WithID(n.ID) {
 		if twin == n {
 			continue
