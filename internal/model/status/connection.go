@@ -22,6 +22,7 @@ func ControlChannels(hist *history.History, name string) (all []Subject) {
 	if node == nil {
 		return nil
 	}
+
 	seen := map[string]bool{}
 	for _, span := range node.Connections {
 		if span.Kind == diagnosis.ControlChannel && !seen[span.Peer] {
@@ -81,8 +82,13 @@ func stateOfSpan(hist *history.History, node string, span *health.Span, since ti
 		if m.InShutdown { // a process that is stopped closes its connections
 			return State{}
 		}
-		line.Source, line.Line, line.Text, line.Signature, line.Like = m.Source, m.Line, m.Text, m.Signature, m.Like
+		line.Source = m.Source
+		line.Line = m.Line
+		line.Text = m.Text
+		line.Signature = m.Signature
+		line.Like = m.Like
 	}
+
 	switch {
 	case span.State == connection.Up && span.Time.After(since):
 		return State{Condition: Working, Line: line}

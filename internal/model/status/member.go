@@ -33,22 +33,28 @@ func (m Member) stateIn(hist *history.History, since time.Time) State {
 		}
 		seen = later(seen, state)
 	}
-	if since = lastFailure; seen.Condition == Working && seen.Line.LastAt.Before(since) {
+
+	since = lastFailure
+	if seen.Condition == Working && seen.Line.LastAt.Before(since) {
 		seen = State{}
 	}
 	if seen.Condition == Failing {
-		since, seen.Says = event.Later(since, seen.Line.LastAt), seen.Line.Node+" cannot reach "+m.Name
+		since = event.Later(since, seen.Line.LastAt)
+		seen.Says = seen.Line.Node + " cannot reach " + m.Name
 	} else if seen.Condition == Working {
 		seen.Says = seen.Line.Node + " reached " + m.Name
 	}
+
 	n := hist.Node(m.Name)
 	if n == nil {
 		return seen
 	}
+
 	own := ownState(hist, n, since)
 	if m.NeedsPeer && own.Condition == Working && !hasConnected(hist.RaftSpans(n).After(since), nodes.Never) {
 		return seen
 	}
+
 	// A connection is not enough if the member's own log can show more: it may have no leader, or be rejected by it.
 	if own.Condition != Unknown || seen.Condition == Working {
 		return own
@@ -92,9 +98,11 @@ func ownState(hist *history.History, n *nodes.Node, since time.Time) State {
 			failure = m
 		}
 	}
+
 	if l := n.LastLifetime(); l != nil && l.CrashLine() != nil && l.CrashLine().LastAt.After(since) {
 		return State{Failing, l.CrashLine(), n.Name + " exited abnormally"}
 	}
+
 	since = event.Later(since, cmp.Or(failure, &event.Match{}).LastAt)
 	for _, stream := range n.Streams {
 		for _, entry := range stream.Applied {
@@ -104,6 +112,7 @@ func ownState(hist *history.History, n *nodes.Node, since time.Time) State {
 			}
 		}
 	}
+
 	if member := hist.Now().Find(n.Name); failure != nil && member != nil && member.Leaderless {
 		return State{Failing, failure, n.Name + " has no leader"}
 	}

@@ -110,25 +110,25 @@ type peerIndex struct {
 }
 
 // lastSpan returns the last span that has one of the keys, or nil.
-func (x *peerIndex) lastSpan(inv *inventory.Inventory, keys []peerKey) *health.Span {
+func (index *peerIndex) lastSpan(inv *inventory.Inventory, keys []peerKey) *health.Span {
 	found := -1
 	for _, key := range keys {
-		if at, ok := x.last[key]; ok {
+		if at, ok := index.last[key]; ok {
 			found = max(found, at)
 		}
 	}
 
-	for found < 0 && x.unread > 0 {
-		x.unread--
-		span := x.spans[x.unread]
-		if span.Kind != x.kind {
+	for found < 0 && index.unread > 0 {
+		index.unread--
+		span := index.spans[index.unread]
+		if span.Kind != index.kind {
 			continue
 		}
 
 		for _, key := range keysOfSpan(inv, span) {
-			x.last[key] = max(x.last[key], x.unread)
+			index.last[key] = max(index.last[key], index.unread)
 			if slices.Contains(keys, key) {
-				found = x.unread
+				found = index.unread
 			}
 		}
 	}
@@ -136,7 +136,7 @@ func (x *peerIndex) lastSpan(inv *inventory.Inventory, keys []peerKey) *health.S
 	if found < 0 {
 		return nil
 	}
-	return x.spans[found]
+	return index.spans[found]
 }
 
 // peerIndexes holds an index for each node and kind of connection.

@@ -23,16 +23,19 @@ func (p Process) stateIn(hist *history.History, since time.Time) State {
 	if n == nil || n.LastLifetime() == nil {
 		return State{}
 	}
+
 	last := n.LastLifetime()
 	if crash := last.CrashLine(); crash != nil && crash.LastAt.After(since) {
 		return State{Failing, crash, p.Node + " exited abnormally"}
 	}
+
 	// Every turn of a crash loop logs a start.
 	if loop := last.Loop; loop != nil && loop.Until.IsZero() && loop.Last.After(since) {
 		if line := cmp.Or(loop.Line, last.StartLine()); line != nil {
 			return State{Failing, line, p.Node + " keeps exiting"}
 		}
 	}
+
 	if start := last.StartLine(); start != nil && start.At.After(since) && ranWell(hist, n, last) {
 		return State{Working, start, p.Node + " started, stayed up and did its work"}
 	}
@@ -46,6 +49,7 @@ func GoodStarts(hist *history.History, node string) (times []time.Time) {
 	if n == nil {
 		return nil
 	}
+
 	for _, l := range n.Lifetimes {
 		if l.StartLine() != nil && ranWell(hist, n, l) {
 			times = append(times, l.From)
@@ -61,6 +65,7 @@ func GotPastStartup(hist *history.History, node string, since time.Time) bool {
 	if n == nil || Of(hist, Process{node}, since).Condition != Working {
 		return false
 	}
+
 	for i, next := range n.Lifetimes[1:] {
 		if l := n.Lifetimes[i]; l.From.After(since) && didWork(n, l, next.From.Add(-1)) {
 			return false
@@ -74,6 +79,7 @@ func ranWell(hist *history.History, n *nodes.Node, l *process.Lifetime) bool {
 	if l.Failed || l.Loop != nil {
 		return false
 	}
+
 	until := l.Ended.At
 	if l.Exit == process.ExitLogEnd && l.Ended.State == "" { // an idle process logs nothing, but a crash would show
 		until = event.Later(until, hist.End())

@@ -33,11 +33,13 @@ func (s Service) stateIn(hist *history.History, since time.Time) (state State) {
 	if len(s.Clients) == 0 {
 		return s.stateFor(hist, nil, since)
 	}
+
 	for _, name := range s.Clients {
 		client := hist.Dials.Client(name)
 		if client == nil {
 			continue
 		}
+
 		own := s.stateFor(hist, client, since)
 		if own.Condition == Failing {
 			return own
@@ -55,6 +57,7 @@ func (s Service) stateFor(hist *history.History, client *diagnosis.Subject, sinc
 	if hasFailed {
 		since = failure.LastAt
 	}
+
 	recovery := dials.RecoveryOf(s.Name, since, since)
 	if !recovery.Dialed.IsZero() {
 		if s.TimedOut && dials.MayTimeOut(s.Name, recovery.Dialed) {
@@ -65,6 +68,7 @@ func (s Service) stateFor(hist *history.History, client *diagnosis.Subject, sinc
 		}
 		return State{Working, dials.SuccessAt(s.Name, recovery.Dialed), "A dial to " + s.Name + " succeeded"}
 	}
+
 	needsOnlyHost := !recovery.At.IsZero() || s.LackedHost && !hasFailed
 	if line := dials.NextTerminator(s.Name, since); line != nil && needsOnlyHost && !s.NeedsDial {
 		return State{Working, line, "Service " + s.Name + " got a terminator"}

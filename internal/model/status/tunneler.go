@@ -51,6 +51,7 @@ func (t Tunneler) stateIn(hist *history.History, since time.Time) State {
 		if !span.Until.IsZero() {
 			continue
 		}
+
 		state := stateOfSpan(hist, t.Node, span, since)
 		if span.State == connection.Up {
 			state.Says = t.Node + " connected to an edge router"
@@ -58,6 +59,7 @@ func (t Tunneler) stateIn(hist *history.History, since time.Time) State {
 		}
 		lost = later(lost, state)
 	}
+
 	// Without its startup, or without info lines, the log may not show every router that it has.
 	if lost.Condition != Failing || l.StartLine() == nil || n.Quiet {
 		return State{}
