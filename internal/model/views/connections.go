@@ -22,12 +22,14 @@ func (v *Views) Disconnected() (all []diagnosis.Disconnection) {
 			for _, c := range part.openLosses(n) {
 				peer := cmp.Or(part.Inventory.ControllerName(c.Peer), c.Peer)
 				d := byPeer[peer]
-				d.Peer, d.Nodes = peer, slices.Compact(append(d.Nodes, n.Name))
+				d.Peer = peer
+				d.Nodes = slices.Compact(append(d.Nodes, n.Name))
 				d.Since.Time = event.Later(d.Since.Time, c.Time)
 				byPeer[peer] = d
 			}
 		}
 	}
+
 	for _, peer := range textutil.SortedKeys(byPeer) {
 		all = append(all, byPeer[peer])
 	}
@@ -60,9 +62,11 @@ func (v *Views) connectionsAt(n *nodes.Node, at time.Time) []diagnosis.Link {
 		link.Why += attribution(c)
 		links = append(links, link)
 	}
+
 	if n.Kind() == diagnosis.Router {
 		links = append(links, v.unloggedControlChannels(n, links, at)...)
 	}
+
 	slices.SortFunc(links, func(a, b diagnosis.Link) int {
 		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Peer, b.Peer))
 	})
@@ -80,6 +84,7 @@ func (v *Views) unloggedControlChannels(
 		}) {
 			continue
 		}
+
 		up := health.Span{}
 		up.Kind = diagnosis.ControlChannel
 		up.Peer = peer.Name
@@ -87,8 +92,10 @@ func (v *Views) unloggedControlChannels(
 		if run := n.LifetimeAt(at); run != nil && run.LastStartupLine != nil {
 			up.Time = run.From
 		}
+
 		link := diagnosis.Link{Kind: up.Kind, Peer: up.Peer}
-		if v.doubtByPeer(&link, n, &up, at); link.Up != "" {
+		v.doubtByPeer(&link, n, &up, at)
+		if link.Up != "" {
 			links = append(links, link)
 		}
 	}
@@ -137,40 +144,43 @@ func (v *Views) doubtHosting(link *diagnosis.Link, at time.Time) {
 // shown only in the full timeline, and so is a routine reconnect if there are incidents to show instead.
 func (v *Views) addConnectionMoments(l *momentList, n *nodes.Node) {
 	minor := map[connection.Key]bool{} // the latest loss was shown only in the full timeline
-	for _, c := range n.Connections {
+	for _, span := range n.Connections {
 		weight := routine
 		note := ""
-		link := diagnosis.Link{Kind: c.Kind, Peer: c.Peer, Up: "no"}
+		link := diagnosis.Link{Kind: span.Kind, Peer: span.Peer, Up: "no"}
 		switch {
-		case c.State == connection.Up && (c.Previous == "" || minor[c.Key]):
+		case span.State == connection.Up && (span.Previous == "" || minor[span.Key]):
 			link.Up = "yes"
 			weight = detail
-		case c.State == connection.Up:
+		case span.State == connection.Up:
 			link.Up = "yes"
-		case c.State == connection.Removed && c.Previous != connection.Up:
+		case span.State == connection.Removed && span.Previous != connection.Up:
 			continue
-		case c.Kind == diagnosis.RouterLink:
+		case span.Kind == diagnosis.RouterLink:
 			weight = notable
 		}
-		minor[c.Key] = false
-		if c.State == connection.Down {
-			lost := loss{c, n}
+
+		minor[span.Key] = false
+		if span.State == connection.Down {
+			lost := loss{span, n}
 			end := v.endOf(lost)
-			minor[c.Key] = len(v.incidents) > 0 && lost.isRoutine(end)
-			if minor[c.Key] {
+			minor[span.Key] = len(v.incidents) > 0 && lost.isRoutine(end)
+			if minor[span.Key] {
 				weight = detail
 			}
 			if end.Unknown || end.Why != "" {
 				note = "; no reconnect is logged"
 			}
 		}
+
 		what := link.Describe()
-		if c.Kind == diagnosis.HostedService && c.State == connection.Up {
-			if v.doubtHosting(&link, c.Time); link.Incident != "" {
-				what = "configured to host " + c.Peer + ", but it is unavailable"
+		if span.Kind == diagnosis.HostedService && span.State == connection.Up {
+			v.doubtHosting(&link, span.Time)
+			if link.Incident != "" {
+				what = "configured to host " + span.Peer + ", but it is unavailable"
 			}
 		}
-		m := l.add(weight, c.Time, n.Name, what+attribution(c)+note, nil)
-		m.Source, m.Line = c.Source, c.Line
+		m := l.add(weight, span.Time, n.Name, what+attribution(span)+note, nil)
+		m.Source, m.Line = span.Source, span.Line
 	}
 }

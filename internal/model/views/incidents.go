@@ -38,6 +38,7 @@ func (v *Views) incidentSpans(node string) []diagnosis.IncidentSpan {
 			out = append(out, span)
 		}
 	}
+
 	slices.SortStableFunc(out, func(a, b diagnosis.IncidentSpan) int { return a.From.Compare(b.From.Time) })
 	return out
 }
@@ -84,11 +85,13 @@ func (v *Views) incidentOf(l loss) *Incident {
 	if !l.Until.IsZero() {
 		to = event.Earlier(to, l.Until)
 	}
+
 	for i := range v.incidents {
 		in := &v.incidents[i]
 		if !in.Overlaps(l.Time, to) {
 			continue
 		}
+
 		nodePart := in.Parts[l.node.Name]
 		peerPart := in.Parts[l.Peer]
 		eitherAtFault := nodePart == diagnosis.AtFault || peerPart == diagnosis.AtFault
@@ -97,6 +100,7 @@ func (v *Views) incidentOf(l loss) *Incident {
 		if !relevant {
 			continue
 		}
+
 		bothOngoing := l.Recovery == nil && in.Status == diagnosis.Ongoing
 		if found == nil || bothOngoing && found.Status != diagnosis.Ongoing {
 			found = in
@@ -122,6 +126,7 @@ func (v *Views) peerBack(l loss) time.Time {
 	if l.Kind != diagnosis.RaftPeer {
 		return time.Time{}
 	}
+
 	if peer := v.Node(l.Peer); peer != nil {
 		for i := 1; i < len(peer.Lifetimes); i++ {
 			if r := peer.Lifetimes[i]; !r.Failed && r.From.After(l.Last.Add(-raftlog.MaxListenDelay)) &&
@@ -130,9 +135,11 @@ func (v *Views) peerBack(l loss) time.Time {
 			}
 		}
 	}
+
 	if cluster.EndsInTimeout(l.Span) { // the path failed, rather than the peer's process
 		return time.Time{}
 	}
+
 	contacts := v.PeerContacts
 	first := sort.Search(len(contacts), func(i int) bool { return !contacts[i].At.Before(l.Last) })
 	for _, m := range contacts[first:] {
@@ -149,6 +156,7 @@ func (v *Views) peerExit(l loss) int {
 	if peer == nil {
 		return -1
 	}
+
 	for i, r := range slices.Backward(peer.Lifetimes) {
 		last := i == len(peer.Lifetimes)-1
 		if r.To.Before(l.Time.Add(raftlog.MaxDetectionTime)) && (!last || r.End != nil) {
@@ -176,10 +184,12 @@ func (v *Views) describeLoss(link *diagnosis.Link, l loss, at time.Time) {
 	if end.incident != nil {
 		link.Incident = end.incident.Finding
 	}
+
 	stillDown := end.At.IsZero() || at.Before(end.At)
 	if stillDown || !end.Unknown && end.Why == "" {
 		return
 	}
+
 	link.Up = "unknown"
 	link.Why = "lost at " + timeSeenFrom(l.Time, at) + ", and no reconnect is logged"
 	if end.Why != "" {

@@ -19,56 +19,62 @@ const maxLaneSpans = 500
 
 // Lanes returns the timeline as one lane of spans per node that has a log or is involved in an incident.
 func (v *Views) Lanes() diagnosis.Timeline {
-	t := diagnosis.Timeline{
+	timeline := diagnosis.Timeline{
 		From:  diagnosis.Time{Time: v.Begin()},
 		To:    diagnosis.Time{Time: v.End()},
 		Lanes: []diagnosis.Lane{},
 	}
-	lane := map[string]int{}
+
+	laneIndex := map[string]int{}
 	add := func(node string) *diagnosis.Lane {
-		if i, ok := lane[node]; ok {
-			return &t.Lanes[i]
+		if i, ok := laneIndex[node]; ok {
+			return &timeline.Lanes[i]
 		}
-		lane[node] = len(t.Lanes)
-		t.Lanes = append(t.Lanes, diagnosis.Lane{Node: node, Spans: []diagnosis.Span{}, Links: []diagnosis.DownLink{}})
-		return &t.Lanes[lane[node]]
+		laneIndex[node] = len(timeline.Lanes)
+		timeline.Lanes = append(timeline.Lanes,
+			diagnosis.Lane{Node: node, Spans: []diagnosis.Span{}, Links: []diagnosis.DownLink{}})
+		return &timeline.Lanes[laneIndex[node]]
 	}
+
 	for _, p := range v.clusters() {
 		p.fillLanes(add)
 	}
+
 	for i := range v.incidents {
 		for _, node := range textutil.SortedKeys(v.incidents[i].Parts) {
-			if _, has := lane[node]; !has && v.incidents[i].Listed {
+			if _, has := laneIndex[node]; !has && v.incidents[i].Listed {
 				l := add(node)
 				l.Spans = append(l.Spans, newSpan(v.Begin(), v.End(), "unseen", "", "no log under this name"))
 			}
 		}
 	}
+
 	var witnessed []laneLink
 	for _, p := range v.clusters() {
 		for _, n := range p.Nodes {
-			for _, k := range p.downLinks(n) {
-				if k.lane == n.Name || v.Node(k.lane) == nil { // a peer's own log fills its lane
-					l := add(k.lane)
-					l.Links = append(l.Links, k.DownLink)
+			for _, link := range p.downLinks(n) {
+				if link.lane == n.Name || v.Node(link.lane) == nil { // a peer's own log fills its lane
+					l := add(link.lane)
+					l.Links = append(l.Links, link.DownLink)
 				} else {
-					witnessed = append(witnessed, k)
+					witnessed = append(witnessed, link)
 				}
 			}
 		}
 	}
-	for _, k := range witnessed {
-		backdate(add(k.lane).Links, k.DownLink)
+	for _, link := range witnessed {
+		backdate(add(link.lane).Links, link.DownLink)
 	}
-	for i := range t.Lanes {
-		l := &t.Lanes[i]
+
+	for i := range timeline.Lanes {
+		l := &timeline.Lanes[i]
 		sort.SliceStable(l.Spans, func(a, b int) bool { return l.Spans[a].From.Before(l.Spans[b].From.Time) })
 		sort.SliceStable(l.Links, func(a, b int) bool { return l.Links[a].From.Before(l.Links[b].From.Time) })
 		l.Spans = l.Spans[max(0, len(l.Spans)-maxLaneSpans):]
 		l.Links = l.Links[max(0, len(l.Links)-maxLaneSpans):]
 		l.Incidents = v.incidentSpans(l.Node)
 	}
-	return t
+	return timeline
 }
 
 // backdate moves the start of a loss among links to when its other end noticed it, if that was earlier.
@@ -84,8 +90,10 @@ func backdate(links []diagnosis.DownLink, other diagnosis.DownLink) {
 func (v *Views) fillLanes(laneOf func(node string) *diagnosis.Lane) {
 	for _, n := range v.Nodes {
 		l := laneOf(n.Name)
-		l.Spans = append(append(l.Spans, v.processSpans(n)...), v.roleSpans(n.Name)...)
+		l.Spans = append(l.Spans, v.processSpans(n)...)
+		l.Spans = append(l.Spans, v.roleSpans(n.Name)...)
 	}
+
 	for _, name := range v.UnloggedMembers() {
 		spans := v.roleSpans(name)
 		if slices.ContainsFunc(spans, func(s diagnosis.Span) bool { return s.State == "leader" }) {
@@ -104,20 +112,22 @@ type laneLink struct {
 func (v *Views) downLinks(n *nodes.Node) []laneLink {
 	var out []laneLink
 	add := func(lane, peer, why string, from time.Time, end lossEnd) {
-		k := diagnosis.DownLink{Peer: peer, Why: why, Unknown: end.Unknown}
-		k.From.Time = from
-		k.To.Time = event.Later(from, cmp.Or(end.At, n.Last))
+		link := diagnosis.DownLink{Peer: peer, Why: why, Unknown: end.Unknown}
+		link.From.Time = from
+		link.To.Time = event.Later(from, cmp.Or(end.At, n.Last))
 		if end.incident != nil {
-			k.Incident = end.incident.Finding
+			link.Incident = end.incident.Finding
 		}
-		out = append(out, laneLink{k, lane})
+		out = append(out, laneLink{link, lane})
 	}
+
 	for _, o := range v.Outages(n) {
 		if end := v.outageEnd(o); end.At.After(o.From) {
 			add(n.Name, o.Peer, o.Cause(), o.FirstLine().At, end)
 			out[len(out)-1].Errors = o.DescribeErrors()
 		}
 	}
+
 	for _, c := range n.Connections {
 		if c.State == connection.Down {
 			l := loss{c, n}
@@ -198,6 +208,7 @@ func (v *Views) processSpans(n *nodes.Node) []diagnosis.Span {
 		}
 		return p.Process, s
 	})
+
 	isBriefPause := func(s diagnosis.Span) bool { return s.State != "up" && s.To.Sub(s.From.Time) <= minSpan }
 	if len(all) < 2 {
 		return all
@@ -243,10 +254,12 @@ func (v *Views) spansOf(
 		if p.From.After(v.End()) {
 			break
 		}
+
 		until := v.End()
 		if i+1 < len(periods) {
 			until = event.Earlier(until, periods[i+1].From)
 		}
+
 		key, s := describe(p)
 		if s.State != "" && (key != openKey || s != open) {
 			out = append(out, newSpan(p.From, until, s.State, s.Term, s.Why))

@@ -57,14 +57,17 @@ func (v *Views) KeyMoments(n int, problems []diagnosis.Occurrence) (moments []di
 		}
 		order = append(order, i)
 	}
+
 	if len(problems) > 0 {
 		promoteChangesBefore(all, problems[0].From.Time)
 	}
+
 	end := len(order) - min(latestMomentsKept, n, len(order))
 	first, last := order[:end], order[end:]
 	slices.SortStableFunc(first, func(a, b int) int { return cmp.Compare(all[b].weight, all[a].weight) })
 	keep := slices.Concat(first[:min(len(first), n-len(last))], last)
 	slices.Sort(keep)
+
 	moments = []diagnosis.Moment{}
 	for _, i := range keep {
 		moments = append(moments, all[i].Moment)
@@ -96,6 +99,7 @@ func (v *Views) foldedMoments(node string) []*moment {
 		ofOtherNode := node != "" && m.Node != node
 		return tooEarly || ofOtherNode
 	}
+
 	var all []*moment
 	for _, p := range v.clusters() {
 		all = append(all, foldMoments(slices.DeleteFunc(p.collectMoments(), isExcluded))...)
@@ -117,23 +121,24 @@ func foldMoments(in []*moment) []*moment {
 	for _, m := range in {
 		joined := false
 		for i := len(out) - 1; i >= 0 && m.Time.Sub(out[i].Time.Time) < foldWindow; i-- {
-			o := out[i]
-			own := others[o][m.Node] || o.isOnNode(m.Node)
-			if o.What != m.What && own && !o.Time.Equal(m.Time.Time) {
+			earlier := out[i]
+			own := others[earlier][m.Node] || earlier.isOnNode(m.Node)
+			if earlier.What != m.What && own && !earlier.Time.Equal(m.Time.Time) {
 				break
 			}
-			if o.What != m.What {
+			if earlier.What != m.What {
 				continue
 			}
+
 			joined = true
 			if own {
-				o.Count += m.Count
+				earlier.Count += m.Count
 			} else {
-				if others[o] == nil {
-					others[o] = map[string]bool{}
+				if others[earlier] == nil {
+					others[earlier] = map[string]bool{}
 				}
-				others[o][m.Node] = true
-				spread[o] = m.Time.Sub(o.Time.Time)
+				others[earlier][m.Node] = true
+				spread[earlier] = m.Time.Sub(earlier.Time.Time)
 			}
 			break
 		}
@@ -141,6 +146,7 @@ func foldMoments(in []*moment) []*moment {
 			out = append(out, m)
 		}
 	}
+
 	for m, d := range spread {
 		nodes := append(strings.Split(m.Node, ", "), textutil.SortedKeys(others[m])...)
 		slices.Sort(nodes)

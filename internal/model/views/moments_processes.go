@@ -31,6 +31,7 @@ func (l *momentList) addProcesses(n *nodes.Node, stuck map[*event.Match]bool) {
 			}
 			continue
 		}
+
 		if !run.IsFailedStart() {
 			l.addStart(n, i)
 		}
@@ -40,6 +41,7 @@ func (l *momentList) addProcesses(n *nodes.Node, stuck map[*event.Match]bool) {
 			}
 			continue
 		}
+
 		loop = run.Loop
 		l.add(alarming, loop.From, n.Name, describeLoop(loop, loop.From), loop.Line).Kind = diagnosis.ProcessExited
 	}
@@ -55,7 +57,9 @@ func (l *momentList) addStart(n *nodes.Node, i int) {
 	if line == nil {
 		return
 	}
-	weight, what := routine, "started"
+
+	weight := routine
+	what := "started"
 	if i > 0 {
 		what = "restarted"
 		if since := n.Periods.At(run.From.Add(-1)).AwaySince; !since.IsZero() && run.From.After(since) &&
@@ -63,12 +67,14 @@ func (l *momentList) addStart(n *nodes.Node, i int) {
 			what += " after " + textutil.ParsableDuration(run.From.Sub(since))
 		}
 	}
+
 	switch {
 	case i == 0 && !n.HasController:
 		weight = detail
 	case i > 0 && n.HasController && n.Lifetimes[i-1].Exit != process.ExitClean:
 		weight = notable
 	}
+
 	if run.Version != "" && run.Version != "v0.0.0" {
 		what += " (" + run.Version + ")"
 	}
@@ -78,7 +84,8 @@ func (l *momentList) addStart(n *nodes.Node, i int) {
 // addExit adds the exit of a process, if the logs show it.
 func (l *momentList) addExit(n *nodes.Node, run *process.Lifetime) {
 	end := run.Ended
-	weight, what := alarming, describeExit(run)
+	weight := alarming
+	what := describeExit(run)
 	switch {
 	case run.Exit == process.ExitInGap, end.State == "" && run == n.LastLifetime():
 		return
@@ -91,14 +98,17 @@ func (l *momentList) addExit(n *nodes.Node, run *process.Lifetime) {
 	case end.State == diagnosis.MemberExited:
 		weight = notable
 	}
+
 	line := end.Line
 	if end.Basis != process.Logged {
 		line = nil
 	} else if line.Untimed && end.At.Equal(line.At) {
 		what += diagnosis.UntimedNote
 	}
+
 	m := l.add(weight, end.At, n.Name, what, line)
-	m.Kind, m.Count = diagnosis.ProcessExited, max(1, run.Crashes())
+	m.Kind = diagnosis.ProcessExited
+	m.Count = max(1, run.Crashes())
 }
 
 // addAbsences adds what only peers saw after a node's log fell silent for good.

@@ -24,6 +24,7 @@ func (v *Views) StatesAt(at time.Time) []diagnosis.State {
 	if out != nil {
 		return out
 	}
+
 	snapshot := v.At(at)
 	for _, n := range v.Nodes {
 		st := diagnosis.State{
@@ -35,6 +36,7 @@ func (v *Views) StatesAt(at time.Time) []diagnosis.State {
 		noteGap(&st, n, at)
 		out = append(out, st)
 	}
+
 	for _, mb := range slices.Concat(snapshot.Members, snapshot.Outsiders) {
 		if !mb.HasLog && (mb.Removal != nil || slices.Contains(snapshot.Members, mb)) {
 			st := diagnosis.State{Node: mb.Name, Kind: diagnosis.Controller, Raft: true, ID: mb.ID, Address: mb.Address}
@@ -43,6 +45,7 @@ func (v *Views) StatesAt(at time.Time) []diagnosis.State {
 			out = append(out, st)
 		}
 	}
+
 	for i := range out {
 		st := &out[i]
 		st.Voter = "no"
@@ -54,12 +57,14 @@ func (v *Views) StatesAt(at time.Time) []diagnosis.State {
 		if n := v.Node(st.Node); n != nil && !isDown(st) && st.Role != "unknown" {
 			st.Links = append(st.Links, v.connectionsAt(n, at)...)
 		}
+
 		for _, in := range v.incidentSpans(st.Node) {
 			if !at.Before(in.From.Time) && (in.Status == diagnosis.Ongoing || at.Before(in.To.Time)) {
 				st.Incidents = append(st.Incidents, in)
 			}
 		}
 	}
+
 	sort.SliceStable(out, func(i, j int) bool { return out[i].Node < out[j].Node })
 	return out
 }
@@ -91,6 +96,7 @@ func voterStatus(s *cluster.Snapshot, node string) string {
 		}
 		return "unknown"
 	}
+
 	switch member.Suffrage {
 	case diagnosis.Voter:
 		return "yes"
@@ -109,6 +115,7 @@ func (v *Views) raftLinksAt(st *diagnosis.State, at time.Time, all []diagnosis.S
 		if peer.Node == st.Node || !peer.Raft {
 			continue
 		}
+
 		link := diagnosis.Link{Kind: diagnosis.RaftPeer, Peer: peer.Node, Up: "unknown", Why: "not logged"}
 		if isDown(st) {
 			link.Up = "no"
@@ -126,6 +133,7 @@ func (v *Views) describeRaftLink(n *nodes.Node, link *diagnosis.Link, peer *diag
 	if run := n.LifetimeAt(at); run != nil && run.LastStartupLine != nil {
 		link.Why = "not logged since the process started"
 	}
+
 	for _, s := range v.RaftSpans(n).At(at) {
 		switch {
 		case s.Peer != peer.Node && s.Peer != peer.ID && s.Peer != peer.Address:

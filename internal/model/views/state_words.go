@@ -25,24 +25,33 @@ const maxIdle = 7 * 24 * time.Hour
 
 // describePeriod puts into words the period of a node that includes a time. n is nil if its log was not provided.
 func describePeriod(st *diagnosis.State, p process.Period, n *nodes.Node, at time.Time) {
-	st.Certainty, st.Since.Time, st.CrashLoop = certainties[p.Basis], p.Since, p.CrashLoopAt(at)
+	st.Certainty = certainties[p.Basis]
+	st.Since.Time = p.Since
+	st.CrashLoop = p.CrashLoopAt(at)
+
 	line := p.Line
 	switch {
 	case p.State == diagnosis.MemberRunning && p.Basis == process.Unproven && at.Sub(p.LastSeen) > maxIdle:
-		st.Role, st.Why = "unknown", "its log ends at "+timeSeenFrom(p.LastSeen, at)
+		st.Role = "unknown"
+		st.Why = "its log ends at " + timeSeenFrom(p.LastSeen, at)
 	case p.State == diagnosis.MemberRunning:
 		line = cmp.Or(p.Role.Line, line)
 		describeRunning(st, p, at)
 	case p.State == diagnosis.MemberStopped:
-		st.Role, st.Why = "stopped", describeExit(p.Process)
+		st.Role = "stopped"
+		st.Why = describeExit(p.Process)
 	case p.State.IsDown():
-		st.Role, st.Why = "gone", describeDown(p, n, at)
+		st.Role = "gone"
+		st.Why = describeDown(p, n, at)
 	default:
-		st.Role, st.Why = "unknown", describeUnknown(p, n, at)
+		st.Role = "unknown"
+		st.Why = describeUnknown(p, n, at)
 	}
+
 	if p.Line != nil && p.Line.Untimed && p.State.IsDown() {
 		st.Certainty = "inferred"
 	}
+
 	if p.Role.Name == process.Follower && p.Role.Line == nil {
 		line = nil // its startup line does not show this
 	}
@@ -54,7 +63,10 @@ func describePeriod(st *diagnosis.State, p process.Period, n *nodes.Node, at tim
 // describeRunning sets the role of a node that runs, or that ran when it was last seen.
 func describeRunning(st *diagnosis.State, p process.Period, at time.Time) {
 	role := p.Role
-	st.Role, st.Term, st.Since.Time = string(cmp.Or(role.Name, "running")), role.Term, cmp.Or(role.Since, p.Since)
+	st.Role = string(cmp.Or(role.Name, "running"))
+	st.Term = role.Term
+	st.Since.Time = cmp.Or(role.Since, p.Since)
+
 	switch {
 	case role.Name != "" && role.Name != process.Starting:
 		st.Why = describeRole(role, st.Node, at)
@@ -66,9 +78,11 @@ func describeRunning(st *diagnosis.State, p process.Period, at time.Time) {
 	default:
 		st.Why = "logs before and after this time"
 	}
+
 	if st.CrashLoop != nil {
 		st.Why += "; " + describeLoop(p.Loop(), at)
 	}
+
 	switch lastLine := "as of its last log line at " + timeSeenFrom(p.LastSeen, at); {
 	case p.Basis != process.Unproven:
 	case at.Sub(p.LastSeen) < time.Second: // the logs were collected together
@@ -108,7 +122,9 @@ func describeDown(p process.Period, n *nodes.Node, at time.Time) string {
 	if p.State == diagnosis.MemberRefusing {
 		return p.Line.Node + " got connection refused"
 	}
-	why, next := describeExit(p.Process)+timePhrase(p.Line, p.Since, at), n.LifetimeAfter(p.Process)
+
+	why := describeExit(p.Process) + timePhrase(p.Line, p.Since, at)
+	next := n.LifetimeAfter(p.Process)
 	if loop := p.Loop(); loop != nil {
 		why = describeLoop(loop, at)
 		next = n.LifetimeAt(loop.Until)
@@ -116,6 +132,7 @@ func describeDown(p process.Period, n *nodes.Node, at time.Time) string {
 			next = nil
 		}
 	}
+
 	switch {
 	case next == nil:
 		return why
@@ -174,6 +191,7 @@ func describeLoop(c *process.CrashLoop, now time.Time) string {
 	if c.Line == nil {
 		verb = "exited without logging a shutdown"
 	}
+
 	text := fmt.Sprintf("%s %s times", verb, textutil.Thousands(c.Count))
 	switch {
 	case c.Last.Sub(c.From) < time.Second: // lines without timestamps all get the time of the line before them
@@ -183,6 +201,7 @@ func describeLoop(c *process.CrashLoop, now time.Time) string {
 	default:
 		text += " from " + timeSeenFrom(c.From, now) + " to " + timeSeenFrom(c.Last, now)
 	}
+
 	if c.Reason != "" {
 		text += ": " + c.Reason
 	}
@@ -209,10 +228,13 @@ func noteRemoval(st *diagnosis.State, member *cluster.Status, at time.Time) {
 	if member.State.IsAway() || logsOtherRole {
 		return
 	}
+
 	st.Why = "removed from the cluster at " + timeSeenFrom(member.Removal.At, at)
 	st.Source, st.Line = member.Removal.Source, member.Removal.Line
 	if !member.HasLog {
-		st.Role, st.Certainty, st.Since.Time = "unknown", "unknown", member.Removal.At
+		st.Role = "unknown"
+		st.Certainty = "unknown"
+		st.Since.Time = member.Removal.At
 		st.Why += "; log not provided"
 	}
 }
