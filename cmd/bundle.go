@@ -60,7 +60,7 @@ logs are included. Files that are neither logs nor evidence are left out and lis
 	f.StringVarP(&flags.file, "output", "o", "", "`FILE` archive to write (.tar.gz or .zip), or - for standard output")
 	f.BoolVar(&flags.full, "full", false, "include the whole logs instead of excerpts")
 	f.BoolVar(&flags.issue, "issue", false,
-		"for a GitHub issue: stay under 25 MB, and write the issue text to ticket.md")
+		"for a GitHub issue: stay under 25 MB, and write the issue text to NAME.md beside NAME.tar.gz")
 	f.Int64Var(&flags.maxSize, "max-size", bundle.MaxAttachmentBytes, "`BYTES` size limit for --issue")
 	_ = f.MarkHidden("max-size")
 	f.StringVar(&flags.timestamp, "time", "", "`TIME` timestamp of the bundle (default: the last time in the logs)")

@@ -24,7 +24,7 @@ type fleetFlags struct {
 func fleetCommand(e *env) *cobra.Command {
 	flags := &fleetFlags{}
 	c := &cobra.Command{
-		Use:   "fleet --from URL --cluster-label LABEL",
+		Use:   "fleet --from URL",
 		Short: "Diagnose every cluster in a log store",
 		Long: `Find the clusters in a log store by a label, and diagnose each one separately.
 Clusters with an ongoing problem come first, followed by those whose logs have
@@ -46,7 +46,8 @@ could not be assessed. With --resume, only clusters with new results count.`,
 
 	flags.input.register(e, c)
 	f := c.Flags()
-	f.StringVar(&flags.clusterLabel, "cluster-label", "cluster", "`LABEL` label or field that identifies the cluster")
+	f.StringVar(&flags.clusterLabel, "cluster-label", "cluster",
+		"`LABEL` label or field that identifies the cluster (default cluster)")
 	f.StringVar(&flags.shard, "shard", "", "`I/N` diagnose only the clusters of worker I of N")
 	f.StringVar(&flags.resume, "resume", "", "`FILE` report only what is new since the run that wrote FILE")
 	flags.output = addOutputFlags(c, "text", "text", "json", "prometheus")

@@ -29,6 +29,11 @@ const (
 
 var flagGroups = []string{"", inputGroup, outputGroup, redactionGroup, scriptingGroup, storeGroup, rulesGroup}
 
+// uncommonFlags are the flags that -h omits from the groups that it shows.
+var uncommonFlags = []string{
+	"brief-size", "color", "date-order", "no-pager", "redact-config", "time", "ziti-version",
+}
+
 // groupFlags lists the named flags under a heading in help.
 func groupFlags(f *pflag.FlagSet, title string, names ...string) {
 	for _, name := range names {
@@ -184,16 +189,16 @@ func (h *helpWriter) flagList(c *cobra.Command) {
 				list = append(list, f)
 			}
 		})
-		if len(list) == 0 {
-			continue
-		}
-		if !h.allFlags && (title == storeGroup || title == rulesGroup) {
+		if !h.allFlags && slices.ContainsFunc(list, isUncommon) {
 			omitted = true
+			list = slices.DeleteFunc(list, isUncommon)
+		}
+		if len(list) == 0 {
 			continue
 		}
 
 		h.line("")
-		h.paragraphs(cmp.Or(title, "Flags") + ":")
+		h.paragraphs(groupHeading(c, title) + ":")
 		for _, f := range list {
 			h.flag(f)
 		}
@@ -202,6 +207,20 @@ func (h *helpWriter) flagList(c *cobra.Command) {
 	if omitted {
 		h.line("\nUse --help to list all flags.")
 	}
+}
+
+// isUncommon reports whether -h omits f.
+func isUncommon(f *pflag.Flag) bool {
+	group := flagGroupOf(f)
+	return group == storeGroup || group == rulesGroup || slices.Contains(uncommonFlags, f.Name)
+}
+
+// groupHeading returns the heading of a group of flags in the help of c. It explains PATH only if c takes one.
+func groupHeading(c *cobra.Command, title string) string {
+	if title == inputGroup && !strings.Contains(c.Use, "PATH") {
+		return "Input"
+	}
+	return cmp.Or(title, "Flags")
 }
 
 // isLeftToStoresTopic reports whether the help of c omits f, because f only refines --from.
