@@ -21,3 +21,16 @@ func TestClone_KeepsWhatRenderingNeeds(t *testing.T) {
 		t.Error("the copy shares memory with the original, or has its host")
 	}
 }
+
+func TestClone_KeepsInconclusiveAnswer(t *testing.T) {
+	part := Step{Outline: Outline{Level: 1}}
+	r := &Result{
+		Excerpt:      &Excerpt{Routine: true},
+		Inconclusive: []Diagnosis{{Interpreted: true, Remediation: []Step{{}, part}}},
+	}
+
+	c := r.Clone()
+	if d := c.Inconclusive[0]; !c.Excerpt.Routine || !d.Interpreted || d.Remediation[1].Level != 1 {
+		t.Errorf("got %+v and %+v", c.Excerpt, d)
+	}
+}
