@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/spf13/cobra"
 
@@ -32,11 +33,17 @@ func (e *env) completeInstallations(c *cobra.Command) {
 		})
 }
 
-// describeInstallations lists the values of --installation in its usage, if c has that flag.
+// describeInstallations lists the values of --installation in its usage, for c and the commands below it.
 func (e *env) describeInstallations(c *cobra.Command) {
-	if f := c.Flags().Lookup("installation"); f != nil {
-		names := cmp.Or(textutil.Or(e.listInstallations()), "this installation type")
-		f.Usage = strings.Replace(f.Usage, installationNames, names, 1)
+	names := sync.OnceValue(func() string {
+		return cmp.Or(textutil.Or(e.listInstallations()), "this installation type")
+	})
+
+	for pending := []*cobra.Command{c}; len(pending) > 0; pending = pending[1:] {
+		if f := pending[0].Flags().Lookup("installation"); f != nil {
+			f.Usage = strings.Replace(f.Usage, installationNames, names(), 1)
+		}
+		pending = append(pending, pending[0].Commands()...)
 	}
 }
 

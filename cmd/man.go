@@ -18,7 +18,7 @@ import (
 
 // manCommand returns the hidden command that writes the man pages for release packages. The pages are generated from
 // the help text, so the two always agree.
-func manCommand(*env) *cobra.Command {
+func manCommand(e *env) *cobra.Command {
 	return &cobra.Command{
 		Use:    "man DIR",
 		Short:  "Write the man pages to a directory",
@@ -28,6 +28,7 @@ func manCommand(*env) *cobra.Command {
 			if err := os.MkdirAll(args[0], 0o755); err != nil { //nolint:gosec // man pages are world-readable
 				return err
 			}
+			e.describeInstallations(c.Root())
 			return walkManPageCommands(c.Root(), func(c *cobra.Command) error {
 				return os.WriteFile(filepath.Join(args[0], manPageName(c)+".1"), manPage(c), 0o644)
 			})

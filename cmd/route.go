@@ -15,6 +15,9 @@ import (
 // name, which can be given as ./state.
 func (e *env) prependInferredCommand(root *cobra.Command, args []string) ([]string, error) {
 	if len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) { // the last word is incomplete
+		if isFlagName := strings.HasPrefix(args[len(args)-1], "-"); isFlagName {
+			e.describeInstallations(root)
+		}
 		stripValueNames(root)
 		return e.inferCommandForCompletion(root, args), nil
 	}
