@@ -597,6 +597,7 @@ diagnoses:
     evidence: [index-wait-timeout, cluster-peer-not-connected, peer-conn-refused]
     resolved-by:
       - {see: fact:came-up, at: node}
+      - {see: fact:stayed-down, at: node, where: {how: crash|panic}} # it did restart, and that error now keeps it down
     when:
       - confidence: likely
         blame: [node]
