@@ -195,6 +195,7 @@ func (sig *Signature) inherit(key string, from *Signature) {
 		sig.Title = from.Title
 	case "meaning":
 		sig.Meaning = from.Meaning
+		sig.ResolvedMeaning = from.ResolvedMeaning
 	case "causes":
 		sig.Causes = from.Causes
 	case "remedy", "steps":
