@@ -30,6 +30,8 @@ type Advice struct {
 
 	RepeatOn []string // the other nodes that need the steps of Rule
 
+	IsStandalone bool // the logs show that the controller is in no cluster
+
 	IsNotice bool // the line of a doubt says the same however long the log is
 	Retried  bool // a later line shows that the attempt of a doubt succeeded
 

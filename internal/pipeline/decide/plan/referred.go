@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"zlog/internal/base/logic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/rules"
@@ -30,7 +31,9 @@ func (d *draft) referredSteps(reference diagnosis.Step) []diagnosis.Step {
 	}
 
 	expand := func(installation string) []diagnosis.Step {
-		at := rules.LineContext{Installation: installation, Nameless: diagnosis.OnlyNameless(d.nodes)}
+		at := rules.LineContext{
+			Installation: installation, Nameless: diagnosis.OnlyNameless(d.nodes), Shows: d.showsInRecipe,
+		}
 		steps := d.set.ReferredSteps(d.set.Recipe(reference.RefersTo), textutil.SortedKeys(arguments),
 			d.withMemberProperties(arguments), at)
 		return fitVersions(steps, d.versionsOf(target.nodes, reference))
@@ -51,6 +54,15 @@ func (d *draft) referredSteps(reference diagnosis.Step) []diagnosis.Step {
 	}
 	part.nameUnknownHosts(d.adapter.recipe(reference.RefersTo).kind)
 	return part.Remediation
+}
+
+// showsInRecipe returns what the logs show about a shared cause in a recipe that a step refers to. The recipe may be
+// about a peer of the finding's nodes, so only what is true of the whole network counts.
+func (d *draft) showsInRecipe(cause rules.SharedCause, _ []string) logic.Truth {
+	if cause == rules.Clustered && d.Advice.IsStandalone {
+		return logic.No
+	}
+	return logic.Unknown
 }
 
 // argumentsOf returns the known values of the placeholders of the recipe that a step refers to.
