@@ -241,6 +241,7 @@ diagnoses:
         command: zlog rules show recipe-controller-certificate
         with: {node: '{node}'}
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
+        replaces: repair
         for: not permission-denied or signer
       - check: Find the file or directory that the service user cannot read.
         command: '@trace-path {lost.path|the file}'

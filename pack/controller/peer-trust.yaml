@@ -454,9 +454,14 @@ diagnoses:
         repair: Change it to one of the SANs, wherever `ctrl.options.advertiseAddress` or `web` has it, and restart.
         command: '@set-advertised-host ziti-controller && @restart ziti-controller'
         run-on: '{refusal.address.name,refusal.address,node|the rejected controller}'
-        warning: a member whose address changes is unreachable until the leader adds it again at the new one.
+        warning: restarting drops its connections.
+        cluster-warning: A member whose address changes is unreachable until the leader adds it again.
         impact: stop
         member: '{refusal.address.name,refusal.address,node}'
+      - case: '{refusal.host,refusal.address.host|the address} is wrong'
+        repair: If it is a cluster member, add it at the new address.
+        command: zlog rules show recipe-move-member
+        for: clustered
       - case: the address is correct
         repair: Reissue the certificate with {refusal.host,refusal.address.host|that address} added to its SANs.
         command: zlog rules show recipe-controller-certificate
