@@ -4,8 +4,8 @@ import json
 import re
 from collections.abc import Callable
 
-ASKS_FOR_VERSION = re.compile(r"depend on the version, so run zlog again|These commands need the version too")
-STANDS_FOR_PARTS = re.compile(rf"steps(, which --verbose shows)?\)| \d+[a-z]?\.1[a-z]? |{ASKS_FOR_VERSION.pattern}")
+ASKS_FOR_VERSION = re.compile(r"version, so run zlog again|above prints these commands too")
+STANDS_FOR_PARTS = re.compile(rf"steps(, which [^)]+)?\)| \d+[a-z]?\.1[a-z]? |{ASKS_FOR_VERSION.pattern}")
 VERSIONS = ("1.6.8", "2.0.3")
 ENDING = 6  # words that identify a step, whose beginning the answer may rephrase
 

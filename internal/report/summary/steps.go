@@ -27,11 +27,8 @@ func BriefSteps(title string, steps []diagnosis.Step, where string) (sections []
 		case st.IsLastResort():
 			st = diagnosis.Step{Do: st.Summary, Versions: st.Versions, Purpose: st.Purpose}.WithCase(st.Case)
 		case isLong(parts, at[i]):
-			count := fmt.Sprintf("%d steps", at[i].Parts)
-			if st.PartsCommand == "" {
-				count += ", " + where
-			}
-			st.Do = fmt.Sprintf("%s (%s).", strings.TrimRight(st.Do, ".:"), count)
+			instruction := strings.TrimRight(st.Do, ".:")
+			st.Do = fmt.Sprintf("%s (%d steps, %s).", instruction, at[i].Parts, placeOfParts(st, where))
 			st.Command = st.PartsCommand
 			st.Danger = cmp.Or(st.Danger, st.PartsWarning)
 			if diagnosis.HasImpact(parts, diagnosis.ImpactReset) {
@@ -47,6 +44,14 @@ func BriefSteps(title string, steps []diagnosis.Step, where string) (sections []
 		i += len(parts)
 	}
 	return StepList(title, shown), isWhole
+}
+
+// placeOfParts says where to find the omitted parts of a step. Below a warning, a bare command would seem to run them.
+func placeOfParts(st diagnosis.Step, withoutCommand string) string {
+	if st.PartsCommand == "" {
+		return withoutCommand
+	}
+	return "which this command prints"
 }
 
 // FirstStep returns the first of some steps, with its parts.

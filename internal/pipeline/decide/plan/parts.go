@@ -12,8 +12,8 @@ import (
 // The earlier edits decide about a long procedure as a whole. The last puts its steps below the one that stands for it.
 
 const (
-	askForVersion      = "The commands depend on the version, so run zlog again with your OpenZiti version."
-	needsVersionAsWell = "These commands need the version too."
+	askForVersion      = "The commands depend on the OpenZiti version, so run zlog again with yours to print them."
+	needsVersionAsWell = "The run with `--ziti-version` above prints these commands too."
 	versionCommand     = "zlog --verbose --ziti-version <version> " + inputBlank
 )
 
@@ -118,6 +118,7 @@ func (b *partsBuilder) expand(reference diagnosis.Step) (heading diagnosis.Step,
 func (b *partsBuilder) requestVersion(st *diagnosis.Step) {
 	if b.hasAsked {
 		st.Do = textutil.AppendSentence(st.Do, needsVersionAsWell)
+		st.Actions = diagnosis.ShowPlan
 		return
 	}
 

@@ -93,21 +93,43 @@ func NameInput(d *diagnosis.Diagnosis, in Input) {
 			if st.Retry == "" {
 				continue
 			}
-			st.Do, st.Command, st.Expect = st.Retry, "", ""
+			st.Do = st.Retry
+			st.DropCommand()
 		case in.Arguments == "":
 		case compared != st.Command:
 			st.Command = compared
 		case named != st.Command:
-			st.Command, st.Do = named, strings.TrimSpace(st.Do+" "+in.Note)
+			st.Command = named
+			st.Do = strings.TrimSpace(st.Do + " " + in.Note)
 		}
 		steps = append(steps, st)
 	}
 
 	diagnosis.NumberSteps(steps)
-	for i := range steps {
-		if in.Arguments != "" && !in.Transient && in.SelectsSteps {
+	if in.Arguments != "" && !in.Transient && in.SelectsSteps {
+		for i := range steps {
 			steps[i].PartsCommand = "zlog --step " + steps[i].Number + " " + in.Options + in.Arguments
 		}
+		narrowVersionRequest(steps)
 	}
 	d.Remediation = steps
+}
+
+// narrowVersionRequest makes the command that asks for the version print only the step that needs it. It keeps printing
+// the whole plan if several steps need it, or if the version could remove a step and so change the numbers.
+func narrowVersionRequest(steps []diagnosis.Step) {
+	var waiting []int
+	for i, st := range steps {
+		if st.Versions != "" && st.Level == 0 {
+			return
+		}
+		if st.Calls(diagnosis.ShowPlan) {
+			waiting = append(waiting, i)
+		}
+	}
+
+	if len(waiting) == 1 && steps[waiting[0]].Level == 0 {
+		st := &steps[waiting[0]]
+		st.Command = rules.ReplaceZlogArguments(st.Command, "--verbose", "--step "+st.Number)
+	}
 }
