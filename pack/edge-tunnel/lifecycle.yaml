@@ -112,7 +112,7 @@ signatures:
     capture: {service: {field: msg, regex: 'service unavailable: (.+)$'}}
     harmless-note: This is expected when the identity is disabled or the tunneler stops.
     harmless:
-      - {stop: 1m}
+      - {stop: 10s} # a later stop is more likely an attempt to get the service back
     retried: {subject: [service], success: [story-service-hosted, story-service-intercepted], once: true}
     meaning: >-
       The service left the list of those that the identity's policies allow, so the tunneler stopped intercepting or
