@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/base/timespec"
 	"zlog/internal/data/diagnosis"
@@ -168,7 +169,7 @@ func (e *env) printBundleWarnings(archive *bundle.Archive) {
 	}
 	if names := archive.Manifest.LeftOut; len(names) > 0 {
 		fmt.Fprintf(e.err, "Left out, because zlog can redact only the logs and evidence that it recognizes:\n  %s\n",
-			strings.Join(mapSlice(names, textutil.Escape), "\n  "))
+			strings.Join(generic.Map(names, textutil.Escape), "\n  "))
 	}
 }
 

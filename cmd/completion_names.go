@@ -11,6 +11,7 @@ import (
 	"mvdan.cc/sh/v3/expand"
 	"mvdan.cc/sh/v3/syntax"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/panics"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -33,8 +34,8 @@ func (e *env) completeNodes(
 	c *cobra.Command, args []string, typed string,
 ) ([]cobra.Completion, cobra.ShellCompDirective) {
 	return e.completeNames(c, args, typed, func(o *analysis.Outcome) []string {
-		return slices.Concat(mapSlice(o.Result.Nodes, func(n diagnosis.Node) string { return n.Name }),
-			mapSlice(o.Network.Clients(), func(s diagnosis.Subject) string { return s.Name }))
+		return slices.Concat(generic.Map(o.Result.Nodes, func(n diagnosis.Node) string { return n.Name }),
+			generic.Map(o.Network.Clients(), func(s diagnosis.Subject) string { return s.Name }))
 	}), cobra.ShellCompDirectiveNoFileComp
 }
 

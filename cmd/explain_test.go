@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/testscope"
 	"zlog/internal/input/evidence"
 	"zlog/internal/report"
@@ -140,9 +141,9 @@ func TestExplain_EveryIDIsKnown(t *testing.T) {
 	}
 	set := loadBuiltinRules(t)
 	ids := slices.Concat(strings.Fields(string(released)), evidence.CheckNames,
-		mapSlice(slices.Concat(catalog.Rules(set), catalog.Recipes(set)), func(e catalog.Entry) string { return e.ID }),
-		mapSlice(set.Reasons(), func(r *rules.Reason) string { return r.ID }),
-		mapSlice(set.FaultTexts(), func(f rules.FaultText) string { return f.ID }))
+		generic.Map(slices.Concat(catalog.Rules(set), catalog.Recipes(set)), func(e catalog.Entry) string { return e.ID }),
+		generic.Map(set.Reasons(), func(r *rules.Reason) string { return r.ID }),
+		generic.Map(set.FaultTexts(), func(f rules.FaultText) string { return f.ID }))
 	ids = testscope.Sample(t, ids, 500)
 	answers := json.NewDecoder(strings.NewReader(explainOutput(t, strings.Join(ids, "\n"), "-o", "json")))
 	for _, id := range ids {

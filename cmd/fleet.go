@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/watch/fleet"
@@ -131,7 +132,7 @@ func (e *env) printFleet(clusters []fleet.Cluster) error {
 	rows := [][]string{{"CLUSTER", "VERDICT", "ROOT CAUSE", "LINES", "NODES"}}
 	for i := range clusters {
 		c := &clusters[i]
-		rows = append(rows, mapSlice([]string{c.Name, string(c.Verdict), cmp.Or(c.RootCause, "-"),
+		rows = append(rows, generic.Map([]string{c.Name, string(c.Verdict), cmp.Or(c.RootCause, "-"),
 			textutil.Thousands(int(c.Stored)), strings.Join(c.Nodes, ", ")}, textutil.Escape))
 	}
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/testscope"
 )
 
@@ -20,7 +21,7 @@ func unusualInputs(t *testing.T) []string {
 		return strings.Split(strings.TrimSuffix(string(data), "\n"), "\n")
 	}
 	outage := read("quorum-loss/ctrl1.log")
-	mapLines := func(f func(string) string) []string { return mapSlice(outage, f) }
+	mapLines := func(f func(string) string) []string { return generic.Map(outage, f) }
 	reversed := slices.Clone(outage)
 	slices.Reverse(reversed)
 	inputs := map[string]map[string][]string{

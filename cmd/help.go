@@ -163,7 +163,7 @@ func (h *helpWriter) commandList(c *cobra.Command) {
 func (h *helpWriter) commandHelp(c *cobra.Command) {
 	text := c.Long
 	if text == "" {
-		text = strings.ToUpper(c.Short[:1]) + c.Short[1:] + "."
+		text = textutil.Capitalize(c.Short) + "."
 	}
 	h.paragraphs(text)
 

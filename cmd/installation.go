@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/rules"
@@ -67,7 +68,7 @@ func (in *inputFlags) parseInstallations(set *rules.Set) (rules.GivenInstallatio
 
 // validateInstalledNodes returns an error if --installation names a node that has no log.
 func validateInstalledNodes(given rules.GivenInstallations, r *diagnosis.Result) error {
-	names := mapSlice(r.Nodes, func(n diagnosis.Node) string { return n.Name })
+	names := generic.Map(r.Nodes, func(n diagnosis.Node) string { return n.Name })
 	for _, name := range textutil.SortedKeys(given.ByNode) {
 		if len(names) > 0 && !slices.Contains(names, name) {
 			return fmt.Errorf("--installation %s=%s: no such node; these logs contain %s",

@@ -215,12 +215,3 @@ func completePaths(prefix, typed string) ([]cobra.Completion, cobra.ShellCompDir
 	}
 	return found, directive
 }
-
-// mapSlice returns the result of applying to to each element of list.
-func mapSlice[T, U any](list []T, to func(T) U) []U {
-	out := make([]U, len(list))
-	for i, x := range list {
-		out[i] = to(x)
-	}
-	return out
-}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/share/bundle"
 	"zlog/internal/share/redact"
@@ -97,7 +98,7 @@ func (e *env) redactLogs(ctx context.Context, input *replayableInput, redaction 
 		return fmt.Errorf("redact: %w", err)
 	}
 
-	failures := append(mapSlice(unopened, error.Error), copies.Errors...)
+	failures := append(generic.Map(unopened, error.Error), copies.Errors...)
 	for _, message := range slices.Concat(failures, copies.Warnings) {
 		fmt.Fprintf(e.err, "zlog: %s\n", textutil.Escape(message))
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/progress"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -167,7 +168,7 @@ func (e *env) printRedactionSummary(r *redact.Redactor) {
 		fmt.Fprintln(e.err, "  To replace them, use --level strict.")
 	}
 	if len(review.Left) > 0 {
-		words := mapSlice(review.Left, func(w redact.KeptWord) string { return w.Word })
+		words := generic.Map(review.Left, func(w redact.KeptWord) string { return w.Word })
 		fmt.Fprintf(e.err, "Kept words that may be names: %s\n", e.listKept(words))
 		fmt.Fprintln(e.err,
 			`  To replace them, use --level strict or list them under "names" in a --redact-config file.`)
@@ -177,7 +178,7 @@ func (e *env) printRedactionSummary(r *redact.Redactor) {
 // listKept formats the words that redaction kept. Only --verbose lists all of them.
 func (e *env) listKept(words []string) string {
 	const maxWords = 20
-	words = mapSlice(words, textutil.Escape)
+	words = generic.Map(words, textutil.Escape)
 	if more := len(words) - maxWords; more > 0 && !e.verbose {
 		words = append(words[:maxWords], fmt.Sprintf("%d more", more))
 	}

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/share/bundle"
@@ -51,7 +52,7 @@ func newTicket(t *testing.T, args ...string) ticket {
 func readerView(t *testing.T, path string, aliases []redact.Entry) string {
 	t.Helper()
 	names := func(list ...string) []string {
-		list = mapSlice(list, func(s string) string { return redact.Restore(s, aliases).Text })
+		list = generic.Map(list, func(s string) string { return redact.Restore(s, aliases).Text })
 		return slices.Sorted(slices.Values(list))
 	}
 	var r diagnosis.Result
@@ -60,7 +61,7 @@ func readerView(t *testing.T, path string, aliases []redact.Entry) string {
 	lines := []string{string(r.Verdict)}
 	for _, d := range r.Diagnoses {
 		impact := cmp.Or(d.Impact, &diagnosis.Impact{})
-		tallies := mapSlice(impact.Dials, func(x diagnosis.DialTally) string { return fmt.Sprint(x) })
+		tallies := generic.Map(impact.Dials, func(x diagnosis.DialTally) string { return fmt.Sprint(x) })
 		lines = append(lines, fmt.Sprint([]any{
 			d.ID, d.Fault, d.Role, d.Severity, d.Confidence, d.Status, names(d.Nodes...), names(d.Place...),
 			d.From, d.Until, d.First, d.Last, d.Count, len(d.Occurrences), len(d.Changes),
@@ -70,7 +71,7 @@ func readerView(t *testing.T, path string, aliases []redact.Entry) string {
 	var dials struct{ Services []diagnosis.DialSummary }
 	out, _, _ = zlog(t, "", "dial", "-o", "json", path)
 	must(t, json.Unmarshal([]byte(out), &dials))
-	services := mapSlice(dials.Services, func(s diagnosis.DialSummary) string { return fmt.Sprint(s) })
+	services := generic.Map(dials.Services, func(s diagnosis.DialSummary) string { return fmt.Sprint(s) })
 	return strings.Join(append(lines, names(services...)...), "\n")
 }
 
@@ -183,7 +184,7 @@ func TestRedact_Restore(t *testing.T) {
 		{"--map DIR/reply", "", "not an alias map", exitError},
 		{"--map DIR/map -o DIR", "", "omit -o", exitError},
 	} {
-		args := mapSlice(strings.Fields("redact --restore "+c.args), strings.NewReplacer("DIR", dir).Replace)
+		args := generic.Map(strings.Fields("redact --restore "+c.args), strings.NewReplacer("DIR", dir).Replace)
 		out, errOut, code := zlog(t, "service-3, service-31", args...)
 		if out != c.out || !strings.Contains(errOut, c.errOut) || code != c.code {
 			t.Errorf("%s: got %q, %q and exit status %d", c.args, out, errOut, code)

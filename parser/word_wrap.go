@@ -6,6 +6,7 @@ import (
 	"io"
 	"slices"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
 )
 
@@ -108,11 +109,11 @@ func (w *wrapping) measure(lines [][]byte) bool {
 	for _, pair := range breaks {
 		line, next := pair[0], pair[1]
 		shapes[string(line[bytes.LastIndexByte(line, ' ')+1:])] = true
-		forced += countIf(w.isFull(line, next, 1))
-		atEdge += countIf(countColumns(line) > w.longest-maxLostSpaces)
-		betweenWords += countIf(bytes.ContainsAny(line[len(line)-1:], ")]:,") && isNameByte(w.text(next)[0]))
-		sentences += countIf(startsSentence(w.text(next)))
-		spaces += countIf(bytes.HasSuffix(line, []byte(" ")))
+		forced += generic.Btoi(w.isFull(line, next, 1))
+		atEdge += generic.Btoi(countColumns(line) > w.longest-maxLostSpaces)
+		betweenWords += generic.Btoi(bytes.ContainsAny(line[len(line)-1:], ")]:,") && isNameByte(w.text(next)[0]))
+		sentences += generic.Btoi(startsSentence(w.text(next)))
+		spaces += generic.Btoi(bytes.HasSuffix(line, []byte(" ")))
 	}
 
 	// Repeats of a message that was broken once all end at one column. A window's width is usually a round number.
@@ -127,13 +128,6 @@ func (w *wrapping) measure(lines [][]byte) bool {
 	}
 	return len(breaks) >= max(2, records/2) && 8*forced >= 7*len(breaks) &&
 		w.width <= maxWrapWidth && w.longest >= minWrapWidth
-}
-
-func countIf(b bool) int {
-	if b {
-		return 1
-	}
-	return 0
 }
 
 func startsSentence(text []byte) bool {

@@ -296,7 +296,7 @@ func Capitalize(text string) string {
 	if text == "" || text[0] < 'a' || text[0] > 'z' || lowercaseName().MatchString(text) {
 		return text
 	}
-	return strings.ToUpper(text[:1]) + text[1:]
+	return textutil.Capitalize(text)
 }
 
 // SplitCauses returns the cause that the line confirms and the causes that remain possible. If none is confirmed, cause

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report"
 	"zlog/internal/report/summary"
@@ -53,7 +54,8 @@ func (p *plainSession) printFindings() {
 				effects = " " + plural(n, "effect") + "."
 			}
 			p.printWrapped("Incident %d: %s %s, %s.%s", i+1, sanitize(summary.EnsurePeriod(in.Title)),
-				capitalize(string(in.Finding.Severity)), spoken(p.m.overallSummary().Clock.When(in.Finding)), effects)
+				textutil.Capitalize(string(in.Finding.Severity)),
+				spoken(p.m.overallSummary().Clock.When(in.Finding)), effects)
 		} else if in.cause == nil {
 			p.printWrapped("Finding %d, not an incident: %s", i+1, p.describeFinding(in.Finding))
 		}
@@ -67,7 +69,7 @@ func (p *plainSession) describeFinding(d *diagnosis.Diagnosis) string {
 		facts = strings.TrimSuffix("on "+strings.Join(d.Nodes, ", ")+"; "+facts, "; ")
 	}
 	return sanitize(summary.EnsurePeriod(d.TitleOfAll()) + " " +
-		summary.EnsurePeriod(capitalize(spoken(facts))))
+		summary.EnsurePeriod(textutil.Capitalize(spoken(facts))))
 }
 
 // printFinding prints finding n, counting from 1, and makes it the current finding.

@@ -3,7 +3,6 @@ package tui
 import (
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"github.com/charmbracelet/x/ansi"
 
@@ -96,12 +95,6 @@ func wrapAtMost(s string, w, n int) []string {
 		lines = append(lines[:n-1], ansi.Truncate(lines[n-1], w-2, "")+" …")
 	}
 	return lines
-}
-
-// capitalize returns s with its first letter in upper case.
-func capitalize(s string) string {
-	_, n := utf8.DecodeRuneInString(s)
-	return strings.ToUpper(s[:n]) + s[n:]
 }
 
 // plural formats a count of a noun that has a regular plural, as in "3 nodes".

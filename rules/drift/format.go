@@ -3,7 +3,6 @@ package drift
 import (
 	"regexp"
 	"strings"
-	"unicode"
 
 	"zlog/internal/base/textutil"
 )
@@ -42,12 +41,10 @@ func containsInOrder(text string, parts []string) bool {
 	return true
 }
 
-func isAlphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
-
 // countAlphanumeric returns the number of letters and digits in s.
 func countAlphanumeric(s string) (n int) {
 	for _, r := range s {
-		if isAlphanumeric(r) {
+		if textutil.IsLetterOrDigit(r) {
 			n++
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
 	"zlog/rules"
 )
@@ -82,10 +83,10 @@ func combine(j joinKind, of []*condition) *condition {
 func signatureCondition(sig *rules.Signature) *condition {
 	dumps := slices.ContainsFunc(sig.Samples.Get().Match, rules.DumpStart.MatchString)
 	translate := func(alternatives []*rules.Condition, matchesCrash bool) *condition {
-		c := anyOf(mapSlice(alternatives, func(t *rules.Condition) *condition {
+		c := anyOf(generic.Map(alternatives, func(t *rules.Condition) *condition {
 			return translateAlternative(t, matchesCrash)
 		})...)
-		text := anyOf(mapSlice(alternatives, translateForPlainText)...)
+		text := anyOf(generic.Map(alternatives, translateForPlainText)...)
 		if text == nil || !slices.Contains(plainTextPrograms, sig.Program) {
 			return c
 		}

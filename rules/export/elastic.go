@@ -7,6 +7,7 @@ import (
 	"maps"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/rules"
 )
 
@@ -86,7 +87,7 @@ func (o *Options) elasticSearchBody(rule *exportedRule) jsonObject {
 // elasticAggregation returns an aggregation with a bucket for each group (cluster, node and bound fields) that has
 // enough matches. If there is nothing to group by, it has a single bucket.
 func (o *Options) elasticAggregation(t *exportedRule) jsonObject {
-	keys := mapSlice(
+	keys := generic.Map(
 		o.groupKeys(t, func(f string) string { return f + o.Keyword }),
 		// Without missing, a wrong --node-label would silently leave no buckets.
 		func(f string) jsonObject { return jsonObject{"field": f, "missing": "unknown"} },
@@ -137,7 +138,7 @@ func elasticQuery(c *condition, leafQuery func(*leaf) jsonObject) jsonObject {
 	if c.leaf != nil {
 		return leafQuery(c.leaf)
 	}
-	list := mapSlice(c.operands, func(x *condition) jsonObject { return elasticQuery(x, leafQuery) })
+	list := generic.Map(c.operands, func(x *condition) jsonObject { return elasticQuery(x, leafQuery) })
 	switch c.join {
 	case joinNot:
 		return jsonObject{"bool": jsonObject{"must_not": list}}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/rules"
 )
 
@@ -32,7 +33,7 @@ func rawLeaf(l *leaf) jsonObject {
 	if l.field == wholeLine {
 		return elasticComparison(l, rawField, rawField)
 	}
-	path := mapSlice(strings.Split(l.field, "."), luceneInJSON.quote)
+	path := generic.Map(strings.Split(l.field, "."), luceneInJSON.quote)
 	pattern := `.*\"` + strings.Join(path, `(\.|\": ?\{[^}]*\")`) + `\": ?`
 
 	switch value := l.valuePattern(); {

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/rules"
 	"zlog/rules/fill"
@@ -58,16 +59,7 @@ type Losses []Loss
 
 // Error describes each loss on its own line.
 func (ls Losses) Error() string {
-	return strings.Join(mapSlice(ls, Loss.Error), "\n")
-}
-
-// mapSlice returns the result of calling f on each element of list.
-func mapSlice[T, U any](list []T, f func(T) U) []U {
-	out := make([]U, len(list))
-	for i, x := range list {
-		out[i] = f(x)
-	}
-	return out
+	return strings.Join(generic.Map(ls, Loss.Error), "\n")
 }
 
 // exportedRule is the intermediate form of one query, alert or rule. It comes from a signature or from one variant of a
@@ -266,7 +258,7 @@ func (er *exportedRule) addSignature(sig *rules.Signature, extra *condition) {
 }
 
 func anyOfParts(parts []signaturePart) *condition {
-	return anyOf(mapSlice(parts, func(p signaturePart) *condition { return p.when })...)
+	return anyOf(generic.Map(parts, func(p signaturePart) *condition { return p.when })...)
 }
 
 // dropUnsupported removes the conditions of er that lang cannot express. It returns them and reports whether a usable
@@ -332,7 +324,7 @@ func (o *Options) groupKeys(t *exportedRule, name func(string) string) []string 
 	if t.perNode && t.minNodes <= 1 {
 		by = append(by, name(o.Node))
 	}
-	return append(by, mapSlice(t.groupBy, name)...)
+	return append(by, generic.Map(t.groupBy, name)...)
 }
 
 // oneLine replaces each run of white space in s with a single space.

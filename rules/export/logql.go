@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/rules"
 )
 
@@ -25,11 +26,11 @@ func unsupportedInLogQL(_ *Options, l *leaf) string {
 func (o *Options) logQL(t *exportedRule) string {
 	q := cmp.Or(o.Selector, DefaultSelector)
 	if hints := t.when.lineFilterLiterals(); hints != nil {
-		q += " |= " + strings.Join(mapSlice(hints, quoteLiteral), " or ")
+		q += " |= " + strings.Join(generic.Map(hints, quoteLiteral), " or ")
 	}
 	if fields := t.fields(); len(fields) > 0 {
 		label := func(f string) string { return logQLName(f) + "=" + strconv.Quote(logQLPath(f)) }
-		q += " | json " + strings.Join(mapSlice(fields, label), ", ") + " | drop __error__, __error_details__"
+		q += " | json " + strings.Join(generic.Map(fields, label), ", ") + " | drop __error__, __error_details__"
 	}
 	if t.when.testsWholeLine() {
 		q += " | label_format " + logQLLineLabel + "=`{{ __line__ }}`"
@@ -70,7 +71,7 @@ func (c *condition) logQL(not bool) string {
 	if (c.join == joinAll) != not {
 		word = " and "
 	}
-	return "(" + strings.Join(mapSlice(c.operands, func(x *condition) string { return x.logQL(not) }), word) + ")"
+	return "(" + strings.Join(generic.Map(c.operands, func(x *condition) string { return x.logQL(not) }), word) + ")"
 }
 
 // logQL returns l as a label comparison, negated if not is set. Loki treats a missing label as empty, and its regular

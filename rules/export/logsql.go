@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/rules"
 )
 
@@ -54,7 +55,7 @@ func (er *exportedRule) heading() string {
 
 // lossComments returns one line for each condition that was omitted from er.
 func (er *exportedRule) lossComments() []string {
-	return mapSlice(
+	return generic.Map(
 		er.losses,
 		func(l Loss) string { return "weakened: without [" + oneLine(l.Condition) + "]: " + l.Why },
 	)
@@ -79,7 +80,7 @@ func (o *Options) logsQLWithin(t *exportedRule, within string) string {
 		q += " _msg:" + logsQLPattern(alternation(hints))
 	}
 	if fields := t.fields(); len(fields) > 0 {
-		q += " | unpack_json fields (" + strings.Join(mapSlice(fields, logsQLName), ", ") + ")"
+		q += " | unpack_json fields (" + strings.Join(generic.Map(fields, logsQLName), ", ") + ")"
 	}
 	return q + " | filter " + t.when.logsQL(true)
 }
@@ -114,7 +115,9 @@ func (er *exportedRule) fields() []string {
 }
 
 // alternation returns a Go regular expression that matches any of the literal texts.
-func alternation(texts []string) string { return strings.Join(mapSlice(texts, regexp.QuoteMeta), "|") }
+func alternation(texts []string) string {
+	return strings.Join(generic.Map(texts, regexp.QuoteMeta), "|")
+}
 
 func (c *condition) logsQL(outer bool) string {
 	if c.leaf != nil {
@@ -123,7 +126,7 @@ func (c *condition) logsQL(outer bool) string {
 	if c.join == joinNot {
 		return "!(" + c.operands[0].logsQL(true) + ")"
 	}
-	list := mapSlice(c.operands, func(x *condition) string { return x.logsQL(false) })
+	list := generic.Map(c.operands, func(x *condition) string { return x.logsQL(false) })
 	if c.join == joinAll {
 		text := strings.Join(list, " ")
 		if outer {
@@ -163,7 +166,7 @@ func (l *leaf) logsQL() string {
 		if l.fold {
 			return name + ":" + logsQLPattern("(?i)^("+alternation(l.texts)+")$")
 		}
-		return name + ":in(" + strings.Join(mapSlice(l.texts, quoteLiteral), ", ") + ")"
+		return name + ":in(" + strings.Join(generic.Map(l.texts, quoteLiteral), ", ") + ")"
 	}
 
 	number := name + ":" + logsQLPattern(numberPattern) + " "

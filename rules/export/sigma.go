@@ -10,6 +10,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"zlog/internal/base/generic"
 	"zlog/rules"
 )
 
@@ -152,7 +153,7 @@ var sigmaServices = []string{"controller", "router", "edge-tunnel", "desktop-win
 // sigmaLogSource returns the logsource of a rule that consists of parts. A backend may search only the logs of the
 // service, so there is none unless all parts are from the same program.
 func sigmaLogSource(parts []signaturePart) *yaml.Node {
-	programs := slices.Compact(mapSlice(parts, func(p signaturePart) string { return p.sig.Program }))
+	programs := slices.Compact(generic.Map(parts, func(p signaturePart) string { return p.sig.Program }))
 
 	source := yamlMap("product", yamlString("openziti"))
 	if len(programs) == 1 && slices.Contains(sigmaServices, programs[0]) {
@@ -299,9 +300,9 @@ func sigmaLeaf(l *leaf) (string, *yaml.Node) {
 		return name + "|re", n
 	case rules.OpIn:
 		if l.fold {
-			return name, yamlStrings(mapSlice(l.texts, escapeSigma))
+			return name, yamlStrings(generic.Map(l.texts, escapeSigma))
 		}
-		return name + "|cased", yamlStrings(mapSlice(l.texts, escapeSigma))
+		return name + "|cased", yamlStrings(generic.Map(l.texts, escapeSigma))
 	case rules.OpExists:
 		return name + "|exists", &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!bool", Value: "true"}
 	}

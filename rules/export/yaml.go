@@ -4,6 +4,8 @@ import (
 	"bytes"
 
 	"go.yaml.in/yaml/v3"
+
+	"zlog/internal/base/generic"
 )
 
 // yamlString returns a string node, in block style if s has several lines.
@@ -23,7 +25,7 @@ func yamlMap(pairs ...any) *yaml.Node {
 }
 
 // yamlStrings returns a sequence node of strings.
-func yamlStrings(texts []string) *yaml.Node { return yamlList(mapSlice(texts, yamlString)...) }
+func yamlStrings(texts []string) *yaml.Node { return yamlList(generic.Map(texts, yamlString)...) }
 
 // encodeDocuments encodes roots as a stream of YAML documents.
 func encodeDocuments(roots ...*yaml.Node) ([]byte, error) {

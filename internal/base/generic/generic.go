@@ -1,4 +1,4 @@
-// Package generic has the few helpers that the decision code needs and the standard library lacks.
+// Package generic has the few helpers that several packages need and the standard library lacks.
 package generic
 
 import "slices"
@@ -6,6 +6,15 @@ import "slices"
 // Filter returns a new slice with the elements of list for which holds is true.
 func Filter[S ~[]T, T any](list S, holds func(T) bool) S {
 	return slices.DeleteFunc(slices.Clone(list), func(v T) bool { return !holds(v) })
+}
+
+// Map returns the result of calling f on each element of list.
+func Map[T, U any](list []T, f func(T) U) []U {
+	out := make([]U, len(list))
+	for i, v := range list {
+		out[i] = f(v)
+	}
+	return out
 }
 
 // Every reports whether holds is true for all elements of list. It is true for an empty list.

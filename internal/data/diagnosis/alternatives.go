@@ -3,6 +3,8 @@ package diagnosis
 import (
 	"slices"
 	"strings"
+
+	"zlog/internal/base/textutil"
 )
 
 // Neighboring steps with a Case are alternatives, of which the reader follows one. Together they are a choice.
@@ -29,7 +31,7 @@ func (s Step) WithoutCase() Step {
 		return s
 	}
 
-	s.Do = UpperFirst(strings.TrimPrefix(s.Do, s.opening()+", "))
+	s.Do = textutil.Capitalize(strings.TrimPrefix(s.Do, s.opening()+", "))
 	s.Case = ""
 	s.Conditional = false
 	return s
@@ -41,7 +43,7 @@ func (s Step) IsPreference() bool { return strings.HasPrefix(s.Case, "to ") }
 // opening returns the words with which a sentence states the case of s.
 func (s Step) opening() string {
 	if s.Case == Otherwise || s.IsPreference() {
-		return UpperFirst(s.Case)
+		return textutil.Capitalize(s.Case)
 	}
 	return "If " + s.Case
 }

@@ -1,6 +1,10 @@
 package diagnosis
 
-import "strings"
+import (
+	"strings"
+
+	"zlog/internal/base/textutil"
+)
 
 // ThisNode is the node name used when the only log comes from standard input and does not identify its writer.
 const ThisNode = "this node"
@@ -26,5 +30,5 @@ func CapitalizeThisNode(sentence string) string {
 	if !strings.HasPrefix(sentence, ThisNode) {
 		return sentence
 	}
-	return strings.ToUpper(sentence[:1]) + sentence[1:]
+	return textutil.Capitalize(sentence)
 }

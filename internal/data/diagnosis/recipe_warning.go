@@ -30,7 +30,7 @@ func addWarning(steps []Step, warning string) {
 		case first.Danger == "":
 			first.Danger = LowerFirstWord(sentence)
 		default:
-			first.Danger = textutil.AppendSentence(first.Danger, UpperFirst(sentence))
+			first.Danger = textutil.AppendSentence(first.Danger, textutil.Capitalize(sentence))
 		}
 	}
 }

@@ -179,7 +179,7 @@ func (s *Step) AddWarning(text string) {
 	if s.Danger == "" {
 		s.Danger = text
 	} else if text != "" {
-		s.Danger = textutil.AppendSentence(s.Danger, UpperFirst(text))
+		s.Danger = textutil.AppendSentence(s.Danger, textutil.Capitalize(text))
 	}
 }
 
@@ -226,7 +226,7 @@ func (s Step) Instruction() string {
 	}
 	out := strings.TrimSpace(s.WithoutCase().Do)
 	if on != "" && !strings.HasPrefix(out, "If "+s.Machine+" ") { // which names the host itself
-		out = UpperFirst(on) + ", " + LowerFirstWord(out)
+		out = textutil.Capitalize(on) + ", " + LowerFirstWord(out)
 	}
 	if condition == "" {
 		return out
@@ -238,20 +238,14 @@ func (s Step) Instruction() string {
 func (s Step) condition() string {
 	switch versions := s.Releases(); {
 	case s.Case == "":
-		return UpperFirst(versions)
+		return textutil.Capitalize(versions)
 	case versions == "":
 		return s.opening()
 	case s.Case == Otherwise || s.IsPreference():
 		return s.opening() + ", " + versions
 	default:
-		return UpperFirst(versions) + ", and " + s.Case
+		return textutil.Capitalize(versions) + ", and " + s.Case
 	}
-}
-
-// UpperFirst capitalizes the first letter of s.
-func UpperFirst(s string) string {
-	_, n := utf8.DecodeRuneInString(s)
-	return strings.ToUpper(s[:n]) + s[n:]
 }
 
 // Notes returns the warning, the lines to write and the expected result, each with its label, for plain formats.

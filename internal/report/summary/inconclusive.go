@@ -45,7 +45,7 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 		a.Steps = about.Steps
 	case r.Reason == diagnosis.MemberLogMissing:
 		a.Headline = "Not enough data: a cluster member is unreachable, and no log shows why"
-		a.Explanation = capitalize(EnsurePeriod(UnreachableMemberNote(r)))
+		a.Explanation = textutil.Capitalize(EnsurePeriod(UnreachableMemberNote(r)))
 	case r.Reason == diagnosis.UnknownErrors:
 		a.describeUnknownErrors(r)
 	case r.Reason == diagnosis.NodeCrashed:

@@ -57,6 +57,6 @@ func capitalizer(r *diagnosis.Result) func(string) string {
 				return s
 			}
 		}
-		return capitalize(s)
+		return textutil.Capitalize(s)
 	}
 }

@@ -3,6 +3,7 @@ package summary
 import (
 	"fmt"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -10,7 +11,7 @@ import (
 func (c *Citer) Reasoning(d *diagnosis.Diagnosis) []Section {
 	arguments := Section{Kind: KindQuotes, Title: "Reasoning"}
 	for _, a := range d.Reasoning {
-		item := Item{Label: capitalize(Words(a.Kind)), Text: c.Clock.RewriteTimestamps(a.Text)}
+		item := Item{Label: textutil.Capitalize(Words(a.Kind)), Text: c.Clock.RewriteTimestamps(a.Text)}
 		if a.Source != "" {
 			item.Source = a.Source
 			item.Line = a.Line

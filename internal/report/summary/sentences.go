@@ -3,8 +3,6 @@ package summary
 import (
 	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"zlog/internal/data/diagnosis"
 )
@@ -52,8 +50,3 @@ func labeled(label, text string) string {
 
 // Words returns a constant such as "root-cause" as it is shown to the reader.
 func Words[T ~string](constant T) string { return strings.ReplaceAll(string(constant), "-", " ") }
-
-func capitalize(s string) string {
-	r, n := utf8.DecodeRuneInString(s)
-	return string(unicode.ToUpper(r)) + s[n:]
-}

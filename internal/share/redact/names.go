@@ -4,6 +4,8 @@ import (
 	"iter"
 	"strings"
 	"unicode"
+
+	"zlog/internal/base/textutil"
 )
 
 // A name can be any text, such as "anna@acme.com (Anna Lindqvist)". It gets one alias where it appears in full, and its
@@ -38,7 +40,7 @@ func (r *Redactor) indexName(name string) {
 	}
 
 	// A value made of common words, or a word with punctuation around it, could match the fixed text of a message.
-	inner := strings.TrimFunc(name, func(c rune) bool { return !isLetterOrDigit(c) })
+	inner := strings.TrimFunc(name, func(c rune) bool { return !textutil.IsLetterOrDigit(c) })
 	if distinctive && !looksLikeHost(inner) {
 		r.compoundIndex.add(lowerASCII(name))
 	}

@@ -3,6 +3,8 @@ package redact
 import (
 	"strings"
 	"sync"
+
+	"zlog/internal/base/textutil"
 )
 
 // In a sentence or command that zlog wrote, only the values that were filled in are private. Two things could harm the
@@ -131,7 +133,7 @@ func (r *Redactor) isWordOfSentence(s string, from, to int) bool {
 }
 
 func countWords(s string) int {
-	return len(strings.FieldsFunc(s, func(c rune) bool { return !isLetterOrDigit(c) && c != '_' }))
+	return len(strings.FieldsFunc(s, func(c rune) bool { return !textutil.IsLetterOrDigit(c) && c != '_' }))
 }
 
 func previousWordStart(s string, at int) int {

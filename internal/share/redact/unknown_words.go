@@ -4,7 +4,8 @@ import (
 	_ "embed"
 	"iter"
 	"strings"
-	"unicode"
+
+	"zlog/internal/base/textutil"
 )
 
 // dictionary lists common English and technical words that do not occur in OpenZiti's log statements.
@@ -123,7 +124,7 @@ func (r *Redactor) unknownWords(s string) iter.Seq2[int, int] {
 
 // isHarmlessWord reports whether word needs neither an alias nor a review.
 func (r *Redactor) isHarmlessWord(word string) bool {
-	if len(word) < 2 || !strings.ContainsFunc(word, isLetterOrDigit) || isScalar(word) {
+	if len(word) < 2 || !strings.ContainsFunc(word, textutil.IsLetterOrDigit) || isScalar(word) {
 		return true // punctuation, a single letter or a number
 	}
 	return r.isCommonCompound(word) || r.isAlias(word) || r.isAllowed(word) || hasFileExtension(word)
@@ -133,9 +134,7 @@ func (r *Redactor) isHarmlessWord(word string) bool {
 var programExtensions = newStringSet(`go c h s py js ts rs java sh so dll exe service sock pid lock tmp`)
 
 // isNonASCIISymbol reports whether c is a non-ASCII character other than a letter or digit, such as a box-drawing one.
-func isNonASCIISymbol(c rune) bool { return c >= 0x80 && !isLetterOrDigit(c) }
-
-func isLetterOrDigit(c rune) bool { return unicode.IsLetter(c) || unicode.IsDigit(c) }
+func isNonASCIISymbol(c rune) bool { return c >= 0x80 && !textutil.IsLetterOrDigit(c) }
 
 // isSourceLocation reports whether s, which has no spaces, is a function name or file position from a stack trace:
 //

@@ -23,7 +23,7 @@ func laggingSince(sources []diagnosis.Source) time.Time {
 	ends := map[string]time.Time{}
 	for i := range sources {
 		if s := &sources[i]; !s.Last.IsZero() {
-			ends[s.Node] = later(ends[s.Node], s.Last.Time)
+			ends[s.Node] = event.Later(ends[s.Node], s.Last.Time)
 		}
 	}
 	times := slices.SortedFunc(maps.Values(ends), time.Time.Compare)

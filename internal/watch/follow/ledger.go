@@ -129,7 +129,7 @@ func (l *Ledger) Observe(
 			incidents = append([]*Incident{incident}, incidents...)
 		}
 		for _, incident := range incidents {
-			incident.Newest.Time = later(incident.Newest.Time, latestEvidenceTime(d))
+			incident.Newest.Time = event.Later(incident.Newest.Time, latestEvidenceTime(d))
 			if why != "" {
 				incident.Open = false
 				incident.logTimeAtEnd = l.logTime
@@ -181,7 +181,7 @@ func isMereSymptom(
 // continues, if any.
 func (l *Ledger) reopen(incident *Incident, d *diagnosis.Diagnosis, isExplained, isOver bool) *Incident {
 	newest := latestEvidenceTime(d)
-	isNews := !isOver || l.reportedUntil.IsZero() || later(d.Last.Time, d.Until.Time).After(l.reportedUntil)
+	isNews := !isOver || l.reportedUntil.IsZero() || event.Later(d.Last.Time, d.Until.Time).After(l.reportedUntil)
 	switch {
 	case isExplained, incident != nil && incident.partOf != nil:
 		return nil
@@ -198,7 +198,7 @@ func (l *Ledger) reopen(incident *Incident, d *diagnosis.Diagnosis, isExplained,
 	incident.reported = nil
 	incident.CountDigits = 0
 	incident.update(d)
-	incident.Newest.Time = later(incident.Newest.Time, newest)
+	incident.Newest.Time = event.Later(incident.Newest.Time, newest)
 
 	if !isNews {
 		return nil
@@ -340,7 +340,7 @@ func recoveredAt(t diagnosis.Time) string { return "recovered at " + t.UTC().For
 // failsAgain reports whether d is ongoing, with a failure since inc was resolved. The lines that it quotes may all be
 // older, as when a backend that refused connections now resets them.
 func (inc *Incident) failsAgain(d *diagnosis.Diagnosis) bool {
-	resolvedAt := later(inc.Last.Last.Time, inc.Last.Until.Time)
+	resolvedAt := event.Later(inc.Last.Last.Time, inc.Last.Until.Time)
 	return d.Status == diagnosis.Ongoing && d.Last.Sub(resolvedAt) > event.Simultaneous
 }
 
@@ -372,7 +372,7 @@ func (inc *Incident) hasRecurred(d *diagnosis.Diagnosis) bool {
 	}
 	for i := range d.Evidence {
 		e := &d.Evidence[i]
-		if showed[e.Signature] && later(e.Time.Time, e.Last.Time).After(inc.Newest.Time) {
+		if showed[e.Signature] && event.Later(e.Time.Time, e.Last.Time).After(inc.Newest.Time) {
 			return true
 		}
 	}
@@ -456,9 +456,7 @@ func countDigits(n int) int {
 func latestEvidenceTime(d *diagnosis.Diagnosis) time.Time {
 	var t time.Time
 	for i := range d.Evidence {
-		t = later(t, later(d.Evidence[i].Time.Time, d.Evidence[i].Last.Time))
+		t = event.Later(t, event.Later(d.Evidence[i].Time.Time, d.Evidence[i].Last.Time))
 	}
 	return t
 }
-
-func later(a, b time.Time) time.Time { return slices.MaxFunc([]time.Time{a, b}, time.Time.Compare) }

@@ -138,7 +138,7 @@ func (s *Session) Run(ctx context.Context) (*analysis.Outcome, error) {
 		if ctx.Err() == nil || !src.file.Pipe {
 			src.parser.Flush(true)
 		}
-		s.logTime = later(s.logTime, src.parser.LastTime())
+		s.logTime = event.Later(s.logTime, src.parser.LastTime())
 	}
 
 	s.sources.drainUnfollowedFiles()
@@ -245,7 +245,7 @@ func (s *Session) read() bool {
 		if !more {
 			src.parser.Flush(quiet)
 		}
-		s.logTime = later(s.logTime, src.parser.LastTime())
+		s.logTime = event.Later(s.logTime, src.parser.LastTime())
 	}
 	return more
 }

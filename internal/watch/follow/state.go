@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/input/fileio"
 	"zlog/internal/model/intake"
 	"zlog/parser"
@@ -126,7 +127,7 @@ func (st *state) rewind(history *intake.Saved) (end time.Time) {
 		if p == nil {
 			continue
 		}
-		end = later(end, p.Summary.Last.Time)
+		end = event.Later(end, p.Summary.Last.Time)
 		if !p.Done && p.locate() != "" {
 			rewound[p.Summary.Name] = true
 			delete(history.Warnings, p.Summary.Name)

@@ -12,6 +12,8 @@ import (
 	"strings"
 	"sync/atomic"
 	"time"
+
+	"zlog/internal/data/event"
 )
 
 // Fetch downloads all lines of a selection.
@@ -85,11 +87,11 @@ func (f *Fetch) Run(ctx context.Context) ([]NodeStats, []MissingRange, error) {
 		narrow := f.Sel
 		narrow.Span = Span{buckets[0].First, buckets[0].Last}
 		for _, b := range buckets {
-			narrow.Span.From = earlier(narrow.Span.From, b.First)
-			narrow.Span.To = later(narrow.Span.To, b.Last)
+			narrow.Span.From = event.Earlier(narrow.Span.From, b.First)
+			narrow.Span.To = event.Later(narrow.Span.To, b.Last)
 		}
-		narrow.Span.From = later(narrow.Span.From.Add(-time.Microsecond), f.Sel.Span.From)
-		narrow.Span.To = earlier(narrow.Span.To.Add(time.Microsecond), f.Sel.Span.To)
+		narrow.Span.From = event.Later(narrow.Span.From.Add(-time.Microsecond), f.Sel.Span.From)
+		narrow.Span.To = event.Earlier(narrow.Span.To.Add(time.Microsecond), f.Sel.Span.To)
 		if w := bucketWidth(narrow.Span); w < firstWidth {
 			if buckets, err = run.histogram(ctx, narrow, w); err != nil {
 				return nil, nil, err
@@ -167,10 +169,6 @@ func bucketWidth(s Span) time.Duration {
 	return max(2*time.Second, min(d.Truncate(time.Second), maxBucketWidth))
 }
 
-func earlier(a, b time.Time) time.Time { return slices.MinFunc([]time.Time{a, b}, time.Time.Compare) }
-
-func later(a, b time.Time) time.Time { return slices.MaxFunc([]time.Time{a, b}, time.Time.Compare) }
-
 // chunk is the time range of one request, with the number of lines expected in it.
 type chunk struct {
 	span    Span
@@ -213,7 +211,7 @@ func leadingOverlap(buckets []Bucket) (n int, lines int64) {
 		}
 		n = n + 1
 		lines = lines + b.Count
-		end = later(end, b.Last.Add(b.Margin))
+		end = event.Later(end, b.Last.Add(b.Margin))
 	}
 	return n, lines
 }

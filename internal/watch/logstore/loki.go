@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"github.com/tidwall/gjson"
+
+	"zlog/internal/data/event"
 )
 
 // loki is the Store for Grafana Loki, tested against its main branch of November 2026. Loki deduplicates the lines of a
@@ -174,7 +176,7 @@ func (lo *loki) Lines(ctx context.Context, sel Selection) ([]Line, error) {
 func splitSpan(s Span, maxLength time.Duration) []Span {
 	var out []Span
 	for from := s.From; from.Before(s.To); from = from.Add(maxLength) {
-		out = append(out, Span{from, earlier(from.Add(maxLength), s.To)})
+		out = append(out, Span{from, event.Earlier(from.Add(maxLength), s.To)})
 	}
 	return out
 }

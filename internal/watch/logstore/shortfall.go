@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
 )
 
 // A response can be well formed and still lack lines: a connection may end after a whole row, and a proxy may limit the
@@ -81,10 +82,10 @@ func (c chunk) shortfall(lines []Line) (missing int64, span Span) {
 		to, _ := slices.BinarySearch(times[b.Node], checked.To.UnixNano())
 		if got := int64(to - from); got < want {
 			missing += want - got
-			span = Span{earlier(span.From, whole.From), later(span.To, whole.To)}
+			span = Span{event.Earlier(span.From, whole.From), event.Later(span.To, whole.To)}
 		}
 	}
-	return missing, Span{later(span.From, c.span.From), earlier(span.To, c.span.To)}
+	return missing, Span{event.Later(span.From, c.span.From), event.Earlier(span.To, c.span.To)}
 }
 
 // useCountedNames gives each line the node name under which the store counted it.

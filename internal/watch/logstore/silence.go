@@ -1,6 +1,10 @@
 package logstore
 
-import "time"
+import (
+	"time"
+
+	"zlog/internal/data/event"
+)
 
 const (
 	minSilence = 10 * time.Minute
@@ -35,7 +39,7 @@ func (a *Activity) Silent(at time.Time) bool {
 
 func (a *Activity) add(b Bucket) {
 	a.LongestPause = max(a.LongestPause, b.First.Sub(a.Last))
-	a.Last = later(a.Last, b.Last)
+	a.Last = event.Later(a.Last, b.Last)
 }
 
 // silentSince returns the time of the last line if all nodes together are silent now, and otherwise the zero time.

@@ -6,6 +6,8 @@ import (
 	"maps"
 	"slices"
 	"time"
+
+	"zlog/internal/data/event"
 )
 
 // Tail reads a selection from its start and then polls for new lines.
@@ -68,7 +70,7 @@ func (t *Tail) Run(ctx context.Context) error {
 
 		from = next
 		if len(lines) > 0 {
-			next = later(from, earlier(time.Unix(0, lines[len(lines)-1].Time), t.Now()).Add(-t.MaxDelay))
+			next = event.Later(from, event.Earlier(time.Unix(0, lines[len(lines)-1].Time), t.Now()).Add(-t.MaxDelay))
 		}
 		maps.DeleteFunc(emitted, func(l Line, _ int) bool { return l.Time < from.UnixNano() })
 	}
@@ -79,7 +81,7 @@ func (t *Tail) Run(ctx context.Context) error {
 // lines since then that were emitted.
 func (t *Tail) readBacklog(ctx context.Context) (time.Time, map[Line]int, error) {
 	now := t.Now()
-	from := later(t.Sel.Span.From, now.Add(-t.MaxDelay))
+	from := event.Later(t.Sel.Span.From, now.Add(-t.MaxDelay))
 	emitted := map[Line]int{}
 	f := &Fetch{Store: t.Store, Sel: t.Sel, Emit: func(l Line) error {
 		if l.Time >= from.UnixNano() {
