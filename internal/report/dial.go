@@ -10,20 +10,21 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event/dialreason"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/report/summary"
 )
 
 // dialFailureLocations describes where a dial fails, for each step.
-var dialFailureLocations = map[string]string{
-	"intercept":      "at the client, which does not intercept the service",
-	"client-login":   "at the client, which is not authenticated",
-	"client-session": "at the client, which has no session",
-	"ingress-router": "at the client's edge router",
-	"controller":     "at the controller",
-	"path":           "on the path between routers",
-	"egress-router":  "at the terminating router",
-	"host":           "at the hosting tunneler",
-	"server":         "at the backend server",
+var dialFailureLocations = map[dialstep.Step]string{
+	dialstep.Intercept:     "at the client, which does not intercept the service",
+	dialstep.ClientLogin:   "at the client, which is not authenticated",
+	dialstep.ClientSession: "at the client, which has no session",
+	dialstep.Ingress:       "at the client's edge router",
+	dialstep.Controller:    "at the controller",
+	dialstep.Path:          "on the path between routers",
+	dialstep.Egress:        "at the terminating router",
+	dialstep.Host:          "at the hosting tunneler",
+	dialstep.Server:        "at the backend server",
 }
 
 // dialMarks has the symbol of a service in every view.
@@ -152,7 +153,7 @@ func (t *textReport) dialHeadline(d *diagnosis.Dial) string {
 		return "Dials " + subject + " succeed"
 	case d.Status == diagnosis.DialsRecovered:
 		return "Dials " + subject + " have recovered"
-	case d.Status == diagnosis.DialsBlocked && d.Step == "client-login":
+	case d.Status == diagnosis.DialsBlocked && d.Step == dialstep.ClientLogin:
 		return d.Blocked + " is not authenticated, so it cannot dial service " + d.Service
 	case d.Status == diagnosis.DialsUnconfirmed:
 		return strings.TrimSpace("The last dial " + subject + " failed " + dialFailureLocations[d.Step])
@@ -355,7 +356,7 @@ func (t *textReport) dialRow(s *diagnosis.DialSummary) string {
 		return counts + "; no later success is logged"
 	case s.IncidentFailures > 0:
 		return strings.TrimSuffix(counts+", "+dialFailureLocations[s.Step], ", ")
-	case s.Blocked != "" && s.Step == "intercept":
+	case s.Blocked != "" && s.Step == dialstep.Intercept:
 		counts += "; " + s.Blocked + " has no access to it"
 	case s.Blocked != "":
 		counts += "; " + s.Blocked + " is not authenticated"

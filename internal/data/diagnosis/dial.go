@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"zlog/internal/base/table"
+	"zlog/internal/data/event/dialstep"
 )
 
 // DialSchema identifies the JSON format of a Dial.
@@ -33,12 +34,12 @@ type DialSummary struct {
 	Dials            int        `json:"dials"`
 	Failed           int        `json:"failed"`
 	IncidentFailures int        `json:"trouble"` // failures in the current incident
-	// Step is the failing step: StepNone if dials succeed, "" if undetermined.
-	Step          string `json:"step"`
-	Resolved      bool   `json:"resolved,omitempty"` // Status is DialsResolved
-	IncidentDials int    `json:"among,omitempty"`    // dials from the first of IncidentFailures to the last
-	LastAttempt   Time   `json:"last_attempt,omitzero"`
-	Outdated      bool   `json:"outdated,omitempty"` // Status is DialsOutdated
+	// Step is the failing step: dialstep.None if dials succeed, "" if undetermined.
+	Step          dialstep.Step `json:"step"`
+	Resolved      bool          `json:"resolved,omitempty"` // Status is DialsResolved
+	IncidentDials int           `json:"among,omitempty"`    // dials from the first of IncidentFailures to the last
+	LastAttempt   Time          `json:"last_attempt,omitzero"`
+	Outdated      bool          `json:"outdated,omitempty"` // Status is DialsOutdated
 	// UntracedDials counts the failed dials whose lines name no service, and which may have been for this one.
 	UntracedDials int `json:"untraced_dials,omitempty"`
 
@@ -126,10 +127,10 @@ func (r *Result) TracedIn(lead *Diagnosis, service string) *Diagnosis {
 
 // DialStep is one stage of a dial.
 type DialStep struct {
-	Step     string     `json:"step"`
-	State    StepState  `json:"state"`
-	Node     string     `json:"node"`
-	Evidence []Evidence `json:"evidence"`
+	Step     dialstep.Step `json:"step"`
+	State    StepState     `json:"state"`
+	Node     string        `json:"node"`
+	Evidence []Evidence    `json:"evidence"`
 }
 
 // StepState is the outcome of a dial at one step or hop.
@@ -141,9 +142,6 @@ const (
 	StepFailed  StepState = "failed"
 	StepNotSeen StepState = "not-seen"
 )
-
-// StepNone is the failing step of dials that succeed.
-const StepNone = "none"
 
 // Hop is a component on the path of a dial.
 type Hop struct {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/base/panics"
+	"zlog/internal/data/event/dialstep"
 )
 
 // Many lines about a dial have no circuit ID, so any two with the same subject, such as a service, may be about the
@@ -28,7 +29,7 @@ const (
 // A Dial is a line about a dial.
 type Dial struct {
 	At       time.Time
-	Step     string // the step whose node logged the line; two lines about one dial are from different steps
+	Step     dialstep.Step // the step whose node logged the line; two lines about one dial are from different steps
 	Subjects []Subject
 }
 

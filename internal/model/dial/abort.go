@@ -9,6 +9,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/dialreason"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
 )
@@ -96,7 +97,7 @@ func (l *processLog) blameBackend() {
 		_, losesDials := health.FirstBetween(lost, at.Add(-event.Nearby), at.Add(event.Nearby))
 		if o.arrival.hasTimedOut || !losesDials && o.awaitsHostTimeout() {
 			atBackend := *o.kind
-			atBackend.step = "server"
+			atBackend.step = dialstep.Server
 			atBackend.reason = dialreason.NoAnswer
 			atBackend.target = o.arrival.server
 			o.kind = &atBackend
@@ -112,7 +113,7 @@ func (o *observation) awaitsHostTimeout() bool {
 	return wasRunning && !o.arrival.superseded && end.Sub(o.arrival.firstTime()) < connectTimeout
 }
 
-func (o *observation) isAbortedAtBackend() bool { return o.isAbort && o.step == "server" }
+func (o *observation) isAbortedAtBackend() bool { return o.isAbort && o.step == dialstep.Server }
 
 // hangsAtBackend reports whether clients keep aborting dials whose host is waiting for the backend server.
 func (q inquiry) hangsAtBackend() bool {

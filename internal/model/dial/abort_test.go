@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/health"
 )
@@ -35,16 +36,16 @@ func TestAbort_JoinsItsArrival(t *testing.T) {
 	for name, c := range map[string]struct {
 		n      *Network
 		failed int
-		step   string
+		step   dialstep.Step
 	}{
 		"the host is still waiting":  {withAnna(60, own(), abortedAt(40, 1)), 1, "server"},
 		"the host times out":         {withAnna(300, own(), abortedAt(40, 1), timeout), 1, "server"},
 		"the host never times out":   {withAnna(300, own(), abortedAt(40, 1)), 1, ""},
 		"another dial never arrives": {withAnna(60, own(), abortedAt(40, 1), abortedAt(50, 2)), 1, ""},
-		"another socket":             {withAnna(60, own(), abortedAt(40, 2)), 0, stepNone},
+		"another socket":             {withAnna(60, own(), abortedAt(40, 2)), 0, dialstep.None},
 		"another client":             {withAnna(60, arrivedAt(0, 1, "ben"), abortedAt(40, 1)), 0, ""},
-		"a write fails at once":      {withAnna(60, own(), abortedAt(2, 1)), 0, stepNone},
-		"a keepalive expires later":  {withAnna(300, own(), abortedAt(200, 1)), 0, stepNone},
+		"a write fails at once":      {withAnna(60, own(), abortedAt(2, 1)), 0, dialstep.None},
+		"a keepalive expires later":  {withAnna(300, own(), abortedAt(200, 1)), 0, dialstep.None},
 		"the next dial is pending":   {withAnna(45, own(), arrivedAt(8, 2, "anna"), abortedAt(40, 1)), 1, "server"},
 	} {
 		if d := c.n.AnalyzeService("wiki"); d.Dials != 1 || d.Failed != c.failed || d.Step != c.step {

@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/dialreason"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/model/change"
 )
 
@@ -48,7 +49,7 @@ func (n *Network) Report(state *ServiceState) *diagnosis.Dial {
 	}
 
 	nodes := n.nodesByStep(d)
-	for _, step := range Steps {
+	for _, step := range dialstep.All {
 		s := diagnosis.DialStep{Step: step, State: d.stateAtStep(step), Node: nodes[step],
 			Evidence: []diagnosis.Evidence{}}
 		if s.State == diagnosis.StepFailed {
@@ -95,7 +96,7 @@ func (n *Network) lastOutcome(service string) *diagnosis.DialState {
 // countUnnamedFailures counts the failed dials of clients whose service no log names.
 func (n *Network) countUnnamedFailures() int {
 	return countDials(slices.DeleteFunc(slices.Clone(n.outcomes("")),
-		func(o *observation) bool { return o.ok || o.service != "" || o.loggedBy != "client" }))
+		func(o *observation) bool { return o.ok || o.service != "" || o.loggedBy != dialstep.Client }))
 }
 
 // PrecedingChanges returns the last changes before the dials of d began to fail.
@@ -161,7 +162,7 @@ func (d *Dial) evidence() []*event.Match {
 
 	decisive := slices.Clone(d.decisive)
 	slices.SortStableFunc(decisive, func(a, b *observation) int {
-		return cmp.Compare(stepIndex(b.loggedBy), stepIndex(a.loggedBy))
+		return cmp.Compare(b.loggedBy.Index(), a.loggedBy.Index())
 	})
 
 	seen := map[string]bool{}
@@ -175,76 +176,76 @@ func (d *Dial) evidence() []*event.Match {
 }
 
 // stateAtStep returns whether the dials passed a step, failed at it, or were not seen there.
-func (d *Dial) stateAtStep(step string) diagnosis.StepState {
-	passed := stepIndex(d.Step) - 1
+func (d *Dial) stateAtStep(step dialstep.Step) diagnosis.StepState {
+	passed := d.Step.Index() - 1
 	switch {
 	case step == d.Step:
 		return diagnosis.StepFailed
-	case d.Step == stepNone:
+	case d.Step == dialstep.None:
 		return diagnosis.StepOK
 	case d.Step == "":
-		passed = stepIndex(map[string]string{
-			dialreason.Unanswered:   "client-session",
-			dialreason.NobodyHosts:  "controller",
-			dialreason.RouteError:   "controller",
-			dialreason.RouteTimeout: "controller",
-			dialreason.HostLeft:     "path",
-			dialreason.HostRefused:  "egress-router",
-			dialreason.HostSilent:   "egress-router",
-		}[d.Why])
+		passed = map[string]dialstep.Step{
+			dialreason.Unanswered:   dialstep.ClientSession,
+			dialreason.NobodyHosts:  dialstep.Controller,
+			dialreason.RouteError:   dialstep.Controller,
+			dialreason.RouteTimeout: dialstep.Controller,
+			dialreason.HostLeft:     dialstep.Path,
+			dialreason.HostRefused:  dialstep.Egress,
+			dialreason.HostSilent:   dialstep.Egress,
+		}[d.Why].Index()
 	// Without a terminator there is no path to try.
 	case d.Why == dialreason.NoInstance || len(d.decisive) > 0 && d.decisive[0].reason == dialreason.NobodyHosts:
-		passed = min(passed, stepIndex("controller"))
+		passed = min(passed, dialstep.Controller.Index())
 	}
 
-	if stepIndex(step) <= passed {
+	if step.Index() <= passed {
 		return diagnosis.StepOK
 	}
 	return diagnosis.StepNotSeen
 }
 
 // nodesByStep returns the name of the node at each step, where it is known.
-func (n *Network) nodesByStep(d *Dial) map[string]string {
-	out := map[string]string{}
-	set := func(step, name string) { out[step] = cmp.Or(out[step], name) }
+func (n *Network) nodesByStep(d *Dial) map[dialstep.Step]string {
+	out := map[dialstep.Step]string{}
+	set := func(step dialstep.Step, name string) { out[step] = cmp.Or(out[step], name) }
 
 	observations := d.failing
 	if len(observations) == 0 {
 		observations = d.successes
 	}
 	if d.client != nil {
-		set("intercept", d.client.node.Label())
+		set(dialstep.Intercept, d.client.node.Label())
 		observations = slices.DeleteFunc(slices.Clone(observations), func(o *observation) bool {
 			return o.clientKey != n.names.Clients.Find(d.client.clientKey())
 		})
 	}
 
 	captures := n.captures(d)
-	set("egress-router", cmp.Or(captures[capture.Egress], captures[capture.To]))
-	set("host", captures[capture.Host])
-	set("server", captures[capture.Server])
+	set(dialstep.Egress, cmp.Or(captures[capture.Egress], captures[capture.To]))
+	set(dialstep.Host, captures[capture.Host])
+	set(dialstep.Server, captures[capture.Server])
 
 	for _, o := range slices.Backward(slices.Concat(observations, lastDialOfClient(observations))) {
 		switch o.loggedBy {
-		case "client":
-			set("intercept", o.log.node.Label())
-			set("ingress-router", o.log.onlyRouter())
-		case "host", "server":
-			set("host", o.log.node.Label())
-			set("server", o.server)
+		case dialstep.Client:
+			set(dialstep.Intercept, o.log.node.Label())
+			set(dialstep.Ingress, o.log.onlyRouter())
+		case dialstep.Host, dialstep.Server:
+			set(dialstep.Host, o.log.node.Label())
+			set(dialstep.Server, o.server)
 		default:
 			set(o.loggedBy, o.log.node.Label())
 		}
 	}
 
-	set("intercept", n.failingClient(d))
-	set("ingress-router", captures[capture.Router])
+	set(dialstep.Intercept, n.failingClient(d))
+	set(dialstep.Ingress, captures[capture.Router])
 	// The host that was dialed is missing, and the dials reached none of the known ones.
 	if d.Why == dialreason.NoInstance {
-		out["egress-router"], out["host"] = "", ""
+		out[dialstep.Egress], out[dialstep.Host] = "", ""
 	}
-	out["client-login"] = out["intercept"]
-	out["client-session"] = out["intercept"]
+	out[dialstep.ClientLogin] = out[dialstep.Intercept]
+	out[dialstep.ClientSession] = out[dialstep.Intercept]
 	return out
 }
 
@@ -252,7 +253,7 @@ func (n *Network) nodesByStep(d *Dial) map[string]string {
 // precedence, so that a path shows one dial and not a mixture of several.
 func lastDialOfClient(all []*observation) []*observation {
 	for _, last := range slices.Backward(all) {
-		if last.loggedBy == "client" {
+		if last.loggedBy == dialstep.Client {
 			return slices.DeleteFunc(slices.Clone(all),
 				func(o *observation) bool { return o.timeDistance(last) > maxLogDelay })
 		}
@@ -267,13 +268,20 @@ func (n *Network) path(d *Dial) []diagnosis.Hop {
 		return hops
 	}
 
-	roles := map[string]string{
-		"intercept": "client", "client-login": "client", "client-session": "client", "ingress-router": "router",
-		"controller": "controller", "path": "link", "egress-router": "router", "host": "host", "server": "server",
+	roles := map[dialstep.Step]string{
+		dialstep.Intercept:     "client",
+		dialstep.ClientLogin:   "client",
+		dialstep.ClientSession: "client",
+		dialstep.Ingress:       "router",
+		dialstep.Controller:    "controller",
+		dialstep.Path:          "link",
+		dialstep.Egress:        "router",
+		dialstep.Host:          "host",
+		dialstep.Server:        "server",
 	}
 	nodes := n.nodesByStep(d)
 
-	for _, step := range Steps {
+	for _, step := range dialstep.All {
 		hop := diagnosis.Hop{Role: roles[step], Node: nodes[step], State: d.stateAtStep(step)}
 		hop.Nameless = slices.ContainsFunc(n.orderedLogs,
 			func(l *processLog) bool { return l.node.Nameless && l.node.Name == hop.Node })
@@ -282,19 +290,19 @@ func (n *Network) path(d *Dial) []diagnosis.Hop {
 				hops = hops[:0]
 			}
 			hops = append(hops, hop)
-			if next := nodes["egress-router"]; step == "path" && next != "" {
+			if next := nodes[dialstep.Egress]; step == dialstep.Path && next != "" {
 				hops = append(hops, diagnosis.Hop{Role: "router", Node: next, State: diagnosis.StepNotSeen})
 			}
 			break
 		}
 
-		optionalHost := step == "host" && d.Step != ""
-		optional := step == "egress-router" || step == "server" || optionalHost
+		optionalHost := step == dialstep.Host && d.Step != ""
+		optional := step == dialstep.Egress || step == dialstep.Server || optionalHost
 		uninformative := hop.Node == "" || hop.State != diagnosis.StepOK && d.Step != ""
 		switch {
-		case step == "client-login", step == "client-session", step == "path":
+		case step == dialstep.ClientLogin, step == dialstep.ClientSession, step == dialstep.Path:
 		case optional && uninformative:
-		case step == "host" && hop.Node != "" && hop.Node == nodes["egress-router"]: // the router is the host
+		case step == dialstep.Host && hop.Node != "" && hop.Node == nodes[dialstep.Egress]: // the router is the host
 		default:
 			hops = append(hops, hop)
 		}

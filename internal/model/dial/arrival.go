@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/dialstep"
 )
 
 // minConnectTimeout is the earliest that Linux gives up on a backend server, in a log that has only whole seconds.
@@ -34,7 +35,7 @@ func groupByFailingCaller(observations []*observation) map[caller][]*observation
 	callerOf := func(o *observation) caller { return caller{o.log, o.service, o.client, o.socket} }
 	hasArrived := map[caller]bool{} // has a key for each caller with a failure
 	for _, o := range observations {
-		if !o.ok && o.loggedBy == "host" && !o.folded {
+		if !o.ok && o.loggedBy == dialstep.Host && !o.folded {
 			hasArrived[callerOf(o)] = false
 		}
 	}
@@ -60,7 +61,7 @@ func groupByFailingCaller(observations []*observation) map[caller][]*observation
 	}
 
 	for _, o := range observations {
-		if o.loggedBy != "host" || o.folded {
+		if o.loggedBy != dialstep.Host || o.folded {
 			continue
 		}
 		c := groupOf(callerOf(o))

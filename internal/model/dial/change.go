@@ -11,6 +11,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/dialreason"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/model/change"
 )
 
@@ -73,7 +74,7 @@ func (r *reader) addChange(l *processLog, m *event.Match) {
 // addHostingChange records a change if a tunneler begins to host a service at another address than before, or a service
 // that it did not host when it first listed its services.
 func (r *reader) addHostingChange(l *processLog, m *event.Match, service string) {
-	c := change.Change{Line: m, Affects: []string{"server"}, Service: service}
+	c := change.Change{Line: m, Affects: []string{string(dialstep.Server)}, Service: service}
 	was, hosted := l.hosts[service]
 	switch is := m.Capture(capture.Server); {
 	case was != "" && is != "" && was != is:
@@ -127,7 +128,7 @@ func (n *Network) selectChanges(d *Dial) {
 		routers[o.log.node.RouterID] = true
 	}
 	delete(routers, "")
-	if d.Step == "egress-router" && d.Why != dialreason.Misconfigured { // the failures name only the initiating router
+	if d.Step == dialstep.Egress && d.Why != dialreason.Misconfigured { // the failures name only the initiating router
 		clear(routers)
 		if egress := d.captures[capture.Egress]; egress != "" {
 			routers[cmp.Or(n.routers.IDOf[egress], egress)] = true
@@ -143,7 +144,7 @@ func (n *Network) selectChanges(d *Dial) {
 		}
 		onPath := c.Router == "" || len(routers) == 0 || routers[c.Router]
 		onService := c.Service == "" || n.names.Services.Name(c.Service) == d.Service
-		if onPath && onService && c.CanBreak(d.Step, d.Why) {
+		if onPath && onService && c.CanBreak(string(d.Step), d.Why) {
 			d.changes = append(d.changes, c)
 		}
 	}

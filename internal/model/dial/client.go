@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/dialreason"
+	"zlog/internal/data/event/dialstep"
 )
 
 // maxInaccessibleServices is how many services a client may lack before its restricted access is taken to be
@@ -28,7 +29,7 @@ func (n *Network) classifyWithoutFailures(d *Dial) {
 
 	hasSucceeded := func(l *processLog) bool { return succeeded[n.names.Clients.Find(l.clientKey())] }
 	for _, l := range n.possibleClients() {
-		if isClient := l.intercepts || l.steps["client"]; isClient && (d.client == nil || hasSucceeded(l)) {
+		if isClient := l.intercepts || l.steps[dialstep.Client]; isClient && (d.client == nil || hasSucceeded(l)) {
 			d.client = l
 		}
 	}
@@ -37,11 +38,11 @@ func (n *Network) classifyWithoutFailures(d *Dial) {
 	intercepts := d.client != nil && d.client.intercepted[d.Service] != nil
 	switch {
 	case d.client == nil && knownToWork, d.client != nil && hasSucceeded(d.client):
-		d.Step = stepNone
+		d.Step = dialstep.None
 	case d.client == nil:
 		d.Missing = append(d.Missing, "the log from the client that cannot dial "+d.Service)
 	case intercepts && n.onlyClient != nil && len(d.all) == 0 && n.others.worksFor(d.Service):
-		d.blame(d.client, "intercept", dialreason.NotCaught)
+		d.blame(d.client, dialstep.Intercept, dialreason.NotCaught)
 		d.originLines = append(d.originLines, d.client.intercepted[d.Service])
 	case len(d.successes) == 0:
 		d.Missing = append(d.Missing, "logs that cover a dial of "+d.Service)
@@ -78,7 +79,7 @@ func (n *Network) blameLogin(d *Dial) bool {
 			continue
 		}
 
-		d.blame(l, "client-login", dialreason.NotLoggedIn)
+		d.blame(l, dialstep.ClientLogin, dialreason.NotLoggedIn)
 		d.originLines = append(d.originLines, l.authFailure)
 		return true
 	}
@@ -100,7 +101,7 @@ func (n *Network) blameAccess(d *Dial) bool {
 			continue
 		}
 
-		d.blame(l, "intercept", dialreason.NotOffered)
+		d.blame(l, dialstep.Intercept, dialreason.NotOffered)
 		if m := l.removed[d.Service]; m != nil {
 			d.originLines = append(d.originLines, m)
 			d.captures[capture.Withdrawn] = n.timeOfDay(m)
@@ -119,7 +120,7 @@ func (n *Network) isClientInQuestion(l *processLog, d *Dial) bool {
 }
 
 // blame records that the dials of a client never reach the network.
-func (d *Dial) blame(client *processLog, step, why string) {
+func (d *Dial) blame(client *processLog, step dialstep.Step, why string) {
 	d.Step = step
 	d.Why = why
 	d.client = client
@@ -137,7 +138,7 @@ func (n *Network) possibleClients() []*processLog {
 		if n.onlyClient != nil {
 			return l.node.Name != n.onlyClient.Name
 		}
-		return l.steps["host"] && !l.steps["client"] && !l.intercepts
+		return l.steps[dialstep.Host] && !l.steps[dialstep.Client] && !l.intercepts
 	})
 }
 

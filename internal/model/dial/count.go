@@ -1,21 +1,32 @@
 package dial
 
-import "slices"
+import (
+	"slices"
+
+	"zlog/internal/data/event/dialstep"
+)
+
+// The vantage points that are not steps of a dial.
+const (
+	clientAborts  dialstep.Step = "aborts"
+	circuitEvents dialstep.Step = "events"
+)
 
 // vantagePoints are the kinds of log that observe dials. Circuit events repeat the controller's log, so they count as a
 // separate one. So do the connections that a client aborts, whose dials it reports again if a response
 // comes after all. The first six each see a dial once, and a host also sees every retry of a failed dial.
-var vantagePoints = [...]string{
-	"client", "aborts", "ingress-router", "controller", "events", "egress-router", "host", "server",
+var vantagePoints = [...]dialstep.Step{
+	dialstep.Client, clientAborts, dialstep.Ingress, dialstep.Controller, circuitEvents,
+	dialstep.Egress, dialstep.Host, dialstep.Server,
 }
 
 // vantagePoint returns the kind of log in which an observation was made.
-func (o *observation) vantagePoint() string {
+func (o *observation) vantagePoint() dialstep.Step {
 	if o.isEvent {
-		return "events"
+		return circuitEvents
 	}
 	if o.isAbort {
-		return "aborts"
+		return clientAborts
 	}
 	return o.loggedBy
 }
@@ -24,7 +35,7 @@ func (o *observation) vantagePoint() string {
 func (o *observation) countedAt(yield func(int) bool) {
 	i := slices.Index(vantagePoints[:], o.vantagePoint())
 	if i >= 0 && yield(i) && o.isFinalAbort {
-		yield(slices.Index(vantagePoints[:], "client"))
+		yield(slices.Index(vantagePoints[:], dialstep.Client))
 	}
 }
 
@@ -55,7 +66,7 @@ func (c *dialCount) merge(other *dialCount) {
 // total returns the number of dials. Each kind of log sees some or all of them, so the highest of their counts is the
 // best. The failures of a host count only if no other log shows any.
 func (c *dialCount) total() int {
-	const hosts = 6 // the position of "host" in vantagePoints
+	const hosts = 6 // the position of dialstep.Host in vantagePoints
 	if n := max(slices.Max(c.seen[:hosts]), c.accepted); n > 0 {
 		return n
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/model/health"
 	"zlog/internal/model/nodes"
 )
@@ -89,7 +90,7 @@ func (n *Network) seriesOf(failures []*observation) *health.Series {
 		Successes: n.Successes,
 	}
 	for _, o := range failures {
-		series.OneUser = series.OneUser && o.log == failures[0].log && o.loggedBy != "controller" &&
+		series.OneUser = series.OneUser && o.log == failures[0].log && o.loggedBy != dialstep.Controller &&
 			o.clientKey == failures[0].clientKey
 		if o.firstTime().IsZero() {
 			continue

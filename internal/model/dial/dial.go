@@ -3,25 +3,14 @@ package dial
 import (
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"zlog/internal/base/table"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/dialreason"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/model/change"
-)
-
-// Steps are the stages of a dial, in order.
-var Steps = []string{
-	"intercept", "client-login", "client-session", "ingress-router", "controller", "path", "egress-router", "host",
-	"server",
-}
-
-const (
-	stepNone   = "none"   // no step fails
-	stepUnsure = "unsure" // the line cannot tell which step failed
 )
 
 // Dial is the analysis of the dials of one service.
@@ -29,7 +18,7 @@ type Dial struct {
 	Service string
 	Dials   int
 	Failed  int
-	Step    string // the step that currently fails: stepNone if dials succeed, "" if the logs cannot tell
+	Step    dialstep.Step // the step that currently fails: dialstep.None if dials succeed, "" if the logs cannot tell
 	Why     string
 	Missing []string // logs that would narrow down the cause
 
@@ -154,35 +143,35 @@ func (n *Network) classifyFailures(d *Dial) {
 		})
 	}
 
-	votes := map[string]int{}
-	best := ""
+	type failure struct {
+		step dialstep.Step
+		why  string
+	}
+	votes := map[failure]int{}
+	var best failure
+	hasBest := false
 	for _, o := range recent {
-		reason := o.step + " " + o.reason
+		reason := failure{o.step, o.reason}
 		votes[reason] += max(o.match.Count, 1)
-		tied := votes[reason] == votes[best] && stepIndex(o.step) > stepIndex(best)
-		leads := votes[reason] > votes[best] || tied
-		if o.step != stepUnsure && leads {
+		tied := votes[reason] == votes[best] && o.step.Index() > best.step.Index()
+		leads := !hasBest || votes[reason] > votes[best] || tied
+		if o.step != dialstep.Unsure && leads {
 			best = reason
+			hasBest = true
 		}
 	}
 
-	d.Step, d.Why, _ = strings.Cut(best, " ")
+	d.Step, d.Why = best.step, best.why
 	d.decisive = slices.DeleteFunc(slices.Clone(recent), func(o *observation) bool {
 		return o.step != d.Step || o.reason != d.Why
 	})
-	if best == "" {
+	if !hasBest {
 		n.classifyWithoutKnownStep(d, recent)
 	}
 
 	n.traceRootCause(d)
 	n.selectChanges(d)
 	n.recordAffectedScope(d)
-}
-
-// stepIndex returns the position of a step in Steps. The step may be followed by a reason.
-func stepIndex(step string) int {
-	step, _, _ = strings.Cut(step, " ")
-	return slices.Index(Steps, step)
 }
 
 // classifyWithoutKnownStep sets the reason of d if no line names the failing step, and asks for the logs that would.
@@ -202,12 +191,12 @@ func (n *Network) classifyWithoutKnownStep(d *Dial, failures []*observation) {
 	host := n.firstHostLog(d.Service)
 	switch {
 	case d.Why == dialreason.HostRefused && host != nil:
-		d.Step = "host"
+		d.Step = dialstep.Host
 	case d.Why == dialreason.HostSilent && host != nil:
-		d.Step = "host"
+		d.Step = dialstep.Host
 		for _, o := range d.all {
 			if o.log == host && o.ok && !o.firstTime().Before(d.Since().Add(-routerWait)) {
-				d.Step = "server"
+				d.Step = dialstep.Server
 				d.Why = dialreason.NoAnswer
 				d.captures[capture.Server] = o.server
 			}
@@ -222,7 +211,7 @@ func (n *Network) classifyWithoutKnownStep(d *Dial, failures []*observation) {
 	default:
 		router := routerLogRequest(last.log.onlyRouter(), "the client's edge router")
 		d.Missing = append(d.Missing, router+", at the time of the dial")
-		if !slices.ContainsFunc(n.orderedLogs, func(l *processLog) bool { return l.steps["controller"] }) {
+		if !slices.ContainsFunc(n.orderedLogs, func(l *processLog) bool { return l.steps[dialstep.Controller] }) {
 			d.Missing = append(d.Missing, "the log from each controller")
 		}
 	}

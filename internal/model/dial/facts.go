@@ -14,6 +14,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/dialreason"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/data/event/fact"
 	"zlog/internal/model/health"
 )
@@ -54,7 +55,7 @@ func (n *Network) Conclude() *Conclusions {
 				c[capture.Check], c[capture.Cause],
 			}
 			key := strings.Join(place, "\x00")
-			if d.Step == "egress-router" {
+			if d.Step == dialstep.Egress {
 				key += c[capture.Egress]
 			}
 
@@ -91,7 +92,7 @@ func (n *Network) WithoutFacts() *Conclusions {
 // hasKnownReason reports whether dials fail for a reason that can be named, even if the step is undetermined.
 func (d *Dial) hasKnownReason() bool {
 	if d.Step != "" {
-		return d.Step != stepNone
+		return d.Step != dialstep.None
 	}
 	fromEvents := len(d.decisive) > 0 && d.decisive[0].isEvent || d.captures[capture.Cause] != ""
 	return d.Why == dialreason.NobodyHosts || d.Why == dialreason.HostLeft || fromEvents
@@ -268,17 +269,17 @@ func (n *Network) captures(d *Dial) map[string]string {
 
 	for _, o := range d.failing {
 		switch {
-		case o.loggedBy == "client":
+		case o.loggedBy == dialstep.Client:
 			all[capture.Client] = cmp.Or(all[capture.Client], o.log.client)
 			all[capture.Ingress] = cmp.Or(all[capture.Ingress], o.log.onlyRouter())
-		case o.loggedBy == "ingress-router" && all[capture.Router] == "":
+		case o.loggedBy == dialstep.Ingress && all[capture.Router] == "":
 			all[capture.Router] = o.log.node.Label()
 		}
 	}
 
 	all[capture.Host] = cmp.Or(all[capture.Host], n.hostName(d, all[capture.Egress]))
 	all[capture.Service] = d.Service
-	all[capture.Step] = d.Step
+	all[capture.Step] = string(d.Step)
 	all[capture.Why] = d.Why
 	if since := d.Since(); event.HasDate(since) {
 		all[capture.Since] = since.UTC().Format("15:04")
@@ -300,7 +301,7 @@ func (n *Network) captures(d *Dial) map[string]string {
 // tunneler is known and the router logged the server's error.
 func (n *Network) hostName(d *Dial, egress string) string {
 	for _, o := range d.decisive {
-		if seen := cmp.Or(o.arrival, o); seen.loggedBy == "host" {
+		if seen := cmp.Or(o.arrival, o); seen.loggedBy == dialstep.Host {
 			return seen.log.node.Label()
 		}
 	}
@@ -308,7 +309,7 @@ func (n *Network) hostName(d *Dial, egress string) string {
 	if host := n.firstHostLog(d.Service); host != nil {
 		return host.node.Label()
 	}
-	if d.Step == "server" {
+	if d.Step == dialstep.Server {
 		return egress
 	}
 	return ""

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/model/health"
 )
 
@@ -34,7 +35,7 @@ type socket struct {
 
 // A sighting is the outcome of a circuit as one kind of log reported it.
 type sighting struct {
-	place   string
+	place   dialstep.Step
 	circuit uint64
 	ok      bool
 }
@@ -54,7 +55,7 @@ func (f *folder) newObservation() *observation {
 
 // add adds the next observation of a log. It will be folded if o.canFold is set.
 func (f *folder) add(o *observation) {
-	failedOnHost := o.loggedBy == "host" && !o.ok
+	failedOnHost := o.loggedBy == dialstep.Host && !o.ok
 	namesClient := o.socket != 0 || o.client != "" // otherwise a retry looks like another client's dial
 	if failedOnHost && namesClient {
 		f.discountRetry(o)
@@ -105,7 +106,7 @@ func (f *folder) flush(n int) {
 	for _, o := range f.pending[:n] {
 		switch {
 		case !o.canFold:
-			o.superseded = overruled[o] && o.loggedBy == "host" // the line that shows it may be folded
+			o.superseded = overruled[o] && o.loggedBy == dialstep.Host // the line that shows it may be folded
 			o.run = nil
 		case overruled[o] || f.fold(o):
 			f.spare = append(f.spare, o)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/nodes"
 )
@@ -28,7 +29,7 @@ func (lines *Lines) Identifiers() (all []*nodes.Identifiers, routerNames invento
 
 // addIdentifiers adds what o shows of a router to the identifiers of its log.
 func (o *observation) addIdentifiers(ids *nodes.Identifiers) {
-	if o.loggedBy == "ingress-router" {
+	if o.loggedBy == dialstep.Ingress {
 		ids.Clients[o.clientKey] = true
 		ids.LacksController = ids.LacksController || o.controllerUnreachable()
 	}
@@ -37,10 +38,10 @@ func (o *observation) addIdentifiers(ids *nodes.Identifiers) {
 		return
 	}
 	switch o.loggedBy {
-	case "ingress-router", "egress-router":
-		hop := nodes.Hop{Circuit: o.circuit, IsTerminating: o.loggedBy == "egress-router"}
+	case dialstep.Ingress, dialstep.Egress:
+		hop := nodes.Hop{Circuit: o.circuit, IsTerminating: o.loggedBy == dialstep.Egress}
 		ids.FailedHops = append(ids.FailedHops, hop)
-	case "controller":
+	case dialstep.Controller:
 		for key, isTerminating := range map[string]bool{capture.Router: false, capture.Egress: true} {
 			hop := nodes.Hop{Circuit: o.circuit, IsTerminating: isTerminating}
 			if id := cmp.Or(ids.RouterAt[hop], o.capture(key)); id != "" {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/data/event/effect"
 )
 
@@ -63,8 +64,9 @@ func TestDial_FailingStep(t *testing.T) {
 	}
 	host := failedDial("host", 1, at("08:00:00"), "host", "server refused", "service billing", "client anna", "server db:5432")
 	for name, c := range map[string]struct {
-		lines         []*event.Match
-		step, missing string
+		lines   []*event.Match
+		step    dialstep.Step
+		missing string
 	}{
 		"the host knows more than the client": {append(refused, host), "server", ""},
 		"the host's log is missing":           {refused, "", "the log from the tunneler or application that hosts billing"},
@@ -78,7 +80,7 @@ func TestDial_FailingStep(t *testing.T) {
 			newMatch("client", 1, at("07:00:00"), effect.DialName, "role client", "service billing", "self client", "client anna"),
 			failedDial("client", 2, at("08:00:00"), "client", "host nobody-hosts", "service billing"),
 			successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client anna"),
-		}, stepNone, ""},
+		}, dialstep.None, ""},
 		"others can dial it": {[]*event.Match{
 			newMatch("client", 1, at("07:00:00"), effect.DialName, "self client", "client anna"),
 			failedDial("client", 2, at("08:00:00"), "client", "ingress-router posture", "service billing"),

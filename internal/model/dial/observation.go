@@ -8,6 +8,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/dialreason"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/record"
 )
@@ -42,12 +43,12 @@ type observation struct {
 // A kind holds what the observations share whose lines differ only in their time and their circuit.
 type kind struct {
 	log      *processLog
-	source   string // the file that has the lines
-	loggedBy string // the step whose node logged the lines
+	source   string        // the file that has the lines
+	loggedBy dialstep.Step // the step whose node logged the lines
 	ok       bool
-	isEvent  bool   // the lines are circuit events, not log messages
-	isAbort  bool   // a client closed an intercepted connection, and names neither the service nor the dial
-	step     string // the step that failed; stepUnsure if this line cannot tell
+	isEvent  bool          // the lines are circuit events, not log messages
+	isAbort  bool          // a client closed an intercepted connection, and names neither the service nor the dial
+	step     dialstep.Step // the step that failed; dialstep.Unsure if this line cannot tell
 	reason   string
 
 	loggedService string // the name, or else the ID
@@ -71,7 +72,7 @@ func (r *reader) observe(o *observation, line *record.Line, i int) {
 	o.line = line.Number
 	o.seq = l.observed
 	o.time = line.Time
-	if o.loggedBy == "host" || o.isAbort {
+	if o.loggedBy == dialstep.Host || o.isAbort {
 		o.socket = line.Circuit
 	} else {
 		o.circuit = line.Circuit
@@ -111,7 +112,7 @@ func (r *reader) newKind(model *event.Match) *kind {
 	k := &kind{
 		log:           l,
 		source:        model.Source,
-		loggedBy:      get(capture.At),
+		loggedBy:      dialstep.Step(get(capture.At)),
 		ok:            get(capture.Went) == "ok",
 		isEvent:       get(capture.Event) != "",
 		loggedService: cmp.Or(get(capture.Service), get(capture.ServiceID)),
@@ -122,8 +123,9 @@ func (r *reader) newKind(model *event.Match) *kind {
 		server:        get(capture.Server),
 	}
 
-	k.step, k.reason, _ = strings.Cut(get(capture.Why), " ")
-	k.isAbort = k.loggedBy == "client" && k.reason == dialreason.Unanswered && k.loggedService == "" &&
+	step, reason, _ := strings.Cut(get(capture.Why), " ")
+	k.step, k.reason = dialstep.Step(step), reason
+	k.isAbort = k.loggedBy == dialstep.Client && k.reason == dialreason.Unanswered && k.loggedService == "" &&
 		get(capture.Conn) == ""
 	k.target = cmp.Or(k.server, get(capture.To), get(capture.InstanceID))
 	l.steps[k.loggedBy] = true
@@ -145,7 +147,7 @@ func (o *observation) isComparableWith(l *processLog) bool {
 
 // controllerUnreachable reports whether the dial failed because its router could not reach a controller.
 func (o *observation) controllerUnreachable() bool {
-	return o.step == "controller" && (o.reason == dialreason.NoAnswer || o.reason == dialreason.NoController)
+	return o.step == dialstep.Controller && (o.reason == dialreason.NoAnswer || o.reason == dialreason.NoController)
 }
 
 // capture returns the named value captured from the observation's log line. Only failures keep their line, so it

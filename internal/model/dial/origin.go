@@ -11,15 +11,17 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/dialreason"
+	"zlog/internal/data/event/dialstep"
 )
 
 // An origin is what lies behind the error with which dials fail. For example, the controller reports "no terminators"
 // whether the hosting tunneler stopped, lost its router or lost its Bind policy.
 type origin struct {
-	step, why string
-	proof     []*event.Match    // may contain nil
-	captures  map[string]string // for the text of the diagnosis
-	missing   string            // the log that would say more
+	step     dialstep.Step
+	why      string
+	proof    []*event.Match    // may contain nil
+	captures map[string]string // for the text of the diagnosis
+	missing  string            // the log that would say more
 }
 
 // An inquiry is the analysis of one service, with the network in which its dials fail.
@@ -45,7 +47,7 @@ var origins = table.New([]table.Row[inquiry, *origin]{
 			if l.node.RouterID != "" || exit == nil {
 				return nil
 			}
-			return &origin{step: "host", why: dialreason.HostStopped, proof: []*event.Match{exit},
+			return &origin{step: dialstep.Host, why: dialreason.HostStopped, proof: []*event.Match{exit},
 				captures: map[string]string{capture.Stopped: q.timeOfDay(exit)}}
 		})},
 	// The hosting tunneler has failed to authenticate since 09:00.
@@ -73,7 +75,7 @@ var origins = table.New([]table.Row[inquiry, *origin]{
 	// The log of a tunneler that dials nothing has only failed logins.
 	{Name: "likely-host-logged-out", Says: "No host is known, and a tunneler that never dials was logged out.",
 		Try: inAnyLog(noTerminator, func(q inquiry, l *processLog) *origin {
-			mayBeHost := q.lacksHost() && !l.steps["client"]
+			mayBeHost := q.lacksHost() && !l.steps[dialstep.Client]
 			return atHost(dialreason.HostNotLoggedIn, l.authFailure, mayBeHost && q.isLoggedOut(q.Dial, l))
 		})},
 	// A tunneler hosts "wiki", and logs that it starts to intercept "billing".
@@ -102,8 +104,9 @@ var origins = table.New([]table.Row[inquiry, *origin]{
 	// A client has failed to authenticate since 09:00, and its dials find no edge router.
 	{Name: "client-logged-out", Says: "The client has no edge router because it is not authenticated.",
 		Try: forReasons([]string{dialreason.NoRouter}, func(q inquiry) *origin {
-			if l := q.decisive[0].log; l.steps["client"] && q.isLoggedOut(q.Dial, l) {
-				return &origin{step: "client-login", why: dialreason.NotLoggedIn, proof: []*event.Match{l.authFailure}}
+			if l := q.decisive[0].log; l.steps[dialstep.Client] && q.isLoggedOut(q.Dial, l) {
+				return &origin{step: dialstep.ClientLogin, why: dialreason.NotLoggedIn,
+					proof: []*event.Match{l.authFailure}}
 			}
 			return nil
 		})},
@@ -180,14 +183,14 @@ func atHost(why string, proof *event.Match, holds bool) *origin {
 	if proof == nil || !holds {
 		return nil
 	}
-	return &origin{step: "host", why: why, proof: []*event.Match{proof}}
+	return &origin{step: dialstep.Host, why: why, proof: []*event.Match{proof}}
 }
 
 // lacksHost reports whether no log shows a process that hosts the service.
 func (q inquiry) lacksHost() bool { return q.firstHostLog(q.Service) == nil }
 
 // isHost reports whether l is the log of a process that hosts any service.
-func (l *processLog) isHost() bool { return len(l.hosts) > 0 || l.steps["host"] }
+func (l *processLog) isHost() bool { return len(l.hosts) > 0 || l.steps[dialstep.Host] }
 
 // overlappingIntercept returns an origin at a failing client that has the same intercept for another service, if the
 // logs show a host for that service and none for this one. Otherwise it returns nil.
@@ -206,7 +209,7 @@ func (q inquiry) overlappingIntercept() *origin {
 				if own.Time.After(m.Time) { // the overlap began with the later of the two
 					m = own
 				}
-				return &origin{step: "intercept", why: dialreason.Overlaps, proof: []*event.Match{m},
+				return &origin{step: dialstep.Intercept, why: dialreason.Overlaps, proof: []*event.Match{m},
 					captures: map[string]string{capture.Other: other}}
 			}
 		}
@@ -223,7 +226,7 @@ func (q inquiry) lostEdgeRouters(host *processLog) *origin {
 	}
 
 	return &origin{
-		step: "egress-router", why: dialreason.HostLostRouter, proof: []*event.Match{c.Match, c.Retry()},
+		step: dialstep.Egress, why: dialreason.HostLostRouter, proof: []*event.Match{c.Match, c.Retry()},
 		captures: map[string]string{capture.Egress: c.Peer, capture.Lost: q.timeOfDay(c.Match)},
 		missing:  terminatingLogRequest(c.Peer, len(q.logsOfRouter(c.Peer)) > 0),
 	}
@@ -237,7 +240,7 @@ func (q inquiry) offlineTerminatingRouter() *origin {
 		outages = append(outages, q.outageOf(q.Dial, name, q.logsOfRouter(name)))
 	}
 	for _, l := range q.orderedLogs {
-		terminates := func(k *observation) bool { return k.log == l && k.loggedBy == "egress-router" }
+		terminates := func(k *observation) bool { return k.log == l && k.loggedBy == dialstep.Egress }
 		if l.node.RouterID == "" && slices.ContainsFunc(q.all, terminates) { // a router whose ID is unknown
 			if o := q.outageOf(q.Dial, l.node.Label(), []*processLog{l}); o.offline() {
 				outages = append(outages, o)
@@ -252,7 +255,7 @@ func (q inquiry) offlineTerminatingRouter() *origin {
 
 	outage := offline[0]
 	found := &origin{
-		step: "egress-router", why: dialreason.RouterGone, proof: outage.disconnection(),
+		step: dialstep.Egress, why: dialreason.RouterGone, proof: outage.disconnection(),
 		captures: map[string]string{capture.Egress: outage.name},
 		missing:  terminatingLogRequest(outage.name, outage.logged),
 	}
@@ -272,9 +275,9 @@ func (q inquiry) offlineInitiatingRouter() *origin {
 	name := q.decisive[len(q.decisive)-1].log.ingress
 	switch o := q.outageOf(q.Dial, name, q.logsOfRouter(name)); {
 	case o.stopped != nil:
-		return &origin{step: "ingress-router", why: dialreason.NoRouter, proof: []*event.Match{o.stopped}}
+		return &origin{step: dialstep.Ingress, why: dialreason.NoRouter, proof: []*event.Match{o.stopped}}
 	case o.lost != nil:
-		return &origin{step: "controller", why: dialreason.NoController, proof: o.disconnection(),
+		return &origin{step: dialstep.Controller, why: dialreason.NoController, proof: o.disconnection(),
 			captures: map[string]string{capture.Router: name}}
 	}
 	return nil

@@ -7,6 +7,7 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/model/health"
 )
 
@@ -130,4 +131,6 @@ func workingHost(failures, successes []*observation) *processLog {
 }
 
 // isAtHost reports whether a hosting process logged o.
-func (o *observation) isAtHost() bool { return o.loggedBy == "host" || o.loggedBy == "server" }
+func (o *observation) isAtHost() bool {
+	return o.loggedBy == dialstep.Host || o.loggedBy == dialstep.Server
+}

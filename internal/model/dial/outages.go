@@ -11,6 +11,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/dialreason"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/health"
 )
@@ -198,7 +199,8 @@ func (c *Conclusions) outagesOf(service string, from, to time.Time) (all []*serv
 		outage.Nodes = c.Providers(service)
 
 		failed := index().selectDials(false, outage.From, outage.Last)
-		atBackend := slices.DeleteFunc(slices.Clone(failed), func(k *observation) bool { return k.step != "server" })
+		atBackend := slices.DeleteFunc(slices.Clone(failed),
+			func(k *observation) bool { return k.step != dialstep.Server })
 		for _, k := range atBackend {
 			if k.server != "" {
 				outage.servers[server{k.log, k.server}] = true

@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/dialreason"
+	"zlog/internal/data/event/dialstep"
 )
 
 const (
@@ -35,7 +36,7 @@ func (n *Network) outcomes(service string) []*observation {
 	}
 	n.outcomesOf[service] = slices.DeleteFunc(all, func(o *observation) bool {
 		// A router reports that it passed a dial on, whatever becomes of it.
-		onlyForwarded := o.ok && o.loggedBy == "egress-router"
+		onlyForwarded := o.ok && o.loggedBy == dialstep.Egress
 		return o.superseded || o.firstTime().IsZero() || onlyForwarded
 	})
 	return n.outcomesOf[service]
@@ -85,7 +86,7 @@ func supersededByCircuit(observations []*observation) map[*observation]bool {
 		case o.circuit == 0:
 		case !o.ok:
 			failed[o.circuit] = true
-		case stepIndex(o.loggedBy) <= stepIndex("controller"): // these steps log a success only for a complete circuit
+		case o.loggedBy.Index() <= dialstep.Controller.Index(): // these steps log a success only for a complete circuit
 			established[o.circuit] = true
 		}
 	}
@@ -118,7 +119,7 @@ func supersedeUnanswered(observations []*observation) {
 
 	type claim struct {
 		arrival int
-		by      string // the kind of log
+		by      dialstep.Step // the kind of log
 		isFinal bool
 	}
 	claimed := map[claim]bool{}
@@ -133,7 +134,7 @@ func supersedeUnanswered(observations []*observation) {
 		if f.isFinal() {
 			attempts = maxAttempts
 		}
-		isNamed := f.loggedBy == "client" && clients[f.clientKey] // a router knows only the client's hostname
+		isNamed := f.loggedBy == dialstep.Client && clients[f.clientKey] // a router knows only the client's hostname
 		for i := end - 1; i >= max(0, end-maxConcurrent) && attempts > 0; i-- {
 			a := arrivals[i]
 			c := claim{i, f.vantagePoint(), f.isFinal()}
@@ -206,7 +207,7 @@ func (n *Network) supersedePending(observations []*observation) {
 		case o.isAborted:
 			wait = maxAbortDelay
 		case o.superseded:
-		case o.loggedBy != "host":
+		case o.loggedBy != dialstep.Host:
 			if o.isTimeout() && o.arrival == nil {
 				wait = max(wait, routerWait)
 			}
@@ -254,7 +255,7 @@ func (o *observation) latestError() time.Duration {
 }
 
 // isArrival reports whether o is a hosting tunneler's line about an incoming dial.
-func (o *observation) isArrival() bool { return o.ok && o.loggedBy == "host" }
+func (o *observation) isArrival() bool { return o.ok && o.loggedBy == dialstep.Host }
 
 // timeoutReasons are the reasons with which a node before the host stops waiting for a dial.
 var timeoutReasons = []string{
@@ -266,7 +267,7 @@ func (o *observation) isTimeout() bool { return slices.Contains(timeoutReasons, 
 
 // delay returns how long after every other node a host may have logged the failure o.
 func (o *observation) delay() time.Duration {
-	if o.loggedBy == "host" && o.reason == dialreason.NoAnswer {
+	if o.loggedBy == dialstep.Host && o.reason == dialreason.NoAnswer {
 		return connectTimeout
 	}
 	return 0
@@ -274,5 +275,5 @@ func (o *observation) delay() time.Duration {
 
 // awaitedController reports whether o is a router's request for a circuit that timed out.
 func (o *observation) awaitedController() bool {
-	return o.step == "controller" && o.reason == dialreason.NoAnswer
+	return o.step == dialstep.Controller && o.reason == dialreason.NoAnswer
 }

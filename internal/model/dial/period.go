@@ -10,6 +10,7 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/model/health"
 )
 
@@ -28,9 +29,9 @@ type Period struct {
 
 // An Error is the way in which some dials fail, according to the log that knows most about them.
 type Error struct {
-	Step   string // "" if no line shows the step
-	Why    string // the reason
-	Target string // the backend address, the terminating router or the instance, if the lines name it
+	Step   dialstep.Step // "" if no line shows the step
+	Why    string        // the reason
+	Target string        // the backend address, the terminating router or the instance, if the lines name it
 }
 
 // IsFailing reports whether dials failed in p.
@@ -251,21 +252,21 @@ func (l *ledger) telling(start, end int) (positions []int) {
 	var precise []time.Time
 	var prompt time.Time // the last failure at the backend server that its host logged at once
 	for _, f := range l.failures[start:end] {
-		if f.step != stepUnsure {
+		if f.step != dialstep.Unsure {
 			precise = append(precise, f.at)
 		}
 	}
 
 	for i := start; i < end; i++ {
 		f := l.failures[i]
-		if f.delay() == 0 && f.step == "server" && !f.isAbort {
+		if f.delay() == 0 && f.step == dialstep.Server && !f.isAbort {
 			prompt = f.at
 		} else if f.at.Sub(prompt) < f.delay() { // its dial was made before the error changed
 			continue
 		}
 
 		k, _ := slices.BinarySearchFunc(precise, f.at.Add(-routerWait), time.Time.Compare)
-		if f.step != stepUnsure || k == len(precise) || precise[k].Sub(f.at) > connectTimeout {
+		if f.step != dialstep.Unsure || k == len(precise) || precise[k].Sub(f.at) > connectTimeout {
 			positions = append(positions, i)
 		}
 	}
@@ -294,7 +295,7 @@ func (p *phase) merge(other *phase) {
 // one that does not. Then the number of dials decides, and then the node that is closest to the backend server.
 func (p *phase) decide() int {
 	rank := func(v *vote) []int {
-		return []int{min(0, stepIndex(v.first.step)), v.total(), stepIndex(v.first.loggedBy),
+		return []int{min(0, v.first.step.Index()), v.total(), v.first.loggedBy.Index(),
 			-v.first.log.order, -v.first.seq}
 	}
 	best := slices.MaxFunc(slices.Collect(maps.Values(p.votes)),
@@ -306,7 +307,7 @@ func (p *phase) decide() int {
 // errorOf returns the error of the failure o.
 func (o *observation) errorOf() Error {
 	e := Error{Step: o.step, Why: o.reason, Target: o.target}
-	if e.Step == stepUnsure {
+	if e.Step == dialstep.Unsure {
 		e.Step = ""
 	}
 	return e

@@ -8,6 +8,7 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
 	"zlog/internal/model/nodes"
@@ -46,7 +47,7 @@ type absence struct {
 	isOwn       bool      // the process was down or silent; otherwise it had lost its controllers
 }
 
-func (s *span) isAtBackend() bool { return s.Step == "server" }
+func (s *span) isAtBackend() bool { return s.Step == dialstep.Server }
 
 // minPhaseDials is how many dials must fail to be a phase of an outage.
 const minPhaseDials = 3
@@ -125,7 +126,7 @@ func (n *Network) spansOf(service string) []*span {
 }
 
 // beforeBackend is the step of the dials that fail somewhere on the way to a host whose log does not show them.
-const beforeBackend = "before-backend"
+const beforeBackend dialstep.Step = "before-backend"
 
 // coverTime reports whether the logs of the hosts of a service cover a time, and go on for long enough to show a
 // failure to reach its backend server.

@@ -9,6 +9,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/dialreason"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
 )
@@ -110,7 +111,7 @@ func (n *Network) mayBeFutileRestart(d *Dial, m *event.Match) bool {
 
 // dialed reports whether l is the log of a client that dialed the service.
 func (l *processLog) dialed(d *Dial) bool {
-	return slices.ContainsFunc(d.all, func(o *observation) bool { return o.log == l && o.loggedBy == "client" })
+	return slices.ContainsFunc(d.all, func(o *observation) bool { return o.log == l && o.loggedBy == dialstep.Client })
 }
 
 // mayHaveHostLog reports whether one of the logs is, or could be, that of the tunneler that should host the service.
@@ -135,7 +136,7 @@ func (n *Network) terminatingRouters(d *Dial) []string {
 	}
 	for _, o := range d.all {
 		add(o.capture(capture.Egress))
-		if o.loggedBy == "egress-router" {
+		if o.loggedBy == dialstep.Egress {
 			add(o.log.node.RouterID)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/dialreason"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/model/health"
 )
 
@@ -24,12 +25,12 @@ const (
 
 func (o *observation) reach() Reach {
 	switch {
-	case o.reason == dialreason.HostRefused || o.step == "server":
+	case o.reason == dialreason.HostRefused || o.step == dialstep.Server:
 		return ReachedHost
 	case o.reason == dialreason.NobodyHosts:
 		return ReachedController
-	case o.reason == dialreason.Unanswered || o.reason == dialreason.NoRouter || o.step == "client-login" ||
-		o.step == "client-session":
+	case o.reason == dialreason.Unanswered || o.reason == dialreason.NoRouter || o.step == dialstep.ClientLogin ||
+		o.step == dialstep.ClientSession:
 		return ReachedNothing
 	}
 	return UnknownReach
@@ -52,7 +53,7 @@ func (n *Network) ReachOf(m *event.Match) Reach {
 func (n *Network) Breakthrough(client string, from time.Time) (at time.Time, isProven bool) {
 	const minDials = 3
 	own := generic.Filter(n.outcomes(""), func(o *observation) bool {
-		return !o.ok && o.loggedBy == "client" && o.log.node.Name == client && !o.lastTime().Before(from)
+		return !o.ok && o.loggedBy == dialstep.Client && o.log.node.Name == client && !o.lastTime().Before(from)
 	})
 	earlier := generic.Filter(own, func(o *observation) bool { return o.reach() == ReachedNothing })
 	attempts := health.AttemptsAt(timesOf(earlier, false))

@@ -31,7 +31,7 @@ func (n *Network) countFailures() (all runningCount, byWord map[string]runningCo
 
 	groups := map[string][]*observation{}
 	for _, o := range failures {
-		groups[o.step] = append(groups[o.step], o)
+		groups[string(o.step)] = append(groups[string(o.step)], o)
 		groups[o.reason] = append(groups[o.reason], o)
 	}
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/event/dialstep"
 )
 
 // recordAffectedScope sets d.scope to a sentence on who is affected, if some dials still succeed. That narrows down the
@@ -35,7 +36,7 @@ func (n *Network) recordAffectedScope(d *Dial) {
 
 	working := slices.DeleteFunc(successes, func(o *observation) bool { return !unaffected[o.clientKey] })
 	others := textutil.Count(countClients(working), "other client", "other clients")
-	if d.Step == "controller" || d.Step == "path" { // these affect all clients of a router
+	if d.Step == dialstep.Controller || d.Step == dialstep.Path { // these affect all clients of a router
 		d.scope = others + " can still dial the service."
 		return
 	}
@@ -51,11 +52,15 @@ func (n *Network) recordAffectedScope(d *Dial) {
 // countClients returns the number of clients behind some dials. Routers and hosts may know a client by different names,
 // so it counts at each step separately and returns the highest count.
 func countClients(observations []*observation) int {
-	seen := map[[2]string]bool{}
-	counts := map[string]int{}
+	type clientAtStep struct {
+		step   dialstep.Step
+		client string
+	}
+	seen := map[clientAtStep]bool{}
+	counts := map[dialstep.Step]int{}
 	most := 0
 	for _, o := range observations {
-		if key := [2]string{o.loggedBy, o.clientKey}; o.clientKey != "" && !seen[key] {
+		if key := (clientAtStep{o.loggedBy, o.clientKey}); o.clientKey != "" && !seen[key] {
 			seen[key] = true
 			counts[o.loggedBy]++
 			most = max(most, counts[o.loggedBy])
@@ -96,7 +101,7 @@ func onlyFailingServer(failures, successes []*observation) string {
 func (n *Network) failingClient(d *Dial) string {
 	name := ""
 	for _, o := range d.failing {
-		if o.loggedBy == "client" && o.log.client != "" {
+		if o.loggedBy == dialstep.Client && o.log.client != "" {
 			return o.log.client
 		}
 		name = cmp.Or(name, o.client, o.peer)
@@ -120,8 +125,11 @@ func (n *Network) CommonFactor(services []string, from, to time.Time) string {
 		return ""
 	}
 
-	for _, factor := range []struct{ step, verb string }{
-		{"ingress-router", "entered through"}, {"controller", "were routed by"}, {"client", "came from"},
+	for _, factor := range []struct {
+		step dialstep.Step
+		verb string
+	}{
+		{dialstep.Ingress, "entered through"}, {dialstep.Controller, "were routed by"}, {dialstep.Client, "came from"},
 	} {
 		byLog := map[*processLog][]*observation{}
 		for _, o := range failures {
@@ -132,7 +140,7 @@ func (n *Network) CommonFactor(services []string, from, to time.Time) string {
 
 		// With only one such log, all failures would seem to be its own.
 		logs := slices.DeleteFunc(slices.Clone(n.orderedLogs), func(l *processLog) bool {
-			return !l.steps[factor.step] && (factor.step != "ingress-router" || l.node.RouterID == "")
+			return !l.steps[factor.step] && (factor.step != dialstep.Ingress || l.node.RouterID == "")
 		})
 		for _, l := range logs {
 			if own := countDials(byLog[l]); len(logs) > 1 && 10*own >= 9*total && l.node.Label() != "" {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/event/dialstep"
 )
 
 // nameServices learns the name of each service ID, from lines that have both, and from circuits that one line logs with
@@ -41,7 +42,7 @@ func (s *logSet) nameServicesByTime() {
 		for _, o := range l.observations {
 			switch {
 			case !o.ok || o.folded || o.service == "" || o.firstTime().IsZero():
-			case o.loggedBy == "egress-router" && o.service == o.serviceID && s.names.Services.NameOf[o.service] == "":
+			case o.loggedBy == dialstep.Egress && o.service == o.serviceID && s.names.Services.NameOf[o.service] == "":
 				forwarded[o.service] = append(forwarded[o.service], o.firstTime())
 			case o.isArrival() && s.names.Services.IDOf[o.service] == "":
 				arrived[o.service] = append(arrived[o.service], o.firstTime())

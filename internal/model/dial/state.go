@@ -7,6 +7,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/dialreason"
+	"zlog/internal/data/event/dialstep"
 )
 
 // A ServiceState is how a service is at the end of the logs.
@@ -234,7 +235,7 @@ func (n *Network) dependsOn(d *Dial, l *processLog) bool {
 		return slices.ContainsFunc(d.all, n.involves(&diagnosis.Subject{Name: l.node.Name, Logged: true}))
 	}
 	for _, o := range slices.Backward(d.successes) {
-		if o.loggedBy == "host" {
+		if o.loggedBy == dialstep.Host {
 			return o.log.node == l.node
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/dialreason"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/model/health"
 )
 
@@ -110,6 +111,6 @@ func poolOf(dials []*observation) health.Pool {
 // isFinal reports whether a failure ends its dial. A line from or about the terminating router is about one attempt,
 // which may be retried.
 func (o *observation) isFinal() bool {
-	return o.loggedBy == "controller" && o.capture(capture.Egress) == "" ||
-		stepIndex(o.loggedBy) < stepIndex("controller")
+	return o.loggedBy == dialstep.Controller && o.capture(capture.Egress) == "" ||
+		o.loggedBy.Index() < dialstep.Controller.Index()
 }

@@ -8,6 +8,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/dialreason"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/model/health"
 )
 
@@ -63,7 +64,7 @@ func (n *Network) ServicesCutOffWith(services []string, from, to time.Time) (fou
 	shared := map[Error]bool{}
 	for _, service := range services {
 		for _, o := range selectDials(n.outcomes(service), false, from, to) {
-			shared[o.errorOf()] = o.step == "path" && o.target != "" || o.controllerUnreachable()
+			shared[o.errorOf()] = o.step == dialstep.Path && o.target != "" || o.controllerUnreachable()
 		}
 	}
 
@@ -155,11 +156,11 @@ func (n *Network) AllSucceeded(from, to time.Time) bool {
 func (n *Network) HostSuccesses(node, service string, end time.Time) (times []time.Time, logged bool) {
 	var all []*observation
 	for _, l := range n.orderedLogs {
-		if !l.steps["host"] || l.node.Name != node {
+		if !l.steps[dialstep.Host] || l.node.Name != node {
 			continue
 		}
 		for _, o := range l.observations {
-			if o.loggedBy == "host" && o.loggedService == service && !o.time.IsZero() {
+			if o.loggedBy == dialstep.Host && o.loggedService == service && !o.time.IsZero() {
 				all = append(all, o)
 				logged = logged || o.ok
 			}
@@ -177,11 +178,11 @@ func (n *Network) ServicesCutOff(nodes []string, linksDown bool, from, to time.T
 	const minDials = 3
 	for _, service := range textutil.SortedKeys(n.byService) {
 		failures := slices.DeleteFunc(selectDials(n.outcomes(service), false, from, to), func(o *observation) bool {
-			if linksDown && o.step == "path" {
+			if linksDown && o.step == dialstep.Path {
 				return false
 			}
-			noRoute := o.step == "path" || o.reason == dialreason.NoRouter
-			cutOff := noRoute || o.step == "client-login" || o.controllerUnreachable()
+			noRoute := o.step == dialstep.Path || o.reason == dialreason.NoRouter
+			cutOff := noRoute || o.step == dialstep.ClientLogin || o.controllerUnreachable()
 			return !cutOff || !slices.Contains(nodes, o.log.node.Name)
 		})
 		if countDials(failures) >= minDials {

@@ -9,6 +9,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/dialreason"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/model/clock"
 	"zlog/internal/model/connection"
 )
@@ -24,7 +25,7 @@ func (lines *Lines) Traffic() []*clock.Traffic {
 		return func(i int) {
 			l := lines.orderedLogs[i]
 			all[i] = &clock.Traffic{
-				Log: &l.node.Log, IsRouter: l.steps["ingress-router"] || l.steps["egress-router"],
+				Log: &l.node.Log, IsRouter: l.steps[dialstep.Ingress] || l.steps[dialstep.Egress],
 				Events: l.eventsWithIDs(), Dials: l.latestDials(),
 			}
 		}
@@ -73,14 +74,14 @@ func (o *observation) subjects() (subjects []clock.Subject) {
 		add("connection "+conn, clock.ByConnection)
 	}
 
-	reachedHost := o.loggedBy == "host" || o.loggedBy == "egress-router" && o.ok
+	reachedHost := o.loggedBy == dialstep.Host || o.loggedBy == dialstep.Egress && o.ok
 	if o.service != "" && reachedHost { // a host logs no circuit
 		add("service "+o.service, clock.ByService)
 		add("hosted", clock.ByService) // the router may know only the ID of the service, and the host only its name
 	}
 
 	failedWithoutCircuit := o.circuit == 0 && o.reason != ""
-	if failedWithoutCircuit && (o.loggedBy == "controller" || o.loggedBy == "ingress-router") {
+	if failedWithoutCircuit && (o.loggedBy == dialstep.Controller || o.loggedBy == dialstep.Ingress) {
 		add("failure "+o.reason+" "+o.service, clock.ByService)
 	}
 	return subjects

@@ -4,8 +4,10 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/dialreason"
+	"zlog/internal/data/event/dialstep"
 )
 
 // A Capture is a value that zlog reads from the lines of an effect, or that a fact provides.
@@ -39,7 +41,7 @@ var ConnectionCaptures = append(AnyValue("remote origin channel instance iterati
 var common = AnyValue("address endpoint error identityId leader list member peer persists servers service")
 
 // stages are the stages of a dial, in order.
-const stages = "intercept client-login client-session ingress-router controller path egress-router host server"
+var stages = strings.Join(generic.Map(dialstep.All, func(s dialstep.Step) string { return string(s) }), " ")
 
 // reasons say why a dial failed at a stage.
 var reasons = strings.Join(dialreason.All, " ")
@@ -88,10 +90,10 @@ var captures = map[Effect][]Capture{
 
 	Dial: append(AnyValue(`cause circuit client client-id conn egress from instance-id router server service-id
 		socket to`),
-		OneOf("at", "client "+stages),
+		OneOf("at", string(dialstep.Client)+" "+stages),
 		OneOf("went", "ok failed"),
 		OneOf("event", "yes"),
-		Capture{Name: "why", Words: []Vocabulary{closed(stages + " unsure"), open(reasons)}}),
+		Capture{Name: "why", Words: []Vocabulary{closed(stages + " " + string(dialstep.Unsure)), open(reasons)}}),
 	DialChange: append(AnyValue("by did entity kind local name router version"),
 		OneOf("anonymous", "yes"),
 		OneOf("names-client", "yes"), // the name of the client that logged the line completes "did"

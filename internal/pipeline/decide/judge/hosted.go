@@ -2,6 +2,7 @@ package judge
 
 import (
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/model/health"
 )
 
@@ -22,7 +23,7 @@ func (j *judge) hostedOutages(node string) []health.Outage {
 		for _, p := range j.Dials.Periods(service) {
 			o := health.Outage{From: p.Failures.First.Time, Last: p.Failures.Last.Time}
 			isSustained := p.Failures.Failed >= minHostedFailures && o.Last.Sub(o.From) > health.DefaultLimit
-			if reachedHost := p.Step == "server"; !isSustained || reachedHost {
+			if reachedHost := p.Step == dialstep.Server; !isSustained || reachedHost {
 				continue
 			}
 			for _, host := range j.Dials.Providers(service) {

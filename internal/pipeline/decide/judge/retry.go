@@ -9,6 +9,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/model/health"
 	"zlog/rules"
 	"zlog/rules/solve"
@@ -163,7 +164,8 @@ func (j *judge) sustainedOutagesOf(sig *rules.Signature) []health.Outage {
 
 	runs := health.NewRuns(health.Failures(j.Of(sig.ID)))
 	return slices.DeleteFunc(slices.Clone(j.sustained), func(o health.Outage) bool {
-		if j.Rules.LayerOf(sig) == rules.BackendLayer && !j.Dials.FailureReasons(o.From, o.Last)["server"] {
+		isAtBackend := j.Rules.LayerOf(sig) == rules.BackendLayer
+		if isAtBackend && !j.Dials.FailureReasons(o.From, o.Last)[string(dialstep.Server)] {
 			return true // the dials failed before they reached a backend
 		}
 		return !runs.OutlastBurstIn(o.From.Add(-event.Simultaneous), o.Last.Add(event.Simultaneous))

@@ -9,6 +9,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/dialreason"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/change"
 	"zlog/internal/model/health"
@@ -20,7 +21,7 @@ import (
 var stepsOfLayer = map[rules.Layer]string{
 	rules.TrustLayer:   dialreason.NoController,
 	rules.ControlLayer: dialreason.NoController,
-	rules.APILayer:     "client-login",
+	rules.APILayer:     string(dialstep.ClientLogin),
 	rules.LinkLayer:    dialreason.NoPath,
 	rules.EdgeLayer:    dialreason.NoRouter,
 }
@@ -142,7 +143,7 @@ func (o onset) canFollowEdit(c *change.Change) bool {
 	}
 
 	if isNetworkError := lead.Class != "" && lead.Class != rules.Trust; isNetworkError {
-		return lead.Layer == rules.BackendLayer && c.CanBreak("server") && o.isAbout(c.Edit)
+		return lead.Layer == rules.BackendLayer && c.CanBreak(string(dialstep.Server)) && o.isAbout(c.Edit)
 	}
 	if c.CanBreak(o.failing...) {
 		return o.isAbout(c.Edit)
@@ -150,7 +151,7 @@ func (o onset) canFollowEdit(c *change.Change) bool {
 
 	// A client that has lost a service does not dial it, so no step is known to fail.
 	isStepKnown := slices.ContainsFunc(o.failing, func(step string) bool { return step != "" })
-	return !isStepKnown && c.CanBreak("intercept") && o.isAbout(c.Edit)
+	return !isStepKnown && c.CanBreak(string(dialstep.Intercept)) && o.isAbout(c.Edit)
 }
 
 // isTooLate reports whether a change followed the first failure.
