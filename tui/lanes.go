@@ -7,64 +7,82 @@ import (
 	"zlog/internal/data/diagnosis"
 )
 
+// The states that the TUI adds to those of the timeline.
+const (
+	laneCut      diagnosis.LaneState = "cut" // the node is running, but a connection is down
+	laneIncident diagnosis.LaneState = "incident"
+)
+
+// The values of diagnosis.State.Role that are drawn like the states of a lane. A leader's role is diagnosis.LaneLeader.
+const (
+	roleStarting  diagnosis.LaneState = "starting"
+	roleWaiting   diagnosis.LaneState = "waiting"
+	roleCandidate diagnosis.LaneState = "candidate"
+	roleFollower  diagnosis.LaneState = "follower"
+	roleRunning   diagnosis.LaneState = "running"
+	roleStopped   diagnosis.LaneState = "stopped"
+	roleGone      diagnosis.LaneState = "gone"
+)
+
 // stateSymbol returns the symbol for a lane state or node role.
-func (sym *symbols) stateSymbol(s string) string {
+func (sym *symbols) stateSymbol(s diagnosis.LaneState) string {
 	switch s {
-	case "leader":
+	case diagnosis.LaneLeader:
 		return sym.leader
-	case "follower", "up", "running", "starting", dialsWork:
+	case roleFollower, diagnosis.LaneUp, roleRunning, roleStarting, dialsWork:
 		return sym.follower
-	case "cut", someDialsFail:
+	case laneCut, someDialsFail:
 		return sym.disconnected
-	case "candidate", "waiting", "seeking":
+	case roleCandidate, roleWaiting, diagnosis.LaneSeeking:
 		return sym.candidate
-	case "stopped", "gone", "down", dialsFail:
+	case roleStopped, roleGone, diagnosis.LaneDown, dialsFail:
 		return sym.down
-	case "unseen", "":
+	case diagnosis.LaneUnseen, "":
 		return sym.silent
 	}
 	return sym.running
 }
 
-func (s *styles) stateStyle(state string) func(...string) string {
+func (s *styles) stateStyle(state diagnosis.LaneState) func(...string) string {
 	switch state {
-	case "leader", dialsWork:
+	case diagnosis.LaneLeader, dialsWork:
 		return s.good.Render
-	case "candidate", "waiting", "starting", "seeking", "cut", someDialsFail:
+	case roleCandidate, roleWaiting, roleStarting, diagnosis.LaneSeeking, laneCut, someDialsFail:
 		return s.warning.Render
-	case "stopped", "gone", "down", "incident", dialsFail:
+	case roleStopped, roleGone, diagnosis.LaneDown, laneIncident, dialsFail:
 		return s.failure.Render
-	case "follower", "up", "running":
+	case roleFollower, diagnosis.LaneUp, roleRunning:
 		return s.accent.Render
 	}
 	return s.dim.Render
 }
 
 // statePriority ranks the states that share a column, so that an outage narrower than a column is still visible.
-var statePriority = map[string]int{
-	"down": 5, "seeking": 4, "cut": 3, "leader": 2, "up": 1,
+var statePriority = map[diagnosis.LaneState]int{
+	diagnosis.LaneDown: 5, diagnosis.LaneSeeking: 4, laneCut: 3, diagnosis.LaneLeader: 2, diagnosis.LaneUp: 1,
 	dialsFail: 5, someDialsFail: 3, dialsWork: 1,
 }
 
 // laneStateBetween returns the highest-priority state of lane l between from and to.
-func laneStateBetween(l *diagnosis.Lane, from, to time.Time) string {
-	best := ""
+func laneStateBetween(l *diagnosis.Lane, from, to time.Time) diagnosis.LaneState {
+	var best diagnosis.LaneState
 	for i := range l.Spans {
 		s := &l.Spans[i]
 		if s.From.After(to) {
 			break
 		}
 		if !s.To.Before(from) && (statePriority[s.State] > statePriority[best] || best == "") {
-			if s.State != "leader" && s.State != "up" && s.From.Equal(to) { // it belongs to the next column
+			isRunning := s.State == diagnosis.LaneLeader || s.State == diagnosis.LaneUp
+			if !isRunning && s.From.Equal(to) { // it belongs to the next column
 				continue
 			}
 			best = s.State
 		}
 	}
-	if best == "up" {
+	if best == diagnosis.LaneUp {
 		for _, d := range l.Links {
 			if d.From.Before(to) && !d.To.Before(from) {
-				return "cut"
+				return laneCut
 			}
 		}
 	}
@@ -73,12 +91,13 @@ func laneStateBetween(l *diagnosis.Lane, from, to time.Time) string {
 
 // stateWriter builds a row of state symbols. It styles each run of equal states once, because styling is slow.
 type stateWriter struct {
-	m                     *Model
-	b                     strings.Builder
-	pending, pendingState string
+	m            *Model
+	b            strings.Builder
+	pending      string
+	pendingState diagnosis.LaneState
 }
 
-func (w *stateWriter) writeState(state, sign string) {
+func (w *stateWriter) writeState(state diagnosis.LaneState, sign string) {
 	if state != w.pendingState {
 		w.writeStyled("")
 		w.pendingState = state

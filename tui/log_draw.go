@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 )
 
@@ -202,7 +203,7 @@ func (m *Model) outages() []outage {
 	for i := range m.result.Timeline.Lanes {
 		l := &m.result.Timeline.Lanes[i]
 		for _, s := range l.Spans {
-			if s.State != "down" || !s.From.After(m.result.Timeline.From.Time) {
+			if s.State != diagnosis.LaneDown || !s.From.After(m.result.Timeline.From.Time) {
 				continue
 			}
 			text := sanitize(l.Node) + " was down for " + textutil.Duration(s.To.Sub(s.From.Time))

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
+
+	"zlog/internal/data/diagnosis"
 )
 
 // toggleStates shows or hides the columns with the nodes' states.
@@ -42,8 +44,15 @@ func (l *logPage) stateLegend(m *Model, w int) []string {
 	}
 
 	var meanings []string
-	for _, s := range []struct{ state, meaning string }{
-		{"leader", "leader"}, {"up", "running"}, {"cut", "degraded"}, {"seeking", "no leader"}, {"down", "down"},
+	for _, s := range []struct {
+		state   diagnosis.LaneState
+		meaning string
+	}{
+		{diagnosis.LaneLeader, "leader"},
+		{diagnosis.LaneUp, "running"},
+		{laneCut, "degraded"},
+		{diagnosis.LaneSeeking, "no leader"},
+		{diagnosis.LaneDown, "down"},
 	} {
 		symbol := m.styles.stateStyle(s.state)(m.symbols.verticalState(s.state))
 		meanings = append(meanings, symbol+" "+s.meaning)

@@ -211,7 +211,7 @@ func (p *plainSession) printLanes() {
 			p.printWrapped("%s %s from %s %s %s.", sanitize(node), sanitize(what), clock.At(a), until, clock.At(b))
 		}
 	}
-	states := map[string]string{"down": "was down", "seeking": "had no leader"}
+	states := map[diagnosis.LaneState]string{diagnosis.LaneDown: "was down", diagnosis.LaneSeeking: "had no leader"}
 	for _, l := range p.m.answer.lanes {
 		if l.part == uninvolved {
 			break

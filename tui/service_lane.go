@@ -9,9 +9,9 @@ import (
 
 // The states of a service's lane, as they are labeled.
 const (
-	dialsWork     = "dials work"
-	someDialsFail = "some fail"
-	dialsFail     = "dials fail"
+	dialsWork     diagnosis.LaneState = "dials work"
+	someDialsFail diagnosis.LaneState = "some fail"
+	dialsFail     diagnosis.LaneState = "dials fail"
 )
 
 // A serviceLane holds the periods in which the dials of a service worked or failed.
@@ -45,7 +45,7 @@ func (m *Model) failingServices(root *chainLink) (lanes []serviceLane) {
 }
 
 // stateBetween returns the worst state of the service between from and to, or "" if the logs show none.
-func (l serviceLane) stateBetween(from, to time.Time) (worst string) {
+func (l serviceLane) stateBetween(from, to time.Time) (worst diagnosis.LaneState) {
 	for _, run := range l.runs {
 		if run.From.After(to) || run.To.Before(from) {
 			continue
@@ -57,7 +57,7 @@ func (l serviceLane) stateBetween(from, to time.Time) (worst string) {
 	return worst
 }
 
-func stateOfRun(run diagnosis.DialRun) string {
+func stateOfRun(run diagnosis.DialRun) diagnosis.LaneState {
 	switch {
 	case !run.Failed:
 		return dialsWork

@@ -44,7 +44,7 @@ func (m *Model) chooseStripRows(room int, from, to time.Time) stripRows {
 	var eventful, steady []rankedLane
 	for _, l := range ranked {
 		switch {
-		case laneStateBetween(l.Lane, from, to) == "up" && !exited[l.Node]:
+		case laneStateBetween(l.Lane, from, to) == diagnosis.LaneUp && !exited[l.Node]:
 			steady = append(steady, l)
 		case l.part != unlogged && !m.isUninvolved(l.Node):
 			eventful = append(eventful, l)

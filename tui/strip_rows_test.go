@@ -12,7 +12,7 @@ func TestStrip_ShowsTheServiceAndFoldsRunningNodes(t *testing.T) {
 	u, r := s.m.latest, *s.m.result
 	r.Diagnoses[0].Impact = &diagnosis.Impact{Services: []string{"wiki"}}
 	for node, state := range map[string]string{"er1": "up", "er2": "up", "er3": "unseen"} {
-		spans := []diagnosis.Span{{From: sampleTime(0), To: sampleTime(59), State: state}}
+		spans := []diagnosis.Span{{From: sampleTime(0), To: sampleTime(59), State: diagnosis.LaneState(state)}}
 		r.Timeline.Lanes = append(r.Timeline.Lanes, diagnosis.Lane{Node: node, Spans: spans})
 	}
 	u.Result = &r

@@ -101,8 +101,8 @@ func newSymbols(ascii bool) *symbols {
 }
 
 // verticalState returns the symbol for state s in the Log page's gutter, where lanes run from top to bottom.
-func (sym *symbols) verticalState(s string) string {
-	if s == "up" && sym.follower == "━" {
+func (sym *symbols) verticalState(s diagnosis.LaneState) string {
+	if s == diagnosis.LaneUp && sym.follower == "━" {
 		return sym.verticalBar
 	}
 	return sym.stateSymbol(s)

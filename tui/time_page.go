@@ -129,26 +129,35 @@ func (m *Model) sharedTimeNote() string {
 
 // legend explains the symbols that occur in the lanes.
 func (m *Model) legend(w int) string {
-	occurs := map[string]bool{}
+	occurs := map[diagnosis.LaneState]bool{}
 	for _, service := range m.strip.rows.services {
 		for _, run := range service.runs {
 			occurs[stateOfRun(run)] = true
 		}
 	}
 	for _, l := range m.strip.rows.nodes {
-		occurs["cut"] = occurs["cut"] || len(l.Links) > 0
+		occurs[laneCut] = occurs[laneCut] || len(l.Links) > 0
 		for _, s := range l.Spans {
 			occurs[s.State] = true
 		}
 	}
 	line := ""
-	for _, s := range []struct{ state, label string }{
-		{dialsWork, dialsWork}, {someDialsFail, someDialsFail}, {dialsFail, dialsFail},
-		{"leader", "leader"}, {"up", "running"}, {"cut", "connection down"}, {"seeking", "no leader"}, {"down", "down"},
-		{"unseen", "no log"},
+	for _, s := range []struct {
+		state diagnosis.LaneState
+		label string
+	}{
+		{dialsWork, string(dialsWork)},
+		{someDialsFail, string(someDialsFail)},
+		{dialsFail, string(dialsFail)},
+		{diagnosis.LaneLeader, "leader"},
+		{diagnosis.LaneUp, "running"},
+		{laneCut, "connection down"},
+		{diagnosis.LaneSeeking, "no leader"},
+		{diagnosis.LaneDown, "down"},
+		{diagnosis.LaneUnseen, "no log"},
 	} {
 		symbol := m.styles.stateStyle(s.state)(m.symbols.stateSymbol(s.state))
-		if s.state == "unseen" {
+		if s.state == diagnosis.LaneUnseen {
 			symbol = "blank:"
 		}
 		if part := "  " + symbol + " " + s.label; occurs[s.state] && width(line+part) < w {
@@ -284,7 +293,8 @@ func (m *Model) nodeStateTable(w, h int) []string {
 	}
 	for i := range all {
 		s := &all[i]
-		lead := " " + m.styles.stateStyle(s.Role)(m.symbols.stateSymbol(s.Role)) + " " +
+		drawnAs := diagnosis.LaneState(s.Role)
+		lead := " " + m.styles.stateStyle(drawnAs)(m.symbols.stateSymbol(drawnAs)) + " " +
 			m.renderInNodeColor(s.Node, fitWidth(sanitize(s.Node), nw)) + "  "
 		facts := sanitize(strings.Join(stateFacts(s), " "+m.symbols.dot+" "))
 		out = append(out, truncate(lead+fitWidth(roles[i], roleWidth)+"  "+facts, w))

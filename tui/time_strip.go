@@ -212,9 +212,9 @@ func (m *Model) stripRow(name, state, lane string) string {
 // drawLanes renders rows. here is the column of the cursor time.
 func (s *timeStrip) drawLanes(m *Model, rows stripRows, here int) (out []string) {
 	for _, service := range rows.services {
-		stateIn := func(c int) string { return service.stateBetween(s.columnStart(c), s.columnStart(c+1)) }
+		stateIn := func(c int) diagnosis.LaneState { return service.stateBetween(s.columnStart(c), s.columnStart(c+1)) }
 		state := cmp.Or(service.stateBetween(m.cursorTime, m.cursorTime), stateIn(here), "dials")
-		label := m.styles.stateStyle(state)(state)
+		label := m.styles.stateStyle(state)(string(state))
 		out = append(out, m.stripRow(sanitize(service.name), label, s.drawStates(m, here, stateIn)))
 	}
 	for _, l := range rows.nodes {
@@ -241,7 +241,7 @@ func (m *Model) roleAtCursor(l *diagnosis.Lane) string {
 		}
 		return role
 	}
-	if len(l.Spans) == 1 && l.Spans[0].State == "unseen" {
+	if len(l.Spans) == 1 && l.Spans[0].State == diagnosis.LaneUnseen {
 		return "no log"
 	}
 	return ""
@@ -251,7 +251,7 @@ func (m *Model) roleAtCursor(l *diagnosis.Lane) string {
 func (m *Model) countRunningAtCursor(nodes []string) string {
 	running := 0
 	for _, l := range m.answer.lanes {
-		if slices.Contains(nodes, l.Node) && laneStateBetween(l.Lane, m.cursorTime, m.cursorTime) == "up" {
+		if slices.Contains(nodes, l.Node) && laneStateBetween(l.Lane, m.cursorTime, m.cursorTime) == diagnosis.LaneUp {
 			running++
 		}
 	}
@@ -268,9 +268,10 @@ func (m *Model) countRunningAtCursor(nodes []string) string {
 func isRestarting(l *diagnosis.Lane, at time.Time) bool {
 	const maxRestart = 2 * time.Minute
 	return slices.ContainsFunc(l.Spans, func(down diagnosis.Span) bool {
-		return down.State == "down" && !at.Before(down.From.Time) && at.Before(down.To.Time) &&
+		return down.State == diagnosis.LaneDown && !at.Before(down.From.Time) && at.Before(down.To.Time) &&
 			down.To.Sub(down.From.Time) <= maxRestart &&
-			slices.ContainsFunc(l.Spans, func(s diagnosis.Span) bool { return s.State == "up" && s.From.After(at) })
+			slices.ContainsFunc(l.Spans,
+				func(s diagnosis.Span) bool { return s.State == diagnosis.LaneUp && s.From.After(at) })
 	})
 }
 
@@ -321,16 +322,16 @@ func (s *timeStrip) drawLane(m *Model, l *diagnosis.Lane, here int) string {
 			exits[s.column(e.Time.Time)] = true
 		}
 	}
-	return s.drawStates(m, here, func(c int) string {
+	return s.drawStates(m, here, func(c int) diagnosis.LaneState {
 		if exits[c] {
-			return "down"
+			return diagnosis.LaneDown
 		}
 		return laneStateBetween(l, s.columnStart(c), s.columnStart(c+1))
 	})
 }
 
 // drawStates renders a lane from the state in each column, with the cursor in column here.
-func (s *timeStrip) drawStates(m *Model, here int, stateIn func(column int) string) string {
+func (s *timeStrip) drawStates(m *Model, here int, stateIn func(column int) diagnosis.LaneState) string {
 	p := stateWriter{m: m}
 	for c := range s.cols {
 		if c == here {
@@ -360,7 +361,7 @@ func (s *timeStrip) drawIncidents(m *Model, found []*diagnosis.Diagnosis, here i
 	for c := range present {
 		switch {
 		case present[c]:
-			p.writeState("incident", m.symbols.incident)
+			p.writeState(laneIncident, m.symbols.incident)
 		case c == here:
 			p.writeStyled(m.styles.dim.Render(m.symbols.verticalBar))
 		default:

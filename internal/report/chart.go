@@ -211,21 +211,26 @@ func (c *chart) addRow(row *chartRow) {
 	c.H = y + rowBarHeight + 4
 }
 
+// drawingOrder lists the states of a lane so that brief spans go on top.
+var drawingOrder = []diagnosis.LaneState{
+	diagnosis.LaneUnseen, diagnosis.LaneUp, diagnosis.LaneLeader, diagnosis.LaneSeeking, diagnosis.LaneDown,
+}
+
 // addLane adds the state bars, the lost connections and the evidence of one node.
 func (c *chart) addLane(lane *diagnosis.Lane) {
 	var bars []chartBar
 	y := c.H + labelHeight
-	for _, layer := range []string{"unseen", "up", "leader", "seeking", "down"} { // brief spans go on top
+	for _, state := range drawingOrder {
 		for _, s := range lane.Spans {
-			if s.State != layer {
+			if s.State != state {
 				continue
 			}
 
 			tip, text := spanLabels(c.spec.clock, lane.Node, s)
-			if n := c.spec.nodes[lane.Node]; s.State == "up" && n != nil && n.Starts == 0 {
+			if n := c.spec.nodes[lane.Node]; s.State == diagnosis.LaneUp && n != nil && n.Starts == 0 {
 				tip += "\nThe log has no known startup line, so restarts are not shown."
 			}
-			if b, ok := c.bar(s.State, tip, s.From, s.To, y, barHeight); ok {
+			if b, ok := c.bar(string(s.State), tip, s.From, s.To, y, barHeight); ok {
 				bars = append(bars, b)
 				c.labelBar(b, text)
 			}
@@ -262,11 +267,12 @@ func (c *chart) addLane(lane *diagnosis.Lane) {
 func (c *chart) finalStop(lane *diagnosis.Lane, y int) (chartBar, bool) {
 	for _, s := range slices.Backward(lane.Spans) {
 		n := c.spec.nodes[lane.Node]
-		if s.State == "down" || n == nil || n.LastState != "stopped" {
+		if s.State == diagnosis.LaneDown || n == nil || n.LastState != "stopped" {
 			break
 		}
-		if s.State == "up" {
-			return c.bar("down", lane.Node+": "+n.DescribeState()+"\n"+c.spec.clock.At(s.To), s.To, s.To, y, barHeight)
+		if s.State == diagnosis.LaneUp {
+			tip := lane.Node + ": " + n.DescribeState() + "\n" + c.spec.clock.At(s.To)
+			return c.bar(string(diagnosis.LaneDown), tip, s.To, s.To, y, barHeight)
 		}
 	}
 	return chartBar{}, false
@@ -360,16 +366,16 @@ func (c *chart) addPins() {
 // spanLabels returns the tooltip of a span and the short label drawn inside it.
 func spanLabels(clock summary.Clock, node string, s diagnosis.Span) (tip, text string) {
 	length := textutil.Duration(s.To.Sub(s.From.Time))
-	label := s.State
+	label := string(s.State)
 	for _, name := range stateNames {
-		if name.state == s.State {
+		if name.state == string(s.State) {
 			label = name.label
 		}
 	}
 
-	if s.State == "down" {
+	if s.State == diagnosis.LaneDown {
 		text = label + " " + length
-	} else if s.State != "up" {
+	} else if s.State != diagnosis.LaneUp {
 		text = label
 	}
 
@@ -377,7 +383,7 @@ func spanLabels(clock summary.Clock, node string, s diagnosis.Span) (tip, text s
 		label += " (term " + s.Term + ")"
 	}
 	tip = fmt.Sprintf("%s: %s\n%s to %s, %s", node, label, clock.At(s.From), clock.At(s.To), length)
-	if s.Why != "" && s.State != "seeking" {
+	if s.Why != "" && s.State != diagnosis.LaneSeeking {
 		tip += "\n" + s.Why
 	}
 	return tip, text

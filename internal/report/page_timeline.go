@@ -90,7 +90,7 @@ func leaderNote(spec *chartSpec) []string {
 	var first diagnosis.Time
 	for _, l := range spec.lanes {
 		for _, s := range l.Spans {
-			if s.State == "leader" && (first.IsZero() || s.From.Before(first.Time)) {
+			if s.State == diagnosis.LaneLeader && (first.IsZero() || s.From.Before(first.Time)) {
 				first = s.From
 			}
 		}

@@ -18,8 +18,13 @@ var svgTemplate = template.Must(template.New("svg").Parse(chartSVG))
 
 // stateNames lists the legend's labels in order.
 var stateNames = []struct{ state, label string }{
-	{"up", "running"}, {"leader", "leader"}, {"seeking", "no leader"}, {"down", "down"}, {"unseen", "no log data"},
-	{"link", "connection down"}, {"incident", "incident"},
+	{string(diagnosis.LaneUp), "running"},
+	{string(diagnosis.LaneLeader), "leader"},
+	{string(diagnosis.LaneSeeking), "no leader"},
+	{string(diagnosis.LaneDown), "down"},
+	{string(diagnosis.LaneUnseen), "no log data"},
+	{"link", "connection down"},
+	{"incident", "incident"},
 }
 
 // SVG writes the timeline chart of r as a standalone image, 1,040 pixels wide on a white background.

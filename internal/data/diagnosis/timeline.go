@@ -86,14 +86,25 @@ const (
 	AffectedHost   Involvement = "host"   // it hosts a service that the incident left without terminators
 )
 
-// Span is a period in which a node was in one state. The states up, down and unseen describe its process; the Raft
-// states leader and seeking overlay them.
+// LaneState is the state of a node during a Span.
+type LaneState string
+
+// The states of a lane. The first three describe the node's process, and the Raft states overlay them.
+const (
+	LaneUp      LaneState = "up"
+	LaneDown    LaneState = "down"
+	LaneUnseen  LaneState = "unseen" // no log shows whether the process ran
+	LaneLeader  LaneState = "leader"
+	LaneSeeking LaneState = "seeking" // the controller has no leader, or is not initialized
+)
+
+// Span is a period in which a node was in one state.
 type Span struct {
-	From  Time   `json:"from"`
-	To    Time   `json:"to"`
-	State string `json:"state"` // up, down, unseen, leader, seeking
-	Term  string `json:"term"`  // a leader's term, or "" if its log does not show it
-	Why   string `json:"why"`   // describes the event that starts or ends the span
+	From  Time      `json:"from"`
+	To    Time      `json:"to"`
+	State LaneState `json:"state"`
+	Term  string    `json:"term"` // a leader's term, or "" if its log does not show it
+	Why   string    `json:"why"`  // describes the event that starts or ends the span
 }
 
 // DownLink is a span in which a node could not reach a peer.

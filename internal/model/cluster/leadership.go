@@ -51,7 +51,7 @@ func (raft *Raft) addLeadershipFacts() {
 			continue
 		}
 
-		captures = append(captures, nodes.Fields("from", before.Node, "how", before.EndReason)...)
+		captures = append(captures, nodes.Fields("from", before.Node, "how", string(before.EndReason))...)
 		changed := raft.set.AddFact(fact.LeaderChanged, tenure.Node, tenure.From, captures, tenure.Start, before.end)
 
 		var run *process.Lifetime
@@ -62,7 +62,7 @@ func (raft *Raft) addLeadershipFacts() {
 		switch {
 		case tenure.Transferred:
 			raft.set.AddFact(fact.LeaderMoved, tenure.Node, tenure.From, captures, tenure.Start, before.end)
-		case restarted || before.EndReason == "stopped":
+		case restarted || before.EndReason == EndStopped:
 			raft.set.AddFact(fact.LeaderHandedOver, tenure.Node, tenure.From, captures, tenure.Start, before.end)
 		case tenure.Node == before.Node && raft.roster.votersAt(tenure.From) < 2:
 			// the only voter re-elected itself

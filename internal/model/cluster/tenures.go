@@ -21,9 +21,22 @@ type Tenure struct {
 	From, To    time.Time
 	Start       *event.Match
 	end         *event.Match // nil if it lasted until the end of the log
-	EndReason   string       // a key of tenureEndDescriptions
-	Transferred bool         // it began with a leadership transfer
+	EndReason   EndReason
+	Transferred bool // it began with a leadership transfer
 }
+
+// EndReason says how a Tenure ended.
+type EndReason string
+
+// The ways in which a tenure ends.
+const (
+	EndSteppedDown EndReason = "stepped-down"
+	EndStopped     EndReason = "stopped" // the leader logged a shutdown
+	EndExited      EndReason = "gone"    // the leader's process ended in another way
+	EndReplaced    EndReason = "newer"   // another node began to lead
+	EndOfLog       EndReason = "log-end" // the node was still leader at the end of its log
+	EndUnseen      EndReason = "unseen"  // only the logs of followers show the tenure
+)
 
 // TenureAt returns the node's tenure as leader at a time, or nil.
 func (raft *Raft) TenureAt(node string, at time.Time) *Tenure {
@@ -54,7 +67,7 @@ func (raft *Raft) findTenures() {
 
 	// A transfer needs an earlier leader. One without a log is known to have led only when a follower lost it.
 	for i, t := range raft.Tenures {
-		ledBefore := func(o *Tenure) bool { return o.EndReason != "unseen" || !o.To.After(t.From) }
+		ledBefore := func(o *Tenure) bool { return o.EndReason != EndUnseen || !o.To.After(t.From) }
 		t.Transferred = t.Transferred && slices.ContainsFunc(raft.Tenures[:i], ledBefore)
 	}
 }
@@ -74,9 +87,9 @@ func electedTenures(n *nodes.Node) (all []*Tenure) {
 		if i+1 < len(changes) {
 			switch next := changes[i+1]; next.Name {
 			case process.Leader, process.Starting:
-				t.endBy(next.Line, "gone")
+				t.endBy(next.Line, EndExited)
 			default:
-				t.endBy(next.Line, "stepped-down")
+				t.endBy(next.Line, EndSteppedDown)
 			}
 		}
 		all = append(all, t)
@@ -93,12 +106,12 @@ func newTenure(n *nodes.Node, start *event.Match) *Tenure {
 	}
 
 	l := n.Lifetimes[next-1]
-	t.endBy(l.Shutdown, "stopped")
+	t.endBy(l.Shutdown, EndStopped)
 	if l.Exit != process.ExitSnapshot { // in that case, End may be long before the exit
-		t.endBy(l.End, "gone")
+		t.endBy(l.End, EndExited)
 	}
 	if next < len(n.Lifetimes) {
-		t.endBy(n.Lifetimes[next].StartLine(), "gone")
+		t.endBy(n.Lifetimes[next].StartLine(), EndExited)
 	}
 	t.To = event.Earlier(t.To, l.To) // a killed leader's tenure ends at its last line, not at its restart
 	return t
@@ -110,7 +123,7 @@ func (t *Tenure) includes(m *event.Match) bool {
 }
 
 // endBy ends t with a line, unless that is nil or t had already ended.
-func (t *Tenure) endBy(m *event.Match, reason string) {
+func (t *Tenure) endBy(m *event.Match, reason EndReason) {
 	if m != nil && t.includes(m) {
 		t.To = m.At
 		t.end = m
@@ -163,7 +176,7 @@ func (raft *Raft) addUnelectedTenures() {
 		n := raft.set.Node(m.Node)
 		for other, t := range last {
 			if other != n && t.includes(m) && !raft.InDifferentClusters(other, n) {
-				t.endBy(m, "newer")
+				t.endBy(m, EndReplaced)
 			}
 		}
 		if t := last[n]; t == nil || !t.includes(m) {
@@ -177,7 +190,7 @@ func (raft *Raft) addUnelectedTenures() {
 // not log that it steps down, but only that there is no leader.
 func (raft *Raft) endWithLog(t *Tenure) {
 	t.To = raft.set.EndOf(t.Node)
-	t.EndReason = "log-end"
+	t.EndReason = EndOfLog
 
 	mb := raft.roster.named(t.Node)
 	if mb == nil || len(mb.leaderless) == 0 {
@@ -186,7 +199,7 @@ func (raft *Raft) endWithLog(t *Tenure) {
 	if p := mb.leaderless[len(mb.leaderless)-1]; !p.found && p.From.After(t.From) && len(p.Evidence) > 0 {
 		t.To = p.From
 		t.end = p.Evidence[0]
-		t.EndReason = "stepped-down"
+		t.EndReason = EndSteppedDown
 	}
 }
 
@@ -219,7 +232,7 @@ func (raft *Raft) addInferredTenure(since, lost *event.Match) {
 		if !overlaps {
 			continue
 		}
-		if tenure.EndReason != "unseen" {
+		if tenure.EndReason != EndUnseen {
 			return
 		}
 
@@ -235,6 +248,6 @@ func (raft *Raft) addInferredTenure(since, lost *event.Match) {
 	}
 
 	raft.Tenures = append(raft.Tenures, &Tenure{
-		Node: id, From: since.At, To: lost.At, Start: since, end: lost, EndReason: "unseen",
+		Node: id, From: since.At, To: lost.At, Start: since, end: lost, EndReason: EndUnseen,
 	})
 }

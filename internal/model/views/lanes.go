@@ -9,6 +9,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/model/cluster"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/process"
@@ -44,7 +45,8 @@ func (v *Views) Lanes() diagnosis.Timeline {
 		for _, node := range textutil.SortedKeys(v.incidents[i].Parts) {
 			if _, has := laneIndex[node]; !has && v.incidents[i].Listed {
 				l := add(node)
-				l.Spans = append(l.Spans, newSpan(v.Begin(), v.End(), "unseen", "", "no log under this name"))
+				l.Spans = append(l.Spans,
+					newSpan(v.Begin(), v.End(), diagnosis.LaneUnseen, "", "no log under this name"))
 			}
 		}
 	}
@@ -96,7 +98,7 @@ func (v *Views) fillLanes(laneOf func(node string) *diagnosis.Lane) {
 
 	for _, name := range v.UnloggedMembers() {
 		spans := v.roleSpans(name)
-		if slices.ContainsFunc(spans, func(s diagnosis.Span) bool { return s.State == "leader" }) {
+		if slices.ContainsFunc(spans, func(s diagnosis.Span) bool { return s.State == diagnosis.LaneLeader }) {
 			laneOf(name).Spans = append(laneOf(name).Spans, spans...)
 		}
 	}
@@ -172,13 +174,13 @@ func (v *Views) sideAtFault(l loss, end lossEnd) side {
 }
 
 // tenureEndDescriptions describes how a term as leader ended.
-var tenureEndDescriptions = map[string]string{
-	"stepped-down": "stepped down",
-	"stopped":      "stopped",
-	"gone":         "exited",
-	"newer":        "replaced by a new leader",
-	"log-end":      "still leader at the end of its log",
-	"unseen":       "according to a follower's log",
+var tenureEndDescriptions = map[cluster.EndReason]string{
+	cluster.EndSteppedDown: "stepped down",
+	cluster.EndStopped:     "stopped",
+	cluster.EndExited:      "exited",
+	cluster.EndReplaced:    "replaced by a new leader",
+	cluster.EndOfLog:       "still leader at the end of its log",
+	cluster.EndUnseen:      "according to a follower's log",
 }
 
 // minSpan is the length below which a lane does not show that a process was not running.
@@ -190,26 +192,28 @@ func (v *Views) processSpans(n *nodes.Node) []diagnosis.Span {
 		switch {
 		case p.Process == nil && p.From.Before(n.First):
 		case p.State.IsDown() && p.Loop() != nil && p.Process.NeverRan:
-			return p.Loop(), diagnosis.Span{State: "down", Why: describeLoop(p.Loop(), p.From)}
+			return p.Loop(), diagnosis.Span{State: diagnosis.LaneDown, Why: describeLoop(p.Loop(), p.From)}
 		case p.State == diagnosis.MemberRefusing:
-			s = diagnosis.Span{State: "down", Why: "peers got connection refused"}
+			s = diagnosis.Span{State: diagnosis.LaneDown, Why: "peers got connection refused"}
 		case p.State.IsDown():
-			s = diagnosis.Span{State: "down", Why: describeExit(p.Process)}
+			s = diagnosis.Span{State: diagnosis.LaneDown, Why: describeExit(p.Process)}
 		case p.Process != nil && (p.IsProven() || p.State == diagnosis.MemberStalled),
 			p.Process != nil && p.State == diagnosis.MemberRunning && n.ContinuesAfterRange():
-			s.State = "up"
+			s.State = diagnosis.LaneUp
 			if p.Process.Ended.State != "" {
 				s.Why = describeExit(p.Process)
 			}
 		case p.State == diagnosis.MemberUnknown && p.Process != nil:
-			s = diagnosis.Span{State: "unseen", Why: "exited at an unknown time"}
+			s = diagnosis.Span{State: diagnosis.LaneUnseen, Why: "exited at an unknown time"}
 		default:
-			return nil, diagnosis.Span{State: "unseen", Why: "log ends"}
+			return nil, diagnosis.Span{State: diagnosis.LaneUnseen, Why: "log ends"}
 		}
 		return p.Process, s
 	})
 
-	isBriefPause := func(s diagnosis.Span) bool { return s.State != "up" && s.To.Sub(s.From.Time) <= minSpan }
+	isBriefPause := func(s diagnosis.Span) bool {
+		return s.State != diagnosis.LaneUp && s.To.Sub(s.From.Time) <= minSpan
+	}
 	if len(all) < 2 {
 		return all
 	}
@@ -222,11 +226,11 @@ func (v *Views) roleSpans(name string) []diagnosis.Span {
 		switch {
 		case p.Basis == process.Unproven:
 		case p.Role.Name == process.Candidate:
-			s = diagnosis.Span{State: "seeking", Why: "no leader"}
+			s = diagnosis.Span{State: diagnosis.LaneSeeking, Why: "no leader"}
 		case p.Role.Name == process.Waiting:
-			s = diagnosis.Span{State: "seeking", Why: "not initialized"}
+			s = diagnosis.Span{State: diagnosis.LaneSeeking, Why: "not initialized"}
 		case p.Role.Name == process.Leader:
-			s = diagnosis.Span{State: "leader", Term: p.Role.Term, Why: v.describeTenure(name, p.Role)}
+			s = diagnosis.Span{State: diagnosis.LaneLeader, Term: p.Role.Term, Why: v.describeTenure(name, p.Role)}
 		}
 		return p.Role.Since, s
 	})
@@ -238,7 +242,7 @@ func (v *Views) describeTenure(name string, role process.Role) string {
 		return tenureEndDescriptions[t.EndReason]
 	}
 	if role.Line.Node != name {
-		return tenureEndDescriptions["unseen"]
+		return tenureEndDescriptions[cluster.EndUnseen]
 	}
 	return "its election is not in the log"
 }
@@ -271,7 +275,7 @@ func (v *Views) spansOf(
 	return out
 }
 
-func newSpan(from, to time.Time, state, term, why string) diagnosis.Span {
+func newSpan(from, to time.Time, state diagnosis.LaneState, term, why string) diagnosis.Span {
 	return diagnosis.Span{
 		From:  diagnosis.Time{Time: from},
 		To:    diagnosis.Time{Time: event.Later(from, to)},

@@ -196,8 +196,9 @@ func plannedDowntimes(r *diagnosis.Result, d *diagnosis.Diagnosis) []diagnosis.S
 	var out []diagnosis.Span
 	for _, lane := range r.Timeline.Lanes {
 		for i, s := range lane.Spans {
-			restarted := slices.ContainsFunc(lane.Spans[i:], func(s diagnosis.Span) bool { return s.State == "up" })
-			if s.State == "down" && restarted && slices.Contains(d.Nodes, lane.Node) &&
+			restarted := slices.ContainsFunc(lane.Spans[i:],
+				func(s diagnosis.Span) bool { return s.State == diagnosis.LaneUp })
+			if s.State == diagnosis.LaneDown && restarted && slices.Contains(d.Nodes, lane.Node) &&
 				diagnosis.AnyOverlaps(d.Occurrences, s.From.Time, s.To.Time) {
 				out = append(out, s)
 			}
