@@ -14,37 +14,6 @@ import (
 	"zlog/internal/data/diagnosis"
 )
 
-// A Layer is the part of a network at which something fails. A failure can explain those of later layers.
-type Layer string
-
-// The layers, from the most fundamental.
-const (
-	HostLayer    Layer = "host" // disk, memory and file descriptors
-	ProcessLayer Layer = "process"
-	TrustLayer   Layer = "trust" // certificates and clocks
-	RaftLayer    Layer = "raft"
-	ControlLayer Layer = "control" // the control channels of routers
-	APILayer     Layer = "api"
-	LinkLayer    Layer = "link"
-	EdgeLayer    Layer = "edge" // the connections of clients to edge routers
-	BindLayer    Layer = "bind"
-	BackendLayer Layer = "backend"
-	DialLayer    Layer = "dial"
-)
-
-var layers = []Layer{
-	HostLayer, ProcessLayer, TrustLayer, RaftLayer, ControlLayer, APILayer, LinkLayer, EdgeLayer, BindLayer,
-	BackendLayer, DialLayer,
-}
-
-// Depth returns the position of the layer in the order of dependency, or -1 if it is not a layer.
-func (l Layer) Depth() int { return slices.Index(layers, l) }
-
-// IsConnection reports whether the layer consists of connections between nodes.
-func (l Layer) IsConnection() bool {
-	return l.Depth() >= TrustLayer.Depth() && l.Depth() <= EdgeLayer.Depth()
-}
-
 // A Class says what an error shows about where the fault is. It is empty if the error shows nothing of the kind.
 type Class string
 
@@ -61,10 +30,12 @@ const (
 var classes = []Class{"", Resource, Trust, TLS, DNS, Refused, Silence}
 
 // Layer returns the layer that an error of the class points to, wherever it is logged, or "" if there is none.
-func (c Class) Layer() Layer { return map[Class]Layer{Resource: HostLayer, Trust: TrustLayer}[c] }
+func (c Class) Layer() diagnosis.Layer {
+	return map[Class]diagnosis.Layer{Resource: diagnosis.HostLayer, Trust: diagnosis.TrustLayer}[c]
+}
 
 // EffectiveLayer returns the layer of a diagnosis. Those that declare none are about the cluster.
-func (dg *Diagnosis) EffectiveLayer() Layer { return cmp.Or(dg.Layer, RaftLayer) }
+func (dg *Diagnosis) EffectiveLayer() diagnosis.Layer { return cmp.Or(dg.Layer, diagnosis.RaftLayer) }
 
 // entityKinds are the kinds of thing that a Mention can name.
 var entityKinds = []string{"controller", "router", "tunneler", "service", "backend", "identity-provider", "circuit"}
@@ -120,7 +91,7 @@ type FaultText struct {
 func (n *network) add(d *decoder, root *yaml.Node, more network) {
 	at := mappingValue(root, "network")
 	for _, t := range more.Categories {
-		if Layer(t.Value).Depth() < 0 {
+		if diagnosis.Layer(t.Value).Depth() < 0 {
 			d.fail(at, "category %s: unknown layer %q", t.Name, t.Value)
 		}
 	}
@@ -144,9 +115,9 @@ func (n *network) add(d *decoder, root *yaml.Node, more network) {
 }
 
 // checkLayerAndClass reports values that are neither empty nor known.
-func (c *checker) checkLayerAndClass(p position, id string, layer Layer, class Class) {
+func (c *checker) checkLayerAndClass(p position, id string, layer diagnosis.Layer, class Class) {
 	if layer != "" && layer.Depth() < 0 {
-		c.fail(p, id, "unknown layer %q; want one of %v", layer, layers)
+		c.fail(p, id, "unknown layer %q; want one of %v", layer, diagnosis.Layers)
 	}
 	if !slices.Contains(classes, class) {
 		c.fail(p, id, "unknown class %q; want one of %v", class, classes[1:])
@@ -154,21 +125,21 @@ func (c *checker) checkLayerAndClass(p position, id string, layer Layer, class C
 }
 
 // LayerOf returns the layer of a signature: its own, or else that of its operation or its category. It may be empty.
-func (s *Set) LayerOf(sig *Signature) Layer {
+func (s *Set) LayerOf(sig *Signature) diagnosis.Layer {
 	if op := s.operations[sig.Operation]; sig.Layer == "" && op != nil && op.Layer != "" {
 		return op.Layer
 	}
 	for _, t := range s.network.Categories {
 		if sig.Layer == "" && t.Name == sig.Category {
-			return Layer(t.Value)
+			return diagnosis.Layer(t.Value)
 		}
 	}
 	return sig.Layer
 }
 
 // PortOf returns the name of the port on which the connections of a layer arrive, or "".
-func (s *Set) PortOf(layer Layer) string {
-	if i := slices.IndexFunc(s.network.Ports, func(t Term) bool { return Layer(t.Name) == layer }); i >= 0 {
+func (s *Set) PortOf(layer diagnosis.Layer) string {
+	if i := slices.IndexFunc(s.network.Ports, func(t Term) bool { return diagnosis.Layer(t.Name) == layer }); i >= 0 {
 		return s.network.Ports[i].Value
 	}
 	return ""

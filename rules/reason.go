@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/base/multimatch"
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 )
 
 // Reason is an underlying error that can make any operation fail. It is matched in a record's error or message.
@@ -28,11 +29,12 @@ type Reason struct {
 
 // An Operation is something that can fail, such as "connect to a controller".
 type Operation struct {
-	Name      string   `yaml:"name,attempt"`
-	Failure   string   `yaml:"failure,cannot"` // the first half of a headline: "cannot connect to its controller"
-	Layer     Layer    `yaml:"layer"`
-	DependsOn []string `yaml:"depends-on,needs"` // operations whose failure explains a symptom of this one
-	Success   []string `yaml:"success,works"`    // signatures that show that it succeeded
+	Name    string `yaml:"name,attempt"`
+	Failure string `yaml:"failure,cannot"` // the first half of a headline: "cannot connect to its controller"
+
+	Layer     diagnosis.Layer `yaml:"layer"`
+	DependsOn []string        `yaml:"depends-on,needs"` // operations whose failure explains a symptom of this one
+	Success   []string        `yaml:"success,works"`    // signatures that show that it succeeded
 }
 
 // reasonIndex finds the reasons that occur in a text.

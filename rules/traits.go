@@ -103,12 +103,12 @@ func (s *Set) findUsages() map[string]usage {
 // EndsWithProcess reports whether the lines of sig are about the state of one process, so that a later process that
 // runs well ends them. Stored data outlives the process.
 func (s *Set) EndsWithProcess(sig *Signature) bool {
-	return s.LayerOf(sig) == ProcessLayer && sig.Category != "storage"
+	return s.LayerOf(sig) == diagnosis.ProcessLayer && sig.Category != "storage"
 }
 
 // MayRelay reports whether the error in a line of sig may come from another host, as that of a dial may from any hop.
 func (s *Set) MayRelay(sig *Signature) bool {
-	return s.LayerOf(sig) == DialLayer && (sig.Operation == "" || s.IsOnDemand(sig.Operation))
+	return s.LayerOf(sig) == diagnosis.DialLayer && (sig.Operation == "" || s.IsOnDemand(sig.Operation))
 }
 
 // IsAboutRaft reports whether an ID is that of a signature whose lines only a clustered controller logs.

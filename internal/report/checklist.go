@@ -33,8 +33,9 @@ type checklistAdvice struct {
 }
 
 type checklistRequest struct {
-	What, Command, Format        string
-	Layers, Findings, Signatures []string
+	What, Command, Format string
+	Layers                []diagnosis.Layer
+	Findings, Signatures  []string
 }
 
 // Checklist lists what support may ask for about the leading incident, and whether the input already provides it.

@@ -40,7 +40,7 @@ func (d *Diagnosis) Identity() Identity {
 		id.Clients = d.Impact.Clients
 	}
 
-	if d.Layer == "raft" || d.Members != nil {
+	if d.Layer == RaftLayer || d.Members != nil {
 		id.Members = slices.Concat(d.Place, d.Nodes)
 	}
 	if d.Map != nil {

@@ -169,7 +169,7 @@ func (d *Diagnosis) IsExplainedBy(cause *Diagnosis) bool {
 // FailingServices returns the services at which the incident that d leads began, or nil if it began at a node.
 func (d *Diagnosis) FailingServices() []string {
 	switch {
-	case d.Layer != "bind" && d.Layer != "backend" && d.Layer != "dial":
+	case d.Layer != BindLayer && d.Layer != BackendLayer && d.Layer != DialLayer:
 	case d.Dial != nil && len(d.Dial.Services) > 0:
 		return d.Dial.Services
 	case d.Impact != nil:

@@ -9,7 +9,6 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/views"
-	"zlog/rules"
 )
 
 // Timeline returns all events in time order: those of the nodes, the start and resolution of each problem, and the
@@ -127,8 +126,8 @@ func (o *Outcome) involvedNodes(
 
 // unhostedServices returns the services that an occurrence of d affects, if it is of a kind that prevents binds.
 func unhostedServices(d *diagnosis.Diagnosis, oc *diagnosis.Occurrence) []string {
-	layer := rules.Layer(d.Layer)
-	preventsBinds := layer == rules.RaftLayer || layer == rules.BindLayer
+	layer := d.Layer
+	preventsBinds := layer == diagnosis.RaftLayer || layer == diagnosis.BindLayer
 	if d.Impact == nil || !isReported(d, oc) || !preventsBinds {
 		return nil
 	}

@@ -79,7 +79,7 @@ func (in *incident) isSuccessAmbiguous() bool {
 // isAboutOneLink reports whether each line of the incident is about one of the many links that a router has.
 func (in *incident) isAboutOneLink() bool {
 	sig := in.rules.Signature(in.was.ID)
-	if sig == nil || in.rules.LayerOf(sig) != rules.LinkLayer {
+	if sig == nil || in.rules.LayerOf(sig) != diagnosis.LinkLayer {
 		return false
 	}
 	retry := in.rules.RetrySettings(sig)
@@ -138,7 +138,7 @@ func (in *incident) lastFinding() *diagnosis.Diagnosis {
 // isAtSamePlace reports whether a node at fault logged d, in the layer in which the incident began.
 func (in *incident) isAtSamePlace(d *diagnosis.Diagnosis) bool {
 	sig := in.rules.Signature(d.ID)
-	if sig == nil || in.rules.LayerOf(sig) != rules.Layer(in.was.Layer) {
+	if sig == nil || in.rules.LayerOf(sig) != in.was.Layer {
 		return false
 	}
 	return textutil.Intersect(d.Nodes, in.identity.Places)

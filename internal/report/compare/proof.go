@@ -12,7 +12,6 @@ import (
 	"zlog/internal/model/raftlog"
 	"zlog/internal/model/status"
 	"zlog/internal/pipeline/decide/finding"
-	"zlog/rules"
 )
 
 func (in *incident) tally(subjects []status.Subject) status.Tally {
@@ -89,8 +88,8 @@ func (in *incident) outlastsActivity() bool {
 	return retry == nil || retry.Once
 }
 
-func (in *incident) isAboutRaft(layer rules.Layer) bool {
-	return layer == rules.RaftLayer && len(in.identity.Members) > 0
+func (in *incident) isAboutRaft(layer diagnosis.Layer) bool {
+	return layer == diagnosis.RaftLayer && len(in.identity.Members) > 0
 }
 
 // isAboutUnnamedPeer reports whether the incident is a controller's complaint about a member that no line names.
@@ -163,7 +162,7 @@ func (in *incident) services() (all []status.Service) {
 
 	for _, name := range in.identity.Services {
 		s := status.Service{Name: name, LackedHost: lacksHost}
-		s.NeedsDial = rules.Layer(in.was.Layer) == rules.BackendLayer
+		s.NeedsDial = in.was.Layer == diagnosis.BackendLayer
 		s.TimedOut = s.NeedsDial && isSilence
 		if isDenial && generic.Every(in.identity.Places, isClient) {
 			s.Clients = in.identity.Clients
@@ -181,7 +180,7 @@ func (in *incident) connections() (all []status.Subject) {
 }
 
 func (in *incident) members() (all []status.Subject) {
-	wasRejected := rules.Layer(in.was.Layer) == rules.TrustLayer && len(in.identity.Members) > 1
+	wasRejected := in.was.Layer == diagnosis.TrustLayer && len(in.identity.Members) > 1
 	for _, name := range in.identity.Members {
 		all = append(all, status.Member{Name: name, NeedsPeer: wasRejected})
 	}
@@ -194,7 +193,7 @@ func (in *incident) processes() (all []status.Subject) {
 		return n.State == diagnosis.MemberCrashed && slices.Contains(in.was.Nodes, n.Name)
 	})
 	sig := in.rules.Signature(in.was.ID)
-	isOwn := rules.Layer(in.was.Layer) == rules.ProcessLayer
+	isOwn := in.was.Layer == diagnosis.ProcessLayer
 	if sig != nil {
 		isOwn = in.rules.EndsWithProcess(sig)
 	}

@@ -8,7 +8,6 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/rules"
 )
 
 // leadUp is how long before the onset of an incident a symptom can be part of it. Raft takes a few seconds to give up
@@ -161,7 +160,7 @@ func explainsOwnFailure(r *diagnosis.Result, d *diagnosis.Diagnosis, rows []Evid
 			return false
 		}
 		isQuoted := func(c diagnosis.Crash) bool { return quotesCrash(l.Evidence, c) }
-		isProcessError := l.Key && d.Layer == string(rules.ProcessLayer)
+		isProcessError := l.Key && d.Layer == diagnosis.ProcessLayer
 		return isProcessError || slices.ContainsFunc(r.Crashes, isQuoted)
 	})
 }

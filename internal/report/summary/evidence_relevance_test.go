@@ -48,7 +48,7 @@ func TestEvidence_OnlyLinesThatBearOnTheIncident(t *testing.T) {
 
 func TestEvidence_FailedProcessNeedsNoWitness(t *testing.T) {
 	for _, c := range []struct {
-		layer   string
+		layer   diagnosis.Layer
 		crashes []diagnosis.Crash
 		want    int
 	}{

@@ -8,7 +8,6 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/rules"
 )
 
 // maxLag is how long to wait for a log that is behind the others. It may only be quiet, so this is measured with the
@@ -72,7 +71,7 @@ func (l *Ledger) awaitLaggingLogs(
 
 // mayBeDisproved reports whether d would page, and some log has not got as far as d. No other log disproves a crash.
 func (l *Ledger) mayBeDisproved(d *diagnosis.Diagnosis) bool {
-	if l.laggingSince.IsZero() || !d.Alarming() || d.Layer == string(rules.ProcessLayer) {
+	if l.laggingSince.IsZero() || !d.Alarming() || d.Layer == diagnosis.ProcessLayer {
 		return false
 	}
 	if age := l.logTime.Sub(d.From.Time); age > maxLagEffect {

@@ -4,10 +4,10 @@ import (
 	"time"
 
 	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/status"
-	"zlog/rules"
 )
 
 // failedStarts returns the failures of the routers and clients that no controller has accepted since they started. One
@@ -41,7 +41,7 @@ func (c *Open) isUnansweredAttempt(m *event.Match, since time.Time) bool {
 	if sig == nil || !sig.IsFinding() {
 		return false
 	}
-	if layer := set.LayerOf(sig); layer != rules.APILayer && layer != rules.ControlLayer {
+	if layer := set.LayerOf(sig); layer != diagnosis.APILayer && layer != diagnosis.ControlLayer {
 		return false
 	}
 

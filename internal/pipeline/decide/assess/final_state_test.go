@@ -233,7 +233,7 @@ func TestFinalState_Dials(t *testing.T) {
 
 func TestFinalState_ShortOutages(t *testing.T) {
 	const outage = "FAILED 1 2 0.5 burst=recovered; WORKED 5"
-	beside := func(layer, service string, from float64) func(*result, *Open) {
+	beside := func(layer diagnosis.Layer, service string, from float64) func(*result, *Open) {
 		return func(r *result, _ *Open) {
 			r.Diagnoses = []diagnosis.Diagnosis{{
 				Severity: diagnosis.Error, Role: diagnosis.RootCause, Status: diagnosis.Ongoing, Layer: layer,

@@ -9,7 +9,6 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/health"
-	"zlog/rules"
 )
 
 // addShortOutages adds the short outages to a result that is healthy or has problems.
@@ -69,7 +68,7 @@ func (c *Open) shortOutages(incidents []*diagnosis.Diagnosis) (all []diagnosis.S
 // only the services that it names.
 func mayInclude(d *diagnosis.Diagnosis, t diagnosis.DialTally) bool {
 	isElsewhere := t.Service != "" && len(d.Identity().Services) > 0 && !d.Affects(t.Service)
-	if isElsewhere && rules.Layer(d.Layer) == rules.BackendLayer {
+	if isElsewhere && d.Layer == diagnosis.BackendLayer {
 		return false
 	}
 	return diagnosis.AnyOverlaps(d.Occurrences, t.First.Add(-event.Nearby), t.Last.Time)

@@ -59,7 +59,7 @@ func Doubts(s *finding.Scope) []*finding.Candidate {
 // followsRemoval reports whether m only shows that a removed controller has lost its leader or its routers.
 func followsRemoval(s *finding.Scope, sig *rules.Signature, m *event.Match) bool {
 	layer := s.Rules.LayerOf(sig)
-	return (layer == rules.RaftLayer || layer == rules.ControlLayer) && s.History.IsLeaving(m.Node, m.At)
+	return (layer == diagnosis.RaftLayer || layer == diagnosis.ControlLayer) && s.History.IsLeaving(m.Node, m.At)
 }
 
 func isSymptom(s *rules.Set, sig *rules.Signature, m *event.Match, premises map[string]signatureRole) bool {

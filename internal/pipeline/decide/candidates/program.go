@@ -6,7 +6,6 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
-	"zlog/rules"
 	"zlog/rules/solve"
 )
 
@@ -14,7 +13,7 @@ import (
 // no kind of node, so their output is tried as a controller's, and errors such as "read-only file system" fit both.
 func isAboutAnotherProgram(s *finding.Scope, e solve.Evaluation) bool {
 	// The CLI also prints the errors that a controller returns, but not those of its host or its startup.
-	isLocalFault := e.Rule.Layer == rules.HostLayer || e.Rule.Layer == rules.ProcessLayer
+	isLocalFault := e.Rule.Layer == diagnosis.HostLayer || e.Rule.Layer == diagnosis.ProcessLayer
 	if e.Rule.Program == "any" || !isLocalFault || len(e.Subjects) == 0 {
 		return false
 	}

@@ -10,7 +10,6 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
-	"zlog/rules"
 )
 
 const maxChangesAround = 3
@@ -96,7 +95,7 @@ func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 // isAboutStart reports whether c is a failure of the process of a node at the time of its start. An error that only a
 // startup logs always follows a start, so that start is no news.
 func isAboutStart(c *finding.Linked, node string, start time.Time) bool {
-	if c.Incident.Lead().Layer != rules.ProcessLayer || !slices.Contains(c.Nodes, node) {
+	if c.Incident.Lead().Layer != diagnosis.ProcessLayer || !slices.Contains(c.Nodes, node) {
 		return false
 	}
 	isAtStart := func(at time.Time) bool { return at.Sub(start).Abs() <= event.Simultaneous }

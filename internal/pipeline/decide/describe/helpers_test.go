@@ -211,7 +211,7 @@ func failureOf(c *finding.Linked, lines []*event.Match) *finding.Failure {
 	set := testRules()
 	f := &finding.Failure{Of: c, Lines: lines, Vague: c.Symptom, OnDemand: set.IsOnDemand(c.Operation())}
 	for _, m := range lines {
-		f.Layer, f.Reason = cmp.Or(rules.Layer(m.Capture("layer")), set.LayerOf(set.Signature(m.Signature))), set.InnermostReason(m.Text)
+		f.Layer, f.Reason = cmp.Or(diagnosis.Layer(m.Capture("layer")), set.LayerOf(set.Signature(m.Signature))), set.InnermostReason(m.Text)
 		f.Class, f.Observers = cmp.Or(f.Reason, &rules.Reason{}).Class, inventory.Union(f.Observers, entities(m.Node))
 		if peer := m.Capture("peer"); peer != "" {
 			f.Targets = inventory.Union(f.Targets, entities(peer))

@@ -11,7 +11,6 @@ import (
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/raftlog"
 	"zlog/internal/pipeline/decide/finding"
-	"zlog/rules"
 )
 
 // addMembers gives a finding about the cluster its member table. A finding about one controller's process gets the
@@ -24,7 +23,7 @@ func addMembers(d *diagnosis.Diagnosis, c *finding.Linked) {
 	}
 
 	h := c.Scope.History
-	if !c.IsProblem() || c.Rule.EffectiveLayer().Depth() > rules.ProcessLayer.Depth() || c.From.IsZero() {
+	if !c.IsProblem() || c.Rule.EffectiveLayer().Depth() > diagnosis.ProcessLayer.Depth() || c.From.IsZero() {
 		return
 	}
 

@@ -76,7 +76,9 @@ func faultLists(c *finding.Linked) fill.ListFunc {
 
 func (c faultContext) member() string {
 	names := c.placeNames()
-	isToControlPort := func(e finding.Edge) bool { return e.Layer == rules.ControlLayer || e.Layer == rules.RaftLayer }
+	isToControlPort := func(e finding.Edge) bool {
+		return e.Layer == diagnosis.ControlLayer || e.Layer == diagnosis.RaftLayer
+	}
 	if len(names) != 1 || !slices.ContainsFunc(c.fault.Edges, isToControlPort) {
 		return ""
 	}

@@ -8,7 +8,6 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/internal/pipeline/logtest"
-	"zlog/rules"
 )
 
 // A story is the incidents in the logs of one network.
@@ -88,7 +87,7 @@ func TestTellOutages_Phases(t *testing.T) {
 		{"a consequence", turns(first, then("s1", 30, causedBy(first))), ""},
 		{"a fault on a schedule", turns(first, then("s1", 30, func(c *finding.Linked) { c.Incident.Schedule = &finding.Schedule{} })), ""},
 		{"a rising rate", turns(first, then("s1", 30, func(c *finding.Linked) { c.Pattern = diagnosis.Rising })), ""},
-		{"a Raft incident", turns(first, then("s1", 30, func(c *finding.Linked) { c.Incident.Lead().Layer = rules.RaftLayer })), ""},
+		{"a Raft incident", turns(first, then("s1", 30, func(c *finding.Linked) { c.Incident.Lead().Layer = diagnosis.RaftLayer })), ""},
 		{"three occurrences are phases", turns(s.fault("s1", relapses[:3]...)), "fault 0 fault 20 fault 40"},
 		{"four are a pattern", turns(s.fault("s1", relapses...)), ""},
 	})

@@ -110,7 +110,7 @@ func endsInExit(c *finding.Linked) bool {
 // isAboutLifecycle reports whether the lines of c say that a process failed to start, to keep running or to stop.
 func isAboutLifecycle(c *finding.Linked) bool {
 	sig := c.Signature
-	if sig == nil || c.Scope.Rules.LayerOf(sig) != rules.ProcessLayer {
+	if sig == nil || c.Scope.Rules.LayerOf(sig) != diagnosis.ProcessLayer {
 		return false
 	}
 	return sig.Operation != "" || sig.IsHarmlessAfterRestart()

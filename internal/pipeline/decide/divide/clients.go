@@ -11,7 +11,6 @@ import (
 	"zlog/internal/model/connection"
 	"zlog/internal/model/dial"
 	"zlog/internal/pipeline/decide/finding"
-	"zlog/rules"
 )
 
 // byEndedError takes from a client's failing dials an error that has given way to another, so that it neither leads nor
@@ -19,7 +18,7 @@ import (
 func (d *division) byEndedError() (all []Subject) {
 	for _, inc := range d.whole {
 		lead := inc.Lead()
-		if inc.Status == diagnosis.Resolved || lead.Layer != rules.DialLayer || len(lead.Observers) != 1 {
+		if inc.Status == diagnosis.Resolved || lead.Layer != diagnosis.DialLayer || len(lead.Observers) != 1 {
 			continue
 		}
 
@@ -49,7 +48,8 @@ func (d *division) byEndedError() (all []Subject) {
 func (d *division) byReconnect() (all []Subject) {
 	for _, inc := range d.whole {
 		lead := inc.Lead()
-		if lead.Layer != rules.APILayer || len(lead.Observers) != 1 || lead.Start.Sub(inc.From.Time) < event.Nearby {
+		if lead.Layer != diagnosis.APILayer || len(lead.Observers) != 1 ||
+			lead.Start.Sub(inc.From.Time) < event.Nearby {
 			continue
 		}
 

@@ -7,7 +7,6 @@ import (
 	"zlog/internal/base/testcase"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/decide/finding"
-	"zlog/rules"
 )
 
 func TestCutter_AtPauses(t *testing.T) {
@@ -90,7 +89,7 @@ func TestCutter_AtEndOfCause(t *testing.T) {
 	atEdge := func(isVague bool) option {
 		return func(inc *finding.Incident) {
 			f := inc.Members[1]
-			f.Layer, f.OnDemand, f.Vague = rules.EdgeLayer, true, isVague
+			f.Layer, f.OnDemand, f.Vague = diagnosis.EdgeLayer, true, isVague
 		}
 	}
 	const dials, served, halves = "dial@t1 0 20 5 effect=named;", "ok@t2 12 20 1 SERVED service=s1", "[0-10 x3 over; 15-20 x2 ongoing]"

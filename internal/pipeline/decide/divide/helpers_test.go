@@ -83,7 +83,7 @@ func incident(s *finding.Scope, ids ...string) *finding.Incident {
 	for _, id := range ids {
 		c := candidate(s, id)
 		f := &finding.Failure{
-			Of: c, Lines: c.Lines, Occurrences: c.Occurrences, Start: c.First.Time, Last: c.Last.Time, Layer: rules.Layer(id),
+			Of: c, Lines: c.Lines, Occurrences: c.Occurrences, Start: c.First.Time, Last: c.Last.Time, Layer: diagnosis.Layer(id),
 			Observers: logtest.Entities(s, strings.Join(c.Nodes, " ")), Class: rules.Class(c.LastLine().Capture("class")),
 		}
 		for _, m := range c.Lines {

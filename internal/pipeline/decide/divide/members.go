@@ -58,7 +58,7 @@ func troubleSubjects(c *finding.Linked, found []*finding.Linked) (all []Subject)
 // down. The headline of an ongoing finding must not name a node that is running.
 func recoveredSubjects(c *finding.Linked) []Subject {
 	back := generic.Filter(c.Subjects, (*solve.Subject).Recovered)
-	isAboutCrashes := c.Rule.Layer == rules.ProcessLayer && c.Rule.Program != "any"
+	isAboutCrashes := c.Rule.Layer == diagnosis.ProcessLayer && c.Rule.Program != "any"
 	if !isAboutCrashes || len(back) == 0 || len(back) == len(c.Subjects) {
 		return nil
 	}

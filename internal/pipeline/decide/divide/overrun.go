@@ -10,7 +10,6 @@ import (
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
-	"zlog/rules"
 )
 
 // An Overrun is a failure that outlasted the cause of its incident, with its parts before and after the end of that
@@ -59,7 +58,7 @@ func passesErrorOn(f *finding.Failure) bool {
 		return false
 	}
 	isVagueRequestError := f.Vague && f.OnDemand
-	return f.Layer == rules.DialLayer || isVagueRequestError
+	return f.Layer == diagnosis.DialLayer || isVagueRequestError
 }
 
 // endOfCause returns when the failures of inc that say more than that dials failed were over, or the zero time if the

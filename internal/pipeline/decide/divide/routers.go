@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/dial"
@@ -24,7 +25,7 @@ type wave struct {
 func (d *division) byRouter() (all []Subject) {
 	for _, inc := range d.whole {
 		// A certificate or DNS error is never split, because it fails each router only when that router next connects.
-		if lead := inc.Lead(); lead.Layer.Depth() < rules.ControlLayer.Depth() || lead.Class == rules.DNS {
+		if lead := inc.Lead(); lead.Layer.Depth() < diagnosis.ControlLayer.Depth() || lead.Class == rules.DNS {
 			continue
 		}
 
@@ -104,7 +105,7 @@ func wavesOf(s *finding.Scope, inc *finding.Incident) (waves []wave) {
 // showsDisconnect reports whether e shows that node, one of its ends, is disconnected. A failing connection to a
 // controller always does. Any other counts only for a router that refused it or is to blame. fault may be nil.
 func showsDisconnect(e finding.Edge, node *inventory.Entity, fault *finding.Fault) bool {
-	if e.Layer == rules.ControlLayer || e.Layer == rules.APILayer {
+	if e.Layer == diagnosis.ControlLayer || e.Layer == diagnosis.APILayer {
 		return true
 	}
 	if node.Kind != inventory.Router {

@@ -11,7 +11,6 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/model/dial"
 	"zlog/internal/pipeline/decide/finding"
-	"zlog/rules"
 )
 
 // A chain is some incidents that share outages. They are divided together, so that they agree on the lines of each.
@@ -126,7 +125,7 @@ func isSameNetworkFault(phase, o dial.Outage) bool {
 
 // isAboutServices reports whether an incident begins at a service, and not at a node that services depend on.
 func isAboutServices(inc *finding.Incident) bool {
-	return inc.Lead().Layer.Depth() >= rules.BindLayer.Depth() && len(inc.Services) > 0
+	return inc.Lead().Layer.Depth() >= diagnosis.BindLayer.Depth() && len(inc.Services) > 0
 }
 
 // belongsTo reports whether o is part of inc, and not of one of the incidents with a deeper cause.
@@ -136,7 +135,7 @@ func belongsTo(o dial.Outage, inc *finding.Incident, deeper []*finding.Incident)
 	}
 	if o.AtBackend {
 		// A rule accounts for similar lines during its own, even if they are about a service that it does not name.
-		return inc.Lead().Layer == rules.BackendLayer || affects(inc)
+		return inc.Lead().Layer == diagnosis.BackendLayer || affects(inc)
 	}
 	return affects(inc) && !slices.ContainsFunc(deeper, affects)
 }

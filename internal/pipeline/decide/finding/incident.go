@@ -25,7 +25,7 @@ const (
 // An Edge is a connection that fails: one line of an observer about a target.
 type Edge struct {
 	Observer, Target *inventory.Entity
-	Layer            rules.Layer
+	Layer            diagnosis.Layer
 	Class            rules.Class
 	Reason           *rules.Reason // may be nil
 	Host, Port       string        // the address that the line names, if any
@@ -40,7 +40,7 @@ type Failure struct {
 	Occurrences []diagnosis.Occurrence
 	Start, Last time.Time
 
-	Layer              rules.Layer
+	Layer              diagnosis.Layer
 	Class              rules.Class
 	Reason             *rules.Reason // the most frequent known error; may be nil
 	Observers, Targets inventory.Set
@@ -69,7 +69,7 @@ func (f *Failure) HasRecovered() bool {
 // IsFromHistory reports whether a rule concluded f from the logs of all controllers: a rule about the Raft cluster, or
 // about certificates.
 func (f *Failure) IsFromHistory() bool {
-	isTrustRule := f.Of.Kind == Rule && f.Layer == rules.TrustLayer
+	isTrustRule := f.Of.Kind == Rule && f.Layer == diagnosis.TrustLayer
 	return isTrustRule || f.Of.IsClusterRule()
 }
 
@@ -141,7 +141,7 @@ func (f *Fault) Equal(other *Fault) bool {
 }
 
 // Observers returns the nodes that log a failure of the incident at a layer.
-func (inc *Incident) Observers(layer rules.Layer) inventory.Set {
+func (inc *Incident) Observers(layer diagnosis.Layer) inventory.Set {
 	all := inventory.Set{}
 	for _, f := range inc.Members {
 		if f.Layer == layer {

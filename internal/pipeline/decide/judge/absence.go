@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"slices"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/fact"
 	"zlog/internal/pipeline/decide/finding"
-	"zlog/rules"
 	"zlog/rules/solve"
 )
 
@@ -29,7 +29,7 @@ func (j *judge) dropExplainedAbsences(all []*finding.Judged) {
 // explainsAbsence reports whether the rule of c found a fault of the absent member during the absence. That rule must
 // be about the end of a process, or must list id, the rule about the absence, under explains.
 func (j *judge) explainsAbsence(c *finding.Judged, id string, absence *event.Match) bool {
-	endsProcess := c.Rule.EffectiveLayer().Depth() <= rules.ProcessLayer.Depth()
+	endsProcess := c.Rule.EffectiveLayer().Depth() <= diagnosis.ProcessLayer.Depth()
 	if !endsProcess && !slices.Contains(c.Rule.Explains, id) {
 		return false
 	}

@@ -61,7 +61,7 @@ func (a attribution) explains(sig *rules.Signature, m *event.Match, depth int) b
 			return false
 		}
 		layer := c.Rule.EffectiveLayer()
-		return layer.Depth() <= depth || layer == rules.RaftLayer && depth > rules.HostLayer.Depth()
+		return layer.Depth() <= depth || layer == diagnosis.RaftLayer && depth > diagnosis.HostLayer.Depth()
 	}
 	during := func(c *finding.Judged) bool {
 		return covers(c) && diagnosis.AnyOverlaps(c.Occurrences, m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby))

@@ -26,7 +26,7 @@ func (j *judge) findEvidence(c *finding.Judged) (lines []*event.Match) {
 		_, to := a.Span()
 		last = event.Later(last, to)
 	}
-	if c.Rule.Layer == rules.TrustLayer {
+	if c.Rule.Layer == diagnosis.TrustLayer {
 		lines = j.withoutProbes(lines, last, j.involvedNodes(c))
 	}
 
@@ -159,7 +159,7 @@ func (j *judge) dateLastFailures(c *finding.Judged) {
 	}
 
 	related := slices.DeleteFunc(slices.Clone(c.Supporting), func(m *event.Match) bool { return unrelated[m] })
-	c.LastSeenIn(event.Logged(slices.Concat(c.Lines, related)...), c.Rule.Layer == rules.LinkLayer)
+	c.LastSeenIn(event.Logged(slices.Concat(c.Lines, related)...), c.Rule.Layer == diagnosis.LinkLayer)
 }
 
 // connectionOutages returns the episodes, on all nodes, of a signature that is logged once for each lost connection.

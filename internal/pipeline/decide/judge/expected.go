@@ -12,7 +12,6 @@ import (
 	"zlog/internal/data/event/fact"
 	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
-	"zlog/rules"
 )
 
 // interval is a closed span of time.
@@ -39,7 +38,7 @@ func newExpectedEventWindows(j *judge, found []*finding.Judged) *expectedEventWi
 			switch {
 			case !d.Transient:
 			// Only the drop of a link is expected. Later failures may be what keeps the link down.
-			case d.Rule.Layer == rules.LinkLayer:
+			case d.Rule.Layer == diagnosis.LinkLayer:
 				windows.events = append(windows.events, around(o.From.Time, o.From.Time))
 			case o.End().Sub(o.From.Time) <= maxSideEffect && j.isTolerable(o.From.Time, o.End()):
 				for _, part := range activeParts(d, o) {

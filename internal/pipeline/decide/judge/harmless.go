@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/input/inventory"
@@ -27,8 +28,8 @@ func (j *judge) splitRetriedAndFatal(sig *rules.Signature, ms []*event.Match) (r
 
 	allRetried := j.Rules.RetrySettings(sig) != nil &&
 		!slices.ContainsFunc(all, func(c rules.HarmlessCondition) bool { return c.DependsOnEpisode() })
-	isAtRaftLayer := allRetried && j.Rules.LayerOf(sig) == rules.RaftLayer
-	isAtControlLayer := j.Rules.LayerOf(sig) == rules.ControlLayer
+	isAtRaftLayer := allRetried && j.Rules.LayerOf(sig) == diagnosis.RaftLayer
+	isAtControlLayer := j.Rules.LayerOf(sig) == diagnosis.ControlLayer
 
 	for _, m := range ms {
 		// Failures to reach an address that the cluster no longer uses are reported by the rules about its history.

@@ -67,8 +67,8 @@ func (j *judge) findIsolatedDials(all []*finding.Judged) isolation {
 
 // isDial reports whether the lines of sig are about failed dials, including a host's failure to reach a backend.
 func (j *judge) isDial(sig *rules.Signature) bool {
-	layer := cmp.Or(j.Rules.LayerOf(sig), rules.DialLayer)
-	return (sig.Symptom || j.Rules.IsOnDemand(sig.Operation)) && layer.Depth() >= rules.BackendLayer.Depth()
+	layer := cmp.Or(j.Rules.LayerOf(sig), diagnosis.DialLayer)
+	return (sig.Symptom || j.Rules.IsOnDemand(sig.Operation)) && layer.Depth() >= diagnosis.BackendLayer.Depth()
 }
 
 // sourceOf returns what sets the pace of the failed attempts of a signature: its own retries, those of its peers, or
@@ -77,9 +77,9 @@ func (j *judge) sourceOf(sig *rules.Signature) health.Source {
 	layer := j.Rules.LayerOf(sig)
 	onDemand := j.Rules.IsOnDemand(sig.Operation)
 	switch {
-	case sig.Program == string(diagnosis.Router) && layer == rules.EdgeLayer:
+	case sig.Program == string(diagnosis.Router) && layer == diagnosis.EdgeLayer:
 		return health.PeerRetries
-	case sig.Program == string(diagnosis.Controller) && layer == rules.APILayer && onDemand:
+	case sig.Program == string(diagnosis.Controller) && layer == diagnosis.APILayer && onDemand:
 		return health.Logins
 	case onDemand, j.isDial(sig):
 		return health.Requests
@@ -100,7 +100,7 @@ func (j *judge) findIsolatedOf(sig *rules.Signature, lines []*event.Match) isola
 func (j *judge) findStray(c *finding.Judged, lines []*event.Match) health.Periods {
 	source := j.sourceOf(c.Signature)
 	isRequest := source != health.OwnRetries || c.Symptom
-	if !j.isFull || !isRequest || j.depthOfOwnError(c) <= rules.ProcessLayer.Depth() {
+	if !j.isFull || !isRequest || j.depthOfOwnError(c) <= diagnosis.ProcessLayer.Depth() {
 		return nil
 	}
 	return (&health.Series{Attempts: health.Attempts(lines), Source: source}).Stray()
@@ -110,7 +110,7 @@ func (j *judge) findStray(c *finding.Judged, lines []*event.Match) health.Period
 // fault had lasted. once is set if the program does not log its retries.
 func (j *judge) isStrayRetry(c *finding.Judged, once bool) bool {
 	s := health.Series{Attempts: health.Attempts(c.Lines), End: event.Later(j.networkEnd, c.ProvisionalAt)}
-	return j.isFull && !once && j.depthOfOwnError(c) > rules.ProcessLayer.Depth() && s.IsUnrepeated()
+	return j.isFull && !once && j.depthOfOwnError(c) > diagnosis.ProcessLayer.Depth() && s.IsUnrepeated()
 }
 
 // hasFullLogs reports whether the logs are long enough to show an outage, or do show one. found are the diagnosis rules

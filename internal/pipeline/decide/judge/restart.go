@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/health"
 	"zlog/internal/model/status"
-	"zlog/rules"
 )
 
 // precedesCrash reports whether a line is the crash of its process, or its last words.
@@ -45,7 +45,7 @@ func (j *judge) isStartupFault(e *health.Outage) bool {
 
 	retry := j.Rules.RetrySettings(sig)
 	layer := j.Rules.LayerOf(sig)
-	if retry == nil || !retry.Once || layer.IsConnection() || layer == rules.RaftLayer {
+	if retry == nil || !retry.Once || layer.IsConnection() || layer == diagnosis.RaftLayer {
 		return false
 	}
 

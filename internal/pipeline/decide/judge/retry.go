@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/dialstep"
@@ -33,12 +34,12 @@ type retryPolicy struct {
 func newRetryPolicy(s *rules.Set, sig *rules.Signature) *retryPolicy {
 	p := &retryPolicy{carriesOn: s.IsFollowedBySuccess(sig)}
 	p.OnDemand = s.IsOnDemand(sig.Operation)
-	p.Granted = sig.Layer == rules.BindLayer
+	p.Granted = sig.Layer == diagnosis.BindLayer
 	if op := s.Operation(sig.Operation); op != nil {
 		p.success = op.Success
-		p.IsControl = op.Layer == rules.ControlLayer
-		p.IsAPI = op.Layer == rules.APILayer
-		p.AtHost = p.OnDemand && op.Layer == rules.BackendLayer
+		p.IsControl = op.Layer == diagnosis.ControlLayer
+		p.IsAPI = op.Layer == diagnosis.APILayer
+		p.AtHost = p.OnDemand && op.Layer == diagnosis.BackendLayer
 	}
 
 	if p.applyHarmless(s.HarmlessConditions(sig)) {
@@ -158,13 +159,13 @@ func (j *judge) sustainedOutagesOf(sig *rules.Signature) []health.Outage {
 	if !j.Rules.IsOnDemand(sig.Operation) && j.Rules.LayerOf(sig).IsConnection() {
 		return j.sustained
 	}
-	if j.Rules.LayerOf(sig).Depth() < rules.BackendLayer.Depth() {
+	if j.Rules.LayerOf(sig).Depth() < diagnosis.BackendLayer.Depth() {
 		return nil
 	}
 
 	runs := health.NewRuns(health.Failures(j.Of(sig.ID)))
 	return slices.DeleteFunc(slices.Clone(j.sustained), func(o health.Outage) bool {
-		isAtBackend := j.Rules.LayerOf(sig) == rules.BackendLayer
+		isAtBackend := j.Rules.LayerOf(sig) == diagnosis.BackendLayer
 		if isAtBackend && !j.Dials.FailureReasons(o.From, o.Last)[string(dialstep.Server)] {
 			return true // the dials failed before they reached a backend
 		}

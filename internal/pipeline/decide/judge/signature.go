@@ -29,7 +29,7 @@ func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged 
 		lines := c.Lines
 		if !c.IsConclusiveBug() {
 			depth := j.depthOfOwnError(c)
-			isRaft := j.Rules.LayerOf(c.Signature) == rules.RaftLayer && depth >= rules.RaftLayer.Depth()
+			isRaft := j.Rules.LayerOf(c.Signature) == diagnosis.RaftLayer && depth >= diagnosis.RaftLayer.Depth()
 			lines = slices.DeleteFunc(slices.Clone(lines), func(m *event.Match) bool {
 				return known.explains(c.Signature, m, depth) || isRaft && j.History.IsRoutine(m)
 			})
@@ -67,7 +67,7 @@ func (j *judge) depthOfOwnError(c *finding.Judged) int {
 	if r := c.ReasonIn(c.LastLine()); class == "" && r != nil && !c.Symptom {
 		class = r.Class
 	}
-	return cmp.Or(class.Layer(), rules.DialLayer).Depth()
+	return cmp.Or(class.Layer(), diagnosis.DialLayer).Depth()
 }
 
 // problems collects the lines and the occurrences of one signature that are a problem, as each node is judged.

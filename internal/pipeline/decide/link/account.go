@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
-	"zlog/rules"
 )
 
 // isAccount reports whether the lines of f state why something fails. They do if they name a bug or a fault of their
@@ -41,7 +41,7 @@ func involves(rejection *finding.Failure, nodes inventory.Set, since time.Time) 
 // rejectsExitingRouter reports whether f says why a router has no control channel, and exit says only that this router
 // exited. A router that no controller accepts at startup exits.
 func rejectsExitingRouter(f, exit *finding.Failure) bool {
-	if !isRejection(f) || f.Layer != rules.ControlLayer || !exit.Own || !exit.Of.Symptom {
+	if !isRejection(f) || f.Layer != diagnosis.ControlLayer || !exit.Own || !exit.Of.Symptom {
 		return false
 	}
 	return involves(f, exit.Observers, exit.Start) && f.Start.Sub(exit.Start) <= event.Nearby

@@ -9,7 +9,6 @@ import (
 	"zlog/internal/data/event/capture"
 	"zlog/internal/model/cluster"
 	"zlog/internal/pipeline/decide/finding"
-	"zlog/rules"
 )
 
 // blocksAttempt holds if effect is a failed operation, and cause is why it fails: the cluster has no leader, the
@@ -64,7 +63,7 @@ func isBroaderThan(echo, operation *finding.Linked) bool {
 		return echo.IsConclusiveBug()
 	}
 
-	hasOwnEvidence := echo.Rule.Layer != rules.TrustLayer && hasOwnLine(echo, operation)
+	hasOwnEvidence := echo.Rule.Layer != diagnosis.TrustLayer && hasOwnLine(echo, operation)
 	return echo.IsProblem() && (hasOwnEvidence || slices.Contains(echo.Rule.Suppresses, operation.ID))
 }
 

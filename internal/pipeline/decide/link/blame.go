@@ -134,7 +134,7 @@ func withoutBystanders(g *group, edges []finding.Edge) []finding.Edge {
 func (n *network) locate(edges []finding.Edge, class rules.Class) *finding.Fault {
 	shows := func(e finding.Edge) bool { return e.Class == class || class == rules.Trust && e.Class == rules.TLS }
 	// A controller that loses a router logs no error, but it is a witness all the same.
-	witnessed := func(e finding.Edge) bool { return shows(e) || e.Layer == rules.ControlLayer && e.Class == "" }
+	witnessed := func(e finding.Edge) bool { return shows(e) || e.Layer == diagnosis.ControlLayer && e.Class == "" }
 	place := n.culprits(generic.Filter(edges, witnessed))
 
 	fault := &finding.Fault{Place: inventory.Set{}, Others: inventory.Set{}}
@@ -162,8 +162,8 @@ func (n *network) locate(edges []finding.Edge, class rules.Class) *finding.Fault
 }
 
 // layersAt returns the layers at which connections to or from some nodes fail.
-func layersAt(place inventory.Set, edges []finding.Edge) map[rules.Layer]bool {
-	layers := map[rules.Layer]bool{}
+func layersAt(place inventory.Set, edges []finding.Edge) map[diagnosis.Layer]bool {
+	layers := map[diagnosis.Layer]bool{}
 	for _, e := range edges {
 		if place[e.Observer] || place[e.Target] {
 			layers[e.Layer] = true

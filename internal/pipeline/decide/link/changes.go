@@ -18,12 +18,12 @@ import (
 )
 
 // stepsOfLayer maps a layer to the word with which pack/dial/changes.yaml says that a change can break that layer.
-var stepsOfLayer = map[rules.Layer]string{
-	rules.TrustLayer:   dialreason.NoController,
-	rules.ControlLayer: dialreason.NoController,
-	rules.APILayer:     string(dialstep.ClientLogin),
-	rules.LinkLayer:    dialreason.NoPath,
-	rules.EdgeLayer:    dialreason.NoRouter,
+var stepsOfLayer = map[diagnosis.Layer]string{
+	diagnosis.TrustLayer:   dialreason.NoController,
+	diagnosis.ControlLayer: dialreason.NoController,
+	diagnosis.APILayer:     string(dialstep.ClientLogin),
+	diagnosis.LinkLayer:    dialreason.NoPath,
+	diagnosis.EdgeLayer:    dialreason.NoRouter,
 }
 
 // An onset is the beginning of an incident, against which the preceding changes are weighed.
@@ -143,7 +143,7 @@ func (o onset) canFollowEdit(c *change.Change) bool {
 	}
 
 	if isNetworkError := lead.Class != "" && lead.Class != rules.Trust; isNetworkError {
-		return lead.Layer == rules.BackendLayer && c.CanBreak(string(dialstep.Server)) && o.isAbout(c.Edit)
+		return lead.Layer == diagnosis.BackendLayer && c.CanBreak(string(dialstep.Server)) && o.isAbout(c.Edit)
 	}
 	if c.CanBreak(o.failing...) {
 		return o.isAbout(c.Edit)
@@ -184,7 +184,7 @@ func (o onset) canFollow(c *change.Change) bool {
 		return hasBefore && o.involved[o.Inventory.Node(c.Line.Node)] && canFollowLocalChange(g, o.involved)
 	// The config of a service has the address of its backend, so an edit can also cause a network error there.
 	case c.Service != "":
-		mayBeCause := isOpen || lead.Layer == rules.BackendLayer
+		mayBeCause := isOpen || lead.Layer == diagnosis.BackendLayer
 		return mayBeCause && c.CanBreak(o.failing...) && g.Services[o.Inventory.Find(inventory.Service, c.Service)]
 	case c.Line.Follows(lead.Lines[0]): // a router logs that its renewal is done even after that has failed
 		return false
@@ -212,10 +212,10 @@ func (o onset) isProducedBy(c *change.Change) bool {
 		return false
 	}
 
-	breaks := func(layer rules.Layer) bool { return c.CanBreak(string(layer)) && o.concerns(c.Line, g) }
+	breaks := func(layer diagnosis.Layer) bool { return c.CanBreak(string(layer)) && o.concerns(c.Line, g) }
 	isDown := g.Fault != nil && slices.Contains([]string{"refusing", "down", "stopped"}, g.Fault.ID)
 	if isDown {
-		return breaks(rules.ProcessLayer)
+		return breaks(diagnosis.ProcessLayer)
 	}
 	if g.Fault != nil && !g.Fault.IsShared {
 		return false
@@ -243,7 +243,7 @@ func canFollowLocalChange(g *group, involved inventory.Set) bool {
 		return false
 	}
 
-	isLocal := len(nodes) == 1 && lead.Layer != rules.BackendLayer && !lead.Of.IsClusterRule()
+	isLocal := len(nodes) == 1 && lead.Layer != diagnosis.BackendLayer && !lead.Of.IsClusterRule()
 	return isLocal && (!lead.Own || len(health.Attempts(lead.Lines)) >= 2)
 }
 

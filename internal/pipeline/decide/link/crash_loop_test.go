@@ -3,8 +3,8 @@ package link
 import (
 	"testing"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/rules"
 )
 
 const crashLoop = "; c1 boots 10-20; c1 crashes 10.1-20.1"
@@ -46,7 +46,7 @@ func TestIsStillDown_CrashLoop(t *testing.T) {
 func TestExitedAtLayer(t *testing.T) {
 	check(t, func(s *scenario) any {
 		s.linked[0].LastLine().Level = event.LevelFatal
-		return exitedAtLayer(s.Scope, "r1", minute("10"), rules.ControlLayer)
+		return exitedAtLayer(s.Scope, "r1", minute("10"), diagnosis.ControlLayer)
 	}, []row{
 		{"a fatal failure of that layer", "a control 10 r1> critical", "true"},
 		{"of another", "a link 10 r1> critical", "false"},

@@ -11,7 +11,6 @@ import (
 	"zlog/internal/data/event/fact"
 	"zlog/internal/model/process"
 	"zlog/internal/pipeline/decide/finding"
-	"zlog/rules"
 )
 
 // causesLoop holds if effect reports some restart loops, and the signature cause says why the processes of each exit.
@@ -40,7 +39,7 @@ func endsProcess(c *finding.Linked, lines []*event.Match) bool {
 	}
 
 	// An application that exits once after a failed dial is not at fault.
-	if c.Kind != finding.Signature || c.Symptom || c.Scope.Rules.LayerOf(c.Signature) == rules.DialLayer {
+	if c.Kind != finding.Signature || c.Symptom || c.Scope.Rules.LayerOf(c.Signature) == diagnosis.DialLayer {
 		return false
 	}
 
@@ -82,7 +81,7 @@ func isAtLastExit(m *event.Match, loop *process.CrashLoop, isFatal bool) bool {
 
 // exitedAtLayer reports whether a node logged, at about a time, the fatal failure of an operation at a layer. That line
 // may belong to no candidate, since one such exit is routine.
-func exitedAtLayer(s *finding.Scope, node string, at time.Time, layer rules.Layer) bool {
+func exitedAtLayer(s *finding.Scope, node string, at time.Time, layer diagnosis.Layer) bool {
 	isExit := func(m *event.Match) bool { return m.Node == node && m.Level >= event.LevelFatal }
 	return slices.ContainsFunc(s.IDs(), func(id string) bool {
 		sig := s.Rules.Signature(id)

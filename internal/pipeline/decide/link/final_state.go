@@ -8,7 +8,6 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/model/status"
 	"zlog/internal/pipeline/decide/finding"
-	"zlog/rules"
 )
 
 // isStillDown reports whether an observer of f is down at the end of the logs, although a success line ended f. Every
@@ -24,7 +23,7 @@ func (n *network) isStillDown(f *finding.Failure) bool {
 		if f.Own {
 			return isFailing(status.Process{Node: name}) && n.isInLastLoop(name, f)
 		}
-		return f.Layer == rules.ControlLayer && n.hasLostControlChannel(name)
+		return f.Layer == diagnosis.ControlLayer && n.hasLostControlChannel(name)
 	})
 }
 
@@ -70,7 +69,7 @@ func (n *network) awaitsDials(g *group) bool {
 // all of them have worked since, or else the zero time. A dial to a former address can time out after the reconnect.
 func (n *network) membersReunited(g *group) time.Time {
 	lead := g.Lead()
-	if lead.Layer != rules.RaftLayer || !lead.Of.Retried || lead.Of.ProvisionalAt.IsZero() {
+	if lead.Layer != diagnosis.RaftLayer || !lead.Of.Retried || lead.Of.ProvisionalAt.IsZero() {
 		return time.Time{}
 	}
 

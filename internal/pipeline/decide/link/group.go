@@ -12,7 +12,6 @@ import (
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/dial"
 	"zlog/internal/pipeline/decide/finding"
-	"zlog/rules"
 )
 
 // A group is an incident while it is being assembled.
@@ -48,7 +47,7 @@ func newGroup(members ...*finding.Failure) *group {
 		if exits && f.Start.Sub(g.start) > together && !f.Displaced {
 			return false
 		}
-		mayShowLate := f.Own || f.OnDemand || f.Layer.Depth() <= rules.RaftLayer.Depth()
+		mayShowLate := f.Own || f.OnDemand || f.Layer.Depth() <= diagnosis.RaftLayer.Depth()
 		return f.Start.Sub(onset) <= lag || mayShowLate || f.Displaced
 	})
 	lead := members[max(i, 0)]
@@ -65,10 +64,10 @@ func newGroup(members ...*finding.Failure) *group {
 		if c := f.Of; (c.Origin != nil || len(c.Explains) > 0) && !slices.Contains(g.related, c) {
 			g.related = append(g.related, c)
 		}
-		if f.Layer != rules.DialLayer || f == lead {
+		if f.Layer != diagnosis.DialLayer || f == lead {
 			g.onsets = append(g.onsets, f.Start)
 		}
-		if f.Layer.Depth() <= max(lead.Layer.Depth(), rules.TrustLayer.Depth()) {
+		if f.Layer.Depth() <= max(lead.Layer.Depth(), diagnosis.TrustLayer.Depth()) {
 			maps.Copy(g.core, f.Targets)
 			maps.Copy(g.core, involvedObservers(f))
 		}
@@ -100,11 +99,11 @@ func earliest(all []*finding.Failure, counts func(*finding.Failure) bool) time.T
 // peer is only a witness, and so is any node that passes on the error of a dial.
 func involvedObservers(f *finding.Failure) inventory.Set {
 	switch {
-	case f.Layer.Depth() <= rules.RaftLayer.Depth():
+	case f.Layer.Depth() <= diagnosis.RaftLayer.Depth():
 		return f.Observers
-	case f.Of.Kind == finding.Rule && f.Layer == rules.EdgeLayer: // the client itself has no router
+	case f.Of.Kind == finding.Rule && f.Layer == diagnosis.EdgeLayer: // the client itself has no router
 		return f.Observers.OfKind(inventory.Tunneler)
-	case len(f.Targets.OfKind(inventory.Service)) > 0 && (f.Layer == rules.DialLayer || f.Of.Kind == finding.Rule):
+	case len(f.Targets.OfKind(inventory.Service)) > 0 && (f.Layer == diagnosis.DialLayer || f.Of.Kind == finding.Rule):
 		return nil
 	case len(f.Targets) == 0:
 		return f.Observers
@@ -206,7 +205,7 @@ func merge(groups []*group) []*group {
 // cause began only later.
 func (g *group) beganAtBackendWith(effects, rival *group) bool {
 	beganTogether := g.start.Sub(effects.start).Abs() <= event.Nearby
-	return g.Lead().Layer == rules.BackendLayer && beganTogether && rival.start.Sub(effects.start) > event.Nearby
+	return g.Lead().Layer == diagnosis.BackendLayer && beganTogether && rival.start.Sub(effects.start) > event.Nearby
 }
 
 // explainsCached is explains for merge, which asks about most pairs many times.

@@ -41,10 +41,10 @@ func parseFailures(text string) []*finding.Failure {
 		from, to, _ := strings.Cut(words[2], "-")
 		observer, target, _ := strings.Cut(words[3], ">")
 		c := &finding.Linked{}
-		c.Kind, c.Signature = finding.Signature, &rules.Signature{Layer: rules.Layer(words[1])}
+		c.Kind, c.Signature = finding.Signature, &rules.Signature{Layer: diagnosis.Layer(words[1])}
 		c.ID, c.Severity, c.Scope = words[0], diagnosis.Error, &finding.Scope{Logs: &solve.Logs{}}
 		f := &finding.Failure{
-			Of: c, Layer: rules.Layer(words[1]), Start: minute(from), Last: minute(to),
+			Of: c, Layer: diagnosis.Layer(words[1]), Start: minute(from), Last: minute(to),
 			Observers: entities(observer), Targets: entities(target), Lines: []*event.Match{{At: minute(from)}},
 			Occurrences: []diagnosis.Occurrence{{Status: diagnosis.Resolved, Last: diagnosis.Time{Time: minute(to)}}},
 		}

@@ -84,7 +84,7 @@ func (n *network) mapFailure(m *mapBuilder, f *finding.Failure, core inventory.S
 		}
 
 		// The observers of a traced dial are only the nodes on one path, so the other nodes that log it are added here.
-		if f.Layer == rules.DialLayer {
+		if f.Layer == diagnosis.DialLayer {
 			m.add(observer, diagnosis.MapRelated)
 		}
 		for _, e := range r.entities {
@@ -150,16 +150,17 @@ func (n *network) mapFailingClients(m *mapBuilder, g *group) {
 
 // isDialWarning reports whether a signature is a warning or an error at the dial layer.
 func (n *network) isDialWarning(id string) bool {
-	return n.isWarning(id) && n.Rules.LayerOf(n.Rules.Signature(id)) == rules.DialLayer
+	return n.isWarning(id) && n.Rules.LayerOf(n.Rules.Signature(id)) == diagnosis.DialLayer
 }
 
 // isWitness reports whether a node only reports the failure of another: a controller that loses a router, a router or
 // controller that passes on the error of a dial, or a host whose backend fails.
 func isWitness(e *inventory.Entity, f *finding.Failure) bool {
 	relays := e.Kind == inventory.Controller || e.Kind == inventory.Router
-	passesErrorOn := relays && f.Layer.Depth() >= rules.BindLayer.Depth()
-	losesRouter := e.Kind == inventory.Controller && (f.Layer == rules.ControlLayer || f.Layer == rules.LinkLayer)
-	return losesRouter || passesErrorOn || f.Layer == rules.BackendLayer
+	passesErrorOn := relays && f.Layer.Depth() >= diagnosis.BindLayer.Depth()
+	losesRouter := e.Kind == inventory.Controller &&
+		(f.Layer == diagnosis.ControlLayer || f.Layer == diagnosis.LinkLayer)
+	return losesRouter || passesErrorOn || f.Layer == diagnosis.BackendLayer
 }
 
 // isWarning reports whether the lines of a signature say that something failed.
@@ -253,7 +254,8 @@ func (n *network) mapPlace(m *mapBuilder, g *group) {
 	var reason *rules.Reason // other errors of the lead are about its connections
 	if g.Fault != nil {
 		reason = g.Fault.Reason
-	} else if lead.Class == rules.Resource || lead.Layer == rules.TrustLayer || lead.Layer == rules.BackendLayer {
+	} else if lead.Class == rules.Resource ||
+		lead.Layer == diagnosis.TrustLayer || lead.Layer == diagnosis.BackendLayer {
 		reason = lead.Reason
 	}
 
@@ -270,7 +272,7 @@ func (n *network) mapPlace(m *mapBuilder, g *group) {
 // mapRaftPeers adds the connections that the observers of a Raft incident had to other controllers in its middle.
 func (n *network) mapRaftPeers(m *mapBuilder, g *group) {
 	lead := g.Lead()
-	if g.Fault != nil || lead.Own || lead.Layer == rules.TrustLayer || !lead.IsFromHistory() {
+	if g.Fault != nil || lead.Own || lead.Layer == diagnosis.TrustLayer || !lead.IsFromHistory() {
 		return
 	}
 

@@ -39,7 +39,7 @@ func (n *network) findPlace(g *group) inventory.Set {
 	case dials != nil && isLastRun(lead):
 		return n.hopsAtFault(dials)
 	// When a node rejects a controller, either may be at fault.
-	case lead.IsFromHistory() && lead.Layer == rules.TrustLayer:
+	case lead.IsFromHistory() && lead.Layer == diagnosis.TrustLayer:
 		if len(lead.Targets.OfKind(inventory.Controller)) == 0 || lead.Of.IsClusterRule() {
 			return lead.Observers
 		}
@@ -90,7 +90,7 @@ func (n *network) controllersAtFault(g *group) inventory.Set {
 
 	lead := g.Lead()
 	isAboutObservers := lead.Of.Rule.Severity == diagnosis.Critical || len(lead.Observers) != 1
-	if lead.Layer == rules.RaftLayer && isAboutObservers && !raftFails {
+	if lead.Layer == diagnosis.RaftLayer && isAboutObservers && !raftFails {
 		return lead.Observers
 	}
 	return down

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
@@ -20,7 +21,7 @@ func precedence(a, b *finding.Failure) int {
 			layerRank(f),
 			generic.Btoi(c.Unconfirmed && c.Symptom),
 			generic.Btoi(!f.Own), // a node's error about itself
-			-c.Severity.Rank() * generic.Btoi(f.Layer.Depth() <= rules.RaftLayer.Depth() || c.Unconfirmed),
+			-c.Severity.Rank() * generic.Btoi(f.Layer.Depth() <= diagnosis.RaftLayer.Depth() || c.Unconfirmed),
 			generic.Btoi(!leadsAsRejection(f) && !givesReasonForRejection(f)),
 			-breadth(f),
 			generic.Btoi(!namesTargetAndError(f)),
@@ -37,7 +38,7 @@ func precedence(a, b *finding.Failure) int {
 // several lines. The exception is a rule that infers a lost control channel from dials: that says less than the lost
 // channels of several routers do.
 func breadth(f *finding.Failure) int {
-	isControl := f.Layer == rules.ControlLayer
+	isControl := f.Layer == diagnosis.ControlLayer
 	switch {
 	case f.Of.Kind == finding.Rule && isControl && f.OnDemand:
 		return 1
@@ -52,7 +53,7 @@ func breadth(f *finding.Failure) int {
 // namesTargetAndError reports whether f says both what fails and how. A dial that timed out says neither, because any
 // node on its path may have failed to respond.
 func namesTargetAndError(f *finding.Failure) bool {
-	isDialTimeout := f.Layer == rules.DialLayer && f.Class == rules.Silence
+	isDialTimeout := f.Layer == diagnosis.DialLayer && f.Class == rules.Silence
 	return len(f.Targets) > 0 && f.Class != "" && !isDialTimeout
 }
 
@@ -65,7 +66,7 @@ func layerRank(f *finding.Failure) int {
 	case f.IsFromHistory() && f.Class != rules.Resource: // only a failure of the host comes first
 		return min(2*f.Layer.Depth(), 1)
 	case c.Unconfirmed && !f.Own && f.Class.Layer() == "": // an excerpt of a brief disruption
-		return 2 * rules.DialLayer.Depth()
+		return 2 * diagnosis.DialLayer.Depth()
 	}
 	return 2 * f.Layer.Depth()
 }
@@ -73,14 +74,14 @@ func layerRank(f *finding.Failure) int {
 // leadsAsRejection reports whether f is a rejection that comes before the other failures of its layer. Any router may
 // dial a link listener, so if its line names no peer, only a relation between their lines shows whose dials it rejects.
 func leadsAsRejection(f *finding.Failure) bool {
-	return isRejection(f) && (f.Layer != rules.LinkLayer || len(f.Targets) > 0)
+	return isRejection(f) && (f.Layer != diagnosis.LinkLayer || len(f.Targets) > 0)
 }
 
 // givesReasonForRejection reports whether f is a controller's reason for rejecting the API requests that a client
 // reports as failed.
 func givesReasonForRejection(f *finding.Failure) bool {
 	givesReason := f.Of.Kind == finding.Signature && len(f.Of.Explains) > 0
-	return f.Layer == rules.APILayer && givesReason && seenOnlyByControllers(f)
+	return f.Layer == diagnosis.APILayer && givesReason && seenOnlyByControllers(f)
 }
 
 // seenOnlyByControllers reports whether every observer of f is a controller.

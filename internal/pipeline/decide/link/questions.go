@@ -181,7 +181,7 @@ func namesPeers(h *hypothesis) answer { return plainly(len(h.Others.Names()) > 0
 
 // lacksOneRecord asks whether the place fails to resolve only one peer, with an error that is listed for the fault.
 func lacksOneRecord(h *hypothesis) answer {
-	missesBackend := func(f *finding.Failure) bool { return f.Layer == rules.BackendLayer && f.Class == rules.DNS }
+	missesBackend := func(f *finding.Failure) bool { return f.Layer == diagnosis.BackendLayer && f.Class == rules.DNS }
 	if h.class != rules.DNS || len(h.Others.Names()) != 1 || slices.ContainsFunc(h.g.Members, missesBackend) {
 		return no
 	}
@@ -230,7 +230,7 @@ func endedEarly(h *hypothesis) answer {
 // failed dial stands for the other failures of the incident.
 func hasSymptom(h *hypothesis) answer {
 	failures := h.g.Members[:1]
-	if lead := h.g.Lead(); lead.Layer == rules.DialLayer && lead.Of.Kind == finding.Signature {
+	if lead := h.g.Lead(); lead.Layer == diagnosis.DialLayer && lead.Of.Kind == finding.Signature {
 		failures = h.g.Members
 	}
 
@@ -374,7 +374,7 @@ func fellSilent(h *hypothesis) answer {
 func worksOtherwise(h *hypothesis) answer {
 	a := keptRunning(h)
 	layers := layersAt(h.Place, h.edges)
-	if a.is != logic.Unknown || layers[rules.RaftLayer] {
+	if a.is != logic.Unknown || layers[diagnosis.RaftLayer] {
 		return a
 	}
 
@@ -382,13 +382,13 @@ func worksOtherwise(h *hypothesis) answer {
 	if len(h.Place.OfKind(inventory.Controller)) > 0 {
 		watched = len(h.n.Inventory.Nodes().OfKind(inventory.Router)) > 0
 	}
-	if watched && !layers[rules.ControlLayer] {
+	if watched && !layers[diagnosis.ControlLayer] {
 		return yes.because(nil, "no control channel of %s was lost", names(h.Place))
 	}
 
 	controllers := h.n.Inventory.Nodes().OfKind(inventory.Controller)
 	clients := h.unaffected(h.n.Inventory.Nodes().OfKind(inventory.Tunneler).Sorted())
-	if maps.Equal(controllers, h.Place) && !layers[rules.APILayer] && len(clients) > 0 {
+	if maps.Equal(controllers, h.Place) && !layers[diagnosis.APILayer] && len(clients) > 0 {
 		return yes.because(nil, "%s logged no failure to reach the API", names(clients))
 	}
 	return a
@@ -419,7 +419,7 @@ func severalObservers(h *hypothesis) answer {
 // lostEverywhere asks whether the node is unreachable as a whole: its own log stops, several of its ports fail, or
 // several peers have lost it.
 func lostEverywhere(h *hypothesis) answer {
-	if h.class == "" && h.g.Lead().Layer != rules.ControlLayer {
+	if h.class == "" && h.g.Lead().Layer != diagnosis.ControlLayer {
 		return notObserved.because(nil, "no line says how the connections failed")
 	}
 

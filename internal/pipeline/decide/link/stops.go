@@ -13,7 +13,6 @@ import (
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/nodes"
 	"zlog/internal/pipeline/decide/finding"
-	"zlog/rules"
 )
 
 // A suspectedStop is an incident that may be the trace of a planned stop.
@@ -34,7 +33,7 @@ var harmlessStops = table.New([]table.Row[suspectedStop, bool]{
 			isRetired := func(service *inventory.Entity) bool {
 				return s.n.areRetired(service.Providers().OfKind(inventory.Router))
 			}
-			isWithdrawal := s.Lead().Layer == rules.BindLayer && len(s.Services) > 0
+			isWithdrawal := s.Lead().Layer == diagnosis.BindLayer && len(s.Services) > 0
 			return true, isWithdrawal && generic.Every(s.Services.Sorted(), isRetired)
 		}},
 	// A router shuts down at 09:00, and all dials from 09:00 to 09:20 succeed through other routers.

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
-	"zlog/rules"
 )
 
 // A suspects function returns the place at which an explanation puts the fault, or nil if the incident has no such
@@ -82,7 +82,7 @@ func reporters(h *hypothesis) *finding.Fault {
 			r := h.n.readings[m]
 			hasReason := r != nil && r.reason == f.Reason
 			// Every hop passes on the error of a dial.
-			if hasReason && (r.layer != rules.DialLayer || !isOwn) {
+			if hasReason && (r.layer != diagnosis.DialLayer || !isOwn) {
 				fault.Place.Add(h.n.Inventory.Node(m.Node))
 			}
 		}
@@ -160,7 +160,7 @@ func failingHosts(h *hypothesis) *finding.Fault {
 	lead := h.g.Lead()
 	fault := &finding.Fault{Place: inventory.Set{}}
 	for _, m := range lead.Lines {
-		if r := h.n.readings[m]; r != nil && r.layer == rules.BackendLayer && lead.Layer == rules.BackendLayer {
+		if r := h.n.readings[m]; r != nil && r.layer == diagnosis.BackendLayer && lead.Layer == diagnosis.BackendLayer {
 			fault.Place.Add(h.n.Inventory.Node(m.Node))
 		}
 	}
@@ -171,7 +171,7 @@ func failingHosts(h *hypothesis) *finding.Fault {
 func losingController(h *hypothesis) *finding.Fault {
 	fault := &finding.Fault{Place: inventory.Set{}, Others: inventory.Set{}}
 	for _, e := range h.g.Lead().Edges {
-		isLoss := e.Observer.Kind == inventory.Controller && e.Layer == rules.ControlLayer && e.Reason == nil
+		isLoss := e.Observer.Kind == inventory.Controller && e.Layer == diagnosis.ControlLayer && e.Reason == nil
 		if isLoss && e.Line.At.Sub(h.g.start) < together {
 			fault.Place.Add(e.Observer)
 			fault.Others.Add(e.Target)

@@ -17,7 +17,7 @@ func locateOutage(ranked []*finding.Linked) {
 
 	outage := ranked[0]
 	lead := outage.Incident.Lead()
-	isInFabric := lead.Layer == rules.ControlLayer || lead.Layer == rules.LinkLayer
+	isInFabric := lead.Layer == diagnosis.ControlLayer || lead.Layer == diagnosis.LinkLayer
 	if !lead.OnDemand || !isInFabric || len(outage.Place) > 0 {
 		return
 	}

@@ -9,7 +9,6 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
-	"zlog/rules"
 )
 
 // generalRecipe confirms a fix by comparing new logs with the old ones.
@@ -31,9 +30,9 @@ var proofs = []proof{
 	{"cluster", "recipe-confirm-cluster", func(d *draft) bool { return d.Members != nil }},
 	{"by-status", "recipe-confirm-status", func(d *draft) bool { return d.isExit() && d.serverUnit() != "" }},
 	{"by-router-list", "recipe-confirm-control-channel",
-		func(d *draft) bool { return d.lost(diagnosis.ControlChannel, rules.ControlLayer) }},
+		func(d *draft) bool { return d.lost(diagnosis.ControlChannel, diagnosis.ControlLayer) }},
 	{"by-link-list", "recipe-confirm-link",
-		func(d *draft) bool { return d.lost(diagnosis.RouterLink, rules.LinkLayer) }},
+		func(d *draft) bool { return d.lost(diagnosis.RouterLink, diagnosis.LinkLayer) }},
 	{"by-host-log", "recipe-confirm-dial-arrives",
 		func(d *draft) bool { return len(d.hostsThatLog(d.Identity().Services)) > 0 }},
 	{"by-dial", "recipe-confirm-any-dial", func(d *draft) bool { return len(d.Identity().Services) > 0 }},
@@ -85,9 +84,9 @@ func joinComparison(steps []diagnosis.Step) []diagnosis.Step {
 }
 
 // lost reports whether the incident is at a layer, and its first failed connection is of a kind.
-func (d *draft) lost(kind diagnosis.LinkKind, layer rules.Layer) bool {
+func (d *draft) lost(kind diagnosis.LinkKind, layer diagnosis.Layer) bool {
 	failed := d.Identity().Connections
-	return rules.Layer(d.Layer) == layer && len(failed) > 0 && failed[0].Kind == kind
+	return d.Layer == layer && len(failed) > 0 && failed[0].Kind == kind
 }
 
 // isErrorOfCLI reports whether the ziti CLI, which keeps no log, printed the error.
@@ -101,7 +100,7 @@ func (d *draft) logsSuccess() bool { return d.hasSuccessLine() && !d.hidesSucces
 
 // hidesSuccess reports whether a later log of the same nodes may show nothing of a success. A C client logs no
 // successful dial.
-func (d *draft) hidesSuccess() bool { return rules.Layer(d.Layer) == rules.DialLayer || d.hidesStart() }
+func (d *draft) hidesSuccess() bool { return d.Layer == diagnosis.DialLayer || d.hidesStart() }
 
 // hidesStart reports whether a later log of the same nodes may not even show a startup. A log level may hide it, and an
 // unidentified program may have no log at all.

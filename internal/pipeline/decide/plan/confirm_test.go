@@ -14,7 +14,7 @@ func TestConfirmation(t *testing.T) {
 		return func(d *draft) { d.Impact = &diagnosis.Impact{Services: services} }
 	}
 	quiet := func(d *draft) { d.Finding.Scope.Quiet = map[string]bool{"r1": true, "t1": true} }
-	loses := func(kind diagnosis.ConnectionKind, layer string) setup {
+	loses := func(kind diagnosis.ConnectionKind, layer diagnosis.Layer) setup {
 		return func(d *draft) {
 			d.Layer, d.Map = layer, &diagnosis.IncidentMap{
 				Elements:    []diagnosis.MapElement{{Name: "r1"}, {Name: "r2", Role: diagnosis.MapRouter}},

@@ -5,7 +5,6 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/rules"
 )
 
 // hasCrashed reports whether the log of one of the nodes ends in a crash.
@@ -15,7 +14,7 @@ func (d *draft) hasCrashed() bool {
 
 // isExit reports whether that crash is the fault. After any other fault, a process can stay up and still not work.
 func (d *draft) isExit() bool {
-	isOfProcess := rules.Layer(d.Layer) == rules.ProcessLayer
+	isOfProcess := d.Layer == diagnosis.ProcessLayer
 	return d.hasCrashed() && (isOfProcess || d.hasNode(d.neverRan) || d.hasNode(d.hasCrashLine))
 }
 
@@ -23,7 +22,7 @@ func (d *draft) isExit() bool {
 // starting, it cannot be launched, or a known bug keeps crashing it.
 func (d *draft) wouldExitAgain() bool {
 	if d.Defect == nil {
-		return rules.Layer(d.Layer) == rules.ProcessLayer && (d.hasNode(d.neverRan) || d.hasNode(d.failsToLaunch))
+		return d.Layer == diagnosis.ProcessLayer && (d.hasNode(d.neverRan) || d.hasNode(d.failsToLaunch))
 	}
 	return d.isExit() && d.hasNode(func(n diagnosis.Node) bool { return n.CrashLoop != nil || d.neverRan(n) })
 }

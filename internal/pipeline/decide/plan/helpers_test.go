@@ -154,7 +154,7 @@ func isSymptom(d *draft)     { d.Finding.Symptom = true }
 func isUnconfirmed(d *draft) { d.Advice.Unconfirmed, d.Advice.HowToConfirm = true, "Verify." }
 func isBug(d *draft)         { d.Defect = d.set.Signature("bug").Bug.ForReport() }
 func crashed(d *draft) {
-	d.nodes[0].State, d.Layer = diagnosis.MemberCrashed, string(rules.ProcessLayer)
+	d.nodes[0].State, d.Layer = diagnosis.MemberCrashed, diagnosis.ProcessLayer
 }
 func neverRan(d *draft) { d.history.Node("c1").LastLifetime().NeverRan = true }
 func loops(d *draft)    { d.nodes[0].CrashLoop = &diagnosis.CrashLoop{} }
