@@ -371,7 +371,7 @@ func TestTUI_UnreachableNodeIsDownInItsLane(t *testing.T) {
 	_, _, last := loadTUI(t, false, nil, dir)
 	states := map[string]string{}
 	for _, l := range last.Result.Timeline.Lanes {
-		states[l.Node] = l.Spans[len(l.Spans)-1].State
+		states[l.Node] = string(l.Spans[len(l.Spans)-1].State)
 	}
 	if states["ctrl2"] != "down" || states["ctrl3"] != "down" || states["ctrl1"] == "down" {
 		t.Errorf("the lanes end with %v, want ctrl2 and ctrl3 down", states)

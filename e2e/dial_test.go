@@ -172,7 +172,7 @@ func TestDial_TracesSymptomToOrigin(t *testing.T) {
 			}
 			dir := logs.write(t, "")
 			code, d := runJSON[diagnosis.Dial](t, "dial", "billing", dir)
-			if code != 1 || d.Step != tt.step || d.Diagnosis == nil || d.Diagnosis.ID != tt.id {
+			if code != 1 || string(d.Step) != tt.step || d.Diagnosis == nil || d.Diagnosis.ID != tt.id {
 				t.Fatalf("exit status %d, step %q, reason %q; want 1, %q and %s", code, d.Step, d.Why, tt.step, tt.id)
 			}
 			_, r := runJSON[diagnosis.Result](t, dir)
@@ -182,7 +182,7 @@ func TestDial_TracesSymptomToOrigin(t *testing.T) {
 			}
 			for _, missing := range slices.Sorted(maps.Keys(logs)) {
 				_, d := runJSON[diagnosis.Dial](t, "dial", "billing", logs.write(t, missing))
-				if d.Step != tt.step && (d.Step != "" || len(d.Missing) == 0) {
+				if string(d.Step) != tt.step && (d.Step != "" || len(d.Missing) == 0) {
 					t.Errorf("without %s: step %q, missing %q; want %q or a missing log", missing, d.Step, d.Missing, tt.step)
 				}
 			}
