@@ -63,8 +63,9 @@ service, but the assistant may send the results to its provider.`,
 		e.state.slowShutdown.Store(true)
 		defer catchBrokenPipe()()
 		return errors.Join(inputErr, mcpserver.Serve(cc.Context(), e.in, unwrapEscapingWriter(e.out), mcpserver.Options{
-			Version:  version(),
-			Analyzer: analyzer,
+			Version:       version(),
+			Analyzer:      analyzer,
+			Installations: analyzer.Rules.InstallationDetector().ServerNames(),
 			Snapshot: func(ctx context.Context, dir string) (*diagnosis.Result, error) {
 				if inputErr != nil {
 					return nil, errors.New("zlog cannot open the logs; correct the paths in the client's " +

@@ -24,6 +24,8 @@ type Options struct {
 	// Snapshot writes a redacted copy of the input to dir. It returns the redacted diagnosis of the original input,
 	// which also covers what could not be copied.
 	Snapshot func(ctx context.Context, dir string) (original *diagnosis.Result, err error)
+	// Installations are the types for which show_rule can write a procedure.
+	Installations []string
 	// Query returns the output of zlog's explain, dial or rules command, which it calls within this process.
 	Query func(ctx context.Context, args ...string) ([]byte, error)
 }
@@ -67,7 +69,7 @@ func Serve(ctx context.Context, in io.Reader, out io.Writer, opts Options) error
 	addTool(m, "explain_message", "Explain an OpenZiti log message: its meaning, possible causes and next steps.",
 		s.explain)
 	addTool(m, "show_rule", "Show a diagnostic rule or a repair procedure. The installation type is "+
-		textutil.Or(opts.Analyzer.Rules.InstallationDetector().ServerNames())+".", s.rule)
+		textutil.Or(opts.Installations)+".", s.rule)
 	return m.Run(ctx, newTransport(in, out))
 }
 
