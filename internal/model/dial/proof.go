@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
-	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/dialreason"
 )
 
@@ -52,14 +51,12 @@ func (n *Network) LastFailure(service string) *event.Match {
 
 // NextTerminator returns the first line from about a time on in which a service gets a terminator, or nil.
 func (n *Network) NextTerminator(service string, from time.Time) *event.Match {
-	i := slices.IndexFunc(n.registered, func(m *event.Match) bool {
-		return m.Capture(capture.Service) == n.names.Services.Name(service) &&
-			from.Sub(n.timeOf(m)) <= event.Simultaneous
-	})
-	if i < 0 {
+	name := n.names.Services.Name(service)
+	i, _ := slices.BinarySearchFunc(n.hostedAt[name], from.Add(-event.Simultaneous), time.Time.Compare)
+	if i == len(n.hostedAt[name]) {
 		return nil
 	}
-	return n.cite(n.registered[i])
+	return n.cite(n.hostedBy[name][i])
 }
 
 // Scope reports what the reason for a failed dial concerns: only its client, or a missing terminator.
