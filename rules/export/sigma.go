@@ -1,6 +1,7 @@
 package export
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"fmt"
 	"slices"
@@ -153,7 +154,9 @@ var sigmaServices = []string{"controller", "router", "edge-tunnel", "desktop-win
 // sigmaLogSource returns the logsource of a rule that consists of parts. A backend may search only the logs of the
 // service, so there is none unless all parts are from the same program.
 func sigmaLogSource(parts []signaturePart) *yaml.Node {
-	programs := slices.Compact(generic.Map(parts, func(p signaturePart) string { return p.sig.Program }))
+	programs := slices.Compact(generic.Map(parts, func(p signaturePart) string {
+		return cmp.Or(p.sig.Program, "controller") // the rules about Raft name none, and users select them by service
+	}))
 
 	source := yamlMap("product", yamlString("openziti"))
 	if len(programs) == 1 && slices.Contains(sigmaServices, programs[0]) {

@@ -49,7 +49,7 @@ func TestWriteSigma_ServiceIsTheProgram(t *testing.T) {
 		"controller": {"signature-controller": "controller"},
 		"router":     {"signature-router": "router", "diagnosis-router": "router"},
 		"library":    {"signature-library": ""},
-		"sequence":   {"signature-sequence-0-step-1": "", "signature-unstated": ""},
+		"sequence":   {"signature-sequence-0-step-1": "", "signature-unstated": "controller"},
 	} {
 		data, _, err := Write(set, Options{To: "sigma"}, func(_, one string) bool { return one == id })
 		if err != nil {
