@@ -43,7 +43,7 @@ func (c Cause) String() string {
 // A SharedCause is a cause that any rule can refer to, and that more than the rule's own line decides.
 type SharedCause string
 
-// The shared causes, except those of the stages. docs/rules.md says what decides each.
+// The shared causes, except those of the stages. docs/design/pack.md says what decides each.
 const (
 	AnyCause         SharedCause = "any"
 	Resolved         SharedCause = "resolved"
