@@ -21,6 +21,7 @@ func runsV2(nodes []diagnosis.Node, whole *finding.Scope) bool {
 		if n.Kind != diagnosis.Controller && n.Kind != diagnosis.Router {
 			continue
 		}
+
 		switch possible := whole.PossibleVersions(n.Name); {
 		case rules.CompareVersions(n.Version, lastV1) > 0:
 			shown = true

@@ -17,7 +17,9 @@ func (d *draft) takeBugFix() {
 	if c.Kind != finding.Signature {
 		return
 	}
-	bug, version := c.Signature.Bug, c.Scope.Node(c.LastLine().Node).Version
+
+	bug := c.Signature.Bug
+	version := c.Scope.Node(c.LastLine().Node).Version
 	switch confirmed := d.Advice.Bug; {
 	case c.Bugs.RuledOut: // the rule's steps presume the bug
 		do := "Read the lines before the first occurrence, and the other components' logs from the same time."
@@ -55,6 +57,7 @@ func (d *draft) startAfterBug() {
 	if c.Kind != finding.Signature || d.Defect == nil || !d.hasCrashed() {
 		return
 	}
+
 	if d.wouldExitAgain() {
 		d.postponeStart()
 		return
@@ -62,6 +65,7 @@ func (d *draft) startAfterBug() {
 	if slices.ContainsFunc(d.Remediation, withPurpose(diagnosis.ToRestore, diagnosis.ToRepair, "")) {
 		return
 	}
+
 	unit := ""
 	if n := c.Scope.Node(c.LastLine().Node); n.Kind != diagnosis.Client { // an app only embeds the program
 		unit = c.Scope.UnitOf(n.Name, n.Kind, c.Signature.Program)
@@ -74,6 +78,7 @@ func (d *draft) postponeStart() {
 	if len(d.Remediation) == 0 {
 		return
 	}
+
 	start, rest := d.Remediation[0], d.Remediation[1:]
 	hasFix := slices.ContainsFunc(rest, withPurpose(diagnosis.ToRepair, diagnosis.ToPrevent))
 	if start.StartsStopped && start.Case == "" && start.Recipe == nil && hasFix {
@@ -89,6 +94,7 @@ func (d *draft) withUpgrade(steps []diagnosis.Step, sig *rules.Signature, versio
 	if fix == "" || bug.IsAbsentFrom(version) {
 		return steps
 	}
+
 	namesFix := func(st diagnosis.Step) bool {
 		willBeDropped := d.Past() && st.Purpose == diagnosis.ToRepair
 		return !willBeDropped && strings.Contains(st.Do, fix)
@@ -112,7 +118,7 @@ func (d *draft) withUpgrade(steps []diagnosis.Step, sig *rules.Signature, versio
 func withFix(steps []diagnosis.Step, upgrade diagnosis.Step) []diagnosis.Step {
 	at := len(steps)
 	for at > 0 && steps[at-1].Purpose == diagnosis.ToInvestigate && steps[at-1].Case == "" {
-		at-- // no repair depends on it, and the cause is known
+		at-- // no repair depends on a final investigation, and the cause is known
 	}
 	return slices.Insert(steps, at, upgrade)
 }

@@ -53,6 +53,7 @@ func (d *draft) confirmation() []diagnosis.Step {
 	chosen := d.chooseProof()
 	general := d.placeAndPeriod()
 	value := confirmationValues.Values(d, func(name string) string { return general[name] })
+
 	if d.set.HasUserSteps(generalRecipe) {
 		return d.formerConfirmation(chosen.name, value)
 	}
@@ -117,10 +118,12 @@ func (d *draft) hasSuccessLine() bool {
 	if rule := d.set.Diagnosis(d.ID); rule != nil {
 		return len(rule.ResolvedBy) > 0
 	}
+
 	sig := d.set.Signature(d.ID)
 	if sig == nil {
 		return false
 	}
+
 	isOwn := func(m *event.Match) bool { return slices.Contains(d.Nodes, m.Node) }
 	return d.set.EndsWithProcess(sig) || slices.ContainsFunc(d.set.Successes(sig), func(id string) bool {
 		success := d.set.Signature(id)

@@ -121,5 +121,6 @@ func (d *draft) hostsThatLog(services []string) (hosts []string) {
 			return nil
 		}
 	}
+
 	return slices.Compact(slices.Sorted(slices.Values(hosts)))
 }

@@ -17,6 +17,7 @@ func (a *stepAdapter) detectUnits(history *history.History) {
 		if len(units) == 0 {
 			units = a.unitsStartedWith(n)
 		}
+
 		if len(units) == 1 && !a.showsPackagedUnit(n) {
 			a.installations[n.Name] = a.installations[n.Name].WithUnit(units[0], n.Kind())
 		}
@@ -41,6 +42,7 @@ func (a *stepAdapter) unitsStartedWith(n *nodes.Node) (units []string) {
 	if run == nil || run.StartLine() == nil {
 		return nil
 	}
+
 	for _, m := range n.Significant {
 		if m.Effect == effect.ServiceStarted && m.LastAt.Sub(run.StartLine().At).Abs() <= event.Simultaneous {
 			textutil.AppendUnique(&units, a.set.ZitiUnitIn(m.Text))

@@ -18,44 +18,45 @@ import (
 func detectInstallations(
 	found []*finding.Linked, r *diagnosis.Result, whole *finding.Scope, files *evidence.Report,
 ) *stepAdapter {
-	a := newStepAdapter(whole.Rules, whole.Installations)
-	a.nodes, a.runsV2 = r.Nodes, runsV2(r.Nodes, whole)
-	a.panicKinds = panicKinds(found)
+	adapter := newStepAdapter(whole.Rules, whole.Installations)
+	adapter.nodes = r.Nodes
+	adapter.runsV2 = runsV2(r.Nodes, whole)
+	adapter.panicKinds = panicKinds(found)
 
 	texts := textsByNode(found, whole.History)
-	possible := a.detectFromWrappers(whole.History)
-	a.detectFromMessages(texts, possible, whole.History)
-	a.detectWindows(found)
-	a.detectFromCollection(files)
-	a.detectFromCertificates(texts)
-	a.assumeContainers(possible)
-	a.applyGiven()
+	possible := adapter.detectFromWrappers(whole.History)
+	adapter.detectFromMessages(texts, possible, whole.History)
+	adapter.detectWindows(found)
+	adapter.detectFromCollection(files)
+	adapter.detectFromCertificates(texts)
+	adapter.assumeContainers(possible)
+	adapter.applyGiven()
 
-	a.detectUnits(whole.History)
-	a.markClustered(whole)
+	adapter.detectUnits(whole.History)
+	adapter.markClustered(whole)
 	for _, p := range whole.History.Parts() {
 		for _, st := range p.Now().Members {
 			if st.State == diagnosis.MemberCrashed {
-				a.crashed = append(a.crashed, st.Name)
+				adapter.crashed = append(adapter.crashed, st.Name)
 			}
 		}
 	}
 
 	for i := range r.Nodes {
 		n := &r.Nodes[i]
-		in := a.installations[n.Name]
+		in := adapter.installations[n.Name]
 		if len(n.Sources) == 1 {
 			file, _, _ := strings.Cut(path.Base(n.Sources[0]), ".")
 			in = in.WithFileName(file)
 		}
 		in.Node = n.Name
-		a.installations[n.Name] = in
+		adapter.installations[n.Name] = in
 
 		n.Installation = in.ID()
 		n.Tool = in.OtherTool()
 		n.CustomUnit = in.CustomUnit()
 	}
-	return a
+	return adapter
 }
 
 // panicKinds returns the component of each node with a known stack trace. Unlike an error, a trace is never relayed.
@@ -75,6 +76,7 @@ func (a *stepAdapter) markClustered(whole *finding.Scope) {
 		if !a.set.IsAboutRaft(id) {
 			continue
 		}
+
 		for _, m := range whole.Of(id) {
 			a.logsRaft[m.Node] = true
 			if home := a.installations[m.Node]; home.ID() != "" && !home.Clustered {
@@ -155,7 +157,8 @@ func (a *stepAdapter) detectFromMessages(texts map[string][]string, possible pos
 			continue
 		}
 
-		byWrapper, node := a.installations[n.Name], history.Node(n.Name)
+		byWrapper := a.installations[n.Name]
+		node := history.Node(n.Name)
 		isWrapperWrong := shown.CanLookLike(byWrapper) && node != nil && !a.showsPackagedUnit(node)
 		if byWrapper.ID() == "" || isWrapperWrong {
 			a.installations[n.Name] = shown
@@ -246,6 +249,7 @@ func (a *stepAdapter) detectWindows(found []*finding.Linked) {
 		if c.Kind != finding.Signature {
 			continue
 		}
+
 		m := c.LastLine()
 		if a.installations[m.Node].ID() == "" && slices.Contains(a.set.PlatformsOf(c.Signature, m.Text), "windows") {
 			a.installations[m.Node], _ = a.detector.ByID("windows")

@@ -12,7 +12,8 @@ func (d *draft) hasCrashed() bool {
 	return d.hasNode(func(n diagnosis.Node) bool { return n.State == diagnosis.MemberCrashed || n.CrashLoop != nil })
 }
 
-// isExit reports whether that crash is the fault. After any other fault, a process can stay up and still not work.
+// isExit reports whether a node's final crash is the fault. After any other fault, a process can stay up and still not
+// work.
 func (d *draft) isExit() bool {
 	isOfProcess := d.Layer == diagnosis.ProcessLayer
 	return d.hasCrashed() && (isOfProcess || d.hasNode(d.neverRan) || d.hasNode(d.hasCrashLine))
@@ -69,11 +70,14 @@ func (d *draft) hasCrashLine(node diagnosis.Node) bool {
 	if n == nil {
 		return false
 	}
+
 	reports := map[event.Position]bool{}
 	for _, run := range n.Lifetimes {
 		if first := run.CrashLine(); first != nil {
-			reports[first.Position()], reports[run.Ended.Line.Position()] = true, true
+			reports[first.Position()] = true
+			reports[run.Ended.Line.Position()] = true
 		}
 	}
+
 	return slices.ContainsFunc(d.Finding.AllLines(), func(m *event.Match) bool { return reports[m.Position()] })
 }

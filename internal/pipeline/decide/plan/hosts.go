@@ -15,7 +15,8 @@ func (d *draft) nameHosts() {
 		st := &d.Remediation[i]
 		on := st.RunOn
 		if d.meansOwnNodes(on.Place, kinds) {
-			on.Place, on.Hosts = listNames(d.Nodes), slices.Clone(d.Nodes)
+			on.Place = listNames(d.Nodes)
+			on.Hosts = slices.Clone(d.Nodes)
 		}
 		if transportAddress().MatchString(on.Place) {
 			on.Place = "the node at " + on.Place
@@ -49,11 +50,13 @@ func (d *draft) meansOwnNodes(place string, kinds map[diagnosis.Kind]bool) bool 
 	if inventory.IsLoopback(place) {
 		return true
 	}
+
 	kind := d.set.RunOnKind(place)
 	i := slices.IndexFunc(d.nodes, func(n diagnosis.Node) bool { return n.Name == d.Nodes[0] && n.Kind == kind })
 	if kind == "" || i < 0 {
 		return false
 	}
+
 	if kind == diagnosis.Router && d.relaysError() { // the step may be for another router on the path
 		return false
 	}

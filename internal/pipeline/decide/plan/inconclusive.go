@@ -22,6 +22,7 @@ func (d *draft) stepsOfUnknown() (steps []diagnosis.Step) {
 	if hasOneRemedy := len(steps) > 0 && len(alternatives) <= 1; hasOneRemedy {
 		return steps
 	}
+
 	program := cmp.Or(group.Program, finding.Parse(group.Text).Program)
 	return slices.Concat(steps, d.set.UnknownErrorSteps(program))
 }
@@ -36,6 +37,7 @@ func stepsOfSimilar(set *rules.Set, sig *rules.Signature, text string) (steps []
 		}
 		steps = append(steps, st)
 	}
+
 	return append(steps, diagnosis.Step{Do: "Compare it with that rule.", Command: diagnosis.ShowCommand + sig.ID})
 }
 

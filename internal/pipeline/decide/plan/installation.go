@@ -53,6 +53,7 @@ func ForCluster(
 			a.installations[n.Name] = in
 		}
 	}
+
 	return a.planAlone(steps, []string{about})
 }
 
@@ -73,20 +74,24 @@ func (a *stepAdapter) planAlone(steps []diagnosis.Step, about []string) []diagno
 func (d *draft) adaptToInstallations() {
 	a := d.adapter
 	d.Remediation = a.adaptSteps(d.Remediation, d.Nodes)
+
 	for i := range d.Confirm {
-		c := &d.Confirm[i]
-		home, version := a.targetInstallation(c.Command+"\n"+c.Script, diagnosis.RunOn{}, d.Nodes)
-		if home.ID() == "" && strings.HasPrefix(c.Command, "sudo ") && a.areInstalledAlike() {
+		check := &d.Confirm[i]
+		home, version := a.targetInstallation(check.Command+"\n"+check.Script, diagnosis.RunOn{}, d.Nodes)
+		if home.ID() == "" && strings.HasPrefix(check.Command, "sudo ") && a.areInstalledAlike() {
 			home = a.installations[a.nodes[0].Name].WithoutProgramName() // it needs root on some node's host
 		}
-		version = a.agentVersion(c.Command, version)
-		st, _ := home.AdaptStep(diagnosis.Step{Command: c.Command, Script: c.Script}, version)
+
+		version = a.agentVersion(check.Command, version)
+		st, _ := home.AdaptStep(diagnosis.Step{Command: check.Command, Script: check.Script}, version)
 		if home.ID() == "" {
 			st = a.assumePackage(st, version)
 		}
-		c.Command = rules.SimplifyZlogCalls(st.Command)
-		c.Script = ""
+
+		check.Command = rules.SimplifyZlogCalls(st.Command)
+		check.Script = ""
 	}
+
 	d.Confirm = slices.DeleteFunc(d.Confirm, func(c diagnosis.Confirm) bool { return c.Command == "" })
 }
 
@@ -106,26 +111,32 @@ func (d *draft) simplifyCommands() {
 func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnosis.Step {
 	out := all[:0:0]
 	for i := 0; i < len(all); i++ {
-		original, rest := all[i], dependentSteps(all[i:])
+		original := all[i]
+		rest := dependentSteps(all[i:])
 		home, version := a.targetInstallation(commandsOnHost(original, all), original.RunOn, about)
 		version = a.agentVersion(original.Command, version)
 		if a.isLeftCrashed(original, all[:i]) {
 			original = home.ForCrashed(original)
 		}
+
 		st, needed := home.WithToolFor(all, version).AdaptStep(original, version)
 		if !needed && original.Setup && home.ID() == "package" && a.hasAgentOfUnknownInstallation(all, about) {
-			st, needed = original, true
+			st = original
+			needed = true
 		}
+
 		note := home.NoteFor(original, st)
 		if needed && !note.ByHand && a.set.IsUnavailable(original, st) && isProcedure(rest) {
 			out = withhold(out, st, len(rest)-1, home)
 			i += len(rest) - 1
 			continue
 		}
+
 		if home.ID() == "" {
 			st = a.assumePackage(st, version)
 		}
 		noteTarget(&st, original, home)
+
 		isSame := func(o diagnosis.Step) bool { return o.Command == st.Command && o.Case == st.Case }
 		duplicate := original.Command != st.Command && st.Command != "" && slices.ContainsFunc(all, isSame)
 		if needed && !duplicate {
@@ -148,6 +159,7 @@ func noteTarget(st *diagnosis.Step, original diagnosis.Step, home rules.Detected
 // withNote adds a note to a step. Its sentence is omitted if the reader has passed it on the way to this step.
 func withNote(st diagnosis.Step, note rules.InstallationNote, earlier []diagnosis.Step) diagnosis.Step {
 	st.Write = cmp.Or(note.Write, st.Write)
+
 	hasText := func(o diagnosis.Step) bool {
 		return (o.Case == "" || o.Case == st.Case) && strings.Contains(o.Do, note.Text)
 	}
@@ -163,8 +175,10 @@ func (a *stepAdapter) assumePackage(st diagnosis.Step, version string) diagnosis
 	if err != nil || st.OpenPlatform || !a.detector.PresumesPackage(st.Command) {
 		return st
 	}
+
 	command, _ := packaged.Command(st.Script, version)
-	st.Command, st.AssumesPackage = cmp.Or(command, st.Command), true
+	st.Command = cmp.Or(command, st.Command)
+	st.AssumesPackage = true
 	return st
 }
 
@@ -194,6 +208,7 @@ func commandsOnHost(st diagnosis.Step, all []diagnosis.Step) string {
 	if st.Recipe == nil || host == "" {
 		return strings.TrimSpace(st.Command + "\n" + st.Script)
 	}
+
 	var commands []string
 	for _, other := range all {
 		if other.Recipe != nil && *other.Recipe == *st.Recipe && other.RunOn.Place == host {
@@ -209,9 +224,10 @@ func commandsOnHost(st diagnosis.Step, all []diagnosis.Step) string {
 func (a *stepAdapter) targetInstallation(
 	command string, on diagnosis.RunOn, about []string,
 ) (rules.DetectedInstallation, string) {
-	kind, one := a.detector.StepTargetKind(command, on.String())
+	kind, onlyAffected := a.detector.StepTargetKind(command, on.String())
 	named, _ := a.detector.StepTargetKind(command, "")
 	isBuiltInTunneler := kind == diagnosis.Tunneler && named == diagnosis.Router
+
 	var meant []diagnosis.Node
 	for _, n := range a.nodes {
 		if on.StartsWith(n.Name) {
@@ -219,27 +235,29 @@ func (a *stepAdapter) targetInstallation(
 		}
 		runsTunneler := isBuiltInTunneler && n.Kind == diagnosis.Router
 		kindMatches := n.Kind == kind || a.panicKinds[n.Name] == kind || kind == "" || runsTunneler
-		if one && kindMatches && slices.Contains(about, n.Name) {
+		if onlyAffected && kindMatches && slices.Contains(about, n.Name) {
 			meant = append(meant, n)
 		}
 	}
-	same := generic.Filter(a.nodes, func(n diagnosis.Node) bool { return n.Kind == kind })
+
+	sameKind := generic.Filter(a.nodes, func(n diagnosis.Node) bool { return n.Kind == kind })
 	needsServer := kind == diagnosis.Controller || kind == diagnosis.Router
 	runsOnDesktop := !needsServer || strings.HasPrefix(command, "ziti ")
 	isOnlyWindows := len(a.nodes) == 1 && a.nodes[0].Installation == "windows"
+
 	switch {
 	case len(meant) == 1:
 		return a.installations[meant[0].Name], meant[0].Version
-	case kind != "" && a.haveOneInstallation(same):
-		return a.installations[same[0].Name].WithoutProgramName(), same[0].Version
+	case kind != "" && a.haveOneInstallation(sameKind):
+		return a.installations[sameKind[0].Name].WithoutProgramName(), sameKind[0].Version
 	case isOnlyWindows && a.detector.IsLocal(on.Place) && runsOnDesktop:
 		return a.installations[a.nodes[0].Name], "" // the reader's own shell is probably that of the only log
 	case needsServer && a.given.All.IsDesktop():
-	case kind != "" && len(same) == 0:
+	case kind != "" && len(sameKind) == 0:
 		return a.unseenInstallation(kind), ""
 	case kind == "" && a.detector.PresumesPackage(command) && a.areInstalledAlike():
 		return a.installations[a.nodes[0].Name].WithoutProgramName(), ""
-	case kind != "" || one || a.detector.PresumesPackage(command):
+	case kind != "" || onlyAffected || a.detector.PresumesPackage(command):
 		return a.given.All, ""
 	}
 	return rules.DetectedInstallation{}, ""

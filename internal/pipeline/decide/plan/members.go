@@ -32,6 +32,7 @@ func dropCompletedSteps(d *diagnosis.Diagnosis, h *history.History, causeWasRese
 		d.Remediation = []diagnosis.Step{}
 		return true
 	}
+
 	d.Remediation = withoutCompletedRemovals(d.Remediation, h)
 	return false
 }
@@ -64,10 +65,12 @@ func dropStepsAgainstHealthyMembers(d *diagnosis.Diagnosis, now *cluster.Snapsho
 		if !isDestructive || st == nil {
 			return false
 		}
+
 		isBystander := now.IsHealthy(st) && !slices.Contains(d.Nodes, st.Name)
 		mayBeHealthy := hasUnmatchedLogs && !st.HasLog
 		return isBystander || mayBeHealthy
 	})
+
 	for i > 0 && d.Remediation[i].Recipe != nil && d.Remediation[i-1].Recipe != nil {
 		i--
 	}

@@ -40,6 +40,7 @@ func (a *stepAdapter) commonTool(nodes []string) rules.DetectedInstallation {
 			common = a.installations[n.Name]
 		}
 	}
+
 	for _, n := range a.nodes {
 		if n.Installation == common.ID() && n.Tool != common.OtherTool() {
 			return a.given.All

@@ -13,29 +13,32 @@ import (
 
 // takeStepsOfOwner starts the plan with the steps of the one rule that knows most about the cause.
 func (d *draft) takeStepsOfOwner() {
-	a := &d.Advice
+	advice := &d.Advice
 	d.takeOwnSteps()
-	switch trigger := d.expand(a.Cause); {
-	case a.Settled != nil: // the ziti CLI's output confirms one of the open causes
-		d.replace(d.expand(a.Settled))
+
+	switch trigger := d.expand(advice.Cause); {
+	case advice.Settled != nil: // the ziti CLI's output confirms one of the open causes
+		d.replace(d.expand(advice.Settled))
 		return
 	case d.repairsConclusiveBug(): // removing its trigger would leave the damage
 		d.repeatOnOtherNodes()
 	case d.followsSchedule():
 		d.replace(d.stepsForSchedule())
-	case len(trigger) > 0 && (a.Fault != nil || !d.keepsOwnSteps()): // a line shows what produced the incident
+	case len(trigger) > 0 && (advice.Fault != nil || !d.keepsOwnSteps()): // a line shows what produced the incident
 		d.replace(trigger)
-	case a.Fault != nil: // the lead's steps are about one connection
-		d.replace(d.expand(a.Fault))
-	case a.Error != nil && len(a.Error.Steps) > 0 && !d.keepsOwnSteps():
-		d.Remediation = rules.HandOver(d.Remediation, a.Error.Steps)
+	case advice.Fault != nil: // the lead's steps are about one connection
+		d.replace(d.expand(advice.Fault))
+	case advice.Error != nil && len(advice.Error.Steps) > 0 && !d.keepsOwnSteps():
+		d.Remediation = rules.HandOver(d.Remediation, advice.Error.Steps)
 	default:
 		d.repeatOnOtherNodes()
 		d.takeBugFix()
 	}
+
 	d.upgradeForConclusiveBug()
+
 	// A change before the incident may be a coincidence, so it adds only the step that undoes it.
-	d.prepend(generic.Filter(d.expand(a.Change), restoresService)...)
+	d.prepend(generic.Filter(d.expand(advice.Change), restoresService)...)
 }
 
 // followsSchedule reports whether the incident recurs at a fixed interval, and no error or rule says more about why.
@@ -48,8 +51,10 @@ func (d *draft) followsSchedule() bool {
 }
 
 func (d *draft) stepsForSchedule() []diagnosis.Step {
-	inc, values := d.Finding.Incident, d.placeAndPeriod()
-	values["every"], values["last"] = inc.Schedule.Interval(), inc.From.UTC().Format("15:04")
+	inc := d.Finding.Incident
+	values := d.placeAndPeriod()
+	values["every"] = inc.Schedule.Interval()
+	values["last"] = inc.From.UTC().Format("15:04")
 	return d.recipeSteps("recipe-scheduled-job", values)
 }
 
@@ -58,6 +63,7 @@ func (d *draft) keepsOwnSteps() bool {
 	if d.set.HasUserSteps(d.ID) {
 		return true
 	}
+
 	rule := d.Advice.Rule
 	if rule == nil {
 		return d.Advice.Meaning != nil && d.Advice.Meaning.RepairsConfirmedCause
@@ -77,6 +83,7 @@ func (d *draft) takeOwnSteps() {
 			own.At.InnerSteps = d.Advice.Error.Steps
 		}
 		d.replace(procedure(d.Advice.Subject, own.Steps, own.Value, own.At, d.nodes))
+
 		for _, check := range c.Rule.Confirm.Get() {
 			check.Script = fill.Command(check.Command, own.Value)
 			check.Command = d.set.DefaultCommand(check.Script)
@@ -100,6 +107,7 @@ func (d *draft) repeatOnOtherNodes() {
 	if len(others) == 0 {
 		return
 	}
+
 	st := diagnosis.Step{Do: "Repeat these steps, because the same fault is logged there.", Purpose: diagnosis.ToRepair}
 	st.SetRunOn(diagnosis.RunOn{Place: textutil.And(others), Hosts: others})
 	d.Remediation = append(d.Remediation, st)
@@ -115,7 +123,8 @@ func (d *draft) expand(p *finding.Procedure) []diagnosis.Step {
 
 // replace starts the plan again with a copy of steps. Neither list is nil, which would be null in JSON.
 func (d *draft) replace(steps []diagnosis.Step) {
-	d.Remediation, d.Confirm = append([]diagnosis.Step{}, steps...), []diagnosis.Confirm{}
+	d.Remediation = append([]diagnosis.Step{}, steps...)
+	d.Confirm = []diagnosis.Confirm{}
 }
 
 func (d *draft) prepend(steps ...diagnosis.Step) {

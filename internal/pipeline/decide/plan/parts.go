@@ -9,7 +9,8 @@ import (
 	"zlog/rules"
 )
 
-// The earlier edits decide about a long procedure as a whole. The last puts its steps below the one that stands for it.
+// The edits before includeProcedures decide about a long procedure as a whole. includeProcedures then puts the
+// procedure's steps below the step that stands for it.
 
 const (
 	askForVersion      = "The commands depend on the OpenZiti version, so run zlog again with yours to print them."

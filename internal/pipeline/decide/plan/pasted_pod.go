@@ -8,6 +8,7 @@ func (d *draft) fillPastedPod() {
 	if len(d.Evidence) == 0 {
 		return
 	}
+
 	cited := &d.Evidence[0]
 	for _, lines := range d.Finding.Scope.Source(cited.Source).Pods {
 		if lines.First <= cited.Line && cited.Line <= lines.Last {

@@ -54,6 +54,7 @@ func withClusterState(c *finding.Linked, value fill.ValueFunc) fill.ValueFunc {
 		if controller == "" {
 			return ""
 		}
+
 		fromHistory := func(property string) string { return c.Scope.History.Property(controller, property) }
 		return joinPlaceholders.Values(namedController{c, controller}, fromHistory)(property)
 	}))

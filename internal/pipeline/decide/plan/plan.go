@@ -11,7 +11,7 @@ import (
 	"zlog/rules"
 )
 
-// A depth says how much of the list a plan goes through. Each includes the earlier ones.
+// A depth says which of the edits a plan goes through. Each depth includes the earlier ones.
 type depth int
 
 const (
@@ -31,7 +31,7 @@ type edit struct {
 var edits = []edit{
 	{(*draft).takeStepsOfOwner, gathered},
 
-	// Choose and order them.
+	// Choose and order the steps.
 	{(*draft).startAfterBug, complete},
 	{(*draft).notePrevention, complete},
 	{(*draft).selectForResolved, complete},
@@ -128,6 +128,7 @@ func Message(
 		d.replace([]diagnosis.Step{{Do: "Paste the whole line for an exact answer."}})
 		return d.Diagnosis
 	}
+
 	d.replace(stepsOrRemedy(meaning.Steps, meaning.Remedy))
 	applyEdits([]*draft{&d}, pasted, pasted)
 	return d.Diagnosis

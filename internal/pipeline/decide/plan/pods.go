@@ -23,9 +23,11 @@ func (in *Collected) fillPodNames() {
 	if len(all) == 0 {
 		return
 	}
+
 	for i := range in.Result.Inconclusive {
 		in.collectInsteadOfExport(&in.Result.Inconclusive[i])
 	}
+
 	for _, d := range slices.Concat(in.Result.Diagnoses, in.Result.Inconclusive) {
 		for i := range d.Remediation {
 			st := &d.Remediation[i]
@@ -60,6 +62,7 @@ func fillNamespace(command string, pods []evidence.Pod) string {
 	if len(named) > 0 {
 		pods = named
 	}
+
 	if slices.ContainsFunc(pods, func(p evidence.Pod) bool { return p.Namespace != pods[0].Namespace }) {
 		return command
 	}
@@ -80,12 +83,14 @@ func fillVariables(command string, pod evidence.Pod) string {
 	if isUnsafe(pod.Namespace) || isUnsafe(pod.Context) {
 		return command
 	}
+
 	if pod.Context != "" { // another cluster may have a namespace of the same name
 		command = namespaceOption().ReplaceAllString(command, "$1 --context "+pod.Context+" $2")
 		logged := "-n " + pod.Namespace + " "
 		command = strings.ReplaceAll(command, "kubectl "+logged, "kubectl --context "+pod.Context+" "+logged)
 		command = strings.ReplaceAll(command, "helm --context ", "helm --kube-context ")
 	}
+
 	values := map[string]string{"NAMESPACE": pod.Namespace, "POD": pod.Name, "DEPLOYMENT": pod.Deployment}
 	maps.DeleteFunc(values, func(_, value string) bool { return isUnsafe(value) })
 	return fill.SetVariables(command, values)

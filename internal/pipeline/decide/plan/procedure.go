@@ -18,8 +18,10 @@ func procedure(
 	if assumed.ID() != "" {
 		at.Installation = assumed.ID()
 	}
+
 	ofRule := at.Lists
 	at.Lists = func(name string) []string { return slices.Concat(ofRule.Of(name), listedMembers(c, name, value)) }
+
 	out := []diagnosis.Step{}
 	for _, st := range fitVersions(c.Scope.Rules.Steps(list, withClusterState(c, value), at), possibleVersions(c)) {
 		needed := true
@@ -35,8 +37,10 @@ func procedure(
 
 // fitNodeVersion returns the steps that apply to a node. The versions in recipes are those of controllers.
 func fitNodeVersion(steps []diagnosis.Step, s *finding.Scope, node string) []diagnosis.Step {
-	out, n := steps[:0:0], s.Node(node)
+	n := s.Node(node)
 	showsVersion := n.Kind == diagnosis.Router || n.Version != ""
+
+	out := steps[:0:0]
 	for i, st := range steps {
 		if st.Versions != "" && (n.Kind == diagnosis.Controller || showsVersion && st.Recipe == nil) {
 			out = append(out, fitVersions(steps[i:i+1], []rules.VersionRange{s.PossibleVersions(node)})...)
@@ -55,6 +59,7 @@ func fitVersions(steps []diagnosis.Step, possible []rules.VersionRange) []diagno
 		if !slices.ContainsFunc(possible, versions.Overlaps) {
 			continue
 		}
+
 		uncertain := func(r rules.VersionRange) bool { return !versions.Covers(r) }
 		if !slices.ContainsFunc(possible, uncertain) {
 			st.Versions = "" // the logs have answered the condition
@@ -69,6 +74,7 @@ func possibleVersions(c *finding.Linked) []rules.VersionRange {
 	if len(c.Nodes) == 0 {
 		return []rules.VersionRange{{}}
 	}
+
 	var out []rules.VersionRange
 	for _, name := range c.Nodes {
 		out = append(out, c.Scope.PossibleVersions(name))
@@ -83,11 +89,13 @@ func assumedInstallation(c *finding.Linked, nodes []diagnosis.Node) (in rules.De
 	if c.Rule.DefaultInstallation == "" {
 		return in
 	}
+
 	namesDataDir := func(name string) bool { return h.Property(name, "datadir") != "" }
 	showsInstallation := func(n diagnosis.Node) bool { return n.Kind == diagnosis.Controller && n.Installation != "" }
 	if !slices.ContainsFunc(c.Nodes, namesDataDir) || slices.ContainsFunc(nodes, showsInstallation) {
 		return in
 	}
+
 	in, _ = c.Scope.Rules.InstallationDetector().ByID(c.Rule.DefaultInstallation)
 	return in
 }

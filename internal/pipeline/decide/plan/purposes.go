@@ -48,16 +48,20 @@ func (d *draft) selectForResolved() {
 	if !d.Past() {
 		return
 	}
+
 	d.AfterRecovery = !isForRecurrence(d.Remediation)
 	check := d.checkForRecurrence()
+
 	isForOngoing := withPurpose(diagnosis.ToRestore, diagnosis.ToCheck, diagnosis.ToRepair, diagnosis.ToConfirm)
 	parts := slices.DeleteFunc(diagnosis.Numbered(d.Remediation),
 		func(part []diagnosis.Step) bool { return slices.ContainsFunc(part, isForOngoing) })
 	d.Remediation = append([]diagnosis.Step{}, slices.Concat(parts...)...)
+
 	isExplained := d.Defect != nil || slices.ContainsFunc(d.Remediation, withPurpose(diagnosis.ToInvestigate))
 	if !d.leads() || !d.AfterRecovery || isExplained {
 		return
 	}
+
 	if len(d.Remediation) == 0 {
 		d.prepend(check...)
 	}
@@ -72,10 +76,12 @@ func (d *draft) checkForRecurrence() []diagnosis.Step {
 	if len(steps) == 0 {
 		return nil
 	}
+
 	st := steps[0]
 	if st.Purpose != diagnosis.ToCheck || st.Recipe != nil || st.Conditional {
 		return nil
 	}
+
 	st.Purpose = diagnosis.ToInvestigate
 	return []diagnosis.Step{st.WithCase("it recurs")}
 }
@@ -106,6 +112,7 @@ func (d *draft) showsWhatChanged() bool {
 	if inc.Cause != nil {
 		return true
 	}
+
 	isEdit := func(t diagnosis.Turn) bool { return t.Kind == diagnosis.Edited && t.Time.After(d.From.Time) }
 	return len(inc.LastEdits) > 0 && slices.ContainsFunc(d.WhatHappened, isEdit)
 }
@@ -125,6 +132,7 @@ func (d *draft) orderForOngoing() {
 	if d.Past() {
 		return
 	}
+
 	var restores, others, confirmation, prevention []diagnosis.Step
 	for i, st := range d.Remediation {
 		switch {
@@ -138,11 +146,14 @@ func (d *draft) orderForOngoing() {
 			others = append(others, st)
 		}
 	}
-	if confirmation = joinComparison(confirmation); len(confirmation) > 0 {
+
+	confirmation = joinComparison(confirmation)
+	if len(confirmation) > 0 {
 		confirmation = confirmation[len(confirmation)-1:] // a rule's own follows those of its recipes
 	} else if d.leads() {
 		confirmation = joinComparison(d.confirmation())
 	}
+
 	d.Remediation = append([]diagnosis.Step{}, slices.Concat(restores, others, confirmation, prevention)...)
 }
 
@@ -152,6 +163,7 @@ func (d *draft) onlyPrevents(i int) bool {
 	if st := d.Remediation[i]; st.Purpose != diagnosis.ToPrevent || st.Case != "" || d.Defect != nil {
 		return false
 	}
+
 	repairs := withPurpose(diagnosis.ToRepair)
 	endsOutage := func(st diagnosis.Step) bool {
 		return repairs(st) || st.Calls(diagnosis.StartProcess) && !d.hasCrashed()
@@ -207,6 +219,7 @@ func (d *draft) restoreConsequences() {
 	if d.Past() || d.Finding.Origin != nil {
 		return
 	}
+
 	var restores []diagnosis.Step
 	for _, effect := range d.all {
 		if !effect.Finding.IsConsequenceOf(d.Finding, len(d.all)) {
@@ -216,10 +229,12 @@ func (d *draft) restoreConsequences() {
 			restores = append(restores, generic.Filter(effect.Remediation, restoresService)...)
 		}
 	}
+
 	if d.wouldExitAgain() { // starting its process again is futile before the repair
 		restores = slices.DeleteFunc(restores,
 			func(st diagnosis.Step) bool { return textutil.Intersect(st.RunOn.Hosts, d.Nodes) })
 	}
+
 	d.prepend(restores...)
 }
 
@@ -242,10 +257,12 @@ func repeats(st, restore diagnosis.Step) bool {
 	if addsWarning || isElsewhere {
 		return false
 	}
+
 	if st.StartsStopped && restore.StartsStopped {
 		isForAnyProgram := restore.Expect != "" // it lists the units, and says to start the one that has stopped
 		return isForAnyProgram || st.Command == "" || st.Command == restore.Command
 	}
+
 	if !restoresService(st) || st.Command != restore.Command {
 		return false
 	}

@@ -11,7 +11,7 @@ import (
 
 // A recipeTarget is what a reference applies its recipe to. Its parts and its pointer are both written for it.
 type recipeTarget struct {
-	nodes        []diagnosis.Node // those that it may act on
+	nodes        []diagnosis.Node // the nodes that the recipe may act on
 	isNamed      bool             // the reference is for exactly one of the nodes
 	installation rules.DetectedInstallation
 	isPrescribed bool // the reference itself gives the installation
@@ -79,6 +79,7 @@ func (a *stepAdapter) recipe(id string) *referredRecipe {
 	if a.recipes == nil {
 		a.recipes = map[string]*referredRecipe{}
 	}
+
 	if a.recipes[id] == nil {
 		steps := a.set.Procedure(a.set.Recipe(id), rules.Target{}).Steps
 		a.recipes[id] = &referredRecipe{steps: steps, kind: a.targetKind(id)}

@@ -38,6 +38,7 @@ func (d *draft) referredSteps(reference diagnosis.Step) []diagnosis.Step {
 			d.withMemberProperties(arguments), at)
 		return fitVersions(steps, d.versionsOf(target.nodes, reference))
 	}
+
 	part.Remediation = expand(target.installation.ID())
 	if diagnosis.BranchesByInstallation(part.Remediation) {
 		part.Remediation = assumingPackage(expand(rules.PackageInstallation))
@@ -131,5 +132,6 @@ func (d *draft) nameUnknownHosts(kind diagnosis.Kind) {
 			st.SetRunOn(diagnosis.RunOn{Place: "that " + string(kind), Manner: st.RunOn.Manner})
 		}
 	}
+
 	d.nameHosts()
 }

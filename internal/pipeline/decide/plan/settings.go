@@ -28,6 +28,7 @@ func (in *Collected) configuredNode(d *diagnosis.Diagnosis, st *diagnosis.Step) 
 	if hasOneNode && st.Machine == "" {
 		name = d.Nodes[0]
 	}
+
 	i := slices.IndexFunc(in.Evidence.Nodes, func(n *evidence.Node) bool { return n.Name == name })
 	if i >= 0 && name != "" {
 		return in.Evidence.Nodes[i]

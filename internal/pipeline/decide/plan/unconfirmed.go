@@ -17,14 +17,17 @@ func (d *draft) putConfirmationFirst() {
 	if !d.Advice.Unconfirmed || !leadsCurrentIncident {
 		return
 	}
+
 	hasOwnSteps := len(d.Remediation) > 0 && d.Defect == nil // those of a bug presume it
 	if hasOwnSteps && withPurpose(diagnosis.ToCheck, diagnosis.ToInvestigate)(d.Remediation[0]) {
 		return
 	}
+
 	first := diagnosis.Step{Do: d.Advice.HowToConfirm, Purpose: diagnosis.ToCheck}
 	if len(d.Confirm) > 0 {
 		first.Do = "Before you change anything, check that this is the cause."
-		first.Command, first.Expect = d.Confirm[0].Command, d.Confirm[0].Expect
+		first.Command = d.Confirm[0].Command
+		first.Expect = d.Confirm[0].Expect
 	}
 	d.prepend(first)
 }
@@ -35,6 +38,7 @@ func (d *draft) deferDestructiveSteps() {
 	if !d.Advice.Unconfirmed && d.Finding.Kind != finding.Unknown {
 		return
 	}
+
 	d.Remediation = diagnosis.ReplaceRecipes(d.Remediation, func(ref *diagnosis.Step, recipe []diagnosis.Step) bool {
 		ref.Risky = slices.ContainsFunc(recipe, isDestructive)
 		if slices.ContainsFunc(recipe, discardsMember) {
@@ -42,22 +46,26 @@ func (d *draft) deferDestructiveSteps() {
 		}
 		return ref.Risky
 	})
+
 	deferredCase := "" // an alternative that already has the condition, and the reference to the rule
 	for i := range d.Remediation {
 		st := &d.Remediation[i]
 		if st.Case != deferredCase {
 			deferredCase = ""
 		}
+
 		isReference := st.RefersTo != ""
 		refersToRisk := isReference && st.Danger != "" && !st.Purpose.Looks()
 		if !isDestructive(*st) && !refersToRisk {
 			continue
 		}
+
 		hidesCommand := st.Command != "" && !st.ReadOnly && !isReference
 		if hidesCommand && deferredCase != "" {
 			st.DropCommand()
 			continue
 		}
+
 		switch {
 		case isDecidedByTest(*st, d.Remediation[:i]):
 		case st.Case == "" && st.Location() == "":
@@ -65,6 +73,7 @@ func (d *draft) deferDestructiveSteps() {
 		default: // the case or the host opens the first sentence
 			st.Do = textutil.AppendSentence(st.Do, onlyIfConfirmed)
 		}
+
 		if hidesCommand {
 			deferredCase = st.Case
 			st.Do = textutil.AppendSentence(st.Do, "The rule has the command.")
@@ -92,11 +101,13 @@ func (d *draft) sourceOfRepair() string {
 	destroys := func(steps []rules.RemediationStep) bool {
 		return slices.ContainsFunc(c.Scope.Rules.ExpandSteps(steps), isDestructive)
 	}
+
 	for _, sig := range []*rules.Signature{c.Bugs.Confirmed, c.Signature} {
 		if d.Fault == "" && sig != nil && destroys(sig.Steps.Get()) {
 			return sig.ID
 		}
 	}
+
 	if m := d.Advice.Meaning; c.Kind == finding.Unknown && m != nil {
 		return m.Reason.ID
 	}

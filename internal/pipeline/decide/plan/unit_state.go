@@ -22,6 +22,7 @@ func (d *draft) useUnitStates() {
 	if d.evidence == nil || d.Status == diagnosis.Resolved {
 		return
 	}
+
 	at := slices.IndexFunc(d.Remediation, func(st diagnosis.Step) bool {
 		_, known := d.unitOn(st.RunOn)
 		return st.AsksRunning && known
@@ -45,6 +46,7 @@ func (p *Planner) answerStep(question diagnosis.Step, later []diagnosis.Step) []
 		steps[i].SetRunOn(question.RunOn)
 		steps[i].Script = ""
 	}
+
 	warned := max(0, len(steps)-1)
 	start := p.set.DefaultCommand("@start " + unit.Name)
 	for _, st := range later {
@@ -55,6 +57,7 @@ func (p *Planner) answerStep(question diagnosis.Step, later []diagnosis.Step) []
 	if len(steps) == 0 {
 		return []diagnosis.Step{question}
 	}
+
 	steps[warned].Danger = strings.TrimSpace(question.Danger + " " + steps[warned].Danger)
 	return steps
 }
@@ -64,13 +67,15 @@ func (p *Planner) unitOn(on diagnosis.RunOn) (unit evidence.Unit, known bool) {
 	if on.Manner != "" { // such as "with kubectl", which the steps for a unit do not fit
 		return unit, false
 	}
+
 	for _, name := range on.Hosts {
 		found := p.unitOf(name)
 		differs := known && found != unit
 		if differs || !unitName().MatchString(found.Name) {
 			return unit, false
 		}
-		unit, known = found, true
+		unit = found
+		known = true
 	}
 	return unit, known
 }
@@ -81,6 +86,7 @@ func (p *Planner) unitOf(name string) evidence.Unit {
 	if node == nil {
 		return evidence.Unit{}
 	}
+
 	for _, source := range node.Sources {
 		if unit, _ := p.evidence.UnitOf(source); unit.Name != "" {
 			return unit

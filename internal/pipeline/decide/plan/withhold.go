@@ -21,6 +21,7 @@ func restOfAlternative(steps []diagnosis.Step) (n int) {
 	if first.Case == "" || first.Recipe != nil && first.RecipeCase == "" {
 		return 0
 	}
+
 	for n < len(steps) && steps[n].Case == first.Case {
 		n++
 	}
@@ -41,13 +42,15 @@ func dependentSteps(steps []diagnosis.Step) []diagnosis.Step {
 func withhold(
 	before []diagnosis.Step, missing diagnosis.Step, omitted int, home rules.DetectedInstallation,
 ) []diagnosis.Step {
-	notice, consequence := missing, ""
+	consequence := ""
 	if omitted > 0 {
 		consequence = ", so it omits the steps that depend on it"
 	}
+	notice := missing
 	notice.Do = textutil.AppendSentence(missing.Do,
 		"zlog has no command for this step in this installation ("+home.ID()+
 			")"+consequence+". See OpenZiti's documentation: "+rules.DocumentationURL)
+
 	if missing.Recipe != nil {
 		for len(before) > 0 && before[len(before)-1].SharesRecipeWith(missing) {
 			before = before[:len(before)-1]
