@@ -48,6 +48,7 @@ func (s *Set) addActions(d *decoder, root *yaml.Node, more []Action) {
 		if !IsID(a.Name) || a.Command == "" && len(a.Forms) == 0 {
 			d.fail(mappingValue(root, "actions"), "action %q needs a name in lowercase and a command", a.Name)
 		}
+
 		hasSameName := func(o Action) bool { return o.Name == a.Name }
 		s.redefinesAdvice = s.redefinesAdvice || slices.ContainsFunc(s.actions, hasSameName)
 		s.actions = append(slices.DeleteFunc(s.actions, hasSameName), a)
@@ -71,10 +72,13 @@ func (s *Set) parseCall(command string) *actionCall {
 	if len(words) == 0 || words[0][0] != '@' {
 		return nil
 	}
+
 	call := &actionCall{name: words[0][1:], args: words[1:]}
 	if i := slices.IndexFunc(call.args, func(w string) bool { return w[0] == '>' }); i >= 0 {
-		call.args, call.redirect = call.args[:i], " "+strings.Join(call.args[i:], " ")
+		call.redirect = " " + strings.Join(call.args[i:], " ")
+		call.args = call.args[:i]
 	}
+
 	if i := slices.IndexFunc(s.actions, func(a Action) bool { return a.Name == call.name }); i >= 0 {
 		call.action = &s.actions[i]
 	}
@@ -86,6 +90,7 @@ func (c *actionCall) isValid() bool {
 	if c.action == nil {
 		return false
 	}
+
 	want := c.action.Args
 	if isVariadic := len(want) > 0 && strings.HasPrefix(want[len(want)-1], "..."); isVariadic {
 		return len(c.args) >= len(want)
@@ -114,6 +119,7 @@ func (c *actionCall) insertArgs(text string) string {
 		if i := slices.Index(c.action.Args, "..."+name); i >= 0 {
 			return strings.ReplaceAll(strings.Join(c.args[i:], " "), "\\\n ", "\\\n  ") // indent a continued line
 		}
+
 		switch i := slices.Index(c.action.Args, name); {
 		case i < 0:
 			return p
@@ -137,6 +143,7 @@ func (c *actionCall) form(in DetectedInstallation, version string) *ActionForm {
 		}
 		return f
 	}
+
 	if c.action.Command == "" {
 		return &ActionForm{Omit: true}
 	}
@@ -221,6 +228,7 @@ func (c *checker) checkCalls(p position, id, script string) {
 	if !strings.Contains(script, "@") {
 		return
 	}
+
 	for command := range fill.SimpleCommands(fill.WithoutPlaceholders(script)) {
 		switch call := c.set.parseCall(command); {
 		case call == nil || call.isValid():

@@ -109,7 +109,8 @@ func (a *adaptation) expandCall(call *actionCall, depth int) (command string, po
 	var chain commandChain
 	for simple, after := range fill.SimpleCommands(script) {
 		if inner := a.in.detector.set.parseCall(simple); inner != nil && inner.isValid() {
-			if simple, possible = a.expandCall(inner, depth+1); !possible {
+			simple, possible = a.expandCall(inner, depth+1)
+			if !possible {
 				return "", false
 			}
 		}

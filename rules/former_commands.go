@@ -26,7 +26,8 @@ func (i DetectedInstallation) rewritten(command, version string) (replacement st
 		at := re.FindStringSubmatchIndex(command)
 		fitsInstallation := !r.Clustered || i.Clustered
 		if at != nil && fitsInstallation && fitsKnownVersion(r.Versions, version) {
-			if replacement = string(re.ExpandString(nil, r.Replace, command, at)); replacement == ":" {
+			replacement = string(re.ExpandString(nil, r.Replace, command, at))
+			if replacement == ":" {
 				return "", true
 			}
 			return replacement, true
@@ -49,6 +50,7 @@ func (s *Set) spelledOutCall(command string) *actionCall {
 		if !isIdentifiedByCommand || !strings.Contains(command, program) {
 			continue
 		}
+
 		if call := a.matchCommand(command); call != nil {
 			return call
 		}

@@ -48,16 +48,18 @@ func IsPlainName(name string) bool { return plainName().MatchString(name) }
 
 // Procedure expands a recipe for a target. If its version or installation is unknown, the steps for all of them remain.
 func (s *Set) Procedure(r *Recipe, target Target) *Procedure {
-	version, in := target.Version, target.Installation
+	version := target.Version
+	installation := target.Installation
 	var with Terms
 	if target.Node != "" {
 		with = Terms{{Name: "node", Value: target.Node}}
 	}
+
 	applies := func(versions string) bool {
 		parsed, _ := ParseVersionRange(versions)
 		return parsed.Contains(version)
 	}
-	at := LineContext{set: s, Version: version, Installation: in.ID(), isReference: true}
+	at := LineContext{set: s, Version: version, Installation: installation.ID(), isReference: true}
 	finish := func(steps []diagnosis.Step) []diagnosis.Step {
 		return slices.DeleteFunc(s.prepareUnfilledSteps(steps),
 			func(st diagnosis.Step) bool { return !applies(st.Versions) })
@@ -66,33 +68,39 @@ func (s *Set) Procedure(r *Recipe, target Target) *Procedure {
 		fresh := at
 		return finish(fresh.expand([]RemediationStep{{Recipe: id, With: with}}, skip))
 	}
-	included, setup := map[string]bool{}, map[string]bool{}
-	in.Clustered = slices.ContainsFunc(expand(r.ID, included),
-		func(st diagnosis.Step) bool { return strings.Contains(st.Script, "@cluster ") }) || r.Clustered
-	p := &Procedure{Recipe: r, Installation: in.ID(), target: target, set: s}
+
+	included := map[string]bool{}
+	callsCluster := func(st diagnosis.Step) bool { return strings.Contains(st.Script, "@cluster ") }
+	installation.Clustered = slices.ContainsFunc(expand(r.ID, included), callsCluster) || r.Clustered
+
+	p := &Procedure{Recipe: r, Installation: installation.ID(), target: target, set: s}
+	setup := map[string]bool{}
 	for _, id := range textutil.SortedKeys(included) {
 		if id != r.ID && s.recipes[id].Once {
 			p.Setup = append(p.Setup, expand(id, setup)...)
 		}
 	}
 	steps := expand(r.ID, setup)
+
 	prepare := at
 	for _, st := range prepare.expand(prepare.applicableSteps(r.Prepare), setup) {
 		with.substituteInStep(&st)
 		p.Setup = append(p.Setup, finish([]diagnosis.Step{st})...)
 	}
-	in = in.WithToolFor(steps, version)
-	p.Setup = p.adapt(s, p.Setup, version, in)
-	all := slices.Concat(p.Setup, p.adapt(s, steps, version, in))
+
+	installation = installation.WithToolFor(steps, version)
+	p.Setup = p.adapt(s, p.Setup, version, installation)
+	all := slices.Concat(p.Setup, p.adapt(s, steps, version, installation))
 	s.separateRecipeVariables(all)
 	for i := range all {
-		in.UseOtherToolInStep(&all[i])
+		installation.UseOtherToolInStep(&all[i])
 	}
 	p.Setup, p.Steps = all[:len(p.Setup)], all[len(p.Setup):]
+
 	for i, st := range p.Steps {
 		if s.recipes[st.RefersTo] != nil {
 			addFlag(&p.Steps[i], VersionFlag, fill.ShellQuote(version))
-			addFlag(&p.Steps[i], InstallationFlag, fill.ShellQuote(in.Name()))
+			addFlag(&p.Steps[i], InstallationFlag, fill.ShellQuote(installation.Name()))
 		}
 	}
 	return p
@@ -115,6 +123,7 @@ func (p *Procedure) adapt(s *Set, steps []diagnosis.Step, version string, in Det
 		if !needed {
 			continue
 		}
+
 		if s.IsUnavailable(st, adapted) {
 			p.Unavailable = append(p.Unavailable, adapted)
 		}

@@ -25,7 +25,7 @@ type Recipe struct {
 	Purpose diagnosis.Purpose `yaml:"purpose"`
 	// Clustered says that the recipe is only for controllers that run Raft. A call of @cluster implies it.
 	Clustered bool `yaml:"clustered"`
-	// Setup: inserted once per remedy, and listed first by "rules show".
+	// Once marks a setup recipe, which is inserted once per remedy, and listed first by "rules show".
 	Once  bool                    `yaml:"once"`
 	Steps Lazy[[]RemediationStep] `yaml:"steps"`
 
@@ -62,6 +62,7 @@ func (s *Set) ExpandSteps(list []RemediationStep) []diagnosis.Step {
 		_, tests := l.judgeAll(st.For, &st)
 		list[i] = st.withOpenTests(*copyOf(st.If), tests)
 	}
+
 	return s.prepareUnfilledSteps(l.expand(list, map[string]bool{}))
 }
 
@@ -75,6 +76,7 @@ func (s *Set) prepareUnfilledSteps(out []diagnosis.Step) []diagnosis.Step {
 		if st.ForInnerError && st.Do == "" {
 			st.Do = "Fix the error that the message reports."
 		}
+
 		for _, text := range append(proseOf(st), &st.Summary, &st.Risk) {
 			*text = stripFallbacks(*text)
 		}
@@ -105,30 +107,34 @@ func stripFallbacks(text string) string {
 // caller has already resolved the conditions of list itself. used records the recipes that were expanded.
 func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []diagnosis.Step {
 	var out []diagnosis.Step
-	for _, t := range list {
+	for _, written := range list {
 		var open Guard
-		if t.If != nil {
-			open = *t.If
+		if written.If != nil {
+			open = *written.If
 		}
-		t.Versions, open.Versions = intersectRanges(t.Versions, open.Versions), ""
-		if t.ClusterWarning != "" && l.judgeShared(string(Clustered), nil) == logic.No {
-			t.Warning = strings.TrimSpace(strings.TrimSuffix(t.Warning, t.ClusterWarning))
+		written.Versions = intersectRanges(written.Versions, open.Versions)
+		open.Versions = ""
+		if written.ClusterWarning != "" && l.judgeShared(string(Clustered), nil) == logic.No {
+			written.Warning = strings.TrimSpace(strings.TrimSuffix(written.Warning, written.ClusterWarning))
 		}
 
-		r := l.set.recipes[t.Recipe]
+		r := l.set.recipes[written.Recipe]
 		if r == nil {
-			st := t.unfilled(&open)
+			st := written.unfilled(&open)
 			l.set.addActionTexts(&st)
 			out = append(out, st)
 			continue
 		}
+
 		if r.Once && used[r.ID] {
 			continue
 		}
 		used[r.ID] = true
+
 		inner := *l
-		inner.value, inner.Lists = t.With.valuesFrom(l.value), t.With.listsFrom(l)
-		out = append(out, t.insert(r, inner.expand(inner.applicableSteps(l.stepsOf(r)), used), &open)...)
+		inner.value = written.With.valuesFrom(l.value)
+		inner.Lists = written.With.listsFrom(l)
+		out = append(out, written.insert(r, inner.expand(inner.applicableSteps(l.stepsOf(r)), used), &open)...)
 		l.platformsOf = inner.platformsOf
 	}
 	return out
@@ -139,6 +145,7 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 func (s *RemediationStep) insert(r *Recipe, steps []diagnosis.Step, open *Guard) []diagnosis.Step {
 	steps = diagnosis.SettleChoices(steps)
 	steps = diagnosis.WarnInRecipes(steps, len(steps)) // a nested recipe has no summary to show its warning
+
 	confirmation := len(steps) - 1
 	if confirmation < 0 || steps[confirmation].Purpose != diagnosis.ToConfirm {
 		confirmation = len(steps)
@@ -146,22 +153,30 @@ func (s *RemediationStep) insert(r *Recipe, steps []diagnosis.Step, open *Guard)
 	if s.Case != "" && confirmation > 0 { // one step after the choice confirms whichever alternative was followed
 		steps = steps[:confirmation]
 	}
+
 	for i, st := range steps {
 		inner := st.Case
 		st = st.WithoutCase()
 		open.unstatedIn(s.Case).applyTo(&st)
 		st = st.WithCase(inner)
+
 		s.With.substituteInStep(&st)
 		st.Versions = intersectRanges(s.Versions, st.Versions)
-		// a phrase such as "each of the others" names no member
+		// A phrase such as "each of the others" names no member.
 		if strings.Contains(st.Member, " ") && len(fill.Names(st.Member)) == 0 {
-			st.Impact, st.Member = "", ""
+			st.Impact = ""
+			st.Member = ""
 		}
+
 		// The confirmation at the end of a recipe is that of the plan, so a summary shows it too.
 		if i != confirmation {
-			st.Recipe, st.Setup = &diagnosis.Recipe{ID: r.ID, Title: r.Title}, st.Setup || r.Once
-			st.Purpose, st.Risky = cmp.Or(s.Purpose, r.Purpose, st.Purpose), s.Risky
-			st.Summary, st.Risk, st.RecipeCase = s.Do, s.Warning, s.Case
+			st.Recipe = &diagnosis.Recipe{ID: r.ID, Title: r.Title}
+			st.Setup = st.Setup || r.Once
+			st.Purpose = cmp.Or(s.Purpose, r.Purpose, st.Purpose)
+			st.Risky = s.Risky
+			st.Summary = s.Do
+			st.Risk = s.Warning
+			st.RecipeCase = s.Case
 			st.RecipeArguments = s.With.arguments()
 		}
 		st.Resumes = st.Resumes || s.Resumes
@@ -188,7 +203,9 @@ func (ts Terms) substitute(text string) string {
 			if inner == nil {
 				return argument
 			}
-			outer, words = append(outer, inner[1]), cmp.Or(inner[2], words)
+
+			outer = append(outer, inner[1])
+			words = cmp.Or(inner[2], words)
 		}
 		return "{" + strings.TrimSuffix(strings.Join(outer, ",")+"|"+words, "|") + "}"
 	})
@@ -239,7 +256,8 @@ func (ts Terms) listsFrom(caller *LineContext) fill.ListFunc {
 
 // Steps returns the steps of a procedure with values filled in, without those that the context rules out.
 func (s *Set) Steps(list []RemediationStep, value fill.ValueFunc, at LineContext) []diagnosis.Step {
-	at.set, at.value = s, value
+	at.set = s
+	at.value = value
 	return at.fillFromLine(at.applicableSteps(list), value)
 }
 
@@ -264,6 +282,7 @@ func (l *LineContext) expandAndFillSteps(list []RemediationStep, value fill.Valu
 		}
 		return inProse(name)
 	}
+
 	out := l.expand(list, map[string]bool{})
 	for i := range out {
 		st := &out[i]
@@ -271,14 +290,18 @@ func (l *LineContext) expandAndFillSteps(list []RemediationStep, value fill.Valu
 			*text = fill.Prose(*text, inProse)
 		}
 		st.SetRunOn(fill.RunOn(st.Machine, value, l.Lists))
-		st.Summary, st.Risk = fill.Prose(st.Summary, inSummary), fill.Prose(st.Risk, inSummary)
+		st.Summary = fill.Prose(st.Summary, inSummary)
+		st.Risk = fill.Prose(st.Risk, inSummary)
+
 		l.set.setScript(st, st.Command, value)
 		st.Arguments = fillArguments(st.Arguments, value)
 		st.RecipeArguments = fillArguments(st.RecipeArguments, value)
+
 		if st.Member != "" {
 			st.Member = fill.Substitute(st.Member, value.First)
 			if st.Member == "" { // the member is unknown, and may not be an affected node
-				st.Risky, st.Impact = st.Risky || st.Impact != diagnosis.ImpactStop, ""
+				st.Risky = st.Risky || st.Impact != diagnosis.ImpactStop
+				st.Impact = ""
 			}
 		}
 	}

@@ -67,6 +67,7 @@ type plainStep RemediationStep
 // readNode implements nodeReader.
 func (s *RemediationStep) readNode(d *decoder, n *yaml.Node) {
 	d.read(n, (*plainStep)(s))
+
 	for _, in := range []struct {
 		text    string
 		purpose diagnosis.Purpose
@@ -77,9 +78,11 @@ func (s *RemediationStep) readNode(d *decoder, n *yaml.Node) {
 		if in.text != "" && s.Do != "" {
 			d.fail(n, "%s: a step has one instruction; make this a step of its own", in.purpose)
 		} else if in.text != "" {
-			s.Do, s.Purpose = in.text, in.purpose
+			s.Do = in.text
+			s.Purpose = in.purpose
 		}
 	}
+
 	if s.ClusterWarning != "" {
 		s.Warning = textutil.AppendSentence(s.Warning, s.ClusterWarning)
 	}
@@ -102,6 +105,7 @@ func (s *RemediationStep) unfilled(open *Guard) diagnosis.Step {
 		Resumes: s.Resumes, Actions: actionsOf(s.Command), Shell: shellOf(s.RunOn), RefersTo: referenceIn(s.Command),
 		Arguments: s.referenceArguments(), Outline: diagnosis.Outline{Replaces: s.Replaces},
 	}
+
 	open.unstatedIn(s.Case).applyTo(&st)
 	if s.LastResort != "" {
 		st.Summary = open.prefixWithConditions(s.LastResort)
@@ -117,6 +121,7 @@ func (s *RemediationStep) appliesAnyRepair() bool {
 	if !s.isFor(AnyCause) || s.Purpose == diagnosis.ToRestore {
 		return false
 	}
+
 	words := fill.ShellWords(fill.WithoutPlaceholders(s.Command))
 	return len(words) == 2 && (words[0] == "@start" || words[0] == "@restart" || words[0] == "@recreate")
 }
@@ -153,6 +158,7 @@ func decidingCheck(list []RemediationStep, i int) int {
 	for i--; i >= 0 && (list[i].Risky || list[i].Case != ""); {
 		i--
 	}
+
 	if i >= 0 && list[i].Purpose.Looks() {
 		return i
 	}
@@ -165,6 +171,7 @@ func (l *LineContext) isAnswered(st *RemediationStep) bool {
 		ids, _ := parseCauses(entry)
 		return st.cause(ids[0]) != nil
 	})
+
 	truth, _ := l.judgeAll(shared, st)
 	return st.Purpose == diagnosis.ToCheck && truth == logic.Yes
 }
@@ -181,6 +188,7 @@ func (s RemediationStep) withOpenTests(form, tests Guard) RemediationStep {
 func (l *LineContext) selectSteps(list []RemediationStep, kind stepList) (steps []RemediationStep, confirmed int) {
 	movable := true
 	lastCheck := -1 // the check that the last of steps is or follows
+
 	for i, st := range list {
 		form := l.checkApplicability(st.If)
 		truth, tests := l.judgeAll(st.For, &st)
@@ -192,27 +200,35 @@ func (l *LineContext) selectSteps(list []RemediationStep, kind stepList) (steps 
 		if form.ruledOut || truth == logic.No || isUnproven || l.isAnswered(&st) {
 			continue
 		}
+
 		st = st.withOpenTests(form.open, tests)
 		if !l.isReference && !st.If.leaveToReader() {
 			continue
 		}
+
 		if st.Case != "" { // alternatives keep their place
 			steps = append(steps, st.inChoice(l.decidedCase(list, i))...)
 			movable = false
 			continue
 		}
+
 		if !st.Risky {
 			lastCheck = i
 		}
+
 		hasRisk := st.Risky || st.Warning != "" || st.Impact != "" || st.Recipe != ""
 		isConfirmed := truth == logic.Yes && st.If.clause() == "" && !l.keepsPlace(&st, kind)
 		switch isNext := confirmed == len(steps); {
 		case isNext && (isConfirmed || isDecided):
-			steps, confirmed = append(steps, st), confirmed+1
+			steps = append(steps, st)
+			confirmed++
 		case isConfirmed && movable && !hasRisk:
-			steps, confirmed, lastCheck = slices.Insert(steps, confirmed, st), confirmed+1, -1
+			steps = slices.Insert(steps, confirmed, st)
+			confirmed++
+			lastCheck = -1
 		default:
-			steps, movable = append(steps, st), movable && !hasRisk
+			steps = append(steps, st)
+			movable = movable && !hasRisk
 		}
 	}
 	return steps, confirmed
