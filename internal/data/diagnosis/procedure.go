@@ -91,6 +91,7 @@ func HeadRecipes(steps []Step) []Step {
 		before, heading := SummarizeRecipe(out, run[0])
 		heading.PartsWarning = ProcedureWarning(run)
 		heading.IsOptional = heading.Conditional
+
 		out = slices.Concat(before, []Step{heading})
 		for _, part := range run {
 			if part.RecipeCase != "" {
@@ -112,6 +113,7 @@ func recipeRuns(steps []Step) iter.Seq[[]Step] {
 			for steps[0].Recipe != nil && n < len(steps) && steps[n].SharesRecipeWith(steps[0]) {
 				n++
 			}
+
 			if !yield(steps[:n]) {
 				return
 			}
@@ -129,11 +131,15 @@ func (s Step) SharesRecipeWith(first Step) bool {
 // earlier steps introduces the recipe, it becomes that summary, and is not among those before it.
 func SummarizeRecipe(earlier []Step, st Step) (before []Step, summary Step) {
 	summary = Step{Do: cmp.Or(st.Summary, st.Recipe.Title), Danger: st.Risk, Purpose: st.Purpose}
-	before, summary = earlier, summary.WithCase(st.RecipeCase)
+	summary = summary.WithCase(st.RecipeCase)
+
+	before = earlier
 	if last := len(earlier) - 1; last >= 0 && earlier[last].Introduces {
 		before, summary = earlier[:last], earlier[last]
 	}
-	summary.Do, summary.Introduces = strings.TrimRight(summary.Do, ".:")+".", false
+
+	summary.Do = strings.TrimRight(summary.Do, ".:") + "."
+	summary.Introduces = false
 	return before, summary
 }
 
@@ -150,6 +156,7 @@ func ProcedureWarning(steps []Step) string {
 	case HasImpact(steps, ImpactRemove) || HasImpact(steps, ImpactStop):
 		return "this procedure takes a controller offline. Read all of it before you start."
 	}
+
 	for _, s := range steps {
 		if s.Danger != "" {
 			return s.Danger

@@ -25,6 +25,7 @@ func addWarning(steps []Step, warning string) {
 		hasSentence := func(st Step) bool {
 			return strings.Contains(strings.ToLower(st.Danger), strings.ToLower(strings.TrimSuffix(sentence, ".")))
 		}
+
 		switch first := &steps[0]; {
 		case slices.ContainsFunc(steps, hasSentence):
 		case first.Danger == "":

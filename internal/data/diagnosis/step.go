@@ -73,7 +73,7 @@ type Outline struct {
 	OwnCase      string // of a part, its Case among the other parts; see InProcedure
 	IsOptional   bool   // its parts are followed only under a condition that it states
 	PartsWarning string // what is at stake in its parts, for a view that omits them
-	PartsCommand string // the command that prints its parts, likewise; it is private, so a clone lacks it
+	PartsCommand string // the command that prints its parts, for such a view; it is private, so a clone lacks it
 	Procedure    int    // identifies the procedure in its parts, if another step may point to them
 	SameAs       int    // the Procedure that it points to, instead of having parts
 	Replaces     Scope  // what a reader who follows it must skip
@@ -124,6 +124,7 @@ func CommonVersion(nodes []Node) string {
 		if m == nil || m[1] == "0.0.0" {
 			continue
 		}
+
 		if common != "" && common != m[1] {
 			return ""
 		}
@@ -189,6 +190,7 @@ func (s Step) Location() string {
 	if m == "" {
 		return ""
 	}
+
 	first, _, _ := strings.Cut(m, " ")
 	if lower := strings.ToLower(first); slices.Contains(prepositions, lower) {
 		return lower + m[len(first):]
@@ -211,6 +213,7 @@ func (s Step) Releases() string {
 		}
 		parts = append(parts, version)
 	}
+
 	if len(parts) == 0 {
 		return ""
 	}
@@ -220,14 +223,17 @@ func (s Step) Releases() string {
 // Instruction returns what to do, after its conditions and its host:
 // "If OpenZiti is older than 2.0: on ctrl1, stop the service."
 func (s Step) Instruction() string {
-	condition, on := s.condition(), s.Location()
+	condition := s.condition()
+	on := s.Location()
 	if on == "" && s.Versions == "" {
 		return strings.TrimSpace(s.Do)
 	}
+
 	out := strings.TrimSpace(s.WithoutCase().Do)
 	if on != "" && !strings.HasPrefix(out, "If "+s.Machine+" ") { // which names the host itself
 		out = textutil.Capitalize(on) + ", " + LowerFirstWord(out)
 	}
+
 	if condition == "" {
 		return out
 	}
@@ -280,6 +286,7 @@ func (s Step) Paste() string {
 	if len(notes) == 0 || s.Command == "" {
 		return s.Command
 	}
+
 	note := strings.Map(func(r rune) rune {
 		switch {
 		case strings.ContainsRune("'‘’‚‛", r): // each of these ends the note in PowerShell
@@ -289,6 +296,7 @@ func (s Step) Paste() string {
 		}
 		return r
 	}, strings.Join(notes, "; "))
+
 	if s.Shell == PowerShell { // it has no ":", and a comment is safe there
 		return "# " + note + "\n" + s.Command
 	}

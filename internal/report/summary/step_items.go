@@ -45,6 +45,7 @@ func StepItems(steps []diagnosis.Step) (items []Item) {
 		item.LosesData = losesData(steps[i:])
 		item.root = root
 		item.digits = digits[at.Within]
+
 		items = append(items, item)
 		previous[st.Level] = st
 	}
@@ -111,13 +112,14 @@ func choiceHeading(steps []diagnosis.Step, positions []diagnosis.Position, first
 
 // continuation returns the instruction of a further step of an alternative.
 func continuation(s, previous diagnosis.Step) string {
-	then := "Then "
 	switch {
 	case s.Versions == previous.Versions:
 		s.Versions = ""
 	case s.Versions != "" && previous.Versions != "": // it is the same step for other versions
 		return EnsurePeriod(s.WithCase(previous.Case).Instruction())
 	}
+
+	then := "Then "
 	if s.Location() != "" || s.Versions != "" {
 		then = "Then, "
 	}

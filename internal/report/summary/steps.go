@@ -21,8 +21,10 @@ func BriefSteps(title string, steps []diagnosis.Step, where string) (sections []
 	var shown []diagnosis.Step
 	isWhole = true
 	at := diagnosis.Positions(steps)
+
 	for i := 0; i < len(steps); i++ {
-		st, parts := steps[i], partsOf(steps, i)
+		st := steps[i]
+		parts := partsOf(steps, i)
 		switch {
 		case st.IsLastResort():
 			st = diagnosis.Step{Do: st.Summary, Versions: st.Versions, Purpose: st.Purpose}.WithCase(st.Case)
