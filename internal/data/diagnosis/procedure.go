@@ -110,7 +110,7 @@ func recipeRuns(steps []Step) iter.Seq[[]Step] {
 	return func(yield func([]Step) bool) {
 		for len(steps) > 0 {
 			n := 1
-			for steps[0].Recipe != nil && n < len(steps) && steps[n].SharesRecipeWith(steps[0]) {
+			for n < len(steps) && steps[n].SharesRecipeWith(steps[0]) {
 				n++
 			}
 
@@ -122,9 +122,12 @@ func recipeRuns(steps []Step) iter.Seq[[]Step] {
 	}
 }
 
-// SharesRecipeWith reports whether s is in the same recipe and alternative as first, which must have a recipe.
+// SharesRecipeWith reports whether s is in the same recipe and alternative as first.
 func (s Step) SharesRecipeWith(first Step) bool {
-	return s.Recipe != nil && *s.Recipe == *first.Recipe && s.RecipeCase == first.RecipeCase
+	if s.Recipe == nil || first.Recipe == nil {
+		return false
+	}
+	return *s.Recipe == *first.Recipe && s.RecipeCase == first.RecipeCase
 }
 
 // SummarizeRecipe returns one step without a command in place of the recipe that st belongs to. If the last of the
