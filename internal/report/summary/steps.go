@@ -36,6 +36,8 @@ func BriefSteps(title string, steps []diagnosis.Step, where string) (sections []
 			if diagnosis.HasImpact(parts, diagnosis.ImpactReset) {
 				st.Impact = diagnosis.ImpactReset
 			}
+		case st.Calls(diagnosis.ShowPlan) && st.PartsCommand != "":
+			st.Command = st.PartsCommand
 		default:
 			shown = append(shown, st)
 			continue

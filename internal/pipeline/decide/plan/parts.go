@@ -15,7 +15,8 @@ import (
 const (
 	askForVersion      = "The commands depend on the OpenZiti version, so run zlog again with yours to print them."
 	needsVersionAsWell = "The run with `--ziti-version` above prints these commands too."
-	versionCommand     = "zlog --verbose --ziti-version <version> " + inputBlank
+	versionBlank       = "--ziti-version <version>"
+	versionCommand     = "zlog --verbose " + versionBlank + " " + inputBlank
 )
 
 // maxLevel limits how deeply procedures are nested. A user's recipes may refer to each other in a circle.

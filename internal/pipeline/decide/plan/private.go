@@ -3,6 +3,7 @@ package plan
 import (
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
 	"zlog/rules"
@@ -108,28 +109,27 @@ func NameInput(d *diagnosis.Diagnosis, in Input) {
 	diagnosis.NumberSteps(steps)
 	if in.Arguments != "" && !in.Transient && in.SelectsSteps {
 		for i := range steps {
-			steps[i].PartsCommand = "zlog --step " + steps[i].Number + " " + in.Options + in.Arguments
+			steps[i].PartsCommand = partsCommand(steps, i, in)
 		}
-		narrowVersionRequest(steps)
 	}
 	d.Remediation = steps
 }
 
-// narrowVersionRequest makes the command that asks for the version print only the step that needs it. It keeps printing
-// the whole plan if several steps need it, or if the version could remove a step and so change the numbers.
-func narrowVersionRequest(steps []diagnosis.Step) {
-	var waiting []int
-	for i, st := range steps {
-		if st.Versions != "" && st.Level == 0 {
-			return
-		}
-		if st.Calls(diagnosis.ShowPlan) {
-			waiting = append(waiting, i)
-		}
+// partsCommand returns the command that prints steps[i] with its parts, or "" if its number may not select them.
+func partsCommand(steps []diagnosis.Step, i int, in Input) string {
+	command := "zlog --step " + steps[i].Number + " "
+	if !steps[i].Calls(diagnosis.ShowPlan) {
+		return command + in.Options + in.Arguments
 	}
 
-	if len(waiting) == 1 && steps[waiting[0]].Level == 0 {
-		st := &steps[waiting[0]]
-		st.Command = rules.ReplaceZlogArguments(st.Command, "--verbose", "--step "+st.Number)
+	// The version may remove a step, or shorten a procedure to several steps of the plan itself. Only an alternative
+	// keeps its number then.
+	dependsOnVersion := func(st diagnosis.Step) bool {
+		return st.Calls(diagnosis.ShowPlan) || st.Level == 0 && st.Versions != ""
 	}
+	isAlternative := steps[i].Level == 0 && diagnosis.Positions(steps)[i].Alternative > 0
+	if !isAlternative || len(generic.Filter(steps, dependsOnVersion)) > 1 {
+		return ""
+	}
+	return command + versionBlank + " " + in.Options + in.Arguments
 }
