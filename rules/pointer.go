@@ -22,8 +22,8 @@ func (s *Set) CompletePointer(st *diagnosis.Step, target Target) {
 	addFlag(st, NodeFlag, fill.ShellQuote(target.Node))
 
 	addFlag(st, VersionFlag, fill.ShellQuote(target.Version))
-	if diagnosis.BranchesByVersion(steps) {
-		addFlag(st, VersionFlag, "<version>")
+	if diagnosis.BranchesByVersion(steps) && addFlag(st, VersionFlag, "<version>") {
+		st.Do = textutil.AppendSentence(st.Do, "Replace `<version>` with your OpenZiti version.")
 	}
 
 	addFlag(st, InstallationFlag, fill.ShellQuote(target.Installation.Name()))

@@ -166,6 +166,7 @@ func (s *Step) DropCommand() {
 	s.Write = ""
 	s.Expect = ""
 	s.AssumesPackage = false
+	s.AssumesInstallation = ""
 }
 
 // PointTo replaces the command of the step by the one that prints a rule or a recipe.

@@ -28,7 +28,7 @@ func (a *stepAdapter) completePointers(steps []diagnosis.Step, about []string) {
 }
 
 // completePointer passes what is known about a target to a recipe, and asks the reader for the rest. If the other steps
-// assume the package, so does the pointer.
+// assume the package, so does the pointer, unless a log shows otherwise.
 func (a *stepAdapter) completePointer(st *diagnosis.Step, target recipeTarget, assumesPackage bool) {
 	known := rules.Target{Version: diagnosis.CommonVersion(target.nodes), Installation: target.installation}
 	if target.isNamed && a.canName(target.nodes[0]) {
@@ -36,7 +36,10 @@ func (a *stepAdapter) completePointer(st *diagnosis.Step, target recipeTarget, a
 	}
 
 	needsInstallation := known.Installation.ID() == "" && diagnosis.BranchesByInstallation(a.recipe(st.RefersTo).steps)
-	st.AssumesPackage = needsInstallation && assumesPackage
+	isOtherType := func(n diagnosis.Node) bool {
+		return n.Installation != "" && n.Installation != rules.PackageInstallation
+	}
+	st.AssumesPackage = needsInstallation && assumesPackage && !slices.ContainsFunc(target.nodes, isOtherType)
 	if st.AssumesPackage {
 		known.Installation, _ = a.detector.ByID(rules.PackageInstallation)
 	}
