@@ -64,7 +64,7 @@ func NumberSteps(steps []Step) {
 		steps[i].Number = n.at[i].Label()
 		steps[i].Next = ""
 		if parent := n.at[i].parent; parent >= 0 {
-			steps[i] = steps[i].InProcedure().WithCase(n.conditionOf(parent))
+			steps[i] = steps[i].InProcedure().WithCase(n.conditionOf(parent, steps[i]))
 		}
 	}
 
@@ -133,11 +133,13 @@ func (n *numbering) partsOf(parent, end int) (indexes []int) {
 	return indexes
 }
 
-// conditionOf returns the case under which the parts of a step are followed, or "" if they always are.
-func (n *numbering) conditionOf(i int) string {
+// conditionOf returns the case under which a part of step i is followed, or "" if it always is. The result differs from
+// any case that the part has itself, such as another "otherwise", because InProcedure must tell the two apart.
+func (n *numbering) conditionOf(i int, part Step) string {
 	st := n.steps[i]
 	isOwnCase := st.Level == 0 && st.Case != ""
-	if !isOwnCase && (st.IsOptional || st.OwnCase != "") {
+	isAmbiguous := st.Case != "" && st.Case == part.OwnCase
+	if isAmbiguous || !isOwnCase && (st.IsOptional || st.OwnCase != "") {
 		return "step " + n.at[i].Label() + " applies"
 	}
 	return st.Case

@@ -49,3 +49,19 @@ func TestNumberSteps(t *testing.T) {
 		t.Errorf("got%s\nwant%s", &got, want)
 	}
 }
+
+func TestNumberSteps_OtherwiseWithinOtherwise(t *testing.T) {
+	part := func(condition, do string) Step {
+		return Step{Do: do, Outline: Outline{Level: 1, OwnCase: condition}}.WithCase(condition)
+	}
+	steps := []Step{
+		Step{Do: "Wait."}.WithCase("it is new"), Step{Do: "Reissue it."}.WithCase(Otherwise),
+		part("it has data", "Reset it."), part(Otherwise, "Start it."),
+	}
+
+	NumberSteps(steps)
+	NumberSteps(steps)
+	if got := steps[3].InProcedure(); got.Do != "Otherwise, start it." || got.Number != "1b.1b" {
+		t.Errorf("step %s is %q", got.Number, got.Do)
+	}
+}
