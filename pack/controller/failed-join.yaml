@@ -247,6 +247,7 @@ diagnoses:
       - case: otherwise
         repair: Reissue the PKI of {attempt.subject|the new controller} under the cluster's root CA.
         command: zlog rules show recipe-change-ca
+        replaces: repair # it ends with the add
         warning: leave the PKI of the existing members unchanged, or their routers and clients must re-enroll.
         impact: stop
         member: '{attempt.subject}'

@@ -14,8 +14,8 @@ signatures:
       The remote end disconnected or did not respond to the hello. The local error is usually `EOF`, and the reason is
       in the remote log.
     causes:
-      - The remote end rejected the certificate, node ID or cluster ID, and logged the reason in the same second.
-      - The remote process is shutting down.
+      - The connection was interrupted, or the remote process is shutting down.
+      - If every attempt fails, the remote end rejects the certificate, node ID or cluster ID, and logs the reason.
     remedy: If it recurs, check the log of the remote end at the same timestamp.
     samples:
       match:

@@ -100,8 +100,13 @@ signatures:
         run-on: the controller's host
         warning: >-
           a valid `db:` on a joining controller bootstraps a second cluster. Do not empty the data directory of a
-          cluster that is in use. To start without `db`, 1.x first needs `ZITI_BOOTSTRAP_DATABASE=false` for an image,
-          or an empty `ExecStartPre=` for the package's unit, which stops certificate renewal.
+          cluster that is in use.
+      - case: this controller is, or should become, a member of an existing cluster
+        repair: Let a 1.x package or image start without `db:`.
+        command: zlog rules show recipe-start-without-db
+        with: {node: '{node.name}'}
+        versions: <2.0
+        if: {except-for: [kubernetes, windows, macos]}
       - case: you are migrating it to a new cluster
         repair: Set `db:` to the absolute path of the standalone database, which the service user must be able to write.
         run-on: the controller's host

@@ -227,8 +227,8 @@ signatures:
       - repair: If the connection should be allowed, permit it in that host's outbound firewall, SELinux or AppArmor.
         for: denied
       - repair: >-
-          Start the server at {server|the service's address} if it is not running. If it has moved, correct
-          `address` and `port` in the service's host.v1 or host.v2 config.
+          Start the server at {server|the service's address} if it is not running, and find out why it stopped. If it
+          has moved, correct `address` and `port` in the service's host.v1 or host.v2 config.
         run-on: '{server.host|the server''s host}'
         for: [connection-refused, server-down, not through-proxy]
       - confirm: Confirm that the server accepts connections, and then retry the service.
