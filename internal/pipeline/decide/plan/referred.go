@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/logic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -16,6 +17,7 @@ import (
 func (d *draft) referredSteps(reference diagnosis.Step) []diagnosis.Step {
 	arguments := d.argumentsOf(reference)
 	target := d.adapter.targetOf(reference, d.Nodes)
+	kind := d.adapter.recipe(reference.RefersTo).kind
 
 	// The recipe may be about a peer, so the finding's own nodes say nothing about its hosts.
 	part := &draft{Planner: d.Planner, Described: d.Described, depth: d.depth}
@@ -40,7 +42,7 @@ func (d *draft) referredSteps(reference diagnosis.Step) []diagnosis.Step {
 	}
 
 	part.Remediation = expand(target.installation.ID())
-	if diagnosis.BranchesByInstallation(part.Remediation) {
+	if needsInstallation(part.Remediation, kind) {
 		part.Remediation = assumingPackage(expand(rules.PackageInstallation))
 	}
 	if diagnosis.BranchesByVersion(part.Remediation) {
@@ -53,7 +55,7 @@ func (d *draft) referredSteps(reference diagnosis.Step) []diagnosis.Step {
 	for _, edit := range editsOfParts {
 		edit(part)
 	}
-	part.nameUnknownHosts(d.adapter.recipe(reference.RefersTo).kind)
+	part.nameUnknownHosts(kind)
 	return part.Remediation
 }
 
@@ -115,6 +117,14 @@ func (d *draft) versionsOf(targets []diagnosis.Node, reference diagnosis.Step) (
 		return []rules.VersionRange{d.set.PossibleVersions(d.givenVersion, nil)}
 	}
 	return possible
+}
+
+// needsInstallation reports whether the steps of a recipe for a kind of node must be those of one installation. Even a
+// short recipe for a controller must, if its other commands would be the package's anyway.
+func needsInstallation(steps []diagnosis.Step, kind diagnosis.Kind) bool {
+	open := generic.Filter(steps, func(st diagnosis.Step) bool { return st.OpenPlatform })
+	isMixed := len(open) > 0 && len(open) < len(steps)
+	return diagnosis.BranchesByInstallation(steps) || isMixed && kind == diagnosis.Controller
 }
 
 func assumingPackage(steps []diagnosis.Step) []diagnosis.Step {
