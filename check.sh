@@ -152,8 +152,8 @@ do_quick() {
   do_format
   do_generate
   go vet ./...
-  go_test -short -run "$quick_tests" ./cmd ./e2e >"$scratch/quick" 2>&1 &
-  packages=$(go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' ./... | grep -vxE 'zlog/(cmd|e2e)')
+  go_test -short -run "$quick_tests" ./cmd ./e2e/... >"$scratch/quick" 2>&1 &
+  packages=$(go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' ./... | grep -vE '^zlog/(cmd|e2e)')
   # shellcheck disable=SC2086 # split into one argument per package
   go_test -short $packages || status=1
   wait $! || status=1

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"zlog/e2e/zlogtest"
 )
 
 // entityChange returns the event of an update that ops made at 07:59:50.
@@ -47,14 +49,14 @@ func TestAccount_SurvivesTheLogsOfPeers(t *testing.T) {
 	const unreadable = "unable to load identity (could not read file [er.key]: open er.key: permission denied)"
 	for id, addCause := range map[string]func(dialLogs){
 		"router-identity-not-loaded": func(logs dialLogs) {
-			logs["router-b.log"] += goLine("08:00:02", "error", "error loading ziti router config", "error", unreadable,
+			logs["router-b.log"] += zlogtest.GoLine("08:00:02", "error", "error loading ziti router config", "error", unreadable,
 				"file", "github.com/openziti/ziti/ziti/run/run_router.go:70",
 				"func", "github.com/openziti/ziti/ziti/run.(*RouterAction).Run") +
 				"panic: " + unreadable + "\n\ngoroutine 1 [running]:\nmain.main()\n\tmain.go:53 +0xf\n"
 		},
 		"router-newer-than-controller": func(logs dialLogs) {
 			for second := 2; second < 1200; second += 20 {
-				logs["router-b.log"] += goLine(secondsAfterEight(second), "error",
+				logs["router-b.log"] += zlogtest.GoLine(secondsAfterEight(second), "error",
 					"controller does not support JWT format legacy sessions, use with controller versions 2.0+")
 			}
 		},
@@ -62,7 +64,7 @@ func TestAccount_SurvivesTheLogsOfPeers(t *testing.T) {
 		logs := workingNetwork()
 		addCause(logs)
 		for second := 5; second < 1200; second += 30 {
-			logs["host.log"] += cLine(secondsAfterEight(second), "ERROR",
+			logs["host.log"] += zlogtest.CLine(secondsAfterEight(second), "ERROR",
 				"ch[0] failed to connect to ER[er-b] [-111/connection refused]")
 		}
 		if d := firstFinding(t, logs); d.ID != id || d.Fault != "" || len(d.Place) != 1 {
@@ -80,13 +82,13 @@ func TestAccount_BackendTimeoutRemainsAfterTheRepair(t *testing.T) {
 		at, dialed := secondsAfterEight(second), second-wait
 		const prefix = "hosted_service[billing] client[anna] client_src_addr[tcp:100.64.0.1:%d]"
 		if second == restart {
-			logs["host.log"] += cLine(at, "INFO", "Ziti C SDK version 1.18.7 @abc(HEAD) starting at (2026-04-02T"+at+".000)")
+			logs["host.log"] += zlogtest.CLine(at, "INFO", "Ziti C SDK version 1.18.7 @abc(HEAD) starting at (2026-04-02T"+at+".000)")
 		}
 		switch {
 		case second%10 == 0:
-			logs["host.log"] += cLine(at, "INFO", fmt.Sprintf(prefix+" dst_addr[tcp:10.1.1.5:5432]: incoming connection", 40000+second))
+			logs["host.log"] += zlogtest.CLine(at, "INFO", fmt.Sprintf(prefix+" dst_addr[tcp:10.1.1.5:5432]: incoming connection", 40000+second))
 		case dialed >= 0 && second < restart, dialed >= restart && second < repair:
-			logs["host.log"] += cLine(at, "ERROR", fmt.Sprintf(prefix+": connect to 10.1.1.5:5432 failed: connection timed out", 40000+dialed))
+			logs["host.log"] += zlogtest.CLine(at, "ERROR", fmt.Sprintf(prefix+": connect to 10.1.1.5:5432 failed: connection timed out", 40000+dialed))
 		}
 	}
 	if d := firstFinding(t, logs); !d.Past() || !strings.Contains(d.Headline, "timed out") {
@@ -96,13 +98,13 @@ func TestAccount_BackendTimeoutRemainsAfterTheRepair(t *testing.T) {
 
 func TestAccount_CertificateRenewedWithoutRestart(t *testing.T) {
 	t.Parallel()
-	reload := goLine("07:50:00", "info", "reloading identity configuration")
-	start := goLine("07:52:00", "info", "starting ziti-controller", "nodeId", "ctrl1")
+	reload := zlogtest.GoLine("07:50:00", "info", "reloading identity configuration")
+	start := zlogtest.GoLine("07:52:00", "info", "starting ziti-controller", "nodeId", "ctrl1")
 	for before, want := range map[string]bool{reload: true, reload + start: false, "": false} {
 		logs := workingNetwork()
 		logs["ctrl1.log"] += before
 		for second := 0; second < 600; second += 30 {
-			logs["ctrl1.log"] += goLine(secondsAfterEight(second), "error", "responded with error", "operation", "create.circuit",
+			logs["ctrl1.log"] += zlogtest.GoLine(secondsAfterEight(second), "error", "responded with error", "operation", "create.circuit",
 				"error", "token is unverifiable: error while executing keyfunc: invalid kid: 70759507")
 		}
 		d := firstFinding(t, logs)

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/analysistest"
 )
@@ -27,7 +28,7 @@ func TestCrash_EndsWhenLaterProcessRunsWell(t *testing.T) {
 	t.Parallel()
 	const restarted = "er1: 07:00 router-starts er1, 09:00 fatal, 09:05 router-starts er1"
 	for logs, want := range map[string]bool{restarted + ", 09:10 router-runs": true, restarted: false} {
-		current, earlier := diagnoseJSON(t, "", writeEntries(t, logs)).Incidents()
+		current, earlier := zlogtest.Diagnose(t, "", writeEntries(t, logs)).Incidents()
 		if len(current)+len(earlier) != 1 || (len(earlier) == 1) != want {
 			t.Errorf("%s: %d current and %d earlier incidents; want resolved=%v", logs, len(current), len(earlier), want)
 		}
@@ -38,10 +39,10 @@ func TestAfter_RepairUncoversAnotherFault(t *testing.T) {
 	t.Parallel()
 	const outage = "er1: 07:00 router-starts er1, 09:00..09:15/20s control-fails ctrl1 i/o_timeout"
 	saved := filepath.Join(t.TempDir(), "before.json")
-	runZlog(t, "", "diagnose", writeEntries(t, outage), "-o", saved)
+	zlogtest.Run(t, "", "diagnose", writeEntries(t, outage), "-o", saved)
 	later := writeEntries(t, outage+", 09:15:10 control-back ctrl1, 09:19 router-runs; "+
 		"db1: 07:00 tunneler-starts db1 er1, 09:18:20..09:19/20s backend-fails wiki connection_refused")
-	if code, out, _ := runZlog(t, "", "diagnose", "--after", saved, later); code == 0 || !strings.Contains(out, "wiki") {
+	if code, out, _ := zlogtest.Run(t, "", "diagnose", "--after", saved, later); code == 0 || !strings.Contains(out, "wiki") {
 		t.Errorf("exit status %d; want no all-clear while dials to wiki fail:\n%s", code, out)
 	}
 }
@@ -54,7 +55,7 @@ func TestVerdict_FailedLoginsAtTheEndAreNotHealthy(t *testing.T) {
 		"they are minutes apart": "09:00..09:06/180s jwks-fails, 09:07 controller-runs",
 	} {
 		logs := writeEntries(t, "ctrl1: 07:00 controller-starts ctrl1, 07:01 router-accepted er1, "+entries)
-		if r := diagnoseJSON(t, "", logs); r.Verdict == diagnosis.Healthy {
+		if r := zlogtest.Diagnose(t, "", logs); r.Verdict == diagnosis.Healthy {
 			t.Errorf("%s: the verdict is healthy, although the log ends failing", name)
 		}
 	}
@@ -65,7 +66,7 @@ func TestCrash_FastLoopEndsWhicheverStartSurvives(t *testing.T) {
 	for second := 30; second < 57; second += 6 {
 		logs := fmt.Sprintf("er1: 09:00..09:05:%d/3s router-starts er1, 09:00:01..09:05:%d/3s fatal, 10:00 router-runs",
 			second, second-2)
-		if current, earlier := diagnoseJSON(t, "", writeEntries(t, logs)).Incidents(); len(current) > 0 || len(earlier) == 0 {
+		if current, earlier := zlogtest.Diagnose(t, "", writeEntries(t, logs)).Incidents(); len(current) > 0 || len(earlier) == 0 {
 			t.Errorf("%s: %d current and %d earlier incidents; want only earlier ones", logs, len(current), len(earlier))
 		}
 	}
@@ -74,7 +75,7 @@ func TestCrash_FastLoopEndsWhicheverStartSurvives(t *testing.T) {
 func TestCrash_FatalLinesWithoutStartsAreALoop(t *testing.T) {
 	t.Parallel()
 	logs := writeEntries(t, "er1: 07:00 router-starts er1, 09:00..09:20 fatal")
-	if _, out, _ := runZlog(t, "", "state", "--at", "09:10:30", logs); !strings.Contains(out, "crash loop") {
+	if _, out, _ := zlogtest.Run(t, "", "state", "--at", "09:10:30", logs); !strings.Contains(out, "crash loop") {
 		t.Errorf("want er1 in a crash loop:\n%s", out)
 	}
 }
@@ -97,7 +98,7 @@ func TestAfter_UndecidedUntilDialsProveTheRepair(t *testing.T) {
 		"09:10:10..09:12/20s dial-arrives wiki, 09:10:11..09:12/20s backend-resets": {1, "resetting"},
 		"09:10:10..09:12/20s dial-arrives wiki, 09:11:51 backend-resets":            {0, "Resolved"},
 	} {
-		code, out, _ := runZlog(t, "", "diagnose", "--after", before, writeEntries(t, outage+", "+later))
+		code, out, _ := zlogtest.Run(t, "", "diagnose", "--after", before, writeEntries(t, outage+", "+later))
 		if code != want.code || !strings.Contains(out, want.says) {
 			t.Errorf("%s: exit status %d, want %d and %q:\n%s", later, code, want.code, want.says, out)
 		}

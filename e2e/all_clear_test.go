@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -13,16 +14,16 @@ func TestAllClear_HiddenFindingExcusesOnlyItself(t *testing.T) {
 	for firstFailure, want := range map[int]diagnosis.Reason{580: diagnosis.EndsFailing, 601: diagnosis.NothingFound} {
 		dir := tenMinutes(func(logs dialLogs, second int) {
 			if second == 10 {
-				logs["router-b.log"] += goLine("08:00:10", "error", "enrollment extension could not set server pem")
+				logs["router-b.log"] += zlogtest.GoLine("08:00:10", "error", "enrollment extension could not set server pem")
 			}
 			if second >= firstFailure {
 				logs.failDial(second, "ctrl1.log", "router-a.log", "client.log")
 			} else {
-				logs["host.log"] += cLine(secondsAfterEight(second), "INFO",
+				logs["host.log"] += zlogtest.CLine(secondsAfterEight(second), "INFO",
 					"hosted_service[billing] client[anna] dst_addr[tcp:10.1.1.5:5432]: incoming connection")
 			}
 		}, "ctrl1.log", "router-a.log", "router-b.log", "client.log", "host.log").write(t, "")
-		r := diagnoseJSON(t, "", "--skip", "router-new-certificate-not-in-use", dir)
+		r := zlogtest.Diagnose(t, "", "--skip", "router-new-certificate-not-in-use", dir)
 		if r.Reason != want || r.Filters.LeftOut != 1 {
 			t.Errorf("dials fail from second %d: %s with %d left out, want %s", firstFailure, r.Reason, r.Filters.LeftOut, want)
 		}
@@ -81,7 +82,7 @@ func TestAllClear_SuccessLinesThatProveNothing(t *testing.T) {
 	)
 	info := func(second int, messages ...string) (log string) {
 		for _, msg := range messages {
-			log += goLine(secondsAfterEight(second), "info", msg)
+			log += zlogtest.GoLine(secondsAfterEight(second), "info", msg)
 		}
 		return log
 	}
@@ -94,9 +95,9 @@ func TestAllClear_SuccessLinesThatProveNothing(t *testing.T) {
 	start := func(second int) string {
 		return info(second, "starting ziti router", "successfully connected to controller")
 	}
-	notLoaded := goLine("08:05:00", "error", "could not reload extended certificates, please manually restart the router") +
+	notLoaded := zlogtest.GoLine("08:05:00", "error", "could not reload extended certificates, please manually restart the router") +
 		info(300, renewed)
-	badKey := goLine("08:05:00", "error", "error parsing x509 certificate DER") + info(300, synced)
+	badKey := zlogtest.GoLine("08:05:00", "error", "error parsing x509 certificate DER") + info(300, synced)
 	for name, tc := range map[string]struct{ log, want string }{
 		"one renewal": {info(100, due, renewed, notDue), ""},
 		"a renewal that succeeds on its third request": {info(100, due) + info(135, due) + info(170, due, renewed), ""},
@@ -126,8 +127,8 @@ func TestAllClear_ControllerErrorLeadsRenewalLoop(t *testing.T) {
 	logs := dialLogs{}
 	for second := 0; second < 4000; second += 35 {
 		at := secondsAfterEight(second)
-		logs["router.log"] += goLine(at, "info", "waiting 0s to renew certificates")
-		logs["ctrl1.log"] += goLine(at, "error", "request to extend edge router enrollment failed", "routerId", "ra")
+		logs["router.log"] += zlogtest.GoLine(at, "info", "waiting 0s to renew certificates")
+		logs["ctrl1.log"] += zlogtest.GoLine(at, "error", "request to extend edge router enrollment failed", "routerId", "ra")
 	}
 	if got, want := incidentsOf(diagnoseFiles(t, logs)), "router-certificate-not-renewed ongoing"; got != want {
 		t.Errorf("got %q, want %q", got, want)
@@ -139,7 +140,7 @@ func TestAllClear_FailedReplyIsAlwaysReported(t *testing.T) {
 	const reply = `{"Success":false,"Error":"an MFA enrollment already exists","Code":500}` + "\n"
 	indented := strings.NewReplacer("{", "{\n  ", ",", ",\n  ", "}", "\n}").Replace(reply)
 	for _, input := range []string{reply, indented, "$ ziti-edge-tunnel enable_mfa -i till.json\n" + reply} {
-		if got := incidentsOf(diagnoseJSON(t, input)); !strings.HasPrefix(got, "sdk-code-mfa-exists") {
+		if got := incidentsOf(zlogtest.Diagnose(t, input)); !strings.HasPrefix(got, "sdk-code-mfa-exists") {
 			t.Errorf("%s: got %q", input, got)
 		}
 	}

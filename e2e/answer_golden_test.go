@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"github.com/rogpeppe/go-internal/diff"
+
+	"zlog/e2e/zlogtest"
 )
 
 const answerFile = "answer.golden"
@@ -23,8 +25,8 @@ func TestAnswers_Golden(t *testing.T) {
 	for _, dir := range slices.Sorted(maps.Keys(fixtures)) {
 		t.Run(filepath.ToSlash(dir), func(t *testing.T) {
 			t.Parallel()
-			run := analyzeOnce(t, fixtures[dir]...)
-			checkGolden(t, filepath.Join(dir, answerFile), run.answer+run.errOut)
+			run := zlogtest.AnalyzeOnce(t, fixtures[dir]...)
+			checkGolden(t, filepath.Join(dir, answerFile), run.Answer+run.ErrOut)
 		})
 	}
 }
@@ -41,7 +43,7 @@ func TestFixtures_FrequentFindingsLead(t *testing.T) {
 	moved := map[string]string{"dial-server-name-unknown": "host-server-unreachable"}
 	for _, dir := range dirs {
 		want := cmp.Or(moved[filepath.Base(dir)], filepath.Base(dir))
-		if r := diagnoseFixture(t, dir); len(r.Diagnoses) == 0 || r.Diagnoses[0].ID != want {
+		if r := zlogtest.DiagnoseFixture(t, dir); len(r.Diagnoses) == 0 || r.Diagnoses[0].ID != want {
 			t.Errorf("%s is not named after its first finding: %s", dir, describeDecision(r))
 		}
 	}

@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"zlog/e2e/zlogtest"
 )
 
 const procedureRules = `version: 1
@@ -58,14 +60,14 @@ func TestAnswer_ProcedureFitsTheInstallation(t *testing.T) {
 		"withheld":   {log(cri), []string{"-v"}, []string{"--installation kubernetes", "no complete procedure", "netfoundry.io/docs"}, []string{"--replicas", "Celebrate"}},
 		"in reports": {log(cri), []string{"-o", "markdown"}, []string{"no complete procedure"}, []string{"--replicas", "Celebrate"}},
 	} {
-		_, out, errs := runZlog(t, c.log, append([]string{"diagnose", "--rules", rules}, c.args...)...)
+		_, out, errs := zlogtest.Run(t, c.log, append([]string{"diagnose", "--rules", rules}, c.args...)...)
 		for _, want := range c.want {
-			if !strings.Contains(unwrap(out), want) {
+			if !strings.Contains(zlogtest.Unwrap(out), want) {
 				t.Errorf("%s: no %q in\n%s%s", name, want, out, errs)
 			}
 		}
 		for _, refused := range c.refused {
-			if strings.Contains(unwrap(out), refused) {
+			if strings.Contains(zlogtest.Unwrap(out), refused) {
 				t.Errorf("%s: %q is in\n%s", name, refused, out)
 			}
 		}
@@ -80,7 +82,7 @@ func TestAnswer_ShortRecipeKeepsTheWarningOfItsStep(t *testing.T) {
 		"- recipe: recipe-swap-widget", "- {do: Swap it., recipe: recipe-swap-widget, warning: the widget is hot.}",
 	).Replace(procedureRules))
 	for _, view := range []string{"--verbose=false", "--verbose"} {
-		_, out, _ := runZlog(t, goLine("08:00:00", "error", "widget is broken"), "diagnose", "--rules", rules, view)
-		checkText(t, out, "Warning: the widget is hot.*systemctl stop.*sudo mv", "is hot.*is hot")
+		_, out, _ := zlogtest.Run(t, zlogtest.GoLine("08:00:00", "error", "widget is broken"), "diagnose", "--rules", rules, view)
+		zlogtest.CheckText(t, out, "Warning: the widget is hot.*systemctl stop.*sudo mv", "is hot.*is hot")
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -57,7 +58,7 @@ func TestAnswer_FitsTheLines(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, out, _ := runZlog(t, c.log+"\n", "diagnose")
+			_, out, _ := zlogtest.Run(t, c.log+"\n", "diagnose")
 			flat := strings.Join(strings.Fields(out), " ")
 			for _, text := range c.want {
 				if !strings.Contains(flat, text) {
@@ -75,7 +76,7 @@ func TestAnswer_FitsTheLines(t *testing.T) {
 
 func TestAnswer_EvidenceKeepsTheError(t *testing.T) {
 	t.Parallel()
-	_, out, _ := runZlog(t, `{"level":"error","msg":"unable to connect controller","time":"2026-03-02T08:00:00.000Z","error":"error connecting ctrl `+
+	_, out, _ := zlogtest.Run(t, `{"level":"error","msg":"unable to connect controller","time":"2026-03-02T08:00:00.000Z","error":"error connecting ctrl `+
 		strings.Repeat("after one more attempt ", 9)+`x509: certificate signed by unknown authority `+strings.Repeat("while trying another candidate ", 9)+`"}`+"\n", "diagnose")
 	_, evidence, _ := strings.Cut(out, "\nEvidence\n")
 	if !strings.Contains(strings.Join(strings.Fields(evidence), " "), "signed by unknown authority") {
@@ -85,7 +86,7 @@ func TestAnswer_EvidenceKeepsTheError(t *testing.T) {
 
 func TestSimplifyReadOnly(t *testing.T) {
 	t.Parallel()
-	pack := builtInPack(t)
+	pack := zlogtest.Rules(t)
 	for command, want := range map[string]string{
 		`nc -vz "${MY_HOST:?the host}" "${PEER_PORT:?its port}"`:       `nc -vz <host> <peer-port>`,
 		`: "${MY_DIR:?the directory}" && ls "${MY_DIR}"; df -h`:        `ls <dir>; df -h`,
@@ -104,7 +105,7 @@ func TestSimplifyReadOnly(t *testing.T) {
 
 func TestQuorumLoss_CrashIsNotItsConsequence(t *testing.T) {
 	t.Parallel()
-	r := diagnoseJSON(t, "", "testdata/logs/quorum-loss")
+	r := zlogtest.Diagnose(t, "", "testdata/logs/quorum-loss")
 	for _, d := range r.Diagnoses {
 		if d.ID == "killed-without-trace" {
 			t.Errorf("%s is reported as a %s", d.ID, d.Role)
@@ -132,7 +133,7 @@ func TestSteps_LeaderIsRestoredBeforeAnAddressIsCorrected(t *testing.T) {
 			`"target":{"Suffrage":0,"ID":"beta","Address":"beta:6262"}`)
 		line(second+4, "warning", `"msg":"Election timeout reached, restarting election"`)
 	}
-	_, out, _ := runZlog(t, log.String(), "diagnose")
+	_, out, _ := zlogtest.Run(t, log.String(), "diagnose")
 	rebuild, correct := strings.Index(out, "To get a leader"), strings.Index(out, "Once the cluster has a leader")
 	if rebuild < 0 || correct < rebuild {
 		t.Errorf("got:\n%s", out)

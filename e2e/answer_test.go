@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
@@ -21,12 +22,12 @@ const (
 
 func TestAnswer_EveryFixture(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	fixtures, checkedWarnings := fixtureLogs(t), 0
 	for _, name := range slices.Sorted(maps.Keys(fixtures)) {
 		t.Run(name, func(t *testing.T) {
 			dir := filepath.Dir(fixtures[name][0])
-			r, answer := diagnoseFixture(t, dir), analyzeOnce(t, dir).answer
+			r, answer := zlogtest.DiagnoseFixture(t, dir), zlogtest.AnalyzeOnce(t, dir).Answer
 			findings := summary.Findings(r)
 			_, table, _ := strings.Cut(answer, "\n\nMembers") // it displaces neither evidence nor steps
 			table, _, _ = strings.Cut(table, "\n\n")
@@ -41,7 +42,7 @@ func TestAnswer_EveryFixture(t *testing.T) {
 			if sentence := repeatedSentence(answer); sentence != "" {
 				t.Errorf("%q appears twice", sentence)
 			}
-			if strings.Contains(unwrap(answer), "; or ") {
+			if strings.Contains(zlogtest.Unwrap(answer), "; or ") {
 				t.Error(`alternatives are joined with "; or"`)
 			}
 			if len(findings) > 0 {
@@ -66,9 +67,6 @@ func terminalLines(text string) (n int) {
 	return n
 }
 
-// unwrap replaces line breaks and indentation with single spaces.
-func unwrap(text string) string { return strings.Join(strings.Fields(text), " ") }
-
 var (
 	evidenceSection = regexp.MustCompile(`(?m)^(Evidence|Unrecognized errors).*\n(.+\n)*`)
 	stepsSection    = regexp.MustCompile(`(?m)^Next steps.*\n((?:.+\n)*)`)
@@ -84,7 +82,7 @@ func repeatedSentence(answer string) string {
 	seen := map[string]bool{}
 	prose := commandLine.ReplaceAllString(evidenceSection.ReplaceAllString(answer, ""), "")
 	for _, block := range blockBoundary.Split(prose, -1) {
-		for _, sentence := range sentenceEnd.Split(strings.ToLower(unwrap(block)), -1) {
+		for _, sentence := range sentenceEnd.Split(strings.ToLower(zlogtest.Unwrap(block)), -1) {
 			if seen[sentence] && len(strings.Fields(sentence)) > 3 {
 				return sentence
 			}
@@ -115,7 +113,7 @@ func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) 
 		}
 		return 0
 	}
-	normalize := func(s string) string { return strings.ToLower(strings.TrimRight(unwrap(s), ".:")) }
+	normalize := func(s string) string { return strings.ToLower(strings.TrimRight(zlogtest.Unwrap(s), ".:")) }
 	plan := choiceHeading.ReplaceAllString(section[1], "")
 	for _, step := range procedure { // a "Then" inside an instruction starts no step, wherever it wraps
 		if _, then, ok := strings.Cut(step.Do, ". Then "); ok {
@@ -188,7 +186,7 @@ func TestTwoBootstraps_NeverJoinedGetsAdvice(t *testing.T) {
 	if r.Verdict != diagnosis.Problem || code != 1 || len(r.Clusters) != 2 {
 		t.Errorf("%s, exit status %d, %d clusters", r.Verdict, code, len(r.Clusters))
 	}
-	_, out, _ := runZlog(t, "", "diagnose", dir)
+	_, out, _ := zlogtest.Run(t, "", "diagnose", dir)
 	for _, want := range []string{"clusters-never-joined", "ctrl1.log:13", "compare their data", "Warning: "} {
 		if !strings.Contains(out, want) {
 			t.Errorf("no %q in\n%s", want, out)

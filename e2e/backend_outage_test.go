@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"zlog/e2e/zlogtest"
 )
 
 // A hostFormat writes the lines of a program that logs each request, and a second line if its backend refuses it.
@@ -70,7 +72,7 @@ func TestBackendOutage_RareRequests(t *testing.T) {
 		for _, format := range hostFormats {
 			t.Run(tc.name+"/"+format.program, func(t *testing.T) {
 				var got string
-				for _, d := range diagnoseJSON(t, format.log(tc.requests)).Diagnoses {
+				for _, d := range zlogtest.Diagnose(t, format.log(tc.requests)).Diagnoses {
 					if got += string(d.Status) + " " + d.From.Format("15:04"); !d.Until.IsZero() {
 						got += " " + d.Until.Format("15:04")
 					}
@@ -85,8 +87,8 @@ func TestBackendOutage_RareRequests(t *testing.T) {
 
 func TestBackendOutage_NamesTheNextSuccess(t *testing.T) {
 	t.Parallel()
-	_, out, _ := runZlog(t, hostFormats[0].log("a ar ar ar ar a a"))
-	if !strings.Contains(unwrap(out), "until the next request, which succeeded at 2 Apr 11:40:00") {
+	_, out, _ := zlogtest.Run(t, hostFormats[0].log("a ar ar ar ar a a"))
+	if !strings.Contains(zlogtest.Unwrap(out), "until the next request, which succeeded at 2 Apr 11:40:00") {
 		t.Errorf("want the latest possible end:\n%s", out)
 	}
 }
@@ -96,8 +98,8 @@ func TestBackend_PortComesFromTheArrival(t *testing.T) {
 	var log string
 	for i := range 8 {
 		dial := "hosted_service[wiki] client[anna] client_src_addr[tcp:100.64.0.1:" + strconv.Itoa(4000+i) + "]"
-		log += cLine(secondsAfterEight(10*i), "INFO", dial+" dst_addr[tcp:wiki.test:8080]: incoming connection") +
-			cLine(secondsAfterEight(10*i+3), "ERROR", dial+": connect to wiki.test:5432 failed: host is unreachable")
+		log += zlogtest.CLine(secondsAfterEight(10*i), "INFO", dial+" dst_addr[tcp:wiki.test:8080]: incoming connection") +
+			zlogtest.CLine(secondsAfterEight(10*i+3), "ERROR", dial+": connect to wiki.test:5432 failed: host is unreachable")
 	}
 	r := diagnoseFiles(t, dialLogs{"host.log": workingNetwork()["host.log"] + log})
 	if len(r.Diagnoses) == 0 || !strings.Contains(r.Diagnoses[0].Summary, "wiki.test:8080") {

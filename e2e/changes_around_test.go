@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"zlog/e2e/zlogtest"
 )
 
 // repairedBackend has a backend that refuses connections between two restarts of its host, which also logs lines.
@@ -18,7 +20,7 @@ func repairedBackend(t *testing.T, lines ...string) string {
 	for _, line := range lines {
 		clock, text, _ := strings.Cut(line, " ")
 		logs["host.log"] += strings.NewReplacer("04-02", "11-22", "fn()", strings.Fields(text)[0]+"()").
-			Replace(cLine(clock, "INFO", text))
+			Replace(zlogtest.CLine(clock, "INFO", text))
 	}
 	logs["host.log"] = strings.Join(slices.Sorted(strings.Lines(logs["host.log"])), "")
 	return logs.write(t, "")
@@ -28,18 +30,18 @@ func TestWhatHappened_OnePhase(t *testing.T) {
 	t.Parallel()
 	dir := repairedBackend(t, "09:10:00 pinned the route of wiki", "09:11:00 swept the cache",
 		"09:39:07 detour through 203.0.113.77", "10:19:45 dropped the override")
-	_, answer, _ := runZlog(t, "", dir)
+	_, answer, _ := zlogtest.Run(t, "", dir)
 	_, account, _ := strings.Cut(answer, "What happened")
-	account, _, _ = strings.Cut(unwrap(account), "Evidence")
+	account, _, _ = strings.Cut(zlogtest.Unwrap(account), "Evidence")
 	for _, want := range []string{
 		"pinned the route", "host started 55s before", "detour through", "dropped the override", "10:20:05",
 	} {
 		var found bool
-		if _, account, found = strings.Cut(account, want); !found || strings.Count(unwrap(answer), want) != 1 {
+		if _, account, found = strings.Cut(account, want); !found || strings.Count(zlogtest.Unwrap(answer), want) != 1 {
 			t.Fatalf("want %q once, and in order, in:\n%s", want, answer)
 		}
 	}
-	_, shared, _ := runZlog(t, "", "report", "-o", "markdown", "--level", "strict", dir)
+	_, shared, _ := zlogtest.Run(t, "", "report", "-o", "markdown", "--level", "strict", dir)
 	if !strings.Contains(shared, "after the failures ended") || strings.Contains(shared, "203.0.113.77") {
 		t.Errorf("want a readable account without the address in:\n%s", shared)
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
@@ -46,17 +47,17 @@ func addStrangers(random *rand.Rand, output string) string {
 // Damaged output may leave the cause open. It never confirms another one, and never yields another repair.
 func TestChecks_DamagedOutputNeverChangesTheCause(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	damages := []func(*rand.Rand, string) string{dropRows, cutOutput, addStrangers}
 	for seed, c := range suggestedChecks {
 		dir := filepath.Join("testdata", "checks", c.name)
 		logs, output := c.logs, readText(t, filepath.Join(dir, "output.txt"))
 		if logs == nil {
-			logs = logsIn(t, dir)
+			logs = zlogtest.LogsIn(t, dir)
 		}
-		open := diagnoseJSON(t, "", logs...).Diagnoses[0]
+		open := zlogtest.Diagnose(t, "", logs...).Diagnoses[0]
 		incident := func(output string) diagnosis.Diagnosis {
-			all := diagnoseJSON(t, output, append(slices.Clone(logs), "-")...).Diagnoses
+			all := zlogtest.Diagnose(t, output, append(slices.Clone(logs), "-")...).Diagnoses
 			i := slices.IndexFunc(all, func(d diagnosis.Diagnosis) bool { return d.ID == open.ID })
 			if i < 0 {
 				t.Fatalf("%s: the incident is lost with\n%s", c.name, output)

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
@@ -47,10 +48,6 @@ var suggestedChecks = []struct {
 	{name: "dial-identity-unmatched", headline: "disagree on whether to use instance IDs", fix: "service configs wiki"},
 }
 
-func stepWith(steps []diagnosis.Step, text string) int {
-	return slices.IndexFunc(steps, func(st diagnosis.Step) bool { return strings.Contains(st.Do+"\n"+st.Command, text) })
-}
-
 func TestChecks_OutputDecidesTheCause(t *testing.T) {
 	t.Parallel()
 	for _, c := range suggestedChecks {
@@ -58,9 +55,9 @@ func TestChecks_OutputDecidesTheCause(t *testing.T) {
 			dir := filepath.Join("testdata", "checks", c.name)
 			logs, output := c.logs, filepath.Join(dir, "output.txt")
 			if logs == nil {
-				logs = logsIn(t, dir)
+				logs = zlogtest.LogsIn(t, dir)
 			}
-			before := diagnoseJSON(t, "", logs...).Diagnoses[0]
+			before := zlogtest.Diagnose(t, "", logs...).Diagnoses[0]
 			prompt, _, _ := strings.Cut(readText(t, output), "\n")
 			_, command, _ := strings.Cut(prompt, "$ ")
 			asTyped := strings.NewReplacer("<identity>", c.typed, " 'limit none'", "", "\n", "; ")
@@ -71,14 +68,14 @@ func TestChecks_OutputDecidesTheCause(t *testing.T) {
 				t.Fatalf("the answer does not ask for the output of %q: %+v", command, before.Remediation)
 			}
 
-			findings := summary.Findings(diagnoseJSON(t, "", append(slices.Clone(logs), output)...))
+			findings := summary.Findings(zlogtest.Diagnose(t, "", append(slices.Clone(logs), output)...))
 			d := findings[0]
 			if len(findings) != 1 || d.ID != before.ID || !strings.Contains(d.Headline, c.headline) {
 				t.Errorf("%d findings, of which the first is %s: %s", len(findings), d.ID, d.Headline)
 			}
 			answered := slices.ContainsFunc(d.Remediation, asks)
-			createsPolicy := matchesPattern(`create \S*policy`, stepsText(d.Remediation))
-			if answered || stepWith(d.Remediation, c.fix) < 0 || d.Fault == "" && createsPolicy {
+			createsPolicy := zlogtest.Matches(`create \S*policy`, zlogtest.StepsText(d.Remediation))
+			if answered || zlogtest.StepWith(d.Remediation, c.fix) < 0 || d.Fault == "" && createsPolicy {
 				t.Errorf("want %q, and no step that the output has answered: %+v", c.fix, d.Remediation)
 			}
 			if !slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool { return e.Source == output }) {
@@ -134,7 +131,7 @@ func TestChecks_PipedOutput(t *testing.T) {
 		{"another host is connected", noInstance, terminatorTable("wiki", "wiki-2"), "instance-not-bound"},
 		{"the host is back", noInstance, terminatorTable("wiki", "wiki.corp.ziti"), ""},
 	} {
-		findings := diagnoseJSON(t, c.output, c.logs, "-").Diagnoses
+		findings := zlogtest.Diagnose(t, c.output, c.logs, "-").Diagnoses
 		i := slices.IndexFunc(findings, func(d diagnosis.Diagnosis) bool { return !d.First.IsZero() })
 		if i < 0 || findings[i].Fault != c.fault {
 			t.Errorf("%s: want the fault %q in %+v", c.name, c.fault, findings)
@@ -145,7 +142,7 @@ func TestChecks_PipedOutput(t *testing.T) {
 // The output has no time, so it says nothing about an incident that is over.
 func TestChecks_ResolvedIncidentKeepsItsCause(t *testing.T) {
 	t.Parallel()
-	d := diagnoseJSON(t, "", "testdata/networks/bind-policy-deleted", "testdata/checks/bind-policy-deleted").Diagnoses[0]
+	d := zlogtest.Diagnose(t, "", "testdata/networks/bind-policy-deleted", "testdata/checks/bind-policy-deleted").Diagnoses[0]
 	if d.ID != "service-withdrawn" || d.Fault != "" {
 		t.Errorf("%s: %s", d.Label(), d.Headline)
 	}
@@ -156,7 +153,7 @@ func TestChecks_LeaderInSessionHasRestarted(t *testing.T) {
 	const exit = `{"msg":"database restore requires controller restart. exiting...","time":"2026-03-03T10:00:00.000Z"}` + "\n"
 	isDown := func(d diagnosis.Diagnosis) bool { return d.ID == "exited-for-snapshot" }
 	for log, want := range map[string]bool{exit: true, exit + `{"msg":"entering leader state"}` + "\n": false} {
-		if got := slices.ContainsFunc(diagnoseJSON(t, log, "-").Diagnoses, isDown); got != want {
+		if got := slices.ContainsFunc(zlogtest.Diagnose(t, log, "-").Diagnoses, isDown); got != want {
 			t.Errorf("down = %t for\n%s", got, log)
 		}
 	}

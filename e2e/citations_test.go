@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"zlog/e2e/zlogtest"
 )
 
 func TestCitation_CanBePastedIntoExplain(t *testing.T) {
@@ -20,13 +22,13 @@ func TestCitation_CanBePastedIntoExplain(t *testing.T) {
 			files[path] = text
 		}
 		dir := writeLogs(t, files)
-		_, answer, _ := runZlog(t, "", "diagnose", dir)
+		_, answer, _ := zlogtest.Run(t, "", "diagnose", dir)
 		cited := citation.FindAllStringSubmatch(answer, -1)
 		if len(cited) == 0 {
 			t.Errorf("%s: no citations in\n%s", layout, answer)
 		}
 		for _, m := range cited {
-			code, _, errOut := runZlog(t, "", "explain", m[1], dir)
+			code, _, errOut := zlogtest.Run(t, "", "explain", m[1], dir)
 			if code != 0 || !regexp.MustCompile(want).MatchString(m[1]) {
 				t.Errorf("%s: explain %s: exit status %d, %s", layout, m[1], code, errOut)
 			}
@@ -37,14 +39,14 @@ func TestCitation_CanBePastedIntoExplain(t *testing.T) {
 func TestCitation_NamesTheUpperOfTwoLogs(t *testing.T) {
 	t.Parallel()
 	dir := writeLogs(t, map[string]string{"a.log": diskFullLine, "old/a.log": infoLine})
-	if _, out, errOut := runZlog(t, "", "explain", "a.log:1", dir); !strings.Contains(out, "no space left") {
+	if _, out, errOut := zlogtest.Run(t, "", "explain", "a.log:1", dir); !strings.Contains(out, "no space left") {
 		t.Errorf("got %s%s", out, errOut)
 	}
 }
 
 func TestVerbose_StepsPrecedeFoldedEvidence(t *testing.T) {
 	t.Parallel()
-	_, out, _ := runZlog(t, "", "diagnose", "-v", "testdata/networks/backend-stopped")
+	_, out, _ := zlogtest.Run(t, "", "diagnose", "-v", "testdata/networks/backend-stopped")
 	if steps := strings.Index(out, "\nNext steps"); steps < 0 || steps > strings.Index(out, "\nEvidence\n") {
 		t.Errorf("the steps do not precede the evidence:\n%s", out)
 	}
@@ -54,7 +56,7 @@ func TestHTML_EveryLeadingCitationIsALink(t *testing.T) {
 	t.Parallel()
 	unlinked := regexp.MustCompile(`<li id="p\d"><span class="where">[^<]+`)
 	for _, network := range []string{"router-machine-dead", "site-uplink-down", "backend-stopped"} {
-		_, page, _ := runZlog(t, "", "diagnose", "-o", "html", "testdata/networks/"+network)
+		_, page, _ := zlogtest.Run(t, "", "diagnose", "-o", "html", "testdata/networks/"+network)
 		if found := unlinked.FindAllString(page, -1); found != nil || !strings.Contains(page, `<li id="p1">`) {
 			t.Errorf("%s: not linked: %q", network, found)
 		}
@@ -63,7 +65,7 @@ func TestHTML_EveryLeadingCitationIsALink(t *testing.T) {
 
 func TestRulesList_KeywordSuggestsSearch(t *testing.T) {
 	t.Parallel()
-	code, _, errOut := runZlog(t, "", "rules", "list", "terminator")
+	code, _, errOut := zlogtest.Run(t, "", "rules", "list", "terminator")
 	if code != 2 || !strings.Contains(errOut, `"zlog rules search terminator"`) {
 		t.Errorf("exit status %d, %s", code, errOut)
 	}

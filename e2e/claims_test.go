@@ -2,10 +2,10 @@ package e2e
 
 import (
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -17,7 +17,7 @@ func TestClaims_OnlyWhatTheLinesShow(t *testing.T) {
 		"moved-before-logs": "partition",
 		"host-times-out":    "API session",
 	} {
-		d := diagnoseJSON(t, "", filepath.Join("testdata", "claims", dir)).Diagnoses[0]
+		d := zlogtest.Diagnose(t, "", filepath.Join("testdata", "claims", dir)).Diagnoses[0]
 		text := strings.Join([]string{d.Title, d.Headline, d.Summary}, "\n")
 		if strings.Contains(text, unproven) {
 			t.Errorf("%s: the answer claims %q:\n%s", dir, unproven, text)
@@ -36,12 +36,12 @@ func TestClaims_NoDialSucceedsForAnOfflineClient(t *testing.T) {
 		"testdata/tunnelers/controller-certificate-expired": {"✔", "every dial in the logs succeeded", 0},
 	} {
 		for _, args := range [][]string{{"dial", dir}, {"dial", "wiki", dir}, {"dial", "wiki", dir, "--node", "laptop-17"}} {
-			if code, out, _ := runZlog(t, "", args...); code != want.code || !strings.HasPrefix(out, want.symbol) {
+			if code, out, _ := zlogtest.Run(t, "", args...); code != want.code || !strings.HasPrefix(out, want.symbol) {
 				t.Errorf("%v: exit status %d, want %d and %s:\n%s", args, code, want.code, want.symbol, out)
 			}
 		}
 
-		impact := diagnoseFixture(t, dir).Diagnoses[0].Impact
+		impact := zlogtest.DiagnoseFixture(t, dir).Diagnoses[0].Impact
 		if !strings.Contains(impact.Statement, want.impact) || impact.Redundant != (want.code == 0) {
 			t.Errorf("%s: impact %+v", dir, impact)
 		}
@@ -53,9 +53,9 @@ func TestClaims_FullDiskStatesTheDivergence(t *testing.T) {
 	const dir = "testdata/logs/disk-full"
 	const reset = `[Rr]eset ctrl3 and rejoin it[^(]*\(\d+ steps\)\. Warning: any change`
 	for input, want := range map[string]string{dir: "have diverged", dir + "/ctrl3.log": "failed to apply Raft index 108"} {
-		_, answer, _ := runZlog(t, "", input)
+		_, answer, _ := zlogtest.Run(t, "", input)
 		answer = strings.Join(strings.Fields(answer), " ")
-		if !strings.Contains(answer, want) || !matchesPattern(reset, answer) ||
+		if !strings.Contains(answer, want) || !zlogtest.Matches(reset, answer) ||
 			strings.Contains(answer, "Expect: no output") {
 			t.Errorf("%s: want %q and the reset, without a search for the line: %s", input, want, answer)
 		}
@@ -66,21 +66,21 @@ func TestClaims_FullDiskStatesTheDivergence(t *testing.T) {
 func TestClaims_LeaderOnlyRelaysAFullDisk(t *testing.T) {
 	t.Parallel()
 	logs := dialLogs{}
-	for _, path := range logsIn(t, "testdata/logs/disk-full") {
+	for _, path := range zlogtest.LogsIn(t, "testdata/logs/disk-full") {
 		name, data := readLog(t, path)
 		logs[name] = string(data)
 	}
 	logs["ctrl1.log"] += `{"level":"info","msg":"pipelining replication","time":"2026-11-22T19:43:20.000Z",` +
 		`"peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.2.3:6262"}}` + "\n"
 
-	if d := diagnoseJSON(t, "", logs.write(t, "")).Diagnoses[0]; !strings.HasPrefix(d.Headline, "ctrl3's disk") {
+	if d := zlogtest.Diagnose(t, "", logs.write(t, "")).Diagnoses[0]; !strings.HasPrefix(d.Headline, "ctrl3's disk") {
 		t.Errorf("headline %q", d.Headline)
 	}
 }
 
 func TestClaims_FaultSuppliesTitleConfidenceAndCauses(t *testing.T) {
 	t.Parallel()
-	d := diagnoseJSON(t, "", "testdata/networks/router-machine-dead").Diagnoses[0]
+	d := zlogtest.Diagnose(t, "", "testdata/networks/router-machine-dead").Diagnoses[0]
 	if d.Title != "Node is down or unreachable" || d.Confidence != diagnosis.Likely {
 		t.Errorf("title %q, confidence %s", d.Title, d.Confidence)
 	}
@@ -91,7 +91,7 @@ func TestClaims_FaultSuppliesTitleConfidenceAndCauses(t *testing.T) {
 
 func TestClaims_FaultsGuessOnlyInTheirCauses(t *testing.T) {
 	t.Parallel()
-	for _, f := range builtInPack(t).FaultTexts() {
+	for _, f := range zlogtest.Rules(t).FaultTexts() {
 		text := f.Headline + f.ResolvedHeadline + f.Summary + f.ResolvedSummary
 		for _, guess := range []string{"probably", "points to", "suggests"} {
 			if strings.Contains(text, guess) {
@@ -108,25 +108,8 @@ func TestClaims_FaultsGuessOnlyInTheirCauses(t *testing.T) {
 
 func TestClaims_PathBlamesNoHostForAMissingInstance(t *testing.T) {
 	t.Parallel()
-	path := diagnoseJSON(t, "", "testdata/released/logs/instance-not-hosted").Diagnoses[0].Dial.Path
+	path := zlogtest.Diagnose(t, "", "testdata/released/logs/instance-not-hosted").Diagnoses[0].Dial.Path
 	if last := path[len(path)-1]; last.Role != "host" || last.Node != "" {
 		t.Errorf("the path ends with %+v, want a host without a name", last)
-	}
-}
-
-func TestClaims_CauseThatALineOnlyAllowsIsPossible(t *testing.T) {
-	t.Parallel()
-	pack := builtInPack(t)
-	for id, msg := range map[string]string{
-		"go-no-edge-router":                     "no edge routers connected in time: context deadline exceeded",
-		"oidc-certificate-does-not-fit-session": "no client certificate presented",
-	} {
-		m := describeLine(pack, pack.Signature(id), msg)
-		if cause := confirmedCause(m); cause != "" {
-			t.Errorf("%s: %q does not prove %q", id, msg, cause)
-		}
-		if !slices.ContainsFunc(m.Steps, func(st diagnosis.Step) bool { return st.Purpose == diagnosis.ToRepair }) {
-			t.Errorf("%s: no repair in %v", id, m.Steps)
-		}
 	}
 }

@@ -6,12 +6,13 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
 // say adds a message that no rule knows to the log of a router or controller.
 func (logs dialLogs) say(name, clock, text string) {
-	logs[name] += goLine(clock, "info", text, "func", "github.com/openziti/ziti/common/"+strings.Fields(text)[0]+".Run")
+	logs[name] += zlogtest.GoLine(clock, "info", text, "func", "github.com/openziti/ziti/common/"+strings.Fields(text)[0]+".Run")
 }
 
 // loseRouterB makes er-b refuse connections from 08:00. own is what it logs from then on.
@@ -36,9 +37,11 @@ func describeClues(d *diagnosis.Diagnosis) string {
 
 func TestClues_NeedNoRule(t *testing.T) {
 	t.Parallel()
-	stop := func(clock string) string { return goLine(clock, "info", "shutting down ziti router") }
-	start := func(clock string) string { return goLine(clock, "info", "starting ziti router", "routerId", "rb") }
-	running := goLine("08:10:00", "info", "sending dial request to sdk", "circuitId", "c1", "serviceId", "sv1")
+	stop := func(clock string) string { return zlogtest.GoLine(clock, "info", "shutting down ziti router") }
+	start := func(clock string) string {
+		return zlogtest.GoLine(clock, "info", "starting ziti router", "routerId", "rb")
+	}
+	running := zlogtest.GoLine("08:10:00", "info", "sending dial request to sdk", "circuitId", "c1", "serviceId", "sv1")
 	for _, c := range []struct {
 		name    string
 		earlier []string // clock and message, on er-b
@@ -67,8 +70,8 @@ func TestClues_NeedNoRule(t *testing.T) {
 			if got := describeClues(d); got != c.want {
 				t.Fatalf("%s\n got %q\nwant %q", d.Headline, got, c.want)
 			}
-			_, answer, _ := runZlog(t, "", logs.write(t, ""))
-			if clue, _, _ := strings.Cut(c.want, ":"); !strings.Contains(unwrap(answer), clue) || strings.Contains(unwrap(answer), "elsewhere something") {
+			_, answer, _ := zlogtest.Run(t, "", logs.write(t, ""))
+			if clue, _, _ := strings.Cut(c.want, ":"); !strings.Contains(zlogtest.Unwrap(answer), clue) || strings.Contains(zlogtest.Unwrap(answer), "elsewhere something") {
 				t.Errorf("want %q, and no line of er-a, in:\n%s", clue, answer)
 			}
 		})
@@ -85,12 +88,12 @@ func TestClues_DifferentStart(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			logs := workingNetwork()
-			logs["router-b.log"] = goLine("04:00:00", "info", "starting ziti router", "routerId", "rb")
+			logs["router-b.log"] = zlogtest.GoLine("04:00:00", "info", "starting ziti router", "routerId", "rb")
 			logs.say("router-b.log", "04:00:01", c.before)
-			logs["router-b.log"] += goLine("07:59:50", "info", "shutting down ziti router") +
-				goLine("07:59:52", "info", "starting ziti router", "routerId", "rb")
+			logs["router-b.log"] += zlogtest.GoLine("07:59:50", "info", "shutting down ziti router") +
+				zlogtest.GoLine("07:59:52", "info", "starting ziti router", "routerId", "rb")
 			logs.say("router-b.log", "07:59:53", c.after)
-			logs.loseRouterB(goLine("08:10:00", "info", "successfully connected to controller"))
+			logs.loseRouterB(zlogtest.GoLine("08:10:00", "info", "successfully connected to controller"))
 			if got := describeClues(firstFinding(t, logs)); got != c.want {
 				t.Errorf(" got %q\nwant %q", got, c.want)
 			}
@@ -100,10 +103,10 @@ func TestClues_DifferentStart(t *testing.T) {
 
 // rejectRouters makes ctrl1 restart at 08:00, and then reject some routers for ten minutes.
 func (logs dialLogs) rejectRouters(ids ...string) {
-	logs["ctrl1.log"] += goLine("08:00:00", "info", "starting ziti-controller", "nodeId", "ctrl1")
+	logs["ctrl1.log"] += zlogtest.GoLine("08:00:00", "info", "starting ziti-controller", "nodeId", "ctrl1")
 	for second := 30; second < 600; second += 10 {
 		for _, id := range ids {
-			logs["ctrl1.log"] += goLine(secondsAfterEight(second), "error", "unknown/unenrolled router", "routerId", id)
+			logs["ctrl1.log"] += zlogtest.GoLine(secondsAfterEight(second), "error", "unknown/unenrolled router", "routerId", id)
 		}
 	}
 }
@@ -111,12 +114,12 @@ func (logs dialLogs) rejectRouters(ids ...string) {
 func TestClues_KnownClueIsTheCause(t *testing.T) {
 	t.Parallel()
 	deleted := func(id string) string {
-		return goLine("07:59:55", "warning", "connected router deleted, disconnecting router", "routerId", id)
+		return zlogtest.GoLine("07:59:55", "warning", "connected router deleted, disconnecting router", "routerId", id)
 	}
 	restored := "database restore requires controller restart. exiting..."
 	for _, c := range []struct{ name, line, want string }{
-		{"a restore", goLine("07:59:55", "info", restored), "The database was restored from a snapshot; controller rejected"},
-		{"a restore long before", goLine("07:20:00", "info", restored), "Controller rejected"},
+		{"a restore", zlogtest.GoLine("07:59:55", "info", restored), "The database was restored from a snapshot; controller rejected"},
+		{"a restore long before", zlogtest.GoLine("07:20:00", "info", restored), "Controller rejected"},
 		{"the router was deleted", deleted("rb"), "Router er-b was deleted; controller rejected"},
 		{"another router was deleted", deleted("ra"), "Controller rejected"},
 	} {
@@ -139,8 +142,8 @@ func TestReasoning_ControllerThatRejectsEveryRouter(t *testing.T) {
 		logs := workingNetwork()
 		logs.rejectRouters("rb", "rc", "rd")
 		if acceptsOne {
-			logs["ctrl1.log"] += goLine("08:09:49", "info", "accepted new router connection", "routerId", "ra") +
-				goLine("08:09:55", "error", "unknown/unenrolled router", "routerId", "rb")
+			logs["ctrl1.log"] += zlogtest.GoLine("08:09:49", "info", "accepted new router connection", "routerId", "ra") +
+				zlogtest.GoLine("08:09:55", "error", "unknown/unenrolled router", "routerId", "rb")
 		}
 		d := firstFinding(t, logs)
 		reenrolls := strings.Contains(fmt.Sprint(d.Remediation), "create edge-router")
@@ -154,7 +157,7 @@ func TestClues_ExcerptSaysThatTheyWereNotChecked(t *testing.T) {
 	t.Parallel()
 	var lines string
 	for second := 0; second < 1200; second += 30 {
-		lines += cLine(secondsAfterEight(second), "ERROR", "ch[1] failed to connect to ER[er-b] "+refusedInC)
+		lines += zlogtest.CLine(secondsAfterEight(second), "ERROR", "ch[1] failed to connect to ER[er-b] "+refusedInC)
 	}
 	d := firstFinding(t, dialLogs{"client.log": lines})
 	if !strings.Contains(fmt.Sprint(d.Reasoning), "the input is a selection of lines") {
@@ -166,14 +169,14 @@ func TestClues_LineMissingFromTheLatestStart(t *testing.T) {
 	t.Parallel()
 	for _, isMissing := range []bool{true, false} {
 		logs := workingNetwork()
-		logs["router-b.log"] = goLine("04:00:00", "info", "starting ziti router", "routerId", "rb")
+		logs["router-b.log"] = zlogtest.GoLine("04:00:00", "info", "starting ziti router", "routerId", "rb")
 		logs.say("router-b.log", "04:00:01", "loaded the hosting profile")
-		logs["router-b.log"] += goLine("07:59:50", "info", "starting ziti router", "routerId", "rb")
+		logs["router-b.log"] += zlogtest.GoLine("07:59:50", "info", "starting ziti router", "routerId", "rb")
 		if !isMissing {
 			logs.say("router-b.log", "07:59:51", "loaded the hosting profile")
 		}
 		for second := 0; second < 1200; second += 30 {
-			logs["router-b.log"] += goLine(secondsAfterEight(second), "error", "failure accepting edge channel",
+			logs["router-b.log"] += zlogtest.GoLine(secondsAfterEight(second), "error", "failure accepting edge channel",
 				"error", "no api session found for token [x], fingerprint: [y], subjects [z]")
 		}
 		logs.continueWorking()
@@ -188,9 +191,9 @@ func TestReasoning_ControllerDoesNotJoinWhatItWitnesses(t *testing.T) {
 	t.Parallel()
 	logs := workingNetwork()
 	for second := 0; second < 3600; second += 2 {
-		logs["ctrl1.log"] += goLine(secondsAfterEight(second), "error", "router disabled", "routerId", "rb")
+		logs["ctrl1.log"] += zlogtest.GoLine(secondsAfterEight(second), "error", "router disabled", "routerId", "rb")
 		if second >= 1800 && second%60 == 0 {
-			logs["ctrl1.log"] += goLine(secondsAfterEight(second), "error", "failed to validate candidate JWT at index 0",
+			logs["ctrl1.log"] += zlogtest.GoLine(secondsAfterEight(second), "error", "failed to validate candidate JWT at index 0",
 				"error", "jwt failed to parse: token is unverifiable")
 		}
 	}

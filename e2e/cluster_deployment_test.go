@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"zlog/e2e/zlogtest"
 )
 
 // rewriteRaftCase copies a saved case to a new directory. edit returns the file name and the text for each node's log.
@@ -48,7 +50,7 @@ func TestCluster_StoppedMemberBehindDNSOrProxy(t *testing.T) {
 		dir := rewriteRaftCase(t, x.name, func(node, log string) (string, string) {
 			return node, refused.ReplaceAllString(log, x.failure)
 		})
-		if got := incidentsOf(diagnoseJSON(t, "", dir)); !strings.HasPrefix(got, x.want) || (got == "") != (x.want == "") {
+		if got := incidentsOf(zlogtest.Diagnose(t, "", dir)); !strings.HasPrefix(got, x.want) || (got == "") != (x.want == "") {
 			t.Errorf("%s with %s: %q, want %q", x.name, x.failure, got, x.want)
 		}
 	}
@@ -60,14 +62,14 @@ func TestCluster_LogsNamedAfterPods(t *testing.T) {
 		dir := rewriteRaftCase(t, name, func(node, log string) (string, string) {
 			return "ziti-" + node + "-controller-7d9f8b6c5-x4q2b", log
 		})
-		if got := incidentsOf(diagnoseJSON(t, "", dir)); got != raftCases[name] {
+		if got := incidentsOf(zlogtest.Diagnose(t, "", dir)); got != raftCases[name] {
 			t.Errorf("%s: %q, want %q", name, got, raftCases[name])
 		}
 	}
 	dir := rewriteRaftCase(t, "partial-cut", func(node, log string) (string, string) {
 		return "ziti-controller-7d9f8b6c5-x4q2" + strings.NewReplacer("ctrl1", "b", "ctrl2", "c", "ctrl3", "d").Replace(node), log
 	})
-	_, answer, _ := runZlog(t, "", dir)
+	_, answer, _ := zlogtest.Run(t, "", dir)
 	answer = strings.Join(strings.Fields(answer), " ")
 	if regexp.MustCompile(`Missing:|log is missing|cluster remove`).MatchString(answer) ||
 		!strings.Contains(answer, "could not be matched to a cluster member") {
@@ -93,12 +95,12 @@ func TestCluster_KubernetesSteps(t *testing.T) {
 			}
 			return "ziti-" + node + "-controller-7d9f8b6c5-x4q2b", opened.ReplaceAllString(log, volume)
 		})
-		if _, answer, _ := runZlog(t, "", dir); !strings.Contains(answer, x.want) || strings.Contains(answer, x.never) {
+		if _, answer, _ := zlogtest.Run(t, "", dir); !strings.Contains(answer, x.want) || strings.Contains(answer, x.never) {
 			t.Errorf("want %q and not %q in:\n%s", x.want, x.never, answer)
 		}
 	}
 	log := strings.ReplaceAll(migrationLog("v2.0.3", "the controller has not yet been initialized", true), "/var/lib/ziti-controller", "/persistent")
-	if _, answer, _ := runZlog(t, log, "--verbose"); !strings.Contains(answer, "--set cluster.mode=cluster-migrate") {
+	if _, answer, _ := zlogtest.Run(t, log, "--verbose"); !strings.Contains(answer, "--set cluster.mode=cluster-migrate") {
 		t.Errorf("the migration does not use the chart:\n%s", answer)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -21,7 +22,7 @@ func TestCluster_SeparateBootstraps(t *testing.T) {
 		{"joined-three", joined + " ongoing", "do not show whose data to keep"},
 		{"joined-without-leader", joined + " ongoing", ""},
 	} {
-		r := diagnoseJSON(t, "", filepath.Join("testdata", "founding", x.name))
+		r := zlogtest.Diagnose(t, "", filepath.Join("testdata", "founding", x.name))
 		if got := incidentsOf(r); got != x.want || !strings.Contains(r.Diagnoses[0].Summary, x.says) {
 			t.Errorf("%s: %s: %s\nwant %s: %s", x.name, got, r.Diagnoses[0].Summary, x.want, x.says)
 		}

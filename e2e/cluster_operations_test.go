@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -12,7 +13,7 @@ import (
 func planOf(d *diagnosis.Diagnosis) string {
 	var lines []string
 	for _, st := range d.Remediation {
-		lines = append(lines, st.Machine+": "+unwrap(st.Command))
+		lines = append(lines, st.Machine+": "+zlogtest.Unwrap(st.Command))
 	}
 	return strings.Join(lines, "\n")
 }
@@ -70,7 +71,7 @@ func TestOperations_PlanRepairsRepeatsAndConfirms(t *testing.T) {
 	} {
 		t.Run(x.input, func(t *testing.T) {
 			t.Parallel()
-			d := &diagnoseJSON(t, "", filepath.Join("testdata", "membership", x.input)).Diagnoses[0]
+			d := &zlogtest.Diagnose(t, "", filepath.Join("testdata", "membership", x.input)).Diagnoses[0]
 			if d.ID != x.id || !strings.Contains(d.Headline, x.headline) {
 				t.Fatalf("%s: %s", d.ID, d.Headline)
 			}
@@ -86,7 +87,7 @@ func TestOperations_PlanRepairsRepeatsAndConfirms(t *testing.T) {
 
 func TestOperations_CorrectedTypoIsHealthy(t *testing.T) {
 	t.Parallel()
-	if r := diagnoseJSON(t, "", "testdata/membership/add-typo-then-success"); r.Verdict != diagnosis.Healthy {
+	if r := zlogtest.Diagnose(t, "", "testdata/membership/add-typo-then-success"); r.Verdict != diagnosis.Healthy {
 		t.Error(describeDecision(r))
 	}
 }
@@ -117,7 +118,7 @@ func TestOperations_PastedOutput(t *testing.T) {
 		},
 	} {
 		got := ""
-		for _, d := range diagnoseJSON(t, x.paste).Diagnoses {
+		for _, d := range zlogtest.Diagnose(t, x.paste).Diagnoses {
 			if !isInfo(d) && got == "" {
 				got = d.ID
 			}
@@ -132,19 +133,19 @@ func TestOperations_LaterLogsConfirmTheJoin(t *testing.T) {
 	t.Parallel()
 	const dir = "testdata/membership/add-typo-then-success"
 	earlier := filepath.Join(t.TempDir(), "earlier.json")
-	runZlog(t, "", "diagnose", dir, "--until", "06:34:30", "-o", earlier)
+	zlogtest.Run(t, "", "diagnose", dir, "--until", "06:34:30", "-o", earlier)
 
-	if _, answer, errs := runZlog(t, "", dir, "--after", earlier); !strings.HasPrefix(answer, "✔ 1 problem is resolved") {
+	if _, answer, errs := zlogtest.Run(t, "", dir, "--after", earlier); !strings.HasPrefix(answer, "✔ 1 problem is resolved") {
 		t.Errorf("%s%s", answer, errs)
 	}
 }
 
 func TestOperations_SignatureOfTheErrorGivesTheReason(t *testing.T) {
 	t.Parallel()
-	log := goLine("08:00:00", "error", "agent error performing init.edge: (bootstrap only works on new clusters)")
-	title := strings.ToLower(builtInPack(t).Signature("raft-cant-bootstrap").Title)
+	log := zlogtest.GoLine("08:00:00", "error", "agent error performing init.edge: (bootstrap only works on new clusters)")
+	title := strings.ToLower(zlogtest.Rules(t).Signature("raft-cant-bootstrap").Title)
 
-	d := diagnoseJSON(t, log).Diagnoses[0]
+	d := zlogtest.Diagnose(t, log).Diagnoses[0]
 	_, reason, _ := strings.Cut(d.Headline, ": ")
 	if d.ID != "cluster-init-failed" || reason == "" || !strings.Contains(title, strings.ToLower(reason)) {
 		t.Errorf("%s: %s", d.ID, d.Headline)
@@ -156,7 +157,7 @@ func TestOperations_PointersInPlaceOfTheErrorLeadToTheAgent(t *testing.T) {
 	const paste = "$ ziti ops cluster add tls:c2.example:6262\n" +
 		"Error: [POST /cluster/add-member][400] clusterMemberAddBadRequest  &{Error:0xc000010000 Meta:0xc000020000}\n"
 
-	d := &diagnoseJSON(t, paste).Diagnoses[0]
+	d := &zlogtest.Diagnose(t, paste).Diagnoses[0]
 
 	if !strings.Contains(d.Headline, "the CLI does not show why") || !strings.Contains(planOf(d), "agent cluster add") {
 		t.Errorf("%s\n%s", d.Headline, planOf(d))

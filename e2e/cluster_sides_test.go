@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -31,11 +32,11 @@ func swappedLogs(t *testing.T, dir, a, b string) (paths []string) {
 	swap := strings.NewReplacer(a, b, b, a)
 
 	files := map[string]string{}
-	for _, path := range logsIn(t, filepath.Join("testdata", dir)) {
+	for _, path := range zlogtest.LogsIn(t, filepath.Join("testdata", dir)) {
 		name, data := readLog(t, path)
 		files[swap.Replace(name)] = swap.Replace(string(data))
 	}
-	return logsIn(t, writeLogs(t, files))
+	return zlogtest.LogsIn(t, writeLogs(t, files))
 }
 
 func TestSides_DataDecidesWhateverTheNamesAndOrder(t *testing.T) {
@@ -43,12 +44,12 @@ func TestSides_DataDecidesWhateverTheNamesAndOrder(t *testing.T) {
 	for _, x := range twoClusters {
 		t.Run(x.dir, func(t *testing.T) {
 			t.Parallel()
-			original := logsIn(t, filepath.Join("testdata", x.dir))
+			original := zlogtest.LogsIn(t, filepath.Join("testdata", x.dir))
 			swapped := swappedLogs(t, x.dir, x.keep, x.other)
 
 			for range 2 {
-				checkKeeps(t, diagnoseJSON(t, "", original...), x.keep, x.other)
-				checkKeeps(t, diagnoseJSON(t, "", swapped...), x.other, x.keep)
+				checkKeeps(t, zlogtest.Diagnose(t, "", original...), x.keep, x.other)
+				checkKeeps(t, zlogtest.Diagnose(t, "", swapped...), x.other, x.keep)
 				slices.Reverse(original)
 				slices.Reverse(swapped)
 			}
@@ -92,7 +93,7 @@ func checkKeeps(t *testing.T, r *diagnosis.Result, keep, other string) {
 func TestSides_NoDefaultWithoutEvidence(t *testing.T) {
 	t.Parallel()
 	for _, input := range []string{"testdata/founding/joined-three", "testdata/logs/two-bootstrapped-join/ctrl1.log"} {
-		d := diagnoseJSON(t, "", input).Diagnoses[0]
+		d := zlogtest.Diagnose(t, "", input).Diagnoses[0]
 		if !strings.Contains(d.Summary, "The logs do not show whose data to keep.") {
 			t.Errorf("%s: %s", input, d.Summary)
 		}
@@ -111,7 +112,7 @@ func TestSides_VariableMeansOneControllerInPlanAndRecipe(t *testing.T) {
 	t.Parallel()
 	const logs = "testdata/logs/cluster-id-mismatch-v2.0.3"
 
-	for _, st := range diagnoseJSON(t, "", logs, "--installation", "docker").Diagnoses[0].Remediation {
+	for _, st := range zlogtest.Diagnose(t, "", logs, "--installation", "docker").Diagnoses[0].Remediation {
 		want := fmt.Sprint("MY_COMPOSE_ON_", strings.ToUpper(st.Machine))
 		for _, variable := range composeVariable.FindAllString(st.Command, -1) {
 			if (st.Machine == "oslo" || st.Machine == "lima") && variable != want {
@@ -120,13 +121,13 @@ func TestSides_VariableMeansOneControllerInPlanAndRecipe(t *testing.T) {
 		}
 	}
 
-	_, recipe, _ := runZlog(t, "", "rules", "show", "recipe-fresh-data",
+	_, recipe, _ := zlogtest.Run(t, "", "rules", "show", "recipe-fresh-data",
 		"--node", "oslo", "--ziti-version", "2.0.3", "--installation", "docker")
 	if !strings.Contains(recipe, "MY_COMPOSE_ON_OSLO") || strings.Contains(recipe, "LIMA") {
 		t.Errorf("the reset of oslo does not use its variable:\n%s", recipe)
 	}
 
-	_, shared, _ := runZlog(t, "", "report", logs, "--installation", "docker", "-o", "json", "--redact", "strict")
+	_, shared, _ := zlogtest.Run(t, "", "report", logs, "--installation", "docker", "-o", "json", "--redact", "strict")
 	if lower := strings.ToLower(shared); !strings.Contains(shared, "MY_COMPOSE_ON_") ||
 		strings.Contains(lower, "oslo") || strings.Contains(lower, "lima") {
 		t.Errorf("a redacted report has the variables %q", composeVariable.FindAllString(shared, -1))

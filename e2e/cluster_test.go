@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -82,7 +83,7 @@ func TestCluster_SavedCases(t *testing.T) {
 		t.Errorf("testdata/raft has %d directories for %d cases", len(saved), len(raftCases))
 	}
 	for name, want := range raftCases {
-		if got := incidentsOf(diagnoseFixture(t, raftCase(name)[0])); got != want {
+		if got := incidentsOf(zlogtest.DiagnoseFixture(t, raftCase(name)[0])); got != want {
 			t.Errorf("%s: %q, want %q", name, got, want)
 		}
 	}
@@ -103,7 +104,7 @@ func TestCluster_OneNodesView(t *testing.T) {
 		{"moved", "ctrl1", "ctrl3 is not at the address", "partition"},
 		{"moved-and-added", "ctrl1", "ctrl3 moved to a new address", "same ID"},
 	} {
-		_, answer, _ := runZlog(t, "", raftCase(x.name, x.log)...)
+		_, answer, _ := zlogtest.Run(t, "", raftCase(x.name, x.log)...)
 		if answer = strings.Join(strings.Fields(answer), " "); !strings.Contains(answer, x.want) || strings.Contains(answer, x.never) {
 			t.Errorf("%s from %s: want %q and not %q in: %s", x.name, x.log, x.want, x.never, answer)
 		}
@@ -114,12 +115,12 @@ func TestCluster_MemberTableInEveryOutput(t *testing.T) {
 	t.Parallel()
 	logs := raftCase("dead-voter-then-stop", "ctrl1", "ctrl2", "ctrl3", "ctrl4")
 	for _, args := range [][]string{{"diagnose", "--verbose"}, {"report", "-o", "md"}, {"report", "-o", "html"}, {"report", "-o", "brief"}} {
-		_, out, errOut := runZlog(t, "", append(args, logs...)...)
+		_, out, errOut := zlogtest.Run(t, "", append(args, logs...)...)
 		if !strings.Contains(out, "stopped at ") || !strings.Contains(out, "unreachable since ") {
 			t.Errorf("%v has no member table:\n%s%s", args, out, errOut)
 		}
 	}
-	table := diagnoseJSON(t, "", logs...).Diagnoses[0].Members
+	table := zlogtest.Diagnose(t, "", logs...).Diagnoses[0].Members
 	var rows []string
 	for _, m := range table.Members {
 		rows = append(rows, fmt.Sprint(m.Name, " ", m.Suffrage, " ", m.State))
@@ -132,7 +133,7 @@ func TestCluster_MemberTableInEveryOutput(t *testing.T) {
 
 func TestCluster_StateAgreesWithAnswer(t *testing.T) {
 	t.Parallel()
-	_, out, _ := runZlog(t, "", append([]string{"state"}, raftCase("voter-off", "ctrl1", "ctrl2", "ctrl3")...)...)
+	_, out, _ := zlogtest.Run(t, "", append([]string{"state"}, raftCase("voter-off", "ctrl1", "ctrl2", "ctrl3")...)...)
 	if !strings.Contains(out, "ctrl3: unreachable from ctrl1; its log ends at") {
 		t.Errorf("the state does not call ctrl3 unreachable:\n%s", out)
 	}
@@ -187,7 +188,7 @@ func TestCluster_MigrationWithoutDatabase(t *testing.T) {
 		{"imported later, 1.6", migrationLog("v1.6.8", old, true, "initializing from bolt db"), "over"},
 		{"imported later, 2.0", migrationLog("v2.0.3", current, true, "restoring from bolt db"), "over"},
 	} {
-		r := diagnoseJSON(t, x.log)
+		r := zlogtest.Diagnose(t, x.log)
 		if got := incidentsOf(r); got != "migration-without-database "+x.want {
 			t.Errorf("%s: %s", x.name, got)
 			continue
@@ -207,16 +208,16 @@ func TestCluster_MemberThatAnotherLeaderRemovedIsNoSecondCluster(t *testing.T) {
 	t.Parallel()
 	const address = "tls:ctrl6.example:6262"
 	change := func(clock, command, address string) string {
-		return goLine(clock, "info", "updating configuration", "command", command, "server-id", "ctrl6", "server-addr", address)
+		return zlogtest.GoLine(clock, "info", "updating configuration", "command", command, "server-id", "ctrl6", "server-addr", address)
 	}
 	logs := dialLogs{
-		"ctrl1.log": goLine("07:00:00", "info", "starting ziti-controller", "nodeId", "ctrl1") +
-			goLine("07:00:05", "info", "election won", "tally", "1", "term", "2"),
-		"ctrl2.log": goLine("07:00:00", "info", "starting ziti-controller", "nodeId", "ctrl2") +
+		"ctrl1.log": zlogtest.GoLine("07:00:00", "info", "starting ziti-controller", "nodeId", "ctrl1") +
+			zlogtest.GoLine("07:00:05", "info", "election won", "tally", "1", "term", "2"),
+		"ctrl2.log": zlogtest.GoLine("07:00:00", "info", "starting ziti-controller", "nodeId", "ctrl2") +
 			change("08:00:00", "AddVoter", address) + change("08:05:00", "RemoveServer", ""),
 	}
 	for second := 1200; second < 1800; second += 10 {
-		logs["ctrl1.log"] += goLine(secondsAfterEight(second), "warning",
+		logs["ctrl1.log"] += zlogtest.GoLine(secondsAfterEight(second), "warning",
 			"rejecting pre-vote request since node is not in configuration", "from", address)
 	}
 	if r := diagnoseFiles(t, logs); slices.Contains(findingIDs(r), twoBootstraps) {
@@ -227,7 +228,7 @@ func TestCluster_MemberThatAnotherLeaderRemovedIsNoSecondCluster(t *testing.T) {
 // The former leader becomes a follower, so its log never shows that the non-voter can be reached again.
 func TestCluster_CutOffLeaderBlamesNoNonVoter(t *testing.T) {
 	t.Parallel()
-	got := incidentsOf(diagnoseJSON(t, "", raftCase("leader-cut-off", "ctrl1")...))
+	got := incidentsOf(zlogtest.Diagnose(t, "", raftCase("leader-cut-off", "ctrl1")...))
 	if want := "quorum-loss over"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"zlog/e2e/zlogtest"
 )
 
 func TestCollectedState_AnswersWhetherTheProcessRuns(t *testing.T) {
@@ -28,7 +30,7 @@ func TestCollectedState_AnswersWhetherTheProcessRuns(t *testing.T) {
 		starts         int
 	}{"inactive": {false, true, 1}, "active": {false, false, 0}, "activating": {true, false, 1}} {
 		files["collection.json"] = fmt.Sprintf(manifest, state)
-		_, out, _ := runZlog(t, "", "diagnose", writeLogs(t, files))
+		_, out, _ := zlogtest.Run(t, "", "diagnose", writeLogs(t, files))
 		text := strings.Join(strings.Fields(out), " ")
 		if strings.Contains(text, question) != want.asks || strings.Count(text, start) != want.starts ||
 			strings.Contains(text, "Its state was "+state) != want.explains {

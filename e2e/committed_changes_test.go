@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -18,7 +19,7 @@ func committedCase(name string, logs ...string) []string {
 // answerOf returns the default answer on one line.
 func answerOf(t *testing.T, stdin string, args ...string) (code int, answer string) {
 	t.Helper()
-	code, out, _ := runZlog(t, stdin, args...)
+	code, out, _ := zlogtest.Run(t, stdin, args...)
 	return code, strings.Join(strings.Fields(out), " ")
 }
 
@@ -52,13 +53,13 @@ func TestCommittedChanges_OwnLogOfRemovedMember(t *testing.T) {
 	lines := strings.SplitAfter(string(data), "\n")
 	lines = lines[:slices.IndexFunc(lines, func(l string) bool { return strings.Contains(l, "shutting down") })]
 
-	if got := incidentsOf(diagnoseJSON(t, strings.Join(lines, ""), "-")); got != "removed-member-still-running ongoing" {
+	if got := incidentsOf(zlogtest.Diagnose(t, strings.Join(lines, ""), "-")); got != "removed-member-still-running ongoing" {
 		t.Errorf("left running: %q", got)
 	}
 
 	// A non-voter that loses its leader during a change logs the same line, but keeps its routers.
 	lines = slices.DeleteFunc(lines, func(l string) bool { return strings.Contains(l, "disconnect") })
-	if got := incidentsOf(diagnoseJSON(t, strings.Join(lines, ""), "-")); got != "leaderless-threshold ongoing" {
+	if got := incidentsOf(zlogtest.Diagnose(t, strings.Join(lines, ""), "-")); got != "leaderless-threshold ongoing" {
 		t.Errorf("with its routers: %q", got)
 	}
 }
@@ -67,7 +68,7 @@ var startCommand = regexp.MustCompile(`systemctl (re)?start|enable --now`)
 
 func TestCommittedChanges_NoPlanStartsRemovedMember(t *testing.T) {
 	t.Parallel()
-	r := diagnoseFixture(t, committedCase("crashed-then-removed")[0])
+	r := zlogtest.DiagnoseFixture(t, committedCase("crashed-then-removed")[0])
 	if len(r.Diagnoses) == 0 {
 		t.Fatal("the crash is not reported")
 	}
@@ -117,7 +118,7 @@ func TestPlans_LeaderIsRestoredBeforeItIsNeeded(t *testing.T) {
 		if len(fixtures[dir]) > 1 {
 			continue
 		}
-		r := diagnoseFixture(t, dir)
+		r := zlogtest.DiagnoseFixture(t, dir)
 		if !endsWithoutLeader(r) {
 			continue
 		}

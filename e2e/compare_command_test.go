@@ -12,6 +12,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"zlog/e2e/zlogtest"
 )
 
 const listStandIn = "e2e/testdata/list-stand-in"
@@ -155,11 +157,11 @@ func TestCompareClusters_HealthyMembersAreEqual(t *testing.T) {
 	}
 
 	out, _ := newTwoLogins(t, files).compare(0, "ctrl1", "ctrl2")
-	checkText(t, out, `(?s)same entities.*Not compared: .*revocations.*overrides.*fabric`, "")
+	zlogtest.CheckText(t, out, `(?s)same entities.*Not compared: .*revocations.*overrides.*fabric`, "")
 
 	files["ctrl2/identities"] = `{"id":"i1","name":"anna","enrollment":{}}`
 	out, _ = newTwoLogins(t, files).compare(1, "ctrl1", "ctrl2")
-	checkText(t, out, `anna \(i1\), enrollmentPending\s+ctrl1: true\s+ctrl2: false`, "of ctrl")
+	zlogtest.CheckText(t, out, `anna \(i1\), enrollmentPending\s+ctrl1: true\s+ctrl2: false`, "of ctrl")
 }
 
 // A controller rejects a name that is in use, and a second enrollment of one method.
@@ -210,7 +212,7 @@ func TestCompareClusters_ListsWholeOnlyIfPagesChange(t *testing.T) {
 	} {
 		l := newTwoLogins(t, map[string]string{"ctrl2/terminators": threeEntities, "ctrl2/terminators.sh": controller})
 		out, _ := l.compare(1, "ctrl1", "ctrl2")
-		checkText(t, out, `terminators: last \(c\)`, "")
+		zlogtest.CheckText(t, out, `terminators: last \(c\)`, "")
 	}
 }
 
@@ -221,7 +223,7 @@ func TestCompareClusters_FailedSaveLeavesNothing(t *testing.T) {
 
 	_, errOut := l.compare(2, "ctrl1", "ctrl2")
 
-	checkText(t, errOut, "save the lists", "")
+	zlogtest.CheckText(t, errOut, "save the lists", "")
 	if saved, _ := os.ReadDir(l.home); len(saved) > 0 {
 		t.Errorf("left %v", saved)
 	}
@@ -239,7 +241,7 @@ func TestCompareClusters_SavesEveryPageOfEveryKind(t *testing.T) {
 	os.Mkdir(filepath.Join(l.home, "ctrl1"), 0o700) // such as a directory of logs
 	live, _ := l.compare(1, "ctrl1", "ctrl2", "--save", "lists")
 	for _, kind := range comparedKinds {
-		checkText(t, live, " "+kind+`: last \(c\)`, "")
+		zlogtest.CheckText(t, live, " "+kind+`: last \(c\)`, "")
 	}
 	filepath.Walk(filepath.Join(l.home, "lists"), func(path string, info fs.FileInfo, err error) error {
 		if err != nil || info.Mode().Perm()&0o077 != 0 {
@@ -257,7 +259,7 @@ func TestCompareClusters_SavesEveryPageOfEveryKind(t *testing.T) {
 	pages, _ := os.ReadFile(list)
 	os.Truncate(list, int64(strings.Index(string(pages), "\n{")))
 	_, errOut := l.compare(2, "lists/ctrl1", "lists/ctrl2")
-	checkText(t, errOut, "services.json.* 2 of 3", "")
+	zlogtest.CheckText(t, errOut, "services.json.* 2 of 3", "")
 	os.Remove(list)
 	l.compare(2, "lists/ctrl1", "lists/ctrl2")
 }
@@ -277,7 +279,7 @@ func TestCompareClusters_FailedListNeverLooksEmpty(t *testing.T) {
 	} {
 		l := newTwoLogins(t, map[string]string{"ctrl2/cas": threeEntities, "ctrl2/cas.sh": fault})
 		out, errOut := l.compare(2, "ctrl1", "ctrl2")
-		checkText(t, errOut, "cas of ctrl2.*"+want, "")
+		zlogtest.CheckText(t, errOut, "cas of ctrl2.*"+want, "")
 		if saved, _ := os.ReadDir(l.home); out != "" || len(saved) > 0 {
 			t.Errorf("%s: saved %v and printed %q", fault, saved, out)
 		}
@@ -289,7 +291,7 @@ func TestCompareClusters_NeedsTwoControllers(t *testing.T) {
 	l := newTwoLogins(t, map[string]string{"ctrl1/address": "LB.test:443", "ctrl2/address": "lb.test"})
 	for second, want := range map[string]string{"ctrl1": "both logged in", "ctrl2": "both logged in", "ctrl3": "neither a login"} {
 		_, errOut := l.compare(2, "ctrl1", second)
-		checkText(t, errOut, want, "")
+		zlogtest.CheckText(t, errOut, want, "")
 	}
 }
 
@@ -307,7 +309,7 @@ func TestCompareClusters_NamesStayInert(t *testing.T) {
 		t.Fatalf("%q", out)
 	}
 	for _, command := range commands {
-		calls := shellCalls(t, command, allSet)
+		calls := zlogtest.ShellCalls(t, command, zlogtest.AllSet)
 		before, operand := calls[0][len(calls[0])-2], calls[0][len(calls[0])-1]
 		isWhole := operand == "set" || slices.Contains(names, operand)
 		if len(calls) != 1 || !isWhole || operand[0] == '-' && before != "--" {

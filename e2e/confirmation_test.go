@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -14,11 +15,11 @@ func TestConfirmation_CanSucceed(t *testing.T) {
 		"goroutine 1 [running]:\nmain.main()\n\tmain.go:10 +0x1d\n"
 	rejected := workingNetwork()
 	for second := 0; second < 1200; second += 30 {
-		rejected["client.log"] += cLine(secondsAfterEight(second), "ERROR",
+		rejected["client.log"] += zlogtest.CLine(secondsAfterEight(second), "ERROR",
 			"conn[0.1/abc/Connecting](billing) failed to connect, reason=rejected by application")
 	}
 	first := func(stdin string, paths ...string) *diagnosis.Diagnosis {
-		return &diagnoseJSON(t, stdin, paths...).Diagnoses[0]
+		return &zlogtest.Diagnose(t, stdin, paths...).Diagnoses[0]
 	}
 	for name, c := range map[string]struct {
 		finding     *diagnosis.Diagnosis

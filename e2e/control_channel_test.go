@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -70,7 +71,7 @@ func (l *routerLog) failToRedial(second int, reason string) {
 func (l *routerLog) findings(t *testing.T, end int) string {
 	t.Helper()
 	l.line(end, "info", "ziti/router/state.subscribe", routineMessage, "")
-	_, out, errOut := runZlog(t, l.String(), "diagnose", "-o", "json")
+	_, out, errOut := zlogtest.Run(t, l.String(), "diagnose", "-o", "json")
 	var r diagnosis.Result
 	if err := json.Unmarshal([]byte(out), &r); err != nil {
 		t.Fatalf("%v: %s", err, errOut)
@@ -109,7 +110,7 @@ func TestControlChannel_RedialErrorIsReadAsOn16(t *testing.T) {
 		if got["1.6"] == "" || !strings.HasPrefix(got["2.1"], got["1.6"]) || strings.Count(got["2.1"], ";") != strings.Count(got["1.6"], ";") {
 			t.Errorf("%s:\n1.6: %s\n2.1: %s", reason, got["1.6"], got["2.1"])
 		}
-		checkText(t, got["2.0"], `^router-control-channel-closed (ongoing|unknown) [^;]*ctrl1( .may be temporary.)?$`, "")
+		zlogtest.CheckText(t, got["2.0"], `^router-control-channel-closed (ongoing|unknown) [^;]*ctrl1( .may be temporary.)?$`, "")
 	}
 }
 
@@ -124,14 +125,14 @@ func TestControlChannel_Flapping(t *testing.T) {
 		return l
 	}
 	for _, version := range []string{"1.6", "2.0", "2.1"} {
-		checkText(t, flap(version).findings(t, 4100), `^router-connection-unsteady ongoing[^;]*$`, "")
+		zlogtest.CheckText(t, flap(version).findings(t, 4100), `^router-connection-unsteady ongoing[^;]*$`, "")
 
 		l := flap(version) // and then it stays down
 		l.disconnect(4400, "ctrl1")
 		for second := 4401; second < 12000; second += 60 {
 			l.failToRedial(second, "dial tcp 192.0.2.1:6262: connect: connection refused")
 		}
-		checkText(t, l.findings(t, 12000), `^\S+ ongoing`, " over")
+		zlogtest.CheckText(t, l.findings(t, 12000), `^\S+ ongoing`, " over")
 	}
 }
 
@@ -141,7 +142,7 @@ func TestControlChannel_ReconnectToAnotherControllerIsNoRecovery(t *testing.T) {
 	l.disconnect(600, "ctrl1")
 	l.disconnect(600, "ctrl2")
 	l.connect(601, "ctrl2")
-	checkText(t, l.findings(t, 3600), `^router-control-channel-closed (ongoing|unknown) [^;]*ctrl1( .may be temporary.)?$`, "")
+	zlogtest.CheckText(t, l.findings(t, 3600), `^router-control-channel-closed (ongoing|unknown) [^;]*ctrl1( .may be temporary.)?$`, "")
 }
 
 // From 2.0, a router logs each dial that succeeds, but not its service.
@@ -155,5 +156,5 @@ func TestRouter_SuccessOfAnotherDialDoesNotRestoreARoute(t *testing.T) {
 		l.line(second+100, "info", function, "sending connected response with legacy edge data flow",
 			fmt.Sprintf(`%s,"circuitId":"circuit%d"`, client, second))
 	}
-	checkText(t, l.findings(t, 9200), `^dial-no-path-between-routers ongoing`, "")
+	zlogtest.CheckText(t, l.findings(t, 9200), `^dial-no-path-between-routers ongoing`, "")
 }

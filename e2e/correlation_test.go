@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -20,7 +21,7 @@ func findingsFor(t *testing.T, logs map[string]string) []string {
 			t.Fatal(err)
 		}
 	}
-	_, out, errOut := runZlog(t, "", "diagnose", "-o", "json", folder)
+	_, out, errOut := zlogtest.Run(t, "", "diagnose", "-o", "json", folder)
 	var r diagnosis.Result
 	if err := json.Unmarshal([]byte(out), &r); err != nil {
 		t.Fatal(err, errOut)

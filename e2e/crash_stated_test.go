@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -25,7 +26,7 @@ func routerLogEndingWith(isFailing bool, last string) string {
 
 func resultOfInput(t *testing.T, log string, flags ...string) (r diagnosis.Result) {
 	t.Helper()
-	_, out, errOut := runZlog(t, log, append([]string{"diagnose", "-o", "json"}, flags...)...)
+	_, out, errOut := zlogtest.Run(t, log, append([]string{"diagnose", "-o", "json"}, flags...)...)
 	if err := json.Unmarshal([]byte(out), &r); err != nil {
 		t.Fatal(err, errOut)
 	}
@@ -53,7 +54,7 @@ func TestCrash_EndsProcessAndIsAlwaysStated(t *testing.T) {
 				t.Errorf("%s: verdict %s, state %s, crashes %+v; want a problem and one crash",
 					quoted, r.Verdict, r.Nodes[0].State, r.Crashes)
 			}
-			if _, out, _ := runZlog(t, log, "diagnose"); !strings.Contains(unwrap(out), quoted) {
+			if _, out, _ := zlogtest.Run(t, log, "diagnose"); !strings.Contains(zlogtest.Unwrap(out), quoted) {
 				t.Errorf("the answer does not quote %q:\n%s", quoted, out)
 			}
 		}
@@ -95,7 +96,7 @@ func TestCrash_ErrorEndsTheLogOfOneOfTwoClusters(t *testing.T) {
 	_, second := readLog(t, "testdata/logs/failover/ctrl1.log")
 	a := putFile(t, t.TempDir()+"/ctrl1.log", string(first)+"Error: the spool is jammed\n")
 	b := putFile(t, t.TempDir()+"/ctrl1.log", string(second))
-	if r := diagnoseJSON(t, "", a, b); len(r.Clusters) != 2 {
+	if r := zlogtest.Diagnose(t, "", a, b); len(r.Clusters) != 2 {
 		t.Errorf("%d clusters: %s", len(r.Clusters), describeDecision(r))
 	}
 }

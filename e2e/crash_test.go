@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -32,7 +33,7 @@ func TestCrash_UnknownCrashNamesItsFunction(t *testing.T) {
 			"#1  0x000055d0c3c1a2b4 in ziti_sort_routers (ztx=0x55d0c5) at library/routers.c:310\n",
 			[]string{"in ziti_sort_routers", "issues for ziti_sort_routers"}},
 	} {
-		_, out, errOut := runZlog(t, c.log, "diagnose", "-o", "json")
+		_, out, errOut := zlogtest.Run(t, c.log, "diagnose", "-o", "json")
 		var r diagnosis.Result
 		if err := json.Unmarshal([]byte(out), &r); err != nil {
 			t.Fatal(err, errOut)
@@ -58,7 +59,7 @@ func TestCrash_UnknownCrashNamesItsFunction(t *testing.T) {
 // evidence is the first line.
 func TestCrash_RecoveredPanicIsOneFinding(t *testing.T) {
 	t.Parallel()
-	_, out, errOut := runZlog(t, `[ 812.604]   ERROR ziti/controller/api.(*timeoutHandler).ServeHTTP.func1.1: panic caught by timeout next: runtime error: invalid memory address or nil pointer dereference
+	_, out, errOut := zlogtest.Run(t, `[ 812.604]   ERROR ziti/controller/api.(*timeoutHandler).ServeHTTP.func1.1: panic caught by timeout next: runtime error: invalid memory address or nil pointer dereference
 goroutine 158 [running]:
 github.com/openziti/ziti/controller/response.EdgeResponseMapper.toRestModel(...)
 	github.com/openziti/ziti/controller/response/edge_response_mapper.go:90

@@ -3,6 +3,8 @@ package e2e
 import (
 	"strings"
 	"testing"
+
+	"zlog/e2e/zlogtest"
 )
 
 func TestAnswer_ReadsTheDecidingPart(t *testing.T) {
@@ -56,14 +58,14 @@ func TestAnswer_ReadsTheDecidingPart(t *testing.T) {
 			"[   5.210]   ERROR zrok/endpoints/proxy.dial: {error=[invalid session]} error dialing", "session", "4125",
 		},
 		"failed renewal": {
-			goLine("08:10:02", "error", "could not reload extended certificates, please manually restart the router") +
-				goLine("08:10:02", "info", "enrollment extension done"),
+			zlogtest.GoLine("08:10:02", "error", "could not reload extended certificates, please manually restart the router") +
+				zlogtest.GoLine("08:10:02", "info", "enrollment extension done"),
 			"router-new-certificate-not-in-use", "renewed as the failures",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, out, _ := runZlog(t, c.log+"\n", "diagnose", "--verbose")
-			if flat := unwrap(out); !strings.Contains(flat, c.want) || strings.Contains(flat, c.not) {
+			_, out, _ := zlogtest.Run(t, c.log+"\n", "diagnose", "--verbose")
+			if flat := zlogtest.Unwrap(out); !strings.Contains(flat, c.want) || strings.Contains(flat, c.not) {
 				t.Errorf("want %q and not %q in:\n%s", c.want, c.not, out)
 			}
 		})
@@ -72,8 +74,8 @@ func TestAnswer_ReadsTheDecidingPart(t *testing.T) {
 
 func TestAnswer_QuotesTheErrorOfItsHeadline(t *testing.T) {
 	t.Parallel()
-	_, out, _ := runZlog(t, "", "testdata/checks/host-killed")
-	_, evidence, _ := strings.Cut(unwrap(out), "Evidence")
+	_, out, _ := zlogtest.Run(t, "", "testdata/checks/host-killed")
+	_, evidence, _ := strings.Cut(zlogtest.Unwrap(out), "Evidence")
 	evidence, _, _ = strings.Cut(evidence, "Next steps")
 	if !strings.Contains(evidence, "has no terminators") || strings.Contains(evidence, "connection is closed") {
 		t.Errorf("want the error and not its echo in:\n%s", out)

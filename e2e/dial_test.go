@@ -11,47 +11,33 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
-
-// goLine returns a line from a controller or router. fields are pairs of keys and values.
-func goLine(clock, level, msg string, fields ...string) string {
-	record := map[string]string{"level": level, "msg": msg, "time": "2026-04-02T" + clock + ".000Z"}
-	for i := 0; i < len(fields); i += 2 {
-		record[fields[i]] = fields[i+1]
-	}
-	line, _ := json.Marshal(record)
-	return string(line) + "\n"
-}
-
-// cLine returns a line from ziti-edge-tunnel.
-func cLine(clock, level, msg string) string {
-	return fmt.Sprintf("[2026-04-02T%s.000Z] %7s ziti-sdk:sdk.c:1 fn() %s\n", clock, level, msg)
-}
 
 // dialLogs maps file names to their contents.
 type dialLogs map[string]string
 
 // workingNetwork returns the logs of a network in which anna dials billing through er-a and er-b, and db1 hosts it.
 func workingNetwork() dialLogs {
-	logs := dialLogs{"ctrl1.log": goLine("07:00:00", "info", "starting ziti-controller", "nodeId", "ctrl1")}
+	logs := dialLogs{"ctrl1.log": zlogtest.GoLine("07:00:00", "info", "starting ziti-controller", "nodeId", "ctrl1")}
 	for _, r := range []string{"a", "b"} {
-		logs["router-"+r+".log"] = goLine("07:00:01", "info", "starting ziti router", "routerId", "r"+r) +
-			goLine("07:00:02", "info", "successfully connected to controller")
-		logs["ctrl1.log"] += goLine("07:00:02", "info", "accepted new router connection", "routerId", "r"+r) +
-			goLine("07:00:02", "info", "broker detected edge router connecting", "routerId", "r"+r, "routerName", "er-"+r)
+		logs["router-"+r+".log"] = zlogtest.GoLine("07:00:01", "info", "starting ziti router", "routerId", "r"+r) +
+			zlogtest.GoLine("07:00:02", "info", "successfully connected to controller")
+		logs["ctrl1.log"] += zlogtest.GoLine("07:00:02", "info", "accepted new router connection", "routerId", "r"+r) +
+			zlogtest.GoLine("07:00:02", "info", "broker detected edge router connecting", "routerId", "r"+r, "routerName", "er-"+r)
 	}
 	tunneler := func(identity, router, role string) string {
-		return cLine("07:01:00", "INFO", "ch[0] ("+router+") new channel for ztx[0] identity["+identity+"]") +
-			cLine("07:01:00", "INFO", role+" service[billing]") +
-			cLine("07:01:00", "INFO", "=== service event (added) - billing:sv1 ===") +
-			cLine("07:01:01", "INFO", "ch[0] connected. EdgeRouter version: v1.6.8")
+		return zlogtest.CLine("07:01:00", "INFO", "ch[0] ("+router+") new channel for ztx[0] identity["+identity+"]") +
+			zlogtest.CLine("07:01:00", "INFO", role+" service[billing]") +
+			zlogtest.CLine("07:01:00", "INFO", "=== service event (added) - billing:sv1 ===") +
+			zlogtest.CLine("07:01:01", "INFO", "ch[0] connected. EdgeRouter version: v1.6.8")
 	}
 	logs["client.log"] = tunneler("anna", "er-a", "starting intercepting for")
 	logs["host.log"] = tunneler("db1", "er-b", "hosting server_address[tcp:10.1.1.5:5432]") +
-		cLine("07:30:00", "INFO", "hosted_service[billing] client[anna] dst_addr[tcp:10.1.1.5:5432]: incoming connection")
-	logs["ctrl1.log"] += goLine("07:01:01", "info", "created terminator", "routerId", "rb", "service", "billing", "serviceId", "sv1")
-	logs["router-b.log"] += goLine("07:30:00", "info", "sending dial request to sdk", "circuitId", "c0", "serviceId", "sv1")
+		zlogtest.CLine("07:30:00", "INFO", "hosted_service[billing] client[anna] dst_addr[tcp:10.1.1.5:5432]: incoming connection")
+	logs["ctrl1.log"] += zlogtest.GoLine("07:01:01", "info", "created terminator", "routerId", "rb", "service", "billing", "serviceId", "sv1")
+	logs["router-b.log"] += zlogtest.GoLine("07:30:00", "info", "sending dial request to sdk", "circuitId", "c0", "serviceId", "sv1")
 	return logs
 }
 
@@ -59,9 +45,9 @@ func workingNetwork() dialLogs {
 func (logs dialLogs) failDials(reason string) {
 	for i, clock := range []string{"08:10:00", "08:13:20", "08:21:00"} {
 		conn := fmt.Sprint(i + 1)
-		logs["ctrl1.log"] += goLine(clock, "error", "responded with error", "operation", "create.circuit", "routerId", "ra", "error", reason)
-		logs["router-a.log"] += goLine(clock, "warning", "failed to dial fabric", "connId", conn, "error", reason)
-		logs["client.log"] += cLine(clock, "ERROR", "conn[0."+conn+"/x/Connecting](billing) failed to connect, reason="+reason)
+		logs["ctrl1.log"] += zlogtest.GoLine(clock, "error", "responded with error", "operation", "create.circuit", "routerId", "ra", "error", reason)
+		logs["router-a.log"] += zlogtest.GoLine(clock, "warning", "failed to dial fabric", "connId", conn, "error", reason)
+		logs["client.log"] += zlogtest.CLine(clock, "ERROR", "conn[0."+conn+"/x/Connecting](billing) failed to connect, reason="+reason)
 	}
 }
 
@@ -82,7 +68,7 @@ func (logs dialLogs) write(t *testing.T, except string) string {
 
 func runJSON[T any](t *testing.T, args ...string) (code int, doc T) {
 	t.Helper()
-	code, out, errOut := runZlog(t, "", append(args, "-o", "json")...)
+	code, out, errOut := zlogtest.Run(t, "", append(args, "-o", "json")...)
 	if err := json.Unmarshal([]byte(out), &doc); err != nil {
 		t.Fatalf("%v: exit status %d: %v\n%s", args, code, err, errOut)
 	}
@@ -91,18 +77,20 @@ func runJSON[T any](t *testing.T, args ...string) (code int, doc T) {
 
 func TestDial_TracesSymptomToOrigin(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	const (
 		noTerminators = "service sv1 has no terminators"
 		noneOnline    = "service sv1 has no online terminators for instanceId "
 	)
 	lostRouter := func(from, retry string) string {
-		return cLine(from, "WARN", "ch[0] disconnected from edge router[er-b] -4095(end of file)") +
-			cLine(retry, "ERROR", "ch[0] failed to connect to ER[er-b] [-110/connection timed out]")
+		return zlogtest.CLine(from, "WARN", "ch[0] disconnected from edge router[er-b] -4095(end of file)") +
+			zlogtest.CLine(retry, "ERROR", "ch[0] failed to connect to ER[er-b] [-110/connection timed out]")
 	}
-	reconnected := func(clock string) string { return cLine(clock, "INFO", "ch[0] connected. EdgeRouter version: v1.6.8") }
-	disconnected := goLine("08:00:00", "warning", "disconnected", "routerId", "rb")
-	stopped := goLine("08:00:00", "info", "shutting down ziti router")
+	reconnected := func(clock string) string {
+		return zlogtest.CLine(clock, "INFO", "ch[0] connected. EdgeRouter version: v1.6.8")
+	}
+	disconnected := zlogtest.GoLine("08:00:00", "warning", "disconnected", "routerId", "rb")
+	stopped := zlogtest.GoLine("08:00:00", "info", "shutting down ziti router")
 	tests := []struct {
 		name          string
 		before, after dialLogs // lines before and after the failed dials
@@ -122,7 +110,7 @@ func TestDial_TracesSymptomToOrigin(t *testing.T) {
 		{
 			name: "host reconnects, then stops",
 			before: dialLogs{"host.log": lostRouter("07:40:00", "07:40:30") + reconnected("07:41:00") +
-				cLine("08:00:00", "WARN", "received signal: Terminated")},
+				zlogtest.CLine("08:00:00", "WARN", "received signal: Terminated")},
 			reason: noTerminators, step: "host", id: "dial-host-stopped",
 		},
 		{
@@ -133,7 +121,7 @@ func TestDial_TracesSymptomToOrigin(t *testing.T) {
 		{
 			name: "terminating router loses the controller",
 			before: dialLogs{
-				"router-b.log": goLine("08:00:05", "error", "unable to connect controller", "error", "dial tcp: i/o timeout"),
+				"router-b.log": zlogtest.GoLine("08:00:05", "error", "unable to connect controller", "error", "dial tcp: i/o timeout"),
 				"ctrl1.log":    disconnected,
 			},
 			reason: noneOnline, step: "egress-router", id: "dial-egress-offline",
@@ -141,17 +129,17 @@ func TestDial_TracesSymptomToOrigin(t *testing.T) {
 		{
 			name: "router restarts, then the Bind policy is removed",
 			before: dialLogs{
-				"router-b.log": stopped + goLine("08:00:10", "info", "starting ziti router", "routerId", "rb"),
-				"ctrl1.log":    disconnected + goLine("08:00:11", "info", "accepted new router connection", "routerId", "rb"),
+				"router-b.log": stopped + zlogtest.GoLine("08:00:10", "info", "starting ziti router", "routerId", "rb"),
+				"ctrl1.log":    disconnected + zlogtest.GoLine("08:00:11", "info", "accepted new router connection", "routerId", "rb"),
 				"host.log": lostRouter("08:00:00", "08:00:03") + reconnected("08:00:15") +
-					cLine("08:05:00", "INFO", "=== service event (removed) - billing:sv1 ==="),
+					zlogtest.CLine("08:05:00", "INFO", "=== service event (removed) - billing:sv1 ==="),
 			},
 			reason: noTerminators, step: "host", id: "dial-host-barred",
 		},
 		{
 			name: "host loses its API session, and with it its router",
-			before: dialLogs{"host.log": cLine("08:00:00", "WARN", "ztx[0] auth error: UNAUTHORIZED") +
-				cLine("08:00:00", "WARN", "ch[0] disconnected from edge router[er-b] -4095(end of file)")},
+			before: dialLogs{"host.log": zlogtest.CLine("08:00:00", "WARN", "ztx[0] auth error: UNAUTHORIZED") +
+				zlogtest.CLine("08:00:00", "WARN", "ch[0] disconnected from edge router[er-b] -4095(end of file)")},
 			reason: noTerminators, step: "host", id: "dial-host-not-logged-in",
 		},
 		{
@@ -210,7 +198,7 @@ func TestDial_ExitStatus(t *testing.T) {
 		{[]string{"BILLING", failing}, 2, `did you mean "billing"?`},
 		{[]string{"payroll", failing}, 2, "does not appear"},
 	} {
-		code, out, _ := runZlog(t, "", append([]string{"dial"}, tt.args...)...)
+		code, out, _ := zlogtest.Run(t, "", append([]string{"dial"}, tt.args...)...)
 		if code != tt.code || !strings.Contains(out, tt.says) {
 			t.Errorf("%v: exit status %d, want %d and %q in:\n%s", tt.args, code, tt.code, tt.says, out)
 		}
@@ -220,7 +208,7 @@ func TestDial_ExitStatus(t *testing.T) {
 func TestDial_NodeHasOneName(t *testing.T) {
 	t.Parallel()
 	logs := workingNetwork()
-	logs["router-b.log"] += goLine("08:00:00", "info", "shutting down ziti router")
+	logs["router-b.log"] += zlogtest.GoLine("08:00:00", "info", "shutting down ziti router")
 	logs.failDials("service sv1 has no terminators")
 	dir := logs.write(t, "")
 	_, r := runJSON[diagnosis.Result](t, dir)
@@ -240,10 +228,10 @@ func TestDial_NodeHasOneName(t *testing.T) {
 	if code, r := runJSON[diagnosis.Result](t, dir, "--node", "router-b"); code != 1 || r.Diagnoses[0].ID != d.ID {
 		t.Errorf("--node router-b: exit status %d, want 1 and %s", code, d.ID)
 	}
-	_, report, _ := runZlog(t, "", dir, "-o", "json")
+	_, report, _ := zlogtest.Run(t, "", dir, "-o", "json")
 	report = strings.NewReplacer(`"er-a"`, `"router-a"`, `"er-b"`, `"router-b"`, `"anna"`, `"client"`).Replace(report)
 	baseline := filepath.Join(dialLogs{"baseline.json": report}.write(t, ""), "baseline.json")
-	if code, out, _ := runZlog(t, "", dir, "--baseline", baseline); code != 0 {
+	if code, out, _ := zlogtest.Run(t, "", dir, "--baseline", baseline); code != 0 {
 		t.Errorf("with a baseline: exit status %d, want 0\n%s", code, out)
 	}
 }
@@ -319,17 +307,17 @@ func TestDial_AgreesThatOutageIsResolved(t *testing.T) {
 	t.Parallel()
 	logs := workingNetwork()
 	for i := range 20 { // none of these clients dials again
-		logs["host.log"] += cLine(secondsAfterEight(30*i), "ERROR",
+		logs["host.log"] += zlogtest.CLine(secondsAfterEight(30*i), "ERROR",
 			fmt.Sprintf("hosted_service[billing] client[u%d]: connect to 10.1.1.5:5432 failed: connection refused", i))
 	}
 	logs.continueWorking()
 	dir := logs.write(t, "")
 	for _, args := range [][]string{{"dial", dir}, {"dial", "billing", dir}} {
-		if code, out, _ := runZlog(t, "", args...); code != 0 || !strings.HasPrefix(out, "✔") || !strings.Contains(out, "earlier") {
+		if code, out, _ := zlogtest.Run(t, "", args...); code != 0 || !strings.HasPrefix(out, "✔") || !strings.Contains(out, "earlier") {
 			t.Errorf("%v: exit status %d:\n%s", args, code, out)
 		}
 	}
-	if _, out, _ := runZlog(t, "", dir); !strings.Contains(out, "at least 20") {
+	if _, out, _ := zlogtest.Run(t, "", dir); !strings.Contains(out, "at least 20") {
 		t.Errorf("the answer does not count the dials:\n%s", out)
 	}
 }
@@ -340,13 +328,13 @@ func TestDial_ResolvedOutageWithoutSuccessIsNoRecovery(t *testing.T) {
 	for i := range 20 {
 		logs.failDial(30*i, "ctrl1.log", "unused", "unused")
 	}
-	logs["ctrl1.log"] += goLine("08:09:30", "warning", "route attempt for circuit failed", "serviceId", "sv1", "serviceName", "billing") +
-		goLine("09:00:00", "info", "still running")
+	logs["ctrl1.log"] += zlogtest.GoLine("08:09:30", "warning", "route attempt for circuit failed", "serviceId", "sv1", "serviceName", "billing") +
+		zlogtest.GoLine("09:00:00", "info", "still running")
 	dir := logs.write(t, "unused")
-	if _, out, _ := runZlog(t, "", "dial", dir); !strings.Contains(out, "● billing  at least 20 dials failed earlier; no later success") {
+	if _, out, _ := zlogtest.Run(t, "", "dial", dir); !strings.Contains(out, "● billing  at least 20 dials failed earlier; no later success") {
 		t.Error(out)
 	}
-	if code, out, _ := runZlog(t, "", "dial", "billing", dir); code != 1 || !strings.HasPrefix(out, "●") {
+	if code, out, _ := zlogtest.Run(t, "", "dial", "billing", dir); code != 1 || !strings.HasPrefix(out, "●") {
 		t.Errorf("exit status %d:\n%s", code, out)
 	}
 }
@@ -357,7 +345,7 @@ func TestDial_ViewsShowOneState(t *testing.T) {
 	repeat := func(log, level, msg string) func(dialLogs) {
 		return func(logs dialLogs) {
 			for i := range 20 {
-				logs[log] += cLine(secondsAfterEight(30*i), level, msg)
+				logs[log] += zlogtest.CLine(secondsAfterEight(30*i), level, msg)
 			}
 		}
 	}
@@ -372,8 +360,8 @@ func TestDial_ViewsShowOneState(t *testing.T) {
 	}{
 		"an outage": {[]change{func(l dialLogs) { l.failDials("service sv1 has no terminators") }}, diagnosis.DialsFail, "✘", 1},
 		"one failed dial": {[]change{func(l dialLogs) {
-			l["host.log"] += cLine("08:00:00", "ERROR", "hosted_service[billing] client[anna]: connect to 10.1.1.5:5432 failed: connection refused") +
-				cLine("08:30:00", "INFO", "still running")
+			l["host.log"] += zlogtest.CLine("08:00:00", "ERROR", "hosted_service[billing] client[anna]: connect to 10.1.1.5:5432 failed: connection refused") +
+				zlogtest.CLine("08:30:00", "INFO", "still running")
 		}}, diagnosis.DialsUnconfirmed, "?", 1},
 		"dials succeed without a controller": {[]change{
 			repeat("client.log", "WARN", "ztx[a.json] failed to connect to controller due to ziti controller is not available"),
@@ -390,7 +378,7 @@ func TestDial_ViewsShowOneState(t *testing.T) {
 		}
 		dir := logs.write(t, "")
 		for _, args := range [][]string{{"dial", dir}, {"dial", "billing", dir}, {"dial", "billing", dir, "--node", "anna"}} {
-			if code, out, _ := runZlog(t, "", args...); code != c.code || !strings.HasPrefix(out, c.symbol) {
+			if code, out, _ := zlogtest.Run(t, "", args...); code != c.code || !strings.HasPrefix(out, c.symbol) {
 				t.Errorf("%s: %v: exit status %d, want %d and %s:\n%s", name, args, code, c.code, c.symbol, out)
 			}
 		}
@@ -405,7 +393,7 @@ func TestDial_FiltersSelectDialsButKeepTheImpact(t *testing.T) {
 	t.Parallel()
 	logs := workingNetwork()
 	for i := range 20 {
-		logs["host.log"] += cLine(secondsAfterEight(30*i), "ERROR",
+		logs["host.log"] += zlogtest.CLine(secondsAfterEight(30*i), "ERROR",
 			fmt.Sprintf("hosted_service[billing] client[u%d]: connect to 10.1.1.5:5432 failed: connection refused", i%4))
 	}
 	dir := logs.write(t, "")

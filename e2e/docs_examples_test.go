@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"zlog/e2e/zlogtest"
 )
 
 // Every zlog command line in the Markdown files must use a command and flags that exist.
@@ -29,7 +31,7 @@ func TestDocs_CommandsExist(t *testing.T) {
 				args = append(args, "x")
 			}
 			seen++
-			if code, _, errOut := runZlog(t, "", append(args, "--help")...); code != 0 {
+			if code, _, errOut := zlogtest.Run(t, "", append(args, "--help")...); code != 0 {
 				t.Errorf("%s: %s: exit status %d: %s", page, line, code, errOut)
 			}
 		}
@@ -54,7 +56,7 @@ func TestDocs_RedactionExample(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	code, out, errOut := runZlog(t, "", "redact", log, "--redact-config", file, "-o", "-")
+	code, out, errOut := zlogtest.Run(t, "", "redact", log, "--redact-config", file, "-o", "-")
 	if code != 0 || strings.Contains(out, "123456") || strings.Contains(out, "hunter22") || strings.Contains(out, "kiosk 7") || !strings.Contains(out, "lab-gw") {
 		t.Errorf("exit status %d\n%s%s", code, out, errOut)
 	}

@@ -3,6 +3,8 @@ package e2e
 import (
 	"strings"
 	"testing"
+
+	"zlog/e2e/zlogtest"
 )
 
 // The zlog commands in a guide's shell blocks must work in order, starting from the sample logs.
@@ -12,7 +14,7 @@ func TestDocs_GuideCommandsRun(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Chdir(t.TempDir())
 			if !strings.Contains(page, "\nzlog demo --save sample\n") {
-				runZlog(t, "", "demo", "--save", "sample")
+				zlogtest.Run(t, "", "demo", "--save", "sample")
 			}
 			ran := 0
 			for _, block := range fence.FindAllStringSubmatch(page, -1) {
@@ -22,7 +24,7 @@ func TestDocs_GuideCommandsRun(t *testing.T) {
 				for line := range strings.Lines(block[2]) {
 					command, _, _ := strings.Cut(line, " | ")
 					ran++
-					if code, _, errOut := runZlog(t, "", strings.Fields(command)[1:]...); code > 1 {
+					if code, _, errOut := zlogtest.Run(t, "", strings.Fields(command)[1:]...); code > 1 {
 						t.Errorf("%s: exit status %d: %s", command, code, errOut)
 					}
 				}

@@ -10,12 +10,14 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"zlog/e2e/zlogtest"
 )
 
 // A reader must be able to paste every block of these guides into one shell, in order, at the top of a fresh clone.
 // A console block must show what its command prints.
 func TestDocs_GuidesCanBePasted(t *testing.T) {
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	for _, page := range []string{"docs/on-call.md", "docs/answers.md", "docs/cluster.md"} {
 		t.Run(page, func(t *testing.T) {
 			text := readText(t, page)
@@ -63,7 +65,7 @@ func pasteIntoShell(t *testing.T, blocks []string) []string {
 	bin, clone, results := t.TempDir(), t.TempDir(), t.TempDir()
 	for link, target := range map[string]string{
 		filepath.Join(bin, "zlog"):       self, // the test binary acts as zlog under this name
-		filepath.Join(clone, "testdata"): filepath.Join(os.Getenv(rootEnv), "testdata"),
+		filepath.Join(clone, "testdata"): filepath.Join(os.Getenv(zlogtest.RootEnv), "testdata"),
 	} {
 		if err := os.Symlink(target, link); err != nil {
 			t.Fatal(err)
@@ -86,7 +88,7 @@ func pasteIntoShell(t *testing.T, blocks []string) []string {
 	shell.Dir = clone
 	shell.Env = []string{
 		"PATH=" + bin + ":" + os.Getenv("PATH"), "HOME=" + t.TempDir(), "TMPDIR=" + t.TempDir(), "LANG=C.UTF-8",
-		"RESULTS=" + results, rootEnv + "=" + os.Getenv(rootEnv), cacheEnv + "=" + os.Getenv(cacheEnv),
+		"RESULTS=" + results, zlogtest.RootEnv + "=" + os.Getenv(zlogtest.RootEnv), zlogtest.CacheEnv + "=" + os.Getenv(zlogtest.CacheEnv),
 	}
 	early, err := shell.CombinedOutput()
 	var outputs []string

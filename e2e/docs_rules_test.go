@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event/fact"
 	"zlog/internal/pipeline/decide"
@@ -51,7 +52,7 @@ func replayPage(t *testing.T, page string, files map[string]string) string {
 		}
 		prompt, _, _ := strings.Cut(m[2], "\n")
 		args, target, redirected := strings.Cut(strings.TrimPrefix(prompt, "$ zlog "), " > ")
-		_, out, errOut := runZlog(t, "", strings.Fields(args)...)
+		_, out, errOut := zlogtest.Run(t, "", strings.Fields(args)...)
 		if redirected {
 			saveFile(t, target, out)
 			out = ""
@@ -67,7 +68,7 @@ func TestRuleDocs_Tutorial(t *testing.T) {
 	}
 	t.Chdir(t.TempDir())
 	checkPage(t, path, replayPage(t, readText(t, path), map[string]string{"json": "ctrl1.log", "yaml": "zlog.rules.yaml"}))
-	if code, out, _ := runZlog(t, "", "ctrl1.log"); code != 1 || !strings.Contains(out, "site-audit-quota") {
+	if code, out, _ := zlogtest.Run(t, "", "ctrl1.log"); code != 1 || !strings.Contains(out, "site-audit-quota") {
 		t.Errorf("after the tutorial: exit %d\n%s", code, out)
 	}
 }
@@ -82,7 +83,7 @@ func TestRuleDocs_ReferenceExamples(t *testing.T) {
 			t.Run(fmt.Sprint("example ", i+1), func(t *testing.T) {
 				file := filepath.Join(t.TempDir(), "zlog.rules.yaml")
 				saveFile(t, file, m[2])
-				if code, out, errOut := runZlog(t, "", "rules", "test", file); code != 0 || errOut != "" {
+				if code, out, errOut := zlogtest.Run(t, "", "rules", "test", file); code != 0 || errOut != "" {
 					t.Errorf("exit %d\n%s%s", code, out, errOut)
 				}
 			})
@@ -106,7 +107,7 @@ func TestRuleDocs_ReferenceListsEffects(t *testing.T) {
 	for _, m := range regexp.MustCompile("`([a-z-]+)`").FindAllStringSubmatch(table, -1) {
 		got = append(got, m[1])
 	}
-	for _, s := range builtInPack(t).Signatures {
+	for _, s := range zlogtest.Rules(t).Signatures {
 		if s.Effect != "" {
 			want = append(want, string(s.Effect))
 		}
@@ -153,8 +154,8 @@ func TestRuleDocs_Placeholders(t *testing.T) {
 
 func TestRuleDocs_Export(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
-	set := builtInPack(t)
+	zlogtest.SkipIfShort(t)
+	set := zlogtest.Rules(t)
 	signatures := 0
 	for _, sig := range set.Signatures {
 		if exportSignature(t, set, export.Options{To: "logql"}, sig.ID) != nil {

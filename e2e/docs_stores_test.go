@@ -9,6 +9,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"zlog/e2e/zlogtest"
 	"zlog/rules/export"
 )
 
@@ -25,7 +26,7 @@ func TestStoresDoc_ExamplesAreValid(t *testing.T) {
 		if args[0] == "fleet" { // fleet lists the clusters, then sends the same query as diagnose
 			args = args[1:]
 		}
-		code, out, errOut := runZlog(t, "", append(args, "--explain-query")...)
+		code, out, errOut := zlogtest.Run(t, "", append(args, "--explain-query")...)
 		if code != 0 || out == "" {
 			t.Errorf("zlog %s: exit status %d: %s", m[1], code, errOut)
 		}

@@ -3,6 +3,8 @@ package e2e
 import (
 	"strings"
 	"testing"
+
+	"zlog/e2e/zlogtest"
 )
 
 func TestAnswer_FitsTheErrorThatSelectedIt(t *testing.T) {
@@ -23,7 +25,7 @@ func TestAnswer_FitsTheErrorThatSelectedIt(t *testing.T) {
 			"whether a policy", "journalctl",
 		},
 	} {
-		_, out, _ := runZlog(t, "", "diagnose", writeEntries(t, c.logs))
+		_, out, _ := zlogtest.Run(t, "", "diagnose", writeEntries(t, c.logs))
 		if text := strings.Join(strings.Fields(out), " "); !strings.Contains(text, c.want) ||
 			strings.Contains(text, c.never) {
 			t.Errorf("want %q without %q:\n%s", c.want, c.never, out)

@@ -4,6 +4,8 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"zlog/e2e/zlogtest"
 )
 
 // A controller's event stream is enough to detect a period without a leader. An immediate change of leader is not such
@@ -30,7 +32,7 @@ func TestEvents_LeaderlessPeriod(t *testing.T) {
 func TestEvents_EntityChangesAloneAreNotHealthy(t *testing.T) {
 	t.Parallel()
 	line := `{"namespace":"entityChange","event_src_id":"c1","timestamp":"2026-11-22T19:31:42.2Z","eventId":"8a9b","eventType":"updated","entityType":"servicePolicies","finalState":{"id":"p1","name":"ledger-dial"}}` + "\n"
-	code, out, errOut := runZlog(t, line, "-")
+	code, out, errOut := zlogtest.Run(t, line, "-")
 	if code != 2 || !strings.Contains(out, "Not enough data: the controller's log is missing") {
 		t.Errorf("%d\n%s%s", code, out, errOut)
 	}
@@ -38,7 +40,7 @@ func TestEvents_EntityChangesAloneAreNotHealthy(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if code, out, _ := runZlog(t, line+string(log), "-"); code != 0 {
+	if code, out, _ := zlogtest.Run(t, line+string(log), "-"); code != 0 {
 		t.Errorf("with the controller's log: %d\n%s", code, out)
 	}
 }

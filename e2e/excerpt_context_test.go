@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 )
 
@@ -56,7 +57,7 @@ func cutsAroundFoundingErrors(log string) (cuts []logCut) {
 // logsWithFoundingErrors returns the logs in the matching directories that have any of the errors.
 func logsWithFoundingErrors(t *testing.T, patterns ...string) (logs []string) {
 	for _, pattern := range patterns {
-		logs = append(logs, logsIn(t, pattern)...)
+		logs = append(logs, zlogtest.LogsIn(t, pattern)...)
 	}
 	return slices.DeleteFunc(logs, func(log string) bool {
 		_, data := readLog(t, log)
@@ -76,7 +77,7 @@ func unpackRecordings(t *testing.T) string {
 }
 
 func findsTwoBootstraps(t *testing.T, text string) bool {
-	return slices.Contains(findingIDs(diagnoseJSON(t, text)), twoBootstraps)
+	return slices.Contains(findingIDs(zlogtest.Diagnose(t, text)), twoBootstraps)
 }
 
 func TestExcerpt_ContextKeepsTwoBootstraps(t *testing.T) {
@@ -127,14 +128,14 @@ func TestExcerpt_OnlyAnExplanationRefutesTwoBootstraps(t *testing.T) {
 		context, errors string
 		want            bool
 	}{
-		{jsonLine("info", "entering leader state", "", 0), logNotFound + nameNotUnique, true},
-		{jsonLine("info", "entering follower state", "", 0), logNotFound + nameNotUnique, false},
-		{jsonLine("info", "entering follower state", "", 2), leadershipLost + nameNotUnique, true},
-		{jsonLine("warning", "failed to contact quorum of nodes, stepping down", "", 0), leadershipLost + nameNotUnique, false},
-		{logNotFound, jsonLine("error", "leadership lost", "", 240), true},
+		{zlogtest.JSONLine("info", "entering leader state", "", 0), logNotFound + nameNotUnique, true},
+		{zlogtest.JSONLine("info", "entering follower state", "", 0), logNotFound + nameNotUnique, false},
+		{zlogtest.JSONLine("info", "entering follower state", "", 2), leadershipLost + nameNotUnique, true},
+		{zlogtest.JSONLine("warning", "failed to contact quorum of nodes, stepping down", "", 0), leadershipLost + nameNotUnique, false},
+		{logNotFound, zlogtest.JSONLine("error", "leadership lost", "", 240), true},
 		{
-			logNotFound + jsonLine("warning", "failed to contact quorum of nodes, stepping down", "", 239),
-			jsonLine("error", "leadership lost", "", 240), false,
+			logNotFound + zlogtest.JSONLine("warning", "failed to contact quorum of nodes, stepping down", "", 239),
+			zlogtest.JSONLine("error", "leadership lost", "", 240), false,
 		},
 	} {
 		if got := findsTwoBootstraps(t, c.context+c.errors); got != c.want {
@@ -146,13 +147,13 @@ func TestExcerpt_OnlyAnExplanationRefutesTwoBootstraps(t *testing.T) {
 func TestExcerpt_AnswerMentionsEachKnownError(t *testing.T) {
 	t.Parallel()
 	for _, gap := range []int{2, 15 * 60} {
-		input := jsonLine("error", "log not found", "", 0) + jsonLine("error", "leadership lost", "", gap) +
-			jsonLine("error", "name must be unique", "", 2*gap)
-		_, out, _ := runZlog(t, input, "diagnose")
-		_, verbose, _ := runZlog(t, input, "diagnose", "--verbose")
+		input := zlogtest.JSONLine("error", "log not found", "", 0) + zlogtest.JSONLine("error", "leadership lost", "", gap) +
+			zlogtest.JSONLine("error", "name must be unique", "", 2*gap)
+		_, out, _ := zlogtest.Run(t, input, "diagnose")
+		_, verbose, _ := zlogtest.Run(t, input, "diagnose", "--verbose")
 		for _, want := range []string{"log (entry )?not found", "(?i)leadership lost", "must be unique"} {
 			for _, answer := range []string{out, verbose} {
-				checkText(t, strings.Join(strings.Fields(answer), " "), want, `not found \(2 lines`)
+				zlogtest.CheckText(t, strings.Join(strings.Fields(answer), " "), want, `not found \(2 lines`)
 			}
 		}
 	}

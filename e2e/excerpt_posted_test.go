@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -30,7 +31,7 @@ func TestExcerpt_PostedLinesNameTheCause(t *testing.T) {
 		"a client that starts to authenticate": {"[        0.001]    WARN ziti-sdk:ziti.c:742 ziti_re_auth_with_cb() ztx[0] starting to re-auth with ctlr[https://ctrl1.example.com:1280] api_session_status[0] api_session_expired[TRUE]\n" +
 			"[        0.414]    INFO ziti-sdk:ziti.c:1270 ziti_set_api_session() ztx[0] api session set, setting api_session_timer to 1740s\n", ""},
 	} {
-		_, out, errOut := runZlog(t, c.log, "diagnose", "-o", "json")
+		_, out, errOut := zlogtest.Run(t, c.log, "diagnose", "-o", "json")
 		var r diagnosis.Result
 		if err := json.Unmarshal([]byte(out), &r); err != nil {
 			t.Fatal(err, errOut)
@@ -51,7 +52,7 @@ func TestPasted_QuotedMessages(t *testing.T) {
 	for _, form := range []string{`"%s"`, `'%s'`, "“%s”", "`%s`", `- "%s"`, `1. "%s",`} {
 		for _, last := range []string{"leadership lost", "name must be unique"} {
 			input := fmt.Sprintf(form+"\n"+form+"\n", "log not found", last)
-			if _, out, _ := runZlog(t, input); !strings.Contains(out, "two-bootstrapped-clusters-joined") || strings.Contains(out, "Not parsed") {
+			if _, out, _ := zlogtest.Run(t, input); !strings.Contains(out, "two-bootstrapped-clusters-joined") || strings.Contains(out, "Not parsed") {
 				t.Errorf("%s\n%s", input, out)
 			}
 		}
@@ -69,10 +70,10 @@ func TestPasted_BaselineDoesNotChangeTheReading(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if code, out, errs := runZlog(t, "", logs, "-o", baseline); code != 1 {
+	if code, out, errs := zlogtest.Run(t, "", logs, "-o", baseline); code != 1 {
 		t.Fatalf("exit status %d: %s%s", code, out, errs)
 	}
-	if r := diagnoseJSON(t, "", logs, "--baseline", baseline); len(r.Diagnoses) > 0 {
+	if r := zlogtest.Diagnose(t, "", logs, "--baseline", baseline); len(r.Diagnoses) > 0 {
 		t.Errorf("its own baseline leaves: %s", describeDecision(r))
 	}
 }
@@ -103,7 +104,7 @@ func TestPasted_Headlines(t *testing.T) {
 			"x509: certificate signed by unknown authority", "✘ Peer's certificate is signed by an unknown", 1},
 		"the words of a controller bug": {"token is malformed", `✘ Process logged "token is malformed"`, 1},
 	} {
-		if code, out, _ := runZlog(t, c.text+"\n"); code != c.code || !strings.HasPrefix(out, c.want) {
+		if code, out, _ := zlogtest.Run(t, c.text+"\n"); code != c.code || !strings.HasPrefix(out, c.want) {
 			t.Errorf("%s: exit status %d, want %d and %q:\n%s", name, code, c.code, c.want, out)
 		}
 	}

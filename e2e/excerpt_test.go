@@ -1,29 +1,23 @@
 package e2e
 
 import (
-	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
 const twoBootstraps = "two-bootstrapped-clusters-joined"
 
-// jsonLine returns a controller's log line. fields is empty or ends with a comma.
-func jsonLine(level, msg, fields string, second int) string {
-	return fmt.Sprintf(`{%s"level":%q,"msg":%q,"time":"2026-03-04T09:%02d:%02d.100Z"}`+"\n",
-		fields, level, msg, second/60, second%60)
-}
-
 var (
-	logNotFound = jsonLine("warning", "failed to get previous log",
+	logNotFound = zlogtest.JSONLine("warning", "failed to get previous log",
 		`"error":"log not found","last-index":6,"previous-index":9,`, 1)
-	leadershipLost = jsonLine("error", "could not add member", `"error":"leadership lost while committing log",`, 2)
-	nameNotUnique  = jsonLine("error", "applying log resulted in error",
+	leadershipLost = zlogtest.JSONLine("error", "could not add member", `"error":"leadership lost while committing log",`, 2)
+	nameNotUnique  = zlogtest.JSONLine("error", "applying log resulted in error",
 		`"error":"the value 'east' for 'name' is invalid: name must be unique","index":11,`, 3)
 )
 
@@ -49,7 +43,7 @@ func TestExcerpt_SignaturesLeadToTheirDiagnosis(t *testing.T) {
 `,
 	} {
 		t.Run(name, func(t *testing.T) {
-			r := diagnoseJSON(t, input)
+			r := zlogtest.Diagnose(t, input)
 			if ids := findingIDs(r); !slices.Equal(ids, []string{twoBootstraps}) {
 				t.Fatalf("findings = %q", ids)
 			}
@@ -62,8 +56,8 @@ func TestExcerpt_SignaturesLeadToTheirDiagnosis(t *testing.T) {
 
 func TestExcerpt_OneSignatureIsInconclusive(t *testing.T) {
 	t.Parallel()
-	for _, input := range []string{logNotFound, jsonLine("info", "running", "", 0) + logNotFound, nameNotUnique, "log not found\n"} {
-		r := diagnoseJSON(t, input)
+	for _, input := range []string{logNotFound, zlogtest.JSONLine("info", "running", "", 0) + logNotFound, nameNotUnique, "log not found\n"} {
+		r := zlogtest.Diagnose(t, input)
 		if r.Verdict != diagnosis.NotAssessable || len(r.Inconclusive) == 0 || r.Excerpt == nil {
 			t.Errorf("%s: verdict %s, inconclusive %v", input, r.Verdict, r.Inconclusive)
 			continue
@@ -71,10 +65,10 @@ func TestExcerpt_OneSignatureIsInconclusive(t *testing.T) {
 		if d := r.Inconclusive[0]; !strings.Contains(d.Caveat, twoBootstraps) || len(d.Alternatives) == 0 || len(d.Remediation) == 0 {
 			t.Errorf("%s: caveat %q, causes %v, steps %v", input, d.Caveat, d.Alternatives, d.Remediation)
 		}
-		if code, _, _ := runZlog(t, input); code != 0 {
+		if code, _, _ := zlogtest.Run(t, input); code != 0 {
 			t.Errorf("%s: exit status %d, want 0", input, code)
 		}
-		if code, _, _ := runZlog(t, input, "--fail-on", "unknown"); code != 1 {
+		if code, _, _ := zlogtest.Run(t, input, "--fail-on", "unknown"); code != 1 {
 			t.Errorf("%s: exit status %d with --fail-on unknown, want 1", input, code)
 		}
 	}
@@ -82,7 +76,7 @@ func TestExcerpt_OneSignatureIsInconclusive(t *testing.T) {
 
 func TestExcerpt_SilenceShowsThatAWarningStopped(t *testing.T) {
 	t.Parallel()
-	if r := diagnoseJSON(t, logNotFound+jsonLine("info", "still running", "", 20*60)); r.Verdict != diagnosis.Healthy {
+	if r := zlogtest.Diagnose(t, logNotFound+zlogtest.JSONLine("info", "still running", "", 20*60)); r.Verdict != diagnosis.Healthy {
 		t.Errorf("verdict = %s, want healthy", r.Verdict)
 	}
 }
@@ -90,7 +84,7 @@ func TestExcerpt_SilenceShowsThatAWarningStopped(t *testing.T) {
 func TestExcerpt_RestartSymptomIsOnlyPossible(t *testing.T) {
 	t.Parallel()
 	errors := linesContaining(t, "healthy-join", "ctrl1.log", "unable to get or connect raft peer channel")
-	r := diagnoseJSON(t, errors)
+	r := zlogtest.Diagnose(t, errors)
 	if len(r.Diagnoses)+len(r.Inconclusive) == 0 {
 		t.Fatalf("nothing reported for\n%s", errors)
 	}
@@ -103,7 +97,7 @@ func TestExcerpt_RestartSymptomIsOnlyPossible(t *testing.T) {
 
 func TestExcerpt_OneLineIsNotOngoing(t *testing.T) {
 	t.Parallel()
-	r := diagnoseJSON(t, diskFullLine)
+	r := zlogtest.Diagnose(t, diskFullLine)
 	if len(r.Diagnoses) == 0 || r.Diagnoses[0].Status == diagnosis.Ongoing {
 		t.Errorf("findings = %+v", r.Diagnoses)
 	}
@@ -114,16 +108,16 @@ func TestVerdict_FatalLineIsNeverHealthy(t *testing.T) {
 	const msg = "failed to listing file /etc/identities: permission denied"
 	var log strings.Builder
 	for i := range 100 {
-		log.WriteString(jsonLine("info", "running", "", i))
+		log.WriteString(zlogtest.JSONLine("info", "running", "", i))
 	}
-	if r := diagnoseJSON(t, log.String()+jsonLine("fatal", msg, "", 100)); r.Verdict == diagnosis.Healthy {
+	if r := zlogtest.Diagnose(t, log.String()+zlogtest.JSONLine("fatal", msg, "", 100)); r.Verdict == diagnosis.Healthy {
 		t.Error("a log that ends in a fatal line is healthy")
 	}
 }
 
 func TestVerdict_MostlyUnparsedIsReportedFirst(t *testing.T) {
 	t.Parallel()
-	r := diagnoseJSON(t, diskFullLine+strings.Repeat("no format has such a line\n", 100))
+	r := zlogtest.Diagnose(t, diskFullLine+strings.Repeat("no format has such a line\n", 100))
 	if len(r.NotAssessable) == 0 || r.NotAssessable[0].ID != diagnosis.MostlyUnparsed {
 		t.Errorf("not assessable = %+v", r.NotAssessable)
 	}
@@ -132,22 +126,22 @@ func TestVerdict_MostlyUnparsedIsReportedFirst(t *testing.T) {
 func TestVerdict_IncompleteFragmentIsNeverHealthy(t *testing.T) {
 	t.Parallel()
 	const prefix = "2026-11-22T19:32:10.401000000Z stderr "
-	if r := diagnoseJSON(t, prefix+"F "+infoLine+prefix+"P "+infoLine); r.Verdict == diagnosis.Healthy {
+	if r := zlogtest.Diagnose(t, prefix+"F "+infoLine+prefix+"P "+infoLine); r.Verdict == diagnosis.Healthy {
 		t.Error("a log that ends in the middle of a line is healthy")
 	}
 }
 
 func TestPipe_EmptyInputAndVerboseFlag(t *testing.T) {
 	t.Parallel()
-	if code, _, _ := runZlog(t, ""); code != 2 {
+	if code, _, _ := zlogtest.Run(t, ""); code != 2 {
 		t.Errorf("empty input: exit status %d, want 2", code)
 	}
-	_, version, _ := runZlog(t, "", "--version")
-	if _, got, _ := runZlog(t, "", "-v"); got != version {
+	_, version, _ := zlogtest.Run(t, "", "--version")
+	if _, got, _ := zlogtest.Run(t, "", "-v"); got != version {
 		t.Errorf("-v without input printed %q, want %q", got, version)
 	}
-	_, verbose, _ := runZlog(t, diskFullLine, "diagnose", "--verbose")
-	if _, got, _ := runZlog(t, diskFullLine, "-v"); got != verbose {
+	_, verbose, _ := zlogtest.Run(t, diskFullLine, "diagnose", "--verbose")
+	if _, got, _ := zlogtest.Run(t, diskFullLine, "-v"); got != verbose {
 		t.Errorf("-v with input printed\n%s\nwant\n%s", got, verbose)
 	}
 }
@@ -213,9 +207,9 @@ func TestTwoBootstraps_ResolvedByResetAndJoin(t *testing.T) {
 		}
 	}
 
-	_, earlier, _ := runZlog(t, "", "-o", "json", filepath.Join("testdata", "logs", "two-bootstrapped-join"))
+	_, earlier, _ := zlogtest.Run(t, "", "-o", "json", filepath.Join("testdata", "logs", "two-bootstrapped-join"))
 	report := putFile(t, filepath.Join(t.TempDir(), "earlier.json"), earlier)
-	if code, out, _ := runZlog(t, "", "--after", report, later); code != 0 {
+	if code, out, _ := zlogtest.Run(t, "", "--after", report, later); code != 0 {
 		t.Errorf("--after: exit status %d\n%s", code, out)
 	}
 }
@@ -230,7 +224,7 @@ func TestVerdict_WarningsAloneAreNotHealthy(t *testing.T) {
 				warnings.WriteString(line)
 			}
 		}
-		r := diagnoseJSON(t, warnings.String())
+		r := zlogtest.Diagnose(t, warnings.String())
 		if r.Verdict == diagnosis.Healthy || r.Excerpt == nil || !r.Excerpt.Filtered {
 			t.Errorf("%s: verdict %s, excerpt %+v", fixture, r.Verdict, r.Excerpt)
 		}

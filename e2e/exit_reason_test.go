@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"zlog/e2e/zlogtest"
 )
 
 // recordAtMinute returns a JSON record that a package of OpenZiti logs some minutes after 08:00.
@@ -26,9 +28,9 @@ func TestRestartLoop_LeadsWithItsFatalError(t *testing.T) {
 				`"level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","version":"v1.6.8"`)
 			log += recordAtMinute(minute, "ziti/controller", `"level":"fatal","msg":"`+fatal+`"`)
 		}
-		_, out, _ := runZlog(t, log, "diagnose")
+		_, out, _ := zlogtest.Run(t, log, "diagnose")
 		for _, want := range wanted {
-			if !strings.Contains(unwrap(out), want) || strings.Contains(out, "OOM") || strings.Contains(out, "migration") {
+			if !strings.Contains(zlogtest.Unwrap(out), want) || strings.Contains(out, "OOM") || strings.Contains(out, "migration") {
 				t.Errorf("want %q, and no step for another cause:\n%s", want, out)
 			}
 		}

@@ -12,6 +12,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"zlog/e2e/zlogtest"
 	"zlog/rules/export"
 )
 
@@ -53,7 +55,7 @@ func queryTimes(t *testing.T, base, query string, from, to time.Time) []time.Tim
 // The server must return the lines that zlog matches.
 func TestExport_VictoriaLogsMatchesZlog(t *testing.T) {
 	base := victoriaLogsURL(t)
-	set := builtInPack(t)
+	set := zlogtest.Rules(t)
 	samples, text := jsonSamples(set)
 	start := time.Now().UTC().Add(-time.Hour).Truncate(time.Second)
 	var lines []storedSample

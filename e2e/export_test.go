@@ -15,6 +15,7 @@ import (
 	"github.com/tidwall/gjson"
 	"go.yaml.in/yaml/v3"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/event"
 	"zlog/rules"
@@ -48,7 +49,7 @@ func jsonSamples(set *rules.Set) (lines []sample, text int) {
 				continue
 			}
 			one := sample{line: line}
-			forEachRecord(line+"\n", func(e *event.Event) {
+			zlogtest.ForEachRecord(line+"\n", func(e *event.Event) {
 				for _, m := range set.Match(e) {
 					one.matches = append(one.matches, m.Signature)
 				}
@@ -118,7 +119,7 @@ func exportSignature(t *testing.T, set *rules.Set, e export.Options, id string) 
 // compile turns an exported rule into a predicate.
 // A rule is tried on every line that it should match, and on one in step of the others.
 func checkExportMatchesZlog(t *testing.T, to string, step int, compile func(data []byte) func(line string) bool) {
-	set := builtInPack(t)
+	set := zlogtest.Rules(t)
 	lines, text := jsonSamples(set)
 	exported, found, unexportable := 0, 0, 0
 	for _, sig := range set.Signatures {
@@ -154,7 +155,7 @@ func checkExportMatchesZlog(t *testing.T, to string, step int, compile func(data
 
 func TestExport_SigmaMatchesZlog(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	checkExportMatchesZlog(t, "sigma", testscope.Choose(30, 1), func(data []byte) func(string) bool {
 		var rule struct {
 			Detection map[string]yaml.Node `yaml:"detection"`
@@ -311,7 +312,7 @@ func matchSigmaField(t *testing.T, key, value, line string) bool {
 
 func TestExport_ElasticsearchMatchesZlog(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	rawFields := documentedLineFields(t)
 	checkExportMatchesZlog(t, "elasticsearch", testscope.Choose(30, 1), func(data []byte) func(string) bool {
 		lines := strings.Split(strings.TrimSpace(string(data)), "\n")
@@ -423,7 +424,7 @@ func matchElasticBool(t *testing.T, q map[string]any, doc elasticDocument) bool 
 // The C SDK cannot log JSON, so its rules must match plain text.
 func TestExport_MatchesTunnelerText(t *testing.T) {
 	t.Parallel()
-	set, rawFields := builtInPack(t), documentedLineFields(t)
+	set, rawFields := zlogtest.Rules(t), documentedLineFields(t)
 	const head = "(77)[  120.250]   ERROR "
 	for _, line := range []string{
 		head + "ziti-sdk:connect.c:1098 connect_reply_cb() conn[0.4/a1B2c3D4/Connecting](crm) failed to connect, " +
@@ -431,7 +432,7 @@ func TestExport_MatchesTunnelerText(t *testing.T) {
 		head + "ziti-sdk:channel.c:700 ch_connect_timeout() ch[0] connect timeout",
 	} {
 		matched := false
-		forEachRecord(line+"\n", func(e *event.Event) {
+		zlogtest.ForEachRecord(line+"\n", func(e *event.Event) {
 			for _, m := range set.Match(e) {
 				data := exportSignature(t, set, export.Options{To: "elasticsearch"}, m.Signature)
 				query, _ := gjson.GetBytes(data, "..1.query").Value().(map[string]any)

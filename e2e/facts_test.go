@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/event/fact"
 	"zlog/internal/pipeline/analysis"
 	"zlog/parser"
@@ -22,7 +23,7 @@ var factFixtures = []string{
 
 func TestFacts_HaveOnlyDeclaredCaptures(t *testing.T) {
 	t.Parallel()
-	set := builtInPack(t)
+	set := zlogtest.Rules(t)
 	analyzer := &analysis.Analyzer{Rules: set, Limits: parser.DefaultLimits()}
 	seen := map[string]bool{}
 	for _, fixture := range factFixtures {

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
@@ -16,9 +17,9 @@ func tenMinutes(add func(logs dialLogs, second int), names ...string) dialLogs {
 	for second := 0; second <= 600; second += 10 {
 		for _, name := range names {
 			if at := secondsAfterEight(second); name == "client.log" || name == "host.log" {
-				logs[name] += cLine(at, "INFO", "still running as "+name)
+				logs[name] += zlogtest.CLine(at, "INFO", "still running as "+name)
 			} else {
-				logs[name] += goLine(at, "info", "still running as "+name)
+				logs[name] += zlogtest.GoLine(at, "info", "still running as "+name)
 			}
 		}
 		add(logs, second)
@@ -44,15 +45,15 @@ func TestFinalState_FailedDials(t *testing.T) {
 		r := diagnoseFiles(t, tenMinutes(func(logs dialLogs, second int) {
 			at := secondsAfterEight(second)
 			if c.restart > 0 && second == c.restart {
-				logs["router-b.log"] += goLine("08:00:00", "info", "starting ziti router", "routerId", "rb") +
-					goLine(at, "info", "shutting down ziti router") +
-					goLine(secondsAfterEight(second+20), "info", "starting ziti router", "routerId", "rb") +
-					goLine("08:10:00", "info", "still running")
+				logs["router-b.log"] += zlogtest.GoLine("08:00:00", "info", "starting ziti router", "routerId", "rb") +
+					zlogtest.GoLine(at, "info", "shutting down ziti router") +
+					zlogtest.GoLine(secondsAfterEight(second+20), "info", "starting ziti router", "routerId", "rb") +
+					zlogtest.GoLine("08:10:00", "info", "still running")
 			}
 			if second >= c.from && second <= c.to {
 				logs.failDial(second, "ctrl1.log", "router-a.log", "client.log")
 			} else if second < c.from || c.recovers {
-				logs["host.log"] += cLine(at, "INFO",
+				logs["host.log"] += zlogtest.CLine(at, "INFO",
 					"hosted_service[billing] client[anna] dst_addr[tcp:10.1.1.5:5432]: incoming connection")
 			}
 		}, "ctrl1.log", "router-a.log", "client.log", "host.log"))
@@ -79,9 +80,9 @@ func TestFinalState_MistypedPasswordIsNoAlarm(t *testing.T) {
 	} {
 		logs := tenMinutes(func(dialLogs, int) {}, names...)
 		for i, name := range names[1:] {
-			logs[name] = goLine("08:00:00", "info", "starting ziti router", "routerId", fmt.Sprint("r", i)) + logs[name]
+			logs[name] = zlogtest.GoLine("08:00:00", "info", "starting ziti router", "routerId", fmt.Sprint("r", i)) + logs[name]
 		}
-		logs["ctrl1.log"] += goLine("08:10:00", "error", "could not authenticate, password does not match", "username", "ops")
+		logs["ctrl1.log"] += zlogtest.GoLine("08:10:00", "error", "could not authenticate, password does not match", "username", "ops")
 		if r := diagnoseFiles(t, logs); r.Reason != want {
 			t.Errorf("%v: got %s, want %s", names, r.Reason, want)
 		}
@@ -95,7 +96,7 @@ func TestFinalState_FollowerKeepsRejectingVotes(t *testing.T) {
 	} {
 		r := diagnoseFiles(t, tenMinutes(func(logs dialLogs, second int) {
 			if second >= from {
-				logs["ctrl1.log"] += goLine(secondsAfterEight(second), "warning",
+				logs["ctrl1.log"] += zlogtest.GoLine(secondsAfterEight(second), "warning",
 					"rejecting pre-vote request since we have a leader", "from", "tls:127.0.1.3:6262")
 			}
 		}, "ctrl1.log"))

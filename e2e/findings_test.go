@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -30,7 +31,7 @@ func TestFindings_Golden(t *testing.T) {
 	t.Parallel()
 	var got strings.Builder
 	for _, dir := range fixtureDirs(t) {
-		fmt.Fprintf(&got, "%s: %s", filepath.ToSlash(dir), describeDecision(diagnoseFixture(t, dir)))
+		fmt.Fprintf(&got, "%s: %s", filepath.ToSlash(dir), describeDecision(zlogtest.DiagnoseFixture(t, dir)))
 	}
 	checkGolden(t, "e2e/testdata/findings.golden", got.String())
 }

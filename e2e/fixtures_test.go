@@ -8,13 +8,12 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	"zlog/cmd"
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -70,66 +69,17 @@ func checkFixtures(t *testing.T, root string, minFixtures int) {
 // diagnoseDir returns the report and exit status for the .log files in a directory.
 func diagnoseDir(t *testing.T, dir string) (*diagnosis.Result, int) {
 	t.Helper()
-	if isFixture(dir) {
-		return diagnoseFixture(t, dir), analyzeOnce(t, dir).code
+	if zlogtest.IsFixture(dir) {
+		return zlogtest.DiagnoseFixture(t, dir), zlogtest.AnalyzeOnce(t, dir).Code
 	}
-	logs := logsIn(t, dir)
+	logs := zlogtest.LogsIn(t, dir)
 	var out, errs bytes.Buffer
-	code := cmd.Main(append([]string{"diagnose", "-o", "json"}, logs...), strings.NewReader(""), &out, &errs, defaultRules)
+	code := cmd.Main(append([]string{"diagnose", "-o", "json"}, logs...), strings.NewReader(""), &out, &errs, zlogtest.Pack)
 	r := &diagnosis.Result{}
 	if err := json.Unmarshal(out.Bytes(), r); code > 1 || err != nil || errs.Len() > 0 {
 		t.Fatalf("exit status %d, %v, stderr: %s", code, err, errs.String())
 	}
 	return r, code
-}
-
-// isFixture reports whether a path is part of the project's test data, which no test changes.
-func isFixture(path string) bool {
-	return strings.HasPrefix(strings.TrimPrefix(filepath.ToSlash(path), "e2e/"), "testdata/")
-}
-
-// A fixtureRun is the output of one analysis, which the tests share.
-type fixtureRun struct {
-	once           sync.Once
-	code           int
-	answer, errOut string
-	report         []byte // in JSON
-}
-
-// fixtureRuns maps a command line to its *fixtureRun.
-var fixtureRuns sync.Map
-
-// notRedactedNotice matches what zlog says about a report that it writes to a file.
-var notRedactedNotice = regexp.MustCompile(`.*report\.json is not redacted.*\n`)
-
-// analyzeOnce returns zlog's default answer and report for a fixture. Only the first call runs zlog.
-func analyzeOnce(t *testing.T, args ...string) *fixtureRun {
-	t.Helper()
-	stored, _ := fixtureRuns.LoadOrStore(strings.Join(args, "\x00"), &fixtureRun{})
-	run := stored.(*fixtureRun)
-	run.once.Do(func() {
-		file := filepath.Join(t.TempDir(), "report.json")
-		run.code, run.answer, run.errOut = runZlog(t, "", append([]string{"-o", "text", "-o", file}, args...)...)
-		run.errOut = notRedactedNotice.ReplaceAllString(run.errOut, "")
-		run.report, _ = os.ReadFile(file) // if it is missing, every caller reports errOut
-	})
-	return run
-}
-
-// diagnoseFixture returns a copy of the report for a fixture.
-func diagnoseFixture(t *testing.T, path string) *diagnosis.Result {
-	t.Helper()
-	return diagnoseArguments(t, []string{path})
-}
-
-// diagnoseArguments is diagnoseFixture for a fixture that needs several arguments.
-func diagnoseArguments(t *testing.T, args []string) *diagnosis.Result {
-	t.Helper()
-	run, r := analyzeOnce(t, args...), &diagnosis.Result{}
-	if err := json.Unmarshal(run.report, r); err != nil {
-		t.Fatalf("%s: %v, stderr: %s", args, err, run.errOut)
-	}
-	return r
 }
 
 // isInfo reports whether a finding is less severe than a warning.
@@ -145,7 +95,7 @@ func (want *expectation) check(t *testing.T, r *diagnosis.Result) {
 	if len(need) == 0 && len(want.Root) > 0 {
 		need = want.Root[:1]
 	}
-	set := builtInPack(t)
+	set := zlogtest.Rules(t)
 	for _, d := range r.Diagnoses {
 		known := slices.Contains(want.Root, d.ID) || slices.Contains(need, d.ID) || slices.Contains(want.Allowed, d.ID)
 		transient := slices.Contains(want.Transient, d.ID) && (d.Role == diagnosis.Transient || !want.Healthy)
@@ -203,15 +153,6 @@ func fixtureDirs(t *testing.T) []string {
 		t.Fatalf("only %d fixtures", len(dirs))
 	}
 	return dirs
-}
-
-func logsIn(t *testing.T, dir string) []string {
-	t.Helper()
-	logs, err := filepath.Glob(filepath.Join(dir, "*.log*"))
-	if err != nil || len(logs) == 0 {
-		t.Fatalf("no logs in %s (%v)", dir, err)
-	}
-	return logs
 }
 
 // readLog returns the name and the content of a fixture's log, which may be compressed.

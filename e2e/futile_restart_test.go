@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/analysistest"
 )
@@ -210,7 +211,7 @@ func TestVerdict_NotesHostnameThatIsNoLongerIntercepted(t *testing.T) {
 	t.Parallel()
 	const released = workingClient + ", 09:00 host-released wiki.ziti"
 	for logs, want := range map[string]bool{released: true, released + ", 09:00 host-registered wiki.ziti": false} {
-		code, out, _ := runZlog(t, "", "diagnose", writeEntries(t, logs))
+		code, out, _ := zlogtest.Run(t, "", "diagnose", writeEntries(t, logs))
 		if code != 0 || strings.Contains(out, "no longer intercepts wiki.ziti") != want {
 			t.Errorf("exit status %d, want 0 and note=%v:\n%s", code, want, out)
 		}
@@ -241,7 +242,7 @@ func TestYieldingRule_FiltersAndOverridesStillApply(t *testing.T) {
 	t.Parallel()
 	logs := writeEntries(t, workingHost+", 09:00..09:20/20s backend-fails wiki connection_refused")
 	for id, want := range map[string]int{"dial-server-refuses": 0, "dial-server-silent": 1} {
-		if code, out, _ := runZlog(t, "", "diagnose", "--skip", id, logs); code != want {
+		if code, out, _ := zlogtest.Run(t, "", "diagnose", "--skip", id, logs); code != want {
 			t.Errorf("--skip %s: exit status %d, want %d:\n%s", id, code, want, out)
 		}
 	}
@@ -251,7 +252,7 @@ func TestYieldingRule_FiltersAndOverridesStillApply(t *testing.T) {
 	if err := os.WriteFile(override, []byte(rule), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, out, _ := runZlog(t, "", "diagnose", "--rules", override, logs); !strings.Contains(out, "critical") {
+	if _, out, _ := zlogtest.Run(t, "", "diagnose", "--rules", override, logs); !strings.Contains(out, "critical") {
 		t.Errorf("the override was lost:\n%s", out)
 	}
 }

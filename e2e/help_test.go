@@ -18,6 +18,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 )
 
@@ -66,7 +67,7 @@ func TestHelp_FitsTerminal(t *testing.T) {
 // query a store run with --explain-query, and those that collect run with --dry-run. Those that follow a log read from
 // a finite pipe.
 func TestHelp_ExamplesRun(t *testing.T) {
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	self, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)

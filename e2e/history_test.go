@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -26,7 +27,7 @@ func TestHistory_SupervisorDatesAKill(t *testing.T) {
 			journalLine("09:00:05", "ziti[101]", `{"file":"github.com/openziti/ziti/ziti/run/run_router.go:90","level":"info","msg":"starting ziti router","routerId":"r1","time":"2026-11-22T09:00:05.100Z"}`) +
 			journalLine("09:10:00", "systemd[1]", unit+".service: Main process exited, code=killed, status=9/KILL") +
 			journaledMessage("09:40:00", 200, "starting ziti-controller")
-		if _, out, _ := runZlog(t, log, "state", "-q", "--at", "09:20", "--node", "c1"); !strings.Contains(out, want) {
+		if _, out, _ := zlogtest.Run(t, log, "state", "-q", "--at", "09:20", "--node", "c1"); !strings.Contains(out, want) {
 			t.Errorf("after systemd reports the end of %s, got %q, want %q", unit, out, want)
 		}
 	}
@@ -41,7 +42,7 @@ func TestHistory_ViewsReadOneState(t *testing.T) {
 		{"the place is the member that was stopped", "state --node ctrl1 --at 02:21 testdata/raft/only-voter-stopped", "at fault in incident quorum-loss"},
 		{"a member that joins in the log was not missing before", "testdata/logs/quorum-loss/ctrl1.log", "began to refuse connections at"},
 	} {
-		if _, out, errOut := runZlog(t, "", strings.Fields(c.command)...); !strings.Contains(unwrap(out), c.want) {
+		if _, out, errOut := zlogtest.Run(t, "", strings.Fields(c.command)...); !strings.Contains(zlogtest.Unwrap(out), c.want) {
 			t.Errorf("%s: want %q in\n%s%s", c.name, c.want, out, errOut)
 		}
 	}
@@ -50,7 +51,7 @@ func TestHistory_ViewsReadOneState(t *testing.T) {
 // One voter dies, and stopping another costs the cluster its quorum until that one is started again.
 func TestHistory_WhatOutlastsItsCauseLeads(t *testing.T) {
 	t.Parallel()
-	current, earlier := diagnoseJSON(t, "", "e2e/testdata/two-voters-lost").Incidents()
+	current, earlier := zlogtest.Diagnose(t, "", "e2e/testdata/two-voters-lost").Incidents()
 	if len(current) != 1 || current[0].ID != "member-down" || len(earlier) != 1 || earlier[0].ID != "quorum-loss" {
 		t.Errorf("got %d current and %d earlier incidents, want member-down and then quorum-loss", len(current), len(earlier))
 	}
@@ -59,7 +60,7 @@ func TestHistory_WhatOutlastsItsCauseLeads(t *testing.T) {
 // Each controller leaves read-only mode as it shuts down, because its peers disconnect.
 func TestHistory_ShutdownIsNoRecovery(t *testing.T) {
 	t.Parallel()
-	if d := diagnoseJSON(t, "", "testdata/logs/added-and-stopped-v2.0.0/fra1.log").Diagnoses[0]; d.Status == diagnosis.Resolved {
+	if d := zlogtest.Diagnose(t, "", "testdata/logs/added-and-stopped-v2.0.0/fra1.log").Diagnoses[0]; d.Status == diagnosis.Resolved {
 		t.Errorf("%s is resolved at %s", d.ID, d.Until)
 	}
 }
@@ -67,7 +68,7 @@ func TestHistory_ShutdownIsNoRecovery(t *testing.T) {
 // ctrl3 logs the same error when it first joins, which is harmless, and after its Raft log was deleted.
 func TestHistory_EvidenceIsFromTheProcessAtFault(t *testing.T) {
 	t.Parallel()
-	out := analyzeOnce(t, "e2e/testdata/raft-db-deleted").answer
+	out := zlogtest.AnalyzeOnce(t, "e2e/testdata/raft-db-deleted").Answer
 	if !strings.Contains(out, "ctrl3.log.gz:200 ") || strings.Contains(out, "ctrl3.log.gz:36 ") {
 		t.Errorf("want line 200 of ctrl3, and not line 36, in\n%s", out)
 	}

@@ -10,22 +10,9 @@ import (
 	"testing"
 	"unicode/utf8"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
-
-// diagnoseJSON returns the report for the given paths, or for stdin if there are none.
-func diagnoseJSON(t *testing.T, stdin string, paths ...string) *diagnosis.Result {
-	t.Helper()
-	if len(paths) == 1 && isFixture(paths[0]) {
-		return diagnoseFixture(t, paths[0])
-	}
-	code, out, errs := runZlog(t, stdin, append([]string{"diagnose", "--no-ignore", "-o", "json"}, paths...)...)
-	r := &diagnosis.Result{}
-	if err := json.Unmarshal([]byte(out), r); err != nil {
-		t.Fatalf("exit status %d, %v, stderr: %s", code, err, errs)
-	}
-	return r
-}
 
 const (
 	infoLine     = `{"file":"x.go:1","func":"x","level":"info","msg":"all is well","time":"2026-11-22T19:32:10.401Z"}` + "\n"
@@ -65,10 +52,10 @@ func hostileLines() map[string]string {
 
 func TestHostile_LinesAreHarmless(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	for name, text := range hostileLines() {
 		t.Run(name, func(t *testing.T) {
-			r := diagnoseJSON(t, infoLine+text+diskFullLine+infoLine)
+			r := zlogtest.Diagnose(t, infoLine+text+diskFullLine+infoLine)
 			s := r.Sources[0]
 			if n := strings.Count(infoLine+text+diskFullLine+infoLine, "\n"); s.Lines != n || s.Lines != s.Events+s.Continuation+s.Blank+s.Unparsed+s.Ignored {
 				t.Errorf("%d lines, accounted for %+v", n, s)
@@ -80,7 +67,7 @@ func TestHostile_LinesAreHarmless(t *testing.T) {
 				t.Errorf("%d nodes: %+v", len(r.Nodes), r.Nodes)
 			}
 			for _, kind := range []string{"text", "json"} {
-				_, out, errs := runZlog(t, infoLine+text+diskFullLine, "diagnose", "--no-ignore", "-v", "-o", kind)
+				_, out, errs := zlogtest.Run(t, infoLine+text+diskFullLine, "diagnose", "--no-ignore", "-v", "-o", kind)
 				if !utf8.ValidString(out) {
 					t.Errorf("%s: not UTF-8", kind)
 				}
@@ -159,12 +146,12 @@ func diagnoseWithInserted(t *testing.T, dir, more string) *diagnosis.Result {
 			t.Fatal(err)
 		}
 	}
-	return diagnoseJSON(t, "", copies)
+	return zlogtest.Diagnose(t, "", copies)
 }
 
 func TestHostile_FilesAreRejectedOrBounded(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	dir := t.TempDir()
 	at := func(name string) string { return filepath.Join(dir, name) }
 	if err := os.WriteFile(at("good.log"), []byte(infoLine), 0o600); err != nil {
@@ -181,17 +168,17 @@ func TestHostile_FilesAreRejectedOrBounded(t *testing.T) {
 	if os.Symlink(".", at("loop")) != nil || os.Symlink("round2.log", at("round1.log")) != nil || os.Symlink("round1.log", at("round2.log")) != nil {
 		t.Skip("NOT TESTED: cannot create symbolic links")
 	}
-	if code, out, errs := runZlog(t, "", "diagnose", "--no-ignore", at("sparse.log")); code != 0 && code != 2 || strings.Contains(out, "healthy") {
+	if code, out, errs := zlogtest.Run(t, "", "diagnose", "--no-ignore", at("sparse.log")); code != 0 && code != 2 || strings.Contains(out, "healthy") {
 		t.Errorf("512 MB sparse file: exit status %d, %s%s", code, out, errs)
 	}
-	if code, out, _ := runZlog(t, "", "diagnose", "--no-ignore", at("loop")); code != 0 && code != 2 || strings.Count(out, "good.log") > 3 {
+	if code, out, _ := zlogtest.Run(t, "", "diagnose", "--no-ignore", at("loop")); code != 0 && code != 2 || strings.Count(out, "good.log") > 3 {
 		t.Errorf("directory loop: exit status %d, %s", code, out)
 	}
 	for name, want := range map[string]string{at("round1.log"): "too many", "/dev/zero": "is a device", "/dev/full": "is a device"} {
 		if _, err := os.Lstat(name); err != nil {
 			continue
 		}
-		code, _, errs := runZlog(t, "", "diagnose", "--no-ignore", name, at("good.log"))
+		code, _, errs := zlogtest.Run(t, "", "diagnose", "--no-ignore", name, at("good.log"))
 		if code != 2 || !strings.Contains(errs, want) {
 			t.Errorf("%s: exit status %d, stderr %q, want %q", name, code, errs, want)
 		}
@@ -200,7 +187,7 @@ func TestHostile_FilesAreRejectedOrBounded(t *testing.T) {
 
 func TestHostile_RuleFilesAreRejected(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	dir := t.TempDir()
 	sig := func(id, more string) string {
 		return fmt.Sprintf("  - id: %s\n    title: x\n    severity: info\n    when:\n      - {msg: %q%s}\n", id, id+" is a long enough text", more)
@@ -227,7 +214,7 @@ func TestHostile_RuleFilesAreRejected(t *testing.T) {
 			if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 				t.Fatal(err)
 			}
-			code, _, errs := runZlog(t, infoLine, "diagnose", "--no-ignore", "--rules", file)
+			code, _, errs := zlogtest.Run(t, infoLine, "diagnose", "--no-ignore", "--rules", file)
 			if code != 2 || !strings.Contains(errs, "hostile.yaml") || len(errs) > 64<<10 {
 				t.Errorf("exit status %d, stderr %.300q (%d bytes)", code, errs, len(errs))
 			}

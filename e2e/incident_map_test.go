@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
@@ -110,7 +111,7 @@ func TestIncidentMap_200Nodes(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	_, page, _ := runZlog(t, "", "diagnose", dir, "-o", "html")
+	_, page, _ := zlogtest.Run(t, "", "diagnose", dir, "-o", "html")
 	_, drawing, _ := strings.Cut(page, `<svg class="map wide"`)
 	drawing, _, _ = strings.Cut(drawing, "</svg>")
 	for _, want := range []string{">60 clients<", ">and 57 more<", ">140 other clients<", ">er2<", ">no log<"} {
@@ -131,8 +132,8 @@ func TestIncidentMap_Redacted(t *testing.T) {
 		t.Run(dir, func(t *testing.T) {
 			dir := filepath.Join("testdata", dir)
 			plain, _ := diagnoseDir(t, dir)
-			report := append([]string{"report", "--level", "strict"}, logsIn(t, dir)...)
-			_, page, _ := runZlog(t, "", append(report, "-o", "html")...)
+			report := append([]string{"report", "--level", "strict"}, zlogtest.LogsIn(t, dir)...)
+			_, page, _ := zlogtest.Run(t, "", append(report, "-o", "html")...)
 			_, place, _ := strings.Cut(page, `<div class="place">`)
 			place, _, _ = strings.Cut(place, "</div>")
 			for _, e := range plain.Diagnoses[0].Map.Elements {
@@ -155,10 +156,10 @@ func TestIncidentMap_Redacted(t *testing.T) {
 
 func TestDialPath_InEveryReport(t *testing.T) {
 	t.Parallel()
-	logs := logsIn(t, filepath.Join("testdata", "networks", "partial-upgrade")) // the path of a consequence ends at the fault
+	logs := zlogtest.LogsIn(t, filepath.Join("testdata", "networks", "partial-upgrade")) // the path of a consequence ends at the fault
 	formats := []string{"html", "md", "brief"}
 	for _, format := range testscope.Sample(t, formats, 1) {
-		_, out, _ := runZlog(t, "", append([]string{"report", "--level", "off", "-o", format}, logs...)...)
+		_, out, _ := zlogtest.Run(t, "", append([]string{"report", "--level", "off", "-o", format}, logs...)...)
 		for _, want := range []string{"Dial path to billing-api:", "✔ router er-ams", "✘ ctrl3"} {
 			if !strings.Contains(out, want) {
 				t.Errorf("%s lacks %q", format, want)
@@ -171,7 +172,7 @@ func TestDialPath_InEveryReport(t *testing.T) {
 func TestIncidentMap_AgreesWithTheText(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join("testdata", "networks", "partial-upgrade")
-	_, page, _ := runZlog(t, "", "diagnose", dir, "-o", "html")
+	_, page, _ := zlogtest.Run(t, "", "diagnose", dir, "-o", "html")
 	top, _, _ := strings.Cut(page, "</header>")
 	for _, want := range []string{"including those from ci-runner", "hosting tunneler:", "Upgrade ctrl1 and ctrl3"} {
 		if !strings.Contains(top, want) {
@@ -209,7 +210,7 @@ func TestIncident_BindSessionFailuresAreAnOutage(t *testing.T) {
 		fmt.Fprintf(&log, `{"error":"context deadline exceeded","level":"warning","msg":"failure creating Bind session `+
 			`to service wiki","time":"2026-03-04T08:%02d:%02d.000Z"}`+"\n", i/3, i%3*20)
 	}
-	if _, out, _ := runZlog(t, log.String(), "diagnose"); !strings.Contains(out, "go-host-offer-trouble") {
+	if _, out, _ := zlogtest.Run(t, log.String(), "diagnose"); !strings.Contains(out, "go-host-offer-trouble") {
 		t.Errorf("got:\n%s", out)
 	}
 }
@@ -229,7 +230,7 @@ func TestIncident_OccurrenceEndsWhenItsLastFailureDoes(t *testing.T) {
 		line(minute, "warning", "failure creating Bind session to service wiki")
 	}
 	line(200, "info", "still running")
-	_, out, _ := runZlog(t, log.String(), "timeline", "--json")
+	_, out, _ := zlogtest.Run(t, log.String(), "timeline", "--json")
 	if strings.Contains(out, "T08:29:00") || !strings.Contains(out, "T08:49:00") {
 		t.Errorf("want the incident to end at 08:49:\n%s", out)
 	}

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"zlog/e2e/zlogtest"
 )
 
 func TestIncidents_OneMessageWithFaultsInTwoPlaces(t *testing.T) {
@@ -23,7 +25,7 @@ func TestIncidents_OneMessageWithFaultsInTwoPlaces(t *testing.T) {
 
 	t.Run("each has a finding if another message can lead", func(t *testing.T) {
 		phases := append([]phase{silent}, outages...)
-		_, out, _ := runZlog(t, "", writeTunnelers(t, map[string][]phase{"alice": phases, "bob": phases}))
+		_, out, _ := zlogtest.Run(t, "", writeTunnelers(t, map[string][]phase{"alice": phases, "bob": phases}))
 		for _, want := range []string{"2 earlier incidents\n", "router er1 were refused", "router er2 were refused"} {
 			if !strings.Contains(out, want) {
 				t.Errorf("want %q:\n%s", want, out)
@@ -32,10 +34,10 @@ func TestIncidents_OneMessageWithFaultsInTwoPlaces(t *testing.T) {
 	})
 	t.Run("otherwise each occurrence names its own", func(t *testing.T) {
 		dir := writeTunnelers(t, map[string][]phase{"alice": outages, "bob": outages})
-		if _, out, _ := runZlog(t, "", dir); !strings.Contains(unwrap(out), "one of 2 occurrences, which differ") {
+		if _, out, _ := zlogtest.Run(t, "", dir); !strings.Contains(zlogtest.Unwrap(out), "one of 2 occurrences, which differ") {
 			t.Errorf("want no claim that er2 failed twice:\n%s", out)
 		}
-		if _, out, _ := runZlog(t, "", "timeline", dir); !strings.Contains(out, "✘ Connections to router er1 were refused for about 31m") {
+		if _, out, _ := zlogtest.Run(t, "", "timeline", dir); !strings.Contains(out, "✘ Connections to router er1 were refused for about 31m") {
 			t.Errorf("want the first router:\n%s", out)
 		}
 	})
@@ -48,8 +50,8 @@ func TestIncidents_OccurrencesInDifferentPlaces(t *testing.T) {
 		"crm":  "Also at 2 Mar 08:10:00: Tunneler alice could not connect to the backend server of wiki for about 15m",
 	} {
 		phases := []phase{backendFails(10, 25, "wiki", "connection refused"), backendFails(100, 110, second, "connection refused")}
-		_, out, _ := runZlog(t, "", writeTunnelers(t, map[string][]phase{"alice": phases, "bob": nil}))
-		if !strings.Contains(unwrap(out), want) {
+		_, out, _ := zlogtest.Run(t, "", writeTunnelers(t, map[string][]phase{"alice": phases, "bob": nil}))
+		if !strings.Contains(zlogtest.Unwrap(out), want) {
 			t.Errorf("wiki and then %s: want %q:\n%s", second, want, out)
 		}
 	}
@@ -80,7 +82,7 @@ func TestIncidents_GoClientLosesDNS(t *testing.T) {
 	}
 	add(3000, "info", "new service session", "service", "wiki")
 
-	found := diagnoseJSON(t, log.String()).Diagnoses
+	found := zlogtest.Diagnose(t, log.String()).Diagnoses
 	for _, d := range found {
 		for _, e := range d.Evidence {
 			if strings.Contains(e.Text, "Site") && e.Count > 21 {
@@ -121,7 +123,7 @@ func TestIncidents_ConcurrentBackends(t *testing.T) {
 			"alice": {backendFails(60, 240, "crm", silent), backendFails(61, 240, "wiki", silent)},
 		}, "[crm wiki] 09:00 ongoing"},
 	} {
-		current, earlier := diagnoseJSON(t, "", writeTunnelers(t, c.logs)).Incidents()
+		current, earlier := zlogtest.Diagnose(t, "", writeTunnelers(t, c.logs)).Incidents()
 		var got []string
 		for _, d := range append(current, earlier...) {
 			got = append(got, fmt.Sprint(d.Impact.Services, " ", d.From.Format("15:04"), " ", d.Status))
@@ -137,10 +139,10 @@ func TestIncidents_AnswerNamesEachBackend(t *testing.T) {
 	dir := writeTunnelers(t, map[string][]phase{"alice": {
 		backendFails(60, 240, "crm", "connection refused"), backendFails(90, 240, "wiki", "connection refused"),
 	}})
-	if _, out, _ := runZlog(t, "", dir); !strings.Contains(out, "crm.test:80") || !strings.Contains(out, "server of wiki") {
+	if _, out, _ := zlogtest.Run(t, "", dir); !strings.Contains(out, "crm.test:80") || !strings.Contains(out, "server of wiki") {
 		t.Errorf("want both servers:\n%s", out)
 	}
-	if _, out, _ := runZlog(t, "", dir, "--finding", "2"); strings.Contains(out, "crm") || !strings.Contains(out, "wiki.test 80") {
+	if _, out, _ := zlogtest.Run(t, "", dir, "--finding", "2"); strings.Contains(out, "crm") || !strings.Contains(out, "wiki.test 80") {
 		t.Errorf("want the steps for only the second server:\n%s", out)
 	}
 }
@@ -151,7 +153,7 @@ func TestIncidents_ConcurrentRouters(t *testing.T) {
 	back := phase{101, 101, "   INFO ziti-sdk:channel.c:760 hello_reply_cb() ch[1] connected. EdgeRouter version: v1.6.8|a|b|linux|amd64"}
 	for secondFails, want := range map[int]string{60: "[er1] 08:20 over; [er2] 09:00 ongoing", 21: "[er1 er2] 08:20 ongoing"} {
 		phases := []phase{routerFails(20, 100, "er1", refused), back, routerFails(secondFails, 240, "er2", refused)}
-		current, earlier := diagnoseJSON(t, "", writeTunnelers(t, map[string][]phase{"alice": phases, "bob": phases})).Incidents()
+		current, earlier := zlogtest.Diagnose(t, "", writeTunnelers(t, map[string][]phase{"alice": phases, "bob": phases})).Incidents()
 		var got []string
 		for _, d := range append(earlier, current...) {
 			got = append(got, fmt.Sprint(d.Place, " ", d.From.Format("15:04"), " ", d.Status))

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
@@ -123,7 +124,7 @@ func TestIncidents_CauseAndPlace(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var got []string
-			for _, d := range summary.Findings(diagnoseJSON(t, "", writeTunnelers(t, c.logs))) {
+			for _, d := range summary.Findings(zlogtest.Diagnose(t, "", writeTunnelers(t, c.logs))) {
 				got = append(got, summary.Title(d)+d.From.Format(", from 15:04"))
 			}
 			if !slices.Equal(got, c.want) {
@@ -145,7 +146,7 @@ func TestIncidents_Fixtures(t *testing.T) {
 		"tunnelers/router-certificates-expired":    diagnosis.Ongoing,
 		"tunnelers/no-edge-routers":                diagnosis.Ongoing,
 	} {
-		r := diagnoseFixture(t, "testdata/"+dir)
+		r := zlogtest.DiagnoseFixture(t, "testdata/"+dir)
 		if found := summary.Findings(r); len(found) != 1 || found[0].Impact == nil || found[0].Status != want {
 			t.Errorf("%s: want one incident that is %s and has an impact, got %s", dir, want, describeDecision(r))
 		}
@@ -159,7 +160,7 @@ func TestIncidents_ImpactRaisesSeverity(t *testing.T) {
 		"tunnelers/router-certificates-expired": diagnosis.Error,
 		"networks/partial-upgrade":              diagnosis.Critical,
 	} {
-		if d := diagnoseJSON(t, "", "testdata/"+dir).Diagnoses[0]; d.Severity != want {
+		if d := zlogtest.Diagnose(t, "", "testdata/"+dir).Diagnoses[0]; d.Severity != want {
 			t.Errorf("%s is %s, want %s", dir, d.Severity, want)
 		}
 	}
@@ -168,7 +169,7 @@ func TestIncidents_ImpactRaisesSeverity(t *testing.T) {
 // A lost connection is logged once, and the attempts to restore it under another signature.
 func TestIncidents_CountAndLastTimeCoverTheIncident(t *testing.T) {
 	t.Parallel()
-	r := diagnoseJSON(t, "", "testdata/tunnelers/one-router-down")
+	r := zlogtest.Diagnose(t, "", "testdata/tunnelers/one-router-down")
 	lead := r.Diagnoses[0]
 	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "client-edge-router-lost" })
 	const retries = 24
@@ -182,14 +183,14 @@ func TestAnswer_RepeatsAreThoseOfTheQuotedMessage(t *testing.T) {
 	const abort = "[-103/software caused connection abort]\n"
 	log := "(9)[  120.018]    INFO ziti-sdk:channel.c:948 on_channel_data() ch[1] channel disconnected " + abort +
 		"(9)[  120.018]    WARN ziti-sdk:channel.c:872 on_channel_close() ch[1] disconnected from edge router[er2] " + abort
-	if _, out, _ := runZlog(t, log); !strings.Contains(out, "disconnected") || strings.Contains(out, "×2") {
+	if _, out, _ := zlogtest.Run(t, log); !strings.Contains(out, "disconnected") || strings.Contains(out, "×2") {
 		t.Error(out)
 	}
 }
 
 func TestIncidents_ShortFaultThatEndedIsNoAlarm(t *testing.T) {
 	t.Parallel()
-	if r := diagnoseJSON(t, "", "testdata/tunnelers/backend-redeployed"); r.Verdict != diagnosis.Healthy || r.Interruptions == nil {
+	if r := zlogtest.Diagnose(t, "", "testdata/tunnelers/backend-redeployed"); r.Verdict != diagnosis.Healthy || r.Interruptions == nil {
 		t.Errorf("verdict %s, interruptions %+v", r.Verdict, r.Interruptions)
 	}
 }
@@ -203,7 +204,7 @@ func TestIncidents_StrictRedactionHidesNames(t *testing.T) {
 		"testdata/networks/partial-upgrade":                 {"billing-api", "pacs"},
 	}
 	for dir, names := range testscope.SampleMap(t, cases, 1) {
-		_, out, _ := runZlog(t, "", "report", "--level", "strict", "-o", "json", dir)
+		_, out, _ := zlogtest.Run(t, "", "report", "--level", "strict", "-o", "json", dir)
 		for _, name := range names {
 			if i := strings.Index(out, name); i >= 0 || out == "" {
 				t.Errorf("%s: %s is in %q", dir, name, out[max(0, i-100):min(len(out), max(i, 0)+100)])
@@ -217,7 +218,7 @@ func TestIncidents_NamesReplaceIDs(t *testing.T) {
 	t.Parallel()
 	id := regexp.MustCompile(`\b(?:\w*[a-z]\w*[A-Z]\w*){2}\b`)
 	for _, dir := range []string{"site-uplink-down", "router-machine-dead", "backend-stopped"} {
-		for _, d := range summary.Findings(diagnoseJSON(t, "", "testdata/networks/"+dir)) {
+		for _, d := range summary.Findings(zlogtest.Diagnose(t, "", "testdata/networks/"+dir)) {
 			if found := id.FindString(d.Headline + " " + d.Impact.Statement); found != "" {
 				t.Errorf("%s: %s is in %q, %q", dir, found, d.Headline, d.Impact.Statement)
 			}
@@ -228,8 +229,8 @@ func TestIncidents_NamesReplaceIDs(t *testing.T) {
 func TestIncidents_DialReportsTheSameCause(t *testing.T) {
 	t.Parallel()
 	const dir = "testdata/networks/partial-upgrade"
-	lead := summary.Findings(diagnoseJSON(t, "", dir))[0]
-	code, out, _ := runZlog(t, "", "dial", lead.Impact.Services[0], dir)
+	lead := summary.Findings(zlogtest.Diagnose(t, "", dir))[0]
+	code, out, _ := zlogtest.Run(t, "", "dial", lead.Impact.Services[0], dir)
 	if code != 1 || !strings.Contains(out, "The cluster is read-only") || !strings.Contains(out, lead.ID) {
 		t.Errorf("exit status %d:\n%s", code, out)
 	}
@@ -245,7 +246,7 @@ func TestIncidents_RestartEndsAnExhaustedResource(t *testing.T) {
 		line("08:00", "error", `"msg":"accept failed, exiting","error":"accept tcp [::]:3022: accept4: too many open files"`)
 	later := line("11:00", "info", `"msg":"circuit unrouted"`)
 	for log, resolved := range map[string]bool{failed + later: false, failed + line("09:00", "info", start) + later: true} {
-		if d := summary.Findings(diagnoseJSON(t, log))[0]; (d.Status == diagnosis.Resolved) != resolved {
+		if d := summary.Findings(zlogtest.Diagnose(t, log))[0]; (d.Status == diagnosis.Resolved) != resolved {
 			t.Errorf("%s is %s in\n%s", d.ID, d.Status, log)
 		}
 	}
@@ -260,7 +261,7 @@ func TestIncidents_MistypedPasswordDoesNotOutrankAnOutage(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "ctrl.log"), []byte(log), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if found := summary.Findings(diagnoseJSON(t, "", dir)); len(found) != 1 || found[0].Status != diagnosis.Resolved {
+	if found := summary.Findings(zlogtest.Diagnose(t, "", dir)); len(found) != 1 || found[0].Status != diagnosis.Resolved {
 		t.Errorf("got %d findings, first %s", len(found), found[0].ID)
 	}
 }
@@ -274,15 +275,15 @@ func TestIncidents_OneRejectionAtTheEndOfAQuietRouterLogIsNoAlarm(t *testing.T) 
 	if err := os.WriteFile(filepath.Join(dir, "er1.log"), []byte(log), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if r := diagnoseJSON(t, "", dir); r.Verdict == diagnosis.Problem || r.Interruptions == nil {
+	if r := zlogtest.Diagnose(t, "", dir); r.Verdict == diagnosis.Problem || r.Interruptions == nil {
 		t.Errorf("verdict %s, interruptions %+v", r.Verdict, r.Interruptions)
 	}
 }
 
 func TestAnswer_DialPathEndsAtTheHostThatIsOutOfDescriptors(t *testing.T) {
 	t.Parallel()
-	out := analyzeOnce(t, "testdata/tunnelers/host-out-of-descriptors").answer
-	if out = unwrap(out); !strings.Contains(out, "✘ host gw-dc1") || strings.Contains(out, "✘ server") {
+	out := zlogtest.AnalyzeOnce(t, "testdata/tunnelers/host-out-of-descriptors").Answer
+	if out = zlogtest.Unwrap(out); !strings.Contains(out, "✘ host gw-dc1") || strings.Contains(out, "✘ server") {
 		t.Error(out)
 	}
 }
@@ -295,7 +296,7 @@ func TestAnswer_ExcerptThatShowsARecoverySaysSo(t *testing.T) {
 		return `{"level":"info","msg":"peer connected","peerId":"` + peer + `","peerAddr":"tls:` + peer + `:6262","time":"2026-03-02T08:00:05.000Z"}` + "\n"
 	}
 	for log, recovered := range map[string]bool{failed: false, failed + connected("c3"): false, failed + connected("c2"): true} {
-		if _, out, _ := runZlog(t, log); strings.Contains(unwrap(out), "a retry succeeded") != recovered {
+		if _, out, _ := zlogtest.Run(t, log); strings.Contains(zlogtest.Unwrap(out), "a retry succeeded") != recovered {
 			t.Errorf("want recovered %v:\n%s", recovered, out)
 		}
 	}
@@ -304,7 +305,7 @@ func TestAnswer_ExcerptThatShowsARecoverySaysSo(t *testing.T) {
 func TestAnswer_LongUptimeIsNoTimeOfDay(t *testing.T) {
 	t.Parallel()
 	const log = "(9)[    90000.500]   ERROR ziti-sdk:channel.c:903 on_tls_connect() ch[0] failed to connect to ER[er1] [-111/connection refused]\n"
-	if _, out, _ := runZlog(t, log); !strings.Contains(out, "+25h0m0s") || strings.Contains(out, "01:00:00") {
+	if _, out, _ := zlogtest.Run(t, log); !strings.Contains(out, "+25h0m0s") || strings.Contains(out, "01:00:00") {
 		t.Error(out)
 	}
 }
@@ -318,8 +319,8 @@ func TestAnswer_ResetDoesNotUseAFileNameAsANodeName(t *testing.T) {
 	if err := os.WriteFile(file, []byte(log), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	_, out, _ := runZlog(t, "", file)
-	checkText(t, out, "This controller acted.*Reset the controller whose", `([Rr]eset|[Oo]n|--node) controller\b`)
+	_, out, _ := zlogtest.Run(t, "", file)
+	zlogtest.CheckText(t, out, "This controller acted.*Reset the controller whose", `([Rr]eset|[Oo]n|--node) controller\b`)
 }
 
 func TestAnswer_ManyAttemptsRuleOutARestart(t *testing.T) {
@@ -327,7 +328,7 @@ func TestAnswer_ManyAttemptsRuleOutARestart(t *testing.T) {
 	for attempt, hedged := range map[int]bool{2: true, 17: false} {
 		log := "(9)[  964.835]   ERROR ziti-sdk:channel.c:903 on_tls_connect() ch[0] failed to connect to ER[er1] [-111/connection refused]\n" +
 			fmt.Sprintf("(9)[  964.835]    INFO ziti-sdk:channel.c:775 reconnect_channel() ch[0] reconnecting in 900ms (attempt = %d)\n", attempt)
-		if d := diagnoseJSON(t, log).Diagnoses[0]; (d.Caveat != "") != hedged {
+		if d := zlogtest.Diagnose(t, log).Diagnoses[0]; (d.Caveat != "") != hedged {
 			t.Errorf("attempt %d: caveat %q", attempt, d.Caveat)
 		}
 	}
@@ -336,7 +337,7 @@ func TestAnswer_ManyAttemptsRuleOutARestart(t *testing.T) {
 func TestAnswer_EvidenceCountsEveryLine(t *testing.T) {
 	t.Parallel()
 	const dir = "testdata/networks/partial-upgrade"
-	r := diagnoseJSON(t, "", dir)
+	r := zlogtest.Diagnose(t, "", dir)
 	counted := 0
 	for _, e := range r.Diagnoses[0].Evidence {
 		if e.Signature == "readonly-write-refused" {
@@ -362,7 +363,7 @@ func TestIncidents_UpgradeThatKeepsRejectingWritesIsAnOutage(t *testing.T) {
 			log += line(1+minute, "error", `"msg":"responded with error","error":"unable to execute command. In a readonly state: different versions detected in cluster"`)
 		}
 		log += line(40, "info", `"msg":"cluster back at uniform version, exiting read-only mode"`) + line(120, "info", `"msg":"running"`)
-		if r := diagnoseJSON(t, log); r.Verdict != want {
+		if r := zlogtest.Diagnose(t, log); r.Verdict != want {
 			t.Errorf("%d rejected writes: %s (%s), want %s", rejected, r.Verdict, r.Reason, want)
 		}
 	}
@@ -374,7 +375,7 @@ func TestIncidents_OutageThatReturnsOnASchedule(t *testing.T) {
 	const turns = 6
 	date := regexp.MustCompile(`20\d\d-\d\d-\d\d`)
 	dir := t.TempDir()
-	for _, path := range logsIn(t, filepath.Join("testdata", "networks", "site-uplink-down")) {
+	for _, path := range zlogtest.LogsIn(t, filepath.Join("testdata", "networks", "site-uplink-down")) {
 		name, data := readLog(t, path)
 		var all strings.Builder
 		for turn := 0; turn == 0 || turn < turns && date.Match(data); turn++ {
@@ -407,7 +408,7 @@ func TestAnswer_FoldedCountsKeepMessagesApart(t *testing.T) {
 		fmt.Fprintf(&log, `{"file":"github.com/openziti/sdk-golang/ziti/ziti.go:1508","level":"error","msg":%q,"time":%q}`+"\n",
 			message, start.Add(time.Duration(i)*time.Second).Format(time.RFC3339))
 	}
-	if _, out, _ := runZlog(t, log.String(), "diagnose"); !strings.Contains(out, "×800") || !strings.Contains(out, "×400") {
+	if _, out, _ := zlogtest.Run(t, log.String(), "diagnose"); !strings.Contains(out, "×800") || !strings.Contains(out, "×400") {
 		t.Errorf("want 800 of one message and 400 of the other:\n%s", out)
 	}
 }
@@ -431,7 +432,7 @@ func TestIncidents_OneFailedCommandDoesNotCauseAnother(t *testing.T) {
 	} {
 		fmt.Fprintf(&log, `{"level":"error","msg":%q,"time":"2026-03-02T08:00:%d0Z"}`+"\n", message, i)
 	}
-	r := diagnoseJSON(t, log.String())
+	r := zlogtest.Diagnose(t, log.String())
 	if len(r.Diagnoses) != 3 || slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ExplainedBy != "" }) {
 		t.Errorf("want three independent findings: %+v", r.Diagnoses)
 	}
@@ -466,9 +467,9 @@ func TestSignatures_UnconfirmedBugIsNotStatedAsAFact(t *testing.T) {
 func TestIncident_ControlChannelIsNotALink(t *testing.T) {
 	t.Parallel()
 	const endpoint = "tls:ctrl1.example:6262"
-	r := diagnoseFiles(t, dialLogs{"router.log": goLine("08:00:00", "info", "starting ziti router", "routerId", "ra") +
-		goLine("08:00:01", "error", "unable to connect controller", "endpoint", endpoint, "error", "connection refused") +
-		goLine("08:03:00", "info", "successfully connected to controller", "endpoint", endpoint)})
+	r := diagnoseFiles(t, dialLogs{"router.log": zlogtest.GoLine("08:00:00", "info", "starting ziti router", "routerId", "ra") +
+		zlogtest.GoLine("08:00:01", "error", "unable to connect controller", "endpoint", endpoint, "error", "connection refused") +
+		zlogtest.GoLine("08:03:00", "info", "successfully connected to controller", "endpoint", endpoint)})
 	for _, d := range r.Diagnoses {
 		if strings.HasPrefix(d.ID, "link-") {
 			t.Error(describeDecision(r))

@@ -16,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -172,7 +173,7 @@ func describeIncidents(r *diagnosis.Result, names bool) string {
 
 func TestInput_SameAnswerHoweverLinesArrive(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	dirs, _ := filepath.Glob(*arrivalLogs)
 	if len(dirs) == 0 {
 		t.Fatalf("no logs in %s", *arrivalLogs)
@@ -188,7 +189,7 @@ func TestInput_SameAnswerHoweverLinesArrive(t *testing.T) {
 		if len(paths) == 0 {
 			continue
 		}
-		want := diagnoseJSON(t, "", paths...)
+		want := zlogtest.Diagnose(t, "", paths...)
 		for form, write := range arrivalForms {
 			t.Run(filepath.Base(dir)+"/"+form, func(t *testing.T) {
 				files := map[string]string{}
@@ -218,7 +219,7 @@ func diagnoseFiles(t *testing.T, files map[string]string) *diagnosis.Result {
 		}
 	}
 	if stdin, piped := files["-"]; piped {
-		return diagnoseJSON(t, stdin)
+		return zlogtest.Diagnose(t, stdin)
 	}
-	return diagnoseJSON(t, "", dir)
+	return zlogtest.Diagnose(t, "", dir)
 }

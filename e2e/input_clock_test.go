@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
@@ -17,7 +18,7 @@ import (
 // rewriteFixture returns the logs of a directory under testdata, with each line passed through rewrite.
 func rewriteFixture(t *testing.T, dir string, rewrite func(file, number int, line string) string) map[string]string {
 	files := map[string]string{}
-	for i, path := range logsIn(t, filepath.Join("testdata", dir)) {
+	for i, path := range zlogtest.LogsIn(t, filepath.Join("testdata", dir)) {
 		l := readWholeLog(t, path)
 		for n, line := range l.lines {
 			l.lines[n] = rewrite(i, n, strings.TrimSuffix(line, "\n")) + "\n"
@@ -110,10 +111,10 @@ func TestClock_PipeTakesYearFromLaterLog(t *testing.T) {
 	t.Parallel()
 	const journal = "Mar 15 21:00:00 pc ziti-edge-tunnel[71]: (71)[ 9.000]    INFO ziti-sdk:a.c:1 f() started\n"
 	const dated = `{"level":"info","msg":"started","time":"2021-03-15T21:00:03.000Z"}` + "\n"
-	if s := diagnoseJSON(t, journal+dated).Sources[0]; s.First.Year() != 2021 || s.Last.Year() != 2021 || s.YearAssumed {
+	if s := zlogtest.Diagnose(t, journal+dated).Sources[0]; s.First.Year() != 2021 || s.Last.Year() != 2021 || s.YearAssumed {
 		t.Errorf("from %v to %v, assumed %t", s.First, s.Last, s.YearAssumed)
 	}
-	if s := diagnoseJSON(t, journal, "--since", "2022-03-15 20:00").Sources[0]; s.First.Year() != 2022 || !s.YearAssumed {
+	if s := zlogtest.Diagnose(t, journal, "--since", "2022-03-15 20:00").Sources[0]; s.First.Year() != 2022 || !s.YearAssumed {
 		t.Errorf("with --since: from %v, assumed %t", s.First, s.YearAssumed)
 	}
 }
@@ -123,10 +124,10 @@ func TestTimeRange_SpellingsAgree(t *testing.T) {
 	const dir = "testdata/networks/backend-stopped"
 	clocks := []string{"17:00", "17:50"}
 	for _, clock := range testscope.Sample(t, clocks, 1) {
-		want := diagnoseJSON(t, "", "--until", "2026-09-13T"+clock+":00Z", dir)
+		want := zlogtest.Diagnose(t, "", "--until", "2026-09-13T"+clock+":00Z", dir)
 		ago := want.End().Sub(want.Filters.Until.Time)
 		for _, until := range []string{clock, "13 Sep " + clock, "≥" + clock + ":00", "2026-09-13 " + clock + " UTC", ago.String()} {
-			got := diagnoseJSON(t, "", "--until", until, dir)
+			got := zlogtest.Diagnose(t, "", "--until", until, dir)
 			if describeDecision(got) != describeDecision(want) || !reflect.DeepEqual(got.Signatures, want.Signatures) {
 				t.Errorf("--until %s: got\n%swant\n%s", until, describeDecision(got), describeDecision(want))
 			}
@@ -137,9 +138,9 @@ func TestTimeRange_SpellingsAgree(t *testing.T) {
 func TestTimeRange_FailureAtFirstLineIsSinceAtLeast(t *testing.T) {
 	t.Parallel()
 	for _, dir := range []string{"one-router-down", "controller-certificate-expired"} {
-		l := readWholeLog(t, logsIn(t, "testdata/tunnelers/"+dir)[0])
+		l := readWholeLog(t, zlogtest.LogsIn(t, "testdata/tunnelers/"+dir)[0])
 		for from, want := range map[int]bool{0: false, len(l.lines) * 3 / 4: true} {
-			if d := diagnoseJSON(t, l.text(from, len(l.lines))).Diagnoses; len(d) == 0 || d[0].FromAtLeast != want {
+			if d := zlogtest.Diagnose(t, l.text(from, len(l.lines))).Diagnoses; len(d) == 0 || d[0].FromAtLeast != want {
 				t.Errorf("%s from line %d: want a finding with from_at_least %t", dir, from, want)
 			}
 		}

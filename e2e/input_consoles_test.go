@@ -12,13 +12,14 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
 // Logs keep their diagnosis after a web console exports them or after mail or chat software alters them.
 func TestInput_ConsoleExportsKeepDiagnosis(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	dir := filepath.Join("testdata", "logs", "two-bootstrapped-join")
 	want, _ := diagnoseDir(t, dir)
 	var all []nodeLine
@@ -84,7 +85,7 @@ func TestInput_ConsoleExportsKeepDiagnosis(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if got := diagnoseJSON(t, "", out); !slices.Equal(sortedProblemIDs(got), sortedProblemIDs(want)) {
+		if got := zlogtest.Diagnose(t, "", out); !slices.Equal(sortedProblemIDs(got), sortedProblemIDs(want)) {
 			t.Errorf("%s: %q, want %q", name, sortedProblemIDs(got), sortedProblemIDs(want))
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
@@ -85,14 +86,14 @@ func TestOtherPrograms_ChangeNoFinding(t *testing.T) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(1, uint64(crc32.ChecksumIEEE([]byte(filepath.Base(dir))))))
 			aloneDir, mixedDir, inPods := t.TempDir(), t.TempDir(), random.IntN(2) == 0
-			for _, log := range logsIn(t, dir) {
+			for _, log := range zlogtest.LogsIn(t, dir) {
 				name, data := readLog(t, log)
 				host, _, _ := strings.Cut(name, ".")
 				alone, mixed := mixOtherPrograms(random, host, string(data), inPods)
 				putFile(t, filepath.Join(aloneDir, name), alone)
 				putFile(t, filepath.Join(mixedDir, name), mixed)
 			}
-			got, want := describeDecision(diagnoseJSON(t, "", mixedDir)), describeDecision(diagnoseJSON(t, "", aloneDir))
+			got, want := describeDecision(zlogtest.Diagnose(t, "", mixedDir)), describeDecision(zlogtest.Diagnose(t, "", aloneDir))
 			if got != want {
 				t.Errorf("among other programs:\n%s\nalone:\n%s", got, want)
 			}
@@ -106,7 +107,7 @@ func TestOtherPrograms_AloneAreNeverHealthy(t *testing.T) {
 	for _, input := range []string{
 		inJournal("vault", routine), inJournal("billing", routine), prefixLines("[pod/billing-0/main] ", routine),
 	} {
-		if r := diagnoseJSON(t, input); r.Verdict != diagnosis.NotAssessable {
+		if r := zlogtest.Diagnose(t, input); r.Verdict != diagnosis.NotAssessable {
 			t.Errorf("verdict %s for %.60s", r.Verdict, input)
 		}
 	}
@@ -132,7 +133,7 @@ signatures:
 		"a user's rule":     {inJournal("vault", "TIME [ERROR] core: vault is sealed\nTIME [ERROR] core: no seal"), 1},
 		"an untagged paste": {"2026/03/04 09:00:01 dial failed: connection refused\n", 0},
 	} {
-		r := diagnoseJSON(t, inJournal("ziti", infoLine)+c.lines, "--rules", rule)
+		r := zlogtest.Diagnose(t, inJournal("ziti", infoLine)+c.lines, "--rules", rule)
 		if got := r.Sources[0].Ignored; got != c.ignored {
 			t.Errorf("%s: %d lines ignored, want %d", name, got, c.ignored)
 		}
@@ -150,8 +151,8 @@ func TestOtherPrograms_FilesBesideAHealthyCluster(t *testing.T) {
 	putFile(t, filepath.Join(dir, "ledgerd.log"),
 		strings.Repeat(strings.ReplaceAll(otherPrograms[0].lines, "TIME", otherTime)+"\n", 10))
 	const fixture = "testdata/logs/healthy-join"
-	r := diagnoseJSON(t, "", dir, fixture)
-	if r.Verdict != diagnosis.Healthy || len(r.Nodes) != len(diagnoseFixture(t, fixture).Nodes) {
+	r := zlogtest.Diagnose(t, "", dir, fixture)
+	if r.Verdict != diagnosis.Healthy || len(r.Nodes) != len(zlogtest.DiagnoseFixture(t, fixture).Nodes) {
 		t.Errorf("verdict %s (%s) with %d nodes", r.Verdict, r.Reason, len(r.Nodes))
 	}
 }
@@ -162,7 +163,7 @@ func TestOtherPrograms_StayOutOfBundles(t *testing.T) {
 	log := putFile(t, filepath.Join(dir, "journal.log"), inJournal("billing", `time="TIME" level=error msg=plantedword`)+
 		inJournal("ziti", diskFullLine)+inJournal("postgres", "Failing row:")+"    (7, plantedword)\n")
 	archive := filepath.Join(dir, "bundle.tar.gz")
-	runZlog(t, "", "bundle", "-o", archive, log)
+	zlogtest.Run(t, "", "bundle", "-o", archive, log)
 	_, data := readLog(t, archive)
 	if text := string(data); strings.Contains(text, "plantedword") || !strings.Contains(text, "no space left") {
 		t.Error("the bundle has another program's line, or lacks the evidence")
@@ -179,8 +180,8 @@ func TestOtherPrograms_SystemctlStatus(t *testing.T) {
 		running + "\n× mail.service\n" + failed: "the unit is running",
 		"× edge.service - Edge\n" + failed + "    Process: 40 ExecStart=/usr/bin/ziti router run\n": "service-not-running",
 	} {
-		_, out, errOut := runZlog(t, input, "diagnose")
-		checkText(t, out+errOut, want, "No log records")
+		_, out, errOut := zlogtest.Run(t, input, "diagnose")
+		zlogtest.CheckText(t, out+errOut, want, "No log records")
 	}
 }
 
@@ -192,7 +193,7 @@ func TestOtherPrograms_LogNamedAfterARoleIsNotIgnored(t *testing.T) {
 	} {
 		dir := t.TempDir()
 		putFile(t, filepath.Join(dir, name), text)
-		if r := diagnoseJSON(t, "", "testdata/logs/healthy-join", dir); r.Verdict == diagnosis.Healthy {
+		if r := zlogtest.Diagnose(t, "", "testdata/logs/healthy-join", dir); r.Verdict == diagnosis.Healthy {
 			t.Errorf("%s was ignored", name)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -54,7 +55,7 @@ func checkEveryCut(t *testing.T, want string, lines ...string) {
 	decide := func(cut int) string {
 		dir := t.TempDir()
 		rotate(t, filepath.Join(dir, "node.log"), lines, cut)
-		return describeExactly(diagnoseJSON(t, "", dir))
+		return describeExactly(zlogtest.Diagnose(t, "", dir))
 	}
 	whole := decide(0)
 	if !strings.Contains(whole, want) {
@@ -160,7 +161,7 @@ func TestRotation_PeersWithSameLinesStayApart(t *testing.T) {
 		}
 		rotate(t, filepath.Join(dir, name), lines, cut)
 	}
-	if r := diagnoseJSON(t, "", dir); len(r.Nodes) != 2 {
+	if r := zlogtest.Diagnose(t, "", dir); len(r.Nodes) != 2 {
 		t.Errorf("%swant two nodes", describeExactly(r))
 	}
 }
@@ -197,7 +198,7 @@ func TestRotation_FollowerIsNoSelectionFromLeader(t *testing.T) {
 			dir := t.TempDir()
 			rotate(t, filepath.Join(dir, "ctrl1.log"), leader, 2*cut)
 			rotate(t, filepath.Join(dir, "ctrl2.log"), follower, cut)
-			if r := diagnoseJSON(t, "", dir); max(1, len(r.Nodes)) != tc.nodes {
+			if r := zlogtest.Diagnose(t, "", dir); max(1, len(r.Nodes)) != tc.nodes {
 				t.Errorf("%s, rotated after line %d:\n%swant %d nodes", tc.name, cut, describeExactly(r), tc.nodes)
 			}
 		}
@@ -207,7 +208,7 @@ func TestRotation_FollowerIsNoSelectionFromLeader(t *testing.T) {
 // A log is given twice: in rotated files, and whole under another name.
 func TestRotation_CopyStillCountsOnce(t *testing.T) {
 	t.Parallel()
-	logs, dir := logsIn(t, "testdata/logs/quorum-loss"), t.TempDir()
+	logs, dir := zlogtest.LogsIn(t, "testdata/logs/quorum-loss"), t.TempDir()
 	for i, log := range logs {
 		name, data := readLog(t, log)
 		lines := strings.SplitAfter(string(data), "\n")
@@ -216,7 +217,7 @@ func TestRotation_CopyStillCountsOnce(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if got, want := describeExactly(diagnoseJSON(t, "", dir)), describeExactly(diagnoseJSON(t, "", logs...)); got != want {
+	if got, want := describeExactly(zlogtest.Diagnose(t, "", dir)), describeExactly(zlogtest.Diagnose(t, "", logs...)); got != want {
 		t.Errorf("%swant:\n%s", got, want)
 	}
 }
@@ -225,11 +226,11 @@ func TestRotation_CopyStillCountsOnce(t *testing.T) {
 func TestRotation_UnrecognizedFileIsNotHealthy(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	for _, log := range logsIn(t, "testdata/logs/healthy-join") {
+	for _, log := range zlogtest.LogsIn(t, "testdata/logs/healthy-join") {
 		name, data := readLog(t, log)
 		rotate(t, filepath.Join(dir, name), []string{strings.Repeat("lorem ipsum dolor\n", 6), string(data)}, 1)
 	}
-	if r := diagnoseJSON(t, "", dir); r.Verdict != diagnosis.NotAssessable {
+	if r := zlogtest.Diagnose(t, "", dir); r.Verdict != diagnosis.NotAssessable {
 		t.Errorf("verdict %s, want %s", r.Verdict, diagnosis.NotAssessable)
 	}
 }
@@ -248,7 +249,7 @@ func TestRotation_AtDecidingLine(t *testing.T) {
 		{"before a last line that names no service", "tunnelers/backend-redeployed", "ziti dial failed", 2},
 		{"before systemd's lines about a shutdown", "networks/partial-upgrade", "Deactivated successfully", 0},
 	} {
-		logs, rotated := logsIn(t, filepath.Join("testdata", tc.dir)), t.TempDir()
+		logs, rotated := zlogtest.LogsIn(t, filepath.Join("testdata", tc.dir)), t.TempDir()
 		for _, log := range logs {
 			name, data := readLog(t, log)
 			lines := strings.SplitAfter(string(data), "\n")
@@ -258,7 +259,7 @@ func TestRotation_AtDecidingLine(t *testing.T) {
 			}
 			rotate(t, filepath.Join(rotated, name), lines, cut+tc.after)
 		}
-		got, want := describeExactly(diagnoseJSON(t, "", rotated)), describeExactly(diagnoseJSON(t, "", logs...))
+		got, want := describeExactly(zlogtest.Diagnose(t, "", rotated)), describeExactly(zlogtest.Diagnose(t, "", logs...))
 		if got != want {
 			t.Errorf("%s:\n%swant:\n%s", tc.name, got, want)
 		}

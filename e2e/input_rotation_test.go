@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
@@ -17,7 +18,7 @@ import (
 // Each log gets a random line prefix, is mixed with lines from another program and is split at random points.
 func TestInput_PrefixesNoiseAndRotationKeepDiagnosis(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	r := rand.New(rand.NewPCG(5, 24))
 	for _, name := range []string{"two-bootstrapped-join", "certificate-expired", "failover", "never-initialized"} {
 		dir := filepath.Join("testdata", "logs", name)
@@ -99,18 +100,18 @@ func rotate(t *testing.T, name string, lines []string, cut int) {
 
 func TestInput_RotationChangesNoFinding(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	r := rand.New(rand.NewPCG(9, 4))
 	for _, dir := range testscope.Sample(t, fixtureDirs(t), 8) {
 		rotated := t.TempDir()
-		for _, log := range logsIn(t, dir) {
+		for _, log := range zlogtest.LogsIn(t, dir) {
 			name, data := readLog(t, log)
 			lines := strings.SplitAfter(string(data), "\n")
 			name = strings.Replace(name, ".log.1", ".log.2", 1) // the fixture is rotated already
 			rotate(t, filepath.Join(rotated, name), lines, len(lines)*(10+r.IntN(80))/100)
 		}
-		want := describeDecision(diagnoseFixture(t, dir))
-		if got := describeDecision(diagnoseJSON(t, "", rotated)); got != want {
+		want := describeDecision(zlogtest.DiagnoseFixture(t, dir))
+		if got := describeDecision(zlogtest.Diagnose(t, "", rotated)); got != want {
 			t.Errorf("%s, rotated:\n%swant:\n%s", dir, got, want)
 		}
 	}
@@ -151,7 +152,7 @@ func TestInput_RotationAtAnyLine(t *testing.T) {
 		decide := func(cut int) string {
 			dir := t.TempDir()
 			rotate(t, filepath.Join(dir, tc.file), tc.lines, cut)
-			r := diagnoseJSON(t, "", dir)
+			r := zlogtest.Diagnose(t, "", dir)
 			return fmt.Sprintf("%d node, excerpt %t: %s", len(r.Nodes), r.Excerpt != nil, describeDecision(r))
 		}
 		want := decide(0)

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -56,7 +57,7 @@ func TestSDKApplications_DistinctiveTextCounts(t *testing.T) {
 		`level=error msg="cannot reach the ledger" error="service 'ledger' not found"`,
 	} {
 		for way, path := range billingInputs(t, everyMinute(record, 0, 40)) {
-			if r := diagnoseJSON(t, "", healthyCluster, path); r.Verdict != diagnosis.Problem {
+			if r := zlogtest.Diagnose(t, "", healthyCluster, path); r.Verdict != diagnosis.Problem {
 				t.Errorf("%s: verdict %s for %s", way, r.Verdict, record)
 			}
 		}
@@ -66,7 +67,7 @@ func TestSDKApplications_DistinctiveTextCounts(t *testing.T) {
 func TestSDKApplications_AmbiguousTextCountsOrIsNamed(t *testing.T) {
 	t.Parallel()
 	for way, path := range billingInputs(t, everyMinute(ambiguousError, 0, 40)) {
-		_, out, _ := runZlog(t, "", "diagnose", healthyCluster, path)
+		_, out, _ := zlogtest.Run(t, "", "diagnose", healthyCluster, path)
 		want := "? Not enough data: billing"
 		if way == "named file" {
 			want = "go-login-fails"
@@ -84,7 +85,7 @@ func TestSDKApplications_OtherErrorsAreOnlyNamed(t *testing.T) {
 	inputs := billingInputs(t, routine+everyMinute(ambiguousError, 30, 32))
 	inputs["named file"] = putFile(t, filepath.Join(t.TempDir(), "billing.log"), raft)
 	for way, path := range inputs {
-		_, out, _ := runZlog(t, "", "diagnose", healthyCluster, path)
+		_, out, _ := zlogtest.Run(t, "", "diagnose", healthyCluster, path)
 		if !strings.HasPrefix(out, "✔") || !strings.Contains(out, "errors from billing") {
 			t.Errorf("%s:\n%s", way, out)
 		}
@@ -103,7 +104,7 @@ func TestSDKApplications_VaultAndConsulStayIgnored(t *testing.T) {
 			name + ".log": log, "journal.log": inJournal(name, log), "compose.log": prefixLines(name+"  | ", log),
 		} {
 			path := putFile(t, filepath.Join(t.TempDir(), way), text)
-			r := diagnoseJSON(t, "", healthyCluster, path)
+			r := zlogtest.Diagnose(t, "", healthyCluster, path)
 			s := r.Sources[len(r.Sources)-1]
 			if r.Verdict != diagnosis.Healthy || s.Ignored != s.Lines || len(s.Unfamiliar) > 0 {
 				t.Errorf("%s in %s: verdict %s, %d lines ignored, %v", name, way, r.Verdict, s.Ignored, s.Unfamiliar)
@@ -116,18 +117,18 @@ func TestSDKApplications_AfterKeepsCitedWriter(t *testing.T) {
 	t.Parallel()
 	earlier := billingInputs(t, everyMinute(ambiguousError, 0, 15))
 	for way, path := range billingInputs(t, everyMinute(ambiguousError, 0, 40)) {
-		_, out, _ := runZlog(t, "", "diagnose", healthyCluster, path, "--after", earlier[way])
+		_, out, _ := zlogtest.Run(t, "", "diagnose", healthyCluster, path, "--after", earlier[way])
 		if !strings.Contains(out, "Still present") {
 			t.Errorf("%s:\n%s", way, out)
 		}
 	}
 
 	repaired := billingInputs(t, everyMinute(`level=info msg="request served"`, 15, 59))["directory"]
-	_, out, _ := runZlog(t, "", "diagnose", healthyCluster, repaired, "--after", earlier["directory"])
-	checkText(t, out, "Resolved", "Include the log")
+	_, out, _ := zlogtest.Run(t, "", "diagnose", healthyCluster, repaired, "--after", earlier["directory"])
+	zlogtest.CheckText(t, out, "Resolved", "Include the log")
 
-	_, out, _ = runZlog(t, "", "diagnose", healthyCluster+"/ctrl1.log", "--after", earlier["directory"])
-	checkText(t, out, "Not enough data", "Resolved")
+	_, out, _ = zlogtest.Run(t, "", "diagnose", healthyCluster+"/ctrl1.log", "--after", earlier["directory"])
+	zlogtest.CheckText(t, out, "Not enough data", "Resolved")
 }
 
 func TestAfter_NodeOfAnotherKindResolvesNothing(t *testing.T) {
@@ -139,7 +140,7 @@ func TestAfter_NodeOfAnotherKindResolvesNothing(t *testing.T) {
 		`file="github.com/openziti/ziti/controller/network/network.go:547"`, 15, 59)
 	earlier := putFile(t, filepath.Join(t.TempDir(), "east.log"), router)
 	for _, name := range []string{"ctrl1.log", "east.log"} {
-		code, out, _ := runZlog(t, "", "diagnose", putFile(t, filepath.Join(t.TempDir(), name), controller), "--after", earlier)
+		code, out, _ := zlogtest.Run(t, "", "diagnose", putFile(t, filepath.Join(t.TempDir(), name), controller), "--after", earlier)
 		if code != 2 || !strings.Contains(out, "Include the log from east") {
 			t.Errorf("%s: exit status %d:\n%s", name, code, out)
 		}
@@ -167,7 +168,7 @@ signatures:
 	} {
 		journal := strings.Repeat(inJournal("ziti", infoLine), 3) + c.lines
 		for _, command := range [][]string{{"diagnose"}, {"diagnose", "--follow"}} {
-			_, out, _ := runZlog(t, journal, slices.Concat(command, c.flags)...)
+			_, out, _ := zlogtest.Run(t, journal, slices.Concat(command, c.flags)...)
 			if !strings.Contains(strings.Join(strings.Fields(out), " "), c.want) {
 				t.Errorf("%s, %v: no %q in:\n%s", c.name, command, c.want, out)
 			}
@@ -181,7 +182,7 @@ func TestSDKApplications_IgnoredNameStaysOutOfBundles(t *testing.T) {
 	log := putFile(t, filepath.Join(dir, "journal.log"),
 		inJournal("ziti", infoLine)+inJournal("plantedword", everyMinute(ambiguousError, 0, 5)))
 	archive := filepath.Join(dir, "bundle.tar.gz")
-	runZlog(t, "", "bundle", "-o", archive, log)
+	zlogtest.Run(t, "", "bundle", "-o", archive, log)
 	if _, data := readLog(t, archive); strings.Contains(string(data), "plantedword") {
 		t.Error("the bundle names an ignored program")
 	}

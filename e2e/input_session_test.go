@@ -1,10 +1,10 @@
 package e2e
 
 import (
-	"encoding/json"
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -17,27 +17,6 @@ const (
 	browzerStart = `{"level":"info","message":"ziti-browzer-bootstrapper initializing",` +
 		`"timestamp":"2026-03-03T10:00:00.500Z","version":"0.70.0"}` + "\n"
 )
-
-// diagnosePasted returns the result for text on standard input, and the IDs of its findings, with those of unknown
-// errors shortened and the resolved ones marked.
-func diagnosePasted(t *testing.T, text string) (r diagnosis.Result, findings string) {
-	t.Helper()
-	_, out, errOut := runZlog(t, text, "diagnose", "-o", "json")
-	if err := json.Unmarshal([]byte(out), &r); err != nil {
-		t.Fatal(err, errOut)
-	}
-	var ids []string
-	for _, d := range r.Diagnoses {
-		if d.Unmatched || strings.HasPrefix(d.ID, "unknown-error-") {
-			d.ID = "unknown"
-		}
-		if d.Status == diagnosis.Resolved {
-			d.ID += "(resolved)"
-		}
-		ids = append(ids, d.ID)
-	}
-	return r, strings.Join(ids, " ")
-}
 
 func TestPasted_FindingsWithoutUnparsedLines(t *testing.T) {
 	t.Parallel()
@@ -88,7 +67,7 @@ func TestPasted_FindingsWithoutUnparsedLines(t *testing.T) {
 				"    at emitErrorNT (node:net:1924:8) {\n  code: 'X'\n}\n\nNode.js v20.11.1\n",
 			"browzer-certificate-refused"},
 	} {
-		r, got := diagnosePasted(t, c.text)
+		r, got := zlogtest.DiagnosePasted(t, c.text)
 		if got != c.want || r.Sources[0].Unparsed != 0 {
 			t.Errorf("%s: %q with %d unparsed lines, want %q", name, got, r.Sources[0].Unparsed, c.want)
 		}
@@ -103,7 +82,7 @@ func TestSession_HealthyOnlyIfCommandsSucceed(t *testing.T) {
 		created + "ziti edge update identity a\nthat did not work\n": diagnosis.NotAssessable,
 		"ziti edge create identity a\n" + restyNoise:                 diagnosis.NotAssessable,
 	} {
-		if r, _ := diagnosePasted(t, text); r.Verdict != want {
+		if r, _ := zlogtest.DiagnosePasted(t, text); r.Verdict != want {
 			t.Errorf("%s: %s, want %s", text, r.Verdict, want)
 		}
 	}
@@ -119,7 +98,7 @@ func TestPasted_AnswerKeepsErrorAndNames(t *testing.T) {
 		"/app/index.js:7\n  a.b();\n    ^\nTypeError: a.b is not a function\n    at /app/index.js:7:5\n": "stdin:1 " +
 			"uncaughtException: TypeError: a.b is not a function",
 	} {
-		_, out, _ := runZlog(t, text)
+		_, out, _ := zlogtest.Run(t, text)
 		if !strings.Contains(strings.Join(strings.Fields(out), " "), want) || strings.Contains(out, "known bug") {
 			t.Errorf("want %q and no known bug in:\n%s", want, out)
 		}
@@ -128,7 +107,7 @@ func TestPasted_AnswerKeepsErrorAndNames(t *testing.T) {
 
 func TestWinston_OtherProgramsAreNotBrowZer(t *testing.T) {
 	t.Parallel()
-	r, _ := diagnosePasted(t, `{"level":"info","message":"listening","timestamp":"2026-03-03T10:00:00.600Z"}`+"\n")
+	r, _ := zlogtest.DiagnosePasted(t, `{"level":"info","message":"listening","timestamp":"2026-03-03T10:00:00.600Z"}`+"\n")
 	if r.Sources[0].Events != 0 {
 		t.Errorf("%d records, want none", r.Sources[0].Events)
 	}

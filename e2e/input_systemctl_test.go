@@ -4,6 +4,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"zlog/e2e/zlogtest"
 )
 
 func TestInput_SystemctlStatus(t *testing.T) {
@@ -23,8 +25,8 @@ func TestInput_SystemctlStatus(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, input := range []string{name, filepath.Dir(name), "-"} {
-			_, out, errOut := runZlog(t, text, "diagnose", input)
-			checkText(t, out+errOut, c.want, c.wrong)
+			_, out, errOut := zlogtest.Run(t, text, "diagnose", input)
+			zlogtest.CheckText(t, out+errOut, c.want, c.wrong)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
@@ -16,7 +17,7 @@ import (
 // node.
 func TestInput_TruncatedLogIsNeverMisattributed(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	dirs, err := filepath.Glob(filepath.Join("testdata", "logs", "*"))
 	if err != nil {
 		t.Fatal(err)

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -53,9 +54,9 @@ func hourlyLog(name, day string, from, to int) string {
 func TestZone_NamingTheDefaultChangesNothing(t *testing.T) {
 	t.Parallel()
 	dir := writeLogs(t, withShiftedLog(t, "logs/quorum-loss", "ctrl1.log", -5*time.Hour))
-	_, want, _ := runZlog(t, "", "diagnose", "-v", dir)
+	_, want, _ := zlogtest.Run(t, "", "diagnose", "-v", dir)
 	for _, zone := range []string{"UTC", "+00:00"} {
-		if _, got, _ := runZlog(t, "", "diagnose", "-v", "--zone", zone, dir); got != want {
+		if _, got, _ := zlogtest.Run(t, "", "diagnose", "-v", "--zone", zone, dir); got != want {
 			t.Errorf("--zone %s: got\n%s\nwant\n%s", zone, got, want)
 		}
 	}
@@ -77,7 +78,7 @@ func TestZone_OfOneNode(t *testing.T) {
 		{"", []string{"--zone", "a=-01:00", "--zone", "Europe/Berlin", dir}, 7, 15},
 		{joined, []string{"--zone", "b=+02:00"}, 6, 14},
 	} {
-		r := diagnoseJSON(t, test.stdin, test.args...)
+		r := zlogtest.Diagnose(t, test.stdin, test.args...)
 		for _, s := range r.Sources {
 			if s.First.Hour() != test.first || s.Last.Hour() != test.last {
 				t.Errorf("%v: %s is from %v to %v", test.args, s.Name, s.First, s.Last)
@@ -93,7 +94,7 @@ func TestZone_OfOneNode(t *testing.T) {
 		"--zone a=: want NODE=ZONE":                           {"--zone", "a="},
 		"NODE=ZONE cannot be used with --follow":              {"--zone", "a=UTC", "--follow"},
 	} {
-		code, _, errOut := runZlog(t, "", append([]string{"diagnose", dir}, args...)...)
+		code, _, errOut := zlogtest.Run(t, "", append([]string{"diagnose", dir}, args...)...)
 		if code != 2 || !strings.Contains(errOut, want) {
 			t.Errorf("%v: exit status %d, %s", args, code, errOut)
 		}
@@ -133,7 +134,7 @@ func TestZone_EveryViewHasCorrectedTimes(t *testing.T) {
 		{[]string{"diagnose", "-v"}, true}, {[]string{"explain", "quorum-loss"}, true},
 		{[]string{"diagnose", "-o", "html"}, true}, {[]string{"diagnose", "-o", "markdown"}, true},
 	} {
-		_, out, errOut := runZlog(t, "", append(test.args, dir)...)
+		_, out, errOut := zlogtest.Run(t, "", append(test.args, dir)...)
 		out = strings.Join(strings.Fields(out), " ")
 		if original.MatchString(out) != test.hasDetails || out == "" {
 			t.Errorf("%v: want original times %t, got\n%s%s", test.args, test.hasDetails, out, errOut)
@@ -142,7 +143,7 @@ func TestZone_EveryViewHasCorrectedTimes(t *testing.T) {
 			t.Errorf("%v has uncorrected times: %q", test.args, found)
 		}
 	}
-	if r := diagnoseJSON(t, "", dir); !slices.ContainsFunc(r.Diagnoses[0].Evidence,
+	if r := zlogtest.Diagnose(t, "", dir); !slices.ContainsFunc(r.Diagnoses[0].Evidence,
 		func(e diagnosis.Evidence) bool { return e.Time.Format("15") == hour }) {
 		t.Error("the JSON report must keep the times of evidence as logged")
 	}

@@ -11,6 +11,7 @@ import (
 	"syscall"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 )
 
@@ -124,7 +125,7 @@ func (s *terminalSession) waitExit() int {
 
 // While a pipe stays open, zlog reports its progress, and Ctrl-C prints the answer for the input so far.
 func TestPipe_InterruptPrintsAnswerSoFar(t *testing.T) {
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	t.Setenv("ZLOG_PAGER", "")
 	r, w, err := os.Pipe()
 	if err != nil {

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 )
 
@@ -17,8 +18,8 @@ func TestLimits_AnswerSaysWhenAPeriodWasGivenUp(t *testing.T) {
 			log.WriteString(zrokLine(time.Duration(i)*7*time.Minute, "error",
 				"An error occurred (open /dev/tty: no such device or address)"))
 		}
-		_, out, _ := runZlog(t, log.String())
-		if strings.Contains(unwrap(out), "were not analyzed") != want {
+		_, out, _ := zlogtest.Run(t, log.String())
+		if strings.Contains(zlogtest.Unwrap(out), "were not analyzed") != want {
 			t.Errorf("with %d episodes:\n%s", episodes, out)
 		}
 	}
@@ -26,7 +27,7 @@ func TestLimits_AnswerSaysWhenAPeriodWasGivenUp(t *testing.T) {
 
 func TestLimits_OnlyUnusedSignaturesAreOnlyCounted(t *testing.T) {
 	t.Parallel()
-	set := builtInPack(t)
+	set := zlogtest.Rules(t)
 	for id, want := range map[string]bool{
 		"tls-handshake-failed":  true,
 		"idle-circuits-checked": true,

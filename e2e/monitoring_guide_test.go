@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 )
@@ -31,7 +32,7 @@ var monitoringGuideTexts = []struct{ page, logged, signature string }{
 
 func TestMonitoringGuide_TextsMatch(t *testing.T) {
 	t.Parallel()
-	set := builtInPack(t)
+	set := zlogtest.Rules(t)
 	m := set.Matcher()
 	for _, x := range monitoringGuideTexts {
 		t.Run(x.page, func(t *testing.T) {
@@ -40,7 +41,7 @@ func TestMonitoringGuide_TextsMatch(t *testing.T) {
 				logged = x.page
 			}
 			var ids []string
-			forEachRecord(controllerLine("warning", logged, 0), func(e *event.Event) {
+			zlogtest.ForEachRecord(controllerLine("warning", logged, 0), func(e *event.Event) {
 				for _, got := range m.Match(e) {
 					ids = append(ids, got.Signature)
 				}
@@ -74,7 +75,7 @@ var monitoringGuideSymptoms = map[string][]string{
 
 func TestMonitoringGuide_SymptomsHaveRules(t *testing.T) {
 	t.Parallel()
-	set := builtInPack(t)
+	set := zlogtest.Rules(t)
 	if len(monitoringGuideSymptoms) != 7 {
 		t.Errorf("%d symptoms", len(monitoringGuideSymptoms))
 	}
@@ -101,7 +102,7 @@ func TestMonitoringGuide_FlappingConnectionIsReported(t *testing.T) {
 		log  string
 		want bool
 	}{"five in ten minutes": {log(5, 120), true}, "one": {log(1, 1), false}, "one in an hour": {log(5, 3600), false}} {
-		_, out, errOut := runZlog(t, x.log, "diagnose", "-o", "json")
+		_, out, errOut := zlogtest.Run(t, x.log, "diagnose", "-o", "json")
 		var r diagnosis.Result
 		if err := json.Unmarshal([]byte(out), &r); err != nil {
 			t.Fatal(err, errOut)
@@ -128,7 +129,7 @@ func TestMonitoringGuide_BenignEventsRaiseNoAlarm(t *testing.T) {
 			`{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T03:00:05.000000001Z","eventType":"leadership.lost","index":8,"leaderId":"ctrl2"}` + "\n",
 		"a follower that answers 429": start + controllerLine("info", "health check: GET /health-checks/controller/raft 429", 60),
 	} {
-		if code, out, errOut := runZlog(t, log, "diagnose"); code != 0 || !strings.HasPrefix(out, "✔ No problems found") {
+		if code, out, errOut := zlogtest.Run(t, log, "diagnose"); code != 0 || !strings.HasPrefix(out, "✔ No problems found") {
 			t.Errorf("%s: exit %d\n%s%s", name, code, out, errOut)
 		}
 	}
@@ -136,7 +137,7 @@ func TestMonitoringGuide_BenignEventsRaiseNoAlarm(t *testing.T) {
 
 func TestPack_DiagnosesAreComplete(t *testing.T) {
 	t.Parallel()
-	set := builtInPack(t)
+	set := zlogtest.Rules(t)
 	for _, d := range set.Diagnoses {
 		if d.CauseText() == "" || d.Summary == "" || len(d.Remedy.Get()) == 0 || len(d.Confirm.Get()) == 0 || len(d.Alternatives.Get()) == 0 || len(d.References) == 0 {
 			t.Errorf("%s lacks a cause, summary, remedy, verification step, alternative or reference", d.ID)
@@ -149,7 +150,7 @@ const routineJournalLine = `2026-11-22T03:00:00.000000+0000 york ziti[7]: ` +
 
 func TestMetrics_LogWithoutKnownMessagesHasTimestamp(t *testing.T) {
 	t.Parallel()
-	_, out, _ := runZlog(t, routineJournalLine, "diagnose", "-o", "prometheus")
+	_, out, _ := zlogtest.Run(t, routineJournalLine, "diagnose", "-o", "prometheus")
 	for _, want := range []string{`_timestamp_seconds{node="york"} 1795316400`, "zlog_nodes 1", "zlog_verdict_reason{"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("%s is missing:\n%s", want, out)

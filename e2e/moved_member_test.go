@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -21,11 +22,11 @@ func TestMovedMember_StepsSpareLeaderAndKeepSuffrage(t *testing.T) {
 		"testdata/raft/not-listening":        "add --voter=false",
 		"testdata/raft/moved":                "list, add --voter=true",
 	} {
-		d := diagnoseJSON(t, "", dir).Diagnoses[0]
+		d := zlogtest.Diagnose(t, "", dir).Diagnoses[0]
 		var later []diagnosis.Step
-		if i := stepWith(d.Remediation, "later, first start or add voters"); i >= 0 {
-			later = partsOf(d.Remediation, d.Remediation[i].Number)
-			checkText(t, stepsText(later), `a majority runs without it.*while the controller leads.*cluster add `, "")
+		if i := zlogtest.StepWith(d.Remediation, "later, first start or add voters"); i >= 0 {
+			later = zlogtest.PartsOf(d.Remediation, d.Remediation[i].Number)
+			zlogtest.CheckText(t, zlogtest.StepsText(later), `a majority runs without it.*while the controller leads.*cluster add `, "")
 		}
 
 		var got []string
@@ -41,21 +42,5 @@ func TestMovedMember_StepsSpareLeaderAndKeepSuffrage(t *testing.T) {
 		if d.ID != "advertise-address-changed" || len(d.Remediation) == 0 || strings.Join(got, ", ") != want {
 			t.Errorf("%s: %s with the commands %q, want %q", dir, d.ID, got, want)
 		}
-	}
-}
-
-// A step that adds a former or current member must not promote a non-voter without saying so.
-func TestPackCommands_AddingAgainMindsSuffrage(t *testing.T) {
-	t.Parallel()
-	addsAgain, seen := regexp.MustCompile(`(?i)\bagain\b|re-add`), 0
-	for _, c := range plainCommands(t) {
-		if strings.Contains(c.command, "cluster add") && addsAgain.MatchString(c.step.Do) {
-			if seen++; !strings.Contains(c.command+c.step.Do, "--voter=") && !strings.Contains(c.step.Do, "non-voter") {
-				t.Errorf("%s: %q makes a non-voter a voter", c.ruleID, c.step.Do)
-			}
-		}
-	}
-	if seen < 5 {
-		t.Errorf("only %d steps add a member again", seen)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 )
 
@@ -43,7 +44,7 @@ var lineMutations = []func(r *rand.Rand, lines []string, from, to int) []string{
 // mutateLogs writes damaged copies of the logs in dir to a new directory, and returns it.
 func mutateLogs(t *testing.T, r *rand.Rand, dir string) string {
 	out := t.TempDir()
-	for _, log := range logsIn(t, dir) {
+	for _, log := range zlogtest.LogsIn(t, dir) {
 		name, data := readLog(t, log)
 		lines := strings.SplitAfter(string(data), "\n")
 		for n := r.IntN(4); n > 0 && len(lines) > 0; n-- {
@@ -61,7 +62,7 @@ func mutateLogs(t *testing.T, r *rand.Rand, dir string) string {
 // The whole analysis and every view of it survive damaged logs. ZLOG_MUTATIONS sets the number of seeds per fixture.
 func TestMutatedLogs_CauseNoInternalError(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	seeds, _ := strconv.Atoi(os.Getenv("ZLOG_MUTATIONS"))
 	views := [][]string{
 		{"diagnose", "-v"}, {"diagnose", "-o", "html"}, {"diagnose", "--since", "20s"}, {"timeline"}, {"state"}, {"dial"},
@@ -72,7 +73,7 @@ func TestMutatedLogs_CauseNoInternalError(t *testing.T) {
 			for seed := range max(seeds, 3) {
 				r := rand.New(rand.NewPCG(uint64(i), uint64(seed)))
 				args := append(slices.Clone(views[r.IntN(len(views))]), mutateLogs(t, r, dir))
-				if code, out, errOut := runZlog(t, "", args...); strings.Contains(errOut, "internal error") || out+errOut == "" {
+				if code, out, errOut := zlogtest.Run(t, "", args...); strings.Contains(errOut, "internal error") || out+errOut == "" {
 					t.Errorf("seed %d: %v: exit status %d: %s", seed, args, code, errOut)
 				}
 			}
@@ -83,7 +84,7 @@ func TestMutatedLogs_CauseNoInternalError(t *testing.T) {
 // A record is held until its continuation lines are known, which must not put it after a line from systemd.
 func TestTunnelerRestart_IsNoClockJump(t *testing.T) {
 	t.Parallel()
-	code, out, errOut := runZlog(t, `2026-03-05T08:10:00+0000 gw ziti-edge-tunnel[411]: (411)[    90210.004]    WARN ziti-edge-tunnel:ziti-edge-tunnel.c:1165 on_exit_signal() received signal: Terminated
+	code, out, errOut := zlogtest.Run(t, `2026-03-05T08:10:00+0000 gw ziti-edge-tunnel[411]: (411)[    90210.004]    WARN ziti-edge-tunnel:ziti-edge-tunnel.c:1165 on_exit_signal() received signal: Terminated
 2026-03-05T08:10:20+0000 gw systemd[1]: Started ziti-edge-tunnel.service - Ziti Edge Tunnel.
 `, "-v")
 	if code != 0 || errOut != "" || !strings.HasPrefix(out, "✔ No problems found\n") || !strings.Contains(out, "started back up") {

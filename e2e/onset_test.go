@@ -3,6 +3,8 @@ package e2e
 import (
 	"strings"
 	"testing"
+
+	"zlog/e2e/zlogtest"
 )
 
 func TestOnset_IsNotWhereTheLogsBegin(t *testing.T) {
@@ -26,7 +28,7 @@ func TestOnset_IsNotWhereTheLogsBegin(t *testing.T) {
 // The logs are from lab/network, and begin after the control port was blocked.
 func TestOnset_ConnectionThatTimesOutLateLeads(t *testing.T) {
 	t.Parallel()
-	d := diagnoseJSON(t, "", "e2e/testdata/causes/late-timeout").Diagnoses[0]
+	d := zlogtest.Diagnose(t, "", "e2e/testdata/causes/late-timeout").Diagnoses[0]
 	if d.ID != "router-cannot-reach-controller" || !d.FromAtLeast {
 		t.Errorf("got %s with FromAtLeast = %v", d.ID, d.FromAtLeast)
 	}
@@ -34,7 +36,7 @@ func TestOnset_ConnectionThatTimesOutLateLeads(t *testing.T) {
 
 func TestOnset_StartIsNoCauseIfDialsWorkedAfterIt(t *testing.T) {
 	t.Parallel()
-	if d := diagnoseJSON(t, "", "testdata/claims/host-times-out").Diagnoses[0]; strings.Contains(d.Summary, "started") {
+	if d := zlogtest.Diagnose(t, "", "testdata/claims/host-times-out").Diagnoses[0]; strings.Contains(d.Summary, "started") {
 		t.Errorf("the summary blames a start: %s", d.Summary)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -17,19 +18,19 @@ func secondsAfterEight(n int) string {
 func (logs dialLogs) failDial(second int, controller, router, client string) {
 	const reason = "service sv1 has no terminators"
 	at, conn := secondsAfterEight(second), fmt.Sprint(second)
-	logs[controller] += goLine(at, "error", "responded with error", "operation", "create.circuit", "error", reason)
-	logs[router] += goLine(at, "warning", "failed to dial fabric", "connId", conn, "error", reason)
-	logs[client] += cLine(at, "ERROR", "conn[0."+conn+"/x/Connecting](billing) failed to connect, reason="+reason)
+	logs[controller] += zlogtest.GoLine(at, "error", "responded with error", "operation", "create.circuit", "error", reason)
+	logs[router] += zlogtest.GoLine(at, "warning", "failed to dial fabric", "connId", conn, "error", reason)
+	logs[client] += zlogtest.CLine(at, "ERROR", "conn[0."+conn+"/x/Connecting](billing) failed to connect, reason="+reason)
 }
 
 // continueWorking adds a successful dial, and extends every log by two hours.
 func (logs dialLogs) continueWorking() {
-	logs["host.log"] += cLine("08:30:00", "INFO", "hosted_service[billing] client[anna] dst_addr[tcp:10.1.1.5:5432]: incoming connection")
+	logs["host.log"] += zlogtest.CLine("08:30:00", "INFO", "hosted_service[billing] client[anna] dst_addr[tcp:10.1.1.5:5432]: incoming connection")
 	for name, text := range logs {
 		if text[0] == '{' {
-			logs[name] += goLine("10:30:00", "info", "still running as "+name)
+			logs[name] += zlogtest.GoLine("10:30:00", "info", "still running as "+name)
 		} else {
-			logs[name] += cLine("10:30:00", "INFO", "still running as "+name)
+			logs[name] += zlogtest.CLine("10:30:00", "INFO", "still running as "+name)
 		}
 	}
 }
@@ -38,8 +39,8 @@ func TestImpact_RestartExcusesOnlyBriefOutage(t *testing.T) {
 	t.Parallel()
 	for minutes, want := range map[int]diagnosis.Verdict{2: diagnosis.Healthy, 12: diagnosis.Problem} {
 		logs := workingNetwork()
-		logs["router-b.log"] += goLine("08:00:00", "info", "shutting down ziti router") +
-			goLine(secondsAfterEight(minutes*60), "info", "starting ziti router", "routerId", "rb")
+		logs["router-b.log"] += zlogtest.GoLine("08:00:00", "info", "shutting down ziti router") +
+			zlogtest.GoLine(secondsAfterEight(minutes*60), "info", "starting ziti router", "routerId", "rb")
 		for second := 10; second < minutes*60; second += 30 {
 			logs.failDial(second, "ctrl1.log", "router-a.log", "client.log")
 		}
@@ -94,7 +95,7 @@ func TestImpact_UnrelatedFailureDuringOutageIsNoFinding(t *testing.T) {
 	for second := 0; second < 1200; second += 30 {
 		logs.failDial(second, "ctrl1.log", "router-a.log", "client.log")
 	}
-	logs["router-b.log"] += goLine("08:15:15", "warning", "failed to dial fabric", "connId", "7", "error", "invalid session")
+	logs["router-b.log"] += zlogtest.GoLine("08:15:15", "warning", "failed to dial fabric", "connId", "7", "error", "invalid session")
 	logs.continueWorking()
 	if got := describeDecision(diagnoseFiles(t, logs)); strings.Contains(got, "dial-session-unknown-to-controller") {
 		t.Error(got)
@@ -106,7 +107,7 @@ func TestImpact_IsolatedFailureIsNoIncident(t *testing.T) {
 	logs := workingNetwork()
 	logs.continueWorking()
 	for _, at := range []string{"10:30:01", "10:30:09", "10:55:00"} {
-		logs["ctrl1.log"] += goLine(at, "error", "could not authenticate, password does not match", "username", "ops")
+		logs["ctrl1.log"] += zlogtest.GoLine(at, "error", "could not authenticate, password does not match", "username", "ops")
 	}
 	if r := diagnoseFiles(t, logs); r.Verdict != diagnosis.Healthy || r.Interruptions == nil {
 		t.Errorf("%sinterruptions: %+v", describeDecision(r), r.Interruptions)
@@ -120,10 +121,10 @@ func TestImpact_MistypedPasswordDuringOutageIsNoFinding(t *testing.T) {
 	logs := workingNetwork()
 	logs.continueWorking()
 	for second := 9030; second < 10200; second += 30 {
-		logs["host.log"] += cLine(secondsAfterEight(second), "ERROR",
+		logs["host.log"] += zlogtest.CLine(secondsAfterEight(second), "ERROR",
 			"hosted_service[billing] client[anna]: connect to tcp:10.1.1.5:5432 failed: connection refused")
 	}
-	logs["ctrl1.log"] += goLine("10:49:35", "error", "could not authenticate, password does not match", "username", "ops")
+	logs["ctrl1.log"] += zlogtest.GoLine("10:49:35", "error", "could not authenticate, password does not match", "username", "ops")
 	r := diagnoseFiles(t, logs)
 	if got := describeDecision(r); r.Verdict != diagnosis.Problem || strings.Contains(got, "login-wrong-password") {
 		t.Error(got)
@@ -137,7 +138,7 @@ func TestImpact_LateMistypedPasswordIsNotTheCause(t *testing.T) {
 	for second := 9030; second < 10200; second += 30 {
 		logs.failDial(second, "ctrl1.log", "router-a.log", "client.log")
 	}
-	logs["ctrl1.log"] += goLine("10:49:35", "error", "could not authenticate, password does not match", "username", "ops")
+	logs["ctrl1.log"] += zlogtest.GoLine("10:49:35", "error", "could not authenticate, password does not match", "username", "ops")
 	if got := describeDecision(diagnoseFiles(t, logs)); strings.Contains(got, "login-wrong-password") {
 		t.Error(got)
 	}
@@ -148,7 +149,7 @@ func TestImpact_GreenAnswerMentionsFailureWithoutRecovery(t *testing.T) {
 	logs := workingNetwork()
 	logs.continueWorking()
 	for i := range 300 {
-		logs["router-b.log"] += goLine("10:30:00", "info", fmt.Sprint("still running ", i))
+		logs["router-b.log"] += zlogtest.GoLine("10:30:00", "info", fmt.Sprint("still running ", i))
 	}
 	logs.failDial(9030, "ctrl1.log", "router-a.log", "client.log")
 	if r := diagnoseFiles(t, logs); r.Verdict != diagnosis.Healthy || len(r.Unrecovered) != 1 || r.Unrecovered[0].Failed != 1 {
@@ -160,7 +161,7 @@ func TestImpact_GreenAnswerMentionsLostPeer(t *testing.T) {
 	t.Parallel()
 	const note = "ctrl1 lost the connection to ctrl2 at"
 	peerLine := func(at, msg string) string {
-		return goLine(at, "info", msg, "peerId", "ctrl2", "peerAddr", "tls:ctrl2.example:6262")
+		return zlogtest.GoLine(at, "info", msg, "peerId", "ctrl2", "peerAddr", "tls:ctrl2.example:6262")
 	}
 	for name, c := range map[string]struct {
 		lines     string
@@ -173,7 +174,7 @@ func TestImpact_GreenAnswerMentionsLostPeer(t *testing.T) {
 		logs := workingNetwork()
 		logs["ctrl1.log"] += peerLine("07:00:05", "peer connected") + c.lines
 		logs.continueWorking()
-		code, out, _ := runZlog(t, "", logs.write(t, ""))
+		code, out, _ := zlogtest.Run(t, "", logs.write(t, ""))
 		if code != 0 || strings.Contains(out, note) != c.mentioned {
 			t.Errorf("%s: exit status %d\n%s", name, code, out)
 		}
@@ -189,7 +190,7 @@ func TestOutage_WarningsOnlyLogEndsFailureWhenRetriesStop(t *testing.T) {
 		logs := workingNetwork()
 		logs.continueWorking()
 		for i := range tc.retries {
-			logs["laptop.log"] += cLine(secondsAfterEight(30*i), "ERROR", "ch[0] failed to connect to ER[er-a] [-110/connection timed out]")
+			logs["laptop.log"] += zlogtest.CLine(secondsAfterEight(30*i), "ERROR", "ch[0] failed to connect to ER[er-a] [-110/connection timed out]")
 		}
 		if got := describeIncidents(diagnoseFiles(t, logs), false); !strings.Contains(got, tc.want) || (got == "") != (tc.want == "") {
 			t.Errorf("%d retries: got %q, want %q", tc.retries, got, tc.want)
@@ -199,13 +200,13 @@ func TestOutage_WarningsOnlyLogEndsFailureWhenRetriesStop(t *testing.T) {
 
 func TestOutage_RouterThatLogsNoRedials(t *testing.T) {
 	t.Parallel()
-	lost := goLine("07:00:00", "info", "starting ziti router", "routerId", "ra") + goLine("08:00:00", "info", "underlay closed",
+	lost := zlogtest.GoLine("07:00:00", "info", "starting ziti router", "routerId", "ra") + zlogtest.GoLine("08:00:00", "info", "underlay closed",
 		"func", "ctrlchan.(*DialCtrlChannel).HandleUnderlayClose", "id", "ch{ctrl/ctrl1}->u{classic}->i{ctrl1/a}", "underlays", "{}")
 	for i := range 300 {
-		lost += goLine(secondsAfterEight(10*i), "info", "still running")
+		lost += zlogtest.GoLine(secondsAfterEight(10*i), "info", "still running")
 	}
 	for reconnected, want := range map[string]diagnosis.Status{"ctrl1": diagnosis.Resolved, "ctrl2": diagnosis.Ongoing} {
-		r := diagnoseJSON(t, lost+goLine("09:00:00", "info", "resending link states after reconnect", "ctrlId", reconnected))
+		r := zlogtest.Diagnose(t, lost+zlogtest.GoLine("09:00:00", "info", "resending link states after reconnect", "ctrlId", reconnected))
 		if len(r.Diagnoses) == 0 || r.Diagnoses[0].Status != want {
 			t.Errorf("reconnected to %s: %s", reconnected, describeDecision(r))
 		}
@@ -217,7 +218,7 @@ func TestImpact_LaptopWakesAsTheLogsEnd(t *testing.T) {
 	logs := workingNetwork()
 	logs.continueWorking()
 	for i := range 4 {
-		logs["client.log"] += cLine(secondsAfterEight(9000+5*i), "WARN",
+		logs["client.log"] += zlogtest.CLine(secondsAfterEight(9000+5*i), "WARN",
 			"ctrl[https://ctrl.example:1280] request[/version] failed: -3008(unknown node or service)")
 	}
 	if r := diagnoseFiles(t, logs); r.Reason != diagnosis.EndsFailing || r.Interruptions == nil {
@@ -232,11 +233,13 @@ func TestImpact_LinkOutageAlarmsIfDialsHadNoPath(t *testing.T) {
 	t.Parallel()
 	for dials, want := range map[int]diagnosis.Verdict{0: diagnosis.Healthy, 3: diagnosis.Problem} {
 		logs := workingNetwork()
-		up := func(at string) string { return goLine(at, "info", "link registered", "dest", "rb", "newLinkId", "l1") }
-		logs["router-a.log"] += up("07:00:05") + goLine("08:00:00", "info", "link closed", "linkId", "l1",
+		up := func(at string) string {
+			return zlogtest.GoLine(at, "info", "link registered", "dest", "rb", "newLinkId", "l1")
+		}
+		logs["router-a.log"] += up("07:00:05") + zlogtest.GoLine("08:00:00", "info", "link closed", "linkId", "l1",
 			"routerId", "rb", "func", "handler_link.(*closeHandler).HandleClose") + up("08:20:00")
 		for i := range dials {
-			logs["client.log"] += cLine(secondsAfterEight(120+400*i), "ERROR",
+			logs["client.log"] += zlogtest.CLine(secondsAfterEight(120+400*i), "ERROR",
 				"conn[0.1/x/Connecting](billing) failed to connect, reason=can't route from ra -> rb")
 		}
 		logs.continueWorking()
@@ -262,11 +265,11 @@ func TestImpact_PauseInDemandIsNoRecovery(t *testing.T) {
 func TestImpact_RareDialsOfClientThatLogsSuccesses(t *testing.T) {
 	t.Parallel()
 	started := func(minute int) string {
-		return goLine(secondsAfterEight(minute*60), "info", "tunnel started", "circuitId", fmt.Sprint("c", minute),
+		return zlogtest.GoLine(secondsAfterEight(minute*60), "info", "tunnel started", "circuitId", fmt.Sprint("c", minute),
 			"dst-local", "zitiConn connId=7 svcId=billing sourceIdentity=")
 	}
 	failed := func(minute int) string {
-		return goLine(secondsAfterEight(minute*60), "error", "tunnel failed", "service", "billing",
+		return zlogtest.GoLine(secondsAfterEight(minute*60), "error", "tunnel failed", "service", "billing",
 			"error", "unable to dial service 'billing' (dial failed: service sv1 has no terminators)")
 	}
 	var before string
@@ -294,7 +297,7 @@ func TestImpact_SustainedOutageSeenOnlyByItsHost(t *testing.T) {
 	t.Parallel()
 	logs := workingNetwork()
 	for _, second := range []int{0, 60, 160, 180, 320, 380, 440, 500} {
-		logs["host.log"] += cLine(secondsAfterEight(second), "ERROR",
+		logs["host.log"] += zlogtest.CLine(secondsAfterEight(second), "ERROR",
 			"hosted_service[billing] client[anna]: connect to tcp:10.1.1.5:5432 failed: connection refused")
 	}
 	logs.continueWorking()
@@ -306,16 +309,16 @@ func TestImpact_SustainedOutageSeenOnlyByItsHost(t *testing.T) {
 func TestImpact_ReconnectToOneControllerLeavesAnotherDown(t *testing.T) {
 	t.Parallel()
 	channel := func(id string) string { return "u{reconnecting}->i{" + id + "/a1} @tls:" + id + ".example:6262" }
-	log := goLine("07:00:01", "info", "starting ziti router", "routerId", "ra") +
-		goLine("08:00:00", "error", "rx error. closed peer and starting reconnection process", "_context", channel("ctrl3"), "error", "EOF")
+	log := zlogtest.GoLine("07:00:01", "info", "starting ziti router", "routerId", "ra") +
+		zlogtest.GoLine("08:00:00", "error", "rx error. closed peer and starting reconnection process", "_context", channel("ctrl3"), "error", "EOF")
 	for second := 5; second <= 900; second += 5 {
-		log += goLine(secondsAfterEight(second), "error",
+		log += zlogtest.GoLine(secondsAfterEight(second), "error",
 			"reconnection attempt [#1] failed (dial tcp 192.0.2.3:6262: connect: connection refused)", "_context", channel("ctrl3"))
 	}
 	for id, want := range map[string]diagnosis.Status{"ctrl2": diagnosis.Ongoing, "ctrl3": diagnosis.Resolved} {
-		r := diagnoseFiles(t, dialLogs{"router.log": log + goLine("08:15:01", "info", "reconnected", "_context", channel(id)) +
-			goLine("08:15:01", "info", "resending link states after reconnect", "ctrlId", id) +
-			goLine("08:15:01", "info", "received server hello, replying")})
+		r := diagnoseFiles(t, dialLogs{"router.log": log + zlogtest.GoLine("08:15:01", "info", "reconnected", "_context", channel(id)) +
+			zlogtest.GoLine("08:15:01", "info", "resending link states after reconnect", "ctrlId", id) +
+			zlogtest.GoLine("08:15:01", "info", "received server hello, replying")})
 		if r.Diagnoses[0].Status != want {
 			t.Errorf("reconnected to %s: %s", id, describeDecision(r))
 		}

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"zlog/e2e/zlogtest"
 )
 
 // checkAnswer fails unless an answer has every phrase, except those that begin with "!", which it must not have.
@@ -32,10 +34,10 @@ func TestOwnValues_PodAndNamespaceOfPastedOutput(t *testing.T) {
 		"ok-0   1/1   Running   0   4m\ner1-0   0/1   ImagePullBackOff   0   9m\n":       "describe pod er1-0",
 		"Name:   ctrl1-0\nNamespace:   core\n      Reason:       OOMKilled\n":            "-n core describe pod ctrl1-0",
 	} {
-		_, out, _ := runZlog(t, text)
+		_, out, _ := zlogtest.Run(t, text)
 		checkAnswer(t, out, want)
 	}
-	_, out, _ := runZlog(t, "quuxco   2m   Warning   Failed   pod/quuxgate-0"+pull, "report", "-o", "json")
+	_, out, _ := zlogtest.Run(t, "quuxco   2m   Warning   Failed   pod/quuxgate-0"+pull, "report", "-o", "json")
 	checkAnswer(t, out, "describe pod", "!quux")
 }
 
@@ -70,11 +72,11 @@ func TestOwnValues_FromTheStartupLine(t *testing.T) {
 		{strings.Replace(routerStartup, "/srv/quuxco/", "", 1), invalidProxy, "'^proxy' <configuration>"},
 	} {
 		log := failingLog(c.first, c.failure, unwrapped)
-		_, out, _ := runZlog(t, log)
+		_, out, _ := zlogtest.Run(t, log)
 		checkAnswer(t, out, "Next steps", c.want)
-		_, out, _ = runZlog(t, log, "report", "-o", "json")
+		_, out, _ = zlogtest.Run(t, log, "report", "-o", "json")
 		checkAnswer(t, out, `"command"`, "!quuxco")
-		_, out, _ = runZlog(t, log, "report", "-o", "json", "--level", "strict")
+		_, out, _ = zlogtest.Run(t, log, "report", "-o", "json", "--level", "strict")
 		checkAnswer(t, out, `"command"`, "!Xq7fTb2Lw", "!quuxco")
 	}
 }
@@ -90,7 +92,7 @@ func TestOwnValues_RouterIDOnlyForOneRouter(t *testing.T) {
 		if err := os.WriteFile(filepath.Join(dir, c.id+".log"), []byte(log), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		_, out, _ := runZlog(t, "", "--verbose", dir)
+		_, out, _ := zlogtest.Run(t, "", "--verbose", dir)
 		checkAnswer(t, out, "can no longer authenticate", "re-enroll edge-router "+c.want)
 	}
 }
@@ -105,7 +107,7 @@ func TestOwnValues_RouterIDBesideControllers(t *testing.T) {
 				`valid: current time 2026-04-02T08:01:00Z is after 2026-04-01T11:12:41Z)"`, unwrapped),
 	})
 	d := r.Diagnoses[0]
-	checkText(t, strings.Join(d.Nodes, " ")+stepsText(d.Remediation), "ctrl1.*re-enroll edge-router Xq7fTb2Lw", "")
+	zlogtest.CheckText(t, strings.Join(d.Nodes, " ")+zlogtest.StepsText(d.Remediation), "ctrl1.*re-enroll edge-router Xq7fTb2Lw", "")
 }
 
 func TestOwnValues_UnitInTheJournal(t *testing.T) {
@@ -136,9 +138,9 @@ func TestOwnValues_UnitInTheJournal(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			_, out, _ := runZlog(t, c.log)
+			_, out, _ := zlogtest.Run(t, c.log)
 			checkAnswer(t, out, "systemctl restart "+c.want+" ")
-			_, out, _ = runZlog(t, c.log, "report", "-o", "json")
+			_, out, _ = zlogtest.Run(t, c.log, "report", "-o", "json")
 			checkAnswer(t, out, "systemctl restart ", "!globex")
 		})
 	}
@@ -148,7 +150,7 @@ func TestOwnValues_SharedRuleGivesTheGoTunnelerNoPackagedUnit(t *testing.T) {
 	t.Parallel()
 	const inTunnel = `"file":"github.com/openziti/ziti/ziti/tunnel/root.go:1",`
 	log := failingLog(inTunnel+`"msg":"loading identity: a.json"`, inTunnel+`"msg":"invalid --log-* flags"`, unwrapped)
-	_, out, _ := runZlog(t, log)
+	_, out, _ := zlogtest.Run(t, log)
 	checkAnswer(t, out, "systemctl cat <unit>", "!ziti-edge-tunnel")
 }
 
@@ -161,9 +163,9 @@ func TestOwnValues_OnlyFileIsNotAHost(t *testing.T) {
 	if err := os.WriteFile(file, []byte(log), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	_, out, _ := runZlog(t, "", file)
+	_, out, _ := zlogtest.Run(t, "", file)
 	checkAnswer(t, strings.ReplaceAll(out, "ticket77.txt", ""), "Controller's disk is full", "!ticket77")
-	if got := diagnoseJSON(t, "", file).Nodes[0].Name; got != "ticket77" {
+	if got := zlogtest.Diagnose(t, "", file).Nodes[0].Name; got != "ticket77" {
 		t.Errorf("the node is %q, which filters and baselines would not find", got)
 	}
 }

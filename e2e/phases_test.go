@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -76,7 +77,7 @@ func TestPhases_EachFaultHasItsOwnCauseAndTime(t *testing.T) {
 func TestPhases_OneFaultIsNotToldTwice(t *testing.T) {
 	t.Parallel()
 	logs, _ := filepath.Glob("e2e/testdata/relapse/*.log.gz")
-	current, _ := diagnoseJSON(t, "", logs...).Incidents()
+	current, _ := zlogtest.Diagnose(t, "", logs...).Incidents()
 	if len(current) != 1 || len(current[0].Occurrences) != 2 {
 		t.Errorf("got %d ongoing incidents, want one with two occurrences: %+v", len(current), current)
 	}
@@ -99,7 +100,7 @@ func TestPhases_WhatHappened(t *testing.T) {
 		}
 	}
 	for _, command := range []string{"diagnose", "diagnose -v", "diagnose -o markdown", "diagnose -o html", "report -o brief --level off"} {
-		_, out, errOut := runZlog(t, "", append(strings.Fields(command), dir)...)
+		_, out, errOut := zlogtest.Run(t, "", append(strings.Fields(command), dir)...)
 		if !strings.Contains(out, "What happened") || !strings.Contains(out, "host was started again.") {
 			t.Errorf("zlog %s does not tell what happened:\n%.2000s%s", command, out, errOut)
 		}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/generic"
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
@@ -60,18 +61,18 @@ func stepLabels(margins [][]string) (labels []string) {
 
 func TestPlans_AreWholeAndNumberedAlikeInEveryView(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	for dir, args := range testscope.SampleMap(t, fixtureArguments(t), 30) {
 		t.Run(filepath.ToSlash(dir), func(t *testing.T) {
 			t.Parallel()
-			r := diagnoseArguments(t, args)
+			r := zlogtest.DiagnoseArguments(t, args)
 			if len(r.Diagnoses) == 0 || isInfo(r.Diagnoses[0]) {
 				return
 			}
 
 			out := t.TempDir()
 			markdown, page := filepath.Join(out, "report.md"), filepath.Join(out, "report.html")
-			_, verbose, _ := runZlog(t, "", append([]string{"-v", "-o", "text", "-o", markdown, "-o", page}, args...)...)
+			_, verbose, _ := zlogtest.Run(t, "", append([]string{"-v", "-o", "text", "-o", markdown, "-o", page}, args...)...)
 			views := map[string]string{
 				"--verbose": verbose, "Markdown": readText(t, markdown),
 				"HTML": html.UnescapeString(htmlTag.ReplaceAllString(readText(t, page), "")),
@@ -79,12 +80,12 @@ func TestPlans_AreWholeAndNumberedAlikeInEveryView(t *testing.T) {
 
 			mayWithhold := slices.ContainsFunc(r.Diagnoses, isHedged)
 			for name, text := range views {
-				text = afterUpgrade.ReplaceAllString(unwrap(strings.ReplaceAll(text, "\\\n", "")), "")
+				text = afterUpgrade.ReplaceAllString(zlogtest.Unwrap(strings.ReplaceAll(text, "\\\n", "")), "")
 				if found := recipeReference.FindString(text); found != "" && !mayWithhold {
 					t.Errorf("%s sends the reader to %q", name, found)
 				}
 			}
-			checkNumbers(t, r.Diagnoses[0].Remediation, analyzeOnce(t, args...).answer, verbose, views["Markdown"])
+			checkNumbers(t, r.Diagnoses[0].Remediation, zlogtest.AnalyzeOnce(t, args...).Answer, verbose, views["Markdown"])
 		})
 	}
 }
@@ -129,39 +130,11 @@ func checkNumbers(t *testing.T, plan []diagnosis.Step, brief, verbose, markdown 
 	}
 }
 
-var skipToStep = regexp.MustCompile(`skip to step ([\da-z.]+)\.$`)
-
-// followChoice returns the steps that a reader performs who picks one letter in the choice with a number.
-func followChoice(plan []diagnosis.Step, number, letter string) (path []diagnosis.Step) {
-	skipTo := ""
-	for i, st := range plan {
-		rest, isInChoice := strings.CutPrefix(st.Number, number)
-		isOtherAlternative := isInChoice && rest != "" && rest[0] >= 'a' && !strings.HasPrefix(rest, letter)
-		if isOtherAlternative || skipTo != "" && st.Number != skipTo {
-			continue
-		}
-
-		path = append(path, st)
-		skipTo = ""
-		hasParts := i+1 < len(plan) && strings.HasPrefix(plan[i+1].Number, st.Number+".")
-		isMandatory := strings.Count(st.Number, ".") <= strings.Count(number, ".")+1 && isInChoice
-		if st.Next == "" || hasParts || !isMandatory {
-			continue
-		}
-
-		skipTo = "the end"
-		if m := skipToStep.FindStringSubmatch(st.Next); m != nil {
-			skipTo = m[1]
-		}
-	}
-	return path
-}
-
 func TestPlans_NoPathResetsBothClusters(t *testing.T) {
 	t.Parallel()
 	keeps, checked := regexp.MustCompile(`^to keep (\S+)'s data$`), 0
 	for dir, args := range fixtureArguments(t) {
-		for _, d := range diagnoseArguments(t, args).Diagnoses {
+		for _, d := range zlogtest.DiagnoseArguments(t, args).Diagnoses {
 			for i, choice := range d.Remediation {
 				kept, last := keeps.FindStringSubmatch(choice.Case), len(choice.Number)-1
 				inherits := i > 0 && d.Remediation[i-1].Case == choice.Case
@@ -170,7 +143,7 @@ func TestPlans_NoPathResetsBothClusters(t *testing.T) {
 				}
 
 				checked++
-				path := followChoice(d.Remediation, choice.Number[:last], choice.Number[last:])
+				path := zlogtest.FollowChoice(d.Remediation, choice.Number[:last], choice.Number[last:])
 				resets := func(st diagnosis.Step) bool { return st.Impact == diagnosis.ImpactReset && st.Member == kept[1] }
 				restores := func(st diagnosis.Step) bool { return strings.Contains(st.Command, "-from-db") }
 				for k, st := range path {
@@ -197,9 +170,9 @@ func TestPlans_PartsFitTheirOwnNode(t *testing.T) {
 		}
 	}
 
-	plan := remediation(t, dir, "--installation", "ctrl1=package", "--installation", "ctrl2=kubernetes")
-	onJoiner := generic.Filter(partsOf(plan, "3"), func(st diagnosis.Step) bool {
+	plan := zlogtest.Remediation(t, dir, "--installation", "ctrl1=package", "--installation", "ctrl2=kubernetes")
+	onJoiner := generic.Filter(zlogtest.PartsOf(plan, "3"), func(st diagnosis.Step) bool {
 		return strings.HasPrefix(st.Machine, "ctrl2")
 	})
-	checkText(t, stepsText(onJoiner), `kubectl .*--replicas=0.*--replicas=1`, `systemctl|minClusterSize`)
+	zlogtest.CheckText(t, zlogtest.StepsText(onJoiner), `kubectl .*--replicas=0.*--replicas=1`, `systemctl|minClusterSize`)
 }

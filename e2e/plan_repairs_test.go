@@ -3,6 +3,8 @@ package e2e
 import (
 	"strings"
 	"testing"
+
+	"zlog/e2e/zlogtest"
 )
 
 // Each case has what the plan of its first finding must and must not contain.
@@ -15,12 +17,12 @@ func TestPlan_RepairsItsHeadlineWithLoggedValues(t *testing.T) {
 			"\tgithub.com/openziti/ziti/router/handler_ctrl/route.go:88 +0x1f\n"
 	}
 	unsaved := func(failure string) string {
-		return goLine("08:00:00", "error", "enrollment extension could not set server pem", "error",
+		return zlogtest.GoLine("08:00:00", "error", "enrollment extension could not set server pem", "error",
 			"could not update server certificate [/srv/tls/server.pem]: open /srv/tls/server.pem: "+failure,
 			"file", "github.com/openziti/ziti/router/state/extendEnrollmentCerts.go:99")
 	}
 
-	unknown := goLine("08:00:00", "fatal", "cannot sync the shares", "error", "[GET /share][404] getShareNotFound")
+	unknown := zlogtest.GoLine("08:00:00", "fatal", "cannot sync the shares", "error", "[GET /share][404] getShareNotFound")
 
 	c := func(level, message string) string {
 		return "[2026-04-02T08:00:00.000Z] " + level + " " + message + "\n"
@@ -33,14 +35,14 @@ func TestPlan_RepairsItsHeadlineWithLoggedValues(t *testing.T) {
 		c("INFO", "ziti-sdk:ziti.c:646 ztx_init_controller() ztx[1] "+
 			"Loading ziti context with controller[https://ctrl.example.com:1280]") +
 		c("INFO", "ziti-sdk:channel.c:356 new_ziti_channel() ch[0] (er1) new channel for ztx[1] identity[anna]")
-	rejected := cLine("08:10:00", "ERROR", "ztx[/ids/work.json] failed to connect to controller due to failed to authenticate")
+	rejected := zlogtest.CLine("08:10:00", "ERROR", "ztx[/ids/work.json] failed to connect to controller due to failed to authenticate")
 
-	starts := goLine("07:00:00", "info", "starting ziti-controller", "nodeId", "ctrl1", "version", "v1.6.8")
-	served := starts + goLine("07:00:10", "info", "accepted new router connection", "routerId", "ra")
-	overloaded := goLine("08:00:00", "error", "unable to queue dial, pool full")
-	noAdmin := goLine("07:59:50", "info", "shutting down ziti-controller") +
-		goLine("08:00:00", "info", "starting ziti-controller", "nodeId", "ctrl1", "version", "v1.6.8") +
-		goLine("08:00:01", "fatal",
+	starts := zlogtest.GoLine("07:00:00", "info", "starting ziti-controller", "nodeId", "ctrl1", "version", "v1.6.8")
+	served := starts + zlogtest.GoLine("07:00:10", "info", "accepted new router connection", "routerId", "ra")
+	overloaded := zlogtest.GoLine("08:00:00", "error", "unable to queue dial, pool full")
+	noAdmin := zlogtest.GoLine("07:59:50", "info", "shutting down ziti-controller") +
+		zlogtest.GoLine("08:00:00", "info", "starting ziti-controller", "nodeId", "ctrl1", "version", "v1.6.8") +
+		zlogtest.GoLine("08:00:01", "fatal",
 			"the Ziti Edge has not been initialized via 'ziti controller edge init', no default admin exists")
 
 	for _, tc := range []struct{ name, log, want, unwanted string }{

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 	"zlog/rules"
@@ -21,7 +22,7 @@ func purposes(steps []diagnosis.Step) (all []diagnosis.Purpose) {
 
 func TestPlan_FitsTheStatusOfEveryFixture(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	clusters, _ := filepath.Glob(filepath.Join("testdata", "raft", "*", "answer.golden"))
 	dirs := fixtureDirs(t)
 	for _, golden := range clusters {
@@ -29,7 +30,7 @@ func TestPlan_FitsTheStatusOfEveryFixture(t *testing.T) {
 	}
 	counted := map[bool]int{}
 	for _, dir := range dirs {
-		findings := summary.Findings(diagnoseFixture(t, dir))
+		findings := summary.Findings(zlogtest.DiagnoseFixture(t, dir))
 		if len(findings) == 0 || findings[0].Role != diagnosis.RootCause {
 			continue
 		}
@@ -58,10 +59,10 @@ func TestPlan_HostsErrorExplainsRejectedDials(t *testing.T) {
 		logs := workingNetwork()
 		for second := 600; second < 1800; second += 30 {
 			at := secondsAfterEight(second)
-			logs["router-b.log"] += goLine(at, "error", "failure while handling route update", "error", rejected,
+			logs["router-b.log"] += zlogtest.GoLine(at, "error", "failure while handling route update", "error", rejected,
 				"circuitId", fmt.Sprint("c", second), "serviceId", "sv1")
 		}
-		logs["host.log"] += cLine(secondsAfterEight(1770), "ERROR",
+		logs["host.log"] += zlogtest.CLine(secondsAfterEight(1770), "ERROR",
 			"hosted_service[billing] client[anna]: connect to 10.1.1.5:5432 failed: "+reason)
 		steps := fmt.Sprint(firstFinding(t, logs).Remediation)
 		if !strings.Contains(steps, fix) || strings.Contains(steps, "add it to the host config") {
@@ -74,13 +75,13 @@ func TestPlan_HostsErrorExplainsRejectedDials(t *testing.T) {
 func TestPlan_OfflineRouterDoesNotExplainRejectedTokens(t *testing.T) {
 	t.Parallel()
 	logs := workingNetwork()
-	logs["ctrl1.log"] += goLine("08:10:00", "info", "connected router disabled, disconnecting router", "routerId", "rb")
+	logs["ctrl1.log"] += zlogtest.GoLine("08:10:00", "info", "connected router disabled, disconnecting router", "routerId", "rb")
 	for second := 600; second < 1800; second += 30 {
 		at := secondsAfterEight(second)
-		logs["ctrl1.log"] += goLine(at, "error", "router disabled", "routerId", "rb") +
-			goLine(at, "error", "failed to validate candidate JWT at index 0", "error",
+		logs["ctrl1.log"] += zlogtest.GoLine(at, "error", "router disabled", "routerId", "rb") +
+			zlogtest.GoLine(at, "error", "failed to validate candidate JWT at index 0", "error",
 				"audience validation failed: audience value is invalid, no audiences matched the expected audience")
-		logs["router-b.log"] += goLine(at, "error", "unable to connect controller", "error", "error connecting ctrl (EOF)")
+		logs["router-b.log"] += zlogtest.GoLine(at, "error", "unable to connect controller", "error", "error connecting ctrl (EOF)")
 	}
 	r := diagnoseFiles(t, logs)
 	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "idp-token-audience-wrong" })
@@ -96,8 +97,8 @@ func TestPlan_FileNameIsNoIdentity(t *testing.T) {
 		_, data := readLog(t, filepath.Join("testdata", "checks", "router-policy-narrowed", log+".log.gz"))
 		putFile(t, filepath.Join(dir, name+".log"), string(data))
 	}
-	steps := diagnoseJSON(t, "", dir).Diagnoses[0].Remediation
-	if stepWith(steps, "create edge-router-policy") < 0 || stepWith(steps, "export-0313") >= 0 {
+	steps := zlogtest.Diagnose(t, "", dir).Diagnoses[0].Remediation
+	if zlogtest.StepWith(steps, "create edge-router-policy") < 0 || zlogtest.StepWith(steps, "export-0313") >= 0 {
 		t.Errorf("%+v", steps)
 	}
 }
@@ -105,7 +106,7 @@ func TestPlan_FileNameIsNoIdentity(t *testing.T) {
 // "rules check" looks for unmarked risks only in steps with a purpose.
 func TestPlan_EveryStepOfThePackHasPurpose(t *testing.T) {
 	t.Parallel()
-	pack := builtInPack(t)
+	pack := zlogtest.Rules(t)
 	check := func(id string, steps []rules.RemediationStep) {
 		for _, st := range steps {
 			if st.Recipe == rules.InnerError && st.Do == "" {
@@ -141,7 +142,7 @@ func endsInOrder(plan []diagnosis.Purpose) bool {
 
 func TestPlan_HasAtMostFiveStepsInEveryFixture(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	dirs := fixtureDirs(t)
 	goldens, _ := filepath.Glob(filepath.Join("testdata", "*", "*", "answer.golden"))
 	for _, golden := range goldens {
@@ -150,7 +151,7 @@ func TestPlan_HasAtMostFiveStepsInEveryFixture(t *testing.T) {
 	slices.Sort(dirs)
 	plans := 0
 	for _, dir := range slices.Compact(dirs) {
-		plan := stepsSection.FindString(analyzeOnce(t, dir).answer)
+		plan := stepsSection.FindString(zlogtest.AnalyzeOnce(t, dir).Answer)
 		if strings.Contains(plan, "\n  1. ") {
 			plans++
 		}
@@ -166,7 +167,7 @@ func TestPlan_HasAtMostFiveStepsInEveryFixture(t *testing.T) {
 func TestPlan_ReasonActsWhereItsErrorArose(t *testing.T) {
 	t.Parallel()
 	const denied = "error creating route for [c/p1]: dial tcp 192.0.2.40:5432: connect: permission denied"
-	set := builtInPack(t)
+	set := zlogtest.Rules(t)
 	for text, want := range map[string]string{
 		denied: "the affected host",
 		"error creating route for [s/p1] on [r/r1] (" + denied + ")": "the host where the error arose",
@@ -199,9 +200,9 @@ func TestPlan_UsesWhatIsKnown(t *testing.T) {
 		{[]string{"rules", "show", "intercepted-port-not-allowed"}, "cp config.json.*update config", "an identity"},
 		{[]string{"rules", "show", "router-certificate-expired"}, "Expect: an expiry date", "Look for"},
 	} {
-		_, out, _ := runZlog(t, "", c.args...)
-		checkText(t, out, c.want, c.not)
+		_, out, _ := zlogtest.Run(t, "", c.args...)
+		zlogtest.CheckText(t, out, c.want, c.not)
 	}
-	_, out, _ := runZlog(t, invalid)
-	checkText(t, out, "the command still fails", "appears in the log")
+	_, out, _ := zlogtest.Run(t, invalid)
+	zlogtest.CheckText(t, out, "the command still fails", "appears in the log")
 }

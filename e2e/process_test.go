@@ -15,6 +15,7 @@ import (
 	"syscall"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 )
 
@@ -105,7 +106,7 @@ func TestOutput_ClosedPipeExitsQuietly(t *testing.T) {
 }
 
 func TestFollow_SignalPrintsReportAndStopsHook(t *testing.T) {
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	for sig, want := range map[syscall.Signal]string{syscall.SIGINT: "130", syscall.SIGTERM: "143"} {
 		log := putFile(t, filepath.Join(t.TempDir(), "ctrl1.log"), diskFullLine)
 		held := filepath.Join(t.TempDir(), "held")

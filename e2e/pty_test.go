@@ -18,6 +18,8 @@ import (
 	"github.com/charmbracelet/x/vt"
 	"github.com/creack/pty"
 	"golang.org/x/term"
+
+	"zlog/e2e/zlogtest"
 )
 
 // terminalSession is a zlog process on a pseudo-terminal.
@@ -220,7 +222,7 @@ func TestTUI_OnTerminal(t *testing.T) {
 	_, osc, _ := strings.Cut(s.rawOutput(), "\x1b]52;c;")
 	osc, _, _ = strings.Cut(osc, "\a")
 	copied, _ := base64.StdEncoding.DecodeString(osc)
-	step := diagnoseJSON(t, "", logPaths(t, "quorum-loss")...).Diagnoses[0].Remediation[0]
+	step := zlogtest.Diagnose(t, "", logPaths(t, "quorum-loss")...).Diagnoses[0].Remediation[0]
 	if got := string(copied); !strings.HasPrefix(got, ": 'on ") || !strings.HasSuffix(got, "'\n"+step.Command) {
 		t.Errorf("copied %q, want the step's host and %q", got, step.Command)
 	}

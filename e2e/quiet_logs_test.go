@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -15,9 +16,9 @@ func busyRouters(routers, hours int) dialLogs {
 	logs := dialLogs{}
 	for i := range routers {
 		id := fmt.Sprint("r", i)
-		log := goLine("08:00:00", "info", "terminator established", "routerId", id)
+		log := zlogtest.GoLine("08:00:00", "info", "terminator established", "routerId", id)
 		for minute := range hours * 60 {
-			log += goLine(secondsAfterEight(60*minute+i), "info", "still running as "+id)
+			log += zlogtest.GoLine(secondsAfterEight(60*minute+i), "info", "still running as "+id)
 		}
 		logs[id+".log"] = log
 	}
@@ -44,7 +45,7 @@ func TestQuiet_OnlyBusyLogEndsEarly(t *testing.T) {
 	}{
 		{"a tunneler that never paused", connects(1), 3, true},
 		{"a tunneler that was idle before", connects(40), 3, false},
-		{"only warnings", cLine("08:05:00", "WARN", "ch[0] disconnected from edge router[er-a] -4095(end of file)"), 3, false},
+		{"only warnings", zlogtest.CLine("08:05:00", "WARN", "ch[0] disconnected from edge router[er-a] -4095(end of file)"), 3, false},
 		{"one of a few logs goes on", busyRouters(12, 12)["r11.log"], 3, true},
 		{"one of many logs goes on", busyRouters(12, 12)["r11.log"], 10, false},
 	} {
@@ -61,7 +62,7 @@ func TestQuiet_LongControllerLogNeedsNoStartup(t *testing.T) {
 	for hours, want := range map[int]bool{1: true, 8: false} {
 		log := ""
 		for i := range hours * 120 {
-			log += goLine(secondsAfterEight(30*i), "info", "apply log with type *model.CreateEdgeTerminatorCmd", "index", fmt.Sprint(100+i))
+			log += zlogtest.GoLine(secondsAfterEight(30*i), "info", "apply log with type *model.CreateEdgeTerminatorCmd", "index", fmt.Sprint(100+i))
 		}
 		if r := diagnoseFiles(t, dialLogs{"ctrl1.log": log}); hasLimitation(r, "log-begins-midway") != want {
 			t.Errorf("%d hours: %+v", hours, r.NotAssessable)
@@ -74,7 +75,7 @@ func TestQuiet_LogsThatEndWithAnOutageDoNotEndTheInput(t *testing.T) {
 	logs := busyRouters(3, 4)
 	for i := range 4 {
 		for second := 3600; second < 4800; second += 20 {
-			logs[fmt.Sprint("host", i, ".log")] += cLine(secondsAfterEight(second+i), "ERROR",
+			logs[fmt.Sprint("host", i, ".log")] += zlogtest.CLine(secondsAfterEight(second+i), "ERROR",
 				"ch[0] failed to connect to ER[er-z] [-111/connection refused]")
 		}
 	}
@@ -88,7 +89,7 @@ func TestQuiet_GreenAnswerMentionsEarlierRunOfFailedDials(t *testing.T) {
 	for want, seconds := range [][]int{{0, 100}, {0, 130, 770, 790, 810, 830}} {
 		logs := busyRouters(3, 4)
 		for _, second := range seconds {
-			logs["host.log"] += cLine(secondsAfterEight(3600+second), "ERROR",
+			logs["host.log"] += zlogtest.CLine(secondsAfterEight(3600+second), "ERROR",
 				"hosted_service[billing] client[anna]: connect to tcp:10.1.1.5:5432 failed: connection refused")
 		}
 		if r := diagnoseFiles(t, logs); r.Verdict != diagnosis.Healthy || len(r.Unrecovered) != want {
@@ -101,7 +102,7 @@ func TestQuiet_LaptopWakesAsTheLogsEnd(t *testing.T) {
 	t.Parallel()
 	noDNS := func(from, to int) (log string) {
 		for second := from; second <= to; second += 10 {
-			log += cLine(secondsAfterEight(second), "ERROR", "ch[0] failed to connect to ER[er-z] [-3001/temporary failure]")
+			log += zlogtest.CLine(secondsAfterEight(second), "ERROR", "ch[0] failed to connect to ER[er-z] [-3001/temporary failure]")
 		}
 		return log
 	}
@@ -116,7 +117,7 @@ func TestQuiet_LaptopWakesAsTheLogsEnd(t *testing.T) {
 	} {
 		logs := busyRouters(3, 4)
 		for second := end - 2400; second < end-960; second += 20 {
-			logs["host.log"] += cLine(secondsAfterEight(second), "ERROR", "ch[0] failed to connect to ER[er-z] [-111/connection refused]")
+			logs["host.log"] += zlogtest.CLine(secondsAfterEight(second), "ERROR", "ch[0] failed to connect to ER[er-z] [-111/connection refused]")
 		}
 		for i, log := range c.laptops {
 			logs[fmt.Sprint("laptop", i, ".log")] = log
@@ -145,7 +146,7 @@ func TestQuiet_BriefLoginFailureIsNotBlamed(t *testing.T) {
 			delete(logs, "host.log")
 		}
 		for _, at := range c.logins {
-			logs["quiet.log"] += cLine(at, "WARN", "ztx[a.json] failed to connect to controller due to failed to authenticate")
+			logs["quiet.log"] += zlogtest.CLine(at, "WARN", "ztx[a.json] failed to connect to controller due to failed to authenticate")
 		}
 		_, d := runJSON[diagnosis.Dial](t, "dial", "billing", logs.write(t, ""))
 		if strings.HasSuffix(d.Why, "not-logged-in") != c.blamed {
@@ -157,9 +158,9 @@ func TestQuiet_BriefLoginFailureIsNotBlamed(t *testing.T) {
 func TestQuiet_WakingLaptopDoesNotBeginOutage(t *testing.T) {
 	t.Parallel()
 	logs := busyRouters(3, 4)
-	logs["laptop.log"] = cLine("09:52:00", "ERROR", "ch[0] failed to connect to ER[er-z] [-3001/temporary failure]")
+	logs["laptop.log"] = zlogtest.CLine("09:52:00", "ERROR", "ch[0] failed to connect to ER[er-z] [-3001/temporary failure]")
 	for second := 7200; second < 8400; second += 20 {
-		logs["laptop.log"] += cLine(secondsAfterEight(second), "ERROR", "ch[0] failed to connect to ER[er-z] [-111/connection refused]")
+		logs["laptop.log"] += zlogtest.CLine(secondsAfterEight(second), "ERROR", "ch[0] failed to connect to ER[er-z] [-111/connection refused]")
 	}
 	if r := diagnoseFiles(t, logs); r.Diagnoses[0].From.Format(time.TimeOnly) != "10:00:00" {
 		t.Error(describeDecision(r))

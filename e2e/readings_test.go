@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/event"
 	"zlog/parser"
@@ -19,7 +20,7 @@ func TestReadings_RecordsWithOneDigestReadTheSame(t *testing.T) {
 		signature string
 		digest    uint64
 	}
-	pack := builtInPack(t)
+	pack := zlogtest.Rules(t)
 	files, _ := filepath.Glob(filepath.Join("testdata", "*", "*", "*.log*"))
 	sources, _ := parser.Expand(testscope.Sample(t, files, 60), nil, parser.DefaultLimits())
 	matcher, first, repeats := pack.Matcher(), map[key]rules.Reading{}, 0

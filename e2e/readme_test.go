@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"zlog/e2e/zlogtest"
 )
 
 // The README's example must show the command's actual output. The golden file also has the lines that it omits.
@@ -15,7 +17,7 @@ func TestReadme_ShowsGoldenAnswer(t *testing.T) {
 		t.Fatal("the README shows no command with its output")
 	}
 	shown := regexp.MustCompile("(?s)^" + strings.ReplaceAll(regexp.QuoteMeta(m[2]), "  …\n", ".*") + "$")
-	code, out, errOut := runZlog(t, m[1]+"\n", "diagnose")
+	code, out, errOut := zlogtest.Run(t, m[1]+"\n", "diagnose")
 	checkGolden(t, "e2e/testdata/readme.golden", out)
 	if code != 1 || errOut != "" || !shown.MatchString(out) {
 		t.Errorf("the README does not show this answer; exit %d\n%s%s", code, out, errOut)

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -13,9 +14,9 @@ import (
 func (logs dialLogs) loseRouter(from int, reason string) {
 	for _, name := range []string{"client.log", "host.log"} {
 		for second := from; second < from+1200; second += 30 {
-			logs[name] += cLine(secondsAfterEight(second), "ERROR", "ch[1] failed to connect to ER[er-b] "+reason)
+			logs[name] += zlogtest.CLine(secondsAfterEight(second), "ERROR", "ch[1] failed to connect to ER[er-b] "+reason)
 		}
-		logs[name] += cLine(secondsAfterEight(from+1200), "INFO", "ch[1] connected. EdgeRouter version: v1.6.8")
+		logs[name] += zlogtest.CLine(secondsAfterEight(from+1200), "INFO", "ch[1] connected. EdgeRouter version: v1.6.8")
 	}
 }
 
@@ -25,7 +26,7 @@ const (
 )
 
 func modelWrite(clock, entity string) string {
-	return goLine(clock, "info",
+	return zlogtest.GoLine(clock, "info",
 		"apply log with type *command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model."+entity+"]", "index", "90")
 }
 
@@ -40,10 +41,10 @@ func firstFinding(t *testing.T, logs dialLogs) *diagnosis.Diagnosis {
 
 func TestReasoning_OwnLogChoosesTheExplanation(t *testing.T) {
 	t.Parallel()
-	shutdown := goLine("07:59:59", "info", "shutting down ziti router")
-	start := goLine("08:19:58", "info", "starting ziti router", "routerId", "rb")
-	stray := goLine("07:58:00", "error", "failure accepting edge channel", "error", "no api session found for token [x], fingerprint: [y], subjects [z]")
-	running := goLine("08:10:00", "info", "sending dial request to sdk", "circuitId", "c1", "serviceId", "sv1")
+	shutdown := zlogtest.GoLine("07:59:59", "info", "shutting down ziti router")
+	start := zlogtest.GoLine("08:19:58", "info", "starting ziti router", "routerId", "rb")
+	stray := zlogtest.GoLine("07:58:00", "error", "failure accepting edge channel", "error", "no api session found for token [x], fingerprint: [y], subjects [z]")
+	running := zlogtest.GoLine("08:10:00", "info", "sending dial request to sdk", "circuitId", "c1", "serviceId", "sv1")
 	for _, tc := range []struct {
 		name, reason, own, fault string
 		kind                     diagnosis.ArgumentKind
@@ -102,8 +103,8 @@ func TestReasoning_UnrelatedChangesAreOnlyListed(t *testing.T) {
 	for _, reason := range []string{refusedInC, timedOutInC} {
 		logs := workingNetwork()
 		logs["ctrl1.log"] += modelWrite("07:59:50", "EdgeRouterPolicy")
-		logs["router-a.log"] += goLine("07:59:40", "info", "shutting down ziti router") +
-			goLine("07:59:45", "info", "starting ziti router", "routerId", "ra")
+		logs["router-a.log"] += zlogtest.GoLine("07:59:40", "info", "shutting down ziti router") +
+			zlogtest.GoLine("07:59:45", "info", "starting ziti router", "routerId", "ra")
 		logs.loseRouter(0, reason)
 		logs.continueWorking()
 		if d := firstFinding(t, logs); len(d.Changes) != 2 || len(relatedChanges(d)) > 0 {
@@ -135,7 +136,7 @@ func TestReasoning_RestartOfTheFailingNode(t *testing.T) {
 		if !hasEarlierLines {
 			logs["router-b.log"] = ""
 		}
-		logs["router-b.log"] += goLine("07:59:50", "info", "starting ziti router", "routerId", "rb")
+		logs["router-b.log"] += zlogtest.GoLine("07:59:50", "info", "starting ziti router", "routerId", "rb")
 		logs.loseRouter(0, refusedInC)
 		logs.continueWorking()
 		if got := relatedChanges(firstFinding(t, logs)); len(got) != want {
@@ -148,9 +149,9 @@ func TestReasoning_BackendAddressChanged(t *testing.T) {
 	t.Parallel()
 	for address, want := range map[string]int{"10.1.1.5:5432": 0, "10.1.1.5:543": 1} {
 		logs := workingNetwork()
-		logs["host.log"] += cLine("07:59:30", "INFO", "hosting server_address[tcp:"+address+"] service[billing]")
+		logs["host.log"] += zlogtest.CLine("07:59:30", "INFO", "hosting server_address[tcp:"+address+"] service[billing]")
 		for second := 0; second < 1200; second += 30 {
-			logs["host.log"] += cLine(secondsAfterEight(second), "ERROR",
+			logs["host.log"] += zlogtest.CLine(secondsAfterEight(second), "ERROR",
 				"hosted_service[billing] client[anna]: connect to tcp:"+address+" failed: connection refused")
 		}
 		if d := firstFinding(t, logs); strings.Count(d.Summary, "changed from 10.1.1.5:5432 to") != want {
@@ -164,7 +165,7 @@ func TestReasoning_OnlyATimeoutIsCalledOne(t *testing.T) {
 	for reason, want := range map[string]bool{"connection timed out": true, "address not available": false, "no buffer space available": false} {
 		logs := workingNetwork()
 		for second := 0; second < 1200; second += 30 {
-			logs["host.log"] += cLine(secondsAfterEight(second), "ERROR",
+			logs["host.log"] += zlogtest.CLine(secondsAfterEight(second), "ERROR",
 				"hosted_service[billing] client[anna]: connect to tcp:10.1.1.5:5432 failed: "+reason)
 		}
 		if d := firstFinding(t, logs); strings.Contains(d.Headline, "timed out") != want {
@@ -177,11 +178,11 @@ func TestReasoning_NewMessageNeedsNoRule(t *testing.T) {
 	t.Parallel()
 	logs := workingNetwork()
 	say := func(clock, text string) {
-		logs["router-b.log"] += goLine(clock, "info", text, "func", "github.com/openziti/ziti/router.run",
+		logs["router-b.log"] += zlogtest.GoLine(clock, "info", text, "func", "github.com/openziti/ziti/router.run",
 			"file", "github.com/openziti/ziti/router/router.go:1")
 	}
 	say("07:31:00", "swept the cache")
-	logs["router-a.log"] += goLine("07:55:00", "error", "lost one payload", "func", "github.com/openziti/ziti/router.send",
+	logs["router-a.log"] += zlogtest.GoLine("07:55:00", "error", "lost one payload", "func", "github.com/openziti/ziti/router.send",
 		"file", "github.com/openziti/ziti/router/router.go:2")
 	say("07:59:50", "swept the cache")
 	say("07:59:55", "draining for maintenance")
@@ -199,10 +200,10 @@ func TestReasoning_CommonFactorNeedsSuccesses(t *testing.T) {
 	for _, othersSucceed := range []bool{true, false} {
 		logs := workingNetwork()
 		for second := 0; second < 1200; second += 30 {
-			logs["router-a.log"] += goLine(secondsAfterEight(second), "warning", "failed to dial fabric",
+			logs["router-a.log"] += zlogtest.GoLine(secondsAfterEight(second), "warning", "failed to dial fabric",
 				"connId", fmt.Sprint(second), "error", "service sv1 has no terminators")
 			if othersSucceed && second%120 == 0 {
-				logs["host.log"] += cLine(secondsAfterEight(second+15), "INFO",
+				logs["host.log"] += zlogtest.CLine(secondsAfterEight(second+15), "INFO",
 					"hosted_service[billing] client[ben] dst_addr[tcp:10.1.1.5:5432]: incoming connection")
 			}
 		}
@@ -230,7 +231,7 @@ func TestReasoning_SharedIdentityNeedsTwoHosts(t *testing.T) {
 	for hosts, want := range map[int]bool{1: false, 2: true} {
 		logs := workingNetwork()
 		for i := range 30 {
-			logs["ctrl1.log"] += goLine(secondsAfterEight(i*40), "error", fmt.Sprintf(
+			logs["ctrl1.log"] += zlogtest.GoLine(secondsAfterEight(i*40), "error", fmt.Sprintf(
 				"connection handler error for [tls:192.0.2.%d:%d] (router already connected id: rb, name: er-b)", 1+i%hosts, 40000+i))
 		}
 		if got := describeDecision(diagnoseFiles(t, logs)); strings.Contains(got, "router-identity-shared") != want {
@@ -242,10 +243,10 @@ func TestReasoning_SharedIdentityNeedsTwoHosts(t *testing.T) {
 func TestReasoning_ResetNamesItsTargetOrIsWithheld(t *testing.T) {
 	t.Parallel()
 	for mismatchAt, want := range map[string]bool{"08:00:09": true, "15:00:00": false} {
-		d := firstFinding(t, dialLogs{"ctrl2.log": goLine("08:00:00", "info", "starting ziti-controller", "nodeId", "ctrl2") +
-			goLine("08:00:03", "info", "raft cluster bootstrap complete") +
-			goLine("08:00:08", "error", "connection handler error for [tls:192.0.2.7:40001] (unknown/unenrolled router, routerId: ra)") +
-			goLine(mismatchAt, "error", "error handling incoming connection, closing connection",
+		d := firstFinding(t, dialLogs{"ctrl2.log": zlogtest.GoLine("08:00:00", "info", "starting ziti-controller", "nodeId", "ctrl2") +
+			zlogtest.GoLine("08:00:03", "info", "raft cluster bootstrap complete") +
+			zlogtest.GoLine("08:00:08", "error", "connection handler error for [tls:192.0.2.7:40001] (unknown/unenrolled router, routerId: ra)") +
+			zlogtest.GoLine(mismatchAt, "error", "error handling incoming connection, closing connection",
 				"error", "local cluster id 1a-1 doesn't match peer cluster id 2b-2")})
 		steps := fmt.Sprint(d.Remediation)
 		if strings.Contains(steps, "Reset ctrl2") != want || strings.Contains(steps, "To keep the rejected peer's data") == want {
@@ -258,7 +259,7 @@ func TestReasoning_FaultNameSelectsItsFinding(t *testing.T) {
 	t.Parallel()
 	const network = "testdata/networks/router-machine-dead"
 	for flag, want := range map[string]bool{"--only": true, "--skip": false} {
-		found := slices.ContainsFunc(diagnoseJSON(t, "", flag, "node-down", network).Diagnoses,
+		found := slices.ContainsFunc(zlogtest.Diagnose(t, "", flag, "node-down", network).Diagnoses,
 			func(d diagnosis.Diagnosis) bool { return d.Fault == "node-down" })
 		if found != want {
 			t.Errorf("%s: found = %v", flag, found)
@@ -283,10 +284,12 @@ func TestReasoning_ChangeOrdersTheCauses(t *testing.T) {
 
 func TestReasoning_StepsDoNotAskWhatIsAnswered(t *testing.T) {
 	t.Parallel()
-	rejected := func(why string) string { return goLine("08:00:00", "error", "responded with error", "error", why) }
-	lost := goLine("08:00:00", "warning", "disconnected", "routerId", "rb",
+	rejected := func(why string) string {
+		return zlogtest.GoLine("08:00:00", "error", "responded with error", "error", why)
+	}
+	lost := zlogtest.GoLine("08:00:00", "warning", "disconnected", "routerId", "rb",
 		"file", "github.com/openziti/ziti/controller/handler_ctrl/close.go:49")
-	back := goLine("08:40:00", "info", "accepted new router connection", "routerId", "rb")
+	back := zlogtest.GoLine("08:40:00", "info", "accepted new router connection", "routerId", "rb")
 	for question, logs := range map[string][2]string{
 		"Look up the message": {rejected("the flux is low"), rejected("no space left on device")},
 		"rb reconnected":      {lost, lost + back},
@@ -306,13 +309,13 @@ func TestReasoning_RouterThatRestartsIntoAnOutage(t *testing.T) {
 	for second := 0; second < 600; second += 20 {
 		at := secondsAfterEight(second)
 		for _, name := range []string{"client.log", "host.log"} {
-			logs[name] += cLine(at, "WARN", "ctrl[https://ctrl1:1280] request[/version] failed: -110(connection timed out)")
+			logs[name] += zlogtest.CLine(at, "WARN", "ctrl[https://ctrl1:1280] request[/version] failed: -110(connection timed out)")
 		}
 		if second >= 300 {
-			logs["router-b.log"] += goLine(at, "fatal", "unable to connect to any controllers before timeout")
+			logs["router-b.log"] += zlogtest.GoLine(at, "fatal", "unable to connect to any controllers before timeout")
 		}
 	}
-	logs["host.log"] += cLine("08:09:41", "ERROR", "ch[0] failed to connect to ER[er-b] "+refusedInC)
+	logs["host.log"] += zlogtest.CLine("08:09:41", "ERROR", "ch[0] failed to connect to ER[er-b] "+refusedInC)
 	if d := firstFinding(t, logs); d.ID == "router-side-no-controller-at-start" || slices.Contains(d.Place, "er-b") {
 		t.Errorf("%s: %s", d.ID, d.Headline)
 	}

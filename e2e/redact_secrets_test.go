@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"zlog/cmd"
+	"zlog/e2e/zlogtest"
 )
 
 // plantedSecrets are log messages and fields with names, addresses, tokens and passwords in the places where OpenZiti
@@ -146,7 +147,7 @@ func TestRedact_PlantedSecretsNeverLeak(t *testing.T) {
 		{"redact", dir, "-o", out + "/standard"}, {"redact", dir, "--level", "strict", "-o", out + "/strict"},
 	} {
 		var errOut bytes.Buffer
-		if code := cmd.Main(args, strings.NewReader(""), io.Discard, &errOut, defaultRules); code != 0 {
+		if code := cmd.Main(args, strings.NewReader(""), io.Discard, &errOut, zlogtest.Pack); code != 0 {
 			t.Errorf("%v: exit status %d: %s", args, code, errOut.String())
 		}
 	}

@@ -7,13 +7,14 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/share/redact"
 )
 
 // Strict redaction removes unknown words, but must leave the messages that rules match unchanged.
 func TestRedact_StrictKeepsPackTexts(t *testing.T) {
 	t.Parallel()
-	data, err := fs.ReadFile(defaultRules, "pack/redaction/statements.txt")
+	data, err := fs.ReadFile(zlogtest.Pack, "pack/redaction/statements.txt")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -25,13 +26,13 @@ func TestRedact_StrictKeepsPackTexts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	files, err := fs.Glob(defaultRules, "pack/*/*.yaml")
+	files, err := fs.Glob(zlogtest.Pack, "pack/*/*.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
 	texts := 0
 	for _, name := range files {
-		data, err := fs.ReadFile(defaultRules, name)
+		data, err := fs.ReadFile(zlogtest.Pack, name)
 		if err != nil {
 			t.Fatal(err)
 		}

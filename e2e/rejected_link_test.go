@@ -3,6 +3,8 @@ package e2e
 import (
 	"strings"
 	"testing"
+
+	"zlog/e2e/zlogtest"
 )
 
 func TestRejectedLink_ListenerSaysWhy(t *testing.T) {
@@ -26,9 +28,9 @@ func TestRejectedLink_ListenerSaysWhy(t *testing.T) {
 func TestRejectedLink_ValuesComeFromEitherLine(t *testing.T) {
 	t.Parallel()
 	log := `{"routerId":"er3","dialedRouterId":"er2",` +
-		goLine("09:00:00", "error", "router id mismatch on incoming link dial, dropping link connection")[1:] +
-		goLine("09:00:00", "error", "received a link dial meant for a different router: 'er2', closing connection")
-	if _, out, _ := runZlog(t, log); !strings.Contains(out, "dialed er2 but reached er3") {
+		zlogtest.GoLine("09:00:00", "error", "router id mismatch on incoming link dial, dropping link connection")[1:] +
+		zlogtest.GoLine("09:00:00", "error", "received a link dial meant for a different router: 'er2', closing connection")
+	if _, out, _ := zlogtest.Run(t, log); !strings.Contains(out, "dialed er2 but reached er3") {
 		t.Errorf("want both routers in the summary:\n%s", out)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/textutil"
 )
 
@@ -17,10 +18,10 @@ func TestPastTitles_Golden(t *testing.T) {
 			changed = append(changed, past+"\n")
 		}
 	}
-	for _, sig := range builtInPack(t).Signatures {
+	for _, sig := range zlogtest.Rules(t).Signatures {
 		add(sig.Title)
 	}
-	for _, rule := range builtInPack(t).Diagnoses {
+	for _, rule := range zlogtest.Rules(t).Diagnoses {
 		add(rule.Title)
 		for _, variant := range rule.When {
 			add(variant.Title)
@@ -32,7 +33,7 @@ func TestPastTitles_Golden(t *testing.T) {
 
 func TestResolved_SummaryDescribesThePast(t *testing.T) {
 	t.Parallel()
-	d := diagnoseFixture(t, "e2e/testdata/login-completed").Diagnoses[0]
+	d := zlogtest.DiagnoseFixture(t, "e2e/testdata/login-completed").Diagnoses[0]
 	if !d.Past() || !strings.Contains(d.Summary, "received no services") {
 		t.Errorf("status %s, summary %q", d.Status, d.Summary)
 	}

@@ -11,6 +11,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/table"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/analysistest"
@@ -94,7 +95,7 @@ func (f rowFixture) files(t *testing.T, messages map[string]string) map[string]s
 	t.Helper()
 	files := map[string]string{}
 	if f.Recording != "" {
-		for _, log := range logsIn(t, f.Recording) {
+		for _, log := range zlogtest.LogsIn(t, f.Recording) {
 			name, data := readLog(t, log)
 			files[name] = string(data)
 		}

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
@@ -20,7 +21,7 @@ import (
 func archiveFixture(t *testing.T, dir string) string {
 	var b bytes.Buffer
 	w := tar.NewWriter(&b)
-	for _, log := range slices.Backward(logsIn(t, dir)) {
+	for _, log := range slices.Backward(zlogtest.LogsIn(t, dir)) {
 		name, data := readLog(t, log)
 		w.WriteHeader(&tar.Header{Name: name, Size: int64(len(data)), Mode: 0o600})
 		w.Write(data)
@@ -52,16 +53,16 @@ func TestFindings_SameInEveryContainer(t *testing.T) {
 	t.Parallel()
 	for _, dir := range testscope.Sample(t, fixtureDirs(t), 1) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
-			files := diagnoseFixture(t, dir)
+			files := zlogtest.DiagnoseFixture(t, dir)
 			full, short := filepath.Join(t.TempDir(), "full.tar.gz"), filepath.Join(t.TempDir(), "short.tar.gz")
-			runZlog(t, "", "bundle", "--level", "off", "--full", "-o", full, dir)
+			zlogtest.Run(t, "", "bundle", "--level", "off", "--full", "-o", full, dir)
 			for _, path := range []string{dir, archiveFixture(t, dir), full} {
-				if got, want := describeDecision(diagnoseJSON(t, "", path)), describeDecision(files); got != want {
+				if got, want := describeDecision(zlogtest.Diagnose(t, "", path)), describeDecision(files); got != want {
 					t.Errorf("%s:\n%s\nfrom the files:\n%s", filepath.Base(path), got, want)
 				}
 			}
-			runZlog(t, "", "bundle", "-o", short, dir)
-			if got, want := incidents(diagnoseJSON(t, "", short)), incidents(files); got != want {
+			zlogtest.Run(t, "", "bundle", "-o", short, dir)
+			if got, want := incidents(zlogtest.Diagnose(t, "", short)), incidents(files); got != want {
 				t.Errorf("from a redacted bundle: %s\nfrom the files: %s", got, want)
 			}
 		})
@@ -73,7 +74,7 @@ func TestFindings_SameFromMCP(t *testing.T) {
 	bin := zlogPath(t)
 	for _, dir := range testscope.Sample(t, fixtureDirs(t), 1) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
-			files := diagnoseFixture(t, dir)
+			files := zlogtest.DiagnoseFixture(t, dir)
 			want := []string{string(files.Verdict)}
 			for _, d := range files.Diagnoses {
 				want = append(want, strings.TrimRight(d.ID, "0123456789abcdef"))
@@ -95,7 +96,7 @@ func TestFindings_SameFromMCP(t *testing.T) {
 func unrelatedCluster(t *testing.T) string {
 	dir, rename := t.TempDir(), strings.NewReplacer("east", "zeta1", "west", "zeta2", "north", "zeta3", "127.0.", "127.9.", "2026-", "2025-")
 	clusterID := regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}`)
-	for _, log := range logsIn(t, "testdata/logs/healthy-join-v2.0.3") {
+	for _, log := range zlogtest.LogsIn(t, "testdata/logs/healthy-join-v2.0.3") {
 		name, data := readLog(t, log)
 		text := clusterID.ReplaceAllString(rename.Replace(string(data)), "00000000-0000-0000-0000")
 		if err := os.WriteFile(filepath.Join(dir, rename.Replace(name)), []byte(text), 0o600); err != nil {
@@ -107,11 +108,11 @@ func unrelatedCluster(t *testing.T) string {
 
 func TestFindings_UnrelatedHealthyClusterChangesNothing(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	healthy := unrelatedCluster(t)
 	for _, dir := range testscope.Sample(t, fixtureDirs(t), 8) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
-			alone, both := diagnoseJSON(t, "", dir), diagnoseJSON(t, "", healthy, dir)
+			alone, both := zlogtest.Diagnose(t, "", dir), zlogtest.Diagnose(t, "", healthy, dir)
 			if len(both.Clusters) == 0 && alone.Excerpt != nil {
 				t.Skip("a few lines without a cluster ID may be from the other cluster")
 			}
@@ -141,7 +142,7 @@ func TestClusters_UnknownErrorBelongsToItsCluster(t *testing.T) {
 		if err := os.WriteFile(filepath.Join(broken, "zeta2.log"), append(data, line...), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		r := diagnoseJSON(t, "", broken, "testdata/logs/healthy-join")
+		r := zlogtest.Diagnose(t, "", broken, "testdata/logs/healthy-join")
 		if len(r.Clusters) != 2 || r.Verdict != want || r.Clusters[0].Verdict != want || r.Clusters[1].Verdict != diagnosis.Healthy {
 			t.Errorf("%s: verdict %s, clusters %+v", level, r.Verdict, r.Clusters)
 		}

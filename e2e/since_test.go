@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
@@ -14,12 +15,12 @@ import (
 // resolved earlier is not.
 func TestSince_ReportsWhatReachesIntoTheRange(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	for _, dir := range testscope.Sample(t, fixtureDirs(t), 3) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
-			whole := diagnoseJSON(t, "", dir)
+			whole := zlogtest.Diagnose(t, "", dir)
 			for _, since := range []string{"1s", whole.End().Add(-1e9).Format("2006-01-02T15:04:05.999Z07:00")} {
-				part := diagnoseJSON(t, "", "--since", since, dir)
+				part := zlogtest.Diagnose(t, "", "--since", since, dir)
 				if got, want := ongoingIDs(part), ongoingIDs(whole); !slices.Equal(got, want) {
 					t.Errorf("--since %s: ongoing %v, want %v", since, got, want)
 				}

@@ -16,6 +16,8 @@ import (
 	"unicode/utf8"
 
 	"go.yaml.in/yaml/v3"
+
+	"zlog/e2e/zlogtest"
 )
 
 // genericTexts lists texts that rules match but that OpenZiti does not write, each with its origin.
@@ -30,14 +32,14 @@ var genericTexts = map[string]string{
 
 // isInProduct reports whether a Go file is compiled into zlog. The simulators in lab are modules of their own.
 func isInProduct(file string) bool {
-	isTest := strings.HasSuffix(file, "_test.go")
+	isTest := strings.HasSuffix(file, "_test.go") || strings.HasPrefix(file, "e2e/")
 	return !isTest && !strings.HasPrefix(file, "lab/")
 }
 
 // OpenZiti's log texts belong in the pack. Go code must refer to them by signature or effect.
 func TestSource_HasNoOpenZitiLogTexts(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	texts := signatureTexts(t)
 	if len(texts) < 100 {
 		t.Fatalf("only %d texts in the rules", len(texts))
@@ -112,13 +114,13 @@ func TestSource_EffectsUseConstants(t *testing.T) {
 
 // signatureTexts returns the texts of at least 15 bytes that the built-in signatures match.
 func signatureTexts(t *testing.T) []string {
-	files, err := fs.Glob(defaultRules, "pack/*/*.yaml")
+	files, err := fs.Glob(zlogtest.Pack, "pack/*/*.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
 	seen := map[string]bool{}
 	for _, name := range append(files, "rules.yaml") {
-		data, err := fs.ReadFile(defaultRules, name)
+		data, err := fs.ReadFile(zlogtest.Pack, name)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -25,7 +26,7 @@ func TestStartup_FailureNamesItsCause(t *testing.T) {
 			"2.0": head,
 			"1.6": head + "panic: " + reason + "\n\ngoroutine 1 [running]:\ngithub.com/openziti/ziti/ziti/controller.run(0x25d4, {0x25d4, 0x1, 0x3bd0})\n\tgithub.com/openziti/ziti/ziti/controller/run.go:57 +0xd47\n",
 		} {
-			_, out, errOut := runZlog(t, log, "diagnose", "-o", "json")
+			_, out, errOut := zlogtest.Run(t, log, "diagnose", "-o", "json")
 			var r diagnosis.Result
 			if err := json.Unmarshal([]byte(out), &r); err != nil {
 				t.Fatal(err, errOut)

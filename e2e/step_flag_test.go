@@ -4,11 +4,13 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"zlog/e2e/zlogtest"
 )
 
 func TestStepFlag_PrintedCommandsShowTheirProcedures(t *testing.T) {
 	t.Parallel()
-	_, answer, _ := runZlog(t, "", "testdata/demo", "--installation", "docker")
+	_, answer, _ := zlogtest.Run(t, "", "testdata/demo", "--installation", "docker")
 	commands := regexp.MustCompile(`(?m)^ +zlog (--step (\w+) .*)$`).FindAllStringSubmatch(answer, -1)
 	if len(commands) != 3 {
 		t.Fatalf("want a command for each of three procedures:\n%s", answer)
@@ -16,7 +18,7 @@ func TestStepFlag_PrintedCommandsShowTheirProcedures(t *testing.T) {
 
 	parts := regexp.MustCompile(`(?m)^ +(\d+[a-z]?)\.\d+ `)
 	for _, command := range commands {
-		code, out, errs := runZlog(t, "", strings.Fields(command[1])...)
+		code, out, errs := zlogtest.Run(t, "", strings.Fields(command[1])...)
 		found := parts.FindAllStringSubmatch(out, -1)
 		if code != 1 || len(found) < 4 || !strings.Contains(out, "docker ") || strings.Contains(out, "systemctl") {
 			t.Errorf("zlog %s: exit status %d, want the parts for Docker:\n%s%s", command[1], code, out, errs)
@@ -31,7 +33,7 @@ func TestStepFlag_PrintedCommandsShowTheirProcedures(t *testing.T) {
 
 func TestStepFlag_UnknownStepListsTheOthers(t *testing.T) {
 	t.Parallel()
-	code, _, errs := runZlog(t, "", "--step", "9", "testdata/demo")
+	code, _, errs := zlogtest.Run(t, "", "--step", "9", "testdata/demo")
 	if code != 2 || !strings.Contains(errs, "use 1, 2, 2a, 2b, 3, 4 or 5") {
 		t.Errorf("exit status %d: %s", code, errs)
 	}

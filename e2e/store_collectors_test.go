@@ -16,6 +16,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"zlog/e2e/zlogtest"
 	"zlog/rules/export"
 )
 
@@ -147,7 +148,7 @@ func checkExportedAlertFires(t *testing.T, base string, c collector, at time.Tim
 	var file struct {
 		Groups []struct{ Rules []struct{ Expr string } }
 	}
-	if err := yaml.Unmarshal(exportSignature(t, builtInPack(t), options, "raft-stepping-down-quorum"), &file); err != nil {
+	if err := yaml.Unmarshal(exportSignature(t, zlogtest.Rules(t), options, "raft-stepping-down-quorum"), &file); err != nil {
 		t.Fatal(err)
 	}
 	form := url.Values{"query": {file.Groups[0].Rules[0].Expr}, "time": {at.Add(49 * time.Minute).Format(time.RFC3339)}}

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"zlog/cmd"
+	"zlog/e2e/zlogtest"
 )
 
 // The test covers the sources of credentials and their precedence, and checks that no credential is printed. The server
@@ -59,7 +60,7 @@ func TestStore_Credentials(t *testing.T) {
 			}))
 			defer srv.Close()
 			var out, output bytes.Buffer
-			code := cmd.Main(append([]string{"diagnose", "--from", "victorialogs+" + srv.URL}, c.args...), strings.NewReader(""), &out, &output, defaultRules)
+			code := cmd.Main(append([]string{"diagnose", "--from", "victorialogs+" + srv.URL}, c.args...), strings.NewReader(""), &out, &output, zlogtest.Pack)
 			text := out.String() + output.String()
 			if code != 2 || strings.Contains(text, "s3cret") || strings.Contains(text, "n3trc") {
 				t.Errorf("exit status %d, stderr: %s", code, text)

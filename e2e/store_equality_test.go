@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"zlog/cmd"
+	"zlog/e2e/zlogtest"
 )
 
 // A store must yield the same diagnoses as the files, however the lines were ingested. The fleet command must report
@@ -97,7 +98,7 @@ func TestOpenSearch_SameDiagnosesAsFiles(t *testing.T) {
 func runJSONMap(t *testing.T, args ...string) map[string]any {
 	t.Helper()
 	var out, errs bytes.Buffer
-	code := cmd.Main(args, strings.NewReader(""), &out, &errs, defaultRules)
+	code := cmd.Main(args, strings.NewReader(""), &out, &errs, zlogtest.Pack)
 	var r map[string]any
 	if err := json.Unmarshal(out.Bytes(), &r); err != nil {
 		t.Fatalf("exit status %d, %v, stderr: %s", code, err, errs.String())

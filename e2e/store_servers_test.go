@@ -16,6 +16,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"zlog/e2e/zlogtest"
 )
 
 // Tests with real log stores are skipped unless one of these variables is set:
@@ -27,7 +29,7 @@ import (
 // victoriaLogsURL returns the URL of a writable VictoriaLogs server, or skips the test.
 func victoriaLogsURL(t *testing.T) string {
 	t.Helper()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	if base := os.Getenv("ZLOG_TEST_VICTORIALOGS_URL"); base != "" {
 		return strings.TrimSuffix(base, "/")
 	}

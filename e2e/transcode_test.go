@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"zlog/cmd"
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
@@ -35,7 +36,7 @@ type variant struct {
 // Logs have the same diagnoses regardless of their formatter, their collector's wrapper and their archive format.
 func TestInput_SameDiagnosesInEveryFormat(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	for i, name := range transcodedFixtures {
 		dir := filepath.Join("testdata", "logs", name)
 		logs := loadFixture(t, dir)
@@ -247,7 +248,7 @@ func diagnoseVariant(t *testing.T, s variant) *diagnosis.Result {
 func mustRun(t *testing.T, in []byte, args []string) []byte {
 	t.Helper()
 	var out, errs bytes.Buffer
-	if code := cmd.Main(args, bytes.NewReader(in), &out, &errs, defaultRules); code > 1 || errs.Len() > 0 {
+	if code := cmd.Main(args, bytes.NewReader(in), &out, &errs, zlogtest.Pack); code > 1 || errs.Len() > 0 {
 		t.Fatalf("zlog %s: exit %d: %s", strings.Join(args, " "), code, &errs)
 	}
 	return out.Bytes()
@@ -303,7 +304,7 @@ func checkLineCounts(t *testing.T, got, want *diagnosis.Result) {
 
 func TestPrefilter_DoesNotChangeReport(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	cases, err := filepath.Glob(filepath.Join("testdata", "logs", "*"))
 	if err != nil || len(cases) == 0 {
 		t.Fatalf("no cases (%v)", err)

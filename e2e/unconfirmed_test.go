@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -15,14 +16,14 @@ const onlyIfConfirmed = "Skip this step unless the diagnosis is confirmed."
 
 func TestUnconfirmed_BlankJoinIsNoSecondCluster(t *testing.T) {
 	t.Parallel()
-	blankJoin := jsonLine("warning", "failed to get previous log",
+	blankJoin := zlogtest.JSONLine("warning", "failed to get previous log",
 		`"error":"log not found","last-index":0,"previous-index":5,`, 0)
 	for name, input := range map[string]string{
 		"with a duplicate name": blankJoin + nameNotUnique,
 		"with both errors":      blankJoin + leadershipLost + nameNotUnique,
 		"later behind":          blankJoin + logNotFound + leadershipLost,
 	} {
-		if ids := findingIDs(diagnoseJSON(t, input)); slices.Contains(ids, twoBootstraps) {
+		if ids := findingIDs(zlogtest.Diagnose(t, input)); slices.Contains(ids, twoBootstraps) {
 			t.Errorf("%s: findings = %q", name, ids)
 		}
 	}
@@ -30,10 +31,10 @@ func TestUnconfirmed_BlankJoinIsNoSecondCluster(t *testing.T) {
 
 func TestUnconfirmed_ResetIsOnlyNamed(t *testing.T) {
 	t.Parallel()
-	d := diagnoseJSON(t, logNotFound+leadershipLost+nameNotUnique).Diagnoses[0]
+	d := zlogtest.Diagnose(t, logNotFound+leadershipLost+nameNotUnique).Diagnoses[0]
 	checkUnconfirmed(t, &d)
 	namesReset := func(st diagnosis.Step) bool {
-		isWithheld := strings.HasPrefix(st.Command, "zlog rules show ") && len(partsOf(d.Remediation, st.Number)) == 0
+		isWithheld := strings.HasPrefix(st.Command, "zlog rules show ") && len(zlogtest.PartsOf(d.Remediation, st.Number)) == 0
 		return strings.Contains(st.Do, onlyIfConfirmed) && strings.Contains(st.Do, "Reset") &&
 			isWithheld && st.Danger != ""
 	}
@@ -48,9 +49,9 @@ func TestUnconfirmed_IdentityFileIsNotReplaced(t *testing.T) {
 		"Ziti Tunneler SDK (v1.18.7)\n" +
 		"(7)[        0.005]    WARN ziti-edge-tunnel:instance.c:53 find_tunnel_identity() " +
 		"Identity ztx[/opt/openziti/etc/identities/gw.json] is not loaded yet or already removed.\n"
-	d := diagnoseJSON(t, startup).Diagnoses[0]
-	steps := stepsText(d.Remediation)
-	checkText(t, steps, `sudo chown.*rules show identity-never-loads`, `sudo (cp|install)|edge enroll`)
+	d := zlogtest.Diagnose(t, startup).Diagnoses[0]
+	steps := zlogtest.StepsText(d.Remediation)
+	zlogtest.CheckText(t, steps, `sudo chown.*rules show identity-never-loads`, `sudo (cp|install)|edge enroll`)
 	if strings.Contains(steps, onlyIfConfirmed) {
 		t.Errorf("the first step's test decides the alternatives, but they have another condition:\n%s", steps)
 	}
@@ -59,14 +60,14 @@ func TestUnconfirmed_IdentityFileIsNotReplaced(t *testing.T) {
 func TestUnconfirmed_ShortExcerpts(t *testing.T) {
 	t.Parallel()
 	for _, id := range []string{"api-session-rejected", "host-udp-server-refuses"} {
-		sample := builtInPack(t).Signature(id).Samples.Get().Match[0]
-		checkUnconfirmed(t, &diagnoseJSON(t, sample+"\n").Diagnoses[0])
+		sample := zlogtest.Rules(t).Signature(id).Samples.Get().Match[0]
+		checkUnconfirmed(t, &zlogtest.Diagnose(t, sample+"\n").Diagnoses[0])
 	}
 }
 
 func TestUnconfirmed_PossibleVariantsHaveTheirOwnHeadline(t *testing.T) {
 	t.Parallel()
-	for _, rule := range builtInPack(t).Diagnoses {
+	for _, rule := range zlogtest.Rules(t).Diagnoses {
 		for _, v := range rule.When {
 			if v.Confidence == diagnosis.Possible && !rule.Symptom && !strings.Contains(v.Headline, " may ") {
 				t.Errorf("%s: variant %q has the headline %q", rule.ID, v.Name, v.Headline)
@@ -84,7 +85,7 @@ func TestUnconfirmed_UsersRule(t *testing.T) {
 	if err := os.WriteFile(name, []byte(rule), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	_, out, errOut := runZlog(t, nameNotUnique, "--rules", name)
+	_, out, errOut := zlogtest.Run(t, nameNotUnique, "--rules", name)
 	for _, want := range []string{
 		`The problem may be "The cache is corrupt"`, "unconfirmed", "1. Confirm", "2. " + onlyIfConfirmed + " Delete it",
 		"zlog rules show site-x",
@@ -104,8 +105,8 @@ func TestUnconfirmed_DestructiveRecipeIsOnlyNamed(t *testing.T) {
 	if err := os.WriteFile(name, []byte(rule), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	_, out, _ := runZlog(t, nameNotUnique, "--verbose", "--rules", name)
-	checkText(t, out, "unless the diagnosis is confirmed. Move.*zlog rules show recipe-move-data", "mv ctrl-ha")
+	_, out, _ := zlogtest.Run(t, nameNotUnique, "--verbose", "--rules", name)
+	zlogtest.CheckText(t, out, "unless the diagnosis is confirmed. Move.*zlog rules show recipe-move-data", "mv ctrl-ha")
 }
 
 func checkUnconfirmed(t *testing.T, d *diagnosis.Diagnosis) {
@@ -134,6 +135,6 @@ func TestUnconfirmed_RuleShowsWarningOfRecipe(t *testing.T) {
 	if err := os.WriteFile(name, []byte(rule), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	_, out, _ := runZlog(t, "", "rules", "show", "duplicate-name", "--rules", name)
-	checkText(t, out, "the owner first", "")
+	_, out, _ := zlogtest.Run(t, "", "rules", "show", "duplicate-name", "--rules", name)
+	zlogtest.CheckText(t, out, "the owner first", "")
 }

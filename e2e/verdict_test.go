@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -47,13 +48,13 @@ func everyTenSeconds(from, to int) (seconds []int) {
 // With a step above 1, it calls f for only one in that many rules.
 func forEachErrorRule(t *testing.T, step int, f func(sig *rules.Signature, file, msg string)) {
 	t.Helper()
-	pack, checked := builtInPack(t), 0
+	pack, checked := zlogtest.Rules(t), 0
 	for _, sig := range pack.Signatures {
 		if sig.Severity.Rank() < diagnosis.Error.Rank() || len(sig.Texts) == 0 {
 			continue
 		}
 		text := sig.Texts[0]
-		msg := exampleOf(text)
+		msg := zlogtest.ExampleOf(text)
 		e := &event.Event{Msg: msg, Text: msg, Level: event.LevelError, File: text.File}
 		if slices.ContainsFunc(pack.Match(e), func(m *event.Match) bool { return m.Signature == sig.ID }) {
 			if checked%step == 0 {
@@ -69,9 +70,9 @@ func forEachErrorRule(t *testing.T, step int, f func(sig *rules.Signature, file,
 
 func TestVerdict_NoErrorDisappearsWithoutAReason(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	forEachErrorRule(t, testscope.Choose(20, 1), func(sig *rules.Signature, file, msg string) {
-		r, _ := diagnosePasted(t, healthyLogWith("error", file, msg, 3610))
+		r, _ := zlogtest.DiagnosePasted(t, healthyLogWith("error", file, msg, 3610))
 		if r.Verdict != diagnosis.Healthy || len(r.Diagnoses) > 0 {
 			return
 		}
@@ -87,9 +88,9 @@ func TestVerdict_NoErrorDisappearsWithoutAReason(t *testing.T) {
 
 func TestVerdict_NoErrorRepeatsUnderAGreenCheck(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	forEachErrorRule(t, testscope.Choose(20, 1), func(sig *rules.Signature, file, msg string) {
-		r, _ := diagnosePasted(t, healthyLogWith("error", file, msg, everyTenSeconds(6000, 7200)...))
+		r, _ := zlogtest.DiagnosePasted(t, healthyLogWith("error", file, msg, everyTenSeconds(6000, 7200)...))
 		// A rule may state when its lines are harmless, and those of an unproven bug belong to an ordinary rule.
 		isExcused := len(sig.Harmless) > 0 || sig.Bug != nil && !sig.Bug.IsConclusive()
 		if r.Verdict == diagnosis.Healthy && len(r.Diagnoses) == 0 && !isExcused {
@@ -107,7 +108,7 @@ func TestVerdict_InventedMessageThatRepeatsIsQuoted(t *testing.T) {
 				from, to int
 				want     diagnosis.Status // "" for no finding
 			}{{6000, 7200, diagnosis.Ongoing}, {3000, 3300, diagnosis.Resolved}, {3000, 3020, ""}} {
-				r, _ := diagnosePasted(t, healthyLogWith(level, file, msg, everyTenSeconds(c.from, c.to)...))
+				r, _ := zlogtest.DiagnosePasted(t, healthyLogWith(level, file, msg, everyTenSeconds(c.from, c.to)...))
 				var got diagnosis.Status
 				if len(r.Diagnoses) > 0 && strings.Contains(r.Diagnoses[0].Title, msg) {
 					got = r.Diagnoses[0].Status
@@ -149,7 +150,7 @@ func TestVerdict_TunnelerAsItLogs(t *testing.T) {
 			once(101, "   INFO ziti-sdk:ziti.c:1500 edge_routers_cb() ztx[1] removing channel[er1]: no longer available"),
 			once(101, "   INFO ziti-sdk:channel.c:297 ziti_channel_close() ch[1] closing[er1]")}, "edge-router-removed"},
 	} {
-		_, out, _ := runZlog(t, "", "diagnose", "-o", "json", writeTunnelers(t, map[string][]phase{"a": c.log, "b": nil}))
+		_, out, _ := zlogtest.Run(t, "", "diagnose", "-o", "json", writeTunnelers(t, map[string][]phase{"a": c.log, "b": nil}))
 		var r diagnosis.Result
 		if err := json.Unmarshal([]byte(out), &r); err != nil {
 			t.Fatal(err)
@@ -172,21 +173,21 @@ func TestDial_OldSuccessSaysNothingAboutNow(t *testing.T) {
 		{10, 20, "   INFO " + fmt.Sprintf(host, "anna")}, {10, 240, "   INFO " + fmt.Sprintf(host, "laptop")},
 		backendFails(180, 240, "wiki", "connection refused"),
 	}})
-	code, out, _ := runZlog(t, "", "dial", "wiki", dir, "--node", "anna")
+	code, out, _ := zlogtest.Run(t, "", "dial", "wiki", dir, "--node", "anna")
 	if code != 1 || !strings.Contains(out, "No dial from anna to service wiki since 2 Mar 08:20") {
 		t.Errorf("dial: exit %d\n%s", code, out)
 	}
-	if code, out, _ := runZlog(t, "", "diagnose", dir, "--node", "anna"); code != 1 {
+	if code, out, _ := zlogtest.Run(t, "", "diagnose", dir, "--node", "anna"); code != 1 {
 		t.Errorf("diagnose: exit %d\n%s", code, out)
 	}
-	_, out, _ = runZlog(t, "", "dial", "wiki", dir, "--verbose")
+	_, out, _ = zlogtest.Run(t, "", "dial", "wiki", dir, "--verbose")
 	if before, _, _ := strings.Cut(out, "\nEvidence"); !strings.Contains(before, "\nNext steps") {
 		t.Errorf("the steps do not precede the evidence:\n%s", out)
 	}
 	count := regexp.MustCompile(`at least \d+( of \d+)?`)
 	var counts []string
 	for _, args := range [][]string{{"diagnose"}, {"dial"}, {"dial", "wiki"}} {
-		_, out, _ := runZlog(t, "", append(args, dir)...)
+		_, out, _ := zlogtest.Run(t, "", append(args, dir)...)
 		counts = append(counts, count.FindString(strings.Join(strings.Fields(out), " ")))
 	}
 	if len(slices.Compact(slices.Clone(counts))) != 1 || counts[0] == "" {
@@ -196,22 +197,22 @@ func TestDial_OldSuccessSaysNothingAboutNow(t *testing.T) {
 
 func TestVerdict_NamesWhatTheLinesShow(t *testing.T) {
 	t.Parallel()
-	snapshot := goLine("07:00:00", "info", "starting ziti-controller", "nodeId", "ctrl3") +
-		goLine("08:00:00", "info", "restored snapshot to initialized system, restart required. exiting now")
+	snapshot := zlogtest.GoLine("07:00:00", "info", "starting ziti-controller", "nodeId", "ctrl3") +
+		zlogtest.GoLine("08:00:00", "info", "restored snapshot to initialized system, restart required. exiting now")
 	start := func(clock string) string {
-		return cLine(clock, "INFO", "Ziti C SDK version 1.18.7 @g1(HEAD) starting at (2026-04-02T"+clock+".000)") +
-			cLine(clock, "WARN", "Identity ztx[/ids/db1.json] is not loaded yet or already removed.")
+		return zlogtest.CLine(clock, "INFO", "Ziti C SDK version 1.18.7 @g1(HEAD) starting at (2026-04-02T"+clock+".000)") +
+			zlogtest.CLine(clock, "WARN", "Identity ztx[/ids/db1.json] is not loaded yet or already removed.")
 	}
 	probes := func(source string) (log string) {
 		for i := range 40 {
-			log += goLine(secondsAfterEight(i), "error", "handshake failed", "remote", fmt.Sprint(source, ":", 5000+i),
+			log += zlogtest.GoLine(secondsAfterEight(i), "error", "handshake failed", "remote", fmt.Sprint(source, ":", 5000+i),
 				"error", "tls: first record does not look like a TLS handshake")
 		}
-		return log + goLine("10:00:00", "info", "still running")
+		return log + zlogtest.GoLine("10:00:00", "info", "still running")
 	}
 	idle := func(circuits int) (log string) {
 		for i := range circuits {
-			log += goLine(secondsAfterEight(i), "info", "removing idle circuit, idle time of 3m0s exceeds max idle time of 2m0s",
+			log += zlogtest.GoLine(secondsAfterEight(i), "info", "removing idle circuit, idle time of 3m0s exceeds max idle time of 2m0s",
 				"circuitId", fmt.Sprint("c", i), "maxIdleTime", "2m0s")
 		}
 		return log
@@ -224,11 +225,11 @@ func TestVerdict_NamesWhatTheLinesShow(t *testing.T) {
 	for id, c := range map[string]struct{ logs, nearMiss dialLogs }{
 		"exited-for-snapshot": {
 			dialLogs{"ctrl3.log": snapshot},
-			dialLogs{"ctrl3.log": snapshot + goLine("08:00:05", "info", "starting ziti-controller", "nodeId", "ctrl3")}},
+			dialLogs{"ctrl3.log": snapshot + zlogtest.GoLine("08:00:05", "info", "starting ziti-controller", "nodeId", "ctrl3")}},
 		"identity-never-loads": {
 			dialLogs{"db1.log": start("08:00:00") + start("08:00:30") + start("08:01:00")},
-			dialLogs{"db1.log": start("08:00:00") + cLine("08:00:01", "INFO", "ziti_ctx[db1] connected to controller") +
-				cLine("08:01:00", "INFO", "still running")}},
+			dialLogs{"db1.log": start("08:00:00") + zlogtest.CLine("08:00:01", "INFO", "ziti_ctx[db1] connected to controller") +
+				zlogtest.CLine("08:01:00", "INFO", "still running")}},
 		"idle-circuits-removed": {
 			network(func(l dialLogs) { l["ctrl1.log"] += idle(12) }),
 			network(func(l dialLogs) { l["ctrl1.log"] += idle(3) })},

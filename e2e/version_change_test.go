@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"zlog/e2e/zlogtest"
 )
 
 func TestVersionChange_HasItsDirectionAndItsOwnTime(t *testing.T) {
@@ -15,12 +17,12 @@ func TestVersionChange_HasItsDirectionAndItsOwnTime(t *testing.T) {
 		log := ""
 		for i, version := range versions {
 			if i > 0 {
-				log += goLine(fmt.Sprint(9+2*i, ":59:50"), "info", "shutting down ziti-controller")
+				log += zlogtest.GoLine(fmt.Sprint(9+2*i, ":59:50"), "info", "shutting down ziti-controller")
 			}
 			start := fmt.Sprint(10+2*i, ":00:00")
-			log += goLine(start, "info", "starting ziti-controller", "nodeId", "ctrl1", "version", version)
+			log += zlogtest.GoLine(start, "info", "starting ziti-controller", "nodeId", "ctrl1", "version", version)
 		}
-		if _, out, _ := runZlog(t, log, "diagnose"); !strings.Contains(unwrap(out), want) {
+		if _, out, _ := zlogtest.Run(t, log, "diagnose"); !strings.Contains(zlogtest.Unwrap(out), want) {
 			t.Errorf("want %q in:\n%s", want, out)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -26,19 +27,19 @@ func TestViews_RestartLoopIsDownAndOneEvent(t *testing.T) {
 	}
 	log += zrokLine(3*time.Hour, "info", ready) + zrokLine(4*time.Hour, "info", "[] -> GET /")
 
-	if _, out, _ := runZlog(t, log, "state", "--at", "2026-04-02 10:30"); !strings.Contains(out, "crash loop") {
+	if _, out, _ := zlogtest.Run(t, log, "state", "--at", "2026-04-02 10:30"); !strings.Contains(out, "crash loop") {
 		t.Errorf("want a process that is down:\n%s", out)
 	}
-	if _, out, _ := runZlog(t, log, "state", "--at", "2026-04-02 10:01:10"); !strings.Contains(unwrap(out),
+	if _, out, _ := zlogtest.Run(t, log, "state", "--at", "2026-04-02 10:01:10"); !strings.Contains(zlogtest.Unwrap(out),
 		"crashed 6 times from 10:00:00 to 10:02:30: open /dev/tty") {
 		t.Errorf("want the loop with its count and reason:\n%s", out)
 	}
-	_, out, _ := runZlog(t, log, "timeline")
+	_, out, _ := zlogtest.Run(t, log, "timeline")
 	if strings.Count(out, "crashed") != 1 || !strings.Contains(out, "crashed 6 times") ||
 		!strings.Contains(out, "restarted after 1h\n") {
 		t.Errorf("want the failed starts in one row, and the whole downtime:\n%s", out)
 	}
-	if d := diagnoseJSON(t, log).Diagnoses[0]; d.Status != diagnosis.Resolved || d.Until.Hour() != 11 {
+	if d := zlogtest.Diagnose(t, log).Diagnoses[0]; d.Status != diagnosis.Resolved || d.Until.Hour() != 11 {
 		t.Errorf("%s is %s until %v, want resolved by the last start", d.ID, d.Status, d.Until)
 	}
 }
@@ -64,14 +65,14 @@ func TestViews_EveryLaunchOfZrokIsOneProcess(t *testing.T) {
 		"09:00:30": "stopped", "10:30:00": "shareUnauthorized; restarted at 10:59:59", "11:00:30": "started at 11:00:00",
 		"11:30:00": "started at 11:00:00",
 	} {
-		if _, out, _ := runZlog(t, log, "state", "--at", "2026-04-02 "+at); !strings.Contains(unwrap(out), want) {
+		if _, out, _ := zlogtest.Run(t, log, "state", "--at", "2026-04-02 "+at); !strings.Contains(zlogtest.Unwrap(out), want) {
 			t.Errorf("want %q at %s:\n%s", want, at, out)
 		}
 	}
-	if _, out, _ := runZlog(t, log, "timeline"); !strings.Contains(out, "10:00:00.250  crashed 21 times after 10:00:00") {
+	if _, out, _ := zlogtest.Run(t, log, "timeline"); !strings.Contains(out, "10:00:00.250  crashed 21 times after 10:00:00") {
 		t.Errorf("want all failed starts in one row:\n%s", out)
 	}
-	if got := diagnoseJSON(t, log).Nodes[0].Starts; got != 25 {
+	if got := zlogtest.Diagnose(t, log).Nodes[0].Starts; got != 25 {
 		t.Errorf("got %d starts, want 25", got)
 	}
 }
@@ -83,22 +84,22 @@ func TestViews_LineWithoutTimestampHasOnlyALowerBound(t *testing.T) {
 		"[ERROR]: unable to create share (unable to load environment; did you 'zrok enable'?)\n",
 	} {
 		log := zrokLine(0, "info", "[] -> GET /") + last
-		if _, out, _ := runZlog(t, log); !strings.Contains(out, "≥08:00:00") ||
+		if _, out, _ := zlogtest.Run(t, log); !strings.Contains(out, "≥08:00:00") ||
 			!strings.Contains(out, "seen once, after 2 Apr 08:00:00") {
 			t.Errorf("want a lower bound:\n%s", out)
 		}
-		if _, out, _ := runZlog(t, log, "timeline"); !strings.Contains(unwrap(out), diagnosis.UntimedNote) {
+		if _, out, _ := zlogtest.Run(t, log, "timeline"); !strings.Contains(zlogtest.Unwrap(out), diagnosis.UntimedNote) {
 			t.Errorf("want a note on the time:\n%s", out)
 		}
 		log += zrokLine(time.Hour, "info", "access your zrok share: https://demo.share.example.com")
-		if _, out, _ := runZlog(t, log, "timeline"); strings.Contains(unwrap(out), "1h"+diagnosis.UntimedNote) {
+		if _, out, _ := zlogtest.Run(t, log, "timeline"); strings.Contains(zlogtest.Unwrap(out), "1h"+diagnosis.UntimedNote) {
 			t.Errorf("the next line has its own time:\n%s", out)
 		}
 	}
 	log := zrokLine(0, "info", "[] -> GET /") +
 		"[ERROR]: unable to create share (unable to load environment; did you 'zrok enable'?)\n" +
 		zrokLine(time.Hour, "info", "access your zrok share: https://demo.share.example.com")
-	if _, out, _ := runZlog(t, log); !strings.Contains(out, "error · between 2 Apr 08:00:00 and 09:00:00") {
+	if _, out, _ := zlogtest.Run(t, log); !strings.Contains(out, "error · between 2 Apr 08:00:00 and 09:00:00") {
 		t.Errorf("want the period as bounds:\n%s", out)
 	}
 }
@@ -108,8 +109,8 @@ func TestViews_FailedStartsWithoutTimestamps(t *testing.T) {
 	const failure = "[ERROR]: unable to create share (unable to load environment; did you 'zrok enable'?)\n"
 	log := zrokLine(0, "info", "[] -> GET /") + strings.Repeat(failure, 3) +
 		zrokLine(time.Hour, "info", "access your zrok share: https://demo.share.example.com")
-	_, out, _ := runZlog(t, log, "state", "--at", "2026-04-02 08:30:00")
-	if !strings.Contains(unwrap(out), "crashed 3 times after 08:00:00: unable to load environment") {
+	_, out, _ := zlogtest.Run(t, log, "state", "--at", "2026-04-02 08:30:00")
+	if !strings.Contains(zlogtest.Unwrap(out), "crashed 3 times after 08:00:00: unable to load environment") {
 		t.Errorf("want the failed starts:\n%s", out)
 	}
 }
@@ -123,7 +124,7 @@ func TestViews_QuietApplicationHasRecovered(t *testing.T) {
 		log += zrokLine(time.Duration(minute)*time.Minute, "error", failure)
 	}
 	log += zrokLine(6*time.Hour, "error", failure) + zrokLine(9*time.Hour, "info", "[] -> GET /")
-	if d := diagnoseJSON(t, log).Diagnoses[0]; d.Until.Format("15:04") != "09:30" {
+	if d := zlogtest.Diagnose(t, log).Diagnoses[0]; d.Until.Format("15:04") != "09:30" {
 		t.Errorf("%s ends at %v, want 09:30", d.ID, d.Until)
 	}
 }
@@ -136,7 +137,7 @@ func TestViews_RestartWithoutShutdownLine(t *testing.T) {
 		log += zrokLine(start, "info", "access your zrok share: https://demo.share.example.com") +
 			zrokLine(start+time.Hour-time.Second, "info", "[] -> GET /")
 	}
-	r := diagnoseJSON(t, log)
+	r := zlogtest.Diagnose(t, log)
 	if r.Nodes[0].Starts != 3 {
 		t.Errorf("got %d starts, want 3", r.Nodes[0].Starts)
 	}
@@ -149,7 +150,7 @@ func TestViews_RestartWithoutShutdownLine(t *testing.T) {
 
 func TestViews_RemovedMemberFollowsNobody(t *testing.T) {
 	t.Parallel()
-	_, out, _ := runZlog(t, "", "state", "--at", "2026-11-22 19:32:35", "testdata/logs/two-bootstrapped-join")
+	_, out, _ := zlogtest.Run(t, "", "state", "--at", "2026-11-22 19:32:35", "testdata/logs/two-bootstrapped-join")
 	if !strings.Contains(out, "ctrl2: removed from the cluster at 19:32:32") {
 		t.Error(out)
 	}
@@ -165,10 +166,10 @@ func TestViews_SilenceBetweenRequestsIsNoRecovery(t *testing.T) {
 		}
 	}
 	log += zrokLine(12*time.Hour, "info", "[] -> GET /")
-	if d := diagnoseJSON(t, log).Diagnoses[0]; !strings.Contains(d.Summary, "may have lasted longer") {
+	if d := zlogtest.Diagnose(t, log).Diagnoses[0]; !strings.Contains(d.Summary, "may have lasted longer") {
 		t.Errorf("%s: %s", d.ID, d.Summary)
 	}
-	if _, out, _ := runZlog(t, log, "timeline"); strings.Contains(out, "Resolved") {
+	if _, out, _ := zlogtest.Run(t, log, "timeline"); strings.Contains(out, "Resolved") {
 		t.Error(out)
 	}
 }

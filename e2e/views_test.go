@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -20,10 +21,10 @@ type views struct {
 
 func loadViews(t *testing.T, dir string) *views {
 	t.Helper()
-	logs := logsIn(t, dir)
+	logs := zlogtest.LogsIn(t, dir)
 	_, state := runJSON[struct{ Nodes []diagnosis.State }](t, append([]string{"state"}, logs...)...)
 	_, events := runJSON[[]diagnosis.Moment](t, append([]string{"timeline"}, logs...)...)
-	return &views{diagnoseJSON(t, "", logs...), state.Nodes, events}
+	return &views{zlogtest.Diagnose(t, "", logs...), state.Nodes, events}
 }
 
 func (v *views) lane(node string) diagnosis.Lane {
@@ -104,7 +105,7 @@ func (v *views) checkIncidents(t *testing.T) {
 
 func TestViews_AgreeWithAnswer(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	for _, dir := range testscope.Sample(t, fixtureDirs(t), 4) {
 		t.Run(filepath.ToSlash(dir), func(t *testing.T) {
 			v := loadViews(t, dir)
@@ -116,7 +117,7 @@ func TestViews_AgreeWithAnswer(t *testing.T) {
 
 func TestViews_ShowOnlyAffectedNodes(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	zlogtest.SkipIfShort(t)
 	for name, want := range map[string]struct {
 		involved  string
 		part      diagnosis.Involvement
@@ -127,7 +128,7 @@ func TestViews_ShowOnlyAffectedNodes(t *testing.T) {
 		"router-machine-dead": {"edge-malmo-01", diagnosis.AtFault, []string{"edge-iad-01", "edge-syd-01"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			v := &views{Result: diagnoseJSON(t, "", filepath.Join("testdata", "networks", name))}
+			v := &views{Result: zlogtest.Diagnose(t, "", filepath.Join("testdata", "networks", name))}
 			if in := v.lane(want.involved).Incidents; len(in) != 1 || in[0].Part != want.part {
 				t.Errorf("%s has incidents %+v, want one as %s", want.involved, in, want.part)
 			}
@@ -142,8 +143,8 @@ func TestViews_ShowOnlyAffectedNodes(t *testing.T) {
 
 func TestViews_ConnectionThatOneEndHasLostIsNotUp(t *testing.T) {
 	t.Parallel()
-	_, out, _ := runZlog(t, "", "state", "--at", "2026-08-31 10:40", "testdata/networks/site-uplink-down")
-	if strings.Count(unwrap(out), "but not yet noticed here") != 3 {
+	_, out, _ := zlogtest.Run(t, "", "state", "--at", "2026-08-31 10:40", "testdata/networks/site-uplink-down")
+	if strings.Count(zlogtest.Unwrap(out), "but not yet noticed here") != 3 {
 		t.Error(out)
 	}
 }
@@ -152,7 +153,7 @@ func TestViews_LogsDoNotEndWithTheTimeRange(t *testing.T) {
 	t.Parallel()
 	args := []string{"--until", "2026-08-31 11:00", "testdata/networks/site-uplink-down"}
 	for _, command := range [][]string{{"timeline"}, {"diagnose", "-v"}} {
-		if _, out, _ := runZlog(t, "", append(command, args...)...); strings.Contains(unwrap(out), "log ends") {
+		if _, out, _ := zlogtest.Run(t, "", append(command, args...)...); strings.Contains(zlogtest.Unwrap(out), "log ends") {
 			t.Errorf("%s:\n%s", command[0], out)
 		}
 	}
@@ -170,11 +171,11 @@ func TestViews_TimelineOfOneNodeHasItsOwnLines(t *testing.T) {
 
 func TestViews_HostingIsDoubtedDuringAnIncident(t *testing.T) {
 	t.Parallel()
-	_, out, _ := runZlog(t, "", "timeline", "testdata/networks/partial-upgrade")
-	if !strings.Contains(unwrap(out), "configured to host pacs, but it is unavailable") {
+	_, out, _ := zlogtest.Run(t, "", "timeline", "testdata/networks/partial-upgrade")
+	if !strings.Contains(zlogtest.Unwrap(out), "configured to host pacs, but it is unavailable") {
 		t.Error(out)
 	}
-	if _, out, _ = runZlog(t, "", "-v", "testdata/networks/partial-upgrade"); strings.Contains(unwrap(out), "during startup") {
+	if _, out, _ = zlogtest.Run(t, "", "-v", "testdata/networks/partial-upgrade"); strings.Contains(zlogtest.Unwrap(out), "during startup") {
 		t.Errorf("turku-app01 had connected when its log ends:\n%s", out)
 	}
 }
@@ -183,7 +184,7 @@ func TestViews_SymptomsAreNotListedAsHarmless(t *testing.T) {
 	t.Parallel()
 	inIncident := map[string]bool{"link-heartbeat-missing": true, "tls-handshake-failed": false}
 	for _, name := range []string{"site-uplink-down", "partial-upgrade"} {
-		r := diagnoseJSON(t, "", "testdata/networks/"+name)
+		r := zlogtest.Diagnose(t, "", "testdata/networks/"+name)
 		other := r.OtherMessages()
 		for _, s := range other {
 			if strings.HasPrefix(s.Title, "Resembles a known bug") || s.Title == "Controller rejected a router request" {
@@ -201,7 +202,7 @@ func TestViews_SymptomsAreNotListedAsHarmless(t *testing.T) {
 
 func TestViews_ConsequenceNamesAllOfItsServices(t *testing.T) {
 	t.Parallel()
-	r := diagnoseJSON(t, "", "testdata/networks/partial-upgrade")
+	r := zlogtest.Diagnose(t, "", "testdata/networks/partial-upgrade")
 	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "dial-nobody-hosts" })
 	if d := r.Diagnoses[i]; d.Headline != "" || !strings.Contains(d.Summary, "billing-api, inventory and pacs") {
 		t.Errorf("%s: %s", d.Headline, d.Summary)
@@ -212,7 +213,7 @@ func TestViews_ConsequenceNamesAllOfItsServices(t *testing.T) {
 func TestViews_OutageEndsWithTheReconnect(t *testing.T) {
 	t.Parallel()
 	for until, want := range map[string]string{"12:20": "ongoing since", "12:28": "resolved · 31 Aug 10:32:21 to 12:2"} {
-		_, out, _ := runZlog(t, "", "--until", "2026-08-31 "+until, "testdata/networks/site-uplink-down")
+		_, out, _ := zlogtest.Run(t, "", "--until", "2026-08-31 "+until, "testdata/networks/site-uplink-down")
 		if !strings.Contains(out, want) {
 			t.Errorf("until %s: want %q in\n%s", until, want, out)
 		}
@@ -222,7 +223,7 @@ func TestViews_OutageEndsWithTheReconnect(t *testing.T) {
 func TestViews_NodeFilterKeepsTheIncidentThatAffectsTheNode(t *testing.T) {
 	t.Parallel()
 	for _, node := range []string{"ci-runner", "turku-app01"} {
-		if code, out, _ := runZlog(t, "", "--node", node, "testdata/networks/partial-upgrade"); code != 1 ||
+		if code, out, _ := zlogtest.Run(t, "", "--node", node, "testdata/networks/partial-upgrade"); code != 1 ||
 			!strings.Contains(out, "The cluster is read-only") {
 			t.Errorf("%s: exit status %d\n%s", node, code, out)
 		}
@@ -231,7 +232,7 @@ func TestViews_NodeFilterKeepsTheIncidentThatAffectsTheNode(t *testing.T) {
 
 func TestViews_ExitKeepsItsTimeAtTheEndOfTheRange(t *testing.T) {
 	t.Parallel()
-	_, out, _ := runZlog(t, "", "timeline", "--until", "2026-05-04 15:23:45", "testdata/networks/partial-upgrade")
+	_, out, _ := zlogtest.Run(t, "", "timeline", "--until", "2026-05-04 15:23:45", "testdata/networks/partial-upgrade")
 	if !strings.Contains(out, "15:23:25.261  turku-app01: stopped cleanly") {
 		t.Error(out)
 	}
@@ -241,7 +242,7 @@ func TestViews_InformationalLineIsNoError(t *testing.T) {
 	t.Parallel()
 	for level, want := range map[event.Level]bool{event.LevelInfo: false, event.LevelError: true} {
 		const text = "the frobnicator was closed"
-		if m := builtInPack(t).Meaning(&event.Event{Level: level, Msg: text, Text: text}); (m != nil) != want {
+		if m := zlogtest.Rules(t).Meaning(&event.Event{Level: level, Msg: text, Text: text}); (m != nil) != want {
 			t.Errorf("at level %s: got %+v", level, m)
 		}
 	}
@@ -249,7 +250,7 @@ func TestViews_InformationalLineIsNoError(t *testing.T) {
 
 func TestViews_LinkOutageIsPartOfItsIncident(t *testing.T) {
 	t.Parallel()
-	r := diagnoseJSON(t, "", "testdata/networks/site-uplink-down")
+	r := zlogtest.Diagnose(t, "", "testdata/networks/site-uplink-down")
 	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "link-was-down" })
 	if i < 0 || r.Diagnoses[i].Role != diagnosis.Consequence || r.Diagnoses[i].ExplainedBy != r.Diagnoses[0].ID {
 		t.Errorf("finding %d of %+v", i, r.Diagnoses)
@@ -267,7 +268,7 @@ func TestViews_RouterRunsWhileItLogs(t *testing.T) {
 	}
 	log := dial("17:00") + dial("17:40") + line("18:00", "starting ziti router", "ziti/run/run_router.go:76")
 	for at, want := range map[string]bool{"17:30": true, "17:50": false} {
-		if _, out, _ := runZlog(t, log, "state", "-", "--at", at); strings.Contains(out, "running") != want {
+		if _, out, _ := zlogtest.Run(t, log, "state", "-", "--at", at); strings.Contains(out, "running") != want {
 			t.Errorf("at %s:\n%s", at, out)
 		}
 	}
