@@ -17,7 +17,7 @@ const lastMergingRelease = "7054b2b4"
 
 // loadRelease loads a user's files on top of the pack of a release.
 func loadRelease(t *testing.T, release string, user []rules.File) *rules.Set {
-	files := releasedPack(t, releasedDir+release+"/")
+	files := releasedPack(t, release)
 	for i := range files {
 		files[i].Builtin = true
 	}
@@ -47,7 +47,7 @@ func TestReleased_CopyOfPackLosesNoLines(t *testing.T) {
 	testscope.SkipUnlessExhaustive(t)
 	parse := ruletest.NewParseFunc(t.Context(), nil)
 	for i, release := range releases {
-		copied := releasedPack(t, releasedDir+release+"/")
+		copied := releasedPack(t, release)
 		released := loadRelease(t, releases[max(i, slices.Index(releases, lastMergingRelease))], copied)
 		current, err := builtin.Load(builtinPack, copied)
 		must(t, err)

@@ -1,9 +1,8 @@
 package cmd
 
 import (
-	"archive/zip"
 	"encoding/json"
-	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -22,22 +21,16 @@ import (
 )
 
 // releasedPack returns the rule files of a release, as a user's copy of them.
-func releasedPack(t *testing.T, dir string) []rules.File {
-	archive, err := zip.OpenReader(dir + "pack.zip")
-	must(t, err)
-	defer archive.Close()
+func releasedPack(t *testing.T, release string) []rules.File {
+	texts := releasedTexts(t, release)
+
 	var files []rules.File
-	for _, f := range archive.File {
-		if f.FileInfo().IsDir() {
-			continue
-		}
-		text, err := fs.ReadFile(archive, f.Name)
-		must(t, err)
+	for _, name := range slices.Sorted(maps.Keys(texts)) {
 		at := len(files)
-		if f.Name == "rules.yaml" {
+		if name == "rules.yaml" {
 			at = 0
 		}
-		files = slices.Insert(files, at, rules.File{Name: "copy/" + f.Name, Text: string(text)})
+		files = slices.Insert(files, at, rules.File{Name: "copy/" + name, Text: texts[name]})
 	}
 	return files
 }
@@ -47,7 +40,7 @@ func TestReleased_CopyOfPackLoads(t *testing.T) {
 	t.Parallel()
 	for _, release := range testscope.Choose(releases[len(releases)-1:], releases) {
 		t.Run(release, func(t *testing.T) {
-			_, err := builtin.Load(builtinPack, releasedPack(t, releasedDir+release+"/"))
+			_, err := builtin.Load(builtinPack, releasedPack(t, release))
 			must(t, err)
 		})
 	}
@@ -57,7 +50,7 @@ func TestReleased_CopyOfPackLoads(t *testing.T) {
 func TestReleased_CopyOfPackPassesSamples(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
-	set, err := builtin.Load(builtinPack, releasedPack(t, releasedDir+"98978c18/"))
+	set, err := builtin.Load(builtinPack, releasedPack(t, "98978c18"))
 	must(t, err)
 	for _, r := range set.RunSamples(ruletest.NewParseFunc(t.Context(), nil), nil, nil) {
 		if r.Failure != "" {
@@ -100,7 +93,7 @@ func TestReleased_SplitRulesNameTheirOrigin(t *testing.T) {
 	current, parse := loadBuiltinRules(t), ruletest.NewParseFunc(t.Context(), nil)
 	for _, release := range testscope.Choose(releases[len(releases)-1:], releases) {
 		t.Run(release, func(t *testing.T) {
-			files := releasedPack(t, releasedDir+release+"/")
+			files := releasedPack(t, release)
 			for i := range files {
 				files[i].Builtin = strings.Count(files[len(files)-1].Name, "/") > 2 // flat packs overrode their own rules
 			}
