@@ -29,7 +29,7 @@ func helpTexts(t *testing.T) map[string]string {
 	out := map[string]string{}
 	var visit func(command string)
 	visit = func(command string) {
-		text, code := runProcess(t, nil, append(strings.Fields(command), "--help")...)
+		code, text, _ := zlogtest.Run(t, "", append(strings.Fields(command), "--help")...)
 		if code != 0 || text == "" {
 			t.Fatalf("zlog %s --help: exit status %d", command, code)
 		}
@@ -41,7 +41,7 @@ func helpTexts(t *testing.T) map[string]string {
 		}
 	}
 	visit("")
-	out["stores"], _ = runProcess(t, nil, "help", "stores")
+	_, out["stores"], _ = zlogtest.Run(t, "", "help", "stores")
 	if len(out) < 22 {
 		t.Fatalf("only %d commands", len(out))
 	}

@@ -67,7 +67,7 @@ func TestPackCommands_KnownPitfalls(t *testing.T) {
 	t.Parallel()
 	variable := regexp.MustCompile(`--[a-z]+-port "\$\{(\w+):`)
 	copiesDirectory := regexp.MustCompile(`cp -a "\$\{MY_(DATA)?DIR:[^}]*\}" `)
-	for _, c := range packCommands(t, zlogtest.Rules(t), func(string) string { return "" }) {
+	for _, c := range unsetCommands(t) {
 		has := func(s string) bool { return strings.Contains(c.command, s) }
 		var ports []string
 		for _, m := range variable.FindAllStringSubmatch(c.command, -1) {

@@ -159,7 +159,7 @@ func TestPackCommands_ExistInTheirVersions(t *testing.T) {
 			prose(d.ID, c.Expect)
 		}
 	}
-	for _, c := range packCommands(t, set, plainValues) {
+	for _, c := range plainCommands(t) {
 		if c.fromSignature {
 			continue // the table covers only the commands in diagnoses
 		}

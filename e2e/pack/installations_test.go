@@ -116,7 +116,7 @@ func TestPackCommands_AddressTunnelerPod(t *testing.T) {
 	t.Parallel()
 	pack := zlogtest.Rules(t)
 	pod := pack.InstallationDetector().ByWrapper("kubectl", "ziti-edge-tunnel-q4w8z")
-	for _, c := range packCommands(t, pack, plainValues) {
+	for _, c := range plainCommands(t) {
 		got, _ := pod.Command(c.step.Script, "")
 		if strings.Contains(got, "deployment/") && zlogtest.Matches(`ziti-edge-tunnel|@tunneler|@resolve`, c.step.Script) ||
 			strings.Contains(got, "deployment/ziti-edge") || strings.Contains(got, "delete pod/") && strings.Count(got, "q4w8z") > 1 {

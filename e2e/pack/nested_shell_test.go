@@ -45,7 +45,7 @@ func TestPackCommands_PassValuesToNestedShellAsArguments(t *testing.T) {
 	pack := zlogtest.Rules(t)
 	installations := posixInstallations(pack, plainValue)
 	seen, checked := map[[2]string]bool{}, map[[2]string]bool{}
-	for _, c := range slices.Concat(packCommands(t, pack, plainValues), packCommands(t, pack, noneSet)) {
+	for _, c := range slices.Concat(plainCommands(t), unsetCommands(t)) {
 		step := [2]string{c.command, c.step.Script}
 		if checked[step] {
 			continue // many rules share a step

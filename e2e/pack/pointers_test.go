@@ -39,7 +39,7 @@ func TestPackPointers_LeadToTheProcedureThatRepairs(t *testing.T) {
 func TestPackCommands_OverwriteNothingOnTheCAHost(t *testing.T) {
 	t.Parallel()
 	caHost, seen := regexp.MustCompile(`\b(CA|PKI)\b`), 0
-	for _, c := range packCommands(t, zlogtest.Rules(t), plainValues) {
+	for _, c := range plainCommands(t) {
 		if strings.Contains(c.command, "pki create") && caHost.MatchString(c.step.Machine) {
 			if seen++; strings.Contains(c.command, "--allow-overwrite") {
 				t.Errorf("%s: %s", c.ruleID, c.command)

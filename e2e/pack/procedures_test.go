@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"zlog/e2e/zlogtest"
@@ -27,12 +28,19 @@ type procedure struct {
 func packProcedures(t *testing.T) []procedure {
 	t.Helper()
 	pack := zlogtest.Rules(t)
-	var out []procedure
-	for _, l := range packStepLists(pack) {
-		out = append(out, procedure{l.id, l.expand(pack, plainValues)})
-	}
-	return out
+	proceduresOnce.Do(func() {
+		for _, l := range packStepLists(pack) {
+			cachedProcedures = append(cachedProcedures, procedure{l.id, l.expand(pack, plainValues)})
+		}
+	})
+	return cachedProcedures
 }
+
+// The tests share the procedures, and must not modify them.
+var (
+	proceduresOnce   sync.Once
+	cachedProcedures []procedure
+)
 
 // stepsForVersion returns the steps that apply to a version.
 func stepsForVersion(steps []diagnosis.Step, version string) []diagnosis.Step {
@@ -147,7 +155,7 @@ func TestPackCommands_AgentIsReachedInPackage(t *testing.T) {
 	t.Parallel()
 	pack := zlogtest.Rules(t)
 	in, _ := pack.InstallationDetector().ByID("package")
-	for _, c := range packCommands(t, pack, plainValues) {
+	for _, c := range plainCommands(t) {
 		if !zlogtest.Matches(`@(cluster|controller) `, c.step.Script) {
 			continue
 		}
@@ -183,7 +191,7 @@ func TestPackProcedures_RecipesHaveShortLines(t *testing.T) {
 // Without a filter, ziti agent fails on a host that also runs a router.
 func TestPackCommands_AgentSelectsTheController(t *testing.T) {
 	t.Parallel()
-	for _, c := range packCommands(t, zlogtest.Rules(t), plainValues) {
+	for _, c := range plainCommands(t) {
 		if !strings.Contains(c.command, "ziti agent c") {
 			continue
 		}
@@ -200,7 +208,7 @@ func TestPackCommands_AgentSelectsTheController(t *testing.T) {
 // With the 1.x package, "@agent stack" runs in the controller's mount namespace, where it cannot reach a router.
 func TestPackCommands_StackDumpIsOfTheController(t *testing.T) {
 	t.Parallel()
-	for _, c := range packCommands(t, zlogtest.Rules(t), plainValues) {
+	for _, c := range plainCommands(t) {
 		if strings.Contains(c.command, "ziti agent stack") && strings.Contains(c.step.Do+c.command, "router") {
 			t.Errorf("%s: %q has the command %s", c.ruleID, c.step.Do, c.command)
 		}
@@ -308,7 +316,7 @@ func TestPackProcedures_CommandDoesWhatTheStepSays(t *testing.T) {
 	} {
 		promises[regexp.MustCompile(instruction)] = regexp.MustCompile(command)
 	}
-	for _, c := range packCommands(t, zlogtest.Rules(t), plainValues) {
+	for _, c := range plainCommands(t) {
 		first, _, _ := strings.Cut(c.step.Do, ". ")
 		for instruction, command := range promises {
 			if c.command != "" && instruction.MatchString(first) && !command.MatchString(c.command) {
@@ -322,7 +330,7 @@ func TestPackProcedures_CommandDoesWhatTheStepSays(t *testing.T) {
 func TestPackCommands_AssumeNoPort(t *testing.T) {
 	t.Parallel()
 	fixedPort := regexp.MustCompile(`nc -vz .* (1280|3022|6262|8441|10080)\b`)
-	for _, c := range packCommands(t, zlogtest.Rules(t), plainValues) {
+	for _, c := range plainCommands(t) {
 		if fixedPort.MatchString(c.command) {
 			t.Errorf("%s: %s", c.ruleID, c.command)
 		}
@@ -334,7 +342,7 @@ func TestPackProcedures_PinnedVersionHasClosedRange(t *testing.T) {
 	t.Parallel()
 	pins := regexp.MustCompile(`(?i)(install|downgrade to|roll back to) (OpenZiti )?\d+\.\d+\.\d+( |,|\.$)|openziti=\d`)
 	seen := 0
-	for _, c := range packCommands(t, zlogtest.Rules(t), plainValues) {
+	for _, c := range plainCommands(t) {
 		if pins.MatchString(c.step.Do+" "+c.command) && !strings.Contains(c.step.Do, "or later") {
 			if seen++; !strings.Contains(c.step.Versions, "<") {
 				t.Errorf("%s: %q applies to %q", c.ruleID, c.step.Do, c.step.Versions)
@@ -471,7 +479,7 @@ func TestPackCommands_RestoredDatabaseGetsItsOwner(t *testing.T) {
 	t.Parallel()
 	restores := regexp.MustCompile(`(cp|install) [^&;$]*\$\{?COPY|gzip -dc`)
 	seen := 0
-	for _, c := range packCommands(t, zlogtest.Rules(t), plainValues) {
+	for _, c := range plainCommands(t) {
 		if restores.MatchString(c.command) {
 			if seen++; !strings.Contains(c.command, "chown --reference") {
 				t.Errorf("%s: %s", c.ruleID, c.command)

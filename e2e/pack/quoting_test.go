@@ -141,7 +141,7 @@ func TestPackCommands_HaveNoPOSIXSyntaxOnWindows(t *testing.T) {
 	t.Parallel()
 	pack := zlogtest.Rules(t)
 	windows, _ := pack.InstallationDetector().ByID("windows")
-	for _, c := range packCommands(t, pack, noneSet) {
+	for _, c := range unsetCommands(t) {
 		if got, _ := windows.Command(c.step.Script, ""); zlogtest.Matches(`\$\{|\\\n|&&`, got) {
 			t.Errorf("%s: %s", c.ruleID, got)
 		}

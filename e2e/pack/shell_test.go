@@ -91,8 +91,8 @@ func packCommands(t *testing.T, pack *rules.Set, value fill.ValueFunc) []packCom
 }
 
 var (
-	plainCommandsOnce   sync.Once
-	cachedPlainCommands []packCommand
+	plainCommandsOnce, unsetCommandsOnce     sync.Once
+	cachedPlainCommands, cachedUnsetCommands []packCommand
 )
 
 // plainCommands returns the commands of the built-in pack with plainValues. Callers must not modify them.
@@ -102,10 +102,17 @@ func plainCommands(t *testing.T) []packCommand {
 	return cachedPlainCommands
 }
 
+// unsetCommands is like plainCommands, with no value for any placeholder.
+func unsetCommands(t *testing.T) []packCommand {
+	t.Helper()
+	unsetCommandsOnce.Do(func() { cachedUnsetCommands = packCommands(t, zlogtest.Rules(t), noneSet) })
+	return cachedUnsetCommands
+}
+
 // A command whose required variable is unset must fail without doing anything.
 func TestPackCommands_UnsetVariableRunsNothing(t *testing.T) {
 	t.Parallel()
-	for _, c := range packCommands(t, zlogtest.Rules(t), noneSet) {
+	for _, c := range unsetCommands(t) {
 		if !strings.Contains(c.command, ":?") {
 			continue
 		}

@@ -6,16 +6,13 @@ import (
 	"errors"
 	"io/fs"
 	"os"
-	"path"
 	"path/filepath"
 	"runtime"
 	"runtime/debug"
 	"strings"
-	"sync"
 	"testing"
 
 	"zlog/cmd"
-	"zlog/internal/input/evidence"
 	"zlog/internal/pipeline/builtin"
 	"zlog/rules"
 )
@@ -93,26 +90,10 @@ func (p generatedPack) Open(name string) (fs.File, error) {
 	return p.FS.Open(name)
 }
 
-var loadPack = sync.OnceValues(func() (*rules.Set, error) {
-	names, err := fs.Glob(Pack, "pack/*/*.yaml")
-	if err != nil {
-		return nil, err
-	}
-	var files []rules.File
-	for _, name := range append([]string{"rules.yaml"}, names...) {
-		data, err := fs.ReadFile(Pack, name)
-		if err != nil {
-			return nil, err
-		}
-		files = append(files, rules.File{Name: path.Base(name), Text: string(data), Builtin: true})
-	}
-	return rules.Load(files, evidence.CheckNames)
-})
-
-// Rules returns the built-in rules, loaded once from their YAML files. Callers must not modify them.
+// Rules returns the built-in rules. Callers must not modify them.
 func Rules(t *testing.T) *rules.Set {
 	t.Helper()
-	set, err := loadPack()
+	set, err := builtin.Load(Pack, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

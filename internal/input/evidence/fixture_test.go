@@ -15,14 +15,12 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
 	"zlog/internal/pipeline/analysis"
 	"zlog/internal/pipeline/builtin"
 	"zlog/parser"
-	"zlog/rules"
 )
 
 // logTime is the time of every log line in these tests.
@@ -63,10 +61,10 @@ func (f files) write(t *testing.T) string {
 	return dir
 }
 
-var pack = sync.OnceValues(func() (*rules.Set, error) { return builtin.Load(os.DirFS("../../.."), nil) })
+var builtinPack = builtin.Shared(os.DirFS("../../.."))
 
 func newRun(t *testing.T) *analysis.Analyzer {
-	set, err := pack()
+	set, err := builtin.Load(builtinPack, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,7 +6,6 @@ import (
 	"encoding/binary"
 	"encoding/json"
 	"io"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -183,7 +182,7 @@ func share(t *testing.T, outcome *analysis.Outcome, level redact.Mode, paths ...
 		sources, _ := parser.Expand(paths, nil, parser.DefaultLimits())
 		return sources
 	}}
-	redactor, err := bundle.NewRedactor(os.DirFS("../../.."), bundle.RedactOptions{Level: level})
+	redactor, err := bundle.NewRedactor(builtinPack, bundle.RedactOptions{Level: level})
 	if err != nil {
 		t.Fatal(err)
 	}
