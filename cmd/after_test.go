@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 // copyLines copies lines from through to of a log, counted from 1, to a temporary directory and returns the new path.
@@ -25,6 +27,7 @@ func copyLines(t *testing.T, log string, from, to int) string {
 
 func TestAfter_ReportsStatusOfEarlierFindings(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	log := "../testdata/logs/quorum-loss/ctrl1.log"
 	old := filepath.Join(t.TempDir(), "old.json")
 	ticket := filepath.Join(t.TempDir(), "ticket.tar.gz")
@@ -71,7 +74,7 @@ func TestAfter_ReportsStatusOfEarlierFindings(t *testing.T) {
 
 func TestAfter_FollowsAnOutageWhoseLeadChanges(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	for network, times := range map[string][2]string{
 		"site-uplink-down":    {"31 Aug 11:30", "31 Aug 12:00"},
 		"bind-policy-deleted": {"24 Aug 04:00", "24 Aug 05:00"},

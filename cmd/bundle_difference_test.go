@@ -11,11 +11,13 @@ import (
 	"time"
 
 	"zlog/internal/base/loggen"
+	"zlog/internal/base/testscope"
 )
 
 // A router and its hosting tunneler log each dial in the same millisecond.
 func TestBundle_BusyNetworkKeepsItsDiagnosis(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustiveOrRace(t)
 	dir := generateNetwork(t, loggen.Network{
 		Controllers: 1, Routers: 2, Clients: 2, Hosts: 2, Duration: time.Hour, DialInterval: 1400 * time.Millisecond,
 		OutageFrom: 20 * time.Minute, OutageUntil: 40 * time.Minute,
@@ -27,6 +29,7 @@ func TestBundle_BusyNetworkKeepsItsDiagnosis(t *testing.T) {
 
 func TestBundle_SaysIfWholeLogsDiffer(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	config := filepath.Join(t.TempDir(), "redact.yaml")
 	must(t, os.WriteFile(config, []byte("version: 1\nkeys: {secret: [msg]}\n"), 0o600))
 	for _, flag := range []string{"--full", "--quiet"} {

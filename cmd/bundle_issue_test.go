@@ -7,12 +7,14 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 // bundle --issue must write the issue text, and an archive that fits the size limit and still verifies.
 func TestBundle_IssueFitsSizeLimit(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	limit := int64(25_000_000) // each case allows one byte less than the previous one needed
 	for _, c := range []struct{ name, says string }{
 		{"whole logs", "all 681"},
@@ -89,6 +91,7 @@ func TestBundle_CitesLogsByTheNamesOfTheirCopies(t *testing.T) {
 // These logs are from a local build, so only the flag selects the steps.
 func TestBundle_GivenVersionSelectsTheSteps(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	for version, want := range map[string]bool{"1.1.15": true, "1.6.8": false} {
 		data, errs, code := zlog(t, "", "bundle", "../testdata/logs/two-bootstrapped-join", "-o", "-",
 			"--ziti-version", version)

@@ -16,6 +16,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -149,6 +150,7 @@ func TestBundleVerify_DetectsTampering(t *testing.T) {
 // TestBundleVerify_AcceptsRepackedBundles: as a folder, a .zip, and packed again by others, who add folders and litter.
 func TestBundleVerify_AcceptsRepackedBundles(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	files := newBundleFiles(t)
 	root := filepath.Join(t.TempDir(), "a ticket", "ticket")
 	for name, text := range files {
@@ -184,6 +186,7 @@ func TestBundleVerify_AcceptsRepackedBundles(t *testing.T) {
 // TestBundleVerify_RejectsMalformedArchives: none is taken for a bundle, nothing is written, and memory stays bounded.
 func TestBundleVerify_RejectsMalformedArchives(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	archive := func(heads ...tar.Header) []byte {
 		var b bytes.Buffer
 		z := gzip.NewWriter(&b)

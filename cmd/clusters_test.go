@@ -23,11 +23,12 @@ func findingSummary(r *diagnosis.Result) string {
 // All fixtures are analyzed at once, although many of their controllers share names and addresses.
 func TestClusters_DiagnosedIndependently(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	cases, err := os.ReadDir("../testdata/logs")
 	if err != nil || len(cases) == 0 {
 		t.Fatal("no cases", err)
 	}
-	cases = testscope.Sample(t, cases, 8)
+	cases = cases
 	var files []string
 	for _, c := range cases {
 		files = append(files, fixtureLogs(t, c.Name())...)

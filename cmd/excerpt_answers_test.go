@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zlog/internal/base/testscope"
 	"zlog/tui"
 	"zlog/tui/loader"
 )
@@ -23,6 +24,7 @@ func writeTemp(t *testing.T, name, text string) string {
 
 func TestOneLine_ShowsItsRuleInEveryView(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	const edit = "Ask-the-quokka."
 	lines := []struct {
 		message, cause, step string

@@ -21,6 +21,7 @@ import (
 // Pasted lines are often quoted, prefixed with another timestamp, or truncated.
 func TestExplain_MangledLines(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	set, read := loadBuiltinRules(t), ruletest.NewParseFunc(t.Context(), nil)
 	for text, want := range map[string]string{
 		`"[  12.004]   ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:2228 enroll_cb() enrollment failed: CONTROLLER_UNAVAILABLE(-7)"`: "enroll-controller-unreachable",
@@ -134,7 +135,7 @@ func TestExplain_SignaturesTogether(t *testing.T) {
 
 func TestExplain_EveryIDIsKnown(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	released, err := os.ReadFile("testdata/released-ids.txt") // includes the former IDs
 	if err != nil {
 		t.Fatal(err)
@@ -144,7 +145,6 @@ func TestExplain_EveryIDIsKnown(t *testing.T) {
 		generic.Map(slices.Concat(catalog.Rules(set), catalog.Recipes(set)), func(e catalog.Entry) string { return e.ID }),
 		generic.Map(set.Reasons(), func(r *rules.Reason) string { return r.ID }),
 		generic.Map(set.FaultTexts(), func(f rules.FaultText) string { return f.ID }))
-	ids = testscope.Sample(t, ids, 500)
 	answers := json.NewDecoder(strings.NewReader(explainOutput(t, strings.Join(ids, "\n"), "-o", "json")))
 	for _, id := range ids {
 		var x report.Explanation

@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 func TestFirstUse_ThreeMessagesAreQuoted(t *testing.T) {
@@ -16,7 +18,7 @@ func TestFirstUse_ThreeMessagesAreQuoted(t *testing.T) {
 	if len(inputs) == 0 || len(recordings) == 0 {
 		t.Fatal("the inputs are missing")
 	}
-	for _, path := range append(inputs, recordings...) {
+	for _, path := range testscope.Sample(t, append(inputs, recordings...), 5) {
 		logs, _ := filepath.Glob(path + "/*.log")
 		if logs == nil {
 			logs = []string{path}

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"zlog/internal/base/testscope"
 )
 
 // resumeOnce follows a directory to its current end with --resume, and returns the events.
@@ -100,6 +102,7 @@ func hostedDials(service string, from, to int, down bool) (lines []string) {
 
 func TestFollow_EachBackendIsAnIncident(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustiveOrRace(t)
 	dir := t.TempDir()
 	for i, step := range []struct {
 		crmDown, wikiDown bool

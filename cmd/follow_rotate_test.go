@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -102,6 +103,7 @@ const portInUseLine = `{"error":"listen tcp 0.0.0.0:1280: bind: address already 
 
 func TestFollow_PicksUpNewFiles(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustiveOrRace(t)
 	skipIfShort(t)
 	for what, c := range map[string]struct{ arg, file string }{
 		"a named file":               {"named.txt", "named.txt"},
@@ -165,6 +167,7 @@ func TestFollow_ResumeRepeatsNoEvents(t *testing.T) {
 
 func TestFollow_RotationBetweenRunsReadsEachLineOnce(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustiveOrRace(t)
 	copied := func(t *testing.T, log, more string) { // as logrotate's copytruncate does
 		data, err := os.ReadFile(log)
 		must(t, err)

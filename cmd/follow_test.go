@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/watch/follow"
 )
@@ -216,6 +217,7 @@ func TestFollow_PipeEndsWithReport(t *testing.T) {
 // Following files as they grow must produce the same final report as reading them at once.
 func TestFollow_FinalReportMatchesDiagnose(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustiveOrRace(t)
 	for _, name := range []string{"quorum-loss", "two-bootstrapped-join", "healthy-text", "disk-full", "config-malformed"} {
 		t.Run(name, func(t *testing.T) {
 			files := fixtureLogs(t, name)

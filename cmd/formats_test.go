@@ -67,7 +67,7 @@ func TestReport_EveryInputRendersInEveryFormat(t *testing.T) {
 	if !testing.Short() {
 		dirs = append(dirs, testscope.Sample(t, fixtureDirs(t), 2)...)
 	}
-	for _, dir := range dirs {
+	for _, dir := range testscope.Sample(t, dirs, 3) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			out, args := t.TempDir(), []string{"report", dir}
 			for _, format := range reportFormats() {
@@ -86,8 +86,8 @@ func TestReport_EveryInputRendersInEveryFormat(t *testing.T) {
 // The fixtures are covered by TestBundle_PreservesDiagnoses.
 func TestBundle_UnusualInputsVerify(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
-	for _, dir := range testscope.Sample(t, unusualInputs(t), 1) {
+	testscope.SkipUnlessExhaustive(t)
+	for _, dir := range unusualInputs(t) {
 		for _, level := range []string{"off", "standard", "strict"} {
 			t.Run(filepath.Base(dir)+"/"+level, func(t *testing.T) {
 				file := filepath.Join(t.TempDir(), "ticket.tar.gz")

@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 // savedDemo returns a new directory with the given name and the sample logs.
@@ -23,12 +25,13 @@ func TestGivenInput_StepsNameIt(t *testing.T) {
 	first := filepath.Join(dir, "ctrl1.log")
 	second := filepath.Join(dir, "ctrl2.log")
 	third := filepath.Join(dir, "ctrl3.log")
-	for want, args := range map[string][]string{
+	cases := map[string][]string{
 		"'" + dir + "'":            {dir},
 		"'" + dir + "' --zone UTC": {"explain", "two-bootstrapped-clusters-joined", dir, "--zone", "UTC"},
 		"'" + dir + "/'":           {first, second, third},
 		"<logs>":                   {savedDemo(t, "it's $HOME")},
-	} {
+	}
+	for want, args := range testscope.SampleMap(t, cases, 1) {
 		if out, _, _ := zlog(t, "", args...); !strings.Contains(out, "zlog new-logs/ --after "+want+"\n") {
 			t.Errorf("%q: no step reads %s:\n%s", args, want, out)
 		}
@@ -43,7 +46,8 @@ func TestReadNothing_KeepsSavedFiles(t *testing.T) {
 	t.Parallel()
 	const saved = "saved earlier"
 	logs, dir := savedDemo(t, "logs"), t.TempDir()
-	for _, input := range [][]string{{filepath.Join(dir, "*.log")}, {"-"}, {logs, "--since", "2099-01-01"}} {
+	inputs := [][]string{{filepath.Join(dir, "*.log")}, {"-"}, {logs, "--since", "2099-01-01"}}
+	for _, input := range testscope.Sample(t, inputs, 1) {
 		for _, c := range [][2]string{
 			{"diagnose", "a.json"}, {"report", "a.html"}, {"bundle", "a.zip"}, {"timeline", "a.svg"},
 			{"diagnose", "a.prom"},

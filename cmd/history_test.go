@@ -175,8 +175,8 @@ var clusterFixtures = []string{"quorum-loss", "failover", "leadership-transfer",
 
 func TestHistory_ClockShiftIsEstimatedAndKeepsFindings(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
-	for _, name := range testscope.Sample(t, clusterFixtures, 3) {
+	testscope.SkipUnlessExhaustive(t)
+	for _, name := range clusterFixtures {
 		files := fixtureLogs(t, name)
 		want := analyzeFiles(t, files)
 		for i := range files {

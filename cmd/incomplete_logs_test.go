@@ -52,12 +52,12 @@ func problemIDs(r *diagnosis.Result) []string {
 // input. It must never report a different fault, or silently report nothing.
 func TestDiagnose_IncompleteLogsCauseNoFalseFindings(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	cases, err := filepath.Glob(filepath.Join("..", "testdata", "logs", "*", "expect.json"))
 	if err != nil || len(cases) < 20 {
 		t.Fatalf("%d cases (%v)", len(cases), err)
 	}
-	for _, c := range testscope.Sample(t, cases, 4) {
+	for _, c := range cases {
 		t.Run(filepath.Base(filepath.Dir(c)), func(t *testing.T) {
 			t.Parallel()
 			data, err := os.ReadFile(c)

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 // crashedRouter returns the path of er1's log, which has the given first line and error, and a prefix on every line.
@@ -179,6 +181,7 @@ func TestInstallation_CollectedContainer(t *testing.T) {
 
 func TestInstallation_TypesComeFromThePack(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	for _, args := range [][]string{
 		{"diagnose", "--help"},
 		{"rules", "show", "--help"},

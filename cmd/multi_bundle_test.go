@@ -4,11 +4,14 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 // After redaction, nodes in different bundles have the same aliases, but must still be diagnosed separately.
 func TestDiagnose_OneRowPerBundle(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	dir := t.TempDir()
 	for file, logs := range map[string]string{"a.tar.gz": "healthy-join", "b.zip": "quorum-loss", "c.tgz": "two-bootstrapped-join"} {
 		if _, errs, code := zlog(t, "", "bundle", "../testdata/logs/"+logs, "--level", "strict", "--issue", "-o", filepath.Join(dir, file)); code != exitOK {

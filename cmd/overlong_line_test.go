@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/share/redact"
 )
 
@@ -36,6 +37,7 @@ func writeOverlongLine(t *testing.T) (dir string, size int) {
 
 func TestSharing_OverlongLineIsOmitted(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	dir, size := writeOverlongLine(t)
 	note := redact.LongLineNotice(size)
 	t.Run("redact", func(t *testing.T) {

@@ -44,7 +44,7 @@ func TestOutput_NeverOverwritesALog(t *testing.T) {
 	writes := []string{"ctrl1.log", "other/../ctrl1.log", "soft.log", "hard.log", "folder/ctrl1.log", "other/ctrl3.json"}
 	commands := []string{"diagnose IN -o text=OUT", "diagnose --follow IN -o text=OUT", "diagnose --follow IN --state OUT", "report IN -o html=OUT", "report IN -o html=x.html --map OUT",
 		"bundle IN -o OUT", "bundle IN -o t.tgz --map OUT", "redact IN -o new --map OUT", "redact IN -o .", "redact IN -o folder", "timeline IN -o svg=OUT", "rules export --to logql raft-append-rejected -o OUT"}
-	for _, command := range commands {
+	for _, command := range testscope.Sample(t, commands, 3) {
 		t.Run(command, func(t *testing.T) {
 			setUp(t)
 			before := whole()

@@ -14,14 +14,14 @@ import (
 // Reports are often saved next to the logs, so every output format must be recognizable as zlog's own.
 func TestOutput_IsNotMistakenForALog(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	words := []string{"timeline -o json", "timeline -o text", "timeline -o svg", "state --format json", "state --format text", "preflight --format json",
 		"preflight --format text", "diagnose -q", "diagnose -v --color always", "diagnose --follow", "diagnose --follow -o json"}
 	for _, kind := range formatNames() {
 		words = append(words, "diagnose -o "+kind, "report -o "+kind+"=-")
 	}
 	fixtures := []string{"quorum-loss", "healthy-join", "two-bootstrapped-join", "never-initialized", "leadership-transfer"}
-	for _, name := range testscope.Sample(t, fixtures, 1) {
+	for _, name := range fixtures {
 		dir := filepath.Join("..", "testdata", "logs", name)
 		log, err := os.ReadFile(filepath.Join(dir, "ctrl1.log"))
 		if err != nil {

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/event"
 	"zlog/rules"
 	"zlog/rules/ruletest"
@@ -47,6 +48,7 @@ func spelledMessages(set *rules.Set) map[string][]string {
 
 func TestPack_OneSignatureSpellsOutEachMessage(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	set, parse := loadBuiltinRules(t), ruletest.NewParseFunc(t.Context(), nil)
 	spelled := spelledMessages(set)
 	check := func(e *event.Event) {

@@ -98,6 +98,7 @@ func TestRead_LargeLogsKeepCountsAndTimes(t *testing.T) {
 }
 
 func TestRead_OutputDoesNotDependOnParallelism(t *testing.T) {
+	testscope.SkipUnlessExhaustiveOrRace(t)
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(0))
 	for name, paths := range map[string][]string{
 		"more logs than are read at once": noisyLogs(t, loadBuiltinRules(t), 12, 128<<10),

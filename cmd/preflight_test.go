@@ -14,6 +14,7 @@ import (
 // In every case, each node leads, bootstrapped the cluster, or holds data that no other log shows to exist elsewhere.
 func TestPreflight_NeverAdvisesResettingTheOnlyCopy(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	waiting := map[string]string{
 		"member-rebuilt": "controller-03", "never-joined-v2.0.3": "kyiv", "never-joined-v2.1.0-pre2": "quito",
 	}
@@ -22,7 +23,7 @@ func TestPreflight_NeverAdvisesResettingTheOnlyCopy(t *testing.T) {
 	if err != nil || len(cases) == 0 {
 		t.Fatal("no cases", err)
 	}
-	for _, c := range testscope.Sample(t, cases, 12) {
+	for _, c := range cases {
 		files, _ := filepath.Glob(filepath.Join(dir, c.Name(), "*.log"))
 		if len(files) == 0 {
 			continue

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"zlog/internal/base/progress"
+	"zlog/internal/base/testscope"
 )
 
 func TestProgressMeter_NeverStandsStill(t *testing.T) {
@@ -52,6 +53,7 @@ func (c interruptingContext) Err() error {
 
 func TestSharing_InterruptInAnyPhaseLeavesNothing(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustiveOrRace(t)
 	common := []string{"finding private values", "redacting the report"}
 	for command, phases := range map[string][]string{
 		"redact": {"analyzing logs", "finding private values", "redacting logs"},

@@ -29,14 +29,14 @@ func decisions(r *diagnosis.Result) (out string) {
 
 func TestRecord_SmallBudgetAndResumedRunGiveTheSameAnswer(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	set := loadBuiltinRules(t)
 	dirs, _ := filepath.Glob("../testdata/[lnt]*/*")
 	if len(dirs) == 0 {
 		t.Fatal("no fixtures")
 	}
 	const unlimited = 1 << 30
-	for _, dir := range testscope.Sample(t, dirs, 3) {
+	for _, dir := range dirs {
 		paths, _ := filepath.Glob(filepath.Join(dir, "*.log*"))
 		if len(paths) == 0 {
 			continue

@@ -78,7 +78,7 @@ func TestReleased_FiltersFollowFindings(t *testing.T) {
 		t.Fatalf("only %d fixtures", len(answers))
 	}
 	corrected := readFixtureLines(t, releasedDir+"corrected.txt")
-	for _, fixture := range testscope.Sample(t, slices.Sorted(maps.Keys(answers)), 15) {
+	for _, fixture := range testscope.Sample(t, slices.Sorted(maps.Keys(answers)), 4) {
 		t.Run(fixture, func(t *testing.T) {
 			t.Parallel()
 			var excused []string

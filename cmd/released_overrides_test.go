@@ -30,6 +30,7 @@ func loadRelease(t *testing.T, release string, user []rules.File) *rules.Set {
 // the other.
 func TestReleased_SignaturesStaySeparate(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	current, owners := loadBuiltinRules(t), map[string]string{}
 	for _, sig := range loadRelease(t, lastMergingRelease, nil).Signatures {
 		for _, id := range current.CurrentIDs(sig.ID) {

@@ -49,7 +49,7 @@ func TestReleased_CopyOfPackLoads(t *testing.T) {
 // Some of its signatures have since been narrowed, and given no-match samples.
 func TestReleased_CopyOfPackPassesSamples(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	set, err := builtin.Load(builtinPack, releasedPack(t, "98978c18"))
 	must(t, err)
 	for _, r := range set.RunSamples(ruletest.NewParseFunc(t.Context(), nil), nil, nil) {
@@ -89,9 +89,9 @@ func reportingSignature(set *rules.Set, e *event.Event) (best *rules.Signature) 
 // What users wrote for a released ID must apply to the rule that reports its lines now.
 func TestReleased_SplitRulesNameTheirOrigin(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	current, parse := loadBuiltinRules(t), ruletest.NewParseFunc(t.Context(), nil)
-	for _, release := range testscope.Choose(releases[len(releases)-1:], releases) {
+	for _, release := range releases {
 		t.Run(release, func(t *testing.T) {
 			files := releasedPack(t, release)
 			for i := range files {
@@ -143,14 +143,15 @@ func TestReleased_FormerIDAppliesOnlyToMovedLines(t *testing.T) {
 		}
 		return slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == id && d.Alarming() })
 	}
-	for _, flags := range [][]string{
+	filters := [][]string{
 		{"--skip", former},
 		{"--baseline", write("baseline.json", report)},
 		{"--rules", write("disable.yaml", "disable: ["+former+"]")},
 		override("severity", "severity: info"),
 		override("unless", "unless: [{level: error}]"),
 		override("harmless", "harmless: [{when: {level: error}}]"),
-	} {
+	}
+	for _, flags := range testscope.Sample(t, filters, 2) {
 		if reports(current, append(flags, moved)...) || !reports(current, append(flags, other)...) {
 			t.Errorf("%v must hide the moved line, and only that", flags)
 		}

@@ -201,7 +201,7 @@ func TestSharing_NoAliasedValueInAnyOutput(t *testing.T) {
 		defer mu.Unlock()
 		return !strings.ContainsFunc(v, func(c rune) bool { return !unicode.IsLetter(c) }) && dictionary.RedactText(v) == v
 	}
-	for name, dir := range testscope.SampleMap(t, inputs, 5) {
+	for name, dir := range testscope.SampleMap(t, inputs, 2) {
 		for _, level := range []string{"standard", "strict"} {
 			t.Run(name+"/"+level, func(t *testing.T) {
 				t.Parallel()
@@ -232,7 +232,7 @@ func TestMCP_AgreesWithDiagnose(t *testing.T) {
 		"server.pem":          "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n",
 	}}
 	limits := map[string]string{"failed collection": "connection timed out", "unreadable certificate": ".pem", "lists": "left out"}
-	for name, f := range fixtures {
+	for name, f := range testscope.SampleMap(t, fixtures, 1) {
 		dir := f.write(t)
 		out, _, _ := zlog(t, "", "diagnose", "-o", "json", dir)
 		var want diagnosis.Result

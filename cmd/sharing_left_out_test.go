@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -21,7 +22,7 @@ func quietTunnelerLog() string {
 
 func TestSharing_LeavesOutUnknownFiles(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	const message = "listen tcp 0.0.0.0:1280: bind: address already in use"
 	dir := sharingFixture{files: map[string]string{
 		"tunnel.log":    quietTunnelerLog(),
@@ -30,7 +31,8 @@ func TestSharing_LeavesOutUnknownFiles(t *testing.T) {
 		"quokka.txt":    "bought by bilby\n",
 		"trace.txt":     "dunnart.exe\n" + message + "\npotoroo.exe\n",
 	}}.write(t)
-	for _, level := range []string{"standard", "strict"} {
+	levels := []string{"standard", "strict"}
+	for _, level := range levels {
 		s := shareEverything(t, dir, level)
 		full, errOut, _ := zlog(t, "", "bundle", dir, "--full", "--level", level, "-o", "-")
 		var m diagnosis.Manifest

@@ -77,7 +77,7 @@ func failingDials(g *nameGenerator, seed int) sharingFixture {
 func TestSharing_NoWordOfANameInAnyOutput(t *testing.T) {
 	t.Parallel()
 	for seed := range len(nameShapes) { // every shape in every role
-		if !testscope.Exhaustive() && seed%16 != 0 {
+		if !testscope.Exhaustive() && seed > 0 {
 			continue
 		}
 		for _, level := range []string{"standard", "strict"} {
@@ -112,6 +112,7 @@ func TestSharing_NoWordOfANameInAnyOutput(t *testing.T) {
 
 func TestBundle_ListsKeptNodeNames(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	dir := failingDials(&nameGenerator{Rand: rand.New(rand.NewPCG(1, 1))}, 0).write(t)
 	for level, want := range map[string]bool{"standard": true, "strict": false} {
 		_, errOut, _ := zlog(t, "", "bundle", dir, "-o", "-", "--level", level)

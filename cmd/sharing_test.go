@@ -61,7 +61,7 @@ func TestRedact_PreservesDiagnoses(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
 	raft, _ := filepath.Glob("../testdata/raft/*")
-	for _, dir := range testscope.Sample(t, append(fixtureDirs(t), raft...), 4) {
+	for _, dir := range testscope.Sample(t, append(fixtureDirs(t), raft...), 2) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			normalize := func(outline string) string {
 				if slices.Contains(raft, dir) {
@@ -293,6 +293,7 @@ func untar(t *testing.T, data []byte) map[string]string {
 
 func TestSharing_OutputIsDeterministic(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustiveOrRace(t)
 	dir, _ := secretLog(t)
 	a, b := t.TempDir(), t.TempDir()
 	for _, d := range []string{a, b} {

@@ -176,6 +176,7 @@ func TestStore_RetriesOnlyEmptyDefaultLabel(t *testing.T) {
 // file.
 func TestStore_LimitationsMatchFiles(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustiveOrRace(t)
 	skipIfShort(t)
 	limited := 0
 	fixtures := []string{"quorum-loss", "failover"}
@@ -258,6 +259,7 @@ func TestStore_RelativeTimestampsCreateNoPause(t *testing.T) {
 // a limitation, unless the process itself logged a line twice.
 func TestStore_DuplicateLinesKeepFindings(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustiveOrRace(t)
 	skipIfShort(t)
 	fixtures := []string{"healthy-join", "quorum-loss", "failover", "two-bootstrapped-join", "disk-full", "removed-member-runs"}
 	for _, name := range testscope.Sample(t, fixtures, 2) {

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/watch/logstore"
 )
 
@@ -15,6 +16,7 @@ import (
 // position.
 func TestStore_MisdatedLineKeepsItsPosition(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustiveOrRace(t)
 	built, moved := time.Date(2020, 1, 1, 1, 1, 1, 0, time.UTC).UnixNano(), 0
 	for _, name := range []string{"healthy-join", "disk-full", "removed-member-runs", "upgrade-1.6-to-2.0"} {
 		files := fixtureLogs(t, name)

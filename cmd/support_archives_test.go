@@ -215,7 +215,7 @@ func nodesAndFindings(t *testing.T, path string) string {
 
 func TestSupportArchives(t *testing.T) {
 	t.Parallel()
-	for _, c := range supportCases(t) {
+	for _, c := range testscope.Sample(t, supportCases(t), 3) {
 		t.Run(c.name, func(t *testing.T) {
 			input := filepath.Join(t.TempDir(), "feedback.zip")
 			must(t, os.WriteFile(input, []byte(c.files.zip(t)), 0o600))
@@ -251,7 +251,7 @@ func TestSupportArchives_ShareOnlyRedactedSummaries(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
 	private := regexp.MustCompile(`(?i).{0,40}(quillon|zebedee|desk-77|0f3c9a11|a1B2c3D4e|solitaire|ledgerbook|gatehouse|172\.16\.0).{0,20}`)
-	for i, c := range testscope.Sample(t, supportCases(t), 3) {
+	for i, c := range testscope.Sample(t, supportCases(t), 1) {
 		input, ticket := filepath.Join(t.TempDir(), "feedback.zip"), filepath.Join(t.TempDir(), "ticket.tar.gz")
 		must(t, os.WriteFile(input, []byte(c.files.zip(t)), 0o600))
 		_, errOut, _ := zlog(t, "", "bundle", "--full", "--level", []string{"standard", "strict"}[i%2], input, "-o", ticket)

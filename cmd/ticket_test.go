@@ -125,7 +125,7 @@ func TestTicket_PostAndChecklistFitTheIncident(t *testing.T) {
 		"tunnelers/controller-certificate-expired": {[]string{"-u ziti-controller"}, []string{"member list"}},
 		"tunnelers/router-certificates-expired":    {[]string{"openssl x509"}, []string{"member list"}},
 	}
-	for dir, c := range testscope.SampleMap(t, cases, 2) {
+	for dir, c := range testscope.SampleMap(t, cases, 1) {
 		k := newTicket(t, "../testdata/"+dir)
 		text := k.post + k.files["ticket/checklist.md"]
 		for _, s := range slices.Concat(c.want, c.unwanted) {
@@ -138,6 +138,7 @@ func TestTicket_PostAndChecklistFitTheIncident(t *testing.T) {
 
 func TestTicket_StrictKeepsNamesakesApart(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	f := sharingFixture{files: map[string]string{}}
 	for i, owner := range []string{"wombat", "numbat"} {
 		data, err := os.ReadFile(fmt.Sprintf("../testdata/logs/two-bootstrapped-join/ctrl%d.log", i+1))
@@ -159,7 +160,8 @@ func TestTicket_MapAmongTheLogsStaysOut(t *testing.T) {
 	dir, secrets := secretLog(t)
 	mapFile := filepath.Join(dir, "aliases.log")
 	newTicket(t, dir, "--map", mapFile)
-	for _, args := range [][]string{{dir}, {dir, "--map", mapFile}, {dir, mapFile}} {
+	inputs := [][]string{{dir}, {dir, "--map", mapFile}, {dir, mapFile}}
+	for _, args := range testscope.Sample(t, inputs, 1) {
 		for name, text := range newTicket(t, append(args, "--full", "--level", "off")...).files {
 			if strings.Contains(name+text, "aliases.log") || strings.Contains(text, `"value": "`+secrets[0]) {
 				t.Errorf("%v: %s has the map", args, name)

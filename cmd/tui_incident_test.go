@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/tui"
 )
 
@@ -45,6 +46,7 @@ func TestTUI_GoldenNetworkScreens(t *testing.T) {
 // Plain mode must name the impact, the effects and the involved nodes that the screen shows.
 func TestTUI_PlainShowsTheIncident(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustiveOrRace(t)
 	skipIfShort(t)
 	_, l, last := loadTUI(t, false, nil, filepath.Join(networkFixtures, "partial-upgrade"))
 	updates := make(chan tui.Update, 1)
@@ -70,7 +72,7 @@ func TestTUI_PlainShowsTheIncident(t *testing.T) {
 // As in the HTML report, the path of a consequence must not seem to clear the controller that is at fault.
 func TestTUI_DialPathEndsAtTheFault(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	_, l, last := loadTUI(t, false, nil, filepath.Join(networkFixtures, "partial-upgrade"))
 	s := newTUIDriver(t, l, last, tui.Options{})
 	s.resize(120, 200)
@@ -81,6 +83,7 @@ func TestTUI_DialPathEndsAtTheFault(t *testing.T) {
 
 func TestTUI_SmallScreenHasTheFirstStep(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	s, _, last := loadTUI(t, false, nil, filepath.Join(networkFixtures, "partial-upgrade"))
 	s.resize(80, 24)
 	onOneLine := func(text string) string {

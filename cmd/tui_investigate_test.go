@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/search/query"
 	"zlog/tui"
@@ -17,6 +18,7 @@ const backendStopped = "../testdata/networks/backend-stopped"
 
 func TestTUI_AnswersFollowUpQuestions(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	_, l, last := loadTUI(t, false, nil, backendStopped)
 	questions := []struct {
 		name string
@@ -61,6 +63,7 @@ func TestTUI_AnswersFollowUpQuestions(t *testing.T) {
 
 func TestTUI_NameAndIDSelectTheSameLines(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	s, l, last := loadTUI(t, false, nil, backendStopped)
 	const id = "LcNSEjToDlUf7ld5WkBW38" // of jenkins
 	count := func(filter string) (n int) {
@@ -90,6 +93,7 @@ func TestTUI_NameAndIDSelectTheSameLines(t *testing.T) {
 
 func TestTUI_SmallScreenHoldsSixteenLines(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	s, _, _ := loadTUI(t, false, nil, backendStopped)
 	s.resize(80, 24)
 	for _, keys := range [][]string{{"2", "g"}, {"f", "jenkins", "enter", "g"}} {
@@ -116,6 +120,7 @@ func TestState_DownFromReportedExit(t *testing.T) {
 
 func TestNodeFlag_ClientWithoutLog(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	if out := expectExit(t, 1, "--node", "user-035", backendStopped); !strings.Contains(out, "backend server of jenkins") {
 		t.Error(out)
 	}

@@ -26,7 +26,7 @@ func (d *tuiDriver) text() string { return ansi.Strip(d.m.View()) }
 // room, the lanes give way to the whole step, and the evidence may follow it.
 func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	dirs, err := filepath.Glob(filepath.Join("..", "testdata", "logs", "*"))
 	if err != nil {
 		t.Fatal(err)
@@ -36,7 +36,7 @@ func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 		"never-joined-v2.0.3": true, "never-joined-v2.1.0-pre2": true, "disk-full": true,
 	}
 	seen := 0
-	for _, dir := range testscope.Sample(t, dirs, 8) {
+	for _, dir := range dirs {
 		_, l, last := loadTUI(t, false, nil, dir)
 		if last.Result.Verdict != diagnosis.Problem {
 			continue
@@ -79,7 +79,7 @@ func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 			t.Errorf("%s: Enter shows the line without what is above it:\n%s", dir, s.text())
 		}
 	}
-	if seen < testscope.Choose(4, 20) {
+	if seen < 20 {
 		t.Errorf("%d cases have a problem", seen)
 	}
 }

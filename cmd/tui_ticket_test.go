@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/parser"
 	"zlog/tui"
 	"zlog/tui/loader"
@@ -47,10 +48,11 @@ func TestTUI_TicketEqualsThatOfTheCommand(t *testing.T) {
 	t.Parallel()
 	logs, _ := secretLog(t)
 	_, l, last := loadTUI(t, false, nil, logs)
-	for _, test := range []struct{ keys, file, command, level string }{
+	cases := []struct{ keys, file, command, level string }{
 		{"T", "zlog-report.md", "report", "standard"},
 		{"Tjjl", "zlog-bundle.tar.gz", "bundle", "strict"},
-	} {
+	}
+	for _, test := range testscope.Sample(t, cases, 1) {
 		dir, reference := t.TempDir(), filepath.Join(t.TempDir(), test.file)
 		s := newTUIDriver(t, l, last, tui.Options{Dir: dir})
 		s.resize(80, 24)

@@ -14,7 +14,7 @@ import (
 
 func TestVerbosity_ChangesOnlyTheAmountOfText(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	const logs, dials = "../testdata/logs/two-bootstrapped-join", "../testdata/dial/billing"
 	dir := t.TempDir()
 	earlier, a, b := filepath.Join(dir, "earlier.json"), filepath.Join(dir, "a.zip"), filepath.Join(dir, "b.zip")
@@ -40,7 +40,7 @@ func TestVerbosity_ChangesOnlyTheAmountOfText(t *testing.T) {
 		"report":           {[]string{"report", logs, "-o", filepath.Join(dir, "r.md")}, 0},
 		"bundle":           {[]string{"bundle", logs, "-o", filepath.Join(dir, "c.zip")}, 0},
 	}
-	for name, tt := range testscope.SampleMap(t, commands, 4) {
+	for name, tt := range commands {
 		t.Run(name, func(t *testing.T) {
 			run := func(flags ...string) (text string, code int) {
 				out, errs, code := zlog(t, "", slices.Concat(tt.args, flags)...)
@@ -85,6 +85,7 @@ func TestVerbosity_Fleet(t *testing.T) {
 
 func TestVerbosity_VerboseIsTheNextScreen(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	dir := filepath.Join(networkFixtures, "site-uplink-down")
 	out, _, _ := zlog(t, "", dir, "--verbose")
 	if n := strings.Count(out, "\n"); n > 160 || strings.Contains(out, "lead-ended") {

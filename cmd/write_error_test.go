@@ -12,12 +12,12 @@ import (
 // Every command must report a full disk in one line. A broken pipe is not an error.
 func TestOutput_WriteErrorSetsExitCode(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	const logs = "../testdata/logs/failover"
 	commands := []string{"", "--help", "help diagnose", "--version", "version", "completion bash", "__complete d", "rules", "rules list", "rules show failover",
 		"rules show raft-peer-added", "rules search raft", "rules coverage", "rules export --to logql raft-append-rejected", "rules explain failover " + logs,
 		"diagnose " + logs, "diagnose -o json " + logs, "timeline " + logs, "state --at 1h " + logs, "redact -o - " + logs, "report -o json=- " + logs}
-	for _, args := range testscope.Sample(t, commands, 7) {
+	for _, args := range commands {
 		t.Run(args, func(t *testing.T) {
 			var errOut bytes.Buffer
 			var whole bytes.Buffer

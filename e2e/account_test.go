@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 )
 
 // entityChange returns the event of an update that ops made at 07:59:50.
@@ -18,6 +19,7 @@ func entityChange(entityType, name, before, after string) string {
 
 func TestEdits_AreTheReasonOnlyForWhatTheyConcern(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	for _, c := range []struct {
 		entityType, name, before, after string
 		listed, offered                 int

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -79,11 +80,12 @@ func TestCause_MayPredateTheLogs(t *testing.T) {
 // The logs are from lab/network. want lists the findings that are no consequence.
 func TestCause_OutranksItsSymptom(t *testing.T) {
 	t.Parallel()
-	for name, want := range map[string][]string{
+	cases := map[string][]string{
 		"auth-policy":    {"login-method-not-allowed"},
 		"futile-restart": {"router-cannot-reach-controller"},
 		"unseen-onset":   {"router-cannot-reach-controller", "dial-egress-offline"},
-	} {
+	}
+	for name, want := range testscope.SampleMap(t, cases, 1) {
 		var got []string
 		for _, d := range diagnoseFiles(t, rowFixture{Recording: "e2e/testdata/causes/" + name}.files(t, nil)).Diagnoses {
 			if !isInfo(d) && d.Role != diagnosis.Consequence {

@@ -47,7 +47,7 @@ func addStrangers(random *rand.Rand, output string) string {
 // Damaged output may leave the cause open. It never confirms another one, and never yields another repair.
 func TestChecks_DamagedOutputNeverChangesTheCause(t *testing.T) {
 	t.Parallel()
-	zlogtest.SkipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	damages := []func(*rand.Rand, string) string{dropRows, cutOutput, addStrangers}
 	for seed, c := range suggestedChecks {
 		dir := filepath.Join("testdata", "checks", c.name)
@@ -66,7 +66,7 @@ func TestChecks_DamagedOutputNeverChangesTheCause(t *testing.T) {
 		}
 		settled, random := incident(output), rand.New(rand.NewPCG(1, uint64(seed)))
 		known := slices.Concat(open.Remediation, settled.Remediation)
-		for round := range testscope.Choose(7, 21) {
+		for round := range 21 {
 			damaged, combination := output, 1+round%7
 			for i, damage := range damages {
 				if combination&(1<<i) != 0 {

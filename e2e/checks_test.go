@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
@@ -106,7 +107,7 @@ func TestChecks_PipedOutput(t *testing.T) {
 	whole := func(rows string) string { return "$ ziti edge policy-advisor services orders-db -q\n" + rows + "$\n" }
 	const noAccess, noPort = "testdata/checks/dial-access-revoked/laptop-17.log.gz", "testdata/checks/port-not-allowed/gw-dc1.log.gz"
 	client := adviceRow("laptop-17", 2, "orders-db", 2, 2, 2, dials)
-	for _, c := range []struct{ name, logs, output, fault string }{
+	cases := []struct{ name, logs, output, fault string }{
 		{"the service has no router", noRouter, adviceRow("laptop-17", 2, "wiki", 0, 0, 0, dials), "service-router-policy-missing"},
 		{"the routers are offline", noRouter, adviceRow("laptop-17", 2, "wiki", 2, 0, 2, dials), "allowed-routers-offline"},
 		{"another identity", noRouter, adviceRow("Anna", 0, "wiki", 2, 0, 0, dials), ""},
@@ -130,7 +131,8 @@ func TestChecks_PipedOutput(t *testing.T) {
 			"$ ziti edge policy-advisor identities laptop-17 orders-db -q\n" + client, ""},
 		{"another host is connected", noInstance, terminatorTable("wiki", "wiki-2"), "instance-not-bound"},
 		{"the host is back", noInstance, terminatorTable("wiki", "wiki.corp.ziti"), ""},
-	} {
+	}
+	for _, c := range testscope.Sample(t, cases, 5) {
 		findings := zlogtest.Diagnose(t, c.output, c.logs, "-").Diagnoses
 		i := slices.IndexFunc(findings, func(d diagnosis.Diagnosis) bool { return !d.First.IsZero() })
 		if i < 0 || findings[i].Fault != c.fault {

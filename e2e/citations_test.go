@@ -6,16 +6,18 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 )
 
 func TestCitation_CanBePastedIntoExplain(t *testing.T) {
 	t.Parallel()
 	citation := regexp.MustCompile(`(?m)^  (\S+:\d+)  `)
-	for layout, want := range map[string]string{
+	layouts := map[string]string{
 		"NODE/ziti-controller/ziti-controller.log":                 `^ctrl\d:`,
 		"host-of-NODE/var/log/ziti-controller/ziti-controller.log": `^host-of-ctrl\d/ziti-controller.log:`,
 		"NODE-ziti-controller-7d9f8b6c5-x2x9k.log":                 `^ctrl\d-ziti-`,
-	} {
+	}
+	for layout, want := range testscope.SampleMap(t, layouts, 1) {
 		files := map[string]string{}
 		for name, text := range rewriteFixture(t, "logs/two-bootstrapped-join", unchanged) {
 			path := strings.Replace(layout, "NODE", strings.TrimSuffix(name, ".log"), 1)
@@ -54,6 +56,7 @@ func TestVerbose_StepsPrecedeFoldedEvidence(t *testing.T) {
 
 func TestHTML_EveryLeadingCitationIsALink(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	unlinked := regexp.MustCompile(`<li id="p\d"><span class="where">[^<]+`)
 	for _, network := range []string{"router-machine-dead", "site-uplink-down", "backend-stopped"} {
 		_, page, _ := zlogtest.Run(t, "", "diagnose", "-o", "html", "testdata/networks/"+network)

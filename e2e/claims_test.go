@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -28,6 +29,7 @@ func TestClaims_OnlyWhatTheLinesShow(t *testing.T) {
 // laptop-17 is restarted during a controller outage. Without the restart, its dials keep working.
 func TestClaims_NoDialSucceedsForAnOfflineClient(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	for dir, want := range map[string]struct {
 		symbol, impact string
 		code           int

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -42,7 +43,7 @@ func TestClues_NeedNoRule(t *testing.T) {
 		return zlogtest.GoLine(clock, "info", "starting ziti router", "routerId", "rb")
 	}
 	running := zlogtest.GoLine("08:10:00", "info", "sending dial request to sdk", "circuitId", "c1", "serviceId", "sv1")
-	for _, c := range []struct {
+	cases := []struct {
 		name    string
 		earlier []string // clock and message, on er-b
 		own     string
@@ -57,7 +58,8 @@ func TestClues_NeedNoRule(t *testing.T) {
 			"gamma was set: first logged just before; beta was set: first logged then; alpha was set: first logged then"},
 		{"a first time long before", []string{"07:40:00 rebound the listeners"}, running, ""},
 		{"a first time after the onset", []string{"08:00:30 rebound the listeners"}, running, ""},
-	} {
+	}
+	for _, c := range testscope.Sample(t, cases, 1) {
 		t.Run(c.name, func(t *testing.T) {
 			logs := workingNetwork()
 			for _, line := range c.earlier {
@@ -80,12 +82,13 @@ func TestClues_NeedNoRule(t *testing.T) {
 
 func TestClues_DifferentStart(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct{ name, before, after, want string }{
+	cases := []struct{ name, before, after, want string }{
 		{"another address", "advertising tls:b.example:3022", "advertising tls:localhost:3022",
 			"advertising tls:localhost:3022: differs from the previous start"},
 		{"a new message", "advertising tls:b.example:3022", "skipped the edge listener", "skipped the edge listener: logged at this start"},
 		{"the same start", "advertising tls:b.example:3022", "advertising tls:b.example:3022", ""},
-	} {
+	}
+	for _, c := range testscope.Sample(t, cases, 1) {
 		t.Run(c.name, func(t *testing.T) {
 			logs := workingNetwork()
 			logs["router-b.log"] = zlogtest.GoLine("04:00:00", "info", "starting ziti router", "routerId", "rb")

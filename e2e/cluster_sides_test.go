@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -41,7 +42,7 @@ func swappedLogs(t *testing.T, dir, a, b string) (paths []string) {
 
 func TestSides_DataDecidesWhateverTheNamesAndOrder(t *testing.T) {
 	t.Parallel()
-	for _, x := range twoClusters {
+	for _, x := range testscope.Sample(t, twoClusters, 1) {
 		t.Run(x.dir, func(t *testing.T) {
 			t.Parallel()
 			original := zlogtest.LogsIn(t, filepath.Join("testdata", x.dir))
@@ -110,6 +111,7 @@ var composeVariable = regexp.MustCompile(`MY_COMPOSE\w*`)
 // The reader runs a plan and the recipe to which it refers in one shell.
 func TestSides_VariableMeansOneControllerInPlanAndRecipe(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	const logs = "testdata/logs/cluster-id-mismatch-v2.0.3"
 
 	for _, st := range zlogtest.Diagnose(t, "", logs, "--installation", "docker").Diagnoses[0].Remediation {

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -113,6 +114,7 @@ func TestCluster_OneNodesView(t *testing.T) {
 
 func TestCluster_MemberTableInEveryOutput(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	logs := raftCase("dead-voter-then-stop", "ctrl1", "ctrl2", "ctrl3", "ctrl4")
 	for _, args := range [][]string{{"diagnose", "--verbose"}, {"report", "-o", "md"}, {"report", "-o", "html"}, {"report", "-o", "brief"}} {
 		_, out, errOut := zlogtest.Run(t, "", append(args, logs...)...)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -88,7 +89,7 @@ func (l *routerLog) findings(t *testing.T, end int) string {
 func TestControlChannel_RedialErrorIsReadAsOn16(t *testing.T) {
 	t.Parallel()
 	const verify = "tls: failed to verify certificate: x509: certificate "
-	for _, reason := range []string{
+	reasons := []string{
 		"dial tcp 192.0.2.1:6262: connect: connection refused", "dial tcp 192.0.2.1:6262: i/o timeout",
 		"dial tcp 192.0.2.1:6262: connect: no route to host", "dial tcp 192.0.2.1:6262: connect: network is unreachable",
 		"dial tcp: lookup ctrl1 on 127.0.0.53:53: no such host", "dial tcp: lookup ctrl1 on 127.0.0.53:53: server misbehaving",
@@ -97,7 +98,8 @@ func TestControlChannel_RedialErrorIsReadAsOn16(t *testing.T) {
 		verify + "is valid for localhost, not ctrl1", verify + "signed by unknown authority",
 		"remote error: tls: bad certificate", "remote error: tls: expired certificate",
 		"EOF", "tls: first record does not look like a TLS handshake",
-	} {
+	}
+	for _, reason := range testscope.Sample(t, reasons, 1) {
 		got := map[string]string{}
 		for _, version := range []string{"1.6", "2.0", "2.1"} {
 			l := newRouterLog(version, "ctrl1")

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -37,7 +38,7 @@ func TestCrash_EndsProcessAndIsAlwaysStated(t *testing.T) {
 	t.Parallel()
 	const stack = "\n\ngoroutine 7 [running]:\ngithub.com/openziti/ziti/router/forwarder.sweep(0x0)\n" +
 		"\tgithub.com/openziti/ziti/router/forwarder/sweep.go:21 +0x5c"
-	for quoted, crash := range map[string]string{
+	crashes := map[string]string{
 		"nil pointer dereference": "panic: runtime error: invalid memory address or nil pointer dereference" + stack,
 		"concurrent map writes":   "fatal error: concurrent map writes" + stack,
 		"cannot sweep":            `{"level":"fatal","msg":"cannot sweep","time":"2026-04-02T08:40:01.000Z"}`,
@@ -46,7 +47,8 @@ func TestCrash_EndsProcessAndIsAlwaysStated(t *testing.T) {
 		"SIGSEGV":                 "Program received signal SIGSEGV, Segmentation fault.",
 		"Bus error":               "[1]+  Bus error               ziti router run config.yml",
 		"Killed":                  `/entrypoint.sh: line 9:    12 Killed                  "${@}"`,
-	} {
+	}
+	for quoted, crash := range testscope.SampleMap(t, crashes, 2) {
 		for _, isFailing := range []bool{false, true} {
 			log := routerLogEndingWith(isFailing, crash)
 			r := resultOfInput(t, log)

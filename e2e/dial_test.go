@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -148,7 +149,7 @@ func TestDial_TracesSymptomToOrigin(t *testing.T) {
 			reason: noneOnline, step: "egress-router", id: "dial-egress-offline",
 		},
 	}
-	for _, tt := range tests {
+	for _, tt := range testscope.Sample(t, tests, 3) {
 		t.Run(tt.name, func(t *testing.T) {
 			logs := workingNetwork()
 			for name, lines := range tt.before {

@@ -5,10 +5,12 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 )
 
 // The zlog commands in a guide's shell blocks must work in order, starting from the sample logs.
 func TestDocs_GuideCommandsRun(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	for _, name := range []string{"docs/tickets.md", "docs/reports.md", "docs/two-bootstraps.md", "docs/json.md"} {
 		page := strings.ReplaceAll(readText(t, name), "\n   ", "\n") // blocks in lists are indented
 		t.Run(name, func(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event/fact"
 	"zlog/internal/pipeline/decide"
@@ -75,6 +76,7 @@ func TestRuleDocs_Tutorial(t *testing.T) {
 
 func TestRuleDocs_ReferenceExamples(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	seen := map[string]int{}
 	for i, m := range fence.FindAllStringSubmatch(readText(t, "docs/rules.md"), -1) {
 		seen[m[1]]++

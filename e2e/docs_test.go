@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 // markdownFiles returns the contents of the project's Markdown files by path.
@@ -36,6 +38,7 @@ func readText(t *testing.T, name string) string {
 // The documentation cites tests as proof of its guarantees, so those tests must exist.
 func TestDocs_CitedTestsExist(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	there := map[string]bool{}
 	declared := regexp.MustCompile(`(?m)^func ((?:Test|Fuzz|Benchmark)\w+)\(`)
 	for _, file := range goFiles(t) {

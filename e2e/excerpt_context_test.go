@@ -82,6 +82,7 @@ func findsTwoBootstraps(t *testing.T, text string) bool {
 
 func TestExcerpt_ContextKeepsTwoBootstraps(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	diagnosed := 0
 	logs := logsWithFoundingErrors(t, "testdata/logs/two-bootstrapped-*", "testdata/founding/joined-*",
 		filepath.Join(unpackRecordings(t), "two-bootstrapped-*"))
@@ -93,7 +94,7 @@ func TestExcerpt_ContextKeepsTwoBootstraps(t *testing.T) {
 				return // it has only one of the errors
 			}
 			diagnosed++
-			for _, cut := range testscope.Sample(t, cuts[1:], 2) {
+			for _, cut := range cuts[1:] {
 				if !findsTwoBootstraps(t, cut.text) {
 					t.Errorf("%s loses the diagnosis", cut.command)
 				}
@@ -124,6 +125,7 @@ func TestExcerpt_ContextInventsNoTwoBootstraps(t *testing.T) {
 
 func TestExcerpt_OnlyAnExplanationRefutesTwoBootstraps(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	for _, c := range []struct {
 		context, errors string
 		want            bool

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -22,7 +23,7 @@ func TestExcerpt_PostedLinesNameTheCause(t *testing.T) {
 	crash := func(frame string) string {
 		return "panic: runtime error: invalid memory address or nil pointer dereference\n\ngoroutine 7 [running]:\n" + frame + "(0x0)\n\t/src/a.go:209 +0xe2\n"
 	}
-	for name, c := range map[string]struct{ log, want string }{
+	cases := map[string]struct{ log, want string }{
 		"an API error's cause wins over its wrapper": {
 			answer("no leader, unable to forward request", "TRANSFER_LEADERSHIP_ERROR", "Error while attempting to transfer leadership"), "cluster-no-leader"},
 		"an API error without a cause":             {answer("", "NO_EDGE_ROUTERS_AVAILABLE", "No edge routers are assigned and online to handle the requested connection"), "no-edge-router-for-identity"},
@@ -30,7 +31,8 @@ func TestExcerpt_PostedLinesNameTheCause(t *testing.T) {
 		"the same crash at the old import path":    {crash("github.com/openziti/fabric/router/xlink_transport.(*splitImpl).Close"), "defect-fabric-706"},
 		"a client that starts to authenticate": {"[        0.001]    WARN ziti-sdk:ziti.c:742 ziti_re_auth_with_cb() ztx[0] starting to re-auth with ctlr[https://ctrl1.example.com:1280] api_session_status[0] api_session_expired[TRUE]\n" +
 			"[        0.414]    INFO ziti-sdk:ziti.c:1270 ziti_set_api_session() ztx[0] api session set, setting api_session_timer to 1740s\n", ""},
-	} {
+	}
+	for name, c := range testscope.SampleMap(t, cases, 2) {
 		_, out, errOut := zlogtest.Run(t, c.log, "diagnose", "-o", "json")
 		var r diagnosis.Result
 		if err := json.Unmarshal([]byte(out), &r); err != nil {
@@ -49,7 +51,8 @@ func TestExcerpt_PostedLinesNameTheCause(t *testing.T) {
 // Quotation marks and list punctuation around pasted messages do not change the answer.
 func TestPasted_QuotedMessages(t *testing.T) {
 	t.Parallel()
-	for _, form := range []string{`"%s"`, `'%s'`, "“%s”", "`%s`", `- "%s"`, `1. "%s",`} {
+	forms := []string{`"%s"`, `'%s'`, "“%s”", "`%s`", `- "%s"`, `1. "%s",`}
+	for _, form := range testscope.Sample(t, forms, 1) {
 		for _, last := range []string{"leadership lost", "name must be unique"} {
 			input := fmt.Sprintf(form+"\n"+form+"\n", "log not found", last)
 			if _, out, _ := zlogtest.Run(t, input); !strings.Contains(out, "two-bootstrapped-clusters-joined") || strings.Contains(out, "Not parsed") {

@@ -117,8 +117,7 @@ func exportSignature(t *testing.T, set *rules.Set, e export.Options, id string) 
 
 // checkExportMatchesZlog exports every signature to a target and checks that it matches the same samples as zlog.
 // compile turns an exported rule into a predicate.
-// A rule is tried on every line that it should match, and on one in step of the others.
-func checkExportMatchesZlog(t *testing.T, to string, step int, compile func(data []byte) func(line string) bool) {
+func checkExportMatchesZlog(t *testing.T, to string, compile func(data []byte) func(line string) bool) {
 	set := zlogtest.Rules(t)
 	lines, text := jsonSamples(set)
 	exported, found, unexportable := 0, 0, 0
@@ -133,11 +132,8 @@ func checkExportMatchesZlog(t *testing.T, to string, step int, compile func(data
 		}
 		exported++
 		rule := compile(data)
-		for i, l := range lines {
+		for _, l := range lines {
 			want := slices.Contains(l.matches, sig.ID)
-			if !want && (exported+i)%step != 0 {
-				continue
-			}
 			got := rule(l.line)
 			if want != got {
 				t.Errorf("%s: zlog matches: %v, the export matches: %v, for %s\n%s", sig.ID, want, got, l.line, data)
@@ -155,8 +151,8 @@ func checkExportMatchesZlog(t *testing.T, to string, step int, compile func(data
 
 func TestExport_SigmaMatchesZlog(t *testing.T) {
 	t.Parallel()
-	zlogtest.SkipIfShort(t)
-	checkExportMatchesZlog(t, "sigma", testscope.Choose(30, 1), func(data []byte) func(string) bool {
+	testscope.SkipUnlessExhaustive(t)
+	checkExportMatchesZlog(t, "sigma", func(data []byte) func(string) bool {
 		var rule struct {
 			Detection map[string]yaml.Node `yaml:"detection"`
 		}
@@ -312,9 +308,9 @@ func matchSigmaField(t *testing.T, key, value, line string) bool {
 
 func TestExport_ElasticsearchMatchesZlog(t *testing.T) {
 	t.Parallel()
-	zlogtest.SkipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	rawFields := documentedLineFields(t)
-	checkExportMatchesZlog(t, "elasticsearch", testscope.Choose(30, 1), func(data []byte) func(string) bool {
+	checkExportMatchesZlog(t, "elasticsearch", func(data []byte) func(string) bool {
 		lines := strings.Split(strings.TrimSpace(string(data)), "\n")
 		if len(lines) != 2 || lines[0] != "{}" {
 			t.Fatalf("no header and body: %s", data)

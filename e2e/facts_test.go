@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/event/fact"
 	"zlog/internal/pipeline/analysis"
 	"zlog/parser"
@@ -23,6 +24,7 @@ var factFixtures = []string{
 
 func TestFacts_HaveOnlyDeclaredCaptures(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	set := zlogtest.Rules(t)
 	analyzer := &analysis.Analyzer{Rules: set, Limits: parser.DefaultLimits()}
 	seen := map[string]bool{}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/analysistest"
 )
@@ -140,6 +141,7 @@ func listCauses(t *testing.T, logs string) (all []string) {
 
 func TestFutileRestart_ChangesNeitherCauseNorStartNorCount(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	for name, generate := range generatedOutages {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -67,7 +67,7 @@ func TestHelp_FitsTerminal(t *testing.T) {
 // query a store run with --explain-query, and those that collect run with --dry-run. Those that follow a log read from
 // a finite pipe.
 func TestHelp_ExamplesRun(t *testing.T) {
-	zlogtest.SkipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	self, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)
@@ -109,12 +109,12 @@ func TestHelp_ExamplesRun(t *testing.T) {
 	example := regexp.MustCompile(`(?m)^  ((?:zlog|journalctl|kubectl)\b.*)$`)
 	adapt := strings.NewReplacer("mcp /var/log/ziti/", "mcp logs", "/var/log/ziti/", "- <ctrl1.log", "journalctl -f", "journalctl", "~/src/ziti-2.0.3", "source", "~/src/ziti-2.1.0", "source", "~/src/ziti", "source", "~/src/raft", "source")
 	seen := 0
-	for command, text := range testscope.SampleMap(t, helpTexts(t), 8) {
+	for command, text := range helpTexts(t) {
 		examples := slices.DeleteFunc(example.FindAllStringSubmatch(text, -1), func(m []string) bool {
 			return strings.Contains(m[1], "[flags]") // a usage line
 		})
 		seen += len(examples)
-		for _, m := range testscope.Sample(t, examples, 1) {
+		for _, m := range examples {
 			line := adapt.Replace(m[1])
 			if strings.HasPrefix(line, "zlog compare") {
 				line = useLogins + "zlog compare ctrl1 ctrl2 --save lists && " + line
@@ -137,7 +137,7 @@ func TestHelp_ExamplesRun(t *testing.T) {
 			}
 		}
 	}
-	if seen < testscope.Choose(8, 40) {
+	if seen < 40 {
 		t.Errorf("only %d examples", seen)
 	}
 }

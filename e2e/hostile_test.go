@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -53,7 +54,7 @@ func hostileLines() map[string]string {
 func TestHostile_LinesAreHarmless(t *testing.T) {
 	t.Parallel()
 	zlogtest.SkipIfShort(t)
-	for name, text := range hostileLines() {
+	for name, text := range testscope.SampleMap(t, hostileLines(), 4) {
 		t.Run(name, func(t *testing.T) {
 			r := zlogtest.Diagnose(t, infoLine+text+diskFullLine+infoLine)
 			s := r.Sources[0]
@@ -151,7 +152,7 @@ func diagnoseWithInserted(t *testing.T, dir, more string) *diagnosis.Result {
 
 func TestHostile_FilesAreRejectedOrBounded(t *testing.T) {
 	t.Parallel()
-	zlogtest.SkipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	dir := t.TempDir()
 	at := func(name string) string { return filepath.Join(dir, name) }
 	if err := os.WriteFile(at("good.log"), []byte(infoLine), 0o600); err != nil {
@@ -187,7 +188,7 @@ func TestHostile_FilesAreRejectedOrBounded(t *testing.T) {
 
 func TestHostile_RuleFilesAreRejected(t *testing.T) {
 	t.Parallel()
-	zlogtest.SkipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	dir := t.TempDir()
 	sig := func(id, more string) string {
 		return fmt.Sprintf("  - id: %s\n    title: x\n    severity: info\n    when:\n      - {msg: %q%s}\n", id, id+" is a long enough text", more)

@@ -94,6 +94,7 @@ func TestIncidentMap(t *testing.T) {
 
 func TestIncidentMap_200Nodes(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	dir := t.TempDir()
 	for i := range 200 {
 		var b strings.Builder
@@ -128,7 +129,8 @@ func TestIncidentMap_200Nodes(t *testing.T) {
 // same aliases as the headline.
 func TestIncidentMap_Redacted(t *testing.T) {
 	t.Parallel()
-	for _, dir := range []string{"networks/router-machine-dead", "networks/backend-stopped", "tunnelers/one-router-down"} {
+	dirs := []string{"networks/router-machine-dead", "networks/backend-stopped", "tunnelers/one-router-down"}
+	for _, dir := range testscope.Sample(t, dirs, 1) {
 		t.Run(dir, func(t *testing.T) {
 			dir := filepath.Join("testdata", dir)
 			plain, _ := diagnoseDir(t, dir)
@@ -156,9 +158,10 @@ func TestIncidentMap_Redacted(t *testing.T) {
 
 func TestDialPath_InEveryReport(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	logs := zlogtest.LogsIn(t, filepath.Join("testdata", "networks", "partial-upgrade")) // the path of a consequence ends at the fault
 	formats := []string{"html", "md", "brief"}
-	for _, format := range testscope.Sample(t, formats, 1) {
+	for _, format := range formats {
 		_, out, _ := zlogtest.Run(t, "", append([]string{"report", "--level", "off", "-o", format}, logs...)...)
 		for _, want := range []string{"Dial path to billing-api:", "✔ router er-ams", "✘ ctrl3"} {
 			if !strings.Contains(out, want) {

@@ -8,10 +8,12 @@ import (
 	"time"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 )
 
 func TestIncidents_OneMessageWithFaultsInTwoPlaces(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	const refused = "-111/connection refused"
 	connects := func(minute int, router string) phase {
 		return phase{minute, minute, "   INFO ziti-sdk:channel.c:760 hello_reply_cb() ch[" + router[2:] +
@@ -98,6 +100,7 @@ func TestIncidents_GoClientLosesDNS(t *testing.T) {
 
 func TestIncidents_ConcurrentBackends(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	const refused, silent = "connection refused", "connection timed out"
 	for _, c := range []struct {
 		name string
@@ -149,6 +152,7 @@ func TestIncidents_AnswerNamesEachBackend(t *testing.T) {
 
 func TestIncidents_ConcurrentRouters(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	const refused = "-111/connection refused"
 	back := phase{101, 101, "   INFO ziti-sdk:channel.c:760 hello_reply_cb() ch[1] connected. EdgeRouter version: v1.6.8|a|b|linux|amd64"}
 	for secondFails, want := range map[int]string{60: "[er1] 08:20 over; [er2] 09:00 ongoing", 21: "[er1 er2] 08:20 ongoing"} {

@@ -66,7 +66,7 @@ func writeTunnelers(t *testing.T, logs map[string][]phase) string {
 func TestIncidents_CauseAndPlace(t *testing.T) {
 	t.Parallel()
 	const refused, timeout, noName = "-111(connection refused)", "-110(connection timed out)", "-3008(unknown node or service)"
-	for name, c := range map[string]struct {
+	cases := map[string]struct {
 		logs map[string][]phase
 		want []string // the headline and the start of each incident
 	}{
@@ -121,7 +121,8 @@ func TestIncidents_CauseAndPlace(t *testing.T) {
 			},
 			[]string{"Connections from a and b to router er1 are refused, from 10:00"},
 		},
-	} {
+	}
+	for name, c := range testscope.SampleMap(t, cases, 3) {
 		t.Run(name, func(t *testing.T) {
 			var got []string
 			for _, d := range summary.Findings(zlogtest.Diagnose(t, "", writeTunnelers(t, c.logs))) {
@@ -228,6 +229,7 @@ func TestIncidents_NamesReplaceIDs(t *testing.T) {
 
 func TestIncidents_DialReportsTheSameCause(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	const dir = "testdata/networks/partial-upgrade"
 	lead := summary.Findings(zlogtest.Diagnose(t, "", dir))[0]
 	code, out, _ := zlogtest.Run(t, "", "dial", lead.Impact.Services[0], dir)
@@ -372,6 +374,7 @@ func TestIncidents_UpgradeThatKeepsRejectingWritesIsAnOutage(t *testing.T) {
 // An outage that returns on a schedule makes its rare symptoms periodic. They must not join its occurrences into one.
 func TestIncidents_OutageThatReturnsOnASchedule(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	const turns = 6
 	date := regexp.MustCompile(`20\d\d-\d\d-\d\d`)
 	dir := t.TempDir()

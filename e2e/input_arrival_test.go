@@ -173,12 +173,12 @@ func describeIncidents(r *diagnosis.Result, names bool) string {
 
 func TestInput_SameAnswerHoweverLinesArrive(t *testing.T) {
 	t.Parallel()
-	zlogtest.SkipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	dirs, _ := filepath.Glob(*arrivalLogs)
 	if len(dirs) == 0 {
 		t.Fatalf("no logs in %s", *arrivalLogs)
 	}
-	for n, dir := range testscope.Sample(t, dirs, 1) {
+	for n, dir := range dirs {
 		var logs []*wholeLog
 		paths, _ := filepath.Glob(filepath.Join(dir, "*.log*"))
 		for _, path := range paths {

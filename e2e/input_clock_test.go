@@ -41,6 +41,7 @@ func shiftTimes(line string, by time.Duration) string {
 
 func TestInput_WrappersKeepCause(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	for name, form := range map[string]string{
 		"s6":            "@400000006b0343df%08[1]x %[2]s",
 		"serial number": "ev%08[1]x %[2]s",
@@ -75,6 +76,7 @@ func TestClock_ControllersInThreeZones(t *testing.T) {
 // Without Docker's timestamps, the hosting tunneler's lines only count the seconds since it started, two weeks ago.
 func TestClock_LogWithoutDatesIsPlacedByItsDials(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	const dir, host = "networks/backend-stopped", "srv-brno.log"
 	files := rewriteFixture(t, dir, unchanged)
 	want := diagnoseFiles(t, files).Diagnoses[0]
@@ -121,9 +123,10 @@ func TestClock_PipeTakesYearFromLaterLog(t *testing.T) {
 
 func TestTimeRange_SpellingsAgree(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	const dir = "testdata/networks/backend-stopped"
 	clocks := []string{"17:00", "17:50"}
-	for _, clock := range testscope.Sample(t, clocks, 1) {
+	for _, clock := range clocks {
 		want := zlogtest.Diagnose(t, "", "--until", "2026-09-13T"+clock+":00Z", dir)
 		ago := want.End().Sub(want.Filters.Until.Time)
 		for _, until := range []string{clock, "13 Sep " + clock, "≥" + clock + ":00", "2026-09-13 " + clock + " UTC", ago.String()} {

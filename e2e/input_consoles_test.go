@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -37,7 +38,7 @@ func TestInput_ConsoleExportsKeepDiagnosis(t *testing.T) {
 	}
 	slices.SortStableFunc(all, func(a, b nodeLine) int { return strings.Compare(a.time, b.time) })
 	quotes := strings.NewReplacer(`":"`, `”:“`, `","`, `”,“`, `{"`, `{“`, `"}`, `”}`)
-	for name, write := range map[string]func() map[string]string{
+	exports := map[string]func() map[string]string{
 		"CalarmWatch Insights": func() map[string]string { return csvExport(all, "@timestamp,@logStream,@message", "") },
 		"Papertrail":           func() map[string]string { return csvExport(all, "generated_at,source_name,message", "") },
 		"Grafana":              func() map[string]string { return csvExport(all, "Time,labels,Line", `{"pod":%q}`) },
@@ -78,7 +79,8 @@ func TestInput_ConsoleExportsKeepDiagnosis(t *testing.T) {
 			}
 			return files
 		},
-	} {
+	}
+	for name, write := range testscope.SampleMap(t, exports, 2) {
 		out := t.TempDir()
 		for file, text := range write() {
 			if err := os.WriteFile(filepath.Join(out, file), []byte(text), 0o600); err != nil {

@@ -82,7 +82,8 @@ func mixOtherPrograms(random *rand.Rand, host, log string, inPods bool) (alone, 
 
 func TestOtherPrograms_ChangeNoFinding(t *testing.T) {
 	t.Parallel()
-	for _, dir := range testscope.Sample(t, fixtureDirs(t), 4) {
+	testscope.SkipUnlessExhaustive(t)
+	for _, dir := range fixtureDirs(t) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(1, uint64(crc32.ChecksumIEEE([]byte(filepath.Base(dir))))))
 			aloneDir, mixedDir, inPods := t.TempDir(), t.TempDir(), random.IntN(2) == 0
@@ -115,6 +116,7 @@ func TestOtherPrograms_AloneAreNeverHealthy(t *testing.T) {
 
 func TestOtherPrograms_WhatStillCounts(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	rule := putFile(t, filepath.Join(t.TempDir(), "site.yaml"), `version: 1
 signatures:
   - {id: site-sealed, title: Vault is sealed, category: site, severity: error, when: [{msg: vault is sealed}], meaning: No keys.}

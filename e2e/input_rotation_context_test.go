@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -86,6 +87,7 @@ func TestRotation_BannerIsPartOfLog(t *testing.T) {
 
 // The first failure is also logged twice in one millisecond.
 func TestRotation_ReasonInLineBefore(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	lines := append(tunnelerStartup(4100, "00:00.100"),
 		sdkRecord(4100, 0.1, "WARN", "ziti-sdk:ziti.c:2161 version_pre_auth_cb() ztx[1] failed to get controller version: CONTROLLER_UNAVAILABLE/software caused connection abort"),
 		sdkRecord(4100, 0.1, "INFO", "ziti-sdk:ziti_ctrl.c:182 ctrl_resp_cb() ctrl[https://ctrl.example:1280] attempting to switch endpoint"))
@@ -97,6 +99,7 @@ func TestRotation_ReasonInLineBefore(t *testing.T) {
 }
 
 func TestRotation_RecordBeforeLineWithDate(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	var lines []string
 	for i := range 5 {
 		lines = append(append(lines, tunnelerStartup(4100+i, fmt.Sprintf("%02d:00.100", i))...),
@@ -107,6 +110,7 @@ func TestRotation_RecordBeforeLineWithDate(t *testing.T) {
 
 // At the end of a log, the error would be that with which the process exited.
 func TestRotation_ErrorIsNotLastOfLog(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	checkEveryCut(t, "not-assessable\n", controllerTick("00:00.100"), controllerTick("00:01.100"), "Error: the widget is askew\n",
 		controllerTick("00:03.100"), controllerTick("20:00.100"))
 }
@@ -237,7 +241,7 @@ func TestRotation_UnrecognizedFileIsNotHealthy(t *testing.T) {
 
 func TestRotation_AtDecidingLine(t *testing.T) {
 	t.Parallel()
-	for _, tc := range []struct {
+	cases := []struct {
 		name, dir string
 		text      string // each log is cut before its first line with this text
 		after     int    // or this many lines later
@@ -248,7 +252,8 @@ func TestRotation_AtDecidingLine(t *testing.T) {
 		{"after the first line", "logs/quorum-loss", "", 1},
 		{"before a last line that names no service", "tunnelers/backend-redeployed", "ziti dial failed", 2},
 		{"before systemd's lines about a shutdown", "networks/partial-upgrade", "Deactivated successfully", 0},
-	} {
+	}
+	for _, tc := range testscope.Sample(t, cases, 1) {
 		logs, rotated := zlogtest.LogsIn(t, filepath.Join("testdata", tc.dir)), t.TempDir()
 		for _, log := range logs {
 			name, data := readLog(t, log)

@@ -18,7 +18,7 @@ import (
 // Each log gets a random line prefix, is mixed with lines from another program and is split at random points.
 func TestInput_PrefixesNoiseAndRotationKeepDiagnosis(t *testing.T) {
 	t.Parallel()
-	zlogtest.SkipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	r := rand.New(rand.NewPCG(5, 24))
 	for _, name := range []string{"two-bootstrapped-join", "certificate-expired", "failover", "never-initialized"} {
 		dir := filepath.Join("testdata", "logs", name)
@@ -100,9 +100,9 @@ func rotate(t *testing.T, name string, lines []string, cut int) {
 
 func TestInput_RotationChangesNoFinding(t *testing.T) {
 	t.Parallel()
-	zlogtest.SkipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	r := rand.New(rand.NewPCG(9, 4))
-	for _, dir := range testscope.Sample(t, fixtureDirs(t), 8) {
+	for _, dir := range fixtureDirs(t) {
 		rotated := t.TempDir()
 		for _, log := range zlogtest.LogsIn(t, dir) {
 			name, data := readLog(t, log)
@@ -120,6 +120,7 @@ func TestInput_RotationChangesNoFinding(t *testing.T) {
 // In each case, the order of the times or the name of a file does not show that the two files are one log.
 func TestInput_RotationAtAnyLine(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	start := time.Date(2026, 5, 20, 9, 0, 0, 0, time.UTC)
 	router := func(after time.Duration, level, msg string) string {
 		return fmt.Sprintf(`{"file":"github.com/openziti/ziti/router/router.go:1","level":%q,"msg":%q,"time":%q}`+"\n",
@@ -159,7 +160,7 @@ func TestInput_RotationAtAnyLine(t *testing.T) {
 		if !strings.Contains(want, tc.finding) {
 			t.Errorf("%s: %swant %s", tc.name, want, tc.finding)
 		}
-		for cut := 1; cut < len(tc.lines); cut += testscope.Choose(1+len(tc.lines)/6, 1) {
+		for cut := 1; cut < len(tc.lines); cut++ {
 			if got := decide(cut); got != want {
 				t.Errorf("%s, rotated after line %d:\n%swant:\n%s", tc.name, cut, got, want)
 			}

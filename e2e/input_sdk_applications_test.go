@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -50,12 +51,13 @@ func billingInputs(t *testing.T, log string) map[string]string {
 
 func TestSDKApplications_DistinctiveTextCounts(t *testing.T) {
 	t.Parallel()
-	for _, record := range []string{
+	records := []string{
 		distinctiveError,
 		distinctiveError + ` error="x509: certificate signed by unknown authority"`,
 		ambiguousError + ` error="INVALID_AUTH The authentication request failed"`,
 		`level=error msg="cannot reach the ledger" error="service 'ledger' not found"`,
-	} {
+	}
+	for _, record := range testscope.Sample(t, records, 1) {
 		for way, path := range billingInputs(t, everyMinute(record, 0, 40)) {
 			if r := zlogtest.Diagnose(t, "", healthyCluster, path); r.Verdict != diagnosis.Problem {
 				t.Errorf("%s: verdict %s for %s", way, r.Verdict, record)
@@ -94,6 +96,7 @@ func TestSDKApplications_OtherErrorsAreOnlyNamed(t *testing.T) {
 
 func TestSDKApplications_VaultAndConsulStayIgnored(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	const failures = "TIME [WARN]  LOGGER: failed to contact quorum of nodes, stepping down\n" +
 		"TIME [ERROR] auth.handler: failed to authenticate\n"
 	for name, logger := range map[string]string{
@@ -149,6 +152,7 @@ func TestAfter_NodeOfAnotherKindResolvesNothing(t *testing.T) {
 
 func TestSDKApplications_WholeCrashDecides(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	rule := putFile(t, filepath.Join(t.TempDir(), "site.yaml"), `version: 1
 signatures:
   - {id: site-crash, title: Billing crashed, severity: critical, panic: nil pointer, frames: [main.settleInvoices]}

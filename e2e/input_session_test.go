@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -20,7 +21,7 @@ const (
 
 func TestPasted_FindingsWithoutUnparsedLines(t *testing.T) {
 	t.Parallel()
-	for name, c := range map[string]struct{ text, want string }{
+	cases := map[string]struct{ text, want string }{
 		"a later run fails differently": {
 			"[ops@c1 ~]$ ziti pki create server \\\n  --key-file web\n" + keyMissing +
 				"[ops@c1 ~]$ ziti pki create server --dns web.example\nerror: gears are stuck\n",
@@ -66,7 +67,8 @@ func TestPasted_FindingsWithoutUnparsedLines(t *testing.T) {
 				"    at TLSSocket.onConnectSecure (node:_tls_wrap:1674:34)\nEmitted 'error' event on Socket instance at:\n" +
 				"    at emitErrorNT (node:net:1924:8) {\n  code: 'X'\n}\n\nNode.js v20.11.1\n",
 			"browzer-certificate-refused"},
-	} {
+	}
+	for name, c := range testscope.SampleMap(t, cases, 4) {
 		r, got := zlogtest.DiagnosePasted(t, c.text)
 		if got != c.want || r.Sources[0].Unparsed != 0 {
 			t.Errorf("%s: %q with %d unparsed lines, want %q", name, got, r.Sources[0].Unparsed, c.want)

@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"testing"
 
-	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
@@ -17,13 +16,13 @@ import (
 // node.
 func TestInput_TruncatedLogIsNeverMisattributed(t *testing.T) {
 	t.Parallel()
-	zlogtest.SkipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	dirs, err := filepath.Glob(filepath.Join("testdata", "logs", "*"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	logs, attributed := 0, 0
-	for _, dir := range testscope.Sample(t, dirs, 6) {
+	for _, dir := range dirs {
 		paths, err := filepath.Glob(filepath.Join(dir, "*.log"))
 		if err != nil {
 			t.Fatal(err)

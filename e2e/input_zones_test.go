@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -126,14 +127,15 @@ func TestZone_EveryViewHasCorrectedTimes(t *testing.T) {
 	hour := last[len("2026-11-22T"):len("2026-11-22T14")]
 	uncorrected := regexp.MustCompile(`.{0,40}[ >]` + hour + `:\d\d.{0,40}`)
 	original := regexp.MustCompile(`\(logged as \d\d:\d\d:\d\d\)`)
-	for _, test := range []struct {
+	cases := []struct {
 		args       []string
 		hasDetails bool
 	}{
 		{[]string{"diagnose"}, false}, {[]string{"timeline"}, false}, {[]string{"state", "-v"}, false},
 		{[]string{"diagnose", "-v"}, true}, {[]string{"explain", "quorum-loss"}, true},
 		{[]string{"diagnose", "-o", "html"}, true}, {[]string{"diagnose", "-o", "markdown"}, true},
-	} {
+	}
+	for _, test := range testscope.Sample(t, cases, 1) {
 		_, out, errOut := zlogtest.Run(t, "", append(test.args, dir)...)
 		out = strings.Join(strings.Fields(out), " ")
 		if original.MatchString(out) != test.hasDetails || out == "" {

@@ -40,8 +40,9 @@ func runProcess(t *testing.T, stdin *os.File, args ...string) (string, int) {
 // Without a command, zlog prints the same answer as "zlog diagnose", however the log is passed.
 func TestDiagnose_IsTheDefaultCommand(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	fixtures := []string{"two-bootstrapped-join", "healthy-join", "quorum-loss"}
-	for _, name := range testscope.Sample(t, fixtures, 1) {
+	for _, name := range fixtures {
 		log := logPaths(t, name)[0]
 		want, code := runProcess(t, nil, "diagnose", "-q", log)
 		file := func() *os.File {
@@ -94,6 +95,7 @@ func pipeFile(t *testing.T, name string) *os.File {
 
 // A long answer goes through a pager. Without a pager, the headline is repeated at the end.
 func TestOutput_LongAnswerUsesPager(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	const lastSection = "Sources"
 	t.Setenv("LESS", "")
 	t.Setenv("ZLOG_PAGER", "head -n 5")

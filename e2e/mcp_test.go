@@ -16,6 +16,8 @@ import (
 	"time"
 
 	"github.com/modelcontextprotocol/go-sdk/mcp"
+
+	"zlog/internal/base/testscope"
 )
 
 var mcpBenchMB = flag.Int("mcp-mb", 50, "size of the logs in BenchmarkMCP, in megabytes")
@@ -112,10 +114,11 @@ func (a *assistant) cpuSeconds() float64 {
 func TestMCP(t *testing.T) {
 	t.Parallel()
 	bin := zlogPath(t)
-	for name, test := range map[string]func(*testing.T, string){
+	cases := map[string]func(*testing.T, string){
 		"investigation": testMCPInvestigation, "dial": testMCPDial, "bad requests": testMCPBadRequests,
 		"planted secrets": testMCPPlantedSecrets, "search": testMCPSearch, "references": testMCPReferences, "names": testMCPNames,
-	} {
+	}
+	for name, test := range testscope.SampleMap(t, cases, 1) {
 		t.Run(name, func(t *testing.T) { test(t, bin) })
 	}
 }

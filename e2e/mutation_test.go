@@ -62,13 +62,13 @@ func mutateLogs(t *testing.T, r *rand.Rand, dir string) string {
 // The whole analysis and every view of it survive damaged logs. ZLOG_MUTATIONS sets the number of seeds per fixture.
 func TestMutatedLogs_CauseNoInternalError(t *testing.T) {
 	t.Parallel()
-	zlogtest.SkipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	seeds, _ := strconv.Atoi(os.Getenv("ZLOG_MUTATIONS"))
 	views := [][]string{
 		{"diagnose", "-v"}, {"diagnose", "-o", "html"}, {"diagnose", "--since", "20s"}, {"timeline"}, {"state"}, {"dial"},
 		{"preflight"},
 	}
-	for i, dir := range testscope.Sample(t, fixtureDirs(t), 10) {
+	for i, dir := range fixtureDirs(t) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			for seed := range max(seeds, 3) {
 				r := rand.New(rand.NewPCG(uint64(i), uint64(seed)))

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -183,10 +184,11 @@ func TestImpact_GreenAnswerMentionsLostPeer(t *testing.T) {
 
 func TestOutage_WarningsOnlyLogEndsFailureWhenRetriesStop(t *testing.T) {
 	t.Parallel()
-	for _, tc := range []struct {
+	cases := []struct {
 		retries int
 		want    string
-	}{{1, ""}, {40, "over"}, {300, "ongoing"}} {
+	}{{1, ""}, {40, "over"}, {300, "ongoing"}}
+	for _, tc := range testscope.Sample(t, cases, 1) {
 		logs := workingNetwork()
 		logs.continueWorking()
 		for i := range tc.retries {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -76,6 +77,7 @@ func TestPhases_EachFaultHasItsOwnCauseAndTime(t *testing.T) {
 // Only one service is dialed between the two stops of the controller, so the other seems to have one long outage.
 func TestPhases_OneFaultIsNotToldTwice(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	logs, _ := filepath.Glob("e2e/testdata/relapse/*.log.gz")
 	current, _ := zlogtest.Diagnose(t, "", logs...).Incidents()
 	if len(current) != 1 || len(current[0].Occurrences) != 2 {

@@ -62,7 +62,7 @@ func stepLabels(margins [][]string) (labels []string) {
 func TestPlans_AreWholeAndNumberedAlikeInEveryView(t *testing.T) {
 	t.Parallel()
 	zlogtest.SkipIfShort(t)
-	for dir, args := range testscope.SampleMap(t, fixtureArguments(t), 30) {
+	for dir, args := range testscope.SampleMap(t, fixtureArguments(t), 5) {
 		t.Run(filepath.ToSlash(dir), func(t *testing.T) {
 			t.Parallel()
 			r := zlogtest.DiagnoseArguments(t, args)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -31,6 +32,7 @@ func hasLimitation(r *diagnosis.Result, id string) bool {
 
 func TestQuiet_OnlyBusyLogEndsEarly(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	connects := func(minutesApart int) (log string) {
 		for i := range 3 {
 			log += fmt.Sprintf("(7)[2026-04-02T%s.000Z]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() "+
@@ -38,7 +40,7 @@ func TestQuiet_OnlyBusyLogEndsEarly(t *testing.T) {
 		}
 		return log
 	}
-	for _, c := range []struct {
+	cases := []struct {
 		name, log string
 		routers   int
 		want      bool
@@ -48,7 +50,8 @@ func TestQuiet_OnlyBusyLogEndsEarly(t *testing.T) {
 		{"only warnings", zlogtest.CLine("08:05:00", "WARN", "ch[0] disconnected from edge router[er-a] -4095(end of file)"), 3, false},
 		{"one of a few logs goes on", busyRouters(12, 12)["r11.log"], 3, true},
 		{"one of many logs goes on", busyRouters(12, 12)["r11.log"], 10, false},
-	} {
+	}
+	for _, c := range cases {
 		logs := busyRouters(c.routers, 8)
 		logs["other.log"] = c.log
 		if r := diagnoseFiles(t, logs); hasLimitation(r, "log-ends-early") != c.want {
@@ -107,14 +110,15 @@ func TestQuiet_LaptopWakesAsTheLogsEnd(t *testing.T) {
 		return log
 	}
 	const end = 4*3600 - 60
-	for name, c := range map[string]struct {
+	cases := map[string]struct {
 		laptops []string
 		want    diagnosis.Status
 	}{
 		"one laptop":         {[]string{noDNS(end-20, end)}, diagnosis.Resolved},
 		"two at once":        {[]string{noDNS(end-20, end), noDNS(end-25, end)}, diagnosis.Ongoing},
 		"no DNS for minutes": {[]string{noDNS(end-180, end)}, diagnosis.Ongoing},
-	} {
+	}
+	for name, c := range testscope.SampleMap(t, cases, 1) {
 		logs := busyRouters(3, 4)
 		for second := end - 2400; second < end-960; second += 20 {
 			logs["host.log"] += zlogtest.CLine(secondsAfterEight(second), "ERROR", "ch[0] failed to connect to ER[er-z] [-111/connection refused]")

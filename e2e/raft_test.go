@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -36,7 +37,8 @@ time="2026-11-22T19:00:05Z" level=info msg="entering leader state" leader="Node 
 // The wait is logged in nanoseconds in JSON and as a duration in text.
 func TestRaft_TimeoutsTooTightNeedsShortWait(t *testing.T) {
 	t.Parallel()
-	for wait, want := range map[string]bool{"60.5ms": true, "60500000": true, "299.9ms": true, "301ms": false, "3.0004s": false, "3000400000": false, "1m2s": false} {
+	cases := map[string]bool{"60.5ms": true, "60500000": true, "299.9ms": true, "301ms": false, "3.0004s": false, "3000400000": false, "1m2s": false}
+	for wait, want := range testscope.SampleMap(t, cases, 2) {
 		lines := electedLeaderLines
 		for i := range 6 {
 			lines += fmt.Sprintf("time=\"2026-11-22T19:01:%02dZ\" level=warning msg=\"failed to contact\" fields.time=%s server-id=ctrl%d\n", i, wait, 2+i%2)

@@ -16,13 +16,14 @@ import (
 // The stages read only one of the records that have the same digest. Reading each of them must give the same.
 func TestReadings_RecordsWithOneDigestReadTheSame(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	type key struct {
 		signature string
 		digest    uint64
 	}
 	pack := zlogtest.Rules(t)
 	files, _ := filepath.Glob(filepath.Join("testdata", "*", "*", "*.log*"))
-	sources, _ := parser.Expand(testscope.Sample(t, files, 60), nil, parser.DefaultLimits())
+	sources, _ := parser.Expand(files, nil, parser.DefaultLimits())
 	matcher, first, repeats := pack.Matcher(), map[key]rules.Reading{}, 0
 	for _, source := range sources {
 		source.Read(context.Background(), parser.Options{Limits: parser.DefaultLimits()}, func(e *event.Event) {
@@ -39,7 +40,7 @@ func TestReadings_RecordsWithOneDigestReadTheSame(t *testing.T) {
 			}
 		})
 	}
-	if repeats < testscope.Choose(100, 1000) {
+	if repeats < 1000 {
 		t.Errorf("only %d repeats were compared", repeats)
 	}
 }

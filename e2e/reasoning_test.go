@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -45,7 +46,7 @@ func TestReasoning_OwnLogChoosesTheExplanation(t *testing.T) {
 	start := zlogtest.GoLine("08:19:58", "info", "starting ziti router", "routerId", "rb")
 	stray := zlogtest.GoLine("07:58:00", "error", "failure accepting edge channel", "error", "no api session found for token [x], fingerprint: [y], subjects [z]")
 	running := zlogtest.GoLine("08:10:00", "info", "sending dial request to sdk", "circuitId", "c1", "serviceId", "sv1")
-	for _, tc := range []struct {
+	cases := []struct {
 		name, reason, own, fault string
 		kind                     diagnosis.ArgumentKind
 		because                  string
@@ -56,7 +57,8 @@ func TestReasoning_OwnLogChoosesTheExplanation(t *testing.T) {
 		{"running and refusing", refusedInC, running, "address-refuses-connections", diagnosis.Refuted, "had not restarted"},
 		{"running and timing out", timedOutInC, running, "port-blocked", diagnosis.Supported, "had not restarted"},
 		{"powered off", timedOutInC, start, "node-down", diagnosis.Refuted, "logged nothing until it started"},
-	} {
+	}
+	for _, tc := range testscope.Sample(t, cases, 2) {
 		t.Run(tc.name, func(t *testing.T) {
 			logs := workingNetwork()
 			logs.loseRouter(0, tc.reason)
@@ -100,6 +102,7 @@ func relatedChanges(d *diagnosis.Diagnosis) (labels []string) {
 
 func TestReasoning_UnrelatedChangesAreOnlyListed(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	for _, reason := range []string{refusedInC, timedOutInC} {
 		logs := workingNetwork()
 		logs["ctrl1.log"] += modelWrite("07:59:50", "EdgeRouterPolicy")
@@ -131,6 +134,7 @@ func TestReasoning_ChangeMustBeAbleToCauseTheFailure(t *testing.T) {
 
 func TestReasoning_RestartOfTheFailingNode(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	for hasEarlierLines, want := range map[bool]int{true: 1, false: 0} {
 		logs := workingNetwork()
 		if !hasEarlierLines {
@@ -257,6 +261,7 @@ func TestReasoning_ResetNamesItsTargetOrIsWithheld(t *testing.T) {
 
 func TestReasoning_FaultNameSelectsItsFinding(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	const network = "testdata/networks/router-machine-dead"
 	for flag, want := range map[string]bool{"--only": true, "--skip": false} {
 		found := slices.ContainsFunc(zlogtest.Diagnose(t, "", flag, "node-down", network).Diagnoses,

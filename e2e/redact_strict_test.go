@@ -8,12 +8,14 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/share/redact"
 )
 
 // Strict redaction removes unknown words, but must leave the messages that rules match unchanged.
 func TestRedact_StrictKeepsPackTexts(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	data, err := fs.ReadFile(zlogtest.Pack, "pack/redaction/statements.txt")
 	if err != nil {
 		t.Fatal(err)

@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"flag"
 	"fmt"
 	"maps"
 	"os"
@@ -13,6 +14,7 @@ import (
 
 	"zlog/e2e/zlogtest"
 	"zlog/internal/base/table"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/analysistest"
 )
@@ -51,7 +53,12 @@ func TestRows_EachChangesItsFixture(t *testing.T) {
 			t.Errorf("e2e/testdata/rows has no fixture for the row %s; add one, or delete the row", row)
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(fixtures)) {
+
+	names := slices.Sorted(maps.Keys(fixtures))
+	if flag.Lookup("test.run").Value.String() == "" { // -run can select any row
+		names = testscope.Sample(t, names, 5)
+	}
+	for _, name := range names {
 		fixture := fixtures[name]
 		row, _, _ := strings.Cut(name, "/")
 		t.Run(name, func(t *testing.T) {

@@ -51,7 +51,8 @@ func incidents(r *diagnosis.Result) string {
 // The way in which logs are handed over does not change what is decided about them.
 func TestFindings_SameInEveryContainer(t *testing.T) {
 	t.Parallel()
-	for _, dir := range testscope.Sample(t, fixtureDirs(t), 1) {
+	testscope.SkipUnlessExhaustive(t)
+	for _, dir := range fixtureDirs(t) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			files := zlogtest.DiagnoseFixture(t, dir)
 			full, short := filepath.Join(t.TempDir(), "full.tar.gz"), filepath.Join(t.TempDir(), "short.tar.gz")
@@ -71,8 +72,9 @@ func TestFindings_SameInEveryContainer(t *testing.T) {
 
 func TestFindings_SameFromMCP(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	bin := zlogPath(t)
-	for _, dir := range testscope.Sample(t, fixtureDirs(t), 1) {
+	for _, dir := range fixtureDirs(t) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			files := zlogtest.DiagnoseFixture(t, dir)
 			want := []string{string(files.Verdict)}
@@ -108,9 +110,9 @@ func unrelatedCluster(t *testing.T) string {
 
 func TestFindings_UnrelatedHealthyClusterChangesNothing(t *testing.T) {
 	t.Parallel()
-	zlogtest.SkipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	healthy := unrelatedCluster(t)
-	for _, dir := range testscope.Sample(t, fixtureDirs(t), 8) {
+	for _, dir := range fixtureDirs(t) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			alone, both := zlogtest.Diagnose(t, "", dir), zlogtest.Diagnose(t, "", healthy, dir)
 			if len(both.Clusters) == 0 && alone.Excerpt != nil {

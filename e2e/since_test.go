@@ -15,8 +15,8 @@ import (
 // resolved earlier is not.
 func TestSince_ReportsWhatReachesIntoTheRange(t *testing.T) {
 	t.Parallel()
-	zlogtest.SkipIfShort(t)
-	for _, dir := range testscope.Sample(t, fixtureDirs(t), 3) {
+	testscope.SkipUnlessExhaustive(t)
+	for _, dir := range fixtureDirs(t) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			whole := zlogtest.Diagnose(t, "", dir)
 			for _, since := range []string{"1s", whole.End().Add(-1e9).Format("2006-01-02T15:04:05.999Z07:00")} {

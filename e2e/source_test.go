@@ -18,6 +18,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 )
 
 // genericTexts lists texts that rules match but that OpenZiti does not write, each with its origin.
@@ -39,7 +40,7 @@ func isInProduct(file string) bool {
 // OpenZiti's log texts belong in the pack. Go code must refer to them by signature or effect.
 func TestSource_HasNoOpenZitiLogTexts(t *testing.T) {
 	t.Parallel()
-	zlogtest.SkipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	texts := signatureTexts(t)
 	if len(texts) < 100 {
 		t.Fatalf("only %d texts in the rules", len(texts))
@@ -72,6 +73,7 @@ func TestSource_HasNoOpenZitiLogTexts(t *testing.T) {
 // An effect compared with a string literal would compile even if the literal were misspelled.
 func TestSource_EffectsUseConstants(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	seen := 0
 	effects := func(e ast.Expr) bool {
 		sel, ok := e.(*ast.SelectorExpr)

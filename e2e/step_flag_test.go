@@ -6,10 +6,12 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 )
 
 func TestStepFlag_PrintedCommandsShowTheirProcedures(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	_, answer, _ := zlogtest.Run(t, "", "testdata/demo", "--installation", "docker")
 	commands := regexp.MustCompile(`(?m)^ +zlog (--step (\w+) .*)$`).FindAllStringSubmatch(answer, -1)
 	if len(commands) != 3 {

@@ -36,13 +36,13 @@ type variant struct {
 // Logs have the same diagnoses regardless of their formatter, their collector's wrapper and their archive format.
 func TestInput_SameDiagnosesInEveryFormat(t *testing.T) {
 	t.Parallel()
-	zlogtest.SkipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	for i, name := range transcodedFixtures {
 		dir := filepath.Join("testdata", "logs", name)
 		logs := loadFixture(t, dir)
 		want := diagnoseVariant(t, variant{files: renderFiles(logs, logFormats[0], nil)})
 		t.Run(name, func(t *testing.T) {
-			for _, s := range testscope.Sample(t, variantsOf(t, logs, i < fullProductFixtures), 2) {
+			for _, s := range variantsOf(t, logs, i < fullProductFixtures) {
 				t.Run(s.name, func(t *testing.T) {
 					t.Parallel()
 					got := diagnoseVariant(t, s)
@@ -304,12 +304,12 @@ func checkLineCounts(t *testing.T, got, want *diagnosis.Result) {
 
 func TestPrefilter_DoesNotChangeReport(t *testing.T) {
 	t.Parallel()
-	zlogtest.SkipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	cases, err := filepath.Glob(filepath.Join("testdata", "logs", "*"))
 	if err != nil || len(cases) == 0 {
 		t.Fatalf("no cases (%v)", err)
 	}
-	for _, dir := range testscope.Sample(t, cases, 8) {
+	for _, dir := range cases {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			t.Parallel()
 			args := []string{"diagnose", "-o", "json", dir}

@@ -45,8 +45,7 @@ func everyTenSeconds(from, to int) (seconds []int) {
 }
 
 // forEachErrorRule calls f with a message of each signature that reports an error.
-// With a step above 1, it calls f for only one in that many rules.
-func forEachErrorRule(t *testing.T, step int, f func(sig *rules.Signature, file, msg string)) {
+func forEachErrorRule(t *testing.T, f func(sig *rules.Signature, file, msg string)) {
 	t.Helper()
 	pack, checked := zlogtest.Rules(t), 0
 	for _, sig := range pack.Signatures {
@@ -57,9 +56,7 @@ func forEachErrorRule(t *testing.T, step int, f func(sig *rules.Signature, file,
 		msg := zlogtest.ExampleOf(text)
 		e := &event.Event{Msg: msg, Text: msg, Level: event.LevelError, File: text.File}
 		if slices.ContainsFunc(pack.Match(e), func(m *event.Match) bool { return m.Signature == sig.ID }) {
-			if checked%step == 0 {
-				f(sig, text.File, msg)
-			}
+			f(sig, text.File, msg)
 			checked++
 		}
 	}
@@ -70,8 +67,8 @@ func forEachErrorRule(t *testing.T, step int, f func(sig *rules.Signature, file,
 
 func TestVerdict_NoErrorDisappearsWithoutAReason(t *testing.T) {
 	t.Parallel()
-	zlogtest.SkipIfShort(t)
-	forEachErrorRule(t, testscope.Choose(20, 1), func(sig *rules.Signature, file, msg string) {
+	testscope.SkipUnlessExhaustive(t)
+	forEachErrorRule(t, func(sig *rules.Signature, file, msg string) {
 		r, _ := zlogtest.DiagnosePasted(t, healthyLogWith("error", file, msg, 3610))
 		if r.Verdict != diagnosis.Healthy || len(r.Diagnoses) > 0 {
 			return
@@ -88,8 +85,8 @@ func TestVerdict_NoErrorDisappearsWithoutAReason(t *testing.T) {
 
 func TestVerdict_NoErrorRepeatsUnderAGreenCheck(t *testing.T) {
 	t.Parallel()
-	zlogtest.SkipIfShort(t)
-	forEachErrorRule(t, testscope.Choose(20, 1), func(sig *rules.Signature, file, msg string) {
+	testscope.SkipUnlessExhaustive(t)
+	forEachErrorRule(t, func(sig *rules.Signature, file, msg string) {
 		r, _ := zlogtest.DiagnosePasted(t, healthyLogWith("error", file, msg, everyTenSeconds(6000, 7200)...))
 		// A rule may state when its lines are harmless, and those of an unproven bug belong to an ordinary rule.
 		isExcused := len(sig.Harmless) > 0 || sig.Bug != nil && !sig.Bug.IsConclusive()
@@ -101,6 +98,7 @@ func TestVerdict_NoErrorRepeatsUnderAGreenCheck(t *testing.T) {
 
 func TestVerdict_InventedMessageThatRepeatsIsQuoted(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	const file = "github.com/openziti/ziti/controller/gears/gears.go"
 	for _, level := range []string{"warning", "error"} {
 		for _, msg := range []string{"gears are stuck", "sprocket 17 slipped: rc=-104", "no answer from the widget"} {

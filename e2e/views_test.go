@@ -143,6 +143,7 @@ func TestViews_ShowOnlyAffectedNodes(t *testing.T) {
 
 func TestViews_ConnectionThatOneEndHasLostIsNotUp(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	_, out, _ := zlogtest.Run(t, "", "state", "--at", "2026-08-31 10:40", "testdata/networks/site-uplink-down")
 	if strings.Count(zlogtest.Unwrap(out), "but not yet noticed here") != 3 {
 		t.Error(out)
@@ -151,6 +152,7 @@ func TestViews_ConnectionThatOneEndHasLostIsNotUp(t *testing.T) {
 
 func TestViews_LogsDoNotEndWithTheTimeRange(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	args := []string{"--until", "2026-08-31 11:00", "testdata/networks/site-uplink-down"}
 	for _, command := range [][]string{{"timeline"}, {"diagnose", "-v"}} {
 		if _, out, _ := zlogtest.Run(t, "", append(command, args...)...); strings.Contains(zlogtest.Unwrap(out), "log ends") {
@@ -161,6 +163,7 @@ func TestViews_LogsDoNotEndWithTheTimeRange(t *testing.T) {
 
 func TestViews_TimelineOfOneNodeHasItsOwnLines(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	_, events := runJSON[[]diagnosis.Moment](t, "timeline", "--node", "ctrl1", "testdata/networks/site-uplink-down")
 	i := slices.IndexFunc(events,
 		func(m diagnosis.Moment) bool { return m.What == "control channel to er-bergen down" })
@@ -171,6 +174,7 @@ func TestViews_TimelineOfOneNodeHasItsOwnLines(t *testing.T) {
 
 func TestViews_HostingIsDoubtedDuringAnIncident(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	_, out, _ := zlogtest.Run(t, "", "timeline", "testdata/networks/partial-upgrade")
 	if !strings.Contains(zlogtest.Unwrap(out), "configured to host pacs, but it is unavailable") {
 		t.Error(out)
@@ -202,6 +206,7 @@ func TestViews_SymptomsAreNotListedAsHarmless(t *testing.T) {
 
 func TestViews_ConsequenceNamesAllOfItsServices(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	r := zlogtest.Diagnose(t, "", "testdata/networks/partial-upgrade")
 	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "dial-nobody-hosts" })
 	if d := r.Diagnoses[i]; d.Headline != "" || !strings.Contains(d.Summary, "billing-api, inventory and pacs") {
@@ -212,6 +217,7 @@ func TestViews_ConsequenceNamesAllOfItsServices(t *testing.T) {
 // The router is back at 12:22:53, and nobody dials its services for some time.
 func TestViews_OutageEndsWithTheReconnect(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	for until, want := range map[string]string{"12:20": "ongoing since", "12:28": "resolved · 31 Aug 10:32:21 to 12:2"} {
 		_, out, _ := zlogtest.Run(t, "", "--until", "2026-08-31 "+until, "testdata/networks/site-uplink-down")
 		if !strings.Contains(out, want) {
@@ -222,6 +228,7 @@ func TestViews_OutageEndsWithTheReconnect(t *testing.T) {
 
 func TestViews_NodeFilterKeepsTheIncidentThatAffectsTheNode(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	for _, node := range []string{"ci-runner", "turku-app01"} {
 		if code, out, _ := zlogtest.Run(t, "", "--node", node, "testdata/networks/partial-upgrade"); code != 1 ||
 			!strings.Contains(out, "The cluster is read-only") {
@@ -250,6 +257,7 @@ func TestViews_InformationalLineIsNoError(t *testing.T) {
 
 func TestViews_LinkOutageIsPartOfItsIncident(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	r := zlogtest.Diagnose(t, "", "testdata/networks/site-uplink-down")
 	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "link-was-down" })
 	if i < 0 || r.Diagnoses[i].Role != diagnosis.Consequence || r.Diagnoses[i].ExplainedBy != r.Diagnoses[0].ID {

@@ -11,11 +11,12 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/data/diagnosis"
-	"zlog/internal/data/event"
-
 	"github.com/klauspost/compress/gzip"
 	"github.com/klauspost/compress/zstd"
+
+	"zlog/internal/base/testscope"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 const oneRecord = `{"level":"info","msg":"m","time":"2026-11-22T19:19:36.376Z"}` + "\n"
@@ -95,7 +96,7 @@ func readFile(t testing.TB, name string, b []byte, opt Options) ([]event.Event, 
 func TestRead_ArchivesAndCompression(t *testing.T) {
 	two := []archiveMember{{name: "b/ctrl2.log", text: oneRecord}, {name: "a/ctrl1.log", text: oneRecord + oneRecord}, {name: "a/case.md", text: "# no"}, {name: ".hidden.log", text: oneRecord}}
 	bomb := strings.Repeat("\x00", 80<<20)
-	for name, c := range map[string]struct {
+	cases := map[string]struct {
 		file  string
 		bytes []byte
 		lim   Limits
@@ -126,7 +127,8 @@ func TestRead_ArchivesAndCompression(t *testing.T) {
 			[]string{`b.tar/../x.log 0 b.tar: entry 1: "../x.log" has a path outside the archive`, "b.tar/y.log 1 ", `b.tar/l.log 0 b.tar: entry 3: "l.log" is a link, not a file`, `b.tar/d 0 b.tar: entry 4: "d" is a device, not a file`, "b.tar/b/ctrl2.log 1 "}},
 		"binary": {"x.log", bytes.Repeat([]byte{1, 2, 3, 0xff, 'a'}, 100), Limits{}, []string{"x.log 0 x.log: not a log: binary data"}},
 		"xz":     {"x.xz", []byte("\xfd7zXZ\x00abc"), Limits{}, []string{"x.xz 0 x.xz: unsupported compression (gzip, zstd, tar and zip are supported); unpack it first"}},
-	} {
+	}
+	for name, c := range testscope.SampleMap(t, cases, 4) {
 		t.Run(name, func(t *testing.T) {
 			_, summary := readFile(t, c.file, c.bytes, Options{Limits: c.lim})
 			var got []string
@@ -225,6 +227,7 @@ func TestExpand_AcceptsPipesRejectsDevices(t *testing.T) {
 
 // Millions of tiny lines take seconds to parse, so a file that will be refused must be refused first.
 func TestRead_RatioLimitIsCheckedBeforeParsing(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	blank := bytes.Repeat([]byte("\n"), 66<<20)
 	for name, data := range map[string][]byte{
 		"a.log.gz":  bytes.Repeat(gzipBytes(blank[:33<<20]), 2),

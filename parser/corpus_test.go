@@ -8,6 +8,7 @@ import (
 	"reflect"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/event"
 )
 
@@ -44,6 +45,7 @@ func TestCorpus_EveryLineIsParsed(t *testing.T) {
 }
 
 func TestCorpus_EveryWarningPassesFilter(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	for _, s := range corpus(t) {
 		var all, some []event.Event
 		full := s.Read(context.Background(), Options{}, func(e *event.Event) {

@@ -4,10 +4,12 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/input/evidence"
 )
 
 func TestEvidenceKind_AdviceCutAtAnyByte(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	const rows = "ERROR: phone \n  - Identity does not have access to any services. Adjust service policies.\n\n" +
 		"ERROR: laptop (2) -> orders (1) Common Routers: (0/1) Dial: Y Bind: N \n" +
 		"  - Common edge routers are all off-line. Bring routers back on-line.\n\n"

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"zlog/internal/base/fuzzseed"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/event"
 )
 
@@ -51,6 +52,7 @@ func FuzzParseRecord(f *testing.F) {
 
 // Places every byte value at each position of a word, next to every kind of neighbor, at several offsets in a chunk.
 func TestIndexQuotes_EveryPosition(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	var r jsonScanner
 	for _, around := range []byte{'a', ' ', '!', '#', '[', ']', 0x7f, 0x80, 0xa2, 0xdc, 0xff} {
 		for _, from := range []int{1, 2, 57, 66} {

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"testing/iotest"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/event"
 )
 
@@ -48,6 +49,7 @@ func irregularLog(seed uint64, lines int) string {
 
 // Skipping runs of lines must not change the result. The reference reads a byte at a time, so that no runs form.
 func TestSkipRecords_SameResult(t *testing.T) {
+	testscope.SkipUnlessExhaustiveOrRace(t)
 	weak := func(source string, block []byte, marks []event.Mark) []event.Mark {
 		marks = literalFilter([]string{`level":"warning`, "handling 3", "weak words"})(source, block, marks)
 		for i := range marks {

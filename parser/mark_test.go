@@ -7,12 +7,14 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/event"
 )
 
 // In every format and wrapper, a record's marks must include all literals in its text, and only literals from its own
 // line.
 func TestMarks_MatchRecordText(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	words := []string{"handling", "raft", "error", "ctrl", "with type", "2026"}
 	marked := 0
 	for _, w := range wrapperCases {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/event"
 )
 
@@ -45,6 +46,7 @@ func TestReadRaw_ReportsTruncatedBytes(t *testing.T) {
 
 // Reading must continue after a line that ends exactly at the end of the buffer.
 func TestLineReader_LineFillsBuffer(t *testing.T) {
+	testscope.SkipUnlessExhaustiveOrRace(t)
 	const rec = `{"level":"info","msg":"x","time":"2026-11-22T19:32:10.401Z"}`
 	for _, limit := range []int{300, 1 << 20} {
 		for over := -2; over <= 2; over++ {

@@ -11,12 +11,14 @@ import (
 	"testing/iotest"
 
 	"zlog/internal/base/panics"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/event"
 )
 
 // Reading ahead must not change the events or the summary, even with lines longer than a block, a truncated line, short
 // reads or a read error.
 func TestReadAhead_SameResult(t *testing.T) {
+	testscope.SkipUnlessExhaustiveOrRace(t)
 	var all strings.Builder
 	for _, w := range wrapperCases {
 		for _, c := range formatCases {

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/event"
 )
 
@@ -149,7 +150,7 @@ func wrapAll(w wrapperCase, text string) string {
 }
 
 func TestUnwrap_EachFormatInEachWrapper(t *testing.T) {
-	for _, w := range wrapperCases {
+	for _, w := range testscope.Sample(t, wrapperCases, 5) {
 		for _, c := range formatCases {
 			t.Run(w.name+"/"+c.name, func(t *testing.T) {
 				plain, _ := readText(t, c.text+"\n", Options{})
@@ -258,7 +259,7 @@ func TestUnwrap_EveryWarningPassesFilter(t *testing.T) {
 		)
 	}
 	records = append(records, "panic: x", "fatal error: y", "goroutine 7 [running]:", "SIGQUIT: quit", "exit status 2")
-	for _, w := range wrapperCases {
+	for _, w := range testscope.Sample(t, wrapperCases, 5) {
 		t.Run(w.name, func(t *testing.T) {
 			var b strings.Builder
 			for _, r := range records {

@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"math/rand/v2"
 	"strings"
 	"testing"
 
@@ -14,6 +13,7 @@ import (
 // carry an error, both at the end of the message and in the error field. With -short, it uses a sample of the
 // envelopes.
 func TestMatch_SpecificErrorBeatsEnvelope(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	set := loadPack(t)
 	type message struct {
 		sig  *Signature
@@ -37,11 +37,11 @@ func TestMatch_SpecificErrorBeatsEnvelope(t *testing.T) {
 			}
 		}
 	}
-	random, pairs := rand.New(rand.NewPCG(39, 1)), 0
+	pairs := 0
 	for _, inner := range specifics {
 		for _, outer := range envelopes[inner.sig.Program] {
 			// An envelope that spells out the inner text is itself the more specific rule.
-			if !testscope.Exhaustive() && random.IntN(30) > 0 || containsParts(outer.Msg, inner.text.literalParts(), false) {
+			if containsParts(outer.Msg, inner.text.literalParts(), false) {
 				continue
 			}
 			inMessage, inField := *outer.Event, *outer.Event

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/event"
 )
 
@@ -28,7 +29,7 @@ func eventFor(sig *Signature, t *Text) *event.Event {
 func TestPack_EveryTextMatches(t *testing.T) {
 	set := loadPack(t)
 	texts, lost := 0, 0
-	for _, sig := range set.Signatures {
+	for _, sig := range testscope.Sample(t, set.Signatures, 200) {
 		if sig.Bug != nil && (len(sig.Frames) > 0 || sig.Panic != "") {
 			continue // it also needs the stack trace
 		}
@@ -41,7 +42,7 @@ func TestPack_EveryTextMatches(t *testing.T) {
 			}
 		}
 	}
-	if texts < 2500 {
+	if texts < testscope.Choose(200, 2500) {
 		t.Errorf("only %d texts", texts)
 	}
 }

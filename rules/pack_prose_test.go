@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"go.yaml.in/yaml/v3"
+
+	"zlog/internal/base/testscope"
 )
 
 var recipeInProse = regexp.MustCompile("(rules\\s+show\\s+|`)recipe-[\\w-]+")
@@ -18,6 +20,7 @@ var keysWithPointers = []string{"command", "instead", "see-also", "summary"}
 // Prose cannot pass an incident's nodes and version to a recipe, or withhold a destructive one.
 func TestPack_ProseDoesNotPointToRecipe(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	names, err := filepath.Glob("../pack/*/*.yaml")
 	if err != nil {
 		t.Fatal(err)

@@ -15,6 +15,7 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 	"go.yaml.in/yaml/v3"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 )
@@ -260,6 +261,7 @@ func compiledSchema(t *testing.T) *jsonschema.Schema {
 }
 
 func TestSchema_AcceptsPack(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	if testing.Short() {
 		t.Skip("validates every built-in rule file")
 	}

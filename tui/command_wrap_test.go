@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -26,7 +27,7 @@ func runInShell(t *testing.T, script string) string {
 }
 
 func TestCommandWrapper_ShellReadsTheSameCommand(t *testing.T) {
-	for _, command := range []string{
+	commands := []string{
 		`show edge update service --name web --config 'one two' -j 2>&1 | cat && show the second command of the line`,
 		`show -c 'mkdir -p /opt/openziti/etc/identities && cd "/opt/openziti" && sed s/\\1/\n/ && chmod 0660 $1.json'`,
 		`show "${DIR:?the directory that isn't on the same disk as the database of the controller}/a \"b\" \\ \$c"`,
@@ -36,7 +37,8 @@ func TestCommandWrapper_ShellReadsTheSameCommand(t *testing.T) {
 		"show --pki-root /var/lib/ziti --ca-name intermediate \\\n  --server-name ctrl2 --dns ctrl2.example.org &&\nshow it",
 		"show the command # and a comment that isn't short enough for one row of the screen\nshow 'the next line of it'",
 		"show 'a value that has\n  several lines, of which the second is the longer one' and more words after it",
-	} {
+	}
+	for _, command := range testscope.Sample(t, commands, 2) {
 		var original, wrapped []string
 		for w := minWidth; w <= 100; w++ {
 			rows := commandWrapper{margin: 6, w: w}.wrap(command)

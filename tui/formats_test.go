@@ -26,6 +26,7 @@ import (
 const unlimitedWidth = 6000
 
 func TestFormats_ShowTheAssembledContent(t *testing.T) {
+	testscope.SkipUnlessExhaustiveOrRace(t)
 	set, err := builtin.Load(os.DirFS(".."), nil)
 	if err != nil {
 		t.Fatal(err)
@@ -41,7 +42,7 @@ func TestFormats_ShowTheAssembledContent(t *testing.T) {
 	for _, file := range fixtures {
 		dirs = append(dirs, filepath.Dir(file))
 	}
-	for _, dir := range testscope.Sample(t, dirs, 10) {
+	for _, dir := range testscope.Sample(t, dirs, 3) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			sources, errs := parser.Expand([]string{dir}, nil, parser.DefaultLimits())
 			outcome, err := (&analysis.Analyzer{Rules: set}).Analyze(t.Context(), sources, nil)

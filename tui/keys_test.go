@@ -10,6 +10,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"zlog/internal/base/table"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/event"
 )
 
@@ -280,7 +281,8 @@ func TestKeys_AllScreenSizes(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
-	for _, size := range [][2]int{{30, 8}, {31, 9}, {40, 10}, {59, 12}, {80, 24}, {109, 8}, {110, 8}, {300, 90}} {
+	sizes := [][2]int{{30, 8}, {31, 9}, {40, 10}, {59, 12}, {80, 24}, {109, 8}, {110, 8}, {300, 90}}
+	for _, size := range testscope.Sample(t, sizes, 2) {
 		for v := range pageNames {
 			s := newTestScreen(t, size[0], size[1])
 			empty := &testScreen{t: t, m: New(Options{Log: noLog{}, Dir: t.TempDir()})}
@@ -372,6 +374,7 @@ func TestFollow_PausesOnScrollAndResumes(t *testing.T) {
 // Scrolling by row, half page or page, in either direction, must not skip any line of a step that is taller than the
 // screen.
 func TestAnswer_ScrollingShowsEveryLine(t *testing.T) {
+	testscope.SkipUnlessExhaustiveOrRace(t)
 	for _, keys := range [][2]string{{"down", "up"}, {"ctrl+d", "ctrl+u"}, {"pgdown", "pgup"}} {
 		for _, key := range keys {
 			s := newTestScreen(t, 80, 16)

@@ -8,6 +8,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/search/query"
 )
@@ -167,6 +168,7 @@ func TestEmptyPages_ShowReason(t *testing.T) {
 }
 
 func TestTabs_FitEveryWidth(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	for w := minWidth; w <= 200; w++ {
 		s := newTestScreen(t, w, 12)
 		for v := range pageNames {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 )
 
 func TestKubernetes_AgentAddressDependsOnModeAndVersion(t *testing.T) {
@@ -45,6 +46,7 @@ var (
 // A controller or router exits at startup if it advertises a name that is not in its certificate.
 func TestPackSteps_ChangeOfAdvertisedNameMentionsSANs(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	pack, seen := zlogtest.Rules(t), 0
 	for _, l := range packStepLists(pack) {
 		for _, st := range l.expand(pack, plainValues) {

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/rules"
 )
@@ -66,14 +67,15 @@ func TestQuorumRecovery_AsksForWhatIsUnknown(t *testing.T) {
 func TestQuorumRecovery_ShowsOneCompleteBranch(t *testing.T) {
 	t.Parallel()
 	foreign := map[string]string{"package": "docker|kubectl", "docker": "sudo|kubectl", "kubernetes": "sudo|docker"}
-	for _, c := range []struct{ version, installation, want string }{
+	cases := []struct{ version, installation, want string }{
 		{"v2.0.3", "package", `restore-from-db.*apt-get install.*agent list.*unblock`},
 		{"v2.0.3", "docker", `compose cp .*COPY.*compose stop.*restore-from-db.*compose up -d.*ziti version.*unblock`},
 		{"v2.0.3", "kubernetes", `-- cat .*COPY.*replicas=0.*restore-from-db.*set image.*rollout status.*ziti version.*unblock`},
 		{"v1.6.20", "docker", `compose cp .*COPY.*compose stop.*restore-from-db`},
 		{"v2.1.0", "docker", `compose stop.*cp -a.*ops cluster recover.*compose start`},
 		{"v2.1.0", "kubernetes", `replicas=0.*cp -a.*"cluster","recover".*replicas=1`},
-	} {
+	}
+	for _, c := range testscope.Sample(t, cases, 2) {
 		for _, steps := range [][]diagnosis.Step{
 			quorumRecovery(t, c.version, c.installation),
 			recipeBranch(t, "recipe-recover-without-quorum", c.version, c.installation),
@@ -102,6 +104,7 @@ func checkOneVariablePerValue(t *testing.T, name string, steps []diagnosis.Step)
 
 func TestPackProcedures_OneVariablePerValue(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	for _, p := range packStepLists(zlogtest.Rules(t)) {
 		if slices.ContainsFunc(p.steps, func(st rules.RemediationStep) bool { return st.Recipe != "" }) {
 			checkOneVariablePerValue(t, p.id, p.expand(zlogtest.Rules(t), noneSet))
@@ -115,6 +118,7 @@ func TestPackProcedures_OneVariablePerValue(t *testing.T) {
 // After its check, a repair may only undo its temporary changes.
 func TestPackProcedures_EveryBranchEndsInCheck(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	cleanup := regexp.MustCompile("^Unblock|^Delete the test|`raft.minClusterSize` back")
 	check := regexp.MustCompile(`(?i)confirm that|^wait `)
 	for _, r := range zlogtest.Rules(t).Recipes() {

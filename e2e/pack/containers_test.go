@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/decide/plan"
 	"zlog/rules"
@@ -30,6 +31,7 @@ func containerPlan(t *testing.T, typ string, written []rules.RemediationStep) []
 // A command that is added for the Linux package must neither reach a container's plan nor cut it short.
 func TestPackPlans_FitContainers(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	packageOnly := regexp.MustCompile(`sudoedit|(?:system|journal)ctl [^;|&]*ziti-|sudo .*/(?:lib/|opt/open)ziti`)
 	usesHost := func(st rules.RemediationStep) bool { return zlogtest.Matches(`sudo|ctl |@`, st.Command) }
 	// Only the package has a renewal service, and the others lack a stop or a backup.

@@ -42,8 +42,9 @@ func traceOf(sig *rules.Signature, major string) string {
 
 func TestPack_FramesMatchInAnyModuleVersion(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	checked := 0
-	for _, sig := range testscope.Sample(t, zlogtest.Rules(t).Signatures, 200) {
+	for _, sig := range zlogtest.Rules(t).Signatures {
 		if len(sig.Frames) == 0 {
 			continue
 		}
@@ -55,7 +56,7 @@ func TestPack_FramesMatchInAnyModuleVersion(t *testing.T) {
 			}
 		}
 	}
-	if checked < testscope.Choose(10, 100) {
+	if checked < 100 {
 		t.Errorf("only %d rules were checked", checked)
 	}
 }

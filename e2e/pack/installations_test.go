@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/base/textutil"
 	"zlog/internal/pipeline/decide"
 	"zlog/internal/report/summary"
@@ -114,6 +115,7 @@ installations:
 
 func TestPackCommands_AddressTunnelerPod(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	pack := zlogtest.Rules(t)
 	pod := pack.InstallationDetector().ByWrapper("kubectl", "ziti-edge-tunnel-q4w8z")
 	for _, c := range plainCommands(t) {

@@ -56,6 +56,7 @@ const inventedError = "the quux lattice drifted past its third anchor while the 
 
 func TestWrapper_InventedErrorHasNoCause(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	pack := zlogtest.Rules(t)
 	forEachWrapper(t, inventedError, func(sig *rules.Signature, wrapper, msg string) {
 		m := describeLine(pack, sig, msg)
@@ -70,16 +71,13 @@ func TestWrapper_InventedErrorHasNoCause(t *testing.T) {
 
 func TestWrapper_InventedErrorIsQuotedWhole(t *testing.T) {
 	t.Parallel()
-	zlogtest.SkipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	seen := map[string]bool{}
 	forEachWrapper(t, inventedError, func(sig *rules.Signature, _, msg string) {
 		if seen[sig.ID] {
 			return
 		}
 		seen[sig.ID] = true
-		if !testscope.Exhaustive() && len(seen)%5 != 0 {
-			return
-		}
 		code, out, _ := zlogtest.Run(t, zlogtest.GoLine("08:00:00", "error", msg), "diagnose")
 		if code == 1 && !strings.Contains(zlogtest.Unwrap(out), inventedError) || strings.Contains(zlogtest.Unwrap(out), "… …") {
 			t.Errorf("%s:\n%s", sig.ID, out)
@@ -89,11 +87,12 @@ func TestWrapper_InventedErrorIsQuotedWhole(t *testing.T) {
 
 func TestWrapper_KnownErrorChoosesTheCause(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	pack := zlogtest.Rules(t)
 	innerErrors := []string{
 		"permission denied", "no space left on device", "connection refused", "x509: certificate signed by unknown authority",
 	}
-	for _, inner := range testscope.Sample(t, innerErrors, 1) {
+	for _, inner := range innerErrors {
 		forEachWrapper(t, inner, func(sig *rules.Signature, _, msg string) {
 			if m := describeLine(pack, sig, msg); m.Reason != pack.InnermostReason(msg) && sig.Wrapper(msg) != "" {
 				t.Errorf("%s ignores the error in %q", sig.ID, msg)
@@ -135,9 +134,9 @@ var advisedVersion = regexp.MustCompile(`(?i)\bup(?:grade|date)\b[^.]*? (\d+\.\d
 
 func TestKnownBug_NeedsEvidence(t *testing.T) {
 	t.Parallel()
-	zlogtest.SkipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	pack, reported := zlogtest.Rules(t), 0
-	for _, sig := range testscope.Sample(t, pack.Signatures, len(pack.Signatures)/5) {
+	for _, sig := range pack.Signatures {
 		if sig.Bug == nil || linesOf(sig) == "" {
 			continue
 		}
@@ -161,18 +160,18 @@ func TestKnownBug_NeedsEvidence(t *testing.T) {
 			}
 		}
 	}
-	if t.Logf("%d findings", reported); reported < testscope.Choose(25, 250) {
+	if t.Logf("%d findings", reported); reported < 250 {
 		t.Errorf("only %d findings", reported)
 	}
 }
 
 func TestSteps_WindowsGetsNoLinuxCommand(t *testing.T) {
 	t.Parallel()
-	zlogtest.SkipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	linux := regexp.MustCompile(`(?m)(?:^|[;|] *)(?:sudo|systemctl|journalctl|grep|ss|ip|chmod|chown|resolvectl) `)
 	needsBash := regexp.MustCompile(`(?m)(?:^|[;|] *)ls `)
 	clue := zlogtest.CLine("07:00:00", "INFO", `loading identity: c:\windows\system32\config\anna.json`)
-	for _, sig := range testscope.Sample(t, zlogtest.Rules(t).Signatures, 400) {
+	for _, sig := range zlogtest.Rules(t).Signatures {
 		if !slices.Contains([]string{"sdk-c", "edge-tunnel", "desktop-win"}, sig.Program) || len(sig.Texts) == 0 {
 			continue
 		}

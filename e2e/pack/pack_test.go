@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/event"
 	"zlog/rules"
 )
@@ -68,6 +69,7 @@ func TestPack_EveryAlternativeHasASample(t *testing.T) {
 // evaluating all of them.
 func TestPack_IndexedMatchEqualsFullScan(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	set := zlogtest.Rules(t)
 	n := 0
 	for _, of := range set.Signatures {

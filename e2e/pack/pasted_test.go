@@ -109,8 +109,9 @@ func TestPasted_TenMinutesOfFailedDialsAreNotBrief(t *testing.T) {
 }
 
 func TestPack_HarmlessRuleNeverTakesLastErrorOfCommand(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	pack, checked := zlogtest.Rules(t), 0
-	for _, sig := range testscope.Sample(t, pack.Signatures, len(pack.Signatures)/5) {
+	for _, sig := range pack.Signatures {
 		canBeOutput := slices.Contains([]string{"cli", "zrok", "controller", "sdk", "common"}, sig.Program)
 		if !canBeOutput || !pack.CanBeHarmless(sig.ID) {
 			continue
@@ -128,7 +129,7 @@ func TestPack_HarmlessRuleNeverTakesLastErrorOfCommand(t *testing.T) {
 			break
 		}
 	}
-	if checked < testscope.Choose(10, 100) {
+	if checked < 100 {
 		t.Errorf("only %d rules were checked", checked)
 	}
 }
@@ -200,12 +201,13 @@ func adviceFor(pack *rules.Set, r *rules.Reason, program string, at rules.LineCo
 
 func TestPack_ReasonsFitProgramAndPlatform(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	pack, reported := zlogtest.Rules(t), map[string]bool{}
 	kinds := map[string]diagnosis.Kind{
 		"controller": diagnosis.Controller, "router": diagnosis.Router, "edge-tunnel": diagnosis.Tunneler,
 		"tunnel": diagnosis.Tunneler, "sdk-c": diagnosis.Client, "sdk": diagnosis.Client, "zrok": diagnosis.Client,
 	}
-	for _, r := range testscope.Sample(t, pack.Reasons(), 12) {
+	for _, r := range pack.Reasons() {
 		for program, kind := range kinds {
 			for _, platform := range []string{"", "package", "docker", "kubernetes", "windows", "macos"} {
 				var unfit []*regexp.Regexp

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/rules"
@@ -80,7 +81,7 @@ func checkFollowedBy(t *testing.T, all []procedure, first, then string) {
 func TestPackProcedures_TemporaryChangeIsUndone(t *testing.T) {
 	t.Parallel()
 	all := packProcedures(t)
-	for change, undo := range map[string]string{
+	changes := map[string]string{
 		`(?i)\btemporarily\b|(Create|Assign) \w+ temporary`: `(?i)^(otherwise, )?(restore|remove|delete) `,
 		`\$ ziti edge create auth-policy .*expired-allowed`: `\$ ziti edge delete auth-policy`,
 		`\$ ziti edge create identity restore-test`:         `\$ ziti edge delete identity restore-test`,
@@ -90,7 +91,8 @@ func TestPackProcedures_TemporaryChangeIsUndone(t *testing.T) {
 		`\$ .*ethtool -K .* off`:                            `\$ .*ethtool -K .* on`,
 		"Set `raft.minClusterSize` to 99":                   "`raft.minClusterSize` back",
 		`^Block the controller's ports`:                     `^Unblock`,
-	} {
+	}
+	for change, undo := range testscope.SampleMap(t, changes, 2) {
 		checkFollowedBy(t, all, change, undo)
 	}
 }
@@ -171,6 +173,7 @@ func TestPackCommands_AgentIsReachedInPackage(t *testing.T) {
 
 func TestPackProcedures_RecipesHaveShortLines(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	description := regexp.MustCompile(`:\?[^}]*`) // the views move it into the instruction
 	check := regexp.MustCompile(`^(: .*?") && `)  // of the variables; the views give it a line of its own
 	for _, r := range zlogtest.Rules(t).Recipes() {
@@ -241,6 +244,7 @@ func TestPackProcedures_KeepTheirPurposeInEveryVersion(t *testing.T) {
 // Every recipe is complete for every version and installation of a controller, or is known to be withheld.
 func TestPackProcedures_CompleteOrWithheld(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	pack := zlogtest.Rules(t)
 	withheld := map[string]bool{"kubernetes preflight-provide-files": true}
 	for _, typ := range []string{"package", "docker", "kubernetes"} {

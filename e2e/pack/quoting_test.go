@@ -107,6 +107,7 @@ func checkInertEverywhere(t *testing.T, pack *rules.Set, script, hostile string)
 
 func TestActions_KeepHostileValuesInert(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	pack := zlogtest.Rules(t)
 	for _, a := range pack.Actions() {
 		for _, first := range []string{" {x}", " ziti-edge-tunnel", " ziti-router", " ziti-controller"} {
@@ -139,6 +140,7 @@ func TestPackCommands_KeepHostileValuesInert(t *testing.T) {
 // PowerShell would expand "${NAME:?}" to nothing and run the command. After a backslash, it would run half of it.
 func TestPackCommands_HaveNoPOSIXSyntaxOnWindows(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	pack := zlogtest.Rules(t)
 	windows, _ := pack.InstallationDetector().ByID("windows")
 	for _, c := range unsetCommands(t) {
@@ -150,6 +152,7 @@ func TestPackCommands_HaveNoPOSIXSyntaxOnWindows(t *testing.T) {
 
 func TestActions_OmitHostileContainerNames(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	pack := zlogtest.Rules(t)
 	for _, a := range pack.Actions() {
 		call := "@" + a.Name + strings.Repeat(" ziti-router", len(a.Args))

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/rules"
 )
@@ -18,6 +19,7 @@ func noValue(string) string { return "" }
 
 func TestInnerError_UnknownOneDropsUsualCauses(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	pack, checked := zlogtest.Rules(t), 0
 	forEachWrapper(t, inventedError, func(sig *rules.Signature, wrapper, msg string) {
 		m := pack.Describe(sig, nil, rules.LineContext{Text: msg, Error: inventedError}, noValue)
@@ -43,6 +45,7 @@ func TestInnerError_UnknownOneDropsUsualCauses(t *testing.T) {
 
 func TestInnerError_WindowsWordingConfirmsTheSameCause(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	const linux, windows = "connection reset by peer", "An existing connection was forcibly closed by the remote host."
 	pack := zlogtest.Rules(t)
 	forEachWrapper(t, linux, func(sig *rules.Signature, _, msg string) {

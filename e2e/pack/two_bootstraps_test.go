@@ -193,7 +193,7 @@ func TestTwoBootstraps_OneOrderedProcedure(t *testing.T) {
 	t.Parallel()
 	// Only the API port and, without labels in the log, the Kubernetes names are left to the reader.
 	unknown, allowed := regexp.MustCompile(`\$\{\w+:\?|<[a-z-]+>`), regexp.MustCompile(`(?i)port|namespace|deployment|claim`)
-	for _, c := range testscope.Sample(t, separateClusterCases, 2) {
+	for _, c := range testscope.Sample(t, separateClusterCases, 1) {
 		for _, in := range controllerInstallations {
 			t.Run(fmt.Sprint(c.fixture, " ", c.version, " ", c.ending, " ", in.name), func(t *testing.T) {
 				plan := zlogtest.Remediation(t, c.install(t, in))

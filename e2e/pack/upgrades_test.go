@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 	"zlog/rules"
 )
 
@@ -17,6 +18,7 @@ const renamesRaftSection = "rename the `raft` section"
 
 func TestPack_ControllerUpgradeRenamesRaftSection(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	upgradesController := regexp.MustCompile(`(?i)(?:^|[.,;] |\b(?:or|and|then) )(?:` +
 		`upgrade (?:\w+ ){0,2}controllers?(?:[^'\w]|$)|` +
 		`upgrade (?:them|those|everything|\{|the older (?:ones?|of))|` +
@@ -55,6 +57,7 @@ func TestPack_ControllerUpgradeRenamesRaftSection(t *testing.T) {
 
 func TestPlan_RenamesRaftSectionOnlyIfAMemberMayHaveOne(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	line := func(level, msg, fields string) string {
 		return fmt.Sprintf(`{"level":%q,"msg":%q,%s"time":"2026-11-22T19:00:00.000Z"}`+"\n", level, msg, fields)
 	}

@@ -55,6 +55,7 @@ func takesLoggedVersion(pack *rules.Set, st rules.RemediationStep) bool {
 
 func TestPackPlans_EveryVersionKeepsAFix(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	pack := zlogtest.Rules(t)
 	for _, l := range packStepLists(pack) {
 		fixes := slices.DeleteFunc(pack.ExpandSteps(l.steps), func(st diagnosis.Step) bool { return st.Purpose.Looks() })
@@ -74,8 +75,9 @@ func TestPackPlans_EveryVersionKeepsAFix(t *testing.T) {
 
 func TestPackPlans_EveryInstallationKeepsAFix(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	pack := zlogtest.Rules(t)
-	for _, l := range testscope.Sample(t, packStepLists(pack), 100) {
+	for _, l := range packStepLists(pack) {
 		hasFix := func(installation string) bool {
 			in, _ := pack.InstallationDetector().ByID(installation)
 			steps := pack.Steps(l.steps, noneSet, rules.LineContext{Installation: installation})

@@ -1,5 +1,5 @@
-// Package fuzzseed adds deterministic mutations of a seed to a fuzz target, so that a plain `go test` covers more than
-// the seeds and remains reproducible. Only tests import it.
+// Package fuzzseed adds deterministic mutations of a seed to a fuzz target, so that the exhaustive tests cover more
+// than the seeds and remain reproducible. Only tests import it.
 package fuzzseed
 
 import (
@@ -7,6 +7,8 @@ import (
 	"hash/fnv"
 	"math/rand/v2"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 const mutationsPerSeed = 8
@@ -17,15 +19,15 @@ var trickyFragments = []string{
 	"\ufeff", "é", "0", "-1", "99999999999999999999",
 }
 
-// Add adds seed and several mutations of it to f's corpus. The mutations depend only on the seed's content, not on the
-// order of calls.
+// Add adds seed to f's corpus, and several mutations of it in an exhaustive run. The mutations depend only on the
+// seed's content, not on the order of calls.
 func Add(f *testing.F, seed ...any) {
 	f.Helper()
 	f.Add(seed...)
 	sum := fnv.New64a()
 	fmt.Fprintf(sum, "%v", seed)
 	r := rand.New(rand.NewPCG(sum.Sum64(), 1)) //nolint:gosec // must be reproducible, and is not secret
-	for range mutationsPerSeed {
+	for range testscope.Choose(0, mutationsPerSeed) {
 		changed := make([]any, len(seed))
 		for i, v := range seed {
 			switch v := v.(type) {

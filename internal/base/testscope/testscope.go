@@ -1,5 +1,6 @@
 // Package testscope keeps "go test ./..." quick. By default, a test of many combinations tries a fixed sample of them,
-// and a test that needs a server, a browser or huge input is skipped. With ZLOG_TEST_EXHAUSTIVE=1, everything runs.
+// and a test that is slow even then, or needs a server, a browser or huge input, is skipped. With
+// ZLOG_TEST_EXHAUSTIVE=1, everything runs.
 //
 // Call this package from the Test function itself, not from a helper: that is how "./check.sh exhaustive" finds the
 // tests that have more to run.
@@ -23,6 +24,15 @@ func SkipUnlessExhaustive(t testing.TB) {
 	t.Helper()
 	if !Exhaustive() {
 		t.Skipf("NOT RUN: set %s=1, without -short", exhaustiveEnv)
+	}
+}
+
+// SkipUnlessExhaustiveOrRace skips a slow test of concurrent code in an ordinary run. It ignores -short, so that the
+// test also runs in "./check.sh race".
+func SkipUnlessExhaustiveOrRace(t testing.TB) {
+	t.Helper()
+	if os.Getenv(exhaustiveEnv) != "1" {
+		t.Skipf("NOT RUN: set %s=1", exhaustiveEnv)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
 )
@@ -251,7 +252,7 @@ func failures(r *diagnosis.Result) []diagnosis.Diagnosis {
 var unfilled = regexp.MustCompile(`<[a-z ]+>|\{f\.`)
 
 func TestChecks(t *testing.T) {
-	for _, test := range allCases() {
+	for _, test := range testscope.Sample(t, allCases(), 15) {
 		t.Run(test.name, func(t *testing.T) {
 			result := analyze(t, test.files.write(t)).Result
 			for _, source := range result.Sources {

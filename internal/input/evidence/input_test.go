@@ -63,9 +63,10 @@ func TestInput_EncodingDoesNotMatter(t *testing.T) {
 }
 
 func TestInput_BadFileIsNamedAndTheRestIsDiagnosed(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	config, chain := controllerConfig("west")["west.yml"], server("west")["west-server.pem"]
 	list, table := entityList(1, edgeRouter("pier", true)), members("west leader")
-	for _, test := range []struct{ name, content, want string }{
+	cases := []struct{ name, content, want string }{
 		{"bad.yml", config + "x: [\n", "bad.yml:23: invalid YAML"},
 		{"bad.yml", strings.Replace(config, "v: 3", "v: 2", 1), "bad.yml:1: unsupported configuration version"},
 		{"bad.yml", config + strings.Repeat("# padding\n", 1<<17), "bad.yml: larger than 1 MiB"},
@@ -79,7 +80,8 @@ func TestInput_BadFileIsNamedAndTheRestIsDiagnosed(t *testing.T) {
 		{"bad.json", `{"schema": "zlog.evidence/v1", "configurations": [{}]}`, "bad.json: invalid evidence summary"},
 		{"bad.txt", table[:strings.Index(table, "v1.6.9")], "bad.txt:4: truncated member list"},
 		{"bad.txt", strings.TrimSuffix(table, "╰──╯\n"), "bad.txt:4: truncated member list"},
-	} {
+	}
+	for _, test := range cases {
 		outcome := analyze(t, faulty().with(files{test.name: test.content}).write(t))
 		i := slices.IndexFunc(outcome.Result.Sources, func(s diagnosis.Source) bool { return s.Error != "" })
 		if i < 0 || !outcome.ReadFailed {
@@ -230,7 +232,7 @@ func TestSecrets_ReachNoReportOrBundle(t *testing.T) {
 }
 
 func TestSummary_BundleYieldsTheSameFailuresWithoutNames(t *testing.T) {
-	for i, test := range testscope.Sample(t, allCases(), 12) {
+	for i, test := range testscope.Sample(t, allCases(), 3) {
 		t.Run(test.name, func(t *testing.T) {
 			dir := test.files.write(t)
 			outcome := analyze(t, dir)

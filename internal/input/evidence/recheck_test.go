@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/compare"
 )
@@ -18,7 +19,7 @@ func TestFollowUp_EveryFailedCheck(t *testing.T) {
 		"valid.txt":  allValid,
 		"advice.txt": cli("advisor.txt"), "m.txt": members("east leader", "west", "north"), "r.json": entityList(3, routers...)}).write(t))
 	unrelated := analyze(t, dated.write(t))
-	for _, test := range allCases() {
+	for _, test := range testscope.Sample(t, allCases(), 20) {
 		if test.want == "" {
 			continue
 		}

@@ -187,13 +187,14 @@ func sortedNames(f files) (names []string) {
 }
 
 func TestSavedForms_GiveTheSameOutcomesAndCitations(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	for _, form := range savedForms() {
 		t.Run(form.name, func(t *testing.T) {
 			t.Parallel()
 			tried := 0
-			for i, test := range allCases() {
+			for _, test := range allCases() {
 				saved, changed := form.apply(test.files)
-				if tried += len(changed); len(changed) == 0 || !testscope.Exhaustive() && i%8 != 0 {
+				if tried += len(changed); len(changed) == 0 {
 					continue
 				}
 				got, want := outcomes(t, saved, changed, min(form.shift, 0)), outcomes(t, test.files, changed, form.shift)
@@ -209,7 +210,7 @@ func TestSavedForms_GiveTheSameOutcomesAndCitations(t *testing.T) {
 }
 
 func TestSavedForms_AreFoundInADirectory(t *testing.T) {
-	for _, form := range savedForms() {
+	for _, form := range testscope.Sample(t, savedForms(), 3) {
 		saved, _ := form.apply(faulty())
 		result := analyze(t, saved.write(t)).Result
 		if got := failedIDs(result); len(got) != 3 || len(result.Sources) != len(saved) ||
@@ -220,7 +221,7 @@ func TestSavedForms_AreFoundInADirectory(t *testing.T) {
 }
 
 func TestSavedForms_ScrubbedCopyHasNoSecretAndTheSameFailures(t *testing.T) {
-	for _, form := range savedForms() {
+	for _, form := range testscope.Sample(t, savedForms(), 3) {
 		saved, _ := form.apply(secrets())
 		for name, text := range saved {
 			data := bytes.TrimPrefix([]byte(text), []byte("\ufeff"))

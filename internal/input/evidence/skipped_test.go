@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
 	"zlog/internal/report/summary"
@@ -115,6 +116,7 @@ func TestChecks_FilesThatLookUnusedButAreNot(t *testing.T) {
 }
 
 func TestInput_TooManyFilesIsOneError(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	input := files{}
 	for i := range 2010 {
 		input[fmt.Sprint(i, ".txt")] = members()
@@ -127,6 +129,7 @@ func TestInput_TooManyFilesIsOneError(t *testing.T) {
 
 // Allocations stand in for time, because they do not depend on the load of the host.
 func TestCheck_WorkIsLinearInTheNumberOfFiles(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	for name, node := range map[string]func(id string) files{
 		"controllers": func(id string) files { return controller(id) },
 		"directories": func(id string) files {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"zlog/internal/base/logic"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
 )
@@ -234,13 +235,14 @@ func TestCLIOutput_Findings(t *testing.T) {
 
 // Output that is cut off anywhere may leave a question open, but never gives the opposite answer.
 func TestCLIOutput_TruncatedProvesNoAbsence(t *testing.T) {
-	for name, ask := range map[string]question{
+	questions := map[string]question{
 		"terminators.txt":     ask1((*evidence.State).HasTerminator, orders),
 		"links.txt":           ask2((*evidence.State).Linked, "er-bilby", "er-dunnart"),
 		"routers-of-pair.txt": ask1((*evidence.State).ServiceHasRouter, wiki),
 		"advisor.txt":         ask2((*evidence.State).CanBind, "gw-dibbler", orders),
 		"service-configs.txt": ask1((*evidence.State).HasHostConfig, wiki),
-	} {
+	}
+	for name, ask := range testscope.SampleMap(t, questions, 1) {
 		text := []byte(cli(name))
 		for end := range text {
 			var set evidence.Set

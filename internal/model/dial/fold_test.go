@@ -5,11 +5,13 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 )
 
 func TestFold_KeepsTotalsAndStartTime(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	const successes, failures = 20_000, 25_000
 	start := at("08:00:00")
 	timeOf := func(i int) time.Time { return start.Add(time.Duration(i) * 10 * time.Second) }
@@ -54,6 +56,7 @@ func TestFold_KeepsTotalsAndStartTime(t *testing.T) {
 }
 
 func TestFold_SuccessInsideARunEndsOnlyTheFailuresBeforeIt(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	const failures, before = 40_000, 1000
 	timeOf := func(i int) time.Time { return at("08:00:00").Add(time.Duration(i) * 10 * time.Second) }
 	var lines []*event.Match

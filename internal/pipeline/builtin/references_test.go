@@ -4,9 +4,12 @@ import (
 	"fmt"
 	"os"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 func TestReferences_JSONLayoutDoesNotMatter(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	set, err := Load(os.DirFS("../../.."), nil)
 	if err != nil {
 		t.Fatal(err)

@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/event"
 )
 
@@ -79,7 +80,7 @@ func newTestIndex(t testing.TB, files, lines int) (*Index, []string) {
 
 func TestMerge_OrdersRowsByTime(t *testing.T) {
 	for _, files := range []int{1, 2, 5} {
-		x, _ := newTestIndex(t, files, 5000)
+		x, _ := newTestIndex(t, files, testscope.Choose(500, 5000))
 		var last time.Time
 		for row := range x.Len() {
 			id := x.At(row)
@@ -247,6 +248,7 @@ func BenchmarkScan(b *testing.B) {
 
 // After Add and Merge, every record must be in the order, even if a slower Merge started before the Add.
 func TestMerge_ConcurrentCallsKeepLatestOrder(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	if testing.Short() {
 		t.Skip("merges 60,000 records many times")
 	}

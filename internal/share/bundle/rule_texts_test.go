@@ -29,6 +29,7 @@ func redactSummary(r *redact.Redactor, text string) string {
 }
 
 func TestRedactor_KeepsEverySentenceOfTheRules(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	set, err := builtin.Load(testPack, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -37,7 +38,7 @@ func TestRedactor_KeepsEverySentenceOfTheRules(t *testing.T) {
 	if len(sentences) < len(set.Signatures) {
 		t.Fatalf("only %d sentences", len(sentences))
 	}
-	for _, text := range testscope.Sample(t, sentences, 1000) {
+	for _, text := range sentences {
 		if got := redactSummary(r, text); got != text {
 			t.Errorf("%s\nbecomes %s", text, got)
 		}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/modelcontextprotocol/go-sdk/mcp"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/analysis"
 	"zlog/internal/pipeline/builtin"
@@ -63,6 +64,7 @@ func TestServe_CancellationReachesRunningWork(t *testing.T) {
 }
 
 func TestDiagnose_LogThatDisappearedIsNotHealthy(t *testing.T) {
+	testscope.SkipUnlessExhaustiveOrRace(t)
 	set, err := builtin.Load(os.DirFS("../../.."), nil)
 	if err != nil {
 		t.Fatal(err)

@@ -5,11 +5,14 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 // Parallel and sequential redaction must produce the same aliases, even if a worker's share starts inside a PEM block
 // or a name first appears while copying.
 func TestBatch_ParallelMatchesSequential(t *testing.T) {
+	testscope.SkipUnlessExhaustiveOrRace(t)
 	var lines []string
 	for i := range 1000 {
 		lines = append(lines,

@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 // errorTexts are the usual errors of Go's standard library and of the C SDK. HOST stands for a host without a port,
@@ -107,7 +109,7 @@ func checkComposed(t *testing.T, count int, modes []Mode, compose func(*rand.Ran
 }
 
 func TestRedact_AddressesInComposedErrors(t *testing.T) {
-	checkComposed(t, 3000, []Mode{Standard, Strict}, func(rng *rand.Rand) (string, string) {
+	checkComposed(t, testscope.Choose(300, 3000), []Mode{Standard, Strict}, func(rng *rand.Rand) (string, string) {
 		text, host := pick(rng, errorTexts...), randomHost(rng)
 		address := host + ":8443"
 		if strings.Contains(host, ":") {
@@ -118,7 +120,7 @@ func TestRedact_AddressesInComposedErrors(t *testing.T) {
 }
 
 func TestRedact_SecretsInComposedErrors(t *testing.T) {
-	checkComposed(t, 1500, []Mode{Secrets, Standard, Strict}, func(rng *rand.Rand) (string, string) {
+	checkComposed(t, testscope.Choose(300, 1500), []Mode{Secrets, Standard, Strict}, func(rng *rand.Rand) (string, string) {
 		secret := fmt.Sprintf("%s%dXQ%d", pick(rng, "Kavemu", "default", "router"), 1e5+rng.IntN(9e5), 1e3+rng.IntN(9e3))
 		label := pick(rng, "password", "passwd", "passphrase", "secret", "token")
 		if rng.IntN(4) == 0 {

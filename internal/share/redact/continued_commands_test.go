@@ -4,6 +4,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 // Each command is broken at each blank, and at all of them. At level Secrets, nothing but the secret may change.
@@ -16,14 +18,15 @@ func TestContinuedCommands(t *testing.T) {
 		"docker":  func(l string) string { return `{"log":` + strconv.Quote(l+"\n") + `,"stream":"stdout"}` },
 	}
 	breaks := []string{" \\\n  ", " \\\r\n> ", " \\ \n\n\t", " `\n>> ", " ^\nMore? "}
-	for _, command := range []string{
+	commands := []string{
 		"ziti edge login localhost:1280 -u admin -p plum:T4rt! -y",
 		"ziti edge login localhost:1280 --password plum:T4rt!",
 		"ziti agent cluster init --timeout 30s admin 'plum:T4rt!' admin",
 		"zrok enable plum:T4rt!",
 		"mysql -h localhost -pplum:T4rt!",
 		"curl -k -u admin:plum:T4rt! localhost",
-	} {
+	}
+	for _, command := range testscope.Sample(t, commands, 2) {
 		words := strings.Fields(command)
 		for name, wrap := range wrappers {
 			var lines []string

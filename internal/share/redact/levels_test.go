@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 // recordShapes wraps a text in the ways that programs log it.
@@ -24,7 +26,8 @@ func recordShapes(text string) []string {
 }
 
 func TestLevels_SecretsThatLookLikeIDsAreRemoved(t *testing.T) {
-	for _, key := range []string{"token", "password", "access_token", "client_secret"} {
+	keys := []string{"token", "password", "access_token", "client_secret"}
+	for _, key := range testscope.Sample(t, keys, 1) {
 		for _, value := range []string{"0d4be1f6-72a9-4c35-b8e0-91f3a6c27d58", "70315529", "k3Jd0sUqA"} {
 			query := fmt.Sprintf("/enroll?method=ott&%s=%s", key, value)
 			lines := append(recordShapes(query), recordShapes(base64.StdEncoding.EncodeToString([]byte(query)))[:3]...)
@@ -91,10 +94,7 @@ func TestLevels_EachRemovesWhatTheOneBelowRemoves(t *testing.T) {
 	}
 	inputs := map[string][]string{"canaries": planted}
 	files, _ := filepath.Glob("../../../testdata/logs/*/*.log")
-	for i, name := range files {
-		if testing.Short() && i%10 != 0 {
-			continue
-		}
+	for _, name := range testscope.Sample(t, files, 5) {
 		data, err := os.ReadFile(name)
 		if err != nil {
 			t.Fatal(err)

@@ -5,6 +5,8 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 // privateLines returns lines in the notation of testdata/hard.txt, including that file's.
@@ -60,7 +62,7 @@ func TestStream_NeighborNeverExposesAValue(t *testing.T) {
 	if testing.Short() {
 		modes = modes[:1]
 	}
-	for _, entry := range lines {
+	for _, entry := range testscope.Sample(t, lines, 10) {
 		line, values, _ := strings.Cut(entry, " @@ ")
 		for _, mode := range modes {
 			other, _, _ := strings.Cut(lines[random.IntN(len(lines))], " @@ ")

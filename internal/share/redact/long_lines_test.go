@@ -40,7 +40,7 @@ func TestRedactClipped_LeavesNoPartialSecret(t *testing.T) {
 		all = append(all, planted{`{"level":"error","msg":` + quoted(`{"password":`+of+`}`) + `,"peerId":"ctrl2"}`, find})
 	}
 	all = append(all, planted{`{"level":"error","msg":"it said quokka jumps over wombat","password":"quokka jumps over wombat"}`, []string{"quokka", "wombat"}})
-	for _, p := range all {
+	for _, p := range testscope.Sample(t, all, 10) {
 		r, err := New(Standard, mustLoadStatements(t))
 		if err != nil {
 			t.Fatal(err)

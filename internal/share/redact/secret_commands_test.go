@@ -3,6 +3,8 @@ package redact
 import (
 	"strings"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 func learnAndRedact(t *testing.T, mode Mode, text string) string {
@@ -38,7 +40,7 @@ func TestSecretCommands(t *testing.T) {
 			return `{"level":"info","msg":"running ` + strings.ReplaceAll(c, `"`, `\"`) + `"}`
 		},
 	}
-	for _, command := range commands {
+	for _, command := range testscope.Sample(t, commands, 5) {
 		for _, form := range [][2]string{{"plumtart", ""}, {"plum:T4rt!", ""}, {"plum tart", "'"}, {"plum tart", `"`}} {
 			secret, quote := form[0], form[1]
 			for name, wrap := range lines {

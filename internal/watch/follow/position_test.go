@@ -9,11 +9,13 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/pipeline/analysis"
 	"zlog/internal/pipeline/builtin"
 )
 
 func TestResume_KnowsRotatedAndEmptyFiles(t *testing.T) {
+	testscope.SkipUnlessExhaustiveOrRace(t)
 	pack, err := builtin.Load(os.DirFS("../../.."), nil)
 	if err != nil {
 		t.Fatal(err)

@@ -15,6 +15,8 @@ import (
 	"time"
 
 	"github.com/tidwall/gjson"
+
+	"zlog/internal/base/testscope"
 )
 
 // elasticServer is a fake of the documented Elasticsearch and OpenSearch API. It filters, sorts, pages and counts its
@@ -204,6 +206,7 @@ func elasticLines(t *testing.T, st Store, sel Selection) []Line {
 }
 
 func TestElasticLines_PagesAcrossEqualTimestamps(t *testing.T) {
+	testscope.SkipUnlessExhaustiveOrRace(t)
 	for _, kind := range []string{"elasticsearch", "opensearch"} {
 		t.Run(kind, func(t *testing.T) {
 			n := 2*elasticPageSize + 7
