@@ -5,12 +5,12 @@
 #   ./check.sh release      test with real servers, a browser and the race detector, cross-compile and package
 #   ./check.sh quick        run gofmt, go vet, the rule samples and the fast tests
 #   ./check.sh exhaustive   run only the tests that "go test ./..." samples or skips, with all their cases
-#   ./check.sh ci           run everything that CI runs after "go test ./..."
+#   ./check.sh ci           run everything that CI runs after "go test ./...", two steps at a time
 #   ./check.sh test lint    run the named steps
 #   ./check.sh fuzz         fuzz every target for FUZZTIME (default 5s)
 #
 # A step is reported as skipped if something that it needs is missing, such as a C compiler or network access.
-# Fuzzing is random, so CI does not run it. The ordinary tests run fixed mutations of the fuzz seeds instead.
+# Fuzzing is random, so CI does not run it. The exhaustive tests run fixed mutations of the fuzz seeds instead.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 
@@ -22,8 +22,10 @@ axe=axe-core@4.14.1
 ruff=0.16.9
 victorialogs=github.com/VictoriaMetrics/VictoriaLogs/app/victoria-logs@v1.52.2
 
-source_steps=(format build modules lint python lab rules leaks agree)
-release_steps=(stores kubernetes logql metrics page bench race cross package reproducible vulnerabilities)
+source_steps=(format modules lint python lab rules leaks agree)
+release_steps=(stores kubernetes logql metrics page race cross bench vulnerabilities)
+# These write to the checkout or copy it, so no other step may run beside them.
+package_steps=(package reproducible)
 # One for each operating system of a release, and both architectures. No code depends on their combination.
 platforms=(linux/amd64 darwin/arm64 windows/amd64)
 
@@ -54,11 +56,17 @@ capture() {
 
 do_generate() { go generate ./...; }
 
-do_build() {
+# build_zlog builds $scratch/zlog, unless an earlier step has.
+build_zlog() {
+  [ ! -e "$scratch/zlog" ] || return 0
   do_generate
+  go build -o "$scratch/zlog" .
+}
+
+# The lint step includes go vet.
+do_build() {
+  build_zlog
   go build ./...
-  go vet ./...
-  go vet -C lab/raft ./...
 }
 
 do_format() {
@@ -77,7 +85,7 @@ do_lint() {
   # Compiling the linter takes minutes, so prefer conda-forge's build.
   micromamba create -q -y --no-deps -p "$scratch/lint" -c conda-forge "golangci-lint=$golangci" >/dev/null 2>&1 </dev/null ||
     GOBIN=$scratch/lint/bin go install "github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v$golangci"
-  export GOGC=100 # the linters keep a large heap
+  export GOMEMLIMIT=6GiB # the linters keep a large heap
   # Cached results name the files of the checkout that produced them. If it is gone, their nolint comments are missed.
   export GOLANGCI_LINT_CACHE=$scratch/lint-cache
   "$scratch/lint/bin/golangci-lint" run --allow-parallel-runners ./...
@@ -105,7 +113,7 @@ do_python() {
 do_lab() {
   python3 -c 'import sys, yaml; sys.exit(sys.version_info < (3, 11))' 2>/dev/null ||
     skip "lab: Python 3.11 with PyYAML is not installed"
-  go build -o "$scratch/zlog" .
+  build_zlog
   lab/network/score --zlog "$scratch/zlog" --seeds 1 --incident backend-stopped --min-right 1
 }
 
@@ -113,8 +121,7 @@ do_lab() {
 do_rules() {
   python3 -c 'import sys, yaml; sys.exit(sys.version_info < (3, 11))' 2>/dev/null ||
     skip "rules: Python 3.11 with PyYAML is not installed"
-  do_generate
-  go build -o "$scratch/zlog" .
+  build_zlog
   lab/every-rule/score --zlog "$scratch/zlog" --seed 1 --sample 60 --verbose --max-failing 0.1
 }
 
@@ -122,8 +129,7 @@ do_rules() {
 do_leaks() {
   python3 -c 'import sys, yaml; sys.exit(sys.version_info < (3, 11))' 2>/dev/null ||
     skip "leaks: Python 3.11 with PyYAML is not installed"
-  do_generate
-  go build -o "$scratch/zlog" .
+  build_zlog
   lab/every-leak --zlog "$scratch/zlog" --seed 1 --sample 20
 }
 
@@ -132,8 +138,7 @@ do_leaks() {
 do_agree() {
   python3 -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null ||
     skip "agree: Python 3.11 is not installed"
-  do_generate
-  go build -o "$scratch/zlog" .
+  build_zlog
   lab/agree --zlog "$scratch/zlog" --verbose testdata/{dial,raft,tunnelers} testdata/claims/client-restarted \
     testdata/networks/{partial-upgrade,site-uplink-down} \
     testdata/logs/{certificate-expired,clock-skew-v2.0.3,config-malformed,disk-full,failover,healthy-join} \
@@ -165,26 +170,29 @@ do_quick() {
 kubernetes_test=TestCollect_RealKubernetes logql_test=TestLogQLParsesWithLogcli
 browser_tests=$(sed -n 's/^func \(Test[^(]*\)(.*/\1/p' internal/report/browser_test.go | paste -sd '|' -)
 
-do_test() { go_test -timeout 30m -skip "^($kubernetes_test|$logql_test|$browser_tests)\$" "$@" ./...; }
+do_test() { go_test -timeout 30m -skip "^($kubernetes_test|$logql_test|$browser_tests)\$" "${@:-./...}"; }
 
-# Runs the tests that call package testscope. Every other test has already run in full in "go test ./...".
+# Runs the tests that call package testscope or fuzzseed. Every other test has already run in full in "go test ./...".
 do_exhaustive() {
-  local tests
+  local found tests packages
   # shellcheck disable=SC2016 # an awk program
-  tests=$(find . -name '*_test.go' -exec awk '
+  found=$(find . -name '*_test.go' -exec awk '
     /^(func|var) / { name = $2; sub(/\(.*/, "", name) }
-    !/testscope\.[A-Z]/ { next }
-    name ~ /^(Test|Fuzz)/ { print name; next }
-    { print FILENAME ":" FNR ": call testscope from the test itself" >"/dev/stderr"; exit 1 }
-  ' {} + | sort -u | paste -sd '|' -)
-  do_test -run "^(${tests:?})\$"
+    !/(testscope|fuzzseed)\.[A-Z]/ { next }
+    name ~ /^(Test|Fuzz)/ { print name, FILENAME; next }
+    { print FILENAME ":" FNR ": make this call in the test itself" >"/dev/stderr"; exit 1 }
+  ' {} +)
+  tests=$(cut -d ' ' -f 1 <<<"$found" | sort -u | paste -sd '|' -)
+  packages=$(cut -d ' ' -f 2 <<<"$found" | sed 's|/[^/]*$||' | sort -u)
+  # shellcheck disable=SC2086 # split into one argument per package
+  do_test -run "^(${tests:?})\$" $packages
 }
 
 # run_optional_test PACKAGE TEST runs a test that skips itself with "NOT RUN" if a program is missing.
 run_optional_test() {
-  capture "$scratch/optional" go_test -count 1 -v -run "^$2\$" "$1"
-  ! grep -q 'NOT RUN' "$scratch/optional" || skip "$2: $(sed -n 's/.*NOT RUN:* *//p' "$scratch/optional" | head -1)"
-  grep -e "^--- PASS: $2 " "$scratch/optional" || { echo "$1 has no test $2"; exit 1; }
+  capture "$scratch/$2" go_test -count 1 -v -run "^$2\$" "$1"
+  ! grep -q 'NOT RUN' "$scratch/$2" || skip "$2: $(sed -n 's/.*NOT RUN:* *//p' "$scratch/$2" | head -1)"
+  grep -e "^--- PASS: $2 " "$scratch/$2" || { echo "$1 has no test $2"; exit 1; }
 }
 
 # Collects from a real kube-apiserver and etcd on loopback with the real kubectl.
@@ -195,7 +203,7 @@ do_logql() { run_optional_test ./rules/export "$logql_test"; }
 
 # Logs in a real VictoriaLogs server on loopback must have the same diagnoses as the files.
 do_stores() {
-  GOBIN=$scratch/bin go install "$victorialogs" >"$scratch/stores" 2>&1 ||
+  GOBIN=$scratch/bin go install -ldflags '-s -w' "$victorialogs" >"$scratch/stores" 2>&1 ||
     skip "log stores: $(tail -1 "$scratch/stores")"
   ZLOG_TEST_VICTORIALOGS=$scratch/bin/victoria-logs \
     capture "$scratch/stores" go_test -v -run 'VictoriaLogs|OpenSearch' ./e2e
@@ -205,7 +213,8 @@ do_stores() {
 # promtool must accept the metrics, and the example alerts must fire when they should.
 do_metrics() {
   command -v promtool >/dev/null || skip "metrics: promtool is not installed"
-  go run . diagnose --fail-on never -o "$scratch/zlog.prom" testdata/logs/quorum-loss/*.log
+  build_zlog
+  "$scratch/zlog" diagnose --fail-on never -o "$scratch/zlog.prom" testdata/logs/quorum-loss/*.log
   promtool check metrics <"$scratch/zlog.prom"
   promtool check rules packaging/monitoring/alerts.yaml
   promtool test rules packaging/monitoring/alerts_test.yaml
@@ -245,7 +254,7 @@ do_race() {
   command -v "${cc%% *}" >/dev/null || skip "data races: the race detector needs a C compiler"
   packages=$(git ls-files '*.go' | grep -v _test.go | xargs grep -lE '^\s*go |\.Go\(' |
     xargs -n1 dirname | sort -u | sed 's|^|./|')
-  export CGO_ENABLED=1
+  export CGO_ENABLED=1 GOFLAGS="$GOFLAGS -gcflags=all=-dwarf=false" # race reports need no debug information
   # shellcheck disable=SC2086 # split into one argument per package
   go build -race $packages
   for filter in "${race_filters[@]}"; do
@@ -349,29 +358,66 @@ do_vulnerabilities() {
   return "$code"
 }
 
-passed=0 failed=0 skipped=0
-case $* in
-  '') steps=("${source_steps[@]}" test) ;;
-  release) steps=(generate "${release_steps[@]}") ;;
-  ci) steps=("${source_steps[@]}" exhaustive "${release_steps[@]}") ;;
-  *) steps=("$@") ;;
-esac
-for step in "${steps[@]}"; do
-  declare -F "do_$step" >/dev/null || { echo "unknown step: $step" >&2; exit 2; }
-done
-for step in "${steps[@]}"; do
-  printf '== %s\n' "$step"
-  start=$SECONDS
+# run_step STEP runs a step and records its result.
+run_step() {
+  local start=$SECONDS code word
+  printf '== %s\n' "$1"
   set +e # with `do_x || code=$?`, bash would ignore failures inside do_x
-  (set -e; "do_$step")
+  (set -e; "do_$1")
   code=$?
   set -e
+
   case $code in
-    0) passed=$((passed + 1)) word=passed ;;
-    99) skipped=$((skipped + 1)) word=skipped ;;
-    *) failed=$((failed + 1)) word=FAILED ;;
+    0) word=passed ;;
+    99) word=skipped ;;
+    *) word=FAILED ;;
   esac
-  printf -- '-- %s %s (%d s)\n' "$step" "$word" $((SECONDS - start))
-done
-echo "check: $passed passed, $failed failed, $skipped skipped"
-[ "$failed" = 0 ]
+  echo "$word" >>"$scratch/results"
+  printf -- '-- %s %s (%d s)\n' "$1" "$word" $((SECONDS - start))
+}
+
+run_in_order() {
+  local step
+  for step in "$@"; do
+    declare -F "do_$step" >/dev/null || { echo "unknown step: $step" >&2; exit 2; }
+  done
+  for step in "$@"; do
+    run_step "$step"
+  done
+}
+
+# run_unclaimed STEP... runs the steps that no other process has started, and prints the output of each when it ends.
+run_unclaimed() {
+  local step
+  for step in "$@"; do
+    if mkdir "$scratch/step-$step" 2>/dev/null; then
+      run_step "$step" >"$scratch/step-$step/output" 2>&1
+      cat "$scratch/step-$step/output"
+    else
+      [ -d "$scratch/step-$step" ] # otherwise nothing runs the step
+    fi
+  done
+}
+
+# Many steps use one core, or wait for a download or a server.
+run_two_at_a_time() {
+  run_unclaimed "$@" &
+  local other=$!
+  run_unclaimed "$@"
+  wait "$other"
+}
+
+count() { grep -cx "$1" "$scratch/results" || true; }
+
+case $* in
+  '') run_in_order build "${source_steps[@]}" test ;;
+  release) run_in_order generate "${release_steps[@]}" "${package_steps[@]}" ;;
+  ci)
+    run_in_order build
+    run_two_at_a_time exhaustive "${source_steps[@]}" "${release_steps[@]}"
+    run_in_order "${package_steps[@]}"
+    ;;
+  *) run_in_order "$@" ;;
+esac
+echo "check: $(count passed) passed, $(count FAILED) failed, $(count skipped) skipped"
+[ "$(count FAILED)" = 0 ]
