@@ -28,7 +28,6 @@ func TestClusters_DiagnosedIndependently(t *testing.T) {
 	if err != nil || len(cases) == 0 {
 		t.Fatal("no cases", err)
 	}
-	cases = cases
 	var files []string
 	for _, c := range cases {
 		files = append(files, fixtureLogs(t, c.Name())...)
