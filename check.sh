@@ -22,7 +22,7 @@ axe=axe-core@4.14.1
 ruff=0.16.9
 victorialogs=github.com/VictoriaMetrics/VictoriaLogs/app/victoria-logs@v1.52.2
 
-source_steps=(format modules lint python lab rules leaks agree)
+source_steps=(format modules vet lint python lab rules leaks agree)
 release_steps=(stores kubernetes logql metrics page race cross bench vulnerabilities)
 # These write to the checkout or copy it, so no other step may run beside them.
 package_steps=(package reproducible)
@@ -63,10 +63,14 @@ build_zlog() {
   go build -o "$scratch/zlog" .
 }
 
-# The lint step includes go vet.
 do_build() {
   build_zlog
   go build ./...
+}
+
+do_vet() {
+  go vet ./...
+  go vet -C lab/raft ./...
 }
 
 do_format() {
