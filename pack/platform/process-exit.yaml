@@ -597,7 +597,6 @@ diagnoses:
     evidence: [index-wait-timeout, cluster-peer-not-connected, peer-conn-refused]
     resolved-by:
       - {see: fact:came-up, at: node}
-      - {see: fact:stayed-down, at: node, where: {how: crash|panic}} # it did restart, and that error now keeps it down
     when:
       - confidence: likely
         blame: [node]
@@ -607,3 +606,7 @@ diagnoses:
           - absent: fact:member-away # likewise
             where: {id: $kill.id, removed: "yes"}
             within: {of: kill, from: -1m, to: 1m}
+          - absent: fact:stayed-down # its restart failed, so that error is what keeps it down
+            at: node
+            where: {how: crash|panic}
+            within: {of: kill, from: 0s, to: 1m}
