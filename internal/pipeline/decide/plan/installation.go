@@ -65,7 +65,7 @@ func (a *stepAdapter) planAlone(steps []diagnosis.Step, about []string) []diagno
 		steps[i].Command = rules.SimplifyZlogCalls(steps[i].Command)
 	}
 
-	a.completePointers(steps, about)
+	a.completePointers(steps, about, false)
 	a.useOtherTools(steps)
 	return diagnosis.SettleChoices(steps)
 }

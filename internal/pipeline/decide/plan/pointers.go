@@ -14,11 +14,14 @@ import (
 func (d *draft) referToBranches() { d.Remediation = diagnosis.ReferToBranches(d.Remediation) }
 
 // completePointers gives each pointer the flags that fit its recipe to the incident.
-func (d *draft) completePointers() { d.adapter.completePointers(d.Remediation, d.Nodes) }
+func (d *draft) completePointers() {
+	assumes := func(st diagnosis.Step) bool { return st.AssumesPackage && st.Level == 0 }
+	assumesPackage := d.depth > pasted && slices.ContainsFunc(d.Remediation, assumes)
+	d.adapter.completePointers(d.Remediation, d.Nodes, assumesPackage)
+}
 
 // completePointers adds flags to the pointers among steps. about are the finding's nodes.
-func (a *stepAdapter) completePointers(steps []diagnosis.Step, about []string) {
-	assumesPackage := slices.ContainsFunc(steps, func(st diagnosis.Step) bool { return st.AssumesPackage })
+func (a *stepAdapter) completePointers(steps []diagnosis.Step, about []string, assumesPackage bool) {
 	for i := range steps {
 		if st := &steps[i]; a.set.Recipe(st.RefersTo) != nil {
 			a.completePointer(st, a.targetOf(*st, about), assumesPackage)

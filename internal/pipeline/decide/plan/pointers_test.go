@@ -13,7 +13,7 @@ func TestCompletePointers(t *testing.T) {
 		st.PointTo(recipe)
 		st.Command += written
 		steps := list(st)
-		newAdapter(log).completePointers(steps, list("c1"))
+		newAdapter(log).completePointers(steps, list("c1"), false)
 		return strings.TrimSpace(strings.TrimPrefix(steps[0].Command, diagnosis.ShowCommand+recipe))
 	}
 	reset := step{Impact: diagnosis.ImpactReset}
