@@ -227,8 +227,8 @@ signatures:
       - check: Check that the file exists, is readable by the client and contains a key.
         command: |-
           @in-identities ls -l {.file|the full path of the key file};
-          @in-identities grep -o 'BEGIN [A-Z ]*' {.file|the full path of the key file}
-        expect: a file that the client's user can read, and a line that ends in `PRIVATE KEY`.
+          @in-identities head -c 26 {.file|the full path of the key file}
+        expect: a file that the client's user can read, which starts with `-----BEGIN` and names a key.
         run-on: the client
       - repair: Correct the path, the permissions or the security module's PIN.
         run-on: the client

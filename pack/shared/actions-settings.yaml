@@ -96,7 +96,9 @@ actions:
       - in: docker
         command: docker inspect {container|the container name} | grep -A1 RestartPolicy
         expect: '`always` or `unless-stopped`.'
-      - {in: kubernetes, omit: true} # a deployment always restarts its containers
+      - in: kubernetes
+        command: 'kubectl -n {namespace|the namespace} get pods'
+        expect: a running pod, because a deployment always restarts its containers.
 
   - name: unset-proxy
     args: [unit]

@@ -865,7 +865,7 @@ recipes:
     requires:
       - Save the router's enrollment token as router.jwt.
     steps:
-      - do: Copy router.jwt to the current directory. Then enroll and restart the router.
+      - do: Copy router.jwt to the current directory, enroll the router and restart it.
         command: |-
           @back-up-router &&
           @enroll-router "$PWD/router.jwt" &&
