@@ -186,6 +186,7 @@ func TestInstallation_TypesComeFromThePack(t *testing.T) {
 		{"diagnose", "--help"},
 		{"rules", "show", "--help"},
 		{"__complete", "diagnose", "--installation", ""},
+		{"__complete", "diagnose", "--inst"},
 		{"rules", "show", "recipe-start", "--installation", "podman"},
 	} {
 		if out, _, _ := zlog(t, "", args...); !strings.Contains(out, "podman") {

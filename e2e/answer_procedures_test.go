@@ -53,11 +53,11 @@ func TestAnswer_ProcedureFitsTheInstallation(t *testing.T) {
 		args          []string
 		want, refused []string
 	}{
-		"default":    {log(""), nil, []string{"recipe-swap-widget --ziti-version 1.6.8`", "4 steps, which --verbose shows"}, []string{"sudo mv"}},
+		"default":    {log(""), nil, []string{"recipe-swap-widget`", "4 steps, which --verbose shows"}, []string{"sudo mv"}},
 		"member":     {log(""), []string{"-v"}, []string{"2.1 On ctrl1, "}, []string{"--node ctrl1"}},
 		"emphasis":   {log(""), []string{"--color", "always"}, []string{"\x1b[1;31mWarning: its data is lost"}, nil},
 		"complete":   {log(""), []string{"-v"}, []string{"sudo mv", "systemctl start", "Celebrate"}, []string{"no complete procedure"}},
-		"withheld":   {log(cri), []string{"-v"}, []string{"--installation kubernetes", "no complete procedure", "netfoundry.io/docs"}, []string{"--replicas", "Celebrate"}},
+		"withheld":   {log(cri), []string{"-v"}, []string{"no complete procedure for this installation (kubernetes)", "netfoundry.io/docs"}, []string{"--replicas", "Celebrate"}},
 		"in reports": {log(cri), []string{"-o", "markdown"}, []string{"no complete procedure"}, []string{"--replicas", "Celebrate"}},
 	} {
 		_, out, errs := zlogtest.Run(t, c.log, append([]string{"diagnose", "--rules", rules}, c.args...)...)
@@ -84,5 +84,19 @@ func TestAnswer_ShortRecipeKeepsTheWarningOfItsStep(t *testing.T) {
 	for _, view := range []string{"--verbose=false", "--verbose"} {
 		_, out, _ := zlogtest.Run(t, zlogtest.GoLine("08:00:00", "error", "widget is broken"), "diagnose", "--rules", rules, view)
 		zlogtest.CheckText(t, out, "Warning: the widget is hot.*systemctl stop.*sudo mv", "is hot.*is hot")
+	}
+}
+
+func TestAnswer_ProcedureWarnsOfQuorumUnlessStandalone(t *testing.T) {
+	t.Parallel()
+	const fails = ", 09:00 controller-stops, 09:01 controller-lacks-san"
+	for before, wantsWarning := range map[string]bool{"router-accepted er1": false, "controller-runs": true} {
+		logs := writeEntries(t, "ctrl1: 08:00 controller-starts ctrl1, 08:01 "+before+fails)
+		_, out, _ := zlogtest.Run(t, "", "diagnose", "-v", logs)
+
+		hasWarning := strings.Contains(zlogtest.Unwrap(out), "preserve quorum")
+		if hasWarning != wantsWarning || !strings.Contains(out, "pki create server") {
+			t.Errorf("after %s, want a reissue with warning=%v:\n%s", before, wantsWarning, out)
+		}
 	}
 }

@@ -53,7 +53,7 @@ func TestClaims_NoDialSucceedsForAnOfflineClient(t *testing.T) {
 func TestClaims_FullDiskStatesTheDivergence(t *testing.T) {
 	t.Parallel()
 	const dir = "testdata/logs/disk-full"
-	const reset = `[Rr]eset ctrl3 and rejoin it[^(]*\(\d+ steps\)\. Warning: any change`
+	const reset = `[Rr]eset ctrl3 and rejoin it[^(]*\(\d+ steps[^)]*\)\. Warning: any change`
 	for input, want := range map[string]string{dir: "have diverged", dir + "/ctrl3.log": "failed to apply Raft index 108"} {
 		_, answer, _ := zlogtest.Run(t, "", input)
 		answer = strings.Join(strings.Fields(answer), " ")

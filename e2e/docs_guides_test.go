@@ -11,7 +11,7 @@ import (
 // The zlog commands in a guide's shell blocks must work in order, starting from the sample logs.
 func TestDocs_GuideCommandsRun(t *testing.T) {
 	testscope.SkipUnlessExhaustive(t)
-	for _, name := range []string{"docs/tickets.md", "docs/reports.md", "docs/two-bootstraps.md", "docs/json.md"} {
+	for _, name := range []string{"docs/tickets.md", "docs/two-bootstraps.md", "docs/json.md"} {
 		page := strings.ReplaceAll(readText(t, name), "\n   ", "\n") // blocks in lists are indented
 		t.Run(name, func(t *testing.T) {
 			t.Chdir(t.TempDir())

@@ -188,6 +188,9 @@ func TestOutage_KeepsItsCause(t *testing.T) {
 			"09:00..09:05/10s identity-file-missing gw", "ongoing 09:00 identity-not-loaded"},
 		"a backend has refused for long": {workingHost + ", 09:00..09:20/20s " + refused,
 			"ongoing 09:00 host-server-unreachable"},
+		"a host is restarted as soon as it loses a service": {generatedOutages["a host loses its Bind policy"](outagePlan{
+			from: 9 * time.Hour, restart: 9*time.Hour + 30*time.Second, until: 9*time.Hour + 15*time.Minute, isRepaired: true,
+		}), resolved + "service-withdrawn"},
 		"an identity is off": {workingClient + ", 09:00 identity-off er1 wiki", "ongoing 09:00 identity-turned-off"},
 		"an identity was off": {workingClient + ", 09:00 identity-off er1 wiki, 09:20 file-connected anna" +
 			", 09:20 intercepts wiki" + goesOn, resolved + "identity-turned-off"},

@@ -49,7 +49,7 @@ func recipeBranch(t *testing.T, id, version, installation string) []diagnosis.St
 func TestQuorumRecovery_AsksForWhatIsUnknown(t *testing.T) {
 	t.Parallel()
 	const both, procedure = `without-quorum --ziti-version <version> --installation <type>`, `snapshot-db`
-	const asks = `recover the cluster\. The commands depend on the version.* ! if the missing members can be`
+	const asks = `recover the cluster\. The commands depend on the OpenZiti version.* ! if the missing members can be`
 	zlogtest.CheckText(t, zlogtest.StepsText(quorumRecovery(t, "v0.0.0", "")), asks, procedure)
 	zlogtest.CheckText(t, zlogtest.StepsText(quorumRecovery(t, "v0.0.0", "docker")), asks, procedure+`|systemctl`)
 
@@ -129,8 +129,8 @@ func TestPackProcedures_EveryBranchEndsInCheck(t *testing.T) {
 			for _, version := range releaseSeries {
 				steps, name := recipeBranch(t, r.ID, version, installation), r.ID+" "+version+" "+installation
 				checkOneVariablePerValue(t, name, steps)
-				if missing := diagnosis.MissingFlags(steps); missing != nil {
-					t.Errorf("%s still asks for %s", name, missing)
+				if diagnosis.Branches(steps) {
+					t.Errorf("%s still has branches", name)
 				}
 				steps = slices.DeleteFunc(steps, func(st diagnosis.Step) bool { return cleanup.MatchString(st.Do) })
 				if last := steps[len(steps)-1]; !check.MatchString(last.Do) && !strings.HasPrefix(last.Command, "zlog rules") {

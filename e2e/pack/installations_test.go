@@ -9,7 +9,6 @@ import (
 	"zlog/internal/base/testscope"
 	"zlog/internal/base/textutil"
 	"zlog/internal/pipeline/decide"
-	"zlog/internal/report/summary"
 	"zlog/rules"
 )
 
@@ -140,7 +139,8 @@ func TestInstallationBlank_ListsTypesOfPack(t *testing.T) {
 	t.Parallel()
 	isDesktop := func(name string) bool { return name == "windows" || name == "macos" }
 	want := textutil.Or(slices.DeleteFunc(zlogtest.Rules(t).InstallationDetector().Names(), isDesktop))
-	if got := summary.ExplainBlanks("--installation <type>"); !strings.Contains(got, want) {
+	_, got, _ := zlogtest.Run(t, "", "rules", "show", "recipe-rejoin-node")
+	if !strings.Contains(strings.Join(strings.Fields(got), " "), want) {
 		t.Errorf("%q does not list %s", got, want)
 	}
 }
