@@ -607,6 +607,5 @@ diagnoses:
             where: {id: $kill.id, removed: "yes"}
             within: {of: kill, from: -1m, to: 1m}
           - absent: fact:stayed-down # its restart failed, so that error is what keeps it down
-            at: node
-            where: {how: crash|panic}
+            where: {id: $kill.id, how: crash|panic}
             within: {of: kill, from: 0s, to: 1m}
