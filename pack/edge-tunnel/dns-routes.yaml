@@ -76,7 +76,7 @@ signatures:
         for: not-privileged
         risky: true
       - case: it runs in Kubernetes
-        repair: Restore the chart's default `securityContext.privileged=true`, which gives the pod /dev/net/tun.
+        repair: Set `securityContext.privileged=true`, the chart's default, which gives the pod /dev/net/tun.
         command: '@set-values ziti-edge-tunnel --set securityContext.privileged=true'
         run-on: the affected host
         warning: a privileged pod has full access to its node.

@@ -310,7 +310,7 @@ signatures:
         run-on: the controller's host
       - case: permission was denied
         repair: Return the PKI files to the service user.
-        command: '@repair-owner ziti-controller'
+        command: '@as-package-root chown -R ziti-controller:ziti-controller /var/lib/ziti-controller/pki'
         run-on: the controller's host
       - case: the signing key is missing
         repair: Copy it back to the path in the error, from a backup. A new key would not match.
