@@ -76,10 +76,8 @@ signatures:
         for: not-privileged
         risky: true
       - case: it runs in Kubernetes
-        repair: Set `securityContext.privileged=true`, the chart's default, which gives the pod /dev/net/tun.
-        command: '@set-values ziti-edge-tunnel --set securityContext.privileged=true'
-        run-on: the affected host
-        warning: a privileged pod has full access to its node.
+        repair: Give the container /dev/net/tun and `NET_ADMIN`.
+        command: '@allow-tun-device ziti-edge-tunnel'
         if: {platform: kubernetes}
         for: not-privileged
         risky: true

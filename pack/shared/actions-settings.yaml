@@ -267,6 +267,13 @@ actions:
       - {in: docker, command: '@apply-compose-file', write: "user: root\ncap_add: [NET_ADMIN]"}
       - {in: kubernetes, command: "@set-values {unit} --set 'securityContext.runAsUser=0,securityContext.capabilities.add={NET_ADMIN}'"}
 
+  - name: allow-tun-device
+    args: [unit]
+    forms:
+      - in: kubernetes
+        command: '@set-values {unit} --set securityContext.privileged=true'
+        note: The chart does that with a privileged pod, which is its default but has full access to its node.
+
   - name: allow-raw-sockets
     args: [unit]
     command: 'sudo systemctl edit {unit}'
