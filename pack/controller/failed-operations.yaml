@@ -141,7 +141,7 @@ diagnoses:
         for: unreported
       - recipe: inner-error
       - repair: Once the cluster has a leader, repeat the removal. Stop the removed controller only afterward.
-        command: '@cluster remove {attempt.id|the ID of the member to remove}'
+        command: '@cluster remove {.member-id,attempt.id|the ID of the member to remove}'
         run-on: '{attempt.leader|a member that stays}'
         warning: a wrong ID removes a healthy member.
         expect: success, even for an unknown ID. Pass any error to zlog.
