@@ -23,9 +23,9 @@ ruff=0.16.9
 victorialogs=github.com/VictoriaMetrics/VictoriaLogs/app/victoria-logs@v1.52.2
 
 source_steps=(format modules vet lint python lab rules leaks agree)
-release_steps=(stores kubernetes logql metrics page race cross bench vulnerabilities)
-# These write to the checkout or copy it, so no other step may run beside them.
-package_steps=(package reproducible)
+release_steps=(stores kubernetes logql metrics page cross bench vulnerabilities)
+# No other step may run beside these. The first fills every core, and the others write to the checkout or copy it.
+lone_steps=(race package reproducible)
 # One for each operating system of a release, and both architectures. No code depends on their combination.
 platforms=(linux/amd64 darwin/arm64 windows/amd64)
 
@@ -415,11 +415,11 @@ count() { grep -cx "$1" "$scratch/results" || true; }
 
 case $* in
   '') run_in_order build "${source_steps[@]}" test ;;
-  release) run_in_order generate "${release_steps[@]}" "${package_steps[@]}" ;;
+  release) run_in_order generate "${release_steps[@]}" "${lone_steps[@]}" ;;
   ci)
     run_in_order build
     run_two_at_a_time exhaustive "${source_steps[@]}" "${release_steps[@]}"
-    run_in_order "${package_steps[@]}"
+    run_in_order "${lone_steps[@]}"
     ;;
   *) run_in_order "$@" ;;
 esac
