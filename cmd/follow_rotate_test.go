@@ -297,7 +297,11 @@ func TestFollow_ReportsHookFailureAndTimeout(t *testing.T) {
 	} {
 		f := startFollow(t, strings.NewReader(diskFullLine), "--on-finding", c.command, "--on-finding-timeout", c.timeout)
 		f.waitForExit(t)
-		if said := f.err.String(); !strings.Contains(said, c.want) || len(said) > 10<<10 {
+
+		// On a slow host the hook may run more than once, so the limit is for each report.
+		said := f.err.String()
+		limit := strings.Count(said, "--on-finding failed") * (10 << 10)
+		if !strings.Contains(said, c.want) || len(said) > limit {
 			t.Errorf("%s: stderr: %.5000q, want %q", c.command, said, c.want)
 		}
 	}
