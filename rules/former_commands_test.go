@@ -1,8 +1,6 @@
 package rules
 
 import (
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -17,22 +15,11 @@ import (
 func TestPack_CallsActionsByName(t *testing.T) {
 	t.Parallel()
 	set := loadPack(t)
-	names, err := filepath.Glob("../pack/*/*.yaml")
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	for _, name := range names {
-		data, err := os.ReadFile(name)
-		if err != nil {
-			t.Fatal(err)
+	for name, document := range parsePack(t) {
+		if name == "../rules.yaml" { // users add their own rules there
+			continue
 		}
-
-		var document yaml.Node
-		if err := yaml.Unmarshal(data, &document); err != nil {
-			t.Fatal(err)
-		}
-		for _, command := range commandsOfRules(&document) {
+		for _, command := range commandsOfRules(document) {
 			if pattern := patternFor(set, command.Value); pattern != "" {
 				t.Errorf("%s:%d: %q relies on %s; call an action", name, command.Line, command.Value, pattern)
 			}

@@ -21,9 +21,7 @@ func (i DetectedInstallation) inFallbackShell(st diagnosis.Step) diagnosis.Step 
 	for call, separator := range fill.SimpleCommands(st.Command) {
 		call = strings.TrimPrefix(call, "sudo ")
 		if !i.detector.matches(anchorPattern(i.typ.Fallback.Commands), call) {
-			st.Command = ""
-			st.Write = ""
-			st.Expect = ""
+			st.DropCommand()
 			return st
 		}
 		b.WriteString(call + separator)

@@ -1,8 +1,6 @@
 package rules
 
 import (
-	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"testing"
@@ -21,22 +19,8 @@ var keysWithPointers = []string{"command", "instead", "see-also", "summary"}
 func TestPack_ProseDoesNotPointToRecipe(t *testing.T) {
 	t.Parallel()
 	testscope.SkipUnlessExhaustive(t)
-	names, err := filepath.Glob("../pack/*/*.yaml")
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	for _, name := range append(names, "../rules.yaml") {
-		data, err := os.ReadFile(name)
-		if err != nil {
-			t.Fatal(err)
-		}
-
-		var document yaml.Node
-		if err := yaml.Unmarshal(data, &document); err != nil {
-			t.Fatal(err)
-		}
-		checkNoPointers(t, name, &document)
+	for name, document := range parsePack(t) {
+		checkNoPointers(t, name, document)
 	}
 }
 

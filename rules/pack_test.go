@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"sync"
 	"testing"
+
+	"go.yaml.in/yaml/v3"
 )
 
 // loadPack returns the built-in rules. Tests share the set and must not modify it.
@@ -37,3 +39,26 @@ var loadPackOnce = sync.OnceValues(func() (*Set, error) {
 	}
 	return Load(files, all)
 })
+
+// parsePack returns the YAML of each built-in rule file, by its path.
+func parsePack(t *testing.T) map[string]*yaml.Node {
+	t.Helper()
+	names, err := filepath.Glob("../pack/*/*.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	documents := map[string]*yaml.Node{}
+	for _, name := range append(names, "../rules.yaml") {
+		data, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		documents[name] = &yaml.Node{}
+		if err := yaml.Unmarshal(data, documents[name]); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return documents
+}

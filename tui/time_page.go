@@ -141,6 +141,7 @@ func (m *Model) legend(w int) string {
 			occurs[s.State] = true
 		}
 	}
+
 	line := ""
 	for _, s := range []struct {
 		state diagnosis.LaneState

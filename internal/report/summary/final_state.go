@@ -17,7 +17,7 @@ func (a *Answer) describeTooEarly(r *diagnosis.Result) {
 	a.Explanation = paragraph(about.withoutQuotation(), paragraph(a.openFailureNotes(r)...), a.Finding.Cause)
 	a.Steps = []diagnosis.Step{
 		{Do: "Retry what failed, and run zlog again on logs that reach " + a.Clock.At(r.RecheckAt) + " or later."},
-		{Do: "If you cannot wait, check the possible causes.", Command: "zlog rules show " + a.Finding.ID},
+		{Do: "If you cannot wait, check the possible causes.", Command: diagnosis.ShowCommand + a.Finding.ID},
 	}
 	a.Notes = a.eventNotes(r)
 }
