@@ -40,6 +40,20 @@ func (c Cause) String() string {
 	return c.Cause + ": " + c.Check
 }
 
+// causeTexts returns the prose of some causes, and the log texts that decide them.
+func causeTexts(causes []Cause) []string {
+	var texts []string
+	for _, c := range causes {
+		texts = append(texts, c.Cause, c.Check, c.Headline, c.ResolvedMeaning)
+		texts = append(texts, c.ConfirmedBy...)
+		if c.If != nil {
+			texts = append(texts, c.If.Text...)
+			texts = append(texts, c.If.NotText...)
+		}
+	}
+	return texts
+}
+
 // A SharedCause is a cause that any rule can refer to, and that more than the rule's own line decides.
 type SharedCause string
 
@@ -106,11 +120,11 @@ func (c *Cause) Requires(shared SharedCause) bool {
 // bindCauses gives each step the conditions of the causes that it is for, so that it keeps its meaning if a later file
 // replaces the causes. It then removes the causes without a text.
 func bindCauses(causes *Lazy[[]Cause], steps *Lazy[[]RemediationStep]) {
-	if !strings.Contains(causes.data, `"id":`) {
+	named := causes.Get()
+	if !slices.ContainsFunc(named, func(c Cause) bool { return c.ID != "" }) {
 		return
 	}
 
-	named := causes.Get()
 	list := steps.Get()
 	for i := range list {
 		st := &list[i]

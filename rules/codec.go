@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"reflect"
+	"sync"
 )
 
 // The compiled pack is decoded on every run, so its encoding favors decoding speed: values follow each other in the
@@ -65,7 +66,7 @@ type selfPacker interface {
 }
 
 // selfPackerVersion must be incremented whenever the encoding of a selfPacker changes.
-const selfPackerVersion = "3 "
+const selfPackerVersion = "4 "
 
 // A codec encodes and decodes values of one type. It ignores unexported struct fields.
 type codec struct {
@@ -79,10 +80,21 @@ type codecSet struct {
 	layout []byte
 }
 
-func newCodecSet(t reflect.Type) *codecSet {
+// packCodecs returns the codecs of a compiledPack and of every type in it.
+var packCodecs = sync.OnceValue(func() *codecSet {
 	c := &codecSet{byType: map[reflect.Type]*codec{}, layout: []byte(selfPackerVersion)}
-	c.codecFor(t)
+	c.codecFor(reflect.TypeFor[compiledPack]())
 	return c
+})
+
+// encode writes a compiledPack, or a value of a type in it.
+func encode[T any](p *packer, value *T) {
+	packCodecs().byType[reflect.TypeFor[T]()].write(p, reflect.ValueOf(value).Elem())
+}
+
+// decode reads what encode wrote.
+func decode[T any](u *unpacker, value *T) {
+	packCodecs().byType[reflect.TypeFor[T]()].read(u, reflect.ValueOf(value).Elem())
 }
 
 // layoutChecksum identifies the layout of the types. Data written for a different layout cannot be decoded.
@@ -98,6 +110,9 @@ func (c *codecSet) codecFor(t reflect.Type) *codec {
 
 	made := &codec{}
 	c.byType[t] = made // before its elements, since types may be recursive
+	if lazy, ok := reflect.New(t).Interface().(lazyField); ok {
+		c.codecFor(lazy.valueType())
+	}
 
 	switch {
 	case reflect.PointerTo(t).Implements(reflect.TypeFor[selfPacker]()):

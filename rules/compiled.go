@@ -1,10 +1,7 @@
 package rules
 
 import (
-	"encoding/json"
 	"errors"
-	"fmt"
-	"reflect"
 	"strings"
 
 	"zlog/internal/base/fastre"
@@ -88,25 +85,23 @@ func (s *Set) Compile(sum string) []byte {
 		pack.Reasons = append(pack.Reasons, s.reasonByID[id])
 	}
 
-	types := newCodecSet(reflect.TypeFor[compiledPack]())
 	var p packer
-	p.writeInt(types.layoutChecksum())
+	p.writeInt(packCodecs().layoutChecksum())
 	p.writeStrings(sum)
-	types.codecFor(reflect.TypeFor[compiledPack]()).write(&p, reflect.ValueOf(&pack).Elem())
+	encode(&p, &pack)
 	return p.b
 }
 
 // LoadCompiled loads a compiled pack and then, like Load, any further files. It returns ErrStale if data was not
 // compiled with the same sum.
 func LoadCompiled(data, sum string, files []File, checks []string) (*Set, error) {
-	types := newCodecSet(reflect.TypeFor[compiledPack]())
 	u := unpacker{data}
-	if u.s == "" || u.readInt() != types.layoutChecksum() || u.readString() != sum {
+	if u.s == "" || u.readInt() != packCodecs().layoutChecksum() || u.readString() != sum {
 		return nil, ErrStale
 	}
 
 	var pack compiledPack
-	types.codecFor(reflect.TypeFor[compiledPack]()).read(&u, reflect.ValueOf(&pack).Elem())
+	decode(&u, &pack)
 
 	s := newSet()
 	s.Files = pack.Files
@@ -173,36 +168,6 @@ func LoadCompiled(data, sum string, files []File, checks []string) (*Set, error)
 
 	return s.load(files, checks)
 }
-
-// Lazy holds a JSON-encoded field that Get decodes on demand, which keeps startup fast. Samples, explanations and steps
-// make up three quarters of the pack, but a run needs them only for the rules that it reports.
-type Lazy[T any] struct {
-	_    [0]T
-	data string // "" if unset
-}
-
-// Get decodes and returns the value.
-func (l *Lazy[T]) Get() (out T) {
-	if l.data == "" {
-		return out
-	}
-	if err := json.Unmarshal([]byte(l.data), &out); err != nil {
-		panic(fmt.Sprintf("the compiled pack is corrupt: %v", err)) // unreachable: set wrote the data
-	}
-	return out
-}
-
-func (l *Lazy[T]) set(value T) {
-	data, err := json.Marshal(value)
-	if err != nil {
-		panic(err) // unreachable: the value was decoded from YAML
-	}
-	l.data = string(data)
-}
-
-func (l *Lazy[T]) pack(p *packer) { p.writeStrings(l.data) }
-
-func (l *Lazy[T]) unpack(u *unpacker) { l.data = u.readString() }
 
 func (t *Text) pack(p *packer) {
 	p.writeStrings(t.Text, t.File, t.Level, t.Quote, strings.Join(t.Values, " "))

@@ -39,7 +39,7 @@ func loadGuardRules(t *testing.T, more string) (*Set, error) {
 	return Load([]File{{Name: "rules.yaml", Text: guardRules + more}}, nil)
 }
 
-func causeTexts(at LineContext, list []Cause) []string {
+func classifiedTexts(at LineContext, list []Cause) []string {
 	confirmed, possible := at.classifyCauses(list)
 	var out []string
 	for _, c := range append(confirmed, possible...) {
@@ -82,7 +82,7 @@ func TestGuard_Causes(t *testing.T) {
 		},
 	} {
 		tt.at.set = set
-		if got := causeTexts(tt.at, set.Signature("failed").Causes.Get()); !slices.Equal(got, tt.want) {
+		if got := classifiedTexts(tt.at, set.Signature("failed").Causes.Get()); !slices.Equal(got, tt.want) {
 			t.Errorf("%s:\n got %q\nwant %q", tt.name, got, tt.want)
 		}
 	}
@@ -98,7 +98,7 @@ func TestGuard_OpeningWords(t *testing.T) {
 		"thread 7 is not ready": {"it is down"},
 		"read tcp: i/o timeout": {"it was lost", "it is down"},
 	} {
-		if got := causeTexts(LineContext{set: newSet(), Text: text}, list); !slices.Equal(got, want) {
+		if got := classifiedTexts(LineContext{set: newSet(), Text: text}, list); !slices.Equal(got, want) {
 			t.Errorf("%q: got %q, want %q", text, got, want)
 		}
 	}

@@ -155,15 +155,26 @@ func (s *Set) wrapperIs(kind, words string) bool {
 
 // mentions reports whether the texts, advice or samples of sig have an error, or three consecutive words of it.
 func (sig *Signature) mentions(failure string) bool {
-	own := slices.Concat(sig.messages(), sig.Samples.Get().Match,
-		[]string{sig.Title, sig.Meaning.data, sig.Causes.data, sig.Steps.data})
-	text := " " + strings.Join(letterRuns(strings.Join(own, " ")), " ") + " "
-	words := letterRuns(failure)
+	description := slices.Concat(sig.messages(), sig.Samples.Get().Match, []string{sig.Title, sig.Meaning.Get()})
+	steps := sig.Steps.Get()
+	texts := slices.Concat([]string{strings.Join(description, " ")}, causeTexts(sig.Causes.Get()), stepTexts(steps))
+	for _, st := range steps {
+		texts = append(texts, causeTexts(st.Causes)...)
+	}
 
+	words := letterRuns(failure)
+	return len(words) > 0 && slices.ContainsFunc(texts, func(text string) bool { return sharesPhrase(text, words) })
+}
+
+// sharesPhrase reports whether text has three consecutive words of a list, or all the words of a shorter list.
+func sharesPhrase(text string, words []string) bool {
+	own := letterRuns(text)
 	n := min(len(words), 3)
-	for i := 0; i+n <= len(words); i++ {
-		if strings.Contains(text, " "+strings.Join(words[i:i+n], " ")+" ") {
-			return true
+	for i := 0; i+n <= len(own); i++ {
+		for j := 0; j+n <= len(words); j++ {
+			if slices.Equal(own[i:i+n], words[j:j+n]) {
+				return true
+			}
 		}
 	}
 	return false

@@ -202,6 +202,12 @@ func (s *Set) uniqueSignatureByPrefix(prefix string) (found *Signature) {
 	return found
 }
 
+// explainsCode reports whether an error code occurs in the meaning, the related messages or the causes of sig.
+func (sig *Signature) explainsCode(code string) bool {
+	texts := append(causeTexts(sig.Causes.Get()), sig.Meaning.Get(), sig.SeeAlso.Get())
+	return slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, code) })
+}
+
 // candidates returns the rules whose messages contain a phrase as whole words. An error code is also sought in the
 // rules' explanations, since many codes appear only in events and API responses. Ordinary causes precede known bugs.
 func (s *Set) candidates(phrase string) []Candidate {
@@ -221,7 +227,7 @@ func (s *Set) candidates(phrase string) []Candidate {
 				c.share = share
 			}
 		}
-		if c.Message != "" || isCode && strings.Contains(sig.Meaning.data+sig.SeeAlso.data+sig.Causes.data, phrase) {
+		if c.Message != "" || isCode && sig.explainsCode(phrase) {
 			out = append(out, c)
 		}
 	}

@@ -87,7 +87,7 @@ func (s *Set) newPrefilter(alarms []string) (*multimatch.BlockFinder, []event.Ma
 func (s *Set) countSampleGrams() *multimatch.GramCounts {
 	c := new(multimatch.GramCounts)
 	for _, sig := range s.Signatures {
-		multimatch.CountGrams(c, sig.Samples.data) // the JSON encoding is close enough
+		multimatch.CountGrams(c, sig.Samples.data) // the encoding adds only their lengths
 	}
 	return c
 }

@@ -76,8 +76,8 @@ func (b *schemaBuilder) special(t reflect.Type) any {
 	case reflect.TypeFor[TestLog]():
 		return anyOf(object{"type": "string"}, b.structure(t))
 	}
-	if t.Kind() == reflect.Struct && t.NumField() > 0 && t.Field(0).Name == "_" { // Lazy[T] records T in this field
-		return b.of(t.Field(0).Type.Elem())
+	if lazy, ok := reflect.New(t).Interface().(lazyField); ok {
+		return b.of(lazy.valueType())
 	}
 	return nil
 }

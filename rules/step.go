@@ -15,7 +15,7 @@ import (
 // A RemediationStep is one step of a procedure, or a reference to a recipe.
 type RemediationStep struct {
 	Do       string               `yaml:"do"` // the instruction, if it has no particular purpose
-	Purpose  diagnosis.Purpose    `yaml:"-" json:",omitempty"`
+	Purpose  diagnosis.Purpose    `yaml:"-"`
 	Command  string               `yaml:"command"`
 	RunOn    string               `yaml:"run-on,machine"` // the host on which to perform the step
 	Warning  string               `yaml:"warning,danger"` // a risk of data loss, lockout, outage or weakened security
@@ -25,40 +25,40 @@ type RemediationStep struct {
 	Recipe   string               `yaml:"recipe"`         // a recipe to insert, which Do and Warning summarize
 	With     Terms                `yaml:"with"`           // values for a recipe that it inserts or refers to
 
-	Case   string `yaml:"case" json:",omitempty"`   // makes it an alternative: a condition, "to ..." or "otherwise"
-	Write  string `yaml:"write" json:",omitempty"`  // lines to put in a file
-	Expect string `yaml:"expect" json:",omitempty"` // the result, and what another result means
+	Case   string `yaml:"case"`   // makes it an alternative: a condition, "to ..." or "otherwise"
+	Write  string `yaml:"write"`  // lines to put in a file
+	Expect string `yaml:"expect"` // the result, and what another result means
 
-	If     *Guard   `yaml:"if" json:",omitempty"`    // the programs, platforms, versions and values that it is for
-	For    []string `yaml:"for" json:",omitempty"`   // the causes that it is for: "a", "a or b", "not a"
-	Risky  bool     `yaml:"risky" json:",omitempty"` // it widens access, grants privileges or deletes something
-	Causes []Cause  `yaml:"-" json:",omitempty"`     // the rule's own causes in For; see bindCauses
+	If     *Guard   `yaml:"if"`    // the programs, platforms, versions and values that it is for
+	For    []string `yaml:"for"`   // the causes that it is for: "a", "a or b", "not a"
+	Risky  bool     `yaml:"risky"` // it widens access, grants privileges or deletes something
+	Causes []Cause  `yaml:"-"`     // the rule's own causes in For; see bindCauses
 	// Upgrades says which controllers it upgrades, so that it gets the warnings for their versions.
-	Upgrades diagnosis.Upgrade `yaml:"upgrades" json:",omitempty"`
+	Upgrades diagnosis.Upgrade `yaml:"upgrades"`
 	// Resumes marks a step that repeats a failed operation. It also ends the plan of a finding that explains that.
-	Resumes bool `yaml:"resumes" json:",omitempty"`
+	Resumes bool `yaml:"resumes"`
 	// Replaces says what a reader who follows the step must skip: the rest of its procedure, or of the repair.
-	Replaces diagnosis.Scope `yaml:"replaces" json:",omitempty"`
+	Replaces diagnosis.Scope `yaml:"replaces"`
 	// LastResort is what the default answer says in place of a step that only the full procedure should have.
-	LastResort string `yaml:"last-resort" json:",omitempty"`
+	LastResort string `yaml:"last-resort"`
 	// ClusterWarning is the end of Warning. It is left out if the logs show that the controller is standalone.
-	ClusterWarning string `yaml:"cluster-warning" json:",omitempty"`
+	ClusterWarning string `yaml:"cluster-warning"`
 	// Translated is set if For comes from former keys; see keepsPlace.
-	Translated bool `yaml:"-" json:",omitempty"`
+	Translated bool `yaml:"-"`
 
 	// Each of these is Do with a purpose.
-	Restore     string `yaml:"restore" json:"-"`     // an instruction that brings the service back, whatever the cause
-	Check       string `yaml:"check" json:"-"`       // an instruction that looks at the present state
-	Investigate string `yaml:"investigate" json:"-"` // an instruction that finds the cause, even after the incident
-	Repair      string `yaml:"repair" json:"-"`      // an instruction that removes the cause
-	Confirm     string `yaml:"confirm" json:"-"`     // an instruction that shows that the fix worked
-	Prevent     string `yaml:"prevent" json:"-"`     // an instruction that keeps the problem from returning
+	Restore     string `yaml:"restore"`     // an instruction that brings the service back, whatever the cause
+	Check       string `yaml:"check"`       // an instruction that looks at the present state
+	Investigate string `yaml:"investigate"` // an instruction that finds the cause, even after the incident
+	Repair      string `yaml:"repair"`      // an instruction that removes the cause
+	Confirm     string `yaml:"confirm"`     // an instruction that shows that the fix worked
+	Prevent     string `yaml:"prevent"`     // an instruction that keeps the problem from returning
 
-	ConfirmedBy []string `yaml:",confirmed-by" json:"-"` // use for, and a cause with confirmed-by
-	Finds       string   `yaml:",finds" json:"-"`        // use for
-	Assumes     string   `yaml:",assumes" json:"-"`      // use for
-	Always      bool     `yaml:",always" json:"-"`       // use for: any
-	Stage       string   `yaml:",stage" json:"-"`        // use for: STAGE-fails
+	ConfirmedBy []string `yaml:",confirmed-by"` // use for, and a cause with confirmed-by
+	Finds       string   `yaml:",finds"`        // use for
+	Assumes     string   `yaml:",assumes"`      // use for
+	Always      bool     `yaml:",always"`       // use for: any
+	Stage       string   `yaml:",stage"`        // use for: STAGE-fails
 }
 
 // plainStep is a RemediationStep that is decoded like any other struct.
@@ -69,17 +69,18 @@ func (s *RemediationStep) readNode(d *decoder, n *yaml.Node) {
 	d.read(n, (*plainStep)(s))
 
 	for _, in := range []struct {
-		text    string
+		text    *string
 		purpose diagnosis.Purpose
 	}{
-		{s.Restore, diagnosis.ToRestore}, {s.Check, diagnosis.ToCheck}, {s.Investigate, diagnosis.ToInvestigate},
-		{s.Repair, diagnosis.ToRepair}, {s.Confirm, diagnosis.ToConfirm}, {s.Prevent, diagnosis.ToPrevent},
+		{&s.Restore, diagnosis.ToRestore}, {&s.Check, diagnosis.ToCheck}, {&s.Investigate, diagnosis.ToInvestigate},
+		{&s.Repair, diagnosis.ToRepair}, {&s.Confirm, diagnosis.ToConfirm}, {&s.Prevent, diagnosis.ToPrevent},
 	} {
-		if in.text != "" && s.Do != "" {
+		if *in.text != "" && s.Do != "" {
 			d.fail(n, "%s: a step has one instruction; make this a step of its own", in.purpose)
-		} else if in.text != "" {
-			s.Do = in.text
+		} else if *in.text != "" {
+			s.Do = *in.text
 			s.Purpose = in.purpose
+			*in.text = "" // the compiled pack would store the instruction twice
 		}
 	}
 
