@@ -220,7 +220,10 @@ func (ts Terms) argument(name string) (text string, given bool) {
 		if t.Name == name {
 			return t.Value, true
 		}
-		if inner := fill.WholePlaceholder(t.Value); t.Name == head && inner != nil {
+		if t.Name != head {
+			continue
+		}
+		if inner := fill.WholePlaceholder(t.Value); inner != nil {
 			return "{" + strings.ReplaceAll(inner[1], ",", "."+part+",") + "." + part + "}", true
 		}
 	}

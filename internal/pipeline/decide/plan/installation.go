@@ -20,11 +20,10 @@ type stepAdapter struct {
 	controllers   rules.DetectedInstallation            // as their certificates show it
 	given         rules.GivenInstallations
 	nodes         []diagnosis.Node
-	panicKinds    map[string]diagnosis.Kind  // by node name, the component that its stack trace shows
-	runsV2        bool                       // the controllers and routers, as far as the logs show
-	crashed       []string                   // the cluster members that are down after a crash
-	logsRaft      map[string]bool            // by node name
-	recipes       map[string]*referredRecipe // cache for recipe
+	panicKinds    map[string]diagnosis.Kind // by node name, the component that its stack trace shows
+	runsV2        bool                      // the controllers and routers, as far as the logs show
+	crashed       []string                  // the cluster members that are down after a crash
+	logsRaft      map[string]bool           // by node name
 }
 
 func newStepAdapter(set *rules.Set, given rules.GivenInstallations) *stepAdapter {

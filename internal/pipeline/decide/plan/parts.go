@@ -105,7 +105,7 @@ func (b *partsBuilder) expand(reference diagnosis.Step) (heading diagnosis.Step,
 	}
 
 	b.register(&heading)
-	if all := b.adapter.recipe(reference.RefersTo).steps; diagnosis.HasImpact(all, diagnosis.ImpactReset) {
+	if all := b.set.Overview(reference.RefersTo).Steps; diagnosis.HasImpact(all, diagnosis.ImpactReset) {
 		heading.PartsWarning = diagnosis.ProcedureWarning(all)
 	}
 
@@ -160,5 +160,5 @@ func (d *draft) withholds(reference diagnosis.Step) bool {
 	if isEstablished := d.depth == complete && !d.Advice.Unconfirmed; isEstablished {
 		return false
 	}
-	return isDestructive(reference) || slices.ContainsFunc(d.adapter.recipe(reference.RefersTo).steps, isDestructive)
+	return isDestructive(reference) || slices.ContainsFunc(d.set.Overview(reference.RefersTo).Steps, isDestructive)
 }

@@ -38,7 +38,8 @@ func (a *stepAdapter) completePointer(st *diagnosis.Step, target recipeTarget, a
 		known.Node = target.nodes[0].Name
 	}
 
-	needsInstallation := known.Installation.ID() == "" && diagnosis.BranchesByInstallation(a.recipe(st.RefersTo).steps)
+	needsInstallation := known.Installation.ID() == "" &&
+		diagnosis.BranchesByInstallation(a.set.Overview(st.RefersTo).Steps)
 	isOtherType := func(n diagnosis.Node) bool {
 		return n.Installation != "" && n.Installation != rules.PackageInstallation
 	}

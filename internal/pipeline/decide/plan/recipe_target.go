@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"cmp"
 	"slices"
 
 	"zlog/internal/base/generic"
@@ -19,7 +18,7 @@ type recipeTarget struct {
 
 // targetOf returns the target of the recipe that a step refers to. about are the finding's nodes.
 func (a *stepAdapter) targetOf(reference diagnosis.Step, about []string) recipeTarget {
-	kind := a.recipe(reference.RefersTo).kind
+	kind := a.set.Overview(reference.RefersTo).Kind
 	target := recipeTarget{nodes: a.nodesNamed(a.nodeArgument(reference, about))}
 	target.isNamed = len(target.nodes) > 0
 	if !target.isNamed {
@@ -66,33 +65,4 @@ func (a *stepAdapter) canName(n diagnosis.Node) bool {
 
 func (a *stepAdapter) nodesNamed(name string) []diagnosis.Node {
 	return generic.Filter(a.nodes, func(n diagnosis.Node) bool { return n.Name == name })
-}
-
-// A referredRecipe is what a reference needs to know about a recipe.
-type referredRecipe struct {
-	steps []diagnosis.Step // with all their branches
-	kind  diagnosis.Kind   // of the nodes that it acts on; may be ""
-}
-
-// recipe expands a recipe once, because many findings refer to the same few.
-func (a *stepAdapter) recipe(id string) *referredRecipe {
-	if a.recipes == nil {
-		a.recipes = map[string]*referredRecipe{}
-	}
-
-	if a.recipes[id] == nil {
-		steps := a.set.Procedure(a.set.Recipe(id), rules.Target{}).Steps
-		a.recipes[id] = &referredRecipe{steps: steps, kind: a.targetKind(id)}
-	}
-	return a.recipes[id]
-}
-
-// targetKind returns the kind of node that a recipe acts on, or "".
-func (a *stepAdapter) targetKind(id string) (kind diagnosis.Kind) {
-	for _, st := range a.set.ExpandSteps([]rules.RemediationStep{{Recipe: id}}) {
-		target, _ := a.detector.StepTargetKind(st.Command, st.Machine)
-		byCommand, _ := a.detector.StepTargetKind(st.Command, "")
-		kind = cmp.Or(kind, target, byCommand)
-	}
-	return kind
 }

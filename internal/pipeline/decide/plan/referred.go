@@ -17,7 +17,7 @@ import (
 func (d *draft) referredSteps(reference diagnosis.Step) []diagnosis.Step {
 	arguments := d.argumentsOf(reference)
 	target := d.adapter.targetOf(reference, d.Nodes)
-	kind := d.adapter.recipe(reference.RefersTo).kind
+	kind := d.set.Overview(reference.RefersTo).Kind
 
 	// The recipe may be about a peer, so the finding's own nodes say nothing about its hosts.
 	part := &draft{Planner: d.Planner, Described: d.Described, depth: d.depth}
