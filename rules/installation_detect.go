@@ -43,7 +43,7 @@ func (d *InstallationDetector) ByText(texts ...string) DetectedInstallation {
 		for i := range d.config.Types {
 			in := d.usual(&d.config.Types[i])
 			mayDecide := found.typ == nil || in.borrowsFrom(found)
-			if mayDecide && in.typ.Pattern != "" && d.texts[i].Matches(text) {
+			if mayDecide && d.matches(in.typ.Pattern, text) {
 				found = in
 			}
 		}

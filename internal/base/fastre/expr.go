@@ -5,7 +5,9 @@ import (
 	"regexp"
 	"regexp/syntax"
 	"slices"
+	"strings"
 	"sync"
+	"unicode"
 
 	"zlog/internal/base/textutil"
 )
@@ -20,6 +22,7 @@ type Expr struct {
 	chain    *literalChain   // equivalent to the pattern; nil if the pattern is not that simple
 	simple   *simplePattern  // equivalent to the pattern; nil if the pattern is not that simple
 	required []*literalChain // every match contains one of these
+	caseless bool            // required is in lowercase, and applies to the text in lowercase
 }
 
 // Parse parses a pattern.
@@ -58,6 +61,11 @@ func (e *Expr) parse() error {
 	e.required = requiredChains(tree)
 	e.simple = newSimplePattern(tree)
 	e.re = textutil.LazyRegexp(e.text)
+
+	if e.required == nil && e.simple == nil { // perhaps because the pattern ignores case
+		e.required = requiredChains(withLowercaseLiterals(tree))
+		e.caseless = e.required != nil
+	}
 	return nil
 }
 
@@ -103,6 +111,13 @@ func (e *Expr) Matches(text string) bool {
 // mayMatch reports whether text contains the literals that a match requires. It rejects most texts in a tenth of the
 // time that package regexp takes.
 func (e *Expr) mayMatch(text string) bool {
+	if e.caseless {
+		if strings.ContainsFunc(text, func(r rune) bool { return r > unicode.MaxASCII }) {
+			return true // Unicode has letters with several lowercase forms, such as s and ſ
+		}
+		text = strings.ToLower(text)
+	}
+
 	for _, c := range e.required {
 		if c.matchesLine(text) {
 			return true

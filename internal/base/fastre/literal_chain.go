@@ -4,6 +4,9 @@ import (
 	"regexp/syntax"
 	"slices"
 	"strings"
+	"unicode"
+
+	"zlog/internal/base/generic"
 )
 
 // A literalChain matches a simple pattern like package regexp, but several times faster. The pattern is a sequence of
@@ -57,6 +60,17 @@ func requiredChains(re *syntax.Regexp) []*literalChain {
 		out = append(out, c)
 	}
 	return out
+}
+
+// withLowercaseLiterals returns a copy of re whose literals are case-sensitive and in lowercase.
+func withLowercaseLiterals(re *syntax.Regexp) *syntax.Regexp {
+	lower := *re
+	lower.Sub = generic.Map(re.Sub, withLowercaseLiterals)
+	if re.Op == syntax.OpLiteral {
+		lower.Rune = generic.Map(re.Rune, unicode.ToLower)
+		lower.Flags &^= syntax.FoldCase
+	}
+	return &lower
 }
 
 // addRequired appends the literals that every match of re contains.

@@ -17,7 +17,7 @@ var chainPatterns = []string{
 // prefilteredPatterns need package regexp, but require literals that rule out most texts.
 var prefilteredPatterns = []string{
 	`dial \w+ \S+: (connect: )?i/o timeout|connection timed out`, `(?:write|create|open) (\S+): no space`, `^\{\w+ (\S+) \S+\}$`, `((?:tls|tcp|ws|wss):[^\s}]+)`, `(ab+c)+\nd`, `a(?s:.)*b`,
-	`\w (?:tcp \S+|timed\s+out|to .*:)`,
+	`\w (?:tcp \S+|timed\s+out|to .*:)`, `(?i)x509: |\bTLS: [a-z]`, `(?i:wintun)|ZitiUpdate\w`, `(?i)ſoc\x{212a}et`,
 }
 
 // notChains are left to package regexp.
@@ -48,6 +48,7 @@ func FuzzExpr_AgreesWithRegexp(f *testing.F) {
 	for i, text := range []string{
 		"unable to dial tls:a: i/o timeout", "unable to dial tls:a:\ndeadline exceeded", "abc", "cba\nab\nc", "ab\xffb", "abba", "aab bc", "a\nabd", "\xc3\xc3\xa9 x", "", "ziti/router/ ziti/v2/router/", "abdegh",
 		"dial tcp a: connect: i/o timeout", "connection timed out", "write a: no space", "{Voter a tls:b}", "abbcabc\nd", "tcp:a",
+		"Tls: Bad", "tlſ: bad", "WinTun", "ZitiUpdateService", "SOCKET",
 	} {
 		fuzzseed.Add(f, chainPatterns[i%len(chainPatterns)], text)
 		fuzzseed.Add(f, notChains[i%len(notChains)], text)
