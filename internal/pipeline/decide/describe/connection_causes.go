@@ -9,14 +9,15 @@ import (
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
+	"zlog/internal/pipeline/decide/finding"
 )
 
-// dialedHost returns the hostname or IP address that the failing connections lead to, or "".
-func (q question) dialedHost() (host string) {
-	if q.Incident != nil && q.Incident.Fault != nil {
-		host, _ = failingAddress(q.Scope.Rules, q.Incident.Fault.Edges)
-	} else if len(q.Lines) > 0 {
-		host, _ = q.Scope.Rules.AddressIn(q.LastLine().Text)
+// dialedHost returns the hostname or IP address that the failing connections of c lead to, or "".
+func dialedHost(c *finding.Linked) (host string) {
+	if c.Incident != nil && c.Incident.Fault != nil {
+		host, _ = failingAddress(c.Scope.Rules, c.Incident.Fault.Edges)
+	} else if len(c.Lines) > 0 {
+		host, _ = c.Scope.Rules.AddressIn(c.LastLine().Text)
 	}
 	return host
 }

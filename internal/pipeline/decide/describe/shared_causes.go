@@ -18,7 +18,9 @@ import (
 type question struct {
 	*finding.Linked
 	hosts []string
-	// serverAccepted searches every dial of the network, so the causes of a finding share its result.
+
+	// These search many lines or dials, so the causes of a finding share their results.
+	dialedHost     func() string
 	serverAccepted func() (fromAny, fromOther bool)
 }
 
@@ -46,11 +48,12 @@ var tests = map[rules.SharedCause]test{
 
 // sharedCauses returns what the output of the ziti CLI, or else the history, shows about each shared cause of c.
 func sharedCauses(c *finding.Linked) func(rules.SharedCause, []string) logic.Truth {
+	dialedHost := sync.OnceValue(func() string { return dialedHost(c) })
 	serverAccepted := sync.OnceValues(func() (bool, bool) { return serverAccepted(c) })
 	return func(cause rules.SharedCause, hosts []string) logic.Truth {
 		listed := slices.IndexFunc(c.Settled, func(s finding.Settlement) bool { return s.Cause == cause })
 		t := tests[cause]
-		q := question{c, hosts, serverAccepted}
+		q := question{c, hosts, dialedHost, serverAccepted}
 
 		switch {
 		case listed >= 0 && c.Settled[listed].Confirmed:
