@@ -17,6 +17,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"zlog/internal/base/fuzzseed"
+	"zlog/internal/pipeline/builtin"
 	"zlog/rules"
 )
 
@@ -25,14 +26,16 @@ var update = flag.Bool("update", false, "update the golden files")
 // loadTestRules loads the rules in testdata/rules.
 func loadTestRules(t *testing.T) *rules.Set { return load(t, "testdata/rules/rules.yaml") }
 
-// builtinSet loads the built-in rules.
+var builtinPack = builtin.Shared(os.DirFS("../.."))
+
+// builtinSet returns the built-in rules.
 func builtinSet(t *testing.T) *rules.Set {
 	t.Helper()
-	pack, err := filepath.Glob("../../pack/*/*.yaml")
+	set, err := builtin.Load(builtinPack, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return load(t, append([]string{"../../rules.yaml"}, pack...)...)
+	return set
 }
 
 // load loads rule files and declares the facts that they refer to.
@@ -45,8 +48,7 @@ func load(t *testing.T, names ...string) *rules.Set {
 		if err != nil {
 			t.Fatal(err)
 		}
-		builtin := strings.HasPrefix(name, "../../")
-		files = append(files, rules.File{Name: filepath.Base(name), Text: string(data), Builtin: builtin})
+		files = append(files, rules.File{Name: filepath.Base(name), Text: string(data)})
 		for _, m := range regexp.MustCompile(`fact:([a-z-]+)`).FindAllStringSubmatch(string(data), -1) {
 			facts = append(facts, m[1])
 		}
