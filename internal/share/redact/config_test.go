@@ -33,6 +33,20 @@ func TestConfig_PatternsKeysAndAllowList(t *testing.T) {
 	}
 }
 
+func TestConfig_NameMayBeADictionaryWord(t *testing.T) {
+	r, err := New(Standard, mustLoadStatements(t), &Config{Names: []string{"battery"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !r.isCommonWord("battery") {
+		t.Fatal("the name is not in the dictionary")
+	}
+
+	if got, want := r.RedactText("moved battery today"), "moved name-1 today"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestAliases_ConsistentAcrossLines(t *testing.T) {
 	out := redactLines(t, Standard, []string{
 		`{"address":"tls:10.1.2.3:6262","identityName":"Bob's Laptop"}`,
