@@ -14,19 +14,19 @@ import (
 
 // Cause is a possible cause of a problem, and how to check for it. Without a text, it only names a condition for steps.
 type Cause struct {
-	ID          string   `yaml:"id" json:"id,omitempty"` // by which steps refer to it
-	Cause       string   `yaml:"cause" json:"cause"`
-	Check       string   `yaml:"check" json:"check"`
-	If          *Guard   `yaml:"if" json:"if,omitempty"`                     // confirms or refutes it
-	ConfirmedBy []string `yaml:"confirmed-by" json:"confirmed_by,omitempty"` // texts that only confirm it
-	After       []string `yaml:"after" json:"after,omitempty"`               // changes that make it the most likely
-	Headline    string   `yaml:"headline" json:"headline,omitempty"`         // of the finding, if confirmed
-	Confirmed   bool     `yaml:"-" json:"confirmed,omitempty"`               // the logs at hand confirm the cause
+	ID          string   `yaml:"id"` // by which steps refer to it
+	Cause       string   `yaml:"cause"`
+	Check       string   `yaml:"check"`
+	If          *Guard   `yaml:"if"`           // confirms or refutes it
+	ConfirmedBy []string `yaml:"confirmed-by"` // texts that only confirm it
+	After       []string `yaml:"after"`        // changes that make it the most likely
+	Headline    string   `yaml:"headline"`     // of the finding, if confirmed
+	Confirmed   bool     `yaml:"-"`            // the logs at hand confirm the cause
 	// ResolvedMeaning replaces a confirmed Cause once the problem is resolved.
-	ResolvedMeaning string `yaml:"resolved-meaning" json:"resolved_meaning,omitempty"`
+	ResolvedMeaning string `yaml:"resolved-meaning"`
 
-	Stage   string `yaml:",stage" json:"-"`   // use if: {state: STAGE-fails}
-	Assumes string `yaml:",assumes" json:"-"` // use if: {state: NAME}
+	Stage   string `yaml:",stage"`   // use if: {state: STAGE-fails}
+	Assumes string `yaml:",assumes"` // use if: {state: NAME}
 }
 
 // String returns the cause with its conditions and its check.
