@@ -7,6 +7,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/rules/fill"
 )
@@ -23,6 +24,9 @@ type Action struct {
 	Warning string       `yaml:"warning"` // a sentence that is added to the warning of every step that calls it
 	Write   string       `yaml:"write"`   // the lines to put in the file that Command opens
 	ByName  bool         `yaml:"by-name"` // Command has other uses too, so writing it out is not a call
+
+	Does        string `yaml:"does"`        // a key of actionsByName; by default, what the programs in Command do
+	Subcommands Terms  `yaml:"subcommands"` // per first argument, what the action also does
 }
 
 // An ActionForm is the command of an action in one type of installation.
@@ -49,8 +53,19 @@ func (s *Set) addActions(d *decoder, root *yaml.Node, more []Action) {
 			d.fail(mappingValue(root, "actions"), "action %q needs a name in lowercase and a command", a.Name)
 		}
 
+		for _, does := range append(a.Subcommands.values(), a.Does) {
+			if does != "" && actionsByName[does] == 0 {
+				d.fail(mappingValue(root, "actions"), "action %q: invalid does %q; use %s",
+					a.Name, does, textutil.Or(textutil.SortedKeys(actionsByName)))
+			}
+		}
+
 		hasSameName := func(o Action) bool { return o.Name == a.Name }
-		s.redefinesAdvice = s.redefinesAdvice || slices.ContainsFunc(s.actions, hasSameName)
+		if i := slices.IndexFunc(s.actions, hasSameName); i >= 0 { // the steps that call it still have the same aim
+			s.redefinesAdvice = true
+			a.Does = cmp.Or(a.Does, s.actions[i].Does)
+			a.Subcommands = append(a.Subcommands, s.actions[i].Subcommands...)
+		}
 		s.actions = append(slices.DeleteFunc(s.actions, hasSameName), a)
 	}
 }
@@ -147,7 +162,7 @@ func (c *actionCall) form(in DetectedInstallation, version string) *ActionForm {
 	if c.action.Command == "" {
 		return &ActionForm{Omit: true}
 	}
-	if in.ID() == PackageInstallation || slices.Contains(c.action.Also, in.ID()) {
+	if in.ID() == "" || in.ID() == PackageInstallation || slices.Contains(c.action.Also, in.ID()) {
 		return &ActionForm{Command: c.action.Command}
 	}
 	return nil
@@ -155,7 +170,7 @@ func (c *actionCall) form(in DetectedInstallation, version string) *ActionForm {
 
 // fits reports whether the form is meant for a call with these arguments, in an installation of an OpenZiti version.
 func (f *ActionForm) fits(args []string, in DetectedInstallation, version string) bool {
-	if f.In != in.ID() {
+	if in.ID() == "" || f.In != in.ID() {
 		return false
 	}
 	if f.First != "" && slices.Index(args, f.First) != 0 {
@@ -179,14 +194,9 @@ func (s *Set) DefaultCommand(script string) string {
 		return script
 	}
 
-	var chain commandChain
-	for command, after := range fill.SimpleCommands(script) {
-		if call := s.parseCall(command); call != nil && call.isValid() {
-			command = call.expand(call.action.Command)
-		}
-		chain.add(command, after)
-	}
-	return chain.String()
+	unknown := adaptation{set: s}
+	command, _ := unknown.expandCalls(strings.ReplaceAll(script, "{", hiddenBrace), 0)
+	return strings.ReplaceAll(splitPlaceholder.Replace(command), hiddenBrace, "{")
 }
 
 // A commandChain joins simple commands, some of which may be omitted.

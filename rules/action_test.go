@@ -20,3 +20,14 @@ func TestAddActionTexts_WriteHasNoRedirection(t *testing.T) {
 		}
 	}
 }
+
+func TestDefaultCommand_ExpandsNestedCalls(t *testing.T) {
+	set := &Set{actions: []Action{
+		{Name: "restart", Args: []string{"unit"}, Command: "sv restart {unit}"},
+		{Name: "bounce", Command: "sync && @restart a"},
+	}}
+
+	if got, want := set.DefaultCommand("@bounce"), "sync && sv restart a"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -12,6 +12,7 @@ import (
 
 // An adaptation is a script as it is run in one installation, and what the forms of its actions say about its step.
 type adaptation struct {
+	set     *Set
 	in      DetectedInstallation
 	version string
 
@@ -43,7 +44,7 @@ func (i DetectedInstallation) Command(script, version string) (command string, n
 }
 
 func (i DetectedInstallation) adapt(script, version string) *adaptation {
-	a := &adaptation{in: i, version: version, needed: true}
+	a := &adaptation{set: i.detector.set, in: i, version: version, needed: true}
 
 	var chain commandChain
 	for simple, after := range fill.SimpleCommands(strings.ReplaceAll(script, "{", hiddenBrace)) {
@@ -69,15 +70,14 @@ func (i DetectedInstallation) adapt(script, version string) *adaptation {
 
 // adaptSimple returns what replaces one simple command of a script, which is "" if the installation needs nothing.
 func (a *adaptation) adaptSimple(simple, script string) (command string, possible bool) {
-	set := a.in.detector.set
-	if call := set.parseCall(simple); call != nil && call.isValid() {
+	if call := a.set.parseCall(simple); call != nil && call.isValid() {
 		return a.expandCall(call, 0)
 	}
 	if replacement, found := a.in.rewritten(simple, a.version); found {
 		return replacement, true
 	}
 
-	if call := set.spelledOutCall(simple); call != nil {
+	if call := a.set.spelledOutCall(simple); call != nil {
 		if form := call.form(a.in, a.version); form != nil && form.Command == call.action.Command {
 			return simple, true // as the rule wrote it
 		}
@@ -105,11 +105,15 @@ func (a *adaptation) expandCall(call *actionCall, depth int) (command string, po
 	if !strings.Contains(form.Command, "@") {
 		return script, true
 	}
+	return a.expandCalls(script, depth+1)
+}
 
+// expandCalls returns a script with the form of each action that it calls.
+func (a *adaptation) expandCalls(script string, depth int) (command string, possible bool) {
 	var chain commandChain
 	for simple, after := range fill.SimpleCommands(script) {
-		if inner := a.in.detector.set.parseCall(simple); inner != nil && inner.isValid() {
-			simple, possible = a.expandCall(inner, depth+1)
+		if call := a.set.parseCall(simple); call != nil && call.isValid() {
+			simple, possible = a.expandCall(call, depth)
 			if !possible {
 				return "", false
 			}

@@ -121,6 +121,7 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 		r := l.set.recipes[written.Recipe]
 		if r == nil {
 			st := written.unfilled(&open)
+			st.Actions = l.set.actionsOf(st.Command, 0)
 			l.set.addActionTexts(&st)
 			out = append(out, st)
 			continue

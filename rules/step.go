@@ -103,7 +103,7 @@ func (s *RemediationStep) unfilled(open *Guard) diagnosis.Step {
 		StartsStopped: s.isFor(Stopped) && acts, Conditional: s.isConditional(),
 		Introduces: s.introducesRecipe(), ForInnerError: s.Recipe == InnerError,
 		Write: strings.TrimRight(s.Write, "\n"), Expect: s.Expect, AppliesRepair: s.appliesAnyRepair(),
-		Resumes: s.Resumes, Actions: actionsOf(s.Command), Shell: shellOf(s.RunOn), RefersTo: referenceIn(s.Command),
+		Resumes: s.Resumes, Shell: shellOf(s.RunOn), RefersTo: referenceIn(s.Command),
 		Arguments: s.referenceArguments(), Outline: diagnosis.Outline{Replaces: s.Replaces},
 	}
 

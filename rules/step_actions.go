@@ -8,43 +8,91 @@ import (
 	"zlog/rules/fill"
 )
 
-// actionsByPrefix says what a simple command does, by its first words. A rule may spell a command out instead of
-// calling a named action.
+// actionsByName has the values of an action's `does`.
+var actionsByName = map[string]diagnosis.Action{
+	"start":               diagnosis.StartProcess,
+	"restart":             diagnosis.RestartProcess,
+	"stop":                diagnosis.StopProcess,
+	"add-member":          diagnosis.AddMember,
+	"remove-member":       diagnosis.RemoveMember,
+	"transfer-leadership": diagnosis.TransferLeader,
+	"call-agent":          diagnosis.CallAgent,
+}
+
+// actionsByPrefix says what a program does, by the first of its essentialWords. The first row that matches applies.
 var actionsByPrefix = []struct {
 	prefixes []string
 	does     diagnosis.Action
 }{
-	{[]string{"@start", "@start-reinstalled", "@enable", "systemctl start", "systemctl enable --now", "docker start"},
-		diagnosis.StartProcess},
-	{[]string{"@restart", "systemctl restart", "docker restart", "docker compose up", "@start-tunneler-with-token",
-		"@recreate", "@restart-keeping-certificates"}, diagnosis.RestartProcess},
-	{[]string{"@stop", "@disable", "systemctl stop", "docker stop"}, diagnosis.StopProcess},
-	{[]string{"@cluster add", "ziti agent cluster add"}, diagnosis.AddMember},
-	{[]string{"@cluster remove", "ziti agent cluster remove"}, diagnosis.RemoveMember},
-	{[]string{"@cluster transfer-leadership", "ziti agent cluster transfer-leadership"}, diagnosis.TransferLeader},
-	{[]string{"@cluster", "@controller", "@agent", "ziti agent"}, diagnosis.CallAgent},
+	{[]string{"docker up --no-start"}, 0},
+	{[]string{"systemctl start", "systemctl enable --now", "docker start", "kubectl scale --replicas=1",
+		"Start-Service"}, diagnosis.StartProcess},
+	{[]string{"systemctl restart", "docker restart", "docker up", "kubectl rollout restart", "Restart-Service"},
+		diagnosis.RestartProcess},
+	{[]string{"systemctl stop", "docker stop", "kubectl scale --replicas=0", "Stop-Service"}, diagnosis.StopProcess},
+	{[]string{"ziti agent cluster add"}, diagnosis.CallAgent | diagnosis.AddMember},
+	{[]string{"ziti agent cluster remove"}, diagnosis.CallAgent | diagnosis.RemoveMember},
+	{[]string{"ziti agent cluster transfer-leadership"}, diagnosis.CallAgent | diagnosis.TransferLeader},
+	{[]string{"ziti agent"}, diagnosis.CallAgent},
 	{[]string{"zlog logs/"}, diagnosis.AnalyzeLogs},
-	{[]string{"ziti edge", "ziti fabric", "openssl s_client", "@inspect-certificate", "@inspect-control-certificate",
-		"@inspect-link-certificate"}, diagnosis.Connect},
+	{[]string{"ziti edge", "ziti fabric", "openssl s_client"}, diagnosis.Connect},
 }
 
 // actionsOf returns what a script does, before its placeholders are filled in. No value from a log can affect that.
-func actionsOf(script string) (actions diagnosis.Action) {
+// depth counts the actions through which the script was called.
+func (s *Set) actionsOf(script string, depth int) (actions diagnosis.Action) {
 	for command := range fill.SimpleCommands(fill.WithoutPlaceholders(script)) {
-		words := fill.ShellWords(strings.TrimPrefix(command, "sudo "))
-		if len(words) > 0 && words[0] == "zlog" && slices.Contains(words, "--after") {
-			actions |= diagnosis.CompareLogs
+		call := s.parseCall(command)
+		if call == nil || !call.isValid() {
+			actions |= actionsOfProgram(essentialWords(command))
+			continue
 		}
 
-		spaced := strings.Join(words, " ") + " "
-		begins := func(prefix string) bool { return strings.HasPrefix(spaced, prefix+" ") }
-		for _, row := range actionsByPrefix {
-			if slices.ContainsFunc(row.prefixes, begins) {
-				actions |= row.does
+		actions |= actionsByName[call.action.Does]
+		for _, subcommand := range call.action.Subcommands {
+			if slices.Index(call.args, subcommand.Name) == 0 {
+				actions |= actionsByName[subcommand.Value]
 			}
+		}
+		if call.action.Does == "" && depth < maxFormDepth {
+			actions |= s.actionsOf(call.expand(call.action.Command), depth+1)
 		}
 	}
 	return actions
+}
+
+// actionsOfProgram returns what a simple command does that calls no action.
+func actionsOfProgram(words []string) diagnosis.Action {
+	if len(words) > 0 && words[0] == "zlog" && slices.Contains(words, "--after") {
+		return diagnosis.CompareLogs
+	}
+
+	spaced := strings.Join(words, " ") + " "
+	begins := func(prefix string) bool { return strings.HasPrefix(spaced, prefix+" ") }
+	for _, row := range actionsByPrefix {
+		if slices.ContainsFunc(row.prefixes, begins) {
+			return row.does
+		}
+	}
+	return 0
+}
+
+// essentialWords returns the words of a simple command without those that only say where it applies. Podman and Compose
+// become "docker".
+func essentialWords(command string) (words []string) {
+	all := fill.ShellWords(command)
+	for i := 0; i < len(all); i++ {
+		switch all[i] {
+		case "sudo", "compose":
+		case "podman", "docker-compose":
+			words = append(words, "docker")
+		case "-n", "--namespace", "--context", "-f", "-p":
+			i++ // its value
+		default:
+			words = append(words, all[i])
+		}
+	}
+	return words
 }
 
 // shellOf returns the shell that the run-on text of a rule or an installation names.

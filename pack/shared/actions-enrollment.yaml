@@ -53,6 +53,7 @@ actions:
       - {in: windows, command: '@tunneler add --identity {name} --jwt {token}'}
 
   - name: start-tunneler-with-token # in a container without an identity
+    does: restart
     args: [token]
     command: 'ZITI_ENROLL_TOKEN={token} docker compose up -d --force-recreate'
     by-name: true
