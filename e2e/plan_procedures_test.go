@@ -176,3 +176,30 @@ func TestPlans_PartsFitTheirOwnNode(t *testing.T) {
 	})
 	zlogtest.CheckText(t, zlogtest.StepsText(onJoiner), `kubectl .*--replicas=0.*--replicas=1`, `systemctl|minClusterSize`)
 }
+
+func TestProcedures_RemovedJoinerIsBackedUpFirst(t *testing.T) {
+	t.Parallel()
+	steps := zlogtest.Remediation(t, "testdata/demo/ctrl3.log")
+
+	backup := zlogtest.StepWith(steps, "snapshot-db")
+	if backup < 0 || zlogtest.StepWith(steps[:backup], "systemctl disable") >= 0 {
+		t.Errorf("want a backup before any controller is disabled:\n%s", zlogtest.StepsText(steps))
+	}
+}
+
+func TestProcedures_InferredInstallationEqualsFlag(t *testing.T) {
+	t.Parallel()
+	var log string
+	for _, minute := range []string{"01", "02", "03", "04", "05", "06"} {
+		log += `Mar  3 22:` + minute + `:23 edge1 ziti[811]: {"endpoint":"tls:mesh.example.net:443","error":"error connecting ctrl (tls: failed to verify certificate: x509: certificate is valid for localhost, hub-ctrl, hub-ctrl.overlay.svc, not mesh.example.net)","file":"github.com/openziti/ziti/router/env/ctrls.go:190","level":"error","msg":"unable to connect controller","time":"2026-03-03T22:` + minute + `:23.429Z"}` + "\n"
+	}
+	procedure := func(args ...string) string {
+		return zlogtest.StepsText(zlogtest.PartsOf(zlogtest.Diagnose(t, log, args...).Diagnoses[0].Remediation, "2c"))
+	}
+
+	inferred, given := procedure("-"), procedure("-", "--installation", "kubernetes")
+
+	if inferred != given || !strings.Contains(inferred, "helm ") {
+		t.Errorf("inferred:\n%s\ngiven:\n%s", inferred, given)
+	}
+}

@@ -76,6 +76,7 @@ func (i DetectedInstallation) Overruling(detected DetectedInstallation) Detected
 
 	detected.other = i.other
 	detected.Assumed = i.Assumed
+	detected.Collected = detected.Collected || i.Collected
 	return detected
 }
 

@@ -24,6 +24,7 @@ type stepAdapter struct {
 	runsV2        bool                      // the controllers and routers, as far as the logs show
 	crashed       []string                  // the cluster members that are down after a crash
 	logsRaft      map[string]bool           // by node name
+	recipeKind    diagnosis.Kind            // the kind of node that the recipe being adapted acts on, if any
 }
 
 func newStepAdapter(set *rules.Set, given rules.GivenInstallations) *stepAdapter {
@@ -237,6 +238,10 @@ func (a *stepAdapter) targetInstallation(
 		if onlyAffected && kindMatches && slices.Contains(about, n.Name) {
 			meant = append(meant, n)
 		}
+	}
+
+	if kind == "" && (onlyAffected || a.detector.PresumesPackage(command)) {
+		kind = a.recipeKind
 	}
 
 	sameKind := generic.Filter(a.nodes, func(n diagnosis.Node) bool { return n.Kind == kind })

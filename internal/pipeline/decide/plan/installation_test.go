@@ -79,3 +79,17 @@ func TestNameInput(t *testing.T) {
 		{"a logged value is no placeholder", named(files, "", "zlog dial 'x <logs>' <logs>"), "[zlog dial 'x <logs>' a b]"},
 	})
 }
+
+func TestOverrule_KeepsCollectedName(t *testing.T) {
+	a := newDraft("failed 0 | in a container").adapter
+	given, _ := a.detector.ByID("docker")
+	collected := given
+	collected.Collected = true
+
+	a.overrule("c1", collected)
+	a.overrule("c1", given)
+
+	if !a.installations["c1"].Collected {
+		t.Error("the container is no longer known to have been collected")
+	}
+}

@@ -39,6 +39,20 @@ func (a *stepAdapter) targetOf(reference diagnosis.Step, about []string) recipeT
 	return target
 }
 
+// forRecipe returns the adapter for the steps of a recipe that acts on a kind of node. A command that does not show its
+// component is then written for the installation that selected the steps.
+func (a *stepAdapter) forRecipe(target recipeTarget, kind diagnosis.Kind) *stepAdapter {
+	if target.isPrescribed {
+		return newStepAdapter(a.set, rules.GivenInstallations{All: target.installation})
+	}
+
+	inRecipe := *a
+	if target.installation.ID() != "" {
+		inRecipe.recipeKind = kind
+	}
+	return &inRecipe
+}
+
 // nodeArgument returns the node that a reference passes to its recipe, or else the controller on which it declares an
 // impact, or "". A step with neither may be about a peer, and a procedure that resets a controller must not guess.
 func (a *stepAdapter) nodeArgument(reference diagnosis.Step, about []string) string {

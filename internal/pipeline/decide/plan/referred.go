@@ -19,17 +19,15 @@ func (d *draft) referredSteps(reference diagnosis.Step) []diagnosis.Step {
 	target := d.adapter.targetOf(reference, d.Nodes)
 	kind := d.set.Overview(reference.RefersTo).Kind
 
+	planner := *d.Planner
+	planner.adapter = d.adapter.forRecipe(target, kind)
+
 	// The recipe may be about a peer, so the finding's own nodes say nothing about its hosts.
-	part := &draft{Planner: d.Planner, Described: d.Described, depth: d.depth}
+	part := &draft{Planner: &planner, Described: d.Described, depth: d.depth}
 	part.Nodes = nil
 	part.Confirm = nil
 	if target.isNamed {
 		part.Nodes = []string{target.nodes[0].Name}
-	}
-	if target.isPrescribed {
-		planner := *d.Planner
-		planner.adapter = newStepAdapter(d.set, rules.GivenInstallations{All: target.installation})
-		part.Planner = &planner
 	}
 
 	expand := func(installation string) []diagnosis.Step {

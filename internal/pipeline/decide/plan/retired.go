@@ -15,7 +15,8 @@ const retiredRecipe = "recipe-leave-retired"
 func (d *draft) leaveRetiredStopped() {
 	h := d.Finding.Scope.History
 	addsMember := func(st diagnosis.Step) bool { return st.Calls(diagnosis.AddMember) }
-	if !h.HasRemovals() || slices.ContainsFunc(d.Remediation, addsMember) {
+	choosesData := len(d.Finding.Choice().Sides) > 0 // a removed member may have the data to keep
+	if !h.HasRemovals() || choosesData || slices.ContainsFunc(d.Remediation, addsMember) {
 		return
 	}
 
