@@ -13,7 +13,7 @@ func TestStepFlag_PrintedCommandsShowTheirProcedures(t *testing.T) {
 	t.Parallel()
 	testscope.SkipUnlessExhaustive(t)
 	_, answer, _ := zlogtest.Run(t, "", "testdata/demo", "--installation", "docker")
-	commands := regexp.MustCompile(`(?m)^ +zlog (--step (\w+) .*)$`).FindAllStringSubmatch(answer, -1)
+	commands := regexp.MustCompile(`(?m)^ +zlog (--step (\w+)@.*)$`).FindAllStringSubmatch(answer, -1)
 	if len(commands) != 3 {
 		t.Fatalf("want a command for each of three procedures:\n%s", answer)
 	}
@@ -38,5 +38,19 @@ func TestStepFlag_UnknownStepListsTheOthers(t *testing.T) {
 	code, _, errs := zlogtest.Run(t, "", "--step", "9", "testdata/demo")
 	if code != 2 || !strings.Contains(errs, "use 1, 2, 2a, 2b, 3, 4 or 5") {
 		t.Errorf("exit status %d: %s", code, errs)
+	}
+}
+
+func TestStepFlag_MarkDecidesOverNumber(t *testing.T) {
+	t.Parallel()
+	_, answer, _ := zlogtest.Run(t, "", "testdata/demo")
+	ofBackup := regexp.MustCompile(`--step 1(@\w+)`).FindStringSubmatch(answer)[1]
+
+	_, out, _ := zlogtest.Run(t, "", "--step", "3"+ofBackup, "testdata/demo")
+	zlogtest.CheckText(t, zlogtest.Unwrap(out), `step 3 is now step 1.*snapshot-db`, `mv ctrl-ha`)
+
+	code, out, errs := zlogtest.Run(t, "", "--step", "3@gone", "testdata/demo")
+	if code != 2 || out != "" || !strings.Contains(errs, "the plan has changed") {
+		t.Errorf("a step that is gone: exit status %d: %s%s", code, out, errs)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
@@ -11,9 +12,20 @@ import (
 	"zlog/internal/report/summary"
 )
 
-// Step writes one step of the answer's plan with all its parts, below the headline. number may be that of a choice.
-func Step(w io.Writer, r *diagnosis.Result, number string, o TextOptions) error {
+// Step writes one step of the answer's plan with all its parts, below the headline. selector is the number of a step or
+// of a choice. If the mark of a step follows the number, the mark decides.
+func Step(w io.Writer, r *diagnosis.Result, selector string, o TextOptions) error {
 	a := summary.ForResult(r)
+	printed, mark, isMarked := strings.Cut(selector, diagnosis.MarkSeparator)
+	number := printed
+	if isMarked {
+		number = currentNumber(a.Steps, printed, mark)
+	}
+	if number == "" {
+		return fmt.Errorf("--step %q: the plan has changed, and no longer has this step; run without --step to see it",
+			selector)
+	}
+
 	procedures := summary.Procedures(summary.StepItems(a.Steps))
 	selected := generic.Filter(procedures, func(p summary.Procedure) bool {
 		return p.Position.Label() == number || p.Numeral() == number
@@ -29,12 +41,35 @@ func Step(w io.Writer, r *diagnosis.Result, number string, o TextOptions) error 
 
 	t := newTextReport(r, o)
 	t.headlineOnly(a)
-	t.sections([]summary.Section{section})
+	if number != printed {
+		t.blank()
+		t.wrapped(indentBy(0), fmt.Sprintf("The plan has changed: step %s is now step %s.", printed, number), bold)
+	}
 	if first := selected[0]; first.Number > 1 {
 		t.blank()
-		t.wrapped(indentBy(0), "Do the earlier steps of the plan first. Run without --step to see them.", dim)
+		t.wrapped(indentBy(0), "Do the earlier steps of the plan first. Run without --step to see them.", bold)
 	}
+	t.sections([]summary.Section{section})
 	return t.flush(w, o)
+}
+
+// currentNumber returns the number of the step that an earlier answer printed with a number and a mark, or "" if no
+// single step is that one.
+func currentNumber(steps []diagnosis.Step, printed, mark string) string {
+	var numbers []string
+	for _, st := range steps {
+		if st.Level == 0 && st.Mark == mark {
+			numbers = append(numbers, st.Number)
+		}
+	}
+
+	switch {
+	case slices.Contains(numbers, printed):
+		return printed
+	case len(numbers) == 1:
+		return numbers[0]
+	}
+	return ""
 }
 
 func unknownStepError(number string, procedures []summary.Procedure) error {

@@ -74,10 +74,14 @@ type Outline struct {
 	IsOptional   bool   // its parts are followed only under a condition that it states
 	PartsWarning string // what is at stake in its parts, for a view that omits them
 	PartsCommand string // the command that prints its parts, for such a view; it is private, so a clone lacks it
+	Mark         string // identifies it in that command, after MarkSeparator
 	Procedure    int    // identifies the procedure in its parts, if another step may point to them
 	SameAs       int    // the Procedure that it points to, instead of having parts
 	Replaces     Scope  // what a reader who follows it must skip
 }
+
+// MarkSeparator joins the number of a step to its mark in the value of --step.
+const MarkSeparator = "@"
 
 // A RecipeArgument is the value of one of a recipe's placeholders.
 type RecipeArgument struct{ Name, Value string }

@@ -1,6 +1,8 @@
 package plan
 
 import (
+	"fmt"
+	"hash/crc32"
 	"strings"
 
 	"zlog/internal/base/generic"
@@ -107,17 +109,26 @@ func NameInput(d *diagnosis.Diagnosis, in Input) {
 	}
 
 	diagnosis.NumberSteps(steps)
-	if in.Arguments != "" && !in.Transient && in.SelectsSteps {
-		for i := range steps {
+	for i := range steps {
+		steps[i].Mark = markOf(d, steps[i])
+		if in.Arguments != "" && !in.Transient && in.SelectsSteps {
 			steps[i].PartsCommand = partsCommand(steps, i, in)
 		}
 	}
 	d.Remediation = steps
 }
 
+// markOf returns four characters that identify a step of d even if longer logs give it another number. Only the step's
+// first sentence counts, because the later ones may ask for a flag that the next run has.
+func markOf(d *diagnosis.Diagnosis, st diagnosis.Step) string {
+	sentence, _, _ := strings.Cut(st.Do+" ", ". ")
+	identity := fmt.Append(nil, d.ID, d.Nodes, st.RunOn.Place, sentence)
+	return fmt.Sprintf("%04x", uint16(crc32.ChecksumIEEE(identity)))
+}
+
 // partsCommand returns the command that prints steps[i] with its parts, or "" if its number may not select them.
 func partsCommand(steps []diagnosis.Step, i int, in Input) string {
-	command := "zlog --step " + steps[i].Number + " "
+	command := "zlog --step " + steps[i].Number + diagnosis.MarkSeparator + steps[i].Mark + " "
 	if !steps[i].Calls(diagnosis.ShowPlan) {
 		return command + in.Options + in.Arguments
 	}
