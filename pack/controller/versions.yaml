@@ -240,6 +240,7 @@ diagnoses:
           - {absent: fact:versions-differ, where: {over: "no"}}
       - name: last or disconnected controller
         confidence: certain
+        resolved-headline: '{node} was upgraded from {old.version} to {new.version}'
         blame: [node]
         starts-at: new
         steps:
