@@ -20,6 +20,7 @@ type Move struct {
 	Texts []Text `yaml:"texts"` // the lines contain one of these; if there are none, all lines of To have moved
 	// Was is set if To now quotes the lines of the signature From as evidence. It is the role that From had: "cause"
 	// or "symptom". Filters for a cause select and hide a finding that quotes it; those for a symptom only select it.
+	// Texts then apply to the error of the finding.
 	Was string `yaml:"was"`
 	// Quotes goes with Was. It is the signature that the finding must quote, if From is a diagnosis.
 	Quotes string `yaml:"quotes"`
@@ -66,14 +67,12 @@ func (mv *Move) readNode(d *decoder, n *yaml.Node) {
 		d.fail(n, "move to %q: quotes, members and unless need was", mv.To)
 	case mv.Members != "" && memberTests[mv.Members] == nil:
 		d.fail(n, "move to %q: members must be %s", mv.To, textutil.Or(textutil.SortedKeys(memberTests)))
-	case mv.Was != "" && len(mv.Texts) > 0:
-		d.fail(n, "move to %q: use either was or texts", mv.To)
 	}
 }
 
-func (mv *Move) covers(m *event.Match) bool {
+func (mv *Move) covers(text string) bool {
 	return len(mv.Texts) == 0 ||
-		slices.ContainsFunc(mv.Texts, func(t Text) bool { return containsParts(m.Text, t.literalParts(), false) })
+		slices.ContainsFunc(mv.Texts, func(t Text) bool { return containsParts(text, t.literalParts(), false) })
 }
 
 // LineIDs returns each distinct list of the IDs, current and former, under which the lines of a finding have been
@@ -91,7 +90,7 @@ func (s *Set) LineIDs(id string, lines []*event.Match) [][]string {
 	for _, m := range lines {
 		ids := s.AllIDs(id)
 		for _, mv := range moves {
-			if mv.covers(m) {
+			if mv.covers(m.Text) {
 				ids = append(ids, mv.From)
 			}
 		}
@@ -104,13 +103,18 @@ func (s *Set) LineIDs(id string, lines []*event.Match) [][]string {
 
 // AddQuotedIDs adds to d.LineIDs the signatures that d quotes as evidence, and that a released version reported in its
 // place. The evidence shows a line under only one of its signatures, so those of rows that d explains count too.
+// So do the rules that d has absorbed, each of which selects d even without a move.
 func (s *Set) AddQuotedIDs(d *diagnosis.Diagnosis, rows []diagnosis.Signature) {
 	quotes := func(id string) bool {
-		return slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool { return e.Signature == id }) ||
+		return slices.Contains(d.Absorbed, id) ||
+			slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool { return e.Signature == id }) ||
 			slices.ContainsFunc(rows, func(r diagnosis.Signature) bool { return r.ID == id && r.ExplainedBy == d.ID })
 	}
 
 	former := map[string][]string{} // by Was
+	for _, id := range d.Absorbed {
+		former[wasSymptom] = append(former[wasSymptom], s.AllIDs(id)...)
+	}
 	for i := range s.moves {
 		mv := &s.moves[i]
 		if mv.Was == "" || mv.To != d.ID {
@@ -123,7 +127,7 @@ func (s *Set) AddQuotedIDs(d *diagnosis.Diagnosis, rows []diagnosis.Signature) {
 			hasRequiredQuote := holds || mv.Quotes == ""
 			holds = hasRequiredQuote && d.Members != nil && test(d.Members.Members)
 		}
-		if holds && !slices.ContainsFunc(mv.Unless, quotes) {
+		if holds && mv.covers(d.Error) && !slices.ContainsFunc(mv.Unless, quotes) {
 			former[mv.Was] = append(former[mv.Was], s.AllIDs(mv.From)...)
 		}
 	}
@@ -166,7 +170,7 @@ func (s *Set) SignatureFor(id string, lines []*event.Match) *Signature {
 		if len(keys) == 0 || from == nil { // an overridden diagnosis keeps its findings; see applyDiagnosisMoves
 			continue
 		}
-		if slices.ContainsFunc(lines, func(m *event.Match) bool { return !mv.covers(m) }) {
+		if slices.ContainsFunc(lines, func(m *event.Match) bool { return !mv.covers(m.Text) }) {
 			continue
 		}
 
@@ -339,5 +343,5 @@ func (mv *Move) extendSteps(steps []Step) {
 // Admits reports whether a match of one of the step's signatures counts. Of a signature that the step lists only
 // because lines have moved to it, only those lines do.
 func (st *Step) Admits(m *event.Match) bool {
-	return !slices.ContainsFunc(st.moves, func(mv *Move) bool { return mv.To == m.Signature && !mv.covers(m) })
+	return !slices.ContainsFunc(st.moves, func(mv *Move) bool { return mv.To == m.Signature && !mv.covers(m.Text) })
 }

@@ -3,9 +3,11 @@
 # TestReleased_FiltersFollowFindings report missing ones.
 #
 #   texts         Only the lines that contain one of these have moved. Without texts, every finding of `to` has.
+#                 With `was`, the finding's error must contain one.
 #   was: cause    `to` now quotes the lines of `from`, which led the answer. Filters for `from` select and hide it.
 #   was: symptom  The same, but `from` was reported beside the cause. --only selects `to`, and nothing hides it.
-#   quotes        With `was`: the signature that the finding must quote, if `from` is a diagnosis.
+#   quotes        With `was`: the signature that the finding must quote, if `from` is a diagnosis. A failed cluster
+#                 command needs none for a diagnosis that it has absorbed.
 #   members       With `was`: one member is `away`, `crashed`, `unreachable` or `cut-off`, or they are `all-connected`.
 #   unless        With `was`: a finding that also quotes one of these signatures was not reported as `from`.
 version: 1
@@ -32,7 +34,7 @@ moved:
   - {from: advisor-no-service-policy, to: policies-grant-no-access}
   - {from: advisor-service-without-router, to: policies-assign-no-common-router, texts: ['problem=service']}
   - {from: agent-op-failed, to: cli-join-node-not-empty, texts: ['error performing cluster']}
-  - {from: add-peer-failed, to: cluster-command-failed, texts: ['error: error removing existing node']}
+  - {from: add-peer-failed, to: cluster-command-failed, texts: ['error: error removing existing node', 'error: add peer failed']}
   - {from: mesh-dial-wrap, to: cluster-command-failed, texts: ['error: id not supplied', 'unable to add cluster member', 'cluster add failed']}
   - {from: migration-source-missing, to: cluster-command-failed, texts: ['error: source db not found']}
   - {from: raft-transfer-timeout, to: cluster-command-failed, texts: ['error: cluster node', 'error: error transferring leadership']}
@@ -53,6 +55,12 @@ moved:
   - {from: agent-op-failed, to: member-removal-failed, was: cause}
   - {from: cluster-command-failed, to: cluster-join-failed, was: cause}
   - {from: db-snapshot-failed, to: database-backup-failed, was: cause}
+  - {from: advertise-address-unresolvable, to: cluster-join-failed, was: cause, quotes: agent-op-failed, texts: [no such host]}
+  - {from: peer-dns, to: cluster-join-failed, was: symptom, quotes: agent-op-failed, texts: [no such host]}
+  - {from: certificate-expired, to: cluster-join-failed, was: cause}
+  - {from: certificate-hostname-mismatch, to: cluster-join-failed, was: cause}
+  - {from: certificate-wrong-ca, to: cluster-join-failed, was: cause}
+  - {from: identity-key-mismatch, to: cluster-join-failed, was: cause}
   - {from: join-unreachable, to: cluster-join-failed, was: cause, quotes: agent-op-failed}
   - {from: raft-transfer-timeout, to: leadership-transfer-failed, was: cause, quotes: agent-op-failed}
   - {from: agent-op-failed, to: cli-not-clustered, texts: ['error performing init.edge']}

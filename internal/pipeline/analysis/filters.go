@@ -69,7 +69,8 @@ func (f *filter) selects(d *diagnosis.Diagnosis) bool {
 
 // skippedIncidents reports for each finding whether --skip names both the cause of its incident and a consequence.
 // Such a list was written to hide the whole outage, and must still do so when a later version finds more consequences.
-// Naming only the cause shows what it explained, and so does --only.
+// Naming only the cause shows what it explained, and so does --only. The exception is a cause that is named by a
+// diagnosis whose place it took, since that diagnosis quoted lines that are now consequences.
 func (f *filter) skippedIncidents(all []diagnosis.Diagnosis) []bool {
 	skipped := make([]bool, len(all))
 	if len(f.Skip) == 0 || len(f.Only) > 0 {
@@ -82,11 +83,19 @@ func (f *filter) skippedIncidents(all []diagnosis.Diagnosis) []bool {
 
 	for i := range all {
 		isNamedConsequence := func(d diagnosis.Diagnosis) bool { return d.IsExplainedBy(&all[i]) && isNamed(&d) }
-		if isNamed(&all[i]) && slices.ContainsFunc(all, isNamedConsequence) {
+		if isNamed(&all[i]) && (f.skipsFormerDiagnosis(&all[i]) || slices.ContainsFunc(all, isNamedConsequence)) {
 			diagnosis.MarkWithConsequences(all, skipped, i, true)
 		}
 	}
 	return skipped
+}
+
+// skipsFormerDiagnosis reports whether --skip names a diagnosis that a released version reported in the place of d.
+func (f *filter) skipsFormerDiagnosis(d *diagnosis.Diagnosis) bool {
+	former := generic.Filter(slices.Concat(d.LineIDs...), func(id string) bool {
+		return id != d.ID && f.Rules.Diagnosis(id) != nil
+	})
+	return matchesAny(f.Skip, former)
 }
 
 // applyTimeRange removes the findings that --since and --until exclude.

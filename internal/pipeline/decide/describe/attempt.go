@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
@@ -31,14 +32,16 @@ func attemptReason(c *finding.Linked) *rules.Reason {
 	return c.Scope.Rules.InnermostReason(c.Attempt().Capture(capture.Error))
 }
 
+// errorMatches returns the match of each signature on the last error of an operation.
+func errorMatches(c *finding.Linked) []*event.Match {
+	position := c.Attempt().Because[0].Position()
+	return generic.Filter(c.Scope.Matches, func(m *event.Match) bool { return m.Position() == position })
+}
+
 // specificMatch returns the match of a reportable signature on the last error of an operation, or nil. It stands in for
 // a reason.
 func specificMatch(c *finding.Linked) *event.Match {
-	position := c.Attempt().Because[0].Position()
-	for _, m := range c.Scope.Matches {
-		if m.Position() != position {
-			continue
-		}
+	for _, m := range errorMatches(c) {
 		if sig := c.Scope.Signature(m.Signature); sig != nil && sig.IsFinding() && !sig.Symptom {
 			return m
 		}
@@ -70,6 +73,7 @@ func explainAttempt(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.L
 	}
 
 	d.Error = attempt.Capture(capture.Error)
+	d.Absorbed = append(generic.Map(errorMatches(c), func(m *event.Match) string { return m.Signature }), c.Replaced...)
 	markDecisiveLine(d, attempt.Because[0])
 
 	own := advice.Rule

@@ -171,6 +171,7 @@ func (r *relation) apply(all []*finding.Linked) []*finding.Linked {
 			case !r.holds(cause, effect):
 			case r.replaces:
 				replaced = true
+				cause.Replaced = append(cause.Replaced, effect.ID)
 			default:
 				explain(cause, effect, all, r.declared)
 			}
