@@ -163,3 +163,58 @@ func TestOperations_PointersInPlaceOfTheErrorLeadToTheAgent(t *testing.T) {
 		t.Errorf("%s\n%s", d.Headline, planOf(d))
 	}
 }
+
+func TestOperations_OutcomeNeedsProof(t *testing.T) {
+	t.Parallel()
+	const (
+		add   = "$ ziti agent cluster add "
+		lost  = add + "tls:c2.example:6262\nerror: add peer failed: leadership lost while committing log\n"
+		other = add + "tls:192.0.2.5:6262\nsuccess, added peer at tls:192.0.2.5:6262 to cluster\n"
+	)
+	unreachable := func(address string) string {
+		return add + address + "\ncluster add failed: unable to dial " + address + ": connect: no route to host\n"
+	}
+	tests := []struct{ name, paste, want, never string }{
+		{"another node's add", unreachable("tls:192.0.2.4:6262") + other, "192.0.2.4:6262 failed to join", "succeeded"},
+		{"a possible typo", unreachable("tls:192.2.0.5:6262") + other, "add of tls:192.2.0.5:6262 failed", "Next step"},
+		{"a corrected port", unreachable("tls:192.0.2.5:6226") + other, "add succeeded", "Next step"},
+		{"lost leadership", lost, "not bootstrapped a cluster of its own", "unchanged"},
+		{"without its command", "error: add peer failed: leadership lost while committing log\n", "outcome is unknown", "unchanged"},
+		{"lost leadership and another add", lost + other, "outcome is unknown", "succeeded"},
+	}
+
+	for _, x := range tests {
+		_, answer, _ := zlogtest.Run(t, x.paste, "diagnose")
+		if text := strings.Join(strings.Fields(answer), " "); !strings.Contains(text, x.want) || strings.Contains(text, x.never) {
+			t.Errorf("%s: want %q without %q:\n%s", x.name, x.want, x.never, answer)
+		}
+	}
+}
+
+func TestOperations_PlanDemotesNoVoter(t *testing.T) {
+	t.Parallel()
+	members := zlogtest.GoLine("08:00:00", "info", "initial configuration", "index", "5", "servers",
+		"[[{Suffrage:Voter ID:c1 Address:tls:c1.example:6262} {Suffrage:Voter ID:c2 Address:tls:c2.example:6262}]]")
+
+	for address, isNew := range map[string]bool{"c2.example:6262": false, "c2.example:6226": false, "c3.example:6262": true} {
+		failure := zlogtest.GoLine("08:01:00", "error",
+			"agent error performing cluster.add-peer: (unable to dial tls:"+address+": connect: connection refused)")
+
+		plan := planOf(&zlogtest.Diagnose(t, members+failure).Diagnoses[0])
+		if !strings.Contains(plan, "cluster add") || strings.Contains(plan, "--voter=false") != isNew {
+			t.Errorf("%s:\n%s", address, plan)
+		}
+	}
+}
+
+func TestOperations_PlanTransfersOnce(t *testing.T) {
+	t.Parallel()
+	for _, reason := range []string{"cannot transfer leadership to itself", "cannot find peer", "the moon is full"} {
+		paste := "$ ziti agent cluster transfer-leadership c1\nerror: error transferring leadership: " + reason + "\n"
+
+		d := &zlogtest.Diagnose(t, paste).Diagnoses[0]
+		if strings.Count(planOf(d), "transfer-leadership") != 1 || strings.Count(d.Headline, "failed") != 1 {
+			t.Errorf("%s\n%s", d.Headline, planOf(d))
+		}
+	}
+}

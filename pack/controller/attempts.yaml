@@ -7,10 +7,10 @@
 # - `ziti ops cluster` and `ziti fabric raft` log nothing.
 #
 # Captures: `action`; `error`; `member` and `address`, which name the subject; `via`, the member that the writer dialed;
-# and `path`. These are "yes" or empty:
+# `argument`, the address in a pasted add, which may be either controller's; and `path`. These are "yes" or empty:
 #   forwarding    the writer could not reach the member that was to handle the request
 #   direct        the writer dialed the subject itself
-#   misaddressed  the argument may be a typo, so a success with another one corrects it
+#   misaddressed  the argument may be a typo, so a success with another one may correct it
 #   needs-leader  the cluster had no leader
 #   no-cluster    the controller that was asked is uninitialized too
 #   needless      there was nothing to do
@@ -26,6 +26,7 @@ captures:
     - {field: msg, regex: "(?:unsupported peer address format|unable to reach peer at) '([^']+)'"}
     - {field: msg, regex: 'peer at (\S+) did not supply'}
     - {field: msg, regex: 'error removing existing node \S+ at (\S+?): '}
+  attempt-argument: [{field: command-line, regex: '^ziti \w+ \w+ add\b.* (tls:[\w.:\[\]-]+)'}]
   attempt-member:
     - {field: msg, regex: 'cluster node (\S+) is not a voting member'}
     - {field: msg, regex: 'no cluster node found with id ([^\s)"]+)'}
@@ -42,7 +43,7 @@ captures:
   attempt-no-cluster: [{field: msg, regex: not member of bootstrapped cluster, text: 'yes'}]
   attempt-needless: [{field: text, regex: 'default admin already defined|at most once per minute|Local instance is already initialized', text: 'yes'}]
   attempt-standalone: [{field: msg, regex: 'not running in (?:clustered|HA) mode', text: 'yes'}]
-  attempt-uncommitted: [{field: msg, regex: leadership lost while committing, text: 'yes'}]
+  attempt-uncommitted: [{field: text, regex: leadership lost while committing, text: 'yes'}]
 
 signatures:
   - id: agent-op-failed
@@ -114,6 +115,7 @@ signatures:
       - {command-line: {prefix: ziti agent c}, msg: {regex: '^(?:[Ee]rror: |timeout waiting for message reply)'}}
       - {command-line: {prefix: ziti agent c}, level: error}
       - {msg: {regex: '^error: (?:cluster node \S+ is not a voting|no cluster node found)'}, hint: cluster node}
+      - {msg: {regex: '^[Ee]rror: add peer failed: '}, hint: 'rror: add peer failed: '}
       - {msg: {prefix: 'error: error removing existing node '}}
       - {msg: {prefix: 'error: error transferring leadership'}}
       - {msg: {prefix: 'error: source db not found'}}
@@ -124,7 +126,7 @@ signatures:
       action:
         - {field: text, regex: 'add peer failed: raft is already shutdown', text: demote}
         - {field: text, regex: 'cluster add failed: (?:error dialing peer|unable to retrieve peer|node not member)', text: join}
-        - {field: text, regex: 'cluster add failed|MemberAddBadRequest|unable to add cluster member|id not supplied and', text: add}
+        - {field: text, regex: 'cluster add failed|add peer failed|MemberAddBadRequest|unable to add cluster member|id not supplied and', text: add}
         - {field: command-line, regex: '^ziti \w+ \w+ (?:add|join)', text: add}
         - {field: command-line, regex: '^ziti \w+ \w+ (?:restore|init-from-db)', text: restore}
         - {field: command-line, regex: '^ziti \w+ \w+ (init|remove|transfer)'}
@@ -155,6 +157,8 @@ signatures:
       needless: {shared: attempt-needless}
       no-cluster: {shared: attempt-no-cluster}
       standalone: {shared: attempt-standalone}
+      uncommitted: {shared: attempt-uncommitted}
+      argument: {shared: attempt-argument}
       pending: {field: text, regex: '^(?:Error: )?timeout waiting for message reply', text: 'yes'}
     meaning: >-
       The controller rejected the command, for the reason that follows. Except for `cluster add`, `ziti agent` still
@@ -168,6 +172,7 @@ signatures:
         - '{"level":"error","msg":"Error: [POST /cluster/transfer-leadership][400] clusterTransferLeadershipBadRequest  &{Error:0xc000712a80}"}'
         - '{"level":"error","msg":"unable to add cluster member for supplied address: [unable to dial tls:ctrl2.example:6262: EOF]","command-line":"ziti ops cluster add tls:ctrl2.example:6262"}'
         - '{"level":"error","msg":"error: no leader, unable to forward request","command-line":"ziti agent cluster remove ctrl2"}'
+        - '{"level":"error","msg":"error: add peer failed: leadership lost while committing log"}'
         - '{"level":"error","msg":"error: cluster node ctrl4 is not a voting member"}'
         - '{"level":"error","msg":"error: error removing existing node ctrl1: need at least one voter in configuration: {[]}"}'
         - '{"level":"error","msg":"error: error transferring leadership: leadership transfer timeout"}'
@@ -195,6 +200,7 @@ signatures:
         - {field: command-line, regex: '^ziti \w+ \w+ (init|transfer)'}
         - {field: command-line, regex: snapshot-db, text: backup}
       address: {field: msg, regex: '^success, added .*at (\S+) to cluster'}
+      argument: {shared: attempt-argument}
       member: {field: msg, regex: '^success, removed (\S+) from cluster'}
     meaning: >-
       The controller accepted the command. A removal reports success even if no member has that ID, so check the member
@@ -272,6 +278,17 @@ diagnoses:
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     evidence: [agent-op-failed, cluster-command-failed, join-request, db-snapshot-failed, non-member-disconnect]
     when:
+      - name: another address was added
+        confidence: certain
+        summary: >-
+          The add of {attempt.address} failed, so that controller is missing unless the next add corrected a typo.
+        steps: [{see: fact:operation-failed, as: attempt, where: {outcome: superseded, address: '!'}}]
+      - name: the error names no controller
+        confidence: certain
+        summary: >-
+          A cluster {attempt.action} failed for {attempt.argument|an unnamed controller}, and the one that later
+          succeeded may have been for another.
+        steps: [{see: fact:operation-failed, as: attempt, where: {outcome: superseded, address: ''}}]
       - name: a backup succeeded
         confidence: certain
         summary: A database backup succeeded after a failed attempt.

@@ -10,14 +10,25 @@ recipes:
       - do: Add {node|the new controller} as a non-voter, so that writes continue even if it fails to join.
         command: '@cluster add {address|the address that the new controller advertises, such as tls:host:6262} --voter=false'
         run-on: '{other|a member of the cluster}'
-        warning: do not initialize {node|the new controller}. That would bootstrap a second cluster.
+        warning: >-
+          do not initialize {node|the new controller}. That would bootstrap a second cluster. If it is already a voter,
+          skip this step, which would demote it.
         expect: success. The new controller may restart once to load the data.
+        if: {unknown: voter}
+      # With --voter=false, HandleAddPeerAsLeader would first remove the voter.
+      - do: >-
+          Add the controller again only if its address has changed. The cluster already lists a voter on that host, so
+          do not add it as a non-voter.
+        command: '@cluster add {.address|the address that it advertises, such as tls:host:6262}'
+        run-on: '{other|a member of the cluster}'
+        warning: with a new address, the voter is removed first, so the others must have quorum without it.
+        if: {known: voter}
       - do: Once it has connected, promote it, unless it should remain a non-voter.
         command: '@cluster add {address|the address that the new controller advertises, such as tls:host:6262}'
         run-on: '{other|a member of the cluster}'
         warning: if that makes two voters, writes fail whenever either is down.
         versions: '>=1.2.1'
-        if: {known: logged}
+        if: {known: logged, unknown: voter}
       # Pasted output rarely shows the version, so one step covers all.
       - do: >-
           Once it has connected, promote it, unless it should remain a non-voter. Before OpenZiti 1.2.1, remove it from
@@ -25,7 +36,7 @@ recipes:
         command: '@cluster add {address|the address that the new controller advertises, such as tls:host:6262}'
         run-on: '{other|a member of the cluster}'
         warning: if that makes two voters, writes fail whenever either is down.
-        if: {unknown: logged}
+        if: {unknown: [logged, voter]}
       - do: >-
           Once it has connected, promote it, unless it should remain a non-voter. This version must remove it and add it
           again.
@@ -35,7 +46,7 @@ recipes:
         run-on: '{other|a member of the cluster}'
         warning: if that makes two voters, writes fail whenever either is down.
         versions: <1.2.1
-        if: {known: logged}
+        if: {known: logged, unknown: voter}
       - confirm: Confirm that {node|the new controller} has joined.
         command: '@cluster list'
         run-on: '{other|a member of the cluster}'
@@ -158,6 +169,11 @@ diagnoses:
         if: {text: ['[400]…&{Error']}
         headline: '{attempt.subject|A controller} failed to join the cluster, and the CLI does not show why'
         cause: This version of the CLI prints pointers instead of the error, and the controller does not log it.
+      - id: uncommitted
+        if: {text: [leadership lost while committing]}
+        cause: >-
+          A likely cause is that both controllers bootstrapped a cluster, so that the new one rejects the leader's
+          entries. A voter that stops responding gives the same error.
       - {id: malformed, if: {text: [unsupported peer address format]}}
       - {id: one-cluster, if: {unknown: attempt.separate-from}}
       - {id: plain, if: {unknown: [attempt.separate-from, attempt.promotion]}}
@@ -319,21 +335,59 @@ diagnoses:
         expect: >-
           the error. Pass it to zlog, which gives its repair. If the add succeeds instead, repeat it without
           `--voter=false` to make the controller a voter.
+        if: {unknown: attempt.voter}
         for: hidden or unreported
+      - investigate: Run the command through the agent, which prints the reason.
+        command: '@cluster add {attempt.address|the address that the controller advertises, such as tls:host:6262} --timeout 30s'
+        run-on: '{attempt.leader|a member of the cluster}'
+        warning: with a new address, the voter is removed first, so the others must have quorum without it.
+        expect: the error. Pass it to zlog, which gives its repair.
+        if: {known: attempt.voter}
+        for: hidden or unreported
+
+      - check: Check whether the add was applied.
+        command: '@cluster list'
+        run-on: '{attempt.leader|a member of the cluster}'
+        expect: a leader, and no voter at the new address. If that voter is listed, do not add it again.
+        for: uncommitted
+      - check: Check that it has not bootstrapped a cluster of its own.
+        command: '@cluster list'
+        run-on: '{attempt.subject|the new controller}'
+        expect: no voters, which means that it is uninitialized.
+        for: [uncommitted, plain]
+      - case: either result differs
+        investigate: Analyze the logs of all controllers together, from their first start, and follow that plan instead.
+        command: zlog *.log
+        warning: adding a controller that has its own data mixes two databases. Back up both before any reset.
+        for: [uncommitted, plain]
+      - case: otherwise
+        repair: Repeat the add as a non-voter. Once it has connected, promote it by omitting `--voter=false`.
+        command: '@cluster add {attempt.address|the address that the new controller advertises, such as tls:host:6262} --voter=false'
+        run-on: '{attempt.leader|a member of the cluster}'
+        warning: do not initialize {attempt.subject|the new controller}. That would bootstrap a second cluster.
+        if: {unknown: [attempt.voter, attempt.argument]}
+        for: [uncommitted, plain]
+      - case: otherwise
+        repair: Repeat the add as a non-voter. Once it has connected, promote it by omitting `--voter=false`.
+        command: '@cluster add {attempt.argument|the address in the command} --voter=false'
+        run-on: the controller that ran the command
+        warning: do not initialize {attempt.subject|the new controller}. That would bootstrap a second cluster.
+        if: {known: attempt.argument, unknown: attempt.voter}
+        for: [uncommitted, plain]
 
       - recipe: inner-error
         for: [any, not malformed]
 
       - recipe: recipe-repeat-add
-        with: {node: '{attempt.subject}', id: '{attempt.id}', address: '{attempt.address}', other: '{attempt.leader,attempt.waiting}', logged: '{attempt.ran-on}'}
-        for: [any, plain, not malformed or wrong-name or hidden or unreported]
+        with: {node: '{attempt.subject}', id: '{attempt.id}', address: '{attempt.address}', other: '{attempt.leader,attempt.waiting}', logged: '{attempt.ran-on}', voter: '{attempt.voter}'}
+        for: [any, plain, not malformed or wrong-name or hidden or unreported or uncommitted]
         resumes: true
       - recipe: recipe-repeat-add
-        with: {node: '{attempt.waiting,attempt.id}', address: '{attempt.waiting-address,attempt.id.address}', other: '{attempt.leader}', logged: '{attempt.ran-on}'}
+        with: {node: '{attempt.waiting,attempt.id}', address: '{attempt.waiting-address,attempt.id.address}', other: '{attempt.leader}', logged: '{attempt.ran-on}', voter: '{attempt.voter}'}
         for: [wrong-name, plain]
         resumes: true
       - recipe: recipe-repeat-add
-        with: {node: '{attempt.subject}', address: '{attempt.corrected}', other: '{attempt.leader}', logged: '{attempt.ran-on}'}
+        with: {node: '{attempt.subject}', address: '{attempt.corrected}', other: '{attempt.leader}', logged: '{attempt.ran-on}', voter: '{attempt.voter}'}
         for: [malformed, plain]
         resumes: true
       - repair: Promote the non-voter {attempt.subject} by adding it again.
@@ -350,7 +404,7 @@ diagnoses:
         command: '@cluster list'
         run-on: '{kept,attempt.leader|the leader}'
         expect: one leader, and true in every row of the CONNECTED column.
-        for: hidden or unreported or separate or promotion
+        for: hidden or unreported or separate or promotion or uncommitted
         resumes: true
     confirm:
       - command: '@cluster list'
@@ -376,17 +430,24 @@ diagnoses:
         summary: No change of members followed the request to add {attempt.subject|a controller}.
         steps:
           - {see: fact:operation-failed, as: attempt, where: {outcome: open, unanswered: 'yes', no-cluster: ''}}
+      - name: leadership was lost during the commit
+        confidence: certain
+        blame: [attempt.subject]
+        headline: Leadership was lost during a cluster add, so its outcome is unknown
+        summary: The member list may have changed despite the error.
+        steps:
+          - {see: fact:operation-failed, as: attempt, where: {outcome: open, action: 'add|join|promote', uncommitted: 'yes'}}
       - name: a non-voter was to be promoted
         confidence: certain
         blame: [attempt.subject]
         headline: '{attempt.subject} could not be promoted to a voter: {reason}'
         steps:
-          - {see: fact:operation-failed, as: attempt, where: {outcome: open, action: promote, unanswered: ''}}
+          - {see: fact:operation-failed, as: attempt, where: {outcome: open, action: promote, unanswered: '', uncommitted: ''}}
       - name: the command failed
         confidence: certain
         blame: [attempt.subject]
         steps:
-          - {see: fact:operation-failed, as: attempt, where: {outcome: open, action: 'add|join', standalone: '', unanswered: '', no-cluster: ''}}
+          - {see: fact:operation-failed, as: attempt, where: {outcome: open, action: 'add|join', standalone: '', unanswered: '', no-cluster: '', uncommitted: ''}}
 
   # not-initialized explains this, and its plan covers every controller.
   - id: join-without-cluster
@@ -403,7 +464,7 @@ diagnoses:
       - recipe: recipe-initialize-first
         with: {node: '{attempt.waiting}'}
       - recipe: recipe-repeat-add
-        with: {node: '{attempt.subject}', address: '{attempt.address}', other: '{attempt.waiting}', logged: '{attempt.ran-on}'}
+        with: {node: '{attempt.subject}', address: '{attempt.address}', other: '{attempt.waiting}', logged: '{attempt.ran-on}', voter: '{attempt.voter}'}
     confirm:
       - command: '@cluster list'
         expect: no voters on any controller

@@ -53,11 +53,11 @@ diagnoses:
         if: {unknown: attempt.live-cluster}
         for: has-state
       - recipe: recipe-repeat-add
-        with: {node: '{attempt.subject}', address: '{attempt.address}', other: '{attempt.live-cluster}', logged: '{attempt.ran-on}'}
+        with: {node: '{attempt.subject}', address: '{attempt.address}', other: '{attempt.live-cluster}', logged: '{attempt.ran-on}', voter: '{attempt.voter}'}
         if: {known: attempt.live-cluster}
         for: [any, not has-peers]
       - recipe: recipe-repeat-add
-        with: {node: '{attempt.subject}', address: '{attempt.address}', other: '{attempt.live-cluster}', logged: '{attempt.ran-on}'}
+        with: {node: '{attempt.subject}', address: '{attempt.address}', other: '{attempt.live-cluster}', logged: '{attempt.ran-on}', voter: '{attempt.voter}'}
         for: has-peers
     confirm:
       - command: '@cluster list'
@@ -166,7 +166,13 @@ diagnoses:
     when:
       - confidence: certain
         steps:
-          - {see: fact:operation-failed, as: attempt, where: {outcome: open, action: remove, standalone: ''}}
+          - {see: fact:operation-failed, as: attempt, where: {outcome: open, action: remove, standalone: '', uncommitted: ''}}
+      - name: leadership was lost during the commit
+        confidence: certain
+        headline: Leadership was lost during a cluster remove, so its outcome is unknown
+        summary: The member may have been removed despite the error.
+        steps:
+          - {see: fact:operation-failed, as: attempt, where: {outcome: open, action: remove, uncommitted: 'yes'}}
 
   - id: leadership-transfer-failed
     title: Leadership transfer failed
@@ -298,7 +304,13 @@ diagnoses:
     when:
       - confidence: certain
         steps:
-          - {see: fact:operation-failed, as: attempt, where: {outcome: open, action: restore, standalone: ''}}
+          - {see: fact:operation-failed, as: attempt, where: {outcome: open, action: restore, standalone: '', uncommitted: ''}}
+      - name: leadership was lost during the commit
+        confidence: certain
+        headline: Leadership was lost during a database restore, so its outcome is unknown
+        summary: The backup may have been restored despite the error.
+        steps:
+          - {see: fact:operation-failed, as: attempt, where: {outcome: open, action: restore, uncommitted: 'yes'}}
 
   - id: database-backup-failed
     title: Database backup failed

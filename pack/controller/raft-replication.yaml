@@ -319,6 +319,7 @@ signatures:
     title: Raft leadership transfer failed
     category: raft
     severity: warning
+    symptom: true # its reason says why, and leadership-transfer-failed repeats a failed command
     when:
       - {error: error transferring leadership}
       - {msg: error transferring leadership}
@@ -330,17 +331,6 @@ signatures:
     unless:
       - {msg: leadership transfer to preferred leader failed}
     meaning: The transfer was rejected or did not finish in time.
-    causes:
-      - cause: The target did not take over within the election timeout.
-        if: {text: [leadership transfer timeout]}
-      - cause: There is no other voter to transfer leadership to.
-        if: {text: [cannot find peer]}
-      - cause: The target ID is wrong. IDs are case-sensitive, and addresses are not accepted.
-        if: {text: [no cluster node found with id]}
-      - cause: The target is a non-voter.
-        if: {text: [is not a voting member]}
-      - cause: The target is already the leader.
-        if: {text: [cannot transfer leadership to itself]}
     steps:
       - check: Choose a new leader.
         command: '@cluster list'

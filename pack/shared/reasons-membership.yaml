@@ -124,6 +124,30 @@ reasons:
         run-on: '{leader|the leader}'
         expect: true in its CONNECTED column. Otherwise, start it or choose another voter.
 
+  - id: transfer-to-leader
+    summary: that controller is already the leader
+    owner: operator
+    texts:
+      - cannot transfer leadership to itself # hashicorp/raft raft.go
+    meaning: The command takes the ID of the next leader, not of the current one.
+    steps:
+      - check: Choose the next leader. If the current one is meant to lead, you are done.
+        command: '@cluster list'
+        run-on: '{leader|the leader}'
+        expect: another member with true in its VOTER and CONNECTED columns.
+
+  - id: transfer-without-voter
+    summary: the cluster has no other voter
+    owner: operator
+    texts:
+      - 'error transferring leadership: cannot find peer' # hashicorp/raft raft.go
+    meaning: Only a voter can become the leader.
+    steps:
+      - repair: Make another controller a voter, by adding it without `--voter=false`. Wait until it is connected.
+        command: '@cluster add "${NEW_VOTER:?the advertised address of that controller, such as tls:host:6262}"'
+        run-on: '{leader|the leader}'
+        warning: if that makes two voters, writes fail whenever either is down.
+
   - id: raft-shut-down
     summary: Raft has shut down on this controller
     owner: self

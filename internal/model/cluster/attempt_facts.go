@@ -28,11 +28,12 @@ const unnamedWriter = "the controller that ran the command"
 type outcome string
 
 const (
-	outcomeOpen      outcome = "open"
-	outcomeSucceeded outcome = "succeeded"
-	outcomeAbandoned outcome = "abandoned"
-	outcomeNeedless  outcome = "needless"
-	outcomeUnknown   outcome = "unknown" // the CLI stopped waiting for it
+	outcomeOpen       outcome = "open"
+	outcomeSucceeded  outcome = "succeeded"
+	outcomeSuperseded outcome = "superseded" // by a success that may have been for the intended controller
+	outcomeAbandoned  outcome = "abandoned"
+	outcomeNeedless   outcome = "needless"
+	outcomeUnknown    outcome = "unknown" // the CLI stopped waiting for it
 )
 
 // addOperationFacts adds the fact operation-failed for each operation, and operation-succeeded for each success, by
@@ -62,7 +63,7 @@ func (raft *Raft) hasFailed(op *operation) bool {
 
 	first := op.attempts[0].line
 	waited := raft.set.EndOf(first.Node).Sub(first.At)
-	return op.success == nil && !first.At.IsZero() && waited > requestTimeout
+	return op.end.line == nil && !first.At.IsZero() && waited > requestTimeout
 }
 
 func (raft *Raft) addOperationFact(op *operation) {
@@ -80,8 +81,8 @@ func (raft *Raft) addOperationFact(op *operation) {
 	f.Last = f.Time
 	nodes.ExtendFact(f, op.lastTry())
 
-	if op.success != nil { // its subject may be a typo, which no other success names
-		raft.addSuccessFact(success{line: op.success, goal: decisive.action.goal(), subject: decisive.subject})
+	if op.end.line != nil { // its subject may be a typo, which no other success names
+		raft.addSuccessFact(success{line: op.end.line, goal: decisive.action.goal(), subject: decisive.subject})
 	}
 }
 
@@ -100,12 +101,15 @@ func (raft *Raft) describeOperation(op *operation) []event.Field {
 		capture.Subject, a.subject.name,
 		capture.ID, a.subject.id,
 		capture.Address, a.subject.address,
+		capture.Argument, a.line.Capture(capture.Argument),
 		"corrected", correctedAddress(a),
 		"path", a.line.Capture("path"),
 		"attempts", strconv.Itoa(op.count()),
 		capture.Pasted, a.line.Capture(capture.Pasted),
 		capture.Standalone, a.line.Capture(capture.Standalone),
 		capture.NeedsLeader, a.line.Capture(capture.NeedsLeader),
+		capture.Uncommitted, a.line.Capture(capture.Uncommitted),
+		"voter", valueIf(raft.isStillVoter(a), "yes"),
 		"unanswered", valueIf(a.isRequest(), "yes"),
 		"adding", valueIf(a.action.goal() == actionAdd, "yes"),
 		"promotion", valueIf(a.action == actionPromote, "yes"),
@@ -150,8 +154,8 @@ func (op *operation) count() (runs int) {
 
 func (raft *Raft) outcomeOf(op *operation) outcome {
 	switch {
-	case op.success != nil:
-		return outcomeSucceeded
+	case op.end.line != nil:
+		return op.end.outcome
 	case op.decisive().has(capture.Needless):
 		return outcomeNeedless
 	case op.decisive().has(capture.Pending):
@@ -175,12 +179,7 @@ func (raft *Raft) isAbandoned(op *operation) bool {
 		return false
 	}
 
-	limit := abandonedAfter
-	if runs := op.count(); runs > 1 {
-		interval := last.Sub(op.attempts[0].line.At) / time.Duration(runs-1)
-		limit = max(limit, 2*interval)
-	}
-	return raft.set.End().Sub(last) > limit
+	return raft.set.End().Sub(last) > max(abandonedAfter, 2*op.jobInterval())
 }
 
 // describeRoles returns the captures that say which controller did what, and where to repeat the command.

@@ -3,6 +3,7 @@ package cluster
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"strings"
 	"time"
 
@@ -10,10 +11,8 @@ import (
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/data/event/fact"
+	"zlog/internal/model/nodes"
 )
-
-// correctionWindow is how soon after a mistyped command a success with another argument counts as its correction.
-const correctionWindow = 15 * time.Minute
 
 // A success is a line which shows that a goal was reached.
 type success struct {
@@ -26,10 +25,14 @@ type success struct {
 
 // A successIndex finds the success that ends an operation.
 type successIndex struct {
-	raft      *Raft
-	all       []success            // in order
-	byGoal    map[action][]success // in order
-	bySubject map[goalOf][]success // in order
+	raft       *Raft
+	all        []success            // in order
+	byGoal     map[action][]success // in order
+	bySubject  map[goalOf][]success // in order
+	addsByHost map[string][]success // in order
+
+	raftLines  map[string][]*event.Match      // by node, the lines which show that it runs Raft
+	identities map[*nodes.Node][]*event.Match // the cache of storedIdentities
 }
 
 type goalOf struct {
@@ -39,12 +42,7 @@ type goalOf struct {
 
 // indexSuccesses collects what Raft committed, and the lines by which other operations report success.
 func (raft *Raft) indexSuccesses() *successIndex {
-	all := slices.Concat(raft.committedChanges(), raft.loggedSuccesses())
-	for _, t := range raft.Tenures {
-		if t.Start != nil {
-			all = append(all, success{line: t.Start, goal: actionTransfer})
-		}
-	}
+	all := slices.Concat(raft.committedChanges(), raft.loggedSuccesses(), raft.newLeaders(), raft.handovers())
 	for _, f := range raft.set.Facts {
 		if f.Signature == fact.JoinedEmpty.ID {
 			subject := raft.partyOf(f.Capture(capture.ID), f.Capture(capture.Address))
@@ -54,15 +52,75 @@ func (raft *Raft) indexSuccesses() *successIndex {
 	}
 	slices.SortStableFunc(all, func(a, b success) int { return event.ByTime(a.line, b.line) })
 
-	index := &successIndex{raft: raft, all: all, byGoal: map[action][]success{}, bySubject: map[goalOf][]success{}}
+	index := &successIndex{
+		raft: raft, all: all,
+		byGoal: map[action][]success{}, bySubject: map[goalOf][]success{}, addsByHost: map[string][]success{},
+		raftLines: map[string][]*event.Match{}, identities: map[*nodes.Node][]*event.Match{},
+	}
 	for _, s := range all {
-		if !s.isContact {
-			index.byGoal[s.goal] = append(index.byGoal[s.goal], s)
+		index.add(s)
+	}
+	for _, m := range raft.set.Significant {
+		if raftEffects[m.Effect] {
+			index.raftLines[m.Node] = append(index.raftLines[m.Node], m)
 		}
-		key := goalOf{s.goal, s.subject.name}
-		index.bySubject[key] = append(index.bySubject[key], s)
 	}
 	return index
+}
+
+func (index *successIndex) add(s success) {
+	key := goalOf{s.goal, s.subject.name}
+	index.bySubject[key] = append(index.bySubject[key], s)
+	if s.isContact {
+		return
+	}
+
+	index.byGoal[s.goal] = append(index.byGoal[s.goal], s)
+	if host := hostOf(cmp.Or(s.line.Capture(capture.Argument), s.subject.address)); s.goal == actionAdd && host != "" {
+		index.addsByHost[host] = append(index.addsByHost[host], s)
+	}
+}
+
+// newLeaders returns a success for each line that shows another leader than the last.
+func (raft *Raft) newLeaders() (all []success) {
+	var last *member
+	for _, l := range raft.roster.leaders {
+		if l.leader == nil || l.leader == last {
+			continue
+		}
+		if last != nil || l.Effect == effect.BecameLeader { // the first may have led since before the logs
+			all = append(all, success{line: l.Match, goal: actionTransfer})
+		}
+		last = l.leader
+	}
+	return all
+}
+
+// handovers returns a success for each line in which a leader yields to another, whose log may be missing. A controller
+// also becomes a follower when it starts, loses quorum or loses an election.
+func (raft *Raft) handovers() (all []success) {
+	cannotLead := map[string]bool{} // by node
+	for _, m := range raft.set.Significant {
+		switch m.Effect {
+		case effect.BecameLeader, effect.Leads:
+			cannotLead[m.Node] = false
+		case effect.Started, effect.Configured, effect.SteppedDown, effect.BecameCandidate:
+			cannotLead[m.Node] = true
+		case effect.BecameFollower:
+			if !cannotLead[m.Node] && raft.roster.yieldsAt(m) {
+				all = append(all, success{line: m, goal: actionTransfer})
+			}
+			cannotLead[m.Node] = true
+		}
+	}
+	return all
+}
+
+// yieldsAt reports whether the known leaders allow that the writer of m gave up leadership with that line: no other
+// node led throughout, and the writer did not win the election that followed.
+func (r *roster) yieldsAt(m *event.Match) bool {
+	i := latest(r.leaders, m.At.Add(maxElectionPause))
+	return i < 0 || r.leaders[i].leader != r.writerOf(m) && !r.leaders[i].At.Before(m.At)
 }
 
 // committedChanges returns a success for each seat that a configuration added, changed or dropped.
@@ -101,8 +159,6 @@ func (raft *Raft) loggedSuccesses() (all []success) {
 			}
 		case effect.Founded:
 			all = append(all, success{line: m, goal: actionInit, subject: raft.partyNamed(m.Node)})
-		case effect.BecameFollower:
-			all = append(all, success{line: m, goal: actionTransfer})
 		case effect.MemberAdded, effect.Replicating:
 			peer := raft.partyOf(m.Capture(capture.Peer), m.Capture(capture.Address))
 			isContact := m.Effect == effect.Replicating
@@ -136,61 +192,15 @@ func (raft *Raft) failedAfterStart(start attempt) bool {
 	return false
 }
 
-// after returns the first line that shows a success after the last attempt of op, or nil.
-func (index *successIndex) after(op *operation) *event.Match {
-	last := op.latest()
-	goal := last.action.goal()
-	if last.has(capture.Standalone) {
-		return index.raft.firstRaftLine(last.line)
-	}
-	if line := index.raft.adminCreatedAfter(last); line != nil {
-		return line
-	}
-
-	anySubject := firstAfter(index.byGoal[goal], last)
-	if last.subject.name == "" || goal == actionTransfer {
-		return anySubject
-	}
-
-	own := index.bySubject[goalOf{goal, last.subject.name}]
-	for _, s := range own[indexAfter(own, last):] {
-		if !s.isContact || last.action != actionPromote {
-			return s.line
-		}
-	}
-
-	// A controller whose log was provided is no typo.
-	mayBeTypo := last.has(capture.Misaddressed) && last.subject.node == nil
-	if mayBeTypo && anySubject != nil && anySubject.At.Sub(last.line.LastAt) <= correctionWindow {
-		return anySubject
-	}
-	return nil
-}
-
-// precedes reports whether op had succeeded before another attempt at the same goal.
-func (index *successIndex) precedes(op *operation, next attempt) bool {
-	line := index.after(op)
-	return line != nil && event.ByTime(line, next.line) < 0
-}
-
-// wasApplied reports whether an add changed the configuration although it reported an error, as when the leader loses
-// its leadership before the commit. The findings about the new member then apply.
-func (index *successIndex) wasApplied(a attempt) bool {
-	const maxCommitWait = 30 * time.Second // a leader without quorum steps down within its lease timeout
-
-	if !a.has(capture.Uncommitted) || a.line.At.IsZero() {
-		return false
-	}
-
-	successes := index.byGoal[a.action.goal()]
-	before := successes[:indexAfter(successes, a)]
-	return len(before) > 0 && a.line.At.Sub(before[len(before)-1].line.At) <= maxCommitWait
+// successesAfter returns the successes that follow every repetition of an attempt.
+func successesAfter(successes []success, a attempt) []success {
+	return successes[indexAfter(successes, a):]
 }
 
 // firstAfter returns the line of the first success that follows every repetition of an attempt, or nil.
 func firstAfter(successes []success, a attempt) *event.Match {
-	if i := indexAfter(successes, a); i < len(successes) {
-		return successes[i].line
+	if later := successesAfter(successes, a); len(later) > 0 {
+		return later[0].line
 	}
 	return nil
 }
@@ -202,14 +212,10 @@ func indexAfter(successes []success, a attempt) int {
 	return i
 }
 
-// firstRaftLine returns the first line after m which shows that its writer runs Raft, or nil.
-func (raft *Raft) firstRaftLine(m *event.Match) *event.Match {
-	lines := raft.set.Controller(m.Node).Significant
-	after, _ := slices.BinarySearchFunc(lines, m, event.ByTime)
-	for _, line := range lines[after:] {
-		if raftEffects[line.Effect] && line.At.After(m.LastAt) {
-			return line
-		}
+// firstLineAfter returns the first of lines, which are in order, that follows every repetition of an attempt, or nil.
+func firstLineAfter(lines []*event.Match, a attempt) *event.Match {
+	if i := sort.Search(len(lines), func(i int) bool { return lines[i].At.After(a.line.LastAt) }); i < len(lines) {
+		return lines[i]
 	}
 	return nil
 }
@@ -217,21 +223,21 @@ func (raft *Raft) firstRaftLine(m *event.Match) *event.Match {
 // identityCommand is part of the type of each Raft entry that creates an identity, such as the first administrator.
 const identityCommand = "Identity"
 
-// adminCreatedAfter returns the line in which the subject of an init later stored an identity, or nil. An init can time
-// out after its bootstrap, so that the one which succeeds logs none.
-func (raft *Raft) adminCreatedAfter(a attempt) *event.Match {
-	n := a.subject.node
-	if a.action != actionInit || n == nil {
-		return nil
+// storedIdentities returns, in order, the lines in which n stored an identity.
+func (index *successIndex) storedIdentities(n *nodes.Node) []*event.Match {
+	lines, isCached := index.identities[n]
+	if isCached {
+		return lines
 	}
 
 	for _, st := range n.Streams {
 		for _, entry := range st.Applied {
-			isLater := entry.At().Add(-n.Offset).After(a.line.LastAt)
-			if isLater && strings.Contains(raft.commandNames[entry.Kind], identityCommand) {
-				return raft.entryLine(n, st, entry)
+			if strings.Contains(index.raft.commandNames[entry.Kind], identityCommand) {
+				lines = append(lines, index.raft.entryLine(n, st, entry))
 			}
 		}
 	}
-	return nil
+	slices.SortStableFunc(lines, event.ByTime)
+	index.identities[n] = lines
+	return lines
 }

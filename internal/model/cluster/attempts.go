@@ -47,6 +47,9 @@ type party struct {
 	node    *nodes.Node // nil if its log was not provided
 }
 
+// isKnown reports whether the logs show that p exists. Otherwise, it is only an address that someone typed.
+func (p party) isKnown() bool { return p.node != nil || p.id != "" }
+
 // An attempt is one line about a command that has not succeeded: its failure, or a request that a member received.
 type attempt struct {
 	line    *event.Match
@@ -64,11 +67,16 @@ func (a attempt) answers(request attempt) bool {
 // has reports whether the attempt's line has a capture that serves as a flag.
 func (a attempt) has(flag string) bool { return a.line.Capture(flag) != "" }
 
+// typedHost returns the host in the command of an add, or "" if the line shows none.
+func (a attempt) typedHost() string {
+	return hostOf(cmp.Or(a.subject.address, a.line.Capture(capture.Argument)))
+}
+
 // An operation is the attempts at one goal for one subject, up to a success. Nothing retries a typed command, so
 // silence does not end it.
 type operation struct {
-	attempts []attempt    // in order
-	success  *event.Match // nil if no line shows one
+	attempts []attempt // in order
+	end      ending    // zero if no line ends it
 }
 
 // latest returns the most recent attempt.
@@ -104,6 +112,10 @@ func (raft *Raft) findOperations(successes *successIndex) []*operation {
 	open := map[key]*operation{}
 	for _, a := range raft.findAttempts() {
 		k := key{a.action.goal(), a.subject.name}
+		if k.subject == "" && a.action == actionAdd {
+			k.subject = a.typedHost()
+		}
+
 		op := open[k]
 		if op == nil || successes.precedes(op, a) {
 			op = &operation{}
@@ -114,7 +126,7 @@ func (raft *Raft) findOperations(successes *successIndex) []*operation {
 	}
 
 	for _, op := range all {
-		op.success = successes.after(op)
+		op.end = successes.endOf(op)
 	}
 	return all
 }
@@ -203,7 +215,7 @@ func (raft *Raft) partyOf(id, address string) party {
 // without logging its address or taking part in the cluster. Otherwise, it returns zero.
 func (raft *Raft) failedNewcomerAt(p party, at time.Time) party {
 	host, _ := fill.SplitEndpoint(p.address)
-	if p.node != nil || p.id != "" || !isIPAddress(host) {
+	if p.isKnown() || !isIPAddress(host) {
 		return party{}
 	}
 
@@ -215,6 +227,12 @@ func (raft *Raft) failedNewcomerAt(p party, at time.Time) party {
 		return party{}
 	}
 	return party{failed[0].Name, failed[0].ID, p.address, failed[0]}
+}
+
+// hostOf returns the host of an address, in lowercase.
+func hostOf(address string) string {
+	host, _ := fill.SplitEndpoint(address)
+	return strings.ToLower(host)
 }
 
 // isIPAddress reports whether a host is written as an IPv4 or IPv6 address.
@@ -275,6 +293,20 @@ func (raft *Raft) seatAt(p party, at time.Time) *seat {
 		return nil
 	}
 	return configuration.seatOf(mb)
+}
+
+// isStillVoter reports whether the subject of an attempt may be a voter at the end of the logs. So may an unknown
+// address on the host of a voter other than the writer, because its port may be wrong.
+func (raft *Raft) isStillVoter(a attempt) bool {
+	last := raft.roster.configurationAt(raft.set.End())
+	subject := raft.memberOf(a.subject)
+	host := valueIf(!a.subject.isKnown(), hostOf(a.subject.address))
+
+	return slices.ContainsFunc(last.seats, func(s seat) bool {
+		isOnHost := host != "" && hostOf(s.address) == host && s.name != a.line.Node
+		isVoter := s.mayVote() && (last.listed || s.tookPart)
+		return isVoter && (s.member == subject || isOnHost)
+	})
 }
 
 func (s *seat) mayVote() bool { return s.suffrage != diagnosis.NonVoter }

@@ -14,8 +14,12 @@ const (
 	ctrl2Waits = "started@ctrl2 0s id=ctrl2; blank@ctrl2 1s; waiting@ctrl2 2s address=tls:ctrl2:6262; "
 	ctrl2Added = "members-changed@ctrl1 3 command=0 member=ctrl2 address=tls:ctrl2:6262 " +
 		"servers=[[{Suffrage:Voter~ID:ctrl1~Address:tls:ctrl1:6262}~{Suffrage:Voter~ID:ctrl2~Address:tls:ctrl2:6262}]]"
-	addFails = "operation-failed@ctrl1 2 action=add "
+	addFails      = "operation-failed@ctrl1 2 action=add "
+	transferFails = "leads@ctrl1 1; operation-failed@ctrl1 2 action=transfer; "
 )
+
+// addedAt returns the entry in which ctrl2 is added with another host and port.
+func addedAt(endpoint string) string { return strings.ReplaceAll(ctrl2Added, "ctrl2:6262", endpoint) }
 
 // operations returns the given captures of each failed operation in a log.
 func operations(log string, captures ...string) string {
@@ -44,7 +48,23 @@ func TestOperations_OnlyTheirOwnSuccessEndsThem(t *testing.T) {
 		{"nothing follows", addFails + "address=tls:ctrl2:6262", "add open"},
 		{"the subject is added", addFails + "address=tls:ctrl2:6262; " + ctrl2Added, "add succeeded"},
 		{"another controller is added", addFails + "address=tls:ctrl3:6262; " + ctrl2Added, "add open"},
-		{"a typo is corrected", addFails + "address=tls:crtl2:6262 misaddressed=yes; " + ctrl2Added, "add succeeded"},
+		{"a typo may be corrected", addFails + "address=tls:crtl2:6262 misaddressed=yes; " + ctrl2Added, "add superseded"},
+		{"an IP address gives way to a name", addFails + "address=tls:192.0.2.7:6262 misaddressed=yes; " + ctrl2Added, "add superseded"},
+		{"another number is no typo", addFails + "address=tls:ctrl3:6262 misaddressed=yes; " + ctrl2Added, "add open"},
+		{"the error names nobody", addFails + "; " + ctrl2Added, "add superseded"},
+		{"the port is corrected", addFails + "address=tls:c2.example:6226; " + addedAt("c2.example:6262"), "add succeeded"},
+		{"controllers share the host", addFails + "address=tls:ctrl1:6263; " + addedAt("ctrl1:6264"), "add open"},
+		{"another voter is elected", transferFails + "became-leader@ctrl2 3", "transfer succeeded"},
+		{"the leader yields", transferFails + "became-follower@ctrl1 3", "transfer succeeded"},
+		{"a follower restarts", transferFails + "started@ctrl2 3; became-follower@ctrl2 3m1s", "transfer open"},
+		{"the leader loses quorum", transferFails + "stepped-down@ctrl1 3; became-follower@ctrl1 3", "transfer open"},
+		{"the leader is re-elected", transferFails + "became-follower@ctrl1 3; became-leader@ctrl1 3m5s", "transfer open"},
+		{"two old failures", "operation-failed@ctrl1 1h 25h 24h action=transfer; leads@ctrl1 40h", "transfer abandoned"},
+		{"three irregular failures", transferFails + "operation-failed@ctrl1 9h 49h 40h action=transfer; leads@ctrl1 60h", "transfer abandoned"},
+		{"three regular failures", "operation-failed@ctrl1 1h 49h 24h action=transfer; leads@ctrl1 60h", "transfer open"},
+		{"restores are no job", "operation-failed@ctrl1 0 48h 24h action=restore; leads@ctrl1 60h", "restore abandoned"},
+		{"a backup fails for the second night", "operation-failed@ctrl1 0 24h 24h action=backup; leads@ctrl1 40h", "backup open"},
+		{"two backups at other hours", "operation-failed@ctrl1 0 23h 23h action=backup; leads@ctrl1 40h", "backup abandoned"},
 		{"it fails after a success", ctrl2Added + "; operation-failed@ctrl1 4 action=add address=tls:ctrl3:6262", "add open"},
 		{"it was given up", addFails + "address=tls:ctrl2:6262" + hoursLater, "add abandoned"},
 		{
@@ -100,6 +120,22 @@ func TestOperations_UnknownIPAddressIsTheNewcomerThatExited(t *testing.T) {
 		{"the command names another host", "started@ctrl2 5s; crashed@ctrl2 6s; " + addFails + "address=tls:ctrl3:6262", "ctrl3"},
 	} {
 		if got := operations(soleLeader+x.log, "subject"); got != x.want {
+			t.Errorf("%s: %q, want %q", x.name, got, x.want)
+		}
+	}
+}
+
+func TestOperations_KnowWhetherTheSubjectVotes(t *testing.T) {
+	tests := []struct{ name, address, want string }{
+		{"a voter", "tls:ctrl2:6262", "yes"},
+		{"a voter's host with another port", "tls:ctrl2:6226", "yes"},
+		{"another port on the writer's host", "tls:ctrl1:6263", ""},
+		{"a new controller", "tls:ctrl3:6262", ""},
+	}
+
+	for _, x := range tests {
+		log := soleLeader + ctrl2Added + "; operation-failed@ctrl1 4 action=add address=" + x.address
+		if got := operations(log, "voter"); got != x.want {
 			t.Errorf("%s: %q, want %q", x.name, got, x.want)
 		}
 	}

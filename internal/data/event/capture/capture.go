@@ -125,6 +125,7 @@ const (
 // The captures about an operator's commands, which pack/controller/attempts.yaml describes.
 const (
 	Action       = "action"
+	Argument     = "argument"
 	Direct       = "direct"
 	Forwarding   = "forwarding"
 	Misaddressed = "misaddressed"

@@ -144,11 +144,11 @@ var (
 		values("others"))
 
 	OperationFailed = declare("operation-failed", "A cluster command failed, once or several times for one subject",
-		[]effect.Capture{effect.Action}, oneOf("outcome", "open succeeded abandoned needless unknown"),
-		values("error attempts subject id address corrected path ran-on dialer target dialed leader"),
+		[]effect.Capture{effect.Action}, oneOf("outcome", "open succeeded superseded abandoned needless unknown"),
+		values("error attempts subject id address argument corrected path ran-on dialer target dialed leader"),
 		values("waiting waiting-address live-cluster separate-from"),
 		oneOf("adding", "yes"), oneOf("promotion", "yes"), oneOf("newcomer", "yes"),
-		oneOf("uninitialized", "yes"), oneOf("no-cluster", "yes"),
+		oneOf("uninitialized", "yes"), oneOf("no-cluster", "yes"), oneOf("uncommitted", "yes"), oneOf("voter", "yes"),
 		oneOf("pasted", "yes"), oneOf("standalone", "yes"), oneOf("needs-leader", "yes"), oneOf("unanswered", "yes"))
 
 	OperationSucceeded = declare("operation-succeeded", "The goal of a cluster command was reached",

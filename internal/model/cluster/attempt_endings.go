@@ -1,0 +1,138 @@
+package cluster
+
+import (
+	"cmp"
+	"regexp"
+	"strings"
+	"time"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
+)
+
+// correctionWindow is how soon after a mistyped command a success with another argument may be its correction.
+const correctionWindow = 15 * time.Minute
+
+// An ending is the line after which an operation needs no more work.
+type ending struct {
+	line    *event.Match
+	outcome outcome // succeeded or superseded
+}
+
+// endOf returns what ended op after its last attempt, or zero.
+func (index *successIndex) endOf(op *operation) ending {
+	if line := index.proofAfter(op.latest()); line != nil {
+		return ending{line, outcomeSucceeded}
+	}
+	if line := index.substituteAfter(op.latest()); line != nil {
+		return ending{line, outcomeSuperseded}
+	}
+	return ending{}
+}
+
+// precedes reports whether op had ended before another attempt at the same goal.
+func (index *successIndex) precedes(op *operation, next attempt) bool {
+	line := index.endOf(op).line
+	return line != nil && event.ByTime(line, next.line) < 0
+}
+
+// proofAfter returns the first line after an attempt which shows that its own goal was reached, or nil.
+func (index *successIndex) proofAfter(a attempt) *event.Match {
+	goal := a.action.goal()
+	switch {
+	case a.has(capture.Standalone):
+		return firstLineAfter(index.raftLines[a.line.Node], a)
+	case goal == actionAdd:
+		return cmp.Or(index.ownSuccessAfter(a), index.addOnHostAfter(a))
+	case goal == actionInit && a.subject.node != nil:
+		// An init can time out after its bootstrap, so that the one which succeeds only stores the administrator.
+		return cmp.Or(firstLineAfter(index.storedIdentities(a.subject.node), a), index.ownSuccessAfter(a))
+	case goal == actionTransfer, goal != actionRemove && a.subject.name == "":
+		return firstAfter(index.byGoal[goal], a)
+	}
+	return index.ownSuccessAfter(a)
+}
+
+// ownSuccessAfter returns the first success after an attempt that names the same subject, or nil.
+func (index *successIndex) ownSuccessAfter(a attempt) *event.Match {
+	if a.subject.name == "" {
+		return nil
+	}
+
+	for _, s := range successesAfter(index.bySubject[goalOf{a.action.goal(), a.subject.name}], a) {
+		if !s.isContact || a.action != actionPromote {
+			return s.line
+		}
+	}
+	return nil
+}
+
+// addOnHostAfter returns the first add after an attempt on the host that it named, with any port, or nil. That proves
+// nothing on a host with several controllers.
+func (index *successIndex) addOnHostAfter(a attempt) *event.Match {
+	host := a.typedHost()
+	residents := generic.Filter(index.raft.roster.members, func(mb *member) bool {
+		return mb.id != "" && hostOf(mb.address) == host
+	})
+	if a.subject.isKnown() || len(residents) > 1 {
+		return nil
+	}
+	return firstAfter(index.addsByHost[host], a)
+}
+
+// substituteAfter returns the next success at the goal of an attempt, if it may be what the operator meant, or nil.
+func (index *successIndex) substituteAfter(a attempt) *event.Match {
+	later := successesAfter(index.byGoal[a.action.goal()], a)
+	if len(later) == 0 || a.has(capture.Standalone) {
+		return nil
+	}
+
+	next := later[0]
+	switch {
+	case a.has(capture.Uncommitted) && a.has(capture.Argument): // it reached the controller that it named
+		return nil
+	case a.subject.name == "":
+		return next.line
+	case !a.has(capture.Misaddressed), a.subject.isKnown():
+		return nil
+	case next.line.At.Sub(a.line.LastAt) > correctionWindow:
+		return nil
+	case areNumberedApart(hostOf(a.subject.address), hostOf(next.subject.address)):
+		return nil
+	}
+	return next.line
+}
+
+// areNumberedApart reports whether two hosts are different ones of a series, such as ctrl2 and ctrl3.
+func areNumberedApart(a, b string) bool {
+	first, second := hostNumber(a), hostNumber(b)
+	return isIPAddress(a) == isIPAddress(b) && first != "" && second != "" && first != second
+}
+
+var trailingNumber = regexp.MustCompile(`[1-9]\d*$|0$`)
+
+// hostNumber returns the number that ends an IP address or the first label of a hostname, or "".
+func hostNumber(host string) string {
+	if !isIPAddress(host) {
+		host, _, _ = strings.Cut(host, ".")
+	}
+	return trailingNumber.FindString(host)
+}
+
+// wasApplied reports whether an attempt changed the configuration although it reported an error, as when the leader
+// loses its leadership before the commit. The findings about the new member then apply.
+func (index *successIndex) wasApplied(a attempt) bool {
+	const maxCommitWait = 30 * time.Second // a leader without quorum steps down within its lease timeout
+
+	if !a.has(capture.Uncommitted) || a.line.At.IsZero() {
+		return false
+	}
+
+	successes := index.byGoal[a.action.goal()]
+	if a.subject.isKnown() {
+		successes = index.bySubject[goalOf{a.action.goal(), a.subject.name}]
+	}
+	before := successes[:indexAfter(successes, a)]
+	return len(before) > 0 && a.line.At.Sub(before[len(before)-1].line.At) <= maxCommitWait
+}
