@@ -3,12 +3,7 @@ package evidence
 import (
 	"encoding/json"
 	"errors"
-	"fmt"
-	"net/netip"
 	"slices"
-	"strings"
-
-	"zlog/internal/base/textutil"
 )
 
 // summarySchema identifies the reduced form of a Set that a bundle contains.
@@ -41,7 +36,7 @@ type storedTerminators struct {
 }
 
 // AliasFuncs holds one function per kind of private value, which returns the alias that replaces it. Each function must
-// return the same alias for the same value.
+// return the same alias for the same value, and "" for "".
 type AliasFuncs struct {
 	File, Node, Host, Service, Router, Identity, Name, ID, Fingerprint, Text func(string) string
 }
@@ -73,27 +68,6 @@ func (r *Report) RedactedJSON(leftOut bool, alias AliasFuncs) []byte {
 		return nil
 	}
 
-	// Encoding and decoding makes a deep copy that has none of the unexported fields.
-	var out reducedSet
-	data, _ := json.Marshal(reducedSet{
-		Schema:         summarySchema,
-		Configs:        s.configs,
-		Certificates:   s.certificates,
-		MemberLists:    s.memberLists,
-		Terminators:    storedTerminators{Rows: s.terminators.Rows},
-		Routers:        s.routers.Rows,
-		Links:          s.links.Rows,
-		Advice:         s.advice.Rows,
-		ServiceConfigs: s.serviceConfigs,
-		Listings:       s.listings.Rows,
-		Validations:    s.validations.Rows,
-		Collections:    s.collections,
-		Clients:        r.clients,
-		Devices:        s.deviceLogs,
-		LeftOut:        leftOut,
-	})
-	_ = json.Unmarshal(data, &out)
-
 	a := &aliaser{AliasFuncs: alias, keys: map[string]string{"": ""}}
 	for _, c := range s.configs {
 		for _, id := range c.Identities {
@@ -103,250 +77,30 @@ func (r *Report) RedactedJSON(leftOut bool, alias AliasFuncs) []byte {
 		}
 	}
 
-	for i, c := range out.Configs {
-		c.Node = a.Node(r.Nodes[i].Name)
-		c.Version = a.version(r.Nodes[i].Version)
-		a.config(c)
+	var configs []*Config
+	for i, c := range s.configs {
+		configs = append(configs, a.config(c, r.Nodes[i].Name, r.Nodes[i].Version))
 	}
-	for _, file := range out.Certificates {
-		file.Source = a.File(file.Source)
-		a.certificates(file.Certificates)
-	}
-	a.lists(&out)
-	a.policies(&out)
-	a.clients(out.Clients)
-	a.devices(out.Devices)
-
-	for _, c := range out.Collections {
-		c.Versions = nil
-		c.Units = nil
-		c.Pods = nil
-		c.Files = nil
-		for i, m := range c.Missed {
-			c.Missed[i] = CollectionFailure{Target: a.Text(m.Target), What: a.Text(m.What), Reason: a.Text(m.Reason),
-				Required: m.Required}
-		}
+	out := reducedSet{
+		Schema:         summarySchema,
+		Configs:        configs,
+		Certificates:   copyEach(s.certificates, a.certificateFile),
+		MemberLists:    copyEach(s.memberLists, a.memberList),
+		Routers:        copyEach(s.routers.Rows, a.router),
+		Terminators:    storedTerminators{Rows: copyEach(s.terminators.Rows, a.terminator)},
+		Links:          copyEach(s.links.Rows, a.link),
+		Validations:    copyEach(s.validations.Rows, a.validation),
+		Listings:       copyEach(s.listings.Rows, a.listing),
+		Advice:         copyEach(s.advice.Rows, a.advice),
+		ServiceConfigs: copyEach(s.serviceConfigs, a.serviceConfig),
+		Clients:        copyEach(r.clients, a.clientResult),
+		Devices:        copyEach(s.deviceLogs, a.deviceLog),
+		Collections:    copyEach(s.collections, a.collection),
+		LeftOut:        leftOut,
 	}
 
-	data, _ = json.MarshalIndent(out, "", "  ")
+	data, _ := json.MarshalIndent(out, "", "  ")
 	return append(data, '\n')
-}
-
-// aliaser rewrites a copy of the evidence in place.
-type aliaser struct {
-	AliasFuncs
-	advertised []string          // real hosts, for resolving wildcards
-	keys       map[string]string // short replacements for key IDs
-}
-
-func (a *aliaser) config(c *Config) {
-	c.Source = a.File(c.Source)
-
-	omit := func(s *Setting) {
-		if s.Value != "" {
-			s.Value = "(omitted)"
-		}
-	}
-	omit(&c.DB)
-	for _, section := range []*ClusterSection{c.Cluster, c.Raft} {
-		if section != nil {
-			omit(&section.DataDir)
-			if strings.Trim(section.MinClusterSize.Value, "0123456789") != "" {
-				omit(&section.MinClusterSize)
-			}
-		}
-	}
-
-	c.Advertise.Value = a.address(c.Advertise.Value)
-	c.APIAddress.Value = a.address(c.APIAddress.Value)
-	addresses := [][]Setting{c.ClientAddresses, c.Endpoints}
-	for _, id := range c.Identities {
-		addresses = append(addresses, id.Addresses)
-	}
-	for _, list := range addresses {
-		for i := range list {
-			list[i].Value = a.address(list[i].Value)
-		}
-	}
-
-	for _, l := range c.pemSettings() {
-		l.Value = ""
-		a.certificates(l.Certificates)
-	}
-}
-
-func (a *aliaser) certificates(list []*Certificate) {
-	for _, c := range list {
-		var hosts []string
-		for _, host := range c.Hosts {
-			hosts = append(hosts, a.Host(strings.ToLower(host)))
-		}
-		// A wildcard no longer matches once the names are aliases, so list the advertised hosts that it covers.
-		for _, host := range a.advertised {
-			if host != "" && c.matchesSAN(host) && !slices.Contains(hosts, a.Host(host)) {
-				hosts = append(hosts, a.Host(host))
-			}
-		}
-
-		for i, id := range c.SPIFFEIDs {
-			parts := strings.Split(strings.TrimPrefix(id, "spiffe://"), "/")
-			parts[0] = a.Host(parts[0])
-			for j := 1; j < len(parts); j++ {
-				if parts[j] != "controller" {
-					parts[j] = a.Node(parts[j])
-				}
-			}
-			c.SPIFFEIDs[i] = "spiffe://" + strings.Join(parts, "/")
-		}
-
-		if c.CA || strings.Contains(c.CommonName, " ") {
-			c.CommonName = a.Name(c.CommonName)
-		} else {
-			c.CommonName = a.Node(c.CommonName)
-		}
-		c.Source = a.File(c.Source)
-		c.Hosts = hosts
-		c.Fingerprint = a.Fingerprint(c.Fingerprint)
-		c.KeyID = a.key(c.KeyID)
-		c.SignedBy = a.key(c.SignedBy)
-	}
-}
-
-func (a *aliaser) lists(s *reducedSet) {
-	for _, list := range s.MemberLists {
-		list.Source = a.File(list.Source)
-		list.Owner = a.Node(list.Owner)
-		for i := range list.Members {
-			m := &list.Members[i]
-			m.ID = a.Node(m.ID)
-			m.Address = a.address(m.Address)
-			m.Version = a.version(m.Version)
-		}
-	}
-
-	for i := range s.Routers {
-		r := &s.Routers[i]
-		r.Source = a.File(r.Source)
-		r.ID = a.Node(r.ID)
-		r.Name = a.Router(r.Name)
-		for j, fingerprint := range r.Fingerprints {
-			r.Fingerprints[j] = a.Fingerprint(fingerprint)
-		}
-	}
-
-	for i := range s.Terminators.Rows {
-		t := &s.Terminators.Rows[i]
-		t.Source = a.File(t.Source)
-		t.ID = a.ID(t.ID)
-		t.ServiceID = a.ID(t.ServiceID)
-		t.ServiceName = a.Service(t.ServiceName)
-		t.RouterID = a.Node(t.RouterID)
-		t.RouterName = a.Router(t.RouterName)
-		if t.Instance != nil && *t.Instance != "" {
-			t.Instance = new(a.Identity(*t.Instance))
-		}
-	}
-
-	for i := range s.Links {
-		l := &s.Links[i]
-		l.Source = a.File(l.Source)
-		l.ID = a.ID(l.ID)
-		l.Dialer = a.Router(l.Dialer)
-		l.Acceptor = a.Router(l.Acceptor)
-	}
-
-	for i := range s.Validations {
-		v := &s.Validations[i]
-		v.Source = a.File(v.Source)
-		v.ID = a.ID(v.ID)
-		v.RouterID = a.Node(v.RouterID)
-	}
-
-	for i := range s.Listings {
-		l := &s.Listings[i]
-		l.Source = a.File(l.Source)
-		l.Service = a.Service(l.Service)
-		l.Identity = a.Identity(l.Identity)
-		alias := a.Service
-		if l.Of == routerEntity {
-			alias = a.Router
-		}
-		for j, name := range l.Names {
-			l.Names[j] = alias(name)
-		}
-	}
-}
-
-// policies rewrites the policy advisor's rows and the service configs.
-func (a *aliaser) policies(s *reducedSet) {
-	for i := range s.Advice {
-		row := &s.Advice[i]
-		row.Source = a.File(row.Source)
-		row.Identity = a.Identity(row.Identity)
-		row.Service = a.Service(row.Service)
-	}
-
-	for i := range s.ServiceConfigs {
-		c := &s.ServiceConfigs[i]
-		c.Source = a.File(c.Source)
-		c.Service = a.Service(c.Service)
-		c.Name = a.Name(c.Name)
-		for j, address := range c.Addresses {
-			c.Addresses[j] = a.addressPattern(address)
-		}
-	}
-}
-
-// addressPattern replaces a host, the domain of a wildcard, or the address of a network such as 10.1.0.0/16.
-func (a *aliaser) addressPattern(pattern string) string {
-	if domain, ok := strings.CutPrefix(pattern, "*."); ok {
-		return "*." + a.Host(domain)
-	}
-	if network, err := netip.ParsePrefix(pattern); err == nil {
-		return fmt.Sprintf("%s/%d", a.Host(network.Addr().String()), network.Bits())
-	}
-	return a.Host(pattern)
-}
-
-var plainAddress = textutil.LazyRegexp(
-	`^((?:tls|tcp|dtls|wss|ws|udp|transwarp|transwarptls):)?(?:\[[^\]]*\]|[^:]+)(:\d+)$`)
-
-// address replaces the host in an address such as tls:host:6262.
-func (a *aliaser) address(address string) string {
-	parts := plainAddress().FindStringSubmatch(address)
-	switch {
-	case address == "":
-		return ""
-	case strings.Contains(address, "$"):
-		if host := (Setting{Value: address}).host(); host != "" {
-			return a.Host(host) + ":$PORT"
-		}
-		return "$VARIABLE"
-	case parts == nil:
-		return a.Name(address)
-	}
-
-	host := a.Host(hostOf(address))
-	if strings.Contains(host, ":") {
-		host = "[" + host + "]"
-	}
-	return parts[1] + host + parts[2]
-}
-
-var plainVersion = textutil.LazyRegexp(`^v?\d+\.\d+\.\d+(?:-(?:pre|rc)\d+)?$`)
-
-func (a *aliaser) version(version string) string {
-	if version == "" || plainVersion().MatchString(version) {
-		return version
-	}
-	return a.Text(version)
-}
-
-func (a *aliaser) key(id string) string {
-	if _, ok := a.keys[id]; !ok {
-		a.keys[id] = fmt.Sprintf("key-%d", len(a.keys))
-	}
-	return a.keys[id]
 }
 
 func (s *Set) addSummary(p part) error {
