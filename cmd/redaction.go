@@ -69,7 +69,15 @@ func (e *env) lockMapAndNewRedactor(ctx context.Context, redaction *redactionFla
 	if err != nil {
 		return nil, err
 	}
-	return redaction.newRedactor(e.pack)
+
+	r, err = redaction.newRedactor(e.pack)
+	if err != nil {
+		return nil, err
+	}
+	for _, warning := range r.Warnings() {
+		fmt.Fprintf(e.err, "zlog: warning: --redact-config: %s\n", warning)
+	}
+	return r, nil
 }
 
 func (r *redactionFlags) unlockMap() { r.mapLock.Unlock() }

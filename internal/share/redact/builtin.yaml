@@ -24,6 +24,8 @@ keys:
 commands:
   - {name: agent cluster init, argument: 2}      # USER PASSWORD NAME
   - {name: agent controller init, argument: 2}
+  - {name: agent c init, argument: 2}
+  - {name: db add-debug-admin, argument: 3}      # FILE USER PASSWORD
   - {name: create authenticator updb, argument: 3, switches: [-j, --output-json, --output-request-json, --verbose]}
   - {name: update authenticator updb, flags: [-c, -n]}
   - {name: edge login, flags: [-p, -t]}

@@ -6,7 +6,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"regexp"
+	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
@@ -106,4 +108,24 @@ func Load(name string, data []byte) (*Config, error) {
 		}
 	}
 	return config, errors.Join(errs...)
+}
+
+// Warnings returns a message for each name that a configuration lists, but that will not be replaced everywhere.
+func (r *Redactor) Warnings() (warnings []string) {
+	for _, name := range slices.Sorted(maps.Values(r.listedNames)) {
+		entry := r.aliases.find(name)
+		switch {
+		case r.mode < Name.minMode():
+			return []string{fmt.Sprintf("names are not removed at level %s; use --level standard", r.mode)}
+		case r.isAllowed(name):
+			warnings = append(warnings, fmt.Sprintf("the name %q will not be removed, because it is allowed", name))
+		case entry == nil || !entry.searchable:
+			warnings = append(warnings,
+				fmt.Sprintf("the name %q will not be removed from free text; list it under patterns", name))
+		case entry.matchCase:
+			warnings = append(warnings,
+				fmt.Sprintf("the name %q will be removed only with this capitalization; list it under patterns", name))
+		}
+	}
+	return warnings
 }

@@ -47,6 +47,38 @@ func TestConfig_NameMayBeADictionaryWord(t *testing.T) {
 	}
 }
 
+func TestConfig_NameIsRemovedOrGetsAWarning(t *testing.T) {
+	tests := []struct {
+		mode          Mode
+		name, warning string
+	}{
+		{Standard, "quorvex", ""},
+		{Standard, "battery", ""},
+		{Standard, "gateway", "free text"},
+		{Standard, "Gateway", "capitalization"},
+		{Standard, "k7", "free text"},
+		{Standard, "localhost", "allowed"},
+		{Secrets, "quorvex", "level secrets"},
+	}
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			r, err := New(test.mode, mustLoadStatements(t), &Config{Names: []string{test.name}})
+			if err != nil {
+				t.Fatal(err)
+			}
+			r.KeepNodeNames(test.name)
+
+			warnings := strings.Join(r.Warnings(), "\n")
+			text := "moved " + strings.ToLower(test.name) + " today"
+			isKept := r.RedactText(text) == text
+
+			if isKept != (test.warning != "") || isKept != (warnings != "") || !strings.Contains(warnings, test.warning) {
+				t.Errorf("kept: %v, warnings: %q", isKept, warnings)
+			}
+		})
+	}
+}
+
 func TestAliases_ConsistentAcrossLines(t *testing.T) {
 	out := redactLines(t, Standard, []string{
 		`{"address":"tls:10.1.2.3:6262","identityName":"Bob's Laptop"}`,

@@ -8,10 +8,12 @@ import (
 // SecretCommand describes a command whose secrets are recognizable only by their position or by a short flag. Such
 // commands reach logs through shell tracing, sudo and the arguments of containers.
 type SecretCommand struct {
-	Name     string   `yaml:"name"`     // the words that precede the flags and arguments
+	Name     string   `yaml:"name"`     // the words that precede the arguments; flags may come between them
 	Argument int      `yaml:"argument"` // position of the secret among the arguments, from 1; 0 if there is none
 	Flags    []string `yaml:"flags"`    // flags whose value is a secret
 	Switches []string `yaml:"switches"` // flags that take no value; needed to count the arguments
+
+	words []string // of Name
 }
 
 // redactSecretCommands replaces the secrets in the command lines that s contains.
@@ -23,13 +25,21 @@ func (r *Redactor) redactSecretCommands(s string) string {
 		}
 
 		c := &r.secretCommands[i]
+		first, subcommands := c.words[0], c.words[1:]
+		if !strings.Contains(s, c.words[len(c.words)-1]) {
+			continue
+		}
+
 		sp := splicer{src: s}
 		for at := 0; ; {
-			n := strings.Index(s[at:], c.Name)
+			n := strings.Index(s[at:], first)
 			if n < 0 {
 				break
 			}
-			at = r.redactArguments(&sp, c, at+n+len(c.Name))
+			at += n + len(first)
+			if startsWithSubcommands(s[at:], subcommands) {
+				at = r.redactArguments(&sp, c, at)
+			}
 		}
 		s = sp.finish()
 	}
@@ -39,11 +49,31 @@ func (r *Redactor) redactSecretCommands(s string) string {
 // maxCommandWords limits how many words after a command's name count as its flags and arguments.
 const maxCommandWords = 32
 
-// redactArguments replaces the secrets among the words that follow offset at, the end of the command's name. It
+// startsWithSubcommands reports whether the first words of s, apart from flags and their values, are subcommands.
+func startsWithSubcommands(s string, subcommands []string) bool {
+	followsFlag := false
+	for n := 0; n < maxCommandWords && len(subcommands) > 0; n++ {
+		from, to, end := nextShellWord(s, 0)
+		word := s[from:to]
+		isFlag := strings.HasPrefix(word, "-")
+		if word == subcommands[0] {
+			subcommands = subcommands[1:]
+		} else if !isFlag && !followsFlag {
+			return false
+		}
+
+		followsFlag = isFlag
+		s = s[end:]
+	}
+	return len(subcommands) == 0
+}
+
+// redactArguments replaces the secrets among the words that follow offset at, the end of the command's first word. It
 // returns the offset at which to look for the next command.
 func (r *Redactor) redactArguments(sp *splicer, command *SecretCommand, at int) int {
 	s := sp.src
 	next := at
+	subcommands := command.words[1:]
 	arguments := 0
 	flag := "" // the flag that awaits its value
 	for range maxCommandWords {
@@ -55,6 +85,9 @@ func (r *Redactor) redactArguments(sp *splicer, command *SecretCommand, at int) 
 		word := s[from:to]
 		isSecret := false
 		switch {
+		case len(subcommands) > 0 && word == subcommands[0]:
+			subcommands = subcommands[1:]
+			flag = ""
 		case flag != "":
 			isSecret = slices.Contains(command.Flags, flag)
 			flag = ""

@@ -57,9 +57,26 @@ func TestSecretCommands(t *testing.T) {
 	}
 }
 
+func TestSecretCommands_OtherSpellings(t *testing.T) {
+	for _, line := range []string{
+		"ziti agent c init admin plumtart admin",
+		"ziti agent cluster -i ctrl1 init admin plumtart admin",
+		"ziti agent --timeout=5s cluster  -ictrl1 init admin plumtart admin",
+		"ziti agent cluster \\\n>  init admin plumtart admin",
+		"ssh ctrl1 'sudo ziti agent c init admin plumtart admin'",
+		"ziti edge -p plumtart login localhost:1280",
+		"ziti ops db add-debug-admin copy.db rescue plumtart",
+	} {
+		if got, want := learnAndRedact(t, Secrets, line), strings.Replace(line, "plumtart", "secret-1", 1); got != want {
+			t.Errorf("got  %s\nwant %s", got, want)
+		}
+	}
+}
+
 func TestSecretCommands_KeepMentions(t *testing.T) {
 	for _, line := range []string{
 		"run 'ziti agent cluster init' to configure the default admin and bootstrap the cluster",
+		"the agent of the cluster init job has exited",
 		"zrok enable failed: unauthorized",
 		"ziti agent cluster init --help | head -n 20",
 		"docker login --password-stdin --no-token --verbose",
