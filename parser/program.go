@@ -125,9 +125,10 @@ func (a *recordAssembler) setProgram(ev *event.Event, st *stream, learn bool) {
 		if found := programs[n-1].version.FindStringSubmatch(ev.Msg); found != nil {
 			st.program.version = strings.Clone(found[1])
 		}
-	} else if len(ev.Fields) > 3 { // the startup message has both version and revision
+	} else if len(ev.Fields) > 3 {
+		// A controller also logs the version and revision of each router, but the Go version only of its own build.
 		if version, ok := ev.Field("version"); ok {
-			if _, ok = ev.Field("revision"); ok {
+			if _, ok = ev.Field("go-version"); ok {
 				st.program.version = strings.Clone(version)
 			}
 		}

@@ -63,3 +63,18 @@ func TestProgram_VersionFromLastStartup(t *testing.T) {
 		t.Errorf("version %q", got)
 	}
 }
+
+func TestProgram_VersionOfAPeerIsNotItsOwn(t *testing.T) {
+	const (
+		build    = `{"arch":"amd64","file":"github.com/openziti/ziti/controller/a.go:1","level":"info","os":"linux","revision":"04048e4d05eb",`
+		end      = `,"time":"2026-09-15T09:31:13.818Z"}` + "\n"
+		start    = build + `"go-version":"go1.26.6","msg":"starting ziti-controller","version":"v2.0.3"` + end
+		accepted = build + `"msg":"accepted new router connection","routerId":"4AuoriJ6Ay","version":"v1.6.8"` + end
+		hello    = build + `"msg":"edge router sent hello","routerId":"4AuoriJ6Ay","version":"v1.6.8"` + end
+	)
+	for text, want := range map[string]string{accepted: "", hello: "", start + accepted: "v2.0.3"} {
+		if _, src := readText(t, text, Options{}); src.Streams[0].Version != want {
+			t.Errorf("version %q, want %q, for\n%s", src.Streams[0].Version, want, text)
+		}
+	}
+}
