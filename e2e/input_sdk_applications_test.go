@@ -80,6 +80,31 @@ func TestSDKApplications_AmbiguousTextCountsOrIsNamed(t *testing.T) {
 	}
 }
 
+func TestSDKApplications_OnlyRetriesInTheRangeBlockTheVerdict(t *testing.T) {
+	t.Parallel()
+	retries := everyMinute(ambiguousError, 10, 20)
+	tests := []struct {
+		name, log, flag string
+		want            bool
+	}{
+		{"wrong passwords", everyMinute(ambiguousError, 0, 2) + everyMinute(ambiguousError, 40, 41), "--ongoing", false},
+		{"retries in the range", retries, "--since=2026-11-22T20:15:00Z", true},
+		{"earlier retries", retries, "--since=2026-11-22T20:40:00Z", false},
+		{"later retries", retries, "--until=2026-11-22T20:05:00Z", false},
+	}
+	router := putFile(t, filepath.Join(t.TempDir(), "ziti-router.log"),
+		everyMinute(`level=info msg="tick" file="github.com/openziti/ziti/router/router.go:1"`, 0, 59))
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			r := zlogtest.Diagnose(t, "", router, billingInputs(t, test.log)["tag"], test.flag)
+
+			if got := r.HasLimitation(diagnosis.WriterIgnored); got != test.want {
+				t.Errorf("blocks the verdict: %v, want %v", got, test.want)
+			}
+		})
+	}
+}
+
 func TestSDKApplications_OtherErrorsAreOnlyNamed(t *testing.T) {
 	t.Parallel()
 	routine := everyMinute(`level=info msg="request served"`, 0, 30)

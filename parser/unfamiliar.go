@@ -8,14 +8,31 @@ import (
 	"zlog/internal/data/event"
 )
 
-// minSDKFailures is how often an ignored writer must log an ambiguous error of the Go SDK to be suspected of using it.
-// The SDK retries, so a failure that lasts is logged many times.
-const minSDKFailures = 3
-
 // failureCounts counts the warnings, errors and crashes of a writer that rules match.
 type failureCounts struct {
-	all, ofSDK     int
-	hasSharedCrash bool // it crashed in a library that OpenZiti uses too
+	all, ofSDK int
+	series     failureSeries // the latest ambiguous errors of the Go SDK
+
+	// suspect has the periods in which the writer retried, or crashed in a library that OpenZiti uses too.
+	suspect []diagnosis.SuspectPeriod
+}
+
+// maxSuspectPeriods bounds the memory for one writer. Later failures extend the last period.
+const maxSuspectPeriods = 1000
+
+// addSuspect adds a period, or extends the last one if they have the same start.
+func (c *failureCounts) addSuspect(from, to timestamp) {
+	var period diagnosis.SuspectPeriod
+	if from.hasDate() && to.hasDate() {
+		period = diagnosis.SuspectPeriod{From: from.time(), To: to.time()}
+	}
+
+	n := len(c.suspect)
+	if n == maxSuspectPeriods || n > 0 && c.suspect[n-1].From.Equal(period.From) {
+		c.suspect[n-1].To = event.Later(c.suspect[n-1].To, period.To)
+		return
+	}
+	c.suspect = append(c.suspect, period)
 }
 
 func (c *failureCounts) add(sign event.Sign) {
@@ -31,12 +48,34 @@ func (c *failureCounts) add(sign event.Sign) {
 func (w *writer) isUnfamiliar() bool { return !w.isCommon && !w.isSupervisor && w.kind != logcatWriter }
 
 // noteIgnoredFailure counts the failure, if any, in an ignored line of w with the given sign.
-func (w *writer) noteIgnoredFailure(sign event.Sign, line []byte) {
-	w.failures.add(sign)
-	isInDump := w.record != nil && w.record.assembled.held && w.record.assembled.kind == kindDump
-	if isInDump && containsAny(unsafeString(line), loadWriterSigns().SharedFrames) {
-		w.failures.hasSharedCrash = true
+func (a *recordAssembler) noteIgnoredFailure(w *writer, sign event.Sign, line *unwrappedLine, shape *lineShape) {
+	c := &w.failures
+	c.add(sign)
+	if sign >= event.AmbiguousSDK {
+		c.series.add(a.timeOfIgnored(line, shape))
+		if c.series.looksLikeRetries() {
+			c.addSuspect(c.series.times.first, c.series.times.last)
+		}
 	}
+
+	isInDump := w.record != nil && w.record.assembled.held && w.record.assembled.kind == kindDump
+	if isInDump && containsAny(unsafeString(line.payload), loadWriterSigns().SharedFrames) {
+		at := a.timeOfIgnored(line, shape)
+		c.addSuspect(at, at)
+	}
+}
+
+// timeOfIgnored returns the time of an ignored line, without advancing the clock of any stream.
+func (a *recordAssembler) timeOfIgnored(line *unwrappedLine, shape *lineShape) timestamp {
+	own := shape.at.ifPlausible()
+	if !own.hasDate() {
+		own = timestamp{} // a relative time needs the earlier lines of its stream
+	}
+
+	st := stream{piece: &piece{}}
+	st.key = pieceKey{file: a.root.key.file, host: string(line.stream)}
+	st.clock.wall = a.statedDate
+	return a.applyZone(&st, st.clock.resolve(own, line.at.ifPlausible()))
 }
 
 // unfamiliar returns the unfamiliar writers that were ignored although rules match their errors, sorted by name.
@@ -50,12 +89,16 @@ func (ws *writerSet) unfamiliar() []diagnosis.UnfamiliarWriter {
 		u := byName[w.label()] // the same tag may appear on several hosts
 		u.Name = w.label()
 		u.Errors += w.failures.all
-		u.MayBeZiti = u.MayBeZiti || w.failures.ofSDK >= minSDKFailures || w.failures.hasSharedCrash
+		u.Suspect = append(u.Suspect, w.failures.suspect...)
+		u.MayBeZiti = len(u.Suspect) > 0
 		byName[u.Name] = u
 	}
 
 	var list []diagnosis.UnfamiliarWriter
 	for _, u := range byName {
+		slices.SortFunc(u.Suspect, func(a, b diagnosis.SuspectPeriod) int {
+			return cmp.Or(a.From.Compare(b.From), a.To.Compare(b.To))
+		})
 		list = append(list, u)
 	}
 	slices.SortFunc(list, func(a, b diagnosis.UnfamiliarWriter) int { return cmp.Compare(a.Name, b.Name) })

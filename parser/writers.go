@@ -271,7 +271,7 @@ func (a *recordAssembler) ignores(w *writer, line *unwrappedLine, shape *lineSha
 		w.keepWanted(line, shape, info)
 	default:
 		a.ignore(w, line, shape, info)
-		w.noteIgnoredFailure(sign, line.payload)
+		a.noteIgnoredFailure(w, sign, line, shape)
 		return true
 	}
 	w.hasRecords = w.hasRecords || shape.kind > kindBlank

@@ -1,6 +1,9 @@
 package diagnosis
 
-import "slices"
+import (
+	"slices"
+	"time"
+)
 
 // LineSet is a set of line numbers, with one bit for each.
 type LineSet []uint64
@@ -33,7 +36,12 @@ type UnfamiliarWriter struct {
 	Errors int    `json:"errors"` // the warnings, errors and crashes that rules match
 	// MayBeZiti is set if it repeats an error of the Go SDK, or crashed in a library that OpenZiti uses.
 	MayBeZiti bool `json:"may_be_openziti"`
+
+	Suspect []SuspectPeriod `json:"-"` // the periods that are the reason for MayBeZiti
 }
+
+// A SuspectPeriod is a time in which an ignored program failed as OpenZiti does. It is zero if the lines have no date.
+type SuspectPeriod struct{ From, To time.Time }
 
 // HasPossibleZitiWriter reports whether an ignored program may be, or embed, an OpenZiti program.
 func (s *Source) HasPossibleZitiWriter() bool {

@@ -19,6 +19,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	history := sess.buildHistory()
 	history.Plan.Annotate(all)
 	addFormerNames(history, all)
+	sess.clearWritersOutsideRange(all, history)
 	unknown := withClockOffsets(sess.unknown.Groups(history.NodeOf), history)
 
 	res := &diagnosis.Result{

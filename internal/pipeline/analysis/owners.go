@@ -2,9 +2,12 @@ package analysis
 
 import (
 	"slices"
+	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/model/history"
 	"zlog/parser"
 )
 
@@ -50,4 +53,26 @@ func (a *Analyzer) mayBeFromApplication(e diagnosis.Evidence) bool {
 		return n.Name == e.Node && n.Kind != diagnosis.Controller && n.Kind != diagnosis.Router &&
 			n.Kind != diagnosis.Tunneler
 	})
+}
+
+// clearWritersOutsideRange stops suspecting the ignored programs that failed only outside the requested time range.
+func (sess *Session) clearWritersOutsideRange(sources []diagnosis.Source, h *history.History) {
+	for i := range sources {
+		s := &sources[i]
+		var offset time.Duration // known only if the program shares the clock of one node
+		if len(s.Unfamiliar) > 0 && len(s.Streams) == 1 {
+			offset = h.OffsetOf(s.Name, s.Streams[0].ID)
+		}
+
+		isOutside := func(p diagnosis.SuspectPeriod) bool {
+			isEarlier := p.To.Add(-offset).Before(sess.from)
+			isLater := !sess.to.IsZero() && p.From.Add(-offset).After(sess.to)
+			return !p.From.IsZero() && (isEarlier || isLater)
+		}
+		for j, w := range s.Unfamiliar {
+			if len(w.Suspect) > 0 {
+				s.Unfamiliar[j].MayBeZiti = !generic.Every(w.Suspect, isOutside)
+			}
+		}
+	}
 }
