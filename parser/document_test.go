@@ -89,6 +89,43 @@ func TestReshape_ListsOfRecords(t *testing.T) {
 	}
 }
 
+func TestReshape_SpacingAndLengthDoNotMatter(t *testing.T) {
+	record := quoteJSON(`{"level":"error","msg":"inside","time":"2026-11-22T19:34:25.178Z"}`)
+	tests := []struct{ name, start, element, end string }{ // ~ stands for optional whitespace
+		{"Elasticsearch", `{~"hits"~:~{~"hits"~:~[~`, `{~"_source"~:~{~"message"~:~` + record + `~}~}`, `~]~}~}`},
+		{"CloudWatch", `{~"events"~:~[~`, `{~"message"~:~` + record + `~}`, `~]~}`},
+		{"Loki", `{~"values"~:~[~`, `[~"1795375929476000000"~,~` + record + `~]`, `~]~}`},
+		{"texts", `{~"lines"~:~[~`, record, `~]~}`},
+		{"array", `[~`, `{~"message"~:~` + record + `~}`, `~]`},
+	}
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			for _, n := range []int{2, 2 * headBytes / len(record)} {
+				text := test.start + strings.Repeat(test.element+"~,~", n-1) + test.element + test.end
+				for _, space := range []string{"", " ", "\t "} {
+					if all, _ := readText(t, strings.ReplaceAll(text, "~", space), Options{}); len(all) != n {
+						t.Errorf("with %q: read %d of %d records", space, len(all), n)
+					}
+				}
+			}
+		})
+	}
+}
+
+func TestReshape_UnsplitListIsUnparsed(t *testing.T) {
+	element := `{"message": ` + quoteJSON(`{"level":"info","msg":"inside","time":"2026-11-22T19:34:25.178Z"}`) + `}`
+	list := `"events": [` + strings.Repeat(element+", ", 200) + element + `]}`
+	for name, text := range map[string]string{
+		"truncated":     "{" + list[:len(list)-20],
+		"late":          `{"token": "` + strings.Repeat("x", headBytes) + `", ` + list,
+		"a second page": `{"events": []}` + "\n{" + list,
+	} {
+		if _, summary := readText(t, text, Options{}); summary.Events != 0 || summary.Unparsed == 0 {
+			t.Errorf("%s: %d records, %d unparsed lines", name, summary.Events, summary.Unparsed)
+		}
+	}
+}
+
 // A warning inside a document must pass the filter, even if the document has its own level or unusual escapes. Other
 // records are only counted.
 func TestDocument_WarningPassesFilter(t *testing.T) {

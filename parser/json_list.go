@@ -7,7 +7,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
+	"time"
 
 	"zlog/internal/base/textutil"
 
@@ -34,16 +36,11 @@ func isJSONList(head []byte) bool {
 	line, _, ended := bytes.Cut(text, []byte("\n"))
 	switch {
 	case text[0] == '[':
-		inner = bytes.TrimLeft(inner, "\n \t\r")
-		return bytes.HasPrefix(inner, []byte(`{"`)) || bytes.HasPrefix(inner, []byte("{\n")) ||
-			bytes.HasPrefix(inner, []byte("{\r")) ||
-			bytes.HasPrefix(inner, []byte(`"{\"`))
-	case bytes.HasPrefix(inner, []byte("\n")),
-		bytes.Contains(line, []byte(`"}{"`)),
-		bytes.Contains(line, []byte(`"} {"`)):
+		return topLevelList().Match(text)
+	case bytes.HasPrefix(inner, []byte("\n")), adjacentObjects().Match(line):
 		return true
 	case ended || len(head) < headBytes:
-		if !bytes.Contains(line, []byte(`":[`)) && !bytes.Contains(line, []byte(`": [`)) {
+		if !bytes.Contains(line, []byte("[")) {
 			return false // the object contains no array
 		}
 
@@ -52,8 +49,32 @@ func isJSONList(head []byte) bool {
 		var w unwrappedLine
 		return !u.unwrapDocument(bytes.TrimRight(line, "\r"), &w) && u.sawRecordList
 	}
-	return bytes.Contains(line, []byte(`:[{"`)) || bytes.Contains(line, []byte(`:[["`))
+	return nestedList().Match(line)
 }
+
+// isUnsplitList reports whether a line from which a wrapper of kind k took one record is a list of records. Such a list
+// is truncated, or starts too late for isJSONList. Its first record must not pass for all of them.
+func isUnsplitList(line []byte, k wrapperKind) bool {
+	ignoresRest := k == wrapPrefix || k == wrapQuoted
+	return ignoresRest && line[0] == '{' && nestedList().Match(line)
+}
+
+// addUnsplitList counts a line for which isUnsplitList holds, and tells the user how to convert it.
+func (a *recordAssembler) addUnsplitList() {
+	const loss = "a JSON list of records was not read; convert it to one record per line with jq -c"
+	a.source.Unparsed++
+	if !slices.Contains(a.source.Lost, loss) {
+		a.recordLoss(time.Time{}, time.Time{}, loss)
+	}
+}
+
+// These patterns allow whitespace wherever JSON does. The elements of a list are objects, quoted objects or, in Loki's
+// responses, arrays.
+var (
+	topLevelList    = textutil.LazyRegexp(`^\[\s*(?:\{\s*["\r\n]|"\{ *\\")`)
+	nestedList      = textutil.LazyRegexp(`"\s*:\s*\[\s*(?:[{\[]\s*)+"|"\s*:\s*\[\s*"\{ *\\"`)
+	adjacentObjects = textutil.LazyRegexp(`"\s*\}\s*\{\s*"`)
+)
 
 // trailingObjectStart matches a multi-line object that starts at the end of a message, as when a CLI prints a server's
 // response:
