@@ -1,6 +1,7 @@
 # The programs whose commands are recognized in a terminal session. The first entry that matches counts.
 #
 #   command  matches the start of a command line, after the prompt and sudo
+#   launches it runs the command in its arguments, which counts instead unless `failure` matches
 #   program  identifies, in rules, the program that writes the output; absent if it relays the words of others
 #   reads    the output is a log or a running process's, which another run does not supersede
 #   shows    the command only displays something, so its success says nothing about the network
@@ -9,6 +10,9 @@
 #   same     rewrites the words of a command, so that two ways to do one thing count as the same command
 #   success  matches a line by which the command reports that it has done its job
 #   failure  matches a line by which it reports a failure, if that does not begin with "error:"
+- command: '(?:sudo|su|runuser|nsenter|(?:ba)?sh) -|(?:ssh|doas|env|time|timeout) |(?:docker|podman|nerdctl|kubectl|oc|k|k3s|microk8s|lxc)\b.* exec '
+  launches: true
+  failure: '^(?:ssh|nsenter): |^sudo: .*(?:password|not found)|^Error (?:from server|response from daemon)|^(?i:error): (?:unable to upgrade connection|Internal error occurred|You must be logged in|no container with|can only create exec)|^service "\S+" is not running'
 - command: 'ziti (?:edge quickstart|(?:controller|router) run|run|tunnel|edge (?:tunnel|router run))\b|ziti-edge-tunnel run'
   reads: true
 - command: 'kubectl (?:.* )?(?:logs|exec)\b'
@@ -16,10 +20,12 @@
 - command: 'ziti (?:(?:edge|fabric) (?:list|show|inspect|policy-advisor|validate)|agent (?:cluster )?list|agent stack)\b'
   program: cli
   shows: true
-- command: 'ziti (?:(?:agent|ops|fabric) (?:cluster|raft) (?:add|join|remove|transfer|init|restore)|agent controller (?:init|snapshot-db))'
+- command: 'ziti (?:agent|ops|fabric)(?: -\S+[ =]\S+)* (?:cluster|raft|controller|c)(?: -\S+[ =]\S+)* (?:add|join|remove|transfer|init|restore|snapshot-db)'
   program: cli
   labels: true
-  same: {'^(ziti agent \w+ init)(?: .*)?$': '$1'} # without the password
+  same:
+    '^(ziti agent \w+ init)(?: .*)?$': '$1' # without the password
+    '^ziti agent c ': 'ziti agent controller '
   success: '^success(?:,|$)|^/\S+$'
   failure: '^cluster add failed: |^timeout waiting for message reply'
 - command: 'ziti (?:(?:edge|fabric|pki|agent|create|ops) [a-z]|login\b)'

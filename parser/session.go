@@ -1,7 +1,6 @@
 package parser
 
 import (
-	"bytes"
 	_ "embed"
 	"regexp"
 	"slices"
@@ -40,7 +39,7 @@ type commandKind struct {
 	Command, Program    string
 	Success, Failure    string
 	Reads, Shows, Exact bool
-	Labels              bool
+	Labels, Launches    bool
 	Same                map[string]string
 
 	command, success, failure *regexp.Regexp
@@ -62,65 +61,46 @@ var commandKinds = sync.OnceValue(func() (list []*commandKind) {
 	return list
 })
 
-var (
-	// prompt matches a shell's prompt, whatever follows it:
-	//
-	//	$    ❯    ops@bastion:~/pki$    [root@ctrl1 ~]#    ops@mac pki %    PS C:\Users\ops>
-	prompt = textutil.LazyRegexp(
-		`^(?:\(\S+\) )?(?:\$|(?:\S+ )?❯|\[?[\w.-]+@[\w.-]+(?:[: ]\S*)? ?[$#%]|PS [A-Z/][^>]*>)(?: +|$)`)
-	// commandPrefix matches what may precede a known program: a prompt that could also be a comment or a quotation,
-	// variables, sudo and a directory.
-	commandPrefix = textutil.LazyRegexp(`^(?:\S*[$#%>] +)?(?:sudo (?:-E )?|[A-Z_]+=\S* )*(?:\.?/(?:[\w.-]+/)*)?`)
-	// sentence matches a message that only starts like a command:
-	//
-	//	ziti edge login failed: EOF
-	//	ziti edge router is not available
-	sentence     = textutil.LazyRegexp(`: |^[a-z -]+ (?:is|are|was|has|does|cannot) `)
-	commandError = textutil.LazyRegexp(`^(?:(?i:error)(?: from server[^:]*)?:|\[ERROR\])`)
-)
+var commandError = textutil.LazyRegexp(`^(?:(?i:error)(?: from server[^:]*)?:|\[ERROR\])`)
 
 // terminalSession is the state of a source that was pasted from a terminal.
 type terminalSession struct {
 	commands []Command
 	kind     *commandKind // of the last command; nil unless its output is understood
-	text     string       // the last command line so far
+	launcher *commandKind // of the program that runs the last command, if any
+	chained  []invocation // the commands that follow the last one on its command line
 	pod      podRef       // the pod that the last command names
 	until    int          // the last line that can be the last command's output
-	open     bool         // the command line ends with a backslash
+
+	// These describe the last command line.
+	text   string // with its continuation lines so far
+	line   int
+	indent int
+	open   bool // it continues on the next line
 }
 
 // owns reports whether a line is output of a known command.
 func (s *terminalSession) owns(line int) bool { return s.kind != nil && line <= s.until }
 
-// parseCommandLine returns the command on a line and its kind, which is nil for other programs. prompted reports
-// whether the line has a prompt.
-func parseCommandLine(p []byte) (text string, kind *commandKind, prompted bool) {
-	head := p[:min(len(p), 120)]
-	if !bytes.ContainsAny(head, "$#%>❯") && !mentionsZiti(head) && !bytes.Contains(head, []byte("helm ")) &&
-		!bytes.Contains(head, []byte("kubectl ")) {
-		return "", nil, false
+// trimIndent removes from a command's output the indentation that it shares with the command line.
+func (s *terminalSession) trimIndent(p []byte, line int) []byte {
+	if s.indent == 0 || !s.owns(line) || startsCommand(p) {
+		return p
 	}
-
-	n := len(prompt().Find(head))
-	p = p[n:min(len(p), maxCommandBytes)]
-	text = strings.Replace(string(p[len(commandPrefix().Find(p)):]), ".exe ", " ", 1)
-
-	for _, k := range commandKinds() {
-		if k.command.MatchString(text) {
-			return text, k, n > 0
-		}
-	}
-	return text, nil, n > 0
+	return p[min(s.indent, indentOf(p)):]
 }
 
 // addCommandLine counts p and reports true if it is a command line, part of one, or a bare prompt.
 func (a *recordAssembler) addCommandLine(p []byte, info *lineInfo) bool {
 	s := &a.session
 	if s.open {
-		s.text = s.text[:min(len(s.text)-1, maxCommandBytes)] + " " + string(p)
+		s.text = joinCommandLines(s.text, p)
+		if s.kind != nil { // the longer line replaces it
+			s.commands = s.commands[:len(s.commands)-1]
+		}
 	} else {
-		text, kind, prompted := parseCommandLine(p)
-		if !prompted && (kind == nil || sentence().MatchString(text)) {
+		isQuotedByOutput := s.owns(info.line) && indentOf(p) > s.indent // as in a command's usage
+		if isQuotedByOutput || !startsCommand(p) {
 			return false
 		}
 
@@ -133,25 +113,32 @@ func (a *recordAssembler) addCommandLine(p []byte, info *lineInfo) bool {
 			c.Succeeded = true
 		}
 
-		s.kind = nil
-		s.text = text
-		if kind != nil && !kind.Reads && len(s.commands) < maxCommands {
-			s.kind = kind
-			a.source.Session = true
-			s.commands = append(s.commands, Command{Line: info.line})
-		}
+		s.text, _ = cutPrompt(p)
+		s.line = info.line
+		s.indent = indentOf(p)
 	}
 
-	s.open = strings.HasSuffix(s.text, `\`)
-	s.until = info.line + maxCommandOutput
-	if c := s.current(info.line); c != nil {
-		c.Name = s.kind.name(s.text)
-		c.End = info.line
-		s.pod = podOfCommand(s.text)
-	}
-
+	s.open = continuation().MatchString(s.text)
+	s.start(findInvocations(s.text), s.line, info.line)
+	a.source.Session = len(s.commands) > 0
 	a.source.Continuation++
 	return true
+}
+
+// start makes the first command of chain, if any, the owner of the lines after end.
+func (s *terminalSession) start(chain []invocation, line, end int) {
+	s.kind = nil
+	if len(chain) == 0 || chain[0].kind.Reads || len(s.commands) == maxCommands {
+		return
+	}
+
+	first := chain[0]
+	s.kind = first.kind
+	s.launcher = first.launcher
+	s.chained = chain[1:]
+	s.pod = podOfCommand(strings.Join(first.words, " "))
+	s.until = end + maxCommandOutput
+	s.commands = append(s.commands, Command{Name: first.kind.name(first.words), Line: line, End: end})
 }
 
 // current returns the command that a line is output of, or nil.
@@ -178,6 +165,17 @@ func (s *terminalSession) addOutput(p []byte, line int) bool {
 		return false
 	}
 
+	// A command that is labeled prints one line if it succeeds, so further output is the next command's.
+	if c.Succeeded && s.kind.Labels && len(s.chained) > 0 && s.chained[0].kind.Labels {
+		s.start(s.chained, c.End, c.End)
+		return s.addOutput(p, line)
+	}
+	if s.launcher != nil && s.launcher.failure.Match(p) { // such an error says nothing about the command
+		c.Answered = c.Succeeded || c.Failed
+		s.kind = nil
+		return false
+	}
+
 	c.End = line
 	c.Answered = true
 	c.Failed = c.Failed || s.kind.isError(p)
@@ -198,19 +196,20 @@ func (k *commandKind) isError(p []byte) bool {
 
 // name returns the words of a command line without its redirections and options, except for the namespace. A command
 // whose options select what it displays or acts on keeps them all.
-func (k *commandKind) name(text string) string {
+func (k *commandKind) name(all []string) string {
 	if k.Shows || k.Exact {
-		return strings.Join(strings.Fields(text), " ")
+		return strings.Join(all, " ")
 	}
 
 	var words []string
 	isOptionValue := false
-	for word := range strings.FieldsSeq(text) {
-		if strings.IndexByte("|>;&", word[0]) >= 0 {
+	for _, word := range all {
+		if word[0] == '>' || strings.HasPrefix(word, "2>") {
 			break
 		}
-		if word[0] != '-' && word != `\` && !isOptionValue {
-			words = append(words, word)
+		isUnknown := k.Labels && strings.Contains(word, "$") // rules would take a variable for its value
+		if word[0] != '-' && !isOptionValue && !isUnknown {
+			words = append(words, strings.Trim(word, `"'`))
 		}
 		isOptionValue = word[0] == '-' && !strings.Contains(word, "=") && !slices.Contains(transparentOptions, word)
 	}

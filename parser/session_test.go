@@ -1,0 +1,82 @@
+package parser
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+// outcomesOf returns the name and the outcome of each command in a terminal session.
+func outcomesOf(t *testing.T, session string) string {
+	t.Helper()
+	var outcomes []string
+	readText(t, session, Options{Commands: func(_ string, commands []Command) {
+		for _, c := range commands {
+			outcomes = append(outcomes, fmt.Sprintf("%s: failed=%v succeeded=%v", c.Name, c.Failed, c.Succeeded))
+		}
+	}})
+	return strings.Join(outcomes, "\n")
+}
+
+const timedOut = "timeout waiting for message reply: context deadline exceeded\n"
+
+func TestSession_FindsCommandBehindPromptAndLauncher(t *testing.T) {
+	const command = "ziti agent cluster remove ctrl3"
+	prompts := []string{
+		"", "$ ", "# ", "    ", "    $ ", "ops@ctrl1:~$ ", "[root@ctrl1 ~]# ", "ops@ctrl1 ~> ", "ops@ctrl1 ~/pki (main) [1]> ",
+		"➜  ~ ", "➜  pki git:(main) ✗ ", "/ # ", "~ $ ", "ctrl1:~ # ", "ops@ctrl1:~> ", "bash-5.1$ ", `PS C:\Users\ops> `,
+	}
+	forms := []string{
+		command,
+		"sudo -u ziti /opt/openziti/bin/" + command + " 2>&1 | tee out",
+		"ssh ops@ctrl1 " + command,
+		"ssh -t ctrl1 'cd /tmp && sudo " + command + "'",
+		"sudo docker exec -it ziti " + command,
+		"kubectl -n ziti exec ctrl-0 -- \\\n>   " + command,
+		"ziti agent cluster -i ctrl1 remove 'ctrl3'",
+	}
+	for _, prompt := range prompts {
+		indent := prompt[:indentOf([]byte(prompt))]
+		for _, form := range forms {
+			session := prompt + form + "\n" + indent + timedOut + prompt + form + "\n" + indent + "success\n"
+			want := command + ": failed=true succeeded=false\n" + command + ": failed=false succeeded=true"
+			if got := outcomesOf(t, session); got != want {
+				t.Errorf("%s\ngot %q", session, got)
+			}
+		}
+	}
+}
+
+func TestSession_CommandThatDidNotRun(t *testing.T) {
+	for _, session := range []string{
+		"$ history | grep ziti agent cluster add\n",
+		"$ ssh ctrl1 grep 'ziti agent cluster add' notes\n",
+		"$ echo ziti agent cluster add\n",
+		"please run ziti agent cluster add\n",
+		"Usage:\n  ziti agent cluster add <addr> [flags]\n",
+		"$ kubectl exec ctrl-0 -- cat ziti.log\n",
+	} {
+		if got := outcomesOf(t, session); got != "" {
+			t.Errorf("%s\ngot %q", session, got)
+		}
+	}
+}
+
+func TestSession_ChainedCommandsHaveTheirOwnOutput(t *testing.T) {
+	got := outcomesOf(t, "$ ziti agent cluster remove \"${ID:?the listed ID}\" &&\n> ziti agent \\\n> c init admin plumtart x\n"+
+		"success, removed ctrl3 from cluster\n"+timedOut)
+
+	want := "ziti agent cluster remove: failed=false succeeded=true\nziti agent controller init: failed=true succeeded=false"
+	if got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}
+
+func TestSession_LaunchersErrorIsNoOutcome(t *testing.T) {
+	got := outcomesOf(t, "$ kubectl exec ctrl-0 -- ziti agent cluster remove a\n"+
+		"error: unable to upgrade connection: container not found\n$\n")
+
+	if want := "ziti agent cluster remove a: failed=false succeeded=false"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
