@@ -186,7 +186,6 @@ func TestBundleVerify_AcceptsRepackedBundles(t *testing.T) {
 // TestBundleVerify_RejectsMalformedArchives: none is taken for a bundle, nothing is written, and memory stays bounded.
 func TestBundleVerify_RejectsMalformedArchives(t *testing.T) {
 	t.Parallel()
-	testscope.SkipUnlessExhaustive(t)
 	archive := func(heads ...tar.Header) []byte {
 		var b bytes.Buffer
 		z := gzip.NewWriter(&b)

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/base/testscope"
 	"zlog/internal/share/redact"
 )
 
@@ -37,7 +36,6 @@ func writeOverlongLine(t *testing.T) (dir string, size int) {
 
 func TestSharing_OverlongLineIsOmitted(t *testing.T) {
 	t.Parallel()
-	testscope.SkipUnlessExhaustive(t)
 	dir, size := writeOverlongLine(t)
 	note := redact.LongLineNotice(size)
 	t.Run("redact", func(t *testing.T) {

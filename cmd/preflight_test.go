@@ -7,14 +7,12 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/base/testscope"
 	"zlog/internal/pipeline/preflight"
 )
 
 // In every case, each node leads, bootstrapped the cluster, or holds data that no other log shows to exist elsewhere.
 func TestPreflight_NeverAdvisesResettingTheOnlyCopy(t *testing.T) {
 	t.Parallel()
-	testscope.SkipUnlessExhaustive(t)
 	waiting := map[string]string{
 		"member-rebuilt": "controller-03", "never-joined-v2.0.3": "kyiv", "never-joined-v2.1.0-pre2": "quito",
 	}

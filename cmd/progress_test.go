@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"zlog/internal/base/progress"
-	"zlog/internal/base/testscope"
 )
 
 func TestProgressMeter_NeverStandsStill(t *testing.T) {
@@ -53,7 +52,6 @@ func (c interruptingContext) Err() error {
 
 func TestSharing_InterruptInAnyPhaseLeavesNothing(t *testing.T) {
 	t.Parallel()
-	testscope.SkipUnlessExhaustiveOrRace(t)
 	common := []string{"finding private values", "redacting the report"}
 	for command, phases := range map[string][]string{
 		"redact": {"analyzing logs", "finding private values", "redacting logs"},

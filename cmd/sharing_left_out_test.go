@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -22,7 +21,6 @@ func quietTunnelerLog() string {
 
 func TestSharing_LeavesOutUnknownFiles(t *testing.T) {
 	t.Parallel()
-	testscope.SkipUnlessExhaustive(t)
 	const message = "listen tcp 0.0.0.0:1280: bind: address already in use"
 	dir := sharingFixture{files: map[string]string{
 		"tunnel.log":    quietTunnelerLog(),

@@ -112,7 +112,6 @@ func TestSharing_NoWordOfANameInAnyOutput(t *testing.T) {
 
 func TestBundle_ListsKeptNodeNames(t *testing.T) {
 	t.Parallel()
-	testscope.SkipUnlessExhaustive(t)
 	dir := failingDials(&nameGenerator{Rand: rand.New(rand.NewPCG(1, 1))}, 0).write(t)
 	for level, want := range map[string]bool{"standard": true, "strict": false} {
 		_, errOut, _ := zlog(t, "", "bundle", dir, "-o", "-", "--level", level)

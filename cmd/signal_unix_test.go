@@ -11,13 +11,11 @@ import (
 	"syscall"
 	"testing"
 
-	"zlog/internal/base/testscope"
 	"zlog/internal/pipeline/builtin"
 )
 
 // TestMCP_RemovesSnapshot needs real signals and a real standard output, so it runs itself again as the server.
 func TestMCP_RemovesSnapshot(t *testing.T) {
-	testscope.SkipUnlessExhaustiveOrRace(t)
 	const serve = "ZLOG_TEST_SERVE"
 	if logs := os.Getenv(serve); logs != "" {
 		pack := builtin.Cached(os.DirFS(".."), os.Getenv("XDG_CACHE_HOME"))

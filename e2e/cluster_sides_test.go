@@ -111,7 +111,6 @@ var composeVariable = regexp.MustCompile(`MY_COMPOSE\w*`)
 // The reader runs a plan and the recipe to which it refers in one shell.
 func TestSides_VariableMeansOneControllerInPlanAndRecipe(t *testing.T) {
 	t.Parallel()
-	testscope.SkipUnlessExhaustive(t)
 	const logs = "testdata/logs/cluster-id-mismatch-v2.0.3"
 
 	for _, st := range zlogtest.Diagnose(t, "", logs, "--installation", "docker").Diagnoses[0].Remediation {

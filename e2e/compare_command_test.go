@@ -14,7 +14,6 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
-	"zlog/internal/base/testscope"
 )
 
 const listStandIn = "e2e/testdata/list-stand-in"
@@ -267,7 +266,6 @@ func TestCompareClusters_SavesEveryPageOfEveryKind(t *testing.T) {
 
 func TestCompareClusters_FailedListNeverLooksEmpty(t *testing.T) {
 	t.Parallel()
-	testscope.SkipUnlessExhaustive(t)
 	for fault, want := range map[string]string{
 		`echo 'error: 401 Unauthorized' >&2; exit 1`: "401 Unauthorized",
 		`exit 0`:                              "empty",

@@ -152,7 +152,6 @@ func diagnoseWithInserted(t *testing.T, dir, more string) *diagnosis.Result {
 
 func TestHostile_FilesAreRejectedOrBounded(t *testing.T) {
 	t.Parallel()
-	testscope.SkipUnlessExhaustive(t)
 	dir := t.TempDir()
 	at := func(name string) string { return filepath.Join(dir, name) }
 	if err := os.WriteFile(at("good.log"), []byte(infoLine), 0o600); err != nil {
@@ -188,7 +187,6 @@ func TestHostile_FilesAreRejectedOrBounded(t *testing.T) {
 
 func TestHostile_RuleFilesAreRejected(t *testing.T) {
 	t.Parallel()
-	testscope.SkipUnlessExhaustive(t)
 	dir := t.TempDir()
 	sig := func(id, more string) string {
 		return fmt.Sprintf("  - id: %s\n    title: x\n    severity: info\n    when:\n      - {msg: %q%s}\n", id, id+" is a long enough text", more)

@@ -80,7 +80,6 @@ func TestSecurity_StoreIsOpenedInOnePlace(t *testing.T) {
 
 // The test detects requests with a proxy, which net/http uses for every remote host.
 func TestSecurity_NoConnectionWithoutFrom(t *testing.T) {
-	testscope.SkipUnlessExhaustive(t)
 	dialed := make(chan string, 100)
 	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		dialed <- r.Host

@@ -104,7 +104,6 @@ func checkOneVariablePerValue(t *testing.T, name string, steps []diagnosis.Step)
 
 func TestPackProcedures_OneVariablePerValue(t *testing.T) {
 	t.Parallel()
-	testscope.SkipUnlessExhaustive(t)
 	for _, p := range packStepLists(zlogtest.Rules(t)) {
 		if slices.ContainsFunc(p.steps, func(st rules.RemediationStep) bool { return st.Recipe != "" }) {
 			checkOneVariablePerValue(t, p.id, p.expand(zlogtest.Rules(t), noneSet))

@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
-	"zlog/internal/base/testscope"
 )
 
 // commandOption matches a shell's -c option, alone or combined with others as in -ec.
@@ -43,7 +42,6 @@ func hasValueInNestedScript(t *testing.T, command string) bool {
 // user's unexported variables. Values must be passed as arguments instead.
 func TestPackCommands_PassValuesToNestedShellAsArguments(t *testing.T) {
 	t.Parallel()
-	testscope.SkipUnlessExhaustive(t)
 	pack := zlogtest.Rules(t)
 	installations := posixInstallations(pack, plainValue)
 	seen, checked := map[[2]string]bool{}, map[[2]string]bool{}

@@ -244,7 +244,6 @@ func TestPackProcedures_KeepTheirPurposeInEveryVersion(t *testing.T) {
 // Every recipe is complete for every version and installation of a controller, or is known to be withheld.
 func TestPackProcedures_CompleteOrWithheld(t *testing.T) {
 	t.Parallel()
-	testscope.SkipUnlessExhaustive(t)
 	pack := zlogtest.Rules(t)
 	withheld := map[string]bool{"kubernetes preflight-provide-files": true}
 	for _, typ := range []string{"package", "docker", "kubernetes"} {

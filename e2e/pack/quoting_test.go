@@ -107,7 +107,6 @@ func checkInertEverywhere(t *testing.T, pack *rules.Set, script, hostile string)
 
 func TestActions_KeepHostileValuesInert(t *testing.T) {
 	t.Parallel()
-	testscope.SkipUnlessExhaustive(t)
 	pack := zlogtest.Rules(t)
 	for _, a := range pack.Actions() {
 		for _, first := range []string{" {x}", " ziti-edge-tunnel", " ziti-router", " ziti-controller"} {
@@ -115,7 +114,7 @@ func TestActions_KeepHostileValuesInert(t *testing.T) {
 				continue
 			}
 			call := "@" + a.Name + first + strings.Repeat(" {x}", len(a.Args)-1)
-			for _, hostile := range hostileValues {
+			for _, hostile := range testscope.Sample(t, hostileValues, 3) {
 				script := fill.Command(call, func(string) string { return hostile })
 				checkInertEverywhere(t, pack, script, hostile)
 			}
@@ -140,7 +139,6 @@ func TestPackCommands_KeepHostileValuesInert(t *testing.T) {
 // PowerShell would expand "${NAME:?}" to nothing and run the command. After a backslash, it would run half of it.
 func TestPackCommands_HaveNoPOSIXSyntaxOnWindows(t *testing.T) {
 	t.Parallel()
-	testscope.SkipUnlessExhaustive(t)
 	pack := zlogtest.Rules(t)
 	windows, _ := pack.InstallationDetector().ByID("windows")
 	for _, c := range unsetCommands(t) {
@@ -152,11 +150,10 @@ func TestPackCommands_HaveNoPOSIXSyntaxOnWindows(t *testing.T) {
 
 func TestActions_OmitHostileContainerNames(t *testing.T) {
 	t.Parallel()
-	testscope.SkipUnlessExhaustive(t)
 	pack := zlogtest.Rules(t)
 	for _, a := range pack.Actions() {
 		call := "@" + a.Name + strings.Repeat(" ziti-router", len(a.Args))
-		for _, hostile := range hostileValues {
+		for _, hostile := range testscope.Sample(t, hostileValues, 3) {
 			for name, in := range posixInstallations(pack, hostile+"-7d9c6bb5f4-x2x9k") {
 				if got, _ := in.Command(call, "v1.6.8"); strings.Contains(got, payload) {
 					t.Errorf("%s, %s: %s", a.Name, name, got)

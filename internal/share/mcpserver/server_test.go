@@ -11,7 +11,6 @@ import (
 
 	"github.com/modelcontextprotocol/go-sdk/mcp"
 
-	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/analysis"
 	"zlog/internal/pipeline/builtin"
@@ -64,7 +63,6 @@ func TestServe_CancellationReachesRunningWork(t *testing.T) {
 }
 
 func TestDiagnose_LogThatDisappearedIsNotHealthy(t *testing.T) {
-	testscope.SkipUnlessExhaustiveOrRace(t)
 	set, err := builtin.Load(os.DirFS("../../.."), nil)
 	if err != nil {
 		t.Fatal(err)

@@ -6,13 +6,10 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-
-	"zlog/internal/base/testscope"
 )
 
 // A value must be found at any depth, and a result cached for deep nesting must not be reused for shallow nesting.
 func TestRedact_DeeplyNestedValues(t *testing.T) {
-	testscope.SkipUnlessExhaustive(t)
 	quoted := func(s string) string {
 		b, err := json.Marshal(s)
 		if err != nil {
