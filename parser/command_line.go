@@ -109,6 +109,10 @@ func joinCommandLines(text string, next []byte) string {
 
 // splitCommands returns the words of each command in a list or a pipeline. The result is never empty.
 func splitCommands(text string) [][]string {
+	if !strings.ContainsAny(text, `'"$;&|}\`) { // the pattern is slow, and most lines are no commands
+		return [][]string{strings.Fields(text)}
+	}
+
 	commands := [][]string{nil}
 	for _, token := range shellToken().FindAllString(text, -1) {
 		last := len(commands) - 1

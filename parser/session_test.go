@@ -2,6 +2,7 @@ package parser
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -78,5 +79,13 @@ func TestSession_LaunchersErrorIsNoOutcome(t *testing.T) {
 
 	if want := "ziti agent cluster remove a: failed=false succeeded=false"; got != want {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestSplitCommands_PlainTextSplitsLikeAnyOther(t *testing.T) {
+	for _, text := range []string{"", "ziti  agent\tlist > out", " a=1 (b) {c "} {
+		if got, want := splitCommands(text)[0], splitCommands(text + ";")[0]; !slices.Equal(got, want) {
+			t.Errorf("%q: got %q, want %q", text, got, want)
+		}
 	}
 }
