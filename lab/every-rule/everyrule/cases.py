@@ -14,6 +14,8 @@ from .logs import Log, Program, programs
 from .pack import is_excused, is_finding, program_of
 from .pasted import Source, pastes_of, source_of
 
+DATA_CLAIMS = {"no-data", "wrong-data", "doubtful-data", "separate-data"}
+
 
 class NoAnswer(Exception):
     pass
@@ -129,7 +131,8 @@ class Case:
     def is_lasting(self):
         """Whether the leading rule declares damage that a restart does not repair."""
         name = self.failing.lead["id"]
-        return "corrupt" in name or any(rules.get(name, {}).get("needs-repair") for rules in self.pack.values())
+        named = [rules[name] for rules in self.pack.values() if name in rules]
+        return "corrupt" in name or any(rule.get("needs-repair") or rule.get("claim") in DATA_CLAIMS for rule in named)
 
 
 def build_cases(args, pack, directory):
