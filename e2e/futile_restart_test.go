@@ -125,6 +125,11 @@ var generatedOutages = map[string]func(outagePlan) string{
 	},
 }
 
+// restartsAt returns the entries of a tunneler's restart at the start of a minute.
+func restartsAt(minute string) string {
+	return ", " + minute + " tunneler-stops, " + minute + ":01 tunneler-launches"
+}
+
 // listCauses returns the status, the start and the cause of each incident in some logs.
 func listCauses(t *testing.T, logs string) (all []string) {
 	t.Helper()
@@ -194,6 +199,17 @@ func TestOutage_KeepsItsCause(t *testing.T) {
 		"an identity is off": {workingClient + ", 09:00 identity-off er1 wiki", "ongoing 09:00 identity-turned-off"},
 		"an identity was off": {workingClient + ", 09:00 identity-off er1 wiki, 09:20 file-connected anna" +
 			", 09:20 intercepts wiki" + goesOn, resolved + "identity-turned-off"},
+		"an identity stays off through a restart": {workingClient + ", 09:00 identity-off er1 wiki" + restartsAt("09:04") +
+			", 09:04:02 identity-is-off anna, 09:20 tunneler-runs", "ongoing 09:00 identity-turned-off"},
+		"an identity was off through a restart": {workingClient + ", 09:00 identity-off er1 wiki" + restartsAt("09:04") +
+			", 09:04:02 identity-is-off anna, 09:10 identity-works anna wiki" + goesOn, resolved + "identity-turned-off"},
+		"logins fail after two restarts": {workingClient + restartsAt("09:00") + ", 09:00:05..09:04:50/20s login-refused" +
+			restartsAt("09:04"), "ongoing 09:00 client-login-refused"},
+		"logins fail from one restart to the next": {workingClient + restartsAt("09:00") +
+			", 09:00:05..09:07/20s login-refused" + restartsAt("09:07") + ", 09:07:05 identity-works anna wiki" + goesOn,
+			resolved + "client-login-refused"},
+		"a login fails at each restart": {workingClient + restartsAt("09:00") + ", 09:00:05 login-refused" +
+			", 09:00:10 identity-works anna wiki" + restartsAt("09:04") + ", 09:04:05 login-refused", ""},
 		"an identity was off briefly": {workingClient + ", 09:00 identity-off er1 wiki, 09:02 file-connected anna" +
 			", 09:02 intercepts wiki" + goesOn, ""},
 		"the last router is removed": {workingClient + ", 09:00 edge-unlisted er1" + goesOn,

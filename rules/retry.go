@@ -52,6 +52,14 @@ func (s *Set) needsRecovery(sig *Signature) bool {
 	return isFault && !s.IsOnDemand(sig.Operation)
 }
 
+// NeedsLogin reports whether sig is a failure to use the controller's API that a line of the client would end. That
+// excludes a failure of one subject, such as a service, which a new process may no longer have.
+func (s *Set) NeedsLogin(sig *Signature) bool {
+	op := s.Operation(sig.Operation)
+	isPerSubject := sig.Retried != nil && len(sig.Retried.Subject) > 0
+	return op != nil && op.Layer == diagnosis.APILayer && len(op.Success) > 0 && !isPerSubject
+}
+
 // IsOnDemand reports whether an operation runs only at a client's or user's request.
 func (s *Set) IsOnDemand(operation string) bool {
 	return slices.Contains(s.retryDefaults.OnDemand, operation)

@@ -5,7 +5,8 @@
 # log; `state`, which is up, down, failed (an attempt to connect), removed or cut (a circuit was dropped); `remote`, the
 # other end; `origin`, the router that dialed a reported link; `channel`, the number by which a tunneler refers to an
 # edge router; and `instance` and `iteration`, which distinguish parallel links. The `instance` of a control channel is
-# the address that the router dialed.
+# the address that the router dialed. `identity-file` and `identity-state`, which is enrolling, authenticated, failing or
+# off, tell the identities of one tunneler apart.
 version: 1
 
 signatures:
@@ -88,3 +89,22 @@ signatures:
         - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_cbs.c:611 ziti_sdk_c_on_service() service unavailable: billing'
         - '{"level":"info","msg":"stopping tunnel for unavailable service: billing","time":"2026-04-02T08:00:00.000Z"}'
       no-match: ['(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:635 on_event() =============== service event (added) - billing:sv1 ===============']
+
+  - id: connection-identity-state
+    title: The tunneler began to enroll or use an identity
+    category: dial
+    severity: info
+    effect: dial-name
+    when:
+      - {msg: 'context event : status is OK'} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
+      - {msg: 'enrollment started. identity file will be written to: '} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
+    capture:
+      identity-file: [{field: msg, regex: '^ztx\[([^\]]+)\]'}, {field: msg, regex: 'written to: (.+)$'}]
+      identity-state: [{field: msg, regex: ^enrollment, text: enrolling}, {text: authenticated}]
+    harmless-note: This is a routine message.
+    meaning: Each identity file of a tunneler has its own API session and services.
+    samples:
+      match:
+        - '(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:504 on_event() ztx[/ids/anna.json] context event : status is OK'
+        - '(77)[        1.000]    INFO ziti-edge-tunnel:process_cmd.c:416 enroll_ziti_async() enrollment started. identity file will be written to: /ids/anna.json'
+      no-match: ['(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:504 on_event() ztx[/ids/anna.json] context event : status is failed to authenticate']

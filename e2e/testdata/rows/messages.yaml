@@ -141,6 +141,14 @@ identity-off: |
   INFO ziti-sdk:ziti.c:469 ziti_stop_internal() ztx[0] disabling Ziti Context
   INFO tunnel-cbs:ziti_tunnel_ctrl.c:1133 on_ziti_event() ztx[anna] router $1 removed
   INFO tunnel-cbs:ziti_tunnel_cbs.c:712 ziti_sdk_c_on_service() service unavailable: $2
+identity-enrolls: 'INFO ziti-edge-tunnel:process_cmd.c:416 enroll_ziti_async() enrollment started. identity file will be written to: /etc/ids/$1.json'
+identity-works: |
+  INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx[anna] connected to controller
+  INFO ziti-edge-tunnel:ziti-edge-tunnel.c:504 on_event() ztx[/etc/ids/$1.json] context event : status is OK
+  INFO tunnel-cbs:ziti_tunnel_ctrl.c:1003 on_service() starting intercepting for service[$2]
+identity-refused: 'ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:563 on_event() ztx[/etc/ids/$1.json] failed to connect to controller due to failed to authenticate'
+identity-is-off: 'ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:563 on_event() ztx[/etc/ids/$1.json] failed to connect to controller due to ziti context is disabled'
+dial-unauthenticated: 'ERROR ziti-sdk:connect.c:484 process_connect() conn[1.174/3eAE9m4O/Connecting]($1) ziti context is not authenticated, cannot connect to service[$1]'
 edge-unlisted: |
   INFO ziti-sdk:ziti.c:1731 edge_routers_cb() ztx[0] removing channel[$1]: no longer available
   INFO tunnel-cbs:ziti_tunnel_ctrl.c:1133 on_ziti_event() ztx[anna] router $1 removed

@@ -129,6 +129,9 @@ func (r *reader) add(line *record.Line, f *folder, canFold bool) {
 			r.addChange(l, m)
 		}
 		l.connections.Add(m)
+		if l.connections.EndsWithReplacement() {
+			l.authFailure = nil
+		}
 	}
 }
 

@@ -54,6 +54,8 @@ type Policy struct {
 	Recovers bool          // some line is known to show that the operation works again
 	Granted  bool          // the failure is a loss of access to a service, which continues while the host sleeps
 
+	NeedsLogin bool // the operation works again only after a client has authenticated, which it logs
+
 	IsDial    bool // the operation is a dial
 	AtHost    bool // the operation is a hosting tunneler's connection to a backend server
 	IsControl bool // the operation is a router's connection to a controller
@@ -296,6 +298,7 @@ func (r *Retries) track() *Track {
 		t.Gap = SDKBackoff
 	case !r.Once:
 		t.Gap = RetryGap
+	case r.NeedsLogin && r.backsOffAtRandom(): // the new process would log its authentication
 	case !r.IsControl || t.NeverSucceeds: // the new process would log the router's reconnect
 		t.Restarts = r.Log.Starts
 	}

@@ -29,6 +29,7 @@ func (hist *History) replayConnections() map[string]health.Spans {
 			return closesAtShutdown(n, e)
 		})
 		byNode[n.Name] = health.Replay(events, exits(n))
+		n.IdentityReplacements = replacementTimes(events)
 	}
 
 	health.AddWitnesses(byNode)
@@ -38,6 +39,15 @@ func (hist *History) replayConnections() map[string]health.Spans {
 		})
 	}
 	return byNode
+}
+
+func replacementTimes(events []connection.Event) (times []time.Time) {
+	for i := range events {
+		if events[i].Replaces {
+			times = append(times, events[i].Time)
+		}
+	}
+	return times
 }
 
 // namePeer replaces the peer of e by the name of its node, if its log was provided. The peer of a link that a

@@ -59,6 +59,9 @@ type Node struct {
 	Periods     process.Periods // its state and role over time; see Set.FindPeriods
 	Gaps        []Gap           // in time order; see coverage.FindGaps
 	Connections health.Spans    // the ConnectionEvents as periods on the common clock
+
+	// IdentityReplacements are the times at which a tunneler turned off a failing identity that it had replaced.
+	IdentityReplacements []time.Time
 	// Quiet is set if its log has only warnings and errors, as packaged tunnelers before 1.6.0 write it. Such a log
 	// shows no successes, and ends with its last failure.
 	Quiet bool

@@ -34,6 +34,7 @@ func (in *incident) weighSubjects() {
 	}
 
 	var proof status.Tally
+	replacements := in.tally(in.replacements())
 	switch {
 	case in.outlastsActivity():
 	case in.isAboutUnnamedPeer(): // that the observer works says nothing about its peer
@@ -48,6 +49,8 @@ func (in *incident) weighSubjects() {
 		}
 	case len(in.processes()) > 0:
 		proof = processes
+	case replacements.AllWork():
+		proof = replacements
 	case len(in.identity.Connections) > 0:
 		if len(connections.Failing) > 0 {
 			in.state = connections.Failing[0]
@@ -175,6 +178,18 @@ func (in *incident) services() (all []status.Service) {
 func (in *incident) connections() (all []status.Subject) {
 	for _, c := range in.identity.Connections {
 		all = append(all, status.Connection(c))
+	}
+	return all
+}
+
+// replacements returns the nodes of the incident if it is a failure to log in, which a new identity ends.
+func (in *incident) replacements() (all []status.Subject) {
+	if sig := in.rules.Signature(in.was.ID); sig == nil || !in.rules.NeedsLogin(sig) || in.lacksLogs() {
+		return nil
+	}
+
+	for _, name := range in.nodes {
+		all = append(all, status.Replacement{Node: name})
 	}
 	return all
 }

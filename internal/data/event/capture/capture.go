@@ -147,3 +147,9 @@ const (
 	ControllerAPI  = "controller-api"
 	LoadedIdentity = "loaded-identity"
 )
+
+// The captures that tell the identities of one tunneler apart.
+const (
+	IdentityFile  = "identity-file"
+	IdentityState = "identity-state"
+)

@@ -104,6 +104,8 @@ var captures = map[Effect][]Capture{
 		OneOf("role", "client"),
 		OneOf("sees", "yes no"),
 		OneOf("login", "refused unreachable"),
+		Capture{Name: "identity-file"},
+		OneOf("identity-state", "enrolling authenticated failing off"),
 		OneOf("starts", "yes"),
 		OneOf("hosts", "yes"),
 		OneOf("barred", "yes")),

@@ -94,7 +94,7 @@ func (j *judge) isTolerable(from, to time.Time) bool {
 }
 
 // explains reports whether the episode e lies entirely within a transient event, or within a restart of the peer that e
-// could not reach. A restart does not excuse a fault with which the new process runs on.
+// could not reach. A restart does not excuse a fault with which the new process runs on, or that preceded it.
 func (w *expectedEventWindows) explains(e *health.Outage) bool {
 	if w.judge.isStartupFault(e) {
 		return false
@@ -104,7 +104,8 @@ func (w *expectedEventWindows) explains(e *health.Outage) bool {
 	after := func(t time.Time) int {
 		return sort.Search(len(w.events), func(i int) bool { return w.events[i].from.After(t) })
 	}
-	if slices.ContainsFunc(w.events[after(e.From.Add(-2*maxSideEffect)):after(e.From)], contains) {
+	recent := w.events[after(e.From.Add(-2*maxSideEffect)):after(e.From)]
+	if slices.ContainsFunc(recent, contains) && !w.judge.precedesOwnRestart(e) {
 		return true
 	}
 

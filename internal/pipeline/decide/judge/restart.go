@@ -52,3 +52,15 @@ func (j *judge) isStartupFault(e *health.Outage) bool {
 	start := node.LastLifetime().StartLine()
 	return start != nil && !m.LastAt.Before(start.At) && m.LastAt.Sub(start.At) <= event.Nearby
 }
+
+// precedesOwnRestart reports whether a tunneler was restarted during e, after more than a minute of failures.
+// That restart is an attempt at a repair, even if it soon follows a planned one.
+func (j *judge) precedesOwnRestart(e *health.Outage) bool {
+	if len(e.Lines) == 0 {
+		return false
+	}
+
+	m := e.Lines[0]
+	return j.Node(m.Node).Kind == diagnosis.Tunneler &&
+		anyBetween(j.logOf(m.Node).Starts, e.From.Add(event.Nearby), event.Later(e.Last, e.Until))
+}

@@ -39,6 +39,7 @@ func newRetryPolicy(s *rules.Set, sig *rules.Signature) *retryPolicy {
 		p.success = op.Success
 		p.IsControl = op.Layer == diagnosis.ControlLayer
 		p.IsAPI = op.Layer == diagnosis.APILayer
+		p.NeedsLogin = s.NeedsLogin(sig)
 		p.AtHost = p.OnDemand && op.Layer == diagnosis.BackendLayer
 	}
 
@@ -137,7 +138,7 @@ func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 			successes = withoutFalseSuccesses(successes, lines)
 		}
 
-		subject := health.Subject{Name: name, Lines: lines, Successes: successes}
+		subject := health.Subject{Name: name, Lines: lines, Successes: j.withReplacements(p, successes, lines)}
 		if service := lines[0].Capture(capture.Service); p.Granted && p.Once && len(p.subject) > 0 && service != "" {
 			subject.FailsAfter = func(start time.Time) bool { return j.stayedUnusable(service, start) }
 		}
