@@ -342,7 +342,7 @@ func TestTUI_CopiesStepCommands(t *testing.T) {
 		for i := 0; i < 20 && !strings.Contains(s.text(), "▌   b. "); i++ {
 			s.press("j")
 		}
-		s.press("enter", "j", "enter") // expands the alternative, and copies its first part
+		s.press("enter", "j", "j", "enter") // expands the alternative, and copies the part after its guard
 	})
 	if !strings.HasSuffix(got, steps[risky].Command+"\n") || !strings.Contains(got, "Warning: ") {
 		t.Errorf("copied %q, want the command of step %s with its warning", got, steps[risky].Number)

@@ -90,9 +90,14 @@ func TestAnswer_ShortRecipeKeepsTheWarningOfItsStep(t *testing.T) {
 func TestAnswer_ProcedureWarnsOfQuorumUnlessStandalone(t *testing.T) {
 	t.Parallel()
 	const fails = ", 09:00 controller-stops, 09:01 controller-lacks-san"
+	const reissue = `{version: 1, recipes: [{id: recipe-controller-certificate, title: Reissue, steps: [
+  {do: Reissue it., command: ziti pki create server, warning: it restarts., cluster-warning: Take care to preserve quorum.}]}]}`
+	rules := filepath.Join(t.TempDir(), "site.yaml")
+	putFile(t, rules, reissue)
+
 	for before, wantsWarning := range map[string]bool{"router-accepted er1": false, "controller-runs": true} {
 		logs := writeEntries(t, "ctrl1: 08:00 controller-starts ctrl1, 08:01 "+before+fails)
-		_, out, _ := zlogtest.Run(t, "", "diagnose", "-v", logs)
+		_, out, _ := zlogtest.Run(t, "", "diagnose", "-v", "--rules", rules, logs)
 
 		hasWarning := strings.Contains(zlogtest.Unwrap(out), "preserve quorum")
 		if hasWarning != wantsWarning || !strings.Contains(out, "pki create server") {

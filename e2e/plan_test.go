@@ -3,6 +3,7 @@ package e2e
 import (
 	"fmt"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -155,8 +156,12 @@ func TestPlan_HasAtMostFiveStepsInEveryFixture(t *testing.T) {
 		if strings.Contains(plan, "\n  1. ") {
 			plans++
 		}
-		if strings.Contains(plan, "  6. ") {
-			t.Errorf("%s has more than five steps:\n%s", dir, plan)
+		steps := regexp.MustCompile(`\n {1,2}\d+\. `).Split(plan, -1)
+		isGuard := func(step string) bool {
+			return zlogtest.Matches(`^[^.:]* before you .* Expect: `, zlogtest.Unwrap(step))
+		}
+		if len(slices.DeleteFunc(steps, isGuard)) > 1+5 { // the first is the heading
+			t.Errorf("%s has more than five steps besides its guards:\n%s", dir, plan)
 		}
 	}
 	if plans < 30 {

@@ -10,8 +10,8 @@ import (
 )
 
 // maxRemedySteps limits the steps of a remedy after recipes are expanded. It counts the branches for every version and
-// installation, with which the longest built-in remedy has about 90.
-const maxRemedySteps = 200
+// installation, with which the longest built-in remedy has about 250.
+const maxRemedySteps = 500
 
 var purposes = []diagnosis.Purpose{
 	diagnosis.ToRestore, diagnosis.ToCheck, diagnosis.ToInvestigate, diagnosis.ToRepair,
@@ -48,6 +48,7 @@ func (c *checker) checkRemedy(p position, id, key string, list []RemediationStep
 	c.checkStepConditions(p, id, list)
 	for _, step := range list {
 		c.checkCalls(p, id, step.Command)
+		c.checkGuards(p, id, step)
 		if _, ok := ParseVersionRange(step.Versions); !ok {
 			c.fail(p, id, "%s: invalid versions %q; use comparisons such as \">=1.2 <2.1\"", key, step.Versions)
 		}

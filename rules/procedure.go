@@ -80,7 +80,7 @@ func (s *Set) Procedure(r *Recipe, target Target) *Procedure {
 			p.Setup = append(p.Setup, expand(id, setup)...)
 		}
 	}
-	steps := expand(r.ID, setup)
+	steps := s.GuardHazards(expand(r.ID, setup), 0, WithoutLogs)
 
 	prepare := at
 	for _, st := range prepare.expand(prepare.applicableSteps(r.Prepare), setup) {

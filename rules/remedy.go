@@ -63,7 +63,7 @@ func (s *Set) ExpandSteps(list []RemediationStep) []diagnosis.Step {
 		list[i] = st.withOpenTests(*copyOf(st.If), tests)
 	}
 
-	return s.prepareUnfilledSteps(l.expand(list, map[string]bool{}))
+	return s.GuardHazards(s.prepareUnfilledSteps(l.expand(list, map[string]bool{})), 0, WithoutLogs)
 }
 
 // prepareUnfilledSteps prepares unfilled steps for display. Placeholders stay in prose, and become shell variables in
@@ -122,6 +122,8 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 		if r == nil {
 			st := written.unfilled(&open)
 			st.Actions = l.set.actionsOf(st.Command, 0)
+			st.Hazard = written.hazard(st.Actions)
+			st.Guards = written.guardedHazards()
 			l.set.addActionTexts(&st)
 			out = append(out, st)
 			continue
@@ -180,6 +182,7 @@ func (s *RemediationStep) insert(r *Recipe, steps []diagnosis.Step, open *Guard)
 			st.RecipeCase = s.Case
 			st.RecipeArguments = s.With.arguments()
 		}
+		st.StandardGuard = cmp.Or(st.StandardGuard, standardGuardOf(r))
 		st.Resumes = st.Resumes || s.Resumes
 		steps[i] = st.WithCase(s.Case)
 	}

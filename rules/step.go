@@ -43,6 +43,10 @@ type RemediationStep struct {
 	LastResort string `yaml:"last-resort"`
 	// ClusterWarning is the end of Warning. It is left out if the logs show that the controller is standalone.
 	ClusterWarning string `yaml:"cluster-warning"`
+	// Guards lists the hazards for which this check replaces the standard guard, such as reset or stop.
+	Guards []string `yaml:"guards"`
+	// Unguarded says why a step that looks like a hazard needs no guard.
+	Unguarded string `yaml:"unguarded"`
 	// Translated is set if For comes from former keys; see keepsPlace.
 	Translated bool `yaml:"-"`
 
@@ -89,6 +93,9 @@ func (s *RemediationStep) readNode(d *decoder, n *yaml.Node) {
 	}
 	if s.Impact == impactReset {
 		s.Impact = diagnosis.ImpactReset
+	}
+	if d.isUserFile {
+		s.Unguarded = "a user's own steps stay as written"
 	}
 	s.upgradeConditions()
 }
@@ -166,7 +173,7 @@ func decidingCheck(list []RemediationStep, i int) int {
 	return -1
 }
 
-// isAnswered reports whether a step checks for a shared cause that is confirmed already.
+// isAnswered reports whether a step checks for a shared cause that is confirmed already. No log answers a guard.
 func (l *LineContext) isAnswered(st *RemediationStep) bool {
 	shared := slices.DeleteFunc(slices.Clone(st.For), func(entry string) bool {
 		ids, _ := parseCauses(entry)
@@ -174,7 +181,7 @@ func (l *LineContext) isAnswered(st *RemediationStep) bool {
 	})
 
 	truth, _ := l.judgeAll(shared, st)
-	return st.Purpose == diagnosis.ToCheck && truth == logic.Yes
+	return st.Purpose == diagnosis.ToCheck && truth == logic.Yes && len(st.Guards) == 0
 }
 
 // withOpenTests returns a step whose condition also has the tests that its causes leave to the reader.

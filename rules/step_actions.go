@@ -17,6 +17,13 @@ var actionsByName = map[string]diagnosis.Action{
 	"remove-member":       diagnosis.RemoveMember,
 	"transfer-leadership": diagnosis.TransferLeader,
 	"call-agent":          diagnosis.CallAgent,
+	"disable":             diagnosis.DisableProcess,
+	"reset":               diagnosis.ResetData,
+	"restore":             diagnosis.RestoreData,
+	"recover":             diagnosis.RecoverCluster,
+	"replace-certificate": diagnosis.ReplaceCertificate,
+	"replace-ca":          diagnosis.ReplaceCA,
+	"re-enroll":           diagnosis.ReenrollRouter,
 }
 
 // actionsByPrefix says what a program does, by the first of its essentialWords. The first row that matches applies.
@@ -35,6 +42,7 @@ var actionsByPrefix = []struct {
 	{[]string{"ziti agent cluster transfer-leadership"}, diagnosis.CallAgent | diagnosis.TransferLeader},
 	{[]string{"ziti agent"}, diagnosis.CallAgent},
 	{[]string{"zlog logs/"}, diagnosis.AnalyzeLogs},
+	{[]string{"ziti edge re-enroll edge-router"}, diagnosis.Connect | diagnosis.ReenrollRouter},
 	{[]string{"ziti edge", "ziti fabric", "openssl s_client"}, diagnosis.Connect},
 }
 

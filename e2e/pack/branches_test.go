@@ -114,11 +114,11 @@ func TestPackProcedures_OneVariablePerValue(t *testing.T) {
 	}
 }
 
-// After its check, a repair may only undo its temporary changes.
+// After its check, a repair may only undo its temporary changes, or provide for one that lasts.
 func TestPackProcedures_EveryBranchEndsInCheck(t *testing.T) {
 	t.Parallel()
 	testscope.SkipUnlessExhaustive(t)
-	cleanup := regexp.MustCompile("^Unblock|^Delete the test|`raft.minClusterSize` back")
+	cleanup := regexp.MustCompile("^Unblock|^Delete the test|`raft.minClusterSize` back|turned off renewal")
 	check := regexp.MustCompile(`(?i)confirm that|^wait `)
 	for _, r := range zlogtest.Rules(t).Recipes() {
 		if !zlogtest.Matches(`^(Reset|Restore|Recover a|Renew|Reissue|Re-enroll) `, r.Title) {

@@ -92,7 +92,8 @@ func forEachLayout(t *testing.T, recipe string, test func(t *testing.T, healthy,
 		t.Run(layout[0]+" "+layout[1], func(t *testing.T) {
 			var steps []diagnosis.Step
 			for _, st := range recipeBranch(t, recipe, layout[0], layout[1]) {
-				if st.Command != "" && !strings.HasPrefix(st.Command, "zlog ") && !strings.HasPrefix(st.Do, "Confirm") {
+				onlyLooks := st.IsGuard() || strings.Contains(st.Command, "x509 -noout")
+				if st.Command != "" && !strings.HasPrefix(st.Command, "zlog ") && !strings.HasPrefix(st.Do, "Confirm") && !onlyLooks {
 					steps = append(steps, st)
 				}
 			}

@@ -14,6 +14,10 @@ func TestRecipes_ReachTheAgentInKubernetes(t *testing.T) {
 	pack := zlogtest.Rules(t)
 	in, _ := pack.InstallationDetector().ByID("kubernetes")
 	for _, r := range pack.Recipes() {
+		if strings.Contains(r.Title, "a standalone controller") {
+			continue
+		}
+
 		p := pack.Procedure(r, rules.Target{Version: "2.0.3", Installation: in})
 		requires := strings.Join(p.Requires, "\n")
 		zlogtest.CheckText(t, requires, "", "`ziti agent \\w")

@@ -138,6 +138,7 @@ func (c separateClusters) procedure(in installedAs) []wantedStep {
 	step(true, "", "^To keep "+c.reset+"'s data, (restore|reset) ", "^$")
 	step(c.ending == member, c.keep, "leads", in.agent+" cluster list")
 	step(c.ending == member, c.keep, "", in.agent+" cluster remove "+c.reset+" ")
+	step(true, c.keep, "before you reset "+c.reset, in.agent+" cluster list")
 	step(true, c.reset, "", in.stop)
 	step(true, c.reset, "", in.move)
 	step(old, c.reset, "`raft.minClusterSize` to 99", "sed |(sudoedit|edit configmap) .*grep ")
@@ -153,6 +154,7 @@ func (c separateClusters) procedure(in installedAs) []wantedStep {
 	step(rejoins && !old, c.keep, "", add+" --app-type")
 	step(old, c.reset, "`raft.minClusterSize` back", "sed |(sudoedit|edit configmap) .*grep ")
 	step(true, "", "^Repeat the changes .*Re-enroll", "^$")
+	step(before2 && in.prefix == "", c.reset, "must renew", "-enddate")
 	step(true, "", "", `^zlog new-logs/ --after `)
 	step(true, "", "more than one controller", "^$")
 	return steps
@@ -191,8 +193,8 @@ func (c separateClusters) checkOtherChoice(t *testing.T, plan []diagnosis.Step, 
 
 func TestTwoBootstraps_OneOrderedProcedure(t *testing.T) {
 	t.Parallel()
-	// Only the API port and, without labels in the log, the Kubernetes names are left to the reader.
-	unknown, allowed := regexp.MustCompile(`\$\{\w+:\?|<[a-z-]+>`), regexp.MustCompile(`(?i)port|namespace|deployment|claim`)
+	// Only the API port, a certificate's path and, without labels in the log, the Kubernetes names are left to the reader.
+	unknown, allowed := regexp.MustCompile(`\$\{\w+:\?|<[a-z-]+>`), regexp.MustCompile(`(?i)port|namespace|deployment|claim|<cert>`)
 	for _, c := range testscope.Sample(t, separateClusterCases, 1) {
 		for _, in := range controllerInstallations {
 			t.Run(fmt.Sprint(c.fixture, " ", c.version, " ", c.ending, " ", in.name), func(t *testing.T) {

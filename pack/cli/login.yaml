@@ -505,6 +505,7 @@ recipes:
         run-on: the controller's host
         warning: new connections fail while the controller is stopped.
         impact: stop
+        unguarded: the controller is standalone
       - do: Back up the database file, and add a debug administrator.
         command: |-
           cp -p {dbfile|the database file} {dbfile|the database file}."$(date +%F-%H%M%S)" &&

@@ -94,6 +94,7 @@ recipes:
         run-on: '{node|the controller}'
       - do: Rebuild the cluster from the backup, because a restart does not change the address stored in Raft.
         command: zlog rules show recipe-restore-alone
+        with: {intended: 'yes'}
         warning: changes since the backup will be lost, and clients cannot authenticate until the restore is complete.
 
   - id: recipe-correct-endpoints

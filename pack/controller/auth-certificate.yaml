@@ -397,7 +397,6 @@ signatures:
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: authentication and new connections through this controller pause during the restart.
-        cluster-warning: Restart cluster members one at a time.
         impact: stop
         for: any
       - confirm: Confirm that a device with a third-party certificate can authenticate.

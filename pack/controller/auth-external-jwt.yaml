@@ -698,7 +698,6 @@ signatures:
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: authentication and new connections through this controller pause during the restart.
-        cluster-warning: Restart cluster members one at a time.
         impact: stop
       - confirm: Confirm the fix by logging in through the identity provider.
 

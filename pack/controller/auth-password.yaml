@@ -105,7 +105,6 @@ signatures:
         command: '@restart ziti-controller'
         run-on: the controller that logged the message
         warning: authentication and new connections through this controller pause during the restart.
-        cluster-warning: Restart cluster members one at a time, and only while there is a leader.
         versions: <2.0
         impact: stop
       - case: an administrator can still log in
@@ -198,7 +197,6 @@ signatures:
         command: '@restart ziti-controller'
         run-on: the controller that logged `max attempts exceeded`
         warning: authentication and new connections through this controller pause during the restart.
-        cluster-warning: Restart cluster members one at a time, and only while there is a leader.
         versions: <2.0
         impact: stop
         for: username

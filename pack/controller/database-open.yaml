@@ -194,10 +194,10 @@ signatures:
       - {id: by-command, if: {text: [agent error performing]}}
     steps:
       - case: to join an existing cluster
-        repair: Remove `db:`, which would bootstrap a second one, and restart the controller.
-        warning: >-
-          to start without `db`, 1.x first needs `ZITI_BOOTSTRAP_DATABASE=false` for an image, or an empty
-          `ExecStartPre=` for the package's unit, which stops certificate renewal.
+        repair: Remove `db:`, which would bootstrap a second cluster, and start the controller.
+        command: zlog rules show recipe-start-as-member
+        with: {node: '{node.name}'}
+        warning: do not initialize it. To start without `db`, the 1.x package must stop renewing its certificates.
         for: not by-command
       - case: to migrate a standalone controller
         repair: Repeat the import with the absolute path of the file that `db:` named in its original configuration.
@@ -233,10 +233,10 @@ signatures:
       - {id: by-command, if: {text: [agent error performing]}}
     steps:
       - case: to start a member of an existing cluster
-        repair: Remove `db:`, which would bootstrap a second cluster, and restart the controller.
-        warning: >-
-          to start without `db`, 1.x first needs `ZITI_BOOTSTRAP_DATABASE=false` for an image, or an empty
-          `ExecStartPre=` for the package's unit, which stops certificate renewal.
+        repair: Remove `db:`, which would bootstrap a second cluster, and start the controller.
+        command: zlog rules show recipe-start-as-member
+        with: {node: '{node.name}'}
+        warning: do not initialize it. To start without `db`, the 1.x package must stop renewing its certificates.
         for: not by-command
       - case: to migrate or restore
         repair: Put a copy of the file where the controller can write it, and repeat the import with its absolute path.
@@ -316,29 +316,16 @@ diagnoses:
         warning: do not modify or delete the corrupt files. The most recent data may be stored with them.
       - case: this is a standalone controller, and the backup is in its volume
         repair: Replace its `db:` file with that backup.
-        command: |-
-          @stop ziti-controller &&
-          @replace-database-from-volume "${SNAPSHOT:?the path of the backup in the volume}" {bad.db|the db path} &&
-          @start ziti-controller && @status ziti-controller
-        run-on: '{node}'
-        warning: all changes since the backup will be lost.
+        recipe: recipe-restore-standalone
+        with: {node: '{node}', db: '{bad.db}', in-volume: 'yes'}
         if: {unknown: node.other-voters, except-for: [package, macos, windows]}
-        impact: stop
-        member: '{.another}'
         for: not clustered
         risky: true
       - case: this is a standalone controller
-        repair: Replace its `db:` file with the latest backup.
-        command: |-
-          @check-backup "${COPY:?the latest good backup}" {bad.db|the db path} &&
-          @stop ziti-controller &&
-          @replace-database "$COPY" {bad.db|the db path} &&
-          @start ziti-controller && @status ziti-controller
-        run-on: '{node}'
-        warning: all changes since the backup will be lost.
+        repair: Replace its `db:` file with the backup.
+        recipe: recipe-restore-standalone
+        with: {node: '{node}', db: '{bad.db}'}
         if: {unknown: node.other-voters}
-        impact: stop
-        member: '{.another}'
         for: not clustered
         risky: true
       - case: this is the cluster's only member
@@ -448,6 +435,8 @@ diagnoses:
     cause: This happens when a controller is downgraded.
     resolved-summary: '{node} ran an older version that could not read the migrated schema. It has since started.'
     remedy:
+      - recipe: recipe-check-failing
+        with: {node: '{node}'}
       - repair: >-
           Stop the service. Each restart writes another full copy of the database and will eventually fill the disk.
         command: '@stop ziti-controller'
@@ -494,6 +483,7 @@ diagnoses:
           Restore the backup created by the upgrade. For a standalone controller, follow `zlog rules show
           db-version-unsupported` instead.
         command: zlog rules show recipe-restore-alone
+        with: {intended: 'yes'}
         warning: >-
           all changes since the upgrade will be lost, and revoked access will return. Never replace only `ctrl-ha.db`.
         impact: reset

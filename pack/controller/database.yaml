@@ -201,6 +201,7 @@ signatures:
       - cause: Two different versions take turns using the same volume.
         check: '`version` changes between `starting ziti-controller` messages.'
     steps:
+      - recipe: recipe-check-failing
       - repair: Stop the service so that it creates no more database copies.
         command: '@stop ziti-controller'
         run-on: the controller's host
@@ -218,17 +219,21 @@ signatures:
         command: '@start-reinstalled ziti-controller'
         run-on: the controller's host
       - case: to downgrade a standalone controller
-        repair: >-
-          Restore the backup created by the upgrade, whose timestamp matches `Migrated edge datastore from`. Then
-          start the older version.
-        command: '@in-data cp -a {.database|the database file}-{.yyyymmdd|the date}-{.hhmmss|the time as HHMMSS} {.database|the database file}'
-        run-on: the controller's host
-        warning: >-
-          this overwrites the current database, so confirm that the previous step's backup exists. All changes since
-          the upgrade will be lost, and revoked access will return.
+        repair: Find the backup created by the upgrade, whose timestamp matches `Migrated edge datastore from`.
+      - case: to downgrade a standalone controller
+        recipe: recipe-restore-standalone
+        with: {node: "the controller's host", db: '{.database}', intended: 'yes'}
+        warning: access that was revoked since the upgrade will return.
+        if: {only-for: [package, macos, windows]}
+      - case: to downgrade a standalone controller
+        recipe: recipe-restore-standalone
+        with: {node: "the controller's host", db: '{.database}', intended: 'yes', in-volume: 'yes'}
+        warning: access that was revoked since the upgrade will return.
+        if: {except-for: [package, macos, windows]}
       - case: to downgrade a cluster
         repair: Stop all members and rebuild it on the older version from the pre-upgrade backup.
         recipe: recipe-restore-alone
+        with: {intended: 'yes'}
         warning: >-
           all changes since the upgrade will be lost. Never replace only `ctrl-ha.db`, which makes the members
           silently diverge.

@@ -45,6 +45,7 @@ diagnoses:
           Restore that backup into a new cluster on 2.0.2, and upgrade again afterward. A restore to the running cluster
           would be dropped like any other write.
         command: zlog rules show recipe-restore-alone
+        with: {intended: 'yes'}
         warning: the procedure replaces the data of every controller, and the network is down meanwhile.
         versions: <2.1
       - repair: If the cluster has other members, reset each one and add it back.

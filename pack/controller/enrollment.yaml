@@ -425,7 +425,6 @@ signatures:
         warning: >-
           back up both files first. If the signing certificate changes, keep the old one in that section's `ca` file, or
           enrolled devices will be locked out. The restart pauses authentication and new connections.
-        cluster-warning: In a cluster, restart one at a time.
         impact: stop
       - case: otherwise
         repair: Enroll that device with a current ziti CLI or tunneler, which creates a new certificate request.
@@ -462,7 +461,6 @@ signatures:
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: the controller will not start if the two differ. The restart pauses authentication and new connections.
-        cluster-warning: In a cluster, restart one at a time.
         impact: stop
         for: not signing-failed
       - case: the address is correct

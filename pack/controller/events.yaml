@@ -125,7 +125,6 @@ signatures:
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: buffered events are lost, and logins pause until it is back.
-        cluster-warning: In a cluster, restart one at a time.
         impact: stop
       - confirm: Confirm that new events reach the broker.
     samples:
@@ -306,7 +305,6 @@ signatures:
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: restarting interrupts logins and new dials through this controller.
-        cluster-warning: In a cluster, restart one at a time.
         impact: stop
         if: {text: [amqp server at …dial tcp]}
       - case: the handler under `events` has the wrong address, credentials or queue settings
@@ -314,7 +312,6 @@ signatures:
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: restarting interrupts logins and new dials through this controller.
-        cluster-warning: In a cluster, restart one at a time.
         impact: stop
         if: {not-text: [amqp server at …dial tcp]}
       - confirm: Confirm that new events reach the broker. The controller reconnects automatically within 5 minutes.

@@ -134,11 +134,6 @@ diagnoses:
           This version of the CLI prints pointers instead of the error, and the controller does not log it. A removal
           most often fails because the cluster has no leader.
     remedy:
-      - check: Check that the cluster has a leader.
-        command: '@cluster list'
-        run-on: a member of the cluster
-        expect: one leader. Otherwise, first start the disconnected voters, including the one to remove.
-        for: unreported
       - recipe: inner-error
       - repair: Once the cluster has a leader, repeat the removal. Stop the removed controller only afterward.
         command: '@cluster remove {.member-id,attempt.id|the ID of the member to remove}'
@@ -253,39 +248,27 @@ diagnoses:
         run-on: '{attempt.ran-on|the controller that has the backup}'
         for: empty or invalid
       - recipe: inner-error
-      - recipe: recipe-place-copy
-        repair: Copy the file to restore into the data directory as restore.db, and give it to the service's user.
-        with: {node: '{attempt.ran-on|the controller that ran the command}'}
-        for: any
-        resumes: true
-      - repair: Save the current database, so that the restore can be undone.
-        command: '@controller snapshot-db'
-        run-on: '{attempt.ran-on|the controller that ran the command}'
-        expect: the path of a new file. Do not continue without it.
+      - repair: Back up the database, copy the file to restore into the data directory, and repeat the restore.
+        command: zlog rules show recipe-restore-cluster
+        with: {node: '{attempt.ran-on}'}
+        warning: >-
+          all members lose every change since the backup, and access revoked since then is restored. Skip this step if
+          a later attempt has succeeded.
         if: {unknown: attempt.uninitialized}
-        for: any
-        resumes: true
-      - repair: Repeat the restore. Each controller applies it, and restarts.
-        command: '@cluster restore-from-db {attempt.ran-on.datadir|the dataDir path}/restore.db --timeout 2m'
-        run-on: '{attempt.ran-on|the controller that ran the command}'
-        warning: >-
-          all members lose every change since the backup, and access revoked since then is restored. Run this only
-          once; after a timeout, check first whether the controllers are restarting.
-        versions: '>=1.4'
         risky: true
         for: any
         resumes: true
-      - repair: Repeat the restore. Each controller applies it, and restarts.
-        command: '@controller init-from-db {attempt.ran-on.datadir|the dataDir path}/restore.db'
-        run-on: '{attempt.ran-on|the controller that ran the command}'
+      - repair: Copy the file to restore into the data directory, and repeat the restore, which creates a new cluster.
+        command: zlog rules show recipe-restore-alone
+        with: {node: '{attempt.ran-on}'}
         warning: >-
-          all members lose every change since the backup, and access revoked since then is restored. Run this only
-          once; after a timeout, check first whether the controllers are restarting.
-        versions: <1.4
+          changes since the backup will be lost. Do not simply repeat the command: 2.0.3 and later would silently drop
+          the writes that follow.
+        if: {known: attempt.uninitialized}
         risky: true
         for: any
         resumes: true
-      - confirm: Once the controllers have restarted, confirm that the cluster is back.
+      - confirm: Confirm that the cluster is back.
         command: '@cluster list'
         run-on: '{attempt.ran-on|the leader}'
         expect: one leader, and every member connected.
@@ -373,32 +356,19 @@ diagnoses:
       The controller's configuration has `db` and no `cluster` section (`raft` before 1.4). A standalone controller
       must be migrated before it can have members.
     remedy:
-      - repair: If it is meant to stay standalone, you are done. Otherwise, back up its database.
-        command: '@controller snapshot-db'
-        run-on: '{attempt.ran-on|the controller that ran the command}'
-        expect: the backup's path. Do not continue without it.
+      - case: it is meant to stay standalone
+        repair: Stop here, because cluster commands do not apply to it.
       - case: it has the network's data
-        repair: >-
-          Add these settings, keep `db`, and restart. Before OpenZiti 1.4, write `raft:` for `cluster:`. The controller
-          imports the database, exits, and must be started once more. With Helm, upgrade the release with
-          `cluster.mode=cluster-migrate` instead, and then with `cluster-init`.
-        command: '@edit-config ziti-controller'
-        write: |
-          cluster:
-            dataDir: <new directory>
-          ctrl:
-            options:
-              advertiseAddress: tls:<host>:<port>
-        run-on: '{attempt.ran-on|that controller}'
+        repair: Back up its database, and migrate it by adding a `cluster` section with a `dataDir` beside `db`.
+        command: zlog rules show recipe-migrate-controller
+        with: {node: '{attempt.ran-on}'}
         warning: >-
-          routers switch to this address, so they must be able to reach it. The certificate must have it as a SAN, and
-          a SPIFFE ID. Do not run `cluster init`, which creates an empty network.
+          without a SPIFFE ID in its certificate, it then cannot start. Do not run `cluster init`, which creates an empty
+          network.
       - case: it is new, and is to join another cluster
-        repair: >-
-          Replace `db` with those settings, and restart. To start without `db`, 1.x first needs
-          `ZITI_BOOTSTRAP_DATABASE=false` for an image, or an empty `ExecStartPre=` for the package's unit, which stops
-          certificate renewal.
-        run-on: '{attempt.ran-on|that controller}'
+        repair: Replace `db` with a `cluster` section, and start it empty.
+        command: zlog rules show recipe-leave-standalone
+        with: {node: '{attempt.ran-on}'}
         warning: if `db` remains, it bootstraps a second cluster.
       - repair: Repeat the command, unless it was `cluster init`. Add a new controller with `--voter=false` at first.
       - confirm: Confirm that the controller is in a cluster.

@@ -187,7 +187,6 @@ signatures:
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: restarting makes all of its clients and routers reconnect.
-        cluster-warning: In a cluster, restart one at a time.
         impact: stop
       - confirm: Confirm that clients connect, and that the controller logs no more `Too many requests`.
       - prevent: >-

@@ -47,14 +47,13 @@ signatures:
       - case: this controller should stay standalone
         repair: Correct the address that was given to `ziti agent cluster add`.
       - case: it should be a member
-        repair: >-
-          Replace `db:` with a `cluster` section (`raft` before 1.4) that has a new `dataDir`, and set
-          `ctrl.options.advertiseAddress` with a host from its SANs. Then restart the controller, and add it.
+        repair: Replace `db:` with a `cluster` section, and start the controller empty.
+        command: zlog rules show recipe-leave-standalone
+        with: {node: '{node.name}'}
+        warning: its standalone data is not copied, and if `db:` remains, it bootstraps a separate cluster.
+      - case: it should be a member
+        repair: Add the controller.
         command: zlog rules show recipe-add-member
-        warning: >-
-          its standalone data is not copied, and if `db:` remains, it bootstraps a separate cluster. To start without
-          `db`, 1.x first needs `ZITI_BOOTSTRAP_DATABASE=false` for an image, or an empty `ExecStartPre=` for the
-          package's unit, which stops certificate renewal.
       - recipe: recipe-confirm-members
     samples:
       match:

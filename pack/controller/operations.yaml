@@ -357,6 +357,7 @@ signatures:
           do not stop it if the configuration has a `cluster` or `raft` section. Use `ziti agent cluster init`
           instead.
         impact: stop
+        unguarded: the controller has failed to start
       - case: the controller is standalone
         repair: Correct any configuration error and run the init command without prompts.
         command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u "$1" -p "$2"; chown -R --reference=. .; }' sh {.user|the username} {.password}

@@ -158,6 +158,7 @@ signatures:
         run-on: the affected host
         warning: if it is still running, its clients lose service until you start it again.
         impact: stop
+        unguarded: the controller has failed to start
         member: '{.another}'
       - repair: Back up the two directories that may hold its data and private keys.
         command: sudo sh -c 'umask 077; tar -C /var/lib -czf "$1/$2.tgz" "$2" "private/$2"' sh {.safe-dir|a directory on another disk} {package-unit|ziti-controller or ziti-router}

@@ -264,6 +264,7 @@ signatures:
       - repair: Force the member list to be rewritten by removing a nonexistent ID.
         command: '@cluster remove none'
         run-on: any member
+        unguarded: no member has that ID
         warning: do not use an ID from `ziti agent cluster list`. That member would be removed.
     references: ["https://github.com/openziti/ziti/issues/2683"]
     samples:

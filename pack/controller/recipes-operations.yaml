@@ -10,7 +10,6 @@ recipes:
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: logins and new dials through this controller pause until it is back.
-        cluster-warning: In a cluster, restart one at a time.
         impact: stop
 
   - id: recipe-enable-identity

@@ -242,6 +242,7 @@ signatures:
       - case: the clock is right and the router's own certificate has expired
         repair: Re-enroll the router.
         command: zlog rules show recipe-enrol-router
+        with: {expired: 'yes'}
         warning: re-enrolling invalidates the router's current certificate.
         risky: true
         for: not no-certificate

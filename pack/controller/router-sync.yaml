@@ -224,7 +224,6 @@ signatures:
         warning: >-
           do not use `--fix`, which would copy the controller's incorrect state to the routers. The restart interrupts
           authentication and new connections.
-        cluster-warning: In a cluster, restart one at a time.
         impact: stop
       - check: Once the controller is correct, validate the routers and resync those that differ.
         command: zlog rules show router-rules-not-sent
@@ -269,6 +268,7 @@ signatures:
         run-on: the controller's host
         warning: do not delete anything or copy data from another controller yet; you could lose data.
         impact: stop
+        unguarded: the controller has failed to start
       - case: a record is unreadable
         repair: >-
           Back up the database: the `db` file, or in a cluster `ctrl-ha.db`, `raft.db` and `snapshots` in `dataDir`.
@@ -393,7 +393,6 @@ signatures:
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: restarting interrupts logins and new dials through this controller.
-        cluster-warning: In a cluster, restart one at a time.
         impact: stop
         for: [error-logged, not not-found-by]
       - repair: If the message recurs, report it with the router and controller versions.

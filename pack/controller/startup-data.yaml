@@ -57,6 +57,7 @@ signatures:
           confirm that the service user owns the directory itself, or the controller stays locked out. Do not delete
           its contents to free space; that loses data.
         impact: stop
+        unguarded: the controller has failed to start
         for: not no-directory
       - case: '`raft.db` is corrupt'
         repair: Stop the controller and back up the data directory unchanged.
@@ -66,6 +67,7 @@ signatures:
           if the other members have no leader, this controller may hold the newest data. Do not reset it then; restore
           their quorum first.
         impact: stop
+        unguarded: the controller has failed to start
         for: not file-system
       - case: '`raft.db` is corrupt'
         check: Check that the other members have a leader.
@@ -105,6 +107,7 @@ signatures:
         run-on: the controller's host
         warning: stop only the controller that fails to start. Stopping a working one can cause an outage.
         impact: stop
+        unguarded: the controller has failed to start
       - repair: Make the database's directory writable, with room for a full copy of the database.
         recipe: inner-error
       - repair: >-
@@ -200,6 +203,7 @@ signatures:
         warning: >-
           each further startup can overwrite `ctrl-ha.db.previous`, which may be the only copy of the old database.
         impact: stop
+        unguarded: the controller has failed to start
       - repair: Free disk space or fix the permissions. You can delete any partial `ctrl-ha.db.snapshot.*` files.
         recipe: inner-error
       - repair: If `ctrl-ha.db` is missing, put the old database back.
@@ -240,6 +244,7 @@ signatures:
           do not delete anything, and do not run `cluster init` even though the log suggests it. Either could lose the
           cluster's data.
         impact: stop
+        unguarded: each minute with an empty database adds to the damage
       - repair: Back up the entire data directory.
         command: '@back-up-data {.datadir,node.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}'
         run-on: this controller's host
@@ -299,6 +304,7 @@ signatures:
         run-on: the controller's host
         warning: clients cannot authenticate with this controller while it is stopped.
         impact: stop
+        unguarded: the controller has failed to start
       - check: If this began with an upgrade, check whether the database was migrated.
         command: "@log ziti-controller | @search 'Migrated'"
         expect: no line since the upgrade, in which case you can reinstall the last working version.
@@ -330,12 +336,10 @@ signatures:
         check: look for `error dialing peer`.
     steps:
       - case: this controller should join an existing cluster
-        repair: Remove `db:` from its configuration.
-        command: '@edit-config ziti-controller'
-        run-on: the controller's host
-        warning: >-
-          to start without `db`, 1.x first needs `ZITI_BOOTSTRAP_DATABASE=false` for an image, or an empty
-          `ExecStartPre=` for the package's unit, which stops certificate renewal.
+        repair: Remove `db:`, which would bootstrap a second cluster, and start the controller.
+        command: zlog rules show recipe-start-as-member
+        with: {node: '{node.name}'}
+        warning: do not initialize it. To start without `db`, the 1.x package must stop renewing its certificates.
       - case: it is the first member of a new or restored cluster
         repair: Set `raft.minClusterSize` to 1.
         run-on: the controller's host

@@ -45,6 +45,7 @@ signatures:
         run-on: the controller's host
         warning: do not delete or replace data to make the controller start. Data is rarely the cause.
         impact: stop
+        unguarded: the controller has failed to start
         for: any
     see-also: In 1.7 and earlier, a panic repeats the same error.
     samples:

@@ -95,23 +95,17 @@ signatures:
       - {id: not-the-file, if: {text: [did not bootstrap in time, bootstrap only works on new clusters]}}
     steps:
       - case: this controller is, or should become, a member of an existing cluster
-        repair: Remove `db:` from its configuration.
-        command: '@edit-config ziti-controller'
-        run-on: the controller's host
+        repair: Remove `db:` from its configuration, and start it.
+        command: zlog rules show recipe-start-as-member
+        with: {node: '{node.name}'}
         warning: >-
           a valid `db:` on a joining controller bootstraps a second cluster. Do not empty the data directory of a
           cluster that is in use.
-      - case: this controller is, or should become, a member of an existing cluster
-        repair: Let a 1.x package or image start without `db:`.
-        command: zlog rules show recipe-start-without-db
-        with: {node: '{node.name}'}
-        versions: <2.0
-        if: {except-for: [kubernetes, windows, macos]}
       - case: you are migrating it to a new cluster
         repair: Set `db:` to the absolute path of the standalone database, which the service user must be able to write.
         run-on: the controller's host
         for: not not-the-file
-      - repair: Start the controller.
+      - repair: Start the controller, unless it is running.
         command: '@start ziti-controller'
         run-on: the controller's host
         for: any
@@ -124,6 +118,7 @@ signatures:
           the identities of the original network. Then remove any remaining `db:`. To start without `db`, 1.x first
           needs `ZITI_BOOTSTRAP_DATABASE=false` for an image, or an empty `ExecStartPre=` for the package's unit, which
           stops certificate renewal.
+          Then reissue the certificates with `ziti pki create` before they expire, by default within a year.
     references: ["https://github.com/openziti/ziti/issues/1973", "https://github.com/openziti/ziti/issues/4104"]
     samples:
       match:

@@ -241,6 +241,7 @@ diagnoses:
       - case: a router's certificate is expired or missing a SAN
         repair: Re-enroll the router, after adding any missing name to `edge.csr.sans`.
         command: zlog rules show recipe-enrol-router
+        with: {invalid: 'yes'}
         warning: this invalidates the router's certificate, and the router is offline until the enrollment completes.
         risky: true
       - case: otherwise

@@ -174,6 +174,7 @@ signatures:
         warning: restarting interrupts logins and new dials through this controller.
         cluster-warning: In a cluster, restart one at a time.
         impact: stop
+        unguarded: this version has no clusters
 
   - id: defect-edge-886
     title: Controller deadlocks while evaluating posture checks
@@ -192,6 +193,7 @@ signatures:
         warning: restarting interrupts logins and new dials through this controller.
         cluster-warning: In a cluster, restart one at a time.
         impact: stop
+        unguarded: this version has no clusters
 
   - id: defect-fabric-301
     title: Controller panics when circuit creation fails on a deleted router
@@ -386,6 +388,7 @@ signatures:
         warning: restarting interrupts logins and new dials through this controller.
         cluster-warning: In a cluster, restart one at a time.
         impact: stop
+        unguarded: this version has no clusters
 
   - id: defect-edge-571
     title: Controller panics on a heartbeat for a deleted API session
@@ -449,6 +452,7 @@ signatures:
         warning: restarting interrupts logins and new dials through this controller.
         cluster-warning: In a cluster, restart one at a time.
         impact: stop
+        unguarded: this version has no clusters
 
   - id: defect-fabric-122
     title: Controller panics when a link fails during a reroute

@@ -317,6 +317,7 @@ signatures:
         warning: restarting interrupts logins and new dials through this controller.
         cluster-warning: In a cluster, restart one at a time.
         impact: stop
+        unguarded: this version has no clusters
 
   - id: defect-edge-1253
     title: Controller panics on a hello from a mismatched router version

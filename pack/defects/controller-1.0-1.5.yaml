@@ -233,8 +233,8 @@ signatures:
       - repair: >-
           Set `db:` in the controller's configuration to the path of the existing database, and start the controller.
       - repair: >-
-          If an empty cluster has already started (1.1.0 and earlier), back up the old database and import it with
-          `ziti agent controller init-from-db <path>`.
+          If an empty cluster has already started (1.1.0 and earlier), restore the old database to it.
+        command: zlog rules show recipe-restore-cluster
         warning: the import overwrites everything in the cluster.
 
   - id: defect-ziti-1931

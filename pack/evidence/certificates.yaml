@@ -68,7 +68,7 @@ diagnoses:
         for: not kind-router
       - repair: "Re-enroll the router. If the file is in `alt_server_certs`, renew it at its issuer instead."
         command: zlog rules show recipe-enrol-router
-        with: {host: '{f.node}'}
+        with: {host: '{f.node}', expired: 'yes'}
         warning: Re-enrolling invalidates the current certificates, and the router is offline until it completes.
         for: [not kind-controller, any]
         risky: true
@@ -117,7 +117,7 @@ diagnoses:
         for: not kind-router
       - repair: If the controller's clock was ahead, correct it and re-enroll the router.
         command: zlog rules show recipe-enrol-router
-        with: {host: '{f.node}'}
+        with: {host: '{f.node}', invalid: 'yes'}
         warning: Re-enrolling invalidates the current certificates, and the router is offline until it completes.
         for: kind-router
         risky: true
@@ -234,7 +234,7 @@ diagnoses:
       - case: the router needs that address
         repair: Add {f.host} under edge.csr.sans and re-enroll the router.
         command: zlog rules show recipe-enrol-router
-        with: {host: '{f.node}'}
+        with: {host: '{f.node}', invalid: 'yes'}
         warning: Re-enrolling invalidates the current certificates, and the router is offline until it completes.
         for: [not kind-controller, any]
         risky: true

@@ -86,6 +86,7 @@ diagnoses:
         run-on: "{f.node}"
         warning: Its routers and clients must reconnect.
         impact: stop
+        unguarded: the controller is standalone
         member: "{f.node}"
     confirm: [{command: '@cluster list', expect: an error instead of a member list}]
     alternatives: [{cause: The controller uses a different configuration file, check: "`systemctl cat ziti-controller` names it"}]

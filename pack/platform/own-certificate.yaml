@@ -33,7 +33,7 @@ signatures:
       - case: this is a router
         repair: Add the address to `edge.csr.sans` and re-enroll the router.
         command: zlog rules show recipe-enrol-router
-        with: {router: '{node.routerId}', host: '{node.name}'}
+        with: {router: '{node.routerId}', host: '{node.name}', invalid: 'yes'}
         warning: keep the other SANs. Re-enrolling invalidates the router's current certificate.
         risky: true
       - confirm: Start the process, and confirm that it no longer logs this error.

@@ -155,7 +155,7 @@ diagnoses:
       - case: otherwise
         repair: Re-enroll the router, which keeps its ID and policies.
         recipe: recipe-enrol-router
-        with: {router: '{node.routerId}', host: '{node}'}
+        with: {router: '{node.routerId}', host: '{node}', expired: 'yes'}
         warning: >-
           this invalidates the router's certificate immediately. Do not restart the router until you have the token;
           it could not reconnect.
@@ -165,7 +165,7 @@ diagnoses:
       - case: otherwise
         repair: Re-enroll the router, which keeps its ID and policies.
         recipe: recipe-enrol-router
-        with: {router: '{refusal.router}'}
+        with: {router: '{refusal.router}', expired: 'yes'}
         warning: >-
           this invalidates the router's certificate immediately. Do not restart the router until you have the token;
           it could not reconnect.

@@ -656,7 +656,7 @@ signatures:
       - case: otherwise
         repair: Re-enroll the router to get a certificate that lists it.
         recipe: recipe-enrol-router
-        with: {router: '{node.routerId}'}
+        with: {router: '{node.routerId}', invalid: 'yes'}
         warning: this invalidates the router's certificate immediately.
         risky: true
         for: any

@@ -281,6 +281,7 @@ signatures:
       - case: a router's own certificate has expired or is untrusted
         repair: Re-enroll that router.
         command: zlog rules show recipe-enrol-router
+        with: {invalid: 'yes'}
         warning: this invalidates the router's certificate, and the router is offline until the enrollment completes.
         for: [tls-fails, error-unknown]
         risky: true

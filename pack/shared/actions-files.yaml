@@ -249,6 +249,11 @@ actions:
           @read-file {ca} > ca-copy.pem &&
           @read-file {chain} > chain-copy.pem &&
           openssl verify -CAfile ca-copy.pem -untrusted chain-copy.pem chain-copy.pem
+      - in: kubernetes
+        command: |-
+          @read-file {ca} > ca-copy.pem &&
+          @read-file {chain} > chain-copy.pem &&
+          openssl verify -CAfile ca-copy.pem -untrusted chain-copy.pem chain-copy.pem
 
   # Unlike the file, the ConfigMap can be read without a pod.
   - name: read-config
@@ -367,6 +372,16 @@ actions:
       - {in: kubernetes, command: '@set-volume-group ziti-edge-tunnel'}
 
   # A standalone controller's database. A terminating pod still holds its lock.
+  - name: open-backup # on the operator's host
+    args: [backup]
+    command: 'sudo ziti ops db du {backup}'
+    also: [macos]
+    by-name: true
+    forms:
+      - {in: docker, command: 'ziti ops db du {backup}'}
+      - {in: kubernetes, command: 'ziti ops db du {backup}'}
+      - {in: windows, command: 'ziti ops db du {backup}'}
+
   - name: check-backup
     args: [backup, database]
     command: 'sudo test -s {backup} -a ! -e {database}.damaged'
@@ -376,6 +391,7 @@ actions:
       - {in: kubernetes, command: 'test -s {backup}'}
 
   - name: replace-database # of a stopped controller, with a backup on the operator's host
+    does: restore
     args: [backup, database]
     command: |-
       sudo mv -n {database} {database}.damaged &&
@@ -399,6 +415,7 @@ actions:
               mv "$1" "$1.damaged" && mv "$1.new" "$1"' sh {database} < {backup}
 
   - name: replace-database-from-volume
+    does: restore
     args: [backup, database]
     forms:
       - in: docker

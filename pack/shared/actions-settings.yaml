@@ -197,6 +197,7 @@ actions:
             --set cluster.trustDomain={trust-domain|the trust domain of the cluster}
 
   - name: set-root-issuer
+    does: replace-ca
     forms:
       - in: kubernetes
         command: |-

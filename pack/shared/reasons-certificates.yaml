@@ -142,6 +142,7 @@ reasons:
       - case: a router's certificate has expired
         repair: Re-enroll that router.
         command: zlog rules show recipe-enrol-router
+        with: {expired: 'yes'}
         warning: the router is offline until the enrollment completes.
         if: {not-text: [ctrl, ctrlId, controller, dialing peer, edge/client, jwks]}
         for: [tls-fails, not clock-wrong]
@@ -223,6 +224,7 @@ reasons:
       - case: a router's certificate has expired, is from another CA or is missing the name
         repair: Re-enroll the router, after adding any missing name to `edge.csr.sans`.
         command: zlog rules show recipe-enrol-router
+        with: {invalid: 'yes'}
         warning: the router is offline until the enrollment completes.
         if: {not-text: [ctrl, ctrlId, controller, dialing peer, edge/client]}
         for: tls-fails
@@ -302,6 +304,7 @@ reasons:
       - case: otherwise
         repair: Add the dialed name to the router's `edge.csr.sans`, and re-enroll the router.
         command: zlog rules show recipe-enrol-router
+        with: {invalid: 'yes'}
         warning: keep its other SANs. The router is offline until the enrollment completes.
         if: {text: [dialing link, channel.c, connectEdgeRouter, edge router]}
         for: tls-fails
@@ -318,6 +321,7 @@ reasons:
       - case: the server is a router that needs the dialed name
         repair: Add the name to its `edge.csr.sans`, and re-enroll it.
         command: zlog rules show recipe-enrol-router
+        with: {invalid: 'yes'}
         warning: keep its other SANs. The router is offline until the enrollment completes.
         if: {not-text: [ctrl, ctrlId, controller, dialing peer, edge/client, dialing link, channel.c, connectEdgeRouter, edge router]}
         for: tls-fails
@@ -351,7 +355,7 @@ reasons:
       - case: the router needs that address
         repair: Add it to `edge.csr.sans`, and re-enroll the router.
         command: zlog rules show recipe-enrol-router
-        with: {router: '{node.routerId}'}
+        with: {router: '{node.routerId}', invalid: 'yes'}
         warning: keep all existing SANs, or peers that use them will fail. Back up the old certificate and key first.
         if: {only-for: [router]}
         risky: true
@@ -519,7 +523,7 @@ reasons:
       - case: the router's certificate is no longer valid
         repair: Re-enroll the router.
         command: zlog rules show recipe-enrol-router
-        with: {router: '{node.routerId}'}
+        with: {router: '{node.routerId}', expired: 'yes'}
         warning: the router is offline until the enrollment completes.
         if: {program: router}
         risky: true

@@ -51,29 +51,32 @@ reasons:
           @show-kernel-log
         expect: the intended file, free space and no I/O errors. Fix a full or failing disk first.
         run-on: the controller's host
+      - recipe: recipe-check-failing
+        for: not staged-copy
       - repair: Stop the controller, and back up its entire data directory.
         command: |-
           @stop ziti-controller &&
-          @in-data cp -anT {.datadir|the directory of the database}/. {.datadir|the directory of the database}.damaged
+          @back-up-data {.datadir|the directory of the database} {.safe-dir|a directory on another disk}
         run-on: the controller's host
         warning: >-
-          do not delete or replace anything in the data directory yet; it may be the only copy. If the disk is full or
-          failing, put the backup on a different disk.
+          do not delete or replace anything in the data directory yet; it may be the only copy.
         impact: stop
         for: not staged-copy
       - case: the path is wrong
         repair: Correct it in the configuration, and start the controller.
         command: '@edit-config ziti-controller'
         for: not staged-copy
+      - case: the controller is standalone, and the backup is in its volume
+        repair: Replace its `db:` file with that backup.
+        recipe: recipe-restore-standalone
+        with: {node: "the controller's host", db: '{.database}', intended: 'yes', in-volume: 'yes'}
+        if: {except-for: [package, macos, windows]}
+        for: [any, not staged-copy]
+        risky: true
       - case: the controller is standalone
-        repair: Restore the latest snapshot and start it.
-        command: |-
-          @in-data cp {.snapshot} {.database|the database file} &&
-          @match-owner {.datadir|the directory of the database} {.database|the database file} &&
-          @start ziti-controller
-        run-on: the controller's host
-        warning: all changes since the snapshot will be lost.
-        cluster-warning: Do not do this in an HA cluster, where other members usually have newer data.
+        repair: Replace its `db:` file with the backup.
+        recipe: recipe-restore-standalone
+        with: {node: "the controller's host", db: '{.database}', intended: 'yes'}
         for: [any, not staged-copy]
         risky: true
       - case: the file is a cluster member's ctrl-ha.db and the others have a leader

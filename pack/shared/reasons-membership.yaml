@@ -22,19 +22,9 @@ reasons:
       before 1.4).
     steps:
       - repair: >-
-          Replace `db:` in the configuration with these settings, and restart the controller. Before OpenZiti 1.4, write
-          `raft:` for `cluster:`.
-        command: '@edit-config ziti-controller'
-        write: |
-          cluster:
-            dataDir: <new directory>
-          ctrl:
-            options:
-              advertiseAddress: tls:<host>:<port>
-        expect: >-
-          it stays up. To start without `db`, 1.x needs `ZITI_BOOTSTRAP_DATABASE=false` for an image, or an empty
-          `ExecStartPre=` for the package's unit, which stops certificate renewal.
-        run-on: '{subject|the new controller''s host}'
+          Restart {subject|the new controller} empty, with a `cluster` section and its `dataDir` in place of `db:`.
+        command: zlog rules show recipe-leave-standalone
+        with: {node: '{subject}'}
         warning: >-
           back up its database, which is not copied into the cluster. If it has the network's data, migrate it instead,
           and add the others to it. The address must be in its SANs.

@@ -351,6 +351,7 @@ reasons:
       - case: a router's certificate has expired or is missing the name
         repair: Re-enroll the router, after adding any missing name to `edge.csr.sans`.
         command: zlog rules show recipe-enrol-router
+        with: {invalid: 'yes'}
         warning: the router is offline until the enrollment completes.
         if: {not-text: [ctrl, ctrlId, controller, dialing peer, edge/client]}
         for: tls-fails

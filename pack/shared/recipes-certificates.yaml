@@ -67,7 +67,6 @@ recipes:
         command: '@recreate ziti-controller'
         run-on: '{node|the affected host}'
         warning: its routers and clients must fail over or wait until it is back.
-        cluster-warning: Restart one controller at a time to preserve quorum.
         impact: stop
         member: '{node}'
       - confirm: Confirm that the certificates were renewed.
@@ -87,8 +86,19 @@ recipes:
           `docker compose up -d` in place of the next start or restart, which would keep the old value.
         run-on: the controller's host
         warning: >-
-          you must then renew the certificates yourself within a year, or peers and clients will reject the
-          controller.
+          you must then renew the certificates yourself with `ziti pki create`, by default within a year, or peers and
+          clients will reject the controller.
+
+  - id: recipe-schedule-renewal
+    title: Plan the renewal of certificates that are no longer renewed automatically
+    purpose: repair
+    steps:
+      - do: If you turned off renewal or the pre-start check, leave it off, and note when `identity.server_cert` expires.
+        command: '@check-stored-pem "${CERT:?the identity.server_cert path}" x509 -noout -enddate'
+        run-on: '{node|the affected host}'
+        expect: >-
+          the date by which you must renew both certificates, with `ziti pki create server` and `client`. Keep the
+          CA, SANs and SPIFFE ID.
 
   - id: recipe-controller-certificate
     title: Reissue a controller's certificates
@@ -102,14 +112,10 @@ recipes:
       - >-
         Locate the CA. In a package or image, PKI_ROOT is /var/lib/ziti-controller/pki or /ziti-controller/pki, CA_NAME
         is `intermediate`, and both keys are named `server`. With Helm, cert-manager holds the CA.
-      - Note the current SANs and SPIFFE ID, which `openssl x509 -noout -ext subjectAltName -in FILE` prints.
       - If an `identity` under `web` names other files, reissue those too, from their own CA.
     steps:
-      - do: Check that cert-manager has issued the release's certificates.
-        command: '@show-controller-expiry'
-        expect: a date for each. Otherwise, `kubectl describe certificates` gives the reason.
-        run-on: '{node|the affected host}'
-        if: {except-for: [package, docker, macos, windows]}
+      - recipe: recipe-guard-replace-certificate
+        with: {node: '{node|the affected host}'}
       - case: a hostname is missing
         do: Give the release its additional hostnames, including those that it already has.
         command: '@set-controller-sans'
@@ -160,17 +166,18 @@ recipes:
         command: '@stop ziti-controller'
         run-on: '{node|the affected host}'
         warning: leave a working controller running, or its routers and clients must fail over.
+        unguarded: the controller has failed to start
         impact: stop
         member: '{node}'
         if: {platform: docker}
       - do: >-
           Replace the server certificate. The new chain files are in the CA's `certs` directory; if that is on another
-          host, copy them here first.
+          host, copy them here first. To go back, put back the old file, which gets a suffix such as `.~1~`, at any time
+          until it expires.
         command: '@replace-file "${NEW_CERT:?the path of NEW_NAME-server.chain.pem}" "${CERT:?the identity.server_cert path}"'
         run-on: '{node|the affected host}'
         warning: >-
-          run this only on the controller that the certificate names, which may load it immediately. The old file is
-          kept with a suffix such as `.~1~`.
+          run this only on the controller that the certificate names, which may load it immediately.
         if: {only-for: [package, docker, macos, windows]}
       - do: If you issued a client certificate, replace that too.
         command: '@replace-file "${NEW_CLIENT_CERT:?the path of NEW_NAME-client.chain.pem}" "${CLIENT_CERT:?the identity.cert path}"'
@@ -180,9 +187,11 @@ recipes:
         command: '@recreate ziti-controller'
         run-on: '{node|the affected host}'
         warning: its routers and clients must fail over or wait until it is back.
-        cluster-warning: Restart one controller at a time to preserve quorum.
         impact: stop
         member: '{node}'
+      - recipe: recipe-schedule-renewal
+        with: {node: '{node|the affected host}'}
+        if: {only-for: [package, docker, macos, windows]}
       - confirm: Confirm that the new certificates are installed.
         command: |-
           @read-file "${CERT:?the identity.server_cert path}" |
@@ -214,6 +223,8 @@ recipes:
         subjectAltName -in FILE` prints them.
       - Use the ziti CLI 1.2.1 or later.
     steps:
+      - recipe: recipe-guard-replace-ca
+        with: {node: '{node|the affected host}', other: '{other}'}
       - do: If this controller bootstrapped its own cluster, first back up both clusters and compare their data.
         command: zlog rules show recipe-compare-clusters
         warning: >-
@@ -221,7 +232,9 @@ recipes:
           of the other cluster's controllers instead.
         with: {node: '{node}', keep: '{other}'}
         if: {unknown: compared}
-      - do: Back up the Secrets, which hold the old root CA.
+      - do: >-
+          Back up the Secrets, which hold the old root CA. To go back, roll the release back and restore them, but only
+          until the controller has joined.
         command: '@back-up-secrets'
         warning: anyone with this file can impersonate a controller.
         run-on: '{node|the affected host}'
@@ -296,7 +309,9 @@ recipes:
         command: zlog rules show recipe-keep-certificates
         versions: '>=2.0'
         if: {only-for: [package, docker, macos, windows]}
-      - do: Stop the controller and switch to the new PKI. The old one is kept as pki.old.
+      - do: >-
+          Stop the controller and switch to the new PKI. To go back, put pki.old in its place, but only until the
+          controller has joined or anything has enrolled with it.
         command: |-
           @stop ziti-controller &&
           @replace-pki
@@ -331,6 +346,9 @@ recipes:
       - do: If any routers or identities enrolled under the old root, re-enroll them. These steps are for a router.
         command: zlog rules show recipe-enrol-router
         warning: re-enrolling invalidates the current certificate immediately.
+      - recipe: recipe-schedule-renewal
+        with: {node: '{node|the affected host}'}
+        if: {only-for: [package, docker, macos, windows]}
       - confirm: Confirm that the controller has joined.
         command: '@cluster list'
         run-on: the leader

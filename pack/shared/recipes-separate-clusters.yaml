@@ -58,7 +58,9 @@ recipes:
         if: {unknown: node.id}
       - do: Repeat the comparison, with the hostname of {rest} and a new name in the second login.
         if: {known: rest}
-      - do: Weigh the differences. The data to keep has the routers, identities and services that are in use.
+      - do: >-
+          Weigh the differences. The data to keep has the routers, identities and services that are in use. If nothing
+          differs, the repair may be done already, so run zlog on fresh logs before any reset.
       - recipe: recipe-choose-data
         with: {keep: '{keep}', node: '{node}', joined: '{joined}'}
         if: {known: [joined, refused]}
@@ -130,7 +132,7 @@ recipes:
     purpose: repair
     steps:
       - recipe: recipe-restore-alone
-        with: {node: '{keep|the controller that joined}'}
+        with: {node: '{keep|the controller that joined}', intended: 'yes'}
       - recipe: recipe-fresh-data
         with: {node: '{node|the other controller}', other: '{keep|the controller that joined}', compared: 'yes'}
         if: {unknown: node.other-voters}
@@ -162,6 +164,14 @@ recipes:
           anything that exists only on the other controllers will be lost. Repeat their changes afterward, or revoked
           access will return.
         if: {known: joined}
+      - case: to keep a third controller's data
+        do: Restore its backup on that controller. Then reset and add all the others.
+        command: zlog rules show recipe-keep-joiner-data
+        with: {keep: the controller that you keep, node: each of the other controllers}
+        warning: >-
+          anything that exists only on the other controllers will be lost. Repeat their changes afterward, or revoked
+          access will return.
+        if: {known: rest}
       - case: to keep {first|the first controller}'s data
         do: >-
           Reset {second|the second controller}. Then add it to {first|the first controller}'s cluster. If the

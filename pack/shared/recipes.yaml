@@ -13,6 +13,7 @@
 # - Before 1.2.1, `cluster add` on an uninitialized controller bootstraps a cluster there, and adding a non-voter again
 #   does not make it a voter.
 # - Before 2.1, followers need not be connected to each other, so only the leader's member list shows who is connected.
+# - 1.1 does not restart after a restore. If it is restarted before its next write, it keeps the backup's Raft index.
 # - In 2.0.3 and 2.1.0-pre2, a restore keeps the backup's Raft index, and a new cluster skips all writes up to it.
 #
 # They also rely on what happens at startup (dist/ in openziti/ziti 1.1.15 to 2.0.3, and the ziti-controller chart 3.2.1):
@@ -80,9 +81,7 @@ recipes:
       - do: For a full backup of a Linux service or a Docker container, stop the controller.
         command: "@stop ziti-controller; pgrep -af 'ziti (run )?controller'"
         run-on: '{node|the affected host}'
-        warning: >-
-          confirm first that the remaining voters have quorum, or the cluster cannot accept writes. Files copied from
-          a running controller may be unusable.
+        warning: files copied from a running controller may be unusable.
         impact: stop
         member: '{node}'
         if: {platform: [package, docker]}
@@ -109,7 +108,9 @@ recipes:
     requires:
       - Confirm that the controller is stopped.
     steps:
-      - do: Move the data into a new subdirectory.
+      - do: >-
+          Move the data into a new subdirectory. To go back, return the files while the controller is stopped, but only
+          until it joins a cluster or accepts a write.
         command: '@move-data {datadir,node.datadir|the dataDir path}'
         run-on: '{node|the affected host}'
         warning: do not delete these files or their volume; they may be your only backup.
@@ -172,6 +173,24 @@ recipes:
         run-on: '{node|the affected host}'
         warning: do not initialize it, even though its log suggests that; this would bootstrap a second cluster.
 
+  - id: recipe-start-as-member
+    title: Start a controller that must not import a database
+    purpose: repair
+    steps:
+      - do: Stop the controller.
+        command: '@stop ziti-controller'
+        run-on: '{node|the affected host}'
+        warning: do not empty its data directory.
+        impact: stop
+        member: '{node}'
+        unguarded: the controller has not joined a cluster
+      - recipe: recipe-start-empty
+        with: {node: '{node|the affected host}'}
+      - recipe: recipe-schedule-renewal
+        with: {node: '{node|the affected host}'}
+        versions: <2.0
+        if: {platform: package}
+
   - id: recipe-fresh-data
     title: Reset a controller that is not a cluster member and add it
     purpose: repair
@@ -180,12 +199,9 @@ recipes:
       current data. Anything that exists only on this controller will be lost.
     instead:
       - If the cluster lists this controller, use `zlog rules show recipe-rejoin-node` instead.
-    prepare:
-      - do: Confirm that the cluster has a leader, and does not list this controller.
-        command: '@cluster list'
-        expect: no row for it with VOTER true. Otherwise, first repeat the command with `remove ID` in place of `list`.
-        run-on: '{other|a healthy member}'
     steps:
+      - recipe: recipe-guard-reset
+        with: {node: '{node}', address: '{address}', other: '{other|a healthy member}'}
       - do: '{do|Stop the controller.}'
         command: '@stop ziti-controller'
         run-on: '{node|the affected host}'
@@ -203,11 +219,9 @@ recipes:
       data.
     requires:
       - Confirm that the controller is stopped.
-    prepare:
-      - do: Confirm that the cluster does not list this controller.
-        command: '@cluster list'
-        run-on: '{other|a healthy member}'
     steps:
+      - recipe: recipe-guard-reset
+        with: {node: '{node}', address: '{address}', other: '{other|a healthy member}'}
       - recipe: recipe-move-data
         with: {node: '{node|the affected host}'}
       - do: >-
@@ -290,6 +304,10 @@ recipes:
           Repeat the changes that only {node|the reset controller} had, or revoked access will return. Re-enroll the
           routers and identities whose certificates only it knew; `zlog compare` printed the commands.
         if: {known: compared}
+      - recipe: recipe-schedule-renewal
+        with: {node: '{node|the affected host}'}
+        versions: <2.0
+        if: {platform: package}
       - confirm: Confirm that the reset controller has joined. It may restart once to load the data.
         command: '@cluster list'
         expect: one leader, and that controller connected.
@@ -301,14 +319,19 @@ recipes:
     summary: >-
       Reset a voter without removing it, which takes a leader. Once empty, it votes for another member and receives that
       member's data. Anything that exists only on this controller will be lost.
-    requires:
-      - Confirm that the cluster has no leader, and that the other voters are running and have the data to keep.
-    prepare:
+    steps:
+      - do: Check for a leader before you reset {node|a voter}.
+        command: '@cluster list'
+        run-on: '{other|another member}'
+        expect: >-
+          no leader, and only voters that are running and have the data to keep, apart from {node|the one to reset}.
+          Otherwise, stop here, start any stopped voter, and run zlog on fresh logs.
+        guards: [reset, stop]
       - do: Back up the database that you keep.
         command: '@controller snapshot-db'
         run-on: '{other|another member}'
         expect: the backup's path. Do not continue without it.
-    steps:
+        if: {unknown: compared}
       - recipe: recipe-fresh-data
         with: {do: "Stop the controller. It stays a member, because the cluster cannot elect a leader without its vote.", node: '{node|the affected host}', other: '{other|another member}', member: 'yes', compared: '{compared}'}
 
@@ -423,13 +446,23 @@ recipes:
     requires:
       - Find the data directory, which is `cluster.dataDir` (`raft.dataDir` before 1.4) in the configuration.
     steps:
-      - do: Check which member leads, and note the ID, address and voter status of {node|the controller}.
+      - do: Check which member leads before you remove {node|a controller}, and note its ID, address and voter status.
         command: '@cluster list'
         run-on: '{other|a healthy member}'
         expect: >-
-          another member as the leader, and a majority of the other voters connected. If {node|the controller} leads,
-          repeat the command with `transfer-leadership` in place of `list`.
-        if: {unknown: node.removed}
+          another member as the leader, and a majority of the other voters connected. Otherwise, bring those back first.
+          If {node|the controller to reset} leads, repeat the command with `transfer-leadership` in place of `list`.
+        guards: remove-member
+        if: {unknown: [node.removed, compared]}
+      # A third controller may have foreign data too, and the reset one receives the leader's.
+      - do: Check which member leads before you remove {node|a controller}, and note its ID, address and voter status.
+        command: '@cluster list'
+        run-on: '{other|a healthy member}'
+        expect: >-
+          a leader whose data you keep, and a majority of the other voters connected. Otherwise, bring those back, or
+          repeat the command with `transfer-leadership {other.id|ID}` in place of `list`.
+        guards: remove-member
+        if: {known: compared, unknown: node.removed}
       # Both of two voters have every committed entry. With more, the missing ones may be the only others that do.
       - do: >-
           If {node|the controller} is one of only two voters and there is no leader, it cannot be removed. Stop here and
@@ -450,10 +483,10 @@ recipes:
         if: {unknown: [backed-up, node.stopped]}
       - do: Remove {node|the controller} from the cluster.
         command: '@cluster remove {id,node.id|the listed ID}'
-        expect: success, even for an unknown ID. List the members again until it is no longer a voter.
+        expect: success, even for an unknown ID.
         run-on: '{other|a healthy member}'
         warning: >-
-          unless a majority of the other voters are connected, {node|this controller} may hold the only copy of the
+          unless a majority of the other voters are connected, {node|the removed controller} may hold the only copy of the
           data. A wrong ID removes a healthy member.
         impact: remove
         member: '{node}'
@@ -473,7 +506,7 @@ recipes:
       - >-
         Confirm that the cluster has a leader. On 2.0.3 or later, also confirm that writes persist, and that the cluster
         has not been rebuilt since the backup. Do not continue otherwise.
-      - Copy the backup to the leader.
+      - Copy the backup to the controller on which you restore it.
     steps:
       - do: Restore to a new cluster instead, because 1.2 and 1.3 cannot restore to a running one.
         command: zlog rules show recipe-restore-alone
@@ -481,29 +514,31 @@ recipes:
         warning: that procedure stops every member, and all changes since the backup will be lost.
         versions: '>=1.2 <1.4'
       - recipe: recipe-fetch-copy
-        with: {node: the leader}
+        with: {node: '{node|the leader}'}
         versions: <1.2
       - recipe: recipe-fetch-copy
-        with: {node: the leader}
+        with: {node: '{node|the leader}'}
         versions: '>=1.4'
+      - recipe: recipe-guard-restore
+        with: {node: '{node|the leader}', intended: '{intended}'}
       - recipe: recipe-copy-model
-        with: {node: the leader}
+        with: {node: '{node|the leader}'}
       - recipe: recipe-place-copy
-        with: {node: the leader}
+        with: {node: '{node|the leader}'}
         versions: <1.2
       - do: Restore the backup, which replaces the database on every member.
         command: '@controller init-from-db {datadir,node.datadir|the dataDir path}/restore.db'
-        run-on: the leader
+        run-on: '{node|the leader}'
         warning: >-
           all members lose every change since the backup, and access revoked since then is restored. Run this only
           once; after a timeout, check first whether the controllers are restarting.
         versions: <1.2
       - recipe: recipe-place-copy
-        with: {node: the leader}
+        with: {node: '{node|the leader}'}
         versions: '>=1.4'
       - do: Restore the backup. Each controller applies it, exits after a few seconds and is restarted by systemd.
         command: '@cluster restore-from-db {datadir,node.datadir|the dataDir path}/restore.db --timeout 2m'
-        run-on: the leader
+        run-on: '{node|the leader}'
         warning: >-
           all members lose every change since the backup, and access revoked since then is restored. Run this only
           once; after a timeout, check first whether the controllers are restarting.
@@ -512,7 +547,39 @@ recipes:
         command: '@cluster list'
         run-on: the leader
         expect: one leader, and every member connected.
+        versions: '>=1.4'
       - recipe: recipe-test-changes
+
+  - id: recipe-restore-standalone
+    title: Restore a backup to a standalone controller
+    purpose: repair
+    steps:
+      - recipe: recipe-guard-restore
+        with: {node: '{node|the affected host}', in-volume: '{in-volume}', intended: '{intended}'}
+      - do: Replace the `db:` file with that backup. The old file is kept with the suffix `.damaged`.
+        command: |-
+          @stop ziti-controller &&
+          @replace-database-from-volume "${SNAPSHOT:?the path of the backup in the volume}" {db|the db path} &&
+          @start ziti-controller && @status ziti-controller
+        run-on: '{node|the affected host}'
+        warning: all changes since the backup will be lost.
+        impact: stop
+        member: '{.another}'
+        if: {known: in-volume}
+      - do: Replace the `db:` file with that backup. The old file is kept with the suffix `.damaged`.
+        command: |-
+          @check-backup "${COPY:?the path of the backup on this host}" {db|the db path} &&
+          @stop ziti-controller &&
+          @replace-database "$COPY" {db|the db path} &&
+          @start ziti-controller && @status ziti-controller
+        run-on: '{node|the affected host}'
+        warning: all changes since the backup will be lost.
+        impact: stop
+        member: '{.another}'
+        if: {unknown: in-volume}
+      - confirm: Log in, and confirm that the data is back.
+        command: ziti edge list identities
+        expect: the identities of the backup.
 
   - id: recipe-fetch-copy
     title: Copy a database backup out of a container
@@ -546,19 +613,22 @@ recipes:
         run-on: '{node|the affected host}'
 
   - id: recipe-test-changes
-    title: Verify that writes persist after a restore
+    title: Verify the data and one write after a restore
     purpose: repair
     steps:
+      - do: Once the controller responds, log in with the backup's credentials, and confirm that its data is there.
+        command: ziti edge list identities
+        expect: >-
+          the identities of the backup. Otherwise, the restore failed. Do not restart or reset any controller, and run
+          zlog on fresh logs.
       - do: Create a test identity and confirm that it is listed.
         command: |-
           ziti edge create identity restore-test &&
           ziti edge list identities 'name="restore-test"'
         warning: if it is not listed, the cluster is dropping writes. Stop and make no further changes.
-        versions: '>=2.0.3'
       - do: Delete the test identity.
         command: ziti edge delete identity restore-test
         warning: if you did not just create restore-test, deleting it locks out its owner.
-        versions: '>=2.0.3'
 
   - id: recipe-restore-alone
     title: Restore a backup when no cluster member is usable
@@ -581,6 +651,9 @@ recipes:
         versions: '>=2.1'
       - recipe: recipe-fetch-copy
         with: {node: '{node|the first controller}'}
+        versions: <2.1
+      - recipe: recipe-guard-restore
+        with: {node: '{node|the first controller}', intended: '{intended}'}
         versions: <2.1
       - do: Stop and disable the controller so that it cannot start with its old data, even after a reboot.
         command: '@disable ziti-controller'
@@ -664,7 +737,7 @@ recipes:
       - do: Wait until the controller has restarted.
         command: '@cluster list'
         run-on: '{node|the first controller}'
-        versions: <2.1
+        versions: '>=1.4 <2.1'
         expect: this controller as the only member and the leader.
       - do: Upgrade to the version that the other members run.
         command: |-
@@ -706,6 +779,10 @@ recipes:
         versions: '>=2.0.3 <2.1'
       - recipe: recipe-test-changes
         versions: <2.1
+      - recipe: recipe-schedule-renewal
+        with: {node: '{node|the first controller}'}
+        versions: <2.0
+        if: {platform: package}
       - do: Unblock the controller's ports.
         run-on: '{node|the first controller}'
         versions: '>=2.0.3 <2.1'
@@ -723,6 +800,7 @@ recipes:
       - >-
         Plan for an outage: clients cannot authenticate until recovery is complete.
     steps:
+      - recipe: recipe-guard-recover
       - do: >-
           Back up the database if the controller is still running. Type `DB_DIR` and `RAFT_INDEX`
           literally; the controller expands them, and the highest index has the newest data.
@@ -766,7 +844,7 @@ recipes:
         expect: this controller as the only member and the leader.
       - recipe: recipe-restore-alone
         versions: <2.1
-        with: {node: the member with the highest index}
+        with: {node: the member with the highest index, intended: 'yes'}
       - recipe: recipe-fresh-data
         with: {do: 'Stop the controller, and finish these steps for one member before you begin the next.', node: each of the other members, other: the member with the highest index}
 
@@ -778,6 +856,8 @@ recipes:
     requires:
       - Confirm that the data directory still contains raft.db and the snapshots directory.
     steps:
+      - recipe: recipe-check-empty
+        with: {node: '{node}'}
       - do: List the snapshots with their dates, and stop the controller.
         command: |-
           @in-data ls -lR "${DATADIR:?the dataDir path}/snapshots" &&
@@ -816,6 +896,7 @@ recipes:
         warning: if it exits again, read its log. Do not delete or replace its data to make it start.
         impact: stop
         member: '{node}'
+        unguarded: the controller has failed to start
         for: any
       - confirm: After a minute, confirm that the controller has stayed up.
         command: '@status ziti-controller'
@@ -826,11 +907,9 @@ recipes:
     title: Perform a rolling restart of a cluster
     purpose: repair
     summary: Restart one controller at a time so that the cluster keeps quorum.
-    prepare:
-      - do: Confirm that every voter is connected. With fewer than three voters, writes fail during each restart.
-        command: '@cluster list'
-        run-on: the leader
     steps:
+      - recipe: recipe-guard-stop
+        with: {clustered: 'yes'}
       - do: Restart the controllers one at a time, leaving the leader until last.
         command: '@restart ziti-controller'
         run-on: each controller's host
@@ -851,11 +930,13 @@ recipes:
       - Log in as an administrator with `ziti edge login`.
       - Confirm that you have root access to the router's host that does not depend on this router.
     steps:
+      - recipe: recipe-guard-re-enroll
+        with: {host: "{host|the router's host}", expired: '{expired}', invalid: '{invalid}'}
       - do: Issue a new enrollment token for the router.
         command: ziti edge re-enroll edge-router {router|the ID or name of the router} -o router.jwt
         warning: >-
           this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
-          out until you enroll it with the new token, which expires in a few hours.
+          out until you enroll it with the new token, which expires in a few hours. No backup can undo this.
       - recipe: recipe-use-router-token
         with: {router: '{router}', host: "{host|the router's host}", token-dir: '{token-dir}'}
 

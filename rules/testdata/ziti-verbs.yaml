@@ -84,6 +84,7 @@ verbs:
   - {verb: "ziti pki create server", flags: [--pki-root, --ca-name, --key-file, --server-file, --server-name, --spiffe-id, --dns, --ip, --allow-overwrite]}
   - {verb: "ziti version"}
   - {verb: "ziti", flags: [--version]}
+  - {verb: "ziti ops db du", min: 1, max: 1}
   - {verb: "ziti ops db add-debug-admin", min: 3, max: 3}
   - {verb: "ziti edge enroll", max: 1, flags: [--jwt, -j, --out, -o]}
   - {verb: "ziti edge update ext-jwt-signer", min: 1, max: 1, flags: [-a, -c, -l]}

@@ -90,6 +90,7 @@ func (d *Diagnosis) copyUnserialized(cloned *Diagnosis) {
 		to.Actions = st.Actions
 		to.Shell = st.Shell
 		to.RefersTo = st.RefersTo
+		to.Safety = st.Safety
 		to.Outline = st.Outline
 		to.PartsCommand = ""
 		to.RunOn.Place = st.RunOn.Place // a part of Machine

@@ -151,6 +151,9 @@ func (n *numbering) sayWhereToContinue(i int) {
 	if st.SameAs != 0 {
 		first := slices.IndexFunc(n.steps, func(other Step) bool { return other.Procedure == st.SameAs })
 		st.Next = fmt.Sprintf("Follow steps %s to %s.", n.at[first+1].Numeral(), n.lastPart(first).Numeral())
+		if n.at[first].Parts == 1 {
+			st.Next = "Follow step " + n.at[first+1].Numeral() + "."
+		}
 		return
 	}
 

@@ -13,12 +13,12 @@ const maxMixedSteps = 5
 // MaxInlineSteps is the length of the longest recipe that is shown step by step in a summary.
 const MaxInlineSteps = 3
 
-// RecipeLength counts the steps of a recipe as a reader sees them.
+// RecipeLength counts the steps of a recipe as a reader sees them, apart from its guards.
 func RecipeLength(recipe []Step) int {
 	if recipe[0].RecipeCase != "" {
-		return len(recipe)
+		return len(WithoutGuards(recipe))
 	}
-	return len(Numbered(recipe))
+	return len(Numbered(WithoutGuards(recipe)))
 }
 
 // Branches reports whether a reader must give a version or an installation before a procedure can be followed.
@@ -35,9 +35,9 @@ func BranchesByInstallation(steps []Step) bool {
 	return slices.ContainsFunc(tooLongToMix(steps), func(s Step) bool { return s.OpenPlatform })
 }
 
-// tooLongToMix returns the steps of a procedure without its setup, or nil if they are few.
+// tooLongToMix returns the steps of a procedure without its setup and guards, or nil if they are few.
 func tooLongToMix(steps []Step) []Step {
-	steps = slices.DeleteFunc(slices.Clone(steps), func(s Step) bool { return s.Setup })
+	steps = slices.DeleteFunc(WithoutGuards(steps), func(s Step) bool { return s.Setup })
 	if len(steps) <= maxMixedSteps {
 		return nil
 	}

@@ -8,11 +8,12 @@ import (
 )
 
 // WarnInRecipes gives the first step of each recipe of at most maxLength steps the warning of the step that includes
-// it. Otherwise, only a summary of the recipe shows that warning.
+// it. Otherwise, only a summary of the recipe shows that warning. Guards do not count.
 func WarnInRecipes(steps []Step, maxLength int) []Step {
 	return ReplaceRecipes(steps, func(_ *Step, recipe []Step) bool {
 		if RecipeLength(recipe) <= maxLength {
-			addWarning(recipe, recipe[0].Risk)
+			first := max(0, slices.IndexFunc(recipe, func(st Step) bool { return !st.IsGuard() }))
+			addWarning(recipe[first:], recipe[0].Risk)
 		}
 		return false
 	})

@@ -61,6 +61,7 @@ type Step struct {
 	Arguments, RecipeArguments []RecipeArgument `json:"-"`
 
 	Outline `json:"-"`
+	Safety  `json:"-"`
 
 	FetchesLog bool `json:"-"` // it exports the full log of an excerpt
 

@@ -37,12 +37,19 @@ func (raft *Raft) QuorumRisks(steps []diagnosis.Step, nodes []string) []string {
 	return warnings
 }
 
+// StopRisksQuorum reports whether it may depend on the other voters whether the cluster keeps quorum without members.
+// It does not if they are down already, or if there are too few voters to spare one.
+func (raft *Raft) StopRisksQuorum(members []string) bool {
+	st := raft.quorumState()
+	hasNoSpare := len(st.voters) == 1 || len(st.voters) == 2
+	return !hasNoSpare && !st.areDown(members)
+}
+
 // quorumState is the state of a cluster's voters at the end of the logs, or just before the whole cluster was shut
 // down.
 type quorumState struct {
-	raft    *Raft
-	voters  []voter
-	removed []string // IDs and names of the members that earlier steps removed
+	raft   *Raft
+	voters []voter
 }
 
 // voter is a voting member of the cluster.
@@ -82,27 +89,15 @@ func (raft *Raft) quorumState() *quorumState {
 // applyDisruption applies a step's disruption to the state and returns a warning about its effect on quorum, or "".
 func (st *quorumState) applyDisruption(what diagnosis.StepImpact, members []string) string {
 	if what == diagnosis.ImpactReset {
-		return st.describeDataCopies(members)
-	}
-	if len(st.voters) == 0 {
-		if what == diagnosis.ImpactStop && len(st.raft.MissingMembers()) == 0 && len(st.raft.set.Nodes) < 2 {
-			return "" // a standalone controller
-		}
-		if what == diagnosis.ImpactStop && st.areDown(members) {
-			return ""
-		}
-		return "No log lists all voters, so check the member list first."
+		return st.warnOfOnlyCopy(members)
 	}
 
 	at := slices.IndexFunc(st.voters, func(v voter) bool {
 		return slices.Contains(members, v.name) || slices.Contains(members, v.id) || slices.Contains(members, v.address)
 	})
 	all := len(st.voters)
-	if at < 0 && !st.allLoggedOrRemoved(members) {
-		return "The logs do not show whether this member is a voter, so check the member list first."
-	}
 	if at < 0 {
-		return "The cluster's quorum is not affected."
+		return ""
 	}
 	if what == diagnosis.ImpactStop && (all == 1 || st.voters[at].state == voterDown) {
 		return "" // it is the only voter, or is already down
@@ -115,7 +110,7 @@ func (st *quorumState) applyDisruption(what diagnosis.StepImpact, members []stri
 		before++
 	}
 	if what == diagnosis.ImpactStop && before < need { // advising to wait for quorum would block recovery
-		return "The logs show that quorum is already lost."
+		return ""
 	}
 
 	if what == diagnosis.ImpactRemove {
@@ -132,7 +127,6 @@ func (st *quorumState) applyDisruption(what diagnosis.StepImpact, members []stri
 
 		all--
 		need = all/2 + 1
-		st.removed = append(st.removed, st.voters[at].id, st.voters[at].name)
 		st.voters = slices.Delete(st.voters, at, at+1)
 	} else {
 		st.voters[at].state = voterDown
@@ -140,13 +134,8 @@ func (st *quorumState) applyDisruption(what diagnosis.StepImpact, members []stri
 
 	left := fmt.Sprintf("%d of %s", len(up), textutil.Count(all, "voter", "voters"))
 	switch {
-	case len(up) >= need && len(members) > 1:
-		return fmt.Sprintf("Quorum holds with %s if you do one member at a time and the others are still up.", left)
-	case len(up) >= need:
-		return fmt.Sprintf("Quorum holds with %s if the others are still up.", left)
 	case len(up)+len(unknown) >= need:
-		return fmt.Sprintf("Confirm first that %s up; otherwise this leaves %s and loses quorum.",
-			joinNamesWithVerb(unknown, "is", "are"), left)
+		return "" // only the live member list can show that quorum holds
 	case len(down) > 0:
 		return fmt.Sprintf("Wait: the logs show that %s down, so this leaves %s and loses quorum.",
 			joinNamesWithVerb(down, "is", "are"), left)
@@ -160,14 +149,6 @@ func (st *quorumState) areDown(members []string) bool {
 	return len(members) > 0 && generic.Every(members, func(name string) bool {
 		member := now.Find(name)
 		return member != nil && member.HasLog && member.State.IsAway()
-	})
-}
-
-// allLoggedOrRemoved reports whether every member is a controller whose log was provided, or was removed by an earlier
-// step.
-func (st *quorumState) allLoggedOrRemoved(members []string) bool {
-	return !slices.ContainsFunc(members, func(m string) bool {
-		return !slices.Contains(st.removed, m) && !st.raft.IsRemoved(m) && !st.raft.set.Controller(m).IsController()
 	})
 }
 
@@ -187,8 +168,8 @@ func (st *quorumState) otherVoters(at int) (up, down, unknown []string) {
 	return up, down, unknown
 }
 
-// describeDataCopies returns a sentence on which other members have a copy of a member's data.
-func (st *quorumState) describeDataCopies(members []string) string {
+// warnOfOnlyCopy returns a warning unless another running voter has a copy of a member's data.
+func (st *quorumState) warnOfOnlyCopy(members []string) string {
 	for _, m := range members {
 		n := cmp.Or(st.raft.set.Node(m), st.raft.set.FindNode(m, ""))
 		if n == nil {
@@ -198,19 +179,14 @@ func (st *quorumState) describeDataCopies(members []string) string {
 		// To keep the data of another cluster, all members of this one are reset, so their copies do not count.
 		copiesSurvive := len(st.raft.ForeignTo(n.Name)) == 0
 
-		var have []string
-		for _, v := range st.voters {
+		hasCopy := func(v voter) bool {
 			o := st.raft.set.Node(v.name)
 			isRunningPeer := o != nil && o != n && v.state == voterUp
-			if copiesSurvive && isRunningPeer && !st.raft.haveSeparateHistories(o, n) && hasAllEntriesOf(o, n) {
-				have = append(have, v.name)
-			}
+			return isRunningPeer && !st.raft.haveSeparateHistories(o, n) && hasAllEntriesOf(o, n)
 		}
-
-		if len(have) == 0 {
+		if !copiesSurvive || !slices.ContainsFunc(st.voters, hasCopy) {
 			return "No log shows another member with all of its changes, so this may be the only copy."
 		}
-		return fmt.Sprintf("The logs show that %s all of its changes.", joinNamesWithVerb(have, "has", "have"))
 	}
 	return ""
 }

@@ -83,7 +83,7 @@ func isLong(parts []diagnosis.Step, at diagnosis.Position) bool {
 	}
 
 	pointsElsewhere := func(st diagnosis.Step) bool { return st.SameAs != 0 }
-	return len(parts) > diagnosis.MaxInlineSteps || slices.ContainsFunc(parts, pointsElsewhere)
+	return len(diagnosis.WithoutGuards(parts)) > diagnosis.MaxInlineSteps || slices.ContainsFunc(parts, pointsElsewhere)
 }
 
 // StepsTitle returns the heading for the steps of d. Those of a resolved incident that do not investigate it are for

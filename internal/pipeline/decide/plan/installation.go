@@ -59,7 +59,7 @@ func ForCluster(
 
 // planAlone adapts and completes steps that belong to no finding.
 func (a *stepAdapter) planAlone(steps []diagnosis.Step, about []string) []diagnosis.Step {
-	steps = a.adaptSteps(steps, about)
+	steps = a.adaptSteps(a.set.GuardHazards(steps, 0, rules.WithoutLogs), about)
 	a.set.SeparateHostVariables(steps)
 	for i := range steps {
 		steps[i].Command = rules.SimplifyZlogCalls(steps[i].Command)
@@ -139,7 +139,7 @@ func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 
 		isSame := func(o diagnosis.Step) bool { return o.Command == st.Command && o.Case == st.Case }
 		duplicate := original.Command != st.Command && st.Command != "" && slices.ContainsFunc(all, isSame)
-		if needed && !duplicate {
+		if needed && (!duplicate || st.IsGuard()) {
 			out = append(out, withNote(st, note, out))
 		}
 	}
@@ -196,7 +196,8 @@ func (a *stepAdapter) hasAgentOfUnknownInstallation(all []diagnosis.Step, about 
 
 // isLeftCrashed reports whether a step is for a node that has crashed, and no earlier step may have stopped it.
 func (a *stepAdapter) isLeftCrashed(st diagnosis.Step, earlier []diagnosis.Step) bool {
-	mayStop := func(o diagnosis.Step) bool { return o.Impact != "" || o.Calls(diagnosis.StopProcess) }
+	const stops = diagnosis.StopProcess | diagnosis.DisableProcess
+	mayStop := func(o diagnosis.Step) bool { return o.Impact != "" || o.Calls(stops) }
 	return st.Recipe == nil && !slices.ContainsFunc(earlier, mayStop) &&
 		slices.ContainsFunc(a.crashed, st.RunOn.StartsWith)
 }

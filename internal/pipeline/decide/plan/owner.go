@@ -109,8 +109,21 @@ func (d *draft) repeatOnOtherNodes() {
 	}
 
 	st := diagnosis.Step{Do: "Repeat these steps, because the same fault is logged there.", Purpose: diagnosis.ToRepair}
+	if slices.ContainsFunc(d.Remediation, d.restoresData) {
+		st.Do = "Repair the same fault. If you restored a backup, reset each and add it to the restored cluster."
+		st.Danger = "never restore on a second member, which would create a separate cluster."
+	}
 	st.SetRunOn(diagnosis.RunOn{Place: textutil.And(others), Hosts: others})
 	d.Remediation = append(d.Remediation, st)
+}
+
+// restoresData reports whether a step restores a backup, or refers to a procedure that does.
+func (d *draft) restoresData(st diagnosis.Step) bool {
+	restores := func(st diagnosis.Step) bool { return st.Calls(diagnosis.RestoreData) }
+	if d.set.Recipe(st.RefersTo) != nil {
+		return slices.ContainsFunc(d.set.Overview(st.RefersTo).Steps, restores)
+	}
+	return restores(st)
 }
 
 // expand returns the steps of p, which may be nil.

@@ -55,7 +55,7 @@ type partsBuilder struct {
 
 // procedureKey is the same for two references that have the same parts.
 func (d *draft) procedureKey(reference diagnosis.Step) string {
-	return fmt.Sprint(reference.RefersTo, d.argumentsOf(reference))
+	return fmt.Sprint(reference.RefersTo, d.argumentsOf(reference), d.guardsInherited(reference))
 }
 
 // register makes a reference the one to which later references to the same procedure point.

@@ -40,6 +40,7 @@ var edits = []edit{
 	{(*draft).fitMembers, complete},
 	{(*draft).warnOfUpgrades, pasted},
 	{(*draft).leaveRetiredStopped, complete},
+	{(*draft).guardHazards, pasted},
 
 	// Write their commands and hosts. Adapting needs the roles that nameHosts replaces.
 	{(*draft).adaptToInstallations, pasted},
@@ -66,8 +67,8 @@ var edits = []edit{
 
 // editsOfParts are the edits that write the commands of a procedure which a step refers to.
 var editsOfParts = []func(*draft){
-	(*draft).warnOfUpgrades, (*draft).adaptToInstallations, (*draft).separateHostVariables, (*draft).simplifyCommands,
-	(*draft).settleChoices,
+	(*draft).warnOfUpgrades, (*draft).guardHazards, (*draft).adaptToInstallations, (*draft).separateHostVariables,
+	(*draft).simplifyCommands, (*draft).settleChoices,
 }
 
 // A Planner holds what the plans of one result have in common.
@@ -91,6 +92,8 @@ type draft struct {
 
 	depth depth
 	all   []*draft // the findings that are planned together, including this one
+
+	guarded diagnosis.Action // for the parts of a step, the hazards that earlier steps have guarded
 }
 
 // New returns the Planner for some ranked findings. It adds to the nodes of r how each is installed, which package

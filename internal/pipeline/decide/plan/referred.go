@@ -23,7 +23,7 @@ func (d *draft) referredSteps(reference diagnosis.Step) []diagnosis.Step {
 	planner.adapter = d.adapter.forRecipe(target, kind)
 
 	// The recipe may be about a peer, so the finding's own nodes say nothing about its hosts.
-	part := &draft{Planner: &planner, Described: d.Described, depth: d.depth}
+	part := &draft{Planner: &planner, Described: d.Described, depth: d.depth, guarded: reference.Guarded}
 	part.Nodes = nil
 	part.Confirm = nil
 	if target.isNamed {

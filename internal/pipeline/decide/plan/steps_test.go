@@ -101,7 +101,7 @@ func TestSteps_ClusterState(t *testing.T) {
 		})(name)
 	}
 	risky := diagnosis.Diagnosis{Remediation: []step{{Impact: diagnosis.ImpactStop, Member: "c2", Danger: "Careful"}}}
-	warnOfQuorumRisk(&risky, newHistory(threeVoters("working@c2 900s", "working@c3 900s")...), "")
+	warnOfQuorumRisk(&risky, newHistory(threeVoters("working@c2 900s", "stopped@c3 50s")...), "")
 	const rejoined, removed = "blank@c2 59s; log-short@c2 60s last=0; applied@c2 60s index=1 type=Create", "members-changed@c1 60s member=c2 command=RemoveServer"
 	check(t, []row{
 		{"a reset resolved it", remaining(rejoined, diagnosis.Resolved, false, reset), "true"},
@@ -109,7 +109,7 @@ func TestSteps_ClusterState(t *testing.T) {
 		{"it called for no reset", remaining(rejoined, diagnosis.Resolved, false, remove), "Remove. false"},
 		{"it is ongoing", remaining(rejoined, diagnosis.Ongoing, false, reset), "Reset. false"},
 		{"only the removal is done", remaining(removed, diagnosis.Resolved, false, remove, reset), "Reset. false"},
-		{"quorum is added to a warning", strings.HasPrefix(risky.Remediation[0].Danger, "Careful. Quorum holds"), true},
+		{"quorum is added to a warning", strings.HasPrefix(risky.Remediation[0].Danger, "Careful. Wait: "), true},
 		{"a property from the history", value("joiner.id"), "c2"},
 		{"a logged value takes precedence", value("joiner.address"), "logged"},
 		{"an unknown controller", value("other.id"), ""},

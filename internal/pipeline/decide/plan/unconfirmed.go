@@ -19,7 +19,8 @@ func (d *draft) putConfirmationFirst() {
 	}
 
 	hasOwnSteps := len(d.Remediation) > 0 && d.Defect == nil // those of a bug presume it
-	if hasOwnSteps && withPurpose(diagnosis.ToCheck, diagnosis.ToInvestigate)(d.Remediation[0]) {
+	looks := withPurpose(diagnosis.ToCheck, diagnosis.ToInvestigate)
+	if hasOwnSteps && looks(d.Remediation[0]) && d.Remediation[0].StandardGuard == 0 {
 		return
 	}
 
@@ -85,7 +86,9 @@ func (d *draft) deferDestructiveSteps() {
 // isDecidedByTest reports whether a step states its own condition, and an earlier one has a test for it. No single test
 // justifies the reset or the removal of a member.
 func isDecidedByTest(st diagnosis.Step, earlier []diagnosis.Step) bool {
-	isTest := func(check diagnosis.Step) bool { return check.Purpose.Looks() && check.Expect != "" }
+	isTest := func(check diagnosis.Step) bool {
+		return check.Purpose.Looks() && check.Expect != "" && check.StandardGuard == 0
+	}
 	return st.Conditional && !discardsMember(st) && slices.ContainsFunc(earlier, isTest)
 }
 
