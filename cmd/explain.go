@@ -215,7 +215,7 @@ func (e *env) explainID(set *rules.Set, line int, d *catalog.Description, format
 		procedure := set.Procedure(set.Recipe(d.ID), rules.Target{Installation: e.installations.All})
 		return report.Procedure(e.out, procedure, e.textOptions())
 	}
-	return report.Rule(e.out, set, d.ID, e.textOptions())
+	return report.Rule(e.out, set, d.ID, rules.DetectedInstallation{}, e.textOptions())
 }
 
 // explainLines explains each line of the input, and then what the lines show together. In JSON there is one object per

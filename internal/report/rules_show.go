@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/decide/plan"
 	"zlog/internal/report/summary"
 	"zlog/rules"
 	"zlog/rules/authoring"
@@ -70,19 +71,20 @@ func Procedure(w io.Writer, proc *rules.Procedure, o TextOptions) error {
 	return tw.flush(w, o)
 }
 
-// Rule writes the definitions of the diagnosis and the signature with the given ID; either may be absent.
-func Rule(w io.Writer, set *rules.Set, id string, o TextOptions) error {
+// Rule writes the definitions of the diagnosis and the signature with the given ID; either may be absent. The
+// commands are for an installation, which may be unknown.
+func Rule(w io.Writer, set *rules.Set, id string, in rules.DetectedInstallation, o TextOptions) error {
 	tw := newTermWriter(o)
 	if d := set.Diagnosis(id); d != nil {
-		tw.diagnosisRule(set, d)
+		tw.diagnosisRule(set, d, in)
 	}
 	if s := set.Signature(id); s != nil {
-		tw.signatureRule(set, s)
+		tw.signatureRule(set, s, in)
 	}
 	return tw.flush(w, o)
 }
 
-func (tw *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
+func (tw *termWriter) signatureRule(set *rules.Set, s *rules.Signature, in rules.DetectedInstallation) {
 	tw.ruleTitle(s.Title, s.ID, "signature", string(s.Severity), s.Category, disabledLabel(s.Enabled))
 	tw.ruleText(fill.General(s.Meaning.Get()), s.HarmlessNote, s.Remedy.Get())
 	if s.Bug != nil {
@@ -97,7 +99,7 @@ func (tw *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
 	}
 	tw.sections(summary.CauseList("Possible causes", causes, true))
 
-	tw.stepList("Steps", ruleSteps(set, s.Steps.Get()))
+	tw.stepList("Steps", ruleSteps(set, s.Steps.Get(), in))
 	tw.ruleSection("See also", s.SeeAlso.Get())
 	tw.writeUnwrappedSection("References", s.References)
 
@@ -127,26 +129,29 @@ func (tw *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
 	tw.writeUnwrappedSection("Lines that must not match", s.Samples.Get().NoMatch)
 }
 
-func ruleSteps(set *rules.Set, list []rules.RemediationStep) []diagnosis.Step {
+func ruleSteps(set *rules.Set, list []rules.RemediationStep, in rules.DetectedInstallation) []diagnosis.Step {
 	steps := diagnosis.ReferToBranches(set.ExpandSteps(list))
+	if in.ID() != "" {
+		steps = plan.ForInstallation(set, steps, in)
+	}
 	for i, st := range steps {
 		if set.Recipe(st.RefersTo) != nil {
-			set.CompletePointer(&steps[i], rules.Target{})
+			set.CompletePointer(&steps[i], rules.Target{Installation: in})
 		}
 	}
 
 	return diagnosis.WarnInRecipes(steps, len(steps))
 }
 
-func (tw *termWriter) diagnosisRule(set *rules.Set, d *rules.Diagnosis) {
+func (tw *termWriter) diagnosisRule(set *rules.Set, d *rules.Diagnosis, in rules.DetectedInstallation) {
 	tw.ruleTitle(d.Title, d.ID, "diagnosis", string(d.Severity), d.Kind, disabledLabel(d.Enabled))
 	tw.ruleText(d.Summary, d.Cause)
-	tw.stepList("Steps", ruleSteps(set, d.Remedy.Get()))
+	tw.stepList("Steps", ruleSteps(set, d.Remedy.Get(), in))
 
 	var checks []diagnosis.Step
 	for _, c := range d.Confirm.Get() {
 		check := rules.RemediationStep{Do: "Run this check.", Command: c.Command, Expect: c.Expect}
-		checks = append(checks, set.ExpandSteps([]rules.RemediationStep{check})...)
+		checks = append(checks, ruleSteps(set, []rules.RemediationStep{check}, in)...)
 	}
 	tw.stepList("To confirm", checks)
 
