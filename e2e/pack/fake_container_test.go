@@ -26,6 +26,7 @@ const chartRelease = "ziti-controller1"
 //   - Replacing a pod empties its log.
 //   - A tunneler that was started with --identity refuses "add" (process_cmd.c), and its entrypoint ignores a token
 //     while the identity file exists.
+//   - No value makes an enrolled router enroll again, as with charts before 1.3.0.
 //   - Only the objects of chartRelease exist.
 type fakeContainer struct {
 	t            *testing.T
@@ -33,11 +34,10 @@ type fakeContainer struct {
 	volume       *sandbox // the files that the container sees
 	directory    string   // its working directory
 
-	lock        sync.Mutex
-	down        bool
-	logIsLost   bool
-	forcesToken bool     // the router enrolls at every start
-	events      []string // what has happened, in order
+	lock      sync.Mutex
+	down      bool
+	logIsLost bool
+	events    []string // what has happened, in order
 }
 
 // tunnelerBasename is the name of the identity file, without its extension, that the entrypoint uses by default.
@@ -162,9 +162,6 @@ func (c *fakeContainer) upgrade(line string) {
 	for _, m := range regexp.MustCompile(`--set\S* (\S+?)=`).FindAllStringSubmatch(line, -1) {
 		c.events = append(c.events, "set "+m[1])
 	}
-	if strings.Contains(line, "ZITI_BOOTSTRAP_ENROLLMENT=") {
-		c.forcesToken = strings.Contains(line, "ZITI_BOOTSTRAP_ENROLLMENT=force")
-	}
 
 	if !strings.Contains(line, " persistence.size=") { // which changes only the claim
 		c.replace(zlogtest.Matches(`enrollmentJwt=|zitiEnrollToken=`, line))
@@ -177,7 +174,7 @@ func (c *fakeContainer) replace(hasToken bool) {
 
 	_, err := os.Stat(filepath.Join(c.volume.root, "ziti-edge-tunnel", tunnelerBasename+".json"))
 	lacksIdentity := c.directory == "ziti-edge-tunnel" && err != nil
-	if hasToken && (lacksIdentity || c.forcesToken) {
+	if hasToken && lacksIdentity {
 		c.events = append(c.events, "entrypoint ran enroll")
 	}
 
@@ -186,5 +183,5 @@ func (c *fakeContainer) replace(hasToken bool) {
 
 // history returns the events, one on each line, and the state in which they have left the container.
 func (c *fakeContainer) history() string {
-	return fmt.Sprintf("%s\ndown=%t forced=%t", strings.Join(c.events, "\n"), c.down, c.forcesToken)
+	return fmt.Sprintf("%s\ndown=%t", strings.Join(c.events, "\n"), c.down)
 }

@@ -287,15 +287,14 @@ func TestPackProcedures_KeepEssentialCommandsInContainers(t *testing.T) {
 	}
 }
 
-// A chart's router enrolls as its pod starts, and would try the used token again if that remained forced.
+// Charts before 1.3.0 have no value that forces an enrollment, and the router's own pod may be down.
 func TestPackProcedures_EnrollRouterInContainers(t *testing.T) {
 	t.Parallel()
 	pack := zlogtest.Rules(t)
 	installations := posixInstallations(pack, "ctrl1")
-	const upgrade = `helm .* upgrade .*--version .*--reuse-values `
 	for name, want := range map[string]string{
 		"compose":    `docker .*cp .* && .*ziti router enroll.* && .*restart`,
-		"kubernetes": upgrade + `.*enrollmentJwt=.*ENROLLMENT=force; ` + upgrade + `.*ENROLLMENT=true && .*restart`,
+		"kubernetes": `kubectl .* run .*ziti router enroll.* && .*restart`,
 	} {
 		for _, version := range []string{"v1.1.15", "v1.6.20", "v2.0.3"} {
 			target := rules.Target{Version: version, Installation: installations[name]}

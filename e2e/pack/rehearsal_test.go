@@ -44,7 +44,7 @@ func rehearsals() []rehearsal {
 		noLogin   = "[pod/ziti-controller1-5b5b968db9-mvhgf/cluster-init] ERROR: ziti admin login failed after timeout"
 		noSPIFFE  = "panic: invalid SPIFFE id path: , should have /controller/ prefix"
 		enroll    = "zlog rules show recipe-enroll-identity"
-		enrolled  = `ran .*enroll.*down=false forced=false$`
+		enrolled  = `ran .*enroll.*down=false$`
 	)
 	identity := []string{"ziti-edge-tunnel/" + tunnelerBasename + ".json"}
 	corrupt := func(path string) string {
@@ -53,7 +53,7 @@ func rehearsals() []rehearsal {
 
 	return []rehearsal{
 		{name: "router token", installation: "docker", log: expiredToken, down: true, directory: "ziti-router", want: enrolled},
-		{name: "router token", installation: "kubernetes", log: expiredToken, down: true, want: enrolled},
+		{name: "router token", installation: "kubernetes", log: expiredToken, down: true, directory: "etc/ziti/config", want: enrolled},
 		{name: "tunneler identity", installation: "docker", log: enroll, directory: "ziti-edge-tunnel", files: identity, want: enrolled},
 		{name: "tunneler identity", installation: "kubernetes", log: enroll, directory: "ziti-edge-tunnel", files: identity, want: enrolled},
 		{name: "tunneler token", installation: "docker", log: usedToken, down: true, directory: "ziti-edge-tunnel", choose: "rejected", want: enrolled},

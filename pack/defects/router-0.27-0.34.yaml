@@ -149,6 +149,7 @@ signatures:
         repair: >-
           Set `resolver` in the tunnel binding to a free local address on port 53, and make that address the host's
           first nameserver.
+        command: '@edit-config ziti-router'
       - repair: Start the router.
         command: '@start ziti-router'
         run-on: the router's host

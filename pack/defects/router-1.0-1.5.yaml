@@ -87,7 +87,7 @@ signatures:
       run the checks.
     steps:
       - repair: Set the host in the bind point's `address` under `web` to a SAN, often `localhost`, and restart.
-        command: '@restart ziti-router'
+        command: '@edit-config ziti-router && @restart ziti-router'
         run-on: "{.at|the router's host}"
         warning: restarting drops all connections through this router.
 
@@ -106,6 +106,7 @@ signatures:
     steps:
       - repair: >-
           Set the host in the bind point's `address` under `web` to a SAN, often `localhost`, and start the router.
+        command: '@edit-config ziti-router'
 
   - id: defect-ziti-2774
     title: Router rejects valid API session certificates

@@ -31,7 +31,7 @@ signatures:
       - repair: Move {folder|that file} out of the way.
         for: not-directory
       - repair: Make the tunneler's user the owner.
-        command: '@in-identities chown -R {owner|the user that runs the tunneler} {folder|the socket directory}'
+        command: '@give-socket-directory {owner|the user that runs the tunneler} {folder|the socket directory}'
         run-on: the client
         for: not not-directory
       - repair: Restart the tunneler as a service, not manually as root.
@@ -190,7 +190,7 @@ signatures:
       - case: you need a proxy
         repair: >-
           Set the variable or `--proxy` to `http://<host>:<port>`. The proxy must allow CONNECT to the controller and
-          router ports.
+          router ports. For a container, do that in its Compose file or Helm values, and apply them.
         run-on: the client
       - case: you need no proxy
         repair: Unset the variables. An empty value still counts as a proxy.
@@ -411,7 +411,7 @@ signatures:
     meaning: The entrypoint found no readable identity and could not enroll one.
     causes:
       - cause: The identity volume is not mounted, or the wrong volume is.
-        check: run `docker inspect <container>` or `kubectl describe pod <pod>`.
+        check: run `docker inspect <container>` or `kubectl describe pod <pod>`. Both can print a private key.
       - cause: The identity was stored in an earlier container with no volume, and its JWT is already used.
         check: run `docker ps -a`.
       - cause: The enrollment JWT is empty, used or expired.

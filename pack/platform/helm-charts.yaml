@@ -27,7 +27,10 @@ signatures:
           Rerun the command with `--set cluster.mode=standalone`, or with `cluster-init` for a cluster's first member.
       - case: the release exists
         repair: Save the release's current values.
-        command: helm -n {.namespace} get values {.release|the Helm release} -o yaml > saved-values.yaml
+        command: |-
+          umask 077 &&
+          helm -n {.namespace} get values {.release|the Helm release} -o yaml > saved-values.yaml
+        run-on: a host with kubectl access
         warning: the file can contain passwords and tokens.
       - case: the release exists
         repair: Back up the database before the upgrade migrates it.
@@ -89,7 +92,10 @@ signatures:
     steps:
       - case: the release exists
         repair: Save its current values.
-        command: helm -n {.namespace} get values {.release|the Helm release} -o yaml > saved-values.yaml
+        command: |-
+          umask 077 &&
+          helm -n {.namespace} get values {.release|the Helm release} -o yaml > saved-values.yaml
+        run-on: a host with kubectl access
         warning: the file can contain passwords and tokens.
       - case: the release exists
         repair: Rerun the command with that file.

@@ -46,7 +46,7 @@ signatures:
         command: kubectl -n {.namespace} logs {.pod} --all-containers --ignore-errors --previous --tail 50
         expect: an error just before the exit. Pass those lines to zlog for its repair.
       - investigate: If the log is empty, check the termination reason.
-        command: kubectl -n {.namespace} describe pod {.pod}
+        command: kubectl -n {.namespace} describe pod {.pod} | grep -A5 'Last State'
         expect: a reason under `Last State`, such as `OOMKilled`.
       - repair: >-
           Restart the deployment once the cause is fixed, to skip the backoff. For `ziti-edge-tunnel`, replace

@@ -88,7 +88,7 @@ diagnoses:
         for: not rejected-by-controller
       - case: the router is a copy, or does not belong to this network
         repair: Stop the router.
-        command: '@disable ziti-router'
+        command: '@disable-copy ziti-router'
         run-on: the router's host
         warning: this drops all connections through the router.
       - case: the router is listed as offline
@@ -255,7 +255,7 @@ diagnoses:
       - investigate: >-
           Find out which of {one.host} and {two.host} is the copy, usually the host that was cloned or restored last.
       - repair: Stop the router, and keep it from starting again.
-        command: '@disable ziti-router'
+        command: '@disable-copy ziti-router'
         run-on: the host with the copy
         warning: this drops the connections through that process.
       - case: you need both
@@ -263,9 +263,9 @@ diagnoses:
         command: ziti edge create edge-router {.newname|a new name} -o router.jwt
         warning: do not re-enroll the existing router for this; that would lock out the original.
       - case: you need both
-        repair: Enroll it with the new token.
-        command: zlog rules show recipe-use-router-token
-        with: {host: the host with the copy}
+        repair: Put router.jwt in the current directory, and enroll the copy with it.
+        command: '@enroll-copy ziti-router'
+        run-on: the host with the copy
         warning: this replaces the router's certificates, so do not run it on the original host.
       - confirm: After five minutes, confirm that dials through the router succeed, and that the conflict has ended.
         command: "@log-recent ziti-controller 5m | @search 'router already connected'"
@@ -368,7 +368,7 @@ diagnoses:
           of one router point to a clone.
         run-on: '{node}'
       - repair: If one router alternates between two addresses, stop the clone, usually the newer installation.
-        command: '@disable ziti-router'
+        command: '@disable-copy ziti-router'
         run-on: the clone's host
         warning: this drops all connections through that router.
       - confirm: Confirm that the routers stay connected.

@@ -494,9 +494,11 @@ signatures:
       - {id: yaml-line, if: {text: ['yaml: line']}}
     steps:
       - repair: Correct {configFile|the config file} at or just before the line that the error names.
+        command: '@edit-config ziti-router'
         run-on: the affected host
         for: yaml-line
       - repair: Correct the setting or path that the error names in {configFile|the config file}.
+        command: '@edit-config ziti-router'
         run-on: the affected host
         for: not yaml-line
       - repair: Start the router if it has not restarted automatically.
@@ -603,10 +605,8 @@ signatures:
         check: the `error` and `backtrace` fields show where it panicked.
       - {id: router-data-model, if: {text: [router data model event]}}
     steps:
-      - check: Validate the router data model against the controllers.
-        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
-        expect: '"0 errors found". Otherwise, repeat the command with `--fix` (1.3 and later).'
-        warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
+      - recipe: recipe-resync-router-model
+        with: {router: '{node.routerId}'}
         for: router-data-model
       - prevent: Upgrade the router. If it already runs the latest version, report the bug with the backtrace.
         run-on: the router's host

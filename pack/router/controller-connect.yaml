@@ -302,14 +302,14 @@ signatures:
         run-on: the router's host
       - repair: >-
           If the file cannot be made writable, point `ctrl.endpointsFile` at a writable path and restart the router.
-        command: '@restart ziti-router'
+        command: '@edit-config ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: >-
           restarting drops all connections through this router. If the configuration has no `ctrl.endpoint`, copy the
           current file to the new location first, or the router will have no controller.
         versions: '>=1.4'
       - repair: If the directory cannot be made writable, point `ctrl.dataDir` at a writable one and restart the router.
-        command: '@restart ziti-router'
+        command: '@edit-config ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: >-
           restarting drops all connections through this router. If the configuration has no `ctrl.endpoint`, copy the

@@ -41,20 +41,11 @@ signatures:
         check: compare the Version column of `ziti fabric list routers 'limit none'` with the controller's version.
         confirmed-by: [could not unmarshal, could not marshal]
     steps:
-      - check: Check whether the router has resynced, which takes up to 30 seconds.
-        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
-        expect: no errors for this router.
-        warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
-      - repair: If differences remain, resync the router data model.
-        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"' --fix
-        warning: the resync can also crash a router that runs 1.3.0 to 2.0.0.
-        versions: '>=1.3'
-      - repair: If the errors continue, restart the router, so that it synchronizes again.
-        command: '@restart ziti-router'
-        run-on: the router's host
-        warning: restarting drops all connections through this router.
-        versions: <1.3
-      - confirm: Repeat the validation, and confirm that it ends with "0 errors found".
+      - repair: Wait 30 seconds for the router to resync.
+        for: just-began
+      - recipe: recipe-resync-router-model
+        with: {router: '{node.routerId}'}
+      - confirm: After five minutes, confirm that the router has not logged this error again.
     see-also: With `gap detected`, the `error` field shows the indexes involved.
 
   - id: router-skipped-known-keys
@@ -151,14 +142,8 @@ signatures:
         expect: the same time everywhere. Otherwise, enable NTP on the host that is wrong.
         run-on: the router's host and the controllers' hosts
         for: [not key-missing or invalid-audience, clock-wrong]
-      - check: Check whether the router data model is missing a controller's signing key.
-        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
-        expect: no errors for this router.
-        warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
-        for: key-missing
-      - repair: If differences remain, resync the router data model.
-        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"' --fix
-        versions: '>=1.3'
+      - recipe: recipe-resync-router-model
+        with: {router: '{node.routerId}'}
         for: key-missing
       - repair: >-
           If a controller's certificate was renewed while it was running, restart the controllers one at a time, so that
@@ -525,19 +510,9 @@ signatures:
       - cause: The controller's database has a dangling reference.
         check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
     steps:
-      - check: Validate the router data model against the controllers.
-        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
-        expect: no errors for this router.
-        warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
-      - repair: If differences remain, resync the router data model.
-        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"' --fix
-        versions: '>=1.3'
-      - repair: If the errors continue, restart the router, so that it synchronizes again.
-        command: '@restart ziti-router'
-        run-on: the router's host
-        warning: restarting drops all connections through this router.
-        versions: <1.3
-      - confirm: Repeat the validation, and confirm that it ends with "0 errors found".
+      - recipe: recipe-resync-router-model
+        with: {router: '{node.routerId}'}
+      - confirm: After five minutes, confirm that the router has not logged this error again.
     see-also: On a controller, `could not apply change set` means that the change was not sent to its routers.
     samples:
       match:

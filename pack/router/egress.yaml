@@ -360,7 +360,7 @@ signatures:
       - repair: >-
           Add the `edge:` section or fix the `dialers:` options in the router's configuration, then restart the
           router.
-        command: '@restart ziti-router'
+        command: '@edit-config ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
         for: unable-create-dialer
@@ -451,7 +451,7 @@ signatures:
         repair: >-
           Raise `xgressDialWorkerCount` (default 128) and `xgressDialQueueLength` (default 1000) under `forwarder:`, and
           restart the router.
-        command: '@restart ziti-router'
+        command: '@edit-config ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
       - prevent: If the queue still fills, spread the hosted services across more routers.

@@ -167,14 +167,8 @@ signatures:
         for: not posture-check-failed or not-found
         risky: true
       - case: the policies are correct
-        check: Validate the router data model.
-        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
-        expect: no errors for this router.
-        warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
-      - case: the policies are correct
-        repair: Resync the router data model if it differs from the controller's.
-        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"' --fix
-        versions: '>=1.3'
+        recipe: recipe-resync-router-model
+        with: {router: '{node.routerId}'}
     see-also: >-
       The controller is not consulted and logs nothing. The client logs the same error after `failed to connect,
       reason=`.
@@ -208,14 +202,8 @@ signatures:
         confirmed-by: [public key not found]
     steps:
       - case: every client of one router fails
-        check: Check its data model for stale signing keys.
-        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
-        expect: no errors for this router.
-        warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
-      - case: every client of one router fails
-        repair: Resync the router data model if it differs from the controller's.
-        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"' --fix
-        versions: '>=1.3'
+        recipe: recipe-resync-router-model
+        with: {router: '{node.routerId}'}
       - case: otherwise
         repair: Restart the client.
         run-on: the client's host

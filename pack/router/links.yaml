@@ -108,6 +108,7 @@ signatures:
         for: eof
       - case: the address leads elsewhere
         repair: Correct the DNS record, the port forwarding or `link.listeners.advertise`, which needs a restart.
+        command: '@set-link-listener'
         run-on: the other router's host
         warning: >-
           restarting drops that router's connections, and 1.4 and later exit if the address is not in its SANs. In 1.6.6
@@ -132,7 +133,7 @@ signatures:
         for: [connect-fails, not loopback, not malformed or eof]
       - case: the address is wrong
         repair: Correct `link.listeners.advertise` and restart the router.
-        command: '@restart ziti-router'
+        command: '@set-link-listener && @restart ziti-router'
         run-on: the other router's host
         warning: >-
           restarting drops that router's connections, and 1.4 and later exit if the address is not in its SANs. In 1.6.6
@@ -140,6 +141,7 @@ signatures:
         for: not eof or expired
       - case: the routers should not link
         repair: Assign them different `groups` under `link.dialers` and `link.listeners`.
+        command: '@edit-config ziti-router'
         run-on: both routers' hosts
         warning: each router also loses its links to every other router that shares no group with it.
         for: not eof or expired
@@ -284,7 +286,7 @@ signatures:
         repair: Correct its DNS record or port forwarding.
       - case: otherwise
         repair: Set `link.listeners.advertise` to the router's own address, and restart it.
-        command: '@restart ziti-router'
+        command: '@set-link-listener && @restart ziti-router'
         run-on: '{dialedRouterId|the intended router}'
         warning: restarting drops that router's connections, and 1.4 and later exit if the address is not in its SANs.
       - confirm: Confirm that the link comes up. The next dial can take five minutes.
@@ -404,13 +406,14 @@ signatures:
     steps:
       - case: some routers cannot or need not link
         repair: Give them different `groups` under `link.dialers` and `link.listeners`, and restart them.
+        command: '@edit-config ziti-router'
         run-on: the routers' hosts
         warning: routers that share no group lose their link, and restarting drops their connections.
       - case: otherwise
         repair: >-
           Raise `forwarder.linkDialQueueLength` (default 1000) and `forwarder.linkDialWorkerCount` (default 32), then
           restart the router.
-        command: '@restart ziti-router'
+        command: '@edit-config ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
       - confirm: Ten minutes after the restart, confirm that the router no longer logs this error.

@@ -109,6 +109,7 @@ signatures:
     meaning: A controller asked this 1.x router to dial a link, but its configuration has no `link.dialers` entry.
     steps:
       - repair: 'If the router should dial links, add a `binding: transport` entry under `link.dialers`.'
+        command: '@edit-config ziti-router'
         run-on: the router's host
       - repair: Restart the router to apply the change.
         command: '@restart ziti-router'

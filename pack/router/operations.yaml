@@ -30,10 +30,12 @@ signatures:
         for: not no-address
       - case: the proxy is not needed
         repair: Remove `edge.apiProxy`.
+        command: '@edit-config ziti-router'
         run-on: the router's host
         warning: clients that can reach the controller's API only through this router will lose access.
       - case: otherwise
         repair: Free the port, or correct `edge.apiProxy.listener`.
+        command: '@edit-config ziti-router'
         run-on: the router's host
         warning: do not stop another process until you know what depends on it.
       - repair: Start the router if systemd has not already restarted it.
@@ -117,7 +119,7 @@ signatures:
         check: run `grep -n -A4 '^proxy' <configuration>`.
     steps:
       - repair: Find the `proxy` section of the router's configuration, and correct it.
-        command: "@search-config {.configuration|the configuration file} -n -A4 '^proxy'"
+        command: "@correct-config '^proxy' {.configuration|the configuration file} ziti-router"
         write: |
           proxy:
             type: http
@@ -553,6 +555,7 @@ signatures:
         for: not operation-not-permitted
       - case: you do not use a gateway load balancer
         repair: 'Remove the `binding: geneve` listener.'
+        command: '@edit-config ziti-router'
         run-on: the router's host
       - case: the port is in use
         repair: Stop that process, or move the interface to another port.

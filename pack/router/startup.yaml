@@ -36,6 +36,7 @@ signatures:
       - {id: no-such-file, if: {text: [no such file or directory]}}
     steps:
       - repair: Add the `identity` section, with the paths of the router's `cert`, `server_cert`, `key` and `ca` files.
+        command: '@edit-config ziti-router'
         run-on: the affected host
         for: identity-section-not
       - check: Check that the identity files exist and who owns them.
@@ -125,7 +126,7 @@ signatures:
       - repair: >-
           Correct the value that the message names, or add a `csr` section with all of the router's addresses. It
           belongs directly under `edge:` or, without that section, at the top level.
-        command: '@search-config {.configuration|the configuration file} -n -A14 csr:'
+        command: "@correct-config csr: {.configuration|the configuration file} ziti-router"
         write: |
           csr:
             sans:
@@ -194,6 +195,7 @@ signatures:
         repair: >-
           Move `edge.csr` to the top level, and remove `edge` and its listener. Before 1.5.4, the built-in tunneler
           requires `edge`.
+        command: '@edit-config ziti-router'
         run-on: the affected host
       - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
@@ -227,6 +229,7 @@ signatures:
         run-on: the affected host
         for: expected-map
       - repair: Add `binding`, such as `edge` or `tunnel`, to the `listeners` entry shown in the message.
+        command: '@edit-config ziti-router'
         run-on: the affected host
         for: must-provide
       - repair: Start the router if systemd has not already restarted it.
@@ -269,7 +272,7 @@ signatures:
       - {id: ctrl-endpoints, if: {text: [ctrl/endpoints]}}
     steps:
       - repair: "Set `endpoint: tls:<host>:<port>`, using the controller's control plane port."
-        command: "@search-config {.configuration|the configuration file} -n -A4 '^ctrl'"
+        command: "@correct-config '^ctrl' {.configuration|the configuration file} ziti-router"
         run-on: the affected host
         for: not ctrl-bind or ctrl-endpoints
       - repair: >-
@@ -278,7 +281,7 @@ signatures:
         run-on: the affected host
         for: ctrl-endpoints
       - repair: Set `ctrl.bind` to one of the host's interfaces, or remove it.
-        command: ip addr
+        command: ip addr; @edit-config ziti-router
         run-on: the affected host
         for: ctrl-bind
       - repair: Start the router if systemd has not already restarted it.
@@ -341,7 +344,7 @@ signatures:
       - repair: >-
           Correct the entry that the message names, and keep any `groups`. This is a minimal section; a router that only
           dials needs no `listeners`.
-        command: "@search-config {.configuration|the configuration file} -n -A12 '^link'"
+        command: "@correct-config '^link' {.configuration|the configuration file} ziti-router"
         write: |
           link:
             dialers:
@@ -417,6 +420,7 @@ signatures:
       `ziti router enroll` exited before contacting the controller, so the enrollment token has not been used.
     steps:
       - repair: Correct the setting named at the end of the message.
+        command: '@edit-config ziti-router'
         run-on: the affected host
       - repair: Run the enrollment again with the same token, and start the router.
         run-on: the affected host
@@ -462,7 +466,7 @@ signatures:
       - {id: address-already-in, if: {text: [address already in use]}}
     steps:
       - repair: Correct the `link` setting named in the message.
-        command: "@search-config {.configuration|the configuration file} -n -A12 '^link'"
+        command: "@correct-config '^link' {.configuration|the configuration file} ziti-router"
         run-on: the affected host
         for: apply-local-link
       - check: Find the process that is using the port.
@@ -472,6 +476,7 @@ signatures:
         for: not permission-denied or cannot-assign-requested or apply-local-link
       - case: the port is in use
         repair: Free it or change the port in both `bind` and `advertise` under `link.listeners`.
+        command: '@edit-config ziti-router'
         run-on: the affected host
         warning: >-
           do not stop another process until you know what depends on it. Open any new port in the firewall, or links
@@ -479,6 +484,7 @@ signatures:
         for: not permission-denied or cannot-assign-requested or apply-local-link
       - case: the address does not exist on this host
         repair: Change it to `0.0.0.0` in `bind` to listen on all interfaces.
+        command: '@edit-config ziti-router'
         run-on: the affected host
         for: not permission-denied or address-already-in or apply-local-link
       - case: the port is below 1024
@@ -537,6 +543,7 @@ signatures:
         run-on: the affected host
         for: address-already-in
       - repair: Free the port, or change it in both `address` and `advertise` under `listeners`.
+        command: '@edit-config ziti-router'
         run-on: the affected host
         warning: >-
           do not stop another process until you know what depends on it. Open any new port in the firewall, or clients
@@ -548,7 +555,7 @@ signatures:
         for: permission-denied
         risky: true
       - repair: Correct the `listeners` entry according to the error in parentheses.
-        command: "@search-config {.configuration|the configuration file} -n -A12 '^listeners'"
+        command: "@correct-config '^listeners' {.configuration|the configuration file} ziti-router"
         run-on: the affected host
         for: [not address-already-in or permission-denied, any]
       - repair: Start the router if systemd has not already restarted it.
@@ -600,7 +607,7 @@ signatures:
       - repair: >-
           Correct the `ctrl.listeners` entry, or free its port if that is in use. A router that dials its controllers
           does not need the entry.
-        command: "@search-config {.configuration|the configuration file} -n -A8 '^ctrl'"
+        command: "@correct-config '^ctrl' {.configuration|the configuration file} ziti-router"
         run-on: the affected host
         warning: >-
           do not stop another process until you know what depends on it. Do not remove the entry unless the router can

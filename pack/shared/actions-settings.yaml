@@ -4,6 +4,9 @@
 # - An image writes config.yml from its variables only at its first start. A chart generates it at every upgrade.
 # - `helm upgrade` without --version installs the newest chart. With a new value and without --reuse-values, it also
 #   discards the release's other values.
+# - Helm ignores a value that the chart lacks, so a note gives the first chart of any value that was added after 1.0.0.
+# - `--set` replaces a whole list, so use add-values to add to one.
+# - A tunneler's values and variables may hold its private key.
 version: 1
 
 actions:
@@ -39,9 +42,17 @@ actions:
     forms:
       - in: kubernetes
         command: |-
+          install -m 600 /dev/null release-values.yaml &&
           helm -n {namespace|the namespace} get values {release|the Helm release} -o yaml > release-values.yaml &&
           vi release-values.yaml &&
           @upgrade-release {unit} -f release-values.yaml
+
+  - name: add-values
+    args: [unit]
+    forms:
+      - in: kubernetes
+        command: '@edit-values {unit}'
+        note: Merge the lines into the release's values, and keep the list's other entries.
 
   - name: apply-compose-file
     forms:
@@ -55,11 +66,15 @@ actions:
     command: 'systemctl show {unit} {properties}'
     by-name: true
     forms:
-      - in: docker
-        command: docker inspect {container|the container name}
+      - in: docker # with Compose, {container} is a service
+        command: |-
+          docker inspect {container-name|the name that docker ps shows} |
+            grep -vE 'ZITI_(IDENTITY_JSON|ENROLL_TOKEN|PWD)='
         expect: the container's user and variables under `Config`, and its capabilities and limits under `HostConfig`.
       - in: kubernetes
-        command: 'kubectl -n {namespace|the namespace} get pod/{pod|the pod name} -o yaml'
+        command: |-
+          kubectl -n {namespace|the namespace} get pod/{pod|the pod name} -o json |
+            jq '.spec | del(.containers[].env[]? | select(.name | test("_JSON|_TOKEN|_PWD")))'
         expect: the pod's user and capabilities under `securityContext`, and its variables under `env`.
 
   - name: edit-unit
@@ -94,7 +109,7 @@ actions:
     by-name: true
     forms:
       - in: docker
-        command: docker inspect {container|the container name} | grep -A1 RestartPolicy
+        command: docker inspect {container-name|the name that docker ps shows} | grep -A1 RestartPolicy
         expect: '`always` or `unless-stopped`.'
       - in: kubernetes
         command: 'kubectl -n {namespace|the namespace} get pods'
@@ -119,12 +134,22 @@ actions:
         note: >-
           The chart generates the configuration, so make the equivalent change in the release's values, which
           `helm show values` lists. Keys of `ctrl`, `edge`, `events`, `network` and `web` that have no value go under
-          `additionalConfigs`.
+          `additionalConfigs` (chart 1.0.8 and later).
       - in: kubernetes
         command: '@edit-values {unit}'
         note: >-
           The chart generates the configuration, so make the equivalent change in the release's values.
           `helm show values` lists them.
+
+  - name: correct-config # on a host, it only shows the lines to correct
+    args: [pattern, file, unit]
+    command: 'sudo grep -n -A14 {pattern} {file}'
+    also: [macos]
+    by-name: true
+    forms:
+      - {in: docker, command: '@edit-config {unit}'}
+      - {in: kubernetes, first: "'^link'", command: '@set-link-listener'}
+      - {in: kubernetes, command: '@edit-config {unit}'}
 
   - name: open-config
     args: [unit]
@@ -186,7 +211,7 @@ actions:
             --set "clientApi.dnsNames={{names|those hostnames, comma-separated}}"
         note: >-
           The chart cannot add an IP address. In place of one, set `clientApi.advertisedHost` to a hostname, and add a
-          cluster member again at that address.
+          cluster member again at that address. The command replaces both lists, so include their present names.
 
   - name: set-spiffe-id
     args: [id]
@@ -195,6 +220,7 @@ actions:
         command: |-
           @set-values ziti-controller --set cluster.nodeName={id} \
             --set cluster.trustDomain={trust-domain|the trust domain of the cluster}
+        note: This needs chart 3.0.0 or later. With an earlier one, stop here and upgrade the chart first.
 
   - name: set-root-issuer
     does: replace-ca
@@ -206,6 +232,7 @@ actions:
             --set ctrlPlaneCasBundle.configMapName={first|the deployment name of the first member}-ctrl-plane-cas &&
           kubectl -n {namespace|the namespace} wait --for=condition=Ready --timeout=2m \
             certificate/{deployment|the deployment name}-edge-signer-cert
+        note: This needs chart 3.0.0 or later. With an earlier one, stop here and upgrade the chart first.
 
   # ctrl.endpoint
   - name: set-controller-endpoint
@@ -255,9 +282,8 @@ actions:
         command: '@apply-compose-file'
         write: "sysctls: # not with host networking\n  net.ipv4.ip_unprivileged_port_start: 0"
       - in: kubernetes
-        command: |-
-          @set-values {unit} --set-json 'podSecurityContext.sysctls=[
-              {"name": "net.ipv4.ip_unprivileged_port_start", "value": "0"}]'
+        command: '@add-values {unit}'
+        write: "podSecurityContext:\n  sysctls:\n    - name: net.ipv4.ip_unprivileged_port_start\n      value: '0'"
 
   # A container's added capabilities take effect only for root.
   - name: allow-interception
@@ -266,7 +292,9 @@ actions:
     write: "[Service]\nAmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE"
     forms:
       - {in: docker, command: '@apply-compose-file', write: "user: root\ncap_add: [NET_ADMIN]"}
-      - {in: kubernetes, command: "@set-values {unit} --set 'securityContext.runAsUser=0,securityContext.capabilities.add={NET_ADMIN}'"}
+      - in: kubernetes
+        command: '@add-values {unit}'
+        write: "securityContext:\n  runAsUser: 0\n  capabilities:\n    add: [NET_ADMIN]"
 
   - name: allow-tun-device
     args: [unit]
@@ -281,14 +309,16 @@ actions:
     write: "[Service]\nAmbientCapabilities=CAP_NET_RAW"
     forms:
       - {in: docker, command: '@apply-compose-file', write: "user: root\ncap_add: [NET_RAW]"}
-      - {in: kubernetes, command: "@set-values {unit} --set 'securityContext.runAsUser=0,securityContext.capabilities.add={NET_RAW}'"}
+      - in: kubernetes
+        command: '@add-values {unit}'
+        write: "securityContext:\n  runAsUser: 0\n  capabilities:\n    add: [NET_RAW]"
 
   - name: set-default-dns-range
     command: sudoedit /opt/openziti/etc/ziti-edge-tunnel.env
     write: 'ZITI_DNS_IP_RANGE=100.64.0.1/10'
     forms:
       - {in: docker, command: '@apply-compose-file', write: 'command: run --dns-ip-range 100.64.0.1/10'}
-      - {in: kubernetes, command: "@set-values ziti-edge-tunnel --set 'image.args={--dns-ip-range,100.64.0.1/10}'"}
+      - {in: kubernetes, command: '@add-values ziti-edge-tunnel', write: "image:\n  args: [--dns-ip-range, 100.64.0.1/10]"}
 
   - name: run-as-root # of a container
     args: [unit]
@@ -310,3 +340,12 @@ actions:
         command: |-
           @set-values ziti-edge-tunnel --set systemDBus.enabled=true \
             --set securityContext.privileged=true,securityContext.runAsUser=0
+
+  - name: give-socket-directory # of a tunneler; it is in /tmp, which a temporary container does not share
+    args: [owner, directory]
+    command: 'sudo chown -R {owner} {directory}'
+    also: [macos]
+    by-name: true
+    forms:
+      - {in: docker, command: '{tool} exec --user root {container|the container name} chown -R {owner} {directory}'}
+      - {in: kubernetes, omit: true} # a new pod has a new /tmp

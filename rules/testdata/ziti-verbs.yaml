@@ -37,7 +37,7 @@ verbs:
   - {verb: "ziti fabric create terminator", min: 3, max: 3}
   - {verb: "ziti fabric delete terminator", min: 1, max: -1}
   - {verb: "ziti fabric update router", min: 1, max: 1, flags: [--disabled]}
-  - {verb: "ziti fabric validate router-data-model", max: 1}
+  - {verb: "ziti fabric validate router-data-model", max: 1, flags: [--fix]}
   - {verb: "ziti fabric validate terminators", flags: [--filter, --fix-invalid]}
   - {verb: "ziti edge login", max: 1, flags: [-i]}
   - {verb: "ziti edge create ca", min: 2, max: 2}
