@@ -213,7 +213,7 @@ signatures:
       - repair: >-
           Correct {entry|the logged entry} in the `edge-oidc` API's `allowedHostnames`, or configure a server
           certificate that covers it. Then restart the controller.
-        command: '@restart ziti-controller'
+        command: '@edit-config ziti-controller && @restart ziti-controller'
         run-on: the controller's host
         warning: authentication and new connections through this controller pause during the restart.
         impact: stop

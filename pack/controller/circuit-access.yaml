@@ -249,7 +249,7 @@ signatures:
         risky: true
       - case: it should not be a tunneler
         repair: Remove the `tunnel` listener from its configuration and start it.
-        command: '@start ziti-router'
+        command: '@edit-config ziti-router && @start ziti-router'
         run-on: the router's host
         for: not timeout
       - repair: Check that the controller is running and responsive, then start the router.

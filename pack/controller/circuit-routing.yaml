@@ -114,7 +114,7 @@ signatures:
       - investigate: Read the next log message, which identifies the router and the reason.
       - case: it reports `unable to create dialer`
         repair: Fix the router's `edge:` section and `dialers:` options, then restart it.
-        command: '@restart ziti-router'
+        command: '@edit-config ziti-router && @restart ziti-router'
         run-on: that router's host
         warning: restarting drops all connections through the router.
       - case: it mentions an `xgress factory` or `invalid address`

@@ -77,6 +77,7 @@ diagnoses:
       - repair: >-
           Correct the setting that is empty or of the wrong type, such as `30` for the duration `30s`. The panic names
           none, so review recent edits.
+        command: '@edit-config ziti-controller'
         run-on: '{node}'
         warning: do not change `db` or `dataDir`, or the controller will start without its data.
         for: wrong-type
@@ -172,6 +173,7 @@ diagnoses:
       - repair: >-
           Add the setting that the error names, copying it from a backup or a working controller. Each dot or slash in
           its name is one level of indentation.
+        command: '@edit-config ziti-controller'
         run-on: '{node}'
         for: [required-configuration, not signing-cert]
       - repair: Set `cert` and `key` under `edge.enrollment.signingCert`. The error omits `signingCert` from the path.

@@ -56,6 +56,7 @@ signatures:
       - repair: >-
           Set the handler's `path` under `events` to a file that the service user can write. For the Linux package, use
           one in /var/lib/ziti-controller.
+        command: '@edit-config ziti-controller'
         run-on: the controller's host
         for: unwritable
       - recipe: recipe-start
@@ -302,14 +303,14 @@ signatures:
         for: broker-down
       - case: the broker is at another address
         repair: Correct the handler's `url` under `events` in the configuration, and restart the controller.
-        command: '@restart ziti-controller'
+        command: '@edit-config ziti-controller && @restart ziti-controller'
         run-on: the controller's host
         warning: restarting interrupts logins and new dials through this controller.
         impact: stop
         if: {text: [amqp server at …dial tcp]}
       - case: the handler under `events` has the wrong address, credentials or queue settings
         repair: Correct them in the configuration, and restart the controller.
-        command: '@restart ziti-controller'
+        command: '@edit-config ziti-controller && @restart ziti-controller'
         run-on: the controller's host
         warning: restarting interrupts logins and new dials through this controller.
         impact: stop

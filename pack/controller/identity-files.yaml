@@ -81,7 +81,7 @@ signatures:
         run-on: the affected host
       - repair: >-
           If a file is damaged or does not match, repeat the renewal or restore both files from a backup. The service
-          user must be able to read them.
+          user must be able to read them. If a pod mounts them from a Secret, restore that Secret.
         run-on: the affected host
         warning: the process cannot start again until they are valid.
       - repair: >-
@@ -227,7 +227,9 @@ diagnoses:
       - {id: permission-denied, if: {text: [permission denied]}}
       - {id: signer, if: {text: ['[edge.enrollment.']}}
     remedy:
-      - repair: Correct the path under `edge.enrollment.signingCert`, or restore the file from a backup.
+      - repair: >-
+          Correct the path under `edge.enrollment.signingCert`, or restore the file from a backup.
+          In Kubernetes, restore the Secret that holds the file instead.
         run-on: '{node}'
         warning: do not create a new signing certificate; existing router and client certificates depend on the old one.
         for: [signer, not permission-denied]
@@ -283,7 +285,9 @@ diagnoses:
         command: '@check-key "${KEY:?the key file of the section in the error}" pkey -noout -passin pass:'
         expect: an error if the key is encrypted, truncated or not a key.
         run-on: '{node}'
-      - repair: Point the configuration at an unencrypted PEM copy of the key, or restore the file from a backup.
+      - repair: >-
+          Point the configuration at an unencrypted PEM copy of the key, or restore the file from a backup.
+          In Kubernetes, restore the Secret that holds the file instead.
         run-on: '{node}'
         warning: keep the current file. Do not generate a new key; it would not match the certificate.
       - recipe: recipe-start

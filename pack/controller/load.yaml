@@ -184,7 +184,7 @@ signatures:
         repair: Add CPUs.
       - case: otherwise
         repair: Raise `tls.rateLimiter.maxSize` (at most 10000) in the configuration, and restart the controller.
-        command: '@restart ziti-controller'
+        command: '@edit-config ziti-controller && @restart ziti-controller'
         run-on: the controller's host
         warning: restarting makes all of its clients and routers reconnect.
         impact: stop
@@ -293,12 +293,14 @@ diagnoses:
         repair: >-
           Raise `commandRateLimiter.maxQueued` and, in a cluster, `commandHandler.maxQueueSize`. A cluster on 1.6 from
           1.6.15 uses `cluster.rateLimiter.maxSize` instead of the first.
+        command: '@edit-config ziti-controller'
         run-on: each controller's host
         versions: <2.0
       - case: the load is legitimate
         repair: >-
           Raise `cluster.rateLimiter.maxSize` and `cluster.commandHandler.maxQueueSize`, or
           `command.rateLimiter.maxQueued` on a standalone controller.
+        command: '@edit-config ziti-controller'
         run-on: each controller's host
         versions: '>=2.0'
       - case: the load is legitimate

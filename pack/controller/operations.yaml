@@ -555,7 +555,7 @@ signatures:
       - {id: could-not-add-session, if: {text: [could not add session enforcer]}}
     steps:
       - repair: Set `edge.oidc.revocationEnforcerFrequency` to one hour or less and restart the controller.
-        command: '@restart ziti-controller'
+        command: '@edit-config ziti-controller && @restart ziti-controller'
         run-on: the controller's host
         warning: authentication to this controller fails for a few seconds.
         impact: stop

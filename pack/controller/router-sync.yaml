@@ -134,7 +134,11 @@ signatures:
     steps:
       - check: Find the `routerId` in the `exiting synchronization` message that follows.
         for: no-router-logged
-      - check: Validate the router data model.
+      - repair: If the errors continue and the router runs 2.0.0 or earlier, restart it, so that it synchronizes again.
+        command: '@restart ziti-router'
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
+      - check: If it runs a later version, or the restart did not help, validate the router data model.
         command: ziti fabric validate router-data-model 'id="{routerId}"'
         expect: '"0 errors found" if the router has caught up.'
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
@@ -145,11 +149,6 @@ signatures:
           do not run this if a controller is also listed; the router would copy its incorrect state. See
           `change-not-passed-to-routers`.
         versions: '>=1.3'
-      - repair: If the errors continue, restart the router, so that it synchronizes again.
-        command: '@restart ziti-router'
-        run-on: the router's host
-        warning: restarting drops all connections through this router.
-        versions: <1.3
       - check: If the message keeps recurring, diagnose the router's log for a failing control channel.
         command: '@log-recent ziti-router 1h | zlog'
         run-on: the router's host

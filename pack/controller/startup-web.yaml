@@ -153,7 +153,7 @@ signatures:
         for: not permission-denied or cannot-assign-requested or stopped-serving
       - case: otherwise
         repair: Correct `web[].bindPoints[].interface` and restart. Any nil pointer panic is only a side effect.
-        command: '@restart ziti-controller'
+        command: '@edit-config ziti-controller && @restart ziti-controller'
         run-on: the controller's host
         warning: restart only the controller that fails to start. Restarting a working one can cause an outage.
         impact: stop
@@ -266,7 +266,7 @@ signatures:
       - case: clients use a name that the error lists as valid
         repair: >-
           Set `address` under `web` to it, and `edge.api.address` if it has the same value. Then start the controller.
-        command: '@start ziti-controller'
+        command: '@edit-config ziti-controller && @start ziti-controller'
         run-on: the controller's host
         warning: enrolled clients keep dialing their current name, and stay locked out unless the certificate has it.
       - case: otherwise

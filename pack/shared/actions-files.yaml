@@ -89,8 +89,10 @@ actions:
           First remove any `:ro` from the volume in the Compose file, or remount the host's file system that holds it;
           `docker inspect` shows its Source.
       - in: kubernetes
-        command: 'kubectl -n {namespace|the namespace} describe pod/{pod|the pod name}'
-        note: The command shows whether the pod asks for `ro`. If not, repair the storage behind its claim.
+        command: |-
+          kubectl -n {namespace|the namespace} get pod/{pod|the pod name} -o json |
+            jq '.spec | .volumes, .containers[0].volumeMounts'
+        note: The command shows whether the pod asks for `readOnly`. If not, repair the storage behind its claim.
 
   - name: trace-path
     args: [path]
@@ -118,12 +120,16 @@ actions:
     forms:
       - {in: kubernetes, command: '@in-data ls -lR /persistent'}
 
-  - name: show-volumes # of a tunneler
-    command: docker inspect "${MY_CONTAINER:?the container name}"
+  - name: show-volumes # of a tunneler, without its variables, which may hold a private key
+    command: docker inspect "${MY_CONTAINER:?the container name}" | grep -E '"(Mounts|Source|Destination)"'
     also: [docker]
     by-name: true
     forms:
-      - {in: kubernetes, command: 'kubectl -n {namespace|the namespace} describe pod/{pod|the pod name}'}
+      - in: kubernetes
+        command: |-
+          kubectl -n {namespace|the namespace} get pod/{pod|the pod name} -o json |
+            jq '.spec | .volumes, .containers[0].volumeMounts'
+        expect: a `mountPath` of /ziti-edge-tunnel. If the identity's volume is missing, mount it there.
 
   - name: list-identities
     command: sudo ls -l /opt/openziti/etc/identities

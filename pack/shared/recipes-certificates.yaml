@@ -221,7 +221,9 @@ recipes:
       - >-
         Note this controller's SANs, and the trust domain in a healthy member's SPIFFE ID. `openssl x509 -noout -ext
         subjectAltName -in FILE` prints them.
-      - Use the ziti CLI 1.2.1 or later.
+      - >-
+        Use the ziti CLI 1.2.1 or later. In Docker, the commands run the image's CLI. If that is older, name a later
+        image in the Compose file only for the `ziti pki` steps, and change it back before any `docker compose up`.
     steps:
       - recipe: recipe-guard-replace-ca
         with: {node: '{node|the affected host}', other: '{other}'}

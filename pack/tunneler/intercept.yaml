@@ -172,7 +172,7 @@ signatures:
         warning: without these capabilities, a `tproxy` router fails to start, taking its links and clients down.
         risky: true
       - repair: "To intercept traffic, set `mode: tproxy` in the router's tunnel listener and restart it."
-        command: '@restart ziti-router'
+        command: '@edit-config ziti-router && @restart ziti-router'
         run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
     see-also: This error is wrapped in `failed to intercept service`.

@@ -125,7 +125,7 @@ signatures:
         for: other-os
       - case: the router does not need to intercept traffic
         repair: 'Set `mode: host` in its tunnel listener and start it.'
-        command: '@start ziti-router'
+        command: '@edit-config ziti-router && @start ziti-router'
         run-on: the tunneler's host
         warning: applications that rely on this router's intercepts will lose access.
         for: any
@@ -356,6 +356,7 @@ signatures:
         if: {text: [unsupported tunnel mode]}
     steps:
       - repair: Set `mode` in the router's tunnel listener to `tproxy`, `host` or `proxy`.
+        command: '@edit-config ziti-router'
         run-on: the tunneler's host
         for: unknown-mode
       - repair: >-
