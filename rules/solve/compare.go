@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"strconv"
 	"strings"
-	"time"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 	"zlog/rules"
 	"zlog/rules/fill"
@@ -90,7 +90,7 @@ func inPipeSeparatedList(text, list string) bool {
 
 // parseNumber parses a number, or a duration as seconds. It returns 0 for anything else.
 func parseNumber(s string) float64 {
-	if d, err := time.ParseDuration(s); err == nil {
+	if d, err := textutil.ParseDuration(s); err == nil {
 		return d.Seconds()
 	}
 	f, _ := strconv.ParseFloat(s, 64)
