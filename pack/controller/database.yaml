@@ -263,6 +263,7 @@ signatures:
     when:
       - msg: {regex: '^Migrated \S+ datastore from \d+ to \d+'}
         hint: " datastore from "
+    effect: model-migrated
     capture:
       from: [{field: msg, regex: 'datastore from (\d+) to'}]
     meaning: >-

@@ -32,8 +32,9 @@ type Raft struct {
 	parts           []*Raft  // set if it combines several clusters, in which case roster is empty
 	commandNames    []string // command type names, indexed by intake.Entry.Kind
 	members         map[*nodes.Node]*memberState
-	resolvedOutages map[*Outage]bool     // cache for outageResolved
-	controllers     func() []*nodes.Node // findControllers, computed once
+	generations     map[string][]Generation // by controller, in order
+	resolvedOutages map[*Outage]bool        // cache for outageResolved
+	controllers     func() []*nodes.Node    // findControllers, computed once
 }
 
 // memberState is what Raft's lines show about one node.
@@ -56,6 +57,7 @@ func New(set *nodes.Set, commandNames []string) *Raft {
 
 	raft.indexMemberships()
 	raft.findTenures()
+	raft.findGenerations()
 	return raft
 }
 
@@ -69,6 +71,7 @@ func Merge(set *nodes.Set, parts []*Raft) *Raft {
 		raft.addMemberships(p.Memberships...)
 		raft.Tenures = append(raft.Tenures, p.Tenures...)
 		maps.Copy(raft.members, p.members)
+		maps.Copy(raft.generations, p.generations)
 	}
 
 	slices.SortStableFunc(raft.Memberships, func(a, b Membership) int { return a.At.Compare(b.At) })
@@ -78,7 +81,7 @@ func Merge(set *nodes.Set, parts []*Raft) *Raft {
 
 func newRaft(set *nodes.Set, commandNames []string) *Raft {
 	raft := &Raft{
-		set: set, commandNames: commandNames,
+		set: set, commandNames: commandNames, generations: map[string][]Generation{},
 		members: map[*nodes.Node]*memberState{}, resolvedOutages: map[*Outage]bool{},
 	}
 	raft.controllers = sync.OnceValue(raft.findControllers)

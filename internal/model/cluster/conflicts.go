@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"cmp"
 	"strconv"
 	"strings"
 	"time"
@@ -15,52 +14,74 @@ import (
 	"zlog/internal/model/raftlog"
 )
 
+// An appliedEntry is a Raft entry in the log of one node.
+type appliedEntry struct {
+	intake.Entry
+	node   *nodes.Node
+	stream *intake.Stream
+}
+
+// A dataPair identifies the data of two controllers. They differ once, however many entries show it, but can differ
+// again after a repair.
+type dataPair struct {
+	a, b     string
+	ofA, ofB Generation
+}
+
+func (raft *Raft) dataPairOf(a, b *event.Match) dataPair {
+	return dataPair{a.Node, b.Node, raft.GenerationAt(a.Node, a.At), raft.GenerationAt(b.Node, b.At)}
+}
+
 // addHistoryConflictFacts adds the fact history-conflict: two nodes applied different commands at the same Raft index.
 func (raft *Raft) addHistoryConflictFacts() {
-	type first struct {
-		entry  intake.Entry
-		node   *nodes.Node
-		stream *intake.Stream
-	}
-
 	if len(raft.set.Nodes) < 2 {
 		return
 	}
 
-	seen := map[uint64]first{}
-	reported := map[string]bool{}
+	// Every entry is compared with that of the first node to have its index, in that node's first and last Raft log.
+	oldest, newest := map[uint64]appliedEntry{}, map[uint64]appliedEntry{}
+	compared := map[dataPair]bool{}
 	for _, n := range raft.set.Nodes {
 		for _, st := range n.Streams {
 			for _, entry := range st.Applied {
-				other, ok := seen[entry.Index]
-				if !ok {
-					seen[entry.Index] = first{entry, n, st}
-					continue
+				own := appliedEntry{entry, n, st}
+				switch other := oldest[entry.Index]; other.node {
+				case nil:
+					oldest[entry.Index] = own
+				case n:
+					newest[entry.Index] = own
+				default:
+					raft.addHistoryConflict(own, other, compared)
+					raft.addHistoryConflict(own, newest[entry.Index], compared)
 				}
-
-				conflicts := other.node != n && other.entry.Kind != entry.Kind && entry.Kind != 0
-				if !conflicts || reported[other.node.Name+"\x00"+n.Name] {
-					continue
-				}
-				if raft.InDifferentClusters(other.node, n) || !raft.HaveInteracted(other.node, n) {
-					continue
-				}
-
-				here := raft.entryLine(n, st, entry)
-				there := raft.entryLine(other.node, other.stream, other.entry)
-				if there.At.After(here.At) { // attribute the fact to the node that applied its entry last
-					here, there = there, here
-				}
-				if raft.wasEmptiedBetween(raft.set.Node(there.Node), there.At, here.At) {
-					continue // the earlier entry no longer existed
-				}
-
-				reported[other.node.Name+"\x00"+n.Name] = true
-				captures := nodes.Fields("index", strconv.Itoa(int(entry.Index)), "other", there.Node)
-				raft.set.AddFact(fact.HistoryConflict, here.Node, here.At, captures, here, there)
 			}
 		}
 	}
+}
+
+// addHistoryConflict adds the fact if two entries with one index are the first to conflict. other may be zero.
+func (raft *Raft) addHistoryConflict(own, other appliedEntry, compared map[dataPair]bool) {
+	if other.node == nil || own.Kind == other.Kind || own.Kind == 0 {
+		return
+	}
+
+	here := raft.entryLine(own.node, own.stream, own.Entry)
+	there := raft.entryLine(other.node, other.stream, other.Entry)
+	pair := raft.dataPairOf(here, there)
+	if compared[pair] || !raft.coexisted(here, there) {
+		return
+	}
+
+	compared[pair] = true
+	if raft.InDifferentClusters(other.node, own.node) || !raft.HaveInteracted(other.node, own.node) {
+		return
+	}
+
+	if there.At.After(here.At) { // attribute the fact to the node that applied its entry last
+		here, there = there, here
+	}
+	captures := nodes.Fields("index", strconv.Itoa(int(own.Index)), "other", there.Node)
+	raft.set.AddFact(fact.HistoryConflict, here.Node, here.At, captures, here, there)
 }
 
 // entryLine returns a match that stands for the line in which n applied an entry.
@@ -81,36 +102,49 @@ const applyResultDelay = time.Second
 // addApplyDisagreementFacts adds the fact apply-disagreement: an entry failed on one node and succeeded on another. An
 // entry is logged before its result is known, so success requires that the log continues.
 func (raft *Raft) addApplyDisagreementFacts() {
-	failed := map[uint64]*event.Match{} // the first failure at each index
+	failed := map[uint64][]*event.Match{} // the first failure at each index, in the first and the last Raft log
 	for _, m := range raft.set.Significant {
-		if i := raftlog.ParseIndex(m.Capture(capture.Index)); m.Effect == effect.ApplyFailed && i > 0 {
-			failed[i] = cmp.Or(failed[i], m)
+		i := raftlog.ParseIndex(m.Capture(capture.Index))
+		if m.Effect != effect.ApplyFailed || i == 0 {
+			continue
+		}
+		if earlier := failed[i]; len(earlier) == 0 || !raft.coexisted(earlier[len(earlier)-1], m) {
+			failed[i] = append(earlier[:min(len(earlier), 1)], m)
 		}
 	}
 
-	reported := map[string]bool{}
+	reported := map[dataPair]bool{}
 	for _, n := range raft.set.Nodes {
 		for _, st := range n.Streams {
 			for k, entry := range st.Applied {
-				failure := failed[entry.Index]
-				if failure == nil || reported[n.Name] {
-					continue
-				}
 				if k == len(st.Applied)-1 && n.Last.Sub(entry.At().Add(-n.Offset)) < applyResultDelay {
 					continue
 				}
-				if n.FailedAt(entry.Index) || n.HasHole(n.First, n.Last) {
-					continue // it failed here too, or the error may be in a gap
+				for _, failure := range failed[entry.Index] {
+					raft.addApplyDisagreement(failure, appliedEntry{entry, n, st}, reported)
 				}
-
-				reported[n.Name] = true
-				captures := nodes.Fields("index", strconv.Itoa(int(entry.Index)), "other", n.Name,
-					"error", failure.Capture(capture.Error))
-				at := event.Later(failure.At, entry.At().Add(-n.Offset))
-				raft.set.AddFact(fact.ApplyDisagreement, failure.Node, at, captures, failure)
 			}
 		}
 	}
+}
+
+// addApplyDisagreement adds the fact if other is the first entry that succeeded on its node despite such a failure.
+func (raft *Raft) addApplyDisagreement(failure *event.Match, other appliedEntry, reported map[dataPair]bool) {
+	n := other.node
+	if n.FailedAt(other.Index) || n.HasHole(n.First, n.Last) {
+		return // it failed here too, or the error may be in a gap
+	}
+
+	success := raft.entryLine(n, other.stream, other.Entry)
+	pair := raft.dataPairOf(failure, success)
+	if reported[pair] || !raft.coexisted(failure, success) {
+		return
+	}
+
+	reported[pair] = true
+	captures := nodes.Fields("index", strconv.Itoa(int(other.Index)), "other", n.Name,
+		"error", failure.Capture(capture.Error))
+	raft.set.AddFact(fact.ApplyDisagreement, failure.Node, event.Later(failure.At, success.At), captures, failure)
 }
 
 // Bootstraps returns, for each controller whose current data comes from a cluster that it bootstrapped, the line that

@@ -48,6 +48,13 @@ func (raft *Raft) addDataLossFacts(n *nodes.Node) {
 	}
 }
 
+// gaveUpOwnCluster reports whether n was the only member of its cluster until it started empty, and then received the
+// entries of another. That is the repair of a second bootstrap, and no loss of data.
+func (raft *Raft) gaveUpOwnCluster(n *nodes.Node, blank *event.Match) bool {
+	next := raft.GenerationsAfter(n.Name, blank.At)
+	return len(next) > 0 && next[0].Origin == Joined && wasAloneBefore(n, blank)
+}
+
 // startsBlank reports whether m is the line that shows a process of n starting without Raft state. Without Raft's own
 // line, that is an empty member list.
 func startsBlank(n *nodes.Node, m *event.Match) bool {
@@ -90,8 +97,8 @@ func (raft *Raft) addRollbackFact(n *nodes.Node) {
 			continue
 		}
 
-		had, known := n.LastIndex(m.At.Add(-time.Second))
-		if started := lastRestartBefore(n, m.At); known && started != nil && had > last+raftlog.MinMissingEntries {
+		had := raft.lastIndexAt(n, m.At.Add(-time.Second))
+		if started := lastRestartBefore(n, m.At); started != nil && had > last+raftlog.MinMissingEntries {
 			captures := nodes.Fields("last", m.Capture(capture.Last), "had", strconv.Itoa(int(had)))
 			raft.set.AddFact(fact.RolledBack, n.Name, m.At, captures, m, started)
 			return

@@ -56,7 +56,7 @@ func (raft *Raft) compareRestoredIndex(n *nodes.Node, restore, loaded *event.Mat
 
 	captures := nodes.Fields("index", loaded.Capture(capture.Index), "applied", strconv.FormatUint(applied, 10))
 	raft.set.AddFact(fact.IndexAhead, n.Name, loaded.At, captures, loaded, restore)
-	if !next.IsZero() {
+	if !next.IsZero() && raft.GenerationAt(n.Name, next) == raft.GenerationAt(n.Name, loaded.At) {
 		raft.set.AddFact(fact.IndexPassed, n.Name, next, nil)
 	}
 }

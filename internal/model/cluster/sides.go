@@ -13,9 +13,6 @@ import (
 	"zlog/internal/model/raftlog"
 )
 
-// importCommand is the type of the Raft entry that replaces the whole database, in a migration or a restore.
-const importCommand = "SyncSnapshotCommand"
-
 // initialIndex is the highest Raft index that a bootstrap and the creation of the administrator reach: 10 in 1.1.15 and
 // 1.6.8, 11 in 2.0.3, and one more for an election after a restart.
 const initialIndex = 12
@@ -82,9 +79,14 @@ func (raft *Raft) sideOf(n *nodes.Node, others []*nodes.Node, until time.Time) S
 	return side
 }
 
-// membersApartFrom returns the last member list until a time that has n and none of the others.
+// membersApartFrom returns the last member list until a time that has n and none of the others. A list from before n
+// lost its Raft log is that of its former cluster.
 func (raft *Raft) membersApartFrom(n *nodes.Node, others []*nodes.Node, until time.Time) []raftlog.Server {
+	data := raft.GenerationAt(n.Name, until)
 	for _, list := range slices.Backward(raft.Memberships) {
+		if data.Origin == Initialized && list.At.Before(data.raftLogFrom()) {
+			break
+		}
 		if !list.At.After(until) && list.has(n) && !slices.ContainsFunc(others, list.has) {
 			return list.Servers
 		}
@@ -92,34 +94,23 @@ func (raft *Raft) membersApartFrom(n *nodes.Node, others []*nodes.Node, until ti
 	return nil
 }
 
-// addOwnHistory adds to a side what one member's log shows until a time. What precedes an empty start no longer exists.
+// addOwnHistory adds to a side what one member's log shows about the Raft log that it had at a time.
 func (raft *Raft) addOwnHistory(side *Side, n *nodes.Node, until time.Time) {
-	since := n.First
+	since := event.Later(n.First, raft.GenerationAt(n.Name, until).raftLogFrom())
 	var founded time.Time
-	for _, m := range n.Significant {
-		switch {
-		case m.At.After(until):
-		case m.Effect == effect.Blank:
-			since = m.At
-			founded = time.Time{}
-		case m.Effect == effect.Founded:
+	for _, m := range n.MatchesBetween(since, until) {
+		if m.Effect == effect.Founded {
 			founded = m.At
 		}
 	}
 
-	for when, entry := range n.Applied() {
-		if when.Before(since) || when.After(until) {
-			continue
+	for _, g := range raft.GenerationsAfter(n.Name, since.Add(-1)) {
+		if g.Origin == Imported && !g.From.After(until) {
+			side.Imported = earliest(side.Imported, g.From)
 		}
-		side.Index = max(side.Index, int(entry.Index))
-		if raft.commandNames[entry.Kind] == importCommand {
-			side.Imported = earliest(side.Imported, when)
-		}
-	}
-	if _, isComplete := n.LastIndex(until); !isComplete {
-		side.Index = 0
 	}
 
+	side.Index = max(side.Index, int(raft.lastIndexAt(n, until)))
 	side.Founded = earliest(side.Founded, founded)
 	side.Since = earliest(side.Since, event.Later(since, founded))
 }
@@ -132,12 +123,16 @@ func earliest(a, b time.Time) time.Time {
 	return a
 }
 
-// routersOf returns the routers that had a control channel to a controller until a time, according to either end.
+// routersOf returns the routers that had a control channel to a controller, according to either end, while it had the
+// Raft log that it has at until.
 func (raft *Raft) routersOf(controller *nodes.Node, until time.Time) (routers []string) {
+	since := raft.GenerationAt(controller.Name, until).raftLogFrom()
 	for _, n := range raft.set.Nodes {
 		for _, e := range n.ConnectionEvents {
-			wasConnected := e.State == connection.Up || e.State == connection.Down
-			if !wasConnected || e.Time.Add(-n.Offset).After(until) {
+			// After an empty start, a router may still notice the loss of the earlier process, or be turned away.
+			wasConnected := e.State == connection.Up || e.State == connection.Down && since.IsZero()
+			at := e.Time.Add(-n.Offset)
+			if !wasConnected || at.Before(since) || at.After(until) {
 				continue
 			}
 

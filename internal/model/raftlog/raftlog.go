@@ -89,6 +89,11 @@ func OpensStorage(what effect.Effect) bool {
 	return what == effect.StorageOpened || what == effect.Configured || what == effect.Blank
 }
 
+// CreatesDatabase reports whether m shows that a controller found no database, and created an empty one.
+func CreatesDatabase(m *event.Match) bool {
+	return m.Effect == effect.ModelMigrated && m.Capture(capture.From) == "0"
+}
+
 // ParseIndex parses a Raft index. It returns 0 if s is not a number.
 func ParseIndex(s string) uint64 {
 	var n uint64

@@ -73,6 +73,7 @@ var captures = map[Effect][]Capture{
 	LogShort:        AnyValue("last"),
 	MembersChanged:  AnyValue("command"),
 	ModelLoaded:     AnyValue("index"),
+	ModelMigrated:   AnyValue("from"),
 	Named:           AnyValue("id"),
 	OperationFailed: slices.Concat([]Capture{Action}, AnyValue("argument operation path via"),
 		flags("direct forwarding misaddressed needless needs-leader no-cluster"),

@@ -34,6 +34,7 @@ const (
 	MemberRemoved    Effect = "member-removed"
 	MembersChanged   Effect = "members-changed"
 	ModelLoaded      Effect = "model-loaded"
+	ModelMigrated    Effect = "model-migrated"
 	ModelOpened      Effect = "model-opened"
 	Named            Effect = "named"
 	NewerTerm        Effect = "newer-term"
