@@ -183,12 +183,14 @@ func migrationLog(version, uninitialized string, standalone bool, then ...string
 func TestCluster_MigrationWithoutDatabase(t *testing.T) {
 	t.Parallel()
 	const old, current = "the controller has not been initialized", "the controller has not yet been initialized"
+	const imported = "apply log with type *command.SyncSnapshotCommand"
 	for _, x := range []struct{ name, log, want string }{
 		{"1.6", migrationLog("v1.6.8", old, true), "ongoing"},
 		{"2.0", migrationLog("v2.0.3", current, true), "ongoing"},
 		{"without the earlier run", migrationLog("v2.0.3", current, false), "ongoing"},
-		{"imported later, 1.6", migrationLog("v1.6.8", old, true, "initializing from bolt db"), "over"},
-		{"imported later, 2.0", migrationLog("v2.0.3", current, true, "restoring from bolt db"), "over"},
+		{"imported later, 1.6", migrationLog("v1.6.8", old, true, "initializing from bolt db", imported), "over"},
+		{"imported later, 2.0", migrationLog("v2.0.3", current, true, "restoring from bolt db", imported), "over"},
+		{"the import only began", migrationLog("v1.6.8", old, true, "initializing from bolt db"), "ongoing"},
 	} {
 		r := zlogtest.Diagnose(t, x.log)
 		if got := incidentsOf(r); got != "migration-without-database "+x.want {

@@ -89,6 +89,9 @@ func (l *fileLoader) addSignature(id string, n *yaml.Node) {
 		if mappingValue(n, "harmless") != nil || mappingValue(n, "retried") != nil {
 			sig.Retried = nil // overriding harmless replaces every condition, as it did before retried existed
 		}
+		if mappingValue(n, "operation") != nil || mappingValue(n, "attempt") != nil {
+			sig.Claim = "" // the success of the user's operation ends it
+		}
 		if mappingValue(n, "remedy") != nil {
 			// The steps would hide the user's remedy, which may predate them.
 			sig.Steps = Lazy[[]RemediationStep]{}
@@ -148,6 +151,9 @@ func (l *fileLoader) addDiagnosis(id string, n *yaml.Node) {
 	dg := copyOf(l.set.diagByID[id])
 	inherited := dg.Remedy.Get()
 	dg.dropResolvedTexts(n)
+	if mappingValue(n, "resolved-by") != nil || mappingValue(n, "over") != nil {
+		dg.dropClaim()
+	}
 	l.d.read(n, dg)
 	dg.inheritLaterSteps(inherited, n)
 

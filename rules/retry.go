@@ -27,7 +27,8 @@ type retryDefaults struct {
 
 // usesRetryDefaults reports whether the retry defaults apply to sig.
 func (s *Set) usesRetryDefaults(sig *Signature) bool {
-	return len(sig.Harmless) == 0 && sig.Retried == nil && slices.Contains(s.retryDefaults.Operations, sig.Operation)
+	hasOwnEnding := len(sig.Harmless) > 0 || sig.Retried != nil || sig.Claim != ""
+	return !hasOwnEnding && slices.Contains(s.retryDefaults.Operations, sig.Operation)
 }
 
 // RetrySettings returns the settings that say when sig's failure counts as a brief, retried episode. They come from sig

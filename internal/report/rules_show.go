@@ -163,6 +163,9 @@ func (tw *termWriter) diagnosisRule(set *rules.Set, d *rules.Diagnosis, in rules
 	tw.property("Suppresses", d.Suppresses...)
 	tw.property("Yields to", d.YieldsTo...)
 	tw.property("Evidence", d.Evidence...)
+	if d.Claim != "" {
+		tw.property("Claim", string(d.Claim))
+	}
 	for i := range d.ResolvedBy {
 		tw.property("Resolved by", d.ResolvedBy[i].String())
 	}

@@ -367,6 +367,7 @@ signatures:
     title: Controller skipped a Raft command it could not decode
     category: raft
     severity: critical
+    claim: wrong-data
     program: controller
     operation: apply a data model change
     when:
@@ -437,6 +438,7 @@ signatures:
       - {msg: "type *command.SyncSnapshotCommand", level: info}
       - {msg: {is: '{quote:apply-log}'}, cmdType: {is: '*command.SyncSnapshotCommand'}, hint: "*command.SyncSnapshotCommand"}
     effect: snapshot-applied
+    capture: {index: index}
     meaning: >-
       A standalone controller was migrated to a cluster, or an operator restored a snapshot. Each member replaces its
       database and exits so that it can restart with the new one.

@@ -13,7 +13,7 @@ diagnoses:
     cause: >-
       A controller exits on a YAML syntax error or a missing or invalid value, so restarting does not help until the
       file is corrected.
-    resolved-summary: '{node} could not load its configuration ({bad.error}). It has since started.'
+    resolved-summary: '{node} could not load its configuration ({bad.error}).'
     causes:
       - {id: nil-not-string, if: {text: ['is nil, not string']}}
       - id: no-version
@@ -103,8 +103,7 @@ diagnoses:
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     suppresses: [controller-panic, restart-loop, killed-without-trace]
     evidence: [start-failed-config, go-panic, panic-config, panic-at-start, panic-logged, raft-start-failed, controller-did-not-start, raft-timing-invalid, edge-address-not-found, peer-conn-refused]
-    resolved-by:
-      - {see: fact:came-up, at: node}
+    claim: cannot-start
     when:
       - {confidence: certain, steps: [{see: config-yaml-invalid, at: node, as: bad}]}
       - {confidence: likely, steps: [{see: config-value-wrong, at: node, as: bad}]}
@@ -129,7 +128,7 @@ diagnoses:
     severity: critical
     summary: '{node} did not start because it found no `db` or `dataDir` setting.'
     cause: The controller ignores a setting that is misspelled, incorrectly indented or named for a different version.
-    resolved-summary: '{node} did not start because a required setting was missing. It has since started.'
+    resolved-summary: '{node} did not start because a required setting was missing.'
     causes:
       - id: required-configuration
         if: {text: [required configuration, required value, identity section not found, 'must provide [ctrl']}
@@ -198,8 +197,7 @@ diagnoses:
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     suppresses: [controller-panic, restart-loop, config-malformed, killed-without-trace]
     evidence: [no-db-section, no-datadir, config-section-missing, start-failed-config, panic-config, panic-at-start, peer-conn-refused]
-    resolved-by:
-      - {see: fact:came-up, at: node}
+    claim: cannot-start
     when:
       - {confidence: certain, steps: [{see: [no-db-section, no-datadir], at: node}]}
       - {name: different section missing, confidence: certain, summary: '{node} did not start because its configuration is incomplete ({lacks.error}).', steps: [{see: config-section-missing, at: node, as: lacks}]}
@@ -214,7 +212,7 @@ diagnoses:
     summary: '{node} did not start because `ctrl.options.advertiseAddress` is missing.'
     cause: >-
       Every clustered controller needs this setting, as does any controller with `ctrl.options` in versions 1.4 to 1.8.
-    resolved-summary: '{node} did not start because `ctrl.options.advertiseAddress` was missing. It has since started.'
+    resolved-summary: '{node} did not start because `ctrl.options.advertiseAddress` was missing.'
     remedy:
       - repair: >-
           Add `advertiseAddress` to the configuration's `ctrl` section. Use the port of `ctrl.listener`, and a host
@@ -241,15 +239,14 @@ diagnoses:
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     suppresses: [controller-panic, restart-loop, config-malformed]
     evidence: [no-advertise-config, config-nil-text, start-failed-config, panic-config, panic-at-start, peer-conn-refused]
-    resolved-by:
-      - {see: fact:came-up, at: node}
+    claim: cannot-start
     when:
       - {confidence: certain, steps: [{see: no-advertise-config, at: node}]}
       - name: version that panics
         confidence: likely
         headline: '{node} cannot start: ctrl.options.advertiseAddress is probably missing'
         resolved-headline: '{node} failed to start, probably without ctrl.options.advertiseAddress'
-        resolved-summary: '{node} panicked on a setting without a value. It has since started.'
+        resolved-summary: '{node} panicked on a setting without a value.'
         summary: '{node} panicked on a setting without a value, which is usually `ctrl.options.advertiseAddress`.'
         steps: [{see: config-nil-text, at: node, where: {major: ""}}]
 
@@ -263,7 +260,7 @@ diagnoses:
     summary: '{node} did not start because it could not open {bad.path|the file}.'
     cause: The path comes from the command line or the systemd unit.
     resolved-summary: >-
-      {node} did not start because it could not open {bad.path|its configuration file}. It has since started.
+      {node} did not start because it could not open {bad.path|its configuration file}.
     causes:
       - {id: permission-denied, if: {text: [permission denied]}}
       - {id: absent, if: {text: [no such file]}}
@@ -309,8 +306,7 @@ diagnoses:
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     suppresses: [controller-panic, restart-loop]
     evidence: [start-failed-config, go-panic, panic-config, panic-at-start, peer-conn-refused]
-    resolved-by:
-      - {see: fact:came-up, at: node}
+    claim: cannot-start
     when:
       - {confidence: certain, steps: [{see: config-file-unreadable, at: node, as: bad}]}
 
@@ -323,7 +319,7 @@ diagnoses:
     severity: critical
     summary: Another process on {node} is already listening on {taken.address|the port}.
     cause: The controller cannot accept connections there until it is restarted with the address available.
-    resolved-summary: Another process held the port when {node} started. The controller has since started normally.
+    resolved-summary: Another process held the port when {node} started.
     causes:
       - {id: cannot-assign-requested, if: {text: [cannot assign requested address]}}
       - {id: address-already-in, if: {text: [address already in use]}}
@@ -378,12 +374,11 @@ diagnoses:
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     suppresses: [controller-panic, restart-loop]
     evidence: [addr-in-use, addr-not-local, listener-register-failed, panic-at-start, controller-did-not-start, xweb-start-error, web-listener-absent, peer-conn-refused]
-    resolved-by:
-      - {see: fact:came-up, at: node}
+    claim: cannot-start
     when:
       - {confidence: certain, steps: [{see: addr-in-use, at: node, as: taken}]}
-      - {name: bind error not logged, title: Controller cannot open its web listener, confidence: likely, summary: '{node} could not open its web listener. The port may be in use or privileged, or the address may not be assigned to the host.', resolved-headline: '{node} could not open its web listener', resolved-summary: '{node} could not bind its web port at startup. It has since started.', steps: [{see: web-listener-absent, at: node}]}
-      - {name: address not assigned to the host, title: Controller cannot listen on an address that its host does not have, confidence: certain, headline: '{node} cannot listen on {taken.address}: cannot assign requested address', summary: '{node} cannot listen on {taken.address} because that address is not assigned to its host.', resolved-headline: '{node} could not listen on {taken.address}', resolved-summary: 'That address was not assigned to the host when {node} started. The controller has since started normally.', steps: [{see: addr-not-local, at: node, as: taken}]}
+      - {name: bind error not logged, title: Controller cannot open its web listener, confidence: likely, summary: '{node} could not open its web listener. The port may be in use or privileged, or the address may not be assigned to the host.', resolved-headline: '{node} could not open its web listener', resolved-summary: '{node} could not bind its web port at startup.', steps: [{see: web-listener-absent, at: node}]}
+      - {name: address not assigned to the host, title: Controller cannot listen on an address that its host does not have, confidence: certain, headline: '{node} cannot listen on {taken.address}: cannot assign requested address', summary: '{node} cannot listen on {taken.address} because that address is not assigned to its host.', resolved-headline: '{node} could not listen on {taken.address}', resolved-summary: 'That address was not assigned to the host when {node} started.', steps: [{see: addr-not-local, at: node, as: taken}]}
 
   - id: advertise-address-unresolvable
     title: Controller's advertised hostname does not resolve
@@ -391,7 +386,6 @@ diagnoses:
     resolved-headline: "{node} could not resolve a peer's advertise address"
     kind: fault
     severity: error
-    ends-with-activity: true
     summary: DNS resolution of {dial.address} fails on {node}.
     cause: The peer is unreachable from that host until the name resolves.
     resolved-summary: '{node} could not reach the peer at {dial.address} while its name did not resolve.'
@@ -418,6 +412,8 @@ diagnoses:
     explains: [quorum-loss, member-down]
     suppresses: [join-unreachable]
     evidence: [peer-dns]
+    claim: rejected
+    claim-about: ['{dial.peer,dial.address}']
     resolved-by:
       - {see: [peer-connected, raft-pipelining], at: node, where: {address: $dial.address}}
     when:

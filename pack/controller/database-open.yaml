@@ -6,6 +6,7 @@ signatures:
     title: Controller cannot open its database
     category: storage
     severity: critical
+    claim: cannot-serve
     when:
       - {error: "unable to open controller database ["}
       - {msg: "unable to open controller database ["}
@@ -179,6 +180,7 @@ signatures:
     title: 'Cluster migration failed: source database is empty'
     category: storage
     severity: error
+    claim: cannot-serve
     versions: ">=2.0.3"
     when:
       - {error: source db has no default admin identity}
@@ -264,7 +266,7 @@ diagnoses:
     severity: critical
     summary: >-
       {node} expects its database at {gone.path}. A controller creates a missing database file, but not its directory.
-    resolved-summary: '{node} did not start because the directory for {gone.path} did not exist. It has since started.'
+    resolved-summary: '{node} did not start because the directory for {gone.path} did not exist.'
     remedy:
       - check: Find the missing part of the path and locate any database files on the host.
         command: '@trace-path {gone.path}; @find-databases'
@@ -291,8 +293,7 @@ diagnoses:
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     suppresses: [controller-panic, restart-loop]
     evidence: [db-folder-missing, db-open-failed, start-failed-config, raft-start-failed, panic-logged, go-panic, panic-at-start, controller-did-not-start, peer-conn-refused]
-    resolved-by:
-      - {see: fact:came-up, at: node}
+    claim: cannot-start
     when:
       - {confidence: certain, steps: [{see: db-folder-missing, at: node, as: gone}]}
 
@@ -354,8 +355,9 @@ diagnoses:
         check: it came from a file backup instead of a snapshot.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     explains: [divergent-state]
-    suppresses: [controller-panic, restart-loop]
+    suppresses: [controller-panic, restart-loop, data-dir-lost]
     evidence: [db-invalid, raft-start-failed, db-open-failed, raft-crc-failed, go-panic, panic-database, panic-logged, cluster-log-not-opened, peer-conn-refused]
+    claim: cannot-serve
     when:
       - {confidence: certain, steps: [{see: [db-invalid, page-damaged, panic-database], at: node, as: bad}]}
 
@@ -433,7 +435,7 @@ diagnoses:
     severity: error
     summary: '{node} is running an older version that cannot read the migrated schema.'
     cause: This happens when a controller is downgraded.
-    resolved-summary: '{node} ran an older version that could not read the migrated schema. It has since started.'
+    resolved-summary: '{node} ran an older version that could not read the migrated schema.'
     remedy:
       - recipe: recipe-check-failing
         with: {node: '{node}'}
@@ -502,9 +504,8 @@ diagnoses:
       - cause: The database is corrupt.
         check: the error would not mention a version.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading"]
-    suppresses: [controller-panic, restart-loop]
+    suppresses: [controller-panic, restart-loop, data-dir-lost]
     evidence: [db-version-unsupported, panic-at-start, peer-conn-refused]
-    resolved-by:
-      - {see: db-up-to-date, at: node}
+    claim: cannot-serve
     when:
       - {confidence: certain, steps: [{see: db-version-unsupported, at: node}]}

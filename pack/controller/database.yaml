@@ -50,6 +50,7 @@ signatures:
     title: Controller database file is invalid or corrupt
     category: storage
     severity: critical
+    claim: cannot-serve
     when:
       - {error: invalid database}
       - msg: {regex: '^panic: .*invalid database'}
@@ -105,6 +106,7 @@ signatures:
     title: Controller panicked on a corrupt database page
     category: storage
     severity: critical
+    claim: cannot-serve
     when:
       - {msg: "assertion failed: Page expected to be"}
       - msg: {regex: '^panic: (assertion failed: )?page \d+ already freed'}
@@ -183,6 +185,7 @@ signatures:
     title: Controller does not support the datastore version
     category: storage
     severity: critical
+    claim: cannot-serve
     program: controller
     operation: open or upgrade the database
     when:
@@ -402,7 +405,7 @@ signatures:
   - id: restoring-from-bolt-db
     title: Controller is restoring the cluster from a database file
     category: storage
-    severity: warning
+    severity: info
     when:
       - msg: {is: restoring from bolt db}
     effect: operation-succeeded

@@ -25,7 +25,6 @@ diagnoses:
     resolved-headline: '{node} accepts writes again, but any that followed its database restore were dropped'
     kind: fault
     severity: critical
-    needs-repair: true
     summary: >-
       The restored database kept the Raft index of its backup, {ahead.index}, while the cluster's Raft log was at
       {ahead.applied}.
@@ -75,6 +74,7 @@ diagnoses:
         check: changes that were made after the restore would be listed.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     includes: [operator-snapshot-restore]
+    claim: wrong-data
     resolved-by:
       - {see: fact:index-passed, at: node}
     when:

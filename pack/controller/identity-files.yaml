@@ -222,7 +222,7 @@ diagnoses:
     severity: critical
     summary: '{node} did not start because it could not read {lost.path|a certificate or key file}.'
     cause: The path is set in the controller's configuration file.
-    resolved-summary: '{node} could not load {lost.path|a certificate or key file}. It has since started.'
+    resolved-summary: '{node} could not load {lost.path|a certificate or key file}.'
     causes:
       - {id: permission-denied, if: {text: [permission denied]}}
       - {id: signer, if: {text: ['[edge.enrollment.']}}
@@ -266,8 +266,7 @@ diagnoses:
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     suppresses: [controller-panic, restart-loop, config-file-missing, config-malformed]
     evidence: [identity-load-failed, start-failed-config, panic-config, panic-at-start, panic-logged, peer-conn-refused]
-    resolved-by:
-      - {see: fact:came-up, at: node}
+    claim: cannot-start
     when:
       - {confidence: certain, steps: [{see: identity-file-unreadable, at: node, as: lost}]}
       - {name: file has invalid contents, confidence: likely, summary: '{node} did not start because an identity file is invalid ({bad.error}).', steps: [{see: identity-load-failed, at: node, as: bad}, {absent: [identity-file-unreadable, identity-key-wrong], at: node}]}
@@ -279,7 +278,7 @@ diagnoses:
     severity: critical
     summary: '{node} did not start because a configured key is invalid ({bad.error}).'
     cause: The file is corrupt or encrypted, or its PEM header does not match its contents.
-    resolved-summary: '{node} did not start because a configured key was invalid ({bad.error}). It has since started.'
+    resolved-summary: '{node} did not start because a configured key was invalid ({bad.error}).'
     remedy:
       - check: Check that OpenSSL can read the key without a password.
         command: '@check-key "${KEY:?the key file of the section in the error}" pkey -noout -passin pass:'
@@ -302,8 +301,7 @@ diagnoses:
     explains: [quorum-loss, member-down]
     suppresses: [controller-panic, restart-loop, killed-without-trace]
     evidence: [start-failed-config, controller-did-not-start, go-panic, panic-config, panic-at-start, panic-logged, peer-conn-refused]
-    resolved-by:
-      - {see: fact:came-up, at: node}
+    claim: cannot-start
     when:
       - {confidence: certain, steps: [{see: [start-failed-config, panic-config], at: node, as: bad, where: {error: "~x509: "}}, {absent: [identity-load-failed, peer-cert-wrong-name], at: node}]}
 
@@ -316,7 +314,7 @@ diagnoses:
     summary: '{node} cannot use its identity for TLS.'
     cause: This usually happens when a renewal replaces only the key or only the certificate.
     resolved-summary: >-
-      {node} could not use its identity for TLS, because its key and certificate did not match. It has since started.
+      {node} could not use its identity for TLS, because its key and certificate did not match.
     remedy:
       - check: Find the controller, router or client at the remote address in the message.
         if: {known: dialed}
@@ -372,10 +370,9 @@ diagnoses:
     explains: [quorum-loss, member-down]
     suppresses: [controller-panic, restart-loop, identity-file-missing, config-malformed, join-unreachable]
     evidence: [tls-decrypt-error, tls-invalid-client-signature, channel-hello-failed, start-failed-config, panic-at-start, panic-config, peer-conn-refused]
-    resolved-by:
-      - {see: fact:came-up, at: node}
+    claim: cannot-start
     when:
       - {confidence: certain, steps: [{see: identity-key-wrong, at: node}]}
-      - {name: detected by a dialing peer, confidence: certain, summary: '{node} rejects the controller at {refusal.address}, which is using the wrong key.', resolved-summary: '{node} rejected the controller at {refusal.address}, which was using the wrong key.', blame: [refusal.address], steps: [{see: peer-key-wrong, at: node, as: refusal}]}
+      - {name: detected by a dialing peer, claim: rejected, claim-about: ['{refusal.address}'], confidence: certain, summary: '{node} rejects the controller at {refusal.address}, which is using the wrong key.', resolved-summary: '{node} rejected the controller at {refusal.address}, which was using the wrong key.', blame: [refusal.address], steps: [{see: peer-key-wrong, at: node, as: refusal}]}
       - {name: reported by its peers, confidence: likely, summary: 'Peers reject {node} because it is using the wrong key.', steps: [{see: own-key-wrong, at: node, times: 2}]}
       - {name: detected on an incoming connection, confidence: likely, title: Connecting peer's private key does not match its certificate, summary: '{dialed} repeatedly receives connections from a peer that is using the wrong key.', resolved-summary: '{dialed} received connections from a peer that was using the wrong key.', steps: [{see: tls-invalid-client-signature, at: dialed, times: 4, in: 5m}]}

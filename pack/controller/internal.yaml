@@ -307,6 +307,7 @@ signatures:
     title: Controller could not store the Raft index after a database restore
     category: controllers
     severity: warning
+    claim: doubtful-data
     program: controller
     texts:
       - failed to set index after restore # controller/network/network.go, older releases

@@ -392,6 +392,8 @@ diagnoses:
     explains: [not-initialized, quorum-loss, member-down]
     suppresses: [join-unreachable]
     evidence: [cert-unknown-authority, cert-bad-remote, peer-cert-unknown-authority, cluster-peer-not-connected, incoming-conn-error, leaderless-threshold]
+    claim: rejected
+    claim-about: ['{odd,refusal.address,refusal.peer}']
     when:
       # Mutual rejection is symmetric, so blame the node that rejects, or is rejected by, several peers.
       - name: rejects several peers
@@ -485,5 +487,13 @@ diagnoses:
     suppresses: [controller-panic, restart-loop, join-unreachable]
     evidence: [cert-name-mismatch, cert-bad-remote, cluster-peer-not-connected, peer-conn-refused]
     labels: {peer-cert-wrong-name: the name is not in the SANs}
+    claim: rejected
+    claim-about: ['{refusal.address}']
     when:
-      - {confidence: certain, blame: [refusal.address], steps: [{see: peer-cert-wrong-name, at: node, as: refusal}]}
+      - {confidence: certain, blame: [refusal.address], steps: [{see: peer-cert-wrong-name, at: node, as: refusal, where: {address: "!"}}]}
+      - name: it checks its own certificate at startup
+        confidence: certain
+        claim: cannot-start
+        claim-about: ['{node}']
+        steps:
+          - {see: peer-cert-wrong-name, at: node, as: refusal, where: {address: ""}}

@@ -143,6 +143,7 @@ signatures:
     title: Controller cannot read an entry in its own Raft log
     category: raft
     severity: critical
+    claim: cannot-serve
     when:
       - {msg: {is: failed to get log}, func: raft.NewRaft}
       - {msg: {is: failed to get log}, func: processLogs}

@@ -82,6 +82,7 @@ signatures:
     title: Controller cannot write to the Raft log
     category: storage
     severity: critical
+    claim: cannot-write
     when:
       - msg: {is: failed to commit logs}
       - msg: {is: failed to append to logs}
@@ -147,6 +148,7 @@ signatures:
     title: Controller failed to restore a Raft snapshot
     category: storage
     severity: critical
+    claim: cannot-write
     when:
       - msg: {prefix: failed to restore snapshot}
       - {msg: failed to load any existing snapshots}
@@ -197,6 +199,7 @@ signatures:
     title: 'Raft snapshot is corrupt: CRC checksum failed'
     category: storage
     severity: critical
+    claim: cannot-serve
     when:
       - {msg: CRC checksum failed}
     meaning: >-

@@ -260,7 +260,7 @@ diagnoses:
       its peers.
     resolved-summary: >-
       {node}'s certificate had no URI SAN of the form `spiffe://<trust domain>/controller/<id>` as its only SPIFFE ID,
-      which a clustered controller needs. The controller has since started.
+      which a clustered controller needs.
     remedy:
       - check: Look for an earlier, unexpired certificate that has the SPIFFE ID.
         command: '@check-stored-pem "${CERT:?a certificate file}" x509 -noout -enddate -ext subjectAltName'
@@ -296,8 +296,7 @@ diagnoses:
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     suppresses: [controller-panic, restart-loop, join-unreachable, config-malformed]
     evidence: [no-spiffe-peer, no-spiffe-self, spiffe-bad-path, spiffe-multiple-uris, trust-domain-panic, panic-config, peer-conn-refused]
-    resolved-by:
-      - {see: fact:came-up, at: node}
+    claim: cannot-start
     when:
       - {confidence: certain, steps: [{see: [no-spiffe-self, spiffe-bad-path, spiffe-multiple-uris], at: node}]}
       - {confidence: likely, steps: [{see: trust-domain-panic, at: node}]}
@@ -313,8 +312,7 @@ diagnoses:
       server certificate ends in {bad.id|a different ID}.
     cause: A clustered controller does not start unless they are equal. The error swaps the two labels.
     resolved-summary: >-
-      {node} did not start because the common name of its certificate differed from its SPIFFE ID. It has since
-      started.
+      {node} did not start because the common name of its certificate differed from its SPIFFE ID.
     remedy:
       - case: the cluster already knows this controller by the common name, or the SPIFFE ID is a mistake
         repair: Reissue the server certificate, with a SPIFFE ID that ends in that name.
@@ -346,7 +344,6 @@ diagnoses:
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     suppresses: [controller-panic, restart-loop, join-unreachable]
     evidence: [spiffe-multiple-uris, panic-config, agent-op-failed, peer-conn-refused]
-    resolved-by:
-      - {see: fact:came-up, at: node}
+    claim: cannot-start
     when:
       - {confidence: certain, steps: [{see: spiffe-subject-mismatch, at: node, as: bad}]}

@@ -7,6 +7,7 @@ signatures:
     title: Controller cannot open its Raft storage
     category: controllers
     severity: critical
+    claim: cannot-serve
     program: controller
     operation: open or upgrade the database
     texts:
@@ -127,6 +128,7 @@ signatures:
     title: Controller could not replace its database with a snapshot
     category: controllers
     severity: critical
+    claim: cannot-write
     program: controller
     operation: load a snapshot
     texts:
@@ -180,6 +182,7 @@ signatures:
     title: Controller could not replace its database with a restored backup
     category: controllers
     severity: critical
+    claim: cannot-serve
     program: controller
     operation: load a snapshot
     texts:
@@ -322,6 +325,7 @@ signatures:
     title: Controller could not import a database because no leader was elected
     category: controllers
     severity: critical
+    claim: cannot-serve
     program: controller
     operation: start a controller
     texts:

@@ -48,6 +48,7 @@ signatures:
     title: Controller failed to start Raft
     category: startup
     severity: critical
+    claim: cannot-start
     when:
       - msg: {is: error starting raft}
     effect: panicked
@@ -77,6 +78,7 @@ signatures:
     title: Controller failed to bootstrap a cluster from a standalone database
     category: startup
     severity: critical
+    claim: cannot-serve
     when:
       - msg: {is: error bootstrapping raft}
     effect: panicked

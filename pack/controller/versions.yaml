@@ -323,6 +323,6 @@ diagnoses:
     explains: [not-initialized, quorum-loss, member-down, version-mismatch-read-only]
     evidence: [raft-transport-incompatible]
     resolved-by:
-      - {see: raft-pipelining, at: node, where: {peer: $refusal.peer}}
+      - {see: [raft-pipelining, raft-peer-removed], at: node, where: {peer: $refusal.peer}}
     when:
       - {confidence: certain, steps: [{see: raft-transport-incompatible, at: node, as: refusal}, {absent: fact:versions-differ, where: {over: "yes"}}]}

@@ -86,6 +86,7 @@ signatures:
     title: Controller keeps running with incomplete data after a failed restore
     category: defects
     severity: error
+    claim: wrong-data
     program: controller
     when:
       - {msg: applying log resulted in error, error: snapshot}

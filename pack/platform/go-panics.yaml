@@ -240,6 +240,7 @@ signatures:
     title: Process crashed on a corrupt bbolt database
     category: process
     severity: critical
+    claim: cannot-serve
     when: # only if bbolt is the innermost frame, since it also calls data model code; either can hit a corrupt page
       - {msg: {prefix: 'panic: '}, frames: {regex: '(?:^|\n(?:panic|runtime\.[^\n]*)\n)go\.etcd\.io/bbolt'}}
       - {msg: {prefix: 'unexpected fault address'}, frames: go.etcd.io/bbolt}
@@ -332,6 +333,7 @@ signatures:
     title: Controller panicked applying a committed Raft log entry
     category: process
     severity: critical
+    claim: cannot-serve
     when:
       - {msg: {prefix: 'panic: '}, frames: 'raft.(*BoltDbFsm).Apply'}
     unless:
@@ -382,6 +384,7 @@ signatures:
     title: Controller panicked in Raft
     category: process
     severity: critical
+    claim: cannot-serve
     when:
       - {msg: {prefix: 'panic: '}, frames: 'hashicorp/raft.(*Raft).'}
     unless:

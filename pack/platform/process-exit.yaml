@@ -354,8 +354,7 @@ diagnoses:
     references: ["https://github.com/openziti/ziti/issues"]
     suppresses: [killed-without-trace]
     evidence: [go-panic, go-fatal, go-oom, segv, panic-at-start, panic-logged, panic-apply, panic-raft, start-failed-config, controller-did-not-start, peer-conn-refused]
-    resolved-by:
-      - {see: fact:came-up, at: node}
+    claim: cannot-start
     when:
       - {confidence: certain, steps: [{see: [go-panic, go-fatal, go-oom, segv, panic-at-start, critical-command-failed], at: node, as: end}]}
       - name: startup failure
@@ -369,7 +368,7 @@ diagnoses:
     title: Process was terminated by a signal and dumped its goroutines
     layer: process
     headline: '{node} was terminated by {dump.signal}'
-    resolved-headline: '{node} was terminated by {dump.signal} and has restarted'
+    resolved-headline: '{node} was terminated by {dump.signal}'
     kind: fault
     severity: warning
     summary: On {dump.signal}, the Go runtime dumps all goroutines and exits without a clean shutdown.
@@ -399,8 +398,7 @@ diagnoses:
     suppresses: [controller-panic, killed-without-trace]
     evidence: [sigquit-dump, peer-conn-refused]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
-    resolved-by:
-      - {see: fact:came-up, at: node}
+    claim: cannot-start
     when:
       - confidence: certain
         summary: >-
@@ -415,7 +413,7 @@ diagnoses:
     title: Controller is in a restart loop
     layer: process
     headline: '{node} is in a restart loop'
-    resolved-headline: '{node} was in a restart loop and has recovered'
+    resolved-headline: '{node} was in a restart loop'
     kind: fault
     severity: critical
     summary: '{node} exited {loop.times} times in a row without a clean shutdown.'
@@ -449,8 +447,7 @@ diagnoses:
     explains: [killed-without-trace]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     evidence: [peer-conn-refused, service-restarts-endlessly, service-start-limit, service-ended-with-error, service-ended-with-panic, service-not-running]
-    resolved-by:
-      - {see: fact:came-up, at: node, where: {for: ">=10m"}}
+    claim: keeps-exiting
     when:
       - name: fatal error
         confidence: certain
@@ -529,9 +526,8 @@ diagnoses:
       - cause: The log was collected before the restart, or the new process writes another file.
         check: the controller would be running.
     retried: {limit: 1m, once: true} # a service manager restarts it within seconds
-    resolved-by:
-      - {see: fact:came-up, at: node}
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
+    claim: cannot-start
     when:
       - confidence: likely
         blame: [node]
@@ -595,8 +591,7 @@ diagnoses:
         check: messages would also be missing before the next startup.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     evidence: [index-wait-timeout, cluster-peer-not-connected, peer-conn-refused]
-    resolved-by:
-      - {see: fact:came-up, at: node}
+    claim: cannot-start
     when:
       - confidence: likely
         blame: [node]

@@ -188,6 +188,9 @@ diagnoses:
     suppresses: [certificate-expired, router-reconnect-storm]
     evidence: [router-refused-certificate-expired, cert-expired, router-side-cert-expired, router-certificate-expired, router-certificate-not-renewed-here, router-certificate-renewal-refused, router-new-certificate-not-in-use, router-side-hello-refused, router-cert-unverified, channel-hello-failed]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/routers"]
+    claim: locked-out
+    resolved-by:
+      - {see: router-certificate-renewed, at: node}
     when:
       - confidence: likely
         headline: '{node} rejected a router whose certificate had expired'

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/rules"
 )
@@ -13,9 +14,10 @@ import (
 // would show recovery.
 type Subject struct {
 	Solutions  []*Solution
-	Recoveries []*event.Match // the lines that show recovery, in order
-	Observable bool           // a recovery would appear in the logs
-	End        time.Time      // of the logs that would show it
+	Claim      diagnosis.Claim // what the solutions assert; set by package judge, with the Recoveries that end it
+	Recoveries []*event.Match  // the lines that show recovery, in order
+	Observable bool            // a recovery would appear in the logs
+	End        time.Time       // of the logs that would show it
 }
 
 // groupBySubject groups the solutions of a diagnosis by subject.

@@ -54,19 +54,13 @@ cluster-recovered:
   with: [quorum-loss over 19:34:41-19:35:31, '> dial-nobody-hosts over 19:35-19:40 (asks for a log)']
   without: [quorum-loss unknown 19:34:41-, '> dial-nobody-hosts unknown 19:35- (asks for a log)']
 
-# Two clusters were joined at 19:32. Dials fail for some minutes, and then work again.
+# No controller has been initialized. Dials fail for some minutes, and then work again.
 cluster-not-recovered:
-  recording: testdata/logs/two-bootstrapped-join
+  recording: testdata/logs/never-initialized
   logs:
-    anna: [19:32:30..19:40/20s tunnel-fails wiki, 19:41..20:10/5m tunnel-works wiki]
-  with:
-    - two-bootstrapped-clusters-joined ongoing 19:32:20-
-    - '> divergent-state ongoing 19:32:20-'
-    - '> dial-service-no-terminators over 19:32:30-19:39:50'
-  without:
-    - divergent-state ongoing 19:32:20-
-    - two-bootstrapped-clusters-joined over 19:32:20-19:39:50
-    - '> dial-service-no-terminators over 19:32:30-19:39:50'
+    anna: [19:43..19:50/20s tunnel-fails wiki, 19:51..20:20/5m tunnel-works wiki]
+  with: [not-initialized ongoing 19:42:51-, '> dial-service-no-terminators over 19:43-19:50']
+  without: [not-initialized over 19:42:51-19:50, '> dial-service-no-terminators over 19:43-19:50']
 
 # A tunneler loses its router, retries for ten minutes, and never logs a reconnect.
 still-down/never-reconnected:
@@ -192,6 +186,12 @@ still-failing:
   without: [router-cannot-reach-controller unknown 09:00-]
 
 # A router is down until 09:30. Dials then reach the host, whose backend server refuses them.
+claim-holds:
+  logs:
+    ctrl1: [07:00 starts-alone ctrl1, 09:00..09:10/20s skips-write, 09:11..40:00/1h controller-runs]
+  with: [apply-decode-failed ongoing 09:00-]
+  without: [apply-decode-failed over 09:00-09:10]
+
 gave-way:
   logs:
     gw1:

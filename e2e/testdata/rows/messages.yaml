@@ -14,6 +14,45 @@ campaigns: '{"level":"info","msg":"entering candidate state","term":"$N"}'
 read-only: '{"level":"info","msg":"peer $1 has version $2, not matching local version {}, entering read-only mode"}'
 leaderless: '{"level":"warning","msg":"cluster running without leader for longer than configured threshold","timeSinceLeader":"60s"}'
 other-cluster: '{"level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:$1.test:6262: local cluster id aaaa1111 doesn''t match peer cluster id bbbb2222)"}'
+peer-dials-in: |
+  {"level":"info","msg":"peer connected","peerAddr":"tls:$1.test:6262","peerId":"$1"}
+  {"func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).AcceptUnderlay","level":"info","msg":"connected peer $1 at tls:$1.test:6262"}
+peer-expired: '{"level":"error","msg":"unable to get or connect raft peer channel","address":"tls:$1.test:6262","error":"error dialing peer tls:$1.test:6262: tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time 2026-11-22T09:00:00Z is after 2026-11-22T08:00:00Z"}'
+
+# The data of a cluster in which ctrl1 leads
+starts-as-member: |
+  {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}
+  {"level":"info","msg":"initial configuration","index":5,"servers":"[[{Suffrage:Voter ID:ctrl1 Address:tls:ctrl1.test:6262} {Suffrage:Nonvoter ID:ctrl2 Address:tls:ctrl2.test:6262}]]"}
+  {"level":"info","msg":"edge datastore is up to date at version 41"}
+starts-alone: |
+  {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}
+  {"level":"info","msg":"initial configuration","index":1,"servers":"[[{Suffrage:Voter ID:$1 Address:tls:$1.test:6262}]]"}
+  {"level":"info","msg":"entering leader state"}
+starts-empty: |
+  {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}
+  {"level":"info","msg":"initial configuration","index":0,"servers":"[[]]"}
+  {"level":"info","msg":"Migrated edge datastore from 0 to 41"}
+  {"level":"info","msg":"edge datastore is up to date at version 41"}
+starts-without-raft-log: |
+  {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}
+  {"level":"info","msg":"initial configuration","index":0,"servers":"[[]]"}
+  {"level":"info","msg":"edge datastore is up to date at version 41"}
+waits: '{"level":"warning","msg":"no known peers, aborting election"}'
+bootstraps: |
+  {"level":"info","msg":"raft cluster bootstrap complete"}
+  {"level":"info","msg":"entering leader state"}
+catches-up: '{"level":"warning","msg":"failed to get previous log","last-index":0,"previous-index":40,"error":"log not found"}'
+applies: '{"level":"info","index":"$1","msg":"apply log with type *model.$2"}'
+imports: '{"level":"info","index":"$N","msg":"apply log with type *command.SyncSnapshotCommand"}'
+removes: |
+  {"level":"info","msg":"updating configuration","command":3,"server-id":"$1","servers":"[[{Suffrage:Voter ID:ctrl1 Address:tls:ctrl1.test:6262}]]"}
+  {"level":"info","msg":"removed peer, stopping replication","peer":"$1"}
+adds: '{"level":"info","msg":"updating configuration","command":1,"server-id":"$1","server-addr":"tls:$2.test:6262","servers":"[[{Suffrage:Voter ID:ctrl1 Address:tls:ctrl1.test:6262} {Suffrage:Nonvoter ID:$1 Address:tls:$2.test:6262}]]"}'
+skips-write: '{"level":"error","msg":"failed to create command","index":"$N","error":"no decoder for command type 42"}'
+finds-corruption: |
+  {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}
+  {"level":"panic","msg":"error starting raft","error":"failed to init FSM (unable to open controller database [/data/ctrl-ha.db] (invalid database))"}
+router-cannot-renew: '{"level":"error","msg":"client cert has expired, cannot renew via enrollment extension"}'
 
 # Controllers
 controller-starts: '{"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}'

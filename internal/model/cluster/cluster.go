@@ -98,6 +98,9 @@ func newRaft(set *nodes.Set, commandNames []string) *Raft {
 func (raft *Raft) AddFacts() {
 	for _, n := range raft.set.Nodes {
 		raft.addDataLossFacts(n)
+		raft.addInitializationFacts(n)
+		raft.addAwaitsDataFact(n)
+		raft.addUncomparedFailureFacts(n)
 		raft.addRollbackFact(n)
 		raft.addIndexAheadFacts(n)
 		raft.addParticipationFacts(n)

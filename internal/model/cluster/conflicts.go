@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -145,6 +146,23 @@ func (raft *Raft) addApplyDisagreement(failure *event.Match, other appliedEntry,
 	captures := nodes.Fields("index", strconv.Itoa(int(other.Index)), "other", n.Name,
 		"error", failure.Capture(capture.Error))
 	raft.set.AddFact(fact.ApplyDisagreement, failure.Node, event.Later(failure.At, success.At), captures, failure)
+}
+
+// addUncomparedFailureFacts adds the fact apply-uncompared for each entry that failed on n, if n had peers and
+// no other log shows that entry.
+func (raft *Raft) addUncomparedFailureFacts(n *nodes.Node) {
+	for _, m := range n.Significant {
+		if m.Effect != effect.ApplyFailed {
+			continue
+		}
+
+		seats := raft.roster.configurationAt(m.At).seats
+		showsEntry := func(s seat) bool { return s.node != n && !s.writeAfter(m.At.Add(-event.Simultaneous)).IsZero() }
+		if len(seats) > 1 && !slices.ContainsFunc(seats, showsEntry) {
+			captures := nodes.Fields("index", m.Capture(capture.Index), "error", m.Capture(capture.Error))
+			raft.set.AddFact(fact.ApplyUncompared, n.Name, m.At, captures, m)
+		}
+	}
 }
 
 // Bootstraps returns, for each controller whose current data comes from a cluster that it bootstrapped, the line that

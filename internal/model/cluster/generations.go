@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"slices"
 	"time"
 
 	"zlog/internal/data/event"
@@ -32,8 +33,6 @@ type Generation struct {
 	Emptied *event.Match
 	// KeptDatabase is set if the controller joined with an empty Raft log, but with its old database.
 	KeptDatabase bool
-	// StartsOver is set if the controller was initialized again during a first setup, when there was nothing to lose.
-	StartsOver bool
 }
 
 func (g Generation) start() time.Time { return g.From }
@@ -61,6 +60,20 @@ func (raft *Raft) GenerationsAfter(name string, at time.Time) []Generation {
 	return all[latest(all, at)+1:]
 }
 
+// RunsRaft reports whether a controller was clustered at a time.
+func (raft *Raft) RunsRaft(name string, at time.Time) bool {
+	return raft.roster.named(name) != nil && raft.GenerationAt(name, at).Origin != Standalone
+}
+
+// ShowsDataOf reports whether the logs would show a new generation of a controller: they include its own or a leader's.
+func (raft *Raft) ShowsDataOf(name string) bool {
+	leaders := raft.roster.leaders
+	if n := len(leaders); n > 0 && leaders[n-1].leader != nil && leaders[n-1].leader.node != nil {
+		return true
+	}
+	return raft.set.Node(name) != nil
+}
+
 // lastIndexAt returns the highest index that n had applied by a time, in the Raft log that it had then. It returns 0 if
 // that is unknown.
 func (raft *Raft) lastIndexAt(n *nodes.Node, at time.Time) (last uint64) {
@@ -84,6 +97,15 @@ func (raft *Raft) coexisted(a, b *event.Match) bool {
 		a, b = b, a
 	}
 
-	hadLeft := raft.set.Node(a.Node).Last.Before(b.At) && raft.roster.removalOf(raft.roster.writerOf(a), b.At) != nil
-	return !hadLeft && raft.GenerationAt(a.Node, a.At) == raft.GenerationAt(a.Node, b.At)
+	if raft.GenerationAt(a.Node, a.At) != raft.GenerationAt(a.Node, b.At) {
+		return false
+	}
+
+	r := raft.roster
+	lastSeen := raft.set.Node(a.Node).Last
+	if !lastSeen.Before(b.At) {
+		return true
+	}
+	rebuiltSince := func(mb *member) bool { return mb.foundedBefore(b.At).After(lastSeen) }
+	return r.removalOf(r.writerOf(a), b.At) == nil && !slices.ContainsFunc(r.members, rebuiltSince)
 }

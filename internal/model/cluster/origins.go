@@ -14,9 +14,6 @@ import (
 	"zlog/internal/model/raftlog"
 )
 
-// importCommand is the type of the Raft entry that replaces the whole database, in a migration or a restore.
-const importCommand = "SyncSnapshotCommand"
-
 // findGenerations finds when the data of each controller began, and how.
 func (raft *Raft) findGenerations() {
 	raft.generations = raft.joinsSeenByLeaders()
@@ -29,7 +26,7 @@ func (raft *Raft) findGenerations() {
 		all := slices.Concat(raft.generations[n.Name], raft.emptyStartsAndJoins(mb), foundings(mb), standaloneRuns(mb))
 		slices.SortStableFunc(all, byStart)
 
-		all = slices.Concat(all, raft.imports(n, all), returns(mb, all))
+		all = slices.Concat(all, imports(n, all), returns(mb, all))
 		slices.SortStableFunc(all, byStart)
 		raft.generations[n.Name] = chain(mb, all)
 	}
@@ -60,7 +57,7 @@ func chain(mb *member, all []Generation) (out []Generation) {
 // bootstrappedToImport reports whether a bootstrap only prepared an import. 1.1 bootstraps at startup, and then waits.
 func bootstrappedToImport(mb *member, founded, imported time.Time) bool {
 	entries := mb.writesUntil(imported.Add(-1)) - mb.writesUntil(founded.Add(-1))
-	return entries <= maxBootstrapEntries || imported.Sub(founded) <= event.Nearby
+	return entries <= maxBootstrapEntries && mb.node.KeepsEntriesAt(imported) || imported.Sub(founded) <= event.Nearby
 }
 
 // emptyStartsAndJoins returns the periods in which mb had no Raft log, and the joins that ended them.
@@ -81,7 +78,7 @@ func (raft *Raft) emptyStartsAndJoins(mb *member) (all []Generation) {
 // received a snapshot until it had joined.
 func keptDatabase(n *nodes.Node, emptied, joined *event.Match) bool {
 	l := n.LifetimeAt(emptied.At)
-	if l == nil || l.Start == nil {
+	if l == nil || l.Start == nil || emptied.Effect == effect.LogShort { // the empty start is not logged
 		return false
 	}
 
@@ -137,26 +134,23 @@ func foundings(mb *member) (all []Generation) {
 
 // imports returns the imports that n applied, without the replay of one that its Raft log already had. known has its
 // empty starts, in order.
-func (raft *Raft) imports(n *nodes.Node, known []Generation) (all []Generation) {
+func imports(n *nodes.Node, known []Generation) (all []Generation) {
 	type position struct {
 		generation int
 		index      uint64
 	}
 
 	seen := map[position]bool{}
-	for _, st := range n.Streams {
-		for _, entry := range st.Applied {
-			if raft.commandNames[entry.Kind] != importCommand {
-				continue
-			}
-
-			line := raft.entryLine(n, st, entry)
-			at := position{latest(known, line.At), entry.Index}
-			if !seen[at] && !failedToApply(n, line.At, entry.Index) {
-				all = append(all, Generation{Origin: Imported, From: line.At, Line: line})
-			}
-			seen[at] = true
+	for _, m := range n.Significant {
+		if m.Effect != effect.SnapshotApplied {
+			continue
 		}
+
+		at := position{latest(known, m.At), raftlog.ParseIndex(m.Capture(capture.Index))}
+		if !seen[at] && !failedToApply(n, m.At, at.index) {
+			all = append(all, Generation{Origin: Imported, From: m.At, Line: m})
+		}
+		seen[at] = at.index > 0
 	}
 	return all
 }
@@ -202,8 +196,7 @@ func resumesEarlierData(n *nodes.Node, loaded *event.Match, initialized time.Tim
 func indexBefore(n *nodes.Node, at time.Time) uint64 {
 	var last intake.Entry
 	for _, st := range n.Streams {
-		i, _ := slices.BinarySearchFunc(st.Applied, at.Add(n.Offset),
-			func(e intake.Entry, at time.Time) int { return e.At().Compare(at) })
+		i := entriesBefore(n, st, at)
 		if i > 0 && (last.Index == 0 || st.Applied[i-1].At().After(last.At())) {
 			last = st.Applied[i-1]
 		}

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -59,4 +60,37 @@ func (raft *Raft) wasInUse(address string, removal *event.Match) bool {
 		}
 	}
 	return true
+}
+
+// EndOfSharedID returns the line after since from which only one controller ran with the ID of the original, given by
+// name or address, and had its seat. It returns nil unless the cluster has worked since.
+func (raft *Raft) EndOfSharedID(original string, since time.Time) (line *event.Match) {
+	r := raft.roster
+	n := raft.set.Controller(original)
+	mb := cmp.Or(r.byID[n.ID], r.named(original))
+	place := r.configurationAt(nodes.Never).seatOf(mb)
+	if place == nil {
+		return nil
+	}
+
+	isBack := place.address == cmp.Or(n.Address, original)
+	if isBack && place.since.After(since) {
+		line = r.configurationAt(place.since).line
+	}
+	for _, twin := range raft.set.WithID(mb.id) {
+		if twin.Address == place.address {
+			continue
+		}
+		if !twin.LastPeriod().State.IsDown() {
+			return nil
+		}
+		if exit := twin.LastLifetime().Ended.Line; exit != nil && (line == nil || exit.At.After(line.At)) {
+			line = exit
+		}
+	}
+
+	if line == nil || line.At.Before(since) || !r.workedAfter(line.At.Add(event.Nearby), nil) {
+		return nil
+	}
+	return line
 }

@@ -56,6 +56,23 @@ func (raft *Raft) Sides(controllers []string, met time.Time) []Side {
 	return sides
 }
 
+// Companions returns the current members that were in a controller's own cluster until it met a separately bootstrapped
+// stranger, no later than a time.
+func (raft *Raft) Companions(name, stranger string, met time.Time) (names []string) {
+	other := raft.roster.named(stranger)
+	if other == nil || other.foundedBefore(met).IsZero() {
+		return nil
+	}
+
+	now := raft.roster.configurationAt(nodes.Never)
+	for _, sv := range raft.membersApartFrom(raft.set.Controller(name), []*nodes.Node{other.node}, met) {
+		if s := now.seatOf(raft.roster.byID[sv.ID]); s != nil && s.name != name {
+			names = append(names, s.name)
+		}
+	}
+	return names
+}
+
 // sideOf describes the cluster of n until a time. others are the controllers that stand for the other clusters.
 func (raft *Raft) sideOf(n *nodes.Node, others []*nodes.Node, until time.Time) Side {
 	servers := raft.membersApartFrom(n, others, until)

@@ -175,6 +175,14 @@ func (n *Node) AppliedIndexAt(at time.Time) (index uint64) {
 	return index
 }
 
+// KeepsEntriesAt reports whether an entry that the node applied at a time would be known. Those of a busy log are kept
+// only up to a limit.
+func (n *Node) KeepsEntriesAt(at time.Time) bool {
+	return !slices.ContainsFunc(n.Streams, func(st *intake.Stream) bool {
+		return len(st.Applied) >= intake.MaxApplied && st.Applied[len(st.Applied)-1].At().Add(-n.Offset).Before(at)
+	})
+}
+
 // LastIndex returns the highest Raft index that the node had applied by a time, and whether its log is complete enough
 // to rely on that.
 func (n *Node) LastIndex(at time.Time) (last uint64, known bool) {

@@ -191,24 +191,9 @@ func (f *finder) addSilentLoopFacts(n *nodes.Node) {
 
 // addStartupFacts adds the fact came-up for each process that completed its startup.
 func (f *finder) addStartupFacts(n *nodes.Node) {
-	rest := n.Significant
 	for _, run := range n.Lifetimes {
-		for len(rest) > 0 && rest[0].At.Before(run.From) {
-			rest = rest[1:]
-		}
-		if run.Start == nil || run.Failed {
-			continue
-		}
-
-		var started *event.Match
-		for ; len(rest) > 0 && !rest[0].At.After(run.To) && started == nil; rest = rest[1:] {
-			if raftlog.ShowsStartupComplete(rest[0]) {
-				started = rest[0]
-			}
-		}
-
-		if uptime := run.To.Sub(run.From); started != nil || uptime >= process.AssumeStartedAfter {
-			captures := nodes.Fields("id", n.ID, "for", textutil.ParsableDuration(uptime))
+		if started, cameUp := n.CameUp(run); cameUp {
+			captures := nodes.Fields("id", n.ID, "for", textutil.ParsableDuration(run.To.Sub(run.From)))
 			f.set.AddFact(fact.CameUp, n.Name, run.From, captures, run.Start, started)
 		}
 	}

@@ -15,7 +15,7 @@ import (
 	"zlog/internal/model/raftlog"
 )
 
-// A Member is a controller as part of its Raft cluster.
+// A Member is a controller as part of its Raft cluster. The cluster no longer misses one that was removed.
 type Member struct {
 	Name string
 	// NeedsPeer is set if controllers rejected each other. One that has a cluster of its own applies entries too.
@@ -23,6 +23,10 @@ type Member struct {
 }
 
 func (m Member) stateIn(hist *history.History, since time.Time) State {
+	if removal := hist.Removal(m.Name); removal != nil && removal.At.After(since) && !m.NeedsPeer {
+		return State{Working, removal, m.Name + " was removed from the cluster"}
+	}
+
 	var seen State // by the other members
 	lastFailure := since
 	for _, peer := range hist.Nodes {

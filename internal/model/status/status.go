@@ -1,5 +1,6 @@
 // Package status answers one question: does a service, a connection, a process or a cluster member work at the end of
-// the logs? It reads the history, and knows neither rules nor findings, so logs that begin at a repair can prove it.
+// the logs? It also says whether the claim of a lasting fault still holds (claim.go). It reads the history, and knows
+// neither rules nor findings, so logs that begin at a repair can prove it.
 package status
 
 import (

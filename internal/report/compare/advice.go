@@ -27,6 +27,8 @@ func (in *incident) advice() string {
 		return fmt.Sprintf("Include the %s from %s.", logs, textutil.And(missing))
 	case in.recoveryLabel() != "":
 		return "No line shows the recovery yet: " + in.recoveryLabel() + "."
+	case in.awaitedEvidence() != "":
+		return "No line shows the recovery yet: " + in.awaitedEvidence() + "."
 	case len(in.lacking) > 0:
 		return "No line shows the recovery yet: " + awaited(in.lacking[0])
 	case len(in.was.Confirm) > 0:

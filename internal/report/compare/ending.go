@@ -12,7 +12,6 @@ import (
 	"zlog/internal/model/health"
 	"zlog/internal/model/status"
 	"zlog/internal/report/summary"
-	"zlog/rules"
 )
 
 // ending gathers what the current logs show about the incident, and lets package health decide whether it is over.
@@ -50,13 +49,10 @@ func (in *incident) proof() *fate {
 	if in.subjectsWork() {
 		return &fate{Status: diagnosis.Fixed, Line: in.cite(in.state.Line, in.state.Says)}
 	}
-	if in.state.Condition == status.Failing || in.isSuccessAmbiguous() {
+	if in.state.Condition == status.Failing && in.refutation() == nil {
 		return nil
 	}
-	if line := in.declaredRecovery(); line != nil {
-		return &fate{Status: diagnosis.Fixed, Line: in.cite(line, rules.Capitalize(in.recoveryLabel()))}
-	}
-	return nil
+	return in.repairProof()
 }
 
 // subjectsWork reports whether, for example, the service that failed until 09:10 is dialed at 09:11. A good start does
@@ -185,7 +181,7 @@ func (in *incident) loggedAfter(at time.Time) time.Duration {
 
 // mayPersistInSilence reports whether the errors may have stopped without a repair, as when users give up dialing.
 func (in *incident) mayPersistInSilence() bool {
-	if in.sequel(isOpen) != nil || in.state.Condition == status.Failing {
+	if len(in.claims) > 0 || in.sequel(isOpen) != nil || in.state.Condition == status.Failing {
 		return true
 	}
 	if in.rules.Diagnosis(in.was.ID) != nil && in.outlastsActivity() {

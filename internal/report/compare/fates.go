@@ -8,7 +8,6 @@ import (
 	"zlog/internal/model/health"
 	"zlog/internal/model/status"
 	"zlog/internal/report/summary"
-	"zlog/rules"
 )
 
 type fate = diagnosis.FollowUpFinding
@@ -123,8 +122,8 @@ func (in *incident) diagnosedAsOver() *fate {
 			return &fate{Status: diagnosis.Fixed, Line: in.cite(state.Line, state.Says)}
 		}
 	}
-	if line := in.declaredRecovery(); line != nil && len(in.identity.Connections) == 0 {
-		return &fate{Status: diagnosis.Fixed, Line: in.cite(line, rules.Capitalize(in.recoveryLabel()))}
+	if proof := in.repairProof(); proof != nil && (len(in.claims) > 0 || len(in.identity.Connections) == 0) {
+		return proof
 	}
 	return &fate{Status: diagnosis.Fixed, Basis: "The diagnosis of these logs shows that it has ended."}
 }

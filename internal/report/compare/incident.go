@@ -18,6 +18,7 @@ type incident struct {
 	was      *diagnosis.Diagnosis
 	identity diagnosis.Identity // with the current names of its nodes
 	nodes    []string           // the current names of the nodes that logged it, as far as their logs were provided
+	claims   []diagnosis.Claim  // see findClaims
 
 	sequels []*diagnosis.Diagnosis // the current incidents that continue it
 	since   time.Time              // its last failure, in either report
@@ -35,6 +36,7 @@ func (c *comparison) newIncident(d *diagnosis.Diagnosis) *incident {
 		}
 	}
 
+	in.claims = in.findClaims()
 	if d.Status == diagnosis.Ongoing { // the earlier diagnosis has weighed every success up to its end
 		in.since = event.Later(in.since, c.earlierEnd)
 	}
@@ -140,8 +142,11 @@ func (in *incident) leavesConnectionDown(sequel *diagnosis.Diagnosis) bool {
 	})
 }
 
-// needsRepair reports whether the incident damaged data, so that only the proof that its rule asks for ends it.
+// needsRepair reports whether the incident damaged data, so that the state of its subjects proves nothing.
 func (in *incident) needsRepair() bool {
+	if slices.ContainsFunc(in.claims, diagnosis.Claim.IsAboutData) {
+		return true
+	}
 	rule := in.rules.Diagnosis(in.was.ID)
 	return rule != nil && rule.NeedsRepair
 }

@@ -3,6 +3,7 @@ package compare
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -10,13 +11,34 @@ import (
 	"zlog/rules/solve"
 )
 
-// declaredRecovery returns the line that the rule of the incident asks for, on all of its nodes, or nil. That is the
-// only proof for damaged data, and for a subject that the history does not know, such as that of a user's rule.
-func (in *incident) declaredRecovery() *event.Match {
-	since := in.since
-	if in.repeat != nil {
-		since = event.Later(since, in.repeat.LastAt)
+// repairProof cites the line that ends the claims of the incident, or the one that its rule asks for. It may return nil.
+func (in *incident) repairProof() *fate {
+	if r := in.refutation(); r != nil {
+		return &fate{Status: diagnosis.Fixed, Line: in.cite(r.Lines[0], diagnosis.CapitalizeThisNode(r.Says))}
 	}
+	outlastsSuccess := func(c diagnosis.Claim) bool { return !c.Kind.EndsWithSuccess() }
+	isSignature := in.rules.Diagnosis(in.was.ID) == nil
+	if in.isSuccessAmbiguous() || isSignature && slices.ContainsFunc(in.claims, outlastsSuccess) {
+		return nil
+	}
+	if line := in.declaredRecovery(); line != nil {
+		return &fate{Status: diagnosis.Fixed, Line: in.cite(line, rules.Capitalize(in.recoveryLabel()))}
+	}
+	return nil
+}
+
+// lastShownAt returns the time after which a line can prove a repair.
+func (in *incident) lastShownAt() time.Time {
+	if in.repeat != nil {
+		return event.Later(in.since, in.repeat.LastAt)
+	}
+	return in.since
+}
+
+// declaredRecovery returns the line that the rule of the incident asks for, on all of its nodes, or nil. That is the
+// only proof for a failed command, and for a subject that the history does not know, such as that of a user's rule.
+func (in *incident) declaredRecovery() *event.Match {
+	since := in.lastShownAt()
 	if sig := in.rules.Signature(in.was.ID); sig != nil && in.rules.IsFollowedBySuccess(sig) {
 		since = since.Add(event.Nearby) // the failed attempt itself ends with the success line
 	}
@@ -51,6 +73,9 @@ func (in *incident) declaredRecovery() *event.Match {
 // canResolveFromAnyNode reports whether the rule lets one line from any node resolve its finding, instead of requiring
 // a line from each affected node.
 func (in *incident) canResolveFromAnyNode() bool {
+	if slices.ContainsFunc(in.claims, func(c diagnosis.Claim) bool { return c.Kind == diagnosis.SeparateData }) {
+		return true
+	}
 	rule := in.rules.Diagnosis(in.was.ID)
 	return rule != nil && slices.ContainsFunc(rule.ResolvedBy, func(s rules.Step) bool { return s.At == "" })
 }

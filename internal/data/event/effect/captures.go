@@ -85,6 +85,7 @@ var captures = map[Effect][]Capture{
 	Replicating:        AnyValue("suffrage"),
 	RouterDeleted:      AnyValue("routerId"),
 	RouterStarting:     AnyValue("release"),
+	SnapshotApplied:    AnyValue("index"),
 	Started:            AnyValue("id version"),
 	Unreachable: append(AnyValue("caller error-name suffrage"),
 		Capture{Name: "why", Words: []Vocabulary{open("awaited certificate name refused silent timeout")}}),

@@ -115,6 +115,14 @@ var (
 	ApplyDisagreement = declare("apply-disagreement",
 		"An entry failed on one node and succeeded on another", values("index other error"))
 
+	ApplyUncompared = declare("apply-uncompared",
+		"An entry failed on a member, and no log shows how it went on the others", values("index error"))
+
+	Initialized = declare("initialized", "A controller started empty and bootstrapped a new network",
+		oneOf("replaced", "network setup"), values("holders"))
+
+	AwaitsData = declare("awaits-data", "A removed member was reset, and has not been added again")
+
 	BlankAgain = declare("blank-again", "A node that had Raft state started without it", values("id"),
 		oneOf("removal", "none unseen"))
 

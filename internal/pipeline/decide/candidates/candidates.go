@@ -43,6 +43,7 @@ func fromRule(s *finding.Scope, e solve.Evaluation) *finding.Candidate {
 	c.Subjects = e.Subjects
 	c.Symptom = e.Rule.Symptom
 	c.DependsOn = e.Rule.DependsOn
+	applyClaims(c)
 	return c
 }
 

@@ -12,6 +12,9 @@ import (
 // markRecoveries points out the lines that show a recovery, which would otherwise read as routine or as more failures.
 func markRecoveries(d *diagnosis.Diagnosis, c *finding.Linked) {
 	note := "the recovery"
+	if ending := c.Ending(); ending != nil && ending.IsRetirement {
+		note = "the retirement"
+	}
 	if c.Kind == finding.Rule {
 		note = cmp.Or(c.Rule.RecoveryLabel, note)
 	}

@@ -57,6 +57,9 @@ func (c *Linked) Outline() *diagnosis.Diagnosis {
 		Lasting: c.Lasting, ProvisionalAt: c.ProvisionalAt, LocatesOutage: c.LocatesOutage,
 		Role: c.Role, Explains: c.Explains, Place: c.Place, Impact: c.Impact, Map: c.Map,
 	}
+	if c.Status != diagnosis.Resolved {
+		d.Claims = c.OpenClaims
+	}
 	if c.Origin != nil && c.Role != "" {
 		d.ExplainedBy = c.Origin.ID
 	}

@@ -42,7 +42,7 @@ func (j *judge) explainsAbsence(c *finding.Judged, id string, absence *event.Mat
 		return j.Peer(m) == name || m.Capture(capture.Address) == absence.Capture(capture.Address)
 	}
 
-	return slices.ContainsFunc(solutions(c), func(a *solve.Solution) bool {
+	return slices.ContainsFunc(c.Solutions(), func(a *solve.Solution) bool {
 		from, to := a.Span()
 		during := !from.After(absence.LastAt) && !to.Before(absence.At.Add(-event.Nearby))
 		isFault := cmp.Or(a.Variant.Kind, c.Rule.Kind) == "fault"

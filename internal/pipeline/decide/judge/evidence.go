@@ -22,7 +22,7 @@ func (j *judge) findEvidence(c *finding.Judged) (lines []*event.Match) {
 	}
 
 	var last time.Time
-	for _, a := range solutions(c) {
+	for _, a := range c.Solutions() {
 		_, to := a.Span()
 		last = event.Later(last, to)
 	}
@@ -42,7 +42,7 @@ func (j *judge) findEvidence(c *finding.Judged) (lines []*event.Match) {
 	endsIsolated := func(a *solve.Solution) bool {
 		return len(a.Required) > 0 && isolated(a.Required[len(a.Required)-1])
 	}
-	if c.Rule.Retried != nil && len(slices.DeleteFunc(solutions(c), endsIsolated)) > 0 {
+	if c.Rule.Retried != nil && len(slices.DeleteFunc(c.Solutions(), endsIsolated)) > 0 {
 		removeSolutions(c, endsIsolated)
 	}
 

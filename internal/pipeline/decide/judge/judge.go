@@ -96,7 +96,7 @@ func Checks(candidates []*finding.Candidate) []*finding.Judged {
 		for _, one := range append([]*finding.Judged{c}, c.JudgedOthers...) {
 			values = append(values, one.Outcome.Fact().Because...)
 			if one.Rule != nil {
-				one.Best = solutions(one)[0]
+				one.Best = one.Solutions()[0]
 				one.Nodes = one.Outcome.Nodes[:1]
 				one.Severity = cmp.Or(one.Best.Variant.Severity, one.Rule.Severity)
 				one.Confidence = one.Best.Variant.Confidence

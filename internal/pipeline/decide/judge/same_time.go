@@ -4,6 +4,7 @@ import (
 	"iter"
 	"maps"
 	"slices"
+	"sort"
 	"time"
 
 	"zlog/internal/data/event"
@@ -100,4 +101,20 @@ func linesByTime(m *event.Match) iter.Seq2[int64, event.Position] {
 		}
 		yield(m.LastAt.UnixNano(), line)
 	}
+}
+
+// precedesInSameSecond reports whether a recovery has the time of one of some sorted failures, but precedes it in the
+// log.
+func precedesInSameSecond(recovery *event.Match, failures []*event.Match) bool {
+	after := sort.Search(len(failures), func(i int) bool { return failures[i].At.After(recovery.At) })
+	if after == 0 {
+		return false
+	}
+
+	for at, line := range linesByTime(failures[after-1]) {
+		if at == recovery.At.UnixNano() && line.Source == recovery.Source && line.Line > recovery.Line {
+			return true
+		}
+	}
+	return false
 }

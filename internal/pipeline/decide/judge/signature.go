@@ -105,7 +105,7 @@ func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHar
 			retried, fatal = j.splitRetriedAndFatal(sig, fatal)
 		}
 		j.addRetried(&found, policy, retried)
-		j.addFatal(&found, sig, fatal)
+		j.addFatal(&found, c, fatal)
 	}
 
 	if len(found.lines) == 0 {
@@ -121,7 +121,7 @@ func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHar
 	c.Reason = c.ReasonIn(c.LastLine())
 
 	c.SetOccurrences(found.occurrences...)
-	if !isDamage(sig) {
+	if !isDamage(sig) && !c.HasClaim {
 		c.Age(c.Lines, func(node string) time.Time { return j.logOf(node).End })
 	}
 
@@ -153,12 +153,16 @@ func groupByNode(lines []*event.Match) map[string][]*event.Match {
 	return byNode
 }
 
-// addFatal adds to p the failures on one node that are not retried. Only a success line can end them or, if they are
-// those of a process, a good start.
-func (j *judge) addFatal(p *problems, sig *rules.Signature, ms []*event.Match) {
+// addFatal adds to p the failures on one node that are not retried. Only a success line can end them, the refutation of
+// their claim or, if they are those of a process, a good start.
+func (j *judge) addFatal(p *problems, c *finding.Judged, ms []*event.Match) {
 	if len(ms) == 0 {
 		return
 	}
+
+	sig := c.Signature
+	p.lines = append(p.lines, ms...)
+	p.confirmed = true
 
 	var successes []time.Time
 	isObservable := false
@@ -172,14 +176,17 @@ func (j *judge) addFatal(p *problems, sig *rules.Signature, ms []*event.Match) {
 	if carriesOn {
 		successes = withoutFalseSuccesses(successes, ms)
 	}
+	if sig.Claim != "" && sig.Claim.Fits(j.Node(ms[0].Node).Kind) {
+		p.occurrences = append(p.occurrences, j.claimedOccurrences(c, ms, successes))
+		return
+	}
+
 	if carriesOn || j.Rules.EndsWithProcess(sig) || j.precedesCrash(ms[len(ms)-1]) {
 		successes = slices.Concat(successes, j.goodStartsBetween(ms))
 		slices.SortFunc(successes, time.Time.Compare)
 	}
 
 	_, end := j.Span(ms[0].Node)
-	p.lines = append(p.lines, ms...)
-	p.confirmed = true
 	p.occurrences = append(p.occurrences,
 		health.PersistentOccurrences(health.Failures(ms), successes, isObservable, end))
 }

@@ -16,7 +16,8 @@ func settleOutlasted(all []*finding.Linked) {
 		changed := false
 		for _, c := range all {
 			cause := c.Origin
-			if cause == nil || !cause.Past() || !c.IsProblem() || c.Status != diagnosis.Ongoing {
+			goesOn := c.Status == diagnosis.Ongoing || c.LeavesDamage()
+			if cause == nil || !cause.Past() || !c.IsProblem() || !goesOn {
 				continue
 			}
 

@@ -1,0 +1,68 @@
+# The rows of internal/model/status/claim.go. e2e/claims_test.go has their near misses.
+started-again:
+  logs:
+    ctrl1: [09:00 controller-starts ctrl1, 09:00:01 controller-port-in-use, 09:10 starts-alone ctrl1, 09:11..09:30 controller-runs]
+  with: [port-in-use over 09:00:01-09:10]
+  without: [port-in-use unknown 09:00:01-]
+
+stayed-up:
+  logs:
+    ctrl1: [09:00..09:03/30s starts-alone ctrl1, 09:04..09:30 controller-runs]
+  with: [restart-loop over 09:00-09:03, '> killed-without-trace over 09:00-09:03']
+  without: [restart-loop ongoing 09:00-, '> killed-without-trace over 09:00-09:03']
+
+data-replaced:
+  logs:
+    ctrl1: [07:00 starts-alone ctrl1, 09:00 skips-write, 09:30 imports, 09:31..09:50 controller-runs]
+  with: [apply-decode-failed over 09:00-09:30]
+  without: [apply-decode-failed unknown 09:00-]
+
+data-returned:
+  logs:
+    ctrl1: [07:00 starts-alone ctrl1, 08:59 controller-stops, 09:00 starts-empty ctrl1, 09:09 controller-stops, 09:10 starts-alone ctrl1, 09:11..09:30 controller-runs]
+  with: [data-dir-lost over 09:00-09:10]
+  without: [data-dir-lost ongoing 09:00-]
+
+serves-again:
+  logs:
+    ctrl1: [09:00 finds-corruption ctrl1, 09:30 starts-alone ctrl1, 09:31..09:50 controller-runs]
+  with: [database-corrupt over 09:00-09:30]
+  without: [database-corrupt unknown 09:00-]
+
+stores-again:
+  logs:
+    ctrl1: [07:00 starts-alone ctrl1, 08:50..09:00 controller-disk-full, 09:20..09:50 controller-runs]
+  with: [disk-full over 08:50-09:20]
+  without: [disk-full ongoing 08:50-]
+
+one-side-remains:
+  logs:
+    ctrl1: [07:00 starts-as-member ctrl1, 07:00:05 elected, 09:00 applies 40 CreateA, 09:29 removes ctrl2, 09:30:20 adds ctrl2 ctrl2, 09:31..09:50 controller-runs]
+    ctrl2: [07:00 starts-as-member ctrl2, 09:00 applies 40 CreateB, 09:29:10 controller-stops, 09:30 starts-empty ctrl2, 09:30:20 catches-up, 09:31..09:50 controller-runs]
+  with: [divergent-state over 09:00-09:30:20]
+  without: [divergent-state ongoing 09:00-]
+
+handshake-succeeded:
+  logs:
+    ctrl1: [07:00 starts-as-member ctrl1, 07:00:05 elected, 08:50..09:00 peer-expired ctrl2, 09:30 peer-connected ctrl2, 09:31..09:50 controller-runs]
+  with: [certificate-expired over 08:50-09:30]
+  without: [certificate-expired ongoing 08:50-]
+
+id-unique:
+  logs:
+    ctrl1: [07:00 starts-as-member ctrl1, 07:00:05 elected, 09:00 removes ctrl2, 09:00:01 adds ctrl2 copy, 09:29 removes ctrl2, 09:30 adds ctrl2 ctrl2, 09:31..09:50 controller-runs]
+  with: [duplicate-controller-id over 09:00:01-09:30]
+  without: [duplicate-controller-id ongoing 09:00:01-]
+
+router-admitted:
+  logs:
+    er1: [07:00 router-starts er1, 09:00 router-cannot-renew, 09:29 router-stops, 09:30 router-starts er1, 09:50 router-runs]
+  with: [router-certificate-expired-for-renewal over 09:00-09:30]
+  without: [router-certificate-expired-for-renewal unknown 09:00-]
+
+member-retired:
+  logs:
+    ctrl1: [07:00 starts-as-member ctrl1, 07:00:05 elected, 09:30 removes ctrl2, 09:35 adds ctrl9 ctrl9, 09:36..09:50 controller-runs]
+    ctrl2: [07:00 starts-as-member ctrl2, 09:00 skips-write, 09:29:50 controller-stops]
+  with: [apply-decode-failed over 09:00-09:30]
+  without: [apply-decode-failed unknown 09:00-]

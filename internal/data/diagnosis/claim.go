@@ -1,0 +1,66 @@
+package diagnosis
+
+// A Claim is a lasting fault that a finding asserts about nodes. It holds until a line refutes it, and only
+// package status says which line does.
+type Claim struct {
+	Kind ClaimKind `json:"kind"`
+	// Nodes has one node or, for SeparateData, one of each side. A controller without a log is given by its ID or
+	// address, and one that no line identifies is left out.
+	Nodes []string `json:"nodes,omitempty"`
+
+	// For Rejected, the connections that failed: those to the controller, and those from it.
+	Inbound  bool `json:"inbound,omitempty"`
+	Outbound bool `json:"outbound,omitempty"`
+}
+
+// A ClaimKind is what is wrong with a node. All but LockedOut are about controllers.
+type ClaimKind string
+
+// The kinds of claim.
+const (
+	CannotStart  ClaimKind = "cannot-start"  // its process exited, for a reason other than its data
+	KeepsExiting ClaimKind = "keeps-exiting" // its processes exit soon after they have started
+	CannotServe  ClaimKind = "cannot-serve"  // it cannot open or read its data
+	CannotWrite  ClaimKind = "cannot-write"  // it cannot store changes
+	Rejected     ClaimKind = "rejected"      // new connections between it and its peers fail
+	SharedID     ClaimKind = "shared-id"     // a second controller uses its ID
+	NoData       ClaimKind = "no-data"       // it runs without the network's data
+	WrongData    ClaimKind = "wrong-data"    // its data is damaged or incomplete, although it may serve
+	DoubtfulData ClaimKind = "doubtful-data" // its data may be wrong, which the logs cannot settle
+	SeparateData ClaimKind = "separate-data" // two controllers have different data, and either may be kept
+	LockedOut    ClaimKind = "locked-out"    // a router has no certificate with which it can connect
+)
+
+// ClaimKinds lists every kind.
+var ClaimKinds = []ClaimKind{
+	CannotStart, KeepsExiting, CannotServe, CannotWrite, Rejected, SharedID, NoData, WrongData, DoubtfulData,
+	SeparateData, LockedOut,
+}
+
+// Fits reports whether a node of some kind, which may be unknown, can have the fault.
+func (k ClaimKind) Fits(node Kind) bool {
+	if node == "" || node == UnknownKind {
+		return true
+	}
+	if k == LockedOut {
+		return node == Router
+	}
+	return node == Controller
+}
+
+// IsAboutData reports whether the fault is in stored data, so that it outlasts restarts and need not log anything.
+func (k ClaimKind) IsAboutData() bool {
+	return k == NoData || k == WrongData || k == DoubtfulData || k == SeparateData
+}
+
+// EndsWithSuccess reports whether the fault is also over once the operation that failed succeeds. A controller opens
+// an empty database, and applies changes to a damaged one, without having been repaired.
+func (k ClaimKind) EndsWithSuccess() bool { return !k.IsAboutData() && k != CannotServe }
+
+// EndsWithReset reports whether giving the controller other data can be the repair.
+func (k ClaimKind) EndsWithReset() bool {
+	return k.IsAboutData() || k == CannotServe || k == CannotWrite || k == KeepsExiting
+}
+
+// IsAboutData is that of the claim's kind.
+func (c Claim) IsAboutData() bool { return c.Kind.IsAboutData() }

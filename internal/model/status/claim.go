@@ -1,0 +1,166 @@
+package status
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/base/table"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/history"
+)
+
+// A Refutation is the evidence that ended a claim.
+type Refutation struct {
+	At           time.Time
+	Lines        []*event.Match
+	Says         string // what Lines show, as a sentence without its period
+	Node         string // the one that was repaired or retired
+	IsRetirement bool
+	DecidedBy    table.Rule
+}
+
+// AsFact returns r in the form in which a rule's own recoveries are kept.
+func (r *Refutation) AsFact() *event.Match {
+	first := r.Lines[0]
+	return &event.Match{
+		Signature: "fact:" + r.DecidedBy.Name, Node: first.Node, Source: first.Source, Line: first.Line,
+		Time: first.Time, At: r.At, Last: first.Time, LastAt: r.At, Count: 1, Because: r.Lines,
+	}
+}
+
+// An inquiry asks what refutes a claim about one of its controllers, from the last sign of the fault on.
+type inquiry struct {
+	diagnosis.Claim
+	hist  *history.History // of one cluster
+	name  string
+	since time.Time
+}
+
+// refutations has the ways in which a claim ends. The earliest evidence of any row counts. docs/design/claims.md
+// explains them.
+var refutations = table.New([]table.Row[inquiry, *Refutation]{
+	// A controller exits at 09:00 because its port is taken, and completes its startup at 09:10.
+	{Name: "started-again", Says: "It ended when a later process completed its startup.",
+		Try: refutes(inquiry.goodStart, diagnosis.CannotStart)},
+	// A controller crashes three times by 09:02, and the process that starts at 09:05 still runs at 09:15.
+	{Name: "stayed-up", Says: "It ended with the start of a process that stayed up for ten minutes.",
+		Try: refutes(inquiry.longRun, diagnosis.KeepsExiting)},
+	// A controller that had skipped a write starts empty at 09:30, and a leader sends it the data at 09:31.
+	{Name: "data-replaced", Says: "It ended when the controller's data was replaced.",
+		Try: refutes(inquiry.replacement, diagnosis.NoData, diagnosis.WrongData, diagnosis.DoubtfulData,
+			diagnosis.CannotServe, diagnosis.CannotWrite)},
+	// A controller starts without its volume at 09:00, and with it at 09:10.
+	{Name: "data-returned", Says: "It ended when the controller started with its earlier data.",
+		Try: refutes(inquiry.returnOfData, diagnosis.NoData)},
+	// A database is corrupt at 09:00, and a process opens the copy that replaced it at 09:30.
+	{Name: "serves-again", Says: "It ended when a later process opened its data and served.",
+		Try: refutes(inquiry.startWithData, diagnosis.CannotServe)},
+	// A disk is full until 09:00, and the same process applies a Raft entry at 09:20.
+	{Name: "stores-again", Says: "It ended when the controller stored changes again.",
+		Try: refutes(inquiry.storedChange, diagnosis.CannotWrite)},
+	// Two controllers have had different data since 09:00, and one of them rejoins empty at 09:30.
+	{Name: "one-side-remains", Says: "It ended when only one of the two sets of data was still in use.",
+		Try: refutes(inquiry.endOfSide, diagnosis.SeparateData)},
+	// Dials to a controller fail on its expired certificate until 09:00, and one succeeds at 09:30.
+	{Name: "handshake-succeeded", Says: "It ended with a new connection in the direction that had failed.",
+		Try: refutes(inquiry.handshake, diagnosis.Rejected)},
+	// A second controller takes a member's seat at 09:00. By 09:30 it has stopped, and the first is a member again.
+	{Name: "id-unique", Says: "It ended when only one controller used the ID, and the cluster listed that one.",
+		Try: refutes(inquiry.uniqueID, diagnosis.SharedID)},
+	// A router's certificate has expired. It is re-enrolled, and starts and connects at 09:30.
+	{Name: "router-admitted", Says: "It ended when a later process of the router connected to a controller.",
+		Try: refutes(inquiry.admission, diagnosis.LockedOut)},
+	// A broken member is stopped and removed at 09:30, and a new one joins at 09:35.
+	{Name: "member-retired", Says: "It ended when the controller was retired, and the cluster carried on without it.",
+		Try: refutes(inquiry.retirement, diagnosis.CannotStart, diagnosis.KeepsExiting, diagnosis.CannotServe,
+			diagnosis.CannotWrite, diagnosis.Rejected, diagnosis.NoData, diagnosis.WrongData, diagnosis.DoubtfulData)},
+})
+
+// refutes returns a row that applies find to some kinds of claim.
+func refutes(find func(inquiry) *Refutation, kinds ...diagnosis.ClaimKind) func(inquiry) (*Refutation, bool) {
+	return func(q inquiry) (*Refutation, bool) {
+		if !slices.Contains(kinds, q.Kind) {
+			return nil, false
+		}
+		r := find(q)
+		return r, r != nil && len(r.Lines) > 0
+	}
+}
+
+// Refute returns the first evidence from since on that a claim no longer holds, or nil. Neither silence nor age is any.
+func Refute(hist *history.History, claim diagnosis.Claim, since time.Time) (first *Refutation) {
+	for _, part := range hist.Parts() {
+		for _, given := range claim.Nodes {
+			for r, row := range refutations.All(inquiry{claim, part.History, part.MemberName(given), since}) {
+				r.DecidedBy = row
+				first = earlier(first, r)
+			}
+		}
+	}
+	return first
+}
+
+// WouldShowEnd reports whether the logs would show a refutation of a claim after since. If not, an old claim may or may
+// not hold.
+func WouldShowEnd(hist *history.History, claim diagnosis.Claim, since time.Time) bool {
+	switch claim.Kind {
+	case diagnosis.NoData, diagnosis.WrongData, diagnosis.SeparateData:
+		isUnseen := func(given string) bool { return !hist.ShowsDataOf(hist.MemberName(given)) }
+		lacksSide := claim.Kind == diagnosis.SeparateData && len(claim.Nodes) < 2
+		if lacksSide || len(claim.Nodes) == 0 || slices.ContainsFunc(claim.Nodes, isUnseen) {
+			return false
+		}
+		return hist.Coverage.IncompleteLogReason("", since, hist.End()) == ""
+	case diagnosis.CannotStart, diagnosis.KeepsExiting:
+		n := hist.Controller(claim.Nodes[0])
+		return n.FirstStartup() != nil && hist.Coverage.IncompleteLogReason(n.Name, since, n.Last) == ""
+	}
+	return false // the fault shows only when the controller is dialed, or reads or writes the affected data
+}
+
+// Awaited describes the usual evidence that would refute a claim.
+func Awaited(claim diagnosis.Claim) string {
+	name := cmp.Or(textutil.Or(claim.Nodes), "the controller")
+	switch {
+	case claim.Kind == diagnosis.SeparateData:
+		return "a reset after which " + name + " rejoins with an empty Raft log"
+	case claim.IsAboutData():
+		return "a restore, or a reset after which " + name + " rejoins"
+	case claim.Kind == diagnosis.Rejected && claim.Inbound:
+		return "a new connection from another controller to " + name
+	case claim.Kind == diagnosis.Rejected:
+		return "a new connection from " + name + " to another controller"
+	case claim.Kind == diagnosis.LockedOut:
+		return "a start after which " + name + " connects to a controller"
+	case claim.Kind == diagnosis.SharedID:
+		return "a write after the second controller has stopped and " + name + " is a member again"
+	case claim.Kind == diagnosis.CannotWrite:
+		return "a change that " + name + " stores after a restart, or ten minutes after the last error"
+	case claim.Kind == diagnosis.KeepsExiting:
+		return "a start after which " + name + " stays up for ten minutes"
+	case claim.Kind == diagnosis.CannotServe:
+		return "a start after which " + name + " serves the network's data"
+	}
+	return "a start after which " + name + " stays up for a minute"
+}
+
+// shownBy returns a refutation at a time, with those of lines that are not nil. what follows the controller's name.
+func (q inquiry) shownBy(at time.Time, what string, lines ...*event.Match) *Refutation {
+	lines = slices.DeleteFunc(lines, func(m *event.Match) bool { return m == nil })
+	name := q.name
+	if n := q.hist.Node(name); n != nil && n.Nameless {
+		name = diagnosis.ThisNode
+	}
+	return &Refutation{At: at, Lines: lines, Node: q.name, Says: name + " " + what}
+}
+
+// earlier returns the earlier of two refutations, either of which may be nil.
+func earlier(a, b *Refutation) *Refutation {
+	if a == nil || b != nil && b.At.Before(a.At) {
+		return b
+	}
+	return a
+}

@@ -1,0 +1,119 @@
+package status
+
+import (
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/cluster"
+)
+
+// replacement returns when the controller first got other data. An initialization gives it none.
+func (q inquiry) replacement() *Refutation {
+	for _, g := range q.hist.GenerationsAfter(q.name, q.since) {
+		switch {
+		case g.Origin == cluster.Joined && q.Kind == diagnosis.NoData:
+			if !q.replacedNetworkBefore(g) {
+				return q.shownBy(g.From, "received the cluster's data", g.Line)
+			}
+		case g.Origin == cluster.Joined && !g.KeptDatabase:
+			return q.shownBy(g.From, "was reset and rejoined", g.Line, g.Emptied)
+		case g.Origin == cluster.Imported && (q.Kind != diagnosis.SeparateData || q.reachedBothSides(g)):
+			return q.shownBy(g.From, "imported a database", g.Line)
+		case g.Origin == cluster.Standalone && q.IsAboutData():
+			return q.shownBy(g.From, "returned to its standalone database", g.Line)
+		}
+	}
+	return nil
+}
+
+// replacedNetworkBefore reports whether a join gave the controller only the empty network that it had initialized in
+// place of the lost one.
+func (q inquiry) replacedNetworkBefore(joined cluster.Generation) bool {
+	previous := q.hist.GenerationAt(q.name, joined.Emptied.At.Add(-1))
+	isSecondReset := joined.Emptied.At.After(q.since) && previous.Origin == cluster.Initialized
+	return isSecondReset && q.hist.RejoinedOwnNetwork(q.name, joined)
+}
+
+// reachedBothSides reports whether both controllers applied an import as members of one cluster. A restore of one side
+// is only the first half of a repair.
+func (q inquiry) reachedBothSides(imported cluster.Generation) bool {
+	later := q.hist.GenerationsAfter(q.otherSide(), q.since)
+	return slices.ContainsFunc(later, func(g cluster.Generation) bool {
+		return g.Origin == cluster.Imported && g.From.Sub(imported.From).Abs() <= event.Simultaneous
+	})
+}
+
+// otherSide returns the name of the claim's other controller, or "".
+func (q inquiry) otherSide() string {
+	for _, given := range q.Nodes {
+		if name := q.hist.MemberName(given); name != q.name {
+			return name
+		}
+	}
+	return ""
+}
+
+func (q inquiry) returnOfData() *Refutation {
+	for _, g := range q.hist.GenerationsAfter(q.name, q.since) {
+		if g.Origin == cluster.Returned {
+			return q.shownBy(g.From, "started with its earlier data", g.Line)
+		}
+	}
+	return nil
+}
+
+// endOfSide returns when the controller gave up its data. The other members of its own cluster must have done so too,
+// or it may have received the same data again.
+func (q inquiry) endOfSide() *Refutation {
+	last := earlier(q.replacement(), q.retirement())
+	if last == nil {
+		return nil
+	}
+
+	for _, name := range q.hist.Companions(q.name, q.otherSide(), q.since) {
+		companion := q
+		companion.name = name
+		r := companion.replacement()
+		if r == nil {
+			return nil
+		}
+		if r.At.After(last.At) {
+			last = r
+		}
+	}
+	return last
+}
+
+// handshake returns the first new connection in a direction that failed. Applied entries prove nothing, since they also
+// arrive over a connection from before the fault, or over one in the other direction.
+func (q inquiry) handshake() *Refutation {
+	for h := range q.hist.Handshakes(q.since) {
+		switch {
+		case q.Inbound && h.To == q.name:
+			return q.shownBy(h.Line.At, "accepted a new connection from a peer", h.Line)
+		case q.Outbound && h.From == q.name:
+			return q.shownBy(h.Line.At, "opened a new connection to a peer", h.Line)
+		}
+	}
+	return nil
+}
+
+func (q inquiry) uniqueID() *Refutation {
+	line := q.hist.EndOfSharedID(q.Nodes[0], q.since)
+	if line == nil {
+		return nil
+	}
+	return q.shownBy(line.At, "no longer shared its ID", line)
+}
+
+func (q inquiry) retirement() *Refutation {
+	at, line := q.hist.Retirement(q.name, q.since)
+	if line == nil {
+		return nil
+	}
+
+	r := q.shownBy(at, "was retired", line)
+	r.IsRetirement = true
+	return r
+}

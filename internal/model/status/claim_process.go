@@ -1,0 +1,107 @@
+package status
+
+import (
+	"iter"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/cluster"
+	"zlog/internal/model/connection"
+	"zlog/internal/model/nodes"
+	"zlog/internal/model/process"
+)
+
+// laterRuns yields the later processes of the controller that completed their startup, each with the line that shows
+// that, if there is one.
+func (q inquiry) laterRuns() iter.Seq2[*process.Lifetime, *event.Match] {
+	n := q.hist.Controller(q.name)
+	return func(yield func(*process.Lifetime, *event.Match) bool) {
+		for _, l := range n.StartedBetween(q.since, nodes.Never) {
+			line, cameUp := n.CameUp(l)
+			if !cameUp && (l.Start == nil || !ranWell(q.hist, n, l)) {
+				continue
+			}
+			if !yield(l, line) {
+				return
+			}
+		}
+	}
+}
+
+func (q inquiry) goodStart() *Refutation {
+	for l, line := range q.laterRuns() {
+		return q.shownBy(l.From, "started normally", l.Start, line)
+	}
+	return nil
+}
+
+func (q inquiry) longRun() *Refutation {
+	for l, line := range q.laterRuns() {
+		if l.To.Sub(l.From) >= event.Related {
+			return q.shownBy(l.From, "started and stayed up", l.Start, line)
+		}
+	}
+	return nil
+}
+
+// startWithData is goodStart for a process that has data to serve. One that waits empty is halfway through a repair.
+func (q inquiry) startWithData() *Refutation {
+	for l, line := range q.laterRuns() {
+		data := q.hist.GenerationAt(q.name, l.To)
+		if l.Loop != nil || data.Origin == cluster.Empty || q.mayHaveLostNetwork(data) {
+			continue
+		}
+		if data.From.After(l.From) && l.Blank != nil {
+			return q.shownBy(data.From, "started again without its old data", data.Line, l.Blank)
+		}
+		return q.shownBy(l.From, "started normally", l.Start, line)
+	}
+	return nil
+}
+
+// mayHaveLostNetwork reports whether the controller was initialized after the fault, in logs that begin too late to
+// show what that replaced. Longer logs report such a loss as a finding of its own.
+func (q inquiry) mayHaveLostNetwork(data cluster.Generation) bool {
+	return data.Origin == cluster.Initialized && q.hist.Controller(q.name).First.After(q.since)
+}
+
+// storedChange returns the first sign that the controller can write. A nearly full disk still takes some writes, so
+// those of the process that failed count only after ten minutes without an error.
+func (q inquiry) storedChange() (first *Refutation) {
+	const stored = "stored changes again"
+	if line := q.hist.NextReplicationTo(q.name, q.since); line != nil {
+		first = q.shownBy(line.At, stored, line)
+	}
+
+	from := q.since.Add(event.Related)
+	if start := q.startWithData(); start != nil {
+		showsWrites := q.hist.RunsRaft(q.name, start.At) && q.hist.Controller(q.name).KeepsEntriesAt(start.At)
+		if !showsWrites {
+			return start
+		}
+		from = event.Earlier(from, start.At)
+	}
+
+	line := q.hist.NextEntry(q.name, from)
+	if line == nil || q.mayHaveLostNetwork(q.hist.GenerationAt(q.name, line.At)) {
+		return first
+	}
+	return earlier(first, q.shownBy(line.At, stored, line))
+}
+
+// admission returns the first control channel of a later process of the router. An older controller may still accept
+// the process that logged the fault.
+func (q inquiry) admission() *Refutation {
+	n, start := q.hist.Node(q.name), q.hist.NextStart(q.name, q.since)
+	if n == nil || start.IsZero() {
+		return nil
+	}
+
+	for _, e := range n.ConnectionEvents {
+		at := e.Time.Add(-n.Offset)
+		if e.Kind == diagnosis.ControlChannel && e.State == connection.Up && !at.Before(start) {
+			return q.shownBy(at, "restarted and connected to a controller", n.LifetimeAt(at).StartLine())
+		}
+	}
+	return nil
+}

@@ -1,0 +1,46 @@
+package judge
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/health"
+	"zlog/internal/model/status"
+	"zlog/internal/pipeline/decide/finding"
+)
+
+// noteOpenClaims records the claims of the diagnosis c that nothing has ended.
+func noteOpenClaims(c *finding.Judged) {
+	for _, subject := range c.Subjects {
+		if subject.Claim.Kind != "" && !c.Transient {
+			c.AddClaim(subject.Claim, !subject.Recovered())
+		}
+	}
+}
+
+// claimedOccurrences returns the occurrences of the lines of a signature that makes a claim about their writer.
+// successes are those of the failed operation.
+func (j *judge) claimedOccurrences(c *finding.Judged, ms []*event.Match, successes []time.Time) []diagnosis.Occurrence {
+	claim := diagnosis.Claim{Kind: c.Signature.Claim, Nodes: []string{ms[0].Node}}
+	failures := generic.Map(ms, func(m *event.Match) time.Time { return m.LastAt })
+	slices.SortFunc(failures, time.Time.Compare)
+	last := failures[len(failures)-1]
+
+	recoveries := slices.DeleteFunc(c.Refute(claim, failures), func(m *event.Match) bool {
+		return precedesInSameSecond(m, ms)
+	})
+	c.Recoveries = append(c.Recoveries, event.Logged(recoveries...)...)
+	ends := generic.Map(recoveries, func(m *event.Match) time.Time { return m.At })
+	if claim.Kind.EndsWithSuccess() {
+		ends = append(ends, successes...)
+		slices.SortFunc(ends, time.Time.Compare)
+	}
+
+	isObservable := status.WouldShowEnd(j.History, claim, last)
+	all := health.PersistentOccurrences(health.Failures(ms), ends, isObservable, j.EndFor(claim))
+	c.AddClaim(claim, len(all) == 0 || all[len(all)-1].Status != diagnosis.Resolved)
+	return all
+}

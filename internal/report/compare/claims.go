@@ -1,0 +1,89 @@
+package compare
+
+import (
+	"cmp"
+	"slices"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/model/status"
+)
+
+// findClaims returns the claims that the incident left open, with the current names of their nodes. They include the
+// damage that its consequences did, which outlasts it.
+func (in *incident) findClaims() []diagnosis.Claim {
+	claims := slices.Clone(in.was.Claims)
+	if len(claims) == 0 {
+		claims = in.claimsOfRule()
+	}
+	for i := range in.earlier.Diagnoses {
+		if d := &in.earlier.Diagnoses[i]; len(claims) > 0 && d.IsExplainedBy(in.was) {
+			claims = append(claims, generic.Filter(d.Claims, diagnosis.Claim.IsAboutData)...)
+		}
+	}
+
+	for i := range claims {
+		claims[i].Nodes = generic.Map(claims[i].Nodes, func(n string) string { return cmp.Or(in.nodeNames[n], n) })
+	}
+	return claims
+}
+
+// claimsOfRule reconstructs the claims of a report that was saved without them, as far as its nodes show them.
+func (in *incident) claimsOfRule() (claims []diagnosis.Claim) {
+	var kind diagnosis.ClaimKind
+	if rule := in.rules.Diagnosis(in.was.ID); rule != nil {
+		kind = rule.Claim
+	} else if sig := in.rules.Signature(in.was.ID); sig != nil {
+		kind = sig.Claim
+	}
+
+	switch kind {
+	case "", diagnosis.Rejected, diagnosis.SharedID: // its nodes may be those that only saw the fault
+		return nil
+	case diagnosis.SeparateData:
+		sides := slices.Clone(in.was.Nodes)
+		if len(sides) < 2 {
+			sides = append(sides, generic.Filter(in.current.History.MemberNames(), in.mentions)...)
+		}
+		return []diagnosis.Claim{{Kind: kind, Nodes: sides}}
+	}
+
+	for i := range in.earlier.Nodes {
+		n := &in.earlier.Nodes[i]
+		if slices.Contains(in.was.Nodes, n.Name) && kind.Fits(n.Kind) {
+			claims = append(claims, diagnosis.Claim{Kind: kind, Nodes: []string{n.Name}})
+		}
+	}
+	return claims
+}
+
+// refutation returns the evidence that ended the last of the incident's claims, or nil if one holds or there is none.
+func (in *incident) refutation() (last *status.Refutation) {
+	for _, claim := range in.claims {
+		r := status.Refute(in.current.History, claim, in.lastShownAt())
+		if r == nil || r.IsRetirement && in.mayStillRun(r.Node) {
+			return nil
+		}
+		if last == nil || r.At.After(last.At) {
+			last = r
+		}
+	}
+	return last
+}
+
+// mayStillRun reports whether a controller was running at the end of the earlier logs, and its log is missing now.
+func (in *incident) mayStillRun(name string) bool {
+	return slices.ContainsFunc(in.earlier.Nodes, func(n diagnosis.Node) bool {
+		return n.Name == name && in.nodeNames[name] == "" && n.State == diagnosis.MemberRunning
+	})
+}
+
+// awaitedEvidence describes the line that would end the first claim that holds, or returns "".
+func (in *incident) awaitedEvidence() string {
+	for _, claim := range in.claims {
+		if status.Refute(in.current.History, claim, in.lastShownAt()) == nil {
+			return status.Awaited(claim)
+		}
+	}
+	return ""
+}
