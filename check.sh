@@ -22,7 +22,7 @@ axe=axe-core@4.14.1
 ruff=0.16.9
 victorialogs=github.com/VictoriaMetrics/VictoriaLogs/app/victoria-logs@v1.52.2
 
-source_steps=(format modules vet lint python lab rules leaks agree)
+source_steps=(format modules vet lint python lab rules leaks agree aftermath)
 release_steps=(stores kubernetes logql metrics page cross bench vulnerabilities)
 # No other step may run beside these. The first fills every core, and the others write to the checkout or copy it.
 lone_steps=(race package reproducible)
@@ -135,6 +135,14 @@ do_leaks() {
     skip "leaks: Python 3.11 with PyYAML is not installed"
   build_zlog
   lab/every-leak --zlog "$scratch/zlog" --seed 1 --sample 20
+}
+
+# Continues a seeded sample of broken logs through repairs and futile attempts. No futile attempt may pass as a repair.
+do_aftermath() {
+  python3 -c 'import sys, yaml; sys.exit(sys.version_info < (3, 11))' 2>/dev/null ||
+    skip "aftermath: Python 3.11 with PyYAML is not installed"
+  build_zlog
+  lab/aftermath/score --zlog "$scratch/zlog" --seed 1 --sample 12 --max-failing 0.1
 }
 
 # Asks zlog the same questions in different ways, on the fixtures, and requires that its answers agree. Of the two

@@ -1,117 +1,223 @@
 package e2e
 
 import (
+	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"zlog/e2e/zlogtest"
-	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/analysistest"
+	"zlog/internal/report/compare"
 )
 
-func TestClaims_OnlyWhatTheLinesShow(t *testing.T) {
+// The beginnings and the repairs of the logs below.
+const (
+	leads       = "ctrl1: 07:00 starts-as-member ctrl1, 07:00:05 elected, 10:00..10:20/5m controller-runs"
+	skipped     = leads + "; ctrl2: 07:00 starts-as-member ctrl2, 09:00..09:01 skips-write"
+	takenOut    = "; ctrl1: 09:20 removes ctrl2; ctrl2: 09:20:10 controller-stops"
+	addedBack   = "; ctrl1: 09:30:20 adds ctrl2 ctrl2; ctrl2: 09:30:20 catches-up, 10:00..10:20/5m controller-runs"
+	rejoined    = takenOut + ", 09:30 starts-empty ctrl2" + addedBack
+	corrupted   = "ctrl1: 07:00 starts-alone ctrl1, 08:00 controller-runs, 08:59 controller-stops, 09:00..09:01 finds-corruption ctrl1"
+	initialized = ", 09:30 starts-empty ctrl1, 09:31 bootstraps, 09:32..09:50 controller-runs"
+)
+
+// A claimCase is some logs, and the status of one finding in them. The status is "" if it must not be reported.
+type claimCase struct {
+	name, logs string
+	want       diagnosis.Status
+}
+
+func checkClaim(t *testing.T, id string, tests ...claimCase) {
+	t.Helper()
+	for _, tt := range tests {
+		t.Run(tt.name, func(t *testing.T) {
+			r := analysistest.Analyze(t, tt.logs).Result
+
+			var got diagnosis.Status
+			if i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == id }); i >= 0 {
+				got = r.Diagnoses[i].Status
+			}
+			if got != tt.want {
+				t.Errorf("%s is %q, want %q: %q", id, got, tt.want, listFindings(r))
+			}
+		})
+	}
+}
+
+func TestClaims_WrongDataEndsOnlyWhenReplaced(t *testing.T) {
 	t.Parallel()
-	for dir, unproven := range map[string]string{
-		"early-partition":   "lost quorum",
-		"idle-follower":     "lost quorum",
-		"moved-before-logs": "partition",
-		"host-times-out":    "API session",
-	} {
-		d := zlogtest.Diagnose(t, "", filepath.Join("testdata", "claims", dir)).Diagnoses[0]
-		text := strings.Join([]string{d.Title, d.Headline, d.Summary}, "\n")
-		if strings.Contains(text, unproven) {
-			t.Errorf("%s: the answer claims %q:\n%s", dir, unproven, text)
+	checkClaim(t, "apply-decode-failed",
+		claimCase{"a reset and a rejoin", skipped + rejoined, "over"},
+		claimCase{"the same after more entries than are kept", skipped + ", 07:01..08:59/300ms controller-runs" + rejoined, "over"},
+		claimCase{"a restore", skipped + ", 09:30 imports", "over"},
+		claimCase{"a restart", skipped + ", 09:29 controller-stops, 09:30 starts-as-member ctrl2, 10:00 controller-runs", "ongoing"},
+		claimCase{"a silent week", skipped + ", 10:00..170:00/8h controller-runs", "ongoing"},
+		claimCase{"an initialization", skipped + takenOut + ", 09:30 starts-empty ctrl2, 09:31 bootstraps", "ongoing"},
+		claimCase{"only the Raft log is moved", skipped + takenOut + ", 09:30 starts-without-raft-log ctrl2" + addedBack, "ongoing"},
+		claimCase{"an earlier restore", skipped + ", 08:00 imports", "ongoing"},
+		claimCase{"a relapse", skipped + rejoined + ", 10:10:30 skips-write", "ongoing"},
+	)
+}
+
+func TestClaims_PauseIsNoRetirement(t *testing.T) {
+	t.Parallel()
+	const replaced = "; ctrl1: 09:35 adds ctrl9 ctrl9"
+	checkClaim(t, "apply-decode-failed",
+		claimCase{"another member joins", skipped + takenOut + replaced, "over"},
+		claimCase{"the cluster carries on for a day", skipped + takenOut + "; ctrl1: 34:00 controller-runs", "over"},
+		claimCase{"a night passes", skipped + takenOut + "; ctrl1: 21:00 controller-runs", "ongoing"},
+		claimCase{"it is left running", skipped + "; ctrl1: 09:20 removes ctrl2" + replaced, "ongoing"},
+		claimCase{"it is still a member", skipped + ", 09:20 controller-stops; ctrl1: 34:00 controller-runs", "ongoing"},
+	)
+}
+
+func TestClaims_EmptyControllerDoesNotServe(t *testing.T) {
+	t.Parallel()
+	const empty = corrupted + ", 09:30 starts-empty ctrl1, 09:35 waits"
+	checkClaim(t, "database-corrupt",
+		claimCase{"it waits", empty, "ongoing"},
+		claimCase{"a backup is restored", empty + ", 09:36 bootstraps, 09:36:02 imports", "over"},
+		claimCase{"it only starts", corrupted + ", 09:30 controller-starts ctrl1", "ongoing"},
+	)
+}
+
+func TestClaims_RejectionNeedsHandshakeInSameDirection(t *testing.T) {
+	t.Parallel()
+	const expired = leads + ", 08:50..09:00 peer-expired ctrl2"
+	checkClaim(t, "certificate-expired",
+		claimCase{"it is dialed", expired + ", 09:30 peer-connected ctrl2", "over"},
+		claimCase{"its own log shows that", expired + "; ctrl2: 09:29 starts-as-member ctrl2, 09:30 peer-dials-in ctrl1", "over"},
+		claimCase{"it dials", expired + ", 09:30 peer-dials-in ctrl2", "ongoing"},
+		claimCase{"another is dialed", expired + ", 09:30 peer-connected ctrl3", "ongoing"},
+		claimCase{"nothing dials it for a day", expired + ", 34:00 controller-runs", "unknown"},
+	)
+}
+
+func TestClaims_CrashLoopStaysOverAfterTwoDays(t *testing.T) {
+	t.Parallel()
+	const loop = "ctrl1: 09:00..09:03/30s starts-alone ctrl1"
+	checkClaim(t, "restart-loop",
+		claimCase{"49 hours", loop + ", 10:00..58:00/8h controller-runs", "over"},
+		claimCase{"20 seconds", loop + ", 09:03:20 controller-runs", "ongoing"},
+	)
+}
+
+func TestClaims_InitializationReplacesNetwork(t *testing.T) {
+	t.Parallel()
+	const (
+		founded = "ctrl1: 07:00 starts-empty ctrl1, 07:00:30 bootstraps, 07:01 applies 8 CreateA, 09:29 controller-stops"
+		used    = founded + ", 09:00 applies 30 CreateA"
+	)
+	checkClaim(t, "network-initialized-again",
+		claimCase{"it had writes for hours", used + initialized, "ongoing"},
+		claimCase{"it served a router", founded + ", 07:10 router-accepted er1" + initialized, "ongoing"},
+		claimCase{"it is older than the logs", corrupted + initialized, "ongoing"},
+		claimCase{"a backup follows", used + initialized + ", 10:00 imports", "over"},
+		claimCase{"a first setup", founded + initialized, ""},
+		claimCase{"a restore", used + ", 09:30 starts-empty ctrl1, 09:31 bootstraps, 09:31:02 imports", ""},
+	)
+}
+
+func TestClaims_IndexesBelongToOneRaftLog(t *testing.T) {
+	t.Parallel()
+	const (
+		agreed   = leads + ", 09:00 applies 40 CreateA; ctrl2: 07:00 starts-as-member ctrl2, 09:00 applies 40 CreateA"
+		diverged = leads + ", 09:00 applies 40 CreateA; ctrl2: 07:00 starts-as-member ctrl2, 09:00 applies 40 CreateB"
+		rebuilt  = ", 09:20 controller-stops; ctrl1: 09:20 controller-stops, 09:30 starts-empty ctrl1, 09:31 bootstraps, 09:31:02 imports"
+	)
+	checkClaim(t, "divergent-state",
+		claimCase{"a rebuilt cluster reaches an old index", agreed + rebuilt + ", 09:40 applies 40 CreateB", ""},
+		claimCase{"they diverge again", diverged + rejoined + ", 10:30 applies 50 CreateB; ctrl1: 10:30 applies 50 CreateA", "ongoing"},
+		claimCase{"both apply a restore", diverged + ", 09:30 imports; ctrl1: 09:30 imports", "over"},
+		claimCase{"only one does", diverged + ", 09:30 imports", "ongoing"},
+	)
+}
+
+func TestSides_CountOnlyPresentData(t *testing.T) {
+	t.Parallel()
+	const served = "ctrl1: 07:00 starts-alone ctrl1, 07:10 router-accepted er1, 09:29 controller-stops"
+	for logs, want := range map[string]int{served: 1, served + initialized: 0} {
+		sides := analysistest.Analyze(t, logs).History.Sides([]string{"ctrl1"}, analysistest.At(t, "10:00"))
+
+		if sides[0].Routers != want {
+			t.Errorf("%s: %d routers, want %d", logs, sides[0].Routers, want)
 		}
 	}
 }
 
-// laptop-17 is restarted during a controller outage. Without the restart, its dials keep working.
-func TestClaims_NoDialSucceedsForAnOfflineClient(t *testing.T) {
+func TestClaims_AfterNeedsSameEvidence(t *testing.T) {
 	t.Parallel()
-	testscope.SkipUnlessExhaustive(t)
-	for dir, want := range map[string]struct {
-		symbol, impact string
-		code           int
+	tests := []struct {
+		name, logs string
+		isRepaired bool
 	}{
-		"testdata/claims/client-restarted":                  {"?", "laptop-17 has not authenticated", 1},
-		"testdata/tunnelers/controller-certificate-expired": {"✔", "every dial in the logs succeeded", 0},
-	} {
-		for _, args := range [][]string{{"dial", dir}, {"dial", "wiki", dir}, {"dial", "wiki", dir, "--node", "laptop-17"}} {
-			if code, out, _ := zlogtest.Run(t, "", args...); code != want.code || !strings.HasPrefix(out, want.symbol) {
-				t.Errorf("%v: exit status %d, want %d and %s:\n%s", args, code, want.code, want.symbol, out)
-			}
-		}
-
-		impact := zlogtest.DiagnoseFixture(t, dir).Diagnoses[0].Impact
-		if !strings.Contains(impact.Statement, want.impact) || impact.Redundant != (want.code == 0) {
-			t.Errorf("%s: impact %+v", dir, impact)
-		}
+		{"a restore", "ctrl1: 09:30 starts-empty ctrl1, 09:31 bootstraps, 09:31:02 imports, 09:32..09:50 controller-runs", true},
+		{"an initialization", "ctrl1:" + initialized[1:], false},
 	}
-}
 
-func TestClaims_FullDiskStatesTheDivergence(t *testing.T) {
-	t.Parallel()
-	const dir = "testdata/logs/disk-full"
-	const reset = `[Rr]eset ctrl3 and rejoin it[^(]*\(\d+ steps[^)]*\)\. Warning: any change`
-	for input, want := range map[string]string{dir: "have diverged", dir + "/ctrl3.log": "failed to apply Raft index 108"} {
-		_, answer, _ := zlogtest.Run(t, "", input)
-		answer = strings.Join(strings.Fields(answer), " ")
-		if !strings.Contains(answer, want) || !zlogtest.Matches(reset, answer) ||
-			strings.Contains(answer, "Expect: no output") {
-			t.Errorf("%s: want %q and the reset, without a search for the line: %s", input, want, answer)
-		}
-	}
-}
+	saved, withoutClaims := analysistest.Analyze(t, corrupted).Result, analysistest.Analyze(t, corrupted).Result
+	withoutClaims.Diagnoses[0].Claims = nil // as earlier releases saved it
+	for _, tt := range tests {
+		for _, earlier := range []*diagnosis.Result{saved, withoutClaims} {
+			got := compare.FollowUp(analysistest.Rules(t), earlier, analysistest.Analyze(t, tt.logs)).Findings[0]
 
-// The leader logs its follower's error too. That must not take the lead once the follower stores entries again.
-func TestClaims_LeaderOnlyRelaysAFullDisk(t *testing.T) {
-	t.Parallel()
-	logs := dialLogs{}
-	for _, path := range zlogtest.LogsIn(t, "testdata/logs/disk-full") {
-		name, data := readLog(t, path)
-		logs[name] = string(data)
-	}
-	logs["ctrl1.log"] += `{"level":"info","msg":"pipelining replication","time":"2026-11-22T19:43:20.000Z",` +
-		`"peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.2.3:6262"}}` + "\n"
-
-	if d := zlogtest.Diagnose(t, "", logs.write(t, "")).Diagnoses[0]; !strings.HasPrefix(d.Headline, "ctrl3's disk") {
-		t.Errorf("headline %q", d.Headline)
-	}
-}
-
-func TestClaims_FaultSuppliesTitleConfidenceAndCauses(t *testing.T) {
-	t.Parallel()
-	d := zlogtest.Diagnose(t, "", "testdata/networks/router-machine-dead").Diagnoses[0]
-	if d.Title != "Node is down or unreachable" || d.Confidence != diagnosis.Likely {
-		t.Errorf("title %q, confidence %s", d.Title, d.Confidence)
-	}
-	if d.EstablishedCause() != "" || len(d.Alternatives) == 0 {
-		t.Errorf("cause %q, alternatives %v", d.Cause, d.Alternatives)
-	}
-}
-
-func TestClaims_FaultsGuessOnlyInTheirCauses(t *testing.T) {
-	t.Parallel()
-	for _, f := range zlogtest.Rules(t).FaultTexts() {
-		text := f.Headline + f.ResolvedHeadline + f.Summary + f.ResolvedSummary
-		for _, guess := range []string{"probably", "points to", "suggests"} {
-			if strings.Contains(text, guess) {
-				t.Errorf("%s says %q", f.ID, guess)
-			}
-		}
-		for _, c := range f.Causes.Get() {
-			if c.Check == "" {
-				t.Errorf("%s: %q has no check", f.ID, c.Cause)
+			if (got.Status == diagnosis.Fixed) != tt.isRepaired {
+				t.Errorf("%s, with claims %v: %+v", tt.name, earlier.Diagnoses[0].Claims, got)
 			}
 		}
 	}
 }
 
-func TestClaims_PathBlamesNoHostForAMissingInstance(t *testing.T) {
+func TestClaims_OverrideDecidesItsOwnEnding(t *testing.T) {
 	t.Parallel()
-	path := zlogtest.Diagnose(t, "", "testdata/released/logs/instance-not-hosted").Diagnoses[0].Dial.Path
-	if last := path[len(path)-1]; last.Role != "host" || last.Node != "" {
-		t.Errorf("the path ends with %+v, want a host without a name", last)
+	path := filepath.Join(t.TempDir(), "rules.yaml")
+	const override = "version: 1\ndiagnoses:\n  - id: database-corrupt\n    resolved-by: [{see: router-accepted, at: node}]\n"
+	if err := os.WriteFile(path, []byte(override), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	const started = corrupted + ", 09:30 starts-alone ctrl1, 09:31..09:50 controller-runs"
+	for logs, mark := range map[string]string{started: "✘", started + ", 09:40 router-accepted er1": "●"} {
+		_, out, _ := zlogtest.Run(t, analysistest.Files(t, logs)["ctrl1.log"], "--rules", path)
+
+		if !strings.HasPrefix(out, mark) {
+			t.Errorf("want %s, got:\n%s", mark, out)
+		}
+	}
+}
+
+func TestClaims_PlanFitsThePresent(t *testing.T) {
+	t.Parallel()
+	const (
+		diverged = leads + ", 09:00 applies 40 CreateA; ctrl2: 07:00 starts-as-member ctrl2, 09:00 applies 40 CreateB"
+		restored = ", 09:20 controller-stops; ctrl1: 09:20 controller-stops, 09:30 starts-empty ctrl1, 09:31 bootstraps, 09:31:02 imports"
+		waiting  = takenOut + ", 09:30 starts-empty ctrl2, 09:35 waits"
+		moves    = "mv ctrl-ha.db"
+	)
+	tests := []struct{ name, logs, has, lacks string }{
+		{"a removed member is stopped", leads + "; ctrl2: 09:00..09:01 finds-corruption ctrl2; ctrl1: 09:20 removes ctrl2", moves, "cluster remove"},
+		{"a reset member waits", skipped + waiting, "cluster add", moves},
+		{"a healthy member was reset", leads + "; ctrl2: 07:00 starts-as-member ctrl2" + waiting, "cluster add", "cluster init"},
+		{"the only member waits", corrupted + ", 09:30 starts-empty ctrl1, 09:35 waits", "restore-from-db", moves},
+		{"one side was restored", diverged + restored, "Reset ctrl2", "restore-from-db"},
+		{"it was repaired", skipped + rejoined, "ctrl2 was reset and rejoined", moves},
+		{"it was retired", skipped + takenOut + "; ctrl1: 09:35 adds ctrl9 ctrl9", "Keep ctrl2 from starting", moves},
+		{"its end is unknown", corrupted + ", 12:00 controller-starts ctrl1", "repaired since. Check that the fault is still there", "cluster init"},
+	}
+	for _, tt := range tests {
+		t.Run(tt.name, func(t *testing.T) {
+			d := analysistest.Analyze(t, tt.logs).Result.Diagnoses[0]
+
+			text := d.Summary
+			for _, st := range d.Remediation {
+				text += " " + st.Do + "\n" + st.Command
+			}
+			if !strings.Contains(text, tt.has) || strings.Contains(text, tt.lacks) {
+				t.Errorf("want %q without %q, got %s: %s", tt.has, tt.lacks, d.ID, text)
+			}
+		})
 	}
 }

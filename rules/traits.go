@@ -116,3 +116,12 @@ func (s *Set) IsAboutRaft(id string) bool {
 	sig := s.Signature(id)
 	return sig != nil && (sig.Category == "raft" || sig.Category == "mesh")
 }
+
+// HasBuiltinSteps reports whether the rule with an ID is built in, and no user has replaced its steps.
+func (s *Set) HasBuiltinSteps(id string) bool {
+	isInPack := s.isInPack(id)
+	if dg := s.diagByID[id]; dg != nil {
+		isInPack = s.builtin[dg.files[0]]
+	}
+	return isInPack && !slices.Contains(s.overridden[id], "remedy") && !slices.Contains(s.overridden[id], "steps")
+}

@@ -243,6 +243,14 @@ recipes:
         if: {platform: docker}
       - recipe: recipe-start-empty
         with: {node: '{node|the affected host}'}
+      - recipe: recipe-add-empty
+        with: {node: '{node|the affected host}', address: '{address}', other: '{other|a healthy member}', member: '{member}', compared: '{compared}'}
+
+  - id: recipe-add-empty
+    title: Add a controller that has been reset and started
+    purpose: repair
+    summary: Add the empty controller to the cluster, which sends it the current data.
+    steps:
       - do: Check that the controller is empty.
         command: '@cluster list'
         run-on: '{node|the affected host}'
@@ -706,6 +714,7 @@ recipes:
         if: {platform: docker}
       - recipe: recipe-move-data
         with: {node: '{node|the first controller}'}
+        if: {unknown: emptied}
         versions: <2.1
       - recipe: recipe-start-empty
         with: {node: '{node|the first controller}'}

@@ -115,6 +115,9 @@ func (d *draft) hidesStart() bool {
 // hasSuccessLine reports whether a start or another known line ends the incident. Programs share operations, so the
 // success of a signature counts only if it is from the same program, or one of the nodes has logged it before.
 func (d *draft) hasSuccessLine() bool {
+	if d.Finding.HasClaim {
+		return true
+	}
 	if rule := d.set.Diagnosis(d.ID); rule != nil {
 		return len(rule.ResolvedBy) > 0
 	}

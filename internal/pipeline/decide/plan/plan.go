@@ -36,11 +36,14 @@ var edits = []edit{
 	{(*draft).notePrevention, complete},
 	{(*draft).selectForResolved, complete},
 	{(*draft).orderForOngoing, complete},
+	{(*draft).continueRepair, complete},
 	{(*draft).referToBranches, pasted},
 	{(*draft).fitMembers, complete},
 	{(*draft).warnOfUpgrades, pasted},
 	{(*draft).leaveRetiredStopped, complete},
+	{(*draft).warnOfRetired, complete},
 	{(*draft).guardHazards, pasted},
+	{(*draft).checkUnknownStatus, complete},
 
 	// Write their commands and hosts. Adapting needs the roles that nameHosts replaces.
 	{(*draft).adaptToInstallations, pasted},

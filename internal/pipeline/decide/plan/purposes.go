@@ -44,6 +44,7 @@ func (d *draft) notePrevention() {
 }
 
 // selectForResolved leaves a resolved incident what finds its cause or prevents it, and the steps without a purpose.
+// No built-in step that is hard to undo remains.
 func (d *draft) selectForResolved() {
 	if !d.Past() {
 		return
@@ -52,9 +53,11 @@ func (d *draft) selectForResolved() {
 	d.AfterRecovery = !isForRecurrence(d.Remediation)
 	check := d.checkForRecurrence()
 
+	isBuiltin := d.set.HasBuiltinSteps(d.ID)
 	isForOngoing := withPurpose(diagnosis.ToRestore, diagnosis.ToCheck, diagnosis.ToRepair, diagnosis.ToConfirm)
-	parts := slices.DeleteFunc(diagnosis.Numbered(d.Remediation),
-		func(part []diagnosis.Step) bool { return slices.ContainsFunc(part, isForOngoing) })
+	parts := slices.DeleteFunc(diagnosis.Numbered(d.Remediation), func(part []diagnosis.Step) bool {
+		return slices.ContainsFunc(part, isForOngoing) || isBuiltin && slices.ContainsFunc(part, d.isHardToUndo)
+	})
 	d.Remediation = append([]diagnosis.Step{}, slices.Concat(parts...)...)
 
 	isExplained := d.Defect != nil || slices.ContainsFunc(d.Remediation, withPurpose(diagnosis.ToInvestigate))

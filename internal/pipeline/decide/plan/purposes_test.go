@@ -12,7 +12,7 @@ import (
 
 func TestSelectForResolved_AfterRecovery(t *testing.T) {
 	afterRecovery := func(purposes ...diagnosis.Purpose) any {
-		d := draft{Described: finding.Described{Finding: linked("failed 0")}}
+		d := draft{Planner: &Planner{set: &rules.Set{}}, Described: finding.Described{Finding: linked("failed 0")}}
 		d.Status = diagnosis.Resolved
 		for _, purpose := range purposes {
 			d.Remediation = append(d.Remediation, step{Purpose: purpose})

@@ -10,6 +10,9 @@ import (
 // retiredRecipe replaces the plan that would start a controller which was removed from its cluster.
 const retiredRecipe = "recipe-leave-retired"
 
+// keepRetiredRecipe begins the plan of a fault that a retirement resolved.
+const keepRetiredRecipe = "recipe-keep-retired"
+
 // leaveRetiredStopped keeps a plan from starting a removed member, unless the plan also adds it back. If the finding is
 // only about such members, nothing else is worth repairing either.
 func (d *draft) leaveRetiredStopped() {
@@ -42,4 +45,11 @@ func (d *draft) leaveRetiredStopped() {
 		return
 	}
 	d.replace(d.recipeSteps(retiredRecipe, map[string]string{"retired": listNames(place)}))
+}
+
+// warnOfRetired says, of a fault that ended only with the retirement of its controller, that it was not repaired.
+func (d *draft) warnOfRetired() {
+	if ending := d.Finding.Ending(); ending != nil && ending.IsRetirement && d.leads() {
+		d.prepend(d.recipeSteps(keepRetiredRecipe, map[string]string{"retired": ending.Node})...)
+	}
 }

@@ -1,0 +1,89 @@
+package plan
+
+import (
+	"slices"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/model/cluster"
+	"zlog/internal/model/nodes"
+)
+
+// These recipes take the place of a repair that the logs show to be half done.
+const (
+	finishResetRecipe   = "recipe-finish-reset"
+	finishRestoreRecipe = "recipe-finish-restore"
+)
+
+// continueRepair leaves out the part of a repair that has been done. The finding stays open until the data is back.
+func (d *draft) continueRepair() {
+	if d.Past() || !d.leads() || !d.set.HasBuiltinSteps(d.ID) {
+		return
+	}
+
+	for _, claim := range d.claimsOfIncident() {
+		if rest := d.restOfRepair(claim); len(rest) > 0 {
+			d.replace(slices.Concat(d.stepsOnStorage(claim), rest))
+			return
+		}
+	}
+}
+
+// claimsOfIncident returns the open claims of the finding, and then those of its consequences.
+func (d *draft) claimsOfIncident() []diagnosis.Claim {
+	claims := slices.Clone(d.Claims)
+	for _, effect := range d.all {
+		if d.Finding.HasClaim && effect.Finding.IsConsequenceOf(d.Finding, len(d.all)) {
+			claims = append(claims, effect.Claims...)
+		}
+	}
+	return claims
+}
+
+// stepsOnStorage returns the repairs that precede the reset of a controller that cannot write, such as freeing disk
+// space. An empty start does not show that they were done.
+func (d *draft) stepsOnStorage(claim diagnosis.Claim) []diagnosis.Step {
+	reset := slices.IndexFunc(d.Remediation, d.isHardToUndo)
+	if claim.Kind != diagnosis.CannotWrite || reset < 0 {
+		return nil
+	}
+
+	return generic.Filter(d.Remediation[:reset], func(st diagnosis.Step) bool {
+		return st.Purpose == diagnosis.ToRepair && st.Recipe == nil && st.Case == "" && st.Impact == ""
+	})
+}
+
+// restOfRepair returns the steps that remain if a controller has been emptied or restored since the fault, or none.
+func (d *draft) restOfRepair(claim diagnosis.Claim) []diagnosis.Step {
+	h := d.Finding.Scope.History
+	var afterRestore []diagnosis.Step
+	for i, name := range claim.Nodes {
+		data := h.GenerationAt(name, nodes.Never)
+		// A repair of lost data begins with an empty controller, and one that cannot start is not waiting.
+		isLoss := claim.Kind == diagnosis.NoData && h.GenerationAt(name, d.Last.Time) == data
+		if isLoss || !data.From.After(d.From.Time) || h.Controller(name).LastPeriod().State.IsDown() {
+			continue
+		}
+
+		wasRebuilt := data.Origin == cluster.Imported && data.Emptied != nil && data.Emptied.At.After(d.From.Time)
+		switch {
+		case data.Origin == cluster.Empty && claim.Kind.EndsWithReset():
+			return d.stepsForEmpty(name, claim)
+		case wasRebuilt && len(claim.Nodes) == 2:
+			afterRestore = d.recipeSteps(finishRestoreRecipe, map[string]string{"keep": name, "node": claim.Nodes[1-i]})
+		}
+	}
+	return afterRestore
+}
+
+// stepsForEmpty returns the steps that give an empty controller its data, from a leader or from a backup.
+func (d *draft) stepsForEmpty(name string, claim diagnosis.Claim) []diagnosis.Step {
+	h := d.Finding.Scope.History
+	values := map[string]string{"node": name, "other": h.LeaderBesides(name)}
+	if claim.Kind == diagnosis.SeparateData {
+		values["compared"] = "yes"
+	} else if h.WasAlone(name) {
+		values["alone"] = "yes"
+	}
+	return d.recipeSteps(finishResetRecipe, values)
+}

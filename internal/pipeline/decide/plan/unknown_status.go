@@ -1,0 +1,51 @@
+package plan
+
+import (
+	"cmp"
+	"slices"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+)
+
+// stillBrokenRecipe has the check that decides whether a finding of unknown status still needs its repair.
+const stillBrokenRecipe = "recipe-check-still-broken"
+
+const repairIsUnknown = "It is unknown whether this has been repaired since."
+
+// checkUnknownStatus makes a destructive plan begin with a check, if the logs continue after the fault without showing
+// how it ended. A plan's own first check or guard will do.
+func (d *draft) checkUnknownStatus() {
+	mayBeRepaired := d.Status == diagnosis.UnknownStatus && !d.Last.IsZero() &&
+		d.Finding.Scope.History.End().Sub(d.Last.Time) > event.Nearby
+	if !mayBeRepaired || !d.leads() || !slices.ContainsFunc(d.Remediation, d.isHardToUndo) {
+		return
+	}
+
+	d.Unquoted = cmp.Or(d.Unquoted, d.Summary)
+	d.Summary = textutil.AppendSentence(d.Summary, repairIsUnknown)
+	d.Aside = textutil.AppendSentence(d.Aside, repairIsUnknown)
+
+	// A member list cannot show whether data is wrong.
+	first := d.Remediation[0]
+	isDamage := slices.ContainsFunc(d.Claims, diagnosis.Claim.IsAboutData)
+	if first.Purpose == diagnosis.ToCheck && first.Expect != "" && first.Case == "" && (!isDamage || !first.IsGuard()) {
+		return
+	}
+
+	values := map[string]string{}
+	if isDamage {
+		values["damage"] = "yes"
+	}
+	d.prepend(d.recipeSteps(stillBrokenRecipe, values)...)
+}
+
+// isHardToUndo reports whether a built-in step, or the procedure that it refers to, does more than stop a process.
+func (d *draft) isHardToUndo(st diagnosis.Step) bool {
+	isHard := func(st diagnosis.Step) bool { return st.Hazard != 0 && st.Hazard != diagnosis.StopProcess }
+	if d.set.Recipe(st.RefersTo) != nil {
+		return slices.ContainsFunc(d.set.Overview(st.RefersTo).Steps, isHard)
+	}
+	return isHard(st)
+}

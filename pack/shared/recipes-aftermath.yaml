@@ -1,0 +1,62 @@
+# Steps that the planner gives a fault whose repair has begun, may have been done, or was a retirement.
+version: 1
+
+recipes:
+  # `other` is a leader that the logs show, and `alone` is set for a cluster's only member.
+  - id: recipe-finish-reset
+    title: Give its data to a controller that has been reset
+    steps:
+      - repair: '{node|The controller} has been reset and is waiting. Add it to the cluster.'
+        command: zlog rules show recipe-add-empty
+        with: {node: '{node}', other: '{other}', compared: '{compared}'}
+        warning: do not initialize it, even though its log suggests that. This would bootstrap a second cluster.
+        if: {known: other}
+      - case: another controller leads a cluster with the data to keep
+        repair: Add {node|the reset controller}, which is now empty, to that cluster.
+        command: zlog rules show recipe-add-empty
+        with: {node: '{node}', compared: '{compared}'}
+        warning: do not initialize it, even though its log suggests that. This would bootstrap a second cluster.
+        if: {unknown: [other, alone]}
+      - case: a stopped member has the data to keep, and needs no restore
+        repair: Start that member, and run zlog on fresh logs.
+        if: {unknown: [other, alone]}
+      - case: otherwise
+        repair: Restore the backup on {node|the reset controller}, which is now empty.
+        command: zlog rules show recipe-restore-alone
+        with: {node: '{node}', emptied: 'yes'}
+        warning: changes since the backup will be lost. Do not initialize the controller; that creates an empty network.
+        if: {unknown: other}
+      - recipe: recipe-confirm-repair
+
+  - id: recipe-finish-restore
+    title: Reset the controller that still has other data after a restore
+    steps:
+      - repair: '{keep|One controller} has been restored. Reset {node|the other}, and add it to that cluster.'
+        command: zlog rules show recipe-fresh-data
+        with: {node: '{node}', other: '{keep}', compared: 'yes'}
+        warning: >-
+          anything that exists only on {node|the other controller} will be lost, so first confirm that the restored data
+          is complete.
+      - recipe: recipe-confirm-repair
+
+  - id: recipe-check-still-broken
+    title: Check that a fault has not been repaired
+    purpose: check
+    steps:
+      - check: Check that the fault is still there, by logging in to each controller and listing its newest identities.
+        command: ziti edge list identities 'true sort by updatedAt desc'
+        expect: >-
+          a failed login, or rows or totals that differ or are missing. Otherwise, stop here, and run zlog on the logs
+          of every controller, which show any reset or restore.
+        if: {known: damage}
+      - check: Check that the fault is still there. Retry what failed, and export fresh logs into new-logs/.
+        command: zlog new-logs/ --after "${LOGS:?the path of these logs}"
+        expect: this problem listed as still present. Otherwise, stop here, and follow that answer.
+        if: {unknown: damage}
+
+  - id: recipe-keep-retired
+    title: Keep a retired controller out of service
+    steps:
+      - prevent: >-
+          Keep {retired|the retired controller} from starting again, because it was not repaired. To reuse it, reset it
+          first; `zlog rules show recipe-fresh-data` has the steps.
