@@ -13,7 +13,7 @@ const (
 	minRetrySpan    = 2 * time.Minute
 	minQuickRetries = 5                // within less than minRetrySpan
 	maxRetryGap     = 10 * time.Minute // twice the interval at which the SDK refreshes its services by default
-	scheduleJitter  = time.Minute      // longer gaps count if they are this close to equal, as with an hourly job
+	scheduleJitter  = time.Minute      // longer gaps count if they differ by this or a tenth, as with an hourly job
 )
 
 // A failureSeries is a run of failures, each of which followed the previous one closely or on a schedule.
@@ -21,7 +21,7 @@ type failureSeries struct {
 	count    int
 	times    timeRange
 	previous timestamp
-	gap      time.Duration // before previous
+	gap      time.Duration // the last that was longer than maxRetryGap
 }
 
 // add adds a failure to the series, or starts a new series with it.
@@ -31,7 +31,7 @@ func (s *failureSeries) add(at timestamp) {
 		gap = at.since(s.previous).Abs()
 	}
 
-	isOnSchedule := (gap - s.gap).Abs() <= scheduleJitter
+	isOnSchedule := (gap - s.gap).Abs() <= max(scheduleJitter, min(gap/10, maxRetryGap))
 	switch {
 	case gap <= maxRetryGap:
 	case isOnSchedule:
@@ -43,7 +43,9 @@ func (s *failureSeries) add(at timestamp) {
 	s.count++
 	s.times.add(at)
 	s.previous = at
-	s.gap = gap
+	if gap > maxRetryGap { // each run of a job may fail several times
+		s.gap = gap
+	}
 }
 
 // looksLikeRetries reports whether a program, rather than a person, seems to repeat the attempt. Without times, only

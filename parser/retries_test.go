@@ -20,6 +20,9 @@ func TestFailureSeries_LooksLikeRetries(t *testing.T) {
 		{"every refresh", event.ClockZoned, []int64{0, 300, 600}, true},
 		{"newest first", event.ClockZoned, []int64{600, 300, 0}, true},
 		{"hourly job", event.ClockZoned, []int64{0, 3602, 7201}, true},
+		{"hourly job that tries twice", event.ClockZoned, []int64{0, 2, 3600, 3602, 7200, 7202}, true},
+		{"hourly job with a random delay", event.ClockZoned, []int64{0, 3700, 7220}, true},
+		{"two tries at irregular hours", event.ClockZoned, []int64{0, 9, 9000, 9009, 19800, 19809}, false},
 		{"no times", event.ClockNone, []int64{0, 0, 0}, true},
 	}
 	for _, test := range tests {
