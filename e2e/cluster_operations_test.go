@@ -218,3 +218,39 @@ func TestOperations_PlanTransfersOnce(t *testing.T) {
 		}
 	}
 }
+
+func TestOperations_OnlyARetryEndsAPastedFailure(t *testing.T) {
+	t.Parallel()
+	const (
+		onC2        = "$ docker exec c2 "
+		onC3        = "ops@h:~$ docker exec c3 "
+		backupFails = "ziti agent controller snapshot-db\nerror: open /x/a.db: permission denied\n"
+		backupWorks = "ziti agent controller snapshot-db\n/x/b.db\n"
+		join        = "ziti agent cluster add tls:c1:6262\n"
+		joinFails   = join + "cluster add failed: error dialing peer tls:c1:6262: i/o timeout\n"
+		joinWorks   = join + "success, added peer at tls:c1:6262 to cluster\n"
+		initialize  = "ziti agent cluster init a b c\n"
+		login       = "ziti edge login\n"
+		loginFails  = login + "error: unable to authenticate to https://c1. Status code: 401 Unauthorized\n"
+	)
+	typo := "$ ziti agent cluster add tls:x1:6262\ncluster add failed: unable to dial tls:x1:6262: no such host\n"
+	tests := []struct{ name, paste, want string }{
+		{"a backup is retried", onC2 + backupFails + onC2 + backupWorks, "✔"},
+		{"a backup elsewhere", onC2 + backupFails + onC3 + backupWorks, "✘"},
+		{"one of two backups is retried", onC2 + backupFails + onC3 + backupFails + onC3 + backupWorks, "✘"},
+		{"a join is retried", onC2 + joinFails + onC2 + joinWorks, "✔"},
+		{"the error names the joiner", onC2 + join + "cluster add failed: unable to dial tls:c2:6262: EOF\n" + onC2 + joinWorks, "✔"},
+		{"another controller joins", onC2 + joinFails + onC3 + joinWorks, "✘"},
+		{"the retry does not start", onC2 + joinFails + onC2 + join + "the input device is not a TTY\n$\n", "✘"},
+		{"the retry is cut short", "$ " + joinFails + "$ timeout 1 " + join + "$\n", "✘"},
+		{"an init elsewhere", onC2 + initialize + "error: too short\n" + onC3 + initialize + "success\n", "✔"},
+		{"a login elsewhere", onC2 + loginFails + onC3 + login + "Saving identity 'default' to /x\n", "✘"},
+		{"a typo is corrected later", typo + "$ " + strings.ReplaceAll(joinWorks, "c1", "c3") + "$ " + joinWorks, "✔"},
+	}
+
+	for _, x := range tests {
+		if _, answer, _ := zlogtest.Run(t, x.paste, "diagnose"); !strings.HasPrefix(answer, x.want) {
+			t.Errorf("%s: want %s:\n%s", x.name, x.want, answer)
+		}
+	}
+}

@@ -47,6 +47,7 @@ var textTools = []string{"echo", "printf", "grep", "egrep", "rg", "pgrep", "pkil
 // An invocation is a command of a program from commands.yaml within a command line.
 type invocation struct {
 	words    []string // from the program's name on
+	prefix   []string // the words before the program
 	kind     *commandKind
 	launcher *commandKind // of the program that runs it, such as ssh; may be nil
 }
@@ -152,6 +153,7 @@ func findInvocation(words []string, outer *commandKind) (found invocation, ok bo
 		if isScript { // ssh ctrl1 'ziti agent cluster list'
 			for _, inner := range splitCommands(word[1 : len(word)-1]) {
 				if quoted, isKnown := findInvocation(inner, launcher); isKnown {
+					quoted.prefix = slices.Concat(words[:i], quoted.prefix)
 					return quoted, true
 				}
 			}
@@ -161,7 +163,7 @@ func findInvocation(words []string, outer *commandKind) (found invocation, ok bo
 		program := strings.TrimSuffix(word[strings.LastIndexAny(word, `/\`)+1:], ".exe")
 		command := append([]string{program}, words[i+1:]...)
 		if kind := matchCommand(command, false); kind != nil {
-			found, ok = invocation{command, kind, launcher}, true
+			found, ok = invocation{command, words[:i], kind, launcher}, true
 			if matchCommand(command, true) == nil {
 				break
 			}

@@ -2,17 +2,24 @@
 #
 #   command  matches the start of a command line, after the prompt and sudo
 #   launches it runs the command in its arguments, which counts instead unless `failure` matches
+#   interrupts  a launcher that may end the command without a message, so that silence is no success
 #   program  identifies, in rules, the program that writes the output; absent if it relays the words of others
 #   reads    the output is a log or a running process's, which another run does not supersede
 #   shows    the command only displays something, so its success says nothing about the network
 #   exact    its options say what it acts on, so only a run with the same options is the same command
 #   labels   its output does not say what was asked, so rules see the command's words in the field `command-line`
+#   local    matches the commands that act where they run, so that a run on another host or container is no retry
+#   selects  the options that choose among the processes on a host
 #   same     rewrites the words of a command, so that two ways to do one thing count as the same command
 #   success  matches a line by which the command reports that it has done its job
 #   failure  matches a line by which it reports a failure, if that does not begin with "error:"
-- command: '(?:sudo|su|runuser|nsenter|(?:ba)?sh) -|(?:ssh|doas|env|time|timeout) |(?:docker|podman|nerdctl|kubectl|oc|k|k3s|microk8s|lxc)\b.* exec '
+- command: '(?:sudo|su|runuser|nsenter|(?:ba)?sh) -|(?:ssh|doas|env|time) |(?:docker|podman|nerdctl|kubectl|oc|k|k3s|microk8s|lxc)\b.* exec '
   launches: true
-  failure: '^(?:ssh|nsenter): |^sudo: .*(?:password|not found)|^Error (?:from server|response from daemon)|^(?i:error): (?:unable to upgrade connection|Internal error occurred|You must be logged in|no container with|can only create exec)|^service "\S+" is not running'
+  failure: &launch-failure '^(?:ssh|nsenter): |: Permission denied \(publickey|^OCI runtime exec failed|^sudo: .*(?:password|not found)|^Error (?:from server|response from daemon)|^(?i:error): (?:unable to upgrade connection|Internal error occurred|You must be logged in|no container with|can only create exec)|^service "\S+" is not running'
+- command: 'timeout '
+  launches: true
+  interrupts: true
+  failure: *launch-failure
 - command: 'ziti (?:edge quickstart|(?:controller|router) run|run|tunnel|edge (?:tunnel|router run))\b|ziti-edge-tunnel run'
   reads: true
 - command: 'kubectl (?:.* )?(?:logs|exec)\b'
@@ -23,6 +30,8 @@
 - command: 'ziti (?:agent|ops|fabric)(?: -\S+[ =]\S+)* (?:cluster|raft|controller|c)(?: -\S+[ =]\S+)* (?:add|join|remove|transfer|init|restore|snapshot-db)'
   program: cli
   labels: true
+  local: '^ziti agent \w+ (?:add|join|init$|snapshot-db)'
+  selects: [-i, --app-id, --app-alias, --app-addr, --tcp-addr] # not --pid, which a restart changes
   same:
     '^(ziti agent \w+ init)(?: .*)?$': '$1' # without the password
     '^ziti agent c ': 'ziti agent controller '
@@ -30,13 +39,16 @@
   failure: '^cluster add failed: |^timeout waiting for message reply'
 - command: 'ziti (?:(?:edge|fabric|pki|agent|create|ops) [a-z]|login\b)'
   program: cli
+  local: '^ziti edge login'
   same: {'^ziti (?:edge )?login\b.*': 'ziti edge login'}
   success: '^ *(?:New [\w -]+ \S+ created with id: |Success$|success, |Saving identity ''|delete of .*: OK$)'
 - command: 'zrok2? (?:enable|disable|share|access|admin|reserve|release|create|delete|modify)\b'
   program: zrok
+  local: '^zrok2? (?:enable|disable|share|access)'
   success: 'the zrok environment was successfully enabled'
 - command: 'ziti-edge-tunnel (?:enroll|add|delete|ext-jwt-login|on_off_identity|refresh|\w+_mfa|set_log_level)\b'
   program: edge-tunnel
+  local: '^ziti-edge-tunnel '
   success: '"Success": ?true'
 - command: 'helm (?:-.* )?(?:install|upgrade|rollback|uninstall)\b'
   program: deployment

@@ -16,8 +16,9 @@ import (
 // A Command is one run of a program from commands.yaml in a terminal session.
 type Command struct {
 	Name      string // the command's words without options, which are the same when it is tried again
+	Place     string // identifies where it ran; empty if the command has the same effect anywhere
 	Line, End int    // the command line, and the last line of its output
-	Answered  bool   // the command printed something, or another command follows it
+	Answered  bool   // the command is known to have run
 	Failed    bool   // the command printed an error
 	Succeeded bool   // the command reported success, or returned without printing anything
 }
@@ -40,9 +41,12 @@ type commandKind struct {
 	Success, Failure    string
 	Reads, Shows, Exact bool
 	Labels, Launches    bool
+	Interrupts          bool
+	Local               string
+	Selects             []string
 	Same                map[string]string
 
-	command, success, failure *regexp.Regexp
+	command, success, failure, local *regexp.Regexp
 }
 
 var commandKinds = sync.OnceValue(func() (list []*commandKind) {
@@ -53,6 +57,9 @@ var commandKinds = sync.OnceValue(func() (list []*commandKind) {
 		k.command = regexp.MustCompile(`^(?:` + k.Command + `)`)
 		if k.Success != "" {
 			k.success = regexp.MustCompile(k.Success)
+		}
+		if k.Local != "" {
+			k.local = regexp.MustCompile(k.Local)
 		}
 		if k.Failure != "" {
 			k.failure = regexp.MustCompile(k.Failure)
@@ -71,9 +78,12 @@ type terminalSession struct {
 	chained  []invocation // the commands that follow the last one on its command line
 	pod      podRef       // the pod that the last command names
 	until    int          // the last line that can be the last command's output
+	isSilent bool         // the last command has printed nothing so far
+	places   visitedPlaces
 
 	// These describe the last command line.
 	text   string // with its continuation lines so far
+	host   string // in its prompt
 	line   int
 	indent int
 	open   bool // it continues on the next line
@@ -108,12 +118,14 @@ func (a *recordAssembler) addCommandLine(p []byte, info *lineInfo) bool {
 		a.properties.lines = 0
 		a.crash = crashBuffer{replaying: a.crash.replaying}
 		a.unwrapper.described = podRef{}
-		if c := s.current(info.line); c != nil && !c.Answered {
+		mayBeInterrupted := s.launcher != nil && s.launcher.Interrupts
+		if c := s.current(info.line); c != nil && s.isSilent && !mayBeInterrupted {
 			c.Answered = true
 			c.Succeeded = true
 		}
 
 		s.text, _ = cutPrompt(p)
+		s.host = hostOfPrompt(p)
 		s.line = info.line
 		s.indent = indentOf(p)
 	}
@@ -138,7 +150,13 @@ func (s *terminalSession) start(chain []invocation, line, end int) {
 	s.chained = chain[1:]
 	s.pod = podOfCommand(strings.Join(first.words, " "))
 	s.until = end + maxCommandOutput
-	s.commands = append(s.commands, Command{Name: first.kind.name(first.words), Line: line, End: end})
+	s.isSilent = true
+
+	c := Command{Name: first.kind.name(first.words), Line: line, End: end}
+	if local := first.kind.local; local != nil && !s.open && local.MatchString(c.Name) {
+		c.Place = s.places.identify(placeOf(first, s.host))
+	}
+	s.commands = append(s.commands, c)
 }
 
 // current returns the command that a line is output of, or nil.
@@ -152,6 +170,7 @@ func (s *terminalSession) current(line int) *Command {
 // label appends to the fields of a line the command that printed it, if that command's kind asks for it.
 func (s *terminalSession) label(fields []event.Field, line int) []event.Field {
 	if c := s.current(line); c != nil && s.kind.Labels && line > c.Line {
+		fields = append(fields, event.Field{Key: event.CommandPlaceField, Value: c.Place})
 		return append(fields, event.Field{Key: event.CommandField, Value: c.Name})
 	}
 	return fields
@@ -177,10 +196,13 @@ func (s *terminalSession) addOutput(p []byte, line int) bool {
 	}
 
 	c.End = line
-	c.Answered = true
+	s.isSilent = false
 	c.Failed = c.Failed || s.kind.isError(p)
 	success := s.kind.success != nil && s.kind.success.Match(p)
 	c.Succeeded = (c.Succeeded || success) && !c.Failed
+
+	mayBeFromLauncher := s.launcher != nil && s.kind.success != nil
+	c.Answered = c.Succeeded || c.Failed || !mayBeFromLauncher
 	return success
 }
 

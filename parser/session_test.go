@@ -89,3 +89,31 @@ func TestSplitCommands_PlainTextSplitsLikeAnyOther(t *testing.T) {
 		}
 	}
 }
+
+func TestSession_TellsPlacesApart(t *testing.T) {
+	tests := []struct {
+		first, second string
+		isSame        bool
+	}{
+		{"a@c1:~$ %s", "[root@c1 x]# %s", true},
+		{"a@c1:~$ %s", "c2:~ # %s", false},
+		{"a@c1:~$ %s", "a@b:~$ ssh -i key root@c1.example '%s'", true},
+		{"$ ssh -p 22 192.0.2.1 %s", "$ ssh -p 22 192.0.2.2 %s", false},
+		{"$ %s", "$ docker exec c1 %s", true},
+		{"$ docker exec c1 %s", "$ sudo docker exec -it -u root c1 %s", true},
+		{"$ ssh h 'docker exec c1 %s'", "$ ssh h docker exec c2 %s", false},
+		{"$ kubectl exec c1-7d9f8b6c5d-x2k4q -- %s", "$ kubectl exec -c ziti deploy/c1 -- %s", true},
+		{"$ kubectl -n a exec c-0 -- %s", "$ kubectl exec --namespace=b c-0 -- %s", false},
+		{"$ %s -i c1", "$ %s \\\n> --app-id c2", false},
+		{"$ %s --pid 1", "$ %s --pid 2", true},
+	}
+	for _, x := range tests {
+		session := strings.ReplaceAll(x.first+"\n"+timedOut+x.second+"\n", "%s", "ziti agent controller snapshot-db")
+		var runs []Command
+		readText(t, session, Options{Commands: func(_ string, commands []Command) { runs = commands }})
+
+		if len(runs) != 2 || (runs[0].Place == runs[1].Place) != x.isSame {
+			t.Errorf("%sgot %+v", session, runs)
+		}
+	}
+}

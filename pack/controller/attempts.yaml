@@ -7,7 +7,8 @@
 # - `ziti ops cluster` and `ziti fabric raft` log nothing.
 #
 # Captures: `action`; `error`; `member` and `address`, which name the subject; `via`, the member that the writer dialed;
-# `argument`, the address in a pasted add, which may be either controller's; and `path`. These are "yes" or empty:
+# `argument`, the address in a pasted add, which may be either controller's; `typed-at`, which identifies the host or
+# container of a pasted command; and `path`. These are "yes" or empty:
 #   forwarding    the writer could not reach the member that was to handle the request
 #   direct        the writer dialed the subject itself
 #   misaddressed  the argument may be a typo, so a success with another one may correct it
@@ -159,6 +160,7 @@ signatures:
       standalone: {shared: attempt-standalone}
       uncommitted: {shared: attempt-uncommitted}
       argument: {shared: attempt-argument}
+      typed-at: command-place
       pending: {field: text, regex: '^(?:Error: )?timeout waiting for message reply', text: 'yes'}
     meaning: >-
       The controller rejected the command, for the reason that follows. Except for `cluster add`, `ziti agent` still
@@ -201,6 +203,7 @@ signatures:
         - {field: command-line, regex: snapshot-db, text: backup}
       address: {field: msg, regex: '^success, added .*at (\S+) to cluster'}
       argument: {shared: attempt-argument}
+      typed-at: command-place
       member: {field: msg, regex: '^success, removed (\S+) from cluster'}
     meaning: >-
       The controller accepted the command. A removal reports success even if no member has that ID, so check the member
@@ -278,11 +281,16 @@ diagnoses:
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     evidence: [agent-op-failed, cluster-command-failed, join-request, db-snapshot-failed, non-member-disconnect]
     when:
+      - name: the joining controller was initialized instead
+        confidence: certain
+        summary: >-
+          {attempt.subject} failed to join an uninitialized controller. It was then initialized itself, and added a member.
+        steps: [{see: fact:operation-failed, as: attempt, where: {outcome: superseded, action: join, subject: '!'}}]
       - name: another address was added
         confidence: certain
         summary: >-
           The add of {attempt.address} failed, so that controller is missing unless the next add corrected a typo.
-        steps: [{see: fact:operation-failed, as: attempt, where: {outcome: superseded, address: '!'}}]
+        steps: [{see: fact:operation-failed, as: attempt, where: {outcome: superseded, action: '!join', address: '!'}}]
       - name: the error names no controller
         confidence: certain
         summary: >-

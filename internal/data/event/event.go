@@ -101,6 +101,9 @@ type Field struct{ Key, Value string }
 // CommandField is the key of the field that has, in a terminal session, the command that printed a line.
 const CommandField = "command-line"
 
+// CommandPlaceField accompanies CommandField, and identifies the host or container in which the command ran.
+const CommandPlaceField = "command-place"
+
 // Command returns the value of CommandField, or "". The parser adds that field last.
 func (e *Event) Command() string {
 	if n := len(e.Fields); n > 0 && e.Fields[n-1].Key == CommandField {

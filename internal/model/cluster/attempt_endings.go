@@ -14,6 +14,9 @@ import (
 // correctionWindow is how soon after a mistyped command a success with another argument may be its correction.
 const correctionWindow = 15 * time.Minute
 
+// maxSubstitutes is how many later successes are searched for a correction. Other members may be added first.
+const maxSubstitutes = 16
+
 // An ending is the line after which an operation needs no more work.
 type ending struct {
 	line    *event.Match
@@ -24,6 +27,12 @@ type ending struct {
 func (index *successIndex) endOf(op *operation) ending {
 	if line := index.proofAfter(op.latest()); line != nil {
 		return ending{line, outcomeSucceeded}
+	}
+	if line := index.addAsFounderAfter(op.latest(), op.contact); line != nil && op.contact != "" {
+		return ending{line, outcomeSucceeded}
+	}
+	if line := index.addAsFounderAfter(op.latest(), ""); line != nil && op.foundNoCluster {
+		return ending{line, outcomeSuperseded}
 	}
 	if line := index.substituteAfter(op.latest()); line != nil {
 		return ending{line, outcomeSuperseded}
@@ -43,6 +52,11 @@ func (index *successIndex) proofAfter(a attempt) *event.Match {
 	switch {
 	case a.has(capture.Standalone):
 		return firstLineAfter(index.raftLines[a.line.Node], a)
+	case a.isAboutItsPlace():
+		return index.retryAfter(a)
+	case goal == actionAdd && a.has(capture.Argument) && hostOf(a.line.Capture(capture.Argument)) != a.typedHost():
+		// The command ran on the subject, so its success names only the member that it asked.
+		return cmp.Or(index.ownSuccessAfter(a), index.addOnHostAfter(a), index.retryAfter(a))
 	case goal == actionAdd:
 		return cmp.Or(index.ownSuccessAfter(a), index.addOnHostAfter(a))
 	case goal == actionInit && a.subject.node != nil:
@@ -52,6 +66,23 @@ func (index *successIndex) proofAfter(a attempt) *event.Match {
 		return firstAfter(index.byGoal[goal], a)
 	}
 	return index.ownSuccessAfter(a)
+}
+
+// retryAfter returns the first success of a pasted command that was run again in the same place, or nil.
+func (index *successIndex) retryAfter(a attempt) *event.Match {
+	return firstAfter(index.byCommand[typedCommandOf(a.action.goal(), a.line)], a)
+}
+
+// addAsFounderAfter returns the line in which the subject of a failed join, having been initialized instead, adds the
+// named controller, or any if the name is empty. It returns nil if there is none.
+func (index *successIndex) addAsFounderAfter(a attempt, name string) *event.Match {
+	if a.action.goal() != actionAdd || a.subject.node == nil {
+		return nil
+	}
+	if firstAfter(index.bySubject[goalOf{actionInit, a.subject.name}], a) == nil {
+		return nil
+	}
+	return firstAfter(index.addsByWriter[addedBy{a.subject.name, name}], a)
 }
 
 // ownSuccessAfter returns the first success after an attempt that names the same subject, or nil.
@@ -81,36 +112,57 @@ func (index *successIndex) addOnHostAfter(a attempt) *event.Match {
 	return firstAfter(index.addsByHost[host], a)
 }
 
-// substituteAfter returns the next success at the goal of an attempt, if it may be what the operator meant, or nil.
+// substituteAfter returns a later success at the goal of an attempt that may be what the operator meant, or nil.
 func (index *successIndex) substituteAfter(a attempt) *event.Match {
 	later := successesAfter(index.byGoal[a.action.goal()], a)
 	if len(later) == 0 || a.has(capture.Standalone) {
 		return nil
 	}
 
-	next := later[0]
 	switch {
 	case a.has(capture.Uncommitted) && a.has(capture.Argument): // it reached the controller that it named
 		return nil
-	case a.subject.name == "":
-		return next.line
-	case !a.has(capture.Misaddressed), a.subject.isKnown():
-		return nil
-	case next.line.At.Sub(a.line.LastAt) > correctionWindow:
-		return nil
-	case areNumberedApart(hostOf(a.subject.address), hostOf(next.subject.address)):
+	case a.subject.name != "" && (!a.has(capture.Misaddressed) || a.subject.isKnown()):
 		return nil
 	}
-	return next.line
+
+	for _, s := range later[:min(len(later), maxSubstitutes)] {
+		if s.mayStandFor(a) {
+			return s.line
+		}
+	}
+	return nil
 }
 
-// areNumberedApart reports whether two hosts are different ones of a series, such as ctrl2 and ctrl3.
+// mayStandFor reports whether s may be what the operator meant by an attempt whose subject is unnamed or mistyped.
+func (s success) mayStandFor(a attempt) bool {
+	switch {
+	case a.isAboutItsPlace() && a.action == actionBackup:
+		return false
+	case a.isAboutItsPlace() && a.action == actionJoin: // the same command elsewhere joins another controller
+		return !a.has(capture.Argument) || hostOf(s.line.Capture(capture.Argument)) != a.typedHost()
+	case a.subject.name == "": // this includes an init elsewhere, after which a retry would bootstrap a second cluster
+		return true
+	}
+
+	isSoon := s.line.At.Sub(a.line.LastAt) <= correctionWindow
+	return isSoon && !areNumberedApart(hostOf(a.subject.address), hostOf(s.subject.address))
+}
+
+// areNumberedApart reports whether two hosts are different ones of a series, such as ctrl2 and ctrl3, or ctrl.dc2 and
+// ctrl.dc3.
 func areNumberedApart(a, b string) bool {
 	first, second := hostNumber(a), hostNumber(b)
+	if first == "" && second == "" {
+		return a != b && digits.ReplaceAllString(a, "0") == digits.ReplaceAllString(b, "0")
+	}
 	return isIPAddress(a) == isIPAddress(b) && first != "" && second != "" && first != second
 }
 
-var trailingNumber = regexp.MustCompile(`[1-9]\d*$|0$`)
+var (
+	digits         = regexp.MustCompile(`\d+`)
+	trailingNumber = regexp.MustCompile(`[1-9]\d*$|0$`)
+)
 
 // hostNumber returns the number that ends an IP address or the first label of a hostname, or "".
 func hostNumber(host string) string {

@@ -12,6 +12,8 @@ const (
 	minJobInterval = 30 * time.Minute
 	// maxCronDelay is how late cron or a systemd timer starts a job by default.
 	maxCronDelay = time.Minute
+
+	day = 24 * time.Hour
 )
 
 // jobInterval returns how often a scheduled job repeats op, or 0 if the attempts show no schedule. That takes three
@@ -25,16 +27,23 @@ func (op *operation) jobInterval() time.Duration {
 	}
 
 	slices.Sort(pauses)
+	longest := pauses[len(pauses)-1]
+	if len(pauses) >= 2 && longest <= 7*day+maxCronDelay && generic.Every(pauses, isWholeDays) {
+		return longest // the job may skip days, such as the weekend
+	}
+
 	median := pauses[len(pauses)/2]
 	regular := generic.Filter(pauses, func(pause time.Duration) bool { return (pause - median).Abs() <= median/10 })
 
 	isRegular := len(regular) >= 2 && 2*len(regular) >= len(pauses)
-	isDailyBackup := action == actionBackup && (median-24*time.Hour).Abs() <= maxCronDelay
+	isDailyBackup := action == actionBackup && (median-day).Abs() <= maxCronDelay
 	if isRegular || isDailyBackup {
 		return median
 	}
 	return 0
 }
+
+func isWholeDays(d time.Duration) bool { return (d - d.Round(day)).Abs() <= maxCronDelay }
 
 // pauses returns the times from the start of each run of op to the start of the next.
 func (op *operation) pauses() (all []time.Duration) {

@@ -25,11 +25,13 @@ type success struct {
 
 // A successIndex finds the success that ends an operation.
 type successIndex struct {
-	raft       *Raft
-	all        []success            // in order
-	byGoal     map[action][]success // in order
-	bySubject  map[goalOf][]success // in order
-	addsByHost map[string][]success // in order
+	raft         *Raft
+	all          []success                  // in order
+	byGoal       map[action][]success       // in order
+	bySubject    map[goalOf][]success       // in order
+	addsByHost   map[string][]success       // in order
+	byCommand    map[typedCommand][]success // in order
+	addsByWriter map[addedBy][]success      // in order
 
 	raftLines  map[string][]*event.Match      // by node, the lines which show that it runs Raft
 	identities map[*nodes.Node][]*event.Match // the cache of storedIdentities
@@ -38,6 +40,23 @@ type successIndex struct {
 type goalOf struct {
 	goal    action
 	subject string
+}
+
+// A typedCommand is what a pasted command has in common with its retries.
+type typedCommand struct {
+	goal  action
+	place string
+	host  string // of its argument
+}
+
+func typedCommandOf(goal action, m *event.Match) typedCommand {
+	return typedCommand{goal, m.Capture(capture.TypedAt), hostOf(m.Capture(capture.Argument))}
+}
+
+// addedBy selects the adds of other controllers in one controller's log.
+type addedBy struct {
+	writer  string
+	subject string // "" for any
 }
 
 // indexSuccesses collects what Raft committed, and the lines by which other operations report success.
@@ -55,6 +74,7 @@ func (raft *Raft) indexSuccesses() *successIndex {
 	index := &successIndex{
 		raft: raft, all: all,
 		byGoal: map[action][]success{}, bySubject: map[goalOf][]success{}, addsByHost: map[string][]success{},
+		byCommand: map[typedCommand][]success{}, addsByWriter: map[addedBy][]success{},
 		raftLines: map[string][]*event.Match{}, identities: map[*nodes.Node][]*event.Match{},
 	}
 	for _, s := range all {
@@ -78,6 +98,14 @@ func (index *successIndex) add(s success) {
 	index.byGoal[s.goal] = append(index.byGoal[s.goal], s)
 	if host := hostOf(cmp.Or(s.line.Capture(capture.Argument), s.subject.address)); s.goal == actionAdd && host != "" {
 		index.addsByHost[host] = append(index.addsByHost[host], s)
+	}
+	if command := typedCommandOf(s.goal, s.line); command.place != "" {
+		index.byCommand[command] = append(index.byCommand[command], s)
+	}
+	if s.goal == actionAdd && s.subject.name != s.line.Node {
+		for _, by := range []addedBy{{s.line.Node, s.subject.name}, {s.line.Node, ""}} {
+			index.addsByWriter[by] = append(index.addsByWriter[by], s)
+		}
 	}
 }
 

@@ -72,11 +72,25 @@ func (a attempt) typedHost() string {
 	return hostOf(cmp.Or(a.subject.address, a.line.Capture(capture.Argument)))
 }
 
+// isAboutItsPlace reports whether a is pasted output whose subject is the unnamed controller on which it ran.
+func (a attempt) isAboutItsPlace() bool {
+	if !a.has(capture.TypedAt) || a.subject.name != "" {
+		return false
+	}
+	if a.action == actionJoin { // a follower that cannot reach its leader prints the same error, with another address
+		return !a.has(capture.Via) || !a.has(capture.Argument) || hostOf(a.line.Capture(capture.Via)) == a.typedHost()
+	}
+	return a.action == actionInit || a.action == actionBackup
+}
+
 // An operation is the attempts at one goal for one subject, up to a success. Nothing retries a typed command, so
 // silence does not end it.
 type operation struct {
 	attempts []attempt // in order
 	end      ending    // zero if no line ends it
+
+	contact        string // the controller that was last asked to add the subject, if a line shows it
+	foundNoCluster bool   // the last error says that the contact was uninitialized
 }
 
 // latest returns the most recent attempt.
@@ -106,12 +120,13 @@ func (raft *Raft) findOperations(successes *successIndex) []*operation {
 	type key struct {
 		goal    action
 		subject string
+		place   string
 	}
 
 	var all []*operation
 	open := map[key]*operation{}
 	for _, a := range raft.findAttempts() {
-		k := key{a.action.goal(), a.subject.name}
+		k := key{a.action.goal(), a.subject.name, valueIf(a.isAboutItsPlace(), a.line.Capture(capture.TypedAt))}
 		if k.subject == "" && a.action == actionAdd {
 			k.subject = a.typedHost()
 		}
@@ -122,13 +137,26 @@ func (raft *Raft) findOperations(successes *successIndex) []*operation {
 			open[k] = op
 			all = append(all, op)
 		}
-		op.attempts = append(op.attempts, a)
+		raft.addAttempt(op, a)
 	}
 
 	for _, op := range all {
 		op.end = successes.endOf(op)
 	}
 	return all
+}
+
+func (raft *Raft) addAttempt(op *operation, a attempt) {
+	op.attempts = append(op.attempts, a)
+	if a.isRequest() {
+		op.contact = a.line.Node
+		return
+	}
+
+	op.foundNoCluster = a.has(capture.NoCluster)
+	if a.has(capture.Via) {
+		op.contact = raft.partyOf("", a.line.Capture(capture.Via)).name
+	}
 }
 
 // findAttempts returns the attempts in order. Pasted output counts only for an action that no log shows, because it

@@ -51,6 +51,7 @@ func TestOperations_OnlyTheirOwnSuccessEndsThem(t *testing.T) {
 		{"a typo may be corrected", addFails + "address=tls:crtl2:6262 misaddressed=yes; " + ctrl2Added, "add superseded"},
 		{"an IP address gives way to a name", addFails + "address=tls:192.0.2.7:6262 misaddressed=yes; " + ctrl2Added, "add superseded"},
 		{"another number is no typo", addFails + "address=tls:ctrl3:6262 misaddressed=yes; " + ctrl2Added, "add open"},
+		{"another number within the name", addFails + "address=tls:c.dc3:6262 misaddressed=yes; " + addedAt("c.dc2:6262"), "add open"},
 		{"the error names nobody", addFails + "; " + ctrl2Added, "add superseded"},
 		{"the port is corrected", addFails + "address=tls:c2.example:6226; " + addedAt("c2.example:6262"), "add succeeded"},
 		{"controllers share the host", addFails + "address=tls:ctrl1:6263; " + addedAt("ctrl1:6264"), "add open"},
@@ -62,6 +63,7 @@ func TestOperations_OnlyTheirOwnSuccessEndsThem(t *testing.T) {
 		{"two old failures", "operation-failed@ctrl1 1h 25h 24h action=transfer; leads@ctrl1 40h", "transfer abandoned"},
 		{"three irregular failures", transferFails + "operation-failed@ctrl1 9h 49h 40h action=transfer; leads@ctrl1 60h", "transfer abandoned"},
 		{"three regular failures", "operation-failed@ctrl1 1h 49h 24h action=transfer; leads@ctrl1 60h", "transfer open"},
+		{"a job skips the weekend", "operation-failed@ctrl1 0 24h 24h action=backup; operation-failed@ctrl1 96h action=backup path=b; leads@ctrl1 110h", "backup open"},
 		{"restores are no job", "operation-failed@ctrl1 0 48h 24h action=restore; leads@ctrl1 60h", "restore abandoned"},
 		{"a backup fails for the second night", "operation-failed@ctrl1 0 24h 24h action=backup; leads@ctrl1 40h", "backup open"},
 		{"two backups at other hours", "operation-failed@ctrl1 0 23h 23h action=backup; leads@ctrl1 40h", "backup abandoned"},
@@ -136,6 +138,27 @@ func TestOperations_KnowWhetherTheSubjectVotes(t *testing.T) {
 	for _, x := range tests {
 		log := soleLeader + ctrl2Added + "; operation-failed@ctrl1 4 action=add address=" + x.address
 		if got := operations(log, "voter"); got != x.want {
+			t.Errorf("%s: %q, want %q", x.name, got, x.want)
+		}
+	}
+}
+
+func TestOperations_JoinerIsInitializedInstead(t *testing.T) {
+	const (
+		joinFails = "started@ctrl1 0s id=ctrl1; blank@ctrl1 1s; " + ctrl2Waits + "operation-failed@ctrl1 1 action=join "
+		request   = "; operation-requested@ctrl2 1 action=add member=ctrl1"
+		founded   = "; founded@ctrl1 2; became-leader@ctrl1 2m1s; "
+	)
+	tests := []struct{ name, log, want string }{
+		{"it adds the controller that it asked", "no-cluster=yes" + request + founded + ctrl2Added, "succeeded"},
+		{"it adds the controller that it dialed", "via=tls:ctrl2:6262" + founded + ctrl2Added, "succeeded"},
+		{"no line shows whom it asked", "no-cluster=yes" + founded + ctrl2Added, "superseded"},
+		{"it adds another controller", "via=tls:ctrl3:6262" + founded + ctrl2Added, "open"},
+		{"it stays alone", "via=tls:ctrl2:6262" + founded + "leads@ctrl1 5", "open"},
+	}
+
+	for _, x := range tests {
+		if got := operations(joinFails+x.log, "outcome"); got != x.want {
 			t.Errorf("%s: %q, want %q", x.name, got, x.want)
 		}
 	}

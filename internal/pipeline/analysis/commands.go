@@ -20,6 +20,7 @@ func (sess *Session) commandFacts(sources []diagnosis.Source) (facts []*event.Ma
 				Captures: []event.Field{
 					{Key: judge.CommandEnd, Value: strconv.Itoa(c.End)},
 					{Key: judge.CommandOutcome, Value: outcomeOf(c)},
+					{Key: judge.CommandPlace, Value: c.Place},
 				},
 			})
 		}
@@ -49,7 +50,7 @@ func (sess *Session) unconfirmedCommandCaveats(sources []diagnosis.Source) (limi
 		}
 
 		for n, c := range all {
-			again := func(later parser.Command) bool { return later.Name == c.Name }
+			again := func(later parser.Command) bool { return later.Name == c.Name && later.Place == c.Place }
 			if !c.Succeeded && !c.Failed && !slices.ContainsFunc(all[n+1:], again) {
 				limits = append(limits, diagnosis.Unassessed{
 					ID: diagnosis.ShortExcerpt, Need: "the full logs",

@@ -138,6 +138,7 @@ const (
 	Pasted       = "pasted"
 	Pending      = "pending"
 	Standalone   = "standalone"
+	TypedAt      = "typed-at"
 	Uncommitted  = "uncommitted"
 	Via          = "via"
 )

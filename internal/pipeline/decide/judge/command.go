@@ -15,6 +15,7 @@ const (
 	CommandFact = "fact:command"
 
 	CommandEnd     = "end"     // captures the last line of its output
+	CommandPlace   = "place"   // captures where it ran, if that matters
 	CommandOutcome = "outcome" // captures one of the following, or "" if the session ends before the command does
 
 	CommandFailed    = "failed"
@@ -76,7 +77,7 @@ func isSuperseded(m *event.Match, c *finding.Judged, runs []*event.Match) bool {
 func lastRun(run *event.Match, runs []*event.Match) *event.Match {
 	for _, r := range runs {
 		isRerun := r.Source == run.Source && r.Text == run.Text && r.Line > run.Line
-		if isRerun && r.Capture(CommandOutcome) != "" {
+		if isRerun && r.Capture(CommandPlace) == run.Capture(CommandPlace) && r.Capture(CommandOutcome) != "" {
 			run = r
 		}
 	}
