@@ -57,6 +57,7 @@ func TestClaims_WrongDataEndsOnlyWhenReplaced(t *testing.T) {
 		claimCase{"a silent week", skipped + ", 10:00..170:00/8h controller-runs", "ongoing"},
 		claimCase{"an initialization", skipped + takenOut + ", 09:30 starts-empty ctrl2, 09:31 bootstraps", "ongoing"},
 		claimCase{"only the Raft log is moved", skipped + takenOut + ", 09:30 starts-without-raft-log ctrl2" + addedBack, "ongoing"},
+		claimCase{"a brief standalone run", skipped + ", 09:20 controller-stops, 09:21 starts-standalone ctrl2, 09:29 controller-stops, 09:30 starts-as-member ctrl2", "ongoing"},
 		claimCase{"an earlier restore", skipped + ", 08:00 imports", "ongoing"},
 		claimCase{"a relapse", skipped + rejoined + ", 10:10:30 skips-write", "ongoing"},
 	)
@@ -108,14 +109,18 @@ func TestClaims_CrashLoopStaysOverAfterTwoDays(t *testing.T) {
 func TestClaims_InitializationReplacesNetwork(t *testing.T) {
 	t.Parallel()
 	const (
-		founded = "ctrl1: 07:00 starts-empty ctrl1, 07:00:30 bootstraps, 07:01 applies 8 CreateA, 09:29 controller-stops"
-		used    = founded + ", 09:00 applies 30 CreateA"
+		founded   = "ctrl1: 07:00 starts-empty ctrl1, 07:00:30 bootstraps, 07:01 applies 8 CreateA, 09:29 controller-stops"
+		used      = founded + ", 09:00 applies 30 CreateA"
+		takesOver = ", 09:52 adds ctrl2 ctrl2, 09:58 controller-stops, 10:00 starts-empty ctrl1, 10:01 catches-up, 10:02 controller-runs" +
+			"; ctrl2: 09:51 starts-empty ctrl2, 09:52 catches-up, 09:53..10:02 controller-runs"
 	)
 	checkClaim(t, "network-initialized-again",
 		claimCase{"it had writes for hours", used + initialized, "ongoing"},
 		claimCase{"it served a router", founded + ", 07:10 router-accepted er1" + initialized, "ongoing"},
 		claimCase{"it is older than the logs", corrupted + initialized, "ongoing"},
 		claimCase{"a backup follows", used + initialized + ", 10:00 imports", "over"},
+		claimCase{"another member takes over the empty network", used + initialized + takesOver, "ongoing"},
+		claimCase{"only its members changed", founded + ", 09:00 applies 30 UpdateController" + initialized, ""},
 		claimCase{"a first setup", founded + initialized, ""},
 		claimCase{"a restore", used + ", 09:30 starts-empty ctrl1, 09:31 bootstraps, 09:31:02 imports", ""},
 	)
@@ -200,6 +205,7 @@ func TestClaims_PlanFitsThePresent(t *testing.T) {
 	tests := []struct{ name, logs, has, lacks string }{
 		{"a removed member is stopped", leads + "; ctrl2: 09:00..09:01 finds-corruption ctrl2; ctrl1: 09:20 removes ctrl2", moves, "cluster remove"},
 		{"a reset member waits", skipped + waiting, "cluster add", moves},
+		{"it may not have been upgraded", skipped + waiting, "Upgrade every controller", moves},
 		{"a healthy member was reset", leads + "; ctrl2: 07:00 starts-as-member ctrl2" + waiting, "cluster add", "cluster init"},
 		{"the only member waits", corrupted + ", 09:30 starts-empty ctrl1, 09:35 waits", "restore-from-db", moves},
 		{"one side was restored", diverged + restored, "Reset ctrl2", "restore-from-db"},
@@ -219,5 +225,21 @@ func TestClaims_PlanFitsThePresent(t *testing.T) {
 				t.Errorf("want %q without %q, got %s: %s", tt.has, tt.lacks, d.ID, text)
 			}
 		})
+	}
+}
+
+func TestSides_ImportOfWipedMemberIsNoGround(t *testing.T) {
+	t.Parallel()
+	const imports = ", 09:30 starts-empty ctrl2, 09:30:01 bootstraps, 09:30:02 imports"
+	tests := map[string]bool{
+		leads + ", 08:00 controller-runs; ctrl2: 07:00 starts-as-member ctrl2, 08:00 controller-runs" + imports: false,
+		leads + "; ctrl2: 07:00 controller-starts ctrl2" + imports:                                              true,
+	}
+	for logs, counts := range tests {
+		side := analysistest.Analyze(t, logs).History.Sides([]string{"ctrl2"}, analysistest.At(t, "10:30"))[0]
+
+		if side.Imported.IsZero() == counts {
+			t.Errorf("%s: imported at %v", logs, side.Imported)
+		}
 	}
 }

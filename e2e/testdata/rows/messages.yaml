@@ -28,6 +28,9 @@ starts-alone: |
   {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}
   {"level":"info","msg":"initial configuration","index":1,"servers":"[[{Suffrage:Voter ID:$1 Address:tls:$1.test:6262}]]"}
   {"level":"info","msg":"entering leader state"}
+starts-standalone: |
+  {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}
+  {"level":"info","msg":"edge datastore is up to date at version 41"}
 starts-empty: |
   {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}
   {"level":"info","msg":"initial configuration","index":0,"servers":"[[]]"}

@@ -52,7 +52,10 @@ func (raft *Raft) addDataLossFacts(n *nodes.Node) {
 // entries of another. That is the repair of a second bootstrap, and no loss of data.
 func (raft *Raft) gaveUpOwnCluster(n *nodes.Node, blank *event.Match) bool {
 	next := raft.GenerationsAfter(n.Name, blank.At)
-	return len(next) > 0 && next[0].Origin == Joined && wasAloneBefore(n, blank)
+	if len(next) == 0 || next[0].Origin != Joined || !wasAloneBefore(n, blank) {
+		return false
+	}
+	return !raft.LostNetworkBy(n.Name, blank.At, next[0].From)
 }
 
 // startsBlank reports whether m is the line that shows a process of n starting without Raft state. Without Raft's own

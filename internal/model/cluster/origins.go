@@ -163,7 +163,7 @@ func failedToApply(n *nodes.Node, at time.Time, index uint64) bool {
 }
 
 // returns finds the starts at which mb had data that its previous generation cannot account for: any Raft state after
-// it was empty, or the database from before it was initialized again.
+// it was empty or standalone, or the database from before it was initialized again.
 func returns(mb *member, known []Generation) (all []Generation) {
 	ended := -1 // the last generation that a return has ended
 	for _, m := range mb.node.Significant {
@@ -175,7 +175,8 @@ func returns(mb *member, known []Generation) (all []Generation) {
 			continue
 		}
 
-		hasState := known[i].Origin == Empty && len(raftlog.ServersIn(m)) > 0
+		hadNoRaft := known[i].Origin == Empty || known[i].Origin == Standalone
+		hasState := hadNoRaft && len(raftlog.ServersIn(m)) > 0
 		if hasState || known[i].Origin == Initialized && resumesEarlierData(mb.node, m, known[i].From) {
 			all = append(all, Generation{Origin: Returned, From: m.At, Line: m})
 			ended = i

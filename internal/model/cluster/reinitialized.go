@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"zlog/internal/base/generic"
@@ -38,74 +39,121 @@ func (raft *Raft) addInitializationFacts(n *nodes.Node) {
 	}
 }
 
-// replacedAt says what n gave up at an empty start. It returns "" if no log shows earlier Raft data, or n had left its
+// replacedAt says what n gave up at an empty start. It returns "" if no log shows earlier data, or n had left its
 // cluster.
 func (raft *Raft) replacedAt(n *nodes.Node, emptied *event.Match) string {
 	mb := raft.roster.byNode[n]
 	before := emptied.At.Add(-1)
 	data := raft.GenerationAt(n.Name, before)
-	if mb == nil || data.Origin == Standalone || raft.roster.removalOf(mb, before) != nil {
+	if mb == nil || raft.roster.removalOf(mb, before) != nil {
 		return ""
 	}
 
-	index := int(indexBefore(n, before))
 	members := len(raft.membersApartFrom(n, nil, before))
-	switch {
-	case data.Origin == Unlogged && index == 0 && members == 0:
-		return ""
-	case data.Origin != Initialized && data.Origin != Joined: // the data is older than the logs show
+	switch data.Origin {
+	case Unlogged:
+		return valueIf(members > 0 || mb.writesUntil(before) > 0, replacedNetwork)
+	case Imported, Returned:
 		return replacedNetwork
-	case index == 0:
-		return replacedSetup
 	}
 
 	hasRouters := len(raft.routersOf(n, before)) > 0
-	usedUntil := mb.writes[mb.writesUntil(before)-1]
-	if hasRouters {
+	changes, usedUntil := raft.changesBetween(n, data.From, before)
+	if hasRouters || data.Origin == Standalone { // a standalone controller logs no changes
 		usedUntil = before
 	}
 
-	wasUsedLong := usedUntil.Sub(data.From) > maxSetupTime && (hasRouters || index > initialIndex)
-	wasUsedMuch := index > initialIndex+maxSetupWrites && (hasRouters || members > 1)
-	if wasUsedLong || wasUsedMuch {
+	wasUsedMuch := changes > maxSetupWrites && (hasRouters || members > 1)
+	if usedUntil.Sub(data.From) > maxSetupTime || wasUsedMuch || !n.KeepsEntriesAt(before) {
 		return replacedNetwork
 	}
 	return replacedSetup
 }
 
-// otherHolders returns the other members at a time that no log shows to have lost their data since.
+// controllerCommand is part of the type of the Raft entries with which members record each other.
+const controllerCommand = "Controller"
+
+// changesBetween counts the entries that n applied between two times, apart from those about controllers, and returns
+// the time of the last.
+func (raft *Raft) changesBetween(n *nodes.Node, from, to time.Time) (count int, last time.Time) {
+	for _, st := range n.Streams {
+		end := entriesBefore(n, st, to)
+		for _, entry := range st.Applied[min(entriesBefore(n, st, from), end):end] {
+			if !strings.Contains(raft.commandNames[entry.Kind], controllerCommand) {
+				count++
+				last = event.Later(last, entry.At().Add(-n.Offset))
+			}
+		}
+	}
+	return count, last
+}
+
+// otherHolders returns the other members at a time that no log shows to have lost their data since. Logs that begin
+// long after the last change of members do not list them, so any earlier activity counts too.
 func (raft *Raft) otherHolders(name string, at time.Time) (names []string) {
-	for _, s := range raft.roster.configurationAt(at.Add(-1)).seats {
-		data := raft.GenerationAt(s.name, nodes.Never)
+	r := raft.roster
+	for _, mb := range r.members {
+		wasActive := (mb.writesUntil(at) > 0 || latest(mb.contacts, at) >= 0) && r.removalOf(mb, at) == nil
+		wasMember := wasActive || r.configurationAt(at.Add(-1)).seatOf(mb) != nil
+
+		data := raft.GenerationAt(mb.name, nodes.Never)
 		lostData := data.Origin == Empty || data.Emptied != nil && data.From.After(at)
-		if s.name != name && !lostData {
-			names = append(names, s.name)
+		if mb.name != name && wasMember && !lostData {
+			names = append(names, mb.name)
 		}
 	}
 	return names
 }
 
-// RejoinedOwnNetwork reports whether a join only gave a controller the network that it had last initialized itself,
-// because every other member had joined that network.
-func (raft *Raft) RejoinedOwnNetwork(name string, joined Generation) bool {
-	mb := raft.roster.named(name)
-	if mb == nil || mb.foundedBefore(joined.From).IsZero() {
+// splitOffWith reports whether a member lost its data and began the generation g alone, while its cluster went on
+// writing. What it imported is then older than that cluster's data.
+func (raft *Raft) splitOffWith(n *nodes.Node, g Generation) bool {
+	if g.Emptied == nil || indexBefore(n, g.Emptied.At) == 0 || wasAloneBefore(n, g.Emptied) {
 		return false
 	}
-
-	founded := mb.foundedBefore(joined.From)
-	others := generic.Filter(raft.roster.configurationAt(joined.From).seats, func(s seat) bool { return s.member != mb })
-	return len(others) > 0 && generic.Every(others, func(s seat) bool {
-		data := raft.GenerationAt(s.name, joined.From)
-		return data.Origin == Joined && data.From.After(founded)
+	return slices.ContainsFunc(raft.otherHolders(n.Name, g.Emptied.At), func(name string) bool {
+		return raft.NextEntry(name, g.Emptied.At) != nil && len(raft.GenerationsAfter(name, g.Emptied.At)) == 0
 	})
 }
 
+// LostNetworkBy reports whether, at a time, the cluster had only an empty network in place of the one that a controller
+// could not serve at since. Either that controller initialized the new network, or it had been the only member.
+func (raft *Raft) LostNetworkBy(name string, since, at time.Time) bool {
+	var source Generation // the last that brought new data into the cluster
+	founder := ""
+	for _, mb := range raft.roster.members {
+		all := raft.generations[mb.name]
+		for _, g := range all[max(0, latest(all, since)) : latest(all, at)+1] {
+			if g.Origin != Empty && g.Origin != Joined && g.From.After(source.From) {
+				source, founder = g, mb.name
+			}
+		}
+	}
+	if source.Origin != Initialized || source.Emptied == nil {
+		return false
+	}
+
+	hasOlderData := func(s seat) bool { return raft.GenerationAt(s.name, at).From.Before(source.From) }
+	others := generic.Filter(raft.roster.configurationAt(at).seats, func(s seat) bool { return s.name != name })
+	if slices.ContainsFunc(others, hasOlderData) {
+		return false
+	}
+
+	if founder == name {
+		return raft.replacedAt(raft.set.Node(name), source.Emptied) == replacedNetwork
+	}
+	return source.From.After(since) && raft.WasAlone(name)
+}
+
 // isRebuiltOnPurpose reports whether an empty start of n is part of a restore, or of a first setup that began again. In
-// both, every member gives up its data.
+// both, every other member gives up its data or stays down.
 func (raft *Raft) isRebuiltOnPurpose(n *nodes.Node, emptied *event.Match) bool {
 	next := raft.GenerationsAfter(n.Name, emptied.At)
-	if len(next) == 0 || len(raft.otherHolders(n.Name, emptied.At)) > 0 {
+	mayCarryOn := func(name string) bool {
+		other := raft.set.Controller(name)
+		return other.Last.After(emptied.At) || !other.LastPeriod().State.IsDown()
+	}
+	if len(next) == 0 || slices.ContainsFunc(raft.otherHolders(n.Name, emptied.At), mayCarryOn) {
 		return false
 	}
 

@@ -122,7 +122,7 @@ func (raft *Raft) addOwnHistory(side *Side, n *nodes.Node, until time.Time) {
 	}
 
 	for _, g := range raft.GenerationsAfter(n.Name, since.Add(-1)) {
-		if g.Origin == Imported && !g.From.After(until) {
+		if g.Origin == Imported && !g.From.After(until) && !raft.splitOffWith(n, g) {
 			side.Imported = earliest(side.Imported, g.From)
 		}
 	}

@@ -17,6 +17,7 @@ type Refutation struct {
 	At           time.Time
 	Lines        []*event.Match
 	Says         string // what Lines show, as a sentence without its period
+	Note         string // what to write beside Lines, if they do not read as a recovery
 	Node         string // the one that was repaired or retired
 	IsRetirement bool
 	DecidedBy    table.Rule
@@ -76,7 +77,8 @@ var refutations = table.New([]table.Row[inquiry, *Refutation]{
 	// A broken member is stopped and removed at 09:30, and a new one joins at 09:35.
 	{Name: "member-retired", Says: "It ended when the controller was retired, and the cluster carried on without it.",
 		Try: refutes(inquiry.retirement, diagnosis.CannotStart, diagnosis.KeepsExiting, diagnosis.CannotServe,
-			diagnosis.CannotWrite, diagnosis.Rejected, diagnosis.NoData, diagnosis.WrongData, diagnosis.DoubtfulData)},
+			diagnosis.CannotWrite, diagnosis.Rejected, diagnosis.SharedID, diagnosis.NoData, diagnosis.WrongData,
+			diagnosis.DoubtfulData)},
 })
 
 // refutes returns a row that applies find to some kinds of claim.
@@ -155,6 +157,11 @@ func (q inquiry) shownBy(at time.Time, what string, lines ...*event.Match) *Refu
 		name = diagnosis.ThisNode
 	}
 	return &Refutation{At: at, Lines: lines, Node: q.name, Says: name + " " + what}
+}
+
+func (r *Refutation) noted(note string) *Refutation {
+	r.Note = note
+	return r
 }
 
 // earlier returns the earlier of two refutations, either of which may be nil.

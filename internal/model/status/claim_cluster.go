@@ -2,22 +2,26 @@ package status
 
 import (
 	"slices"
+	"time"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/cluster"
 )
 
+const catchesUp = "it joins with an empty Raft log"
+
 // replacement returns when the controller first got other data. An initialization gives it none.
 func (q inquiry) replacement() *Refutation {
-	for _, g := range q.hist.GenerationsAfter(q.name, q.since) {
+	later := q.hist.GenerationsAfter(q.name, q.since)
+	for i, g := range later {
+		isUndone := i+1 < len(later) && later[i+1].Origin == cluster.Returned
 		switch {
+		case isUndone, g.Origin == cluster.Joined && q.lostNetworkBy(g.From):
 		case g.Origin == cluster.Joined && q.Kind == diagnosis.NoData:
-			if !q.replacedNetworkBefore(g) {
-				return q.shownBy(g.From, "received the cluster's data", g.Line)
-			}
+			return q.shownBy(g.From, "received the cluster's data", g.Line).noted(catchesUp)
 		case g.Origin == cluster.Joined && !g.KeptDatabase:
-			return q.shownBy(g.From, "was reset and rejoined", g.Line, g.Emptied)
+			return q.shownBy(g.From, "was reset and rejoined", g.Line, g.Emptied).noted(catchesUp)
 		case g.Origin == cluster.Imported && (q.Kind != diagnosis.SeparateData || q.reachedBothSides(g)):
 			return q.shownBy(g.From, "imported a database", g.Line)
 		case g.Origin == cluster.Standalone && q.IsAboutData():
@@ -27,12 +31,11 @@ func (q inquiry) replacement() *Refutation {
 	return nil
 }
 
-// replacedNetworkBefore reports whether a join gave the controller only the empty network that it had initialized in
-// place of the lost one.
-func (q inquiry) replacedNetworkBefore(joined cluster.Generation) bool {
-	previous := q.hist.GenerationAt(q.name, joined.Emptied.At.Add(-1))
-	isSecondReset := joined.Emptied.At.After(q.since) && previous.Origin == cluster.Initialized
-	return isSecondReset && q.hist.RejoinedOwnNetwork(q.name, joined)
+// lostNetworkBy reports whether the claim is about a network that an empty one had replaced by a time. Neither a join
+// nor a retirement brings it back.
+func (q inquiry) lostNetworkBy(at time.Time) bool {
+	isAboutLoss := q.Kind == diagnosis.NoData || q.Kind == diagnosis.CannotServe
+	return isAboutLoss && q.hist.LostNetworkBy(q.name, q.since, at)
 }
 
 // reachedBothSides reports whether both controllers applied an import as members of one cluster. A restore of one side
@@ -56,7 +59,7 @@ func (q inquiry) otherSide() string {
 
 func (q inquiry) returnOfData() *Refutation {
 	for _, g := range q.hist.GenerationsAfter(q.name, q.since) {
-		if g.Origin == cluster.Returned {
+		if g.Origin == cluster.Returned && q.hist.RunsRaft(q.name, g.From.Add(-1)) {
 			return q.shownBy(g.From, "started with its earlier data", g.Line)
 		}
 	}
@@ -109,11 +112,11 @@ func (q inquiry) uniqueID() *Refutation {
 
 func (q inquiry) retirement() *Refutation {
 	at, line := q.hist.Retirement(q.name, q.since)
-	if line == nil {
+	if line == nil || q.lostNetworkBy(q.hist.End()) {
 		return nil
 	}
 
-	r := q.shownBy(at, "was retired", line)
+	r := q.shownBy(at, "was retired", line).noted("the retirement")
 	r.IsRetirement = true
 	return r
 }

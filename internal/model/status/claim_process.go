@@ -2,6 +2,7 @@ package status
 
 import (
 	"iter"
+	"slices"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -9,6 +10,7 @@ import (
 	"zlog/internal/model/connection"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/process"
+	"zlog/internal/model/raftlog"
 )
 
 // laterRuns yields the later processes of the controller that completed their startup, each with the line that shows
@@ -51,6 +53,9 @@ func (q inquiry) startWithData() *Refutation {
 		if l.Loop != nil || data.Origin == cluster.Empty || q.mayHaveLostNetwork(data) {
 			continue
 		}
+		if q.lostStandaloneData(l) {
+			return nil
+		}
 		if data.From.After(l.From) && l.Blank != nil {
 			return q.shownBy(data.From, "started again without its old data", data.Line, l.Blank)
 		}
@@ -59,9 +64,20 @@ func (q inquiry) startWithData() *Refutation {
 	return nil
 }
 
-// mayHaveLostNetwork reports whether the controller was initialized after the fault, in logs that begin too late to
-// show what that replaced. Longer logs report such a loss as a finding of its own.
+// lostStandaloneData reports whether a standalone controller has created an empty database since the fault. No later
+// line shows whether a backup has taken its place.
+func (q inquiry) lostStandaloneData(l *process.Lifetime) bool {
+	lines := q.hist.Controller(q.name).MatchesBetween(q.since, l.To)
+	return !slices.Contains(q.hist.MemberNames(), q.name) && q.Kind == diagnosis.CannotServe &&
+		slices.ContainsFunc(lines, raftlog.CreatesDatabase)
+}
+
+// mayHaveLostNetwork reports whether the controller's data is an empty network from after the fault, and no finding of
+// its own says so: another controller was initialized, or the logs begin too late to show what this one replaced.
 func (q inquiry) mayHaveLostNetwork(data cluster.Generation) bool {
+	if data.Origin == cluster.Joined {
+		return q.lostNetworkBy(data.From)
+	}
 	return data.Origin == cluster.Initialized && q.hist.Controller(q.name).First.After(q.since)
 }
 

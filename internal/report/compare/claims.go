@@ -12,13 +12,10 @@ import (
 // findClaims returns the claims that the incident left open, with the current names of their nodes. They include the
 // damage that its consequences did, which outlasts it.
 func (in *incident) findClaims() []diagnosis.Claim {
-	claims := slices.Clone(in.was.Claims)
-	if len(claims) == 0 {
-		claims = in.claimsOfRule()
-	}
+	claims := in.claimsOf(in.was)
 	for i := range in.earlier.Diagnoses {
-		if d := &in.earlier.Diagnoses[i]; len(claims) > 0 && d.IsExplainedBy(in.was) {
-			claims = append(claims, generic.Filter(d.Claims, diagnosis.Claim.IsAboutData)...)
+		if d := &in.earlier.Diagnoses[i]; len(claims) > 0 && isOpen(d) && d.IsExplainedBy(in.was) {
+			claims = append(claims, generic.Filter(in.claimsOf(d), diagnosis.Claim.IsAboutData)...)
 		}
 	}
 
@@ -28,12 +25,17 @@ func (in *incident) findClaims() []diagnosis.Claim {
 	return claims
 }
 
-// claimsOfRule reconstructs the claims of a report that was saved without them, as far as its nodes show them.
-func (in *incident) claimsOfRule() (claims []diagnosis.Claim) {
+// claimsOf returns the open claims of an earlier finding. For a report that was saved without them, it takes them from
+// the rule and the nodes.
+func (in *incident) claimsOf(d *diagnosis.Diagnosis) (claims []diagnosis.Claim) {
+	if len(d.Claims) > 0 {
+		return slices.Clone(d.Claims)
+	}
+
 	var kind diagnosis.ClaimKind
-	if rule := in.rules.Diagnosis(in.was.ID); rule != nil {
+	if rule := in.rules.Diagnosis(d.ID); rule != nil {
 		kind = rule.Claim
-	} else if sig := in.rules.Signature(in.was.ID); sig != nil {
+	} else if sig := in.rules.Signature(d.ID); sig != nil {
 		kind = sig.Claim
 	}
 
@@ -41,7 +43,7 @@ func (in *incident) claimsOfRule() (claims []diagnosis.Claim) {
 	case "", diagnosis.Rejected, diagnosis.SharedID: // its nodes may be those that only saw the fault
 		return nil
 	case diagnosis.SeparateData:
-		sides := slices.Clone(in.was.Nodes)
+		sides := slices.Clone(d.Nodes)
 		if len(sides) < 2 {
 			sides = append(sides, generic.Filter(in.current.History.MemberNames(), in.mentions)...)
 		}
@@ -50,7 +52,7 @@ func (in *incident) claimsOfRule() (claims []diagnosis.Claim) {
 
 	for i := range in.earlier.Nodes {
 		n := &in.earlier.Nodes[i]
-		if slices.Contains(in.was.Nodes, n.Name) && kind.Fits(n.Kind) {
+		if slices.Contains(d.Nodes, n.Name) && kind.Fits(n.Kind) {
 			claims = append(claims, diagnosis.Claim{Kind: kind, Nodes: []string{n.Name}})
 		}
 	}

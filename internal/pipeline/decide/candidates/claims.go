@@ -134,7 +134,7 @@ func addRefutations(c *finding.Candidate, subject *solve.Subject, claim diagnosi
 	subject.Claim = claim
 	subject.Recoveries = slices.Concat(subject.Recoveries, c.Refute(claim, failures))
 	slices.SortStableFunc(subject.Recoveries, func(a, b *event.Match) int { return a.At.Compare(b.At) })
-	subject.Observable = subject.Observable || status.WouldShowEnd(c.Scope.History, claim, failures[len(failures)-1])
+	subject.Observable = c.Rule.NeedsRepair || status.WouldShowEnd(c.Scope.History, claim, failures[len(failures)-1])
 	subject.End = c.Scope.EndFor(claim)
 }
 

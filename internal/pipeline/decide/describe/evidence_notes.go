@@ -12,8 +12,8 @@ import (
 // markRecoveries points out the lines that show a recovery, which would otherwise read as routine or as more failures.
 func markRecoveries(d *diagnosis.Diagnosis, c *finding.Linked) {
 	note := "the recovery"
-	if ending := c.Ending(); ending != nil && ending.IsRetirement {
-		note = "the retirement"
+	if ending := c.Ending(); ending != nil {
+		note = cmp.Or(ending.Note, note)
 	}
 	if c.Kind == finding.Rule {
 		note = cmp.Or(c.Rule.RecoveryLabel, note)

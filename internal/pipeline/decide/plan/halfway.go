@@ -23,7 +23,7 @@ func (d *draft) continueRepair() {
 
 	for _, claim := range d.claimsOfIncident() {
 		if rest := d.restOfRepair(claim); len(rest) > 0 {
-			d.replace(slices.Concat(d.stepsOnStorage(claim), rest))
+			d.replace(slices.Concat(d.stepsOnCause(claim), rest))
 			return
 		}
 	}
@@ -40,16 +40,17 @@ func (d *draft) claimsOfIncident() []diagnosis.Claim {
 	return claims
 }
 
-// stepsOnStorage returns the repairs that precede the reset of a controller that cannot write, such as freeing disk
-// space. An empty start does not show that they were done.
-func (d *draft) stepsOnStorage(claim diagnosis.Claim) []diagnosis.Step {
+// stepsOnCause returns the steps before a reset that remove what damaged the data, as by freeing disk space or
+// upgrading. An empty start does not show that they were done.
+func (d *draft) stepsOnCause(claim diagnosis.Claim) []diagnosis.Step {
 	reset := slices.IndexFunc(d.Remediation, d.isHardToUndo)
-	if claim.Kind != diagnosis.CannotWrite || reset < 0 {
+	if reset < 0 || claim.Kind != diagnosis.CannotWrite && claim.Kind != diagnosis.WrongData {
 		return nil
 	}
 
 	return generic.Filter(d.Remediation[:reset], func(st diagnosis.Step) bool {
-		return st.Purpose == diagnosis.ToRepair && st.Recipe == nil && st.Case == "" && st.Impact == ""
+		isPlainRepair := st.Purpose == diagnosis.ToRepair && st.Recipe == nil && st.Impact == ""
+		return isPlainRepair || st.Upgrades != ""
 	})
 }
 
@@ -82,6 +83,9 @@ func (d *draft) stepsForEmpty(name string, claim diagnosis.Claim) []diagnosis.St
 	values := map[string]string{"node": name, "other": h.LeaderBesides(name)}
 	if claim.Kind == diagnosis.SeparateData {
 		values["compared"] = "yes"
+		if choice := d.Finding.Choice(); len(choice.Sides) > 1 && (choice.Keep == "" || choice.Keep == name) {
+			delete(values, "other") // it may have been emptied for the restore of its own backup
+		}
 	} else if h.WasAlone(name) {
 		values["alone"] = "yes"
 	}

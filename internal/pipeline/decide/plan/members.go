@@ -7,6 +7,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/history"
+	"zlog/internal/pipeline/decide/finding"
 )
 
 // fitMembers fits the steps that stop, remove or reset a member to the state of the cluster.
@@ -18,7 +19,7 @@ func (d *draft) fitMembers() {
 	if len(c.Choice().Sides) < 2 {
 		dropStepsAgainstHealthyMembers(&d.Diagnosis, h.Now(), len(h.UnmatchedLogs()) > 0)
 	}
-	warnOfQuorumRisk(&d.Diagnosis, h, c.Newcomer())
+	warnOfQuorumRisk(&d.Diagnosis, h, c.Newcomer(), !d.set.HasBuiltinSteps(d.ID) && c.Kind != finding.Unknown)
 }
 
 // dropCompletedSteps deletes the steps that the logs show to be done already: the removal of a member, or the whole
@@ -44,10 +45,16 @@ func withoutCompletedRemovals(steps []diagnosis.Step, h *history.History) []diag
 }
 
 // warnOfQuorumRisk adds to each step that stops, removes or resets a member what that means for quorum.
-// newcomer, which may be "", is known to be no member.
-func warnOfQuorumRisk(d *diagnosis.Diagnosis, h *history.History, newcomer string) {
+// newcomer, which may be "", is known to be no member. isUsers is set for a user's steps, which get no guard.
+func warnOfQuorumRisk(d *diagnosis.Diagnosis, h *history.History, newcomer string, isUsers bool) {
 	for i, warning := range h.QuorumRisks(d.Remediation, d.Nodes) {
 		step := d.Remediation[i]
+		takesVote := step.Impact == diagnosis.ImpactStop || step.Impact == diagnosis.ImpactRemove
+		lacksGuard := isUsers && step.Hazard == 0
+		if warning == "" && takesVote && lacksGuard && len(h.MemberNames()) > 1 {
+			warning = "Check the member list first. Writes fail unless a majority of the voters stay connected."
+		}
+
 		stopsNewcomer := step.Impact == diagnosis.ImpactStop && newcomer != "" && step.Member == newcomer
 		if warning != "" && !stopsNewcomer {
 			d.Remediation[i].Danger = textutil.AppendSentence(d.Remediation[i].Danger, warning)

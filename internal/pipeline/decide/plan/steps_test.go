@@ -101,7 +101,7 @@ func TestSteps_ClusterState(t *testing.T) {
 		})(name)
 	}
 	risky := diagnosis.Diagnosis{Remediation: []step{{Impact: diagnosis.ImpactStop, Member: "c2", Danger: "Careful"}}}
-	warnOfQuorumRisk(&risky, newHistory(threeVoters("working@c2 900s", "stopped@c3 50s")...), "")
+	warnOfQuorumRisk(&risky, newHistory(threeVoters("working@c2 900s", "stopped@c3 50s")...), "", false)
 	const rejoined, removed = "blank@c2 59s; log-short@c2 60s last=0; applied@c2 60s index=1 type=Create", "members-changed@c1 60s member=c2 command=RemoveServer"
 	check(t, []row{
 		{"a reset resolved it", remaining(rejoined, diagnosis.Resolved, false, reset), "true"},
