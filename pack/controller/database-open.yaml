@@ -372,14 +372,16 @@ diagnoses:
     cause: It cannot start until that process releases the lock.
     resolved-summary: '{node} could not open its storage while another process held the lock. It has since opened it.'
     remedy:
-      - check: List the processes that have the database open.
+      - check: List the processes that have the database open, before you stop one.
         command: '@find-holder {lock.path,.database|the raft.db or db file}'
-        expect: the PID that holds the lock. No output means that the lock is free again.
+        expect: the PID that holds the lock. Otherwise, the lock is free again, so stop nothing.
+        guards: stop
         run-on: '{node}'
         if: {known: lock.path}
-      - check: List the controller processes, with their start times and services.
+      - check: List the controller processes, with their start times and services, before you stop one.
         command: ps -C ziti -o pid,lstart,unit,args
-        expect: two controllers with the same data directory. The older one holds the lock.
+        expect: two controllers with the same data directory. The older one holds the lock. Otherwise, stop nothing.
+        guards: stop
         run-on: '{node}'
         if: {unknown: lock.path}
       - repair: >-

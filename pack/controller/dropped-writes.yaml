@@ -74,6 +74,7 @@ diagnoses:
         check: changes that were made after the restore would be listed.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     includes: [operator-snapshot-restore]
+    suppresses: [data-dir-lost]
     claim: wrong-data
     resolved-by:
       - {see: fact:index-passed, at: node}

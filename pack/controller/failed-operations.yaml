@@ -135,7 +135,9 @@ diagnoses:
           most often fails because the cluster has no leader.
     remedy:
       - recipe: inner-error
-      - repair: Once the cluster has a leader, repeat the removal. Stop the removed controller only afterward.
+      - repair: >-
+          Once the cluster has a leader, repeat the removal, unless it named the wrong member. Stop the removed
+          controller only afterward.
         command: '@cluster remove {.member-id,attempt.id|the ID of the member to remove}'
         run-on: '{attempt.leader|a member that stays}'
         warning: a wrong ID removes a healthy member.
@@ -248,7 +250,9 @@ diagnoses:
         run-on: '{attempt.ran-on|the controller that has the backup}'
         for: empty or invalid
       - recipe: inner-error
-      - repair: Back up the database, copy the file to restore into the data directory, and repeat the restore.
+      - repair: >-
+          Back up the database, copy the file to restore into the data directory, and repeat `restore-from-db`, or
+          `init-from-db` before 1.4.
         command: zlog rules show recipe-restore-cluster
         with: {node: '{attempt.ran-on}'}
         warning: >-
@@ -258,12 +262,12 @@ diagnoses:
         risky: true
         for: any
         resumes: true
-      - repair: Copy the file to restore into the data directory, and repeat the restore, which creates a new cluster.
+      - repair: Restore the data into a new cluster, in the way that this version requires.
         command: zlog rules show recipe-restore-alone
         with: {node: '{attempt.ran-on}'}
         warning: >-
-          changes since the backup will be lost. Do not simply repeat the command: 2.0.3 and later would silently drop
-          the writes that follow.
+          this stops every member, and changes since the backup will be lost. Do not simply repeat `restore-from-db`:
+          2.0.3 and later would silently drop the writes that follow.
         if: {known: attempt.uninitialized}
         risky: true
         for: any

@@ -128,7 +128,6 @@ signatures:
     title: Controller could not replace its database with a snapshot
     category: controllers
     severity: critical
-    claim: cannot-write
     program: controller
     operation: load a snapshot
     texts:

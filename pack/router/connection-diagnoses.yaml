@@ -78,8 +78,9 @@ diagnoses:
       - check: Look for the router's ID, {unknown.router|which its log shows at startup}.
         command: ziti fabric list routers 'limit none'
         expect: >-
-          no row if it was deleted. If ONLINE is true, either a second host runs an outdated copy of the router, or the
-          controllers' databases differ.
+          no row if it was deleted. If no administrator did that, stop here: the controller may have opened an old
+          database. If ONLINE is true, either a second host runs an outdated copy of the router, or the controllers'
+          databases differ.
         for: not rejected-by-router
       - case: the issuer is a firewall or proxy
         repair: >-
@@ -91,7 +92,7 @@ diagnoses:
         command: '@disable-copy ziti-router'
         run-on: the router's host
         warning: this drops all connections through the router.
-      - case: the router is listed as offline
+      - case: the router is listed
         repair: Re-enroll it, which also refreshes its CA bundle.
         recipe: recipe-enrol-router
         with: {router: '{unknown.router}'}

@@ -384,8 +384,8 @@ actions:
     also: [macos]
     by-name: true
     forms:
-      - {in: docker, command: 'ziti ops db du {backup}'}
-      - {in: kubernetes, command: 'ziti ops db du {backup}'}
+      - {in: docker, command: 'ziti ops db du {backup}', note: This needs the ziti CLI on this host.}
+      - {in: kubernetes, command: 'ziti ops db du {backup}', note: This needs the ziti CLI on this host.}
       - {in: windows, command: 'ziti ops db du {backup}'}
 
   - name: check-backup

@@ -36,7 +36,7 @@ recipes:
         run-on: the leader
         expect: >-
           a leader, and a majority of the other voters connected. Otherwise, first start the disconnected voters.
-          If {node|that member} is connected, remove it only to retire it.
+          If {node|that member} is connected at its right address, remove it only to retire it.
         guards: remove-member
 
   - id: recipe-guard-disable
@@ -48,7 +48,8 @@ recipes:
         run-on: the leader
         expect: >-
           a leader, and no voter at {address,node.address|the address of the controller to disable}. Otherwise, stop
-          here, because the cluster may need its vote, and run zlog on fresh logs.
+          here, because the cluster may need its vote. If another ID has that address, correct that member's
+          `advertiseAddress`. Also stop if {node|the controller to disable} was added back as a non-voter.
         guards: [disable, reset]
 
   - id: recipe-guard-reset
@@ -91,11 +92,11 @@ recipes:
     title: Check that a restore is needed and possible
     purpose: check
     steps:
-      - check: Try to log in and read the present data before you replace it.
+      - check: Log in again to each running controller, and read its data before you replace it.
         command: ziti edge list identities
         expect: >-
-          an error, or your identities missing. Otherwise, stop here, and run zlog on fresh logs, unless you mean to
-          discard every change since the backup.
+          every controller down, uninitialized or missing your data. An expired session does not show that. Otherwise,
+          stop here, and run zlog on fresh logs, unless you mean to discard every change since the backup.
         if: {unknown: intended}
       - check: Check that the backup opens before you rely on it.
         command: '@open-backup "${COPY:?the path of the backup on this host}"'
@@ -118,9 +119,10 @@ recipes:
         command: '@check-stored-pem "${CERT:?the identity.server_cert path}" x509 -noout -subject -dates -ext subjectAltName'
         run-on: '{node|the affected host}'
         expect: >-
-          the fault, such as a past date, a wrong or missing name, or no file. Otherwise, check `identity.cert` too. If
-          both are right and their keys need no replacing, stop here: the controller has not loaded them, or another
-          server answers at its address.
+          the fault, such as a past date, a wrong or missing name, or no file. Otherwise, check `identity.cert` and each
+          `identity` under `web`, and continue with the faulty file. If all are right and their keys need no replacing,
+          stop here. For "unknown authority", append the intermediate CA, or restore the previous root. For any other
+          error, the controller has not loaded the files, or another server answers at its address.
         guards: replace-certificate
         if: {only-for: [package, docker, macos, windows]}
       - check: Inspect the issued certificate before you replace it, and note its SANs and SPIFFE ID.
@@ -156,8 +158,8 @@ recipes:
       - check: Check that the router is offline before you re-enroll it.
         command: ziti edge list edge-routers 'true limit none'
         expect: >-
-          false in its ONLINE column. Otherwise, stop here, and run zlog on fresh logs, unless its certificate file is
-          lost, has expired or lacks a name.
+          false in its ONLINE column. Otherwise, it is enrolled and working, so continue only if its certificate is
+          lost or invalid.
         guards: re-enroll
         if: {unknown: [expired, invalid]}
       - check: Verify `identity.cert` against `identity.ca` before you re-enroll the router.

@@ -15,7 +15,7 @@ recipes:
         repair: Add {node|the reset controller}, which is now empty, to that cluster.
         command: zlog rules show recipe-add-empty
         with: {node: '{node}', compared: '{compared}'}
-        warning: do not initialize it, even though its log suggests that. This would bootstrap a second cluster.
+        warning: it then has only that cluster's data. To keep its own, restore its backup instead. Never initialize it.
         if: {unknown: [other, alone]}
       - case: a stopped member has the data to keep, and needs no restore
         repair: Start that member, and run zlog on fresh logs.
@@ -37,7 +37,7 @@ recipes:
         warning: >-
           anything that exists only on {node|the other controller} will be lost, so first confirm that the restored data
           is complete.
-      - recipe: recipe-confirm-repair
+      - recipe: recipe-confirm-members
 
   - id: recipe-check-still-broken
     title: Check that a fault has not been repaired

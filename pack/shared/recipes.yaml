@@ -177,13 +177,14 @@ recipes:
     title: Start a controller that must not import a database
     purpose: repair
     steps:
+      - recipe: recipe-check-failing
+        with: {node: '{node|the affected host}'}
       - do: Stop the controller.
         command: '@stop ziti-controller'
         run-on: '{node|the affected host}'
         warning: do not empty its data directory.
         impact: stop
         member: '{node}'
-        unguarded: the controller has not joined a cluster
       - recipe: recipe-start-empty
         with: {node: '{node|the affected host}'}
       - recipe: recipe-schedule-renewal
@@ -262,8 +263,8 @@ recipes:
         run-on: '{other|a healthy member}'
         if: {unknown: [member, node.other-voters]}
       - do: >-
-          Add the reset controller, with `--voter=false` if it is meant to be a non-voter. The existing voters,
-          {node.other-voters}, keep quorum while it joins.
+          Add the reset controller, with `--voter=false` if it is meant to be a non-voter. Writes fail while it joins
+          unless {node.other-voters} are connected.
         command: '@cluster add {address,node.address|its advertised address, such as tls:host:6262}'
         run-on: '{other|a healthy member}'
         if: {known: node.other-voters, unknown: member}
@@ -460,6 +461,7 @@ recipes:
         expect: >-
           another member as the leader, and a majority of the other voters connected. Otherwise, bring those back first.
           If {node|the controller to reset} leads, repeat the command with `transfer-leadership` in place of `list`.
+          If it is connected, continue only if zlog still reports this problem in fresh logs.
         guards: remove-member
         if: {unknown: [node.removed, compared]}
       # A third controller may have foreign data too, and the reset one receives the leader's.
@@ -468,7 +470,8 @@ recipes:
         run-on: '{other|a healthy member}'
         expect: >-
           a leader whose data you keep, and a majority of the other voters connected. Otherwise, bring those back, or
-          repeat the command with `transfer-leadership {other.id|ID}` in place of `list`.
+          repeat the command with `transfer-leadership {other.id|ID}` in place of `list`. Stop here if the comparison
+          found no difference and fresh logs no longer show this problem.
         guards: remove-member
         if: {known: compared, unknown: node.removed}
       # Both of two voters have every committed entry. With more, the missing ones may be the only others that do.
@@ -651,7 +654,7 @@ recipes:
     steps:
       - do: >-
           Recover from a member's data, or from a full node backup copied into its empty data directory, instead of
-          restoring a database backup.
+          restoring a database backup. If you have neither, stop here.
         command: zlog rules show recipe-recover-without-quorum
         warning: >-
           do not restore a database backup into a new cluster. 2.1.0-pre2 then silently drops later writes, and 2.0
@@ -945,7 +948,8 @@ recipes:
         command: ziti edge re-enroll edge-router {router|the ID or name of the router} -o router.jwt
         warning: >-
           this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
-          out until you enroll it with the new token, which expires in a few hours. No backup can undo this.
+          out until you enroll it with the new token, which expires in a few hours. No backup can undo this, so
+          first make sure that the files under `identity` are writable.
       - recipe: recipe-use-router-token
         with: {router: '{router}', host: "{host|the router's host}", token-dir: '{token-dir}'}
 
