@@ -6,14 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
 
-// Step writes one step of the answer's plan with all its parts, below the headline. selector is the number of a step or
-// of a choice. If the mark of a step follows the number, the mark decides.
+// Step writes one step of the answer's plan with all its parts, below the headline. selector is the number of a step, a
+// choice or a part. If the mark of a step follows the number, the mark decides.
 func Step(w io.Writer, r *diagnosis.Result, selector string, o TextOptions) error {
 	a := summary.ForResult(r)
 	printed, mark, isMarked := strings.Cut(selector, diagnosis.MarkSeparator)
@@ -26,17 +25,9 @@ func Step(w io.Writer, r *diagnosis.Result, selector string, o TextOptions) erro
 			selector)
 	}
 
-	procedures := summary.Procedures(summary.StepItems(a.Steps))
-	selected := generic.Filter(procedures, func(p summary.Procedure) bool {
-		return p.Position.Label() == number || p.Numeral() == number
-	})
-	if len(selected) == 0 {
-		return unknownStepError(number, procedures)
-	}
-
-	section := summary.Section{Kind: summary.KindSteps, Title: "Step " + number, Note: summary.Assumption(a.Steps)}
-	for _, p := range selected {
-		section.Items = slices.Concat(section.Items, []summary.Item{p.Item}, p.Steps)
+	sections := summary.OneStep(a.Steps, number)
+	if len(sections) == 0 {
+		return unknownStepError(number, summary.Procedures(summary.StepItems(a.Steps)))
 	}
 
 	t := newTextReport(r, o)
@@ -45,16 +36,12 @@ func Step(w io.Writer, r *diagnosis.Result, selector string, o TextOptions) erro
 		t.blank()
 		t.wrapped(indentBy(0), fmt.Sprintf("The plan has changed: step %s is now step %s.", printed, number), bold)
 	}
-	if first := selected[0]; first.Number > 1 {
-		t.blank()
-		t.wrapped(indentBy(0), "Do the earlier steps of the plan first. Run without --step to see them.", bold)
-	}
-	t.sections([]summary.Section{section})
+	t.sections(sections)
 	return t.flush(w, o)
 }
 
 // currentNumber returns the number of the step that an earlier answer printed with a number and a mark, or "" if no
-// single step is that one.
+// single step is that one. A part has the mark of its outermost step.
 func currentNumber(steps []diagnosis.Step, printed, mark string) string {
 	var numbers []string
 	for _, st := range steps {
@@ -63,11 +50,12 @@ func currentNumber(steps []diagnosis.Step, printed, mark string) string {
 		}
 	}
 
+	outermost, _, _ := strings.Cut(printed, ".")
 	switch {
-	case slices.Contains(numbers, printed):
+	case slices.Contains(numbers, outermost):
 		return printed
 	case len(numbers) == 1:
-		return numbers[0]
+		return numbers[0] + strings.TrimPrefix(printed, outermost)
 	}
 	return ""
 }
@@ -79,6 +67,9 @@ func unknownStepError(number string, procedures []summary.Procedure) error {
 
 	var labels []string
 	for _, p := range procedures {
+		if label := p.Position.Label(); p.Parts > 0 && strings.HasPrefix(number, label+".") {
+			return fmt.Errorf("--step %q: step %s has no such part; use --step %s to see them all", number, label, label)
+		}
 		labels = append(labels, p.Position.Label())
 	}
 	return fmt.Errorf("--step %q: the plan has no such step; use %s", number, textutil.Or(slices.Compact(labels)))

@@ -14,32 +14,10 @@ import (
 func (tw *termWriter) sections(sections []summary.Section) {
 	for _, s := range sections {
 		tw.heading(s.Title, "")
-		defined := map[string]bool{}
-		for i, item := range s.Items {
-			lead := "  - "
-			switch s.Kind {
-			case summary.KindSteps:
-				if i > 0 && leavesAlternative(s.Items[i-1], item) {
-					clear(defined) // the reader may have skipped that alternative
-				}
-				tw.step("  "+item.Margin(len(fmt.Sprint(s.Items[len(s.Items)-1].Root().Number))), item, defined)
-				continue
-			case summary.KindCommands:
-				tw.writeIndentedCommand(2, item.Command)
-			case summary.KindCauses:
-				lead = fmt.Sprintf("  %d. ", i+1)
-				tw.wrapped(span{lead, plain}, item.Text, plain)
-			case summary.KindProse:
-				tw.wrapped(indentBy(2), item.Text, plain)
-			case summary.KindLinks:
-				tw.line(indentBy(2), span{item.Text, plain})
-			default:
-				tw.wrapped(span{lead, plain}, item.LabeledText(), plain)
-			}
-
-			if item.Check != "" {
-				tw.wrapped(indentBy(len(lead)), item.Check, plain)
-			}
+		if s.Kind == summary.KindSteps {
+			tw.plan(s.Items)
+		} else {
+			tw.sectionItems(s)
 		}
 
 		if s.Note != "" && s.Note != tw.lastNote {
@@ -47,6 +25,54 @@ func (tw *termWriter) sections(sections []summary.Section) {
 			tw.blank()
 			tw.wrapped(indentBy(0), s.Note, dim)
 		}
+	}
+}
+
+// sectionItems writes the items of a section that are not steps.
+func (tw *termWriter) sectionItems(s summary.Section) {
+	for i, item := range s.Items {
+		lead := "  - "
+		switch s.Kind {
+		case summary.KindCommands:
+			tw.writeIndentedCommand(2, item.Command)
+		case summary.KindCauses:
+			lead = fmt.Sprintf("  %d. ", i+1)
+			tw.wrapped(span{lead, plain}, item.Text, plain)
+		case summary.KindProse:
+			tw.wrapped(indentBy(2), item.Text, plain)
+		case summary.KindLinks:
+			tw.line(indentBy(2), span{item.Text, plain})
+		default:
+			tw.wrapped(span{lead, plain}, item.LabeledText(), plain)
+		}
+
+		if item.Check != "" {
+			tw.wrapped(indentBy(len(lead)), item.Check, plain)
+		}
+	}
+}
+
+// plan writes the main path of some steps, and then each branch under its title.
+func (tw *termWriter) plan(items []summary.Item) {
+	path, branches := summary.SplitBranches(items)
+	digits := len(fmt.Sprint(items[len(items)-1].Root().Number))
+	tw.steps(path, func(item summary.Item) string { return "  " + item.Margin(digits) })
+
+	for _, branch := range branches {
+		tw.blank()
+		tw.wrapped(indentBy(2), branch.Title, bold)
+		tw.steps(branch.Items, func(item summary.Item) string { return "     " + item.PartMargin() })
+	}
+}
+
+// steps writes each step after its margin.
+func (tw *termWriter) steps(items []summary.Item, margin func(summary.Item) string) {
+	defined := map[string]bool{}
+	for i, item := range items {
+		if i > 0 && leavesAlternative(items[i-1], item) {
+			clear(defined) // the reader may have skipped that alternative
+		}
+		tw.step(margin(item), item, defined)
 	}
 }
 

@@ -70,10 +70,12 @@ recipes:
     purpose: repair
     steps:
       - case: to keep {keep|the first controller}'s data
-        do: Continue with the next step.
+        do: Continue with the next step (recommended).
         if: {known: joined, unknown: rest}
       - case: to keep {keep|the first controller}'s data
-        do: Check which member leads, because a reset controller receives the leader's data.
+        do: >-
+          Check which member leads, because a reset controller receives the leader's data. Then continue with the next
+          step (recommended).
         command: '@cluster list'
         expect: >-
           a leader whose data you keep. Otherwise, repeat the command with `transfer-leadership {keep.id|ID}` in place of
@@ -92,8 +94,8 @@ recipes:
         if: {known: joined}
       - case: to keep {keep|the first controller}'s data
         do: >-
-          Continue with the next step. If {node|the second controller}'s cluster has other members, stop them first, and
-          reset each in turn.
+          Continue with the next step (recommended). If {node|the second controller}'s cluster has other members,
+          stop them first, and reset each in turn.
         if: {unknown: joined}
       - case: to keep {node|the second controller}'s data
         do: >-
@@ -114,7 +116,7 @@ recipes:
     purpose: repair
     steps:
       - case: to keep {keep|the joining controller}'s data
-        do: Continue with the next step.
+        do: Continue with the next step (recommended).
       - case: to keep {node|the leader}'s data
         do: Reset {keep|the joining controller} instead.
         command: zlog rules show recipe-rejoin-node

@@ -56,6 +56,17 @@ func Positions(steps []Step) []Position {
 	return n.at
 }
 
+// Successors returns, for each step of a plan, the index of the one that a reader follows after it and its parts, or
+// the plan's length if there is none.
+func Successors(steps []Step) []int {
+	n := numbering{steps: steps, at: Positions(steps)}
+	successors := make([]int, len(steps))
+	for i := range steps {
+		successors[i] = n.resumeAfter(i)
+	}
+	return successors
+}
+
 // NumberSteps sets the Number and Next of each step, and gives each part the condition of its procedure, for readers of
 // the flat list. It must be called again after a step is added or removed.
 func NumberSteps(steps []Step) {

@@ -47,6 +47,12 @@ type Item struct {
 	diagnosis.Position      // of a step
 	Level              int  // how many steps it is a part of
 	IsLong             bool // a summary omits its parts
+	HeadsChoice        bool // it is no step, but introduces the alternatives that follow
+	Index, Successor   int  // in the plan, of the step and of the one to do after it and its parts
+
+	headsBranch bool   // its parts are a Branch
+	next        string // the sentence that says where to continue, if it has one
+	resumesAt   string // what a sentence calls Successor, such as "step 3"; "" at the end of the plan
 
 	root   diagnosis.Position // of the outermost step that it is a part of, or its own
 	digits int                // the width of the highest number at its level

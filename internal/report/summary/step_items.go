@@ -14,6 +14,7 @@ import (
 // of step 3 follow it as 3.1, 3.2 and so on.
 func StepItems(steps []diagnosis.Step) (items []Item) {
 	positions := diagnosis.Positions(steps)
+	successors := diagnosis.Successors(steps)
 	digits := map[string]int{} // by the step that the numbers are within
 	for _, at := range positions {
 		digits[at.Within] = len(strconv.Itoa(at.Number))
@@ -29,6 +30,8 @@ func StepItems(steps []diagnosis.Step) (items []Item) {
 
 		if at.Alternative == 1 && !at.Continues {
 			heading := Item{Text: choiceHeading(steps, positions, i), Level: st.Level, root: root}
+			heading.HeadsChoice = true
+			heading.Index = i
 			heading.digits = digits[at.Within]
 			heading.Position = diagnosis.Position{Within: at.Within, Number: at.Number}
 			items = append(items, heading)
@@ -38,7 +41,14 @@ func StepItems(steps []diagnosis.Step) (items []Item) {
 		if at.Continues {
 			item.Text = continuation(st.WithoutCase(), previous[st.Level])
 		}
+		item.Index, item.Successor = i, successors[i]
+		item.resumesAt = nameStep(positions, item.Successor)
+		if at.Alternative > 0 && item.resumesAt != "" { // the next step on the page is another alternative
+			item.Text = strings.Replace(item.Text, "with the next step", "with "+item.resumesAt, 1)
+		}
 		item.sayWhereToContinue(st.Next)
+
+		item.headsBranch = isBranch(st, partsOf(steps, i), at)
 		item.Position = at
 		item.Level = st.Level
 		item.IsLong = isLong(partsOf(steps, i), at)
@@ -52,8 +62,20 @@ func StepItems(steps []diagnosis.Step) (items []Item) {
 	return items
 }
 
+// nameStep returns what a sentence calls the step with an index, or "" if the plan ends before it.
+func nameStep(positions []diagnosis.Position, i int) string {
+	switch {
+	case i >= len(positions):
+		return ""
+	case positions[i].Continues:
+		return "the rest of step " + positions[i].Label()
+	}
+	return "step " + positions[i].Numeral()
+}
+
 // sayWhereToContinue adds a sentence to the last thing that the reader sees of a step.
 func (i *Item) sayWhereToContinue(sentence string) {
+	i.next = sentence
 	if i.Command+i.Write+i.Check == "" {
 		i.Text = join(" ", i.Text, sentence)
 	} else {
