@@ -122,6 +122,9 @@ func openActions() []action {
 			enabled:      both(onPage(viewAnswer), func(m *Model) bool { return m.answer.firstStep() >= 0 }),
 			disabledHint: "needs a finding with steps, on the Answer page",
 			run:          func(m *Model) tea.Cmd { m.answer.selectFirstStep(); return nil }},
+		{name: "step-done", key: newBinding("m", "done", "m"), footerRank: 1,
+			enabled: (*Model).isOnStep, disabledHint: "needs a step, or a line on the Log page",
+			run: func(m *Model) tea.Cmd { return m.answer.markStep(m) }},
 		{
 			name:       "all-evidence",
 			key:        newBinding("Space", "all evidence", " "),
@@ -138,7 +141,7 @@ func openActions() []action {
 				return len(m.history) > 0 || m.compare != nil || m.log.showDetails || m.log.selecting
 			},
 			disabledHint: "nothing to undo", run: (*Model).escape},
-		{name: "quit", key: newBinding("q", "back, then quit", "q"), run: (*Model).quitOrGoBack},
+		{name: "back-or-quit", key: newBinding("q", "back, then quit", "q"), run: (*Model).quitOrGoBack},
 	}
 }
 

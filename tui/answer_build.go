@@ -121,6 +121,7 @@ func (b *answerBuilder) addFinding(root *chainLink) {
 	d := root.incident.Finding
 	a := b.m.summaryOf(d)
 	plan := summary.StepList(summary.StepsTitle(d), a.Steps)
+	b.page.done = b.page.useMarksOf(plan)
 	isReported := root.finding == d // the explanation and the steps describe only the reported occurrence
 	b.addWarnings(b.m.overallSummary().Alerts)
 	if isReported {

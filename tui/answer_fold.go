@@ -1,7 +1,9 @@
 package tui
 
 import (
+	"maps"
 	"slices"
+	"strings"
 
 	tea "github.com/charmbracelet/bubbletea"
 )
@@ -16,8 +18,7 @@ func (p *answerPage) setUnfolded(m *Model, open bool) {
 	p.unfolded[key] = open
 
 	before := p.n
-	p.builtFor = answerCacheKey{}
-	p.sync(m)
+	p.rebuild(m)
 	if key == foldEffects || key == foldIncidents && open { // the row gives way to those that it stood for
 		p.cur = min(at, len(p.items)-1)
 		p.shareCursorWithPages(m)
@@ -59,9 +60,17 @@ func (p *answerPage) fold(m *Model) tea.Cmd {
 }
 
 // toggleAllEvidence unfolds every effect with all of its evidence, or returns to the first view of the incident.
+// The procedures stay as they are, and a selected step stays on its row of the screen.
 func (p *answerPage) toggleAllEvidence(m *Model) tea.Cmd {
 	p.showAllEvidence = !p.showAllEvidence
-	p.unfolded = map[string]bool{foldIncidents: p.unfolded[foldIncidents]}
+	maps.DeleteFunc(p.unfolded, func(key string, _ bool) bool {
+		return key != foldIncidents && !strings.HasPrefix(key, stepKeyPrefix)
+	})
+
+	before, _ := p.cursorLineRange()
 	p.sync(m)
+	if after, _ := p.cursorLineRange(); m.isOnStep() {
+		p.top = max(0, p.top+after-before)
+	}
 	return nil
 }

@@ -29,6 +29,9 @@ type answerPage struct {
 	builtFor        answerCacheKey       // inputs from which items was built
 	atInitialCursor bool                 // the user has not moved the cursor yet
 	scrolled        bool                 // the user scrolled, so the current item may be off screen
+
+	marks map[incidentKey]stepMarks
+	done  map[int]bool // those of the plan that is shown
 }
 
 // answerCacheKey holds the inputs that the Answer page's items depend on.
@@ -390,8 +393,7 @@ func (p *answerPage) openIncident(m *Model, u *answerItem) {
 	p.selectIncident(m, u.incident)
 	if u.inIncidentList {
 		delete(p.unfolded, foldIncidents)
-		p.builtFor = answerCacheKey{}
-		p.sync(m)
+		p.rebuild(m)
 	}
 	p.selectBestEvidence(m)
 	m.unseenKey = ""

@@ -8,13 +8,16 @@ import (
 	"zlog/internal/report/summary"
 )
 
+// stepKeyPrefix begins the item key of each step of the plan.
+const stepKeyPrefix = "step "
+
 // addPlan adds the next steps. ignorePattern is what the ignore key hides on them.
 func (b *answerBuilder) addPlan(ignorePattern string, plan []summary.Section) {
 	for _, s := range plan {
-		b.addHeading(s.Title, "s: select, ↓: next, y: copy")
+		b.addHeading(s.Title, "s: select, ↓: next, y: copy, m: done")
 		for i, step := range summary.Procedures(s.Items) {
-			u := b.stepItem(step.Item, step.Margin(1))
-			u.key = fmt.Sprint("step ", i)
+			u := b.stepItem(b.withMark(step.Item), step.Margin(1))
+			u.key = fmt.Sprint(stepKeyPrefix, i)
 			u.ignorePattern = ignorePattern
 			u.inPlan = true
 			u.procedure = step.Steps
@@ -27,6 +30,14 @@ func (b *answerBuilder) addPlan(ignorePattern string, plan []summary.Section) {
 		}
 		b.addText(b.m.styles.dim.Render, s.Note)
 	}
+}
+
+// withMark returns a step of the plan with a check mark if the user has done it.
+func (b *answerBuilder) withMark(step summary.Item) summary.Item {
+	if b.page.isDone(step) {
+		step.Text = b.m.symbols.good + " " + step.Text
+	}
+	return step
 }
 
 // addProcedure adds a step that stands for a procedure, and the steps of that if it is unfolded.
@@ -46,7 +57,7 @@ func (b *answerBuilder) addProcedure(parent answerItem) {
 	bar := indent + b.m.styles.dim.Render(b.m.symbols.verticalBar) + " "
 	inner := &answerBuilder{m: b.m, w: b.w - width(bar), inset: width(bar)}
 	for i, step := range parent.procedure {
-		u := inner.stepItem(step, step.PartMargin())
+		u := inner.stepItem(b.withMark(step), step.PartMargin())
 		u.key, u.parent = fmt.Sprint(parent.key, ".", i), parent.key
 		u.ignorePattern, u.inPlan = parent.ignorePattern, true
 		for k := range u.lines {

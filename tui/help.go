@@ -25,6 +25,7 @@ var keyHelp = []struct {
 		{"changes", "Show what changed around this time"},
 		{"all-evidence", "Show all the evidence, or less"},
 		{"steps", "Go to the steps of the repair"},
+		{"step-done", "Mark a step as done, and go to the next"},
 		{"tree-in tree-out", "Expand or collapse an effect or procedure"},
 		{"about", "Focus on a node, client or service"},
 		{"about-line", "Focus on what this line is about"},
@@ -84,7 +85,7 @@ var keyHelp = []struct {
 		{"mouse", "Use the mouse to click, or to select text"},
 		{"redraw", "Redraw the screen"},
 		{"suspend", "Suspend zlog; resume it with fg"},
-		{"quit", "Go back, or quit from the Answer page"},
+		{"back-or-quit", "Go back, or quit from the Answer page"},
 		{"quit-now", "Quit immediately"},
 	}},
 }

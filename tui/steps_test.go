@@ -59,3 +59,53 @@ func TestPlan_ProcedureOpensInPlace(t *testing.T) {
 		t.Errorf("the plan does not continue below the procedure:\n%s", s.text())
 	}
 }
+
+// screenWithChoice shows a plan whose step 1 is a choice, and whose step 2 has two parts.
+func screenWithChoice(t *testing.T) *testScreen {
+	t.Helper()
+	part := diagnosis.Step{Do: "Run it.", Outline: diagnosis.Outline{Level: 1}}
+	s := newTestScreen(t, 80, 24)
+	s.m.answer.finding.Remediation = []diagnosis.Step{
+		diagnosis.Step{Do: "Wait."}.WithCase("it is starting"), diagnosis.Step{Do: "Start it."}.WithCase(diagnosis.Otherwise),
+		{Do: "Reset it."}, part, part, {Do: "Confirm it."},
+	}
+	s.m.setResult(s.m.result)
+	s.press("s")
+	return s
+}
+
+func TestMarkStep_FollowsThePlan(t *testing.T) {
+	s := screenWithChoice(t)
+	for _, want := range []string{"1a", "2", "2.1", "2.2", "3", "3"} {
+		s.press("m", " ")
+		if got := s.m.answer.currentItem().step.Position.Label(); got != want {
+			t.Fatalf("step %s is selected, want %s:\n%s", got, want, s.text())
+		}
+	}
+
+	if s.press("m"); fmt.Sprint(s.m.answer.done) != "map[0:true 2:true 3:true 4:true]" {
+		t.Errorf("done: %v; want neither the other alternative nor the step that was marked twice", s.m.answer.done)
+	}
+}
+
+func TestMarkStep_LastsUntilThePlanChanges(t *testing.T) {
+	s := screenWithChoice(t)
+	s.press("m", "m", "2", "1")
+	if s.m.setResult(s.m.result); !strings.Contains(s.text(), "a. ✔") {
+		t.Errorf("the same plan has lost its mark:\n%s", s.text())
+	}
+
+	s.m.answer.finding.Remediation[2].Do = "Reset another."
+	if s.m.setResult(s.m.result); strings.Contains(s.text(), "a. ✔") {
+		t.Errorf("another plan has the mark:\n%s", s.text())
+	}
+}
+
+func TestPalette_QuitsFromAnyPage(t *testing.T) {
+	for _, typed := range []string{"q", "quit"} {
+		s := newTestScreen(t, 80, 24)
+		if s.press("2", ":", typed, "enter"); !s.quit {
+			t.Errorf(":%s does not quit", typed)
+		}
+	}
+}
