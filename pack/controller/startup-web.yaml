@@ -2,6 +2,23 @@
 version: 1
 
 signatures:
+  - id: management-api-listening
+    title: Controller is starting its management API
+    category: config
+    severity: info
+    when:
+      - {msg: {regex: '^starting ApiConfig to listen and serve tls on .*edge-management'}, hint: starting ApiConfig to listen}
+    capture:
+      api-port: {field: msg, regex: 'serve tls on \S*:(\d+) for server'}
+    meaning: The controller is about to serve its management API at this address.
+    causes:
+      - A controller logs this at every startup.
+    samples:
+      match:
+        - '{"level":"info","msg":"starting ApiConfig to listen and serve tls on 127.0.3.2:1280 for server all-apis with APIs: [health-checks fabric edge-management edge-client edge-oidc]"}'
+      no-match:
+        - '{"level":"info","msg":"starting ApiConfig to listen and serve tls on 0.0.0.0:443 for server public with APIs: [edge-client edge-oidc]"}'
+
   - id: controller-did-not-start
     aliases: [fabric-create-failed, edge-create-failed, fabric-exited-error]
     title: Controller failed to start

@@ -18,6 +18,7 @@ diagnoses:
         run-on: the leader
       - repair: Issue new client and server certificates for the other controller, with a new, unique ID.
         command: zlog rules show recipe-controller-certificate
+        with: {duplicate: 'yes', reset-follows: 'yes'}
         warning: Use the same root CA, or the other controllers will reject the certificates.
       - repair: Reset that controller and add it to the cluster under its new ID.
         command: zlog rules show recipe-fresh-data

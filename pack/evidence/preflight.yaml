@@ -65,7 +65,7 @@ recipes:
       - do: >-
           Issue new certificates for {node|the joining controller}, with a unique common name and a matching SPIFFE ID.
         command: zlog rules show recipe-controller-certificate
-        with: {node: '{node}'}
+        with: {node: '{node}', duplicate: 'yes'}
         warning: Use the cluster's root CA, or the members will reject the certificates.
 
   - id: preflight-new-address

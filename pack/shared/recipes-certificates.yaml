@@ -100,6 +100,7 @@ recipes:
           the date by which you must renew both certificates, with `ziti pki create server` and `client`. Keep the
           CA, SANs and SPIFFE ID.
 
+  # `duplicate` means that the controller has another's ID. With `reset-follows`, it must not start on its present data.
   - id: recipe-controller-certificate
     title: Reissue a controller's certificates
     purpose: repair
@@ -114,6 +115,8 @@ recipes:
         is `intermediate`, and both keys are named `server`. With Helm, cert-manager holds the CA.
       - If an `identity` under `web` names other files, reissue those too, from their own CA.
     steps:
+      - do: Choose a new ID that no member has. The shared ID is the fault, and only the original controller keeps it.
+        if: {known: duplicate}
       - recipe: recipe-guard-replace-certificate
         with: {node: '{node|the affected host}'}
       - case: a hostname is missing
@@ -123,7 +126,7 @@ recipes:
         if: {except-for: [package, docker, macos, windows]}
       - case: the SPIFFE ID is missing or wrong
         do: Give the release its trust domain and name. Only a `cluster.mode` other than `standalone` adds the ID.
-        command: '@set-spiffe-id {id|its ID in the member list}'
+        command: '@set-spiffe-id {id|its ID (as listed if it is a member, and otherwise any unused one)}'
         warning: peers reject another trust domain, and a member whose ID changes.
         run-on: '{node|the affected host}'
         if: {except-for: [package, docker, macos, windows]}
@@ -147,19 +150,38 @@ recipes:
         command: |-
           @pki create server --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the name of that CA}" \
             --key-file "${KEY_NAME:?the name of the server key}" --server-file "${NEW_NAME:?an unused name such as renewed}"-server \
-            --server-name {id|its ID in the member list (any name if standalone)} --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES-}" \
-            --spiffe-id controller/{id|its ID in the member list (any name if standalone)}
+            --server-name {id|its ID (as listed if it is a member, and otherwise any unused one)} --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES-}" \
+            --spiffe-id controller/{id|its ID (as listed if it is a member, and otherwise any unused one)}
         run-on: the host that holds the CA
         warning: peers reject a CA that they do not trust, and a member whose ID changes.
-        if: {only-for: [package, docker, macos, windows]}
+        if: {only-for: [package, docker, macos, windows], unknown: duplicate}
       - do: If `identity.cert` is a separate file, issue that client certificate with the same `--spiffe-id`.
         command: |-
           @pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the name of that CA}" \
             --key-file "${CLIENT_KEY_NAME:?the name of the key in identity.key}" --client-file "${NEW_NAME:?an unused name such as renewed}"-client \
-            --client-name {id|its ID in the member list (any name if standalone)} \
-            --spiffe-id controller/{id|its ID in the member list (any name if standalone)}
+            --client-name {id|its ID (as listed if it is a member, and otherwise any unused one)} \
+            --spiffe-id controller/{id|its ID (as listed if it is a member, and otherwise any unused one)}
         run-on: the host that holds the CA
-        if: {only-for: [package, docker, macos, windows]}
+        if: {only-for: [package, docker, macos, windows], unknown: duplicate}
+      - do: >-
+          Issue the server certificate with a new ID and its current SANs, listing IP SANs in `IP_ADDRESSES`. If the CA
+          has no trust domain, give `--spiffe-id` the full URI (CLI 1.2.1 or later).
+        command: |-
+          @pki create server --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the name of that CA}" \
+            --key-file "${KEY_NAME:?the name of the server key}" --server-file "${NEW_NAME:?an unused name such as renewed}"-server \
+            --server-name {id|a new ID that no member has} --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES-}" \
+            --spiffe-id controller/{id|a new ID that no member has}
+        run-on: the host that holds the CA
+        warning: peers reject a CA that they do not trust.
+        if: {only-for: [package, docker, macos, windows], known: duplicate}
+      - do: If `identity.cert` is a separate file, issue that client certificate with the same `--spiffe-id`.
+        command: |-
+          @pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the name of that CA}" \
+            --key-file "${CLIENT_KEY_NAME:?the name of the key in identity.key}" --client-file "${NEW_NAME:?an unused name such as renewed}"-client \
+            --client-name {id|a new ID that no member has} \
+            --spiffe-id controller/{id|a new ID that no member has}
+        run-on: the host that holds the CA
+        if: {only-for: [package, docker, macos, windows], known: duplicate}
       - recipe: recipe-keep-certificates
         if: {only-for: [package, docker, macos, windows]}
       - do: If the container keeps restarting, stop it, because each start would overwrite the new certificates.
@@ -189,6 +211,7 @@ recipes:
         warning: its routers and clients must fail over or wait until it is back.
         impact: stop
         member: '{node}'
+        if: {unknown: reset-follows}
       - recipe: recipe-schedule-renewal
         with: {node: '{node|the affected host}'}
         if: {only-for: [package, docker, macos, windows]}
@@ -324,13 +347,13 @@ recipes:
         if: {only-for: [package, docker, macos, windows]}
       - do: Reset the controller and add it.
         command: zlog rules show recipe-fresh-data
-        with: {node: '{node}', other: '{other}', compared: 'yes'}
+        with: {node: '{node}', other: '{other}', compared: 'yes', do: Make sure that the controller is still stopped.}
         warning: anything that exists only on this controller will be lost, so repeat its changes afterward.
         if: {known: compared}
       - case: this controller bootstrapped its own cluster
         do: Reset it and add it.
         command: zlog rules show recipe-fresh-data
-        with: {node: '{node}', other: '{other}'}
+        with: {node: '{node}', other: '{other}', do: Make sure that the controller is still stopped.}
         warning: >-
           anything that exists only on this controller will be lost, so repeat its changes afterward. Never add it with
           its own data; Raft cannot merge two histories.

@@ -42,17 +42,21 @@ recipes:
         expect: the backup's path. Do not continue without it.
         run-on: '{rest}'
         if: {known: rest}
-      - do: Log in to the management APIs of {keep|the first controller} and {node|the other controller}, and compare their data.
+      - do: >-
+          Log in to the management APIs of {keep|the first controller} and {node|the other controller}, and compare their
+          data. Behind a proxy or in a container, use the published ports.
         command: |-
-          ziti edge login {first-host,keep.address.host|the hostname of the first controller}:{first-port|the management API port of the first controller} -i {keep} &&
-          ziti edge login {second-host,node.address.host|the hostname of the second controller}:{second-port|the management API port of the second controller} -i {node} &&
+          ziti edge login {first-host,keep.address.host|the hostname of the first controller}:{first-port,keep.api-port|the management API port of the first controller} -i {keep} &&
+          ziti edge login {second-host,node.address.host|the hostname of the second controller}:{second-port,node.api-port|the management API port of the second controller} -i {node} &&
           zlog compare {keep} {node}
         expect: what only each controller has, except what it lists as not compared. Do not continue after an error.
         if: {known: node.id}
-      - do: Log in to the management APIs of {keep|the first controller} and {node|the other controller}, and compare their data.
+      - do: >-
+          Log in to the management APIs of {keep|the first controller} and {node|the other controller}, and compare their
+          data. Behind a proxy or in a container, use the published ports.
         command: |-
-          ziti edge login {first-host,keep.address.host|the hostname of the first controller}:{first-port|the management API port of the first controller} -i first &&
-          ziti edge login {second-host,node.address.host|the hostname of the second controller}:{second-port|the management API port of the second controller} -i second &&
+          ziti edge login {first-host,keep.address.host|the hostname of the first controller}:{first-port,keep.api-port|the management API port of the first controller} -i first &&
+          ziti edge login {second-host,node.address.host|the hostname of the second controller}:{second-port,node.api-port|the management API port of the second controller} -i second &&
           @compare-exports
         expect: what only each controller has, except what it lists as not compared. Do not continue after an error.
         if: {unknown: node.id}

@@ -7,6 +7,7 @@ const (
 	Address        = "address"
 	Addresses      = "addresses"
 	Anonymous      = "anonymous"
+	APIPort        = "api-port"
 	At             = "at"
 	Attempt        = "attempt"
 	AttemptNumber  = "attemptNumber"

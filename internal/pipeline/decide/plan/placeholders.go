@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/model/cluster"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules/fill"
@@ -32,6 +33,8 @@ var joinPlaceholders = fill.Table[namedController]{
 	Rows: []fill.Row[namedController]{
 		{Name: "earlier-writes", Says: "How many Raft entries it applied before it joined",
 			Value: namedController.earlierWrites},
+		{Name: "api-port", Says: "The port on which its management API last listened",
+			Value: namedController.apiPort},
 		{Name: "other-foreign", Says: "The other controllers to reset, given the rule's `sides`",
 			Value: func(c namedController) string { return eachOf(c.others()) },
 			List:  namedController.others},
@@ -76,6 +79,20 @@ func (c namedController) earlierWrites() string {
 }
 
 func (c namedController) others() []string { return otherForeign(c.Linked, c.name) }
+
+func (c namedController) apiPort() string {
+	node := c.Scope.History.Node(c.name)
+	if node == nil {
+		return ""
+	}
+
+	for _, m := range slices.Backward(node.Matches) {
+		if port := m.Capture(capture.APIPort); port != "" {
+			return port
+		}
+	}
+	return ""
+}
 
 func (c namedController) stoppedOthers() []string {
 	isRunning := func(name string) bool { return c.Scope.History.Property(name, "stopped") == "" }
