@@ -75,6 +75,7 @@ func newGivenInput(c *cobra.Command, in *inputFlags, paths []string) givenInput 
 
 	given.Arguments = strings.Join(words, " ")
 	given.Options = planOptions(c)
+	given.IsDemo = in.sample != nil
 	given.SelectsSteps = printsOnePlan(c)
 	given.After = strings.Join(append([]string{given.After}, words[sharedFlagsStart:]...), " ")
 	return given

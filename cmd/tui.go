@@ -134,7 +134,9 @@ func (e *env) runTUI(
 		opt.Accept = logs.Accept
 		opt.Reanalyze = func() (tui.Update, error) { return logs.Reanalyze(ctx) }
 	}
-	if len(paths) > 0 && !slices.Contains(paths, "-") {
+	if in.sample != nil {
+		opt.Args = paths
+	} else if len(paths) > 0 && !slices.Contains(paths, "-") {
 		opt.Open = func(path string) error {
 			addedPath = path
 			_, err := os.Stat(path)
@@ -186,6 +188,7 @@ func (e *env) loadComparison(ctx context.Context, c *cobra.Command, in inputFlag
 		return nil, err
 	}
 
+	in.sample = nil
 	a, sources, unopened, err := e.openSources(c, &in, []string{path})
 	if err != nil {
 		return nil, err

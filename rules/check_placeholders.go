@@ -105,7 +105,7 @@ func signatureTexts(sig *Signature) []string {
 
 // diagnosisTexts returns the texts of dg that may contain placeholders.
 func diagnosisTexts(dg *Diagnosis) []string {
-	texts := slices.Concat(stepTexts(dg.Remedy.Get()), dg.Labels.values(),
+	texts := slices.Concat(stepTexts(dg.Remedy.Get()), dg.Labels.values(), dg.RemedySummary,
 		[]string{dg.Summary, dg.ResolvedSummary, dg.Cause, dg.Headline, dg.ResolvedHeadline})
 	for _, c := range dg.Confirm.Get() {
 		texts = append(texts, c.Command, c.Expect)

@@ -56,7 +56,7 @@ func keepSymptoms(rows, symptoms []EvidenceLine) []EvidenceLine {
 	}
 
 	for i := range rows {
-		if i == 0 || rows[i].Weight >= lastToGo || outranks(rows[i], symptoms[0], rows) {
+		if i == 0 || rows[i].Weight >= lastToGo || outranks(rows[i], symptoms[0]) {
 			rows[i].Weight += lastToGo
 		}
 	}
@@ -75,17 +75,10 @@ func keepSymptoms(rows, symptoms []EvidenceLine) []EvidenceLine {
 	return rows
 }
 
-// outranks reports whether l, one of rows, must be quoted wherever a symptom is. An error that the rule does not name
-// displaces no labeled key line.
-func outranks(l, symptom EvidenceLine, rows []EvidenceLine) bool {
-	if symptom.Symptom {
-		return isHalfOfProof(l, rows)
+// outranks reports whether l must be quoted wherever a symptom is. No error displaces a labeled key line.
+func outranks(l, symptom EvidenceLine) bool {
+	if symptom.Symptom { // the rule has chosen both the proof and the errors
+		return l.isLabeled()
 	}
 	return l.Key && l.isLabeled()
-}
-
-// isHalfOfProof reports whether l proves its note together with another node's line, as in "two different commands".
-func isHalfOfProof(l EvidenceLine, rows []EvidenceLine) bool {
-	return l.Note != "" &&
-		slices.ContainsFunc(rows, func(o EvidenceLine) bool { return o.Note == l.Note && o.Node != l.Node })
 }

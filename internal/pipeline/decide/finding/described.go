@@ -28,6 +28,7 @@ type Advice struct {
 	Cause   *Procedure       // of the line that produced the incident
 	Settled *Procedure       // of the cause that the output of the ziti CLI confirms
 
+	Summary  string   // a sentence on what the steps of Rule do; may be empty
 	RepeatOn []string // the other nodes that need the steps of Rule
 
 	IsStandalone bool // the logs show that the controller is in no cluster

@@ -24,6 +24,7 @@ func (d *draft) continueRepair() {
 	for _, claim := range d.claimsOfIncident() {
 		if rest := d.restOfRepair(claim); len(rest) > 0 {
 			d.replace(slices.Concat(d.stepsOnCause(claim), rest))
+			d.Advice.Summary = ""
 			return
 		}
 	}

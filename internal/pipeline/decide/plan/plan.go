@@ -44,6 +44,7 @@ var edits = []edit{
 	{(*draft).warnOfRetired, complete},
 	{(*draft).guardHazards, pasted},
 	{(*draft).checkUnknownStatus, complete},
+	{(*draft).summarizeRemedy, complete},
 
 	// Write their commands and hosts. Adapting needs the roles that nameHosts replaces.
 	{(*draft).adaptToInstallations, pasted},

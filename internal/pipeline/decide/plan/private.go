@@ -78,6 +78,7 @@ type Input struct {
 	After        string // the arguments that give it to --after
 	Options      string // the flags that decide the steps, each followed by a space
 	SelectsSteps bool   // --step would find the plan that this run prints
+	IsDemo       bool   // zlog demo prints its steps, because Arguments may not have been saved
 	Transient    bool   // it is a pipe or a query, which --after cannot read
 }
 
@@ -128,6 +129,10 @@ func markOf(d *diagnosis.Diagnosis, st diagnosis.Step) string {
 
 // partsCommand returns the command that prints steps[i] with its parts, or "" if its number may not select them.
 func partsCommand(steps []diagnosis.Step, i int, in Input) string {
+	if in.IsDemo { // its logs do not grow, and show their version
+		return strings.TrimSpace("zlog demo --step " + steps[i].Number + " " + in.Options)
+	}
+
 	command := "zlog --step " + steps[i].Number + diagnosis.MarkSeparator + steps[i].Mark + " "
 	if !steps[i].Calls(diagnosis.ShowPlan) {
 		return command + in.Options + in.Arguments

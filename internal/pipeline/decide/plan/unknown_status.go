@@ -1,10 +1,8 @@
 package plan
 
 import (
-	"cmp"
 	"slices"
 
-	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 )
@@ -23,9 +21,7 @@ func (d *draft) checkUnknownStatus() {
 		return
 	}
 
-	d.Unquoted = cmp.Or(d.Unquoted, d.Summary)
-	d.Summary = textutil.AppendSentence(d.Summary, repairIsUnknown)
-	d.Aside = textutil.AppendSentence(d.Aside, repairIsUnknown)
+	d.addAside(repairIsUnknown)
 
 	// A member list cannot show whether data is wrong.
 	first := d.Remediation[0]
