@@ -140,6 +140,7 @@ func (b *answerBuilder) addFinding(root *chainLink) {
 	b.addChain(root, b.roomBeforeStep(plan))
 	b.hidesStep = len(plan) > 0 && b.roomBeforeStep(plan) < 0
 	b.addPlan(d.ID, plan)
+	b.addPlanNote(a.Steps)
 	b.addWarnings(b.m.overallSummary().Limitations)
 	if isReported {
 		b.addMembers(a.Members)
@@ -163,7 +164,7 @@ func (b *answerBuilder) addCause(in *incident, a *summary.Answer) {
 	if in.cause != nil {
 		b.addLabeled("Caused by", summary.Title(in.cause.Finding))
 	}
-	b.addText(b.m.styles.plain.Render, a.Cause)
+	b.addText(b.m.styles.plain.Render, strings.TrimSpace(a.Cause+" "+a.UTCNote(b.m.result)))
 }
 
 // addTurns adds the account of an outage, if there is one.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
 
@@ -28,7 +29,19 @@ func (b *answerBuilder) addPlan(ignorePattern string, plan []summary.Section) {
 				b.add(u)
 			}
 		}
-		b.addText(b.m.styles.dim.Render, s.Note)
+	}
+}
+
+// addPlanNote explains the commands of those steps that are not folded away.
+func (b *answerBuilder) addPlanNote(steps []diagnosis.Step) {
+	var shown []diagnosis.Step
+	for _, u := range b.page.items {
+		if u.inPlan {
+			shown = append(shown, steps[u.step.Index])
+		}
+	}
+	if len(shown) > 0 {
+		b.addText(b.m.styles.dim.Render, summary.Assumption(shown))
 	}
 }
 
@@ -150,7 +163,6 @@ func (b *answerBuilder) roomBeforeStep(plan []summary.Section) int {
 		}
 
 		s.Items = s.Items[:shown]
-		s.Note = ""
 		trial.addPlan("", []summary.Section{s})
 	}
 	return b.m.h - frame - (b.lineCount() - b.unfoldedLines) - min(trial.lineCount(), b.m.h/3)

@@ -36,7 +36,7 @@ func (t *textReport) writeLeadingIncident(a *summary.Answer) {
 		t.allEvidence(quoted)
 		t.writeOmittedCount(len(all) - len(quoted))
 	}
-	t.sections(slices.Concat(t.cite.Reasoning(withoutRareLines(d)), summary.Background(d)))
+	t.sections(slices.Concat(t.cite.Reasoning(withoutMinorDetails(d)), summary.Background(d)))
 
 	t.findingTitles("Consequences", t.collectConsequences(d, map[*diagnosis.Diagnosis]bool{d: true}))
 	t.timeline(t.eventsAround(d))
@@ -86,11 +86,15 @@ func representativeEvidence(all []diagnosis.Evidence, key []summary.EvidenceLine
 	return lines
 }
 
-// withoutRareLines returns a copy of d without the clues and new messages, which its account replaces.
-func withoutRareLines(d *diagnosis.Diagnosis) *diagnosis.Diagnosis {
+// withoutMinorDetails returns a copy of d without the clues and new messages, which its account replaces, and
+// without a lone observation, which only repeats the evidence.
+func withoutMinorDetails(d *diagnosis.Diagnosis) *diagnosis.Diagnosis {
 	short := *d
 	short.NewMessages = nil
 	short.Clues = slices.DeleteFunc(slices.Clone(d.Clues), func(e diagnosis.Evidence) bool { return !e.Key })
+	if len(d.Reasoning) == 1 && d.Reasoning[0].Kind == diagnosis.Observed {
+		short.Reasoning = nil
+	}
 	return &short
 }
 

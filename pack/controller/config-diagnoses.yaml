@@ -194,6 +194,7 @@ diagnoses:
     alternatives:
       - cause: The file is not valid YAML.
         check: the error would start with `yaml:`.
+        unless-certain: true
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     suppresses: [controller-panic, restart-loop, config-malformed, killed-without-trace]
     evidence: [no-db-section, no-datadir, config-section-missing, start-failed-config, panic-config, panic-at-start, peer-conn-refused]
@@ -371,6 +372,7 @@ diagnoses:
     alternatives:
       - cause: The bind address is not assigned to this host.
         check: the error is `cannot assign requested address`, and `ip addr` does not list the address.
+        unless-certain: true
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     suppresses: [controller-panic, restart-loop]
     evidence: [addr-in-use, addr-not-local, listener-register-failed, panic-at-start, controller-did-not-start, xweb-start-error, web-listener-absent, peer-conn-refused]

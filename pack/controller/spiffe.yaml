@@ -293,6 +293,7 @@ diagnoses:
     alternatives:
       - cause: An unrelated bug causes a panic at startup.
         check: its stack trace would not begin in config loading.
+        unless-certain: true
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     suppresses: [controller-panic, restart-loop, join-unreachable, config-malformed]
     evidence: [no-spiffe-peer, no-spiffe-self, spiffe-bad-path, spiffe-multiple-uris, trust-domain-panic, panic-config, peer-conn-refused]
