@@ -56,7 +56,7 @@ func TestSplitBranches_ShortAlternativeAndOtherwiseStay(t *testing.T) {
 
 func TestOneStep_BeginsWithWhatLeadsToIt(t *testing.T) {
 	for number, want := range map[string]string{
-		"2": "1; 2 2a 2b 2b.1 2b.2", "2b.2": "1 2b.1; 2b 2b.2", "3": "1 2a 2b; 3 3.1 3.2", "3.2": "1 2a 2b 3.1; 3 3.2",
+		"2": "1; 2 2a 2b 2b.1 2b.2", "2b.2": "1 2b.1; 2b 2b.2", "3": "1 2a or 2b; 3 3.1 3.2", "3.2": "1 2a or 2b 3.1; 3 3.2",
 	} {
 		sections := OneStep(planWithChoice("to go back", 2), number)
 		earlier := generic.Map(sections[0].Items, func(i Item) string { return i.Label })
@@ -66,5 +66,13 @@ func TestOneStep_BeginsWithWhatLeadsToIt(t *testing.T) {
 		if strings.Contains(sections[1].Note, "nsenter") {
 			t.Errorf("step %s explains the command of another step", number)
 		}
+	}
+}
+
+func TestOneStep_OmitsAnAlternativeThatSkipsIt(t *testing.T) {
+	steps := planWithChoice("to go back", 2)
+	steps[2].Replaces = diagnosis.RestOfRepair
+	if earlier := OneStep(steps, "3")[0].Items; len(earlier) != 2 {
+		t.Errorf("want only steps 1 and 2a, got %v", earlier)
 	}
 }

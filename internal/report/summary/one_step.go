@@ -24,9 +24,8 @@ func OneStep(steps []diagnosis.Step, number string) []Section {
 			item.headsBranch = false
 			item.Continues = false
 			own.add(item)
-		} else if item.leadsTo(items[first].Position) {
-			sentence, _, _ := strings.Cut(item.Text, ". ")
-			earlier.add(Item{Label: item.Position.Label(), Text: join(" ", EnsurePeriod(sentence), item.next)})
+		} else if item.leadsTo(items[first]) {
+			earlier.add(item.reminder())
 		}
 	}
 
@@ -46,15 +45,30 @@ func OneStep(steps []diagnosis.Step, number string) []Section {
 	return nonEmpty(earlier, own)
 }
 
-// leadsTo reports whether a reader passes i on the way to a later position. A procedure stands for its parts, and the
+// reminder returns the number and the first sentence of a step.
+func (i Item) reminder() Item {
+	label := i.Position.Label()
+	if i.Alternative > 1 && !i.Continues {
+		label = "or " + label
+	}
+
+	sentence, _, _ := strings.Cut(i.Text, ". ")
+	return Item{Label: label, Text: EnsurePeriod(sentence)}
+}
+
+// leadsTo reports whether a reader may do i on the way to a later step. A procedure stands for its parts, and the
 // alternatives of a choice stand for its heading.
-func (i Item) leadsTo(later diagnosis.Position) bool {
-	isWithin := func(label string) bool { return strings.HasPrefix(later.Label(), label+".") }
-	if i.HeadsChoice || i.Within != "" && !isWithin(i.Within) {
+func (i Item) leadsTo(later Item) bool {
+	label := later.Position.Label()
+	isWithin := func(step string) bool { return strings.HasPrefix(label, step+".") }
+	if i.HeadsChoice || i.Successor > later.Index {
+		return false
+	}
+	if i.Within != "" && !isWithin(i.Within) {
 		return false
 	}
 
-	rest, sharesNumber := strings.CutPrefix(later.Label(), i.Numeral())
+	rest, sharesNumber := strings.CutPrefix(label, i.Numeral())
 	isSameChoice := sharesNumber && strings.IndexAny(rest, "0123456789") != 0
 	return !isSameChoice || isWithin(i.Position.Label())
 }
