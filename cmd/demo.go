@@ -82,7 +82,7 @@ Use --save to write the logs to a directory and try other commands on them.`,
 		case err != nil || e.quiet:
 		case *repaired:
 			fmt.Fprintln(e.err, composedNote)
-		case *dir == "":
+		case *dir == "" && *step == "":
 			fmt.Fprintln(e.err, demoNote)
 		}
 		return err
