@@ -18,6 +18,7 @@ const (
 	terminalWidth      = 80
 	maxLinesPerFinding = 32
 	linesForSteps      = 7 // of those; steps that need more are not cut
+	linesForLongRepair = 4 // beyond those, if the first screen sums up the repair and quotes the act that caused it
 )
 
 func TestAnswer_EveryFixture(t *testing.T) {
@@ -35,6 +36,9 @@ func TestAnswer_EveryFixture(t *testing.T) {
 			got := terminalLines(answer) - terminalLines(table) - beyond
 			if strings.Contains(answer, "\n\nCommands assume ") { // nor do these two lines
 				got -= 2
+			}
+			if strings.Contains(zlogtest.Unwrap(answer), "The repair is to ") {
+				got -= linesForLongRepair
 			}
 			if limit := maxLinesPerFinding * max(1, len(findings)); got > limit {
 				t.Errorf("%d lines, want at most %d", got, limit)
@@ -73,6 +77,7 @@ var (
 	commandLine     = regexp.MustCompile(`(?m)^( {7}| {9,})\S.*$`)
 	stepStart       = regexp.MustCompile(`(?m)^(?: {2,3}\d+\.| {5}[a-z]\.| {8}Then,?| +\d+[a-z]?\.\d+) `)
 	choiceHeading   = regexp.MustCompile(`(?m)^ +\d+\. (Do the first that applies|Choose one):\n`)
+	namedNextStep   = regexp.MustCompile(`with\s+step\s+\d+\s+\(`)
 	blockBoundary   = regexp.MustCompile(`(?m)\n\n|^ +\d+\. |^ +(Warning|Expect): `)
 	sentenceEnd     = regexp.MustCompile(`[.:](?: |$)`)
 )
@@ -115,6 +120,7 @@ func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) 
 	}
 	normalize := func(s string) string { return strings.ToLower(strings.TrimRight(zlogtest.Unwrap(s), ".:")) }
 	plan := choiceHeading.ReplaceAllString(section[1], "")
+	plan = namedNextStep.ReplaceAllString(plan, "with the next step (")
 	for _, step := range procedure { // a "Then" inside an instruction starts no step, wherever it wraps
 		if _, then, ok := strings.Cut(step.Do, ". Then "); ok {
 			words := strings.Join(strings.Fields(regexp.QuoteMeta(strings.TrimSuffix(then, "."))), `\s+`)

@@ -203,3 +203,11 @@ func TestProcedures_InferredInstallationEqualsFlag(t *testing.T) {
 		t.Errorf("inferred:\n%s\ngiven:\n%s", inferred, given)
 	}
 }
+
+func TestProcedures_DuplicateGetsNewIDAndStaysStoppedUntilReset(t *testing.T) {
+	t.Parallel()
+	steps := zlogtest.DiagnoseFixture(t, "testdata/duplicate-id").Diagnoses[0].Remediation
+
+	beforeReset, _, _ := strings.Cut(zlogtest.StepsText(steps), "mv ctrl-ha.db")
+	zlogtest.CheckText(t, beforeReset, `--server-name \S+a new ID`, `systemctl (restart|start|enable)|its current ID`)
+}

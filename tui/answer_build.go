@@ -164,7 +164,7 @@ func (b *answerBuilder) addCause(in *incident, a *summary.Answer) {
 	if in.cause != nil {
 		b.addLabeled("Caused by", summary.Title(in.cause.Finding))
 	}
-	b.addText(b.m.styles.plain.Render, strings.TrimSpace(a.Cause+" "+a.UTCNote(b.m.result)))
+	b.addText(b.m.styles.plain.Render, a.Cause)
 }
 
 // addTurns adds the account of an outage, if there is one.

@@ -15,7 +15,7 @@ const stepKeyPrefix = "step "
 // addPlan adds the next steps. ignorePattern is what the ignore key hides on them.
 func (b *answerBuilder) addPlan(ignorePattern string, plan []summary.Section) {
 	for _, s := range plan {
-		b.addHeading(s.Title, "s: select, ↓: next, y: copy, m: done")
+		b.addHeading(s.Title, "s: select, y: copy, m: done")
 		for i, step := range summary.Procedures(s.Items) {
 			u := b.stepItem(b.withMark(step.Item), step.Margin(1))
 			u.key = fmt.Sprint(stepKeyPrefix, i)

@@ -90,15 +90,15 @@ func (p *answerPage) withEnclosingSteps() []summary.Item {
 	return steps
 }
 
-// selectStep moves the cursor to item i. It scrolls that near the top, so that all of a choice is in view.
+// selectStep moves the cursor to item i. It scrolls the previous step to the top, to show its mark and what follows.
 func (p *answerPage) selectStep(i int) {
-	const linesAbove = 4
+	previous, _ := p.cursorLineRange()
 	p.cur = i
 	p.atInitialCursor = false
 	p.scrolled = false
 
 	first, _ := p.cursorLineRange()
-	p.top = max(0, first-linesAbove)
+	p.top = max(previous, first-p.h/2)
 }
 
 // rebuild lays out the items again. The cursor stays on its item.

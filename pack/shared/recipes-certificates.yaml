@@ -150,8 +150,8 @@ recipes:
         command: |-
           @pki create server --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the name of that CA}" \
             --key-file "${KEY_NAME:?the name of the server key}" --server-file "${NEW_NAME:?an unused name such as renewed}"-server \
-            --server-name {id|its ID (as listed if it is a member, and otherwise any unused one)} --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES-}" \
-            --spiffe-id controller/{id|its ID (as listed if it is a member, and otherwise any unused one)}
+            --server-name {id|its current ID (as listed, if it is a member; any name if standalone)} --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES-}" \
+            --spiffe-id controller/{id|its current ID (as listed, if it is a member; any name if standalone)}
         run-on: the host that holds the CA
         warning: peers reject a CA that they do not trust, and a member whose ID changes.
         if: {only-for: [package, docker, macos, windows], unknown: duplicate}
@@ -159,8 +159,8 @@ recipes:
         command: |-
           @pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the name of that CA}" \
             --key-file "${CLIENT_KEY_NAME:?the name of the key in identity.key}" --client-file "${NEW_NAME:?an unused name such as renewed}"-client \
-            --client-name {id|its ID (as listed if it is a member, and otherwise any unused one)} \
-            --spiffe-id controller/{id|its ID (as listed if it is a member, and otherwise any unused one)}
+            --client-name {id|its current ID (as listed, if it is a member; any name if standalone)} \
+            --spiffe-id controller/{id|its current ID (as listed, if it is a member; any name if standalone)}
         run-on: the host that holds the CA
         if: {only-for: [package, docker, macos, windows], unknown: duplicate}
       - do: >-

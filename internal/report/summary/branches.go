@@ -35,7 +35,9 @@ func SplitBranches(items []Item) (path []Item, branches []Branch) {
 		i += len(parts)
 
 		title := "If step " + head.Position.Label() + " applies"
-		if head.Alternative > 0 {
+		if head.Continues {
+			title = "If the rest of step " + head.Position.Label() + " applies"
+		} else if head.Alternative > 0 {
 			title = "If you chose " + head.Position.Label()
 		}
 		pointer := fmt.Sprintf("See %q below.", title)

@@ -200,7 +200,7 @@ func TestAlone_Doubt(t *testing.T) {
 		{"a known error is no notice", text("notice@t1 0 | no space left"), "Export the tunneler's full log."},
 		{"a controller's failure", text("failed 0"), "Export the full log on each controller."},
 		{"a router's failure", text("failed@r1 0"), "Export the router's full log."},
-		{"its causes are listed", doubt("caused 0").Alternatives, "[{A proxy Look.}]"},
+		{"its causes are listed", doubt("caused 0").Alternatives, "[{A proxy Look. false}]"},
 		{"a retry succeeded", strings.HasSuffix(doubt("caused 0; up 1 | connected").Headline, retried), true},
 		{"at the same address", doubt("failed 0 address=a:1; up 1 | a:1").Headline, "Failure" + retried},
 		{"it then needs no longer log", text("caused 0; up 1 | connected"), ""},
