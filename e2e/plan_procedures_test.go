@@ -21,6 +21,9 @@ var (
 	afterUpgrade    = regexp.MustCompile(`rules show recipe-[^|&;:]*?--ziti-version\s+(<|"\$\{)`)
 	htmlTag         = regexp.MustCompile(`<[^>]*>`)
 
+	planWithBranches = regexp.MustCompile(`(?m)^Next steps.*\n((?: .*\n|\n)*)`)
+	branchPointer    = regexp.MustCompile(`"If\s[^"]*"\s+below`)
+
 	textMargin     = regexp.MustCompile(`(?m)^ +(\d+\.|[a-z]\.|\d+[a-z]?(?:\.\d+[a-z]?)+) +(\S+ ?\S*)`)
 	markdownMargin = regexp.MustCompile(`(?m)^(?:(\d+\.)| +- \*\*([\da-z.]+)\*\*) (\S+ ?\S*)`)
 )
@@ -97,6 +100,16 @@ func isHedged(d diagnosis.Diagnosis) bool {
 	}) || d.Confidence == diagnosis.Possible
 }
 
+// insertBelowItsStep adds a label after the earlier parts of its step, even if it is in a branch that follows the plan.
+func insertBelowItsStep(labels []string, label string) []string {
+	step := label[:strings.LastIndex(label, ".")+1]
+	at := len(labels)
+	for at > 0 && !strings.HasPrefix(labels[at-1]+".", step) {
+		at--
+	}
+	return slices.Insert(labels, at, label)
+}
+
 // checkNumbers requires the numbers of a plan in the full views, and those outside long procedures in the brief one.
 func checkNumbers(t *testing.T, plan []diagnosis.Step, brief, verbose, markdown string) {
 	t.Helper()
@@ -106,13 +119,17 @@ func checkNumbers(t *testing.T, plan []diagnosis.Step, brief, verbose, markdown 
 			want = append(want, st.Number)
 		}
 	}
-	section := stepsSection.FindStringSubmatch(verbose)
+	section := planWithBranches.FindStringSubmatch(branchPointer.ReplaceAllString(verbose, ""))
 	if len(want) == 0 || section == nil {
 		return
 	}
 
-	if got := stepLabels(textMargin.FindAllStringSubmatch(section[1], -1)); !slices.Equal(got, want) {
-		t.Errorf("--verbose has the steps %v, and the JSON %v", got, want)
+	var printed []string
+	for _, label := range stepLabels(textMargin.FindAllStringSubmatch(section[1], -1)) {
+		printed = insertBelowItsStep(printed, label)
+	}
+	if !slices.Equal(printed, want) {
+		t.Errorf("--verbose has the steps %v, and the JSON %v", printed, want)
 	}
 
 	_, list, _ := strings.Cut(markdown, "**Next steps")

@@ -337,7 +337,8 @@ func exportActions() []action {
 		},
 		{name: "open-more", key: newBinding("o", "open more logs", "o"),
 			enabled:      func(m *Model) bool { return m.opt.Open != nil },
-			disabledHint: "not with piped input or the demo", run: func(m *Model) tea.Cmd { return m.openPrompt(promptOpen) }},
+			disabledHint: "not with piped input or the demo",
+			run:          func(m *Model) tea.Cmd { return m.openPrompt(promptOpen) }},
 	}
 }
 

@@ -71,6 +71,7 @@ func screenWithChoice(t *testing.T) *testScreen {
 	}
 	s.m.setResult(s.m.result)
 	s.press("s")
+	_ = s.text() // drawing gives the page its height
 	return s
 }
 
