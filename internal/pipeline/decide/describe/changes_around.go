@@ -51,6 +51,16 @@ func changesAround(c *finding.Linked, d *diagnosis.Diagnosis) []diagnosis.Turn {
 	return all
 }
 
+// relevantChanges returns the changes before the incident of c. Raft does not depend on the data model, so of the
+// changes that are not known to be related, only a start can bear on the cluster.
+func relevantChanges(c *finding.Linked) []finding.Change {
+	if !c.IsClusterRule() && c.Incident.Lead().Layer != diagnosis.RaftLayer {
+		return c.Incident.Changes
+	}
+	return slices.DeleteFunc(slices.Clone(c.Incident.Changes),
+		func(change finding.Change) bool { return !change.Related && !isStart(c.Scope, change.Line) })
+}
+
 // startsAround returns the last start of a node at the onset of the incident of c, and its last start at the recovery.
 func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 	inc := c.Incident
@@ -102,17 +112,24 @@ func isAboutStart(c *finding.Linked, node string, start time.Time) bool {
 	return isAtStart(c.Incident.From.Time) || isAtStart(c.Incident.Lead().Lines[0].At)
 }
 
-// isPlainStart reports whether line is the start of a process with the version that it had before.
-func isPlainStart(s *finding.Scope, line *event.Match) bool {
+// isStart reports whether line is the start of a process.
+func isStart(s *finding.Scope, line *event.Match) bool {
 	node := s.History.Node(line.Node)
 	if node == nil {
 		return false
 	}
 	l := node.LifetimeAt(line.At)
-	if l == nil || l.StartLine() == nil || line.At.Sub(l.From) > event.Simultaneous {
+	return l != nil && l.StartLine() != nil && line.At.Sub(l.From) <= event.Simultaneous
+}
+
+// isPlainStart reports whether line is the start of a process with the version that it had before.
+func isPlainStart(s *finding.Scope, line *event.Match) bool {
+	if !isStart(s, line) {
 		return false
 	}
 
+	node := s.History.Node(line.Node)
+	l := node.LifetimeAt(line.At)
 	former := node.VersionAt(l.From.Add(-1))
 	return former == "" || former == node.VersionAt(line.At)
 }
