@@ -327,6 +327,9 @@ func (r *Redactor) aliasForIP(a netip.Addr, text string, knownOnly bool) string 
 	if r.isAllowed(text) || !a.Is4() && r.allowedValues[a.Unmap().String()] { // IPv4 has only one spelling
 		return ""
 	}
+	if r.isKeptResolver(text) {
+		return ""
+	}
 
 	alias := ""
 	if !knownOnly && !r.isOwnMatch(text) {

@@ -176,6 +176,9 @@ func subnetOf(a netip.Addr) netip.Prefix {
 // isAlias reports whether s has the form of an alias. Aliases are never replaced, which makes redaction idempotent.
 func (r *Redactor) isAlias(s string) bool {
 	s = strings.TrimPrefix(s, "*")
+	if r.keepsPlatformNames && strings.HasPrefix(s, string(Host)+"-") {
+		s = strings.TrimSuffix(s, clusterSuffix)
+	}
 
 	dash := len(s)
 	for dash > 0 && isDigit(s[dash-1]) {

@@ -42,6 +42,9 @@ func (r *Redactor) redactDomains(s string, knownOnly bool) string {
 		if knownOnly {
 			if v := r.aliases.find(name); v != nil && !r.isAllowedHost(name) {
 				out = v.alias
+				if out != "" {
+					out += r.keptSuffix(v)
+				}
 			}
 		} else {
 			out = r.redactHost(name)

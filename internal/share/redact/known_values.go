@@ -151,7 +151,7 @@ func (r *Redactor) redactIndexed(index *valueIndex, s string) string {
 				continue
 			}
 
-			alias := r.aliases.aliasFor(entry.class, entry.text)
+			alias := r.aliases.aliasFor(entry.class, entry.text) + r.keptSuffix(entry)
 			if entry.class == Path && s[i] == '/' { // still an absolute path
 				alias = "/" + alias
 			}

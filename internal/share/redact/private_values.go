@@ -24,7 +24,7 @@ func (r *Redactor) appendPrivate(dst []byte, c Class, v string, depth int) []byt
 	if known := r.aliases.find(v); known != nil && known.class.minMode() <= r.mode {
 		r.countReplacement(known.class)
 		r.indexForFreeTextSearch(known)
-		return append(dst, r.aliases.useAlias(known)...)
+		return append(append(dst, r.aliases.useAlias(known)...), r.keptSuffix(known)...)
 	}
 	if r.isAlias(strings.TrimSuffix(v, ".")) {
 		return append(dst, v...)

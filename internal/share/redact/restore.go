@@ -50,6 +50,9 @@ func Restore(text string, entries []Entry) Restoration {
 		if strings.HasSuffix(text[:from], "/") { // an absolute path became /path-1
 			entry.Value = strings.TrimPrefix(entry.Value, "/")
 		}
+		if strings.HasSuffix(entry.Value, clusterSuffix) && strings.HasPrefix(text[to:], clusterSuffix) {
+			to += len(clusterSuffix)
+		}
 		if found {
 			sp.replace(from, to, entry.Value)
 		}
