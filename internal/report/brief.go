@@ -31,7 +31,6 @@ type Brief struct {
 	Unexplained []diagnosis.Unknown // warnings, errors and plain text that no rule matches
 	Changes     []diagnosis.Unknown // routine messages that first appeared shortly before the incident
 	Recognized  []diagnosis.Unknown // warnings and errors that a rule matches
-	Restarts    []diagnosis.Moment  // the last exits and starts of each node
 	Entities    []diagnosis.Entity  // those involved in a problem
 	Working     []string            // the services whose dials succeeded throughout the leading incident
 
@@ -57,16 +56,19 @@ func (b *Brief) Write(w io.Writer, size int) error {
 	records := &briefRecordFormatter{cite: summary.NewCiter(r), contexts: b.Contexts, quoted: map[string]bool{}}
 	clues := records.clues(a.Finding)
 	findings, minor := records.findings(r, a)
+	changes, _, states := observedLists(r, records.cite, nil) // its own lists continue the ranking of the messages
 
 	sections := []*briefSection{
 		{heading: summary.TurnsTitle, percent: 10, items: briefCourse(r, a, records.cite)},
 		{heading: "What kept working", percent: 3, items: briefWorking(a.Finding, b.Working)},
 		briefSteps(a),
 		{heading: "Clues", fenced: true, percent: 6, items: clues},
-		{heading: "Findings", percent: 28, items: findings},
-		{heading: "Consequences and other events", percent: 5, items: minor},
+		{heading: "Findings", percent: 22, items: findings},
+		changes.section(8),
+		states.section(3),
+		{heading: "Consequences and other events", percent: 3, items: minor},
 		{heading: "Involved", percent: 4, items: briefEntities(b.Entities)},
-		{heading: "Nodes with logs", percent: 6, items: briefNodes(r, b.Restarts, records.cite.Clock)},
+		{heading: "Nodes with logs", percent: 3, items: briefNodes(r)},
 		{heading: "Messages that zlog cannot explain", fenced: true, percent: 10, total: b.UnexplainedTypes,
 			items: records.formatUnknownGroups(b.Unexplained, briefContexts)},
 		{heading: "Other warnings and errors, most notable first", fenced: true, percent: 6,
@@ -103,20 +105,22 @@ func briefHeader(r *diagnosis.Result, a *summary.Answer) string {
 		redaction)
 }
 
-// briefNodes describes each node, with its last exits and starts. Nodes of which only the kind is known share a line.
-func briefNodes(r *diagnosis.Result, restarts []diagnosis.Moment, clock summary.Clock) []string {
-	events := map[string][]string{}
-	for _, m := range restarts {
-		events[sanitize(m.Node)] = append(events[sanitize(m.Node)], m.What+" "+clock.At(m.Time))
+// briefNodes describes each node. Nodes of which only the kind is known share a line.
+func briefNodes(r *diagnosis.Result) []string {
+	addresses := map[string][]string{}
+	for _, a := range cmp.Or(r.Observations, &diagnosis.Observations{}).Addresses {
+		for _, node := range a.Nodes {
+			addresses[node] = append(addresses[node], "at "+a.Alias)
+		}
 	}
 
 	var nodes []string
 	others := map[string][]string{} // by kind
 	for _, n := range r.Nodes {
-		facts := []string{n.Version, n.DescribeState()}
+		facts := append([]string{n.Version, n.DescribeState()}, addresses[n.Name]...)
 		facts = slices.DeleteFunc(facts, func(s string) bool { return s == "" || s == "unknown" })
 		kind := cmp.Or(strings.TrimPrefix(string(n.Kind), "unknown"), "node")
-		if len(facts)+len(events[n.Name]) == 0 {
+		if len(facts) == 0 {
 			others[kind] = append(others[kind], n.Name)
 			continue
 		}
@@ -124,11 +128,7 @@ func briefNodes(r *diagnosis.Result, restarts []diagnosis.Moment, clock summary.
 		if n.Starts > 2 {
 			facts = append(facts, textutil.Count(n.Starts, "start", "starts"))
 		}
-		text := n.Name + ": " + strings.Join(append([]string{kind}, facts...), ", ")
-		if len(events[n.Name]) > 0 {
-			text += "; " + strings.Join(events[n.Name], ", ")
-		}
-		nodes = append(nodes, text)
+		nodes = append(nodes, n.Name+": "+strings.Join(append([]string{kind}, facts...), ", "))
 	}
 
 	for _, kind := range textutil.SortedKeys(others) {
@@ -280,7 +280,9 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 				m.writeCodeBlock(lines.String(), "", "text")
 			}
 
-			m.writeSections(f.cite.Reasoning(&diagnosis.Diagnosis{Changes: d.Changes}))
+			if i > 0 { // those of the first are among the observations
+				m.writeSections(f.cite.Reasoning(&diagnosis.Diagnosis{Changes: d.Changes}))
+			}
 		} else {
 			m.writeParagraphs(failingDial(r, d).String())
 		}

@@ -95,6 +95,8 @@ type htmlPage struct {
 	Rows               []pageRow
 	RowsImpact         string // whom the logs cannot show to be affected by any of them
 	KeyEvidence        []pageKeyEvidence
+	Observed           []observedList
+	AddressOwners      string
 	Timelines          []pageTimeline
 	Findings, Others   []pageDiagnosis
 	UnknownErrors      []summary.Quote
@@ -168,6 +170,7 @@ func HTML(w io.Writer, p Page) error {
 	page.addRows(r, a)
 	page.addDiagnoses(p, r, a, cite)
 	page.addKeyEvidence(a, cite)
+	page.addObservations(r, a, cite)
 	page.Timelines = pageTimelines(r, a, cite)
 	page.addAppendices(r, cite)
 

@@ -13,72 +13,15 @@ import (
 	"zlog/internal/report/summary"
 )
 
-const (
-	issueBytes    = 4_000
-	maxIssueProse = 700 // bytes of one paragraph
-	issueWidth    = 90  // of a quote; a code block does not wrap, and the error is at the end
-)
+const issueWidth = 90 // of a quote; a code block does not wrap, and the error is at the end
 
-// Issue writes a short post for an issue or a forum: the incident, its evidence and impact, the versions and what
-// changed. It ends with a note about the attached bundle, which has the given name, size and manifest.
+// Issue writes a short post for an issue or a forum: the summary that opens a report, and a note about the attached
+// bundle, which has the given name, size and manifest.
 func Issue(w io.Writer, p Page, name string, size int64, manifest *diagnosis.Manifest) error {
 	r := sanitizeResult(p.Result)
-	a := summary.ForResult(r)
 	m := &markdownBuilder{cite: summary.NewCiter(r)}
-	evidence := issueEvidence(r, a)
-	if a.CountsIncidents() {
-		lead := a.About(r, a.Finding)
-		a.Headline, a.Subtitle = lead.Headline, lead.Subtitle
-	}
-
-	m.writeHeadline(r, a)
-	m.writeParagraphs(a.Shorten(cmp.Or(a.Cause, a.Explanation), maxIssueProse))
-	if evidence != "" {
-		m.writeCodeBlock(evidence, "", "text")
-	}
-
-	var changes, unrecognized, others []string
-	if d := a.Finding; d != nil {
-		if impact := cmp.Or(a.Impact, summary.ImpactStatement(d), listImpact(d)); impact != "" {
-			m.printf("**Impact:** %s\n\n", escapeProse(summary.ElideMiddleBytes(impact, maxIssueProse)))
-		}
-		m.writeParagraphs(failingDial(r, d).String())
-		m.writeTurns(a.TurnsBelowHeadline())
-		m.writeMembers(a.Members)
-		for _, e := range d.Changes {
-			changes = append(changes, m.cite.DescribeChange(&e))
-		}
-		if len(changes) == 0 {
-			changes = []string{"zlog linked no restart or configuration change to this incident."}
-		}
-	}
-
-	for _, u := range a.Unrecognized {
-		unrecognized = append(unrecognized, issueQuote(m.cite.QuoteUnknown(&u), ""))
-	}
-	for _, row := range a.Rows {
-		if row.Finding != a.Finding {
-			others = append(others, row.When+": "+row.Title)
-		}
-	}
-
-	sections := []*briefSection{
-		{heading: "Unrecognized messages", fenced: true, percent: 50, items: unrecognized},
-		{heading: "Versions", percent: 15, items: bullets(versionGroups(r.Nodes))},
-		{heading: "What changed", percent: 15, items: bullets(changes)},
-		{heading: "Other incidents", percent: 10, items: bullets(others)},
-		{heading: "Limits", percent: 10, items: bullets(a.Limitations)},
-	}
-	footer := attachmentNote(name, size, manifest) + "\n" + provenanceLine(r) + "\n"
-	if r.Redaction != nil && slices.Contains([]string{"standard", "strict"}, r.Redaction.Mode) {
-		footer += "\nNames of the form service-N or identity-N are aliases. Please use them unchanged in replies.\n"
-	}
-
-	fitSections(sections, max(issueBytes-m.b.Len()-len(footer), issueBytes/4))
-	for _, s := range sections {
-		m.printf("%s", s.render())
-	}
-	_, err := io.WriteString(w, m.b.String()+footer)
+	m.writeOpening(r)
+	_, err := io.WriteString(w, m.b.String()+attachmentNote(name, size, manifest))
 	return err
 }
 
@@ -114,14 +57,13 @@ func versionGroups(nodes []diagnosis.Node) []string {
 }
 
 // issueEvidence quotes the lines that the sender saw in the terminal, starting with the one that decides the finding.
-func issueEvidence(r *diagnosis.Result, a *summary.Answer) string {
+func issueEvidence(r *diagnosis.Result, a *summary.Answer) (quotes []summary.Quote) {
 	terminal := newTextReport(r, TextOptions{})
 	terminal.writeDefaultOutput(a)
-	var b strings.Builder
 	for _, l := range a.DecidingFirst(terminal.quoted) {
-		b.WriteString(issueQuote(terminal.cite.Quote(l), a.QuoteContext()))
+		quotes = append(quotes, terminal.cite.Quote(l))
 	}
-	return b.String()
+	return quotes
 }
 
 func issueQuote(q summary.Quote, context string) string {

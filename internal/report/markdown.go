@@ -36,8 +36,14 @@ func Markdown(w io.Writer, p Page) error {
 func buildMarkdown(r *diagnosis.Result) *markdownBuilder {
 	a := summary.ForResult(r)
 	m := &markdownBuilder{cite: summary.NewCiter(r)}
-	m.writeSummary(r, a)
+	m.writeOpening(r)
 	m.endSection("the summary")
+	m.writePlan(r, a)
+
+	m.printf("<details><summary>Full report</summary>\n\n")
+	m.foldedFrom = m.b.Len()
+	m.writeAnswer(a)
+	m.endSection("the full answer")
 
 	all := summary.AllDiagnoses(r)
 	if i := slices.Index(all, a.Finding); i > 0 { // its details continue the summary
@@ -52,7 +58,9 @@ func buildMarkdown(r *diagnosis.Result) *markdownBuilder {
 		if d.Role == diagnosis.Consequence && d != a.Finding { // the steps of its cause apply
 			m.writeEvidence(d, mdMaxSymptoms)
 		} else {
-			m.writeSections(about.Plan())
+			if d != a.Finding {
+				m.writeSections(about.Plan())
+			}
 			m.writeSections(summary.Causes(d), summary.Background(d))
 			if reasoning := m.cite.Reasoning(d); len(reasoning) > 0 {
 				m.writeCollapsed("How zlog reached this answer", func() { m.writeSections(reasoning) })
@@ -64,6 +72,7 @@ func buildMarkdown(r *diagnosis.Result) *markdownBuilder {
 
 	m.writeParagraphs(summary.TruncationNote(len(all), mdMaxDiagnoses, "findings"))
 	m.writeAppendices(r, a.Finding)
+	m.printf("</details>\n")
 	return m
 }
 
@@ -85,7 +94,8 @@ type markdownBuilder struct {
 	cite     *summary.Citer
 	sections []mdSection
 
-	lastNote string // of a section; it is not repeated
+	foldedFrom int    // where the fold begins that lasts to the end of the report
+	lastNote   string // of a section; it is not repeated
 }
 
 // mdSection marks a point at which the report may be cut.
@@ -121,7 +131,11 @@ func (m *markdownBuilder) renderWithinLimit() string {
 		missing = append(missing[:5], fmt.Sprintf("%d more", n-5))
 	}
 
-	return out[:at] + "\nThis report was shortened to fit into a comment. Omitted: " + textutil.And(missing) +
+	out = out[:at]
+	if at >= m.foldedFrom {
+		out += "</details>\n"
+	}
+	return out + "\nThis report was shortened to fit into a comment. Omitted: " + textutil.And(missing) +
 		". The HTML and JSON reports are complete.\n"
 }
 
@@ -166,10 +180,39 @@ func (m *markdownBuilder) writeHeadline(r *diagnosis.Result, a *summary.Answer) 
 	m.writeParagraphs(slices.Concat(a.Alerts, a.Suppressed)...)
 }
 
-// writeSummary writes the headline, the cause and the main evidence.
-func (m *markdownBuilder) writeSummary(r *diagnosis.Result, a *summary.Answer) {
-	m.writeHeadline(r, a)
+// writePlan lists the top-level steps, and folds the plan with its procedures and commands below them.
+func (m *markdownBuilder) writePlan(r *diagnosis.Result, a *summary.Answer) {
+	plan := summary.StepList("Next steps", a.Steps)
+	if a.Finding != nil {
+		plan = summary.ForFinding(r, a.Finding).Plan()
+	}
+	if len(plan) == 0 {
+		return
+	}
 
+	if steps := plan[0]; steps.Kind == summary.KindSteps {
+		m.printf("### %s\n", steps.Title)
+		for _, step := range summary.Procedures(steps.Items) {
+			marker, _ := stepMarker(step.Item)
+			m.printf("%s%s", marker, escapeProse(step.Text))
+			if step.Warning != "" {
+				m.printf(" **Warning:** %s", escapeProse(step.Warning))
+			}
+			m.printf("\n")
+		}
+		m.printf("\n")
+	}
+	m.writeCollapsed("Commands and procedures (read these before you act)", func() {
+		m.writeParagraphs(summary.AliasNote(r))
+		m.writeSections(plan)
+	})
+}
+
+// writeAnswer writes in full what the opening shortens: the incidents, the cause, the main evidence and the notes.
+func (m *markdownBuilder) writeAnswer(a *summary.Answer) {
+	if a.CountsIncidents() {
+		m.printf("### %s\n\n", escapeMarkdown(a.Headline))
+	}
 	for _, row := range a.Rows {
 		m.printf("- %s %s: %s\n", statusEmoji[row.Status], escapeMarkdown(row.When), escapeMarkdown(row.Title))
 	}
@@ -180,16 +223,11 @@ func (m *markdownBuilder) writeSummary(r *diagnosis.Result, a *summary.Answer) {
 	if a.CountsIncidents() {
 		m.printf("### %s\n\n", escapeMarkdown(summary.Title(a.Finding)))
 	}
-	m.writeParagraphs(a.Explanation, failingDial(r, a.Finding).String())
-	m.writeTurns(a.TurnsBelowHeadline())
-	m.writeMembers(a.Members)
-	m.writeKeyEvidence(a)
-	m.writeParagraphs(slices.Concat(a.Notes, a.Details, a.Limitations)...)
-	m.printf("%s\n\n", provenanceLine(r))
-	m.writeParagraphs(summary.AliasNote(r))
-	if a.Finding == nil {
-		m.writeSections(summary.StepList("Next steps", a.Steps))
+	if len(a.Explanation) > maxOpeningProse {
+		m.writeParagraphs(a.Explanation)
 	}
+	m.writeKeyEvidence(a)
+	m.writeParagraphs(slices.Concat(a.Notes, a.Details, a.Limitations[min(len(a.Limitations), maxOpeningItems):])...)
 }
 
 // writeKeyEvidence writes the main evidence and the unrecognized errors as a table.

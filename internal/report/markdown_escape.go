@@ -14,9 +14,9 @@ func formatLink(ref string) string {
 	return escapeMarkdown(ref)
 }
 
-// writeCodeBlock writes a code block whose fences are longer than any run of backticks in text.
-func (m *markdownBuilder) writeCodeBlock(text, indent, lang string) {
-	longest, run := 2, 0
+// fence returns at least n backticks, and more than any run of them in text.
+func fence(text string, n int) string {
+	longest, run := n-1, 0
 	for _, c := range text {
 		if c == '`' {
 			run++
@@ -25,8 +25,25 @@ func (m *markdownBuilder) writeCodeBlock(text, indent, lang string) {
 			run = 0
 		}
 	}
+	return strings.Repeat("`", longest+1)
+}
 
-	mark := strings.Repeat("`", longest+1)
+// codeSpan returns text as inline code, which wraps, unlike a block.
+func codeSpan(text string) string {
+	text = strings.Join(strings.Fields(text), " ")
+	if text == "" {
+		return ""
+	}
+	mark := fence(text, 1)
+	if len(mark) > 1 {
+		text = " " + text + " "
+	}
+	return mark + text + mark
+}
+
+// writeCodeBlock writes a code block that text cannot end.
+func (m *markdownBuilder) writeCodeBlock(text, indent, lang string) {
+	mark := fence(text, 3)
 	m.printf("%s%s%s\n", indent, mark, lang)
 	for line := range strings.SplitSeq(strings.TrimRight(text, "\n"), "\n") {
 		m.printf("%s%s\n", indent, line)

@@ -204,7 +204,7 @@ func TestMarkdown_LargeNetworkFitsWithoutCuts(t *testing.T) {
 		t.Errorf("the report has %d bytes:\n%s", len(out), out)
 	}
 	var post bytes.Buffer
-	if err := Issue(&post, Page{Result: r}, "t.zip", 1, &diagnosis.Manifest{}); err != nil || post.Len() > issueBytes {
+	if err := Issue(&post, Page{Result: r}, "t.zip", 1, &diagnosis.Manifest{}); err != nil || post.Len() > 4_000 {
 		t.Errorf("the post has %d bytes: %v", post.Len(), err)
 	}
 }

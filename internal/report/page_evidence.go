@@ -42,6 +42,19 @@ func (h *htmlPage) addKeyEvidence(a *summary.Answer, cite *summary.Citer) {
 	h.UnknownErrors = unknown[:min(len(unknown), maxPageUnrecognized)]
 }
 
+// addObservations fills in the header's observations. It follows addKeyEvidence.
+func (h *htmlPage) addObservations(r *diagnosis.Result, a *summary.Answer, cite *summary.Citer) {
+	quoted := append(cite.KeyEvidence(a), h.UnknownErrors...)
+	changes, messages, states := observedLists(r, cite, quoted)
+	h.Observed = []observedList{changes, messages, states}
+
+	texts := slices.Concat(changes.markdown(), messages.markdown(), []string{a.Headline, a.Explanation})
+	for _, q := range quoted {
+		texts = append(texts, q.String())
+	}
+	h.AddressOwners = addressOwners(r, strings.Join(texts, " "))
+}
+
 // shortQuote returns the message of a line, with only those fields whose values appear in context.
 func shortQuote(q *summary.Quote, context string) string {
 	quote := strings.ReplaceAll(q.Message.WithFieldsMentionedIn(context), "\n", " ")

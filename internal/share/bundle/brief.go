@@ -30,26 +30,29 @@ var sectionLimits = [numSections]int{unexplained: 60, changes: 12, recognized: 6
 func Brief(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redactor) (*report.Brief, error) {
 	progress.Start(ctx, "ranking messages", 0)
 	ranker := newRanking(o, findUnknownFiles(ctx, in, o))
-	brief := &report.Brief{}
-	sections := ranker.rank(brief)
+	brief := &report.Brief{
+		UnexplainedTypes: len(ranker.groups[unexplained]), RecognizedTypes: len(ranker.groups[recognized]),
+	}
+	var sections [numSections][]diagnosis.Unknown
+	for i, groups := range ranker.groups {
+		for _, g := range groups[:min(len(groups), sectionLimits[i])] {
+			sections[i] = append(sections[i], g.Unknown)
+		}
+	}
 	sections[changes] = ranker.newMessages()
 
 	// The groups are redacted as unrecognized messages of the result, which also collects their context.
 	res := *o.Result
 	unrecognized := ranker.unknown.sharedMessages(res.Unrecognized)
 	res.Unrecognized = slices.Concat(unrecognized, slices.Concat(sections[:]...))
-	res.Events = slices.Concat(res.Events, stopsAndStarts(o))
 	extended := *o
 	extended.Result = &res
-	shared, err := newReport(in, &extended, r, CitedLines, ranker.unknown).redact(ctx)
+	shared, err := newReport(in, &extended, r, CitedLines, ranker).redact(ctx)
 	if err != nil {
 		return nil, err
 	}
 
 	brief.Page = shared.Page
-	numEvents := len(o.Result.Events)
-	brief.Restarts = brief.Result.Events[numEvents:]
-	brief.Result.Events = brief.Result.Events[:numEvents]
 	all := brief.Result.Unrecognized
 	take := func(n int) (head []diagnosis.Unknown) {
 		head, all = all[:n:n], all[n:]

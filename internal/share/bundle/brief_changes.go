@@ -7,20 +7,20 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/survey"
-	"zlog/internal/model/process"
-	"zlog/internal/pipeline/analysis"
 )
 
 // changeWindow is how long before an incident a new message counts as a change.
 const changeWindow = 30 * time.Minute
 
 // newMessages returns the types of message below warning level that were first logged shortly before the incident,
-// the latest first.
+// the latest first. At a startup every message is new, so those are left out.
 func (s *ranking) newMessages() (lines []diagnosis.Unknown) {
 	for _, a := range slices.Backward(s.firstAppearances(false)) {
 		m := a.Line
 		isNear := s.incident.Sub(m.At) < changeWindow && m.At.Sub(s.incident) <= time.Second
-		if isNear && m.Level < event.LevelWarning && len(lines) < sectionLimits[changes] {
+		node := s.outcome.History.NodeOf(m.Source, m.Stream)
+		isNews := isNear && !s.followsStart(node, m.At, event.Nearby)
+		if isNews && m.Level < event.LevelWarning && len(lines) < sectionLimits[changes] {
 			lines = append(lines, s.lineOf(m))
 		}
 	}
@@ -49,7 +49,7 @@ func (s *ranking) firstAppearances(ofText bool) (all []*survey.Appearance) {
 			return true
 		}
 		seen[a.Type] = true
-		return s.unknown.omitsLine(a.Line.Source, a.Line.Line)
+		return !s.mayQuote(a.Line.Source, a.Line.Line)
 	})
 }
 
@@ -68,33 +68,4 @@ func (s *ranking) lineInFile(source string, line int) int {
 		return src.ReversedLines + 1 - line
 	}
 	return line
-}
-
-var exitWords = map[process.ExitKind]string{
-	process.ExitClean: "stopped", process.ExitPanic: "panicked", process.ExitAborted: "aborted",
-	process.ExitCrashed:  "crashed",
-	process.ExitSnapshot: "exited to load a snapshot", process.ExitSilent: "exited without a shutdown, after",
-}
-
-// stopsAndStarts returns the last few exits and starts of each node.
-func stopsAndStarts(o *analysis.Outcome) (all []diagnosis.Moment) {
-	const maxPerNode = 4
-	for _, n := range o.History.Nodes {
-		var own []diagnosis.Moment
-		add := func(what string, at time.Time) {
-			own = append(own, diagnosis.Moment{Node: n.Name, What: what, Time: diagnosis.Time{Time: at}})
-		}
-		for _, l := range n.Lifetimes {
-			if l.FirstLine != nil || l.Start != nil {
-				add("started", l.From)
-			}
-			if words := exitWords[l.Exit]; words != "" && l.End != nil {
-				add(words, l.End.At)
-			} else if words != "" {
-				add(words, l.To)
-			}
-		}
-		all = append(all, own[max(0, len(own)-maxPerNode):]...)
-	}
-	return all
 }

@@ -29,7 +29,23 @@ func evidence(r *diagnosis.Result) iter.Seq[*diagnosis.Evidence] {
 	}
 }
 
-// citedLines returns the sorted line numbers of r's evidence and unrecognized messages, by log name.
+func quotedObservations(r *diagnosis.Result) []*diagnosis.Observation {
+	return slices.DeleteFunc(r.Observations.Cited(), func(o *diagnosis.Observation) bool { return o.Text == "" })
+}
+
+// everyCitedLine returns the lines to which any part of the report refers.
+func (r *Report) everyCitedLine() lineSet {
+	lines := lineSet{}
+	r.original.VisitCitations(func(source *string, line *int) {
+		if *line > 0 {
+			lines.add(*source, *line, *line)
+		}
+	})
+	return lines
+}
+
+// citedLines returns the sorted line numbers of r's evidence, unrecognized messages and quoted observations,
+// by log name.
 func citedLines(r *diagnosis.Result) map[string][]int {
 	lines := map[string][]int{}
 	for e := range evidence(r) {
@@ -37,6 +53,9 @@ func citedLines(r *diagnosis.Result) map[string][]int {
 	}
 	for _, u := range r.Unrecognized {
 		lines[u.Source] = append(lines[u.Source], u.Line)
+	}
+	for _, o := range quotedObservations(r) {
+		lines[o.Source] = append(lines[o.Source], o.Line)
 	}
 	for name := range lines {
 		slices.Sort(lines[name])

@@ -51,7 +51,7 @@ func CopyLogs(
 		unknown = nil
 	}
 
-	shared := newReport(in, o, r, WholeLogs, unknown)
+	shared := newReport(in, o, r, WholeLogs, newRanking(o, unknown))
 	shared.learnPrivateValues(ctx)
 	copies, err := shared.writeCopies(ctx, opts)
 	if err == nil && warn {

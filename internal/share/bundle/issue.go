@@ -48,7 +48,7 @@ func (w *writer) shrink(ctx context.Context, archive *Archive) (*Archive, error)
 
 	reason += "; only the cited lines and their context are included"
 	for _, n := range []int{excerptContextLines, reportContextLines, 0} {
-		keep := lineSet{}
+		keep := w.report.everyCitedLine()
 		for name, lines := range w.report.cited {
 			for _, line := range lines {
 				keep.add(name, line-n, line+n)

@@ -8,8 +8,8 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
 	"zlog/internal/pipeline/analysis"
-	"zlog/internal/report"
 	"zlog/internal/report/summary"
 	"zlog/rules"
 )
@@ -27,6 +27,8 @@ type ranking struct {
 	incident time.Time      // start of the main finding; zero if there is none
 	periods  [][2]time.Time // in which there was a problem, in order and without overlap
 	span     time.Duration  // of the logs
+	sources  map[string]*diagnosis.Source
+	groups   [numSections][]*messageGroup // each list with the most notable first
 }
 
 // A messageGroup is a type of message on all nodes. Its example is the first line that does not precede the incident,
@@ -35,6 +37,15 @@ type messageGroup struct {
 	diagnosis.Unknown
 	at     time.Time // of the example
 	during int       // lines within ranking.periods
+	// isChatter is set for plain text that its rule calls informational, such as the progress of an entrypoint.
+	isChatter  bool
+	inShutdown bool // every line is from a process that was shutting down
+}
+
+// A messageType tells apart the lines of a signature by their known error and their fixed words.
+type messageType struct {
+	signature, reason string
+	words             uint32
 }
 
 func newRanking(o *analysis.Outcome, unknown unknownFiles) *ranking {
@@ -42,7 +53,12 @@ func newRanking(o *analysis.Outcome, unknown unknownFiles) *ranking {
 	if found := summary.Findings(o.Result); len(found) > 0 {
 		s.incident = cmp.Or(found[0].From, found[0].First).Time
 	}
+	s.sources = map[string]*diagnosis.Source{}
+	for i := range o.Result.Sources {
+		s.sources[o.Result.Sources[i].Name] = &o.Result.Sources[i]
+	}
 	s.findPeriods()
+	s.rank()
 	return s
 }
 
@@ -69,25 +85,21 @@ func (s *ranking) findPeriods() {
 	}
 }
 
-// rank returns the lists of messages, each with the most notable first. It records the totals in b.
-func (s *ranking) rank(b *report.Brief) (sections [numSections][]diagnosis.Unknown) {
-	var groups [numSections][]*messageGroup
-	groups[unexplained] = s.unexplainedGroups()
-	groups[recognized] = slices.DeleteFunc(s.recognizedGroups(), s.isRoutine)
-	if all := slices.Concat(groups[:]...); s.incident.IsZero() && len(all) > 0 {
+// rank sets s.groups.
+func (s *ranking) rank() {
+	s.groups[unexplained] = s.unexplainedGroups()
+	s.groups[recognized] = slices.DeleteFunc(s.recognizedGroups(), s.isRoutine)
+	if all := slices.Concat(s.groups[:]...); s.incident.IsZero() && len(all) > 0 {
 		s.incident = slices.MinFunc(all, s.byScore).at // without a finding, the most notable error marks the incident
 	}
-
-	for section, list := range groups {
+	for _, list := range s.groups {
 		slices.SortFunc(list, s.byScore)
-		for _, g := range list[:min(len(list), sectionLimits[section])] {
-			sections[section] = append(sections[section], g.Unknown)
-		}
 	}
+}
 
-	b.UnexplainedTypes = len(groups[unexplained])
-	b.RecognizedTypes = len(groups[recognized])
-	return sections
+// isSinceOnset reports whether a message was logged during a problem or since the main one began, if there is any.
+func (s *ranking) isSinceOnset(g *messageGroup) bool {
+	return len(s.periods) == 0 || g.Last.IsZero() || g.during > 0 || !g.Last.Before(s.incident.Add(-leadTime))
 }
 
 // unexplainedGroups returns the warnings and errors that no rule matches, and the plain text that is not routine.
@@ -97,6 +109,9 @@ func (s *ranking) unexplainedGroups() (all []*messageGroup) {
 	for _, u := range s.unknown.sharedMessages(s.outcome.Result.Unrecognized) {
 		if u.Text != "" && (asked == "" || slices.Contains(u.Nodes, asked)) {
 			listed[event.Position{Source: u.Source, Line: u.Line}] = true
+			for _, t := range []*diagnosis.Time{&u.First, &u.Last} {
+				*t = summary.LineTime(s.outcome.Result, &diagnosis.Evidence{Source: u.Source, Time: *t})
+			}
 			all = append(all, &messageGroup{Unknown: u, at: u.First.Time})
 		}
 	}
@@ -111,14 +126,19 @@ func (s *ranking) unexplainedGroups() (all []*messageGroup) {
 	return all
 }
 
-// recognizedGroups returns the warnings and errors that a rule matches, one group for each signature and known error.
+// recognizedGroups returns the warnings and errors that a rule matches, one group for each messageType.
 func (s *ranking) recognizedGroups() (all []*messageGroup) {
-	groups := map[[2]string]*messageGroup{}
+	type groupWriter struct {
+		group *messageGroup
+		node  string
+	}
+	writers := map[groupWriter]bool{}
+	groups := map[messageType]*messageGroup{}
 	reasons := map[*event.Match]string{} // repeats share their text
 	seen := map[event.Position]bool{}
 	for _, m := range s.outcome.History.Matches {
 		line := m.Quotable()
-		if seen[m.Position()] || !s.isNotable(m) || !s.isAsked(m) || s.unknown.omitsLine(line.Source, line.Line) {
+		if seen[m.Position()] || !s.isNotable(m) || !s.isAsked(m) || !s.mayQuote(line.Source, line.Line) {
 			continue
 		}
 
@@ -127,10 +147,10 @@ func (s *ranking) recognizedGroups() (all []*messageGroup) {
 			reasons[line] = cmp.Or(s.outcome.Rules.InnermostReason(line.Text), &rules.Reason{}).ID
 		}
 
-		key := [2]string{m.Signature, reasons[line]}
+		key := messageType{m.Signature, reasons[line], line.Words}
 		group := groups[key]
 		if group == nil {
-			group = &messageGroup{Unknown: s.lineOf(line), at: m.At}
+			group = &messageGroup{Unknown: s.lineOf(line), at: m.At, isChatter: s.isChatter(m), inShutdown: true}
 			group.Count = 0
 			group.First.Time = m.At
 			groups[key] = group
@@ -143,6 +163,11 @@ func (s *ranking) recognizedGroups() (all []*messageGroup) {
 			group.at = m.At
 		}
 
+		if writer := (groupWriter{group, m.Node}); !writers[writer] {
+			writers[writer] = true
+			group.Nodes = append(group.Nodes, m.Node)
+		}
+		group.inShutdown = group.inShutdown && m.InShutdown
 		group.Count += m.Count
 		group.Last.Time = event.Later(group.Last.Time, m.LastAt)
 		group.during += s.countDuring(m)
@@ -153,6 +178,12 @@ func (s *ranking) recognizedGroups() (all []*messageGroup) {
 // isNotable reports whether a line is a warning or worse, or plain text that is not routine.
 func (s *ranking) isNotable(m *event.Match) bool {
 	return m.Level >= event.LevelWarning || m.Level == event.LevelUnknown && !s.outcome.Rules.IsRoutine(asText(m), nil)
+}
+
+func (s *ranking) isChatter(m *event.Match) bool {
+	sig := s.outcome.Rules.Signature(m.Signature)
+	return m.Level == event.LevelUnknown && m.Effect != effect.ServiceExited && sig != nil &&
+		sig.Severity == diagnosis.Info
 }
 
 func asText(m *event.Match) *event.Event { return &event.Event{Loose: true, Text: m.Text, Msg: m.Text} }
@@ -208,6 +239,9 @@ func (s *ranking) score(g *messageGroup) float64 {
 	}
 	if !s.incident.IsZero() && !g.First.IsZero() {
 		score += 3 / (1 + g.First.Sub(s.incident).Abs().Minutes()/5)
+	}
+	if g.inShutdown { // closing connections logs errors
+		score /= 2
 	}
 	return score
 }

@@ -145,6 +145,9 @@ func (l logIndex) omitLongLines(r *diagnosis.Result) {
 	for e := range evidence(r) {
 		omit(e.Source, e.Line, &e.Text)
 	}
+	for _, o := range quotedObservations(r) {
+		omit(o.Source, o.Line, &o.Text)
+	}
 	for i := range r.Unrecognized {
 		u := &r.Unrecognized[i]
 		omit(u.Source, u.Line, &u.Text)

@@ -55,7 +55,7 @@ type Report struct {
 
 // Redact returns a redacted copy of o's result, with the lines around its evidence.
 func Redact(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redactor, scope Scope) (*Report, error) {
-	return newReport(in, o, r, scope, findUnknownFiles(ctx, in, o)).redact(ctx)
+	return newReport(in, o, r, scope, newRanking(o, findUnknownFiles(ctx, in, o))).redact(ctx)
 }
 
 // redact fills in r.Page and returns r.
@@ -72,6 +72,8 @@ func (r *Report) redact(ctx context.Context) (*Report, error) {
 		res.RestoreLineNumbers()
 	}
 	redactor.RedactResult(res)
+	dropUnsafeQuotes(res.Observations, contexts)
+	res.Observations.Addresses = r.addressOwners()
 	res.Redaction = countRedactions(redactor)
 
 	r.Page = report.Page{Result: res, Contexts: contexts, SourceDir: redactor.RedactFileName(r.dir)}
@@ -80,8 +82,10 @@ func (r *Report) redact(ctx context.Context) (*Report, error) {
 
 // newReport returns a Report without a Page, and tells redactor what the analysis knows about the input. Everything
 // that is shared starts here, so that all outputs replace the same names.
-func newReport(in Input, o *analysis.Outcome, redactor *redact.Redactor, scope Scope, unknown unknownFiles) *Report {
+func newReport(in Input, o *analysis.Outcome, redactor *redact.Redactor, scope Scope, ranker *ranking) *Report {
+	unknown := ranker.unknown
 	res := o.Result.Clone()
+	res.Observations = ranker.observe()
 	res.Unrecognized = unknown.sharedMessages(res.Unrecognized)
 	res.RestoreLineNumbers() // a log with its newest line first is read, and copied, from its end
 	dir := commonDir(in.Open())

@@ -28,10 +28,15 @@ type Verification struct {
 // citation is a log line that a report cites.
 type citation struct {
 	diagnosis.Evidence
-	diagnosisID string
-	file        string // within the bundle; "" if the log is missing
-	confirmed   bool
-	record      string // the text of the record that starts at the cited line, once the log has been parsed
+	citedBy   string
+	file      string // within the bundle; "" if the log is missing
+	confirmed bool
+	record    string // the text of the record that starts at the cited line, once the log has been parsed
+}
+
+func citationOf(o *diagnosis.Observation) *citation {
+	line := diagnosis.Evidence{Source: o.Source, Line: o.Line, Text: o.Text}
+	return &citation{Evidence: line, citedBy: "the summary"}
 }
 
 // Verify checks a bundle's files against its manifest, and its report's evidence against its logs. It returns an error
@@ -90,19 +95,25 @@ func (v *Verification) checkCitations(ctx context.Context, b Reader, m *diagnosi
 	}
 
 	var all []*citation
-	byFile := map[string]map[int][]*citation{}
 	for _, d := range slices.Concat(r.Diagnoses, r.Inconclusive) {
 		for _, e := range d.Evidence {
 			if strings.HasPrefix(e.Signature, "evidence:") { // the file is summarized, not copied
 				continue
 			}
-			c := &citation{Evidence: e, diagnosisID: d.ID, file: fileOf[e.Source]}
-			all = append(all, c)
-			if byFile[c.file] == nil {
-				byFile[c.file] = map[int][]*citation{}
-			}
-			byFile[c.file][e.Line] = append(byFile[c.file][e.Line], c)
+			all = append(all, &citation{Evidence: e, citedBy: d.ID})
 		}
+	}
+	for _, o := range quotedObservations(r) {
+		all = append(all, citationOf(o))
+	}
+
+	byFile := map[string]map[int][]*citation{}
+	for _, c := range all {
+		c.file = fileOf[c.Source]
+		if byFile[c.file] == nil {
+			byFile[c.file] = map[int][]*citation{}
+		}
+		byFile[c.file][c.Line] = append(byFile[c.file][c.Line], c)
 	}
 
 	// First compare raw lines, which is cheap, then parse the logs that still have unconfirmed citations.
@@ -121,9 +132,9 @@ func (v *Verification) checkCitations(ctx context.Context, b Reader, m *diagnosi
 	v.Citations = len(all)
 	for _, c := range all {
 		if c.file == "" {
-			v.problem("%s cites %s, which is not in the bundle", c.diagnosisID, c.Source)
+			v.problem("%s cites %s, which is not in the bundle", c.citedBy, c.Source)
 		} else if !c.confirmed {
-			v.problem("%s cites %s:%d, but that line does not match the report", c.diagnosisID, c.file, c.Line)
+			v.problem("%s cites %s:%d, but that line does not match the report", c.citedBy, c.file, c.Line)
 		}
 	}
 	return nil

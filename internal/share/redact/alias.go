@@ -1,6 +1,9 @@
 package redact
 
-import "net/netip"
+import (
+	"net/netip"
+	"strings"
+)
 
 // Declare registers a value whose class is known, so that it is replaced everywhere with an alias of that class. Call
 // it before learning, which would have to guess the class.
@@ -28,4 +31,19 @@ func (r *Redactor) Alias(c Class, value string) string {
 		return r.redactHost(value)
 	}
 	return r.replaceValue(c, value)
+}
+
+// AliasOfHost returns the alias with which the output has replaced the host of an address, or "" if there is none. It
+// never returns a part of the address.
+func (r *Redactor) AliasOfHost(address string) string {
+	if scheme, rest, ok := strings.Cut(address, ":"); ok && isScheme(scheme) {
+		address = strings.TrimPrefix(rest, "//")
+	}
+	if i := strings.LastIndexByte(address, ':'); i >= 0 && isPortNumber(address[i+1:]) {
+		address = strings.Trim(address[:i], "[]")
+	}
+	if v := r.aliases.find(address); v != nil && v.written && v.class != Secret {
+		return v.alias
+	}
+	return ""
 }

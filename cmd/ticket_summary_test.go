@@ -1,0 +1,83 @@
+package cmd
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"zlog/internal/data/diagnosis"
+)
+
+func checkTexts(t *testing.T, name, out string, wanted, unwanted []string) {
+	t.Helper()
+	for _, text := range wanted {
+		if !strings.Contains(out, text) {
+			t.Errorf("%s lacks %q:\n%.6000s", name, text, out)
+		}
+	}
+	for _, text := range unwanted {
+		if strings.Contains(out, text) {
+			t.Errorf("%s has %q:\n%.6000s", name, text, out)
+		}
+	}
+}
+
+func TestTicketSummary_OpensEveryReport(t *testing.T) {
+	t.Parallel()
+	dir := filepath.Join(t.TempDir(), "demo")
+	zlog(t, "", "demo", "--save", dir)
+	post, _, _ := strings.Cut(newTicket(t, dir).post, "**Attached:**")
+	markdown, _, _ := zlog(t, "", "report", dir, "-o", "markdown")
+	unfolded, _, _ := strings.Cut(markdown, "<details>")
+	if !strings.HasPrefix(unfolded, post+"### Next steps\n1. ") || strings.Count(unfolded, "\n") > 76 {
+		t.Errorf("the report does not open with the post and the steps, in one page:\n%s\n%s", unfolded, post)
+	}
+	if n := strings.Count(post, "\n- "); n > diagnosis.MaxObservations {
+		t.Errorf("the summary has %d entries", n)
+	}
+
+	html, _, _ := zlog(t, "", "report", dir, "-o", "html")
+	for name, out := range map[string]string{"Markdown": markdown, "HTML": html} {
+		checkTexts(t, name, out, []string{
+			"ctrl1: added member ctrl3 at tls:net-1.ip-3:6262", "ctrl2: removed member ctrl3 at tls:net-1.ip-3:6262",
+			"net-1.ip-3 is an address of ctrl3", "more did not fit", "ctrl3: stopped cleanly", "ctrl3 joined as",
+		}, []string{"service policy was created", "ctrl1 joined"})
+	}
+
+	brief, _, _ := zlog(t, "", "report", dir, "-o", "brief")
+	checkTexts(t, "the brief", brief, []string{"added member ctrl3", "ctrl3: stopped cleanly"}, []string{"New messages"})
+
+	strict, _, _ := zlog(t, "", "report", dir, "-o", "markdown", "--level", "strict")
+	checkTexts(t, "the strict report", strict, []string{"added member"}, []string{"is an address of", "ctrl3"})
+}
+
+func TestTicketSummary_QuotesOnlySharedLinesSinceTheOnset(t *testing.T) {
+	t.Parallel()
+	var log strings.Builder
+	for minute := range 50 {
+		at := fmt.Sprintf("2026-03-04T09:%02d:00", minute)
+		add := func(level, msg, err string) {
+			fmt.Fprintf(&log, `%s+0000 ctrl1 ziti[7]: {"level":%q,"msg":%q,"error":%q,"time":"%[1]s.000Z"}`+"\n",
+				at, level, msg, err)
+		}
+		if minute >= 30 {
+			add("error", "responded with error", "service aB3dE9fGh1 has no terminators")
+		}
+		switch minute {
+		case 1:
+			add("error", "handshake failed", "EOF")
+		case 35, 41:
+			add("error", "handshake failed", "read tcp 10.7.7.7:1280->10.7.7.8:4000: read: connection reset by peer")
+			fmt.Fprintf(&log, "%s+0000 ctrl1 postgres[9]: ERROR: the table of salaries is locked\n", at)
+		}
+	}
+	dir := t.TempDir()
+	must(t, os.WriteFile(filepath.Join(dir, "ctrl1.log"), []byte(log.String()), 0o600))
+	must(t, os.WriteFile(filepath.Join(dir, "notes.txt"), []byte("call the bank\nerror: the vault is open\n"), 0o600))
+
+	checkTexts(t, "the post", newTicket(t, dir).post,
+		[]string{"connection reset by peer", "×2, last at 09:41:00", "09:49:00 ctrl1: running"},
+		[]string{"EOF", "10.7.7.", "salaries", "vault"})
+}
