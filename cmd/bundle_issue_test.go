@@ -31,7 +31,7 @@ func TestBundle_IssueFitsSizeLimit(t *testing.T) {
 			must(t, err)
 			limit = info.Size() - 1
 			text, err := os.ReadFile(strings.Replace(file, ".tar.gz", ".md", 1))
-			if err != nil || len(text) > 4_000 || !strings.Contains(string(text), c.says) || !strings.Contains(string(text), "quorum") {
+			if err != nil || len(text) > maxPostBytes || !strings.Contains(string(text), c.says) || !strings.Contains(string(text), "quorum") {
 				t.Errorf("%v, %d bytes, want %q:\n%.300s…%s", err, len(text), c.says, text, text[max(0, len(text)-600):])
 			}
 			if out, errs, code := zlog(t, "", "bundle", "verify", file); code != exitOK {

@@ -18,6 +18,9 @@ import (
 	"zlog/internal/share/redact"
 )
 
+// maxPostBytes bounds the post for a fixture, with its observations.
+const maxPostBytes = 6_000
+
 // ticket is the result of zlog bundle --issue.
 type ticket struct {
 	archive, mapFile, post string
@@ -103,7 +106,7 @@ func TestTicket_RecipientSeesWhatSenderSaw(t *testing.T) {
 				if m.Logs != "excerpts" {
 					t.Errorf("%s: the bundle has the whole logs: %s", level, m.Why)
 				}
-				if report := k.files["ticket/report.md"]; len(k.post) > 4_200 || len(report) > 30_000 {
+				if report := k.files["ticket/report.md"]; len(k.post) > maxPostBytes || len(report) > 30_000 {
 					t.Errorf("%s: the post has %d bytes, and the report %d", level, len(k.post), len(report))
 				}
 			}
@@ -116,10 +119,10 @@ func TestTicket_PostAndChecklistFitTheIncident(t *testing.T) {
 	skipIfShort(t)
 	cases := map[string]struct{ want, unwanted []string }{
 		"networks/router-machine-dead": {
-			[]string{"**Impact:**", "### Versions", "### What changed", "```text\n", "the log from router-", "-u ziti-router"},
+			[]string{"**Impact:**", "**Versions:**", "### What changed", "```text\n", "the log from router-", "-u ziti-router"},
 			[]string{"Raft", "certificate", "stack dump", "member list", "every node"},
 		},
-		"networks/bind-policy-deleted": {[]string{"; related."}, []string{"linked no restart", "member list"}},
+		"networks/bind-policy-deleted": {[]string{"; related ("}, []string{"linked no restart", "member list"}},
 		"logs/quorum-loss":             {[]string{"ziti agent cluster list"}, []string{"certificate", "stack dump"}},
 
 		"tunnelers/controller-certificate-expired": {[]string{"-u ziti-controller"}, []string{"member list"}},

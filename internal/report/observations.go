@@ -57,6 +57,10 @@ func observedLists(
 		changes.Entries = append(changes.Entries, newObservedEntry(&e, cite))
 	}
 
+	if r.Observations != nil && r.Verdict == diagnosis.Problem && len(changes.Entries)+changes.Omitted == 0 {
+		changes.Entries = []observedEntry{{Text: "zlog linked no restart or configuration change to this incident."}}
+	}
+
 	states = observedList{Title: "At the end of each log", Omitted: o.States.Omitted}
 	for _, e := range o.States.Entries {
 		states.Entries = append(states.Entries, newObservedEntry(&e, cite))
