@@ -21,6 +21,7 @@ func (r *Result) Clone() *Result {
 		to := &clone.Sources[i]
 		to.ReversedLines = s.ReversedLines
 		to.Zoned = s.Zoned
+		to.HasOffset = s.HasOffset
 		to.Copy = s.Copy
 		to.Lost = slices.Clone(s.Lost)
 		to.Uptime = s.Uptime

@@ -363,6 +363,9 @@ func describeLogForGap(g nodes.Gap) string {
 	case nodes.GapLate:
 		return "the log from " + g.Node.Name + " before " + formatTime(g.To)
 	case nodes.GapHole:
+		if formatTime(g.From) == formatTime(g.To) {
+			return "the log from " + g.Node.Name + " around " + formatTime(g.From)
+		}
 		return "the log from " + g.Node.Name + " between " + formatTime(g.From) + " and " + formatTime(g.To)
 	}
 	return "the log from " + g.Node.Name + " after " + formatTime(g.From)

@@ -20,18 +20,9 @@ func (a *Answer) OtherProblemsNote() string {
 	return textutil.Count(len(others), "other problem is", "other problems are") + " ongoing; see below."
 }
 
-// timeWithOffset matches 10:25:00.123+08:00 and 10:25:00 -0500.
-var timeWithOffset = textutil.LazyRegexp(`\d:\d\d:\d\d(?:[.,]\d+)? ?[+-](\d\d):?(\d\d)(?:$|[^\d:])`)
-
 // UTCNote says that times are in UTC if they differ from those that the reader finds in the logs. Otherwise it is "".
-func (a *Answer) UTCNote(r *diagnosis.Result) string {
-	hasOffset := func(l EvidenceLine) bool {
-		offset := timeWithOffset().FindStringSubmatch(l.Text)
-		return offset != nil && offset[1]+offset[2] != "0000"
-	}
-	wasConverted := func(s diagnosis.Source) bool { return s.Zoned }
-
-	if slices.ContainsFunc(a.Evidence, hasOffset) || slices.ContainsFunc(r.Sources, wasConverted) {
+func UTCNote(r *diagnosis.Result) string {
+	if slices.ContainsFunc(r.Sources, func(s diagnosis.Source) bool { return s.Zoned || s.HasOffset }) {
 		return "Times are in UTC."
 	}
 	return ""
