@@ -121,6 +121,7 @@ func TestClaims_InitializationReplacesNetwork(t *testing.T) {
 		claimCase{"a backup follows", used + initialized + ", 10:00 imports", "over"},
 		claimCase{"another member takes over the empty network", used + initialized + takesOver, "ongoing"},
 		claimCase{"only its members changed", founded + ", 09:00 applies 30 UpdateController" + initialized, ""},
+		claimCase{"its volume is mounted again", used + initialized + ", 09:59 controller-stops, 10:00 starts-as-member ctrl1", "over"},
 		claimCase{"a first setup", founded + initialized, ""},
 		claimCase{"a restore", used + ", 09:30 starts-empty ctrl1, 09:31 bootstraps, 09:31:02 imports", ""},
 	)

@@ -163,10 +163,14 @@ func failedToApply(n *nodes.Node, at time.Time, index uint64) bool {
 }
 
 // returns finds the starts at which mb had data that its previous generation cannot account for: any Raft state after
-// it was empty or standalone, or the database from before it was initialized again.
+// it was empty or standalone, or the members or the database from before it was initialized again.
 func returns(mb *member, known []Generation) (all []Generation) {
-	ended := -1 // the last generation that a return has ended
+	ended := -1        // the last generation that a return has ended
+	var grew time.Time // when mb last had a peer, or added one
 	for _, m := range mb.node.Significant {
+		if m.Effect == effect.MembersChanged || m.Effect == effect.PeerConnected {
+			grew = m.At
+		}
 		if m.Effect != effect.Configured && m.Effect != effect.ModelLoaded {
 			continue
 		}
@@ -177,7 +181,9 @@ func returns(mb *member, known []Generation) (all []Generation) {
 
 		hadNoRaft := known[i].Origin == Empty || known[i].Origin == Standalone
 		hasState := hadNoRaft && len(raftlog.ServersIn(m)) > 0
-		if hasState || known[i].Origin == Initialized && resumesEarlierData(mb.node, m, known[i].From) {
+		hasEarlierMembers := len(raftlog.ServersIn(m)) > 1 && grew.Before(known[i].From)
+		isEarlier := hasEarlierMembers || resumesEarlierData(mb.node, m, known[i].From)
+		if hasState || known[i].Origin == Initialized && isEarlier {
 			all = append(all, Generation{Origin: Returned, From: m.At, Line: m})
 			ended = i
 		}

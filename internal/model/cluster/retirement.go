@@ -32,7 +32,7 @@ func (raft *Raft) Retirement(name string, since time.Time) (at time.Time, line *
 	return at, line
 }
 
-// departureOf returns the line that removed a controller or, if it was not a member within the logs, that of its orderly
+// departureOf returns the line that removed a controller or, if no log shows it as a member, that of its orderly
 // shutdown. A new controller that merely fails to start has not been given up. mb and the result may be nil.
 func (r *roster) departureOf(n *nodes.Node, mb *member) *event.Match {
 	now := r.configurationAt(nodes.Never)

@@ -70,6 +70,9 @@ func (q inquiry) returnOfData() *Refutation {
 // or it may have received the same data again.
 func (q inquiry) endOfSide() *Refutation {
 	last := earlier(q.replacement(), q.retirement())
+	if back := q.returnOfData(); back != nil && q.hist.GenerationAt(q.name, back.At.Add(-1)).Origin != cluster.Empty {
+		return earlier(last, back) // it has dropped the cluster that it initialized
+	}
 	if last == nil {
 		return nil
 	}

@@ -22,7 +22,8 @@ func settleOutlasted(all []*finding.Linked) {
 			}
 
 			changed = true
-			if cause.Origin == nil && keepsFailing(cause) && cause.Reopen(c.Last.Time) {
+			mayRelapse := cause.Origin == nil && keepsFailing(cause) && !c.LeavesDamage() // damage outlasts any cause
+			if mayRelapse && cause.Reopen(c.Last.Time) {
 				continue
 			}
 
