@@ -60,7 +60,11 @@ func isUnsplitList(line []byte, k wrapperKind) bool {
 }
 
 // addUnsplitList counts a line for which isUnsplitList holds, and tells the user how to convert it.
-func (a *recordAssembler) addUnsplitList() {
+func (a *recordAssembler) addUnsplitList(p []byte, shape *lineShape, info *lineInfo) {
+	if a.ignoresBare(p, shape, info) {
+		return
+	}
+
 	const loss = "a JSON list of records was not read; convert it to one record per line with jq -c"
 	a.source.Unparsed++
 	if !slices.Contains(a.source.Lost, loss) {

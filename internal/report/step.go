@@ -68,7 +68,8 @@ func unknownStepError(number string, procedures []summary.Procedure) error {
 	var labels []string
 	for _, p := range procedures {
 		if label := p.Position.Label(); p.Parts > 0 && strings.HasPrefix(number, label+".") {
-			return fmt.Errorf("--step %q: step %s has no such part; use --step %s to see them all", number, label, label)
+			return fmt.Errorf("--step %q: step %s has no such part; use --step %s to see them all",
+				number, label, label)
 		}
 		labels = append(labels, p.Position.Label())
 	}

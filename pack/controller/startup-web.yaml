@@ -7,7 +7,7 @@ signatures:
     category: config
     severity: info
     when:
-      - {msg: {regex: '^starting ApiConfig to listen and serve tls on .*edge-management'}, hint: starting ApiConfig to listen}
+      - {msg: {regex: '^starting ApiConfig to listen and serve tls on .* with APIs: .*edge-management'}, hint: starting ApiConfig to listen}
     capture:
       api-port: {field: msg, regex: 'serve tls on \S*:(\d+) for server'}
     meaning: The controller is about to serve its management API at this address.

@@ -123,19 +123,24 @@ recipes:
         do: Give the release its additional hostnames, including those that it already has.
         command: '@set-controller-sans'
         run-on: '{node|the affected host}'
-        if: {except-for: [package, docker, macos, windows]}
+        if: {except-for: [package, docker, macos, windows], unknown: duplicate}
       - case: the SPIFFE ID is missing or wrong
         do: Give the release its trust domain and name. Only a `cluster.mode` other than `standalone` adds the ID.
         command: '@set-spiffe-id {id|its ID (as listed if it is a member, and otherwise any unused one)}'
         warning: peers reject another trust domain, and a member whose ID changes.
         run-on: '{node|the affected host}'
-        if: {except-for: [package, docker, macos, windows]}
+        if: {except-for: [package, docker, macos, windows], unknown: duplicate}
       - case: otherwise
         do: Delete the Secrets of the server and client certificates, so that cert-manager reissues them.
         command: '@reissue-chart-certificates'
         warning: never delete the Secret of the root or the edge signer. Every router and identity depends on it.
         run-on: '{node|the affected host}'
-        if: {except-for: [package, docker, macos, windows]}
+        if: {except-for: [package, docker, macos, windows], unknown: duplicate}
+      - do: Give the release its trust domain and the new ID.
+        command: '@set-spiffe-id {id|a new ID that no member has}'
+        warning: peers reject another trust domain.
+        run-on: '{node|the affected host}'
+        if: {except-for: [package, docker, macos, windows], known: duplicate}
       - do: >-
           Confirm that the CA's `keys` directory has this controller's keys. If not, copy them there under unused names,
           or replace a lost one with `ziti pki create key` and install it.

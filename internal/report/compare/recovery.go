@@ -11,7 +11,7 @@ import (
 	"zlog/rules/solve"
 )
 
-// repairProof cites the line that ends the claims of the incident, or the one that its rule asks for. It may return nil.
+// repairProof cites the line that ends the incident's claims, or the one that its rule asks for. It may return nil.
 func (in *incident) repairProof() *fate {
 	if r := in.refutation(); r != nil {
 		return &fate{Status: diagnosis.Fixed, Line: in.cite(r.Lines[0], diagnosis.CapitalizeThisNode(r.Says))}

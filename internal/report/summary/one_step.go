@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -25,7 +26,7 @@ func OneStep(steps []diagnosis.Step, number string) []Section {
 			item.Continues = false
 			own.add(item)
 		} else if item.leadsTo(items[first]) {
-			earlier.add(item.reminder())
+			earlier.add(item.reminder(items[:i]))
 		}
 	}
 
@@ -45,11 +46,22 @@ func OneStep(steps []diagnosis.Step, number string) []Section {
 	return nonEmpty(earlier, own)
 }
 
-// reminder returns the number and the first sentence of a step.
-func (i Item) reminder() Item {
+// reminder returns the number and the first sentence of a step, and the earlier choices that skip it.
+func (i Item) reminder(earlier []Item) Item {
 	label := i.Position.Label()
 	if i.Alternative > 1 && !i.Continues {
 		label = "or " + label
+	}
+
+	var skipping []string
+	for _, choice := range earlier {
+		isEarlierChoice := choice.Alternative > 0 && choice.Within == i.Within && choice.Numeral() != i.Numeral()
+		if isEarlierChoice && !choice.HeadsChoice && choice.Successor > i.Index {
+			textutil.AppendUnique(&skipping, choice.Position.Label())
+		}
+	}
+	if len(skipping) > 0 {
+		label += ", unless you chose " + textutil.Or(skipping)
 	}
 
 	sentence, _, _ := strings.Cut(i.Text, ". ")

@@ -227,21 +227,19 @@ func (a *stepAdapter) targetInstallation(
 ) (rules.DetectedInstallation, string) {
 	kind, onlyAffected := a.detector.StepTargetKind(command, on.String())
 	named, _ := a.detector.StepTargetKind(command, "")
-	isBuiltInTunneler := kind == diagnosis.Tunneler && named == diagnosis.Router
 
 	var meant []diagnosis.Node
 	for _, n := range a.nodes {
 		if on.StartsWith(n.Name) {
 			return a.installations[n.Name], n.Version
 		}
-		runsTunneler := isBuiltInTunneler && n.Kind == diagnosis.Router
-		kindMatches := n.Kind == kind || a.panicKinds[n.Name] == kind || kind == "" || runsTunneler
-		if onlyAffected && kindMatches && slices.Contains(about, n.Name) {
+		if onlyAffected && a.isTargetKind(n, kind, named) && slices.Contains(about, n.Name) {
 			meant = append(meant, n)
 		}
 	}
 
-	if kind == "" && (onlyAffected || a.detector.PresumesPackage(command)) {
+	isOnNode := onlyAffected || a.detector.PresumesPackage(command)
+	if kind == "" && isOnNode {
 		kind = a.recipeKind
 	}
 
@@ -262,10 +260,16 @@ func (a *stepAdapter) targetInstallation(
 		return a.unseenInstallation(kind), ""
 	case kind == "" && a.detector.PresumesPackage(command) && a.areInstalledAlike():
 		return a.installations[a.nodes[0].Name].WithoutProgramName(), ""
-	case kind != "" || onlyAffected || a.detector.PresumesPackage(command):
+	case kind != "" || isOnNode:
 		return a.given.All, ""
 	}
 	return rules.DetectedInstallation{}, ""
+}
+
+// isTargetKind reports whether n fits a step for a kind of node, whose command alone is for the kind named.
+func (a *stepAdapter) isTargetKind(n diagnosis.Node, kind, named diagnosis.Kind) bool {
+	isBuiltInTunneler := kind == diagnosis.Tunneler && named == diagnosis.Router && n.Kind == diagnosis.Router
+	return n.Kind == kind || a.panicKinds[n.Name] == kind || kind == "" || isBuiltInTunneler
 }
 
 // unseenInstallation returns the installation of the nodes of a kind, if none of them has a log.

@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/effect"
 	"zlog/internal/model/cluster"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules/fill"
@@ -80,18 +81,27 @@ func (c namedController) earlierWrites() string {
 
 func (c namedController) others() []string { return otherForeign(c.Linked, c.name) }
 
+// apiPort returns the port of the management API at the last start that logs one, unless that start has several.
 func (c namedController) apiPort() string {
 	node := c.Scope.History.Node(c.name)
 	if node == nil {
 		return ""
 	}
 
+	var ports []string
 	for _, m := range slices.Backward(node.Matches) {
+		if m.Effect == effect.Started && len(ports) > 0 {
+			break
+		}
 		if port := m.Capture(capture.APIPort); port != "" {
-			return port
+			textutil.AppendUnique(&ports, port)
 		}
 	}
-	return ""
+
+	if len(ports) != 1 {
+		return ""
+	}
+	return ports[0]
 }
 
 func (c namedController) stoppedOthers() []string {
