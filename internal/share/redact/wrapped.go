@@ -23,6 +23,7 @@ const (
 type wrapState struct {
 	previous []byte // the end of the line, without margins; empty if the line cannot have been wrapped
 	inSecret bool   // the line ended in a piece of a secret
+	isKey    bool   // the line was only the key of a secret
 }
 
 // wrappedSecret is the part of a secret that follows a line break.
@@ -40,6 +41,10 @@ func (s *Stream) findWrappedSecret(line string) *wrappedSecret {
 
 	w := &s.wrap
 	found := s.r.findContinuation(w, text)
+	if w.isKey && s.r.isBareValue(text) {
+		found = &wrappedSecret{to: len(text)}
+	}
+	w.isKey = isBareSecretKey(text)
 	w.previous = w.previous[:0]
 	w.inSecret = found != nil && found.to == len(text)
 	if text[len(text)-1] != '}' { // the end of a JSON record
@@ -51,6 +56,19 @@ func (s *Stream) findWrappedSecret(line string) *wrappedSecret {
 		found.to += from
 	}
 	return found
+}
+
+// isBareSecretKey reports whether a line without margins is the key of a secret and nothing else, as in "password:".
+func isBareSecretKey(text string) bool {
+	key, ok := strings.CutSuffix(text, ":")
+	return ok && key != "" && tokenEnd(key) == len(key) && secretClass(normalizeKey(key)) == Secret
+}
+
+// isBareValue reports whether a line without margins can be the value of a key above it. A record, another key and a
+// nested structure cannot.
+func (r *Redactor) isBareValue(text string) bool {
+	isStructure := strings.Contains(text+" ", ": ") || text[0] == '{' || text[0] == '['
+	return !isStructure && !startsRecord(text) && !isBlankSecret(text) && !r.isAlias(text)
 }
 
 // trimMargins returns line without indentation, quotation marks, borders and padding, and the offset of what is left.

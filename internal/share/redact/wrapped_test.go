@@ -78,3 +78,28 @@ func TestStream_LinesAfterASecret(t *testing.T) {
 		}
 	}
 }
+
+func TestStream_ValueBelowItsKey(t *testing.T) {
+	statements := mustLoadStatements(t)
+	for _, c := range []struct {
+		key, next string
+		isSecret  bool
+	}{
+		{"password:", "  correct horse battery", true},
+		{"  ZITI_PWD: ", "plumtart", true},
+		{"status:", "  not ready", false},
+		{"secret:", "  optional: true", false},
+		{"Password:", "2026/11/22 19:32:09 starting", false},
+	} {
+		r, err := New(Standard, statements)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s := r.RewoundStream("a.log")
+		s.RedactLine([]byte(c.key))
+		got := s.RedactLine([]byte(c.next))
+		if c.isSecret && !r.isAlias(strings.TrimSpace(got)) || !c.isSecret && got != c.next {
+			t.Errorf("below %q, %q became %q", c.key, c.next, got)
+		}
+	}
+}
