@@ -106,7 +106,7 @@ func TestTicket_RecipientSeesWhatSenderSaw(t *testing.T) {
 				if m.Logs != "excerpts" {
 					t.Errorf("%s: the bundle has the whole logs: %s", level, m.Why)
 				}
-				if report := k.files["ticket/report.md"]; len(k.post) > maxPostBytes || len(report) > 30_000 {
+				if report := k.files["ticket/report.md"]; len(k.post) > maxPostBytes || len(report) > 65_536 {
 					t.Errorf("%s: the post has %d bytes, and the report %d", level, len(k.post), len(report))
 				}
 			}

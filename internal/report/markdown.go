@@ -11,7 +11,7 @@ import (
 	"zlog/internal/report/summary"
 )
 
-// Limits of a Markdown report. Discourse accepts 32,000 characters in a post.
+// Limits of a Markdown report. GitHub accepts 65,536 characters in a comment.
 const (
 	mdMaxDiagnoses = 12
 	mdMaxEvidence  = 8
@@ -22,11 +22,11 @@ const (
 	mdMaxFactBytes = 240    // about a type of message
 	mdMaxRows      = 20     // of nodes or sources
 	mdMaxNames     = 8      // of nodes in one line
-	mdMaxBytes     = 29_000 // leaves room for the note about what was omitted
+	mdMaxBytes     = 64_000 // leaves room for the note about what was omitted
 )
 
-// Markdown writes the report for an issue or a forum post. Log text can never become markup, or end a code block, a
-// table or a collapsed section.
+// Markdown writes the report for an issue. Log text can never become markup, or end a code block, a table or a
+// collapsed section.
 func Markdown(w io.Writer, p Page) error {
 	_, err := io.WriteString(w, buildMarkdown(sanitizeResult(p.Result)).renderWithinLimit())
 	return err
@@ -111,7 +111,7 @@ func (m *markdownBuilder) endSection(name string) {
 }
 
 // renderWithinLimit returns the report. If it is too long for a comment, its last sections are replaced by a list of
-// their names.
+// their names. The summary and the plan are always kept.
 func (m *markdownBuilder) renderWithinLimit() string {
 	out := m.b.String()
 	if len(out) <= mdMaxBytes {
@@ -121,7 +121,7 @@ func (m *markdownBuilder) renderWithinLimit() string {
 	at := 0
 	var missing []string
 	for _, s := range m.sections {
-		if s.end < mdMaxBytes && len(missing) == 0 {
+		if s.end < max(mdMaxBytes, m.foldedFrom) && len(missing) == 0 {
 			at = s.end
 		} else {
 			missing = append(missing, summary.ElideMiddleBytes(s.name, 120))

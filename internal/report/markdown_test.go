@@ -100,6 +100,16 @@ func renderMarkdown(t *testing.T, r *diagnosis.Result) []byte {
 	return b.Bytes()
 }
 
+func TestMarkdown_NeverDropsThePlan(t *testing.T) {
+	r := hostileResult()
+	for i := range r.Diagnoses {
+		r.Diagnoses[i].Remediation = []diagnosis.Step{{Do: strings.Repeat("Wait. ", mdMaxBytes/6)}, {Do: "Go on."}}
+	}
+	if out := renderMarkdown(t, r); !bytes.Contains(out, []byte("Go on.")) {
+		t.Errorf("the last step is missing:\n%.2000s", out)
+	}
+}
+
 func TestMarkdown_FitsInComment(t *testing.T) {
 	r := hostileResult()
 	for i := range r.Diagnoses {
@@ -110,7 +120,7 @@ func TestMarkdown_FitsInComment(t *testing.T) {
 		}
 	}
 	out := renderMarkdown(t, r)
-	if len(out) > 30_000 || !bytes.Contains(out, []byte("shortened to fit into a comment")) {
+	if len(out) > 65_536 || !bytes.Contains(out, []byte("shortened to fit into a comment")) {
 		t.Errorf("%d bytes", len(out))
 	}
 	for _, l := range summary.ForResult(r).Evidence {
