@@ -81,3 +81,45 @@ func TestTicketSummary_QuotesOnlySharedLinesSinceTheOnset(t *testing.T) {
 		[]string{"connection reset by peer", "×2, last at 09:41:00", "09:49:00 ctrl1: running"},
 		[]string{"EOF", "10.7.7.", "salaries", "vault"})
 }
+
+// demoWith returns a directory with the demo's logs, in which ctrl2's has more lines.
+func demoWith(t *testing.T, lines string) string {
+	t.Helper()
+	dir := filepath.Join(t.TempDir(), "demo")
+	zlog(t, "", "demo", "--save", dir)
+	file := filepath.Join(dir, "ctrl2.log")
+	data, err := os.ReadFile(file)
+	must(t, err)
+	must(t, os.WriteFile(file, append(data, lines...), 0o600))
+	return dir
+}
+
+func TestTicketSummary_QuotesPlainTextOnlyIfItIsAnError(t *testing.T) {
+	t.Parallel()
+	dir := demoWith(t, "password:\n  correct horse battery\nthe customer owes money\nbackup failed again\n")
+	out, _, _ := zlog(t, "", "report", dir, "-o", "markdown", "--node", "ctrl2")
+	checkTexts(t, "the report", out, []string{"backup failed"}, []string{"horse", "owes money", "was shortened"})
+}
+
+func TestTicketSummary_KeepsMembershipChangesInOrder(t *testing.T) {
+	t.Parallel()
+	var lines strings.Builder
+	for i, command := range []int{0, 3, 0} { // add, remove, add
+		fmt.Fprintf(&lines, `{"level":"info","msg":"updating configuration","time":"2026-11-22T20:12:%d0.000Z",`+
+			`"command":%d,"server-id":"ctrl4","server-addr":"tls:127.0.3.4:6262"}`+"\n", i+1, command)
+	}
+	out, _, _ := zlog(t, "", "report", demoWith(t, lines.String()), "-o", "markdown")
+	checkTexts(t, "the report", out,
+		[]string{"- 20:12:10 ctrl2: added", "- 20:12:20 ctrl2: removed", "- 20:12:30 ctrl2: added"}, nil)
+}
+
+func TestTicketSummary_WithFilters(t *testing.T) {
+	t.Parallel()
+	dir := demoWith(t, "")
+	out, _, _ := zlog(t, "", "report", dir, "-o", "markdown", "--since", "20:12:03")
+	checkTexts(t, "--since", out, []string{"At the end of each log"}, []string{"linked no"})
+
+	out, _, _ = zlog(t, "", "report", dir, "-o", "markdown", "--node", "ctrl3")
+	checkTexts(t, "--node", out,
+		[]string{"ctrl1: added member ctrl3", "ctrl2: removed member ctrl3"}, []string{"ctrl1: added member ctrl2"})
+}

@@ -57,7 +57,9 @@ func observedLists(
 		changes.Entries = append(changes.Entries, newObservedEntry(&e, cite))
 	}
 
-	if r.Observations != nil && r.Verdict == diagnosis.Problem && len(changes.Entries)+changes.Omitted == 0 {
+	isFiltered := r.Filters.Node != "" || !r.Filters.Since.IsZero() || !r.Filters.Until.IsZero()
+	foundNone := r.Observations != nil && !isFiltered && len(changes.Entries)+changes.Omitted == 0
+	if foundNone && r.Verdict == diagnosis.Problem {
 		changes.Entries = []observedEntry{{Text: "zlog linked no restart or configuration change to this incident."}}
 	}
 

@@ -18,6 +18,9 @@ import (
 type Operation struct {
 	Line *event.Match
 	What string // a phrase that follows the node's name; empty if the line has to speak for itself
+
+	Member  string // whose membership changed, if any
+	IsSetup bool   // the node created its database in its first logged run
 }
 
 // Operations returns the membership changes, cluster commands, restores, migrations and version changes, in order.
@@ -25,7 +28,7 @@ func (v *Views) Operations() (all []Operation) {
 	for _, part := range v.clusters() {
 		for _, m := range part.Matches {
 			if what, ok := part.describeOperation(m); ok {
-				all = append(all, Operation{m, what})
+				all = append(all, Operation{Line: m, What: what, Member: part.changedMember(m), IsSetup: v.isSetup(m)})
 			}
 		}
 		for _, f := range part.Facts {
@@ -33,7 +36,7 @@ func (v *Views) Operations() (all []Operation) {
 			i := slices.IndexFunc(f.Because, func(m *event.Match) bool { return m.Node == f.Node && m.At.Equal(f.At) })
 			if lostData && i >= 0 {
 				_, what := describeFact(f)
-				all = append(all, Operation{f.Because[i], what})
+				all = append(all, Operation{Line: f.Because[i], What: what})
 			}
 		}
 		for _, n := range part.Nodes {
@@ -49,8 +52,8 @@ func (v *Views) describeOperation(m *event.Match) (what string, ok bool) {
 	switch m.Effect {
 	case effect.Founded, effect.MembersChanged:
 		_, what = describeRaftEvent(m)
-		if id := m.Capture(capture.Member); what != "" && id != "" && m.Capture(capture.Address) == "" {
-			removed := v.At(m.At.Add(-1)).Find(cmp.Or(v.Inventory.ControllerName(id), id))
+		if member := v.changedMember(m); what != "" && member != "" && m.Capture(capture.Address) == "" {
+			removed := v.At(m.At.Add(-1)).Find(member)
 			if removed != nil && removed.Address != "" {
 				what += " at " + removed.Address
 			}
@@ -71,11 +74,26 @@ func (v *Views) describeOperation(m *event.Match) (what string, ok bool) {
 	return "", false
 }
 
+// changedMember returns the name of the member that an operation is about, or "".
+func (v *Views) changedMember(m *event.Match) string {
+	id := m.Capture(capture.Member)
+	if id == "" {
+		return ""
+	}
+	return cmp.Or(v.Inventory.ControllerName(id), id)
+}
+
+func (v *Views) isSetup(m *event.Match) bool {
+	n := v.Node(m.Node)
+	isFirstRun := n != nil && n.LifetimeIndexAt(m.LastAt) <= 0
+	return isFirstRun && m.Effect == effect.ModelMigrated && raftlog.CreatesDatabase(m)
+}
+
 func versionChanges(n *nodes.Node) (all []Operation) {
 	former := ""
 	for _, l := range n.Lifetimes {
 		if line := l.StartLine(); line != nil && former != "" && l.Version != "" && l.Version != former {
-			all = append(all, Operation{line, "changed from version " + former + " to " + l.Version})
+			all = append(all, Operation{Line: line, What: "changed from version " + former + " to " + l.Version})
 		}
 		former = cmp.Or(l.Version, former)
 	}

@@ -15,21 +15,23 @@ import (
 
 const (
 	maxObservedChanges = 10
-	maxLesserChanges   = 4 // restarts, and likewise edits that are not known to be related
+	maxLesserChanges   = 4 // restarts, and likewise first databases and edits that are not known to be related
 )
 
-// observeChanges returns what was done. Operations and related edits take precedence over restarts and other edits, and
-// within each of these, what is closest to the onset does.
+// observeChanges returns what was done. Operations and related edits take precedence over restarts, first databases
+// and other edits. Within each of these, what is closest to the onset does.
 func (s *ranking) observeChanges() diagnosis.ObservationList {
 	related, unrelated := s.edits()
-	operations := s.operations()
+	operations, setup, aboutAsked := s.operations()
 	tiers := []struct {
 		changes []diagnosis.Observation
 		limit   int
+		fold    func([]diagnosis.Observation) []diagnosis.Observation
 	}{
-		{slices.Concat(related, operations, s.unloggedMembershipChanges(operations)), maxObservedChanges - 1},
-		{s.restarts(), maxLesserChanges},
-		{unrelated, maxLesserChanges},
+		{slices.Concat(related, operations, s.unloggedMembershipChanges(operations)), maxObservedChanges - 1, foldRuns},
+		{s.restarts(), maxLesserChanges, foldRepeats},
+		{setup, maxLesserChanges, foldRepeats},
+		{unrelated, maxLesserChanges, foldRepeats},
 	}
 
 	onset := cmp.Or(s.incident, s.outcome.History.End())
@@ -39,10 +41,13 @@ func (s *ranking) observeChanges() diagnosis.ObservationList {
 	var list diagnosis.ObservationList
 	cited := map[event.Position]bool{}
 	for _, tier := range tiers {
-		all := foldRepeats(slices.DeleteFunc(tier.changes, func(o diagnosis.Observation) bool {
+		all := tier.fold(slices.DeleteFunc(tier.changes, func(o diagnosis.Observation) bool {
 			at := event.Position{Source: o.Source, Line: o.Line}
 			isExcluded := o.Source != "" && (cited[at] || !s.mayQuote(o.Source, s.lineInFile(o.Source, o.Line)))
 			cited[at] = true
+			if aboutAsked[at] { // the leader logs what is done to a member
+				o.Node = s.outcome.Result.Filters.Node
+			}
 			return isExcluded || !s.isAsked(&event.Match{Node: o.Node, At: o.Time.Time, LastAt: o.Last.Time})
 		}))
 		slices.SortStableFunc(all,
@@ -52,15 +57,34 @@ func (s *ranking) observeChanges() diagnosis.ObservationList {
 		list.Entries = append(list.Entries, chosen.Entries...)
 		list.Omitted += chosen.Omitted
 	}
-	slices.SortStableFunc(list.Entries, func(a, b diagnosis.Observation) int { return a.Time.Compare(b.Time.Time) })
+	slices.SortStableFunc(list.Entries, byTime)
 	return list
+}
+
+func byTime(a, b diagnosis.Observation) int { return a.Time.Compare(b.Time.Time) }
+
+func repeatKey(o *diagnosis.Observation) [3]string {
+	return [3]string{o.Node, o.What, summary.ReadableMessage(o.Text)}
+}
+
+// foldRuns is like foldRepeats for consecutive changes only, because one in between may have undone the first.
+func foldRuns(all []diagnosis.Observation) (folded []diagnosis.Observation) {
+	slices.SortStableFunc(all, byTime)
+	start := 0
+	for i := range all {
+		if i+1 == len(all) || repeatKey(&all[i]) != repeatKey(&all[i+1]) {
+			folded = append(folded, foldRepeats(all[start:i+1])...)
+			start = i + 1
+		}
+	}
+	return folded
 }
 
 // foldRepeats counts the changes that read alike on one node with the first of them.
 func foldRepeats(all []diagnosis.Observation) (folded []diagnosis.Observation) {
 	index := map[[3]string]int{}
 	for _, o := range all {
-		key := [3]string{o.Node, o.What, summary.ReadableMessage(o.Text)}
+		key := repeatKey(&o)
 		if i, seen := index[key]; seen {
 			folded[i].Count += o.Count
 			folded[i].Last.Time = event.Later(folded[i].Last.Time, o.Last.Time)
@@ -72,7 +96,9 @@ func foldRepeats(all []diagnosis.Observation) (folded []diagnosis.Observation) {
 	return folded
 }
 
-func (s *ranking) operations() (all []diagnosis.Observation) {
+// operations returns the operations, with those of a first start apart, and the lines about the member of --node.
+func (s *ranking) operations() (main, setup []diagnosis.Observation, aboutAsked map[event.Position]bool) {
+	aboutAsked = map[event.Position]bool{}
 	operations := s.outcome.Views.Operations()
 	for i, op := range operations {
 		m := op.Line
@@ -89,9 +115,16 @@ func (s *ranking) operations() (all []diagnosis.Observation) {
 		if op.What == "" {
 			o.Text, o.Level = line.Text, levelName(line.Level)
 		}
-		all = append(all, o)
+		if op.Member != "" && op.Member == s.outcome.Result.Filters.Node {
+			aboutAsked[event.Position{Source: o.Source, Line: o.Line}] = true
+		}
+		if op.IsSetup {
+			setup = append(setup, o)
+		} else {
+			main = append(main, o)
+		}
 	}
-	return all
+	return main, setup, aboutAsked
 }
 
 // unloggedMembershipChanges returns the changes that only followers show, because the leader's log is missing.

@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
@@ -37,7 +39,8 @@ type messageGroup struct {
 	diagnosis.Unknown
 	at     time.Time // of the example
 	during int       // lines within ranking.periods
-	// isChatter is set for plain text that its rule calls informational, such as the progress of an entrypoint.
+	// isChatter is set for plain text that its rule calls informational, such as the progress of an entrypoint, or that
+	// has no rule and does not read as an error. The latter can be anything, even a password.
 	isChatter  bool
 	inShutdown bool // every line is from a process that was shutting down
 }
@@ -112,13 +115,14 @@ func (s *ranking) unexplainedGroups() (all []*messageGroup) {
 			for _, t := range []*diagnosis.Time{&u.First, &u.Last} {
 				*t = summary.LineTime(s.outcome.Result, &diagnosis.Evidence{Source: u.Source, Time: *t})
 			}
-			all = append(all, &messageGroup{Unknown: u, at: u.First.Time})
+			isChatter := levelName(u.Level) == "" && !readsAsError(u.Text)
+			all = append(all, &messageGroup{Unknown: u, at: u.First.Time, isChatter: isChatter})
 		}
 	}
 	for _, a := range s.firstAppearances(true) {
 		e := asText(a.Line)
 		if set := s.outcome.Rules; !listed[a.Line.Position()] && len(set.Match(e)) == 0 && !set.IsRoutine(e, nil) {
-			g := &messageGroup{Unknown: s.lineOf(a.Line), at: a.Line.At}
+			g := &messageGroup{Unknown: s.lineOf(a.Line), at: a.Line.At, isChatter: !readsAsError(a.Line.Text)}
 			g.Last.Time = a.Until
 			all = append(all, g)
 		}
@@ -184,6 +188,14 @@ func (s *ranking) isChatter(m *event.Match) bool {
 	sig := s.outcome.Rules.Signature(m.Signature)
 	return m.Level == event.LevelUnknown && m.Effect != effect.ServiceExited && sig != nil &&
 		sig.Severity == diagnosis.Info
+}
+
+var failureWords = textutil.LazyRegexp(`(?i)(?:^|[\s\[])(?:error|fatal|panic|failed|cannot|unable to)[\s:\]]`)
+
+// readsAsError reports whether the first line of plain text says that something failed.
+func readsAsError(text string) bool {
+	line, _, _ := strings.Cut(text, "\n")
+	return failureWords().MatchString(line+" ") || rules.NamesException(line)
 }
 
 func asText(m *event.Match) *event.Event { return &event.Event{Loose: true, Text: m.Text, Msg: m.Text} }
