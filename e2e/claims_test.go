@@ -97,6 +97,15 @@ func TestClaims_RejectionNeedsHandshakeInSameDirection(t *testing.T) {
 	)
 }
 
+func TestClaims_StandaloneWritesResumeWithoutRestart(t *testing.T) {
+	t.Parallel()
+	const full = " ctrl1, 08:50..09:00/20s controller-disk-full, 10:00..12:00/30m terminator-created er1 wiki"
+	checkClaim(t, "disk-full",
+		claimCase{"a standalone controller", "ctrl1: 07:00 starts-standalone" + full, "over"},
+		claimCase{"a member that applies nothing", "ctrl1: 07:00 starts-as-member" + full, "unknown"},
+	)
+}
+
 func TestClaims_CrashLoopStaysOverAfterTwoDays(t *testing.T) {
 	t.Parallel()
 	const loop = "ctrl1: 09:00..09:03/30s starts-alone ctrl1"

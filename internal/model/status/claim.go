@@ -105,6 +105,18 @@ func Refute(hist *history.History, claim diagnosis.Claim, since time.Time) (firs
 	return first
 }
 
+// IsLasting reports whether a claim holds until it is refuted. A running standalone controller logs every write that
+// fails and none that succeeds, so its failed writes end like any other repeated error.
+func IsLasting(hist *history.History, claim diagnosis.Claim) bool {
+	if claim.Kind != diagnosis.CannotWrite || len(claim.Nodes) == 0 {
+		return true
+	}
+
+	n := hist.Node(claim.Nodes[0])
+	runsRaft := func(part history.Part) bool { return part.RunsRaft(n.Name, n.Last) }
+	return n == nil || n.LastPeriod().State.IsDown() || slices.ContainsFunc(hist.Parts(), runsRaft)
+}
+
 // WouldShowEnd reports whether the logs would show a refutation of a claim after since. If not, an old claim may or may
 // not hold.
 func WouldShowEnd(hist *history.History, claim diagnosis.Claim, since time.Time) bool {

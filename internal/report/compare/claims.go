@@ -59,6 +59,12 @@ func (in *incident) claimsOf(d *diagnosis.Diagnosis) (claims []diagnosis.Claim) 
 	return claims
 }
 
+// hasLastingClaim reports whether only a refutation can end the incident.
+func (in *incident) hasLastingClaim() bool {
+	isLasting := func(claim diagnosis.Claim) bool { return status.IsLasting(in.current.History, claim) }
+	return slices.ContainsFunc(in.claims, isLasting)
+}
+
 // refutation returns the evidence that ended the last of the incident's claims, or nil if one holds or there is none.
 func (in *incident) refutation() (last *status.Refutation) {
 	for _, claim := range in.claims {

@@ -181,7 +181,7 @@ func (in *incident) loggedAfter(at time.Time) time.Duration {
 
 // mayPersistInSilence reports whether the errors may have stopped without a repair, as when users give up dialing.
 func (in *incident) mayPersistInSilence() bool {
-	if len(in.claims) > 0 || in.sequel(isOpen) != nil || in.state.Condition == status.Failing {
+	if in.hasLastingClaim() || in.sequel(isOpen) != nil || in.state.Condition == status.Failing {
 		return true
 	}
 	if in.rules.Diagnosis(in.was.ID) != nil && in.outlastsActivity() {

@@ -74,7 +74,7 @@ func (in *incident) weighSubjects() {
 // outlastsActivity reports whether the incident can persist while its members work. Two separate clusters each apply
 // their own entries, and so does a controller whose backups fail. Only a loss of availability cannot.
 func (in *incident) outlastsActivity() bool {
-	if len(in.claims) > 0 {
+	if in.hasLastingClaim() {
 		return true
 	}
 	if rule := in.rules.Diagnosis(in.was.ID); rule != nil {
