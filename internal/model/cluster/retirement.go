@@ -52,12 +52,13 @@ func mayStillRun(n *nodes.Node, departure *event.Match) bool {
 	return n.Last.After(departure.At) || !n.Periods.At(departure.At.Add(-1)).State.IsAway()
 }
 
-// gainedMemberAfter reports whether a current member other than former first joined after a time.
+// gainedMemberAfter reports whether a current member other than former first joined the others after a time.
 func (r *roster) gainedMemberAfter(at time.Time, former *member) bool {
 	return slices.ContainsFunc(r.changes, func(c change) bool {
 		mb := r.named(c.Member)
 		isNew := c.Kind == diagnosis.Joined && c.line.At.After(at) && r.configurationAt(at).seatOf(mb) == nil
-		return isNew && mb != former && r.configurationAt(nodes.Never).seatOf(mb) != nil
+		isFounder := func() bool { return len(r.configurationAt(c.line.At).seats) < 2 }
+		return isNew && !isFounder() && mb != former && r.configurationAt(nodes.Never).seatOf(mb) != nil
 	})
 }
 
