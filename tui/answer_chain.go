@@ -26,6 +26,7 @@ type chainBuilder struct {
 	*answerBuilder
 	root    *chainLink
 	size    chainSize
+	cut     int                 // how many parts of a long proof give way to the first step
 	shown   map[*chainLink]bool // the effects that have a row
 	clock   summary.Clock
 	answers map[*chainLink]*summary.Answer // cache for answerOf
@@ -35,12 +36,18 @@ type chainBuilder struct {
 // Unfolding therefore never removes a row.
 func (b *answerBuilder) addChain(root *chainLink, height int) {
 	c := &chainBuilder{root: root, answers: map[*chainLink]*summary.Answer{}}
-	for _, c.size = range chainSizes {
+	fits := func() bool {
 		c.answerBuilder = &answerBuilder{page: &answerPage{chosen: b.page.chosen}, m: b.m, w: b.w}
 		c.build()
-		if c.lineCount() <= height {
+		return c.lineCount() <= height
+	}
+	for _, c.size = range chainSizes {
+		if fits() {
 			break
 		}
+	}
+	for b.page.strip == noStrip && !fits() && c.cut < len(c.answerOf(root).Evidence) {
+		c.cut++
 	}
 
 	folded := b.lineCount() + c.lineCount()

@@ -27,7 +27,8 @@ func (c *chainBuilder) quotesOf(l *chainLink) []summary.Quote {
 		return c.m.cite().KeyEvidence(c.answerOf(l))
 	}
 	var rows []summary.Quote
-	for _, line := range c.answerOf(l).StrongestEvidence(c.size.quotes) {
+	a := c.answerOf(l)
+	for _, line := range a.ShortenProof(a.StrongestEvidence(c.size.quotes), c.cut) {
 		rows = append(rows, c.m.cite().Quote(line))
 	}
 	return rows

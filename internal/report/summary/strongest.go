@@ -27,6 +27,21 @@ func (a *Answer) StrongestEvidence(n int) []EvidenceLine {
 	return lines
 }
 
+// ShortenProof returns lines without the n weakest parts of a long proof. Lines that share a note are one part, and the
+// errors that the operator saw remain.
+func (a *Answer) ShortenProof(lines []EvidenceLine, n int) []EvidenceLine {
+	const shortProof = 2
+	for range n {
+		proof := generic.Filter(lines, func(l EvidenceLine) bool { return !l.Symptom && l.Note != "" })
+		if len(proof) <= shortProof {
+			break
+		}
+		weakest := slices.MinFunc(proof, a.compareStrength)
+		lines = generic.Filter(lines, func(l EvidenceLine) bool { return l.Symptom || l.Note != weakest.Note })
+	}
+	return lines
+}
+
 // DecidingFirst returns some of the evidence of a with the strongest line first. The others keep their order.
 func (a *Answer) DecidingFirst(lines []EvidenceLine) []EvidenceLine {
 	if len(lines) == 0 {
