@@ -48,7 +48,7 @@ func demoCommand(e *env) *cobra.Command {
 Use --save to write the logs to a directory and try other commands on them.`,
 		Example: `  zlog demo
   zlog demo --save sample/ && zlog timeline sample/
-  zlog demo --repaired --save new-logs/ && zlog new-logs/ --after sample/`,
+  zlog demo --repaired`,
 		Args: cobra.NoArgs,
 	}
 

@@ -22,6 +22,9 @@ import (
 	"zlog/parser"
 )
 
+// branchPointer matches what --verbose adds to a step whose parts follow the plan.
+var branchPointer = regexp.MustCompile(`See\s+"If\s[^"]+"\s+below\.`)
+
 // unlimitedWidth is so wide that no layout has to shorten a text.
 const unlimitedWidth = 6000
 
@@ -69,7 +72,7 @@ func TestFormats_ShowTheAssembledContent(t *testing.T) {
 						return slices.Contains(coincidences(outcome.Result), want)
 					})
 				}
-				got := withoutLayout(out)
+				got := withoutLayout(branchPointer.ReplaceAllString(out, ""))
 				for _, want := range wants {
 					if !strings.Contains(got, withoutLayout(want)) {
 						t.Errorf("%s lacks %q", format, want)

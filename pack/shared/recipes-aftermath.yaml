@@ -58,5 +58,5 @@ recipes:
     title: Keep a retired controller out of service
     steps:
       - prevent: >-
-          Keep {retired|the retired controller} from starting again, because it was not repaired. To reuse it, reset it
-          first; `zlog rules show recipe-fresh-data` has the steps.
+          Keep {retired|the retired controller} from starting again, because it was not repaired. To reuse it, add it
+          as a new controller, without its old data.
