@@ -108,7 +108,7 @@ func (in *incident) diagnosedAsOver() *fate {
 	d := in.sequel(func(d *diagnosis.Diagnosis) bool {
 		// The return of one member, in its own log, does not show that the cluster is whole.
 		isOtherMembersView := in.was.Members != nil && len(in.nodes) == 0 && len(in.current.Result.Nodes) == 1
-		isProof := d.ID == in.was.ID || !in.outlastsActivity() && !isOtherMembersView
+		isProof := d.ID == in.was.ID || in.isExitWithin(d) || !in.outlastsActivity() && !isOtherMembersView
 		hasFailedSince := in.endsFailing() && in.state.Line.LastAt.After(d.Until.Time)
 		return isProof && !hasFailedSince && lastSeen(in.was).Sub(d.Until.Time) <= event.Simultaneous
 	})
@@ -126,6 +126,14 @@ func (in *incident) diagnosedAsOver() *fate {
 		return proof
 	}
 	return &fate{Status: diagnosis.Fixed, Basis: "The diagnosis of these logs shows that it has ended."}
+}
+
+// isExitWithin reports whether the incident only claimed that a controller was down, and the current logs, which
+// include that exit, count it as part of the cluster's outage d.
+func (in *incident) isExitWithin(d *diagnosis.Diagnosis) bool {
+	isOther := func(claim diagnosis.Claim) bool { return claim.Kind != diagnosis.CannotStart }
+	includesExit := !in.lacksLogs() && d.First.Sub(lastSeen(in.was)) <= event.Simultaneous
+	return d.Members != nil && includesExit && len(in.claims) > 0 && !slices.ContainsFunc(in.claims, isOther)
 }
 
 func isOpen(d *diagnosis.Diagnosis) bool { return d.Status != diagnosis.Resolved }
