@@ -28,6 +28,7 @@ func copyLines(t *testing.T, log string, from, to int) string {
 func TestAfter_ReportsStatusOfEarlierFindings(t *testing.T) {
 	t.Parallel()
 	testscope.SkipUnlessExhaustive(t)
+
 	log := "../testdata/logs/quorum-loss/ctrl1.log"
 	old := filepath.Join(t.TempDir(), "old.json")
 	ticket := filepath.Join(t.TempDir(), "ticket.tar.gz")
@@ -39,13 +40,15 @@ func TestAfter_ReportsStatusOfEarlierFindings(t *testing.T) {
 		}
 		return out
 	}
+
 	run(exitFound, "diagnose", copyLines(t, log, 1, 290), "-o", old)
 	run(exitOK, "bundle", copyLines(t, log, 1, 290), "-o", ticket)
 	before := copyLines(t, log, 1, 290)
 	dir := filepath.Dir(before)
 	nested := filepath.Join(dir, "new-logs")
 	must(t, os.Rename(filepath.Dir(copyLines(t, log, 291, 400)), nested))
-	for _, c := range []struct {
+
+	tests := []struct {
 		name, earlier, log, want string
 		code                     int
 	}{
@@ -58,13 +61,16 @@ func TestAfter_ReportsStatusOfEarlierFindings(t *testing.T) {
 		{"errors continue", old, copyLines(t, log, 291, 300), "✘ Still present: ", exitFound},
 		{"no newer lines", old, copyLines(t, log, 1, 290), "Export the current logs", exitError},
 		{"another node's log", old, "../testdata/logs/quorum-loss/ctrl2.log", "Include the log from ctrl1", exitError},
-	} {
+	}
+
+	for _, c := range tests {
 		t.Run(c.name, func(t *testing.T) {
 			if got := run(c.code, "diagnose", "--after", c.earlier, c.log); !strings.Contains(got, c.want) {
 				t.Errorf("want %q, got:\n%s", c.want, got)
 			}
 		})
 	}
+
 	for _, broken := range []string{copyLines(t, old, 1, 200), copyLines(t, old, 1, 1)} {
 		if _, errs, code := zlog(t, "", "diagnose", "--after", broken, log); code != exitError || !strings.Contains(errs, "not a zlog JSON report or bundle") {
 			t.Errorf("a truncated report was accepted: %d %s", code, errs)

@@ -24,6 +24,7 @@ import (
 func repeatFailedDial(b *testing.B, dir string, n int) (size int64) {
 	files, _ := filepath.Glob("../testdata/dial/billing/*.log")
 	timestamp := regexp.MustCompile(`(2026-04-02T|Apr 02 )\d\d:20:04`)
+
 	for _, file := range files {
 		data, err := os.ReadFile(file)
 		if err != nil {
@@ -33,6 +34,7 @@ func repeatFailedDial(b *testing.B, dir string, n int) (size int64) {
 		if err != nil {
 			b.Fatal(err)
 		}
+
 		w, dial := bufio.NewWriter(f), ""
 		for line := range strings.Lines(string(data)) {
 			if timestamp.MatchString(line) {
@@ -41,6 +43,7 @@ func repeatFailedDial(b *testing.B, dir string, n int) (size int64) {
 				fmt.Fprint(w, line)
 			}
 		}
+
 		stamp, layout := timestamp.FindString(dial), "2006-01-02T15:04:05"
 		if strings.HasPrefix(stamp, "Apr") {
 			layout = "Jan 02 15:04:05"
@@ -49,6 +52,7 @@ func repeatFailedDial(b *testing.B, dir string, n int) (size int64) {
 		if err != nil {
 			b.Fatal(err)
 		}
+
 		for i := range n {
 			lines := strings.ReplaceAll(dial, stamp, start.Add(time.Duration(i)*10*time.Second).Format(layout))
 			lines = strings.ReplaceAll(lines, "c2", fmt.Sprint("circuit", i))
@@ -60,6 +64,7 @@ func repeatFailedDial(b *testing.B, dir string, n int) (size int64) {
 			b.Fatal(err)
 		}
 	}
+
 	return size
 }
 

@@ -88,6 +88,7 @@ func BenchmarkFocus(b *testing.B) {
 		Controllers: 3, Routers: 8, Clients: 40, Hosts: 6, Duration: 7 * day, DialInterval: 1400 * time.Millisecond,
 		OutageFrom: day, OutageUntil: day + time.Hour,
 	}))
+
 	run := func(name string, keys ...string) {
 		b.Run(name, func(b *testing.B) {
 			var blocked time.Duration
@@ -97,6 +98,7 @@ func BenchmarkFocus(b *testing.B) {
 				s.resize(160, 45)
 				s.press(keys...)
 				b.StartTimer()
+
 				start := time.Now()
 				_, cmd := s.m.Update(tea.KeyMsg{Type: tea.KeyEnter})
 				blocked = max(blocked, time.Since(start))
@@ -105,6 +107,7 @@ func BenchmarkFocus(b *testing.B) {
 			b.ReportMetric(float64(blocked.Milliseconds()), "blocked-ms")
 		})
 	}
+
 	run("filter", "f", "refused")
 	for _, kind := range []string{"service", "router", "tunneler"} {
 		i := slices.IndexFunc(last.Subjects, func(s diagnosis.Subject) bool { return s.Kind == kind })

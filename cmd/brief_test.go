@@ -13,6 +13,7 @@ import (
 // that recur throughout the log.
 func TestBrief_RareErrorBeatsFrequentNoise(t *testing.T) {
 	t.Parallel()
+
 	nouns := strings.Fields("cache queue table buffer worker stream socket timer index batch lock page slot pool frame " +
 		"block entry token route group")
 	var log strings.Builder
@@ -29,11 +30,13 @@ func TestBrief_RareErrorBeatsFrequentNoise(t *testing.T) {
 	}
 	file := filepath.Join(t.TempDir(), "ctrl1.log")
 	must(t, os.WriteFile(file, []byte(log.String()), 0o600))
+
 	for _, size := range []int{3000, 12_000} {
 		out, errOut, code := zlog(t, "", "report", file, "-o", "brief", "--brief-size", fmt.Sprint(size))
 		if code != exitOK || len(out) > size {
 			t.Fatalf("exit status %d, %d bytes for a limit of %d: %s", code, len(out), size, errOut)
 		}
+
 		for _, want := range []string{"````text\n", "ctrl1.log:4002 ", "second disk is empty", "ctrl1.log:4001 ", "not fit here"} {
 			if !strings.Contains(out, want) {
 				t.Errorf("size %d: %q is missing:\n%s", size, want, out)
@@ -46,6 +49,7 @@ func TestBrief_RareErrorBeatsFrequentNoise(t *testing.T) {
 // harmless but starts with them.
 func TestBrief_SpendsSpaceOnTheIncident(t *testing.T) {
 	t.Parallel()
+
 	var log strings.Builder
 	for minute := range 24 * 60 {
 		add := func(level, msg, more string) {
@@ -62,7 +66,9 @@ func TestBrief_SpendsSpaceOnTheIncident(t *testing.T) {
 			add("error", "responded with error", `"error":"service aB3dE9fGh1 has no terminators",`)
 		}
 	}
+
 	out, _, _ := zlog(t, log.String(), "report", "-", "-o", "brief")
+
 	for _, want := range []string{"circuit exceeds idle threshold", "- aB3dE9fGh1: service"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("%q is not part of the incident:\n%s", want, out)

@@ -18,20 +18,24 @@ import (
 // reference to the parser's buffer instead of a copy.
 func TestAnalysis_RetainsNoParserBuffers(t *testing.T) {
 	t.Parallel()
+
 	cases, err := filepath.Glob(filepath.Join("..", "testdata", "logs", "*"))
 	if err != nil || len(cases) < 5 {
 		t.Fatalf("%d cases, %v", len(cases), err)
 	}
 	set := loadBuiltinRules(t)
+
 	for _, dir := range testscope.Sample(t, cases, 3) {
 		for _, slow := range []bool{false, true} {
 			a := &analysis.Analyzer{Rules: set, Limits: parser.DefaultLimits(), NoPrefilter: slow}
 			want := normalizedJSON(t, analyzeWith(t, a, []string{dir}, nil), dir)
+
 			r, poisoned := a.NewSession(), 0
 			sources, errs := parser.Expand([]string{dir}, os.Stdin, a.Limits)
 			if !r.Options.ReuseBuffers || len(errs) > 0 {
 				t.Fatal("buffers are not reused, or no source was opened: ", errs)
 			}
+
 			var all []diagnosis.Source
 			for _, src := range sources {
 				got := src.Read(context.Background(), r.Options, func(e *event.Event) {
@@ -47,6 +51,7 @@ func TestAnalysis_RetainsNoParserBuffers(t *testing.T) {
 				}
 				all = append(all, got...)
 			}
+
 			if poisoned == 0 {
 				t.Errorf("%s: nothing was poisoned", dir)
 			}

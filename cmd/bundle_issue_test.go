@@ -15,21 +15,26 @@ import (
 func TestBundle_IssueFitsSizeLimit(t *testing.T) {
 	t.Parallel()
 	testscope.SkipUnlessExhaustive(t)
+
 	limit := int64(25_000_000) // each case allows one byte less than the previous one needed
-	for _, c := range []struct{ name, says string }{
+	tests := []struct{ name, says string }{
 		{"whole logs", "all 681"},
 		{"excerpts", "attachments are limited to"},
 		{"smallest excerpts", "may be too low"},
 		{"cited lines", "only the cited lines"},
-	} {
+	}
+
+	for _, c := range tests {
 		t.Run(c.name, func(t *testing.T) {
 			file := filepath.Join(t.TempDir(), "ticket.tar.gz")
 			if _, errs, code := zlog(t, "", "bundle", "../testdata/logs/quorum-loss", "-o", file, "--full", "--issue", "--max-size", fmt.Sprint(limit)); code != exitOK {
 				t.Fatalf("exit status %d: %s", code, errs)
 			}
+
 			info, err := os.Stat(file)
 			must(t, err)
 			limit = info.Size() - 1
+
 			text, err := os.ReadFile(strings.Replace(file, ".tar.gz", ".md", 1))
 			if err != nil || len(text) > maxPostBytes || !strings.Contains(string(text), c.says) || !strings.Contains(string(text), "quorum") {
 				t.Errorf("%v, %d bytes, want %q:\n%.300s…%s", err, len(text), c.says, text, text[max(0, len(text)-600):])
@@ -39,6 +44,7 @@ func TestBundle_IssueFitsSizeLimit(t *testing.T) {
 			}
 		})
 	}
+
 	if _, errs, code := zlog(t, "", "bundle", "../testdata/logs/quorum-loss", "-o", filepath.Join(t.TempDir(), "t.zip"), "--issue", "--max-size", "900"); code != exitError || !strings.Contains(errs, "narrow it down") {
 		t.Errorf("nothing fits: %d %s", code, errs)
 	}

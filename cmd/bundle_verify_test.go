@@ -75,6 +75,7 @@ func updateChecksum(t *testing.T, files map[string]string, name string) {
 
 func TestBundleVerify_DetectsTampering(t *testing.T) {
 	t.Parallel()
+
 	const log, report = "ticket/logs/ctrl1.log", "ticket/report.json"
 	edit := func(t *testing.T, files map[string]string, name, from, to string) {
 		t.Helper()
@@ -83,16 +84,19 @@ func TestBundleVerify_DetectsTampering(t *testing.T) {
 		}
 		files[name] = strings.Replace(files[name], from, to, 1)
 	}
+
 	whole := newBundleFiles(t)
 	if out, errOut, code := zlog(t, "", "bundle", "verify", packBundle(t, whole)); code != 0 || !strings.Contains(out, "verified") {
 		t.Fatalf("an untouched bundle: exit code %d: %s", code, errOut)
 	}
+
 	var r diagnosis.Result
 	if err := json.Unmarshal([]byte(whole[report]), &r); err != nil {
 		t.Fatal(err)
 	}
 	e := r.Diagnoses[0].Evidence[0]
-	for _, c := range []struct {
+
+	tests := []struct {
 		name   string
 		change func(t *testing.T, files map[string]string)
 		want   string
@@ -132,13 +136,16 @@ func TestBundleVerify_DetectsTampering(t *testing.T) {
 			f[report] = "[]"
 			updateChecksum(t, f, report)
 		}, "report.json is invalid"},
-	} {
+	}
+
+	for _, c := range tests {
 		t.Run(c.name, func(t *testing.T) {
 			files := map[string]string{}
 			for k, v := range whole {
 				files[k] = v
 			}
 			c.change(t, files)
+
 			out, errOut, code := zlog(t, "", "bundle", "verify", packBundle(t, files))
 			if code != exitFound || !strings.Contains(errOut, c.want) || out != "" {
 				t.Errorf("exit code %d, want %d and %q: %s%s", code, exitFound, c.want, errOut, out)
@@ -151,6 +158,7 @@ func TestBundleVerify_DetectsTampering(t *testing.T) {
 func TestBundleVerify_AcceptsRepackedBundles(t *testing.T) {
 	t.Parallel()
 	testscope.SkipUnlessExhaustive(t)
+
 	files := newBundleFiles(t)
 	root := filepath.Join(t.TempDir(), "a ticket", "ticket")
 	for name, text := range files {
@@ -162,6 +170,7 @@ func TestBundleVerify_AcceptsRepackedBundles(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(root, ".DS_Store"), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	var again bytes.Buffer
 	w := tar.NewWriter(&again)
 	if err := errors.Join(w.AddFS(os.DirFS(filepath.Dir(filepath.Dir(root)))), w.Close()); err != nil {
@@ -171,11 +180,13 @@ func TestBundleVerify_AcceptsRepackedBundles(t *testing.T) {
 	if err := os.WriteFile(packed, again.Bytes(), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	dir, _ := secretLog(t)
 	zipped := filepath.Join(t.TempDir(), "t.zip")
 	if _, errOut, code := zlog(t, "", "bundle", dir, "-o", zipped); code != 0 {
 		t.Fatalf("exit code %d: %s", code, errOut)
 	}
+
 	for _, path := range []string{root, filepath.Dir(root), packed, zipped} {
 		if out, errOut, code := zlog(t, "", "bundle", "verify", path); code != 0 || !strings.Contains(out, "verified") {
 			t.Errorf("%s: exit code %d: %s", path, code, errOut)
@@ -186,6 +197,7 @@ func TestBundleVerify_AcceptsRepackedBundles(t *testing.T) {
 // TestBundleVerify_RejectsMalformedArchives: none is taken for a bundle, nothing is written, and memory stays bounded.
 func TestBundleVerify_RejectsMalformedArchives(t *testing.T) {
 	t.Parallel()
+
 	archive := func(heads ...tar.Header) []byte {
 		var b bytes.Buffer
 		z := gzip.NewWriter(&b)
@@ -209,8 +221,9 @@ func TestBundleVerify_RejectsMalformedArchives(t *testing.T) {
 	file := func(name string, size int64) tar.Header {
 		return tar.Header{Typeflag: tar.TypeReg, Name: name, Size: size, Mode: 0o600}
 	}
+
 	good := archive(file("ticket/manifest.json", 2))
-	for _, c := range []struct {
+	tests := []struct {
 		name string
 		data []byte
 		want string
@@ -228,13 +241,16 @@ func TestBundleVerify_RejectsMalformedArchives(t *testing.T) {
 		{"a bomb", archive(file("ticket/report.json", 64<<20)), "decompresses to more than"},
 		{"no manifest", archive(file("ticket/report.json", 1)), "manifest.json is missing"},
 		{"an invalid manifest", good, "manifest.json is missing or invalid"},
-	} {
+	}
+
+	for _, c := range tests {
 		t.Run(c.name, func(t *testing.T) {
 			dir := t.TempDir()
 			path := filepath.Join(dir, "t.tar.gz")
 			if err := os.WriteFile(path, c.data, 0o600); err != nil {
 				t.Fatal(err)
 			}
+
 			out, errOut, code := zlog(t, "", "bundle", "verify", path)
 			if code != exitError || !strings.Contains(errOut, c.want) || out != "" {
 				t.Errorf("exit code %d, want %d and %q: %s", code, exitError, c.want, errOut)

@@ -36,6 +36,7 @@ func completionsAt(t *testing.T, line string) []string {
 func TestCompletion_NamesFromLogs(t *testing.T) {
 	defer func(usual time.Duration) { maxCompletionTime = usual }(maxCompletionTime)
 	maxCompletionTime = math.MaxInt64
+
 	const line = `{"level":"warning","func":"github.com/openziti/ziti/router/xgress_edge.(*edgeClientConn).processConnect",` +
 		`"msg":"failed to dial fabric","_context":"ch{edge}->u{classic}->i{ziti-sdk-c[0]@ANNA/Xk2p}",` +
 		`"error":"service %s has no terminators","time":"2026-03-02T10:00:00.000Z"}` + "\n"
@@ -53,7 +54,8 @@ func TestCompletion_NamesFromLogs(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for line, want := range map[string]string{
+
+	tests := map[string]string{
 		"dial | SMALL":                       "payroll wiki",
 		"dial w| --since 1h 'SMALL' | less":  "wiki",
 		"dial SMALL --service p|":            "payroll",
@@ -64,11 +66,15 @@ func TestCompletion_NamesFromLogs(t *testing.T) {
 		"dial | -":                           "",
 		"dial | <(cat SMALL) $(echo SMALL) ": "",
 		"timeline --node |":                  "",
-	} {
-		got := completionsAt(t, strings.NewReplacer("SMALL", small, "LARGE", large).Replace(line))
-		if !slices.Equal(got, strings.Fields(want)) {
-			t.Errorf("%s: got %q, want %q", line, got, want)
-		}
+	}
+
+	for line, want := range tests {
+		t.Run(line, func(t *testing.T) {
+			got := completionsAt(t, strings.NewReplacer("SMALL", small, "LARGE", large).Replace(line))
+			if !slices.Equal(got, strings.Fields(want)) {
+				t.Errorf("got %q, want %q", got, want)
+			}
+		})
 	}
 }
 

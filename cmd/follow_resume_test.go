@@ -103,8 +103,9 @@ func hostedDials(service string, from, to int, down bool) (lines []string) {
 func TestFollow_EachBackendIsAnIncident(t *testing.T) {
 	t.Parallel()
 	testscope.SkipUnlessExhaustiveOrRace(t)
+
 	dir := t.TempDir()
-	for i, step := range []struct {
+	steps := []struct {
 		crmDown, wikiDown bool
 		want              string
 	}{
@@ -115,11 +116,15 @@ func TestFollow_EachBackendIsAnIncident(t *testing.T) {
 		{true, true, "open host-server-unreachable [crm]"},
 		{true, false, "resolved host-server-unreachable:2 [wiki]"},
 		{false, false, "resolved host-server-unreachable [crm]"},
-	} {
+	}
+
+	for i, step := range steps {
 		appendTo(t, filepath.Join(dir, "host1.log"), hostedDials("crm", 30*i, 30*i+30, step.crmDown)...)
 		appendTo(t, filepath.Join(dir, "host2.log"), hostedDials("wiki", 30*i, 30*i+30, step.wikiDown)...)
+
 		run := startFollow(t, nil, "-o", "json", "--resume", filepath.Join(dir, "zlog.state"), dir)
 		run.stop(t)
+
 		events, _ := run.events(t)
 		var got []string
 		for _, e := range events {

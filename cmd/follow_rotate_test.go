@@ -30,7 +30,8 @@ func lineCounts(r *diagnosis.Result) string {
 
 func TestFollow_RotationReadsEachLineOnce(t *testing.T) {
 	t.Parallel()
-	for name, c := range map[string]struct {
+
+	tests := map[string]struct {
 		rotate func(t *testing.T, log string)
 		want   string
 	}{
@@ -57,7 +58,9 @@ func TestFollow_RotationReadsEachLineOnce(t *testing.T) {
 			must(t, os.Remove(log))
 			appendTo(t, log, diskFullLine)
 		}, "ctrl.log.1=2 ctrl.log=1"},
-	} {
+	}
+
+	for name, c := range tests {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
 			log := filepath.Join(dir, "ctrl.log")
@@ -65,8 +68,10 @@ func TestFollow_RotationReadsEachLineOnce(t *testing.T) {
 			appendTo(t, filepath.Join(dir, "ready.log"), diskFullLine)
 			f := startFollow(t, nil, "-o", "json", dir)
 			f.out.wait(t, "disk-full") // everything has been read once
+
 			c.rotate(t, log)
 			f.stop(t)
+
 			_, r := f.events(t)
 			if got := strings.TrimSuffix(lineCounts(r), " ready.log=1"); got != c.want {
 				t.Errorf("%s, want %s; stderr: %s", got, c.want, f.err)
@@ -127,6 +132,7 @@ func TestFollow_PicksUpNewFiles(t *testing.T) {
 
 func TestFollow_ResumeRepeatsNoEvents(t *testing.T) {
 	t.Parallel()
+
 	dir := t.TempDir()
 	log, state := filepath.Join(dir, "ctrl.log"), filepath.Join(dir, "zlog.state")
 	run := func(waitFor string) (string, *diagnosis.Result) {
@@ -141,6 +147,7 @@ func TestFollow_ResumeRepeatsNoEvents(t *testing.T) {
 		events, r := f.events(t)
 		return formatEvents(events), r
 	}
+
 	appendTo(t, log, plainLine(1), diskFullLine, `{"level":"info","ms`)
 	if got, _ := run("disk-full"); got != "open disk-full" {
 		t.Errorf("first: %s", got)
@@ -148,10 +155,12 @@ func TestFollow_ResumeRepeatsNoEvents(t *testing.T) {
 	if info, err := os.Stat(state); err != nil || info.Mode().Perm() != 0o600 {
 		t.Errorf("the state is %v, %v", info.Mode(), err)
 	}
+
 	got, r := run("")
 	if got != "" || len(r.Diagnoses) != 1 || lineCounts(r) != "ctrl.log=3" {
 		t.Errorf("nothing new: %q, %d diagnoses, %s", got, len(r.Diagnoses), lineCounts(r))
 	}
+
 	appendTo(t, log, `g":"x","time":"2026-11-22T19:36:10.401Z"}`+"\n")
 	must(t, os.Rename(log, log+".1"))
 	appendTo(t, log+".1", plainLine(2))
@@ -168,13 +177,15 @@ func TestFollow_ResumeRepeatsNoEvents(t *testing.T) {
 func TestFollow_RotationBetweenRunsReadsEachLineOnce(t *testing.T) {
 	t.Parallel()
 	testscope.SkipUnlessExhaustiveOrRace(t)
+
 	copied := func(t *testing.T, log, more string) { // as logrotate's copytruncate does
 		data, err := os.ReadFile(log)
 		must(t, err)
 		must(t, os.WriteFile(log+".1", append(data, more...), 0o600))
 		must(t, os.Truncate(log, 0))
 	}
-	for name, c := range map[string]struct {
+
+	tests := map[string]struct {
 		rotate func(t *testing.T, log string)
 		want   string // when following the directory
 		alone  string // when following only the log
@@ -214,7 +225,9 @@ func TestFollow_RotationBetweenRunsReadsEachLineOnce(t *testing.T) {
 			copied(t, log, "")
 			appendTo(t, log, plainLine(5))
 		}, "ctrl.log.1=1 ctrl.log.2=3 ctrl.log=1", "ctrl.log.2=3 ctrl.log=1"},
-	} {
+	}
+
+	for name, c := range tests {
 		for how, want := range map[string]string{"the directory": c.want, "the log": c.alone} {
 			t.Run(name+", "+how, func(t *testing.T) {
 				dir, state := t.TempDir(), filepath.Join(t.TempDir(), "zlog.state")
@@ -223,11 +236,14 @@ func TestFollow_RotationBetweenRunsReadsEachLineOnce(t *testing.T) {
 				if how == "the log" {
 					path = log
 				}
+
 				appendTo(t, log, plainLine(1), diskFullLine, plainLine(2))
 				f := startFollow(t, nil, "-o", "json", "--state", state, path)
 				f.out.wait(t, "disk-full")
 				f.stop(t)
+
 				c.rotate(t, log)
+
 				for again := range 2 { // the second run finds nothing new
 					f = startFollow(t, nil, "-o", "json", "--state", state, path)
 					f.stop(t)

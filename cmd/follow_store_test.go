@@ -32,6 +32,7 @@ func (f *fakeVictoriaLogs) put(lines ...string) {
 func (f *fakeVictoriaLogs) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
+
 	q := r.FormValue("query")
 	span := queryTimeRange.FindStringSubmatch(q)
 	if span == nil {
@@ -44,6 +45,7 @@ func (f *fakeVictoriaLogs) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "no times in "+q, http.StatusBadRequest)
 		return
 	}
+
 	out := json.NewEncoder(w)
 	count, first, last := 0, "", ""
 	for _, l := range f.lines {
@@ -60,6 +62,7 @@ func (f *fakeVictoriaLogs) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			_ = out.Encode(map[string]string{"_time": at, "_msg": l, "node": "ctrl1"})
 		}
 	}
+
 	if count > 0 && strings.Contains(q, "| stats by") {
 		_ = out.Encode(map[string]string{"node": "ctrl1", "n": fmt.Sprint(count), "b": "1", "lo": first, "hi": last})
 	}

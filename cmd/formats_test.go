@@ -15,6 +15,7 @@ import (
 // unusualInputs writes logs that cover every verdict, and the forms in which a cited line differs from its record.
 func unusualInputs(t *testing.T) []string {
 	t.Helper()
+
 	read := func(name string) []string {
 		data, err := os.ReadFile(filepath.Join("../testdata/logs", name))
 		must(t, err)
@@ -24,6 +25,7 @@ func unusualInputs(t *testing.T) []string {
 	mapLines := func(f func(string) string) []string { return generic.Map(outage, f) }
 	reversed := slices.Clone(outage)
 	slices.Reverse(reversed)
+
 	inputs := map[string]map[string][]string{
 		"empty":      {"a.log": nil},
 		"not a log":  {"a.log": {"hello", "world"}},
@@ -49,6 +51,7 @@ func unusualInputs(t *testing.T) []string {
 		}},
 		"unknown error": {"a.log": {`{"level":"error","msg":"flux capacitor is empty","time":"2026-03-04T09:00:00.000Z"}`}},
 	}
+
 	var dirs []string
 	for name, files := range inputs {
 		dir := filepath.Join(t.TempDir(), name)

@@ -26,29 +26,35 @@ func FuzzDiagnose(f *testing.F) {
 		fuzzseed.Add(f, []byte(strings.Join(all[len(all)*2/3:min(len(all), len(all)*2/3+40)], "")))
 	}
 	fuzzseed.Add(f, []byte(diskFullLine+portInUseLine+"\x1b[2J\x00\xff\xfe"+strings.Repeat("[", 10_000)))
+
 	set, err := builtin.Load(builtinPack, nil)
 	if err != nil {
 		f.Fatal(err)
 	}
+
 	f.Fuzz(func(t *testing.T, text []byte) {
 		if len(text) > 1<<16 {
 			return
 		}
+
 		a := &analysis.Analyzer{Rules: set, Limits: parser.DefaultLimits()}
 		name := filepath.Join(t.TempDir(), "this node.log")
 		if err := os.WriteFile(name, text, 0o600); err != nil {
 			t.Fatal(err)
 		}
+
 		file := analyzeWith(t, a, []string{name}, nil)
 		want := normalizedJSON(t, file, name)
 		piped := analyzeWith(t, a, []string{"-"}, text)
 		if got := normalizedJSON(t, piped, name); got != want {
 			t.Errorf("piped:\n%s\nread:\n%s", got, want)
 		}
+
 		a.NoPrefilter = true
 		if got := normalizedJSON(t, analyzeWith(t, a, []string{name}, nil), name); got != want {
 			t.Errorf("without the prefilter:\n%s\nwith it:\n%s", got, want)
 		}
+
 		var out bytes.Buffer
 		if err := report.Text(&out, file.Result, report.TextOptions{Verbose: true}); err != nil {
 			t.Fatal(err)

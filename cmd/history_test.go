@@ -68,7 +68,8 @@ func formatHistory(s *history.History) string {
 // The expected histories come from each fixture's description and its logs, not from zlog's output.
 func TestHistory_MatchesFixtureScenarios(t *testing.T) {
 	t.Parallel()
-	for name, want := range map[string]string{
+
+	tests := map[string]string{
 		"quorum-loss": `run ctrl1 19:34:25-19:35:55 clean
 run ctrl2 19:34:25-19:34:41 none
 run ctrl2 19:35:29-19:35:55 clean
@@ -125,7 +126,9 @@ end ctrl3 voter=yes
 leads ctrl1 term 2 from 19:42:51
 end ctrl1 voter=yes
 `,
-	} {
+	}
+
+	for name, want := range tests {
 		t.Run(name, func(t *testing.T) {
 			if got := formatHistory(analyzeFiles(t, fixtureLogs(t, name)).History); got != want {
 				t.Errorf("got\n%swant\n%s", got, want)

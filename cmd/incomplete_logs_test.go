@@ -53,13 +53,16 @@ func problemIDs(r *diagnosis.Result) []string {
 func TestDiagnose_IncompleteLogsCauseNoFalseFindings(t *testing.T) {
 	t.Parallel()
 	testscope.SkipUnlessExhaustive(t)
+
 	cases, err := filepath.Glob(filepath.Join("..", "testdata", "logs", "*", "expect.json"))
 	if err != nil || len(cases) < 20 {
 		t.Fatalf("%d cases (%v)", len(cases), err)
 	}
+
 	for _, c := range cases {
 		t.Run(filepath.Base(filepath.Dir(c)), func(t *testing.T) {
 			t.Parallel()
+
 			data, err := os.ReadFile(c)
 			if err != nil {
 				t.Fatal(err)
@@ -68,9 +71,11 @@ func TestDiagnose_IncompleteLogsCauseNoFalseFindings(t *testing.T) {
 			if err := json.Unmarshal(data, &want); err != nil {
 				t.Fatal(err)
 			}
+
 			files := fixtureLogs(t, filepath.Base(filepath.Dir(c)))
 			whole := problemIDs(analyzeFiles(t, files).Result)
 			fine := slices.Concat(want.Root, want.All, want.Allowed, want.Transient, whole)
+
 			for i, f := range files {
 				for name, text := range cutVariants(t, f) {
 					use, dir := slices.Clone(files), t.TempDir()
@@ -140,6 +145,7 @@ func cutVariants(t *testing.T, file string) map[string][]byte {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	lines := strings.SplitAfter(string(data), "\n")
 	at := make([]time.Time, len(lines)) // a line without a timestamp inherits the previous one
 	var first, last time.Time
@@ -156,11 +162,13 @@ func cutVariants(t *testing.T, file string) map[string][]byte {
 		}
 		at[i] = last
 	}
+
 	out := map[string][]byte{"the last third of its lines": []byte(strings.Join(lines[:len(lines)*2/3], ""))}
 	span := last.Sub(first)
 	if span < 4*time.Second {
 		return out
 	}
+
 	keep := func(out func(time.Time) bool) []byte {
 		var b strings.Builder
 		for i, l := range lines {
@@ -171,6 +179,7 @@ func cutVariants(t *testing.T, file string) map[string][]byte {
 		return []byte(b.String())
 	}
 	out["the last third of its time"] = keep(func(at time.Time) bool { return !at.Before(first.Add(span * 2 / 3)) })
+
 	hole := min(10*time.Minute, span/4)
 	for _, p := range []int{10, 25, 40, 55, 70} {
 		from := first.Add(span * time.Duration(p) / 100)

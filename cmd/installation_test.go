@@ -32,11 +32,12 @@ const (
 
 func TestInstallation_Detected(t *testing.T) {
 	t.Parallel()
+
 	const journal, found = "Jul 21 09:00:00 er1 ziti[7]: ", "INFO: config file exists in "
 	const lookup = "dial tcp: lookup ctrl.ziti.svc.cluster.local on "
 	const runtime, hint = "2026-07-21T09:00:00.000123456Z ", "* Run '/opt/openziti/etc/controller/bootstrap.bash'"
 	const identity = "INFO: found identity file /ziti-edge-tunnel/"
-	for _, c := range []struct{ name, prefix, first, failure, want string }{
+	tests := []struct{ name, prefix, first, failure, want string }{
 		{"a runtime's timestamps", runtime, "", portInUse, "docker"},
 		{"another program's timestamps", "2026-07-21T09:00:00.000123Z ", "", portInUse, ""},
 		{"the package's path in a container", runtime, found + "/var/lib/ziti-router/config.yml", portInUse, "docker"},
@@ -57,12 +58,16 @@ func TestInstallation_Detected(t *testing.T) {
 		{"the cluster's resolver", "", "", lookup + "10.96.0.10:53: no such host", "kubernetes"},
 		{"a host outside the cluster", "", "", lookup + "127.0.0.53:53: no such host", ""},
 		{"another node's lookup", "", "", "on [r/abc] " + lookup + "127.0.0.11:53: no such host", ""},
-	} {
-		out, _, _ := zlog(t, "", crashedRouter(t, c.prefix, c.first, c.failure), "-o", "json")
-		_, rest, _ := strings.Cut(out, `"installation": "`)
-		if got, _, _ := strings.Cut(rest, `"`); got != c.want {
-			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
-		}
+	}
+
+	for _, c := range tests {
+		t.Run(c.name, func(t *testing.T) {
+			out, _, _ := zlog(t, "", crashedRouter(t, c.prefix, c.first, c.failure), "-o", "json")
+			_, rest, _ := strings.Cut(out, `"installation": "`)
+			if got, _, _ := strings.Cut(rest, `"`); got != c.want {
+				t.Errorf("got %q, want %q", got, c.want)
+			}
+		})
 	}
 }
 

@@ -13,10 +13,12 @@ import (
 // Interleaved lines from several nodes look like processes that restart without logging a shutdown.
 func TestDiagnose_ReportsInterleavedNodes(t *testing.T) {
 	t.Parallel()
+
 	files, err := filepath.Glob("../testdata/logs/healthy-join/*.log")
 	if err != nil || len(files) < 2 {
 		t.Fatal(files, err)
 	}
+
 	type stamped struct{ at, line string }
 	var all []stamped
 	for _, f := range files {
@@ -33,6 +35,7 @@ func TestDiagnose_ReportsInterleavedNodes(t *testing.T) {
 		}
 	}
 	slices.SortStableFunc(all, func(a, b stamped) int { return strings.Compare(a.at, b.at) })
+
 	var merged strings.Builder
 	for _, l := range all {
 		merged.WriteString(l.line)
@@ -41,7 +44,9 @@ func TestDiagnose_ReportsInterleavedNodes(t *testing.T) {
 	if err := os.WriteFile(file, []byte(merged.String()), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	r := analyzeFiles(t, []string{file}).Result
+
 	said := slices.ContainsFunc(r.NotAssessable, func(u diagnosis.Unassessed) bool { return u.ID == diagnosis.LinesMixed })
 	if r.Verdict != diagnosis.NotAssessable || !said || len(r.Diagnoses) > 0 {
 		t.Errorf("%s, %v %+v", r.Verdict, r.Diagnoses, r.NotAssessable)

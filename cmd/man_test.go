@@ -17,11 +17,13 @@ import (
 
 func TestMan_EveryCommandHasAPage(t *testing.T) {
 	t.Setenv("SOURCE_DATE_EPOCH", "1767225600") // test binaries have no commit date
+
 	dir := filepath.Join(t.TempDir(), "man")
 	var errs bytes.Buffer
 	if code := Main([]string{"man", dir}, strings.NewReader(""), io.Discard, &errs, builtinPack); code != exitOK {
 		t.Fatalf("exit %d: %s", code, &errs)
 	}
+
 	pages := 0
 	err := walkManPageCommands(rootCommand(&env{}), func(c *cobra.Command) error {
 		pages++
@@ -30,6 +32,7 @@ func TestMan_EveryCommandHasAPage(t *testing.T) {
 		if err != nil {
 			return err
 		}
+
 		for _, part := range []string{".TH ", ".SH NAME\n" + escapeTroff(manPageName(c)) + " \\- ", ".SH SYNOPSIS\n"} {
 			if !bytes.Contains(page, []byte(part)) {
 				t.Errorf("%s: no %q", name, part)
@@ -42,6 +45,7 @@ func TestMan_EveryCommandHasAPage(t *testing.T) {
 		}
 		return nil
 	})
+
 	if err != nil || pages < 3 {
 		t.Errorf("%d pages, %v", pages, err)
 	}

@@ -18,7 +18,8 @@ import (
 
 func TestParseOutputs(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct {
+
+	tests := []struct {
 		name   string
 		values []string
 		want   []output
@@ -35,7 +36,9 @@ func TestParseOutputs(t *testing.T) {
 		{"nothing", nil, []output{{"text", ""}}, ""},
 		{"extension selects the format", []string{"a/b.html", "Report.MD", "x.junit"}, []output{{"html", "a/b.html"}, {"markdown", "Report.MD"}, {"junit", "x.junit"}}, ""},
 		{"unknown extension", []string{"report.pdf"}, nil, "use a name such as report.html"},
-	} {
+	}
+
+	for _, c := range tests {
 		t.Run(c.name, func(t *testing.T) {
 			got, err := (&outputFlags{formats: formatNames(), defaultFormat: "text", values: c.values}).parse()
 			if c.err == "" && err != nil || c.err != "" && (err == nil || !strings.Contains(err.Error(), c.err)) {
@@ -91,9 +94,11 @@ func TestEnableColor(t *testing.T) {
 
 func TestProgressMeter(t *testing.T) {
 	t.Parallel()
+
 	var b bytes.Buffer
 	start := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	m := &progressMeter{w: &b, size: 3_000_000_000, width: 60, start: start}
+
 	m.updateAt(start.Add(900*time.Millisecond), "ctrl1.log", 900_000_000)
 	if b.Len() > 0 {
 		t.Errorf("drawn within the first second: %q", b.String())
@@ -102,24 +107,29 @@ func TestProgressMeter(t *testing.T) {
 	if b.Len() > 0 {
 		t.Errorf("cleared a line that was never drawn: %q", b.String())
 	}
+
 	m.updateAt(start.Add(2*time.Second), "ctrl1.log", 1_000_000_000)
 	if want := "\rreading 1.0 GB of 3.0 GB  500.0 MB/s  ctrl1.log\x1b[K"; b.String() != want {
 		t.Errorf("got %q, want %q", b.String(), want)
 	}
+
 	b.Reset()
 	m.updateAt(start.Add(2100*time.Millisecond), "ctrl1.log", 1_100_000_000)
 	if b.Len() > 0 {
 		t.Errorf("redrawn after only 100 ms: %q", b.String())
 	}
+
 	m.updateAt(start.Add(4*time.Second), "logs/\x1b[2J/a-name-that-is-much-too-long-for-a-line", 900_000_000)
 	if want := "\rreading 2.0 GB of 3.0 GB  500.0 MB/s  logs/\\x1b[2J/a-name-…\x1b[K"; b.String() != want {
 		t.Errorf("got %q, want %q", b.String(), want)
 	}
+
 	b.Reset()
 	m.stop()
 	if b.String() != "\r\x1b[K" {
 		t.Errorf("stop wrote %q", b.String())
 	}
+
 	if (&env{err: &b}).newProgressMeter(nil, nil) != nil {
 		t.Error("got a meter for a writer that is not a terminal")
 	}

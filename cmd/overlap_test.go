@@ -22,8 +22,9 @@ func timedLog(node, from, to int, layout string) string {
 // A log that was saved twice or exported again counts once, but two nodes that log the same messages count separately.
 func TestOverlap_DuplicateLogCountsOnce(t *testing.T) {
 	t.Parallel()
+
 	const fine, coarse = `{"level":"warning","msg":"unknown warning","time":"2026-11-22T19:%02d:%02d.%03dZ"}`, `time="2026-11-22T19:%02d:%02dZ" level=warning msg="unknown warning" n=%[3]d`
-	for _, c := range []struct {
+	tests := []struct {
 		name    string
 		files   map[string]string
 		count   int
@@ -35,7 +36,9 @@ func TestOverlap_DuplicateLogCountsOnce(t *testing.T) {
 		{"whole seconds, but texts of its own", map[string]string{"a.log": timedLog(1, 0, 400, coarse), "b.log": timedLog(1, 0, 400, coarse)}, 400, "b.log a.log", false},
 		{"two nodes", map[string]string{"a.log": timedLog(1, 0, 100, fine), "b.log": timedLog(2, 0, 100, fine)}, 200, "", false},
 		{"two nodes, or one log", map[string]string{"a.log": timedLog(1, 0, 37, coarse), "b.log": timedLog(1, 0, 37, coarse)}, 74, "", true},
-	} {
+	}
+
+	for _, c := range tests {
 		t.Run(c.name, func(t *testing.T) {
 			dir := t.TempDir()
 			for name, text := range c.files {
@@ -43,7 +46,9 @@ func TestOverlap_DuplicateLogCountsOnce(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
+
 			r := analyzeFiles(t, []string{dir}).Result
+
 			count, repeats, unsure := 0, "", false
 			for _, u := range r.Unrecognized {
 				count += u.Count
@@ -56,6 +61,7 @@ func TestOverlap_DuplicateLogCountsOnce(t *testing.T) {
 			for _, u := range r.NotAssessable {
 				unsure = unsure || u.ID == diagnosis.LinesDuplicated
 			}
+
 			if count != c.count || repeats != c.repeats || unsure != c.unsure {
 				t.Errorf("%d warnings, want %d; repeats %q, unsure %v; %+v", count, c.count, repeats, unsure, r.Sources)
 			}

@@ -36,14 +36,17 @@ func writeOverlongLine(t *testing.T) (dir string, size int) {
 
 func TestSharing_OverlongLineIsOmitted(t *testing.T) {
 	t.Parallel()
+
 	dir, size := writeOverlongLine(t)
 	note := redact.LongLineNotice(size)
+
 	t.Run("redact", func(t *testing.T) {
 		to := t.TempDir()
 		_, errOut, code := zlog(t, "", "redact", dir, "-o", to)
 		if code != 0 || !strings.Contains(errOut, "ctrl1.log: omitted 1 line longer than 1048576 bytes") {
 			t.Fatalf("exit code %d: %s", code, errOut)
 		}
+
 		for _, name := range []string{"ctrl1.log", "ctrl2.log"} {
 			before, err := os.ReadFile(filepath.Join(dir, name))
 			if err != nil {
@@ -53,6 +56,7 @@ func TestSharing_OverlongLineIsOmitted(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			if a, b := strings.Count(string(before), "\n"), strings.Count(string(after), "\n"); a != b {
 				t.Errorf("%s has %d lines, its copy %d", name, a, b)
 			}
@@ -61,6 +65,7 @@ func TestSharing_OverlongLineIsOmitted(t *testing.T) {
 			}
 		}
 	})
+
 	t.Run("report", func(t *testing.T) {
 		for _, kind := range []string{"json", "html", "markdown"} {
 			out, errOut, code := zlog(t, "", "report", dir, "-o", kind+"=-")
@@ -69,12 +74,14 @@ func TestSharing_OverlongLineIsOmitted(t *testing.T) {
 			}
 		}
 	})
+
 	t.Run("bundle", func(t *testing.T) {
 		for _, full := range []string{"--full=false", "--full"} {
 			file := filepath.Join(t.TempDir(), "t.tar.gz")
 			if _, errOut, code := zlog(t, "", "bundle", dir, "-o", file, full); code != 0 {
 				t.Fatalf("exit code %d: %s", code, errOut)
 			}
+
 			data, err := os.ReadFile(file)
 			if err != nil {
 				t.Fatal(err)
@@ -84,6 +91,7 @@ func TestSharing_OverlongLineIsOmitted(t *testing.T) {
 					t.Errorf("%s %s holds the secret", full, name)
 				}
 			}
+
 			if out, errOut, code := zlog(t, "", "bundle", "verify", file); code != 0 {
 				t.Errorf("%s: exit code %d: %s%s", full, code, out, errOut)
 			}

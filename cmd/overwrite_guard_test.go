@@ -16,6 +16,7 @@ import (
 // The cases combine every way to name an input with every way to name an output, including links and standard streams.
 func TestOutput_NeverOverwritesALog(t *testing.T) {
 	skipIfShort(t)
+
 	line := `{"file":"x.go:1","func":"x","level":"error","msg":"x","error":"write /x: no space left on device","time":"2026-11-22T19:32:11.401Z"}` + "\n"
 	made := []string{"ctrl1.log", "ctrl2.log", "other/ctrl1.log", "other/ctrl3.json"}
 	setUp := func(t *testing.T) {
@@ -29,6 +30,7 @@ func TestOutput_NeverOverwritesALog(t *testing.T) {
 			t.Skip(err)
 		}
 	}
+
 	whole := func() string {
 		all := ""
 		for _, name := range append([]string{"soft.log", "hard.log"}, made...) {
@@ -40,10 +42,12 @@ func TestOutput_NeverOverwritesALog(t *testing.T) {
 		}
 		return all
 	}
+
 	reads := []string{"ctrl1.log", "./other/../ctrl1.log", "soft.log", "hard.log", ".", "*.log", "folder", "ctrl2.log", "-"}
 	writes := []string{"ctrl1.log", "other/../ctrl1.log", "soft.log", "hard.log", "folder/ctrl1.log", "other/ctrl3.json"}
 	commands := []string{"diagnose IN -o text=OUT", "diagnose --follow IN -o text=OUT", "diagnose --follow IN --state OUT", "report IN -o html=OUT", "report IN -o html=x.html --map OUT",
 		"bundle IN -o OUT", "bundle IN -o t.tgz --map OUT", "redact IN -o new --map OUT", "redact IN -o .", "redact IN -o folder", "timeline IN -o svg=OUT", "rules export --to logql raft-append-rejected -o OUT"}
+
 	for _, command := range testscope.Sample(t, commands, 3) {
 		t.Run(command, func(t *testing.T) {
 			setUp(t)
@@ -52,6 +56,7 @@ func TestOutput_NeverOverwritesALog(t *testing.T) {
 			if strings.Contains(command, "--follow") {
 				inputs = []string{"-"} // with a file, it would run until interrupted, and the guard runs before it starts
 			}
+
 			for _, in := range inputs {
 				for _, out := range writes {
 					args := strings.Fields(strings.NewReplacer("IN", in, "OUT", out).Replace(command))
@@ -65,15 +70,18 @@ func TestOutput_NeverOverwritesALog(t *testing.T) {
 					}
 				}
 			}
+
 			if left, _ := filepath.Glob(".zlog-[0-9]*"); len(left) > 0 {
 				t.Errorf("left behind: %v", left)
 			}
 		})
 	}
+
 	for _, command := range []string{"diagnose IN", "diagnose --follow IN", "report IN -o text=-", "redact IN -o -", "timeline IN", "state IN", "preflight IN", "rules explain disk-full IN", "rules new --from IN:1"} {
 		t.Run(command+" >>", func(t *testing.T) {
 			setUp(t)
 			before := whole()
+
 			for _, in := range slices.DeleteFunc(slices.Clone(reads), func(in string) bool { return in == "ctrl2.log" || in == "folder" }) {
 				if strings.Contains(command, "new") && strings.ContainsAny(in, "-*") || strings.Contains(command, "new") && in == "." {
 					continue
@@ -87,11 +95,13 @@ func TestOutput_NeverOverwritesALog(t *testing.T) {
 					if err != nil {
 						t.Fatal(err)
 					}
+
 					var said bytes.Buffer
 					args := strings.Fields(strings.ReplaceAll(command, "IN", in))
 					code := Main(args, stdin, f, &said, builtinPack)
 					f.Close()
 					stdin.Close()
+
 					if after := whole(); after != before || code != exitError || !strings.Contains(said.String(), "write to another file") {
 						t.Fatalf("%s >>%s: exit code %d, changed %v: %s", args, out, code, after != before, said.String())
 					}

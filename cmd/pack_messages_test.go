@@ -49,6 +49,7 @@ func spelledMessages(set *rules.Set) map[string][]string {
 func TestPack_OneSignatureSpellsOutEachMessage(t *testing.T) {
 	t.Parallel()
 	testscope.SkipUnlessExhaustive(t)
+
 	set, parse := loadBuiltinRules(t), ruletest.NewParseFunc(t.Context(), nil)
 	spelled := spelledMessages(set)
 	check := func(e *event.Event) {
@@ -61,6 +62,7 @@ func TestPack_OneSignatureSpellsOutEachMessage(t *testing.T) {
 				}
 			}
 		}
+
 		for _, a := range found {
 			for _, b := range found {
 				if a.Signature != b.Signature && strings.Contains(a.Text, b.Text) {
@@ -69,6 +71,7 @@ func TestPack_OneSignatureSpellsOutEachMessage(t *testing.T) {
 			}
 		}
 	}
+
 	for _, line := range exampleLines(t, set) {
 		parse(line, func(e *event.Event) {
 			check(e)

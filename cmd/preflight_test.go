@@ -13,6 +13,7 @@ import (
 // In every case, each node leads, bootstrapped the cluster, or holds data that no other log shows to exist elsewhere.
 func TestPreflight_NeverAdvisesResettingTheOnlyCopy(t *testing.T) {
 	t.Parallel()
+
 	waiting := map[string]string{
 		"member-rebuilt": "controller-03", "never-joined-v2.0.3": "kyiv", "never-joined-v2.1.0-pre2": "quito",
 	}
@@ -21,21 +22,25 @@ func TestPreflight_NeverAdvisesResettingTheOnlyCopy(t *testing.T) {
 	if err != nil || len(cases) == 0 {
 		t.Fatal("no cases", err)
 	}
+
 	for _, c := range cases {
 		files, _ := filepath.Glob(filepath.Join(dir, c.Name(), "*.log"))
 		if len(files) == 0 {
 			continue
 		}
+
 		outcome := analyzeFiles(t, files)
 		names := []string{""}
 		for _, n := range outcome.Result.Nodes {
 			names = append(names, n.Name)
 		}
+
 		for _, name := range names {
 			result, err := preflight.Run(outcome, name)
 			if err != nil {
 				t.Fatalf("%s: %v", c.Name(), err)
 			}
+
 			if name == "" && result.Joiner != waiting[c.Name()] && os.Getenv("ZLOG_CORPUS") == "" {
 				t.Errorf("%s: joiner = %q, want %q", c.Name(), result.Joiner, waiting[c.Name()])
 			}

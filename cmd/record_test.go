@@ -30,17 +30,20 @@ func decisions(r *diagnosis.Result) (out string) {
 func TestRecord_SmallBudgetAndResumedRunGiveTheSameAnswer(t *testing.T) {
 	t.Parallel()
 	testscope.SkipUnlessExhaustive(t)
+
 	set := loadBuiltinRules(t)
 	dirs, _ := filepath.Glob("../testdata/[lnt]*/*")
 	if len(dirs) == 0 {
 		t.Fatal("no fixtures")
 	}
+
 	const unlimited = 1 << 30
 	for _, dir := range dirs {
 		paths, _ := filepath.Glob(filepath.Join(dir, "*.log*"))
 		if len(paths) == 0 {
 			continue
 		}
+
 		run := func(samples, restartEvery int) string {
 			a := &analysis.Analyzer{Rules: set, Limits: parser.DefaultLimits()}
 			a.Budget = record.Budget{Samples: samples, Series: unlimited, Runs: unlimited, Ticks: unlimited}
@@ -48,6 +51,7 @@ func TestRecord_SmallBudgetAndResumedRunGiveTheSameAnswer(t *testing.T) {
 			sess, events := a.NewSession(), 0
 			sources, _ := parser.Expand(paths, nil, a.Limits)
 			var all []diagnosis.Source
+
 			for _, src := range sources {
 				all = append(all, src.Read(t.Context(), sess.Options, func(e *event.Event) {
 					sess.AddEvent(e)
@@ -62,9 +66,11 @@ func TestRecord_SmallBudgetAndResumedRunGiveTheSameAnswer(t *testing.T) {
 					}
 				})...)
 			}
+
 			sess.History.SetSources(all, false)
 			return decisions(sess.Diagnose(all, false).Result)
 		}
+
 		want := run(unlimited, unlimited)
 		if got := run(200, unlimited); got != want {
 			t.Errorf("%s with a small budget:\n%s\nwant:\n%s", dir, got, want)

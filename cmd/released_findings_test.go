@@ -68,6 +68,7 @@ func writeBaseline(t *testing.T, ids []string, found []diagnosis.Diagnosis) stri
 func TestReleased_FiltersFollowFindings(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
+
 	answers := map[string][]string{} // by fixture
 	for _, release := range releases {
 		for fixture, ids := range readFixtureLines(t, releasedDir+release+"/findings.txt") {
@@ -78,9 +79,11 @@ func TestReleased_FiltersFollowFindings(t *testing.T) {
 		t.Fatalf("only %d fixtures", len(answers))
 	}
 	corrected := readFixtureLines(t, releasedDir+"corrected.txt")
+
 	for _, fixture := range testscope.Sample(t, slices.Sorted(maps.Keys(answers)), 4) {
 		t.Run(fixture, func(t *testing.T) {
 			t.Parallel()
+
 			var excused []string
 			for _, entry := range corrected[fixture] {
 				id, reason, _ := strings.Cut(entry, " ")
@@ -88,8 +91,10 @@ func TestReleased_FiltersFollowFindings(t *testing.T) {
 					t.Errorf("corrected.txt gives no reason for %s", id)
 				}
 			}
+
 			slices.Sort(answers[fixture])
 			broken := brokenFilters(t, fixture, slices.Compact(answers[fixture]))
+
 			for _, id := range slices.Sorted(maps.Keys(broken)) {
 				if !slices.Contains(excused, id) {
 					t.Errorf("%s; add an entry to pack/shared/moved.yaml or, if the release was wrong, list %s in %s",
@@ -112,6 +117,7 @@ func brokenFilters(t *testing.T, fixture string, answers []string) map[string]st
 	for _, d := range now {
 		selects[d.ID] = true
 	}
+
 	for _, answer := range answers {
 		ids := strings.Fields(answer)
 		for _, id := range ids {
@@ -121,6 +127,7 @@ func brokenFilters(t *testing.T, fixture string, answers []string) map[string]st
 				}
 			}
 		}
+
 		isNew := func(d diagnosis.Diagnosis) bool { return !slices.Contains(ids, d.ID) }
 		if len(ids) == 0 || !slices.ContainsFunc(now, isNew) {
 			continue
@@ -136,6 +143,7 @@ func brokenFilters(t *testing.T, fixture string, answers []string) map[string]st
 			}
 		}
 	}
+
 	return broken
 }
 

@@ -90,6 +90,7 @@ func reportingSignature(set *rules.Set, e *event.Event) (best *rules.Signature) 
 func TestReleased_SplitRulesNameTheirOrigin(t *testing.T) {
 	t.Parallel()
 	testscope.SkipUnlessExhaustive(t)
+
 	current, parse := loadBuiltinRules(t), ruletest.NewParseFunc(t.Context(), nil)
 	for _, release := range releases {
 		t.Run(release, func(t *testing.T) {
@@ -99,8 +100,10 @@ func TestReleased_SplitRulesNameTheirOrigin(t *testing.T) {
 			}
 			released, err := rules.Load(files, evidence.CheckNames)
 			must(t, err)
+
 			lines := slices.Concat(exampleLines(t, released), exampleLines(t, current))
 			slices.Sort(lines)
+
 			for _, line := range slices.Compact(lines) {
 				parse(line, func(e *event.Event) {
 					was, now := reportingSignature(released, e), reportingSignature(current, e)
@@ -110,6 +113,7 @@ func TestReleased_SplitRulesNameTheirOrigin(t *testing.T) {
 					if slices.ContainsFunc(released.Match(e), func(m *event.Match) bool { return m.Signature == now.ID }) {
 						return
 					}
+
 					d := diagnosis.Diagnosis{ID: now.ID, LineIDs: current.LineIDs(now.ID, current.Match(e))}
 					if !slices.Contains(d.IDLists(current.AllIDs)[0], was.ID) {
 						t.Errorf("add {from: %s, to: %s} to pack/shared/moved.yaml, with a text from\n%s", was.ID, now.ID, line)
@@ -122,16 +126,19 @@ func TestReleased_SplitRulesNameTheirOrigin(t *testing.T) {
 
 func TestReleased_FormerIDAppliesOnlyToMovedLines(t *testing.T) {
 	t.Parallel()
+
 	dir := t.TempDir()
 	write := func(name, text string) string {
 		must(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))
 		return filepath.Join(dir, name)
 	}
+
 	const prefix = "(7)[2026-11-22T19:00:00.000Z]   ERROR ziti-sdk:ziti.c:90 init() "
 	const former, current = "client-identity-files-unusable", "identity-not-loaded"
 	moved := write("moved.log", prefix+"ziti_context_set_options failed: 7\n")
 	other := write("other.log", prefix+"invalid CA bundle reference[]\n")
 	report := strings.ReplaceAll(expectExit(t, exitFound, moved, "-o", "json"), current, former)
+
 	override := func(name, keys string) []string {
 		return []string{"--rules", write(name+".yaml", "signatures: [{id: "+former+", "+keys+"}]")}
 	}
@@ -143,6 +150,7 @@ func TestReleased_FormerIDAppliesOnlyToMovedLines(t *testing.T) {
 		}
 		return slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == id && d.Alarming() })
 	}
+
 	filters := [][]string{
 		{"--skip", former},
 		{"--baseline", write("baseline.json", report)},
@@ -156,6 +164,7 @@ func TestReleased_FormerIDAppliesOnlyToMovedLines(t *testing.T) {
 			t.Errorf("%v must hide the moved line, and only that", flags)
 		}
 	}
+
 	own := write("own.yaml", "diagnoses: [{id: site-x, title: T, summary: S, cause: C, kind: fault, severity: error, "+
 		"program: any, remedy: [{do: Fix.}], when: [{confidence: certain, steps: [{see: "+former+", at: node}]}]}]")
 	for id, flags := range map[string][]string{current: {"--only", former}, "site-x": {"--rules", own}} {
@@ -163,5 +172,6 @@ func TestReleased_FormerIDAppliesOnlyToMovedLines(t *testing.T) {
 			t.Errorf("%v must select the moved line, and only that", flags)
 		}
 	}
+
 	expectExit(t, exitOK, "--skip", current, other)
 }

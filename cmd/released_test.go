@@ -10,10 +10,12 @@ import (
 // value. Entries are never removed from the list.
 func TestReleased_Flags(t *testing.T) {
 	t.Parallel()
+
 	list, err := os.ReadFile("testdata/released-flags.txt")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	seen := 0
 	for line := range strings.Lines(string(list)) {
 		command, flags, _ := strings.Cut(line, ":")
@@ -23,6 +25,7 @@ func TestReleased_Flags(t *testing.T) {
 			t.Errorf("%s is gone: %v", command, err)
 			continue
 		}
+
 		for word := range strings.FieldsSeq(flags) {
 			word, without := strings.CutSuffix(word, "?")
 			name, letter, _ := strings.Cut(word, "/")
@@ -38,6 +41,7 @@ func TestReleased_Flags(t *testing.T) {
 			seen++
 		}
 	}
+
 	if seen < 300 {
 		t.Errorf("only %d flags", seen)
 	}

@@ -34,11 +34,13 @@ type sharedOutputs struct {
 // It fails if the outputs disagree about an alias.
 func shareEverything(t *testing.T, input, level string, more ...[]string) sharedOutputs {
 	t.Helper()
+
 	out, private := t.TempDir(), t.TempDir()
 	s := sharedOutputs{map[string]string{}, map[string]string{}}
 	flags := func(name string) []string {
 		return []string{input, "--level", level, "--map", filepath.Join(private, name)}
 	}
+
 	report := []string{"report"}
 	for _, format := range reportFormats() {
 		report = append(report, "-o", format+"="+filepath.Join(out, "report."+format))
@@ -53,6 +55,7 @@ func shareEverything(t *testing.T, input, level string, more ...[]string) shared
 			t.Fatalf("%s: %s", args[0], &errOut)
 		}
 	}
+
 	must(t, fs.WalkDir(os.DirFS(out), ".", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
 			return err
@@ -65,6 +68,7 @@ func shareEverything(t *testing.T, input, level string, more ...[]string) shared
 		}
 		return err
 	}))
+
 	maps.Copy(s.texts, askAssistantTools(t, flags("mcp")...))
 	if level == "standard" { // the TUI has no other level
 		s.texts["tui"] = savedByTUI(t, input)
@@ -73,6 +77,7 @@ func shareEverything(t *testing.T, input, level string, more ...[]string) shared
 			t.Error("the TUI and zlog report use different aliases")
 		}
 	}
+
 	mapFiles, err := filepath.Glob(filepath.Join(private, "*"))
 	must(t, err)
 	meanings := map[string]string{}
@@ -81,6 +86,7 @@ func shareEverything(t *testing.T, input, level string, more ...[]string) shared
 		must(t, err)
 		var entries []redact.Entry
 		must(t, json.Unmarshal(data, &entries))
+
 		own := map[string]string{} // a name follows the ID that shares its alias
 		for _, e := range entries {
 			if other := s.values[e.Value]; other != "" && other != e.Token {
@@ -96,6 +102,7 @@ func shareEverything(t *testing.T, input, level string, more ...[]string) shared
 			meanings[alias] = value
 		}
 	}
+
 	return s
 }
 
@@ -115,6 +122,7 @@ func TestSharing_SameAliasesInEveryOutput(t *testing.T) {
 // askAssistantTools runs zlog mcp and returns the results of its tools that depend on the logs.
 func askAssistantTools(t *testing.T, args ...string) map[string]string {
 	t.Helper()
+
 	serverIn, clientOut := io.Pipe()
 	clientIn, serverOut := io.Pipe()
 	done := make(chan int)
@@ -125,10 +133,12 @@ func askAssistantTools(t *testing.T, args ...string) map[string]string {
 		done <- code
 	}()
 	defer func() { <-done }()
+
 	client := mcp.NewClient(&mcp.Implementation{Name: "test", Version: "1"}, nil)
 	session, err := client.Connect(t.Context(), &mcp.IOTransport{Reader: clientIn, Writer: clientOut}, nil)
 	must(t, err)
 	defer session.Close()
+
 	results := map[string]string{}
 	call := func(tool, args string, into any) {
 		res, err := session.CallTool(t.Context(), &mcp.CallToolParams{Name: tool, Arguments: json.RawMessage(args)})
@@ -138,6 +148,7 @@ func askAssistantTools(t *testing.T, args ...string) map[string]string {
 			must(t, json.Unmarshal([]byte(text), into))
 		}
 	}
+
 	var dials struct{ Services []struct{ Service string } }
 	call("diagnose", `{}`, nil)
 	call("search_logs", `{"filter":"level>=warn","limit":50}`, nil)
@@ -184,6 +195,7 @@ func (s sharedOutputs) checkAbsent(t *testing.T, values []string) {
 // not a name: ordinary words, as with a log called client.log, and values of one or two characters.
 func TestSharing_NoAliasedValueInAnyOutput(t *testing.T) {
 	t.Parallel()
+
 	inputs, planted := map[string]string{}, sharingFixtures(t)
 	for name, f := range planted {
 		inputs[name] = f.write(t)
@@ -193,6 +205,7 @@ func TestSharing_NoAliasedValueInAnyOutput(t *testing.T) {
 			inputs[filepath.Base(dir)] = dir
 		}
 	}
+
 	dictionary, err := bundle.NewRedactor(builtinPack, bundle.RedactOptions{Level: redact.Strict})
 	must(t, err)
 	var mu sync.Mutex
@@ -201,11 +214,14 @@ func TestSharing_NoAliasedValueInAnyOutput(t *testing.T) {
 		defer mu.Unlock()
 		return !strings.ContainsFunc(v, func(c rune) bool { return !unicode.IsLetter(c) }) && dictionary.RedactText(v) == v
 	}
+
 	for name, dir := range testscope.SampleMap(t, inputs, 2) {
 		for _, level := range []string{"standard", "strict"} {
 			t.Run(name+"/"+level, func(t *testing.T) {
 				t.Parallel()
+
 				s := shareEverything(t, dir, level)
+
 				values := slices.Clone(planted[name].private)
 				if level == "strict" {
 					values = append(values, planted[name].strict...)
@@ -215,6 +231,7 @@ func TestSharing_NoAliasedValueInAnyOutput(t *testing.T) {
 						values = append(values, v)
 					}
 				}
+
 				if len(s.texts) < len(reportFormats())+8 {
 					t.Errorf("only %d outputs", len(s.texts))
 				}

@@ -147,6 +147,7 @@ func rejectedDials(reason string) (log string) {
 
 func sharingFixtures(t *testing.T) map[string]sharingFixture {
 	t.Helper()
+
 	past, future := time.Date(2002, 1, 1, 0, 0, 0, 0, time.UTC), time.Date(2999, 1, 1, 0, 0, 0, 0, time.UTC)
 	outputs, session := cliOutputs(t)
 	planted := []string{"quokka", "numbat", "bilby", "dunnart", "wombat", "potoroo", "quoll", "kowari", "dibbler",
@@ -154,6 +155,7 @@ func sharingFixtures(t *testing.T) map[string]sharingFixture {
 		"bettong", "antechinus", "planigale", "phascogale", "172.30.9.41", "172.30.9.42", "172.30.12.0"}
 	ids := []string{"Zx4Cv8Bn2M", "4kQw7ZpLm2XcVb9Rt5NyHd", "1vB6nM3kL9pQ2wE5rT8yUi", "Hn5Rt8Lp3W", "echidna", "platypus"}
 	const line = `{"file":"a/b.go:1","func":"a.b","level":"info","msg":"started","time":"2026-03-03T10:00:00.000Z"}` + "\n"
+
 	return map[string]sharingFixture{
 		"CLI output":          {files: outputs, private: planted, strict: ids},
 		"CLI output in a log": {files: map[string]string{"tty.log": line + session + line}, private: planted, strict: ids},

@@ -21,6 +21,7 @@ func quietTunnelerLog() string {
 
 func TestSharing_LeavesOutUnknownFiles(t *testing.T) {
 	t.Parallel()
+
 	const message = "listen tcp 0.0.0.0:1280: bind: address already in use"
 	dir := sharingFixture{files: map[string]string{
 		"tunnel.log":    quietTunnelerLog(),
@@ -30,9 +31,11 @@ func TestSharing_LeavesOutUnknownFiles(t *testing.T) {
 		"trace.txt":     "dunnart.exe\n" + message + "\npotoroo.exe\n",
 	}}.write(t)
 	levels := []string{"standard", "strict"}
+
 	for _, level := range levels {
 		s := shareEverything(t, dir, level)
 		full, errOut, _ := zlog(t, "", "bundle", dir, "--full", "--level", level, "-o", "-")
+
 		var m diagnosis.Manifest
 		var logs []string
 		for name, text := range untar(t, []byte(full)) {
@@ -42,10 +45,12 @@ func TestSharing_LeavesOutUnknownFiles(t *testing.T) {
 				logs = append(logs, text)
 			}
 		}
+
 		s.checkAbsent(t, []string{"solitaire", "chess", "numbat", "quokka", "bilby", "dunnart", "potoroo"})
 		if len(m.LeftOut) != 4 || len(logs) != 2 || !slices.Contains(logs, "\n"+message+"\n\n") {
 			t.Errorf("%s: left out %q, packed %q", level, m.LeftOut, logs)
 		}
+
 		_, warnings, _ := zlog(t, "", "redact", dir, "--level", level, "-o", "-")
 		for _, text := range []string{errOut, warnings, s.texts["mcp diagnose"]} {
 			if !strings.Contains(text, "eft out") || level == "standard" && !strings.Contains(text, "processes.txt") {

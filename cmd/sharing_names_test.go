@@ -76,6 +76,7 @@ func failingDials(g *nameGenerator, seed int) sharingFixture {
 
 func TestSharing_NoWordOfANameInAnyOutput(t *testing.T) {
 	t.Parallel()
+
 	for seed := range len(nameShapes) { // every shape in every role
 		if !testscope.Exhaustive() && seed > 0 {
 			continue
@@ -83,8 +84,10 @@ func TestSharing_NoWordOfANameInAnyOutput(t *testing.T) {
 		for _, level := range []string{"standard", "strict"} {
 			t.Run(fmt.Sprintf("%d/%s", seed, level), func(t *testing.T) {
 				t.Parallel()
+
 				g := &nameGenerator{Rand: rand.New(rand.NewPCG(uint64(seed), 1))}
 				s := shareEverything(t, failingDials(g, seed).write(t), level)
+
 				var copies string
 				for name, text := range s.texts {
 					if strings.HasPrefix(name, "copies/") {
@@ -97,6 +100,7 @@ func TestSharing_NoWordOfANameInAnyOutput(t *testing.T) {
 						}
 					}
 				}
+
 				for _, fixed := range []string{
 					"new channel for ztx[1] identity[", ") failed to connect, reason=service ", "unable to dial service '",
 					"' (dial failed: service ", " has no terminators)", "i{ziti-sdk-c[0]@", "waiting for ",

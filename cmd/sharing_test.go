@@ -60,6 +60,7 @@ func diagnosisOutline(r *diagnosis.Result) string {
 func TestRedact_PreservesDiagnoses(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
+
 	raft, _ := filepath.Glob("../testdata/raft/*")
 	for _, dir := range testscope.Sample(t, append(fixtureDirs(t), raft...), 2) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
@@ -71,18 +72,21 @@ func TestRedact_PreservesDiagnoses(t *testing.T) {
 				}
 				return strings.Join(sortOutline(strings.Split(outline, "\n")), "\n")
 			}
+
 			in := bundle.Input{Limits: parser.DefaultLimits(), Open: func() []*parser.Source {
 				sources, _ := parser.Expand([]string{dir}, nil, parser.DefaultLimits())
 				return sources
 			}}
 			original := analyzeFiles(t, []string{dir})
 			want := normalize(diagnosisOutline(original.Result))
+
 			for _, level := range []redact.Mode{redact.Secrets, redact.Standard, redact.Strict} {
 				r, err := bundle.NewRedactor(builtinPack, bundle.RedactOptions{Level: level})
 				must(t, err)
 				copies := t.TempDir()
 				_, err = bundle.CopyLogs(t.Context(), in, original, r, bundle.CopyOptions{Dir: copies})
 				must(t, err)
+
 				outline := diagnosisOutline(analyzeFiles(t, []string{copies}).Result)
 				if got := normalize(redact.Restore(outline, r.Map()).Text); got != want {
 					t.Errorf("level %s: want\n%s\ngot\n%s", level, want, got)
@@ -150,6 +154,7 @@ func TestSharing_NoSecretInAnyOutput(t *testing.T) {
 	out, temp := t.TempDir(), t.TempDir()
 	t.Setenv("TMPDIR", temp)
 	at := func(name string) string { return filepath.Join(out, name) }
+
 	var said string
 	run := func(args ...string) {
 		o, e, code := zlog(t, "", args...)
@@ -158,10 +163,12 @@ func TestSharing_NoSecretInAnyOutput(t *testing.T) {
 			t.Errorf("%v: exit code %d\n%s", args, code, e)
 		}
 	}
+
 	run("report", dir, "-o", at("r.html"), "-o", at("r.md"), "-o", at("r.json"), "-o", at("r.sarif"), "-o", at("r.xml"), "-o", at("r.txt"))
 	run("redact", dir, "-o", at("logs"))
 	run("bundle", dir, "-o", at("ticket.tar.gz"))
 	run("bundle", dir, "-o", at("full.tar.gz"), "--full")
+
 	// Error messages must not reveal names in file paths.
 	broken := filepath.Join(dir, secrets[7]+".log.gz")
 	if err := os.WriteFile(broken, []byte("\x1f\x8b\x08\x00cut"), 0o600); err != nil {
@@ -174,9 +181,11 @@ func TestSharing_NoSecretInAnyOutput(t *testing.T) {
 			t.Errorf("%v: exit code %d: %s", args, code, e)
 		}
 	}
+
 	if left, err := os.ReadDir(temp); err != nil || len(left) > 0 {
 		t.Errorf("%d temporary files are left, %v", len(left), err)
 	}
+
 	texts := map[string]string{"stdout and stderr": said}
 	err := filepath.WalkDir(out, func(path string, d os.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
@@ -201,6 +210,7 @@ func TestSharing_NoSecretInAnyOutput(t *testing.T) {
 	if len(texts) < 12 {
 		t.Errorf("only %d outputs", len(texts))
 	}
+
 	for name, text := range texts {
 		low := strings.ToLower(text)
 		for _, s := range secrets {
@@ -226,6 +236,7 @@ func TestSharing_NoSecretInAnyOutput(t *testing.T) {
 // The map must contain the original values, have mode 0600, and be written only to the file that --map names.
 func TestSharing_MapFileIsPrivate(t *testing.T) {
 	t.Parallel()
+
 	dir, secrets := secretLog(t)
 	for _, command := range []string{"report", "bundle", "redact"} {
 		out := t.TempDir()
@@ -233,13 +244,16 @@ func TestSharing_MapFileIsPrivate(t *testing.T) {
 		if command != "report" {
 			target = filepath.Join(out, "t.tar.gz")
 		}
+
 		if _, errOut, code := zlog(t, "", command, dir, "-o", target, "--map", file); code != 0 {
 			t.Fatalf("%s: exit code %d: %s", command, code, errOut)
 		}
+
 		info, err := os.Stat(file)
 		if err != nil || info.Mode().Perm() != 0o600 {
 			t.Errorf("%s: %v, %v", command, info, err)
 		}
+
 		data, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
@@ -249,6 +263,7 @@ func TestSharing_MapFileIsPrivate(t *testing.T) {
 				t.Errorf("%s: the map does not contain %q", command, s)
 			}
 		}
+
 		if command == "bundle" {
 			data, err := os.ReadFile(target)
 			if err != nil {

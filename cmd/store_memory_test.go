@@ -178,6 +178,7 @@ func TestStore_LimitationsMatchFiles(t *testing.T) {
 	t.Parallel()
 	testscope.SkipUnlessExhaustiveOrRace(t)
 	skipIfShort(t)
+
 	limited := 0
 	fixtures := []string{"quorum-loss", "failover"}
 	for _, name := range testscope.Sample(t, fixtures, 1) {
@@ -197,12 +198,14 @@ func TestStore_LimitationsMatchFiles(t *testing.T) {
 						t.Fatal(err)
 					}
 				}
+
 				want := analyzeFiles(t, use).Result
 				a, got := loadStore(t, newMemoryStore(t, use))
 				o, err := a.Analyze(t.Context(), got.Sources, nil)
 				if err != nil {
 					t.Fatal(err)
 				}
+
 				x, y := fmt.Sprintf("%s %v %+v", want.Verdict, problemIDs(want), want.NotAssessable), fmt.Sprintf("%s %v %+v", o.Result.Verdict, problemIDs(o.Result), o.Result.NotAssessable)
 				for _, f := range use {
 					x = strings.ReplaceAll(x, f, filepath.Base(f))
@@ -214,6 +217,7 @@ func TestStore_LimitationsMatchFiles(t *testing.T) {
 			}
 		}
 	}
+
 	if limited < testscope.Choose(5, 20) {
 		t.Errorf("only %d limits were compared", limited)
 	}
@@ -223,6 +227,7 @@ func TestStore_LimitationsMatchFiles(t *testing.T) {
 // in the log: only the one real pause is reported, as it is for a file.
 func TestStore_RelativeTimestampsCreateNoPause(t *testing.T) {
 	t.Parallel()
+
 	var b strings.Builder
 	at := time.Date(2026, 11, 22, 10, 46, 0, 0, time.UTC)
 	for i := range 2000 {
@@ -243,12 +248,14 @@ func TestStore_RelativeTimestampsCreateNoPause(t *testing.T) {
 	if err := os.WriteFile(file, []byte(b.String()), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	want := analyzeFiles(t, []string{file}).History.Matches
 	a, got := loadStore(t, newMemoryStore(t, []string{file}))
 	o, err := a.Analyze(t.Context(), got.Sources, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	// An applied entry is kept as a match only after a pause.
 	if got := o.History.Matches; len(want) != 1 || len(got) != 1 || got[0].Silence != want[0].Silence {
 		t.Errorf("files: %+v\nstore: %+v", want, got)
@@ -261,15 +268,19 @@ func TestStore_DuplicateLinesKeepFindings(t *testing.T) {
 	t.Parallel()
 	testscope.SkipUnlessExhaustiveOrRace(t)
 	skipIfShort(t)
+
 	fixtures := []string{"healthy-join", "quorum-loss", "failover", "two-bootstrapped-join", "disk-full", "removed-member-runs"}
 	for _, name := range testscope.Sample(t, fixtures, 2) {
 		files := fixtureLogs(t, name)
 		want, _ := analyzeStore(t, newMemoryStore(t, files))
-		for what, twice := range map[string]func(i, all int) bool{
+
+		duplications := map[string]func(i, all int) bool{
 			"every line": func(int, int) bool { return true },
 			"a batch":    func(i, all int) bool { return i > all/4 && i < all/2 },
 			"the start":  func(i, all int) bool { return i < 30 },
-		} {
+		}
+
+		for what, twice := range duplications {
 			h := newMemoryStore(t, files)
 			of, seen := map[string]int{}, map[string]int{}
 			for _, l := range h.lines {
@@ -284,10 +295,12 @@ func TestStore_DuplicateLinesKeepFindings(t *testing.T) {
 				seen[l.Node]++
 			}
 			h.lines = lines
+
 			got, f := analyzeStore(t, h)
 			if x, y := fmt.Sprint(want.Verdict, problemIDs(want)), fmt.Sprint(got.Verdict, problemIDs(got)); x != y {
 				t.Errorf("%s, %s twice: said %s, and of each line once %s", name, what, y, x)
 			}
+
 			copies := int64(0)
 			for _, node := range f.Nodes {
 				copies += node.Duplicates
@@ -297,6 +310,7 @@ func TestStore_DuplicateLinesKeepFindings(t *testing.T) {
 				t.Errorf("%s, %s twice: %d copies were seen, the limits are %+v", name, what, copies, got.NotAssessable)
 			}
 		}
+
 		for _, u := range want.NotAssessable {
 			if u.ID == diagnosis.LinesDuplicated {
 				t.Errorf("%s: %+v", name, u)

@@ -123,6 +123,7 @@ func supportCases(t *testing.T) []supportCase {
 			"backtrace/1_of_10-2026-05-04T083000Z.backtrace": "#0  0x00007f00 in epoll_wait ()\n",
 		}
 	}
+
 	disconnected := identityDump("connected[Y]", "connected[N]")
 	failing := func(controller string, edits ...string) archiveFiles {
 		return dump(append(edits, "passing[true", "passing[false", "Secondary", controller+" https://ctrl.example\nSecondary")...)
@@ -130,6 +131,7 @@ func supportCases(t *testing.T) []supportCase {
 	failingStatus := func(version string) string {
 		return tunnelStatus(`ing":true`, `ing":false`, `ible":true`, `ible":false`, "v1.6.8", version)
 	}
+
 	// A status that asks for MFA, from a tunneler that started some days before the dump and has run for others.
 	afterUptime := func(started, ran int) archiveFiles {
 		const day = 24 * time.Hour
@@ -137,6 +139,7 @@ func supportCases(t *testing.T) []supportCase {
 		uptime := fmt.Sprintf(`"StartTime":%q,"Duration":%d`, start, int32((time.Duration(ran) * day).Milliseconds()))
 		return dump().with("status.json", tunnelStatus(`Needed":false`, `Needed":true`, `"Duration":9`, uptime))
 	}
+
 	denials := func(service string) (log string) {
 		for minute := 20; minute < 30; minute++ {
 			log += fmt.Sprintf("[2026-05-04T08:%d:00.120Z]   ERROR ziti-sdk:connect.c:1071 connect_reply_cb() conn[1.%d/Ab3dEf9%d/Connecting](%s) "+
@@ -144,6 +147,7 @@ func supportCases(t *testing.T) []supportCase {
 		}
 		return log
 	}
+
 	return []supportCase{
 		{"Windows", windows(4, false).with("service/quillon.ziti", identityDump()), "1 healthy"},
 		{"two devices with the same lines", archiveFiles{"a.zip": windows(4, false).zip(t), "b.zip": windowsCapture("DESK-772", 4, false).zip(t)}, "2 healthy"},

@@ -81,12 +81,14 @@ func readerView(t *testing.T, path string, aliases []redact.Entry) string {
 func TestTicket_RecipientSeesWhatSenderSaw(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
+
 	dirs := fixtureDirs(t)
 	for _, kind := range []string{"networks", "dial", "tunnelers"} {
 		more, err := filepath.Glob("../testdata/" + kind + "/*")
 		must(t, err)
 		dirs = append(dirs, more...)
 	}
+
 	for _, dir := range testscope.Sample(t, dirs, 1) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			want := readerView(t, dir, nil)
@@ -94,6 +96,7 @@ func TestTicket_RecipientSeesWhatSenderSaw(t *testing.T) {
 			if strings.Contains(dir, "/logs/") { // TestRedact_PreservesDiagnoses has them at level strict
 				levels = levels[:1]
 			}
+
 			for _, level := range levels {
 				k := newTicket(t, dir, "--level", level)
 				aliases, err := bundle.ReadMap(k.mapFile)
@@ -101,6 +104,7 @@ func TestTicket_RecipientSeesWhatSenderSaw(t *testing.T) {
 				if got := readerView(t, k.archive, aliases); got != want {
 					t.Errorf("%s: the sender saw\n%s\nthe recipient sees\n%s", level, want, got)
 				}
+
 				var m diagnosis.Manifest
 				must(t, json.Unmarshal([]byte(k.files["ticket/manifest.json"]), &m))
 				if m.Logs != "excerpts" {

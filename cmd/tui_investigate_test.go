@@ -19,6 +19,7 @@ const backendStopped = "../testdata/networks/backend-stopped"
 func TestTUI_AnswersFollowUpQuestions(t *testing.T) {
 	t.Parallel()
 	testscope.SkipUnlessExhaustive(t)
+
 	_, l, last := loadTUI(t, false, nil, backendStopped)
 	questions := []struct {
 		name string
@@ -42,14 +43,17 @@ func TestTUI_AnswersFollowUpQuestions(t *testing.T) {
 		{"a user without a log", []string{"a", "user-035", "enter"}, `18:08:38 ✘ .*: jenkins`},
 		{"a circuit", []string{"f", "node=er-brno jenkins error", "enter", "g", "A", "g"}, `filter about=\w{20}`},
 	}
+
 	for _, size := range [][2]int{{80, 24}, {160, 45}} {
 		var screens strings.Builder
 		for _, q := range questions {
 			s := newTUIDriver(t, l, last, tui.Options{})
 			s.resize(size[0], size[1])
 			s.text()
+
 			s.press(q.keys...)
 			screen := regexp.MustCompile(`(?m) +$`).ReplaceAllString(s.text(), "")
+
 			if !regexp.MustCompile(q.want).MatchString(screen) {
 				t.Errorf("%s: no %s in\n%s", q.name, q.want, screen)
 			}
@@ -57,6 +61,7 @@ func TestTUI_AnswersFollowUpQuestions(t *testing.T) {
 				fmt.Fprintf(&screens, "== %s ==\n%s\n", q.name, screen)
 			}
 		}
+
 		checkGolden(t, fmt.Sprintf("testdata/screens/investigate-%dx%d.txt", size[0], size[1]), screens.String())
 	}
 }

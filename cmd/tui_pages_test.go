@@ -27,6 +27,7 @@ func (d *tuiDriver) text() string { return ansi.Strip(d.m.View()) }
 func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 	t.Parallel()
 	testscope.SkipUnlessExhaustive(t)
+
 	dirs, err := filepath.Glob(filepath.Join("..", "testdata", "logs", "*"))
 	if err != nil {
 		t.Fatal(err)
@@ -35,6 +36,7 @@ func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 		"all-moved-v2.0.3": true, "certificate-expired": true, "standalone-is-added-v1.5.4": true,
 		"never-joined-v2.0.3": true, "never-joined-v2.1.0-pre2": true, "disk-full": true,
 	}
+
 	seen := 0
 	for _, dir := range dirs {
 		_, l, last := loadTUI(t, false, nil, dir)
@@ -42,14 +44,17 @@ func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 			continue
 		}
 		seen++
+
 		s := newTUIDriver(t, l, last, tui.Options{})
 		s.resize(80, 24)
 		got := s.text()
+
 		for _, want := range []string{`^[✘●] \w`, `(?m)^▌.*\w`, `(?m)^[ ▌]1\. \w`} {
 			if !regexp.MustCompile(want).MatchString(got) {
 				t.Errorf("%s: %s is not on the first screen:\n%s", dir, want, got)
 			}
 		}
+
 		if crowded[filepath.Base(dir)] {
 			step := last.Result.Diagnoses[0].Remediation[0]
 			if words := strings.Fields(step.Do + " " + step.Danger + " " + step.Command); !strings.Contains(got, words[len(words)-1]) {
@@ -64,11 +69,13 @@ func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 			!regexp.MustCompile(`(?m)^ \S.{8,30} +[│━≈█╳┅]{15}`).MatchString(got) {
 			t.Errorf("%s: no lane is on the first screen:\n%s", dir, got)
 		}
+
 		if strings.Contains(got, "▌1. ") { // Enter would copy the step
 			s.press("2")
 		} else {
 			s.press("enter")
 		}
+
 		rows := strings.Split(s.text(), "\n")
 		first := slices.IndexFunc(rows, regexp.MustCompile(`^[▌ ]\d\d:\d\d:\d\d|^[▌ ] {12}`).MatchString)
 		at := slices.IndexFunc(rows, func(r string) bool { return strings.HasPrefix(r, "▌") })
@@ -79,6 +86,7 @@ func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 			t.Errorf("%s: Enter shows the line without what is above it:\n%s", dir, s.text())
 		}
 	}
+
 	if seen < 20 {
 		t.Errorf("%d cases have a problem", seen)
 	}

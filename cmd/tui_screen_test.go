@@ -149,6 +149,7 @@ func screenLogs(t *testing.T, name string) []string {
 // size that is too small. Screens are drawn after loading has finished, so they do not depend on timing.
 func TestTUI_GoldenScreens(t *testing.T) {
 	t.Parallel()
+
 	walk := []struct {
 		name string
 		keys []string
@@ -167,6 +168,7 @@ func TestTUI_GoldenScreens(t *testing.T) {
 		{"what to copy", []string{"esc", "y"}},
 		{"help", []string{"esc", "?"}},
 	}
+
 	for _, name := range []string{"cluster-id-mismatch", "quorum-loss", "healthy-join", "link-down"} {
 		_, l, last := loadTUI(t, false, nil, screenLogs(t, name)...)
 		for _, profile := range []struct {
@@ -178,6 +180,7 @@ func TestTUI_GoldenScreens(t *testing.T) {
 			t.Run(title, func(t *testing.T) {
 				s := newTUIDriver(t, l, last, tui.Options{ASCII: profile.ascii})
 				s.resize(size[0], size[1])
+
 				var b strings.Builder
 				for _, w := range walk {
 					if w.name == "log at the evidence" && last.Result.Verdict == diagnosis.Healthy { // there is none
@@ -189,6 +192,7 @@ func TestTUI_GoldenScreens(t *testing.T) {
 						}
 					}
 					s.press(w.keys...)
+
 					fmt.Fprintf(&b, "== %s ==\n", w.name)
 					view := ansi.Strip(s.m.View())
 					for i, line := range strings.Split(view, "\n") {
@@ -204,6 +208,7 @@ func TestTUI_GoldenScreens(t *testing.T) {
 						t.Errorf("%s: %d lines", w.name, n)
 					}
 				}
+
 				checkGolden(t, filepath.Join("testdata", "screens", title+".txt"), b.String())
 			})
 		}
@@ -239,6 +244,7 @@ func checkGolden(t *testing.T, file, got string) {
 // The TUI must show the same result as diagnose, for files and for a pipe.
 func TestTUI_ResultMatchesDiagnose(t *testing.T) {
 	t.Parallel()
+
 	logs := fixtureLogs(t, "quorum-loss")
 	_, _, u := loadTUI(t, false, nil, logs...)
 	e, in, c := testEnv(nil), &inputFlags{}, &cobra.Command{}
@@ -248,17 +254,20 @@ func TestTUI_ResultMatchesDiagnose(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	want, _ := json.Marshal(e.input.fillSteps(o.Result))
 	got, _ := json.Marshal(u.Result)
 	if !bytes.Equal(got, want) {
 		t.Errorf("files: the TUI's result differs from that of diagnose")
 	}
+
 	data, err := os.ReadFile(logs[0])
 	if err != nil {
 		t.Fatal(err)
 	}
 	_, _, file := loadTUI(t, false, nil, logs[0])
 	_, _, pipe := loadTUI(t, false, bytes.NewReader(data), "-")
+
 	if a, b := len(file.Result.Diagnoses), len(pipe.Result.Diagnoses); a == 0 || a != b {
 		t.Errorf("got %d diagnoses from a file and %d from a pipe", a, b)
 	}
@@ -273,9 +282,11 @@ func TestTUI_ResultMatchesDiagnose(t *testing.T) {
 // The index must have one record per event, and return the original text of each cited line.
 func TestTUI_IndexHoldsEveryEvent(t *testing.T) {
 	t.Parallel()
+
 	for _, name := range []string{"quorum-loss", "healthy-text", "certificate-expired"} {
 		t.Run(name, func(t *testing.T) {
 			_, l, u := loadTUI(t, false, nil, fixtureLogs(t, name)...)
+
 			events := 0
 			for _, s := range u.Result.Sources {
 				events += s.Events
@@ -283,6 +294,7 @@ func TestTUI_IndexHoldsEveryEvent(t *testing.T) {
 			if l.Log().Len() != events {
 				t.Fatalf("%d records for %d events", l.Log().Len(), events)
 			}
+
 			for _, d := range u.Result.Diagnoses {
 				for _, e := range d.Evidence {
 					id, ok := l.Log().Find(e.Source, e.Line)
@@ -298,6 +310,7 @@ func TestTUI_IndexHoldsEveryEvent(t *testing.T) {
 					}
 				}
 			}
+
 			for row := 1; row < l.Log().Len(); row++ {
 				a, b := l.Log().CorrectedTime(l.Log().At(row-1)), l.Log().CorrectedTime(l.Log().At(row))
 				if b.Before(a.Add(-5 * time.Second)) {
@@ -382,6 +395,7 @@ func TestTUI_UnreachableNodeIsDownInItsLane(t *testing.T) {
 func TestTUI_LoaderLeaksNothing(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
 	before := runtime.NumGoroutine()
+
 	r, w, err := os.Pipe()
 	if err != nil {
 		t.Fatal(err)
@@ -393,6 +407,7 @@ func TestTUI_LoaderLeaksNothing(t *testing.T) {
 		t.Fatal(err)
 	}
 	go func() { _, _ = w.Write(data) }()
+
 	l, stop := startTestLoader(t, false, r, "-")
 	late := time.After(30 * time.Second)
 	for found := false; !found; {
@@ -406,7 +421,9 @@ func TestTUI_LoaderLeaksNothing(t *testing.T) {
 			t.Fatal("no answer from an open pipe")
 		}
 	}
+
 	stop()
+
 	if left, _ := filepath.Glob(filepath.Join(os.TempDir(), "zlog-spool-*")); len(left) > 0 {
 		t.Errorf("left behind: %v", left)
 	}

@@ -54,6 +54,7 @@ func renderSVG(view string, w, h int) string {
 	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" width="%.0f" height="%.0f" font-family="ui-monospace,Menlo,Consolas,monospace" font-size="14">`+"\n",
 		cellW*float64(w)+20, cellH*float64(h)+20)
 	fmt.Fprintf(&b, `<rect width="100%%" height="100%%" rx="8" fill="%s"/>`+"\n", ansiPalette[0])
+
 	for y, line := range strings.Split(view, "\n") {
 		st := cellStyle{fg: 7, bg: -1}
 		x, state := 0, byte(0)
@@ -66,6 +67,7 @@ func renderSVG(view string, w, h int) string {
 			run.Reset()
 			begin = x
 		}
+
 		for line != "" {
 			seq, n, k, next := ansi.DecodeSequence(line, state, nil)
 			line, state = line[k:], next
@@ -79,6 +81,7 @@ func renderSVG(view string, w, h int) string {
 		}
 		flush()
 	}
+
 	return b.String() + "</svg>\n"
 }
 

@@ -15,12 +15,14 @@ import (
 func TestVerbosity_ChangesOnlyTheAmountOfText(t *testing.T) {
 	t.Parallel()
 	testscope.SkipUnlessExhaustive(t)
+
 	const logs, dials = "../testdata/logs/two-bootstrapped-join", "../testdata/dial/billing"
 	dir := t.TempDir()
 	earlier, a, b := filepath.Join(dir, "earlier.json"), filepath.Join(dir, "a.zip"), filepath.Join(dir, "b.zip")
 	zlog(t, "", logs, "-o", earlier)
 	zlog(t, "", "bundle", logs, "-o", a)
 	zlog(t, "", "bundle", dials, "-o", b)
+
 	commands := map[string]struct {
 		args       []string
 		quietLines int
@@ -40,15 +42,18 @@ func TestVerbosity_ChangesOnlyTheAmountOfText(t *testing.T) {
 		"report":           {[]string{"report", logs, "-o", filepath.Join(dir, "r.md")}, 0},
 		"bundle":           {[]string{"bundle", logs, "-o", filepath.Join(dir, "c.zip")}, 0},
 	}
+
 	for name, tt := range commands {
 		t.Run(name, func(t *testing.T) {
 			run := func(flags ...string) (text string, code int) {
 				out, errs, code := zlog(t, "", slices.Concat(tt.args, flags)...)
 				return out + errs, code
 			}
+
 			normal, code := run()
 			quiet, quietCode := run("-q")
 			verbose, verboseCode := run("-v")
+
 			if strings.Count(quiet, "\n") != tt.quietLines || len(normal) <= len(quiet) || len(verbose) <= len(normal) {
 				t.Errorf("-q:\n%s\ndefault:\n%s\n-v:\n%s", quiet, normal, verbose)
 			}
