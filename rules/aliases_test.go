@@ -23,6 +23,7 @@ diagnoses:
     summary: A door moved.
     cause: Somebody.
     when: [{confidence: likely, steps: [{see: door, at: node, where: {door: "!"}}]}]`)
+
 	for _, id := range []string{"door-open", "door-shut"} {
 		if sig := s.Signature(id); sig.Severity != "error" || sig.Title == "" || sig.ID != id {
 			t.Errorf("%s: %+v", id, sig)
@@ -37,6 +38,7 @@ diagnoses:
 	if sig := s.Signature("door"); sig == nil || sig.ID != "door-open" {
 		t.Errorf("door is %+v", sig)
 	}
+
 	s = loadWithBase(t, `signatures: [{id: door-open, was: [door], title: Open, category: site, severity: info, texts: [the door is open now]}]`, "disable: [door]")
 	if n := len(s.Match(&event.Event{Msg: "the door is open now", Text: "the door is open now"})); n != 0 {
 		t.Errorf("%d matches of a disabled signature", n)

@@ -14,7 +14,8 @@ diagnoses:
    when: [{confidence: certain, steps: [{see: 'fact:member-away', as: away}, {%s}]}]}`
 	const away = "see: 'fact:member-away', "
 	const membr = `fact:member-away does not capture "membr"; did you mean "member"?`
-	for _, tt := range []struct{ name, summary, step, want string }{
+
+	tests := []struct{ name, summary, step, want string }{
 		{"declared", "{away.member.id} {away.count}", away + "where: {over: 'no', state: '!down|stopped'}", ""},
 		{"no constant", "S", away + "where: {over: $away.over, state: ~stop, suffrage: ''}", ""},
 		{"placeholder", "{away.membr}", "see: site-x", "{away.membr}: " + membr},
@@ -31,13 +32,16 @@ diagnoses:
 			`where: fact:stayed-up does not capture "id"; it has no captures`},
 		{"beside a signature", "S", "see: ['fact:member-away', site-x], where: {rack: a, over: b}", ""},
 		{"evidence check", "S", "see: 'fact:some-check', where: {rack: a}", ""},
-	} {
+	}
+
+	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
 			text := fmt.Sprintf(file, tt.summary, tt.step)
 			set, err := Load([]File{{Name: "site.yaml", Text: text}}, []string{"some-check"})
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			got := ""
 			for _, w := range set.CaptureWarnings() {
 				got += w.Message

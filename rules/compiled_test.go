@@ -21,10 +21,12 @@ signatures:
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	again, err := LoadCompiled(string(s.Compile("sum")), "sum", nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if d := again.Signature("known").Bug; d == nil || d.IsConclusive() || d.Issue != "openziti/ziti#1" {
 		t.Errorf("%+v", d)
 	}

@@ -14,12 +14,14 @@ import (
 // envelopes.
 func TestMatch_SpecificErrorBeatsEnvelope(t *testing.T) {
 	testscope.SkipUnlessExhaustive(t)
+
 	set := loadPack(t)
 	type message struct {
 		sig  *Signature
 		text *Text
 		*event.Event
 	}
+
 	var specifics []message
 	envelopes := map[string][]message{}
 	for _, sig := range set.Signatures {
@@ -37,6 +39,7 @@ func TestMatch_SpecificErrorBeatsEnvelope(t *testing.T) {
 			}
 		}
 	}
+
 	pairs := 0
 	for _, inner := range specifics {
 		for _, outer := range envelopes[inner.sig.Program] {
@@ -44,6 +47,7 @@ func TestMatch_SpecificErrorBeatsEnvelope(t *testing.T) {
 			if containsParts(outer.Msg, inner.text.literalParts(), false) {
 				continue
 			}
+
 			inMessage, inField := *outer.Event, *outer.Event
 			inMessage.Msg = strings.TrimSuffix(outer.Msg, "x7") + inner.Msg
 			inField.Fields = []event.Field{{Key: "error", Value: inner.Msg}}
@@ -56,6 +60,7 @@ func TestMatch_SpecificErrorBeatsEnvelope(t *testing.T) {
 			}
 		}
 	}
+
 	t.Logf("%d combinations", pairs)
 	if pairs < 1000 {
 		t.Errorf("only %d combinations", pairs)

@@ -53,7 +53,8 @@ func TestGuard_Causes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, tt := range []struct {
+
+	tests := []struct {
 		name string
 		at   LineContext
 		want []string
@@ -80,11 +81,15 @@ func TestGuard_Causes(t *testing.T) {
 				"If the message is from a router: edge", "If the platform is Windows: os", "If the OpenZiti version is <2.0: old",
 			},
 		},
-	} {
-		tt.at.set = set
-		if got := classifiedTexts(tt.at, set.Signature("failed").Causes.Get()); !slices.Equal(got, tt.want) {
-			t.Errorf("%s:\n got %q\nwant %q", tt.name, got, tt.want)
-		}
+	}
+
+	for _, tt := range tests {
+		t.Run(tt.name, func(t *testing.T) {
+			tt.at.set = set
+			if got := classifiedTexts(tt.at, set.Signature("failed").Causes.Get()); !slices.Equal(got, tt.want) {
+				t.Errorf("\n got %q\nwant %q", got, tt.want)
+			}
+		})
 	}
 }
 

@@ -23,7 +23,8 @@ func TestMatch_QuotedMessage(t *testing.T) {
 	}
 	manyQuotes := fmt.Sprintf("signatures: [{id: lost, texts: [%s]}, {id: trace, when: [%s]}]",
 		strings.Repeat("sensor failed,", 400), strings.Repeat("{msg: '{quote:lost}'},", 400))
-	for _, c := range []struct{ name, site, msg, want string }{
+
+	tests := []struct{ name, site, msg, want string }{
 		{"named text", "version: 1", logged, "[trace lost]"},
 		{"empty last value", "version: 1", "sensor[a] is not responding:", "[trace lost]"},
 		{"other text", "version: 1", "sensor was unplugged", "[lost]"},
@@ -44,19 +45,24 @@ func TestMatch_QuotedMessage(t *testing.T) {
 		{"itself", own("{msg: '{quote:own}'}"), "", `unknown quote "own"`},
 		{"in a pattern", own("{msg: {regex: '{quote:lost}'}}"), "", "as the whole value"},
 		{"too many", manyQuotes, "", "quote fewer texts"},
-	} {
-		for set, err := range loadBothWays(t, pack, c.site) {
-			got := fmt.Sprint(err)
-			if err == nil {
-				var ids []string
-				for _, m := range set.Match(&event.Event{Msg: c.msg, Text: c.msg, Level: event.LevelError}) {
-					ids = append(ids, m.Signature)
+	}
+
+	for _, c := range tests {
+		t.Run(c.name, func(t *testing.T) {
+			for set, err := range loadBothWays(t, pack, c.site) {
+				got := fmt.Sprint(err)
+				if err == nil {
+					var ids []string
+					for _, m := range set.Match(&event.Event{Msg: c.msg, Text: c.msg, Level: event.LevelError}) {
+						ids = append(ids, m.Signature)
+					}
+					got = fmt.Sprint(ids)
 				}
-				got = fmt.Sprint(ids)
+
+				if !strings.Contains(got, c.want) {
+					t.Errorf("got %s, want %s", got, c.want)
+				}
 			}
-			if !strings.Contains(got, c.want) {
-				t.Errorf("%s: got %s, want %s", c.name, got, c.want)
-			}
-		}
+		})
 	}
 }

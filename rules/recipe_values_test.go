@@ -21,24 +21,30 @@ recipes:
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	values := map[string]string{
 		"a": "ctrl1", "a.stopped": "ctrl1", "a.datadir": "/srv/1", "b": "ctrl2", "dir": "/other", "node.stopped": "other",
 	}
-	for argument, want := range map[string][]string{
+	tests := map[string][]string{
 		"{a}":       {"Start ctrl1.", "Move /srv/1."},
 		"{c,a}":     {"Start ctrl1.", "Move /srv/1."},
 		"{b}":       {"Check ctrl2.", "Move the directory."},
 		"{c}":       {"Check the host.", "Move the directory."},
 		"some node": {"Check some node.", "Move the directory."},
-	} {
-		var got []string
-		list := []RemediationStep{{Recipe: "site-outer", With: Terms{{"host", argument}}}}
-		for _, st := range set.Steps(list, func(name string) string { return values[name] }, LineContext{}) {
-			got = append(got, st.Do)
-		}
-		if !slices.Equal(got, want) {
-			t.Errorf("%s: got %q, want %q", argument, got, want)
-		}
+	}
+
+	for argument, want := range tests {
+		t.Run(argument, func(t *testing.T) {
+			var got []string
+			list := []RemediationStep{{Recipe: "site-outer", With: Terms{{"host", argument}}}}
+			for _, st := range set.Steps(list, func(name string) string { return values[name] }, LineContext{}) {
+				got = append(got, st.Do)
+			}
+
+			if !slices.Equal(got, want) {
+				t.Errorf("got %q, want %q", got, want)
+			}
+		})
 	}
 }
 

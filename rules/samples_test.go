@@ -43,7 +43,9 @@ signatures:
 		"the signature matched it",
 		"",
 	}
+
 	proofs := set.RunSamples(plainLines, nil, map[string]bool{"a.yaml": true})
+
 	if len(proofs) != len(want) {
 		t.Fatalf("got %d results, want %d", len(proofs), len(want))
 	}

@@ -76,6 +76,7 @@ func (b *schemaBuilder) special(t reflect.Type) any {
 	case reflect.TypeFor[TestLog]():
 		return anyOf(object{"type": "string"}, b.structure(t))
 	}
+
 	if lazy, ok := reflect.New(t).Interface().(lazyField); ok {
 		return b.of(lazy.valueType())
 	}
@@ -133,6 +134,7 @@ func (b *schemaBuilder) structure(t reflect.Type) any {
 		if len(keys) == 0 {
 			continue
 		}
+
 		name := keys[0]
 		var s any
 		switch {
@@ -152,6 +154,7 @@ func (b *schemaBuilder) structure(t reflect.Type) any {
 		if c := b.comments[t.Name()+"."+f.Name]; c != "" {
 			s = object{"allOf": []any{s}, "description": c}
 		}
+
 		if name == "" {
 			props[keys[1]] = object{"allOf": []any{s}, "deprecated": true}
 			continue
@@ -161,6 +164,7 @@ func (b *schemaBuilder) structure(t reflect.Type) any {
 			props[former] = object{"allOf": []any{s}, "deprecated": true, "description": "former name of " + name}
 		}
 	}
+
 	out := object{"type": "object", "properties": props, "additionalProperties": false}
 	if props["id"] != nil && t != reflect.TypeFor[Cause]() {
 		out["required"] = []string{"id"} // the other keys may come from an overridden rule
@@ -176,11 +180,13 @@ func fieldComments(t *testing.T) map[string]string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, file := range files {
 		f, err := parser.ParseFile(token.NewFileSet(), file, nil, parser.ParseComments)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		ast.Inspect(f, func(n ast.Node) bool {
 			spec, ok := n.(*ast.TypeSpec)
 			if !ok {
@@ -190,6 +196,7 @@ func fieldComments(t *testing.T) map[string]string {
 			if !ok {
 				return false
 			}
+
 			for _, field := range st.Fields.List {
 				for _, name := range field.Names {
 					out[spec.Name.Name+"."+name.Name] = strings.TrimSpace(field.Comment.Text())
@@ -198,6 +205,7 @@ func fieldComments(t *testing.T) map[string]string {
 			return false
 		})
 	}
+
 	return out
 }
 

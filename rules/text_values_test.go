@@ -9,7 +9,7 @@ import (
 )
 
 func TestValuesIn_NamesTheVerbs(t *testing.T) {
-	for _, c := range []struct{ name, text, values, msg, want string }{
+	tests := []struct{ name, text, values, msg, want string }{
 		{"between literals", "door %s rejected %s: %s", "_ x", "door 3 rejected red card: a: b", "red card"},
 		{"the value has the separator", "door [%s/%s] is stuck", "x", "door [/a/b//a/b] is stuck", ""},
 		{"in quotes", "door %s is stuck", "x", `door "north" is stuck`, "north"},
@@ -27,15 +27,20 @@ func TestValuesIn_NamesTheVerbs(t *testing.T) {
 		{"a URL", "no reply from %s.", "endpoint", "no reply from https://a:1280/v1.", "a 1280"},
 		{"its default port", "no reply from %s", "endpoint", "no reply from https://a.example/", "a.example 443"},
 		{"an address", "no reply from %s", "endpoint", "no reply from tls:[2001:db8::7]:6262", "2001:db8::7 6262"},
-	} {
-		sig := Signature{Texts: []Text{{Text: c.text, Values: strings.Fields(c.values)}}}
-		wrapped := event.Event{Msg: "failed", Fields: []event.Field{{Key: "error", Value: c.msg}}}
-		for _, e := range []event.Event{{Msg: c.msg}, wrapped} {
-			value := sig.ValuesIn(&e)
-			if got := strings.TrimSpace(value(".x") + value("host") + " " + value(".port")); got != c.want {
-				t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+	}
+
+	for _, c := range tests {
+		t.Run(c.name, func(t *testing.T) {
+			sig := Signature{Texts: []Text{{Text: c.text, Values: strings.Fields(c.values)}}}
+			wrapped := event.Event{Msg: "failed", Fields: []event.Field{{Key: "error", Value: c.msg}}}
+
+			for _, e := range []event.Event{{Msg: c.msg}, wrapped} {
+				value := sig.ValuesIn(&e)
+				if got := strings.TrimSpace(value(".x") + value("host") + " " + value(".port")); got != c.want {
+					t.Errorf("got %q, want %q", got, c.want)
+				}
 			}
-		}
+		})
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 )
 
 func TestDraft_LoadsAndMatchesItsLine(t *testing.T) {
-	for _, c := range []struct {
+	tests := []struct {
 		name string
 		e    event.Event
 		want []string // substrings of the draft
@@ -22,7 +22,9 @@ func TestDraft_LoadsAndMatchesItsLine(t *testing.T) {
 		{"YAML syntax is quoted", event.Event{Level: event.LevelInfo, Msg: "state: yes, #1 of {all}"}, []string{"severity: info"}},
 		{"keys that differ in case make one capture", event.Event{Msg: "something happened", Fields: []event.Field{{Key: "peerId", Value: "1"}, {Key: "peer-id", Value: "2"}}}, []string{"peer-id: peer"}},
 		{"a panic", event.Event{Level: event.LevelPanic, Msg: "panic: assignment to entry in nil map"}, []string{"severity: critical", "msg: 'panic: assignment to entry in nil map'"}},
-	} {
+	}
+
+	for _, c := range tests {
 		t.Run(c.name, func(t *testing.T) {
 			draft, err := Draft(&c.e, c.e.Msg, "another line")
 			if err != nil {
@@ -32,6 +34,7 @@ func TestDraft_LoadsAndMatchesItsLine(t *testing.T) {
 			if err != nil {
 				t.Fatalf("%v\n%s", err, draft)
 			}
+
 			if c.e.Text == "" {
 				c.e.Text = c.e.Msg
 				for _, f := range c.e.Fields {
@@ -41,6 +44,7 @@ func TestDraft_LoadsAndMatchesItsLine(t *testing.T) {
 			if len(s.Match(&c.e)) != 1 {
 				t.Errorf("does not match its line:\n%s", draft)
 			}
+
 			for _, w := range c.want {
 				if !strings.Contains(string(draft), w) {
 					t.Errorf("no %q in\n%s", w, draft)

@@ -91,7 +91,7 @@ func TestWrite_Golden(t *testing.T) {
 
 func TestWrite_ReportsLostConditions(t *testing.T) {
 	set := loadTestRules(t)
-	for _, c := range []struct {
+	tests := []struct {
 		id, to string
 		want   []string // the lost conditions; empty if the rule translates exactly
 		weaker bool     // a rule remains without them
@@ -115,7 +115,9 @@ func TestWrite_ReportsLostConditions(t *testing.T) {
 		{"d-then", "logql", []string{"see t-word at node, within 0s to 1m30s of a"}, true},
 		{"d-then", "sigma", []string{`msg matches /\bword\b/`}, false},
 		{"d-absent", "sigma", []string{"absent t-crash at node, after a", "see fact:killed at node"}, true},
-	} {
+	}
+
+	for _, c := range tests {
 		t.Run(c.id+" to "+c.to, func(t *testing.T) {
 			choose := func(_, id string) bool { return id == c.id }
 			data, _, err := Write(set, Options{To: c.to}, choose)
@@ -123,6 +125,7 @@ func TestWrite_ReportsLostConditions(t *testing.T) {
 			if !errors.As(err, &losses) && len(c.want) > 0 {
 				t.Fatalf("want an error that lists the losses, got %v\n%s", err, data)
 			}
+
 			var got []string
 			for _, l := range losses {
 				if l.Condition != "remaining conditions" {
@@ -135,6 +138,7 @@ func TestWrite_ReportsLostConditions(t *testing.T) {
 			if !slices.Equal(got, c.want) {
 				t.Errorf("lost conditions are %q, want %q (%v)", got, c.want, err)
 			}
+
 			data, accepted, err := Write(set, Options{To: c.to, Weaken: true}, choose)
 			if (err == nil) != c.weaker {
 				t.Fatalf("weakened: %v", err)
@@ -142,6 +146,7 @@ func TestWrite_ReportsLostConditions(t *testing.T) {
 			if err != nil {
 				return
 			}
+
 			if len(accepted) != len(c.want) {
 				t.Errorf("accepted %v", accepted)
 			}
@@ -163,6 +168,7 @@ func TestWeaken_NeverNarrowsCondition(t *testing.T) {
 		}
 		return ""
 	}
+
 	// eval evaluates c, given the values of its two leaves.
 	var eval func(c *condition, can, cannot bool) bool
 	eval = func(c *condition, can, cannot bool) bool {
@@ -179,23 +185,29 @@ func TestWeaken_NeverNarrowsCondition(t *testing.T) {
 		}
 		return cannot
 	}
+
 	y, n := leaves["can"], leaves["cannot"]
-	for name, c := range map[string]*condition{
+	tests := map[string]*condition{
 		"y and n": allOf(y, n), "y or n": anyOf(y, n), "not n": not(n), "y and not n": allOf(y, not(n)), "y and not (y and n)": allOf(y, not(allOf(y, n))),
 		"y or not (n or not y)": anyOf(y, not(anyOf(n, not(y)))), "not (not n and y)": not(allOf(not(n), y)),
-	} {
-		lost := 0
-		weakened := c.weaken(can, func(*leaf, string) { lost++ }, true)
-		if lost != 1 {
-			t.Errorf("%s: %d losses", name, lost)
-		}
-		for _, a := range []bool{false, true} {
-			for _, b := range []bool{false, true} {
-				if weakened != nil && eval(c, a, b) && !eval(weakened, a, b) {
-					t.Errorf("%s: the weakened condition rejects %v, %v", name, a, b)
+	}
+
+	for name, c := range tests {
+		t.Run(name, func(t *testing.T) {
+			lost := 0
+			weakened := c.weaken(can, func(*leaf, string) { lost++ }, true)
+
+			if lost != 1 {
+				t.Errorf("%d losses", lost)
+			}
+			for _, a := range []bool{false, true} {
+				for _, b := range []bool{false, true} {
+					if weakened != nil && eval(c, a, b) && !eval(weakened, a, b) {
+						t.Errorf("the weakened condition rejects %v, %v", a, b)
+					}
 				}
 			}
-		}
+		})
 	}
 }
 
@@ -276,6 +288,7 @@ func TestWriteSigma_ConformsToSchema(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		names, ids, rules, counts := map[string]bool{}, map[string]bool{}, 0, 0
 		var needed []string
 		dec := yaml.NewDecoder(bytes.NewReader(data))
@@ -294,6 +307,7 @@ func TestWriteSigma_ConformsToSchema(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			if c, ok := doc["correlation"].(map[string]any); ok {
 				counts++
 				err = correlation.Validate(value)
@@ -311,11 +325,13 @@ func TestWriteSigma_ConformsToSchema(t *testing.T) {
 			if err != nil {
 				t.Errorf("%s: %v: %v", name, doc["title"], err)
 			}
+
 			if ids[doc["id"].(string)] {
 				t.Errorf("%s: two rules have the id %s", name, doc["id"])
 			}
 			ids[doc["id"].(string)] = true
 		}
+
 		for _, n := range needed {
 			if !names[n] {
 				t.Errorf("%s: a correlation refers to the missing rule %s", name, n)

@@ -25,6 +25,7 @@ func TestLogQLParsesWithLogcli(t *testing.T) {
 	if parseWithLogcli(t, []string{`rate({a="b"} [1m])`, `rate({a="b"} | msg=~"(" [1m])`}) == nil {
 		t.Fatal("logcli accepts an invalid query")
 	}
+
 	set := builtinSet(t)
 	export := func(to string) []byte {
 		data, _, err := Write(set, Options{To: to, Weaken: true, Cluster: "site"}, nil)
@@ -33,6 +34,7 @@ func TestLogQLParsesWithLogcli(t *testing.T) {
 		}
 		return data
 	}
+
 	var ruler struct {
 		Groups []struct{ Rules []struct{ Expr string } }
 	}
@@ -45,6 +47,7 @@ func TestLogQLParsesWithLogcli(t *testing.T) {
 			queries = append(queries, alert.Expr)
 		}
 	}
+
 	// Each alert counts the lines of a query, so parsing the alert parses the query too.
 	plain := slices.DeleteFunc(strings.Split(string(export("logql")), "\n"), func(line string) bool {
 		return line == "" || line[0] == '#'
@@ -58,6 +61,7 @@ func TestLogQLParsesWithLogcli(t *testing.T) {
 		}
 	}
 	t.Logf("%d queries and their alerts", len(plain))
+
 	for len(queries) > 0 {
 		n := 1
 		for size := len(queries[0]); n < len(queries) && size+len(queries[n]) < maxLogQLBatch; n++ {

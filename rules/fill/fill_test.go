@@ -15,7 +15,7 @@ func testValues(name string) string {
 }
 
 func TestCommand_QuotesValues(t *testing.T) {
-	for _, c := range []struct{ command, want string }{
+	tests := []struct{ command, want string }{
 		{"ziti agent cluster list", "ziti agent cluster list"},
 		{"cluster add {link.address}", "cluster add tls:ctrl2.example:6262"},
 		{"remove {evil}", `remove "${MY_EVIL:?the evil}"`},
@@ -48,10 +48,14 @@ func TestCommand_QuotesValues(t *testing.T) {
 		{"grep 'a|b' {peer}", `grep 'a|b' "${MY_PEER:?the peer}"`},
 		{"echo $(id) {peer}", `: "${MY_PEER:?the peer}" && echo $(id) "${MY_PEER}"`},
 		{`echo it\'s {two}`, `echo it\'s 'Lucia Perez'`},
-	} {
-		if got := Command(c.command, testValues); got != c.want {
-			t.Errorf("%s: %s; want %s", c.command, got, c.want)
-		}
+	}
+
+	for _, c := range tests {
+		t.Run(c.command, func(t *testing.T) {
+			if got := Command(c.command, testValues); got != c.want {
+				t.Errorf("got %s, want %s", got, c.want)
+			}
+		})
 	}
 }
 

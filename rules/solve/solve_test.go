@@ -33,13 +33,16 @@ func TestSolve_StopsAtSearchLimit(t *testing.T) {
 	for i := range 8 {
 		ms = append(ms, &event.Match{Signature: "s", Node: string(rune('a' + i%2)), At: minute(i), LastAt: minute(i), Line: i, Count: 1})
 	}
+
 	late := rules.Step{See: []string{"s"}, Within: rules.Window{Of: "first", From: rules.Span{Duration: time.Hour}, To: rules.Span{Duration: 2 * time.Hour}}}
-	for name, st := range map[string]rules.Step{
+	tests := map[string]rules.Step{
 		"matches":            {See: []string{"s"}, As: "first"},
 		"groups of matches":  {See: []string{"s"}, As: "first", Times: 2},
 		"groups on nodes":    {See: []string{"s"}, As: "first", Times: 2},
 		"matches, with more": {See: []string{"s"}, As: "first", NotAt: []string{"nobody"}},
-	} {
+	}
+
+	for name, st := range tests {
 		t.Run(name, func(t *testing.T) {
 			v := &rules.Variant{}
 			for i := range 40 {
@@ -49,7 +52,9 @@ func TestSolve_StopsAtSearchLimit(t *testing.T) {
 				v.Steps = append(v.Steps, st)
 			}
 			v.Steps = append(v.Steps, late)
+
 			found, missing := newSolver(NewLogs(&rules.Set{}, Input{Matches: ms})).solve(v)
+
 			if len(found) > 0 {
 				t.Errorf("%d found", len(found))
 			}
@@ -94,6 +99,7 @@ func TestDenseRuns_AgreesWithNaiveSearch(t *testing.T) {
 		}
 		return out
 	}
+
 	r, found, several := rand.New(rand.NewPCG(7, 7)), 0, 0
 	for range 5000 {
 		at, ms := time.Time{}, []*event.Match(nil)
@@ -102,10 +108,12 @@ func TestDenseRuns_AgreesWithNaiveSearch(t *testing.T) {
 			ms = append(ms, &event.Match{At: at, Node: string(rune('a' + r.IntN(4))), Count: 1 + r.IntN(3)})
 		}
 		st := &rules.Step{Times: 1 + r.IntN(8), Nodes: r.IntN(4), In: rules.Span{Duration: time.Duration(1+r.IntN(6)) * time.Second}}
+
 		got, want := denseRuns(ms, st), slow(ms, st)
 		if !slices.EqualFunc(got, want, slices.Equal) {
 			t.Fatalf("%d matches: got %d runs, want %d: %+v", len(ms), len(got), len(want), st)
 		}
+
 		if len(got) > 0 {
 			found++
 		}
@@ -113,6 +121,7 @@ func TestDenseRuns_AgreesWithNaiveSearch(t *testing.T) {
 			several++
 		}
 	}
+
 	if found < 500 || several < 100 {
 		t.Errorf("too few useful cases: %d with a run, %d with several", found, several)
 	}

@@ -71,7 +71,7 @@ func formatTrace(x *Trace) string {
 
 func TestExplain(t *testing.T) {
 	set := mustLoad(t, explainRules)
-	for _, c := range []struct {
+	tests := []struct {
 		name    string
 		matches []*event.Match
 		missing string
@@ -112,15 +112,19 @@ often holds false
 often holds false
   failed: see lost at node, 3 times in 1m [no line matched lost]
 `},
-	} {
+	}
+
+	for _, c := range tests {
 		t.Run(c.name, func(t *testing.T) {
 			cs := &Input{Matches: c.matches, Nodes: []diagnosis.Node{{Name: "n1"}, {Name: "n2"}}}
 			cs.Missing = func(string, time.Time, time.Time) string { return c.missing }
+
 			if got := formatTrace(Explain(set, cs, "gone")); got != c.want {
 				t.Errorf("got:\n%swant:\n%s", got, c.want)
 			}
 		})
 	}
+
 	if Explain(set, &Input{}, "none") != nil {
 		t.Error("got a trace for an unknown ID")
 	}
