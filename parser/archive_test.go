@@ -128,9 +128,11 @@ func TestRead_ArchivesAndCompression(t *testing.T) {
 		"binary": {"x.log", bytes.Repeat([]byte{1, 2, 3, 0xff, 'a'}, 100), Limits{}, []string{"x.log 0 x.log: not a log: binary data"}},
 		"xz":     {"x.xz", []byte("\xfd7zXZ\x00abc"), Limits{}, []string{"x.xz 0 x.xz: unsupported compression (gzip, zstd, tar and zip are supported); unpack it first"}},
 	}
+
 	for name, c := range testscope.SampleMap(t, cases, 4) {
 		t.Run(name, func(t *testing.T) {
 			_, summary := readFile(t, c.file, c.bytes, Options{Limits: c.lim})
+
 			var got []string
 			for i, a := range summary {
 				n := string(rune('0' + a.Events))
@@ -171,8 +173,9 @@ func TestExpand(t *testing.T) {
 		}
 	}
 	_ = os.Symlink("..", "logs/loop")
+
 	inLogs := "logs/b.log logs/noext logs/odd.foo logs/sub/c.log.1 logs/z.gz"
-	for _, c := range []struct{ args, want, errs string }{
+	tests := []struct{ args, want, errs string }{
 		{"a.log", "a.log", ""},
 		{"a.log ./a.log logs/../a.log", "a.log", ""},
 		{"logs", inLogs, ""},
@@ -185,18 +188,23 @@ func TestExpand(t *testing.T) {
 		{"no*.log", "", "no*.log: no file matches"},
 		{"empty", "", "empty: no logs in this directory"},
 		{"- a.log -", "- a.log", ""},
-	} {
-		sources, errs := Expand(strings.Fields(c.args), strings.NewReader(""), Limits{})
-		var names, texts []string
-		for _, s := range sources {
-			names = append(names, s.Name)
-		}
-		for _, e := range errs {
-			texts = append(texts, e.Error())
-		}
-		if got := strings.Join(names, " "); got != c.want || strings.Join(texts, "; ") != c.errs {
-			t.Errorf("%s: got %s, errors %v; want %s, %s", c.args, got, texts, c.want, c.errs)
-		}
+	}
+
+	for _, c := range tests {
+		t.Run(c.args, func(t *testing.T) {
+			sources, errs := Expand(strings.Fields(c.args), strings.NewReader(""), Limits{})
+
+			var names, texts []string
+			for _, s := range sources {
+				names = append(names, s.Name)
+			}
+			for _, e := range errs {
+				texts = append(texts, e.Error())
+			}
+			if got := strings.Join(names, " "); got != c.want || strings.Join(texts, "; ") != c.errs {
+				t.Errorf("got %s, errors %v; want %s, %s", got, texts, c.want, c.errs)
+			}
+		})
 	}
 }
 

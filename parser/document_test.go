@@ -59,7 +59,8 @@ func TestReshape_ListsOfRecords(t *testing.T) {
 	}
 	hit := func(n int) string { return `{"_source":{"message":` + quoteJSON(record(n)) + `}}` }
 	wide := strings.NewReplacer("{", "{\n  ", ",", ",\n  ", "}", "\n}")
-	for _, c := range []struct{ name, text, lines, stream string }{
+
+	tests := []struct{ name, text, lines, stream string }{
 		{"a list", "[" + record(1) + "," + record(2) + "]", "1 2", ""},
 		{"a list over lines", "[\n  " + record(1) + ",\n  {\"a\":\n1},\n" + record(2) + "]\n", "2 5", ""},
 		{"objects over lines", wide.Replace(record(1)) + "\n" + wide.Replace(record(2)) + "\n", "1 6", ""},
@@ -72,9 +73,12 @@ func TestReshape_ListsOfRecords(t *testing.T) {
 			quoteJSON(record(1)) + `}},{"body":{"stringValue":` + quoteJSON(record(2)) + `}}]}]}]}`, "1 2", "a"},
 		{"a table", "\"@timestamp\",\"host\",\"msg\"\n2026,a,\"" + strings.ReplaceAll(record(1), `"`, `""`) + "\"\n2026,a,\"" + strings.ReplaceAll(record(2), `"`, `""`) + "\"\n", "2 3", "a"},
 		{"a table of text", "time;pod;line\n2026;a;\"[70329.476]   ERROR a/b.f: inside 1\"\n2026;a;[70329.476]   ERROR a/b.f: inside 2\n", "2 3", "a"},
-	} {
+	}
+
+	for _, c := range tests {
 		t.Run(c.name, func(t *testing.T) {
 			all, summary := readText(t, c.text, Options{})
+
 			var lines []string
 			for i, e := range all {
 				lines = append(lines, fmt.Sprint(e.Line))
@@ -164,11 +168,13 @@ func TestDocument_MemoryIsBounded(t *testing.T) {
 			fmt.Fprintf(&b, `,"%s%d":{"%d":"x"}`, strings.Repeat("k", 1000), i, i)
 		}
 		b.WriteString(`,"_msg":"x"}`)
+
 		var w unwrappedLine
 		u.unwrapDocument([]byte(b.String()), &w)
 		long := `{"` + strings.Repeat("k", 100_000) + `":{"` + strings.Repeat("l", 100_000) + `":"x"},"text":"` + strings.Repeat(`\"`, 300_000) + `"}`
 		u.unwrapDocument([]byte(long), &w)
 	}
+
 	kept := 0
 	for k := range u.roles {
 		kept += len(k)
@@ -176,6 +182,7 @@ func TestDocument_MemoryIsBounded(t *testing.T) {
 	if len(u.roles) > maxDocumentFields || kept > maxDocumentFields*maxFieldPathBytes {
 		t.Errorf("%d names of %d bytes are kept", len(u.roles), kept)
 	}
+
 	for i := range u.scanners {
 		r := &u.scanners[i]
 		r.scanCompactFields("{}")

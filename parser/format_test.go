@@ -313,7 +313,7 @@ func TestRead_APIErrorResponse(t *testing.T) {
 
 func TestRead_LineCounts(t *testing.T) {
 	rec := `{"level":"info","msg":"m","time":"2026-11-22T19:19:36.376Z"}`
-	for name, c := range map[string]struct {
+	tests := map[string]struct {
 		text                                string
 		events, more, blank, bad, tornCount int
 	}{
@@ -329,9 +329,12 @@ func TestRead_LineCounts(t *testing.T) {
 		"a byte order mark":                    {"\xef\xbb\xbf" + rec + "\n", 1, 0, 0, 0, 0},
 		"leading NULs":                         {strings.Repeat("\x00", 9000) + rec + "\n", 1, 0, 0, 0, 0},
 		"NUL inside":                           {rec + "\n" + `{"level":"info","msg":"` + "\x00\xff" + `","time":"2026-11-22T19:19:36.376Z"}` + "\n" + rec, 3, 0, 0, 0, 0},
-	} {
+	}
+
+	for name, c := range tests {
 		t.Run(name, func(t *testing.T) {
 			events, summary := readText(t, c.text, Options{})
+
 			tornCount := 0
 			for _, e := range events {
 				if e.Torn {

@@ -84,6 +84,7 @@ func FuzzRead(f *testing.F) {
 		}
 		fuzzseed.Add(f, []byte(text.String()), []byte("warn"), 1000)
 	}
+
 	var text strings.Builder // records close in time, some out of order, some with keys after "time"
 	for i, stamp := range []string{"42.391", "42.391", "42.400", "42.399", "42.400", "45.100", "45.101", "40.000", "40.001", "45.102", "45.103"} {
 		key := []string{"", `,"type":"x"`, `,"type":"\"time\":\"y"`, `,"time":"2026-11-22T19:23:00.000Z"`}[i%4]
@@ -91,10 +92,12 @@ func FuzzRead(f *testing.F) {
 	}
 	fuzzseed.Add(f, []byte(text.String()), []byte("45.1"), 1000)
 	fuzzseed.Add(f, []byte("__CURSOR=\nMESSAGE\n\n\x00\x00\x00\x00\x00\x00\x00panic: x\n\n\n"), []byte("p"), 8)
+
 	f.Fuzz(func(t *testing.T, text, word []byte, limit int) {
 		if len(text) > 1<<16 || detectContainer(text) != containerNone {
 			return
 		}
+
 		opt := Options{Limits: Limits{Line: 1 + max(0, limit)%4096}, Silence: 2 * time.Second}
 		all, full := readAll(t, bytes.NewReader(text), opt)
 		for _, a := range full {
@@ -104,10 +107,12 @@ func FuzzRead(f *testing.F) {
 				t.Errorf("%d bytes of %d", a.Bytes, len(text))
 			}
 		}
+
 		single, summary := readAll(t, iotest.OneByteReader(bytes.NewReader(text)), opt)
 		if !reflect.DeepEqual(single, all) || !reflect.DeepEqual(summary, full) {
 			t.Errorf("byte by byte:\n%+v\n%+v\nwhole:\n%+v\n%+v", summary, single, full, all)
 		}
+
 		if len(word) == 0 {
 			return
 		}
@@ -116,6 +121,7 @@ func FuzzRead(f *testing.F) {
 		if !reflect.DeepEqual(summary, full) {
 			t.Errorf("filtered:\n%+v\nall:\n%+v", summary, full)
 		}
+
 		i := 0
 		for _, e := range some {
 			for i < len(all) && !reflect.DeepEqual(all[i], e) {

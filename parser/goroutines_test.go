@@ -20,9 +20,10 @@ func TestDump_PileUps(t *testing.T) {
 		}
 		return dump.String()
 	}
+
 	leak := goroutines(600, "select", "leak")
 	idle := goroutines(300, "select", "idle")
-	for _, test := range []struct {
+	tests := []struct {
 		name, dump string
 		want       []string // the line and the size of each
 	}{
@@ -34,18 +35,23 @@ func TestDump_PileUps(t *testing.T) {
 		{"appended dumps", idle + idle, nil},
 		{"appended pile-ups", leak + leak, []string{"2401 600"}},
 		{"two dumps", idle + "SIGQUIT: quit\n" + idle, nil},
-	} {
-		var got []string
-		source := NewSpooledSource("dump", strings.NewReader(test.dump), int64(len(test.dump)), Limits{})
-		source.Read(t.Context(), Options{}, func(e *event.Event) {
-			for _, f := range e.Fields {
-				if f.Key == pileUpField {
-					got = append(got, fmt.Sprint(e.Line, " ", f.Value))
+	}
+
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			var got []string
+			source := NewSpooledSource("dump", strings.NewReader(test.dump), int64(len(test.dump)), Limits{})
+			source.Read(t.Context(), Options{}, func(e *event.Event) {
+				for _, f := range e.Fields {
+					if f.Key == pileUpField {
+						got = append(got, fmt.Sprint(e.Line, " ", f.Value))
+					}
 				}
+			})
+
+			if !slices.Equal(got, test.want) {
+				t.Errorf("got %q, want %q", got, test.want)
 			}
 		})
-		if !slices.Equal(got, test.want) {
-			t.Errorf("%s: got %q, want %q", test.name, got, test.want)
-		}
 	}
 }

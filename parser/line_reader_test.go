@@ -21,12 +21,14 @@ func irregularLog(seed uint64, lines int) string {
 	steps := []int{0, 1, 10, 10, 100, 100, 900, 1100, 1900, 2100, 3100, 400_000, -1, -2500, -4_000_000}
 	levels := []string{"debug", "info", "info", "info", "warning"}
 	at := 8_000_000
+
 	var b strings.Builder
 	for i := range lines {
 		if at += steps[r.IntN(4)]; r.IntN(20) == 0 {
 			at = max(0, at+steps[r.IntN(len(steps))])
 		}
 		stamp := fmt.Sprintf("2026-11-22T%02d:%02d:%02d.%03dZ", at/3_600_000%24, at/60_000%60, at/1000%60, at%1000)
+
 		switch r.IntN(60) {
 		case 0:
 			fmt.Fprintf(&b, "[%d.%03d]    INFO some/part.go: pfxlog's text %d\n", at/1000, at%1000, i)
@@ -44,6 +46,7 @@ func irregularLog(seed uint64, lines int) string {
 			fmt.Fprintf(&b, `{"channel":"raft","level":"%s","msg":"line %d of handling %d","time":"%s"}`+"\n", levels[r.IntN(len(levels))], i, r.IntN(9), stamp)
 		}
 	}
+
 	return b.String()
 }
 

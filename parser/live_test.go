@@ -43,6 +43,7 @@ func FuzzLive(f *testing.F) {
 		fuzzseed.Add(f, text.String(), []byte{1, 7, 100, 3, 250, 0, 9}, 1000)
 	}
 	fuzzseed.Add(f, strings.Repeat("x", 300)+"\n{}", []byte{100, 100}, 99)
+
 	f.Fuzz(func(t *testing.T, text string, cuts []byte, limit int) {
 		text += lastRecord
 		head := []byte(text)[:min(len(text), 2*headBytes)]
@@ -53,12 +54,14 @@ func FuzzLive(f *testing.F) {
 		if len(cuts) > 0 && cuts[0] < 32 { // the input type is detected from the first chunk
 			cuts[0] = 255
 		}
+
 		opt := Options{Limits: Limits{Line: 100 + max(0, limit)%4096}}
 		want, summary := readAll(t, strings.NewReader(text), opt)
 		got, src := readLive(text, cuts, opt)
 		if src.Name == "" {
 			return
 		}
+
 		checkLineCounts(t, src)
 		if !reflect.DeepEqual(got, want) {
 			t.Errorf("in chunks:\n%+v\nat once:\n%+v", got, want)
@@ -101,10 +104,12 @@ func TestLiveReader_FlushEmitsOnce(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	write("time=\"2026-11-22T19:22:42Z\" level=error msg=first\n")
 	if len(got) != 0 || !l.HasPendingRecord() {
 		t.Fatalf("%q was emitted although more lines may follow", got)
 	}
+
 	l.Flush(false)
 	l.Flush(false)
 	write("  more of the first\ntime=\"2026-11-22T19:22:43Z\" level=error msg=second\n")
@@ -114,8 +119,10 @@ func TestLiveReader_FlushEmitsOnce(t *testing.T) {
 	if s := strings.Join(got, ","); s != "first,second" {
 		t.Errorf("%q, want first,second", s)
 	}
+
 	l.Flush(true)
 	src := l.End()
+
 	if len(got) != 3 {
 		t.Errorf("%q: the dump was not emitted exactly once", got)
 	}

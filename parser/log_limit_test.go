@@ -35,8 +35,9 @@ func TestRead_StopsAtLogLimit(t *testing.T) {
 		_, _ = io.WriteString(w, log)
 	}
 	w.Close()
+
 	size := int64(len(log))
-	for name, c := range map[string]struct {
+	tests := map[string]struct {
 		in    io.Reader
 		most  int64
 		logs  int
@@ -52,12 +53,16 @@ func TestRead_StopsAtLogLimit(t *testing.T) {
 		"endless line":                 {endlessReader('x'), 3 << 20, 1, 3 << 20, true},
 		"endless newlines":             {endlessReader('\n'), 1 << 20, 1, 1 << 20, true},
 		"log followed by endless data": {io.MultiReader(strings.NewReader(log), endlessReader('y')), size + 5, 1, size + 5, true},
-	} {
+	}
+
+	for name, c := range tests {
 		t.Run(name, func(t *testing.T) {
 			sources, _ := Expand([]string{"-"}, c.in, DefaultLimits())
 			lim := DefaultLimits()
 			lim.Log = c.most
+
 			got := sources[0].Read(context.Background(), Options{Limits: lim}, func(*event.Event) {})
+
 			if len(got) != c.logs {
 				t.Fatalf("%d logs", len(got))
 			}

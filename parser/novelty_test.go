@@ -11,11 +11,13 @@ import (
 
 func TestNovel_FirstOfEachKindAndHourBypassesTheFilter(t *testing.T) {
 	rejectAll := func(_ string, _ []byte, marks []event.Mark) []event.Mark { return marks }
-	for name, pattern := range map[string]string{
+	patterns := map[string]string{
 		"JSON":   `{"func":"pkg.%[2]s","level":"info","msg":"%[2]s item %[3]d","time":"2026-04-02T%[1]s.000Z"}`,
 		"logrus": `time="2026-04-02T%[1]sZ" level=info msg="%[2]s item %[3]d" func=pkg.%[2]s`,
 		"C SDK":  `[2026-04-02T%[1]s.000Z]    INFO ziti-sdk:%[2]s.c:12 on_%[2]s() %[2]s item %[3]d`,
-	} {
+	}
+
+	for name, pattern := range patterns {
 		t.Run(name, func(t *testing.T) {
 			var text strings.Builder
 			const lines, rare = 5000, 3001
@@ -26,8 +28,10 @@ func TestNovel_FirstOfEachKindAndHourBypassesTheFilter(t *testing.T) {
 				}
 				fmt.Fprintf(&text, pattern+"\n", fmt.Sprintf("%02d:%02d:%02d", second/3600, second/60%60, second%60), verb, 1000+i)
 			}
+
 			for _, filter := range []Filter{rejectAll, nil} {
 				events, _ := readText(t, text.String(), Options{Filter: filter, IncludeNovel: true})
+
 				var novel []int
 				for _, e := range events {
 					if e.Novel != 0 {

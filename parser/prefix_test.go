@@ -18,6 +18,7 @@ func TestPrefix_RandomPrefixesAreRemoved(t *testing.T) {
 		return pick(word(), "["+word()+"]", "<14>", word()+"["+fmt.Sprint(r.IntN(9999))+"]:", "|", "=>", "app="+word(), `{job="`+word()+`"}`, "#"+fmt.Sprint(r.IntN(99)), "2026-11-22T19:32:09.476Z", "22.11.2026 19:32:09", "Dez 22 19:32:09")
 	}
 	const crash = "panic: no file\n\ngoroutine 1 [running]:\nmain.main()\n\tmain.go:7 +0x1\n"
+
 	for range 300 {
 		var prefix string
 		for range 1 + r.IntN(4) {
@@ -27,6 +28,7 @@ func TestPrefix_RandomPrefixesAreRemoved(t *testing.T) {
 		if strings.Contains(c.text, "\n") || strings.Contains(c.format, "events") || c.format == "" {
 			continue
 		}
+
 		text := strings.Repeat(c.text+"\n", 3) + crash
 		var wrapped strings.Builder
 		for line := range strings.Lines(text) {
@@ -35,8 +37,10 @@ func TestPrefix_RandomPrefixesAreRemoved(t *testing.T) {
 				wrapped.WriteString(pick("Listening on port 80\n", "GET /x 200 (7 ms)\n", "\n"))
 			}
 		}
+
 		want, _ := readText(t, text, Options{})
 		got, _ := readText(t, wrapped.String(), Options{})
+
 		if what := diffEvents(want, got); what != "" {
 			t.Fatalf("behind %q, %s:\n%s\n%s", prefix, c.name, what, wrapped.String())
 		}

@@ -23,6 +23,7 @@ func TestReadRaw_ReportsTruncatedBytes(t *testing.T) {
 				}
 				lim := DefaultLimits()
 				lim.Line = limit
+
 				var got []string
 				var back strings.Builder
 				sources[0].ReadRaw(context.Background(), lim, func(l RawLine) {
@@ -33,6 +34,7 @@ func TestReadRaw_ReportsTruncatedBytes(t *testing.T) {
 						back.WriteByte('\n')
 					}
 				})
+
 				if back.String() != in {
 					t.Errorf("limit %d, %d over, %q: %q", limit, over, end, got)
 				}

@@ -19,6 +19,7 @@ import (
 // reads or a read error.
 func TestReadAhead_SameResult(t *testing.T) {
 	testscope.SkipUnlessExhaustiveOrRace(t)
+
 	var all strings.Builder
 	for _, w := range wrapperCases {
 		for _, c := range formatCases {
@@ -29,6 +30,7 @@ func TestReadAhead_SameResult(t *testing.T) {
 		return `{"level":"error","msg":"` + strings.Repeat("x", n) + `","time":"2026-11-22T19:22:42.391Z"}` + "\n"
 	}
 	text := string(generateLog(4_000)) + long(300<<10) + all.String() + long(1<<20) + long(2<<20) + string(generateLog(4_000)) + long(blockSize-90) + "half a li"
+
 	readers := map[string]func() io.Reader{
 		"at once":   func() io.Reader { return strings.NewReader(text) },
 		"in halves": func() io.Reader { return iotest.HalfReader(strings.NewReader(text)) },
@@ -37,12 +39,14 @@ func TestReadAhead_SameResult(t *testing.T) {
 		},
 		"byte by byte": func() io.Reader { return iotest.OneByteReader(strings.NewReader(all.String())) },
 	}
+
 	for name, open := range readers {
 		for _, filter := range []Filter{nil, literalFilter([]string{"level\":\"warning", "handling"})} {
 			read := func(ahead bool) (events []event.Event, summary any) {
 				opt := Options{ReadAhead: ahead, Filter: filter, IncludeWarnings: true}
 				return readAll(t, open(), opt)
 			}
+
 			events, summary := read(false)
 			aheadEvents, aheadSummary := read(true)
 			if len(events) < 10 || !reflect.DeepEqual(events, aheadEvents) || !reflect.DeepEqual(summary, aheadSummary) {

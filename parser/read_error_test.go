@@ -33,7 +33,8 @@ func TestRead_ErrorKeepsEarlierLines(t *testing.T) {
 	z := gzip.NewWriter(&packed)
 	_, _ = io.WriteString(z, strings.Repeat(tickRecord, 10))
 	z.Close()
-	for name, c := range map[string]struct {
+
+	tests := map[string]struct {
 		text  string
 		lines int
 	}{
@@ -45,21 +46,26 @@ func TestRead_ErrorKeepsEarlierLines(t *testing.T) {
 		"in a line without end":   {strings.Repeat("x", 3<<20), 1},
 		"after a half dump":       {"panic: x\n\ngoroutine 1 [run", 3},
 		"after half of an export": {"__CURSOR=x\nMESSAGE\n\x05\x00\x00", 3},
-	} {
-		for _, pieces := range []bool{false, true} {
-			if len(c.text) > 1<<20 && pieces {
-				continue
+	}
+
+	for name, c := range tests {
+		t.Run(name, func(t *testing.T) {
+			for _, pieces := range []bool{false, true} {
+				if len(c.text) > 1<<20 && pieces {
+					continue
+				}
+
+				_, summary := readAll(t, failingReader(c.text, pieces), Options{})
+				if len(summary) != 1 || summary[0].Error == "" {
+					t.Errorf("no error: %+v", summary)
+					continue
+				}
+				checkLineCounts(t, summary[0])
+				if summary[0].Lines != c.lines && summary[0].Lines != 0 {
+					t.Errorf("%d lines, want %d", summary[0].Lines, c.lines)
+				}
 			}
-			_, summary := readAll(t, failingReader(c.text, pieces), Options{})
-			if len(summary) != 1 || summary[0].Error == "" {
-				t.Errorf("%s: no error: %+v", name, summary)
-				continue
-			}
-			checkLineCounts(t, summary[0])
-			if summary[0].Lines != c.lines && summary[0].Lines != 0 {
-				t.Errorf("%s: %d lines, want %d", name, summary[0].Lines, c.lines)
-			}
-		}
+		})
 	}
 }
 

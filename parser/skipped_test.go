@@ -8,11 +8,13 @@ import (
 
 func TestIncludeSkipped_EmitsPositionAndTimeOfEveryRecord(t *testing.T) {
 	const records = inspectFirstLines + 500 // enough to reach the fast paths
-	for name, layout := range map[string]string{
+	layouts := map[string]string{
 		"JSON":   `{"func":"main.run","level":"info","msg":"step %[1]d.","time":"%[2]s"}`,
 		"Docker": `{"log":"{\"level\":\"info\",\"msg\":\"step %[1]d.\",\"time\":\"%[2]s\"}\n","stream":"stderr","time":"%[2]s"}`,
 		"text":   `[%[2]s]    INFO main.run: step %[1]d.`,
-	} {
+	}
+
+	for name, layout := range layouts {
 		t.Run(name, func(t *testing.T) {
 			var text strings.Builder
 			for i := range records {
@@ -20,8 +22,10 @@ func TestIncludeSkipped_EmitsPositionAndTimeOfEveryRecord(t *testing.T) {
 			}
 			const wanted = records - 10
 			filter := literalFilter([]string{fmt.Sprintf("step %d.", wanted)})
+
 			all, _ := readText(t, text.String(), Options{})
 			got, _ := readText(t, text.String(), Options{Filter: filter, IncludeSkipped: true})
+
 			if len(all) != records || len(got) != records {
 				t.Fatalf("%d events without the filter and %d with it, want %d", len(all), len(got), records)
 			}

@@ -57,6 +57,7 @@ func FuzzCompactFields(f *testing.F) {
 	} {
 		fuzzseed.Add(f, s)
 	}
+
 	f.Fuzz(func(t *testing.T, s string) {
 		var r jsonScanner
 		pairs, ok := r.scanCompactFields(s)
@@ -66,6 +67,7 @@ func FuzzCompactFields(f *testing.F) {
 		if !gjson.Valid(s) {
 			t.Fatalf("%q is not valid, and is read as %+v", s, pairs)
 		}
+
 		i := 0
 		gjson.Parse(s).ForEach(func(k, v gjson.Result) bool {
 			want := fromGJSON(v)
@@ -80,6 +82,7 @@ func FuzzCompactFields(f *testing.F) {
 			i++
 			return true
 		})
+
 		if i != len(pairs) {
 			t.Fatalf("%q: %d keys, want %d", s, len(pairs), i)
 		}

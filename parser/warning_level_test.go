@@ -22,10 +22,12 @@ func FuzzMayBeWarning(f *testing.F) {
 	} {
 		fuzzseed.Add(f, s)
 	}
+
 	f.Fuzz(func(t *testing.T, line string) {
 		if strings.ContainsAny(line, "\n\x00") || len(line) > 2000 {
 			return
 		}
+
 		got := mayBeWarning([]byte(line))
 		events, _ := readAll(t, strings.NewReader(line), Options{})
 		for i := range events {
@@ -34,6 +36,7 @@ func FuzzMayBeWarning(f *testing.F) {
 				t.Errorf("%q has the level %s and was rejected by mayBeWarning", line, e.Level)
 			}
 		}
+
 		if f, h := format.Detect(line); f != nil && h.Level != event.LevelUnknown || strings.Contains(line, "level") {
 			return
 		}

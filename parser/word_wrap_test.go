@@ -55,6 +55,7 @@ func TestWrapping_RejoinsRecords(t *testing.T) {
 		}
 		logs[name] = strings.Join(strings.SplitAfter(string(text), "\n")[:40], "")
 	}
+
 	describe := func(text string) (all []string) {
 		events, _ := readText(t, text, Options{})
 		for _, e := range events {
@@ -63,6 +64,7 @@ func TestWrapping_RejoinsRecords(t *testing.T) {
 		return all
 	}
 	styles := map[string]func(string, int) []string{"fold": breakLikeFold, "mail": breakLikeMail, "column": breakAtColumn}
+
 	for name, log := range logs {
 		want := describe(log)
 		for style, breakLine := range styles {
@@ -72,6 +74,7 @@ func TestWrapping_RejoinsRecords(t *testing.T) {
 					for line := range strings.Lines(log) {
 						text += quote + strings.Join(breakLine(strings.TrimSuffix(line, "\n"), width), "\n"+quote) + "\n"
 					}
+
 					got := describe(text + "\nThanks\n")
 					for i := range want {
 						if len(got) != len(want) || got[i] != want[i] {

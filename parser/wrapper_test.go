@@ -259,14 +259,17 @@ func TestUnwrap_EveryWarningPassesFilter(t *testing.T) {
 		)
 	}
 	records = append(records, "panic: x", "fatal error: y", "goroutine 7 [running]:", "SIGQUIT: quit", "exit status 2")
+
 	for _, w := range testscope.Sample(t, wrapperCases, 5) {
 		t.Run(w.name, func(t *testing.T) {
 			var b strings.Builder
 			for _, r := range records {
 				b.WriteString(w.wrap(r))
 			}
+
 			full, summary := readText(t, b.String(), Options{})
 			some, summary2 := readText(t, b.String(), Options{Filter: literalFilter(nil), IncludeWarnings: true, Silence: 1 << 60})
+
 			var want, got []event.Event
 			for _, e := range full {
 				if e.Level >= event.LevelWarning {
@@ -283,6 +286,7 @@ func TestUnwrap_EveryWarningPassesFilter(t *testing.T) {
 			for i := range want { // silences are disabled only in the filtered read
 				want[i].Silence = 0
 			}
+
 			if len(want) < 40 || !reflect.DeepEqual(want, got) {
 				t.Errorf("%d warnings, %d found", len(want), len(got))
 				for i := range want {
@@ -294,6 +298,7 @@ func TestUnwrap_EveryWarningPassesFilter(t *testing.T) {
 			if !reflect.DeepEqual(summary, summary2) {
 				t.Errorf("summaries differ:\n%+v\n%+v", summary, summary2)
 			}
+
 			told, summary3 := readText(t, b.String(), Options{Filter: warningFilter, IncludeWarnings: true, FilterMarksWarnings: true, Silence: 1 << 60})
 			got = got[:0]
 			for _, e := range told {
@@ -305,6 +310,7 @@ func TestUnwrap_EveryWarningPassesFilter(t *testing.T) {
 			for i := range want {
 				want[i].Marks, want[i].Marked = nil, false
 			}
+
 			if !reflect.DeepEqual(want, got) || !reflect.DeepEqual(summary, summary3) {
 				t.Errorf("%d warnings, %d found by a filter that marks them; summaries\n%+v\n%+v", len(want), len(got), summary, summary3)
 			}
