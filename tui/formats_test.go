@@ -30,10 +30,12 @@ const unlimitedWidth = 6000
 
 func TestFormats_ShowTheAssembledContent(t *testing.T) {
 	testscope.SkipUnlessExhaustiveOrRace(t)
+
 	set, err := builtin.Load(os.DirFS(".."), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	fixtures, _ := filepath.Glob("../testdata/logs/*/expect.json")
 	if len(fixtures) == 0 {
 		t.Fatal("no fixtures")
@@ -45,6 +47,7 @@ func TestFormats_ShowTheAssembledContent(t *testing.T) {
 	for _, file := range fixtures {
 		dirs = append(dirs, filepath.Dir(file))
 	}
+
 	for _, dir := range testscope.Sample(t, dirs, 3) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			sources, errs := parser.Expand([]string{dir}, nil, parser.DefaultLimits())
@@ -52,6 +55,7 @@ func TestFormats_ShowTheAssembledContent(t *testing.T) {
 			if err := errors.Join(append(errs, err)...); err != nil {
 				t.Fatal(err)
 			}
+
 			answer, appendices := assembledAnswer(outcome.Result), assembledAppendices(outcome.Result)
 			for format, out := range renderFormats(t, outcome.Result) {
 				wants := slices.Clone(answer)
@@ -72,6 +76,7 @@ func TestFormats_ShowTheAssembledContent(t *testing.T) {
 						return slices.Contains(coincidences(outcome.Result), want)
 					})
 				}
+
 				got := withoutLayout(branchPointer.ReplaceAllString(out, ""))
 				for _, want := range wants {
 					if !strings.Contains(got, withoutLayout(want)) {

@@ -144,6 +144,7 @@ func TestActions_EveryKey(t *testing.T) {
 		if a.enabled != nil && a.disabledHint == "" {
 			t.Errorf("%s has no disabledHint", a.name)
 		}
+
 		for _, k := range a.key.Keys() {
 			t.Run(a.name+" "+k, func(t *testing.T) {
 				s := newTestScreen(t, 80, 24)
@@ -164,7 +165,9 @@ func TestActions_EveryKey(t *testing.T) {
 					}
 					_ = s.text()
 				}
+
 				s.press(k)
+
 				if !test.want(s) {
 					t.Errorf("page %s, row %d, note %q, files %v\n%s", pageNames[s.m.view], s.m.log.cur, s.m.note, s.files(), s.text())
 				}
@@ -282,18 +285,21 @@ func TestKeys_AllScreenSizes(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
+
 	sizes := [][2]int{{30, 8}, {31, 9}, {40, 10}, {59, 12}, {80, 24}, {109, 8}, {110, 8}, {300, 90}}
 	for _, size := range testscope.Sample(t, sizes, 2) {
 		for v := range pageNames {
 			s := newTestScreen(t, size[0], size[1])
 			empty := &testScreen{t: t, m: New(Options{Log: noLog{}, Dir: t.TempDir()})}
 			empty.send(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
+
 			for _, s := range []*testScreen{s, empty} {
 				for _, a := range actions() {
 					for _, k := range a.key.Keys() {
 						if k == "r" || k == "ctrl+s" || k == "Y" {
 							continue
 						}
+
 						s.press(string(rune('1' + v)))
 						s.press(k)
 						for i, line := range strings.Split(s.text(), "\n") {
@@ -376,6 +382,7 @@ func TestFollow_PausesOnScrollAndResumes(t *testing.T) {
 // screen.
 func TestAnswer_ScrollingShowsEveryLine(t *testing.T) {
 	testscope.SkipUnlessExhaustiveOrRace(t)
+
 	for _, keys := range [][2]string{{"down", "up"}, {"ctrl+d", "ctrl+u"}, {"pgdown", "pgup"}} {
 		for _, key := range keys {
 			s := newTestScreen(t, 80, 16)
@@ -386,6 +393,7 @@ func TestAnswer_ScrollingShowsEveryLine(t *testing.T) {
 			s.m.answer.finding.Remediation[0].Do = strings.Join(all, " ")
 			s.m.answer.finding.Summary = strings.Join(all, " ") // appears between the incident list and the evidence
 			s.m.resultVersion++                                 // force a rebuild
+
 			seen := s.text()
 			if key == keys[1] {
 				s.press("end")
@@ -395,6 +403,7 @@ func TestAnswer_ScrollingShowsEveryLine(t *testing.T) {
 				s.press(key)
 				seen += s.text()
 			}
+
 			if !strings.Contains(seen, "the log of ctrl2: it was there") || !strings.Contains(seen, "The disk is slow") {
 				t.Errorf("%s does not reach the end", key)
 			}

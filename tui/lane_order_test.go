@@ -21,12 +21,14 @@ func TestChooseLanes(t *testing.T) {
 		}
 		r.Nodes, r.Timeline.Lanes = append(r.Nodes, n), append(r.Timeline.Lanes, diagnosis.Lane{Node: name, Incidents: spans[name]})
 	}
+
 	link := func(d diagnosis.Diagnosis, effects ...*chainLink) *chainLink {
 		return &chainLink{finding: &d, effects: effects}
 	}
 	site := link(diagnosis.Diagnosis{ID: "site", Nodes: []string{"er1"}}, link(diagnosis.Diagnosis{Nodes: []string{"ctrl2"}}))
 	hosting := link(diagnosis.Diagnosis{ID: "hosting", Nodes: []string{"ctrl1", "ctrl2", "ctrl3"}})
-	for _, test := range []struct {
+
+	tests := []struct {
 		name string
 		root *chainLink
 		room int
@@ -38,15 +40,20 @@ func TestChooseLanes(t *testing.T) {
 		{"a controller has peers", link(diagnosis.Diagnosis{Nodes: []string{"ctrl3"}}), 5, "ctrl3 ctrl1 ctrl2"},
 		{"no incident", nil, 4, "ctrl1 ctrl2 ctrl3 app"},
 		{"no room", site, 0, ""},
-	} {
-		var got []string
-		m := New(Options{})
-		m.answer.lanes = rankLanes(r, test.root)
-		for _, l := range m.chooseStripRows(test.room, sampleStart, sampleStart).nodes {
-			got = append(got, l.Node)
-		}
-		if strings.Join(got, " ") != test.want {
-			t.Errorf("%s: got %v, want %s", test.name, got, test.want)
-		}
+	}
+
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			var got []string
+			m := New(Options{})
+			m.answer.lanes = rankLanes(r, test.root)
+			for _, l := range m.chooseStripRows(test.room, sampleStart, sampleStart).nodes {
+				got = append(got, l.Node)
+			}
+
+			if strings.Join(got, " ") != test.want {
+				t.Errorf("got %v, want %s", got, test.want)
+			}
+		})
 	}
 }

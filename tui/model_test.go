@@ -108,12 +108,14 @@ func sampleResult() (*diagnosis.Result, *memoryLog) {
 		e.Text = fmt.Sprintf(`{"level":%q,"msg":%q,"peer":"ctrl2"}`, e.Level, e.Msg)
 		log.events = append(log.events, e)
 	}
+
 	evidence := func(lines ...int) (out []diagnosis.Evidence) {
 		for _, n := range lines {
 			out = append(out, diagnosis.Evidence{Source: "logs/ctrl1.log", Line: n, Time: sampleTime(n - 1), Node: "ctrl1", Signature: "raft-lost", Label: "the leader went", Text: "no quorum", Count: 1})
 		}
 		return out
 	}
+
 	return &diagnosis.Result{Verdict: diagnosis.Problem,
 		Timeline: diagnosis.Timeline{From: sampleTime(0), To: sampleTime(59), Lanes: []diagnosis.Lane{{Node: "ctrl1", Spans: []diagnosis.Span{
 			{From: sampleTime(0), To: sampleTime(59), State: "up"}, {From: sampleTime(5), To: sampleTime(20), State: "leader", Term: "2"}, {From: sampleTime(21), To: sampleTime(30), State: "seeking"}, {From: sampleTime(31), To: sampleTime(33), State: "down"}}}}},
@@ -181,6 +183,7 @@ func newTestScreen(t *testing.T, w, h int) *testScreen {
 			return u, nil
 		},
 		Open: func(string) error { return nil }, Args: []string{"logs/"}})
+
 	s.send(tea.WindowSizeMsg{Width: w, Height: h})
 	s.send(updateMsg{ok: true, update: Update{Result: r, Share: 1, NodeOf: func(string, string) string { return "ctrl1" },
 		Events:    []diagnosis.Moment{{Time: sampleTime(5), Node: "ctrl1", What: "leads", Source: "logs/ctrl1.log", Line: 6, Count: 1}, {Time: sampleTime(9), Node: "ctrl1", What: "lost", Source: "logs/ctrl1.log", Line: 10, Count: 2}},

@@ -21,7 +21,7 @@ func (s *testScreen) typeText(text string) {
 }
 
 func TestFilter_WarnsAboutTypos(t *testing.T) {
-	for filter, want := range map[string]string{
+	tests := map[string]string{
 		"nod=ctrl1":     "did you mean node=ctrl2?",
 		"lvl=error":     "did you mean level>=warn?",
 		"levl:error":    "did you mean level>=warn?",
@@ -29,18 +29,25 @@ func TestFilter_WarnsAboutTypos(t *testing.T) {
 		"rlue:raft-*":   "did you mean rule:raft-*?",
 		"node=ctrl9":    "unknown node “ctrl9”; known nodes: ctrl1",
 		"source:nosuch": "unknown source “nosuch”",
-	} {
-		s := newTestScreen(t, 80, 24)
-		s.press("2", "f")
-		s.typeText(filter)
-		if got := s.text(); !strings.Contains(got, want) {
-			t.Errorf("%s: missing %q in the preview:\n%s", filter, want, got)
-		}
-		s.press("enter")
-		if got := s.text(); !strings.Contains(strings.Join(strings.Fields(got), " "), want) {
-			t.Errorf("%s: missing %q after Enter:\n%s", filter, want, got)
-		}
 	}
+
+	for filter, want := range tests {
+		t.Run(filter, func(t *testing.T) {
+			s := newTestScreen(t, 80, 24)
+			s.press("2", "f")
+
+			s.typeText(filter)
+			if got := s.text(); !strings.Contains(got, want) {
+				t.Errorf("missing %q in the preview:\n%s", want, got)
+			}
+
+			s.press("enter")
+			if got := s.text(); !strings.Contains(strings.Join(strings.Fields(got), " "), want) {
+				t.Errorf("missing %q after Enter:\n%s", want, got)
+			}
+		})
+	}
+
 	for _, fine := range []string{"peerId=ctrl2", "term=2", "tls:127.0.0.1", "node=ctrl*", "source:ctrl1*", "error=x", "rate=1"} {
 		q, err := query.Parse(fine, query.Names{})
 		if err != nil {
@@ -113,10 +120,12 @@ func TestFooter_ListsOnlyEnabledActions(t *testing.T) {
 			empty := &testScreen{t: t, m: New(Options{Log: noLog{}, Dir: t.TempDir()})}
 			empty.send(tea.WindowSizeMsg{Width: w, Height: 24})
 			empty.send(updateMsg{ok: true, update: Update{Result: &diagnosis.Result{}, Share: 1}})
+
 			for _, s := range []*testScreen{s, empty} {
 				s.press(string(rune('1' + v)))
 				lines := strings.Split(s.text(), "\n")
 				foot := lines[len(lines)-1]
+
 				for i := range s.m.actions {
 					a := &s.m.actions[i]
 					shown := a.footerRank > 0 && strings.Contains(foot, a.key.Help().Key+" "+a.key.Help().Desc+" ")
@@ -131,6 +140,7 @@ func TestFooter_ListsOnlyEnabledActions(t *testing.T) {
 					t.Errorf("%s at %d: the footer lacks help: %s", pageNames[v], w, foot)
 				}
 			}
+
 			if foot := empty.text(); strings.Contains(foot, "show details") || strings.Contains(foot, "open in log") {
 				t.Errorf("%s is empty and offers to open a line:\n%s", pageNames[v], foot)
 			}
@@ -193,6 +203,7 @@ func TestHeadline_KeepsNewFindingUntilOpened(t *testing.T) {
 	u.Live = true
 	s.send(updateMsg{u, true})
 	s.press("2")
+
 	first := u.Result.Diagnoses
 	tell := func(status diagnosis.Status) {
 		r := *u.Result
@@ -200,6 +211,7 @@ func TestHeadline_KeepsNewFindingUntilOpened(t *testing.T) {
 		u.Result = &r
 		s.send(updateMsg{u, true})
 	}
+
 	tell(diagnosis.Ongoing)
 	for _, k := range []string{"j", "3", "4", "2", "e"} {
 		s.press(k)
@@ -207,14 +219,17 @@ func TestHeadline_KeepsNewFindingUntilOpened(t *testing.T) {
 			t.Fatalf("the new finding is gone after %s:\n%s", k, got)
 		}
 	}
+
 	tell(diagnosis.Resolved)
 	if got := s.text(); !strings.HasPrefix(got, "● NEW: Resolved: A disk was full") {
 		t.Errorf("the finding is not marked as resolved:\n%s", got)
 	}
+
 	s.press("1")
 	if got := s.text(); strings.Contains(got, "NEW") || s.m.answer.finding.ID != "new" {
 		t.Errorf("1 does not open it:\n%s", got)
 	}
+
 	u.Live = false
 	s.send(updateMsg{u, true})
 	if got := s.text(); !strings.Contains(got, "end of input") {

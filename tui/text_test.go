@@ -66,7 +66,7 @@ func TestWrap_KeepsWordsWhole(t *testing.T) {
 }
 
 func TestFilters(t *testing.T) {
-	for _, test := range []struct {
+	tests := []struct {
 		filter string
 		want   int // matching rows of the sample log
 		terms  int
@@ -101,14 +101,18 @@ func TestFilters(t *testing.T) {
 		{"19:36:30", 1, 1},
 		{"19:36", 60, 1},
 		{"peer=ctrl2 ctrl1 error 19:36:30-19:36:50", 2, 4},
-	} {
+	}
+
+	for _, test := range tests {
 		t.Run(test.filter, func(t *testing.T) {
 			s := newTestScreen(t, 80, 24)
+
 			s.press("2", "f")
 			for _, r := range test.filter {
 				s.press(string(r))
 			}
 			s.press("enter")
+
 			if s.m.log.query == nil {
 				t.Fatalf("no filter is on: %s", s.text())
 			}
@@ -118,12 +122,14 @@ func TestFilters(t *testing.T) {
 			if !strings.Contains(s.text(), " of 60 lines, ") {
 				t.Errorf("the screen does not say how much is kept:\n%s", s.text())
 			}
+
 			s.press("esc")
 			if s.m.log.query != nil || s.m.log.rowCount(s.m) != 60 {
 				t.Error("Esc does not clear the filter")
 			}
 		})
 	}
+
 	for _, bad := range []string{"level>=loud", "since:teatime", `"open`, "level<>warn", "/[/"} {
 		if _, err := query.Parse(bad, query.Names{}); err == nil {
 			t.Errorf("%s was accepted, want an error", bad)
@@ -158,6 +164,7 @@ func TestPlain_Commands(t *testing.T) {
 	close(updates)
 	opt := s.m.opt
 	opt.Updates = updates
+
 	in, out := newBlockingReader(), &strings.Builder{}
 	done := make(chan error)
 	go func() { done <- RunPlain(context.Background(), opt, in, out) }()
@@ -170,6 +177,7 @@ func TestPlain_Commands(t *testing.T) {
 	case <-time.After(10 * time.Second):
 		t.Fatal("quit does not end it")
 	}
+
 	for _, want := range []string{"Incident 1 of 2: Quorum is lost.", "Incident 2: The disk is slow.",
 		"It led to finding 3: Writes failed.", "ctrl1 had no leader from 19:36:21 to 19:36:30.",
 		"Command: ziti agent cluster list", "Warning: data may be lost", "1: 19:36:09.000 no quorum. ctrl1.log:10",

@@ -12,6 +12,7 @@ func TestTail_KeepsLinesWhole(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer p.close()
+
 	a, b := &lineBuffer{spooler: p}, &lineBuffer{spooler: p}
 	for _, w := range []struct {
 		t    *lineBuffer
@@ -25,10 +26,12 @@ func TestTail_KeepsLinesWhole(t *testing.T) {
 		t.Fatal(err)
 	}
 	p.finish()
+
 	got, _ := io.ReadAll(p.newReader())
 	if want := "new 1\nold 1\nold 2\nnew 2\nold"; string(got) != want {
 		t.Errorf("%q, want %q", got, want)
 	}
+
 	long := &lineBuffer{spooler: p}
 	for range 3 {
 		if err := long.write(bytes.Repeat([]byte("x"), maxPartialLine)); err != nil {
