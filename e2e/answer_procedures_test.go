@@ -39,6 +39,7 @@ signatures:
 // A procedure is complete or withheld, in every output, and a reference to one keeps what the logs show.
 func TestAnswer_ProcedureFitsTheInstallation(t *testing.T) {
 	t.Parallel()
+
 	rules := filepath.Join(t.TempDir(), "rules.yaml")
 	if err := os.WriteFile(rules, []byte(procedureRules), 0o600); err != nil {
 		t.Fatal(err)
@@ -47,8 +48,9 @@ func TestAnswer_ProcedureFitsTheInstallation(t *testing.T) {
 		return prefix + `{"level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","version":"v1.6.8","time":"2026-03-02T08:00:00.000Z"}` + "\n" +
 			prefix + `{"level":"error","msg":"widget is broken","time":"2026-03-02T08:10:00.000Z"}` + "\n"
 	}
+
 	const cri = "2026-03-02T08:00:00.000000000Z stderr F "
-	for name, c := range map[string]struct {
+	tests := map[string]struct {
 		log           string
 		args          []string
 		want, refused []string
@@ -59,18 +61,23 @@ func TestAnswer_ProcedureFitsTheInstallation(t *testing.T) {
 		"complete":   {log(""), []string{"-v"}, []string{"sudo mv", "systemctl start", "Celebrate"}, []string{"no complete procedure"}},
 		"withheld":   {log(cri), []string{"-v"}, []string{"no complete procedure for this installation (kubernetes)", "netfoundry.io/docs"}, []string{"--replicas", "Celebrate"}},
 		"in reports": {log(cri), []string{"-o", "markdown"}, []string{"no complete procedure"}, []string{"--replicas", "Celebrate"}},
-	} {
-		_, out, errs := zlogtest.Run(t, c.log, append([]string{"diagnose", "--rules", rules}, c.args...)...)
-		for _, want := range c.want {
-			if !strings.Contains(zlogtest.Unwrap(out), want) {
-				t.Errorf("%s: no %q in\n%s%s", name, want, out, errs)
+	}
+
+	for name, c := range tests {
+		t.Run(name, func(t *testing.T) {
+			_, out, errs := zlogtest.Run(t, c.log, append([]string{"diagnose", "--rules", rules}, c.args...)...)
+
+			for _, want := range c.want {
+				if !strings.Contains(zlogtest.Unwrap(out), want) {
+					t.Errorf("no %q in\n%s%s", want, out, errs)
+				}
 			}
-		}
-		for _, refused := range c.refused {
-			if strings.Contains(zlogtest.Unwrap(out), refused) {
-				t.Errorf("%s: %q is in\n%s", name, refused, out)
+			for _, refused := range c.refused {
+				if strings.Contains(zlogtest.Unwrap(out), refused) {
+					t.Errorf("%q is in\n%s", refused, out)
+				}
 			}
-		}
+		})
 	}
 }
 

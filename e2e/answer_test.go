@@ -24,12 +24,14 @@ const (
 func TestAnswer_EveryFixture(t *testing.T) {
 	t.Parallel()
 	zlogtest.SkipIfShort(t)
+
 	fixtures, checkedWarnings := fixtureLogs(t), 0
 	for _, name := range slices.Sorted(maps.Keys(fixtures)) {
 		t.Run(name, func(t *testing.T) {
 			dir := filepath.Dir(fixtures[name][0])
 			r, answer := zlogtest.DiagnoseFixture(t, dir), zlogtest.AnalyzeOnce(t, dir).Answer
 			findings := summary.Findings(r)
+
 			_, table, _ := strings.Cut(answer, "\n\nMembers") // it displaces neither evidence nor steps
 			table, _, _ = strings.Cut(table, "\n\n")
 			beyond := max(0, terminalLines(stepsSection.FindString(answer))-linesForSteps)
@@ -43,6 +45,7 @@ func TestAnswer_EveryFixture(t *testing.T) {
 			if limit := maxLinesPerFinding * max(1, len(findings)); got > limit {
 				t.Errorf("%d lines, want at most %d", got, limit)
 			}
+
 			if sentence := repeatedSentence(answer); sentence != "" {
 				t.Errorf("%q appears twice", sentence)
 			}
@@ -53,11 +56,13 @@ func TestAnswer_EveryFixture(t *testing.T) {
 				checkEvidenceAndID(t, answer, findings[0])
 				checkedWarnings += checkStepWarnings(t, answer, findings[0].Remediation)
 			}
+
 			if t.Failed() {
 				t.Log("\n" + answer)
 			}
 		})
 	}
+
 	if checkedWarnings < 10 {
 		t.Errorf("only %d warnings were checked", checkedWarnings)
 	}
@@ -111,6 +116,7 @@ func checkEvidenceAndID(t *testing.T, answer string, d *diagnosis.Diagnosis) {
 // to a recipe with warnings must have one too. It returns the number of steps that needed a warning.
 func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) (checked int) {
 	t.Helper()
+
 	section := stepsSection.FindStringSubmatch(answer)
 	if section == nil {
 		if len(procedure) > 0 {
@@ -118,6 +124,7 @@ func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) 
 		}
 		return 0
 	}
+
 	normalize := func(s string) string { return strings.ToLower(strings.TrimRight(zlogtest.Unwrap(s), ".:")) }
 	plan := choiceHeading.ReplaceAllString(section[1], "")
 	plan = namedNextStep.ReplaceAllString(plan, "with the next step (")
@@ -127,12 +134,14 @@ func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) 
 			plan = regexp.MustCompile(`\n +(Then `+words+`)`).ReplaceAllString(plan, " $1")
 		}
 	}
+
 	for i, item := range stepStart.Split(plan, -1)[1:] {
 		instruction, warning, _ := strings.Cut(item, " Warning: ")
 		instruction, warning = normalize(instruction), normalize(warning)
 		if strings.HasSuffix(instruction, "procedure that --verbose shows") { // a last resort has no command
 			continue
 		}
+
 		var sources, warnings []string
 		for _, step := range procedure {
 			hasWarning := func(part diagnosis.Step) bool {
@@ -150,6 +159,7 @@ func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) 
 				}
 			}
 		}
+
 		if len(sources) == 0 {
 			t.Errorf("step %d is not part of the full procedure", i+1)
 		}
@@ -161,6 +171,7 @@ func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) 
 			}
 		}
 	}
+
 	return checked
 }
 

@@ -151,6 +151,7 @@ func migrationLog(version, uninitialized string, standalone bool, then ...string
 		return line(clock, "info", "starting ziti-controller", `,"nodeId":"ctrl1","version":"`+version+`"`)
 	}
 	const initialized = `,"func":"github.com/openziti/ziti/controller/server.(*Controller).checkEdgeInitialized"`
+
 	var log strings.Builder
 	isOld := strings.HasPrefix(version, "v1.")
 	if standalone {
@@ -160,6 +161,7 @@ func migrationLog(version, uninitialized string, standalone bool, then ...string
 		}
 		log.WriteString(line("08:59:50", "info", "shutting down ziti-controller", ""))
 	}
+
 	log.WriteString(started("09:00:00") +
 		line("09:00:00.010", "info", "initializing fsm", `,"dbPath":"/var/lib/ziti-controller/raft/ctrl-ha.db"`) +
 		line("09:00:00.020", "info", "initial configuration", `,"index":0,"servers":"[[]]"`))
@@ -174,6 +176,7 @@ func migrationLog(version, uninitialized string, standalone bool, then ...string
 			}
 		}
 	}
+
 	for i, message := range then {
 		log.WriteString(line(fmt.Sprintf("09:10:%02d", i), "info", message, ""))
 	}

@@ -233,16 +233,19 @@ const threeEntities = `{"id":"a"}` + "\n" + `{"id":"b"}` + "\n" + `{"id":"c","na
 
 func TestCompareClusters_SavesEveryPageOfEveryKind(t *testing.T) {
 	t.Parallel()
+
 	files := map[string]string{}
 	for _, kind := range comparedKinds {
 		files["ctrl2/"+kind] = threeEntities
 	}
 	l := newTwoLogins(t, files)
 	os.Mkdir(filepath.Join(l.home, "ctrl1"), 0o700) // such as a directory of logs
+
 	live, _ := l.compare(1, "ctrl1", "ctrl2", "--save", "lists")
 	for _, kind := range comparedKinds {
 		zlogtest.CheckText(t, live, " "+kind+`: last \(c\)`, "")
 	}
+
 	filepath.Walk(filepath.Join(l.home, "lists"), func(path string, info fs.FileInfo, err error) error {
 		if err != nil || info.Mode().Perm()&0o077 != 0 {
 			t.Errorf("%s is not private (%v)", path, err)
@@ -250,16 +253,19 @@ func TestCompareClusters_SavesEveryPageOfEveryKind(t *testing.T) {
 		return nil
 	})
 	l.compare(2, "ctrl1", "ctrl2", "--save", "lists") // the earlier lists may be the only record
+
 	if saved, _ := l.compare(1, "lists/ctrl1", "lists/ctrl2"); strings.ReplaceAll(saved, "lists/", "") != live {
 		t.Errorf("the saved lists give another answer:\n%s", saved)
 	}
 	l.compare(0, "lists/ctrl2", "ctrl2")
 	l.compare(2, "lists/ctrl2", "./lists/ctrl2/")
+
 	list := filepath.Join(l.home, "lists/ctrl2/services.json")
 	pages, _ := os.ReadFile(list)
 	os.Truncate(list, int64(strings.Index(string(pages), "\n{")))
 	_, errOut := l.compare(2, "lists/ctrl1", "lists/ctrl2")
 	zlogtest.CheckText(t, errOut, "services.json.* 2 of 3", "")
+
 	os.Remove(list)
 	l.compare(2, "lists/ctrl1", "lists/ctrl2")
 }

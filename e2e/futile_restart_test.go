@@ -171,13 +171,14 @@ func TestFutileRestart_ChangesNeitherCauseNorStartNorCount(t *testing.T) {
 
 func TestOutage_KeepsItsCause(t *testing.T) {
 	t.Parallel()
+
 	const (
 		timesOut = "api-fails -110(connection_timed_out)"
 		refused  = "backend-fails wiki connection_refused"
 		goesOn   = ", 09:25..09:40/20s name-resolved wiki"
 		resolved = string(diagnosis.Resolved) + " 09:00 "
 	)
-	for name, c := range map[string]struct{ logs, want string }{
+	tests := map[string]struct{ logs, want string }{
 		"a long backoff follows short ones": {workingClient + ", 09:00..09:02/20s " + timesOut +
 			", 09:04:35..09:06/20s " + timesOut + ", 09:06:10 file-connected anna" + goesOn, resolved},
 		"a laptop sleeps between brief failures": {workingClient + ", 09:00..09:02/20s " + timesOut +
@@ -220,11 +221,15 @@ func TestOutage_KeepsItsCause(t *testing.T) {
 			", 09:00:10..09:08/20s " + timesOut, "ongoing 09:00 intercept-captures-controller"},
 		"a similar name is intercepted": {workingClient + ", 09:00 host-registered 1.test" +
 			", 09:00:10..09:08/20s " + timesOut, "ongoing 09:00 c"},
-	} {
-		got := listCauses(t, c.logs)
-		if len(got) != min(len(c.want), 1) || !strings.HasPrefix(strings.Join(got, ""), c.want) {
-			t.Errorf("%s: got %q, want %q", name, got, c.want)
-		}
+	}
+
+	for name, c := range tests {
+		t.Run(name, func(t *testing.T) {
+			got := listCauses(t, c.logs)
+			if len(got) != min(len(c.want), 1) || !strings.HasPrefix(strings.Join(got, ""), c.want) {
+				t.Errorf("got %q, want %q", got, c.want)
+			}
+		})
 	}
 }
 

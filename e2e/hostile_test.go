@@ -54,9 +54,11 @@ func hostileLines() map[string]string {
 func TestHostile_LinesAreHarmless(t *testing.T) {
 	t.Parallel()
 	zlogtest.SkipIfShort(t)
+
 	for name, text := range testscope.SampleMap(t, hostileLines(), 4) {
 		t.Run(name, func(t *testing.T) {
 			r := zlogtest.Diagnose(t, infoLine+text+diskFullLine+infoLine)
+
 			s := r.Sources[0]
 			if n := strings.Count(infoLine+text+diskFullLine+infoLine, "\n"); s.Lines != n || s.Lines != s.Events+s.Continuation+s.Blank+s.Unparsed+s.Ignored {
 				t.Errorf("%d lines, accounted for %+v", n, s)
@@ -67,6 +69,7 @@ func TestHostile_LinesAreHarmless(t *testing.T) {
 			if len(r.Nodes) != 1 {
 				t.Errorf("%d nodes: %+v", len(r.Nodes), r.Nodes)
 			}
+
 			for _, kind := range []string{"text", "json"} {
 				_, out, errs := zlogtest.Run(t, infoLine+text+diskFullLine, "diagnose", "--no-ignore", "-v", "-o", kind)
 				if !utf8.ValidString(out) {
@@ -85,12 +88,14 @@ func TestHostile_LinesAreHarmless(t *testing.T) {
 // The content of a message belongs to the node that logged it, even if it looks like another node's record.
 func TestHostile_MessageCannotForgeNode(t *testing.T) {
 	t.Parallel()
+
 	dir := filepath.Join("testdata", "logs", "healthy-join")
 	clean := diagnoseWithInserted(t, dir, "")
 	loss, err := os.ReadFile(filepath.Join("testdata", "logs", "quorum-loss", "ctrl1.log"))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var forged strings.Builder
 	for i, line := range strings.Split(strings.TrimSpace(string(loss)), "\n") {
 		if i%7 != 0 {
@@ -102,7 +107,9 @@ func TestHostile_MessageCannotForgeNode(t *testing.T) {
 			forged.Write(append(data, '\n'))
 		}
 	}
+
 	got := diagnoseWithInserted(t, dir, forged.String())
+
 	for _, n := range got.Nodes {
 		if !slices.ContainsFunc(clean.Nodes, func(c diagnosis.Node) bool { return c.Name == n.Name && c.ID == n.ID && c.Address == n.Address }) {
 			t.Errorf("a message created or changed a node: %+v", n)
@@ -152,6 +159,7 @@ func diagnoseWithInserted(t *testing.T, dir, more string) *diagnosis.Result {
 
 func TestHostile_FilesAreRejectedOrBounded(t *testing.T) {
 	t.Parallel()
+
 	dir := t.TempDir()
 	at := func(name string) string { return filepath.Join(dir, name) }
 	if err := os.WriteFile(at("good.log"), []byte(infoLine), 0o600); err != nil {
@@ -168,12 +176,15 @@ func TestHostile_FilesAreRejectedOrBounded(t *testing.T) {
 	if os.Symlink(".", at("loop")) != nil || os.Symlink("round2.log", at("round1.log")) != nil || os.Symlink("round1.log", at("round2.log")) != nil {
 		t.Skip("NOT TESTED: cannot create symbolic links")
 	}
+
 	if code, out, errs := zlogtest.Run(t, "", "diagnose", "--no-ignore", at("sparse.log")); code != 0 && code != 2 || strings.Contains(out, "healthy") {
 		t.Errorf("512 MB sparse file: exit status %d, %s%s", code, out, errs)
 	}
+
 	if code, out, _ := zlogtest.Run(t, "", "diagnose", "--no-ignore", at("loop")); code != 0 && code != 2 || strings.Count(out, "good.log") > 3 {
 		t.Errorf("directory loop: exit status %d, %s", code, out)
 	}
+
 	for name, want := range map[string]string{at("round1.log"): "too many", "/dev/zero": "is a device", "/dev/full": "is a device"} {
 		if _, err := os.Lstat(name); err != nil {
 			continue
@@ -187,6 +198,7 @@ func TestHostile_FilesAreRejectedOrBounded(t *testing.T) {
 
 func TestHostile_RuleFilesAreRejected(t *testing.T) {
 	t.Parallel()
+
 	dir := t.TempDir()
 	sig := func(id, more string) string {
 		return fmt.Sprintf("  - id: %s\n    title: x\n    severity: info\n    when:\n      - {msg: %q%s}\n", id, id+" is a long enough text", more)
@@ -200,19 +212,23 @@ func TestHostile_RuleFilesAreRejected(t *testing.T) {
 	for c := 'b'; c < 'k'; c++ {
 		bomb += fmt.Sprintf("%c: &%c [%s]\n", c, c, strings.TrimSuffix(strings.Repeat("*"+string(c-1)+",", 10), ","))
 	}
-	for name, text := range map[string]string{
+
+	tests := map[string]string{
 		"200,000 rules":          million.String(),
 		"alias bomb":             bomb,
 		"deep nesting":           "signatures: " + strings.Repeat("[", 100_000),
 		"a huge pattern":         "version: 1\nsignatures:\n  - id: x\n    title: x\n    severity: info\n    when:\n      - {msg: {regex: '" + strings.Repeat("(a|b)*", 20_000) + "'}}\n",
 		"a pattern that repeats": "version: 1\nsignatures:\n  - id: x\n    title: x\n    severity: info\n    when:\n      - {msg: {regex: 'literal text ((((a{100}){100}){100}){100})'}}\n",
 		"binary data":            strings.Repeat("\x00\xff", 1000),
-	} {
+	}
+
+	for name, text := range tests {
 		t.Run(name, func(t *testing.T) {
 			file := filepath.Join(dir, "hostile.yaml")
 			if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 				t.Fatal(err)
 			}
+
 			code, _, errs := zlogtest.Run(t, infoLine, "diagnose", "--no-ignore", "--rules", file)
 			if code != 2 || !strings.Contains(errs, "hostile.yaml") || len(errs) > 64<<10 {
 				t.Errorf("exit status %d, stderr %.300q (%d bytes)", code, errs, len(errs))

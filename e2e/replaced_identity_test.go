@@ -9,6 +9,7 @@ import (
 
 func TestIdentityTurnedOff_IsRepairOnlyIfReplaced(t *testing.T) {
 	t.Parallel()
+
 	const (
 		starts  = "anna: 08:00 tunneler-starts anna er1"
 		works   = starts + ", 08:00:01 identity-works old wiki"
@@ -18,7 +19,7 @@ func TestIdentityTurnedOff_IsRepairOnlyIfReplaced(t *testing.T) {
 		hasMail = ", 09:11:01 identity-works new mail"
 		goesOff = ", 09:10:05..09:15/20s identity-refused old, 09:16 identity-is-off old, 09:17..09:50 tunneler-runs"
 	)
-	for name, c := range map[string]struct {
+	tests := map[string]struct {
 		before, repair string
 		isRepaired     bool
 	}{
@@ -33,14 +34,19 @@ func TestIdentityTurnedOff_IsRepairOnlyIfReplaced(t *testing.T) {
 		"the other is not known as new":  {starts, hasMail, false},
 		"the other fails too":            {works, hasWiki + ", 09:14 identity-refused new", false},
 		"a third identity keeps failing": {works, hasWiki + ", 09:14 identity-refused third", false},
-	} {
-		before := writeEntries(t, c.before+fails)
-		after := writeEntries(t, c.before+fails+c.repair+goesOff)
-		for _, flag := range []string{"--ongoing", "--after=" + before} {
-			if code, out, _ := zlogtest.Run(t, "", "diagnose", after, flag); (code == 0) != c.isRepaired {
-				t.Errorf("%s, with %s: exit status %d, want repaired=%v:\n%s", name, flag, code, c.isRepaired, out)
+	}
+
+	for name, c := range tests {
+		t.Run(name, func(t *testing.T) {
+			before := writeEntries(t, c.before+fails)
+			after := writeEntries(t, c.before+fails+c.repair+goesOff)
+
+			for _, flag := range []string{"--ongoing", "--after=" + before} {
+				if code, out, _ := zlogtest.Run(t, "", "diagnose", after, flag); (code == 0) != c.isRepaired {
+					t.Errorf("with %s: exit status %d, want repaired=%v:\n%s", flag, code, c.isRepaired, out)
+				}
 			}
-		}
+		})
 	}
 }
 

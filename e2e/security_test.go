@@ -91,6 +91,7 @@ func TestSecurity_NoConnectionWithoutFrom(t *testing.T) {
 	}
 	t.Setenv("NO_PROXY", "")
 	t.Setenv("no_proxy", "")
+
 	run := func(args ...string) int { // net/http reads the proxy settings only once per process
 		c := exec.CommandContext(t.Context(), "zlog", args...)
 		if err := c.Run(); c.ProcessState == nil {
@@ -98,6 +99,7 @@ func TestSecurity_NoConnectionWithoutFrom(t *testing.T) {
 		}
 		return c.ProcessState.ExitCode()
 	}
+
 	logs := filepath.Join("testdata", "logs", "two-bootstrapped-join")
 	for _, args := range [][]string{{"diagnose", logs}, {"timeline", logs}, {"state", logs}, {"preflight", "--joiner", "ctrl2", logs}, {"report", "-o", "html=-", logs},
 		{"bundle", "-o", filepath.Join(t.TempDir(), "t.tar.gz"), logs}, {"version"}, {"rules", "list"}} {
@@ -105,11 +107,13 @@ func TestSecurity_NoConnectionWithoutFrom(t *testing.T) {
 			t.Errorf("%v: exit status %d", args, code)
 		}
 	}
+
 	select {
 	case host := <-dialed:
 		t.Errorf("%s was contacted without --from", host)
 	default:
 	}
+
 	// Check that the proxy does see a request when --from is given.
 	run("diagnose", "--from", "victorialogs+http://logs.invalid:9428", "--store-patience", "1ns")
 	select {

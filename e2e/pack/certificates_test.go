@@ -106,9 +106,11 @@ const signerChain = "intermediate/certs/intermediate.chain.pem"
 
 func TestChangeCA_ReplacesOnlyTheFaultyPKI(t *testing.T) {
 	t.Parallel()
+
 	env := []string{"MY_ID=ctrl2", "DNS_NAMES=ctrl2.test", "TRUST_DOMAIN=ctrl1.test", "MY_COMPOSE=a", "MY_COMPOSE_B=b"}
 	forEachLayout(t, "recipe-change-ca", func(t *testing.T, healthy, faulty pkiHost, steps []diagnosis.Step) {
 		cluster, old := healthy.files("pki"), faulty.files("pki")
+
 		for _, st := range steps {
 			if strings.Contains(st.Machine, "healthy") {
 				healthy.mustRun(st.Command, env...)
@@ -118,9 +120,11 @@ func TestChangeCA_ReplacesOnlyTheFaultyPKI(t *testing.T) {
 			faulty.mustRun(st.Command, env...)
 			faulty.run(st.Command, env...) // a repeated step may fail, but must lose nothing
 		}
+
 		if !maps.Equal(cluster, healthy.files("pki")) || !maps.Equal(old, faulty.files("pki.old")) {
 			t.Error("the healthy member's files or the old PKI changed")
 		}
+
 		now, root := faulty.files("pki"), cluster["root/certs/root.cert"]
 		if now["root/certs/root.cert"] != root || now[signerChain] != now["intermediate/certs/intermediate.cert"]+root {
 			t.Errorf("the signer or the CA bundle is not under the cluster's root: %q", now)
@@ -137,8 +141,10 @@ func TestChangeCA_ReplacesOnlyTheFaultyPKI(t *testing.T) {
 
 func TestReissue_KeepsTheFilesOfTheCAHost(t *testing.T) {
 	t.Parallel()
+
 	forEachLayout(t, "recipe-controller-certificate", func(t *testing.T, healthy, faulty pkiHost, steps []diagnosis.Step) {
 		before, old := healthy.files("pki"), faulty.files("pki")
+
 		for _, ca := range []pkiHost{faulty, healthy} {
 			issuer, live := ca.data+"/pki/intermediate/", faulty.data+"/pki/intermediate/"
 			ca.mustRun(`cp "$FROM" "$TO"`, "FROM="+live+"keys/server.key", "TO="+issuer+"keys/ctrl2.key")
@@ -154,6 +160,7 @@ func TestReissue_KeepsTheFilesOfTheCAHost(t *testing.T) {
 			}
 			faulty.checkLeaves(ca.files("pki")[signerChain], `cn=ctrl2 dns=(new.test)? `)
 		}
+
 		after := healthy.files("pki")
 		for name, content := range before {
 			if after[name] != content && filepath.Base(name) != "index.txt" {

@@ -115,8 +115,10 @@ func TestPackProcedures_EnrollmentAsRootRestoresOwnership(t *testing.T) {
 // The packages, images and charts act on an empty data directory at startup.
 func TestPackProcedures_ResetAccountsForStartup(t *testing.T) {
 	t.Parallel()
+
 	move := regexp.MustCompile(`\$ .*mv .*raft\.db`)
 	start := regexp.MustCompile(`\$ .*systemctl (start|enable --now) ziti-controller`)
+
 	resets := 0
 	for _, p := range packProcedures(t) {
 		for _, version := range releaseSeries {
@@ -126,6 +128,7 @@ func TestPackProcedures_ResetAccountsForStartup(t *testing.T) {
 			if moved < 0 || p.id == "recipe-move-data" || importsDatabase {
 				continue
 			}
+
 			resets++
 			steps = steps[moved:]
 			started := indexStep(steps, start)
@@ -133,6 +136,7 @@ func TestPackProcedures_ResetAccountsForStartup(t *testing.T) {
 				t.Errorf("%s, %s: the controller is not started after its reset", p.id, version)
 				continue
 			}
+
 			need := func(among []diagnosis.Step, pattern string) {
 				if indexStep(among, regexp.MustCompile(pattern)) < 0 {
 					t.Errorf("%s, %s: the reset has no step that matches %q in time", p.id, version, pattern)
@@ -147,6 +151,7 @@ func TestPackProcedures_ResetAccountsForStartup(t *testing.T) {
 			need(steps[:started], `\$ docker .*ZITI_BOOTSTRAP_DATABASE.*docker compose up`)
 		}
 	}
+
 	if resets < 50 {
 		t.Errorf("only %d resets", resets)
 	}

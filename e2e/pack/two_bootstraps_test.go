@@ -65,14 +65,17 @@ var controllerInstallations = []installedAs{
 // install returns a directory with the logs of a case as an installation would have written them.
 func (c separateClusters) install(t *testing.T, in installedAs) string {
 	t.Helper()
+
 	dir := t.TempDir()
 	dbPath, version := regexp.MustCompile(`"dbPath":"[^"]*"`), regexp.MustCompile(`"version":"v[\d.]+"`)
 	stamp := regexp.MustCompile(`"time":"([^"]*)"`)
+
 	for _, node := range []string{c.keep, c.reset} {
 		data, err := os.ReadFile(filepath.Join("testdata/logs", c.fixture, node+".log"))
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		var log strings.Builder
 		now := stamp.FindStringSubmatch(string(data))
 		for line := range strings.Lines(string(data)) {
@@ -85,6 +88,7 @@ func (c separateClusters) install(t *testing.T, in installedAs) string {
 			if c.ending == blocksVote && strings.Contains(line, "SyncSnapshotCommand") { // or its data would be kept
 				continue
 			}
+
 			if c.ending == blocksVote && node == c.keep && strings.Contains(line, "entering leader state") { // it is in use
 				line = `{"level":"info","msg":"accepted new router connection","routerId":"r1","time":"` + now[1] + `"}` + "\n" +
 					in.prefix + line
@@ -95,10 +99,12 @@ func (c separateClusters) install(t *testing.T, in installedAs) string {
 			line = in.prefix + dbPath.ReplaceAllString(line, `"dbPath":"`+in.dataDir+`/ctrl-ha.db"`)
 			log.WriteString(strings.NewReplacer("NODE", node, "TIME", now[1]).Replace(line))
 		}
+
 		if err := os.WriteFile(filepath.Join(dir, node+".log"), []byte(log.String()), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	return dir
 }
 
@@ -127,6 +133,7 @@ func (c separateClusters) procedure(in installedAs) []wantedStep {
 			steps = append(steps, wantedStep{host, do, strings.ReplaceAll(command, "NODE", host)})
 		}
 	}
+
 	step(c.ending != member, c.keep, "has stopped", in.start)
 	step(c.ending != member, c.reset, "has stopped", in.start)
 	step(true, c.keep, "", in.agent+" controller snapshot-db")
@@ -136,6 +143,7 @@ func (c separateClusters) procedure(in installedAs) []wantedStep {
 	step(true, "", "^Weigh the differences", "^$")
 	step(true, "", "^To keep "+c.keep+"'s data, continue", "^$")
 	step(true, "", "^To keep "+c.reset+"'s data, (restore|reset) ", "^$")
+
 	step(c.ending == member, c.keep, "leads", in.agent+" cluster list")
 	step(c.ending == member, c.keep, "", in.agent+" cluster remove "+c.reset+" ")
 	step(true, c.keep, "before you reset "+c.reset, in.agent+" cluster list")
@@ -147,12 +155,14 @@ func (c separateClusters) procedure(in installedAs) []wantedStep {
 	step(before2 && in.name == "compose", c.reset, "", "ZITI_BOOTSTRAP_DATABASE.* up --no-start NODE$")
 	step(!before2 && in.name == "compose", c.reset, "", "ZITI_PWD.* up --no-start NODE$")
 	step(true, c.reset, "uninitialized", in.start)
+
 	step(rejoins, c.reset, "no voters", in.agent+" cluster list")
 	step(rejoins, c.keep, "", add+" --voter=false")
 	step(rejoins, c.keep, "CONNECTED", in.agent+" cluster list")
 	step(old, c.keep, "", " cluster remove "+c.reset+" .*&& .* cluster add "+regexp.QuoteMeta(c.address)+" --app-type")
 	step(rejoins && !old, c.keep, "", add+" --app-type")
 	step(old, c.reset, "`raft.minClusterSize` back", "sed |(sudoedit|edit configmap) .*grep ")
+
 	step(true, "", "^Repeat the changes .*Re-enroll", "^$")
 	step(before2 && in.prefix == "", c.reset, "must renew", "-enddate")
 	step(true, "", "", `^zlog new-logs/ --after `)
