@@ -25,6 +25,7 @@ func markdownStructure(t *testing.T, src []byte) (map[string]int, []string) {
 	t.Helper()
 	md := goldmark.New(goldmark.WithExtensions(extension.GFM))
 	doc := md.Parser().Parse(source.NewReader(src))
+
 	kinds := map[string]int{}
 	var html []string
 	_ = ast.Walk(doc, func(n ast.Node, in bool) (ast.WalkStatus, error) {
@@ -49,6 +50,7 @@ func markdownStructure(t *testing.T, src []byte) (map[string]int, []string) {
 		}
 		return ast.WalkContinue, nil
 	})
+
 	return kinds, html
 }
 
@@ -66,19 +68,23 @@ func TestMarkdown_HostileTextKeepsStructure(t *testing.T) {
 	if err := json.Unmarshal(data, plain); err != nil {
 		t.Fatal(err)
 	}
+
 	want, _ := markdownStructure(t, uncutMarkdown(plain))
 	got, html := markdownStructure(t, hostileOut)
+
 	for k, n := range got {
 		if k != "Text" && k != "String" && k != "TextBlock" && k != "CodeSpan" && n != want[k] {
 			t.Errorf("%d × %s, a report of plain texts has %d", n, k, want[k])
 		}
 	}
+
 	own := regexp.MustCompile(`^(<details><summary>[\w ()]+</summary>|</details>)?$`)
 	for _, h := range html {
 		if !own.MatchString(h) {
 			t.Errorf("markup from a log: %.200q", h)
 		}
 	}
+
 	if got["Link"]+got["Image"] > 0 { // rule references are autolinks, which were counted above
 		t.Errorf("links from a log: %v", got)
 	}
@@ -138,6 +144,7 @@ func TestJUnit(t *testing.T) {
 	if err := JUnit(&b, hostileResult()); err != nil {
 		t.Fatal(err)
 	}
+
 	cases, failures := 0, 0
 	d := xml.NewDecoder(&b)
 	for {
@@ -160,6 +167,7 @@ func TestJUnit(t *testing.T) {
 			}
 		}
 	}
+
 	if cases != 2*len(hostileStrings)+1 || failures != 15 { // undecided diagnoses with the same ID share one test case
 		t.Errorf("%d cases, %d failures", cases, failures)
 	}

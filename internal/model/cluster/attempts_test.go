@@ -44,7 +44,7 @@ func ending(log string) string {
 
 func TestOperations_OnlyTheirOwnSuccessEndsThem(t *testing.T) {
 	const hoursLater = "; leads@ctrl1 9h"
-	for _, x := range []struct{ name, log, want string }{
+	tests := []struct{ name, log, want string }{
 		{"nothing follows", addFails + "address=tls:ctrl2:6262", "add open"},
 		{"the subject is added", addFails + "address=tls:ctrl2:6262; " + ctrl2Added, "add succeeded"},
 		{"another controller is added", addFails + "address=tls:ctrl3:6262; " + ctrl2Added, "add open"},
@@ -89,10 +89,14 @@ func TestOperations_OnlyTheirOwnSuccessEndsThem(t *testing.T) {
 		{"a request has just arrived", "operation-requested@ctrl1 9m55s action=add member=ctrl2", ""},
 		{"a request succeeds", "operation-requested@ctrl1 2m59s action=add member=ctrl2; " + ctrl2Added, ""},
 		{"the change was applied despite the error", ctrl2Added + "; operation-failed@ctrl1 3m1s action=add uncommitted=yes", ""},
-	} {
-		if got := operations(soleLeader+x.log+"; "+ending(x.log), "action", "outcome"); got != x.want {
-			t.Errorf("%s: %q, want %q", x.name, got, x.want)
-		}
+	}
+
+	for _, x := range tests {
+		t.Run(x.name, func(t *testing.T) {
+			if got := operations(soleLeader+x.log+"; "+ending(x.log), "action", "outcome"); got != x.want {
+				t.Errorf("got %q, want %q", got, x.want)
+			}
+		})
 	}
 }
 

@@ -18,7 +18,8 @@ func TestQuorumRisks(t *testing.T) {
 	away := []string{"unreachable@a 50s peer=ctrl3 address=c:1 why=refused", "unreachable@a 89s peer=ctrl3 address=c:1 why=refused"}
 	one := []string{"started@a 0s id=ctrl1", "became-leader@a 2s", "configured@a 3s servers={Suffrage:Voter~ID:ctrl1~Address:a:1}", "applied@a 4s index=20 type=Create", "working@a 90s"}
 	stop, remove, empty := diagnosis.ImpactStop, diagnosis.ImpactRemove, diagnosis.ImpactReset
-	for _, x := range []struct {
+
+	tests := []struct {
 		name  string
 		lines []string
 		steps []diagnosis.Step
@@ -47,12 +48,16 @@ func TestQuorumRisks(t *testing.T) {
 			[]string{"", ""}},
 		{"all were stopped before the logs were taken", slices.Concat(three, []string{"stopping@a 95s", "stopping@b 96s", "stopping@c 97s"}), []diagnosis.Step{{Impact: stop, Member: "ctrl2"}}, []string{""}},
 		{"all affected nodes", three, []diagnosis.Step{{Impact: stop}}, []string{""}},
-	} {
-		warnings := logtest.Build(x.lines...).QuorumRisks(x.steps, []string{"ctrl1", "ctrl2"})
-		for i, want := range x.want {
-			if got := warnings[i]; !strings.Contains(got, want) || want == "" && got != "" {
-				t.Errorf("%s, step %d: %q, want %q", x.name, i+1, got, want)
+	}
+
+	for _, x := range tests {
+		t.Run(x.name, func(t *testing.T) {
+			warnings := logtest.Build(x.lines...).QuorumRisks(x.steps, []string{"ctrl1", "ctrl2"})
+			for i, want := range x.want {
+				if got := warnings[i]; !strings.Contains(got, want) || want == "" && got != "" {
+					t.Errorf("step %d: %q, want %q", i+1, got, want)
+				}
 			}
-		}
+		})
 	}
 }

@@ -17,6 +17,7 @@ func TestRedact_DeeplyNestedValues(t *testing.T) {
 		}
 		return string(b)
 	}
+
 	nest := map[string]func(string, int) string{
 		"objects": func(v string, n int) string { return strings.Repeat(`{"k":`, n) + v + strings.Repeat("}", n) },
 		"lists":   func(v string, n int) string { return strings.Repeat(`[{"k":`, n) + v + strings.Repeat("}]", n) },
@@ -33,12 +34,14 @@ func TestRedact_DeeplyNestedValues(t *testing.T) {
 			return v
 		},
 	}
+
 	for name, wrap := range nest {
 		for n := range 100 {
 			address, secret := fmt.Sprintf("10.7.3.%d", n+1), fmt.Sprintf("hunter%dSecret", n)
 			value := quoted("tls:" + address + ":6262 password=" + secret)
 			deep := `{"detail":` + wrap(value, n) + `,"level":"error","msg":"x"}`
 			flat := `{"detail":` + value + `,"level":"error","msg":"x"}`
+
 			for i, line := range redactLines(t, Standard, []string{deep, flat}) {
 				for _, canary := range []string{address, secret} {
 					if where := findLeak(line, canary); where != "" {

@@ -32,6 +32,7 @@ func TestSecretCommands(t *testing.T) {
 		"zrok share public localhost:80 --basic-auth SECRET",
 		"ziti ops verify ext-jwt-signer oidc --client-secret=SECRET",
 	}
+
 	lines := map[string]func(string) string{
 		"trace":   func(c string) string { return "+ " + c },
 		"twice":   func(c string) string { return c + " && " + c },
@@ -40,12 +41,14 @@ func TestSecretCommands(t *testing.T) {
 			return `{"level":"info","msg":"running ` + strings.ReplaceAll(c, `"`, `\"`) + `"}`
 		},
 	}
+
 	for _, command := range testscope.Sample(t, commands, 5) {
 		for _, form := range [][2]string{{"plumtart", ""}, {"plum:T4rt!", ""}, {"plum tart", "'"}, {"plum tart", `"`}} {
 			secret, quote := form[0], form[1]
 			for name, wrap := range lines {
 				line := wrap(strings.Replace(command, "SECRET", quote+secret+quote, 1))
 				want := strings.ReplaceAll(line, secret, "secret-1")
+
 				if got := learnAndRedact(t, Secrets, line); got != want {
 					t.Errorf("%s:\n got %s\nwant %s", name, got, want)
 				}

@@ -30,6 +30,7 @@ func TestStream_WrappedSecrets(t *testing.T) {
 		{header + "session token " + uuid + " not found", uuid},
 		{header + "login failed with password=Tr0ub4dor3xQz9wKm7Lp and no session", "Tr0ub4dor3xQz9wKm7Lp"},
 	}
+
 	for _, c := range testscope.Sample(t, cases, 1) {
 		for width := 60; width <= 132; width++ {
 			margin := [][2]string{{"", ""}, {"    ", ""}, {"> ", "\r"}, {"", "  "}}[width%4]
@@ -37,12 +38,14 @@ func TestStream_WrappedSecrets(t *testing.T) {
 			for piece := range slices.Chunk([]byte(c.line), width) {
 				lines = append(lines, margin[0]+string(piece)+margin[1])
 			}
+
 			for _, mode := range []Mode{Secrets, Standard} {
 				got := redactLines(t, mode, append(lines, next, strings.Join(lines, " "))) // as a report quotes it
 				out := strings.Join(got[:len(lines)], "\n")
 				if c.secret == jwt {
 					out += got[len(lines)+1]
 				}
+
 				for i := 0; i+10 <= len(c.secret); i++ {
 					if strings.Contains(out, c.secret[i:i+10]) {
 						t.Fatalf("%v, width %d: %q remains in\n%s", mode, width, c.secret[i:i+10], out)

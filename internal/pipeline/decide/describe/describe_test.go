@@ -30,6 +30,7 @@ func TestFindings_Rule(t *testing.T) {
 	}
 	on := func(node string) option { return func(c *finding.Linked) { c.Nodes = list(node) } }
 	const reporters = "failed 0; failed@c2 0; failed@r1 0"
+
 	check(t, []row{
 		{"ongoing", text(quorum), "No quorum Summary. Cause. Repair. false 1"},
 		{"resolved", text(quorum, resolved), "No quorum for 10m Recovered. Review. true 1"},
@@ -112,6 +113,7 @@ func TestFindings_Repetition(t *testing.T) {
 	}
 	var none finding.Recurrence
 	const frequent, episodes = diagnosis.Frequent, "The failure occurred at least 8 times over 5m"
+
 	check(t, []row{
 		{"a subject", summary("failed", frequent, about("peer")), episodes + " (peer x)."},
 		{"an error needs no label", summary("failed", frequent, about("error")), episodes + " (x)."},
@@ -188,12 +190,14 @@ func TestAlone_Doubt(t *testing.T) {
 		d := doubt(log)
 		return show(d.Cause, instructions(d.Remediation[:min(1, len(d.Remediation))]))
 	}
+
 	premise := doubt("notice 0", func(c *finding.Linked) {
 		sig := *c.Signature
 		sig.HarmlessNote = "Once is harmless."
 		c.Signature, c.Rule = &sig, testRules().Diagnosis("plain")
 	})
 	const retried = " (a retry succeeded)"
+
 	check(t, []row{
 		{"a notice has its own steps", text("notice 0"), "Fix."},
 		{"or asks for the log", text("named@x 0"), "Export the full log of the process that logged these lines."},

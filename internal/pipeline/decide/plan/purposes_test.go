@@ -55,6 +55,7 @@ func TestSelectForResolved_SearchesForAnOpenCause(t *testing.T) {
 			d.Finding.Incident.LastEdits, d.WhatHappened = list(finding.Change{}), list(diagnosis.Turn{Kind: kind, Time: stamp(5)})
 		}
 	}
+
 	check(t, []row{
 		{"a symptom", searches(isSymptom), true},
 		{"a rule that names the cause", searches(), false},

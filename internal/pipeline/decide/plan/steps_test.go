@@ -37,8 +37,10 @@ func TestAdaptSteps(t *testing.T) {
 	restartOn := func(machine string) step {
 		return step{Command: "ctl restart", Machine: machine, RunOn: runOn(machine)}
 	}
+
 	recipe, other := &diagnosis.Recipe{Title: "Reset"}, &diagnosis.Recipe{Title: "Other"}
 	wipe, stop, reset := step{Do: "Wipe.", Command: "ctl wipe"}, step{Do: "Stop.", Recipe: recipe}, step{Command: "ctl wipe", Recipe: recipe}
+
 	check(t, []row{
 		{"all controllers agree", commands(docker+"; up@r1 0", restartOn("")), "[docker restart]"},
 		{"they differ", commands(mixed, restartOn("")), "[ctl restart]"},
@@ -100,9 +102,11 @@ func TestSteps_ClusterState(t *testing.T) {
 			return map[string]string{"joiner": "c2", "joiner.address": "logged"}[name]
 		})(name)
 	}
+
 	risky := diagnosis.Diagnosis{Remediation: []step{{Impact: diagnosis.ImpactStop, Member: "c2", Danger: "Careful"}}}
 	warnOfQuorumRisk(&risky, newHistory(threeVoters("working@c2 900s", "stopped@c3 50s")...), "", false)
 	const rejoined, removed = "blank@c2 59s; log-short@c2 60s last=0; applied@c2 60s index=1 type=Create", "members-changed@c1 60s member=c2 command=RemoveServer"
+
 	check(t, []row{
 		{"a reset resolved it", remaining(rejoined, diagnosis.Resolved, false, reset), "true"},
 		{"the reset of its cause did", remaining(rejoined, diagnosis.Resolved, true, remove), "true"},
