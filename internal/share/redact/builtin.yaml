@@ -28,9 +28,9 @@ commands:
   - {name: db add-debug-admin, argument: 3}      # FILE USER PASSWORD
   - {name: create authenticator updb, argument: 3, switches: [-j, --output-json, --output-request-json, --verbose]}
   - {name: update authenticator updb, flags: [-c, -n]}
-  - {name: edge login, flags: [-p, -t]}
-  - {name: edge init, flags: [-p]}
-  - {name: edge quickstart, flags: [-p]}
+  - {name: edge login, flags: [-p, --password, -t, --token]}
+  - {name: edge init, flags: [-p, --password]}
+  - {name: edge quickstart, flags: [-p, --password]}
   - {name: zrok enable, argument: 1, switches: [--headless, -v, --verbose, -p, --panic]}
   - {name: zrok2 enable, argument: 1, switches: [--headless, -v, --verbose, -p, --panic]}
   - {name: zrok admin create account, argument: 2, switches: [-v, --verbose, -p, --panic]}   # EMAIL PASSWORD

@@ -25,25 +25,30 @@ func (r *Redactor) redactSecretCommands(s string) string {
 		}
 
 		c := &r.secretCommands[i]
-		first, subcommands := c.words[0], c.words[1:]
 		if !strings.Contains(s, c.words[len(c.words)-1]) {
 			continue
 		}
 
-		sp := splicer{src: s}
-		for at := 0; ; {
-			n := strings.Index(s[at:], first)
-			if n < 0 {
-				break
-			}
-			at += n + len(first)
-			if startsWithSubcommands(s[at:], subcommands) {
-				at = r.redactArguments(&sp, c, at)
-			}
-		}
-		s = sp.finish()
+		s = r.redactSecretsOf(c, s, s)
+		s = r.redactSecretsOf(c, s, listsAsCommands(s))
 	}
 	return s
+}
+
+// redactSecretsOf finds the secrets of c in commands, and replaces the text at the same offsets in s.
+func (r *Redactor) redactSecretsOf(c *SecretCommand, s, commands string) string {
+	first, subcommands := c.words[0], c.words[1:]
+	sp := splicer{src: s}
+	for at := 0; ; {
+		n := strings.Index(commands[at:], first)
+		if n < 0 {
+			return sp.finish()
+		}
+		at += n + len(first)
+		if startsWithSubcommands(commands[at:], subcommands) {
+			at = r.redactArguments(&sp, c, commands, at)
+		}
+	}
 }
 
 // maxCommandWords limits how many words after a command's name count as its flags and arguments.
@@ -68,10 +73,9 @@ func startsWithSubcommands(s string, subcommands []string) bool {
 	return len(subcommands) == 0
 }
 
-// redactArguments replaces the secrets among the words that follow offset at, the end of the command's first word. It
+// redactArguments replaces the secrets among the words that follow s[:at], the end of the command's first word. It
 // returns the offset at which to look for the next command.
-func (r *Redactor) redactArguments(sp *splicer, command *SecretCommand, at int) int {
-	s := sp.src
+func (r *Redactor) redactArguments(sp *splicer, command *SecretCommand, s string, at int) int {
 	next := at
 	subcommands := command.words[1:]
 	arguments := 0

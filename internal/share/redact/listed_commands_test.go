@@ -1,0 +1,26 @@
+package redact
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestListedCommands_LoseOnlyTheirSecret(t *testing.T) {
+	tests := map[string]string{
+		"quoted words":     `args: ["edge", "login", "-u", "admin", "-p", "plumtart"]`,
+		"plain words":      `args: [ziti, edge, login, -p, plumtart]`,
+		"a long flag":      `command: ['ziti','edge','quickstart','--password','plumtart']`,
+		"a position":       `args: ["agent", "cluster", "init", "admin", "plumtart", "Admin"]`,
+		"a shell's script": `command: ["sh", "-c", "ziti edge login -p plumtart"]`,
+		"another command":  `args: ["edge", "list", "login", "-p", "1280"]`,
+	}
+	for name, line := range tests {
+		t.Run(name, func(t *testing.T) {
+			got := learnAndRedact(t, Secrets, line)
+
+			if want := strings.Replace(line, "plumtart", "secret-1", 1); got != want {
+				t.Errorf("got %s, want %s", got, want)
+			}
+		})
+	}
+}
