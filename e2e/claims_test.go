@@ -97,6 +97,53 @@ func TestClaims_RejectionNeedsHandshakeInSameDirection(t *testing.T) {
 	)
 }
 
+func TestClaims_NoBuiltinRuleHasTwoOwners(t *testing.T) {
+	t.Parallel()
+	for _, rule := range analysistest.Rules(t).Diagnoses {
+		if rule.HasClaim() && len(rule.ResolvedBy) > 0 {
+			t.Errorf("%s has both a claim and resolved-by", rule.ID)
+		}
+	}
+}
+
+func TestClaims_EntriesMustReachSameData(t *testing.T) {
+	t.Parallel()
+	const (
+		lost  = leads + "; ctrl2: 07:00 starts-as-member ctrl2, 08:59 controller-stops, 09:00 starts-without-raft-log ctrl2"
+		ahead = "ctrl1: 07:00 starts-alone ctrl1, 08:59:50 restores-ahead, 09:00 starts-alone ctrl1, 09:00:01 loads-index 900"
+	)
+	checkClaim(t, "raft-log-lost",
+		claimCase{"it waits", lost + ", 09:35 waits", "ongoing"},
+		claimCase{"it catches up", lost + ", 09:01 catches-up, 09:02 controller-runs", "over"},
+	)
+	checkClaim(t, "restore-drops-writes",
+		claimCase{"a restart", ahead + ", 09:29 controller-stops, 09:30 starts-alone ctrl1", "ongoing"},
+		claimCase{"an initialization", ahead + ", 09:29 controller-stops" + initialized, "ongoing"},
+	)
+}
+
+func TestClaims_ConnectionMustBeToSamePeer(t *testing.T) {
+	t.Parallel()
+	const rejected = "ctrl1: 07:00 starts-alone ctrl1, 09:00 other-cluster ctrl2"
+	checkClaim(t, "cluster-id-mismatch",
+		claimCase{"another peer is accepted", rejected + ", 09:30 peer-connected ctrl3", "unknown"},
+		claimCase{"it is rejected again", rejected + ", 09:30 peer-connected ctrl2, 09:40 other-cluster ctrl2", "ongoing"},
+	)
+	checkClaim(t, "advertise-address-unresolvable",
+		claimCase{"another peer connects", leads + ", 08:50..09:00 peer-unresolved ctrl2, 09:30 peer-connected ctrl3", "ongoing"},
+	)
+}
+
+func TestLeaderless_EndsWithEntryAfterRestart(t *testing.T) {
+	t.Parallel()
+	const restarted = "ctrl2: 07:00 controller-starts ctrl2, 07:10 controller-runs, 08:00 leaderless, " +
+		"09:00 controller-stops, 09:01 controller-starts ctrl2"
+	checkClaim(t, "leaderless-threshold",
+		claimCase{"it applies entries", restarted + ", 09:02..09:30 controller-runs", "over"},
+		claimCase{"it has no leader again", restarted + ", 09:02:01 leaderless", "ongoing"},
+	)
+}
+
 func TestClaims_StandaloneWritesResumeWithoutRestart(t *testing.T) {
 	t.Parallel()
 	const full = " ctrl1, 08:50..09:00/20s controller-disk-full, 10:00..12:00/30m terminator-created er1 wiki"
@@ -210,6 +257,8 @@ func TestClaims_PlanFitsThePresent(t *testing.T) {
 		diverged = leads + ", 09:00 applies 40 CreateA; ctrl2: 07:00 starts-as-member ctrl2, 09:00 applies 40 CreateB"
 		restored = ", 09:20 controller-stops; ctrl1: 09:20 controller-stops, 09:30 starts-empty ctrl1, 09:31 bootstraps, 09:31:02 imports"
 		waiting  = takenOut + ", 09:30 starts-empty ctrl2, 09:35 waits"
+		noQuorum = "ctrl2: 07:00 starts-as-voter ctrl2, 09:00 controller-stops; ctrl1: 07:00 starts-as-voter ctrl1, " +
+			"07:00:05 elected, 09:00:05..09:28/10s campaigns, 09:29 controller-stops"
 		moves    = "mv ctrl-ha.db"
 	)
 	tests := []struct{ name, logs, has, lacks string }{
@@ -218,6 +267,8 @@ func TestClaims_PlanFitsThePresent(t *testing.T) {
 		{"it may not have been upgraded", skipped + waiting, "Upgrade every controller", moves},
 		{"a healthy member was reset", leads + "; ctrl2: 07:00 starts-as-member ctrl2" + waiting, "cluster add", "cluster init"},
 		{"the only member waits", corrupted + ", 09:30 starts-empty ctrl1, 09:35 waits", "restore-from-db", moves},
+		{"the last voter waits", noQuorum + ", 09:30 starts-empty ctrl1, 09:35 waits", "Restore the backup on ctrl1", moves},
+		{"it only restarted", noQuorum + ", 09:30 starts-as-voter ctrl1, 09:30:05..09:35/10s campaigns", "restores quorum", "now empty"},
 		{"one side was restored", diverged + restored, "Reset ctrl2", "restore-from-db"},
 		{"it was repaired", skipped + rejoined, "ctrl2 was reset and rejoined", moves},
 		{"it was retired", skipped + takenOut + "; ctrl1: 09:35 adds ctrl9 ctrl9", "Keep ctrl2 from starting", moves},

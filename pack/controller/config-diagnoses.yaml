@@ -414,10 +414,8 @@ diagnoses:
     explains: [quorum-loss, member-down]
     suppresses: [join-unreachable]
     evidence: [peer-dns]
-    claim: rejected
+    claim: unreachable
     claim-about: ['{dial.peer,dial.address}']
-    resolved-by:
-      - {see: [peer-connected, raft-pipelining], at: node, where: {address: $dial.address}}
     when:
       - confidence: certain
         steps:

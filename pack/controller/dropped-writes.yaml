@@ -75,8 +75,6 @@ diagnoses:
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     includes: [operator-snapshot-restore]
     suppresses: [data-dir-lost]
-    claim: wrong-data
-    resolved-by:
-      - {see: fact:index-passed, at: node}
+    claim: drops-writes
     when:
       - {confidence: likely, blame: [node], steps: [{see: fact:index-ahead, at: node, as: ahead}]}

@@ -2,7 +2,8 @@
 version: 1
 
 recipes:
-  # `other` is a leader that the logs show, and `alone` is set for a cluster's only member.
+  # `other` is a leader that the logs show, and `alone` is set for a cluster's only member. `survivor` is set if
+  # the cluster has lost quorum, and no other voter is known to run.
   - id: recipe-finish-reset
     title: Give its data to a controller that has been reset
     steps:
@@ -16,10 +17,16 @@ recipes:
         command: zlog rules show recipe-add-empty
         with: {node: '{node}', compared: '{compared}'}
         warning: it then has only that cluster's data. To keep its own, restore its backup instead. Never initialize it.
-        if: {unknown: [other, alone]}
+        if: {unknown: [other, alone, survivor]}
       - case: a stopped member has the data to keep, and needs no restore
         repair: Start that member, and run zlog on fresh logs.
-        if: {unknown: [other, alone]}
+        if: {unknown: [other, alone, survivor]}
+      - case: the missing voters can be brought back with their data
+        repair: Start or reconnect the controller. A new leader then sends the data to {node}, which is now empty.
+        command: '@start ziti-controller'
+        run-on: each missing member
+        warning: do not initialize {node}, and do not remove or reset another member.
+        if: {known: survivor}
       - case: otherwise
         repair: Restore the backup on {node|the reset controller}, which is now empty.
         command: zlog rules show recipe-restore-alone

@@ -24,6 +24,9 @@ starts-as-member: |
   {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}
   {"level":"info","msg":"initial configuration","index":5,"servers":"[[{Suffrage:Voter ID:ctrl1 Address:tls:ctrl1.test:6262} {Suffrage:Nonvoter ID:ctrl2 Address:tls:ctrl2.test:6262}]]"}
   {"level":"info","msg":"edge datastore is up to date at version 41"}
+starts-as-voter: |
+  {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}
+  {"level":"info","msg":"initial configuration","index":5,"servers":"[[{Suffrage:Voter ID:ctrl1 Address:tls:ctrl1.test:6262} {Suffrage:Voter ID:ctrl2 Address:tls:ctrl2.test:6262}]]"}
 starts-alone: |
   {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}
   {"level":"info","msg":"initial configuration","index":1,"servers":"[[{Suffrage:Voter ID:$1 Address:tls:$1.test:6262}]]"}
@@ -45,6 +48,12 @@ bootstraps: |
   {"level":"info","msg":"raft cluster bootstrap complete"}
   {"level":"info","msg":"entering leader state"}
 catches-up: '{"level":"warning","msg":"failed to get previous log","last-index":0,"previous-index":40,"error":"log not found"}'
+lacks-entries: '{"level":"warning","msg":"failed to get previous log","last-index":$1,"previous-index":900,"error":"log not found"}'
+restores-ahead: |
+  {"level":"info","index":"5","msg":"apply log with type *command.SyncSnapshotCommand"}
+  {"level":"info","msg":"restored snapshot to initialized system, restart required, exiting in 5s"}
+loads-index: '{"level":"info","index":$1,"msg":"initialized router data model from db"}'
+peer-unresolved: '{"level":"error","msg":"failed to heartbeat to","peer":"tls:$1.test:6262","error":"error dialing peer tls:$1.test:6262: dial tcp: lookup $1.test: no such host"}'
 applies: '{"level":"info","index":"$1","msg":"apply log with type *model.$2"}'
 imports: '{"level":"info","index":"$N","msg":"apply log with type *command.SyncSnapshotCommand"}'
 removes: |

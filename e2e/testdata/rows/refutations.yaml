@@ -66,3 +66,27 @@ member-retired:
     ctrl2: [07:00 starts-as-member ctrl2, 09:00 skips-write, 09:29:50 controller-stops]
   with: [apply-decode-failed over 09:00-09:30]
   without: [apply-decode-failed unknown 09:00-]
+
+caught-up:
+  logs:
+    ctrl2: [07:00 starts-as-member ctrl2, 08:00 applies 900 CreateA, 08:59 controller-stops, 09:00 starts-as-member ctrl2, 09:00:05 lacks-entries 40, 09:01 applies 901 CreateA, 09:30 applies 902 CreateA]
+  with: [raft-log-lost over 09:00:05-09:01]
+  without: [raft-log-lost unknown 09:00:05-]
+
+index-passed:
+  logs:
+    ctrl1: [07:00 starts-alone ctrl1, 08:59:50 restores-ahead, 09:00 starts-alone ctrl1, 09:00:01 loads-index 900, 11:00 applies 901 CreateA]
+  with: [restore-drops-writes over 09:00:01-11:00]
+  without: [restore-drops-writes ongoing 09:00:01-]
+
+cluster-id-gone:
+  logs:
+    ctrl1: [07:00 starts-alone ctrl1, 09:00 other-cluster ctrl2, 09:30 peer-connected ctrl2, 09:31..09:50 controller-runs]
+  with: [cluster-id-mismatch over 09:00-09:30]
+  without: [cluster-id-mismatch unknown 09:00-]
+
+reached-again:
+  logs:
+    ctrl1: [07:00 starts-as-member ctrl1, 07:00:05 elected, 08:50..09:00 peer-unresolved ctrl2, 09:01 peer-dials-in ctrl2, 09:02..09:30 controller-runs]
+  with: [advertise-address-unresolvable over 08:50-09:01]
+  without: [advertise-address-unresolvable ongoing 08:50-]

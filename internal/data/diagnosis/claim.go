@@ -11,6 +11,8 @@ type Claim struct {
 	// For Rejected, the connections that failed: those to the controller, and those from it.
 	Inbound  bool `json:"inbound,omitempty"`
 	Outbound bool `json:"outbound,omitempty"`
+	// For SeparateData, the ID of the other side's cluster, if the sides reject each other for their cluster IDs.
+	ClusterID string `json:"cluster_id,omitempty"`
 }
 
 // A ClaimKind is what is wrong with a node. All but LockedOut are about controllers.
@@ -18,23 +20,26 @@ type ClaimKind string
 
 // The kinds of claim.
 const (
-	CannotStart  ClaimKind = "cannot-start"  // its process exited, for a reason other than its data
-	KeepsExiting ClaimKind = "keeps-exiting" // its processes exit soon after they have started
-	CannotServe  ClaimKind = "cannot-serve"  // it cannot open or read its data
-	CannotWrite  ClaimKind = "cannot-write"  // it cannot store changes
-	Rejected     ClaimKind = "rejected"      // new connections between it and its peers fail
-	SharedID     ClaimKind = "shared-id"     // a second controller uses its ID
-	NoData       ClaimKind = "no-data"       // it runs without the network's data
-	WrongData    ClaimKind = "wrong-data"    // its data is damaged or incomplete, although it may serve
-	DoubtfulData ClaimKind = "doubtful-data" // its data may be wrong, which the logs cannot settle
-	SeparateData ClaimKind = "separate-data" // two controllers have different data, and either may be kept
-	LockedOut    ClaimKind = "locked-out"    // a router has no certificate with which it can connect
+	CannotStart    ClaimKind = "cannot-start"    // its process exited, for a reason other than its data
+	KeepsExiting   ClaimKind = "keeps-exiting"   // its processes exit soon after they have started
+	CannotServe    ClaimKind = "cannot-serve"    // it cannot open or read its data
+	CannotWrite    ClaimKind = "cannot-write"    // it cannot store changes
+	Rejected       ClaimKind = "rejected"        // new connections between it and its peers fail
+	Unreachable    ClaimKind = "unreachable"     // its peers have no connection to it
+	SharedID       ClaimKind = "shared-id"       // a second controller uses its ID
+	NoData         ClaimKind = "no-data"         // it runs without the network's data
+	MissingEntries ClaimKind = "missing-entries" // it has lost Raft entries that a leader can send again
+	DropsWrites    ClaimKind = "drops-writes"    // its database is ahead of the Raft log, so it skips new entries
+	WrongData      ClaimKind = "wrong-data"      // its data is damaged or incomplete, although it may serve
+	DoubtfulData   ClaimKind = "doubtful-data"   // its data may be wrong, which the logs cannot settle
+	SeparateData   ClaimKind = "separate-data"   // two controllers have different data, and either may be kept
+	LockedOut      ClaimKind = "locked-out"      // a router has no certificate with which it can connect
 )
 
 // ClaimKinds lists every kind.
 var ClaimKinds = []ClaimKind{
-	CannotStart, KeepsExiting, CannotServe, CannotWrite, Rejected, SharedID, NoData, WrongData, DoubtfulData,
-	SeparateData, LockedOut,
+	CannotStart, KeepsExiting, CannotServe, CannotWrite, Rejected, Unreachable, SharedID, NoData, MissingEntries,
+	DropsWrites, WrongData, DoubtfulData, SeparateData, LockedOut,
 }
 
 // Fits reports whether a node of some kind, which may be unknown, can have the fault.
@@ -50,8 +55,14 @@ func (k ClaimKind) Fits(node Kind) bool {
 
 // IsAboutData reports whether the fault is in stored data, so that it outlasts restarts and need not log anything.
 func (k ClaimKind) IsAboutData() bool {
-	return k == NoData || k == WrongData || k == DoubtfulData || k == SeparateData
+	return k.IsLoss() || k == DropsWrites || k == WrongData || k == DoubtfulData || k == SeparateData
 }
+
+// IsLoss reports whether the controller started without data that it once had.
+func (k ClaimKind) IsLoss() bool { return k == NoData || k == MissingEntries }
+
+// IsSeenByPeers reports whether the fault is logged by other controllers than the one that has it.
+func (k ClaimKind) IsSeenByPeers() bool { return k == Rejected || k == Unreachable || k == SharedID }
 
 // EndsWithSuccess reports whether the fault is also over once the operation that failed succeeds. A controller opens
 // an empty database, and applies changes to a damaged one, without having been repaired.

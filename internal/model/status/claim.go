@@ -51,11 +51,17 @@ var refutations = table.New([]table.Row[inquiry, *Refutation]{
 		Try: refutes(inquiry.longRun, diagnosis.KeepsExiting)},
 	// A controller that had skipped a write starts empty at 09:30, and a leader sends it the data at 09:31.
 	{Name: "data-replaced", Says: "It ended when the controller's data was replaced.",
-		Try: refutes(inquiry.replacement, diagnosis.NoData, diagnosis.WrongData, diagnosis.DoubtfulData,
-			diagnosis.CannotServe, diagnosis.CannotWrite)},
+		Try: refutes(inquiry.replacement, diagnosis.NoData, diagnosis.MissingEntries, diagnosis.DropsWrites,
+			diagnosis.WrongData, diagnosis.DoubtfulData, diagnosis.CannotServe, diagnosis.CannotWrite)},
 	// A controller starts without its volume at 09:00, and with it at 09:10.
 	{Name: "data-returned", Says: "It ended when the controller started with its earlier data.",
-		Try: refutes(inquiry.returnOfData, diagnosis.NoData)},
+		Try: refutes(inquiry.returnOfData, diagnosis.NoData, diagnosis.MissingEntries)},
+	// A member starts from an older copy of its data at 09:00, and the leader replicates to it at 09:01.
+	{Name: "caught-up", Says: "It ended when a leader sent the controller the missing entries.",
+		Try: refutes(inquiry.catchUp, diagnosis.MissingEntries)},
+	// A restore at 09:00 leaves the database at index 900, and the controller applies entry 901 at 11:00.
+	{Name: "index-passed", Says: "It ended when the Raft log passed the index in the database.",
+		Try: refutes(inquiry.passedIndex, diagnosis.DropsWrites)},
 	// A database is corrupt at 09:00, and a process opens the copy that replaced it at 09:30.
 	{Name: "serves-again", Says: "It ended when a later process opened its data and served.",
 		Try: refutes(inquiry.startWithData, diagnosis.CannotServe)},
@@ -65,6 +71,12 @@ var refutations = table.New([]table.Row[inquiry, *Refutation]{
 	// Two controllers have had different data since 09:00, and one of them rejoins empty at 09:30.
 	{Name: "one-side-remains", Says: "It ended when only one of the two sets of data was still in use.",
 		Try: refutes(inquiry.endOfSide, diagnosis.SeparateData)},
+	// A controller rejects a peer's cluster ID at 09:00, and accepts that peer at 09:30.
+	{Name: "cluster-id-gone", Says: "It ended when the peer no longer had the cluster ID that was rejected.",
+		Try: refutes(inquiry.endOfClusterID, diagnosis.SeparateData)},
+	// A member's name does not resolve until 09:00, and it connects to the leader at 09:01.
+	{Name: "reached-again", Says: "It ended when a peer had a connection to the controller again.",
+		Try: refutes(inquiry.contact, diagnosis.Unreachable)},
 	// Dials to a controller fail on its expired certificate until 09:00, and one succeeds at 09:30.
 	{Name: "handshake-succeeded", Says: "It ended with a new connection in the direction that had failed.",
 		Try: refutes(inquiry.handshake, diagnosis.Rejected)},
@@ -77,8 +89,8 @@ var refutations = table.New([]table.Row[inquiry, *Refutation]{
 	// A broken member is stopped and removed at 09:30, and a new one joins at 09:35.
 	{Name: "member-retired", Says: "It ended when the controller was retired, and the cluster carried on without it.",
 		Try: refutes(inquiry.retirement, diagnosis.CannotStart, diagnosis.KeepsExiting, diagnosis.CannotServe,
-			diagnosis.CannotWrite, diagnosis.Rejected, diagnosis.SharedID, diagnosis.NoData, diagnosis.WrongData,
-			diagnosis.DoubtfulData)},
+			diagnosis.CannotWrite, diagnosis.Rejected, diagnosis.Unreachable, diagnosis.SharedID, diagnosis.NoData,
+			diagnosis.MissingEntries, diagnosis.DropsWrites, diagnosis.WrongData, diagnosis.DoubtfulData)},
 })
 
 // refutes returns a row that applies find to some kinds of claim.
@@ -121,7 +133,7 @@ func IsLasting(hist *history.History, claim diagnosis.Claim) bool {
 // not hold.
 func WouldShowEnd(hist *history.History, claim diagnosis.Claim, since time.Time) bool {
 	switch claim.Kind {
-	case diagnosis.NoData, diagnosis.WrongData, diagnosis.SeparateData:
+	case diagnosis.NoData, diagnosis.MissingEntries, diagnosis.DropsWrites, diagnosis.WrongData, diagnosis.SeparateData:
 		isUnseen := func(given string) bool { return !hist.ShowsDataOf(hist.MemberName(given)) }
 		lacksSide := claim.Kind == diagnosis.SeparateData && len(claim.Nodes) < 2
 		if lacksSide || len(claim.Nodes) == 0 || slices.ContainsFunc(claim.Nodes, isUnseen) {
@@ -141,6 +153,10 @@ func Awaited(claim diagnosis.Claim) string {
 	switch {
 	case claim.Kind == diagnosis.SeparateData:
 		return "a reset after which " + name + " rejoins with an empty Raft log"
+	case claim.Kind == diagnosis.MissingEntries:
+		return "replication from a leader to " + name + ", or a restore"
+	case claim.Kind == diagnosis.Unreachable:
+		return "a new connection between " + name + " and another controller"
 	case claim.IsAboutData():
 		return "a restore, or a reset after which " + name + " rejoins"
 	case claim.Kind == diagnosis.Rejected && claim.Inbound:

@@ -18,7 +18,7 @@ func (q inquiry) replacement() *Refutation {
 		isUndone := i+1 < len(later) && later[i+1].Origin == cluster.Returned
 		switch {
 		case isUndone, g.Origin == cluster.Joined && q.lostNetworkBy(g.From):
-		case g.Origin == cluster.Joined && q.Kind == diagnosis.NoData:
+		case g.Origin == cluster.Joined && q.Kind.IsLoss():
 			return q.shownBy(g.From, "received the cluster's data", g.Line).noted(catchesUp)
 		case g.Origin == cluster.Joined && !g.KeptDatabase:
 			return q.shownBy(g.From, "was reset and rejoined", g.Line, g.Emptied).noted(catchesUp)
@@ -34,7 +34,7 @@ func (q inquiry) replacement() *Refutation {
 // lostNetworkBy reports whether the claim is about a network that an empty one had replaced by a time. Neither a join
 // nor a retirement brings it back.
 func (q inquiry) lostNetworkBy(at time.Time) bool {
-	isAboutLoss := q.Kind == diagnosis.NoData || q.Kind == diagnosis.CannotServe
+	isAboutLoss := q.Kind.IsLoss() || q.Kind == diagnosis.CannotServe
 	return isAboutLoss && q.hist.LostNetworkBy(q.name, q.since, at)
 }
 
@@ -61,6 +61,63 @@ func (q inquiry) returnOfData() *Refutation {
 	for _, g := range q.hist.GenerationsAfter(q.name, q.since) {
 		if g.Origin == cluster.Returned && q.hist.RunsRaft(q.name, g.From.Add(-1)) {
 			return q.shownBy(g.From, "started with its earlier data", g.Line)
+		}
+	}
+	return nil
+}
+
+// catchUp returns the first sign that the controller receives a leader's entries into the Raft log that lacked them.
+func (q inquiry) catchUp() (first *Refutation) {
+	for _, line := range []*event.Match{q.hist.NextReplicationTo(q.name, q.since), q.nextEntryOfSameData()} {
+		if line != nil && !q.lostNetworkBy(line.At) && q.hasSameDataAt(line.At) {
+			first = earlier(first, q.shownBy(line.At, "received the missing entries", line))
+		}
+	}
+	return first
+}
+
+// passedIndex relies on a controller not logging the entries that it skips.
+func (q inquiry) passedIndex() *Refutation {
+	line := q.nextEntryOfSameData()
+	if line == nil {
+		return nil
+	}
+	return q.shownBy(line.At, "stored changes again", line)
+}
+
+// nextEntryOfSameData returns the first entry that the controller applied after the fault, or nil if there is none or
+// the controller had other data by then.
+func (q inquiry) nextEntryOfSameData() *event.Match {
+	line := q.hist.NextEntry(q.name, q.since.Add(1))
+	if line == nil || !q.hasSameDataAt(line.At) {
+		return nil
+	}
+	return line
+}
+
+func (q inquiry) hasSameDataAt(at time.Time) bool {
+	return q.hist.GenerationAt(q.name, at) == q.hist.GenerationAt(q.name, q.since)
+}
+
+// endOfClusterID serves logs that show no reset of a side, or that identify a side only by its cluster ID. Controllers
+// that compare cluster IDs connect only if those are equal, or if one controller is empty.
+func (q inquiry) endOfClusterID() *Refutation {
+	if q.ClusterID == "" {
+		return nil
+	}
+
+	other := q.otherSide()
+	if other == "" {
+		q.name = q.hist.FormerMemberOf(q.ClusterID, q.since)
+		return q.replacement()
+	}
+
+	for h := range q.hist.Handshakes(q.since) {
+		isBetweenSides := h.Line.Node == q.name && (h.From == other || h.To == other)
+		// A logged reset is left to endOfSide, which also waits for the join.
+		isResetLogged := !q.hasSameDataAt(h.Line.At) || len(q.hist.GenerationsAfter(other, q.since)) > 0
+		if isBetweenSides && !isResetLogged {
+			return q.shownBy(h.Line.At, "accepted "+other+" as a peer", h.Line)
 		}
 	}
 	return nil
@@ -103,6 +160,21 @@ func (q inquiry) handshake() *Refutation {
 		}
 	}
 	return nil
+}
+
+// contact returns the first connection or replication to the controller. Raft uses a connection in either direction.
+func (q inquiry) contact() (first *Refutation) {
+	const connected = "was connected again"
+	if line := q.hist.NextReplicationTo(q.name, q.since); line != nil {
+		first = q.shownBy(line.At, connected, line)
+	}
+
+	for h := range q.hist.Handshakes(q.since) {
+		if h.From == q.name || h.To == q.name {
+			return earlier(first, q.shownBy(h.Line.At, connected, h.Line))
+		}
+	}
+	return first
 }
 
 func (q inquiry) uniqueID() *Refutation {

@@ -39,10 +39,10 @@ func (in *incident) claimsOf(d *diagnosis.Diagnosis) (claims []diagnosis.Claim) 
 		kind = sig.Claim
 	}
 
-	switch kind {
-	case "", diagnosis.Rejected, diagnosis.SharedID: // its nodes may be those that only saw the fault
+	switch {
+	case kind == "", kind.IsSeenByPeers(): // its nodes may be those that only saw the fault
 		return nil
-	case diagnosis.SeparateData:
+	case kind == diagnosis.SeparateData:
 		sides := slices.Clone(d.Nodes)
 		if len(sides) < 2 {
 			sides = append(sides, generic.Filter(in.current.History.MemberNames(), in.mentions)...)

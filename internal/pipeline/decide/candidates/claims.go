@@ -1,6 +1,7 @@
 package candidates
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -10,6 +11,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/effect"
 	"zlog/internal/model/status"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules/fill"
@@ -23,7 +25,7 @@ type sharedClaim struct {
 }
 
 // applyClaims divides the subjects of c by what their solutions claim, and adds the evidence that ends each claim to
-// the lines that the rule itself lists as a recovery.
+// their recoveries.
 func applyClaims(c *finding.Candidate) {
 	if !c.Rule.HasClaim() {
 		return
@@ -74,6 +76,7 @@ func claimsOf(c *finding.Candidate) map[*solve.Solution]*sharedClaim {
 		shared.from, shared.to = event.Earlier(shared.from, from), event.Later(shared.to, to)
 		shared.Inbound = shared.Inbound || own.Inbound
 		shared.Outbound = shared.Outbound || own.Outbound
+		shared.ClusterID = cmp.Or(own.ClusterID, shared.ClusterID)
 		claims[a] = shared
 	}
 
@@ -109,6 +112,11 @@ func claimOf(c *finding.Candidate, a *solve.Solution) diagnosis.Claim {
 	}
 	slices.Sort(claim.Nodes)
 
+	for _, m := range a.Required {
+		if kind == diagnosis.SeparateData && m.Effect == effect.RefusedCluster {
+			claim.ClusterID = m.Capture(capture.Theirs)
+		}
+	}
 	if kind == diagnosis.Rejected && len(claim.Nodes) > 0 { // only a dialer logs its peer's address
 		name := c.Scope.History.MemberName(claim.Nodes[0])
 		claim.Inbound = slices.ContainsFunc(a.Required, func(m *event.Match) bool {

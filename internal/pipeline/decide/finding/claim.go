@@ -69,7 +69,7 @@ func (c *Candidate) Refute(claim diagnosis.Claim, failures []time.Time) (recover
 
 // EndFor returns the end of the logs that bear on a claim. Only its own log shows whether a process works.
 func (s *Scope) EndFor(claim diagnosis.Claim) time.Time {
-	if claim.IsAboutData() || claim.Kind == diagnosis.Rejected || claim.Kind == diagnosis.SharedID {
+	if claim.IsAboutData() || claim.Kind.IsSeenByPeers() {
 		return s.End("")
 	}
 	return cmp.Or(s.End(claim.Nodes[0]), s.End(""))

@@ -5,8 +5,11 @@ import (
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/fact"
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/nodes"
+	"zlog/rules/solve"
 )
 
 // These recipes take the place of a repair that the logs show to be half done.
@@ -21,6 +24,12 @@ func (d *draft) continueRepair() {
 		return
 	}
 
+	if name := d.emptiedSurvivor(); name != "" {
+		d.replace(d.recipeSteps(finishResetRecipe, map[string]string{"node": name, "survivor": "yes"}))
+		d.Advice.Summary = ""
+		return
+	}
+
 	for _, claim := range d.claimsOfIncident() {
 		if rest := d.restOfRepair(claim); len(rest) > 0 {
 			d.replace(slices.Concat(d.stepsOnCause(claim), rest))
@@ -28,6 +37,30 @@ func (d *draft) continueRepair() {
 			return
 		}
 	}
+}
+
+// emptiedSurvivor returns the only controller that still runs after a loss of quorum, if it has been reset since, or
+// "". That is how a rebuild of the cluster begins.
+func (d *draft) emptiedSurvivor() string {
+	isQuorumLoss := func(m *event.Match) bool {
+		return m.Signature == fact.QuorumLost.ID || m.Signature == fact.QuorumUnreachable.ID
+	}
+	showsLoss := func(s *solve.Solution) bool { return slices.ContainsFunc(s.Required, isQuorumLoss) }
+	if d.Finding.Rule == nil || !slices.ContainsFunc(d.Finding.Solutions(), showsLoss) {
+		return ""
+	}
+
+	h := d.Finding.Scope.History
+	running := generic.Filter(h.Now().Voters(), func(st *cluster.Status) bool { return !st.State.IsAway() })
+	if len(running) != 1 {
+		return ""
+	}
+
+	data := h.GenerationAt(running[0].Name, nodes.Never)
+	if data.Origin != cluster.Empty || !data.From.After(d.From.Time) {
+		return ""
+	}
+	return running[0].Name
 }
 
 // claimsOfIncident returns the open claims of the finding, and then those of its consequences.
@@ -62,7 +95,7 @@ func (d *draft) restOfRepair(claim diagnosis.Claim) []diagnosis.Step {
 	for i, name := range claim.Nodes {
 		data := h.GenerationAt(name, nodes.Never)
 		// A repair of lost data begins with an empty controller, and one that cannot start is not waiting.
-		isLoss := claim.Kind == diagnosis.NoData && h.GenerationAt(name, d.Last.Time) == data
+		isLoss := claim.Kind.IsLoss() && h.GenerationAt(name, d.Last.Time) == data
 		if isLoss || !data.From.After(d.From.Time) || h.Controller(name).LastPeriod().State.IsDown() {
 			continue
 		}

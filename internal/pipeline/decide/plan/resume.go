@@ -10,7 +10,7 @@ import (
 // resumeOperations finishes the operations that fail because of an ongoing finding. Their steps follow its repair, and
 // their confirmation replaces its own, since it shows both.
 func (d *draft) resumeOperations() {
-	if d.Past() || d.Finding.Origin != nil {
+	if d.Past() || d.Finding.Origin != nil || d.emptiedSurvivor() != "" {
 		return
 	}
 
