@@ -32,18 +32,22 @@ const (
 	conditionWords = "pattern patterns regex regexp match matches message msg condition conditions contains query"
 	meaningWords   = "diagnosis description explanation"
 	remedyWords    = "remediation fix solution resolution recommendation action actions"
+	linkWords      = "runbook link links url docs"
+	countWords     = "threshold count"
+	periodWords    = "window period timeframe"
 )
 
 // guesses has the guessed keys of each part of a rule file.
 var guesses = map[reflect.Type][]guess{
 	reflect.TypeFor[Signature](): {
 		{"when", conditionWords}, {"meaning", meaningWords + " summary"}, {"steps", remedyWords},
-		{"title", "name"}, {"severity", "level priority"}, {"samples", "example examples"},
+		{"title", "name"}, {"severity", "level priority"}, {"samples", "example examples"}, {"references", linkWords},
 	},
 	reflect.TypeFor[Diagnosis](): {
 		{"when", conditionWords}, {"summary", meaningWords + " meaning"}, {"remedy", remedyWords + " steps"},
-		{"title", "name"}, {"severity", "level priority"},
+		{"title", "name"}, {"severity", "level priority"}, {"references", linkWords},
 	},
+	reflect.TypeFor[Step]():      {{"times", countWords}, {"in", periodWords}},
 	reflect.TypeFor[plainStep](): {{"repair", remedyWords + " description text step"}, {"command", "run cmd shell"}},
 }
 
@@ -54,6 +58,13 @@ func (d *decoder) failUnknownKey(key *yaml.Node, t reflect.Type) {
 			d.failWithExample(key, "unknown key %q; use %q", key.Value, g.key)
 			return
 		}
+	}
+
+	isRule := t == reflect.TypeFor[Signature]() || t == reflect.TypeFor[Diagnosis]() || t == reflect.TypeFor[Variant]()
+	if isRule && slices.Contains(strings.Fields(countWords+" "+periodWords), key.Value) {
+		d.fail(key, `unknown key %q; count lines in a diagnosis's "when": "steps: [{see: ID, times: 5, in: 1m}]"`,
+			key.Value)
+		return
 	}
 
 	namesRules := slices.Contains(strings.Fields(ruleListWords), key.Value)

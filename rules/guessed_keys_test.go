@@ -30,3 +30,24 @@ func TestGuesses_NameOurKeysAndHideNone(t *testing.T) {
 		}
 	}
 }
+
+func TestGuesses_ExplainCountsAndLinks(t *testing.T) {
+	const counting = "times: 5, in: 1m"
+	tests := []struct{ name, file, want string }{
+		{"threshold of a signature", "signatures: [{id: a, threshold: 5}]", counting},
+		{"window of a diagnosis", "diagnoses: [{id: a, window: 1m}]", counting},
+		{"threshold of a variant", "diagnoses: [{id: a, when: [{threshold: 5}]}]", counting},
+		{"window of a step", "diagnoses: [{id: a, when: [{steps: [{window: 1m}]}]}]", `use "in"`},
+		{"runbook", "signatures: [{id: a, runbook: b}]", `use "references"`},
+	}
+
+	for _, tt := range tests {
+		t.Run(tt.name, func(t *testing.T) {
+			_, err := Load([]File{{Name: "site.yaml", Text: tt.file}}, nil)
+
+			if err == nil || !strings.Contains(err.Error(), tt.want) {
+				t.Errorf("got %v, want %q", err, tt.want)
+			}
+		})
+	}
+}
