@@ -4,10 +4,8 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"go/types"
 	"path"
 	"strconv"
-	"strings"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
@@ -59,14 +57,22 @@ func functionName(fn *ast.FuncDecl) string {
 	if fn.Recv.NumFields() == 0 {
 		return fn.Name.Name
 	}
-	receiver := types.ExprString(fn.Recv.List[0].Type)
-	if name, _, generic := strings.Cut(receiver, "["); generic {
-		receiver = name + "[...]"
+	return receiverName(fn.Recv.List[0].Type) + "." + fn.Name.Name
+}
+
+// receiverName returns the type of a receiver as the runtime prints it, such as "(*List[...])", or "" if it is invalid.
+func receiverName(receiver ast.Expr) string {
+	switch r := ast.Unparen(receiver).(type) {
+	case *ast.Ident:
+		return r.Name
+	case *ast.StarExpr:
+		return "(*" + receiverName(r.X) + ")"
+	case *ast.IndexExpr:
+		return receiverName(r.X) + "[...]"
+	case *ast.IndexListExpr:
+		return receiverName(r.X) + "[...]"
 	}
-	if strings.HasPrefix(receiver, "*") {
-		receiver = "(" + receiver + ")"
-	}
-	return receiver + "." + fn.Name.Name
+	return ""
 }
 
 func (r *goReader) locate(n ast.Node) Location {
