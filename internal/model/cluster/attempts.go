@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"cmp"
+	"net/netip"
 	"slices"
 	"strings"
 	"time"
@@ -263,9 +264,10 @@ func hostOf(address string) string {
 	return strings.ToLower(host)
 }
 
-// isIPAddress reports whether a host is written as an IPv4 or IPv6 address.
+// isIPAddress reports whether host is an IPv4 or IPv6 address.
 func isIPAddress(host string) bool {
-	return strings.Contains(host, ":") || host != "" && strings.Trim(host, "0123456789.") == ""
+	_, err := netip.ParseAddr(host)
+	return err == nil
 }
 
 // controllerOn returns the only controller on a host, or nil. Members can share a host, so an address with another port
