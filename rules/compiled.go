@@ -8,7 +8,7 @@ import (
 	"zlog/internal/base/textutil"
 )
 
-// Parsing the built-in pack's YAML takes over 100 ms, so it is also stored in a form that loads in a few milliseconds:
+// Parsing the built-in pack's YAML takes about a second, so it is also stored in a form that loads in milliseconds:
 //
 //	rules.yaml, pack/*/*.yaml ─► Load ─► Set.Compile ─► pack/compiled ─► LoadCompiled ─► Set
 //

@@ -1,12 +1,3 @@
-// Package tui is the interactive terminal interface for browsing findings and the logs behind them.
-//
-//	Update (result, progress) ─┐
-//	keys, mouse, size ─────────┼─► Model.Update ─► Model.View ─► screen
-//	scans of the log ──────────┘
-//
-// It follows the Elm architecture: only messages change the Model, and the screen is drawn from the Model alone. Every
-// key binding is an action in one table, from which the footer, the help and the palette take their keys. The package
-// does not read or parse logs: results arrive as Updates, and lines come from a Log.
 package tui
 
 import (
