@@ -24,6 +24,16 @@ func TestReadme_ShowsGoldenAnswer(t *testing.T) {
 	}
 }
 
+func TestReadme_ShowsDemoHeadline(t *testing.T) {
+	t.Parallel()
+
+	headline, _, _ := strings.Cut(readText(t, "testdata/demo/answer.golden"), "\n\n")
+
+	if !strings.Contains(readText(t, "README.md"), headline) {
+		t.Errorf("the README does not show:\n%s", headline)
+	}
+}
+
 func TestReadme_CheckCommandMatchesCI(t *testing.T) {
 	t.Parallel()
 	if !strings.Contains(readText(t, "README.md"), "\ngo test ./...\n") || !strings.Contains(readText(t, ".ci/run"), " go test ./... </dev/null") {
