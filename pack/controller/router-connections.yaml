@@ -102,6 +102,12 @@ signatures:
       - cause: The controller's database was restored from a backup that predates the renewal.
         check: several routers have been rejected since the restore.
     steps:
+      - check: Check that the router is still offline before you change its certificate.
+        command: ziti fabric list routers 'id="{routerId}"'
+        expect: >-
+          false in its ONLINE column. Otherwise, leave its certificate alone, and only stop a second router with this
+          ID if the rejections continue.
+        guards: re-enroll
       - check: >-
           Search backups and old volumes for the certificate whose fingerprint matches `fp`, ignoring case and colons.
         command: '@check-pem {.file|the certificate file} x509 -noout -fingerprint -sha1'

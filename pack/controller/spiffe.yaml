@@ -262,9 +262,11 @@ diagnoses:
       {node}'s certificate had no URI SAN of the form `spiffe://<trust domain>/controller/<id>` as its only SPIFFE ID,
       which a clustered controller needs.
     remedy:
-      - check: Look for an earlier, unexpired certificate that has the SPIFFE ID.
+      - check: Look for the SPIFFE ID in `identity.server_cert` and `identity.cert`, and then in earlier copies.
         command: '@check-stored-pem "${CERT:?a certificate file}" x509 -noout -enddate -ext subjectAltName'
-        expect: a future date, and a URI that ends in `/controller/{node.id|ID}`.
+        expect: >-
+          an earlier copy with a future date, and one URI, which ends in `/controller/{node.id|ID}`. If the installed
+          files have that already, stop here, and run zlog on fresh logs.
         run-on: '{node|the rejected controller}'
         if: {only-for: [package, docker, macos, windows]}
       - case: you find one

@@ -64,7 +64,8 @@ recipes:
         if: {known: rest}
       - do: >-
           Weigh the differences. The data to keep has the routers, identities and services that are in use. If nothing
-          differs, the repair may be done already, so run zlog on fresh logs before any reset.
+          differs, the repair may be done already: stop here, unless zlog still reports this in logs that
+          reach the present.
       - recipe: recipe-choose-data
         with: {keep: '{keep}', node: '{node}', joined: '{joined}'}
         if: {known: [joined, refused]}

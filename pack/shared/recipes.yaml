@@ -461,7 +461,7 @@ recipes:
         expect: >-
           another member as the leader, and a majority of the other voters connected. Otherwise, bring those back first.
           If {node|the controller to reset} leads, repeat the command with `transfer-leadership` in place of `list`.
-          If it is connected, continue only if zlog still reports this problem in fresh logs.
+          If it is connected, continue only if zlog still reports this problem in its logs from the fault until now.
         guards: remove-member
         if: {unknown: [node.removed, compared]}
       # A third controller may have foreign data too, and the reset one receives the leader's.
