@@ -9,11 +9,11 @@ import (
 //
 //	args: ["edge", "login", "-u", "admin", "-p", "hunter2"]
 
-const listItem = `(?:"(?:[^"\\]|\\.)*"|'[^']*'|[^\s,\[\]"']+)`
+const listItem = `(?:"(?:[^"\\]|\\.)*"|'[^']*'|[^\s,\[\]"'][^,\[\]"']*)`
 
 var (
 	listItemPattern = newLazyRegexp(listItem)
-	wordListPattern = newLazyRegexp(`\[ *` + listItem + `(?: *, *` + listItem + `)+ *\]`)
+	wordListPattern = newLazyRegexp(`\[ *` + listItem + `(?: *, *` + listItem + `)+[ ,]*\]`)
 )
 
 // listsAsCommands returns a text in which each list of s is a command line, with every word at its offset in s. The

@@ -7,12 +7,13 @@ import (
 
 func TestListedCommands_LoseOnlyTheirSecret(t *testing.T) {
 	tests := map[string]string{
-		"quoted words":     `args: ["edge", "login", "-u", "admin", "-p", "plumtart"]`,
-		"plain words":      `args: [ziti, edge, login, -p, plumtart]`,
-		"a long flag":      `command: ['ziti','edge','quickstart','--password','plumtart']`,
-		"a position":       `args: ["agent", "cluster", "init", "admin", "plumtart", "Admin"]`,
-		"a shell's script": `command: ["sh", "-c", "ziti edge login -p plumtart"]`,
-		"another command":  `args: ["edge", "list", "login", "-p", "1280"]`,
+		"quoted words":       `args: ["edge", "login", "-u", "admin", "-p", "plumtart"]`,
+		"plain words":        `args: [ziti, edge, login, -p, plumtart]`,
+		"a long flag":        `command: ['ziti','edge','quickstart','--password','plumtart']`,
+		"a position":         `args: ["agent", "cluster", "init", "admin", "plumtart", "Admin"]`,
+		"a shell's script":   `command: ["sh", "-c", "ziti edge login -p plumtart"]`,
+		"blanks and a comma": `args: [agent, cluster, init, admin, plumtart, Default Admin,]`,
+		"another command":    `args: ["edge", "list", "login", "-p", "1280"]`,
 	}
 	for name, line := range tests {
 		t.Run(name, func(t *testing.T) {

@@ -92,7 +92,7 @@ func (r *Redactor) redactArguments(sp *splicer, command *SecretCommand, s string
 		case len(subcommands) > 0 && word == subcommands[0]:
 			subcommands = subcommands[1:]
 			flag = ""
-		case flag != "":
+		case flag != "" && !slices.Contains(command.Flags, word):
 			isSecret = slices.Contains(command.Flags, flag)
 			flag = ""
 		case strings.HasPrefix(word, "-") && to == end: // not quoted
