@@ -110,10 +110,14 @@ func TestClaims_EntriesMustReachSameData(t *testing.T) {
 	t.Parallel()
 	const (
 		lost  = leads + "; ctrl2: 07:00 starts-as-member ctrl2, 08:59 controller-stops, 09:00 starts-without-raft-log ctrl2"
+		older = "ctrl2: 07:00 starts-as-member ctrl2, 08:00 applies 900 CreateA, 08:59 controller-stops, " +
+			"09:00 starts-as-member ctrl2, 09:00:05 lacks-entries 40"
 		ahead = "ctrl1: 07:00 starts-alone ctrl1, 08:59:50 restores-ahead, 09:00 starts-alone ctrl1, 09:00:01 loads-index 900"
 	)
 	checkClaim(t, "raft-log-lost",
 		claimCase{"it waits", lost + ", 09:35 waits", "ongoing"},
+		claimCase{"it gets only one entry", older + ", 09:01 applies 41 CreateA", "unknown"},
+		claimCase{"it writes its own", older + ", 09:01 elected, 09:30 applies 901 CreateA", "unknown"},
 		claimCase{"it catches up", lost + ", 09:01 catches-up, 09:02 controller-runs", "over"},
 	)
 	checkClaim(t, "restore-drops-writes",
@@ -130,6 +134,7 @@ func TestClaims_ConnectionMustBeToSamePeer(t *testing.T) {
 		claimCase{"it is rejected again", rejected + ", 09:30 peer-connected ctrl2, 09:40 other-cluster ctrl2", "ongoing"},
 	)
 	checkClaim(t, "advertise-address-unresolvable",
+		claimCase{"it reaches a third", leads + ", 08:50..09:00 peer-unresolved ctrl2; ctrl3: 07:00 controller-starts ctrl3, 09:30 peer-dials-in ctrl2", "ongoing"},
 		claimCase{"another peer connects", leads + ", 08:50..09:00 peer-unresolved ctrl2, 09:30 peer-connected ctrl3", "ongoing"},
 	)
 }
@@ -233,6 +238,43 @@ func TestClaims_AfterNeedsSameEvidence(t *testing.T) {
 	}
 }
 
+func TestClaims_AfterReadsReportWithoutDetails(t *testing.T) {
+	t.Parallel()
+	tests := map[string]string{
+		"a cluster ID": "ctrl1: 07:00 starts-alone ctrl1, 09:00 other-cluster ctrl2",
+		"a hostname":   "ctrl1: 07:00 starts-as-member ctrl1, 07:00:05 elected, 08:50..09:00 peer-unresolved ctrl2",
+	}
+	for name, logs := range tests {
+		t.Run(name, func(t *testing.T) {
+			earlier := analysistest.Analyze(t, logs).Result
+			earlier.Diagnoses[0].Claims = nil
+			later := analysistest.Analyze(t, "ctrl1: 09:30 peer-connected ctrl2, 09:31..09:50 controller-runs")
+
+			got := compare.FollowUp(analysistest.Rules(t), earlier, later).Findings[0]
+
+			if got.Status != diagnosis.Fixed {
+				t.Errorf("got %+v", got)
+			}
+		})
+	}
+}
+
+func TestClaims_AfterRejectsEmptyNetworkAsQuorum(t *testing.T) {
+	t.Parallel()
+	const lost = "ctrl2: 07:00 starts-as-voter ctrl2, 09:00 controller-stops; ctrl1: 07:00 starts-as-voter ctrl1, " +
+		"07:00:05 elected, 09:00:05..09:28/10s campaigns"
+	earlier := analysistest.Analyze(t, lost).Result
+
+	for _, logs := range []string{lost + initialized, "ctrl1:" + initialized[1:]} {
+		got := compare.FollowUp(analysistest.Rules(t), earlier, analysistest.Analyze(t, logs))
+
+		isNew := len(got.New) > 0 && got.New[0].Status == diagnosis.NewFinding
+		if got.Findings[0].Status == diagnosis.Fixed && !isNew {
+			t.Errorf("%s: %+v", logs, got)
+		}
+	}
+}
+
 func TestClaims_OverrideDecidesItsOwnEnding(t *testing.T) {
 	t.Parallel()
 	path := filepath.Join(t.TempDir(), "rules.yaml")
@@ -259,7 +301,7 @@ func TestClaims_PlanFitsThePresent(t *testing.T) {
 		waiting  = takenOut + ", 09:30 starts-empty ctrl2, 09:35 waits"
 		noQuorum = "ctrl2: 07:00 starts-as-voter ctrl2, 09:00 controller-stops; ctrl1: 07:00 starts-as-voter ctrl1, " +
 			"07:00:05 elected, 09:00:05..09:28/10s campaigns, 09:29 controller-stops"
-		moves    = "mv ctrl-ha.db"
+		moves = "mv ctrl-ha.db"
 	)
 	tests := []struct{ name, logs, has, lacks string }{
 		{"a removed member is stopped", leads + "; ctrl2: 09:00..09:01 finds-corruption ctrl2; ctrl1: 09:20 removes ctrl2", moves, "cluster remove"},
@@ -267,7 +309,7 @@ func TestClaims_PlanFitsThePresent(t *testing.T) {
 		{"it may not have been upgraded", skipped + waiting, "Upgrade every controller", moves},
 		{"a healthy member was reset", leads + "; ctrl2: 07:00 starts-as-member ctrl2" + waiting, "cluster add", "cluster init"},
 		{"the only member waits", corrupted + ", 09:30 starts-empty ctrl1, 09:35 waits", "restore-from-db", moves},
-		{"the last voter waits", noQuorum + ", 09:30 starts-empty ctrl1, 09:35 waits", "Restore the backup on ctrl1", moves},
+		{"the last voter waits", noQuorum + ", 09:30 starts-empty ctrl1, 09:35 waits", "restore the backup on ctrl1", moves},
 		{"it only restarted", noQuorum + ", 09:30 starts-as-voter ctrl1, 09:30:05..09:35/10s campaigns", "restores quorum", "now empty"},
 		{"one side was restored", diverged + restored, "Reset ctrl2", "restore-from-db"},
 		{"it was repaired", skipped + rejoined, "ctrl2 was reset and rejoined", moves},

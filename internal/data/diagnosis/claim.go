@@ -13,7 +13,14 @@ type Claim struct {
 	Outbound bool `json:"outbound,omitempty"`
 	// For SeparateData, the ID of the other side's cluster, if the sides reject each other for their cluster IDs.
 	ClusterID string `json:"cluster_id,omitempty"`
+	// For Unreachable, the controller whose dials failed.
+	Dialer string `json:"dialer,omitempty"`
+	// For MissingEntries and DropsWrites, the Raft index that the controller has to reach, if that is known.
+	Index uint64 `json:"index,omitempty"`
 }
+
+// UnknownClusterID is the ClusterID of a claim from a report that did not save one.
+const UnknownClusterID = "unknown"
 
 // A ClaimKind is what is wrong with a node. All but LockedOut are about controllers.
 type ClaimKind string
@@ -25,7 +32,7 @@ const (
 	CannotServe    ClaimKind = "cannot-serve"    // it cannot open or read its data
 	CannotWrite    ClaimKind = "cannot-write"    // it cannot store changes
 	Rejected       ClaimKind = "rejected"        // new connections between it and its peers fail
-	Unreachable    ClaimKind = "unreachable"     // its peers have no connection to it
+	Unreachable    ClaimKind = "unreachable"     // a peer has no connection to it
 	SharedID       ClaimKind = "shared-id"       // a second controller uses its ID
 	NoData         ClaimKind = "no-data"         // it runs without the network's data
 	MissingEntries ClaimKind = "missing-entries" // it has lost Raft entries that a leader can send again

@@ -18,6 +18,11 @@ type Handshake struct {
 	Line     *event.Match
 }
 
+// Joins reports whether h is between the controllers a and b, in either direction.
+func (h Handshake) Joins(a, b string) bool {
+	return h.From == a && h.To == b || h.From == b && h.To == a
+}
+
 // Handshakes yields the connections that were opened after a time. Both ends log that a peer connected, but only the
 // one that was dialed also logs that it accepted the peer.
 func (raft *Raft) Handshakes(after time.Time) iter.Seq[Handshake] {
@@ -63,12 +68,13 @@ func (raft *Raft) NextReplicationTo(name string, after time.Time) *event.Match {
 	return nil
 }
 
-// NextEntry returns the first entry that a controller applied successfully from a time on, or nil.
-func (raft *Raft) NextEntry(name string, from time.Time) (first *event.Match) {
+// NextEntry returns the first entry that a controller applied successfully from a time on, or nil. It ignores the
+// entries below minIndex.
+func (raft *Raft) NextEntry(name string, from time.Time, minIndex uint64) (first *event.Match) {
 	n := raft.set.Controller(name)
 	for _, st := range n.Streams {
 		later := st.Applied[entriesBefore(n, st, from):]
-		i := slices.IndexFunc(later, func(e intake.Entry) bool { return !n.FailedAt(e.Index) })
+		i := slices.IndexFunc(later, func(e intake.Entry) bool { return e.Index >= minIndex && !n.FailedAt(e.Index) })
 		if i >= 0 && (first == nil || later[i].At().Before(first.Time)) {
 			first = raft.entryLine(n, st, later[i])
 		}

@@ -112,7 +112,7 @@ func (raft *Raft) splitOffWith(n *nodes.Node, g Generation) bool {
 		return false
 	}
 	return slices.ContainsFunc(raft.otherHolders(n.Name, g.Emptied.At), func(name string) bool {
-		return raft.NextEntry(name, g.Emptied.At) != nil && len(raft.GenerationsAfter(name, g.Emptied.At)) == 0
+		return raft.NextEntry(name, g.Emptied.At, 0) != nil && len(raft.GenerationsAfter(name, g.Emptied.At)) == 0
 	})
 }
 

@@ -156,7 +156,7 @@ func Awaited(claim diagnosis.Claim) string {
 	case claim.Kind == diagnosis.MissingEntries:
 		return "replication from a leader to " + name + ", or a restore"
 	case claim.Kind == diagnosis.Unreachable:
-		return "a new connection between " + name + " and another controller"
+		return "a new connection between " + name + " and " + claim.Dialer
 	case claim.IsAboutData():
 		return "a restore, or a reset after which " + name + " rejoins"
 	case claim.Kind == diagnosis.Rejected && claim.Inbound:

@@ -7,6 +7,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/cluster"
+	"zlog/internal/model/process"
 )
 
 const catchesUp = "it joins with an empty Raft log"
@@ -69,7 +70,10 @@ func (q inquiry) returnOfData() *Refutation {
 // catchUp returns the first sign that the controller receives a leader's entries into the Raft log that lacked them.
 func (q inquiry) catchUp() (first *Refutation) {
 	for _, line := range []*event.Match{q.hist.NextReplicationTo(q.name, q.since), q.nextEntryOfSameData()} {
-		if line != nil && !q.lostNetworkBy(line.At) && q.hasSameDataAt(line.At) {
+		if line == nil || q.lostNetworkBy(line.At) || !q.hasSameDataAt(line.At) {
+			continue
+		}
+		if q.hist.PeriodsOf(q.name).At(line.At).Role.Name != process.Leader { // a leader only reuses the lost indexes
 			first = earlier(first, q.shownBy(line.At, "received the missing entries", line))
 		}
 	}
@@ -85,11 +89,11 @@ func (q inquiry) passedIndex() *Refutation {
 	return q.shownBy(line.At, "stored changes again", line)
 }
 
-// nextEntryOfSameData returns the first entry that the controller applied after the fault, or nil if there is none or
-// the controller had other data by then.
+// nextEntryOfSameData returns the first entry with which the controller reached the claim's index, or nil if there is
+// none or the controller had other data by then.
 func (q inquiry) nextEntryOfSameData() *event.Match {
-	line := q.hist.NextEntry(q.name, q.since.Add(1))
-	if line == nil || !q.hasSameDataAt(line.At) {
+	line := q.hist.NextEntry(q.name, q.since.Add(1), q.Index)
+	if line == nil || q.Index == 0 || !q.hasSameDataAt(line.At) {
 		return nil
 	}
 	return line
@@ -113,7 +117,7 @@ func (q inquiry) endOfClusterID() *Refutation {
 	}
 
 	for h := range q.hist.Handshakes(q.since) {
-		isBetweenSides := h.Line.Node == q.name && (h.From == other || h.To == other)
+		isBetweenSides := h.Line.Node == q.name && h.Joins(q.name, other)
 		// A logged reset is left to endOfSide, which also waits for the join.
 		isResetLogged := !q.hasSameDataAt(h.Line.At) || len(q.hist.GenerationsAfter(other, q.since)) > 0
 		if isBetweenSides && !isResetLogged {
@@ -162,7 +166,8 @@ func (q inquiry) handshake() *Refutation {
 	return nil
 }
 
-// contact returns the first connection or replication to the controller. Raft uses a connection in either direction.
+// contact returns the dialer's first connection with the controller, which Raft uses in either direction, or the first
+// replication to the controller. Followers do not dial each other, so that may come from a later leader.
 func (q inquiry) contact() (first *Refutation) {
 	const connected = "was connected again"
 	if line := q.hist.NextReplicationTo(q.name, q.since); line != nil {
@@ -170,7 +175,7 @@ func (q inquiry) contact() (first *Refutation) {
 	}
 
 	for h := range q.hist.Handshakes(q.since) {
-		if h.From == q.name || h.To == q.name {
+		if h.Joins(q.name, q.Dialer) {
 			return earlier(first, q.shownBy(h.Line.At, connected, h.Line))
 		}
 	}

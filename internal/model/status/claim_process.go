@@ -98,7 +98,7 @@ func (q inquiry) storedChange() (first *Refutation) {
 		from = event.Earlier(from, start.At)
 	}
 
-	line := q.hist.NextEntry(q.name, from)
+	line := q.hist.NextEntry(q.name, from, 0)
 	if line == nil || q.mayHaveLostNetwork(q.hist.GenerationAt(q.name, line.At)) {
 		return first
 	}

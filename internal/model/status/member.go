@@ -110,7 +110,7 @@ func ownState(hist *history.History, n *nodes.Node, since time.Time) State {
 	since = event.Later(since, cmp.Or(failure, &event.Match{}).LastAt)
 	for _, stream := range n.Streams {
 		for _, entry := range stream.Applied {
-			if at := entry.At().Add(-n.Offset); at.After(since) {
+			if at := entry.At().Add(-n.Offset); at.After(since) && !startedOver(hist, n, since, at) {
 				line := lineAt(hist, n.Name, stream.Key.Source, entry.Line, at)
 				return State{Working, line, n.Name + " applied a Raft entry"}
 			}
@@ -121,4 +121,11 @@ func ownState(hist *history.History, n *nodes.Node, since time.Time) State {
 		return State{Failing, failure, n.Name + " has no leader"}
 	}
 	return State{}
+}
+
+// startedOver reports whether the data that n had at a time is a network that it initialized after a reset since the
+// failure. The entries of that network say nothing about the cluster that failed.
+func startedOver(hist *history.History, n *nodes.Node, failure, at time.Time) bool {
+	data := hist.GenerationAt(n.Name, at)
+	return data.Origin == cluster.Initialized && data.Emptied != nil && data.Emptied.At.After(failure)
 }

@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event/effect"
 	"zlog/internal/model/status"
 )
 
@@ -21,17 +22,13 @@ func (in *incident) findClaims() []diagnosis.Claim {
 
 	for i := range claims {
 		claims[i].Nodes = generic.Map(claims[i].Nodes, func(n string) string { return cmp.Or(in.nodeNames[n], n) })
+		claims[i].Dialer = cmp.Or(in.nodeNames[claims[i].Dialer], claims[i].Dialer)
 	}
 	return claims
 }
 
-// claimsOf returns the open claims of an earlier finding. For a report that was saved without them, it takes them from
-// the rule and the nodes.
-func (in *incident) claimsOf(d *diagnosis.Diagnosis) (claims []diagnosis.Claim) {
-	if len(d.Claims) > 0 {
-		return slices.Clone(d.Claims)
-	}
-
+// claimsOf returns the open claims of an earlier finding, with what the reports of earlier releases did not save.
+func (in *incident) claimsOf(d *diagnosis.Diagnosis) []diagnosis.Claim {
 	var kind diagnosis.ClaimKind
 	if rule := in.rules.Diagnosis(d.ID); rule != nil {
 		kind = rule.Claim
@@ -39,7 +36,39 @@ func (in *incident) claimsOf(d *diagnosis.Diagnosis) (claims []diagnosis.Claim) 
 		kind = sig.Claim
 	}
 
+	claims := slices.Clone(d.Claims)
+	if len(claims) == 0 {
+		claims = in.inferClaims(d, kind)
+	}
+
+	rejectsClusterID := func(e diagnosis.Evidence) bool {
+		sig := in.rules.Signature(e.Signature)
+		return sig != nil && sig.Effect == effect.RefusedCluster
+	}
+	for i := range claims {
+		switch claim := &claims[i]; {
+		case kind == diagnosis.MissingEntries:
+			claim.Kind = kind
+		case kind == diagnosis.Unreachable && len(d.Nodes) > 0:
+			claim.Kind = kind
+			claim.Dialer = cmp.Or(claim.Dialer, d.Nodes[0])
+		case kind == diagnosis.SeparateData && slices.ContainsFunc(d.Evidence, rejectsClusterID):
+			claim.ClusterID = cmp.Or(claim.ClusterID, diagnosis.UnknownClusterID)
+		}
+	}
+	return claims
+}
+
+// inferClaims returns the claims of a finding that was saved without them, from its nodes and its rule's kind of claim.
+func (in *incident) inferClaims(d *diagnosis.Diagnosis, kind diagnosis.ClaimKind) (claims []diagnosis.Claim) {
 	switch {
+	case kind == diagnosis.Unreachable: // its nodes are the dialers
+		for _, name := range in.current.History.MemberNames() {
+			if in.mentions(name) && !slices.Contains(d.Nodes, name) {
+				claims = append(claims, diagnosis.Claim{Kind: kind, Nodes: []string{name}})
+			}
+		}
+		return claims
 	case kind == "", kind.IsSeenByPeers(): // its nodes may be those that only saw the fault
 		return nil
 	case kind == diagnosis.SeparateData:

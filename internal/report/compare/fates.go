@@ -62,7 +62,7 @@ func (in *incident) stillDiagnosed() *fate {
 
 // isAftermath reports whether the current finding d is only a few late failures, after which the subjects work.
 func (in *incident) isAftermath(d *diagnosis.Diagnosis) bool {
-	if lastSeen(d).Sub(d.From.Time) > health.LateFailure {
+	if lastSeen(d).Sub(d.From.Time) > health.LateFailure || slices.ContainsFunc(d.Claims, diagnosis.Claim.IsAboutData) {
 		return false
 	}
 

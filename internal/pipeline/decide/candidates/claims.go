@@ -12,6 +12,8 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/data/event/fact"
+	"zlog/internal/model/raftlog"
 	"zlog/internal/model/status"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules/fill"
@@ -66,7 +68,7 @@ func claimsOf(c *finding.Candidate) map[*solve.Solution]*sharedClaim {
 	for _, a := range c.Solutions() {
 		own := claimOf(c, a)
 		from, to := a.Span()
-		key := string(own.Kind) + "\x00" + strings.Join(own.Nodes, "\x00")
+		key := string(own.Kind) + "\x00" + own.Dialer + "\x00" + strings.Join(own.Nodes, "\x00")
 		if byKey[key] == nil {
 			byKey[key] = &sharedClaim{own, from, to}
 			all = append(all, byKey[key])
@@ -77,6 +79,7 @@ func claimsOf(c *finding.Candidate) map[*solve.Solution]*sharedClaim {
 		shared.Inbound = shared.Inbound || own.Inbound
 		shared.Outbound = shared.Outbound || own.Outbound
 		shared.ClusterID = cmp.Or(own.ClusterID, shared.ClusterID)
+		shared.Index = cmp.Or(own.Index, shared.Index)
 		claims[a] = shared
 	}
 
@@ -113,8 +116,15 @@ func claimOf(c *finding.Candidate, a *solve.Solution) diagnosis.Claim {
 	slices.Sort(claim.Nodes)
 
 	for _, m := range a.Required {
-		if kind == diagnosis.SeparateData && m.Effect == effect.RefusedCluster {
+		switch {
+		case kind == diagnosis.SeparateData && m.Effect == effect.RefusedCluster:
 			claim.ClusterID = m.Capture(capture.Theirs)
+		case kind == diagnosis.Unreachable:
+			claim.Dialer = m.Node
+		case m.Signature == fact.RolledBack.ID:
+			claim.Index = raftlog.ParseIndex(m.Capture(capture.Had))
+		case m.Signature == fact.IndexAhead.ID:
+			claim.Index = raftlog.ParseIndex(m.Capture(capture.Index))
 		}
 	}
 	if kind == diagnosis.Rejected && len(claim.Nodes) > 0 { // only a dialer logs its peer's address

@@ -20,7 +20,9 @@ type Claimed struct {
 // AddClaim records a claim, and whether it holds at the end of the logs.
 func (c *Claimed) AddClaim(claim diagnosis.Claim, holds bool) {
 	c.HasClaim = true
-	isSame := func(o diagnosis.Claim) bool { return o.Kind == claim.Kind && slices.Equal(o.Nodes, claim.Nodes) }
+	isSame := func(o diagnosis.Claim) bool {
+		return o.Kind == claim.Kind && o.Dialer == claim.Dialer && slices.Equal(o.Nodes, claim.Nodes)
+	}
 	if holds && !slices.ContainsFunc(c.OpenClaims, isSame) {
 		c.OpenClaims = append(c.OpenClaims, claim)
 	}
