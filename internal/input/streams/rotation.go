@@ -20,7 +20,29 @@ var rotationSuffix = regexp.MustCompile(`(?:\.(?:gz|zst|bz2|xz|old|bak)|\.\d{1,4
 var dateOnlyName = regexp.MustCompile(`^\d{4}-?\d{2}-?\d{2}$`)
 
 // RotationStem returns a source name without its rotation suffixes.
+// The log of a container's previous run counts as rotated.
 func RotationStem(source string) string {
+	stem := trimRotation(source)
+	if !strings.Contains(stem, "previous") { // fast path
+		return stem
+	}
+	return previousRun.ReplaceAllString(stem, "$1$2")
+}
+
+// previousRun matches the usual names for the output of "kubectl logs --previous": POD.previous.log, POD-previous.log.
+var previousRun = regexp.MustCompile(`([^/\\])[-._]previous(\.[a-z]+)?$`)
+
+// PreviousRunFile returns the name of p's file without rotation suffixes, if it is named as the previous run of a
+// container. Otherwise it returns "".
+func (p *Piece) PreviousRunFile() string {
+	if file := trimRotation(p.Source); file != RotationStem(p.Source) {
+		return file
+	}
+	return ""
+}
+
+// trimRotation removes from a source name what log rotation has appended.
+func trimRotation(source string) string {
 	at := strings.LastIndexAny(source, `/\`) + 1
 	dir, file := source[:at], source[at:]
 	// named after its directory

@@ -33,7 +33,9 @@ func (c *Collector) Arrange(overlaps streams.Overlaps) *Logs {
 		Growing: c.growing, Since: c.from, Offsets: c.offsets,
 	}
 
-	for _, st := range c.placeStreams(plan) {
+	placed := c.placeStreams(plan)
+	separateFalsePreviousRuns(placed)
+	for _, st := range placed {
 		st.Stub = !c.growing && st.endsAtStartup()
 		if ids := st.interleavedIDs(); ids != nil {
 			logs.Interleaved[st.Key.Source] = ids

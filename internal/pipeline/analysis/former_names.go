@@ -14,6 +14,8 @@ import (
 // addFormerNames lets each log of a device in a support archive still go by the name of its file, which was that of a
 // node of its own in earlier versions. The name selects the device, and keeps its series in the metrics.
 func addFormerNames(hist *history.History, all []diagnosis.Source) {
+	addNamesOfPreviousRuns(hist)
+
 	nodeOf := map[string]string{} // by device
 	logs := map[string][]*diagnosis.Source{}
 	for i := range all {
@@ -50,6 +52,18 @@ func addFormerNames(hist *history.History, all []diagnosis.Source) {
 		hist.Inventory.AddFormerName(name, node)
 		for _, s := range logs[file] {
 			s.FormerNode = name
+		}
+	}
+}
+
+// addNamesOfPreviousRuns lets the file of a container's previous run select its node. In earlier
+// versions, that file was a node of its own.
+func addNamesOfPreviousRuns(hist *history.History) {
+	for _, p := range hist.Plan.Pieces {
+		file := strings.ReplaceAll(p.PreviousRunFile(), `\`, "/")
+		name := strings.TrimSuffix(path.Base(file), path.Ext(file))
+		if node := hist.NodeOf(p.Source, p.ID); file != "" && node != "" && node != name {
+			hist.Inventory.AddFormerName(name, node)
 		}
 	}
 }

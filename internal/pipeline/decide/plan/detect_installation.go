@@ -6,9 +6,11 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/evidence"
+	"zlog/internal/input/streams"
 	"zlog/internal/model/history"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -45,8 +47,8 @@ func detectInstallations(
 	for i := range r.Nodes {
 		n := &r.Nodes[i]
 		in := adapter.installations[n.Name]
-		if len(n.Sources) == 1 {
-			file, _, _ := strings.Cut(path.Base(n.Sources[0]), ".")
+		if logs := slices.Compact(generic.Map(n.Sources, streams.RotationStem)); len(logs) == 1 {
+			file, _, _ := strings.Cut(path.Base(logs[0]), ".")
 			in = in.WithFileName(file)
 		}
 		in.Node = n.Name
