@@ -63,6 +63,12 @@ func (d *InstallationDetector) ByCertificate(texts ...string) DetectedInstallati
 	return d.firstMatch(texts, func(in *InstallationType, text string) bool { return d.matches(in.Certificates, text) })
 }
 
+// ByHostname detects the installation of a node from the name at which others dial it.
+func (d *InstallationDetector) ByHostname(name string) DetectedInstallation {
+	isNamedSo := func(in *InstallationType, text string) bool { return d.matches(in.Hostnames, text) }
+	return d.firstMatch([]string{name}, isNamedSo)
+}
+
 func (d *InstallationDetector) firstMatch(
 	texts []string, shows func(*InstallationType, string) bool,
 ) DetectedInstallation {

@@ -52,8 +52,9 @@ installations:
       labeled: [kubectl] # a timestamp alone may be from `docker logs -t`
       envelopes: [runtime-timestamp, container-field, pod-field]
       borrows: docker # the same images, and the same log files where Docker is the runtime
-      # The controller's chart puts the names of its Services in the certificates.
-      certificates: 'valid for:? \[?(?:[\w.*:-]+,? )*[\w-]+-(?:ctrl|client|mgmt)\.[\w-]+\.svc\b'
+      # The controller's chart puts the names of its Services in the certificates, and other nodes dial them.
+      certificates: '(?:valid for:? \[?(?:[\w.*:-]+,? )*|lookup |tls:)[\w-]+-(?:ctrl|client|mgmt)\.[\w-]+\.svc\b'
+      hostnames: '[\w-]\.[\w-]+\.svc(?:\.cluster\.local)?\.?(?::\d+)?$'
       # A tunneler's identity file is named after the release and the chart.
       pattern: '/etc/ziti/config/(?:ziti-router\.yaml|endpoints|[\w.-]+\.(?:cert|cas|key)\b)|/etc/ziti/(?:ziti-controller\.yaml|ctrl-plane-|edge-signer/|web-(?:client-)?identity/)|/persistent/(?:raft|ctrl|cluster\.)|/ziti-edge-tunnel/[\w.-]*ziti-(?:host|edge-tunnel)[\w.-]*-identity\.|\b(?:Liveness|Readiness|Startup) probe failed: |Back-off restarting failed container|Error: (?:INSTALLATION|UPGRADE) FAILED: '
       # A host outside the cluster may be given such a name too, but neither asks the cluster's DNS nor gets an address.

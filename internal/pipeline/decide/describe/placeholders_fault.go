@@ -194,11 +194,17 @@ func (c faultContext) numberedPorts() string {
 	return c.ports() + " (" + c.port + ")"
 }
 
+// unit returns the unit of the nodes at fault, or "" if they are different components.
 func (c faultContext) unit() string {
+	var unit string
+	var kind diagnosis.Kind
 	for _, e := range c.fault.Place.Sorted() {
-		if unit := c.Scope.UnitOf(e.Name, diagnosis.Kind(e.Kind), ""); unit != "" {
-			return unit
+		switch own := c.Scope.UnitOf(e.Name, diagnosis.Kind(e.Kind), ""); {
+		case unit == "":
+			unit, kind = own, diagnosis.Kind(e.Kind)
+		case own != "" && diagnosis.Kind(e.Kind) != kind:
+			return ""
 		}
 	}
-	return ""
+	return unit
 }

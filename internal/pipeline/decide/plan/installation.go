@@ -238,6 +238,10 @@ func (a *stepAdapter) targetInstallation(
 		}
 	}
 
+	if in := a.installationByHostname(on); in.ID() != "" {
+		return in, ""
+	}
+
 	isOnNode := onlyAffected || a.detector.PresumesPackage(command)
 	if kind == "" && isOnNode {
 		kind = a.recipeKind
@@ -264,6 +268,14 @@ func (a *stepAdapter) targetInstallation(
 		return a.given.All, ""
 	}
 	return rules.DetectedInstallation{}, ""
+}
+
+// installationByHostname returns the installation that the name of a step's only host shows, unless the user gave one.
+func (a *stepAdapter) installationByHostname(on diagnosis.RunOn) rules.DetectedInstallation {
+	if len(on.Hosts) != 1 || a.given.All.ID() != "" {
+		return rules.DetectedInstallation{}
+	}
+	return a.detector.ByHostname(on.Hosts[0])
 }
 
 // isTargetKind reports whether n fits a step for a kind of node, whose command alone is for the kind named.
