@@ -135,6 +135,7 @@ diagnoses:
     headline: "Tunneler {node} intercepts its own controller's hostname, {entry.name}"
     resolved-headline: "Tunneler {node} intercepted its own controller's hostname, {entry.name}, for {duration}"
     program: any
+    states-cause: true
     kind: fault
     severity: error
     summary: >-

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
@@ -57,10 +58,11 @@ func (g *group) keepAccount() {
 	}
 
 	if isRejection(lead) {
-		if !accountsFor(lead, fault) && !quotesAllEdges(lead, fault) {
+		isAtPlace := accountsFor(lead, fault)
+		if !isAtPlace && !explainsAllEdges(lead, fault) {
 			return
 		}
-		if !fault.Observation {
+		if !fault.Observation && (isAtPlace || !isFaultOfClient(lead)) {
 			g.Place = fault.Place
 		}
 	}
@@ -69,8 +71,14 @@ func (g *group) keepAccount() {
 	g.Arguments = nil
 }
 
-// quotesAllEdges reports whether a fault was inferred only from lines that the diagnosis of f accounts for.
-func quotesAllEdges(f *finding.Failure, fault *finding.Fault) bool {
+// isFaultOfClient reports whether only tunnelers logged the lines that state the cause.
+func isFaultOfClient(account *finding.Failure) bool {
+	return account.Observers.HasOnly(inventory.Tunneler)
+}
+
+// explainsAllEdges reports whether a fault was inferred only from lines that the diagnosis of f accounts for. A
+// client's own fault also accounts for its other connections, if they fail in the same way.
+func explainsAllEdges(f *finding.Failure, fault *finding.Fault) bool {
 	if f.Of.Kind != finding.Rule {
 		return false
 	}
@@ -79,7 +87,12 @@ func quotesAllEdges(f *finding.Failure, fault *finding.Fault) bool {
 	for _, m := range slices.Concat(f.Of.Lines, f.Of.Supporting) {
 		isQuoted[m] = true
 	}
-	return !slices.ContainsFunc(fault.Edges, func(e finding.Edge) bool { return !isQuoted[e.Line] })
+
+	quoted := slices.IndexFunc(fault.Edges, func(e finding.Edge) bool { return isQuoted[e.Line] })
+	return quoted >= 0 && generic.Every(fault.Edges, func(e finding.Edge) bool {
+		failsAlike := e.Class == "" || e.Class == fault.Edges[quoted].Class
+		return isQuoted[e.Line] || failsAlike && isFaultOfClient(f) && f.Observers[e.Observer]
+	})
 }
 
 // accountsFor reports whether a rejection is about the place of a fault, and lasted as long. A router that has been
