@@ -117,7 +117,8 @@ func markDecisiveLine(d *diagnosis.Diagnosis, line *event.Match) {
 }
 
 // addBlockedOperations tells, in each finding that has no other cause, which operation fails because of it. An outage
-// keeps its headline. Any other finding matters because of the operation, which therefore opens the headline.
+// keeps its headline, and so do separate clusters. Any other finding matters because of the operation, which therefore
+// opens the headline.
 func addBlockedOperations(found []*finding.Linked, out []finding.Described) {
 	for i, operation := range found {
 		if operation.Attempt() == nil || operation.Origin == nil || operation.Rule.Consequence == "" {
@@ -136,6 +137,8 @@ func addBlockedOperations(found []*finding.Linked, out []finding.Described) {
 		switch {
 		case operation.Attempt().Capture(capture.NeedsLeader) != "" || isOutage(found[root], found):
 			addAside(d, "As a result, "+diagnosis.LowerFirstWord(clause)+".")
+		case isAboutSeparateClusters(found[root], operation):
+			addAside(d, "Because the clusters are separate, "+diagnosis.LowerFirstWord(clause)+".")
 		case strings.Contains(clause, ": "): // it gives the reason itself
 			d.Headline = clause
 		default:
@@ -158,6 +161,14 @@ func isOutage(c *finding.Linked, found []*finding.Linked) bool {
 	return slices.ContainsFunc(found, func(other *finding.Linked) bool {
 		return other.Trouble() != nil && (other == c || other.IsConsequenceOf(c, len(found)))
 	})
+}
+
+// isAboutSeparateClusters reports whether the cause of a failed operation is that there is more than one cluster.
+func isAboutSeparateClusters(cause, operation *finding.Linked) bool {
+	if cause.Kind != finding.Rule {
+		return false
+	}
+	return len(cause.Rule.Sides) > 0 || cause.Scope.Whole() != operation.Scope.Whole()
 }
 
 // quoteAttempt adds the decisive line of a failed operation to the evidence of its cause.
