@@ -77,6 +77,7 @@ func (d *Diagnosis) copyUnserialized(cloned *Diagnosis) {
 	}
 	for k, e := range d.Clues {
 		cloned.Clues[k].Total = e.Total
+		cloned.Clues[k].Incidental = e.Incidental
 	}
 	for k, check := range d.Confirm {
 		cloned.Confirm[k].Hidden = check.Hidden

@@ -1,0 +1,64 @@
+package describe
+
+import (
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// statesCause reports whether the lines of c say why its incident occurred. A fault that was inferred from failing
+// connections, or from the absence of members, says only where.
+func statesCause(c *finding.Linked, advice *finding.Advice) bool {
+	lead := c.Incident.Lead()
+	switch {
+	case c.Incident.Cause != nil:
+		return true
+	case c.Incident.Fault != nil || c.Trouble() != nil:
+		return false
+	case lead.Account:
+		return true
+	case c.Kind == finding.Rule:
+		hasCause := c.Confidence != diagnosis.Possible && c.Rule.Cause != ""
+		return hasCause && !c.Symptom && !lead.OnDemand && lead.Class == ""
+	}
+	return causeInError(c, advice) != nil
+}
+
+// causeInError returns the cause that the error of c confirms and that its steps repair, or nil. An error of the
+// network is a symptom, whatever it confirms.
+func causeInError(c *finding.Linked, advice *finding.Advice) *rules.Cause {
+	m := advice.Meaning
+	if m == nil || !m.RepairsConfirmedCause || !m.Causes[0].Confirmed || c.Incident.Lead().Class != "" {
+		return nil
+	}
+	return &m.Causes[0]
+}
+
+// isCoincidence reports whether only its time links a change to the incident of c: the change names no entity, and the
+// error states a cause that follows other kinds of change.
+func isCoincidence(change *finding.Change, c *finding.Linked, advice *finding.Advice) bool {
+	if change.Line.Capture(capture.Anonymous) == "" || c.Kind != finding.Signature {
+		return false
+	}
+
+	followsChange := func(cause rules.Cause) bool { return slices.Contains(cause.After, change.Line.Signature) }
+	if c.Incident.Lead().Account {
+		return !slices.ContainsFunc(advice.Meaning.Causes, followsChange)
+	}
+
+	// A rule that ties no cause to a change says nothing about changes.
+	followsAny := func(cause rules.Cause) bool { return len(cause.After) > 0 }
+	cause := causeInError(c, advice)
+	return cause != nil && !followsChange(*cause) && slices.ContainsFunc(c.Signature.Causes.Get(), followsAny)
+}
+
+// addsToStatedCause reports whether a clue may show how a stated cause came about: it is an error, it has a changed
+// setting, or it directly preceded the failure.
+func addsToStatedCause(clue finding.Clue) bool {
+	isJustBefore := clue.Kind == finding.LastWords || clue.Kind == finding.FirstTime
+	return isJustBefore || clue.Former != nil || clue.Line.Level >= event.LevelError
+}
