@@ -232,7 +232,10 @@ signatures:
       - no controller endpoints found in [%s], consider deleting file # router/router.go, until 1.3.1
       - failed to initialize directory for endpoints file # router/router.go, from 1.4.0
       - {text: failed to initialize data directory, file: router/router.go, level: error} # until 1.3.3
-    capture: [dir, error]
+    capture:
+      dir: dir
+      error: error
+      denied: {shared: denied-router-file}
     meaning: >-
       The router saves the controllers' addresses in this file, and falls back to `ctrl.endpoint` if it is unreadable.
       It exits if the directory cannot be created or, in 1.3.1 and earlier, if the file is empty.
@@ -256,6 +259,10 @@ signatures:
       - repair: If another user owns the directory or file, give them back to the service account.
         command: '@repair-owner ziti-router'
         run-on: the router's host
+        if: {unknown: denied}
+      - recipe: recipe-give-router-file
+        with: {file: '{denied}'}
+        if: {known: denied}
       - repair: >-
           If the file is corrupt, move it aside and restart the router, which recreates it from the controller's list.
         command: |-
@@ -283,7 +290,9 @@ signatures:
       - unable to save updated endpoints file # router/router.go, from 1.4.0, until 2.0.0-pre3
       - unable to marshal updated controller endpoints to yaml # router/router.go, until 1.3.3
       - unable to write updated controller endpoints to file # router/router.go, until 1.3.3
-    capture: [error]
+    capture:
+      error: error
+      denied: {shared: denied-router-file}
     meaning: >-
       The updated controller list is held only in memory. After a restart, the router will use the old endpoints and
       cannot connect if none of them still works.
@@ -297,9 +306,19 @@ signatures:
         command: '@df -h; @list-data ziti-router'
         expect: free space, and files that belong to the service account. If the disk is full, make room.
         run-on: the router's host
+        if: {unknown: denied}
+      - check: Check who has access to the file.
+        command: '@trace-path {denied}'
+        expect: the owner and mode of the file, and of each directory above it.
+        run-on: the router's host
+        if: {known: denied}
       - repair: If another user owns the files, give them back to the service account.
         command: '@repair-owner ziti-router'
         run-on: the router's host
+        if: {unknown: denied}
+      - recipe: recipe-give-router-file
+        with: {file: '{denied}'}
+        if: {known: denied}
       - repair: >-
           If the file cannot be made writable, point `ctrl.endpointsFile` at a writable path and restart the router.
         command: '@edit-config ziti-router && @restart ziti-router'
