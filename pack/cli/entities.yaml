@@ -90,8 +90,14 @@ signatures:
       - The content type supplied is not acceptable # controller/apierror/messages.go
       - The properties supplied did not match the authenticator method # controller/apierror/messages.go
       - The pagination properties provided are invalid # foundation/errorz/messages.go
+    capture:
+      name: {field: text, regex: 'name must be unique",\s*"value":\s*"([^"\\]+)"'}
     meaning: The request failed validation, and nothing was changed.
     causes:
+      - id: name-taken
+        cause: Another entity of this type already has that name.
+        headline: 'Controller rejected a name that is already in use: {name}'
+        if: {text: [name must be unique]}
       - id: jwks-endpoint-in
         cause: >-
           Its `jwksEndpoint` was empty. Before 1.6.1, `ziti edge update ext-jwt-signer` drops the value of
@@ -106,7 +112,7 @@ signatures:
         check: look at `schema` in `ziti edge list config-types -j 'name="<type>"'`.
         if:
           not-text: [jwksEndpoint, as "if" was, exceeds the maximum accepted size, pagination, content type supplied,
-            supplied UUID, authenticator method, request could not be parsed]
+            supplied UUID, authenticator method, request could not be parsed, name must be unique]
       - id: exceeds-maximum-accepted
         cause: The request body is larger than the controller's limit.
         check: look at the size of the file or data you supplied.
@@ -115,6 +121,20 @@ signatures:
       - {id: unparsed, if: {text: [request could not be parsed]}}
       - {id: paging, if: {text: [pagination properties]}}
     steps:
+      - check: Look up the entity that has the name. An earlier run of the same command may have created it.
+        command: ziti edge list {.type|its type, such as services or identities} 'name="{name}"'
+        expect: one row.
+        for: name-taken
+      - case: it is the one that you need
+        repair: Reuse it, and skip the command that creates it.
+        for: name-taken
+      - case: otherwise
+        repair: Repeat the command with another name.
+        for: name-taken
+      - confirm: Confirm that the entity that you need is listed.
+        command: ziti edge list {.type|its type, such as services or identities} 'limit none'
+        expect: a row for it.
+        for: name-taken
       - repair: Set the endpoint with CLI 1.6.1 or later, or in the console.
         command: ziti edge update ext-jwt-signer {.name|the signer name} --jwks-endpoint {.url|the JWKS URL}
         warning: a wrong URL locks out every user of this signer.
@@ -134,10 +154,10 @@ signatures:
         for: paging
       - repair: Correct the field named in the error. For a config, compare it with its type's schema.
         command: ziti edge list config-types -j 'name="{.type}"'
-        for: not content-type or unparsed or paging
+        for: not name-taken or content-type or unparsed or paging
       - repair: If you did not set that field, switch to the CLI version that matches the controller.
         command: ziti version; ziti edge version
-        for: not content-type or unparsed or paging
+        for: not name-taken or content-type or unparsed or paging
 
   - id: api-request-body-not-read
     title: Controller could not read the API request body

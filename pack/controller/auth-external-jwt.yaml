@@ -156,14 +156,17 @@ signatures:
         cause: No identity has the user's external ID.
         check: '`identity not found by externalId` appears just before, with the ID.'
         confirmed-by: [error during authentication policy and identity lookup]
+        after: [write-external-jwt-signer]
       - id: claim-missing
         cause: The token is missing the claim that identifies the user.
         check: compare the signer's claims property with the token.
         confirmed-by: [was not found in the claims]
+        after: [write-external-jwt-signer]
       - id: wrong-audience
         cause: The token's audience does not match the signer's.
         check: compare `expectedAudience` with `tokenAudiences`.
         confirmed-by: [audience validation failed]
+        after: [write-external-jwt-signer]
       - id: signer-not-allowed
         cause: The user's auth policy does not allow this signer or any external JWT.
         check: run `ziti edge list auth-policies`.
@@ -282,6 +285,7 @@ signatures:
     severity: error
     program: controller
     operation: authenticate with an identity provider
+    states-cause: true
     texts:
       - claims property on external jwt signer not found in claims # controller/model/authenticator_mod_ext_jwt.go, older releases
       - expected claims id was not a string or was empty # controller/model/authenticator_mod_ext_jwt.go, older releases
@@ -457,6 +461,7 @@ signatures:
     severity: error
     program: controller
     operation: authenticate with an identity provider
+    states-cause: true
     texts:
       - issuer not found, kid not found, issuers and kids are compared and must match # controller/model/token_provider_cache.go, from 2.0.0
       - kid matched an external jwt signer but issuer string did not match, rejecting to prevent cross-issuer token acceptance # controller/model/token_provider_cache.go, from 2.0.0
@@ -468,6 +473,7 @@ signatures:
     causes:
       - cause: The issuers differ by a trailing slash, URL scheme, letter case or realm.
         check: compare the logged `issuer` with `knownIssuers`.
+        after: [write-external-jwt-signer]
       - cause: The token came from a different provider or tenant.
         check: read the `issuer` field.
       - cause: The signer was deleted or never created.
@@ -553,6 +559,7 @@ signatures:
     severity: error
     program: controller
     operation: authenticate with an identity provider
+    states-cause: true
     texts:
       - 'audience validation failed: %s' # controller/model/authenticator_mod_ext_jwt.go, until 1.8
       - {text: 'token audience does not match expected audience, expected %s, got %s', values: [expectedAudience]} # controller/model/token_provider_cache.go, from 2.0.0
@@ -570,6 +577,7 @@ signatures:
     causes:
       - cause: The signer's audience does not match the provider's client ID or API name.
         check: after `no audiences matched the expected audience`, compare the token's `aud` claim with the signer's.
+        after: [write-external-jwt-signer]
       - cause: The client sends the ID token instead of the access token, or vice versa.
         check: look at `targetToken` in `ziti edge list ext-jwt-signers -j`.
     steps:

@@ -29,6 +29,7 @@ signatures:
         after: [write-authentication-policy]
       - id: ext-jwt
         cause: The identity provider's token matches no signer or identity.
+        after: [write-external-jwt-signer, write-authentication-policy]
         if: {text: [ext-jwt]}
     steps:
       - investigate: Find the reason for the rejection in the controller's log.

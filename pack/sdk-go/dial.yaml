@@ -279,6 +279,10 @@ signatures:
     meaning: The client is authenticated, but cannot dial or host through this router.
     resolved-meaning: The client could not dial or host through this router.
     causes:
+      - id: own-host
+        cause: The router advertises a loopback address, such as `localhost`, so the client dials its own host.
+        resolved-meaning: The router advertised a loopback address, so the client dialed its own host.
+        if: {text: ['dial tcp [::1]:', dial tcp 127.], not-text: [lookup, proxy]}
       - cause: The router's port is firewalled or not published by its container.
         check: run `nc -vz <host> <port>`.
         if: {state: connect-fails}
@@ -291,6 +295,19 @@ signatures:
         expect: a successful connection.
         run-on: the affected host
         for: [connect-fails, not loopback]
+      - case: the client and the router are on different hosts or in different containers
+        repair: Set `advertise` in the router's edge listener to a name that clients can reach, and restart the router.
+        command: '@set-advertised-host ziti-router'
+        run-on: the router's host
+        warning: >-
+          the router will not start unless its certificate includes the advertised name. Add a new name to
+          `edge.csr.sans` and re-enroll first. Restarting drops all connections through this router.
+        for: own-host
+      - case: they share a host
+        repair: Start the router if it is stopped. If it is running, make it advertise the port on which it listens.
+        command: '@start ziti-router'
+        run-on: the router's host
+        for: own-host
       - case: the address is wrong
         repair: Correct the edge listener's `advertise` value and restart the router.
         command: '@set-advertised-host ziti-router'
@@ -298,6 +315,7 @@ signatures:
         warning: >-
           the router will not start unless its certificate includes the advertised name. Add a new name to
           `edge.csr.sans` and re-enroll first. Restarting drops all connections through this router.
+        for: not own-host
       - case: the router is stopped
         repair: Start the router.
         command: '@start ziti-router'
@@ -312,6 +330,7 @@ signatures:
         investigate: Find out why it rejected the connection.
         command: '@log-recent ziti-router 1h'
         run-on: the router's host
+        for: not own-host
     samples:
       match:
         - '[  15.794]   ERROR sdk-golang/ziti.(*ContextImpl).connectEdgeRouter: {router=[edge1]} dial tcp 198.51.100.7:3022: i/o timeout'
