@@ -45,8 +45,13 @@ func (s *Set) HarmlessConditions(sig *Signature) []HarmlessCondition {
 	return sig.Harmless
 }
 
-// checkHarmless checks that the signatures and captures named by harmless, retried and despite exist.
+// checkHarmless checks that the signatures and captures named by harmless, retried, explains and despite exist.
 func (c *checker) checkHarmless(sig *Signature) {
+	for _, id := range sig.Explains {
+		if c.set.byID[id] == nil {
+			c.fail(sig.pos, sig.ID, "explains: unknown signature %q%s", id, didYouMean(id, c.set.byID))
+		}
+	}
 	for _, id := range sig.Despite {
 		if c.set.byID[id] == nil {
 			c.fail(sig.pos, sig.ID, "despite: unknown signature %q%s", id, didYouMean(id, c.set.byID))

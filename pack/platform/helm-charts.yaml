@@ -332,6 +332,7 @@ signatures:
       - secret "%s-edge-signer-secret" not found # helm-charts ziti-controller/templates/deployment.yaml
     harmless-note: This is expected for a minute during the first installation.
     retried: {}
+    explains: [trusted-certificates-not-distributed]
     meaning: cert-manager has not issued the certificate. The pod starts automatically once all of its secrets exist.
     causes:
       - cause: cert-manager is not running.
@@ -352,7 +353,9 @@ signatures:
           and clients may stop trusting the controller.
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
-        expect: STATUS `Running`, with every container counted in READY.
+        expect: >-
+          STATUS `Running`, with every container counted in READY. If it waits only for the `ctrl-plane-cas` ConfigMap,
+          see `zlog rules show trusted-certificates-not-distributed`.
 
   - id: certificate-issuer-not-usable
     title: cert-manager issuer is not usable
