@@ -48,7 +48,24 @@ func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 	c.Errnos = append(c.Errnos, more.Errnos...)
 	c.Stages = append(c.Stages, more.Stages...)
 	c.Platforms = append(c.Platforms, more.Platforms...)
-	c.Upgrades = append(c.Upgrades, more.Upgrades...)
+	c.addBreakingChanges(d, mappingValue(root, "clues"), more)
+}
+
+// addBreakingChanges appends the breaking changes of one rule file, and reports invalid ones to d.
+func (c *clues) addBreakingChanges(d *decoder, at *yaml.Node, more clues) {
+	for _, change := range more.BreakingChanges {
+		if _, ok := ParseVersionRange(change.From); !ok || change.From == "" {
+			d.fail(at, "breaking-changes: invalid from %q; use a comparison such as \"<1.4\"", change.From)
+		}
+		if !slices.Contains([]string{ofController, ofMember, ofRouter}, change.Program) {
+			d.fail(at, "breaking-changes: invalid program %q; use controller, member or router", change.Program)
+		}
+	}
+
+	c.BreakingChanges = append(c.BreakingChanges, more.BreakingChanges...)
+	for _, t := range more.Upgrades {
+		c.BreakingChanges = append(c.BreakingChanges, BreakingChange{From: t.Name, Program: ofMember, Warning: t.Value})
+	}
 }
 
 // checkCauseAndStepGuards checks the conditions of the causes and steps of a signature or a reason.

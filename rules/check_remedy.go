@@ -59,10 +59,7 @@ func (c *checker) checkRemedy(p position, id, key string, list []RemediationStep
 		case step.Impact == "" && step.Member != "":
 			c.fail(p, id, "%s: member %q needs an impact: stop, remove or reset", key, step.Member)
 		}
-		if step.Upgrades != "" && !slices.Contains(validUpgrades, step.Upgrades) {
-			c.fail(p, id,
-				"%s: invalid upgrades %q; use controller, older-controller or affected-node", key, step.Upgrades)
-		}
+		c.checkUpgrade(p, id, key, step)
 		replacesRest := step.Replaces == diagnosis.RestOfProcedure || step.Replaces == diagnosis.RestOfRepair
 		if step.Replaces != "" && !replacesRest {
 			c.fail(p, id, "%s: invalid replaces %q; use procedure or repair", key, step.Replaces)

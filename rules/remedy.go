@@ -72,7 +72,7 @@ func (s *Set) prepareUnfilledSteps(out []diagnosis.Step) []diagnosis.Step {
 	out = diagnosis.SettleChoices(out)
 	for i := range out {
 		st := &out[i]
-		s.WarnOfUpgrade(st, AnyVersion)
+		s.WarnOfUpgrade(st, PathFrom(AnyVersion, st))
 		if st.ForInnerError && st.Do == "" {
 			st.Do = "Fix the error that the message reports."
 		}
@@ -89,7 +89,7 @@ func (s *Set) prepareUnfilledSteps(out []diagnosis.Step) []diagnosis.Step {
 
 // proseOf returns the texts of a step that are neither a command nor a host.
 func proseOf(st *diagnosis.Step) []*string {
-	return []*string{&st.Do, &st.Danger, &st.Case, &st.RecipeCase, &st.Write, &st.Expect}
+	return []*string{&st.Do, &st.Danger, &st.Case, &st.RecipeCase, &st.Write, &st.Expect, &st.UpgradesTo}
 }
 
 // stripFallbacks removes the fallback text from placeholders. An unsupplied recipe parameter becomes its fallback text
@@ -126,6 +126,7 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 			st.Guards = written.guardedHazards()
 			l.set.addActionTexts(&st)
 			out = append(out, st)
+			out = append(out, l.stepsAfter(written)...)
 			continue
 		}
 

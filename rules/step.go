@@ -33,8 +33,12 @@ type RemediationStep struct {
 	For    []string `yaml:"for"`   // the causes that it is for: "a", "a or b", "not a"
 	Risky  bool     `yaml:"risky"` // it widens access, grants privileges or deletes something
 	Causes []Cause  `yaml:"-"`     // the rule's own causes in For; see bindCauses
-	// Upgrades says which controllers it upgrades, so that it gets the warnings for their versions.
+	// Upgrades says which nodes it upgrades, so that it gets the warnings for their versions.
 	Upgrades diagnosis.Upgrade `yaml:"upgrades"`
+	// UpgradesTo is the version that it installs, or "latest". It gets recipe-upgrade if that crosses a breaking change.
+	UpgradesTo string `yaml:"upgrades-to"`
+	// FollowedBy adds the requirements or reversals of the breaking changes between a recipe's {older} and {newer}.
+	FollowedBy string `yaml:"followed-by"`
 	// Resumes marks a step that repeats a failed operation. It also ends the plan of a finding that explains that.
 	Resumes bool `yaml:"resumes"`
 	// Replaces says what a reader who follows the step must skip: the rest of its procedure, or of the repair.
@@ -111,7 +115,7 @@ func (s *RemediationStep) unfilled(open *Guard) diagnosis.Step {
 		Introduces: s.introducesRecipe(), ForInnerError: s.Recipe == InnerError,
 		Write: strings.TrimRight(s.Write, "\n"), Expect: s.Expect, AppliesRepair: s.appliesAnyRepair(),
 		Resumes: s.Resumes, Shell: shellOf(s.RunOn), RefersTo: referenceIn(s.Command),
-		Arguments: s.referenceArguments(), Outline: diagnosis.Outline{Replaces: s.Replaces},
+		Arguments: s.referenceArguments(), Outline: diagnosis.Outline{Replaces: s.Replaces}, UpgradesTo: s.UpgradesTo,
 	}
 
 	open.unstatedIn(s.Case).applyTo(&st)

@@ -34,7 +34,8 @@ func TestPack_ControllerUpgradeRenamesRaftSection(t *testing.T) {
 
 		for _, st := range pack.ExpandSteps(l.steps) {
 			versions, _ := rules.ParseVersionRange(st.Versions)
-			if !upgradesController.MatchString(st.Do) || !versions.Overlaps(beforeRename) {
+			isProcedure := l.id == "recipe-upgrade" || st.Recipe != nil && st.Recipe.ID == "recipe-upgrade"
+			if isProcedure || !upgradesController.MatchString(st.Do) || !versions.Overlaps(beforeRename) {
 				continue
 			}
 			seen++

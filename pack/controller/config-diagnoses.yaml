@@ -142,6 +142,7 @@ diagnoses:
         for: not required-configuration or data-dir
       - case: the section has the other version's name
         repair: Rename it, and keep its settings.
+        warning: if this follows an upgrade, the cluster is read-only until every member runs the same version.
         run-on: '{node}'
         for: not required-configuration or data-dir
       - case: the controller is a cluster member

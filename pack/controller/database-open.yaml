@@ -444,61 +444,56 @@ diagnoses:
       - repair: >-
           Stop the service. Each restart writes another full copy of the database and will eventually fill the disk.
         command: '@stop ziti-controller'
-        run-on: '{node}'
+        run-on: '{failing-nodes}'
         warning: do not delete the copies yet. You need one of them to roll back.
         impact: stop
         member: '{node}'
-      - case: to keep {node}'s data
-        repair: Reinstall the newer version there, start it, and upgrade {node.alike-voters}.
-        upgrades: controller
-        warning: the cluster is read-only from the start of {node} until every member runs the same version.
-        if: {known: node.alike-voters}
-      - case: to keep the older version
-        repair: Reset {node} and add it back. It gets the data from {node.alike-voters}.
-        command: zlog rules show recipe-rejoin-node
-        warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
-        impact: reset
-        member: '{node}'
-        if: {known: node.alike-voters}
-        risky: true
-        for: any
-      - case: to keep all data
-        repair: Reinstall the newer version.
-        upgrades: controller
+      - repair: Free disk space by moving away the copies that the failed starts wrote. The last ones are truncated.
+        command: '@df -h'
+        expect: room for two copies of the database.
         run-on: '{node}'
-        warning: a cluster is read-only while its members run different versions.
-        if: {unknown: node.alike-voters}
+        warning: >-
+          keep the file without a timestamp, which is the database, and {node.snapshot|the copy from the upgrade}, which
+          alone allows a rollback.
+        if: {known: full.count}
+      - case: to keep all data
+        repair: Reinstall {node.newer-version|the newer version}.
+        run-on: '{failing-nodes}'
+        warning: use the configuration that worked with that version.
+        cluster-warning: A cluster is read-only while its members run different versions.
       - case: to keep all data
         repair: Start the controller.
         command: '@start-reinstalled ziti-controller'
-        run-on: '{node}'
-        if: {unknown: node.alike-voters}
-      - case: to keep the older version, if the other members run it and have a leader
-        repair: Reset this member and rejoin it.
-        command: zlog rules show recipe-rejoin-node
+        run-on: '{failing-nodes}'
+      - case: to keep all data
+        repair: Upgrade {node.alike-voters} to the same version.
+        upgrades: controller
+        warning: restart one controller at a time.
+        if: {known: node.alike-voters}
+      - case: to return to {node.older-version|the older version}
+        repair: Reset {node} and add it back. It gets the data from {node.older-voters}.
+        command: zlog rules show recipe-roll-back
+        with: {node: '{node}', older: '{node.older-version}', newer: '{node.newer-version}'}
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
         impact: reset
         member: '{node}'
-        if: {unknown: node.alike-voters}
+        if: {known: node.older-voters}
         risky: true
         for: any
-      - case: to keep the older version without such members
-        repair: >-
-          Restore the backup created by the upgrade. For a standalone controller, follow `zlog rules show
-          db-version-unsupported` instead.
-        command: zlog rules show recipe-restore-alone
-        with: {intended: 'yes'}
-        warning: >-
-          all changes since the upgrade will be lost, and revoked access will return. Never replace only `ctrl-ha.db`.
-        impact: reset
-        member: '{node}'
-        if: {unknown: node.alike-voters}
+      - case: to return to {node.older-version|the older version}
+        repair: Roll back the data too. The snapshot from before the migration is {node.snapshot|beside the database}.
+        command: zlog rules show recipe-roll-back
+        with: {node: '{node}', older: '{node.older-version}', newer: '{node.newer-version}'}
+        warning: a restore loses all changes since {node.migrated-at|the upgrade}, and revoked access will return.
+        if: {unknown: node.older-voters}
         risky: true
         for: any
       - confirm: Confirm that the controller stays up.
         command: '@status ziti-controller'
         expect: it is still running a minute after its start.
-        run-on: '{node}'
+        run-on: '{failing-nodes}'
+      - prevent: Move the database copies that the failed starts wrote off the data disk. Keep the earlier ones.
+        run-on: '{failing-nodes}'
     confirm:
       - command: ziti --version
         expect: a version older than the one that wrote the database
@@ -506,8 +501,12 @@ diagnoses:
       - cause: The database is corrupt.
         check: the error would not mention a version.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading"]
+    explains: [disk-full]
     suppresses: [controller-panic, restart-loop, data-dir-lost]
-    evidence: [db-version-unsupported, panic-at-start, peer-conn-refused]
+    evidence: [db-version-unsupported, upgrade-backup-failed, panic-at-start, peer-conn-refused]
     claim: cannot-serve
     when:
-      - {confidence: certain, steps: [{see: db-version-unsupported, at: node}]}
+      - confidence: certain
+        steps:
+          - {see: db-version-unsupported, at: node}
+          - {maybe: upgrade-backup-failed, at: node, as: full}

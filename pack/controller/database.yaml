@@ -210,9 +210,6 @@ signatures:
         run-on: the controller's host
         warning: do not delete the copies yet. You need one of them to roll back.
         impact: stop
-      - repair: If you intend to downgrade, back up the database directory.
-        command: '@back-up-data {.dir|the directory} {.safe-dir|a directory on another disk}'
-        run-on: each controller's host
       - case: to keep all data
         repair: Reinstall the newer version.
         upgrades: controller
@@ -221,25 +218,13 @@ signatures:
         repair: Start the controller.
         command: '@start-reinstalled ziti-controller'
         run-on: the controller's host
-      - case: to downgrade a standalone controller
-        repair: Find the backup created by the upgrade, whose timestamp matches `Migrated edge datastore from`.
-      - case: to downgrade a standalone controller
-        recipe: recipe-restore-standalone
-        with: {node: "the controller's host", db: '{.database}', intended: 'yes'}
-        warning: access that was revoked since the upgrade will return.
-        if: {only-for: [package, macos, windows]}
-      - case: to downgrade a standalone controller
-        recipe: recipe-restore-standalone
-        with: {node: "the controller's host", db: '{.database}', intended: 'yes', in-volume: 'yes'}
-        warning: access that was revoked since the upgrade will return.
-        if: {except-for: [package, macos, windows]}
-      - case: to downgrade a cluster
-        repair: Stop all members and rebuild it on the older version from the pre-upgrade backup.
-        recipe: recipe-restore-alone
-        with: {intended: 'yes'}
-        warning: >-
-          all changes since the upgrade will be lost. Never replace only `ctrl-ha.db`, which makes the members
-          silently diverge.
+      - case: to return to the older version
+        repair: Roll back the data too.
+        command: zlog rules show recipe-roll-back
+        with: {node: '{node.name}'}
+        warning: a restore loses all changes since the upgrade, and revoked access will return.
+        risky: true
+        for: any
       - repair: Once the controller is running, delete the copies created by the failed startups.
         warning: do not delete any earlier copies. You need them to roll back.
         risky: true

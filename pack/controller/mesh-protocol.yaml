@@ -35,16 +35,26 @@ signatures:
     title: Controller has no handler for an incoming connection type
     category: mesh
     severity: warning
+    states-cause: true
+    program: controller
+    operation: connect to a controller
     when:
       - {msg: "t have type header, and no default acceptor defined"}
       - {msg: "t have a recognized type header, and no default acceptor defined"}
     meaning: >-
-      A client completed TLS on the control port, but this controller does not handle its connection type. A standalone
-      controller does not accept connections from other controllers.
+      A client completed TLS on the control port, but this controller does not handle its connection type. A 1.x
+      controller logs this for 2.x routers, and a standalone one for other controllers.
     causes:
+      - cause: A router runs 2.x, because it was upgraded first or the controller was rolled back without it.
+        check: the router is offline, and logs `use with controller versions 2.0+`.
       - A peer controller dialed this one, which has no `cluster` section (`raft` before 1.4).
     steps:
-      - case: this controller should stay standalone
+      - check: Look for offline routers, and run `ziti version` on their hosts.
+        command: ziti fabric list routers 'limit none'
+        expect: ONLINE is false for each 2.x router if the controllers run 1.x.
+      - case: an offline router runs 2.x, and the controllers 1.x
+        repair: Return that router to its 1.x version, and restart it.
+      - case: this controller was added to a cluster, but should stay standalone
         repair: Correct the address that was given to `ziti agent cluster add`.
       - case: it should be a member
         repair: Replace `db:` with a `cluster` section, and start the controller empty.
@@ -54,7 +64,7 @@ signatures:
       - case: it should be a member
         repair: Add the controller.
         command: zlog rules show recipe-add-member
-      - recipe: recipe-confirm-members
+      - confirm: Confirm that the router or member connects, and that this message stops.
     samples:
       match:
         - '{"file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:80","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"warning","msg":"incoming request didn''t have type header, and no default acceptor defined. closing connection","time":"2026-11-22T19:36:28.437Z"}'

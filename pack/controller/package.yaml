@@ -139,6 +139,7 @@ signatures:
   - id: package-service-user-missing
     title: 'Service failed to start: user does not exist (217/USER)'
     category: controllers
+    layer: host
     severity: critical
     program: controller
     operation: start a controller

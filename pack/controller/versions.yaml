@@ -156,6 +156,11 @@ diagnoses:
       {node} was read-only while {entered.peer|a peer} ran a different version, so it could accept no writes, such as
       new terminators.
     remedy:
+      - check: Find out why the controller keeps disconnecting, before you change any other member.
+        command: '@log ziti-controller | zlog'
+        expect: no crashes. Otherwise, stop here and follow that answer, or the others may crash on its version too.
+        run-on: '{rejoined.peer}'
+        if: {known: rejoined.peer}
       - repair: Back up the database.
         command: '@controller snapshot-db'
         expect: the backup's path.
@@ -164,6 +169,7 @@ diagnoses:
           Upgrade {behind|each controller that is behind} to {newest-version|the newest version in the cluster}:
           install that package, image or binary, and restart.
         upgrades: older-controller
+        upgrades-to: '{newest-version|latest}'
         warning: do not downgrade; an older version may not read the newer data.
         cluster-warning: Restart one controller at a time.
         impact: stop
@@ -201,6 +207,15 @@ diagnoses:
           - {absent: entering-readonly, after: left}
           - {absent: [shutdown-begin, start-controller], within: {of: left, from: -5s, to: 5s}} # it also ends when the peer stays disconnected
           - {absent: fact:versions-differ, where: {over: "no"}}
+      - name: the peer keeps disconnecting
+        confidence: certain
+        blame: [node]
+        summary: '{node} entered read-only mode each time that {rejoined.peer} reconnected.'
+        steps:
+          - {see: entering-readonly, at: node, as: entered}
+          - {see: entering-readonly, at: node, as: rejoined, times: 4, in: 10m, where: {peer: $entered.peer}}
+          - {see: peer-disconnected, at: node, after: entered, times: 3, in: 10m, where: {peer: $entered.peer}}
+          - {maybe: readonly-write-refused}
       - confidence: certain
         blame: [node]
         steps:
@@ -210,10 +225,10 @@ diagnoses:
   - id: rolling-upgrade
     title: Controllers were upgraded or downgraded
     layer: raft
-    resolved-headline: 'The cluster was read-only for {duration} during a rolling upgrade, while controller versions differed'
+    resolved-headline: 'The cluster was read-only for {duration} while its controllers were {change.direction} one at a time'
     kind: transient
     severity: info
-    summary: '{node} was upgraded from {old.version} to {new.version}.'
+    summary: '{node} was {change.direction} from {change.from|an older version} to {change.to}.'
     cause: The cluster is read-only for as long as the versions of its controllers differ.
     remedy:
       - investigate: Confirm that every controller runs the same version.
@@ -227,53 +242,22 @@ diagnoses:
     suppresses: [version-mismatch-read-only]
     evidence: [readonly-write-refused, entering-readonly, exiting-readonly]
     when:
-      # The third step makes "new" the first start with its version, and not a later restart.
       - name: read-only until the last upgrade
         confidence: certain
         blame: [node]
-        starts-at: new
+        starts-at: change
         steps:
-          - {see: start-controller, at: node, as: old}
-          - {see: start-controller, at: node, as: new, after: old, where: {version: ">$old.version"}}
-          - {absent: start-controller, at: node, after: old, within: {of: new, from: -8760h, to: -1ms}, where: {version: "!$old.version"}}
-          - {see: exiting-readonly, at: node, after: new}
+          - {see: fact:version-changed, at: node, as: change, where: {kind: controller}}
+          - {see: exiting-readonly, at: node, after: change}
           - {absent: fact:versions-differ, where: {over: "no"}}
       - name: last or disconnected controller
         confidence: certain
-        resolved-headline: '{node} was upgraded from {old.version} to {new.version}'
+        resolved-headline: '{node} was {change.direction} from {change.from|an older version} to {change.to}'
         blame: [node]
-        starts-at: new
+        starts-at: change
         steps:
-          - {see: start-controller, at: node, as: old}
-          - {see: start-controller, at: node, as: new, after: old, where: {version: ">$old.version"}}
-          - {absent: start-controller, at: node, after: old, within: {of: new, from: -8760h, to: -1ms}, where: {version: "!$old.version"}}
-          - {absent: entering-readonly, at: node, after: new}
-          - {absent: fact:versions-differ, where: {over: "no"}}
-      - name: read-only until the last downgrade
-        confidence: certain
-        summary: '{node} was downgraded from {old.version} to {new.version}.'
-        headline: '{node} was downgraded from {old.version} to {new.version}'
-        resolved-headline: '{node} was downgraded from {old.version} to {new.version}'
-        blame: [node]
-        starts-at: new
-        steps:
-          - {see: start-controller, at: node, as: old}
-          - {see: start-controller, at: node, as: new, after: old, where: {version: "<$old.version"}}
-          - {absent: start-controller, at: node, after: old, within: {of: new, from: -8760h, to: -1ms}, where: {version: "!$old.version"}}
-          - {see: exiting-readonly, at: node, after: new}
-          - {absent: fact:versions-differ, where: {over: "no"}}
-      - name: downgrade of the last or a disconnected controller
-        confidence: certain
-        summary: '{node} was downgraded from {old.version} to {new.version}.'
-        headline: '{node} was downgraded from {old.version} to {new.version}'
-        resolved-headline: '{node} was downgraded from {old.version} to {new.version}'
-        blame: [node]
-        starts-at: new
-        steps:
-          - {see: start-controller, at: node, as: old}
-          - {see: start-controller, at: node, as: new, after: old, where: {version: "<$old.version"}}
-          - {absent: start-controller, at: node, after: old, within: {of: new, from: -8760h, to: -1ms}, where: {version: "!$old.version"}}
-          - {absent: entering-readonly, at: node, after: new}
+          - {see: fact:version-changed, at: node, as: change, where: {kind: controller}}
+          - {absent: entering-readonly, at: node, after: change}
           - {absent: fact:versions-differ, where: {over: "no"}}
 
   - id: incompatible-versions
@@ -291,17 +275,16 @@ diagnoses:
         command: '@cluster list'
         expect: the VERSION of each. For one that is not connected, run `ziti version` on its host.
         run-on: the leader
-      - repair: Install the version that the newer controllers run.
+      - recipe: recipe-copy-model
+        with: {node: the leader}
+      - repair: >-
+          Upgrade each of those controllers to {newest-version|the version that the newer ones run}, and restart it.
         upgrades: older-controller
-        run-on: each of those controllers
+        upgrades-to: '{newest-version|latest}'
         warning: do not downgrade the newer controllers; an older version may not read their data.
-      - repair: Restart the service. The controller catches up automatically.
-        command: '@restart ziti-controller'
-        run-on: each of those controllers in turn
-        warning: its routers and clients must fail over until it is back.
+        cluster-warning: Restart one controller at a time.
         impact: stop
         member: '{.another}'
-        for: any
       - repair: If one has not caught up after a few minutes, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node --ziti-version {.version|the version that now runs}
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.

@@ -128,6 +128,7 @@ signatures:
       Controllers older than 0.33 cannot handle metrics from routers running exactly 0.33.0. The fix is in the router.
     steps:
       - repair: Upgrade the routers to 0.33.1 or later.
+        upgrades: router
       - repair: Start the controller if it is still down.
         command: '@start ziti-controller'
         run-on: the affected host

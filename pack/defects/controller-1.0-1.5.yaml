@@ -26,7 +26,7 @@ signatures:
     bug: {issue: openziti/ziti#2455, fixed: [1.1.14], since: '1.1.12', conclusive: false}
     meaning: The controller decodes `x5c` certificates incorrectly, so no client can authenticate with this signer.
     steps:
-      - prevent: Upgrade the controller to 1.1.14 or later.
+      - prevent: Upgrade the controller to 1.1.14 or a later patch release.
         upgrades: controller
 
   - id: defect-ziti-2397
@@ -79,7 +79,7 @@ signatures:
     bug: {issue: openziti/ziti#2682, fixed: [1.3.1], since: '1.3.0', conclusive: false}
     meaning: The Raft bootstrap fails when `db:` points to an existing database.
     steps:
-      - repair: Upgrade the controller to 1.3.1 or later, and start it.
+      - repair: Upgrade the controller to 1.3.1 or a later patch release, and start it.
         upgrades: controller
       - repair: >-
           If the cluster then starts without the data, import the database as `zlog rules show raft-bootstrap-panic`
@@ -96,7 +96,7 @@ signatures:
     meaning: >-
       The member list is not saved at first startup. In fixed versions, this message indicates a database problem.
     steps:
-      - prevent: Upgrade the controller to 1.3.1 or later.
+      - prevent: Upgrade the controller to 1.3.1 or a later patch release.
         upgrades: controller
 
   - id: defect-ziti-2659
@@ -184,7 +184,7 @@ signatures:
     bug: {issue: openziti/ziti#2173, fixed: [1.1.5]}
     meaning: The joining controller's hello message contains no server certificate.
     steps:
-      - prevent: Upgrade every controller to 1.1.5 or later.
+      - prevent: Upgrade every controller to 1.1.5 or a later patch release.
         upgrades: controller
 
   - id: defect-ziti-2055

@@ -14,7 +14,7 @@ signatures:
       Tokens are signed with the web listener's key, which the controller does not use for verification. An occasional
       `invalid kid` is expected for tokens issued before a certificate renewal.
     steps:
-      - prevent: Upgrade the controller to 1.6.8 or later.
+      - prevent: Upgrade the controller to 1.6.8 or a later patch release.
         upgrades: controller
 
   - id: defect-ziti-3226
@@ -195,5 +195,5 @@ signatures:
     bug: {issue: openziti/storage#106, fixed: [1.6.3], conclusive: false}
     meaning: "`GetList` dereferences a nil pointer when the list's bucket does not exist."
     steps:
-      - prevent: Upgrade the controller to 1.6.3 or later.
+      - prevent: Upgrade the controller to 1.6.3 or a later patch release.
         upgrades: controller

@@ -182,7 +182,8 @@ signatures:
     bug: {issue: openziti/ziti#3777, fixed: [2.0.0], since: '2.0.0-pre8'}
     meaning: In 2.0 pre-releases, the controller calculates the cost of a circuit that is still being created.
     steps:
-      - prevent: Upgrade the controller to 2.0.0 or later.
+      - prevent: Upgrade the controller to the latest 2.0 patch release, which has the fix from 2.0.0.
+        upgrades: controller
 
   - id: defect-ziti-4442
     title: Controller panics when a router's tunneler dials an unknown service
@@ -382,7 +383,8 @@ signatures:
     bug: {issue: openziti/ziti#3613, fixed: [2.0.0], since: '2.0.0-pre1'}
     meaning: In 2.0 pre-releases, bootstrapping a cluster from the database in `db:` triggers the panic.
     steps:
-      - repair: Upgrade the controller to 2.0.0 or later, and start it.
+      - repair: Upgrade the controller to the latest 2.0 patch release, which has the fix from 2.0.0, and start it.
+        upgrades: controller
       - repair: >-
           If the cluster then starts without the data, import the database as `zlog rules show raft-bootstrap-panic`
           describes.
@@ -414,7 +416,8 @@ signatures:
       In 1.8 and 2.0 pre-releases, memory use grows when routers reconnect often. The dump shows {count|hundreds of}
       goroutines in `processEvents`, and a healthy controller has one per connected router.
     steps:
-      - prevent: Upgrade the controller to 2.0.0 or later.
+      - prevent: Upgrade the controller to the latest 2.0 patch release, which has the fix from 2.0.0.
+        upgrades: controller
     samples:
       match:
         - |-

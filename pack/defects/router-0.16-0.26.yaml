@@ -15,6 +15,7 @@ signatures:
     meaning: The panic occurs on the tunneler's first service list request.
     steps:
       - repair: Upgrade the router to 0.26.10 or later. Until then, run 0.26.8 or remove the `tunnel` listener.
+        upgrades: router
         warning: without that listener, the router neither hosts nor intercepts services.
 
   - id: defect-edge-1164
@@ -65,6 +66,7 @@ signatures:
     meaning: The panic occurs when both connections use the same API session.
     steps:
       - repair: Upgrade the router to 0.25.13 or later.
+        upgrades: router
       - repair: Start the router if it is still down.
         command: '@start ziti-router'
         run-on: the affected host
@@ -98,6 +100,7 @@ signatures:
     meaning: The first data sent to a client of a listener with the `proxy` binding triggers the crash.
     steps:
       - repair: Upgrade the router to 0.25.8 or later.
+        upgrades: router
       - repair: Start the router if it is still down.
         command: '@start ziti-router'
         run-on: the affected host

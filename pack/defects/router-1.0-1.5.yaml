@@ -33,7 +33,7 @@ signatures:
       message is legitimate if a controller really was removed. Healthy logs have the same info message, so zlog does
       not report this bug from a log.
     steps:
-      - prevent: Upgrade the controller to 1.3.2 or later.
+      - prevent: Upgrade the controller to 1.3.2 or a later patch release.
         upgrades: controller
       - check: >-
           Check whether the router's endpoints file (by default, `endpoints` beside its config) lists any controller.
@@ -58,7 +58,8 @@ signatures:
       Four hours after startup, the router prunes its terminator ID cache. A router with no `edge` section in its config
       hits a nil pointer dereference in `GetTerminatorIdCache`.
     steps:
-      - prevent: Upgrade the router to 1.5.4 or later.
+      - prevent: Upgrade the router to 1.5.4 or a later patch release.
+        upgrades: router
 
   - id: defect-ziti-2934
     title: Router rejects valid API session certificates
@@ -72,7 +73,8 @@ signatures:
       Clients that authenticate through OIDC with a password or external JWT cannot connect; certificate-enrolled
       clients are unaffected. A certificate from a different API session causes the same error.
     steps:
-      - prevent: Upgrade the routers to 1.5.1 or later.
+      - prevent: Upgrade the routers to 1.5.1 or a later patch release.
+        upgrades: router
 
   - id: defect-ziti-2860
     title: Router health checks are disabled by a SAN mismatch
@@ -164,7 +166,8 @@ signatures:
     bug: {issue: openziti/ziti#2374, fixed: [1.1.10], since: '1.1.9'}
     meaning: The router requires both accepted audiences instead of either one.
     steps:
-      - prevent: Upgrade the routers to 1.1.10 or later.
+      - prevent: Upgrade the routers to 1.1.10 or a later patch release.
+        upgrades: router
 
   - id: defect-ziti-2064
     title: Router panics when a link closes during setup

@@ -323,7 +323,8 @@ signatures:
     bug: {issue: openziti/sdk-golang#754, fixed: [1.6.6], since: '1.1.13'}
     meaning: The first payload through a router or tunneler triggers `unaligned 64-bit atomic operation`.
     steps:
-      - repair: Upgrade the router to 1.6.6 or later, or run the arm64 build on a 64-bit OS.
+      - repair: Upgrade the router to 1.6.6 or a later patch release, or run the arm64 build on a 64-bit OS.
+        upgrades: router
       - repair: Start the router if it is still down.
         command: '@start ziti-router'
         run-on: the affected host

@@ -183,7 +183,8 @@ signatures:
     bug: {issue: openziti/ziti#3857, fixed: [2.0.0], since: '2.0.0-pre12', conclusive: false}
     meaning: This affects 2.0 pre-release clusters in which each controller has its own signing certificate.
     steps:
-      - prevent: Upgrade the router to 2.0.0 or later.
+      - prevent: Upgrade the router to the latest 2.0 patch release, which has the fix from 2.0.0.
+        upgrades: router
 
   - id: defect-ziti-3493
     title: Controller routes circuits over stale links
@@ -214,7 +215,8 @@ signatures:
       In 2.0 pre-releases, the router stops hosting or intercepting new services. A goroutine dump shows it sleeping
       indefinitely.
     steps:
-      - prevent: Upgrade the router to 2.0.0 or later.
+      - prevent: Upgrade the router to the latest 2.0 patch release, which has the fix from 2.0.0.
+        upgrades: router
 
   - id: defect-ziti-4248
     title: Router exits at startup despite having reached a controller

@@ -81,7 +81,7 @@ signatures:
     severity: critical
     when:
       - {msg: {prefix: 'panic: '}, frames: 'controller/config.LoadConfig'}
-    effect: panicked
+    effect: start-failed
     capture:
       error: [{field: msg, regex: '^panic: (.*)'}]
     meaning: >-

@@ -90,6 +90,8 @@ signatures:
       - {msg: {prefix: '{quote:tunneler-starting}'}}
       - {msg: {prefix: '{quote:story-tunnel-started}'}}
     effect: router-starting
+    capture:
+      version: {field: msg, regex: 'SDK version (\S+)'}
     meaning: Tunnelers and other C SDK applications log this at startup. The Go tunneler logs it once per identity.
     samples:
       match:
@@ -338,6 +340,7 @@ diagnoses:
         for: [not zrok, stopped]
       - prevent: If the panic recurs, upgrade to the latest version, and repeat what failed.
         upgrades: affected-node
+        upgrades-to: latest
         warning: do not delete or replace data to make it start. Data is rarely the cause.
       - prevent: >-
           If the latest version panics too, search {end.tracker|the program's issue tracker} for the panic message and

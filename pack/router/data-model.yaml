@@ -379,6 +379,7 @@ signatures:
           one, or the policies will admit devices that they should block.
         for: invalid-semantic
       - prevent: Upgrade the routers. If they already run the latest version, report the bug with the stack trace.
+        upgrades: router
         run-on: the router's host
         warning: >-
           upgrading restarts the router and drops its connections. Do not remove the check from the policy to silence
@@ -425,6 +426,7 @@ signatures:
         expect: a connection to each controller. Without one, the router may lack that controller's signing key.
         for: not unknown-posture-response
       - repair: Take no action unless a posture check fails. If one does and the client is newer, upgrade the router.
+        upgrades: router
         warning: upgrading restarts the router and drops its connections.
         for: unknown-posture-response
       - confirm: Confirm that the user can connect to a service that requires the posture check.

@@ -112,6 +112,7 @@ signatures:
         run-on: the router's host
         warning: restarting drops all connections through this router.
       - prevent: Upgrade the router; 1.6.15 and earlier can permanently lose a controller that restarts.
+        upgrades: router
         run-on: the router's host
         warning: >-
           upgrading restarts the router and drops its connections. Do not upgrade it to 2.x until all controllers run

@@ -236,6 +236,7 @@ signatures:
         versions: '>=2.1'
         for: not removal
       - prevent: If the config is needed, upgrade the router to a version that supports its type.
+        upgrades: router
         run-on: the router's host
         warning: upgrading restarts the router and drops its connections.
         for: not removal

@@ -353,6 +353,7 @@ signatures:
         run-on: the hosting tunneler's host
         for: not channel-without-session
       - prevent: If the error recurs on a router older than 1.6.2, upgrade the router.
+        upgrades: router
         warning: upgrading restarts the router, which drops its connections.
         for: channel-without-session
     see-also: The hosting application's bind fails with the same error.

@@ -10,10 +10,6 @@ clues:
     sdk: https://github.com/openziti/sdk-golang/issues
     desktop-win: https://github.com/openziti/desktop-edge-win/issues
     zrok: https://github.com/openziti/zrok/issues
-  upgrades: # per range of a controller's present version, the warning for a step with `upgrades`
-    '<1.4': >- # controller/config/config.go, 1.1.15 and 1.6.8
-      before a cluster member goes from 1.3 or earlier to 1.4 or later, back it up and rename the `raft` section of its
-      configuration to `cluster`. Otherwise it panics or, if `db` is set, runs standalone with old data.
   stages: # a match proves that this stage and all earlier stages succeeded
     dns: '(?i)dial (?:tcp|udp)[46]? (?:[\d.]+|\[[\da-f:.]+\]):\d+: |connect: connection refused|actively refused|(?:read|write) tcp '
     connect: '(?i)x509: |\btls: [a-z]|TLS handshake|certificate verif(?:y|ication) failed|alert (?:bad |unknown |certificate )|malformed HTTP response|HTTP response to HTTPS client|connection reset by peer|hello rejected'

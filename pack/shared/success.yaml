@@ -16,7 +16,7 @@ signatures:
     texts:
       - {text: accepted new router connection, level: info, quote: router-accepted} # controller/handler_ctrl/accept.go
       - {text: successfully connected to router ctrl channel, level: info} # controller/handler_ctrl/dial_events.go, from 2.0.0
-    capture: {routerId: routerId, connection-type: {text: router}, state: {text: up}, remote: routerId}
+    capture: {routerId: routerId, router-version: version, connection-type: {text: router}, state: {text: up}, remote: routerId}
     meaning: The control channel to this router is up.
 
   - id: router-reached-controller

@@ -55,7 +55,9 @@ type Step struct {
 	Actions  Action  `json:"-"` // what its command does
 	Shell    Shell   `json:"-"` // the shell that runs its command
 	RefersTo string  `json:"-"` // the ID of the rule or recipe that its command only prints
-	Upgrades Upgrade `json:"-"` // the controllers that it upgrades, if any
+	Upgrades Upgrade `json:"-"` // the nodes that it upgrades, if any
+
+	UpgradesTo string `json:"-"` // the version that it installs, "latest", or "" if it does not say
 
 	// The values for the recipe that it refers to, and for the one that it belongs to, until the plan is complete.
 	Arguments, RecipeArguments []RecipeArgument `json:"-"`
@@ -148,13 +150,14 @@ const (
 	ImpactReset  StepImpact = "empty"  // resets the member's data directory
 )
 
-// An Upgrade says which controllers a step upgrades.
+// An Upgrade says which nodes a step upgrades.
 type Upgrade string
 
 // The upgrades.
 const (
-	UpgradesController      Upgrade = "controller"       // any or all of them
+	UpgradesController      Upgrade = "controller"       // any or all controllers
 	UpgradesOlderController Upgrade = "older-controller" // those that are behind the others, and may have no log
+	UpgradesRouter          Upgrade = "router"           // any or all routers
 	UpgradesAffectedNode    Upgrade = "affected-node"    // those among the finding's nodes, which may be any program
 )
 

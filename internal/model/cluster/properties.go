@@ -48,7 +48,7 @@ var properties = fill.Table[repairTarget]{
 			Value: repairTarget.otherVoters},
 		{Name: "alike-voters",
 			Says:  "The other voters, if they have a leader and none is known to run another version",
-			Value: func(t repairTarget) string { return textutil.And(t.raft.alikeVoters(t.node)) }},
+			Value: repairTarget.alikeVoters},
 		{Name: "foreign",
 			Says: "The controllers that it has met and that still have data of their own, if there are at least " +
 				"two",
@@ -57,6 +57,28 @@ var properties = fill.Table[repairTarget]{
 			Value: repairTarget.clusteredPeer},
 		{Name: "writes", Says: "How many Raft entries it applied",
 			Value: func(t repairTarget) string { return t.raft.WritesBefore(t.given, time.Time{}) }},
+		{Name: "standalone", Says: "Its name, if it last ran without Raft",
+			Value: func(t repairTarget) string { return valueIf(t.isStandalone(), t.node.Name) }},
+		{Name: "clustered", Says: "Its name, if it last ran Raft",
+			Value: func(t repairTarget) string { return valueIf(t.isClustered(), t.node.Name) }},
+		{Name: "newer-version", Says: "The version that a rollback leaves",
+			Value: repairTarget.newerVersion},
+		{Name: "older-version", Says: "The version that a rollback returns to",
+			Value: repairTarget.olderVersion},
+		{Name: "downgraded", Says: "Its name, if the older version is installed",
+			Value: repairTarget.downgraded},
+		{Name: "older-voters", Says: "The same as `alike-voters`, for the older version",
+			Value: repairTarget.olderVoters},
+		{Name: "unmigrated", Says: "Its name, if its upgrade migrated nothing",
+			Value: repairTarget.unmigrated},
+		{Name: "all-migrated", Says: "Its name, if every voter has migrated its database",
+			Value: repairTarget.allMigrated},
+		{Name: "migrated-at", Says: "When it migrated its database",
+			Value: repairTarget.migratedAt},
+		{Name: "snapshot", Says: "The path of the snapshot from before that migration",
+			Value: func(t repairTarget) string { return t.upgradeToUndo().Snapshot }},
+		{Name: "database", Says: "The path of the migrated database",
+			Value: repairTarget.migratedDatabase},
 	},
 }
 
@@ -112,18 +134,22 @@ func valueIf(applies bool, value string) string {
 	return ""
 }
 
-// alikeVoters returns the other running voters, if they have a leader and none is known to run another version than n.
-func (raft *Raft) alikeVoters(n *nodes.Node) []string {
+func (t repairTarget) alikeVoters() string {
+	return textutil.And(t.raft.votersOn(t.node.LastVersion(), t.node))
+}
+
+// votersOn returns the running voters besides n, if they have a leader and none is known to run another version.
+func (raft *Raft) votersOn(version string, n *nodes.Node) []string {
 	now := raft.Now()
 	others := generic.Filter(now.Voters(), func(st *Status) bool { return st.Name != n.Name && !st.State.IsAway() })
 
 	versions := map[string]bool{}
 	for _, st := range others {
 		if st.HasLog && st.member.node.LastVersion() != "" {
-			versions[st.member.node.LastVersion()] = true
+			versions[release(st.member.node.LastVersion())] = true
 		}
 	}
-	delete(versions, n.LastVersion())
+	delete(versions, release(version))
 
 	if len(versions) > 0 || !slices.ContainsFunc(others, now.IsHealthy) {
 		return nil

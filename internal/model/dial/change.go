@@ -13,14 +13,12 @@ import (
 	"zlog/internal/data/event/dialreason"
 	"zlog/internal/data/event/dialstep"
 	"zlog/internal/model/change"
+	"zlog/internal/model/nodes"
 )
 
 // A changeLine reports that something on the path of a dial started, stopped or was edited. Its line has no node and no
 // common time yet, and a local change no description.
-type changeLine struct {
-	change.Change
-	formerVersion string // the previous version, if a process started with a different version
-}
+type changeLine struct{ change.Change }
 
 const (
 	changeLookback   = 15 * time.Minute // how far to look back if no dial succeeded earlier
@@ -38,14 +36,6 @@ func (r *reader) addChange(l *processLog, m *event.Match) {
 		Line: m, Affects: strings.Fields(m.Capture(capture.Touches)), Service: m.Capture(capture.Service),
 		Router: m.Capture(capture.Router), IsLocal: m.Capture(capture.Local) != "",
 	}}
-
-	if is := m.Capture(capture.Version); is != "" {
-		if was := l.version; was != "" && was != is {
-			c.formerVersion = was
-			c.Description = "Version changed from " + was + " to " + is
-		}
-		l.version = is
-	}
 
 	if kind := m.Capture(capture.Kind); kind != "" {
 		subject := strings.TrimSpace(kind + " " + cmp.Or(m.Capture(capture.Name), c.Service))
@@ -95,7 +85,7 @@ func (n *Network) listChanges() change.List {
 		all[i].Line = n.cite(c.Line)
 		switch node := all[i].Line.Node; {
 		case c.IsLocal:
-			all[i].Description = c.describeLocal(node)
+			all[i].Description = describeLocal(n.logOf(c.Line).node, all[i].Line)
 		case c.IsNewHost:
 			all[i].Description = node + " began to host " + c.Service
 		}
@@ -178,11 +168,11 @@ func (d *Dial) refineReason() {
 	}
 }
 
-// describeLocal returns a sentence on what the node that logged c did, such as a restart.
-func (c *changeLine) describeLocal(node string) string {
-	text := node + " " + c.Line.Capture(capture.Local)
-	if c.formerVersion != "" {
-		text += " with " + c.Line.Capture(capture.Version) + " instead of " + c.formerVersion
+// describeLocal returns a sentence on what a node did, such as a restart, given its line on the common clock.
+func describeLocal(node *nodes.Node, line *event.Match) string {
+	text := node.Name + " " + line.Capture(capture.Local)
+	if c := node.VersionChangeAt(line.At); c != nil && c.Start.Position() == line.Position() {
+		text += " " + c.Phrase()
 	}
 	return text
 }

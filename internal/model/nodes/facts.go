@@ -11,10 +11,10 @@ import (
 	"zlog/internal/data/event/fact"
 )
 
-// AddSkewFacts adds the facts about nodes that differ from the others: versions-differ and clock-skew. Gaps must
-// already be set.
+// AddSkewFacts adds the facts about versions and clocks. Gaps must already be set.
 func (s *Set) AddSkewFacts() {
 	s.addVersionFacts()
+	s.addVersionChangeFacts()
 	s.addClockSkewFacts()
 }
 

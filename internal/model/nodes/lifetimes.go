@@ -114,6 +114,7 @@ func (n *Node) findLifetimes() {
 		runningAt = n.First
 	}
 	n.Lifetimes = process.Split(n.Matches, n.HasController, runningAt)
+	n.findVersionChanges()
 
 	for _, l := range n.Lifetimes {
 		if l.Shutdown != nil {

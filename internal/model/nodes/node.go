@@ -42,6 +42,8 @@ type Node struct {
 	Last      time.Time
 	Lifetimes []*process.Lifetime
 
+	VersionChanges []*VersionChange // in order
+
 	// StatedIdentity is the name that the controller last gave a tunneler. ZitiName may be only that of its file.
 	StatedIdentity string
 

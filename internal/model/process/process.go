@@ -89,7 +89,8 @@ func Split(matches []*event.Match, hasController bool, runningAt time.Time) []*L
 
 	matches = withLastStarts(matches)
 	for i, m := range matches {
-		if m.Effect == effect.Crashed && isAlsoFailedStart(m, matches[i+1:]) {
+		isCrash := m.Effect == effect.Crashed || m.Effect == effect.Panicked
+		if isCrash && isAlsoFailedStart(m, matches[i+1:]) {
 			continue // the line belongs to a new process, and does not end the previous one
 		}
 

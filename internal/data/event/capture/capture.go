@@ -70,6 +70,7 @@ const (
 	Origin         = "origin"
 	Other          = "other"
 	Ours           = "ours"
+	Path           = "path"
 	Peer           = "peer"
 	Persists       = "persists"
 	Ports          = "ports"

@@ -84,7 +84,7 @@ var captures = map[Effect][]Capture{
 	RefusedCluster:     AnyValue("ours theirs"),
 	Replicating:        AnyValue("suffrage"),
 	RouterDeleted:      AnyValue("routerId"),
-	RouterStarting:     AnyValue("release"),
+	RouterStarting:     AnyValue("release version"),
 	SnapshotApplied:    AnyValue("index"),
 	Started:            AnyValue("id version"),
 	Unreachable: append(AnyValue("caller error-name suffrage"),

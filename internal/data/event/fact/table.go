@@ -138,6 +138,10 @@ var (
 	RolledBack = declare("rolled-back", "A node's Raft log ends before an index that it had applied",
 		values("last had"))
 
+	VersionChanged = declare("version-changed", "A node started with another version, or migrated its database",
+		values("from to kind path"), oneOf("direction", "upgraded downgraded"),
+		oneOf("migrated", "yes"), oneOf("left-raft", "yes"))
+
 	VersionsDiffer = declare("versions-differ", "Nodes ran different versions concurrently",
 		values("version other other-version"), oneOf("over", "yes no unknown"))
 

@@ -18,12 +18,16 @@ const maxChangesAround = 3
 // It leaves out those that d, which describes c, tells in its table of members or points out in its evidence.
 func changesAround(c *finding.Linked, d *diagnosis.Diagnosis) []diagnosis.Turn {
 	inc := c.Incident
-	if c.Origin != nil || inc == nil || inc.Schedule != nil || inc.From.IsZero() || d.Members != nil {
+	if c.Origin != nil || inc == nil || inc.Schedule != nil || inc.From.IsZero() {
 		return nil
 	}
 
 	all := editTurns(c.Scope, slices.Concat(inc.Changes, inc.LastEdits))
-	for _, name := range inc.Involved {
+	involved := inc.Involved
+	if len(involved) == 0 { // nothing was searched for clues
+		involved = c.Nodes
+	}
+	for _, name := range involved {
 		isBystander := d.Dial != nil && slices.Contains(inc.Dialers.Names(), name) && !slices.Contains(d.Place, name)
 		for _, start := range startsAround(c, name) {
 			if !isBystander || inc.From.Sub(start.Time.Time) <= event.Nearby {
@@ -38,6 +42,11 @@ func changesAround(c *finding.Linked, d *diagnosis.Diagnosis) []diagnosis.Turn {
 		triggers = append(triggers, t.Line)
 	}
 	all = slices.DeleteFunc(all, func(t diagnosis.Turn) bool {
+		isVersionChange := c.Scope.History.Node(t.Node).VersionChangeAt(t.Time.Time) != nil
+		isUnweighedStart := len(inc.Involved) == 0 && t.Kind == diagnosis.NodeRestarted
+		if (d.Members != nil || isUnweighedStart) && !isVersionChange {
+			return true
+		}
 		return slices.ContainsFunc(triggers,
 			func(m *event.Match) bool { return m != nil && t.Time.Sub(m.At).Abs() < time.Second })
 	})
@@ -62,6 +71,7 @@ func relevantChanges(c *finding.Linked) []finding.Change {
 }
 
 // startsAround returns the last start of a node at the onset of the incident of c, and its last start at the recovery.
+// At the onset, a start with another version takes precedence.
 func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 	inc := c.Incident
 	node := c.Scope.History.Node(name)
@@ -75,7 +85,11 @@ func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 			continue
 		}
 
+		change := node.VersionChangeAt(l.From)
 		turn := func(when string) diagnosis.Turn {
+			if change != nil {
+				when = change.Phrase() + ", " + when
+			}
 			at := diagnosis.Time{Time: l.From}
 			what := nodeSubject(c.Scope, name) + " started " + when + "."
 			return diagnosis.Turn{Time: at, Kind: diagnosis.NodeRestarted, What: what, Node: name}
@@ -87,9 +101,10 @@ func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 		switch {
 		case ahead > event.Related, ahead > event.Nearby && workedSince(c, l.From):
 		case ahead >= -event.Simultaneous && isAboutStart(c, name, l.From):
+		case ahead >= time.Second && change == nil && node.VersionChangeAt(before.Time.Time) != nil:
 		case ahead >= time.Second:
 			before = turn(textutil.Duration(ahead) + " before the first failure")
-		case ahead >= -event.Simultaneous:
+		case ahead >= -event.Simultaneous, ahead >= -event.Nearby && change != nil && !isAtEnd:
 			before = cmp.Or(before, turn("as the failures began"))
 		case isAtEnd && left > event.Simultaneous:
 			after = turn(textutil.Duration(left) + " before the failures ended")
@@ -103,11 +118,15 @@ func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 }
 
 // isAboutStart reports whether c is a failure of the process of a node at the time of its start. An error that only a
-// startup logs always follows a start, so that start is no news.
+// startup logs always follows a start, so that start is no news unless it has another version.
 func isAboutStart(c *finding.Linked, node string, start time.Time) bool {
 	if c.Incident.Lead().Layer != diagnosis.ProcessLayer || !slices.Contains(c.Nodes, node) {
 		return false
 	}
+	if c.Scope.History.Node(node).VersionChangeAt(start) != nil {
+		return false
+	}
+
 	isAtStart := func(at time.Time) bool { return at.Sub(start).Abs() <= event.Simultaneous }
 	return isAtStart(c.Incident.From.Time) || isAtStart(c.Incident.Lead().Lines[0].At)
 }
@@ -120,18 +139,6 @@ func isStart(s *finding.Scope, line *event.Match) bool {
 	}
 	l := node.LifetimeAt(line.At)
 	return l != nil && l.StartLine() != nil && line.At.Sub(l.From) <= event.Simultaneous
-}
-
-// isPlainStart reports whether line is the start of a process with the version that it had before.
-func isPlainStart(s *finding.Scope, line *event.Match) bool {
-	if !isStart(s, line) {
-		return false
-	}
-
-	node := s.History.Node(line.Node)
-	l := node.LifetimeAt(line.At)
-	former := node.VersionAt(l.From.Add(-1))
-	return former == "" || former == node.VersionAt(line.At)
 }
 
 // workedSince reports whether what fails in the incident of c still worked after a start. Raft needs no request to

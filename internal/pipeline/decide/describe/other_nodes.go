@@ -11,13 +11,15 @@ import (
 	"zlog/rules"
 )
 
+// onFailingNodes is the host of a step that covers every node with the fault, so that its plan needs no repeating.
+const onFailingNodes = "{failing-nodes}"
+
 // otherNodes returns the nodes that still have the same fault of their own as the one that a diagnosis rule repairs.
 func otherNodes(c *finding.Linked) []string {
 	if c.Kind != finding.Rule || c.Past() || c.Incident == nil || !c.Incident.Lead().Own {
 		return nil
 	}
-	repairsOne := func(s rules.RemediationStep) bool { return s.RunOn == "{node}" && s.Purpose == diagnosis.ToRepair }
-	if !slices.ContainsFunc(c.Rule.Remedy.Get(), repairsOne) {
+	if !repairsOn(c, "{node}") && !repairsOn(c, onFailingNodes) {
 		return nil
 	}
 
@@ -27,6 +29,19 @@ func otherNodes(c *finding.Linked) []string {
 		return name == first.Name || first.ID != "" && c.Scope.Node(name).ID == first.ID
 	})
 	return textutil.SortedKeys(others)
+}
+
+// repairsOn reports whether the diagnosis rule of c has a repair with the given run-on.
+func repairsOn(c *finding.Linked, host string) bool {
+	return slices.ContainsFunc(c.Rule.Remedy.Get(),
+		func(s rules.RemediationStep) bool { return s.RunOn == host && s.Purpose == diagnosis.ToRepair })
+}
+
+// failingNodes returns the node that a diagnosis rule reports, and the others that still have the same fault.
+func failingNodes(c *finding.Linked) []string {
+	nodes := unrecoveredNodes(c)
+	nodes[c.Scope.Value("node", c.Best)] = true
+	return textutil.SortedKeys(nodes)
 }
 
 // isOnlyAboutNode reports whether a headline begins with its node, and has no value that may differ on another.

@@ -8,6 +8,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules/fill"
 )
@@ -18,6 +19,9 @@ var rulePlaceholders = fill.Table[*finding.Linked]{
 		{Name: "nodes", Says: "The affected nodes",
 			Value: func(c *finding.Linked) string { return textutil.And(c.Nodes) },
 			List:  func(c *finding.Linked) []string { return c.Nodes }},
+		{Name: "failing-nodes", Says: "Each `node` that has not recovered",
+			Value: func(c *finding.Linked) string { return textutil.And(failingNodes(c)) },
+			List:  failingNodes},
 		{Name: "count", Says: "The number of matches of all steps on all nodes",
 			Value: func(c *finding.Linked) string { return strconv.Itoa(c.Count) }},
 		{Name: "nodes-exited", Says: "\"ctrl1 exited\" or, in a slow crash loop, \"ctrl1 keeps exiting\"",
@@ -36,6 +40,8 @@ var rulePlaceholders = fill.Table[*finding.Linked]{
 			Value: unlessBound("behind", controllersBehind)},
 		{Name: "node.routerId", Says: "The ID of the only affected router",
 			Value: boundRouterID},
+		{Name: "bound-router", Says: "The name of the router whose ID is bound to `router`",
+			Value: unlessBound("bound-router", boundRouterName)},
 		{Name: "dial.services", Says: "All services whose dials fail for the same reason",
 			Value: dialedServices},
 		{Name: "dial.client", Says: "The client whose dials fail",
@@ -100,6 +106,13 @@ func nodesExited(c *finding.Linked) string {
 		return nodeSubject(c.Scope, inc.CrashingNode) + " keeps exiting"
 	}
 	return nodeSubject(c.Scope, textutil.And(c.Nodes)) + " exited"
+}
+
+func boundRouterName(c *finding.Linked) string {
+	if router := c.Scope.History.Inventory.Find(inventory.Router, c.Scope.Value("router", c.Best)); router != nil {
+		return router.Name
+	}
+	return ""
 }
 
 func journalStart(c *finding.Linked) string { return event.JournalTime(c.From.Add(-time.Minute)) }

@@ -15,7 +15,7 @@ import (
 // precedence orders failures by how likely each is to be the cause of the others, the most likely first. The first
 // difference in the keys below decides, and then the time.
 func precedence(a, b *finding.Failure) int {
-	key := func(f *finding.Failure) [7]int {
+	key := func(f *finding.Failure) [9]int {
 		c := f.Of
 		return [...]int{
 			layerRank(f),
@@ -24,6 +24,8 @@ func precedence(a, b *finding.Failure) int {
 			-c.Severity.Rank() * generic.Btoi(f.Layer.Depth() <= diagnosis.RaftLayer.Depth() || c.Unconfirmed),
 			generic.Btoi(!leadsAsRejection(f) && !givesReasonForRejection(f)),
 			-breadth(f),
+			generic.Btoi(!leadsAsRejection(f) || c.Severity != diagnosis.Critical), // if both ends log a rejection
+			generic.Btoi(c.Bugs.Confirmed == nil), // others only relay the error of a node whose version has a bug
 			generic.Btoi(!namesTargetAndError(f)),
 		}
 	}

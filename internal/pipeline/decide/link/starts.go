@@ -59,6 +59,7 @@ func (s search) differentStart() (clues []finding.Clue) {
 	}
 
 	next := s.repairingStart()
+	isNewVersion := s.node.VersionChangeAt(latest.From) != nil
 	for _, a := range s.startupOf(latest) {
 		c := finding.Clue{Kind: finding.DifferentStart, Line: a.Line, Type: a.Type}
 		good := a.Previous
@@ -71,7 +72,8 @@ func (s search) differentStart() (clues []finding.Clue) {
 
 		canCompare := previous != nil || (next != nil && s.isNew(a))
 		isExtra := good == nil && canCompare
-		if c.Former != nil || s.standsOut(a, isExtra) {
+		comesWithVersion := isNewVersion && a.Line.Level < event.LevelError && !s.namesFailingPort(a.Line)
+		if c.Former != nil || !comesWithVersion && s.standsOut(a, isExtra) {
 			clues = append(clues, c)
 		}
 	}
@@ -169,6 +171,10 @@ func settingsIn(e *event.Event) []string {
 func (s search) missingAtStart() []finding.Clue {
 	latest, previous := s.starts()
 	if latest == nil || previous == nil || s.g.Lead().Reason != nil || s.g.Lead().Own {
+		return nil
+	}
+
+	if s.node.VersionChangeAt(latest.From) != nil { // each version logs other lines
 		return nil
 	}
 

@@ -87,6 +87,12 @@ func (d *draft) postponeStart() {
 	}
 }
 
+// upgradeOfProgram has the programs whose upgrade can cross a breaking change.
+var upgradeOfProgram = map[string]diagnosis.Upgrade{
+	"controller": diagnosis.UpgradesController, "router": diagnosis.UpgradesRouter,
+	"tunnel": diagnosis.UpgradesAffectedNode, // a router embeds it
+}
+
 // withUpgrade adds the upgrade that fixes the bug of sig, unless a step names that version already.
 func (d *draft) withUpgrade(steps []diagnosis.Step, sig *rules.Signature, version string) []diagnosis.Step {
 	bug := sig.Bug
@@ -95,17 +101,29 @@ func (d *draft) withUpgrade(steps []diagnosis.Step, sig *rules.Signature, versio
 		return steps
 	}
 
+	upgrades := upgradeOfProgram[sig.Program]
+	if upgrades != "" {
+		d.bugSince = bug.Since
+	}
+
 	namesFix := func(st diagnosis.Step) bool {
 		willBeDropped := d.Past() && st.Purpose == diagnosis.ToRepair
 		return !willBeDropped && strings.Contains(st.Do, fix)
 	}
-	if slices.ContainsFunc(steps, namesFix) {
+	if i := slices.IndexFunc(steps, namesFix); i >= 0 {
+		if steps[i].Upgrades != "" && upgrades != "" {
+			steps[i].UpgradesTo = cmp.Or(steps[i].UpgradesTo, fix)
+		}
 		return steps
 	}
 
 	upgrade := diagnosis.Step{
 		Do:      "Upgrade to " + bug.WithProduct(fix) + " or a later patch release.",
-		Purpose: diagnosis.ToPrevent, Upgrades: d.set.UpgradeFor(sig),
+		Purpose: diagnosis.ToPrevent, Upgrades: upgrades, UpgradesTo: fix,
+	}
+	if upgrades != "" && isRelease(version) && rules.Series(version) != rules.Series(fix) {
+		upgrade.Do = "Upgrade to the latest patch release of " + bug.WithProduct(rules.Series(fix)) +
+			", which includes the fix from " + fix + "."
 	}
 	if version == "" && len(bug.Fixed) > 1 {
 		upgrade.Do = "Upgrade to at least " + bug.WithProduct(textutil.Or(bug.Fixed)) +

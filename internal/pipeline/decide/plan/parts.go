@@ -149,8 +149,11 @@ func (b *partsBuilder) includes(st diagnosis.Step) bool {
 	if b.set.Recipe(st.RefersTo) == nil || st.Level >= maxLevel {
 		return false
 	}
-	if _, followsUpgrade := st.Argument(rules.VersionFlag); followsUpgrade { // the logs show the version before it
-		return false
+	if version, isGiven := st.Argument(rules.VersionFlag); isGiven {
+		logged := diagnosis.CommonVersion(b.adapter.targetOf(st, b.Nodes).nodes)
+		if version == "" || version != logged { // an earlier step installs another version
+			return false
+		}
 	}
 	return !b.withholds(st)
 }

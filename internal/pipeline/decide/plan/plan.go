@@ -36,10 +36,11 @@ var edits = []edit{
 	{(*draft).notePrevention, complete},
 	{(*draft).selectForResolved, complete},
 	{(*draft).orderForOngoing, complete},
+	{(*draft).offerRollback, complete},
 	{(*draft).continueRepair, complete},
 	{(*draft).referToBranches, pasted},
 	{(*draft).fitMembers, complete},
-	{(*draft).warnOfUpgrades, pasted},
+	{(*draft).fitUpgrades, pasted},
 	{(*draft).leaveRetiredStopped, complete},
 	{(*draft).warnOfRetired, complete},
 	{(*draft).guardHazards, pasted},
@@ -71,7 +72,7 @@ var edits = []edit{
 
 // editsOfParts are the edits that write the commands of a procedure which a step refers to.
 var editsOfParts = []func(*draft){
-	(*draft).warnOfUpgrades, (*draft).guardHazards, (*draft).adaptToInstallations, (*draft).separateHostVariables,
+	(*draft).fitUpgrades, (*draft).guardHazards, (*draft).adaptToInstallations, (*draft).separateHostVariables,
 	(*draft).simplifyCommands, (*draft).settleChoices,
 }
 
@@ -97,7 +98,8 @@ type draft struct {
 	depth depth
 	all   []*draft // the findings that are planned together, including this one
 
-	guarded diagnosis.Action // for the parts of a step, the hazards that earlier steps have guarded
+	guarded  diagnosis.Action // for the parts of a step, the hazards that earlier steps have guarded
+	bugSince string           // the first version with the OpenZiti bug that the plan fixes, if that is known
 }
 
 // New returns the Planner for some ranked findings. It adds to the nodes of r how each is installed, which package

@@ -2,48 +2,172 @@ package plan
 
 import (
 	"slices"
+	"strings"
+	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/rules"
 )
 
-// warnOfUpgrades adds to each step that upgrades a controller what the controller's present version calls for.
-func (d *draft) warnOfUpgrades() {
+const (
+	upgradeRecipe  = "recipe-upgrade"        // the procedure for an upgrade that crosses a breaking change
+	rollbackRecipe = "recipe-offer-rollback" // ends the plan of a crash loop that began with an upgrade
+)
+
+// fitUpgrades gives each step that upgrades something the warnings of the breaking changes on its way. If the step
+// names its target, and the logs show that it crosses such a change, it gets the whole procedure too.
+func (d *draft) fitUpgrades() {
 	for i := range d.Remediation {
-		if st := &d.Remediation[i]; st.Upgrades != "" {
-			d.set.WarnOfUpgrade(st, d.versionsBefore(st.Upgrades)...)
+		st := &d.Remediation[i]
+		if st.Upgrades == diagnosis.UpgradesAffectedNode {
+			st.Upgrades = d.upgradeOfAffectedNodes()
+		}
+		if st.Upgrades == "" {
+			continue
+		}
+
+		d.set.WarnOfUpgrade(st, d.pathOf(st))
+		if st.UpgradesTo != "" && st.Command == "" && d.depth == complete {
+			d.referToUpgrade(st)
 		}
 	}
 }
 
-// versionsBefore returns the versions that the cluster members may run before an upgrade. The members without a log are
-// taken to run the same version as the others, unless the step is for one that does not.
-func (d *draft) versionsBefore(upgrade diagnosis.Upgrade) []rules.VersionRange {
-	isAffectedController := func(n diagnosis.Node) bool {
-		return n.Kind == diagnosis.Controller && slices.Contains(d.Nodes, n.Name)
+// upgradeOfAffectedNodes returns what an upgrade of the finding's nodes is one of, or "" for any other program.
+func (d *draft) upgradeOfAffectedNodes() diagnosis.Upgrade {
+	switch {
+	case d.hasNode(func(n diagnosis.Node) bool { return n.Kind == diagnosis.Controller }):
+		return diagnosis.UpgradesController
+	case d.hasNode(func(n diagnosis.Node) bool { return n.Kind == diagnosis.Router }):
+		return diagnosis.UpgradesRouter
 	}
-	if upgrade == diagnosis.UpgradesAffectedNode && !slices.ContainsFunc(d.nodes, isAffectedController) {
+	return ""
+}
+
+// pathOf returns the versions that a step upgrades from. Nodes that do not show theirs are taken to run that of the
+// others, unless the step is for one that does not. What a router may be upgraded to depends on the controllers.
+func (d *draft) pathOf(st *diagnosis.Step) rules.UpgradePath {
+	versions := d.controllerVersions()
+	catchesUp := st.Upgrades == diagnosis.UpgradesOlderController
+	if catchesUp && len(versions) < 2 && !d.adapter.runsV2 {
+		return rules.UpgradePath{Members: []rules.VersionRange{rules.AnyVersion}}
+	}
+
+	running := d.unloggedVersions()
+	if len(versions) > 0 {
+		running = d.set.PossibleVersions(versions[0], nil)
+	}
+
+	path := rules.PathFrom(running, st)
+	switch {
+	case catchesUp && len(versions) > 0:
+		path.To = versions[len(versions)-1]
+	case len(d.adapter.logsRaft) == 0:
+		path.Members = nil // most controllers of the old versions are standalone
+	}
+	return path
+}
+
+// controllerVersions returns the different versions that the controllers are known to run, oldest first.
+func (d *draft) controllerVersions() (versions []string) {
+	if d.Finding == nil {
 		return nil
 	}
 
-	var possible []rules.VersionRange
-	reported := map[string]bool{}
+	for _, version := range d.Finding.Scope.History.ControllerVersions() {
+		if isRelease(version) {
+			versions = append(versions, version)
+		}
+	}
+	slices.SortFunc(versions, rules.CompareVersions)
+	return slices.Compact(versions)
+}
+
+// unloggedVersions returns the versions that a network may run if no controller logs one.
+func (d *draft) unloggedVersions() rules.VersionRange {
+	possible := d.set.PossibleVersions(d.givenVersion, nil)
 	for _, n := range d.nodes {
-		if n.Kind != diagnosis.Controller {
+		if (n.Kind == diagnosis.Controller || n.Kind == diagnosis.Router) && slices.Contains(d.Nodes, n.Name) {
+			possible = d.Finding.Scope.PossibleVersions(n.Name)
+			break
+		}
+	}
+
+	if affected, ok := rules.ParseVersionRange(">=" + d.bugSince); ok && possible.Covers(affected) {
+		return affected
+	}
+	return possible
+}
+
+// referToUpgrade makes a step the heading of the procedure, if a logged version precedes a change on its way.
+func (d *draft) referToUpgrade(st *diagnosis.Step) {
+	controllers := d.controllerVersions()
+	running := slices.Clone(controllers)
+	for _, n := range d.nodes {
+		if n.Kind == diagnosis.Router && slices.Contains(d.Nodes, n.Name) && st.Upgrades == diagnosis.UpgradesRouter {
+			running = append(running, n.Version)
+		}
+	}
+
+	crosses := func(version string) bool {
+		path := rules.PathFrom(d.set.PossibleVersions(version, nil), st)
+		return isRelease(version) && rules.Series(version) != rules.Series(st.UpgradesTo) &&
+			len(d.set.BreakingChanges(path)) > 0
+	}
+	behind := generic.Filter(running, crosses)
+	catchesUp := st.Upgrades == diagnosis.UpgradesOlderController
+	if len(behind) == 0 || catchesUp && len(controllers) < 2 {
+		return
+	}
+
+	st.PointTo(upgradeRecipe)
+	pass := func(name, value string) {
+		st.Arguments = append(st.Arguments, diagnosis.RecipeArgument{Name: name, Value: strings.TrimPrefix(value, "v")})
+	}
+	pass("older", slices.MinFunc(behind, rules.CompareVersions))
+	if isRelease(st.UpgradesTo) {
+		pass("newer", st.UpgradesTo)
+	}
+
+	switch {
+	case catchesUp:
+		pass("under-way", "yes")
+	case len(controllers) > 0 && !crosses(controllers[0]):
+		pass("routers-only", "yes")
+	}
+}
+
+// isRelease reports whether version is valid, and not that of a local build.
+func isRelease(version string) bool {
+	return rules.IsVersion(version) && rules.Series(version) != "0.0"
+}
+
+// maxFailedStart is how soon a process exits if it cannot start at all. It normally does so within a second.
+const maxFailedStart = 5 * time.Second
+
+// offerRollback ends the plan of a crash loop with a rollback, if the loop began with an upgrade. A process that says
+// why it cannot start needs only that repair.
+func (d *draft) offerRollback() {
+	isCrash := d.Layer == diagnosis.ProcessLayer || d.Layer == diagnosis.HostLayer || d.hasNode(d.hasCrashLine)
+	if d.Past() || !d.leads() || !isCrash || d.set.HasUserSteps(d.ID) {
+		return
+	}
+
+	c := d.Finding
+	statesCause := !c.Symptom && !c.IsBareLoop() && d.Defect == nil
+	for _, name := range d.Nodes {
+		n := c.Scope.History.Controller(name)
+		firstRun, crashes := n.CrashesSinceUpgrade()
+		if !crashes || statesCause && (firstRun <= maxFailedStart || d.Layer.IsConnection()) {
 			continue
 		}
 
-		if n.Version != "" {
-			reported[n.Version] = true
+		arguments := map[string]string{"node": name}
+		if !n.IsController() {
+			arguments["no-database"] = "yes"
 		}
-		if d.adapter.logsRaft[n.Name] { // most controllers of the old versions are standalone
-			possible = append(possible, d.Finding.Scope.PossibleVersions(n.Name))
-		}
+		d.Remediation = append(d.Remediation, d.recipeStepsWith(rollbackRecipe, d.withMemberProperties(arguments))...)
+		return
 	}
-
-	olderIsUnseen := upgrade == diagnosis.UpgradesOlderController && len(reported) < 2
-	if olderIsUnseen && !d.adapter.runsV2 {
-		return []rules.VersionRange{rules.AnyVersion}
-	}
-	return possible
 }

@@ -1,0 +1,215 @@
+package e2e
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"zlog/e2e/zlogtest"
+)
+
+// A versionLog is the log of a controller that is upgraded or downgraded. Each method appends to it.
+type versionLog string
+
+func (l versionLog) line(clock, level, msg string, fields ...string) versionLog {
+	return l + versionLog(zlogtest.GoLine(clock, level, msg, fields...))
+}
+
+func (l versionLog) starts(clock, version string) versionLog {
+	return l.line(clock, "info", "starting ziti-controller", "nodeId", "ctrl1", "version", version)
+}
+
+func (l versionLog) stops(clock string) versionLog {
+	return l.line(clock, "info", "shutting down ziti-controller")
+}
+
+func (l versionLog) runsRaft(clock string) versionLog {
+	return l.line(clock, "info", "initializing fsm", "dbPath", "/data/raft/ctrl-ha.db")
+}
+
+func (l versionLog) copies(clock string) versionLog {
+	path := "/data/ctrl.db-20261210-" + strings.ReplaceAll(clock, ":", "")
+	return l.line(clock, "info", "snapshotting database to file", "path", path)
+}
+
+func (l versionLog) opens(clock string) versionLog {
+	return l.line(clock, "info", "edge datastore is up to date at version 44")
+}
+
+func (l versionLog) migrates(clock string) versionLog {
+	return l.copies(clock).line(clock, "info", "Migrated edge datastore from 41 to 44").opens(clock)
+}
+
+func (l versionLog) panics(value string) versionLog {
+	return l + versionLog("panic: "+value+"\n\ngoroutine 1 [running]:\n"+
+		"github.com/openziti/ziti/controller/network.run()\n\tgithub.com/openziti/ziti/controller/network/run.go:5 +0x1\n")
+}
+
+func (l versionLog) refuses(clock, version string) versionLog {
+	return l.starts(clock, version).copies(clock).panics("Unsupported edge datastore version: 44")
+}
+
+// keepsCrashing ends the running process and three more, from the beginning of an hour.
+func (l versionLog) keepsCrashing(hour, version string) versionLog {
+	for minute := range 4 {
+		clock := fmt.Sprintf("%s:0%d", hour, minute)
+		if minute > 0 {
+			l = l.starts(clock+":00", version).opens(clock + ":00")
+		}
+		l = l.line(clock+":50", "info", "working").panics("runtime error: index out of range [3] with length 3")
+	}
+	return l
+}
+
+// repeats logs a line once a minute from 08:10 to 08:30.
+func (l versionLog) repeats(level, msg string, fields ...string) versionLog {
+	for minute := 10; minute < 30; minute++ {
+		l = l.line(fmt.Sprintf("08:%d:00", minute), level, msg, fields...)
+	}
+	return l
+}
+
+// changedAtEight returns a log that ends with the first start of another version.
+func changedAtEight(from, to string) versionLog {
+	return versionLog("").starts("06:00:00", from).opens("06:00:00").stops("07:59:58").starts("08:00:00", to)
+}
+
+// A versionCase has patterns that the default answer for a log must and must not match.
+type versionCase struct {
+	name      string
+	log       versionLog
+	want, not string
+}
+
+func checkVersionCases(t *testing.T, cases []versionCase, flags ...string) {
+	t.Helper()
+	for _, c := range cases {
+		t.Run(c.name, func(t *testing.T) {
+			_, out, _ := zlogtest.Run(t, string(c.log), append([]string{"diagnose"}, flags...)...)
+
+			answer := zlogtest.Unwrap(out)
+			if !zlogtest.Matches(c.want, answer) || c.not != "" && zlogtest.Matches(c.not, answer) {
+				t.Errorf("want /%s/ and not /%s/:\n%s", c.want, c.not, out)
+			}
+		})
+	}
+}
+
+func TestRollback_NamesSnapshotFromBeforeMigration(t *testing.T) {
+	t.Parallel()
+	const noSpace = "failed to create bolt db snapshot: write /data/ctrl.db-20261210-090100: no space left on device"
+	upgraded := changedAtEight("v1.6.8", "v2.0.3").migrates("08:00:00").copies("08:30:00").stops("08:59:58")
+	refused := upgraded.refuses("09:00:00", "v1.6.8")
+
+	checkVersionCases(t, []versionCase{
+		{name: "downgrade", log: refused, want: `reinstall 2\.0\.3.*return to 1\.6\.8.*-080000`, not: `-083000|-090000`},
+		{
+			name: "several older versions tried",
+			log:  upgraded.refuses("09:00:00", "v1.1.15").refuses("09:01:00", "v1.5.4"),
+			want: `reinstall 2\.0\.3.*return to 1\.6\.8.*-080000`,
+		},
+		{
+			name: "only an earlier migration is logged",
+			log: changedAtEight("v1.1.15", "v1.6.8").migrates("08:00:00").stops("08:29:58").
+				starts("08:30:00", "v2.0.3").opens("08:30:00").stops("08:59:58").refuses("09:00:00", "v1.6.8"),
+			want: `reinstall 2\.0\.3`, not: `-080000`,
+		},
+		{name: "no upgrade is logged", log: versionLog("").refuses("09:00:00", "v1.6.8"), want: `reinstall the newer`, not: `-090000`},
+		{
+			name: "the copies fill the disk",
+			log:  refused.starts("09:01:00", "v1.6.8").panics(noSpace),
+			want: `database-too-new.*free disk space.*-080000`, not: `keep the newest`,
+		},
+		{
+			name: "no space for the upgrade's snapshot",
+			log:  changedAtEight("v1.6.8", "v2.0.3").panics(noSpace),
+			want: `keep older copies`, not: `keep the newest|roll it back`,
+		},
+	})
+}
+
+func TestRollback_OnlyForCrashesThatBeganWithUpgrade(t *testing.T) {
+	t.Parallel()
+	upgraded := changedAtEight("v1.6.8", "v2.0.3").migrates("08:00:00")
+
+	checkVersionCases(t, []versionCase{
+		{
+			name: "migrated", log: upgraded.keepsCrashing("08", "v2.0.3"),
+			want: `started with v2\.0\.3 instead of v1\.6\.8.*roll it back.*-080000`, not: `by reinstalling`,
+		},
+		{
+			name: "patch release", log: changedAtEight("v2.0.2", "v2.0.3").opens("08:00:00").keepsCrashing("08", "v2.0.3"),
+			want: `by reinstalling 2\.0\.2`, not: `snapshot`,
+		},
+		{name: "hours later", log: upgraded.keepsCrashing("12", "v2.0.3"), want: `panicked`, not: `roll it back`},
+		{name: "one crash", log: upgraded.panics("boom"), want: `panicked`, not: `roll it back`},
+		{
+			name: "the older version crashed too",
+			log: versionLog("").starts("07:00:00", "v2.0.2").keepsCrashing("07", "v2.0.2").
+				starts("08:00:00", "v2.0.3").keepsCrashing("08", "v2.0.3"),
+			want: `panicked`, not: `roll it back`,
+		},
+	})
+}
+
+func TestUpgrade_CrossesOnlyLaterBreakingChanges(t *testing.T) {
+	t.Parallel()
+	controller := func(version string) versionLog { return versionLog("").starts("08:00:00", version).panics("boom") }
+	router := func(version string) versionLog {
+		return versionLog("").line("08:00:00", "info", "starting ziti router", "routerId", "ra", "version", version,
+			"file", "github.com/openziti/ziti/router/router.go:5") +
+			"panic: cannot handle unexported field at {*edge_ctrl_pb.DataState_Revocation}.ExpiresAt.state\n\n" +
+			"goroutine 1 [running]:\ngithub.com/openziti/ziti/common.(*RouterDataModel).Diff()\n" +
+			"\tgithub.com/openziti/ziti/common/router_data_model.go:5 +0x1\n" +
+			"github.com/openziti/ziti/router/state.(*ValidateDataStateRequestHandler).HandleReceive()\n" +
+			"\tgithub.com/openziti/ziti/router/state/manager.go:5 +0x1\n"
+	}
+
+	checkVersionCases(t, []versionCase{
+		{name: "controller from 1.1", log: controller("v1.1.15"), want: `snapshot-db.*SANs.*to 1\.6 before`, not: `trustDomain`},
+		{name: "controller from 1.6", log: controller("v1.6.8"), want: `snapshot-db.*one controller.*the routers`, not: `SANs`},
+		{name: "controller from 2.0", log: controller("v2.0.3"), want: `upgrade to the latest`, not: `1\.x|snapshot-db`},
+		{name: "router from 1.6", log: router("v1.6.8"), want: `latest patch release of OpenZiti 2\.0.*controllers first`},
+		{name: "router patch", log: router("v2.0.0"), want: `2\.0\.1 or a later patch`, not: `controllers first|snapshot-db`},
+	}, "--verbose")
+}
+
+func TestUpgrade_IncompatibleStates(t *testing.T) {
+	t.Parallel()
+	member := func(from string) versionLog {
+		return versionLog("").starts("06:00:00", from).runsRaft("06:00:00").stops("07:59:58").starts("08:00:00", "v1.6.8")
+	}
+	upgraded := changedAtEight("v1.6.8", "v2.0.3").migrates("08:00:00")
+	rejectsBinds := func(router string) versionLog {
+		return upgraded.line("08:00:05", "info", "accepted new router connection", "routerId", "ra", "version", router).
+			repeats("error", "responded with error", "error", "invalid api session", "routerId", "ra", "terminatorId", "t1")
+	}
+	reconnects := func(times int) (l versionLog) {
+		for minute := range times {
+			l = l.line(fmt.Sprintf("08:0%d:00", minute), "info", "peer disconnected", "peerId", "ctrl3").
+				line(fmt.Sprintf("08:0%d:05", minute), "info",
+					"peer ctrl3 has version v2.1.0, not matching local version v2.0.2, entering read-only mode")
+		}
+		return l
+	}
+
+	checkVersionCases(t, []versionCase{
+		{name: "raft section ignored", log: member("v1.1.15").migrates("08:00:00"), want: `^✘.*raft-section-ignored`},
+		{name: "raft section renamed", log: member("v1.1.15").runsRaft("08:00:00").migrates("08:00:00"), not: `standalone`},
+		{name: "left Raft after the rename", log: member("v1.5.4").migrates("08:00:00"), not: `raft-section-ignored`},
+		{
+			name: "raft section repaired",
+			log:  member("v1.1.15").migrates("08:00:00").stops("08:29:58").starts("08:30:00", "v1.6.8").runsRaft("08:30:00"),
+			want: `^●.*raft-section-ignored`,
+		},
+		{name: "router too old", log: rejectsBinds("v1.1.15"), want: `router-older-than-controller`},
+		{name: "router recent enough", log: rejectsBinds("v1.6.8"), not: `too old`},
+		{name: "newer member keeps dropping out", log: reconnects(6), want: `keeps disconnecting.*Upgrade`},
+		{name: "newer member stays", log: reconnects(1), want: `Upgrade`, not: `keeps disconnecting`},
+		{
+			name: "no trust domain",
+			log:  versionLog("").panics("could not generate default trust domain: no root CA detected"),
+			want: `trust-domain-missing.*trustDomain: `,
+		},
+	})
+}

@@ -1,0 +1,118 @@
+package cluster
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
+	"zlog/internal/model/nodes"
+	"zlog/internal/model/raftlog"
+	"zlog/rules"
+)
+
+// failedDowngrade returns the first downgrade since the node last opened its database, or nil. An operator may have
+// tried further versions since.
+func (t repairTarget) failedDowngrade() (first *nodes.VersionChange) {
+	for _, c := range slices.Backward(t.node.VersionChanges) {
+		if c.Opened || c.Migration != nil {
+			break
+		}
+		if !c.IsUpgrade() {
+			first = c
+		}
+	}
+	return first
+}
+
+// upgradeToUndo returns the upgrade that a rollback of the node reverses. After a downgrade, that is the last one that
+// migrated the database beyond the present version. Its fields are empty if the log lacks it.
+func (t repairTarget) upgradeToUndo() *nodes.VersionChange {
+	last := t.node.LastVersionChange()
+	if last != nil && last.IsUpgrade() && t.failedDowngrade() == nil {
+		return last
+	}
+
+	for _, c := range slices.Backward(t.node.VersionChanges) {
+		if c.Migration != nil && rules.CompareVersions(c.To, last.To) > 0 {
+			return c
+		}
+	}
+	return &nodes.VersionChange{}
+}
+
+// newerVersion returns the version that last worked with the node's database.
+func (t repairTarget) newerVersion() string {
+	if downgrade := t.failedDowngrade(); downgrade != nil {
+		return release(downgrade.From)
+	}
+	upgrade := t.upgradeToUndo()
+	return valueIf(upgrade.Migration != nil, release(upgrade.To))
+}
+
+// olderVersion returns the version that a rollback ends with. A downgrade may have gone further back than the version
+// that wrote the snapshot.
+func (t repairTarget) olderVersion() string {
+	upgrade := t.upgradeToUndo()
+	if upgrade == t.node.LastVersionChange() {
+		return release(upgrade.From)
+	}
+	return release(slices.MaxFunc([]string{t.node.LastVersion(), upgrade.From}, rules.CompareVersions))
+}
+
+func (t repairTarget) downgraded() string {
+	return valueIf(t.olderVersion() == release(t.node.LastVersion()), t.node.Name)
+}
+
+func (t repairTarget) olderVoters() string {
+	return textutil.And(t.raft.votersOn(t.olderVersion(), t.node))
+}
+
+func (t repairTarget) unmigrated() string {
+	upgrade := t.upgradeToUndo()
+	return valueIf(upgrade.Start != nil && upgrade.Migration == nil, t.node.Name)
+}
+
+// allMigrated does not apply once some voters work on the older version again.
+func (t repairTarget) allMigrated() string {
+	voters := t.raft.Now().Voters()
+	hasMigrated := func(st *Status) bool {
+		return st.HasLog && repairTarget{node: st.member.node}.upgradeToUndo().Migration != nil
+	}
+	return valueIf(len(voters) > 0 && generic.Every(voters, hasMigrated) && t.olderVoters() == "", t.node.Name)
+}
+
+func (t repairTarget) migratedAt() string {
+	if m := t.upgradeToUndo().Migration; m != nil && event.HasDate(m.At) {
+		return m.At.UTC().Format("2 Jan 15:04")
+	}
+	return ""
+}
+
+// snapshotPath matches the absolute path of a snapshot, and in it that of its database.
+//
+//	/var/lib/ziti-controller/bbolt.db-20261210-133559
+var snapshotPath = regexp.MustCompile(`^(/.+\.db)-\d{8}-\d{6}$`)
+
+func (t repairTarget) migratedDatabase() string {
+	if m := snapshotPath.FindStringSubmatch(t.upgradeToUndo().Snapshot); m != nil {
+		return m[1]
+	}
+	return ""
+}
+
+func (t repairTarget) isStandalone() bool {
+	return t.raft.GenerationAt(t.node.Name, nodes.Never).Origin == Standalone
+}
+
+func (t repairTarget) isClustered() bool {
+	opensRaftStorage := func(m *event.Match) bool { return raftlog.OpensStorage(m.Effect) }
+	return !t.isStandalone() && slices.ContainsFunc(t.node.Significant, opensRaftStorage)
+}
+
+// release returns a version as packages and images spell it, or "" for that of a local build.
+func release(version string) string {
+	return valueIf(rules.IsVersion(version) && version != "v0.0.0", strings.TrimPrefix(version, "v"))
+}

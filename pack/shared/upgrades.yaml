@@ -1,0 +1,200 @@
+# What an upgrade of OpenZiti breaks, and the procedures for an upgrade and a rollback; see docs/design/pack.md.
+version: 1
+
+clues:
+  # A row is also shown if the versions are unknown, so each text says which ones it is about.
+  breaking-changes:
+    - from: <1.1.7 # openziti/ziti#2321
+      program: controller
+      requirement: >-
+        Set `trustDomain` in the configuration of a standalone controller older than 1.1.7, unless its certificate has
+        a SPIFFE ID.
+    - from: <1.2.1 # controller/raft/mesh/mesh.go
+      program: member
+      requirement: >-
+        Plan to upgrade all members in one maintenance window. Those older than 1.2.1 cannot replicate with newer ones.
+    - from: <1.4 # controller/config/config.go, 1.1.15 and 1.6.8
+      program: member
+      warning: >-
+        before a cluster member goes from 1.3 or earlier to 1.4 or later, back it up and rename the `raft` section of its
+        configuration to `cluster`. Otherwise it panics or, if `db` is set, runs standalone with old data.
+      requirement: Rename the `raft` section to `cluster` on each member just before it first starts with 1.4 or later.
+      reversal: Rename the `cluster` section to `raft` on each member that returns to 1.3 or earlier.
+    - from: <1.4
+      program: controller
+      requirement: >-
+        Check that each controller's SANs include its advertised addresses, and that `ctrl.options`, if present, has
+        `advertiseAddress`. Otherwise, 1.4 and later may not start.
+    - from: <1.4
+      program: router
+      requirement: Check that each router's SANs include its advertised addresses. Otherwise, 1.4 and later do not start.
+    - from: <2.0 # openziti/ziti#4018, #4145 and #4149
+      program: controller
+      warning: >-
+        before going from 1.x to 2.x, back up the database, which 1.x then cannot read. Go from 1.6 to 2.0.3 or later,
+        controllers first.
+      requirement: >-
+        Bring any older controller or router to 1.6 before you install 2.x. Only that path is supported, and a
+        router older than 1.3 cannot host services through a 2.x controller.
+      reversal: Return each 2.x router to 1.x if no controller stays on 2.x, because it rejects 1.x controllers.
+    - from: <2.0 # router/handler_ctrl/bind.go
+      program: router
+      warning: >-
+        a 2.x router rejects 1.x controllers and goes offline. Back up and upgrade the controllers first, to 2.0.3 or
+        later.
+
+recipes:
+  # With `under-way`, some members already run the newer version, and the plan has made the backup.
+  - id: recipe-upgrade
+    title: Upgrade OpenZiti to a later release series
+    purpose: repair
+    summary: Back up, meet the new version's requirements, and upgrade the controllers and then the routers.
+    instead:
+      - For a patch release of the same series, install it and restart, one node at a time.
+    steps:
+      - recipe: recipe-copy-model
+        with: {node: a running controller}
+        if: {unknown: [routers-only, under-way], only-for: [package, docker, macos, windows]}
+      - do: Back up the database of a running controller.
+        command: zlog rules show recipe-copy-model
+        if: {unknown: [routers-only, under-way], except-for: [package, docker, macos, windows]}
+      - do: >-
+          Keep a copy of each configuration file, and read the release notes from {older|your version} to
+          {newer|the new one}.
+        followed-by: requirements
+      - do: >-
+          Install the latest patch release of the new series on one controller, and restart it. Avoid 2.0.0 to 2.0.2,
+          which can leave the package without its service user, and clients with unusable sessions.
+        warning: its clients cannot authenticate during the restart.
+        cluster-warning: A cluster is read-only until every member runs the same version.
+        impact: stop
+        member: '{.another}'
+        if: {unknown: [routers-only, under-way]}
+      - do: Install {newer|the newest version in the cluster} on one controller that is behind, and restart it.
+        warning: its routers and clients must fail over until it is back.
+        impact: stop
+        member: '{.another}'
+        unguarded: the step that refers to this procedure has the guard
+        if: {known: under-way}
+      - do: Check after a few minutes that it has stayed up.
+        command: '@status ziti-controller'
+        run-on: that controller
+        expect: running, with no restart since yours. Otherwise, stop here, and run zlog on its log.
+        if: {unknown: routers-only}
+      - do: Upgrade any other controllers in the same way, one at a time and the leader last.
+        if: {unknown: routers-only}
+        for: clustered
+      - do: Upgrade {routers|the routers, one at a time,} to the version of the controllers.
+        warning: a restart drops the connections through that router.
+        if: {unknown: under-way}
+
+  # The older version may already be installed. It then keeps exiting until its data is replaced.
+  - id: recipe-roll-back
+    title: Return a controller to the version before an upgrade
+    purpose: repair
+    summary: Reinstall the older version and, if the newer one migrated the database, give it data from before that.
+    steps:
+      - do: >-
+          Find the snapshot that the upgrade wrote: the `path` in the last `snapshotting database to file` before
+          `Migrated edge datastore from`. It is beside the database, and has the time of the upgrade in its name.
+        warning: the copies that failed starts wrote afterward hold migrated data, and allow no rollback.
+        if: {unknown: [node.snapshot, node.older-voters]}
+      - do: >-
+          Copy the snapshot {node.snapshot} to another disk. It is the backup to restore, because any later copy holds
+          migrated data.
+        run-on: '{node}'
+        if: {known: node.snapshot, unknown: node.older-voters}
+      - do: Undo any change that you made to the configuration for {newer|the newer version}.
+        followed-by: reversals
+      - do: Install {older|the older version}. It keeps exiting for as long as it has migrated data.
+        command: '@set-version ziti-controller {older|the older version}'
+        run-on: '{node|the affected host}'
+        if: {unknown: node.downgraded}
+      - case: the controller is standalone
+        do: Restore the snapshot.
+        command: zlog rules show recipe-restore-standalone
+        with: {node: '{node}', db: '{node.database}', intended: 'yes'}
+        warning: all changes since the upgrade will be lost, and revoked access will return.
+        if: {unknown: node.clustered, only-for: [package, macos, windows]}
+      - case: the controller is standalone
+        do: Restore the snapshot.
+        command: zlog rules show recipe-restore-standalone
+        with: {node: '{node}', db: '{node.database}', intended: 'yes', in-volume: 'yes'}
+        warning: all changes since the upgrade will be lost, and revoked access will return.
+        if: {unknown: node.clustered, except-for: [package, macos, windows]}
+      - case: the other members run {older|the older version} and have a leader
+        do: Reset {node|this member} and rejoin it.
+        command: zlog rules show recipe-rejoin-node --ziti-version {older|the older version}
+        with: {node: '{node}'}
+        warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
+        risky: true
+        for: any
+        if: {unknown: [node.standalone, node.all-migrated]}
+      - case: every member has migrated its database
+        do: Rebuild the cluster from the snapshot, on {node|one member} only.
+        command: zlog rules show recipe-restore-alone --ziti-version {older|the older version}
+        with: {node: '{node}', intended: 'yes'}
+        warning: >-
+          all changes since the upgrade will be lost, and revoked access will return. Never replace only `ctrl-ha.db`,
+          which makes the members silently diverge.
+        risky: true
+        for: any
+        if: {unknown: [node.standalone, node.older-voters]}
+      - case: every member has migrated its database
+        do: Reset each other member, with {older|the older version} installed, and add it to that cluster.
+        command: zlog rules show recipe-fresh-data --ziti-version {.version|the older version}
+        warning: never restore on a second member, which would create a separate cluster.
+        risky: true
+        for: any
+        if: {unknown: [node.standalone, node.older-voters]}
+
+  # The planner adds this to the plan of a crash loop that began with an upgrade. A member is not offered a rebuild of
+  # the cluster while the others work on the newer version.
+  - id: recipe-offer-rollback
+    title: Roll back an upgrade that keeps crashing
+    steps:
+      - repair: If {node} keeps crashing, roll it back by reinstalling the version from before its upgrade.
+        if: {known: no-database}
+      - repair: >-
+          If {node} keeps crashing, roll it back by reinstalling {node.older-version|its previous version}. The upgrade
+          did not migrate its database.
+        warning: a cluster is read-only while its members run different versions.
+        if: {known: node.unmigrated, unknown: no-database}
+      - repair: >-
+          If {node} keeps crashing, roll it back to {node.older-version|its previous version}, and replace its migrated
+          data from {node.older-voters}.
+        command: zlog rules show recipe-roll-back
+        with: {node: '{node}', older: '{node.older-version}', newer: '{node.newer-version}'}
+        warning: any change that exists only on this member will be lost.
+        if: {known: node.older-voters, unknown: node.unmigrated}
+      - repair: >-
+          If {node} keeps crashing, roll it back from {node.newer-version|the new version} to
+          {node.older-version|the previous one}, with the snapshot {node.snapshot|from before the migration}.
+        command: zlog rules show recipe-roll-back
+        with: {node: '{node}', older: '{node.older-version}', newer: '{node.newer-version}'}
+        warning: >-
+          all changes since {node.migrated-at|the upgrade} will be lost, and revoked access will return. Reinstalling
+          alone fails, because the database was migrated.
+        if: {unknown: [node.unmigrated, node.older-voters, node.alike-voters]}
+
+  - id: recipe-make-room-for-migration
+    title: Make room for the snapshot that precedes a migration
+    purpose: repair
+    steps:
+      - do: Stop the service so that it creates no more partial copies.
+        command: '@stop ziti-controller'
+        run-on: '{node|the affected host}'
+        warning: stop only the controller that fails to start. Stopping a working one can cause an outage.
+        impact: stop
+        member: '{.another}'
+        unguarded: the controller has failed to start
+      - do: >-
+          Free up space: move away old logs and the partial `<database>-YYYYMMDD-HHMMSS` copies created since this error
+          began, or enlarge the volume.
+        command: '@df -h'
+        expect: room for a full copy of the database.
+        run-on: '{node|the affected host}'
+        warning: keep older copies, which are valid backups, and the file without a timestamp, which is the database.
+      - do: Start the controller to retry the snapshot and the migration.
+        command: '@start ziti-controller'
+        run-on: '{node|the affected host}'
