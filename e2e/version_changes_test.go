@@ -2,6 +2,8 @@ package e2e
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -212,4 +214,70 @@ func TestUpgrade_IncompatibleStates(t *testing.T) {
 			want: `trust-domain-missing.*trustDomain: `,
 		},
 	})
+}
+
+// diagnoseVersionLogs returns the unwrapped answer for the logs of some nodes, which are all written as ctrl1.
+func diagnoseVersionLogs(t *testing.T, logs map[string]versionLog, flags ...string) string {
+	t.Helper()
+	dir := t.TempDir()
+	for name, log := range logs {
+		text := strings.ReplaceAll(string(log), `"ctrl1"`, `"`+name+`"`)
+		if err := os.WriteFile(filepath.Join(dir, name+".log"), []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	_, out, _ := zlogtest.Run(t, "", append(flags, dir)...)
+	return zlogtest.Unwrap(out)
+}
+
+func TestRollback_RestoresOnlyOneMember(t *testing.T) {
+	t.Parallel()
+	member := func(second string) versionLog {
+		up, down := "08:00:"+second, "09:00:"+second
+		return versionLog("").starts(up, "v2.0.3").runsRaft(up).migrates(up).stops("08:59:"+second).refuses(down, "v1.6.8")
+	}
+
+	answer := diagnoseVersionLogs(t, map[string]versionLog{"ctrl1": member("00"), "ctrl2": member("20")}, "--verbose")
+
+	zlogtest.CheckText(t, answer, `ctrl1 and ctrl2, reinstall 2\.0\.3.*snapshot, on ctrl\d only`,
+		`repeat these steps|If the controller is standalone`)
+}
+
+func TestUpgrade_MoreLogsKeepTheCause(t *testing.T) {
+	t.Parallel()
+	const malformed = "token is malformed: token contains an invalid number of segments"
+	var client versionLog
+	for minute := 10; minute < 30; minute++ {
+		client += versionLog(zlogtest.CLine(fmt.Sprintf("08:%d:00", minute), "ERROR",
+			"conn[0.48/BLl0pK0s/Connecting](wiki) failed to connect, reason="+malformed))
+	}
+
+	cases := []struct {
+		name string
+		logs map[string]versionLog
+		want string
+	}{
+		{
+			name: "a client relays the controller's bug",
+			logs: map[string]versionLog{
+				"ctrl1":  changedAtEight("v1.6.8", "v2.0.2").repeats("error", "responded with error", "error", malformed),
+				"laptop": client,
+			},
+			want: `^✘ Pre-upgrade sessions are rejected`,
+		},
+		{
+			name: "the controller was rolled back without its router",
+			logs: map[string]versionLog{
+				"ctrl1": changedAtEight("v2.0.3", "v1.6.8").repeats("warning",
+					"incoming request didn't have type header, and no default acceptor defined. closing connection"),
+				"er1": versionLog("").repeats("error",
+					"controller does not support JWT format legacy sessions, use with controller versions 2.0+"),
+			},
+			want: `^✘ Version mismatch between a 2\.x router`,
+		},
+	}
+	for _, c := range cases {
+		t.Run(c.name, func(t *testing.T) { zlogtest.CheckText(t, diagnoseVersionLogs(t, c.logs), c.want, "") })
+	}
 }

@@ -114,9 +114,7 @@ signatures:
       - prevent: Upgrade the router; 1.6.15 and earlier can permanently lose a controller that restarts.
         upgrades: router
         run-on: the router's host
-        warning: >-
-          upgrading restarts the router and drops its connections. Do not upgrade it to 2.x until all controllers run
-          2.x.
+        warning: upgrading restarts the router and drops its connections.
         versions: <1.6.16
     see-also: >-
       Existing circuits are unaffected. In 2.0 and earlier, losing a controller after startup instead causes `failed

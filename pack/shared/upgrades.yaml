@@ -63,8 +63,8 @@ recipes:
           {newer|the new one}.
         followed-by: requirements
       - do: >-
-          Install the latest patch release of the new series on one controller, and restart it. Avoid 2.0.0 to 2.0.2,
-          which can leave the package without its service user, and clients with unusable sessions.
+          Install the latest patch release of the new series on one controller that is behind, and restart it. Avoid
+          2.0.0 to 2.0.2, which can leave the package without its service user, and clients with unusable sessions.
         warning: its clients cannot authenticate during the restart.
         cluster-warning: A cluster is read-only until every member runs the same version.
         impact: stop
@@ -110,6 +110,12 @@ recipes:
         command: '@set-version ziti-controller {older|the older version}'
         run-on: '{node|the affected host}'
         if: {unknown: node.downgraded}
+      - case: the upgrade migrated nothing
+        do: Restart the controller with the data that it has.
+        warning: its clients cannot authenticate during the restart.
+        impact: stop
+        member: '{.another}'
+        if: {unknown: [node.downgraded, node.snapshot, node.migrated-at]}
       - case: the controller is standalone
         do: Restore the snapshot.
         command: zlog rules show recipe-restore-standalone

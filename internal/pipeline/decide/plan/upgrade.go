@@ -133,7 +133,7 @@ func (d *draft) referToUpgrade(st *diagnosis.Step) {
 	switch {
 	case catchesUp:
 		pass("under-way", "yes")
-	case len(controllers) > 0 && !crosses(controllers[0]):
+	case len(controllers) > 0 && !crosses(controllers[0]) && rules.CompareVersions(controllers[0], st.UpgradesTo) >= 0:
 		pass("routers-only", "yes")
 	}
 }
