@@ -130,20 +130,42 @@ func (c *actionCall) expand(form string) string {
 // insertArgs returns a text of the action with the arguments inserted. Other placeholders remain.
 func (c *actionCall) insertArgs(text string) string {
 	return fill.ReplacePlaceholders(text, func(p, name, _ string) string {
-		name, asTime := strings.CutSuffix(name, ".rfc3339")
+		name, form, _ := strings.Cut(name, ".")
 		if i := slices.Index(c.action.Args, "..."+name); i >= 0 {
 			return strings.ReplaceAll(strings.Join(c.args[i:], " "), "\\\n ", "\\\n  ") // indent a continued line
 		}
 
-		switch i := slices.Index(c.action.Args, name); {
-		case i < 0:
-			return p
-		case asTime && strings.Contains(c.args[i], " UTC"):
-			return toRFC3339.Replace(c.args[i])
-		default:
-			return c.args[i]
+		if i := slices.Index(c.action.Args, name); i >= 0 {
+			return cmp.Or(argumentAs(form, c.args[i]), p)
 		}
+		return p
 	})
+}
+
+var ipAddress = textutil.LazyRegexp(`^(?:\d+(?:\.\d+){3}|[\da-fA-F]*:[\da-fA-F:.]+)$`)
+
+// argumentAs returns an argument in the form that follows its name, as in {host.bracketed}, or "" for an unknown form.
+func argumentAs(form, arg string) string {
+	switch form {
+	case "":
+		return arg
+	case "rfc3339":
+		if strings.Contains(arg, " UTC") {
+			return toRFC3339.Replace(arg)
+		}
+		return arg
+	case "bracketed": // for a host that precedes a port
+		if ipAddress().MatchString(arg) && strings.Contains(arg, ":") {
+			return "'[" + arg + "]'"
+		}
+		return arg
+	case "san-type": // as in openssl's -verify_ip and -verify_hostname
+		if ipAddress().MatchString(arg) {
+			return "ip"
+		}
+		return "hostname"
+	}
+	return ""
 }
 
 // form returns the command of the action for an installation, or nil if it has none.

@@ -61,9 +61,9 @@ func (c *checker) checkReferences(dg *Diagnosis, st *Step, known *scope) {
 			switch {
 			case known.vars[ref], head == "self":
 			case known.nodes[head], head == "node":
-				if dotted && !slices.Contains([]string{"id", "address", "version", "cluster", "name"}, part) {
+				if dotted && !slices.Contains([]string{"id", "address", "version", "cluster", "kind", "name"}, part) {
 					c.fail(st.pos, dg.ID,
-						"where: unknown node property %q; use id, address, version, cluster or name", part)
+						"where: unknown node property %q; use id, address, version, cluster, kind or name", part)
 				}
 			case known.matches[head]:
 				if !dotted {

@@ -114,7 +114,9 @@ func (st *Step) String() string {
 
 // DescribeWhere describes a where condition, such as "is not 0" for "!0".
 func DescribeWhere(want string) string {
-	for _, w := range []struct{ op, word string }{{"!~", "does not contain "}, {"~", "contains "}, {"!", "is not "}} {
+	for _, w := range []struct{ op, word string }{
+		{"!~", "does not contain "}, {"~=", "lists "}, {"~", "contains "}, {"!", "is not "},
+	} {
 		if rest, ok := strings.CutPrefix(want, w.op); ok {
 			if rest == "" {
 				return "is set"

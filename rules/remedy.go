@@ -25,6 +25,8 @@ type Recipe struct {
 	Purpose diagnosis.Purpose `yaml:"purpose"`
 	// Clustered says that the recipe is only for controllers that run Raft. A call of @cluster implies it.
 	Clustered bool `yaml:"clustered"`
+	// Inline makes its steps those of the rule that includes it, unless the including step summarizes them.
+	Inline bool `yaml:"inline"`
 	// Once marks a setup recipe, which is inserted once per remedy, and listed first by "rules show".
 	Once  bool                    `yaml:"once"`
 	Steps Lazy[[]RemediationStep] `yaml:"steps"`
@@ -172,8 +174,12 @@ func (s *RemediationStep) insert(r *Recipe, steps []diagnosis.Step, open *Guard)
 			st.Member = ""
 		}
 
-		// The confirmation at the end of a recipe is that of the plan, so a summary shows it too.
-		if i != confirmation {
+		switch {
+		case i == confirmation: // it is that of the plan, so a summary shows it too
+		case r.Inline && s.Do == "" && s.Warning == "":
+			st.Purpose = cmp.Or(r.Purpose, st.Purpose)
+			st.Risky = st.Risky || s.Risky
+		default:
 			st.Recipe = &diagnosis.Recipe{ID: r.ID, Title: r.Title}
 			st.Setup = st.Setup || r.Once
 			st.Purpose = cmp.Or(s.Purpose, r.Purpose, st.Purpose)

@@ -22,7 +22,7 @@ var valueForms = []valueForm{
 	{ // {dial.host} is not among these, because it is the name of an identity
 		names: textutil.LazyRegexp(`^\.?host$|(?:-h|[a-z]H|(?:address|server|member)\.h)ost$`),
 		after: textutil.LazyRegexp(`(?:^|[\s;|&])(?:@resolve|@test-port|@inspect-[a-z-]+|getent a?hosts|dig|nc|` +
-			`ping|nslookup|resolvectl query|Resolve-DnsName|Test-NetConnection) [^;|&]*$`),
+			`ping|nslookup|resolvectl query|Resolve-DnsName|Test-NetConnection) [^;|&]*$|@verify-server $`),
 		form: textutil.LazyRegexp(`^` + hostPattern + `$`),
 	},
 	{

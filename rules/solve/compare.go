@@ -2,6 +2,7 @@ package solve
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -47,6 +48,8 @@ func (c *comparison) holds(got string) bool {
 		return got != c.want && !(c.list && inPipeSeparatedList(got, c.want))
 	case "~":
 		return strings.Contains(got, c.want)
+	case "~=":
+		return slices.Contains(strings.Split(got, ", "), c.want)
 	case "!~":
 		return !strings.Contains(got, c.want)
 	}

@@ -60,6 +60,8 @@ func (l *Logs) resolve(ref string, m *event.Match, a *Solution) string {
 			return n.Version
 		case "cluster":
 			return n.ClusterID
+		case "kind":
+			return string(n.Kind)
 		case "", "name":
 			return n.Name
 		}
