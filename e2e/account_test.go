@@ -112,7 +112,7 @@ func TestAccount_CertificateRenewedWithoutRestart(t *testing.T) {
 		d := firstFinding(t, logs)
 		if got := d.ID == "controller-certificate-renewed-without-restart"; got != want {
 			t.Errorf("after %q: %s", before, d.ID)
-		} else if got && !strings.HasPrefix(d.Remediation[0].Do, "Restart the controllers") {
+		} else if got && !strings.HasPrefix(d.Remediation[0].Do, "Restart the controller.") {
 			t.Errorf("first step: %+v", d.Remediation[0])
 		}
 	}

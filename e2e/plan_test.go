@@ -113,6 +113,9 @@ func TestPlan_EveryStepOfThePackHasPurpose(t *testing.T) {
 			if st.Recipe == rules.InnerError && st.Do == "" {
 				continue // the reason's steps have their own
 			}
+			if r := pack.Recipe(st.Recipe); r != nil && r.Inline && st.Do == "" {
+				continue // its steps are checked below
+			}
 			if st.Purpose == "" && (st.Recipe == "" || st.Do != "" || pack.Recipe(st.Recipe).Purpose == "") {
 				t.Errorf("%s: %q has no purpose", id, st.Do+st.Recipe)
 			}
@@ -129,6 +132,11 @@ func TestPlan_EveryStepOfThePackHasPurpose(t *testing.T) {
 	}
 	for _, f := range pack.FaultTexts() {
 		check(f.ID, f.Steps.Get())
+	}
+	for _, r := range pack.Recipes() {
+		if r.Inline && r.Purpose == "" {
+			check(r.ID, r.Steps.Get())
+		}
 	}
 }
 

@@ -57,7 +57,7 @@ func TestReasons_FitTheirWrapper(t *testing.T) {
 		"a denied connection": {zrok("dial tcp 10.0.0.2:443: connect: permission denied"), "firewall", "namei"},
 		"a port that has 53":  {zrok("listen tcp :5300: bind: address already in use"), "sport = :5300", "On port 53"},
 		"a port that has 407": {zrok("unable to connect to proxy server at gw:4070"), "printenv", "Add the proxy's"},
-		"a missing SAN":       {zrok("x509: certificate is valid for a, not b"), "reissue its certificate", ""},
+		"a missing SAN":       {zrok("x509: certificate is valid for a, not b"), "lacks the name, reissue it", ""},
 		"a rejected client":   {zrok("remote error: tls: bad certificate"), "issuer and dates", "scanner"},
 		"an expiry without dates": {
 			"curl: (60) SSL certificate problem: certificate has expired", "expiry date", "in the error",

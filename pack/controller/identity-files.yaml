@@ -1,6 +1,10 @@
 # Errors in the controller's certificate and key files.
 version: 1
 
+operations:
+  # A reload logs nothing when it succeeds, so the start of the next one ends a failure.
+  - {name: reload certificates, layer: trust, failure: cannot reload its certificates, success: [identity-reload, edge-initialized, router-side-started]}
+
 signatures:
   - id: identity-load-failed
     title: Controller cannot load its identity certificates or key
@@ -64,8 +68,10 @@ signatures:
     title: Identity certificate reload failed
     category: certificates
     severity: error
+    operation: reload certificates
     when:
       - {msg: could not reload identity configuration}
+    resolved-meaning: The changed files were unusable, so the process kept its certificate until it could load them.
     meaning: >-
       The changed files are unusable, so the process keeps its current certificate in memory. That certificate will
       eventually expire, and the next restart will fail.
@@ -73,19 +79,23 @@ signatures:
       - A renewal was still writing the files, in which case a successful reload follows.
       - The file in the error is truncated or unreadable.
     steps:
+      - recipe: inner-error
       - check: Check each certificate and key under `identity`. Loading does not verify that they are a pair.
         command: |-
           @check-stored-pem {.cert|the certificate file} x509 -noout -pubkey;
           @check-key {.key|the key file} pkey -pubout
         expect: the same public key twice. An error shows which file is damaged.
         run-on: the affected host
+        if: {not-text: [permission denied]}
       - repair: >-
           If a file is damaged or does not match, repeat the renewal or restore both files from a backup. The service
           user must be able to read them. If a pod mounts them from a Secret, restore that Secret.
         run-on: the affected host
         warning: the process cannot start again until they are valid.
+        if: {not-text: [permission denied]}
       - repair: >-
           Restart the process, unless it has since logged `reloading identity configuration` with no error after it.
+        warning: it cannot start until its own user can read the files, which a check with sudo does not show.
       - confirm: Confirm that the next reload or restart logs no such error.
     samples:
       match:

@@ -26,21 +26,8 @@ signatures:
       - cause: A CA was replaced by another with the same name.
         confirmed-by: [possibly because of … verification failure]
     steps:
-      - check: >-
-          List the certificates that the peer presents on its listening port. For a control port, add `-alpn ziti-ctrl`.
-        command: openssl s_client -alpn ziti-ctrl -connect {.host}:{.port} -showcerts </dev/null
-        expect: a chain whose last issuer (`i:`) is your network's root CA.
-      - case: the last issuer is one of your intermediate CAs
-        repair: Point the peer's `identity.cert` and `identity.server_cert` to `.chain.pem` files, and restart it.
-        warning: restarting drops its connections.
-      - case: the last issuer is your root
-        repair: Add that root to this process's CA bundle (`identity.ca`), and restart it.
-        warning: keep the other roots in the bundle. Restarting drops its connections.
-      - case: otherwise
-        repair: >-
-          Correct the address, or exempt it from TLS inspection. If it is your peer, reissue its certificate from your
-          CA.
-      - confirm: Confirm that the connection succeeds, and that `unknown authority` is no longer logged.
+      - recipe: recipe-peer-certificate
+        with: {untrusted: 'yes', port: '{.port}'}
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -57,10 +44,13 @@ signatures:
       - {error: "remote error: tls: bad certificate"}
       - {error: "remote error: tls: unknown certificate authority"}
       - {msg: "remote error: tls: bad certificate"}
+      - {msg: {is: handshake failed}, error: "local error: tls: bad record MAC"} # the alert of OpenSSL 3.0
     unless:
       - {msg: {is: dial failed}, underlayType: {exists: true}} # repeated as an error that names the channel
     capture:
       host: [{field: remote, regex: '^(.+):\d+$'}, {field: msg, regex: 'handshake error from (.+?):\d+: '}, {field: msg, regex: 'hello from \[\w+:(.+?):\d+\]'}, {field: address, regex: '^\w+:(.+):\d+$'}]
+      server-port: {field: _context, regex: '^tls:.*:(\d+)$'}
+      garbled: {field: error, regex: bad record MAC, text: 'yes'}
     harmless-note: An isolated message is harmless unless the peer is one of your routers or controllers.
     meaning: >-
       The TLS alert does not say whether the certificate was untrusted, expired or for the wrong hostname. Only the
@@ -73,29 +63,8 @@ signatures:
         A peer considers this node's certificate untrusted or invalid, if the message repeats on the control port and
         the peer logs an x509 error.
     steps:
-      - check: >-
-          Check the dates, SANs and issuer of this node's server certificate, or of `identity.cert` if it was dialing.
-        command: '@check-pem "${CERT:?the path of that certificate}" x509 -noout -issuer -dates -ext subjectAltName'
-        expect: current dates, and the advertised name among the SANs.
-      - case: a controller's certificate has expired
-        repair: Renew it.
-        command: zlog rules show recipe-renew-certificates
-        with: {node: '{node.name}'}
-        warning: this restarts the controller.
-        cluster-warning: In a cluster, confirm first that the other voters have quorum.
-        if: {program: controller}
-      - case: it lacks the name, or cannot be renewed automatically
-        repair: Reissue it with the same CA.
-        command: zlog rules show recipe-controller-certificate
-        with: {node: '{node.name}'}
-        warning: keep all existing SANs and any SPIFFE ID. Restarting drops its connections.
-        if: {only-for: [controller]}
-      - case: it lacks the name, or cannot be renewed automatically
-        repair: Reissue it with the same CA and restart the process.
-        warning: keep all existing SANs and any SPIFFE ID. Restarting drops its connections.
-        if: {except-for: [controller]}
-      - case: otherwise
-        repair: Read the reason in the log of {host|the rejecting host}, and correct that host's CA bundle.
+      - recipe: recipe-own-certificate
+        with: {server-port: '{server-port}', node: '{node.name}', router-id: '{node.routerId}'}
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -103,7 +72,9 @@ signatures:
         - 'time="2026-11-22T19:55:03Z" level=error msg="handshake failed" func="github.com/openziti/transport/v2/tls.(*sharedListener).processConn" file="github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257" _context="tls:127.0.1.1:1280" error="remote error: tls: bad certificate" remote="127.0.0.1:42818"'
         - '{"address":"tls:127.0.2.3:6262","error":"error dialing peer tls:127.0.2.3:6262: remote error: tls: unknown certificate authority","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:39.501Z"}'
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/server.go:180","func":"github.com/openziti/xweb/v2.(*Server).Write","level":"warning","msg":"http: TLS handshake error from 127.0.0.1:58894: remote error: tls: bad certificate","time":"2026-11-22T19:46:08.011Z"}'
+        - '{"_context":"tls:0.0.0.0:1280","error":"local error: tls: bad record MAC","level":"error","msg":"handshake failed","remote":"192.0.2.20:58792"}'
       no-match:
+        - '{"error":"local error: tls: bad record MAC","level":"error","msg":"rx error"}'
         - '{"_context":"tls:127.0.1.1:6262","error":"tls: client didn''t provide a certificate","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:57856","time":"2026-11-22T19:45:08.696Z"}'
         - '{"address":"tls:127.0.2.3:6262","error":"error dialing peer tls:127.0.2.3:6262: remote error: tls: expired certificate","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:39.501Z"}'
 
@@ -452,6 +423,12 @@ diagnoses:
       The certificate was valid only for {refusal.names|other names, if any}, so peers could not connect to that
       controller.
     remedy:
+      - case: the chart issued it in Kubernetes
+        repair: Advertise a hostname in `clientApi.advertisedHost`, because the chart cannot issue an IP SAN.
+        command: '@set-advertised-host ziti-controller'
+        warning: routers and clients must then dial that name.
+        cluster-warning: A member whose address changes is unreachable until the leader adds it again.
+        if: {known: listed, platform: kubernetes}
       - case: '{refusal.host,refusal.address.host|the address} is wrong'
         repair: Change it to one of the SANs, wherever `ctrl.options.advertiseAddress` or `web` has it, and restart.
         command: '@set-advertised-host ziti-controller && @restart ziti-controller'
@@ -465,17 +442,25 @@ diagnoses:
         command: zlog rules show recipe-move-member
         for: clustered
       - case: the address is correct
+        repair: Reissue the certificate with {listed} in `--ip`. Its present `DNS:` entry counts as a wrong name.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the cluster's CA, the other SANs and the SPIFFE ID, or peers will reject the new certificate.
+        impact: stop
+        member: '{node}'
+        if: {known: listed}
+      - case: the address is correct
         repair: Reissue the certificate with {refusal.host,refusal.address.host|that address} added to its SANs.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
         impact: stop
         member: '{refusal.address.name,refusal.address,node}'
-      - confirm: Confirm that the certificate covers the advertised host.
+        if: {unknown: listed}
+      - confirm: Verify the advertised host against a copy of `identity.ca`.
         command: |-
-          @inspect-control-certificate {refusal.host,refusal.address.host|the advertised host} {refusal.address.port,node.address.port|its port}
+          @verify-server {refusal.host,refusal.address.host|the advertised host} {refusal.address.port,node.address.port|its port} -alpn ziti-ctrl -verifyCAfile {.ca-file|the CA bundle}
         expect: >-
-          that host among the names. If you replaced the address, test the new one. For one under `web`, use its port
-          and omit `-alpn ziti-ctrl`.
+          the certificate, and no "verify error". If you replaced the address, test the new one, with
+          `-verify_hostname` or `-verify_ip`. For one under `web`, use its port and omit `-alpn ziti-ctrl`.
     confirm:
       - command: '@check-stored-pem "${CERT:?the identity.server_cert path}" x509 -noout -ext subjectAltName'
         expect: SANs that do not include the advertised host
@@ -486,11 +471,24 @@ diagnoses:
     explains: [quorum-loss, member-down]
     suppresses: [controller-panic, restart-loop, join-unreachable]
     evidence: [cert-name-mismatch, cert-bad-remote, cluster-peer-not-connected, peer-conn-refused]
-    labels: {peer-cert-wrong-name: the name is not in the SANs}
+    labels: {peer-cert-wrong-name: no SAN matches}
     claim: rejected
     claim-about: ['{refusal.address}']
     when:
       - {confidence: certain, blame: [refusal.address], steps: [{see: peer-cert-wrong-name, at: node, as: refusal, where: {address: "!"}}]}
+      # The error lists DNS and IP SANs together.
+      - name: an IP address among the DNS names
+        confidence: certain
+        headline: Controller certificate has {refusal.host} as a DNS name, not as an IP SAN
+        resolved-headline: Controller certificate had {refusal.host} as a DNS name, not as an IP SAN
+        summary: >-
+          The controller advertises {refusal.host}, which only an IP SAN can match. The Helm chart issues such a
+          certificate if `clientApi.advertisedHost` is an IP address.
+        resolved-summary: The controller advertised {refusal.host}, which only an IP SAN can match.
+        claim: cannot-start
+        claim-about: ['{node}']
+        steps:
+          - {see: peer-cert-wrong-name, at: node, as: refusal, where: {address: "", host: "!", names: ~=$self.host}, bind: {host: listed}}
       - name: it checks its own certificate at startup
         confidence: certain
         claim: cannot-start

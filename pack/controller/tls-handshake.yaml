@@ -116,7 +116,7 @@ signatures:
       - cause: The client is using plain HTTP or another non-TLS protocol.
         if: {text: [first record does not look like a TLS handshake, client sent an HTTP request]}
       - cause: The client rejected this node's certificate.
-        if: {text: [bad certificate, expired certificate, unknown certificate authority]}
+        if: {text: [bad certificate, expired certificate, unknown certificate authority, bad record MAC]}
       - cause: A client connected to the control port without a certificate.
         if: {text: [client didn't provide a certificate]}
       - cause: This node rejected the client's certificate.
@@ -226,26 +226,8 @@ diagnoses:
       Clients repeatedly aborted the TLS handshake after receiving the certificate. Only their logs show whether it had
       expired, was from a different CA or was missing a SAN.
     remedy:
-      - check: Check the certificate's SANs, validity dates and issuer.
-        command: |-
-          openssl s_client -connect "${ADDRESS:?the HOST:PORT that clients use}" </dev/null 2>/dev/null |
-            openssl x509 -noout -subject -issuer -dates -ext subjectAltName
-        expect: current dates, and the hostname that clients use among the SANs.
-        run-on: '{node}'
-      - case: a controller's certificate is expired or missing a SAN
-        repair: Reissue it.
-        command: zlog rules show recipe-controller-certificate
-        with: {node: '{node}'}
-        warning: do not change the CA; every router and client would need re-enrollment.
-        risky: true
-      - case: a router's certificate is expired or missing a SAN
-        repair: Re-enroll the router, after adding any missing name to `edge.csr.sans`.
-        command: zlog rules show recipe-enrol-router
-        with: {invalid: 'yes'}
-        warning: this invalidates the router's certificate, and the router is offline until the enrollment completes.
-        risky: true
-      - case: otherwise
-        check: Run zlog on the log of a client whose address appears in `remote`.
+      - recipe: recipe-own-certificate
+        with: {unit: '{node.unit}', node: '{node}', router-id: '{node.routerId}', server-port: '{one.server-port}'}
     confirm:
       - command: ziti edge login
         expect: an `x509` error
@@ -257,6 +239,19 @@ diagnoses:
     when:
       - confidence: likely
         steps:
-          - {see: cert-bad-remote, at: node, as: one, times: 20, in: 10m}
-          - {see: cert-bad-remote, at: node, where: {host: "!$one.host"}} # a single peer may belong to another network
+          - {see: cert-bad-remote, at: node, as: one, where: {garbled: ""}, times: 20, in: 10m}
+          - {see: cert-bad-remote, at: node, where: {host: "!$one.host", garbled: ""}} # a single peer may belong to another network
           - {absent: [cert-unknown-authority, cert-expired, cert-name-mismatch, peer-cert-unknown-authority, cert-remote-expired]}
+      # Scanners provoke this error on purpose, so two hosts must each keep failing.
+      - name: OpenSSL clients
+        confidence: likely
+        summary: >-
+          Several clients keep ending their handshakes with `bad record MAC`, which is what {node} logs when OpenSSL 3.0
+          rejects its certificate.
+        steps:
+          - {see: cert-bad-remote, at: node, as: one, where: {garbled: "!"}, times: 20, in: 10m}
+          - {see: cert-bad-remote, at: node, as: two, where: {host: "!$one.host"}, within: {of: one, from: 0s, to: 1m}}
+          - {see: cert-bad-remote, at: node, where: {host: $one.host}, within: {of: one, from: 3m, to: 10m}, times: 5}
+          - {see: cert-bad-remote, at: node, where: {host: $two.host}, within: {of: one, from: 3m, to: 10m}, times: 5}
+          - {absent: [cert-unknown-authority, cert-expired, cert-name-mismatch, peer-cert-unknown-authority, cert-remote-expired]}
+          - {absent: client-controller-tls-failed, within: {of: one, from: -10m, to: 10m}} # that log has the dialed name

@@ -51,42 +51,18 @@ diagnoses:
     summary: '{node} rejected router {unknown.router}, whose ID or certificate it does not have on record.'
     resolved-summary: '{node} rejected router {unknown.router}, whose ID or certificate it did not have on record.'
     causes:
-      - id: rejected-by-controller
-        if:
-          text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, could not find router, router with id, '(x509:']
-          not-text: ['ctrl (x509:'] # the router's own error
       - cause: The router was deleted or recreated, or its certificate was replaced.
         check: its ID is not listed, or has a different fingerprint.
         if: {not-text: [unknown authority]}
-      - cause: A proxy is inspecting TLS.
-        check: the issuer of the certificate that arrives is not your CA.
-        if: {not-text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, could not find router, router with id]}
       - {id: router-missing, if: {text: [unknown/unenrolled router, no router with id, router with id … not found]}}
       - {id: router-on-record, if: {text: [fingerprint mismatch, incorrect fingerprint, enrollment incomplete, unknown authority]}}
-      - id: rejected-by-router
-        if: {text: [failed to verify certificate, 'ctrl (x509:'], not-text: [verify dialer]}
     remedy:
-      - investigate: >-
-          Ask whoever runs the site's firewall whether it inspected TLS at that time. If so, have the addresses of all
-          controllers and routers exempted. Otherwise, find out who changed the controller's CA.
-        for: [resolved, not rejected-by-controller]
-      - check: Check the issuer of the certificate that arrives.
-        command: '@inspect-control-certificate {.host} {.port}'
-        expect: your network's CA. A firewall's or proxy's name means that it inspects TLS.
-        run-on: the router's host
-        for: not rejected-by-controller
       - check: Look for the router's ID, {unknown.router|which its log shows at startup}.
         command: ziti fabric list routers 'limit none'
         expect: >-
           no row if it was deleted. If no administrator did that, stop here: the controller may have opened an old
           database. If ONLINE is true, either a second host runs an outdated copy of the router, or the controllers'
           databases differ.
-        for: not rejected-by-router
-      - case: the issuer is a firewall or proxy
-        repair: >-
-          Exempt the addresses of all controllers and routers from TLS inspection, for every router and tunneler at
-          that site. Nothing needs a new enrollment.
-        for: not rejected-by-controller
       - case: the router is a copy, or does not belong to this network
         repair: Stop the router.
         command: '@disable-copy ziti-router'
@@ -98,14 +74,7 @@ diagnoses:
         with: {router: '{unknown.router}'}
         warning: this invalidates the router's certificate immediately.
         risky: true
-        for: [not router-missing or rejected-by-router, any]
-      - case: the network's own CA has changed
-        repair: Re-enroll the router, which also refreshes its CA bundle.
-        recipe: recipe-enrol-router
-        with: {router: '{node.routerId}'}
-        warning: this invalidates the router's certificate immediately.
-        risky: true
-        for: [not rejected-by-controller, any]
+        for: [not router-missing, any]
       - case: the router was deleted by mistake
         repair: Recreate the router and enroll it.
         recipe: recipe-recreate-router
@@ -128,7 +97,6 @@ diagnoses:
       - {name: rejected by several controllers, confidence: certain, summary: 'Several controllers rejected router {unknown.router}, whose ID or certificate they do not have on record.', resolved-summary: 'Several controllers rejected router {unknown.router}, whose ID or certificate they did not have on record.', steps: [{see: [router-unknown-to-controller, router-fp-mismatch], as: unknown, times: 4, nodes: 2}]}
       - {name: rejected for 30 seconds, confidence: certain, steps: [{see: [router-unknown-to-controller, router-fp-mismatch], at: node, as: unknown}, {see: [router-unknown-to-controller, router-fp-mismatch], at: node, within: {of: unknown, from: 30s, to: 15m}}]}
       - {name: certificate from an untrusted CA, confidence: certain, summary: '{node} rejected a router whose certificate was issued by an untrusted CA.', resolved-summary: '{node} did not trust the CA that had issued the certificate of a router.', steps: [{see: router-cert-unverified, at: node, as: unknown, times: 3, where: {error: "~unknown authority"}}]}
-      - {name: router does not trust the controllers, confidence: likely, title: Router does not trust the controller's certificate, headline: "{node|The router} rejected the controller's certificate: signed by unknown authority", summary: "The certificate that arrives from {refused.endpoint} does not chain to the router's CA bundle.", resolved-headline: "{node|The router} rejected the controller's certificate for {duration}: signed by unknown authority", resolved-summary: "The certificate that arrived from {refused.endpoint} did not chain to the router's CA bundle, so the router had no control channel to it.", steps: [{see: router-side-tls-failed, at: node, as: refused, times: 8, where: {error: "~unknown authority", endpoint: "!"}}, {absent: [peer-cert-unknown-authority, mesh-no-certs-matched]}]}
       - {name: enrollment incomplete, confidence: likely, summary: '{node} rejected router {unknown.router} because its re-enrollment was never completed.', resolved-summary: '{node} rejected router {unknown.router} while its re-enrollment was incomplete.', steps: [{see: router-enroll-incomplete, at: node, as: unknown, times: 8}, {absent: router-accepted, at: node, where: {routerId: $unknown.router}, within: {of: unknown, from: 0s, to: 10m}}]}
 
   - id: router-certificate-expired
@@ -142,10 +110,19 @@ diagnoses:
     resolved-summary: The router could not authenticate with its expired certificate.
     cause: Renewal needs a control channel, so a router cannot renew an expired certificate.
     remedy:
+      - check: Verify the signing CA, in `edge.enrollment.signingCert.cert`, against `identity.ca`.
+        command: '@verify-chain {.ca-file|the identity.ca path} {.signer-file|the signingCert.cert path}'
+        expect: '"certificate has expired". If it is OK, the routers'' own certificates expired together.'
+        run-on: '{node}'
+        if: {known: other.dialer}
+      - repair: Make {unsaved.unwritable} and the other files under `identity` writable, on a read-write mount.
+        run-on: '{node}'
+        warning: otherwise, a new token is wasted. If this needs a restart, the router is offline until you enroll it.
+        if: {known: unsaved.unwritable}
       - check: Identify the rejected router, which connects from the address in the error's square brackets.
         command: ziti fabric list routers 'limit none'
         expect: false in its ONLINE column. Do not re-enroll a router that is online.
-        if: {known: refusal.count}
+        if: {known: refusal.count, unknown: other.dialer}
         for: not resolved
       - case: the clock is ahead of the real time
         repair: Correct the clock instead of re-enrolling.
@@ -153,6 +130,24 @@ diagnoses:
         run-on: '{node}'
         warning: do not restart the router until the clock is correct or you have a new JWT; it could not reconnect.
         for: clock-wrong
+      - case: a CA has expired
+        repair: >-
+          Renew that CA with its existing key and subject, replace it in the chain files and CA bundles, and restart the
+          controller. The routers keep their enrollment.
+        command: '@restart ziti-controller'
+        run-on: '{node}'
+        warning: a new key would lock out every router and identity. Restarting drops the controller's connections.
+        impact: stop
+        member: '{node}'
+        if: {known: other.dialer}
+      - case: otherwise
+        repair: Re-enroll each rejected router.
+        command: zlog rules show recipe-enrol-router
+        with: {expired: 'yes'}
+        warning: this invalidates the router's certificate immediately.
+        risky: true
+        for: [not clock-wrong, any]
+        if: {known: other.dialer}
       - case: otherwise
         repair: Re-enroll the router, which keeps its ID and policies.
         recipe: recipe-enrol-router
@@ -172,7 +167,7 @@ diagnoses:
           it could not reconnect.
         risky: true
         for: [not clock-wrong, any]
-        if: {known: refusal.count} # the node is a controller
+        if: {known: refusal.count, unknown: other.dialer} # the node is a controller
       - confirm: Confirm that the router is online.
         command: ziti fabric list routers 'limit none'
         expect: true in its ONLINE column.
@@ -187,17 +182,26 @@ diagnoses:
       - cause: A controller's certificate has expired instead.
         check: the rejected address would be a controller's, and Raft would report that peer as unreachable.
     suppresses: [certificate-expired, router-reconnect-storm]
-    evidence: [router-refused-certificate-expired, cert-expired, router-side-cert-expired, router-certificate-expired, router-certificate-not-renewed-here, router-certificate-renewal-refused, router-new-certificate-not-in-use, router-side-hello-refused, router-cert-unverified, channel-hello-failed]
+    evidence: [router-refused-certificate-expired, cert-expired, router-side-cert-expired, router-certificate-expired, router-certificate-not-renewed-here, router-renewal-awaits-controller, router-certificate-renewal-refused, router-new-certificate-not-in-use, router-side-hello-refused, router-cert-unverified, channel-hello-failed]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/routers"]
     claim: locked-out
-    resolved-by:
-      - {see: router-certificate-renewed, at: node}
     when:
+      - name: several routers with one expiry time
+        confidence: likely
+        headline: '{node} rejects several routers: their signing CA may have expired'
+        resolved-headline: '{node} rejected several routers: their signing CA may have expired'
+        summary: >-
+          Their certificate chains all expired in the same second, at {refusal.until}, which points to a CA that they
+          share. Re-enrolling cannot repair that.
+        steps:
+          - {see: router-refused-certificate-expired, at: node, as: refusal, where: {until: "!"}}
+          - {see: router-refused-certificate-expired, at: node, as: other, where: {until: $refusal.until, dialer: "!$refusal.dialer"}, within: {of: refusal, from: 0s, to: 1m}}
+          - {absent: peer-cert-expired, during: refusal}
       - confidence: likely
         headline: '{node} rejected a router whose certificate had expired'
         resolved-headline: '{node} rejected a router whose certificate had expired'
         steps: [{see: router-refused-certificate-expired, at: node, as: refusal, times: 2}, {absent: peer-cert-expired, during: refusal}]
-      - {confidence: certain, summary: '{node} can no longer authenticate with its certificate.', steps: [{see: router-side-cert-expired, at: node}]}
+      - {confidence: certain, summary: '{node} can no longer authenticate with its certificate.', steps: [{see: router-side-cert-expired, at: node}, {maybe: router-certificate-not-renewed-here, at: node, as: unsaved, where: {unwritable: "!"}}]}
 
   - id: link-dialled-at-old-address
     title: Router is dialing a link peer's old address

@@ -123,24 +123,8 @@ signatures:
         cause: The controller rejected the router's own certificate.
         if: {text: [bad certificate, expired certificate, unknown certificate authority]}
     steps:
-      - check: Inspect the controller's certificate.
-        command: '@inspect-control-certificate {.host} {.port}'
-        expect: your network's CA as issuer, a future notAfter date, and the dialed name among the SANs.
-      - repair: >-
-          If the clock is correct and the controller's certificate has expired or is missing the address, reissue it.
-        command: zlog rules show recipe-controller-certificate
-        warning: keep the same CA and all existing SANs, or routers and clients will reject the controller.
-        for: expired or address-not-listed
-      - repair: >-
-          If the controller's log shows that the router's certificate is expired or untrusted, re-enroll the router.
-        command: zlog rules show recipe-enrol-router
-        with: {router: '{node.routerId}', host: '{node.name}'}
-        warning: re-enrolling invalidates the router's current certificate.
-        for: own-certificate-rejected
-        risky: true
-      - repair: If no proxy is inspecting TLS, add the controllers' root CA to `identity.ca` and restart the router.
-        warning: restarting drops all connections through this router.
-        for: unknown-authority
+      - check: Compare the error with the controller's log at the same time.
+        recipe: inner-error
       - confirm: Confirm that the router is online.
         command: ziti fabric list routers 'limit none'
         expect: true in its ONLINE column.

@@ -37,32 +37,9 @@ signatures:
       - cause: An established connection failed while the request was in progress.
         check: no TLS handshake error precedes the message.
     steps:
-      - check: Check the issuer and dates of the certificate served at the controller's address. A browser shows them too.
-        command: '@inspect-certificate {.host} {.port}'
-        expect: your network's CA as the issuer, and a future notAfter date.
-        run-on: the client
+      - recipe: recipe-served-certificate
+        with: {at: the client, may-enroll: 'yes', port: '{.port}'}
         for: tls-fails
-      - case: the certificate has expired
-        repair: Renew it.
-        command: zlog rules show recipe-controller-certificate
-        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificate.
-        for: [tls-fails, not clock-wrong]
-      - case: a proxy or antivirus product issued it
-        repair: Exempt the address from TLS inspection.
-        for: [tls-fails, not clock-wrong]
-      - case: you are enrolling by URL
-        repair: Add the network's CA to the system trust store, or enroll with a JWT instead.
-        run-on: the client
-        warning: >-
-          install only a CA that you received from the network administrator; the host will trust everything that it
-          signs.
-        for: [tls-fails, not clock-wrong]
-      - case: the certificate is valid
-        check: Check the client's clock, and correct it if it is wrong.
-        command: '@show-clock'
-        expect: the real time, to within a few seconds.
-        run-on: the client
-        for: clock-wrong
     see-also: >-
       At the same time, the controller logs a TLS handshake error, such as `remote error` with `unknown certificate`.
 
@@ -264,30 +241,9 @@ signatures:
       - cause: If only clients that were offline for a long time fail, they missed a CA rotation.
         if: {state: tls-fails}
     steps:
-      - check: Check the issuer and dates of the server's certificate.
-        command: '@inspect-certificate {.host} {.port}'
-        expect: your network's CA as the issuer, and a future notAfter date.
-        run-on: the client
+      - recipe: recipe-served-certificate
+        with: {at: the client, port: '{.port}'}
         for: [tls-fails, error-unknown]
-      - case: a proxy or antivirus product issued it
-        repair: Exempt the address from TLS inspection.
-        for: [tls-fails, error-unknown]
-      - case: a controller's own certificate has expired or is untrusted
-        repair: Reissue it from the network's CA.
-        command: zlog rules show recipe-controller-certificate
-        warning: keep the same CA and SANs, or peers will reject the new certificate.
-        for: [tls-fails, error-unknown]
-        risky: true
-      - case: a router's own certificate has expired or is untrusted
-        repair: Re-enroll that router.
-        command: zlog rules show recipe-enrol-router
-        with: {invalid: 'yes'}
-        warning: this invalidates the router's certificate, and the router is offline until the enrollment completes.
-        for: [tls-fails, error-unknown]
-        risky: true
-      - case: only clients that were offline during a CA rotation fail
-        recipe: recipe-renew-identity
-        with: {identity: '{.identity,node.identity}'}
     see-also: The server logs a matching handshake error at the same time.
 
   - id: client-ca-not-loaded

@@ -119,7 +119,7 @@ recipes:
         command: '@check-stored-pem "${CERT:?the identity.server_cert path}" x509 -noout -subject -dates -ext subjectAltName'
         run-on: '{node|the affected host}'
         expect: >-
-          the fault, such as a past date, a wrong or missing name, or no file. Otherwise, check `identity.cert` and each
+          the fault, such as a past or near expiry, a wrong or missing name, or no file. Otherwise, check `identity.cert` and each
           `identity` under `web`, and continue with the faulty file. If all are right and their keys need no replacing,
           stop here. For "unknown authority", append the intermediate CA, or restore the previous root. For any other
           error, the controller has not loaded the files, or another server answers at its address.
@@ -129,7 +129,7 @@ recipes:
         command: '@show-chart-certificate'
         run-on: '{node|the affected host}'
         expect: >-
-          the fault, such as a past date or a wrong or missing name. Otherwise, stop here, unless the fault is in a key
+          the fault, such as a past or near expiry, or a wrong or missing name. Otherwise, stop here, unless the fault is in a key
           or in the web or client certificate. `kubectl describe certificates` shows those, and why one was not issued.
         guards: replace-certificate
         if: {except-for: [package, docker, macos, windows]}

@@ -949,6 +949,9 @@ moved:
   - {from: zrok-visitor-login-failed, to: zrok-oauth-listener-failed, texts: ['oauth server error']}
   - {from: zrok-visitor-login-failed, to: zrok-share-asked-for-not-open, texts: ['no auth scheme for']}
   - {from: router-certificate-expired, to: router-certificate-not-renewed-here, texts: ['error while running certchecker']}
+  - {from: router-certificate-not-renewed-here, to: router-renewal-awaits-controller}
+  - {from: router-unknown, to: router-cannot-reach-controller, texts: ['unknown authority']}
+  - {from: router-unknown, to: router-side-tls-failed, texts: ['unknown authority']}
   - {from: circuit-attempt-failed, to: host-rejected-by-application, texts: ['route attempt for circuit failed']}
   - {from: client-dial-circuit-failed, to: host-rejected-by-application, texts: ['failed to connect, reason=']}
 
@@ -959,6 +962,7 @@ moved:
 
   # Signatures that are now the evidence of a diagnosis.
   - {from: cluster-peer-not-connected, to: member-down, was: cause}
+  - {from: client-token-refused-by-router, to: controller-certificate-renewed-without-restart, was: cause}
   - from: leaderless-threshold
     to: quorum-loss
     was: cause

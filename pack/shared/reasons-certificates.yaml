@@ -1,36 +1,6 @@
 # Reasons: certificate validation errors.
 version: 1
 
-recipes:
-  # Listeners that share a port can have different certificates, and ALPN selects one (transport/tls/listener.go).
-  - id: recipe-inspect-served-certificate
-    title: Inspect the certificate that a server presents
-    purpose: check
-    steps:
-      - do: Find the host and port of the router's link listener.
-        command: ziti fabric list routers 'limit none'
-        expect: its address under Listeners.
-        if: {unknown: port, text: [dialing link]}
-      - do: Find the host and port that the router advertises to clients.
-        command: ziti edge list edge-routers 'limit none' -j
-        expect: its address under `supportedProtocols`.
-        if: {unknown: port, text: [channel.c, connectEdgeRouter]}
-      - do: Inspect the certificate of the control port.
-        command: '@inspect-control-certificate {host|the hostname} {port|the port}'
-        expect: if it is valid, a future notAfter date, your CA as the issuer and the dialed name among its SANs.
-        run-on: '{at|the affected host}'
-        if: {text: [connecting ctrl, ctrlId, dialing peer, 'u{reconnecting}', 'ch{ctrl'], not-text: [dialing link]}
-      - do: Inspect the certificate of the link port.
-        command: '@inspect-link-certificate {host|the hostname} {port|the port}'
-        expect: if it is valid, a future notAfter date, your CA as the issuer and the dialed name among its SANs.
-        run-on: '{at|the affected host}'
-        if: {text: [dialing link]}
-      - do: Inspect the certificate that the server presents.
-        command: '@inspect-certificate {host|the hostname} {port|the port}'
-        expect: if it is valid, a future notAfter date, your CA as the issuer and the dialed name among its SANs.
-        run-on: '{at|the affected host}'
-        if: {not-text: [connecting ctrl, ctrlId, dialing peer, 'u{reconnecting}', 'ch{ctrl', dialing link]}
-
 reasons:
   - id: unknown-authority
     summary: certificate signed by unknown authority
@@ -71,24 +41,15 @@ reasons:
         check: look at the certificate's subject.
         if: {state: tls-fails}
     steps:
-      - check: Inspect the server's certificate.
-        recipe: recipe-inspect-served-certificate
+      - recipe: recipe-peer-certificate
+        with: {untrusted: 'yes', router-id: '{node.routerId}', port: '{.port}'}
         for: tls-fails
-      - case: it belongs to a proxy or another server
-        repair: Correct the address, or make the proxy pass TLS through.
-        for: tls-fails
-      - case: it comes from a new or private CA of yours
-        repair: Append that CA's certificate to the CA bundle, such as an identity's `ca`, and restart the process.
-        run-on: '{.at|the affected host}'
-        warning: >-
-          copy the CA from the server's own files, not from the openssl output, which an attacker could have supplied.
-          Do not remove the old CA yet.
-        for: tls-fails
-      - case: its issuer is an intermediate of a CA that is already trusted
-        repair: Append the intermediate to the certificate file and restart the server.
-        run-on: the server
-        warning: back up the file first. Restarting drops the server's connections.
-        for: tls-fails
+      - investigate: >-
+          Find out whether a proxy or firewall terminated TLS on the path to {.peer|the peer}, or its certificate was
+          replaced by one from another CA.
+        for: resolved
+      - prevent: Alert on the expiry and the issuer of that certificate.
+        for: resolved
 
   - id: certificate-expired
     summary: peer's certificate has expired
@@ -118,47 +79,14 @@ reasons:
       - cause: The local clock is ahead.
         check: compare the host's clock with the real time.
     steps:
-      - check: Inspect the server's certificate.
-        recipe: recipe-inspect-served-certificate
-        for: [tls-fails, not clock-wrong]
-      - case: the certificate file is already renewed
-        repair: Restart the process to load it.
-        command: '@restart {.peer-unit|the systemd unit of the peer}'
-        run-on: "{.peer|the peer's host}"
-        warning: restarting drops all connections through this process.
-        for: [tls-fails, not clock-wrong]
-      - case: it has expired, and a controller's package, image or chart issued it
-        repair: Renew it.
-        command: zlog rules show recipe-renew-certificates
-        warning: back up the old certificate and key first. Do not create a new CA; no peer would trust it.
-        if: {not-text: [dialing link, channel.c, connectEdgeRouter, edge router, jwks]}
-        for: [tls-fails, not clock-wrong]
-      - case: it has expired, and you issued it for a controller
-        repair: Reissue it.
-        command: zlog rules show recipe-controller-certificate
-        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificate.
-        if: {not-text: [dialing link, channel.c, connectEdgeRouter, edge router, jwks]}
-        for: [tls-fails, not clock-wrong]
-      - case: a router's certificate has expired
-        repair: Re-enroll that router.
-        command: zlog rules show recipe-enrol-router
-        with: {expired: 'yes'}
-        warning: the router is offline until the enrollment completes.
-        if: {not-text: [ctrl, ctrlId, controller, dialing peer, edge/client, jwks]}
-        for: [tls-fails, not clock-wrong]
-        risky: true
-      - case: another server's certificate has expired
-        repair: Have its operator renew it.
-        if: {not-text: [dialing link, channel.c, connectEdgeRouter, edge router, ctrl, ctrlId, dialing peer, edge/client]}
-        for: [tls-fails, not clock-wrong]
-      - case: its dates are valid
-        repair: Check the clock, and correct it if it is ahead.
-        command: '@show-clock'
-        expect: the real time. If it was right, a CA in the chain has expired.
-        run-on: '{.at|the affected host}'
-        for: clock-wrong
-      - confirm: Inspect the certificate again, and confirm that notAfter is in the future. Then retry what failed.
-        for: [tls-fails, not clock-wrong]
+      - recipe: recipe-peer-certificate
+        with: {expired: 'yes', port: '{.port}'}
+        for: tls-fails
+      - investigate: >-
+          Find out why the certificate of {.peer|the peer} was not renewed or reloaded in time.
+        for: [resolved, not clock-wrong]
+      - prevent: Alert on the expiry and the issuer of that certificate.
+        for: [resolved, not clock-wrong]
 
   - id: certificate-not-yet-valid
     summary: certificate is not yet valid
@@ -209,28 +137,8 @@ reasons:
         check: compare the SANs with the advertised address.
         if: {state: tls-fails}
     steps:
-      - check: Inspect the server's certificate.
-        recipe: recipe-inspect-served-certificate
-        for: tls-fails
-      - case: a proxy or antivirus product issued it
-        repair: Exempt the address from TLS inspection.
-        for: tls-fails
-      - case: a controller's certificate has expired, is from another CA or is missing the name
-        repair: Reissue it.
-        command: zlog rules show recipe-controller-certificate
-        warning: use the network's CA, and keep the SANs and SPIFFE ID, or peers will reject the new certificate.
-        if: {not-text: [dialing link, channel.c, connectEdgeRouter, edge router]}
-        for: tls-fails
-      - case: a router's certificate has expired, is from another CA or is missing the name
-        repair: Re-enroll the router, after adding any missing name to `edge.csr.sans`.
-        command: zlog rules show recipe-enrol-router
-        with: {invalid: 'yes'}
-        warning: the router is offline until the enrollment completes.
-        if: {not-text: [ctrl, ctrlId, controller, dialing peer, edge/client]}
-        for: tls-fails
-        risky: true
-      - case: it is valid
-        repair: Correct this host's clock or, if the CA has changed, the identity's CA bundle.
+      - recipe: recipe-served-certificate
+        with: {port: '{.port}'}
         for: tls-fails
 
   - id: certificate-withdrawn
@@ -283,49 +191,15 @@ reasons:
           For a controller's control port, give `s_client` the option `-alpn ziti-ctrl`.
         if: {state: tls-fails}
     steps:
-      - check: List the certificate's SANs.
-        recipe: recipe-inspect-served-certificate
+      - recipe: recipe-served-certificate
+        with: {misnamed: 'yes', port: '{.port}'}
         for: tls-fails
-      - case: it belongs to a proxy or another server
-        repair: Correct the DNS record, or make the proxy pass TLS through.
-        for: tls-fails
-      - case: this host can reach the server by one of its SANs
-        repair: Dial or advertise that name instead.
-        for: tls-fails
-      - case: otherwise
-        repair: Reissue the controller's certificate with the dialed name.
-        command: zlog rules show recipe-controller-certificate
-        warning: >-
-          keep all existing SANs, or other clients will reject the server. Back up the old files first; restarting drops
-          the server's connections.
-        if: {text: [ctrl, ctrlId, controller, dialing peer, edge/client], not-text: [dialing link, channel.c, connectEdgeRouter, edge router]}
-        for: tls-fails
-        risky: true
-      - case: otherwise
-        repair: Add the dialed name to the router's `edge.csr.sans`, and re-enroll the router.
-        command: zlog rules show recipe-enrol-router
-        with: {invalid: 'yes'}
-        warning: keep its other SANs. The router is offline until the enrollment completes.
-        if: {text: [dialing link, channel.c, connectEdgeRouter, edge router]}
-        for: tls-fails
-        risky: true
-      - case: the server is a controller that needs the dialed name
-        repair: Reissue its certificate with that name.
-        command: zlog rules show recipe-controller-certificate
-        warning: >-
-          keep all existing SANs, or other clients will reject the server. Back up the old files first; restarting drops
-          the server's connections.
-        if: {not-text: [ctrl, ctrlId, controller, dialing peer, edge/client, dialing link, channel.c, connectEdgeRouter, edge router]}
-        for: tls-fails
-        risky: true
-      - case: the server is a router that needs the dialed name
-        repair: Add the name to its `edge.csr.sans`, and re-enroll it.
-        command: zlog rules show recipe-enrol-router
-        with: {invalid: 'yes'}
-        warning: keep its other SANs. The router is offline until the enrollment completes.
-        if: {not-text: [ctrl, ctrlId, controller, dialing peer, edge/client, dialing link, channel.c, connectEdgeRouter, edge router]}
-        for: tls-fails
-        risky: true
+      - investigate: >-
+          Find out whether the certificate of {.peer|the server} was reissued without the dialed name, or a proxy or
+          ingress answered with its own. The error lists the names that it had.
+        for: resolved
+      - prevent: Alert on the expiry and the issuer of that certificate.
+        for: resolved
 
   - id: own-certificate-lacks-address
     summary: configured address is not in its own certificate's SANs
@@ -460,36 +334,8 @@ reasons:
         command: '@log-since {.peer-unit|the systemd unit of the peer} "{.time}"'
         expect: an expiry, an unknown authority or a hostname mismatch. An unknown client can be ignored.
         run-on: "{.peer|the peer's host}"
-      - check: Check the issuer and dates of this node's certificate.
-        command: '@check-pem {.cert-file|the certificate file} x509 -noout -subject -issuer -dates'
-        expect: a future notAfter date, and your network's CA as the issuer.
-        run-on: '{.at|the affected host}'
-        for: tls-fails
-      - case: this controller's certificate is invalid
-        repair: Reissue it.
-        command: zlog rules show recipe-controller-certificate
-        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificate.
-        if: {only-for: [controller]}
-        for: tls-fails
-      - case: this router's certificate is invalid
-        repair: Re-enroll the router.
-        command: zlog rules show recipe-enrol-router
-        with: {router: '{node.routerId}'}
-        warning: the router is offline until the enrollment completes.
-        if: {only-for: [router]}
-        for: tls-fails
-        risky: true
-      - case: this client's certificate has expired or is from another CA
-        repair: Create a new enrollment token for the client.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
-        if: {except-for: [controller, router]}
-        for: tls-fails
-      - case: this client's certificate has expired or is from another CA
-        recipe: recipe-replace-identity
-        for: tls-fails
-        if: {except-for: [controller, router]}
-      - case: it is valid
-        repair: Correct the peer's clock or CA bundle, or the name that the peer dials.
+      - recipe: recipe-own-certificate
+        with: {node: '{node.name}', router-id: '{node.routerId}'}
         for: tls-fails
 
   - id: our-certificate-expired
@@ -515,37 +361,10 @@ reasons:
       - investigate: Find out who revoked the certificate and why.
         warning: do not re-enroll until you know the reason; the device may have been stolen.
         for: revoked
-      - check: Check the expiry date of this node's certificate.
-        command: '@check-pem {.cert-file|the certificate file} x509 -noout -subject -dates'
-        expect: a notAfter date in the past, unless the certificate was revoked.
-        run-on: '{.at|the affected host}'
-        for: tls-fails
-      - case: the router's certificate is no longer valid
-        repair: Re-enroll the router.
-        command: zlog rules show recipe-enrol-router
-        with: {router: '{node.routerId}', expired: 'yes'}
-        warning: the router is offline until the enrollment completes.
-        if: {program: router}
-        risky: true
-      - case: the client's certificate is no longer valid
-        repair: Create a new token to re-enroll the client.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
-        if: {program: client}
-        risky: true
-      - case: the client's certificate is no longer valid
-        recipe: recipe-replace-identity
-        if: {program: client}
-        risky: true
-      - case: the controller's certificate has expired
-        repair: Renew it.
-        command: zlog rules show recipe-renew-certificates
-        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
-        if: {program: controller}
-        for: not revoked
-      - case: it is still valid
-        repair: Check the clock, and correct it.
-        command: '@show-clock'
-        run-on: "{.peer|the peer's host}"
+      - repair: If the node is still yours, give it a new key and certificate.
+        for: revoked
+      - recipe: recipe-own-certificate
+        with: {expired: 'yes', node: '{node.name}', router-id: '{node.routerId}'}
         for: not revoked
 
   - id: client-certificate-missing

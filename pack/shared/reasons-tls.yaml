@@ -28,6 +28,14 @@ reasons:
           @check-key {.key} pkey -pubout
         expect: the same key twice, if the files belong together.
         run-on: '{.faulty-peer|the host that owns the key pair}'
+        if: {not-text: [by the server certificate]}
+      - check: Compare the public keys of the server's `server_cert` and its `server_key` or, without one, its `key`.
+        command: |-
+          @check-stored-pem {.cert|the certificate} x509 -noout -pubkey
+          @check-key {.key} pkey -pubout
+        expect: the same key twice, if the files belong together.
+        run-on: "{.peer|the server's host}"
+        if: {text: [by the server certificate]}
       - case: the certificate file starts with a CA
         repair: Put the node's own certificate first, and restart the process.
       - case: the matching file still exists
@@ -195,21 +203,30 @@ reasons:
       - bad record MAC
       - 'tls: oversized record received with length'
       - decryption failed or bad record mac
-    meaning: Encrypted data was altered in transit.
+    meaning: Encrypted data was altered in transit, unless the error ended a handshake.
     causes:
+      - id: in-handshake
+        cause: A listener logs this during a handshake when an OpenSSL 3.0 client rejects its certificate.
+        if: {text: ['handshake … local error: tls: bad record MAC', 'local error: tls: bad record MAC … handshake']}
       - cause: A proxy, VPN or network adapter is corrupting packets.
         check: the error occurs only on this network path.
       - cause: The peer switched to a different protocol mid-connection.
         check: look at the remote address.
     steps:
+      - recipe: recipe-own-certificate
+        with: {node: '{node.name}', router-id: '{node.routerId}'}
+        for: in-handshake
       - check: Test an alternate path, using a different cable or bypassing the VPN or proxy.
+        for: not in-handshake
       - repair: If the errors occur on every path, temporarily disable offloading to test the network adapter.
         command: sudo ethtool -K {.interface} gro off tso off
         run-on: '{.at|the affected host}'
         warning: this can briefly interrupt the network and raises CPU use.
+        for: not in-handshake
       - repair: Restore offloading if the errors continue.
         command: sudo ethtool -K {.interface} gro on tso on
         run-on: '{.at|the affected host}'
+        for: not in-handshake
 
   - id: identity-file-unusable
     summary: certificate or key cannot be parsed
@@ -330,39 +347,8 @@ reasons:
         check: run `date -u`.
       - cause: The device slept or changed networks, in which case it recovers within a minute.
     steps:
-      - check: Inspect the server's certificate.
-        recipe: recipe-inspect-served-certificate
-        for: tls-fails
-      - case: a proxy or antivirus product issued it
-        repair: Exempt the address from TLS inspection.
-        for: tls-fails
-      - case: it has expired, and a controller's package, image or chart issued it
-        repair: Renew it.
-        command: zlog rules show recipe-renew-certificates
-        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificate.
-        if: {not-text: [dialing link, channel.c, connectEdgeRouter, edge router]}
-        for: tls-fails
-      - case: a controller's certificate is missing the name, or one that you issued has expired
-        repair: Reissue it.
-        command: zlog rules show recipe-controller-certificate
-        warning: keep its CA and its other SANs.
-        if: {text: [ctrl, ctrlId, controller, dialing peer, edge/client]}
-        for: tls-fails
-      - case: a router's certificate has expired or is missing the name
-        repair: Re-enroll the router, after adding any missing name to `edge.csr.sans`.
-        command: zlog rules show recipe-enrol-router
-        with: {invalid: 'yes'}
-        warning: the router is offline until the enrollment completes.
-        if: {not-text: [ctrl, ctrlId, controller, dialing peer, edge/client]}
-        for: tls-fails
-        risky: true
-      - case: it is valid
-        check: >-
-          Check the client's clock, and whether its own certificate has expired. The server's log has the reason for a
-          rejection.
-        for: tls-fails
-      - repair: If the server is reachable and the client does not recover, restart the client.
-        warning: restarting drops the connections of all of its identities.
+      - recipe: recipe-served-certificate
+        with: {port: '{.port}'}
         for: tls-fails
 
   - id: connect-timed-out-in-c-client

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/logic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -50,7 +51,7 @@ func describeFault(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 		Inferred: inferredValues(c), Lists: faultLists(c), Installation: installation, Shows: sharedCauses(c),
 	}
 	if len(fault.Edges) > 0 {
-		at.Text = fault.Edges[0].Line.Text
+		at.Text = edgeToPort(fault.Edges, value("port")).Line.Text
 	} else if c.Signature != nil { // the fault is in the node itself, such as a full disk
 		at.Text = c.LastLine().Text
 		at.Kind = c.Scope.Node(c.LastLine().Node).Kind
@@ -78,35 +79,52 @@ func describeFault(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 func deferToError(d *diagnosis.Diagnosis, p *finding.Procedure, c *finding.Linked, text *rules.FaultText) {
 	fault := c.Incident.Fault
 	value := p.Value
-	i := slices.IndexFunc(fault.Edges, func(e finding.Edge) bool {
+	edges := generic.Filter(fault.Edges, func(e finding.Edge) bool {
 		return e.Reason != nil && e.Reason.Summary == value("error") && slices.Contains(text.DefersTo, e.Reason.ID)
 	})
-	if i < 0 {
+	if len(edges) == 0 {
 		return
 	}
 
-	edge := fault.Edges[i]
+	host, port := failingAddress(c.Scope.Rules, edges)
+	edge := edgeToPort(edges, port)
+	ofEdge := map[string]string{".host": host, ".name": host, ".port": port}
+
 	// The steps of an error are written from the side of the node that logs it.
 	sides := map[string]string{".peer": "others", ".host": "host", ".name": "host", ".port": "port"}
 	if slices.Contains(fault.Place.Sorted(), edge.Target) {
 		sides[".at"] = "others"
 		sides[".peer"] = "place"
+		sides[".peer-unit"] = "unit"
 		sides[".faulty-peer"] = "place"
 	} else {
 		sides[".at"] = "place"
 		sides[".unit"] = "unit"
 	}
 
+	// One node is enough to verify a certificate.
+	isByPeer := sides[".at"] == "others" && slices.Contains(fault.Others.Names(), edge.Line.Node)
+	if isByPeer && edge.Class == rules.Trust {
+		ofEdge[".at"] = edge.Line.Node
+		delete(sides, ".at")
+	}
+
 	p.Steps = edge.Reason.Steps.Get()
 	p.At.Text = edge.Line.Text
-	p.Value = func(name string) string { return value(sides[name]) }
+	p.Value = func(name string) string { return cmp.Or(ofEdge[name], value(sides[name])) }
 	p.At.Lists = func(name string) []string { return faultLists(c)(sides[name]) }
 
 	meaning := c.Scope.Rules.Describe(nil, edge.Reason, p.At, p.Value)
 	listCauses(d, meaning.Causes)
-	if !d.Past() {
+	if !d.Past() && edge.Class != rules.Trust { // the headline says what is wrong with a certificate
 		d.Summary = textutil.AppendSentence(d.Summary, meaning.Summary)
 	}
+}
+
+// edgeToPort returns the first of some connections to a port, or else the first of all. Its line selects the protocol
+// with which a step tests that port.
+func edgeToPort(edges []finding.Edge, port string) finding.Edge {
+	return edges[max(0, slices.IndexFunc(edges, func(e finding.Edge) bool { return port != "" && e.Port == port }))]
 }
 
 // listCauses leaves the cause of d open between some possible causes.

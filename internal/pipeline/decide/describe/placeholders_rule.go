@@ -42,6 +42,8 @@ var rulePlaceholders = fill.Table[*finding.Linked]{
 			Value: boundRouterID},
 		{Name: "bound-router", Says: "The name of the router whose ID is bound to `router`",
 			Value: unlessBound("bound-router", boundRouterName)},
+		{Name: "node.unit", Says: "The systemd unit of the only affected node",
+			Value: ownUnit},
 		{Name: "dial.services", Says: "All services whose dials fail for the same reason",
 			Value: dialedServices},
 		{Name: "dial.client", Says: "The client whose dials fail",
@@ -136,4 +138,11 @@ func onlyDialer(c *finding.Linked) string {
 		return ""
 	}
 	return strings.Join(provenIdentities(c, c.Incident.Dialers), "")
+}
+
+func ownUnit(c *finding.Linked) string {
+	if len(c.Nodes) != 1 {
+		return ""
+	}
+	return c.Scope.UnitOf(c.Nodes[0], c.Scope.Node(c.Nodes[0]).Kind, "")
 }

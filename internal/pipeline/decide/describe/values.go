@@ -125,10 +125,15 @@ func evidenceContext(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosi
 	for i := range d.Evidence {
 		text.WriteString(d.Evidence[i].Text + "\n")
 	}
-	return rules.LineContext{
+
+	at := rules.LineContext{
 		Text: text.String(), Inferred: inferredValues(c), Installation: commonInstallation(nodes, c.Nodes...),
 		Shows: sharedCauses(c), Nameless: diagnosis.OnlyNameless(nodes),
 	}
+	if len(c.Nodes) == 1 {
+		at.Kind = c.Scope.Node(c.Nodes[0]).Kind
+	}
+	return at
 }
 
 // commonInstallation returns the installation type of the named nodes, or "" unless it is the same for all.
