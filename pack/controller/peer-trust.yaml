@@ -424,7 +424,7 @@ diagnoses:
       controller.
     remedy:
       - case: the chart issued it in Kubernetes
-        repair: Advertise a hostname in `clientApi.advertisedHost`, because the chart cannot issue an IP SAN.
+        repair: Advertise a hostname in `clientApi.advertisedHost` and restart, because the chart cannot issue an IP SAN.
         command: '@set-advertised-host ziti-controller'
         warning: routers and clients must then dial that name.
         cluster-warning: A member whose address changes is unreachable until the leader adds it again.

@@ -188,8 +188,8 @@ diagnoses:
     when:
       - name: several routers with one expiry time
         confidence: likely
-        headline: '{node} rejects several routers: their signing CA may have expired'
-        resolved-headline: '{node} rejected several routers: their signing CA may have expired'
+        headline: '{node|The controller} rejects several routers: their signing CA may have expired'
+        resolved-headline: '{node|The controller} rejected several routers: their signing CA may have expired'
         summary: >-
           Their certificate chains all expired in the same second, at {refusal.until}, which points to a CA that they
           share. Re-enrolling cannot repair that.

@@ -207,6 +207,7 @@ reasons:
     causes:
       - id: in-handshake
         cause: A listener logs this during a handshake when an OpenSSL 3.0 client rejects its certificate.
+        check: the message is `handshake failed`. If so, paste the whole line for its steps.
         if: {text: ['handshake … local error: tls: bad record MAC', 'local error: tls: bad record MAC … handshake']}
       - cause: A proxy, VPN or network adapter is corrupting packets.
         check: the error occurs only on this network path.

@@ -160,7 +160,7 @@ recipes:
         if: {known: own, only-for: [controller]}
         for: not clock-wrong
       - recipe: recipe-replace-router-leaf
-        with: {expired: '{expired}', peer: '{peer}'}
+        with: {expired: '{expired}', misnamed: '{misnamed}', peer: '{peer}'}
         if: {unknown: [own, untrusted], not-text: [ctrl, ctrlId, controller, dialing peer, 'u{reconnecting}', edge/client, edge/management, jwks]}
         for: not clock-wrong
       - recipe: recipe-replace-router-leaf
@@ -233,12 +233,12 @@ recipes:
     title: Replace a router's server certificate
     inline: true
     steps:
-      - case: it is a router's, and `openssl x509 -enddate` shows that its `identity.cert` is still valid
-        repair: Restart the router with `--extend`, which the package, image and chart pass.
+      - case: a router's server certificate has expired, but `openssl x509 -enddate` shows that `identity.cert` has not
+        repair: Renew the certificate by restarting with `--extend`, which the package, image and chart pass.
         command: '@restart ziti-router'
         run-on: "{peer|that router's host}"
         warning: this drops its connections. With an expired `identity.cert`, it could not reconnect.
-        if: {known: expired}
+        if: {unknown: misnamed}
       - case: both of a router's certificates have expired
         repair: Re-enroll that router.
         command: zlog rules show recipe-enrol-router
