@@ -98,6 +98,8 @@ func (s *Set) resolveAliases() {
 
 	for _, a := range s.operations {
 		update(&a.Success)
+		update(&a.NamedBy)
+		update(&a.Echoes)
 	}
 
 	for i := range s.Tests {

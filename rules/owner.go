@@ -144,7 +144,7 @@ func (l *LineContext) causesLeft(c claim) []Cause {
 }
 
 // HandOver returns the steps of the rule that takes a plan over. If they lack one, it keeps the former restore, the
-// start that applies any repair, and the confirmation.
+// start that applies any repair, the recipe that repeats the failed operation, and the confirmation.
 func HandOver(former, steps []diagnosis.Step) []diagnosis.Step {
 	lacking := func(serves func(diagnosis.Step) bool) []diagnosis.Step {
 		if slices.ContainsFunc(steps, serves) {
@@ -156,7 +156,8 @@ func HandOver(former, steps []diagnosis.Step) []diagnosis.Step {
 	restores := func(st diagnosis.Step) bool { return st.Purpose == diagnosis.ToRestore }
 	confirms := func(st diagnosis.Step) bool { return st.Purpose == diagnosis.ToConfirm }
 	applies := func(st diagnosis.Step) bool { return st.AppliesRepair }
-	return slices.Concat(lacking(restores), steps, lacking(applies), lacking(confirms))
+	resumes := func(st diagnosis.Step) bool { return st.Resumes && st.Recipe != nil && !confirms(st) }
+	return slices.Concat(lacking(restores), steps, lacking(applies), lacking(resumes), lacking(confirms))
 }
 
 // placeInnerSteps puts the steps for the inner error where the rule asks for them. The rule confirms the whole repair.

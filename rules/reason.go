@@ -35,6 +35,16 @@ type Operation struct {
 	Layer     diagnosis.Layer `yaml:"layer"`
 	DependsOn []string        `yaml:"depends-on,needs"` // operations whose failure explains a symptom of this one
 	Success   []string        `yaml:"success,works"`    // signatures that show that it succeeded
+
+	// Subject is a capture. If it is set, a success ends only the failures with the same value.
+	Subject string `yaml:"subject"`
+	// NamedBy lists the signatures that capture the subject for the other lines of their attempt.
+	NamedBy []string `yaml:"named-by"`
+	// Echoes lists the signatures that a failed attempt also logs, the most telling first. They are not reported beside
+	// a more telling signature of this operation.
+	Echoes []string `yaml:"echoes"`
+	// Wraps is an operation that this one runs. Its failure is reported only as the reason for this one's.
+	Wraps string `yaml:"wraps"`
 }
 
 // reasonIndex finds the reasons that occur in a text.

@@ -58,7 +58,7 @@ func (s *Set) needsRecovery(sig *Signature) bool {
 func (s *Set) NeedsLogin(sig *Signature) bool {
 	op := s.Operation(sig.Operation)
 	isPerSubject := sig.Retried != nil && len(sig.Retried.Subject) > 0
-	return op != nil && op.Layer == diagnosis.APILayer && len(op.Success) > 0 && !isPerSubject
+	return op != nil && op.Layer == diagnosis.APILayer && len(op.Success) > 0 && op.Subject == "" && !isPerSubject
 }
 
 // IsOnDemand reports whether an operation runs only at a client's or user's request.

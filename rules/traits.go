@@ -81,6 +81,9 @@ func (s *Set) findUsages() map[string]usage {
 
 	for _, op := range s.operations {
 		add(usage{timed: true}, op.Success)
+		if op.Subject != "" {
+			add(usage{inStep: true, subjects: []string{op.Subject}}, op.Success, op.NamedBy)
+		}
 	}
 
 	for _, sig := range s.Signatures {

@@ -51,7 +51,14 @@ func recoverySteps(s *rules.Set, id string) []rules.Step {
 		return dg.ResolvedBy
 	}
 	if sig := s.Signature(id); sig != nil && len(s.Successes(sig)) > 0 {
-		return []rules.Step{{See: s.Successes(sig), At: "node"}}
+		step := rules.Step{See: s.Successes(sig), At: "node"}
+		if op := s.Operation(sig.Operation); op != nil && op.Subject != "" {
+			named, unnamed := step, step
+			named.Where = rules.Terms{{Name: op.Subject, Value: "$" + op.Subject}}
+			unnamed.Where = rules.Terms{{Name: op.Subject}}
+			return []rules.Step{named, unnamed}
+		}
+		return []rules.Step{step}
 	}
 	return nil
 }

@@ -42,7 +42,9 @@ verbs:
   - {verb: "ziti edge login", max: 1, flags: [-i]}
   - {verb: "ziti edge create ca", min: 2, max: 2}
   - {verb: "ziti edge create edge-router", min: 1, max: 1, flags: [-o]}
-  - {verb: "ziti edge create enrollment ott", min: 1, max: 1, flags: [-o]}
+  - {verb: "ziti edge create enrollment ott", min: 1, max: 1, flags: [-d, -o]}
+  - {verb: "ziti edge delete enrollment", min: 1, max: -1}
+  - {verb: "ziti edge list enrollments", max: 1}
   - {verb: "ziti edge create identity", min: 1, max: 1, flags: [-a, -o]}
   - {verb: "ziti edge create config", min: 2, max: 3, flags: [-f]}
   - {verb: "ziti edge show config", min: 1, max: 1}

@@ -66,7 +66,7 @@ func (in *incident) subjectsWork() bool {
 
 // isSuccessAmbiguous reports whether the success line of a signature may be about another connection or service.
 func (in *incident) isSuccessAmbiguous() bool {
-	if in.rules.Diagnosis(in.was.ID) != nil {
+	if in.rules.Diagnosis(in.was.ID) != nil || in.needsOwnSuccess() {
 		return false
 	}
 	return len(in.identity.Connections)+len(in.identity.Services) > 0 || in.isAboutOneLink()
@@ -181,7 +181,7 @@ func (in *incident) loggedAfter(at time.Time) time.Duration {
 
 // mayPersistInSilence reports whether the errors may have stopped without a repair, as when users give up dialing.
 func (in *incident) mayPersistInSilence() bool {
-	if in.hasLastingClaim() || in.sequel(isOpen) != nil || in.state.Condition == status.Failing {
+	if in.hasLastingClaim() || in.needsOwnSuccess() || in.sequel(isOpen) != nil || in.state.Condition == status.Failing {
 		return true
 	}
 	if in.rules.Diagnosis(in.was.ID) != nil && in.outlastsActivity() {

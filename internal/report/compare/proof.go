@@ -37,6 +37,7 @@ func (in *incident) weighSubjects() {
 	replacements := in.tally(in.replacements())
 	switch {
 	case in.outlastsActivity():
+	case in.needsOwnSuccess():
 	case in.isAboutUnnamedPeer(): // that the observer works says nothing about its peer
 	case len(in.identity.Members) > 0:
 		proof = members
@@ -92,6 +93,17 @@ func (in *incident) outlastsActivity() bool {
 
 	retry := in.rules.RetrySettings(sig) // a failure that is retried is logged for as long as it lasts
 	return retry == nil || retry.Once
+}
+
+// needsOwnSuccess reports whether only a success of the same subject ends the incident. That another identity works
+// says nothing about one that failed to enroll.
+func (in *incident) needsOwnSuccess() bool {
+	sig := in.rules.Signature(in.was.ID)
+	if sig == nil {
+		return false
+	}
+	op := in.rules.Operation(sig.Operation)
+	return op != nil && op.Subject != ""
 }
 
 func (in *incident) isAboutRaft(layer diagnosis.Layer) bool {

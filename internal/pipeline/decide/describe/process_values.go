@@ -8,6 +8,7 @@ import (
 	"zlog/internal/data/event/capture"
 	"zlog/internal/model/process"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
 	"zlog/rules/fill"
 )
 
@@ -74,4 +75,23 @@ func ownIdentity(c *finding.Linked) string {
 	return ownNode(c).StatedIdentity
 }
 
-func ownController(c *finding.Linked) string { return ownCapture(c, capture.ControllerAPI) }
+func ownController(c *finding.Linked) string {
+	if len(c.Echoes) == 0 {
+		return ownCapture(c, capture.ControllerAPI)
+	}
+
+	// An enrollment uses the address in its token, which may differ from that of the loaded identities.
+	return soleValue(c.Echoes, func(id string) string {
+		return soleValue(c.Scope.Of(id), func(m *event.Match) string {
+			if last := c.LastLine(); m.Node != last.Node || !m.Coincides(last) {
+				return ""
+			}
+			return soleValue(c.Scope.Read(m)[0].References, func(ref rules.Reference) string {
+				if ref.Port == "" {
+					return ""
+				}
+				return ref.Host + ":" + ref.Port
+			})
+		})
+	})
+}

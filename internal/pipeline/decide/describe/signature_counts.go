@@ -117,6 +117,8 @@ func explainers(s *finding.Scope, found []*finding.Linked) map[string]string {
 		if c.Kind == finding.Rule && c.Scope.Whole() == s {
 			lines = c.AllLines()
 			listed = c.Rule.Evidence
+		} else if len(c.Echoes) > 0 && c.Scope.Whole() == s {
+			lines, listed = nil, c.Echoes
 		} else if c.Kind != finding.Check {
 			continue
 		}

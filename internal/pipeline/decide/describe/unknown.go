@@ -86,7 +86,8 @@ func addPrecedingUnknown(
 		return
 	}
 	hasKnownCause := d.Defect != nil || c.Incident != nil && c.Incident.Fault != nil
-	if hasKnownCause || rules.HasAPIError(c.Lines[0].Text) {
+	isOneMoreEcho := len(c.Echoes) > 0 && c.Reason != nil
+	if hasKnownCause || isOneMoreEcho || rules.HasAPIError(c.Lines[0].Text) {
 		return
 	}
 

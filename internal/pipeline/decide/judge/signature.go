@@ -164,9 +164,15 @@ func (j *judge) addFatal(p *problems, c *finding.Judged, ms []*event.Match) {
 	p.lines = append(p.lines, ms...)
 	p.confirmed = true
 
+	op := j.Rules.Operation(sig.Operation)
+	if op != nil && op.Subject != "" {
+		p.occurrences = append(p.occurrences, j.occurrencesBySubject(c, op, ms)...)
+		return
+	}
+
 	var successes []time.Time
 	isObservable := false
-	if op := j.Rules.Operation(sig.Operation); op != nil {
+	if op != nil {
 		successes = j.Times(op.Success, nil)[ms[0].Node]
 		isObservable = len(successes) > 0
 		successes = j.withoutEarlySuccesses(op.Success, successes, ms)

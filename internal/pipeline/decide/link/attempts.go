@@ -7,6 +7,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/effect"
 	"zlog/internal/model/cluster"
 	"zlog/internal/pipeline/decide/finding"
 )
@@ -27,6 +28,18 @@ func blocksAttempt(cause, effect *finding.Linked) bool {
 		return saysMoreThanAttempt(cause, effect)
 	}
 	return isOngoing && hasVagueError(effect) && (keepsSubjectDown(cause, attempt) || missesSubject(cause, attempt))
+}
+
+// rejectsUndatedWrite holds if write is the undated error of a command, such as an enrollment, and a controller has
+// logged the same error during cause, a loss of the leader that has not ended.
+func rejectsUndatedWrite(cause, write *finding.Linked) bool {
+	isUndated := write.Kind == finding.Signature && !event.HasDate(write.Last.Time)
+	if !isUndated || write.Signature.Effect != effect.WriteFailed {
+		return false
+	}
+
+	lacksLeader := cause.Status == diagnosis.Ongoing && cause.Trouble() != nil && cause.Severity == diagnosis.Critical
+	return lacksLeader && slices.ContainsFunc(cause.AllLines(), func(m *event.Match) bool { return m.Signature == write.ID })
 }
 
 // absorbsEcho holds if cause is a failed operation, and effect is only how the same attempts appear in other lines.

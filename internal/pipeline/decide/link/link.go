@@ -31,6 +31,9 @@ func Run(judged []*finding.Judged) Result {
 	}
 
 	found := slices.Clone(all)
+	for _, a := range absorptions {
+		found = a.apply(found)
+	}
 	for _, r := range relations {
 		found = r.apply(found)
 	}

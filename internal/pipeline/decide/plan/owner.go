@@ -27,7 +27,7 @@ func (d *draft) takeStepsOfOwner() {
 	case len(trigger) > 0 && (advice.Fault != nil || !d.keepsOwnSteps()): // a line shows what produced the incident
 		d.replace(trigger)
 	case advice.Fault != nil: // the lead's steps are about one connection
-		d.replace(d.expand(advice.Fault))
+		d.replace(d.withOwnResumption(d.expand(advice.Fault)))
 	case advice.Error != nil && len(advice.Error.Steps) > 0 && !d.keepsOwnSteps():
 		d.Remediation = rules.HandOver(d.Remediation, advice.Error.Steps)
 	default:
@@ -39,6 +39,15 @@ func (d *draft) takeStepsOfOwner() {
 
 	// A change before the incident may be a coincidence, so it adds only the step that undoes it.
 	d.prepend(generic.Filter(d.expand(advice.Change), restoresService)...)
+}
+
+// withOwnResumption adds to another rule's repair the steps with which a signature repeats its failed operation.
+func (d *draft) withOwnResumption(repair []diagnosis.Step) []diagnosis.Step {
+	resumed := generic.Filter(d.Remediation, resumesOperation)
+	if d.Finding.Kind != finding.Signature || len(resumed) == 0 {
+		return repair
+	}
+	return append(slices.DeleteFunc(repair, withPurpose(diagnosis.ToPrevent)), resumed...)
 }
 
 // followsSchedule reports whether the incident recurs at a fixed interval, and no error or rule says more about why.

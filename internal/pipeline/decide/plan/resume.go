@@ -5,6 +5,7 @@ import (
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/decide/finding"
 )
 
 // resumeOperations finishes the operations that fail because of an ongoing finding. Their steps follow its repair, and
@@ -18,6 +19,9 @@ func (d *draft) resumeOperations() {
 	for _, effect := range d.all {
 		// The plan of a finding about several clusters joins them in its own way.
 		isBlocked := effect.Finding.IsConsequenceOf(d.Finding, len(d.all)) && effect.Finding.Scope == d.Finding.Scope
+		if effect.Finding.Kind == finding.Signature && (len(resumed) > 0 || d.isAboutOperationOf(effect)) {
+			continue // an operation has one ending
+		}
 		if isBlocked && effect.Finding.IsProblem() && !effect.Past() {
 			resumed = append(resumed, generic.Filter(effect.Remediation, resumesOperation)...)
 		}
@@ -35,6 +39,13 @@ func (d *draft) resumeOperations() {
 		repair = slices.DeleteFunc(repair, diagnosis.Step.ConfirmsPlan)
 	}
 	d.Remediation = slices.Concat(repair, resumed)
+}
+
+// isAboutOperationOf reports whether the finding's own plan already finishes the operation of effect.
+func (d *draft) isAboutOperationOf(effect *draft) bool {
+	operation := effect.Finding.Operation()
+	isSame := operation != "" && operation == d.Finding.Operation()
+	return isSame || len(d.Finding.Echoes) > 0 || slices.ContainsFunc(d.Remediation, resumesOperation)
 }
 
 func resumesOperation(st diagnosis.Step) bool { return st.Resumes }

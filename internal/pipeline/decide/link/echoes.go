@@ -1,0 +1,101 @@
+package link
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/decide/finding"
+)
+
+// An absorption is one way in which the signature of a failed attempt speaks for the attempt's other lines.
+type absorption struct {
+	holds func(lead, part *finding.Linked) bool
+	// reason returns the line that tells the lead why it failed, given the part's line directly before its own.
+	reason func(part *finding.Linked, m *event.Match) *event.Match
+}
+
+// absorptions are applied in this order, so that a script gets the line that leads the attempt which it ran.
+var absorptions = []absorption{
+	// An enrollment logs "no controllers are online" and "failed to fetch CA bundle". No client is left to retry.
+	{
+		holds: func(lead, part *finding.Linked) bool { return lead.Scope.Rules.IsEcho(part.ID, lead.Signature) },
+		reason: func(part *finding.Linked, m *event.Match) *event.Match {
+			if part.Symptom || part.ReasonIn(m) == nil {
+				return nil
+			}
+			return m
+		},
+	},
+	// A startup script logs "failed to enroll" after the enrollment's own ENROLLMENT_EXPIRED.
+	{
+		holds:  func(lead, part *finding.Linked) bool { return lead.Scope.Rules.Wraps(lead.Signature, part.Signature) },
+		reason: func(part *finding.Linked, m *event.Match) *event.Match { return cmp.Or(part.Preceding, m) },
+	},
+}
+
+// apply returns the candidates, except those whose every line belongs to an attempt that another one reports.
+func (a *absorption) apply(all []*finding.Linked) []*finding.Linked {
+	failures := generic.Filter(finding.OfKind(all, finding.Signature),
+		func(c *finding.Linked) bool { return c.Severity.Rank() >= diagnosis.Error.Rank() })
+
+	var kept []*finding.Linked
+	for _, part := range all {
+		var leads []*finding.Linked
+		var attempts []*event.Match
+		for _, lead := range failures {
+			if part.Signature != nil && lead.Scope == part.Scope && a.holds(lead, part) {
+				leads = append(leads, lead)
+				attempts = append(attempts, lead.Lines...)
+				a.passReason(lead, part)
+			}
+		}
+
+		if !areDuring(part.Lines, attempts) {
+			kept = append(kept, part)
+			continue
+		}
+		for _, lead := range leads {
+			for _, id := range append([]string{part.ID}, part.Echoes...) {
+				textutil.AppendUnique(&lead.Echoes, id)
+			}
+		}
+	}
+	return kept
+}
+
+// passReason gives lead the reason for its last attempt, if only part has logged it.
+func (a *absorption) passReason(lead, part *finding.Linked) {
+	if lead.Reason != nil || lead.Preceding != nil && part.Symptom {
+		return
+	}
+
+	last := lead.LastLine()
+	for _, m := range slices.Backward(part.Lines) {
+		if m.Node == last.Node && m.Seq < last.Seq && m.Coincides(last) {
+			lead.Preceding = cmp.Or(a.reason(part, m), lead.Preceding)
+			return
+		}
+	}
+}
+
+// areDuring reports whether each of some lines coincides with one of the attempts of its node. It sorts attempts.
+func areDuring(lines, attempts []*event.Match) bool {
+	slices.SortStableFunc(attempts, event.ByTime)
+	return len(attempts) > 0 && generic.Every(lines, func(m *event.Match) bool {
+		later := sort.Search(len(attempts), func(i int) bool {
+			return !m.At.IsZero() && attempts[i].At.After(m.LastAt.Add(event.Simultaneous))
+		})
+		for _, attempt := range slices.Backward(attempts[:later]) { // the nearest first
+			// A match can stand for many lines, which may continue after the attempt.
+			if attempt.Node == m.Node && attempt.Coincides(m) && m.LastAt.Sub(attempt.LastAt) <= event.Nearby {
+				return true
+			}
+		}
+		return false
+	})
+}
