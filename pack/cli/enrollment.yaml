@@ -25,27 +25,24 @@ signatures:
         check: a retry succeeds a few seconds later.
       - cause: An identity provider's token failed verification or lacks a name or ID claim (2.0 and later).
         check: the controller logs an error about the token.
+      - {id: identity, if: {only-for: [client, cli]}}
     steps:
       - check: 'Look for the result of an earlier enrollment: an identity file (`.json`), or a router''s certificate.'
+        expect: none. If there is one for this network, use it, remove the token from the startup settings, and stop here.
         run-on: the device
-      - case: there is one for this network
-        repair: Use it, and remove the token from the startup settings.
-      - case: the token is for an identity
-        repair: Create a new one-day token for the same identity.
-        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o new-token.jwt
-        expect: the file new-token.jwt. On `ENROLLMENT_EXISTS`, see `zlog rules show cli-enrollment-exists`.
-        risky: true
-      - case: the token is for an identity
-        repair: Add new-token.jwt in the tunneler, or create an identity file with it.
-        command: ziti edge enroll new-token.jwt
-        run-on: the device
+        for: any
+      - {recipe: recipe-enroll-consumed-token, for: any, if: {except-for: [router]}}
+      - {case: the token is for an identity, recipe: recipe-enroll-consumed-token, for: [any, identity], if: {only-for: [router]}}
       - case: the token is for a router that `ziti edge list edge-routers 'limit none'` shows as offline
         repair: Re-enroll the router.
         command: zlog rules show recipe-enrol-router
         warning: do not do this for a working router. It immediately revokes the router's certificate.
+        for: any
         risky: true
+        if: {only-for: [router]}
       - confirm: >-
           Confirm that the client lists its services, or that `ziti edge list edge-routers` shows the router online.
+        if: {only-for: [router]}
     see-also: >-
       Anyone else who used the token now holds this identity. Revoke their certificate with `ziti edge delete
       authenticator ID` before you re-enroll.
@@ -64,35 +61,31 @@ signatures:
       By default, tokens expire after three hours, or after 30 minutes if created with `ziti edge create enrollment`.
     causes:
       - cause: The token was not used in time.
+        confirmed-by: [ENROLLMENT_EXPIRED, The window for this enrollment]
       - cause: The clock on the device is wrong.
         check: run `date -u`.
         if: {not-text: [ENROLLMENT_EXPIRED, The window for this enrollment]}
       - {id: enrollment-expired, if: {text: [ENROLLMENT_EXPIRED, The window for this enrollment]}}
+      - {id: identity, if: {only-for: [client, cli]}}
     steps:
       - check: Check the device's clock.
         command: '@show-clock'
         expect: the correct time. If the clock is ahead, correct it and retry the same token.
         run-on: the device
         for: not enrollment-expired
-      - case: the token is for an identity
-        repair: Create a new one-day token.
-        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o new-token.jwt
-        expect: the file new-token.jwt. On `ENROLLMENT_EXISTS`, see `zlog rules show cli-enrollment-exists`.
-        for: any
-        risky: true
-      - case: the token is for an identity
-        repair: Add new-token.jwt in the tunneler, or create an identity file with it.
-        command: ziti edge enroll new-token.jwt
-        run-on: the device
-        for: any
+      - {recipe: recipe-enroll-expired-token, for: any, if: {except-for: [router]}}
+      - {case: the token is for an identity, recipe: recipe-enroll-expired-token, for: [any, identity], if: {only-for: [router]}}
       - case: the token is for a router
         repair: Re-enroll the router.
         command: zlog rules show recipe-enrol-router
-        warning: do not do this for an enrolled router. It immediately revokes the router's certificate.
+        warning: do not do this for a working router. It immediately revokes the router's certificate.
         for: any
         risky: true
+        if: {only-for: [router]}
       - confirm: >-
           Confirm that the client lists its services, or that `ziti edge list edge-routers` shows the router online.
+        if: {only-for: [router]}
+      - {prevent: "Next time, issue a token shortly before it is needed.", for: resolved}
     see-also: The controller's `edge.enrollment.edgeIdentity.duration` sets the token lifetime for new identities.
 
   - id: enrol-token-signed-by-another
@@ -125,18 +118,16 @@ signatures:
         run-on: the device
       - case: the certificate is a proxy's
         repair: >-
-          Switch to TLS passthrough (TCP or `passthrough` mode), which certificate authentication also requires. Then
-          enroll the device with the same token.
+          Switch to TLS passthrough (TCP or `passthrough` mode), which certificate authentication also requires.
         run-on: the proxy
       - case: the controller's certificate changed
-        repair: Create a new token.
-        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o new-token.jwt
-        expect: the file new-token.jwt. On `ENROLLMENT_EXISTS`, see `zlog rules show cli-enrollment-exists`.
-      - case: the controller's certificate changed
-        repair: Add new-token.jwt in the tunneler, or create an identity file with it.
-        command: ziti edge enroll new-token.jwt
-        run-on: the device
-      - confirm: Confirm that the client has the identity and lists its services.
+        repair: Enroll with a new token.
+        command: zlog rules show recipe-enroll-expired-token
+        warning: this invalidates the old token.
+        replaces: repair
+      - case: otherwise
+        repair: Copy the whole token again, because it may be truncated.
+      - {recipe: recipe-enroll-valid-token, for: any}
 
   - id: enrol-controller-not-reached
     title: Device cannot reach the controller to enroll
@@ -164,18 +155,23 @@ signatures:
         run-on: the device
         if: {not-text: [no such host]}
       - check: >-
-          Check whether devices are meant to use the hostname in the error. A container's name works only inside
-          Docker.
+          Check whether devices are meant to use the hostname in the error. The name of a container or a Kubernetes
+          Service works only within its own network.
         if: {text: [no such host]}
+      - {case: the controller advertises the wrong address, recipe: recipe-correct-token-address, for: any}
       - case: the controller advertises the wrong address
-        repair: >-
-          Correct both `edge.api.address` and the matching `bindPoints` address, restart the controller and create a
-          new token.
-        run-on: the controller's host
-        warning: >-
-          the controller may not start unless the two match and its certificate includes the name. Keep the old address
-          reachable and in the certificate, or enrolled devices are locked out.
-        for: any
+        repair: Enroll with a new token.
+        command: zlog rules show recipe-enroll-expired-token
+        warning: this invalidates the old token.
+        replaces: repair
+        if: {only-for: [client, cli]}
+      - case: the controller advertises the wrong address
+        repair: Re-enroll the router with a new token.
+        command: zlog rules show recipe-enrol-router
+        warning: do not do this for a working router. It immediately revokes the router's certificate.
+        replaces: repair
+        risky: true
+        if: {except-for: [client, cli]}
       - case: the hostname does not resolve
         repair: Add it to DNS or the hosts file. The device also needs it after enrollment.
         run-on: the device
@@ -184,7 +180,7 @@ signatures:
         repair: Start the controller if it is down, and allow its port in any firewall on the path.
         risky: true
         for: any
-      - confirm: Enroll again, and confirm that it succeeds. A failed connection does not use up the token.
+      - {recipe: recipe-enroll-valid-token, for: any}
     see-also: The enrollment token has not been consumed.
 
   - id: enrol-no-authorities
@@ -258,10 +254,15 @@ signatures:
         expect: '`eyJ` for a token, which must be on one line. JSON is an identity file, which needs no enrollment.'
         run-on: the device
         for: not file-missing
-      - repair: If the token is lost or corrupt, request another copy or create a new one.
-        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o new-token.jwt
-        expect: the file new-token.jwt. On `ENROLLMENT_EXISTS`, see `zlog rules show cli-enrollment-exists`.
-      - confirm: Enroll with the intact token, and confirm that this creates the identity file.
+      - case: the token is damaged and you can get another copy
+        repair: Use that copy.
+        for: not file-missing
+      - case: the token is lost
+        repair: Enroll with a new token.
+        command: zlog rules show recipe-enroll-expired-token
+        warning: this invalidates the old token.
+        replaces: repair
+      - {recipe: recipe-enroll-valid-token, for: any}
 
   - id: enrol-output-is-the-token
     title: Enrollment output path would overwrite the JWT
@@ -310,9 +311,7 @@ signatures:
         command: ziti edge delete authenticator {.id|the ID of the authenticator}
         warning: compare creation dates first. Deleting an authenticator that another device uses locks that device out.
         risky: true
-      - repair: Create a new token.
-        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o new-token.jwt
-      - confirm: Enroll the device with new-token.jwt, and confirm that the identity file is written.
+      - {recipe: recipe-enroll-consumed-token, for: any}
 
   - id: enrol-own-certificate-refused
     symptom: true
@@ -491,5 +490,5 @@ signatures:
         run-on: the controller's host
         warning: restarting a standalone controller interrupts authentication and new dials.
         for: signer-mismatch
-      - confirm: Confirm that the next enrollment succeeds.
+      - {recipe: recipe-enroll-valid-token, for: any}
     see-also: The enrollment token has not been consumed.

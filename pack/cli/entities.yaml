@@ -337,14 +337,8 @@ signatures:
       - ENROLLMENT_EXISTS # controller/apierror/messages.go
     meaning: An unused enrollment of this type, even an expired one, prevents the controller from creating another.
     steps:
-      - check: List the identity's enrollments. If you have the token of one that has not expired, use that token.
-        command: ziti edge list enrollments 'identity="{.identityid|the identity ID}"'
-      - repair: If its token is lost or has expired, delete the pending enrollment.
-        command: ziti edge delete enrollment {.enrollmentid|the enrollment ID}
-        warning: any token that was issued for it stops working.
-        risky: true
-      - repair: Create a new one-day enrollment token.
-        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
+      - {case: you have its token and that has not expired, repair: Use that token.}
+      - {case: otherwise, recipe: recipe-replace-enrollment}
       - confirm: Confirm that the device enrolls with the token.
 
   - id: cli-password-login-exists

@@ -139,6 +139,8 @@ signatures:
       determinedName: determinedName
       identityId: identityId
       duplicate: {field: error, regex: "value '([^']+)'"}
+    harmless: [{restart: 1m}]
+    retried: {noise: 10}
     meaning: The certificate or token was accepted, but the new identity could not be saved.
     causes:
       - id: duplicate-value
@@ -162,14 +164,7 @@ signatures:
         command: ziti edge list identities 'name="{duplicate,determinedName|the name}" or externalId="{externalId,duplicate|the external ID}"'
         expect: one row.
         for: duplicate-value
-      - case: it is the same device or user
-        repair: Create a one-day enrollment token for that identity.
-        command: ziti edge create enrollment ott {.identity} -d 1440 -o new.jwt
-        for: duplicate-value
-      - case: it is the same device or user
-        recipe: recipe-use-identity-token
-        with: {host: the device}
-        for: duplicate-value
+      - {case: it is the same device or user, recipe: recipe-enroll-consumed-token, for: duplicate-value}
       - case: it is unrelated
         repair: Rename it and retry. A duplicate external ID needs a new certificate instead.
         command: ziti edge update identity {.old|the identity name} -n {.newname|a new name}
@@ -366,12 +361,7 @@ signatures:
       - case: the device needs no certificate of its own
         repair: Log in through the provider instead of enrolling.
         run-on: the device
-      - case: otherwise
-        repair: Create an enrollment token for the same identity.
-        command: ziti edge create enrollment ott {.identity} -d 1440 -o new.jwt
-      - case: otherwise
-        recipe: recipe-use-identity-token
-        with: {host: the device}
+      - {case: otherwise, recipe: recipe-enroll-consumed-token}
       - confirm: Confirm that the device authenticates and lists its services.
     see-also: The client receives `ENROLLMENT_IDENTITY_ALREADY_ENROLLED`.
 
@@ -407,6 +397,8 @@ signatures:
     texts:
       - error parsing cert raw during enrollment, attempting to assemble chain # controller/model/enrollment_manager.go, from 1.1.1
       - error parsing client cert raw during enrollment # controller/model/enrollment_manager.go, until 1.1.0
+    harmless: [{restart: 1m}]
+    retried: {noise: 10}
     meaning: The controller signed a certificate for the device but could not parse it to build the chain.
     causes:
       - cause: The device's CSR has a malformed subject or SAN.
@@ -438,6 +430,8 @@ signatures:
     texts:
       - could not get enrollment signer to generate a network JWT # controller/internal/routes/network-jwt_router.go, from 1.2.0
       - could not sign network JWT # controller/internal/routes/network-jwt_router.go, from 1.2.0
+    harmless: [{restart: 1m}]
+    retried: {noise: 10}
     meaning: Clients cannot join the network by URL without this token.
     causes:
       - cause: No server certificate has the `edge.api.address` host in its SANs.

@@ -43,6 +43,8 @@ signatures:
     texts:
       - no leader, unable to forward request # controller/raft/member.go, until 1.2; also logged by clients
       - Cluster has no leader, unable to make model updates # controller/apierror/messages.go; also logged by clients
+    capture:
+      enrollment: {field: msg, regex: '(enroll)(?:ment fail| with controller| error|\])'}
     effect: write-failed
     harmless:
       - {after: [raft-removed-self], within: 1m} # until the former leader is stopped
@@ -68,6 +70,7 @@ signatures:
           do not remove members, reset their data or run `cluster init`. Any of these can prolong the outage or lose
           data.
       - recipe: recipe-confirm-leader
+      - {recipe: recipe-enroll-valid-token, if: {known: enrollment}}
       - investigate: Put every controller's full log in logs/, and analyze them together.
         command: zlog logs/
         expect: which voters were missing, and why.

@@ -13,8 +13,16 @@ signatures:
     capture:
       error: msg
     meaning: 'The tunneler is running, and replied with an error: {error|see the evidence}.'
+    causes:
+      - id: enrollment-not-started
+        cause: The enrollment did not start, so the token was not used.
+        headline: 'Enrollment failed: the tunneler could not use the token or key'
+        if: {text: ['"enrollment failed"']}
     steps:
+      - repair: Repeat the `add` command with the token's content, as in `--jwt "$(cat FILE)"`, if you gave it a path.
+        for: enrollment-not-started
       - investigate: Read the tunneler's log from that time, which may have the reason.
+        for: any
         command: '@log-last ziti-edge-tunnel 50'
         run-on: the tunneler's host
     samples:

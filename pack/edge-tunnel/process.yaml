@@ -263,7 +263,6 @@ signatures:
       - {text: 'Identity ztx[%s] is not loaded yet or already removed.', quote: identity-not-loaded-yet} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/instance.c, from 0.18.0
       - 'NOTICE: no new JWT files in %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
       - 'NOTICE: no identity files in %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
-      - 'INFO: skipping ''%s'' because ''%s'' already exists' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
     meaning: This is expected on first startup and while identities are being added or removed.
 
   - id: posture-answer-not-delivered
@@ -351,46 +350,63 @@ signatures:
     category: clients
     severity: critical
     program: edge-tunnel
-    operation: load an identity
+    operation: load or enroll an identity
     texts:
       - 'ERROR: failed to enroll %s in %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
     capture:
       file: {field: msg, regex: 'failed to enroll (\S+) in '}
       folder: {field: msg, regex: failed to enroll \S+ in (/\S+)}
+      stem: {field: msg, regex: 'failed to enroll ([^\s/]+)\.jwt in '}
     meaning: The startup script aborts because it cannot enroll {file|a `.jwt` file}, so none of the identities load.
     resolved-meaning: >-
       The startup script aborted because it could not enroll {file|a `.jwt` file}, so none of the identities loaded.
     causes:
+      - id: expired
+        cause: The controller rejected the token as expired.
+        headline: An expired enrollment token is blocking tunneler startup
+        if: {text: [ENROLLMENT_EXPIRED]}
+      - id: consumed
+        cause: The controller has no pending enrollment for the token.
+        headline: A used or invalid enrollment token is blocking tunneler startup
+        if: {text: [INVALID_ENROLLMENT_TOKEN, JWT not accepted]}
+      - id: empty-file
+        cause: An interrupted enrollment leaves an empty identity file, which the tunneler does not overwrite.
+        headline: An existing identity file is blocking enrollment and tunneler startup
+        if: {text: [File exists]}
       - cause: The JWT is used or expired, or its identity was deleted.
         check: run `ziti edge list enrollments`.
+        if: {not-text: [ziti-sdk, config file, open file]}
       - cause: The controller is not reachable yet, and a later retry will succeed.
-      - cause: A `.json` file with the same name already exists, and enrollment does not overwrite it.
-        check: run `sudo ls -l /opt/openziti/etc/identities`.
-        if: {text: [File exists]}
+        if: {not-text: [ziti-sdk, config file, open file]}
+      - {id: unsaved, if: {text: [failed to write config file]}}
     steps:
+      - repair: Move the identity file away if it is empty, and start the tunneler, which enrolls with the same token.
+        command: |-
+          @in-identities test ! -s {folder|the identities directory}/{stem|the name of the JWT file without .jwt}.json &&
+          @move-identity {folder|the identities directory}/{stem|the name of the JWT file without .jwt}.json /var/tmp/ &&
+          @start ziti-edge-tunnel
+        run-on: the client (Linux package)
+        expect: that the file is gone. Otherwise, it may hold the only private key, so move the JWT away instead.
+        for: empty-file
       - repair: Move the JWT out of the directory. The tunneler then starts with its existing identities.
         command: '@move-identity {folder|the identities directory}/{file|the name of the JWT file} /root/'
         run-on: the client (Linux package)
-        warning: >-
-          do not remove the `.json` files, which hold the private keys. The only exception is a 0-byte file named
-          after the JWT.
-      - case: the identity already has a working `.json` file there
-        repair: Keep that file; the JWT is no longer needed.
-      - case: the enrollment error was about the connection, not the token
-        repair: Enroll with the same JWT (`ziti-edge-tunnel add`) once the controller responds.
-      - case: otherwise
-        repair: Issue a new JWT, valid for 30 minutes.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
-        warning: >-
-          deleting an enrollment invalidates its JWT. Confirm that it belongs to this identity and is not about to be
-          used.
-        expect: >-
-          no error. After `ENROLLMENT_EXISTS`, remove the identity's old enrollment with `ziti edge delete
-          enrollment` and retry.
-      - case: otherwise
-        repair: Copy new.jwt to the current directory, and enroll with it.
-        command: '@add-identity "$(cat new.jwt)" {.newname|a name for the new identity file}'
+        warning: do not remove the `.json` files, which hold the private keys.
+        for: [not empty-file, any]
+      - check: Check whether the JWT is still needed.
+        command: '@tunneler tunnel_status'
+        expect: no such identity. If it is listed with its services, stop here.
         run-on: the client
+        for: consumed
+      - repair: Pass the first error that `enroll` logged to `zlog explain`, and correct its cause.
+        recipe: inner-error
+        for: [not empty-file or consumed or expired, any]
+      - {recipe: recipe-enroll-expired-token, with: {newname: '{stem}'}, for: expired}
+      - {recipe: recipe-enroll-consumed-token, with: {newname: '{stem}'}, for: consumed or unsaved}
+      - repair: Enroll again with the same token, unless the repair gave you a new one.
+        command: '@add-identity "${JWT:?the contents of the JWT file}" {stem|a name for the identity file}'
+        run-on: the client
+        for: [not empty-file or consumed or expired or unsaved, any]
       - confirm: Confirm that the identity has its services.
         command: '@tunneler tunnel_status'
         expect: a `Services` list under the identity.
@@ -402,7 +418,7 @@ signatures:
     category: clients
     severity: critical
     program: edge-tunnel
-    operation: load an identity
+    operation: load or enroll an identity
     texts:
       - 'ERROR: ZITI_IDENTITY_BASENAME not set and zero identities found in %s' # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh
       - 'ERROR: failed to enroll with token from %s (%sB)' # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh
@@ -419,6 +435,10 @@ signatures:
       - cause: Enrollment could not reach the controller or write to the volume.
         check: read the preceding `enroll` error.
       - cause: The volume holds only a JWT, which is ignored unless `ZITI_IDENTITY_BASENAME` names it.
+      - id: expired
+        cause: The controller rejected the token as expired.
+        headline: Tunneler exited because its enrollment token has expired
+        if: {text: [ENROLLMENT_EXPIRED]}
       - {id: not-attempted, if: {text: [zero identities found, need directory]}}
       - {id: attempted, if: {text: [failed to enroll with token]}}
     steps:
@@ -428,7 +448,7 @@ signatures:
         run-on: the affected host
       - case: '`enroll` logged a connection or file error'
         repair: Fix it and retry with the same JWT.
-        for: not not-attempted
+        for: not not-attempted or expired
       - case: the volume holds only a JWT
         repair: Set `ZITI_IDENTITY_BASENAME` to its file name without `.jwt`.
         for: not attempted
@@ -441,9 +461,7 @@ signatures:
       - case: the old container still exists
         repair: Mount a volume containing the identity at /ziti-edge-tunnel, and start the container.
         if: {only-for: [package, docker, macos, windows]}
-      - case: the identity is lost or its JWT was rejected
-        repair: Create a new enrollment JWT, which is valid for 30 minutes.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
+      - {case: the identity is lost or its JWT was rejected, recipe: recipe-replace-enrollment}
       - case: the identity is lost or its JWT was rejected
         repair: Start the container with the JWT, and with a volume at /ziti-edge-tunnel.
         command: '@start-tunneler-with-token "$(cat new.jwt)"'

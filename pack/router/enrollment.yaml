@@ -65,20 +65,7 @@ signatures:
         expect: the correct time. Otherwise, enable NTP.
         run-on: the router's host
         for: [not token-expired or signature-invalid or token-malformed or url-unreachable, clock-wrong]
-      - repair: Enroll the router with a copy of the token file, and start it.
-        command: |-
-          @enroll-router {.jwt|the absolute path of the token file} &&
-          @restore-owner ziti-router &&
-          @start ziti-router
-        expect: '"registration complete".'
-        run-on: the router's host
-        warning: >-
-          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
-          Linux package), or the certificate may be saved in the wrong place and the token spent.
-        for: any
-      - confirm: Confirm that the router is online.
-        command: ziti fabric list routers 'limit none'
-        expect: true in its ONLINE column.
+      - {recipe: recipe-enroll-router-valid-token, for: any}
 
   - id: router-enrolment-no-ca
     title: Router enrollment could not fetch the root CAs
@@ -112,19 +99,7 @@ signatures:
         command: zlog rules show recipe-controller-certificate
         warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificate.
         for: tls-fails
-      - repair: Enroll again with the same token, and start the router.
-        command: |-
-          @enroll-router {.jwt|the absolute path of the token file} &&
-          @restore-owner ziti-router &&
-          @start ziti-router
-        expect: '"registration complete".'
-        run-on: the router's host
-        warning: >-
-          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
-          Linux package), or the certificate may be saved in the wrong place and the token spent.
-      - confirm: Confirm that the router is online.
-        command: ziti fabric list routers 'limit none'
-        expect: true in its ONLINE column.
+      - {recipe: recipe-enroll-router-valid-token, for: any}
 
   - id: router-enrolment-failed
     symptom: true
@@ -270,9 +245,16 @@ signatures:
       - cause: The disk is full or read-only.
         check: run `df -h` and `mount`.
         confirmed-by: [no space left on device, read-only file system]
+      - id: no-directory
+        cause: Enrollment does not create the directories of the certificate files.
+        if: {text: [no such file or directory]}
     steps:
+      - repair: Create the directory of the logged path, and that of every other file under `identity`.
+        run-on: the router's host
+        for: no-directory
       - repair: Free disk space or correct the permissions, so that the logged path is writable.
         recipe: inner-error
+        for: not no-directory
         run-on: the router's host
       - repair: Re-enroll the router, because the token is spent.
         recipe: recipe-enrol-router
@@ -297,19 +279,8 @@ signatures:
       - cause: The `--jwt` flag was omitted.
         check: the logged path is empty.
     steps:
-      - repair: Enroll again with the correct path, and start the router.
-        command: |-
-          @enroll-router {.jwt|the absolute path of the token file} &&
-          @restore-owner ziti-router &&
-          @start ziti-router
-        expect: '"registration complete".'
-        run-on: the router's host
-        warning: >-
-          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
-          Linux package), or the certificate may be saved in the wrong place and the token spent.
-      - confirm: Confirm that the router is online.
-        command: ziti fabric list routers 'limit none'
-        expect: true in its ONLINE column.
+      - repair: Find the token file, and make sure that it is readable.
+      - {recipe: recipe-enroll-router-valid-token, for: any}
 
   - id: router-enrolment-side-notes
     title: Non-fatal notice during router enrollment

@@ -287,6 +287,7 @@ signatures:
     severity: error
     symptom: true
     program: sdk-c
+    operation: enroll an identity
     texts:
       - the provided certificate already in use # ziti-sdk-c/library/errors.c, from 1.2.1
     meaning: Another identity is already enrolled with this certificate (ZITI_CERT_IN_USE, error -35).
@@ -309,6 +310,7 @@ signatures:
     severity: error
     symptom: true
     program: sdk-c
+    operation: enroll an identity
     texts:
       - the provided key/cert are invalid # ziti-sdk-c/library/errors.c, from 1.2.1
     meaning: >-
@@ -345,6 +347,7 @@ signatures:
     severity: error
     symptom: true
     program: sdk-c
+    operation: enroll an identity
     texts:
       - the certificate is expected to contain an externalId but none was not found # ziti-sdk-c/library/errors.c, from 1.3.0
     meaning: >-

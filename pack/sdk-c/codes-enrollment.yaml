@@ -43,6 +43,7 @@ signatures:
     severity: error
     symptom: true
     program: sdk-c
+    operation: enroll an identity
     texts:
       - {text: JWT not found, file: ziti-sdk-c/library/errors.c} # until 1.1.5
     meaning: The client could not read the JWT file (error -2).
@@ -52,7 +53,7 @@ signatures:
       - repair: Correct the path to the JWT file, or its permissions.
         command: ls -l {.file|the full path of the token file}
         run-on: the client
-      - confirm: Repeat the enrollment, and confirm that it writes an identity file.
+      - {recipe: recipe-enroll-valid-token, for: any}
 
   - id: sdk-code-jwt-invalid
     title: Enrollment token is invalid (ZITI_JWT_INVALID)
@@ -60,6 +61,7 @@ signatures:
     severity: error
     symptom: true
     program: sdk-c
+    operation: enroll an identity
     texts:
       - JWT not accepted by controller # ziti-sdk-c/library/errors.c
     meaning: >-
@@ -74,15 +76,7 @@ signatures:
         command: '@list-identities'
         expect: a `.json` file for this identity if it is already enrolled. In that case, stop here.
         run-on: the client (Linux package)
-      - repair: >-
-          If `ziti edge list enrollments 'limit none'` shows an enrollment for this identity, delete it, because it
-          blocks a new token.
-        command: ziti edge delete enrollment {.id|the enrollment ID}
-        warning: >-
-          this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
-        risky: true
-      - recipe: recipe-enroll-identity
-        with: {identity: '{.identity}'}
+      - recipe: recipe-enroll-consumed-token
 
   - id: sdk-code-jwt-invalid-format
     title: Enrollment token is malformed (ZITI_JWT_INVALID_FORMAT)
@@ -90,6 +84,7 @@ signatures:
     severity: error
     symptom: true
     program: sdk-c
+    operation: enroll an identity
     texts:
       - JWT has invalid format # ziti-sdk-c/library/errors.c, until 1.1.5
     meaning: The token file is empty, truncated or not a JWT, so enrollment did not start.
@@ -97,7 +92,7 @@ signatures:
       - cause: The download was incomplete, or the path names a different file.
     steps:
       - repair: Download or copy the enrollment token again. A JWT is one line containing two dots.
-      - confirm: Repeat the enrollment with that file, and confirm that it writes an identity file.
+      - {recipe: recipe-enroll-valid-token, for: any}
 
   - id: sdk-code-pkcs7-asn1-parsing-failed
     title: Client cannot parse the controller's CA bundle
@@ -105,6 +100,7 @@ signatures:
     severity: error
     symptom: true
     program: sdk-c
+    operation: enroll an identity
     texts:
       - PKCS7/ASN.1 parsing failed # ziti-sdk-c/library/errors.c
     meaning: >-
@@ -125,6 +121,7 @@ signatures:
     severity: error
     symptom: true
     program: sdk-c
+    operation: enroll an identity
     texts:
       - JWT verification failed # ziti-sdk-c/library/errors.c, until 1.1.5
     meaning: >-
@@ -143,9 +140,7 @@ signatures:
         repair: Start it, or restore the client's DNS or its network path to it.
       - case: a proxy or load balancer presents the certificate
         repair: Pass TLS through to the controller.
-      - repair: Retry with the same token before it expires.
-        run-on: the client
-      - confirm: Confirm that the enrollment writes an identity file.
+      - {recipe: recipe-enroll-valid-token, for: any}
 
   - id: sdk-code-enrollment-method-unsupported
     title: Unsupported enrollment method
@@ -153,6 +148,7 @@ signatures:
     severity: error
     symptom: true
     program: sdk-c
+    operation: enroll an identity
     texts:
       - unsupported enrollment method # ziti-sdk-c/library/errors.c, from 1.2.0, until 1.5.7
     meaning: >-
@@ -166,11 +162,7 @@ signatures:
         command: '@curl https://{.host}:{.port}/edge/client/v1/network-jwts'
         expect: JSON with a `token`. If the connection fails, correct the URL or restore the path, and enroll again.
         run-on: the client
-      - repair: If the certificate is untrusted or the path is not found, issue an enrollment token instead.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - repair: If you issued a token, copy new.jwt to the current directory, and enroll with it.
-        command: '@add-identity "$(cat new.jwt)" {.newname|a name for the new identity file}'
-        run-on: the client
+      - {case: the certificate is untrusted or the path is not found, recipe: recipe-enroll-consumed-token}
       - confirm: Confirm that the identity has its services.
         command: '@tunneler tunnel_status'
         expect: a `Services` list under the identity.
@@ -182,6 +174,7 @@ signatures:
     severity: error
     symptom: true
     program: sdk-c
+    operation: enroll an identity
     texts:
       - enrollment method requires certificate # ziti-sdk-c/library/errors.c
     meaning: This token is for a third-party CA, and the client received no certificate or no key to enroll with.
@@ -208,7 +201,7 @@ signatures:
     steps:
       - investigate: Look for the reason in the preceding `tlsuv` messages.
       - repair: Unlock the keychain or security module, or enroll without it.
-      - confirm: Repeat the enrollment, and confirm that it writes an identity file.
+      - {recipe: recipe-enroll-valid-token, for: any}
 
   - id: sdk-code-key-load-failed
     title: Client cannot load its private key (ZITI_KEY_LOAD_FAILED)

@@ -16,6 +16,7 @@ signatures:
     causes:
       - cause: A proxy, antivirus product or load balancer is presenting its own certificate.
         check: run `openssl s_client -connect <host>:<port> -showcerts`.
+      - cause: The token was truncated when it was copied.
       - cause: The controller serves a public certificate from `alt_server_certs` under the name in the token.
         check: the issuer is a public CA.
       - cause: The key of the controller's server certificate was replaced after the token was issued.
@@ -23,7 +24,7 @@ signatures:
       - cause: An old client reached a different member of an HA cluster.
     steps:
       - check: Check which certificate is served at the controller's address.
-        command: '@inspect-certificate {.host} {.port}'
+        command: '@inspect-certificate {.host,.controller.host} {.port,.controller.port}'
         expect: your network's own CA as the issuer.
         run-on: the client
         if: {only-for: [linux, macos]}
@@ -36,21 +37,17 @@ signatures:
         repair: Give it a different hostname from the one in `edge.api.address`.
       - case: a proxy or load balancer presents the certificate
         repair: Pass TLS through to the controller.
+      - case: the token is shorter than the original
+        repair: Copy the whole token again.
       - case: the controller's certificate or address changed
-        repair: Delete the old enrollment, which `ziti edge list enrollments` shows.
-        command: ziti edge delete enrollment {.id|the enrollment ID}
-        warning: >-
-          deleting an enrollment invalidates its token. Delete only this identity's enrollment, and only if no user is
-          about to use it.
-        risky: true
-      - case: the controller's certificate or address changed
-        repair: Issue a new token, and use new.jwt in the next step.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
-        risky: true
+        repair: Enroll with a new token.
+        command: zlog rules show recipe-enroll-expired-token
+        warning: this invalidates the old token.
+        replaces: repair
       - case: otherwise
         repair: Upgrade the client. An HA cluster needs C SDK 1.3.5 or later.
         run-on: the client
-      - confirm: Repeat the enrollment, and confirm that it writes an identity file.
+      - {recipe: recipe-enroll-valid-token, for: any}
     see-also: '`failed to fetch CA bundle` and error -103 or -4079 follow from the same cause.'
 
   - id: enroll-controller-unreachable
@@ -62,30 +59,74 @@ signatures:
     texts:
       - failed to fetch CA bundle # ziti-sdk-c/library/ziti_enroll.c, from 1.2.0
       - 'enrollment failed: CONTROLLER_UNAVAILABLE(%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
+      - 'failed to enroll with controller: %s CONTROLLER_UNAVAILABLE' # ziti-sdk-c/library/ziti_enroll.c
     capture: [reason]
     meaning: >-
-      An enrollment request got no usable response from the controller. If it was the request for the CA bundle, the
-      token was not used.
+      An enrollment request got no usable response. The token is still valid unless the controller accepted it.
     causes:
-      - cause: The controller's hostname does not resolve on this host.
-        check: a preceding line has `unknown node or service`.
-        if: {state: dns-fails}
-      - cause: The controller is down, or a firewall or proxy blocks its port.
-        check: run `curl -k https://<host>:<port>/edge/client/v1/version`.
-        if: {state: connect-fails}
-      - cause: A different server responded, as shown by a preceding `failed to verify JWT signature`.
+      - id: name-unknown
+        cause: The token names a host that this client cannot resolve.
+        if: {text: [unknown node or service, temporary failure]}
+      - id: untrusted
+        cause: The client verifies this connection with its own clock and the controller's CA bundle.
+        headline: 'Enrollment failed: the TLS handshake with the controller was aborted'
+        if: {text: [failed to enroll with controller…connection abort]}
+      - id: no-connection
+        cause: The controller is down, its port is blocked or the token has the wrong address.
+        if: {text: [connection refused, timed out, unreachable]}
+      - {id: resolves, if: {text: [CONTROLLER_UNAVAILABLE], not-text: [unknown node or service, temporary failure]}}
     steps:
-      - check: Test the controller URL from the token.
-        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
+      - check: Check the client's clock, and the certificate at the controller's address.
+        command: |-
+          date -u;
+          @inspect-certificate {.host,.controller.host} {.port,.controller.port}
+        expect: the correct time, and a certificate from your network's own CA that is valid then.
+        run-on: the client
+        for: untrusted
+      - case: the clock is wrong
+        repair: Correct it.
+        for: untrusted
+      - case: the issuer is a public CA, or another that is not in the controller's CA bundle
+        repair: >-
+          Serve your network's own certificate there, and move the other to `alt_server_certs` under a different
+          hostname.
+        for: untrusted
+      - case: the issuer is a public CA, or another that is not in the controller's CA bundle
+        repair: Enroll with a new token.
+        command: zlog rules show recipe-enroll-expired-token
+        warning: this invalidates the old token.
+        replaces: repair
+        for: untrusted
+      - case: the certificate has expired or lacks the hostname
+        repair: Reissue it.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the CA and all existing SANs, or enrolled routers and clients will reject it.
+        for: untrusted
+      - check: Test the controller address in the token.
+        command: '@curl -k https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
         expect: the controller's version, as JSON.
         run-on: the client
-      - case: the name does not resolve
-        repair: Fix DNS, or add a hosts entry on the client.
-      - case: the connection fails
-        repair: Start the controller, or open its port.
+        for: [not untrusted or name-unknown, any]
+      - check: Look up the hostname in the token.
+        command: '@resolve {.host,.controller.host}'
+        expect: no address. If you get one, DNS has recovered, so skip the next step.
+        run-on: the client
+        for: name-unknown
+      - case: the hostname is right but does not resolve
+        repair: Fix the client's DNS or VPN, or add the name to DNS. The client also needs it after enrollment.
+        for: [any, not untrusted or resolves or no-connection]
+      - case: the address is right but does not respond
+        repair: Start the controller if it is down, and allow its port in any firewall on the path.
         risky: true
-      - repair: Enroll again with the same token.
-      - confirm: Confirm that the enrollment writes an identity file.
+        for: [not name-unknown or untrusted, any]
+      - {case: the address is wrong or internal, recipe: recipe-correct-token-address, for: [not untrusted, any]}
+      - case: the address is wrong or internal
+        repair: Enroll with a new token.
+        command: zlog rules show recipe-enroll-expired-token
+        warning: this invalidates the old token.
+        replaces: repair
+        for: [not untrusted, any]
+      - {recipe: recipe-enroll-valid-token, for: any}
 
   - id: enroll-refused
     title: Client enrollment failed
@@ -97,13 +138,15 @@ signatures:
     texts:
       - 'failed to enroll with controller: %s' # ziti-sdk-c/library/ziti_enroll.c
       - 'enrollment failed: %s(%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
+      - 'failed to enroll with controller: %s CLUSTER_NO_LEADER[Cluster has no leader' # ziti-sdk-c/library/ziti_enroll.c
     capture: [controller, code]
     meaning: The client did not receive an identity.
     causes:
       - cause: The controller has no pending enrollment for this token, which can be used only once.
         check: run `ziti edge list enrollments`.
         if: {text: [INVALID_ENROLLMENT_TOKEN, JWT not accepted by controller]}
-      - cause: The enrollment token has expired.
+      - id: expired
+        cause: The enrollment token has expired.
         check: run `ziti edge list enrollments`.
         if: {text: [ENROLLMENT_EXPIRED]}
       - id: cert-in-use
@@ -120,9 +163,17 @@ signatures:
       - id: missing-cert-claim
         cause: The certificate does not match its CA's `externalIdClaim`.
         if: {text: [MISSING_CERT_CLAIM]}
+      - id: no-leader
+        cause: The controller could not store the enrollment, so the token was not used.
+        headline: 'Enrollment failed: the cluster has no leader'
+        if: {text: [CLUSTER_NO_LEADER]}
       - {id: invalid-enrollment-token, if: {text: [INVALID_ENROLLMENT_TOKEN, not accepted]}}
-      - {id: failed-validation, if: {text: [FAILED_VALIDATION]}}
     steps:
+      - check: Check whether the cluster has a leader again.
+        command: '@cluster list'
+        expect: a member with LEADER true. Otherwise, start or reconnect the disconnected voters.
+        run-on: the controller's host
+        for: no-leader
       - repair: Enroll with a valid certificate from the token's CA, and pass TLS through any proxy to the controller.
         for: certificate-failed-validation
       - check: Compare the certificate with the CA's claim.
@@ -143,22 +194,13 @@ signatures:
         risky: true
       - repair: Issue a separate key and certificate for this device, and enroll with them.
         for: cert-in-use
-      - check: Look for an old enrollment of the identity, which would block a new token.
-        command: ziti edge list enrollments 'true limit none'
-        expect: none if the token was used, or one if it expired or was replaced.
-        for: [not cert-in-use or missing-cert-claim or failed-validation, any]
-      - repair: If there is one, delete it.
-        command: ziti edge delete enrollment {.id|the enrollment ID}
-        warning: >-
-          this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
-        for: [not cert-in-use or missing-cert-claim or failed-validation, any]
-        risky: true
-      - repair: If the token is used or expired, issue a new one, valid for 30 minutes, and enroll with it.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
-        for: [not cert-in-use or missing-cert-claim or failed-validation, any]
+      - {recipe: recipe-enroll-consumed-token, for: invalid-enrollment-token}
+      - {recipe: recipe-enroll-expired-token, for: expired}
+      - investigate: Look for the reason in the lines before this one, and in the controller's log.
+        for: not no-leader or expired or invalid-enrollment-token
+      - {recipe: recipe-enroll-valid-token, for: [not invalid-enrollment-token or expired, any]}
 
   - id: enroll-input-unusable
-    symptom: true
     title: 'Enrollment failed: invalid token, key or option'
     category: clients
     severity: error
@@ -166,6 +208,7 @@ signatures:
     operation: enroll an identity
     texts:
       - jwt input lacks a dot # ziti-sdk-c/library/ziti_enroll.c, from 0.26.13
+      - jwt input lacks a second dot # ziti-sdk-c/library/ziti_enroll.c
       - key is required # ziti-sdk-c/library/ziti_enroll.c, from 1.2.0
       - controller %s does not support enrollToCert/enrollToToken (requires v2.0+) # ziti-sdk-c/library/external_auth.c, from 1.14.2
       - controller %s does not support enrollToCert (requires v2.0+) # ziti-sdk-c/library/external_auth.c, older releases
@@ -177,11 +220,12 @@ signatures:
       - 'failed to identity file: %s%s%s.json, The file name is longer than the max allowed: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
       - failed to create file %s%s%s.json, The length of the file name is longer than %s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - failed to create file %s/%s.json, The length of the file name is longer than %s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
-    meaning: The client cannot enroll with the input that it was given.
+    meaning: The client stopped before it used the token.
     causes:
       - id: lacks-dot
-        cause: The file is truncated or is not an enrollment JWT.
-        if: {text: [lacks a dot]}
+        cause: The value of `--jwt` is not a whole JWT. A path that the client does not open is parsed as the token.
+        headline: 'Enrollment failed: the token is malformed, or is a file name'
+        if: {text: [lacks a dot, lacks a second dot]}
       - id: key-required
         cause: The token is for a third-party CA and requires your own key and certificate.
         if: {text: [key is required]}
@@ -195,34 +239,51 @@ signatures:
         cause: The private key given for enrollment is missing, unreadable or not a key.
         if: {text: [provided key]}
       - id: unknown-enrollment-method
-        cause: The client does not support the token's enrollment method or signature algorithm.
-        if: {text: [unknown enrollment method, signature algo]}
+        cause: A tunneler cannot use the token of a router, or one for a password (`updb`).
+        headline: 'Enrollment failed: the token has an unknown enrollment method'
+        if: {text: [unknown enrollment method]}
+      - id: unknown-algorithm
+        cause: The client does not support the token's signature algorithm.
+        if: {text: [signature algo]}
       - id: file-name-longer
         cause: The path of the new identity file is too long.
         if: {text: [file name is longer]}
     steps:
-      - repair: Download or copy the enrollment token again, and enroll with that file.
-        run-on: the client
+      - case: you ran `add`
+        repair: Pass the token's content, as in `--jwt "$(cat FILE)"`, instead of its path.
         for: lacks-dot
+      - case: you ran `enroll`, and no file is at that path
+        repair: Correct the path.
+        for: lacks-dot
+      - case: otherwise
+        repair: Download or copy the token again. A JWT is one line containing two dots.
+        for: lacks-dot
+      - {recipe: recipe-enroll-valid-token, for: lacks-dot}
       - repair: Enroll again with `--cert=<file> --key=<file>`, using the certificate from that CA and its key.
         run-on: the client
         for: key-required
-      - repair: Issue a one-time token and enroll with it instead.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
-        for: requires-v2-0
+      - {recipe: recipe-enroll-consumed-token, for: requires-v2-0}
       - repair: Enroll again with `--jwt=<file>` or `--url=<url>`.
         for: controller-url-required
       - repair: Enroll again with `--key` set to a readable private key.
         for: provided-key
-      - repair: Enroll with `ziti edge enroll`, which supports more kinds of token.
+      - case: the token is a router's
+        repair: Keep it for that router, and enroll again with the token of an identity.
         for: unknown-enrollment-method
+      - case: it is for a password
+        repair: Enroll with `ziti edge enroll`.
+        for: unknown-enrollment-method
+      - repair: Enroll with `ziti edge enroll`, which supports more algorithms.
+        for: unknown-algorithm
       - repair: Enroll again with a shorter identity name.
         for: file-name-longer
+      - {confirm: Confirm that the enrollment writes an identity file., for: not lacks-dot}
 
   - id: client-enrolment-trouble
     title: Client could not complete enrollment
     category: clients
     severity: error
+    symptom: true
     program: sdk-c
     operation: enroll an identity
     texts:
@@ -232,7 +293,7 @@ signatures:
       - 'enrollment: authentication failed: %s' # ziti-sdk-c/library/zitilib/zitilib.c
       - 'failed to enroll: %s' # ziti-sdk-c/library/external_auth.c, older releases
       - 'cannot start enrollment: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
-      - 'removing failed identity file: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
+      - {text: 'removing failed identity file: %s', quote: identity-file-removed} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
       - 'failed to load enrolled certificate' # ziti-sdk-c/library/external_auth.c
       - 'cannot enroll: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
     meaning: The client did not obtain a usable identity.
@@ -240,12 +301,13 @@ signatures:
       - cause: The controller rejected the request or the identity provider's token, or did not respond.
       - cause: The token, key or URL is invalid.
         check: read the preceding lines.
-      - cause: The controller issued a certificate, which the client could not load.
+      - id: consumed
+        cause: The controller issued a certificate, which the client could not load.
         if: {text: [failed to load enrolled certificate]}
     steps:
-      - repair: Correct what the enrollment's first error reports, and retry.
-      - repair: If the controller had already accepted a one-time token, issue a new one, valid for 30 minutes.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
+      - {repair: Correct what the enrollment's first error reports., for: any}
+      - {recipe: recipe-enroll-consumed-token, for: consumed}
+      - {recipe: recipe-enroll-valid-token, for: not consumed}
 
   - id: client-enrollment-not-saved
     title: Tunneler could not save a newly enrolled identity
@@ -262,13 +324,9 @@ signatures:
       - cause: The disk is full.
       - cause: The tunneler's user cannot write to the identity directory.
     steps:
-      - check: Check the identity directory's permissions and free space.
-        command: '@inspect-identities'
-        expect: write access for the user that runs the process, and a file system below 100%.
-        run-on: the client (Linux package)
-      - repair: Free disk space, or make the directory writable by the tunneler.
-      - repair: Issue a new token, valid for 30 minutes, and enroll with it under a new file name.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
+      - repair: Free disk space, or make the identity directory writable by the tunneler.
+        recipe: inner-error
+      - {recipe: recipe-enroll-consumed-token, for: any, resumes: true}
     samples:
       match:
         - '(77)[        1.250]   ERROR ziti-edge-tunnel:process_cmd.c:90 tunnel_enroll_cb() failed to write config file'

@@ -18,21 +18,13 @@ signatures:
         cause: The enrollment token has expired or was already used.
         check: run `ziti edge list enrollments`.
         if: {text: [ENROLLMENT_EXPIRED, INVALID_ENROLLMENT_TOKEN]}
+      - {id: expired, if: {text: [ENROLLMENT_EXPIRED]}}
+      - {id: consumed, if: {text: [INVALID_ENROLLMENT_TOKEN]}}
     steps:
-      - repair: >-
-          If the token has expired, delete its enrollment, which blocks a new one. `ziti edge list enrollments` has the
-          ID.
-        command: ziti edge delete enrollment {.id|the enrollment ID}
-        warning: this invalidates its token, so confirm that the enrollment belongs to this identity.
-        for: enrollment-expired
-        risky: true
-      - repair: >-
-          If the token has expired or was used, issue a new one, and enroll with new.jwt. Replace `ott` if its method
-          was `ottca` or `updb`.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
-        for: enrollment-expired
-      - repair: Fix the error in the message, and enroll again.
-        for: not enrollment-expired
+      - {recipe: recipe-enroll-expired-token, for: expired}
+      - {recipe: recipe-enroll-consumed-token, for: consumed}
+      - {repair: Fix the error in the message., for: not enrollment-expired}
+      - {recipe: recipe-enroll-valid-token, for: not enrollment-expired}
 
   - id: go-enrolment-file-unusable
     title: Enrollment token or key cannot be used
@@ -56,11 +48,8 @@ signatures:
     steps:
       - prevent: Upgrade the client, or enroll with a one-time token.
         for: not-supported
-      - repair: Correct `edge.api.address` and the matching `web` address, restart the controller and issue a new token.
-        warning: >-
-          the controller may not start unless the name is in its SANs. Restarting a standalone controller interrupts
-          authentication and new dials.
-        for: not-valid-url
+      - {recipe: recipe-correct-token-address, for: not-valid-url}
+      - {recipe: recipe-enroll-expired-token, for: not-valid-url}
       - repair: Give the path of the key file, not of its directory.
         for: directory
       - check: Decode the token to check its issuer and enrollment method.
@@ -444,16 +433,9 @@ signatures:
         for: certificates
       - repair: If the request fails, start the controller or route that address directly to it.
         for: certificates
-      - repair: Correct `edge.api.address` and the matching `web` address, restart the controller and issue a new token.
-        warning: >-
-          the controller may not start unless the name is in its SANs. Restarting a standalone controller interrupts
-          authentication and new dials.
-        for: not certificates
-      - repair: Enroll again.
-        command: ziti edge enroll --jwt {.file|the token file without .jwt}.jwt --out {.identity}.json
-        run-on: the affected host
-        warning: use a new output file name; an existing identity file and its private key would be overwritten.
-        for: any
+      - {recipe: recipe-correct-token-address, for: not certificates}
+      - {recipe: recipe-enroll-expired-token, for: not certificates}
+      - {recipe: recipe-enroll-valid-token, for: certificates}
 
   - id: go-enrollment-notice
     title: Go SDK continued an enrollment after a minor problem

@@ -85,6 +85,13 @@ actions:
         note: A pod enrolls only at startup, so this renames its identity file and replaces the pod.
       - {in: windows, command: '@tunneler add --identity {name} --jwt {token}'}
 
+  - name: enroll-to-new-file # the CLI would overwrite an existing file, and with it a private key
+    command: 'ziti edge enroll new.jwt --out "identity-$(date +%F-%H%M%S).json"'
+    by-name: true
+    also: [docker, kubernetes, macos]
+    forms:
+      - {in: windows, command: 'ziti edge enroll new.jwt --out "identity-$(Get-Date -Format yyyyMMddHHmmss).json"'}
+
   - name: start-tunneler-with-token # in a container without an identity
     does: restart
     args: [token]

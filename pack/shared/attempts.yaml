@@ -3,6 +3,7 @@
 # a controller or router logged the failure. `success` lists the signatures that show that the operation works again.
 # `layer` is its place in the order of dependency; see network.yaml.
 # An operation whose name extends another's, such as "authenticate with a password", is a special case of it.
+# docs/rules.schema.json describes the other keys.
 version: 1
 
 operations:
@@ -15,13 +16,14 @@ operations:
   - {name: run a tunneler, layer: process, failure: failed while running, success: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
   - {name: run a router's tunneler, layer: process, failure: cannot run its built-in tunneler, success: [host-registered]}
   - {name: shut down, layer: process, failure: cannot shut down cleanly}
-  - {name: stay running, layer: process, failure: cannot stay running, success: [container-started, service-started, start-controller, router-side-started], depends-on: [stay running, start a controller, start a router, start a tunneler, load the configuration, load certificates, load an identity, listen on a port, enroll a router, open or upgrade the database]}
+  - {name: stay running, layer: process, failure: cannot stay running, success: [container-started, service-started, start-controller, router-side-started], depends-on: [stay running, start a controller, start a router, start a tunneler, load the configuration, load certificates, load an identity, load or enroll an identity, listen on a port, enroll a router, open or upgrade the database]}
   - {name: initialize a controller, layer: process, failure: cannot be initialized, success: [edge-initialized, bootstrap-complete]}
   - {name: run a quickstart, layer: process, failure: cannot run the quickstart}
   - {name: load the configuration, layer: process, failure: cannot load its configuration, success: [start-controller, router-side-started]}
   - {name: load certificates, layer: trust, failure: cannot load its certificates, success: [edge-initialized, router-reached-controller]}
   - {name: renew a certificate, layer: trust, failure: cannot renew its certificate, success: [router-certificate-renewed, client-certificate-renewed]}
   - {name: load an identity, layer: process, failure: cannot load an identity, success: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
+  - {name: load or enroll an identity, layer: process, failure: cannot load an identity, wraps: enroll an identity, success: [tunneler-identity-enrolled, client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
   - {name: listen on a port, layer: process, failure: cannot listen on a port, success: [edge-initialized, router-accepted, router-reached-controller]}
   - {name: write the log, layer: process, failure: cannot write its log}
   - {name: write events, layer: process, failure: cannot write its events, success: [events-broker-reached]}
@@ -49,7 +51,16 @@ operations:
   - {name: keep an API session alive, layer: api, failure: cannot keep an API session alive}
   - {name: revoke access, layer: api, failure: cannot revoke access}
   - {name: complete a posture check, layer: bind, failure: cannot complete a posture check}
-  - {name: enroll an identity, layer: api, failure: cannot enroll}
+  - name: enroll an identity
+    layer: api
+    failure: cannot enroll
+    success: [tunneler-identity-enrolled, router-enrolled, router-reached-controller] # routers share some errors
+    subject: enrollee
+    named-by: [tunneler-enrollment-attempted]
+    echoes: [enroll-controller-unreachable, sdk-code-jwt-verification-failed, sdk-code-jwt-invalid-format,
+      sdk-code-jwt-invalid, enroll-refused, client-enrolment-trouble, tunneler-command-failed,
+      client-controller-tls-failed, client-controller-unreachable, client-no-controller-online,
+      client-unknown-error-code, sdk-code-controller-unavailable, sdk-code-disabled, sdk-code-wtf, disk-full]
   - {name: enroll an identity with a third-party CA, layer: api, failure: cannot enroll with a third-party CA certificate}
   - {name: enroll through an identity provider, layer: api, failure: cannot enroll through its identity provider}
   - {name: enroll a router, layer: api, failure: cannot enroll, success: [router-enrolled, router-reached-controller]}

@@ -73,7 +73,6 @@ retry-defaults: # operations that are retried, so that occasional failures are e
     - complete MFA
     - refresh an API session
     - keep an API session alive
-    - enroll an identity
     - enroll an identity with a third-party CA
     - enroll through an identity provider
     - complete a posture check

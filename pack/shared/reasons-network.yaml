@@ -494,9 +494,6 @@ reasons:
         repair: Ask the server's operator for its current name.
         if: {except-for: [controller, router, tunneler, cli]}
         for: dns-fails
-      - repair: Once the name resolves, enroll again with the same token.
-        if: {operation: enroll an identity}
-        for: dns-fails
 
   - id: dns-failing
     summary: DNS lookup failed

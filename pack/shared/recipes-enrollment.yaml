@@ -1,0 +1,89 @@
+# How the plan of a failed enrollment ends: its token is still valid, has expired or was consumed.
+# - Only a request that the controller accepts consumes a token.
+# - An unused enrollment remains after it expires. Until it is deleted, a new one fails with ENROLLMENT_EXISTS.
+# - The tunneler never overwrites an identity file, but `ziti edge enroll` does.
+# A router gets a new token from recipe-enrol-router.
+version: 1
+
+recipes:
+  - id: recipe-enroll-valid-token
+    title: Repeat an enrollment whose token is still valid
+    purpose: repair
+    steps:
+      - {do: Enroll again with the same token., resumes: true}
+      - {confirm: Confirm that the enrollment has written an identity file or a router's certificate., resumes: true, if: {only-for: [router]}}
+      - {confirm: Confirm that the enrollment has written an identity file., resumes: true, if: {except-for: [router]}}
+
+  - id: recipe-enroll-expired-token
+    title: Enroll an identity whose token has expired or is unusable
+    purpose: repair
+    steps:
+      - recipe: recipe-replace-enrollment
+      - {recipe: recipe-enroll-new-token, with: {newname: '{newname}'}}
+
+  - id: recipe-replace-enrollment
+    title: Replace an identity's unused enrollment
+    purpose: repair
+    steps:
+      - do: Find the identity's old enrollment, which blocks a new one.
+        command: ziti edge list enrollments 'true limit none'
+        expect: its ID and its method, normally `ott`. If there is none, omit the `delete` below.
+      - do: Replace it with one of the same method, valid for a day.
+        command: |-
+          ziti edge delete enrollment {enrollment|that ID} &&
+          ziti edge create enrollment ott {name|the identity name} -d 1440 -o new.jwt
+        warning: deleting an enrollment invalidates its token, so delete only this identity's.
+
+  - id: recipe-enroll-consumed-token
+    title: Replace an identity's consumed enrollment token
+    purpose: repair
+    steps:
+      - do: Issue a new token, valid for a day.
+        command: ziti edge create enrollment ott {name|the identity name} -d 1440 -o new.jwt
+        expect: >-
+          no error. On `ENROLLMENT_EXISTS`, the identity has an unused token; see `zlog rules show
+          cli-enrollment-exists`.
+      - {recipe: recipe-enroll-new-token, with: {newname: '{newname}'}}
+
+  - id: recipe-enroll-new-token
+    title: Repeat an enrollment with a new token
+    purpose: repair
+    steps:
+      - do: Enroll again with a copy of new.jwt. If you had run `enroll` yourself, repeat that command instead.
+        command: '@add-identity "$(cat new.jwt)" {newname|the file name of the failed attempt without .json}'
+        run-on: the client
+        if: {except-for: [cli]}
+      - do: Enroll again with a copy of new.jwt, in the tunneler or with the ziti CLI.
+        command: '@enroll-to-new-file'
+        run-on: the device
+        if: {only-for: [cli]}
+      - confirm: Confirm that the enrollment has written an identity file, and that the client lists its services.
+
+  - id: recipe-enroll-router-valid-token
+    title: Repeat a router's enrollment with a valid token
+    purpose: repair
+    steps:
+      - do: Enroll again with a copy of the token file, and start the router.
+        command: |-
+          @enroll-router {jwt|the absolute path of the token file} &&
+          @restore-owner ziti-router &&
+          @start ziti-router
+        expect: '"registration complete".'
+        run-on: the router's host
+        warning: >-
+          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
+          Linux package), or the certificate may be saved in the wrong place and the token spent.
+      - confirm: Confirm that the router is online.
+        command: ziti fabric list routers 'limit none'
+        expect: true in its ONLINE column.
+
+  - id: recipe-correct-token-address
+    title: Correct the controller address in enrollment tokens
+    purpose: repair
+    steps:
+      - do: Correct `edge.api.address` and the matching `bindPoints` address, and restart the controller.
+        command: '@set-advertised-host ziti-controller'
+        run-on: the controller's host
+        warning: >-
+          the controller may not start unless the two match and its certificate includes the name. Keep the old address
+          reachable and in the certificate, or enrolled devices are locked out.
