@@ -339,15 +339,7 @@ signatures:
         command: ziti edge policy-advisor identities {.identity} {.service} -q
         expect: 'OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. An ERROR row says what is missing.'
         for: invalid-field
-      - repair: Delete the expired enrollment, using its ID from `ziti edge list enrollments`.
-        command: ziti edge delete enrollment {.id|the enrollment ID}
-        warning: >-
-          this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
-        for: enrollment-expired
-        risky: true
-      - repair: Issue a new enrollment token, and enroll with it within 30 minutes.
-        command: ziti edge create enrollment ott {.identity,node.identity} -o new.jwt
-        for: enrollment-expired
+      - {recipe: recipe-enroll-expired-token, for: enrollment-expired}
       - investigate: Find out which controllers are disconnected.
         command: '@cluster list'
         run-on: one of the controllers
