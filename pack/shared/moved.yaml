@@ -1010,3 +1010,6 @@ moved:
   - {from: client-controller-unreachable, to: intercept-captures-controller, was: cause}
   - {from: client-controller-tls-failed, to: intercept-captures-controller, was: cause}
   - {from: client-dial-no-terminators, to: all-edge-routers-removed, was: cause}
+  - {from: config-malformed, to: trust-domain-missing}
+  - {from: dial-login-unknown-to-controller, to: router-older-than-controller, was: symptom}
+  - {from: go-panic, to: trust-domain-not-generated, texts: ['could not generate default trust domain']}

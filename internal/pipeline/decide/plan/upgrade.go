@@ -54,7 +54,7 @@ func (d *draft) pathOf(st *diagnosis.Step) rules.UpgradePath {
 		return rules.UpgradePath{Members: []rules.VersionRange{rules.AnyVersion}}
 	}
 
-	running := d.unloggedVersions()
+	running := d.unloggedVersions(st.Upgrades)
 	if len(versions) > 0 {
 		running = d.set.PossibleVersions(versions[0], nil)
 	}
@@ -85,10 +85,11 @@ func (d *draft) controllerVersions() (versions []string) {
 }
 
 // unloggedVersions returns the versions that a network may run if no controller logs one.
-func (d *draft) unloggedVersions() rules.VersionRange {
+func (d *draft) unloggedVersions(upgrade diagnosis.Upgrade) rules.VersionRange {
 	possible := d.set.PossibleVersions(d.givenVersion, nil)
 	for _, n := range d.nodes {
-		if (n.Kind == diagnosis.Controller || n.Kind == diagnosis.Router) && slices.Contains(d.Nodes, n.Name) {
+		isUpgradedRouter := n.Kind == diagnosis.Router && upgrade == diagnosis.UpgradesRouter
+		if (n.Kind == diagnosis.Controller || isUpgradedRouter) && slices.Contains(d.Nodes, n.Name) {
 			possible = d.Finding.Scope.PossibleVersions(n.Name)
 			break
 		}
