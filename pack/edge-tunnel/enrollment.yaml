@@ -129,7 +129,7 @@ diagnoses:
           show client-login-refused`.
       - repair: Rename the old identity file, and restart the tunneler, which then enrolls with the token.
         command: |-
-          @in-identities mv --backup=numbered {skip.file|the identity file} {skip.file|the identity file}.old &&
+          @on-host sudo mv --backup=numbered {skip.file|the identity file} {skip.file|the identity file}.old &&
           @restart ziti-edge-tunnel
         run-on: '{node}'
         warning: >-

@@ -454,6 +454,15 @@ moved:
     to: import-without-leader
     texts:
       - 'cannot sync raft to database as cluster has not settled within timeout'
+  - {from: enroll-refused, to: enroll-controller-unreachable, texts: ['failed to enroll with controller']}
+  - {from: cluster-no-leader, to: enroll-refused, texts: ['CLUSTER_NO_LEADER']}
+  - {from: tunneler-command-failed, to: enroll-name-taken}
+  - {from: tunneler-first-start, to: tunneler-token-beside-identity}
+  - {from: client-login-refused, to: tunneler-new-token-skipped, was: cause}
+  - {from: client-no-controller-online, to: enroll-controller-unreachable, was: cause}
+  - {from: client-enrolment-trouble, to: enrol-token-expired, was: cause}
+  - {from: client-enrolment-trouble, to: enroll-input-unusable, was: cause}
+  - {from: sdk-code-jwt-invalid-format, to: enroll-input-unusable, was: cause}
   - {from: enroll-ca-failed, to: enroll-ca-certificate-in-use, texts: ['enrollment failed, fingerprint already in use']}
   - {from: entity-not-found, to: cli-address-with-wrong-ending, texts: ['not found']}
   - {from: entity-not-found, to: go-hosted-service-gone, texts: ['not found']}

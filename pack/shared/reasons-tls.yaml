@@ -379,6 +379,8 @@ reasons:
         for: connect-fails
       - case: the address is outdated or private
         repair: Correct the peer's advertised address.
+        command: '@set-advertised-host {.peer-unit|the systemd unit of the peer}'
+        run-on: "{.peer|the peer's host}"
         warning: in 1.4 and later, a controller or router exits if its advertised address is not in its SANs.
         for: connect-fails
       - case: the address is correct but unreachable

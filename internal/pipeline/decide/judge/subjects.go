@@ -15,7 +15,9 @@ import (
 
 // occurrencesBySubject returns the occurrences of the failures of op on one node, for each of their subjects. Only a
 // success of the same subject ends one: the login of office.json does not show that laptop.json has enrolled.
-func (j *judge) occurrencesBySubject(c *finding.Judged, op *rules.Operation, ms []*event.Match) [][]diagnosis.Occurrence {
+func (j *judge) occurrencesBySubject(
+	c *finding.Judged, op *rules.Operation, ms []*event.Match,
+) [][]diagnosis.Occurrence {
 	node := ms[0].Node
 	naming := j.linesOn(node, op.NamedBy)
 	failures := map[string][]*event.Match{}

@@ -39,7 +39,8 @@ func rejectsUndatedWrite(cause, write *finding.Linked) bool {
 	}
 
 	lacksLeader := cause.Status == diagnosis.Ongoing && cause.Trouble() != nil && cause.Severity == diagnosis.Critical
-	return lacksLeader && slices.ContainsFunc(cause.AllLines(), func(m *event.Match) bool { return m.Signature == write.ID })
+	return lacksLeader &&
+		slices.ContainsFunc(cause.AllLines(), func(m *event.Match) bool { return m.Signature == write.ID })
 }
 
 // absorbsEcho holds if cause is a failed operation, and effect is only how the same attempts appear in other lines.
