@@ -11,6 +11,7 @@ signatures:
     effect: router-starting
     capture:
       release: version
+      router-id: routerId
     meaning: The router loaded its config and logged its ID and version.
     samples:
       match:

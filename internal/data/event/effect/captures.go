@@ -84,7 +84,7 @@ var captures = map[Effect][]Capture{
 	RefusedCluster:     AnyValue("ours theirs"),
 	Replicating:        AnyValue("suffrage"),
 	RouterDeleted:      AnyValue("routerId"),
-	RouterStarting:     AnyValue("release version"),
+	RouterStarting:     AnyValue("release router-id version"),
 	SnapshotApplied:    AnyValue("index"),
 	Started:            AnyValue("id version"),
 	Unreachable: append(AnyValue("caller error-name suffrage"),
