@@ -155,6 +155,12 @@ diagnoses:
         cause: >-
           {attempt.target|The peer} rejected the signature of {attempt.dialer|the controller that dialed it}, whose
           `identity.key` does not belong to its `identity.cert`.
+      - id: wrong-port
+        if: {text: [not handler for requested protocols]}
+        headline: '{attempt.subject|A controller} failed to join the cluster: the dialed port is not a control port'
+        cause: >-
+          The dialed controller logged that the port does not serve `ziti-ctrl`. Members connect to the port of
+          `ctrl.listener`, which can differ from that of the web API.
       - id: hidden
         if: {text: [unable to retrieve peer advertise address], not-text: [handshake failed]}
         headline: '{attempt.subject|A controller} failed to join the cluster: it cannot connect to the member in the command'
@@ -200,6 +206,12 @@ diagnoses:
       - case: it listens on another port or interface
         repair: Use that port in the next step, or correct `ctrl.listener` and restart the controller.
         for: refused
+
+      - check: Find the control address, which is the one to use in `cluster add`.
+        command: "@read-config ziti-controller | @search-pattern 'listener:|advertiseAddress:'"
+        run-on: '{attempt.subject|the new controller}'
+        expect: an `advertiseAddress` that leads to the port of `listener`. If not, correct it and restart the controller.
+        for: wrong-port
 
       - check: Test the port.
         command: '@test-port {attempt.dialed.host|the hostname of the new controller} {attempt.dialed.port|its port}'
@@ -380,7 +392,7 @@ diagnoses:
 
       - recipe: recipe-repeat-add
         with: {node: '{attempt.subject}', id: '{attempt.id}', address: '{attempt.address}', other: '{attempt.leader,attempt.waiting}', logged: '{attempt.ran-on}', voter: '{attempt.voter}'}
-        for: [any, plain, not malformed or wrong-name or hidden or unreported or uncommitted]
+        for: [any, plain, not malformed or wrong-name or wrong-port or hidden or unreported or uncommitted]
         resumes: true
       - recipe: recipe-repeat-add
         with: {node: '{attempt.waiting,attempt.id}', address: '{attempt.waiting-address,attempt.id.address}', other: '{attempt.leader}', logged: '{attempt.ran-on}', voter: '{attempt.voter}'}
@@ -388,7 +400,7 @@ diagnoses:
         resumes: true
       - recipe: recipe-repeat-add
         with: {node: '{attempt.subject}', address: '{attempt.corrected}', other: '{attempt.leader}', logged: '{attempt.ran-on}', voter: '{attempt.voter}'}
-        for: [malformed, plain]
+        for: [malformed or wrong-port, plain]
         resumes: true
       - repair: Promote the non-voter {attempt.subject} by adding it again.
         command: '@cluster add {attempt.address|its advertised address, such as tls:host:6262}'
@@ -424,6 +436,19 @@ diagnoses:
         steps:
           - {see: fact:operation-failed, at: node, as: attempt, where: {outcome: open, action: join, error: '~unable to retrieve peer advertise'}}
           - {see: cert-bad-remote, not-at: [node], within: {of: attempt, from: -2s, to: 2s}}
+      - name: the dialed controller logs that the port has no control listener
+        confidence: certain
+        blame: [attempt.subject]
+        steps:
+          - {see: fact:operation-failed, at: node, as: attempt, where: {outcome: open, action: 'add|join', error: '~tls: internal error'}}
+          - {see: agent-op-failed, at: node, as: failure, where: {error: '~tls: internal error'}}
+          - {see: alpn-no-handler, not-at: [node], where: {protocols: ziti-ctrl}, within: {of: failure, from: -2s, to: 2s}}
+      - name: the member logs a port without a control listener for the error that 2.0 hides
+        confidence: certain
+        blame: [attempt.subject]
+        steps:
+          - {see: fact:operation-failed, at: node, as: attempt, where: {outcome: open, action: join, error: '~unable to retrieve peer advertise'}}
+          - {see: alpn-no-handler, not-at: [node], where: {protocols: ziti-ctrl}, within: {of: attempt, from: -2s, to: 2s}}
       - name: a member received the request, and nothing followed
         confidence: likely
         blame: [attempt.subject]

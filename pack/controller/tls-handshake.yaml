@@ -168,6 +168,8 @@ signatures:
     when:
       - {error: not handler for requested protocols}
       - {msg: not handler for requested protocols}
+    capture:
+      protocols: {field: text, regex: 'requested protocols \[(ziti-[a-z]+)'}
     harmless:
       - {when: {text: 'protocols [h2'}}
       - {when: {text: {regex: 'requested protocols \[(?:[^z\]]|z[^i\]])*\]'}}} # none of OpenZiti's, so from a scanner
