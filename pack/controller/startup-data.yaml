@@ -52,7 +52,8 @@ signatures:
         for: not no-directory
       - case: the owner is wrong or the disk is full
         repair: Restore the service user's ownership or free disk space, then restart the controller.
-        command: '@give-directory ziti-controller {.datadir|the cluster.dataDir path} && @restart ziti-controller'
+        command: '@give-raft-files {.datadir,directory|the cluster.dataDir path}; @restart ziti-controller'
+        expect: no error, except for a file that does not exist yet.
         run-on: the controller's host
         warning: >-
           confirm that the service user owns the directory itself, or the controller stays locked out. Do not delete

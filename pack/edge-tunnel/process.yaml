@@ -13,6 +13,7 @@ signatures:
       - IPC socket path '%s' is not a directory # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.21.0
     capture:
       folder: {field: msg, regex: "(?:ownership of|permissions of|socket path) '?(/[^ ']+)"}
+      sockets: {field: msg, regex: '(?:ownership|permissions) of (/\S*\.ziti/?) to '} # chown must get no other directory
       owner: {field: msg, regex: 'ownership of \S+ to (\d+:\d+)'}
     harmless-note: This is harmless in a container that does not use IPC commands.
     meaning: >-
@@ -31,7 +32,7 @@ signatures:
       - repair: Move {folder|that file} out of the way.
         for: not-directory
       - repair: Make the tunneler's user the owner.
-        command: '@give-socket-directory {owner|the user that runs the tunneler} {folder|the socket directory}'
+        command: '@give-socket-directory {owner|the user that runs the tunneler} {sockets|the socket directory}'
         run-on: the client
         for: not not-directory
       - repair: Restart the tunneler as a service, not manually as root.

@@ -71,7 +71,9 @@ signatures:
     operation: maintain the router data model
     texts:
       - could not load router model from file [%s] # router/state/manager.go, from 0.32.0-alpha-1
-    capture: [error]
+    capture:
+      error: error
+      denied: {shared: denied-router-file}
     harmless-note: This is harmless if `{quote:data-model-loaded}` follows. A new router has no such file yet.
     harmless:
       - {when: {error: no such file or directory}} # logged as an error until 1.1.5
@@ -94,6 +96,11 @@ signatures:
       - repair: Restore ownership of the file to the service account.
         command: '@repair-owner ziti-router'
         run-on: the router's host
+        for: permission-denied
+        if: {unknown: denied}
+      - recipe: recipe-give-router-file
+        with: {file: '{denied}'}
+        if: {known: denied}
         for: permission-denied
       - confirm: Confirm that a client can connect to a service through this router.
 
@@ -532,7 +539,9 @@ signatures:
       - could not marshal router data model, could not create file # common/router_data_model.go, from 0.34.0
       - could not marshal router data model, could not compress and write # common/router_data_model.go, from 0.34.0
       - could not marshal router data model # common/router_data_model.go, from 0.34.0
-    capture: [error]
+    capture:
+      error: error
+      denied: {shared: denied-router-file}
     meaning: >-
       There is no immediate impact. If the router restarts while no controller is reachable, it will load a stale or
       empty model and be unable to serve clients.
@@ -551,9 +560,20 @@ signatures:
           read-only, mount it read-write.
         run-on: the router's host
         for: not not-serialized
+        if: {unknown: denied}
+      - check: Check who has access to the file.
+        command: '@trace-path {denied}'
+        expect: the owner and mode of the file, and of each directory above it.
+        run-on: the router's host
+        if: {known: denied}
       - repair: If another user owns the files, give them back to the service account.
         command: '@repair-owner ziti-router'
         run-on: the router's host
+        for: not not-serialized
+        if: {unknown: denied}
+      - recipe: recipe-give-router-file
+        with: {file: '{denied}'}
+        if: {known: denied}
         for: not not-serialized
       - repair: If the router runs in a container, mount its volume read-write, and let the container's user write to it.
         if: {only-for: [docker, kubernetes]}
