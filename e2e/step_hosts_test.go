@@ -28,3 +28,12 @@ func TestStepHosts_ServiceNameGetsKubectl(t *testing.T) {
 		})
 	}
 }
+
+func TestStepHosts_RoutersDoNotGetUnitOfController(t *testing.T) {
+	t.Parallel()
+	rules := writeLogs(t, map[string]string{"site.yaml": "version: 1\ndisable: [intercept-captures-controller]\n"})
+
+	_, out, _ := zlogtest.Run(t, "", "e2e/testdata/causes/intercept-and-healthy-host", "--rules", rules+"/site.yaml")
+
+	zlogtest.CheckText(t, out, "er1 and er2, start the process", "systemctl start ziti-controller")
+}
