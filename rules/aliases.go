@@ -85,6 +85,7 @@ func (s *Set) resolveAliases() {
 
 	for _, sig := range s.byID {
 		update(&sig.Despite)
+		update(&sig.Explains)
 		if sig.Retried != nil {
 			update(&sig.Retried.Success)
 		}
