@@ -294,7 +294,7 @@ signatures:
         check: run `ziti edge policy-advisor identities` with the hosting identity and the logged service.
       - cause: The identity no longer passes one of the policy's posture checks.
         confirmed-by: [on posture update, posture check]
-        after: [write-posture-check, dial-check-changed]
+        after: [write-posture-check, write-service-policy, dial-check-changed]
     steps:
       - check: Check the hosting identity's access.
         command: ziti edge policy-advisor identities {identityId} {serviceId} -q

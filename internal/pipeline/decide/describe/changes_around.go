@@ -37,8 +37,7 @@ func changesAround(c *finding.Linked, d *diagnosis.Diagnosis) []diagnosis.Turn {
 	}
 
 	triggers := []*event.Match{cmp.Or(inc.Fault, &finding.Fault{}).Trigger}
-	// An edit is not quoted, and a known cause takes its place in the summary.
-	if t := relatedChange(c); t != nil && (!t.IsEdit || strings.Contains(d.Summary+d.Aside, t.Description[1:])) {
+	if t := relatedChange(c); t != nil && isPointedOut(t, d) {
 		triggers = append(triggers, t.Line)
 	}
 	all = slices.DeleteFunc(all, func(t diagnosis.Turn) bool {
@@ -58,6 +57,16 @@ func changesAround(c *finding.Linked, d *diagnosis.Diagnosis) []diagnosis.Turn {
 	all = all[:min(len(all), maxChangesAround)]
 	slices.SortStableFunc(all, func(a, b diagnosis.Turn) int { return a.Time.Compare(b.Time.Time) })
 	return all
+}
+
+// isPointedOut reports whether d presents a related change as the trigger of its incident.
+func isPointedOut(change *finding.Change, d *diagnosis.Diagnosis) bool {
+	if change.IsEdit { // an edit is not quoted, and a known cause takes its place in the summary
+		return strings.Contains(d.Summary+d.Aside, change.Description[1:])
+	}
+	return !slices.ContainsFunc(d.Changes, func(e diagnosis.Evidence) bool {
+		return !e.Key && e.Source == change.Line.Source && e.Line == change.Line.Line
+	})
 }
 
 // relevantChanges returns the changes before the incident of c. Raft does not depend on the data model, so of the
