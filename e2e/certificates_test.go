@@ -195,3 +195,17 @@ func TestCertificates_AddressIssuedAsDNSName(t *testing.T) {
 		"part of another": {logs: advertising("192.0.2.4"), want: "SANs do not include", not: "as a DNS name"},
 	})
 }
+
+// With whole seconds, the last line of each attempt leads, and only the line before it has the error.
+func TestCertificates_TunnelerKeepsHandshakeErrorInJournal(t *testing.T) {
+	t.Parallel()
+	line := func(msg string) string {
+		return "2026-04-02T10:00:00+0000 laptop ziti-edge-tunnel[7]: (7)[  100.839]    WARN ziti-sdk:ziti_ctrl.c:178 " +
+			"ctrl_resp_cb() ctrl[https://ctrl1.test:1280] " + msg + "\n"
+	}
+	aborted := strings.Repeat(line("request[/current-identity] failed: -103(software caused connection abort)"), 8)
+
+	_, answer, _ := zlogtest.Run(t, forTenMinutes(aborted, line("no controllers are online")), "diagnose")
+
+	zlogtest.CheckText(t, answer, "^✘[^·]*TLS.*s_client -connect ctrl1.test:1280", "curl -k")
+}

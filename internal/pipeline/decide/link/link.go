@@ -235,13 +235,15 @@ func adoptPrecedingReason(c *finding.Linked, dropped []*finding.Linked) {
 		return
 	}
 
-	var before []*event.Match
+	const maxLinesOfAttempt = 50 // a tunneler logs one for each request of each identity
+	var before, latest []*event.Match
 	for _, u := range finding.OfKind(dropped, finding.Unknown) {
 		before = append(before, u.Lines[0])
 	}
 	for i := 0; c.Incident != nil && i < len(c.Incident.Members); i++ {
 		if f := c.Incident.Members[i]; f.Class != "" {
 			before = append(before, f.Lines[0])
+			latest = append(latest, f.Lines[max(0, len(f.Lines)-maxLinesOfAttempt):]...)
 		}
 	}
 
@@ -250,6 +252,11 @@ func adoptPrecedingReason(c *finding.Linked, dropped []*finding.Linked) {
 	}
 	for _, m := range before {
 		if c.Preceding == nil && givesReason(m, c.Lines[0]) {
+			c.Preceding = m
+		}
+	}
+	for _, m := range latest {
+		if c.Preceding == nil && givesReason(m, c.LastLine()) {
 			c.Preceding = m
 		}
 	}
