@@ -1,10 +1,6 @@
 # Errors in the controller's certificate and key files.
 version: 1
 
-operations:
-  # A reload logs nothing when it succeeds, so the start of the next one ends a failure.
-  - {name: reload certificates, layer: trust, failure: cannot reload its certificates, success: [identity-reload, edge-initialized, router-side-started]}
-
 signatures:
   - id: identity-load-failed
     title: Controller cannot load its identity certificates or key

@@ -244,7 +244,7 @@ diagnoses:
           - {see: cert-bad-remote, at: node, as: one, where: {garbled: ""}, times: 20, in: 10m}
           - {see: cert-bad-remote, at: node, where: {host: "!$one.host", garbled: ""}} # a single peer may belong to another network
           - {absent: [cert-unknown-authority, cert-expired, cert-name-mismatch, peer-cert-unknown-authority, cert-remote-expired]}
-      # Scanners provoke this error on purpose, so two hosts must each keep failing.
+      # Scanners provoke this error on purpose, so one host must keep failing, and others too.
       - name: OpenSSL clients
         confidence: likely
         summary: >-
@@ -252,8 +252,7 @@ diagnoses:
           rejects its certificate.
         steps:
           - {see: cert-bad-remote, at: node, as: one, where: {garbled: "!"}, times: 20, in: 10m}
-          - {see: cert-bad-remote, at: node, as: two, where: {host: "!$one.host"}, within: {of: one, from: 0s, to: 1m}}
-          - {see: cert-bad-remote, at: node, where: {host: $one.host}, within: {of: one, from: 3m, to: 10m}, times: 5}
-          - {see: cert-bad-remote, at: node, where: {host: $two.host}, within: {of: one, from: 3m, to: 10m}, times: 5}
+          - {see: cert-bad-remote, at: node, where: {host: $one.host}, within: {of: one, from: 3m, to: 10m}, times: 3}
+          - {see: cert-bad-remote, at: node, where: {host: "!$one.host", garbled: "!"}, within: {of: one, from: 3m, to: 10m}, times: 5}
           - {absent: [cert-unknown-authority, cert-expired, cert-name-mismatch, peer-cert-unknown-authority, cert-remote-expired]}
           - {absent: client-controller-tls-failed, within: {of: one, from: -10m, to: 10m}} # that log has the dialed name

@@ -21,6 +21,8 @@ operations:
   - {name: run a quickstart, layer: process, failure: cannot run the quickstart}
   - {name: load the configuration, layer: process, failure: cannot load its configuration, success: [start-controller, router-side-started]}
   - {name: load certificates, layer: trust, failure: cannot load its certificates, success: [edge-initialized, router-reached-controller]}
+  # A reload logs nothing when it succeeds, so the start of the next one ends a failure.
+  - {name: reload certificates, layer: trust, failure: cannot reload its certificates, success: [identity-reload, edge-initialized, router-side-started]}
   - {name: renew a certificate, layer: trust, failure: cannot renew its certificate, success: [router-certificate-renewed, client-certificate-renewed]}
   - {name: load an identity, layer: process, failure: cannot load an identity, success: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
   - {name: load or enroll an identity, layer: process, failure: cannot load an identity, wraps: enroll an identity, success: [tunneler-identity-enrolled, client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}

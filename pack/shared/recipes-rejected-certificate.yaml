@@ -125,6 +125,7 @@ recipes:
         repair: Repair the server's chain or key.
         command: zlog rules show recipe-served-chain
         with: {peer: '{peer}', peer-unit: '{peer-unit}'}
+        warning: never give a CA a new key; no peer would trust it.
         if: {unknown: [expired, untrusted, misnamed]}
         for: not clock-wrong
       - case: the router was enrolled under another network's CA, or a lost one
