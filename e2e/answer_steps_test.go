@@ -11,11 +11,12 @@ import (
 
 func TestAnswer_FitsTheLines(t *testing.T) {
 	t.Parallel()
+
 	const (
 		tunneler = "(7)[2026-03-02T08:00:00.000Z]   ERROR "
 		router   = `{"level":"error","msg":"unable to connect controller","endpoint":"tls:ctrl.test:6262","time":"2026-03-02T08:00:00.000Z","error":"error connecting ctrl (`
 	)
-	for name, c := range map[string]struct {
+	tests := map[string]struct {
 		log       string
 		want, not []string
 	}{
@@ -56,9 +57,12 @@ func TestAnswer_FitsTheLines(t *testing.T) {
 			"panic: gadget table is missing\n\ngoroutine 1 [running]:\nmain.(*gadgets).load(0x0)\ncmd/gadgets.go:38 +0x10b\nmain.main()\ncmd/main.go:9 +0x1a",
 			[]string{"main.(*gadgets).load"}, []string{"ot parsed"},
 		},
-	} {
+	}
+
+	for name, c := range tests {
 		t.Run(name, func(t *testing.T) {
 			_, out, _ := zlogtest.Run(t, c.log+"\n", "diagnose")
+
 			flat := strings.Join(strings.Fields(out), " ")
 			for _, text := range c.want {
 				if !strings.Contains(flat, text) {

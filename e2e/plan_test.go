@@ -107,6 +107,7 @@ func TestPlan_FileNameIsNoIdentity(t *testing.T) {
 // "rules check" looks for unmarked risks only in steps with a purpose.
 func TestPlan_EveryStepOfThePackHasPurpose(t *testing.T) {
 	t.Parallel()
+
 	pack := zlogtest.Rules(t)
 	check := func(id string, steps []rules.RemediationStep) {
 		for _, st := range steps {
@@ -121,6 +122,7 @@ func TestPlan_EveryStepOfThePackHasPurpose(t *testing.T) {
 			}
 		}
 	}
+
 	for _, d := range pack.Diagnoses {
 		check(d.ID, d.Remedy.Get())
 	}

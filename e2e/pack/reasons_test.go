@@ -35,10 +35,11 @@ func TestReasons_AreNoMoreSpecificThanTheError(t *testing.T) {
 
 func TestReasons_FitTheirWrapper(t *testing.T) {
 	t.Parallel()
+
 	zrok := func(failure string) string { return "[ERROR]: unable to create share (" + failure + ")" }
 	wrapped := func(msg, failure string) string { return zlogtest.GoLine("08:00:00", "error", msg, "error", failure) }
 	const cPrefix = "(54)[2026-04-02T08:00:00.000Z]   ERROR "
-	for name, c := range map[string]struct{ line, want, not string }{
+	tests := map[string]struct{ line, want, not string }{
 		"another router's address": {
 			wrapped("error dialing link", "error parsing link address [er2:80]: address (er2:80) not parsed"),
 			"link.listeners.advertise", "grep -nF",
@@ -70,7 +71,9 @@ func TestReasons_FitTheirWrapper(t *testing.T) {
 			cPrefix + "tlsuv:http.c:9 on_tls() http[ctrl:1280](0x5d): handshake failed status[3]: hostname mismatch",
 			"-connect ctrl:1280", "",
 		},
-	} {
+	}
+
+	for name, c := range tests {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			_, out, _ := zlogtest.Run(t, "", "explain", "--verbose", c.line)

@@ -34,6 +34,7 @@ func schemaOf(t reflect.Type, defs map[string]any) map[string]any {
 	if e, ok := enums[t.String()]; ok {
 		return map[string]any{"type": "string", "enum": e}
 	}
+
 	switch t.Kind() {
 	case reflect.String:
 		return map[string]any{"type": "string"}
@@ -46,11 +47,13 @@ func schemaOf(t reflect.Type, defs map[string]any) map[string]any {
 	case reflect.Slice:
 		return map[string]any{"type": "array", "items": schemaOf(t.Elem(), defs)}
 	}
+
 	if t == reflect.TypeFor[diagnosis.Time]() {
 		defs["Time"] = map[string]any{"type": "string", "description": "RFC 3339 in UTC with milliseconds, or empty",
 			"pattern": `^(\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}\.\d{3}Z)?$`}
 		return map[string]any{"$ref": "#/$defs/Time"}
 	}
+
 	name := t.Name()
 	if _, ok := defs[name]; !ok {
 		defs[name] = nil // stops recursion
@@ -61,6 +64,7 @@ func schemaOf(t reflect.Type, defs map[string]any) map[string]any {
 			if key == "-" {
 				continue
 			}
+
 			s := schemaOf(f.Type, defs)
 			if e, ok := enums[name+"."+key]; ok {
 				s["enum"] = e
@@ -75,6 +79,7 @@ func schemaOf(t reflect.Type, defs map[string]any) map[string]any {
 		}
 		defs[name] = map[string]any{"type": "object", "properties": props, "required": required}
 	}
+
 	return map[string]any{"$ref": "#/$defs/" + name}
 }
 
@@ -86,6 +91,7 @@ func TestSchema_UpToDate(t *testing.T) {
 	root["title"] = "The report of zlog diagnose -o json, " + diagnosis.Schema
 	root["description"] = "Fields may be added but are never renamed or removed, so readers should ignore unknown fields. Arrays are never null and have a defined order."
 	root["$defs"] = defs
+
 	var b bytes.Buffer
 	enc := json.NewEncoder(&b)
 	enc.SetEscapeHTML(false)
@@ -93,6 +99,7 @@ func TestSchema_UpToDate(t *testing.T) {
 	if err := enc.Encode(root); err != nil {
 		t.Fatal(err)
 	}
+
 	if *update {
 		if err := os.MkdirAll(filepath.Dir(schemaFile), 0o755); err != nil {
 			t.Fatal(err)
@@ -101,6 +108,7 @@ func TestSchema_UpToDate(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	got, err := os.ReadFile(schemaFile)
 	if err != nil {
 		t.Fatal(err)
@@ -115,6 +123,7 @@ func TestJSON_MatchesSchema(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	valid := func(r *diagnosis.Result) error {
 		var b bytes.Buffer
 		if err := JSON(&b, r); err != nil {
@@ -126,14 +135,17 @@ func TestJSON_MatchesSchema(t *testing.T) {
 		}
 		return schema.Validate(v)
 	}
+
 	if err := valid(hostileResult()); err != nil {
 		t.Errorf("a report is not valid: %v", err)
 	}
+
 	r := hostileResult()
 	r.Diagnoses[0].Severity = "bad"
 	if valid(r) == nil {
 		t.Error("an unknown severity is valid")
 	}
+
 	r = hostileResult()
 	r.Wanted = nil
 	if valid(r) == nil {
