@@ -17,6 +17,10 @@ const maxCommandBytes = 1 << 10
 // continueCommand updates the stream's state with line. It returns the earlier lines of the command that line
 // continues, or "".
 func (s *Stream) continueCommand(line string) string {
+	if earlier, isListed := s.continueList(line); isListed {
+		return earlier
+	}
+
 	earlier := s.command
 	if earlier == "" && !mayContinue(line) {
 		return ""
@@ -60,7 +64,7 @@ func commandText(line string) string {
 
 // redactContinuedCommand replaces the values in line that would be private if the command were on one line.
 func (r *Redactor) redactContinuedCommand(earlier, line string) string {
-	text := commandText(line)
+	text := strings.TrimPrefix(commandText(line), "- ")
 	if endsInContinuation(text) {
 		text = text[:len(text)-1]
 	}

@@ -2,6 +2,7 @@ package redact
 
 import (
 	"bytes"
+	"cmp"
 	"strings"
 )
 
@@ -41,4 +42,24 @@ func listsAsCommands(s string) string {
 		}
 	}
 	return string(commands)
+}
+
+// continueList is continueCommand for a YAML list with one word on each line. It reports whether line is part of one.
+func (s *Stream) continueList(line string) (earlier string, isListed bool) {
+	item, isItem := strings.CutPrefix(strings.TrimSpace(line), "- ")
+	switch {
+	case item == "args:" || item == "command:" || item == "entrypoint:":
+		s.listed = cmp.Or(s.listed, " ") // the arguments may continue a command
+		return "", true
+	case !isItem || s.listed == "":
+		s.listed = ""
+		return "", false
+	}
+
+	if !strings.Contains(item, " ") {
+		item = strings.Trim(item, `"'`)
+	}
+	earlier = s.listed[max(0, len(s.listed)-maxCommandBytes):]
+	s.listed = earlier + item + " "
+	return earlier, true
 }

@@ -13,6 +13,10 @@ func TestListedCommands_LoseOnlyTheirSecret(t *testing.T) {
 		"a position":         `args: ["agent", "cluster", "init", "admin", "plumtart", "Admin"]`,
 		"a shell's script":   `command: ["sh", "-c", "ziti edge login -p plumtart"]`,
 		"blanks and a comma": `args: [agent, cluster, init, admin, plumtart, Default Admin,]`,
+		"one word per line":  "- args:\n  - edge\n  - login\n  - '-p'\n  - plumtart\n  - -y",
+		"a quoted line":      "command:\n- ziti\nargs:\n- --password\n- \"plumtart\"",
+		"another list":       "args:\n- edge\n- login\n- -p\nports:\n- 1280",
+		"a prompt":           "Enter password [admin]: plumtart",
 		"another command":    `args: ["edge", "list", "login", "-p", "1280"]`,
 	}
 	for name, line := range tests {

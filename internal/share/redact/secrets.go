@@ -45,6 +45,8 @@ var secretPatterns = []secretPattern{
 	{"basic", ifRandom, newLazyRegexp(`(?i)\bbasic ([A-Za-z0-9+/]{8,}={0,2})`)},
 	{"negotiate", alwaysSecret, newLazyRegexp(`(?i)\bnegotiate ([A-Za-z0-9+/]{16,}={0,2})`)},
 	{"digest ", alwaysSecret, newLazyRegexp(`(?i)\bdigest (username=[^\n]{8,})`)},
+	// Enter password [admin]: hunter2
+	{"password", alwaysSecret, newLazyRegexp(`Enter [\w ]*password[\w' ]* \[[^\]]*\]: +(\S+)`)},
 	// https://user:password@host
 	{"@", alwaysSecret, newLazyRegexp(
 		`[a-zA-Z][a-zA-Z0-9+.\-]*:(?://)?([^\s/@:"'<>]*:[^\s@"'<>]+|[^\s/@:"'<>]{3,})@[\w\[]`)},

@@ -19,6 +19,7 @@ type Stream struct {
 	afterSecretName bool   // the previous line named an environment variable that holds a secret
 	wrap            wrapState
 	command         string                   // the lines so far of a command that continues, joined by spaces
+	listed          string                   // likewise for a command with one word on each line
 	partials        map[string]partialRecord // unfinished container log records, by output stream
 	unterminated    map[string]int           // first line of a record that never ends, by output stream
 	counts          map[Class]int            // values replaced
