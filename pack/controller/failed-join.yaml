@@ -518,6 +518,11 @@ diagnoses:
       That first removes the member. A leader that removes itself shuts down its Raft, so it cannot finish the command.
       Its data is intact.
     remedy:
+      - check: Check that {attempt.subject|the former leader} is no voter before you restart it.
+        command: '@cluster list'
+        run-on: '{attempt.leader|the new leader}'
+        expect: no row for it, or VOTER false. Otherwise, stop here, because it votes again.
+        guards: stop
       - repair: Restart the controller, whose Raft has shut down.
         command: '@restart ziti-controller'
         run-on: '{attempt.subject|the former leader}'

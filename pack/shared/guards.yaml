@@ -49,7 +49,8 @@ recipes:
         expect: >-
           a leader, and no voter at {address,node.address|the address of the controller to disable}. Otherwise, stop
           here, because the cluster may need its vote. If another ID has that address, correct that member's
-          `advertiseAddress`. Also stop if {node|the controller to disable} was added back as a non-voter.
+          `advertiseAddress`, restart it and add it at its own address, and then add the displaced controller back.
+          Also stop if {node|the controller to disable} was added back as a non-voter.
         guards: [disable, reset]
 
   - id: recipe-guard-reset
@@ -119,10 +120,11 @@ recipes:
         command: '@check-stored-pem "${CERT:?the identity.server_cert path}" x509 -noout -subject -dates -ext subjectAltName'
         run-on: '{node|the affected host}'
         expect: >-
-          the fault, such as a past or near expiry, a wrong or missing name, or no file. Otherwise, check `identity.cert` and each
-          `identity` under `web`, and continue with the faulty file. If all are right and their keys need no replacing,
-          stop here. For "unknown authority", append the intermediate CA, or restore the previous root. For any other
-          error, the controller has not loaded the files, or another server answers at its address.
+          the fault, such as invalid dates, a near expiry, a wrong or missing name, or no file. Otherwise, check
+          `identity.cert` and each `identity` under `web`, and continue with the faulty file. If all are right and their
+          keys neither mismatch nor need replacing, stop here. For "unknown authority", append the intermediate CA, or
+          restore the previous root. For any other error, the controller has not loaded the files, or another server
+          answers at its address.
         guards: replace-certificate
         if: {only-for: [package, docker, macos, windows]}
       - check: Inspect the issued certificate before you replace it, and note its SANs and SPIFFE ID.
