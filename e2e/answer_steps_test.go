@@ -26,7 +26,7 @@ func TestAnswer_FitsTheLines(t *testing.T) {
 		},
 		"a restart does not explain a permanent error, and the steps reach the fix on the peer": {
 			router + `x509: certificate has expired or is not yet valid: current time 2026-03-02T08:00:00Z is after 2026-03-01T00:00:00Z)"}`,
-			[]string{"On ctrl.test", "renew it", "-alpn ziti-ctrl"}, []string{"A longer log", "unconfirmed", "restart ziti-router"},
+			[]string{"on ctrl.test", "renew it", "-alpn ziti-ctrl"}, []string{"A longer log", "unconfirmed", "restart ziti-router"},
 		},
 		"the line before gives the reason, and excludes the other causes": {
 			tunneler + "ziti-sdk:config.c:41 load_config_file() /srv/ids/kiosk.json - No such file or directory\n" +
@@ -43,7 +43,7 @@ func TestAnswer_FitsTheLines(t *testing.T) {
 		},
 		"an inconclusive excerpt starts with a read-only check": {
 			`{"level":"error","msg":"handshake failed","error":"remote error: tls: bad certificate","remote":"192.0.2.7:4100","time":"2026-03-02T08:00:00.000Z"}`,
-			[]string{"not enough data", "1. On any host, verify", "reissue", "4. Export"}, []string{"5. "},
+			[]string{"not enough data", "1. On any host, check", "reissue", "4. Export"}, []string{"5. "},
 		},
 		"a notice needs no longer log": {
 			`{"level":"warning","msg":"'db' is set but this clustered controller is already initialized; the 'db' setting is ignored and should be removed from the configuration","time":"2026-03-02T08:00:00.000Z"}`,

@@ -73,7 +73,7 @@ func TestCertificates_ReasonSelectsBranches(t *testing.T) {
 	checkCertificateCases(t, map[string]certificateCase{
 		"expired": {
 			logs: failing(expiredError + "2026-04-02T09:00:00Z"),
-			want: "-alpn ziti-ctrl.*a CA has expired.*renew it", not: "pass TLS|intermediate|re-enroll",
+			want: "-alpn ziti-ctrl.*renew the certificate.*root CA", not: "CAfile|pass TLS|the name|re-enroll",
 		},
 		"untrusted": {
 			logs: failing("x509: certificate signed by unknown authority"),
@@ -106,9 +106,10 @@ func TestCertificates_BadRecordMAC(t *testing.T) {
 	checkCertificateCases(t, map[string]certificateCase{
 		"clients keep failing": {
 			logs: onController(forTenMinutes(one, two)),
-			want: "^✘ Clients are rejecting.*<server-host>:1280.*chain or key.*renew it", not: "ethtool|re-enroll",
+			want: "^✘ Clients are rejecting.*<server-host>:1280.*renew the certificate.*chain and key", not: "ethtool|re-enroll",
 		},
 		"one scanner and a stray client": {logs: onController(two + forTenMinutes(one)), not: "✘"},
+		"a scan of five minutes":         {logs: onController(forTenMinutes(one, two)[:15*len(one+two)]), not: "[✘●]"},
 		"a burst from two scanners":      {logs: onController(strings.Repeat(one+two, 30)), not: "✘"},
 	})
 }
@@ -127,7 +128,7 @@ func TestCertificates_RouterRenewal(t *testing.T) {
 	blocked := func(cause string) map[string]string { return onRouter(forTenMinutes(controlDialFailure(cause), waits)) }
 
 	checkCertificateCases(t, map[string]certificateCase{
-		"rejected":   {logs: blocked("EOF"), want: "^✘[^·]*EOF"},
+		"rejected":   {logs: blocked("EOF"), want: "^✘[^·]*EOF.*signing CA"},
 		"refused":    {logs: blocked("dial tcp 192.0.2.9:6262: connect: connection refused"), want: "^✘[^·]*refused"},
 		"no DNS":     {logs: blocked("dial tcp: lookup ctrl1.test: no such host"), want: "^✘[^·]*ctrl1.test"},
 		"only waits": {logs: onRouter(forTenMinutes(waits)), want: "^✘.*control port"},
@@ -175,6 +176,7 @@ func TestCertificates_Reload(t *testing.T) {
 		"fails":                  {logs: onController(failed("09:00:00")), want: "^✘.*chown.*estart the process"},
 		"fails twice":            {logs: onController(failed("09:00:00") + failed("09:00:05")), want: "^✘"},
 		"succeeds seconds later": {logs: onController(failed("09:00:00") + reload("09:00:05")), want: "^[✔●]"},
+		"of another identity":    {logs: onController(failed("09:00:00") + reload("09:00:00")), want: "^✘"},
 		"is repaired":            {logs: onController(failed("09:00:00") + reload("09:30:00")), want: "^●"},
 		"breaks tokens":          {logs: tokensAfter("controller", "09:55:00"), want: blame + ".*On node2, restart"},
 		"is that of a router":    {logs: tokensAfter("router", "09:55:00"), want: "^✘", not: blame},
@@ -208,4 +210,14 @@ func TestCertificates_TunnelerKeepsHandshakeErrorInJournal(t *testing.T) {
 	_, answer, _ := zlogtest.Run(t, forTenMinutes(aborted, line("no controllers are online")), "diagnose")
 
 	zlogtest.CheckText(t, answer, "^✘[^·]*TLS.*s_client -connect ctrl1.test:1280", "curl -k")
+}
+
+func TestCertificates_TunnelerKeepsAdviceOfLineWithItsOwnError(t *testing.T) {
+	t.Parallel()
+	aborted := zlogtest.CLine("10:00:00", "ERROR", "ctrl[ctrl1.test:1280] request failed: -103(software caused connection abort)") +
+		zlogtest.CLine("10:00:00", "ERROR", "ctrl[ctrl1.test:1280] CONTROLLER_UNAVAILABLE(software caused connection abort)")
+
+	_, answer, _ := zlogtest.Run(t, aborted, "diagnose")
+
+	zlogtest.CheckText(t, answer, "enrolling by URL", "")
 }

@@ -108,11 +108,13 @@ func serveControlPort(t *testing.T, chain tls.Certificate) string {
 	return port
 }
 
+const untrusted = "certificate signed by unknown authority"
+
 // verificationOf returns the check in the plan for a router that rejects the certificate at host:6262.
-func verificationOf(t *testing.T, host string) string {
+func verificationOf(t *testing.T, host, cause string) string {
 	t.Helper()
 	line := zlogtest.GoLine("10:00:00", "error", "unable to connect controller", "endpoint", "tls:"+host+":6262",
-		"error", "error connecting ctrl (x509: certificate signed by unknown authority)")
+		"error", "error connecting ctrl (x509: "+cause+")")
 
 	result, _ := zlogtest.DiagnosePasted(t, line)
 	return result.Diagnoses[0].Remediation[0].Command
@@ -146,7 +148,14 @@ func TestVerifyServer_NamesEachFault(t *testing.T) {
 		"wrong name":           {leaf: named("other.test"), want: "ostname mismatch", wantByAddress: "address mismatch"},
 		"address as DNS name":  {leaf: named("localhost", "127.0.0.1"), wantByAddress: "address mismatch"},
 	}
-	byName, byAddress := verificationOf(t, "localhost"), verificationOf(t, "127.0.0.1")
+	byName, byAddress := verificationOf(t, "localhost", untrusted), verificationOf(t, "127.0.0.1", untrusted)
+
+	// For a date or a name, the check has no CA bundle. An expired CA then shows only as a leaf that is still valid.
+	asPrinted := verificationOf(t, "127.0.0.1", "certificate is valid for other.test, not 127.0.0.1")
+	wantWithoutBundle := map[string]string{
+		"expired leaf": "notAfter=.* 2001", "wrong key": "bad signature",
+		"wrong name": "mismatch", "address as DNS name": "mismatch",
+	}
 
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -178,11 +187,19 @@ func TestVerifyServer_NamesEachFault(t *testing.T) {
 					t.Errorf("%s\nwant %q, got\n%s", command, want, out)
 				}
 			}
+
+			printed, _ := exec.Command("/bin/sh", "-c", blanks.Replace(asPrinted)).CombinedOutput()
+			want := cmp.Or(wantWithoutBundle[name], "notAfter=.* 2200")
+			isMisnamed := strings.Contains(string(printed), "mismatch")
+			if strings.Contains(asPrinted, "CAfile") || isMisnamed != (want == "mismatch") {
+				t.Errorf("%s\ngot\n%s", asPrinted, printed)
+			}
+			zlogtest.CheckText(t, string(printed), want, "")
 		})
 	}
 }
 
 func TestVerifyServer_IPv6AddressHasBracketsOnlyBeforePort(t *testing.T) {
 	t.Parallel()
-	zlogtest.CheckText(t, verificationOf(t, "[::1]"), `-connect '\[::1\]':6262 .*-verify_ip ::1 `, "")
+	zlogtest.CheckText(t, verificationOf(t, "[::1]", untrusted), `-connect '\[::1\]':6262 .*-verify_ip ::1 `, "")
 }

@@ -48,6 +48,7 @@ signatures:
     severity: info
     when:
       - msg: {is: reloading identity configuration}
+    despite: [identity-reload-failed] # a reload at the same moment is that of another identity
     meaning: >-
       The process reloads its certificate files one second after they change. New connections use the new certificate,
       while existing ones keep the old one.
@@ -67,7 +68,8 @@ signatures:
     operation: reload certificates
     when:
       - {msg: could not reload identity configuration}
-    resolved-meaning: The changed files were unusable, so the process kept its certificate until it could load them.
+    resolved-meaning: >-
+      The changed files were unusable, so the process kept its certificate in memory. A later reload or start logged no error.
     meaning: >-
       The changed files are unusable, so the process keeps its current certificate in memory. That certificate will
       eventually expire, and the next restart will fail.
@@ -93,6 +95,10 @@ signatures:
           Restart the process, unless it has since logged `reloading identity configuration` with no error after it.
         warning: it cannot start until its own user can read the files, which a check with sudo does not show.
       - confirm: Confirm that the next reload or restart logs no such error.
+      - investigate: >-
+          Before the next restart, check that the file in the error is valid and readable by the service's user. A
+          reload does not say which identity it was for.
+        for: resolved
     samples:
       match:
         - '{"file":"github.com/openziti/identity@v1.0.111/identity.go:637","func":"github.com/openziti/identity.(*ID).queueReload.func1","level":"error","msg":"could not reload identity configuration: no certificate found","time":"2026-11-22T20:04:17.355Z"}'

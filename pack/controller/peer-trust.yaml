@@ -28,6 +28,7 @@ signatures:
     steps:
       - recipe: recipe-peer-certificate
         with: {untrusted: 'yes', port: '{.port}'}
+      - confirm: Confirm that the connection succeeds, and that `unknown authority` is no longer logged.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -44,13 +45,11 @@ signatures:
       - {error: "remote error: tls: bad certificate"}
       - {error: "remote error: tls: unknown certificate authority"}
       - {msg: "remote error: tls: bad certificate"}
-      - {msg: {is: handshake failed}, error: "local error: tls: bad record MAC"} # the alert of OpenSSL 3.0
     unless:
       - {msg: {is: dial failed}, underlayType: {exists: true}} # repeated as an error that names the channel
     capture:
       host: [{field: remote, regex: '^(.+):\d+$'}, {field: msg, regex: 'handshake error from (.+?):\d+: '}, {field: msg, regex: 'hello from \[\w+:(.+?):\d+\]'}, {field: address, regex: '^\w+:(.+):\d+$'}]
       server-port: {field: _context, regex: '^tls:.*:(\d+)$'}
-      garbled: {field: error, regex: bad record MAC, text: 'yes'}
     harmless-note: An isolated message is harmless unless the peer is one of your routers or controllers.
     meaning: >-
       The TLS alert does not say whether the certificate was untrusted, expired or for the wrong hostname. Only the
@@ -72,9 +71,7 @@ signatures:
         - 'time="2026-11-22T19:55:03Z" level=error msg="handshake failed" func="github.com/openziti/transport/v2/tls.(*sharedListener).processConn" file="github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257" _context="tls:127.0.1.1:1280" error="remote error: tls: bad certificate" remote="127.0.0.1:42818"'
         - '{"address":"tls:127.0.2.3:6262","error":"error dialing peer tls:127.0.2.3:6262: remote error: tls: unknown certificate authority","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:39.501Z"}'
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/server.go:180","func":"github.com/openziti/xweb/v2.(*Server).Write","level":"warning","msg":"http: TLS handshake error from 127.0.0.1:58894: remote error: tls: bad certificate","time":"2026-11-22T19:46:08.011Z"}'
-        - '{"_context":"tls:0.0.0.0:1280","error":"local error: tls: bad record MAC","level":"error","msg":"handshake failed","remote":"192.0.2.20:58792"}'
       no-match:
-        - '{"error":"local error: tls: bad record MAC","level":"error","msg":"rx error"}'
         - '{"_context":"tls:127.0.1.1:6262","error":"tls: client didn''t provide a certificate","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:57856","time":"2026-11-22T19:45:08.696Z"}'
         - '{"address":"tls:127.0.2.3:6262","error":"error dialing peer tls:127.0.2.3:6262: remote error: tls: expired certificate","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:39.501Z"}'
 
@@ -455,12 +452,12 @@ diagnoses:
         impact: stop
         member: '{refusal.address.name,refusal.address,node}'
         if: {unknown: listed}
-      - confirm: Verify the advertised host against a copy of `identity.ca`.
+      - confirm: Confirm that the certificate covers the advertised host.
         command: |-
-          @verify-server {refusal.host,refusal.address.host|the advertised host} {refusal.address.port,node.address.port|its port} -alpn ziti-ctrl -verifyCAfile {.ca-file|the CA bundle}
+          @verify-server {refusal.host,refusal.address.host|the advertised host} {refusal.address.port,node.address.port|its port} -verify_quiet -alpn ziti-ctrl
         expect: >-
-          the certificate, and no "verify error". If you replaced the address, test the new one, with
-          `-verify_hostname` or `-verify_ip`. For one under `web`, use its port and omit `-alpn ziti-ctrl`.
+          its SANs, and no "mismatch". If you replaced the address, look for the new one.
+          For one under `web`, use its port and omit `-alpn ziti-ctrl`.
     confirm:
       - command: '@check-stored-pem "${CERT:?the identity.server_cert path}" x509 -noout -ext subjectAltName'
         expect: SANs that do not include the advertised host

@@ -134,6 +134,21 @@ signatures:
       no-match:
         - '{"error":"websocket handshake failed","file":"github.com/openziti/channel/v4@v4.2.28/impl.go:329","func":"github.com/openziti/channel/v4.(*channelImpl).rxer","level":"error","msg":"unable to upgrade: websocket handshake failed","time":"2026-11-22T19:46:08.011Z"}'
 
+  - id: tls-handshake-garbled
+    title: Inbound TLS handshake ended with bad record MAC
+    category: certificates
+    severity: info
+    finding: false
+    when: [{msg: {is: handshake failed}, error: 'local error: tls: bad record MAC'}]
+    capture:
+      host: {field: remote, regex: '^(.+):\d+$'}
+      server-port: {field: _context, regex: '^tls:.*:(\d+)$'}
+    harmless-note: Scanners provoke this error on purpose.
+    meaning: A listener logs this when an OpenSSL 3.0 client rejects its certificate.
+    samples:
+      match: ['{"_context":"tls:0.0.0.0:1280","error":"local error: tls: bad record MAC","level":"error","msg":"handshake failed","remote":"192.0.2.20:58792"}']
+      no-match: ['{"error":"local error: tls: bad record MAC","level":"error","msg":"rx error"}']
+
   - id: tls-not-tls
     title: Non-TLS traffic on a TLS port
     category: certificates
@@ -241,8 +256,8 @@ diagnoses:
     when:
       - confidence: likely
         steps:
-          - {see: cert-bad-remote, at: node, as: one, where: {garbled: ""}, times: 20, in: 10m}
-          - {see: cert-bad-remote, at: node, where: {host: "!$one.host", garbled: ""}} # a single peer may belong to another network
+          - {see: cert-bad-remote, at: node, as: one, times: 20, in: 10m}
+          - {see: cert-bad-remote, at: node, where: {host: "!$one.host"}} # a single peer may belong to another network
           - {absent: [cert-unknown-authority, cert-expired, cert-name-mismatch, peer-cert-unknown-authority, cert-remote-expired]}
       # Scanners provoke this error on purpose, so one host must keep failing, and others too.
       - name: OpenSSL clients
@@ -251,8 +266,8 @@ diagnoses:
           Several clients keep ending their handshakes with `bad record MAC`, which is what {node} logs when OpenSSL 3.0
           rejects its certificate.
         steps:
-          - {see: cert-bad-remote, at: node, as: one, where: {garbled: "!"}, times: 20, in: 10m}
-          - {see: cert-bad-remote, at: node, where: {host: $one.host}, within: {of: one, from: 3m, to: 10m}, times: 3}
-          - {see: cert-bad-remote, at: node, where: {host: "!$one.host", garbled: "!"}, within: {of: one, from: 3m, to: 10m}, times: 5}
-          - {absent: [cert-unknown-authority, cert-expired, cert-name-mismatch, peer-cert-unknown-authority, cert-remote-expired]}
+          - {see: tls-handshake-garbled, at: node, as: one, times: 20, in: 10m}
+          - {see: tls-handshake-garbled, at: node, where: {host: $one.host}, within: {of: one, from: 8m, to: 20m}, times: 3}
+          - {see: tls-handshake-garbled, at: node, where: {host: "!$one.host"}, within: {of: one, from: 8m, to: 20m}, times: 5}
+          - {absent: [cert-unknown-authority, cert-expired, cert-name-mismatch, peer-cert-unknown-authority, cert-remote-expired], within: {of: one, from: -10m, to: 10m}}
           - {absent: client-controller-tls-failed, within: {of: one, from: -10m, to: 10m}} # that log has the dialed name

@@ -141,7 +141,7 @@ diagnoses:
         member: '{node}'
         if: {known: other.dialer}
       - case: otherwise
-        repair: Re-enroll each rejected router.
+        repair: Re-enroll each router that is offline and connects from an address in the errors.
         command: zlog rules show recipe-enrol-router
         with: {expired: 'yes'}
         warning: this invalidates the router's certificate immediately.
@@ -188,11 +188,11 @@ diagnoses:
     when:
       - name: several routers with one expiry time
         confidence: likely
-        headline: '{node|The controller} rejects several routers: their signing CA may have expired'
-        resolved-headline: '{node|The controller} rejected several routers: their signing CA may have expired'
+        headline: '{node|The controller} rejects routers at several addresses: their signing CA may have expired'
+        resolved-headline: '{node|The controller} rejected routers at several addresses: their signing CA may have expired'
         summary: >-
           Their certificate chains all expired in the same second, at {refusal.until}, which points to a CA that they
-          share. Re-enrolling cannot repair that.
+          share. If they are different routers, check that CA before you re-enroll any.
         steps:
           - {see: router-refused-certificate-expired, at: node, as: refusal, where: {until: "!"}}
           - {see: router-refused-certificate-expired, at: node, as: other, where: {until: $refusal.until, dialer: "!$refusal.dialer"}, within: {of: refusal, from: 0s, to: 1m}}

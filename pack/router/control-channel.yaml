@@ -66,7 +66,13 @@ signatures:
         run-on: the controller's host
       - case: other controllers accept the router
         repair: Run zlog on the logs of all controllers together, because the data or CA bundle of this one differs.
-      - case: that log shows an expired or mismatched certificate
+      - case: its certificate has expired
+        repair: Rule out an expired signing CA, and re-enroll the router.
+        command: zlog rules show recipe-enrol-router
+        with: {router: '{node.routerId}', host: '{node.name}', expired: 'yes'}
+        warning: this invalidates the router's certificate immediately.
+        risky: true
+      - case: its certificate is mismatched
         repair: Re-enroll the router.
         recipe: recipe-enrol-router
         with: {router: '{node.routerId}'}

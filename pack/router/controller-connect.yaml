@@ -110,7 +110,14 @@ signatures:
         command: ziti fabric update router {node.routerId|the router ID} --disabled=false
         for: not not-a-rejection
         risky: true
-      - case: its certificate is expired or mismatched
+      - case: its certificate has expired
+        repair: Rule out an expired signing CA, and re-enroll the router.
+        command: zlog rules show recipe-enrol-router
+        with: {router: '{node.routerId}', host: '{node.name}', expired: 'yes'}
+        warning: this invalidates the router's certificate immediately.
+        for: not not-a-rejection
+        risky: true
+      - case: its certificate is mismatched
         repair: Re-enroll the router.
         recipe: recipe-enrol-router
         with: {router: '{node.routerId}'}

@@ -90,9 +90,10 @@ signatures:
         command: ziti fabric list routers 'id="{target|the ID of the peer router}"'
         expect: its address in the Listeners column.
         for: expired
-      - check: Check that the peer's client certificate, in `identity.cert`, is still valid.
-        command: '@check-pem {.cert|the certificate} x509 -noout -enddate'
-        expect: a future date. Otherwise, re-enroll that router instead of restarting.
+      - check: Verify the peer's client certificate, in `identity.cert`, against its `identity.ca`.
+        command: '@verify-chain {.ca-file|the identity.ca path} {.cert-file|the identity.cert path}'
+        expect: >-
+          OK. Otherwise, do not restart: re-enroll that router for an expiry at depth 0, and renew the CA for one above.
         run-on: the other router's host
         for: expired
       - repair: Restart the peer router with `--extend` (the default in the Linux package) to renew its certificates.

@@ -351,6 +351,9 @@ reasons:
       - recipe: recipe-served-certificate
         with: {port: '{.port}'}
         for: tls-fails
+      - repair: If the server is reachable and the client does not recover, restart the client.
+        warning: restarting drops the connections of all of its identities.
+        for: tls-fails
 
   - id: connect-timed-out-in-c-client
     summary: connection attempt timed out

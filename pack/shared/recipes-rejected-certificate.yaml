@@ -4,22 +4,19 @@
 version: 1
 
 actions:
-  # Unlike -CAfile, -verifyCAfile does not also trust the system's CAs, which may have issued a proxy's certificate.
   - name: verify-server
     args: [host, port, ...options]
     command: |-
-      openssl s_client -connect {host.bracketed}:{port} \
-        -verify_{host.san-type} {host} -verify_quiet \
-        {options} </dev/null |
+      openssl s_client -connect {host.bracketed}:{port} {options} \
+        -verify_{host.san-type} {host} </dev/null |
         openssl x509 -noout -issuer -dates -ext subjectAltName
     also: [docker, kubernetes]
     by-name: true
     forms:
       - in: macos
         command: |-
-          openssl s_client -connect {host.bracketed}:{port} \
-            -verify_{host.san-type} {host} -verify_quiet \
-            {options} </dev/null |
+          openssl s_client -connect {host.bracketed}:{port} {options} \
+            -verify_{host.san-type} {host} </dev/null |
             openssl x509 -noout -text
         note: Use OpenSSL, such as Homebrew's, because the LibreSSL of macOS lacks these options.
 
@@ -32,7 +29,7 @@ recipes:
         with: {expired: '{expired}', untrusted: '{untrusted}', port: '{port}', router: '{router-id}'}
         if: {not-text: [connection handler error, client certificate, verify dialer, validate peer connection, processConn, handshake error from]}
       - recipe: recipe-client-certificate
-        with: {at: the connecting node}
+        with: {at: the connecting node, expired: '{expired}', untrusted: '{untrusted}'}
         if: {text: [connection handler error, client certificate, verify dialer, validate peer connection, processConn, handshake error from]}
 
   # The address in a listener's line is that of the client, so it must not become the `host`.
@@ -41,12 +38,12 @@ recipes:
     inline: true
     steps:
       - recipe: recipe-served-certificate
-        with: {own: 'yes', expired: '{expired}', host: '{server-host}', port: '{server-port}', node: '{node}',
-          router: '{router-id}', peer: '{node,at}', peer-unit: '{unit}'}
-        if: {only-for: [controller, router], not-text: [dial, dialing, dialUnderlay, connecting ctrl, 'u{reconnecting}', rx error, 'https://', tlsuv]}
+        with: {own: 'yes', expired: '{expired}', host: '{server-host}', port: '{dialed-port,server-port}', at: any host,
+          node: '{node}', router: '{router-id}', peer: '{node,at}', peer-unit: '{unit}'}
+        if: {only-for: [controller, router], not-text: [dial, dialing, dialUnderlay, connecting ctrl, 'u{reconnecting', rx error, 'https://', tlsuv]}
       - recipe: recipe-client-certificate
-        with: {own: 'yes', at: '{node,at}', node: '{node}', router: '{router-id}'}
-        if: {only-for: [controller, router], text: [dial, dialing, dialUnderlay, connecting ctrl, 'u{reconnecting}', rx error, 'https://', tlsuv]}
+        with: {own: 'yes', expired: '{expired}', at: '{node,at}', node: '{node}', router: '{router-id}'}
+        if: {only-for: [controller, router], text: [dial, dialing, dialUnderlay, connecting ctrl, 'u{reconnecting', rx error, 'https://', tlsuv]}
       - recipe: recipe-identity-certificate
         if: {except-for: [controller, router]}
 
@@ -64,39 +61,45 @@ recipes:
         command: ziti edge list edge-routers 'limit none' -j
         expect: its address under `supportedProtocols`.
         if: {unknown: port, text: [channel.c, connectEdgeRouter]}
-      - do: Verify the chain of {host|the controller (with `-verify_ip` for an IP address)} against a copy of `identity.ca`.
-        command: '@verify-server {host|the hostname} {port|the port} -alpn ziti-ctrl -verifyCAfile {ca-file|the CA bundle}'
-        expect: a "verify error" or "bad signature". Ignore "certificate required".
+      - recipe: recipe-verify-server
+        with: {alpn: -alpn ziti-ctrl, host: '{host}', port: '{port}', at: '{at}', untrusted: '{untrusted}', expired: '{expired}'}
+        if: {text: [connecting ctrl, ctrlId, dialing peer, cluster.add-peer, 'u{reconnecting', 'ch{ctrl'], not-text: [dialing link]}
+      - recipe: recipe-verify-server
+        with: {alpn: -alpn ziti-link, host: '{host}', port: '{port}', at: '{at}', untrusted: '{untrusted}', expired: '{expired}'}
+        if: {text: [dialing link]}
+      - recipe: recipe-verify-server
+        with: {alpn: -alpn ziti-edge, host: '{host}', port: '{port}', at: '{at}', untrusted: '{untrusted}', expired: '{expired}'}
+        if: {text: [channel.c, connectEdgeRouter]}
+      - recipe: recipe-verify-server
+        with: {alpn: '', host: '{host}', port: '{port}', at: '{at}', untrusted: '{untrusted}', expired: '{expired}'}
+        if: {not-text: [connecting ctrl, ctrlId, dialing peer, cluster.add-peer, 'u{reconnecting', 'ch{ctrl', dialing link, channel.c, connectEdgeRouter]}
+
+  # Without a CA bundle, openssl reports an unknown issuer, and goes on to verify the name, the key and the leaf's dates.
+  # Unlike -CAfile, -verifyCAfile does not also trust the system's CAs, which may have issued a proxy's certificate.
+  - id: recipe-verify-server
+    title: Verify a server's certificate for one protocol
+    purpose: check
+    inline: true
+    steps:
+      - do: Check the dates of the served certificate.
+        command: '@verify-server {host|the hostname} {port|the port} -verify_quiet {alpn|the -alpn option}'
+        expect: a past notAfter date. Ignore errors about the issuer.
         run-on: '{at|the affected host}'
-        if: {unknown: own, text: [connecting ctrl, ctrlId, dialing peer, cluster.add-peer, 'u{reconnecting}', 'ch{ctrl'], not-text: [dialing link]}
-      - do: Verify the chain of {host|the router (with `-verify_ip` for an IP address)} against a copy of `identity.ca`.
-        command: '@verify-server {host|the hostname} {port|the port} -alpn ziti-link -verifyCAfile {ca-file|the CA bundle}'
-        expect: a "verify error" or "bad signature". Ignore "certificate required".
+        if: {known: expired}
+      - do: Check the certificate of {host|the server (with `-verify_ip` for an IP address)}.
+        command: '@verify-server {host|the hostname} {port|the port} -verify_quiet {alpn|the -alpn option}'
+        expect: if it is valid, your CA as the issuer, a future notAfter date and no "mismatch". Ignore "local issuer".
         run-on: '{at|the affected host}'
-        if: {unknown: own, text: [dialing link]}
+        if: {unknown: [expired, untrusted]}
       - do: >-
-          Verify the chain of {host|the router (with `-verify_ip` for an IP address)} against the client's CA bundle,
-          which `jq -r '.id.ca[4:]'` prints from its identity file.
-        command: '@verify-server {host|the hostname} {port|the port} -alpn ziti-edge -verifyCAfile {ca-file|the CA bundle}'
-        expect: a "verify error" or "bad signature". Ignore "certificate required".
+          Verify {host|the server (with `-verify_ip` for an IP address)} against the CA bundle: `identity.ca`, or the
+          PEM text of a client's `id.ca`.
+        command: |-
+          @verify-server {host|the hostname} {port|the port} -verify_quiet \
+            -verifyCAfile {ca-file|the CA bundle} {alpn|the -alpn option}
+        expect: a "verify error" that names the fault.
         run-on: '{at|the affected host}'
-        if: {unknown: own, text: [channel.c, connectEdgeRouter]}
-      - do: >-
-          Verify the chain of {host|the server (with `-verify_ip` for an IP address)} against the client's CA bundle,
-          which `jq -r '.id.ca[4:]'` prints from an identity file. Omit `-verifyCAfile` if it uses the system's CAs.
-        command: '@verify-server {host|the hostname} {port|the port} -verifyCAfile {ca-file|the CA bundle}'
-        expect: a "verify error" or "bad signature" that names the fault.
-        run-on: '{at|the affected host}'
-        if: {unknown: own, not-text: [connecting ctrl, ctrlId, dialing peer, cluster.add-peer, 'u{reconnecting}', 'ch{ctrl', dialing link, channel.c, connectEdgeRouter]}
-      - do: >-
-          Verify the chain at the name that peers dial (with `-verify_ip` for an IP address) against a peer's
-          `identity.ca`. Omit `-verifyCAfile` for a public certificate.
-        command: '@verify-server {host|the hostname} {port|the port} -verifyCAfile {ca-file|the CA bundle}'
-        expect: >-
-          a "verify error" or "bad signature". Otherwise, add `-alpn ziti-ctrl` for a controller, or `-alpn ziti-edge`
-          or `-alpn ziti-link` for a router.
-        run-on: any host
-        if: {known: own}
+        if: {known: untrusted}
 
   # `at` rejects the certificate of `peer`. With `own`, the line is the server's, and its program shows the owner.
   - id: recipe-served-certificate
@@ -104,130 +107,141 @@ recipes:
     inline: true
     steps:
       - recipe: recipe-inspect-served-certificate
-        with: {host: '{host}', port: '{port}', at: '{at}', own: '{own}'}
+        with: {host: '{host}', port: '{port}', at: '{at}', expired: '{expired}', untrusted: '{untrusted}'}
         for: not clock-wrong
-      - case: the rejecting host's clock is wrong
-        repair: Correct that clock.
-        if: {unknown: [untrusted, misnamed, own]}
-        for: clock-wrong
-      - case: the certificate is a proxy's, a firewall's or another server's
+      - case: it belongs to a proxy, a firewall or another server
         repair: Make that device pass TLS through without inspection, or correct the address.
         if: {unknown: [expired, own]}
+        for: not clock-wrong
       - case: you are enrolling by URL
         repair: Enroll with a JWT, or add the network's CA to the client's system trust store.
         warning: take that CA only from your administrator; the host will trust everything that it signs.
         if: {known: may-enroll, not-text: [current-identity, current-api-session]}
-      - recipe: recipe-served-chain
-        with: {expired: '{expired}', untrusted: '{untrusted}'}
-        if: {known: [expired, untrusted]}
+      - case: the server is reachable by one of its SANs
+        repair: Dial or advertise that name instead.
+        if: {known: misnamed}
+      - recipe: recipe-replace-controller-leaf
+        with: {expired: '{expired}', misnamed: '{misnamed}'}
+        if: {unknown: [own, untrusted], not-text: [dialing link, channel.c, connectEdgeRouter, edge router, jwks]}
         for: not clock-wrong
-      - case: the error is about an issuer, a signature or a depth above 0
-        repair: Repair the server's chain or key.
+      - recipe: recipe-replace-controller-leaf
+        with: {expired: '{expired}', node: '{node}'}
+        if: {known: own, only-for: [controller]}
+        for: not clock-wrong
+      - case: the file is already renewed, or is a public one (`alt_server_certs`)
+        repair: Renew it at its CA if needed, and restart.
+        command: '@restart {peer-unit|the systemd unit of the server}'
+        run-on: "{peer|the server's host}"
+        warning: this drops its connections. Of several servers, restart one at a time, while the others are up.
+        if: {known: expired, not-text: [dialing link]}
+        for: not clock-wrong
+      - recipe: recipe-replace-router-leaf
+        with: {expired: '{expired}', misnamed: '{misnamed}', peer: '{peer}'}
+        if: {unknown: [own, untrusted], not-text: [ctrl, ctrlId, controller, dialing peer, 'u{reconnecting', edge/client, edge/management, jwks]}
+        for: not clock-wrong
+      - recipe: recipe-replace-router-leaf
+        with: {expired: '{expired}', peer: '{peer}', node: '{node}', router: '{router}'}
+        if: {known: own, except-for: [controller], unknown: expired}
+        for: not clock-wrong
+      - recipe: recipe-replace-router-leaf
+        with: {expired: 'yes', peer: '{peer}', node: '{node}', router: '{router}'}
+        if: {known: own, only-for: [router], text: [expired]}
+        for: not clock-wrong
+      - case: the rejecting host's clock is wrong
+        repair: Correct that clock.
+        if: {unknown: [untrusted, misnamed]}
+        for: clock-wrong
+      - case: notAfter is in the future
+        repair: >-
+          Check the intermediate, the root CA and any other `server_cert`. Renew a CA with the same key, and update the
+          chain files and CA bundles.
+        if: {known: expired}
+        for: not clock-wrong
+      - case: otherwise
+        repair: Verify and repair the server's chain and key.
         command: zlog rules show recipe-served-chain
         with: {peer: '{peer}', peer-unit: '{peer-unit}'}
         warning: never give a CA a new key; no peer would trust it.
         if: {unknown: [expired, untrusted, misnamed]}
         for: not clock-wrong
+      - recipe: recipe-served-chain
+        with: {untrusted: 'yes', peer: '{peer}', peer-unit: '{peer-unit}', router: '{router}'}
+        if: {known: untrusted}
+      - confirm: Confirm that the routers and clients connect again.
+        if: {known: own}
+
+  # Without a logged reason, a plan only refers to these rarer faults.
+  - id: recipe-served-chain
+    title: Repair a server's certificate chain or key
+    inline: true
+    steps:
+      - check: >-
+          Repeat the `openssl s_client` check with `-verifyCAfile` and the rejecting node's CA bundle. That is its
+          `identity.ca`, or what this prints for a client.
+        command: "@on-host sudo jq -r '.id.ca | ltrimstr(\"pem:\")' {identity-file|the identity file}"
+        expect: >-
+          a "verify error" or "bad signature" from openssl. On a shared port, also try `-alpn` with `ziti-ctrl`,
+          `ziti-edge` or `ziti-link`. Without an error, stop here, and run zlog on the logs of both ends.
+        run-on: the client
+        if: {unknown: untrusted}
+      - case: a CA has expired (a depth above 0)
+        repair: Renew that CA with its existing key and subject, and update the chain files and CA bundles.
+        warning: a new key would lock out everything that it has signed.
+        if: {unknown: untrusted}
+      - case: it says "unable to verify the first certificate", and your intermediate CA is the issuer
+        repair: Append that intermediate to the chain in the server's `server_cert`.
+      - case: the server's CA was replaced by mistake
+        repair: Back up its certificate, key and CA files, and restore the previous ones.
+      - case: it says "bad signature"
+        repair: Point `server_key` to the key that belongs to the certificate, or restore the previous certificate.
+        if: {unknown: untrusted}
       - case: the router was enrolled under another network's CA, or a lost one
         repair: Re-enroll it.
         command: zlog rules show recipe-enrol-router
         with: {router: '{router}'}
         warning: this invalidates its certificate immediately.
-        if: {known: untrusted, text: [connecting ctrl, 'u{reconnecting}', 'ch{ctrl']}
+        if: {known: untrusted, text: [connecting ctrl, 'u{reconnecting', 'ch{ctrl']}
         for: any
         risky: true
       - case: the client's identity is from another network, or a lost CA
         repair: Give it a new enrollment.
-        if: {known: untrusted, not-text: [connecting ctrl, 'u{reconnecting}', 'ch{ctrl', dialing peer, dialing link]}
+        if: {not-text: [connecting ctrl, 'u{reconnecting', 'ch{ctrl', dialing peer, dialing link]}
       - case: it comes from a new or private CA of yours
         repair: Append that root to the rejecting node's CA bundle, and restart that node.
         warning: copy the root from the server's own files, because an attacker could supply one over the network.
-        if: {known: untrusted}
-      - case: the server is reachable by one of its SANs
-        repair: Dial or advertise that name instead.
-        if: {known: misnamed}
-      - case: the server's file is already renewed
-        repair: Only restart the server.
-        if: {known: expired}
-      - case: it is from an outside CA (`alt_server_certs`)
-        repair: Renew it there.
-        if: {known: expired}
-      - recipe: recipe-replace-controller-leaf
-        with: {misnamed: '{misnamed}'}
-        if: {unknown: [own, untrusted], not-text: [dialing link, channel.c, connectEdgeRouter, edge router, jwks]}
-        for: not clock-wrong
-      - recipe: recipe-replace-controller-leaf
-        with: {node: '{node}'}
-        if: {known: own, only-for: [controller]}
-        for: not clock-wrong
-      - recipe: recipe-replace-router-leaf
-        with: {expired: '{expired}', misnamed: '{misnamed}', peer: '{peer}'}
-        if: {unknown: [own, untrusted], not-text: [ctrl, ctrlId, controller, dialing peer, 'u{reconnecting}', edge/client, edge/management, jwks]}
-        for: not clock-wrong
-      - recipe: recipe-replace-router-leaf
-        with: {expired: '{expired}', peer: '{peer}', node: '{node}', router: '{router}'}
-        if: {known: own, only-for: [router]}
-        for: not clock-wrong
-      - case: it is valid
-        repair: Correct the clock of the peer that rejects it.
-        if: {known: own, text: [expired]}
-        for: clock-wrong
-      - case: otherwise
-        check: Run zlog on the logs of both ends. The client may be at fault, or only need a restart.
-        if: {unknown: [expired, untrusted, misnamed]}
-        for: not clock-wrong
-      - repair: If its certificates changed since it started, restart the server.
+      - repair: If you changed the server's files, restart it.
         command: '@restart {peer-unit|the systemd unit of the server}'
         run-on: "{peer|the server's host}"
-        warning: restarting drops its connections, so do one node at a time.
-        if: {known: [expired, untrusted]}
-        for: not clock-wrong
-      - confirm: Verify again, and confirm that it prints the certificate and no such error.
-        for: not clock-wrong
-
-  # Without a logged reason, a plan only refers to these rarer faults.
-  - id: recipe-served-chain
-    title: Repair a server's certificate chain or key
-    purpose: repair
-    inline: true
-    steps:
-      - case: a CA has expired (a depth above 0)
-        do: Renew that CA with its existing key and subject, and update the chain files and CA bundles.
-        warning: a new key would lock out everything that it has signed.
-        if: {unknown: untrusted}
-      - case: it says "unable to verify the first certificate", and your intermediate CA is the issuer
-        do: Append that intermediate to the server's `server_cert` file.
-        if: {unknown: expired}
-      - case: the server's CA was replaced by mistake
-        do: Back up its certificate, key and CA files, and restore the previous ones.
-        if: {unknown: expired}
-      - case: it says "bad signature"
-        do: Point `server_key` to the key that belongs to the certificate, or restore the previous certificate.
-        if: {unknown: [expired, untrusted]}
-      - case: otherwise
-        do: Add the root from the server's own files to the client's CA bundle, or give the client a new enrollment.
-        if: {unknown: [expired, untrusted]}
-      - do: If you changed its files, restart the server.
-        command: '@restart {peer-unit|the systemd unit of the server}'
-        run-on: "{peer|the server's host}"
-        warning: restarting drops its connections, so do one node at a time.
-        if: {unknown: [expired, untrusted]}
+        warning: this drops its connections. Of several servers, restart one at a time, while the others are up.
 
   - id: recipe-replace-controller-leaf
     title: Renew or reissue a controller's certificate
     inline: true
     steps:
       - case: it has expired, and a controller's package, image or chart issued it
-        repair: Renew it.
+        repair: Renew the certificate.
         command: zlog rules show recipe-renew-certificates
         with: {node: '{node}'}
         warning: this restarts the controller. Do not create a new CA.
         if: {unknown: misnamed}
-      - case: a controller's certificate, under `identity` or `web`, has expired or lacks the name
+      - case: it has expired, and you issued it for a controller's `identity` or `web` section
         repair: Reissue it.
         command: zlog rules show recipe-controller-certificate
         with: {node: '{node}'}
         warning: keep the same CA, SANs and SPIFFE ID, or peers will reject it.
+        if: {known: expired}
+      - case: a controller's certificate lacks the name
+        repair: Reissue it.
+        command: zlog rules show recipe-controller-certificate
+        with: {node: '{node}'}
+        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject it.
+        if: {known: misnamed}
+      - case: a controller's certificate has expired or lacks the name
+        repair: Reissue it.
+        command: zlog rules show recipe-controller-certificate
+        with: {node: '{node}'}
+        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject it.
+        if: {unknown: [expired, misnamed]}
 
   # From 1.4, a router whose certificate lacks an advertised name exits before --extend can renew it.
   - id: recipe-replace-router-leaf
@@ -239,7 +253,7 @@ recipes:
         command: '@restart ziti-router'
         run-on: "{peer|that router's host}"
         warning: this drops its connections. With an expired `identity.cert`, it could not reconnect.
-        if: {unknown: misnamed}
+        if: {known: [expired, peer], unknown: misnamed}
       - case: both of a router's certificates have expired
         repair: Re-enroll that router.
         command: zlog rules show recipe-enrol-router
@@ -248,7 +262,7 @@ recipes:
         if: {known: expired}
         for: any
         risky: true
-      - case: a router's certificate has expired or lacks the name
+      - case: a router's certificate is expired or lacks the name
         repair: Re-enroll {peer|that router}, after adding any missing name to `edge.csr.sans`.
         command: zlog rules show recipe-enrol-router
         with: {router: '{router}', host: '{node}', invalid: 'yes'}
@@ -269,9 +283,11 @@ recipes:
       - case: a CA has expired (a depth above 0)
         repair: Renew that CA with its existing key and subject, and update the chain files and CA bundles.
         warning: a new key would lock out everything that it has signed.
+        if: {unknown: untrusted}
       - case: its issuer is not found, but is a CA of this network
         repair: Append that CA to the rejecting node's bundle, and restart that node.
         warning: restarting drops its connections.
+        if: {unknown: expired}
       - case: this router's certificate is invalid
         repair: Re-enroll the router.
         command: zlog rules show recipe-enrol-router
@@ -285,15 +301,15 @@ recipes:
         warning: the router is offline until the enrollment completes.
         if: {unknown: own}
         risky: true
-      - case: it is that of a client, in its identity file
+      - case: it is in the identity file of one of your clients
         repair: Give that identity a new enrollment.
         if: {unknown: own}
       - recipe: recipe-replace-controller-leaf
-        with: {node: '{node}'}
-        if: {only-for: [controller]}
+        with: {node: '{node}', expired: 'yes'}
+        if: {only-for: [controller], unknown: untrusted}
       - case: a controller's certificate is from another CA
         repair: Run zlog on the logs of all controllers together, which show whose CA differs.
-        if: {only-for: [controller]}
+        if: {only-for: [controller], unknown: expired}
       - confirm: Verify again, and confirm that it prints OK and that the node connects.
 
   - id: recipe-identity-certificate
@@ -301,7 +317,7 @@ recipes:
     inline: true
     steps:
       - check: Check the issuer and dates of the certificate in the identity file.
-        command: "@on-host jq -r '.id.cert[4:]' {identity-file|the identity file} | openssl x509 -noout -issuer -dates"
+        command: "@on-host sudo jq -r '.id.cert | ltrimstr(\"pem:\")' {identity-file|the identity file} | openssl x509 -noout -issuer -dates"
         expect: a past notAfter date, or another network's CA. Otherwise, check the server's clock and CA bundle.
         run-on: the client
       - repair: If it is no longer valid, re-enroll the identity.

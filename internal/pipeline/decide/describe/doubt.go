@@ -16,7 +16,7 @@ import (
 func describeDoubt(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linked) {
 	set := c.Scope.Rules
 	last := c.LastLine()
-	at := rules.LineContext{Text: last.Text}
+	at := rules.LineContext{Text: last.Text, Kind: c.Scope.Node(last.Node).Kind}
 	meaning := set.Describe(c.Signature, nil, at, loggedValues(c.Scope, c.Signature, last))
 	d.Title = meaning.Title
 	d.Summary = meaning.Summary

@@ -5,6 +5,7 @@ import (
 
 	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
 	"zlog/rules/fill"
 )
 
@@ -32,6 +33,10 @@ var inferredPlaceholders = fill.Table[*finding.Linked]{
 			Value: soleOf(targetHosts)},
 		{Name: "port", Says: "The port that cannot be reached, if there is only one",
 			Value: soleOf(targetPorts)},
+		{Name: "server-host", Says: "The host at which peers fail to reach the only affected node",
+			Value: hostThatPeersDial},
+		{Name: "dialed-port", Says: "The port that they dial there",
+			Value: portThatPeersDial},
 	},
 }
 
@@ -103,4 +108,31 @@ func targetPorts(c *finding.Linked) (ports []string) {
 		}
 	}
 	return ports
+}
+
+func hostThatPeersDial(c *finding.Linked) string {
+	host, _ := failingAddress(c.Scope.Rules, edgesFromPeers(c))
+	return host
+}
+
+func portThatPeersDial(c *finding.Linked) string {
+	_, port := failingAddress(c.Scope.Rules, edgesFromPeers(c))
+	return port
+}
+
+// edgesFromPeers returns the failed handshakes with the only node of c that other nodes have logged.
+func edgesFromPeers(c *finding.Linked) (edges []finding.Edge) {
+	if c.Incident == nil || len(c.Nodes) != 1 {
+		return nil
+	}
+
+	for _, member := range c.Incident.Members {
+		for _, e := range member.Edges {
+			isInbound := e.Target != nil && e.Target.Name == c.Nodes[0] && e.Line.Node != c.Nodes[0]
+			if isInbound && (e.Class == rules.Trust || e.Class == rules.TLS) {
+				edges = append(edges, e)
+			}
+		}
+	}
+	return edges
 }

@@ -255,8 +255,9 @@ func adoptPrecedingReason(c *finding.Linked, dropped []*finding.Linked) {
 			c.Preceding = m
 		}
 	}
+	lacksReason := c.Scope.Rules.InnermostReason(c.LastLine().Text) == nil
 	for _, m := range latest {
-		if c.Preceding == nil && givesReason(m, c.LastLine()) {
+		if c.Preceding == nil && lacksReason && givesReason(m, c.LastLine()) {
 			c.Preceding = m
 		}
 	}
@@ -266,7 +267,7 @@ func adoptPrecedingReason(c *finding.Linked, dropped []*finding.Linked) {
 
 	// A library logs the error, and then its caller logs only that the call failed.
 	inner, outer := c.Lines[len(c.Lines)-2], c.LastLine()
-	if givesReason(inner, outer) && c.Scope.Rules.InnermostReason(outer.Text) == nil {
+	if givesReason(inner, outer) && lacksReason {
 		c.Preceding = inner
 	}
 }
