@@ -143,6 +143,23 @@ func TestRollback_OnlyForCrashesThatBeganWithUpgrade(t *testing.T) {
 			name: "patch release", log: changedAtEight("v2.0.2", "v2.0.3").opens("08:00:00").keepsCrashing("08", "v2.0.3"),
 			want: `by reinstalling 2\.0\.2`, not: `snapshot`,
 		},
+		{
+			name: "a later patch crashes too",
+			log:  upgraded.keepsCrashing("08", "v2.0.3").starts("09:00:00", "v2.0.4").keepsCrashing("09", "v2.0.4"),
+			want: `from 2\.0\.4 to 1\.6\.8.*-080000`,
+		},
+		{
+			name: "the migration is not in the log",
+			log: changedAtEight("v2.0.3", "v2.1.0").line("08:00:00", "info", "edge datastore is up to date at version 48").
+				keepsCrashing("08", "v2.1.0"),
+			want: `roll it back`, not: `did not migrate`,
+		},
+		{
+			name: "a full disk",
+			log: versionLog(strings.ReplaceAll(string(upgraded.keepsCrashing("08", "v2.0.3")),
+				"runtime error: index out of range [3] with length 3", "write /data/ctrl.db: no space left on device")),
+			want: `disk is full`, not: `roll it back`,
+		},
 		{name: "hours later", log: upgraded.keepsCrashing("12", "v2.0.3"), want: `panicked`, not: `roll it back`},
 		{name: "one crash", log: upgraded.panics("boom"), want: `panicked`, not: `roll it back`},
 		{
@@ -205,6 +222,7 @@ func TestUpgrade_IncompatibleStates(t *testing.T) {
 			want: `^●.*raft-section-ignored`,
 		},
 		{name: "router too old", log: rejectsBinds("v1.1.15"), want: `router-older-than-controller`},
+		{name: "silence upgrades no router", log: rejectsBinds("v1.1.15").line("23:00:00", "info", "working"), want: `^✘`},
 		{name: "router recent enough", log: rejectsBinds("v1.6.8"), not: `too old`},
 		{name: "newer member keeps dropping out", log: reconnects(6), want: `keeps disconnecting.*Upgrade`},
 		{name: "newer member stays", log: reconnects(1), want: `Upgrade`, not: `keeps disconnecting`},
@@ -240,7 +258,7 @@ func TestRollback_RestoresOnlyOneMember(t *testing.T) {
 
 	answer := diagnoseVersionLogs(t, map[string]versionLog{"ctrl1": member("00"), "ctrl2": member("20")}, "--verbose")
 
-	zlogtest.CheckText(t, answer, `ctrl1 and ctrl2, reinstall 2\.0\.3.*snapshot, on ctrl\d only`,
+	zlogtest.CheckText(t, answer, `ctrl1 and ctrl2, check.*ctrl1 and ctrl2, reinstall 2\.0\.3.*check the cluster.*snapshot, on ctrl\d only`,
 		`repeat these steps|If the controller is standalone`)
 }
 
@@ -279,5 +297,17 @@ func TestUpgrade_MoreLogsKeepTheCause(t *testing.T) {
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) { zlogtest.CheckText(t, diagnoseVersionLogs(t, c.logs), c.want, "") })
+	}
+}
+
+func TestRollback_StrictRedactionHidesPaths(t *testing.T) {
+	t.Parallel()
+	log := changedAtEight("v1.6.8", "v2.0.3").migrates("08:00:00").stops("08:59:58").refuses("09:00:00", "v1.6.8")
+
+	for _, directory := range []string{"/srv/acmebank/", "acmebank/", "/srv/the acmebank/"} {
+		input := strings.ReplaceAll(string(log), "/data/", directory)
+		_, out, _ := zlogtest.Run(t, input, "report", "--level", "strict", "-o", "json", "-")
+
+		zlogtest.CheckText(t, out, "database-too-new", "acmebank")
 	}
 }

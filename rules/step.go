@@ -35,7 +35,7 @@ type RemediationStep struct {
 	Causes []Cause  `yaml:"-"`     // the rule's own causes in For; see bindCauses
 	// Upgrades says which nodes it upgrades, so that it gets the warnings for their versions.
 	Upgrades diagnosis.Upgrade `yaml:"upgrades"`
-	// UpgradesTo is the version that it installs, or "latest". It gets recipe-upgrade if that crosses a breaking change.
+	// UpgradesTo is the version that it installs, or "latest". Across a breaking change, it gets recipe-upgrade.
 	UpgradesTo string `yaml:"upgrades-to"`
 	// FollowedBy adds the requirements or reversals of the breaking changes between a recipe's {older} and {newer}.
 	FollowedBy string `yaml:"followed-by"`

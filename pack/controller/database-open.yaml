@@ -439,8 +439,11 @@ diagnoses:
     cause: This happens when a controller is downgraded.
     resolved-summary: '{node} ran an older version that could not read the migrated schema.'
     remedy:
-      - recipe: recipe-check-failing
-        with: {node: '{node}'}
+      - check: Check that the controller is still failing before you stop it.
+        command: '@status ziti-controller'
+        run-on: '{failing-nodes}'
+        expect: that it is down or keeps restarting. Otherwise, stop here, and run zlog on fresh logs.
+        guards: stop
       - repair: >-
           Stop the service. Each restart writes another full copy of the database and will eventually fill the disk.
         command: '@stop ziti-controller'

@@ -277,6 +277,8 @@ signatures:
     when:
       - {msg: " datastore is up to date at version "}
     effect: model-opened
+    capture:
+      to: [{field: msg, regex: 'at version (\d+)'}]
     meaning: >-
       The database opened with the expected schema. For a standalone controller, this also confirms that no other
       process has it locked.

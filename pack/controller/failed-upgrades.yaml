@@ -109,6 +109,7 @@ diagnoses:
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading"]
     explains: [router-unknown, member-down, quorum-loss]
     suppresses: [rolling-upgrade]
+    evidence: [router-unknown-to-controller]
     needs-repair: true
     resolved-by:
       - {see: storage-opened, at: node}
@@ -118,6 +119,7 @@ diagnoses:
         starts-at: change
         steps:
           - {see: fact:version-changed, at: node, as: change, where: {left-raft: "yes", from: "<v1.4.0", to: ">=v1.4.0"}}
+          - {maybe: router-unknown-to-controller, at: node, after: change}
 
   - id: router-older-than-controller
     title: Router is too old to host services through a 2.x controller
@@ -146,6 +148,7 @@ diagnoses:
     references: ["https://github.com/openziti/ziti/issues/4018"]
     explains: [dial-nobody-hosts]
     evidence: [dial-login-unknown-to-controller]
+    needs-repair: true
     resolved-by:
       - {see: router-accepted, where: {routerId: $old.routerId, router-version: ">=v1.3.0"}}
       - {see: start-controller, at: node, where: {version: "<v2.0.0"}}
@@ -156,4 +159,5 @@ diagnoses:
           - {see: start-controller, at: node, as: start, where: {version: ">=v2.0.0"}}
           - {see: router-accepted, at: node, as: old, after: start, bind: {routerId: router}, where: {router-version: "<v1.3.0"}}
           - {see: bind-without-api-session, at: node, as: bind, after: old, times: 3, where: {routerId: $old.routerId}}
+          - {absent: start-controller, at: node, after: start, before: bind, where: {version: "<v2.0.0"}}
           - {absent: router-accepted, at: node, after: old, before: bind, where: {routerId: $old.routerId, router-version: ">=v1.3.0"}}

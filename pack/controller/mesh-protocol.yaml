@@ -47,6 +47,7 @@ signatures:
     causes:
       - cause: A router runs 2.x, because it was upgraded first or the controller was rolled back without it.
         check: the router is offline, and logs `use with controller versions 2.0+`.
+        if: {versions: <2.0}
       - A peer controller dialed this one, which has no `cluster` section (`raft` before 1.4).
     steps:
       - check: Look for offline routers, and run `ziti version` on their hosts.

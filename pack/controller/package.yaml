@@ -154,19 +154,23 @@ signatures:
       - cause: The package was upgraded from 1.x to 2.0.0 or 2.0.1 while the service was running.
         check: run `getent passwd ziti-controller ziti-router`.
     steps:
+      - check: Check that the service is still failing before you stop it.
+        command: '@status {package-unit|ziti-controller or ziti-router}'
+        run-on: the affected host
+        expect: '`status=217/USER`. Otherwise, leave that host as it is.'
+        guards: stop
       - repair: Stop the service.
         command: '@stop {package-unit|ziti-controller or ziti-router}'
         run-on: the affected host
         warning: if it is still running, its clients lose service until you start it again.
         impact: stop
-        unguarded: the controller has failed to start
         member: '{.another}'
       - repair: Back up the two directories that may hold its data and private keys.
         command: sudo sh -c 'umask 077; tar -C /var/lib -czf "$1/$2.tgz" "$2" "private/$2"' sh {.safe-dir|a directory on another disk} {package-unit|ziti-controller or ziti-router}
         expect: a tar error about at most one of them. If both are missing, find the data before you continue.
         run-on: the affected host
       - repair: >-
-          Reinstall the package, preferably 2.0.2 or later, to create the user and migrate the data. With dnf, use
+          Reinstall the package, preferably 2.0.3 or later, to create the user and migrate the data. With dnf, use
           `dnf reinstall`.
         command: sudo dpkg --configure open{package-unit|ziti-controller or ziti-router} || sudo apt install --reinstall open{package-unit|ziti-controller or ziti-router}
         run-on: the affected host

@@ -203,6 +203,7 @@ diagnoses:
       - prevent: >-
           Upgrade the controllers, then the routers, to 2.1.0 or later, if available. It fixes openziti/ziti#4196.
         upgrades: controller
+        upgrades-to: latest
         versions: '<2.1'
       - confirm: Confirm that the routers are linked.
         command: ziti fabric list links 'limit none'

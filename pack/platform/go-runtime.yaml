@@ -339,6 +339,7 @@ signatures:
     steps:
       - prevent: If the panic recurs, upgrade the controller to the latest version.
         upgrades: controller
+        upgrades-to: latest
       - investigate: >-
           If the latest version panics too, search https://github.com/openziti/ziti/issues for `{crash.called|panic
           caught}` to find a workaround. If there is no match, report the stack trace.

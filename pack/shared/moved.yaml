@@ -1022,3 +1022,4 @@ moved:
   - {from: config-malformed, to: trust-domain-missing}
   - {from: dial-login-unknown-to-controller, to: router-older-than-controller, was: symptom}
   - {from: go-panic, to: trust-domain-not-generated, texts: ['could not generate default trust domain']}
+  - {from: router-unknown, to: raft-section-ignored, was: symptom, quotes: router-unknown-to-controller}

@@ -70,7 +70,9 @@ recipes:
         impact: stop
         member: '{.another}'
         if: {unknown: [routers-only, under-way]}
-      - do: Install {newer|the newest version in the cluster} on one controller that is behind, and restart it.
+      - do: >-
+          Install {newer|the newest version in the cluster} on one controller that is behind, and restart it. In place of
+          2.0.0 to 2.0.2, take every member to the latest 2.0 patch release.
         warning: its routers and clients must fail over until it is back.
         impact: stop
         member: '{.another}'
@@ -94,38 +96,57 @@ recipes:
     purpose: repair
     summary: Reinstall the older version and, if the newer one migrated the database, give it data from before that.
     steps:
+      - do: Check the cluster before you roll a member back. Skip this for a standalone controller.
+        command: '@cluster list'
+        run-on: another member
+        expect: >-
+          no running member, or a leader on {older|the older version}. Otherwise, stop here unless the whole cluster
+          must go back: the others have current data, so keep {node|this member} on their version.
+        if: {unknown: node.standalone}
       - do: >-
           Find the snapshot that the upgrade wrote: the `path` in the last `snapshotting database to file` before
           `Migrated edge datastore from`. It is beside the database, and has the time of the upgrade in its name.
         warning: the copies that failed starts wrote afterward hold migrated data, and allow no rollback.
         if: {unknown: [node.snapshot, node.older-voters]}
       - do: >-
-          Copy the snapshot {node.snapshot} to another disk. It is the backup to restore, because any later copy holds
-          migrated data.
+          Copy the snapshot {node.snapshot} to another disk. Use it wherever a step below needs a backup or snapshot,
+          because any later copy holds migrated data.
         run-on: '{node}'
         if: {known: node.snapshot, unknown: node.older-voters}
+      - recipe: recipe-guard-restore
+        with: {node: '{node}', intended: 'yes'}
+        if: {known: node.migrated-at, unknown: [node.older-voters, node.downgraded], only-for: [package, macos, windows]}
+      - recipe: recipe-guard-restore
+        with: {node: '{node}', intended: 'yes', in-volume: 'yes'}
+        if: {known: node.migrated-at, unknown: [node.older-voters, node.downgraded], except-for: [package, macos, windows]}
+      - do: Stop the controller. Each start of the older version would write another copy of migrated data.
+        command: '@stop ziti-controller'
+        run-on: '{node|the affected host}'
+        warning: its clients cannot authenticate until the rollback is complete.
+        impact: stop
+        member: '{node}'
+        if: {unknown: node.downgraded}
       - do: Undo any change that you made to the configuration for {newer|the newer version}.
         followed-by: reversals
-      - do: Install {older|the older version}. It keeps exiting for as long as it has migrated data.
+      - do: Install {older|the older version}. If that starts the controller, stop it again.
         command: '@set-version ziti-controller {older|the older version}'
         run-on: '{node|the affected host}'
         if: {unknown: node.downgraded}
       - case: the upgrade migrated nothing
-        do: Restart the controller with the data that it has.
-        warning: its clients cannot authenticate during the restart.
-        impact: stop
-        member: '{.another}'
+        do: Start the controller with the data that it has.
+        command: '@start-reinstalled ziti-controller'
+        run-on: '{node|the affected host}'
         if: {unknown: [node.downgraded, node.snapshot, node.migrated-at]}
       - case: the controller is standalone
         do: Restore the snapshot.
         command: zlog rules show recipe-restore-standalone
-        with: {node: '{node}', db: '{node.database}', intended: 'yes'}
+        with: {node: '{node}', intended: 'yes'}
         warning: all changes since the upgrade will be lost, and revoked access will return.
         if: {unknown: node.clustered, only-for: [package, macos, windows]}
       - case: the controller is standalone
         do: Restore the snapshot.
         command: zlog rules show recipe-restore-standalone
-        with: {node: '{node}', db: '{node.database}', intended: 'yes', in-volume: 'yes'}
+        with: {node: '{node}', intended: 'yes', in-volume: 'yes'}
         warning: all changes since the upgrade will be lost, and revoked access will return.
         if: {unknown: node.clustered, except-for: [package, macos, windows]}
       - case: the other members run {older|the older version} and have a leader
@@ -136,7 +157,7 @@ recipes:
         risky: true
         for: any
         if: {unknown: [node.standalone, node.all-migrated]}
-      - case: every member has migrated its database
+      - case: every member has migrated its database, and all must go back
         do: Rebuild the cluster from the snapshot, on {node|one member} only.
         command: zlog rules show recipe-restore-alone --ziti-version {older|the older version}
         with: {node: '{node}', intended: 'yes'}
@@ -146,13 +167,16 @@ recipes:
         risky: true
         for: any
         if: {unknown: [node.standalone, node.older-voters]}
-      - case: every member has migrated its database
+      - case: every member has migrated its database, and all must go back
         do: Reset each other member, with {older|the older version} installed, and add it to that cluster.
-        command: zlog rules show recipe-fresh-data --ziti-version {.version|the older version}
+        command: zlog rules show recipe-fresh-data --ziti-version {older|the older version}
         warning: never restore on a second member, which would create a separate cluster.
         risky: true
         for: any
         if: {unknown: [node.standalone, node.older-voters]}
+      - do: Log in, and check that the data is there.
+        command: ziti edge list identities
+        expect: your identities.
 
   # The planner adds this to the plan of a crash loop that began with an upgrade. A member is not offered a rebuild of
   # the cluster while the others work on the newer version.
@@ -164,8 +188,7 @@ recipes:
       - repair: >-
           If {node} keeps crashing, roll it back by reinstalling {node.older-version|its previous version}. The upgrade
           did not migrate its database.
-        warning: a cluster is read-only while its members run different versions.
-        if: {known: node.unmigrated, unknown: no-database}
+        if: {known: node.unmigrated}
       - repair: >-
           If {node} keeps crashing, roll it back to {node.older-version|its previous version}, and replace its migrated
           data from {node.older-voters}.
@@ -180,7 +203,7 @@ recipes:
         with: {node: '{node}', older: '{node.older-version}', newer: '{node.newer-version}'}
         warning: >-
           all changes since {node.migrated-at|the upgrade} will be lost, and revoked access will return. Reinstalling
-          alone fails, because the database was migrated.
+          alone fails once the database is migrated.
         if: {unknown: [node.unmigrated, node.older-voters, node.alike-voters]}
 
   - id: recipe-make-room-for-migration

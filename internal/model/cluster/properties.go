@@ -76,9 +76,7 @@ var properties = fill.Table[repairTarget]{
 		{Name: "migrated-at", Says: "When it migrated its database",
 			Value: repairTarget.migratedAt},
 		{Name: "snapshot", Says: "The path of the snapshot from before that migration",
-			Value: func(t repairTarget) string { return t.upgradeToUndo().Snapshot }},
-		{Name: "database", Says: "The path of the migrated database",
-			Value: repairTarget.migratedDatabase},
+			Value: repairTarget.snapshot},
 	},
 }
 

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -27,12 +28,18 @@ func (t repairTarget) failedDowngrade() (first *nodes.VersionChange) {
 	return first
 }
 
+// runsUpgrade reports whether the version that a rollback would leave is still installed.
+func (t repairTarget) runsUpgrade() bool {
+	last := t.node.LastVersionChange()
+	return last != nil && last.IsUpgrade() && t.failedDowngrade() == nil
+}
+
 // upgradeToUndo returns the upgrade that a rollback of the node reverses. After a downgrade, that is the last one that
 // migrated the database beyond the present version. Its fields are empty if the log lacks it.
 func (t repairTarget) upgradeToUndo() *nodes.VersionChange {
 	last := t.node.LastVersionChange()
-	if last != nil && last.IsUpgrade() && t.failedDowngrade() == nil {
-		return last
+	if t.runsUpgrade() {
+		return cmp.Or(t.node.CrashingUpgrade(), last)
 	}
 
 	for _, c := range slices.Backward(t.node.VersionChanges) {
@@ -49,14 +56,14 @@ func (t repairTarget) newerVersion() string {
 		return release(downgrade.From)
 	}
 	upgrade := t.upgradeToUndo()
-	return valueIf(upgrade.Migration != nil, release(upgrade.To))
+	return valueIf(upgrade.Migration != nil || upgrade.Opened, release(upgrade.To))
 }
 
 // olderVersion returns the version that a rollback ends with. A downgrade may have gone further back than the version
 // that wrote the snapshot.
 func (t repairTarget) olderVersion() string {
 	upgrade := t.upgradeToUndo()
-	if upgrade == t.node.LastVersionChange() {
+	if t.runsUpgrade() {
 		return release(upgrade.From)
 	}
 	return release(slices.MaxFunc([]string{t.node.LastVersion(), upgrade.From}, rules.CompareVersions))
@@ -71,8 +78,7 @@ func (t repairTarget) olderVoters() string {
 }
 
 func (t repairTarget) unmigrated() string {
-	upgrade := t.upgradeToUndo()
-	return valueIf(upgrade.Start != nil && upgrade.Migration == nil, t.node.Name)
+	return valueIf(t.upgradeToUndo().KeepsSchema(), t.node.Name)
 }
 
 // allMigrated does not apply once some voters work on the older version again.
@@ -91,14 +97,15 @@ func (t repairTarget) migratedAt() string {
 	return ""
 }
 
-// snapshotPath matches the absolute path of a snapshot, and in it that of its database.
+// snapshotPath matches the path of a snapshot. The first group is set if the path is plain and absolute.
 //
 //	/var/lib/ziti-controller/bbolt.db-20261210-133559
-var snapshotPath = regexp.MustCompile(`^(/.+\.db)-\d{8}-\d{6}$`)
+var snapshotPath = regexp.MustCompile(`^(?:(/[\w./-]+)|.+)(-\d{8}-\d{6})$`)
 
-func (t repairTarget) migratedDatabase() string {
+// snapshot gives only the suffix of a path that redaction might not recognize in a sentence.
+func (t repairTarget) snapshot() string {
 	if m := snapshotPath.FindStringSubmatch(t.upgradeToUndo().Snapshot); m != nil {
-		return m[1]
+		return cmp.Or(m[1], "<database>") + m[2]
 	}
 	return ""
 }

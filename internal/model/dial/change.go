@@ -18,7 +18,10 @@ import (
 
 // A changeLine reports that something on the path of a dial started, stopped or was edited. Its line has no node and no
 // common time yet, and a local change no description.
-type changeLine struct{ change.Change }
+type changeLine struct {
+	change.Change
+	formerVersion string // set if the line has a version capture, as only users' rules do, and its value is new
+}
 
 const (
 	changeLookback   = 15 * time.Minute // how far to look back if no dial succeeded earlier
@@ -36,6 +39,14 @@ func (r *reader) addChange(l *processLog, m *event.Match) {
 		Line: m, Affects: strings.Fields(m.Capture(capture.Touches)), Service: m.Capture(capture.Service),
 		Router: m.Capture(capture.Router), IsLocal: m.Capture(capture.Local) != "",
 	}}
+
+	if is := m.Capture(capture.Version); is != "" {
+		if was := l.version; was != "" && was != is {
+			c.formerVersion = was
+			c.Description = "Version changed from " + was + " to " + is
+		}
+		l.version = is
+	}
 
 	if kind := m.Capture(capture.Kind); kind != "" {
 		subject := strings.TrimSpace(kind + " " + cmp.Or(m.Capture(capture.Name), c.Service))
@@ -85,7 +96,7 @@ func (n *Network) listChanges() change.List {
 		all[i].Line = n.cite(c.Line)
 		switch node := all[i].Line.Node; {
 		case c.IsLocal:
-			all[i].Description = describeLocal(n.logOf(c.Line).node, all[i].Line)
+			all[i].Description = c.describeLocal(n.logOf(c.Line).node, all[i].Line)
 		case c.IsNewHost:
 			all[i].Description = node + " began to host " + c.Service
 		}
@@ -169,10 +180,12 @@ func (d *Dial) refineReason() {
 }
 
 // describeLocal returns a sentence on what a node did, such as a restart, given its line on the common clock.
-func describeLocal(node *nodes.Node, line *event.Match) string {
+func (c *changeLine) describeLocal(node *nodes.Node, line *event.Match) string {
 	text := node.Name + " " + line.Capture(capture.Local)
-	if c := node.VersionChangeAt(line.At); c != nil && c.Start.Position() == line.Position() {
-		text += " " + c.Phrase()
+	if v := node.VersionChangeAt(line.At); v != nil && v.Start.Position() == line.Position() {
+		text += " " + v.Phrase()
+	} else if c.formerVersion != "" {
+		text += " with " + line.Capture(capture.Version) + " instead of " + c.formerVersion
 	}
 	return text
 }

@@ -37,6 +37,18 @@ func TestScope_NamesWhoIsAffected(t *testing.T) {
 	}
 }
 
+func TestChanges_NewVersion(t *testing.T) {
+	start := func(line int, clock, version string) *event.Match {
+		return changeMatch("router", line, at(clock), "touches path", "version "+version)
+	}
+	n := newNetwork(start(1, "06:00:00", "v2.0.2"), successfulDial("client", 1, at("07:00:00"), "client", "service billing"), start(2, "07:30:00", "v2.0.3"),
+		failedDial("client", 2, at("07:31:00"), "client", "path no-path", "service billing"))
+	d := n.AnalyzeService("billing")
+	if len(d.changes) != 1 || d.changes[0].Description != "Version changed from v2.0.2 to v2.0.3" {
+		t.Errorf("%d changes: %+v", len(d.changes), d.changes)
+	}
+}
+
 func TestChanges_OnlyPlausibleCausesAreNamed(t *testing.T) {
 	for name, c := range map[string]struct {
 		captures []string

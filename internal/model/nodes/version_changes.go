@@ -2,6 +2,7 @@ package nodes
 
 import (
 	"cmp"
+	"slices"
 	"sort"
 	"time"
 
@@ -27,6 +28,13 @@ type VersionChange struct {
 	Snapshot string
 	Opened   bool // the new version has opened the database
 	LeftRaft bool // the former process ran Raft, and the new version first opened its database without it
+
+	formerSchema, schema string // the datastore versions with which From and To opened the database, if logged
+}
+
+// KeepsSchema reports whether both versions logged the same datastore version. A migration may be missing from the log.
+func (c *VersionChange) KeepsSchema() bool {
+	return c.Migration == nil && c.schema != "" && c.schema == c.formerSchema
 }
 
 // IsUpgrade reports whether the new version is the later one.
@@ -59,23 +67,56 @@ func (n *Node) LastVersionChange() *VersionChange {
 	return n.VersionChanges[len(n.VersionChanges)-1]
 }
 
-// CrashesSinceUpgrade reports whether the node is in a crash loop that began with the first process of a newer version,
-// and how long that process ran.
-func (n *Node) CrashesSinceUpgrade() (firstRun time.Duration, crashes bool) {
-	change := n.LastVersionChange()
-	loop := n.LastPeriod().Loop()
-	if change == nil || !change.IsUpgrade() || loop == nil {
-		return 0, false
+// CrashingUpgrade returns the upgrade with which the node's present crash loop began, or nil. If further versions were
+// tried and crashed too, it spans them all, and has their first migration.
+func (n *Node) CrashingUpgrade() *VersionChange {
+	if n.LastPeriod().Loop() == nil {
+		return nil
 	}
 
-	i := n.LifetimeIndexAt(change.Start.At)
-	if crashedBefore := i > 0 && n.Lifetimes[i-1].CrashLine() != nil; i < 0 || crashedBefore {
-		return 0, false
+	var span *VersionChange
+	until := n.Last
+	for _, c := range slices.Backward(n.VersionChanges) {
+		if !n.crashedThroughout(c.Start.At, until) {
+			break
+		}
+		span = c.extendedBy(span)
+		until = c.Start.At
+	}
+	if span == nil || !span.IsUpgrade() {
+		return nil
 	}
 
-	first := n.Lifetimes[i]
-	firstRun = first.Ended.At.Sub(change.Start.At)
-	return firstRun, first.Loop == loop && firstRun <= event.Related
+	if i := n.LifetimeIndexAt(span.Start.At); i > 0 && n.Lifetimes[i-1].CrashLine() != nil {
+		return nil // the older version crashed too
+	}
+	return span
+}
+
+// crashedThroughout reports whether the process that started at a time soon crashed, in a loop that lasted until about
+// another.
+func (n *Node) crashedThroughout(start, until time.Time) bool {
+	first := n.LifetimeAt(start)
+	if first == nil || first.Loop == nil || first.Ended.At.Sub(start) > event.Related {
+		return false
+	}
+	return first.Loop.Until.IsZero() || until.Sub(first.Loop.Until) <= event.Related
+}
+
+// extendedBy returns one change that amounts to c and a later one, which may be nil.
+func (c *VersionChange) extendedBy(later *VersionChange) *VersionChange {
+	if later == nil {
+		return c
+	}
+
+	both := *c
+	both.To = later.To
+	both.schema = cmp.Or(later.schema, c.schema)
+	if c.Migration == nil {
+		both.Migration = later.Migration
+		both.Snapshot = later.Snapshot
+	}
+	return &both
 }
 
 // findVersionChanges compares the versions in the node's startup lines.
@@ -90,7 +131,8 @@ func (n *Node) findVersionChanges() {
 		switch version := n.versionAtStart(m); {
 		case version != "":
 			if version != current.To {
-				current = &VersionChange{From: current.To, To: version, Start: m, FormerStart: current.Start}
+				current = &VersionChange{From: current.To, To: version, Start: m, FormerStart: current.Start,
+					formerSchema: current.schema}
 				ranRaft = runsRaft
 			}
 			snapshot = ""
@@ -104,6 +146,7 @@ func (n *Node) findVersionChanges() {
 			current.Snapshot = snapshot
 		case m.Effect == effect.ModelOpened && !current.Opened:
 			current.Opened = true
+			current.schema = m.Capture(capture.To)
 			current.LeftRaft = ranRaft && !runsRaft
 		}
 

@@ -74,6 +74,7 @@ var captures = map[Effect][]Capture{
 	MembersChanged:  AnyValue("command"),
 	ModelLoaded:     AnyValue("index"),
 	ModelMigrated:   AnyValue("from"),
+	ModelOpened:     AnyValue("to"),
 	Named:           AnyValue("id"),
 	OperationFailed: slices.Concat([]Capture{Action}, AnyValue("argument operation path typed-at via"),
 		flags("direct forwarding misaddressed needless needs-leader no-cluster"),

@@ -23,6 +23,9 @@ func (d *draft) isExit() bool {
 // starting, it cannot be launched, or a known bug keeps crashing it.
 func (d *draft) wouldExitAgain() bool {
 	if d.Defect == nil {
+		if d.Layer == diagnosis.HostLayer {
+			return d.hasNode(d.failsToLaunch)
+		}
 		return d.Layer == diagnosis.ProcessLayer && (d.hasNode(d.neverRan) || d.hasNode(d.failsToLaunch))
 	}
 	return d.isExit() && d.hasNode(func(n diagnosis.Node) bool { return n.CrashLoop != nil || d.neverRan(n) })

@@ -3,10 +3,10 @@ package plan
 import (
 	"slices"
 	"strings"
-	"time"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/model/process"
 	"zlog/rules"
 )
 
@@ -20,14 +20,22 @@ const (
 func (d *draft) fitUpgrades() {
 	for i := range d.Remediation {
 		st := &d.Remediation[i]
+		hasTarget := st.UpgradesTo != ""
 		if st.Upgrades == diagnosis.UpgradesAffectedNode {
+			hasTarget = true // the latest version
 			st.Upgrades = d.upgradeOfAffectedNodes()
 		}
 		if st.Upgrades == "" {
 			continue
 		}
 
-		d.set.WarnOfUpgrade(st, d.pathOf(st))
+		// The rows for members and routers prevent an outage, so a possible crossing is enough for them.
+		path := d.pathOf(st)
+		if isCertain := isRelease(path.To) || hasTarget && len(d.controllerVersions()) > 0; !isCertain {
+			path.Controllers = nil
+		}
+
+		d.set.WarnOfUpgrade(st, path)
 		if st.UpgradesTo != "" && st.Command == "" && d.depth == complete {
 			d.referToUpgrade(st)
 		}
@@ -144,11 +152,8 @@ func isRelease(version string) bool {
 	return rules.IsVersion(version) && rules.Series(version) != "0.0"
 }
 
-// maxFailedStart is how soon a process exits if it cannot start at all. It normally does so within a second.
-const maxFailedStart = 5 * time.Second
-
-// offerRollback ends the plan of a crash loop with a rollback, if the loop began with an upgrade. A process that says
-// why it cannot start needs only that repair.
+// offerRollback ends the plan of a crash loop with a rollback, if the loop began with an upgrade. A stated cause needs
+// only its own repair, unless the host kills the process, as it does a new version that needs more memory.
 func (d *draft) offerRollback() {
 	isCrash := d.Layer == diagnosis.ProcessLayer || d.Layer == diagnosis.HostLayer || d.hasNode(d.hasCrashLine)
 	if d.Past() || !d.leads() || !isCrash || d.set.HasUserSteps(d.ID) {
@@ -159,8 +164,12 @@ func (d *draft) offerRollback() {
 	statesCause := !c.Symptom && !c.IsBareLoop() && d.Defect == nil
 	for _, name := range d.Nodes {
 		n := c.Scope.History.Controller(name)
-		firstRun, crashes := n.CrashesSinceUpgrade()
-		if !crashes || statesCause && (firstRun <= maxFailedStart || d.Layer.IsConnection()) {
+		upgrade := n.CrashingUpgrade()
+		if upgrade == nil {
+			continue
+		}
+		isKilled := d.Layer == diagnosis.HostLayer && n.LifetimeAt(upgrade.Start.At).Exit == process.ExitSilent
+		if statesCause && !isKilled {
 			continue
 		}
 
