@@ -124,7 +124,6 @@ diagnoses:
   - id: router-older-than-controller
     title: Router is too old to host services through a 2.x controller
     layer: control
-    program: any
     headline: 'Router {bound-router,router} ({old.router-version}) is too old to host services through {node} ({start.version})'
     resolved-headline: 'Router {bound-router,router} ({old.router-version}) was too old to host services through {node}'
     kind: fault
