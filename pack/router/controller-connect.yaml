@@ -304,6 +304,8 @@ signatures:
       The updated controller list is held only in memory. After a restart, the router will use the old endpoints and
       cannot connect if none of them still works.
     causes:
+      - cause: The service account lacks permission to write the file or its directory.
+        if: {text: [permission denied], known: denied}
       - cause: >-
           The service account lacks write permission, or the disk is full or read-only, as with a read-only
           configuration mount in a container.

@@ -546,6 +546,8 @@ signatures:
       There is no immediate impact. If the router restarts while no controller is reachable, it will load a stale or
       empty model and be unable to serve clients.
     causes:
+      - cause: The service account lacks permission to write the file or its directory.
+        if: {text: [permission denied], known: denied}
       - cause: The service account lacks write permission on the directory, or the disk is full.
         check: run `ls -ld` and `df -h` on the directory in `error`.
         if: {not-text: [invalid UTF-8]}

@@ -5,7 +5,7 @@ version: 1
 captures:
   # A file that a router may not open, unless it is in the directory of the package or the image.
   denied-router-file:
-    - {field: text, regex: '\bopen (?:(?:/var/lib(?:/private)?)?/ziti-router/[^\s:]+|(/[^\s:]+)): permission denied'}
+    - {field: text, regex: '\bopen (?:(?:/var/lib(?:/private)?)?/ziti-router/[^:"]+|(/[^:"]+)): permission denied'}
 
 actions:
   - name: give-to-service
@@ -37,10 +37,19 @@ recipes:
     title: Let a router use a file outside its own directory
     purpose: repair
     steps:
-      - repair: Make the router's user the owner of {file|the file in the error}.
+      - repair: >-
+          Copy {file|the file in the error} to the router's own directory, readable only by its user, and put the new
+          path in its configuration. Repeat the copy whenever the original is renewed.
+        run-on: the router's host
+        warning: do not change the owner of the original, which other software may use.
+        if: {text: [open /etc/ssl/, open /etc/pki/, open /etc/letsencrypt/, open /usr/]}
+      - repair: >-
+          Make the router's user the owner of {file|the file in the error}, unless other software uses that file. In
+          that case, configure a copy instead.
         command: '@give-to-service ziti-router {file|the file in the error}'
         run-on: the router's host
-        warning: do not change the owner of a file or directory that other software uses. Give the router a copy instead.
+        warning: other software can lose access to a file or directory whose owner changes.
         expect: >-
           no error. That user must also be able to enter its directory and, if the file does not exist yet, to write
           there.
+        if: {not-text: [open /etc/ssl/, open /etc/pki/, open /etc/letsencrypt/, open /usr/]}
