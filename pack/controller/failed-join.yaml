@@ -440,11 +440,11 @@ diagnoses:
         confidence: certain
         blame: [attempt.subject]
         steps:
-          - {see: fact:operation-failed, at: node, as: attempt, where: {outcome: open, action: 'add|join', error: '~tls: internal error'}}
           - {see: agent-op-failed, at: node, as: failure, where: {error: '~tls: internal error'}}
-          - {see: alpn-no-handler, not-at: [node], where: {protocols: ziti-ctrl}, within: {of: failure, from: -2s, to: 2s}}
+          - {see: alpn-no-handler, at: dialed, where: {protocols: ziti-ctrl}, within: {of: failure, from: -2s, to: 2s}}
+          - {see: fact:operation-failed, at: node, as: attempt, where: {outcome: open, action: 'add|join', error: '~tls: internal error', target: $dialed.name}}
       - name: the member logs a port without a control listener for the error that 2.0 hides
-        confidence: certain
+        confidence: likely
         blame: [attempt.subject]
         steps:
           - {see: fact:operation-failed, at: node, as: attempt, where: {outcome: open, action: join, error: '~unable to retrieve peer advertise'}}

@@ -344,7 +344,9 @@ signatures:
     steps:
       - check: Find the certificates that are not ready.
         command: kubectl -n {.namespace} get certificate,issuer; kubectl -n {.namespace} describe certificate
-        expect: False under READY. If an issuer is not ready, see `zlog rules show certificate-issuer-not-usable`.
+        expect: >-
+          False under READY. If an issuer is not ready, see `zlog rules show certificate-issuer-not-usable`. If all are
+          ready but the pod still waits, follow `zlog rules show trusted-certificates-not-distributed` instead.
       - check: Check that cert-manager is running.
         command: kubectl -n cert-manager get pods
         expect: '`Running`, with every container ready. Otherwise, `kubectl -n cert-manager describe pods` shows why.'
@@ -353,9 +355,7 @@ signatures:
           and clients may stop trusting the controller.
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
-        expect: >-
-          STATUS `Running`, with every container counted in READY. If it waits only for the `ctrl-plane-cas` ConfigMap,
-          see `zlog rules show trusted-certificates-not-distributed`.
+        expect: STATUS `Running`, with every container counted in READY.
 
   - id: certificate-issuer-not-usable
     title: cert-manager issuer is not usable

@@ -282,7 +282,7 @@ signatures:
       - id: own-host
         cause: The router advertises a loopback address, such as `localhost`, so the client dials its own host.
         resolved-meaning: The router advertised a loopback address, so the client dialed its own host.
-        if: {text: ['dial tcp [::1]:', dial tcp 127.], not-text: [lookup, proxy]}
+        if: {text: ['dial tcp [::1]:', dial tcp 127.], not-text: [lookup, proxy], state: loopback}
       - cause: The router's port is firewalled or not published by its container.
         check: run `nc -vz <host> <port>`.
         if: {state: connect-fails}

@@ -22,7 +22,27 @@ func dialedHost(c *finding.Linked) (host string) {
 	return host
 }
 
-func (q question) dialsLoopback() bool { return inventory.IsLoopback(q.dialedHost()) }
+// dialsLoopback reports whether the failing connections lead to a loopback address. The last line does not decide alone
+// if most recent ones are about other addresses.
+func (q question) dialsLoopback() bool {
+	if !inventory.IsLoopback(q.dialedHost()) {
+		return false
+	}
+	if q.Incident != nil && q.Incident.Fault != nil { // its address is already the most frequent
+		return true
+	}
+
+	const maxRead = 20
+	var loopback, others int
+	for _, m := range q.Lines[max(0, len(q.Lines)-maxRead):] {
+		if host, _ := q.Scope.Rules.AddressIn(m.Text); inventory.IsLoopback(host) {
+			loopback += m.Count
+		} else if host != "" {
+			others += m.Count
+		}
+	}
+	return loopback > others
+}
 
 // hasNoIntercept reports whether none of the failing nodes has logged an intercept for the address that it dials.
 func (q question) hasNoIntercept() bool {
