@@ -74,7 +74,7 @@ func TestStatedCause_ChoosesSteps(t *testing.T) {
 		return zlogtest.GoLine("08:00:00", "error", "could not extend enrollment: cannot set 'cert' certificate, "+
 			"cannot extend enrollment: open "+file+": permission denied")
 	}
-	const mount = `3m Warning FailedMount pod/hub-6b7c9d5f4-x2k8q MountVolume.SetUp failed for volume "v" : `
+	const mount = `3m   Warning   FailedMount   pod/hub-6b7c9d5f4-x2k8q   MountVolume.SetUp failed for volume "v" : `
 	const noBundle = mount + `configmap "hub-ctrl-plane-cas" not found` + "\n"
 	const noSecret = mount + `secret "hub-edge-signer-secret" not found` + "\n"
 
@@ -87,6 +87,12 @@ func TestStatedCause_ChoosesSteps(t *testing.T) {
 		"only no bundle":            {noBundle, "trust.namespace", ""},
 		"a file in /etc":            {unwritable("/etc/er1.cert"), `chown \S+ /etc/er1.cert`, "chown -R"},
 		"a file in the usual place": {unwritable("/var/lib/ziti-router/er1.cert"), `chown -R \S+ /var/lib/ziti-router/`, ""},
+		"a file of the system":      {unwritable("/etc/ssl/er1.cert"), "copy /etc/ssl/er1.cert", "chown"},
+		"a path with a space":       {unwritable("/opt/my er/er1.cert"), `chown \S+ '/opt/my er/er1.cert'`, "chown -R"},
+		"another pod's secret":      {noBundle + strings.ReplaceAll(noSecret, "hub", "lab"), "trust.namespace", ""},
+		"one dial of loopback": {
+			refused("192.0.2.1") + strings.SplitAfter(refused("[::1]"), "\n")[7], "nc -vz", "different hosts",
+		},
 		"a Raft log in /etc": {
 			zlogtest.GoLine("08:00:00", "error", "failed to initialize raft bolt storage",
 				"error", "open /etc/raft.db: permission denied"),
@@ -102,23 +108,28 @@ func TestStatedCause_ChoosesSteps(t *testing.T) {
 	}
 }
 
-func TestStatedCause_NeedsPeerLineAboutSameProtocol(t *testing.T) {
+func TestStatedCause_NeedsLineOfDialedPeer(t *testing.T) {
 	t.Parallel()
 	const failure = "agent error performing cluster.add-peer: (unable to dial tls:ctrl2:1280: " +
 		"remote error: tls: internal error)"
-	for protocol, want := range map[string]string{"ziti-ctrl": "not a control port", "h2": "aborted the TLS handshake"} {
-		t.Run(protocol, func(t *testing.T) {
+	cases := map[string]struct{ peer, protocol, want string }{
+		"the dialed peer":  {"ctrl2", "ziti-ctrl", "not a control port"},
+		"another protocol": {"ctrl2", "h2", "aborted the TLS handshake"},
+		"another peer":     {"ctrl3", "ziti-ctrl", "aborted the TLS handshake"},
+	}
+	for name, c := range cases {
+		t.Run(name, func(t *testing.T) {
 			dir := writeLogs(t, map[string]string{
 				"ctrl1.log": zlogtest.GoLine("07:59:00", "info", "starting ziti-controller", "nodeId", "ctrl1") +
 					zlogtest.GoLine("08:00:00", "error", failure),
-				"ctrl2.log": zlogtest.GoLine("07:59:10", "info", "starting ziti-controller", "nodeId", "ctrl2") +
+				"peer.log": zlogtest.GoLine("07:59:10", "info", "starting ziti-controller", "nodeId", c.peer) +
 					zlogtest.GoLine("08:00:00", "error", "handshake failed",
-						"error", "not handler for requested protocols ["+protocol+"]"),
+						"error", "not handler for requested protocols ["+c.protocol+"]"),
 			})
 
 			r := zlogtest.Diagnose(t, "", dir)
 
-			zlogtest.CheckText(t, r.Diagnoses[0].Headline, want, "")
+			zlogtest.CheckText(t, r.Diagnoses[0].Headline, c.want, "")
 		})
 	}
 }
@@ -133,4 +144,25 @@ func TestStatedCause_LeavesIncidentalCluesToVerbose(t *testing.T) {
 
 	zlogtest.CheckText(t, brief, "Evidence", clue)
 	zlogtest.CheckText(t, verbose, clue, "")
+}
+
+func TestStatedCause_KeepsClueAboutSameTypeOfFile(t *testing.T) {
+	t.Parallel()
+	for file, wantShown := range map[string]bool{"/srv/real.db": true, "/srv/notes.txt": false} {
+		t.Run(file, func(t *testing.T) {
+			log := zlogtest.GoLine("07:00:00", "info", "starting ziti-controller", "nodeId", "ctrl1")
+			for i := range 300 { // an excerpt has no clues
+				log += zlogtest.GoLine(fmt.Sprintf("07:%02d:%02d", i/6, i%6*10), "info", "swept the cache")
+			}
+			log += zlogtest.GoLine("07:58:00", "info", "archived "+file, "func", "github.com/openziti/ziti/common.Run") +
+				zlogtest.GoLine("08:00:00", "panic", "error bootstrapping raft",
+					"error", "migration source db [/srv/ctrl.db] is not a valid initialized controller database")
+
+			_, out, _ := zlogtest.Run(t, "", writeLogs(t, map[string]string{"ctrl1.log": log}))
+
+			if strings.Contains(out, file) != wantShown {
+				t.Errorf("want the clue: %t, got\n%s", wantShown, out)
+			}
+		})
+	}
 }

@@ -36,7 +36,7 @@ func describeClues(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 			clue.Kind = finding.LongBefore
 		}
 		e.Note = clueNotes[clue.Kind]
-		e.Incidental = statesCause(c, advice) && !addsToStatedCause(clue)
+		e.Incidental = clue.ComesWithVersion || statesCause(c, advice) && !addsToStatedCause(clue, c)
 		if clue.Former != nil {
 			which := "previous"
 			if clue.Former.At.After(clue.Line.At) {

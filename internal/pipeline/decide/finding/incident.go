@@ -165,6 +165,8 @@ type Clue struct {
 	Line   *event.Match
 	Type   string       // the type of the message
 	Former *event.Match // the same message at a good start, if it had other values
+
+	ComesWithVersion bool // the start was the first of another version, which logs other lines
 }
 
 // A ClueKind says why a line stands out.

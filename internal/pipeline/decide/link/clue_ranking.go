@@ -71,7 +71,8 @@ func (r clueRanker) best(found []finding.Clue) (clues []finding.Clue) {
 
 	found = generic.Filter(found, func(c finding.Clue) bool { return points[c] >= minPoints })
 	slices.SortStableFunc(found, func(a, b finding.Clue) int {
-		return cmp.Or(points[b]-points[a], cmp.Compare(a.Kind, b.Kind), cmp.Compare(r.distance(a), r.distance(b)))
+		return cmp.Or(generic.Btoi(a.ComesWithVersion)-generic.Btoi(b.ComesWithVersion),
+			points[b]-points[a], cmp.Compare(a.Kind, b.Kind), cmp.Compare(r.distance(a), r.distance(b)))
 	})
 
 	for _, c := range found {

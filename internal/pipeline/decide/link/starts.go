@@ -72,8 +72,9 @@ func (s search) differentStart() (clues []finding.Clue) {
 
 		canCompare := previous != nil || (next != nil && s.isNew(a))
 		isExtra := good == nil && canCompare
-		comesWithVersion := isNewVersion && a.Line.Level < event.LevelError && !s.namesFailingPort(a.Line)
-		if c.Former != nil || !comesWithVersion && s.standsOut(a, isExtra) {
+		isOrdinary := c.Former == nil && a.Line.Level < event.LevelError && !s.namesFailingPort(a.Line)
+		c.ComesWithVersion = isNewVersion && isOrdinary
+		if c.Former != nil || s.standsOut(a, isExtra) {
 			clues = append(clues, c)
 		}
 	}
