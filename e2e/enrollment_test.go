@@ -139,3 +139,42 @@ func TestEnrollment_ResumesAfterQuorumLoss(t *testing.T) {
 
 	zlogtest.CheckText(t, zlogtest.StepsText(r.Diagnoses[0].Remediation), "(?s)restores quorum.*same token", "re-enroll")
 }
+
+func TestEnrollment_ScriptKeepsRepairOfItsAttempt(t *testing.T) {
+	t.Parallel()
+	const (
+		service   = "ERROR: failed to enroll laptop-17.jwt in /opt/openziti/etc/identities\n"
+		container = "ERROR: failed to enroll with token from /ziti-edge-tunnel/ziti_id.jwt (980B)\n"
+	)
+	for name, c := range map[string]struct{ fixture, script, only, want string }{
+		"an unknown name":  {"name-unknown", service, "enroll-controller-unreachable", "hosts ziti-controller"},
+		"a full disk":      {"disk-full", container, "disk-full", "create enrollment"},
+		"an existing file": {"run-twice", container, "enroll-output-not-created", "size of the file"},
+	} {
+		_, out, _ := zlogtest.Run(t, enrollmentLog(t, c.fixture)+c.script, "diagnose", "--only", c.only)
+
+		if !strings.Contains(zlogtest.Unwrap(out), c.want) {
+			t.Errorf("%s: want %q in:\n%s", name, c.want, out)
+		}
+	}
+}
+
+func TestEnrollment_LaterLogin(t *testing.T) {
+	t.Parallel()
+	const login = "(128)[      200.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:504 on_event() " +
+		"ztx[/opt/openziti/etc/identities/laptop-17.json] context event : status is OK\n"
+	for fixture, c := range map[string]struct {
+		prefix     string
+		isResolved bool
+	}{
+		"startup-token-skipped": {"Jan 02 02:42:38 laptop-17 ziti-edge-tunnel[133]: ", true},
+		"run-twice":             {"", true},
+		"name-unknown":          {"", false}, // its lines name no identity
+	} {
+		r := zlogtest.Diagnose(t, enrollmentLog(t, fixture)+c.prefix+login)
+
+		if status := r.Diagnoses[0].Status; status == diagnosis.Ongoing || (status == diagnosis.Resolved) != c.isResolved {
+			t.Errorf("%s: want resolved=%v, and not ongoing: %s", fixture, c.isResolved, describeDecision(r))
+		}
+	}
+}

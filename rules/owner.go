@@ -121,7 +121,9 @@ func (l *LineContext) advise(m *Meaning, c claim) {
 		if len(c.confirmed) > 0 && slices.ContainsFunc(own, l.set.acts) {
 			c.steps = slices.Concat(own, generic.Filter(others, l.outlivesOtherCauses))
 		}
-		l.InnerSteps = m.Steps
+		if len(l.InnerSteps) == 0 { // the rule of a wrapped failure knows more than its reason
+			l.InnerSteps = m.Steps
+		}
 		m.Steps = l.fillFromLine(c.steps, l.value)
 	}
 }

@@ -31,7 +31,7 @@ signatures:
         expect: none. If there is one for this network, use it, remove the token from the startup settings, and stop here.
         run-on: the device
         for: any
-      - {recipe: recipe-enroll-consumed-token, for: any, if: {except-for: [router]}}
+      - {recipe: recipe-enroll-consumed-token, with: {newname: '{.stem}'}, for: any, if: {except-for: [router]}}
       - {case: the token is for an identity, recipe: recipe-enroll-consumed-token, for: [any, identity], if: {only-for: [router]}}
       - case: the token is for a router that `ziti edge list edge-routers 'limit none'` shows as offline
         repair: Re-enroll the router.
@@ -73,7 +73,7 @@ signatures:
         expect: the correct time. If the clock is ahead, correct it and retry the same token.
         run-on: the device
         for: not enrollment-expired
-      - {recipe: recipe-enroll-expired-token, for: any, if: {except-for: [router]}}
+      - {recipe: recipe-enroll-expired-token, with: {newname: '{.stem}'}, for: any, if: {except-for: [router]}}
       - {case: the token is for an identity, recipe: recipe-enroll-expired-token, for: [any, identity], if: {only-for: [router]}}
       - case: the token is for a router
         repair: Re-enroll the router.

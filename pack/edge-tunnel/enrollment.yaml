@@ -1,4 +1,5 @@
-# The identity files that a tunneler enrolls. The capture `enrollee` is the path of one, without its extension.
+# The identity files that a tunneler enrolls. The capture `enrollee` is a file's name up to its last dot, as in "anna.",
+# which a token shares with its identity file but not with a node of the same name.
 version: 1
 
 signatures:
@@ -10,7 +11,8 @@ signatures:
       - {msg: 'enrollment started. identity file will be written to: '} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
       - {msg: '{quote:identity-file-removed}'}
     capture:
-      enrollee: {field: msg, regex: '(?:written to|identity file): (.+)\.json$'}
+      enrollee: {field: msg, regex: '([^/\\]+\.)json$'}
+      stem: {field: msg, regex: '([^/\\]+)\.json$'}
     harmless-note: This is a routine message.
     meaning: The errors around this line are about the identity file that it names.
     samples:
@@ -29,7 +31,7 @@ signatures:
     texts:
       - {text: 'INFO: enrolled %s.jwt in %s', level: info} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
     capture:
-      enrollee: {field: msg, regex: '(?:^ztx\[|\.jwt in )([^\]]+)\.json'}
+      enrollee: {field: msg, regex: '([^/\\\[]+\.)json(?:\]|$)'}
     harmless-note: This is a routine message.
     meaning: This resolves earlier failures to enroll the same identity file.
     samples:
@@ -47,6 +49,7 @@ signatures:
       - {text: 'INFO: skipping ''%s'' because ''%s'' already exists', level: info} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
     capture: # mv must not get a path outside the package's directory
       identity-file: {field: msg, regex: 'because ''([^'']+)'' already'}
+      enrollee: {field: msg, regex: '([^/]+\.)json'' already'}
       file: {field: msg, regex: 'because ''(/opt/openziti/etc/identities/[^/'']+\.json)'' already'}
     harmless-note: This is harmless while that identity works.
     meaning: The startup script enrolls a token only if the `.json` file of the same name is missing or empty.
@@ -63,7 +66,7 @@ signatures:
     texts:
       - {text: 'failed to open file %s: %s(%s)', values: [file]} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
     capture:
-      enrollee: {field: msg, regex: 'open file (.+)\.json: '}
+      enrollee: {field: msg, regex: 'open file (?:.*[/\\])?(.+\.)json: '}
     meaning: The tunneler creates its output first, so this attempt did not use the token.
     causes:
       - id: exists
@@ -122,6 +125,10 @@ diagnoses:
       token beside it, because the two files have the same name.
     resolved-summary: '{skip.identity-file} could not authenticate, and the token beside it was skipped.'
     remedy:
+      - check: Check that the identity is still failing.
+        command: '@tunneler tunnel_status'
+        expect: no `Services` list under it. Otherwise, it works, so stop here.
+        run-on: '{node}'
       - check: Check that the token is unused.
         command: ziti edge list enrollments 'true limit none'
         expect: >-
@@ -148,14 +155,14 @@ diagnoses:
     evidence: [client-login-refused]
     references: ["https://github.com/openziti/ziti-tunnel-sdk-c"]
     resolved-by:
-      - {see: connection-identity-state, at: node, where: {identity-file: $skip.identity-file, identity-state: authenticated}}
+      - {see: tunneler-identity-enrolled, at: node, where: {enrollee: $skip.enrollee}}
     when:
       - confidence: likely
         blame: [node]
         steps:
           - {see: tunneler-token-beside-identity, at: node, as: skip}
           - {see: client-login-refused, at: node, where: {identity-file: $skip.identity-file}, within: {of: skip, from: 0s, to: 5m}, times: 2}
-          - {absent: connection-identity-state, at: node, where: {identity-file: $skip.identity-file}, within: {of: skip, from: 0s, to: 1m}}
+          - {absent: tunneler-identity-enrolled, at: node, where: {enrollee: $skip.enrollee}, within: {of: skip, from: 0s, to: 1m}}
           - {absent: client-controller-unreachable, at: node, within: {of: skip, from: 0s, to: 1m}}
 
   - id: enrolled-identity-without-access
@@ -164,7 +171,7 @@ diagnoses:
     program: any
     kind: client
     severity: info
-    summary: '{added.enrollee}.json enrolled and authenticated, but {node} has logged no edge router or service since.'
+    summary: 'The identity {added.stem} enrolled and authenticated, but {node} has logged no edge router or service since.'
     cause: An identity gets edge routers and services only through the policies that match it.
     remedy:
       - check: Check which policies match the identity.

@@ -361,6 +361,7 @@ signatures:
     meaning: The startup script aborts because it cannot enroll {file|a `.jwt` file}, so none of the identities load.
     resolved-meaning: >-
       The startup script aborted because it could not enroll {file|a `.jwt` file}, so none of the identities loaded.
+      If you only moved that token away, its identity has still not enrolled.
     causes:
       - id: expired
         cause: The controller rejected the token as expired.
@@ -440,6 +441,10 @@ signatures:
         cause: The controller rejected the token as expired.
         headline: Tunneler exited because its enrollment token has expired
         if: {text: [ENROLLMENT_EXPIRED]}
+      - id: enroll-failed
+        cause: The preceding `enroll` error has the reason.
+        if: {text: [ziti_enroll.c, config file, open file], not-text: [ENROLLMENT_EXPIRED, INVALID_ENROLLMENT_TOKEN]}
+      - {id: unsaved, if: {text: [failed to write config file]}}
       - {id: not-attempted, if: {text: [zero identities found, need directory]}}
       - {id: attempted, if: {text: [failed to enroll with token]}}
     steps:
@@ -447,27 +452,36 @@ signatures:
         command: '@show-volumes'
         expect: a volume at /ziti-edge-tunnel under `Mounts`. If the identity's volume is missing, mount it there.
         run-on: the affected host
+        for: not enroll-failed
       - case: '`enroll` logged a connection or file error'
         repair: Fix it and retry with the same JWT.
-        for: not not-attempted or expired
+        for: not enroll-failed or not-attempted or expired
       - case: the volume holds only a JWT
         repair: Set `ZITI_IDENTITY_BASENAME` to its file name without `.jwt`.
-        for: not attempted
+        for: not enroll-failed or attempted
       - case: the old container still exists
         repair: Copy its identity out.
         command: docker cp {.oldcontainer|the old container}:/ziti-edge-tunnel .
         run-on: the container host
         warning: do not remove the old container first; it may hold the only copy of the identity.
         if: {only-for: [package, docker, macos, windows]}
+        for: not enroll-failed
       - case: the old container still exists
         repair: Mount a volume containing the identity at /ziti-edge-tunnel, and start the container.
         if: {only-for: [package, docker, macos, windows]}
-      - {case: the identity is lost or its JWT was rejected, recipe: recipe-replace-enrollment}
+        for: not enroll-failed
+      - {case: the identity is lost or its JWT was rejected, recipe: recipe-replace-enrollment, for: not enroll-failed}
       - case: the identity is lost or its JWT was rejected
         repair: Start the container with the JWT, and with a volume at /ziti-edge-tunnel.
         command: '@start-tunneler-with-token "$(cat new.jwt)"'
         run-on: the affected host
         warning: without a volume, the new identity is lost when the container is removed.
+        for: not enroll-failed
+      - {repair: Correct the error that `enroll` logged., recipe: inner-error, for: enroll-failed}
+      - {recipe: recipe-enroll-consumed-token, with: {newname: ziti_id}, for: unsaved}
+      - repair: Start the container, which enrolls again with the same token.
+        command: '@start ziti-edge-tunnel'
+        for: [enroll-failed, not unsaved]
     see-also: >-
       A container with no volume warns on its first run: `is not a mounted volume; identity renewals and updates will
       NOT be preserved`.

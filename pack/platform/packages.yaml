@@ -284,7 +284,7 @@ signatures:
       - 'WARN: skipping empty JWT file in %s' # package/systemd/ziti-edge-tunnel.sh.in
     capture: # chown must not get a path outside the package's directory
       file: {field: msg, regex: 'JWT file in (/opt/openziti/etc/identities/[^/]+\.jwt)$'}
-      enrollee: {field: msg, regex: 'JWT file in (.+)\.jwt$'}
+      enrollee: {field: msg, regex: '([^/]+\.)jwt$'}
     meaning: That identity was not enrolled, but other identities are unaffected.
     causes:
       - id: unreadable

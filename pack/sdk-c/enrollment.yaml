@@ -42,6 +42,7 @@ signatures:
       - case: the controller's certificate or address changed
         repair: Enroll with a new token.
         command: zlog rules show recipe-enroll-expired-token
+        with: {tunneler: 'yes'}
         warning: this invalidates the old token.
         replaces: repair
       - case: otherwise
@@ -94,6 +95,7 @@ signatures:
       - case: the issuer is a public CA, or another that is not in the controller's CA bundle
         repair: Enroll with a new token.
         command: zlog rules show recipe-enroll-expired-token
+        with: {tunneler: 'yes'}
         warning: this invalidates the old token.
         replaces: repair
         for: untrusted
@@ -123,6 +125,7 @@ signatures:
       - case: the address is wrong or internal
         repair: Enroll with a new token.
         command: zlog rules show recipe-enroll-expired-token
+        with: {tunneler: 'yes'}
         warning: this invalidates the old token.
         replaces: repair
         for: [not untrusted, any]

@@ -19,7 +19,7 @@ recipes:
     purpose: repair
     steps:
       - recipe: recipe-replace-enrollment
-      - {recipe: recipe-enroll-new-token, with: {newname: '{newname}'}}
+      - {recipe: recipe-enroll-new-token, with: {newname: '{newname}', tunneler: '{tunneler}'}}
 
   - id: recipe-replace-enrollment
     title: Replace an identity's unused enrollment
@@ -27,7 +27,9 @@ recipes:
     steps:
       - do: Find the identity's old enrollment, which blocks a new one.
         command: ziti edge list enrollments 'true limit none'
-        expect: its ID and its method, normally `ott`. If there is none, omit the `delete` below.
+        expect: >-
+          its ID and its method, normally `ott`. If there is none, it may have enrolled since: stop here if the client
+          lists its services, and otherwise omit the `delete` below.
       - do: Replace it with one of the same method, valid for a day.
         command: |-
           ziti edge delete enrollment {enrollment|that ID} &&
@@ -53,10 +55,15 @@ recipes:
         command: '@add-identity "$(cat new.jwt)" {newname|the file name of the failed attempt without .json}'
         run-on: the client
         if: {except-for: [cli]}
-      - do: Enroll again with a copy of new.jwt, in the tunneler or with the ziti CLI.
+      - do: Enroll again with a copy of new.jwt. If you had run `enroll` yourself, repeat that command instead.
+        command: '@add-identity "$(cat new.jwt)" {newname|the file name of the failed attempt without .json}'
+        run-on: the client
+        if: {only-for: [cli], known: tunneler} # a recipe that a step refers to does not know the program
+      - do: Enroll again with a copy of new.jwt, in the tunneler or, from a directory that you can write to, with the CLI.
         command: '@enroll-to-new-file'
+        expect: a new `.json` file. Move it to where the client loads its identities, and let the client's user read it.
         run-on: the device
-        if: {only-for: [cli]}
+        if: {only-for: [cli], unknown: tunneler}
       - confirm: Confirm that the enrollment has written an identity file, and that the client lists its services.
 
   - id: recipe-enroll-router-valid-token

@@ -18,6 +18,7 @@ type Linked struct {
 	Explains []string    // the IDs of the finding's consequences
 	Replaced []string    // the IDs of the findings that were dropped, because this one says as much
 	Echoes   []string    // the IDs of the signatures that were dropped, because they belong to its attempts
+	Wrapped  *Linked     // the failure of the operation that its script ran, or nil
 	Origin   *Linked     // the finding of which this is a consequence, or nil
 	Incident *Incident   // the incident in Led that the answer describes; nil if Led is empty
 	Led      []*Incident // the incidents that the finding leads, in order

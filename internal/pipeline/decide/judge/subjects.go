@@ -32,17 +32,28 @@ func (j *judge) occurrencesBySubject(
 		failures[subject] = append(failures[subject], m)
 	}
 
+	var lastSuccess time.Time
 	successes := map[string][]time.Time{}
 	for _, m := range j.linesOn(node, op.Success) {
 		subject := m.Capture(op.Subject)
 		successes[subject] = append(successes[subject], m.At)
+		lastSuccess = m.At
 	}
 
 	var out [][]diagnosis.Occurrence
 	_, end := j.Span(node)
 	for _, subject := range textutil.SortedKeys(failures) {
 		own := successes[subject]
-		out = append(out, health.PersistentOccurrences(health.Failures(failures[subject]), own, len(own) > 0, end))
+		occurrences := health.PersistentOccurrences(health.Failures(failures[subject]), own, len(own) > 0, end)
+
+		// A typed command names no subject, so a later success may or may not be its own.
+		lastFailure := failures[subject][len(failures[subject])-1]
+		if subject == "" && len(own) == 0 && lastSuccess.After(lastFailure.LastAt) {
+			outage := health.Merge(health.Failures(failures[subject]))
+			outage.End = health.Unobserved
+			occurrences = []diagnosis.Occurrence{outage.Occurrence()}
+		}
+		out = append(out, occurrences)
 	}
 	return out
 }

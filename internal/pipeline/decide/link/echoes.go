@@ -10,13 +10,14 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
 )
 
 // An absorption is one way in which the signature of a failed attempt speaks for the attempt's other lines.
 type absorption struct {
 	holds func(lead, part *finding.Linked) bool
-	// reason returns the line that tells the lead why it failed, given the part's line directly before its own.
-	reason func(part *finding.Linked, m *event.Match) *event.Match
+	// inform tells the lead why it failed, given the part's line directly before its own.
+	inform func(lead, part *finding.Linked, m *event.Match)
 }
 
 // absorptions are applied in this order, so that a script gets the line that leads the attempt which it ran.
@@ -24,17 +25,19 @@ var absorptions = []absorption{
 	// An enrollment logs "no controllers are online" and "failed to fetch CA bundle". No client is left to retry.
 	{
 		holds: func(lead, part *finding.Linked) bool { return lead.Scope.Rules.IsEcho(part.ID, lead.Signature) },
-		reason: func(part *finding.Linked, m *event.Match) *event.Match {
-			if part.Symptom || part.ReasonIn(m) == nil {
-				return nil
+		inform: func(lead, part *finding.Linked, m *event.Match) {
+			if !part.Symptom && part.ReasonIn(m) != nil {
+				lead.Preceding = m
 			}
-			return m
 		},
 	},
 	// A startup script logs "failed to enroll" after the enrollment's own ENROLLMENT_EXPIRED.
 	{
-		holds:  func(lead, part *finding.Linked) bool { return lead.Scope.Rules.Wraps(lead.Signature, part.Signature) },
-		reason: func(part *finding.Linked, m *event.Match) *event.Match { return cmp.Or(part.Preceding, m) },
+		holds: func(lead, part *finding.Linked) bool { return lead.Scope.Rules.Wraps(lead.Signature, part.Signature) },
+		inform: func(lead, part *finding.Linked, m *event.Match) {
+			lead.Preceding = cmp.Or(part.Preceding, m)
+			lead.Wrapped = part
+		},
 	},
 }
 
@@ -60,12 +63,21 @@ func (a *absorption) apply(all []*finding.Linked) []*finding.Linked {
 			continue
 		}
 		for _, lead := range leads {
-			for _, id := range append([]string{part.ID}, part.Echoes...) {
+			for _, id := range idsOf(part) {
 				textutil.AppendUnique(&lead.Echoes, id)
 			}
 		}
 	}
 	return kept
+}
+
+// idsOf returns the IDs that would have selected part. An exhausted resource is reported under the ID of its reason.
+func idsOf(part *finding.Linked) []string {
+	ids := append([]string{part.ID}, part.Echoes...)
+	if part.Reason != nil && part.Reason.Class == rules.Resource {
+		ids = append(ids, part.Reason.ID)
+	}
+	return ids
 }
 
 // passReason gives lead the reason for its last attempt, if only part has logged it.
@@ -77,7 +89,7 @@ func (a *absorption) passReason(lead, part *finding.Linked) {
 	last := lead.LastLine()
 	for _, m := range slices.Backward(part.Lines) {
 		if m.Node == last.Node && m.Seq < last.Seq && m.Coincides(last) {
-			lead.Preceding = cmp.Or(a.reason(part, m), lead.Preceding)
+			a.inform(lead, part, m)
 			return
 		}
 	}
