@@ -142,7 +142,9 @@ diagnoses:
         for: not required-configuration or data-dir
       - case: the section has the other version's name
         repair: Rename it, and keep its settings.
-        warning: if this follows an upgrade, the cluster is read-only until every member runs the same version.
+        warning: >-
+          if this follows an upgrade, back up the data first, which the next start migrates. The cluster is then
+          read-only until you upgrade the other members to the same version.
         run-on: '{node}'
         for: not required-configuration or data-dir
       - case: the controller is a cluster member

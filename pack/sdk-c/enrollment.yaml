@@ -121,8 +121,8 @@ signatures:
         repair: Start the controller if it is down, and allow its port in any firewall on the path.
         risky: true
         for: [not name-unknown or untrusted, any]
-      - {case: the address is wrong or internal, recipe: recipe-correct-token-address, for: [not untrusted, any]}
-      - case: the address is wrong or internal
+      - {case: the controller advertises the wrong address, recipe: recipe-correct-token-address, for: [not untrusted, any]}
+      - case: the controller advertises the wrong address
         repair: Enroll with a new token.
         command: zlog rules show recipe-enroll-expired-token
         with: {tunneler: 'yes'}
@@ -227,7 +227,7 @@ signatures:
     causes:
       - id: lacks-dot
         cause: The value of `--jwt` is not a whole JWT. A path that the client does not open is parsed as the token.
-        headline: 'Enrollment failed: the token is malformed, or is a file name'
+        headline: 'Enrollment failed: the token is malformed, empty or only a file name'
         if: {text: [lacks a dot, lacks a second dot]}
       - id: key-required
         cause: The token is for a third-party CA and requires your own key and certificate.

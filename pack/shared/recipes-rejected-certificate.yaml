@@ -109,8 +109,9 @@ recipes:
       - recipe: recipe-inspect-served-certificate
         with: {host: '{host}', port: '{port}', at: '{at}', expired: '{expired}', untrusted: '{untrusted}'}
         for: not clock-wrong
-      - case: it belongs to a proxy, a firewall or another server
-        repair: Make that device pass TLS through without inspection, or correct the address.
+      - case: it belongs to a proxy, ingress, load balancer or firewall
+        repair: >-
+          Make that device pass TLS through (TCP mode or SSL passthrough), or correct the address. Reissue nothing.
         if: {unknown: [expired, own]}
         for: not clock-wrong
       - case: you are enrolling by URL
@@ -158,7 +159,7 @@ recipes:
         if: {known: expired}
         for: not clock-wrong
       - case: otherwise
-        repair: Verify and repair the server's chain and key.
+        repair: Verify the server's chain and key, and repair them only if that fails.
         command: zlog rules show recipe-served-chain
         with: {peer: '{peer}', peer-unit: '{peer-unit}'}
         warning: never give a CA a new key; no peer would trust it.
@@ -181,7 +182,7 @@ recipes:
         command: "@on-host sudo jq -r '.id.ca | ltrimstr(\"pem:\")' {identity-file|the identity file}"
         expect: >-
           a "verify error" or "bad signature" from openssl. On a shared port, also try `-alpn` with `ziti-ctrl`,
-          `ziti-edge` or `ziti-link`. Without an error, stop here, and run zlog on the logs of both ends.
+          `ziti-edge` or `ziti-link`. Without an error, leave the server alone; its log may have the reason.
         run-on: the client
         if: {unknown: untrusted}
       - case: a CA has expired (a depth above 0)

@@ -40,8 +40,8 @@ clues:
     - from: <2.0 # router/handler_ctrl/bind.go
       program: router
       warning: >-
-        a 2.x router rejects 1.x controllers and goes offline. Back up and upgrade the controllers first, to 2.0.3 or
-        later.
+        a 2.x router goes offline beside 1.x controllers. Stay on 1.x, unless you back up and upgrade the
+        controllers first.
 
 recipes:
   # With `under-way`, some members already run the newer version, and the plan has made the backup.
