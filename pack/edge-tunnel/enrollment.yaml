@@ -7,8 +7,10 @@ signatures:
     title: Tunneler attempted an enrollment
     category: clients
     severity: info
+    program: edge-tunnel
+    texts:
+      - {text: 'enrollment started. identity file will be written to: %s', level: info, quote: enrollment-started} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
     when:
-      - {msg: 'enrollment started. identity file will be written to: '} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
       - {msg: '{quote:identity-file-removed}'}
     capture:
       enrollee: {field: msg, regex: '([^/\\]+\.)json$'}
@@ -26,9 +28,8 @@ signatures:
     category: clients
     severity: info
     program: edge-tunnel
-    when:
-      - {msg: 'context event : status is OK'} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
     texts:
+      - {text: 'context event : status is OK', level: info, quote: identity-ok} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - {text: 'INFO: enrolled %s.jwt in %s', level: info} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
     capture:
       enrollee: {field: msg, regex: '([^/\\\[]+\.)json(?:\]|$)'}

@@ -96,8 +96,8 @@ signatures:
     severity: info
     effect: dial-name
     when:
-      - {msg: 'context event : status is OK'} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
-      - {msg: 'enrollment started. identity file will be written to: '} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
+      - {msg: '{quote:identity-ok}'}
+      - {msg: '{quote:enrollment-started}'}
     capture:
       identity-file: [{field: msg, regex: '^ztx\[([^\]]+)\]'}, {field: msg, regex: 'written to: (.+)$'}]
       identity-state: [{field: msg, regex: ^enrollment, text: enrolling}, {text: authenticated}]
