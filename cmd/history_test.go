@@ -224,7 +224,7 @@ func TestHistory_MatchCountIsBounded(t *testing.T) {
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	for i := range 300_000 {
 		when := at.Add(time.Duration(i) * 50 * time.Millisecond)
-		b.Add(&event.Match{Signature: fmt.Sprintf("s%d", i%40), Source: "x.log", Line: i + 1, Time: when, Last: when, Count: 1,
+		b.Add(&event.Match{Signature: fmt.Sprintf("s%d", i%40), Source: "x.log", Line: i + 1, LoggedAt: when, LastLoggedAt: when, Count: 1,
 			Captures: []event.Field{{Key: "peer", Value: fmt.Sprint("p", i)}}})
 	}
 	s := history.Build(b)
@@ -241,7 +241,7 @@ func TestHistory_BusyLogDoesNotEvictQuietLog(t *testing.T) {
 	add := func(source string, n int) {
 		for i := range n {
 			when := at.Add(time.Duration(i) * time.Second)
-			b.Add(&event.Match{Signature: "s", Source: source, Line: i + 1, Time: when, Last: when, Count: 1, Captures: []event.Field{{Key: "peer", Value: fmt.Sprint("p", i)}}})
+			b.Add(&event.Match{Signature: "s", Source: source, Line: i + 1, LoggedAt: when, LastLoggedAt: when, Count: 1, Captures: []event.Field{{Key: "peer", Value: fmt.Sprint("p", i)}}})
 		}
 	}
 	add("busy.log", 50_000)

@@ -123,14 +123,14 @@ func (e *expectation) check(t *testing.T, what string, acceptable, whole []strin
 	if got := strings.Join(wrong, ", "); got != misleadingCuts[key] {
 		t.Errorf("%s: false findings %q, want %q", what, got, misleadingCuts[key])
 	}
-	silent := len(found) == 0 && len(whole) > 0 && len(r.NotAssessable) == 0 && r.Verdict != diagnosis.NotAssessable
+	silent := len(found) == 0 && len(whole) > 0 && len(r.Limitations) == 0 && r.Verdict != diagnosis.NotAssessable
 	switch _, known := undetectableCuts[key]; {
 	case silent && !known:
 		t.Errorf("%s: neither a finding nor the missing input is reported", what)
 	case known && !silent:
 		t.Errorf("%s: now detected; remove it from undetectableCuts", what)
 	}
-	for _, u := range r.NotAssessable {
+	for _, u := range r.Limitations {
 		if strings.HasPrefix(u.ID, "log-") && (u.Need == "" || u.Reason == "") {
 			t.Errorf("%s: %+v does not say what is missing", what, u)
 		}

@@ -47,8 +47,8 @@ func TestDiagnose_ReportsInterleavedNodes(t *testing.T) {
 
 	r := analyzeFiles(t, []string{file}).Result
 
-	said := slices.ContainsFunc(r.NotAssessable, func(u diagnosis.Unassessed) bool { return u.ID == diagnosis.LinesMixed })
+	said := slices.ContainsFunc(r.Limitations, func(u diagnosis.Limitation) bool { return u.ID == diagnosis.LinesMixed })
 	if r.Verdict != diagnosis.NotAssessable || !said || len(r.Diagnoses) > 0 {
-		t.Errorf("%s, %v %+v", r.Verdict, r.Diagnoses, r.NotAssessable)
+		t.Errorf("%s, %v %+v", r.Verdict, r.Diagnoses, r.Limitations)
 	}
 }

@@ -58,7 +58,7 @@ func TestOverlap_DuplicateLogCountsOnce(t *testing.T) {
 					repeats += filepath.Base(s.Name) + " " + filepath.Base(s.Repeats)
 				}
 			}
-			for _, u := range r.NotAssessable {
+			for _, u := range r.Limitations {
 				unsure = unsure || u.ID == diagnosis.LinesDuplicated
 			}
 

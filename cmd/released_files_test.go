@@ -167,7 +167,7 @@ func TestReleased_Collection(t *testing.T) {
 	if got := strings.Join(formats, " "); got != want || r.Diagnoses[0].ID != "disk-full" {
 		t.Errorf("formats %q, findings %+v", got, r.Diagnoses)
 	}
-	for _, limit := range r.NotAssessable {
+	for _, limit := range r.Limitations {
 		missing = append(missing, limit.Need)
 	}
 	if !slices.Equal(missing, []string{"anything from ctrl3", "the log from router1/ziti-router"}) {

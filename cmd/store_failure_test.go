@@ -95,7 +95,7 @@ func TestStore_ReportsPossiblyRejectedLines(t *testing.T) {
 			t.Errorf("%s: gaps %v", s.Name, s.Gaps)
 		}
 	}
-	if !slices.ContainsFunc(got.Result.NotAssessable, func(u diagnosis.Unassessed) bool { return u.ID == diagnosis.LinesRejected }) {
-		t.Errorf("limits %v", got.Result.NotAssessable)
+	if !slices.ContainsFunc(got.Result.Limitations, func(u diagnosis.Limitation) bool { return u.ID == diagnosis.LinesRejected }) {
+		t.Errorf("limits %v", got.Result.Limitations)
 	}
 }

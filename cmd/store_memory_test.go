@@ -206,14 +206,14 @@ func TestStore_LimitationsMatchFiles(t *testing.T) {
 					t.Fatal(err)
 				}
 
-				x, y := fmt.Sprintf("%s %v %+v", want.Verdict, problemIDs(want), want.NotAssessable), fmt.Sprintf("%s %v %+v", o.Result.Verdict, problemIDs(o.Result), o.Result.NotAssessable)
+				x, y := fmt.Sprintf("%s %v %+v", want.Verdict, problemIDs(want), want.Limitations), fmt.Sprintf("%s %v %+v", o.Result.Verdict, problemIDs(o.Result), o.Result.Limitations)
 				for _, f := range use {
 					x = strings.ReplaceAll(x, f, filepath.Base(f))
 				}
 				if x = strings.ReplaceAll(x, ".log", ""); x != y {
 					t.Errorf("%s: %s without %s:\nfiles: %s\nstore: %s", name, filepath.Base(f), what, x, y)
 				}
-				limited += len(want.NotAssessable)
+				limited += len(want.Limitations)
 			}
 		}
 	}
@@ -305,13 +305,13 @@ func TestStore_DuplicateLinesKeepFindings(t *testing.T) {
 			for _, node := range f.Nodes {
 				copies += node.Duplicates
 			}
-			limit := slices.ContainsFunc(got.NotAssessable, func(u diagnosis.Unassessed) bool { return u.ID == diagnosis.LinesDuplicated })
+			limit := slices.ContainsFunc(got.Limitations, func(u diagnosis.Limitation) bool { return u.ID == diagnosis.LinesDuplicated })
 			if limit != (copies > 0) || what == "every line" && !limit {
-				t.Errorf("%s, %s twice: %d copies were seen, the limits are %+v", name, what, copies, got.NotAssessable)
+				t.Errorf("%s, %s twice: %d copies were seen, the limits are %+v", name, what, copies, got.Limitations)
 			}
 		}
 
-		for _, u := range want.NotAssessable {
+		for _, u := range want.Limitations {
 			if u.ID == diagnosis.LinesDuplicated {
 				t.Errorf("%s: %+v", name, u)
 			}

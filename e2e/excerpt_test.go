@@ -118,8 +118,8 @@ func TestVerdict_FatalLineIsNeverHealthy(t *testing.T) {
 func TestVerdict_MostlyUnparsedIsReportedFirst(t *testing.T) {
 	t.Parallel()
 	r := zlogtest.Diagnose(t, diskFullLine+strings.Repeat("no format has such a line\n", 100))
-	if len(r.NotAssessable) == 0 || r.NotAssessable[0].ID != diagnosis.MostlyUnparsed {
-		t.Errorf("not assessable = %+v", r.NotAssessable)
+	if len(r.Limitations) == 0 || r.Limitations[0].ID != diagnosis.MostlyUnparsed {
+		t.Errorf("not assessable = %+v", r.Limitations)
 	}
 }
 

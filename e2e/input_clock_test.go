@@ -104,7 +104,7 @@ func TestClock_ZoneIsSuggestedWithoutSharedEvents(t *testing.T) {
 		})
 		shifted := slices.ContainsFunc(r.Nodes, func(n diagnosis.Node) bool { return n.ClockOffsetMS != 0 })
 		if shifted || r.HasLimitation(diagnosis.ZoneUnknown) != (zone != 0) {
-			t.Errorf("zone %s: shifted %t, limitations %+v", zone, shifted, r.NotAssessable)
+			t.Errorf("zone %s: shifted %t, limitations %+v", zone, shifted, r.Limitations)
 		}
 	}
 }

@@ -86,7 +86,7 @@ func TestZone_OfOneNode(t *testing.T) {
 			}
 		}
 		if len(r.Sources) == 0 || r.HasLimitation(diagnosis.ZoneUnknown) {
-			t.Errorf("%v: %d sources, limitations %+v", test.args, len(r.Sources), r.NotAssessable)
+			t.Errorf("%v: %d sources, limitations %+v", test.args, len(r.Sources), r.Limitations)
 		}
 	}
 	for want, args := range map[string][]string{
@@ -111,7 +111,7 @@ func TestZone_HintOnlyIfAnotherZoneFits(t *testing.T) {
 	for by, want := range map[time.Duration]bool{0: false, -5 * time.Hour: true} {
 		files["quiet.log"] = shiftTimes(strings.Replace(line, ":X", ":1", 1), by)
 		if r := diagnoseFiles(t, files); r.HasLimitation(diagnosis.ZoneUnknown) != want {
-			t.Errorf("shifted by %s: limitations %+v", by, r.NotAssessable)
+			t.Errorf("shifted by %s: limitations %+v", by, r.Limitations)
 		}
 	}
 }

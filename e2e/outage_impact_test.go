@@ -224,7 +224,7 @@ func TestImpact_LaptopWakesAsTheLogsEnd(t *testing.T) {
 			"ctrl[https://ctrl.example:1280] request[/version] failed: -3008(unknown node or service)")
 	}
 	if r := diagnoseFiles(t, logs); r.Reason != diagnosis.EndsFailing || r.Interruptions == nil {
-		t.Errorf("in a network: %s %v", describeDecision(r), r.NotAssessable)
+		t.Errorf("in a network: %s %v", describeDecision(r), r.Limitations)
 	}
 	if r := diagnoseFiles(t, dialLogs{"client.log": logs["client.log"]}); r.Verdict != diagnosis.Problem {
 		t.Errorf("alone: %s", describeDecision(r))

@@ -27,7 +27,7 @@ func busyRouters(routers, hours int) dialLogs {
 }
 
 func hasLimitation(r *diagnosis.Result, id string) bool {
-	return slices.ContainsFunc(r.NotAssessable, func(u diagnosis.Unassessed) bool { return u.ID == id })
+	return slices.ContainsFunc(r.Limitations, func(u diagnosis.Limitation) bool { return u.ID == id })
 }
 
 func TestQuiet_OnlyBusyLogEndsEarly(t *testing.T) {
@@ -55,7 +55,7 @@ func TestQuiet_OnlyBusyLogEndsEarly(t *testing.T) {
 		logs := busyRouters(c.routers, 8)
 		logs["other.log"] = c.log
 		if r := diagnoseFiles(t, logs); hasLimitation(r, "log-ends-early") != c.want {
-			t.Errorf("%s: %+v", c.name, r.NotAssessable)
+			t.Errorf("%s: %+v", c.name, r.Limitations)
 		}
 	}
 }
@@ -68,7 +68,7 @@ func TestQuiet_LongControllerLogNeedsNoStartup(t *testing.T) {
 			log += zlogtest.GoLine(secondsAfterEight(30*i), "info", "apply log with type *model.CreateEdgeTerminatorCmd", "index", fmt.Sprint(100+i))
 		}
 		if r := diagnoseFiles(t, dialLogs{"ctrl1.log": log}); hasLimitation(r, "log-begins-midway") != want {
-			t.Errorf("%d hours: %+v", hours, r.NotAssessable)
+			t.Errorf("%d hours: %+v", hours, r.Limitations)
 		}
 	}
 }

@@ -23,7 +23,7 @@
 //     envelope.go, properties.go, prefix.go, fragments.go.
 //   - Telling the writers of one source apart: stream.go, stream_cache.go, pieces.go, processes.go, pods.go,
 //     program.go.
-//   - Ignoring other programs' lines: owners.go, writers.go, writer_signs.go, ignored_record.go, unfamiliar.go,
+//   - Ignoring other programs' lines: writer_filter.go, writers.go, writer_signs.go, ignored_record.go, unfamiliar.go,
 //     retries.go.
 //   - Turning lines into records, with package format: assembler.go, classify*.go, unstructured.go, ascii.go.
 //   - Terminal sessions: session.go, command_line.go.

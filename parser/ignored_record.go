@@ -31,7 +31,7 @@ type ignoredLine struct {
 func (a *recordAssembler) keepIgnored(w *writer, line *unwrappedLine, shape *lineShape, info *lineInfo) {
 	if w.record == nil || !w.record.assembled.held {
 		mayCount := shape.kind == kindDump || shape.kind == kindText && info.wanted
-		if !mayCount || a.writers.owners == nil || w.kind == logcatWriter {
+		if !mayCount || a.writers.writerFilter == nil || w.kind == logcatWriter {
 			return
 		}
 		w.startRecord(line, shape, info)
@@ -100,9 +100,9 @@ func (a *recordAssembler) continuesWantedRecord(w *writer, line *unwrappedLine, 
 	return r.counts
 }
 
-// wantsRecord asks Owners.Wants about the lines of r so far.
+// wantsRecord asks WriterFilter.Wants about the lines of r so far.
 func (a *recordAssembler) wantsRecord(r *ignoredRecord) bool {
-	wants := a.writers.owners.Wants
+	wants := a.writers.writerFilter.Wants
 	if wants == nil {
 		return false
 	}

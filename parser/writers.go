@@ -57,13 +57,13 @@ type writer struct {
 
 // writerSet holds the writers of one source.
 type writerSet struct {
-	owners *Owners // if nil, every record counts
-	isLive bool    // the source cannot be read again
-	all    map[writerKey]*writer
-	file   *writer
-	units  []string // the systemd units that the writers of OpenZiti may run as, whatever they are named
+	writerFilter *WriterFilter // if nil, every record counts
+	isLive       bool          // the source cannot be read again
+	all          map[writerKey]*writer
+	file         *writer
+	units        []string // the systemd units that the writers of OpenZiti may run as, whatever they are named
 
-	readSign func(*event.Event) event.Sign // from Owners.NewSignReader; nil until it is needed
+	readSign func(*event.Event) event.Sign // from WriterFilter.NewSignReader; nil until it is needed
 	parsed   event.Event                   // see parseLine
 
 	last      *writer // the writer of the last line that named one
@@ -71,8 +71,8 @@ type writerSet struct {
 	lastLine  int
 }
 
-func newWriterSet(source string, owners *Owners) writerSet {
-	ws := writerSet{owners: owners, all: map[writerKey]*writer{}}
+func newWriterSet(source string, writerFilter *WriterFilter) writerSet {
+	ws := writerSet{writerFilter: writerFilter, all: map[writerKey]*writer{}}
 	dir, stem := logStem(source)
 	ws.file = ws.open(writerKey{fileWriter, dir, stem}, "")
 	if isZitiName(path.Base(source)) {
@@ -91,7 +91,7 @@ func (ws *writerSet) open(key writerKey, unit string) *writer {
 	key.name = strings.Clone(key.name)
 	w := &writer{writerKey: key}
 	isProcess := key.kind == taggedWriter || key.kind == logcatWriter
-	if len(ws.all) == maxWriters || ws.owners == nil && !isProcess {
+	if len(ws.all) == maxWriters || ws.writerFilter == nil && !isProcess {
 		w.owner = ownedByZiti
 		return w
 	}
@@ -99,13 +99,13 @@ func (ws *writerSet) open(key writerKey, unit string) *writer {
 	ws.all[key] = w
 	w.isSupervisor = key.kind == taggedWriter && isSupervisorName(key.name)
 	w.isCommon = key.namesCommonProgram()
-	if ws.owners != nil {
-		w.owner = ws.owners.settled[key]
-		w.isCommon = w.isCommon || ws.owners.common[key]
+	if ws.writerFilter != nil {
+		w.owner = ws.writerFilter.settled[key]
+		w.isCommon = w.isCommon || ws.writerFilter.common[key]
 	}
 
 	isInZitiPod := key.kind == containerWriter && !w.isCommon && isZitiName(key.place)
-	if w.owner == ownedByZiti || isZitiName(key.name) || isZitiName(unit) || isInZitiPod || ws.owners.expects(w) {
+	if w.owner == ownedByZiti || isZitiName(key.name) || isZitiName(unit) || isInZitiPod || ws.writerFilter.expects(w) {
 		ws.claim(w, unit)
 	}
 	return w
@@ -227,7 +227,7 @@ func (a *recordAssembler) assumesZiti(w *writer, line *unwrappedLine, shape *lin
 		return false
 	case w.kind == fileWriter: // no second reading would take back the lines of a live vault.log
 		return !w.isCommon || !a.writers.isLive || w.hasRoleName()
-	case a.writers.owners == nil:
+	case a.writers.writerFilter == nil:
 		return shape.kind != kindUnknown || w.hasRecords || !bytes.HasSuffix(line.ident, []byte("]"))
 	case w.isSupervisor, w.isCommon:
 		return false
@@ -296,12 +296,13 @@ func (a *recordAssembler) signOf(w *writer, line *unwrappedLine, shape *lineShap
 	}
 
 	ws := &a.writers
-	if ws.owners == nil || ws.owners.NewSignReader == nil || !w.isUnfamiliar() || !mayMatchRule(line, shape, info) {
+	if ws.writerFilter == nil || ws.writerFilter.NewSignReader == nil || !w.isUnfamiliar() ||
+		!mayMatchRule(line, shape, info) {
 		return event.NoSign
 	}
 
 	if ws.readSign == nil {
-		ws.readSign = ws.owners.NewSignReader()
+		ws.readSign = ws.writerFilter.NewSignReader()
 	}
 	return ws.readSign(a.parseLine(line, shape))
 }
@@ -320,13 +321,13 @@ func (a *recordAssembler) isAboutZiti(w *writer, p []byte, shape *lineShape) boo
 	return w.isSupervisor && (containsAny(unsafeString(p), a.writers.units) || a.mentionsKnownProgram(p))
 }
 
-// isWantedAnyway asks Owners.Wants about a line of another program.
+// isWantedAnyway asks WriterFilter.Wants about a line of another program.
 func (a *recordAssembler) isWantedAnyway(line *unwrappedLine, shape *lineShape, info *lineInfo) bool {
-	owners := a.writers.owners
-	if owners == nil || owners.Wants == nil || !mayMatchRule(line, shape, info) {
+	writerFilter := a.writers.writerFilter
+	if writerFilter == nil || writerFilter.Wants == nil || !mayMatchRule(line, shape, info) {
 		return false
 	}
-	return owners.Wants(a.parseLine(line, shape))
+	return writerFilter.Wants(a.parseLine(line, shape))
 }
 
 // mayMatchRule reports whether a line passes or bypasses the filter.

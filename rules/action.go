@@ -25,7 +25,7 @@ type Action struct {
 	Write   string       `yaml:"write"`   // the lines to put in the file that Command opens
 	ByName  bool         `yaml:"by-name"` // Command has other uses too, so writing it out is not a call
 
-	Does        string `yaml:"does"`        // a key of actionsByName; by default, what the programs in Command do
+	Does        string `yaml:"does"`        // a key of commandKindsByName; by default, what the programs in Command do
 	Subcommands Terms  `yaml:"subcommands"` // per first argument, what the action also does
 }
 
@@ -54,9 +54,9 @@ func (s *Set) addActions(d *decoder, root *yaml.Node, more []Action) {
 		}
 
 		for _, does := range append(a.Subcommands.values(), a.Does) {
-			if does != "" && actionsByName[does] == 0 {
+			if does != "" && commandKindsByName[does] == 0 {
 				d.fail(mappingValue(root, "actions"), "action %q: invalid does %q; use %s",
-					a.Name, does, textutil.Or(textutil.SortedKeys(actionsByName)))
+					a.Name, does, textutil.Or(textutil.SortedKeys(commandKindsByName)))
 			}
 		}
 

@@ -66,7 +66,7 @@ func (s *Set) resolveAliases() {
 			*ids = slices.Compact(out)
 		}
 	}
-	updateSteps := func(list []Step) {
+	updateClauses := func(list []Clause) {
 		for i := range list {
 			update(&list[i].See)
 			update(&list[i].Maybe)
@@ -77,9 +77,9 @@ func (s *Set) resolveAliases() {
 	for _, dg := range s.diagByID {
 		update(&dg.Evidence)
 		update(&dg.Symptoms)
-		updateSteps(dg.ResolvedBy)
+		updateClauses(dg.ResolvedBy)
 		for i := range dg.When {
-			updateSteps(dg.When[i].Steps)
+			updateClauses(dg.When[i].Clauses)
 		}
 	}
 

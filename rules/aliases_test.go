@@ -32,7 +32,7 @@ diagnoses:
 			t.Errorf("%s was %v", id, got)
 		}
 	}
-	if got := s.Diagnosis("site-doors").When[0].Steps[0].See; strings.Join(got, " ") != "door-open door-shut" {
+	if got := s.Diagnosis("site-doors").When[0].Clauses[0].See; strings.Join(got, " ") != "door-open door-shut" {
 		t.Errorf("see %v", got)
 	}
 	if sig := s.Signature("door"); sig == nil || sig.ID != "door-open" {

@@ -14,14 +14,14 @@ import (
 
 // Cause is a possible cause of a problem, and how to check for it. Without a text, it only names a condition for steps.
 type Cause struct {
-	ID          string   `yaml:"id"` // by which steps refer to it
-	Cause       string   `yaml:"cause"`
-	Check       string   `yaml:"check"`
-	If          *Guard   `yaml:"if"`           // confirms or refutes it
-	ConfirmedBy []string `yaml:"confirmed-by"` // texts that only confirm it
-	After       []string `yaml:"after"`        // changes that make it the most likely
-	Headline    string   `yaml:"headline"`     // of the finding, if confirmed
-	Confirmed   bool     `yaml:"-"`            // the logs at hand confirm the cause
+	ID          string        `yaml:"id"` // by which steps refer to it
+	Cause       string        `yaml:"cause"`
+	Check       string        `yaml:"check"`
+	If          *Precondition `yaml:"if"`           // confirms or refutes it
+	ConfirmedBy []string      `yaml:"confirmed-by"` // texts that only confirm it
+	After       []string      `yaml:"after"`        // changes that make it the most likely
+	Headline    string        `yaml:"headline"`     // of the finding, if confirmed
+	Confirmed   bool          `yaml:"-"`            // the logs at hand confirm the cause
 	// ResolvedMeaning replaces a confirmed Cause once the problem is resolved.
 	ResolvedMeaning string `yaml:"resolved-meaning"`
 
@@ -159,7 +159,7 @@ func (l *LineContext) passedStage(stage string) bool {
 }
 
 // judgeCause returns what the logs show about c, and the part of its condition that a reader must check.
-func (l *LineContext) judgeCause(c *Cause) (logic.Truth, Guard) {
+func (l *LineContext) judgeCause(c *Cause) (logic.Truth, Precondition) {
 	guard := l.checkApplicability(c.If)
 	state := logic.Unknown
 	if c.If != nil {
@@ -169,7 +169,7 @@ func (l *LineContext) judgeCause(c *Cause) (logic.Truth, Guard) {
 	switch {
 	case guard.ruledOut || state == logic.No:
 		return logic.No, guard.open
-	case guard.open.clause() != "": // the line cannot confirm a cause while the reader has something left to check
+	case guard.open.phrase() != "": // the line cannot confirm a cause while the reader has something left to check
 		return l.settled[c.ID], guard.open
 	case guard.confirmed || state == logic.Yes || l.containsAny(c.ConfirmedBy):
 		return logic.Yes, guard.open
@@ -179,11 +179,11 @@ func (l *LineContext) judgeCause(c *Cause) (logic.Truth, Guard) {
 
 // judgeAll evaluates entries of `for` or `state` for a step. One that is refuted refutes all. Otherwise one that is
 // confirmed confirms them, unless it is negated: that another cause is refuted proves nothing.
-func (l *LineContext) judgeAll(entries []string, st *RemediationStep) (truth logic.Truth, open Guard) {
+func (l *LineContext) judgeAll(entries []string, st *RemediationStep) (truth logic.Truth, open Precondition) {
 	for _, entry := range entries {
 		ids, negated := parseCauses(entry)
 		best := logic.No
-		unknown := Guard{}
+		unknown := Precondition{}
 		for _, id := range ids {
 			one, rest := l.judgeFor(id, st)
 			best = max(best, one)
@@ -194,7 +194,7 @@ func (l *LineContext) judgeAll(entries []string, st *RemediationStep) (truth log
 
 		if negated {
 			best = min(-best, logic.Unknown)
-			unknown = Guard{NotText: unknown.Text}
+			unknown = Precondition{NotText: unknown.Text}
 		}
 
 		if best == logic.No {
@@ -205,14 +205,14 @@ func (l *LineContext) judgeAll(entries []string, st *RemediationStep) (truth log
 		truth = max(truth, best)
 	}
 
-	if open.clause() != "" {
+	if open.phrase() != "" {
 		return logic.Unknown, open
 	}
 	return truth, open
 }
 
 // judgeFor evaluates one of the causes of a step.
-func (l *LineContext) judgeFor(id string, st *RemediationStep) (logic.Truth, Guard) {
+func (l *LineContext) judgeFor(id string, st *RemediationStep) (logic.Truth, Precondition) {
 	if c := st.cause(id); c != nil {
 		return l.judgeCause(c)
 	}
@@ -221,13 +221,13 @@ func (l *LineContext) judgeFor(id string, st *RemediationStep) (logic.Truth, Gua
 	if l.value != nil {
 		hosts = fill.RunOn(st.RunOn, l.value, l.Lists).Hosts
 	}
-	return l.judgeShared(id, hosts), Guard{}
+	return l.judgeShared(id, hosts), Precondition{}
 }
 
 // addTests adds to g the tests of the line that are in more.
-func (g *Guard) addTests(more Guard) {
+func (pre *Precondition) addTests(more Precondition) {
 	for _, list := range []struct{ to, from *[]string }{
-		{&g.Text, &more.Text}, {&g.NotText, &more.NotText}, {&g.Field, &more.Field},
+		{&pre.Text, &more.Text}, {&pre.NotText, &more.NotText}, {&pre.Field, &more.Field},
 	} {
 		for _, text := range *list.from {
 			textutil.AppendUnique(list.to, text)
@@ -256,11 +256,11 @@ func (l *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause)
 			hasRefuted = hasRefuted || byLine != logic.No
 			continue
 		}
-		hasOpen = hasOpen || open.clause() != ""
+		hasOpen = hasOpen || open.phrase() != ""
 
 		// The reader of a phrase may have the rest of its line, which is then a way to check the cause.
-		inLine := Guard{Text: open.Text, Field: open.Field}
-		c.Check = cmp.Or(c.Check, strings.TrimPrefix(inLine.clause(), "if "))
+		inLine := Precondition{Text: open.Text, Field: open.Field}
+		c.Check = cmp.Or(c.Check, strings.TrimPrefix(inLine.phrase(), "if "))
 		open.Text = nil
 		open.Field = nil
 		if !open.leaveToReader() {
@@ -270,7 +270,7 @@ func (l *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause)
 		c.Cause = open.prefixWithConditions(c.Cause)
 		c.Confirmed = truth == logic.Yes
 		c.ConfirmedBy = nil
-		c.If = &Guard{State: copyOf(c.If).State}
+		c.If = &Precondition{State: copyOf(c.If).State}
 		if !l.canRunCommandsIn(c.Check) {
 			c.Check = ""
 		}

@@ -97,9 +97,9 @@ func suggest(word string, accepted []string) hint {
 
 // captureUses records how the diagnoses use captures.
 type captureUses struct {
-	// names has the names that the diagnoses mention, by the ID of each signature or fact in their steps.
+	// names has the names that the diagnoses mention, by the ID of each signature or fact in their clauses.
 	names map[string]map[string]bool
-	// testedWords has the words with which a step's where compares a capture.
+	// testedWords has the words with which a clause's where compares a capture.
 	testedWords map[string]bool
 }
 
@@ -107,15 +107,15 @@ func (s *Set) findCaptureUses() captureUses {
 	uses := captureUses{names: map[string]map[string]bool{}, testedWords: map[string]bool{}}
 	for _, dg := range s.Diagnoses {
 		references := diagnosisReferences(dg)
-		steps := diagnosisSteps(dg)
+		clauses := diagnosisClauses(dg)
 		var ids []string
-		for i := range steps {
-			st := &steps[i]
-			ids = slices.Concat(ids, st.See, st.Maybe, st.Absent)
-			for _, t := range st.Bind {
+		for i := range clauses {
+			clause := &clauses[i]
+			ids = slices.Concat(ids, clause.See, clause.Maybe, clause.Absent)
+			for _, t := range clause.Bind {
 				references = append(references, t.Name)
 			}
-			for _, t := range st.Where {
+			for _, t := range clause.Where {
 				references = append(references, t.Name)
 				if strings.Contains(t.Value, "$") {
 					references = append(references, t.Value)
@@ -134,19 +134,19 @@ func (s *Set) findCaptureUses() captureUses {
 	return uses
 }
 
-// diagnosisSteps returns the steps of all variants of dg, and those that resolve it.
-func diagnosisSteps(dg *Diagnosis) []Step {
-	steps := slices.Clone(dg.ResolvedBy)
+// diagnosisClauses returns the clauses of all variants of dg, and those that resolve it.
+func diagnosisClauses(dg *Diagnosis) []Clause {
+	clauses := slices.Clone(dg.ResolvedBy)
 	for i := range dg.When {
-		steps = append(steps, dg.When[i].Steps...)
+		clauses = append(clauses, dg.When[i].Clauses...)
 	}
-	return steps
+	return clauses
 }
 
-// diagnosisReferences returns the names in the placeholders, guards and blame of dg.
+// diagnosisReferences returns the names in the placeholders, preconditions and blame of dg.
 func diagnosisReferences(dg *Diagnosis) []string {
 	references := fill.Names(strings.Join(diagnosisTexts(dg), " "))
-	references = append(references, guardedNames(dg.Remedy.Get(), dg.Causes.Get())...)
+	references = append(references, testedNames(dg.Remedy.Get(), dg.Causes.Get())...)
 	for i := range dg.When {
 		references = append(references, dg.When[i].Blame...)
 	}
@@ -167,16 +167,16 @@ func (s *Set) isCaptureUsed(sig *Signature, name string, uses captureUses) bool 
 
 	own := map[string]bool{}
 	addWords(own, fill.Names(strings.Join(texts, " "))...)
-	addWords(own, guardedNames(sig.Steps.Get(), sig.Causes.Get())...)
+	addWords(own, testedNames(sig.Steps.Get(), sig.Causes.Get())...)
 	return own[name]
 }
 
-// guardedNames returns the placeholders that the guards of steps and causes test.
-func guardedNames(steps []RemediationStep, causes []Cause) []string {
+// testedNames returns the placeholders that the preconditions of steps and causes test.
+func testedNames(steps []RemediationStep, causes []Cause) []string {
 	var names []string
-	add := func(g *Guard) {
-		if g != nil {
-			names = slices.Concat(names, g.Known, g.Unknown)
+	add := func(pre *Precondition) {
+		if pre != nil {
+			names = slices.Concat(names, pre.Known, pre.Unknown)
 		}
 	}
 

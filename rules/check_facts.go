@@ -79,25 +79,25 @@ func (s *Set) addDialCaptures(provided Provided) {
 type factChecker struct {
 	set      *Set
 	rule     *Diagnosis
-	matches  map[string][]string // the IDs behind each name that a step binds with "as"
+	matches  map[string][]string // the IDs behind each name that a clause binds with "as"
 	warnings ValidationErrors
 }
 
 // checkFactUses returns a warning for each capture or word that dg expects of a fact that does not provide it.
 func (s *Set) checkFactUses(dg *Diagnosis) ValidationErrors {
 	c := &factChecker{set: s, rule: dg, matches: map[string][]string{}}
-	steps := diagnosisSteps(dg)
-	for i := range steps {
-		if st := &steps[i]; st.As != "" {
-			c.matches[st.As] = slices.Concat(c.matches[st.As], st.See, st.Maybe)
+	clauses := diagnosisClauses(dg)
+	for i := range clauses {
+		if clause := &clauses[i]; clause.As != "" {
+			c.matches[clause.As] = slices.Concat(c.matches[clause.As], clause.See, clause.Maybe)
 		}
 	}
-	for i := range steps {
-		delete(c.matches, steps[i].At) // a node hides a match of the same name
+	for i := range clauses {
+		delete(c.matches, clauses[i].At) // a node hides a match of the same name
 	}
 
-	for i := range steps {
-		c.checkStep(&steps[i])
+	for i := range clauses {
+		c.checkClause(&clauses[i])
 	}
 
 	texts := strings.Join(diagnosisTexts(dg), " ")
@@ -111,7 +111,7 @@ func (s *Set) checkFactUses(dg *Diagnosis) ValidationErrors {
 // code} does, may leave that value to the reader, so it is reported only if it resembles a capture.
 func (c *factChecker) checkReference(ref string, isDescribed bool) {
 	match, name := splitReference(ref)
-	if name == "count" { // every step has one
+	if name == "count" { // every clause has one
 		return
 	}
 	if ids := c.matches[match]; !isDescribed || c.resemblesCapture(ids, name) {
@@ -130,14 +130,14 @@ func (c *factChecker) resemblesCapture(ids []string, name string) bool {
 	return false
 }
 
-func (c *factChecker) checkStep(st *Step) {
-	at := cmp.Or(st.pos, c.rule.pos)
-	ids := slices.Concat(st.See, st.Maybe, st.Absent)
-	for _, t := range st.Bind {
+func (c *factChecker) checkClause(clause *Clause) {
+	at := cmp.Or(clause.pos, c.rule.pos)
+	ids := slices.Concat(clause.See, clause.Maybe, clause.Absent)
+	for _, t := range clause.Bind {
 		c.checkCapture(at, "bind", ids, t.Name)
 	}
 
-	for _, t := range st.Where {
+	for _, t := range clause.Where {
 		c.checkCapture(at, "where", ids, t.Name)
 		for _, word := range comparedWords(t.Value) {
 			c.checkWord(at, ids, t.Name, word)

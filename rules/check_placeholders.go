@@ -78,15 +78,15 @@ func (s *Set) boundNames(dg *Diagnosis) map[string]bool {
 	ofFact := map[string]bool{}
 	known := map[string]bool{}
 	for i := range dg.When {
-		for k := range dg.When[i].Steps {
-			st := &dg.When[i].Steps[k]
-			names.add(st)
-			for _, id := range slices.Concat(st.See, st.Maybe) {
+		for k := range dg.When[i].Clauses {
+			clause := &dg.When[i].Clauses[k]
+			names.add(clause)
+			for _, id := range slices.Concat(clause.See, clause.Maybe) {
 				sig := s.byID[id]
-				known[st.As+"."] = true
-				ofFact[st.As+"."] = ofFact[st.As+"."] || sig == nil
+				known[clause.As+"."] = true
+				ofFact[clause.As+"."] = ofFact[clause.As+"."] || sig == nil
 				for i := 0; sig != nil && i < len(sig.Capture); i++ {
-					known[st.As+"."+sig.Capture[i].Name] = true
+					known[clause.As+"."+sig.Capture[i].Name] = true
 				}
 			}
 		}

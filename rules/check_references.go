@@ -9,7 +9,7 @@ import (
 	"zlog/rules/fill"
 )
 
-// A scope holds the names that earlier steps have bound, and that a step may therefore refer to.
+// A scope holds the names that earlier clauses have bound, and that a clause may therefore refer to.
 type scope struct {
 	matches map[string]bool // bound by "as"
 	nodes   map[string]bool // bound by "at"
@@ -20,14 +20,14 @@ func newScope() *scope {
 	return &scope{map[string]bool{}, map[string]bool{}, map[string]bool{}}
 }
 
-func (s *scope) add(st *Step) {
-	if st.As != "" {
-		s.matches[st.As] = true
+func (s *scope) add(clause *Clause) {
+	if clause.As != "" {
+		s.matches[clause.As] = true
 	}
-	if st.At != "" {
-		s.nodes[st.At] = true
+	if clause.At != "" {
+		s.nodes[clause.At] = true
 	}
-	for _, t := range st.Bind {
+	for _, t := range clause.Bind {
 		s.vars[t.Value] = true
 	}
 }
@@ -50,37 +50,38 @@ func (s *scope) all() map[string]bool {
 	return out
 }
 
-// checkReferences checks that the names in a step's conditions are defined. An undefined name would be compared as "",
-// and the step would silently never hold.
-func (c *checker) checkReferences(dg *Diagnosis, st *Step, known *scope) {
-	ids := append(append(append([]string{}, st.See...), st.Maybe...), st.Absent...)
-	for _, t := range st.Where {
-		c.checkCaptured(dg, st, ids, "where", t.Name)
+// checkReferences checks that the names in a clause's conditions are defined. An undefined name would be compared as
+// "", and the clause would silently never hold.
+func (c *checker) checkReferences(dg *Diagnosis, clause *Clause, known *scope) {
+	ids := append(append(append([]string{}, clause.See...), clause.Maybe...), clause.Absent...)
+	for _, t := range clause.Where {
+		c.checkCaptured(dg, clause, ids, "where", t.Name)
 		for _, ref := range ReferencedNames(t.Value) {
 			head, part, dotted := strings.Cut(ref, ".")
 			switch {
 			case known.vars[ref], head == "self":
 			case known.nodes[head], head == "node":
 				if dotted && !slices.Contains([]string{"id", "address", "version", "cluster", "kind", "name"}, part) {
-					c.fail(st.pos, dg.ID,
+					c.fail(clause.pos, dg.ID,
 						"where: unknown node property %q; use id, address, version, cluster, kind or name", part)
 				}
 			case known.matches[head]:
 				if !dotted {
-					c.fail(st.pos, dg.ID, "where: %q is a match; name one of its captures, such as %s.peer", head, head)
+					c.fail(clause.pos, dg.ID, "where: %q is a match; name one of its captures, such as %s.peer",
+						head, head)
 				}
 			default:
-				c.fail(st.pos, dg.ID, "where: no earlier step defines %q%s", head, didYouMean(head, known.all()))
+				c.fail(clause.pos, dg.ID, "where: no earlier step defines %q%s", head, didYouMean(head, known.all()))
 			}
 		}
 	}
 
-	for _, t := range st.Bind {
-		c.checkCaptured(dg, st, ids, "bind", t.Name)
+	for _, t := range clause.Bind {
+		c.checkCaptured(dg, clause, ids, "bind", t.Name)
 	}
-	for _, v := range st.NotAt {
+	for _, v := range clause.NotAt {
 		if !known.nodes[v] {
-			c.fail(st.pos, dg.ID, "not-at: no earlier step has \"at: %s\"%s", v, didYouMean(v, known.nodes))
+			c.fail(clause.pos, dg.ID, "not-at: no earlier step has \"at: %s\"%s", v, didYouMean(v, known.nodes))
 		}
 	}
 }
@@ -104,9 +105,9 @@ func (c *checker) checkSummary(dg *Diagnosis, v *Variant, known *scope) {
 	}
 }
 
-// checkCaptured checks that one of the signatures in ids captures name, which the step st uses under the YAML key given
+// checkCaptured checks that one of the signatures in ids captures name, which the clause uses under the YAML key given
 // by key. If ids includes a fact, checkFactUses warns instead.
-func (c *checker) checkCaptured(dg *Diagnosis, st *Step, ids []string, key, name string) {
+func (c *checker) checkCaptured(dg *Diagnosis, clause *Clause, ids []string, key, name string) {
 	has := map[string]bool{}
 	for _, id := range ids {
 		sig := c.set.byID[id]
@@ -119,7 +120,8 @@ func (c *checker) checkCaptured(dg *Diagnosis, st *Step, ids []string, key, name
 	}
 
 	if !has[name] {
-		c.fail(st.pos, dg.ID, "%s: %s does not capture %q%s", key, strings.Join(ids, ", "), name, didYouMean(name, has))
+		c.fail(clause.pos, dg.ID, "%s: %s does not capture %q%s",
+			key, strings.Join(ids, ", "), name, didYouMean(name, has))
 	}
 }
 
@@ -162,7 +164,7 @@ func (c *checker) checkEffect(sig *Signature) {
 func (c *checker) checkRemediesAndVariants(dg *Diagnosis) {
 	c.checkLayerAndClass(dg.pos, dg.ID, dg.Layer, "")
 	c.checkRemedy(dg.pos, dg.ID, "remedy", dg.Remedy.Get())
-	c.checkCauseAndStepGuards(dg.pos, dg.ID, dg.Causes.Get(), nil)
+	c.checkPreconditions(dg.pos, dg.ID, dg.Causes.Get(), nil)
 	for _, confirm := range dg.Confirm.Get() {
 		c.checkCalls(dg.pos, dg.ID, confirm.Command)
 	}

@@ -138,8 +138,8 @@ func LoadCompiled(data, sum string, files []File, checks []string) (*Set, error)
 		p.Rule.files, p.Rule.pos = locate(p.Files, p.Line, p.Col)
 		for w := range p.Rule.When {
 			p.Rule.When[w].pos = p.Rule.pos
-			for st := range p.Rule.When[w].Steps {
-				p.Rule.When[w].Steps[st].pos = p.Rule.pos
+			for st := range p.Rule.When[w].Clauses {
+				p.Rule.When[w].Clauses[st].pos = p.Rule.pos
 			}
 		}
 		s.diagByID[p.Rule.ID] = &p.Rule

@@ -61,53 +61,53 @@ func (r VersionRange) String() string {
 	return strings.Join(all, " ")
 }
 
-// String describes the step, as in: see raft-failed-to-contact at leader, 5 times in 1m.
-func (st *Step) String() string {
+// String describes the clause, as in: see raft-failed-to-contact at leader, 5 times in 1m.
+func (clause *Clause) String() string {
 	var b strings.Builder
-	verb, ids := "see ", st.See
+	verb, ids := "see ", clause.See
 	switch {
-	case len(st.Absent) > 0:
-		verb, ids = "absent ", st.Absent
-	case len(st.Maybe) > 0:
-		verb, ids = "maybe ", st.Maybe
+	case len(clause.Absent) > 0:
+		verb, ids = "absent ", clause.Absent
+	case len(clause.Maybe) > 0:
+		verb, ids = "maybe ", clause.Maybe
 	}
 
 	b.WriteString(verb + strings.Join(ids, " or "))
-	if st.At != "" {
-		b.WriteString(" at " + st.At)
+	if clause.At != "" {
+		b.WriteString(" at " + clause.At)
 	}
-	if len(st.NotAt) > 0 {
-		b.WriteString(" not at " + strings.Join(st.NotAt, ", "))
+	if len(clause.NotAt) > 0 {
+		b.WriteString(" not at " + strings.Join(clause.NotAt, ", "))
 	}
-	if st.As != "" {
-		b.WriteString(" as " + st.As)
+	if clause.As != "" {
+		b.WriteString(" as " + clause.As)
 	}
 
-	for _, t := range st.Where {
+	for _, t := range clause.Where {
 		b.WriteString(", where " + t.Name + " " + DescribeWhere(t.Value))
 	}
-	for _, t := range st.Bind {
+	for _, t := range clause.Bind {
 		b.WriteString(", " + t.Name + " is $" + t.Value)
 	}
 
-	if st.Within.Of != "" {
-		fmt.Fprintf(&b, ", within %s to %s of %s", st.Within.From, st.Within.To, st.Within.Of)
+	if clause.Within.Of != "" {
+		fmt.Fprintf(&b, ", within %s to %s of %s", clause.Within.From, clause.Within.To, clause.Within.Of)
 	}
-	if st.After != "" {
-		b.WriteString(", after " + st.After)
+	if clause.After != "" {
+		b.WriteString(", after " + clause.After)
 	}
-	if st.Before != "" {
-		b.WriteString(", before " + st.Before)
+	if clause.Before != "" {
+		b.WriteString(", before " + clause.Before)
 	}
 
-	if st.Times > 1 {
-		fmt.Fprintf(&b, ", %d times", st.Times)
-		if st.In.Duration > 0 {
-			b.WriteString(" in " + st.In.String())
+	if clause.Times > 1 {
+		fmt.Fprintf(&b, ", %d times", clause.Times)
+		if clause.In.Duration > 0 {
+			b.WriteString(" in " + clause.In.String())
 		}
 	}
-	if st.Nodes > 1 {
-		fmt.Fprintf(&b, ", on %d nodes", st.Nodes)
+	if clause.Nodes > 1 {
+		fmt.Fprintf(&b, ", on %d nodes", clause.Nodes)
 	}
 	return b.String()
 }

@@ -17,7 +17,7 @@
 //   - Showing why a rule matches: [Set.Inspect].
 //   - Records without a rule: [Unknowns], [Template] and [ParseFailure].
 //   - Explaining a line: [Set.Meaning] for a record, and [Set.Interpret] for pasted text.
-//   - Selecting causes and steps: [Set.Describe] and [Set.Steps] test each [Guard] against a [LineContext].
+//   - Selecting causes and steps: [Set.Describe] and [Set.Steps] test each [Precondition] against a [LineContext].
 //   - Adapting commands to an installation: [InstallationDetector], [DetectedInstallation] and [Action].
 //   - Breaking long commands into lines: [LayOutCommand].
 package rules

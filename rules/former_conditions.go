@@ -54,22 +54,22 @@ func (s *RemediationStep) upgradeConditions() {
 		s.For = append(s.For, string(AnyCause))
 	}
 
-	own := Cause{ID: ownCause, If: &Guard{}, ConfirmedBy: s.ConfirmedBy}
-	if g := s.If; g != nil {
-		own.If.Text = g.Text
-		own.If.NotText = g.NotText
-		own.If.Field = g.Field
-		g.Text = nil
-		g.NotText = nil
-		g.Field = nil
+	own := Cause{ID: ownCause, If: &Precondition{}, ConfirmedBy: s.ConfirmedBy}
+	if pre := s.If; pre != nil {
+		own.If.Text = pre.Text
+		own.If.NotText = pre.NotText
+		own.If.Field = pre.Field
+		pre.Text = nil
+		pre.NotText = nil
+		pre.Field = nil
 	}
 
 	if rest, texts := cutOpeningCondition(s.Do, ", "); texts != nil && len(own.If.Text) == 0 {
 		s.Do = Capitalize(rest)
 		s.For = append(s.For, openingCause)
-		s.Causes = append(s.Causes, Cause{ID: openingCause, If: &Guard{Text: texts}})
+		s.Causes = append(s.Causes, Cause{ID: openingCause, If: &Precondition{Text: texts}})
 	}
-	if len(own.ConfirmedBy) > 0 || own.If.clause() != "" {
+	if len(own.ConfirmedBy) > 0 || own.If.phrase() != "" {
 		s.For = append(s.For, ownCause)
 		s.Causes = append(s.Causes, own)
 	}

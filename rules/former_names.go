@@ -29,8 +29,8 @@ func (f *FaultText) upgrade() {
 	}
 }
 
-func (r *Reason) upgrade() { bindCauses(&r.Causes, &r.Steps) }
-func (g *Guard) upgrade()  { renameOperations(g.Operation) }
+func (r *Reason) upgrade()         { bindCauses(&r.Causes, &r.Steps) }
+func (pre *Precondition) upgrade() { renameOperations(pre.Operation) }
 
 func (o *Operation) upgrade() {
 	o.Name = currentOperation(o.Name)

@@ -47,7 +47,7 @@ var guesses = map[reflect.Type][]guess{
 		{"when", conditionWords}, {"summary", meaningWords + " meaning"}, {"remedy", remedyWords + " steps"},
 		{"title", "name"}, {"severity", "level priority"}, {"references", linkWords},
 	},
-	reflect.TypeFor[Step]():      {{"times", countWords}, {"in", periodWords}},
+	reflect.TypeFor[Clause]():    {{"times", countWords}, {"in", periodWords}},
 	reflect.TypeFor[plainStep](): {{"repair", remedyWords + " description text step"}, {"command", "run cmd shell"}},
 }
 

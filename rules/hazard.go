@@ -12,7 +12,7 @@ import (
 // A hazard is an action that is hard to undo, and its guard is the check of the live system that precedes it. The pack
 // has a standard guard for each hazard, and any check with `guards` takes its place.
 
-// hazards are keys of actionsByName. A step that performs several counts as the first.
+// hazards are keys of commandKindsByName. A step that performs several counts as the first.
 var hazards = []string{
 	"restore", "recover", "replace-ca", "replace-certificate", "re-enroll", "reset", "remove-member", "disable", "stop",
 }
@@ -21,27 +21,27 @@ var hazards = []string{
 const guardPrefix = "recipe-guard-"
 
 // hazard returns the hazard among the actions of the step, or 0.
-func (s *RemediationStep) hazard(actions diagnosis.Action) diagnosis.Action {
+func (s *RemediationStep) hazard(kinds diagnosis.CommandKind) diagnosis.CommandKind {
 	if s.Unguarded != "" || referenceIn(s.Command) != "" {
 		return 0
 	}
 
 	// Only the impact shows that the process is a controller.
 	if s.Impact == diagnosis.ImpactStop {
-		actions |= diagnosis.StopProcess
+		kinds |= diagnosis.StopProcess
 	} else {
-		actions &^= diagnosis.StopProcess | diagnosis.DisableProcess
+		kinds &^= diagnosis.StopProcess | diagnosis.DisableProcess
 	}
-	if actions&diagnosis.AddMember != 0 { // before 1.2.1, a promotion removes the non-voter first
-		actions &^= diagnosis.RemoveMember
+	if kinds&diagnosis.AddMember != 0 { // before 1.2.1, a promotion removes the non-voter first
+		kinds &^= diagnosis.RemoveMember
 	}
-	return actionsByName[firstHazard(actions)]
+	return commandKindsByName[firstHazard(kinds)]
 }
 
 // firstHazard returns the name of the first hazard among actions, or "".
-func firstHazard(actions diagnosis.Action) string {
+func firstHazard(kinds diagnosis.CommandKind) string {
 	for _, name := range hazards {
-		if actions&actionsByName[name] != 0 {
+		if kinds&commandKindsByName[name] != 0 {
 			return name
 		}
 	}
@@ -49,17 +49,17 @@ func firstHazard(actions diagnosis.Action) string {
 }
 
 // guardedHazards returns the hazards that the step is a guard for.
-func (s *RemediationStep) guardedHazards() (guarded diagnosis.Action) {
+func (s *RemediationStep) guardedHazards() (guarded diagnosis.CommandKind) {
 	for _, name := range s.Guards {
-		guarded |= actionsByName[name]
+		guarded |= commandKindsByName[name]
 	}
 	return guarded
 }
 
 // standardGuardOf returns the hazard whose standard guard is r, or 0.
-func standardGuardOf(r *Recipe) diagnosis.Action {
+func standardGuardOf(r *Recipe) diagnosis.CommandKind {
 	if name, isGuard := strings.CutPrefix(r.ID, guardPrefix); isGuard {
-		return actionsByName[name]
+		return commandKindsByName[name]
 	}
 	return 0
 }
@@ -72,7 +72,9 @@ func WithoutLogs(diagnosis.Step) fill.ValueFunc { return noValues }
 
 // GuardHazards returns steps with one guard before each hazard. It adds the standard guard where none applies, and
 // drops it where an earlier one does. inherited are the hazards that are guarded before the first step.
-func (s *Set) GuardHazards(steps []diagnosis.Step, inherited diagnosis.Action, values GuardValues) []diagnosis.Step {
+func (s *Set) GuardHazards(
+	steps []diagnosis.Step, inherited diagnosis.CommandKind, values GuardValues,
+) []diagnosis.Step {
 	out := steps[:0:0]
 	for _, st := range steps {
 		if st.Hazard != 0 || st.StandardGuard != 0 || st.RefersTo != "" {
@@ -92,7 +94,7 @@ func (s *Set) GuardHazards(steps []diagnosis.Step, inherited diagnosis.Action, v
 
 // guardedAt returns the hazards for which everyone who reaches st has passed a guard that still holds. Once a hazard
 // is performed, its guard holds only for further steps on the same node.
-func guardedAt(st diagnosis.Step, earlier []diagnosis.Step, guarded diagnosis.Action) diagnosis.Action {
+func guardedAt(st diagnosis.Step, earlier []diagnosis.Step, guarded diagnosis.CommandKind) diagnosis.CommandKind {
 	choice := len(earlier) // where the choice of st begins
 	for next := st.Case; choice > 0 && diagnosis.InSameChoice(earlier[choice-1].Case, next); choice-- {
 		next = earlier[choice-1].Case

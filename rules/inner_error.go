@@ -38,8 +38,8 @@ func (l *LineContext) judgeInnerError(sig *Signature, r *Reason) innerError {
 	}
 
 	if r != nil {
-		isPassingElsewhere := r.Passing && r.Owner != "self"
-		isSpecific := r.Class != "" || (isPassingElsewhere && l.set.hasSpecificError(l.Error))
+		isTransientElsewhere := r.Transient && r.Owner != "self"
+		isSpecific := r.Class != "" || (isTransientElsewhere && l.set.hasSpecificError(l.Error))
 		isAboutIt := l.set.wrapperIs("connection", wrapper+"\n"+sig.Title) || sig.mentions(r.Summary)
 		if isSpecific && !isAboutIt {
 			return knownCause

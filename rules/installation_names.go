@@ -11,7 +11,7 @@ import (
 )
 
 // An OtherTool is a program that takes the place of an installation type's tool, as Podman does Docker's. It shares
-// the type's forms, notes and guards.
+// the type's forms, notes and preconditions.
 type OtherTool struct {
 	ID      string `yaml:"id"`      // its name, which --installation accepts like that of a type
 	Replace Terms  `yaml:"replace"` // per pattern in a command or a sentence, in order, its replacement

@@ -7,7 +7,7 @@ import (
 )
 
 func TestLazy_GetReturnsACopy(t *testing.T) {
-	want := []RemediationStep{{Do: "Restart it.", If: &Guard{Platform: []string{"linux"}}, For: []string{"stopped"}}}
+	want := []RemediationStep{{Do: "Restart it.", If: &Precondition{Platform: []string{"linux"}}, For: []string{"stopped"}}}
 	var steps Lazy[[]RemediationStep]
 	if got := steps.Get(); got != nil {
 		t.Errorf("unset: got %v", got)

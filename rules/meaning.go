@@ -175,7 +175,7 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value fill.Val
 
 		namesCause = len(confirmed) > 0 || r.Class.NamesCause()
 		at.settle(string(ErrorUnknown), logic.No)
-		if r.Passing && s.hasSpecificError(at.Text) { // each platform has its own words for a failed connection
+		if r.Transient && s.hasSpecificError(at.Text) { // each platform has its own words for a failed connection
 			at.reason = strings.ToLower(r.Summary)
 		}
 	}

@@ -218,7 +218,7 @@ func (s *Set) recordOverride(id string, n *yaml.Node) {
 }
 
 // applyMoves extends to the moved lines what users wrote about matching: disabled signatures, exceptions, harmless
-// conditions, and the steps of their diagnoses.
+// conditions, and the clauses of their diagnoses.
 func (s *Set) applyMoves() {
 	for i := range s.moves {
 		mv := &s.moves[i]
@@ -250,9 +250,9 @@ func (s *Set) applyMoves() {
 
 		for _, dg := range s.diagByID {
 			if !s.builtin[dg.files[0]] {
-				mv.extendSteps(dg.ResolvedBy)
+				mv.extendClauses(dg.ResolvedBy)
 				for k := range dg.When {
-					mv.extendSteps(dg.When[k].Steps)
+					mv.extendClauses(dg.When[k].Clauses)
 				}
 			}
 		}
@@ -327,21 +327,21 @@ func (mv *Move) restrict(c *Condition) []Condition {
 	return all
 }
 
-// extendSteps makes the steps that look for the former ID find the moved lines too.
-func (mv *Move) extendSteps(steps []Step) {
-	for i := range steps {
-		st := &steps[i]
-		for _, ids := range []*[]string{&st.See, &st.Maybe, &st.Absent} {
+// extendClauses makes the clauses that look for the former ID find the moved lines too.
+func (mv *Move) extendClauses(clauses []Clause) {
+	for i := range clauses {
+		clause := &clauses[i]
+		for _, ids := range []*[]string{&clause.See, &clause.Maybe, &clause.Absent} {
 			if slices.Contains(*ids, mv.From) && !slices.Contains(*ids, mv.To) {
 				*ids = append(slices.Clip(*ids), mv.To)
-				st.moves = append(st.moves, mv)
+				clause.moves = append(clause.moves, mv)
 			}
 		}
 	}
 }
 
-// Admits reports whether a match of one of the step's signatures counts. Of a signature that the step lists only
+// Admits reports whether a match of one of the clause's signatures counts. Of a signature that the clause lists only
 // because lines have moved to it, only those lines do.
-func (st *Step) Admits(m *event.Match) bool {
-	return !slices.ContainsFunc(st.moves, func(mv *Move) bool { return mv.To == m.Signature && !mv.covers(m.Text) })
+func (clause *Clause) Admits(m *event.Match) bool {
+	return !slices.ContainsFunc(clause.moves, func(mv *Move) bool { return mv.To == m.Signature && !mv.covers(m.Text) })
 }

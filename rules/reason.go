@@ -11,16 +11,16 @@ import (
 
 // Reason is an underlying error that can make any operation fail. It is matched in a record's error or message.
 type Reason struct {
-	ID      string                  `yaml:"id"`
-	Summary string                  `yaml:"summary,because"` // the second half of a headline: "connection refused"
-	Owner   string                  `yaml:"owner,whose"`     // at fault: self, target, network, clock, pki or operator
-	Class   Class                   `yaml:"class"`
-	Passing bool                    `yaml:"passing"` // a restart of either end can cause it
-	Texts   []Text                  `yaml:"texts"`
-	Meaning Lazy[string]            `yaml:"meaning"`
-	SeeAlso Lazy[string]            `yaml:"see-also,beside"` // similar errors and how they differ
-	Causes  Lazy[[]Cause]           `yaml:"causes"`
-	Steps   Lazy[[]RemediationStep] `yaml:"steps"`
+	ID        string                  `yaml:"id"`
+	Summary   string                  `yaml:"summary,because"` // the second half of a headline: "connection refused"
+	Owner     string                  `yaml:"owner,whose"`     // at fault: self, target, network, clock, pki, operator
+	Class     Class                   `yaml:"class"`
+	Transient bool                    `yaml:"passing"` // a restart of either end can cause it
+	Texts     []Text                  `yaml:"texts"`
+	Meaning   Lazy[string]            `yaml:"meaning"`
+	SeeAlso   Lazy[string]            `yaml:"see-also,beside"` // similar errors and how they differ
+	Causes    Lazy[[]Cause]           `yaml:"causes"`
+	Steps     Lazy[[]RemediationStep] `yaml:"steps"`
 	// ResolvedMeaning replaces Meaning once the problem is resolved.
 	ResolvedMeaning string `yaml:"resolved-meaning" json:",omitempty"`
 

@@ -110,7 +110,7 @@ func stripFallbacks(text string) string {
 func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []diagnosis.Step {
 	var out []diagnosis.Step
 	for _, written := range list {
-		var open Guard
+		var open Precondition
 		if written.If != nil {
 			open = *written.If
 		}
@@ -123,8 +123,8 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 		r := l.set.recipes[written.Recipe]
 		if r == nil {
 			st := written.unfilled(&open)
-			st.Actions = l.set.actionsOf(st.Command, 0)
-			st.Hazard = written.hazard(st.Actions)
+			st.Does = l.set.commandKindsOf(st.Command, 0)
+			st.Hazard = written.hazard(st.Does)
 			st.Guards = written.guardedHazards()
 			l.set.addActionTexts(&st)
 			out = append(out, st)
@@ -148,7 +148,7 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 
 // insert returns the expanded steps of the recipe r as the step s includes them. open has the conditions of s that are
 // left to the reader.
-func (s *RemediationStep) insert(r *Recipe, steps []diagnosis.Step, open *Guard) []diagnosis.Step {
+func (s *RemediationStep) insert(r *Recipe, steps []diagnosis.Step, open *Precondition) []diagnosis.Step {
 	steps = diagnosis.SettleChoices(steps)
 	steps = diagnosis.WarnInRecipes(steps, len(steps)) // a nested recipe has no summary to show its warning
 

@@ -29,10 +29,10 @@ type RemediationStep struct {
 	Write  string `yaml:"write"`  // lines to put in a file
 	Expect string `yaml:"expect"` // the result, and what another result means
 
-	If     *Guard   `yaml:"if"`    // the programs, platforms, versions and values that it is for
-	For    []string `yaml:"for"`   // the causes that it is for: "a", "a or b", "not a"
-	Risky  bool     `yaml:"risky"` // it widens access, grants privileges or deletes something
-	Causes []Cause  `yaml:"-"`     // the rule's own causes in For; see bindCauses
+	If     *Precondition `yaml:"if"`    // the programs, platforms, versions and values that it is for
+	For    []string      `yaml:"for"`   // the causes that it is for: "a", "a or b", "not a"
+	Risky  bool          `yaml:"risky"` // it widens access, grants privileges or deletes something
+	Causes []Cause       `yaml:"-"`     // the rule's own causes in For; see bindCauses
 	// Upgrades says which nodes it upgrades, so that it gets the warnings for their versions.
 	Upgrades diagnosis.Upgrade `yaml:"upgrades"`
 	// UpgradesTo is the version that it installs, or "latest". Across a breaking change, it gets recipe-upgrade.
@@ -105,7 +105,7 @@ func (s *RemediationStep) readNode(d *decoder, n *yaml.Node) {
 }
 
 // unfilled converts a step that is not a reference to a recipe. open has the conditions that are left to the reader.
-func (s *RemediationStep) unfilled(open *Guard) diagnosis.Step {
+func (s *RemediationStep) unfilled(open *Precondition) diagnosis.Step {
 	acts := s.Purpose == diagnosis.ToRepair || s.Purpose == diagnosis.ToRestore
 	st := diagnosis.Step{
 		Do: s.Do, Command: s.Command, Machine: s.RunOn, Danger: s.Warning, Versions: s.Versions,
@@ -189,7 +189,7 @@ func (l *LineContext) isAnswered(st *RemediationStep) bool {
 }
 
 // withOpenTests returns a step whose condition also has the tests that its causes leave to the reader.
-func (s RemediationStep) withOpenTests(form, tests Guard) RemediationStep {
+func (s RemediationStep) withOpenTests(form, tests Precondition) RemediationStep {
 	form.addTests(tests)
 	s.If = &form
 	return s
@@ -229,7 +229,7 @@ func (l *LineContext) selectSteps(list []RemediationStep, kind stepList) (steps 
 		}
 
 		hasRisk := st.Risky || st.Warning != "" || st.Impact != "" || st.Recipe != ""
-		isConfirmed := truth == logic.Yes && st.If.clause() == "" && !l.keepsPlace(&st, kind)
+		isConfirmed := truth == logic.Yes && st.If.phrase() == "" && !l.keepsPlace(&st, kind)
 		switch isNext := confirmed == len(steps); {
 		case isNext && (isConfirmed || isDecided):
 			steps = append(steps, st)

@@ -70,12 +70,12 @@ func (s *Set) findUsages() map[string]usage {
 	}
 
 	for _, d := range s.Diagnoses {
-		steps := slices.Clone(d.ResolvedBy)
+		clauses := slices.Clone(d.ResolvedBy)
 		for i := range d.When {
-			steps = append(steps, d.When[i].Steps...)
+			clauses = append(clauses, d.When[i].Clauses...)
 		}
-		for i := range steps {
-			add(usage{inStep: true}, steps[i].See, steps[i].Maybe, steps[i].Absent)
+		for i := range clauses {
+			add(usage{inStep: true}, clauses[i].See, clauses[i].Maybe, clauses[i].Absent)
 		}
 	}
 

@@ -129,8 +129,8 @@ func sampleResult() (*diagnosis.Result, *memoryLog) {
 			{ID: "write-failed", Title: "Writes failed", Role: diagnosis.Consequence, Severity: diagnosis.Error, Confidence: diagnosis.Likely, Nodes: []string{"ctrl1"}, First: sampleTime(19), Last: sampleTime(19), Count: 1, ExplainedBy: "quorum-lost", Evidence: evidence(20)},
 			{ID: "slow-disk", Title: "The disk is slow", Role: diagnosis.RootCause, Severity: diagnosis.Warning, Confidence: diagnosis.Possible, Nodes: []string{"ctrl1"}, First: sampleTime(40), Last: sampleTime(50), Count: 9, Evidence: evidence(40)},
 		},
-		NotAssessable: []diagnosis.Unassessed{{ID: "skew", Reason: "one log only"}},
-		Wanted:        []diagnosis.Wanted{{What: "the log of ctrl2", Why: "it was there"}},
+		Limitations: []diagnosis.Limitation{{ID: "skew", Reason: "one log only"}},
+		Wanted:      []diagnosis.Wanted{{What: "the log of ctrl2", Why: "it was there"}},
 		Unrecognized: []diagnosis.Unknown{{Template: "strange <n>", Level: "error", Count: 4, First: sampleTime(9), Last: sampleTime(49), Nodes: []string{"ctrl1"}, Source: "logs/ctrl1.log", Line: 10, Text: "strange 4"},
 			{Template: "odd thing", Level: "warning", Count: 1, First: sampleTime(6), Last: sampleTime(6), Nodes: []string{"ctrl1"}, Source: "logs/ctrl1.log", Line: 7, Text: "odd thing"}},
 	}, log

@@ -17,7 +17,7 @@ func TestPackGuards_PrecedeEveryHazard(t *testing.T) {
 	t.Parallel()
 	pack := zlogtest.Rules(t)
 
-	var seen diagnosis.Action
+	var seen diagnosis.CommandKind
 	for _, l := range packStepLists(pack) {
 		steps := pack.ExpandSteps(l.steps)
 		for i, st := range steps {

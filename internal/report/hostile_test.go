@@ -37,7 +37,7 @@ func hostileResult() *diagnosis.Result {
 		return diagnosis.Time{Time: time.Date(2026, 11, 22, 19, 32, s, 0, time.UTC)}
 	}
 	r := &diagnosis.Result{Schema: diagnosis.Schema, Verdict: diagnosis.Problem, Events: []diagnosis.Moment{}, Sources: []diagnosis.Source{},
-		Nodes: []diagnosis.Node{}, Diagnoses: []diagnosis.Diagnosis{}, Signatures: []diagnosis.Signature{}, NotAssessable: []diagnosis.Unassessed{},
+		Nodes: []diagnosis.Node{}, Diagnoses: []diagnosis.Diagnosis{}, Signatures: []diagnosis.Signature{}, Limitations: []diagnosis.Limitation{},
 		Unrecognized: []diagnosis.Unknown{}, Wanted: []diagnosis.Wanted{}}
 	r.Zlog = diagnosis.Tool{Version: "1.0", Rules: diagnosis.Rules{Files: []string{"(built in)"}, Signatures: 2, Diagnoses: 1}}
 	r.Timeline = diagnosis.Timeline{From: at(0), To: at(59), Lanes: []diagnosis.Lane{}}
@@ -63,7 +63,7 @@ func hostileResult() *diagnosis.Result {
 		d.Dial = &diagnosis.DialIncident{Service: p, Path: []diagnosis.Hop{{Role: "client", Node: p, State: diagnosis.StepOK}, {Role: "router", Node: p, State: diagnosis.StepFailed}}}
 		r.Diagnoses = append(r.Diagnoses, d)
 		r.Signatures = append(r.Signatures, diagnosis.Signature{ID: "s", Title: p, Severity: diagnosis.Warning, Count: 3, First: at(0), Last: at(9), Nodes: []string{node}, Normal: p})
-		r.NotAssessable = append(r.NotAssessable, diagnosis.Unassessed{ID: "x", Reason: p})
+		r.Limitations = append(r.Limitations, diagnosis.Limitation{ID: "x", Reason: p})
 		r.Wanted = append(r.Wanted, diagnosis.Wanted{What: p, Why: p})
 		r.Unrecognized = append(r.Unrecognized, diagnosis.Unknown{Template: p, Level: "error", Count: 2, First: at(0), Last: at(1), Nodes: []string{node}, Source: p, Line: 100, Text: p})
 		r.Timeline.Lanes = append(r.Timeline.Lanes, diagnosis.Lane{Node: node,

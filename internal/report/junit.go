@@ -68,7 +68,7 @@ func JUnit(w io.Writer, r *diagnosis.Result) error {
 	for i := range r.Diagnoses {
 		suite.Cases = append(suite.Cases, junitDiagnosis(&r.Diagnoses[i], aliasNote))
 	}
-	suite.Cases = append(suite.Cases, junitUnassessed(r.NotAssessable)...)
+	suite.Cases = append(suite.Cases, junitLimitations(r.Limitations)...)
 	for _, h := range r.Hidden.Findings {
 		suite.Cases = append(suite.Cases, junitHidden(&h))
 	}
@@ -125,8 +125,8 @@ func junitInconclusive(a *summary.Answer) junitCase {
 	return c
 }
 
-// junitUnassessed returns one test case per ID, because GitLab shows only the first of several with the same name.
-func junitUnassessed(all []diagnosis.Unassessed) []junitCase {
+// junitLimitations returns one test case per ID, because GitLab shows only the first of several with the same name.
+func junitLimitations(all []diagnosis.Limitation) []junitCase {
 	var ids []string
 	reasons := map[string][]string{}
 	for _, n := range all {

@@ -173,8 +173,8 @@ func (tw *termWriter) diagnosisRule(set *rules.Set, d *rules.Diagnosis, in rules
 
 	for i := range d.When {
 		tw.variantTitle(&d.When[i], i+1, "")
-		for j := range d.When[i].Steps {
-			tw.wrapped(span{"  - ", plain}, d.When[i].Steps[j].String(), plain)
+		for j := range d.When[i].Clauses {
+			tw.wrapped(span{"  - ", plain}, d.When[i].Clauses[j].String(), plain)
 		}
 	}
 }

@@ -27,8 +27,8 @@ func DiagnosisTrace(w io.Writer, set *rules.Set, trace *solve.Trace, r *diagnosi
 			result = " matched"
 		}
 		tw.variantTitle(v.Variant, v.Number, result)
-		for i := range v.Steps {
-			tw.tracedStep(&v.Steps[i])
+		for i := range v.Clauses {
+			tw.tracedStep(&v.Clauses[i])
 		}
 	}
 
@@ -111,16 +111,16 @@ var (
 	markFailed = span{"  ✘ ", red}
 )
 
-func (tw *termWriter) tracedStep(s *solve.StepTrace) {
+func (tw *termWriter) tracedStep(s *solve.ClauseTrace) {
 	mark := markPassed
-	text := s.Step.String()
+	text := s.Clause.String()
 	switch s.State {
-	case solve.StepFailed:
+	case solve.ClauseFailed:
 		mark = markFailed
-	case solve.StepNotReached:
+	case solve.ClauseNotReached:
 		mark = span{"  · ", dim}
 		text += " (not evaluated)"
-	case solve.StepNotAssessable:
+	case solve.ClauseNotAssessable:
 		mark = span{"  ? ", yellow}
 		text += " (not enough data)"
 	}

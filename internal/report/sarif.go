@@ -108,7 +108,7 @@ func sarifNotes(r *diagnosis.Result) (notes []object, ok bool) {
 		}
 		note("warning", strings.TrimSpace(a.Headline+". "+a.Explanation))
 	}
-	for _, u := range r.NotAssessable {
+	for _, u := range r.Limitations {
 		if u.ID == diagnosis.NewerRelease && r.Verdict != diagnosis.NotAssessable {
 			note("warning", u.Reason)
 		}

@@ -166,7 +166,7 @@ func renderSARIF(t *testing.T, r *diagnosis.Result) any {
 
 // The rules may not know the messages of a newer OpenZiti version, so a result without findings needs a warning.
 func TestSARIF_WarnsAboutNewerRelease(t *testing.T) {
-	r := &diagnosis.Result{Verdict: diagnosis.Healthy, NotAssessable: []diagnosis.Unassessed{{ID: diagnosis.NewerRelease, Reason: "these logs are from OpenZiti 9.3"}}}
+	r := &diagnosis.Result{Verdict: diagnosis.Healthy, Limitations: []diagnosis.Limitation{{ID: diagnosis.NewerRelease, Reason: "these logs are from OpenZiti 9.3"}}}
 	var b bytes.Buffer
 	if err := SARIF(&b, Page{Result: r}); err != nil {
 		t.Fatal(err)

@@ -55,6 +55,9 @@ func schemaOf(t reflect.Type, defs map[string]any) map[string]any {
 	}
 
 	name := t.Name()
+	if t == reflect.TypeFor[diagnosis.Limitation]() {
+		name = "Unassessed" // as in the released schema
+	}
 	if _, ok := defs[name]; !ok {
 		defs[name] = nil // stops recursion
 		props, required := map[string]any{}, []string{}

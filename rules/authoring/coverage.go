@@ -84,7 +84,7 @@ func MeasureCoverage(s *rules.Set, cases []LabeledCase) Coverage {
 	return out
 }
 
-// usersBySignature returns, for each signature, the diagnoses whose steps or evidence name it.
+// usersBySignature returns, for each signature, the diagnoses whose clauses or evidence name it.
 func usersBySignature(s *rules.Set) map[string]map[string]bool {
 	used := map[string]map[string]bool{}
 	use := func(ids []string, dg string) {
@@ -99,11 +99,11 @@ func usersBySignature(s *rules.Set) map[string]map[string]bool {
 	for _, dg := range s.Diagnoses {
 		use(dg.Evidence, dg.ID)
 		for i := range dg.When {
-			for j := range dg.When[i].Steps {
-				st := &dg.When[i].Steps[j]
-				use(st.See, dg.ID)
-				use(st.Maybe, dg.ID)
-				use(st.Absent, dg.ID)
+			for j := range dg.When[i].Clauses {
+				clause := &dg.When[i].Clauses[j]
+				use(clause.See, dg.ID)
+				use(clause.Maybe, dg.ID)
+				use(clause.Absent, dg.ID)
 			}
 		}
 	}

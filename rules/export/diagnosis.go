@@ -37,27 +37,27 @@ func fromDiagnosis(set *rules.Set, dg *rules.Diagnosis) []*exportedRule {
 		if len(dg.When) > 1 {
 			rule.variant = i + 1
 		}
-		rule.addSteps(set, variant)
+		rule.addClauses(set, variant)
 		out = append(out, rule)
 	}
 	return out
 }
 
-// addSteps translates the steps of a variant into er, and records those that cannot be translated as losses.
-func (er *exportedRule) addSteps(set *rules.Set, v *rules.Variant) {
-	var first *rules.Step
-	for i := range v.Steps {
-		step := &v.Steps[i]
-		switch ids := slices.Concat(step.See, step.Absent); {
-		case len(step.Maybe) > 0: // optional evidence, not a condition
-		case len(step.Absent) > 0:
-			er.addLoss(step.String(), "a query cannot distinguish an absent message from missing logs")
+// addClauses translates the clauses of a variant into er, and records those that cannot be translated as losses.
+func (er *exportedRule) addClauses(set *rules.Set, v *rules.Variant) {
+	var first *rules.Clause
+	for i := range v.Clauses {
+		clause := &v.Clauses[i]
+		switch ids := slices.Concat(clause.See, clause.Absent); {
+		case len(clause.Maybe) > 0: // optional evidence, not a condition
+		case len(clause.Absent) > 0:
+			er.addLoss(clause.String(), "a query cannot distinguish an absent message from missing logs")
 		case slices.ContainsFunc(ids, func(id string) bool { return strings.HasPrefix(id, "fact:") }):
-			er.addLoss(step.String(), "this is derived from the cluster's history, not from a single line")
+			er.addLoss(clause.String(), "this is derived from the cluster's history, not from a single line")
 		case first == nil:
-			first = step
-			er.addStep(set, step)
-		case er.followedBy == nil && isSimpleSequence(first, step) && !slices.Equal(first.See, step.See):
+			first = clause
+			er.addClause(set, clause)
+		case er.followedBy == nil && isSimpleSequence(first, clause) && !slices.Equal(first.See, clause.See):
 			er.followedBy = &exportedRule{
 				kind:     er.kind,
 				id:       er.id,
@@ -65,13 +65,13 @@ func (er *exportedRule) addSteps(set *rules.Set, v *rules.Variant) {
 				title:    er.title,
 				category: er.category,
 				severity: er.severity,
-				summary:  step.String(),
-				window:   step.Within.To.Duration,
+				summary:  clause.String(),
+				window:   clause.Within.To.Duration,
 			}
-			er.followedBy.addStep(set, step)
+			er.followedBy.addClause(set, clause)
 			er.losses = append(er.losses, er.followedBy.losses...)
 		default:
-			er.addLoss(step.String(), "a query cannot correlate two lines by order or time")
+			er.addLoss(clause.String(), "a query cannot correlate two lines by order or time")
 		}
 	}
 
@@ -81,14 +81,15 @@ func (er *exportedRule) addSteps(set *rules.Set, v *rules.Variant) {
 }
 
 // isSimpleSequence reports whether st requires only a single match on the same node within a time limit after first.
-func isSimpleSequence(first, st *rules.Step) bool {
-	single := func(s *rules.Step) bool { return s.Times <= 1 && s.Nodes <= 1 && len(s.Bind) == 0 }
-	if !single(first) || !single(st) {
+func isSimpleSequence(first, clause *rules.Clause) bool {
+	single := func(s *rules.Clause) bool { return s.Times <= 1 && s.Nodes <= 1 && len(s.Bind) == 0 }
+	if !single(first) || !single(clause) {
 		return false
 	}
-	sameNode := first.At != "" && st.At == first.At
-	follows := first.As != "" && st.Within.Of == first.As && st.Within.From.Duration == 0 && st.Within.To.Duration > 0
-	hasOtherOrder := st.After != "" || st.Before != ""
+	sameNode := first.At != "" && clause.At == first.At
+	follows := first.As != "" && clause.Within.Of == first.As && clause.Within.From.Duration == 0 &&
+		clause.Within.To.Duration > 0
+	hasOtherOrder := clause.After != "" || clause.Before != ""
 	return sameNode && follows && !hasOtherOrder
 }
 
@@ -96,20 +97,20 @@ func (er *exportedRule) addLoss(condition, why string) {
 	er.losses = append(er.losses, er.newLoss(condition, why))
 }
 
-// addStep adds the signatures of step to er, along with its required counts and its conditions on captured values.
-func (er *exportedRule) addStep(set *rules.Set, step *rules.Step) {
-	er.minMatches = max(step.Times, 1)
-	er.minNodes = step.Nodes
-	er.perNode = step.At != ""
-	if step.Times > 1 || step.Nodes > 1 {
-		er.window = step.In.Duration
+// addClause adds the signatures of clause to er, along with its required counts and its conditions on captured values.
+func (er *exportedRule) addClause(set *rules.Set, clause *rules.Clause) {
+	er.minMatches = max(clause.Times, 1)
+	er.minNodes = clause.Nodes
+	er.perNode = clause.At != ""
+	if clause.Times > 1 || clause.Nodes > 1 {
+		er.window = clause.In.Duration
 	}
 
-	for _, id := range step.See {
+	for _, id := range clause.See {
 		sig := set.Signature(id)
 		var extra []*condition
 		never := false
-		for _, term := range step.Where {
+		for _, term := range clause.Where {
 			c, why := captureCondition(sig, term.Name, term.Value)
 			switch {
 			case why == neverHoldsReason:
@@ -119,7 +120,7 @@ func (er *exportedRule) addStep(set *rules.Set, step *rules.Step) {
 			}
 			extra = append(extra, c)
 		}
-		for _, term := range step.Bind {
+		for _, term := range clause.Bind {
 			c, _ := captureCondition(sig, term.Name, "!")
 			extra = append(extra, c)
 		}
@@ -130,20 +131,20 @@ func (er *exportedRule) addStep(set *rules.Set, step *rules.Step) {
 		er.addSignature(sig, allOf(extra...))
 	}
 
-	er.groupByBindings(set, step)
+	er.groupByBindings(set, clause)
 	er.when = anyOfParts(er.parts)
-	er.fillSummary(step)
+	er.fillSummary(clause)
 }
 
-// groupByBindings groups the matches of a repeated step by the fields that the step binds.
-func (er *exportedRule) groupByBindings(set *rules.Set, st *rules.Step) {
-	if st.Times <= 1 && st.Nodes <= 1 {
+// groupByBindings groups the matches of a repeated clause by the fields that the clause binds.
+func (er *exportedRule) groupByBindings(set *rules.Set, clause *rules.Clause) {
+	if clause.Times <= 1 && clause.Nodes <= 1 {
 		return
 	}
-	for _, term := range st.Bind {
+	for _, term := range clause.Bind {
 		name := term.Name
 		field := ""
-		for _, id := range st.See {
+		for _, id := range clause.See {
 			from := captureSources(set.Signature(id), name)
 			isWholeField := len(from) == 1 && from[0].Pattern() == "" && from[0].Text == ""
 			isSameField := isWholeField && (field == "" || field == from[0].Field)
@@ -173,7 +174,7 @@ func captureSources(sig *rules.Signature, name string) []rules.Extractor {
 // neverHoldsReason is the reason that captureCondition returns when no line of the signature can meet the condition.
 const neverHoldsReason = "never holds"
 
-// captureCondition translates a step's condition on a captured value into a condition on the line, or returns the
+// captureCondition translates a clause's condition on a captured value into a condition on the line, or returns the
 // reason that it cannot. The captured value comes from the first extractor that yields one.
 func captureCondition(sig *rules.Signature, name, want string) (*condition, string) {
 	from := captureSources(sig, name)
@@ -285,12 +286,12 @@ func groupIsNeverEmpty(pattern string) bool {
 
 // fillSummary rewrites the summary's placeholders for the values that a query provides as {node} and {count}. The
 // others are left for the reader to fill in.
-func (er *exportedRule) fillSummary(st *rules.Step) {
+func (er *exportedRule) fillSummary(clause *rules.Clause) {
 	er.summary = fill.Prose(oneLine(er.summary), func(name string) string {
 		switch name {
-		case st.At, "nodes":
+		case clause.At, "nodes":
 			return "{node}"
-		case "count", st.As + ".count":
+		case "count", clause.As + ".count":
 			return "{count}"
 		}
 		return ""

@@ -1,4 +1,4 @@
-// Package solve finds the choices of nodes and matches for which the steps of a diagnosis rule hold. What they amount
+// Package solve finds the choices of nodes and matches for which the clauses of a diagnosis rule hold. What they amount
 // to is decided in internal/pipeline/decide.
 //
 // The package does not read files, parse logs or consult the clock.

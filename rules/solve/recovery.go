@@ -21,19 +21,19 @@ type PriorFinding struct {
 // refers to the earlier log, such as the same peer, holds if the earlier report mentions the value.
 func FindRecoveryEvidence(set *rules.Set, in *Input, finding PriorFinding) (lines []*event.Match) {
 	sv := newSolver(NewLogs(set, *in))
-	steps := recoverySteps(set, finding.ID)
-	for i := range steps {
-		step := steps[i]
+	clauses := recoveryClauses(set, finding.ID)
+	for i := range clauses {
+		clause := clauses[i]
 		referenceTerms := rules.Terms{}
-		step.Where = slices.DeleteFunc(slices.Clone(step.Where), func(t rules.Term) bool {
+		clause.Where = slices.DeleteFunc(slices.Clone(clause.Where), func(t rules.Term) bool {
 			hasReference := strings.ContainsAny(t.Value, "${")
 			if hasReference {
 				referenceTerms = append(referenceTerms, t)
 			}
 			return hasReference
 		})
-		for _, m := range sv.candidates(&step, step.See, &Solution{}) {
-			followsFinding := m.At.After(finding.Since) && (step.At == "" || slices.Contains(finding.Nodes, m.Node))
+		for _, m := range sv.candidates(&clause, clause.See, &Solution{}) {
+			followsFinding := m.At.After(finding.Since) && (clause.At == "" || slices.Contains(finding.Nodes, m.Node))
 			isUnmentioned := func(t rules.Term) bool { return !finding.Mentions(m.Capture(t.Name)) }
 			if followsFinding && !slices.ContainsFunc(referenceTerms, isUnmentioned) {
 				lines = append(lines, m)
@@ -44,21 +44,21 @@ func FindRecoveryEvidence(set *rules.Set, in *Input, finding PriorFinding) (line
 	return lines
 }
 
-// recoverySteps returns the steps that show that a finding is resolved: the resolved-by steps of a diagnosis, or the
-// success lines of a signature.
-func recoverySteps(s *rules.Set, id string) []rules.Step {
+// recoveryClauses returns the clauses that show that a finding is resolved: the resolved-by clauses of a diagnosis, or
+// the success lines of a signature.
+func recoveryClauses(s *rules.Set, id string) []rules.Clause {
 	if dg := s.Diagnosis(id); dg != nil {
 		return dg.ResolvedBy
 	}
 	if sig := s.Signature(id); sig != nil && len(s.Successes(sig)) > 0 {
-		step := rules.Step{See: s.Successes(sig), At: "node"}
+		clause := rules.Clause{See: s.Successes(sig), At: "node"}
 		if op := s.Operation(sig.Operation); op != nil && op.Subject != "" {
-			named, unnamed := step, step
+			named, unnamed := clause, clause
 			named.Where = rules.Terms{{Name: op.Subject, Value: "$" + op.Subject}}
 			unnamed.Where = rules.Terms{{Name: op.Subject}}
-			return []rules.Step{named, unnamed}
+			return []rules.Clause{named, unnamed}
 		}
-		return []rules.Step{step}
+		return []rules.Clause{clause}
 	}
 	return nil
 }

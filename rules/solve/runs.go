@@ -12,23 +12,24 @@ import (
 // maxRepeatedRun is the most matches of a run that every solution has as its evidence.
 const maxRepeatedRun = 200
 
-type stepOnNode struct {
-	step *rules.Step
-	node string
+type clauseOnNode struct {
+	clause *rules.Clause
+	node   string
 }
 
-// runsOf returns the runs that satisfy a step with thresholds. If they depend only on the node, every choice for the
-// earlier steps has the same runs. Only the first then gets all of a long one, or the cost would be quadratic.
-func (s *solver) runsOf(step *rules.Step, a *Solution) [][]*event.Match {
-	from, to := s.window(step, a)
-	if conditions := len(step.NotAt) + len(step.Bind) + len(step.Where); conditions > 0 || !cmp.Or(from, to).IsZero() {
-		return s.runsMeetingThresholds(step, a)
+// runsOf returns the runs that satisfy a clause with thresholds. If they depend only on the node, every choice for the
+// earlier clauses has the same runs. Only the first then gets all of a long one, or the cost would be quadratic.
+func (s *solver) runsOf(clause *rules.Clause, a *Solution) [][]*event.Match {
+	from, to := s.window(clause, a)
+	conditions := len(clause.NotAt) + len(clause.Bind) + len(clause.Where)
+	if conditions > 0 || !cmp.Or(from, to).IsZero() {
+		return s.runsMeetingThresholds(clause, a)
 	}
-	key := stepOnNode{step, a.node(step.At)}
+	key := clauseOnNode{clause, a.node(clause.At)}
 	if runs, known := s.runs[key]; known {
 		return runs
 	}
-	runs := s.runsMeetingThresholds(step, a)
+	runs := s.runsMeetingThresholds(clause, a)
 	s.runs[key] = slices.Clone(runs)
 	for i, run := range runs {
 		if len(run) > maxRepeatedRun {
@@ -38,19 +39,19 @@ func (s *solver) runsOf(step *rules.Step, a *Solution) [][]*event.Match {
 	return runs
 }
 
-// runsMeetingThresholds returns the runs of matches with at least step.Times lines from at least step.Nodes nodes
-// within the duration step.In. Matches are counted separately for each node, if step.At is set, and for each value that
-// the step binds.
-func (s *solver) runsMeetingThresholds(step *rules.Step, a *Solution) [][]*event.Match {
-	all := s.candidates(step, step.See, a)
+// runsMeetingThresholds returns the runs of matches with at least clause.Times lines from at least clause.Nodes nodes
+// within the duration clause.In. Matches are counted separately for each node, if clause.At is set, and for each value
+// that the clause binds.
+func (s *solver) runsMeetingThresholds(clause *rules.Clause, a *Solution) [][]*event.Match {
+	all := s.candidates(clause, clause.See, a)
 	groups := map[string][]*event.Match{}
 	var order []string
 	for _, m := range all {
 		key := ""
-		if step.At != "" {
+		if clause.At != "" {
 			key = m.Node
 		}
-		for _, t := range step.Bind {
+		for _, t := range clause.Bind {
 			key += "\x00" + m.Capture(t.Name)
 		}
 		if groups[key] == nil {
@@ -61,16 +62,16 @@ func (s *solver) runsMeetingThresholds(step *rules.Step, a *Solution) [][]*event
 
 	var out [][]*event.Match
 	for _, key := range order {
-		out = append(out, denseRuns(groups[key], step)...)
+		out = append(out, denseRuns(groups[key], clause)...)
 	}
 	return out
 }
 
-// denseRuns returns the maximal runs in which every match lies in a window of length step.In with enough matches and
-// nodes. If step.In is zero, it uses splitAtPauses. The matches must be in time order.
-func denseRuns(matches []*event.Match, step *rules.Step) [][]*event.Match {
-	if step.In.Duration == 0 {
-		return splitAtPauses(matches, step)
+// denseRuns returns the maximal runs in which every match lies in a window of length clause.In with enough matches and
+// nodes. If clause.In is zero, it uses splitAtPauses. The matches must be in time order.
+func denseRuns(matches []*event.Match, clause *rules.Clause) [][]*event.Match {
+	if clause.In.Duration == 0 {
+		return splitAtPauses(matches, clause)
 	}
 	var out [][]*event.Match
 
@@ -81,12 +82,12 @@ func denseRuns(matches []*event.Match, step *rules.Step) [][]*event.Match {
 	begin, until := 0, 0 // bounds of the current run
 
 	for i, first := range matches {
-		for end < len(matches) && matches[end].At.Sub(first.At) <= step.In.Duration {
-			count += matches[end].CountWithin(step.In.Duration)
+		for end < len(matches) && matches[end].At.Sub(first.At) <= clause.In.Duration {
+			count += matches[end].CountWithin(clause.In.Duration)
 			nodes[matches[end].Node]++
 			end++
 		}
-		if count >= step.Times && len(nodes) >= step.Nodes {
+		if count >= clause.Times && len(nodes) >= clause.Nodes {
 			if i >= until {
 				if until > begin {
 					out = append(out, matches[begin:until])
@@ -96,7 +97,7 @@ func denseRuns(matches []*event.Match, step *rules.Step) [][]*event.Match {
 			until = end
 		}
 
-		count -= first.CountWithin(step.In.Duration)
+		count -= first.CountWithin(clause.In.Duration)
 		nodes[first.Node]--
 		if nodes[first.Node] == 0 {
 			delete(nodes, first.Node)
@@ -109,9 +110,9 @@ func denseRuns(matches []*event.Match, step *rules.Step) [][]*event.Match {
 	return out
 }
 
-// splitAtPauses splits the matches at long pauses. It returns nil unless they total at least step.Times lines from at
-// least step.Nodes nodes.
-func splitAtPauses(matches []*event.Match, step *rules.Step) [][]*event.Match {
+// splitAtPauses splits the matches at long pauses. It returns nil unless they total at least clause.Times lines from at
+// least clause.Nodes nodes.
+func splitAtPauses(matches []*event.Match, clause *rules.Clause) [][]*event.Match {
 	count := 0
 	nodes := map[string]bool{}
 	var out [][]*event.Match
@@ -129,7 +130,7 @@ func splitAtPauses(matches []*event.Match, step *rules.Step) [][]*event.Match {
 		}
 	}
 
-	if count < step.Times || len(nodes) < step.Nodes || len(matches) == 0 {
+	if count < clause.Times || len(nodes) < clause.Nodes || len(matches) == 0 {
 		return nil
 	}
 	return append(out, matches[begin:])

@@ -7,16 +7,16 @@ import (
 	"zlog/rules"
 )
 
-// A Solution is one choice of nodes and matches for which all steps of a variant hold.
+// A Solution is one choice of nodes and matches for which all clauses of a variant hold.
 type Solution struct {
 	Variant  *rules.Variant
 	Evidence []*event.Match
-	Required []*event.Match // the evidence that "see" steps required
+	Required []*event.Match // the evidence that "see" clauses required
 
 	nodes bindings[string] // node names by variable
 	vars  bindings[string]
 	named bindings[*event.Match]
-	marks []int // for Explain: the length of evidence before each step
+	marks []int // for Explain: the length of evidence before each clause
 }
 
 // bindings maps names to values, in the order in which they were bound.
@@ -52,7 +52,7 @@ func (s *Solution) node(variable string) string {
 	return n
 }
 
-// Nodes returns the nodes that the steps name.
+// Nodes returns the nodes that the clauses name.
 func (s *Solution) Nodes() []string {
 	var names []string
 	for _, n := range s.nodes {
@@ -61,22 +61,22 @@ func (s *Solution) Nodes() []string {
 	return names
 }
 
-// extend binds matches to a step. Most choices fail at the next step, so the search extends a single solution,
+// extend binds matches to a clause. Most choices fail at the next clause, so the search extends a single solution,
 // backtracks with restore, and clones only complete solutions.
-func (s *Solution) extend(step *rules.Step, ms ...*event.Match) *Solution {
+func (s *Solution) extend(clause *rules.Clause, ms ...*event.Match) *Solution {
 	if len(ms) > 0 {
 		s.Evidence = append(s.Evidence, ms...)
-		if len(step.See) > 0 {
+		if len(clause.See) > 0 {
 			s.Required = append(s.Required, ms...)
 		}
 		m := ms[0]
-		if step.At != "" {
-			s.nodes = s.nodes.with(step.At, m.Node)
+		if clause.At != "" {
+			s.nodes = s.nodes.with(clause.At, m.Node)
 		}
-		if step.As != "" {
-			s.named = s.named.with(step.As, m)
+		if clause.As != "" {
+			s.named = s.named.with(clause.As, m)
 		}
-		for _, t := range step.Bind {
+		for _, t := range clause.Bind {
 			s.vars = s.vars.with(t.Value, m.Capture(t.Name))
 		}
 	}

@@ -12,7 +12,7 @@ import (
 const (
 	maxSolutions         = 20_000    // more than there are matches, so that each start gets a share
 	maxSolutionsPerStart = 200       // solutions that start with the same match
-	maxTries             = 200_000   // matches that are bound to a step
+	maxTries             = 200_000   // matches that are bound to a clause
 	maxChecks            = 4_000_000 // conditions that are tested against matches
 	maxFullSearches      = 200       // variants that get the full budget; any more must share it
 )
@@ -20,22 +20,22 @@ const (
 // A solver searches for the choices of nodes and matches for which a variant holds.
 type solver struct {
 	*Logs
-	timelines  map[*string]*timeline           // by the first ID of a list in a step
-	runs       map[stepOnNode][][]*event.Match // see runsOf
+	timelines  map[*string]*timeline             // by the first ID of a list in a clause
+	runs       map[clauseOnNode][][]*event.Match // see runsOf
 	variant    *rules.Variant
 	found      []*Solution
 	shareLimit int      // len(found) at which the current start is exhausted
 	tries      int      // remaining budget
 	checks     int      // remaining budget
-	missing    []string // why an absent step could not be decided
+	missing    []string // why an absent clause could not be decided
 
-	tracing     bool        // record progress for Explain
-	deepestStep int         // index of the furthest step that was tried
-	deepest     []*Solution // partial solutions that reached it
+	tracing       bool        // record progress for Explain
+	deepestClause int         // index of the furthest clause that was tried
+	deepest       []*Solution // partial solutions that reached it
 }
 
 func newSolver(l *Logs) *solver {
-	s := &solver{Logs: l, timelines: map[*string]*timeline{}, runs: map[stepOnNode][][]*event.Match{}}
+	s := &solver{Logs: l, timelines: map[*string]*timeline{}, runs: map[clauseOnNode][][]*event.Match{}}
 	s.resetBudget()
 	return s
 }
@@ -72,7 +72,7 @@ func (s *solver) resetBudget() {
 // exhausted reports whether the search has used up its budget.
 func (s *solver) exhausted() bool { return s.tries < 0 || s.checks < 0 }
 
-// search extends partial, which satisfies the steps before step i, in every possible way, and adds the complete
+// search extends partial, which satisfies the clauses before clause i, in every possible way, and adds the complete
 // solutions to s.found.
 func (s *solver) search(i int, partial *Solution) {
 	if s.tracing {
@@ -82,20 +82,20 @@ func (s *solver) search(i int, partial *Solution) {
 	if len(s.found) >= s.shareLimit || s.exhausted() {
 		return
 	}
-	if i == len(s.variant.Steps) {
+	if i == len(s.variant.Clauses) {
 		s.found = append(s.found, partial.clone())
 		return
 	}
 
-	step := &s.variant.Steps[i]
+	clause := &s.variant.Clauses[i]
 	saved := partial.checkpoint()
 	var alike []*event.Match // interchangeable matches, which form a single solution
-	isLast := i > 0 && i == len(s.variant.Steps)-1
-	together := isLast && !bindsNewName(step, partial)
+	isLast := i > 0 && i == len(s.variant.Clauses)-1
+	together := isLast && !bindsNewName(clause, partial)
 
 	try := func(m *event.Match) bool {
 		// Once the share of solutions is nearly used up, the remaining matches of one node form a single solution.
-		overflow := isLast && len(s.found) >= s.shareLimit-1 && len(step.Bind) == 0
+		overflow := isLast && len(s.found) >= s.shareLimit-1 && len(clause.Bind) == 0
 		keepsOneNode := overflow && !together
 		if keepsOneNode && len(alike) > 0 && m.Node != alike[0].Node {
 			return true
@@ -107,31 +107,31 @@ func (s *solver) search(i int, partial *Solution) {
 		}
 
 		if i == 0 {
-			s.limitSolutionsPerMatch(s.countMatches(step))
+			s.limitSolutionsPerMatch(s.countMatches(clause))
 		}
 		s.tries--
 		if s.exhausted() || len(s.found) >= s.shareLimit {
 			return false
 		}
-		s.search(i+1, partial.extend(step, m))
+		s.search(i+1, partial.extend(clause, m))
 		partial.restore(saved)
 		return true
 	}
 
 	switch {
-	case len(step.Absent) > 0:
-		s.searchAbsent(i, step, partial)
-	case len(step.Maybe) > 0:
+	case len(clause.Absent) > 0:
+		s.searchAbsent(i, clause, partial)
+	case len(clause.Maybe) > 0:
 		const kept = 3 // and the last
 		var sample []*event.Match
-		s.eachCandidate(step, step.Maybe, partial, func(m *event.Match) bool {
+		s.eachCandidate(clause, clause.Maybe, partial, func(m *event.Match) bool {
 			sample = append(sample[:min(len(sample), kept)], m)
 			return true
 		})
-		s.search(i+1, partial.extend(&rules.Step{As: step.As}, sample...))
+		s.search(i+1, partial.extend(&rules.Clause{As: clause.As}, sample...))
 		partial.restore(saved)
-	case step.Times > 1 || step.Nodes > 1:
-		runs := s.runsOf(step, partial)
+	case clause.Times > 1 || clause.Nodes > 1:
+		runs := s.runsOf(clause, partial)
 		for _, run := range runs {
 			if i == 0 {
 				s.limitSolutionsPerMatch(len(runs))
@@ -140,45 +140,46 @@ func (s *solver) search(i int, partial *Solution) {
 			if s.exhausted() {
 				return
 			}
-			s.search(i+1, partial.extend(step, run...))
+			s.search(i+1, partial.extend(clause, run...))
 			partial.restore(saved)
 		}
 	default:
-		s.eachCandidate(step, step.See, partial, try)
+		s.eachCandidate(clause, clause.See, partial, try)
 	}
 
 	if len(alike) > 0 {
-		s.found = append(s.found, partial.extend(step, alike...).clone())
+		s.found = append(s.found, partial.extend(clause, alike...).clone())
 		partial.restore(saved)
 	}
 }
 
-// bindsNewName reports whether step binds a name that would distinguish its matches in the solution a.
-func bindsNewName(step *rules.Step, a *Solution) bool {
-	_, bound := a.nodes.get(step.At)
-	bindsNode := step.At != "" && !bound
-	return step.As != "" || len(step.Bind) > 0 || bindsNode
+// bindsNewName reports whether clause binds a name that would distinguish its matches in the solution a.
+func bindsNewName(clause *rules.Clause, a *Solution) bool {
+	_, bound := a.nodes.get(clause.At)
+	bindsNode := clause.At != "" && !bound
+	return clause.As != "" || len(clause.Bind) > 0 || bindsNode
 }
 
-// limitSolutionsPerMatch limits how many solutions may start from the next match of a variant's first step, which has n
-// matches in all. This keeps last month's incident from using up the search budget for today's.
+// limitSolutionsPerMatch limits how many solutions may start from the next match of a variant's first clause, which has
+// n matches in all. This keeps last month's incident from using up the search budget for today's.
 func (s *solver) limitSolutionsPerMatch(n int) {
 	s.shareLimit = min(maxSolutions, len(s.found)+max(1, min(maxSolutionsPerStart, maxSolutions/n)))
 }
 
-// countMatches returns the number of matches of the step's signatures.
-func (s *solver) countMatches(step *rules.Step) int {
+// countMatches returns the number of matches of the clause's signatures.
+func (s *solver) countMatches(clause *rules.Clause) int {
 	n := 0
-	for _, id := range step.See {
+	for _, id := range clause.See {
 		n += len(s.byID[id])
 	}
 	return n
 }
 
-// searchAbsent continues the search if no match violates the absent step and the logs are complete enough to show that.
-func (s *solver) searchAbsent(i int, step *rules.Step, a *Solution) {
+// searchAbsent continues the search if no match violates the absent clause and the logs are complete enough to show
+// that.
+func (s *solver) searchAbsent(i int, clause *rules.Clause, a *Solution) {
 	some := false
-	s.eachCandidate(step, step.Absent, a, func(*event.Match) bool {
+	s.eachCandidate(clause, clause.Absent, a, func(*event.Match) bool {
 		some = true
 		return false
 	})
@@ -186,9 +187,9 @@ func (s *solver) searchAbsent(i int, step *rules.Step, a *Solution) {
 		return
 	}
 
-	from, to := s.window(step, a)
+	from, to := s.window(clause, a)
 	if s.Missing != nil {
-		if why := s.Missing(a.node(step.At), from, to); why != "" {
+		if why := s.Missing(a.node(clause.At), from, to); why != "" {
 			s.missing = append(s.missing, why)
 			return
 		}
@@ -196,27 +197,27 @@ func (s *solver) searchAbsent(i int, step *rules.Step, a *Solution) {
 	s.search(i+1, a)
 }
 
-// window returns the period that a step applies to. A zero time means no bound.
-func (s *solver) window(step *rules.Step, a *Solution) (from, to time.Time) {
-	if of, has := a.named.get(step.Within.Of); has {
-		from, to = of.At.Add(step.Within.From.Duration), of.At.Add(step.Within.To.Duration)
+// window returns the period that a clause applies to. A zero time means no bound.
+func (s *solver) window(clause *rules.Clause, a *Solution) (from, to time.Time) {
+	if of, has := a.named.get(clause.Within.Of); has {
+		from, to = of.At.Add(clause.Within.From.Duration), of.At.Add(clause.Within.To.Duration)
 	}
-	if m, has := a.named.get(step.During); has {
+	if m, has := a.named.get(clause.During); has {
 		from, to = m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby)
 	}
-	if m, has := a.named.get(step.After); has && m.At.After(from) {
+	if m, has := a.named.get(clause.After); has && m.At.After(from) {
 		from = m.At
 	}
-	if m, has := a.named.get(step.Before); has && (to.IsZero() || m.At.Before(to)) {
+	if m, has := a.named.get(clause.Before); has && (to.IsZero() || m.At.Before(to)) {
 		to = m.At
 	}
 	return from, to
 }
 
-// candidates returns the matches of the given signatures that satisfy a step, in time order.
-func (s *solver) candidates(step *rules.Step, ids []string, a *Solution) []*event.Match {
+// candidates returns the matches of the given signatures that satisfy a clause, in time order.
+func (s *solver) candidates(clause *rules.Clause, ids []string, a *Solution) []*event.Match {
 	var out []*event.Match
-	s.eachCandidate(step, ids, a, func(m *event.Match) bool {
+	s.eachCandidate(clause, ids, a, func(m *event.Match) bool {
 		out = append(out, m)
 		return true
 	})
@@ -224,14 +225,14 @@ func (s *solver) candidates(step *rules.Step, ids []string, a *Solution) []*even
 }
 
 // eachCandidate calls yield for each candidate, in time order, until yield returns false.
-func (s *solver) eachCandidate(step *rules.Step, ids []string, a *Solution, yield func(*event.Match) bool) {
-	from, to := s.window(step, a)
-	before, _ := a.named.get(step.Within.Of)
-	if step.Within.From.Duration <= 0 {
+func (s *solver) eachCandidate(clause *rules.Clause, ids []string, a *Solution, yield func(*event.Match) bool) {
+	from, to := s.window(clause, a)
+	before, _ := a.named.get(clause.Within.Of)
+	if clause.Within.From.Duration <= 0 {
 		before = nil
 	}
 
-	cost := 1 + len(step.NotAt) + len(step.Bind) + len(step.Where)
+	cost := 1 + len(clause.NotAt) + len(clause.Bind) + len(clause.Where)
 	var where []comparison
 	for _, m := range s.timelineOf(ids).from(from) {
 		s.checks -= cost
@@ -239,7 +240,7 @@ func (s *solver) eachCandidate(step *rules.Step, ids []string, a *Solution, yiel
 			return
 		}
 		ended := !from.IsZero() && m.LastAt.Before(from)
-		if ended || !step.Admits(m) || !s.satisfies(step, m, a, &where) {
+		if ended || !clause.Admits(m) || !s.satisfies(clause, m, a, &where) {
 			continue
 		}
 		// A run that began earlier is not a recurrence.
@@ -252,28 +253,28 @@ func (s *solver) eachCandidate(step *rules.Step, ids []string, a *Solution, yiel
 	}
 }
 
-// satisfies reports whether m meets the conditions of step other than time. where caches the parsed comparisons between
-// calls.
-func (s *solver) satisfies(step *rules.Step, m *event.Match, a *Solution, where *[]comparison) bool {
-	if step.At != "" {
-		if n, bound := a.nodes.get(step.At); bound && n != m.Node {
+// satisfies reports whether m meets the conditions of clause other than time. where caches the parsed comparisons
+// between calls.
+func (s *solver) satisfies(clause *rules.Clause, m *event.Match, a *Solution, where *[]comparison) bool {
+	if clause.At != "" {
+		if n, bound := a.nodes.get(clause.At); bound && n != m.Node {
 			return false
 		}
 	}
-	for _, v := range step.NotAt {
+	for _, v := range clause.NotAt {
 		if n, bound := a.nodes.get(v); bound && n == m.Node {
 			return false
 		}
 	}
 
-	for _, t := range step.Bind {
+	for _, t := range clause.Bind {
 		v, bound := a.vars.get(t.Value)
 		if got := m.Capture(t.Name); got == "" || bound && v != got {
 			return false
 		}
 	}
 
-	for i, t := range step.Where {
+	for i, t := range clause.Where {
 		if i == len(*where) {
 			*where = append(*where, s.parseComparison(t.Value, m, a))
 		}

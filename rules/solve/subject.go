@@ -26,14 +26,14 @@ func (s *solver) groupBySubject(dg *rules.Diagnosis, solutions []*Solution) []*S
 	known := map[string]*Subject{}
 	var out []*Subject
 	for _, solution := range solutions {
-		steps, key := s.recoveryStepsFor(dg, solution)
+		clauses, key := s.recoveryClausesFor(dg, solution)
 		subject := known[key]
 		if subject == nil {
 			subject = &Subject{}
 			known[key] = subject
 			out = append(out, subject)
-			for _, step := range steps {
-				subject.Recoveries = append(subject.Recoveries, s.candidates(step, step.See, solution)...)
+			for _, clause := range clauses {
+				subject.Recoveries = append(subject.Recoveries, s.candidates(clause, clause.See, solution)...)
 			}
 			inShutdown := func(m *event.Match) bool { return m.InShutdown }
 			subject.Recoveries = slices.DeleteFunc(subject.Recoveries, inShutdown)
@@ -48,31 +48,31 @@ func (s *solver) groupBySubject(dg *rules.Diagnosis, solutions []*Solution) []*S
 	return out
 }
 
-// recoveryStepsFor returns the resolved-by steps that apply to a solution, and a key that is equal for solutions for
-// which those steps select the same lines.
-func (s *solver) recoveryStepsFor(dg *rules.Diagnosis, a *Solution) ([]*rules.Step, string) {
-	var steps []*rules.Step
+// recoveryClausesFor returns the resolved-by clauses that apply to a solution, and a key that is equal for solutions
+// for which those clauses select the same lines.
+func (s *solver) recoveryClausesFor(dg *rules.Diagnosis, a *Solution) ([]*rules.Clause, string) {
+	var clauses []*rules.Clause
 	var key strings.Builder
 	for i := range dg.ResolvedBy {
-		step := &dg.ResolvedBy[i]
-		node, bound := a.nodes.get(step.At)
-		if step.At != "" && !bound ||
-			slices.ContainsFunc(step.Where, func(t rules.Term) bool { return !s.bindsAllReferences(t.Value, a) }) {
+		clause := &dg.ResolvedBy[i]
+		node, bound := a.nodes.get(clause.At)
+		if clause.At != "" && !bound ||
+			slices.ContainsFunc(clause.Where, func(t rules.Term) bool { return !s.bindsAllReferences(t.Value, a) }) {
 			key.WriteString("\x00-")
-			continue // the step refers to a node or value that this variant does not bind
+			continue // the clause refers to a node or value that this variant does not bind
 		}
-		steps = append(steps, step)
+		clauses = append(clauses, clause)
 		key.WriteString("\x00" + node)
-		for _, t := range step.Where {
+		for _, t := range clause.Where {
 			for _, ref := range rules.ReferencedNames(t.Value) {
 				key.WriteString("\x01" + s.resolve(ref, nil, a))
 			}
 		}
-		for _, v := range step.NotAt {
+		for _, v := range clause.NotAt {
 			key.WriteString("\x01" + a.node(v))
 		}
 	}
-	return steps, key.String()
+	return clauses, key.String()
 }
 
 // bindsAllReferences reports whether a solution binds every name in a where condition.
@@ -95,17 +95,17 @@ func (s *solver) setRecoveryObservable(dg *rules.Diagnosis, subject *Subject) {
 		}
 	}
 
-	steps, _ := s.recoveryStepsFor(dg, subject.Solutions[0])
+	clauses, _ := s.recoveryClausesFor(dg, subject.Solutions[0])
 	node := ""
-	if len(steps) > 0 {
-		node = subject.Solutions[0].node(steps[0].At)
+	if len(clauses) > 0 {
+		node = subject.Solutions[0].node(clauses[0].At)
 	}
 	if s.End != nil {
 		subject.End = s.End(node)
 	}
 
-	wrote := slices.ContainsFunc(steps, func(step *rules.Step) bool {
-		return slices.ContainsFunc(step.See, func(id string) bool {
+	wrote := slices.ContainsFunc(clauses, func(clause *rules.Clause) bool {
+		return slices.ContainsFunc(clause.See, func(id string) bool {
 			return slices.ContainsFunc(s.byID[id], func(m *event.Match) bool { return node == "" || m.Node == node })
 		})
 	})

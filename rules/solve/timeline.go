@@ -13,7 +13,7 @@ type timeline struct {
 	reached []time.Time // reached[i] is the latest end in matches[:i+1]; nil until it is needed
 }
 
-// timelineOf returns the timeline of a list of signatures in a step.
+// timelineOf returns the timeline of a list of signatures in a clause.
 func (s *solver) timelineOf(ids []string) *timeline {
 	if len(ids) == 0 {
 		return &timeline{}

@@ -11,7 +11,7 @@ import (
 	"zlog/rules"
 )
 
-// A Trace shows, step by step, why each variant of a diagnosis does or does not hold.
+// A Trace shows, clause by clause, why each variant of a diagnosis does or does not hold.
 type Trace struct {
 	Diagnosis *rules.Diagnosis
 	Variants  []VariantTrace
@@ -22,30 +22,30 @@ type VariantTrace struct {
 	Variant *rules.Variant
 	Number  int
 	Holds   bool
-	Steps   []StepTrace
+	Clauses []ClauseTrace
 }
 
-// A StepTrace is the result of evaluating one step of a variant.
-type StepTrace struct {
-	Step    *rules.Step
-	State   StepState
-	Matches []*event.Match // the matches that satisfy the step or, for an absent step, violate it
-	Why     string         // why the step failed, if Misses is empty
-	Misses  []Miss         // near misses of a failed step, the closest first
+// A ClauseTrace is the result of evaluating one clause of a variant.
+type ClauseTrace struct {
+	Clause  *rules.Clause
+	State   ClauseState
+	Matches []*event.Match // the matches that satisfy the clause or, for an absent clause, violate it
+	Why     string         // why the clause failed, if Misses is empty
+	Misses  []Miss         // near misses of a failed clause, the closest first
 }
 
-// StepState is the outcome of a step.
-type StepState string
+// ClauseState is the outcome of a clause.
+type ClauseState string
 
-// Values of StepState.
+// Values of ClauseState.
 const (
-	StepMet           StepState = "met"
-	StepFailed        StepState = "failed"
-	StepNotReached    StepState = "not reached" // an earlier step failed
-	StepNotAssessable StepState = "not assessable"
+	ClauseMet           ClauseState = "met"
+	ClauseFailed        ClauseState = "failed"
+	ClauseNotReached    ClauseState = "not reached" // an earlier clause failed
+	ClauseNotAssessable ClauseState = "not assessable"
 )
 
-// A Miss is a match of a step's signature, with the conditions that it fails.
+// A Miss is a match of a clause's signature, with the conditions that it fails.
 type Miss struct {
 	Match *event.Match
 	Why   []string
@@ -75,7 +75,7 @@ func Explain(set *rules.Set, c *Input, id string) *Trace {
 
 func (s *solver) traceVariant(v *rules.Variant, number int) VariantTrace {
 	s.deepest = nil
-	s.deepestStep = -1
+	s.deepestClause = -1
 	solutions, _ := s.solve(v)
 	gaveUp := len(solutions) == 0 && s.exhausted()
 	s.resetBudget()
@@ -84,48 +84,48 @@ func (s *solver) traceVariant(v *rules.Variant, number int) VariantTrace {
 	var solution *Solution
 	if trace.Holds {
 		solution = solutions[0]
-		solution.marks = append(solution.marks[:len(v.Steps):len(v.Steps)], len(solution.Evidence))
+		solution.marks = append(solution.marks[:len(v.Clauses):len(v.Clauses)], len(solution.Evidence))
 	} else {
-		solution = s.closestPartial(&v.Steps[s.deepestStep])
+		solution = s.closestPartial(&v.Clauses[s.deepestClause])
 	}
 
-	for i := range v.Steps {
-		step := &v.Steps[i]
-		result := StepTrace{Step: step, State: StepMet}
+	for i := range v.Clauses {
+		clause := &v.Clauses[i]
+		result := ClauseTrace{Clause: clause, State: ClauseMet}
 		switch {
-		case trace.Holds || i < s.deepestStep:
+		case trace.Holds || i < s.deepestClause:
 			result.Matches = event.Sample(solution.Evidence[solution.marks[i]:solution.marks[i+1]])
-		case i == s.deepestStep && gaveUp:
-			result.State = StepNotAssessable
+		case i == s.deepestClause && gaveUp:
+			result.State = ClauseNotAssessable
 			result.Why = searchLimitReason
-		case i == s.deepestStep:
+		case i == s.deepestClause:
 			s.explainFailure(&result, solution)
 		default:
-			result.State = StepNotReached
+			result.State = ClauseNotReached
 		}
-		trace.Steps = append(trace.Steps, result)
+		trace.Clauses = append(trace.Clauses, result)
 	}
 	return trace
 }
 
-// recordProgress keeps the partial solutions that have come furthest. The search calls it before every step i.
+// recordProgress keeps the partial solutions that have come furthest. The search calls it before every clause i.
 func (s *solver) recordProgress(i int, a *Solution) {
 	a.marks = append(a.marks[:i], len(a.Evidence))
-	if i > s.deepestStep {
-		s.deepestStep = i
+	if i > s.deepestClause {
+		s.deepestClause = i
 		s.deepest = nil
 	}
-	if i == s.deepestStep && len(s.deepest) < maxPartialSolutions {
+	if i == s.deepestClause && len(s.deepest) < maxPartialSolutions {
 		s.deepest = append(s.deepest, a.clone())
 	}
 }
 
-// closestPartial returns, of the partial solutions that came furthest, the one that comes closest to satisfying step.
-func (s *solver) closestPartial(step *rules.Step) *Solution {
+// closestPartial returns, of the partial solutions that came furthest, the one that comes closest to satisfying clause.
+func (s *solver) closestPartial(clause *rules.Clause) *Solution {
 	best := s.deepest[0]
 	fewest := -1
 	for _, a := range s.deepest {
-		if ms := s.nearMisses(step, a); len(ms) > 0 && (fewest < 0 || len(ms[0].Why) < fewest) {
+		if ms := s.nearMisses(clause, a); len(ms) > 0 && (fewest < 0 || len(ms[0].Why) < fewest) {
 			best = a
 			fewest = len(ms[0].Why)
 		}
@@ -133,24 +133,24 @@ func (s *solver) closestPartial(step *rules.Step) *Solution {
 	return best
 }
 
-// explainFailure records in result why its step fails for a partial solution.
-func (s *solver) explainFailure(result *StepTrace, partial *Solution) {
-	step := result.Step
-	result.State = StepFailed
+// explainFailure records in result why its clause fails for a partial solution.
+func (s *solver) explainFailure(result *ClauseTrace, partial *Solution) {
+	clause := result.Clause
+	result.State = ClauseFailed
 	switch {
-	case len(step.Absent) > 0:
-		result.Matches = event.Sample(s.candidates(step, step.Absent, partial))
+	case len(clause.Absent) > 0:
+		result.Matches = event.Sample(s.candidates(clause, clause.Absent, partial))
 		if len(result.Matches) > 0 {
 			result.Why = "this must be absent, but was found"
 			return
 		}
-		from, to := s.window(step, partial)
-		result.State = StepNotAssessable
+		from, to := s.window(clause, partial)
+		result.State = ClauseNotAssessable
 		if s.Missing != nil {
-			result.Why = s.Missing(partial.node(step.At), from, to)
+			result.Why = s.Missing(partial.node(clause.At), from, to)
 		}
-	case step.Times > 1 || step.Nodes > 1:
-		fit := s.candidates(step, step.See, partial)
+	case clause.Times > 1 || clause.Nodes > 1:
+		fit := s.candidates(clause, clause.See, partial)
 		result.Matches = event.Sample(fit)
 		count := 0
 		nodes := map[string]bool{}
@@ -161,18 +161,18 @@ func (s *solver) explainFailure(result *StepTrace, partial *Solution) {
 		if len(fit) > 0 {
 			result.Why = fmt.Sprintf("too few matches: %s on %s",
 				textutil.Count(count, "line", "lines"), textutil.Count(len(nodes), "node", "nodes"))
-			if step.In.Duration > 0 {
-				result.Why += "; the window is " + step.In.String()
+			if clause.In.Duration > 0 {
+				result.Why += "; the window is " + clause.In.String()
 			}
 			return
 		}
 		fallthrough
 	default:
-		result.Misses = s.nearMisses(step, partial)
+		result.Misses = s.nearMisses(clause, partial)
 		if len(result.Misses) == 0 {
-			result.Why = "no line matched " + strings.Join(step.See, " or ")
-			if allFacts(step.See) {
-				result.Why = "the logs do not establish " + strings.Join(step.See, " or ")
+			result.Why = "no line matched " + strings.Join(clause.See, " or ")
+			if allFacts(clause.See) {
+				result.Why = "the logs do not establish " + strings.Join(clause.See, " or ")
 			}
 		}
 	}
@@ -191,22 +191,22 @@ func allFacts(ids []string) bool {
 	return true
 }
 
-// nearMisses returns the matches of the step's signatures that fail its conditions: those with the fewest failures
+// nearMisses returns the matches of the clause's signatures that fail its conditions: those with the fewest failures
 // first, then the closest in time.
-func (s *solver) nearMisses(step *rules.Step, a *Solution) []Miss {
+func (s *solver) nearMisses(clause *rules.Clause, a *Solution) []Miss {
 	type far struct {
 		Miss
 		off time.Duration
 	}
 	var all []far
 
-	from, to := s.window(step, a)
-	for _, id := range step.See {
+	from, to := s.window(clause, a)
+	for _, id := range clause.See {
 		for i, m := range s.byID[id] {
 			if i >= maxMissCandidates {
 				break
 			}
-			why := s.failedConditions(step, m, a)
+			why := s.failedConditions(clause, m, a)
 			var off time.Duration
 			switch {
 			case !from.IsZero() && m.LastAt.Before(from):
@@ -239,18 +239,18 @@ func (s *solver) nearMisses(step *rules.Step, a *Solution) []Miss {
 	return out
 }
 
-// failedConditions describes each condition of step, other than time, that m fails. It must agree with satisfies.
-func (s *solver) failedConditions(step *rules.Step, m *event.Match, a *Solution) []string {
+// failedConditions describes each condition of clause, other than time, that m fails. It must agree with satisfies.
+func (s *solver) failedConditions(clause *rules.Clause, m *event.Match, a *Solution) []string {
 	var why []string
-	if n, bound := a.nodes.get(step.At); step.At != "" && bound && n != m.Node {
-		why = append(why, fmt.Sprintf("on %s, but %s is %s", m.Node, step.At, n))
+	if n, bound := a.nodes.get(clause.At); clause.At != "" && bound && n != m.Node {
+		why = append(why, fmt.Sprintf("on %s, but %s is %s", m.Node, clause.At, n))
 	}
-	for _, v := range step.NotAt {
+	for _, v := range clause.NotAt {
 		if n, bound := a.nodes.get(v); bound && n == m.Node {
 			why = append(why, fmt.Sprintf("on %s, which is %s", n, v))
 		}
 	}
-	for _, t := range step.Bind {
+	for _, t := range clause.Bind {
 		v, bound := a.vars.get(t.Value)
 		switch got := m.Capture(t.Name); {
 		case got == "":
@@ -260,7 +260,7 @@ func (s *solver) failedConditions(step *rules.Step, m *event.Match, a *Solution)
 		}
 	}
 
-	for _, t := range step.Where {
+	for _, t := range clause.Where {
 		name := t.Name
 		want := t.Value
 		got := m.Capture(t.Name)

@@ -16,7 +16,7 @@ var noon = time.Date(2026, 11, 22, 12, 0, 0, 0, time.UTC)
 // matchAt returns a match the given number of seconds after noon.
 func matchAt(id, node string, second float64, captures ...string) *event.Match {
 	at := noon.Add(time.Duration(second * float64(time.Second)))
-	m := &event.Match{Signature: id, Node: node, Source: node + ".log", Line: int(second) + 1, Time: at, At: at, Last: at, LastAt: at, Count: 1, Text: id}
+	m := &event.Match{Signature: id, Node: node, Source: node + ".log", Line: int(second) + 1, LoggedAt: at, At: at, LastLoggedAt: at, LastAt: at, Count: 1, Text: id}
 	for i := 0; i+1 < len(captures); i += 2 {
 		m.Captures = append(m.Captures, event.Field{Key: captures[i], Value: captures[i+1]})
 	}
@@ -47,13 +47,13 @@ diagnoses:
         steps: [{see: lost, on: node, times: 3, in: 1m}]
 `
 
-// formatTrace returns one line for each variant and step.
+// formatTrace returns one line for each variant and clause.
 func formatTrace(x *Trace) string {
 	var b strings.Builder
 	for _, w := range x.Variants {
 		fmt.Fprintf(&b, "%s holds %v\n", w.Variant.Name, w.Holds)
-		for _, s := range w.Steps {
-			fmt.Fprintf(&b, "  %s: %s", s.State, s.Step)
+		for _, s := range w.Clauses {
+			fmt.Fprintf(&b, "  %s: %s", s.State, s.Clause)
 			if s.Why != "" {
 				fmt.Fprintf(&b, " [%s]", s.Why)
 			}
@@ -133,15 +133,15 @@ often holds false
 func TestFailedConditions_AgreesWithSatisfies(t *testing.T) {
 	s := newSolver(NewLogs(&rules.Set{}, Input{Nodes: []diagnosis.Node{{Name: "n1", ID: "id1"}}}))
 	a := &Solution{nodes: bindings[string]{{"node", "n1"}}, vars: bindings[string]{{"v", "p"}}, named: bindings[*event.Match]{{"first", matchAt("lost", "n1", 0, "peer", "p")}}}
-	for _, st := range []rules.Step{
+	for _, clause := range []rules.Clause{
 		{At: "node"}, {At: "other"}, {NotAt: []string{"node"}}, {Bind: rules.Terms{{Name: "peer", Value: "v"}}}, {Bind: rules.Terms{{Name: "peer", Value: "w"}}},
 		{Where: rules.Terms{{Name: "peer", Value: "p"}}}, {Where: rules.Terms{{Name: "peer", Value: "!"}}}, {Where: rules.Terms{{Name: "peer", Value: "!p"}}},
 		{Where: rules.Terms{{Name: "peer", Value: "$first.peer"}}}, {Where: rules.Terms{{Name: "peer", Value: "$v"}}}, {Where: rules.Terms{{Name: "peer", Value: "~p|q"}}},
 		{Where: rules.Terms{{Name: "peer", Value: ">=3s"}}}, {Where: rules.Terms{{Name: "gone", Value: "x"}}},
 	} {
 		for _, m := range []*event.Match{matchAt("lost", "n1", 0, "peer", "p"), matchAt("lost", "n2", 0, "peer", "q"), matchAt("lost", "n1", 0), matchAt("lost", "n1", 0, "peer", "5s")} {
-			if why, fits := s.failedConditions(&st, m, a), s.satisfies(&st, m, a, new([]comparison)); (len(why) == 0) != fits {
-				t.Errorf("%s: fits %v, reasons %q", &st, fits, why)
+			if why, fits := s.failedConditions(&clause, m, a), s.satisfies(&clause, m, a, new([]comparison)); (len(why) == 0) != fits {
+				t.Errorf("%s: fits %v, reasons %q", &clause, fits, why)
 			}
 		}
 	}

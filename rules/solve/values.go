@@ -14,14 +14,14 @@ func (l *Logs) Value(name string, a *Solution) string {
 
 // List returns the nodes behind a placeholder such as {loss.members}, or nil if it is not a list.
 func (a *Solution) List(name string) []string {
-	step, capture, _ := strings.Cut(name, ".")
-	if m, ok := a.named.get(step); ok {
+	clause, capture, _ := strings.Cut(name, ".")
+	if m, ok := a.named.get(clause); ok {
 		return m.Lists[capture]
 	}
 	return nil
 }
 
-// BindsNode reports whether a placeholder stands for a node that one of the steps is `at`.
+// BindsNode reports whether a placeholder stands for a node that one of the clauses is `at`.
 func (a *Solution) BindsNode(name string) bool {
 	_, ok := a.nodes.get(name)
 	return ok
@@ -43,7 +43,7 @@ func (l *Logs) Blamed(a *Solution) []string {
 }
 
 // resolve returns the value of a reference: node.id, match.capture, a variable or a node's name. "self" refers to m,
-// and "node" to the node of m unless a step has bound it.
+// and "node" to the node of m unless a clause has bound it.
 func (l *Logs) resolve(ref string, m *event.Match, a *Solution) string {
 	head, part, _ := strings.Cut(ref, ".")
 	if node, ok := a.nodes.get(head); ok || head == "node" {

@@ -89,7 +89,7 @@ func (d *Diagnosis) copyUnserialized(cloned *Diagnosis) {
 		to.Summary = st.Summary
 		to.Risk = st.Risk
 		to.Introduces = st.Introduces
-		to.Actions = st.Actions
+		to.Does = st.Does
 		to.Shell = st.Shell
 		to.RefersTo = st.RefersTo
 		to.Safety = st.Safety

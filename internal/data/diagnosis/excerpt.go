@@ -9,7 +9,7 @@ type Excerpt struct {
 	Routine  bool `json:"-"`        // it has warnings, and shows that each was routine or has ended
 }
 
-// IDs of Result.NotAssessable entries about the input as a whole.
+// IDs of Result.Limitations entries about the input as a whole.
 const (
 	ShortExcerpt   = "short-excerpt"   // the input does not show whether Result.Inconclusive is harmless
 	MostlyUnparsed = "mostly-unparsed" // most lines of a source were not parsed, so any finding may be incomplete

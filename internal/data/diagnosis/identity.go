@@ -105,8 +105,8 @@ func (id Identity) Renamed(name func(string) string) Identity {
 	return id
 }
 
-// Meets reports whether two incidents have a service, a connection, a place or a member in common.
-func (id Identity) Meets(other Identity) bool {
+// Intersects reports whether two incidents have a service, a connection, a place or a member in common.
+func (id Identity) Intersects(other Identity) bool {
 	isShared := func(c FailedConnection) bool { return slices.Contains(other.Connections, c) }
 	if slices.ContainsFunc(id.Connections, isShared) {
 		return true
@@ -119,5 +119,5 @@ func (id Identity) Meets(other Identity) bool {
 func (id Identity) Differs(other Identity) bool {
 	bothHaveServices := len(id.Services) > 0 && len(other.Services) > 0
 	bothHavePlaces := len(id.Places) > 0 && len(other.Places) > 0
-	return (bothHaveServices || bothHavePlaces) && !id.Meets(other)
+	return (bothHaveServices || bothHavePlaces) && !id.Intersects(other)
 }

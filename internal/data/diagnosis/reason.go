@@ -51,7 +51,7 @@ func (r Reason) Inconclusive() bool {
 
 // HasLimitation reports whether the input has the limitation with the given ID.
 func (r *Result) HasLimitation(id string) bool {
-	return slices.ContainsFunc(r.NotAssessable, func(u Unassessed) bool { return u.ID == id })
+	return slices.ContainsFunc(r.Limitations, func(u Limitation) bool { return u.ID == id })
 }
 
 // A Disposition says why a type of warning or error is no finding.

@@ -52,10 +52,10 @@ type Step struct {
 	Conditional   bool   `json:"-"` // Do opens with a condition that the reader must test
 	Retry         string `json:"-"` // the part of Do that remains if its command cannot compare the logs
 
-	Actions  Action  `json:"-"` // what its command does
-	Shell    Shell   `json:"-"` // the shell that runs its command
-	RefersTo string  `json:"-"` // the ID of the rule or recipe that its command only prints
-	Upgrades Upgrade `json:"-"` // the nodes that it upgrades, if any
+	Does     CommandKind `json:"-"` // what its command does
+	Shell    Shell       `json:"-"` // the shell that runs its command
+	RefersTo string      `json:"-"` // the ID of the rule or recipe that its command only prints
+	Upgrades Upgrade     `json:"-"` // the nodes that it upgrades, if any
 
 	UpgradesTo string `json:"-"` // the version that it installs, "latest", or "" if it does not say
 

@@ -19,8 +19,8 @@ type Match struct {
 	Line      int
 	Stream    string
 	Node      string    // the node's name; empty until the cluster's history is built
-	Time      time.Time // by the node's clock; the first occurrence if Count > 1
-	At        time.Time // Time corrected for the node's estimated clock offset; set with Node
+	LoggedAt  time.Time `json:"Time"` // by the node's clock; the first occurrence if Count > 1
+	At        time.Time // LoggedAt corrected for the node's estimated clock offset; set with Node
 	Clock     TimestampKind
 	Level     Level
 	Untimed   bool `json:",omitempty"` // see Event.Untimed
@@ -30,13 +30,13 @@ type Match struct {
 	Wording int32 `json:"-"`
 	// Words is a hash of the fixed words in the message and the error of a record. It tells apart the messages that
 	// contain one text of a signature. It is 0 for a record below the warning level, and for unstructured text.
-	Words   uint32 `json:",omitempty"`
-	Text    string
-	Silence time.Duration
-	Count   int       // number of consecutive occurrences, at least 1
-	Last    time.Time // time of the last occurrence; equal to Time if Count is 1
-	LastAt  time.Time // Last corrected for the node's estimated clock offset
-	Because []*Match  // for a fact, the matches that it was derived from
+	Words        uint32 `json:",omitempty"`
+	Text         string
+	Silence      time.Duration
+	Count        int       // number of consecutive occurrences, at least 1
+	LastLoggedAt time.Time `json:"Last"` // time of the last occurrence; equal to LoggedAt if Count is 1
+	LastAt       time.Time // LastLoggedAt corrected for the node's estimated clock offset
+	Because      []*Match  // for a fact, the matches that it was derived from
 	// Lists has, for a fact, the nodes behind each capture that names several.
 	Lists map[string][]string `json:"-"`
 	// Digest is the same for records that differ only in their time, within one process. It is 0 if unknown.
@@ -83,14 +83,14 @@ func (m *Match) AppendSplit(parts []*Match, times []time.Time) []*Match {
 		at := m.At.Add(r.After)
 		if i, _ := slices.BinarySearchFunc(times, last, time.Time.Compare); i < len(times) && times[i].Before(at) {
 			head := *parts[len(parts)-1]
-			head.Last, head.LastAt = m.Time.Add(last.Sub(m.At)), last
+			head.LastLoggedAt, head.LastAt = m.LoggedAt.Add(last.Sub(m.At)), last
 			head.Count = left - later
 			head.Repeats = nil
 
 			rest := *m
 			rest.Count = later
 			rest.Repeats = nil
-			rest.Time, rest.At = m.Time.Add(r.After), at
+			rest.LoggedAt, rest.At = m.LoggedAt.Add(r.After), at
 			rest.Line = int(r.Line)
 			rest.Like = m.Quotable()
 
@@ -186,7 +186,7 @@ func (m *Match) Follows(earlier *Match) bool {
 	if m.At.IsZero() || earlier.At.IsZero() {
 		return true // without times, the order of the lines decides
 	}
-	return m.Time.Sub(earlier.Time) <= Simultaneous
+	return m.LoggedAt.Sub(earlier.LoggedAt) <= Simultaneous
 }
 
 // isJustAfter reports whether m is among the Adjacent lines after earlier, in the same file or the next one of its log.

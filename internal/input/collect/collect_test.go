@@ -116,10 +116,10 @@ func TestRun_PermissionDenied(t *testing.T) {
 	c.wantMissed(t, "combined.pem", "try --sudo", false)
 	c.file(t, "members.txt")
 	result := c.diagnose(t)
-	limited := slices.ContainsFunc(result.NotAssessable,
-		func(u diagnosis.Unassessed) bool { return u.ID == diagnosis.NotCollected })
+	limited := slices.ContainsFunc(result.Limitations,
+		func(u diagnosis.Limitation) bool { return u.ID == diagnosis.NotCollected })
 	if result.Verdict != diagnosis.NotAssessable || !limited {
-		t.Errorf("verdict = %s, limits = %+v", result.Verdict, result.NotAssessable)
+		t.Errorf("verdict = %s, limits = %+v", result.Verdict, result.Limitations)
 	}
 }
 

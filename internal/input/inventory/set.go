@@ -62,8 +62,8 @@ func (s Set) Without(other Set) Set {
 	return out
 }
 
-// Meets reports whether two sets have an entity in common.
-func (s Set) Meets(other Set) bool {
+// Intersects reports whether two sets have an entity in common.
+func (s Set) Intersects(other Set) bool {
 	for e := range s {
 		if other[e] {
 			return true

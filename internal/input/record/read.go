@@ -39,13 +39,13 @@ func (line *Line) Match(i int) *event.Match {
 		m = &borrowed
 		m.Like = line.like[i]
 		m.Captures = line.Model[i].Captures
-		m.Time = line.Time
+		m.LoggedAt = line.Time
 		m.Line = line.Number
 		m.Seq = line.log.seqBase + int(line.tick.seq) + i
 		m.Silence = time.Duration(line.tick.silence) * time.Millisecond
 	}
 	m.Count = line.Count
-	m.Last = m.Time.Add(line.Span)
+	m.LastLoggedAt = m.LoggedAt.Add(line.Span)
 	m.Repeats = nil
 	return m
 }
@@ -69,10 +69,11 @@ func (l *Log) Matches() []*event.Match {
 		}
 		for _, m := range all[*end-len(line.Model) : *end] {
 			m.Count += line.Count
-			m.Last = event.Later(m.Last, line.Time.Add(line.Span))
+			m.LastLoggedAt = event.Later(m.LastLoggedAt, line.Time.Add(line.Span))
 			if l.series[line.tick.series].role != counted {
 				m.Repeats = append(m.Repeats, event.Repeat{
-					After: line.Time.Sub(m.Time), Span: line.Span, Line: int32(line.Number), Count: int32(line.Count),
+					After: line.Time.Sub(m.LoggedAt), Span: line.Span, Line: int32(line.Number),
+					Count: int32(line.Count),
 				})
 			}
 		}

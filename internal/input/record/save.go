@@ -80,7 +80,7 @@ func (s *Store) restoreMatches(l *Log, matches []*event.Match) {
 		line := matches[i : i+1]
 		of := s.seriesOf(l, line)
 		t := newTick(m)
-		t.span = int32(max(0, min(m.Last.Sub(m.Time).Milliseconds(), math.MaxInt32)))
+		t.span = int32(max(0, min(m.LastLoggedAt.Sub(m.LoggedAt).Milliseconds(), math.MaxInt32)))
 		for left := max(1, min(m.Count, math.MaxInt32)); left > 0; left -= int(t.count) {
 			t.count = uint16(min(left, math.MaxUint16))
 			s.addTick(l, of, t, line)

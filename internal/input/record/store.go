@@ -72,7 +72,7 @@ func (s *Store) Add(line ...*event.Match) {
 	m := line[0]
 	l := s.log(streams.Key{Source: m.Source, Stream: m.Stream})
 	of := s.seriesOf(l, line)
-	if !l.countInLastTick(of, m.Time) {
+	if !l.countInLastTick(of, m.LoggedAt) {
 		s.addTick(l, of, newTick(m), line)
 		s.enforceBudget()
 	}

@@ -24,7 +24,7 @@ type testLog struct {
 func (l *testLog) add(after time.Duration, signature string, what effect.Effect, captures ...string) {
 	l.lines++
 	m := &event.Match{
-		Signature: signature, Effect: what, Source: "a.log", Line: l.lines, Time: start.Add(after), Last: start.Add(after),
+		Signature: signature, Effect: what, Source: "a.log", Line: l.lines, LoggedAt: start.Add(after), LastLoggedAt: start.Add(after),
 		Count: 1, Text: fmt.Sprint("line ", l.lines),
 	}
 	for pair := range slices.Chunk(captures, 2) {
@@ -37,7 +37,7 @@ func (l *testLog) add(after time.Duration, signature string, what effect.Effect,
 func describe(s *Store) (all []string) {
 	for _, m := range s.Logs()[0].Matches() {
 		for _, r := range append([]event.Repeat{{Line: int32(m.Line)}}, m.Repeats...) {
-			all = append(all, fmt.Sprint(m.Signature, m.Capture("routerId"), m.Time.Add(r.After), r.Line))
+			all = append(all, fmt.Sprint(m.Signature, m.Capture("routerId"), m.LoggedAt.Add(r.After), r.Line))
 		}
 	}
 	slices.Sort(all)
@@ -87,8 +87,8 @@ func TestStore_GivesUpOldestLinesButNotState(t *testing.T) {
 	}
 	log := l.Logs()[0]
 	kept := log.Matches()
-	if len(kept) > 100 || kept[len(kept)-1].Line != l.lines || kept[0].Time.Sub(log.UnobservedUntil) != time.Hour {
-		t.Errorf("kept %d lines from %v, and those until %v are unobserved", len(kept), kept[0].Time, log.UnobservedUntil)
+	if len(kept) > 100 || kept[len(kept)-1].Line != l.lines || kept[0].LoggedAt.Sub(log.UnobservedUntil) != time.Hour {
+		t.Errorf("kept %d lines from %v, and those until %v are unobserved", len(kept), kept[0].LoggedAt, log.UnobservedUntil)
 	}
 	if len(slices.Collect(log.Traced())) != 1 {
 		t.Error("the link was forgotten")
@@ -129,7 +129,7 @@ func TestRestore_HasTheSameLines(t *testing.T) {
 func TestStore_FloodDoesNotAbsorbAnotherMessage(t *testing.T) {
 	s := New(nil, BatchBudget)
 	for i := range 100 {
-		s.Add(&event.Match{Signature: "full", Source: "a.log", Line: i + 1, Time: start, Count: 1, Words: uint32(i / 90)})
+		s.Add(&event.Match{Signature: "full", Source: "a.log", Line: i + 1, LoggedAt: start, Count: 1, Words: uint32(i / 90)})
 	}
 	var counts [2]int
 	for _, m := range s.Logs()[0].Matches() {

@@ -29,7 +29,7 @@ const maxSpan = time.Hour
 
 func newTick(m *event.Match) tick {
 	return tick{
-		at: m.Time.UnixMicro(), line: uint32(m.Line), count: 1, circuit: CircuitKey(m),
+		at: m.LoggedAt.UnixMicro(), line: uint32(m.Line), count: 1, circuit: CircuitKey(m),
 		silence: uint32(min(m.Silence.Milliseconds(), math.MaxUint32)),
 	}
 }

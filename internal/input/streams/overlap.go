@@ -30,7 +30,7 @@ const (
 type Overlaps struct {
 	byStream map[Key][]overlap // by the stream whose lines are skipped
 	// Uncertain has a warning for each pair of sources that may or may not be the same log.
-	Uncertain []diagnosis.Unassessed
+	Uncertain []diagnosis.Limitation
 }
 
 // An overlap is the part of a stream that another one has too.
@@ -89,7 +89,7 @@ func (o Overlaps) Affect(key Key) bool { return len(o.byStream[key]) > 0 }
 // Unremoved returns what is left of o if the input cannot be read again to skip the repeated lines: a warning.
 func (o Overlaps) Unremoved() Overlaps {
 	if o.Any() {
-		o.Uncertain = append(o.Uncertain, diagnosis.Unassessed{
+		o.Uncertain = append(o.Uncertain, diagnosis.Limitation{
 			ID: diagnosis.LinesDuplicated, Need: "the logs as files instead of a pipe",
 			Reason: "some lines appear twice, and were counted twice because the pipe could not be read again",
 		})
@@ -202,7 +202,7 @@ func (o *Overlaps) compare(c, kept *candidate, matching int, stride int64) {
 	copied := isNamedAlike(c, kept) && c.source.Bytes == kept.source.Bytes && matching >= minMatchingSecondsCopied
 	certain := staggered || copied || c.isSameLogAs(kept)
 	if c.Fingerprint.Coarse && matching < minMatchingSecondsCoarse && !certain {
-		o.Uncertain = append(o.Uncertain, diagnosis.Unassessed{
+		o.Uncertain = append(o.Uncertain, diagnosis.Limitation{
 			ID:   diagnosis.LinesDuplicated,
 			Need: "only one of the two files, if they are the same log",
 			Reason: fmt.Sprintf("%s and %s match where they overlap, but have only whole-second timestamps, "+

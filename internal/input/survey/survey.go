@@ -74,7 +74,8 @@ func (s *Survey) Add(e *event.Event) {
 		}
 	default:
 		a := &Appearance{Type: s.types.names[number], Until: e.Time, IsText: e.Loose, Line: &event.Match{
-			Source: l.Source, Stream: l.Stream, Line: e.Line, Time: e.Time, Last: e.Time, Level: e.Level, Count: 1,
+			Source: l.Source, Stream: l.Stream, Line: e.Line, LoggedAt: e.Time, LastLoggedAt: e.Time, Level: e.Level,
+			Count: 1,
 			Clock: e.Clock, Untimed: e.Untimed, Text: strings.Clone(e.Text),
 		}}
 		if last != nil {
@@ -107,7 +108,7 @@ func (a *Appearance) includes(at time.Time) bool {
 		return true
 	}
 	if at.Before(a.Until) {
-		return !at.Before(a.Line.Time.Truncate(period))
+		return !at.Before(a.Line.LoggedAt.Truncate(period))
 	}
 	return at.Truncate(period).Sub(a.Until) <= period
 }
@@ -205,8 +206,8 @@ func join(name string, logs []*log, r Resolver) *Node {
 		for _, a := range l.all {
 			line := *a.Line
 			line.Node = name
-			line.At = line.Time.Add(-offset)
-			line.LastAt = line.Time.Add(-offset)
+			line.At = line.LoggedAt.Add(-offset)
+			line.LastAt = line.LoggedAt.Add(-offset)
 			all = append(all, &Appearance{Line: &line, Type: a.Type, Until: a.Until.Add(-offset), IsText: a.IsText})
 		}
 	}

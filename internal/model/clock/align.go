@@ -369,7 +369,7 @@ func voteTimes(a, b *intake.Writer, what effect.Effect) []time.Time {
 			continue
 		}
 		if what != effect.VoteRefused || b.ID != "" && peerIDs[m.Capture(capture.Address)] == b.ID {
-			out = append(out, m.Time)
+			out = append(out, m.LoggedAt)
 		}
 	}
 	return out

@@ -103,7 +103,8 @@ func concatenate(pieces []*intake.Stream) (whole *intake.Stream, starts []int) {
 			end = max(end, a.Line)
 		}
 		for _, m := range st.Matches {
-			whole.Matches = append(whole.Matches, &event.Match{Line: m.Line + start, Time: m.Time, Effect: m.Effect})
+			whole.Matches = append(whole.Matches,
+				&event.Match{Line: m.Line + start, LoggedAt: m.LoggedAt, Effect: m.Effect})
 			end = max(end, m.Line+start)
 		}
 	}
@@ -203,15 +204,15 @@ func silentFor(st *intake.Stream, from, to time.Time, length time.Duration) bool
 	last := from
 	found := false
 	for _, m := range st.Matches {
-		if !m.Time.After(from) || !m.Time.Before(to) {
+		if !m.LoggedAt.After(from) || !m.LoggedAt.Before(to) {
 			continue
 		}
 		if effect.IsStartup(m.Effect) {
 			return false
 		}
 
-		found = found || m.Time.Sub(last) >= length
-		last = m.Time
+		found = found || m.LoggedAt.Sub(last) >= length
+		last = m.LoggedAt
 	}
 	return found || to.Sub(last) >= length
 }
@@ -237,7 +238,7 @@ func (log *Log) FindBackwardJump() (before, after *event.Match) {
 func findBackwardJump(st *intake.Stream, from, to int) (before, after *event.Match) {
 	for i := 1; i < len(st.Matches); i++ {
 		a, b := st.Matches[i-1], st.Matches[i]
-		jumpsBack := !a.Time.IsZero() && !b.Time.IsZero() && a.Time.Sub(b.Time) >= minClockJump
+		jumpsBack := !a.LoggedAt.IsZero() && !b.LoggedAt.IsZero() && a.LoggedAt.Sub(b.LoggedAt) >= minClockJump
 		if !jumpsBack || b.Line <= from || a.Line >= to {
 			continue
 		}

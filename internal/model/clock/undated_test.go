@@ -20,8 +20,8 @@ func buildUndated(uptimes map[string]time.Duration, entries ...string) *history.
 	logtest.Add(func(line ...*event.Match) {
 		m := line[0]
 		if uptime, ok := uptimes[strings.TrimSuffix(m.Source, ".log")]; ok {
-			m.Time = time.Unix(0, 0).UTC().Add(uptime + m.Time.Sub(logtest.Start))
-			m.Last, m.Clock = m.Time, event.ClockStart
+			m.LoggedAt = time.Unix(0, 0).UTC().Add(uptime + m.LoggedAt.Sub(logtest.Start))
+			m.LastLoggedAt, m.Clock = m.LoggedAt, event.ClockStart
 		}
 		c.Add(m)
 	}, entries...)

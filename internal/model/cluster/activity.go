@@ -75,7 +75,7 @@ func (raft *Raft) NextEntry(name string, from time.Time, minIndex uint64) (first
 	for _, st := range n.Streams {
 		later := st.Applied[entriesBefore(n, st, from):]
 		i := slices.IndexFunc(later, func(e intake.Entry) bool { return e.Index >= minIndex && !n.FailedAt(e.Index) })
-		if i >= 0 && (first == nil || later[i].At().Before(first.Time)) {
+		if i >= 0 && (first == nil || later[i].At().Before(first.LoggedAt)) {
 			first = raft.entryLine(n, st, later[i])
 		}
 	}

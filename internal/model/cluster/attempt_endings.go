@@ -48,21 +48,21 @@ func (index *successIndex) precedes(op *operation, next attempt) bool {
 
 // proofAfter returns the first line after an attempt which shows that its own goal was reached, or nil.
 func (index *successIndex) proofAfter(a attempt) *event.Match {
-	goal := a.action.goal()
+	goal := a.verb.goal()
 	switch {
 	case a.has(capture.Standalone):
 		return firstLineAfter(index.raftLines[a.line.Node], a)
 	case a.isAboutItsPlace():
 		return index.retryAfter(a)
-	case goal == actionAdd && a.has(capture.Argument) && hostOf(a.line.Capture(capture.Argument)) != a.typedHost():
+	case goal == verbAdd && a.has(capture.Argument) && hostOf(a.line.Capture(capture.Argument)) != a.typedHost():
 		// The command ran on the subject, so its success names only the member that it asked.
 		return cmp.Or(index.ownSuccessAfter(a), index.addOnHostAfter(a), index.retryAfter(a))
-	case goal == actionAdd:
+	case goal == verbAdd:
 		return cmp.Or(index.ownSuccessAfter(a), index.addOnHostAfter(a))
-	case goal == actionInit && a.subject.node != nil:
+	case goal == verbInit && a.subject.node != nil:
 		// An init can time out after its bootstrap, so that the one which succeeds only stores the administrator.
 		return cmp.Or(firstLineAfter(index.storedIdentities(a.subject.node), a), index.ownSuccessAfter(a))
-	case goal == actionTransfer, goal != actionRemove && a.subject.name == "":
+	case goal == verbTransfer, goal != verbRemove && a.subject.name == "":
 		return firstAfter(index.byGoal[goal], a)
 	}
 	return index.ownSuccessAfter(a)
@@ -70,16 +70,16 @@ func (index *successIndex) proofAfter(a attempt) *event.Match {
 
 // retryAfter returns the first success of a pasted command that was run again in the same place, or nil.
 func (index *successIndex) retryAfter(a attempt) *event.Match {
-	return firstAfter(index.byCommand[typedCommandOf(a.action.goal(), a.line)], a)
+	return firstAfter(index.byCommand[typedCommandOf(a.verb.goal(), a.line)], a)
 }
 
 // addAsFounderAfter returns the line in which the subject of a failed join, having been initialized instead, adds the
 // named controller, or any if the name is empty. It returns nil if there is none.
 func (index *successIndex) addAsFounderAfter(a attempt, name string) *event.Match {
-	if a.action.goal() != actionAdd || a.subject.node == nil {
+	if a.verb.goal() != verbAdd || a.subject.node == nil {
 		return nil
 	}
-	if firstAfter(index.bySubject[goalOf{actionInit, a.subject.name}], a) == nil {
+	if firstAfter(index.bySubject[goalOf{verbInit, a.subject.name}], a) == nil {
 		return nil
 	}
 	return firstAfter(index.addsByWriter[addedBy{a.subject.name, name}], a)
@@ -91,8 +91,8 @@ func (index *successIndex) ownSuccessAfter(a attempt) *event.Match {
 		return nil
 	}
 
-	for _, s := range successesAfter(index.bySubject[goalOf{a.action.goal(), a.subject.name}], a) {
-		if !s.isContact || a.action != actionPromote {
+	for _, s := range successesAfter(index.bySubject[goalOf{a.verb.goal(), a.subject.name}], a) {
+		if !s.isContact || a.verb != verbPromote {
 			return s.line
 		}
 	}
@@ -114,7 +114,7 @@ func (index *successIndex) addOnHostAfter(a attempt) *event.Match {
 
 // substituteAfter returns a later success at the goal of an attempt that may be what the operator meant, or nil.
 func (index *successIndex) substituteAfter(a attempt) *event.Match {
-	later := successesAfter(index.byGoal[a.action.goal()], a)
+	later := successesAfter(index.byGoal[a.verb.goal()], a)
 	if len(later) == 0 || a.has(capture.Standalone) {
 		return nil
 	}
@@ -137,9 +137,9 @@ func (index *successIndex) substituteAfter(a attempt) *event.Match {
 // mayStandFor reports whether s may be what the operator meant by an attempt whose subject is unnamed or mistyped.
 func (s success) mayStandFor(a attempt) bool {
 	switch {
-	case a.isAboutItsPlace() && a.action == actionBackup:
+	case a.isAboutItsPlace() && a.verb == verbBackup:
 		return false
-	case a.isAboutItsPlace() && a.action == actionJoin: // the same command elsewhere joins another controller
+	case a.isAboutItsPlace() && a.verb == verbJoin: // the same command elsewhere joins another controller
 		return !a.has(capture.Argument) || hostOf(s.line.Capture(capture.Argument)) != a.typedHost()
 	case a.subject.name == "": // this includes an init elsewhere, after which a retry would bootstrap a second cluster
 		return true
@@ -181,9 +181,9 @@ func (index *successIndex) wasApplied(a attempt) bool {
 		return false
 	}
 
-	successes := index.byGoal[a.action.goal()]
+	successes := index.byGoal[a.verb.goal()]
 	if a.subject.isKnown() {
-		successes = index.bySubject[goalOf{a.action.goal(), a.subject.name}]
+		successes = index.bySubject[goalOf{a.verb.goal(), a.subject.name}]
 	}
 	before := successes[:indexAfter(successes, a)]
 	return len(before) > 0 && a.line.At.Sub(before[len(before)-1].line.At) <= maxCommitWait

@@ -77,12 +77,12 @@ func (raft *Raft) addOperationFact(op *operation) {
 
 	captures := slices.Concat(raft.describeOperation(op), raft.describeRoles(op))
 	f := raft.set.AddFact(fact.OperationFailed, decisive.line.Node, op.attempts[0].line.At, captures, lines...)
-	f.Time = f.At.Add(raft.set.Controller(f.Node).Offset)
-	f.Last = f.Time
+	f.LoggedAt = f.At.Add(raft.set.Controller(f.Node).Offset)
+	f.LastLoggedAt = f.LoggedAt
 	nodes.ExtendFact(f, op.lastTry())
 
 	if op.end.line != nil { // its subject may be a typo, which no other success names
-		raft.addSuccessFact(success{line: op.end.line, goal: decisive.action.goal(), subject: decisive.subject})
+		raft.addSuccessFact(success{line: op.end.line, goal: decisive.verb.goal(), subject: decisive.subject})
 	}
 }
 
@@ -95,7 +95,7 @@ func (raft *Raft) addSuccessFact(s success) {
 func (raft *Raft) describeOperation(op *operation) []event.Field {
 	a := op.decisive()
 	return nodes.Fields(
-		capture.Action, string(a.action),
+		capture.Action, string(a.verb),
 		capture.Outcome, string(raft.outcomeOf(op)),
 		capture.Error, a.line.Capture(capture.Error),
 		capture.Subject, a.subject.name,
@@ -111,9 +111,9 @@ func (raft *Raft) describeOperation(op *operation) []event.Field {
 		capture.Uncommitted, a.line.Capture(capture.Uncommitted),
 		"voter", valueIf(raft.isStillVoter(a), "yes"),
 		"unanswered", valueIf(a.isRequest(), "yes"),
-		"adding", valueIf(a.action.goal() == actionAdd, "yes"),
-		"promotion", valueIf(a.action == actionPromote, "yes"),
-		capture.Newcomer, valueIf(a.action.goal() == actionAdd && raft.seatAt(a.subject, a.line.At) == nil, "yes"),
+		"adding", valueIf(a.verb.goal() == verbAdd, "yes"),
+		"promotion", valueIf(a.verb == verbPromote, "yes"),
+		capture.Newcomer, valueIf(a.verb.goal() == verbAdd && raft.seatAt(a.subject, a.line.At) == nil, "yes"),
 		capture.NoCluster, valueIf(raft.hasNoCluster(a), "yes"),
 	)
 }
@@ -185,7 +185,7 @@ func (raft *Raft) isAbandoned(op *operation) bool {
 // describeRoles returns the captures that say which controller did what, and where to repeat the command.
 func (raft *Raft) describeRoles(op *operation) []event.Field {
 	a := op.decisive()
-	ranOnSubject := a.action == actionJoin && a.subject.node != nil
+	ranOnSubject := a.verb == verbJoin && a.subject.node != nil
 	writer := valueIf(ranOnSubject || !a.has(capture.Pasted), a.line.Node)
 	contact := raft.partyOf("", a.line.Capture(capture.Via))
 	leaderThen := raft.leaderFor(op, a.line.At)
@@ -199,7 +199,7 @@ func (raft *Raft) describeRoles(op *operation) []event.Field {
 		dialer = cmp.Or(writer, unnamedWriter)
 	}
 
-	writerStays := a.action != actionJoin && a.action != actionDemote && writer != a.subject.name
+	writerStays := a.verb != verbJoin && a.verb != verbDemote && writer != a.subject.name
 	repeatOn := cmp.Or(raft.leaderBesides(a.subject), valueIf(writerStays, writer), contact.name)
 
 	waiting := raft.onlyWaitingController(a.subject.name)
@@ -255,7 +255,7 @@ func (raft *Raft) onlyWaitingController(besides string) (waiting party) {
 func (raft *Raft) hasOwnCluster(a attempt) bool {
 	writer := raft.set.Node(a.line.Node)
 	subject := a.subject.node
-	if a.action != actionAdd || writer == nil || subject == nil || subject == writer || IsWaitingToJoin(subject) {
+	if a.verb != verbAdd || writer == nil || subject == nil || subject == writer || IsWaitingToJoin(subject) {
 		return false
 	}
 	return raft.haveSeparateHistories(writer, subject)

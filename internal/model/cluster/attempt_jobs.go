@@ -20,9 +20,9 @@ const (
 // regular runs, or two backups exactly a day apart. A restore is never a job: repeating an old one would discard every
 // write since.
 func (op *operation) jobInterval() time.Duration {
-	action := op.decisive().action
+	verb := op.decisive().verb
 	pauses := op.pauses()
-	if len(pauses) == 0 || action == actionRestore {
+	if len(pauses) == 0 || verb == verbRestore {
 		return 0
 	}
 
@@ -36,7 +36,7 @@ func (op *operation) jobInterval() time.Duration {
 	regular := generic.Filter(pauses, func(pause time.Duration) bool { return (pause - median).Abs() <= median/10 })
 
 	isRegular := len(regular) >= 2 && 2*len(regular) >= len(pauses)
-	isDailyBackup := action == actionBackup && (median-day).Abs() <= maxCronDelay
+	isDailyBackup := verb == verbBackup && (median-day).Abs() <= maxCronDelay
 	if isRegular || isDailyBackup {
 		return median
 	}

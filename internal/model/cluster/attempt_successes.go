@@ -17,7 +17,7 @@ import (
 // A success is a line which shows that a goal was reached.
 type success struct {
 	line    *event.Match
-	goal    action
+	goal    verb
 	subject party // zero if any subject will do
 	// isContact means that the leader replicates to a member. That ends a failed add, but no promotion.
 	isContact bool
@@ -27,7 +27,7 @@ type success struct {
 type successIndex struct {
 	raft         *Raft
 	all          []success                  // in order
-	byGoal       map[action][]success       // in order
+	byGoal       map[verb][]success         // in order
 	bySubject    map[goalOf][]success       // in order
 	addsByHost   map[string][]success       // in order
 	byCommand    map[typedCommand][]success // in order
@@ -38,18 +38,18 @@ type successIndex struct {
 }
 
 type goalOf struct {
-	goal    action
+	goal    verb
 	subject string
 }
 
 // A typedCommand is what a pasted command has in common with its retries.
 type typedCommand struct {
-	goal  action
+	goal  verb
 	place string
 	host  string // of its argument
 }
 
-func typedCommandOf(goal action, m *event.Match) typedCommand {
+func typedCommandOf(goal verb, m *event.Match) typedCommand {
 	return typedCommand{goal, m.Capture(capture.TypedAt), hostOf(m.Capture(capture.Argument))}
 }
 
@@ -65,15 +65,15 @@ func (raft *Raft) indexSuccesses() *successIndex {
 	for _, f := range raft.set.Facts {
 		if f.Signature == fact.JoinedEmpty.ID {
 			subject := raft.partyOf(f.Capture(capture.ID), f.Capture(capture.Address))
-			all = append(all, success{line: f.Because[0], goal: actionAdd, subject: subject})
-			all = append(all, success{line: f.Because[0], goal: actionInit, subject: subject})
+			all = append(all, success{line: f.Because[0], goal: verbAdd, subject: subject})
+			all = append(all, success{line: f.Because[0], goal: verbInit, subject: subject})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b success) int { return event.ByTime(a.line, b.line) })
 
 	index := &successIndex{
 		raft: raft, all: all,
-		byGoal: map[action][]success{}, bySubject: map[goalOf][]success{}, addsByHost: map[string][]success{},
+		byGoal: map[verb][]success{}, bySubject: map[goalOf][]success{}, addsByHost: map[string][]success{},
 		byCommand: map[typedCommand][]success{}, addsByWriter: map[addedBy][]success{},
 		raftLines: map[string][]*event.Match{}, identities: map[*nodes.Node][]*event.Match{},
 	}
@@ -96,13 +96,13 @@ func (index *successIndex) add(s success) {
 	}
 
 	index.byGoal[s.goal] = append(index.byGoal[s.goal], s)
-	if host := hostOf(cmp.Or(s.line.Capture(capture.Argument), s.subject.address)); s.goal == actionAdd && host != "" {
+	if host := hostOf(cmp.Or(s.line.Capture(capture.Argument), s.subject.address)); s.goal == verbAdd && host != "" {
 		index.addsByHost[host] = append(index.addsByHost[host], s)
 	}
 	if command := typedCommandOf(s.goal, s.line); command.place != "" {
 		index.byCommand[command] = append(index.byCommand[command], s)
 	}
-	if s.goal == actionAdd && s.subject.name != s.line.Node {
+	if s.goal == verbAdd && s.subject.name != s.line.Node {
 		for _, by := range []addedBy{{s.line.Node, s.subject.name}, {s.line.Node, ""}} {
 			index.addsByWriter[by] = append(index.addsByWriter[by], s)
 		}
@@ -117,7 +117,7 @@ func (raft *Raft) newLeaders() (all []success) {
 			continue
 		}
 		if last != nil || l.Effect == effect.BecameLeader { // the first may have led since before the logs
-			all = append(all, success{line: l.Match, goal: actionTransfer})
+			all = append(all, success{line: l.Match, goal: verbTransfer})
 		}
 		last = l.leader
 	}
@@ -136,7 +136,7 @@ func (raft *Raft) handovers() (all []success) {
 			cannotLead[m.Node] = true
 		case effect.BecameFollower:
 			if !cannotLead[m.Node] && raft.roster.yieldsAt(m) {
-				all = append(all, success{line: m, goal: actionTransfer})
+				all = append(all, success{line: m, goal: verbTransfer})
 			}
 			cannotLead[m.Node] = true
 		}
@@ -163,12 +163,12 @@ func (raft *Raft) committedChanges() (all []success) {
 		for _, s := range after.seats {
 			old := before.seatOf(s.member)
 			if old == nil || old.address != s.address || old.mayVote() != s.mayVote() {
-				all = append(all, success{line: after.line, goal: actionAdd, subject: s.asParty()})
+				all = append(all, success{line: after.line, goal: verbAdd, subject: s.asParty()})
 			}
 		}
 		for _, s := range before.seats {
 			if after.seatOf(s.member) == nil {
-				all = append(all, success{line: after.line, goal: actionRemove, subject: s.asParty()})
+				all = append(all, success{line: after.line, goal: verbRemove, subject: s.asParty()})
 			}
 		}
 	}
@@ -183,17 +183,17 @@ func (raft *Raft) loggedSuccesses() (all []success) {
 		switch m.Effect {
 		case effect.OperationSucceeded:
 			if a := raft.readAttempt(m); !raft.failedAfterStart(a) {
-				all = append(all, success{line: m, goal: a.action.goal(), subject: a.subject})
+				all = append(all, success{line: m, goal: a.verb.goal(), subject: a.subject})
 			}
 		case effect.Founded:
-			all = append(all, success{line: m, goal: actionInit, subject: raft.partyNamed(m.Node)})
+			all = append(all, success{line: m, goal: verbInit, subject: raft.partyNamed(m.Node)})
 		case effect.MemberAdded, effect.Replicating:
 			peer := raft.partyOf(m.Capture(capture.Peer), m.Capture(capture.Address))
 			isContact := m.Effect == effect.Replicating
-			all = append(all, success{line: m, goal: actionAdd, subject: peer, isContact: isContact})
+			all = append(all, success{line: m, goal: verbAdd, subject: peer, isContact: isContact})
 		case effect.MemberRemoved:
 			peer := raft.partyOf(m.Capture(capture.Peer), m.Capture(capture.Address))
-			all = append(all, success{line: m, goal: actionRemove, subject: peer})
+			all = append(all, success{line: m, goal: verbRemove, subject: peer})
 		}
 	}
 	return all
@@ -203,7 +203,7 @@ func (raft *Raft) loggedSuccesses() (all []success) {
 func (raft *Raft) failedAfterStart(start attempt) bool {
 	const maxDuration = time.Minute // also the least time between two backups
 
-	if start.action != actionBackup && start.action != actionRestore || start.has(capture.Pasted) {
+	if start.verb != verbBackup && start.verb != verbRestore || start.has(capture.Pasted) {
 		return false
 	}
 
@@ -213,7 +213,7 @@ func (raft *Raft) failedAfterStart(start attempt) bool {
 		if m.At.Sub(start.line.LastAt) >= maxDuration {
 			break
 		}
-		if m != start.line && action(m.Capture(capture.Action)) == start.action {
+		if m != start.line && verb(m.Capture(capture.Action)) == start.verb {
 			return m.Effect == effect.OperationFailed && m.Capture(capture.Needless) == ""
 		}
 	}

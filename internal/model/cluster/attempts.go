@@ -16,26 +16,26 @@ import (
 	"zlog/rules/fill"
 )
 
-// An action is what an operator asked of the cluster. pack/controller/attempts.yaml assigns one to each line.
-type action string
+// A verb is what an operator asked of the cluster. pack/controller/attempts.yaml assigns one to each line.
+type verb string
 
-// The actions that the model tells apart. The others matter only to the rules.
+// The verbs that the model tells apart. The others matter only to the rules.
 const (
-	actionInit     action = "init"
-	actionAdd      action = "add"     // the command ran on a member
-	actionJoin     action = "join"    // the command ran on the new controller
-	actionPromote  action = "promote" // an add whose subject is a non-voter already
-	actionDemote   action = "demote"  // an add whose subject was the leader, which removed itself
-	actionRemove   action = "remove"
-	actionTransfer action = "transfer"
-	actionRestore  action = "restore"
-	actionBackup   action = "backup"
+	verbInit     verb = "init"
+	verbAdd      verb = "add"     // the command ran on a member
+	verbJoin     verb = "join"    // the command ran on the new controller
+	verbPromote  verb = "promote" // an add whose subject is a non-voter already
+	verbDemote   verb = "demote"  // an add whose subject was the leader, which removed itself
+	verbRemove   verb = "remove"
+	verbTransfer verb = "transfer"
+	verbRestore  verb = "restore"
+	verbBackup   verb = "backup"
 )
 
-// goal returns the action that stands for all ways to the same result.
-func (a action) goal() action {
-	if a == actionJoin || a == actionPromote || a == actionDemote {
-		return actionAdd
+// goal returns the verb that stands for all ways to the same result.
+func (a verb) goal() verb {
+	if a == verbJoin || a == verbPromote || a == verbDemote {
+		return verbAdd
 	}
 	return a
 }
@@ -54,7 +54,7 @@ func (p party) isKnown() bool { return p.node != nil || p.id != "" }
 // An attempt is one line about a command that has not succeeded: its failure, or a request that a member received.
 type attempt struct {
 	line    *event.Match
-	action  action
+	verb    verb
 	subject party // the controller to add, remove, initialize or hand leadership to
 }
 
@@ -78,10 +78,10 @@ func (a attempt) isAboutItsPlace() bool {
 	if !a.has(capture.TypedAt) || a.subject.name != "" {
 		return false
 	}
-	if a.action == actionJoin { // a follower that cannot reach its leader prints the same error, with another address
+	if a.verb == verbJoin { // a follower that cannot reach its leader prints the same error, with another address
 		return !a.has(capture.Via) || !a.has(capture.Argument) || hostOf(a.line.Capture(capture.Via)) == a.typedHost()
 	}
-	return a.action == actionInit || a.action == actionBackup
+	return a.verb == verbInit || a.verb == verbBackup
 }
 
 // An operation is the attempts at one goal for one subject, up to a success. Nothing retries a typed command, so
@@ -119,7 +119,7 @@ func (op *operation) lastTry() (at time.Time) {
 // findOperations groups the attempts in the logs, and gives each group the success that ended it.
 func (raft *Raft) findOperations(successes *successIndex) []*operation {
 	type key struct {
-		goal    action
+		goal    verb
 		subject string
 		place   string
 	}
@@ -127,8 +127,8 @@ func (raft *Raft) findOperations(successes *successIndex) []*operation {
 	var all []*operation
 	open := map[key]*operation{}
 	for _, a := range raft.findAttempts() {
-		k := key{a.action.goal(), a.subject.name, valueIf(a.isAboutItsPlace(), a.line.Capture(capture.TypedAt))}
-		if k.subject == "" && a.action == actionAdd {
+		k := key{a.verb.goal(), a.subject.name, valueIf(a.isAboutItsPlace(), a.line.Capture(capture.TypedAt))}
+		if k.subject == "" && a.verb == verbAdd {
 			k.subject = a.typedHost()
 		}
 
@@ -160,63 +160,63 @@ func (raft *Raft) addAttempt(op *operation, a attempt) {
 	}
 }
 
-// findAttempts returns the attempts in order. Pasted output counts only for an action that no log shows, because it
+// findAttempts returns the attempts in order. Pasted output counts only for a verb that no log shows, because it
 // has no times by which to match the two.
 func (raft *Raft) findAttempts() []attempt {
 	var all []attempt
 	var request attempt // the latest
-	logged := map[action]bool{}
+	logged := map[verb]bool{}
 	for _, m := range raft.set.Significant {
 		if m.Effect != effect.OperationFailed && m.Effect != effect.OperationRequested {
 			continue
 		}
 
 		a := raft.readAttempt(m)
-		if a.action == "" {
+		if a.verb == "" {
 			continue
 		}
 
 		// The error of a forwarded add may name no controller, but the leader has logged the request.
 		if a.isRequest() {
 			request = a
-		} else if a.action == actionAdd && a.subject.name == "" && a.answers(request) {
+		} else if a.verb == verbAdd && a.subject.name == "" && a.answers(request) {
 			a.subject = request.subject
 		}
 
 		all = append(all, a)
 		if !a.isRequest() && !a.has(capture.Pasted) {
-			logged[a.action.goal()] = true
+			logged[a.verb.goal()] = true
 		}
 	}
-	return slices.DeleteFunc(all, func(a attempt) bool { return a.has(capture.Pasted) && logged[a.action.goal()] })
+	return slices.DeleteFunc(all, func(a attempt) bool { return a.has(capture.Pasted) && logged[a.verb.goal()] })
 }
 
-// readAttempt works out the action and the subject of a line. OpenZiti does not log a command's arguments.
+// readAttempt works out the verb and the subject of a line. OpenZiti does not log a command's arguments.
 func (raft *Raft) readAttempt(m *event.Match) attempt {
-	a := attempt{line: m, action: action(m.Capture(capture.Action))}
+	a := attempt{line: m, verb: verb(m.Capture(capture.Action))}
 	a.subject = raft.partyOf(m.Capture(capture.Member), m.Capture(capture.Address))
 
-	actsOnWriter := a.action == actionJoin || a.action == actionInit || a.action == actionBackup
+	actsOnWriter := a.verb == verbJoin || a.verb == verbInit || a.verb == verbBackup
 	switch {
-	case a.has(capture.Pasted) && a.action.goal() == actionAdd && IsWaitingToJoin(raft.set.Controller(m.Node)):
+	case a.has(capture.Pasted) && a.verb.goal() == verbAdd && IsWaitingToJoin(raft.set.Controller(m.Node)):
 		// The Helm chart's cluster-join container runs the add on the new controller.
-		a.action = actionJoin
+		a.verb = verbJoin
 		a.subject = raft.partyNamed(m.Node)
-	case a.has(capture.Pasted) && a.action == actionJoin:
+	case a.has(capture.Pasted) && a.verb == verbJoin:
 		a.subject = party{}
 	case a.has(capture.Pasted):
 	case actsOnWriter:
 		a.subject = raft.partyNamed(m.Node)
-	case a.action == actionDemote:
+	case a.verb == verbDemote:
 		a.subject = raft.partyNamed(cmp.Or(raft.At(m.At.Add(-event.Simultaneous)).Leader, m.Node))
-	case a.action == actionRestore:
+	case a.verb == verbRestore:
 		a.subject = party{}
-	case a.action == actionAdd:
+	case a.verb == verbAdd:
 		a.subject = cmp.Or(raft.failedNewcomerAt(a.subject, m.At), a.subject)
 	}
 
-	if seat := raft.seatAt(a.subject, m.At); a.action == actionAdd && seat != nil && !seat.mayVote() {
-		a.action = actionPromote
+	if seat := raft.seatAt(a.subject, m.At); a.verb == verbAdd && seat != nil && !seat.mayVote() {
+		a.verb = verbPromote
 	}
 	return a
 }

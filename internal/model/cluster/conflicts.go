@@ -91,7 +91,7 @@ func (raft *Raft) entryLine(n *nodes.Node, st *intake.Stream, a intake.Entry) *e
 	command := strings.ReplaceAll(raft.commandNames[a.Kind], "[", "[…") // the package of its type argument was dropped
 	return &event.Match{
 		Signature: "applied-entry", Node: n.Name, Source: st.Key.Source, Stream: st.Key.Stream, Line: a.Line,
-		Time: a.At(), At: at, Last: a.At(), LastAt: at, Count: 1,
+		LoggedAt: a.At(), At: at, LastLoggedAt: a.At(), LastAt: at, Count: 1,
 		Text: command + " (index=" + strconv.Itoa(int(a.Index)) + ")",
 	}
 }

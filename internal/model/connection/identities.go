@@ -44,13 +44,13 @@ func (all *identities) add(m *event.Match) (replaced bool) {
 	id.authenticated = state == identityAuthenticated
 	switch state {
 	case identityEnrolling:
-		id.enrolledAt = m.Time
+		id.enrolledAt = m.LoggedAt
 	case identityAuthenticated:
 		id.failingSince = time.Time{}
 		all.newest = id
 		delete(all.failing, id)
 	case identityFailing:
-		id.failingSince = cmp.Or(id.failingSince, m.Time)
+		id.failingSince = cmp.Or(id.failingSince, m.LoggedAt)
 		all.failing[id] = true
 	case identityOff:
 		replaced = all.failing[id] && len(all.failing) == 1 && all.isReplaced(id)

@@ -40,7 +40,7 @@ func Merge(set *nodes.Set, raft *cluster.Raft, parts []*Report) *Report {
 	return &Report{set: set, raft: raft, parts: parts}
 }
 
-// IDs of the limits of the input. They appear in Result.NotAssessable along with diagnosis IDs.
+// IDs of the limits of the input. They appear in Result.Limitations along with diagnosis IDs.
 const (
 	limitNoStartup    = "log-begins-midway"       // no log includes a complete startup
 	limitNoRaftLog    = "log-without-raft"        // a controller's log has no Raft messages
@@ -83,8 +83,8 @@ func (c *Report) WantedInputs() []diagnosis.Wanted {
 
 // MissingLogLimitations returns what cannot be assessed because lines are missing: one entry for all logs that were not
 // provided, and one for each gap.
-func (c *Report) MissingLogLimitations() []diagnosis.Unassessed {
-	var out []diagnosis.Unassessed
+func (c *Report) MissingLogLimitations() []diagnosis.Limitation {
+	var out []diagnosis.Limitation
 	for _, p := range c.parts {
 		out = append(out, p.MissingLogLimitations()...)
 	}
@@ -97,13 +97,13 @@ func (c *Report) MissingLogLimitations() []diagnosis.Unassessed {
 
 	switch {
 	case len(names) == 1:
-		out = append(out, diagnosis.Unassessed{
+		out = append(out, diagnosis.Limitation{
 			ID:     diagnosis.LogMissing,
 			Reason: "the log from " + names[0] + " was not provided, so problems on that controller may be missed",
 			Need:   needs[0],
 		})
 	case len(names) > 1:
-		out = append(out, diagnosis.Unassessed{
+		out = append(out, diagnosis.Limitation{
 			ID: diagnosis.LogMissing,
 			Reason: "the logs from " + textutil.And(names) + " were not provided, " +
 				"so problems on those controllers may be missed",
@@ -112,15 +112,15 @@ func (c *Report) MissingLogLimitations() []diagnosis.Unassessed {
 	}
 
 	for _, src := range c.emptySources() {
-		out = append(out, diagnosis.Unassessed{
+		out = append(out, diagnosis.Limitation{
 			ID: limitEmpty, Reason: src + " is empty", Need: "the contents of " + src,
 		})
 	}
 	if len(c.parts) == 0 {
-		out = append(out, c.clockJumpCaveats()...)
+		out = append(out, c.clockJumpLimitations()...)
 	}
 	for _, l := range c.missingLines() {
-		out = append(out, diagnosis.Unassessed{ID: l.id, Reason: l.reason, Need: l.need})
+		out = append(out, diagnosis.Limitation{ID: l.id, Reason: l.reason, Need: l.need})
 	}
 	return out
 }
@@ -219,8 +219,8 @@ func (c *Report) controllersWithoutStartup() []string {
 
 // UnreachableMembers reports the members that stay unreachable until the end of the logs, and whose own logs are
 // missing or end too early to show why.
-func (c *Report) UnreachableMembers() []diagnosis.Unassessed {
-	var out []diagnosis.Unassessed
+func (c *Report) UnreachableMembers() []diagnosis.Limitation {
+	var out []diagnosis.Limitation
 	if len(c.parts) > 0 {
 		for _, p := range c.parts {
 			out = append(out, p.UnreachableMembers()...)
@@ -229,7 +229,7 @@ func (c *Report) UnreachableMembers() []diagnosis.Unassessed {
 	}
 
 	for _, o := range c.raft.UnexplainedOutages() {
-		out = append(out, diagnosis.Unassessed{
+		out = append(out, diagnosis.Limitation{
 			ID: diagnosis.MemberUnreachable,
 			Reason: fmt.Sprintf("%s could not reach %s%s from %s until the end of the logs",
 				o.Node.Name, o.ID, o.DescribeCause(), formatTime(o.From)),

@@ -98,7 +98,7 @@ func TestLimits_NameMissingLogs(t *testing.T) {
 		{Effect: "peer-connected", Captures: []event.Field{{Key: "peer", Value: "ctrl2"}, {Key: "address", Value: "tls:b:1"}}},
 		{Effect: "became-follower", Captures: []event.Field{{Key: "leader", Value: "ctrl3"}}},
 	} {
-		m.Source, m.Line, m.Time, m.Last, m.Count = "ctrl1.log", i+1, at, at, 1
+		m.Source, m.Line, m.LoggedAt, m.LastLoggedAt, m.Count = "ctrl1.log", i+1, at, at, 1
 		b.Add(m)
 	}
 	want := "log-not-given: the logs from ctrl2 and ctrl3 were not provided, so problems on those controllers may be missed\n" +

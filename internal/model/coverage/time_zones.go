@@ -15,9 +15,9 @@ import (
 // minDisplacement is how far the ends of two logs must be apart to suggest different time zones.
 const minDisplacement = 3 * clock.ZoneStep
 
-// timeZoneCaveats reports the logs for which a zone would change the answer. Such a log states no zone, shares no event
-// with another, and shows a sign of local time.
-func (c *Report) timeZoneCaveats(findings []diagnosis.Diagnosis) []diagnosis.Unassessed {
+// timeZoneLimitations reports the logs for which a zone would change the answer. Such a log states no zone, shares no
+// event with another, and shows a sign of local time.
+func (c *Report) timeZoneLimitations(findings []diagnosis.Diagnosis) []diagnosis.Limitation {
 	dated := slices.DeleteFunc(slices.Clone(c.set.Nodes), func(n *nodes.Node) bool { return !event.HasDate(n.First) })
 	if len(dated) < 2 || len(c.parts) > 0 {
 		return nil
@@ -40,7 +40,7 @@ func (c *Report) timeZoneCaveats(findings []diagnosis.Diagnosis) []diagnosis.Una
 		reason = "the logs from " + textutil.AndAtMost(names, 3, "others") +
 			" may be in different time zones; for each that is, add --zone NODE=ZONE"
 	}
-	return []diagnosis.Unassessed{{
+	return []diagnosis.Limitation{{
 		ID: diagnosis.ZoneUnknown, Reason: reason, Need: "the time zone of the hosts, given with --zone",
 	}}
 }

@@ -146,7 +146,7 @@ func (n *Network) evidence(m *event.Match) diagnosis.Evidence {
 	return diagnosis.Evidence{
 		Source: m.Source, Line: m.Quotable().Line,
 		Node: l.node.Label(), Signature: m.Signature, Text: m.Text, Count: m.Count,
-		Time: diagnosis.Time{Time: m.Quotable().Time}, Last: diagnosis.Time{Time: m.Last},
+		Time: diagnosis.Time{Time: m.Quotable().LoggedAt}, Last: diagnosis.Time{Time: m.LastLoggedAt},
 	}
 }
 

@@ -18,7 +18,7 @@ func IsSilence(reason string) bool {
 // MayTimeOut reports whether the only successes of a service from a time on are arrivals at hosts whose logs end before
 // a connection to the backend server would time out.
 func (n *Network) MayTimeOut(service string, from time.Time) bool {
-	return generic.Every(selectDials(n.outcomes(service), true, from, n.lastLine), func(o *observation) bool {
+	return generic.Every(successfulDials(n.outcomes(service), from, n.lastLine), func(o *observation) bool {
 		return o.isArrival() && o.log.end().Sub(o.firstTime()) < connectTimeout
 	})
 }
@@ -30,7 +30,7 @@ func (n *Network) UnprovenArrival(service string, since time.Time) (line *event.
 		since = event.Later(since, failure.LastAt)
 	}
 
-	arrivals := selectDials(n.outcomes(service), true, since, n.lastLine)
+	arrivals := successfulDials(n.outcomes(service), since, n.lastLine)
 	if len(arrivals) == 0 || !n.MayTimeOut(service, since) {
 		return nil, 0
 	}

@@ -80,7 +80,7 @@ func (r *reader) addHostingChange(l *processLog, m *event.Match, service string)
 	switch is := m.Capture(capture.Server); {
 	case was != "" && is != "" && was != is:
 		c.Description = "The backend address of " + service + " changed from " + was + " to " + is
-	case !hosted && !l.listedAt.IsZero() && m.Time.Sub(l.listedAt) > event.Nearby:
+	case !hosted && !l.listedAt.IsZero() && m.LoggedAt.Sub(l.listedAt) > event.Nearby:
 		c.IsNewHost = true
 	default:
 		return

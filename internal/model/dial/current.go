@@ -58,7 +58,7 @@ func (n *Network) currentFailures(failures, successes []*observation) []*observa
 	start := n.outageStart(since[0].service, latest(since).lastTime())
 	if spans := n.spansOf(since[0].service); len(spans) > 0 {
 		if opens := spans[len(spans)-1].opens; latest(since).lastTime().After(opens) && !opens.IsZero() {
-			since = selectDials(since, false, opens, latest(since).lastTime())
+			since = failedDials(since, opens, latest(since).lastTime())
 		}
 	}
 	return slices.DeleteFunc(since, func(o *observation) bool {

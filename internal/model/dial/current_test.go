@@ -9,8 +9,8 @@ import (
 	"zlog/internal/model/health"
 )
 
-// failedDials returns a failure at each of some minutes after 08:00, in a log that is named after its place.
-func failedDials(place, why, capture string, minutes ...int) (all []*event.Match) {
+// failureLines returns a failure at each of some minutes after 08:00, in a log that is named after its place.
+func failureLines(place, why, capture string, minutes ...int) (all []*event.Match) {
 	for _, minute := range minutes {
 		all = append(all, failedDial(place, 100*minute+len(all), at("08:00:00").Add(time.Duration(minute)*time.Minute), place, why, capture))
 	}
@@ -27,7 +27,7 @@ func minuteRange(from, to, step int) (minutes []int) {
 func TestAnalyzeService_CurrentIncident(t *testing.T) {
 	const refused, gone, noRouter = "unsure host-refused", "egress-router router-gone", "ingress-router no-router"
 	client := func(why string, minutes ...int) []*event.Match {
-		return failedDials("client", why, "service wiki", minutes...)
+		return failureLines("client", why, "service wiki", minutes...)
 	}
 	outage := func() []*event.Match { return client(refused, 60, 62, 64, 70, 72) }
 	for name, c := range map[string]struct {
@@ -40,13 +40,13 @@ func TestAnalyzeService_CurrentIncident(t *testing.T) {
 		"a laptop woke earlier":            {client(noRouter, 1, 60, 62, 64), "no-router since 09:00"},
 		"a laptop wakes during the outage": {append(client(refused, 60, 62, 64, 66, 68, 70), client(noRouter, 71)...), "host-refused since 09:00"},
 		"a laptop woke minutes before":     {append(outage(), client(noRouter, 53)...), "host-refused since 09:00"},
-		"an isolated dial":                 {failedDials("controller", refused, "service wiki", append(minuteRange(60, 80, 1), 0)...), "host-refused since 09:00"},
+		"an isolated dial":                 {failureLines("controller", refused, "service wiki", append(minuteRange(60, 80, 1), 0)...), "host-refused since 09:00"},
 		"two lasting runs":                 {append(outage(), client(gone, 100, 110)...), "router-gone since 09:00"},
 		"a very long pause":                {append(outage(), client(refused, 240)...), "host-refused since 12:00"},
 		"the reason changes at the end":    {append(outage(), client(gone, 73)...), "router-gone since 09:00"},
-		"a short log knows more":           {append(outage(), failedDials("host", "server refused", "service wiki", 66)...), "refused since 09:00"},
+		"a short log knows more":           {append(outage(), failureLines("host", "server refused", "service wiki", 66)...), "refused since 09:00"},
 	} {
-		slices.SortFunc(c.lines, func(a, b *event.Match) int { return a.Time.Compare(b.Time) })
+		slices.SortFunc(c.lines, func(a, b *event.Match) int { return a.LoggedAt.Compare(b.LoggedAt) })
 		n := newNetwork(c.lines...)
 		n.around.Wakings = health.Wakings{"client": health.FailuresAt([]time.Time{at("08:01:00"), at("08:53:00"), at("09:11:00")})}
 		d := n.AnalyzeService("wiki")
@@ -57,9 +57,9 @@ func TestAnalyzeService_CurrentIncident(t *testing.T) {
 }
 
 func TestAnalyzeService_StrayDialBeforeOutageOfManyServices(t *testing.T) {
-	lines := slices.Concat(failedDials("controller", "host nobody-hosts", "service wiki", 0, 62, 70),
-		failedDials("controller", "host nobody-hosts", "service crm", minuteRange(61, 81, 2)...))
-	slices.SortFunc(lines, func(a, b *event.Match) int { return a.Time.Compare(b.Time) })
+	lines := slices.Concat(failureLines("controller", "host nobody-hosts", "service wiki", 0, 62, 70),
+		failureLines("controller", "host nobody-hosts", "service crm", minuteRange(61, 81, 2)...))
+	slices.SortFunc(lines, func(a, b *event.Match) int { return a.LoggedAt.Compare(b.LoggedAt) })
 	if got := newNetwork(lines...).AnalyzeService("wiki").Since().Format("15:04"); got != "09:02" {
 		t.Errorf("since %s, want 09:02", got)
 	}
@@ -84,7 +84,7 @@ func TestAnalyzeService_RouterServesManyUsers(t *testing.T) {
 
 func TestFacts_TwoBurstsFarApartAreNoOutage(t *testing.T) {
 	for want, minutes := range [][]int{{0, 1, 40}, {0, 20, 40}} {
-		n := newNetwork(endingAt(at("08:45:00"), failedDials("controller", "host nobody-hosts", "service wiki", minutes...))...)
+		n := newNetwork(endingAt(at("08:45:00"), failureLines("controller", "host nobody-hosts", "service wiki", minutes...))...)
 		if got := len(n.Conclude().Facts); got != want {
 			t.Errorf("failures at %v: %d facts, want %d", minutes, got, want)
 		}
@@ -104,7 +104,7 @@ func TestAnalyzeService_FoldedFailuresWithoutDates(t *testing.T) {
 
 func TestAnalyzeService_LogsContinueAfterALateDial(t *testing.T) {
 	for end, want := range map[string]int{"09:01:00": 22, "09:30:00": 21} {
-		n := newNetwork(failedDials("controller", "host nobody-hosts", "service wiki", append(minuteRange(0, 20, 1), 60)...)...)
+		n := newNetwork(failureLines("controller", "host nobody-hosts", "service wiki", append(minuteRange(0, 20, 1), 60)...)...)
 		n.around.End = at(end)
 		if got := len(n.AnalyzeService("wiki").failing); got != want {
 			t.Errorf("logs until %s: %d failures, want %d", end, got, want)

@@ -256,7 +256,7 @@ func (n *Network) firstHostLog(service string) *processLog {
 // timeOfDay formats the time of a line on the common clock. It returns "" if that time has no date, because it may then
 // count from a startup.
 func (n *Network) timeOfDay(m *event.Match) string {
-	if at := n.timeOf(m); !m.Time.IsZero() && event.HasDate(at) {
+	if at := n.timeOf(m); !m.LoggedAt.IsZero() && event.HasDate(at) {
 		return at.UTC().Format("15:04")
 	}
 	return ""

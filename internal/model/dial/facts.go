@@ -223,18 +223,18 @@ func (n *Network) newFact(kind *fact.Fact, evidence func(yield func(*event.Match
 		if len(f.Because) == 1 {
 			f.Node = m.Node
 			f.Source, f.Line = m.Source, m.Line
-			f.Time = m.Time
+			f.LoggedAt = m.LoggedAt
 			f.At = m.At
-			f.Last = m.Last
+			f.LastLoggedAt = m.LastLoggedAt
 			f.LastAt = m.LastAt
 		}
 
 		if m.At.Before(f.At) {
-			f.Time = m.Time
+			f.LoggedAt = m.LoggedAt
 			f.At = m.At
 		}
 		if m.LastAt.After(f.LastAt) {
-			f.Last = m.Last
+			f.LastLoggedAt = m.LastLoggedAt
 			f.LastAt = m.LastAt
 		}
 	})
@@ -246,7 +246,7 @@ func (n *Network) cite(m *event.Match) *event.Match {
 	line := *m
 	line.Node = n.logOf(m).node.Name
 	line.At = n.timeOf(m)
-	line.LastAt = line.At.Add(m.Last.Sub(m.Time))
+	line.LastAt = line.At.Add(m.LastLoggedAt.Sub(m.LoggedAt))
 	return &line
 }
 

@@ -150,7 +150,7 @@ func (f *folder) fold(o *observation) bool {
 	}
 	if m := run.match; m != nil {
 		m.Count += o.match.Count
-		m.Last = m.Time.Add(run.span)
+		m.LastLoggedAt = m.LoggedAt.Add(run.span)
 	}
 	return true
 }

@@ -35,6 +35,14 @@ func newTimeIndex(all []*observation) *timeIndex {
 	return x
 }
 
+func (x *timeIndex) failedDials(from, to time.Time) []*observation {
+	return x.selectDials(false, from, to)
+}
+
+func (x *timeIndex) successfulDials(from, to time.Time) []*observation {
+	return x.selectDials(true, from, to)
+}
+
 // selectDials is like the function of that name, for the observations of x.
 func (x *timeIndex) selectDials(ok bool, from, to time.Time) []*observation {
 	if x.last.Before(from) || x.first.After(to) {

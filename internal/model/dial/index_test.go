@@ -27,8 +27,8 @@ func TestIndexes_AgreeWithScan(t *testing.T) {
 	index, counts := newTimeIndex(failures), newRunningCount(failures)
 	for from := range 80 {
 		to := from + r.IntN(20)
-		want := selectDials(failures, false, second(from), second(to))
-		if got := index.selectDials(false, second(from), second(to)); !reflect.DeepEqual(got, want) {
+		want := failedDials(failures, second(from), second(to))
+		if got := index.failedDials(second(from), second(to)); !reflect.DeepEqual(got, want) {
 			t.Errorf("seconds %d to %d: selected %v, want %v", from, to, got, want)
 		}
 		if got := counts.between(second(from), second(to)); got != countDials(want) {

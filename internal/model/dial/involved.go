@@ -27,7 +27,7 @@ func (n *Network) Involved(services, nodes []string, from, to time.Time) map[str
 	for _, service := range services {
 		add(service, n.names.Services.IDOf[service])
 		add(n.Providers(service)...)
-		for _, o := range selectDials(n.byService[service], false, from, to) {
+		for _, o := range failedDials(n.byService[service], from, to) {
 			add(o.client, o.clientID, o.log.client, o.server, o.capture(capture.Check))
 		}
 		for _, l := range n.orderedLogs {

@@ -23,7 +23,7 @@ func at(clock string) time.Time {
 
 // newMatch returns a match with the given effect. Each capture is written as "key value".
 func newMatch(source string, number int, t time.Time, what effect.Effect, captures ...string) *event.Match {
-	m := &event.Match{Signature: "s", Effect: what, Source: source, Line: number, Time: t, Last: t, Clock: event.ClockZoned, Count: 1}
+	m := &event.Match{Signature: "s", Effect: what, Source: source, Line: number, LoggedAt: t, LastLoggedAt: t, Clock: event.ClockZoned, Count: 1}
 	for _, c := range captures {
 		key, value, _ := strings.Cut(c, " ")
 		m.Captures = append(m.Captures, event.Field{Key: key, Value: value})
@@ -226,7 +226,7 @@ func TestDial_EarlierLoginFailureInALogOfWarnings(t *testing.T) {
 		d := newNetwork(lines...).AnalyzeService("billing")
 		got := d.Why
 		for _, m := range d.originLines {
-			got += m.Time.Format(" 15:04")
+			got += m.LoggedAt.Format(" 15:04")
 		}
 		if got != want {
 			t.Errorf("logins failed at %v: %s, want %s", logins, got, want)

@@ -206,7 +206,7 @@ func (q inquiry) overlappingIntercept() *origin {
 			isSame := m.Capture(capture.Addresses) == own.Capture(capture.Addresses) &&
 				m.Capture(capture.Ports) == own.Capture(capture.Ports)
 			if isSame && l.hasAccess[other] && q.firstHostLog(other) != nil {
-				if own.Time.After(m.Time) { // the overlap began with the later of the two
+				if own.LoggedAt.After(m.LoggedAt) { // the overlap began with the later of the two
 					m = own
 				}
 				return &origin{step: dialstep.Intercept, why: dialreason.Overlaps, proof: []*event.Match{m},

@@ -198,7 +198,7 @@ func (c *Conclusions) outagesOf(service string, from, to time.Time) (all []*serv
 		}
 		outage.Nodes = c.Providers(service)
 
-		failed := index().selectDials(false, outage.From, outage.Last)
+		failed := index().failedDials(outage.From, outage.Last)
 		atBackend := slices.DeleteFunc(slices.Clone(failed),
 			func(k *observation) bool { return k.step != dialstep.Server })
 		for _, k := range atBackend {
@@ -209,7 +209,7 @@ func (c *Conclusions) outagesOf(service string, from, to time.Time) (all []*serv
 		}
 		outage.AtBackend = 2*countDials(atBackend) > countDials(failed)
 
-		succeeded := index().selectDials(true, outage.From.Add(staggered), outage.Last.Add(-staggered))
+		succeeded := index().successfulDials(outage.From.Add(staggered), outage.Last.Add(-staggered))
 		outage.total = 10*countDials(succeeded) <= countDials(failed)
 
 		// Before the backend server, a short first phase may be only one spell of an intermittent fault.

@@ -64,7 +64,7 @@ func TestPeriods(t *testing.T) {
 }
 
 func TestPeriods_HostKnowsMoreThanClient(t *testing.T) {
-	lines := append(hostLog("rrrrnnn"), failedDials("client", "unsure host-refused", "service wiki", minuteRange(0, 6, 1)...)...)
+	lines := append(hostLog("rrrrnnn"), failureLines("client", "unsure host-refused", "service wiki", minuteRange(0, 6, 1)...)...)
 	if got, want := describePeriods(newNetwork(lines...)), "08:00 4/4 refused a:80, 08:04 3/3 name-unknown a:80"; got != want {
 		t.Errorf("%s, want %s", got, want)
 	}
@@ -88,7 +88,7 @@ func TestTally_ArrivalThatTimesOutIsNoSuccess(t *testing.T) {
 				lines = append(lines, failedDial("router", 0, when.Add(10*time.Second), "ingress-router", "unsure host-silent", "service wiki", "peer pc7"))
 			}
 		}
-		slices.SortStableFunc(lines, func(a, b *event.Match) int { return a.Time.Compare(b.Time) })
+		slices.SortStableFunc(lines, func(a, b *event.Match) int { return a.LoggedAt.Compare(b.LoggedAt) })
 		for i, m := range lines {
 			m.Line = i + 1
 		}

@@ -47,7 +47,7 @@ func (n *Network) stillApplies(d *Dial, m *event.Match) bool {
 	if !l.logsRecoveries && d.Since().Sub(n.timeOf(m)) > event.Settled {
 		return false
 	}
-	return !l.commonTime(m.Time).After(last.lastTime().Add(maxLogDelay))
+	return !l.commonTime(m.LoggedAt).After(last.lastTime().Add(maxLogDelay))
 }
 
 // shutdownBefore returns the line about the shutdown of the node that wrote l, if the node is still stopped at the end

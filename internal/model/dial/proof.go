@@ -32,7 +32,7 @@ func (n *Network) SuccessAt(service string, from time.Time) *event.Match {
 func (o *observation) successLine() *event.Match {
 	return &event.Match{
 		Source: o.source, Line: o.line, Node: o.log.node.Name, Count: 1,
-		Time: o.time, Last: o.time, At: o.firstTime(), LastAt: o.firstTime(),
+		LoggedAt: o.time, LastLoggedAt: o.time, At: o.firstTime(), LastAt: o.firstTime(),
 	}
 }
 

@@ -63,7 +63,7 @@ func (n *Network) Breakthrough(client string, from time.Time) (at time.Time, isP
 
 	last := latest(earlier).lastTime()
 	end := latest(own).lastTime()
-	later := selectDials(own, false, last.Add(1), end)
+	later := failedDials(own, last.Add(1), end)
 	// Errors that alternate, as with one hung edge router of two, are both current.
 	pace := last.Sub(attempts[0]) / time.Duration(len(attempts)-1)
 	hasStopped := end.Sub(last) >= max(event.Nearby, minDials*pace) && countDials(later) >= minDials

@@ -35,7 +35,7 @@ func TestRecovery(t *testing.T) {
 	} {
 		failure := failedDial("router", 1, at("08:00:00"), "ingress-router", c.why, "service wiki", "client anna")
 		n := newNetwork(failure, c.next)
-		failure.At, failure.LastAt = failure.Time, failure.Time
+		failure.At, failure.LastAt = failure.LoggedAt, failure.LoggedAt
 		got := ""
 		if recovered := n.Recovery(&health.Failures([]*event.Match{failure})[0]); !recovered.IsZero() {
 			got = recovered.Format("15:04")
@@ -55,14 +55,14 @@ func TestRecovery_OutageGoesOn(t *testing.T) {
 		"it does not":                 {[]*event.Match{dialed("08:11:00")}, true},
 		"some dials worked all along": {[]*event.Match{dialed("08:08:30"), dialed("08:11:00")}, false},
 		"the host keeps restarting":   {[]*event.Match{newTerminator("08:08:30"), newTerminator("08:11:00")}, false},
-		"another service still fails": {append(failedDials("client", "host nobody-hosts", "service crm", 9), dialed("08:11:00")), false},
+		"another service still fails": {append(failureLines("client", "host nobody-hosts", "service crm", 9), dialed("08:11:00")), false},
 	} {
-		failures := failedDials("client", "host nobody-hosts", "service wiki", minuteRange(0, 10, 2)...)
+		failures := failureLines("client", "host nobody-hosts", "service wiki", minuteRange(0, 10, 2)...)
 		n := newNetwork(slices.SortedFunc(slices.Values(slices.Concat(failures, c.others)),
-			func(a, b *event.Match) int { return a.Time.Compare(b.Time) })...)
+			func(a, b *event.Match) int { return a.LoggedAt.Compare(b.LoggedAt) })...)
 		last := failures[len(failures)-1]
-		last.LastAt = last.Time
-		if got := n.Recovery(&health.Outage{From: failures[0].Time, Last: last.Time, Lines: failures}); got.IsZero() == c.recovered {
+		last.LastAt = last.LoggedAt
+		if got := n.Recovery(&health.Outage{From: failures[0].LoggedAt, Last: last.LoggedAt, Lines: failures}); got.IsZero() == c.recovered {
 			t.Errorf("%s: recovered at %v", name, got)
 		}
 	}
@@ -70,7 +70,7 @@ func TestRecovery_OutageGoesOn(t *testing.T) {
 
 func TestServiceRecovery_NewTerminator(t *testing.T) {
 	for why, want := range map[string]time.Time{"host nobody-hosts": at("08:21:00"), "unsure host-refused": {}} {
-		n := newNetwork(append(failedDials("controller", why, "service wiki", 10, 20), newTerminator("08:21:00"))...)
+		n := newNetwork(append(failureLines("controller", why, "service wiki", 10, 20), newTerminator("08:21:00"))...)
 		if got := n.RecoveryOf("s1", at("08:10:00"), at("08:20:00")).At; !got.Equal(want) {
 			t.Errorf("after %s: %v, want %v", why, got, want)
 		}
@@ -79,7 +79,7 @@ func TestServiceRecovery_NewTerminator(t *testing.T) {
 
 func TestAnalyzeService_NewTerminatorSeparatesOutages(t *testing.T) {
 	for hosted, want := range map[string]string{"07:00:00": "08:00", "08:06:00": "08:30", "08:50:00": "08:00"} {
-		failures := failedDials("controller", "host nobody-hosts", "service wiki", 0, 2, 5, 30, 35, 40)
+		failures := failureLines("controller", "host nobody-hosts", "service wiki", 0, 2, 5, 30, 35, 40)
 		n := newNetwork(append(failures, newTerminator(hosted))...)
 		if got := n.AnalyzeService("wiki").Since().Format("15:04"); got != want {
 			t.Errorf("terminator at %s: since %s, want %s", hosted, got, want)
@@ -134,7 +134,7 @@ func TestRecoveryOf_LateTimeouts(t *testing.T) {
 }
 
 func TestRecoveryOf_IncidentOutlastsFailuresOfService(t *testing.T) {
-	lines := failedDials("client", "unsure unanswered", "service wiki", minuteRange(0, 10, 1)...)
+	lines := failureLines("client", "unsure unanswered", "service wiki", minuteRange(0, 10, 1)...)
 	for n := 610; n <= 800; n += 10 {
 		lines = append(lines, successfulDial("ben", n, second(n), "client", "service wiki"))
 	}

@@ -29,7 +29,7 @@ func (n *Network) routerlessFacts() (facts []*event.Match) {
 			logged := s.Time.Add(l.node.Offset)
 			facts = append(facts, &event.Match{
 				Signature: fact.RoutersRemoved.ID, Node: l.node.Name, Source: s.Source, Line: s.Line, Count: 1,
-				Time: logged, Last: logged, At: s.Time, LastAt: s.Time,
+				LoggedAt: logged, LastLoggedAt: logged, At: s.Time, LastAt: s.Time,
 				Captures: sortedFields(map[string]string{"routers": textutil.And(removedWith(s, routers[:i+1]))}),
 			})
 		}

@@ -118,7 +118,7 @@ func (n *Network) CommonFactor(services []string, from, to time.Time) string {
 	for _, service := range services {
 		tally := n.Tally(service, from, to)
 		succeeded += max(0, tally.Dials-tally.Failed)
-		failures = append(failures, selectDials(n.outcomes(service), false, from, to)...)
+		failures = append(failures, failedDials(n.outcomes(service), from, to)...)
 	}
 	total := countDials(failures)
 	if succeeded < minDials || total < minDials {

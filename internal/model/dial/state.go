@@ -43,7 +43,7 @@ func (n *Network) StateOf(service string, r *diagnosis.Result, works WorksFunc, 
 		s.Incident, s.Tally = nil, diagnosis.DialTally{}
 	}
 	if len(failing) == 0 && s.Tally.Failed > 0 { // the outage is intermittent, and its last dial succeeded
-		failing = selectDials(failures, false, s.Tally.First.Time, s.Tally.Last.Time)
+		failing = failedDials(failures, s.Tally.First.Time, s.Tally.Last.Time)
 	}
 
 	n.trace(d, failing)

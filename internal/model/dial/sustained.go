@@ -104,7 +104,7 @@ func poolOf(dials []*observation) health.Pool {
 	index := sync.OnceValue(func() *timeIndex { return newTimeIndex(dials) })
 	return health.Pool{
 		Failures: timesOf(dials, false),
-		Dials:    func(from, to time.Time) int { return countDials(index().selectDials(false, from, to)) },
+		Dials:    func(from, to time.Time) int { return countDials(index().failedDials(from, to)) },
 	}
 }
 

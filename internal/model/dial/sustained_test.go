@@ -37,12 +37,12 @@ func TestSustainedOutages_OutlastTheirDials(t *testing.T) {
 
 func TestSustainedOutages_Surge(t *testing.T) {
 	unnamed := func(minutes ...int) []*event.Match {
-		return failedDials("ingress-router", "controller no-answer", "peer pc7", minutes...)
+		return failureLines("ingress-router", "controller no-answer", "peer pc7", minutes...)
 	}
 	surge := minuteRange(100, 112, 1)
 	var ofManyServices []*event.Match
 	for _, minute := range surge {
-		ofManyServices = append(ofManyServices, failedDials("client", "host nobody-hosts", fmt.Sprint("service s", minute), minute)...)
+		ofManyServices = append(ofManyServices, failureLines("client", "host nobody-hosts", fmt.Sprint("service s", minute), minute)...)
 	}
 	for name, c := range map[string]struct {
 		lines    []*event.Match
@@ -58,8 +58,8 @@ func TestSustainedOutages_Surge(t *testing.T) {
 		"they often fail":                {unnamed(append(surge, minuteRange(120, 300, 3)...)...), 5 * time.Hour, 0},
 		"nothing to compare with":        {unnamed(surge...), 15 * time.Minute, 0},
 		"each of another service":        {ofManyServices, 5 * time.Hour, 1},
-		"attempts that may have retries": {failedDials("controller", "unsure route-error", "egress r1", surge...), 5 * time.Hour, 0},
-		"the controller gives up":        {failedDials("controller", "unsure route-error", "router r1", surge...), 5 * time.Hour, 1},
+		"attempts that may have retries": {failureLines("controller", "unsure route-error", "egress r1", surge...), 5 * time.Hour, 0},
+		"the controller gives up":        {failureLines("controller", "unsure route-error", "router r1", surge...), 5 * time.Hour, 1},
 	} {
 		if got := newNetwork(c.lines...).SustainedOutages(c.observed); len(got) != c.want {
 			t.Errorf("%s: %v", name, got)
@@ -68,7 +68,7 @@ func TestSustainedOutages_Surge(t *testing.T) {
 }
 
 func TestSustainedOutages_StrayFailuresDoNotExtendSurge(t *testing.T) {
-	lines := failedDials("ingress-router", "controller no-answer", "peer pc7", append(minuteRange(100, 112, 1), 116, 120)...)
+	lines := failureLines("ingress-router", "controller no-answer", "peer pc7", append(minuteRange(100, 112, 1), 116, 120)...)
 	if got := newNetwork(lines...).SustainedOutages(5 * time.Hour); len(got) != 1 || !got[0].Last.Equal(at("09:52:00")) {
 		t.Error(got)
 	}
@@ -76,11 +76,11 @@ func TestSustainedOutages_StrayFailuresDoNotExtendSurge(t *testing.T) {
 
 func TestSustainedOutages_RarelyDialedServices(t *testing.T) {
 	unhosted := func(service string, minutes ...int) []*event.Match {
-		return failedDials("controller", "host nobody-hosts", "service "+service, minutes...)
+		return failureLines("controller", "host nobody-hosts", "service "+service, minutes...)
 	}
 	var stranded []*event.Match
 	for minute := range 8 {
-		stranded = append(stranded, failedDials("client", "ingress-router no-router", fmt.Sprint("service s", minute), minute)...)
+		stranded = append(stranded, failureLines("client", "ingress-router no-router", fmt.Sprint("service s", minute), minute)...)
 	}
 	success := func(place string) []*event.Match {
 		return []*event.Match{successfulDial(place, 450, at("08:04:30"), place, "service wiki")}

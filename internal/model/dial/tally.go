@@ -42,7 +42,7 @@ func (n *Network) KeptFailing(from, to time.Time) (tallies []diagnosis.DialTally
 func (n *Network) CountUntraced(nodes map[string]bool, from, to time.Time) int {
 	var failures []*observation
 	named := map[string][]*observation{}
-	for _, o := range selectDials(n.outcomes(""), false, from, to) {
+	for _, o := range failedDials(n.outcomes(""), from, to) {
 		if o.service != "" {
 			named[o.service] = append(named[o.service], o)
 		}
@@ -63,7 +63,7 @@ func (n *Network) CountUntraced(nodes map[string]bool, from, to time.Time) int {
 func (n *Network) ServicesCutOffWith(services []string, from, to time.Time) (found []string) {
 	shared := map[Error]bool{}
 	for _, service := range services {
-		for _, o := range selectDials(n.outcomes(service), false, from, to) {
+		for _, o := range failedDials(n.outcomes(service), from, to) {
 			shared[o.errorOf()] = o.step == dialstep.Path && o.target != "" || o.controllerUnreachable()
 		}
 	}
@@ -71,12 +71,22 @@ func (n *Network) ServicesCutOffWith(services []string, from, to time.Time) (fou
 	isShared := func(o *observation) bool { return shared[o.errorOf()] }
 	for _, service := range textutil.SortedKeys(n.byService) {
 		dials := n.outcomes(service)
-		isCutOff := service != "" && slices.ContainsFunc(selectDials(dials, false, from, to), isShared)
-		if isCutOff && len(selectDials(dials, true, from, to)) == 0 {
+		isCutOff := service != "" && slices.ContainsFunc(failedDials(dials, from, to), isShared)
+		if isCutOff && len(successfulDials(dials, from, to)) == 0 {
 			found = append(found, service)
 		}
 	}
 	return found
+}
+
+// failedDials returns the parts of the observations in all that failed in [from, to].
+func failedDials(all []*observation, from, to time.Time) []*observation {
+	return selectDials(all, false, from, to)
+}
+
+// successfulDials returns the parts of the observations in all that succeeded in [from, to].
+func successfulDials(all []*observation, from, to time.Time) []*observation {
+	return selectDials(all, true, from, to)
 }
 
 // selectDials returns the parts of the observations in all that are in [from, to] and succeeded or, if ok is false,
@@ -141,12 +151,12 @@ func timesOf(all []*observation, ok bool) []time.Time {
 // AllSucceeded reports whether dials succeeded between two times, and no line shows a failure.
 func (n *Network) AllSucceeded(from, to time.Time) bool {
 	for _, l := range n.orderedLogs {
-		if len(selectDials(l.observations, false, from, to)) > 0 {
+		if len(failedDials(l.observations, from, to)) > 0 {
 			return false
 		}
 	}
 	return slices.ContainsFunc(n.orderedLogs, func(l *processLog) bool {
-		return len(selectDials(l.observations, true, from, to)) > 0
+		return len(successfulDials(l.observations, from, to)) > 0
 	})
 }
 
@@ -177,7 +187,7 @@ func (n *Network) HostSuccesses(node, service string, end time.Time) (times []ti
 func (n *Network) ServicesCutOff(nodes []string, linksDown bool, from, to time.Time) (services []string) {
 	const minDials = 3
 	for _, service := range textutil.SortedKeys(n.byService) {
-		failures := slices.DeleteFunc(selectDials(n.outcomes(service), false, from, to), func(o *observation) bool {
+		failures := slices.DeleteFunc(failedDials(n.outcomes(service), from, to), func(o *observation) bool {
 			if linksDown && o.step == dialstep.Path {
 				return false
 			}
@@ -196,7 +206,7 @@ func (n *Network) ServicesCutOff(nodes []string, linksDown bool, from, to time.T
 func (n *Network) ServicesBehind(routers []string, from, to time.Time) (services []string) {
 	for _, service := range textutil.SortedKeys(n.byService) {
 		isOffline := func(o *observation) bool { return o.reason == dialreason.RouterGone }
-		if !slices.ContainsFunc(selectDials(n.outcomes(service), false, from, to), isOffline) {
+		if !slices.ContainsFunc(failedDials(n.outcomes(service), from, to), isOffline) {
 			continue
 		}
 		terminating := n.terminatingRouters(&Dial{Service: service, all: n.byService[service]})
@@ -212,7 +222,7 @@ func (n *Network) ServicesBehind(routers []string, from, to time.Time) (services
 func (n *Network) ServerAccepted(services []string, from, to time.Time) (fromAny, fromOther bool) {
 	failing := map[server]bool{}
 	for _, service := range services {
-		for _, o := range selectDials(n.outcomes(service), false, from, to) {
+		for _, o := range failedDials(n.outcomes(service), from, to) {
 			if o.server != "" {
 				failing[server{o.log, o.server}] = true
 			}
@@ -223,7 +233,7 @@ func (n *Network) ServerAccepted(services []string, from, to time.Time) (fromAny
 	}
 
 	accepted := map[string][]*observation{} // by address
-	for _, o := range selectDials(n.outcomes(""), true, to.Add(-to.Sub(from)/4), to.Add(-routerWait)) {
+	for _, o := range successfulDials(n.outcomes(""), to.Add(-to.Sub(from)/4), to.Add(-routerWait)) {
 		accepted[o.server] = append(accepted[o.server], o)
 	}
 

@@ -47,9 +47,9 @@ func TestTally_RetriedDialCountsOnceAtHost(t *testing.T) {
 }
 
 func TestFailureReasons_CountsDialsNotLines(t *testing.T) {
-	lines := failedDials("host", "server refused", "service wiki", 0, 1, 2)
+	lines := failureLines("host", "server refused", "service wiki", 0, 1, 2)
 	for _, place := range []string{"client", "ingress-router", "controller", "egress-router"} {
-		lines = append(lines, failedDials(place, "unsure host-refused", "service wiki", 0, 1, 2, 3)...)
+		lines = append(lines, failureLines(place, "unsure host-refused", "service wiki", 0, 1, 2, 3)...)
 	}
 	if got := newNetwork(lines...).FailureReasons(at("08:00:00"), at("09:00:00")); !got["server"] {
 		t.Error(got)

@@ -21,7 +21,7 @@ import (
 func (n *Network) UnlinkingRestart(from, to time.Time) *event.Match {
 	d := &Dial{}
 	for _, l := range n.orderedLogs {
-		d.failing = append(d.failing, generic.Filter(selectDials(l.observations, false, from, to),
+		d.failing = append(d.failing, generic.Filter(failedDials(l.observations, from, to),
 			func(o *observation) bool { return o.reason == dialreason.NoPath })...)
 	}
 	if len(d.failing) == 0 {

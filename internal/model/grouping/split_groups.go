@@ -107,7 +107,7 @@ func (l *logSummary) fingerprints() []string {
 	for _, st := range l.Streams {
 		for i, m := range st.Matches {
 			if i < 3 || i >= len(st.Matches)-3 {
-				out = append(out, m.Signature+m.Time.UTC().Format(time.RFC3339Nano)+m.Text)
+				out = append(out, m.Signature+m.LoggedAt.UTC().Format(time.RFC3339Nano)+m.Text)
 			}
 		}
 	}
@@ -127,7 +127,7 @@ func (g *logGroup) joinByConnections(s unionFind) {
 	for i, l := range g.logs {
 		for _, m := range l.firstConnections() {
 			peer := m.Capture(capture.Peer)
-			step := m.Time.UnixNano() / int64(raftlog.SimultaneousWithin)
+			step := m.LoggedAt.UnixNano() / int64(raftlog.SimultaneousWithin)
 			for _, id := range l.ids {
 				for _, at := range []string{m.Capture(capture.Address), ""} {
 					k := connectionKey{id, peer, at, step}

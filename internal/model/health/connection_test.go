@@ -30,7 +30,7 @@ func TestConnected_DuringAPeriod(t *testing.T) {
 	} {
 		var l connection.Log
 		for _, e := range c.changes {
-			l.Add(&event.Match{Time: minute(e.at), Captures: []event.Field{
+			l.Add(&event.Match{LoggedAt: minute(e.at), Captures: []event.Field{
 				{Key: "connection-type", Value: "edge-router"}, {Key: "remote", Value: e.peer}, {Key: "state", Value: e.state},
 			}})
 		}

@@ -46,7 +46,7 @@ func BenchmarkBuild_ManyBootstrapFiles(b *testing.B) {
 				for i := range files {
 					at := logtest.Start.Add(time.Duration(i) * time.Second)
 					builder.Add(&event.Match{Signature: "bootstrap", Effect: effect.Founded,
-						Source: fmt.Sprint("ctrl1.log.", i), Line: 1, Time: at, Last: at, Count: 1})
+						Source: fmt.Sprint("ctrl1.log.", i), Line: 1, LoggedAt: at, LastLoggedAt: at, Count: 1})
 				}
 				history.Build(builder)
 			}

@@ -80,12 +80,12 @@ func (c *Collector) Add(line ...*event.Match) {
 			continue // as if the prefilter had skipped the line
 		}
 
-		if !m.Time.IsZero() {
-			s.First, s.Last = cmp.Or(s.First, m.Time), m.Time
+		if !m.LoggedAt.IsZero() {
+			s.First, s.Last = cmp.Or(s.First, m.LoggedAt), m.LoggedAt
 		}
 		if m.Effect == effect.Applied {
 			c.addAppliedCount(m.Source, 1)
-			s.addApplied(raftlog.ParseIndex(m.Capture(capture.Index)), m.Line, m.Time,
+			s.addApplied(raftlog.ParseIndex(m.Capture(capture.Index)), m.Line, m.LoggedAt,
 				c.internCommand(m.Capture(capture.Type)))
 		}
 		if m.Effect == effect.ApplyFailed && len(s.failed) < MaxApplied {

@@ -19,7 +19,7 @@ func TestCollector_FoldedStartupKeepsAttribution(t *testing.T) {
 	at, line := time.Date(2026, 11, 22, 19, 45, 0, 0, time.UTC), 0
 	add := func(signature, what, id string) {
 		at, line = at.Add(100*time.Millisecond), line+1
-		m := event.Match{Signature: signature, Effect: effect.Effect(what), Source: "all.log", Line: line, Time: at, Last: at, Clock: event.ClockZoned, Count: 1}
+		m := event.Match{Signature: signature, Effect: effect.Effect(what), Source: "all.log", Line: line, LoggedAt: at, LastLoggedAt: at, Clock: event.ClockZoned, Count: 1}
 		if id != "" {
 			m.Captures = []event.Field{{Key: "id", Value: id}}
 		}

@@ -19,7 +19,7 @@ func leaderLossMatches() []*event.Match {
 	var ms []*event.Match
 	add := func(what string, after time.Duration, captures ...event.Field) {
 		when := at.Add(after)
-		ms = append(ms, &event.Match{Signature: what, Effect: effect.Effect(what), Source: "a.log", Line: len(ms) + 1, Time: when, Last: when, Count: 1, Captures: captures})
+		ms = append(ms, &event.Match{Signature: what, Effect: effect.Effect(what), Source: "a.log", Line: len(ms) + 1, LoggedAt: when, LastLoggedAt: when, Count: 1, Captures: captures})
 	}
 	add("started", 0, event.Field{Key: "id", Value: "ctrl1"})
 	add("unreachable", 9*time.Second, event.Field{Key: "peer", Value: "ctrl2"})
@@ -38,7 +38,7 @@ func TestTrim_KeepsIdentityAndHeldMatches(t *testing.T) {
 	at := time.Date(2026, 11, 22, 20, 0, 0, 0, time.UTC)
 	for i := range 9000 {
 		when := at.Add(time.Duration(i) * time.Hour)
-		b.Add(&event.Match{Signature: "noise", Source: "a.log", Line: 100 + i, Time: when, Last: when, Count: 1})
+		b.Add(&event.Match{Signature: "noise", Source: "a.log", Line: 100 + i, LoggedAt: when, LastLoggedAt: when, Count: 1})
 	}
 	b.Trim(func(_ string, line int) bool { return line == 101 })
 	kept := map[int]bool{}
@@ -86,7 +86,7 @@ func TestRename_KeepsNode(t *testing.T) {
 	if !b.Rename("a.log", "a.log.1") || !b.Rename("none", "other") || b.Rename("b.log", "a.log.1") {
 		t.Error("Rename must succeed unless the new name is in use")
 	}
-	b.Add(&event.Match{Signature: "x", Source: "a.log", Line: 1, Time: time.Date(2026, 11, 22, 19, 1, 0, 0, time.UTC), Count: 1})
+	b.Add(&event.Match{Signature: "x", Source: "a.log", Line: 1, LoggedAt: time.Date(2026, 11, 22, 19, 1, 0, 0, time.UTC), Count: 1})
 	if s := history.Build(b); len(s.Nodes) != 1 || s.Matches[0].Source != "a.log.1" {
 		t.Errorf("%d nodes", len(s.Nodes))
 	}
@@ -97,7 +97,7 @@ func TestSave_KeepsFailedEntries(t *testing.T) {
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	add := func(source, what string, after time.Duration, captures ...event.Field) {
 		when := at.Add(after)
-		b.Add(&event.Match{Signature: what, Effect: effect.Effect(what), Source: source, Line: 1 + int(after/time.Second), Time: when, Last: when, Count: 1, Captures: captures})
+		b.Add(&event.Match{Signature: what, Effect: effect.Effect(what), Source: source, Line: 1 + int(after/time.Second), LoggedAt: when, LastLoggedAt: when, Count: 1, Captures: captures})
 	}
 	index, kind := event.Field{Key: "index", Value: "19"}, event.Field{Key: "type", Value: "create"}
 	for _, source := range []string{"ctrl1.log", "ctrl2.log"} {

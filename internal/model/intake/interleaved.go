@@ -26,7 +26,7 @@ func (s *Stream) interleavedIDs() []string {
 		case effect.Stopping, effect.Stopped, effect.Panicked, effect.Crashed, effect.Aborted, effect.StartFailed:
 			ended = true
 		}
-		ended = ended || i > 0 && m.Time.Before(s.Matches[i-1].Time.Add(-2*time.Second))
+		ended = ended || i > 0 && m.LoggedAt.Before(s.Matches[i-1].LoggedAt.Add(-2*time.Second))
 
 		id := m.Capture(capture.ID)
 		if m.Effect != effect.Started || id == "" {
@@ -34,7 +34,7 @@ func (s *Stream) interleavedIDs() []string {
 		}
 
 		otherStillRuns := last != nil && !ended && last.Capture(capture.ID) != id
-		if otherStillRuns && (m.Time.Sub(last.Time) < concurrentStartWindow || slices.Contains(ids, id)) {
+		if otherStillRuns && (m.LoggedAt.Sub(last.LoggedAt) < concurrentStartWindow || slices.Contains(ids, id)) {
 			mixed = true
 		}
 
@@ -85,7 +85,7 @@ func splitByID(st *Stream) []*Stream {
 			// the new log starts at the jump.
 			cut := i
 			for j := i; j > from && i-j < 8; j-- {
-				if all[j].Time.Before(all[j-1].Time.Add(-2 * time.Second)) {
+				if all[j].LoggedAt.Before(all[j-1].LoggedAt.Add(-2 * time.Second)) {
 					cut = j
 					break
 				}
@@ -125,13 +125,13 @@ func splitByID(st *Stream) []*Stream {
 
 func timeRange(ms []*event.Match) (first, last time.Time) {
 	for _, m := range ms {
-		if m.Time.IsZero() {
+		if m.LoggedAt.IsZero() {
 			continue
 		}
 		if first.IsZero() {
-			first = m.Time
+			first = m.LoggedAt
 		}
-		last = m.Last
+		last = m.LastLoggedAt
 	}
 	return first, last
 }

@@ -76,7 +76,7 @@ func (s *Stream) endsAtStartup() bool {
 		return false
 	}
 	last := s.Matches[len(s.Matches)-1]
-	return last.Effect == effect.Started && last.Last.Equal(s.Pieces[len(s.Pieces)-1].Last)
+	return last.Effect == effect.Started && last.LastLoggedAt.Equal(s.Pieces[len(s.Pieces)-1].Last)
 }
 
 // SteadySpan returns the first and the last time of s on a clock that was never set back.
@@ -140,11 +140,11 @@ func (s *Stream) Continue(previous *Stream) {
 // continueTime gives the first lines of s, if they have no time, that of the line before them.
 func (s *Stream) continueTime(last time.Time) {
 	for _, m := range s.Matches {
-		if !m.Time.IsZero() {
+		if !m.LoggedAt.IsZero() {
 			return
 		}
-		m.Time = last
-		m.Last = last
+		m.LoggedAt = last
+		m.LastLoggedAt = last
 		m.Untimed = !last.IsZero()
 	}
 }
@@ -156,8 +156,8 @@ func (s *Stream) continueSilence(previous *Stream) {
 	_, last := previous.Pieces[len(previous.Pieces)-1].RecordSpan()
 	for _, m := range s.Matches {
 		isFirst := m.Line == first.FirstLine && m.Stream == first.ID
-		onOneClock := !last.IsZero() && event.HasDate(last) == event.HasDate(m.Time)
-		if silence := m.Time.Sub(last); isFirst && onOneClock && silence >= minSilence {
+		onOneClock := !last.IsZero() && event.HasDate(last) == event.HasDate(m.LoggedAt)
+		if silence := m.LoggedAt.Sub(last); isFirst && onOneClock && silence >= minSilence {
 			m.Silence = silence
 		}
 	}
@@ -171,11 +171,11 @@ func (s *Stream) orderAfter(previous *Stream) {
 		return
 	}
 
-	at := s.Matches[0].Time
-	for from > 0 && previous.Matches[from-1].Time.Equal(at) {
+	at := s.Matches[0].LoggedAt
+	for from > 0 && previous.Matches[from-1].LoggedAt.Equal(at) {
 		from--
 	}
-	for from < len(previous.Matches) && to < len(s.Matches) && s.Matches[to].Time.Equal(at) {
+	for from < len(previous.Matches) && to < len(s.Matches) && s.Matches[to].LoggedAt.Equal(at) {
 		to++
 	}
 

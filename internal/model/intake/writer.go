@@ -122,7 +122,7 @@ func ConnectionTimes(a, b *Writer, what effect.Effect) []time.Time {
 	var out []time.Time
 	for m := range a.Lines() {
 		if m.Effect == what && m.Capture(capture.Peer) == b.ID && len(out) < raftlog.MaxClues {
-			out = append(out, m.Time)
+			out = append(out, m.LoggedAt)
 		}
 	}
 	return out

@@ -22,7 +22,7 @@ func (s *Set) AddSkewFacts() {
 func (s *Set) AddFact(
 	kind *fact.Fact, node string, at time.Time, captures []event.Field, because ...*event.Match,
 ) *event.Match {
-	f := &event.Match{Signature: kind.ID, Node: node, Time: at, At: at, Last: at, LastAt: at, Count: 1,
+	f := &event.Match{Signature: kind.ID, Node: node, LoggedAt: at, At: at, LastLoggedAt: at, LastAt: at, Count: 1,
 		Captures: captures}
 	for _, m := range because {
 		if m != nil {
@@ -31,7 +31,7 @@ func (s *Set) AddFact(
 	}
 
 	if len(f.Because) > 0 {
-		f.Time = f.Because[0].Time
+		f.LoggedAt = f.Because[0].LoggedAt
 		f.Source, f.Line = f.Because[0].Source, f.Because[0].Line
 		f.Seq = f.Because[0].Seq
 	}
@@ -52,7 +52,7 @@ func Fields(keysAndValues ...string) []event.Field {
 // ExtendFact extends a fact's duration to until.
 func ExtendFact(f *event.Match, until time.Time) {
 	if until.After(f.LastAt) {
-		f.Last = f.Last.Add(until.Sub(f.LastAt))
+		f.LastLoggedAt = f.LastLoggedAt.Add(until.Sub(f.LastAt))
 		f.LastAt = until
 	}
 }
@@ -88,7 +88,7 @@ func (s *Set) addClockSkewFacts() {
 
 // firstMatchFrom returns the node's first match at or after a time on its own clock, or nil.
 func (n *Node) firstMatchFrom(at time.Time) *event.Match {
-	if i := slices.IndexFunc(n.Matches, func(m *event.Match) bool { return !m.Last.Before(at) }); i >= 0 {
+	if i := slices.IndexFunc(n.Matches, func(m *event.Match) bool { return !m.LastLoggedAt.Before(at) }); i >= 0 {
 		return n.Matches[i]
 	}
 	return nil

@@ -19,7 +19,7 @@ func TestMatches_SimultaneousLinesHaveStableOrder(t *testing.T) {
 		b := logtest.NewCollector()
 		for i, text := range texts {
 			sig, _, _ := strings.Cut(text, " ")
-			m := &event.Match{Signature: sig, Effect: "stopping", Source: "ctrl1.log", Line: i + 1, Time: at, Last: at, Text: text, Count: 1}
+			m := &event.Match{Signature: sig, Effect: "stopping", Source: "ctrl1.log", Line: i + 1, LoggedAt: at, LastLoggedAt: at, Text: text, Count: 1}
 			if i == 0 {
 				m.Silence = time.Minute
 			}

@@ -241,9 +241,9 @@ func (n *Node) collectMatches() {
 
 		for _, m := range st.Matches {
 			m.Node = n.Name
-			at := times.refine(m.Time)
+			at := times.refine(m.LoggedAt)
 			m.At = at.Add(-n.Offset)
-			m.LastAt = event.Later(at, m.Last).Add(-n.Offset)
+			m.LastAt = event.Later(at, m.LastLoggedAt).Add(-n.Offset)
 			if m.Effect == effect.LinesDropped {
 				n.Dropped = append(n.Dropped, m)
 			}
@@ -294,7 +294,7 @@ func (r *timeRefiner) refine(t time.Time) time.Time {
 // with different signatures keep their order, as do lines with whole-second timestamps.
 func breakLastMatchTieByText(ms []*event.Match) {
 	at := len(ms) - 1
-	if ms[at].Time.Nanosecond() == 0 {
+	if ms[at].LoggedAt.Nanosecond() == 0 {
 		return
 	}
 

@@ -37,8 +37,8 @@ func TestNodes_SharedContainerNameDoesNotMerge(t *testing.T) {
 	b := logtest.NewCollector()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	for i, id := range []string{"", "ctrl1", "ctrl2"} {
-		m := &event.Match{Signature: "started", Effect: effect.Started, Source: fmt.Sprintf("host%d.log", i), Stream: "ziti-1", Line: 1, Time: at.Add(time.Duration(i) * time.Hour), Count: 1}
-		m.Last = m.Time
+		m := &event.Match{Signature: "started", Effect: effect.Started, Source: fmt.Sprintf("host%d.log", i), Stream: "ziti-1", Line: 1, LoggedAt: at.Add(time.Duration(i) * time.Hour), Count: 1}
+		m.LastLoggedAt = m.LoggedAt
 		if id != "" {
 			m.Captures = []event.Field{{Key: "id", Value: id}}
 		}

@@ -25,7 +25,7 @@ func TestSupervisorLogs_AttachToTheirNode(t *testing.T) {
 		at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 		add := func(source, stream string, events int, what effect.Effect, id string) {
 			b.AddSource(diagnosis.Source{Name: source, Events: events})
-			b.Add(&event.Match{Signature: string(what), Effect: what, Source: source, Stream: stream, Line: 1, Time: at, Last: at, Count: 1, Captures: []event.Field{{Key: "id", Value: id}}})
+			b.Add(&event.Match{Signature: string(what), Effect: what, Source: source, Stream: stream, Line: 1, LoggedAt: at, LastLoggedAt: at, Count: 1, Captures: []event.Field{{Key: "id", Value: id}}})
 		}
 		for id := range strings.FieldsSeq(c.logs) {
 			add(id+".log", "", 9, effect.Started, id)

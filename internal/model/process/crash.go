@@ -62,7 +62,7 @@ func withLastStarts(matches []*event.Match) []*event.Match {
 		isStart := effect.IsStartup(m.Effect) && m.Effect != effect.StartFailed
 		if isStart && m.Count > 1 && outlivesCrashes(m, matches[i+1:]) {
 			last := *m
-			last.Time = m.Last
+			last.LoggedAt = m.LastLoggedAt
 			last.At = m.LastAt
 			last.Count = 1
 			last.Repeats = nil

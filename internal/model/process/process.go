@@ -231,6 +231,6 @@ func (l *Lifetime) noteStartupOrExit(m *event.Match) {
 func (l *Lifetime) isDuplicateStartup(m *event.Match) bool {
 	f := l.LastStartupLine
 	sameText := f != nil && f.Signature == m.Signature && f.Text == m.Text
-	preciseTime := m.Time.Nanosecond() != 0 && !m.Untimed
+	preciseTime := m.LoggedAt.Nanosecond() != 0 && !m.Untimed
 	return sameText && preciseTime && f.At.Equal(m.At)
 }

@@ -34,7 +34,7 @@ func historyWithStubLog(after time.Duration, growing bool, ending string) *histo
 	b := logtest.NewCollector()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	add := func(source string, line int, t time.Time, what string, caps ...event.Field) {
-		b.Add(&event.Match{Signature: what, Effect: effect.Effect(what), Source: source, Line: line, Time: t, Last: t, Count: 1, Captures: caps})
+		b.Add(&event.Match{Signature: what, Effect: effect.Effect(what), Source: source, Line: line, LoggedAt: t, LastLoggedAt: t, Count: 1, Captures: caps})
 	}
 	id := event.Field{Key: "id", Value: "ctrl3"}
 	add("one.log", 1, at, "started", id)

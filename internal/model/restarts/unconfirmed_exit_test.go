@@ -31,7 +31,7 @@ func TestKilled_ConfirmedWhenNextProcessOpensStorage(t *testing.T) {
 			last := at
 			for i, what := range strings.Fields(x.lines) {
 				last = at.Add(time.Duration(i) * 10 * time.Second)
-				b.Add(&event.Match{Signature: what, Effect: effect.Effect(what), Source: "ctrl3.log", Line: i + 1, Time: last, Last: last, Count: 1,
+				b.Add(&event.Match{Signature: what, Effect: effect.Effect(what), Source: "ctrl3.log", Line: i + 1, LoggedAt: last, LastLoggedAt: last, Count: 1,
 					Captures: []event.Field{{Key: "id", Value: "ctrl3"}}})
 			}
 			b.SetSources([]diagnosis.Source{{Name: "ctrl3.log", First: diagnosis.Time{Time: at}, Last: diagnosis.Time{Time: last}}}, growing)

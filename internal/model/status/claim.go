@@ -28,7 +28,7 @@ func (r *Refutation) AsFact() *event.Match {
 	first := r.Lines[0]
 	return &event.Match{
 		Signature: "fact:" + r.DecidedBy.Name, Node: first.Node, Source: first.Source, Line: first.Line,
-		Time: first.Time, At: r.At, Last: first.Time, LastAt: r.At, Count: 1, Because: r.Lines,
+		LoggedAt: first.LoggedAt, At: r.At, LastLoggedAt: first.LoggedAt, LastAt: r.At, Count: 1, Because: r.Lines,
 	}
 }
 

@@ -89,6 +89,6 @@ func lineAt(hist *history.History, node, source string, line int, at time.Time) 
 		logged = at.Add(n.Offset)
 	}
 	return &event.Match{
-		Node: node, Source: source, Line: line, Time: logged, Last: logged, At: at, LastAt: at, Count: 1,
+		Node: node, Source: source, Line: line, LoggedAt: logged, LastLoggedAt: logged, At: at, LastAt: at, Count: 1,
 	}
 }

@@ -24,7 +24,7 @@ func routerHistory(lines ...string) *Views {
 		f := append(strings.Fields(line), "", "", "")
 		second, _ := strconv.Atoi(f[0])
 		at := connectionsStart.Add(time.Duration(second) * time.Second)
-		m := &event.Match{Signature: line, Source: "er.log", Line: i + 1, Time: at, Last: at, Count: 1}
+		m := &event.Match{Signature: line, Source: "er.log", Line: i + 1, LoggedAt: at, LastLoggedAt: at, Count: 1}
 		if f[2] == "" {
 			m.Effect = map[string]effect.Effect{"start": effect.RouterStarting, "stop": effect.RouterStopping}[f[1]]
 			b.Add(m)

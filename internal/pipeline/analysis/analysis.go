@@ -60,7 +60,7 @@ type StoreHooks struct {
 	AnnotateSource func(*diagnosis.Source) // adds the store's line counts and fetch errors to a source's statistics
 	// Limits returns the store's problems that make the result less certain, and adds the resulting gaps to the
 	// sources.
-	Limits func([]diagnosis.Source) []diagnosis.Unassessed
+	Limits func([]diagnosis.Source) []diagnosis.Limitation
 }
 
 // Outcome is the result of an analysis, together with the intermediate data that other views need.

@@ -40,9 +40,9 @@ func outcomeOf(c parser.Command) string {
 	return ""
 }
 
-// unconfirmedCommandCaveats reports sessions in which the last run of a command did not report success. Its output may
-// be an error in unknown words.
-func (sess *Session) unconfirmedCommandCaveats(sources []diagnosis.Source) (limits []diagnosis.Unassessed) {
+// unconfirmedCommandLimitations reports sessions in which the last run of a command did not report success. Its output
+// may be an error in unknown words.
+func (sess *Session) unconfirmedCommandLimitations(sources []diagnosis.Source) (limits []diagnosis.Limitation) {
 	for i := range sources {
 		all := sess.commands[sources[i].Name]
 		if sources[i].Events == 0 {
@@ -52,7 +52,7 @@ func (sess *Session) unconfirmedCommandCaveats(sources []diagnosis.Source) (limi
 		for n, c := range all {
 			again := func(later parser.Command) bool { return later.Name == c.Name && later.Place == c.Place }
 			if !c.Succeeded && !c.Failed && !slices.ContainsFunc(all[n+1:], again) {
-				limits = append(limits, diagnosis.Unassessed{
+				limits = append(limits, diagnosis.Limitation{
 					ID: diagnosis.ShortExcerpt, Need: "the full logs",
 					Reason: fmt.Sprintf("the command on line %d did not report success", c.Line),
 				})

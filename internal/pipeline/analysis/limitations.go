@@ -18,9 +18,9 @@ import (
 // have been filtered by level.
 const maxUnfilteredWarnings = 10
 
-// filteredInputCaveats reports input that is missing a whole class of lines and therefore cannot support a healthy
+// filteredInputLimitations reports input that is missing a whole class of lines and therefore cannot support a healthy
 // verdict. Every OpenZiti process logs many lines below the warning level, unless they were filtered out.
-func (sess *Session) filteredInputCaveats(sources []diagnosis.Source, matches int) []diagnosis.Unassessed {
+func (sess *Session) filteredInputLimitations(sources []diagnosis.Source, matches int) []diagnosis.Limitation {
 	records := 0
 	for i := range sources {
 		records += sources[i].Events
@@ -29,13 +29,13 @@ func (sess *Session) filteredInputCaveats(sources []diagnosis.Source, matches in
 	isLog := func(s diagnosis.Source) bool { return s.Format != parser.FormatEvents }
 	switch {
 	case sess.hasOnlyWarnings(sources) && records > maxUnfilteredWarnings:
-		return []diagnosis.Unassessed{{
+		return []diagnosis.Limitation{{
 			ID:     diagnosis.WarningsOnly,
 			Reason: "the logs contain only warnings and errors, and most causes appear in other lines",
 			Need:   "the full logs",
 		}}
 	case records > 0 && matches == 0 && !slices.ContainsFunc(sources, isLog):
-		return []diagnosis.Unassessed{{
+		return []diagnosis.Limitation{{
 			ID:     diagnosis.EventsOnly,
 			Reason: "the input is a controller's event stream, which records changes rather than errors",
 			Need:   "the controller's log",
@@ -44,8 +44,9 @@ func (sess *Session) filteredInputCaveats(sources []diagnosis.Source, matches in
 	return nil
 }
 
-// mostlyUnparsedCaveats reports input of which most lines were not parsed, naming the source if only one is affected.
-func mostlyUnparsedCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
+// mostlyUnparsedLimitations reports input of which most lines were not parsed, naming the source if only one is
+// affected.
+func mostlyUnparsedLimitations(sources []diagnosis.Source) []diagnosis.Limitation {
 	var names []string
 	var unparsed, lines int
 	for _, s := range streams.CountByLog(sources) {
@@ -64,7 +65,7 @@ func mostlyUnparsedCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
 	if len(names) == 1 {
 		where = sourceLabel(names[0])
 	}
-	return []diagnosis.Unassessed{{
+	return []diagnosis.Limitation{{
 		ID: diagnosis.MostlyUnparsed,
 		Reason: fmt.Sprintf("%s of %s lines in %s were not parsed",
 			textutil.Thousands(unparsed), textutil.Thousands(lines), where),
@@ -72,36 +73,36 @@ func mostlyUnparsedCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
 	}}
 }
 
-// otherProgramCaveats reports input whose records may all be other programs'.
-func (sess *Session) otherProgramCaveats() []diagnosis.Unassessed {
+// otherProgramLimitations reports input whose records may all be other programs'.
+func (sess *Session) otherProgramLimitations() []diagnosis.Limitation {
 	if !sess.lacksZiti {
 		return nil
 	}
-	return []diagnosis.Unassessed{{
+	return []diagnosis.Limitation{{
 		ID:     diagnosis.NoZitiLines,
 		Reason: "nothing shows that an OpenZiti program wrote these lines",
 		Need:   "the log of a controller, router or tunneler",
 	}}
 }
 
-// ignoredWriterCaveats reports that an ignored program may be OpenZiti's. The sources name it.
-func ignoredWriterCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
+// ignoredWriterLimitations reports that an ignored program may be OpenZiti's. The sources name it.
+func ignoredWriterLimitations(sources []diagnosis.Source) []diagnosis.Limitation {
 	if !slices.ContainsFunc(sources, func(s diagnosis.Source) bool { return s.HasPossibleZitiWriter() }) {
 		return nil
 	}
-	return []diagnosis.Unassessed{{
+	return []diagnosis.Limitation{{
 		ID:     diagnosis.WriterIgnored,
 		Reason: "an ignored program logged errors that OpenZiti logs too",
 		Need:   "a separate run on the log of the ignored program",
 	}}
 }
 
-// droppedLineCaveats returns a limitation for each notice in which a log collector says that it dropped lines.
-func droppedLineCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
-	var limits []diagnosis.Unassessed
+// droppedLineLimitations returns a limitation for each notice in which a log collector says that it dropped lines.
+func droppedLineLimitations(sources []diagnosis.Source) []diagnosis.Limitation {
+	var limits []diagnosis.Limitation
 	for i := range sources {
 		for _, what := range sources[i].Lost {
-			limits = append(limits, diagnosis.Unassessed{
+			limits = append(limits, diagnosis.Limitation{
 				ID:     diagnosis.LinesLost,
 				Reason: "in " + sourceLabel(filepath.Base(sources[i].Name)) + ", " + what,
 				Need:   "the missing lines",
@@ -111,8 +112,8 @@ func droppedLineCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
 	return limits
 }
 
-// unobservedCaveats reports the periods that were given up to stay within the memory budget.
-func (sess *Session) unobservedCaveats(set *nodes.Set) []diagnosis.Unassessed {
+// unobservedLimitations reports the periods that were given up to stay within the memory budget.
+func (sess *Session) unobservedLimitations(set *nodes.Set) []diagnosis.Limitation {
 	var until time.Time
 	logs := map[string]bool{}
 	for _, l := range sess.History.Record.Logs() {
@@ -132,7 +133,7 @@ func (sess *Session) unobservedCaveats(set *nodes.Set) []diagnosis.Unassessed {
 		period = "the lines up to " + until.Format("2 Jan 15:04")
 		need = "a second run with --until"
 	}
-	return []diagnosis.Unassessed{{
+	return []diagnosis.Limitation{{
 		ID: diagnosis.Unobserved, Need: need,
 		Reason: fmt.Sprintf("%s in %s were not analyzed, because there are too many to keep", period,
 			textutil.AndAtMost(textutil.SortedKeys(logs), 3, "other logs")),
@@ -147,12 +148,12 @@ func sourceLabel(name string) string {
 }
 
 // collectionFailures returns the hosts and logs that "zlog collect" could not read.
-func (sess *Session) collectionFailures() []diagnosis.Unassessed {
-	var limits []diagnosis.Unassessed
+func (sess *Session) collectionFailures() []diagnosis.Limitation {
+	var limits []diagnosis.Limitation
 	for _, collection := range sess.evidence.Collections() {
 		for _, m := range collection.Missed {
 			if m.Required {
-				limits = append(limits, diagnosis.Unassessed{
+				limits = append(limits, diagnosis.Limitation{
 					ID: diagnosis.NotCollected, Need: m.What + " from " + m.Target,
 					Reason: fmt.Sprintf("could not collect %s from %s: %s", m.What, m.Target, m.Reason),
 				})

@@ -9,9 +9,9 @@ import (
 // knownMajor and knownMinor identify the newest OpenZiti version that the built-in rules cover.
 const knownMajor, knownMinor = 2, 1
 
-// newerVersionCaveats reports logs from an OpenZiti version newer than the rules cover, whose new messages may go
+// newerVersionLimitations reports logs from an OpenZiti version newer than the rules cover, whose new messages may go
 // undiagnosed. Only controllers and routers count, because clients have their own version numbers.
-func newerVersionCaveats(nodes []diagnosis.Node) []diagnosis.Unassessed {
+func newerVersionLimitations(nodes []diagnosis.Node) []diagnosis.Limitation {
 	major, minor := knownMajor, knownMinor
 	for _, n := range nodes {
 		var a, b int
@@ -28,7 +28,7 @@ func newerVersionCaveats(nodes []diagnosis.Node) []diagnosis.Unassessed {
 	if major == knownMajor && minor == knownMinor {
 		return nil
 	}
-	return []diagnosis.Unassessed{{ID: diagnosis.NewerRelease, Need: "a newer version of zlog",
+	return []diagnosis.Limitation{{ID: diagnosis.NewerRelease, Need: "a newer version of zlog",
 		Reason: fmt.Sprintf("OpenZiti %d.%d is newer than this version of zlog, which supports up to %d.%d",
 			major, minor, knownMajor, knownMinor)}}
 }

@@ -44,7 +44,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	out.scopes = clusters
 	out.whole = whole
 
-	var missingLogs []diagnosis.Unassessed
+	var missingLogs []diagnosis.Limitation
 	var sections panics.Group // the sections that need only the history are built concurrently with the findings
 	sections.Go(func() {
 		for _, p := range history.Parts() {
@@ -138,10 +138,10 @@ func (sess *Session) listUnrecognized(groups []rules.UnknownGroup) []diagnosis.U
 }
 
 // addSourcesAndLimitations completes the list of sources, and adds everything that makes the input incomplete.
-func (sess *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagnosis.Unassessed) {
+func (sess *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagnosis.Limitation) {
 	a := sess.analyzer
 	res := out.Result
-	filtered := sess.filteredInputCaveats(res.Sources, len(out.History.Matches))
+	filtered := sess.filteredInputLimitations(res.Sources, len(out.History.Matches))
 	sess.appendEvidenceSources(res, out.Evidence)
 
 	for i := range res.Sources {
@@ -152,15 +152,17 @@ func (sess *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagno
 		}
 	}
 
-	var stored []diagnosis.Unassessed
+	var stored []diagnosis.Limitation
 	if a.Store != nil {
 		stored = a.Store.Limits(res.Sources)
 	}
-	res.NotAssessable = slices.Concat(mostlyUnparsedCaveats(res.Sources), res.NotAssessable, missingLogs, filtered,
-		sess.collectionFailures(), stored, sess.overlaps.Uncertain, out.History.Coverage.InputCaveats(res.Diagnoses),
-		droppedLineCaveats(res.Sources), sess.unobservedCaveats(out.History.Set),
-		newerVersionCaveats(res.Nodes), sess.unconfirmedCommandCaveats(res.Sources), sess.otherProgramCaveats(),
-		ignoredWriterCaveats(res.Sources))
+	res.Limitations = slices.Concat(mostlyUnparsedLimitations(res.Sources), res.Limitations, missingLogs, filtered,
+		sess.collectionFailures(), stored, sess.overlaps.Uncertain,
+		out.History.Coverage.InputLimitations(res.Diagnoses),
+		droppedLineLimitations(res.Sources), sess.unobservedLimitations(out.History.Set),
+		newerVersionLimitations(res.Nodes), sess.unconfirmedCommandLimitations(res.Sources),
+		sess.otherProgramLimitations(),
+		ignoredWriterLimitations(res.Sources))
 
 	sess.reportSkipped(out)
 }
@@ -208,8 +210,8 @@ func replaceNilSlices(r *diagnosis.Result) {
 	if r.Filters.Skip == nil {
 		r.Filters.Skip = []string{}
 	}
-	if r.NotAssessable == nil {
-		r.NotAssessable = []diagnosis.Unassessed{}
+	if r.Limitations == nil {
+		r.Limitations = []diagnosis.Limitation{}
 	}
 	if r.Wanted == nil {
 		r.Wanted = []diagnosis.Wanted{}

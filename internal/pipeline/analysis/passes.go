@@ -48,13 +48,13 @@ var errReadOnce = errors.New("this time range requires reading the pipe twice, b
 // read reads the sources, more than once if their writers, dates, zones, overlaps, rotation or time range require it.
 func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, error) {
 	var p *pass
-	owners := a.newOwners()
+	writerFilter := a.newWriterFilter()
 	run := func(s settled) {
 		p = &pass{Session: a.newSession(s)}
-		p.Options.Owners = owners
+		p.Options.WriterFilter = writerFilter
 		p.readAll(ctx, sources)
 		for sess := p.Session; sess != nil; sess = sess.trusted {
-			sess.lacksZiti = owners.LacksZiti()
+			sess.lacksZiti = writerFilter.LacksZiti()
 			sess.evidence.AssignDevices(p.sources)
 		}
 	}
@@ -63,7 +63,7 @@ func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, e
 	}
 
 	run(a.absoluteRange())
-	if owners.Settle() && rewind() {
+	if writerFilter.Settle() && rewind() {
 		run(a.absoluteRange())
 	}
 	if completeCalendar(a.Limits.Calendar, p.sources) && rewind() {

@@ -38,7 +38,7 @@ type Session struct {
 	survey    survey.Survey
 	// a service manager's routine line shows that the input was not filtered by level
 	unfiltered bool
-	lacksZiti  bool                    // see parser.Owners.LacksZiti
+	lacksZiti  bool                    // see parser.WriterFilter.LacksZiti
 	following  bool                    // the lines that were given up had been diagnosed before
 	pasted     map[event.Position]bool // see finding.Scope
 	trusted    *Session                // receives the same events, but uses TrustedRules; nil if those are not set
@@ -93,7 +93,7 @@ func (a *Analyzer) newSingleSession(s settled) *Session {
 
 	sess.Options = parser.Options{
 		Limits:              a.Limits,
-		Owners:              a.newOwners(),
+		WriterFilter:        a.newWriterFilter(),
 		IncludeNovel:        true,
 		IncludeUnstructured: true,
 		ReuseBuffers:        true,

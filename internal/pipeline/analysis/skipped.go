@@ -39,7 +39,7 @@ func (sess *Session) reportSkipped(out *Outcome) {
 		return
 	}
 
-	result.NotAssessable = append(result.NotAssessable, diagnosis.Unassessed{
+	result.Limitations = append(result.Limitations, diagnosis.Limitation{
 		ID:     diagnosis.NotChecked,
 		Reason: textutil.Count(files, "file was", "files were") + " not read or not fully checked",
 		Need:   "the input that the notice of each source asks for",

@@ -82,7 +82,7 @@ func (o *Outcome) Changes(from, to time.Time) (all []diagnosis.Moment) {
 
 		m := c.Line
 		all = append(all, diagnosis.Moment{
-			Time: diagnosis.Time{Time: m.Time.Add(-o.History.OffsetOf(m.Source, m.Stream))},
+			Time: diagnosis.Time{Time: m.LoggedAt.Add(-o.History.OffsetOf(m.Source, m.Stream))},
 			Node: o.History.NodeOf(m.Source, m.Stream), What: c.Description, Source: m.Source, Line: m.Line,
 		})
 	}

@@ -71,7 +71,7 @@ type decision struct {
 	result *diagnosis.Result
 
 	clusters      []*cluster
-	undecided     []diagnosis.Unassessed // the rules that the logs can neither confirm nor refute
+	undecided     []diagnosis.Limitation // the rules that the logs can neither confirm nor refute
 	report        *evidence.Report
 	checks        []*finding.Candidate // the failed checks in report
 	ledger        judge.Ledger
@@ -165,7 +165,7 @@ func (d *decision) describeAndPlan() {
 func (d *decision) completeAndFilter() assess.Hidden {
 	r := d.result
 	r.Interruptions = d.interruptions
-	r.NotAssessable = mergeUndecided(d.undecided)
+	r.Limitations = mergeUndecided(d.undecided)
 
 	unfiltered := slices.Clone(r.Diagnoses)
 	d.Complete(r, d.report)
@@ -250,7 +250,7 @@ func (d *decision) firstUnknown() *diagnosis.Diagnosis {
 const maxUndecidedReasons = 3
 
 // mergeUndecided returns one entry for each rule that could not be assessed, in order of ID.
-func mergeUndecided(all []diagnosis.Unassessed) []diagnosis.Unassessed {
+func mergeUndecided(all []diagnosis.Limitation) []diagnosis.Limitation {
 	reasons := map[string][]string{}
 	for _, u := range all {
 		if !slices.Contains(reasons[u.ID], u.Reason) {
@@ -258,13 +258,13 @@ func mergeUndecided(all []diagnosis.Unassessed) []diagnosis.Unassessed {
 		}
 	}
 
-	var out []diagnosis.Unassessed
+	var out []diagnosis.Limitation
 	for _, id := range textutil.SortedKeys(reasons) {
 		why := reasons[id]
 		if more := len(why) - maxUndecidedReasons; more > 0 {
 			why = append(why[:maxUndecidedReasons], fmt.Sprintf("and %d more", more))
 		}
-		out = append(out, diagnosis.Unassessed{ID: id, Reason: strings.Join(why, "; ")})
+		out = append(out, diagnosis.Limitation{ID: id, Reason: strings.Join(why, "; ")})
 	}
 	return out
 }

@@ -14,7 +14,7 @@ func diagnoseErrors(t *testing.T, specs ...string) *diagnosis.Diagnosis {
 	t.Helper()
 	lines := logLines(t, append(specs, "other 99h")...)
 	for _, m := range lines {
-		m.Time, m.Last = m.At, m.LastAt
+		m.LoggedAt, m.LastLoggedAt = m.At, m.LastAt
 		failure := m.Capture("peer")
 		level := map[string]string{"ETIMEDOUT": "error", "EAI_AGAIN": "warning"}[failure]
 		m.Text, m.Captures = `{"level":"`+level+`","msg":"refused","error":"`+failure+`"}`, nil

@@ -26,7 +26,7 @@ func FactNodes(s *history.History, name string) string {
 }
 
 // LimitIDs returns the IDs of the limits, separated by spaces.
-func LimitIDs(us []diagnosis.Unassessed) string {
+func LimitIDs(us []diagnosis.Limitation) string {
 	var ids []string
 	for _, u := range us {
 		ids = append(ids, u.ID)
@@ -68,7 +68,7 @@ func ConcatenatedLogMatches() []*event.Match {
 	add := func(what string, after time.Duration, captures ...event.Field) {
 		when := Start.Add(after)
 		ms = append(ms, &event.Match{Signature: what, Effect: effect.Effect(what), Source: "all.log", Line: len(ms) + 1,
-			Time: when, Last: when, Count: 1, Captures: captures})
+			LoggedAt: when, LastLoggedAt: when, Count: 1, Captures: captures})
 	}
 
 	for i, id := range []string{"ctrl1", "ctrl2"} {

@@ -83,9 +83,9 @@ func parseEntries(log string) (matches []*event.Match) {
 				m.Signature = id
 				m.Line = line
 				m.Seq = line
-				m.Time = at
+				m.LoggedAt = at
 				m.At = at
-				m.Last = at
+				m.LastLoggedAt = at
 				m.LastAt = at
 				matches = append(matches, &m)
 			}

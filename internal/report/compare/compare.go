@@ -184,7 +184,7 @@ func (c *comparison) writerOfQuotedLine(node string) string {
 
 	for _, m := range c.current.History.Matches {
 		isKnown := func(n diagnosis.Node) bool { return n.Name == m.Node }
-		if quoted[line{m.Signature, m.Time.UnixMilli()}] && !slices.ContainsFunc(c.earlier.Nodes, isKnown) {
+		if quoted[line{m.Signature, m.LoggedAt.UnixMilli()}] && !slices.ContainsFunc(c.earlier.Nodes, isKnown) {
 			return m.Node
 		}
 	}
@@ -227,7 +227,7 @@ func (c *comparison) cite(m *event.Match, label string) *diagnosis.Evidence {
 	e := diagnosis.Evidence{
 		Source: m.Source, Line: m.Quotable().Line, Label: label,
 		Node: m.Node, Signature: m.Signature, Text: m.Text, Count: m.Count,
-		Time: diagnosis.Time{Time: m.Quotable().Time}, Last: diagnosis.Time{Time: m.Last},
+		Time: diagnosis.Time{Time: m.Quotable().LoggedAt}, Last: diagnosis.Time{Time: m.LastLoggedAt},
 	}
 	r := diagnosis.Result{
 		Sources:   c.current.Result.Sources,

@@ -181,7 +181,8 @@ func (in *incident) loggedAfter(at time.Time) time.Duration {
 
 // mayPersistInSilence reports whether the errors may have stopped without a repair, as when users give up dialing.
 func (in *incident) mayPersistInSilence() bool {
-	if in.hasLastingClaim() || in.needsOwnSuccess() || in.sequel(isOpen) != nil || in.state.Condition == status.Failing {
+	if in.hasLastingClaim() || in.needsOwnSuccess() || in.sequel(isOpen) != nil ||
+		in.state.Condition == status.Failing {
 		return true
 	}
 	if in.rules.Diagnosis(in.was.ID) != nil && in.outlastsActivity() {

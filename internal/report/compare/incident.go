@@ -66,7 +66,7 @@ func (in *incident) isContinuedBy(lead *diagnosis.Diagnosis) bool {
 
 	other := lead.Identity()
 	// An incident that was over can only recur, and damage can only persist. Another fault of their subjects is new.
-	if in.identity.Meets(other) && isOpen(in.was) && !in.needsRepair() {
+	if in.identity.Intersects(other) && isOpen(in.was) && !in.needsRepair() {
 		return true
 	}
 

@@ -77,7 +77,7 @@ func (in *incident) canResolveFromAnyNode() bool {
 		return true
 	}
 	rule := in.rules.Diagnosis(in.was.ID)
-	return rule != nil && slices.ContainsFunc(rule.ResolvedBy, func(s rules.Step) bool { return s.At == "" })
+	return rule != nil && slices.ContainsFunc(rule.ResolvedBy, func(s rules.Clause) bool { return s.At == "" })
 }
 
 // recoveryLabel returns what the rule of the incident says that its proof shows, or "".

@@ -25,9 +25,9 @@ func (a *Answer) describeHealthy(r *diagnosis.Result) {
 	}
 	if len(r.Stopped) > 0 {
 		a.Headline += ", but " + a.describeStops(r.Stopped)
-	} else if slices.ContainsFunc(r.NotAssessable, provesMissingLines) {
+	} else if slices.ContainsFunc(r.Limitations, provesMissingLines) {
 		a.Headline += ", but the logs are incomplete"
-	} else if slices.ContainsFunc(r.NotAssessable, diagnosis.Unassessed.IsLimitation) {
+	} else if slices.ContainsFunc(r.Limitations, diagnosis.Limitation.IsOfInput) {
 		a.Headline += ", but the logs may be incomplete"
 	}
 
@@ -53,8 +53,8 @@ func (a *Answer) describeHealthy(r *diagnosis.Result) {
 
 // provesMissingLines reports whether u shows that the input lacks something. An idle process logs nothing, so a log
 // that ends early may be whole.
-func provesMissingLines(u diagnosis.Unassessed) bool {
-	return u.IsLimitation() && u.ID != diagnosis.EndsAtStart && u.ID != diagnosis.EndsEarly
+func provesMissingLines(u diagnosis.Limitation) bool {
+	return u.IsOfInput() && u.ID != diagnosis.EndsAtStart && u.ID != diagnosis.EndsEarly
 }
 
 // describeStops returns a clause about the nodes whose logs end with a shutdown.

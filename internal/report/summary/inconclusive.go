@@ -233,7 +233,7 @@ func countErrors(all []diagnosis.Unknown) int {
 // UnreachableMemberNote describes the first member that is unreachable for a reason that only its missing log could
 // show. It returns "" if there is none.
 func UnreachableMemberNote(r *diagnosis.Result) string {
-	for _, u := range r.NotAssessable {
+	for _, u := range r.Limitations {
 		if u.ID == diagnosis.MemberUnreachable {
 			return u.Reason
 		}

@@ -11,8 +11,8 @@ import (
 // MissingData returns the diagnoses that the logs can neither confirm nor rule out, and the input that would help.
 func MissingData(r *diagnosis.Result) []Section {
 	undecided := Section{Kind: KindList, Title: "Not enough data to rule out"}
-	for _, u := range r.NotAssessable {
-		if !u.IsLimitation() {
+	for _, u := range r.Limitations {
+		if !u.IsOfInput() {
 			undecided.add(Item{Text: u.ID + ": " + EnsurePeriod(u.Reason)})
 		}
 	}

@@ -44,7 +44,7 @@ func TestLimitations_CapitalizedUnlessName(t *testing.T) {
 		"b.log: ignored 2 lines":    "b.log: ignored 2 lines.",
 	} {
 		r := threeNodeResult()
-		r.NotAssessable = []diagnosis.Unassessed{{ID: diagnosis.NotCollected, Reason: reason, Need: "the log"}}
+		r.Limitations = []diagnosis.Limitation{{ID: diagnosis.NotCollected, Reason: reason, Need: "the log"}}
 		if got := (&Answer{}).listLimitations(r); !slices.Equal(got, []string{want}) {
 			t.Errorf("limitations %q, want %q", got, want)
 		}

@@ -76,8 +76,8 @@ func (s *snapshot) resolveRules(
 		}
 		known = true
 		for _, variant := range rule.When {
-			for _, step := range variant.Steps {
-				for _, id := range step.See {
+			for _, clause := range variant.Clauses {
+				for _, id := range clause.See {
 					signatures[id] = true
 				}
 			}

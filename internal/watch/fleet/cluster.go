@@ -100,8 +100,8 @@ func (c *Cluster) summarize(r *diagnosis.Result) {
 		c.setError(r.Sources[i].Error)
 	}
 
-	for _, u := range r.NotAssessable {
-		if u.IsLimitation() {
+	for _, u := range r.Limitations {
+		if u.IsOfInput() {
 			c.Limits = append(c.Limits, u.ID)
 		}
 	}

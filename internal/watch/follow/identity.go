@@ -45,7 +45,7 @@ func resemblance(was, d *diagnosis.Diagnosis) int {
 		}
 		return 0
 	}
-	return 1 + weigh(bySubject, before.Meets(now)) + weigh(byPlace, samePlace) + weigh(byRule, sameRule) +
+	return 1 + weigh(bySubject, before.Intersects(now)) + weigh(byPlace, samePlace) + weigh(byRule, sameRule) +
 		weigh(byStart, apart <= event.Nearby) + weigh(byCluster, was.Cluster == d.Cluster)
 }
 
@@ -68,7 +68,8 @@ func succeeds(was, d *diagnosis.Diagnosis) bool {
 	}
 
 	isNowBlamed := len(was.Place) == 0 && textutil.Intersect(was.Nodes, d.Place)
-	return was.Identity().Meets(d.Identity()) || slices.Contains(was.Explains, d.ID) || isNowBlamed || shareLine(was, d)
+	return was.Identity().Intersects(d.Identity()) || slices.Contains(was.Explains, d.ID) || isNowBlamed ||
+		shareLine(was, d)
 }
 
 func shareLine(a, b *diagnosis.Diagnosis) bool {

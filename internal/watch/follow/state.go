@@ -161,7 +161,7 @@ func addYears(sources []*position, streams []intake.SavedStream, calendar *parse
 			times = append(times, &st.First, &st.Last)
 			for _, m := range st.Matches {
 				if m != nil {
-					times = append(times, &m.Time, &m.Last)
+					times = append(times, &m.LoggedAt, &m.LastLoggedAt)
 				}
 			}
 		}

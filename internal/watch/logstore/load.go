@@ -92,7 +92,7 @@ func Load(ctx context.Context, q *Query, opt LoadOptions) (*Logs, error) {
 // Attach prepares a to analyze l.Sources. It clears the time window, which the store has already applied using its own
 // timestamps.
 func (l *Logs) Attach(a *analysis.Analyzer) {
-	a.Store = &analysis.StoreHooks{AnnotateSource: l.annotate, Limits: l.unassessedReasons}
+	a.Store = &analysis.StoreHooks{AnnotateSource: l.annotate, Limits: l.limitationReasons}
 	a.Since = timespec.Spec{}
 	a.Until = timespec.Spec{}
 }
@@ -124,18 +124,18 @@ func (l *Logs) annotate(s *diagnosis.Source) {
 	}
 }
 
-// unassessedReasons returns the ways in which the store makes the result less certain. It runs after the diagnosis:
+// limitationReasons returns the ways in which the store makes the result less certain. It runs after the diagnosis:
 // rejected lines are rare, so the gap that it adds for them must not stop rules from relying on the absence of a
 // message.
-func (l *Logs) unassessedReasons(sources []diagnosis.Source) []diagnosis.Unassessed {
-	var limits []diagnosis.Unassessed
+func (l *Logs) limitationReasons(sources []diagnosis.Source) []diagnosis.Limitation {
+	var limits []diagnosis.Limitation
 	if l.MayHaveRejected {
 		const reason = "lines may be missing because the store rejects those that conflict with the index mapping"
 		for i := range sources {
 			s := &sources[i]
 			s.Gaps = append(s.Gaps, diagnosis.Gap{From: s.First, To: s.Last, Reason: reason})
 		}
-		limits = append(limits, diagnosis.Unassessed{
+		limits = append(limits, diagnosis.Limitation{
 			ID:     diagnosis.LinesRejected,
 			Reason: reason + "; see docs/stores.md for a mapping that accepts every line",
 			Need:   "an index that accepts every line",
@@ -146,7 +146,7 @@ func (l *Logs) unassessedReasons(sources []diagnosis.Source) []diagnosis.Unasses
 		if node.Duplicates == 0 {
 			continue
 		}
-		limits = append(limits, diagnosis.Unassessed{
+		limits = append(limits, diagnosis.Limitation{
 			ID: diagnosis.LinesDuplicated,
 			Reason: fmt.Sprintf("%s: ignored %s in the store, so message counts may be inexact",
 				node.Name, textutil.Count(int(node.Duplicates), "duplicate line", "duplicate lines")),

@@ -179,13 +179,13 @@ func addOpenQuestions(r *diagnosis.Result, clusters []Open) {
 	}
 
 	for _, c := range clusters {
-		r.NotAssessable = append(r.NotAssessable, c.Scope.Blind...)
+		r.Limitations = append(r.Limitations, c.Scope.Blind...)
 	}
 }
 
 // addShortExcerpt records why an excerpt with warnings or errors cannot support an all-clear.
 func addShortExcerpt(r *diagnosis.Result, clusters []Open) {
-	limitation := diagnosis.Unassessed{ID: diagnosis.ShortExcerpt, Need: "the full logs"}
+	limitation := diagnosis.Limitation{ID: diagnosis.ShortExcerpt, Need: "the full logs"}
 	switch {
 	case len(r.Inconclusive) > 0 || lacksContext(r, clusters):
 		limitation.Reason = "the excerpt does not show whether its warnings and errors are harmless"
@@ -195,7 +195,7 @@ func addShortExcerpt(r *diagnosis.Result, clusters []Open) {
 	default:
 		return
 	}
-	r.NotAssessable = append(r.NotAssessable, limitation)
+	r.Limitations = append(r.Limitations, limitation)
 }
 
 // lacksContext reports whether r is about an excerpt with unknown messages, or with nothing but warnings and errors.
@@ -228,7 +228,7 @@ func (c *Open) isExcused(m *event.Match) bool { return c.Hidden.Excuses(c.Scope,
 func restrict(r *diagnosis.Result, s *finding.Scope) *diagnosis.Result {
 	own := &diagnosis.Result{
 		Sources: s.Sources, Excerpt: s.Excerpt, Filters: r.Filters,
-		NotAssessable: slices.Clip(r.NotAssessable),
+		Limitations: slices.Clip(r.Limitations),
 	}
 
 	for _, d := range r.Diagnoses {

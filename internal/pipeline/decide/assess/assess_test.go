@@ -27,7 +27,7 @@ func scope(cluster, node string) *finding.Scope {
 func unchanged(*result) {}
 
 func limited(id string) func(*result) {
-	return func(r *result) { r.NotAssessable = []diagnosis.Unassessed{{ID: id}} }
+	return func(r *result) { r.Limitations = []diagnosis.Limitation{{ID: id}} }
 }
 
 func found(severity diagnosis.Severity, cluster string, nodes ...string) func(*result) {
@@ -132,14 +132,14 @@ func TestRun_OpenQuestions(t *testing.T) {
 		{"a hidden finding settles no other doubt", func(r *result) { r.Filters.LeftOut = 1 }, diagnosis.Error, "unknown doubt short-excerpt blind"},
 	} {
 		r, s := &result{Sources: readableLog()}, scope("", "c1")
-		s.Blind = []diagnosis.Unassessed{{ID: "blind"}}
+		s.Blind = []diagnosis.Limitation{{ID: "blind"}}
 		tc.edit(r)
 		Run(r, []Open{{Scope: s, Doubts: []diagnosis.Diagnosis{{ID: "doubt"}}}}, &diagnosis.Diagnosis{ID: "unknown", Severity: tc.unknown})
 		var ids []string
 		for _, d := range r.Inconclusive {
 			ids = append(ids, d.ID)
 		}
-		for _, u := range r.NotAssessable {
+		for _, u := range r.Limitations {
 			ids = append(ids, u.ID)
 		}
 		if got := strings.Join(ids, " "); got != tc.want {

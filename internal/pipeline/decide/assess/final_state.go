@@ -280,7 +280,7 @@ func (c *Open) byDistanceFromCause(a, b []*event.Match) int {
 	distance := func(lines []*event.Match) []int {
 		sig := c.Scope.Rules.Signature(lines[0].Signature)
 		why := c.reasonOf(lines)
-		isSpecific := why.Class != "" && !why.Passing
+		isSpecific := why.Class != "" && !why.Transient
 		layer := cmp.Or(c.Scope.Rules.LayerOf(sig), diagnosis.DialLayer)
 		return []int{generic.Btoi(!isSpecific), layer.Depth(), generic.Btoi(sig.Symptom), -len(lines)}
 	}

@@ -19,7 +19,7 @@ import (
 
 // FromLogs returns the candidates in the logs of one cluster: rules in the order of their set, signatures by ID, and
 // unknown messages by relevance. It also returns the rules that could be neither confirmed nor ruled out.
-func FromLogs(s *finding.Scope) (all []*finding.Candidate, undecided []diagnosis.Unassessed) {
+func FromLogs(s *finding.Scope) (all []*finding.Candidate, undecided []diagnosis.Limitation) {
 	for _, e := range s.Evaluate() {
 		if isAboutAnotherProgram(s, e) {
 			continue
@@ -27,7 +27,7 @@ func FromLogs(s *finding.Scope) (all []*finding.Candidate, undecided []diagnosis
 		if len(e.Subjects) > 0 {
 			all = append(all, fromRule(s, e))
 		} else if len(e.Missing) > 0 {
-			undecided = append(undecided, diagnosis.Unassessed{ID: e.Rule.ID, Reason: strings.Join(e.Missing, "; ")})
+			undecided = append(undecided, diagnosis.Limitation{ID: e.Rule.ID, Reason: strings.Join(e.Missing, "; ")})
 		}
 	}
 	return slices.Concat(all, fromSignatures(s), fromUnknown(s)), undecided

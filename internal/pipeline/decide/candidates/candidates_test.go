@@ -54,7 +54,7 @@ func TestFromLogs_RulesAndSignatures(t *testing.T) {
 	const stack = " | goroutine 7 [running]:\nqueue.Push()"
 	check(t, []row{
 		{"rules, and then signatures by ID", listed("notice 1; failed 2; join 3"), "[split [] failed [2] notice [1]]"},
-		{"a gap leaves a rule undecided", each(undecided, func(u diagnosis.Unassessed) any { return show(u.ID, u.Reason) }), "[stuck a gap]"},
+		{"a gap leaves a rule undecided", each(undecided, func(u diagnosis.Limitation) any { return show(u.ID, u.Reason) }), "[stuck a gap]"},
 		{"information is no candidate", listed("ok 1"), "[]"},
 		{"unless it ends a command", listed("fact:command end=2; ok | Error: no"), "[ok [2]]"},
 		{"other output of a command", listed("fact:command end=2; ok | done"), "[]"},

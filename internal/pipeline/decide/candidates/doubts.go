@@ -111,8 +111,8 @@ func faultRolesBySignature(s *finding.Scope) map[string]signatureRole {
 
 		add(dg.Evidence, signatureRole{fault: dg})
 		for i := range dg.When {
-			for j := range dg.When[i].Steps {
-				add(dg.When[i].Steps[j].See, signatureRole{fault: dg, required: true})
+			for j := range dg.When[i].Clauses {
+				add(dg.When[i].Clauses[j].See, signatureRole{fault: dg, required: true})
 			}
 		}
 	}
@@ -123,6 +123,8 @@ func faultRolesBySignature(s *finding.Scope) map[string]signatureRole {
 // failures alone then say nothing about it.
 func lacksCauseOfRetries(s *finding.Scope, dg *rules.Diagnosis) bool {
 	isLogged := func(id string) bool { return len(s.Of(id)) > 0 }
-	mayHold := func(v rules.Variant) bool { return len(v.Steps) < 2 || slices.ContainsFunc(v.Steps[0].See, isLogged) }
+	mayHold := func(v rules.Variant) bool {
+		return len(v.Clauses) < 2 || slices.ContainsFunc(v.Clauses[0].See, isLogged)
+	}
 	return dg.Retried != nil && !slices.ContainsFunc(dg.When, mayHold)
 }

@@ -85,7 +85,7 @@ func (q question) hasErrorOfPeer() bool {
 		peers.Add(service.Providers().OfKind(inventory.Tunneler).Sorted()...)
 	}
 
-	atPeer := func(f *finding.Failure) bool { return !f.Of.Symptom && f.Observers.Meets(peers) }
+	atPeer := func(f *finding.Failure) bool { return !f.Of.Symptom && f.Observers.Intersects(peers) }
 	return slices.ContainsFunc(q.Incident.Members[1:], atPeer) || slices.ContainsFunc(q.Lines, isErrorOfHost)
 }
 

@@ -94,7 +94,8 @@ func addPrecedingUnknown(
 	first := c.Lines[0]
 	for _, u := range finding.OfKind(dropped, finding.Unknown) {
 		m := u.Lines[0]
-		elsewhere := m.Node != first.Node && !m.Time.IsZero() && m.Time.Sub(first.Time).Abs() <= event.Simultaneous
+		elsewhere := m.Node != first.Node && !m.LoggedAt.IsZero() &&
+			m.LoggedAt.Sub(first.LoggedAt).Abs() <= event.Simultaneous
 		if u.Scope != c.Scope || !elsewhere && !first.Follows(m) {
 			continue
 		}

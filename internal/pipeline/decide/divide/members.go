@@ -117,7 +117,9 @@ func withoutOtherTroubles(c *finding.Linked, found []*finding.Linked, lines []*e
 // sees reports whether a variant of a rule rests on a fact.
 func sees(rule *rules.Diagnosis, fact *event.Match) bool {
 	return slices.ContainsFunc(rule.When, func(v rules.Variant) bool {
-		return slices.ContainsFunc(v.Steps, func(st rules.Step) bool { return slices.Contains(st.See, fact.Signature) })
+		return slices.ContainsFunc(v.Clauses, func(clause rules.Clause) bool {
+			return slices.Contains(clause.See, fact.Signature)
+		})
 	})
 }
 

@@ -50,7 +50,7 @@ func (d *division) byRouter() (all []Subject) {
 func (w wave) outageIn(inc *finding.Incident) dial.Outage {
 	o := dial.Outage{From: w.onset, Last: inc.End(), Nodes: w.nodes.Names()}
 	for _, service := range inc.Services.Sorted() {
-		if inventory.NewSet(service).WithProviders().Meets(w.nodes) {
+		if inventory.NewSet(service).WithProviders().Intersects(w.nodes) {
 			o.Services = append(o.Services, service.Name)
 		}
 	}

@@ -46,7 +46,7 @@ type Scope struct {
 	IsSelection bool
 	Quiet       map[string]bool // the nodes whose logs have only warnings and errors
 	// limitations that could hide a problem, such as the missing log of an unreachable member
-	Blind  []diagnosis.Unassessed
+	Blind  []diagnosis.Limitation
 	Pasted map[event.Position]bool // lines in no log format that were taken to be pasted messages
 
 	whole    *Scope                        // see Part

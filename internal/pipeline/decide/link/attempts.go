@@ -65,7 +65,7 @@ func saysMoreThanAttempt(echo, operation *finding.Linked) bool {
 		return true
 	}
 
-	namesCause := echo.Kind != finding.Unknown && !echo.Symptom && (echo.Reason == nil || !echo.Reason.Passing)
+	namesCause := echo.Kind != finding.Unknown && !echo.Symptom && (echo.Reason == nil || !echo.Reason.Transient)
 	return namesCause && hasOwnLine(echo, operation) && hasVagueError(operation)
 }
 
@@ -91,7 +91,7 @@ func hasOwnLine(c, other *finding.Linked) bool {
 // hasVagueError reports whether the error of a failed operation leaves open what is wrong with the other controller.
 func hasVagueError(operation *finding.Linked) bool {
 	reason := operation.Scope.Rules.InnermostReason(operation.Attempt().Capture(capture.Error))
-	return reason == nil || reason.Passing
+	return reason == nil || reason.Transient
 }
 
 // keepsSubjectDown reports whether c is about the subject of an attempt, whose log ends with an exit.

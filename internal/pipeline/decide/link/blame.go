@@ -27,7 +27,7 @@ func (n *network) blame(g *group) *finding.Fault {
 
 	// A rule about certificates has already named a node. Its answer stands, unless it blames the nodes that report
 	// the error and the fault is in the peer that they share.
-	if fault == nil || fault.Place.Meets(lead.Observers) || len(lead.Observers.OfKind(inventory.Controller)) > 0 {
+	if fault == nil || fault.Place.Intersects(lead.Observers) || len(lead.Observers.OfKind(inventory.Controller)) > 0 {
 		g.Arguments = nil
 		return nil
 	}
@@ -71,7 +71,7 @@ func (n *network) explain(g *group) (found *finding.Fault) {
 func edgesOf(g *group) ([]finding.Edge, rules.Class) {
 	var edges []finding.Edge
 	for _, f := range g.Members {
-		if inventory.Union(f.Observers, f.Targets).Meets(g.core) {
+		if inventory.Union(f.Observers, f.Targets).Intersects(g.core) {
 			edges = append(edges, f.Edges...)
 		}
 	}

@@ -292,7 +292,7 @@ func othersHost(h *hypothesis) answer {
 // concerns reports whether the line m names a node or a service of the incident, or names none at all.
 func (n *network) concerns(m *event.Match, g *group) bool {
 	named := n.namedIn(m)
-	return len(named) == 0 || named.Meets(g.reach)
+	return len(named) == 0 || named.Intersects(g.reach)
 }
 
 // namedIn returns the entities that a line names, apart from controllers.

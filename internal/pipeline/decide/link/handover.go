@@ -44,8 +44,9 @@ func dropBystanders(groups []*group) {
 
 		for _, service := range g.Services.Sorted() {
 			path := inventory.NewSet(service).WithProviders()
-			if len(path) > 1 && !g.core.Meets(path) && slices.ContainsFunc(groups, func(o *group) bool {
-				return o.core.Meets(path) && o.Services[service] && o.start.Before(g.last) && g.start.Before(o.last)
+			if len(path) > 1 && !g.core.Intersects(path) && slices.ContainsFunc(groups, func(o *group) bool {
+				return o.core.Intersects(path) && o.Services[service] && o.start.Before(g.last) &&
+					g.start.Before(o.last)
 			}) {
 				delete(g.Services, service)
 			}

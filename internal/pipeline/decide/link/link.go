@@ -222,8 +222,8 @@ func dateCheck(c *finding.Linked, all []*finding.Linked) {
 	}
 
 	for _, m := range c.Lines {
-		c.First.Time = cmp.Or(c.First.Time, m.Time)
-		c.Last.Time = m.Last
+		c.First.Time = cmp.Or(c.First.Time, m.LoggedAt)
+		c.Last.Time = m.LastLoggedAt
 		c.Count += m.Count
 	}
 }

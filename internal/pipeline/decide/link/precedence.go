@@ -25,7 +25,8 @@ func precedence(a, b *finding.Failure) int {
 			generic.Btoi(!leadsAsRejection(f) && !givesReasonForRejection(f)),
 			-breadth(f),
 			generic.Btoi(!leadsAsRejection(f) || c.Severity != diagnosis.Critical), // if both ends log a rejection
-			generic.Btoi(c.Bugs.Confirmed == nil), // others only relay the error of a node whose version has a bug
+			// Others only relay the error of a node whose version has a bug.
+			generic.Btoi(c.Bugs.Confirmed == nil),
 			generic.Btoi(!namesTargetAndError(f)),
 		}
 	}
@@ -103,7 +104,7 @@ func saysWhy(f, symptom *finding.Failure) bool {
 		return false
 	}
 
-	accompanies := f.Observers.Meets(symptom.Observers) && f.Start.Sub(symptom.Start) <= event.Nearby
+	accompanies := f.Observers.Intersects(symptom.Observers) && f.Start.Sub(symptom.Start) <= event.Nearby
 	return accompanies && (symptom.Class == "" || c.Scope.Rules.LayerOf(c.Signature) == "")
 }
 

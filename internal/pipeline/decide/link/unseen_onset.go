@@ -40,7 +40,7 @@ func isNoticedLate(c, outage *finding.Linked) bool {
 	dials := outage.Incident.Lead()
 	fault := c.Incident.Fault
 	isUndated := fault != nil && fault.Trigger == nil && lead.Class == rules.Silence
-	return isUndated && lead.Layer == dials.Layer && lead.Observers.Meets(dials.Observers) &&
+	return isUndated && lead.Layer == dials.Layer && lead.Observers.Intersects(dials.Observers) &&
 		c.From.Sub(outage.From.Time) <= lag
 }
 

@@ -37,7 +37,7 @@ func TestConfirmation(t *testing.T) {
 		{"a host logs the dials", proof(hosted, affects("s1")), "by-host-log t2"},
 		{"but not those of every service", proof(hosted, affects("s1", "s2")), "by-dial anyone"},
 		{"a crashed server has a status", proof("failed@r1 0", crashed, quiet), "start by-status ziti-router"},
-		{"a step starts it", proof("failed@r1 0", crashed, having(step{Actions: diagnosis.RestartProcess})), "by-status ziti-router"},
+		{"a step starts it", proof("failed@r1 0", crashed, having(step{Does: diagnosis.RestartProcess})), "by-status ziti-router"},
 		{"a word does not", proof("failed@r1 0", crashed, having(step{Do: "It cannot start."})), "start by-status ziti-router"},
 		{"its supervisor does", proof("failed@r1 0", crashed, loops), "by-status ziti-router"},
 		{"a crashed process must stay up", proof("failed@t1 0", crashed), "by-start"},
@@ -78,7 +78,7 @@ recipes:
 
 func TestJoinComparison_KeepsHostAndWarning(t *testing.T) {
 	retry := step{Do: "Print.", Machine: "the kiosk", Danger: "it is billed."}
-	joined := joinComparison(list(retry, step{Do: "Compare.", Actions: diagnosis.CompareLogs}))[0]
+	joined := joinComparison(list(retry, step{Do: "Compare.", Does: diagnosis.CompareLogs}))[0]
 	check(t, []row{
 		{"the host", joined.Do, "On the kiosk, print. Compare."},
 		{"the warning", joined.Danger, retry.Danger},

@@ -54,7 +54,7 @@ func (d *draft) isCheapToStop(controllers []string) bool {
 }
 
 // guardsInherited returns the hazards of a procedure that are guarded before the step that refers to it.
-func (d *draft) guardsInherited(reference diagnosis.Step) (inherited diagnosis.Action) {
+func (d *draft) guardsInherited(reference diagnosis.Step) (inherited diagnosis.CommandKind) {
 	for _, st := range d.set.Overview(reference.RefersTo).Steps {
 		inherited |= st.Hazard & reference.Guarded
 	}

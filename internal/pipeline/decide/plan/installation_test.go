@@ -64,7 +64,7 @@ func TestAdaptSteps_ChangedCommands(t *testing.T) {
 
 func TestNameInput(t *testing.T) {
 	named := func(in Input, do, command string, before ...step) []any {
-		d := diagnosis.Diagnosis{Remediation: joinComparison(append(before, step{Do: do, Command: command, Actions: diagnosis.CompareLogs}))}
+		d := diagnosis.Diagnosis{Remediation: joinComparison(append(before, step{Do: do, Command: command, Does: diagnosis.CompareLogs}))}
 		NameInput(&d, in)
 		return each(d.Remediation, func(st step) any { return st.Do + st.Command })
 	}

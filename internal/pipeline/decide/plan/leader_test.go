@@ -8,11 +8,11 @@ import (
 
 func TestFirstInNeedOfLeader(t *testing.T) {
 	recipe := &diagnosis.Recipe{ID: "recipe-join"}
-	add := step{Actions: diagnosis.AddMember}
+	add := step{Does: diagnosis.AddMember}
 
 	check(t, []row{
-		{"in a recipe", firstInNeedOfLeader([]step{{Recipe: recipe}, {Recipe: recipe, Actions: diagnosis.AddMember}}), 0},
+		{"in a recipe", firstInNeedOfLeader([]step{{Recipe: recipe}, {Recipe: recipe, Does: diagnosis.AddMember}}), 0},
 		{"after a recipe", firstInNeedOfLeader([]step{{Recipe: recipe}, add}), 1},
-		{"after a start", firstInNeedOfLeader([]step{{Actions: diagnosis.StartProcess}, add}), -1},
+		{"after a start", firstInNeedOfLeader([]step{{Does: diagnosis.StartProcess}, add}), -1},
 	})
 }

@@ -59,7 +59,7 @@ func TestAlone_Inconclusive(t *testing.T) {
 	fix := &rules.Meaning{Steps: list(repair, look)}
 	open := &rules.Meaning{Steps: list(look, repair), Causes: []rules.Cause{{Cause: "A", Check: "a"}, {Cause: "B", Check: "b"}}}
 	checked := &rules.Meaning{Steps: list(step{Do: "Look.", Purpose: diagnosis.ToCheck}, repair)}
-	asks := &rules.Meaning{Steps: list(step{Do: "Analyze.", Actions: diagnosis.AnalyzeLogs}, repair)}
+	asks := &rules.Meaning{Steps: list(step{Do: "Analyze.", Does: diagnosis.AnalyzeLogs}, repair)}
 	check(t, []row{
 		{"an unknown message", verbs(finding.Unknown, finding.Advice{}), "[Report.]"},
 		{"its error has one remedy", verbs(finding.Unknown, finding.Advice{Meaning: fix}), "[Repair. Look.]"},

@@ -120,14 +120,14 @@ func (b *partsBuilder) expand(reference diagnosis.Step) (heading diagnosis.Step,
 func (b *partsBuilder) requestVersion(st *diagnosis.Step) {
 	if b.hasAsked {
 		st.Do = textutil.AppendSentence(st.Do, needsVersionAsWell)
-		st.Actions = diagnosis.ShowPlan
+		st.Does = diagnosis.ShowPlan
 		return
 	}
 
 	b.hasAsked = true
 	st.Do = textutil.AppendSentence(st.Do, askForVersion)
 	st.Command = versionCommand
-	st.Actions = diagnosis.ShowPlan
+	st.Does = diagnosis.ShowPlan
 }
 
 // partsOf returns the steps of the recipe that a step refers to. It returns none if the step is no reference to

@@ -98,8 +98,8 @@ type draft struct {
 	depth depth
 	all   []*draft // the findings that are planned together, including this one
 
-	guarded  diagnosis.Action // for the parts of a step, the hazards that earlier steps have guarded
-	bugSince string           // the first version with the OpenZiti bug that the plan fixes, if that is known
+	guarded  diagnosis.CommandKind // for the parts of a step, the hazards that earlier steps have guarded
+	bugSince string                // the first version with the OpenZiti bug that the plan fixes, if that is known
 }
 
 // New returns the Planner for some ranked findings. It adds to the nodes of r how each is installed, which package

@@ -12,7 +12,7 @@ func TestPartsCommand_NeedsLastingNumber(t *testing.T) {
 		steps[len(steps)-1].Mark = "c0de"
 		return partsCommand(steps, len(steps)-1, Input{Arguments: "a.log"})
 	}
-	other, asks := step{}.WithCase("it is new"), step{Actions: diagnosis.ShowPlan}
+	other, asks := step{}.WithCase("it is new"), step{Does: diagnosis.ShowPlan}
 	otherwise := asks.WithCase("otherwise")
 
 	check(t, []row{

@@ -128,7 +128,7 @@ func TestRestoreOnce(t *testing.T) {
 }
 
 func TestOrderForOngoing_PreventionAfterStart(t *testing.T) {
-	start := step{Do: "Restore.", Purpose: diagnosis.ToRestore, Actions: diagnosis.StartProcess}
+	start := step{Do: "Restore.", Purpose: diagnosis.ToRestore, Does: diagnosis.StartProcess}
 	ordered, steps := after((*draft).orderForOngoing), having(start, prevent, confirm)
 	check(t, []row{
 		{"the restore ends the outage", ordered("failed 0", steps), "Restore. Confirm. Prevent."},

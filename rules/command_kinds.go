@@ -8,8 +8,8 @@ import (
 	"zlog/rules/fill"
 )
 
-// actionsByName has the values of an action's `does`.
-var actionsByName = map[string]diagnosis.Action{
+// commandKindsByName has the values of an action's `does`.
+var commandKindsByName = map[string]diagnosis.CommandKind{
 	"start":               diagnosis.StartProcess,
 	"restart":             diagnosis.RestartProcess,
 	"stop":                diagnosis.StopProcess,
@@ -26,10 +26,11 @@ var actionsByName = map[string]diagnosis.Action{
 	"re-enroll":           diagnosis.ReenrollRouter,
 }
 
-// actionsByPrefix says what a program does, by the first of its essentialWords. The first row that matches applies.
-var actionsByPrefix = []struct {
+// commandKindsByPrefix says what a program does, by the first of its essentialWords. The first row that matches
+// applies.
+var commandKindsByPrefix = []struct {
 	prefixes []string
-	does     diagnosis.Action
+	does     diagnosis.CommandKind
 }{
 	{[]string{"docker up --no-start"}, 0},
 	{[]string{"systemctl start", "systemctl enable --now", "docker start", "kubectl scale --replicas=1",
@@ -46,38 +47,38 @@ var actionsByPrefix = []struct {
 	{[]string{"ziti edge", "ziti fabric", "openssl s_client"}, diagnosis.Connect},
 }
 
-// actionsOf returns what a script does, before its placeholders are filled in. No value from a log can affect that.
-// depth counts the actions through which the script was called.
-func (s *Set) actionsOf(script string, depth int) (actions diagnosis.Action) {
+// commandKindsOf returns what a script does, before its placeholders are filled in. No value from a log can affect
+// that. depth counts the actions through which the script was called.
+func (s *Set) commandKindsOf(script string, depth int) (kinds diagnosis.CommandKind) {
 	for command := range fill.SimpleCommands(fill.WithoutPlaceholders(script)) {
 		call := s.parseCall(command)
 		if call == nil || !call.isValid() {
-			actions |= actionsOfProgram(essentialWords(command))
+			kinds |= commandKindsOfProgram(essentialWords(command))
 			continue
 		}
 
-		actions |= actionsByName[call.action.Does]
+		kinds |= commandKindsByName[call.action.Does]
 		for _, subcommand := range call.action.Subcommands {
 			if slices.Index(call.args, subcommand.Name) == 0 {
-				actions |= actionsByName[subcommand.Value]
+				kinds |= commandKindsByName[subcommand.Value]
 			}
 		}
 		if call.action.Does == "" && depth < maxFormDepth {
-			actions |= s.actionsOf(call.expand(call.action.Command), depth+1)
+			kinds |= s.commandKindsOf(call.expand(call.action.Command), depth+1)
 		}
 	}
-	return actions
+	return kinds
 }
 
-// actionsOfProgram returns what a simple command does that calls no action.
-func actionsOfProgram(words []string) diagnosis.Action {
+// commandKindsOfProgram returns what a simple command does that calls no action.
+func commandKindsOfProgram(words []string) diagnosis.CommandKind {
 	if len(words) > 0 && words[0] == "zlog" && slices.Contains(words, "--after") {
 		return diagnosis.CompareLogs
 	}
 
 	spaced := strings.Join(words, " ") + " "
 	begins := func(prefix string) bool { return strings.HasPrefix(spaced, prefix+" ") }
-	for _, row := range actionsByPrefix {
+	for _, row := range commandKindsByPrefix {
 		if slices.ContainsFunc(row.prefixes, begins) {
 			return row.does
 		}

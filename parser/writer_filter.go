@@ -7,9 +7,9 @@ import (
 	"zlog/internal/data/event"
 )
 
-// Owners decides which writers in an input are OpenZiti's. The line that shows it may be a writer's last, or be in
-// another file, so the first reading is provisional; see Settle. Sources may be read concurrently.
-type Owners struct {
+// WriterFilter decides which writers in an input are OpenZiti's. The line that shows it may be a writer's last, or be
+// in another file, so the first reading is provisional; see Settle. Sources may be read concurrently.
+type WriterFilter struct {
 	// Wants reports whether a record of another program counts nevertheless. It may be nil, and may be called
 	// concurrently.
 	Wants func(*event.Event) bool
@@ -38,28 +38,28 @@ const maxPastedRecords = 20
 
 // Settle decides about every writer that has been read, and reports whether any of their lines were treated otherwise.
 // If so, the input should be read again. No source may be read during the call.
-func (o *Owners) Settle() (changed bool) {
-	o.common = map[writerKey]bool{}
-	for _, w := range o.seen {
-		o.common[w.writerKey] = o.common[w.writerKey] || w.isCommon
+func (f *WriterFilter) Settle() (changed bool) {
+	f.common = map[writerKey]bool{}
+	for _, w := range f.seen {
+		f.common[w.writerKey] = f.common[w.writerKey] || w.isCommon
 	}
 
-	o.settled = map[writerKey]ownership{}
+	f.settled = map[writerKey]ownership{}
 	hasZitiLog := false
-	for _, w := range o.seen {
-		w.isCommon = o.common[w.writerKey]
+	for _, w := range f.seen {
+		w.isCommon = f.common[w.writerKey]
 		if w.owner == ownedByZiti || w.isChosenSDKLog() {
-			o.settled[w.writerKey] = ownedByZiti
+			f.settled[w.writerKey] = ownedByZiti
 		}
 		hasZitiLog = hasZitiLog || w.owner == ownedByZiti && w.hasRecords
 	}
 
-	for _, w := range o.seen {
+	for _, w := range f.seen {
 		switch {
-		case o.settled[w.writerKey] == ownedByZiti:
+		case f.settled[w.writerKey] == ownedByZiti:
 			changed = changed || w.ignored > 0
 		case hasZitiLog && w.isOtherIfUnproven():
-			o.settled[w.writerKey] = ownedByOther
+			f.settled[w.writerKey] = ownedByOther
 			changed = changed || w.assumed > 0
 		}
 	}
@@ -67,8 +67,8 @@ func (o *Owners) Settle() (changed bool) {
 }
 
 // LacksZiti reports whether all records up to Settle came from named programs that show no sign of OpenZiti.
-func (o *Owners) LacksZiti() (lacks bool) {
-	for _, w := range o.seen {
+func (f *WriterFilter) LacksZiti() (lacks bool) {
+	for _, w := range f.seen {
 		if !w.hasRecords {
 			continue
 		}
@@ -97,23 +97,23 @@ func (w *writer) isOtherIfUnproven() bool {
 func (w *writer) isChosenSDKLog() bool { return w.isChosen && !w.isCommon && w.failures.ofSDK > 0 }
 
 // expects reports whether Expected names w. o may be nil.
-func (o *Owners) expects(w *writer) bool {
-	if o == nil || w.isCommon {
+func (f *WriterFilter) expects(w *writer) bool {
+	if f == nil || w.isCommon {
 		return false
 	}
-	return slices.ContainsFunc(o.Expected, func(name string) bool {
+	return slices.ContainsFunc(f.Expected, func(name string) bool {
 		_, stem := logStem(name)
 		return w.kind == fileWriter && w.name == stem || w.kind == containerWriter && w.place == name
 	})
 }
 
 // add registers the writers of a source that has been read.
-func (o *Owners) add(writers map[writerKey]*writer) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
+func (f *WriterFilter) add(writers map[writerKey]*writer) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
 	for _, w := range writers {
-		if o.settled == nil {
-			o.seen = append(o.seen, w)
+		if f.settled == nil {
+			f.seen = append(f.seen, w)
 		}
 	}
 }

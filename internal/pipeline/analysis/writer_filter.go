@@ -11,11 +11,11 @@ import (
 	"zlog/parser"
 )
 
-// newOwners returns Owners that judge unfamiliar writers by the rules. They keep the records of other programs for
-// which the user has rules, and the writers that the earlier report cites.
-func (a *Analyzer) newOwners() *parser.Owners {
+// newWriterFilter returns a filter that judges unfamiliar writers by the rules. It keeps the records of other programs
+// for which the user has rules, and the writers that the earlier report cites.
+func (a *Analyzer) newWriterFilter() *parser.WriterFilter {
 	names, signatures := a.citedWriters()
-	return &parser.Owners{
+	return &parser.WriterFilter{
 		Wants:         a.Rules.UserRuleFilter(),
 		NewSignReader: func() func(*event.Event) event.Sign { return a.Rules.SignReader(signatures) },
 		Expected:      names,

@@ -14,8 +14,8 @@ import (
 	"zlog/rules/fill"
 )
 
-// Guard is the `if` of a cause or a step. Every key that is set must hold, and a list holds if any element does.
-type Guard struct {
+// Precondition is the `if` of a cause or a step. Every key that is set must hold, and a list holds if any element does.
+type Precondition struct {
 	Text      []string `yaml:"text"`      // words in the line; … and %s are wildcards
 	NotText   []string `yaml:"not-text"`  // words that the line must not contain
 	Field     []string `yaml:"field"`     // fields that the line has
@@ -119,16 +119,16 @@ type LineContext struct {
 type applicability struct {
 	ruledOut  bool
 	confirmed bool
-	open      Guard // the conditions that the log does not decide
+	open      Precondition // the conditions that the log does not decide
 }
 
 // checkApplicability evaluates a condition, which may be nil, except for its State.
-func (l *LineContext) checkApplicability(g *Guard) (result applicability) {
-	if g == nil {
+func (l *LineContext) checkApplicability(pre *Precondition) (result applicability) {
+	if pre == nil {
 		return result
 	}
 
-	result.ruledOut = !l.mayBeAnyOf(g.OnlyFor) || len(g.ExceptFor) > 0 && l.mayBeAnyOf(g.ExceptFor)
+	result.ruledOut = !l.mayBeAnyOf(pre.OnlyFor) || len(pre.ExceptFor) > 0 && l.mayBeAnyOf(pre.ExceptFor)
 	wholeLine := l.Text != "" && !l.partial
 
 	// decide records the result for one key and returns its values if they remain open.
@@ -140,34 +140,34 @@ func (l *LineContext) checkApplicability(g *Guard) (result applicability) {
 		return values
 	}
 
-	hasText := l.containsAny(g.Text)
-	hasField := slices.ContainsFunc(g.Field, l.hasField)
-	result.open.Text = decide(g.Text, hasText, wholeLine)
-	result.open.Field = decide(g.Field, hasField, wholeLine)
-	forbidden := l.containsAny(g.NotText)
-	result.open.NotText = decide(g.NotText, wholeLine && !forbidden, forbidden)
+	hasText := l.containsAny(pre.Text)
+	hasField := slices.ContainsFunc(pre.Field, l.hasField)
+	result.open.Text = decide(pre.Text, hasText, wholeLine)
+	result.open.Field = decide(pre.Field, hasField, wholeLine)
+	forbidden := l.containsAny(pre.NotText)
+	result.open.NotText = decide(pre.NotText, wholeLine && !forbidden, forbidden)
 
-	result.open.Known = decide(g.Known, slices.ContainsFunc(g.Known, l.hasValue), l.value != nil)
-	result.open.Unknown = decide(g.Unknown, l.value != nil && !slices.ContainsFunc(g.Unknown, l.hasValue),
+	result.open.Known = decide(pre.Known, slices.ContainsFunc(pre.Known, l.hasValue), l.value != nil)
+	result.open.Unknown = decide(pre.Unknown, l.value != nil && !slices.ContainsFunc(pre.Unknown, l.hasValue),
 		l.value != nil)
-	result.open.Operation = decide(g.Operation, slices.Contains(g.Operation, l.operation), l.operation != "")
-	result.open.Program = decide(g.Program, slices.ContainsFunc(g.Program, l.isProgram),
-		!slices.ContainsFunc(g.Program, l.mayBeProgram))
+	result.open.Operation = decide(pre.Operation, slices.Contains(pre.Operation, l.operation), l.operation != "")
+	result.open.Program = decide(pre.Program, slices.ContainsFunc(pre.Program, l.isProgram),
+		!slices.ContainsFunc(pre.Program, l.mayBeProgram))
 
-	if len(g.Platform) > 0 {
+	if len(pre.Platform) > 0 {
 		on := l.platforms()
-		result.open.Platform = decide(g.Platform,
-			slices.ContainsFunc(g.Platform, func(p string) bool { return slices.Contains(on, p) }),
-			!slices.ContainsFunc(g.Platform, func(p string) bool { return l.set.compatiblePlatform(on, p) }))
+		result.open.Platform = decide(pre.Platform,
+			slices.ContainsFunc(pre.Platform, func(p string) bool { return slices.Contains(on, p) }),
+			!slices.ContainsFunc(pre.Platform, func(p string) bool { return l.set.compatiblePlatform(on, p) }))
 	}
 
-	if r, _ := ParseVersionRange(g.Versions); !r.Contains(l.Version) {
+	if r, _ := ParseVersionRange(pre.Versions); !r.Contains(l.Version) {
 		result.ruledOut = true
 	} else if !isKnownVersion(l.Version) {
-		result.open.Versions = g.Versions
+		result.open.Versions = pre.Versions
 	}
 
-	result.confirmed = (hasText || hasField) && result.open.clause() == ""
+	result.confirmed = (hasText || hasField) && result.open.phrase() == ""
 	return result
 }
 
@@ -295,9 +295,9 @@ func (s *Set) PlatformsOf(sig *Signature, text string) []string {
 	return l.platforms()
 }
 
-// clause states the guard as the opening of a sentence, such as "if the full message contains `EOF`". It returns ""
-// for a guard without conditions.
-func (g *Guard) clause() string {
+// phrase states the precondition as the opening of a sentence, such as "if the full message contains `EOF`". It returns
+// "" for a precondition without conditions.
+func (pre *Precondition) phrase() string {
 	var parts []string
 	add := func(prefix string, values []string, name func(string) string) {
 		if len(values) == 0 {
@@ -311,16 +311,16 @@ func (g *Guard) clause() string {
 	}
 	code := func(v string) string { return "`" + v + "`" }
 
-	add("the full message contains ", g.Text, code)
-	add("the full message does not contain ", g.NotText, code)
-	add("the message has the field ", g.Field, code)
-	add("the logs show ", g.Known, code)
-	add("the logs do not show ", g.Unknown, code)
-	add("the message is from ", g.Program, func(v string) string { return cmp.Or(programNames[v], v) })
-	add("the failed operation is to ", g.Operation, func(v string) string { return v })
-	add("the platform is ", g.Platform, platformName)
-	if g.Versions != "" {
-		parts = append(parts, "the OpenZiti version is "+g.Versions)
+	add("the full message contains ", pre.Text, code)
+	add("the full message does not contain ", pre.NotText, code)
+	add("the message has the field ", pre.Field, code)
+	add("the logs show ", pre.Known, code)
+	add("the logs do not show ", pre.Unknown, code)
+	add("the message is from ", pre.Program, func(v string) string { return cmp.Or(programNames[v], v) })
+	add("the failed operation is to ", pre.Operation, func(v string) string { return v })
+	add("the platform is ", pre.Platform, platformName)
+	if pre.Versions != "" {
+		parts = append(parts, "the OpenZiti version is "+pre.Versions)
 	}
 
 	if len(parts) == 0 {
@@ -329,10 +329,10 @@ func (g *Guard) clause() string {
 	return "if " + strings.Join(parts, " and ")
 }
 
-// applyTo makes a step conditional on the guard.
-func (g *Guard) applyTo(st *diagnosis.Step) {
-	st.OpenPlatform = st.OpenPlatform || len(g.Platform) > 0
-	if do := g.prefixWithConditions(st.Do); do != st.Do {
+// applyTo makes a step conditional on the precondition.
+func (pre *Precondition) applyTo(st *diagnosis.Step) {
+	st.OpenPlatform = st.OpenPlatform || len(pre.Platform) > 0
+	if do := pre.prefixWithConditions(st.Do); do != st.Do {
 		st.Do = do
 		st.Conditional = true
 	}
@@ -340,33 +340,33 @@ func (g *Guard) applyTo(st *diagnosis.Step) {
 
 // leaveToReader reports whether advice with the open conditions g can be given. The reader knows the program and the
 // platform, but has no more of the line than zlog. Advice for all lines but some is the general case, and stays.
-func (g *Guard) leaveToReader() bool {
-	g.NotText = nil
-	return len(g.Text)+len(g.Field)+len(g.Operation) == 0
+func (pre *Precondition) leaveToReader() bool {
+	pre.NotText = nil
+	return len(pre.Text)+len(pre.Field)+len(pre.Operation) == 0
 }
 
-// prefixWithConditions prefixes a sentence with those of the guard's conditions that it does not already state.
-func (g *Guard) prefixWithConditions(sentence string) string {
-	if clause := g.unstatedIn(sentence).clause(); clause != "" {
+// prefixWithConditions prefixes a sentence with those of the precondition's conditions that it does not already state.
+func (pre *Precondition) prefixWithConditions(sentence string) string {
+	if clause := pre.unstatedIn(sentence).phrase(); clause != "" {
 		return Capitalize(clause) + ": " + sentence
 	}
 	return sentence
 }
 
 // unstatedIn returns g without the conditions that a sentence states.
-func (g *Guard) unstatedIn(sentence string) *Guard {
-	unstated := *g
+func (pre *Precondition) unstatedIn(sentence string) *Precondition {
+	unstated := *pre
 	lower := strings.ToLower(sentence)
 	mentions := func(word string) bool { return strings.Contains(lower, strings.ToLower(word)) }
 
-	if slices.ContainsFunc(g.Platform, mentions) ||
-		slices.Contains(g.Platform, PackageInstallation) && mentions("linux") {
+	if slices.ContainsFunc(pre.Platform, mentions) ||
+		slices.Contains(pre.Platform, PackageInstallation) && mentions("linux") {
 		unstated.Platform = nil
 	}
-	if slices.ContainsFunc(g.Program, func(p string) bool { return mentions(strings.TrimSuffix(p, "-c")) }) {
+	if slices.ContainsFunc(pre.Program, func(p string) bool { return mentions(strings.TrimSuffix(p, "-c")) }) {
 		unstated.Program = nil
 	}
-	if r, _ := ParseVersionRange(g.Versions); slices.ContainsFunc(r.parts, func(b versionBound) bool {
+	if r, _ := ParseVersionRange(pre.Versions); slices.ContainsFunc(r.parts, func(b versionBound) bool {
 		return mentions(fmt.Sprintf("%d.%d", b.version[0], b.version[1]))
 	}) {
 		unstated.Versions = ""

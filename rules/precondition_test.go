@@ -10,7 +10,7 @@ import (
 	"zlog/internal/data/diagnosis"
 )
 
-const guardRules = `
+const preconditionRules = `
 clues:
   stages: {dns: connection refused, connect: 'x509: '}
   platforms: {windows: 'connectex: ', docker: '127\.0\.0\.11:53'}
@@ -34,9 +34,9 @@ signatures:
       - {cause: old, if: {versions: "<2.0"}}
 `
 
-func loadGuardRules(t *testing.T, more string) (*Set, error) {
+func loadPreconditionRules(t *testing.T, more string) (*Set, error) {
 	t.Helper()
-	return Load([]File{{Name: "rules.yaml", Text: guardRules + more}}, nil)
+	return Load([]File{{Name: "rules.yaml", Text: preconditionRules + more}}, nil)
 }
 
 func classifiedTexts(at LineContext, list []Cause) []string {
@@ -48,8 +48,8 @@ func classifiedTexts(at LineContext, list []Cause) []string {
 	return out
 }
 
-func TestGuard_Causes(t *testing.T) {
-	set, err := loadGuardRules(t, "")
+func TestPrecondition_Causes(t *testing.T) {
+	set, err := loadPreconditionRules(t, "")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -93,7 +93,7 @@ func TestGuard_Causes(t *testing.T) {
 	}
 }
 
-func TestGuard_OpeningWords(t *testing.T) {
+func TestPrecondition_OpeningWords(t *testing.T) {
 	list := decoded[[]Cause](t, `["it is down", "'EOF' or 'reset': it hung up", "with 'read': it was lost"]`)
 	for text, want := range map[string][]string{
 		"": {
@@ -123,8 +123,8 @@ func decoded[T any](t *testing.T, text string) (value T) {
 	return value
 }
 
-func TestGuard_UnknownNames(t *testing.T) {
-	_, err := loadGuardRules(t,
+func TestPrecondition_UnknownNames(t *testing.T) {
+	_, err := loadPreconditionRules(t,
 		"    steps: [{do: x, stage: tcp, if: {program: routr, operation: login, platform: bsd}}]\n"+
 			"installations: {types: [{id: docker}]}\n")
 	for _, want := range []string{`"tcp-fails"`, `did you mean "router"`, `operation "login"`, `platform "bsd"`} {

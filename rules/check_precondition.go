@@ -68,10 +68,10 @@ func (c *clues) addBreakingChanges(d *decoder, at *yaml.Node, more clues) {
 	}
 }
 
-// checkCauseAndStepGuards checks the conditions of the causes and steps of a signature or a reason.
-func (c *checker) checkCauseAndStepGuards(p position, id string, causes []Cause, steps []RemediationStep) {
+// checkPreconditions checks the conditions of the causes and steps of a signature or a reason.
+func (c *checker) checkPreconditions(p position, id string, causes []Cause, steps []RemediationStep) {
 	for _, cause := range causes {
-		c.checkGuard(p, id, cause.If)
+		c.checkPrecondition(p, id, cause.If)
 		for _, change := range cause.After {
 			if c.set.byID[change] == nil {
 				c.fail(p, id, "after: unknown signature %q", change)
@@ -88,9 +88,9 @@ func (c *checker) checkCauseAndStepGuards(p position, id string, causes []Cause,
 // checkStepConditions checks that steps are for known causes, and that nothing risky is offered on a guess.
 func (c *checker) checkStepConditions(p position, id string, steps []RemediationStep) {
 	for i, step := range steps {
-		c.checkGuard(p, id, step.If)
+		c.checkPrecondition(p, id, step.If)
 		for _, cause := range step.Causes {
-			c.checkGuard(p, id, cause.If)
+			c.checkPrecondition(p, id, cause.If)
 		}
 		c.checkCauseNames(p, id, "for", step.For, &step)
 
@@ -154,39 +154,39 @@ func (c *checker) checkCauseNames(p position, id, key string, entries []string, 
 	}
 }
 
-// checkGuard checks that a condition, which may be nil, uses known names.
-func (c *checker) checkGuard(p position, id string, g *Guard) {
-	if g == nil {
+// checkPrecondition checks that a condition, which may be nil, uses known names.
+func (c *checker) checkPrecondition(p position, id string, pre *Precondition) {
+	if pre == nil {
 		return
 	}
 
-	c.checkCauseNames(p, id, "state", g.State, &RemediationStep{})
-	for _, name := range g.Program {
+	c.checkCauseNames(p, id, "state", pre.State, &RemediationStep{})
+	for _, name := range pre.Program {
 		if programKinds[name] == nil {
 			c.fail(p, id, "if: unknown program %q%s", name, didYouMean(name, programKinds))
 		}
 	}
-	for _, name := range g.Operation {
+	for _, name := range pre.Operation {
 		if c.set.operations[name] == nil {
 			c.fail(p, id, "if: unknown operation %q%s", name, didYouMean(name, c.set.operations))
 		}
 	}
 
-	for _, name := range g.Platform {
+	for _, name := range pre.Platform {
 		if !c.set.isPlatform(name) {
 			c.fail(p, id, "if: invalid platform %q; use %s", name, c.set.listPlatforms())
 		}
 	}
-	for _, name := range slices.Concat(g.OnlyFor, g.ExceptFor) {
+	for _, name := range slices.Concat(pre.OnlyFor, pre.ExceptFor) {
 		if programKinds[name] == nil && !c.set.isPlatform(name) {
 			c.fail(p, id, "if: %q is neither a program nor a platform", name)
 		}
 	}
 
-	if _, ok := ParseVersionRange(g.Versions); !ok {
-		c.fail(p, id, "if: invalid versions %q; use comparisons such as \">=1.2 <2.1\"", g.Versions)
+	if _, ok := ParseVersionRange(pre.Versions); !ok {
+		c.fail(p, id, "if: invalid versions %q; use comparisons such as \">=1.2 <2.1\"", pre.Versions)
 	}
-	if slices.Contains(g.Text, "") || slices.Contains(g.NotText, "") || slices.Contains(g.Field, "") {
+	if slices.Contains(pre.Text, "") || slices.Contains(pre.NotText, "") || slices.Contains(pre.Field, "") {
 		c.fail(p, id, "if: a text or field name is empty")
 	}
 }

@@ -15,7 +15,7 @@ func TestActionsOf(t *testing.T) {
 		{Name: "cluster", Args: []string{"...args"}, Does: "call-agent", Subcommands: Terms{{Name: "add", Value: "add-member"}}},
 	}}
 
-	for script, want := range map[string]diagnosis.Action{
+	for script, want := range map[string]diagnosis.CommandKind{
 		"@start {unit}": diagnosis.StartProcess,
 		"@stop ziti-router &&\nsudo systemctl start ziti-router": diagnosis.StopProcess | diagnosis.StartProcess,
 		"@cluster add {address|its address}":                     diagnosis.AddMember | diagnosis.CallAgent,
@@ -29,7 +29,7 @@ func TestActionsOf(t *testing.T) {
 		"kubectl -n a rollout restart deployment/er1": diagnosis.RestartProcess,
 		"docker compose up --no-start er1":            0,
 	} {
-		if got := set.actionsOf(script, 0); got != want {
+		if got := set.commandKindsOf(script, 0); got != want {
 			t.Errorf("actionsOf(%q) = %b, want %b", script, got, want)
 		}
 	}
