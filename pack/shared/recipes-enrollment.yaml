@@ -10,7 +10,7 @@ recipes:
     title: Repeat an enrollment whose token is still valid
     purpose: repair
     steps:
-      - {do: Enroll again. The same token is still valid., resumes: true}
+      - {do: Enroll again with the same token., resumes: true}
       - {confirm: Confirm that the enrollment has written an identity file or a router's certificate., resumes: true, if: {only-for: [router]}}
       - {confirm: Confirm that the enrollment has written an identity file., resumes: true, if: {except-for: [router]}}
 
