@@ -292,6 +292,11 @@ func (r *Redactor) appendPath(dst []byte, v string) []byte {
 	if r.mode >= Strict && apiPathPattern.get().MatchString(v) {
 		return r.appendURLPath(dst, v)
 	}
+	if i := strings.LastIndexAny(v, `/\`); r.mode >= Strict && i > 0 && strings.Contains(v, " ") {
+		// pathPattern ends at a blank, and would leave the rest.
+		dir := strings.TrimRight(v[:i], `/\`)
+		return r.appendPath(append(dst, "/"+r.replaceValue(Path, dir)+"/"...), v[i+1:])
+	}
 	if r.mode >= Strict && strings.ContainsAny(v, `/\`) {
 		if out := r.redactPodsIDsAndPaths(v); out != v {
 			return append(dst, r.redactAddresses(out, false)...)
