@@ -117,7 +117,8 @@ func (b *schemaBuilder) of(t reflect.Type) any {
 	case reflect.Map:
 		return object{"type": "object", "additionalProperties": scalar}
 	case reflect.Struct:
-		return b.define(strings.ToLower(t.String()), func() any { return b.structure(t) })
+		released := strings.NewReplacer("rules.Clause", "rules.Step", "rules.Precondition", "rules.Guard")
+		return b.define(strings.ToLower(released.Replace(t.String())), func() any { return b.structure(t) })
 	case reflect.Int:
 		return object{"type": "integer", "minimum": 0}
 	case reflect.Bool:
