@@ -116,6 +116,12 @@ func TestRollback_NamesSnapshotFromBeforeMigration(t *testing.T) {
 				starts("08:30:00", "v2.0.3").opens("08:30:00").stops("08:59:58").refuses("09:00:00", "v1.6.8"),
 			want: `reinstall 2\.0\.3`, not: `-080000`,
 		},
+		{
+			name: "the logged migration was undone",
+			log: upgraded.starts("09:00:00", "v1.6.8").opens("09:00:00").stops("09:59:58").
+				starts("10:00:00", "v2.0.3").stops("10:59:58").refuses("11:00:00", "v1.6.8"),
+			want: `database-too-new`, not: `-080000`,
+		},
 		{name: "no upgrade is logged", log: versionLog("").refuses("09:00:00", "v1.6.8"), want: `reinstall the newer`, not: `-090000`},
 		{
 			name: "the copies fill the disk",

@@ -43,8 +43,12 @@ func (t repairTarget) upgradeToUndo() *nodes.VersionChange {
 	}
 
 	for _, c := range slices.Backward(t.node.VersionChanges) {
-		if c.Migration != nil && rules.CompareVersions(c.To, last.To) > 0 {
+		isNewer := rules.CompareVersions(c.To, last.To) > 0
+		if c.Migration != nil && isNewer {
 			return c
+		}
+		if c.Opened && !isNewer { // every earlier migration had been undone
+			break
 		}
 	}
 	return &nodes.VersionChange{}
