@@ -43,6 +43,8 @@ func TestEnrollment_EndingFitsToken(t *testing.T) {
 		"issuer-untrusted":      {"enroll-controller-unreachable", valid, "ztAPI"},
 		"path-for-token":        {"enroll-input-unusable", valid, consumed},
 		"name-taken":            {"enroll-name-taken", valid, consumed},
+		"retry-refused":         {"enrol-token-not-known", consumed, valid},
+		"router-retry-unsaved":  {"router-enrolled-but-files-not-written", "re-enroll", "with the same token"},
 		"run-twice":             {"enroll-output-not-created", valid, `\brm `},
 		"disk-full":             {"client-enrollment-not-saved", consumed, valid},
 		"startup-expired":       {"tunneler-start-blocked-by-token", expired, valid},
@@ -176,5 +178,15 @@ func TestEnrollment_LaterLogin(t *testing.T) {
 		if status := r.Diagnoses[0].Status; status == diagnosis.Ongoing || (status == diagnosis.Resolved) != c.isResolved {
 			t.Errorf("%s: want resolved=%v, and not ongoing: %s", fixture, c.isResolved, describeDecision(r))
 		}
+	}
+}
+
+func TestEnrollment_StrictReportHidesPathWithBlank(t *testing.T) {
+	t.Parallel()
+	const line = "(1)[ 0.001] ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:2271 enroll() failed to open file PATH: File exists(17)\n"
+	for _, path := range []string{"/opt/ids/bilby quokka.json", "/opt/my quokka/bilby.json", `C:\Users\a quokka\bilby.json`} {
+		_, out, _ := zlogtest.Run(t, strings.Replace(line, "PATH", path, 1), "report", "--level", "strict")
+
+		zlogtest.CheckText(t, out, "File exists", "bilby|quokka")
 	}
 }

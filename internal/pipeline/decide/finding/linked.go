@@ -79,3 +79,14 @@ func (c *Linked) IsConsequenceOf(cause *Linked, maxDepth int) bool {
 	}
 	return origin == cause
 }
+
+// Follows reports whether c and earlier are signatures on the same nodes, and c begins after the last line of earlier.
+func (c *Linked) Follows(earlier *Linked) bool {
+	if c.Kind != Signature || earlier.Kind != Signature || !slices.Equal(c.Nodes, earlier.Nodes) {
+		return false
+	}
+
+	first, last := c.Lines[0], earlier.LastLine()
+	repeatsLater := event.HasDate(last.LastAt) && last.LastAt.After(first.At)
+	return first.Source == last.Source && first.Line > last.Line && !repeatsLater
+}

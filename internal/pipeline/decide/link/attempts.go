@@ -43,6 +43,19 @@ func rejectsUndatedWrite(cause, write *finding.Linked) bool {
 		slices.ContainsFunc(cause.AllLines(), func(m *event.Match) bool { return m.Signature == write.ID })
 }
 
+// outdatesAttempt holds if an enrollment first could not reach its controller, and retry then got further and failed
+// for another reason. Only the later error still applies.
+func outdatesAttempt(retry, first *finding.Linked) bool {
+	if !retry.Follows(first) || !retry.IsProblem() || retry.Symptom || retry.Operation() != first.Operation() {
+		return false
+	}
+
+	isUnreachable := func(c *finding.Linked) bool { return c.Reason != nil && c.Reason.Class != "" }
+	op := retry.Scope.Rules.Operation(retry.Operation())
+	return op != nil && op.Subject != "" && retry.Status != diagnosis.Resolved &&
+		isUnreachable(first) && !isUnreachable(retry)
+}
+
 // absorbsEcho holds if cause is a failed operation, and effect is only how the same attempts appear in other lines.
 func absorbsEcho(cause, effect *finding.Linked) bool {
 	if cause.Attempt() == nil || effect.Attempt() != nil || !isEchoOf(effect, cause) {

@@ -45,7 +45,8 @@ func (d *draft) resumeOperations() {
 func (d *draft) isAboutOperationOf(effect *draft) bool {
 	operation := effect.Finding.Operation()
 	isSame := operation != "" && operation == d.Finding.Operation()
-	return isSame || len(d.Finding.Echoes) > 0 || slices.ContainsFunc(d.Remediation, resumesOperation)
+	isRetry := d.Finding.Operation() != "" && d.Finding.Follows(effect.Finding)
+	return isSame || isRetry || len(d.Finding.Echoes) > 0 || slices.ContainsFunc(d.Remediation, resumesOperation)
 }
 
 func resumesOperation(st diagnosis.Step) bool { return st.Resumes }
