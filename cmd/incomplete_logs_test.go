@@ -102,7 +102,6 @@ var undetectableCuts = map[string]string{
 	"frozen-follower-text-v2.0.3: oslo.log without 19.75s from 25% on": "only the leader logs the frozen follower",
 	"data-rolled-back: kyiv.log without the last third of its lines":   "the restart with older data is at the end of the log",
 	"clock-skew-v2.0.3: north.log without the last third of its lines": "the lines that allow a clock comparison are removed",
-	"router-of-another-network-v1.3.3: without alien1.log":             "only the router logs the CA mismatch",
 	"standalone-is-added-v1.5.4: zt0.prod.log without 12s from 25% on": "no other log shows the failed command",
 	"removed-member-runs: prod3-ctrl.log without 21.75s from 10% on":   "its log then never shows that it joined",
 	"removed-member-runs: prod1-ctrl.log without 21.75s from 25% on":   "only the removal was logged in that period",

@@ -139,7 +139,7 @@ signatures:
     category: certificates
     severity: info
     finding: false
-    when: [{msg: {is: handshake failed}, error: 'local error: tls: bad record MAC'}]
+    when: [{msg: {is: '{quote:tls-handshake-failed}'}, error: 'local error: tls: bad record MAC'}]
     capture:
       host: {field: remote, regex: '^(.+):\d+$'}
       server-port: {field: _context, regex: '^tls:.*:(\d+)$'}

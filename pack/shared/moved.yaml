@@ -960,6 +960,7 @@ moved:
   - {from: router-certificate-expired, to: router-certificate-not-renewed-here, texts: ['error while running certchecker']}
   - {from: router-certificate-not-renewed-here, to: router-renewal-awaits-controller}
   - {from: router-unknown, to: router-cannot-reach-controller, texts: ['unknown authority']}
+  - {from: router-unknown, to: router-side-no-controller-at-start, texts: ['before timeout']}
   - {from: router-unknown, to: router-side-tls-failed, texts: ['unknown authority']}
   - {from: circuit-attempt-failed, to: host-rejected-by-application, texts: ['route attempt for circuit failed']}
   - {from: client-dial-circuit-failed, to: host-rejected-by-application, texts: ['failed to connect, reason=']}
