@@ -60,7 +60,7 @@ signatures:
     texts:
       - failed to fetch CA bundle # ziti-sdk-c/library/ziti_enroll.c, from 1.2.0
       - 'enrollment failed: CONTROLLER_UNAVAILABLE(%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
-      - 'failed to enroll with controller: %s CONTROLLER_UNAVAILABLE' # ziti-sdk-c/library/ziti_enroll.c
+      - 'failed to enroll with controller: https://%s CONTROLLER_UNAVAILABLE' # ziti-sdk-c/library/ziti_enroll.c
     capture: [reason]
     meaning: >-
       An enrollment request got no usable response. The token is still valid unless the controller accepted it.
