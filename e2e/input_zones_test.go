@@ -65,11 +65,13 @@ func TestZone_NamingTheDefaultChangesNothing(t *testing.T) {
 
 func TestZone_OfOneNode(t *testing.T) {
 	t.Parallel()
+
 	files := map[string]string{
 		"a.log": hourlyLog("a", "2026-03-02", 6, 14), "b.log": hourlyLog("b", "2026-03-02", 8, 16),
 	}
 	dir := writeLogs(t, files)
 	joined := "==> a.log <==\n" + files["a.log"] + "\n==> b.log <==\n" + files["b.log"]
+
 	for _, test := range []struct {
 		stdin       string
 		args        []string
@@ -80,6 +82,7 @@ func TestZone_OfOneNode(t *testing.T) {
 		{joined, []string{"--zone", "b=+02:00"}, 6, 14},
 	} {
 		r := zlogtest.Diagnose(t, test.stdin, test.args...)
+
 		for _, s := range r.Sources {
 			if s.First.Hour() != test.first || s.Last.Hour() != test.last {
 				t.Errorf("%v: %s is from %v to %v", test.args, s.Name, s.First, s.Last)
@@ -89,6 +92,7 @@ func TestZone_OfOneNode(t *testing.T) {
 			t.Errorf("%v: %d sources, limitations %+v", test.args, len(r.Sources), r.Limitations)
 		}
 	}
+
 	for want, args := range map[string][]string{
 		"--zone c=UTC: no such node; these logs contain a, b": {"--zone", "c=UTC"},
 		"--zone a=Mars: want a zone such as":                  {"--zone", "a=Mars"},
@@ -118,15 +122,18 @@ func TestZone_HintOnlyIfAnotherZoneFits(t *testing.T) {
 
 func TestZone_EveryViewHasCorrectedTimes(t *testing.T) {
 	t.Parallel()
+
 	const unknown = `{"file":"a.go:1","level":"fatal","msg":"the flux capacitor broke","time":"%s"}` + "\n"
 	files := withShiftedLog(t, "logs/quorum-loss", "ctrl1.log", -5*time.Hour)
 	logged := jsonTime.FindAllString(files["ctrl1.log"], -1)
 	last := logged[len(logged)-1]
 	files["ctrl1.log"] += fmt.Sprintf(unknown, last+".999Z")
 	dir := writeLogs(t, files)
+
 	hour := last[len("2026-11-22T"):len("2026-11-22T14")]
 	uncorrected := regexp.MustCompile(`.{0,40}[ >]` + hour + `:\d\d.{0,40}`)
 	original := regexp.MustCompile(`\(logged as \d\d:\d\d:\d\d\)`)
+
 	cases := []struct {
 		args       []string
 		hasDetails bool
@@ -135,9 +142,11 @@ func TestZone_EveryViewHasCorrectedTimes(t *testing.T) {
 		{[]string{"diagnose", "-v"}, true}, {[]string{"explain", "quorum-loss"}, true},
 		{[]string{"diagnose", "-o", "html"}, true}, {[]string{"diagnose", "-o", "markdown"}, true},
 	}
+
 	for _, test := range testscope.Sample(t, cases, 1) {
 		_, out, errOut := zlogtest.Run(t, "", append(test.args, dir)...)
 		out = strings.Join(strings.Fields(out), " ")
+
 		if original.MatchString(out) != test.hasDetails || out == "" {
 			t.Errorf("%v: want original times %t, got\n%s%s", test.args, test.hasDetails, out, errOut)
 		}
@@ -145,6 +154,7 @@ func TestZone_EveryViewHasCorrectedTimes(t *testing.T) {
 			t.Errorf("%v has uncorrected times: %q", test.args, found)
 		}
 	}
+
 	if r := zlogtest.Diagnose(t, "", dir); !slices.ContainsFunc(r.Diagnoses[0].Evidence,
 		func(e diagnosis.Evidence) bool { return e.Time.Format("15") == hour }) {
 		t.Error("the JSON report must keep the times of evidence as logged")

@@ -266,6 +266,7 @@ func TestImpact_PauseInDemandIsNoRecovery(t *testing.T) {
 
 func TestImpact_RareDialsOfClientThatLogsSuccesses(t *testing.T) {
 	t.Parallel()
+
 	started := func(minute int) string {
 		return zlogtest.GoLine(secondsAfterEight(minute*60), "info", "tunnel started", "circuitId", fmt.Sprint("c", minute),
 			"dst-local", "zitiConn connId=7 svcId=billing sourceIdentity=")
@@ -274,10 +275,12 @@ func TestImpact_RareDialsOfClientThatLogsSuccesses(t *testing.T) {
 		return zlogtest.GoLine(secondsAfterEight(minute*60), "error", "tunnel failed", "service", "billing",
 			"error", "unable to dial service 'billing' (dial failed: service sv1 has no terminators)")
 	}
+
 	var before string
 	for minute := range 80 {
 		before += started(minute)
 	}
+
 	for name, c := range map[string]struct {
 		lines string
 		want  diagnosis.Verdict
@@ -287,6 +290,7 @@ func TestImpact_RareDialsOfClientThatLogsSuccesses(t *testing.T) {
 		"hours apart":       {failed(90) + failed(102) + failed(250), diagnosis.Healthy},
 	} {
 		r := diagnoseFiles(t, dialLogs{"client.log": before + c.lines + started(270) + started(330)})
+
 		if r.Verdict != c.want {
 			t.Errorf("%s: %s", name, describeDecision(r))
 		} else if c.want == diagnosis.Problem && r.Diagnoses[0].Until.Format(time.TimeOnly) != "10:00:00" {

@@ -103,12 +103,14 @@ func TestQuiet_GreenAnswerMentionsEarlierRunOfFailedDials(t *testing.T) {
 
 func TestQuiet_LaptopWakesAsTheLogsEnd(t *testing.T) {
 	t.Parallel()
+
 	noDNS := func(from, to int) (log string) {
 		for second := from; second <= to; second += 10 {
 			log += zlogtest.CLine(secondsAfterEight(second), "ERROR", "ch[0] failed to connect to ER[er-z] [-3001/temporary failure]")
 		}
 		return log
 	}
+
 	const end = 4*3600 - 60
 	cases := map[string]struct {
 		laptops []string
@@ -118,6 +120,7 @@ func TestQuiet_LaptopWakesAsTheLogsEnd(t *testing.T) {
 		"two at once":        {[]string{noDNS(end-20, end), noDNS(end-25, end)}, diagnosis.Ongoing},
 		"no DNS for minutes": {[]string{noDNS(end-180, end)}, diagnosis.Ongoing},
 	}
+
 	for name, c := range testscope.SampleMap(t, cases, 1) {
 		logs := busyRouters(3, 4)
 		for second := end - 2400; second < end-960; second += 20 {
@@ -126,6 +129,7 @@ func TestQuiet_LaptopWakesAsTheLogsEnd(t *testing.T) {
 		for i, log := range c.laptops {
 			logs[fmt.Sprint("laptop", i, ".log")] = log
 		}
+
 		if r := diagnoseFiles(t, logs); r.Diagnoses[0].Status != c.want {
 			t.Errorf("%s: %s", name, describeDecision(r))
 		}

@@ -36,11 +36,13 @@ func hostileResult() *diagnosis.Result {
 	at := func(s int) diagnosis.Time {
 		return diagnosis.Time{Time: time.Date(2026, 11, 22, 19, 32, s, 0, time.UTC)}
 	}
+
 	r := &diagnosis.Result{Schema: diagnosis.Schema, Verdict: diagnosis.Problem, Events: []diagnosis.Moment{}, Sources: []diagnosis.Source{},
 		Nodes: []diagnosis.Node{}, Diagnoses: []diagnosis.Diagnosis{}, Signatures: []diagnosis.Signature{}, Limitations: []diagnosis.Limitation{},
 		Unrecognized: []diagnosis.Unknown{}, Wanted: []diagnosis.Wanted{}}
 	r.Zlog = diagnosis.Tool{Version: "1.0", Rules: diagnosis.Rules{Files: []string{"(built in)"}, Signatures: 2, Diagnoses: 1}}
 	r.Timeline = diagnosis.Timeline{From: at(0), To: at(59), Lanes: []diagnosis.Lane{}}
+
 	severities := []diagnosis.Severity{diagnosis.Critical, diagnosis.Error, diagnosis.Warning, diagnosis.Info}
 	for i, p := range hostileStrings {
 		node := p
@@ -48,6 +50,7 @@ func hostileResult() *diagnosis.Result {
 		r.Sources = append(r.Sources, diagnosis.Source{Name: p, Node: node, Format: p, Wrapper: p, Lines: 10, Events: 10, First: at(0), Last: at(59),
 			Gaps: []diagnosis.Gap{{From: at(1), To: at(2), Reason: p}}, Error: p})
 		r.Events = append(r.Events, diagnosis.Moment{Time: at(i), Node: node, What: p, Source: p, Line: i + 1, Count: 2})
+
 		d := diagnosis.Diagnosis{ID: "probe", Title: p, Role: diagnosis.RootCause, Severity: severities[i%4], Confidence: diagnosis.Certain, Nodes: []string{node},
 			First: at(i), Last: at(i + 1), Count: 1, Summary: p, Cause: p, Prevention: p, Explains: []string{"other"}, References: []string{"https://openziti.io/docs"},
 			Remediation: []diagnosis.Step{{Do: p, Command: p, Danger: p, Versions: ">=1.2"}}, Confirm: []diagnosis.Confirm{{Command: p, Expect: p}},
@@ -62,6 +65,7 @@ func hostileResult() *diagnosis.Result {
 		}
 		d.Dial = &diagnosis.DialIncident{Service: p, Path: []diagnosis.Hop{{Role: "client", Node: p, State: diagnosis.StepOK}, {Role: "router", Node: p, State: diagnosis.StepFailed}}}
 		r.Diagnoses = append(r.Diagnoses, d)
+
 		r.Signatures = append(r.Signatures, diagnosis.Signature{ID: "s", Title: p, Severity: diagnosis.Warning, Count: 3, First: at(0), Last: at(9), Nodes: []string{node}, Normal: p})
 		r.Limitations = append(r.Limitations, diagnosis.Limitation{ID: "x", Reason: p})
 		r.Wanted = append(r.Wanted, diagnosis.Wanted{What: p, Why: p})
@@ -70,8 +74,10 @@ func hostileResult() *diagnosis.Result {
 			Spans: []diagnosis.Span{{From: at(0), To: at(20), State: "up", Why: p}, {From: at(5), To: at(15), State: "leader", Term: p, Why: p}, {From: at(20), To: at(30), State: "down", Why: p}},
 			Links: []diagnosis.DownLink{{From: at(3), To: at(9), Peer: p, Why: "refused"}}})
 	}
+
 	r.Redaction = &diagnosis.Redaction{Mode: "standard", Classes: []diagnosis.ClassCount{{Class: "ip", Count: 3}},
 		Sources: []diagnosis.RedactedSource{{Name: hostileStrings[0], Classes: []diagnosis.ClassCount{{Class: "ip", Count: 3}}}}}
+
 	replaceNilSlices(reflect.ValueOf(r).Elem())
 	return r
 }

@@ -19,6 +19,7 @@ func TestSARIF(t *testing.T) {
 	if err := SARIF(&b, Page{Result: hostileResult()}); err != nil {
 		t.Fatal(err)
 	}
+
 	var doc struct {
 		Version string
 		Runs    []struct {
@@ -45,10 +46,12 @@ func TestSARIF(t *testing.T) {
 	if err := json.Unmarshal(b.Bytes(), &doc); err != nil {
 		t.Fatal(err)
 	}
+
 	run := doc.Runs[0]
 	if doc.Version != "2.1.0" || run.Tool.Driver.Name != "zlog" || len(run.Results) != len(hostileStrings) || len(run.Tool.Driver.Rules) != 1 {
 		t.Errorf("version %s, %d results, %d rules", doc.Version, len(run.Results), len(run.Tool.Driver.Rules))
 	}
+
 	for _, x := range run.Results {
 		if x.RuleID != run.Tool.Driver.Rules[x.RuleIndex].ID || x.Message.Text == "" || x.Locations[0].PhysicalLocation.Region.StartLine < 1 {
 			t.Errorf("result %+v", x)
@@ -87,6 +90,7 @@ func TestSARIF_OnlyStandardProperties(t *testing.T) {
 			known[name] = strings.Fields(keys)
 		}
 	}
+
 	seen := map[string]bool{}
 	var look func(v any, at string)
 	look = func(v any, at string) {
@@ -114,7 +118,9 @@ func TestSARIF_OnlyStandardProperties(t *testing.T) {
 			}
 		}
 	}
+
 	look(renderSARIF(t, hostileResult()), "")
+
 	if len(seen) < 15 {
 		t.Errorf("only %d kinds of objects were checked", len(seen))
 	}

@@ -15,6 +15,7 @@ import (
 
 func TestKilled_NotReportedForTruncatedLog(t *testing.T) {
 	const lost, again = "peer-disconnected@ctrl1 %ds peer=ctrl2 address=tls:b:1", "started@ctrl2 60s id=ctrl2"
+
 	for _, x := range []struct {
 		name, killed, limits string
 		lines                []string
@@ -38,6 +39,7 @@ func TestKilled_NotReportedForTruncatedLog(t *testing.T) {
 			"unreachable@ctrl1 22s peer=ctrl2 why=refused", "unreachable@ctrl1 60s peer=ctrl2 why=refused", "stopping@ctrl1 70s"})},
 	} {
 		s := logtest.Build(x.lines...)
+
 		if got := logtest.FactNodes(s, "killed"); got != x.killed {
 			t.Errorf("%s: killed %q, want %q", x.name, got, x.killed)
 		}
@@ -72,6 +74,7 @@ func TestGaps_FoundFromPeerLogs(t *testing.T) {
 				got += w.Why
 			}
 		}
+
 		if got != x.says {
 			t.Errorf("%s: %q, want %q", x.name, got, x.says)
 		}

@@ -30,6 +30,7 @@ func TestAnalyzeService_CurrentIncident(t *testing.T) {
 		return failureLines("client", why, "service wiki", minutes...)
 	}
 	outage := func() []*event.Match { return client(refused, 60, 62, 64, 70, 72) }
+
 	for name, c := range map[string]struct {
 		lines []*event.Match
 		want  string
@@ -49,7 +50,9 @@ func TestAnalyzeService_CurrentIncident(t *testing.T) {
 		slices.SortFunc(c.lines, func(a, b *event.Match) int { return a.LoggedAt.Compare(b.LoggedAt) })
 		n := newNetwork(c.lines...)
 		n.around.Wakings = health.Wakings{"client": health.FailuresAt([]time.Time{at("08:01:00"), at("08:53:00"), at("09:11:00")})}
+
 		d := n.AnalyzeService("wiki")
+
 		if got := d.Why + d.Since().Format(" since 15:04"); got != c.want {
 			t.Errorf("%s: %s, want %s", name, got, c.want)
 		}

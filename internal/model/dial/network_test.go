@@ -63,6 +63,7 @@ func TestDial_FailingStep(t *testing.T) {
 		failedDial("client", 2, at("08:05:00"), "client", "unsure host-refused", "service billing", "circuit c2"),
 	}
 	host := failedDial("host", 1, at("08:00:00"), "host", "server refused", "service billing", "client anna", "server db:5432")
+
 	for name, c := range map[string]struct {
 		lines   []*event.Match
 		step    dialstep.Step
@@ -105,6 +106,7 @@ func TestDial_FailingStep(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := newNetwork(c.lines...).AnalyzeService("billing")
+
 			if d.Step != c.step || strings.Join(d.Missing[:min(len(d.Missing), 1)], "") != c.missing {
 				t.Errorf("%q (%s), missing %q; want %q, %q", d.Step, d.Why, d.Missing, c.step, c.missing)
 			}
@@ -160,6 +162,7 @@ func TestNodesByStep_FollowsOneDial(t *testing.T) {
 // Three logs report each link outage.
 func TestLostLinks_OutagePatterns(t *testing.T) {
 	const reported = "connection-type reported-link"
+
 	for name, c := range map[string]struct {
 		every, back time.Duration
 		times       int
@@ -186,10 +189,12 @@ func TestLostLinks_OutagePatterns(t *testing.T) {
 				}
 			}
 		}
+
 		got := ""
 		for _, f := range newNetwork(endingAt(last.Add(max(c.back, 10*time.Minute)), lines)...).Conclude().Facts {
 			got += f.Signature + " " + f.Capture("from") + "-" + f.Capture("to") + " " + f.Capture("since") + " " + f.Capture("now") + " " + f.Capture("cut")
 		}
+
 		if got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}

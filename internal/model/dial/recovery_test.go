@@ -20,6 +20,7 @@ func TestRecovery(t *testing.T) {
 	dialed := func(clock, service, client string) *event.Match {
 		return successfulDial("host", 1, at(clock), "host", "service "+service, "client "+client)
 	}
+
 	for _, c := range []struct {
 		name, why string
 		next      *event.Match
@@ -36,10 +37,12 @@ func TestRecovery(t *testing.T) {
 		failure := failedDial("router", 1, at("08:00:00"), "ingress-router", c.why, "service wiki", "client anna")
 		n := newNetwork(failure, c.next)
 		failure.At, failure.LastAt = failure.LoggedAt, failure.LoggedAt
+
 		got := ""
 		if recovered := n.Recovery(&health.Failures([]*event.Match{failure})[0]); !recovered.IsZero() {
 			got = recovered.Format("15:04")
 		}
+
 		if got != c.want {
 			t.Errorf("%s: %q, want %q", c.name, got, c.want)
 		}

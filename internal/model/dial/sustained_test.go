@@ -39,11 +39,13 @@ func TestSustainedOutages_Surge(t *testing.T) {
 	unnamed := func(minutes ...int) []*event.Match {
 		return failureLines("ingress-router", "controller no-answer", "peer pc7", minutes...)
 	}
+
 	surge := minuteRange(100, 112, 1)
 	var ofManyServices []*event.Match
 	for _, minute := range surge {
 		ofManyServices = append(ofManyServices, failureLines("client", "host nobody-hosts", fmt.Sprint("service s", minute), minute)...)
 	}
+
 	for name, c := range map[string]struct {
 		lines    []*event.Match
 		observed time.Duration

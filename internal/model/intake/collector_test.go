@@ -25,6 +25,7 @@ func TestCollector_FoldedStartupKeepsAttribution(t *testing.T) {
 		}
 		b.Add(&m)
 	}
+
 	const lives = 40
 	for range lives {
 		add("start", "started", "ctrl1")
@@ -35,7 +36,9 @@ func TestCollector_FoldedStartupKeepsAttribution(t *testing.T) {
 		add("end", "stopped", "")
 	}
 	b.AddSource(diagnosis.Source{Name: "all.log", Lines: line, Events: line, First: diagnosis.Time{Time: at.Add(-time.Hour)}, Last: diagnosis.Time{Time: at}})
+
 	s := history.Build(b)
+
 	founded := 0
 	for _, m := range s.Matches {
 		switch {

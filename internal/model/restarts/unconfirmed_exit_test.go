@@ -15,6 +15,7 @@ import (
 // While a log is being followed, a startup line alone may come from a second process.
 func TestKilled_ConfirmedWhenNextProcessOpensStorage(t *testing.T) {
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
+
 	for _, x := range []struct {
 		name, lines    string
 		growing, whole string // the node reported as killed, for a growing and a complete log
@@ -35,6 +36,7 @@ func TestKilled_ConfirmedWhenNextProcessOpensStorage(t *testing.T) {
 					Captures: []event.Field{{Key: "id", Value: "ctrl3"}}})
 			}
 			b.SetSources([]diagnosis.Source{{Name: "ctrl3.log", First: diagnosis.Time{Time: at}, Last: diagnosis.Time{Time: last}}}, growing)
+
 			want := x.whole
 			if growing {
 				want = x.growing

@@ -82,6 +82,7 @@ func TestRun_Reason(t *testing.T) {
 	} {
 		r := &result{Sources: readableLog()}
 		tc.edit(r)
+
 		if Run(r, []Open{{Scope: scope("", "c1")}}, nil); r.Reason != tc.want || r.Verdict != tc.want.Verdict() || r.Clusters != nil {
 			t.Errorf("%s: got %s (%s) and clusters %v, want %s", tc.name, r.Reason, r.Verdict, r.Clusters, tc.want)
 		}
@@ -134,7 +135,9 @@ func TestRun_OpenQuestions(t *testing.T) {
 		r, s := &result{Sources: readableLog()}, scope("", "c1")
 		s.Blind = []diagnosis.Limitation{{ID: "blind"}}
 		tc.edit(r)
+
 		Run(r, []Open{{Scope: s, Doubts: []diagnosis.Diagnosis{{ID: "doubt"}}}}, &diagnosis.Diagnosis{ID: "unknown", Severity: tc.unknown})
+
 		var ids []string
 		for _, d := range r.Inconclusive {
 			ids = append(ids, d.ID)

@@ -135,11 +135,13 @@ func TestLogsForChecks(t *testing.T) {
 		all, _ := FromLogs(s)
 		return LogsForChecks(s, all)
 	}
+
 	bootstrapped := newScope("")
 	bootstrapped.History = newHistory("started@c1 0s id=c1", "started@c2 0s id=c2", "founded@c1 1s", "founded@c2 2s")
 	split := fromLog("join 1")
 	split[0].Subjects[0].Solutions[0].Evidence = bootstrapped.History.Matches
 	const leader, refused = "ok 1 effect=became-leader;", "join@c2 1 effect=refused-cluster;"
+
 	check(t, []row{
 		{"elected", logs(leader).HasLeader, true},
 		{"stepped down", logs(leader + "ok 2 effect=stepped-down").HasLeader, false},

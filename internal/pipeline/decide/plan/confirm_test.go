@@ -26,6 +26,7 @@ func TestConfirmation(t *testing.T) {
 		d.nodes[0].State, d.Finding.Lines = diagnosis.MemberCrashed, list(d.history.Node("c1").LastLifetime().End)
 	}
 	const hosted = "failed 5; dial@t2 0 at=host went=ok service=s1"
+
 	check(t, []row{
 		{"a check is repeated on the files", proof("failed 0", func(d *draft) { d.Finding.Kind = finding.Check }), "files"},
 		{"the CLI keeps no log", proof("command 0"), "by-command"},

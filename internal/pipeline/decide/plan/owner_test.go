@@ -22,6 +22,7 @@ func TestUnedited_OneOwner(t *testing.T) {
 	says := func(do string) *finding.Procedure {
 		return &finding.Procedure{Steps: list(rules.RemediationStep{Do: do}), Value: func(string) string { return "" }}
 	}
+
 	inner := &rules.Meaning{Steps: list(look)}
 	scheduled := func(d *draft) { d.Finding.Incident.Schedule = &finding.Schedule{} }
 	unstable := func(d *draft) {
@@ -30,6 +31,7 @@ func TestUnedited_OneOwner(t *testing.T) {
 	stopped := says("Start.")
 	stopped.Steps[0].Purpose = diagnosis.ToRestore
 	whole, proven := &rules.Meaning{Steps: list(restore, repair, confirm)}, &rules.Meaning{Steps: list(repair), RepairsConfirmedCause: true}
+
 	check(t, []row{
 		{"the rule's steps", from(finding.Advice{}), "Repair."},
 		{"or else its remedy", from(finding.Advice{Meaning: &rules.Meaning{Remedy: "Fix."}}), "Fix."},
