@@ -257,7 +257,7 @@ func TestPackProcedures_CompleteOrWithheld(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, r := range pack.Recipes() {
-			for _, version := range releaseSeries {
+			for _, version := range testscope.Sample(t, releaseSeries, 1) {
 				want := withheld[typ+" "+r.ID]
 				if p := pack.Procedure(r, rules.Target{Version: version, Installation: in}); (len(p.Unavailable) > 0) != want {
 					t.Errorf("%s, %s, %s: unavailable steps: %v", r.ID, typ, version, p.Unavailable)

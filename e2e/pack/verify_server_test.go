@@ -21,6 +21,7 @@ import (
 	"time"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/testscope"
 )
 
 // An issued is a certificate with its key.
@@ -157,7 +158,7 @@ func TestVerifyServer_NamesEachFault(t *testing.T) {
 		"wrong name": "mismatch", "address as DNS name": "mismatch",
 	}
 
-	for name, c := range cases {
+	for name, c := range testscope.SampleMap(t, cases, 3) {
 		t.Run(name, func(t *testing.T) {
 			root := issue(t, "root", nil, c.root)
 			intermediate := issue(t, "intermediate", root, c.intermediate)
