@@ -38,6 +38,22 @@ func (s *RemediationStep) hazard(kinds diagnosis.CommandKind) diagnosis.CommandK
 	return commandKindsByName[firstHazard(kinds)]
 }
 
+// clearImpactOfOtherProgram removes the impact and the hazard from a step that can stop any program, such as
+// "@restart {unit}", once its filled script shows that it stops no controller.
+func (s *Set) clearImpactOfOtherProgram(st *diagnosis.Step) {
+	if st.Hazard != diagnosis.StopProcess {
+		return
+	}
+
+	words := strings.Fields(st.Script)
+	names := func(kind diagnosis.Kind) bool { return slices.Contains(words, s.UnitOf(kind, "")) }
+	if !names(diagnosis.Controller) && (names(diagnosis.Router) || names(diagnosis.Tunneler)) {
+		st.Impact = ""
+		st.Member = ""
+		st.Hazard = 0
+	}
+}
+
 // firstHazard returns the name of the first hazard among actions, or "".
 func firstHazard(kinds diagnosis.CommandKind) string {
 	for _, name := range hazards {

@@ -308,6 +308,7 @@ func (l *LineContext) expandAndFillSteps(list []RemediationStep, value fill.Valu
 		st.Risk = fill.Prose(st.Risk, inSummary)
 
 		l.set.setScript(st, st.Command, value)
+		l.set.clearImpactOfOtherProgram(st)
 		st.Arguments = fillArguments(st.Arguments, value)
 		st.RecipeArguments = fillArguments(st.RecipeArguments, value)
 

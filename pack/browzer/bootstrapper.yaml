@@ -91,10 +91,8 @@ signatures:
         if: {text: [has expired]}
     steps:
       - check: Check which certificate the controller presents at that address.
-        command: |-
-          openssl s_client -connect {.host}:{.port} -servername {.host} </dev/null |
-            openssl x509 -noout -subject -issuer -dates
-        expect: a public CA as the issuer, and a future `notAfter` date.
+        command: '@verify-server {.host} {.port} -verify_quiet'
+        expect: a public CA as the issuer, and no "verify error".
         run-on: the bootstrapper's host
       - repair: >-
           If the network's private CA issued it, add a publicly trusted certificate for a separate name under the web
@@ -132,10 +130,8 @@ signatures:
         check: request its `idp_issuer_base_url` with `curl`.
     steps:
       - check: Check who issued the certificate at `ZITI_CONTROLLER_HOST`.
-        command: |-
-          openssl s_client -connect {.host}:{.port} -servername {.host} </dev/null |
-            openssl x509 -noout -subject -issuer -dates
-        expect: a public CA as the issuer.
+        command: '@verify-server {.host} {.port} -verify_quiet'
+        expect: a public CA as the issuer, and no "verify error".
         run-on: the bootstrapper's host
       - case: the network's private CA issued it
         repair: >-

@@ -412,8 +412,10 @@ signatures:
         check: the issuer is not your CA.
     steps:
       - check: Verify that the certificate belongs to the controller.
-        command: '@inspect-certificate {.host} {.port}'
-        expect: your network's CA as the issuer. Otherwise, another server is responding, so do not log in.
+        command: '@verify-server {.host} {.port} -verify_quiet'
+        expect: >-
+          your network's CA as the issuer. Otherwise, another server is responding, so do not log in. Ignore "local
+          issuer" errors.
       - case: to remove the warning for every user
         repair: >-
           Add a browser-trusted certificate for a separate hostname under `identity.alt_server_certs`, then restart

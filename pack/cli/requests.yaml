@@ -27,8 +27,9 @@ signatures:
         if: {text: [unknown authority], state: tls-fails}
     steps:
       - check: Check who issued the certificate.
-        command: '@inspect-certificate {.host} {.port}'
-        expect: a public CA or your network's CA as the issuer. Any other suggests a proxy.
+        command: '@verify-server {.host} {.port} -verify_quiet'
+        expect: >-
+          a public CA or your network's CA as the issuer. Any other suggests a proxy. Ignore "local issuer" errors.
         for: unknown-authority
       - case: it is a public CA
         repair: Log in with the system's bundle, such as `--ca /etc/ssl/certs/ca-certificates.crt`.

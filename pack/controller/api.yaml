@@ -71,8 +71,8 @@ signatures:
         check: there are only a few messages, from one address.
     steps:
       - check: Check that the address devices use presents the controller's own certificate.
-        command: '@inspect-certificate {.host} {.port}'
-        expect: the controller's issuer. Another issuer means that a proxy terminates TLS.
+        command: '@verify-server {.host} {.port} -verify_quiet'
+        expect: the controller's issuer. Another issuer means that a proxy terminates TLS. Ignore "local issuer" errors.
         run-on: an external host
       - repair: If it presents a proxy's certificate, enable layer 4 TLS passthrough for the client API.
         run-on: the proxy

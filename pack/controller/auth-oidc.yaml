@@ -335,8 +335,8 @@ signatures:
       - repair: Restart the client so that it re-authenticates, which is enough after a certificate renewal.
         run-on: the device
       - check: If all clients fail, check that their address presents the controller's own certificate.
-        command: '@inspect-certificate {.host} {.port}'
-        expect: the controller's issuer. Another issuer means that a proxy terminates TLS.
+        command: '@verify-server {.host} {.port} -verify_quiet'
+        expect: the controller's issuer. Another issuer means that a proxy terminates TLS. Ignore "local issuer" errors.
         run-on: an external host
         for: no-client-certificate
       - repair: If the certificate is a proxy's, switch the proxy to TLS passthrough.

@@ -115,9 +115,9 @@ reasons:
         check: run `openssl s_client -connect <host>:<port> -CAfile <ca>`.
     steps:
       - investigate: Look for a more specific error in the preceding line.
-      - check: If there is none, test the handshake and read the verification result at the end of the output.
-        command: openssl s_client -connect {.host}:{.port} -CAfile {.ca|the CA} </dev/null
-        expect: '`Verify return code: 0 (ok)`. Any other code names what is wrong with the chain.'
+      - check: If there is none, verify the server's certificate.
+        command: '@verify-server {.host} {.port} -verify_quiet -verifyCAfile {.ca|the CA}'
+        expect: a "verify error" that names the fault, if the certificate has one.
         run-on: '{.at|the affected host}'
         for: tls-fails
 

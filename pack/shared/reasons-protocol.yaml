@@ -332,8 +332,8 @@ reasons:
         check: look at the token's issuer URL.
     steps:
       - check: For an enrollment token, check that its URL serves the controller's own certificate.
-        command: '@inspect-certificate {.host} {.port}'
-        expect: your network's CA as the issuer.
+        command: '@verify-server {.host} {.port} -verify_quiet'
+        expect: your network's CA as the issuer. Ignore "local issuer" errors.
         run-on: '{.at|the affected host}'
       - case: a proxy or load balancer terminates TLS
         repair: Switch it to TLS passthrough.

@@ -9,7 +9,7 @@ actions:
     command: |-
       openssl s_client -connect {host.bracketed}:{port} {options} \
         -verify_{host.san-type} {host} </dev/null |
-        openssl x509 -noout -issuer -dates -ext subjectAltName
+        openssl x509 -noout -subject -issuer -dates -ext subjectAltName
     also: [docker, kubernetes]
     by-name: true
     forms:
@@ -20,6 +20,23 @@ actions:
             openssl x509 -noout -text
         note: Use OpenSSL, such as Homebrew's, because the LibreSSL of macOS lacks these options.
 
+  # Users' rules may call the check by these released names.
+  - name: inspect-certificate
+    args: [host, port]
+    command: '@verify-server {host} {port} -verify_quiet'
+    also: [docker, kubernetes, macos]
+    by-name: true
+  - name: inspect-control-certificate
+    args: [host, port]
+    command: '@verify-server {host} {port} -verify_quiet -alpn ziti-ctrl'
+    also: [docker, kubernetes, macos]
+    by-name: true
+  - name: inspect-link-certificate
+    args: [host, port]
+    command: '@verify-server {host} {port} -verify_quiet -alpn ziti-link'
+    also: [docker, kubernetes, macos]
+    by-name: true
+
 recipes:
   - id: recipe-peer-certificate
     title: Repair a peer's certificate
@@ -27,7 +44,11 @@ recipes:
     steps:
       - recipe: recipe-served-certificate
         with: {expired: '{expired}', untrusted: '{untrusted}', port: '{port}', router: '{router-id}'}
-        if: {not-text: [connection handler error, client certificate, verify dialer, validate peer connection, processConn, handshake error from]}
+        if: {not-text: [connection handler error, client certificate, verify dialer, validate peer connection, processConn, handshake error from,
+          dialing link, channel.c, connectEdgeRouter]}
+      - recipe: recipe-served-certificate
+        with: {expired: '{expired}', untrusted: '{untrusted}', port: '{port}', peer-unit: ziti-router}
+        if: {text: [dialing link, channel.c, connectEdgeRouter], not-text: [client certificate]}
       - recipe: recipe-client-certificate
         with: {at: the connecting node, expired: '{expired}', untrusted: '{untrusted}'}
         if: {text: [connection handler error, client certificate, verify dialer, validate peer connection, processConn, handshake error from]}
@@ -133,7 +154,9 @@ recipes:
         repair: Renew it at its CA if needed, and restart.
         command: '@restart {peer-unit|the systemd unit of the server}'
         run-on: "{peer|the server's host}"
-        warning: this drops its connections. Of several servers, restart one at a time, while the others are up.
+        warning: this drops its connections. Restart one server at a time.
+        impact: stop
+        member: '{peer}'
         if: {known: expired, not-text: [dialing link]}
         for: not clock-wrong
       - recipe: recipe-replace-router-leaf
@@ -213,7 +236,9 @@ recipes:
       - repair: If you changed the server's files, restart it.
         command: '@restart {peer-unit|the systemd unit of the server}'
         run-on: "{peer|the server's host}"
-        warning: this drops its connections. Of several servers, restart one at a time, while the others are up.
+        warning: this drops its connections. Restart one server at a time.
+        impact: stop
+        member: '{peer}'
 
   - id: recipe-replace-controller-leaf
     title: Renew or reissue a controller's certificate
