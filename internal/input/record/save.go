@@ -46,45 +46,75 @@ func (l *Log) Save() (out Saved) {
 	return out
 }
 
+// savedLine is a tick with its own matches or, if it is no sample, the model of its series.
+type savedLine struct {
+	SavedTick
+	matches []*event.Match
+}
+
+// lines returns the lines of a saved log, in order.
+func (saved *Saved) lines() (out []savedLine, err error) {
+	matches := slices.DeleteFunc(slices.Clone(saved.Matches), func(m *event.Match) bool { return m == nil })
+	if len(saved.Ticks) == 0 {
+		for i, m := range matches {
+			t := newTick(m)
+			out = append(out, savedLine{SavedTick{At: t.at, Line: t.line, Sample: true}, matches[i : i+1]})
+		}
+		return out, nil
+	}
+
+	for _, t := range saved.Ticks {
+		var line []*event.Match
+		if int(t.Series) < len(saved.Series) {
+			line = saved.Series[t.Series]
+		}
+		sampleMissing := t.Sample && len(matches) < len(line)
+		if len(line) == 0 || slices.Contains(line, nil) || sampleMissing {
+			return nil, fmt.Errorf("line %d is incomplete", t.Line)
+		}
+
+		if t.Sample {
+			line, matches = matches[:len(line)], matches[len(line):]
+		}
+		out = append(out, savedLine{t, line})
+	}
+	return out, nil
+}
+
 // Restore adds a saved log.
 func (s *Store) Restore(key streams.Key, saved Saved) error {
-	matches := slices.DeleteFunc(saved.Matches, func(m *event.Match) bool { return m == nil })
-	l := s.log(key)
-	if len(saved.Ticks) == 0 {
-		s.restoreMatches(l, matches)
-		return nil
+	lines, err := saved.lines()
+	if err != nil {
+		return fmt.Errorf("%s: %w", key.Source, err)
 	}
-	for _, t := range saved.Ticks {
-		var model, line []*event.Match
-		if int(t.Series) < len(saved.Series) {
-			model = saved.Series[t.Series]
+
+	l := s.log(key)
+	for _, t := range lines {
+		if len(saved.Ticks) == 0 {
+			s.restoreMatch(l, t.matches[0])
+			continue
 		}
-		sampleMissing := t.Sample && len(matches) < len(model)
-		if len(model) == 0 || slices.Contains(model, nil) || sampleMissing {
-			return fmt.Errorf("line %d of %s is incomplete", t.Line, key.Source)
-		}
+
+		var own []*event.Match
 		if t.Sample {
-			line = matches[:len(model)]
-			matches = matches[len(model):]
+			own = t.matches
 		}
-		s.addTick(l, s.seriesOf(l, model), tick{
+		s.addTick(l, s.seriesOf(l, saved.Series[t.Series]), tick{
 			at: t.At, line: t.Line, count: t.Repeats + 1, span: t.Span, silence: t.Silence, circuit: t.Circuit,
-		}, line)
+		}, own)
 	}
 	return nil
 }
 
-// restoreMatches adds matches that may each stand for many lines, of which only the first and the last time are known.
-func (s *Store) restoreMatches(l *Log, matches []*event.Match) {
-	for i, m := range matches {
-		line := matches[i : i+1]
-		of := s.seriesOf(l, line)
-		t := newTick(m)
-		t.span = int32(max(0, min(m.LastLoggedAt.Sub(m.LoggedAt).Milliseconds(), math.MaxInt32)))
-		for left := max(1, min(m.Count, math.MaxInt32)); left > 0; left -= int(t.count) {
-			t.count = uint16(min(left, math.MaxUint16))
-			s.addTick(l, of, t, line)
-			line = nil
-		}
+// restoreMatch adds a match that may stand for many lines, of which only the first and the last time are known.
+func (s *Store) restoreMatch(l *Log, m *event.Match) {
+	line := []*event.Match{m}
+	of := s.seriesOf(l, line)
+	t := newTick(m)
+	t.span = int32(max(0, min(m.LastLoggedAt.Sub(m.LoggedAt).Milliseconds(), math.MaxInt32)))
+	for left := max(1, min(m.Count, math.MaxInt32)); left > 0; left -= int(t.count) {
+		t.count = uint16(min(left, math.MaxUint16))
+		s.addTick(l, of, t, line)
+		line = nil
 	}
 }

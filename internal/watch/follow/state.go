@@ -98,7 +98,7 @@ func (s *Session) restore() error {
 		s.ledger.reportedUntil = saved.rewind(&history)
 	}
 
-	if err := s.reading.History.Restore(history); err != nil {
+	if err := s.reading.RestoreHistory(history); err != nil {
 		return fmt.Errorf("%s is damaged: %w; remove it to start over", s.cfg.StateFile, err)
 	}
 	s.reading.RestoreUnknown(saved.Unknown)
