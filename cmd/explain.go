@@ -359,7 +359,8 @@ func newExplanation(line int, in rules.Interpretation) *report.Explanation {
 			report.Cause{Cause: c.Cause, Check: c.Check, Confirmed: c.Confirmed})
 	}
 
-	explanation.Steps = append(explanation.Steps, diagnosis.ReferToBranches(meaning.Steps)...)
+	steps := diagnosis.WarnInRecipes(diagnosis.ReferToBranches(meaning.Steps), diagnosis.MaxInlineSteps)
+	explanation.Steps = append(explanation.Steps, steps...)
 	explanation.References = append(explanation.References, meaning.References...)
 	explanation.Remedy = meaning.Remedy
 	if len(meaning.Steps) > 0 {
