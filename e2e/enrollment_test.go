@@ -190,3 +190,20 @@ func TestEnrollment_StrictReportHidesPathWithBlank(t *testing.T) {
 		zlogtest.CheckText(t, out, "File exists", "bilby|quokka")
 	}
 }
+
+func TestEnrollment_ExplanationOfNewToken(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct{ line, want string }{
+		"it keeps the warning of its rule": {"failed to find authenticator by fingerprint", "newer backup"},
+		"it handles an unused enrollment":  {"extended certificate did not match key", "ENROLLMENT_EXISTS"},
+		"it overwrites no identity file": {
+			"client certificate is expired and auth policy does not allow expired certs", `--out "identity-$(date`,
+		},
+	} {
+		_, out, _ := zlogtest.Run(t, "", "explain", c.line)
+
+		if !strings.Contains(zlogtest.Unwrap(out), c.want) {
+			t.Errorf("%s: want %q in:\n%s", name, c.want, out)
+		}
+	}
+}

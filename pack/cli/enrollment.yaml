@@ -110,17 +110,12 @@ signatures:
       - cause: Antivirus software or a corporate proxy is intercepting TLS.
         check: the certificate's issuer is that product.
     steps:
-      - check: Check which certificate the device receives.
-        command: '@inspect-certificate {.host} {.port}'
-        expect: >-
-          your network's CA as the issuer; any other suggests a proxy. A `notBefore` date later than the token means
-          that the certificate changed.
-        run-on: the device
-      - case: the certificate is a proxy's
+      - recipe: recipe-verify-token-address
+      - case: it has another issuer, which suggests a proxy
         repair: >-
           Switch to TLS passthrough (TCP or `passthrough` mode), which certificate authentication also requires.
         run-on: the proxy
-      - case: the controller's certificate changed
+      - case: the controller's certificate changed (`notBefore` is later than the token)
         repair: Enroll with a new token.
         command: zlog rules show recipe-enroll-expired-token
         warning: this invalidates the old token.
@@ -206,10 +201,7 @@ signatures:
         command: '@curl -sk https://{.host}:{.port}/.well-known/est/cacerts | head -c 80'
         expect: text that starts with `MII`. HTML means that a proxy or another server responded.
         run-on: the device
-      - check: Check the certificate's SANs and validity dates.
-        command: '@inspect-certificate {.host} {.port}'
-        expect: the token's hostname among the SANs, and dates that include today.
-        run-on: the device
+      - recipe: recipe-verify-token-address
       - case: a proxy responded
         repair: Switch it to TLS passthrough (TCP or `passthrough` mode).
       - case: the certificate has expired or lacks the hostname

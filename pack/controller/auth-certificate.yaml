@@ -121,16 +121,9 @@ signatures:
           ziti edge list identities 'name="{.identity}"'
         expect: no authenticator, and no identity either if it was deleted.
       - case: the identity exists
-        repair: Create a one-day token to re-enroll the device, which keeps its attributes and policies.
-        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o new.jwt
-        expect: >-
-          new.jwt. On `ENROLLMENT_EXISTS`, find this identity's unused enrollment with `ziti edge list enrollments`,
-          remove it with `ziti edge delete enrollment <id>`, and retry.
-        warning: if many devices have failed since a database restore, look for a newer backup before re-enrolling them.
-        risky: true
-      - case: the identity exists
-        recipe: recipe-replace-identity
+        recipe: recipe-renew-identity
         with: {host: the device}
+        warning: if many devices have failed since a database restore, look for a newer backup before re-enrolling them.
         risky: true
       - case: the identity was deliberately deleted
         repair: Remove its file from the device.
@@ -284,20 +277,16 @@ signatures:
         command: ziti edge create enrollment ottca {identityId} {.ca|the name of the CA}
         risky: true
       - case: any other third-party CA issued it
-        repair: Enroll with the new certificate, and give the client the resulting new.json as its identity file.
-        command: ziti edge enroll new.jwt --cert {.cert|the new certificate file} --key {.key|its key file}
+        repair: Enroll with the new certificate, and give the client the resulting identity file.
+        command: ziti edge enroll new.jwt --out "identity-$(date +%F-%H%M%S).json" --cert {.cert|the new certificate file} --key {.key|its key file}
         run-on: the device
         risky: true
       - case: you can access the device
-        repair: >-
-          Re-enroll the identity with a new token. On `ENROLLMENT_EXISTS`, delete its unused enrollment first. The old
-          authenticator remains, so delete it once the device has enrolled.
-        command: ziti edge create enrollment ott {identityId} -d 1440 -o new.jwt
-        warning: do not use `--re-enroll`, which immediately deletes the authenticator and prints no usable JWT.
-        risky: true
-      - case: you can access the device
-        recipe: recipe-replace-identity
-        with: {host: the device}
+        recipe: recipe-renew-identity
+        with: {identity: '{identityId|the identity ID}', host: the device}
+        warning: >-
+          do not use `--re-enroll`, which immediately deletes the authenticator and prints no usable JWT. Delete the old
+          authenticator once the device has enrolled.
         risky: true
       - case: otherwise
         repair: Allow the certificate until it is renewed.
@@ -370,9 +359,7 @@ signatures:
         repair: Recreate its identity. It gets a new ID, so update any policies that referenced it directly.
         command: ziti edge create identity {.name|a name for the identity} -a {.attributes|its role attributes} -o new.jwt
         for: not wrong-type
-      - case: the identity still exists
-        repair: Create a one-day enrollment token for it.
-        command: ziti edge create enrollment ott {identityId} -d 1440 -o new.jwt
+      - {case: the identity still exists, recipe: recipe-issue-token, with: {identity: '{identityId|the identity ID}'}}
       - recipe: recipe-replace-identity
         with: {host: the device}
 

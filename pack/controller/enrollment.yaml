@@ -43,11 +43,8 @@ signatures:
       - cause: The enroll command was run without a certificate or key.
         check: only one device is affected.
     steps:
-      - check: Check that the address the device uses presents the controller's own certificate.
-        command: '@inspect-certificate {.host} {.port}'
-        expect: your network's CA as the issuer.
-        run-on: the device
-      - case: it does
+      - recipe: recipe-verify-token-address
+      - case: it is the controller's own
         repair: Pass the certificate and key to the enroll command.
         command: '@tunneler enroll --jwt {.file|the token file without .jwt}.jwt --cert {.cert|the certificate} --key {.key} --identity {.file|the token file without .jwt}.json'
         run-on: the device

@@ -369,11 +369,11 @@ diagnoses:
         command: '@in-identities cp -p --backup=numbered {wait.file|the path of the identity file}.bak {wait.file|the path of the identity file}'
         run-on: '{node}'
         risky: true
+      - {case: it is damaged and has no backup, recipe: recipe-issue-token, risky: true}
       - case: it is damaged and has no backup
-        repair: Create a new identity file with the ziti CLI, which needs no running tunneler.
-        command: |-
-          ziti edge create enrollment ott {.identity} -o new.jwt &&
-          ziti edge enroll --jwt new.jwt --out new.json
+        repair: Enroll with the ziti CLI, which needs no running tunneler, in a directory without a new.json.
+        command: test ! -e new.json && ziti edge enroll --jwt new.jwt --out new.json
+        run-on: a host with new.jwt
         risky: true
       - case: it is damaged and has no backup
         repair: Replace the damaged file with new.json, keeping a backup.

@@ -38,13 +38,8 @@ signatures:
         warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
         for: token-expired
         risky: true
-      - check: >-
-          Check which certificate the controller's API address presents. The token has that address in its `iss` claim.
-        command: '@inspect-certificate {.host} {.port}'
-        expect: the controller's own. Another issuer means that a proxy terminates TLS.
-        run-on: the router's host
-        for: signature-invalid
-      - case: a proxy or load balancer terminates TLS
+      - {recipe: recipe-verify-token-address, with: {at: the router's host}, for: signature-invalid}
+      - case: another issuer shows that a proxy or load balancer terminates TLS
         repair: Make it pass TLS through, so that the router receives the controller's own certificate.
         for: signature-invalid
       - case: there is no proxy
@@ -90,12 +85,8 @@ signatures:
         command: '@curl -k https://{.host}:{.port}/.well-known/est/cacerts'
         expect: a long base64 string. Anything else suggests a proxy, which must pass TLS through instead.
         run-on: the router's host
-      - check: Check the dates and SANs of the controller's API certificate.
-        command: '@inspect-certificate {.host} {.port}'
-        expect: a future notAfter date, and the token's hostname among the SANs.
-        run-on: the router's host
-        for: tls-fails
-      - repair: If it has expired or lacks that hostname, reissue it.
+      - {recipe: recipe-verify-token-address, with: {at: the router's host}, for: tls-fails}
+      - repair: If it has expired or lacks the token's hostname, reissue it.
         command: zlog rules show recipe-controller-certificate
         warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificate.
         for: tls-fails
@@ -167,18 +158,8 @@ signatures:
         command: '@log-recent ziti-controller 1h | zlog'
         run-on: the controller's host
         for: http-status-500
-      - repair: Enroll again with the same token, and start the router.
-        command: |-
-          @enroll-router {.jwt|the absolute path of the token file} &&
-          @restore-owner ziti-router &&
-          @start ziti-router
-        expect: >-
-          "registration complete". If the token is rejected, get a new one with `ziti edge re-enroll edge-router`, and
-          repeat this step.
-        run-on: the router's host
-        warning: >-
-          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
-          Linux package), or the certificate may be saved in the wrong place and the token spent.
+      - recipe: recipe-enroll-router-valid-token
+        with: {which: the same token}
         for: [wrong-bit-size or http-status-500, not permission-denied]
       - check: Check whether the router is already enrolled.
         command: ziti edge list edge-routers 'name="{.router}"' -j
@@ -193,6 +174,7 @@ signatures:
       - confirm: Confirm that the router is online.
         command: ziti fabric list routers 'limit none'
         expect: true in its ONLINE column.
+        for: permission-denied or detected-existing-key or could-not-parse
 
   - id: router-enrolment-with-identity-token
     title: Router enrollment used an identity's token

@@ -377,12 +377,10 @@ signatures:
         expect: the real time, to within a few seconds.
         run-on: the router's host
         for: clock-wrong
-      - repair: >-
-          If the certificate has really expired, create a new enrollment token. The device keeps its identity and
-          policies.
-        command: ziti edge create enrollment ott {.identity} -d 1440 -o identity.jwt
-      - repair: Add the token in the device's tunneler, or enroll to a new identity file and start the client with it.
-        command: ziti edge enroll --jwt identity.jwt --out {.identity}-new.json
+      - {case: the certificate has really expired, recipe: recipe-issue-token}
+      - case: the certificate has really expired
+        repair: Add the token in the device's tunneler, or enroll to a new identity file and start the client with it.
+        command: '@enroll-to-new-file'
         run-on: the client's host
       - confirm: >-
           Connect to a service from a client that was rejected, and confirm that the router does not log this error

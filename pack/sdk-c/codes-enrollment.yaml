@@ -112,8 +112,8 @@ signatures:
         command: '@curl -k https://{.host}:{.port}/.well-known/est/cacerts'
         expect: a long base64 string. A web page or an error means that the request did not reach the controller.
         run-on: the client
-      - repair: If a proxy responds, route the address directly to the controller and enroll again.
-      - confirm: Confirm that the enrollment writes an identity file.
+      - repair: If a proxy responds, route the address directly to the controller.
+      - {recipe: recipe-enroll-valid-token, for: any}
 
   - id: sdk-code-jwt-verification-failed
     title: Enrollment JWT verification failed
@@ -132,11 +132,8 @@ signatures:
       - cause: The responding server did not sign the token, as shown by a preceding `failed to verify JWT signature`.
         check: run `openssl s_client -connect <host>:<port> -showcerts`.
     steps:
-      - check: Check which certificate is served at the controller's address.
-        command: '@inspect-certificate {.host} {.port}'
-        expect: your network's own CA as the issuer. An error means that the controller is unreachable.
-        run-on: the client
-      - case: the controller is unreachable
+      - {recipe: recipe-verify-token-address, with: {at: the client}}
+      - case: openssl cannot connect to the controller
         repair: Start it, or restore the client's DNS or its network path to it.
       - case: a proxy or load balancer presents the certificate
         repair: Pass TLS through to the controller.
@@ -182,10 +179,8 @@ signatures:
       - cause: '`--cert` or `--key` was omitted.'
       - cause: ziti-edge-tunnel 0.20.4 and earlier ignore `--cert <file>` and `--key <file>` without `=`.
     steps:
-      - repair: >-
-          Enroll again with `--cert=<file> --key=<file>`, including the `=`, using the certificate from that CA and its
-          key.
-      - confirm: Confirm that the enrollment writes an identity file.
+      - repair: Add `--cert=<file> --key=<file>`, including the `=`, with the certificate from that CA and its key.
+      - {recipe: recipe-enroll-valid-token, for: any}
 
   - id: sdk-code-key-generation-failed
     title: Client could not generate a private key
@@ -240,8 +235,8 @@ signatures:
       - cause: The private key cannot be used for signing.
     steps:
       - investigate: Look for the reason in the preceding `tlsuv` messages.
-      - repair: Enroll again with a key that can sign, or let the client generate one.
-      - confirm: Confirm that the enrollment writes an identity file.
+      - repair: Use a key that can sign, or let the client generate one.
+      - {recipe: recipe-enroll-valid-token, for: any}
 
   - id: sdk-code-invalid-config
     title: Identity file is invalid (ZITI_INVALID_CONFIG)

@@ -23,11 +23,7 @@ signatures:
         check: run `ziti edge list enrollments`.
       - cause: An old client reached a different member of an HA cluster.
     steps:
-      - check: Check which certificate is served at the controller's address.
-        command: '@inspect-certificate {.host,.controller.host} {.port,.controller.port}'
-        expect: your network's own CA as the issuer.
-        run-on: the client
-        if: {only-for: [linux, macos]}
+      - {recipe: recipe-verify-token-address, with: {at: the client}, if: {only-for: [linux, macos]}}
       - check: >-
           Check that your network's own CA issued the certificate at the controller's address. Open the address in a
           browser, or run `openssl s_client -connect <host>:<port>`.
@@ -77,14 +73,8 @@ signatures:
         if: {text: [connection refused, timed out, unreachable]}
       - {id: resolves, if: {text: [CONTROLLER_UNAVAILABLE], not-text: [unknown node or service, temporary failure]}}
     steps:
-      - check: Check the client's clock, and the certificate at the controller's address.
-        command: |-
-          date -u;
-          @inspect-certificate {.host,.controller.host} {.port,.controller.port}
-        expect: the correct time, and a certificate from your network's own CA that is valid then.
-        run-on: the client
-        for: untrusted
-      - case: the clock is wrong
+      - {recipe: recipe-verify-token-address, with: {at: the client}, for: untrusted}
+      - case: the client's clock (`date -u`) is wrong
         repair: Correct it.
         for: untrusted
       - case: the issuer is a public CA, or another that is not in the controller's CA bundle
@@ -261,14 +251,13 @@ signatures:
       - case: otherwise
         repair: Download or copy the token again. A JWT is one line containing two dots.
         for: lacks-dot
-      - {recipe: recipe-enroll-valid-token, for: lacks-dot}
-      - repair: Enroll again with `--cert=<file> --key=<file>`, using the certificate from that CA and its key.
+      - repair: Add `--cert=<file> --key=<file>` to the command, with the certificate from that CA and its key.
         run-on: the client
         for: key-required
       - {recipe: recipe-enroll-consumed-token, for: requires-v2-0}
       - repair: Enroll again with `--jwt=<file>` or `--url=<url>`.
         for: controller-url-required
-      - repair: Enroll again with `--key` set to a readable private key.
+      - repair: Set `--key` to a readable private key.
         for: provided-key
       - case: the token is a router's
         repair: Keep it for that router, and enroll again with the token of an identity.
@@ -278,9 +267,11 @@ signatures:
         for: unknown-enrollment-method
       - repair: Enroll with `ziti edge enroll`, which supports more algorithms.
         for: unknown-algorithm
-      - repair: Enroll again with a shorter identity name.
+      - repair: Choose a shorter identity name.
         for: file-name-longer
-      - {confirm: Confirm that the enrollment writes an identity file., for: not lacks-dot}
+      - {recipe: recipe-enroll-valid-token, for: lacks-dot or key-required or provided-key or file-name-longer}
+      - confirm: Confirm that the enrollment writes an identity file.
+        for: controller-url-required or unknown-enrollment-method or unknown-algorithm
 
   - id: client-enrolment-trouble
     title: Client could not complete enrollment

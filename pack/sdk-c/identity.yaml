@@ -193,9 +193,8 @@ signatures:
         if: {text: [did not match key]}
       - {id: not-parsed, if: {text: [failed to parse new certificate]}}
     steps:
-      - repair: >-
-          Issue a new token and enroll under a new file name; the controller no longer accepts the old certificate.
-        command: ziti edge create enrollment ott {.identity,node.identity} -o new.jwt
+      - {recipe: recipe-issue-token, with: {identity: '{.identity,node.identity}'}, for: did-not-match}
+      - repair: Enroll with it under a new file name; the controller no longer accepts the old certificate.
         for: did-not-match
       - repair: Update the application to handle `ZitiConfigEvent` and save the configuration that it receives.
         for: not-handling-ziti
@@ -300,10 +299,8 @@ signatures:
           do not restart the tunneler instead; the only valid certificate is in its memory. Toggling drops the
           identity's connections, and the user must repeat any MFA or browser login.
       - case: a restart has already locked the identity out
-        repair: Issue a new enrollment token.
-        command: ziti edge create enrollment ott {.identity,node.identity} -o new.jwt
-      - case: a restart has already locked the identity out
-        recipe: recipe-replace-identity
+        recipe: recipe-renew-identity
+        with: {identity: '{.identity,node.identity}'}
       - confirm: Before any restart, confirm that the identity file was saved.
         command: '@in-identities ls -l {.file|the full path of the identity file}'
         expect: a new modification time.
@@ -463,13 +460,7 @@ signatures:
       - case: it cannot
         repair: Run the client as the user who enrolled it, or grant read access to the key file.
         risky: true
-      - case: the key is lost
-        repair: Create a new token to re-enroll the device.
-        command: ziti edge create enrollment ott {.identity,node.identity} -d 1440 -o new.jwt
-        risky: true
-      - case: the key is lost
-        recipe: recipe-use-identity-token
-        risky: true
+      - {case: the key is lost, recipe: recipe-enroll-identity, with: {identity: '{.identity,node.identity}'}, risky: true}
 
   - id: client-key-not-created
     title: Client could not create a private key

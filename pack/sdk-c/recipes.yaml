@@ -9,8 +9,7 @@ recipes:
     requires:
       - For an SDK application, enroll new.jwt with the ziti CLI instead of adding it to a tunneler.
     steps:
-      - do: Issue a new enrollment token, valid for 30 minutes.
-        command: ziti edge create enrollment ott {identity|the identity name} -o new.jwt
+      - {recipe: recipe-issue-token, with: {identity: '{identity}'}}
       - recipe: recipe-use-identity-token
         with: {host: '{host}', token: '{token}', newname: '{newname}'}
       - confirm: Confirm that the identity has its services.
@@ -25,8 +24,7 @@ recipes:
     requires:
       - For an SDK application, enroll new.jwt with the ziti CLI instead of adding it to a tunneler.
     steps:
-      - do: Issue a new enrollment token, valid for 30 minutes.
-        command: ziti edge create enrollment ott {identity|the identity name} -o new.jwt
+      - {recipe: recipe-issue-token, with: {identity: '{identity}'}}
       - recipe: recipe-replace-identity
         with: {host: '{host}'}
       - confirm: Confirm that the identity has its services.

@@ -61,19 +61,14 @@ signatures:
         warning: this also restores access for a deliberately blocked user.
         risky: true
       - case: the identity was deleted by mistake
-        repair: Recreate it, enroll with `ziti edge enroll new.jwt`, and start the client with the resulting new.json.
-        command: ziti edge create identity {.identity} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
+        repair: Recreate and enroll it, and start the client with the new `.json` file.
+        command: |-
+          ziti edge create identity {.identity} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt &&
+          @enroll-to-new-file
+        run-on: a host where you are logged in
         risky: true
       - case: only this identity fails and its certificate has expired or is no longer on record
-        repair: Issue a new enrollment token, valid for 30 minutes.
-        command: ziti edge create enrollment ott {.identity} -o {.identity}.jwt
-        warning: anyone with this token can enroll as the identity, so transfer it securely.
-      - case: only this identity fails and its certificate has expired or is no longer on record
-        repair: Enroll to a new identity file and start the client with it.
-        command: ziti edge enroll --jwt {.identity}.jwt --out {.identity}-new.json
-        run-on: the affected host
-        warning: >-
-          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
+        recipe: recipe-enroll-application
       - case: otherwise
         check: Analyze the controller's log, which has the reason.
         command: '@log-recent ziti-controller 1h | zlog'

@@ -52,6 +52,7 @@ signatures:
       - {recipe: recipe-enroll-expired-token, for: not-valid-url}
       - repair: Give the path of the key file, not of its directory.
         for: directory
+      - {recipe: recipe-enroll-valid-token, for: directory}
       - check: Decode the token to check its issuer and enrollment method.
         command: cut -d. -f2 {.token|the .jwt file} | tr '_-' '/+' | base64 -d 2>/dev/null
         expect: the controller's URL in `iss`, and the method in `em`.
@@ -384,16 +385,7 @@ signatures:
         repair: Restore the backup, and start the application.
         run-on: the affected host
         for: [corrupt, not failed-scan-directory]
-      - case: there is no backup
-        repair: Issue a new enrollment token.
-        command: ziti edge create enrollment ott {.identity} -o {.identity}.jwt
-        warning: anyone with this token can enroll as the identity, so transfer it securely.
-        for: [corrupt, not failed-scan-directory]
-      - case: there is no backup
-        repair: Enroll to a new identity file and start the application with it.
-        command: ziti edge enroll --jwt {.identity}.jwt --out {.identity}-new.json
-        run-on: the affected host
-        for: [corrupt, not failed-scan-directory]
+      - {case: there is no backup, recipe: recipe-enroll-application, for: [corrupt, not failed-scan-directory]}
       - repair: >-
           If a corrupt file remains in an identity directory, move it out and restart so that the other identities
           load.

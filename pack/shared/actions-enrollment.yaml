@@ -105,9 +105,9 @@ actions:
       - in: kubernetes
         command: '@set-values ziti-edge-tunnel --set zitiIdentity= --set zitiEnrollToken={token}'
         note: >-
-          If the release sets `secret.existingSecretName`, instead run `ziti edge enroll new.jwt`, put new.json in that
-          Secret and delete the pod. Charts before ziti-host 1.1.0 and ziti-edge-tunnel 1.2.0 take no token, so give them
-          that file with `--set-file zitiIdentity=new.json`.
+          If the release sets `secret.existingSecretName`, instead run `ziti edge enroll new.jwt` in a new directory,
+          put new.json in that Secret and delete the pod. Charts before ziti-host 1.1.0 and ziti-edge-tunnel 1.2.0 take
+          no token, so give them that file with `--set-file zitiIdentity=new.json`.
 
   - name: turn-off-identity # after add-identity, which has renamed a container's file
     args: [file]

@@ -47,10 +47,7 @@ signatures:
         warning: this also restores access for a deliberately blocked user.
       - case: the controller rejects its password or token
         repair: Correct that credential, or the auth policy that forbids it.
-      - case: its certificate has expired or was replaced
-        repair: Create a new enrollment token, and enroll the client with it.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
-        warning: keep the old identity file until the new one works; it may hold the only copy of the private key.
+      - {case: its certificate has expired or was replaced, recipe: recipe-enroll-application, with: {host: the client}}
     samples:
       match: ['{"level":"error","msg":"startup: The authentication request failed","time":"2026-04-02T08:00:00.000Z"}']
 

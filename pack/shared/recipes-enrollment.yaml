@@ -40,12 +40,31 @@ recipes:
     title: Replace an identity's consumed enrollment token
     purpose: repair
     steps:
-      - do: Issue a new token, valid for a day.
-        command: ziti edge create enrollment ott {name|the identity name} -d 1440 -o new.jwt
-        expect: >-
-          no error. On `ENROLLMENT_EXISTS`, the identity has an unused token; see `zlog rules show
-          cli-enrollment-exists`.
+      - {recipe: recipe-issue-token, with: {identity: '{name}'}}
       - {recipe: recipe-enroll-new-token, with: {newname: '{newname}'}}
+
+  - id: recipe-issue-token
+    title: Issue an enrollment token for an existing identity
+    purpose: repair
+    inline: true
+    steps:
+      - do: Issue a new enrollment token, valid for a day.
+        command: ziti edge create enrollment ott {identity|the identity name} -d 1440 -o new.jwt
+        expect: >-
+          no error. On `ENROLLMENT_EXISTS`, find this identity's unused enrollment with `ziti edge list enrollments
+          'true limit none'`, remove it with `ziti edge delete enrollment ID`, and retry.
+
+  - id: recipe-enroll-application
+    title: Re-enroll an identity with the ziti CLI
+    purpose: repair
+    steps:
+      - recipe: recipe-issue-token
+        warning: anyone with this token can enroll as the identity, so transfer it securely.
+      - do: Enroll to a new identity file, and start the client with it.
+        command: '@enroll-to-new-file'
+        run-on: '{host|the affected host}'
+        warning: keep any old identity file until the new one works; it may hold the only copy of the private key.
+      - confirm: Confirm that the client authenticates and lists its services.
 
   - id: recipe-enroll-new-token
     title: Repeat an enrollment with a new token
@@ -70,12 +89,12 @@ recipes:
     title: Repeat a router's enrollment with a valid token
     purpose: repair
     steps:
-      - do: Enroll again with a copy of the token file, and start the router.
+      - do: Enroll again with {which|a copy of the token file}, and start the router.
         command: |-
           @enroll-router {jwt|the absolute path of the token file} &&
           @restore-owner ziti-router &&
           @start ziti-router
-        expect: '"registration complete".'
+        expect: '"registration complete". Otherwise, run zlog on the output.'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
@@ -94,3 +113,15 @@ recipes:
         warning: >-
           the controller may not start unless the two match and its certificate includes the name. Keep the old address
           reachable and in the certificate, or enrolled devices are locked out.
+
+  - id: recipe-verify-token-address
+    title: Verify the certificate at the address in an enrollment token
+    purpose: check
+    inline: true
+    steps:
+      - do: Check the certificate at the controller's address in the token (`iss`).
+        command: '@verify-server {.host,.controller.host} {.port,.controller.port} -verify_quiet'
+        expect: >-
+          your network's own CA as the issuer, current dates and no "mismatch" (an IP address needs `-verify_ip`). Verify
+          errors 19 to 21 are normal without a CA bundle.
+        run-on: '{at|the device}'

@@ -370,12 +370,13 @@ signatures:
         check: read the tunneler service's log at that time.
         if: {not-text: [JWT is invalid]}
     steps:
-      - repair: Get a one-time token (OTT) enrollment JWT for the identity.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
-        for: jwt-invalid
-      - investigate: Find the reason in the tunneler's log.
-        run-on: the client
-      - repair: If the token has expired or was used, ask the network administrator for a new one.
+      - {recipe: recipe-issue-token, for: jwt-invalid}
+      - {investigate: Find the reason in the tunneler's log., run-on: the client, for: not jwt-invalid}
+      - case: the token has expired or was used
+        repair: Have the network administrator issue a new one.
+        command: zlog rules show recipe-replace-enrollment
+        warning: this invalidates the old token.
+        for: not jwt-invalid
       - confirm: Add the identity again, and confirm that Ziti Desktop Edge lists it.
 
   - id: windows-address-not-reached
