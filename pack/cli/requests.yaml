@@ -175,6 +175,7 @@ signatures:
       - repair: >-
           If you have a `.jwt` file, enroll it to create the identity file. Enrollment consumes and deletes the token.
         command: ziti edge enroll {jwtFile|the token file}
+        warning: this overwrites any `.json` file of the same name, with its private key, so rename that first.
       - repair: Log in with the identity file.
         command: ziti edge login {.host}:{.port} -f {.identity}.json
 

@@ -122,6 +122,6 @@ recipes:
       - do: Check the certificate at the controller's address in the token (`iss`).
         command: '@verify-server {.host,.controller.host} {.port,.controller.port} -verify_quiet'
         expect: >-
-          your network's own CA as the issuer, current dates and no "mismatch" (an IP address needs `-verify_ip`). Verify
-          errors 19 to 21 are normal without a CA bundle.
+          your network's own CA as the issuer, current dates and no "mismatch" (an IP address needs `-verify_ip`).
+          Errors 19 to 21 are normal without a CA bundle.
         run-on: '{at|the device}'
