@@ -59,6 +59,35 @@ func TestReleased_CopyOfPackPassesSamples(t *testing.T) {
 	}
 }
 
+func TestReleased_CopiedTextAlsoMatchesItsSuccessor(t *testing.T) {
+	t.Parallel()
+	const former, successor = "router-certificate-not-renewed-here", "router-renewal-awaits-controller"
+	moved := loadBuiltinRules(t).Signature(successor).Texts[0].Text
+
+	for _, c := range []struct {
+		name, text string
+		want       []string
+	}{
+		{"the moved text", moved, []string{former, successor}},
+		{"a text of the user's own", moved + " at this site", []string{former}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			override := "signatures: [{id: " + former + ", texts: ['" + c.text + "']}]"
+			set, err := builtin.Load(builtinPack, []rules.File{{Name: "copy.yaml", Text: override}})
+			must(t, err)
+
+			var got []string
+			for _, m := range set.Match(&event.Event{Level: event.LevelError, Msg: c.text, Text: c.text}) {
+				got = append(got, m.Signature)
+			}
+
+			if !slices.Equal(got, c.want) {
+				t.Errorf("matched %v, want %v", got, c.want)
+			}
+		})
+	}
+}
+
 // exampleLines returns the samples of every signature, and a line for each of its texts.
 func exampleLines(t *testing.T, set *rules.Set) []string {
 	verb := regexp.MustCompile(`%[-+#\d.]*[a-zA-Z]`)

@@ -156,6 +156,26 @@ func (s *Set) movesTo(id string) []*Move {
 	return moves
 }
 
+// successorsOf returns the indexes of the signatures to which a text has moved, if a user's copy of an older pack still
+// lists it under sig. Only one text wins a line, so the copy would otherwise keep it from them and their diagnoses.
+func (s *Set) successorsOf(sig *Signature, text *Text) (indexes []int) {
+	if !slices.Contains(s.overridden[sig.ID], "texts") {
+		return nil
+	}
+
+	isSame := func(t Text) bool { return t.Text == text.Text && t.File == text.File }
+	for _, mv := range s.moves {
+		if mv.From != sig.ID || mv.Was != "" {
+			continue
+		}
+		i := slices.IndexFunc(s.Signatures, func(to *Signature) bool { return to.ID == mv.To })
+		if i >= 0 && slices.ContainsFunc(s.Signatures[i].Texts, isSame) {
+			indexes = append(indexes, i)
+		}
+	}
+	return indexes
+}
+
 // SignatureFor returns a signature with the user's overrides for any ID from which all of the lines have moved. Its own
 // overrides take precedence. It returns nil if there is no such signature.
 func (s *Set) SignatureFor(id string, lines []*event.Match) *Signature {
