@@ -1022,5 +1022,7 @@ moved:
   - {from: client-dial-no-terminators, to: all-edge-routers-removed, was: cause}
   - {from: config-malformed, to: trust-domain-missing}
   - {from: dial-login-unknown-to-controller, to: router-older-than-controller, was: symptom}
+  - {from: dial-login-unknown-to-controller, to: router-older-than-controller, was: cause, unless: [dial-service-no-terminators]}
+  - {from: dial-nobody-hosts, to: router-older-than-controller, was: cause, quotes: dial-service-no-terminators}
   - {from: go-panic, to: trust-domain-not-generated, texts: ['could not generate default trust domain']}
   - {from: router-unknown, to: raft-section-ignored, was: symptom, quotes: router-unknown-to-controller}
