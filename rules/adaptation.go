@@ -132,9 +132,22 @@ func (a *adaptation) recordTexts(call *actionCall, form *ActionForm) {
 
 	opensOtherFile := call.action.Write != "" && form.Command != call.action.Command
 	if opensOtherFile || form.Write != "" {
-		lines := strings.ReplaceAll(withoutVariables(call.insertArgs(form.Write)), hiddenBrace, "{")
+		lines := strings.ReplaceAll(withoutVariables(call.forFile().insertArgs(form.Write)), hiddenBrace, "{")
 		a.write = &lines
 	}
+}
+
+// forFile returns the call with <name> for each argument that has a shell variable or a line break. A file expands no
+// variable, and a second line would be a setting that a log has chosen.
+func (c *actionCall) forFile() *actionCall {
+	c = copyOf(c)
+	c.args = slices.Clone(c.args)
+	for i, name := range c.action.Args {
+		if i < len(c.args) && strings.ContainsAny(c.args[i], "$\r\n") {
+			c.args[i] = fill.BlankFor(name)
+		}
+	}
+	return c
 }
 
 // applyTo returns a step with the adapted command and texts.

@@ -246,7 +246,7 @@ actions:
       sudo apt install openziti={version} open{unit}={version} &&
       sudo apt-mark hold openziti open{unit}
     forms:
-      - {in: docker, command: '@apply-compose-file', write: 'image: openziti/{unit}:<version>'}
+      - {in: docker, command: '@apply-compose-file', write: 'image: openziti/{unit}:{version}'}
       - {in: kubernetes, command: '@set-values {unit} --set image.tag={version}'}
 
   - name: set-volume-size
