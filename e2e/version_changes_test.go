@@ -133,7 +133,24 @@ func TestRollback_NamesSnapshotFromBeforeMigration(t *testing.T) {
 			log:  changedAtEight("v1.6.8", "v2.0.3").panics(noSpace),
 			want: `keep older copies`, not: `keep the newest|roll it back`,
 		},
+		{
+			name: "no permission for the upgrade's snapshot",
+			log:  changedAtEight("v1.6.8", "v2.0.3").panics(strings.Replace(noSpace, "no space left on device", "permission denied", 1)),
+			want: `stop the service.*namei.*keep older copies.*start the controller`, not: `stop the service.*stop the service`,
+		},
 	})
+}
+
+func TestRollback_NamesDockerImage(t *testing.T) {
+	t.Parallel()
+	crashing := changedAtEight("v1.6.8", "v2.0.3").migrates("08:00:00").keepsCrashing("08", "v2.0.3")
+	ahead := versionLog("").repeats("error",
+		"controller does not support JWT format legacy sessions, use with controller versions 2.0+")
+
+	checkVersionCases(t, []versionCase{
+		{name: "logged version", log: crashing, want: `image: openziti/ziti-controller:1\.6\.8 `},
+		{name: "unknown version", log: ahead, want: `image: openziti/ziti-router:<[\w-]+> `},
+	}, "--verbose", "--installation", "docker")
 }
 
 func TestRollback_OnlyForCrashesThatBeganWithUpgrade(t *testing.T) {
@@ -205,6 +222,7 @@ func TestUpgrade_IncompatibleStates(t *testing.T) {
 		return versionLog("").starts("06:00:00", from).runsRaft("06:00:00").stops("07:59:58").starts("08:00:00", "v1.6.8")
 	}
 	upgraded := changedAtEight("v1.6.8", "v2.0.3").migrates("08:00:00")
+	standalone := member("v1.1.15").migrates("08:00:00")
 	rejectsBinds := func(router string) versionLog {
 		return upgraded.line("08:00:05", "info", "accepted new router connection", "routerId", "ra", "version", router).
 			repeats("error", "responded with error", "error", "invalid api session", "routerId", "ra", "terminatorId", "t1")
@@ -219,7 +237,19 @@ func TestUpgrade_IncompatibleStates(t *testing.T) {
 	}
 
 	checkVersionCases(t, []versionCase{
-		{name: "raft section ignored", log: member("v1.1.15").migrates("08:00:00"), want: `^✘.*raft-section-ignored`},
+		{name: "left Raft, and nothing fails", log: standalone, want: `^✘.*warning.*raft-section-ignored`, not: `failures`},
+		{
+			name: "left Raft, and a router is unknown",
+			log: standalone.repeats("error",
+				"connection handler error for [tls:192.0.2.20:38244] (unknown/unenrolled router, routerId: ra)"),
+			want: `^✘ ctrl1 runs standalone[^·]*critical`,
+		},
+		{
+			name: "left Raft, and peers still dial",
+			log: standalone.repeats("warning",
+				"incoming request didn't have type header, and no default acceptor defined. closing connection"),
+			want: `^✘ ctrl1 runs standalone[^·]*critical`,
+		},
 		{name: "raft section renamed", log: member("v1.1.15").runsRaft("08:00:00").migrates("08:00:00"), not: `standalone`},
 		{name: "left Raft after the rename", log: member("v1.5.4").migrates("08:00:00"), not: `raft-section-ignored`},
 		{

@@ -19,6 +19,8 @@ var AnyVersion VersionRange
 
 // A BreakingChange is something that an upgrade from certain versions must allow for.
 type BreakingChange struct {
+	Name    string `yaml:"name"`    // lets rules cite it, as {change:NAME}
+	Summary string `yaml:"summary"` // the sentence that they cite
 	From    string `yaml:"from"`    // the versions before the change, such as "<1.4"
 	Program string `yaml:"program"` // controller, member (of a cluster) or router
 
@@ -86,7 +88,8 @@ func Series(version string) string {
 }
 
 // stepsAfter returns the requirements or the reversals that follow a step of a recipe. They are those of the changes
-// between the recipe's arguments older and newer, and only those for routers if it has routers-only.
+// between the recipe's arguments older and newer, which default to the versions of its node. With routers-only, they
+// are only those for routers.
 func (l *LineContext) stepsAfter(written RemediationStep) (steps []diagnosis.Step) {
 	if written.FollowedBy == "" {
 		return nil
@@ -96,8 +99,8 @@ func (l *LineContext) stepsAfter(written RemediationStep) (steps []diagnosis.Ste
 	if value == nil {
 		value = noValues
 	}
-	older := []VersionRange{l.set.PossibleVersions(value("older"), nil)}
-	path := UpgradePath{Routers: older, To: value("newer")}
+	older := []VersionRange{l.set.PossibleVersions(value.First("older,node.older-version"), nil)}
+	path := UpgradePath{Routers: older, To: value.First("newer,node.newer-version")}
 	if value("routers-only") == "" {
 		path.Controllers = older
 		if l.judgeShared(string(Clustered), nil) != logic.No {

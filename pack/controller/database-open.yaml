@@ -439,64 +439,8 @@ diagnoses:
     cause: This happens when a controller is downgraded.
     resolved-summary: '{node} ran an older version that could not read the migrated schema.'
     remedy:
-      - check: Check that the controller is still failing before you stop it.
-        command: '@status ziti-controller'
-        run-on: '{failing-nodes}'
-        expect: that it is down or keeps restarting. Otherwise, stop here, and run zlog on fresh logs.
-        guards: stop
-      - repair: >-
-          Stop the service. Each restart writes another full copy of the database and will eventually fill the disk.
-        command: '@stop ziti-controller'
-        run-on: '{failing-nodes}'
-        warning: do not delete the copies yet. You need one of them to roll back.
-        impact: stop
-        member: '{node}'
-      - repair: Free disk space by moving away the copies that the failed starts wrote. The last ones are truncated.
-        command: '@df -h'
-        expect: room for two copies of the database.
-        run-on: '{node}'
-        warning: >-
-          keep the file without a timestamp, which is the database, and {node.snapshot|the copy from the upgrade}, which
-          alone allows a rollback.
-        if: {known: full.count}
-      - case: to keep all data
-        repair: Reinstall {node.newer-version|the newer version}.
-        run-on: '{failing-nodes}'
-        warning: use the configuration that worked with that version.
-        cluster-warning: A cluster is read-only while its members run different versions.
-      - case: to keep all data
-        repair: Start the controller.
-        command: '@start-reinstalled ziti-controller'
-        run-on: '{failing-nodes}'
-      - case: to keep all data
-        repair: Upgrade {node.alike-voters} to the same version.
-        upgrades: controller
-        warning: restart one controller at a time.
-        if: {known: node.alike-voters}
-      - case: to return to {node.older-version|the older version}
-        repair: Reset {node} and add it back. It gets the data from {node.older-voters}.
-        command: zlog rules show recipe-roll-back
-        with: {node: '{node}', older: '{node.older-version}', newer: '{node.newer-version}'}
-        warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
-        impact: reset
-        member: '{node}'
-        if: {known: node.older-voters}
-        risky: true
-        for: any
-      - case: to return to {node.older-version|the older version}
-        repair: Roll back the data too. The snapshot from before the migration is {node.snapshot|beside the database}.
-        command: zlog rules show recipe-roll-back
-        with: {node: '{node}', older: '{node.older-version}', newer: '{node.newer-version}'}
-        warning: a restore loses all changes since {node.migrated-at|the upgrade}, and revoked access will return.
-        if: {unknown: node.older-voters}
-        risky: true
-        for: any
-      - confirm: Confirm that the controller stays up.
-        command: '@status ziti-controller'
-        expect: it is still running a minute after its start.
-        run-on: '{failing-nodes}'
-      - prevent: Move the database copies that the failed starts wrote off the data disk. Keep the earlier ones.
-        run-on: '{failing-nodes}'
+      - recipe: recipe-repair-downgrade
+        with: {node: '{node}', nodes: '{failing-nodes}', disk-full: '{full.count}'}
     confirm:
       - command: ziti --version
         expect: a version older than the one that wrote the database

@@ -204,31 +204,7 @@ signatures:
       - cause: Two different versions take turns using the same volume.
         check: '`version` changes between `starting ziti-controller` messages.'
     steps:
-      - recipe: recipe-check-failing
-      - repair: Stop the service so that it creates no more database copies.
-        command: '@stop ziti-controller'
-        run-on: the controller's host
-        warning: do not delete the copies yet. You need one of them to roll back.
-        impact: stop
-      - case: to keep all data
-        repair: Reinstall the newer version.
-        upgrades: controller
-        run-on: the controller's host
-      - case: to keep all data
-        repair: Start the controller.
-        command: '@start-reinstalled ziti-controller'
-        run-on: the controller's host
-      - case: to return to the older version
-        repair: Roll back the data too.
-        command: zlog rules show recipe-roll-back
-        with: {node: '{node.name}'}
-        warning: a restore loses all changes since the upgrade, and revoked access will return.
-        risky: true
-        for: any
-      - repair: Once the controller is running, delete the copies created by the failed startups.
-        warning: do not delete any earlier copies. You need them to roll back.
-        risky: true
-        for: any
+      - {recipe: recipe-repair-downgrade, with: {node: '{node.name}'}}
     see-also: >-
       In 2.0 and later, `ziti ops db get-db-version <file>` prints a file's schema version. Run it on a copy, because it
       opens the file for writing.

@@ -76,9 +76,7 @@ diagnoses:
     kind: fault
     severity: critical
     summary: '{node} ran Raft on {change.from|its previous version}, but opened the `db` file without Raft on {change.to}.'
-    cause: >-
-      Version 1.4 renamed the `raft` section to `cluster`, and ignores the old name. Routers and identities that were
-      created in the cluster are missing from that file.
+    cause: '{change:cluster-section} Routers and identities that were created in the cluster are missing from that file.'
     resolved-summary: '{node} opened the `db` file without Raft, so changes from that time are not in the cluster.'
     remedy:
       - check: Check the name of the section.
@@ -118,8 +116,15 @@ diagnoses:
         blame: [node]
         starts-at: change
         steps:
-          - {see: fact:version-changed, at: node, as: change, where: {left-raft: "yes", from: "<v1.4.0", to: ">=v1.4.0"}}
-          - {maybe: router-unknown-to-controller, at: node, after: change}
+          - {see: fact:version-changed, at: node, as: change, where: {left-raft: "yes", from: '{change:cluster-section.before}', to: '{change:cluster-section.since}'}}
+          - {see: [router-unknown-to-controller, no-type-header], at: node, after: change} # routers or peers miss the cluster
+      - name: it may have left on purpose
+        confidence: likely
+        severity: warning
+        blame: [node]
+        starts-at: change
+        steps:
+          - {see: fact:version-changed, at: node, as: change, where: {left-raft: "yes", from: '{change:cluster-section.before}', to: '{change:cluster-section.since}'}}
 
   - id: router-older-than-controller
     title: Router is too old to host services through a 2.x controller
@@ -129,8 +134,8 @@ diagnoses:
     kind: fault
     severity: error
     summary: '{node} rejects the binds that arrive through this router, so their services get no terminators.'
-    cause: Routers before 1.3 omit the API session token that a 2.x controller requires (openziti/ziti#4018).
-    resolved-summary: '{node} rejected the binds of a router before 1.3, which omits the API session token.'
+    cause: '{change:bind-token}'
+    resolved-summary: '{node} rejected the binds that arrived through this router. {change:bind-token}'
     remedy:
       - repair: Upgrade the router.
         recipe: recipe-upgrade
@@ -149,14 +154,14 @@ diagnoses:
     evidence: [dial-login-unknown-to-controller]
     needs-repair: true
     resolved-by:
-      - {see: router-accepted, where: {routerId: $old.routerId, router-version: ">=v1.3.0"}}
-      - {see: start-controller, at: node, where: {version: "<v2.0.0"}}
+      - {see: router-accepted, where: {routerId: $old.routerId, router-version: '{change:bind-token.since}'}}
+      - {see: start-controller, at: node, where: {version: '{change:controller-2.before}'}}
     when:
       - confidence: likely
         starts-at: bind
         steps:
-          - {see: start-controller, at: node, as: start, where: {version: ">=v2.0.0"}}
-          - {see: router-accepted, at: node, as: old, after: start, bind: {routerId: router}, where: {router-version: "<v1.3.0"}}
+          - {see: start-controller, at: node, as: start, where: {version: '{change:controller-2.since}'}}
+          - {see: router-accepted, at: node, as: old, after: start, bind: {routerId: router}, where: {router-version: '{change:bind-token.before}'}}
           - {see: bind-without-api-session, at: node, as: bind, after: old, times: 3, where: {routerId: $old.routerId}}
-          - {absent: start-controller, at: node, after: start, before: bind, where: {version: "<v2.0.0"}}
-          - {absent: router-accepted, at: node, after: old, before: bind, where: {routerId: $old.routerId, router-version: ">=v1.3.0"}}
+          - {absent: start-controller, at: node, after: start, before: bind, where: {version: '{change:controller-2.before}'}}
+          - {absent: router-accepted, at: node, after: old, before: bind, where: {routerId: $old.routerId, router-version: '{change:bind-token.since}'}}

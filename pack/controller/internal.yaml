@@ -169,7 +169,7 @@ signatures:
     capture: {path: path, action: {text: backup}}
     meaning: >-
       The database was copied to {field.path|another file} before an upgrade or repair, or on request. This is a problem
-      only if repeated restarts each create a copy: see `older-program-on-newer-database`.
+      only if repeated restarts each create a copy: see `database-too-new`.
 
   - id: settings-sent
     title: Controller sent settings to a router and logged a false error

@@ -54,7 +54,7 @@ signatures:
         command: ziti fabric list routers 'limit none'
         expect: ONLINE is false for each 2.x router if the controllers run 1.x.
       - case: an offline router runs 2.x, and the controllers 1.x
-        repair: Return that router to its 1.x version, and restart it.
+        recipe: recipe-roll-back-router
       - case: this controller was added to a cluster, but should stay standalone
         repair: Correct the address that was given to `ziti agent cluster add`.
       - case: it should be a member

@@ -104,24 +104,10 @@ signatures:
       - cause: The service user cannot write to the database directory.
         check: run `ls -ld` on that directory.
     steps:
-      - repair: Stop the service so that it creates no more partial copies.
-        command: '@stop ziti-controller'
-        run-on: the controller's host
-        warning: stop only the controller that fails to start. Stopping a working one can cause an outage.
-        impact: stop
-        unguarded: the controller has failed to start
-      - repair: Make the database's directory writable, with room for a full copy of the database.
-        recipe: inner-error
-      - repair: >-
-          If you need space, delete the partial `<database>-YYYYMMDD-HHMMSS` copies created since this error began.
-        warning: >-
-          do not delete older copies, which are valid backups, or the file without a timestamp, which is the live
-          database.
-        risky: true
-        for: any
-      - repair: Start the controller to retry the backup and migration.
-        command: '@start ziti-controller'
-        run-on: the controller's host
+      - {recipe: recipe-stop-migrating, with: {node: the controller's host}}
+      - {repair: Make the database's directory writable., recipe: inner-error}
+      - recipe: recipe-make-room-for-migration
+        with: {node: the controller's host, stopped: 'yes'}
         for: any
     see-also: The `snapshotting database to file` message shows the backup's path.
 

@@ -96,19 +96,19 @@ signatures:
         warning: >-
           do not roll back if the new version has since started successfully; the old one cannot use a migrated
           database.
-      - repair: >-
-          Check the log for `Unsupported edge datastore version`. If it appears, stop the controller, move the database
-          file aside, copy its snapshot `<file>-YYYYMMDD-HHMMSS` into its place with `cp -a`, and start the controller.
-        run-on: the controller's host
-        warning: >-
-          use the snapshot logged just before this upgrade's `Migrated` message. Older ones lose the changes made
-          since, and newer ones are already migrated.
+        for: not config-type-l2
+      - repair: Roll back the controller and its database, which the new version may have migrated before it failed.
+        command: zlog rules show recipe-roll-back
+        with: {node: '{node.name}'}
+        warning: do not roll back if the new version has since started successfully; later changes would be lost.
         for: config-type-l2
       - repair: Rename the conflicting config type. Its configs are preserved.
         command: ziti edge update config-type {type|the type name} -n {type|the type name}-old
         warning: applications that request this type by its old name will no longer receive its configs.
+        for: any
       - repair: Repeat the upgrade.
         run-on: the controller's host
+        for: any
     see-also: >-
       The error appears after `edge datastore migrations failed` in `unable to create fabric controller`. A conflict
       with `interfaces.v1`, `host-interfaces.v1`, `proxy.v1` or `router.link.v1` leaves the database unchanged.

@@ -20,21 +20,11 @@ signatures:
       within an hour.
     meaning: >-
       The named peer connected with a different version from this controller's. While versions differ, all writes are
-      rejected, including new terminators.
+      rejected, including new terminators. They resume automatically once the versions match.
     causes:
       - cause: An upgrade is in progress or skipped a controller.
         check: see the `Version` column of `ziti agent cluster list`.
-    steps:
-      - check: Find the controllers that run an older version.
-        command: '@cluster list'
-        expect: different values in the VERSION column.
-        run-on: a controller's host
-      - prevent: Upgrade them one at a time to the newest version in the cluster. Writes resume automatically.
-        upgrades: older-controller
-        run-on: the hosts with the older version
-        warning: >-
-          back up first with `ziti agent controller snapshot-db`. Do not downgrade; an older version may not read the
-          newer data.
+    steps: [{recipe: recipe-finish-upgrade}]
     see-also: >-
       Rejected writes report `In a readonly state: different versions detected in cluster`. The local version is
       logged as `{}`.
@@ -115,9 +105,7 @@ signatures:
     capture:
       peer: {shared: peer}
       address: {shared: address}
-    meaning: >-
-      In 1.2.1 and later, Raft connections require a connection ID that older versions do not send. The newer controller
-      rejects the older one's connections and data, so nothing replicates between them.
+    meaning: '{change:raft-transport} The newer controller rejects connections and data that lack a connection ID.'
     causes:
       - One controller runs a version before 1.2.1, as the `VERSION` column of `ziti agent cluster list` shows.
     steps:
@@ -266,8 +254,8 @@ diagnoses:
     resolved-headline: '{node} and {refusal.peer} ran incompatible OpenZiti versions'
     kind: fault
     severity: error
-    summary: One of them is older than 1.2.1, which changed the Raft transport.
-    cause: Raft log entries cannot be replicated between them.
+    summary: '{change:raft-transport}'
+    cause: One of these two controllers is older than that.
     resolved-summary: >-
       {node} could not replicate to {refusal.peer} while they ran versions with different Raft transports.
     remedy:

@@ -68,6 +68,7 @@ signatures:
       - prevent: >-
           Upgrade routers older than 0.32.2, the only ones that use this format. `ziti fabric list routers 'limit none'`
           shows their versions.
+        upgrades: router
 
   - id: defect-ziti-4108
     title: 'Controller crashes creating a circuit: unexpected fault address'

@@ -226,3 +226,4 @@ signatures:
       - prevent: >-
           Move to a 64-bit OS, or upgrade to 1.6.6 or later, which also fixes a similar crash
           (openziti/sdk-golang#754).
+        upgrades: router

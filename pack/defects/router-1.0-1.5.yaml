@@ -124,6 +124,8 @@ signatures:
     steps:
       - prevent: >-
           Upgrade the routers to 1.5.1 or later, because 1.4.0 to 1.5.0 fail in the same way (openziti/ziti#2934).
+        upgrades: router
+        upgrades-to: '1.5.1'
 
   - id: defect-ziti-2482
     title: Router tries to start a DNS resolver in host or proxy mode

@@ -61,6 +61,7 @@ signatures:
       - prevent: >-
           Rebuild the application with sdk-golang 1.5.2 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
           2.0.0 or later.
+        upgrades: router
       - confirm: Confirm that the service is hosted again.
         command: ziti edge list terminators 'limit none'
         expect: a row for the service.
@@ -99,6 +100,7 @@ signatures:
       - prevent: >-
           Rebuild the application with sdk-golang 1.7.0 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
           2.0.0 or later.
+        upgrades: router
 
   - id: defect-sdk-golang-817
     title: Go SDK request hangs when no HA controller responds

@@ -86,7 +86,7 @@ signatures:
       - case: the controller logs `Unsupported edge datastore version`
         repair: Upgrade again without `--atomic` and fix the readiness failure.
         command: helm -n {.namespace} upgrade {.controller-release|the Helm release of the controller} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
-        warning: do not delete the volume or the database. See `older-program-on-newer-database`.
+        warning: do not delete the volume or the database. See `database-too-new`.
         for: not uninstalled
       - case: otherwise
         repair: Fix the error and rerun the command without `--atomic`, so that failed pods remain to inspect.

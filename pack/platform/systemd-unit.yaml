@@ -205,7 +205,7 @@ signatures:
         expect: it is still running a minute after its start.
         run-on: the host
     see-also: >-
-      An older controller cannot open a database that 2.x has migrated (`older-program-on-newer-database`). In that
+      An older controller cannot open a database that 2.x has migrated (`database-too-new`). In that
       case, reinstall the 2.x package.
 
   - id: service-settings-file-missing

@@ -128,6 +128,7 @@ signatures:
       - repair: If the application has not reconnected, open its connection again.
       - confirm: Repeat the transfer, and confirm that it completes.
       - prevent: If the error recurs, upgrade the client or router, whichever is older.
+        upgrades: router
         warning: the upgrade restarts that process and drops its connections.
 
   - id: circuit-cleanup-not-delivered

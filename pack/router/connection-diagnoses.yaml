@@ -224,6 +224,8 @@ diagnoses:
         run-on: '{node}'
         warning: this drops connections through the router until clients reconnect.
       - prevent: Upgrade the routers to 1.6.7 or later, one at a time.
+        upgrades: router
+        upgrades-to: '1.6.7'
         versions: '<1.6.7'
         warning: each restart drops the connections through that router.
       - confirm: Confirm that the link comes up. The next dial can take five minutes.

@@ -600,6 +600,7 @@ signatures:
         with: {router: '{node.routerId}'}
         for: router-data-model
       - prevent: Upgrade the router. If it already runs the latest version, report the bug with the backtrace.
+        upgrades: router
         run-on: the router's host
         warning: upgrading restarts the router and drops all of its connections.
       - confirm: Confirm that the panic does not recur.

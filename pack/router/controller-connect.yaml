@@ -81,7 +81,7 @@ signatures:
     steps:
       - repair: Upgrade the controllers to 2.x, or return the router to 1.x.
         upgrades: controller
-        warning: back up the database before you upgrade a controller.
+        upgrades-to: '2.0.3'
         for: does-not-support
       - repair: If the controller is not running, start it.
         command: '@start ziti-controller'

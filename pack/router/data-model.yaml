@@ -374,6 +374,7 @@ signatures:
         for: mac-check
       - prevent: >-
           To stop the stack traces, upgrade the router to 2.0.5 or 2.1.0 (openziti/ziti#4318). The denial is correct.
+        upgrades: router
         for: mac-check
       - check: Inspect the posture check for missing fields.
         command: ziti edge list posture-checks 'id="{postureCheckId}"' -j

@@ -261,6 +261,7 @@ signatures:
     steps:
       - case: the application uses a Go SDK before 1.5.4
         repair: Upgrade the router to 2.0.1 or later, or rebuild the hosting application with Go SDK 1.5.4 or later.
+        upgrades: router
         warning: upgrading restarts the process and drops its connections.
         versions: <2.0.1
       - case: otherwise

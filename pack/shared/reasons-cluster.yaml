@@ -175,17 +175,7 @@ reasons:
     causes:
       - cause: A rolling upgrade is in progress or was not finished.
         check: review the Version column of `ziti agent cluster list`.
-    steps:
-      - check: Find the controllers that run an older version.
-        command: '@cluster list'
-        expect: one version in every row once the upgrade is complete.
-        run-on: a controller's host
-      - repair: Upgrade the older controllers one at a time to the newest version in the cluster.
-        upgrades: older-controller
-        run-on: the hosts with the older version
-        warning: >-
-          back up first with `ziti agent controller snapshot-db`, and wait for each controller to reconnect to
-          preserve quorum. Do not downgrade; older versions may be unable to read the data.
+    steps: [{recipe: recipe-finish-upgrade}]
 
   - id: controller-too-old-for-the-other
     summary: controller version is too old for its peer
@@ -199,17 +189,7 @@ reasons:
     causes:
       - cause: A cluster upgrade was not finished, or a newer controller was added to an old cluster.
         check: run `ziti version` on each controller.
-    steps:
-      - check: Check each controller's version.
-        command: ziti version
-        expect: the same version on every controller.
-        run-on: each controller's host
-      - repair: Upgrade the older controllers one at a time to match the newest.
-        upgrades: older-controller
-        run-on: the hosts with the older version
-        warning: >-
-          back up first with `ziti agent controller snapshot-db`, and wait for each controller to reconnect to
-          preserve quorum. Do not downgrade; older versions may be unable to read the data.
+    steps: [{recipe: recipe-finish-upgrade}]
 
   - id: controller-too-busy
     summary: controller cannot keep up

@@ -9,12 +9,19 @@ clues:
       requirement: >-
         Set `trustDomain` in the configuration of a standalone controller older than 1.1.7, unless its certificate has
         a SPIFFE ID.
-    - from: <1.2.1 # controller/raft/mesh/mesh.go
+    - name: raft-transport
+      from: <1.2.1 # controller/raft/mesh/mesh.go
       program: member
-      requirement: >-
-        Plan to upgrade all members in one maintenance window. Those older than 1.2.1 cannot replicate with newer ones.
-    - from: <1.4 # controller/config/config.go, 1.1.15 and 1.6.8
+      summary: Version 1.2.1 changed the Raft transport, so older members cannot replicate with newer ones.
+      requirement: Plan to upgrade all members in one maintenance window. {change:raft-transport}
+    - name: bind-token
+      from: <1.3
+      program: router
+      summary: Routers before 1.3 omit the API session token that a 2.x controller requires for hosting (openziti/ziti#4018).
+    - name: cluster-section
+      from: <1.4 # controller/config/config.go, 1.1.15 and 1.6.8
       program: member
+      summary: Version 1.4 renamed the `raft` section to `cluster`, and ignores the old name.
       warning: >-
         before a cluster member goes from 1.3 or earlier to 1.4 or later, back it up and rename the `raft` section of its
         configuration to `cluster`. Otherwise it panics or, if `db` is set, runs standalone with old data.
@@ -28,17 +35,20 @@ clues:
     - from: <1.4
       program: router
       requirement: Check that each router's SANs include its advertised addresses. Otherwise, 1.4 and later do not start.
-    - from: <2.0 # openziti/ziti#4018, #4145 and #4149
+    - name: controller-2
+      from: <2.0 # openziti/ziti#4145 and #4149
       program: controller
       warning: >-
         before going from 1.x to 2.x, back up the database, which 1.x then cannot read. Go from 1.6 to 2.0.3 or later,
         controllers first.
       requirement: >-
-        Bring any older controller or router to 1.6 before you install 2.x. Only that path is supported, and a
-        router older than 1.3 cannot host services through a 2.x controller.
+        Bring any older controller or router to 1.6 before you install 2.x. Only that path is supported.
+        {change:bind-token}
       reversal: Return each 2.x router to 1.x if no controller stays on 2.x, because it rejects 1.x controllers.
-    - from: <2.0 # router/handler_ctrl/bind.go
+    - name: router-2
+      from: <2.0 # router/handler_ctrl/bind.go
       program: router
+      summary: A 2.x router serves no clients without at least one 2.x controller.
       warning: >-
         a 2.x router goes offline beside 1.x controllers. Stay on 1.x, unless you back up and upgrade the
         controllers first.
@@ -90,6 +100,21 @@ recipes:
         warning: a restart drops the connections through that router.
         if: {unknown: under-way}
 
+  - id: recipe-finish-upgrade
+    title: Bring all members of a cluster to one version
+    inline: true
+    steps:
+      - check: Find the controllers that run an older version.
+        command: '@cluster list'
+        expect: different values in the VERSION column. For one that is not connected, run `ziti version` on its host.
+        run-on: a controller's host
+      - repair: Upgrade the older controllers one at a time to the newest version in the cluster.
+        upgrades: older-controller
+        run-on: the hosts with the older version
+        warning: >-
+          back up first with `ziti agent controller snapshot-db`, and wait for each controller to reconnect to
+          preserve quorum. Do not downgrade; older versions may be unable to read the data.
+
   # The older version may already be installed. It then keeps exiting until its data is replaced.
   - id: recipe-roll-back
     title: Return a controller to the version before an upgrade
@@ -100,8 +125,8 @@ recipes:
         command: '@cluster list'
         run-on: another member
         expect: >-
-          no running member, or a leader on {older|the older version}. Otherwise, stop here unless the whole cluster
-          must go back: the others have current data, so keep {node|this member} on their version.
+          no running member, or a leader on {older,node.older-version|the older version}. Otherwise, stop here unless
+          the whole cluster must go back: the others have current data, so keep {node|this member} on their version.
         if: {unknown: node.standalone}
       - do: >-
           Find the snapshot that the upgrade wrote: the `path` in the last `snapshotting database to file` before
@@ -126,10 +151,10 @@ recipes:
         impact: stop
         member: '{node}'
         if: {unknown: node.downgraded}
-      - do: Undo any change that you made to the configuration for {newer|the newer version}.
+      - do: Undo any change that you made to the configuration for {newer,node.newer-version|the newer version}.
         followed-by: reversals
-      - do: Install {older|the older version}. If that starts the controller, stop it again.
-        command: '@set-version ziti-controller {older|the older version}'
+      - do: Install {older,node.older-version|the older version}. If that starts the controller, stop it again.
+        command: '@set-version ziti-controller {older,node.older-version|the older version}'
         run-on: '{node|the affected host}'
         if: {unknown: node.downgraded}
       - case: the upgrade migrated nothing
@@ -149,9 +174,9 @@ recipes:
         with: {node: '{node}', intended: 'yes', in-volume: 'yes'}
         warning: all changes since the upgrade will be lost, and revoked access will return.
         if: {unknown: node.clustered, except-for: [package, macos, windows]}
-      - case: the other members run {older|the older version} and have a leader
+      - case: the other members run {older,node.older-version|the older version} and have a leader
         do: Reset {node|this member} and rejoin it.
-        command: zlog rules show recipe-rejoin-node --ziti-version {older|the older version}
+        command: zlog rules show recipe-rejoin-node --ziti-version {older,node.older-version|the older version}
         with: {node: '{node}'}
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
         risky: true
@@ -159,7 +184,7 @@ recipes:
         if: {unknown: [node.standalone, node.all-migrated]}
       - case: every member has migrated its database, and all must go back
         do: Rebuild the cluster from the snapshot, on {node|one member} only.
-        command: zlog rules show recipe-restore-alone --ziti-version {older|the older version}
+        command: zlog rules show recipe-restore-alone --ziti-version {older,node.older-version|the older version}
         with: {node: '{node}', intended: 'yes'}
         warning: >-
           all changes since the upgrade will be lost, and revoked access will return. Never replace only `ctrl-ha.db`,
@@ -168,8 +193,8 @@ recipes:
         for: any
         if: {unknown: [node.standalone, node.older-voters]}
       - case: every member has migrated its database, and all must go back
-        do: Reset each other member, with {older|the older version} installed, and add it to that cluster.
-        command: zlog rules show recipe-fresh-data --ziti-version {older|the older version}
+        do: Reset each other member, with {older,node.older-version|the older version} installed, and add it to that cluster.
+        command: zlog rules show recipe-fresh-data --ziti-version {older,node.older-version|the older version}
         warning: never restore on a second member, which would create a separate cluster.
         risky: true
         for: any
@@ -177,6 +202,21 @@ recipes:
       - do: Log in, and check that the data is there.
         command: ziti edge list identities
         expect: your identities.
+
+  - id: recipe-roll-back-router
+    title: Return a 2.x router to 1.x
+    inline: true
+    steps:
+      - repair: >-
+          Roll the router back to its previous 1.x version and config file. Its certificates and enrollment remain
+          valid. In a container, pin the previous image. With apt, install and hold the previous packages.
+        command: |-
+          @set-version ziti-router {previous|the 1.x version} &&
+          @restart ziti-router
+        run-on: the router's host
+        warning: >-
+          do not roll back a router that also has a 2.x controller. It still works, and a restart would drop its
+          connections.
 
   # The planner adds this to the plan of a crash loop that began with an upgrade. A member is not offered a rebuild of
   # the cluster while the others work on the newer version.
@@ -193,33 +233,102 @@ recipes:
           If {node} keeps crashing, roll it back to {node.older-version|its previous version}, and replace its migrated
           data from {node.older-voters}.
         command: zlog rules show recipe-roll-back
-        with: {node: '{node}', older: '{node.older-version}', newer: '{node.newer-version}'}
+        with: {node: '{node}'}
         warning: any change that exists only on this member will be lost.
         if: {known: node.older-voters, unknown: node.unmigrated}
       - repair: >-
           If {node} keeps crashing, roll it back from {node.newer-version|the new version} to
           {node.older-version|the previous one}, with the snapshot {node.snapshot|from before the migration}.
         command: zlog rules show recipe-roll-back
-        with: {node: '{node}', older: '{node.older-version}', newer: '{node.newer-version}'}
+        with: {node: '{node}'}
         warning: >-
           all changes since {node.migrated-at|the upgrade} will be lost, and revoked access will return. Reinstalling
           alone fails once the database is migrated.
         if: {unknown: [node.unmigrated, node.older-voters, node.alike-voters]}
 
-  - id: recipe-make-room-for-migration
-    title: Make room for the snapshot that precedes a migration
-    purpose: repair
+  - id: recipe-repair-downgrade
+    title: Start a controller whose database a newer version has migrated
+    inline: true
     steps:
-      - do: Stop the service so that it creates no more partial copies.
+      - check: Check that the controller is still failing before you stop it.
+        command: '@status ziti-controller'
+        run-on: "{nodes|the controller's host}"
+        expect: that it is down or keeps restarting. Otherwise, stop here, and run zlog on fresh logs.
+        guards: stop
+      - repair: Stop the service. Each restart writes another full copy of the database and will eventually fill the disk.
+        command: '@stop ziti-controller'
+        run-on: "{nodes|the controller's host}"
+        warning: do not delete the copies yet. You need one of them to roll back.
+        impact: stop
+        member: '{node}'
+      - repair: Free disk space by moving away the copies that the failed starts wrote. The last ones are truncated.
+        command: '@df -h'
+        expect: room for two copies of the database.
+        run-on: '{node}'
+        warning: >-
+          keep the file without a timestamp, which is the database, and {node.snapshot|the copy from the upgrade}, which
+          alone allows a rollback.
+        if: {known: disk-full}
+      - case: to keep all data
+        repair: Reinstall {node.newer-version|the newer version}.
+        run-on: "{nodes|the controller's host}"
+        warning: use the configuration that worked with that version.
+        cluster-warning: A cluster is read-only while its members run different versions.
+      - case: to keep all data
+        repair: Start the controller.
+        command: '@start-reinstalled ziti-controller'
+        run-on: "{nodes|the controller's host}"
+      - case: to keep all data
+        repair: Upgrade {node.alike-voters} to the same version.
+        upgrades: controller
+        warning: restart one controller at a time.
+        if: {known: node.alike-voters}
+      - case: to return to {node.older-version|the older version}
+        repair: Reset {node} and add it back. It gets the data from {node.older-voters}.
+        command: zlog rules show recipe-roll-back
+        with: {node: '{node}'}
+        warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
+        impact: reset
+        member: '{node}'
+        if: {known: node.older-voters}
+        risky: true
+        for: any
+      - case: to return to {node.older-version|the older version}
+        repair: Roll back the data too. The snapshot from before the migration is {node.snapshot|beside the database}.
+        command: zlog rules show recipe-roll-back
+        with: {node: '{node}'}
+        warning: a restore loses all changes since {node.migrated-at|the upgrade}, and revoked access will return.
+        if: {unknown: node.older-voters}
+        risky: true
+        for: any
+      - confirm: Confirm that the controller stays up.
+        command: '@status ziti-controller'
+        expect: it is still running a minute after its start.
+        run-on: "{nodes|the controller's host}"
+      - prevent: Move the database copies that the failed starts wrote off the data disk. Keep the earlier ones.
+        run-on: "{nodes|the controller's host}"
+
+  - id: recipe-stop-migrating
+    title: Stop a controller that cannot copy its database
+    inline: true
+    steps:
+      - repair: Stop the service so that it creates no more partial copies.
         command: '@stop ziti-controller'
         run-on: '{node|the affected host}'
         warning: stop only the controller that fails to start. Stopping a working one can cause an outage.
         impact: stop
         member: '{.another}'
         unguarded: the controller has failed to start
+
+  - id: recipe-make-room-for-migration
+    title: Make room for the snapshot that precedes a migration
+    purpose: repair
+    inline: true
+    steps:
+      - {recipe: recipe-stop-migrating, with: {node: '{node}'}, if: {unknown: stopped}}
       - do: >-
-          Free up space: move away old logs and the partial `<database>-YYYYMMDD-HHMMSS` copies created since this error
-          began, or enlarge the volume.
+          Free up space as needed: move away old logs and the partial `<database>-YYYYMMDD-HHMMSS` copies created since
+          this error began, or enlarge the volume.
         command: '@df -h'
         expect: room for a full copy of the database.
         run-on: '{node|the affected host}'

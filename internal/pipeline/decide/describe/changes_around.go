@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -132,8 +133,11 @@ func isAboutStart(c *finding.Linked, node string, start time.Time) bool {
 	if c.Incident.Lead().Layer != diagnosis.ProcessLayer || !slices.Contains(c.Nodes, node) {
 		return false
 	}
-	if c.Scope.History.Node(node).VersionChangeAt(start) != nil {
-		return false
+	if change := c.Scope.History.Node(node).VersionChangeAt(start); change != nil {
+		// If the change is all that the finding rests on, there is no failure for it to precede.
+		return generic.Every(c.Lines, func(m *event.Match) bool {
+			return m == change.Start || m == change.FormerStart || m == change.Migration
+		})
 	}
 
 	isAtStart := func(at time.Time) bool { return at.Sub(start).Abs() <= event.Simultaneous }

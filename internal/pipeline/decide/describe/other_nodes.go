@@ -19,7 +19,7 @@ func otherNodes(c *finding.Linked) []string {
 	if c.Kind != finding.Rule || c.Past() || c.Incident == nil || !c.Incident.Lead().Own {
 		return nil
 	}
-	if !repairsOn(c, "{node}") && !repairsOn(c, onFailingNodes) {
+	if !repairsOn(c, "{node}") && !repairsFailingNodes(c) {
 		return nil
 	}
 
@@ -35,6 +35,14 @@ func otherNodes(c *finding.Linked) []string {
 func repairsOn(c *finding.Linked, host string) bool {
 	return slices.ContainsFunc(c.Rule.Remedy.Get(),
 		func(s rules.RemediationStep) bool { return s.RunOn == host && s.Purpose == diagnosis.ToRepair })
+}
+
+// repairsFailingNodes reports whether the diagnosis rule of c, or a recipe of it, repairs every node with the fault.
+func repairsFailingNodes(c *finding.Linked) bool {
+	passesThem := func(s rules.RemediationStep) bool {
+		return slices.ContainsFunc(s.With, func(argument rules.Term) bool { return argument.Value == onFailingNodes })
+	}
+	return repairsOn(c, onFailingNodes) || slices.ContainsFunc(c.Rule.Remedy.Get(), passesThem)
 }
 
 // failingNodes returns the node that a diagnosis rule reports, and the others that still have the same fault.

@@ -36,7 +36,8 @@ func (d *draft) fitUpgrades() {
 		}
 
 		d.set.WarnOfUpgrade(st, path)
-		if st.UpgradesTo != "" && st.Command == "" && d.depth == complete {
+		hasOwnCommand := st.Command != "" && (st.RefersTo != upgradeRecipe || len(st.Arguments) > 0)
+		if st.UpgradesTo != "" && !hasOwnCommand && d.depth == complete {
 			d.referToUpgrade(st)
 		}
 	}
