@@ -47,8 +47,7 @@ signatures:
     severity: info
     program: edge-tunnel
     texts:
-      - {text: 'INFO: skipping ''%s.jwt'' because ''%s'' already exists', level: info} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
-      - {text: 'INFO: skipping ''%s'' because ''%s'' already exists', level: info} # the longer text outranks a copy of an older pack
+      - {text: 'INFO: skipping ''%s'' because ''%s'' already exists', level: info} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
     capture: # mv must not get a path outside the package's directory
       identity-file: {field: msg, regex: 'because ''([^'']+)'' already'}
       enrollee: {field: msg, regex: '([^/]+\.)json'' already'}
