@@ -216,6 +216,20 @@ func TestUpgrade_CrossesOnlyLaterBreakingChanges(t *testing.T) {
 	}, "--verbose")
 }
 
+func TestUpgrade_WarnsOnceWithoutLogs(t *testing.T) {
+	t.Parallel()
+	line := zlogtest.GoLine("08:00:00", "error", "unable to connect controller",
+		"error", "controller does not support JWT format legacy sessions")
+
+	for _, command := range []string{"explain", "rules show router-cannot-reach-controller"} {
+		t.Run(command, func(t *testing.T) {
+			_, out, _ := zlogtest.Run(t, line, strings.Fields(command)...)
+
+			zlogtest.CheckText(t, zlogtest.Unwrap(out), `2\.x, back up the database`, `then cannot read.*then cannot read`)
+		})
+	}
+}
+
 func TestUpgrade_IncompatibleStates(t *testing.T) {
 	t.Parallel()
 	member := func(from string) versionLog {

@@ -62,10 +62,12 @@ func (s *Set) BreakingChanges(path UpgradePath) []BreakingChange {
 	return generic.Filter(s.clues.BreakingChanges, path.crosses)
 }
 
-// WarnOfUpgrade adds to a step the warnings of the changes that its upgrade may cross.
+// WarnOfUpgrade adds to a step the warnings of the changes that its upgrade may cross, unless it has them.
 func (s *Set) WarnOfUpgrade(st *diagnosis.Step, path UpgradePath) {
 	for _, change := range s.BreakingChanges(path) {
-		st.AddWarning(change.Warning)
+		if !strings.Contains(strings.ToLower(st.Danger), strings.ToLower(change.Warning)) {
+			st.AddWarning(change.Warning)
+		}
 	}
 }
 

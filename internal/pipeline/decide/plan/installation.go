@@ -34,10 +34,15 @@ func newStepAdapter(set *rules.Set, given rules.GivenInstallations) *stepAdapter
 	}
 }
 
-// ForInstallation adapts steps that are about no particular node. The installation may be unknown.
+// ForInstallation adapts steps that are about no particular node, and warns of what their upgrades may break. The
+// installation may be unknown.
 func ForInstallation(set *rules.Set, steps []diagnosis.Step, in rules.DetectedInstallation) []diagnosis.Step {
 	a := newStepAdapter(set, rules.GivenInstallations{All: in})
-	return a.planAlone(steps, nil)
+
+	d := draft{Planner: &Planner{set: set, adapter: a}}
+	d.Remediation = slices.Clone(steps)
+	d.fitUpgrades()
+	return a.planAlone(d.Remediation, nil)
 }
 
 // ForCluster adapts steps for the controllers among some nodes. about is the one that the steps call the affected host.
