@@ -14,13 +14,21 @@ import (
 // maxCommandBytes limits the earlier text that each line is searched with. A longer command loses its middle.
 const maxCommandBytes = 1 << 10
 
+// endOfCommand follows the words of a list, which already include those of the current line.
+const endOfCommand = "; \n"
+
 // continueCommand updates the stream's state with line. It returns the earlier lines of the command that line
 // continues, or "".
 func (s *Stream) continueCommand(line string) string {
-	if earlier, isListed := s.continueList(line); isListed {
-		return earlier
+	bracketed := s.continueBrackets(line)
+	if listed, isListed := s.continueList(line); isListed {
+		return bracketed + listed
 	}
+	return bracketed + s.continueMarked(line)
+}
 
+// continueMarked is continueCommand for lines that end in a continuation mark.
+func (s *Stream) continueMarked(line string) string {
 	earlier := s.command
 	if earlier == "" && !mayContinue(line) {
 		return ""
@@ -32,12 +40,16 @@ func (s *Stream) continueCommand(line string) string {
 
 	s.command = ""
 	if endsInContinuation(text) {
-		s.command = earlier + strings.TrimSpace(text[:len(text)-1]) + " "
-	}
-	if n := len(s.command); n > maxCommandBytes {
-		s.command = s.command[:maxCommandBytes/2] + s.command[n-maxCommandBytes/2:]
+		s.command = shortenCommand(earlier + strings.TrimSpace(text[:len(text)-1]) + " ")
 	}
 	return earlier
+}
+
+func shortenCommand(command string) string {
+	if n := len(command); n > maxCommandBytes {
+		return command[:maxCommandBytes/2] + command[n-maxCommandBytes/2:]
+	}
+	return command
 }
 
 // mayContinue is a fast test that holds for every line that ends in a continuation mark, even within JSON.

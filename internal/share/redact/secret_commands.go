@@ -150,5 +150,6 @@ func shellWordAt(s string, i int) (from, to, end int) {
 			break
 		}
 	}
+	to = unquotedSecretEnd(s, to, false)
 	return i, to, to
 }
