@@ -130,6 +130,10 @@ func unwrapEventRow(columns []string, w *unwrappedLine) bool {
 	typeColumn := slices.IndexFunc(columns, func(c string) bool { return c == "Warning" || c == "Normal" })
 	hasObject := false
 	for _, column := range columns {
+		if age := ageColumn().FindStringSubmatch(column); age != nil && w.eventAge == "" {
+			w.eventAge = age[1]
+		}
+
 		object := objectRef().FindStringSubmatch(column)
 		if object == nil {
 			continue
@@ -165,6 +169,8 @@ var (
 		`^(?:Events:\s*$|\s*Type +Reason +Age |\s*---- +------ +---|(?:NAMESPACE +)?LAST SEEN +TYPE )`)
 	// describedField matches an unindented line of kubectl describe. An error has only one space after its colon.
 	describedField = textutil.LazyRegexp(`^[A-Z][A-Za-z -]{1,24}:(?:  |\s*$)`)
+	// ageColumn matches the age of an event, such as "2m5s" or "1m (x4 over 5m)".
+	ageColumn = textutil.LazyRegexp(`^((?:\d+[dhms])+)(?: \(x|$)`)
 	// objectRef matches the object of an event, such as pod/ctrl1-0. "kubectl events" capitalizes its kind.
 	objectRef = textutil.LazyRegexp(`^([A-Za-z]+)/([\w.-]+)$`)
 )

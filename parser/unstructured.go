@@ -105,6 +105,9 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 		Program:  program,
 		Checksum: crc32.Checksum(p, castagnoli),
 	}
+	if info.eventAge != "" {
+		a.ev.Add("age", info.eventAge)
+	}
 	a.emit(&a.ev)
 	a.ev.Loose = false // the JSON fast path does not reset this field
 }

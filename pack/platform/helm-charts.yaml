@@ -258,6 +258,7 @@ signatures:
     operation: initialize a controller
     texts:
       - configmap "%s-ctrl-plane-cas" not found # helm-charts ziti-controller/templates/ca-bundle.yaml
+    capture: [age]
     harmless-note: This is expected for a minute or two during the first installation.
     retried: {}
     meaning: >-
@@ -330,6 +331,7 @@ signatures:
     texts:
       - secret "%s-identity-secret" not found # helm-charts ziti-controller/templates/deployment.yaml
       - secret "%s-edge-signer-secret" not found # helm-charts ziti-controller/templates/deployment.yaml
+    capture: [age]
     harmless-note: This is expected for a minute during the first installation.
     retried: {}
     explains: [trusted-certificates-not-distributed]

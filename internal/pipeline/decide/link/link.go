@@ -113,7 +113,8 @@ func assignRoles(all []*finding.Linked) {
 	seen := map[*finding.Scope]bool{}
 	for _, c := range all {
 		if !seen[c.Scope] && c.Role == diagnosis.Contributing {
-			lastFailedCommand(firstLogged(c, all), all).Role = diagnosis.RootCause
+			lead := latestEvent(firstLogged(c, all), all)
+			lastFailedCommand(lead, all).Role = diagnosis.RootCause
 		}
 		seen[c.Scope] = true
 	}
