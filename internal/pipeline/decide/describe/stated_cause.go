@@ -3,22 +3,27 @@ package describe
 import (
 	"slices"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
+	"zlog/internal/model/cluster"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
 
 // statesCause reports whether the lines of c say why its incident occurred. A fault that was inferred from failing
-// connections, or from the absence of members, says only where.
+// connections says only where.
 func statesCause(c *finding.Linked, advice *finding.Advice) bool {
 	lead := c.Incident.Lead()
 	switch {
 	case c.Incident.Cause != nil:
 		return true
-	case c.Incident.Fault != nil || c.Trouble() != nil:
+	case c.Trouble() != nil:
+		members := c.Trouble().Members
+		return len(members) > 0 && generic.Every(members, hasStatedReason)
+	case c.Incident.Fault != nil:
 		return false
 	case lead.Account:
 		return true
@@ -27,6 +32,13 @@ func statesCause(c *finding.Linked, advice *finding.Advice) bool {
 		return hasCause && !c.Symptom && !lead.OnDemand && lead.Class == ""
 	}
 	return causeInError(c, advice) != nil
+}
+
+// hasStatedReason reports whether a line says why a member takes no part in its cluster. A crash, a stall or a failing
+// connection leaves that open.
+func hasStatedReason(st *cluster.Status) bool {
+	leftInOrder := st.State == diagnosis.MemberStopped || st.State == diagnosis.MemberExited
+	return leftInOrder || st.Removal != nil || st.NewAddress != ""
 }
 
 // causeInError returns the cause that the error of c confirms and that its steps repair, or nil. An error of the
