@@ -91,6 +91,7 @@ signatures:
       - The properties supplied did not match the authenticator method # controller/apierror/messages.go
       - The pagination properties provided are invalid # foundation/errorz/messages.go
     capture:
+      collection: {field: text, regex: '\berror (?:creat|updat)ing ([a-z-]+s) instance'}
       name: {field: text, regex: 'name must be unique",\s*"value":\s*"([^"\\]+)"'}
     meaning: The request failed validation, and nothing was changed.
     causes:
@@ -122,7 +123,7 @@ signatures:
       - {id: paging, if: {text: [pagination properties]}}
     steps:
       - check: Look up the entity that has the name. An earlier run of the same command may have created it.
-        command: ziti edge list {.type|its type, such as services or identities} 'name="{name}"'
+        command: ziti edge list {.type,collection|its type, such as services or identities} 'name="{name}"'
         expect: one row.
         for: name-taken
       - case: it is the one that you need

@@ -1,0 +1,30 @@
+package e2e
+
+import (
+	"testing"
+
+	"zlog/e2e/zlogtest"
+)
+
+func TestExplain_JoinsQuotedResponse(t *testing.T) {
+	t.Parallel()
+	const response = `error: error creating services instance in Ziti Edge Controller. Server returned: {
+    "error": {
+        "cause": {"field": "name", "reason": "name must be unique", "value": "payroll"},
+        "message": "The supplied request contains an invalid document or no valid accept content were available, see cause"
+    }
+`
+	const lookUp = `list services 'name="payroll"'`
+	cases := map[string]struct{ input, want string }{
+		"whole":               {response + "}\n", lookUp},
+		"cut off":             {response, lookUp},
+		"before another line": {response + "no space left on device\n", lookUp + ".*No space left"},
+	}
+	for name, c := range cases {
+		t.Run(name, func(t *testing.T) {
+			_, out, _ := zlogtest.Run(t, c.input, "explain", "-")
+
+			zlogtest.CheckText(t, out, c.want, "does not match")
+		})
+	}
+}
