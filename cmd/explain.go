@@ -228,6 +228,9 @@ func (e *env) explainLines(ctx context.Context, set *rules.Set, in io.Reader, fo
 	read := ruletest.NewParseFunc(ctx, nil)
 	scanner := bufio.NewScanner(in)
 	scanner.Buffer(nil, maxExplainedBytes)
+	if format == "text" {
+		scanner.Split(scanMessages)
+	}
 
 	var lines, ids []string
 	written := 0

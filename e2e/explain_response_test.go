@@ -18,7 +18,7 @@ func TestExplain_JoinsQuotedResponse(t *testing.T) {
 	cases := map[string]struct{ input, want string }{
 		"whole":               {response + "}\n", lookUp},
 		"cut off":             {response, lookUp},
-		"before another line": {response + "no space left on device\n", lookUp + ".*No space left"},
+		"before another line": {response + "connection refused\n", lookUp + ".*Connection refused"},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {

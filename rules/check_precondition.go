@@ -17,7 +17,7 @@ import (
 // place under the file's root node.
 func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 	patterns := slices.Concat(more.Stages, more.Platforms, more.Versions, more.Routine, more.Risks, more.Rejections,
-		more.Wrappers)
+		more.Wrappers, more.Files.patterns())
 	for _, p := range more.Programs {
 		patterns = append(patterns, Term{p.Program, p.Pattern})
 	}
@@ -37,6 +37,8 @@ func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 	}
 
 	c.Codes = append(c.Codes, more.Codes...)
+	c.Files.Denied = append(c.Files.Denied, more.Files.Denied...)
+	c.Files.Kinds = slices.Concat(more.Files.Kinds, c.Files.Kinds)
 	c.UnknownError = cmp.Or(more.UnknownError, c.UnknownError)
 	c.Programs = append(c.Programs, more.Programs...)
 	c.Trackers = slices.Concat(more.Trackers, c.Trackers)

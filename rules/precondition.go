@@ -48,6 +48,8 @@ type clues struct {
 
 	Errnos Terms `yaml:"errnos"` // per number, the name and meaning of a Linux error code
 
+	Files fileClues `yaml:"files"` // the logged paths whose owner a repair may change
+
 	Codes []codeTable `yaml:"codes"` // error codes that are inner errors
 
 	Programs []ProgramClue `yaml:"programs"` // the first that matches names the program that logged a line

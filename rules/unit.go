@@ -98,6 +98,7 @@ func (l *LineContext) withoutServiceSteps(steps []RemediationStep) []Remediation
 		return steps
 	}
 	return slices.DeleteFunc(steps, func(st RemediationStep) bool {
-		return textutil.Intersect(fill.Names(st.Command), []string{".unit", ".datadir"})
+		names := fill.Names(st.Command + strings.Join(st.With.values(), " "))
+		return textutil.Intersect(names, []string{".unit", ".datadir"})
 	})
 }

@@ -133,7 +133,7 @@ signatures:
         repair: Repeat the command with another name.
         for: name-taken
       - confirm: Confirm that the entity that you need is listed.
-        command: ziti edge list {.type|its type, such as services or identities} 'limit none'
+        command: ziti edge list {.type,collection|its type, such as services or identities} 'limit none'
         expect: a row for it.
         for: name-taken
       - repair: Set the endpoint with CLI 1.6.1 or later, or in the console.

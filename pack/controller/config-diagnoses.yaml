@@ -294,10 +294,8 @@ diagnoses:
         expect: a part of the path that another user, typically root, owns and has closed to others.
         run-on: '{node}'
         for: permission-denied
-      - repair: Make the service user its owner.
-        command: '@give-files ziti-controller "${BLOCKED:?its path}"'
-        run-on: '{node}'
-        warning: change only the controller's own files, never a system directory.
+      - recipe: recipe-give-file
+        with: {file: '{bad.path}', unit: ziti-controller, node: '{node}'}
         for: permission-denied
       - recipe: recipe-start
         with: {node: '{node}'}

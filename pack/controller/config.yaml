@@ -532,7 +532,7 @@ signatures:
       - {error: {regex: '^open \S+: permission denied$'}, msg: '{quote:controller-start-failed}'}
       - {error: {regex: '^(open|read) \S+: is a directory$'}, msg: '{quote:controller-start-failed}'}
     capture:
-      path: [{field: error, regex: '^(?:open|read) (\S+):'}]
+      path: [{field: error, regex: '^(?:open|read) (\S+|/[^:]+):'}]
       problem: [{field: error, regex: '(no such file or directory|permission denied|is a directory)'}]
     meaning: The file specified on the command line is missing or unreadable.
     causes:

@@ -401,7 +401,7 @@ signatures:
       - {error: {regex: '^mkdir \S+: (permission denied|operation not permitted)'}, msg: '{quote:data-dir-unusable}'}
     capture:
       why: {field: text, regex: '(permission denied|operation not permitted)'}
-      dir: [{field: error, regex: 'open (/\S+)/(?:raft|ctrl-ha)\.db: '}, {field: error, regex: '^mkdir (/\S+): '}]
+      dir: [{field: error, regex: 'open (/[^:]+)/(?:raft|ctrl-ha)\.db: '}, {field: error, regex: '^mkdir (/\S+): '}]
       db: {field: error, regex: '^unable to open controller database \[([^\]]+)\]'}
     meaning: The service user lacks permission to write the controller's database files.
     causes:

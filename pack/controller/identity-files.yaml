@@ -167,7 +167,7 @@ signatures:
       - {msg: error loading ziti router config}
       - {frames: {regex: 'ziti/run\.\(\*RouterAction\)|ziti/router\.run'}}
     capture:
-      path: [{field: error, regex: '(?:open|\(read) (\S+):'}, {field: msg, regex: '(?:open|\(read) (\S+):'}, {field: error, regex: 'no file found at \[([^\]]+)\]'}, {field: msg, regex: 'no file found at \[([^\]]+)\]'}]
+      path: [{field: error, regex: '(?:open|\(read) (\S+|/[^:]+):'}, {field: msg, regex: '(?:open|\(read) (\S+|/[^:]+):'}, {field: error, regex: 'no file found at \[([^\]]+)\]'}, {field: msg, regex: 'no file found at \[([^\]]+)\]'}]
     meaning: A file under `identity` or `edge.enrollment.signingCert` is missing or cannot be opened.
     causes:
       - cause: The path is wrong, or is relative to a different working directory.
@@ -262,10 +262,8 @@ diagnoses:
         expect: a part of the path that another user, typically root, owns and has closed to others.
         run-on: '{node}'
         for: permission-denied
-      - repair: Make the service user its owner. If another application manages the file, configure a copy instead.
-        command: '@give-files ziti-controller "${BLOCKED:?its path}"'
-        run-on: '{node}'
-        warning: do not make a private key world-readable, or change a system directory.
+      - recipe: recipe-give-file
+        with: {file: '{lost.path}', unit: ziti-controller, node: '{node}'}
         for: permission-denied
       - recipe: recipe-start
         with: {node: '{node}'}

@@ -630,6 +630,7 @@ signatures:
     steps:
       - repair: Fix the directory's ownership before the next run.
         command: '@on-host sudo chown -R "$USER" {.folder|the directory}'
+        warning: this changes everything in the directory, so use it only on one that the quickstart created.
         run-on: this host
       - repair: >-
           If a router enrollment token was left behind, delete only that `.jwt` file so that the next run does not

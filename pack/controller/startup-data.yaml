@@ -51,6 +51,17 @@ signatures:
         run-on: the controller's host
         for: not no-directory
       - case: the owner is wrong or the disk is full
+        repair: >-
+          Make the service user the owner of `raft.db`, and likewise of `ctrl-ha.db` and `snapshots`, or free disk
+          space. Then restart the controller.
+        command: '@give-to-service ziti-controller {directory|the cluster.dataDir path}/raft.db; @restart ziti-controller'
+        run-on: the controller's host
+        warning: do not change the owner of the directory itself, which other software may use, or delete its contents.
+        if: {known: directory.shared}
+        impact: stop
+        unguarded: the controller has failed to start
+        for: not no-directory
+      - case: the owner is wrong or the disk is full
         repair: Restore the service user's ownership or free disk space, then restart the controller.
         command: '@give-raft-files {.datadir,directory|the cluster.dataDir path}; @restart ziti-controller'
         expect: no error, except for a file that does not exist yet.
@@ -58,6 +69,7 @@ signatures:
         warning: >-
           confirm that the service user owns the directory itself, or the controller stays locked out. Do not delete
           its contents to free space; that loses data.
+        if: {unknown: directory.shared}
         impact: stop
         unguarded: the controller has failed to start
         for: not no-directory

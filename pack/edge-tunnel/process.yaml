@@ -511,6 +511,7 @@ signatures:
           sudo mkdir -p "${IDENTITY_DIR:?that directory}" &&
           sudo chown ziti:ziti "${IDENTITY_DIR:?that directory}"
         run-on: the client (Linux package)
+        warning: if other software uses that directory, set `ZITI_IDENTITY_DIR` to a new one instead.
         for: not default-directory
       - confirm: Confirm that the identity has its services.
         command: '@tunneler tunnel_status'

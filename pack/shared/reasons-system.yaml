@@ -36,6 +36,7 @@ reasons:
       - {id: access-denied, if: {text: [Access is denied]}}
       - {id: not-a-file, if: {text: [listen tcp, listen udp, dial tcp, dial unix, write udp, /dev/, tun device]}}
       - {id: listen, if: {text: [listen, bind], not-text: [listen unix]}}
+      - {id: not-created, if: {text: [mkdir]}}
       - {id: no-path, if: {text: [tun device]}}
     steps:
       - check: Check the outbound firewall rules, and any SELinux, AppArmor or systemd restrictions on the process.
@@ -45,7 +46,7 @@ reasons:
         for: outbound
         risky: true
       - check: Check who has access to the path.
-        command: '@trace-path {.path}'
+        command: '@trace-path {.path,.denied-file}'
         expect: the process's user can enter each directory and use the file. If so, suspect SELinux or AppArmor.
         run-on: '{.at|the affected host}'
         if: {only-for: [linux, macos]}
@@ -59,15 +60,16 @@ reasons:
       - check: Check that the user who runs the process has access to the path, or run the command as administrator.
         if: {platform: windows}
         for: access-denied
-      - repair: >-
-          If a file has the wrong owner, give it the owner of the service's data directory, which must itself belong to
-          the service's user.
-        command: '@give-file {.datadir|the data directory}/ {.path|the file with the wrong owner}'
-        run-on: '{.at|the affected host}'
-        warning: >-
-          change only this application's files, never system directories. Do not make a private key world-readable.
+      - recipe: recipe-give-file
+        with: {file: '{.denied-file}', unit: '{.unit}', node: '{.at}'}
         if: {only-for: [linux, macos]}
-        for: not not-a-file
+        for: not not-a-file or not-created
+      - repair: >-
+          Create {.denied-file|the directory} for the process's user, and let that user enter the directories above it.
+          In a container, mount a writable volume there.
+        run-on: '{.at|the affected host}'
+        warning: if the directory used to hold data, find that data first. Do not change the owner of a shared directory.
+        for: not-created
       - repair: If the port is below 1024, add this capability to the service, and restart it.
         command: |-
           @allow-low-ports {.unit|the systemd unit of the process} &&

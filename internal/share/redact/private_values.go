@@ -292,8 +292,8 @@ func (r *Redactor) appendPath(dst []byte, v string) []byte {
 	if r.mode >= Strict && apiPathPattern.get().MatchString(v) {
 		return r.appendURLPath(dst, v)
 	}
-	if i := strings.LastIndexAny(v, `/\`); r.mode >= Strict && i > 0 && strings.Contains(v, " ") {
-		// pathPattern ends at a blank, and would leave the rest.
+	if i := strings.LastIndexAny(v, `/\`); r.mode >= Strict && i > 0 && strings.ContainsAny(v, " &;'()$!#") {
+		// pathPattern ends at such a character, and would leave the rest.
 		dir := strings.TrimRight(v[:i], `/\`)
 		return r.appendPath(append(dst, "/"+r.replaceValue(Path, dir)+"/"...), v[i+1:])
 	}

@@ -1,0 +1,91 @@
+package rules
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	"zlog/internal/base/fastre"
+	"zlog/rules/fill"
+)
+
+// fileClues holds the patterns that decide whether a repair may change the owner of a logged path.
+type fileClues struct {
+	Denied []string   `yaml:"denied"` // patterns whose group is the value of {.denied-file}
+	Kinds  []pathKind `yaml:"kinds"`  // the first that matches an absolute path gives its kind
+}
+
+// A pathKind says whom some paths belong to.
+type pathKind struct {
+	Kind    string `yaml:"kind"`    // a property of the path's placeholder, as in {file.shared}
+	Pattern string `yaml:"pattern"` // the text that it matches is the property's value
+}
+
+const (
+	deniedFile     = ".denied-file"
+	parentProperty = "parent"
+)
+
+// WithFileValues returns value, extended by the file to which line reports that access was denied, and by the parent
+// and the kind of each value that is an absolute path.
+func (s *Set) WithFileValues(value fill.ValueFunc, line string) fill.ValueFunc {
+	if value == nil {
+		return nil
+	}
+	return func(name string) string { return s.clues.Files.lookUp(name, value, line) }
+}
+
+func (f *fileClues) lookUp(name string, value fill.ValueFunc, line string) string {
+	if name == deniedFile {
+		return f.deniedIn(line)
+	}
+
+	dot := strings.LastIndexByte(name, '.')
+	property := name[dot+1:]
+	isKind := slices.ContainsFunc(f.Kinds, func(k pathKind) bool { return k.Kind == property })
+	if dot <= 0 || !isKind && property != parentProperty {
+		return value(name)
+	}
+
+	file := f.lookUp(name[:dot], value, line)
+	switch {
+	case !path.IsAbs(file):
+		return value(name)
+	case strings.Contains(file+"/", "/../"): // after a link, it can lead anywhere
+		return ""
+	case isKind:
+		return f.matchKind(property, path.Clean(file))
+	}
+	return path.Dir(path.Clean(file))
+}
+
+// deniedIn returns the path to which a line reports that access was denied, or "".
+func (f *fileClues) deniedIn(line string) string {
+	line = jsonEscapes.Replace(line)
+	for _, pattern := range f.Denied {
+		if file := fastre.Cached(pattern).FirstGroup(line); file != "" {
+			return file
+		}
+	}
+	return ""
+}
+
+// matchKind returns the part of file that shows it to be of the given kind, or "" if file is of another kind.
+func (f *fileClues) matchKind(kind, file string) string {
+	i := slices.IndexFunc(f.Kinds, func(k pathKind) bool { return fastre.Cached(k.Pattern).Matches(file) })
+	if i < 0 || f.Kinds[i].Kind != kind {
+		return ""
+	}
+	return fastre.Cached(f.Kinds[i].Pattern).Regexp().FindString(file)
+}
+
+// patterns returns every pattern, with the name under which an error reports it.
+func (f *fileClues) patterns() (all Terms) {
+	for _, pattern := range f.Denied {
+		all = append(all, Term{"denied", pattern})
+	}
+	for _, k := range f.Kinds {
+		all = append(all, Term{k.Kind, k.Pattern})
+	}
+	return all
+}
