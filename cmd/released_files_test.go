@@ -98,11 +98,16 @@ func TestReleased_SignatureIDs(t *testing.T) {
 	if alias := row("apply-error"); alias.Count == 0 || alias.Count != row(alias.AliasOf).Count {
 		t.Errorf("alias row: %+v", alias)
 	}
-	list := expectExit(t, exitOK, "rules", "list", "-o", "json")
+
+	type rule struct {
+		ID string `json:"id"`
+	}
+	var list []rule
+	must(t, json.Unmarshal([]byte(expectExit(t, exitOK, "rules", "list", "-o", "json")), &list))
 	ids, err := os.ReadFile("testdata/released-ids.txt")
 	must(t, err)
 	for id := range strings.FieldsSeq(string(ids)) {
-		if !strings.Contains(list, `"id": "`+id+`"`) {
+		if !slices.Contains(list, rule{id}) {
 			t.Errorf("rules list omits %s", id)
 		}
 	}

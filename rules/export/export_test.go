@@ -17,6 +17,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"zlog/internal/base/fuzzseed"
+	"zlog/internal/base/testscope"
 	"zlog/internal/pipeline/builtin"
 	"zlog/rules"
 )
@@ -283,7 +284,12 @@ func sigmaSchemas(t *testing.T) (detection, correlation *jsonschema.Schema) {
 
 func TestWriteSigma_ConformsToSchema(t *testing.T) {
 	detection, correlation := sigmaSchemas(t)
-	for name, set := range map[string]*rules.Set{"test rules": loadTestRules(t), "the pack": builtinSet(t)} {
+	sets := map[string]*rules.Set{"test rules": loadTestRules(t)}
+	if testscope.Exhaustive() {
+		sets["the pack"] = builtinSet(t)
+	}
+
+	for name, set := range sets {
 		data, _, err := Write(set, Options{To: "sigma", Weaken: true, Skip: true}, nil)
 		if err != nil {
 			t.Fatal(err)
