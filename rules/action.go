@@ -83,6 +83,10 @@ type actionCall struct {
 
 // parseCall returns the call in a simple command, or nil if it does not start with @.
 func (s *Set) parseCall(command string) *actionCall {
+	if !strings.Contains(command, "@") {
+		return nil
+	}
+
 	words := fill.ShellWords(command)
 	if len(words) == 0 || words[0][0] != '@' {
 		return nil

@@ -63,7 +63,7 @@ func mapArguments(arguments []diagnosis.RecipeArgument, replace func(string) str
 func fillArguments(arguments []diagnosis.RecipeArgument, value fill.ValueFunc) []diagnosis.RecipeArgument {
 	return mapArguments(arguments, func(text string) string {
 		if whole := fill.WholePlaceholder(text); whole != nil {
-			return value.First(whole[1])
+			return value.First(whole.Names)
 		}
 		return fill.Prose(text, value)
 	})

@@ -215,8 +215,8 @@ func (ts Terms) substitute(text string) string {
 				return argument
 			}
 
-			outer = append(outer, inner[1])
-			words = cmp.Or(inner[2], words)
+			outer = append(outer, inner.Names)
+			words = cmp.Or(inner.Fallback, words)
 		}
 		return "{" + strings.TrimSuffix(strings.Join(outer, ",")+"|"+words, "|") + "}"
 	})
@@ -235,7 +235,7 @@ func (ts Terms) argument(name string) (text string, given bool) {
 			continue
 		}
 		if inner := fill.WholePlaceholder(t.Value); inner != nil {
-			return "{" + strings.ReplaceAll(inner[1], ",", "."+part+",") + "." + part + "}", true
+			return "{" + strings.ReplaceAll(inner.Names, ",", "."+part+",") + "." + part + "}", true
 		}
 	}
 	return "{." + strings.TrimPrefix(name, ".") + "}", false
@@ -252,7 +252,7 @@ func (ts Terms) valuesFrom(caller fill.ValueFunc) fill.ValueFunc {
 		case !given || caller == nil:
 			return ""
 		}
-		return caller.First(inner[1])
+		return caller.First(inner.Names)
 	}
 }
 
@@ -264,7 +264,7 @@ func (ts Terms) listsFrom(caller *LineContext) fill.ListFunc {
 		if inner == nil || !given || caller.value == nil {
 			return nil
 		}
-		return caller.Lists.First(inner[1], caller.value)
+		return caller.Lists.First(inner.Names, caller.value)
 	}
 }
 

@@ -17,20 +17,19 @@ import (
 func Command(command string, value ValueFunc) string {
 	var b strings.Builder
 	var required []string // variables to check before the first command
-	compound := isCompound(placeholder().ReplaceAllLiteralString(command, "x"))
+	compound := isCompound(WithoutPlaceholders(command))
 	quote := byte(0)
 	last := 0
 
-	for _, at := range placeholder().FindAllStringSubmatchIndex(command, -1) {
-		b.WriteString(command[last:at[0]])
-		quote = openQuoteAfter(quote, command[last:at[0]])
-		last = at[1]
+	for p := range placeholders(command) {
+		b.WriteString(command[last:p.start])
+		quote = openQuoteAfter(quote, command[last:p.start])
+		last = p.end
 
-		m := placeholder().FindStringSubmatch(command[at[0]:at[1]])
-		v := value.First(m[1])
+		v := value.First(p.Names)
 		looksLikeOption := strings.HasPrefix(v, "-") && !InsideWord(b.String())
 		switch {
-		case v == "" || looksLikeOption || !hasExpectedForm(v, m[1], command[:at[0]]): // ask for it below
+		case v == "" || looksLikeOption || !hasExpectedForm(v, p.Names, command[:p.start]): // ask for it below
 		case quote == 0 && ShellQuote(v) != "":
 			suffix := wordSuffix().FindString(command[last:])
 			b.WriteString(ShellQuote(v + suffix))
@@ -41,7 +40,7 @@ func Command(command string, value ValueFunc) string {
 			continue
 		}
 
-		variable, ask := shellVariableForms(m[1], m[2])
+		variable, ask := shellVariableForms(p.Names, p.Fallback)
 		if compound {
 			ask = `"` + ask + `"`
 			if !slices.Contains(required, ask) {

@@ -10,28 +10,6 @@ import (
 	"zlog/internal/base/textutil"
 )
 
-// placeholder matches {name} and {name,other|fallback}, which stand for the first known name or else the fallback text.
-// A leading dot marks a recipe's parameter that the caller did not supply.
-var placeholder = textutil.LazyRegexp(`\{(\.?[a-z][A-Za-z0-9_.,-]*)(?:\|([^{}]*))?\}`)
-
-// placeholderName returns the names in a placeholder, without the braces and the fallback.
-func placeholderName(p string) string {
-	name, _, _ := strings.Cut(p[1:len(p)-1], "|")
-	return name
-}
-
-// ReplacePlaceholders replaces each placeholder in text with the result of with, which receives the whole placeholder,
-// its names and its fallback text.
-func ReplacePlaceholders(text string, with func(p, name, words string) string) string {
-	if strings.IndexByte(text, '{') < 0 { // the common case
-		return text
-	}
-	return placeholder().ReplaceAllStringFunc(text, func(p string) string {
-		name, words, _ := strings.Cut(p[1:len(p)-1], "|")
-		return with(p, name, words)
-	})
-}
-
 // Substitute replaces each placeholder in text with the result of value, which receives the placeholder's names as
 // written. Unlike Prose, it ignores fallback text.
 func Substitute(text string, value ValueFunc) string {
@@ -136,26 +114,4 @@ func Lines(lines string, value ValueFunc) string {
 		}
 		return v
 	})
-}
-
-// WithoutPlaceholders replaces each placeholder by one word, because its fallback text is not shell syntax.
-func WithoutPlaceholders(script string) string {
-	return ReplacePlaceholders(script, func(_, _, _ string) string { return "x" })
-}
-
-// WholePlaceholder returns the submatches of placeholder if text is exactly one placeholder, or else nil.
-func WholePlaceholder(text string) []string {
-	if m := placeholder().FindStringSubmatch(text); m != nil && m[0] == text {
-		return m
-	}
-	return nil
-}
-
-// Names returns the names in all placeholders of text.
-func Names(text string) []string {
-	var out []string
-	for _, p := range placeholder().FindAllString(text, -1) {
-		out = append(out, strings.Split(placeholderName(p), ",")...)
-	}
-	return out
 }

@@ -58,7 +58,7 @@ func RunOn(template string, value ValueFunc, lists ListFunc) diagnosis.RunOn {
 // hostsOf returns the hosts in one part of a place. A value is never divided, since a name may contain any words.
 func hostsOf(part string, value ValueFunc, lists ListFunc) []string {
 	if p := WholePlaceholder(part); p != nil {
-		if nodes := lists.First(p[1], value); len(nodes) > 0 {
+		if nodes := lists.First(p.Names, value); len(nodes) > 0 {
 			return nodes
 		}
 		return []string{Prose(part, value)}
