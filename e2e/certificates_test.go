@@ -87,6 +87,11 @@ func TestCertificates_ReasonSelectsBranches(t *testing.T) {
 			logs: failing("remote error: tls: expired certificate"),
 			want: "`identity.cert`.*openssl verify.*re-enroll", not: "s_client",
 		},
+		"link": {
+			logs: onRouter(forTenMinutes(zlogtest.GoLine("10:00:00", "error", "error dialing link",
+				"key", "default->tls:Xk3abcDe9->default", "error", expiredError+"2026-04-02T09:00:00Z"))),
+			want: "listener on the router Xk3abcDe9.*-alpn ziti-link.*--extend.*both of", not: "voters|controller's",
+		},
 		"API port": {
 			logs: map[string]string{"app": zlogtest.GoLine("10:00:00", "error", "failed to load service updates",
 				"error", `Get "https://ctrl1.test:8441/edge/client/v1/services": `+expiredError+"2026-04-02T09:00:00Z")},

@@ -86,22 +86,8 @@ signatures:
       - repair: Restore the interface or address named in the error; the router redials automatically.
         run-on: the router's host
         for: no-network-interface
-      - check: Find the peer router's name and address.
-        command: ziti fabric list routers 'id="{target|the ID of the peer router}"'
-        expect: its address in the Listeners column.
-        for: expired
-      - check: Verify the peer's client certificate, in `identity.cert`, against its `identity.ca`.
-        command: '@verify-chain {.ca-file|the identity.ca path} {.cert-file|the identity.cert path}'
-        expect: >-
-          OK. Otherwise, do not restart: re-enroll that router for an expiry at depth 0, and renew the CA for one above.
-        run-on: the other router's host
-        for: expired
-      - repair: Restart the peer router with `--extend` (the default in the Linux package) to renew its certificates.
-        command: '@restart ziti-router'
-        run-on: the other router's host
-        warning: >-
-          restarting drops all connections through that router. If its client certificate has expired too, it cannot
-          reconnect; re-enroll it instead.
+      - recipe: recipe-served-certificate
+        with: {expired: 'yes', port: '{.port}', peer: 'the router {target|at the other end}'}
         for: expired
       - check: Find the advertised address of {target|the peer router}.
         command: ziti fabric list routers 'limit none'

@@ -74,7 +74,7 @@ recipes:
     purpose: check
     inline: true
     steps:
-      - do: Find the host and port of the router's link listener.
+      - do: Find the host and port of the link listener on {peer|the peer router}.
         command: ziti fabric list routers 'limit none'
         expect: its address under Listeners.
         if: {unknown: port, text: [dialing link]}
@@ -128,7 +128,7 @@ recipes:
     inline: true
     steps:
       - recipe: recipe-inspect-served-certificate
-        with: {host: '{host}', port: '{port}', at: '{at}', expired: '{expired}', untrusted: '{untrusted}'}
+        with: {host: '{host}', port: '{port}', at: '{at}', peer: '{peer}', expired: '{expired}', untrusted: '{untrusted}'}
         for: not clock-wrong
       - case: it belongs to a proxy, ingress, load balancer or firewall
         repair: >-
@@ -150,7 +150,7 @@ recipes:
         with: {expired: '{expired}', node: '{node}'}
         if: {known: own, only-for: [controller]}
         for: not clock-wrong
-      - case: the file is already renewed, or is a public one (`alt_server_certs`)
+      - case: it has expired, but its file is renewed, or is in `alt_server_certs`
         repair: Renew it at its CA if needed, and restart.
         command: '@restart {peer-unit|the systemd unit of the server}'
         run-on: "{peer|the server's host}"
