@@ -26,9 +26,9 @@ const (
 	parentProperty = "parent"
 )
 
-// WithFileValues returns value, extended by the file to which line reports that access was denied, and by the parent
+// withFileValues returns value, extended by the file to which line reports that access was denied, and by the parent
 // and the kind of each value that is an absolute path.
-func (s *Set) WithFileValues(value fill.ValueFunc, line string) fill.ValueFunc {
+func (s *Set) withFileValues(value fill.ValueFunc, line string) fill.ValueFunc {
 	if value == nil {
 		return nil
 	}

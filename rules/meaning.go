@@ -160,7 +160,7 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value fill.Val
 		at.program = cmp.Or(s.programOfUnit(unit), at.program, sig.Program)
 		value = withLoggedUnit(value, unit)
 	}
-	value = s.WithFileValues(value, at.Text)
+	value = s.withFileValues(value, at.Text)
 	at.set = s
 	at.value = value
 

@@ -77,7 +77,7 @@ func (s *Set) ReferredSteps(r *Recipe, names []string, value fill.ValueFunc, at 
 		include.With = append(include.With, Term{Name: name, Value: "{" + name + "}"})
 	}
 
-	value = s.WithFileValues(value, at.Text)
+	value = s.withFileValues(value, at.Text)
 	at.set = s
 	at.value = value
 	at.prepares = r

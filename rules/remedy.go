@@ -270,6 +270,7 @@ func (ts Terms) listsFrom(caller *LineContext) fill.ListFunc {
 
 // Steps returns the steps of a procedure with values filled in, without those that the context rules out.
 func (s *Set) Steps(list []RemediationStep, value fill.ValueFunc, at LineContext) []diagnosis.Step {
+	value = s.withFileValues(value, at.Text)
 	at.set = s
 	at.value = value
 	return at.fillFromLine(at.applicableSteps(list), value)

@@ -140,7 +140,7 @@ func (d *draft) expand(p *finding.Procedure) []diagnosis.Step {
 	if p == nil {
 		return nil
 	}
-	return d.set.Steps(p.Steps, d.set.WithFileValues(p.Value, p.At.Text), p.At)
+	return d.set.Steps(p.Steps, p.Value, p.At)
 }
 
 // replace starts the plan again with a copy of steps. Neither list is nil, which would be null in JSON.

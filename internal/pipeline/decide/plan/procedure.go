@@ -23,7 +23,6 @@ func procedure(
 	at.Lists = func(name string) []string { return slices.Concat(ofRule.Of(name), listedMembers(c, name, value)) }
 
 	out := []diagnosis.Step{}
-	value = c.Scope.Rules.WithFileValues(value, at.Text)
 	for _, st := range fitVersions(c.Scope.Rules.Steps(list, withClusterState(c, value), at), possibleVersions(c)) {
 		needed := true
 		if assumed.ID() != "" {
