@@ -414,8 +414,8 @@ signatures:
       - check: Verify that the certificate belongs to the controller.
         command: '@verify-server {.host} {.port} -verify_quiet'
         expect: >-
-          your network's CA as the issuer. Otherwise, another server is responding, so do not log in. Ignore "local
-          issuer" errors.
+          your network's CA as the issuer. Otherwise, another server is responding, so do not log in. Errors 19 to 21
+          are normal without a CA bundle.
       - case: to remove the warning for every user
         repair: >-
           Add a browser-trusted certificate for a separate hostname under `identity.alt_server_certs`, then restart

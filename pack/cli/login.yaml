@@ -26,8 +26,8 @@ signatures:
       - check: Check the certificate's issuer and start date.
         command: '@verify-server {.host} {.port} -verify_quiet'
         expect: >-
-          your network's CA, and a recent `notBefore` date if the certificates were replaced. Ignore "local issuer"
-          errors.
+          your network's CA, and a recent `notBefore` date if the certificates were replaced. Errors 19 to 21 are
+          normal without a CA bundle.
       - check: >-
           Confirm with the controller's administrator that its certificates changed. If they did not, do not log in,
           because the server may be an impostor.
@@ -111,8 +111,8 @@ signatures:
       - check: Check the certificate's issuer.
         command: '@verify-server {.host} {.port} -verify_quiet'
         expect: >-
-          your network's CA. Any other issuer means a proxy, or a certificate from `alt_server_certs`. Ignore "local
-          issuer" errors.
+          your network's CA. Any other issuer means a proxy, or a certificate from `alt_server_certs`. Errors 19 to 21
+          are normal without a CA bundle.
       - case: the certificate is a proxy's
         repair: >-
           Switch to TLS passthrough (TCP or `passthrough` mode), which certificate authentication and enrollment also

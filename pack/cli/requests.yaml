@@ -29,7 +29,8 @@ signatures:
       - check: Check who issued the certificate.
         command: '@verify-server {.host} {.port} -verify_quiet'
         expect: >-
-          a public CA or your network's CA as the issuer. Any other suggests a proxy. Ignore "local issuer" errors.
+          a public CA or your network's CA as the issuer. Any other suggests a proxy. Errors 19 to 21 are normal
+          without a CA bundle.
         for: unknown-authority
       - case: it is a public CA
         repair: Log in with the system's bundle, such as `--ca /etc/ssl/certs/ca-certificates.crt`.

@@ -333,7 +333,7 @@ reasons:
     steps:
       - check: For an enrollment token, check that its URL serves the controller's own certificate.
         command: '@verify-server {.host} {.port} -verify_quiet'
-        expect: your network's CA as the issuer. Ignore "local issuer" errors.
+        expect: your network's CA as the issuer. Errors 19 to 21 are normal without a CA bundle.
         run-on: '{.at|the affected host}'
       - case: a proxy or load balancer terminates TLS
         repair: Switch it to TLS passthrough.

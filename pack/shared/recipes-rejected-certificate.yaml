@@ -109,7 +109,9 @@ recipes:
         if: {known: expired}
       - do: Check the certificate of {host|the server (with `-verify_ip` for an IP address)}.
         command: '@verify-server {host|the hostname} {port|the port} -verify_quiet {alpn|the -alpn option}'
-        expect: if it is valid, your CA as the issuer, a future notAfter date and no "mismatch". Ignore "local issuer".
+        expect: >-
+          if it is valid, your CA as the issuer, a future notAfter date and no "mismatch". Errors 19 to 21 are normal
+          without a CA bundle.
         run-on: '{at|the affected host}'
         if: {unknown: [expired, untrusted]}
       - do: >-
