@@ -90,7 +90,7 @@ func TestCertificates_ReasonSelectsBranches(t *testing.T) {
 		"link": {
 			logs: onRouter(forTenMinutes(zlogtest.GoLine("10:00:00", "error", "error dialing link",
 				"key", "default->tls:Xk3abcDe9->default", "error", expiredError+"2026-04-02T09:00:00Z"))),
-			want: "listener on the router Xk3abcDe9.*-alpn ziti-link.*--extend.*both of", not: "voters|controller's",
+			want: "listener on the router Xk3abcDe9.*-alpn ziti-link.*openssl verify.*--extend.*both of", not: "voters|controller's",
 		},
 		"API port": {
 			logs: map[string]string{"app": zlogtest.GoLine("10:00:00", "error", "failed to load service updates",
@@ -107,7 +107,7 @@ func TestCertificates_OnlyRestartOfControllerIsGuarded(t *testing.T) {
 		"_context", "tls:0.0.0.0:1280", "remote", "192.0.2.1:50000", "error", "remote error: tls: expired certificate"))
 
 	checkCertificateCases(t, map[string]certificateCase{
-		"own, of a controller": {logs: onController(rejected), want: "other voters.*restart ziti-controller"},
+		"own, of a controller": {logs: onController(rejected), want: `with the renewed file \(3 steps`},
 		"own, of a router":     {logs: onRouter(rejected), want: "restart ziti-router", not: "voters"},
 		"of an unknown link peer": {
 			logs: onRouter(forTenMinutes(zlogtest.GoLine("10:00:00", "error", "error dialing link", "error", untrusted))),

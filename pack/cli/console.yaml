@@ -412,10 +412,8 @@ signatures:
         check: the issuer is not your CA.
     steps:
       - check: Verify that the certificate belongs to the controller.
-        command: '@verify-server {.host} {.port} -verify_quiet'
-        expect: >-
-          your network's CA as the issuer. Otherwise, another server is responding, so do not log in. Errors 19 to 21
-          are normal without a CA bundle.
+        command: '@inspect-certificate {.host} {.port}'
+        expect: your network's CA as the issuer. Otherwise, another server is responding, so do not log in.
       - case: to remove the warning for every user
         repair: >-
           Add a browser-trusted certificate for a separate hostname under `identity.alt_server_certs`, then restart

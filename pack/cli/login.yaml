@@ -24,10 +24,8 @@ signatures:
         check: the certificate's issuer is not your CA.
     steps:
       - check: Check the certificate's issuer and start date.
-        command: '@verify-server {.host} {.port} -verify_quiet'
-        expect: >-
-          your network's CA, and a recent `notBefore` date if the certificates were replaced. Errors 19 to 21 are
-          normal without a CA bundle.
+        command: '@inspect-certificate {.host} {.port}'
+        expect: your network's CA, and a recent `notBefore` date if the certificates were replaced.
       - check: >-
           Confirm with the controller's administrator that its certificates changed. If they did not, do not log in,
           because the server may be an impostor.
@@ -109,10 +107,8 @@ signatures:
         check: run `ziti version`.
     steps:
       - check: Check the certificate's issuer.
-        command: '@verify-server {.host} {.port} -verify_quiet'
-        expect: >-
-          your network's CA. Any other issuer means a proxy, or a certificate from `alt_server_certs`. Errors 19 to 21
-          are normal without a CA bundle.
+        command: '@inspect-certificate {.host} {.port}'
+        expect: your network's CA. Any other issuer means a proxy, or a certificate from `alt_server_certs`.
       - case: the certificate is a proxy's
         repair: >-
           Switch to TLS passthrough (TCP or `passthrough` mode), which certificate authentication and enrollment also

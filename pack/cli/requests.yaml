@@ -27,10 +27,8 @@ signatures:
         if: {text: [unknown authority], state: tls-fails}
     steps:
       - check: Check who issued the certificate.
-        command: '@verify-server {.host} {.port} -verify_quiet'
-        expect: >-
-          a public CA or your network's CA as the issuer. Any other suggests a proxy. Errors 19 to 21 are normal
-          without a CA bundle.
+        command: '@inspect-certificate {.host} {.port}'
+        expect: a public CA or your network's CA as the issuer. Any other suggests a proxy.
         for: unknown-authority
       - case: it is a public CA
         repair: Log in with the system's bundle, such as `--ca /etc/ssl/certs/ca-certificates.crt`.

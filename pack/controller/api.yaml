@@ -71,10 +71,8 @@ signatures:
         check: there are only a few messages, from one address.
     steps:
       - check: Check that the address devices use presents the controller's own certificate.
-        command: '@verify-server {.host} {.port} -verify_quiet'
-        expect: >-
-          the controller's issuer. Another issuer means that a proxy terminates TLS. Errors 19 to 21 are normal
-          without a CA bundle.
+        command: '@inspect-certificate {.host} {.port}'
+        expect: the controller's issuer. Another issuer means that a proxy terminates TLS.
         run-on: an external host
       - repair: If it presents a proxy's certificate, enable layer 4 TLS passthrough for the client API.
         run-on: the proxy

@@ -335,10 +335,8 @@ signatures:
       - repair: Restart the client so that it re-authenticates, which is enough after a certificate renewal.
         run-on: the device
       - check: If all clients fail, check that their address presents the controller's own certificate.
-        command: '@verify-server {.host} {.port} -verify_quiet'
-        expect: >-
-          the controller's issuer. Another issuer means that a proxy terminates TLS. Errors 19 to 21 are normal
-          without a CA bundle.
+        command: '@inspect-certificate {.host} {.port}'
+        expect: the controller's issuer. Another issuer means that a proxy terminates TLS.
         run-on: an external host
         for: no-client-certificate
       - repair: If the certificate is a proxy's, switch the proxy to TLS passthrough.

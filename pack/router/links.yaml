@@ -87,7 +87,7 @@ signatures:
         run-on: the router's host
         for: no-network-interface
       - recipe: recipe-served-certificate
-        with: {expired: 'yes', port: '{.port}', peer: 'the router {target|at the other end}'}
+        with: {expired: 'yes', port: '{.port}', peer: 'the router {target|at the other end}', peer-id: '{target}'}
         for: expired
       - check: Find the advertised address of {target|the peer router}.
         command: ziti fabric list routers 'limit none'

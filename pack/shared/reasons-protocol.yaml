@@ -332,8 +332,8 @@ reasons:
         check: look at the token's issuer URL.
     steps:
       - check: For an enrollment token, check that its URL serves the controller's own certificate.
-        command: '@verify-server {.host} {.port} -verify_quiet'
-        expect: your network's CA as the issuer. Errors 19 to 21 are normal without a CA bundle.
+        command: '@inspect-certificate {.host} {.port}'
+        expect: your network's CA as the issuer.
         run-on: '{.at|the affected host}'
       - case: a proxy or load balancer terminates TLS
         repair: Switch it to TLS passthrough.

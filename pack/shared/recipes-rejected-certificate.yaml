@@ -20,12 +20,20 @@ actions:
             openssl x509 -noout -text
         note: Use OpenSSL, such as Homebrew's, because the LibreSSL of macOS lacks these options.
 
-  # Users' rules may call the check by these released names.
+  # This only shows whose certificate a port serves, such as a proxy's. A broken chain or key looks healthy in it.
   - name: inspect-certificate
     args: [host, port]
-    command: '@verify-server {host} {port} -verify_quiet'
-    also: [docker, kubernetes, macos]
-    by-name: true
+    command: |-
+      openssl s_client -connect {host}:{port} </dev/null 2>/dev/null |
+        openssl x509 -noout -subject -issuer -dates -ext subjectAltName
+    also: [docker, kubernetes]
+    forms:
+      - in: macos
+        command: |-
+          openssl s_client -connect {host}:{port} </dev/null 2>/dev/null |
+            openssl x509 -noout -text
+
+  # Users' rules may call verify-server by these released names.
   - name: inspect-control-certificate
     args: [host, port]
     command: '@verify-server {host} {port} -verify_quiet -alpn ziti-ctrl'
@@ -153,16 +161,14 @@ recipes:
         if: {known: own, only-for: [controller]}
         for: not clock-wrong
       - case: it has expired, but its file is renewed, or is in `alt_server_certs`
-        repair: Renew it at its CA if needed, and restart.
-        command: '@restart {peer-unit|the systemd unit of the server}'
-        run-on: "{peer|the server's host}"
-        warning: this drops its connections. Restart one server at a time.
-        impact: stop
-        member: '{peer}'
+        repair: Restart the server with the renewed file.
+        command: zlog rules show recipe-load-certificate
+        with: {peer: '{peer}', peer-unit: '{peer-unit}'}
+        warning: this drops its connections.
         if: {known: expired, not-text: [dialing link]}
         for: not clock-wrong
       - recipe: recipe-replace-router-leaf
-        with: {expired: '{expired}', misnamed: '{misnamed}', peer: '{peer}'}
+        with: {expired: '{expired}', misnamed: '{misnamed}', peer: '{peer}', router: '{peer-id}'}
         if: {unknown: [own, untrusted], not-text: [ctrl, ctrlId, controller, dialing peer, 'u{reconnecting', edge/client, edge/management, jwks]}
         for: not clock-wrong
       - recipe: recipe-replace-router-leaf
@@ -195,6 +201,21 @@ recipes:
         if: {known: untrusted}
       - confirm: Confirm that the routers and clients connect again.
         if: {known: own}
+
+  - id: recipe-load-certificate
+    title: Make a server present a certificate that was renewed elsewhere
+    purpose: repair
+    steps:
+      - do: Check the file's expiry date.
+        command: '@check-pem {cert-file|the server_cert path} x509 -noout -enddate'
+        expect: a future date. Otherwise, renew the certificate at its CA first.
+        run-on: "{peer|the server's host}"
+      - do: Restart the server.
+        command: '@restart {peer-unit|the systemd unit of the server}'
+        run-on: "{peer|the server's host}"
+        warning: this drops its connections. Restart one server at a time.
+        impact: stop
+        member: '{peer}'
 
   # Without a logged reason, a plan only refers to these rarer faults.
   - id: recipe-served-chain
@@ -276,7 +297,13 @@ recipes:
     title: Replace a router's server certificate
     inline: true
     steps:
-      - case: a router's server certificate has expired, but `openssl x509 -enddate` shows that `identity.cert` has not
+      - case: a router's server certificate has expired
+        check: Verify its `identity.cert` against its `identity.ca`.
+        command: '@verify-chain {ca-file|the identity.ca path} {cert-file|the identity.cert path}'
+        expect: OK. Otherwise, do not restart. An expiry at depth 0 is the next case, and one above it is a CA's.
+        run-on: "{peer|that router's host}"
+        if: {known: [expired, peer], unknown: misnamed}
+      - case: a router's server certificate has expired
         repair: Renew the certificate by restarting with `--extend`, which the package, image and chart pass.
         command: '@restart ziti-router'
         run-on: "{peer|that router's host}"
@@ -285,7 +312,7 @@ recipes:
       - case: both of a router's certificates have expired
         repair: Re-enroll that router.
         command: zlog rules show recipe-enrol-router
-        with: {router: '{router}', host: '{node}', expired: 'yes'}
+        with: {router: '{router}', host: '{node,peer}', expired: 'yes'}
         warning: the router is offline until the enrollment completes.
         if: {known: expired}
         for: any
