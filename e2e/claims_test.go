@@ -149,6 +149,18 @@ func TestLeaderless_EndsWithEntryAfterRestart(t *testing.T) {
 	)
 }
 
+func TestClaims_EarlierRouterShowsReturnOfStandaloneData(t *testing.T) {
+	t.Parallel()
+	const emptied = "ctrl1: 07:00 starts-standalone ctrl1, 07:01 router-accepted er1, 08:59 controller-stops, " +
+		"09:00 refuses-database ctrl1, 09:10 starts-without-database ctrl1, " +
+		"09:20 controller-stops, 09:30 starts-standalone ctrl1, 09:40..10:00/5m terminator-created er1 wiki"
+
+	checkClaim(t, "database-too-new",
+		claimCase{"an earlier router connects", emptied + ", 09:31 router-accepted er1", "over"},
+		claimCase{"a new router connects", emptied + ", 09:31 router-accepted er2", "unknown"},
+	)
+}
+
 func TestClaims_StandaloneWritesResumeWithoutRestart(t *testing.T) {
 	t.Parallel()
 	const full = " ctrl1, 08:50..09:00/20s controller-disk-full, 10:00..12:00/30m terminator-created er1 wiki"
@@ -265,7 +277,7 @@ func TestClaims_AfterRejectsEmptyNetworkAsQuorum(t *testing.T) {
 		"07:00:05 elected, 09:00:05..09:28/10s campaigns"
 	earlier := analysistest.Analyze(t, lost).Result
 
-	for _, logs := range []string{lost + initialized, "ctrl1:" + initialized[1:]} {
+	for _, logs := range []string{lost + initialized, "ctrl1:" + initialized[1:], "ctrl1: 09:30:30 campaigns" + initialized} {
 		got := compare.FollowUp(analysistest.Rules(t), earlier, analysistest.Analyze(t, logs))
 
 		isNew := len(got.New) > 0 && got.New[0].Status == diagnosis.NewFinding

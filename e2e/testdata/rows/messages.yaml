@@ -34,6 +34,12 @@ starts-alone: |
 starts-standalone: |
   {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}
   {"level":"info","msg":"edge datastore is up to date at version 41"}
+starts-without-database: |
+  {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}
+  {"level":"info","msg":"Migrated edge datastore from 0 to 41"}
+refuses-database: |
+  {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}
+  {"level":"panic","msg":"Unsupported edge datastore version: 44"}
 starts-empty: |
   {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}
   {"level":"info","msg":"initial configuration","index":0,"servers":"[[]]"}

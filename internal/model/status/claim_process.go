@@ -48,13 +48,17 @@ func (q inquiry) longRun() *Refutation {
 
 // startWithData is goodStart for a process that has data to serve. One that waits empty is halfway through a repair.
 func (q inquiry) startWithData() *Refutation {
+	lost := q.lossOfStandaloneData()
+	restored := q.runsWithRoutersFrom(lost)
+
 	for l, line := range q.laterRuns() {
 		data := q.hist.GenerationAt(q.name, l.To)
 		if l.Loop != nil || data.Origin == cluster.Empty || q.mayHaveLostNetwork(data) {
 			continue
 		}
-		if q.lostStandaloneData(l) {
-			return nil
+		isRestored := restored[l] && l.From.After(lost.At)
+		if lost != nil && !lost.At.After(l.To) && !isRestored {
+			continue
 		}
 		if data.From.After(l.From) && l.Blank != nil {
 			return q.shownBy(data.From, "started again without its old data", data.Line, l.Blank)
@@ -64,12 +68,41 @@ func (q inquiry) startWithData() *Refutation {
 	return nil
 }
 
-// lostStandaloneData reports whether a standalone controller has created an empty database since the fault. No later
-// line shows whether a backup has taken its place.
-func (q inquiry) lostStandaloneData(l *process.Lifetime) bool {
-	lines := q.hist.Controller(q.name).MatchesBetween(q.since, l.To)
-	return !slices.Contains(q.hist.MemberNames(), q.name) && q.Kind == diagnosis.CannotServe &&
-		slices.ContainsFunc(lines, raftlog.CreatesDatabase)
+// lossOfStandaloneData returns the first line since the fault in which a standalone controller creates an empty
+// database, or nil.
+func (q inquiry) lossOfStandaloneData() *event.Match {
+	if q.Kind != diagnosis.CannotServe || slices.Contains(q.hist.MemberNames(), q.name) {
+		return nil
+	}
+
+	lines := q.hist.Controller(q.name).MatchesBetween(q.since, nodes.Never)
+	if i := slices.IndexFunc(lines, raftlog.CreatesDatabase); i >= 0 {
+		return lines[i]
+	}
+	return nil
+}
+
+// runsWithRoutersFrom returns the processes that admitted a router from before a loss of data, which may be nil. No
+// line says that a backup has replaced the empty database, but only the backup has that router's ID.
+func (q inquiry) runsWithRoutersFrom(loss *event.Match) map[*process.Lifetime]bool {
+	if loss == nil {
+		return nil
+	}
+
+	n := q.hist.Controller(q.name)
+	known := map[string]bool{}
+	runs := map[*process.Lifetime]bool{}
+	for _, e := range n.ConnectionEvents {
+		at := e.Time.Add(-n.Offset)
+		switch {
+		case e.Kind != connection.FromRouter || e.Peer == "":
+		case at.Before(loss.At):
+			known[e.Peer] = true
+		case e.State == connection.Up && known[e.Peer]:
+			runs[n.LifetimeAt(at)] = true
+		}
+	}
+	return runs
 }
 
 // mayHaveLostNetwork reports whether the controller's data is an empty network from after the fault, and no finding of

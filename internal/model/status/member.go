@@ -27,6 +27,22 @@ func (m Member) stateIn(hist *history.History, since time.Time) State {
 		return State{Working, removal, m.Name + " was removed from the cluster"}
 	}
 
+	state := m.loggedState(hist, since)
+	if state.Condition == Working && m.StartedOver(hist, since) {
+		return State{}
+	}
+	return state
+}
+
+// StartedOver reports whether the member's last data is a network that it initialized after a reset since the
+// failure. That this network works says nothing about the cluster that failed.
+func (m Member) StartedOver(hist *history.History, failure time.Time) bool {
+	data := hist.GenerationAt(m.Name, nodes.Never)
+	return data.Origin == cluster.Initialized && data.Emptied != nil && data.Emptied.At.After(failure)
+}
+
+// loggedState returns the state of the member according to its own log and those of its peers.
+func (m Member) loggedState(hist *history.History, since time.Time) State {
 	var seen State // by the other members
 	lastFailure := since
 	for _, peer := range hist.Nodes {
@@ -110,7 +126,7 @@ func ownState(hist *history.History, n *nodes.Node, since time.Time) State {
 	since = event.Later(since, cmp.Or(failure, &event.Match{}).LastAt)
 	for _, stream := range n.Streams {
 		for _, entry := range stream.Applied {
-			if at := entry.At().Add(-n.Offset); at.After(since) && !startedOver(hist, n, since, at) {
+			if at := entry.At().Add(-n.Offset); at.After(since) {
 				line := lineAt(hist, n.Name, stream.Key.Source, entry.Line, at)
 				return State{Working, line, n.Name + " applied a Raft entry"}
 			}
@@ -121,11 +137,4 @@ func ownState(hist *history.History, n *nodes.Node, since time.Time) State {
 		return State{Failing, failure, n.Name + " has no leader"}
 	}
 	return State{}
-}
-
-// startedOver reports whether the data that n had at a time is a network that it initialized after a reset since the
-// failure. The entries of that network say nothing about the cluster that failed.
-func startedOver(hist *history.History, n *nodes.Node, failure, at time.Time) bool {
-	data := hist.GenerationAt(n.Name, at)
-	return data.Origin == cluster.Initialized && data.Emptied != nil && data.Emptied.At.After(failure)
 }

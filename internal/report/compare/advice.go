@@ -29,6 +29,9 @@ func (in *incident) advice() string {
 		return "No line shows the recovery yet: " + in.recoveryLabel() + "."
 	case in.awaitedEvidence() != "":
 		return "No line shows the recovery yet: " + in.awaitedEvidence() + "."
+	case in.reinitializedMember() != "":
+		return in.reinitializedMember() + " was reset and initialized as a new, empty network. Unless you meant to " +
+			"start over, keep its old data, and run zlog on the earlier and the current logs together."
 	case len(in.lacking) > 0:
 		return "No line shows the recovery yet: " + awaited(in.lacking[0])
 	case len(in.was.Confirm) > 0:
@@ -37,6 +40,16 @@ func (in *incident) advice() string {
 			rules.CommandOnOneLine(check.Command), check.Expect)
 	}
 	return "No line shows a recovery. Retry the operation that failed, then check again."
+}
+
+// reinitializedMember returns a member whose recovery is unproven because it has begun another network, or "".
+func (in *incident) reinitializedMember() string {
+	for _, subject := range in.lacking {
+		if member, ok := subject.(status.Member); ok && member.StartedOver(in.current.History, time.Time{}) {
+			return member.Name
+		}
+	}
+	return ""
 }
 
 // adviceOn says how to settle a doubt about a service.
