@@ -141,6 +141,65 @@ func TestRollback_NamesSnapshotFromBeforeMigration(t *testing.T) {
 	})
 }
 
+func TestRollback_FollowsSeveralVersionChanges(t *testing.T) {
+	t.Parallel()
+	twice := changedAtEight("v1.1.15", "v1.6.9").migrates("08:00:00").stops("08:29:58").
+		starts("08:30:00", "v2.0.3").migrates("08:30:00").stops("08:59:58")
+	refused := twice.refuses("09:00:00", "v1.6.9")
+
+	checkVersionCases(t, []versionCase{
+		{name: "one series back", log: refused, want: `return to 1\.6\.9.*-083000`},
+		{name: "to an earlier patch", log: twice.refuses("09:00:00", "v1.6.8"), want: `return to 1\.6\.9.*-083000`},
+		{name: "two series back", log: twice.refuses("09:00:00", "v1.1.15"), want: `return to 1\.1\.15.*-080000`},
+		{
+			name: "after a completed rollback",
+			log:  twice.starts("09:00:00", "v1.6.9").opens("09:00:00").stops("09:59:58").refuses("10:00:00", "v1.1.15"),
+			want: `reinstall 1\.6\.9.*return to 1\.1\.15.*-080000`, not: `-083000`,
+		},
+		{
+			name: "only the migration into the series is logged",
+			log: changedAtEight("v1.1.15", "v1.6.9").migrates("08:00:00").stops("08:29:58").
+				starts("08:30:00", "v2.0.3").opens("08:30:00").stops("08:59:58").refuses("09:00:00", "v1.6.8"),
+			want: `return to 1\.6\.8`, not: `-080000`,
+		},
+		{name: "the newer version is back", log: refused.starts("09:01:00", "v2.0.3"), want: `return to 1\.6\.9.*-083000`},
+		{
+			name: "an empty database",
+			log: refused.starts("09:01:00", "v1.6.9").line("09:01:00", "info", "Migrated edge datastore from 0 to 41").
+				opens("09:01:00"),
+			want: `reinstall 2\.0\.3.*-083000`,
+		},
+	})
+}
+
+func TestRollback_Procedure(t *testing.T) {
+	t.Parallel()
+	upgraded := changedAtEight("v1.1.15", "v1.6.8").migrates("08:00:00").stops("08:59:58")
+	patched := upgraded
+	for minute := range 4 {
+		patched = patched.starts(fmt.Sprintf("09:0%d:00", minute), "v1.6.9").panics("runtime error: index out of range")
+	}
+	nameTaken := versionLog("").line("08:00:00", "fatal", "unable to create fabric controller",
+		"cause", "config type 'l2.host.v1' already exists with id 'a', but this controller expects id 'b'")
+
+	checkVersionCases(t, []versionCase{
+		{
+			name: "reinstalls first without a logged migration", log: patched,
+			want: `by reinstalling 1\.6\.8.*data that it has.*only if it exits.*upgrade from 1\.6\.8.*restore the snapshot`,
+			not:  `with the snapshot|Return each 2\.x router`,
+		},
+		{
+			name: "repeats nothing after a refusal", log: upgraded.refuses("09:00:00", "v1.1.15"),
+			want: `still failing.*restore the snapshot`, not: `still failing.*still failing|data that it has`,
+		},
+		{
+			name: "does not stop the leader", log: nameTaken,
+			want: `still failing.*leading controller.*this procedure is for, stop`, not: `[Oo]n that controller`,
+		},
+		{name: "releases the packages", log: nameTaken, want: `apt-mark unhold.*repeat the upgrade`},
+	}, "--verbose")
+}
+
 func TestRollback_NamesDockerImage(t *testing.T) {
 	t.Parallel()
 	crashing := changedAtEight("v1.6.8", "v2.0.3").migrates("08:00:00").keepsCrashing("08", "v2.0.3")
@@ -160,7 +219,7 @@ func TestRollback_OnlyForCrashesThatBeganWithUpgrade(t *testing.T) {
 	checkVersionCases(t, []versionCase{
 		{
 			name: "migrated", log: upgraded.keepsCrashing("08", "v2.0.3"),
-			want: `started with v2\.0\.3 instead of v1\.6\.8.*roll it back.*-080000`, not: `by reinstalling`,
+			want: `started with v2\.0\.3 instead of v1\.6\.8.*roll it back.*-080000`, not: `by reinstalling|roll it back.*roll it back`,
 		},
 		{
 			name: "patch release", log: changedAtEight("v2.0.2", "v2.0.3").opens("08:00:00").keepsCrashing("08", "v2.0.3"),
@@ -251,7 +310,7 @@ func TestUpgrade_IncompatibleStates(t *testing.T) {
 	}
 
 	checkVersionCases(t, []versionCase{
-		{name: "left Raft, and nothing fails", log: standalone, want: `^✘.*warning.*raft-section-ignored`, not: `failures`},
+		{name: "left Raft, and nothing fails", log: standalone, want: `^✘[^·]*error ·.*raft-section-ignored`, not: `failures`},
 		{
 			name: "left Raft, and a router is unknown",
 			log: standalone.repeats("error",

@@ -183,7 +183,7 @@ signatures:
         check: Check this controller's disk.
         command: '@df -h {.datadir|the cluster.dataDir path}'
         expect: free space. Otherwise, make room first.
-        run-on: this controller's host
+        run-on: the controller that logged the message
       - case: other members applied the change
         repair: Reset this controller's data directory and rejoin it.
         recipe: recipe-rejoin-node

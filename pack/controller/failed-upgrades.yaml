@@ -120,7 +120,7 @@ diagnoses:
           - {see: [router-unknown-to-controller, no-type-header], at: node, after: change} # routers or peers miss the cluster
       - name: it may have left on purpose
         confidence: likely
-        severity: warning
+        severity: error
         blame: [node]
         starts-at: change
         steps:

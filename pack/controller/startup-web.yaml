@@ -97,7 +97,7 @@ signatures:
           do not roll back if the new version has since started successfully; the old one cannot use a migrated
           database.
         for: not config-type-l2
-      - repair: Roll back the controller and its database, which the new version may have migrated before it failed.
+      - repair: Roll back the controller, and its database too if the new version migrated it before it failed.
         command: zlog rules show recipe-roll-back
         with: {node: '{node.name}'}
         warning: do not roll back if the new version has since started successfully; later changes would be lost.
@@ -106,7 +106,7 @@ signatures:
         command: ziti edge update config-type {type|the type name} -n {type|the type name}-old
         warning: applications that request this type by its old name will no longer receive its configs.
         for: any
-      - repair: Repeat the upgrade.
+      - repair: Release any held packages with `apt-mark unhold`, and repeat the upgrade.
         run-on: the controller's host
         for: any
     see-also: >-

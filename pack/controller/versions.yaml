@@ -254,14 +254,17 @@ diagnoses:
     resolved-headline: '{node} and {refusal.peer} ran incompatible OpenZiti versions'
     kind: fault
     severity: error
-    summary: '{change:raft-transport}'
-    cause: One of these two controllers is older than that.
+    summary: At least one controller is older than 1.2.1.
+    cause: '{change:raft-transport}'
     resolved-summary: >-
       {node} could not replicate to {refusal.peer} while they ran versions with different Raft transports.
     remedy:
       - check: Find the controllers that run a version before 1.2.1.
         command: '@cluster list'
-        expect: the VERSION of each. For one that is not connected, run `ziti version` on its host.
+        expect: >-
+          every voter connected, with its VERSION. Otherwise, run `ziti version` on that voter's host, and start its
+          controller if it is down.
+        guards: stop # the standard guard asks for a spare voter, which an incompatible member cannot be
         run-on: the leader
       - recipe: recipe-copy-model
         with: {node: the leader}
@@ -270,7 +273,7 @@ diagnoses:
         upgrades: older-controller
         upgrades-to: '{newest-version|latest}'
         warning: do not downgrade the newer controllers; an older version may not read their data.
-        cluster-warning: Restart one controller at a time.
+        cluster-warning: Restart one controller at a time. Writes may fail until all are upgraded.
         impact: stop
         member: '{.another}'
       - repair: If one has not caught up after a few minutes, reset it and rejoin it.

@@ -72,6 +72,8 @@ recipes:
           Keep a copy of each configuration file, and read the release notes from {older|your version} to
           {newer|the new one}.
         followed-by: requirements
+      - do: If you have held a package, release it with `apt-mark unhold` just before you upgrade it.
+        if: {unknown: [routers-only, under-way], only-for: [package]}
       - do: >-
           Install the latest patch release of the new series on one controller that is behind, and restart it. Avoid
           2.0.0 to 2.0.2, which can leave the package without its service user, and clients with unusable sessions.
@@ -90,7 +92,7 @@ recipes:
         if: {known: under-way}
       - do: Check after a few minutes that it has stayed up.
         command: '@status ziti-controller'
-        run-on: that controller
+        run-on: the upgraded controller
         expect: running, with no restart since yours. Otherwise, stop here, and run zlog on its log.
         if: {unknown: routers-only}
       - do: Upgrade any other controllers in the same way, one at a time and the leader last.
@@ -115,12 +117,29 @@ recipes:
           back up first with `ziti agent controller snapshot-db`, and wait for each controller to reconnect to
           preserve quorum. Do not downgrade; older versions may be unable to read the data.
 
-  # The older version may already be installed. It then keeps exiting until its data is replaced.
+  - id: recipe-find-upgrade-snapshot
+    title: Find the snapshot from before a migration
+    purpose: repair
+    inline: true
+    steps:
+      - do: >-
+          Find the snapshot beside the database that is named after the time of the upgrade from
+          {older|the older version}. That start logged its `path` in `snapshotting database to file`. If there is none,
+          use your last backup from before that upgrade.
+        warning: the snapshot of an earlier upgrade lacks every change since then, and later copies hold migrated data.
+
+  # With `refused`, the older version has refused the database, and the plan has checked and stopped the controller.
+  # Without that or a logged migration, the older version first gets to try the data as it is.
   - id: recipe-roll-back
     title: Return a controller to the version before an upgrade
     purpose: repair
     summary: Reinstall the older version and, if the newer one migrated the database, give it data from before that.
     steps:
+      - do: Check that the controller is still failing before you roll it back.
+        command: '@status ziti-controller'
+        run-on: '{node|the affected host}'
+        expect: that it is down or keeps restarting. Otherwise, stop here, unless you mean to undo an upgrade that works.
+        if: {unknown: refused}
       - do: Check the cluster before you roll a member back. Skip this for a standalone controller.
         command: '@cluster list'
         run-on: another member
@@ -128,11 +147,9 @@ recipes:
           no running member, or a leader on {older,node.older-version|the older version}. Otherwise, stop here unless
           the whole cluster must go back: the others have current data, so keep {node|this member} on their version.
         if: {unknown: node.standalone}
-      - do: >-
-          Find the snapshot that the upgrade wrote: the `path` in the last `snapshotting database to file` before
-          `Migrated edge datastore from`. It is beside the database, and has the time of the upgrade in its name.
-        warning: the copies that failed starts wrote afterward hold migrated data, and allow no rollback.
-        if: {unknown: [node.snapshot, node.older-voters]}
+      - recipe: recipe-find-upgrade-snapshot
+        with: {older: '{older,node.older-version}'}
+        if: {known: node.migrated-at, unknown: [node.snapshot, node.older-voters]}
       - do: >-
           Copy the snapshot {node.snapshot} to another disk. Use it wherever a step below needs a backup or snapshot,
           because any later copy holds migrated data.
@@ -144,24 +161,36 @@ recipes:
       - recipe: recipe-guard-restore
         with: {node: '{node}', intended: 'yes', in-volume: 'yes'}
         if: {known: node.migrated-at, unknown: [node.older-voters, node.downgraded], except-for: [package, macos, windows]}
-      - do: Stop the controller. Each start of the older version would write another copy of migrated data.
+      - do: Stop the service.
         command: '@stop ziti-controller'
         run-on: '{node|the affected host}'
         warning: its clients cannot authenticate until the rollback is complete.
         impact: stop
         member: '{node}'
-        if: {unknown: node.downgraded}
+        if: {unknown: [refused, node.downgraded]}
       - do: Undo any change that you made to the configuration for {newer,node.newer-version|the newer version}.
         followed-by: reversals
       - do: Install {older,node.older-version|the older version}. If that starts the controller, stop it again.
         command: '@set-version ziti-controller {older,node.older-version|the older version}'
         run-on: '{node|the affected host}'
         if: {unknown: node.downgraded}
-      - case: the upgrade migrated nothing
-        do: Start the controller with the data that it has.
+      - do: Start the controller with the data that it has.
         command: '@start-reinstalled ziti-controller'
         run-on: '{node|the affected host}'
-        if: {unknown: [node.downgraded, node.snapshot, node.migrated-at]}
+        expect: >-
+          that it stays up, which completes the rollback. Continue this procedure only if it exits with `Unsupported
+          edge datastore version`.
+        if: {unknown: [refused, node.migrated-at]}
+      - do: If it refused the database, stop it again. Each start writes another copy of the migrated data.
+        command: '@stop ziti-controller'
+        run-on: '{node|the affected host}'
+        warning: if it runs, leave it running and replace no data.
+        impact: stop
+        member: '{node}'
+        if: {unknown: [refused, node.migrated-at]}
+      - recipe: recipe-find-upgrade-snapshot
+        with: {older: '{older,node.older-version}'}
+        if: {unknown: [node.migrated-at, node.snapshot, node.older-voters]}
       - case: the controller is standalone
         do: Restore the snapshot.
         command: zlog rules show recipe-restore-standalone
@@ -230,7 +259,7 @@ recipes:
           did not migrate its database.
         if: {known: node.unmigrated}
       - repair: >-
-          If {node} keeps crashing, roll it back to {node.older-version|its previous version}, and replace its migrated
+          If {node} keeps crashing, roll it back to {node.older-version|its previous version}, and replace any migrated
           data from {node.older-voters}.
         command: zlog rules show recipe-roll-back
         with: {node: '{node}'}
@@ -242,9 +271,14 @@ recipes:
         command: zlog rules show recipe-roll-back
         with: {node: '{node}'}
         warning: >-
-          all changes since {node.migrated-at|the upgrade} will be lost, and revoked access will return. Reinstalling
+          all changes since {node.migrated-at} will be lost, and revoked access will return. Reinstalling
           alone fails once the database is migrated.
-        if: {unknown: [node.unmigrated, node.older-voters, node.alike-voters]}
+        if: {known: node.migrated-at, unknown: [node.older-voters, node.alike-voters]}
+      - repair: If {node} keeps crashing, roll it back by reinstalling {node.older-version|its previous version}.
+        command: zlog rules show recipe-roll-back
+        with: {node: '{node}', newer: '{newer}'}
+        warning: no migration is logged, so replace its data only if that version refuses it. A restore loses changes.
+        if: {unknown: [no-database, node.unmigrated, node.migrated-at, node.older-voters, node.alike-voters]}
 
   - id: recipe-repair-downgrade
     title: Start a controller whose database a newer version has migrated
@@ -253,7 +287,9 @@ recipes:
       - check: Check that the controller is still failing before you stop it.
         command: '@status ziti-controller'
         run-on: "{nodes|the controller's host}"
-        expect: that it is down or keeps restarting. Otherwise, stop here, and run zlog on fresh logs.
+        expect: >-
+          that it is down or keeps restarting. Otherwise, stop here, and run zlog on fresh logs, unless it runs with an
+          empty database.
         guards: stop
       - repair: Stop the service. Each restart writes another full copy of the database and will eventually fill the disk.
         command: '@stop ziti-controller'
@@ -272,7 +308,7 @@ recipes:
       - case: to keep all data
         repair: Reinstall {node.newer-version|the newer version}.
         run-on: "{nodes|the controller's host}"
-        warning: use the configuration that worked with that version.
+        warning: use the configuration and the database that last worked with that version.
         cluster-warning: A cluster is read-only while its members run different versions.
       - case: to keep all data
         repair: Start the controller.
@@ -286,7 +322,7 @@ recipes:
       - case: to return to {node.older-version|the older version}
         repair: Reset {node} and add it back. It gets the data from {node.older-voters}.
         command: zlog rules show recipe-roll-back
-        with: {node: '{node}'}
+        with: {node: '{node}', refused: 'yes'}
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
         impact: reset
         member: '{node}'
@@ -296,7 +332,7 @@ recipes:
       - case: to return to {node.older-version|the older version}
         repair: Roll back the data too. The snapshot from before the migration is {node.snapshot|beside the database}.
         command: zlog rules show recipe-roll-back
-        with: {node: '{node}'}
+        with: {node: '{node}', refused: 'yes'}
         warning: a restore loses all changes since {node.migrated-at|the upgrade}, and revoked access will return.
         if: {unknown: node.older-voters}
         risky: true

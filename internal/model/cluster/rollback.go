@@ -14,11 +14,18 @@ import (
 	"zlog/rules"
 )
 
-// failedDowngrade returns the first downgrade since the node last opened its database, or nil. An operator may have
-// tried further versions since.
+// usedData reports whether a version has worked with the network's data. An empty database under the present version
+// is a rollback that still lacks its restore.
+func (t repairTarget) usedData(c *nodes.VersionChange) bool {
+	awaitsRestore := c.Emptied && c == t.node.LastVersionChange()
+	return c.Migration != nil || c.Opened && !awaitsRestore
+}
+
+// failedDowngrade returns the first downgrade since the node last used its data, or nil. An operator may have tried
+// further versions since.
 func (t repairTarget) failedDowngrade() (first *nodes.VersionChange) {
 	for _, c := range slices.Backward(t.node.VersionChanges) {
-		if c.Opened || c.Migration != nil {
+		if t.usedData(c) {
 			break
 		}
 		if !c.IsUpgrade() {
@@ -34,24 +41,57 @@ func (t repairTarget) runsUpgrade() bool {
 	return last != nil && last.IsUpgrade() && t.failedDowngrade() == nil
 }
 
-// upgradeToUndo returns the upgrade that a rollback of the node reverses. After a downgrade, that is the last one that
-// migrated the database beyond the present version. Its fields are empty if the log lacks it.
+// wantedVersion returns the older version that the operator tried last, even if the newer one is installed again.
+func (t repairTarget) wantedVersion() string {
+	if downgrade := t.failedDowngrade(); downgrade != nil {
+		for _, c := range slices.Backward(t.node.VersionChanges) {
+			if isOlderVersion(c.To, downgrade.From) {
+				return c.To
+			}
+		}
+	}
+	return t.node.LastVersion()
+}
+
+// upgradeToUndo returns the upgrade that a rollback of the node reverses. After a downgrade, that is the migration
+// away from the wanted release series, or else the latest one. Its fields are empty if the log lacks it.
 func (t repairTarget) upgradeToUndo() *nodes.VersionChange {
-	last := t.node.LastVersionChange()
 	if t.runsUpgrade() {
-		return cmp.Or(t.node.CrashingUpgrade(), last)
+		return cmp.Or(t.node.CrashingUpgrade(), t.node.LastVersionChange())
 	}
 
-	for _, c := range slices.Backward(t.node.VersionChanges) {
-		isNewer := rules.CompareVersions(c.To, last.To) > 0
-		if c.Migration != nil && isNewer {
+	wanted := t.wantedVersion()
+	var latest *nodes.VersionChange
+	for _, c := range t.migrationsBeyond(wanted) {
+		if c.From != "" && (isOlderVersion(c.From, wanted) || isSameSeries(c.From, wanted)) {
 			return c
 		}
-		if c.Opened && !isNewer { // every earlier migration had been undone
+		latest = cmp.Or(latest, c)
+	}
+	return cmp.Or(latest, &nodes.VersionChange{})
+}
+
+// migrationsBeyond returns the upgrades that took the present data beyond a version, latest first.
+func (t repairTarget) migrationsBeyond(version string) (upgrades []*nodes.VersionChange) {
+	var oldestSince string // the oldest version that has used the data after c
+	for _, c := range slices.Backward(t.node.VersionChanges) {
+		wasUndone := oldestSince != "" && isOlderVersion(oldestSince, c.To)
+		if wasUndone || !t.usedData(c) {
+			continue
+		}
+
+		// A migration into the version's own series is too early if the data has left that series since.
+		leftSeries := oldestSince != "" && isSameSeries(c.To, version) && !isSameSeries(oldestSince, version)
+		if leftSeries || !isOlderVersion(version, c.To) {
 			break
 		}
+
+		oldestSince = c.To
+		if c.Migration != nil && c.IsUpgrade() {
+			upgrades = append(upgrades, c)
+		}
 	}
-	return &nodes.VersionChange{}
+	return upgrades
 }
 
 // newerVersion returns the version that last worked with the node's database.
@@ -70,7 +110,7 @@ func (t repairTarget) olderVersion() string {
 	if t.runsUpgrade() {
 		return release(upgrade.From)
 	}
-	return release(slices.MaxFunc([]string{t.node.LastVersion(), upgrade.From}, rules.CompareVersions))
+	return release(slices.MaxFunc([]string{t.wantedVersion(), upgrade.From}, rules.CompareVersions))
 }
 
 func (t repairTarget) downgraded() string {
@@ -122,6 +162,10 @@ func (t repairTarget) isClustered() bool {
 	opensRaftStorage := func(m *event.Match) bool { return raftlog.OpensStorage(m.Effect) }
 	return !t.isStandalone() && slices.ContainsFunc(t.node.Significant, opensRaftStorage)
 }
+
+func isOlderVersion(a, b string) bool { return rules.CompareVersions(a, b) < 0 }
+
+func isSameSeries(a, b string) bool { return rules.Series(a) == rules.Series(b) }
 
 // release returns a version as packages and images spell it, or "" for that of a local build.
 func release(version string) string {

@@ -27,6 +27,7 @@ type VersionChange struct {
 	// downgrade writes one too, but of the migrated data (storage/boltz/migration.go).
 	Snapshot string
 	Opened   bool // the new version has opened the database
+	Emptied  bool // the first database that the new version opened was a new, standalone one
 	LeftRaft bool // the former process ran Raft, and the new version first opened its database without it
 
 	formerSchema, schema string // the datastore versions with which From and To opened the database, if logged
@@ -144,6 +145,8 @@ func (n *Node) findVersionChanges() {
 		case m.Effect == effect.ModelMigrated && !raftlog.CreatesDatabase(m) && current.Migration == nil:
 			current.Migration = m
 			current.Snapshot = snapshot
+		case raftlog.CreatesDatabase(m) && !current.Opened:
+			current.Emptied = !runsRaft
 		case m.Effect == effect.ModelOpened && !current.Opened:
 			current.Opened = true
 			current.schema = m.Capture(capture.To)

@@ -133,11 +133,13 @@ func assumingPackage(steps []diagnosis.Step) []diagnosis.Step {
 }
 
 // nameUnknownHosts keeps a procedure from calling its target "the affected host", which would be the finding's node.
+// Nor can it be "that controller", because the previous step may have been on the leader.
 func (d *draft) nameUnknownHosts(kind diagnosis.Kind) {
+	place := "the " + string(kind) + " that this procedure is for"
 	for i := range d.Remediation {
 		st := &d.Remediation[i]
 		if kind != "" && len(d.Nodes) == 0 && d.set.MeansAffectedNode(st.RunOn.Place) {
-			st.SetRunOn(diagnosis.RunOn{Place: "that " + string(kind), Manner: st.RunOn.Manner})
+			st.SetRunOn(diagnosis.RunOn{Place: place, Manner: st.RunOn.Manner})
 		}
 	}
 

@@ -175,6 +175,9 @@ func (d *draft) offerRollback() {
 		}
 
 		arguments := map[string]string{"node": name}
+		if isRelease(upgrade.To) {
+			arguments["newer"] = strings.TrimPrefix(upgrade.To, "v")
+		}
 		if !n.IsController() {
 			arguments["no-database"] = "yes"
 		}
