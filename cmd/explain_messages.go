@@ -3,6 +3,7 @@ package cmd
 import (
 	"bufio"
 	"bytes"
+	"encoding/json"
 )
 
 // maxResponseBytes limits the response that is joined to one message.
@@ -19,19 +20,27 @@ func scanMessages(data []byte, atEOF bool) (int, []byte, error) {
 		return end, first, err
 	}
 
+	message := bytes.Clone(first)
 	for end < maxResponseBytes {
 		n, line, _ := bufio.ScanLines(data[end:], atEOF)
 		if n == 0 && !atEOF {
 			return 0, nil, nil
 		}
 
-		isIndented := len(bytes.TrimLeft(line, " \t")) < len(line)
-		if isIndented || string(line) == "}" {
-			end += n
+		text := bytes.TrimSpace(line)
+		if indentWidth(line) <= indentWidth(first) && string(text) != "}" {
+			break
 		}
-		if !isIndented {
+
+		end += n
+		message = append(append(message, ' '), text...)
+		if string(text) == "}" && json.Valid(message[len(first)-1:]) {
 			break
 		}
 	}
-	return end, bytes.Join(bytes.Fields(data[:end]), []byte(" ")), nil
+	return end, message, nil
+}
+
+func indentWidth(line []byte) int {
+	return len(line) - len(bytes.TrimLeft(line, " \t"))
 }
