@@ -1,6 +1,8 @@
 package e2e
 
 import (
+	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -11,7 +13,7 @@ import (
 // changedOwners returns the targets of the chown commands in the plan for a log, apart from an enrollment.
 func changedOwners(t *testing.T, log string) string {
 	t.Helper()
-	chown := regexp.MustCompile(`chown (?:-h )?(?:"[^"]+"|\S+) (.+)`)
+	chown := regexp.MustCompile(`chown (?:-R )?(?:"[^"]+"|\S)+ (.+)`)
 
 	var targets []string
 	for _, st := range zlogtest.Diagnose(t, log, "-").Diagnoses[0].Remediation {
@@ -24,17 +26,21 @@ func changedOwners(t *testing.T, log string) string {
 
 func TestFileOwners_ChangeOnlyOwnPaths(t *testing.T) {
 	t.Parallel()
-	const asked = `"${BLOCKED:?its absolute path}"`
+	const asked = `"${BLOCKED:?the absolute path of that part}"`
+	const above = ` "${BLOCKED:?that directory}"`
 	cases := map[string]struct{ call, want string }{
-		"an own directory":       {"open /srv/ziti/keys/a.key", "/srv/ziti/keys/a.key /srv/ziti/keys"},
-		"a shared directory":     {"open /srv/a.key", "/srv/a.key"},
-		"the package's file":     {"open /var/lib/ziti-router/a.key", "/var/lib/ziti-router/a.key"},
-		"shell characters":       {"open /srv/r&d lab/a.key", "'/srv/r&d lab/a.key'"},
-		"a substitution":         {"open /srv/$(id).key", `"${MY_DENIED_FILE:?the file in the error}"`},
+		"an own directory":       {"open /srv/ziti/keys/a.key", "/srv/ziti/keys/a.key" + above},
+		"a shared directory":     {"open /srv/a.key", "/srv/a.key" + above},
+		"the package's file":     {"open /var/lib/ziti-router/pki/a.key", "/var/lib/ziti-router/"},
+		"the package's link":     {"open /var/lib/ziti-router", "/var/lib/ziti-router/"},
+		"a mkdir in the package": {"mkdir /var/lib/ziti-router/a/b", "/var/lib/ziti-router/"},
+		"beside the package":     {"open /var/lib/ziti-router-2/a.key", "/var/lib/ziti-router-2/a.key" + above},
+		"a file named mkdir":     {"open /etc/ziti/mkdir.key", "/etc/ziti/mkdir.key" + above},
+		"shell characters":       {"open /srv/r&d lab/a.key", "'/srv/r&d lab/a.key'" + above},
+		"a substitution":         {"open /srv/$(id).key", `"${MY_DENIED_FILE:?the file in the error}"` + above},
 		"a relative path":        {"open keys/a.key", asked},
 		"a way out":              {"open /srv/ziti/../../etc/shadow", asked},
 		"a mount point":          {"open /data", asked},
-		"a new directory":        {"mkdir /var/log/ziti", ""},
 		"a file of the system":   {"open /etc/hosts", ""},
 		"a system directory":     {"open /var/lib/", ""},
 		"doubled slashes":        {"open //etc//ssl/ziti.key", ""},
@@ -60,7 +66,6 @@ func TestFileOwners_AreTreatedAlikeByRules(t *testing.T) {
 	cases := map[string]struct{ msg, err string }{
 		"a router's identity":     {"error loading ziti router config", "unable to load identity (" + denied + ")"},
 		"a controller's identity": {"error starting ziti-controller", "unable to load identity (" + denied + ")"},
-		"a renewal":               {"enrollment extension could not set client pem", denied},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -73,10 +78,72 @@ func TestFileOwners_AreTreatedAlikeByRules(t *testing.T) {
 			_, report, _ := zlogtest.Run(t, logFor("/srv/zorvia&quux/ziti-plonk/a.key"),
 				"report", "-", "--level", "strict", "-o", "json")
 
-			if own != "'/srv/my keys/a.key'" || shared != "" {
+			if !strings.HasPrefix(own, "'/srv/my keys/a.key'") || shared != "" {
 				t.Errorf("the plans change %q and %q", own, shared)
 			}
 			zlogtest.CheckText(t, report, "chown", "zorvia|quux|plonk")
 		})
 	}
+}
+
+func TestFileOwners_RepairEndsTheFault(t *testing.T) {
+	t.Parallel()
+	failure := func(msg, format string) func(string) string {
+		return func(file string) string {
+			text := strings.NewReplacer("DENIED", "open "+file+": permission denied", "FILE", file).Replace(format)
+			return zlogtest.GoLine("08:00:00", "error", msg, "error", text)
+		}
+	}
+	identity := failure("error starting ziti-controller", "unable to load identity (DENIED)")
+	database := failure("error starting ziti-controller", "unable to open controller database [FILE] (DENIED)")
+	raft := failure("failed to initialize raft bolt storage", "DENIED")
+	mkdir := failure("unable to initialize raft", "mkdir FILE: permission denied")
+	renewal := failure("enrollment extension could not set client pem", "DENIED")
+
+	const chown = `chown --reference=/var/lib/ziti-\w+/ `
+	cases := map[string]struct{ log, installation, want, not string }{
+		"a user without an account": {identity("/etc/ziti/a.key"), "package", chown + "/etc/ziti/a.key", "SERVICE_USER"},
+		"a relative path":           {identity("pki/a.key"), "package", chown + `\S+BLOCKED`, "SERVICE_USER"},
+		"a Raft directory":          {raft("/home/ziti/raft/raft.db"), "package", "chown -R .*/raft/snapshots", ""},
+		"a new volume":              {raft("/var/lib/raft/raft.db"), "docker", `chown 2171 \.`, ""},
+		"Raft files in /var/lib":    {raft("/var/lib/raft.db"), "docker", "-R .*/var/lib/snapshots", `chown 2171 \.`},
+		"a database":                {database("/var/lib/ctrl/a.db"), "package", `DB_DIR\S+ /var/lib/ctrl/a.db`, ""},
+		"a database in /var/lib":    {database("/var/lib/a.db"), "package", chown + "/var/lib/a.db", "DB_DIR"},
+		"a new directory":           {mkdir("/var/log/ziti"), "package", `mkdir "\$2" && chown .* /var/log/ziti`, ""},
+		"a renewed certificate":     {renewal("/home/ziti/er.cert"), "package", chown + "/home/ziti/er.cert", ""},
+	}
+	for name, c := range cases {
+		t.Run(name, func(t *testing.T) {
+			_, out, _ := zlogtest.Run(t, c.log, "-", "--installation", c.installation)
+
+			zlogtest.CheckText(t, out, c.want, c.not)
+		})
+	}
+}
+
+func TestFileOwners_KeepReleasedStepsOfUsers(t *testing.T) {
+	t.Parallel()
+	const rule = `version: 1
+signatures:
+  - id: my-rule
+    title: Widget failed
+    category: controllers
+    severity: error
+    finding: true
+    program: controller
+    texts: [the widget has failed to load]
+    meaning: The widget failed.
+    steps:
+      - {repair: Change the owner., command: sudo chown --reference=/var/lib/ziti-controller/ /srv/a.key}
+      - {recipe: recipe-give-router-file, with: {file: /srv/b.key}}
+`
+	file := filepath.Join(t.TempDir(), "rules.yaml")
+	if err := os.WriteFile(file, []byte(rule), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	log := zlogtest.GoLine("08:00:00", "error", "the widget has failed to load")
+
+	_, out, _ := zlogtest.Run(t, log, "-", "-v", "--rules", file, "--installation", "docker")
+
+	zlogtest.CheckText(t, out, "2171 /srv/a.key.*configure a copy.*2171 /srv/b.key", "BLOCKED")
 }

@@ -49,7 +49,7 @@ func TestPlan_RepairsItsHeadlineWithLoggedValues(t *testing.T) {
 		{"a panic on a generic error", panicOf("unexpected EOF"), "open an issue", "peer's log"},
 		{"a panic on a reset", panicOf("read tcp 10.0.0.1:4->10.0.0.2:5: read: connection reset by peer"), "upgrade", "peer's log"},
 		{"a panic on a path", panicOf("mkdir /srv/app: permission denied"), "namei -l /srv/app", "open an issue"},
-		{"a denied write", unsaved("permission denied"), "owner of /srv/tls/server.pem", "disk is full"},
+		{"a denied write", unsaved("permission denied"), "/var/lib/ziti-router/ /srv/tls/server.pem", "disk is full"},
 		{"a read-only volume", unsaved("read-only file system"), "Make /srv/tls/server.pem writable", "Give "},
 		{"a known error in an unknown message", unknown, "zrok overview", "Skip this step"},
 		{"a login", "error: error listing https://ctrl.example.com:8441/edge/management/v1/services in Ziti Edge " +

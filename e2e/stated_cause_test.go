@@ -85,10 +85,10 @@ func TestStatedCause_ChoosesSteps(t *testing.T) {
 		"a router elsewhere":        {refused("192.0.2.1"), "nc -vz", "different hosts"},
 		"no bundle and no secret":   {noBundle + noSecret, "get certificate", "trust.namespace"},
 		"only no bundle":            {noBundle, "trust.namespace", ""},
-		"a file in /etc":            {unwritable("/etc/er1.cert"), `chown -h \S+ /etc/er1.cert`, "chown -R"},
+		"a file in /etc":            {unwritable("/etc/er1.cert"), `chown \S+ /etc/er1.cert`, "chown -R"},
 		"a file in the usual place": {unwritable("/var/lib/ziti-router/er1.cert"), `chown -R \S+ /var/lib/ziti-router/`, ""},
 		"a file of the system":      {unwritable("/etc/ssl/er1.cert"), "copy /etc/ssl/er1.cert", "chown"},
-		"a path with a space":       {unwritable("/opt/my er/er1.cert"), `chown -h \S+ '/opt/my er/er1.cert'`, "chown -R"},
+		"a path with a space":       {unwritable("/opt/my er/er1.cert"), `chown \S+ '/opt/my er/er1.cert'`, "chown -R"},
 		"another pod's secret":      {noBundle + strings.ReplaceAll(noSecret, "hub", "lab"), "trust.namespace", ""},
 		"one dial of loopback": {
 			refused("192.0.2.1") + strings.SplitAfter(refused("[::1]"), "\n")[7], "nc -vz", "different hosts",
@@ -96,7 +96,7 @@ func TestStatedCause_ChoosesSteps(t *testing.T) {
 		"a Raft log in /etc": {
 			zlogtest.GoLine("08:00:00", "error", "failed to initialize raft bolt storage",
 				"error", "open /etc/raft.db: permission denied"),
-			`chown -h \S+ /etc/raft.db`, "chown -R",
+			`chown -R \S+ /etc/raft.db`, `chown -R \S+ /etc/? `,
 		},
 	}
 	for name, c := range cases {

@@ -18,7 +18,7 @@ type fileClues struct {
 // A pathKind says whom some paths belong to.
 type pathKind struct {
 	Kind    string `yaml:"kind"`    // a property of the path's placeholder, as in {file.shared}
-	Pattern string `yaml:"pattern"` // the text that it matches is the property's value
+	Pattern string `yaml:"pattern"` // its group, or else its match, is the property's value
 }
 
 const (
@@ -63,7 +63,7 @@ func (f *fileClues) lookUp(name string, value fill.ValueFunc, line string) strin
 func (f *fileClues) deniedIn(line string) string {
 	line = jsonEscapes.Replace(line)
 	for _, pattern := range f.Denied {
-		if file := fastre.Cached(pattern).FirstGroup(line); file != "" {
+		if file := groupOrMatch(pattern, line); file != "" {
 			return file
 		}
 	}
@@ -76,7 +76,19 @@ func (f *fileClues) matchKind(kind, file string) string {
 	if i < 0 || f.Kinds[i].Kind != kind {
 		return ""
 	}
-	return fastre.Cached(f.Kinds[i].Pattern).Regexp().FindString(file)
+	return groupOrMatch(f.Kinds[i].Pattern, file)
+}
+
+// groupOrMatch returns the first group of pattern in text, the whole match if the group has no text, or "".
+func groupOrMatch(pattern, text string) string {
+	m := fastre.Cached(pattern).Regexp().FindStringSubmatch(text)
+	switch {
+	case m == nil:
+		return ""
+	case len(m) > 1 && m[1] != "":
+		return m[1]
+	}
+	return m[0]
 }
 
 // patterns returns every pattern, with the name under which an error reports it.

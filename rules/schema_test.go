@@ -147,7 +147,7 @@ func (b *schemaBuilder) structure(t reflect.Type) any {
 			s = object{"type": "array", "items": b.of(reflect.TypeFor[Recipe]())}
 		case name == "kind" && t == reflect.TypeFor[Mention]():
 			s = object{"enum": entityKinds}
-		case name == "kind":
+		case name == "kind" && t != reflect.TypeFor[pathKind]():
 			s = object{"enum": textutil.SortedKeys(validKinds)}
 		default:
 			s = b.of(f.Type)

@@ -16,7 +16,7 @@ func TestPackPlans_FitWhatTheLogsShow(t *testing.T) {
 		{"testdata/raft/only-voter-stopped", `three voters`, `OOM|one voter at a time`},
 		{"testdata/claims/moved-before-logs", `do not continue while the controller leads.*cluster add `, `rules show`},
 		{"testdata/frequent/router-certificate-expired", `On router1, copy`, `container`},
-		{"testdata/frequent/identity-never-loads", `chown -h ziti:ziti /opt/`, `SDK application`},
+		{"testdata/frequent/identity-never-loads", `chown ziti:ziti /opt/`, `SDK application`},
 	} {
 		zlogtest.CheckText(t, zlogtest.StepsText(zlogtest.DiagnoseFixture(t, c.fixture).Diagnoses[0].Remediation), c.want, c.not)
 	}

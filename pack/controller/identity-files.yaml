@@ -263,7 +263,7 @@ diagnoses:
         run-on: '{node}'
         for: permission-denied
       - recipe: recipe-give-file
-        with: {file: '{lost.path}', unit: ziti-controller, node: '{node}'}
+        with: {file: '{lost.path}', unit: ziti-controller, datadir: /var/lib/ziti-controller, node: '{node}'}
         for: permission-denied
       - recipe: recipe-start
         with: {node: '{node}'}

@@ -94,9 +94,9 @@ signatures:
         expect: '`cluster:` or `raft:` if it is clustered, and only `db:` if it is standalone.'
         run-on: the controller's host
       - case: the controller is standalone and its database file exists
-        repair: Let the service's user write to it.
-        recipe: recipe-give-file
-        with: {file: '{database}', unit: ziti-controller, node: the controller's host}
+        repair: Give the file the same owner as its directory.
+        command: '@give-file {.dir,directory|the directory} {.file,database|the database file}'
+        run-on: the controller's host
         warning: >-
           do not start the controller if the file is missing, or it will have no data. Locate the file or restore the
           latest backup.

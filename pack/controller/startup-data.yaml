@@ -51,13 +51,12 @@ signatures:
         run-on: the controller's host
         for: not no-directory
       - case: the owner is wrong or the disk is full
-        repair: >-
-          Make the service user the owner of `raft.db`, and likewise of `ctrl-ha.db` and `snapshots`, or free disk
-          space. Then restart the controller.
-        command: '@give-to-service ziti-controller {directory|the cluster.dataDir path}/raft.db; @restart ziti-controller'
+        repair: Make the service user the owner of the Raft files or free disk space, then restart the controller.
+        command: '@give-raft-files-only {directory|the cluster.dataDir path}; @restart ziti-controller'
+        expect: no error. If a file is yet to be created, move the data to a directory of its own, and set `cluster.dataDir`.
         run-on: the controller's host
         warning: do not change the owner of the directory itself, which other software may use, or delete its contents.
-        if: {known: directory.shared}
+        if: {known: directory.well-known}
         impact: stop
         unguarded: the controller has failed to start
         for: not no-directory
@@ -67,9 +66,9 @@ signatures:
         expect: no error, except for a file that does not exist yet.
         run-on: the controller's host
         warning: >-
-          confirm that the service user owns the directory itself, or the controller stays locked out. Do not delete
-          its contents to free space; that loses data.
-        if: {unknown: directory.shared}
+          if another user owns the directory itself, give it to the service user first, or the controller stays locked
+          out. Do not delete its contents to free space; that loses data.
+        if: {unknown: directory.well-known}
         impact: stop
         unguarded: the controller has failed to start
         for: not no-directory

@@ -364,11 +364,6 @@ diagnoses:
         repair: Make the tunneler's user, which is `ziti` in the Linux package, the file's owner.
         command: '@give-to-tunneler {wait.file|the path of the identity file}'
         run-on: '{node}'
-        if: {known: wait.file.own}
-      - case: permission is denied
-        recipe: recipe-give-file
-        with: {file: '{wait.file}', unit: ziti-edge-tunnel, node: '{node}'}
-        if: {unknown: wait.file.own}
       - case: the file is damaged and has a `.bak` copy or another backup
         repair: Restore that copy, keeping the damaged file.
         command: '@in-identities cp -p --backup=numbered {wait.file|the path of the identity file}.bak {wait.file|the path of the identity file}'

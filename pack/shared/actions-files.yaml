@@ -345,36 +345,36 @@ actions:
 
   - name: give-files
     args: [unit, ...paths]
-    command: 'sudo chown -h --reference=/var/lib/{unit}/ {paths}'
+    command: 'sudo chown --reference=/var/lib/{unit}/ {paths}'
     forms:
       - in: docker
         command: |-
           docker compose run --rm --no-deps --user root --entrypoint chown {compose|the Compose service} \
-            -h 2171 {paths}
+            2171 {paths}
         note: The image runs as user 2171, unless the Compose file sets `ZIGGY_UID`.
       - {in: kubernetes, command: '@set-volume-group {unit}'}
 
   - name: give-file # of any component, to the owner of a directory
     args: [directory, file]
-    command: 'sudo chown -h --reference={directory} {file}'
+    command: 'sudo chown --reference={directory} {file}'
     also: [macos]
     by-name: true
     forms:
       - in: docker
         command: |-
           docker compose run --rm --no-deps --user root --entrypoint chown {compose|the Compose service} \
-            -h --reference={directory} {file}
+            --reference={directory} {file}
       - {in: kubernetes, command: '@set-volume-group any'}
 
   - name: give-to-tunneler
     args: [file]
-    command: 'sudo chown -h ziti:ziti {file}'
+    command: 'sudo chown ziti:ziti {file}'
     by-name: true
     forms:
       - in: docker
         command: |-
           docker compose run --rm --no-deps --user root --entrypoint chown {compose|the Compose service} \
-            -h {uid|the user ID of the container} {file}
+            {uid|the user ID of the container} {file}
       - {in: kubernetes, command: '@set-volume-group ziti-edge-tunnel'}
 
   # A standalone controller's database. A terminating pod still holds its lock.

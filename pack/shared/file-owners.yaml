@@ -1,5 +1,5 @@
-# Repairs of the owner of files at a logged path. Their directory may be shared, as /etc is, so none changes
-# everything in it.
+# Repairs of the owner of files at a logged path. A file that the service writes is its own wherever it is, but one that
+# it only reads may be another program's, and the directory of either may be shared, as /etc is.
 version: 1
 
 clues:
@@ -7,11 +7,13 @@ clues:
     denied:
       - '\b(?:open|l?stat|mkdir|chdir|chmod|truncate|read|write|remove) (/[^:"\\\n]*): (?:[Pp]ermission denied|operation not permitted)'
     kinds: # a path of no kind, such as /data, may be anyone's
-      - {kind: packaged, pattern: '^/var/lib/(?:private/)?ziti-(?:controller|router)/'}
+      - {kind: packaged, pattern: '^(/var/lib/(?:private/)?ziti-(?:controller|router))(?:/|$)'}
+      # Directories that many programs use, but not what is in them.
+      - {kind: well-known, pattern: '^/(?:s?bin|boot|dev|home|lib\d*|media|mnt|opt|root|run|srv|tmp|(?:home|Users)/[^/]+)?$'}
+      - {kind: well-known, pattern: '^/(?:etc|var|usr(?:/local)?|opt/openziti)(?:/(?:s?bin|cache|db|etc|lib|lib/private|local|log|opt|pki|run|share|spool|ssl|tmp|var))?$'}
       - {kind: own, pattern: '^/opt/openziti/etc/identities/|^/usr/local/(?:etc|var)/[^/]*(?:ziti|zrok)'}
       # The system's directories, programs and certificates, even if they are named after OpenZiti.
       - {kind: shared, pattern: '^/(?:s?bin|boot|dev|lib\d*|nix|proc|root|snap|sys|usr|System|opt/openziti/(?:etc|share))(?:/|$)'}
-      - {kind: shared, pattern: '^/(?:etc|home|media|mnt|opt|run|srv|tmp|var|opt/openziti|(?:home|Users)/[^/]+)?$'}
       - {kind: shared, pattern: '/(?:s?bin|letsencrypt|\.acme\.sh|\.?caddy|\.ssh|\.gnupg|systemd)(?:/|$)|\.(?:sh|bash|so|sock)$'}
       - {kind: shared, pattern: '^(?:/private)?/etc/(?:ssl|pki)(?:/|$)'}
       # Files that only OpenZiti has.
@@ -28,15 +30,46 @@ captures:
     - {field: text, regex: '\bopen (?:(?:/var/lib(?:/private)?)?/ziti-router/[^:"]+|(/[^:"]+)): permission denied'}
 
 actions:
-  - name: give-to-service # -h spares the target of a link, which may be a file of the system
+  - name: give-to-service
     args: [unit, file]
-    command: 'sudo chown -h "${SERVICE_USER:?the user that the service runs as}" {file}'
+    command: 'sudo chown "${SERVICE_USER:?the user that the service runs as}" {file}'
     also: [macos]
     by-name: true
     forms:
-      - {in: docker, first: ziti-edge-tunnel, command: '@give-to-tunneler {file}'}
       - {in: docker, command: '@give-files {unit} {file}', note: 'The image runs as user 2171, unless the Compose file sets `ZIGGY_UID`.'}
       - {in: kubernetes, command: '@set-volume-group {unit}'}
+
+  - name: give-path # to the owner of the data directory, since a 1.x package has no account while its unit is down
+    args: [unit, datadir, path]
+    command: 'sudo chown --reference={datadir}/ {path}'
+    by-name: true
+    forms:
+      - {in: docker, first: ziti-edge-tunnel, command: '@give-to-tunneler {path}'}
+      - {in: docker, command: '@give-files {unit} {path}'}
+      - {in: kubernetes, command: '@set-volume-group {unit}'}
+      - {in: macos, command: '@give-to-service {unit} {path}'}
+
+  - name: create-directory # without -p, so that an existing directory keeps its owner
+    args: [user, directory]
+    command: sudo sh -c 'mkdir "$2" && chown "$1" "$2"' sh {user} {directory}
+    also: [macos]
+    by-name: true
+    forms:
+      - in: docker
+        command: |-
+          docker compose run --rm --no-deps --user root --entrypoint sh {compose|the Compose service} \
+            -c 'mkdir "$2" && chown "$1" "$2"' sh {user} {directory}
+      - {in: kubernetes, command: '@set-volume-group any'}
+
+  - name: give-raft-files-only # in a directory that must keep its owner
+    args: [directory]
+    command: |-
+      sudo chown -R --reference=/var/lib/ziti-controller/ {directory}/raft.db \
+        {directory}/ctrl-ha.db {directory}/snapshots
+    by-name: true
+    forms:
+      - {in: docker, command: '@give-files ziti-controller -R {directory}/raft.db {directory}/ctrl-ha.db {directory}/snapshots'}
+      - {in: kubernetes, command: '@set-volume-group ziti-controller'}
 
   - name: give-raft-files # to the owner of their directory; some may not exist yet
     args: [directory]
@@ -59,50 +92,55 @@ recipes:
     purpose: repair
     inline: true
     steps:
-      - repair: Give {file|the file} the owner of the service's data directory.
-        command: '@give-file {file.packaged|the data directory} {file|the file in the error}'
+      - repair: Give everything in {file.packaged|the data directory} back to the service user.
+        command: '@give-directory {unit|the systemd unit of the process} {file.packaged|the data directory}/'
         run-on: '{node|the affected host}'
-        expect: >-
-          no error, unless the file does not exist yet. The service's user must also own the data directory and the
-          directories in it.
+        expect: no error. If the file is a link to another program's file, configure a copy of that instead.
         if: {known: file.packaged}
       - repair: >-
-          Make the service's user the owner of {file|the file}. If it is a link, or other software uses it, configure a
-          copy instead.
-        command: '@give-to-service {unit|the systemd unit of the process} {file|the file in the error}'
+          Make the service user the owner of {file|the file}. If other software uses it, or the file that it links to,
+          configure a copy instead.
+        command: '@give-path {unit|the systemd unit of the process} {datadir|a directory that the service user owns} {file|the file in the error}'
         run-on: '{node|the affected host}'
         warning: its former owner can lose access. Do not make a private key world-readable instead.
         if: {known: file.own}
-      - repair: >-
-          If the file is yet to be created, or that user cannot enter its directory, change the directory's owner too,
-          unless other software uses it.
-        command: '@give-to-service {unit|the systemd unit of the process} {file.parent|its directory}'
+      - repair: Do the same for each directory in the path that the user cannot enter, or must create the file in.
+        command: '@give-path {unit|the systemd unit of the process} {datadir|a directory that the service user owns} "${BLOCKED:?that directory}"'
         run-on: '{node|the affected host}'
-        if: {known: file.parent.own, unknown: [file.shared, file.packaged], only-for: [package, docker, macos]}
-      - repair: >-
-          If the file is yet to be created, or that user cannot enter its directory, configure a path in a directory
-          that only this service uses, and move any existing file there.
-        run-on: '{node|the affected host}'
-        if: {known: file.own, unknown: file.parent.own}
+        warning: never change a system, home or shared directory. Configure a path outside it instead.
+        if: {known: file.own, only-for: [package, docker, macos]}
       - repair: >-
           If the configuration names this path, copy {file|the file} to the service's own directory, readable only by
           its user, and configure the copy. Repeat that whenever other software renews the original. Otherwise, restore
           the path's usual mode, or lift the restriction on the service.
         run-on: '{node|the affected host}'
         warning: do not change the owner of the original, which the system or other software may use.
-        if: {known: file.shared}
+        if: {known: [file.shared, file.well-known]}
       - repair: >-
-          If only this service uses {file|the file}, make the service's user its owner. A relative path starts at the
-          service's working directory.
-        command: '@give-to-service {unit|the systemd unit of the process} "${BLOCKED:?its absolute path}"'
+          Make the service user the owner of each part of {file|the path} that is closed to it. If other software uses
+          the file, or the file that it links to, configure a copy instead.
+        command: '@give-path {unit|the systemd unit of the process} {datadir|a directory that the service user owns} "${BLOCKED:?the absolute path of that part}"'
         run-on: '{node|the affected host}'
-        warning: never change a system directory or a shared file. Do not make a private key world-readable.
-        if: {unknown: [file.own, file.shared, file.packaged]}
+        warning: never change a system, home or shared directory. Do not make a private key world-readable.
+        if: {unknown: [file.own, file.shared, file.well-known, file.packaged]}
 
   - id: recipe-give-router-file
     title: Let a router use a file outside its own directory
     purpose: repair
-    inline: true
     steps:
-      - recipe: recipe-give-file
-        with: {file: '{file}', unit: ziti-router, node: the router's host}
+      - repair: >-
+          Copy {file|the file in the error} to the router's own directory, readable only by its user, and put the new
+          path in its configuration. Repeat the copy whenever the original is renewed.
+        run-on: the router's host
+        warning: do not change the owner of the original, which other software may use.
+        if: {text: [open /etc/ssl/, open /etc/pki/, open /etc/letsencrypt/, open /usr/]}
+      - repair: >-
+          Make the router's user the owner of {file|the file in the error}, unless other software uses that file or
+          the one that it links to. In that case, configure a copy instead.
+        command: '@give-to-service ziti-router {file|the file in the error}'
+        run-on: the router's host
+        warning: other software can lose access to a file or directory whose owner changes.
+        expect: >-
+          no error. That user must also be able to enter its directory and, if the file does not exist yet, to write
+          there. If a 1.x package's user is "invalid", use the ID from `sudo stat -c %u /var/lib/ziti-router/`.
+        if: {not-text: [open /etc/ssl/, open /etc/pki/, open /etc/letsencrypt/, open /usr/]}

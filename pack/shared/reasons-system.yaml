@@ -36,7 +36,8 @@ reasons:
       - {id: access-denied, if: {text: [Access is denied]}}
       - {id: not-a-file, if: {text: [listen tcp, listen udp, dial tcp, dial unix, write udp, /dev/, tun device]}}
       - {id: listen, if: {text: [listen, bind], not-text: [listen unix]}}
-      - {id: not-created, if: {text: [mkdir]}}
+      - id: not-created # in a package's directory, it is enough to restore the owners
+        if: {text: [mkdir /], not-text: [/var/lib/…ziti-controller/, /var/lib/…ziti-router/]}
       - {id: no-path, if: {text: [tun device]}}
     steps:
       - check: Check the outbound firewall rules, and any SELinux, AppArmor or systemd restrictions on the process.
@@ -61,12 +62,13 @@ reasons:
         if: {platform: windows}
         for: access-denied
       - recipe: recipe-give-file
-        with: {file: '{.denied-file}', unit: '{.unit}', node: '{.at}'}
+        with: {file: '{.denied-file}', unit: '{.unit}', datadir: '{.datadir}', node: '{.at}'}
         if: {only-for: [linux, macos]}
         for: not not-a-file or not-created
       - repair: >-
           Create {.denied-file|the directory} for the process's user, and let that user enter the directories above it.
-          In a container, mount a writable volume there.
+          In a container, it must be on a writable volume.
+        command: '@create-directory {.user|the name or ID of that user} {.denied-file|the directory}'
         run-on: '{.at|the affected host}'
         warning: if the directory used to hold data, find that data first. Do not change the owner of a shared directory.
         for: not-created
