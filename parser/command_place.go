@@ -122,3 +122,15 @@ func (all *visitedPlaces) identify(place commandPlace) string {
 	*all = append(*all, visitedPlace{key, place})
 	return key
 }
+
+// shareHost reports whether two visited places differ at most in what the command's own options select.
+func (all *visitedPlaces) shareHost(key, otherKey string) bool {
+	hostOf := func(key string) commandPlace {
+		place := (*all)[slices.IndexFunc(*all, func(v visitedPlace) bool { return v.key == key })].place
+		place[placeProcess] = ""
+		return place
+	}
+
+	_, ok := hostOf(key).merge(hostOf(otherKey))
+	return ok
+}

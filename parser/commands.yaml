@@ -9,10 +9,13 @@
 #   exact    its options say what it acts on, so only a run with the same options is the same command
 #   labels   its output does not say what was asked, so rules see the command's words in the field `command-line`
 #   local    matches the commands that act where they run, so that a run on another host or container is no retry
-#   selects  the options that choose among the processes on a host
+#   selects  the options that choose among the processes or identities on a host
+#   misnamed matches a line that rejects the selected name; a run with another name and the same `token` is a retry
+#   token    the options that give the enrollment token
 #   same     rewrites the words of a command, so that two ways to do one thing count as the same command
 #   success  matches a line by which the command reports that it has done its job
 #   failure  matches a line by which it reports a failure, if that does not begin with "error:"
+#   concludes  its output always ends with a success or a failure, so a run without either has no outcome
 - command: '(?:sudo|su|runuser|nsenter|(?:ba)?sh) -|(?:ssh|doas|env|time) |(?:docker|podman|nerdctl|kubectl|oc|k|k3s|microk8s|lxc)\b.* exec '
   launches: true
   failure: &launch-failure '^(?:ssh|nsenter): |: Permission denied \(publickey|^OCI runtime exec failed|^sudo: .*(?:password|not found)|^Error (?:from server|response from daemon)|^(?i:error): (?:unable to upgrade connection|Internal error occurred|You must be logged in|no container with|can only create exec)|^service "\S+" is not running'
@@ -42,6 +45,11 @@
   local: '^ziti edge login'
   same: {'^ziti (?:edge )?login\b.*': 'ziti edge login'}
   success: '^ *(?:New [\w -]+ \S+ created with id: |Success$|success, |Saving identity ''|delete of .*: OK$)'
+- command: 'ziti router enroll '
+  local: '^ziti router '
+  concludes: true
+  success: 'registration complete'
+  failure: '^\[ *[\d.]+\] +FATAL |"level":"fatal"'
 - command: 'zrok2? (?:enable|disable|share|access|admin|reserve|release|create|delete|modify)\b'
   program: zrok
   local: '^zrok2? (?:enable|disable|share|access)'
@@ -49,6 +57,9 @@
 - command: 'ziti-edge-tunnel (?:enroll|add|delete|ext-jwt-login|on_off_identity|refresh|\w+_mfa|set_log_level)\b'
   program: edge-tunnel
   local: '^ziti-edge-tunnel '
+  selects: [-i, --identity]
+  misnamed: 'identity exists with the same name|enroll\(\) failed to open file '
+  token: [-j, --jwt]
   success: '"Success": ?true'
 - command: 'helm (?:-.* )?(?:install|upgrade|rollback|uninstall)\b'
   program: deployment

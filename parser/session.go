@@ -1,6 +1,8 @@
 package parser
 
 import (
+	"bytes"
+	"crypto/sha256"
 	_ "embed"
 	"regexp"
 	"slices"
@@ -21,6 +23,9 @@ type Command struct {
 	Answered  bool   // the command is known to have run
 	Failed    bool   // the command printed an error
 	Succeeded bool   // the command reported success, or returned without printing anything
+
+	token      [sha256.Size]byte // a hash of the enrollment token, as it was typed
+	isMisnamed bool              // the command rejected the name that it was given
 }
 
 // FormatSession is the format of the lines by which commands report success.
@@ -42,11 +47,12 @@ type commandKind struct {
 	Reads, Shows, Exact bool
 	Labels, Launches    bool
 	Interrupts          bool
-	Local               string
-	Selects             []string
+	Concludes           bool
+	Local, Misnamed     string
+	Selects, Token      []string
 	Same                map[string]string
 
-	command, success, failure, local *regexp.Regexp
+	command, success, failure, local, misnamed *regexp.Regexp
 }
 
 var commandKinds = sync.OnceValue(func() (list []*commandKind) {
@@ -60,6 +66,9 @@ var commandKinds = sync.OnceValue(func() (list []*commandKind) {
 		}
 		if k.Local != "" {
 			k.local = regexp.MustCompile(k.Local)
+		}
+		if k.Misnamed != "" {
+			k.misnamed = regexp.MustCompile(k.Misnamed)
 		}
 		if k.Failure != "" {
 			k.failure = regexp.MustCompile(k.Failure)
@@ -119,7 +128,7 @@ func (a *recordAssembler) addCommandLine(p []byte, info *lineInfo) bool {
 		a.crash = crashBuffer{replaying: a.crash.replaying}
 		a.unwrapper.described = podRef{}
 		mayBeInterrupted := s.launcher != nil && s.launcher.Interrupts
-		if c := s.current(info.line); c != nil && s.isSilent && !mayBeInterrupted {
+		if c := s.current(info.line); c != nil && s.isSilent && !mayBeInterrupted && !s.kind.Concludes {
 			c.Answered = true
 			c.Succeeded = true
 		}
@@ -155,8 +164,28 @@ func (s *terminalSession) start(chain []invocation, line, end int) {
 	c := Command{Name: first.kind.name(first.words), Line: line, End: end}
 	if local := first.kind.local; local != nil && !s.open && local.MatchString(c.Name) {
 		c.Place = s.places.identify(placeOf(first, s.host))
+		c.token = sha256.Sum256([]byte(optionValue(first.words, first.kind.Token...)))
+		s.adoptMisnamed(c)
 	}
 	s.commands = append(s.commands, c)
+}
+
+// adoptMisnamed gives the place of retry to the earlier runs with its token, if the last of them needed another name.
+func (s *terminalSession) adoptMisnamed(retry Command) {
+	rejected := "" // the place with the rejected name
+	for i, c := range slices.Backward(s.commands) {
+		if c.Name != retry.Name || c.token != retry.token {
+			continue
+		}
+
+		if rejected == "" && c.isMisnamed {
+			rejected = c.Place
+		}
+		if rejected == "" || c.Place != rejected || !s.places.shareHost(rejected, retry.Place) {
+			return
+		}
+		s.commands[i].Place = retry.Place
+	}
 }
 
 // current returns the command that a line is output of, or nil.
@@ -189,7 +218,9 @@ func (s *terminalSession) addOutput(p []byte, line int) bool {
 		s.start(s.chained, c.End, c.End)
 		return s.addOutput(p, line)
 	}
-	if s.launcher != nil && s.launcher.failure.Match(p) { // such an error says nothing about the command
+
+	isInterrupted := bytes.HasPrefix(p, []byte("^C"))
+	if isInterrupted || s.launcher != nil && s.launcher.failure.Match(p) { // neither says how the command would end
 		c.Answered = c.Succeeded || c.Failed
 		s.kind = nil
 		return false
@@ -198,11 +229,15 @@ func (s *terminalSession) addOutput(p []byte, line int) bool {
 	c.End = line
 	s.isSilent = false
 	c.Failed = c.Failed || s.kind.isError(p)
+	c.isMisnamed = c.isMisnamed || s.kind.misnamed != nil && s.kind.misnamed.Match(p)
 	success := s.kind.success != nil && s.kind.success.Match(p)
 	c.Succeeded = (c.Succeeded || success) && !c.Failed
 
 	mayBeFromLauncher := s.launcher != nil && s.kind.success != nil
-	c.Answered = c.Succeeded || c.Failed || !mayBeFromLauncher
+	c.Answered = c.Succeeded || c.Failed || !mayBeFromLauncher && !s.kind.Concludes
+	if c.Succeeded && s.kind.Concludes { // a log may follow, as after `enroll && run`
+		s.until = line
+	}
 	return success
 }
 

@@ -117,3 +117,24 @@ func TestSession_TellsPlacesApart(t *testing.T) {
 		}
 	}
 }
+
+func TestSession_ConcludingCommand(t *testing.T) {
+	for name, c := range map[string]struct {
+		output     string
+		end        int
+		isAnswered bool
+	}{
+		"it is silent":     {"$\n", 1, false},
+		"it is cut off":    {"loaded csr info\n", 2, false},
+		"a log follows it": {"registration complete\nstarting\n", 2, true},
+	} {
+		var runs []Command
+		options := Options{Commands: func(_ string, commands []Command) { runs = commands }}
+
+		readText(t, "$ ziti router enroll config.yml\n"+c.output, options)
+
+		if len(runs) != 1 || runs[0].End != c.end || runs[0].Answered != c.isAnswered {
+			t.Errorf("%s: got %+v", name, runs)
+		}
+	}
+}
