@@ -110,7 +110,7 @@ signatures:
       - cause: Antivirus software or a corporate proxy is intercepting TLS.
         check: the certificate's issuer is that product.
     steps:
-      - recipe: recipe-verify-token-address
+      - recipe: recipe-check-token-server
       - case: it has another issuer, which suggests a proxy
         repair: >-
           Switch to TLS passthrough (TCP or `passthrough` mode), which certificate authentication also requires.

@@ -43,7 +43,7 @@ signatures:
       - cause: The enroll command was run without a certificate or key.
         check: only one device is affected.
     steps:
-      - recipe: recipe-verify-token-address
+      - recipe: recipe-check-token-server
       - case: it is the controller's own
         repair: Pass the certificate and key to the enroll command.
         command: '@tunneler enroll --jwt {.file|the token file without .jwt}.jwt --cert {.cert|the certificate} --key {.key} --identity {.file|the token file without .jwt}.json'

@@ -38,8 +38,8 @@ signatures:
         warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
         for: token-expired
         risky: true
-      - {recipe: recipe-verify-token-address, with: {at: the router's host}, for: signature-invalid}
-      - case: another issuer shows that a proxy or load balancer terminates TLS
+      - {recipe: recipe-check-token-server, with: {at: the router's host}, for: signature-invalid}
+      - case: a proxy or load balancer terminates TLS
         repair: Make it pass TLS through, so that the router receives the controller's own certificate.
         for: signature-invalid
       - case: there is no proxy

@@ -179,8 +179,10 @@ signatures:
       - cause: '`--cert` or `--key` was omitted.'
       - cause: ziti-edge-tunnel 0.20.4 and earlier ignore `--cert <file>` and `--key <file>` without `=`.
     steps:
-      - repair: Add `--cert=<file> --key=<file>`, including the `=`, with the certificate from that CA and its key.
-      - {recipe: recipe-enroll-valid-token, for: any}
+      - repair: >-
+          Enroll again with the same token and `--cert=<file> --key=<file>`, including the `=`, using the certificate
+          from that CA and its key.
+      - confirm: Confirm that the enrollment has written an identity file.
 
   - id: sdk-code-key-generation-failed
     title: Client could not generate a private key

@@ -23,7 +23,7 @@ signatures:
         check: run `ziti edge list enrollments`.
       - cause: An old client reached a different member of an HA cluster.
     steps:
-      - {recipe: recipe-verify-token-address, with: {at: the client}, if: {only-for: [linux, macos]}}
+      - {recipe: recipe-check-token-server, with: {at: the client}, if: {only-for: [linux, macos]}}
       - check: >-
           Check that your network's own CA issued the certificate at the controller's address. Open the address in a
           browser, or run `openssl s_client -connect <host>:<port>`.
@@ -73,8 +73,9 @@ signatures:
         if: {text: [connection refused, timed out, unreachable]}
       - {id: resolves, if: {text: [CONTROLLER_UNAVAILABLE], not-text: [unknown node or service, temporary failure]}}
     steps:
+      - {check: Check the client's clock., command: date -u, expect: the correct time in UTC., run-on: the client, for: untrusted}
       - {recipe: recipe-verify-token-address, with: {at: the client}, for: untrusted}
-      - case: the client's clock (`date -u`) is wrong
+      - case: the clock is wrong
         repair: Correct it.
         for: untrusted
       - case: the issuer is a public CA, or another that is not in the controller's CA bundle

@@ -46,6 +46,11 @@ signatures:
         if: {text: [is not a valid url]}
       - {id: directory, if: {text: [is a directory]}}
     steps:
+      - check: Decode the token to check its issuer and enrollment method.
+        command: cut -d. -f2 {.token|the .jwt file} | tr '_-' '/+' | base64 -d 2>/dev/null
+        expect: the controller's URL in `iss`, and the method in `em`.
+        run-on: the host that has the file
+        for: not directory
       - prevent: Upgrade the client, or enroll with a one-time token.
         for: not-supported
       - {recipe: recipe-correct-token-address, for: not-valid-url}
@@ -53,10 +58,6 @@ signatures:
       - repair: Give the path of the key file, not of its directory.
         for: directory
       - {recipe: recipe-enroll-valid-token, for: directory}
-      - check: Decode the token to check its issuer and enrollment method.
-        command: cut -d. -f2 {.token|the .jwt file} | tr '_-' '/+' | base64 -d 2>/dev/null
-        expect: the controller's URL in `iss`, and the method in `em`.
-        run-on: the host that has the file
 
   - id: go-identity-file-missing
     title: Application cannot find or parse its identity file

@@ -125,3 +125,13 @@ recipes:
           your network's own CA as the issuer, current dates and no "mismatch" (an IP address needs `-verify_ip`).
           Errors 19 to 21 are normal without a CA bundle.
         run-on: '{at|the device}'
+
+  - id: recipe-check-token-server
+    title: Check who responds at the address in an enrollment token
+    purpose: check
+    inline: true
+    steps:
+      - do: Check who issued the certificate at the controller's address in the token (`iss`).
+        command: '@inspect-certificate {.host,.controller.host} {.port,.controller.port}'
+        expect: your network's own CA. Another issuer suggests that a proxy terminates TLS.
+        run-on: '{at|the device}'
