@@ -40,7 +40,7 @@ func TestEnrollment_EndingFitsToken(t *testing.T) {
 	)
 	for fixture, c := range map[string]struct{ lead, want, not string }{
 		"name-unknown":          {"enroll-controller-unreachable", "(?s)hosts ziti-controller.*" + valid, "ztAPI"},
-		"issuer-untrusted":      {"enroll-controller-unreachable", valid, "ztAPI"},
+		"issuer-untrusted":      {"enroll-controller-unreachable", "(?s)date -u.*openssl.*" + valid, "ztAPI"},
 		"path-for-token":        {"enroll-input-unusable", valid, consumed},
 		"name-taken":            {"enroll-name-taken", valid, consumed},
 		"retry-refused":         {"enrol-token-not-known", consumed, valid},
@@ -128,7 +128,7 @@ func TestEnrollment_OperationNamesSignatures(t *testing.T) {
 	set := zlogtest.Rules(t)
 	op := set.Operation("enroll an identity")
 
-	for _, id := range slices.Concat(op.Echoes, op.NamedBy, op.Success) {
+	for _, id := range slices.Concat(op.Echoes, op.NamedBy, op.SpoiledBy, op.Success) {
 		if set.Signature(id) == nil {
 			t.Errorf("%s is no signature", id)
 		}
@@ -205,5 +205,20 @@ func TestEnrollment_ExplanationOfNewToken(t *testing.T) {
 		if !strings.Contains(zlogtest.Unwrap(out), c.want) {
 			t.Errorf("%s: want %q in:\n%s", name, c.want, out)
 		}
+	}
+}
+
+func TestEnrollment_DecodesOnlySuspectToken(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct{ line, want, not string }{
+		"the key is at fault":   {"specified key is a directory (/a)", "same token", "base64"},
+		"the token is at fault": {"could not validate token, issuer [a] is not a valid url", "(?s)base64.*new.jwt", "same token"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			_, out, _ := zlogtest.Run(t, "", "explain", c.line)
+
+			zlogtest.CheckText(t, out, c.want, c.not)
+		})
 	}
 }

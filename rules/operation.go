@@ -25,3 +25,18 @@ func (s *Set) Wraps(outer, inner *Signature) bool {
 	}
 	return strings.HasPrefix(inner.Operation, op.Wraps) && inner.Severity.Rank() >= diagnosis.Error.Rank()
 }
+
+// IsIndependentAttempt reports whether sig is the error of an attempt that does not affect others.
+func (s *Set) IsIndependentAttempt(sig *Signature) bool {
+	op := s.Operation(sig.Operation)
+	return op != nil && op.Independent && !s.SpoilsRetries(sig)
+}
+
+// SpoilsRetries reports whether sig, which may be nil, is the error of an attempt that makes the later ones fail too.
+func (s *Set) SpoilsRetries(sig *Signature) bool {
+	if sig == nil {
+		return false
+	}
+	op := s.Operation(sig.Operation)
+	return op != nil && slices.Contains(op.SpoiledBy, sig.ID)
+}

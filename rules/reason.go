@@ -45,6 +45,10 @@ type Operation struct {
 	Echoes []string `yaml:"echoes"`
 	// Wraps is an operation that this one runs. Its failure is reported only as the reason for this one's.
 	Wraps string `yaml:"wraps"`
+	// Independent is set if each attempt stands alone, so that its error does not explain that of another.
+	Independent bool `yaml:"independent"`
+	// SpoiledBy lists the exceptions: the signatures of an attempt that makes the later ones fail too.
+	SpoiledBy []string `yaml:"spoiled-by"`
 }
 
 // reasonIndex finds the reasons that occur in a text.

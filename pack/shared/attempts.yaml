@@ -57,15 +57,17 @@ operations:
     layer: api
     failure: cannot enroll
     success: [tunneler-identity-enrolled, router-enrolled, router-reached-controller] # routers share some errors
+    independent: true
+    spoiled-by: [client-enrollment-not-saved]
     subject: enrollee
     named-by: [tunneler-enrollment-attempted]
     echoes: [enroll-controller-unreachable, sdk-code-jwt-verification-failed, sdk-code-jwt-invalid-format,
       sdk-code-jwt-invalid, enroll-refused, client-enrolment-trouble, tunneler-command-failed,
       client-controller-tls-failed, client-controller-unreachable, client-no-controller-online,
       client-unknown-error-code, sdk-code-controller-unavailable, sdk-code-disabled, sdk-code-wtf, disk-full]
-  - {name: enroll an identity with a third-party CA, layer: api, failure: cannot enroll with a third-party CA certificate}
-  - {name: enroll through an identity provider, layer: api, failure: cannot enroll through its identity provider}
-  - {name: enroll a router, layer: api, failure: cannot enroll, success: [router-enrolled, router-reached-controller]}
+  - {name: enroll an identity with a third-party CA, layer: api, failure: cannot enroll with a third-party CA certificate, independent: true}
+  - {name: enroll through an identity provider, layer: api, failure: cannot enroll through its identity provider, independent: true}
+  - {name: enroll a router, layer: api, failure: cannot enroll, success: [router-enrolled, router-reached-controller], independent: true, spoiled-by: [router-enrolled-but-files-not-written]}
   - {name: call the controller's API, layer: api, failure: cannot call the controller's API, success: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
   - {name: open a TLS connection, layer: api, failure: cannot establish a TLS connection, success: [client-reached-controller, client-reached-router, router-reached-controller]}
   - {name: maintain a TLS connection, layer: api, failure: lost a TLS connection to a controller or router, success: [client-reached-controller, client-reached-router]}

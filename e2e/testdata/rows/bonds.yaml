@@ -147,6 +147,12 @@ later-defect:
   with: [certificate-hostname-mismatch ongoing 09:40-, cert-remote-expired over 09:00-09:39]
   without: [certificate-hostname-mismatch ongoing 09:00-, '> cert-remote-expired ongoing 09:00-']
 
+separate-attempts:
+  logs:
+    anna: [07:00 tunneler-starts anna er1, 09:00 token-unverified, 09:02 token-used]
+  with: [enrol-token-not-known unknown 09:02-, enroll-token-signature-wrong unknown 09:00-]
+  without: [enroll-token-signature-wrong unknown 09:00-, '> enrol-token-not-known unknown 09:02-']
+
 later-backend-error:
   logs:
     gw1:

@@ -199,6 +199,8 @@ identity-off: |
   INFO tunnel-cbs:ziti_tunnel_ctrl.c:1133 on_ziti_event() ztx[anna] router $1 removed
   INFO tunnel-cbs:ziti_tunnel_cbs.c:712 ziti_sdk_c_on_service() service unavailable: $2
 identity-enrolls: 'INFO ziti-edge-tunnel:process_cmd.c:416 enroll_ziti_async() enrollment started. identity file will be written to: /etc/ids/$1.json'
+token-unverified: 'ERROR ziti-sdk:ziti_enroll.c:93 verify_controller_jwt() failed to verify JWT signature'
+token-used: 'ERROR ziti-sdk:ziti_enroll.c:446 enroll_cb() failed to enroll with controller: https://ctrl1.test:1280 INVALID_ENROLLMENT_TOKEN[The supplied token is not valid] reason[]'
 identity-works: |
   INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx[anna] connected to controller
   INFO ziti-edge-tunnel:ziti-edge-tunnel.c:504 on_event() ztx[/etc/ids/$1.json] context event : status is OK

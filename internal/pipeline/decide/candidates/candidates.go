@@ -97,6 +97,8 @@ func fromSignatures(s *finding.Scope) []*finding.Candidate {
 			all = append(all, c)
 		}
 	}
+
+	keepOwnAttempts(s, all)
 	return all
 }
 

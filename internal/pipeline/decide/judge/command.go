@@ -3,6 +3,7 @@ package judge
 import (
 	"slices"
 	"strconv"
+	"time"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
@@ -66,11 +67,40 @@ func isSuperseded(m *event.Match, c *finding.Judged, runs []*event.Match) bool {
 	if slices.ContainsFunc(c.Lines, func(l *event.Match) bool { return printed(last, l) }) {
 		return false
 	}
+	if c.Scope.Rules.SpoilsRetries(c.Signature) && last.Capture(CommandOutcome) != CommandSucceeded {
+		return false
+	}
 
 	// Repetitions are kept without their line numbers, so any later failure may be one.
 	return c.Count <= len(c.Lines) || !slices.ContainsFunc(runs[i:], func(run *event.Match) bool {
 		return run.Source == m.Source && lastRun(run, runs).Capture(CommandOutcome) == CommandFailed
 	})
+}
+
+// ranApart reports whether a and b are the output of one command in different places, such as two hosts.
+func (j *judge) ranApart(a, b *event.Match) bool {
+	runs := j.Of(CommandFact)
+	x := slices.IndexFunc(runs, func(run *event.Match) bool { return printed(run, a) })
+	y := slices.IndexFunc(runs, func(run *event.Match) bool { return printed(run, b) })
+	if x < 0 || y < 0 || a.Source != b.Source {
+		return false
+	}
+	return runs[x].Text == runs[y].Text && runs[x].Capture(CommandPlace) != runs[y].Capture(CommandPlace)
+}
+
+// withoutSuccessesElsewhere returns the times of the signatures with some IDs, except those at which the command that
+// printed failure succeeded in another place.
+func (j *judge) withoutSuccessesElsewhere(ids []string, times []time.Time, failure *event.Match) []time.Time {
+	if !IsCommandOutput(j.Scope, failure) {
+		return times
+	}
+
+	for _, m := range j.linesOn(failure.Node, ids) {
+		if j.ranApart(m, failure) {
+			times = slices.DeleteFunc(slices.Clone(times), m.At.Equal)
+		}
+	}
+	return times
 }
 
 // lastRun returns the last completed run of the same command as run, which may be run itself.

@@ -174,6 +174,7 @@ func (j *judge) addFatal(p *problems, c *finding.Judged, ms []*event.Match) {
 	isObservable := false
 	if op != nil {
 		successes = j.Times(op.Success, nil)[ms[0].Node]
+		successes = j.withoutSuccessesElsewhere(op.Success, successes, ms[len(ms)-1])
 		isObservable = len(successes) > 0
 		successes = j.withoutEarlySuccesses(op.Success, successes, ms)
 	}

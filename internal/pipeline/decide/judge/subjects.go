@@ -43,11 +43,11 @@ func (j *judge) occurrencesBySubject(
 	var out [][]diagnosis.Occurrence
 	_, end := j.Span(node)
 	for _, subject := range textutil.SortedKeys(failures) {
-		own := successes[subject]
+		lastFailure := failures[subject][len(failures[subject])-1]
+		own := j.withoutSuccessesElsewhere(op.Success, successes[subject], lastFailure)
 		occurrences := health.PersistentOccurrences(health.Failures(failures[subject]), own, len(own) > 0, end)
 
 		// A typed command names no subject, so a later success may or may not be its own.
-		lastFailure := failures[subject][len(failures[subject])-1]
 		if subject == "" && len(own) == 0 && lastSuccess.After(lastFailure.LastAt) {
 			outage := health.Merge(health.Failures(failures[subject]))
 			outage.End = health.Unobserved

@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/cluster"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/internal/pipeline/decide/judge"
 )
 
 // blocksAttempt holds if effect is a failed operation, and cause is why it fails: the cluster has no leader, the
@@ -53,8 +54,42 @@ func outdatesAttempt(retry, first *finding.Linked) bool {
 	isUnreachable := func(c *finding.Linked) bool { return c.Reason != nil && c.Reason.Class != "" }
 	op := retry.Scope.Rules.Operation(retry.Operation())
 	return op != nil && op.Subject != "" && retry.Status != diagnosis.Resolved &&
-		isUnreachable(first) && !isUnreachable(retry)
+		isUnreachable(first) && !isUnreachable(retry) && retriesAll(retry, first, op.Subject)
 }
+
+// retriesAll reports whether retry has every value that first has for the capture subject. In a terminal session the
+// command lines name the subject instead, and package judge has already ended the attempts that were repeated.
+func retriesAll(retry, first *finding.Linked, subject string) bool {
+	retried := map[string]bool{"": true}
+	for _, m := range retry.AllLines() {
+		retried[m.Capture(subject)] = true
+	}
+	return !isTyped(first) &&
+		generic.Every(first.AllLines(), func(m *event.Match) bool { return retried[m.Capture(subject)] })
+}
+
+// areSeparateAttempts reports whether a and b are different errors that one node logged in independent attempts.
+func areSeparateAttempts(a, b *finding.Failure) bool {
+	if a.Of == b.Of || !isIndependentAttempt(a.Of) || !isIndependentAttempt(b.Of) {
+		return false
+	}
+
+	// An attempt that has been repeated is over, however soon the next one followed.
+	if (a.Of.Status == diagnosis.Resolved) != (b.Of.Status == diagnosis.Resolved) && isTyped(a.Of) && isTyped(b.Of) {
+		return true
+	}
+	coincide := slices.ContainsFunc(a.Lines, finding.During(b.Lines)) ||
+		slices.ContainsFunc(b.Lines, finding.During(a.Lines))
+	return a.Observers.Intersects(b.Observers) && !coincide
+}
+
+// isIndependentAttempt reports whether c is the error of an attempt that does not affect the next one.
+func isIndependentAttempt(c *finding.Linked) bool {
+	return c.Operation() != "" && c.Scope.Rules.IsIndependentAttempt(c.Signature)
+}
+
+// isTyped reports whether a command in a terminal session printed the last line of c.
+func isTyped(c *finding.Linked) bool { return judge.IsCommandOutput(c.Scope, c.LastLine()) }
 
 // absorbsEcho holds if cause is a failed operation, and effect is only how the same attempts appear in other lines.
 func absorbsEcho(cause, effect *finding.Linked) bool {

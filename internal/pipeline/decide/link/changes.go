@@ -172,6 +172,8 @@ func (o onset) canFollow(c *change.Change) bool {
 		return false
 	case c.Edit != nil:
 		return o.canFollowEdit(c)
+	case c.IsLocal && isIndependentAttempt(lead.Of) && isTyped(lead.Of): // each command starts a process
+		return false
 	case c.IsLocal && lead.OnDemand && o.workedAfter(c):
 		return false
 	case c.IsLocal:

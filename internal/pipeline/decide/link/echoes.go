@@ -3,7 +3,6 @@ package link
 import (
 	"cmp"
 	"slices"
-	"sort"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
@@ -58,7 +57,7 @@ func (a *absorption) apply(all []*finding.Linked) []*finding.Linked {
 			}
 		}
 
-		if !areDuring(part.Lines, attempts) {
+		if len(attempts) == 0 || !generic.Every(part.Lines, finding.During(attempts)) {
 			kept = append(kept, part)
 			continue
 		}
@@ -93,21 +92,4 @@ func (a *absorption) passReason(lead, part *finding.Linked) {
 			return
 		}
 	}
-}
-
-// areDuring reports whether each of some lines coincides with one of the attempts of its node. It sorts attempts.
-func areDuring(lines, attempts []*event.Match) bool {
-	slices.SortStableFunc(attempts, event.ByTime)
-	return len(attempts) > 0 && generic.Every(lines, func(m *event.Match) bool {
-		later := sort.Search(len(attempts), func(i int) bool {
-			return !m.At.IsZero() && attempts[i].At.After(m.LastAt.Add(event.Simultaneous))
-		})
-		for _, attempt := range slices.Backward(attempts[:later]) { // the nearest first
-			// A match can stand for many lines, which may continue after the attempt.
-			if attempt.Node == m.Node && attempt.Coincides(m) && m.LastAt.Sub(attempt.LastAt) <= event.Nearby {
-				return true
-			}
-		}
-		return false
-	})
 }

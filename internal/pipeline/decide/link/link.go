@@ -126,15 +126,21 @@ func hasCause(in *finding.Incident) bool {
 	return in.Fault != nil || lead.Class == rules.Resource || lead.Layer == diagnosis.BackendLayer && lead.Class != ""
 }
 
-// lastFailedCommand returns c, unless c is the error of a command in a terminal session. It then returns the last such
-// error of that session, because the user got past the earlier ones.
+// lastFailedCommand returns c, unless c is the error of a typed command or an enrollment. It then returns the last
+// such error of that log, because the user got past the earlier ones.
 func lastFailedCommand(c *finding.Linked, all []*finding.Linked) *finding.Linked {
-	if !c.FailedCommand {
+	isCommand := func(c *finding.Linked) bool { return c.FailedCommand || isIndependentAttempt(c) }
+	if !isCommand(c) {
 		return c
 	}
 	for _, o := range all {
-		isComparable := o.FailedCommand && o.Role == c.Role && o.Past() == c.Past()
-		if isComparable && o.LastLine().Source == c.LastLine().Source && o.LastLine().Line > c.LastLine().Line {
+		isComparable := isCommand(o) && o.Role == c.Role && o.Past() == c.Past()
+		if !isComparable || o.LastLine().Source != c.LastLine().Source {
+			continue
+		}
+
+		isOtherAttempt := c.FailedCommand && o.FailedCommand || !o.LastLine().Coincides(c.LastLine())
+		if isOtherAttempt && o.LastLine().Line > c.LastLine().Line {
 			c = o
 		}
 	}
