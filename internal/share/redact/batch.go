@@ -25,6 +25,7 @@ type batchLine struct {
 	from, to        int            // offsets in the batch's text
 	pendingKey      string         // JSON key at the end of the previous line, if its value is private
 	command         string         // the earlier lines of the command that the line continues
+	listedSecrets   []string       // the secrets that the other items of a list reveal
 	wrapped         *wrappedSecret // the rest of a secret that began on the previous line, or nil
 	afterSecretName bool           // the previous line named an environment variable that holds a secret
 	inPEM           bool           // the line started inside a PEM block

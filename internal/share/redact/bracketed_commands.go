@@ -10,8 +10,9 @@ import "strings"
 // itemsFragment matches the items on one line of a list, up to any comment. An unquoted item has no ": ", which keeps
 // the fields of an object and most log lines out.
 const (
-	flowItemFragment = `(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|[^\s,\[\]{}"'#](?:[^\s,\[\]:]|:[^\s,\[\]]| +[^\s,\[\]#])*)`
-	itemsFragment    = `([\s,]*(?:` + flowItemFragment + `\s*,\s*)*` + flowItemFragment + `?)\s*`
+	quotedItemFragment = `(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*')`
+	flowItemFragment   = `(?:` + quotedItemFragment + `|[^\s,\[\]{}"'#](?:[^\s,\[\]:]|:[^\s,\[\]]| +[^\s,\[\]#])*)`
+	itemsFragment      = `([\s,]*(?:` + flowItemFragment + `\s*,\s*)*` + flowItemFragment + `?)\s*`
 )
 
 var (
@@ -19,38 +20,39 @@ var (
 	listContinuationPattern = newLazyRegexp(`^` + itemsFragment + `(\]|#|$)`)
 )
 
-// continueBrackets is continueCommand for a list in brackets. It returns "" until the list has a flag or the name of a
-// command that takes a secret.
-func (s *Stream) continueBrackets(line string) string {
+// continueBrackets updates the stream's state with line. If line is part of a list in brackets that spans lines, it
+// returns the earlier items and those of line, as the words of a shell.
+func (s *Stream) continueBrackets(line string) (earlier, items string) {
 	if s.bracketed == "" && !mayOpenList(line) {
-		return ""
+		return "", ""
 	}
 
 	text := strings.TrimSuffix(commandText(line), `\`) // as in a Dockerfile
-	earlier := s.bracketed
+	earlier = s.bracketed[max(0, len(s.bracketed)-maxCommandBytes):]
 	s.bracketed = ""
 
-	words := ""
 	if m := listContinuationPattern.get().FindStringSubmatch(text); m != nil && earlier != "" {
-		words = earlier + string(itemsAsWords(m[1])) + " "
+		items = itemsAsWords(m[1])
 		if m[2] != "]" {
-			s.bracketed = shortenCommand(words)
+			s.bracketed = earlier + items
 		}
-	} else if m := listOpeningPattern.get().FindStringSubmatch(text); m != nil {
-		words = " " + string(itemsAsWords(m[1])) + " "
-		s.bracketed = shortenCommand(words)
+		return earlier, items
 	}
-
-	if !strings.Contains(words, " -") && s.r.keywordCandidates(s.r.commandNames, words) == 0 {
-		return ""
+	if m := listOpeningPattern.get().FindStringSubmatch(text); m != nil {
+		items = itemsAsWords(m[1])
+		s.bracketed = " " + items
 	}
-	return words + endOfCommand
+	return " ", items
 }
 
 // mayOpenList is a fast test that holds for a line that leaves a list open, even within Docker's JSON.
 func mayOpenList(line string) bool {
 	if strings.HasSuffix(line, "}") {
 		return strings.HasPrefix(line, `{"log":`) && (strings.Contains(line, `,\n"`) || strings.Contains(line, `[\n"`))
+	}
+
+	if _, items, ok := strings.Cut(line[strings.LastIndexByte(line, ']')+1:], "["); ok && strings.Contains(items, ",") {
+		return true
 	}
 
 	endsOpen := func(text string) bool {

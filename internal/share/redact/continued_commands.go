@@ -14,21 +14,13 @@ import (
 // maxCommandBytes limits the earlier text that each line is searched with. A longer command loses its middle.
 const maxCommandBytes = 1 << 10
 
-// endOfCommand follows the words of a list, which already include those of the current line.
-const endOfCommand = "; \n"
-
 // continueCommand updates the stream's state with line. It returns the earlier lines of the command that line
 // continues, or "".
 func (s *Stream) continueCommand(line string) string {
-	bracketed := s.continueBrackets(line)
-	if listed, isListed := s.continueList(line); isListed {
-		return bracketed + listed
+	if earlier, isListed := s.continueList(line); isListed {
+		return earlier
 	}
-	return bracketed + s.continueMarked(line)
-}
 
-// continueMarked is continueCommand for lines that end in a continuation mark.
-func (s *Stream) continueMarked(line string) string {
 	earlier := s.command
 	if earlier == "" && !mayContinue(line) {
 		return ""
@@ -40,16 +32,12 @@ func (s *Stream) continueMarked(line string) string {
 
 	s.command = ""
 	if endsInContinuation(text) {
-		s.command = shortenCommand(earlier + strings.TrimSpace(text[:len(text)-1]) + " ")
+		s.command = earlier + strings.TrimSpace(text[:len(text)-1]) + " "
+	}
+	if n := len(s.command); n > maxCommandBytes {
+		s.command = s.command[:maxCommandBytes/2] + s.command[n-maxCommandBytes/2:]
 	}
 	return earlier
-}
-
-func shortenCommand(command string) string {
-	if n := len(command); n > maxCommandBytes {
-		return command[:maxCommandBytes/2] + command[n-maxCommandBytes/2:]
-	}
-	return command
 }
 
 // mayContinue is a fast test that holds for every line that ends in a continuation mark, even within JSON.
@@ -91,10 +79,10 @@ func (r *Redactor) redactContinuedCommand(earlier, line string) string {
 		if v.alias == "" || v.class == IP || v.class == Path { // addresses and paths need no context
 			continue
 		}
-		line = r.replaceWord(line, v.class, v.text)
-		if v.class == Secret && strings.HasPrefix(line, "{") {
-			quoted := quoteJSONLike(v.text, line)
-			line = r.replaceWord(line, Secret, quoted[1:len(quoted)-1])
+		if v.class == Secret {
+			line = r.replaceSecretWord(line, v.text)
+		} else {
+			line = r.replaceWord(line, v.class, v.text)
 		}
 	}
 	return line

@@ -38,9 +38,6 @@ func (r *Redactor) redactPairs(s string, depth int) string {
 		}
 
 		from, to := valueAfter(s, i, normalizeKey(key))
-		if class == Secret && from >= sp.last && from > i {
-			to = unquotedSecretEnd(s, to, mayBeParameter(s, i, key))
-		}
 		if from < sp.last || from >= to {
 			continue
 		}
@@ -310,14 +307,9 @@ func quotedValueAt(s string, i int) (from, to int, ok bool) {
 
 	backslashes := open - i
 	for to = open + 1; to < len(s); to++ {
-		if s[to] != s[open] || countBackslashesBefore(s, to) != backslashes {
-			continue
-		}
-		n := escapedQuoteLen(s[to:])
-		if n == 0 {
+		if s[to] == s[open] && countBackslashesBefore(s, to) == backslashes {
 			return open + 1, to - backslashes, true
 		}
-		to += n - 1
 	}
 	return open + 1, len(s), true
 }

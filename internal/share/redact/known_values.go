@@ -77,6 +77,9 @@ func (r *Redactor) indexForFreeTextSearch(v *aliasEntry) {
 	if class.isChosenName() {
 		r.indexName(text)
 	}
+	if class == Path && isIrregularDirectory(text) {
+		r.compoundIndex.add(lowerASCII(text))
+	}
 	if !r.learning {
 		r.clearCaches()
 	}

@@ -10,9 +10,35 @@ func (t *batchLine) dependsOnPrevious() bool {
 	return t.inPEM || t.pendingKey != "" || t.afterSecretName || t.wrapped != nil || t.command != ""
 }
 
-// appendStreamLine appends the redacted line s. The previous line can add to what is replaced, but never takes from it:
-// what looks like the rest of its secret may be the key that marks another value, as in "Token: 5b0e7a52".
+// appendStreamLine appends the redacted line s. Listed secrets and tails are replaced last, so that they cannot take
+// away the key or command that marks another value.
 func (r *Redactor) appendStreamLine(dst []byte, t *batchLine, s string) []byte {
+	for _, secret := range t.listedSecrets {
+		r.Declare(Secret, secret)
+	}
+
+	start := len(dst)
+	dst = r.appendInContext(dst, t, s)
+	out := borrowString(dst[start:])
+	for _, secret := range t.listedSecrets {
+		out = r.replaceRemains(r.replaceSecretWord(out, secret), secret)
+	}
+	return append(dst[:start], r.redactSecretTails(out)...)
+}
+
+// replaceSecretWord is replaceWord for a secret, which is escaped if line is JSON.
+func (r *Redactor) replaceSecretWord(line, secret string) string {
+	line = r.replaceWord(line, Secret, secret)
+	if !strings.HasPrefix(line, "{") {
+		return line
+	}
+	quoted := quoteJSONLike(secret, line)
+	return r.replaceWord(line, Secret, quoted[1:len(quoted)-1])
+}
+
+// appendInContext appends the redacted line s. The previous line can add to what is replaced, but never takes from it:
+// what looks like the rest of its secret may be the key that marks another value, as in "Token: 5b0e7a52".
+func (r *Redactor) appendInContext(dst []byte, t *batchLine, s string) []byte {
 	if !t.dependsOnPrevious() {
 		return r.appendLineAlone(dst, s)
 	}
@@ -27,6 +53,9 @@ func (r *Redactor) appendStreamLine(dst []byte, t *batchLine, s string) []byte {
 	for _, v := range ownValues {
 		if v.alias != "" && v.class != IP { // an address needs no key, and another's alias may be spelled like it
 			out = r.replaceWord(out, v.class, v.text)
+		}
+		if v.searchable && r.learning { // a longer secret may have covered the value here, but not in other lines
+			r.Declare(v.class, v.text)
 		}
 	}
 	return append(dst, out...)

@@ -10,13 +10,11 @@ import (
 //
 //	args: ["edge", "login", "-u", "admin", "-p", "hunter2"]
 
-const listItem = `(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|[^\s,\[\]"'][^\n,\[\]"']*)`
+const listItem = `(?:"(?:[^"\\]|\\.)*"|'[^']*'|[^\s,\[\]"'][^,\[\]"']*)`
 
 var (
 	listItemPattern = newLazyRegexp(listItem)
-	wordListPattern = newLazyRegexp(`\[\s*` + listItem + `(?:\s*,\s*` + listItem + `)+[\s,]*(?:\]|$)`)
-	// attachedFlagPattern matches the flag in --password=hunter2.
-	attachedFlagPattern = newLazyRegexp(`^--?[a-z][a-z-]*=`)
+	wordListPattern = newLazyRegexp(`\[ *` + listItem + `(?: *, *` + listItem + `)+[ ,]*\]`)
 )
 
 // listsAsCommands returns a text in which each list of s is a command line, with every word at its offset in s. The
@@ -32,32 +30,22 @@ func listsAsCommands(s string) string {
 
 	commands := bytes.Repeat([]byte{'\n'}, len(s))
 	for _, span := range lists {
-		copy(commands[span[0]:], itemsAsWords(strings.TrimSuffix(s[span[0]:span[1]], "]")))
+		list, command := s[span[0]:span[1]-1], commands[span[0]:]
+		copy(command, strings.Repeat(" ", len(list)))
+		for _, item := range listItemPattern.get().FindAllStringIndex(list, -1) {
+			from, to := item[0], item[1]
+			isQuoted := list[from] == '"' || list[from] == '\''
+			if isQuoted && to-from > 2 && !strings.ContainsAny(list[from+1:to-1], " \t\"'\\|;&") {
+				from, to = from+1, to-1 // a shell's quoted word is never read as a flag
+			}
+			copy(command[from:], list[from:to])
+		}
 	}
 	return string(commands)
 }
 
-// itemsAsWords returns the items of list as the words of a shell, with every value at its offset in list. A quoted word
-// is never read as a flag, so only the values that need quotes keep them.
-func itemsAsWords(list string) []byte {
-	words := bytes.Repeat([]byte{' '}, len(list))
-	for _, span := range listItemPattern.get().FindAllStringIndex(list, -1) {
-		item := list[span[0]:span[1]]
-		if isQuoted := item[0] == '"' || item[0] == '\''; isQuoted && len(item) > 2 {
-			quote, content := item[:1], item[1:len(item)-1]
-			item = " " + content
-			if strings.ContainsAny(content, " \t\"'\\|;&") {
-				flag := attachedFlagPattern.get().FindString(content)
-				item = flag + quote + content[len(flag):] + quote
-			}
-		}
-		copy(words[span[0]:], item)
-	}
-	return words
-}
-
 // continueList is continueCommand for a YAML list with one word on each line. It reports whether line is part of one.
-func (s *Stream) continueList(line string) (command string, isListed bool) {
+func (s *Stream) continueList(line string) (earlier string, isListed bool) {
 	item, isItem := strings.CutPrefix(strings.TrimSpace(line), "- ")
 	switch {
 	case item == "args:" || item == "command:" || item == "entrypoint:":
@@ -68,9 +56,10 @@ func (s *Stream) continueList(line string) (command string, isListed bool) {
 		return "", false
 	}
 
-	if strings.HasPrefix(item, `"`) || strings.HasPrefix(item, "'") {
-		item = strings.TrimSpace(string(itemsAsWords(item)))
+	if !strings.Contains(item, " ") {
+		item = strings.Trim(item, `"'`)
 	}
-	s.listed = s.listed[max(0, len(s.listed)-maxCommandBytes):] + item + " "
-	return s.listed + endOfCommand, true
+	earlier = s.listed[max(0, len(s.listed)-maxCommandBytes):]
+	s.listed = earlier + item + " "
+	return s.r.relevantItems(earlier, item), true
 }

@@ -29,3 +29,29 @@ func TestListedCommands_LoseOnlyTheirSecret(t *testing.T) {
 		})
 	}
 }
+
+func TestRelevantItems_DropOnlyWhatCannotMatter(t *testing.T) {
+	r, err := New(Secrets)
+	if err != nil {
+		t.Fatal(err)
+	}
+	filler := strings.Repeat("-u abc ", maxCommandBytes/4)
+	tests := map[string]struct {
+		earlier, next string
+		isKept        bool
+	}{
+		"a short list":   {filler[:maxCommandBytes/2], "abc", true},
+		"a command":      {"zrok enable " + filler, "abc", true},
+		"a distant flag": {"mysql " + filler, "-pabc", true},
+		"no command":     {filler, "abc", false},
+	}
+	for name, tt := range tests {
+		t.Run(name, func(t *testing.T) {
+			got := r.relevantItems(tt.earlier, tt.next)
+
+			if tt.isKept && got != tt.earlier || !tt.isKept && len(got) > 2*recentListBytes {
+				t.Errorf("kept %d of %d bytes", len(got), len(tt.earlier))
+			}
+		})
+	}
+}

@@ -58,7 +58,11 @@ func (r *Redactor) redactOwnText(s string, treatment fieldTreatment) string {
 	default:
 		s = dropRepeatedKinds(r.redactLearnedWords(r.searchProse(s, treatment)))
 	}
-	return r.redactFragments(s)
+	s = r.redactFragments(s)
+	if !strings.Contains(s, "secret-") { // zlog's own commands have ampersands and quotes too
+		return s
+	}
+	return r.redactSecretTails(s)
 }
 
 // searchProse applies the patterns for logs to a sentence that may quote one. See isOwnMatch.

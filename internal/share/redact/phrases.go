@@ -149,6 +149,7 @@ func (r *Redactor) redactPodsIDsAndPaths(s string) string {
 	}
 
 	if strings.ContainsAny(s, `/\`) {
+		r.learnIrregularDirectories(s)
 		s = r.replaceMatches(s, pathPattern, func(v string) string {
 			dir, file := path.Split(v)
 			if !hasFileExtension(file) {

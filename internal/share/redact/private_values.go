@@ -292,13 +292,14 @@ func (r *Redactor) appendPath(dst []byte, v string) []byte {
 	if r.mode >= Strict && apiPathPattern.get().MatchString(v) {
 		return r.appendURLPath(dst, v)
 	}
-	if i := strings.LastIndexAny(v, `/\`); r.mode >= Strict && i > 0 && strings.ContainsAny(v, " &;'()$!#") {
-		// pathPattern ends at such a character, and would leave the rest.
-		dir := strings.TrimRight(v[:i], `/\`)
-		return r.appendPath(append(dst, "/"+r.replaceValue(Path, dir)+"/"...), v[i+1:])
+	if r.mode >= Strict && strings.LastIndexAny(v, `/\`) > 0 && strings.Contains(v, " ") {
+		return r.appendWholeDirectory(dst, v)
 	}
 	if r.mode >= Strict && strings.ContainsAny(v, `/\`) {
 		if out := r.redactPodsIDsAndPaths(v); out != v {
+			if strings.LastIndexAny(v, `/\`) > 0 && pathPattern.get().FindString(v) != v {
+				return r.appendWholeDirectory(dst, v) // the pattern left a part
+			}
 			return append(dst, r.redactAddresses(out, false)...)
 		}
 	}

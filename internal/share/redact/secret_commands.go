@@ -150,6 +150,5 @@ func shellWordAt(s string, i int) (from, to, end int) {
 			break
 		}
 	}
-	to = unquotedSecretEnd(s, to, false)
 	return i, to, to
 }

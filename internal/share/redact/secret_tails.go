@@ -2,59 +2,141 @@ package redact
 
 import "strings"
 
-// A password may contain the characters that end other values.
+// A password may contain a joiner: an ampersand or an escaped single quote, either of which ends other values. What
+// follows may as well be the key or command that marks the next secret:
+//
+//	set ZITI_PWD=hunter2&&mysql -phunter3
+//
+// Tails are therefore replaced only in text that is otherwise redacted, and are never learned.
 
-// escapedQuotes are the ways to write a single quote between single quotes: that of YAML, SQL and PowerShell, and those
-// of a POSIX shell, also within JSON.
-var escapedQuotes = []string{`''`, `'\''`, `'\\''`, `'"'"'`}
+// joiners has the escaped quote of YAML, SQL and PowerShell, those of a POSIX shell, and the forms within JSON.
+var joiners = []string{`&`, `\u0026`, `\\u0026`, `''`, `'\''`, `'\\''`, `'"'"'`}
 
-// escapedQuoteFragment matches any of escapedQuotes.
-const escapedQuoteFragment = `'(?:\\+'|"'")?'`
+// joinerMask stands for each byte of a joiner. It ends no value.
+const joinerMask = "~"
 
-// escapedQuoteLen returns the length of the escaped quote at the start of s, or 0.
-func escapedQuoteLen(s string) int {
-	for _, quote := range escapedQuotes {
-		if strings.HasPrefix(s, quote) {
-			return len(quote)
+var (
+	// parameterPattern matches the name of a parameter of a query or a form.
+	parameterPattern = newLazyRegexp(`^&?[\w.%\[\]-]{1,64}=`)
+	// htmlEntityPattern matches the HTML entities that can follow a value, after their ampersand.
+	htmlEntityPattern = newLazyRegexp(`^(?:amp|quot|apos|lt|gt|#\w{2,4});`)
+	// aliasWithTailPattern matches a secret whose first part was replaced, in masked text.
+	aliasWithTailPattern = newLazyRegexp(`secret-\d+[.:]*` + joinerMask + `[^\s"'\\,;&)}\]<>|]*`)
+)
+
+// redactSecretTails replaces what is left of the secrets with joiners in s, which is redacted. Each part between
+// joiners gets its own alias.
+func (r *Redactor) redactSecretTails(s string) string {
+	if r.learning || !mayHaveJoiner(s) {
+		return s
+	}
+	masked := maskJoiners(s)
+	if masked == s {
+		return s
+	}
+
+	isSecret := r.markJoinedSecrets(s, masked)
+	sp := splicer{src: s}
+	for to := 0; to < len(s); to++ {
+		from := to
+		for to < len(s) && isSecret[to] {
+			to++
+		}
+		if part := strings.TrimRight(s[from:to], `.:\`); part != "" && !r.isRedactedPart(part) {
+			r.countReplacement(Secret)
+			sp.replace(from, from+len(part), r.aliases.aliasFor(Secret, part))
+		}
+	}
+	return sp.finish()
+}
+
+func mayHaveJoiner(s string) bool {
+	return strings.Contains(s, "&") || strings.Contains(s, "'") || strings.Contains(s, `\u0026`)
+}
+
+// markJoinedSecrets reports for each byte of s whether it is in a secret with a joiner, other than in the joiner.
+func (r *Redactor) markJoinedSecrets(s, masked string) []bool {
+	spans := aliasWithTailPattern.findAll(masked)
+	secrets := r.listSecrets(masked)
+	for _, secret := range secrets[:min(len(secrets), maxOwnValues)] {
+		for to := 0; strings.Contains(masked[to:], secret); {
+			from := to + strings.Index(masked[to:], secret)
+			to = from + len(secret)
+			spans = append(spans, []int{from, to})
+		}
+	}
+
+	isSecret := make([]bool, len(s))
+	for _, span := range spans {
+		if from, to := span[0], span[1]; s[from:to] != masked[from:to] {
+			for i := from; i < to; i++ {
+				isSecret[i] = s[i] == masked[i]
+			}
+		}
+	}
+	return isSecret
+}
+
+// isRedactedPart reports whether part is an alias, or the key of a private value that was replaced.
+func (r *Redactor) isRedactedPart(part string) bool {
+	if key, value, ok := strings.Cut(part, "="); ok && r.isCommonCompound(key) && r.classOfFreeTextKey(key) != "" {
+		return value == "" || r.isAlias(value)
+	}
+	return r.isAlias(part)
+}
+
+// maskJoiners returns s with joinerMask in place of the joiners that may be within a value.
+func maskJoiners(s string) string {
+	sp := splicer{src: s}
+	wordStart := 0
+	inQuery := false
+	for i := 1; i < len(s); i++ {
+		switch n := joinerLen(s, i, inQuery); {
+		case n > 0:
+			sp.replace(i, i+n, strings.Repeat(joinerMask, n))
+			i += n - 1
+		case s[i] <= ' ' || s[i] == '"' || s[i] == '\'':
+			wordStart = i
+			inQuery = false
+		case s[i] == '=' && sp.last <= wordStart:
+			inQuery = mayBeParameter(s, i)
+		}
+	}
+	return sp.finish()
+}
+
+// joinerLen returns the length of the joiner at s[i], or 0 if there is none or it has another meaning. i is positive.
+func joinerLen(s string, i int, inQuery bool) int {
+	if strings.IndexByte(`&'\`, s[i]) < 0 || s[i-1] == '\\' {
+		return 0
+	}
+	if strings.HasPrefix(s[i:], "''") && strings.IndexByte(" \t=:,[(", s[i-1]) >= 0 { // an opening quote
+		return 0
+	}
+
+	for _, joiner := range joiners {
+		if rest, ok := strings.CutPrefix(s[i:], joiner); ok && (s[i] == '\'' || continuesValue(rest, inQuery)) {
+			return len(joiner)
 		}
 	}
 	return 0
 }
 
-var (
-	// nextParameterPattern matches the next parameter of a query or a form.
-	nextParameterPattern = newLazyRegexp(`^&+[\w.%\[\]-]{1,64}=`)
-	// htmlEntityPattern matches the HTML entities that can follow a value.
-	htmlEntityPattern = newLazyRegexp(`^&(?:amp|quot|apos|lt|gt|#\w{2,4});`)
-)
-
-// unquotedSecretEnd returns the end of a secret, given the offset at which any other unquoted value would end. If the
-// secret may be a parameter of a query or a form, it ends before the next parameter.
-func unquotedSecretEnd(s string, end int, inQuery bool) int {
-	for {
-		rest := strings.TrimLeft(s[end:], ".:")
-		if !strings.HasPrefix(rest, "&") && !strings.HasPrefix(rest, "''") {
-			return end
-		}
-		if htmlEntityPattern.get().MatchString(rest) || inQuery && nextParameterPattern.get().MatchString(rest) {
-			return end
-		}
-
-		from := len(s) - len(strings.TrimLeft(rest, "&'"))
-		to := unquotedValueEnd(s, from, false)
-		if to == from {
-			return end
-		}
-		end = to
+// continuesValue reports whether rest, which follows an ampersand, may belong to the value before the ampersand.
+func continuesValue(rest string, inQuery bool) bool {
+	if byteAt(strings.TrimPrefix(rest, "&"), 0) <= ' ' || htmlEntityPattern.get().MatchString(rest) {
+		return false
 	}
+	return !inQuery || !parameterPattern.get().MatchString(rest)
 }
 
-// mayBeParameter reports whether the key before the separator at s[i] may belong to a query or a form, unlike a YAML
-// key, a flag or an environment variable.
-func mayBeParameter(s string, i int, key string) bool {
+// mayBeParameter reports whether the key before the equals sign at s[i] may belong to a query or a form, unlike a flag
+// or an environment variable.
+func mayBeParameter(s string, i int) bool {
+	key, _ := keyBefore(s, i)
 	before := byteAt(s, i-len(key)-1)
 	if before == '?' || before == '&' {
 		return true
 	}
-	return s[i] == '=' && before != '-' && key != strings.ToUpper(key)
+	return before != '-' && key != strings.ToUpper(key)
 }

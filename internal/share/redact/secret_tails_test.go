@@ -1,9 +1,13 @@
 package redact
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 )
+
+// joinedAliases matches the aliases of the parts of one secret.
+var joinedAliases = regexp.MustCompile(`secret-\d+(?:[&'\\]+secret-\d+)*`)
 
 func TestSecretTails_AreReplaced(t *testing.T) {
 	forms := map[string]string{
@@ -38,8 +42,8 @@ func TestSecretTails_AreReplaced(t *testing.T) {
 			for _, password := range []string{"plum&T4rt", "pl''um&&T4rt"} {
 				got := learnAndRedact(t, Secrets, strings.Replace(form, "@", password, 1))
 
-				if want := strings.Replace(form, "@", "secret-1", 1); got != want {
-					t.Errorf("%s: got %s, want %s", password, got, want)
+				if joinedAliases.ReplaceAllString(got, "@") != form {
+					t.Errorf("%s: got %s, want %s", password, got, form)
 				}
 			}
 		})
@@ -61,8 +65,37 @@ func TestSecretTails_EndWithTheSecret(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			got := learnAndRedact(t, Secrets, tt.text)
 
-			if want := strings.Replace(tt.text, tt.secret, "secret-1", 1); got != want {
+			if want := strings.Replace(tt.text, tt.secret, "@", 1); joinedAliases.ReplaceAllString(got, "@") != want {
 				t.Errorf("got %s, want %s", got, want)
+			}
+		})
+	}
+}
+
+func TestSecretTails_ExposeNothing(t *testing.T) {
+	const login = "args:\n- edge\n- login\n"
+	tests := map[string]string{
+		"the next variable":     `ZITI_PWD=Xk7mqpl&&TOKEN="vorqelat"`,
+		"the next field":        `body: PASSWORD=Xk7mqpl&SECRET="vorqelat"`,
+		"the next command":      `set ZITI_PWD=Xk7mqpl&&mysql -pvorqelat`,
+		"the next quoted value": `password='Xk7mqpl''token='vorqelat'`,
+		"a repeated start":      "set ZITI_PWD=vorqelat&&echo ok\nrejected vorqelat again",
+		"a repeated whole":      "ZITI_PWD=Xk7mqpl&vorqelat\nrejected Xk7mqpl&vorqelat again",
+		"an item with &":        login + `- "-pXk7mqpl&vorqelat"`,
+		"an item with ;":        login + `- "-pXk7mqpl;vorqelat"`,
+		"an item with a comma":  login + `- "--password=Xk7mqpl,vorqelat"`,
+		"a truncated item":      login + "- -p\n- \"Xk7mqpl,vorqelat",
+		"a truncated flag":      login + "- '-pXk7mqpl",
+		"a key within an item":  login + "- -p\n- Xk7mqpl&token=vorqelat\nrejected vorqelat again",
+	}
+	for name, text := range tests {
+		t.Run(name, func(t *testing.T) {
+			for _, mode := range []Mode{Secrets, Standard, Strict} {
+				got := learnAndRedact(t, mode, text)
+
+				if strings.Contains(got, "Xk7mqpl") || strings.Contains(got, "vorqelat") {
+					t.Errorf("%s: got %s", mode, got)
+				}
 			}
 		})
 	}

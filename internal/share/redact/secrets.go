@@ -29,13 +29,11 @@ const (
 	blankFragment     = `(?:[ \t]|\\+t)`
 	separatorFragment = `(?:[ \t:=]|\\+t)`
 	openingFragment   = `(?:[\[(]|\\*['"])`
-	// tailFragment continues a word after each escaped quote.
-	tailFragment = `(?:` + escapedQuoteFragment + `[^\s'"]+)*`
 	// labelEndFragment follows a word such as "password".
 	labelEndFragment = `\b` + blankFragment + `*(?:is|was|of|=|:|->)?` + blankFragment + `*`
 	// enclosedFragment captures a word in brackets or quotes, and quotedFragment several words in quotes.
-	enclosedFragment = openingFragment + `((?:[^\s'"\])\\]|\\+[^\s'"\\]|''){3,})(?:[\])]|\\*['"])`
-	quotedFragment   = `(?:\\*"([^"\n\\= ][^"\n\\=]{2,80})\\*"|'([^'\n\\= ](?:[^'\n\\=]|''){2,80})')`
+	enclosedFragment = openingFragment + `((?:[^\s'"\])\\]|\\+[^\s'"\\]){3,})(?:[\])]|\\*['"])`
+	quotedFragment   = `(?:\\*"([^"\n\\= ][^"\n\\=]{2,80})\\*"|'([^'\n\\= ][^'\n\\=]{2,80})')`
 )
 
 // secretPatterns match secrets that are recognizable by their form or by the surrounding words. A pattern is tried only
@@ -76,13 +74,11 @@ var secretPatterns = []secretPattern{
 	{"$argon2", alwaysSecret, newLazyRegexp(`\$argon2[a-z]*\$[^\s"']{20,}`)},
 	{"$6$", alwaysSecret, newLazyRegexp(`\$6\$[^\s"':]{20,}`)},
 	// ziti edge login -u admin -p …; mysql -p…
-	{" -p", alwaysSecret, newLazyRegexp(
-		`(?i)\b(?:login|ziti|mysql|psql|sshpass)\b[^\n]*? -p[ =]?['"]?((?:[^\s'"]|` + escapedQuoteFragment + `){3,})`)},
+	{" -p", alwaysSecret, newLazyRegexp(`(?i)\b(?:login|ziti|mysql|psql|sshpass)\b[^\n]*? -p[ =]?['"]?([^\s'"]{3,})`)},
 	// --password …, --client-secret=…, --basic-auth 'bob:two words'
 	{"--", alwaysSecret, newLazyRegexp(
 		`(?i)--(?:(?:[a-z]+-)*(?:pass(?:word|phrase)|pwd|secret|token)|pass|jwt|basic-auth|api-key)[ =]+` +
-			`(?:\\*"([^"\\\n]+)\\*"|'((?:[^'\n]|` + escapedQuoteFragment + `)+)'|` +
-			`\\*['"]?((?:[^\s'",\]\\-]|-[^\s'",\]-]|\\[^\s"])[^\s'",\]]+` + tailFragment + `))`)},
+			`(?:\\*"([^"\\\n]+)\\*"|'([^'\n]+)'|\\*['"]?((?:[^\s'",\]\\-]|-[^\s'",\]-]|\\[^\s"])[^\s'",\]]+))`)},
 	// "session token 0c7f0d3e-… not found", "with api key abc123…"
 	{"token", ifRandom, newLazyRegexp(
 		`(?i)\btokens?\b` + separatorFragment + `*(?:is |was |of |for |value )?` + openingFragment +
@@ -106,11 +102,9 @@ var secretPatterns = []secretPattern{
 	{"code", alwaysSecret, newLazyRegexp(`(?i)\b(?:recovery|backup)[ _-]?codes?\b[^\[\n]{0,12}\[([^\]\n]{4,})\]`)},
 	{"code=", alwaysSecret, newLazyRegexp(`[?&]code=([\w\-./~%]{8,})`)},
 	// openssl pkcs12 -passout pass:PASSWORD
-	{"pass:", alwaysSecret, newLazyRegexp(
-		`-(?:pass(?:in|out|word)?|secret)[ =]+['"]?pass:([^\s'"]+` + tailFragment + `)`)},
+	{"pass:", alwaysSecret, newLazyRegexp(`-(?:pass(?:in|out|word)?|secret)[ =]+['"]?pass:([^\s'"]+)`)},
 	// curl -u admin:…
-	{"-u", alwaysSecret, newLazyRegexp(
-		`(?:^|\s)(?:-u|--user|--proxy-user)[ =]?['"]?[^\s:'"]+:([^\s'"]+` + tailFragment + `)`)},
+	{"-u", alwaysSecret, newLazyRegexp(`(?:^|\s)(?:-u|--user|--proxy-user)[ =]?['"]?[^\s:'"]+:([^\s'"]+)`)},
 	// <password>…</password>, <add key="password" value="…"/>
 	{"</", alwaysSecret, newLazyRegexp(
 		`(?i)<[\w:.\-]*(?:passw(?:or)?d|secret|token|api_?key|passphrase|credential)[\w.\-]*(?: [^<>]*)?>` +

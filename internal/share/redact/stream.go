@@ -65,6 +65,7 @@ func (s *Stream) rewind() {
 	s.afterSecretName = false
 	s.wrap = wrapState{}
 	s.command = ""
+	s.bracketed = ""
 }
 
 // Learn records the private values in a line, so that they are also replaced where they appear without context. Learn
@@ -134,6 +135,7 @@ func (s *Stream) advance(line string, t *batchLine) string {
 
 	t.pendingKey = s.pendingKey
 	t.afterSecretName = s.afterSecretName
+	t.listedSecrets = s.findListedSecrets(text)
 	t.command = s.continueCommand(text)
 	s.afterSecretName = endsInSecretName(text)
 	s.pendingKey = s.r.trailingSensitiveKey(text)

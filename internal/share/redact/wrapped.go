@@ -64,11 +64,18 @@ func isBareSecretKey(text string) bool {
 	return ok && key != "" && tokenEnd(key) == len(key) && secretClass(normalizeKey(key)) == Secret
 }
 
+// unitMessagePattern matches what systemd says about a unit. Any other sentence could be a passphrase.
+//
+//	Failed to start ziti-controller.service - OpenZiti Controller.
+var unitMessagePattern = newLazyRegexp(
+	`^(?:Failed to start|Start(?:ing|ed)|Stopp(?:ing|ed)) [\w@.\-]+\.service(?: - .+)?\.$`)
+
 // isBareValue reports whether a line without margins can be the value of a key above it. A record, another key and a
 // nested structure cannot.
 func (r *Redactor) isBareValue(text string) bool {
 	isStructure := strings.Contains(text+" ", ": ") || text[0] == '{' || text[0] == '['
-	return !isStructure && !startsRecord(text) && !isBlankSecret(text) && !r.isAlias(text)
+	isRecord := startsRecord(text) || unitMessagePattern.get().MatchString(text)
+	return !isStructure && !isRecord && !isBlankSecret(text) && !r.isAlias(text)
 }
 
 // trimMargins returns line without indentation, quotation marks, borders and padding, and the offset of what is left.

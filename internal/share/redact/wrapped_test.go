@@ -90,6 +90,8 @@ func TestStream_ValueBelowItsKey(t *testing.T) {
 	}{
 		{"password:", "  correct horse battery", true},
 		{"  ZITI_PWD: ", "plumtart", true},
+		{"Password:", "Failed to start my car - Again.", true},
+		{"Password:", "Failed to start ziti-controller.service - OpenZiti Controller.", false},
 		{"status:", "  not ready", false},
 		{"secret:", "  optional: true", false},
 		{"Password:", "2026/11/22 19:32:09 starting", false},
