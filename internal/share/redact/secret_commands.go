@@ -17,7 +17,7 @@ type SecretCommand struct {
 }
 
 // redactSecretCommands replaces the secrets in the command lines that s contains.
-func (r *Redactor) redactSecretCommands(s string) string {
+func (r *Redactor) redactSecretCommands(s string, depth int) string {
 	candidates := r.keywordCandidates(r.commandNames, s)
 	for i := range r.secretCommands {
 		if i < maxKeywords && candidates&(1<<i) == 0 {
@@ -30,9 +30,30 @@ func (r *Redactor) redactSecretCommands(s string) string {
 		}
 
 		s = r.redactSecretsOf(c, s, s)
-		s = r.redactSecretsOf(c, s, listsAsCommands(s))
+		if out := r.redactSecretsOf(c, s, listsAsCommands(s)); out != s {
+			r.learnCoveredValues(s, depth)
+			s = out
+		}
 	}
 	return s
+}
+
+// learnCoveredValues learns the values in s, where an item of a list is about to be replaced as a whole. Other lines
+// may repeat a value from within the item.
+func (r *Redactor) learnCoveredValues(s string, depth int) {
+	if !r.learning {
+		return
+	}
+
+	mode, current := r.mode, r.current
+	defer func() { r.mode, r.current = mode, current }()
+	r.current = nil // nothing is counted or cached
+
+	s = r.redactByPattern(r.redactPairs(s, depth))
+	if r.secretsPass { // the pass for names will not see the item
+		r.mode = Standard
+		r.redactByPattern(r.redactPairs(s, depth))
+	}
 }
 
 // redactSecretsOf finds the secrets of c in commands, and replaces the text at the same offsets in s.

@@ -86,6 +86,7 @@ func TestSecretTails_ExposeNothing(t *testing.T) {
 		"an item with a comma":  login + `- "--password=Xk7mqpl,vorqelat"`,
 		"a truncated item":      login + "- -p\n- \"Xk7mqpl,vorqelat",
 		"a truncated flag":      login + "- '-pXk7mqpl",
+		"a key in brackets":     "[edge, login, -p, Xk7mqpl&token=vorqelat]\nrejected vorqelat again",
 		"a key within an item":  login + "- -p\n- Xk7mqpl&token=vorqelat\nrejected vorqelat again",
 	}
 	for name, text := range tests {

@@ -34,7 +34,7 @@ func (r *Redactor) redactUncached(s string, depth int) string {
 		}
 	}
 
-	s = r.redactHexEscaped(r.redactSecretCommands(r.redactPEM(s)), depth)
+	s = r.redactHexEscaped(r.redactSecretCommands(r.redactPEM(s), depth), depth)
 	s, done := r.redactHTMLQuoted(s, depth)
 	if done {
 		return s
