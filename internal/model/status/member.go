@@ -20,6 +20,8 @@ type Member struct {
 	Name string
 	// NeedsPeer is set if controllers rejected each other. One that has a cluster of its own applies entries too.
 	NeedsPeer bool
+	// HadData is set if the member belonged to a network when it failed, so that initializing it is no recovery.
+	HadData bool
 }
 
 func (m Member) stateIn(hist *history.History, since time.Time) State {
@@ -38,7 +40,7 @@ func (m Member) stateIn(hist *history.History, since time.Time) State {
 // failure. That this network works says nothing about the cluster that failed.
 func (m Member) StartedOver(hist *history.History, failure time.Time) bool {
 	data := hist.GenerationAt(m.Name, nodes.Never)
-	return data.Origin == cluster.Initialized && data.Emptied != nil && data.Emptied.At.After(failure)
+	return m.HadData && data.Origin == cluster.Initialized && data.Emptied != nil && data.Emptied.At.After(failure)
 }
 
 // loggedState returns the state of the member according to its own log and those of its peers.

@@ -185,6 +185,13 @@ func TestOf_Member(t *testing.T) {
 	)
 }
 
+func TestOf_InitializationRepairsOnlyMemberWithoutData(t *testing.T) {
+	const initialized = "ctrl2: 09:01 starts-empty ctrl2, 09:02 leaderless, 09:03 bootstraps, 09:05 controller-runs"
+
+	check(t, status.Member{Name: "ctrl2", HadData: true}, row{"it lost its network", initialized, ""})
+	check(t, status.Member{Name: "ctrl2"}, row{"it had none", initialized, "works 09:05: ctrl2 applied a Raft entry"})
+}
+
 func TestOf_FollowerNoLongerDialsMember(t *testing.T) {
 	const failed = controller + "07:01 peer-connected ctrl2, 09:01 campaigns, 09:02 peer-fails ctrl2 EOF, "
 	const unreachable = "fails 09:02: ctrl1 cannot reach ctrl2"

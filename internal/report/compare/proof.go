@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/event/capture"
 	"zlog/internal/model/dial"
 	"zlog/internal/model/raftlog"
+	"zlog/internal/model/process"
 	"zlog/internal/model/status"
 	"zlog/internal/pipeline/decide/finding"
 )
@@ -212,7 +213,10 @@ func (in *incident) replacements() (all []status.Subject) {
 func (in *incident) members() (all []status.Subject) {
 	wasRejected := in.was.Layer == diagnosis.TrustLayer && len(in.identity.Members) > 1
 	for _, name := range in.identity.Members {
-		all = append(all, status.Member{Name: name, NeedsPeer: wasRejected})
+		wasEmpty := slices.ContainsFunc(in.earlier.Nodes, func(n diagnosis.Node) bool {
+			return in.nodeNames[n.Name] == name && n.LastState == string(process.Waiting)
+		})
+		all = append(all, status.Member{Name: name, NeedsPeer: wasRejected, HadData: !wasEmpty})
 	}
 	return all
 }
