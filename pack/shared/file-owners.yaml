@@ -17,9 +17,9 @@ clues:
       - {kind: shared, pattern: '/(?:s?bin|letsencrypt|\.acme\.sh|\.?caddy|\.ssh|\.gnupg|systemd)(?:/|$)|\.(?:sh|bash|so|sock)$'}
       - {kind: shared, pattern: '^(?:/private)?/etc/(?:ssl|pki)(?:/|$)'}
       # Files that only OpenZiti has.
-      - {kind: own, pattern: '(?:/(?:raft|ctrl|ctrl-ha|bbolt)\.db|/endpoints(?:\.yml)?|\.proto\.gzip|\.cas)$|^/etc/[^/]+\.cert$'}
+      - {kind: own, pattern: '(?:/(?:raft|ctrl|ctrl-ha|bbolt)\.db|/endpoints(?:\.yml)?|\.proto\.gzip|\.cas|\.cert)$'}
       # Where each program has a directory, only OpenZiti's is its own.
-      - {kind: own, pattern: '(?i)^/(?:etc|run|var|var/(?:lib|log|opt|run)|(?:home|Users)/.+)/[^/]*(?:ziti|zrok)'}
+      - {kind: own, pattern: '(?i)^/(?:etc|run|var|var/(?:lib|log|opt|run)|(?:home|Users)(?:/.+)?)/[^/]*(?:ziti|zrok)'}
       - {kind: shared, pattern: '^/(?:etc|home|private|run|var|Library|Users)(?:/|$)'}
       # Elsewhere, whatever is named after OpenZiti, and the types of file that its configuration names.
       - {kind: own, pattern: '(?i)ziti|zrok|\.(?:ce?rt|key|pem|db|json|jwt|ya?ml|log)$'}
@@ -130,10 +130,10 @@ recipes:
     steps:
       - repair: >-
           Copy {file|the file in the error} to the router's own directory, readable only by its user, and put the new
-          path in its configuration. Repeat the copy whenever the original is renewed.
+          path in its configuration. Repeat the copy whenever other software renews the original.
         run-on: the router's host
         warning: do not change the owner of the original, which other software may use.
-        if: {text: [open /etc/ssl/, open /etc/pki/, open /etc/letsencrypt/, open /usr/]}
+        if: {known: [file.shared, file.well-known]}
       - repair: >-
           Make the router's user the owner of {file|the file in the error}, unless other software uses that file or
           the one that it links to. In that case, configure a copy instead.
@@ -143,4 +143,4 @@ recipes:
         expect: >-
           no error. That user must also be able to enter its directory and, if the file does not exist yet, to write
           there. If a 1.x package's user is "invalid", use the ID from `sudo stat -c %u /var/lib/ziti-router/`.
-        if: {not-text: [open /etc/ssl/, open /etc/pki/, open /etc/letsencrypt/, open /usr/]}
+        if: {unknown: [file.shared, file.well-known]}
