@@ -26,7 +26,7 @@ func TestAnswer_FitsTheLines(t *testing.T) {
 		},
 		"a restart does not explain a permanent error, and the steps reach the fix on the peer": {
 			router + `x509: certificate has expired or is not yet valid: current time 2026-03-02T08:00:00Z is after 2026-03-01T00:00:00Z)"}`,
-			[]string{"on ctrl.test", "renew it", "-alpn ziti-ctrl"}, []string{"A longer log", "unconfirmed", "restart ziti-router"},
+			[]string{"restart ctrl.test", "renew the certificate", "-alpn ziti-ctrl"}, []string{"A longer log", "unconfirmed", "restart ziti-router"},
 		},
 		"the line before gives the reason, and excludes the other causes": {
 			tunneler + "ziti-sdk:config.c:41 load_config_file() /srv/ids/kiosk.json - No such file or directory\n" +

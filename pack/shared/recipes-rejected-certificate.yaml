@@ -161,7 +161,7 @@ recipes:
         if: {known: own, only-for: [controller]}
         for: not clock-wrong
       - case: it has expired, but its file is renewed, or is in `alt_server_certs`
-        repair: Restart the server with the renewed file.
+        repair: Restart {peer|the server} with the renewed file.
         command: zlog rules show recipe-load-certificate
         with: {peer: '{peer}', peer-unit: '{peer-unit}'}
         warning: this drops its connections.
