@@ -9,8 +9,8 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/model/dial"
-	"zlog/internal/model/raftlog"
 	"zlog/internal/model/process"
+	"zlog/internal/model/raftlog"
 	"zlog/internal/model/status"
 	"zlog/internal/pipeline/decide/finding"
 )
