@@ -157,7 +157,7 @@ func TestCertificates_RouterRenewal(t *testing.T) {
 		"no DNS":     {logs: blocked("dial tcp: lookup ctrl1.test: no such host"), want: "^✘[^·]*ctrl1.test"},
 		"only waits": {logs: onRouter(forTenMinutes(waits)), want: "^✘.*control port"},
 		"read-only":  {logs: onRouter(unsaved("read-only file system")), want: "read-write", not: "chown"},
-		"denied":     {logs: onRouter(unsaved("permission denied")), want: "chown", not: "read-write"},
+		"denied":     {logs: onRouter(unsaved("permission denied")), want: "chown.*restart ziti-router", not: "read-write"},
 		"read-only until it expires": {
 			logs: onRouter(unsaved("read-only file system") + expires), want: "read-write mount.*re-enroll edge-router",
 		},
