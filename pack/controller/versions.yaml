@@ -259,7 +259,7 @@ diagnoses:
     resolved-summary: >-
       {node} could not replicate to {refusal.peer} while they ran versions with different Raft transports.
     remedy:
-      - check: Find the controllers that run a version before 1.2.1.
+      - check: Find the controllers older than 1.2.1 before you restart any.
         command: '@cluster list'
         expect: >-
           every voter connected, with its VERSION. Otherwise, run `ziti version` on that voter's host, and start its
