@@ -79,8 +79,9 @@ func describeFault(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 func deferToError(d *diagnosis.Diagnosis, p *finding.Procedure, c *finding.Linked, text *rules.FaultText) {
 	fault := c.Incident.Fault
 	value := p.Value
+	mainError := value("error")
 	edges := generic.Filter(fault.Edges, func(e finding.Edge) bool {
-		return e.Reason != nil && e.Reason.Summary == value("error") && slices.Contains(text.DefersTo, e.Reason.ID)
+		return e.Reason != nil && e.Reason.Summary == mainError && slices.Contains(text.DefersTo, e.Reason.ID)
 	})
 	if len(edges) == 0 {
 		return
