@@ -63,7 +63,7 @@ func TestSharing_InterruptInAnyPhaseLeavesNothing(t *testing.T) {
 			ctx, cancel := context.WithCancel(progress.With(t.Context(), tracker))
 			var errOut strings.Builder
 			newEnv(nil, &errOut, &errOut, builtinPack).run(interruptingContext{ctx, cancel, tracker, phase}, []string{
-				command, "../testdata/logs/quorum-loss", "-o", filepath.Join(dir, "out.html"),
+				command, "../testdata/logs/quorum-loss/ctrl2.log", "-o", filepath.Join(dir, "out.html"),
 				"--map", filepath.Join(dir, "map.json"),
 			})
 			cancel()

@@ -151,6 +151,10 @@ func TestPlans_NoPathResetsBothClusters(t *testing.T) {
 	t.Parallel()
 	keeps, checked := regexp.MustCompile(`^to keep (\S+)'s data$`), 0
 	for dir, args := range fixtureArguments(t) {
+		if !zlogtest.AnalyzeOnce(t, args...).Mentions(`"to keep `) {
+			continue
+		}
+
 		for _, d := range zlogtest.DiagnoseArguments(t, args).Diagnoses {
 			for i, choice := range d.Remediation {
 				kept, last := keeps.FindStringSubmatch(choice.Case), len(choice.Number)-1

@@ -53,6 +53,9 @@ func DiagnoseFixture(t *testing.T, path string) *diagnosis.Result {
 	return DiagnoseArguments(t, []string{path})
 }
 
+// Mentions reports whether the JSON report contains text. That is much cheaper than decoding the report.
+func (run *FixtureRun) Mentions(text string) bool { return strings.Contains(string(run.report), text) }
+
 // DiagnoseArguments is DiagnoseFixture for a fixture that needs several arguments.
 func DiagnoseArguments(t *testing.T, args []string) *diagnosis.Result {
 	t.Helper()

@@ -22,21 +22,22 @@ func TestRedact_DeeplyNestedValues(t *testing.T) {
 		"objects": func(v string, n int) string { return strings.Repeat(`{"k":`, n) + v + strings.Repeat("}", n) },
 		"lists":   func(v string, n int) string { return strings.Repeat(`[{"k":`, n) + v + strings.Repeat("}]", n) },
 		"texts": func(v string, n int) string {
-			for range n % 12 { // each level doubles the length
+			for range n { // each level doubles the length
 				v = quoted(`{"k":` + v + `}`)
 			}
 			return v
 		},
 		"base64": func(v string, n int) string {
-			for range n % 12 {
+			for range n {
 				v = quoted(base64.StdEncoding.EncodeToString([]byte(`{"detail":` + v + `}`)))
 			}
 			return v
 		},
 	}
+	depths := map[string]int{"objects": 100, "lists": 100, "texts": 12, "base64": 12}
 
 	for name, wrap := range nest {
-		for n := range 100 {
+		for n := range depths[name] {
 			address, secret := fmt.Sprintf("10.7.3.%d", n+1), fmt.Sprintf("hunter%dSecret", n)
 			value := quoted("tls:" + address + ":6262 password=" + secret)
 			deep := `{"detail":` + wrap(value, n) + `,"level":"error","msg":"x"}`
