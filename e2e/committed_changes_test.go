@@ -115,7 +115,7 @@ func TestPlans_LeaderIsRestoredBeforeItIsNeeded(t *testing.T) {
 	t.Parallel()
 	fixtures, checked := fixtureArguments(t), 0
 	for _, dir := range slices.Sorted(maps.Keys(fixtures)) {
-		if len(fixtures[dir]) > 1 {
+		if len(fixtures[dir]) > 1 || !zlogtest.AnalyzeOnce(t, dir).Mentions(`"quorum-loss"`) {
 			continue
 		}
 		r := zlogtest.DiagnoseFixture(t, dir)

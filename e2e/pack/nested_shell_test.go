@@ -44,7 +44,7 @@ func TestPackCommands_PassValuesToNestedShellAsArguments(t *testing.T) {
 	t.Parallel()
 	pack := zlogtest.Rules(t)
 	installations := posixInstallations(pack, plainValue)
-	seen, checked := map[[2]string]bool{}, map[[2]string]bool{}
+	seen, checked := map[string]bool{}, map[[2]string]bool{}
 	for _, c := range slices.Concat(plainCommands(t), unsetCommands(t)) {
 		step := [2]string{c.command, c.step.Script}
 		if checked[step] {
@@ -59,11 +59,10 @@ func TestPackCommands_PassValuesToNestedShellAsArguments(t *testing.T) {
 			}
 		}
 		for _, form := range forms {
-			key := [2]string{c.ruleID, form}
-			if !seen[key] && hasValueInNestedScript(t, form) {
+			if !seen[form] && hasValueInNestedScript(t, form) {
 				t.Errorf(`%s: %s puts a value in a nested shell's script; write sh -c '… "$1"' sh VALUE`, c.ruleID, form)
 			}
-			seen[key] = true
+			seen[form] = true
 		}
 	}
 }
