@@ -97,12 +97,15 @@ func TestFileOwners_RepairEndsTheFault(t *testing.T) {
 	identity := failure("error starting ziti-controller", "unable to load identity (DENIED)")
 	database := failure("error starting ziti-controller", "unable to open controller database [FILE] (DENIED)")
 	raft := failure("failed to initialize raft bolt storage", "DENIED")
+	router := failure("error loading ziti router config", "unable to load identity (DENIED)")
 	mkdir := failure("unable to initialize raft", "mkdir FILE: permission denied")
 	renewal := failure("enrollment extension could not set client pem", "DENIED")
 
 	const chown = `chown --reference=/var/lib/ziti-\w+/ `
 	cases := map[string]struct{ log, installation, want, not string }{
 		"a user without an account": {identity("/etc/ziti/a.key"), "package", chown + "/etc/ziti/a.key", "SERVICE_USER"},
+		"a router's key":            {router("/etc/ziti/a.key"), "package", chown + "/etc/ziti/a.key", "SERVICE_USER"},
+		"a router's relative path":  {router("a.key"), "package", "chown -R .* /var/lib/ziti-router/", "BLOCKED"},
 		"a relative path":           {identity("pki/a.key"), "package", chown + `\S+BLOCKED`, "SERVICE_USER"},
 		"a Raft directory":          {raft("/home/ziti/raft/raft.db"), "package", "chown -R .*/raft/snapshots", ""},
 		"a new volume":              {raft("/var/lib/raft/raft.db"), "docker", `chown 2171 \.`, ""},
@@ -132,18 +135,22 @@ signatures:
     finding: true
     program: controller
     texts: [the widget has failed to load]
+    capture: {denied: {shared: denied-router-file}}
     meaning: The widget failed.
     steps:
       - {repair: Change the owner., command: sudo chown --reference=/var/lib/ziti-controller/ /srv/a.key}
       - {recipe: recipe-give-router-file, with: {file: /srv/b.key}}
+      - {recipe: recipe-give-router-file, with: {file: /etc/ssl/c.key}}
+      - {recipe: recipe-give-router-file, with: {file: '{denied}'}}
 `
 	file := filepath.Join(t.TempDir(), "rules.yaml")
 	if err := os.WriteFile(file, []byte(rule), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	log := zlogtest.GoLine("08:00:00", "error", "the widget has failed to load")
+	log := zlogtest.GoLine("08:00:00", "error", "the widget has failed to load", "error", "open /d.key: permission denied")
 
 	_, out, _ := zlogtest.Run(t, log, "-", "-v", "--rules", file, "--installation", "docker")
 
-	zlogtest.CheckText(t, out, "2171 /srv/a.key.*configure a copy.*2171 /srv/b.key", "BLOCKED")
+	zlogtest.CheckText(t, out, "2171 /srv/a.key.*configure a copy.*2171 /srv/b.key.*copy /etc/ssl/c.key.*2171 /d.key",
+		"that part|2171 /etc")
 }

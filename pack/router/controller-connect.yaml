@@ -242,7 +242,6 @@ signatures:
     capture:
       dir: dir
       error: error
-      denied: {shared: denied-router-file}
     meaning: >-
       The router saves the controllers' addresses in this file, and falls back to `ctrl.endpoint` if it is unreadable.
       It exits if the directory cannot be created or, in 1.3.1 and earlier, if the file is empty.
@@ -266,10 +265,15 @@ signatures:
       - repair: If another user owns the directory or file, give them back to the service account.
         command: '@repair-owner ziti-router'
         run-on: the router's host
-        if: {unknown: denied}
+        if: {unknown: .denied-file}
       - recipe: recipe-give-router-file
-        with: {file: '{denied}'}
-        if: {known: denied}
+        with: {file: '{.denied-file}'}
+        if: {known: .denied-file}
+        for: not no-directory
+      - recipe: recipe-give-router-file
+        with: {file: '{.denied-file}'}
+        if: {known: .denied-file.packaged}
+        for: no-directory
       - repair: >-
           If the file is corrupt, move it aside and restart the router, which recreates it from the controller's list.
         command: |-
@@ -299,13 +303,12 @@ signatures:
       - unable to write updated controller endpoints to file # router/router.go, until 1.3.3
     capture:
       error: error
-      denied: {shared: denied-router-file}
     meaning: >-
       The updated controller list is held only in memory. After a restart, the router will use the old endpoints and
       cannot connect if none of them still works.
     causes:
       - cause: The service account lacks permission to write the file or its directory.
-        if: {text: [permission denied], known: denied}
+        if: {text: [permission denied], known: .denied-file}
       - cause: >-
           The service account lacks write permission, or the disk is full or read-only, as with a read-only
           configuration mount in a container.
@@ -315,19 +318,19 @@ signatures:
         command: '@df -h; @list-data ziti-router'
         expect: free space, and files that belong to the service account. If the disk is full, make room.
         run-on: the router's host
-        if: {unknown: denied}
+        if: {unknown: .denied-file}
       - check: Check who has access to the file.
-        command: '@trace-path {denied}'
+        command: '@trace-path {.denied-file}'
         expect: the owner and mode of the file, and of each directory above it.
         run-on: the router's host
-        if: {known: denied}
+        if: {known: .denied-file}
       - repair: If another user owns the files, give them back to the service account.
         command: '@repair-owner ziti-router'
         run-on: the router's host
-        if: {unknown: denied}
+        if: {unknown: .denied-file}
       - recipe: recipe-give-router-file
-        with: {file: '{denied}'}
-        if: {known: denied}
+        with: {file: '{.denied-file}'}
+        if: {known: .denied-file}
       - repair: >-
           If the file cannot be made writable, point `ctrl.endpointsFile` at a writable path and restart the router.
         command: '@edit-config ziti-router && @restart ziti-router'

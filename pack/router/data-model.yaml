@@ -73,7 +73,6 @@ signatures:
       - could not load router model from file [%s] # router/state/manager.go, from 0.32.0-alpha-1
     capture:
       error: error
-      denied: {shared: denied-router-file}
     harmless-note: This is harmless if `{quote:data-model-loaded}` follows. A new router has no such file yet.
     harmless:
       - {when: {error: no such file or directory}} # logged as an error until 1.1.5
@@ -97,10 +96,10 @@ signatures:
         command: '@repair-owner ziti-router'
         run-on: the router's host
         for: permission-denied
-        if: {unknown: denied}
+        if: {unknown: .denied-file}
       - recipe: recipe-give-router-file
-        with: {file: '{denied}'}
-        if: {known: denied}
+        with: {file: '{.denied-file}'}
+        if: {known: .denied-file}
         for: permission-denied
       - confirm: Confirm that a client can connect to a service through this router.
 
@@ -542,13 +541,12 @@ signatures:
       - could not marshal router data model # common/router_data_model.go, from 0.34.0
     capture:
       error: error
-      denied: {shared: denied-router-file}
     meaning: >-
       There is no immediate impact. If the router restarts while no controller is reachable, it will load a stale or
       empty model and be unable to serve clients.
     causes:
       - cause: The service account lacks permission to write the file or its directory.
-        if: {text: [permission denied], known: denied}
+        if: {text: [permission denied], known: .denied-file}
       - cause: The service account lacks write permission on the directory, or the disk is full.
         check: run `ls -ld` and `df -h` on the directory in `error`.
         if: {not-text: [invalid UTF-8]}
@@ -563,20 +561,20 @@ signatures:
           read-only, mount it read-write.
         run-on: the router's host
         for: not not-serialized
-        if: {unknown: denied}
+        if: {unknown: .denied-file}
       - check: Check who has access to the file.
-        command: '@trace-path {denied}'
+        command: '@trace-path {.denied-file}'
         expect: the owner and mode of the file, and of each directory above it.
         run-on: the router's host
-        if: {known: denied}
+        if: {known: .denied-file}
       - repair: If another user owns the files, give them back to the service account.
         command: '@repair-owner ziti-router'
         run-on: the router's host
         for: not not-serialized
-        if: {unknown: denied}
+        if: {unknown: .denied-file}
       - recipe: recipe-give-router-file
-        with: {file: '{denied}'}
-        if: {known: denied}
+        with: {file: '{.denied-file}'}
+        if: {known: .denied-file}
         for: not not-serialized
       - repair: If the router runs in a container, mount its volume read-write, and let the container's user write to it.
         if: {only-for: [docker, kubernetes]}

@@ -18,7 +18,6 @@ signatures:
       - {msg: '{quote:controller-start-failed}'} # controller/config/config.go has the same text
     capture:
       error: error
-      denied: {shared: denied-router-file}
     meaning: The router cannot authenticate without the files in its `identity` section, so it exits at every start.
     resolved-meaning: The router exited at every start until the files in its `identity` section were usable.
     causes:
@@ -41,29 +40,28 @@ signatures:
         command: '@edit-config ziti-router'
         run-on: the affected host
         for: identity-section-not
+      - check: Check who has access to the file.
+        command: '@trace-path {.denied-file}'
+        expect: the owner and mode of the file, and of each directory above it.
+        run-on: the affected host
+        if: {known: .denied-file}
+      - recipe: recipe-give-router-file
+        with: {file: '{.denied-file}', node: the affected host}
+        if: {known: .denied-file}
+        for: not no-such-file
       - check: Check that the identity files exist and who owns them.
         command: '@list-data ziti-router'
         expect: >-
           every file that the `identity` section names, not empty and owned by the service account. Relative paths
           start in this directory.
         run-on: the affected host
-        if: {unknown: denied}
-      - check: Check who has access to the file.
-        command: '@trace-path {denied}'
-        expect: the owner and mode of the file, and of each directory above it.
-        run-on: the router's host
-        if: {known: denied}
+        if: {unknown: .denied-file}
       - case: root or another user owns the identity files
         repair: Restore ownership to the service account.
         command: '@repair-owner ziti-router'
         run-on: the affected host
         for: not no-such-file
-        if: {unknown: denied}
-      - case: root or another user owns the identity files
-        recipe: recipe-give-router-file
-        with: {file: '{denied}'}
-        if: {known: denied}
-        for: not no-such-file
+        if: {unknown: .denied-file}
       - case: the router has never been enrolled
         repair: Enroll it.
         command: |-

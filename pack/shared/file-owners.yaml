@@ -7,7 +7,7 @@ clues:
     denied:
       - '\b(?:open|l?stat|mkdir|chdir|chmod|truncate|read|write|remove) (/[^:"\\\n]*): (?:[Pp]ermission denied|operation not permitted)'
     kinds: # a path of no kind, such as /data, may be anyone's
-      - {kind: packaged, pattern: '^(/var/lib/(?:private/)?ziti-(?:controller|router))(?:/|$)'}
+      - {kind: packaged, pattern: '^((?:/var/lib(?:/private)?)?/ziti-(?:controller|router))(?:/|$)'} # or an image's volume
       # Directories that many programs use, but not what is in them.
       - {kind: well-known, pattern: '^/(?:s?bin|boot|dev|home|lib\d*|media|mnt|opt|root|run|srv|tmp|(?:home|Users)/[^/]+)?$'}
       - {kind: well-known, pattern: '^/(?:etc|var|usr(?:/local)?|opt/openziti)(?:/(?:s?bin|cache|db|etc|lib|lib/private|local|log|opt|pki|run|share|spool|ssl|tmp|var))?$'}
@@ -25,7 +25,7 @@ clues:
       - {kind: own, pattern: '(?i)ziti|zrok|\.(?:ce?rt|key|pem|db|json|jwt|ya?ml|log)$'}
 
 captures:
-  # A file that a router may not open, unless it is in the directory of the package or the image.
+  # Only for users' rules, which may use this released name. The pack uses {.denied-file}.
   denied-router-file:
     - {field: text, regex: '\bopen (?:(?:/var/lib(?:/private)?)?/ziti-router/[^:"]+|(/[^:"]+)): permission denied'}
 
@@ -44,10 +44,10 @@ actions:
     command: 'sudo chown --reference={datadir}/ {path}'
     by-name: true
     forms:
-      - {in: docker, first: ziti-edge-tunnel, command: '@give-to-tunneler {path}'}
-      - {in: docker, command: '@give-files {unit} {path}'}
-      - {in: kubernetes, command: '@set-volume-group {unit}'}
-      - {in: macos, command: '@give-to-service {unit} {path}'}
+      - {in: docker, first: ziti-edge-tunnel, command: '@give-to-tunneler {path}', expect: no error.}
+      - {in: docker, command: '@give-files {unit} {path}', expect: no error.}
+      - {in: kubernetes, command: '@set-volume-group {unit}', expect: no error.}
+      - {in: macos, command: '@give-to-service {unit} {path}', expect: no error.}
 
   - name: create-directory # without -p, so that an existing directory keeps its owner
     args: [user, directory]
@@ -103,6 +103,7 @@ recipes:
         command: '@give-path {unit|the systemd unit of the process} {datadir|a directory that the service user owns} {file|the file in the error}'
         run-on: '{node|the affected host}'
         warning: its former owner can lose access. Do not make a private key world-readable instead.
+        expect: no error. If chown cannot find a reference, give it the name of the service user instead.
         if: {known: file.own}
       - repair: Do the same for each directory in the path that the user cannot enter, or must create the file in.
         command: '@give-path {unit|the systemd unit of the process} {datadir|a directory that the service user owns} "${BLOCKED:?that directory}"'
@@ -125,22 +126,9 @@ recipes:
         if: {unknown: [file.own, file.shared, file.well-known, file.packaged]}
 
   - id: recipe-give-router-file
-    title: Let a router use a file outside its own directory
+    title: Let a router use a file to which it was denied access
     purpose: repair
+    inline: true
     steps:
-      - repair: >-
-          Copy {file|the file in the error} to the router's own directory, readable only by its user, and put the new
-          path in its configuration. Repeat the copy whenever other software renews the original.
-        run-on: the router's host
-        warning: do not change the owner of the original, which other software may use.
-        if: {known: [file.shared, file.well-known]}
-      - repair: >-
-          Make the router's user the owner of {file|the file in the error}, unless other software uses that file or
-          the one that it links to. In that case, configure a copy instead.
-        command: '@give-to-service ziti-router {file|the file in the error}'
-        run-on: the router's host
-        warning: other software can lose access to a file or directory whose owner changes.
-        expect: >-
-          no error. That user must also be able to enter its directory and, if the file does not exist yet, to write
-          there. If a 1.x package's user is "invalid", use the ID from `sudo stat -c %u /var/lib/ziti-router/`.
-        if: {unknown: [file.shared, file.well-known]}
+      - recipe: recipe-give-file
+        with: {file: '{file}', unit: ziti-router, datadir: /var/lib/ziti-router, node: "{node|the router's host}"}
