@@ -10,9 +10,8 @@ import "strings"
 // itemsFragment matches the items on one line of a list, up to any comment. An unquoted item has no ": ", which keeps
 // the fields of an object and most log lines out.
 const (
-	quotedItemFragment = `(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*')`
-	flowItemFragment   = `(?:` + quotedItemFragment + `|[^\s,\[\]{}"'#](?:[^\s,\[\]:]|:[^\s,\[\]]| +[^\s,\[\]#])*)`
-	itemsFragment      = `([\s,]*(?:` + flowItemFragment + `\s*,\s*)*` + flowItemFragment + `?)\s*`
+	flowItemFragment = `(?:` + quotedItemFragment + `|[^\s,\[\]{}"'#](?:[^\s,\[\]:]|:[^\s,\[\]]| +[^\s,\[\]#])*)`
+	itemsFragment    = `([\s,]*(?:` + flowItemFragment + `\s*,\s*)*` + flowItemFragment + `?)\s*`
 )
 
 var (
@@ -32,14 +31,14 @@ func (s *Stream) continueBrackets(line string) (earlier, items string) {
 	s.bracketed = ""
 
 	if m := listContinuationPattern.get().FindStringSubmatch(text); m != nil && earlier != "" {
-		items = itemsAsWords(m[1])
+		items = joinListedWords(m[1])
 		if m[2] != "]" {
 			s.bracketed = earlier + items
 		}
 		return earlier, items
 	}
 	if m := listOpeningPattern.get().FindStringSubmatch(text); m != nil {
-		items = itemsAsWords(m[1])
+		items = joinListedWords(m[1])
 		s.bracketed = " " + items
 	}
 	return " ", items

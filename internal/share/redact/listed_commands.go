@@ -3,6 +3,7 @@ package redact
 import (
 	"bytes"
 	"cmp"
+	"iter"
 	"strings"
 )
 
@@ -10,12 +11,53 @@ import (
 //
 //	args: ["edge", "login", "-u", "admin", "-p", "hunter2"]
 
-const listItem = `(?:"(?:[^"\\]|\\.)*"|'[^']*'|[^\s,\[\]"'][^,\[\]"']*)`
+const (
+	quotedItemFragment = `(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*')`
+	itemFragment       = `(?:` + quotedItemFragment + `|[^\s,\[\]"'][^,\[\]]*)`
+)
 
 var (
-	listItemPattern = newLazyRegexp(listItem)
-	wordListPattern = newLazyRegexp(`\[ *` + listItem + `(?: *, *` + listItem + `)+[ ,]*\]`)
+	listItemPattern = newLazyRegexp(itemFragment)
+	wordListPattern = newLazyRegexp(`\[ *` + itemFragment + `(?: *, *` + itemFragment + `)+[ ,]*\]`)
+	// attachedFlagPattern matches the flag in --password=hunter2.
+	attachedFlagPattern = newLazyRegexp(`^--?[a-z][a-z-]*=`)
 )
+
+// listedWords yields the items of list as the words of a shell. A word that is written at the offset yielded with it
+// has its value where list has it. A quoted word is never read as a flag, so only values that need quotes keep them.
+func listedWords(list string) iter.Seq2[int, string] {
+	return func(yield func(int, string) bool) {
+		for _, span := range listItemPattern.get().FindAllStringIndex(list, -1) {
+			at, word := span[0], list[span[0]:span[1]]
+			if isQuoted := word[0] == '"' || word[0] == '\''; isQuoted && len(word) > 2 {
+				quote, content := word[:1], word[1:len(word)-1]
+				if strings.ContainsAny(content, " \t\"'\\|;&") {
+					flag := attachedFlagPattern.get().FindString(content)
+					word = flag + quote + content[len(flag):] + quote
+				} else {
+					at, word = at+1, content
+				}
+			}
+
+			if !yield(at, word) {
+				return
+			}
+		}
+	}
+}
+
+// joinListedWords returns the words of list, each followed by a blank.
+func joinListedWords(list string) string {
+	var words strings.Builder
+	for _, word := range listedWords(list) {
+		// The pattern for mysql's -phunter2 needs the flag outside the quotes.
+		if strings.HasPrefix(word, `"-p`) || strings.HasPrefix(word, `'-p`) {
+			word = "-p" + word[:1] + word[3:]
+		}
+		words.WriteString(word + " ")
+	}
+	return words.String()
+}
 
 // listsAsCommands returns a text in which each list of s is a command line, with every word at its offset in s. The
 // rest is newlines. It returns "" if s has no list.
@@ -32,13 +74,8 @@ func listsAsCommands(s string) string {
 	for _, span := range lists {
 		list, command := s[span[0]:span[1]-1], commands[span[0]:]
 		copy(command, strings.Repeat(" ", len(list)))
-		for _, item := range listItemPattern.get().FindAllStringIndex(list, -1) {
-			from, to := item[0], item[1]
-			isQuoted := list[from] == '"' || list[from] == '\''
-			if isQuoted && to-from > 2 && !strings.ContainsAny(list[from+1:to-1], " \t\"'\\|;&") {
-				from, to = from+1, to-1 // a shell's quoted word is never read as a flag
-			}
-			copy(command[from:], list[from:to])
+		for at, word := range listedWords(list) {
+			copy(command[at:], word)
 		}
 	}
 	return string(commands)

@@ -30,6 +30,25 @@ func TestListedCommands_LoseOnlyTheirSecret(t *testing.T) {
 	}
 }
 
+func TestListedCommands_AreReadAlikeInEveryLayout(t *testing.T) {
+	tests := map[string][]string{
+		"a long flag":  {`"edge"`, `"login"`, `"--password=plum7 tart7"`},
+		"a short flag": {`"edge"`, `"login"`, `"-pplum7;tart7"`},
+		"a quote":      {`'edge'`, `'login'`, `'-p'`, `'plum7''tart7'`},
+	}
+	for name, items := range tests {
+		t.Run(name, func(t *testing.T) {
+			for _, separator := range []string{", ", ",\n  "} {
+				got := learnAndRedact(t, Secrets, "args: ["+strings.Join(items, separator)+"]")
+
+				if strings.Contains(got, "plum") || strings.Contains(got, "tart") {
+					t.Errorf("the password remains in %s", got)
+				}
+			}
+		})
+	}
+}
+
 func TestRelevantItems_DropOnlyWhatCannotMatter(t *testing.T) {
 	r, err := New(Secrets)
 	if err != nil {

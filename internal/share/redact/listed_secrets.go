@@ -11,10 +11,7 @@ import (
 const recentListBytes = 64
 
 var (
-	wholeItemPattern  = newLazyRegexp(flowItemFragment)
 	quotedItemPattern = newLazyRegexp(`^` + quotedItemFragment)
-	// attachedFlagPattern matches the flag in --password=hunter2 and -phunter2.
-	attachedFlagPattern = newLazyRegexp(`^(?:--?[a-z][a-z-]*=|-p)`)
 	// secretWordPattern matches a word, or an escape sequence, which must not be taken for the start of a word.
 	secretWordPattern = newLazyRegexp(`\\(?:u....|.)|[\pL\d_-]{3,}`)
 	// escapedListBreaks joins the lines of a list within a JSON string.
@@ -30,7 +27,7 @@ func (s *Stream) findListedSecrets(line string) []string {
 			if !strings.Contains(item[1:], item[:1]) { // a truncated item lacks its closing quote
 				item += item[:1]
 			}
-			earlier, items = s.listed, itemsAsWords(quotedItemPattern.get().FindString(item))
+			earlier, items = s.listed, joinListedWords(quotedItemPattern.get().FindString(item))
 		}
 	}
 
@@ -99,22 +96,4 @@ func (r *Redactor) mentionsSecretCommand(words string) bool {
 	return slices.ContainsFunc(r.secretCommands, func(c SecretCommand) bool {
 		return strings.Contains(words, c.words[0]+" ") && strings.Contains(words, c.words[len(c.words)-1])
 	})
-}
-
-// itemsAsWords returns the items of list as the words of a shell, each followed by a blank. A quoted word is never read
-// as a flag, so only the values that need quotes keep them.
-func itemsAsWords(list string) string {
-	var words strings.Builder
-	for _, item := range wholeItemPattern.get().FindAllString(list, -1) {
-		if isQuoted := item[0] == '"' || item[0] == '\''; isQuoted && len(item) > 2 {
-			quote, content := item[:1], item[1:len(item)-1]
-			item = content
-			if strings.ContainsAny(content, " \t\"'\\|;&") {
-				flag := attachedFlagPattern.get().FindString(content)
-				item = flag + quote + content[len(flag):] + quote
-			}
-		}
-		words.WriteString(item + " ")
-	}
-	return words.String()
 }

@@ -124,6 +124,9 @@ func (r *Redactor) redactArguments(sp *splicer, command *SecretCommand, s string
 			} else if command.takesValue(name) {
 				flag = name
 			}
+		case len(word) > 2 && slices.Contains(command.Flags, word[:2]): // "-phunter 2"
+			from = to - len(strings.TrimPrefix(word[2:], "="))
+			isSecret = true
 		default:
 			arguments++
 			// "zrok enable failed" is a sentence.
