@@ -1,7 +1,7 @@
 package parser
 
 import (
-	"cmp"
+	"path"
 	"slices"
 	"strings"
 
@@ -46,6 +46,9 @@ func placeOf(run invocation, host string) commandPlace {
 		placeContext:   optionValue(run.prefix, "--context", "--kubeconfig"),
 		placeNamespace: optionValue(run.prefix, "-n", "--namespace"),
 		placeProcess:   optionValue(run.words, run.kind.Selects...),
+	}
+	if file := run.kind.file; file != nil {
+		place[placeProcess] = file.FindString(strings.Join(run.words, " "))
 	}
 	if i := slices.Index(run.prefix, "exec"); i >= 0 {
 		target := firstOperand(run.prefix[i+1:], execValueOption().MatchString)
@@ -92,12 +95,30 @@ func optionValue(words []string, names ...string) string {
 // merge returns what p and other show together, and reports whether they can be the same place.
 func (p commandPlace) merge(other commandPlace) (merged commandPlace, ok bool) {
 	for i := range p {
-		if p[i] != "" && other[i] != "" && p[i] != other[i] {
+		short, long := p[i], other[i]
+		if len(short) > len(long) {
+			short, long = long, short
+		}
+
+		isSame := short == "" || short == long || i == placeProcess && mayNameSameFile(short, long)
+		if !isSame {
 			return commandPlace{}, false
 		}
-		merged[i] = cmp.Or(p[i], other[i])
+		merged[i] = long
 	}
 	return merged, true
+}
+
+// mayNameSameFile reports whether one path ends with the other, as /etc/ids/anna.json does with ./anna.json. An
+// identity is also known by the name of its file without the extension.
+func mayNameSameFile(a, b string) bool {
+	normalize := func(file string) string {
+		file = strings.TrimPrefix(strings.ReplaceAll(file, `\`, "/"), "~")
+		return path.Join("/", strings.TrimSuffix(file, ".json"))
+	}
+
+	a, b = normalize(a), normalize(b)
+	return strings.HasSuffix(a, b) || strings.HasSuffix(b, a)
 }
 
 // visitedPlaces has the distinct places of a terminal session's commands, in order of first use.

@@ -10,11 +10,14 @@
 #   labels   its output does not say what was asked, so rules see the command's words in the field `command-line`
 #   local    matches the commands that act where they run, so that a run on another host or container is no retry
 #   selects  the options that choose among the processes or identities on a host
-#   misnamed matches a line that rejects the selected name; a run with another name and the same `token` is a retry
+#   file     matches the argument that chooses among them, if no option does
+#   misnamed matches a line that rejects the selected name, or that the command prints before it uses the name; a run
+#            with another name and the same `token` is a retry
 #   token    the options that give the enrollment token
 #   same     rewrites the words of a command, so that two ways to do one thing count as the same command
 #   success  matches a line by which the command reports that it has done its job
 #   failure  matches a line by which it reports a failure, if that does not begin with "error:"
+#   serves   matches the commands that run until they are stopped, so that ^C is their normal end
 #   concludes  its output always ends with a success or a failure, so a run without either has no outcome
 - command: '(?:sudo|su|runuser|nsenter|(?:ba)?sh) -|(?:ssh|doas|env|time) |(?:docker|podman|nerdctl|kubectl|oc|k|k3s|microk8s|lxc)\b.* exec '
   launches: true
@@ -47,18 +50,23 @@
   success: '^ *(?:New [\w -]+ \S+ created with id: |Success$|success, |Saving identity ''|delete of .*: OK$)'
 - command: 'ziti router enroll '
   local: '^ziti router '
+  file: '[^\s"'']+\.ya?ml\b'
+  misnamed: '\.ya?ml: (?:no such file|permission denied)'
+  token: [-j, --jwt]
+  same: {'^(ziti router enroll) .*': '$1'}
   concludes: true
   success: 'registration complete'
   failure: '^\[ *[\d.]+\] +FATAL |"level":"fatal"'
 - command: 'zrok2? (?:enable|disable|share|access|admin|reserve|release|create|delete|modify)\b'
   program: zrok
   local: '^zrok2? (?:enable|disable|share|access)'
+  serves: '^zrok2? (?:share|access)'
   success: 'the zrok environment was successfully enabled'
 - command: 'ziti-edge-tunnel (?:enroll|add|delete|ext-jwt-login|on_off_identity|refresh|\w+_mfa|set_log_level)\b'
   program: edge-tunnel
   local: '^ziti-edge-tunnel '
   selects: [-i, --identity]
-  misnamed: 'identity exists with the same name|enroll\(\) failed to open file '
+  misnamed: 'identity exists with the same name|enroll\(\) failed to open file |ziti context not found|^cmd socket connect: '
   token: [-j, --jwt]
   success: '"Success": ?true'
 - command: 'helm (?:-.* )?(?:install|upgrade|rollback|uninstall)\b'

@@ -26,6 +26,7 @@ type Command struct {
 
 	token      [sha256.Size]byte // a hash of the enrollment token, as it was typed
 	isMisnamed bool              // the command rejected the name that it was given
+	isMistyped bool              // the command was refused before it tried anything
 }
 
 // FormatSession is the format of the lines by which commands report success.
@@ -49,10 +50,11 @@ type commandKind struct {
 	Interrupts          bool
 	Concludes           bool
 	Local, Misnamed     string
+	File, Serves        string
 	Selects, Token      []string
 	Same                map[string]string
 
-	command, success, failure, local, misnamed *regexp.Regexp
+	command, success, failure, local, misnamed, file, serves *regexp.Regexp
 }
 
 var commandKinds = sync.OnceValue(func() (list []*commandKind) {
@@ -61,23 +63,30 @@ var commandKinds = sync.OnceValue(func() (list []*commandKind) {
 	}
 	for _, k := range list {
 		k.command = regexp.MustCompile(`^(?:` + k.Command + `)`)
-		if k.Success != "" {
-			k.success = regexp.MustCompile(k.Success)
-		}
-		if k.Local != "" {
-			k.local = regexp.MustCompile(k.Local)
-		}
-		if k.Misnamed != "" {
-			k.misnamed = regexp.MustCompile(k.Misnamed)
-		}
-		if k.Failure != "" {
-			k.failure = regexp.MustCompile(k.Failure)
-		}
+		k.success = compileOptional(k.Success)
+		k.failure = compileOptional(k.Failure)
+		k.local = compileOptional(k.Local)
+		k.misnamed = compileOptional(k.Misnamed)
+		k.file = compileOptional(k.File)
+		k.serves = compileOptional(k.Serves)
 	}
 	return list
 })
 
-var commandError = textutil.LazyRegexp(`^(?:(?i:error)(?: from server[^:]*)?:|\[ERROR\])`)
+// compileOptional returns nil for an empty pattern.
+func compileOptional(pattern string) *regexp.Regexp {
+	if pattern == "" {
+		return nil
+	}
+	return regexp.MustCompile(pattern)
+}
+
+var (
+	commandError = textutil.LazyRegexp(`^(?:(?i:error)(?: from server[^:]*)?:|\[ERROR\])`)
+	// mistypedCommand matches the errors with which a shell or a flag parser refuses to run a command.
+	mistypedCommand = textutil.LazyRegexp(
+		`^(?:\S+: ){1,2}command not found|^(?i:error): (?:unknown (?:shorthand )?flag|required flag|flag needs an arg)`)
+)
 
 // terminalSession is the state of a source that was pasted from a terminal.
 type terminalSession struct {
@@ -219,7 +228,8 @@ func (s *terminalSession) addOutput(p []byte, line int) bool {
 		return s.addOutput(p, line)
 	}
 
-	isInterrupted := bytes.HasPrefix(p, []byte("^C"))
+	serves := s.kind.serves != nil && s.kind.serves.MatchString(c.Name)
+	isInterrupted := bytes.HasPrefix(p, []byte("^C")) && !serves
 	if isInterrupted || s.launcher != nil && s.launcher.failure.Match(p) { // neither says how the command would end
 		c.Answered = c.Succeeded || c.Failed
 		s.kind = nil
@@ -230,11 +240,13 @@ func (s *terminalSession) addOutput(p []byte, line int) bool {
 	s.isSilent = false
 	c.Failed = c.Failed || s.kind.isError(p)
 	c.isMisnamed = c.isMisnamed || s.kind.misnamed != nil && s.kind.misnamed.Match(p)
+	c.isMistyped = c.isMistyped || mistypedCommand().Match(p)
 	success := s.kind.success != nil && s.kind.success.Match(p)
 	c.Succeeded = (c.Succeeded || success) && !c.Failed
 
 	mayBeFromLauncher := s.launcher != nil && s.kind.success != nil
-	c.Answered = c.Succeeded || c.Failed || !mayBeFromLauncher && !s.kind.Concludes
+	hasEnded := c.Failed || !mayBeFromLauncher && !s.kind.Concludes
+	c.Answered = c.Succeeded || hasEnded && !c.isMistyped
 	if c.Succeeded && s.kind.Concludes { // a log may follow, as after `enroll && run`
 		s.until = line
 	}

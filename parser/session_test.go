@@ -138,3 +138,16 @@ func TestSession_ConcludingCommand(t *testing.T) {
 		}
 	}
 }
+
+func TestSession_InterruptEndsOnlyAServerNormally(t *testing.T) {
+	for command, isAnswered := range map[string]bool{"share public 80": true, "access private a": true, "enable a": false} {
+		var runs []Command
+		options := Options{Commands: func(_ string, commands []Command) { runs = commands }}
+
+		readText(t, "$ zrok "+command+"\nworking\n^C\n$\n", options)
+
+		if len(runs) != 1 || runs[0].Answered != isAnswered {
+			t.Errorf("%s: got %+v", command, runs)
+		}
+	}
+}

@@ -30,14 +30,14 @@ func (sess *Session) commandFacts(sources []diagnosis.Source) (facts []*event.Ma
 
 func outcomeOf(c parser.Command) string {
 	switch {
+	case !c.Answered:
+		return ""
 	case c.Failed:
 		return judge.CommandFailed
 	case c.Succeeded:
 		return judge.CommandSucceeded
-	case c.Answered:
-		return judge.CommandReturned
 	}
-	return ""
+	return judge.CommandReturned
 }
 
 // unconfirmedCommandLimitations reports sessions in which the last run of a command did not report success. Its output

@@ -17,7 +17,7 @@ const (
 
 	CommandEnd     = "end"     // captures the last line of its output
 	CommandPlace   = "place"   // captures where it ran, if that matters
-	CommandOutcome = "outcome" // captures one of the following, or "" if the session ends before the command does
+	CommandOutcome = "outcome" // captures one of the following, or "" if the command did not run to its end
 
 	CommandFailed    = "failed"
 	CommandReturned  = "returned"
