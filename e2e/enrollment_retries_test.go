@@ -37,6 +37,8 @@ func TestEnrollment_RetryOfAdd(t *testing.T) {
 		"a new token":                 {failed, "pc1", "-j B -i anna", "tunneler-command-failed (resolved)"},
 		"another identity":            {failed, "pc1", "-j B -i lab", "tunneler-command-failed"},
 		"a token that looks the same": {failed, "pc1", "-j A -i lab", "tunneler-command-failed"},
+		"the path of the identity":    {failed, "pc1", "-j B -i /etc/ids/anna.json", "tunneler-command-failed (resolved)"},
+		"a name with the same end":    {failed, "pc1", "-j B -i joanna", "tunneler-command-failed"},
 		"a free name":                 {taken, "pc1", "-j A -i lab", "enroll-name-taken (resolved)"},
 		"another name and token":      {taken, "pc1", "-j B -i lab", "enroll-name-taken"},
 		"another host":                {taken, "pc2", "-j A -i lab", "enroll-name-taken"},
@@ -73,6 +75,7 @@ func TestEnrollment_LastAttemptLeads(t *testing.T) {
 		"an echo becomes the error":  {typed, truncated, dns, "anna", dnsID + ", " + truncatedID + resolved},
 		"another identity":           {typed, dns, used, "lab", usedID + ", " + dnsID},
 		"an interrupted retry":       {typed, used, "^C\n$\n", "anna", usedID},
+		"a retry that never ran":     {typed, used, "sudo: ziti-edge-tunnel: command not found\n$\n", "anna", usedID},
 		"a logged retry":             {logged, dns, used, "anna", usedID},
 		"another logged identity":    {logged, dns, used, "lab", usedID + ", " + dnsID},
 		"the first spends the token": {logged, unsaved, used, "anna", "client-enrollment-not-saved"},
@@ -95,15 +98,40 @@ func TestEnrollment_RetryOfUnsavedRouter(t *testing.T) {
 		unsaved  = failure + "(unable to write client cert to [/a/b.cert]: open /a/b.cert: no such file or directory)\n"
 		complete = "[   2.204]    INFO ziti/router/enroll.(*RestEnroller).Enroll: registration complete\n"
 		id       = "router-enrolled-but-files-not-written"
+
+		unreachable = "[   0.024]   FATAL ziti/router/enroll.(*RestEnroller).Enroll: {cause=[could not retrieve token " +
+			"URL certificate: could not contact remote server [https://ctrl1.test:1280]: dial tcp 192.0.2.1:1280: " +
+			"connect: connection refused]} failed to parse JWT\n"
 	)
 	for name, c := range map[string]struct{ host, output, want string }{
 		"it enrolls":             {"er3", complete, id + " (resolved)"},
 		"another router enrolls": {"er4", complete, id},
+		"the controller is down": {"er3", unreachable, id + ", enrol-controller-not-reached"},
 		"its token is spent":     {"er3", failure + "(The supplied token is not valid)\n", id},
 	} {
 		session := fmt.Sprintf(enroll+enroll, "er3", unsaved, c.host, c.output)
 
 		if got := attemptsIn(t, session); got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestEnrollment_ConfigurationNamesTheRouter(t *testing.T) {
+	t.Parallel()
+	const (
+		refused = "$ ziti router enroll a/config.yml --jwt a.jwt\n[   2.310]   FATAL ziti/ziti/enroll." +
+			"(*enrollEdgeRouterAction).enrollEdgeRouter: enrollment failure: (The supplied token is not valid)\n"
+		complete = "\n[   2.204]    INFO ziti/router/enroll.(*RestEnroller).Enroll: registration complete\n"
+		id       = "enrol-token-not-known"
+	)
+	for name, c := range map[string]struct{ retry, want string }{
+		"its absolute path": {"-j b.jwt /srv/a/config.yml" + complete, id + " (resolved)"},
+		"another directory": {"b/config.yml -j b.jwt" + complete, id},
+		"another file":      {"a/other.yml -j b.jwt" + complete, id},
+		"a mistyped flag":   {"a/config.yml --jtw b.jwt\nError: unknown flag: --jtw\n", id + ", cli-flag-unknown"},
+	} {
+		if got := attemptsIn(t, refused+"$ ziti router enroll "+c.retry); got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
 	}

@@ -51,11 +51,13 @@ func outdatesAttempt(retry, first *finding.Linked) bool {
 		return false
 	}
 
-	isUnreachable := func(c *finding.Linked) bool { return c.Reason != nil && c.Reason.Class != "" }
 	op := retry.Scope.Rules.Operation(retry.Operation())
 	return op != nil && op.Subject != "" && retry.Status != diagnosis.Resolved &&
 		isUnreachable(first) && !isUnreachable(retry) && retriesAll(retry, first, op.Subject)
 }
+
+// isUnreachable reports whether an attempt failed before it reached its server.
+func isUnreachable(c *finding.Linked) bool { return c.Reason != nil && c.Reason.Class != "" }
 
 // retriesAll reports whether retry has every value that first has for the capture subject. In a terminal session the
 // command lines name the subject instead, and package judge has already ended the attempts that were repeated.
@@ -70,6 +72,9 @@ func retriesAll(retry, first *finding.Linked, subject string) bool {
 
 // areSeparateAttempts reports whether a and b are different errors that one node logged in independent attempts.
 func areSeparateAttempts(a, b *finding.Failure) bool {
+	if isUnspoiled(a.Of, b.Of) || isUnspoiled(b.Of, a.Of) {
+		return true
+	}
 	if a.Of == b.Of || !isIndependentAttempt(a.Of) || !isIndependentAttempt(b.Of) {
 		return false
 	}
@@ -81,6 +86,11 @@ func areSeparateAttempts(a, b *finding.Failure) bool {
 	coincide := slices.ContainsFunc(a.Lines, finding.During(b.Lines)) ||
 		slices.ContainsFunc(b.Lines, finding.During(a.Lines))
 	return a.Observers.Intersects(b.Observers) && !coincide
+}
+
+// isUnspoiled reports whether spoiler spent a token, which cannot be why another attempt did not reach its server.
+func isUnspoiled(attempt, spoiler *finding.Linked) bool {
+	return isIndependentAttempt(attempt) && isUnreachable(attempt) && spoiler.Scope.Rules.SpoilsRetries(spoiler.Signature)
 }
 
 // isIndependentAttempt reports whether c is the error of an attempt that does not affect the next one.
