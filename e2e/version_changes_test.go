@@ -169,6 +169,13 @@ func TestRollback_FollowsSeveralVersionChanges(t *testing.T) {
 				opens("09:01:00"),
 			want: `reinstall 2\.0\.3.*-083000`,
 		},
+		{
+			name: "an upgrade of the empty database",
+			log: refused.starts("09:01:00", "v1.6.9").line("09:01:00", "info", "Migrated edge datastore from 0 to 41").
+				stops("09:09:58").starts("09:10:00", "v2.0.3").migrates("09:10:00").
+				stops("09:19:58").refuses("09:20:00", "v1.6.9"),
+			want: `return to 1\.6\.9`, not: `-091000`,
+		},
 	})
 }
 

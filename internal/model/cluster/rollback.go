@@ -134,8 +134,19 @@ func (t repairTarget) allMigrated() string {
 	return valueIf(len(voters) > 0 && generic.Every(voters, hasMigrated) && t.olderVoters() == "", t.node.Name)
 }
 
+// upgradeOfData is upgradeToUndo, but its fields are empty if that upgrade may have migrated the empty database of an
+// unfinished rollback. No line shows whether the data had been restored by then.
+func (t repairTarget) upgradeOfData() *nodes.VersionChange {
+	upgrade := t.upgradeToUndo()
+	startedEmpty := func(c *nodes.VersionChange) bool { return c.Emptied && c.Start == upgrade.FormerStart }
+	if slices.ContainsFunc(t.node.VersionChanges, startedEmpty) {
+		return &nodes.VersionChange{}
+	}
+	return upgrade
+}
+
 func (t repairTarget) migratedAt() string {
-	if m := t.upgradeToUndo().Migration; m != nil && event.HasDate(m.At) {
+	if m := t.upgradeOfData().Migration; m != nil && event.HasDate(m.At) {
 		return m.At.UTC().Format("2 Jan 15:04")
 	}
 	return ""
@@ -148,7 +159,7 @@ var snapshotPath = regexp.MustCompile(`^(?:(/[\w./-]+)|.+)(-\d{8}-\d{6})$`)
 
 // snapshot gives only the suffix of a path that redaction might not recognize in a sentence.
 func (t repairTarget) snapshot() string {
-	if m := snapshotPath.FindStringSubmatch(t.upgradeToUndo().Snapshot); m != nil {
+	if m := snapshotPath.FindStringSubmatch(t.upgradeOfData().Snapshot); m != nil {
 		return cmp.Or(m[1], "<database>") + m[2]
 	}
 	return ""
