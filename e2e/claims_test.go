@@ -158,6 +158,8 @@ func TestClaims_EarlierRouterShowsReturnOfStandaloneData(t *testing.T) {
 	checkClaim(t, "database-too-new",
 		claimCase{"an earlier router connects", emptied + ", 09:31 router-accepted er1", "over"},
 		claimCase{"a new router connects", emptied + ", 09:31 router-accepted er2", "unknown"},
+		claimCase{"a rejected router connects", emptied + ", 09:11 router-is-unknown er2, 09:31 router-accepted er2", "over"},
+		claimCase{"a new router reconnects", emptied + ", 09:11 router-accepted er2, 09:31 router-accepted er2", "unknown"},
 	)
 }
 
@@ -284,6 +286,19 @@ func TestClaims_AfterRejectsEmptyNetworkAsQuorum(t *testing.T) {
 		if got.Findings[0].Status == diagnosis.Fixed && !isNew {
 			t.Errorf("%s: %+v", logs, got)
 		}
+	}
+}
+
+func TestClaims_AfterSaysThatSetupBeganAgain(t *testing.T) {
+	t.Parallel()
+	lost := "ctrl2: 08:55 starts-as-voter ctrl2, 09:00 controller-stops; ctrl1: 08:50 starts-empty ctrl1, " +
+		"08:51 bootstraps, 08:52 controller-runs, 08:54 adds-voter ctrl2, 09:00:05..09:28/10s campaigns"
+	earlier := analysistest.Analyze(t, lost).Result
+
+	got := compare.FollowUp(analysistest.Rules(t), earlier, analysistest.Analyze(t, lost+initialized))
+
+	if !strings.Contains(got.Findings[0].Basis, "ctrl1 was reset and initialized") {
+		t.Errorf("got %+v", got.Findings[0])
 	}
 }
 

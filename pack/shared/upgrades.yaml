@@ -125,7 +125,7 @@ recipes:
       - do: >-
           Find the snapshot beside the database that is named after the time of the upgrade from
           {older|the older version}. That start logged its `path` in `snapshotting database to file`. If there is none,
-          use your last backup from before that upgrade.
+          use your last backup from before that upgrade. Ignore an upgrade of an empty database.
         warning: the snapshot of an earlier upgrade lacks every change since then, and later copies hold migrated data.
 
   # With `refused`, the older version has refused the database, and the plan has checked and stopped the controller.

@@ -37,6 +37,8 @@ starts-standalone: |
 starts-without-database: |
   {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}
   {"level":"info","msg":"Migrated edge datastore from 0 to 41"}
+router-is-unknown: |
+  {"level":"error","msg":"unknown/unenrolled router","routerId":"$1"}
 refuses-database: |
   {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}
   {"level":"panic","msg":"Unsupported edge datastore version: 44"}
@@ -66,6 +68,7 @@ removes: |
   {"level":"info","msg":"updating configuration","command":3,"server-id":"$1","servers":"[[{Suffrage:Voter ID:ctrl1 Address:tls:ctrl1.test:6262}]]"}
   {"level":"info","msg":"removed peer, stopping replication","peer":"$1"}
 adds: '{"level":"info","msg":"updating configuration","command":1,"server-id":"$1","server-addr":"tls:$2.test:6262","servers":"[[{Suffrage:Voter ID:ctrl1 Address:tls:ctrl1.test:6262} {Suffrage:Nonvoter ID:$1 Address:tls:$2.test:6262}]]"}'
+adds-voter: '{"level":"info","msg":"updating configuration","command":0,"server-id":"$1","server-addr":"tls:$1.test:6262","servers":"[[{Suffrage:Voter ID:ctrl1 Address:tls:ctrl1.test:6262} {Suffrage:Voter ID:$1 Address:tls:$1.test:6262}]]"}'
 skips-write: '{"level":"error","msg":"failed to create command","index":"$N","error":"no decoder for command type 42"}'
 finds-corruption: |
   {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}

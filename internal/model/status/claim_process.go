@@ -3,9 +3,11 @@ package status
 import (
 	"iter"
 	"slices"
+	"time"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/nodes"
@@ -91,15 +93,26 @@ func (q inquiry) runsWithRoutersFrom(loss *event.Match) map[*process.Lifetime]bo
 
 	n := q.hist.Controller(q.name)
 	known := map[string]bool{}
+	rejectedAt := map[string]time.Time{} // by a database without the router's ID, which an earlier one must have issued
+	for _, m := range slices.Backward(n.MatchesBetween(loss.At, nodes.Never)) {
+		if id := m.Capture(capture.UnknownRouter); id != "" {
+			rejectedAt[id] = m.At
+		}
+	}
+
 	runs := map[*process.Lifetime]bool{}
 	for _, e := range n.ConnectionEvents {
 		at := e.Time.Add(-n.Offset)
+		rejection, wasRejected := rejectedAt[e.Peer]
 		switch {
 		case e.Kind != connection.FromRouter || e.Peer == "":
 		case at.Before(loss.At):
 			known[e.Peer] = true
-		case e.State == connection.Up && known[e.Peer]:
+		case e.State != connection.Up:
+		case known[e.Peer], wasRejected && rejection.Before(at):
 			runs[n.LifetimeAt(at)] = true
+		default: // the router belongs to the new network
+			delete(rejectedAt, e.Peer)
 		}
 	}
 	return runs

@@ -29,9 +29,9 @@ func (in *incident) advice() string {
 		return "No line shows the recovery yet: " + in.recoveryLabel() + "."
 	case in.awaitedEvidence() != "":
 		return "No line shows the recovery yet: " + in.awaitedEvidence() + "."
-	case in.reinitializedMember() != "":
-		return in.reinitializedMember() + " was reset and initialized as a new, empty network. Unless you meant to " +
-			"start over, keep its old data, and run zlog on the earlier and the current logs together."
+	case in.reinitializedMember(in.lacking, time.Time{}) != "":
+		return in.reinitializedMember(in.lacking, time.Time{}) + " was reset and initialized as a new, empty network. " +
+			"Unless you meant to start over, keep its old data, and run zlog on the earlier and the current logs together."
 	case len(in.lacking) > 0:
 		return "No line shows the recovery yet: " + awaited(in.lacking[0])
 	case len(in.was.Confirm) > 0:
@@ -42,10 +42,10 @@ func (in *incident) advice() string {
 	return "No line shows a recovery. Retry the operation that failed, then check again."
 }
 
-// reinitializedMember returns a member whose recovery is unproven because it has begun another network, or "".
-func (in *incident) reinitializedMember() string {
-	for _, subject := range in.lacking {
-		if member, ok := subject.(status.Member); ok && member.StartedOver(in.current.History, time.Time{}) {
+// reinitializedMember returns a member among subjects that has begun another network since a time, or "".
+func (in *incident) reinitializedMember(subjects []status.Subject, since time.Time) string {
+	for _, subject := range subjects {
+		if member, ok := subject.(status.Member); ok && member.StartedOver(in.current.History, since) {
 			return member.Name
 		}
 	}

@@ -106,6 +106,7 @@ const (
 	Token          = "token"
 	Touches        = "touches"
 	Type           = "type"
+	UnknownRouter  = "unknown-router"
 	Until          = "until"
 	Version        = "version"
 	Voters         = "voters"
