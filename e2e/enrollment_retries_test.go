@@ -128,6 +128,8 @@ func TestEnrollment_ConfigurationNamesTheRouter(t *testing.T) {
 	for name, c := range map[string]struct{ retry, want string }{
 		"its absolute path": {"-j b.jwt /srv/a/config.yml" + complete, id + " (resolved)"},
 		"another directory": {"b/config.yml -j b.jwt" + complete, id},
+		"a variable":        {"${HOME}/a/config.yml -j b.jwt" + complete, id + " (resolved)"},
+		"a subdirectory":    {"b/a/config.yml -j b.jwt" + complete, id},
 		"another file":      {"a/other.yml -j b.jwt" + complete, id},
 		"a mistyped flag":   {"a/config.yml --jtw b.jwt\nError: unknown flag: --jtw\n", id + ", cli-flag-unknown"},
 	} {

@@ -27,6 +27,8 @@ var (
 	sshValueOption  = textutil.LazyRegexp(`^-[46AaCfqTtvXxY]*[BbcDEeFIiJLlmOopRSWw]$`)
 	execValueOption = textutil.LazyRegexp(
 		`^-[dit]*[cenuw]$|^--(?:container|context|env|env-file|index|kubeconfig|namespace|user|workdir)$`)
+	// pathRoot matches the start of /a, ~/a, $HOME/a and C:\a.
+	pathRoot = textutil.LazyRegexp(`^(?:~|\$\{?\w+\}?|\w:)?[/\\]`)
 	// podAffix matches the parts of "deployment/ctrl1" and "ctrl1-7d9f8b6c5d-x2k4q" that are not the workload's name.
 	podAffix = textutil.LazyRegexp(`^\w+/|-[b-df-hj-np-tv-z2-9]{8,10}-\w{5}$`)
 )
@@ -109,16 +111,20 @@ func (p commandPlace) merge(other commandPlace) (merged commandPlace, ok bool) {
 	return merged, true
 }
 
-// mayNameSameFile reports whether one path ends with the other, as /etc/ids/anna.json does with ./anna.json. An
-// identity is also known by the name of its file without the extension.
+// mayNameSameFile reports whether two paths are equal, or one completes the other, as /etc/ids/anna.json does
+// ./anna.json. An identity is also known by the name of its file without the extension.
 func mayNameSameFile(a, b string) bool {
-	normalize := func(file string) string {
-		file = strings.TrimPrefix(strings.ReplaceAll(file, `\`, "/"), "~")
-		return path.Join("/", strings.TrimSuffix(file, ".json"))
+	completes := func(full, part string) bool {
+		return pathRoot().MatchString(full) && strings.HasSuffix(comparablePath(full), comparablePath(part))
 	}
+	return comparablePath(a) == comparablePath(b) || completes(a, b) || completes(b, a)
+}
 
-	a, b = normalize(a), normalize(b)
-	return strings.HasSuffix(a, b) || strings.HasSuffix(b, a)
+// comparablePath returns the part of a path that does not depend on how it was typed, with a leading slash.
+func comparablePath(file string) string {
+	file = strings.Replace(file, "/var/lib/private/", "/var/lib/", 1) // systemd links the two
+	file = strings.ReplaceAll(pathRoot().ReplaceAllString(file, ""), `\`, "/")
+	return path.Join("/", strings.TrimSuffix(file, ".json"))
 }
 
 // visitedPlaces has the distinct places of a terminal session's commands, in order of first use.

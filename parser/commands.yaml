@@ -17,7 +17,7 @@
 #   same     rewrites the words of a command, so that two ways to do one thing count as the same command
 #   success  matches a line by which the command reports that it has done its job
 #   failure  matches a line by which it reports a failure, if that does not begin with "error:"
-#   serves   matches the commands that run until they are stopped, so that ^C is their normal end
+#   serves   matches the commands that run until they are stopped, so that ^C after some output is their normal end
 #   concludes  its output always ends with a success or a failure, so a run without either has no outcome
 - command: '(?:sudo|su|runuser|nsenter|(?:ba)?sh) -|(?:ssh|doas|env|time) |(?:docker|podman|nerdctl|kubectl|oc|k|k3s|microk8s|lxc)\b.* exec '
   launches: true
@@ -66,7 +66,7 @@
   program: edge-tunnel
   local: '^ziti-edge-tunnel '
   selects: [-i, --identity]
-  misnamed: 'identity exists with the same name|enroll\(\) failed to open file |ziti context not found|^cmd socket connect: '
+  misnamed: 'identity exists with the same name|enroll\(\) failed to open file |^cmd socket connect: '
   token: [-j, --jwt]
   success: '"Success": ?true'
 - command: 'helm (?:-.* )?(?:install|upgrade|rollback|uninstall)\b'

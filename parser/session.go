@@ -84,8 +84,8 @@ func compileOptional(pattern string) *regexp.Regexp {
 var (
 	commandError = textutil.LazyRegexp(`^(?:(?i:error)(?: from server[^:]*)?:|\[ERROR\])`)
 	// mistypedCommand matches the errors with which a shell or a flag parser refuses to run a command.
-	mistypedCommand = textutil.LazyRegexp(
-		`^(?:\S+: ){1,2}command not found|^(?i:error): (?:unknown (?:shorthand )?flag|required flag|flag needs an arg)`)
+	mistypedCommand = textutil.LazyRegexp(`^(?:\S+: ){1,2}command not found|` +
+		`^(?i:error): (?:unknown (?:shorthand )?flag|required flag|flag needs an arg|(?:accepts|requires) .* arg\(s\))`)
 )
 
 // terminalSession is the state of a source that was pasted from a terminal.
@@ -228,8 +228,8 @@ func (s *terminalSession) addOutput(p []byte, line int) bool {
 		return s.addOutput(p, line)
 	}
 
-	serves := s.kind.serves != nil && s.kind.serves.MatchString(c.Name)
-	isInterrupted := bytes.HasPrefix(p, []byte("^C")) && !serves
+	isServing := !s.isSilent && s.kind.serves != nil && s.kind.serves.MatchString(c.Name)
+	isInterrupted := bytes.HasPrefix(p, []byte("^C")) && !isServing
 	if isInterrupted || s.launcher != nil && s.launcher.failure.Match(p) { // neither says how the command would end
 		c.Answered = c.Succeeded || c.Failed
 		s.kind = nil

@@ -140,11 +140,16 @@ func TestSession_ConcludingCommand(t *testing.T) {
 }
 
 func TestSession_InterruptEndsOnlyAServerNormally(t *testing.T) {
-	for command, isAnswered := range map[string]bool{"share public 80": true, "access private a": true, "enable a": false} {
+	for command, isAnswered := range map[string]bool{
+		"share public 80\nworking":  true,
+		"access private a\nworking": true,
+		"share public 80":           false,
+		"enable a\nworking":         false,
+	} {
 		var runs []Command
 		options := Options{Commands: func(_ string, commands []Command) { runs = commands }}
 
-		readText(t, "$ zrok "+command+"\nworking\n^C\n$\n", options)
+		readText(t, "$ zrok "+command+"\n^C\n$\n", options)
 
 		if len(runs) != 1 || runs[0].Answered != isAnswered {
 			t.Errorf("%s: got %+v", command, runs)
