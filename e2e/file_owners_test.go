@@ -104,7 +104,9 @@ func TestFileOwners_RepairEndsTheFault(t *testing.T) {
 	const chown = `chown --reference=/var/lib/ziti-\w+/ `
 	cases := map[string]struct{ log, installation, want, not string }{
 		"a user without an account": {identity("/etc/ziti/a.key"), "package", chown + "/etc/ziti/a.key", "SERVICE_USER"},
-		"a router's key":            {router("/etc/ziti/a.key"), "package", chown + "/etc/ziti/a.key", "SERVICE_USER"},
+		"a router's key":            {router("/etc/ziti/a.key"), "package", `ROUTER_DIR\S+ /etc/ziti/a.key`, chown},
+		"the controller's file":     {router("/var/lib/ziti-controller/a.cert"), "docker", "Copy /var/lib", "chown"},
+		"the router's file":         {identity("/var/lib/ziti-router/a.cert"), "package", "Copy /var/lib", "chown"},
 		"a router's relative path":  {router("a.key"), "package", "chown -R .* /var/lib/ziti-router/", "BLOCKED"},
 		"a relative path":           {identity("pki/a.key"), "package", chown + `\S+BLOCKED`, "SERVICE_USER"},
 		"a Raft directory":          {raft("/home/ziti/raft/raft.db"), "package", "chown -R .*/raft/snapshots", ""},

@@ -19,11 +19,13 @@ type fileClues struct {
 type pathKind struct {
 	Kind    string `yaml:"kind"`    // a property of the path's placeholder, as in {file.shared}
 	Pattern string `yaml:"pattern"` // its group, or else its match, is the property's value
+	Unit    string `yaml:"unit"`    // if set, the entry applies only to the process of this unit
 }
 
 const (
 	deniedFile     = ".denied-file"
 	parentProperty = "parent"
+	unitNames      = "unit,.unit" // a recipe's argument, or the unit of the line
 )
 
 // withFileValues returns value, extended by the file to which line reports that access was denied, and by the parent
@@ -54,7 +56,7 @@ func (f *fileClues) lookUp(name string, value fill.ValueFunc, line string) strin
 	case strings.Contains(file+"/", "/../"): // after a link, it can lead anywhere
 		return ""
 	case isKind:
-		return f.matchKind(property, path.Clean(file))
+		return f.matchKind(property, path.Clean(file), value.First(unitNames))
 	}
 	return path.Dir(path.Clean(file))
 }
@@ -71,8 +73,10 @@ func (f *fileClues) deniedIn(line string) string {
 }
 
 // matchKind returns the part of file that shows it to be of the given kind, or "" if file is of another kind.
-func (f *fileClues) matchKind(kind, file string) string {
-	i := slices.IndexFunc(f.Kinds, func(k pathKind) bool { return fastre.Cached(k.Pattern).Matches(file) })
+func (f *fileClues) matchKind(kind, file, unit string) string {
+	i := slices.IndexFunc(f.Kinds, func(k pathKind) bool {
+		return (k.Unit == "" || k.Unit == unit) && fastre.Cached(k.Pattern).Matches(file)
+	})
 	if i < 0 || f.Kinds[i].Kind != kind {
 		return ""
 	}

@@ -274,6 +274,11 @@ signatures:
         with: {file: '{.denied-file}'}
         if: {known: .denied-file.packaged}
         for: no-directory
+      - repair: Let the router's user write to the volume.
+        command: '@repair-owner ziti-router'
+        run-on: the router's host
+        if: {known: .denied-file, unknown: .denied-file.packaged, except-for: [package, docker, macos, windows]}
+        for: no-directory
       - repair: >-
           If the file is corrupt, move it aside and restart the router, which recreates it from the controller's list.
         command: |-
@@ -308,7 +313,7 @@ signatures:
       cannot connect if none of them still works.
     causes:
       - cause: The service account lacks permission to write the file or its directory.
-        if: {text: [permission denied], known: .denied-file}
+        if: {text: [permission denied], known: .denied-file, unknown: .denied-file.packaged}
       - cause: >-
           The service account lacks write permission, or the disk is full or read-only, as with a read-only
           configuration mount in a container.

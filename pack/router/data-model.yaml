@@ -546,7 +546,7 @@ signatures:
       empty model and be unable to serve clients.
     causes:
       - cause: The service account lacks permission to write the file or its directory.
-        if: {text: [permission denied], known: .denied-file}
+        if: {text: [permission denied], known: .denied-file, unknown: .denied-file.packaged}
       - cause: The service account lacks write permission on the directory, or the disk is full.
         check: run `ls -ld` and `df -h` on the directory in `error`.
         if: {not-text: [invalid UTF-8]}

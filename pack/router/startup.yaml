@@ -44,7 +44,12 @@ signatures:
         command: '@trace-path {.denied-file}'
         expect: the owner and mode of the file, and of each directory above it.
         run-on: the affected host
-        if: {known: .denied-file}
+        if: {known: .denied-file, unknown: .denied-file.packaged}
+      - check: Check who owns the router's files.
+        command: '@list-data ziti-router'
+        expect: a file that does not belong to the owner of the directory, which is the service user.
+        run-on: the affected host
+        if: {known: .denied-file.packaged}
       - recipe: recipe-give-router-file
         with: {file: '{.denied-file}', node: the affected host}
         if: {known: .denied-file}

@@ -7,6 +7,8 @@ clues:
     denied:
       - '\b(?:open|l?stat|mkdir|chdir|chmod|truncate|read|write|remove) (/[^:"\\\n]*): (?:[Pp]ermission denied|operation not permitted)'
     kinds: # a path of no kind, such as /data, may be anyone's
+      - {kind: shared, unit: ziti-router, pattern: '^(?:/var/lib(?:/private)?)?/ziti-controller(?:/|$)'}
+      - {kind: shared, unit: ziti-controller, pattern: '^(?:/var/lib(?:/private)?)?/ziti-router(?:/|$)'}
       - {kind: packaged, pattern: '^((?:/var/lib(?:/private)?)?/ziti-(?:controller|router))(?:/|$)'} # or an image's volume
       # Directories that many programs use, but not what is in them.
       - {kind: well-known, pattern: '^/(?:s?bin|boot|dev|home|lib\d*|media|mnt|opt|root|run|srv|tmp|(?:home|Users)/[^/]+)?$'}
@@ -87,6 +89,7 @@ actions:
       - {in: kubernetes, command: '@set-volume-group ziti-controller'}
 
 recipes:
+  # With `any-file`, the path need not come from the configuration, so the caller has the step for a shared one.
   - id: recipe-give-file
     title: Let a service use a file to which it was denied access
     purpose: repair
@@ -103,20 +106,21 @@ recipes:
         command: '@give-path {unit|the systemd unit of the process} {datadir|a directory that the service user owns} {file|the file in the error}'
         run-on: '{node|the affected host}'
         warning: its former owner can lose access. Do not make a private key world-readable instead.
-        expect: no error. If chown cannot find a reference, give it the name of the service user instead.
+        expect: no error. If there is no such reference directory, give chown the user's name instead.
         if: {known: file.own}
-      - repair: Do the same for each directory in the path that the user cannot enter, or must create the file in.
+      - repair: >-
+          Do the same for any directory in the path that the user cannot enter, or must create the file in. `ls -ld`
+          shows its owner and mode.
         command: '@give-path {unit|the systemd unit of the process} {datadir|a directory that the service user owns} "${BLOCKED:?that directory}"'
         run-on: '{node|the affected host}'
         warning: never change a system, home or shared directory. Configure a path outside it instead.
         if: {known: file.own, only-for: [package, docker, macos]}
       - repair: >-
-          If the configuration names this path, copy {file|the file} to the service's own directory, readable only by
-          its user, and configure the copy. Repeat that whenever other software renews the original. Otherwise, restore
-          the path's usual mode, or lift the restriction on the service.
+          Copy {file|the file} to the service's own directory, make its user the owner of the copy, with mode 600, and
+          put the new path in its configuration or command line. Repeat that if other software renews the original.
         run-on: '{node|the affected host}'
-        warning: do not change the owner of the original, which the system or other software may use.
-        if: {known: [file.shared, file.well-known]}
+        warning: do not change the owner of the original, which other software may use.
+        if: {known: [file.shared, file.well-known], unknown: any-file}
       - repair: >-
           Make the service user the owner of each part of {file|the path} that is closed to it. If other software uses
           the file, or the file that it links to, configure a copy instead.
@@ -131,4 +135,9 @@ recipes:
     inline: true
     steps:
       - recipe: recipe-give-file
-        with: {file: '{file}', unit: ziti-router, datadir: /var/lib/ziti-router, node: "{node|the router's host}"}
+        with:
+          file: '{file}'
+          unit: ziti-router
+          # A router with files elsewhere is often not from the package.
+          datadir: "{router-dir|a directory that this user owns, such as the data directory}"
+          node: "{node|the router's host}"

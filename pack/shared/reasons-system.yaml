@@ -62,8 +62,16 @@ reasons:
         if: {platform: windows}
         for: access-denied
       - recipe: recipe-give-file
-        with: {file: '{.denied-file}', unit: '{.unit}', datadir: '{.datadir}', node: '{.at}'}
+        with: {file: '{.denied-file}', unit: '{.unit}', datadir: '{.datadir}', node: '{.at}', any-file: 'yes'}
         if: {only-for: [linux, macos]}
+        for: not not-a-file or not-created
+      - repair: >-
+          If the configuration names this path, copy {.denied-file} to the service's own directory, readable only by
+          its user, and configure the copy. Repeat that whenever other software renews the original. Otherwise, restore
+          the path's usual mode, or lift the restriction on the service.
+        run-on: '{.at|the affected host}'
+        warning: do not change the owner of the original, which the system or other software may use.
+        if: {known: [.denied-file.shared, .denied-file.well-known], only-for: [linux, macos]}
         for: not not-a-file or not-created
       - repair: >-
           Create {.denied-file|the directory} for the process's user, and let that user enter the directories above it.
