@@ -17,6 +17,10 @@ func TestListedCommands_LoseOnlyTheirSecret(t *testing.T) {
 		"a quoted line":      "command:\n- ziti\nargs:\n- --password\n- \"plumtart\"",
 		"another list":       "args:\n- edge\n- login\n- -p\nports:\n- 1280",
 		"a prompt":           "Enter password [admin]: plumtart",
+		"an attached flag":   `args: ["edge", "login", "-pplumtart"]`,
+		"a flag and a blank": `args: ["edge", "login", "-p plumtart"]`,
+		"a shell after su":   "Password:\nroot@er1:~# ziti edge login -p plumtart",
+		"a refusal":          "Password:\nSorry, try again.\nPassword:\nplumtart",
 		"another command":    `args: ["edge", "list", "login", "-p", "1280"]`,
 	}
 	for name, line := range tests {
@@ -34,6 +38,7 @@ func TestListedCommands_AreReadAlikeInEveryLayout(t *testing.T) {
 	tests := map[string][]string{
 		"a long flag":  {`"edge"`, `"login"`, `"--password=plum7 tart7"`},
 		"a short flag": {`"edge"`, `"login"`, `"-pplum7;tart7"`},
+		"an escape":    {`"edge"`, `"login"`, `"-pplum7\"tart7"`},
 		"a quote":      {`'edge'`, `'login'`, `'-p'`, `'plum7''tart7'`},
 	}
 	for name, items := range tests {

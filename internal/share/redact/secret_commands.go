@@ -59,6 +59,7 @@ func (r *Redactor) learnCoveredValues(s string, depth int) {
 // redactSecretsOf finds the secrets of c in commands, and replaces the text at the same offsets in s.
 func (r *Redactor) redactSecretsOf(c *SecretCommand, s, commands string) string {
 	first, subcommands := c.words[0], c.words[1:]
+	isList := commands != s
 	sp := splicer{src: s}
 	for at := 0; ; {
 		n := strings.Index(commands[at:], first)
@@ -67,7 +68,7 @@ func (r *Redactor) redactSecretsOf(c *SecretCommand, s, commands string) string 
 		}
 		at += n + len(first)
 		if startsWithSubcommands(commands[at:], subcommands) {
-			at = r.redactArguments(&sp, c, commands, at)
+			at = r.redactArguments(&sp, c, commands, at, isList)
 		}
 	}
 }
@@ -96,7 +97,7 @@ func startsWithSubcommands(s string, subcommands []string) bool {
 
 // redactArguments replaces the secrets among the words that follow s[:at], the end of the command's first word. It
 // returns the offset at which to look for the next command.
-func (r *Redactor) redactArguments(sp *splicer, command *SecretCommand, s string, at int) int {
+func (r *Redactor) redactArguments(sp *splicer, command *SecretCommand, s string, at int, isList bool) int {
 	next := at
 	subcommands := command.words[1:]
 	arguments := 0
@@ -116,6 +117,9 @@ func (r *Redactor) redactArguments(sp *splicer, command *SecretCommand, s string
 		case flag != "" && !slices.Contains(command.Flags, word):
 			isSecret = slices.Contains(command.Flags, flag)
 			flag = ""
+		case isList && command.attachedPassword(word) != "": // elsewhere, secretPatterns finds it
+			from = to - len(command.attachedPassword(word))
+			isSecret = true
 		case strings.HasPrefix(word, "-") && to == end: // not quoted
 			name, _, attached := strings.Cut(word, "=")
 			if attached {
@@ -124,9 +128,6 @@ func (r *Redactor) redactArguments(sp *splicer, command *SecretCommand, s string
 			} else if command.takesValue(name) {
 				flag = name
 			}
-		case len(word) > 2 && slices.Contains(command.Flags, word[:2]): // "-phunter 2"
-			from = to - len(strings.TrimPrefix(word[2:], "="))
-			isSecret = true
 		default:
 			arguments++
 			// "zrok enable failed" is a sentence.
@@ -140,6 +141,15 @@ func (r *Redactor) redactArguments(sp *splicer, command *SecretCommand, s string
 		at = end
 	}
 	return next
+}
+
+// attachedPassword returns the value in a word such as -phunter2 or "-p hunter2", or "".
+func (c *SecretCommand) attachedPassword(word string) string {
+	value, ok := strings.CutPrefix(word, "-p")
+	if !ok || !slices.Contains(c.Flags, "-p") {
+		return ""
+	}
+	return strings.TrimLeft(strings.TrimPrefix(value, "="), " \t")
 }
 
 // takesValue reports whether the word after flag is to be read as its value.

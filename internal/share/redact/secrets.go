@@ -74,7 +74,8 @@ var secretPatterns = []secretPattern{
 	{"$argon2", alwaysSecret, newLazyRegexp(`\$argon2[a-z]*\$[^\s"']{20,}`)},
 	{"$6$", alwaysSecret, newLazyRegexp(`\$6\$[^\s"':]{20,}`)},
 	// ziti edge login -u admin -p …; mysql -p…
-	{" -p", alwaysSecret, newLazyRegexp(`(?i)\b(?:login|ziti|mysql|psql|sshpass)\b[^\n]*? -p[ =]?['"]?([^\s'"]{3,})`)},
+	{" -p", alwaysSecret, newLazyRegexp(
+		`(?i)\b(?:login|ziti|mysql|psql|sshpass)\b[^\n]*? -p[ =]?['"]?([^\s'"]{2,}\\"\w[^\s'"]*|[^\s'"]{3,})`)},
 	// --password …, --client-secret=…, --basic-auth 'bob:two words'
 	{"--", alwaysSecret, newLazyRegexp(
 		`(?i)--(?:(?:[a-z]+-)*(?:pass(?:word|phrase)|pwd|secret|token)|pass|jwt|basic-auth|api-key)[ =]+` +

@@ -70,12 +70,19 @@ func isBareSecretKey(text string) bool {
 var unitMessagePattern = newLazyRegexp(
 	`^(?:Failed to start|Start(?:ing|ed)|Stopp(?:ing|ed)) [\w@.\-]+\.service(?: - .+)?\.$`)
 
+// afterPromptPattern matches what a terminal shows after a password that it did not echo: a prompt or a refusal.
+//
+//	root@er1:~# ziti router enroll config.yml
+var afterPromptPattern = newLazyRegexp(`^(?:[\w.-]+@[\w.-]+(?::[~/]\S*| \S+ )[$#%]|\$)(?: |$)|` +
+	`^(?i:sorry, try again|permission denied(?:, please try again)?|login incorrect)\.?$`)
+
 // isBareValue reports whether a line without margins can be the value of a key above it. A record, another key and a
 // nested structure cannot.
 func (r *Redactor) isBareValue(text string) bool {
 	isStructure := strings.Contains(text+" ", ": ") || text[0] == '{' || text[0] == '['
 	isRecord := startsRecord(text) || unitMessagePattern.get().MatchString(text)
-	return !isStructure && !isRecord && !isBlankSecret(text) && !r.isAlias(text)
+	isFromTerminal := afterPromptPattern.get().MatchString(text)
+	return !isStructure && !isRecord && !isFromTerminal && !isBlankSecret(text) && !r.isAlias(text)
 }
 
 // trimMargins returns line without indentation, quotation marks, borders and padding, and the offset of what is left.
