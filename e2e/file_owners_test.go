@@ -104,7 +104,7 @@ func TestFileOwners_RepairEndsTheFault(t *testing.T) {
 	const chown = `chown --reference=/var/lib/ziti-\w+/ `
 	cases := map[string]struct{ log, installation, want, not string }{
 		"a user without an account": {identity("/etc/ziti/a.key"), "package", chown + "/etc/ziti/a.key", "SERVICE_USER"},
-		"a router's key":            {router("/etc/ziti/a.key"), "package", `ROUTER_DIR\S+ /etc/ziti/a.key`, chown},
+		"a router's key":            {router("/etc/ziti/a.key"), "package", `SERVICE_USER\S+ /etc/ziti/a.key`, chown},
 		"the controller's file":     {router("/var/lib/ziti-controller/a.cert"), "docker", "Copy /var/lib", "chown"},
 		"the router's file":         {identity("/var/lib/ziti-router/a.cert"), "package", "Copy /var/lib", "chown"},
 		"a router's relative path":  {router("a.key"), "package", "chown -R .* /var/lib/ziti-router/", "BLOCKED"},
@@ -154,5 +154,5 @@ signatures:
 	_, out, _ := zlogtest.Run(t, log, "-", "-v", "--rules", file, "--installation", "docker")
 
 	zlogtest.CheckText(t, out, "2171 /srv/a.key.*configure a copy.*2171 /srv/b.key.*copy /etc/ssl/c.key.*2171 /d.key",
-		"that part|2171 /etc")
+		"BLOCKED|2171 /etc")
 }

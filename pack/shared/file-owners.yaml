@@ -46,10 +46,10 @@ actions:
     command: 'sudo chown --reference={datadir}/ {path}'
     by-name: true
     forms:
-      - {in: docker, first: ziti-edge-tunnel, command: '@give-to-tunneler {path}', expect: no error.}
-      - {in: docker, command: '@give-files {unit} {path}', expect: no error.}
-      - {in: kubernetes, command: '@set-volume-group {unit}', expect: no error.}
-      - {in: macos, command: '@give-to-service {unit} {path}', expect: no error.}
+      - {in: docker, first: ziti-edge-tunnel, command: '@give-to-tunneler {path}'}
+      - {in: docker, command: '@give-files {unit} {path}'}
+      - {in: kubernetes, command: '@set-volume-group {unit}'}
+      - {in: macos, command: '@give-to-service {unit} {path}'}
 
   - name: create-directory # without -p, so that an existing directory keeps its owner
     args: [user, directory]
@@ -90,6 +90,7 @@ actions:
 
 recipes:
   # With `any-file`, the path need not come from the configuration, so the caller has the step for a shared one.
+  # With `by-user`, the reader names the user, because the service may have no data directory to take the owner from.
   - id: recipe-give-file
     title: Let a service use a file to which it was denied access
     purpose: repair
@@ -106,15 +107,12 @@ recipes:
         command: '@give-path {unit|the systemd unit of the process} {datadir|a directory that the service user owns} {file|the file in the error}'
         run-on: '{node|the affected host}'
         warning: its former owner can lose access. Do not make a private key world-readable instead.
-        expect: no error. If there is no such reference directory, give chown the user's name instead.
-        if: {known: file.own}
-      - repair: >-
-          Do the same for any directory in the path that the user cannot enter, or must create the file in. `ls -ld`
-          shows its owner and mode.
+        if: {known: file.own, unknown: by-user}
+      - repair: Do the same for each directory in the path that the user cannot enter, or must create the file in.
         command: '@give-path {unit|the systemd unit of the process} {datadir|a directory that the service user owns} "${BLOCKED:?that directory}"'
         run-on: '{node|the affected host}'
         warning: never change a system, home or shared directory. Configure a path outside it instead.
-        if: {known: file.own, only-for: [package, docker, macos]}
+        if: {known: file.own, unknown: by-user, only-for: [package, docker, macos]}
       - repair: >-
           Copy {file|the file} to the service's own directory, make its user the owner of the copy, with mode 600, and
           put the new path in its configuration or command line. Repeat that if other software renews the original.
@@ -127,7 +125,17 @@ recipes:
         command: '@give-path {unit|the systemd unit of the process} {datadir|a directory that the service user owns} "${BLOCKED:?the absolute path of that part}"'
         run-on: '{node|the affected host}'
         warning: never change a system, home or shared directory. Do not make a private key world-readable.
-        if: {unknown: [file.own, file.shared, file.well-known, file.packaged]}
+        if: {unknown: [file.own, file.shared, file.well-known, file.packaged, by-user]}
+      - repair: >-
+          Make the service user the owner of {file|the file in the error}. If other software uses it, or the file that
+          it links to, configure a copy instead.
+        command: '@give-to-service {unit|the systemd unit of the process} {file|the file in the error}'
+        run-on: '{node|the affected host}'
+        warning: other software can lose access to a file or directory whose owner changes.
+        expect: >-
+          no error. That user must also be able to enter its directory and, if the file does not exist yet, to write
+          there. If a 1.x package's user is "invalid", use the ID from `sudo stat -c %u /var/lib/{unit|UNIT}/`.
+        if: {known: by-user, unknown: [file.shared, file.well-known, file.packaged]}
 
   - id: recipe-give-router-file
     title: Let a router use a file to which it was denied access
@@ -135,9 +143,4 @@ recipes:
     inline: true
     steps:
       - recipe: recipe-give-file
-        with:
-          file: '{file}'
-          unit: ziti-router
-          # A router with files elsewhere is often not from the package.
-          datadir: "{router-dir|a directory that this user owns, such as the data directory}"
-          node: "{node|the router's host}"
+        with: {file: '{file}', unit: ziti-router, by-user: 'yes', node: "{node|the router's host}"}
