@@ -138,7 +138,7 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 		used[r.ID] = true
 
 		inner := *l
-		inner.value = l.set.withFileValues(written.With.valuesFrom(l.value), l.Text) // an argument may be a literal path
+		inner.value = l.set.withFileValues(written.With.valuesFrom(l.value), l.Text) // for a literal path
 		inner.Lists = written.With.listsFrom(l)
 		out = append(out, written.insert(r, inner.expand(inner.applicableSteps(l.stepsOf(r)), used), &open)...)
 		l.platformsOf = inner.platformsOf

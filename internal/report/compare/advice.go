@@ -17,6 +17,7 @@ func (in *incident) advice() string {
 	isUnnamed := slices.Contains(missing, diagnosis.ThisNode)
 	needsMissing := len(missing) > 0 && (len(in.nodes) == 0 || !in.canResolveFromAnyNode())
 
+	reinitialized := in.reinitializedMember(in.lacking, time.Time{})
 	switch {
 	case isFromEvidence(in.was):
 		return "Include current copies of the configurations, certificates and lists that the earlier report used."
@@ -29,9 +30,9 @@ func (in *incident) advice() string {
 		return "No line shows the recovery yet: " + in.recoveryLabel() + "."
 	case in.awaitedEvidence() != "":
 		return "No line shows the recovery yet: " + in.awaitedEvidence() + "."
-	case in.reinitializedMember(in.lacking, time.Time{}) != "":
-		return in.reinitializedMember(in.lacking, time.Time{}) + " was reset and initialized as a new, empty network. " +
-			"Unless you meant to start over, keep its old data, and run zlog on the earlier and the current logs together."
+	case reinitialized != "":
+		return reinitialized + " was reset and initialized as a new, empty network. Unless you meant to " +
+			"start over, keep its old data, and run zlog on the earlier and the current logs together."
 	case len(in.lacking) > 0:
 		return "No line shows the recovery yet: " + awaited(in.lacking[0])
 	case len(in.was.Confirm) > 0:

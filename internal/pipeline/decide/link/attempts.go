@@ -90,7 +90,8 @@ func areSeparateAttempts(a, b *finding.Failure) bool {
 
 // isUnspoiled reports whether spoiler spent a token, which cannot be why another attempt did not reach its server.
 func isUnspoiled(attempt, spoiler *finding.Linked) bool {
-	return isIndependentAttempt(attempt) && isUnreachable(attempt) && spoiler.Scope.Rules.SpoilsRetries(spoiler.Signature)
+	return isIndependentAttempt(attempt) && isUnreachable(attempt) &&
+		spoiler.Scope.Rules.SpoilsRetries(spoiler.Signature)
 }
 
 // isIndependentAttempt reports whether c is the error of an attempt that does not affect the next one.
