@@ -81,7 +81,7 @@ func (s *Set) ReferredSteps(r *Recipe, names []string, value fill.ValueFunc, at 
 	at.set = s
 	at.value = value
 	at.prepares = r
-	return at.expandAndFillSteps([]RemediationStep{include}, value)
+	return at.fillSteps(at.expand([]RemediationStep{include}, map[string]bool{}), value)
 }
 
 // stepsOf returns the steps of a recipe as they are written. The recipe that ReferredSteps was asked for begins with

@@ -282,8 +282,8 @@ func (l *LineContext) applicableSteps(list []RemediationStep) []RemediationStep 
 	return steps
 }
 
-// expandAndFillSteps expands steps and fills in values.
-func (l *LineContext) expandAndFillSteps(list []RemediationStep, value fill.ValueFunc) []diagnosis.Step {
+// fillSteps returns a copy of expanded steps with values filled in.
+func (l *LineContext) fillSteps(unfilled []diagnosis.Step, value fill.ValueFunc) []diagnosis.Step {
 	inProse := func(name string) string {
 		isCapture := strings.Contains(name, ".") // the file may be named after {dial.service}
 		if v := value(name); v == "" || v != l.Nameless || isCapture {
@@ -298,7 +298,7 @@ func (l *LineContext) expandAndFillSteps(list []RemediationStep, value fill.Valu
 		return inProse(name)
 	}
 
-	out := l.expand(list, map[string]bool{})
+	out := slices.Clone(unfilled)
 	for i := range out {
 		st := &out[i]
 		for _, text := range proseOf(st) {

@@ -84,7 +84,7 @@ func totalLiteralLen(parts []string) int {
 
 // literalParts splits the text at its verbs. The first and the last part may be empty.
 func (t *Text) literalParts() []string {
-	var out []string
+	out := make([]string, 0, strings.Count(t.Text, "%")+1)
 	rest := t.Text
 	from := 0
 	for i := 0; i+1 < len(rest); i++ {

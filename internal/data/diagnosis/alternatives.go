@@ -56,21 +56,23 @@ func InSameChoice(previous, next string) bool {
 	return previous != Otherwise || next == Otherwise
 }
 
-// Numbered divides steps into the parts that get a number: single steps, and whole choices.
+// Numbered divides steps into the parts that get a number: single steps, and whole choices. The parts are subslices
+// of steps.
 func Numbered(steps []Step) (parts [][]Step) {
-	for i, st := range steps {
-		if i == 0 || !InSameChoice(steps[i-1].Case, st.Case) {
-			parts = append(parts, nil)
+	start := 0
+	for end := 1; end <= len(steps); end++ {
+		if end == len(steps) || !InSameChoice(steps[end-1].Case, steps[end].Case) {
+			parts = append(parts, steps[start:end:end])
+			start = end
 		}
-		parts[len(parts)-1] = append(parts[len(parts)-1], st)
 	}
 	return parts
 }
 
 // SettleChoices makes ordinary steps of each "otherwise" that has lost the alternatives before it.
 func SettleChoices(steps []Step) []Step {
-	parts := Numbered(steps)
-	for _, part := range parts {
+	steps = slices.Clone(steps)
+	for _, part := range Numbered(steps) {
 		if part[0].Case != Otherwise {
 			continue
 		}
@@ -78,5 +80,5 @@ func SettleChoices(steps []Step) []Step {
 			part[i] = part[i].WithoutCase()
 		}
 	}
-	return append(steps[:0:0], slices.Concat(parts...)...)
+	return steps
 }

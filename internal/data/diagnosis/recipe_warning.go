@@ -8,15 +8,15 @@ import (
 )
 
 // WarnInRecipes gives the first step of each recipe of at most maxLength steps the warning of the step that includes
-// it. Otherwise, only a summary of the recipe shows that warning. Guards do not count.
+// it. Otherwise, only a summary of the recipe shows that warning. Guards do not count. It modifies steps.
 func WarnInRecipes(steps []Step, maxLength int) []Step {
-	return ReplaceRecipes(steps, func(_ *Step, recipe []Step) bool {
-		if RecipeLength(recipe) <= maxLength {
+	for recipe := range recipeRuns(steps) {
+		if recipe[0].Recipe != nil && RecipeLength(recipe) <= maxLength {
 			first := max(0, slices.IndexFunc(recipe, func(st Step) bool { return !st.IsGuard() }))
 			addWarning(recipe[first:], recipe[0].Risk)
 		}
-		return false
-	})
+	}
+	return steps
 }
 
 // addWarning adds to the first of some steps the sentences of a warning that none of them has.
