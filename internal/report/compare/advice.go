@@ -17,7 +17,7 @@ func (in *incident) advice() string {
 	isUnnamed := slices.Contains(missing, diagnosis.ThisNode)
 	needsMissing := len(missing) > 0 && (len(in.nodes) == 0 || !in.canResolveFromAnyNode())
 
-	reinitialized := in.reinitializedMember(in.lacking, time.Time{})
+	resetNotice := in.resetNotice(in.lacking, time.Time{})
 	switch {
 	case isFromEvidence(in.was):
 		return "Include current copies of the configurations, certificates and lists that the earlier report used."
@@ -30,9 +30,8 @@ func (in *incident) advice() string {
 		return "No line shows the recovery yet: " + in.recoveryLabel() + "."
 	case in.awaitedEvidence() != "":
 		return "No line shows the recovery yet: " + in.awaitedEvidence() + "."
-	case reinitialized != "":
-		return reinitialized + " was reset and initialized as a new, empty network. Unless you meant to " +
-			"start over, keep its old data, and run zlog on the earlier and the current logs together."
+	case resetNotice != "":
+		return resetNotice + " Run zlog on the earlier and the current logs together."
 	case len(in.lacking) > 0:
 		return "No line shows the recovery yet: " + awaited(in.lacking[0])
 	case len(in.was.Confirm) > 0:
@@ -43,11 +42,12 @@ func (in *incident) advice() string {
 	return "No line shows a recovery. Retry the operation that failed, then check again."
 }
 
-// reinitializedMember returns a member among subjects that has begun another network since a time, or "".
-func (in *incident) reinitializedMember(subjects []status.Subject, since time.Time) string {
+// resetNotice says which member among subjects has begun another network since a time. It returns "" if none has.
+func (in *incident) resetNotice(subjects []status.Subject, since time.Time) string {
 	for _, subject := range subjects {
 		if member, ok := subject.(status.Member); ok && member.StartedOver(in.current.History, since) {
-			return member.Name
+			return member.Name + " was reset and initialized as a new, empty network. " +
+				"Unless you meant to start over, keep its old data."
 		}
 	}
 	return ""

@@ -125,9 +125,8 @@ func (in *incident) diagnosedAsOver() *fate {
 	if proof := in.repairProof(); proof != nil && (len(in.claims) > 0 || len(in.identity.Connections) == 0) {
 		return proof
 	}
-	if name := in.reinitializedMember(in.members(), in.was.From.Time); name != "" { // a first setup may be repeated
-		return &fate{Status: diagnosis.Fixed, Basis: name + " was reset and initialized as a new, empty network. " +
-			"Unless you meant to start over, keep its old data."}
+	if notice := in.resetNotice(in.members(), in.was.From.Time); notice != "" { // a first setup may be repeated
+		return &fate{Status: diagnosis.Fixed, Basis: notice}
 	}
 	return &fate{Status: diagnosis.Fixed, Basis: "The diagnosis of these logs shows that it has ended."}
 }
