@@ -24,26 +24,32 @@ var (
 )
 
 // listedWords yields the items of list as the words of a shell. A word that is written at the offset yielded with it
-// has its value where list has it. A quoted word is never read as a flag, so only values that need quotes keep them.
+// has its value where list has it.
 func listedWords(list string) iter.Seq2[int, string] {
 	return func(yield func(int, string) bool) {
 		for _, span := range listItemPattern.get().FindAllStringIndex(list, -1) {
-			at, word := span[0], list[span[0]:span[1]]
-			if isQuoted := word[0] == '"' || word[0] == '\''; isQuoted && len(word) > 2 {
-				quote, content := word[:1], word[1:len(word)-1]
-				if strings.ContainsAny(content, " \t\"'\\|;&") {
-					flag := attachedFlagPattern.get().FindString(content)
-					word = flag + quote + content[len(flag):] + quote
-				} else {
-					at, word = at+1, content
-				}
-			}
-
-			if !yield(at, word) {
+			at, word := itemAsWord(list[span[0]:span[1]])
+			if !yield(span[0]+at, word) {
 				return
 			}
 		}
 	}
+}
+
+// itemAsWord returns an item of a list as the word of a shell, and the word's offset in item. A quoted word is never
+// read as a flag, so only values that need quotes keep them.
+func itemAsWord(item string) (at int, word string) {
+	isQuoted := len(item) > 2 && (item[0] == '"' || item[0] == '\'') && item[len(item)-1] == item[0]
+	if !isQuoted {
+		return 0, item
+	}
+
+	quote, content := item[:1], item[1:len(item)-1]
+	if !strings.ContainsAny(content, " \t\"'\\|;&") {
+		return 1, content
+	}
+	flag := attachedFlagPattern.get().FindString(content)
+	return 0, flag + quote + content[len(flag):] + quote
 }
 
 // joinListedWords returns the words of list, each followed by a blank.
@@ -83,7 +89,7 @@ func listsAsCommands(s string) string {
 
 // continueList is continueCommand for a YAML list with one word on each line. It reports whether line is part of one.
 func (s *Stream) continueList(line string) (earlier string, isListed bool) {
-	item, isItem := strings.CutPrefix(strings.TrimSpace(line), "- ")
+	item, isItem := cutBlockItem(line)
 	switch {
 	case item == "args:" || item == "command:" || item == "entrypoint:":
 		s.listed = cmp.Or(s.listed, " ") // the arguments may continue a command
@@ -93,10 +99,18 @@ func (s *Stream) continueList(line string) (earlier string, isListed bool) {
 		return "", false
 	}
 
-	if !strings.Contains(item, " ") {
-		item = strings.Trim(item, `"'`)
-	}
+	_, word := itemAsWord(item)
 	earlier = s.listed[max(0, len(s.listed)-maxCommandBytes):]
-	s.listed = earlier + item + " "
-	return s.r.relevantItems(earlier, item), true
+	s.listed = earlier + word + " "
+	return s.r.relevantItems(earlier, word), true
+}
+
+// cutBlockItem returns line without its indentation and dash, and reports whether it is an item of a YAML list. It adds
+// the closing quote that a truncated item lacks.
+func cutBlockItem(line string) (item string, isItem bool) {
+	item, isItem = strings.CutPrefix(strings.TrimSpace(line), "- ")
+	if isItem && (item[0] == '"' || item[0] == '\'') && !strings.Contains(item[1:], item[:1]) {
+		item += item[:1]
+	}
+	return item, isItem
 }

@@ -23,10 +23,7 @@ var (
 func (s *Stream) findListedSecrets(line string) []string {
 	earlier, items := s.continueBrackets(line)
 	if s.listed != "" && items == "" {
-		if item, ok := strings.CutPrefix(strings.TrimSpace(line), "- "); ok {
-			if !strings.Contains(item[1:], item[:1]) { // a truncated item lacks its closing quote
-				item += item[:1]
-			}
+		if item, ok := cutBlockItem(line); ok {
 			earlier, items = s.listed, joinListedWords(quotedItemPattern.get().FindString(item))
 		}
 	}
