@@ -146,6 +146,7 @@ func TestRollback_FollowsSeveralVersionChanges(t *testing.T) {
 	twice := changedAtEight("v1.1.15", "v1.6.9").migrates("08:00:00").stops("08:29:58").
 		starts("08:30:00", "v2.0.3").migrates("08:30:00").stops("08:59:58")
 	refused := twice.refuses("09:00:00", "v1.6.9")
+	emptied := refused.starts("09:01:00", "v1.6.9").line("09:01:00", "info", "Migrated edge datastore from 0 to 41")
 
 	checkVersionCases(t, []versionCase{
 		{name: "one series back", log: refused, want: `return to 1\.6\.9.*-083000`},
@@ -165,16 +166,19 @@ func TestRollback_FollowsSeveralVersionChanges(t *testing.T) {
 		{name: "the newer version is back", log: refused.starts("09:01:00", "v2.0.3"), want: `return to 1\.6\.9.*-083000`},
 		{
 			name: "an empty database",
-			log: refused.starts("09:01:00", "v1.6.9").line("09:01:00", "info", "Migrated edge datastore from 0 to 41").
-				opens("09:01:00"),
-			want: `reinstall 2\.0\.3.*-083000`,
+			log:  emptied.opens("09:01:00"),
+			want: `empty database on 10 Dec 09:01.*put back the refused one.*reinstall 2\.0\.3.*-083000.*data is back`,
+		},
+		{
+			name: "the refused database replaces the empty one",
+			log:  emptied.opens("09:01:00").stops("09:09:58").refuses("09:10:00", "v1.6.9"),
+			want: `still failing.*-083000.*stays up`, not: `put back`,
 		},
 		{
 			name: "an upgrade of the empty database",
-			log: refused.starts("09:01:00", "v1.6.9").line("09:01:00", "info", "Migrated edge datastore from 0 to 41").
-				stops("09:09:58").starts("09:10:00", "v2.0.3").migrates("09:10:00").
+			log: emptied.stops("09:09:58").starts("09:10:00", "v2.0.3").migrates("09:10:00").
 				stops("09:19:58").refuses("09:20:00", "v1.6.9"),
-			want: `return to 1\.6\.9`, not: `-091000`,
+			want: `put back.*return to 1\.6\.9.*-091000 if ctrl1 had your data.*still empty, use \S+-083000.*data is back`,
 		},
 	})
 }

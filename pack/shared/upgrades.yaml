@@ -291,12 +291,30 @@ recipes:
           that it is down or keeps restarting. Otherwise, stop here, and run zlog on fresh logs, unless it runs with an
           empty database.
         guards: stop
+        if: {unknown: node.emptied-at}
+      - check: >-
+          Log in again, and check that the data is still missing before you stop {node}. It started with a new, empty
+          database on {node.emptied-at}, and no line proves a restore since.
+        command: ziti edge list identities
+        expect: >-
+          that it is down, rejects your password or is missing your identities. Otherwise, the data is back, so stop
+          here.
+        guards: stop
+        if: {known: node.emptied-at}
       - repair: Stop the service. Each restart writes another full copy of the database and will eventually fill the disk.
         command: '@stop ziti-controller'
         run-on: "{nodes|the controller's host}"
         warning: do not delete the copies yet. You need one of them to roll back.
         impact: stop
         member: '{node}'
+        if: {unknown: node.emptied-at}
+      - repair: Stop the service.
+        command: '@stop ziti-controller'
+        run-on: '{node}'
+        warning: do not delete the copies beside the database. They hold your data.
+        impact: stop
+        member: '{node}'
+        if: {known: node.emptied-at}
       - repair: Free disk space by moving away the copies that the failed starts wrote. The last ones are truncated.
         command: '@df -h'
         expect: room for two copies of the database.
@@ -305,6 +323,18 @@ recipes:
           keep the file without a timestamp, which is the database, and {node.snapshot|the copy from the upgrade}, which
           alone allows a rollback.
         if: {known: disk-full}
+      - case: to keep all data
+        repair: >-
+          Rename the new database, and put back the refused one, owned by the same user. If it was deleted, use the copy
+          that the first refused start wrote beside it.
+        run-on: '{node}'
+        if: {known: node.emptied-at}
+      - case: to keep all data
+        repair: >-
+          Make sure that the database is yours, because {node} started with an empty one before its last upgrade. Unless
+          you restored the data in between, rename the database, and put back the one from before that empty start.
+        run-on: '{node}'
+        if: {known: node.doubtful-snapshot, unknown: node.emptied-at}
       - case: to keep all data
         repair: Reinstall {node.newer-version|the newer version}.
         run-on: "{nodes|the controller's host}"
@@ -334,14 +364,29 @@ recipes:
         command: zlog rules show recipe-roll-back
         with: {node: '{node}', refused: 'yes'}
         warning: a restore loses all changes since {node.migrated-at|the upgrade}, and revoked access will return.
-        if: {unknown: node.older-voters}
+        if: {unknown: [node.older-voters, node.doubtful-snapshot]}
+        risky: true
+        for: any
+      - case: to return to {node.older-version|the older version}
+        repair: >-
+          Roll back the data too. Use the snapshot {node.doubtful-snapshot} if {node} had your data at its last upgrade.
+          If it was still empty, use {node.former-snapshot|the one from the upgrade before the first empty start}.
+        command: zlog rules show recipe-roll-back
+        with: {node: '{node}', refused: 'yes'}
+        warning: a restore loses all changes since the snapshot, and revoked access will return.
+        if: {known: node.doubtful-snapshot, unknown: node.older-voters}
         risky: true
         for: any
       - confirm: Confirm that the controller stays up.
         command: '@status ziti-controller'
         expect: it is still running a minute after its start.
         run-on: "{nodes|the controller's host}"
-      - prevent: Move the database copies that the failed starts wrote off the data disk. Keep the earlier ones.
+        if: {unknown: [node.emptied-at, node.doubtful-snapshot]}
+      - confirm: Log in, and confirm that the data is back.
+        command: ziti edge list identities
+        expect: your identities.
+        if: {known: [node.emptied-at, node.doubtful-snapshot]}
+      - prevent: Move the failed starts' copies of the database to another disk. Keep the earlier ones.
         run-on: "{nodes|the controller's host}"
 
   - id: recipe-stop-migrating

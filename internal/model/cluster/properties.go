@@ -77,6 +77,12 @@ var properties = fill.Table[repairTarget]{
 			Value: repairTarget.migratedAt},
 		{Name: "snapshot", Says: "The path of the snapshot from before that migration",
 			Value: repairTarget.snapshot},
+		{Name: "doubtful-snapshot", Says: "That path instead, if the database may have been empty",
+			Value: repairTarget.doubtfulSnapshot},
+		{Name: "former-snapshot", Says: "With `doubtful-snapshot`, the snapshot from before the empty start",
+			Value: repairTarget.formerSnapshot},
+		{Name: "emptied-at", Says: "When it started standalone with an empty database, after it last failed to open one",
+			Value: repairTarget.emptiedAt},
 	},
 }
 

@@ -5,10 +5,12 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/raftlog"
 	"zlog/rules"
@@ -134,22 +136,73 @@ func (t repairTarget) allMigrated() string {
 	return valueIf(len(voters) > 0 && generic.Every(voters, hasMigrated) && t.olderVoters() == "", t.node.Name)
 }
 
-// upgradeOfData is upgradeToUndo, but its fields are empty if that upgrade may have migrated the empty database of an
-// unfinished rollback. No line shows whether the data had been restored by then.
-func (t repairTarget) upgradeOfData() *nodes.VersionChange {
+// emptiedBeforeUpgrade returns the index of the version change whose empty database upgradeToUndo may have migrated, or
+// -1. No line shows whether the data had been restored by then.
+func (t repairTarget) emptiedBeforeUpgrade() int {
 	upgrade := t.upgradeToUndo()
 	startedEmpty := func(c *nodes.VersionChange) bool { return c.Emptied && c.Start == upgrade.FormerStart }
-	if slices.ContainsFunc(t.node.VersionChanges, startedEmpty) {
-		return &nodes.VersionChange{}
-	}
-	return upgrade
+	return slices.IndexFunc(t.node.VersionChanges, startedEmpty)
 }
 
-func (t repairTarget) migratedAt() string {
-	if m := t.upgradeOfData().Migration; m != nil && event.HasDate(m.At) {
-		return m.At.UTC().Format("2 Jan 15:04")
+// upgradeOfData is upgradeToUndo, but its fields are empty if that upgrade may have migrated an empty database.
+func (t repairTarget) upgradeOfData() *nodes.VersionChange {
+	if t.emptiedBeforeUpgrade() >= 0 {
+		return &nodes.VersionChange{}
+	}
+	return t.upgradeToUndo()
+}
+
+func (t repairTarget) migratedAt() string { return minuteOf(t.upgradeOfData().Migration) }
+
+func (t repairTarget) snapshot() string { return snapshotOf(t.upgradeOfData()) }
+
+func (t repairTarget) doubtfulSnapshot() string {
+	return valueIf(t.emptiedBeforeUpgrade() >= 0, snapshotOf(t.upgradeToUndo()))
+}
+
+// formerSnapshot returns the snapshot that the unfinished rollback should have restored.
+func (t repairTarget) formerSnapshot() string {
+	i := t.emptiedBeforeUpgrade()
+	if i < 0 || t.node.VersionChanges[i].IsUpgrade() {
+		return ""
+	}
+
+	asOfRollback := repairTarget{node: &nodes.Node{VersionChanges: t.node.VersionChanges[:i+1]}}
+	return asOfRollback.snapshot()
+}
+
+// emptiedAt ignores a crash with the database open, such as the exit of an empty controller that has no admin.
+func (t repairTarget) emptiedAt() string {
+	opensDatabase := func(m *event.Match) bool { return m.Effect == effect.ModelOpened || raftlog.CreatesDatabase(m) }
+	for _, l := range slices.Backward(t.node.Lifetimes) {
+		crash := l.CrashLine()
+		if crash != nil && !slices.ContainsFunc(t.node.MatchesBetween(l.From, l.To), opensDatabase) {
+			return minuteOf(t.raft.StandaloneDataLoss(t.node.Name, crash.At))
+		}
 	}
 	return ""
+}
+
+// StandaloneDataLoss returns the first line since a time in which a standalone controller creates an empty database,
+// or nil.
+func (raft *Raft) StandaloneDataLoss(name string, since time.Time) *event.Match {
+	if slices.Contains(raft.MemberNames(), name) {
+		return nil
+	}
+
+	lines := raft.set.Controller(name).MatchesBetween(since, nodes.Never)
+	if i := slices.IndexFunc(lines, raftlog.CreatesDatabase); i >= 0 {
+		return lines[i]
+	}
+	return nil
+}
+
+// minuteOf returns the date and minute of m, or "" if m is nil or undated.
+func minuteOf(m *event.Match) string {
+	if m == nil || !event.HasDate(m.At) {
+		return ""
+	}
+	return m.At.UTC().Format("2 Jan 15:04")
 }
 
 // snapshotPath matches the path of a snapshot. The first group is set if the path is plain and absolute.
@@ -157,9 +210,9 @@ func (t repairTarget) migratedAt() string {
 //	/var/lib/ziti-controller/bbolt.db-20261210-133559
 var snapshotPath = regexp.MustCompile(`^(?:(/[\w./-]+)|.+)(-\d{8}-\d{6})$`)
 
-// snapshot gives only the suffix of a path that redaction might not recognize in a sentence.
-func (t repairTarget) snapshot() string {
-	if m := snapshotPath.FindStringSubmatch(t.upgradeOfData().Snapshot); m != nil {
+// snapshotOf gives only the suffix of a path that redaction might not recognize in a sentence.
+func snapshotOf(upgrade *nodes.VersionChange) string {
+	if m := snapshotPath.FindStringSubmatch(upgrade.Snapshot); m != nil {
 		return cmp.Or(m[1], "<database>") + m[2]
 	}
 	return ""

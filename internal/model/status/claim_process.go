@@ -12,7 +12,6 @@ import (
 	"zlog/internal/model/connection"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/process"
-	"zlog/internal/model/raftlog"
 )
 
 // laterRuns yields the later processes of the controller that completed their startup, each with the line that shows
@@ -50,7 +49,10 @@ func (q inquiry) longRun() *Refutation {
 
 // startWithData is goodStart for a process that has data to serve. One that waits empty is halfway through a repair.
 func (q inquiry) startWithData() *Refutation {
-	lost := q.lossOfStandaloneData()
+	var lost *event.Match
+	if q.Kind == diagnosis.CannotServe {
+		lost = q.hist.StandaloneDataLoss(q.name, q.since)
+	}
 	restored := q.runsWithRoutersFrom(lost)
 
 	for l, line := range q.laterRuns() {
@@ -66,20 +68,6 @@ func (q inquiry) startWithData() *Refutation {
 			return q.shownBy(data.From, "started again without its old data", data.Line, l.Blank)
 		}
 		return q.shownBy(l.From, "started normally", l.Start, line)
-	}
-	return nil
-}
-
-// lossOfStandaloneData returns the first line since the fault in which a standalone controller creates an empty
-// database, or nil.
-func (q inquiry) lossOfStandaloneData() *event.Match {
-	if q.Kind != diagnosis.CannotServe || slices.Contains(q.hist.MemberNames(), q.name) {
-		return nil
-	}
-
-	lines := q.hist.Controller(q.name).MatchesBetween(q.since, nodes.Never)
-	if i := slices.IndexFunc(lines, raftlog.CreatesDatabase); i >= 0 {
-		return lines[i]
 	}
 	return nil
 }
