@@ -1,7 +1,6 @@
 package parser
 
 import (
-	"path"
 	"slices"
 	"strings"
 
@@ -27,8 +26,6 @@ var (
 	sshValueOption  = textutil.LazyRegexp(`^-[46AaCfqTtvXxY]*[BbcDEeFIiJLlmOopRSWw]$`)
 	execValueOption = textutil.LazyRegexp(
 		`^-[dit]*[cenuw]$|^--(?:container|context|env|env-file|index|kubeconfig|namespace|user|workdir)$`)
-	// pathRoot matches the start of /a, ~/a, $HOME/a and C:\a.
-	pathRoot = textutil.LazyRegexp(`^(?:~|\$\{?\w+\}?|\w:)?[/\\]`)
 	// podAffix matches the parts of "deployment/ctrl1" and "ctrl1-7d9f8b6c5d-x2k4q" that are not the workload's name.
 	podAffix = textutil.LazyRegexp(`^\w+/|-[b-df-hj-np-tv-z2-9]{8,10}-\w{5}$`)
 )
@@ -109,22 +106,6 @@ func (p commandPlace) merge(other commandPlace) (merged commandPlace, ok bool) {
 		merged[i] = long
 	}
 	return merged, true
-}
-
-// mayNameSameFile reports whether two paths are equal, or one completes the other, as /etc/ids/anna.json does
-// ./anna.json. An identity is also known by the name of its file without the extension.
-func mayNameSameFile(a, b string) bool {
-	completes := func(full, part string) bool {
-		return pathRoot().MatchString(full) && strings.HasSuffix(comparablePath(full), comparablePath(part))
-	}
-	return comparablePath(a) == comparablePath(b) || completes(a, b) || completes(b, a)
-}
-
-// comparablePath returns the part of a path that does not depend on how it was typed, with a leading slash.
-func comparablePath(file string) string {
-	file = strings.Replace(file, "/var/lib/private/", "/var/lib/", 1) // systemd links the two
-	file = strings.ReplaceAll(pathRoot().ReplaceAllString(file, ""), `\`, "/")
-	return path.Join("/", strings.TrimSuffix(file, ".json"))
 }
 
 // visitedPlaces has the distinct places of a terminal session's commands, in order of first use.
