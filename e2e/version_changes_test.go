@@ -51,6 +51,16 @@ func (l versionLog) refuses(clock, version string) versionLog {
 	return l.starts(clock, version).copies(clock).panics("Unsupported edge datastore version: 44")
 }
 
+func (l versionLog) startsEmpty(clock, version string) versionLog {
+	return l.starts(clock, version).line(clock, "info", "Migrated edge datastore from 0 to 41")
+}
+
+// upgradedAndRefused adds a migration at 09:10, and a downgrade at 09:20.
+func (l versionLog) upgradedAndRefused() versionLog {
+	return l.stops("09:09:58").starts("09:10:00", "v2.0.3").migrates("09:10:00").
+		stops("09:19:58").refuses("09:20:00", "v1.6.9")
+}
+
 // keepsCrashing ends the running process and three more, from the beginning of an hour.
 func (l versionLog) keepsCrashing(hour, version string) versionLog {
 	for minute := range 4 {
@@ -146,7 +156,7 @@ func TestRollback_FollowsSeveralVersionChanges(t *testing.T) {
 	twice := changedAtEight("v1.1.15", "v1.6.9").migrates("08:00:00").stops("08:29:58").
 		starts("08:30:00", "v2.0.3").migrates("08:30:00").stops("08:59:58")
 	refused := twice.refuses("09:00:00", "v1.6.9")
-	emptied := refused.starts("09:01:00", "v1.6.9").line("09:01:00", "info", "Migrated edge datastore from 0 to 41")
+	emptied := refused.startsEmpty("09:01:00", "v1.6.9")
 
 	checkVersionCases(t, []versionCase{
 		{name: "one series back", log: refused, want: `return to 1\.6\.9.*-083000`},
@@ -167,7 +177,7 @@ func TestRollback_FollowsSeveralVersionChanges(t *testing.T) {
 		{
 			name: "an empty database",
 			log:  emptied.opens("09:01:00"),
-			want: `empty database on 10 Dec 09:01.*put back the refused one.*reinstall 2\.0\.3.*-083000.*data is back`,
+			want: `empty database on 2 Apr 09:01.*put back the original.*reinstall 2\.0\.3.*-083000.*data is back`,
 		},
 		{
 			name: "the refused database replaces the empty one",
@@ -175,9 +185,18 @@ func TestRollback_FollowsSeveralVersionChanges(t *testing.T) {
 			want: `still failing.*-083000.*stays up`, not: `put back`,
 		},
 		{
+			name: "the log begins with the refusal before the empty start",
+			log:  versionLog("").refuses("09:00:00", "v1.6.9").startsEmpty("09:01:00", "v1.6.9").upgradedAndRefused(),
+			want: `put back.*-091000 if ctrl1 had your data`,
+		},
+		{
+			name: "the empty start is a first installation",
+			log:  versionLog("").startsEmpty("09:01:00", "v1.6.9").upgradedAndRefused(),
+			want: `migration is \S+-091000`, not: `put back`,
+		},
+		{
 			name: "an upgrade of the empty database",
-			log: emptied.stops("09:09:58").starts("09:10:00", "v2.0.3").migrates("09:10:00").
-				stops("09:19:58").refuses("09:20:00", "v1.6.9"),
+			log:  emptied.upgradedAndRefused(),
 			want: `put back.*return to 1\.6\.9.*-091000 if ctrl1 had your data.*still empty, use \S+-083000.*data is back`,
 		},
 	})

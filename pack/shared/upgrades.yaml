@@ -280,6 +280,7 @@ recipes:
         warning: no migration is logged, so replace its data only if that version refuses it. A restore loses changes.
         if: {unknown: [no-database, node.unmigrated, node.migrated-at, node.older-voters, node.alike-voters]}
 
+  # A list of several nodes has no properties, so `nodes.emptied-at` applies only if no other controller is failing.
   - id: recipe-repair-downgrade
     title: Start a controller whose database a newer version has migrated
     inline: true
@@ -291,30 +292,31 @@ recipes:
           that it is down or keeps restarting. Otherwise, stop here, and run zlog on fresh logs, unless it runs with an
           empty database.
         guards: stop
-        if: {unknown: node.emptied-at}
+        if: {unknown: nodes.emptied-at}
       - check: >-
-          Log in again, and check that the data is still missing before you stop {node}. It started with a new, empty
-          database on {node.emptied-at}, and no line proves a restore since.
-        command: ziti edge list identities
+          Log in again, and check that the data is still missing before you stop the controller. It started with a new,
+          empty database on {node.emptied-at}.
+        command: '@status ziti-controller && ziti edge list identities'
+        run-on: '{node}'
         expect: >-
           that it is down, rejects your password or is missing your identities. Otherwise, the data is back, so stop
           here.
         guards: stop
-        if: {known: node.emptied-at}
+        if: {known: nodes.emptied-at}
       - repair: Stop the service. Each restart writes another full copy of the database and will eventually fill the disk.
         command: '@stop ziti-controller'
         run-on: "{nodes|the controller's host}"
         warning: do not delete the copies yet. You need one of them to roll back.
         impact: stop
         member: '{node}'
-        if: {unknown: node.emptied-at}
+        if: {unknown: nodes.emptied-at}
       - repair: Stop the service.
         command: '@stop ziti-controller'
         run-on: '{node}'
         warning: do not delete the copies beside the database. They hold your data.
         impact: stop
         member: '{node}'
-        if: {known: node.emptied-at}
+        if: {known: nodes.emptied-at}
       - repair: Free disk space by moving away the copies that the failed starts wrote. The last ones are truncated.
         command: '@df -h'
         expect: room for two copies of the database.
@@ -325,16 +327,12 @@ recipes:
         if: {known: disk-full}
       - case: to keep all data
         repair: >-
-          Rename the new database, and put back the refused one, owned by the same user. If it was deleted, use the copy
-          that the first refused start wrote beside it.
+          Undo its start with an empty database, unless you have restored the data since. Rename the present database,
+          and put back the original with the same owner. If that was deleted, use the copy that the first refused start
+          wrote beside it.
         run-on: '{node}'
-        if: {known: node.emptied-at}
-      - case: to keep all data
-        repair: >-
-          Make sure that the database is yours, because {node} started with an empty one before its last upgrade. Unless
-          you restored the data in between, rename the database, and put back the one from before that empty start.
-        run-on: '{node}'
-        if: {known: node.doubtful-snapshot, unknown: node.emptied-at}
+        warning: the original lacks every change made after the empty start.
+        if: {known: [node.emptied-at, node.doubtful-snapshot]}
       - case: to keep all data
         repair: Reinstall {node.newer-version|the newer version}.
         run-on: "{nodes|the controller's host}"

@@ -136,17 +136,9 @@ func (t repairTarget) allMigrated() string {
 	return valueIf(len(voters) > 0 && generic.Every(voters, hasMigrated) && t.olderVoters() == "", t.node.Name)
 }
 
-// emptiedBeforeUpgrade returns the index of the version change whose empty database upgradeToUndo may have migrated, or
-// -1. No line shows whether the data had been restored by then.
-func (t repairTarget) emptiedBeforeUpgrade() int {
-	upgrade := t.upgradeToUndo()
-	startedEmpty := func(c *nodes.VersionChange) bool { return c.Emptied && c.Start == upgrade.FormerStart }
-	return slices.IndexFunc(t.node.VersionChanges, startedEmpty)
-}
-
 // upgradeOfData is upgradeToUndo, but its fields are empty if that upgrade may have migrated an empty database.
 func (t repairTarget) upgradeOfData() *nodes.VersionChange {
-	if t.emptiedBeforeUpgrade() >= 0 {
+	if t.upgradeToUndo().FollowsLoss {
 		return &nodes.VersionChange{}
 	}
 	return t.upgradeToUndo()
@@ -157,12 +149,15 @@ func (t repairTarget) migratedAt() string { return minuteOf(t.upgradeOfData().Mi
 func (t repairTarget) snapshot() string { return snapshotOf(t.upgradeOfData()) }
 
 func (t repairTarget) doubtfulSnapshot() string {
-	return valueIf(t.emptiedBeforeUpgrade() >= 0, snapshotOf(t.upgradeToUndo()))
+	return valueIf(t.upgradeToUndo().FollowsLoss, snapshotOf(t.upgradeToUndo()))
 }
 
 // formerSnapshot returns the snapshot that the unfinished rollback should have restored.
 func (t repairTarget) formerSnapshot() string {
-	i := t.emptiedBeforeUpgrade()
+	upgrade := t.upgradeToUndo()
+	i := slices.IndexFunc(t.node.VersionChanges, func(c *nodes.VersionChange) bool {
+		return c.Emptied && c.Start == upgrade.FormerStart
+	})
 	if i < 0 || t.node.VersionChanges[i].IsUpgrade() {
 		return ""
 	}

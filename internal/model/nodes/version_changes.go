@@ -29,6 +29,9 @@ type VersionChange struct {
 	Opened   bool // the new version has opened the database
 	Emptied  bool // the first database that the new version opened was a new, standalone one
 	LeftRaft bool // the former process ran Raft, and the new version first opened its database without it
+	// FollowsLoss says that the former version had replaced an existing database with an empty one. No line shows
+	// whether the data was restored before this change.
+	FollowsLoss bool
 
 	formerSchema, schema string // the datastore versions with which From and To opened the database, if logged
 }
@@ -126,6 +129,8 @@ func (n *Node) findVersionChanges() {
 		current           = &VersionChange{} // the version that runs; it is listed once it is known to be a change
 		snapshot          string
 		ranRaft, runsRaft bool
+		wasCopied         bool // a start has copied a database, as a refused one does
+		lostData          bool // the version that runs began with an empty database, and is no first installation
 	)
 
 	for _, m := range n.Matches {
@@ -133,7 +138,8 @@ func (n *Node) findVersionChanges() {
 		case version != "":
 			if version != current.To {
 				current = &VersionChange{From: current.To, To: version, Start: m, FormerStart: current.Start,
-					formerSchema: current.schema}
+					FollowsLoss: lostData, formerSchema: current.schema}
+				lostData = false
 				ranRaft = runsRaft
 			}
 			snapshot = ""
@@ -142,11 +148,13 @@ func (n *Node) findVersionChanges() {
 			runsRaft = true
 		case m.Effect == effect.OperationSucceeded:
 			snapshot = m.Capture(capture.Path)
+			wasCopied = wasCopied || snapshot != ""
 		case m.Effect == effect.ModelMigrated && !raftlog.CreatesDatabase(m) && current.Migration == nil:
 			current.Migration = m
 			current.Snapshot = snapshot
 		case raftlog.CreatesDatabase(m) && !current.Opened:
 			current.Emptied = !runsRaft
+			lostData = current.Emptied && (wasCopied || current.From != "")
 		case m.Effect == effect.ModelOpened && !current.Opened:
 			current.Opened = true
 			current.schema = m.Capture(capture.To)
