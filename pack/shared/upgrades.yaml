@@ -299,8 +299,8 @@ recipes:
         command: '@status ziti-controller && ziti edge list identities'
         run-on: '{node}'
         expect: >-
-          that it is down, rejects your password or is missing your identities. Otherwise, the data is back, so stop
-          here.
+          that it keeps exiting, rejects your password or is missing your identities. If you had stopped it, start it and
+          check again. Otherwise, the data is back, so stop here.
         guards: stop
         if: {known: nodes.emptied-at}
       - repair: Stop the service. Each restart writes another full copy of the database and will eventually fill the disk.
@@ -327,9 +327,8 @@ recipes:
         if: {known: disk-full}
       - case: to keep all data
         repair: >-
-          Undo its start with an empty database, unless you have restored the data since. Rename the present database,
-          and put back the original with the same owner. If that was deleted, use the copy that the first refused start
-          wrote beside it.
+          Rename the database and put back the original, with the same owner, unless you have restored the data since
+          {node} started empty. The first refused start wrote a copy of the original beside it.
         run-on: '{node}'
         warning: the original lacks every change made after the empty start.
         if: {known: [node.emptied-at, node.doubtful-snapshot]}

@@ -81,7 +81,7 @@ var properties = fill.Table[repairTarget]{
 			Value: repairTarget.doubtfulSnapshot},
 		{Name: "former-snapshot", Says: "With `doubtful-snapshot`, the snapshot from before the empty start",
 			Value: repairTarget.formerSnapshot},
-		{Name: "emptied-at", Says: "When it started standalone with an empty database, after it last failed to open one",
+		{Name: "emptied-at", Says: "When it started standalone with an empty database, after failing to open one",
 			Value: repairTarget.emptiedAt},
 	},
 }
