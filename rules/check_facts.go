@@ -80,12 +80,13 @@ type factChecker struct {
 	set      *Set
 	rule     *Diagnosis
 	matches  map[string][]string // the IDs behind each name that a clause binds with "as"
+	provided map[string]Provided // cache for Set.ProvidedBy
 	warnings ValidationErrors
 }
 
 // checkFactUses returns a warning for each capture or word that dg expects of a fact that does not provide it.
 func (s *Set) checkFactUses(dg *Diagnosis) ValidationErrors {
-	c := &factChecker{set: s, rule: dg, matches: map[string][]string{}}
+	c := &factChecker{set: s, rule: dg, matches: map[string][]string{}, provided: map[string]Provided{}}
 	clauses := diagnosisClauses(dg)
 	for i := range clauses {
 		if clause := &clauses[i]; clause.As != "" {
@@ -196,7 +197,11 @@ func (c *factChecker) providers(ids []string) []Provided {
 
 	var all []Provided
 	for _, id := range ids {
-		provided := c.set.ProvidedBy(id)
+		provided, isCached := c.provided[id]
+		if !isCached {
+			provided = c.set.ProvidedBy(id)
+			c.provided[id] = provided
+		}
 		if provided == nil {
 			return nil
 		}

@@ -47,6 +47,16 @@ var commandKindsByPrefix = []struct {
 	{[]string{"ziti edge", "ziti fabric", "openssl s_client"}, diagnosis.Connect},
 }
 
+// kindsOfStep returns what the unfilled command of a step does. It is cached, because plans expand a recipe many times.
+func (s *Set) kindsOfStep(command string) diagnosis.CommandKind {
+	kinds, isCached := s.stepKinds.Load(command)
+	if !isCached {
+		kinds = s.commandKindsOf(command, 0)
+		s.stepKinds.Store(command, kinds)
+	}
+	return kinds.(diagnosis.CommandKind)
+}
+
 // commandKindsOf returns what a script does, before its placeholders are filled in. No value from a log can affect
 // that. depth counts the actions through which the script was called.
 func (s *Set) commandKindsOf(script string, depth int) (kinds diagnosis.CommandKind) {

@@ -70,8 +70,9 @@ func (s *Set) Procedure(r *Recipe, target Target) *Procedure {
 	}
 
 	included := map[string]bool{}
+	steps := expand(r.ID, included)
 	callsCluster := func(st diagnosis.Step) bool { return strings.Contains(st.Script, "@cluster ") }
-	installation.Clustered = slices.ContainsFunc(expand(r.ID, included), callsCluster) || r.Clustered
+	installation.Clustered = slices.ContainsFunc(steps, callsCluster) || r.Clustered
 
 	p := &Procedure{Recipe: r, Installation: installation.ID(), target: target, set: s}
 	setup := map[string]bool{}
@@ -80,10 +81,14 @@ func (s *Set) Procedure(r *Recipe, target Target) *Procedure {
 			p.Setup = append(p.Setup, expand(id, setup)...)
 		}
 	}
-	steps := s.GuardHazards(expand(r.ID, setup), 0, WithoutLogs)
+	if len(setup) > 0 {
+		included = setup
+		steps = expand(r.ID, included) // now without the setup
+	}
+	steps = s.GuardHazards(steps, 0, WithoutLogs)
 
 	prepare := at
-	for _, st := range prepare.expand(prepare.applicableSteps(r.Prepare), setup) {
+	for _, st := range prepare.expand(prepare.applicableSteps(r.Prepare), included) {
 		with.substituteInStep(&st)
 		p.Setup = append(p.Setup, finish([]diagnosis.Step{st})...)
 	}

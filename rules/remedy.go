@@ -123,7 +123,7 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 		r := l.set.recipes[written.Recipe]
 		if r == nil {
 			st := written.unfilled(&open)
-			st.Does = l.set.commandKindsOf(st.Command, 0)
+			st.Does = l.set.kindsOfStep(st.Command)
 			st.Hazard = written.hazard(st.Does)
 			st.Guards = written.guardedHazards()
 			l.set.addActionTexts(&st)
