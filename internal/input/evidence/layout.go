@@ -3,10 +3,10 @@ package evidence
 import (
 	_ "embed"
 	"path"
-	"regexp"
 	"strings"
 	"sync"
 
+	"zlog/internal/base/fastre"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/streams"
 
@@ -20,7 +20,7 @@ var layoutsYAML []byte
 // A layoutEntry is an entry of layouts.yaml.
 type layoutEntry struct {
 	Paths   []string
-	Content *regexp.Regexp
+	Content string // a regular expression
 	Kind    Kind
 	Role    diagnosis.LogRole
 }
@@ -53,11 +53,12 @@ func slashed(name string) string { return strings.ReplaceAll(name, `\`, "/") }
 // hasRecords reports whether that has log records.
 func SupportKind(name string, head []byte, hasRecords func() bool) Kind {
 	hasRecords = sync.OnceValue(hasRecords)
+	text := sync.OnceValue(func() string { return string(normalize(head)) })
 	for _, e := range layouts() {
 		if _, fits := e.capture(slashed(name)); e.Kind == "" || !fits && e.Paths != nil {
 			continue
 		}
-		if !hasRecords() && (e.Content == nil || e.Content.Match(normalize(head))) {
+		if !hasRecords() && (e.Content == "" || fastre.Cached(e.Content).Matches(text())) {
 			return e.Kind
 		}
 	}
