@@ -178,9 +178,12 @@ func (raft *Raft) Bootstraps() []*event.Match {
 			case effect.Founded:
 				shown = m
 			case effect.Configured:
+				if shown != nil {
+					continue
+				}
 				// After a restart, the member list of a controller that has stayed alone is the only trace.
-				if members := raftlog.ParseServers(m.Capture(capture.Servers)); shown == nil && len(members) == 1 &&
-					members[0].ID == n.ID {
+				members := raftlog.ParseServers(m.Capture(capture.Servers))
+				if len(members) == 1 && members[0].ID == n.ID {
 					shown = m
 				}
 			}
