@@ -26,14 +26,17 @@ type unknownFiles lineSet
 
 // findUnknownFiles returns the files of the input that the analysis did not understand.
 func findUnknownFiles(ctx context.Context, in Input, o *analysis.Outcome) unknownFiles {
+	if !slices.ContainsFunc(o.Result.Sources, mayBeUnknown) {
+		return unknownFiles{}
+	}
+
 	res := o.Result.Clone()
 	res.RestoreLineNumbers()
 
 	files := lineSet{}
 	var names []string
 	for _, s := range res.Sources {
-		isLog := s.UsableEvents() > 0 && s.Format != diagnosis.FormatPlainText // any file may quote an error
-		if !s.Evidence && !isLog && s.Lines > s.Blank {
+		if mayBeUnknown(s) {
 			files[s.Name] = &lineNumbers{}
 			names = append(names, s.Name)
 		}
@@ -77,6 +80,12 @@ func findUnknownFiles(ctx context.Context, in Input, o *analysis.Outcome) unknow
 		}
 	}
 	return unknownFiles(files)
+}
+
+// mayBeUnknown reports whether s has text, but is neither evidence nor a log in a known format.
+func mayBeUnknown(s diagnosis.Source) bool {
+	isLog := s.UsableEvents() > 0 && s.Format != diagnosis.FormatPlainText // any file may quote an error
+	return !s.Evidence && !isLog && s.Lines > s.Blank
 }
 
 // omitsFile reports whether nothing of the named file is shared.
