@@ -176,8 +176,7 @@ func (e *env) printRedactionSummary(r *redact.Redactor) {
 		fmt.Fprintln(e.err, "  To replace them, use --level strict.")
 	}
 	if len(review.Left) > 0 {
-		words := generic.Map(review.Left, func(w redact.KeptWord) string { return w.Word })
-		fmt.Fprintf(e.err, "Kept words that may be names: %s\n", e.listKept(words))
+		fmt.Fprintf(e.err, "Kept words that may be names: %s\n", e.listKept(review.Left))
 		fmt.Fprintln(e.err,
 			`  To replace them, use --level strict or list them under "names" in a --redact-config file.`)
 	}

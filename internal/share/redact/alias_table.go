@@ -66,6 +66,10 @@ func (t *aliasTable) aliasFor(c Class, text string) string {
 // insertion.
 func (t *aliasTable) findOrInsert(c Class, text string) *aliasEntry {
 	if v := t.find(text); v != nil {
+		if t.learning && c == Secret && v.class == Word && !v.written {
+			// A later line shows that an unknown word is a secret, which must be counted and never restored.
+			return t.insert(aliasEntry{text: v.text, class: Secret})
+		}
 		return v
 	}
 	if !t.readOnly { // a read-only table does not retain text

@@ -197,7 +197,6 @@ func (r *Redactor) newWorker(learn bool) *Redactor {
 	w.cacheBudget = maxCacheBytes / numWorkers
 
 	// Goroutines must not share counters or scratch space.
-	w.keptWords = map[string]int{}
 	w.pendingCounts = nil
 	w.offsets = nil
 	w.members = nil
@@ -243,14 +242,9 @@ func (r *Redactor) processWorkerLines(b *batch, lines []batchLine) {
 	}
 }
 
-// mergeWorker merges the counts, unknown words and learned values of worker w into r and s.
+// mergeWorker merges the counts and learned values of worker w into r and s.
 func (r *Redactor) mergeWorker(w *Redactor, s *Stream) {
 	s.collectCounts(w)
-
-	for _, word := range slices.Sorted(maps.Keys(w.keptWords)) {
-		r.countKeptWord(word, w.keptWords[word])
-	}
-	clear(w.keptWords)
 
 	for _, v := range w.aliases.newlyWritten {
 		v.written = true

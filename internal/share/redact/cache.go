@@ -44,10 +44,10 @@ func (r *Redactor) lookupCache(m resultCache, s string) (string, bool) {
 }
 
 // checkpoint records the redactor's counters before a text is redacted, so that storeCache can see what changed.
-type checkpoint struct{ numCounts, numEntries, numNoted int }
+type checkpoint struct{ numCounts, numEntries int }
 
 func (r *Redactor) newCheckpoint() checkpoint {
-	return checkpoint{len(r.pendingCounts), len(r.aliases.entries), r.numNoted}
+	return checkpoint{len(r.pendingCounts), len(r.aliases.entries)}
 }
 
 // castagnoli is the CRC-32 table for which CPUs have a hardware instruction.
@@ -66,16 +66,14 @@ func (r *Redactor) testAndMarkSeen(s string) bool {
 }
 
 // storeCache caches out in m as the result for s. since is the checkpoint taken before s was redacted. It skips texts
-// that are long or seen for the first time, and those whose redaction had a side effect: it added a value or reported
-// an unknown word.
+// that are long or seen for the first time, and those whose redaction added a value.
 func (r *Redactor) storeCache(m resultCache, s, out string, since checkpoint) {
 	if r.plain || len(s) > maxCachedTextBytes || !r.testAndMarkSeen(s) {
 		return
 	}
 
-	notedWord := since.numNoted != r.numNoted
 	addedValue := since.numEntries != len(r.aliases.entries) && out != s
-	if notedWord || addedValue {
+	if addedValue {
 		return
 	}
 

@@ -129,3 +129,28 @@ func (r *Redactor) Warnings() (warnings []string) {
 	}
 	return warnings
 }
+
+// isKeptByUser reports whether a user's configuration keeps the word s[from:to]: it is an allowed host, a part of an
+// allowed value, a listed key, or what a pattern left around its value.
+func (r *Redactor) isKeptByUser(s string, from, to int) bool {
+	word := s[from:to]
+	isAllowedHost := func(host string) bool { return strings.HasSuffix("."+lowerASCII(word), "."+lowerASCII(host)) }
+	isInAllowedValue := func(value string) bool {
+		around := s[max(0, min(from, to-len(value))):min(len(s), from+len(value))]
+		return len(value) >= len(word) && strings.Contains(strings.ToLower(around), strings.ToLower(value))
+	}
+	isAroundValue := func(p Pattern) bool {
+		at := strings.LastIndex(word, string(p.Class)+"-")
+		return at > 0 && r.isAlias(word[at:]) && strings.Contains(p.Regex, word[:at])
+	}
+
+	for _, config := range r.userConfigs {
+		switch {
+		case slices.ContainsFunc(config.Allow.Hosts, isAllowedHost),
+			slices.ContainsFunc(config.Allow.Values, isInAllowedValue),
+			slices.ContainsFunc(config.Patterns, isAroundValue):
+			return true
+		}
+	}
+	return r.configuredKeys[normalizeKey(word)] != ""
+}

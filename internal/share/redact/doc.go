@@ -19,7 +19,7 @@
 //   - Results: result.go, own_words.go, derived.go.
 //   - Records and their fields: json.go, json_*.go, text_record.go, key_value.go, keys.go.
 //   - Known messages: message.go, statement.go.
-//   - Free text: text.go, phrases.go, unknown_words.go.
+//   - Free text: text.go, phrases.go, unknown_words.go, technical_words.go.
 //   - Terminal sessions: terminal.go, arguments.go, continued_commands.go.
 //   - Encodings: encoded.go, hex_escapes.go, html_quotes.go, url_path.go.
 //   - Secrets: secrets.go, secrets_first.go, secret_commands.go, secret_variables.go.

@@ -77,7 +77,7 @@ func (r *Redactor) redactURLEncoded(run string, depth int) string {
 
 	out := r.redactOnce(plain, depth+1)
 	if r.mode >= Standard {
-		out = r.redactUnknownWords(out, r.mode >= Strict)
+		out = r.redactUnknownWords(out)
 	}
 	if out == plain {
 		return run

@@ -36,6 +36,7 @@ func (r *Redactor) DeclareEntities(entities []diagnosis.Entity) {
 		}
 		for _, v := range values {
 			if r.mode < Strict && isGeneratedID(v) {
+				r.knownIDs[v] = true
 				continue // only strict mode hides generated IDs
 			}
 			numbered := class == Router && !entity.Logged && strings.ContainsAny(v, "0123456789") // er2

@@ -12,13 +12,13 @@ import (
 //	└────────── prefix ───────────┘└───────────── header ──────────────┘└── fields ──┘ └─── message ────┘
 //
 // The prefix comes from a log collector. The fields and message of an OpenZiti record are redacted by their structure;
-// any other text is searched for patterns.
+// any other text is searched for patterns, and loses its unknown words.
 func (r *Redactor) appendRedacted(dst []byte, s string) []byte {
+	s = r.redactPasswordWords(r.redactSecretsOnly(s))
 	if r.mode < Standard || len(s) < 3 {
-		return append(dst, r.redactUntilStable(s, 0)...)
+		return append(dst, s...)
 	}
 
-	s = r.redactSecretsOnly(s)
 	at, header := findRecord(s)
 	// Any program may have written a tagged line.
 	if logcat, ok := format.CutLogcatHeader(s[max(at, 0):][:header.End]); ok && logcat.Tag != "" {
@@ -42,20 +42,13 @@ func (r *Redactor) appendRedacted(dst []byte, s string) []byte {
 		return out
 	}
 
-	replaceAll := r.mode >= Strict || r.isLoneName(s)
-	out := r.redactUnknownWords(r.redactTerminalNames(r.redactCommandLine(r.redactUntilStable(s, 0))), replaceAll)
-	for range 3 { // replacing a word such as "build" can expose an address
-		next := r.redactUnknownWords(r.redactUntilStable(out, 0), replaceAll)
-		if r.mode < Strict || next == out {
+	out := r.redactUnknownWords(r.redactNumberedArguments(r.redactUntilStable(s, 0)))
+	for i := 0; i < 3 && r.mode >= Strict; i++ { // replacing a word such as "build" can expose an address
+		next := r.redactUnknownWords(r.redactUntilStable(out, 0))
+		if next == out {
 			break
 		}
 		out = next
 	}
 	return append(dst, out...)
-}
-
-// isLoneName reports whether a log line is a single word that may be a name. Such a word continues a multiline message.
-func (r *Redactor) isLoneName(line string) bool {
-	word := strings.TrimSpace(line)
-	return r.current != nil && couldBeNodeName(word) && !isGeneratedID(word)
 }

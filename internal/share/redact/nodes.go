@@ -26,6 +26,11 @@ func (r *Redactor) DeclareNodes(res *diagnosis.Result, dir string) {
 	serverStems := map[string]bool{} // stems of files and directories
 	for _, n := range res.Nodes {
 		r.avoidAlias(n.Name)
+		r.knownIDs[n.ID] = true
+		r.knownIDs[n.ClusterID] = true
+		if r.mode >= Strict && r.isChosenWord(&n) {
+			r.wordNodes[n.Name] = true
+		}
 		if !isServer(&n) {
 			continue
 		}
@@ -65,6 +70,27 @@ func (r *Redactor) DeclareNodes(res *diagnosis.Result, dir string) {
 			}
 		}
 	}
+}
+
+// isChosenWord reports whether the name of n is a common word, such as "backup", that says nothing about its role or
+// its log. The search for known values skips such a name.
+func (r *Redactor) isChosenWord(n *diagnosis.Node) bool {
+	name := lowerASCII(n.Name)
+	isRole := r.classes[Class(name)] || keywordClasses[name] != "" || isProgramName(name)
+	return r.isCommonWord(name) && !isRole && !logWords[name]
+}
+
+// logWords holds the usual names of logs, which are also words in zlog's sentences.
+var logWords = newStringSet(`a log logs journal stdin stdout stderr output error errors debug console terminal cli status
+	events system kernel docker container app application sdk tunnel edge raft cluster leader follower member
+	before after first second old new`)
+
+// redactWordNodes replaces the names of wordNodes in s, which zlog wrote.
+func (r *Redactor) redactWordNodes(s string) string {
+	if len(r.wordNodes) == 0 {
+		return s
+	}
+	return r.replaceFilledWords(s, derivedNamePattern, func(word string) bool { return r.wordNodes[word] })
 }
 
 func isServer(n *diagnosis.Node) bool {

@@ -58,7 +58,7 @@ func (r *Redactor) redactOwnText(s string, treatment fieldTreatment) string {
 	default:
 		s = dropRepeatedKinds(r.redactLearnedWords(r.searchProse(s, treatment)))
 	}
-	s = r.redactFragments(s)
+	s = r.redactWordNodes(r.redactFragments(s))
 	if !strings.Contains(s, "secret-") { // zlog's own commands have ampersands and quotes too
 		return s
 	}

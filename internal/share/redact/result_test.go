@@ -206,7 +206,7 @@ func TestAliases_EveryClientIsAnIdentity(t *testing.T) {
 	if want := "identity-2, identity-1 ziti-sdk-c[0]@identity-3"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	if left := r.Review().Left; len(left) != 1 || left[0].Word != "monitor" {
+	if left := r.Review().Left; len(left) != 1 || left[0] != "monitor" {
 		t.Errorf("the kept words are %v, want monitor", left)
 	}
 }

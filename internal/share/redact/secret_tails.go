@@ -140,3 +140,29 @@ func mayBeParameter(s string, i int) bool {
 	}
 	return before != '-' && key != strings.ToUpper(key)
 }
+
+// passwordWordsPattern captures the words between an unquoted password's alias and the end of the line, a comment or
+// the next field. After an equals sign, they count only in a list of variables; elsewhere a blank ends the value.
+var passwordWordsPattern = newLazyRegexp(`(?i:(?:pass(?:w(?:or)?d|phrase)|pwd):[ \t]+` +
+	`|^\s*(?:- )?\w*(?:pass(?:w(?:or)?d|phrase)|pwd)=)` +
+	`secret-\d+ +([^\s#(\[=:-][^\s=:]*(?: +[^\s#(\[=:-][^\s=:]*)*)(?:\s|$)`)
+
+// redactPasswordWords replaces the rest of a password with blanks in line, whose first word has been replaced. In a
+// record or a command, those words are an error or arguments.
+func (r *Redactor) redactPasswordWords(line string) string {
+	if !strings.Contains(line, "secret-") {
+		return line
+	}
+	if at, _ := findRecord(line); at >= 0 || commandStart(line) >= 0 {
+		return line
+	}
+
+	start := payloadStart(line)
+	return line[:start] + r.replaceMatches(line[start:], passwordWordsPattern, func(words string) string {
+		if r.isAlias(words) {
+			return words
+		}
+		r.countReplacement(Secret)
+		return r.aliases.aliasFor(Secret, words)
+	})
+}

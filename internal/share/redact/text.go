@@ -151,7 +151,7 @@ func (r *Redactor) redactConfigPatterns(s string) string {
 			continue
 		}
 		s = r.replaceMatches(s, p.compiled, func(v string) string {
-			if r.isAlias(v) || r.allowedValues[strings.ToLower(v)] {
+			if r.isAlias(v) || p.Class != Secret && r.allowedValues[strings.ToLower(v)] {
 				return v
 			}
 			if alias := r.replaceValue(p.Class, v); alias != v {

@@ -13,39 +13,23 @@ import (
 //go:embed words.txt
 var dictionary string
 
-// redactUnknownWords replaces the words of s that are not in the dictionary. Unless all is set, it replaces only those
-// that have an alias, look like names or are part of one, and notes the rest for Review.
-func (r *Redactor) redactUnknownWords(s string, all bool) string {
+// redactUnknownWords replaces the words of s that are not in the dictionary.
+func (r *Redactor) redactUnknownWords(s string) string {
 	sp := splicer{src: s}
 	for from, to := range r.unknownWords(s) {
-		word := s[from:to]
-		if all && r.isKeptID(s[:from], word) {
-			continue
+		if word := s[from:to]; r.mode >= Strict || !r.staysAtStandard(s, from, to) {
+			sp.replace(from, to, r.replaceValue(wordClass(word), word))
 		}
-		if !all && !r.isLikelyPrivate(word) {
-			r.noteUnknownWord(word)
-			continue
-		}
-		sp.replace(from, to, r.replaceValue(wordClass(word), word))
 	}
 	return sp.finish()
 }
 
-// isKeptID reports whether word, which follows before, is a commit hash or a labeled ID, as in circuit=1gW.Bb0aI, and
-// the mode keeps generated IDs.
-func (r *Redactor) isKeptID(before, word string) bool {
-	if r.mode >= Strict || !isGeneratedID(word) {
-		return false
-	}
-	return hasHashLength(word) || classFromPrecedingWords(before, holdsPrivate) == ID
-}
-
-// isLikelyPrivate reports whether an unknown word has an alias, looks like a name or is part of one.
-func (r *Redactor) isLikelyPrivate(word string) bool {
-	if v := r.aliases.find(word); v != nil && v.alias != "" {
+// staysAtStandard reports whether level Standard keeps the unknown word s[from:to].
+func (r *Redactor) staysAtStandard(s string, from, to int) bool {
+	if r.isKeptID(s[:from], s[from:to]) || r.isKeptByUser(s, from, to) {
 		return true
 	}
-	return r.looksLikeName(word) || r.hasNameWord(word)
+	return isInTimestamp(s, from, to) || isTechnicalWord(s, from, to)
 }
 
 // wordClass returns the class of an unknown word. A customer's subdomain of an allowed domain is such a word.
@@ -86,11 +70,12 @@ func (r *Redactor) looksLikeName(word string) bool {
 // function names and source locations.
 func (r *Redactor) unknownWords(s string) iter.Seq2[int, int] {
 	return func(yield func(from, to int) bool) {
+		isJSON := strings.Contains(s, `{"`)
 		checked := 0 // s[:checked] has been checked for source locations
 		for i := 0; i < len(s); i++ {
-			if i >= checked && (i == 0 || s[i-1] <= ' ') {
+			if i >= checked && (i == 0 || isBlankOrQuote(s[i-1])) {
 				end := i
-				for end < len(s) && s[end] > ' ' {
+				for end < len(s) && !isBlankOrQuote(s[end]) {
 					end++
 				}
 				if isSourceLocation(s[i:end]) || strings.HasSuffix(s[:i], "created by ") {
@@ -101,6 +86,7 @@ func (r *Redactor) unknownWords(s string) iter.Seq2[int, int] {
 				checked = end
 			}
 
+			i = r.skipEscape(s, i, isJSON)
 			from := i
 			for i < len(s) && !isWordSeparator(s[i]) {
 				i++
@@ -122,12 +108,56 @@ func (r *Redactor) unknownWords(s string) iter.Seq2[int, int] {
 	}
 }
 
-// isHarmlessWord reports whether word needs neither an alias nor a review.
+func isBlankOrQuote(c byte) bool { return c <= ' ' || c == '"' || c == '\'' }
+
+// skipEscape returns the end of the escape, such as \n or \u003e, whose letter is s[i]. It returns i if there is none.
+func (r *Redactor) skipEscape(s string, i int, isJSON bool) int {
+	if byteAt(s, i-1) != '\\' {
+		return i
+	}
+	if end := i + len("u003e"); s[i] == 'u' && end <= len(s) && isHex(s[i+1:end]) {
+		return end
+	}
+
+	letters := s[i:lettersEnd(s, i)]
+	if strings.IndexByte("nrt", s[i]) < 0 || r.isCommonWord(letters) { // C:\temp
+		return i
+	}
+	if isJSON || r.isCommonCompound(letters[1:]) {
+		return i + 1
+	}
+	return i
+}
+
+// isHarmlessWord reports whether word needs no alias at any level.
 func (r *Redactor) isHarmlessWord(word string) bool {
 	if len(word) < 2 || !strings.ContainsFunc(word, textutil.IsLetterOrDigit) || isScalar(word) {
 		return true // punctuation, a single letter or a number
 	}
-	return r.isCommonCompound(word) || r.isAlias(word) || r.isAllowed(word) || hasFileExtension(word)
+	if r.isCommonCompound(word) && !isJumble(word) {
+		return true
+	}
+	return r.isAlias(word) || r.isAllowed(word) || hasFileExtension(word)
+}
+
+// isJumble reports whether word is a random string whose pieces are so short, as in a8K3xIf2, that the dictionary has
+// them by chance.
+func isJumble(word string) bool {
+	var letters, pieces int
+	for i := range len(word) {
+		if !isLetter(word[i]) {
+			continue
+		}
+		letters++
+		if !isLetter(byteAt(word, i-1)) || startsCamelCaseWord(word, i) {
+			pieces++
+		}
+	}
+	if pieces < 3 || letters > 2*pieces {
+		return false
+	}
+	isHash := len(word) >= 12 && isHex(word)
+	return isHash || word != lowerASCII(word) && word != strings.ToUpper(word)
 }
 
 // programExtensions holds the extensions of files that are named by programmers rather than by users.
@@ -199,19 +229,3 @@ func endsInClassKeyword(s string) bool {
 func isWordSeparator(c byte) bool {
 	return c <= ' ' || strings.IndexByte("\"'`()[]{}<>,;:=|/\\@&%#*!?", c) >= 0
 }
-
-// noteUnknownWord records that an unknown word was kept: for reserveAliases while learning, and then for Review.
-func (r *Redactor) noteUnknownWord(word string) {
-	r.numNoted++
-	if r.current != nil {
-		r.countKeptWord(word, 1)
-	}
-}
-
-func (r *Redactor) countKeptWord(word string, times int) {
-	if _, known := r.keptWords[word]; known || len(r.keptWords) < maxKeptWords {
-		r.keptWords[strings.Clone(word)] += times
-	}
-}
-
-const maxKeptWords = 1 << 14

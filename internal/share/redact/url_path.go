@@ -39,7 +39,7 @@ func (r *Redactor) appendURLPart(dst []byte, part string) []byte {
 	case isGeneratedID(plain) || r.aliases.find(plain) != nil:
 		out = string(r.appendPrivate(nil, ID, plain, maxDepth))
 	default:
-		out = r.redactUnknownWords(r.redactUntilStable(plain, 1), true)
+		out = r.redactUnknownWords(r.redactUntilStable(plain, 1))
 	}
 
 	if out == plain {

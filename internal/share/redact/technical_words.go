@@ -1,0 +1,96 @@
+package redact
+
+import "strings"
+
+// This file recognizes the words that level Standard keeps although the dictionary lacks them. A password can have any
+// form, so each form here is narrow.
+
+var (
+	technicalWordPattern = newLazyRegexp(`^(?:` + strings.Join([]string{
+		`\d{1,12}(?:\.\d+)?(?:[kKMGTP]i?[Bb]?|[kKMG]bps|[kKMG]bit|[MG]Hz)`, // 256Mi
+		`(?:\d{1,4}[ywdhms])+`,           // 2d3h4m
+		`x?[0-9a-f]{2}|[0-9A-F]{2}`,      // a byte
+		`javax?(?:\.[a-z]+)+\.[A-Za-z]+`, // java.net.ConnectException
+		// v1.30.2+k3s1, 5.14.0-427.el9.x86_64
+		`(?:v|go)?\d+\.\d+(?:[-+~.](?:\d+|g?[0-9a-f]{7,12}|\d*(?:` + releaseWords + `)[\du_]*))*`,
+		`(?:ERR|ERROR|EAI|SSL|TLS|X509|MBEDTLS|CKR|UV|CAP|ZITI)(?:_[A-Z]+\d*)+|WSAE[A-Z]+|AADSTS\d+`, // error codes
+		`(?:en[ops]?|eth|wlan|wlp|u?tun)\d{1,3}(?:[sf]\d{1,2})*`,                                     // network interfaces
+		`(?:host|name|node|word)-\d+-` + podHashChar + `{8,10}-` + podHashChar + `{5}`,               // a pod whose deployment has an alias
+	}, "|") + `)$`)
+
+	// flagPattern matches a flag that has no value attached.
+	flagPattern = newLazyRegexp(`^(?:--[a-z][a-z-]*|-[A-Za-z]{1,5})$`)
+
+	// identifierPattern matches a text that starts with a variable or a function: $NS, GOGC=400, uv_getaddrinfo().
+	identifierPattern = newLazyRegexp(`^(?:\$[A-Z_]+\b|[A-Z_]+=[^=\s]|[A-Z][A-Z\d]*_[A-Z\d_]+=|[a-z\d]+_[a-z\d_]+\(\))`)
+
+	// idLabelPattern matches a text that ends in the label of an ID or a hash, or in a labeled list of hashes.
+	idLabelPattern = newLazyRegexp(`(?:` + strings.Join([]string{
+		`(?:^|[^A-Za-z])(?i:` + idLabels + `)s?` + labelPunctuation, // circuit=
+		`[a-z](?:Id|ID|UID|Fingerprint)s?` + labelPunctuation,       // "routerId":"
+		`(?:^|[ \[{("])[rsctl]/|(?:\bch|>i|\\u003ei)\{`,             // r/ in a route, and the name of a channel
+		`conn\[[\d.]+/|\bv\d+\.\d+\.\d+[(|]`,                        // the C SDK's marker of a connection, and a version's commit
+		`[0-9a-f]{16}\\?"?, ?`,                                      // the next of several fingerprints
+	}, "|") + `)$`)
+
+	// cursorLabelPattern matches a text that ends in a key of the journal's cursor, which differs in every entry.
+	cursorLabelPattern = newLazyRegexp(`(?:["\[=]s|[0-9a-f];[ibmtx])=$`)
+)
+
+const (
+	releaseWords = `alpha|beta|rc|pre|dev|dirty|deb|ubuntu|el|fc|amzn|generic|aws|azure|gcp|eks|gke|k3s|rke2r|` +
+		`amd|arm|aarch|x`
+	podHashChar = `[b-df-hj-np-tv-xz2-9]`
+	idLabels    = `id|uu?id|circuit|session|link|terminator|router|service|peer|self|fingerprint|commit|revision|` +
+		`sha1|sha256|boot|containerd`
+	labelPunctuation = `[ =:/\[({'"\\]+`
+)
+
+// toolWords holds the words of usual commands and programs, which the dictionary may lack.
+var toolWords = newStringSet(`sudo systemctl journalctl daemon-reload kubectl helm docker podman compose openssl curl
+	wget ssh scp nc dig nslookup resolvectl getent ping ss netstat lsof iptables nft ufw tcpdump apt apt-get dnf yum rpm
+	dpkg brew cat less tail grep egrep awk sed jq yq xargs tee wc uniq ls cd cp mv rm mkdir chmod chown df du ps aux tar
+	echo printf export bash sh nsenter uname timedatectl getenforce exec rollout svc pvc ns deploy sts configmap pods
+	wide jsonpath repo uninstall openziti zrok zrok2 s_client x509 pkcs12 base64 sha256sum -showcerts -servername
+	-CAfile -enddate -alpn nginx haproxy traefik caddy envoy coredns dnsmasq certbot sshd cron CRON python3 ansible
+	terraform`)
+
+// isTechnicalWord reports whether s[from:to] is a quantity, version, error code, flag, variable or the like.
+func isTechnicalWord(s string, from, to int) bool {
+	word := s[from:to]
+	if toolWords[word] || technicalWordPattern.get().MatchString(word) {
+		return true
+	}
+	if strings.IndexByte("!#%&*?@", byteAt(s, from-1)) >= 0 {
+		return false // the rest of a password can start with a dash or a dollar sign
+	}
+	identifier := identifierPattern.get().FindString(s[from:min(len(s), to+len("()"))])
+	return len(identifier) >= len(word) || flagPattern.get().MatchString(word)
+}
+
+// timestampPattern matches a time at the start of a line, with a month in any language, or a time with its zone.
+var timestampPattern = newLazyRegexp(`^\pL{3,6}\.? +\d\d? \d\d:\d\d:\d\d|\d\d:\d\d:[\d.]+ (?:[+-]\d{4} )?[A-Z]{2,4}[TKB]\b`)
+
+// isInTimestamp reports whether s[from:to] is a month or a time zone.
+func isInTimestamp(s string, from, to int) bool {
+	if from > 0 && !isDigit(byteAt(s, from-2)) {
+		return false
+	}
+	start := max(0, from-len("15:04:05.999999999 -0700 "))
+	m := timestampPattern.get().FindStringIndex(s[start:min(len(s), to+len(". 02 15:04:05"))])
+	return m != nil && start+m[0] <= from && to <= start+m[1]
+}
+
+// isKeptID reports whether word, which follows before, is a generated ID: it has an ID's label, or the analysis found
+// it as one. Its form alone does not tell it from a password.
+func (r *Redactor) isKeptID(before, word string) bool {
+	const maxLabel = 24
+	label := before[max(0, len(before)-maxLabel):]
+	if isHex(word) && cursorLabelPattern.get().MatchString(label) {
+		return true
+	}
+	if !isGeneratedID(word) && !isHex(word) {
+		return false
+	}
+	return r.knownIDs[word] || idLabelPattern.get().MatchString(label)
+}
