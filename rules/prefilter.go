@@ -16,11 +16,9 @@ import (
 // A record below warning level without any mark matches no signature, unless it is a crash dump. An alternative that
 // holds only for warnings, errors or dumps gets a weak mark, since the parser passes those records anyway.
 //
-// The alarms texts are marked as warnings. Once enough returns true for a source, signatures with one of the
-// effects get weak marks too, because the cluster history keeps no more of their lines.
+// The alarms texts are marked as warnings. Signatures with one of the effects get weak marks too.
 func (s *Set) Prefilter(
 	alarms []string,
-	enough func(source string) bool,
 	effects ...effect.Effect,
 ) func(source string, block []byte, marks []event.Mark) []event.Mark {
 	prefilter := s.prefilterFor(alarms)
@@ -31,9 +29,8 @@ func (s *Set) Prefilter(
 	}
 
 	const parts = multimatch.ScanParts // bucketed by part, marks come out nearly in block order
-	return func(source string, block []byte, marks []event.Mark) []event.Mark {
+	return func(_ string, block []byte, marks []event.Mark) []event.Mark {
 		finder, all := prefilter()
-		saturated := enough != nil && enough(source)
 
 		hits := scratch.Get().(*[]multimatch.Hit)
 		defer scratch.Put(hits)
@@ -55,7 +52,7 @@ func (s *Set) Prefilter(
 			m := &marks[at[part]]
 			*m = all[h.Owner]
 			m.At = h.At
-			if saturated && !m.Weak && m.ID != event.WarningLevelMarkID { // an alarm's mark has no alternative
+			if len(effects) > 0 && !m.Weak && m.ID != event.WarningLevelMarkID { // an alarm's mark has no alternative
 				m.Weak = limited[m.ID]
 			}
 			at[part]++

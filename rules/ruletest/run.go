@@ -76,7 +76,7 @@ func Run(ctx context.Context, set *rules.Set, files []string) (*Report, error) {
 func NewParseFunc(ctx context.Context, set *rules.Set) rules.ParseFunc {
 	opt := parser.Options{IncludeUnstructured: true}
 	if set != nil {
-		opt.Filter = set.Prefilter(parser.JSONWarningLiterals(), nil)
+		opt.Filter = set.Prefilter(parser.JSONWarningLiterals())
 		opt.IncludeWarnings = true
 		opt.FilterMarksWarnings = true
 	}

@@ -64,7 +64,7 @@ func (l *Loader) RuleLines(ctx context.Context, pattern string, found func(sourc
 		}
 	}
 	opt := parser.Options{
-		Filter:              l.analysis.Rules.Prefilter(parser.JSONWarningLiterals(), nil),
+		Filter:              l.analysis.Rules.Prefilter(parser.JSONWarningLiterals()),
 		IncludeWarnings:     true,
 		FilterMarksWarnings: true,
 		IncludeUnstructured: true,

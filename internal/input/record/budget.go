@@ -131,13 +131,14 @@ func (s *Store) keepSamples(all []*sample, n int) {
 		return cmp.Or(*b.runLength*a.ordinal*a.ordinal-*a.runLength*b.ordinal*b.ordinal, cmp.Compare(a.seq, b.seq))
 	})
 	for _, x := range older[n/2-1:] {
-		if !s.holds(x.line[0].Source, x.line[0].Line) {
+		if !s.Holds(x.line[0].Source, x.line[0].Line) {
 			x.line = nil
 		}
 	}
 }
 
-func (s *Store) holds(source string, line int) bool { return s.Hold != nil && s.Hold(source, line) }
+// Holds reports whether a line must be kept, whatever the budget.
+func (s *Store) Holds(source string, line int) bool { return s.Hold != nil && s.Hold(source, line) }
 
 func (s *Store) recount() {
 	s.used = Budget{}
@@ -224,7 +225,7 @@ func (s *Store) giveUp(l *Log, n int) {
 		if n == 0 {
 			break
 		}
-		if kept < maxKept && latest[keys[t.series]] == t || s.holds(l.Source, int(t.line)) {
+		if kept < maxKept && latest[keys[t.series]] == t || s.Holds(l.Source, int(t.line)) {
 			kept++
 			continue
 		}

@@ -1,7 +1,9 @@
 package cluster
 
 import (
+	"maps"
 	"slices"
+	"sort"
 	"strconv"
 	"strings"
 	"time"
@@ -103,22 +105,15 @@ const applyResultDelay = time.Second
 // addApplyDisagreementFacts adds the fact apply-disagreement: an entry failed on one node and succeeded on another. An
 // entry is logged before its result is known, so success requires that the log continues.
 func (raft *Raft) addApplyDisagreementFacts() {
-	failed := map[uint64][]*event.Match{} // the first failure at each index, in the first and the last Raft log
-	for _, m := range raft.set.Significant {
-		i := raftlog.ParseIndex(m.Capture(capture.Index))
-		if m.Effect != effect.ApplyFailed || i == 0 {
-			continue
-		}
-		if earlier := failed[i]; len(earlier) == 0 || !raft.coexisted(earlier[len(earlier)-1], m) {
-			failed[i] = append(earlier[:min(len(earlier), 1)], m)
-		}
-	}
+	failed := raft.failuresByIndex()
+	indexes := slices.Sorted(maps.Keys(failed))
 
 	reported := map[dataPair]bool{}
 	for _, n := range raft.set.Nodes {
 		for _, st := range n.Streams {
-			for k, entry := range st.Applied {
-				if k == len(st.Applied)-1 && n.Last.Sub(entry.At().Add(-n.Offset)) < applyResultDelay {
+			for _, entry := range st.EntriesAt(indexes) {
+				isLast := entry == st.Applied[len(st.Applied)-1]
+				if isLast && n.Last.Sub(entry.At().Add(-n.Offset)) < applyResultDelay {
 					continue
 				}
 				for _, failure := range failed[entry.Index] {
@@ -127,6 +122,39 @@ func (raft *Raft) addApplyDisagreementFacts() {
 			}
 		}
 	}
+}
+
+// failuresByIndex returns the first failure at each index, in the first and the last Raft log. If the record has only
+// counted a failure, the last one before it stands for it.
+func (raft *Raft) failuresByIndex() map[uint64][]*event.Match {
+	failed := map[uint64][]*event.Match{}
+	byNode := map[string][]*event.Match{}
+	for _, m := range raft.set.Significant {
+		if m.Effect != effect.ApplyFailed {
+			continue
+		}
+
+		byNode[m.Node] = append(byNode[m.Node], m)
+		i := raftlog.ParseIndex(m.Capture(capture.Index))
+		if earlier := failed[i]; len(earlier) == 0 || !raft.coexisted(earlier[len(earlier)-1], m) {
+			failed[i] = append(earlier[:min(len(earlier), 1)], m)
+		}
+	}
+
+	for _, n := range raft.set.Nodes {
+		own := byNode[n.Name]
+		for _, st := range n.Streams {
+			for _, entry := range st.EntriesAt(st.FailedIndexes()) {
+				by := entry.At().Add(applyResultDelay - n.Offset)
+				i := sort.Search(len(own), func(i int) bool { return own[i].At.After(by) })
+				if failed[entry.Index] == nil && i > 0 {
+					failed[entry.Index] = own[i-1 : i]
+				}
+			}
+		}
+	}
+	delete(failed, 0)
+	return failed
 }
 
 // addApplyDisagreement adds the fact if other is the first entry that succeeded on its node despite such a failure.
@@ -143,6 +171,9 @@ func (raft *Raft) addApplyDisagreement(failure *event.Match, other appliedEntry,
 	}
 
 	reported[pair] = true
+	if other.IsEstimate {
+		success.At = failure.At
+	}
 	captures := nodes.Fields("index", strconv.Itoa(int(other.Index)), "other", n.Name,
 		"error", failure.Capture(capture.Error))
 	raft.set.AddFact(fact.ApplyDisagreement, failure.Node, event.Later(failure.At, success.At), captures, failure)

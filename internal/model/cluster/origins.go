@@ -57,7 +57,8 @@ func chain(mb *member, all []Generation) (out []Generation) {
 // bootstrappedToImport reports whether a bootstrap only prepared an import. 1.1 bootstraps at startup, and then waits.
 func bootstrappedToImport(mb *member, founded, imported time.Time) bool {
 	entries := mb.writesUntil(imported.Add(-1)) - mb.writesUntil(founded.Add(-1))
-	return entries <= maxBootstrapEntries && mb.node.KeepsEntriesAt(imported) || imported.Sub(founded) <= event.Nearby
+	wasUnused := entries <= maxBootstrapEntries && !mb.node.OmitsEntriesBetween(founded, imported)
+	return wasUnused || imported.Sub(founded) <= event.Nearby
 }
 
 // emptyStartsAndJoins returns the periods in which mb had no Raft log, and the joins that ended them.

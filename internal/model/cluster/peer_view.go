@@ -70,7 +70,7 @@ func (raft *Raft) PeerViewOfExit(n *nodes.Node, i int) PeerView {
 		for at, a := range peer.Applied() {
 			isNewer := known && a.Index > last
 			if isNewer && !at.After(by) && !at.After(until) {
-				missed++
+				missed += int(min(1+uint64(a.Omitted), a.Index-last))
 			}
 		}
 		view.MissedEntries = max(view.MissedEntries, missed)

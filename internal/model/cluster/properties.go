@@ -240,10 +240,12 @@ func dataDir(n *nodes.Node) string {
 // "3 writes". It returns "" if its log shows none.
 func (raft *Raft) WritesBefore(controller string, until time.Time) string {
 	seen := map[uint64]bool{}
+	count := 0
 	for when, a := range raft.set.Controller(controller).Applied() {
-		if a.Kind != 0 && (until.IsZero() || when.Before(until)) {
+		if a.Kind != 0 && !seen[a.Index] && (until.IsZero() || when.Before(until)) {
 			seen[a.Index] = true
+			count += 1 + int(a.Omitted)
 		}
 	}
-	return valueIf(len(seen) > 0, textutil.Count(len(seen), "write", "writes"))
+	return valueIf(count > 0, textutil.Count(count, "write", "writes"))
 }

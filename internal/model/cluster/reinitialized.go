@@ -64,7 +64,7 @@ func (raft *Raft) replacedAt(n *nodes.Node, emptied *event.Match) string {
 	}
 
 	wasUsedMuch := changes > maxSetupWrites && (hasRouters || members > 1)
-	if usedUntil.Sub(data.From) > maxSetupTime || wasUsedMuch || !n.KeepsEntriesAt(before) {
+	if usedUntil.Sub(data.From) > maxSetupTime || wasUsedMuch {
 		return replacedNetwork
 	}
 	return replacedSetup
@@ -79,6 +79,7 @@ func (raft *Raft) changesBetween(n *nodes.Node, from, to time.Time) (count int, 
 	for _, st := range n.Streams {
 		end := entriesBefore(n, st, to)
 		for _, entry := range st.Applied[min(entriesBefore(n, st, from), end):end] {
+			count += int(entry.Omitted)
 			if !strings.Contains(raft.commandNames[entry.Kind], controllerCommand) {
 				count++
 				last = event.Later(last, entry.At().Add(-n.Offset))

@@ -62,11 +62,9 @@ func (r *roster) gainedMemberAfter(at time.Time, former *member) bool {
 	})
 }
 
-// workedAfter reports whether a current member other than former applied an entry after a time. If it applied too many
-// for those to be known, a later line will do.
+// workedAfter reports whether a current member other than former applied an entry after a time.
 func (r *roster) workedAfter(at time.Time, former *member) bool {
 	return slices.ContainsFunc(r.configurationAt(nodes.Never).seats, func(s seat) bool {
-		isBusy := s.node != nil && s.node.Last.After(at) && !s.node.KeepsEntriesAt(at)
-		return s.member != former && (isBusy || !s.writeAfter(at).IsZero())
+		return s.member != former && !s.writeAfter(at).IsZero()
 	})
 }

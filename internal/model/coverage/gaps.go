@@ -171,7 +171,7 @@ func (c *Report) gapsFromSkippedEntries(n *nodes.Node) []nodes.Gap {
 			for i := 1; i < len(st.Applied); i++ {
 				previous, next := st.Applied[i-1], st.Applied[i]
 				from, to := previous.At().Add(-n.Offset), next.At().Add(-n.Offset)
-				if next.Index <= previous.Index+1 || len(out) >= maxGaps {
+				if next.Index <= previous.Index+1 || next.Omitted > 0 || len(out) >= maxGaps {
 					continue
 				}
 

@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"zlog/internal/data/diagnosis"
@@ -31,42 +30,16 @@ type Collector struct {
 	growing      bool             // the sources are being followed, so more lines may arrive
 	commandIDs   map[string]int32 // command type ID by type name, with and without package qualifiers
 	commandNames []string         // unqualified command type name by ID; ID 0 is unknown
-	applied      *appliedCounts   // shared with forks
 
 	from, to time.Time // set by SetTimeRange
 	offsets  map[streams.Key]time.Duration
 }
 
-// appliedCounts holds the number of applied Raft entries kept for each source.
-type appliedCounts struct {
-	mu       sync.Mutex
-	bySource map[string]int
-}
-
-// HasMaxApplied reports whether source has reached MaxApplied, so that readers can stop looking for applied entries. It
-// is safe to call concurrently with Add. A stale false result is harmless, because Add drops the excess.
-func (c *Collector) HasMaxApplied(source string) bool {
-	c.applied.mu.Lock()
-	defer c.applied.mu.Unlock()
-	return c.applied.bySource[source] >= MaxApplied
-}
-
-// addAppliedCount adds n, which may be negative, to the number of applied entries kept for source.
-func (c *Collector) addAppliedCount(source string, n int) {
-	c.applied.mu.Lock()
-	defer c.applied.mu.Unlock()
-	c.applied.bySource[source] += n
-}
-
-// MaxApplied is the number of applied Raft entries kept per source. Later entries are dropped.
-const MaxApplied = 20_000
-
 // NewCollector returns a Collector that adds to an empty store.
 func NewCollector(store *record.Store) *Collector {
 	return &Collector{
 		Record: store, streams: map[streams.Key]*Stream{}, commandIDs: map[string]int32{"": 0},
-		commandNames: []string{""}, applied: &appliedCounts{bySource: map[string]int{}},
-		Warnings: map[streams.Key]int{},
+		commandNames: []string{""}, Warnings: map[streams.Key]int{},
 	}
 }
 
@@ -76,30 +49,34 @@ func (c *Collector) Add(line ...*event.Match) {
 	s := c.stream(line[0].Source, line[0].Stream)
 	kept := line[:0]
 	for _, m := range line {
-		if m.Effect == effect.Applied && c.HasMaxApplied(m.Source) {
-			continue // as if the prefilter had skipped the line
-		}
-
 		if !m.LoggedAt.IsZero() {
 			s.First, s.Last = cmp.Or(s.First, m.LoggedAt), m.LoggedAt
 		}
 		if m.Effect == effect.Applied {
-			c.addAppliedCount(m.Source, 1)
-			s.addApplied(raftlog.ParseIndex(m.Capture(capture.Index)), m.Line, m.LoggedAt,
-				c.internCommand(m.Capture(capture.Type)))
+			index := raftlog.ParseIndex(m.Capture(capture.Index))
+			s.addApplied(Entry{Index: index, Line: m.Line, Kind: c.internCommand(m.Capture(capture.Type))}, m.LoggedAt)
+			c.thin(s, batchQuota)
+		} else {
+			s.next = max(s.next, boundaryOf(m))
 		}
-		if m.Effect == effect.ApplyFailed && len(s.failed) < MaxApplied {
+		if m.Effect == effect.ApplyFailed {
 			s.failed[raftlog.ParseIndex(m.Capture(capture.Index))] = true
 		}
 
-		if m.Effect != effect.Applied || m.Silence > 0 {
+		if m.Effect != effect.Applied || s.recordsSilence(m) {
 			kept = append(kept, m)
 		}
 	}
-
-	if len(kept) > 0 {
-		c.Record.Add(kept...)
+	if len(kept) == 0 {
+		return
 	}
+
+	if s.resumed != nil && kept[0].LoggedAt.Sub(s.resumed.LoggedAt) <= time.Second {
+		s.resumed.Source = s.Key.Source // the file may have been rotated since
+		c.Record.Add(s.resumed)
+	}
+	s.resumed = nil
+	c.Record.Add(kept...)
 }
 
 // AddSource records the summary of a source that has been read completely.
@@ -182,19 +159,7 @@ func stripPackages(kind string) string {
 // concurrently with each other and with calls on c.
 // share is the source's part of the input, from 0 to 1.
 func (c *Collector) Fork(share float64) *Collector {
-	fork := NewCollector(c.Record.Fork(share))
-	fork.applied = c.applied
-	return fork
-}
-
-// Discard forgets a fork that will not be merged, so that its source can be read again.
-func (c *Collector) Discard(fork *Collector) {
-	c.applied.mu.Lock()
-	defer c.applied.mu.Unlock()
-
-	for _, s := range fork.order {
-		delete(c.applied.bySource, s.Key.Source)
-	}
+	return NewCollector(c.Record.Fork(share))
 }
 
 // Merge adds the matches of a fork as if they had been passed to c.Add. The fork must not be used afterwards.

@@ -48,8 +48,6 @@ func (c *Collector) Rename(from, to string) bool {
 		}
 
 		delete(c.streams, s.Key)
-		c.addAppliedCount(to, c.applied.bySource[from])
-		c.addAppliedCount(from, -c.applied.bySource[from])
 		s.Key.Source = to
 		c.streams[s.Key] = s
 	}
@@ -58,15 +56,11 @@ func (c *Collector) Rename(from, to string) bool {
 
 // Trim bounds memory when logs are followed for weeks. It keeps the lines for which hold returns true.
 func (c *Collector) Trim(hold func(source string, line int) bool) {
-	const maxApplied = 4_000
 	c.Record.Hold = hold
 	c.Record.Shrink(record.LiveBudget)
 
 	for _, s := range c.order {
-		if n := len(s.Applied); n > 2*maxApplied {
-			s.Applied = slices.Clone(s.Applied[n-maxApplied:])
-			c.addAppliedCount(s.Key.Source, maxApplied-n)
-		}
+		c.thin(s, liveQuota)
 	}
 }
 
@@ -94,9 +88,12 @@ type SavedApply struct {
 	Kind  string    `json:"k"`
 	At    time.Time `json:"t"`
 	Line  int       `json:"l"`
+
+	Omitted uint32   `json:"o,omitempty"`
+	Follows boundary `json:"b,omitempty"`
 }
 
-// Save returns the Collector's current contents. It includes only the last few hundred applied entries of each stream.
+// Save returns the Collector's current contents. It thins the applied entries of each stream to a few hundred.
 func (c *Collector) Save() Saved {
 	out := Saved{Streams: []SavedStream{}, Warnings: map[string]map[string]int{}}
 	for key, n := range c.Warnings {
@@ -109,10 +106,11 @@ func (c *Collector) Save() Saved {
 	for _, s := range c.order {
 		v := SavedStream{Source: s.Key.Source, Name: s.Key.Stream, First: s.First, Last: s.Last}
 		v.Saved = c.Record.Log(s.Key).Save()
-		for _, a := range s.Applied[max(0, len(s.Applied)-400):] {
-			v.Applied = append(v.Applied, SavedApply{a.Index, c.commandNames[a.Kind], a.At(), a.Line})
+		for _, a := range c.thinned(s, savedQuota) {
+			kind := c.commandNames[a.Kind]
+			v.Applied = append(v.Applied, SavedApply{a.Index, kind, a.At(), a.Line, a.Omitted, a.follows})
 		}
-		v.Failed = slices.Sorted(maps.Keys(s.failed))
+		v.Failed = s.FailedIndexes()
 		out.Streams = append(out.Streams, v)
 	}
 
@@ -144,9 +142,10 @@ func (c *Collector) Restore(v Saved) error {
 		s := c.stream(sv.Source, sv.Name)
 		s.First, s.Last = sv.First, sv.Last
 		for _, a := range sv.Applied {
-			s.addApplied(a.Index, a.Line, a.At, c.internCommand(a.Kind))
+			kind := c.internCommand(a.Kind)
+			s.addApplied(Entry{Index: a.Index, Line: a.Line, Kind: kind, Omitted: a.Omitted, follows: a.Follows}, a.At)
 		}
-		c.addAppliedCount(sv.Source, len(sv.Applied))
+		s.next = stateChange // the state does not say what followed its last entry
 		for _, i := range sv.Failed {
 			s.failed[i] = true
 		}

@@ -19,34 +19,15 @@ type Stream struct {
 	Key        streams.Key
 	Pieces     []*streams.Piece // its own and those that resume it; set by Arrange
 	Matches    []*event.Match   // likewise
-	Applied    []Entry
-	failed     map[uint64]bool // Raft indexes that failed to apply
-	Supervisor bool            // the source has no OpenZiti records, only supervisor output such as systemd's
-	Continues  bool            // the source has lines after the time range
-	Stub       bool            // the source ends exactly at the startup line with the ID of the process
+	Applied    []Entry          // in log order; see Entry.Omitted
+	failed     map[uint64]bool  // Raft indexes that failed to apply
+	Supervisor bool             // the source has no OpenZiti records, only supervisor output such as systemd's
+	Continues  bool             // the source has lines after the time range
+	Stub       bool             // the source ends exactly at the startup line with the ID of the process
 	First      time.Time
 	Last       time.Time
-}
 
-// Entry records that a node applied a Raft log entry. There is one for every write to the data model, so it is
-// small and has no pointers for the garbage collector to scan.
-type Entry struct {
-	Index uint64
-	Line  int
-	sec   int64 // Unix time
-	nsec  int32
-	Kind  int32 // command type ID; see Logs.Commands
-}
-
-// At returns when the entry was applied by the node's own clock, or the zero time if that is unknown.
-func (a Entry) At() time.Time { return time.Unix(a.sec, int64(a.nsec)).UTC() }
-
-// addApplied appends an applied entry, doubling the slice's capacity up to MaxApplied.
-func (s *Stream) addApplied(index uint64, line int, at time.Time, kind int32) {
-	if n := len(s.Applied); n == cap(s.Applied) && n < MaxApplied {
-		s.Applied = slices.Grow(s.Applied, max(16, min(n, MaxApplied-n)))
-	}
-	s.Applied = append(s.Applied, Entry{index, line, at.Unix(), int32(at.Nanosecond()), kind})
+	entryState
 }
 
 // Log returns the log that the stream is part of.

@@ -3,6 +3,7 @@ package intake
 import (
 	"cmp"
 	"iter"
+	"maps"
 	"slices"
 	"time"
 
@@ -90,6 +91,9 @@ func (w *Writer) SortedEntries() []Entry {
 func (w *Writer) FailedAt(index uint64) bool {
 	return slices.ContainsFunc(w.Streams, func(st *Stream) bool { return st.failed[index] })
 }
+
+// FailedIndexes returns, in order, the indexes of the Raft entries that s failed to apply.
+func (s *Stream) FailedIndexes() []uint64 { return slices.Sorted(maps.Keys(s.failed)) }
 
 // HasConflictingEntry reports whether the log shows a different Raft command at any index than entries, which maps Raft
 // indexes to commands.

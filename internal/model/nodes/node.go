@@ -177,18 +177,17 @@ func (n *Node) AppliedIndexAt(at time.Time) (index uint64) {
 	return index
 }
 
-// KeepsEntriesAt reports whether an entry that the node applied at a time would be known. Those of a busy log are kept
-// only up to a limit.
-func (n *Node) KeepsEntriesAt(at time.Time) bool {
-	return !slices.ContainsFunc(n.Streams, func(st *intake.Stream) bool {
-		return len(st.Applied) >= intake.MaxApplied && st.Applied[len(st.Applied)-1].At().Add(-n.Offset).Before(at)
+// OmitsEntriesBetween reports whether the node may have applied an entry between two times that was only counted.
+func (n *Node) OmitsEntriesBetween(from, to time.Time) bool {
+	return slices.ContainsFunc(n.Streams, func(st *intake.Stream) bool {
+		return st.OmitsEntriesBetween(from.Add(n.Offset), to.Add(n.Offset))
 	})
 }
 
 // LastIndex returns the highest Raft index that the node had applied by a time, and whether its log is complete enough
 // to rely on that.
 func (n *Node) LastIndex(at time.Time) (last uint64, known bool) {
-	if slices.ContainsFunc(n.Streams, func(st *intake.Stream) bool { return len(st.Applied) >= intake.MaxApplied }) {
+	if n.OmitsEntriesBetween(at, at) {
 		return 0, false
 	}
 	last = n.AppliedIndexAt(at)
@@ -198,6 +197,9 @@ func (n *Node) LastIndex(at time.Time) (last uint64, known bool) {
 // SilenceBounds returns the times of the node's last line before from and its first line after to. Both are zero if it
 // has lines in between.
 func (n *Node) SilenceBounds(from, to time.Time) (before, after time.Time) {
+	if n.OmitsEntriesBetween(from, to) {
+		return before, after
+	}
 	if n.lineTimes == nil {
 		for _, m := range n.Matches {
 			n.lineTimes = append(n.lineTimes, m.At)

@@ -125,8 +125,7 @@ func (q inquiry) storedChange() (first *Refutation) {
 
 	from := q.since.Add(event.Related)
 	if start := q.startWithData(); start != nil {
-		showsWrites := q.hist.RunsRaft(q.name, start.At) && q.hist.Controller(q.name).KeepsEntriesAt(start.At)
-		if !showsWrites {
+		if !q.hist.RunsRaft(q.name, start.At) { // a standalone controller logs no changes
 			return start
 		}
 		from = event.Earlier(from, start.At)

@@ -58,12 +58,6 @@ func (p *pass) heldFitsBudget() bool {
 // rereadRejoined replaces the matches of the sources that overlap or continue another. The pass must be provisional.
 func (p *pass) rereadRejoined(ctx context.Context) {
 	jobs := slices.DeleteFunc(slices.Clone(p.held), func(j *readJob) bool { return !p.rejoins(j) })
-	for _, j := range jobs {
-		for _, fork := range j.forks {
-			fork.parent.History.Discard(fork.History)
-		}
-	}
-
 	p.runJobs(ctx, jobs, func(*readJob) {})
 }
 

@@ -109,7 +109,7 @@ func (a *Analyzer) newSingleSession(s settled) *Session {
 
 	if !a.NoPrefilter {
 		literals := parser.JSONWarningLiterals()
-		sess.Options.Filter = a.Rules.Prefilter(literals, sess.History.HasMaxApplied, effect.Applied)
+		sess.Options.Filter = a.Rules.Prefilter(literals)
 		sess.Options.IncludeWarnings = true
 		sess.Options.FilterMarksWarnings = true
 	}

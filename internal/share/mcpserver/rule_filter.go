@@ -42,7 +42,7 @@ func (s *snapshot) matchRules(ctx context.Context, patterns []string) (map[uint3
 
 	options := parser.Options{
 		Limits:              s.analyzer.Limits,
-		Filter:              set.Prefilter(parser.JSONWarningLiterals(), nil),
+		Filter:              set.Prefilter(parser.JSONWarningLiterals()),
 		IncludeWarnings:     true,
 		FilterMarksWarnings: true,
 		IncludeUnstructured: true,
