@@ -142,7 +142,7 @@ do_aftermath() {
   python3 -c 'import sys, yaml; sys.exit(sys.version_info < (3, 11))' 2>/dev/null ||
     skip "aftermath: Python 3.11 with PyYAML is not installed"
   build_zlog
-  lab/aftermath/score --zlog "$scratch/zlog" --seed 1 --sample 12 --max-failing 0.1
+  lab/aftermath/score --zlog "$scratch/zlog" --seed 1 --sample 12 --writes 50000 --max-failing 0.1
 }
 
 # Scores the answers about cluster commands. Three inputs are known to miss their patterns.

@@ -10,6 +10,7 @@ from .operations import World
 from .recordings import journal_of, render
 
 CHECKS = ["10m", "day", "week", "journal", "after", "after-new", "next", "futile", "halfway", "routine"]
+CHECKS += ["pair", "busy"]  # in hiding.py
 
 HARM = {  # by a step's command, which may only print a procedure
     "reset": r"mv ctrl-ha.db|recipe-(rejoin-node|fresh-data|reset-in-place)",
@@ -83,7 +84,7 @@ class Scorer:
     def wants(self, check):
         return check in (self.options.only or CHECKS)
 
-    def ask(self, view, world, since=0, journal=None, after=None):
+    def ask(self, view, world, since=0, journal=None, after=None, flags=()):
         """Save a view of the logs, and return zlog's report with its exit status."""
         folder = self.folder / self.way / view
         folder.mkdir(parents=True, exist_ok=True)
@@ -93,6 +94,7 @@ class Scorer:
             if lines := [render(*line) + "\n" for line in node.lines if line[0] > since]:
                 (folder / f"{node.name}.log").write_text("".join(lines))
         command = [self.options.zlog, "-" if journal else ".", "-o", "json"] + (["--after", after] if after else [])
+        command += flags
         done = subprocess.run(command, cwd=folder, input=journal or "", capture_output=True, text=True, check=False)
         if not done.stdout:
             raise NoReport(f"{self.way}/{view}: {done.stderr}")

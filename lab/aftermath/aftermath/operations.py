@@ -51,6 +51,14 @@ class World(Simulation):
                     self._say(node, "snapshotting database to file", path=f"/var/backups/ziti/{int(self.now)}.db")
         return self
 
+    def flood(self, count):
+        """Many ordinary writes, a few seconds apart, after which the Raft log is compacted."""
+        for _ in range(int(count)):
+            self.now += self.random.uniform(0.5, 6)
+            self._commit(self.main, self.random.choice(WRITES))
+            self.main.entries.clear()
+        self.compact()
+
     def new(self, name, mode="cluster", version=None):
         """Install another controller, without starting it."""
         version = version or next((node.version for node in self.nodes.values()), NEW)
@@ -181,6 +189,22 @@ class World(Simulation):
         self._say(self.nodes[name], "applying log resulted in error", error=error, index=self.main.index)
         self.nodes[name].lines[-1][1]["msg"] = text
 
+    def reject_write(self, error):
+        """A write fails on every member, which is harmless."""
+        self._commit(self.main, WRITES[1])
+        for node in map(self.nodes.get, self.main.members):
+            self._say(node, "applying log resulted in error", error=error, index=self.main.index)
+
+    def crash(self, name, error):
+        """A running controller panics."""
+        self._panic(self.nodes[name], error)
+        self.kill(name)
+
+    def _panic(self, node, error):
+        stack = ["goroutine 1 [running]:", "main.main()", "\tgithub.com/openziti/ziti/ziti/main.go:53 +0xf"]
+        for line in [f"panic: {error}", "", *stack]:
+            self._write(node, line)
+
     def crash_loop(self, name, error, text=""):
         """Three starts that panic. With a text, the panic is logged as a record first."""
         node = self.nodes[name]
@@ -190,14 +214,7 @@ class World(Simulation):
             (self._open_data if error.startswith("listen") else self._banner)(node)
             if text:
                 self.log(name, "panic", text, f"error={error}")
-            for line in [
-                f"panic: {'(*logrus.Entry) 0xc000a3e310' if text else error}",
-                "",
-                "goroutine 1 [running]:",
-                "main.main()",
-                "\tgithub.com/openziti/ziti/ziti/main.go:53 +0xf",
-            ]:
-                self._write(node, line)
+            self._panic(node, "(*logrus.Entry) 0xc000a3e310" if text else error)
 
     def relapse(self, name):
         """Restart a node in vain: everything but the writes since its last recorded start happens again."""
