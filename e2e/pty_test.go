@@ -292,7 +292,7 @@ func TestRedact_EscapesTerminalOutput(t *testing.T) {
 	if err := os.WriteFile(log, []byte("one \x1b[2J\u009b31m\u202etwo\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	s := startTerminal(t, 80, 24, nil, "redact", "-o", "-", log)
+	s := startTerminal(t, 80, 24, nil, "redact", "--level", "secrets", "-o", "-", log)
 	s.waitFor("two")
 	if got := s.rawOutput(); !strings.Contains(got, `one \x1b[2J\u009b31m\u202etwo`) {
 		t.Errorf("the terminal got %q", got)

@@ -357,7 +357,7 @@ diagnoses:
     explains: [divergent-state]
     suppresses: [controller-panic, restart-loop, data-dir-lost]
     evidence: [db-invalid, raft-start-failed, db-open-failed, raft-crc-failed, go-panic, panic-database, panic-logged, cluster-log-not-opened, peer-conn-refused]
-    claim: cannot-serve
+    claim: corrupt-data
     when:
       - {confidence: certain, steps: [{see: [db-invalid, page-damaged, panic-database], at: node, as: bad}]}
 

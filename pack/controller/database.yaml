@@ -50,7 +50,7 @@ signatures:
     title: Controller database file is invalid or corrupt
     category: storage
     severity: critical
-    claim: cannot-serve
+    claim: corrupt-data
     when:
       - {error: invalid database}
       - msg: {regex: '^panic: .*invalid database'}
@@ -106,7 +106,7 @@ signatures:
     title: Controller panicked on a corrupt database page
     category: storage
     severity: critical
-    claim: cannot-serve
+    claim: corrupt-data
     when:
       - {msg: "assertion failed: Page expected to be"}
       - msg: {regex: '^panic: (assertion failed: )?page \d+ already freed'}

@@ -199,7 +199,7 @@ signatures:
     title: 'Raft snapshot is corrupt: CRC checksum failed'
     category: storage
     severity: critical
-    claim: cannot-serve
+    claim: corrupt-data
     when:
       - {msg: CRC checksum failed}
     meaning: >-

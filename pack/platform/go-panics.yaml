@@ -240,7 +240,7 @@ signatures:
     title: Process crashed on a corrupt bbolt database
     category: process
     severity: critical
-    claim: cannot-serve
+    claim: corrupt-data
     when: # only if bbolt is the innermost frame, since it also calls data model code; either can hit a corrupt page
       - {msg: {prefix: 'panic: '}, frames: {regex: '(?:^|\n(?:panic|runtime\.[^\n]*)\n)go\.etcd\.io/bbolt'}}
       - {msg: {prefix: 'unexpected fault address'}, frames: go.etcd.io/bbolt}

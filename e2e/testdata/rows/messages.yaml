@@ -96,6 +96,10 @@ controller-lacks-san: '{"level":"fatal","msg":"provided value for ctrl/options/a
 controller-port-in-use: |
   {"error":"listen tcp 0.0.0.0:1280: bind: address already in use","level":"fatal","msg":"unable to start"}
 listener-fails: '{"level":"error","msg":"failed to register with shared listener","error":"listen tcp 0.0.0.0:1280: bind: address already in use"}'
+hits-corrupt-page: '{"level":"panic","msg":"assertion failed: Page expected to be: 1187, but self identifies as 0"}'
+panics: |
+  {"level":"info","msg":"tick"}
+  panic: runtime error: index out of range [3] with length 3 at $TIME
 panics-without-spiffe-id: '$TIME ctrl1 ziti[$N]: panic: invalid SPIFFE id path: , should have /controller/ prefix'
 panics-with-other-id: "$TIME ctrl1 ziti[$N]: panic: spiffe id 'ctrl1', does not match subject identifier 'ctrl2'"
 killed-and-restarted: |

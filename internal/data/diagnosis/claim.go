@@ -1,5 +1,7 @@
 package diagnosis
 
+import "slices"
+
 // A Claim is a lasting fault that a finding asserts about nodes. It holds until a line refutes it, and only
 // package status says which line does.
 type Claim struct {
@@ -30,6 +32,7 @@ const (
 	CannotStart    ClaimKind = "cannot-start"    // its process exited, for a reason other than its data
 	KeepsExiting   ClaimKind = "keeps-exiting"   // its processes exit soon after they have started
 	CannotServe    ClaimKind = "cannot-serve"    // it cannot open or read its data
+	CorruptData    ClaimKind = "corrupt-data"    // it found damage in its data that does not keep it from starting
 	CannotWrite    ClaimKind = "cannot-write"    // it cannot store changes
 	Rejected       ClaimKind = "rejected"        // new connections between it and its peers fail
 	Unreachable    ClaimKind = "unreachable"     // a peer has no connection to it
@@ -45,8 +48,8 @@ const (
 
 // ClaimKinds lists every kind.
 var ClaimKinds = []ClaimKind{
-	CannotStart, KeepsExiting, CannotServe, CannotWrite, Rejected, Unreachable, SharedID, NoData, MissingEntries,
-	DropsWrites, WrongData, DoubtfulData, SeparateData, LockedOut,
+	CannotStart, KeepsExiting, CannotServe, CorruptData, CannotWrite, Rejected, Unreachable, SharedID, NoData,
+	MissingEntries, DropsWrites, WrongData, DoubtfulData, SeparateData, LockedOut,
 }
 
 // Fits reports whether a node of some kind, which may be unknown, can have the fault.
@@ -62,7 +65,7 @@ func (k ClaimKind) Fits(node Kind) bool {
 
 // IsAboutData reports whether the fault is in stored data, so that it outlasts restarts and need not log anything.
 func (k ClaimKind) IsAboutData() bool {
-	return k.IsLoss() || k == DropsWrites || k == WrongData || k == DoubtfulData || k == SeparateData
+	return k.IsLoss() || slices.Contains([]ClaimKind{CorruptData, DropsWrites, WrongData, DoubtfulData, SeparateData}, k)
 }
 
 // IsLoss reports whether the controller started without data that it once had.

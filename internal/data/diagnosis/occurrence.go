@@ -5,6 +5,8 @@ import (
 	"slices"
 	"sort"
 	"time"
+
+	"zlog/internal/data/event"
 )
 
 // Overlapping returns the part of all that overlaps the closed interval [from, to]. The occurrences must be in order
@@ -66,6 +68,16 @@ func (o *Occurrence) End() time.Time {
 		return o.Until.Time
 	}
 	return o.Last.Time
+}
+
+// EndedBefore reports whether a failure began too late after the repair of o to belong to it. A request may have been
+// waiting since before the repair, but the exit of a process has not.
+func (o *Occurrence) EndedBefore(began time.Time, isExit bool) bool {
+	waiting := event.Nearby
+	if isExit {
+		waiting = event.Simultaneous
+	}
+	return o.Status == Resolved && began.Sub(o.End()) > waiting
 }
 
 // Overlaps reports whether o overlaps the closed interval [from, to]. An ongoing occurrence has no end.

@@ -99,6 +99,7 @@ func (raft *Raft) AddFacts() {
 	for _, n := range raft.set.Nodes {
 		raft.addDataLossFacts(n)
 		raft.addInitializationFacts(n)
+		raft.addEmptiedStandaloneFacts(n)
 		raft.addAwaitsDataFact(n)
 		raft.addUncomparedFailureFacts(n)
 		raft.addRollbackFact(n)

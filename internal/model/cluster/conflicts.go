@@ -125,7 +125,7 @@ func (raft *Raft) addApplyDisagreementFacts() {
 }
 
 // failuresByIndex returns the first failure at each index, in the first and the last Raft log. If the record has only
-// counted a failure, the last one before it stands for it.
+// counted a failure, a neighboring one stands for it.
 func (raft *Raft) failuresByIndex() map[uint64][]*event.Match {
 	failed := map[uint64][]*event.Match{}
 	byNode := map[string][]*event.Match{}
@@ -146,8 +146,8 @@ func (raft *Raft) failuresByIndex() map[uint64][]*event.Match {
 		for _, st := range n.Streams {
 			for _, entry := range st.EntriesAt(st.FailedIndexes()) {
 				by := entry.At().Add(applyResultDelay - n.Offset)
-				i := sort.Search(len(own), func(i int) bool { return own[i].At.After(by) })
-				if failed[entry.Index] == nil && i > 0 {
+				i := max(1, sort.Search(len(own), func(i int) bool { return own[i].At.After(by) }))
+				if failed[entry.Index] == nil && len(own) > 0 {
 					failed[entry.Index] = own[i-1 : i]
 				}
 			}

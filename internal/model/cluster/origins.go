@@ -192,12 +192,17 @@ func returns(mb *member, known []Generation) (all []Generation) {
 	return all
 }
 
-// resumesEarlierData reports whether the line loaded has the last index that n applied before it was initialized again,
-// and not the last since.
+// resumesEarlierData reports whether the line loaded has an index from before n was initialized again: the last that it
+// had applied or, as in an older copy, one that the new network never reached.
 func resumesEarlierData(n *nodes.Node, loaded *event.Match, initialized time.Time) bool {
 	index := raftlog.ParseIndex(loaded.Capture(capture.Index))
-	isEarlier := index > 0 && index == indexBefore(n, initialized)
-	return loaded.Effect == effect.ModelLoaded && isEarlier && index != indexBefore(n, loaded.At)
+	former, reached := indexBefore(n, initialized), indexBefore(n, loaded.At)
+	if loaded.Effect != effect.ModelLoaded || index == 0 || index == reached {
+		return false
+	}
+
+	isBeyondNewNetwork := reached > 0 && index >= reached+raftlog.MinMissingEntries // Raft's own entries are not logged
+	return index == former || isBeyondNewNetwork && index < former
 }
 
 // indexBefore returns the index of the last entry that n applied before a time, or 0.

@@ -9,6 +9,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/fact"
+	"zlog/internal/model/connection"
 	"zlog/internal/model/nodes"
 )
 
@@ -37,6 +38,47 @@ func (raft *Raft) addInitializationFacts(n *nodes.Node) {
 		f := raft.set.AddFact(fact.Initialized, n.Name, g.Emptied.At, captures, g.Emptied, g.Line)
 		nodes.ExtendFact(f, g.Line.At)
 	}
+}
+
+// addEmptiedStandaloneFacts adds the fact database-emptied for each time that the standalone controller n created a
+// database in place of one that was in use.
+func (raft *Raft) addEmptiedStandaloneFacts(n *nodes.Node) {
+	var created time.Time // zero if the database is older than the log
+	for m := raft.StandaloneDataLoss(n.Name, n.First); m != nil && m.At.After(created); {
+		if raft.servedStandalone(n, created, m.At) {
+			raft.set.AddFact(fact.DatabaseEmptied, n.Name, m.At, nil, m)
+		}
+		created = m.At
+		m = raft.StandaloneDataLoss(n.Name, created.Add(1))
+	}
+}
+
+// servedStandalone reports whether a database was more than a first setup until a time: n ran on it for longer than
+// maxSetupTime or, if it is older than the log, had routers.
+func (raft *Raft) servedStandalone(n *nodes.Node, created, until time.Time) bool {
+	var ran time.Duration
+	for _, l := range n.Lifetimes {
+		if !l.To.Before(created) && l.To.Before(until) && !l.Failed {
+			ran += l.To.Sub(l.From)
+		}
+	}
+	return ran > maxSetupTime || created.IsZero() && len(raft.routersOf(n, until)) > 0
+}
+
+// UsedNewNetworkBy reports whether a controller had been initialized again, and that network had outlived a first setup
+// by a time.
+func (raft *Raft) UsedNewNetworkBy(name string, since, at time.Time) bool {
+	n := raft.set.Controller(name)
+	if loss := raft.StandaloneDataLoss(name, since); loss != nil {
+		return at.Sub(loss.At) > maxSetupTime && slices.ContainsFunc(n.ConnectionEvents, func(e connection.Event) bool {
+			return e.Kind == connection.FromRouter && e.State == connection.Up && e.Time.Add(-n.Offset).After(loss.At)
+		})
+	}
+
+	data := raft.GenerationAt(name, at)
+	_, usedUntil := raft.changesBetween(n, data.From, at)
+	isWholeNetwork := data.Origin == Initialized && len(raft.otherHolders(name, data.From)) == 0
+	return isWholeNetwork && usedUntil.Sub(data.From) > maxSetupTime
 }
 
 // replacedAt says what n gave up at an empty start. It returns "" if no log shows earlier data, or n had left its

@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/history"
+	"zlog/internal/model/nodes"
 )
 
 // A Refutation is the evidence that ended a claim.
@@ -52,7 +53,8 @@ var refutations = table.New([]table.Row[inquiry, *Refutation]{
 	// A controller that had skipped a write starts empty at 09:30, and a leader sends it the data at 09:31.
 	{Name: "data-replaced", Says: "It ended when the controller's data was replaced.",
 		Try: refutes(inquiry.replacement, diagnosis.NoData, diagnosis.MissingEntries, diagnosis.DropsWrites,
-			diagnosis.WrongData, diagnosis.DoubtfulData, diagnosis.CannotServe, diagnosis.CannotWrite)},
+			diagnosis.WrongData, diagnosis.DoubtfulData, diagnosis.CannotServe, diagnosis.CannotWrite,
+			diagnosis.CorruptData)},
 	// A controller starts without its volume at 09:00, and with it at 09:10.
 	{Name: "data-returned", Says: "It ended when the controller started with its earlier data.",
 		Try: refutes(inquiry.returnOfData, diagnosis.NoData, diagnosis.MissingEntries)},
@@ -64,7 +66,7 @@ var refutations = table.New([]table.Row[inquiry, *Refutation]{
 		Try: refutes(inquiry.passedIndex, diagnosis.DropsWrites)},
 	// A database is corrupt at 09:00, and a process opens the copy that replaced it at 09:30.
 	{Name: "serves-again", Says: "It ended when a later process opened its data and served.",
-		Try: refutes(inquiry.startWithData, diagnosis.CannotServe)},
+		Try: refutes(inquiry.startWithData, diagnosis.CannotServe, diagnosis.CorruptData)},
 	// A disk is full until 09:00, and the same process applies a Raft entry at 09:20.
 	{Name: "stores-again", Says: "It ended when the controller stored changes again.",
 		Try: refutes(inquiry.storedChange, diagnosis.CannotWrite)},
@@ -90,7 +92,8 @@ var refutations = table.New([]table.Row[inquiry, *Refutation]{
 	{Name: "member-retired", Says: "It ended when the controller was retired, and the cluster carried on without it.",
 		Try: refutes(inquiry.retirement, diagnosis.CannotStart, diagnosis.KeepsExiting, diagnosis.CannotServe,
 			diagnosis.CannotWrite, diagnosis.Rejected, diagnosis.Unreachable, diagnosis.SharedID, diagnosis.NoData,
-			diagnosis.MissingEntries, diagnosis.DropsWrites, diagnosis.WrongData, diagnosis.DoubtfulData)},
+			diagnosis.MissingEntries, diagnosis.DropsWrites, diagnosis.WrongData, diagnosis.DoubtfulData,
+			diagnosis.CorruptData)},
 })
 
 // refutes returns a row that applies find to some kinds of claim.
@@ -127,6 +130,33 @@ func IsLasting(hist *history.History, claim diagnosis.Claim) bool {
 	n := hist.Node(claim.Nodes[0])
 	runsRaft := func(part history.Part) bool { return part.RunsRaft(n.Name, n.Last) }
 	return n == nil || n.LastPeriod().State.IsDown() || slices.ContainsFunc(hist.Parts(), runsRaft)
+}
+
+// Narrow returns what a rule's claim asserts if it last showed at a time. Opening a database checks no data pages, so
+// a good start disproves only the damage that had prevented one.
+func Narrow(hist *history.History, claim diagnosis.Claim, last time.Time) diagnosis.Claim {
+	if claim.Kind == diagnosis.CorruptData && len(claim.Nodes) > 0 && wasStarting(hist.Controller(claim.Nodes[0]), last) {
+		claim.Kind = diagnosis.CannotServe
+	}
+	return claim
+}
+
+// MayHaveEndedUnseen reports whether a controller has restarted and run since a claim about its database
+// last showed. No line says whether that file was replaced meanwhile.
+func MayHaveEndedUnseen(hist *history.History, claim diagnosis.Claim, last time.Time) bool {
+	if len(claim.Nodes) == 0 {
+		return false
+	}
+
+	n := hist.Controller(claim.Nodes[0])
+	switch claim.Kind {
+	case diagnosis.CorruptData:
+		return len(n.StartedBetween(last, nodes.Never)) > 0 && !n.LastPeriod().State.IsDown()
+	case diagnosis.NoData: // the package creates the database in one process, and serves it in the next
+		isStandalone := hist.StandaloneDataLoss(n.Name, last) != nil
+		return isStandalone && len(n.StartedBetween(last.Add(event.Nearby), nodes.Never)) > 0
+	}
+	return false
 }
 
 // WouldShowEnd reports whether the logs would show a refutation of a claim after since. If not, an old claim may or may

@@ -25,17 +25,25 @@ func (q inquiry) replacement() *Refutation {
 			return q.shownBy(g.From, "was reset and rejoined", g.Line, g.Emptied).noted(catchesUp)
 		case g.Origin == cluster.Imported && (q.Kind != diagnosis.SeparateData || q.reachedBothSides(g)):
 			return q.shownBy(g.From, "imported a database", g.Line)
-		case g.Origin == cluster.Standalone && q.IsAboutData():
+		case g.Origin == cluster.Standalone && q.IsAboutData() && !q.isAboutStandalone():
 			return q.shownBy(g.From, "returned to its standalone database", g.Line)
 		}
 	}
 	return nil
 }
 
+// isAboutStandalone reports whether the fault is in the standalone database itself.
+func (q inquiry) isAboutStandalone() bool {
+	if q.Kind == diagnosis.CorruptData {
+		return !q.hist.RunsRaft(q.name, q.since)
+	}
+	return q.Kind == diagnosis.NoData && q.hist.StandaloneDataLoss(q.name, q.since) != nil
+}
+
 // lostNetworkBy reports whether the claim is about a network that an empty one had replaced by a time. Neither a join
 // nor a retirement brings it back.
 func (q inquiry) lostNetworkBy(at time.Time) bool {
-	isAboutLoss := q.Kind.IsLoss() || q.Kind == diagnosis.CannotServe
+	isAboutLoss := q.Kind.IsLoss() || q.Kind == diagnosis.CannotServe || q.Kind == diagnosis.CorruptData
 	return isAboutLoss && q.hist.LostNetworkBy(q.name, q.since, at)
 }
 
@@ -64,7 +72,7 @@ func (q inquiry) returnOfData() *Refutation {
 			return q.shownBy(g.From, "started with its earlier data", g.Line)
 		}
 	}
-	return nil
+	return q.returnOfDatabase()
 }
 
 // catchUp returns the first sign that the controller receives a leader's entries into the Raft log that lacked them.

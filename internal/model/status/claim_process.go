@@ -50,14 +50,14 @@ func (q inquiry) longRun() *Refutation {
 // startWithData is goodStart for a process that has data to serve. One that waits empty is halfway through a repair.
 func (q inquiry) startWithData() *Refutation {
 	var lost *event.Match
-	if q.Kind == diagnosis.CannotServe {
+	if q.Kind != diagnosis.CannotWrite {
 		lost = q.hist.StandaloneDataLoss(q.name, q.since)
 	}
 	restored := q.runsWithRoutersFrom(lost)
 
 	for l, line := range q.laterRuns() {
 		data := q.hist.GenerationAt(q.name, l.To)
-		if l.Loop != nil || data.Origin == cluster.Empty || q.mayHaveLostNetwork(data) {
+		if continuesLoop(q.hist.Controller(q.name), l) || data.Origin == cluster.Empty || q.mayHaveLostNetwork(data) {
 			continue
 		}
 		isRestored := restored[l] && l.From.After(lost.At)
@@ -67,7 +67,30 @@ func (q inquiry) startWithData() *Refutation {
 		if data.From.After(l.From) && l.Blank != nil {
 			return q.shownBy(data.From, "started again without its old data", data.Line, l.Blank)
 		}
-		return q.shownBy(l.From, "started normally", l.Start, line)
+		if q.Kind != diagnosis.CorruptData {
+			return q.shownBy(l.From, "started normally", l.Start, line)
+		}
+	}
+	return nil
+}
+
+// wasStarting reports whether the process that failed at a time had not completed its startup.
+func wasStarting(n *nodes.Node, at time.Time) bool {
+	l := n.LifetimeAt(at)
+	if l == nil {
+		return true
+	}
+	_, cameUp := n.CameUp(l)
+	return l.Failed || l.Start != nil && !cameUp
+}
+
+// returnOfDatabase returns the first start of a standalone controller with the data that it had lost.
+func (q inquiry) returnOfDatabase() *Refutation {
+	restored := q.runsWithRoutersFrom(q.hist.StandaloneDataLoss(q.name, q.since))
+	for l := range q.laterRuns() {
+		if restored[l] {
+			return q.shownBy(l.From, "started with its earlier data", l.Start)
+		}
 	}
 	return nil
 }

@@ -76,7 +76,7 @@ func GotPastStartup(hist *history.History, node string, since time.Time) bool {
 
 // ranWell reports whether a process outlived its startup, and logged something that only a working process does.
 func ranWell(hist *history.History, n *nodes.Node, l *process.Lifetime) bool {
-	if l.Failed || l.Loop != nil {
+	if l.Failed || continuesLoop(n, l) {
 		return false
 	}
 
@@ -114,4 +114,18 @@ func hasConnected(spans health.Spans, until time.Time) bool {
 		}
 	}
 	return false
+}
+
+// continuesLoop reports whether a process is part of a crash loop, unless it ran for a while and then crashed with
+// another message than the process before it.
+func continuesLoop(n *nodes.Node, l *process.Lifetime) bool {
+	if l.Loop == nil {
+		return false
+	}
+	if l.CrashLine() == nil || l.Ended.At.Sub(l.From) < process.AssumeStartedAfter {
+		return true
+	}
+
+	previous := n.LifetimeAt(l.From.Add(-1))
+	return previous != nil && previous.CrashLine() != nil && previous.CrashLine().Words == l.CrashLine().Words
 }

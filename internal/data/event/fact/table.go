@@ -121,6 +121,8 @@ var (
 	Initialized = declare("initialized", "A controller started empty and bootstrapped a new network",
 		oneOf("replaced", "network setup"), values("holders"))
 
+	DatabaseEmptied = declare("database-emptied", "A standalone controller that was in use created a new database")
+
 	AwaitsData = declare("awaits-data", "A removed member was reset, and has not been added again")
 
 	BlankAgain = declare("blank-again", "A node that had Raft state started without it", values("id"),

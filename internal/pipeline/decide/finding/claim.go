@@ -76,3 +76,11 @@ func (s *Scope) EndFor(claim diagnosis.Claim) time.Time {
 	}
 	return cmp.Or(s.End(claim.Nodes[0]), s.End(""))
 }
+
+// IsExit reports whether the rule of c is about a process that crashed or could not start.
+func (c *Candidate) IsExit() bool {
+	if c.Kind == Signature {
+		return c.Signature.Severity == diagnosis.Critical && c.Scope.Rules.EndsWithProcess(c.Signature)
+	}
+	return c.Kind == Rule && c.Rule.Layer == diagnosis.ProcessLayer && c.Rule.Severity == diagnosis.Critical
+}

@@ -31,6 +31,7 @@ type Linked struct {
 	Settled     []Settlement // the confirmed ones first
 
 	LocatesOutage bool // see diagnosis.Diagnosis
+	Overtaken     bool // likewise
 }
 
 // A Settlement is what the output of the ziti CLI shows about one possible cause of a finding.
@@ -56,7 +57,7 @@ func (c *Linked) Outline() *diagnosis.Diagnosis {
 		Unmatched: c.Kind == Unknown, LineIDs: c.LineIDs,
 		Severity: c.Severity, Confidence: c.Confidence, Nodes: c.Nodes, First: c.First, Last: c.Last, Count: c.Count,
 		Status: c.Status, From: c.From, Until: c.Until, Occurrences: c.Occurrences, Stale: c.Stale, Pattern: c.Pattern,
-		Lasting: c.Lasting, ProvisionalAt: c.ProvisionalAt, LocatesOutage: c.LocatesOutage,
+		Lasting: c.Lasting, ProvisionalAt: c.ProvisionalAt, LocatesOutage: c.LocatesOutage, Overtaken: c.Overtaken,
 		Role: c.Role, Explains: c.Explains, Place: c.Place, Impact: c.Impact, Map: c.Map,
 	}
 	if c.Status != diagnosis.Resolved {

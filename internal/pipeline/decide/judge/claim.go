@@ -28,6 +28,7 @@ func (j *judge) claimedOccurrences(c *finding.Judged, ms []*event.Match, success
 	failures := generic.Map(ms, func(m *event.Match) time.Time { return m.LastAt })
 	slices.SortFunc(failures, time.Time.Compare)
 	last := failures[len(failures)-1]
+	claim = status.Narrow(j.History, claim, last)
 
 	recoveries := slices.DeleteFunc(c.Refute(claim, failures), func(m *event.Match) bool {
 		return precedesInSameSecond(m, ms)
@@ -42,5 +43,17 @@ func (j *judge) claimedOccurrences(c *finding.Judged, ms []*event.Match, success
 	isObservable := status.WouldShowEnd(j.History, claim, last)
 	all := health.PersistentOccurrences(health.Failures(ms), ends, isObservable, j.EndFor(claim))
 	c.AddClaim(claim, len(all) == 0 || all[len(all)-1].Status != diagnosis.Resolved)
+	return doubtOpenClaim(j.Scope, claim, all)
+}
+
+// doubtOpenClaim gives the last of some occurrences an unknown status, if a repair may have gone unlogged.
+func doubtOpenClaim(s *finding.Scope, claim diagnosis.Claim, all []diagnosis.Occurrence) []diagnosis.Occurrence {
+	if len(all) == 0 {
+		return all
+	}
+	last := &all[len(all)-1]
+	if last.Status == diagnosis.Ongoing && status.MayHaveEndedUnseen(s.History, claim, last.Last.Time) {
+		last.Status = diagnosis.UnknownStatus
+	}
 	return all
 }

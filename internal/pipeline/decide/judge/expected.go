@@ -21,8 +21,14 @@ type interval struct{ from, to time.Time }
 // or a controller restart, and are therefore no outage.
 type expectedEventWindows struct {
 	judge    *judge
-	events   []interval            // in order; each excuses any retried failure
+	events   []plannedEvent        // in order
 	restarts map[string][]interval // by node; each excuses the failures to reach that node
+}
+
+// A plannedEvent excuses the retried failures in its interval.
+type plannedEvent struct {
+	interval
+	clients []string // its nodes, if all are tunnelers or clients
 }
 
 // maxSideEffect is how long a transient event may last and still excuse failures that do not name the restarted node.
@@ -39,15 +45,15 @@ func newExpectedEventWindows(j *judge, found []*finding.Judged) *expectedEventWi
 			case !d.Transient:
 			// Only the drop of a link is expected. Later failures may be what keeps the link down.
 			case d.Rule.Layer == diagnosis.LinkLayer:
-				windows.events = append(windows.events, around(o.From.Time, o.From.Time))
+				windows.events = append(windows.events, plannedEvent{interval: around(o.From.Time, o.From.Time)})
 			case o.End().Sub(o.From.Time) <= maxSideEffect && j.isTolerable(o.From.Time, o.End()):
 				for _, part := range activeParts(d, o) {
-					windows.events = append(windows.events, around(part.From, part.Last))
+					windows.events = append(windows.events, plannedEvent{around(part.From, part.Last), j.onlyClients(o)})
 				}
 			}
 		}
 	}
-	slices.SortFunc(windows.events, func(a, b interval) int { return a.from.Compare(b.from) })
+	slices.SortFunc(windows.events, func(a, b plannedEvent) int { return a.from.Compare(b.from) })
 
 	for _, f := range j.Of(fact.Restart.ID) {
 		if !j.isTolerable(f.At, f.LastAt) {
@@ -105,7 +111,8 @@ func (w *expectedEventWindows) explains(e *health.Outage) bool {
 		return sort.Search(len(w.events), func(i int) bool { return w.events[i].from.After(t) })
 	}
 	recent := w.events[after(e.From.Add(-2*maxSideEffect)):after(e.From)]
-	if slices.ContainsFunc(recent, contains) && !w.judge.precedesOwnRestart(e) {
+	excuses := func(p plannedEvent) bool { return contains(p.interval) && w.judge.mayDisturb(p, e) }
+	if slices.ContainsFunc(recent, excuses) && !w.judge.precedesOwnRestart(e) {
 		return true
 	}
 
@@ -118,4 +125,36 @@ func (w *expectedEventWindows) explains(e *health.Outage) bool {
 		peer = cmp.Or(peer, w.judge.Peer(m))
 	}
 	return slices.ContainsFunc(w.restarts[peer], contains)
+}
+
+// onlyClients returns the nodes of o if all of them are tunnelers or clients.
+func (j *judge) onlyClients(o diagnosis.Occurrence) []string {
+	if generic.Every(o.Nodes, j.isClient) {
+		return o.Nodes
+	}
+	return nil
+}
+
+func (j *judge) isClient(node string) bool {
+	kind := j.Node(node).Kind
+	return kind == diagnosis.Tunneler || kind == diagnosis.Client
+}
+
+// mayDisturb reports whether p can have caused the episode e. No node connects to a client, so other nodes notice its
+// restart only afterward, in the dials that it serves and in its own connections to them.
+func (j *judge) mayDisturb(p plannedEvent, e *health.Outage) bool {
+	if len(p.clients) == 0 || len(e.Lines) == 0 || slices.Contains(p.clients, e.Lines[0].Node) {
+		return true
+	}
+	if stopped := p.from.Add(event.Nearby); stopped.Sub(e.From) > event.Simultaneous {
+		return false
+	}
+
+	switch m := e.Lines[0]; j.Rules.LayerOf(j.Rules.Signature(m.Signature)) {
+	case diagnosis.RaftLayer, diagnosis.ControlLayer, diagnosis.LinkLayer:
+		return false
+	case diagnosis.TrustLayer, diagnosis.APILayer, diagnosis.EdgeLayer, diagnosis.BindLayer:
+		return !j.isClient(m.Node)
+	}
+	return true
 }

@@ -231,3 +231,11 @@ func (g *group) beginsAfter(end time.Time, earlier *group) bool {
 	}
 	return pause > lag
 }
+
+// wasRepairedBefore reports whether a line had proven the repair of the lead of g before another group began.
+func (g *group) wasRepairedBefore(later *group) bool {
+	lead := g.Lead()
+	o := lead.LastOccurrence()
+	isProven := lead.Of.HasClaim || lead.Of.IsExit()
+	return isProven && o.EndedBefore(later.start, later.Lead().Of.IsExit())
+}

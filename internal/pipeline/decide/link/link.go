@@ -74,6 +74,7 @@ func Run(judged []*finding.Judged) Result {
 	for _, c := range out.Found {
 		c.Place = namePlace(c)
 	}
+	markOvertaken(out.Found)
 	assignRoles(out.Found)
 	locateOutage(out.Found)
 	out.Dropped = slices.DeleteFunc(slices.Clone(all),

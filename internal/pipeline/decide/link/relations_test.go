@@ -68,7 +68,8 @@ func TestRelations_Declared(t *testing.T) {
 		{"a rule about another line stays", "a - 10 c1> bug; z - 10 c1> rule symptom", apart},
 		{"a conditional signature replaces nothing", "a - 10 c1> conditional; z - 10 c1> rule symptom quotes=a", apart},
 
-		{"a rule explains another", "a - 10 c1> rule explains=z resolved; z - 15 c2> rule", explained},
+		{"a rule explains another", "a - 10 c1> rule explains=z resolved; z - 10.5 c2> rule", explained},
+		{"not after its repair", "a - 10 c1> rule explains=z resolved; z - 15 c2> rule", apart},
 		{"not a distant occurrence", "a - 10 c1> rule explains=z resolved; z - 15 c2> rule; z - 30 c2>", apart},
 		{"not in another cluster", "a - 10 c1> rule explains=z; z - 15 c2> rule elsewhere", apart},
 		{"not a signature", "a - 10 c1> rule explains=z; z - 15 c2>", apart},

@@ -27,6 +27,7 @@ type proof struct {
 var proofs = []proof{
 	{"files", "recipe-confirm-files", func(d *draft) bool { return d.Finding.Kind == finding.Check }},
 	{"by-command", "recipe-confirm-command", (*draft).isErrorOfCLI},
+	{"by-pages", "recipe-confirm-pages", (*draft).hasCorruptPages},
 	{"cluster", "recipe-confirm-cluster", func(d *draft) bool { return d.Members != nil }},
 	{"by-status", "recipe-confirm-status", func(d *draft) bool { return d.isExit() && d.serverUnit() != "" }},
 	{"by-router-list", "recipe-confirm-control-channel",
