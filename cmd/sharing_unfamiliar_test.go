@@ -36,7 +36,7 @@ func TestSharing_RandomPasswordInUnfamiliarLines(t *testing.T) {
 	wrappers := []string{"%s\n", "Mar 03 10:00:00 box ziti[7]: %s\n", "init-1  | %s\n",
 		`{"log":%q,"stream":"stdout","time":"2026-03-03T10:00:00Z"}` + "\n"}
 
-	random := rand.New(rand.NewPCG(166, 1))
+	random := rand.New(rand.NewPCG(1, 2))
 	for _, wrapper := range testscope.Sample(t, wrappers, 2) {
 		var log strings.Builder
 		var passwords []string

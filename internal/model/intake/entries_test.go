@@ -60,7 +60,7 @@ func resume(t *testing.T, c *intake.Collector) (*intake.Collector, int) {
 }
 
 func TestEntries_OrdinaryWritesChangeNoDisagreement(t *testing.T) {
-	random := rand.New(rand.NewPCG(167, 1))
+	random := rand.New(rand.NewPCG(1, 2))
 	for _, writes := range []int{100, 900, 9_000, 45_000} {
 		bad := 1 + random.IntN(writes-2)
 		for want, fails := range map[string]func(string, int) bool{

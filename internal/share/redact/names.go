@@ -48,6 +48,9 @@ func (r *Redactor) indexName(name string) {
 
 // hasNameWord reports whether s contains a distinctive word of a known name.
 func (r *Redactor) hasNameWord(s string) bool {
+	if r.learning || r.learningWorker { // the set is incomplete, and another goroutine may be adding to it
+		return false
+	}
 	for word := range r.distinctiveWords(s) {
 		if r.nameWords[strings.ToLower(word)] {
 			return true

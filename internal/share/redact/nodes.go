@@ -77,7 +77,7 @@ func (r *Redactor) DeclareNodes(res *diagnosis.Result, dir string) {
 func (r *Redactor) isChosenWord(n *diagnosis.Node) bool {
 	name := lowerASCII(n.Name)
 	isRole := r.classes[Class(name)] || keywordClasses[name] != "" || isProgramName(name)
-	return r.isCommonWord(name) && !isRole && !logWords[name]
+	return r.isCommonWord(name) && !isRole && (!logWords[name] || n.ID == n.Name)
 }
 
 // logWords holds the usual names of logs, which are also words in zlog's sentences.
@@ -85,12 +85,37 @@ var logWords = newStringSet(`a log logs journal stdin stdout stderr output error
 	events system kernel docker container app application sdk tunnel edge raft cluster leader follower member
 	before after first second old new`)
 
-// redactWordNodes replaces the names of wordNodes in s, which zlog wrote.
+// determiners precede a noun, but not a name. The last is that of a possessive.
+var determiners = newStringSet(`a an the its their no this each every another s`)
+
+// redactWordNodes replaces the names of wordNodes in s, which zlog wrote. It keeps such a word after a determiner, and
+// where a rule has it between the same words.
 func (r *Redactor) redactWordNodes(s string) string {
 	if len(r.wordNodes) == 0 {
 		return s
 	}
-	return r.replaceFilledWords(s, derivedNamePattern, func(word string) bool { return r.wordNodes[word] })
+
+	sp := splicer{src: s}
+	for _, m := range derivedNamePattern.findAll(s) {
+		from, to := m[0], m[1]
+		if !r.wordNodes[s[from:to]] {
+			continue
+		}
+
+		start, end := previousWordStart(s, from), min(len(s), to+1)
+		if byteAt(s, to) == ' ' {
+			end = nextWordEnd(s, to)
+		}
+		previous := strings.ToLower(strings.TrimSpace(s[start:from]))
+		isOwn := determiners[previous] || previous != "" && r.ruleSentences.contains(s[start:end])
+		if r.ownText == asCommand {
+			isOwn = r.isWordOfCommand(s, from, to)
+		}
+		if !isOwn {
+			sp.replace(from, to, r.replaceValue(Node, s[from:to]))
+		}
+	}
+	return sp.finish()
 }
 
 func isServer(n *diagnosis.Node) bool {

@@ -141,28 +141,50 @@ func mayBeParameter(s string, i int) bool {
 	return before != '-' && key != strings.ToUpper(key)
 }
 
-// passwordWordsPattern captures the words between an unquoted password's alias and the end of the line, a comment or
-// the next field. After an equals sign, they count only in a list of variables; elsewhere a blank ends the value.
-var passwordWordsPattern = newLazyRegexp(`(?i:(?:pass(?:w(?:or)?d|phrase)|pwd):[ \t]+` +
-	`|^\s*(?:- )?\w*(?:pass(?:w(?:or)?d|phrase)|pwd)=)` +
-	`secret-\d+ +([^\s#(\[=:-][^\s=:]*(?: +[^\s#(\[=:-][^\s=:]*)*)(?:\s|$)`)
+const (
+	passwordKey = `(?i:pass(?:w(?:or)?d|phrase)|pwd)`
+	// passwordWords captures the words up to the end of the line, a comment or the next field.
+	passwordWords = `([^\s#(\[=:'"<|>$-][^\s=:]*(?: +[^\s#(\[=:-][^\s=:]*)*)(?:\s|$)`
+)
 
-// redactPasswordWords replaces the rest of a password with blanks in line, whose first word has been replaced. In a
-// record or a command, those words are an error or arguments.
+var (
+	// passwordSettingPattern matches a line of YAML or of a list of variables, whose whole value is the password.
+	passwordSettingPattern = newLazyRegexp(
+		`^\s*(?:- )?\w*` + passwordKey + `(?::[ \t]+(?:secret-\d+ +)?|=secret-\d+ +)` + passwordWords)
+	passwordInTextPattern = newLazyRegexp(passwordKey + `:[ \t]+secret-\d+ +` + passwordWords)
+)
+
+// redactPasswordWords replaces what is left of an unquoted password with blanks in line. In a record or a command,
+// those words are an error or arguments.
 func (r *Redactor) redactPasswordWords(line string) string {
-	if !strings.Contains(line, "secret-") {
+	if strings.HasSuffix(line, "}") || !mayHavePasswordKey(line) {
 		return line
 	}
 	if at, _ := findRecord(line); at >= 0 || commandStart(line) >= 0 {
 		return line
 	}
 
-	start := payloadStart(line)
-	return line[:start] + r.replaceMatches(line[start:], passwordWordsPattern, func(words string) string {
-		if r.isAlias(words) {
+	replace := func(words string) string {
+		first, _, _ := strings.Cut(words, " ")
+		isProgram := toolWords[first] || isProgramName(first) || strings.HasPrefix(strings.TrimLeft(first, "."), "/")
+		if isProgram || r.isAlias(first) || isBlankSecret(words) || proseWords[first] && r.isProse(words) {
 			return words
 		}
 		r.countReplacement(Secret)
 		return r.aliases.aliasFor(Secret, words)
+	}
+
+	start := payloadStart(line)
+	text := r.replaceMatches(line[start:], passwordSettingPattern, replace)
+	return line[:start] + r.replaceMatches(text, passwordInTextPattern, func(words string) string {
+		if r.isProse(words) { // an error
+			return words
+		}
+		return replace(words)
 	})
+}
+
+func mayHavePasswordKey(line string) bool {
+	return strings.Contains(line, "secret-") || strings.Contains(line, "ssword:") ||
+		strings.Contains(line, "WORD:") || strings.Contains(line, "PWD:")
 }

@@ -7,15 +7,16 @@ import "strings"
 
 var (
 	technicalWordPattern = newLazyRegexp(`^(?:` + strings.Join([]string{
-		`\d{1,12}(?:\.\d+)?(?:[kKMGTP]i?[Bb]?|[kKMG]bps|[kKMG]bit|[MG]Hz)`, // 256Mi
+		`\d{1,12}(?:\.\d+)?(?:st|nd|rd|th|[kKMGTP]i?[Bb]?|[kKMG]bps|[kKMG]bit|[MG]Hz)`, // 256Mi
 		`(?:\d{1,4}[ywdhms])+`,           // 2d3h4m
 		`x?[0-9a-f]{2}|[0-9A-F]{2}`,      // a byte
 		`javax?(?:\.[a-z]+)+\.[A-Za-z]+`, // java.net.ConnectException
 		// v1.30.2+k3s1, 5.14.0-427.el9.x86_64
 		`(?:v|go)?\d+\.\d+(?:[-+~.](?:\d+|g?[0-9a-f]{7,12}|\d*(?:` + releaseWords + `)[\du_]*))*`,
-		`(?:ERR|ERROR|EAI|SSL|TLS|X509|MBEDTLS|CKR|UV|CAP|ZITI)(?:_[A-Z]+\d*)+|WSAE[A-Z]+|AADSTS\d+`, // error codes
-		`(?:en[ops]?|eth|wlan|wlp|u?tun)\d{1,3}(?:[sf]\d{1,2})*`,                                     // network interfaces
-		`(?:host|name|node|word)-\d+-` + podHashChar + `{8,10}-` + podHashChar + `{5}`,               // a pod whose deployment has an alias
+		// error codes
+		`(?:ERR|ERROR|CRYPT|SEC|EAI|SSL|TLS|X509|MBEDTLS|CKR|UV|CAP|ZITI)(?:_[A-Z]+\d*)+|WSAE[A-Z]+|AADSTS\d+`,
+		`(?:en[ops]?|eth|wlan|wlp|u?tun)\d{1,3}(?:[sf]\d{1,2})*`,                       // network interfaces
+		`(?:host|name|node|word)-\d+-` + podHashChar + `{8,10}-` + podHashChar + `{5}`, // a pod whose deployment has an alias
 	}, "|") + `)$`)
 
 	// flagPattern matches a flag that has no value attached.
@@ -41,7 +42,7 @@ const (
 	releaseWords = `alpha|beta|rc|pre|dev|dirty|deb|ubuntu|el|fc|amzn|generic|aws|azure|gcp|eks|gke|k3s|rke2r|` +
 		`amd|arm|aarch|x`
 	podHashChar = `[b-df-hj-np-tv-xz2-9]`
-	idLabels    = `id|uu?id|circuit|session|link|terminator|router|service|peer|self|fingerprint|commit|revision|` +
+	idLabels    = `id|uu?id|circuit|session|link|terminator|peer|self|fingerprint|commit|revision|` +
 		`sha1|sha256|boot|containerd`
 	labelPunctuation = `[ =:/\[({'"\\]+`
 )
@@ -69,7 +70,7 @@ func isTechnicalWord(s string, from, to int) bool {
 }
 
 // timestampPattern matches a time at the start of a line, with a month in any language, or a time with its zone.
-var timestampPattern = newLazyRegexp(`^\pL{3,6}\.? +\d\d? \d\d:\d\d:\d\d|\d\d:\d\d:[\d.]+ (?:[+-]\d{4} )?[A-Z]{2,4}[TKB]\b`)
+var timestampPattern = newLazyRegexp(`^\pL{3,6}\.? +\d\d? \d\d:\d\d:\d\d|\d\d:\d\d:[\d.]+ (?:[+-]\d{4} )?[A-Z]{2,4}[TKBZ]\b`)
 
 // isInTimestamp reports whether s[from:to] is a month or a time zone.
 func isInTimestamp(s string, from, to int) bool {

@@ -29,7 +29,7 @@ func (r *Redactor) staysAtStandard(s string, from, to int) bool {
 	if r.isKeptID(s[:from], s[from:to]) || r.isKeptByUser(s, from, to) {
 		return true
 	}
-	return isInTimestamp(s, from, to) || isTechnicalWord(s, from, to)
+	return isInTimestamp(s, from, to) || isTechnicalWord(s, from, to) && !r.hasNameWord(s[from:to])
 }
 
 // wordClass returns the class of an unknown word. A customer's subdomain of an allowed domain is such a word.
@@ -70,7 +70,7 @@ func (r *Redactor) looksLikeName(word string) bool {
 // function names and source locations.
 func (r *Redactor) unknownWords(s string) iter.Seq2[int, int] {
 	return func(yield func(from, to int) bool) {
-		isJSON := strings.Contains(s, `{"`)
+		isJSON := strings.Contains(s, `{"`) || strings.IndexByte(`{["`, byteAt(s, skipSpace(s, 0))) >= 0
 		checked := 0 // s[:checked] has been checked for source locations
 		for i := 0; i < len(s); i++ {
 			if i >= checked && (i == 0 || isBlankOrQuote(s[i-1])) {
@@ -120,10 +120,11 @@ func (r *Redactor) skipEscape(s string, i int, isJSON bool) int {
 	}
 
 	letters := s[i:lettersEnd(s, i)]
-	if strings.IndexByte("nrt", s[i]) < 0 || r.isCommonWord(letters) { // C:\temp
+	if strings.IndexByte("nrtbf", s[i]) < 0 || r.isCommonWord(letters) { // C:\temp
 		return i
 	}
-	if isJSON || r.isCommonCompound(letters[1:]) {
+	mayBeName := len(letters) == len("ron") || len(letters) == len("toby") // CORP\ron
+	if isJSON || !mayBeName && r.isCommonCompound(letters[1:]) {
 		return i + 1
 	}
 	return i

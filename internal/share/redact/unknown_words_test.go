@@ -27,6 +27,8 @@ func TestUnknownWords_AreReplacedInAnyLine(t *testing.T) {
 	for line, want := range map[string]string{
 		"owner is quokka":                          "owner is word-1",
 		"retry with 3waMmq7w7":                     "retry with word-1",
+		"cannot reach router NYCedge01a":           "cannot reach router word-1",
+		"service=vicuna-db\nVICUNA_PORT=1":         "service=service-1\nword-1=1",
 		"retry with a8K3x9Q2":                      "retry with word-1",
 		"session opened with -c 3waMmq7w7":         "session opened with -c word-1",
 		`  client.open("admin","3waMmq7w7")`:       `  client.open("admin","word-1")`,
@@ -63,6 +65,10 @@ func TestSecrets_UnquotedPasswords(t *testing.T) {
 		"  password: quokka in the garden # new":                 "  password: secret-1 secret-2 # new",
 		"DB_PASSWORD=quokka in the garden":                       "DB_PASSWORD=secret-1 secret-2",
 		"password: quokka error: connection refused":             "password: secret-1 error: connection refused",
+		"ZITI_PWD: correct horse":                                "ZITI_PWD: secret-1",
+		"ZITI_PWD=quokka docker compose up":                      "ZITI_PWD=secret-1 docker compose up",
+		"bad password: quokka connection refused":                "bad password: secret-1 connection refused",
+		"Set password for 'admin' [k#4x!Q]: ERROR: no input":     "Set password for 'admin' [secret-1]: ERROR: no input",
 		"ZITI_PWD=quokka ziti edge login":                        "ZITI_PWD=secret-1 ziti edge login",
 		`level=error msg="password: quokka was rejected" code=7`: `level=error msg="password: secret-1 was rejected" code=7`,
 	} {
