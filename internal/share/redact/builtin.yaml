@@ -38,7 +38,7 @@ patterns:
   # The quickstart's ziti-cli-functions.sh, and the prompt of the package's bootstrap.bash, whose default is a password too.
   - {class: secret, mode: secrets, regex: 'ZITI_PWD overridden: +(\S.*?)(?:(?:\\n)?"[ ,}]|"$|: |\]\} |\]? [\w.-]+=|\s*(?m:$))'}
   - {class: secret, mode: secrets, regex: 'Set password for ''[^'']*'' \[([^\]]+)\]:'}
-  - {class: secret, mode: secrets, regex: 'Set password for ''[^'']*''(?: \[[^\]]*\])?: +(?:[A-Z]+: ()|(\S.*?)(?:(?:\\n)?"[ ,}]|"$|: |\]\} |\]? [\w.-]+=|\s*(?m:$)))'}
+  - {class: secret, mode: secrets, regex: 'Set password for ''[^'']*''(?: \[[^\]]*\])?: +(\S+?)(?:(?:\\n)?"[ ,}]|"$|\s*(?m:$))'}
   - {class: user, regex: 'ssh-(?:rsa|ed25519|dss) [A-Za-z0-9+/=]+ (\S+@[\w.\-]+)'}
   # The C SDK's ziti_dump, which the Apple tunneler writes to its log, and hostnamectl.
   - {class: device, regex: '(?:Device|Machine) ID: +([\w\-]{8,})'}

@@ -263,7 +263,7 @@ func (r *Redactor) redactUnknownMessage(s string, depth int) string {
 	if out, ok := r.redactObjectsInMessage(s, depth); ok {
 		return out
 	}
-	return r.redactUnknownWords(r.redactQuotedNames(r.redactUntilStable(s, depth), depth))
+	return r.redactWordsOfRecord(r.redactQuotedNames(r.redactUntilStable(s, depth), depth))
 }
 
 // redactObjectsInMessage redacts a message with embedded JSON objects, treating their members as record fields. It

@@ -103,7 +103,7 @@ func (r *Redactor) appendPresumedHarmless(dst []byte, v string) []byte {
 	if out, ok := r.appendAddress(dst, v, false); ok {
 		return out
 	}
-	return append(dst, r.redactUnknownWords(r.redactAddresses(v, false))...)
+	return append(dst, r.redactWordsOfRecord(r.redactAddresses(v, false))...)
 }
 
 // appendFreeText appends a redacted message or error, whether or not it matches a known log statement.

@@ -88,7 +88,7 @@ var logWords = newStringSet(`a log logs journal stdin stdout stderr output error
 // determiners precede a noun, but not a name. The last is that of a possessive.
 var determiners = newStringSet(`a an the its their no this each every another s`)
 
-// redactWordNodes replaces the names of wordNodes in s, which zlog wrote. It keeps such a word after a determiner, and
+// redactWordNodes replaces the names of wordNodes in s, a sentence of a result. It keeps such a word after a determiner, and
 // where a rule has it between the same words.
 func (r *Redactor) redactWordNodes(s string) string {
 	if len(r.wordNodes) == 0 {

@@ -1,6 +1,11 @@
 package redact
 
-import "strings"
+import (
+	"slices"
+	"strings"
+
+	"zlog/internal/base/generic"
+)
 
 // A password may contain a joiner: an ampersand or an escaped single quote, either of which ends other values. What
 // follows may as well be the key or command that marks the next secret:
@@ -151,6 +156,7 @@ var (
 	// passwordSettingPattern matches a line of YAML or of a list of variables, whose whole value is the password.
 	passwordSettingPattern = newLazyRegexp(
 		`^\s*(?:- )?\w*` + passwordKey + `(?::[ \t]+(?:secret-\d+ +)?|=secret-\d+ +)` + passwordWords)
+	passwordPromptPattern = newLazyRegexp(`password for '[^']*'(?: \[[^\]]*\])?: +` + passwordWords)
 	passwordInTextPattern = newLazyRegexp(passwordKey + `:[ \t]+secret-\d+ +` + passwordWords)
 )
 
@@ -167,7 +173,7 @@ func (r *Redactor) redactPasswordWords(line string) string {
 	replace := func(words string) string {
 		first, _, _ := strings.Cut(words, " ")
 		isProgram := toolWords[first] || isProgramName(first) || strings.HasPrefix(strings.TrimLeft(first, "."), "/")
-		if isProgram || r.isAlias(first) || isBlankSecret(words) || proseWords[first] && r.isProse(words) {
+		if isProgram || r.isAlias(first) || isBlankSecret(words) || r.isErrorText(words) {
 			return words
 		}
 		r.countReplacement(Secret)
@@ -176,6 +182,7 @@ func (r *Redactor) redactPasswordWords(line string) string {
 
 	start := payloadStart(line)
 	text := r.replaceMatches(line[start:], passwordSettingPattern, replace)
+	text = r.replaceMatches(text, passwordPromptPattern, replace)
 	return line[:start] + r.replaceMatches(text, passwordInTextPattern, func(words string) string {
 		if r.isProse(words) { // an error
 			return words
@@ -184,7 +191,20 @@ func (r *Redactor) redactPasswordWords(line string) string {
 	})
 }
 
+// errorWords holds words that tell an error from a passphrase of common words.
+var errorWords = newStringSet(`is was must not no cannot unable invalid incorrect wrong missing required expired
+	mismatch empty unknown failed failure error denied refused rejected unauthorized unbound too retries`)
+
+// isErrorText reports whether words are all known, and one of them reports a failure.
+func (r *Redactor) isErrorText(words string) bool {
+	isKnown := func(word string) bool { return errorWords[word] || r.isHarmlessWord(strings.Trim(word, ".,;!")) }
+	isError := func(word string) bool { return errorWords[strings.Trim(word, ".,;!")] }
+
+	list := strings.Fields(strings.ToLower(words))
+	return generic.Every(list, isKnown) && slices.ContainsFunc(list, isError)
+}
+
 func mayHavePasswordKey(line string) bool {
-	return strings.Contains(line, "secret-") || strings.Contains(line, "ssword:") ||
+	return strings.Contains(line, "secret-") || strings.Contains(line, "ssword") ||
 		strings.Contains(line, "WORD:") || strings.Contains(line, "PWD:")
 }

@@ -7,14 +7,15 @@ import "strings"
 
 var (
 	technicalWordPattern = newLazyRegexp(`^(?:` + strings.Join([]string{
-		`\d{1,12}(?:\.\d+)?(?:st|nd|rd|th|[kKMGTP]i?[Bb]?|[kKMG]bps|[kKMG]bit|[MG]Hz)`, // 256Mi
+		`\d{1,12}(?:\.\d+)?(?:st|nd|rd|th|[kKMGTP]i?[Bb]?|[kKMG]bps|[kKMG]bit|[kM]?pps|[MG]Hz)`, // 256Mi
 		`(?:\d{1,4}[ywdhms])+`,           // 2d3h4m
 		`x?[0-9a-f]{2}|[0-9A-F]{2}`,      // a byte
 		`javax?(?:\.[a-z]+)+\.[A-Za-z]+`, // java.net.ConnectException
 		// v1.30.2+k3s1, 5.14.0-427.el9.x86_64
 		`(?:v|go)?\d+\.\d+(?:[-+~.](?:\d+|g?[0-9a-f]{7,12}|\d*(?:` + releaseWords + `)[\du_]*))*`,
 		// error codes
-		`(?:ERR|ERROR|CRYPT|SEC|EAI|SSL|TLS|X509|MBEDTLS|CKR|UV|CAP|ZITI)(?:_[A-Z]+\d*)+|WSAE[A-Z]+|AADSTS\d+`,
+		`(?:ERR|ERROR|CRYPT|SEC|EAI|SSL|TLS|X509|MBEDTLS|CKR|UV|E|SQLITE|GFP)(?:_[A-Z]+\d*)+|WSAE[A-Z]+|AADSTS\d+`,
+		`[REHP]S(?:256|384|512)|ed25519|(?:sd|vd|xvd)[a-z]\d{1,2}`,                     // algorithms and disks
 		`(?:en[ops]?|eth|wlan|wlp|u?tun)\d{1,3}(?:[sf]\d{1,2})*`,                       // network interfaces
 		`(?:host|name|node|word)-\d+-` + podHashChar + `{8,10}-` + podHashChar + `{5}`, // a pod whose deployment has an alias
 	}, "|") + `)$`)
@@ -23,15 +24,16 @@ var (
 	flagPattern = newLazyRegexp(`^(?:--[a-z][a-z-]*|-[A-Za-z]{1,5})$`)
 
 	// identifierPattern matches a text that starts with a variable or a function: $NS, GOGC=400, uv_getaddrinfo().
-	identifierPattern = newLazyRegexp(`^(?:\$[A-Z_]+\b|[A-Z_]+=[^=\s]|[A-Z][A-Z\d]*_[A-Z\d_]+=|[a-z\d]+_[a-z\d_]+\(\))`)
+	identifierPattern = newLazyRegexp(`^(?:\$[A-Z_]+\b|(?:CAP|ZITI)_[A-Z\d_]+|[A-Z_]+=[^=\s]|[A-Z][A-Z\d]*_[A-Z\d_]+=|[a-z\d]+_[a-z\d_]+\(\))`)
 
 	// idLabelPattern matches a text that ends in the label of an ID or a hash, or in a labeled list of hashes.
 	idLabelPattern = newLazyRegexp(`(?:` + strings.Join([]string{
 		`(?:^|[^A-Za-z])(?i:` + idLabels + `)s?` + labelPunctuation, // circuit=
-		`[a-z](?:Id|ID|UID|Fingerprint)s?` + labelPunctuation,       // "routerId":"
-		`(?:^|[ \[{("])[rsctl]/|(?:\bch|>i|\\u003ei)\{`,             // r/ in a route, and the name of a channel
-		`conn\[[\d.]+/|\bv\d+\.\d+\.\d+[(|]`,                        // the C SDK's marker of a connection, and a version's commit
-		`[0-9a-f]{16}\\?"?, ?`,                                      // the next of several fingerprints
+		`\b(?:peer|self)\\?"?[=:\[] ?\\?"?`,
+		`[a-z](?:Id|ID|UID|Fingerprint)s?` + labelPunctuation, // "routerId":"
+		`(?:^|[ \[{("])[rsctl]/|(?:\bch|>i|\\u003ei)\{`,       // r/ in a route, and the name of a channel
+		`conn\[[\d.]+/|\bv\d+\.\d+\.\d+[(|]`,                  // the C SDK's marker of a connection, and a version's commit
+		`[0-9a-f]{16}\\?"?, ?`,                                // the next of several fingerprints
 	}, "|") + `)$`)
 
 	// cursorLabelPattern matches a text that ends in a key of the journal's cursor, which differs in every entry.
@@ -42,7 +44,7 @@ const (
 	releaseWords = `alpha|beta|rc|pre|dev|dirty|deb|ubuntu|el|fc|amzn|generic|aws|azure|gcp|eks|gke|k3s|rke2r|` +
 		`amd|arm|aarch|x`
 	podHashChar = `[b-df-hj-np-tv-xz2-9]`
-	idLabels    = `id|uu?id|circuit|session|link|terminator|peer|self|fingerprint|commit|revision|` +
+	idLabels    = `id|uu?id|circuit|session|link|terminator|fingerprint|commit|revision|` +
 		`sha1|sha256|boot|containerd`
 	labelPunctuation = `[ =:/\[({'"\\]+`
 )
@@ -51,15 +53,20 @@ const (
 var toolWords = newStringSet(`sudo systemctl journalctl daemon-reload kubectl helm docker podman compose openssl curl
 	wget ssh scp nc dig nslookup resolvectl getent ping ss netstat lsof iptables nft ufw tcpdump apt apt-get dnf yum rpm
 	dpkg brew cat less tail grep egrep awk sed jq yq xargs tee wc uniq ls cd cp mv rm mkdir chmod chown df du ps aux tar
-	echo printf export bash sh nsenter uname timedatectl getenforce exec rollout svc pvc ns deploy sts configmap pods
+	echo printf make export bash sh nsenter uname timedatectl getenforce exec rollout svc pvc ns deploy sts configmap pods
 	wide jsonpath repo uninstall openziti zrok zrok2 s_client x509 pkcs12 base64 sha256sum -showcerts -servername
 	-CAfile -enddate -alpn nginx haproxy traefik caddy envoy coredns dnsmasq certbot sshd cron CRON python3 ansible
 	terraform`)
 
-// isTechnicalWord reports whether s[from:to] is a quantity, version, error code, flag, variable or the like.
+// isQuantityOrCode reports whether s[from:to] is a quantity, a version, an error code or the like.
+func isQuantityOrCode(s string, from, to int) bool {
+	return technicalWordPattern.get().MatchString(s[from:to])
+}
+
+// isTechnicalWord is isQuantityOrCode, but also accepts tools, flags and variables.
 func isTechnicalWord(s string, from, to int) bool {
 	word := s[from:to]
-	if toolWords[word] || technicalWordPattern.get().MatchString(word) {
+	if toolWords[word] || isQuantityOrCode(s, from, to) {
 		return true
 	}
 	if strings.IndexByte("!#%&*?@", byteAt(s, from-1)) >= 0 {

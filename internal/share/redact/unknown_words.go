@@ -14,22 +14,24 @@ import (
 var dictionary string
 
 // redactUnknownWords replaces the words of s that are not in the dictionary.
-func (r *Redactor) redactUnknownWords(s string) string {
+func (r *Redactor) redactUnknownWords(s string) string { return r.redactWords(s, isTechnicalWord) }
+
+// redactWordsOfRecord is redactUnknownWords for a value in one of OpenZiti's records. What looks like a flag or a
+// variable there is more likely something that a user has named.
+func (r *Redactor) redactWordsOfRecord(s string) string { return r.redactWords(s, isQuantityOrCode) }
+
+// redactWords implements redactUnknownWords. isTechnical selects the further words that level Standard keeps.
+func (r *Redactor) redactWords(s string, isTechnical func(s string, from, to int) bool) string {
 	sp := splicer{src: s}
 	for from, to := range r.unknownWords(s) {
-		if word := s[from:to]; r.mode >= Strict || !r.staysAtStandard(s, from, to) {
+		word := s[from:to]
+		stays := r.mode < Strict && (r.isKeptID(s[:from], word) || r.isKeptByUser(s, from, to) ||
+			isInTimestamp(s, from, to) || isTechnical(s, from, to) && !r.hasNameWord(word))
+		if !stays {
 			sp.replace(from, to, r.replaceValue(wordClass(word), word))
 		}
 	}
 	return sp.finish()
-}
-
-// staysAtStandard reports whether level Standard keeps the unknown word s[from:to].
-func (r *Redactor) staysAtStandard(s string, from, to int) bool {
-	if r.isKeptID(s[:from], s[from:to]) || r.isKeptByUser(s, from, to) {
-		return true
-	}
-	return isInTimestamp(s, from, to) || isTechnicalWord(s, from, to) && !r.hasNameWord(s[from:to])
 }
 
 // wordClass returns the class of an unknown word. A customer's subdomain of an allowed domain is such a word.
@@ -112,7 +114,7 @@ func isBlankOrQuote(c byte) bool { return c <= ' ' || c == '"' || c == '\'' }
 
 // skipEscape returns the end of the escape, such as \n or \u003e, whose letter is s[i]. It returns i if there is none.
 func (r *Redactor) skipEscape(s string, i int, isJSON bool) int {
-	if byteAt(s, i-1) != '\\' {
+	if backslashes := i - len(strings.TrimRight(s[:i], `\`)); backslashes%2 == 0 {
 		return i
 	}
 	if end := i + len("u003e"); s[i] == 'u' && end <= len(s) && isHex(s[i+1:end]) {
@@ -123,8 +125,14 @@ func (r *Redactor) skipEscape(s string, i int, isJSON bool) int {
 	if strings.IndexByte("nrtbf", s[i]) < 0 || r.isCommonWord(letters) { // C:\temp
 		return i
 	}
-	mayBeName := len(letters) == len("ron") || len(letters) == len("toby") // CORP\ron
-	if isJSON || !mayBeName && r.isCommonCompound(letters[1:]) {
+	if isJSON {
+		return i + 1
+	}
+
+	// In plain text, it may be an account: CORP\ron, CORP\rwhite.
+	before := s[strings.LastIndexFunc(s[:i-1], isNotLetter)+1 : i-1]
+	mayBeName := len(letters) == len("ron") || len(letters) == len("toby") || !r.isHarmlessWord(before)
+	if !mayBeName && r.isCommonCompound(letters[1:]) {
 		return i + 1
 	}
 	return i
@@ -138,7 +146,7 @@ func (r *Redactor) isHarmlessWord(word string) bool {
 	if r.isCommonCompound(word) && !isJumble(word) {
 		return true
 	}
-	return r.isAlias(word) || r.isAllowed(word) || hasFileExtension(word)
+	return r.isAlias(word) || r.classes[Class(word)] || r.isAllowed(word) || hasFileExtension(word)
 }
 
 // isJumble reports whether word is a random string whose pieces are so short, as in a8K3xIf2, that the dictionary has

@@ -32,6 +32,8 @@ func TestUnknownWords_AreReplacedInAnyLine(t *testing.T) {
 		"retry with a8K3x9Q2":                      "retry with word-1",
 		"session opened with -c 3waMmq7w7":         "session opened with -c word-1",
 		`  client.open("admin","3waMmq7w7")`:       `  client.open("admin","word-1")`,
+		`login for CORP\rwhite failed`:             `login for word-1\word-2 failed`,
+		`{"level":"error","msg":"no ZITI_VICUNA"}`: `{"level":"error","msg":"no word-1"}`,
 		"retry with " + strings.Repeat("c0fe", 10): "retry with word-1",
 	} {
 		if got := learnAndRedact(t, Standard, line); got != want {
@@ -69,6 +71,9 @@ func TestSecrets_UnquotedPasswords(t *testing.T) {
 		"ZITI_PWD=quokka docker compose up":                      "ZITI_PWD=secret-1 docker compose up",
 		"bad password: quokka connection refused":                "bad password: secret-1 connection refused",
 		"Set password for 'admin' [k#4x!Q]: ERROR: no input":     "Set password for 'admin' [secret-1]: ERROR: no input",
+		"Set password for 'admin': permission denied":            "Set password for 'admin': permission denied",
+		"ZITI_PWD: unbound variable":                             "ZITI_PWD: unbound variable",
+		"password: quokka status 401 Unauthorized":               "password: secret-1 status 401 Unauthorized",
 		"ZITI_PWD=quokka ziti edge login":                        "ZITI_PWD=secret-1 ziti edge login",
 		`level=error msg="password: quokka was rejected" code=7`: `level=error msg="password: secret-1 was rejected" code=7`,
 	} {
