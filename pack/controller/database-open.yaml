@@ -449,7 +449,8 @@ diagnoses:
         check: the error would not mention a version.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading"]
     explains: [disk-full]
-    suppresses: [controller-panic, restart-loop, data-dir-lost]
+    # After an empty start, the rollback's plan puts the original database back.
+    suppresses: [controller-panic, restart-loop, data-dir-lost, standalone-database-lost]
     evidence: [db-version-unsupported, upgrade-backup-failed, panic-at-start, peer-conn-refused]
     claim: cannot-serve
     when:

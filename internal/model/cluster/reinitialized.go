@@ -44,7 +44,7 @@ func (raft *Raft) addInitializationFacts(n *nodes.Node) {
 // database in place of one that was in use.
 func (raft *Raft) addEmptiedStandaloneFacts(n *nodes.Node) {
 	var created time.Time // zero if the database is older than the log
-	for m := raft.StandaloneDataLoss(n.Name, n.First); m != nil && m.At.After(created); {
+	for m := raft.StandaloneDataLoss(n.Name, created); m != nil && m.At.After(created); {
 		if raft.servedStandalone(n, created, m.At) {
 			raft.set.AddFact(fact.DatabaseEmptied, n.Name, m.At, nil, m)
 		}
@@ -53,16 +53,32 @@ func (raft *Raft) addEmptiedStandaloneFacts(n *nodes.Node) {
 	}
 }
 
-// servedStandalone reports whether a database was more than a first setup until a time: n ran on it for longer than
-// maxSetupTime or, if it is older than the log, had routers.
+// servedStandalone reports whether a database was more than a first setup until a time: it had a router and was over
+// maxSetupTime old or, if it is older than the log, n ran on it for that long.
 func (raft *Raft) servedStandalone(n *nodes.Node, created, until time.Time) bool {
+	if until.Before(n.First) { // a followed log has dropped that period, except for the evidence of an open incident
+		return true
+	}
+	if !created.IsZero() {
+		return until.Sub(created) > maxSetupTime && len(raft.routersOf(n, until)) > 0
+	}
+
 	var ran time.Duration
 	for _, l := range n.Lifetimes {
-		if !l.To.Before(created) && l.To.Before(until) && !l.Failed {
+		if l.To.Before(until) && !l.Failed {
 			ran += l.To.Sub(l.From)
 		}
 	}
-	return ran > maxSetupTime || created.IsZero() && len(raft.routersOf(n, until)) > 0
+	return ran > maxSetupTime || len(raft.routersOf(n, until)) > 0
+}
+
+// HadRouter reports whether a router had connected to a controller before a time.
+func (raft *Raft) HadRouter(name, router string, before time.Time) bool {
+	n := raft.set.Controller(name)
+	return slices.ContainsFunc(n.ConnectionEvents, func(e connection.Event) bool {
+		isAdmitted := e.Kind == connection.FromRouter && e.State == connection.Up
+		return isAdmitted && e.Peer == router && e.Time.Add(-n.Offset).Before(before)
+	})
 }
 
 // UsedNewNetworkBy reports whether a controller had been initialized again, and that network had outlived a first setup

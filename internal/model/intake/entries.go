@@ -34,8 +34,8 @@ type boundary uint8
 
 const (
 	noBoundary  boundary = iota
-	indexGap             // Raft's own entries are not logged
 	stateChange          // a line with an effect, such as an election or a failed entry
+	indexGap             // Raft's own entries are not logged, and lines may be missing
 	restart              // a start, or an index that did not grow
 )
 
@@ -166,10 +166,11 @@ func highest(length, n int, weight func(int) int) []int {
 
 // EntriesAt returns the entries of s that have one of some sorted indexes. Raft applies entries in order, so that
 // includes the omitted ones. Such an entry has an estimated time, no command, and the line of the next that was kept.
+// A range with a gap gives none, because the log may have lacked that very entry.
 func (s *Stream) EntriesAt(indexes []uint64) (found []Entry) {
 	for i, a := range s.Applied {
 		end, isWanted := slices.BinarySearch(indexes, a.Index)
-		if i > 0 && a.Omitted > 0 && s.Applied[i-1].Index < a.Index {
+		if i > 0 && a.Omitted > 0 && s.Applied[i-1].Index+uint64(a.Omitted)+1 == a.Index {
 			previous := s.Applied[i-1]
 			start, _ := slices.BinarySearch(indexes, previous.Index+1)
 			for _, index := range indexes[start:end] {

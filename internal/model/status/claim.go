@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/table"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -132,10 +133,15 @@ func IsLasting(hist *history.History, claim diagnosis.Claim) bool {
 	return n == nil || n.LastPeriod().State.IsDown() || slices.ContainsFunc(hist.Parts(), runsRaft)
 }
 
-// Narrow returns what a rule's claim asserts if it last showed at a time. Opening a database checks no data pages, so
-// a good start disproves only the damage that had prevented one.
-func Narrow(hist *history.History, claim diagnosis.Claim, last time.Time) diagnosis.Claim {
-	if claim.Kind == diagnosis.CorruptData && len(claim.Nodes) > 0 && wasStarting(hist.Controller(claim.Nodes[0]), last) {
+// Narrow returns what a rule's claim asserts if it showed at some times. Opening a database checks no data pages, so
+// a good start disproves only damage that never did more than prevent one.
+func Narrow(hist *history.History, claim diagnosis.Claim, failures []time.Time) diagnosis.Claim {
+	if claim.Kind != diagnosis.CorruptData || len(claim.Nodes) == 0 {
+		return claim
+	}
+
+	n := hist.Controller(claim.Nodes[0])
+	if generic.Every(failures, func(at time.Time) bool { return wasStarting(n, at) }) {
 		claim.Kind = diagnosis.CannotServe
 	}
 	return claim

@@ -80,8 +80,13 @@ func wasStarting(n *nodes.Node, at time.Time) bool {
 	if l == nil {
 		return true
 	}
+
+	admitsRouter := func(e connection.Event) bool {
+		connected := e.Time.Add(-n.Offset)
+		return e.Kind == connection.FromRouter && e.State == connection.Up && connected.After(l.From) && !connected.After(at)
+	}
 	_, cameUp := n.CameUp(l)
-	return l.Failed || l.Start != nil && !cameUp
+	return l.Failed || l.Start != nil && !cameUp && !slices.ContainsFunc(n.ConnectionEvents, admitsRouter)
 }
 
 // returnOfDatabase returns the first start of a standalone controller with the data that it had lost.

@@ -3,6 +3,7 @@ package status_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/model/status"
@@ -79,10 +80,12 @@ func reinitialized(index string) string {
 func TestNarrow_OnlyDamageAtStartupEndsWithAStart(t *testing.T) {
 	for log, want := range map[string]diagnosis.ClaimKind{
 		"panicked@ctrl2 10": diagnosis.CorruptData,
-		"stopped@ctrl2 9; started@ctrl2 9.99 id=ctrl2; panicked@ctrl2 10": diagnosis.CannotServe,
+		"stopped@ctrl2 9; started@ctrl2 9.99 id=ctrl2; panicked@ctrl2 10":  diagnosis.CannotServe,
+		"panicked@ctrl2 9; started@ctrl2 9.99 id=ctrl2; panicked@ctrl2 10": diagnosis.CorruptData,
 	} {
 		hist := logtest.Build(logtest.ConnectedPair(cluster, log)...)
-		if got := status.Narrow(hist, claimOf(diagnosis.CorruptData), logtest.Minute(10)).Kind; got != want {
+		failures := []time.Time{logtest.Minute(9), logtest.Minute(10)}[2-strings.Count(log, "panicked"):]
+		if got := status.Narrow(hist, claimOf(diagnosis.CorruptData), failures).Kind; got != want {
 			t.Errorf("%s: got %s, want %s", log, got, want)
 		}
 	}

@@ -149,7 +149,7 @@ func addRefutations(c *finding.Candidate, subject *solve.Subject, claim diagnosi
 	})
 	slices.SortFunc(failures, time.Time.Compare)
 
-	claim = status.Narrow(c.Scope.History, claim, failures[len(failures)-1])
+	claim = status.Narrow(c.Scope.History, claim, failures)
 	subject.Claim = claim
 	subject.Recoveries = slices.Concat(subject.Recoveries, c.Refute(claim, failures))
 	slices.SortStableFunc(subject.Recoveries, func(a, b *event.Match) int { return a.At.Compare(b.At) })

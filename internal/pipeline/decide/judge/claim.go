@@ -28,7 +28,7 @@ func (j *judge) claimedOccurrences(c *finding.Judged, ms []*event.Match, success
 	failures := generic.Map(ms, func(m *event.Match) time.Time { return m.LastAt })
 	slices.SortFunc(failures, time.Time.Compare)
 	last := failures[len(failures)-1]
-	claim = status.Narrow(j.History, claim, last)
+	claim = status.Narrow(j.History, claim, failures)
 
 	recoveries := slices.DeleteFunc(c.Refute(claim, failures), func(m *event.Match) bool {
 		return precedesInSameSecond(m, ms)

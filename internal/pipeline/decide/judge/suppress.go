@@ -27,7 +27,7 @@ func (j *judge) suppress(all []*finding.Judged) {
 	for _, c := range all {
 		for _, other := range all {
 			if slices.Contains(c.Rule.Suppresses, other.ID) {
-				removeSolutions(other, isSymptomAt(when[c], j.involvedNodes(c), other))
+				removeSolutions(other, j.isSymptomAt(when[c], j.involvedNodes(c), other))
 			}
 		}
 	}
@@ -35,11 +35,10 @@ func (j *judge) suppress(all []*finding.Judged) {
 
 // isSymptomAt returns a function that reports whether a solution of other belongs to one of some occurrences of a
 // fault, on one of some nodes.
-func isSymptomAt(
+func (j *judge) isSymptomAt(
 	times []diagnosis.Occurrence, nodes map[string]bool, other *finding.Judged,
 ) func(*solve.Solution) bool {
 	onset := onsets(other.Solutions())
-	isAboutCluster := other.Rule.EffectiveLayer() == diagnosis.RaftLayer // damage to it can show at any time
 
 	return func(a *solve.Solution) bool {
 		there := func(m *event.Match) bool { return nodes[m.Node] }
@@ -54,11 +53,31 @@ func isSymptomAt(
 		near := diagnosis.Overlapping(times, from.Add(-event.Related), to.Add(event.Related))
 		return slices.ContainsFunc(near, func(o diagnosis.Occurrence) bool {
 			if o.Status == diagnosis.Ongoing {
-				return isAboutCluster || event.Earlier(from, onset[a]).Sub(o.Last.Time) <= event.Unrelated
+				return j.followsOpenFault(other, a, event.Earlier(from, onset[a]), o)
 			}
 			return other.Rule.Kind == "transient" || !o.EndedBefore(from, other.IsExit())
 		})
 	}
+}
+
+// followsOpenFault reports whether the solution a of other, whose lines have recurred since onset, can be a symptom of
+// a fault that has not been repaired.
+func (j *judge) followsOpenFault(other *finding.Judged, a *solve.Solution, onset time.Time, fault diagnosis.Occurrence) bool {
+	from, _ := a.Span()
+	if len(a.Required) == 0 {
+		return onset.Sub(fault.Last.Time) <= event.Unrelated
+	}
+
+	first := a.Required[0]
+	switch {
+	case other.Rule.EffectiveLayer() == diagnosis.RaftLayer: // damage to a cluster can show until it is started over
+		return !j.History.UsedNewNetworkBy(first.Node, fault.From.Time, from.Add(-event.Nearby))
+	case other.IsExit(): // the fault would have logged its own line again
+		return from.Sub(fault.Last.Time) <= event.Related
+	}
+
+	isFormerRouter := j.History.HadRouter(first.Node, first.Capture(capture.Router), fault.From.Time)
+	return isFormerRouter || onset.Sub(fault.Last.Time) <= event.Unrelated
 }
 
 // onsets returns, for each solution, since when lines like its first have recurred without a long pause. Each router's
