@@ -93,7 +93,8 @@ func repeatedSentence(answer string) string {
 	prose := commandLine.ReplaceAllString(evidenceSection.ReplaceAllString(answer, ""), "")
 	for _, block := range blockBoundary.Split(prose, -1) {
 		for _, sentence := range sentenceEnd.Split(strings.ToLower(zlogtest.Unwrap(block)), -1) {
-			if seen[sentence] && len(strings.Fields(sentence)) > 3 {
+			protectsRestart := strings.Contains(sentence, "quorum") // each alternative needs its own
+			if seen[sentence] && len(strings.Fields(sentence)) > 3 && !protectsRestart {
 				return sentence
 			}
 			seen[sentence] = true

@@ -100,21 +100,21 @@ func TestCertificates_ReasonSelectsBranches(t *testing.T) {
 	})
 }
 
-func TestCertificates_OnlyRestartOfControllerIsGuarded(t *testing.T) {
+func TestCertificates_RestartNeedsNoCheckOfVoters(t *testing.T) {
 	t.Parallel()
 	const untrusted = "x509: certificate signed by unknown authority"
 	rejected := forTenMinutes(zlogtest.GoLine("10:00:00", "error", "handshake failed",
 		"_context", "tls:0.0.0.0:1280", "remote", "192.0.2.1:50000", "error", "remote error: tls: expired certificate"))
 
 	checkCertificateCases(t, map[string]certificateCase{
-		"own, of a controller": {logs: onController(rejected), want: `with the renewed file \(3 steps`},
+		"own, of a controller": {logs: onController(rejected), want: `with the renewed file \(2 steps`},
 		"own, of a router":     {logs: onRouter(rejected), want: "restart ziti-router", not: "voters"},
 		"of an unknown link peer": {
 			logs: onRouter(forTenMinutes(zlogtest.GoLine("10:00:00", "error", "error dialing link", "error", untrusted))),
 			want: "restart ziti-router", not: "voters",
 		},
 		"of a router's controller": {
-			logs: onRouter(forTenMinutes(controlDialFailure(untrusted))), want: "other voters.*restart ziti-controller",
+			logs: onRouter(forTenMinutes(controlDialFailure(untrusted))), want: "restart ziti-controller", not: "voters",
 		},
 	})
 }

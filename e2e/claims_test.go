@@ -341,7 +341,7 @@ func TestClaims_PlanFitsThePresent(t *testing.T) {
 		{"one side was restored", diverged + restored, "Reset ctrl2", "restore-from-db"},
 		{"it was repaired", skipped + rejoined, "ctrl2 was reset and rejoined", moves},
 		{"it was retired", skipped + takenOut + "; ctrl1: 09:35 adds ctrl9 ctrl9", "Keep ctrl2 from starting", moves},
-		{"its end is unknown", corrupted + ", 12:00 controller-starts ctrl1", "repaired since. Check that the fault is still there", "cluster init"},
+		{"its end is unknown", corrupted + ", 12:00 controller-starts ctrl1", "repaired since. Check that the fault has not been repaired", "cluster init"},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {

@@ -62,7 +62,7 @@ func TestPlan_RepairsItsHeadlineWithLoggedValues(t *testing.T) {
 		{"its controller", tunneler + rejected, "https://ctrl.example.com:1280/edge/client", "<host>"},
 		{"one of two identities", tunneler + loaded("/ids/home.json") + rejected, "MY_IDENTITY", "enrollment ott anna"},
 		{"a standalone controller", served + overloaded, "restarting interrupts", "cluster list"},
-		{"one that may be in a cluster", overloaded, "Check the other voters", "In a cluster"},
+		{"one without any sign of a cluster", overloaded, "restarting interrupts", "cluster list"},
 		{"a new controller", starts + noAdmin, "has never been in use", "namei"},
 		{"a controller that served routers", served + noAdmin, "original data", "never been in use"},
 	} {

@@ -43,7 +43,7 @@ func TestUnconfirmed_ResetIsOnlyNamed(t *testing.T) {
 	}
 }
 
-func TestUnconfirmed_IdentityFileIsNotReplaced(t *testing.T) {
+func TestUnconfirmed_TestDecidesWhetherToReplaceIdentityFile(t *testing.T) {
 	t.Parallel()
 	const startup = "(7)[        0.000]    INFO tunnel-sdk:ziti_tunnel.c:63 create_tunneler_ctx() " +
 		"Ziti Tunneler SDK (v1.18.7)\n" +
@@ -51,7 +51,7 @@ func TestUnconfirmed_IdentityFileIsNotReplaced(t *testing.T) {
 		"Identity ztx[/opt/openziti/etc/identities/gw.json] is not loaded yet or already removed.\n"
 	d := zlogtest.Diagnose(t, startup).Diagnoses[0]
 	steps := zlogtest.StepsText(d.Remediation)
-	zlogtest.CheckText(t, steps, `sudo chown.*rules show identity-never-loads`, `sudo (cp|install)|edge enroll`)
+	zlogtest.CheckText(t, steps, `jq .ztAPI.*If the file is damaged.*cp -p --backup.*If it is damaged.*install --backup`, `rules show`)
 	if strings.Contains(steps, onlyIfConfirmed) {
 		t.Errorf("the first step's test decides the alternatives, but they have another condition:\n%s", steps)
 	}

@@ -224,7 +224,7 @@ func TestRollback_Procedure(t *testing.T) {
 		},
 		{
 			name: "does not stop the leader", log: nameTaken,
-			want: `still failing.*leading controller.*this procedure is for, stop`, not: `[Oo]n that controller`,
+			want: `still failing.*another member.*this procedure is for, stop`, not: `[Oo]n that controller`,
 		},
 		{name: "releases the packages", log: nameTaken, want: `apt-mark unhold.*repeat the upgrade`},
 	}, "--verbose")
@@ -298,7 +298,7 @@ func TestUpgrade_CrossesOnlyLaterBreakingChanges(t *testing.T) {
 
 	checkVersionCases(t, []versionCase{
 		{name: "controller from 1.1", log: controller("v1.1.15"), want: `snapshot-db.*SANs.*to 1\.6 before`, not: `trustDomain`},
-		{name: "controller from 1.6", log: controller("v1.6.8"), want: `snapshot-db.*one controller.*the routers`, not: `SANs`},
+		{name: "controller from 1.6", log: controller("v1.6.8"), want: `snapshot-db.*one controller.*the routers`, not: `SANs include`},
 		{name: "controller from 2.0", log: controller("v2.0.3"), want: `upgrade to the latest`, not: `1\.x|snapshot-db`},
 		{name: "router from 1.6", log: router("v1.6.8"), want: `latest patch release of OpenZiti 2\.0.*controllers first`},
 		{name: "router patch", log: router("v2.0.0"), want: `2\.0\.1 or a later patch`, not: `controllers first|snapshot-db`},

@@ -72,7 +72,7 @@ func (c *checker) checkRemedy(p position, id, key string, list []RemediationStep
 			c.fail(p, id, "%s: a step needs do or recipe", key)
 		case step.Recipe == "" && referred != nil:
 			c.checkRecipeArgs(p, id, referred, step.With)
-		case step.Recipe == "" && len(step.With) > 0:
+		case step.Recipe == "" && len(step.With) > 0 && step.FollowedBy == "":
 			c.fail(p, id, "%s: with is allowed only together with recipe, or a command that shows one", key)
 		case step.Recipe == "", step.Recipe == InnerError:
 		case step.Command+step.Write+step.Expect+step.RunOn+step.Member+string(step.Impact)+string(step.Upgrades) != "":

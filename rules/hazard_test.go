@@ -9,7 +9,6 @@ const guardedPack = `
 version: 1
 actions: [{name: wipe, command: wipe, does: reset}]
 recipes:
-  - {id: recipe-guard-stop, title: Guard, steps: [{check: voters, command: ls, expect: all, guards: stop}]}
   - {id: recipe-guard-reset, title: Guard, steps: [{check: unused, command: ls, expect: none, guards: [reset, stop]}]}
   - {id: recipe-reset, title: Reset, steps: [{recipe: recipe-guard-reset}, {do: stop, impact: stop}, {do: wipe, command: "@wipe"}]}
 `
@@ -23,13 +22,14 @@ func TestGuardHazards(t *testing.T) {
 	}{
 		{"a cheap step", "{do: restart, command: systemctl restart x}", "restart", false},
 		{"an exempt step", "{do: a, impact: stop, unguarded: it has crashed}", "a", false},
-		{"each voter", "{" + stopA + "}, {" + stopA + "}, {" + stopB + "}", "voters; a; a; voters; b", false},
+		{"each voter", "{" + stopA + "}, {" + stopA + "}, {" + stopB + "}", "a!; a!; b!", false},
+		{"its own warning", "{" + stopA + ", cluster-warning: Mind the others.}", "a", false},
 		{"each reset", "{recipe: recipe-reset}, {recipe: recipe-reset}", "unused; stop; wipe; unused; stop; wipe", false},
 		{"a rule's own check", "{" + own + "}, {recipe: recipe-reset}", "own; stop; wipe", false},
 		{"in the same alternative", "{case: x, " + own + "}, {case: x, " + stopA + "}", "If x, own; If x, a", false},
-		{"in another", "{case: x, " + own + "}, {case: z, " + stopA + "}", "If x, own; If z, voters; If z, a", false},
-		{"in an earlier choice", "{case: x, " + own + "}, {" + stopA + "}", "If x, own; voters; a", false},
-		{"for some versions", "{versions: <2.0, " + own + "}, {" + stopA + "}", "own; voters; a", false},
+		{"in another", "{case: x, " + own + "}, {case: z, " + stopA + "}", "If x, own; If z, a!", false},
+		{"in an earlier choice", "{case: x, " + own + "}, {" + stopA + "}", "If x, own; a!", false},
+		{"for some versions", "{versions: <2.0, " + own + "}, {" + stopA + "}", "own; a!", false},
 		{"a user's command", "{do: wipe, command: '@wipe'}", "wipe", true},
 		{"a user's call of a recipe", "{recipe: recipe-reset}", "unused; stop; wipe", true},
 	}
@@ -46,6 +46,9 @@ func TestGuardHazards(t *testing.T) {
 
 			var instructions []string
 			for _, st := range set.ExpandSteps(set.Recipe("plan").Steps.Get()) {
+				if strings.Contains(st.Danger, "quorum") {
+					st.Do += "!"
+				}
 				instructions = append(instructions, st.Do)
 			}
 

@@ -73,6 +73,8 @@ func (l *LineContext) chooseAdviser(c claim) adviser {
 		return bySignature
 	case c.sig.Severity == diagnosis.Info && len(c.confirmed) > 0:
 		return bySignature // it expects this error, so the reason has nothing to repair
+	case c.sig.Claim == diagnosis.LockedOut && canRepair:
+		return bySignature // ending the error does not give the router a valid certificate
 	case c.isLocalError && l.set.RetrySettings(c.sig) == nil && slices.ContainsFunc(c.steps, repairsDamage):
 		return bySignature // a failed write leaves damage that no retry undoes
 	case !canRepair && len(c.steps) > 0 && c.reasonOnlyInvestigates:

@@ -85,7 +85,7 @@ func (s *Set) Procedure(r *Recipe, target Target) *Procedure {
 		included = setup
 		steps = expand(r.ID, included) // now without the setup
 	}
-	steps = s.GuardHazards(steps, 0, WithoutLogs)
+	steps = s.GuardWithoutLogs(steps, 0)
 
 	prepare := at
 	for _, st := range prepare.expand(prepare.applicableSteps(r.Prepare), included) {

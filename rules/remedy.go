@@ -65,7 +65,7 @@ func (s *Set) ExpandSteps(list []RemediationStep) []diagnosis.Step {
 		list[i] = st.withOpenTests(*copyOf(st.If), tests)
 	}
 
-	return s.GuardHazards(s.prepareUnfilledSteps(l.expand(list, map[string]bool{})), 0, WithoutLogs)
+	return s.GuardWithoutLogs(s.prepareUnfilledSteps(l.expand(list, map[string]bool{})), 0)
 }
 
 // prepareUnfilledSteps prepares unfilled steps for display. Placeholders stay in prose, and become shell variables in
@@ -126,9 +126,10 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 			st.Does = l.set.kindsOfStep(st.Command)
 			st.Hazard = written.hazard(st.Does)
 			st.Guards = written.guardedHazards()
+			st.WarnsOfQuorum = written.ClusterWarning != ""
 			l.set.addActionTexts(&st)
 			out = append(out, st)
-			out = append(out, l.stepsAfter(written)...)
+			out = append(out, l.stepsAfter(written, used)...)
 			continue
 		}
 

@@ -46,6 +46,7 @@ type RemediationStep struct {
 	// LastResort is what the default answer says in place of a step that only the full procedure should have.
 	LastResort string `yaml:"last-resort"`
 	// ClusterWarning is the end of Warning. It is left out if the logs show that the controller is standalone.
+	// On a step that stops a controller, it takes the place of the general warning about quorum.
 	ClusterWarning string `yaml:"cluster-warning"`
 	// Guards lists the hazards for which this check replaces the standard guard, such as reset or stop.
 	Guards []string `yaml:"guards"`

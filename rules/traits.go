@@ -114,10 +114,11 @@ func (s *Set) MayRelay(sig *Signature) bool {
 	return s.LayerOf(sig) == diagnosis.DialLayer && (sig.Operation == "" || s.IsOnDemand(sig.Operation))
 }
 
-// IsAboutRaft reports whether an ID is that of a signature whose lines only a clustered controller logs.
+// IsAboutRaft reports whether an ID is that of a signature whose lines only a clustered controller logs. Some
+// errors of the mesh are also logged for routers, and have no effect on a cluster's history.
 func (s *Set) IsAboutRaft(id string) bool {
 	sig := s.Signature(id)
-	return sig != nil && (sig.Category == "raft" || sig.Category == "mesh")
+	return sig != nil && (sig.Category == "raft" || sig.Category == "mesh" && sig.Effect != "")
 }
 
 // HasBuiltinSteps reports whether the rule with an ID is built in, and no user has replaced its steps.

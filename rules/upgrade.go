@@ -25,8 +25,8 @@ type BreakingChange struct {
 	Program string `yaml:"program"` // controller, member (of a cluster) or router
 
 	Warning     string `yaml:"warning"`     // for any step whose upgrade may cross the change
-	Requirement string `yaml:"requirement"` // an instruction that precedes such an upgrade
-	Reversal    string `yaml:"reversal"`    // an instruction for a rollback across the change
+	Requirement string `yaml:"requirement"` // an instruction that precedes such an upgrade, or the ID of a recipe
+	Reversal    string `yaml:"reversal"`    // the same for a rollback across the change
 }
 
 // The programs of a BreakingChange.
@@ -92,7 +92,7 @@ func Series(version string) string {
 // stepsAfter returns the requirements or the reversals that follow a step of a recipe. They are those of the changes
 // between the recipe's arguments older and newer, which default to the versions of its node. With routers-only, they
 // are only those for routers.
-func (l *LineContext) stepsAfter(written RemediationStep) (steps []diagnosis.Step) {
+func (l *LineContext) stepsAfter(written RemediationStep, used map[string]bool) (steps []diagnosis.Step) {
 	if written.FollowedBy == "" {
 		return nil
 	}
@@ -115,7 +115,10 @@ func (l *LineContext) stepsAfter(written RemediationStep) (steps []diagnosis.Ste
 		if written.FollowedBy == byReversals {
 			do = change.Reversal
 		}
-		if do != "" {
+		if l.set.recipes[do] != nil {
+			included := RemediationStep{Recipe: do, With: written.With}
+			steps = append(steps, l.expand([]RemediationStep{included}, used)...)
+		} else if do != "" {
 			steps = append(steps, diagnosis.Step{Do: do, Purpose: written.Purpose})
 		}
 	}

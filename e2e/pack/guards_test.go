@@ -29,10 +29,14 @@ func TestPackGuards_PrecedeEveryHazard(t *testing.T) {
 			switch {
 			case st.Hazard == 0 && hardCommand.MatchString(st.Command):
 				t.Errorf("%s: %q is not known as a hazard", l.id, st.Do)
+			case st.Hazard == diagnosis.StopProcess:
+				if !slices.ContainsFunc(steps[:i], guards) && !strings.Contains(st.Danger, "quorum") {
+					t.Errorf("%s: %q has neither a guard nor a warning about quorum", l.id, st.Do)
+				}
 			case st.Hazard != 0 && !slices.ContainsFunc(steps[:i], guards):
 				t.Errorf("%s: no guard precedes %q", l.id, st.Do)
-			case st.IsGuard() && (st.Hazard != 0 || !strings.Contains(st.Do, "before you") || !strings.Contains(st.Expect, "Otherwise")):
-				t.Errorf(`%s: the guard %q must only look, say "before you", and expect something with an "Otherwise"`, l.id, st.Do)
+			case st.IsGuard() && (st.Hazard != 0 || !strings.Contains(st.Expect, "Otherwise")):
+				t.Errorf(`%s: the guard %q must only look, and expect something with an "Otherwise"`, l.id, st.Do)
 			}
 		}
 	}

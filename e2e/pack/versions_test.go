@@ -100,7 +100,7 @@ func TestPackPlans_SnapshotLoopIsResetInEveryVersion(t *testing.T) {
 	for _, c := range []struct{ version, want, not string }{
 		{"v1.1.15", `Upgrade.*recipe-rejoin-node.*--ziti-version <version>`, `minClusterSize|If OpenZiti`},
 		{"v1.6.8", `cluster remove|recipe-rejoin-node.*--ziti-version 1.6.8`, `Upgrade|If OpenZiti`},
-		{"v0.0.0", `If OpenZiti is older than 1.2: upgrade`, ``},
+		{"v0.0.0", `If OpenZiti is older than 1.2: .*Upgrade.*rename the .raft. section`, ``},
 	} {
 		log := zlogtest.JSONLine("info", "starting ziti-controller", `"nodeId":"ctrl1","version":"`+c.version+`",`, 0)
 		for i := range 3 {

@@ -25,7 +25,7 @@ signatures:
               indexFile: index.html
         run-on: the controller's host
         warning: restarting interrupts logins and new dials through this controller.
-        cluster-warning: In a cluster, restart one at a time.
+        cluster-warning: In a cluster, restart one at a time, to keep quorum.
         for: zac
       - check: Compare the CLI and controller versions.
         command: ziti version; ziti edge version

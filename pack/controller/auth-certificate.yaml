@@ -60,9 +60,8 @@ signatures:
         repair: Enable the CA.
         command: ziti edge update ca {.name|the CA name} --auth
         warning: >-
-          do not enable a CA that was disabled deliberately. Controllers up to 1.6.17, 1.7 and 2.0.0 then add an empty
-          external ID claim if there was none, blocking enrollment. Remove it with `--clear-external-id-claim` (CLI
-          1.6.18, 2.0.1 or later).
+          do not enable a CA that was disabled deliberately. Before 1.6.18 and 2.0.1, this can block its enrollments, until
+          a newer CLI passes `--clear-external-id-claim`.
         risky: true
       - case: V is missing
         repair: Verify the CA with its private key.

@@ -58,8 +58,8 @@ signatures:
         repair: Allow external JWTs as a primary method.
         command: ziti edge update auth-policy {authPolicyId} --primary-ext-jwt-allowed
         warning: >-
-          every identity with this policy can then authenticate with a token instead of its certificate or password,
-          from any signer unless the policy lists some. In 2.x, the update clears the policy's tags.
+          every identity with this policy can then replace its certificate or password with a token from any allowed
+          signer, by default all. 2.x clears the policy's tags.
         for: not secondary-external-jwt or allowed-signers-does
         risky: true
     see-also: In 2.0 and later, the controller gives no reason for a rejected authentication.
@@ -376,7 +376,7 @@ signatures:
           .crt file in /usr/local/share/ca-certificates and run `sudo update-ca-certificates`.
         run-on: the controller's host
         warning: restarting interrupts logins and new dials through this controller.
-        cluster-warning: In a cluster, restart one at a time.
+        cluster-warning: In a cluster, restart one at a time, to keep quorum.
         for: unknown-authority
       - repair: >-
           Correct the `edge.externalJwtSigners.jwksFetch` setting that the error names, then restart the controller.
@@ -385,7 +385,7 @@ signatures:
         warning: >-
           do not create or replace `allowedHostnames`; it blocks every provider that it omits. Restarting interrupts
           logins and new dials through this controller.
-        cluster-warning: In a cluster, restart one at a time.
+        cluster-warning: In a cluster, restart one at a time, to keep quorum.
         for: not-permitted
       - repair: Save the provider's signing certificate as provider.pem, and give it to the signer.
         command: ziti edge update ext-jwt-signer {extJwtSignerName,tokenIssuerName,name|the signer name} --cert-pem "$(cat provider.pem)"

@@ -38,7 +38,7 @@ signatures:
       - repair: Correct the bind point's `identity:` settings and restart the controller.
         run-on: in the `web` configuration
         warning: restarting interrupts logins and new dials through this controller.
-        cluster-warning: In a cluster, restart one at a time.
+        cluster-warning: In a cluster, restart one at a time, to keep quorum.
       - repair: If you need the controller running before then, remove the bind point.
         run-on: in the `web` configuration
         warning: >-

@@ -54,8 +54,8 @@ recipes:
           ziti edge update ext-jwt-signer {signer|the signer name} -l {issuer|the issuer} \
             -a {audience|the audience} -c {claim|the claim that identifies the user}
         warning: >-
-          this affects all its users, so never use another application's values. It clears the signer's tags in 2.x, and
-          its cached keys, which locks users out while the provider is unreachable.
+          never use another application's values. This clears the signer's tags (2.x) and cached keys, which locks all its
+          users out while the provider is unreachable.
 
   - id: recipe-repair-integrity
     title: Find and repair inconsistent data in a controller's database

@@ -198,7 +198,10 @@ signatures:
         if: {text: [ziti-ctrl]}
       - id: wants-api
         cause: An API client is dialing the control port.
-        if: {text: [h2, http/1.1]}
+        if: {text: [h2, http/1.1], except-for: [router]}
+      - id: probes-port
+        cause: An HTTPS client, such as a health check, is dialing a port that serves only OpenZiti's own protocols.
+        if: {text: [h2, http/1.1], only-for: [router]}
       - id: wants-router
         cause: A router's advertised link or edge address points to the wrong port.
         if: {text: [ziti-link, ziti-edge]}
@@ -211,6 +214,8 @@ signatures:
         for: wants-control
       - repair: Give the connecting client the port under `web` in the controller's configuration.
         for: wants-api
+      - repair: Ignore a health check or a scanner. Give any other HTTPS client the address that it was meant to use.
+        for: probes-port
       - repair: >-
           Make each of the router's link and edge listeners advertise a port that leads to it, and restart the router.
         warning: restarting drops all connections through the router.

@@ -80,7 +80,7 @@ signatures:
       - repair: Upgrade the older controllers to the newest version in the cluster.
         upgrades: older-controller
         warning: do not downgrade; an older version may not read the newer data.
-        cluster-warning: Restart one controller at a time.
+        cluster-warning: Restart one controller at a time, to keep quorum.
       - confirm: Confirm that the versions match, and retry the change.
         command: '@cluster list'
         expect: every member connected, with the same version.
@@ -159,7 +159,7 @@ diagnoses:
         upgrades: older-controller
         upgrades-to: '{newest-version|latest}'
         warning: do not downgrade; an older version may not read the newer data.
-        cluster-warning: Restart one controller at a time.
+        cluster-warning: Restart one controller at a time, to keep quorum.
         impact: stop
         member: '{.another}'
       - investigate: Confirm that every controller runs the same version, and upgrade any that is behind.
@@ -273,7 +273,7 @@ diagnoses:
         upgrades: older-controller
         upgrades-to: '{newest-version|latest}'
         warning: do not downgrade the newer controllers; an older version may not read their data.
-        cluster-warning: Restart one controller at a time. Writes may fail until all are upgraded.
+        cluster-warning: Restart one controller at a time, to keep quorum. Writes may fail until all are upgraded.
         impact: stop
         member: '{.another}'
       - repair: If one has not caught up after a few minutes, reset it and rejoin it.

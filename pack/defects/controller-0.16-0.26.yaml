@@ -141,7 +141,7 @@ signatures:
       - repair: Upgrade the controller to 0.25.10 or later and restart it, then set `certPem` on the signer.
         upgrades: controller
         warning: restarting interrupts logins and new dials through this controller.
-        cluster-warning: In a cluster, restart one at a time.
+        cluster-warning: In a cluster, restart one at a time, to keep quorum.
 
   - id: defect-edge-987
     title: External JWT authentication returns HTTP 500 for an unknown external ID
@@ -172,7 +172,7 @@ signatures:
         command: '@restart ziti-controller'
         run-on: "{.at|the controller's host}"
         warning: restarting interrupts logins and new dials through this controller.
-        cluster-warning: In a cluster, restart one at a time.
+        cluster-warning: In a cluster, restart one at a time, to keep quorum.
         impact: stop
         unguarded: this version has no clusters
 
@@ -191,7 +191,7 @@ signatures:
         command: '@restart ziti-controller'
         run-on: "{.at|the controller's host}"
         warning: restarting interrupts logins and new dials through this controller.
-        cluster-warning: In a cluster, restart one at a time.
+        cluster-warning: In a cluster, restart one at a time, to keep quorum.
         impact: stop
         unguarded: this version has no clusters
 
@@ -386,7 +386,7 @@ signatures:
         command: '@restart ziti-controller'
         run-on: "{.at|the controller's host}"
         warning: restarting interrupts logins and new dials through this controller.
-        cluster-warning: In a cluster, restart one at a time.
+        cluster-warning: In a cluster, restart one at a time, to keep quorum.
         impact: stop
         unguarded: this version has no clusters
 
@@ -450,7 +450,7 @@ signatures:
         command: '@restart ziti-controller'
         run-on: "{.at|the controller's host}"
         warning: restarting interrupts logins and new dials through this controller.
-        cluster-warning: In a cluster, restart one at a time.
+        cluster-warning: In a cluster, restart one at a time, to keep quorum.
         impact: stop
         unguarded: this version has no clusters
 

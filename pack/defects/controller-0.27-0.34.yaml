@@ -316,7 +316,7 @@ signatures:
         command: '@restart ziti-controller'
         run-on: "{.at|the controller's host}"
         warning: restarting interrupts logins and new dials through this controller.
-        cluster-warning: In a cluster, restart one at a time.
+        cluster-warning: In a cluster, restart one at a time, to keep quorum.
         impact: stop
         unguarded: this version has no clusters
 

@@ -43,7 +43,7 @@ signatures:
     steps:
       - repair: Restart the controller. If the error persists, check the signer's JWKS endpoint or `kid`.
         warning: restarting interrupts logins and new dials through this controller.
-        cluster-warning: In a cluster, restart one at a time.
+        cluster-warning: In a cluster, restart one at a time, to keep quorum.
       - prevent: >-
           Upgrade the controller to 1.1.14 or later. Versions 1.1.12 and 1.1.13 have this fix, but fail on a JWKS that
           contains `x5c`.

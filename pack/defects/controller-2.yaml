@@ -169,7 +169,7 @@ signatures:
     steps:
       - repair: Restart the controller, now and whenever that certificate is renewed.
         warning: restarting interrupts logins and new dials through this controller.
-        cluster-warning: In a cluster, restart one at a time.
+        cluster-warning: In a cluster, restart one at a time, to keep quorum.
 
   - id: defect-ziti-3777
     title: Controller panics during smart rerouting
@@ -447,4 +447,4 @@ signatures:
           Rule out password guessing, restart the controller to reset the count, and unlock the identity. For the
           procedure, see `zlog rules show login-locked-after-failures`.
         warning: restarting interrupts logins and new dials through this controller.
-        cluster-warning: In a cluster, restart one at a time.
+        cluster-warning: In a cluster, restart one at a time, to keep quorum.

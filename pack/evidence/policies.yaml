@@ -68,8 +68,8 @@ diagnoses:
       - confirm: Confirm that the policy advisor shows a common router.
         command: ziti edge policy-advisor services {f.service} -q
         expect: >-
-          a number above 0 after `Common Routers` for {f.identity} and for the hosting identity. For the repair of a
-          row that still has an error, pass that row to zlog.
+          a number above 0 after `Common Routers` for {f.identity} and the hosting identity. Pass any row with an error
+          to zlog.
         run-on: a host with the ziti CLI
     causes: [{id: service-has-none, if: {text: [problem=service]}}]
     confirm: [{command: "ziti edge policy-advisor identities {f.identity} {f.service} -q", expect: "Common Routers: (0/0)"}]

@@ -33,14 +33,7 @@ signatures:
         run-on: the affected host
         warning: if a 2.x controller has ever started on this volume, it has migrated the database, and 1.x cannot open it.
       - case: you want to upgrade
-        repair: >-
-          Back up the volume, and add this to the service's `environment` in the Compose file. Remove `ZITI_PWD`, or the
-          entrypoint also tries to initialize a cluster.
-        write: 'ZITI_CLUSTER_NODE_NAME: <name>'
-        run-on: the affected host
-        warning: >-
-          the name goes into the controller's certificates, so a member of a cluster must keep its current ID. After the
-          upgrade, only the backup can return you to 1.x.
+        recipe: recipe-name-container-node
         for: not no-config
       - case: this is a new 2.x controller
         repair: Add these to the service's `environment` in the Compose file, to bootstrap a new cluster.

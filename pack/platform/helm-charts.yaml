@@ -41,11 +41,11 @@ signatures:
       - case: the release exists
         repair: >-
           Add `mode: standalone` under `cluster:` for an existing standalone controller, and upgrade with that file
-          instead of `--reuse-values`.
+          instead of `--reuse-values`. This restarts the controller.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f saved-values.yaml
         warning: >-
-          do not use `cluster-init` on a controller with data; it would start with an empty database. The upgrade
-          restarts the controller and removes any cert-manager and trust-manager that chart version 1 bundled.
+          never use `cluster-init` on a controller with data; it would start empty. Leaving chart version 1 removes its
+          cert-manager and trust-manager.
       - repair: >-
           After an upgrade to chart version 3, restart the controller and routers, as `zlog rules show chart-pki-notice`
           describes.

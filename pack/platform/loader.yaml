@@ -109,7 +109,12 @@ signatures:
       - id: yaml-parse-error
         cause: A template of the chart rendered invalid YAML, because of a value or a bug in that chart version.
         if: {text: [YAML parse error on]}
+      - id: local-file
+        cause: A file that the command names is not on the host where Helm runs.
+        if: {text: ['FAILED: open … no such file or directory']}
     steps:
+      - repair: Correct that path in the command. A relative path starts at your current directory.
+        for: local-file
       - check: Render the chart with your values, and read the line that the error names.
         command: helm template --debug openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
         expect: the invalid YAML, under a `Source` comment that names the template.

@@ -576,8 +576,8 @@ diagnoses:
       - investigate: Check the system journal for an OOM kill or a reboot.
         command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
         expect: >-
-          `Out of memory` if the controller needs more memory, or a new boot if the host failed. `status=9/KILL` alone
-          means that a user or a supervisor killed it.
+          `Out of memory`, or a new boot if the host failed. `status=9/KILL` alone means that a user or a supervisor
+          killed it.
         machine: '{node}'
         for: resolved
     confirm:

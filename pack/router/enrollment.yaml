@@ -140,8 +140,8 @@ signatures:
           @start ziti-router
         run-on: the router's host
         warning: >-
-          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
-          Linux package), or the certificate may be saved in the wrong place and the token spent.
+          this overwrites the router's certificates. Run it only in the service's working directory, or the token is
+          wasted.
         for: detected-existing-key
       - repair: Move the key file aside, so that enrollment generates a new key.
         command: '@in-data mv -n {.keyfile|the key file} {.keyfile|the key file}.old'

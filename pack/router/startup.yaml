@@ -75,8 +75,8 @@ signatures:
         expect: '"registration complete".'
         run-on: the affected host
         warning: >-
-          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
-          Linux package), or the certificate may be saved in the wrong place and the token spent.
+          this overwrites the router's certificates. Run it only in the service's working directory, or the token is
+          wasted.
         for: not permission-denied
       - case: files are corrupt or missing, and you have a backup
         repair: Restore the most recent complete set of `cert`, `server_cert`, `key` and `ca`.

@@ -127,14 +127,14 @@ recipes:
         warning: never change a system, home or shared directory. Do not make a private key world-readable.
         if: {unknown: [file.own, file.shared, file.well-known, file.packaged, by-user]}
       - repair: >-
-          Make the service user the owner of {file|the file in the error}. If other software uses it, or the file that
-          it links to, configure a copy instead.
+          Make the service user the owner of {file|the file in the error}, and let that user enter its directory, or
+          write there if the file is new. If other software uses it, or the file that it links to, configure a copy
+          instead.
         command: '@give-to-service {unit|the systemd unit of the process} {file|the file in the error}'
         run-on: '{node|the affected host}'
         warning: other software can lose access to a file or directory whose owner changes.
         expect: >-
-          no error. That user must also be able to enter its directory and, if the file does not exist yet, to write
-          there. If a 1.x package's user is "invalid", use the ID from `sudo stat -c %u /var/lib/{unit|UNIT}/`.
+          no error. If a 1.x package's user is "invalid", use the ID from `sudo stat -c %u /var/lib/{unit|UNIT}/`.
         if: {known: by-user, unknown: [file.shared, file.well-known, file.packaged]}
 
   - id: recipe-give-router-file

@@ -23,11 +23,12 @@ reasons:
     steps:
       - repair: >-
           Restart {subject|the new controller} empty, with a `cluster` section and its `dataDir` in place of `db:`.
+          Its address must be in its SANs.
         command: zlog rules show recipe-leave-standalone
         with: {node: '{subject}'}
         warning: >-
-          back up its database, which is not copied into the cluster. If it has the network's data, migrate it instead,
-          and add the others to it. The address must be in its SANs.
+          back up its database, which the cluster does not get. If it has the network's data, migrate it instead, and add
+          the others to it.
 
   - id: member-not-bootstrapped
     summary: the other controller is not initialized either

@@ -37,7 +37,11 @@ type Safety struct {
 	Guards        CommandKind // those for which it checks the live system
 	Guarded       CommandKind // those for which an earlier step has done so; set for a hazard or a reference
 	StandardGuard CommandKind // the one whose standard guard it belongs to, if any
+	WarnsOfQuorum bool        // its warning says what a stop means for a cluster
 }
+
+// IsUnguardedStop reports whether the step stops a controller, and no earlier step has checked that it may.
+func (s Safety) IsUnguardedStop() bool { return s.Hazard&^s.Guarded == StopProcess }
 
 // IsGuard reports whether the step checks the live system before a hazard.
 func (s Safety) IsGuard() bool { return s.Guards|s.StandardGuard != 0 }

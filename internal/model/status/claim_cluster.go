@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/process"
 )
@@ -20,9 +21,9 @@ func (q inquiry) replacement() *Refutation {
 		switch {
 		case isUndone, g.Origin == cluster.Joined && q.lostNetworkBy(g.From):
 		case g.Origin == cluster.Joined && q.Kind.IsLoss():
-			return q.shownBy(g.From, "received the cluster's data", g.Line).noted(catchesUp)
+			return q.shownByJoin(g, "received the cluster's data", nil)
 		case g.Origin == cluster.Joined && !g.KeptDatabase:
-			return q.shownBy(g.From, "was reset and rejoined", g.Line, g.Emptied).noted(catchesUp)
+			return q.shownByJoin(g, "was reset and rejoined", g.Emptied)
 		case g.Origin == cluster.Imported && (q.Kind != diagnosis.SeparateData || q.reachedBothSides(g)):
 			return q.shownBy(g.From, "imported a database", g.Line)
 		case g.Origin == cluster.Standalone && q.IsAboutData() && !q.isAboutStandalone():
@@ -30,6 +31,17 @@ func (q inquiry) replacement() *Refutation {
 		}
 	}
 	return nil
+}
+
+// shownByJoin returns the refutation by the join that began g. The first sign of a join is often "log not found", so
+// it quotes a success that follows, if there is one. reset may be nil.
+func (q inquiry) shownByJoin(g cluster.Generation, what string, reset *event.Match) *Refutation {
+	for _, success := range []*event.Match{q.hist.NextReplicationTo(q.name, g.From), q.hist.NextEntry(q.name, g.From, 0)} {
+		if g.Line.Effect == effect.LogShort && success != nil && success.At.Sub(g.From) <= event.Related {
+			return q.shownBy(g.From, what, success, reset)
+		}
+	}
+	return q.shownBy(g.From, what, g.Line, reset).noted(catchesUp)
 }
 
 // isAboutStandalone reports whether the fault is in the standalone database itself.

@@ -47,7 +47,12 @@ func BriefSteps(title string, steps []diagnosis.Step, where string) (sections []
 		isWhole = false
 		i += len(parts)
 	}
-	return StepList(title, shown), isWhole
+
+	sections = StepList(title, shown)
+	for i := range sections {
+		sections[i].Note = briefAssumption(shown)
+	}
+	return sections, isWhole
 }
 
 // placeOfParts says where to find the omitted parts of a step. Below a warning, a bare command would seem to run them.

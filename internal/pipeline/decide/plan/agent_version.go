@@ -34,10 +34,24 @@ func runsV2(nodes []diagnosis.Node, whole *finding.Scope) bool {
 	return shown
 }
 
+// noteOlderController records that a controller may still run 1.x, if a step takes it to a later release series.
+func (d *draft) noteOlderController(st diagnosis.Step) {
+	crossesSeries := st.Upgrades == diagnosis.UpgradesController && st.RefersTo == upgradeRecipe
+	if d.depth == complete && (crossesSeries || st.Upgrades == diagnosis.UpgradesOlderController) {
+		d.adapter.hasOlderController = true
+	}
+}
+
 // agentVersion returns the version to which a command is adapted. The form of an agent command depends on little but
-// the major version, which the logs may show even if the target's own version is unknown.
+// the major version, which the logs may show even if the target's own version is unknown. The form for an unknown
+// version reaches both.
 func (a *stepAdapter) agentVersion(command, version string) string {
-	if version == "" && a.runsV2 && strings.Contains(command, "ziti agent ") {
+	switch {
+	case !strings.Contains(command, "ziti agent "):
+		return version
+	case a.hasOlderController && (version == "" || rules.CompareVersions(version, lastV1) > 0):
+		return ""
+	case version == "" && a.runsV2:
 		return firstV2
 	}
 	return version

@@ -25,6 +25,8 @@ type stepAdapter struct {
 	crashed       []string                  // the cluster members that are down after a crash
 	logsRaft      map[string]bool           // by node name
 	recipeKind    diagnosis.Kind            // the kind of node that the recipe being adapted acts on, if any
+
+	hasOlderController bool // a finding shows one that is behind the other nodes
 }
 
 func newStepAdapter(set *rules.Set, given rules.GivenInstallations) *stepAdapter {
@@ -64,7 +66,7 @@ func ForCluster(
 
 // planAlone adapts and completes steps that belong to no finding.
 func (a *stepAdapter) planAlone(steps []diagnosis.Step, about []string) []diagnosis.Step {
-	steps = a.adaptSteps(a.set.GuardHazards(steps, 0, rules.WithoutLogs), about)
+	steps = a.adaptSteps(a.set.GuardWithoutLogs(steps, 0), about)
 	a.set.SeparateHostVariables(steps)
 	for i := range steps {
 		steps[i].Command = rules.SimplifyZlogCalls(steps[i].Command)

@@ -7,7 +7,6 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/history"
-	"zlog/internal/pipeline/decide/finding"
 )
 
 // fitMembers fits the steps that stop, remove or reset a member to the state of the cluster.
@@ -19,7 +18,7 @@ func (d *draft) fitMembers() {
 	if len(c.Choice().Sides) < 2 {
 		dropStepsAgainstHealthyMembers(&d.Diagnosis, h.Now(), len(h.UnmatchedLogs()) > 0)
 	}
-	warnOfQuorumRisk(&d.Diagnosis, h, c.Newcomer(), !d.set.HasBuiltinSteps(d.ID) && c.Kind != finding.Unknown)
+	warnOfQuorumRisk(&d.Diagnosis, h, c.Newcomer(), d.hasUsersSteps())
 }
 
 // dropCompletedSteps deletes the steps that the logs show to be done already: the removal of a member, or the whole

@@ -22,6 +22,8 @@ func (d *draft) takeStepsOfOwner() {
 		return
 	case d.repairsConclusiveBug(): // removing its trigger would leave the damage
 		d.repeatOnOtherNodes()
+	case d.repairsLockout(): // so would removing the fault that caused it
+		d.repeatOnOtherNodes()
 	case d.followsSchedule():
 		d.replace(d.stepsForSchedule())
 	case len(trigger) > 0 && (advice.Fault != nil || !d.keepsOwnSteps()): // a line shows what produced the incident
@@ -48,6 +50,13 @@ func (d *draft) withOwnResumption(repair []diagnosis.Step) []diagnosis.Step {
 		return repair
 	}
 	return append(slices.DeleteFunc(repair, withPurpose(diagnosis.ToPrevent)), resumed...)
+}
+
+// repairsLockout reports whether the lines of a signature show that a fault has left a router with a certificate that
+// its controller may reject.
+func (d *draft) repairsLockout() bool {
+	c := d.Finding
+	return c.Kind == finding.Signature && c.Signature.Claim == diagnosis.LockedOut && d.Advice.Fault != nil
 }
 
 // followsSchedule reports whether the incident recurs at a fixed interval, and no error or rule says more about why.

@@ -113,7 +113,7 @@ func TestSteps_ClusterState(t *testing.T) {
 		{"it called for no reset", remaining(rejoined, diagnosis.Resolved, false, remove), "Remove. false"},
 		{"it is ongoing", remaining(rejoined, diagnosis.Ongoing, false, reset), "Reset. false"},
 		{"only the removal is done", remaining(removed, diagnosis.Resolved, false, remove, reset), "Reset. false"},
-		{"quorum is added to a warning", strings.HasPrefix(risky.Remediation[0].Danger, "Careful. Wait: "), true},
+		{"quorum is added to a warning", strings.HasPrefix(risky.Remediation[0].Danger, "Careful. While c3 is disconnected"), true},
 		{"a property from the history", value("joiner.id"), "c2"},
 		{"a logged value takes precedence", value("joiner.address"), "logged"},
 		{"an unknown controller", value("other.id"), ""},

@@ -16,7 +16,8 @@ const (
 )
 
 // fitUpgrades gives each step that upgrades something the warnings of the breaking changes on its way. If the step
-// names its target, and the logs show that it crosses such a change, it gets the whole procedure too.
+// names its target, and the logs show that it crosses such a change, it gets the whole procedure too. For members of
+// an unknown version, the procedure takes the place of the warnings.
 func (d *draft) fitUpgrades() {
 	for i := range d.Remediation {
 		st := &d.Remediation[i]
@@ -35,11 +36,18 @@ func (d *draft) fitUpgrades() {
 			path.Controllers = nil
 		}
 
-		d.set.WarnOfUpgrade(st, path)
 		hasOwnCommand := st.Command != "" && (st.RefersTo != upgradeRecipe || len(st.Arguments) > 0)
-		if st.UpgradesTo != "" && !hasOwnCommand && d.depth == complete {
+		canRefer := !hasOwnCommand && d.depth == complete
+		isUnknown := len(path.Members) > 0 && path.Members[0].Covers(rules.AnyVersion)
+		if canRefer && isUnknown && st.Upgrades == diagnosis.UpgradesController {
+			st.PointTo(upgradeRecipe)
+			path.Members = nil
+		} else if canRefer && st.UpgradesTo != "" {
 			d.referToUpgrade(st)
 		}
+
+		d.set.WarnOfUpgrade(st, path)
+		d.noteOlderController(*st)
 	}
 }
 
