@@ -143,8 +143,8 @@ diagnoses:
       - case: the section has the other version's name
         repair: Rename it to `cluster`, or to `raft` before 1.4, and keep its settings.
         warning: >-
-          after an upgrade, back up the data first, which the next start migrates. The cluster is read-only until all
-          members run one version.
+          if this follows an upgrade, back up the data first, which the next start migrates. The cluster is then
+          read-only until you upgrade the other members to the same version.
         run-on: '{node}'
         for: not required-configuration or data-dir
       - case: the controller is a cluster member
