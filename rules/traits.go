@@ -114,6 +114,21 @@ func (s *Set) MayRelay(sig *Signature) bool {
 	return s.LayerOf(sig) == diagnosis.DialLayer && (sig.Operation == "" || s.IsOnDemand(sig.Operation))
 }
 
+// IsOwnConnection reports whether sig is about a connection that its node keeps up, to a controller or to a router.
+// Whoever listens also logs the failures of strangers.
+func (s *Set) IsOwnConnection(sig *Signature) bool {
+	switch s.LayerOf(sig) {
+	case diagnosis.ControlLayer, diagnosis.APILayer, diagnosis.LinkLayer:
+	case diagnosis.EdgeLayer:
+		if sig.Program == string(diagnosis.Router) {
+			return false
+		}
+	default:
+		return false
+	}
+	return sig.Operation != "" && sig.Program != string(diagnosis.Controller) && !s.IsOnDemand(sig.Operation)
+}
+
 // IsAboutRaft reports whether an ID is that of a signature whose lines only a clustered controller logs. Some
 // errors of the mesh are also logged for routers, and have no effect on a cluster's history.
 func (s *Set) IsAboutRaft(id string) bool {

@@ -58,6 +58,8 @@ const moreVerbs = `
   - {verb: "ziti edge delete identity", min: 1, max: -1}
   - {verb: "ziti edge list identity edge-routers", min: 1, max: 2}
   - {verb: "ziti edge list service edge-routers", min: 1, max: 2}
+  - {verb: "ziti edge list identity edge-router-policies", min: 1, max: 2}
+  - {verb: "ziti edge list service service-edge-router-policies", min: 1, max: 2}
   - {verb: "ziti edge update authenticator updb", flags: [--identity]}
 `
 

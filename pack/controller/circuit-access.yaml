@@ -58,8 +58,9 @@ signatures:
     program: controller
     operation: dial a service
     texts:
-      - invalid edge router for session # controller/handler_edge_ctrl/errors.go
-      - {text: 'edge router %s may not be used for service %s by identity %s: %s', values: [router-name, service, identity]} # controller/handler_edge_ctrl/common.go, from 2.1.0-pre2
+      - {text: invalid edge router for session, quote: router-not-allowed} # controller/handler_edge_ctrl/errors.go
+      - {text: 'edge router %s may not be used for service %s by identity %s: %s', values: [router-name, service, identity], quote: router-not-usable} # controller/handler_edge_ctrl/common.go, from 2.1.0-pre2
+    unless: [{terminatorId: {exists: true}}, {operation: terminator}]
     capture:
       routerId: routerId
       operation: operation
@@ -118,6 +119,33 @@ signatures:
     see-also: >-
       The router logs the same error in `failed to dial fabric` or `tunnel failed`. Before 2.1.0, it logs nothing for
       hosting and the error omits the missing policy (openziti/ziti#4193).
+
+  - id: bind-router-not-allowed
+    same-as: dial-router-not-allowed
+    title: Policies do not allow this edge router to host the service
+    headline: Policies do not allow an edge router to host {services|a service}
+    resolved-headline: Policies did not allow an edge router to host the service for {duration}
+    category: circuits
+    severity: error
+    program: controller
+    operation: host a service
+    finding: true
+    when:
+      - {text: '{quote:router-not-allowed}', terminatorId: {exists: true}}
+      - {text: '{quote:router-not-allowed}', operation: terminator}
+      - {text: '{quote:router-not-usable}', terminatorId: {exists: true}}
+      - {text: '{quote:router-not-usable}', operation: terminator}
+    capture:
+      routerId: routerId
+      operation: operation
+      error: error
+      hosted-service: [service, {field: error, regex: 'used for service (.+?) by identity '}]
+    retried: {subject: [routerId]}
+    samples:
+      match:
+        - '{"error":"invalid edge router for session","level":"error","msg":"responded with error","routerId":"ra","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"error":"edge router ra may not be used for service wiki by identity gw: no service edge router policy links the service to the edge router","level":"error","msg":"responded with error","operation":"create.terminator","routerId":"ra","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}'
+      no-match: ['{"error":"invalid edge router for session","level":"error","msg":"responded with error","operation":"create.circuit","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-encryption-key-missing
     title: 'Dial failed: service requires end-to-end encryption'

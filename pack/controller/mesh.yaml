@@ -199,6 +199,7 @@ signatures:
     when:
       - {error: connection refused}
     unless:
+      - error: {regex: 'error dialing peer .*dial tcp: lookup '} # the DNS server refused
       - func: {regex: 'ziti/(v2/)?(router|tunnel)[/.]|openziti/(zrok|sdk-golang)'}
       - underlayType: {exists: true} # a router or an SDK redials
       - error: '"http' # an HTTP request, such as to an identity provider
@@ -237,6 +238,8 @@ signatures:
         hint: "error dialing peer "
       - {error: timeout waiting for message, func: hashicorp/raft}
       - {error: timeout waiting for message, func: raft/mesh}
+    unless:
+      - error: 'dial tcp: lookup '
     effect: unreachable
     capture:
       peer: {shared: peer}
@@ -304,6 +307,7 @@ signatures:
       - {error: no route to host}
       - {error: network is unreachable}
     unless:
+      - error: {regex: 'error dialing peer .*dial tcp: lookup '} # the DNS server is unreachable
       - func: {regex: 'ziti/(v2/)?(router|tunnel)[/.]|openziti/(zrok|sdk-golang)'}
       - underlayType: {exists: true} # a router or an SDK redials
       - error: '"http' # an HTTP request, such as to an identity provider
@@ -336,6 +340,8 @@ signatures:
     retried: {limit: 10m, subject: [address], success: [peer-connected]}
     when:
       - {error: no such host}
+      - error: {regex: 'error dialing peer .*dial tcp: lookup '}
+        hint: "error dialing peer "
     unless:
       - func: {regex: 'ziti/(v2/)?(router|tunnel)[/.]|openziti/(zrok|sdk-golang)'}
       - underlayType: {exists: true} # a router or an SDK redials

@@ -168,7 +168,9 @@ signatures:
       - A health check or browser is using HTTP, typically from one `remote` at regular intervals.
       - A load balancer is sending the PROXY protocol, so every connection through it fails.
       - The port is being scanned, if `remote` keeps changing.
-    remedy: Switch the client to HTTPS, or disable the PROXY protocol for this port.
+    steps:
+      - repair: If a load balancer is in front of this port, turn off its PROXY protocol, so that TCP passes unchanged.
+      - repair: If a client or a health check uses HTTP, switch it to HTTPS.
     samples:
       match:
         - '{"_context":"tls:127.0.1.1:1280","error":"tls: first record does not look like a TLS handshake","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:56638","time":"2026-11-22T19:45:08.693Z"}'

@@ -349,11 +349,13 @@ signatures:
       service: [service, {field: msg, regex: 'hosted_service\[(.*?)\]'}]
       client: client
       rejected-port: {field: msg, regex: 'port \D?(\d+)\D? is not in'}
+      rejected-protocol: {field: msg, regex: 'requested (protocol \D?(?:tcp|udp)\D?) is not in'}
     meaning: >-
-      The hosting tunneler rejected the dial because of its destination address, port, protocol or source address.
+      The hosting tunneler rejected the dial because of its
+      {rejected-protocol|destination address, port, protocol or source address}.
     resolved-meaning: >-
-      The dials reached the hosting tunneler, which rejected their destination address, port, protocol or source
-      address.
+      The dials reached the hosting tunneler, which rejected their
+      {rejected-protocol|destination address, port, protocol or source address}.
     causes:
       - cause: The intercept config covers more than the host config allows.
         check: compare the service's configs with the message.

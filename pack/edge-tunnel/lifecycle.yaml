@@ -186,6 +186,7 @@ signatures:
     produces: [bind, backend]
     harmless-note: This is expected when an administrator edits the config.
     meaning: The line has the new config, which decides the addresses and ports that the tunneler connects to.
+    resolved-meaning: The line has the config that was in force during the failures.
     steps:
       - check: Find the service's host config.
         command: ziti edge list service configs {.service} -j

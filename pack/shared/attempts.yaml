@@ -20,7 +20,7 @@ operations:
   - {name: initialize a controller, layer: process, failure: cannot be initialized, success: [edge-initialized, bootstrap-complete]}
   - {name: run a quickstart, layer: process, failure: cannot run the quickstart}
   - {name: load the configuration, layer: process, failure: cannot load its configuration, success: [start-controller, router-side-started]}
-  - {name: load certificates, layer: trust, failure: cannot load its certificates, success: [edge-initialized, router-reached-controller]}
+  - {name: load certificates, layer: trust, every-start: true, failure: cannot load its certificates, success: [edge-initialized, router-reached-controller]}
   # A reload logs nothing when it succeeds, so the start of the next one ends a failure.
   - {name: reload certificates, layer: trust, failure: cannot reload its certificates, success: [identity-reload, edge-initialized, router-side-started]}
   - {name: renew a certificate, layer: trust, failure: cannot renew its certificate, success: [router-certificate-renewed, client-certificate-renewed]}
@@ -47,7 +47,7 @@ operations:
   - {name: authenticate with a password, layer: api, failure: cannot authenticate with a password}
   - {name: authenticate with a certificate, layer: api, failure: cannot authenticate with its certificate, success: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
   - {name: authenticate with an identity provider, layer: api, failure: cannot authenticate with its identity provider, success: [client-logged-in-by-browser, client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
-  - {name: load an external JWT signer, layer: api, failure: cannot load an external JWT signer's keys}
+  - {name: load an external JWT signer, layer: api, every-start: true, failure: cannot load an external JWT signer's keys}
   - {name: complete MFA, layer: api, failure: cannot complete MFA, success: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
   - {name: refresh an API session, layer: api, failure: cannot refresh its API session, success: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted], depends-on: [call the controller's API]}
   - {name: keep an API session alive, layer: api, failure: cannot keep an API session alive}
@@ -90,10 +90,10 @@ operations:
   - {name: run a service health check, layer: backend, failure: cannot run a service health check}
   - {name: forward data, layer: dial, failure: cannot forward data, success: [client-buffers-free]}
   - {name: close a connection, layer: dial, failure: cannot close a connection cleanly}
-  - {name: intercept a service, layer: bind, failure: cannot intercept a service}
+  - {name: intercept a service, layer: bind, every-start: true, failure: cannot intercept a service}
   - {name: stop intercepting a service, layer: bind, failure: cannot remove a service intercept}
   - {name: set up interception, layer: process, failure: cannot set up interception}
-  - {name: resolve DNS names, layer: dial, failure: cannot resolve DNS names}
+  - {name: resolve DNS names, layer: dial, every-start: true, failure: cannot resolve DNS names}
   - {name: receive load balancer traffic, layer: dial, failure: cannot receive load balancer traffic}
   - {name: share with zrok, layer: dial, failure: cannot serve a zrok share, success: [zrok-started]}
   - {name: handle an SDK event, layer: dial, failure: cannot handle an SDK event}

@@ -653,6 +653,10 @@ moved:
     texts:
       - 'dial of new underlay failed%sconnection refused'
       - 'connection refused%sdial of new underlay failed'
+  - {from: peer-conn-refused, to: peer-dns, texts: ['dial tcp: lookup ']}
+  - {from: peer-no-route, to: peer-dns, texts: ['dial tcp: lookup ']}
+  - {from: peer-timeout, to: peer-dns, texts: ['dial tcp: lookup ']}
+  - {from: dial-router-not-allowed, to: bind-router-not-allowed}
   - from: peer-dns
     to: router-cannot-reach-controller
     texts:

@@ -373,6 +373,7 @@ reasons:
     texts:
       - {text: EOF, at-end: true}
       - unexpected EOF
+      - failed (EOF)
       - {text: end of file, at-end: true}
       - unexpected eof while reading
       - {text: end of data, at-end: true}

@@ -131,3 +131,29 @@ hosted-service-fails:
     anna: [07:00 tunnel-works wiki, 09:01..09:39 tunnel-fails wiki, 09:41 tunnel-works wiki, 12:00 tunnel-works wiki]
   with: [client-mfa-code-needed over 09:00-09:40, '> dial-service-no-terminators over 09:01-09:39']
   without: [dial-service-no-terminators over 09:01-09:39]
+
+# A router exits every 30 seconds while it cannot reach its controller.
+effect-is-reported:
+  logs:
+    er1:
+      - 09:00..09:04/30s router-starts-alone er1 7
+      - 09:00:01..09:03:56/5s unit-logs er1 error unable_to_connect_controller error_connecting_ctrl_(i/o_timeout)
+      - 09:00:29..09:03:59/30s router-finds-no-controller er1
+      - 09:04:01..12:00/30m unit-logs er1 info successfully_connected_to_controller none
+  with:
+    - router-cannot-reach-controller over 09:00:01-09:04:01
+    - "> router-side-no-controller-at-start over 09:00:29-09:04"
+  without: [router-side-no-controller-at-start over 09:00:29-09:04]
+
+# A router's subscriptions time out while its control channel is down.
+effect-is-reported/requests:
+  logs:
+    er1:
+      - 07:00 router-starts er1
+      - 09:00 control-lost ctrl1
+      - 09:00:01..09:07:01/5s control-fails ctrl1 i/o_timeout
+      - 09:00:05..09:07/30s subscription-fails ctrl1
+      - 09:07:05 control-back ctrl1
+      - 09:10..12:00/5m router-runs
+  with: [router-cannot-reach-controller over 09:00:01-09:07:05, "> policy-copy-behind over 09:00:05-09:06:35"]
+  without: [policy-copy-behind over 09:00:05-09:06:35]

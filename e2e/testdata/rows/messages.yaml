@@ -85,6 +85,7 @@ router-disconnected: '{"level":"warning","msg":"disconnected","routerId":"$1"}'
 router-deleted: '{"level":"info","msg":"processing router delete","routerId":"$1"}'
 terminator-created: '{"level":"info","msg":"created terminator","routerId":"$1","service":"$2","serviceId":"id-$2"}'
 circuit-fails: '{"level":"error","msg":"responded with error","operation":"create.circuit","error":"service id-$1 has no terminators"}'
+terminator-refused: '{"level":"error","msg":"responded with error","terminatorId":"t$N","routerId":"$1","error":"invalid edge router for session"}'
 circuit-event: '{"namespace":"circuit","timestamp":"$TIME","event_type":"failed","circuit_id":"c$N","service_id":"id-$1","failure_cause":"NO_TERMINATORS"}'
 peer-silent: '{"level":"error","msg":"heartbeat not received in time, closing link"}'
 jwks-fails: '{"level":"error","msg":"error attempting to resolve extJwtSigner certificate used for signing","error":"i/o timeout"}'
@@ -115,6 +116,9 @@ router-finds-no-controller: |
   $TIME $1 ziti[7]: {"level":"fatal","msg":"unable to connect to any controllers before timeout","time":"$TIME"}
   $TIME $1 systemd[1]: ziti-router.service: Main process exited, code=exited, status=1/FAILURE
 router-starts-alone: '$TIME $1 ziti[$2]: {"level":"info","msg":"starting ziti router","routerId":"$1","version":"v1.6.8","time":"$TIME"}'
+router-lacks-resolver: '{"level":"error","msg":"failed to start DNS resolver. using dummy resolver","error":"listen udp 127.0.0.1:53: bind: permission denied"}'
+unit-logs: '$TIME $1 ziti[7]: {"level":"$2","msg":"$3","error":"$4","endpoint":"tls:ctrl1.test:6262","time":"$TIME"}'
+subscription-fails: '{"level":"error","msg":"error to subscribing to router data model changes","ctrlId":"$1","error":"timeout waiting for message to be written to wire: context deadline exceeded"}'
 router-stops: '{"level":"info","msg":"shutting down ziti router"}'
 router-runs: '{"level":"info","func":"github.com/openziti/ziti/router/link.(*linkDestUpdate).ApplyListenerChanges","msg":"link already known","routerId":"er9"}'
 control-lost: '{"level":"error","_context":"u{reconnecting}->i{$1/a1} @tls:$1.test:6262","msg":"rx error. closed peer and starting reconnection process","error":"EOF"}'
@@ -139,6 +143,7 @@ link-silent: '{"level":"warning","msg":"heartbeat not received in time, link may
 link-back: '{"level":"info","msg":"link registered","dest":"$1","newLinkId":"l$1","newLinkIteration":"$N"}'
 router-dial-fails: '{"level":"warning","msg":"failed to dial fabric","connId":"$N","error":"$1"}'
 session-rejected: '{"level":"error","func":"github.com/openziti/ziti/router/xgress_edge.(*Acceptor).handleAccept","msg":"failure accepting edge channel u{classic}->i{Qx3k} with underlay","error":"no api session found for token [7c1f], fingerprint: [ab12], subjects [[CN=Qx3k]]"}'
+handshake-is-not-tls: '{"level":"error","msg":"handshake failed","_context":"tls:0.0.0.0:3022","remote":"192.0.2.20:$N","error":"tls: first record does not look like a TLS handshake"}'
 router-disk-full: '{"level":"error","func":"github.com/openziti/ziti/router.(*Router).run","msg":"failed to save endpoints","error":"write /var/lib/ziti/endpoints: no space left on device"}'
 
 # Clients that use the Go SDK

@@ -93,13 +93,14 @@ func (d *Diagnosis) IsOutage() bool {
 	return d.Severity == Critical || d.Impact != nil && len(d.Impact.Services) > 0
 }
 
-// A ShortOutage is a period in which dials kept failing too briefly to be a finding.
+// A ShortOutage is a period in which dials or a node's connection kept failing too briefly to be a finding.
 type ShortOutage struct {
-	First     Time   `json:"first"` // the times of the first and last failed dials
-	Last      Time   `json:"last"`
-	Failed    int    `json:"failed"`
-	Signature string `json:"signature"`         // of the error in that period that is closest to a cause
-	Because   string `json:"because,omitempty"` // its underlying error, if that is known
+	First     Time     `json:"first"` // the times of the first and last failed dials or, without any, attempts
+	Last      Time     `json:"last"`
+	Failed    int      `json:"failed"`            // dials
+	Nodes     []string `json:"nodes"`             // those that logged the signature
+	Signature string   `json:"signature"`         // of the error in that period that is closest to a cause
+	Because   string   `json:"because,omitempty"` // its underlying error, if that is known
 }
 
 // Interruptions summarizes the failures that were too brief or too few to be findings. Failures that overlap in time

@@ -29,6 +29,9 @@ var alarms = table.New([]table.Row[*Retries, []Problem]{
 	// A hosting tunneler waits for an MFA code from 09:00 to 09:40, and its service has no terminators meanwhile.
 	{Name: "hosted-service-fails", Says: "Dials to a service of this host failed for as long as the failure lasted.",
 		Try: forEachEpisode((*Retries).spansHostedOutage)},
+	// A router cannot reach its controller from 09:00 to 09:03, and exits every 30 seconds meanwhile.
+	{Name: "effect-is-reported", Says: "Its node kept exiting, or had another problem, only while these failures lasted.",
+		Try: forEachEpisode(func(r *Retries, e *Outage) bool { return r.hasEffect(e) })},
 	// A router's attempts to reach its controller fail from 09:00, and its log ends at 09:02.
 	{Name: "logs-end-failing", Says: "The log ends during the failures, so it cannot show that they were brief.",
 		Try: forEachEpisode(func(r *Retries, e *Outage) bool { return r.isOpenAtEnd(e) && !r.isStray(e) })},
@@ -167,6 +170,9 @@ func (r *Retries) spansHostedOutage(e *Outage) bool {
 	})
 }
 
+// hasEffect reports whether e has caused something that is a problem in itself.
+func (r *Retries) hasEffect(e *Outage) bool { return r.HasEffect != nil && r.HasEffect(e) }
+
 // isOpenAtEnd reports whether the logs end before they can show that e is over. A failure that has recovered several
 // times before is expected to do so again.
 func (r *Retries) isOpenAtEnd(e *Outage) bool {
@@ -190,5 +196,6 @@ func (r *Retries) isConfirmed(e Outage) bool {
 	if r.Noise != nil && !slices.ContainsFunc(e.Lines, isProven) {
 		return false // it may still turn out to be noise
 	}
-	return r.exceedsRate(&e) || r.exceedsLimit(&e) || r.isPartOfSustained(&e) || r.spansHostedOutage(&e)
+	return r.exceedsRate(&e) || r.exceedsLimit(&e) || r.isPartOfSustained(&e) || r.spansHostedOutage(&e) ||
+		r.hasEffect(&e)
 }

@@ -34,6 +34,7 @@ type Retries struct {
 	Isolated  func(*event.Match) bool // see Series.Isolated
 	Stray     func() Periods          // see Series.Stray; rarely needed
 	Expected  func(*Outage) bool      // reports whether a planned event excuses an episode
+	HasEffect func(*Outage) bool      // reports whether an episode has caused a problem; may be nil
 
 	backlogs   []*backlog            // one for each of Subjects
 	excused    []Outage              // the episodes for which Expected holds

@@ -3,9 +3,11 @@ package summary
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // describeTooEarly is the answer for logs that end during failures that are not yet an outage.
@@ -24,26 +26,42 @@ func (a *Answer) describeTooEarly(r *diagnosis.Result) {
 
 // shortOutageNotes names the latest short outages, and counts the others.
 func (a *Answer) shortOutageNotes(r *diagnosis.Result) (out []string) {
-	maxNamed := 2
-	opening := "At least"
+	maxNamed := 3
 	if r.Reason == diagnosis.ProblemFound {
 		maxNamed = 1
-		opening = "Separately, at least"
 	}
 
 	earlier := max(0, len(r.ShortOutages)-maxNamed)
 	for _, o := range r.ShortOutages[earlier:] {
-		note := fmt.Sprintf("%s %s failed from %s", opening,
-			textutil.Count(o.Failed, "dial", "dials"), a.Clock.period(o.First, o.Last))
-		isCause := func(s diagnosis.Signature) bool { return s.ID == o.Signature }
-		if i := slices.IndexFunc(r.Signatures, isCause); i >= 0 {
-			note += `, during a burst of "` + join(": ", r.Signatures[i].Title, o.Because) + `"`
-		}
-		out = append(out, note+".")
+		out = append(out, a.shortOutageNote(r, o))
 	}
-
 	if earlier > 0 {
 		out = append(out, textutil.Count(earlier, "earlier short outage is", "earlier short outages are")+" not shown.")
 	}
+
+	if n := len(r.ShortOutages); n > 0 && r.Reason != diagnosis.ProblemFound && event.HasDate(r.ShortOutages[n-1].Last.Time) {
+		out = append(out, "For the diagnosis at that time, add --until "+
+			r.ShortOutages[n-1].Last.UTC().Format(time.RFC3339)+".")
+	}
 	return out
+}
+
+func (a *Answer) shortOutageNote(r *diagnosis.Result, o diagnosis.ShortOutage) string {
+	failure := o.Signature
+	if i := slices.IndexFunc(r.Signatures, func(s diagnosis.Signature) bool { return s.ID == o.Signature }); i >= 0 {
+		failure = join(": ", r.Signatures[i].Title, o.Because)
+	}
+
+	logged := fmt.Sprintf(`%s logged "%s"`, textutil.AndAtMost(o.Nodes, 2, "other nodes"), failure)
+	period := a.Clock.period(o.First, o.Last)
+	dials := textutil.Count(o.Failed, "dial", "dials")
+	switch isBesideProblem := r.Reason == diagnosis.ProblemFound; {
+	case o.Failed == 0 && isBesideProblem:
+		return fmt.Sprintf("Separately, %s from %s.", logged, period)
+	case o.Failed == 0:
+		return fmt.Sprintf("From %s, %s.", period, logged)
+	case isBesideProblem:
+		return fmt.Sprintf("Separately, at least %s failed from %s, while %s.", dials, period, logged)
+	}
+	return fmt.Sprintf("At least %s failed from %s, while %s.", dials, period, logged)
 }

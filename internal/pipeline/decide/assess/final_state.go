@@ -287,7 +287,13 @@ func (c *Open) byDistanceFromCause(a, b []*event.Match) int {
 	return slices.Compare(distance(a), distance(b))
 }
 
-// reasonOf returns the known error in the last of some lines, or an empty one.
+// reasonOf returns the known error in the last of some lines, or an empty one. The last attempts may have met the
+// restart that was the repair, so the error of the others comes before one that a restart causes.
 func (c *Open) reasonOf(lines []*event.Match) *rules.Reason {
-	return cmp.Or(c.Scope.Read(lines[len(lines)-1])[0].Reason, &rules.Reason{})
+	last := cmp.Or(c.Scope.Read(lines[len(lines)-1])[0].Reason, &rules.Reason{})
+	usual := c.Scope.Read(lines[len(lines)/2])[0].Reason
+	if usual != nil && (last.Class == rules.Refused || usual.Class.NamesCause() && !usual.Transient) {
+		return usual
+	}
+	return last
 }

@@ -103,9 +103,17 @@ func describeKnownCause(d *diagnosis.Diagnosis, advice *finding.Advice, c *findi
 	if delay := c.Incident.From.Sub(line.At); delay >= time.Second {
 		when = textutil.Duration(delay) + " before the first failure"
 	}
-	logged := nodeSubject(c.Scope, line.Node) + " logged this at " + event.TimeOfDay(line.At) + ", " + when + "."
+	if line.At.Sub(c.Incident.From.Time) > event.Simultaneous {
+		when = "and with each later attempt"
+	}
+	rejection, what := "", "this"
+	if c.Kind == finding.Signature && !c.Symptom && c.Incident.Lead().Layer == diagnosis.BackendLayer {
+		rejection, what = d.Summary, "the cause" // the host says what it rejected
+	}
+	logged := nodeSubject(c.Scope, line.Node) + " logged " + what + " at " + event.TimeOfDay(line.At) + ", " + when + "."
 	meaning := narratorOf(c).Tell(sig.Meaning.Get(), sig.ResolvedMeaning)
-	d.Summary = textutil.AppendSentence(logged, fill.Prose(meaning, loggedValues(c.Scope, sig, line)))
+	cause := textutil.AppendSentence(logged, fill.Prose(meaning, loggedValues(c.Scope, sig, line)))
+	d.Summary = textutil.AppendSentence(rejection, cause)
 	d.Quotation = ""
 	d.Aside = ""
 	d.Cause = ""

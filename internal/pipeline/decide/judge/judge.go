@@ -28,6 +28,7 @@ type judge struct {
 	isFull        bool      // see hasFullLogs
 	sustained     []health.Outage
 	isolatedDials isolation
+	symptoms      []*finding.Judged // see judgeBriefCauses
 }
 
 // A Result is the judgment of the logs of one cluster.

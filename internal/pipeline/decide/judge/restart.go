@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/health"
@@ -26,6 +27,15 @@ func (j *judge) precedesCrash(m *event.Match) bool {
 func (j *judge) goodStartsBetween(failures []*event.Match) []time.Time {
 	return slices.DeleteFunc(status.GoodStarts(j.History, failures[0].Node), func(start time.Time) bool {
 		return recursWithin(failures, start, event.Related)
+	})
+}
+
+// isOnlyAtStartup reports whether each of some lines of one node was logged in the first minute of its process.
+func (j *judge) isOnlyAtStartup(ms []*event.Match) bool {
+	node := j.History.Node(ms[0].Node)
+	return node != nil && generic.Every(ms, func(m *event.Match) bool {
+		l := node.LifetimeAt(m.LastAt)
+		return l != nil && l.StartLine() != nil && m.LastAt.Sub(l.From) <= event.Nearby
 	})
 }
 

@@ -23,6 +23,8 @@ type retryPolicy struct {
 	success   []string // the IDs of the signatures that show a success
 	carriesOn bool     // a failed attempt logs a success too
 
+	isConnection bool // see rules.Set.IsOwnConnection
+
 	// See health.Retries.
 	sustained []health.Outage
 	isolated  func(*event.Match) bool
@@ -32,7 +34,7 @@ type retryPolicy struct {
 // newRetryPolicy returns how the failures of sig are retried, or nil if they are not. The "lasts", "recovers" and
 // "times" keys in the rule's "harmless" section take precedence over its "retried" section.
 func newRetryPolicy(s *rules.Set, sig *rules.Signature) *retryPolicy {
-	p := &retryPolicy{carriesOn: s.IsFollowedBySuccess(sig)}
+	p := &retryPolicy{carriesOn: s.IsFollowedBySuccess(sig), isConnection: s.IsOwnConnection(sig)}
 	p.OnDemand = s.IsOnDemand(sig.Operation)
 	p.Granted = sig.Layer == diagnosis.BindLayer
 	if op := s.Operation(sig.Operation); op != nil {

@@ -21,6 +21,7 @@ import (
 func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged {
 	known := newAttribution(found)
 	var out, dismissed []*finding.Judged
+	judgedLines := map[*finding.Judged][]*event.Match{}
 
 	// Failed requests are judged last, because an outage of anything else shows that the logs are full, and a few
 	// failed requests in full logs are stray.
@@ -40,6 +41,7 @@ func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged 
 			continue
 		}
 
+		judgedLines[c] = lines
 		isReportable := c.Signature.IsFinding() || c.FailedCommand
 		if isReportable && j.judgeSignature(c, lines, !c.FailedCommand) {
 			if c.FailedCommand && c.Severity == diagnosis.Info {
@@ -53,6 +55,11 @@ func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged 
 			j.noteOpenElection(c, lines)
 			dismissed = append(dismissed, c)
 		}
+	}
+
+	for _, c := range j.judgeBriefCauses(all, judgedLines, out) {
+		dismissed = slices.DeleteFunc(dismissed, func(o *finding.Judged) bool { return o == c })
+		out = append(out, c)
 	}
 
 	out = slices.DeleteFunc(slices.Clone(all), func(c *finding.Judged) bool { return !slices.Contains(out, c) })
@@ -188,9 +195,11 @@ func (j *judge) addFatal(p *problems, c *finding.Judged, ms []*event.Match) {
 		return
 	}
 
-	if carriesOn || j.Rules.EndsWithProcess(sig) || j.precedesCrash(ms[len(ms)-1]) {
+	isOfStartup := op != nil && op.EveryStart && !isDamage(sig) && j.isOnlyAtStartup(ms)
+	if carriesOn || isOfStartup || j.Rules.EndsWithProcess(sig) || j.precedesCrash(ms[len(ms)-1]) {
 		successes = slices.Concat(successes, j.goodStartsBetween(ms))
 		slices.SortFunc(successes, time.Time.Compare)
+		isObservable = isObservable || isOfStartup && len(successes) > 0
 	}
 
 	_, end := j.Span(ms[0].Node)
@@ -212,8 +221,12 @@ func (j *judge) addRetried(p *problems, policy *retryPolicy, ms []*event.Match) 
 	}
 
 	retries := j.retries(policy, ms)
+	keptExiting := func(e *health.Outage) bool { return policy.IsControl && j.keptExiting(e) }
+	retries.HasEffect = func(e *health.Outage) bool {
+		return keptExiting(e) || policy.isConnection && j.spansSymptom(e)
+	}
 	retries.Expected = func(e *health.Outage) bool {
-		isExcused := j.expected.explains(e)
+		isExcused := j.expected.explains(e) && !keptExiting(e)
 		// A planned event raises no alarm, but a minute without a service is not harmless.
 		if isExcused && policy.IsDial && e.End != health.Open && len(j.Dials.KeptFailing(e.From, e.Last)) > 0 {
 			j.Brief = append(j.Brief, *e)

@@ -61,6 +61,9 @@ func (n *network) findChanges(g *group) {
 	}
 
 	g.LastEdits = o.lastEdits()
+	if g.Cause == nil {
+		g.Cause = n.listenersReason(g)
+	}
 }
 
 // lastEdits returns the edits and reloads, as the incident ended, that bear on what had failed.

@@ -96,3 +96,23 @@ func exitedAtLayer(s *finding.Scope, node string, at time.Time, layer diagnosis.
 		return slices.ContainsFunc(lines[index(-event.Simultaneous):index(event.Simultaneous)], isExit)
 	})
 }
+
+// givesReasonForUnitExit holds if effect is a supervisor's report of some exits, and cause has the fatal line of each.
+// A cause that is no symptom leads anyway.
+func givesReasonForUnitExit(cause, effect *finding.Linked) bool {
+	isOfSupervisor := effect.Kind == finding.Signature && effect.Symptom && effect.Signature.Program == "deployment"
+	if !isOfSupervisor || !cause.IsProblem() || !cause.Symptom || cause.Conditional {
+		return false
+	}
+
+	fatal := generic.Filter(cause.Lines, func(m *event.Match) bool { return m.Level == event.LevelFatal })
+	return generic.Every(effect.Lines, func(exit *event.Match) bool {
+		later := sort.Search(len(fatal), func(i int) bool { return fatal[i].At.Sub(exit.At) > event.Simultaneous })
+		for _, m := range slices.Backward(fatal[:later]) {
+			if m.Node == exit.Node {
+				return exit.At.Sub(m.LastAt) <= event.Nearby
+			}
+		}
+		return false
+	})
+}

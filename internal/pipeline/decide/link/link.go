@@ -66,6 +66,7 @@ func Run(judged []*finding.Judged) Result {
 	}
 
 	out.Found = (&relation{holds: accountsForState, crossesClusters: true}).apply(out.Found)
+	linkPodExits(out.Found)
 	for _, c := range finding.OfKind(out.Found, finding.Check) {
 		dateCheck(c, out.Found)
 	}
@@ -214,8 +215,8 @@ func explain(cause, effect *finding.Linked, all []*finding.Linked, declared bool
 	}
 }
 
-// dateCheck gives the failed check c the times of the first finding that it explains or, if there is none, of its own
-// lines.
+// dateCheck gives c, a failed check or an undated cause, the times of the first finding that it explains or, if there
+// is none, of its own lines.
 func dateCheck(c *finding.Linked, all []*finding.Linked) {
 	c.Course = health.Undated()
 	for _, d := range all {

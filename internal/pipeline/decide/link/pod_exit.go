@@ -1,0 +1,78 @@
+package link
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/internal/model/connection"
+	"zlog/internal/model/health"
+	"zlog/internal/model/nodes"
+	"zlog/internal/pipeline/decide/finding"
+)
+
+// linkPodExits makes the end of a container the cause of the incident that it is part of, and gives it those times.
+func linkPodExits(all []*finding.Linked) {
+	for _, cause := range all {
+		for _, effect := range all {
+			if effect.Origin == nil && endsPeerOf(cause, effect) {
+				explain(cause, effect, all, false)
+				dateCheck(cause, all)
+			}
+		}
+	}
+}
+
+// endsPeerOf holds if cause is kubectl's undated reason why a container ended, and a node lost its connection to that
+// kind of program in the same seconds, in the incident that effect leads.
+func endsPeerOf(cause, effect *finding.Linked) bool {
+	if cause.Kind != finding.Signature || !cause.First.IsZero() || !cause.IsProblem() || cause.Origin != nil {
+		return false
+	}
+	if effect.Incident == nil || cause.Signature.Program != "deployment" {
+		return false
+	}
+
+	if effect.Status == diagnosis.Resolved { // the pod may be waiting to restart all the same
+		return false
+	}
+
+	pod, ended := endOfContainer(cause.Scope, cause.LastLine())
+	kind := inventory.Kind(cause.Scope.Rules.ProgramIn(pod))
+	if ended.IsZero() || kind == "" {
+		return false
+	}
+
+	return slices.ContainsFunc(effect.Incident.Members, func(f *finding.Failure) bool {
+		return slices.ContainsFunc(f.Edges, func(e finding.Edge) bool {
+			return e.Target.Kind == kind && e.Line.At.Sub(ended).Abs() <= event.Simultaneous &&
+				lostConnectionAt(cause.Scope.History.Node(e.Line.Node), ended)
+		})
+	})
+}
+
+// lostConnectionAt reports whether a connection of n went down at a time. A mere retry would coincide with anything.
+func lostConnectionAt(n *nodes.Node, at time.Time) bool {
+	return n != nil && slices.ContainsFunc(n.Connections, func(s *health.Span) bool {
+		return s.State != connection.Up && s.Time.Sub(at).Abs() <= event.Simultaneous
+	})
+}
+
+// endOfContainer returns the pod of a container's reason, and the time that kubectl prints below it. The time is zero
+// if there is none.
+//
+//	Reason:       OOMKilled
+//	Exit Code:    137
+//	Started:      Thu, 02 Apr 2026 07:58:00 +0000
+//	Finished:     Thu, 02 Apr 2026 08:00:00 +0000
+func endOfContainer(s *finding.Scope, reason *event.Match) (pod string, at time.Time) {
+	for _, lines := range s.Source(reason.Source).Pods {
+		if lines.First <= reason.Line && reason.Line <= lines.Last {
+			return lines.Pod, cmp.Or(lines.Finished[reason.Line+2], lines.Finished[reason.Line+3])
+		}
+	}
+	return "", time.Time{}
+}
