@@ -61,7 +61,7 @@ func TestChecks_OutputDecidesTheCause(t *testing.T) {
 			before := zlogtest.Diagnose(t, "", logs...).Diagnoses[0]
 			prompt, _, _ := strings.Cut(readText(t, output), "\n")
 			_, command, _ := strings.Cut(prompt, "$ ")
-			asTyped := strings.NewReplacer("<identity>", c.typed, " 'limit none'", "", "\n", "; ")
+			asTyped := strings.NewReplacer("<identity>", c.typed, `"${MY_IDENTITY}"`, c.typed, " 'limit none'", "", "\n", "; ")
 			asks := func(st diagnosis.Step) bool {
 				return st.Purpose != diagnosis.ToConfirm && strings.Contains(asTyped.Replace(st.Command)+";", command+";")
 			}

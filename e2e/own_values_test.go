@@ -25,12 +25,12 @@ func TestOwnValues_PodAndNamespaceOfPastedOutput(t *testing.T) {
 	t.Parallel()
 	const pull = `   Back-off pulling image "router:9"` + "\n"
 	for text, want := range map[string]string{
-		"2m   Warning   Failed   pod/er1-0" + pull:                                       "-n <namespace> describe pod er1-0",
+		"2m   Warning   Failed   pod/er1-0" + pull:                                       `-n "${MY_NAMESPACE}" describe pod er1-0`,
 		"edge   2m (x3 over 4m)   Warning   Failed   Pod/er1-0" + pull:                   "-n edge describe pod er1-0",
 		"edge   2m   Warning   Failed   node/worker1" + pull:                             "-n edge describe pod <pod>",
-		"$(id)   2m   Warning   Failed   pod/er1-0" + pull:                               "-n <namespace> describe",
+		"$(id)   2m   Warning   Failed   pod/er1-0" + pull:                               `-n "${MY_NAMESPACE}" describe`,
 		"$ kubectl -n edge get events\n2m   Warning   Failed   pod/er1-0" + pull:         "-n edge describe pod er1-0",
-		"$ kubectl --context b -n edge get events\n2m   Warning   Failed   pod/a" + pull: "-n <namespace> describe pod <pod>",
+		"$ kubectl --context b -n edge get events\n2m   Warning   Failed   pod/a" + pull: `-n "${MY_NAMESPACE}" describe pod "${MY_POD}"`,
 		"ok-0   1/1   Running   0   4m\ner1-0   0/1   ImagePullBackOff   0   9m\n":       "describe pod er1-0",
 		"Name:   ctrl1-0\nNamespace:   core\n      Reason:       OOMKilled\n":            "-n core describe pod ctrl1-0",
 	} {
@@ -151,7 +151,7 @@ func TestOwnValues_SharedRuleGivesTheGoTunnelerNoPackagedUnit(t *testing.T) {
 	const inTunnel = `"file":"github.com/openziti/ziti/ziti/tunnel/root.go:1",`
 	log := failingLog(inTunnel+`"msg":"loading identity: a.json"`, inTunnel+`"msg":"invalid --log-* flags"`, unwrapped)
 	_, out, _ := zlogtest.Run(t, log)
-	checkAnswer(t, out, "systemctl cat <unit>", "!ziti-edge-tunnel")
+	checkAnswer(t, out, `systemctl cat "${MY_UNIT}"`, "!ziti-edge-tunnel")
 }
 
 func TestOwnValues_OnlyFileIsNotAHost(t *testing.T) {

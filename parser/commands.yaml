@@ -6,6 +6,7 @@
 #   program  identifies, in rules, the program that writes the output; absent if it relays the words of others
 #   reads    the output is a log or a running process's, which another run does not supersede
 #   shows    the command only displays something, so its success says nothing about the network
+#   healthy  matches each line that such a command prints if nothing is wrong; any other line counts as unread
 #   exact    its options say what it acts on, so only a run with the same options is the same command
 #   labels   its output does not say what was asked, so rules see the command's words in the field `command-line`
 #   local    matches the commands that act where they run, so that a run on another host or container is no retry
@@ -79,3 +80,15 @@
   success: '^[\w.-]+/\S+ (?:created|configured|unchanged|patched|restarted|scaled)$|" (?:deleted|successfully rolled out)$'
 - command: '(?:kubectl|helm) (?:-.* )?(?:get|describe|events|list|ls|status|history|repo)\b'
   shows: true
+- command: '(?:docker|podman)(?:[ -]compose| container)? (?:-.* )?ps\b'
+  shows: true
+  healthy: '^(?:NAMES?|CONTAINER ID) |\sUp (?:\d+|About an?) [a-z]+(?: \(healthy\))?(?:\s\s|$)'
+- command: 'systemctl (?:-\S+ )*is-(?:active|enabled)\b'
+  shows: true
+  healthy: '^(?:active|enabled)$'
+- command: '(?:ziti|ziti-edge-tunnel) (?:--)?version\b'
+  shows: true
+  healthy: '^v?\d+\.\d+\.\d+\S*$'
+- command: '(?:uptime|date|hostname|whoami|pwd|uname)(?: -\w+)*$'
+  shows: true
+  healthy: '.'

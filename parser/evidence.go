@@ -33,7 +33,7 @@ func inspectEvidence(name string, head []byte) (kind evidence.Kind, isLog bool) 
 	isCut := len(head) == headBytes
 	head = ToUTF8(head)
 	if kind := supportKind(name, head); kind != "" {
-		return kind, false
+		return kind, kind == evidence.KindTunnelStatus && evidence.WithoutStatuses(head) != nil
 	}
 
 	kind, other := evidence.Inspect(name, head)

@@ -45,6 +45,7 @@ var commandsYAML []byte
 type commandKind struct {
 	Command, Program    string
 	Success, Failure    string
+	Healthy             string
 	Reads, Shows, Exact bool
 	Labels, Launches    bool
 	Interrupts          bool
@@ -54,7 +55,7 @@ type commandKind struct {
 	Selects, Token      []string
 	Same                map[string]string
 
-	command, success, failure, local, misnamed, file, serves *regexp.Regexp
+	command, success, failure, healthy, local, misnamed, file, serves *regexp.Regexp
 }
 
 var commandKinds = sync.OnceValue(func() (list []*commandKind) {
@@ -65,6 +66,7 @@ var commandKinds = sync.OnceValue(func() (list []*commandKind) {
 		k.command = regexp.MustCompile(`^(?:` + k.Command + `)`)
 		k.success = compileOptional(k.Success)
 		k.failure = compileOptional(k.Failure)
+		k.healthy = compileOptional(k.Healthy)
 		k.local = compileOptional(k.Local)
 		k.misnamed = compileOptional(k.Misnamed)
 		k.file = compileOptional(k.File)
@@ -232,6 +234,11 @@ func (s *terminalSession) addOutput(p []byte, line int) bool {
 	isInterrupted := bytes.HasPrefix(p, []byte("^C")) && !isServing
 	if isInterrupted || s.launcher != nil && s.launcher.failure.Match(p) { // neither says how the command would end
 		c.Answered = c.Succeeded || c.Failed
+		s.kind = nil
+		return false
+	}
+
+	if s.kind.healthy != nil && !s.kind.healthy.Match(p) {
 		s.kind = nil
 		return false
 	}

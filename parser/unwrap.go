@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/parser/format"
 )
@@ -152,7 +153,8 @@ func (u *unwrapper) unwrap(line []byte, c *classifier, w *unwrappedLine) wrapper
 			continue
 		}
 		if k == wrapCompose || k == wrapTimestamp {
-			if !c.isRecognized(w.payload) && !isLastWords(w.payload) {
+			isReplica := k == wrapCompose && replicaName().Match(w.stream) // an entrypoint prints first
+			if !isReplica && !c.isRecognized(w.payload) && !isLastWords(w.payload) {
 				continue
 			}
 		}
@@ -162,6 +164,9 @@ func (u *unwrapper) unwrap(line []byte, c *classifier, w *unwrappedLine) wrapper
 	}
 	return wrapNone
 }
+
+// replicaName matches the label that Compose gives an OpenZiti container: its service and a number.
+var replicaName = textutil.LazyRegexp(`^[\w.-]*(?:ziti|controller|router|quickstart)[\w.-]*[-_]\d{1,2}$`)
 
 // isRecognized reports whether a payload is a record, part of a crash dump or a Docker wrapper.
 func (c *classifier) isRecognized(payload []byte) bool {

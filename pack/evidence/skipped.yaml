@@ -128,6 +128,11 @@ recipes:
     steps:
       - do: "Compare that output with the step that asked for it."
 
+  - id: skipped-status-only
+    title: Has only commands and their status, which show no known fault
+    steps:
+      - do: "The answer rests on the other files."
+
   - id: skipped-identity-may-be-unused
     title: Some identities have no online router for a service, which matters only if they use it
     steps:

@@ -52,8 +52,8 @@ clues:
   programs: # identifies the source of an unlabeled line, such as a stack trace; the first match counts
     - {program: deployment, pattern: '/templates/[\w./-]+\.(?:ya?ml|tpl|txt)'} # a chart is named after what it deploys
     - {program: zrok, pattern: 'openziti/zrok|/zrok/cmd/|\bzrok2?\b'}
-    - {program: router, pattern: 'openziti/(?:ziti|edge|fabric)/(?:v\d+/)?(?:ziti/)?router[/.]|\bziti-router\b|\(\*RouterAction\)'}
-    - {program: controller, pattern: 'openziti/(?:ziti|edge|fabric)/(?:v\d+/)?(?:ziti/)?controller[/.]|\bziti-controller\b|\(\*ControllerAction\)'}
+    - {program: router, pattern: 'openziti/(?:ziti|edge|fabric)/(?:v\d+/)?(?:ziti/)?router[/.]|\bziti-router\d*\b|\(\*RouterAction\)'}
+    - {program: controller, pattern: 'openziti/(?:ziti|edge|fabric)/(?:v\d+/)?(?:ziti/)?controller[/.]|\bziti-controller\d*\b|\(\*ControllerAction\)'}
     - {program: tunnel, pattern: 'openziti/(?:ziti|edge)/(?:v\d+/)?(?:ziti/)?(?:ziti-)?tunnel[/.]'}
     - {program: edge-tunnel, pattern: '\bziti-edge-tunnel\b'}
     - {program: sdk, pattern: 'openziti/sdk-golang[/@]'}

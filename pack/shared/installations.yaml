@@ -35,7 +35,10 @@ installations:
             '\bdocker cp -L ': 'podman cp ' # it has no such option
             '\bdocker (compose|container|cp|create|exec|images?|info|inspect|kill|login|logs|network|pause|port|ps|pull|restart|rm|run|start|stats|stop|system|top|update|volume)\b': podman ${1}
       orchestrator: {tool: docker compose, names: {container: '{compose|the Compose service}'}}
-      names: {container: '^(.+?)(?:[-_]\d+)?$', compose: '^(.+?)(?:[-_]\d+)?$'}
+      names:
+        container: '^(.+?)(?:[-_]\d+)?$'
+        compose: '^(.+?)(?:[-_]\d+)?$'
+        file: '^.+-(ziti-(?:controller|router)\d*-\d+)$' # Compose calls a container PROJECT-SERVICE-1
       unsupported: '(?:systemctl|journalctl) [^;|&]*(?:ziti|MY_UNIT)|nsenter|/var/lib/(?:private/)?ziti|/opt/openziti| exec [^;|&]*\$\{?(?:DATADIR|MY_COPY)|ziti-edge-tunnel run|sudo (?:apt|dpkg) .*openziti|sudo ziti tunnel '
       notes:
         - match: '^sudo systemctl edit '
@@ -56,12 +59,13 @@ installations:
       certificates: '(?:valid for:? \[?(?:[\w.*:-]+,? )*|lookup |tls:)[\w-]+-(?:ctrl|client|mgmt)\.[\w-]+\.svc\b'
       hostnames: '[\w-]\.[\w-]+\.svc(?:\.cluster\.local)?\.?(?::\d+)?$'
       # A tunneler's identity file is named after the release and the chart.
-      pattern: '/etc/ziti/config/(?:ziti-router\.yaml|endpoints|[\w.-]+\.(?:cert|cas|key)\b)|/etc/ziti/(?:ziti-controller\.yaml|ctrl-plane-|edge-signer/|web-(?:client-)?identity/)|/persistent/(?:raft|ctrl|cluster\.)|/ziti-edge-tunnel/[\w.-]*ziti-(?:host|edge-tunnel)[\w.-]*-identity\.|\b(?:Liveness|Readiness|Startup) probe failed: |Back-off restarting failed container|Error: (?:INSTALLATION|UPGRADE) FAILED: '
+      pattern: '\bnodeId\W{1,3}[\w-]+-ctrl-plane-(?:client-)?identity\b|/etc/ziti/config/(?:ziti-router\.yaml|endpoints|[\w.-]+\.(?:cert|cas|key)\b)|/etc/ziti/(?:ziti-controller\.yaml|ctrl-plane-|edge-signer/|web-(?:client-)?identity/)|/persistent/(?:raft|ctrl|cluster\.)|/ziti-edge-tunnel/[\w.-]*ziti-(?:host|edge-tunnel)[\w.-]*-identity\.|\b(?:Liveness|Readiness|Startup) probe failed: |Back-off restarting failed container|Error: (?:INSTALLATION|UPGRADE) FAILED: '
       # A host outside the cluster may be given such a name too, but neither asks the cluster's DNS nor gets an address.
       lookups: 'lookup \S+\.svc(?:\.cluster\.local)?\.? on [\d.]+\.0\.10:53|\.svc\.cluster\.local\b.*dial tcp \d|dial tcp \d.*\.svc\.cluster\.local\b'
       # Only a deployment's pod has a hash, which has no vowels. The chart names the volume claim after the deployment.
       names:
         pod: '^(.+)$'
+        file: '^(.+-[^aeiou.-]{6,10}-[a-z0-9]{5})$'
         deployment: '^(.+)-[^aeiou.-]{6,10}-[a-z0-9]{5}$'
         claim: '^(.+)-[^aeiou.-]{6,10}-[a-z0-9]{5}$'
         release: '^()$' # no label shows these two, but each node has its own

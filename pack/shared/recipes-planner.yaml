@@ -169,7 +169,7 @@ recipes:
     title: Find the cause of a resolved incident
     steps:
       - investigate: Find out what changed when the failures began, and what ended them.
-        command: sudo journalctl -S '{start|the start time}' -U '{end|the end time}'
+        command: "@show-changes '{start|the start time}' '{end|the end time}'"
         run-on: '{place|the affected host}'
 
   - id: recipe-scheduled-job # the plan of an incident that recurs at a fixed interval

@@ -1,7 +1,9 @@
 package evidence
 
 import (
+	"bytes"
 	"cmp"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"sort"
@@ -91,9 +93,57 @@ func (s *Set) addClientFile(name string, kind Kind, data []byte) error {
 
 var errIncompleteState = errors.New("the output is incomplete or malformed; save all of it again")
 
-// replyData returns the data in a tunneler's reply. Old versions wrap that in "received response <…>".
+// replyStart matches the beginning of a tunneler's reply to a command.
+var replyStart = textutil.LazyRegexp(`\{\s*"Success"`)
+
+// repliesWithData returns the start and the end of each reply in a text that has data, such as a status. It returns nil
+// if a reply is incomplete.
+func repliesWithData(text string) (spans [][2]int) {
+	for end := 0; ; {
+		found := replyStart().FindStringIndex(text[end:])
+		if found == nil {
+			return spans
+		}
+
+		start := end + found[0]
+		decoder := json.NewDecoder(strings.NewReader(text[start:]))
+		if decoder.Decode(new(anyJSON)) != nil {
+			return nil
+		}
+		end = start + int(decoder.InputOffset())
+		if gjson.Get(text[start:end], "Data").Exists() {
+			spans = append(spans, [2]int{start, end})
+		}
+	}
+}
+
+// WithoutStatuses returns a terminal session with blank lines in place of the tunneler's statuses, or nil unless it has
+// both a status and the reply to another command.
+func WithoutStatuses(session []byte) []byte {
+	if !bytes.Contains(session, []byte(`"Identities"`)) {
+		return nil
+	}
+	spans := repliesWithData(string(session))
+	if len(spans) == 0 || len(spans) == len(replyStart().FindAllIndex(session, -1)) {
+		return nil
+	}
+
+	var rest []byte
+	end := 0
+	for _, span := range spans {
+		rest = append(rest, session[end:span[0]]...)
+		rest = append(rest, bytes.Repeat([]byte("\n"), countLines(session[span[0]:span[1]]))...)
+		end = span[1]
+	}
+	return append(rest, session[end:]...)
+}
+
+// replyData returns the data in a tunneler's last reply. Old versions wrap that in "received response <…>".
 func replyData(text string) (gjson.Result, bool) {
 	start, end := strings.IndexByte(text, '{'), strings.LastIndexByte(text, '}')
+	if all := repliesWithData(text); len(all) > 0 {
+		start, end = all[len(all)-1][0], all[len(all)-1][1]-1
+	}
 	if start < 0 || end < start || !gjson.Valid(text[start:end+1]) {
 		return gjson.Result{}, false
 	}

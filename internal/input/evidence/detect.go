@@ -66,6 +66,9 @@ var sessionMarkers = []string{
 // CutFromLog returns a UTF-8 log with blank lines in place of the output of the ziti CLI, and the kind of that output.
 // The kind is "" if there is none.
 func CutFromLog(name string, log []byte) (rest []byte, kind Kind) {
+	if rest := WithoutStatuses(log); rest != nil {
+		return rest, KindTunnelStatus
+	}
 	if !containsAny(log, sessionMarkers) {
 		return log, ""
 	}

@@ -83,7 +83,13 @@ func (s *Set) Add(name string, kind Kind, data []byte) error {
 
 // AddFromLog parses the output of the ziti CLI that CutFromLog removes from a log. Malformed output is skipped.
 func (s *Set) AddFromLog(name string, log []byte) {
-	if s.countFile(name) != nil || s.addParts(name, slices.DeleteFunc(split(name, log).parts, isLeftInLog)) != nil {
+	err := s.countFile(name)
+	if err == nil && WithoutStatuses(log) != nil {
+		err = s.addClientFile(name, KindTunnelStatus, log)
+	} else if err == nil {
+		err = s.addParts(name, slices.DeleteFunc(split(name, log).parts, isLeftInLog))
+	}
+	if err != nil {
 		s.skipped = append(s.skipped, Skip{name, InsideLog})
 	}
 }

@@ -34,6 +34,7 @@ const (
 	PostureUnknown      Reason = "skipped-posture-flags"
 	CommandMissing      Reason = "skipped-output-lacks-command"
 	ToolOutputUnread    Reason = "skipped-output-of-other-tool"
+	StatusOnly          Reason = "skipped-status-only"
 	IdentityMayBeUnused Reason = "skipped-identity-may-be-unused"
 	NotValidated        Reason = "skipped-terminator-not-validated"
 	NothingChecked      Reason = "skipped-nothing-to-check"

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/rules"
 )
 
@@ -113,6 +114,11 @@ func (inv *Inventory) Find(kind Kind, word string) *Entity {
 // the reference. It returns nil if the reference has no identifier.
 func (inv *Inventory) Add(ref rules.Reference, by string) *Entity {
 	kind := Kind(ref.Kind)
+	if diagnosis.IsRunID(ref.ID) { // such a controller is the only one of its routers
+		ref.ID = inv.ControllerOfRun(ref.ID)
+		ref.Channel = "control"
+	}
+
 	e := inv.alias(nil, kind, ref.Name, byName)
 	e = inv.alias(e, kind, ref.ID, byID)
 

@@ -28,6 +28,7 @@ type raftIndex struct {
 	addresses   map[string][]string
 	members     map[string]string // IDs, by the ID or address in a member list
 	formerNames map[string]string // see NodeName
+	runs        []string          // the controllers whose IDs last for only one run
 }
 
 // AddLog records a node as soon as its name is known. formerName is that of its file or host if it has been given its
@@ -47,6 +48,26 @@ func (inv *Inventory) AddRaftID(node, id string) {
 	if id != "" {
 		inv.raft.ids[id] = append(inv.raft.ids[id], node)
 	}
+}
+
+// AddRuns records the IDs of a controller that has a new one for each run. Each was its name in earlier versions.
+func (inv *Inventory) AddRuns(node string, ids []string) {
+	inv.raft.runs = append(inv.raft.runs, node)
+	for _, id := range ids {
+		inv.AddFormerName(id, node)
+	}
+}
+
+// ControllerOfRun returns the logged controller that had the ID of a run. A run that is in no log counts as that of the
+// only such controller. It returns "" if there is none, or id is a lasting one. inv may be nil.
+func (inv *Inventory) ControllerOfRun(id string) string {
+	switch {
+	case inv == nil || !diagnosis.IsRunID(id):
+		return ""
+	case len(inv.raft.runs) == 1:
+		return inv.raft.runs[0]
+	}
+	return inv.raft.formerNames[id]
 }
 
 // AddRaftAddress records an address at which a controller whose log was provided has been seen.

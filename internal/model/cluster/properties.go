@@ -59,6 +59,8 @@ var properties = fill.Table[repairTarget]{
 			Value: func(t repairTarget) string { return t.raft.WritesBefore(t.given, time.Time{}) }},
 		{Name: "standalone", Says: "Its name, if it last ran without Raft",
 			Value: func(t repairTarget) string { return valueIf(t.isStandalone(), t.node.Name) }},
+		{Name: "alone", Says: "Its name, if it lists only itself as a member, and no log shows another controller",
+			Value: func(t repairTarget) string { return valueIf(t.isAlone(), t.node.Name) }},
 		{Name: "clustered", Says: "Its name, if it last ran Raft",
 			Value: func(t repairTarget) string { return valueIf(t.isClustered(), t.node.Name) }},
 		{Name: "newer-version", Says: "The version that a rollback leaves",
@@ -248,4 +250,15 @@ func (raft *Raft) WritesBefore(controller string, until time.Time) string {
 		}
 	}
 	return valueIf(count > 0, textutil.Count(count, "write", "writes"))
+}
+
+func (t repairTarget) isAlone() bool {
+	lists := t.raft.Memberships
+	if len(lists) == 0 {
+		return false
+	}
+
+	last := lists[len(lists)-1]
+	isOther := func(mb *member) bool { return mb.node != t.node && !t.raft.IsRemoved(mb.name) }
+	return len(last.Servers) == 1 && last.has(t.node) && !slices.ContainsFunc(t.raft.roster.members, isOther)
 }

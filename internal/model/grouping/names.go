@@ -113,7 +113,11 @@ func commonDir(streams []*intake.Stream) []string {
 func nameByControllers(streams []*intake.Stream) string {
 	var ids []string
 	for _, st := range streams {
-		textutil.AppendUnique(&ids, cmp.Or(st.StatedID(), intake.TrimFileSuffixes(path.Base(st.Path()))))
+		id := st.StatedID()
+		if id == intake.AnyRun {
+			id = st.Log().Host
+		}
+		textutil.AppendUnique(&ids, cmp.Or(id, intake.TrimFileSuffixes(path.Base(st.Path()))))
 	}
 	slices.Sort(ids)
 	if limit := 3; len(ids) > limit {

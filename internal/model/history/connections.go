@@ -56,7 +56,11 @@ func (hist *History) namePeer(e *connection.Event) {
 	switch routers := hist.routers; e.Kind {
 	case diagnosis.HostedService:
 	case diagnosis.ControlChannel:
-		e.Peer = cmp.Or(hist.FindNode(e.Peer, ""), &nodes.Node{Name: e.Peer}).Name
+		if diagnosis.IsRunID(e.Peer) {
+			e.Peer = hist.Inventory.ControllerOfRun(e.Peer)
+		} else {
+			e.Peer = cmp.Or(hist.FindNode(e.Peer, ""), &nodes.Node{Name: e.Peer}).Name
+		}
 	case connection.FromRouter:
 		e.Kind = diagnosis.ControlChannel
 		e.Peer = routers.NodeName(e.Peer)

@@ -75,7 +75,7 @@ func splitByID(st *Stream) []*Stream {
 		if m.Effect != effect.Started {
 			continue
 		}
-		got := m.Capture(capture.ID)
+		got := lastingID(m)
 		if got == "" || got == id {
 			continue
 		}

@@ -39,11 +39,22 @@ func (s *Stream) Path() string { return strings.ReplaceAll(s.Log().File, `\`, "/
 // IsCompanion reports whether another program than the tunneler of its device wrote s.
 func (s *Stream) IsCompanion() bool { return s.Pieces[0].Device.Role == diagnosis.CompanionLog }
 
-// StatedID returns the ID that a stream's writer logs for itself, or "".
+// AnyRun stands for every ID that lasts for only one run, so that such runs can be one node's.
+const AnyRun = diagnosis.RunIDPrefix
+
+// lastingID returns the ID in m, or AnyRun.
+func lastingID(m *event.Match) string {
+	if id := m.Capture(capture.ID); !diagnosis.IsRunID(id) {
+		return id
+	}
+	return AnyRun
+}
+
+// StatedID returns the ID that a stream's writer logs for itself, AnyRun or "".
 func (s *Stream) StatedID() string {
 	for _, m := range s.Matches {
 		if m.Effect == effect.Started || m.Effect == effect.Named {
-			if id := m.Capture(capture.ID); id != "" {
+			if id := lastingID(m); id != "" {
 				return id
 			}
 		}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -19,12 +20,7 @@ var podName = regexp.MustCompile(`^(.+)-[b-df-hj-np-tv-xz24-9]{6,10}-[b-df-hj-np
 
 // deployment returns the deployment of the pod that the stream or its file is named after, or "".
 func deployment(s *intake.Stream) string {
-	name := s.Log().Host
-	if name == "" {
-		name = path.Base(s.Path())
-		name = strings.TrimSuffix(name, path.Ext(name))
-	}
-
+	name := hostOrFile(s)
 	if n := len(name) - 6; n < 0 || name[n] != '-' { // fast path
 		return ""
 	}
@@ -32,6 +28,12 @@ func deployment(s *intake.Stream) string {
 		return found[1]
 	}
 	return ""
+}
+
+// hostOrFile returns the host that the lines of s name, or else the name of its file without the extension.
+func hostOrFile(s *intake.Stream) string {
+	file := path.Base(s.Path())
+	return cmp.Or(s.Log().Host, strings.TrimSuffix(file, path.Ext(file)))
 }
 
 // podSuffix matches the end of a pod's name, more loosely than podName.
@@ -67,4 +69,14 @@ func isPodReplacement(s, o *intake.Stream) bool {
 	}
 	overlap := s.Last.Sub(o.First)
 	return overlap <= maxPodOverlap && 10*overlap <= min(s.Last.Sub(s.First), o.Last.Sub(o.First))
+}
+
+// Pod returns the name of the last pod of a deployment that a log of n is named after, or "".
+func (n *Node) Pod() string {
+	for _, st := range slices.Backward(n.Streams) {
+		if deployment(st) != "" {
+			return hostOrFile(st)
+		}
+	}
+	return ""
 }

@@ -94,6 +94,9 @@ func newIndexedSet(ns []*Node, matches []*event.Match, sources []diagnosis.Sourc
 		s.byName[n.Name] = cmp.Or(s.byName[n.Name], n)
 		s.Inventory.AddLog(n.Name, n.Alias)
 		s.Inventory.AddRaftID(n.Name, n.ID)
+		if diagnosis.IsRunID(n.ID) {
+			s.Inventory.AddRuns(n.Name, n.RunIDs())
+		}
 
 		for _, p := range n.Pieces() {
 			first := streams.Key{Source: p.Source}

@@ -147,7 +147,9 @@ func (f *filter) apply(r *diagnosis.Result) {
 
 	r.Hidden.Files = []string{}
 	if f.Accepted != nil {
-		f.Accepted.WithAliases(f.inventory.NodeName).Hide(r)
+		f.Accepted.WithAliases(func(name string) string {
+			return cmp.Or(f.inventory.NodeName(name), f.inventory.ControllerOfRun(name))
+		}).Hide(r)
 		if r.Hidden.Diagnoses > 0 {
 			rank.Findings(r.Diagnoses)
 		}

@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/input/evidence"
 	"zlog/internal/input/streams"
 	"zlog/rules"
@@ -69,12 +70,32 @@ func skipReasons(out *Outcome) map[string][]evidence.Reason {
 	for _, name := range unrecognizedSources(out) {
 		reasons[name] = append(reasons[name], evidence.NotRecognized)
 	}
+	for _, name := range statusOnlySources(out) {
+		reasons[name] = append(reasons[name], evidence.StatusOnly)
+	}
 	for _, name := range uncheckedSources(out) {
 		if !slices.ContainsFunc(reasons[name], evidence.MayHideProblem) {
 			reasons[name] = append(reasons[name], evidence.NothingChecked)
 		}
 	}
 	return reasons
+}
+
+// statusOnlySources returns the terminal sessions that were read whole, and add nothing to the logs beside them.
+func statusOnlySources(out *Outcome) (names []string) {
+	sources := out.Result.Sources
+	if !slices.ContainsFunc(sources, func(s diagnosis.Source) bool { return s.UsableEvents() > 0 }) {
+		return nil
+	}
+
+	for i := range sources {
+		s := &sources[i]
+		isOwn := func(m *event.Match) bool { return m.Source == s.Name }
+		if s.Session && s.Events+s.Unparsed+len(s.Pods) == 0 && !slices.ContainsFunc(out.History.Matches, isOwn) {
+			names = append(names, s.Name)
+		}
+	}
+	return names
 }
 
 // uncheckedSources returns the evidence files if they are the whole input, and no check ran on any of them.

@@ -8,6 +8,7 @@ import (
 	"cmp"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"zlog/internal/data/diagnosis"
@@ -80,6 +81,10 @@ func (c *comparison) currentName(earlier *diagnosis.Node) string {
 		return c.current.Result.Nodes[0].Name
 	}
 
+	if name := c.laterRunOf(earlier); name != "" {
+		return name
+	}
+
 	inv := c.current.History.Inventory
 	name := cmp.Or(inv.NodeName(earlier.Name), inv.LoggedController(earlier.ID, ""))
 	if _, last := c.spanOf(earlier.Name); name == "" && !last.IsZero() {
@@ -92,6 +97,23 @@ func (c *comparison) currentName(earlier *diagnosis.Node) string {
 		return name
 	}
 	return c.writerOfQuotedLine(earlier.Name)
+}
+
+// laterRunOf returns the current name of an earlier controller that has a new ID for each run, if that can only be one
+// node and its lines name no other host. Otherwise it returns "".
+func (c *comparison) laterRunOf(earlier *diagnosis.Node) string {
+	n := c.current.History.Node(c.current.History.Inventory.ControllerOfRun(earlier.ID))
+	if n == nil || earlier.Name == earlier.ID { // the reports of earlier versions have no host, and a node for each run
+		return c.current.History.Inventory.ControllerOfRun(earlier.ID)
+	}
+
+	hasRuns := func(o diagnosis.Node) bool { return diagnosis.IsRunID(o.ID) && o.Name != earlier.Name }
+	host := n.Streams[0].Log().Host
+	earlierHost, _, _ := strings.Cut(earlier.Name, " (")
+	if host == earlierHost || host == "" && !slices.ContainsFunc(c.earlier.Nodes, hasRuns) {
+		return n.Name
+	}
+	return ""
 }
 
 // isOnlyNodeOfBoth reports whether each run has a single node, and neither their IDs nor their kinds tell them apart.

@@ -19,6 +19,7 @@ func (q question) hasServedRouters() bool {
 }
 
 // isStandalone reports whether the logs have one controller, which started and served routers without any Raft message.
+// Its ID may show that too.
 func (q question) isStandalone() bool {
 	isController := func(n *nodes.Node) bool { return n.Kind() == diagnosis.Controller }
 	controllers := generic.Filter(q.Scope.History.Nodes, isController)
@@ -28,7 +29,7 @@ func (q question) isStandalone() bool {
 
 	n := controllers[0]
 	hasStartup := len(n.Lifetimes) > 0 && n.Lifetimes[0].Start != nil
-	return hasStartup && slices.ContainsFunc(n.ConnectionEvents, isRouterConnected)
+	return diagnosis.IsRunID(n.ID) || hasStartup && slices.ContainsFunc(n.ConnectionEvents, isRouterConnected)
 }
 
 func isRouterConnected(e connection.Event) bool {

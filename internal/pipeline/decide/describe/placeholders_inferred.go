@@ -3,7 +3,10 @@ package describe
 import (
 	"slices"
 
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/inventory"
+	"zlog/internal/model/nodes"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 	"zlog/rules/fill"
@@ -133,6 +136,40 @@ func edgesFromPeers(c *finding.Linked) (edges []finding.Edge) {
 				edges = append(edges, e)
 			}
 		}
+	}
+	if len(edges) == 0 {
+		return edgesToOnlyController(c)
+	}
+	return edges
+}
+
+// edgesToOnlyController returns the last failed handshakes with a controller, if the node of c is the only one that the
+// logs show, and all of them have one address. No line may show that this address is that node's.
+func edgesToOnlyController(c *finding.Linked) (edges []finding.Edge) {
+	h := c.Scope.History
+	controllers := generic.Filter(h.Nodes, func(n *nodes.Node) bool { return n.Kind() == diagnosis.Controller })
+	if len(controllers) != 1 || controllers[0].Name != c.Nodes[0] || len(h.MemberNames()) > 1 {
+		return nil
+	}
+
+	for _, id := range c.Scope.IDs() {
+		if sig := c.Scope.Rules.Signature(id); sig == nil || !c.Scope.Rules.IsOwnConnection(sig) {
+			continue
+		}
+
+		lines := c.Scope.Of(id)
+		last := lines[len(lines)-1]
+		r := c.Scope.Read(last)[0]
+		isHandshake := r.Reason != nil && (r.Reason.Class == rules.Trust || r.Reason.Class == rules.TLS)
+		for _, ref := range r.References {
+			if isHandshake && ref.Kind == string(inventory.Controller) && ref.Host != "" {
+				edges = append(edges, finding.Edge{Host: ref.Host, Port: ref.Port, Line: last})
+			}
+		}
+	}
+
+	if slices.ContainsFunc(edges, func(e finding.Edge) bool { return e.Host != edges[0].Host }) {
+		return nil
 	}
 	return edges
 }

@@ -28,6 +28,7 @@ func detectInstallations(
 	texts := textsByNode(found, whole.History)
 	possible := adapter.detectFromWrappers(whole.History)
 	adapter.detectFromMessages(texts, possible, whole.History)
+	adapter.detectPods(whole.History)
 	adapter.detectWindows(found)
 	adapter.detectFromCollection(files)
 	adapter.detectFromCertificates(texts)
@@ -47,7 +48,9 @@ func detectInstallations(
 	for i := range r.Nodes {
 		n := &r.Nodes[i]
 		in := adapter.installations[n.Name]
-		if logs := slices.Compact(generic.Map(n.Sources, streams.RotationStem)); len(logs) == 1 {
+		if node := whole.History.Node(n.Name); node != nil && node.Pod() != "" {
+			in = in.WithFileName(node.Pod())
+		} else if logs := slices.Compact(generic.Map(n.Sources, streams.RotationStem)); len(logs) == 1 {
 			file, _, _ := strings.Cut(path.Base(logs[0]), ".")
 			in = in.WithFileName(file)
 		}
@@ -164,6 +167,21 @@ func (a *stepAdapter) detectFromMessages(texts map[string][]string, possible pos
 		isWrapperWrong := shown.CanLookLike(byWrapper) && node != nil && !a.showsPackagedUnit(node)
 		if byWrapper.ID() == "" || isWrapperWrong {
 			a.installations[n.Name] = shown
+		}
+	}
+}
+
+// detectPods recognizes a node whose log is named after a pod, unless its wrapper names it or its lines show a type that
+// a pod cannot look like.
+func (a *stepAdapter) detectPods(history *history.History) {
+	for _, n := range history.Nodes {
+		if n.Pod() == "" || n.Streams[0].Log().Host != "" {
+			continue
+		}
+		for _, in := range a.detector.ByEnvelope(diagnosis.PodField) {
+			if shown := a.installations[n.Name]; shown.ID() == "" || in.CanLookLike(shown) {
+				a.installations[n.Name] = in
+			}
 		}
 	}
 }

@@ -18,7 +18,22 @@ func (d *draft) fitMembers() {
 	if len(c.Choice().Sides) < 2 {
 		dropStepsAgainstHealthyMembers(&d.Diagnosis, h.Now(), len(h.UnmatchedLogs()) > 0)
 	}
+	d.dropRejoinOfLoneMember()
 	warnOfQuorumRisk(&d.Diagnosis, h, c.Newcomer(), d.hasUsersSteps())
+}
+
+// dropRejoinOfLoneMember deletes the steps that point to a procedure for removing a member, if a fault of its host or
+// process has hit the only one. A fault in Raft may be that it has not joined the others.
+func (d *draft) dropRejoinOfLoneMember() {
+	isOwnFault := d.Layer == diagnosis.HostLayer || d.Layer == diagnosis.ProcessLayer
+	if !isOwnFault || len(d.Nodes) != 1 || d.Finding.Scope.History.Property(d.Nodes[0], "alone") == "" {
+		return
+	}
+
+	removes := func(st diagnosis.Step) bool { return st.Impact == diagnosis.ImpactRemove }
+	d.Remediation = slices.DeleteFunc(d.Remediation, func(st diagnosis.Step) bool {
+		return d.set.Recipe(st.RefersTo) != nil && slices.ContainsFunc(d.set.Overview(st.RefersTo).Steps, removes)
+	})
 }
 
 // dropCompletedSteps deletes the steps that the logs show to be done already: the removal of a member, or the whole

@@ -1,0 +1,184 @@
+package e2e
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"zlog/e2e/zlogtest"
+	"zlog/internal/data/diagnosis"
+)
+
+const (
+	firstRun, secondRun = "NetFoundry Inc. Client aB3.x-Yz9", "NetFoundry Inc. Client Qr7tUv1Wx"
+	chartID             = "ziti-controller1-ctrl-plane-client-identity"
+)
+
+// A stockInstallation writes the log of a controller that has kept its defaults.
+type stockInstallation struct {
+	file, prefix string
+	ids          [2]string // of two runs
+	node, typ    string
+}
+
+var stockInstallations = map[string]stockInstallation{
+	"package": {"ctrl.log", "TIME vm-7 ziti[80]: ", [2]string{firstRun, secondRun}, "vm-7", "package"},
+	"compose": {"ctrl.log", "ziti-controller-1  | ", [2]string{firstRun, secondRun}, "ziti-controller-1", "docker"},
+	"helm":    {"ziti-controller1-7c9d6b5f48-x2m4q.log", "", [2]string{chartID, chartID}, chartID, "kubernetes"},
+}
+
+func (in stockInstallation) line(clock, level, msg string, fields ...string) string {
+	return strings.Replace(in.prefix, "TIME", "2026-11-22T"+clock+"+00:00", 1) + zlogtest.GoLine(clock, level, msg, fields...)
+}
+
+// run returns the lines of a run that begins at an hour, and serves a router until 50 minutes past.
+func (in stockInstallation) run(hour int, id string, middle ...string) string {
+	at := func(minute int) string { return fmt.Sprintf("%02d:%02d:00", hour, minute) }
+	return in.line(at(0), "info", "starting ziti-controller", "nodeId", id, "version", "v1.6.8") +
+		in.line(at(0), "info", "edge datastore is up to date at version 41") +
+		in.line(at(0), "info", "edge initialized") +
+		in.line(at(1), "info", "accepted new router connection", "routerId", "r1") +
+		strings.Join(middle, "") +
+		in.line(at(50), "info", "accepted new router connection", "routerId", "r1")
+}
+
+func (in stockInstallation) fullDisk(id string) string {
+	var errs []string
+	for minute := 51; minute < 58; minute++ {
+		errs = append(errs, in.line(fmt.Sprintf("07:%d:00", minute), "error", "unhandled error returned to REST API",
+			"error", "write /data/bbolt.db: no space left on device"))
+	}
+	return in.run(7, id) + strings.Join(errs, "")
+}
+
+func writeLog(t *testing.T, name, text string) string {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), name)
+	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+func TestStock_RestartIsOneController(t *testing.T) {
+	t.Parallel()
+	for name, in := range stockInstallations {
+		log := writeLog(t, in.file,
+			in.run(7, in.ids[0])+in.line("07:59:58", "info", "shutting down ziti-controller")+in.run(8, in.ids[1]))
+
+		r := zlogtest.Diagnose(t, "", log)
+
+		if len(r.Nodes) != 1 || r.Verdict != diagnosis.Healthy {
+			t.Fatalf("%s: got the verdict %s and the nodes %+v", name, r.Verdict, r.Nodes)
+		}
+		if n := r.Nodes[0]; n.Name != in.node || n.ID != in.ids[0] || n.Starts != 2 || n.Installation != in.typ {
+			t.Errorf("%s: got %+v", name, n)
+		}
+		for _, id := range in.ids {
+			if code, _, errOut := zlogtest.Run(t, "", "--node", id, log); code != 0 {
+				t.Errorf("%s: --node %q: %s", name, id, errOut)
+			}
+		}
+	}
+}
+
+func TestStock_AfterConfirmsRepair(t *testing.T) {
+	t.Parallel()
+	for name, in := range stockInstallations {
+		before := writeLog(t, in.file, in.fullDisk(in.ids[0]))
+		after := writeLog(t, in.file, in.run(8, in.ids[1]))
+
+		if code, out, _ := zlogtest.Run(t, "", after, "--after", before); code != 0 {
+			t.Errorf("%s: status %d:\n%s", name, code, out)
+		}
+	}
+}
+
+func TestStock_HostsStayApart(t *testing.T) {
+	t.Parallel()
+	one := stockInstallations["package"]
+	other := one
+	other.prefix = "TIME vm-8 ziti[80]: "
+	before, after := writeLog(t, "a.log", one.fullDisk(firstRun)), writeLog(t, "a.log", other.run(8, secondRun))
+
+	if nodes := zlogtest.Diagnose(t, "", before, after).Nodes; len(nodes) != 2 {
+		t.Errorf("got %+v", nodes)
+	}
+	if code, out, _ := zlogtest.Run(t, "", after, "--after", before); code == 0 {
+		t.Errorf("another host confirms the repair:\n%s", out)
+	}
+}
+
+func TestStock_ConcurrentRunsStayApart(t *testing.T) {
+	t.Parallel()
+	var plain stockInstallation
+
+	r := diagnoseFiles(t, map[string]string{
+		"a.log": plain.run(7, firstRun), "b.log": strings.ReplaceAll(plain.run(7, secondRun), ":00.", ":01."),
+	})
+
+	if len(r.Nodes) != 2 || len(r.Diagnoses) > 0 {
+		t.Errorf("got %+v and %q", r.Nodes, listFindings(r))
+	}
+}
+
+func TestStock_LoneMemberIsNotRejoined(t *testing.T) {
+	t.Parallel()
+	for start, want := range map[string]bool{"starts-alone": false, "starts-as-voter": true, "controller-starts": true} {
+		r := diagnoseEntries(t, map[string][]string{"ctrl1": {"07:00 " + start + " ctrl1", "09:00..09:10 controller-disk-full"}})
+
+		if plan := zlogtest.StepsText(r.Diagnoses[0].Remediation); strings.Contains(plan, "rejoin") != want {
+			t.Errorf("after %s:\n%s", start, plan)
+		}
+	}
+}
+
+func TestStock_OnlyHealthyPasteAllowsAllClear(t *testing.T) {
+	t.Parallel()
+	const ps = "$ docker compose ps\nNAME   SERVICE   STATUS   PORTS\nziti-ziti-router-1   ziti-router   "
+	for paste, want := range map[string]bool{
+		ps + "Up 3 hours (healthy)   3022/tcp\n":         true,
+		ps + "Up 3 hours (unhealthy)   3022/tcp\n":       false,
+		ps + "Restarting (1) 4 seconds ago\n":            false,
+		"$ systemctl is-active ziti-router\nactive\n":    true,
+		"$ systemctl is-active ziti-router\nfailed\n":    false,
+		"$ ziti version\nv1.6.8\n$ ./probe\nno answer\n": false,
+	} {
+		r := diagnoseFiles(t, map[string]string{"ctrl.log": stockInstallation{}.run(7, firstRun), "terminal.txt": paste})
+
+		if (r.Verdict == diagnosis.Healthy) != want || r.Sources[1].Notice == "" {
+			t.Errorf("%q: got %s and the notice %q", paste, r.Verdict, r.Sources[1].Notice)
+		}
+	}
+}
+
+func TestStock_EntrypointBelongsToItsContainer(t *testing.T) {
+	t.Parallel()
+	in := stockInstallations["compose"]
+
+	r := zlogtest.Diagnose(t, in.prefix+"INFO: config file exists in /ziti-controller/config.yml\n"+in.run(7, firstRun))
+
+	if len(r.Nodes) != 1 {
+		t.Errorf("got %+v", r.Nodes)
+	}
+}
+
+func TestStock_StatusLeavesOtherRepliesReadable(t *testing.T) {
+	t.Parallel()
+	const (
+		add    = "$ ziti-edge-tunnel add --identity pc --jwt x\n"
+		failed = add + `{"Success":false,"Error":"WTF: programming error","Code":500}` + "\n"
+		added  = add + `{"Success":true,"Code":0}` + "\n"
+		status = "$ ziti-edge-tunnel tunnel_status\n" +
+			`{"Success":true,"Data":{"Duration":9,"Identities":[{"Name":"pc","Active":true,"Loaded":true}]},"Code":0}` + "\n"
+	)
+	for paste, wantResolved := range map[string]bool{failed + added + status: true, failed + status: false} {
+		r := diagnoseFiles(t, map[string]string{"terminal.txt": paste})
+
+		if len(r.Diagnoses) == 0 || (r.Diagnoses[0].Status == diagnosis.Resolved) != wantResolved {
+			t.Errorf("%s: got %q", paste, listFindings(r))
+		}
+	}
+}
