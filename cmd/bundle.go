@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -85,6 +86,9 @@ func (e *env) writeBundle(
 	e.registerOutput("-o", flags.file)
 	if flags.issue {
 		e.registerOutput("--issue", bundle.IssueFile(flags.file))
+		if err := checkIssueFile(bundle.IssueFile(flags.file)); err != nil {
+			return err
+		}
 	}
 	e.registerOutput("--map", redaction.mapFile)
 
@@ -249,6 +253,22 @@ func (e *env) printBundleSummary(file string, archive *bundle.Archive) {
 			heading = ""
 		}
 	}
+}
+
+// checkIssueFile returns an error if the text of an issue would replace a file that zlog did not write.
+func checkIssueFile(name string) error {
+	const maxBytes = 1 << 20
+	info, err := os.Stat(name)
+	if err != nil || !info.Mode().IsRegular() || info.Size() == 0 {
+		return nil //nolint:nilerr // writing the file reports what is wrong
+	}
+
+	if info.Size() <= maxBytes {
+		if text, err := os.ReadFile(name); err == nil && report.IsOwnText(text) {
+			return nil
+		}
+	}
+	return fmt.Errorf("bundle: --issue would overwrite %s, which zlog did not write; rename it, or use another -o", name)
 }
 
 // writeIssueText writes the text of an issue next to the archive that it describes.

@@ -136,6 +136,7 @@ func (e *env) runTUI(
 	}
 	if in.sample != nil {
 		opt.Args = paths
+		opt.AfterLastStep = "that was the last step; to see the repair, run zlog demo --repaired --tui"
 	} else if len(paths) > 0 && !slices.Contains(paths, "-") {
 		opt.Open = func(path string) error {
 			addedPath = path

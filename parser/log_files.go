@@ -134,3 +134,20 @@ func staysInsideArchive(name string) bool {
 	}
 	return true
 }
+
+// hasPlainJSONBesideRecords reports whether the start of a source has both JSON lines that could be any program's, and
+// records that are not wrapped.
+func hasPlainJSONBesideRecords(head []byte) bool {
+	if !bytes.Contains(head, []byte(`"message"`)) {
+		return false
+	}
+
+	var c classifier
+	var hasPlain, hasRecords bool
+	for line := range bytes.Lines(head) {
+		shape := c.classify(bytes.TrimSpace(line))
+		hasPlain = hasPlain || shape.isPlainJSON
+		hasRecords = hasRecords || shape.kind == kindJSON
+	}
+	return hasPlain && hasRecords
+}

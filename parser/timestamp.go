@@ -86,6 +86,8 @@ const (
 // classifier determines the shape and time of lines. It caches the last second that it parsed, which consecutive lines
 // usually share.
 type classifier struct {
+	hasRecords bool // the start of the source has records without a wrapper
+
 	cachedText    [19]byte
 	cachedSec     int64
 	dateOrder     string // order of day and month; see DateOptions

@@ -172,7 +172,7 @@ func (c *checker) checkRemediesAndVariants(dg *Diagnosis) {
 	for i := range dg.When {
 		v := &dg.When[i]
 		if v.Severity != "" && v.Severity.Rank() < 0 {
-			c.fail(v.pos, dg.ID, "invalid severity %q; use info, warning, error or critical", v.Severity)
+			c.fail(v.pos, dg.ID, invalidSeverity, v.Severity)
 		}
 		if v.Kind != "" && !validKinds[v.Kind] {
 			c.fail(v.pos, dg.ID, "invalid kind %q; use fault, transient or client", v.Kind)

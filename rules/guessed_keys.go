@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+
+	"zlog/internal/data/diagnosis"
 )
 
 // smallestRule has what a signature needs to be reported with a cause and a step.
@@ -51,11 +53,25 @@ var guesses = map[reflect.Type][]guess{
 	reflect.TypeFor[plainStep](): {{"repair", remedyWords + " description text step"}, {"command", "run cmd shell"}},
 }
 
+// signatureForms shows the values of the keys that are not plain text.
+var signatureForms = map[string]string{
+	"when":    "{msg: TEXT} or {msg: {regex: PATTERN}}",
+	"steps":   "[{repair: TEXT}]",
+	"samples": "{match: [LINE]}",
+}
+
 // failUnknownKey reports a key that the struct type t does not have, and names the one that was probably meant.
-func (d *decoder) failUnknownKey(key *yaml.Node, t reflect.Type) {
+func (d *decoder) failUnknownKey(key, value *yaml.Node, t reflect.Type) {
 	for _, g := range guesses[t] {
 		if slices.Contains(strings.Fields(g.words), strings.ToLower(key.Value)) {
-			d.failWithExample(key, "unknown key %q; use %q", key.Value, g.key)
+			form := ""
+			if t == reflect.TypeFor[Signature]() && signatureForms[g.key] != "" {
+				form = ", with " + signatureForms[g.key]
+			}
+			d.failWithExample(key, "unknown key %q; use %q%s", key.Value, g.key, form)
+			if g.key == "severity" {
+				d.checkSeverity(value)
+			}
 			return
 		}
 	}
@@ -71,9 +87,61 @@ func (d *decoder) failUnknownKey(key *yaml.Node, t reflect.Type) {
 	if t == reflect.TypeFor[document]() && (namesRules || d.isSignatureKey(key.Value)) {
 		d.failWithExample(key, `unknown key %q; list rules about one line under "signatures", others under "diagnoses"`,
 			key.Value)
+		for i := 0; namesRules && value.Kind == yaml.SequenceNode && i < len(value.Content); i++ {
+			d.checkGuessedSignature(value.Content[i])
+		}
 		return
 	}
 	d.fail(key, "unknown key %q%s", key.Value, didYouMean(key.Value, currentKeys(t)))
+}
+
+// checkGuessedSignature reports all mistakes of a signature that cannot be loaded, so that one correction is enough.
+func (d *decoder) checkGuessedSignature(n *yaml.Node) {
+	if ruleID(n) == "" {
+		d.failWithExample(n, "this signature has no id")
+	}
+	if n.Kind == yaml.MappingNode {
+		d.read(n, &Signature{})
+		d.checkRequiredKeys(n)
+	}
+}
+
+// checkRequiredKeys reports an invalid severity, and the keys that a signature has neither by name nor by a guess.
+func (d *decoder) checkRequiredKeys(n *yaml.Node) {
+	d.checkSeverity(mappingValue(n, "severity"))
+	for _, g := range guesses[reflect.TypeFor[Signature]()] {
+		isSet := func(key string) bool { return mappingValue(n, key) != nil }
+		isRequired := g.key == "title" || g.key == "severity"
+		if isRequired && !isSet(g.key) && !isSet("same-as") && !slices.ContainsFunc(strings.Fields(g.words), isSet) {
+			d.failWithExample(n, "missing %s", g.key)
+		}
+	}
+}
+
+// checkSeverity reports a value, which may be nil, that is no severity.
+func (d *decoder) checkSeverity(n *yaml.Node) {
+	if n != nil && n.Kind == yaml.ScalarNode && diagnosis.Severity(n.Value).Rank() < 0 {
+		d.fail(n, invalidSeverity, n.Value)
+	}
+}
+
+const invalidSeverity = "invalid severity %q; use info, warning, error or critical"
+
+// warnOfWildcards warns of literal texts in a user's signature that were probably meant as patterns.
+func (d *decoder) warnOfWildcards(sig *Signature) {
+	const message = `".*" in %q matches only itself; `
+	for _, when := range sig.When {
+		for _, f := range when.Fields {
+			if f.Op != OpRegex && strings.Contains(f.Text, ".*") {
+				d.warnings.add(sig.pos, sig.ID, message+"for a pattern, write {%s: {regex: PATTERN}}", f.Text, f.Field)
+			}
+		}
+	}
+	for _, t := range sig.Texts {
+		if strings.Contains(t.Text, ".*") {
+			d.warnings.add(sig.pos, sig.ID, message+"for any value, write %%s", t.Text)
+		}
+	}
 }
 
 func (d *decoder) isSignatureKey(key string) bool {

@@ -29,7 +29,11 @@ func (l *fileLoader) each(kind string, nodes []ruleNode, add func(id string, n *
 		} else if where := l.recordDefinition(ruleKey{kind, id}); where != "" {
 			l.d.fail(r.node, "this %s is already defined in %s", kind, where)
 		} else {
+			isNew, errs := kind == "signature" && l.set.Signature(id) == nil, len(l.d.errs)
 			add(id, r.node)
+			if isNew && len(l.d.errs) > errs { // the later checks skip a rule with such errors
+				l.d.checkRequiredKeys(r.node)
+			}
 		}
 	}
 	l.d.rule = ""
@@ -43,10 +47,7 @@ func (l *fileLoader) failWithoutID(kind string, n *yaml.Node) {
 		return
 	}
 
-	l.d.failWithExample(n, "this signature has no id")
-	if n.Kind == yaml.MappingNode {
-		l.d.read(n, &Signature{})
-	}
+	l.d.checkGuessedSignature(n)
 }
 
 // recordDefinition records that the file defines a rule. For a duplicate, it returns where the first definition is.

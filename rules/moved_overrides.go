@@ -25,11 +25,13 @@ func (s *Set) UnappliedOverridesIn(findings []diagnosis.Diagnosis) ValidationErr
 
 func (s *Set) unappliedOverrides(matters func(Move) bool) (warnings ValidationErrors) {
 	for _, mv := range s.moves {
+		isSplit := mv.Was == "" && s.diagByID[mv.From] != nil
+		inheritsSeverity := isSplit && len(mv.Texts) == 0 && s.diagByID[mv.To] != nil
 		keys := generic.Filter([]string{"remedy", "steps", "severity"}, func(key string) bool {
-			return slices.Contains(s.overridden[mv.From], key)
+			return slices.Contains(s.overridden[mv.From], key) && (key != "severity" || !inheritsSeverity)
 		})
 		isNoticed := len(s.overridden[mv.To]) > 0
-		if mv.Was != wasCause || len(keys) == 0 || isNoticed || !matters(mv) {
+		if mv.Was != wasCause && !isSplit || len(keys) == 0 || isNoticed || !matters(mv) {
 			continue
 		}
 

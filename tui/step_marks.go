@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -72,7 +73,7 @@ func (p *answerPage) markStep(m *Model) tea.Cmd {
 
 	next := slices.IndexFunc(p.items, func(o answerItem) bool { return o.inPlan && o.step.Index >= u.step.Successor })
 	if next < 0 {
-		m.notify("that was the last step")
+		m.notify(cmp.Or(m.opt.AfterLastStep, "that was the last step"))
 		return nil
 	}
 	p.selectStep(next)

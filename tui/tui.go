@@ -104,6 +104,8 @@ type Options struct {
 	ASCII     bool   // draw only ASCII characters
 	Color     bool
 	Width     int // line width for Plain; 0 means 80
+
+	AfterLastStep string // replaces the message that a plan is done
 }
 
 // Run runs the TUI until the user quits or ctx is done. It reads terminal input from keys.

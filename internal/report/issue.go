@@ -13,14 +13,17 @@ import (
 	"zlog/internal/report/summary"
 )
 
-const issueWidth = 90 // of a quote; a code block does not wrap, and the error is at the end
+const (
+	issueWidth        = 90 // of a quote; a code block does not wrap, and the error is at the end
+	maxUnsortedQuotes = 3
+)
 
 // Issue writes a short post for an issue or a forum: the summary that opens a report, and a note about the attached
 // bundle, which has the given name, size and manifest.
 func Issue(w io.Writer, p Page, name string, size int64, manifest *diagnosis.Manifest) error {
 	r := sanitizeResult(p.Result)
 	m := &markdownBuilder{cite: summary.NewCiter(r)}
-	m.writeOpening(r)
+	m.writeObservations(r, m.writeOpening(r))
 	_, err := io.WriteString(w, m.b.String()+attachmentNote(name, size, manifest))
 	return err
 }
@@ -39,6 +42,9 @@ func versionGroups(nodes []diagnosis.Node) []string {
 	groups := map[string][]string{}
 	var lines, unknown []string
 	for _, n := range nodes {
+		if n.Version == "" && n.Name == diagnosis.ThisNode {
+			continue
+		}
 		if n.Version == "" {
 			unknown = append(unknown, n.Name)
 			continue
@@ -56,11 +62,15 @@ func versionGroups(nodes []diagnosis.Node) []string {
 	return lines
 }
 
-// issueEvidence quotes the lines that the sender saw in the terminal, starting with the one that decides the finding.
+// issueEvidence quotes the lines that the sender saw in the terminal. Of many, the one that decides the finding is first.
 func issueEvidence(r *diagnosis.Result, a *summary.Answer) (quotes []summary.Quote) {
 	terminal := newTextReport(r, TextOptions{})
 	terminal.writeDefaultOutput(a)
-	for _, l := range a.DecidingFirst(terminal.quoted) {
+	lines := terminal.quoted
+	if len(lines) > maxUnsortedQuotes {
+		lines = a.DecidingFirst(lines)
+	}
+	for _, l := range lines {
 		quotes = append(quotes, terminal.cite.Quote(l))
 	}
 	return quotes
@@ -102,3 +112,9 @@ func attachmentNote(name string, size int64, m *diagnosis.Manifest) string {
 	}
 	return b.String()
 }
+
+// provenance matches the line with which a report or an issue names the build that wrote it.
+var provenance = textutil.LazyRegexp(`(?m)^(?:Logs: .* · )?zlog \S+ · redaction: \w+\r?$`)
+
+// IsOwnText reports whether zlog wrote a Markdown report or the text of an issue.
+func IsOwnText(text []byte) bool { return provenance().Match(text) }

@@ -36,9 +36,11 @@ func Markdown(w io.Writer, p Page) error {
 func buildMarkdown(r *diagnosis.Result) *markdownBuilder {
 	a := summary.ForResult(r)
 	m := &markdownBuilder{cite: summary.NewCiter(r)}
-	m.writeOpening(r)
+	quoted := m.writeOpening(r)
 	m.endSection("the summary")
 	m.writePlan(r, a)
+	m.writeObservations(r, quoted)
+	m.endSection("the observations")
 
 	m.printf("<details><summary>Full report</summary>\n\n")
 	m.foldedFrom = m.b.Len()
@@ -180,6 +182,9 @@ func (m *markdownBuilder) writeHeadline(r *diagnosis.Result, a *summary.Answer) 
 	m.writeParagraphs(slices.Concat(a.Alerts, a.Suppressed)...)
 }
 
+// blankNote matches a sentence about a value that a step's command needs.
+var blankNote = textutil.LazyRegexp(" (?:Replace `<[a-z-]+>` with|Set MY_\\w+ to) (?:[^.]|\\.\\S)*\\.")
+
 // writePlan lists the top-level steps, and folds the plan with its procedures and commands below them.
 func (m *markdownBuilder) writePlan(r *diagnosis.Result, a *summary.Answer) {
 	plan := summary.StepList("Next steps", a.Steps)
@@ -194,7 +199,7 @@ func (m *markdownBuilder) writePlan(r *diagnosis.Result, a *summary.Answer) {
 		m.printf("### %s\n", steps.Title)
 		for _, step := range summary.Procedures(steps.Items) {
 			marker, _ := stepMarker(step.Item)
-			m.printf("%s%s", marker, escapeProse(step.Text))
+			m.printf("%s%s", marker, escapeProse(blankNote().ReplaceAllString(step.Text, "")))
 			if step.Warning != "" {
 				m.printf(" **Warning:** %s", escapeProse(step.Warning))
 			}

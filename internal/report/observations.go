@@ -23,15 +23,15 @@ type observedList struct {
 	Omitted int
 }
 
-// An observedEntry reads "Lead: Text Quote (Note)". Only Quote is log text.
-type observedEntry struct{ Lead, Text, Quote, Note string }
+// An observedEntry reads "Time Node: Text Quote (Note)". Only Quote is log text.
+type observedEntry struct{ Time, Node, Text, Quote, Note string }
 
 // OmittedNote says how many entries are not shown, or returns "".
 func (l observedList) OmittedNote() string {
 	if l.Omitted == 0 {
 		return ""
 	}
-	return textutil.Thousands(l.Omitted) + " more did not fit"
+	return "and " + textutil.Thousands(l.Omitted) + " more"
 }
 
 // observedLists lays out the observations of r, without the messages that are among quoted.
@@ -57,15 +57,11 @@ func observedLists(
 		changes.Entries = append(changes.Entries, newObservedEntry(&e, cite))
 	}
 
-	isFiltered := r.Filters.Node != "" || !r.Filters.Since.IsZero() || !r.Filters.Until.IsZero()
-	foundNone := r.Observations != nil && !isFiltered && len(changes.Entries)+changes.Omitted == 0
-	if foundNone && r.Verdict == diagnosis.Problem {
-		changes.Entries = []observedEntry{{Text: "zlog linked no restart or configuration change to this incident."}}
-	}
-
 	states = observedList{Title: "At the end of each log", Omitted: o.States.Omitted}
 	for _, e := range o.States.Entries {
-		states.Entries = append(states.Entries, newObservedEntry(&e, cite))
+		if e.Node != diagnosis.ThisNode || e.What != string(diagnosis.MemberRunning) {
+			states.Entries = append(states.Entries, newObservedEntry(&e, cite))
+		}
 	}
 
 	others := slices.DeleteFunc(slices.Clone(o.Messages.Entries),
@@ -88,7 +84,8 @@ func newObservedEntry(o *diagnosis.Observation, cite *summary.Citer) observedEnt
 		repeats += lastTime(cite, o.Time, o.Last)
 	}
 	return observedEntry{
-		Lead:  strings.TrimSpace(cite.Clock.At(o.Time) + " " + nodes),
+		Time:  cite.Clock.At(o.Time),
+		Node:  nodes,
 		Text:  summary.ElideMiddleBytes(strings.TrimPrefix(o.What, o.Node+" "), maxObservedBytes),
 		Quote: summary.ElideMiddleBytes(summary.ParseMessage(o.Text).Format(maxObservedBytes), maxObservedBytes),
 		Note:  strings.TrimLeft(cite.Location(o.Source, o.Line)+repeats, ", "),
@@ -106,7 +103,8 @@ func lastTime(cite *summary.Citer, first, last diagnosis.Time) string {
 // markdown returns the items of the list.
 func (l observedList) markdown() (items []string) {
 	for _, e := range l.Entries {
-		item := "- " + escapeMarkdown(strings.TrimPrefix(e.Lead+": ", ": ")+e.Text) + codeSpan(e.Quote)
+		lead := strings.TrimSpace(e.Time + " " + e.Node)
+		item := "- " + escapeMarkdown(strings.TrimPrefix(lead+": ", ": ")+e.Text) + codeSpan(e.Quote)
 		if e.Note != "" {
 			item += " (" + escapeMarkdown(e.Note) + ")"
 		}

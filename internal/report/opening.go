@@ -14,9 +14,9 @@ const (
 	maxOpeningItems = 5   // of the versions, the other incidents or the limits
 )
 
-// writeOpening writes the summary that opens every ticket: the leading incident with its evidence and impact, the
-// versions, and the observations against which the reader can check it.
-func (m *markdownBuilder) writeOpening(r *diagnosis.Result) {
+// writeOpening writes the summary that opens every ticket: the leading incident with its evidence and impact, and the
+// versions. It returns the lines that it quotes.
+func (m *markdownBuilder) writeOpening(r *diagnosis.Result) []summary.Quote {
 	a := summary.ForResult(r)
 	evidence := issueEvidence(r, a)
 	if a.CountsIncidents() {
@@ -52,17 +52,27 @@ func (m *markdownBuilder) writeOpening(r *diagnosis.Result) {
 		m.writeTurns(a.TurnsBelowHeadline())
 		m.writeMembers(a.Members)
 	}
+	return evidence
+}
 
-	changes, messages, states := observedLists(r, m.cite, evidence)
+// writeObservations writes the lists against which the reader can check the opening, and what limits both.
+func (m *markdownBuilder) writeObservations(r *diagnosis.Result, quoted []summary.Quote) {
+	a := summary.ForResult(r)
+	changes, messages, states := observedLists(r, m.cite, quoted)
 	for _, list := range []observedList{changes, messages, states, otherIncidents(a)} {
 		m.writeObserved(list)
 	}
 	m.writeLabeled("Limits", a.Limitations, " ")
-	if r.Redaction != nil && slices.Contains([]string{"standard", "strict"}, r.Redaction.Mode) {
+	if hasAliases(r) {
 		m.writeParagraphs(strings.TrimSpace("Names of the form service-N or identity-N are aliases. " +
 			"Please use them unchanged in replies. " + addressOwners(r, m.b.String())))
 	}
 	m.printf("%s\n\n", provenanceLine(r))
+}
+
+func hasAliases(r *diagnosis.Result) bool {
+	return r.Redaction != nil && slices.Contains([]string{"standard", "strict"}, r.Redaction.Mode) &&
+		slices.ContainsFunc(r.Redaction.Classes, func(c diagnosis.ClassCount) bool { return c.Count > 0 })
 }
 
 func otherIncidents(a *summary.Answer) observedList {
@@ -75,7 +85,7 @@ func otherIncidents(a *summary.Answer) observedList {
 		default:
 			title := summary.ElideMiddleBytes(row.Title, maxObservedBytes)
 			when := statusEmoji[row.Status] + " " + row.When
-			list.Entries = append(list.Entries, observedEntry{Lead: when, Text: title})
+			list.Entries = append(list.Entries, observedEntry{Time: when, Text: title})
 		}
 	}
 	return list
@@ -99,8 +109,9 @@ func (m *markdownBuilder) writeObserved(l observedList) {
 	if len(l.Entries) == 0 {
 		return
 	}
+	items := l.markdown()
 	if l.Omitted > 0 {
-		l.Title += " (" + l.OmittedNote() + ")"
+		items = append(items, "- "+l.OmittedNote()+"\n")
 	}
-	m.printf("### %s\n%s\n", l.Title, strings.Join(l.markdown(), ""))
+	m.printf("### %s\n%s\n", l.Title, strings.Join(items, ""))
 }

@@ -1029,4 +1029,5 @@ moved:
   - {from: dial-login-unknown-to-controller, to: router-older-than-controller, was: cause, unless: [dial-service-no-terminators]}
   - {from: dial-nobody-hosts, to: router-older-than-controller, was: cause, quotes: dial-service-no-terminators}
   - {from: go-panic, to: trust-domain-not-generated, texts: ['could not generate default trust domain']}
+  - {from: router-unknown, to: router-cannot-reach-controller, was: cause, quotes: router-cannot-reach-controller, texts: ['unknown authority']}
   - {from: router-unknown, to: raft-section-ignored, was: symptom, quotes: router-unknown-to-controller}

@@ -82,6 +82,9 @@ const unknownText = "No rule explains this text. Add the log of the controller, 
 
 const unknownFormat = "The input is not in a log format that zlog knows. " + exportAdvice
 
+const unknownKeys = "These JSON lines could be any program's. OpenZiti's records have the keys `time`, `level` and " +
+	"`msg`; export them unchanged."
+
 const exportAdvice = "On a systemd host, export a log with " +
 	"`journalctl -u ziti-controller` or `journalctl -u ziti-router`."
 
@@ -137,6 +140,8 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 		return "Not enough data: the input is mostly the output of a script", describeHarmlessMessages(r)
 	case reason == diagnosis.NoRecords && slices.ContainsFunc(r.Sources, isGoroutineDump):
 		return "The goroutine dump shows no known bug and no pile-up", "Add the log of the same process."
+	case reason == diagnosis.NoRecords && slices.ContainsFunc(r.Sources, hasPlainJSON):
+		return "No log records recognized in " + textutil.Count(lines, "line", "lines"), unknownKeys
 	case reason == diagnosis.NoRecords:
 		return "No log records recognized in " + textutil.Count(lines, "line", "lines"), explainUnparsed(lines)
 	case reason == diagnosis.PoorlyParsed && records*2 < lines:
@@ -147,6 +152,8 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 }
 
 func hasOwnText(s diagnosis.Source) bool { return s.Lines > s.Blank && !s.IsIgnored() }
+
+func hasPlainJSON(s diagnosis.Source) bool { return s.PlainJSON }
 
 func showsRunningUnit(s diagnosis.Source) bool { return s.UnitRunning }
 

@@ -14,7 +14,7 @@ const maxPastedLines = 60
 // UnquotedErrorsNote names the known errors of a short input that are neither findings nor among the quoted lines.
 // Whoever pastes a few lines is asking about each of them.
 func (a *Answer) UnquotedErrorsNote(r *diagnosis.Result, quoted []EvidenceLine) []string {
-	if r.Excerpt == nil || r.Excerpt.Lines > maxPastedLines || a.Finding == nil || len(a.Suppressed) > 0 {
+	if !isPaste(r) || a.Finding == nil || len(a.Suppressed) > 0 {
 		return nil
 	}
 
@@ -61,3 +61,41 @@ func (a *Answer) UnquotedErrorsNote(r *diagnosis.Result, quoted []EvidenceLine) 
 func isOnLineOfDoubt(r *diagnosis.Result, s *diagnosis.Signature) bool {
 	return len(r.Inconclusive) > 0 && r.Inconclusive[0].First.Equal(s.First.Time)
 }
+
+// OtherErrorsNote counts the errors that the findings do not account for, and that are not known to be harmless.
+func (a *Answer) OtherErrorsNote(r *diagnosis.Result, quoted []EvidenceLine) []string {
+	if a.Finding == nil || len(a.Unrecognized) > 0 || a.Status == StatusHealthy {
+		return nil
+	}
+
+	isCited := map[string]bool{} // by text
+	for _, l := range quoted {
+		isCited[l.Text] = true
+	}
+	for _, d := range AllDiagnoses(r) {
+		for _, e := range slices.Concat(d.Evidence, d.Clues) {
+			isCited[e.Text] = true
+		}
+	}
+
+	types := 0
+	for _, u := range r.Unrecognized {
+		if u.Level != "warning" && u.Disposition == diagnosis.Unexplained && !isCited[u.Text] {
+			types++
+		}
+	}
+	for _, s := range r.Signatures {
+		isError := s.AliasOf == "" && s.Severity.Rank() >= diagnosis.Error.Rank()
+		if isError && s.Disposition == diagnosis.Unexplained && !s.Covered && !isPaste(r) { // a paste's are named
+			types++
+		}
+	}
+
+	if types == 0 {
+		return nil
+	}
+	return []string{textutil.Count(types, "other type of error is", "other types of error are") +
+		" unexplained; see --finding 1 --verbose."}
+}
+
+func isPaste(r *diagnosis.Result) bool { return r.Excerpt != nil && r.Excerpt.Lines <= maxPastedLines }

@@ -84,7 +84,7 @@ func fromSignatures(s *finding.Scope) []*finding.Candidate {
 		}
 
 		for _, m := range s.Of(id) {
-			if best[m.Position()].ID != sig.ID {
+			if b := best[m.Position()]; b.ID != sig.ID && !(sig.StandsAlone() && b.IsBuiltin()) {
 				continue
 			}
 			if head := heads[m.Position()]; head != nil {

@@ -55,6 +55,9 @@ type Failure struct {
 	JoinedBy table.Rule // the row that added the failure to its incident; zero for the first failure
 }
 
+// Declared is the row that joins two failures which a relation has already linked. It adds no reason of its own.
+const Declared = "declared"
+
 // LastOccurrence returns the last occurrence of f, whose status is that of the failure.
 func (f *Failure) LastOccurrence() diagnosis.Occurrence { return f.Occurrences[len(f.Occurrences)-1] }
 

@@ -16,7 +16,7 @@ import (
 // explanations that were tested.
 func (n *network) blame(g *group) *finding.Fault {
 	lead := g.Lead()
-	if lead.Of.IsClusterRule() {
+	if lead.Of.IsClusterRule() || lead.Of.Signature.StandsAlone() {
 		return nil
 	}
 

@@ -64,6 +64,9 @@ func (n *network) findChanges(g *group) {
 	if g.Cause == nil {
 		g.Cause = n.listenersReason(g)
 	}
+	if g.Cause != nil && g.Lead().Of.Signature.StandsAlone() && n.Rules.Signature(g.Cause.Signature).IsBuiltin() {
+		g.Cause = nil
+	}
 }
 
 // lastEdits returns the edits and reloads, as the incident ended, that bear on what had failed.

@@ -180,6 +180,7 @@ func (r *relation) apply(all []*finding.Linked) []*finding.Linked {
 			case cause.Scope != effect.Scope && cause.Kind != finding.Check && !r.crossesClusters:
 			case cause.FailedCommand && effect.FailedCommand: // each ended a command of its own
 			case !r.declared && effect.Origin != nil:
+			case effect.Signature.StandsAlone() && !declares(cause, effect):
 			case !r.holds(cause, effect):
 			case r.replaces:
 				replaced = true

@@ -3,6 +3,7 @@ package link
 import (
 	"cmp"
 	"maps"
+	"slices"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
@@ -278,7 +279,13 @@ func (n *network) mapRaftPeers(m *mapBuilder, g *group) {
 
 	for _, node := range n.History.Nodes {
 		e := n.Inventory.Find(inventory.Controller, node.Name)
-		for _, s := range n.History.RaftSpans(node).At(g.midpoint()) {
+		spans := n.History.RaftSpans(node)
+		during := spans.At(g.midpoint())
+		if len(lead.Of.Choice().Sides) > 1 { // separate clusters may have met only later
+			during = slices.Concat(during, spans.At(g.last))
+		}
+
+		for _, s := range during {
 			peer := n.Inventory.Find(inventory.Controller, s.Peer)
 			if s.State == connection.Up && (lead.Observers[e] || lead.Observers[peer]) {
 				m.connect(e, peer, diagnosis.MapRelated)
