@@ -12,6 +12,7 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/analysis"
 	"zlog/rules"
 )
 
@@ -67,10 +68,10 @@ func (in *inputFlags) parseInstallations(set *rules.Set) (rules.GivenInstallatio
 }
 
 // validateInstalledNodes returns an error if --installation names a node that has no log.
-func validateInstalledNodes(given rules.GivenInstallations, r *diagnosis.Result) error {
-	names := generic.Map(r.Nodes, func(n diagnosis.Node) string { return n.Name })
+func validateInstalledNodes(given rules.GivenInstallations, o *analysis.Outcome) error {
+	names := generic.Map(o.Result.Nodes, func(n diagnosis.Node) string { return n.Name })
 	for _, name := range textutil.SortedKeys(given.ByNode) {
-		if len(names) > 0 && !slices.Contains(names, name) {
+		if len(names) > 0 && !slices.Contains(names, cmp.Or(o.History.Inventory.NodeName(name), name)) {
 			return fmt.Errorf("--installation %s=%s: no such node; these logs contain %s",
 				name, given.ByNode[name].ID(), strings.Join(names, ", "))
 		}

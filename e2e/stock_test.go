@@ -84,6 +84,18 @@ func TestStock_RestartIsOneController(t *testing.T) {
 	}
 }
 
+func TestStock_RestartEndsKill(t *testing.T) {
+	t.Parallel()
+	in := stockInstallations["compose"]
+	banner := in.line("08:00:00", "warning", "this environment is using a default generated trust domain [spiffe://a]")
+
+	r := zlogtest.Diagnose(t, in.run(7, firstRun)+banner+in.run(8, secondRun))
+
+	if got := listFindings(r); len(got) != 1 || !strings.HasPrefix(got[0], "killed-without-trace over") {
+		t.Errorf("got %q", got)
+	}
+}
+
 func TestStock_AfterConfirmsRepair(t *testing.T) {
 	t.Parallel()
 	for name, in := range stockInstallations {
@@ -108,6 +120,18 @@ func TestStock_HostsStayApart(t *testing.T) {
 	}
 	if code, out, _ := zlogtest.Run(t, "", after, "--after", before); code == 0 {
 		t.Errorf("another host confirms the repair:\n%s", out)
+	}
+}
+
+func TestStock_FilesWithoutHostsNeedACommonRouter(t *testing.T) {
+	t.Parallel()
+	var plain stockInstallation
+	for router, want := range map[string]int{"r1": 1, "r2": 2} {
+		later := strings.ReplaceAll(plain.run(8, secondRun), `"r1"`, `"`+router+`"`)
+
+		if r := diagnoseFiles(t, map[string]string{"a.log": plain.run(7, firstRun), "b.log": later}); len(r.Nodes) != want {
+			t.Errorf("with %s: got %+v", router, r.Nodes)
+		}
 	}
 }
 
@@ -139,12 +163,14 @@ func TestStock_OnlyHealthyPasteAllowsAllClear(t *testing.T) {
 	t.Parallel()
 	const ps = "$ docker compose ps\nNAME   SERVICE   STATUS   PORTS\nziti-ziti-router-1   ziti-router   "
 	for paste, want := range map[string]bool{
-		ps + "Up 3 hours (healthy)   3022/tcp\n":         true,
-		ps + "Up 3 hours (unhealthy)   3022/tcp\n":       false,
-		ps + "Restarting (1) 4 seconds ago\n":            false,
-		"$ systemctl is-active ziti-router\nactive\n":    true,
-		"$ systemctl is-active ziti-router\nfailed\n":    false,
-		"$ ziti version\nv1.6.8\n$ ./probe\nno answer\n": false,
+		ps + "Up 3 hours (healthy)   3022/tcp\n":                                                                  true,
+		ps + "Up 3 hours (unhealthy)   3022/tcp\n":                                                                false,
+		ps + "Restarting (1) 4 seconds ago\n":                                                                     false,
+		"$ systemctl is-active ziti-router\nactive\n":                                                             true,
+		"$ systemctl is-active ziti-router\nfailed\n":                                                             false,
+		"$ date\nSun Nov 22 08:00:00 UTC 2026\nno answer\n":                                                       false,
+		"$ systemctl status ziti-router\n● ziti-router.service - Router\n   Active: active (running) since Sun\n": true,
+		"$ ziti version\nv1.6.8\n$ ./probe\nno answer\n":                                                          false,
 	} {
 		r := diagnoseFiles(t, map[string]string{"ctrl.log": stockInstallation{}.run(7, firstRun), "terminal.txt": paste})
 

@@ -89,6 +89,12 @@
 - command: '(?:ziti|ziti-edge-tunnel) (?:--)?version\b'
   shows: true
   healthy: '^v?\d+\.\d+\.\d+\S*$'
-- command: '(?:uptime|date|hostname|whoami|pwd|uname)(?: -\w+)*$'
+- command: 'systemctl (?:-\S+ )*status\b'
   shows: true
-  healthy: '.'
+  healthy: '^\s*(?:[●*] \S+ - |Loaded: loaded |Active: active \(running\)|Process: .*status=0/SUCCESS|(?:Docs|Drop-In|Invocation|Main PID|Tasks|Memory|CPU|CGroup): |[├└]─)'
+- command: '(?:uptime|date)(?: -\w+)*$'
+  shows: true
+  healthy: '^ ?(?:\d\d:\d\d:\d\d )?up \d|^[A-Z][a-z]{2} [\w ]+ \d\d:\d\d:\d\d [\w +-]+$'
+- command: '(?:hostname|whoami|pwd)(?: -\w+)*$'
+  shows: true
+  healthy: '^[\w./-]+$'

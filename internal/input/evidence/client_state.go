@@ -68,9 +68,25 @@ type quote struct {
 
 // addClientFile parses a file of one of the kinds that describe a client.
 func (s *Set) addClientFile(name string, kind Kind, data []byte) error {
-	f := &clientFile{source: name, kind: kind}
 	text := strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(normalize(data)))
+	if statuses := repliesWithData(text); kind == KindTunnelStatus && len(statuses) > 1 {
+		if len(statuses) > maxStatuses {
+			return fmt.Errorf("%s: has more than %d statuses; keep the last one of each device", name, maxStatuses)
+		}
+		for _, span := range statuses[:len(statuses)-1] {
+			if err := s.addClientText(name, kind, text[:span[1]]); err != nil {
+				return err
+			}
+		}
+	}
+	return s.addClientText(name, kind, text)
+}
 
+const maxStatuses = 20
+
+// addClientText adds what a text says about a client. Of several statuses, only the last counts.
+func (s *Set) addClientText(name string, kind Kind, text string) error {
+	f := &clientFile{source: name, kind: kind}
 	var err error
 	switch kind {
 	case KindHostNetwork:

@@ -76,21 +76,20 @@ func splitByID(st *Stream) []*Stream {
 			continue
 		}
 		got := lastingID(m)
-		if got == "" || got == id {
+		if got == "" || got == id && got != AnyRun {
 			continue
 		}
 
-		if id != "" {
-			// A process logs a few lines before the one with its ID. If time jumps backward shortly before that line,
-			// the new log starts at the jump.
-			cut := i
-			for j := i; j > from && i-j < 8; j-- {
-				if all[j].LoggedAt.Before(all[j-1].LoggedAt.Add(-2 * time.Second)) {
-					cut = j
-					break
-				}
+		// A process logs a few lines before the one with its ID. If time jumps backward shortly before that line, the
+		// new log starts at the jump.
+		cut, jumps := i, false
+		for j := i; j > from && i-j < 8 && !jumps; j-- {
+			if all[j].LoggedAt.Before(all[j-1].LoggedAt.Add(-2 * time.Second)) {
+				cut, jumps = j, true
 			}
+		}
 
+		if id != "" && (got != id || jumps && event.HasDate(m.LoggedAt)) {
 			last := out[len(out)-1]
 			if last == st {
 				part := *st
@@ -99,6 +98,7 @@ func splitByID(st *Stream) []*Stream {
 			}
 
 			next := &Stream{Key: st.Key, Pieces: st.Pieces, failed: st.failed, Continues: st.Continues}
+			next.isOtherWriter = got == id
 			next.Matches = all[cut:]
 			last.Matches = all[from:cut]
 			line := next.Matches[0].Line

@@ -27,6 +27,8 @@ type Stream struct {
 	First      time.Time
 	Last       time.Time
 
+	isOtherWriter bool // it overlaps the stream from which it was split, so their runs are not one node's
+
 	entryState
 }
 
@@ -54,6 +56,9 @@ func lastingID(m *event.Match) string {
 func (s *Stream) StatedID() string {
 	for _, m := range s.Matches {
 		if m.Effect == effect.Started || m.Effect == effect.Named {
+			if s.isOtherWriter && m.Capture(capture.ID) != "" {
+				return m.Capture(capture.ID)
+			}
 			if id := lastingID(m); id != "" {
 				return id
 			}

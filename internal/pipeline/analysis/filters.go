@@ -147,9 +147,7 @@ func (f *filter) apply(r *diagnosis.Result) {
 
 	r.Hidden.Files = []string{}
 	if f.Accepted != nil {
-		f.Accepted.WithAliases(func(name string) string {
-			return cmp.Or(f.inventory.NodeName(name), f.inventory.ControllerOfRun(name))
-		}).Hide(r)
+		f.Accepted.WithAliases(f.inventory.NodeName).Hide(r)
 		if r.Hidden.Diagnoses > 0 {
 			rank.Findings(r.Diagnoses)
 		}

@@ -99,21 +99,15 @@ func (c *comparison) currentName(earlier *diagnosis.Node) string {
 	return c.writerOfQuotedLine(earlier.Name)
 }
 
-// laterRunOf returns the current name of an earlier controller that has a new ID for each run, if that can only be one
-// node and its lines name no other host. Otherwise it returns "".
+// laterRunOf returns the current name of an earlier controller that has a new ID for each run, if the only such
+// controller is named after the same host or file. Otherwise it returns "".
 func (c *comparison) laterRunOf(earlier *diagnosis.Node) string {
-	n := c.current.History.Node(c.current.History.Inventory.ControllerOfRun(earlier.ID))
-	if n == nil || earlier.Name == earlier.ID { // the reports of earlier versions have no host, and a node for each run
-		return c.current.History.Inventory.ControllerOfRun(earlier.ID)
+	name := c.current.History.Inventory.ControllerOfRun(earlier.ID)
+	host, _, _ := strings.Cut(name, " (")
+	if earlierHost, _, _ := strings.Cut(earlier.Name, " ("); host != earlierHost {
+		return ""
 	}
-
-	hasRuns := func(o diagnosis.Node) bool { return diagnosis.IsRunID(o.ID) && o.Name != earlier.Name }
-	host := n.Streams[0].Log().Host
-	earlierHost, _, _ := strings.Cut(earlier.Name, " (")
-	if host == earlierHost || host == "" && !slices.ContainsFunc(c.earlier.Nodes, hasRuns) {
-		return n.Name
-	}
-	return ""
+	return name
 }
 
 // isOnlyNodeOfBoth reports whether each run has a single node, and neither their IDs nor their kinds tell them apart.

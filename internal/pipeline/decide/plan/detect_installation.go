@@ -1,12 +1,14 @@
 package plan
 
 import (
+	"cmp"
 	"maps"
 	"path"
 	"slices"
 	"strings"
 
 	"zlog/internal/base/generic"
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/evidence"
@@ -33,7 +35,7 @@ func detectInstallations(
 	adapter.detectFromCollection(files)
 	adapter.detectFromCertificates(texts)
 	adapter.assumeContainers(possible)
-	adapter.applyGiven()
+	adapter.applyGiven(whole.History)
 
 	adapter.detectUnits(whole.History)
 	adapter.markClustered(whole)
@@ -246,9 +248,14 @@ func (a *stepAdapter) assumeContainers(possible possibleTypes) {
 }
 
 // applyGiven lets the user overrule everything else.
-func (a *stepAdapter) applyGiven() {
+func (a *stepAdapter) applyGiven(history *history.History) {
+	byNode := map[string]rules.DetectedInstallation{}
+	for _, name := range textutil.SortedKeys(a.given.ByNode) {
+		byNode[cmp.Or(history.Inventory.NodeName(name), name)] = a.given.ByNode[name]
+	}
+
 	for _, n := range a.nodes {
-		given, isNamed := a.given.ByNode[n.Name]
+		given, isNamed := byNode[n.Name]
 		if !isNamed && !a.installations[n.Name].IsDesktop() {
 			given = a.given.All
 		}
