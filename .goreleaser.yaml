@@ -29,7 +29,6 @@ archives:
     files:
       - LICENSE
       - README.md
-      - CHANGELOG.md
       - DESIGN.md
       - docs/**
       - rules.yaml # the rule docs link to this and the next three
@@ -67,7 +66,7 @@ nfpms:
       - {src: .release/changelog.gz, dst: /usr/share/doc/ziti-zlog/changelog.gz, packager: deb}
       - {src: LICENSE, dst: /usr/share/doc/ziti-zlog/LICENSE, packager: rpm}
       - {src: LICENSE, dst: /usr/share/doc/ziti-zlog/LICENSE, packager: apk}
-      - {src: "{README,DESIGN,CHANGELOG}.md", dst: /usr/share/doc/ziti-zlog/}
+      - {src: "{README,DESIGN}.md", dst: /usr/share/doc/ziti-zlog/}
       - {src: "pack/shared/{attempts,recipes}.yaml", dst: /usr/share/doc/ziti-zlog/pack/shared/}
       - {src: docs, dst: /usr/share/doc/ziti-zlog/docs, type: tree}
 
@@ -84,7 +83,7 @@ source:
   enabled: true
 
 changelog:
-  disable: true # CHANGELOG.md is written for users, not generated from commits
+  disable: true # users read docs/upgrading.md, not a list of commits
 
 release:
   disable: true # nothing is uploaded; publish the files in dist/ yourself

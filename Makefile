@@ -47,7 +47,7 @@ pack: ## compile the rule pack; without this, zlog compiles it on its first run
 
 pictures: parts ## regenerate the pictures in the docs; needs Chromium
 	go test ./cmd -run Screenshots -update
-	go run . report testdata/networks/site-uplink-down -o "$$PWD/.release/report.html" --time 2026-11-23T08:00:00Z
+	go run . report testdata/demo -o "$$PWD/.release/report.html" --time 2026-11-23T08:00:00Z
 	chromium --headless $$([ "$$(id -u)" != 0 ] || echo --no-sandbox) --disable-background-networking --hide-scrollbars --window-size=1100,1400 --screenshot=docs/pictures/report.png "file://$$PWD/.release/report.html"
 
 # Some tests read the pages that others rewrite, so they run one at a time.

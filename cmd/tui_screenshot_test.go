@@ -20,11 +20,11 @@ func TestTUI_DocScreenshots(t *testing.T) {
 		w, h       int
 		keys       []string
 	}{
-		{"answer.svg", "demo", 100, 30, nil},
+		{"answer.svg", "demo", 100, 40, nil},
 		{"incident.svg", "site-uplink-down", 100, 34, nil},
 		{"log.svg", "quorum-loss", 100, 30, []string{"enter"}},
 		{"time.svg", "quorum-loss", 100, 26, []string{"3"}},
-		{"filter.svg", "two-bootstrapped-join", 100, 30, []string{"2", "f", "ctrl2 warn !exited|defaulted"}},
+		{"filter.svg", "two-bootstrapped-join", 100, 30, []string{"2", "f", "ctrl1 !apply"}},
 	} {
 		t.Run(p.file, func(t *testing.T) {
 			_, l, last := loadTUI(t, false, nil, screenLogs(t, p.name)...)
