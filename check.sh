@@ -370,6 +370,9 @@ run_in_root() {
 
 do_vulnerabilities() {
   local code=0
+  if command -v curl >/dev/null && ! curl -fsI --max-time 10 https://vuln.go.dev/index/db.json >/dev/null; then
+    skip "vulnerabilities: cannot reach the vulnerability database" # without compiling govulncheck first
+  fi
   go run "$govulncheck" ./... >"$scratch/vulnerabilities" 2>&1 || code=$?
   if grep -q 'fetching vulnerabilities: ' "$scratch/vulnerabilities"; then
     skip "vulnerabilities: cannot reach the vulnerability database"

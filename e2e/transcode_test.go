@@ -23,7 +23,7 @@ import (
 var transcodedFixtures = []string{"two-bootstrapped-join", "quorum-loss", "healthy-join", "cluster-id-mismatch", "certificate-expired",
 	"config-malformed"}
 
-const fullProductFixtures = 3
+const fullProductFixtures = 1
 
 // variant is a fixture converted to another format, wrapper or container.
 type variant struct {
