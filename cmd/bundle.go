@@ -268,7 +268,8 @@ func checkIssueFile(name string) error {
 			return nil
 		}
 	}
-	return fmt.Errorf("bundle: --issue would overwrite %s, which zlog did not write; rename it, or use another -o", name)
+	return fmt.Errorf("bundle: --issue would overwrite %s, which has text that zlog did not write; "+
+		"rename it, or use another -o", name)
 }
 
 // writeIssueText writes the text of an issue next to the archive that it describes.

@@ -30,7 +30,7 @@ func TestOneLine_ShowsItsRuleInEveryView(t *testing.T) {
 		message, cause, step string
 		code                 int
 	}{
-		{"log not found", "catching up", "Back up the database before changing anything.", exitOK},
+		{"log not found", "catching up", "Put every controller's full log in logs/, and analyze them together.", exitOK},
 		{"name must be unique", "same entity twice", "Use the entity that already exists, or choose a different name.", exitOK},
 		{"leadership lost", "lost quorum", "Check whether the change was applied before you repeat it.", 1},
 	}
@@ -39,7 +39,7 @@ func TestOneLine_ShowsItsRuleInEveryView(t *testing.T) {
 	must(t, err)
 	edited := string(text)
 	for _, l := range lines {
-		edited = strings.Replace(edited, l.step, edit, 1)
+		edited = strings.ReplaceAll(edited, l.step, edit)
 	}
 	rulesFile := writeTemp(t, "rules.yaml", edited)
 

@@ -31,7 +31,10 @@ func TestTicketSummary_OpensEveryReport(t *testing.T) {
 	post, _, _ := strings.Cut(newTicket(t, dir).post, "**Attached:**")
 	markdown, _, _ := zlog(t, "", "report", dir, "-o", "markdown")
 	unfolded, _, _ := strings.Cut(markdown, "<details>")
-	if !strings.HasPrefix(unfolded, post+"### Next steps\n1. ") || strings.Count(unfolded, "\n") > 76 {
+	opening, observations, _ := strings.Cut(post, "### ")
+	observations, _, _ = strings.Cut(observations, "Names of the form")
+	isInOrder := strings.HasPrefix(unfolded, opening+"### Next steps\n1. ") && strings.Contains(markdown, "</details>\n\n### "+observations)
+	if !isInOrder || strings.Count(unfolded, "\n") > 45 {
 		t.Errorf("the report does not open with the post and the steps, in one page:\n%s\n%s", unfolded, post)
 	}
 	if n := strings.Count(post, "\n- "); n > diagnosis.MaxObservations {
@@ -41,8 +44,8 @@ func TestTicketSummary_OpensEveryReport(t *testing.T) {
 	html, _, _ := zlog(t, "", "report", dir, "-o", "html")
 	for name, out := range map[string]string{"Markdown": markdown, "HTML": html} {
 		checkTexts(t, name, out, []string{
-			"ctrl1: added member ctrl3 at tls:net-1.ip-3:6262", "ctrl2: removed member ctrl3 at tls:net-1.ip-3:6262",
-			"net-1.ip-3 is an address of ctrl3", "more did not fit", "ctrl3: stopped cleanly", "ctrl3 joined as",
+			"added member ctrl3 at tls:net-1.ip-3:6262", "removed member ctrl3 at tls:net-1.ip-3:6262",
+			"net-1.ip-3 is an address of ctrl3", "and 2 more", "stopped cleanly", "ctrl3 joined as",
 		}, []string{"service policy was created", "ctrl1 joined"})
 	}
 

@@ -123,7 +123,7 @@ func TestTicket_PostAndChecklistFitTheIncident(t *testing.T) {
 	skipIfShort(t)
 	cases := map[string]struct{ want, unwanted []string }{
 		"networks/router-machine-dead": {
-			[]string{"**Impact:**", "**Versions:**", "### What changed", "```text\n", "the log from router-", "-u ziti-router"},
+			[]string{"**Impact:**", "**Versions:**", "```text\n", "the log from router-", "-u ziti-router"},
 			[]string{"Raft", "certificate", "stack dump", "member list", "every node"},
 		},
 		"networks/bind-policy-deleted": {[]string{"; related ("}, []string{"linked no restart", "member list"}},

@@ -39,6 +39,9 @@ func TestAnswer_EveryFixture(t *testing.T) {
 			if strings.Contains(answer, "\n\nCommands assume ") { // nor do these two lines
 				got -= 2
 			}
+			if strings.Contains(answer, "\nTo browse the logs") {
+				got--
+			}
 			if strings.Contains(zlogtest.Unwrap(answer), "The repair is to ") {
 				got -= linesForLongRepair
 			}

@@ -73,6 +73,18 @@ func TestOwnRule_SurvivesWhatElseIsKnownOfItsLine(t *testing.T) {
 	}
 }
 
+func TestOwnRule_EndsWithTheIncidentOfItsLines(t *testing.T) {
+	t.Parallel()
+	rule := writeLog(t, "site.yaml", "signatures: [{id: site-a, title: Ours, severity: error, when: {error: connection refused}}]")
+
+	r := zlogtest.Diagnose(t, "", "--rules", rule, "testdata/logs/quorum-loss")
+
+	isOver := func(f string) bool { return strings.HasPrefix(f, "site-a over") }
+	if got := listFindings(r); !slices.ContainsFunc(got, isOver) {
+		t.Errorf("got %q", got)
+	}
+}
+
 func TestOwnRule_AllMistakesAreReportedAtOnce(t *testing.T) {
 	t.Parallel()
 	guess := writeLog(t, "a.yaml", "rules: [{pattern: 'sink .* full', severity: high, remediation: Empty it.}]")
@@ -94,10 +106,12 @@ func TestPipe_NothingVanishes(t *testing.T) {
 	_, out, _ := zlogtest.Run(t, routine+founding+zlogtest.GoLine("10:00:04", "error", "the spool is jammed"))
 	checkAnswer(t, out, "1 other type of error is unexplained", "zlog tui", "zlog report", "!no lines at info level")
 
-	code, out, _ := zlogtest.Run(t, strings.Repeat(routine, 50))
-	checkAnswer(t, out, "`time`, `level` and `msg`")
-	if code != 2 {
-		t.Errorf("got the status %d for routine lines of any program", code)
+	for _, other := range []string{"", zlogtest.GoLine("08:00:00", "info", "cache warmed")} {
+		code, out, _ := zlogtest.Run(t, other+strings.Repeat(routine, 50))
+		checkAnswer(t, out, "`time`, `level` and `msg`")
+		if code != 2 {
+			t.Errorf("got the status %d for routine lines of any program, after %q", code, other)
+		}
 	}
 }
 

@@ -27,7 +27,7 @@ func TestOwnValues_PodAndNamespaceOfPastedOutput(t *testing.T) {
 	for text, want := range map[string]string{
 		"2m   Warning   Failed   pod/er1-0" + pull:                                       `-n "${MY_NAMESPACE}" describe pod er1-0`,
 		"edge   2m (x3 over 4m)   Warning   Failed   Pod/er1-0" + pull:                   "-n edge describe pod er1-0",
-		"edge   2m   Warning   Failed   node/worker1" + pull:                             "-n edge describe pod <pod>",
+		"edge   2m   Warning   Failed   node/worker1" + pull:                             `-n edge describe pod "${MY_POD}"`,
 		"$(id)   2m   Warning   Failed   pod/er1-0" + pull:                               `-n "${MY_NAMESPACE}" describe`,
 		"$ kubectl -n edge get events\n2m   Warning   Failed   pod/er1-0" + pull:         "-n edge describe pod er1-0",
 		"$ kubectl --context b -n edge get events\n2m   Warning   Failed   pod/a" + pull: `-n "${MY_NAMESPACE}" describe pod "${MY_POD}"`,

@@ -82,7 +82,7 @@
   shows: true
 - command: '(?:docker|podman)(?:[ -]compose| container)? (?:-.* )?ps\b'
   shows: true
-  healthy: '^(?:NAMES?|CONTAINER ID) |\sUp (?:\d+|About an?) [a-z]+(?: \(healthy\))?(?:\s\s|$)'
+  healthy: '^(?:NAMES?|CONTAINER ID) |\sUp (?:\d+|About an?) (?:minute|hour|day|week|month|year)s?(?: \(healthy\))?(?:\s\s|$)'
 - command: 'systemctl (?:-\S+ )*is-(?:active|enabled)\b'
   shows: true
   healthy: '^(?:active|enabled)$'

@@ -62,10 +62,16 @@ var signatureForms = map[string]string{
 
 // failUnknownKey reports a key that the struct type t does not have, and names the one that was probably meant.
 func (d *decoder) failUnknownKey(key, value *yaml.Node, t reflect.Type) {
-	for _, g := range guesses[t] {
+	namesRules := slices.Contains(strings.Fields(ruleListWords), key.Value)
+	guessed := t
+	if t == reflect.TypeFor[document]() && !namesRules { // a rule that is in no list
+		guessed = reflect.TypeFor[Signature]()
+	}
+
+	for _, g := range guesses[guessed] {
 		if slices.Contains(strings.Fields(g.words), strings.ToLower(key.Value)) {
 			form := ""
-			if t == reflect.TypeFor[Signature]() && signatureForms[g.key] != "" {
+			if guessed == reflect.TypeFor[Signature]() && signatureForms[g.key] != "" {
 				form = ", with " + signatureForms[g.key]
 			}
 			d.failWithExample(key, "unknown key %q; use %q%s", key.Value, g.key, form)
@@ -83,16 +89,27 @@ func (d *decoder) failUnknownKey(key, value *yaml.Node, t reflect.Type) {
 		return
 	}
 
-	namesRules := slices.Contains(strings.Fields(ruleListWords), key.Value)
 	if t == reflect.TypeFor[document]() && (namesRules || d.isSignatureKey(key.Value)) {
 		d.failWithExample(key, `unknown key %q; list rules about one line under "signatures", others under "diagnoses"`,
 			key.Value)
-		for i := 0; namesRules && value.Kind == yaml.SequenceNode && i < len(value.Content); i++ {
-			d.checkGuessedSignature(value.Content[i])
+		if namesRules {
+			d.checkGuessedList(value)
 		}
 		return
 	}
 	d.fail(key, "unknown key %q%s", key.Value, didYouMean(key.Value, currentKeys(t)))
+}
+
+// checkGuessedList reports the mistakes of the signatures in a misplaced list. It skips diagnoses, and overrides, which
+// match nothing themselves.
+func (d *decoder) checkGuessedList(list *yaml.Node) {
+	for i := 0; list.Kind == yaml.SequenceNode && i < len(list.Content); i++ {
+		n := list.Content[i]
+		isSet := func(key string) bool { return mappingValue(n, key) != nil }
+		if !isSet("kind") && slices.ContainsFunc(strings.Fields(conditionWords+" when texts"), isSet) {
+			d.checkGuessedSignature(n)
+		}
+	}
 }
 
 // checkGuessedSignature reports all mistakes of a signature that cannot be loaded, so that one correction is enough.
@@ -100,14 +117,17 @@ func (d *decoder) checkGuessedSignature(n *yaml.Node) {
 	if ruleID(n) == "" {
 		d.failWithExample(n, "this signature has no id")
 	}
-	if n.Kind == yaml.MappingNode {
+	if n.Kind == yaml.MappingNode && len(n.Content) > 0 {
 		d.read(n, &Signature{})
 		d.checkRequiredKeys(n)
 	}
 }
 
-// checkRequiredKeys reports an invalid severity, and the keys that a signature has neither by name nor by a guess.
+// checkRequiredKeys reports an invalid ID or severity, and the keys that are neither set nor guessed.
 func (d *decoder) checkRequiredKeys(n *yaml.Node) {
+	if id := ruleID(n); id != "" && !IsID(id) {
+		d.fail(n, invalidID)
+	}
 	d.checkSeverity(mappingValue(n, "severity"))
 	for _, g := range guesses[reflect.TypeFor[Signature]()] {
 		isSet := func(key string) bool { return mappingValue(n, key) != nil }
@@ -125,7 +145,10 @@ func (d *decoder) checkSeverity(n *yaml.Node) {
 	}
 }
 
-const invalidSeverity = "invalid severity %q; use info, warning, error or critical"
+const (
+	invalidID       = "invalid id; use lowercase letters, digits and hyphens"
+	invalidSeverity = "invalid severity %q; use info, warning, error or critical"
+)
 
 // warnOfWildcards warns of literal texts in a user's signature that were probably meant as patterns.
 func (d *decoder) warnOfWildcards(sig *Signature) {
@@ -154,6 +177,9 @@ func (d *decoder) failNotMapping(n *yaml.Node, t reflect.Type) {
 	switch t {
 	case reflect.TypeFor[document]():
 		d.failWithExample(n, `expected a mapping; put each rule in a list under "signatures"`)
+		d.checkGuessedList(n)
+	case reflect.TypeFor[Samples]():
+		d.fail(n, "expected a mapping, such as %s", signatureForms["samples"])
 	case reflect.TypeFor[plainStep]():
 		d.failWithExample(n, `expected a step, such as "- repair: Restart the router."`)
 	default:

@@ -24,16 +24,21 @@ func (s *Set) UnappliedOverridesIn(findings []diagnosis.Diagnosis) ValidationErr
 }
 
 func (s *Set) unappliedOverrides(matters func(Move) bool) (warnings ValidationErrors) {
+	warned := map[[2]string]bool{}
 	for _, mv := range s.moves {
 		isSplit := mv.Was == "" && s.diagByID[mv.From] != nil
-		inheritsSeverity := isSplit && len(mv.Texts) == 0 && s.diagByID[mv.To] != nil
 		keys := generic.Filter([]string{"remedy", "steps", "severity"}, func(key string) bool {
-			return slices.Contains(s.overridden[mv.From], key) && (key != "severity" || !inheritsSeverity)
+			return slices.Contains(s.overridden[mv.From], key) && (key != "severity" || !isSplit)
 		})
 		isNoticed := len(s.overridden[mv.To]) > 0
 		if mv.Was != wasCause && !isSplit || len(keys) == 0 || isNoticed || !matters(mv) {
 			continue
 		}
+		pair := [2]string{mv.From, mv.To}
+		if warned[pair] { // a pair of rules can have several moves
+			continue
+		}
+		warned[pair] = true
 
 		var at position
 		if dg := s.diagByID[mv.From]; dg != nil {
@@ -44,5 +49,5 @@ func (s *Set) unappliedOverrides(matters func(Move) bool) (warnings ValidationEr
 		warnings.add(at, mv.From, "this override of %s does not apply to the findings that are now reported as %s; "+
 			"override that rule too", textutil.And(keys), mv.To)
 	}
-	return slices.Compact(warnings) // a pair of rules can have several moves
+	return warnings
 }

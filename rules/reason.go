@@ -35,7 +35,7 @@ type Operation struct {
 	Layer     diagnosis.Layer `yaml:"layer"`
 	DependsOn []string        `yaml:"depends-on,needs"` // operations whose failure explains a symptom of this one
 	Success   []string        `yaml:"success,works"`    // signatures that show that it succeeded
-	// EveryStart says that each process attempts it as it starts, so that a good start ends a failure at an earlier one.
+	// EveryStart says that each process attempts it as it starts, so a good start ends an earlier failure.
 	EveryStart bool `yaml:"every-start"`
 
 	// Subject is a capture. If it is set, a success ends only the failures with the same value.

@@ -87,10 +87,10 @@ func (t *Text) isDistinctive(sig *Signature) bool {
 // IsOfGoSDK reports whether sig is about messages of the Go SDK.
 func (sig *Signature) IsOfGoSDK() bool { return sig.Program == goSDK }
 
-// StandsAlone reports whether sig, which may be nil, is a user's finding that keeps its title and steps whatever else is
-// known about its lines. A copy of a built-in signature, a symptom and a part of a diagnosis are not.
+// StandsAlone reports whether sig, which may be nil, is a user's finding that keeps its title and steps whatever else
+// is known about its lines. A copy of a built-in signature, a symptom and a part of a diagnosis are not.
 func (sig *Signature) StandsAlone() bool {
-	return sig != nil && !sig.builtin && sig.SameAs == "" && !sig.Symptom && !sig.isUserPremise && sig.IsFinding()
+	return sig != nil && sig.isUsersOwn && !sig.Symptom && !sig.isUserPremise && sig.IsFinding()
 }
 
 // IsBuiltin reports whether sig comes with zlog.

@@ -144,7 +144,7 @@ func (c separateClusters) procedure(in installedAs) []wantedStep {
 	step(true, "", "^To keep "+c.keep+"'s data, continue", "^$")
 	step(true, "", "^To keep "+c.reset+"'s data, (restore|reset) ", "^$")
 
-	step(c.ending == member, c.keep, "leads", in.agent+" cluster list")
+	step(c.ending == member, c.keep, "leader", in.agent+" cluster list")
 	step(c.ending == member, c.keep, "", in.agent+" cluster remove "+c.reset+" ")
 	step(true, c.keep, "before you reset "+c.reset, in.agent+" cluster list")
 	step(true, c.reset, "", in.stop)

@@ -62,13 +62,14 @@ func versionGroups(nodes []diagnosis.Node) []string {
 	return lines
 }
 
-// issueEvidence quotes the lines that the sender saw in the terminal. Of many, the one that decides the finding is first.
+// issueEvidence quotes the lines that the sender saw in the terminal. The one that decides the finding is first,
+// unless they are few and no note says why.
 func issueEvidence(r *diagnosis.Result, a *summary.Answer) (quotes []summary.Quote) {
 	terminal := newTextReport(r, TextOptions{})
 	terminal.writeDefaultOutput(a)
-	lines := terminal.quoted
-	if len(lines) > maxUnsortedQuotes {
-		lines = a.DecidingFirst(lines)
+	lines := a.DecidingFirst(terminal.quoted)
+	if len(lines) > 0 && len(lines) <= maxUnsortedQuotes && lines[0].Note == "" {
+		lines = terminal.quoted
 	}
 	for _, l := range lines {
 		quotes = append(quotes, terminal.cite.Quote(l))
@@ -113,8 +114,9 @@ func attachmentNote(name string, size int64, m *diagnosis.Manifest) string {
 	return b.String()
 }
 
-// provenance matches the line with which a report or an issue names the build that wrote it.
-var provenance = textutil.LazyRegexp(`(?m)^(?:Logs: .* · )?zlog \S+ · redaction: \w+\r?$`)
+// ownText matches a report or an issue from the line that names its build to its end.
+var ownText = textutil.LazyRegexp(`\n(?:Logs: .* · )?zlog \S+ · redaction: \w+\n\n` +
+	`(?:\*\*Attached:\*\* .*(?:\n- Not included: .*)*|(?s:<details>.*)(?:</details>|reports are complete\.))\n$`)
 
-// IsOwnText reports whether zlog wrote a Markdown report or the text of an issue.
-func IsOwnText(text []byte) bool { return provenance().Match(text) }
+// IsOwnText reports whether zlog wrote a Markdown report or the text of an issue, and nothing was added at its end.
+func IsOwnText(text []byte) bool { return ownText().Match(text) }

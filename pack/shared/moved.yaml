@@ -657,6 +657,7 @@ moved:
   - {from: peer-no-route, to: peer-dns, texts: ['dial tcp: lookup ']}
   - {from: peer-timeout, to: peer-dns, texts: ['dial tcp: lookup ']}
   - {from: dial-router-not-allowed, to: bind-router-not-allowed}
+  - {from: edge-router-not-allowed, to: bind-router-not-allowed}
   - from: peer-dns
     to: router-cannot-reach-controller
     texts:

@@ -65,7 +65,8 @@ func (k ClaimKind) Fits(node Kind) bool {
 
 // IsAboutData reports whether the fault is in stored data, so that it outlasts restarts and need not log anything.
 func (k ClaimKind) IsAboutData() bool {
-	return k.IsLoss() || slices.Contains([]ClaimKind{CorruptData, DropsWrites, WrongData, DoubtfulData, SeparateData}, k)
+	return k.IsLoss() ||
+		slices.Contains([]ClaimKind{CorruptData, DropsWrites, WrongData, DoubtfulData, SeparateData}, k)
 }
 
 // IsLoss reports whether the controller started without data that it once had.

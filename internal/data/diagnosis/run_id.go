@@ -2,8 +2,8 @@ package diagnosis
 
 import "strings"
 
-// RunIDPrefix begins the ID of a standalone controller whose package or image issues it a new certificate, with a random
-// name, at every start.
+// RunIDPrefix begins the ID of a standalone controller whose package or image issues it a new certificate, with a
+// random name, at every start.
 const RunIDPrefix = "NetFoundry Inc. Client "
 
 // IsRunID reports whether a controller's ID lasts for only one run.

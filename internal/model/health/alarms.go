@@ -30,7 +30,7 @@ var alarms = table.New([]table.Row[*Retries, []Problem]{
 	{Name: "hosted-service-fails", Says: "Dials to a service of this host failed for as long as the failure lasted.",
 		Try: forEachEpisode((*Retries).spansHostedOutage)},
 	// A router cannot reach its controller from 09:00 to 09:03, and exits every 30 seconds meanwhile.
-	{Name: "effect-is-reported", Says: "Its node kept exiting, or had another problem, only while these failures lasted.",
+	{Name: "effect-is-reported", Says: "Its node kept exiting, or had another problem, only while this lasted.",
 		Try: forEachEpisode(func(r *Retries, e *Outage) bool { return r.hasEffect(e) })},
 	// A router's attempts to reach its controller fail from 09:00, and its log ends at 09:02.
 	{Name: "logs-end-failing", Says: "The log ends during the failures, so it cannot show that they were brief.",

@@ -65,6 +65,9 @@ func (f *finder) addRestartFacts(n *nodes.Node) {
 		if prev.Ended.State == "" { // only a peer can date the exit of a process that was idle
 			ended = cmp.Or(n.Periods.At(next.From.Add(-1)).AwaySince, next.From)
 		}
+		if ended.Sub(next.From) == time.Nanosecond { // it follows its last line, which may have the time of the start
+			ended = next.From
+		}
 		away := next.From.Sub(ended)
 		caps := nodes.Fields("how", string(prev.Exit), "away", textutil.ParsableDuration(away), "id", n.ID)
 		restart := f.set.AddFact(fact.Restart, n.Name, ended, caps, startLine, prev.End)

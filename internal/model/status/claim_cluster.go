@@ -36,7 +36,8 @@ func (q inquiry) replacement() *Refutation {
 // shownByJoin returns the refutation by the join that began g. The first sign of a join is often "log not found", so
 // it quotes a success that follows, if there is one. reset may be nil.
 func (q inquiry) shownByJoin(g cluster.Generation, what string, reset *event.Match) *Refutation {
-	for _, success := range []*event.Match{q.hist.NextReplicationTo(q.name, g.From), q.hist.NextEntry(q.name, g.From, 0)} {
+	successes := []*event.Match{q.hist.NextReplicationTo(q.name, g.From), q.hist.NextEntry(q.name, g.From, 0)}
+	for _, success := range successes {
 		if g.Line.Effect == effect.LogShort && success != nil && success.At.Sub(g.From) <= event.Related {
 			return q.shownBy(g.From, what, success, reset)
 		}

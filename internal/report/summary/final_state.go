@@ -39,7 +39,8 @@ func (a *Answer) shortOutageNotes(r *diagnosis.Result) (out []string) {
 		out = append(out, textutil.Count(earlier, "earlier short outage is", "earlier short outages are")+" not shown.")
 	}
 
-	if n := len(r.ShortOutages); n > 0 && r.Reason != diagnosis.ProblemFound && event.HasDate(r.ShortOutages[n-1].Last.Time) {
+	n := len(r.ShortOutages)
+	if n > 0 && r.Reason != diagnosis.ProblemFound && event.HasDate(r.ShortOutages[n-1].Last.Time) {
 		out = append(out, "For the diagnosis at that time, add --until "+
 			r.ShortOutages[n-1].Last.UTC().Format(time.RFC3339)+".")
 	}

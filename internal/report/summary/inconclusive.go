@@ -133,6 +133,15 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 	case reason == diagnosis.EmptyRange:
 		return "No log lines fall within the requested time range", ""
 	case len(r.Inconclusive) > 0: // an error in the input says more
+	default:
+		return parsingProblem(r, lines, records)
+	}
+	return "", ""
+}
+
+// parsingProblem is inputProblem for an input that was read, if too few of its lines are records.
+func parsingProblem(r *diagnosis.Result, lines, records int) (head, why string) {
+	switch reason := r.Reason; {
 	case reason == diagnosis.NoRecords && slices.ContainsFunc(r.Sources, showsRunningUnit):
 		return "Not enough data: the unit is running, but its log is missing",
 			"systemd shows only that the process has not exited. " + exportAdvice
@@ -140,10 +149,12 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 		return "Not enough data: the input is mostly the output of a script", describeHarmlessMessages(r)
 	case reason == diagnosis.NoRecords && slices.ContainsFunc(r.Sources, isGoroutineDump):
 		return "The goroutine dump shows no known bug and no pile-up", "Add the log of the same process."
-	case reason == diagnosis.NoRecords && slices.ContainsFunc(r.Sources, hasPlainJSON):
+	case reason == diagnosis.NoRecords && r.IsMostlyPlainJSON():
 		return "No log records recognized in " + textutil.Count(lines, "line", "lines"), unknownKeys
 	case reason == diagnosis.NoRecords:
 		return "No log records recognized in " + textutil.Count(lines, "line", "lines"), explainUnparsed(lines)
+	case reason == diagnosis.PoorlyParsed && r.IsMostlyPlainJSON():
+		return "Not enough data: few lines are known to be OpenZiti's", unknownKeys
 	case reason == diagnosis.PoorlyParsed && records*2 < lines:
 		return fmt.Sprintf("Only %d of %s could be parsed", records, textutil.Count(lines, "line", "lines")),
 			explainUnparsed(lines)
@@ -152,8 +163,6 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 }
 
 func hasOwnText(s diagnosis.Source) bool { return s.Lines > s.Blank && !s.IsIgnored() }
-
-func hasPlainJSON(s diagnosis.Source) bool { return s.PlainJSON }
 
 func showsRunningUnit(s diagnosis.Source) bool { return s.UnitRunning }
 

@@ -80,7 +80,9 @@ func (a *Answer) OtherErrorsNote(r *diagnosis.Result, quoted []EvidenceLine) []s
 
 	types := 0
 	for _, u := range r.Unrecognized {
-		if u.Level != "warning" && u.Disposition == diagnosis.Unexplained && !isCited[u.Text] {
+		isCrash := func(c diagnosis.Crash) bool { return c.Source == u.Source && c.Line == u.Line }
+		isShown := isCited[u.Text] || slices.ContainsFunc(r.Crashes, isCrash)
+		if u.Level != "warning" && u.Disposition == diagnosis.Unexplained && !isShown {
 			types++
 		}
 	}

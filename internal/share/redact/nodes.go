@@ -81,15 +81,15 @@ func (r *Redactor) isChosenWord(n *diagnosis.Node) bool {
 }
 
 // logWords holds the usual names of logs, which are also words in zlog's sentences.
-var logWords = newStringSet(`a log logs journal stdin stdout stderr output error errors debug console terminal cli status
-	events system kernel docker container app application sdk tunnel edge raft cluster leader follower member
+var logWords = newStringSet(`a log logs journal stdin stdout stderr output error errors debug console terminal cli
+	status events system kernel docker container app application sdk tunnel edge raft cluster leader follower member
 	before after first second old new`)
 
 // determiners precede a noun, but not a name. The last is that of a possessive.
 var determiners = newStringSet(`a an the its their no this each every another s`)
 
-// redactWordNodes replaces the names of wordNodes in s, a sentence of a result. It keeps such a word after a determiner, and
-// where a rule has it between the same words.
+// redactWordNodes replaces the names of wordNodes in s, a sentence of a result. It keeps such a word after a
+// determiner, and where a rule has it between the same words.
 func (r *Redactor) redactWordNodes(s string) string {
 	if len(r.wordNodes) == 0 {
 		return s

@@ -146,6 +146,7 @@ func mayBeParameter(s string, i int) bool {
 	return before != '-' && key != strings.ToUpper(key)
 }
 
+//nolint:gosec // patterns, not credentials
 const (
 	passwordKey = `(?i:pass(?:w(?:or)?d|phrase)|pwd)`
 	// passwordWords captures the words up to the end of the line, a comment or the next field.

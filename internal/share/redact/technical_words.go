@@ -15,16 +15,18 @@ var (
 		`(?:v|go)?\d+\.\d+(?:[-+~.](?:\d+|g?[0-9a-f]{7,12}|\d*(?:` + releaseWords + `)[\du_]*))*`,
 		// error codes
 		`(?:ERR|ERROR|CRYPT|SEC|EAI|SSL|TLS|X509|MBEDTLS|CKR|UV|E|SQLITE|GFP)(?:_[A-Z]+\d*)+|WSAE[A-Z]+|AADSTS\d+`,
-		`[REHP]S(?:256|384|512)|ed25519|(?:sd|vd|xvd)[a-z]\d{1,2}`,                     // algorithms and disks
-		`(?:en[ops]?|eth|wlan|wlp|u?tun)\d{1,3}(?:[sf]\d{1,2})*`,                       // network interfaces
-		`(?:host|name|node|word)-\d+-` + podHashChar + `{8,10}-` + podHashChar + `{5}`, // a pod whose deployment has an alias
+		`[REHP]S(?:256|384|512)|ed25519|(?:sd|vd|xvd)[a-z]\d{1,2}`, // algorithms and disks
+		`(?:en[ops]?|eth|wlan|wlp|u?tun)\d{1,3}(?:[sf]\d{1,2})*`,   // network interfaces
+		// A pod whose deployment has an alias.
+		`(?:host|name|node|word)-\d+-` + podHashChar + `{8,10}-` + podHashChar + `{5}`,
 	}, "|") + `)$`)
 
 	// flagPattern matches a flag that has no value attached.
 	flagPattern = newLazyRegexp(`^(?:--[a-z][a-z-]*|-[A-Za-z]{1,5})$`)
 
 	// identifierPattern matches a text that starts with a variable or a function: $NS, GOGC=400, uv_getaddrinfo().
-	identifierPattern = newLazyRegexp(`^(?:\$[A-Z_]+\b|(?:CAP|ZITI)_[A-Z\d_]+|[A-Z_]+=[^=\s]|[A-Z][A-Z\d]*_[A-Z\d_]+=|[a-z\d]+_[a-z\d_]+\(\))`)
+	identifierPattern = newLazyRegexp(`^(?:\$[A-Z_]+\b|(?:CAP|ZITI)_[A-Z\d_]+|[A-Z_]+=[^=\s]|` +
+		`[A-Z][A-Z\d]*_[A-Z\d_]+=|[a-z\d]+_[a-z\d_]+\(\))`)
 
 	// idLabelPattern matches a text that ends in the label of an ID or a hash, or in a labeled list of hashes.
 	idLabelPattern = newLazyRegexp(`(?:` + strings.Join([]string{
@@ -32,7 +34,7 @@ var (
 		`\b(?:peer|self)\\?"?[=:\[] ?\\?"?`,
 		`[a-z](?:Id|ID|UID|Fingerprint)s?` + labelPunctuation, // "routerId":"
 		`(?:^|[ \[{("])[rsctl]/|(?:\bch|>i|\\u003ei)\{`,       // r/ in a route, and the name of a channel
-		`conn\[[\d.]+/|\bv\d+\.\d+\.\d+[(|]`,                  // the C SDK's marker of a connection, and a version's commit
+		`conn\[[\d.]+/|\bv\d+\.\d+\.\d+[(|]`,                  // a connection of the C SDK, and a version's commit
 		`[0-9a-f]{16}\\?"?, ?`,                                // the next of several fingerprints
 	}, "|") + `)$`)
 
@@ -53,8 +55,8 @@ const (
 var toolWords = newStringSet(`sudo systemctl journalctl daemon-reload kubectl helm docker podman compose openssl curl
 	wget ssh scp nc dig nslookup resolvectl getent ping ss netstat lsof iptables nft ufw tcpdump apt apt-get dnf yum rpm
 	dpkg brew cat less tail grep egrep awk sed jq yq xargs tee wc uniq ls cd cp mv rm mkdir chmod chown df du ps aux tar
-	echo printf make export bash sh nsenter uname timedatectl getenforce exec rollout svc pvc ns deploy sts configmap pods
-	wide jsonpath repo uninstall openziti zrok zrok2 s_client x509 pkcs12 base64 sha256sum -showcerts -servername
+	echo printf make export bash sh nsenter uname timedatectl getenforce exec rollout svc pvc ns deploy sts configmap
+	pods wide jsonpath repo uninstall openziti zrok zrok2 s_client x509 pkcs12 base64 sha256sum -showcerts -servername
 	-CAfile -enddate -alpn nginx haproxy traefik caddy envoy coredns dnsmasq certbot sshd cron CRON python3 ansible
 	terraform`)
 
@@ -77,7 +79,8 @@ func isTechnicalWord(s string, from, to int) bool {
 }
 
 // timestampPattern matches a time at the start of a line, with a month in any language, or a time with its zone.
-var timestampPattern = newLazyRegexp(`^\pL{3,6}\.? +\d\d? \d\d:\d\d:\d\d|\d\d:\d\d:[\d.]+ (?:[+-]\d{4} )?[A-Z]{2,4}[TKBZ]\b`)
+var timestampPattern = newLazyRegexp(`^\pL{3,6}\.? +\d\d? \d\d:\d\d:\d\d|` +
+	`\d\d:\d\d:[\d.]+ (?:[+-]\d{4} )?[A-Z]{2,4}[TKBZ]\b`)
 
 // isInTimestamp reports whether s[from:to] is a month or a time zone.
 func isInTimestamp(s string, from, to int) bool {

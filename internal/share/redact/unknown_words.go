@@ -162,11 +162,9 @@ func isJumble(word string) bool {
 			pieces++
 		}
 	}
-	if pieces < 3 || letters > 2*pieces {
-		return false
-	}
 	isHash := len(word) >= 12 && isHex(word)
-	return isHash || word != lowerASCII(word) && word != strings.ToUpper(word)
+	isMixed := word != lowerASCII(word) && word != strings.ToUpper(word)
+	return isHash || isMixed && pieces >= 3 && letters <= 2*pieces
 }
 
 // programExtensions holds the extensions of files that are named by programmers rather than by users.

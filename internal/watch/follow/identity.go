@@ -21,6 +21,10 @@ const (
 // resemblance returns how surely d continues the incident that was last reported as was, or 0 if it does not. The rule
 // that explains an outage best changes as lines arrive, and one rule can report several outages.
 func resemblance(was, d *diagnosis.Diagnosis) int {
+	if was.ID == d.ID && slices.ContainsFunc(was.Nodes, diagnosis.IsRunID) {
+		return 1 + byRule // an earlier version named the controller after one run, and dated the finding by that run
+	}
+
 	apart := d.From.Sub(was.From.Time).Abs()
 	before, now := was.Identity(), d.Identity()
 	samePlace := textutil.Intersect(before.Places, now.Places)

@@ -97,6 +97,8 @@ func verdictReason(r *diagnosis.Result) diagnosis.Reason {
 		r.HasLimitation(diagnosis.Unobserved), r.HasLimitation(diagnosis.NoZitiLines),
 		r.HasLimitation(diagnosis.WriterIgnored):
 		return diagnosis.Incomplete
+	case r.IsMostlyPlainJSON():
+		return diagnosis.PoorlyParsed
 	case r.CountUnexplained() > 0:
 		return diagnosis.UnknownErrors
 	case r.HasLimitation(diagnosis.ShortExcerpt), !slices.ContainsFunc(r.Sources, isLog):

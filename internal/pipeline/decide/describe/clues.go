@@ -110,7 +110,8 @@ func describeKnownCause(d *diagnosis.Diagnosis, advice *finding.Advice, c *findi
 	if c.Kind == finding.Signature && !c.Symptom && c.Incident.Lead().Layer == diagnosis.BackendLayer {
 		rejection, what = d.Summary, "the cause" // the host says what it rejected
 	}
-	logged := nodeSubject(c.Scope, line.Node) + " logged " + what + " at " + event.TimeOfDay(line.At) + ", " + when + "."
+	logged := nodeSubject(c.Scope, line.Node) + " logged " + what + " at " + event.TimeOfDay(line.At) +
+		", " + when + "."
 	meaning := narratorOf(c).Tell(sig.Meaning.Get(), sig.ResolvedMeaning)
 	cause := textutil.AppendSentence(logged, fill.Prose(meaning, loggedValues(c.Scope, sig, line)))
 	d.Summary = textutil.AppendSentence(rejection, cause)

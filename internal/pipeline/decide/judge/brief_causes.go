@@ -29,7 +29,9 @@ func (j *judge) judgeBriefCauses(
 	isOfCause := func(e health.Outage) bool { return len(e.Lines) > 0 && causes[e.Lines[0].Signature] }
 	j.Brief = slices.DeleteFunc(j.Brief, isOfCause) // judging lists the remaining ones again
 	j.Unsettled = slices.DeleteFunc(j.Unsettled, isOfCause)
-	return generic.Filter(all, func(c *finding.Judged) bool { return causes[c.ID] && j.judgeSignature(c, lines[c], true) })
+	return generic.Filter(all, func(c *finding.Judged) bool {
+		return causes[c.ID] && j.judgeSignature(c, lines[c], true)
+	})
 }
 
 // spansSymptom reports whether e has ended after a minute or more, and its node repeated a reported failure at the same

@@ -48,7 +48,8 @@ func newExpectedEventWindows(j *judge, found []*finding.Judged) *expectedEventWi
 				windows.events = append(windows.events, plannedEvent{interval: around(o.From.Time, o.From.Time)})
 			case o.End().Sub(o.From.Time) <= maxSideEffect && j.isTolerable(o.From.Time, o.End()):
 				for _, part := range activeParts(d, o) {
-					windows.events = append(windows.events, plannedEvent{around(part.From, part.Last), j.onlyClients(o)})
+					windows.events = append(windows.events,
+						plannedEvent{around(part.From, part.Last), j.onlyClients(o)})
 				}
 			}
 		}

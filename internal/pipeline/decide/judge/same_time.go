@@ -8,8 +8,6 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
-	"zlog/internal/data/event/effect"
-	"zlog/internal/data/event/fact"
 	"zlog/internal/pipeline/decide/finding"
 )
 
@@ -114,8 +112,7 @@ func precedesInSameSecond(recovery *event.Match, failures []*event.Match) bool {
 	}
 
 	for at, line := range linesByTime(failures[after-1]) {
-		isRestart := failures[after-1].Signature == fact.Killed.ID && line.Effect == effect.Started // it reveals the kill
-		if !isRestart && at == recovery.At.UnixNano() && line.Source == recovery.Source && line.Line > recovery.Line {
+		if at == recovery.At.UnixNano() && line.Source == recovery.Source && line.Line > recovery.Line {
 			return true
 		}
 	}

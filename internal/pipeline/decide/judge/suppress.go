@@ -62,7 +62,9 @@ func (j *judge) isSymptomAt(
 
 // followsOpenFault reports whether the solution a of other, whose lines have recurred since onset, can be a symptom of
 // a fault that has not been repaired.
-func (j *judge) followsOpenFault(other *finding.Judged, a *solve.Solution, onset time.Time, fault diagnosis.Occurrence) bool {
+func (j *judge) followsOpenFault(
+	other *finding.Judged, a *solve.Solution, onset time.Time, fault diagnosis.Occurrence,
+) bool {
 	from, _ := a.Span()
 	if len(a.Required) == 0 {
 		return onset.Sub(fault.Last.Time) <= event.Unrelated

@@ -33,8 +33,8 @@ func (n *network) listenersReason(g *group) *event.Match {
 
 		lines := n.Of(id)
 		isOlder := func(m *event.Match) bool {
-			before := g.start.Sub(m.At)
-			return m.Node == closed[0].Target.Name && before > event.Simultaneous && g.start.Sub(m.LastAt) < event.Nearby
+			isJustBefore := g.start.Sub(m.At) > event.Simultaneous && g.start.Sub(m.LastAt) < event.Nearby
+			return isJustBefore && m.Node == closed[0].Target.Name
 		}
 		coincides := func(e finding.Edge) bool { return otherEndOf(e, lines) != nil }
 		if generic.Every(closed, coincides) && !slices.ContainsFunc(lines, isOlder) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/model/process"
 	"zlog/internal/pipeline/decide/finding"
 )
@@ -45,4 +46,26 @@ func settleOutlasted(all []*finding.Linked) {
 // keepsFailing reports whether c is a failure of a node's own process that has happened several times, such as a stall.
 func keepsFailing(c *finding.Linked) bool {
 	return c.Incident != nil && c.Incident.Lead().Own && len(c.Facts()) >= process.MinLoopCrashes
+}
+
+// endWithSharedLines ends a user's finding that stands alone, if another finding with its last line has been resolved
+// since. The user's rule need not know that recovery.
+func endWithSharedLines(all []*finding.Linked) {
+	for _, c := range all {
+		if !c.Signature.StandsAlone() || c.Status == diagnosis.Resolved || len(c.Occurrences) == 0 {
+			continue
+		}
+
+		isLast := func(m *event.Match) bool { return m.Position() == c.LastLine().Position() }
+		for _, o := range all {
+			endsAfter := o.Status == diagnosis.Resolved && c.Last.Sub(o.Until.Time) <= event.Simultaneous
+			if endsAfter && (slices.ContainsFunc(o.AllLines(), isLast) || slices.ContainsFunc(o.Supporting, isLast)) {
+				c.Occurrences = slices.Clone(c.Occurrences)
+				last := &c.Occurrences[len(c.Occurrences)-1]
+				last.Status, last.Until = diagnosis.Resolved, o.Until
+				c.Status, c.Until = diagnosis.Resolved, o.Until
+				break
+			}
+		}
+	}
 }

@@ -173,8 +173,8 @@ func (a *stepAdapter) detectFromMessages(texts map[string][]string, possible pos
 	}
 }
 
-// detectPods recognizes a node whose log is named after a pod, unless its wrapper names it or its lines show a type that
-// a pod cannot look like.
+// detectPods recognizes a node whose log is named after a pod, unless its wrapper names it or its lines show a type
+// that a pod cannot look like.
 func (a *stepAdapter) detectPods(history *history.History) {
 	for _, n := range history.Nodes {
 		if n.Pod() == "" || n.Streams[0].Log().Host != "" {
