@@ -232,10 +232,12 @@ func (g *group) beginsAfter(end time.Time, earlier *group) bool {
 	return pause > lag
 }
 
-// wasRepairedBefore reports whether a line had proven the repair of the lead of g before another group began.
+// wasRepairedBefore reports whether a line had proven the repair of the lead of g before another group began, which
+// is no relapse of it.
 func (g *group) wasRepairedBefore(later *group) bool {
 	lead := g.Lead()
 	o := lead.LastOccurrence()
 	isProven := lead.Of.HasClaim || lead.Of.IsExit()
-	return isProven && o.EndedBefore(later.start, later.Lead().Of.IsExit())
+	isRelapse := slices.ContainsFunc(later.Members, func(f *finding.Failure) bool { return f.Of == lead.Of })
+	return isProven && !isRelapse && o.EndedBefore(later.start, later.Lead().Of.IsExit())
 }
