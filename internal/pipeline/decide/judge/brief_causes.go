@@ -53,6 +53,10 @@ func (j *judge) spansSymptom(e *health.Outage) bool {
 	}
 
 	depth := j.Rules.LayerOf(j.Rules.Signature(cause.Signature)).Depth()
+	if depth == diagnosis.LinkLayer.Depth() { // a router has many links, and routes around one
+		return false
+	}
+
 	return slices.ContainsFunc(j.symptoms, func(c *finding.Judged) bool {
 		if c.ID == cause.Signature || j.Rules.LayerOf(c.Signature).Depth() < depth {
 			return false
