@@ -143,7 +143,10 @@ effect-is-reported:
   with:
     - router-cannot-reach-controller over 09:00:01-09:04:01
     - "> router-side-no-controller-at-start over 09:00:29-09:04"
-  without: [router-side-no-controller-at-start over 09:00:29-09:04]
+    - "> service-ended-with-error over 09:00:29-09:04"
+  without:
+    - router-side-no-controller-at-start over 09:00:29-09:04
+    - "> service-ended-with-error over 09:00:29-09:04"
 
 # A router's subscriptions time out while its control channel is down.
 effect-is-reported/requests:
