@@ -232,12 +232,14 @@ func (g *group) beginsAfter(end time.Time, earlier *group) bool {
 	return pause > lag
 }
 
-// wasRepairedBefore reports whether a line had proven the repair of the lead of g before another group began, which
-// is no relapse of it.
+// wasRepairedBefore reports whether a line had proven the repair of the lead of g before another group began, and
+// neither group holds a relapse of it.
 func (g *group) wasRepairedBefore(later *group) bool {
-	lead := g.Lead()
-	o := lead.LastOccurrence()
-	isProven := lead.Of.HasClaim || lead.Of.IsExit()
-	isRelapse := slices.ContainsFunc(later.Members, func(f *finding.Failure) bool { return f.Of == lead.Of })
-	return isProven && !isRelapse && o.EndedBefore(later.start, later.Lead().Of.IsExit())
+	lead := g.Lead().Of
+	isOpen := func(f *finding.Failure) bool {
+		o := f.LastOccurrence()
+		return f.Of == lead && !o.EndedBefore(later.start, later.Lead().Of.IsExit())
+	}
+	isProven := lead.HasClaim || lead.IsExit()
+	return isProven && !slices.ContainsFunc(g.Members, isOpen) && !slices.ContainsFunc(later.Members, isOpen)
 }
