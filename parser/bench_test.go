@@ -41,7 +41,7 @@ func BenchmarkReadEverything(b *testing.B) { benchmarkRead(b, generateLog(50_000
 
 func BenchmarkReadFiltered(b *testing.B) {
 	warning := []byte(`level":"warning`)
-	f := func(_ string, block []byte, marks []event.Mark) []event.Mark {
+	f := func(block []byte, marks []event.Mark) []event.Mark {
 		for pos := 0; ; {
 			i := bytes.Index(block[pos:], warning)
 			if i < 0 {
@@ -53,14 +53,14 @@ func BenchmarkReadFiltered(b *testing.B) {
 	}
 	b.Run("json", func(b *testing.B) { benchmarkRead(b, generateLog(50_000), f) })
 	b.Run("count only", func(b *testing.B) {
-		benchmarkRead(b, generateLog(50_000), func(_ string, _ []byte, marks []event.Mark) []event.Mark { return append(marks, event.Mark{}) })
+		benchmarkRead(b, generateLog(50_000), func(_ []byte, marks []event.Mark) []event.Mark { return append(marks, event.Mark{}) })
 	})
 	b.Run("compose", func(b *testing.B) {
 		text := strings.ReplaceAll("\n"+strings.TrimSuffix(string(generateLog(20_000)), "\n"), "\n", "\nctrl1-1  | ")
-		benchmarkRead(b, []byte(text[1:]), func(_ string, _ []byte, marks []event.Mark) []event.Mark { return append(marks, event.Mark{}) })
+		benchmarkRead(b, []byte(text[1:]), func(_ []byte, marks []event.Mark) []event.Mark { return append(marks, event.Mark{}) })
 	})
 	b.Run("docker", func(b *testing.B) {
-		benchmarkRead(b, wrapDockerJSON(generateLog(20_000)), func(_ string, _ []byte, marks []event.Mark) []event.Mark { return append(marks, event.Mark{}) })
+		benchmarkRead(b, wrapDockerJSON(generateLog(20_000)), func(_ []byte, marks []event.Mark) []event.Mark { return append(marks, event.Mark{}) })
 	})
 }
 
@@ -94,7 +94,7 @@ func BenchmarkFormats(b *testing.B) {
 
 // benchmarkNoMatches benchmarks reading text with a filter that matches nothing.
 func benchmarkNoMatches(b *testing.B, text string) {
-	nothing := func(_ string, _ []byte, marks []event.Mark) []event.Mark { return marks }
+	nothing := func(_ []byte, marks []event.Mark) []event.Mark { return marks }
 	b.SetBytes(int64(len(text)))
 	b.ReportAllocs()
 	for b.Loop() {

@@ -143,7 +143,7 @@ func TestDocument_WarningPassesFilter(t *testing.T) {
 		"text":                      `{"level":"info","_msg":"[2026-11-22 19:34:25.178]   ERROR ziti/x.f: loud","node":"a"}`,
 	} {
 		text := strings.Repeat(quiet+"\n", 400) + line + "\n" + strings.Repeat(quiet+"\n", 10)
-		nothing := func(string, []byte, []event.Mark) []event.Mark { return nil }
+		nothing := func([]byte, []event.Mark) []event.Mark { return nil }
 		all, summary := readText(t, text, Options{})
 		some, summary2 := readText(t, text, Options{Filter: nothing, IncludeWarnings: true, Silence: 1 << 60})
 		if len(all) != 411 || all[400].Msg != "loud" || summary.Events != 411 || summary2.Events != 411 {

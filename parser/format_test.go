@@ -415,7 +415,7 @@ func TestSilence_BypassesFilterAndIsNoGap(t *testing.T) {
 		at = at.Add(time.Second)
 		b.WriteString(`{"level":"info","msg":"m","time":"` + at.Format("2006-01-02T15:04:05.000Z") + "\"}\n")
 	}
-	events, summary := readText(t, b.String(), Options{Filter: func(_ string, _ []byte, marks []event.Mark) []event.Mark { return marks }})
+	events, summary := readText(t, b.String(), Options{Filter: func(_ []byte, marks []event.Mark) []event.Mark { return marks }})
 	if len(events) != 1 || events[0].Silence != 12*time.Minute+4*time.Second || events[0].Line != 51 {
 		t.Errorf("events %+v", events)
 	}
@@ -448,7 +448,7 @@ func TestSilence_IgnoresForeignRelativeTimestamps(t *testing.T) {
 	}
 	// The record before the relative timestamp is skipped by the filter, but its time still counts.
 	text := dated("10:46:31.000") + dated("10:46:31.999") + seconds + dated("10:46:34.500")
-	if events, _ := readText(t, text, Options{Filter: func(_ string, _ []byte, marks []event.Mark) []event.Mark { return marks }}); len(events) != 0 {
+	if events, _ := readText(t, text, Options{Filter: func(_ []byte, marks []event.Mark) []event.Mark { return marks }}); len(events) != 0 {
 		t.Errorf("a pause of 2.5s was reported as a silence: %+v", events)
 	}
 }

@@ -258,7 +258,7 @@ func (l *lineReader) resetBlock(text []byte, cut int, final bool) {
 // filterAndIndex runs the filter over a block and indexes its first lines.
 func (b *block) filterAndIndex(l *lineReader, stamps *classifier) {
 	if l.filter != nil {
-		b.marks = l.filter(l.assembler.source.Name, b.text, b.marks)
+		b.marks = l.filter(b.text, b.marks)
 		sortMarks(b.marks)
 	}
 	b.indexNextLines(l, stamps, b.marks)

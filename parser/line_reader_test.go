@@ -53,8 +53,8 @@ func irregularLog(seed uint64, lines int) string {
 // Skipping runs of lines must not change the result. The reference reads a byte at a time, so that no runs form.
 func TestSkipRecords_SameResult(t *testing.T) {
 	testscope.SkipUnlessExhaustiveOrRace(t)
-	weak := func(source string, block []byte, marks []event.Mark) []event.Mark {
-		marks = literalFilter([]string{`level":"warning`, "handling 3", "weak words"})(source, block, marks)
+	weak := func(block []byte, marks []event.Mark) []event.Mark {
+		marks = literalFilter([]string{`level":"warning`, "handling 3", "weak words"})(block, marks)
 		for i := range marks {
 			marks[i].Weak = marks[i].ID == 2
 		}

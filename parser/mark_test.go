@@ -45,8 +45,8 @@ func TestMarks_MatchRecordText(t *testing.T) {
 
 // A weak mark alone does not select a record, but is reported if the record is selected for another reason.
 func TestMarks_WeakMarkDoesNotSelect(t *testing.T) {
-	weak := func(_ string, block []byte, marks []event.Mark) []event.Mark {
-		for _, m := range literalFilter([]string{"weak", "strong"})("", block, nil) {
+	weak := func(block []byte, marks []event.Mark) []event.Mark {
+		for _, m := range literalFilter([]string{"weak", "strong"})(block, nil) {
 			marks = append(marks, event.Mark{At: m.At, ID: m.ID, Weak: m.ID == 0})
 		}
 		return marks

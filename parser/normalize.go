@@ -29,7 +29,7 @@ func (a *recordAssembler) normalize(p []byte, info *lineInfo) []byte {
 
 	if a.filter != nil && !info.wanted {
 		info.marks = nil
-		for _, mark := range a.filter(a.source.Name, a.normalized, nil) {
+		for _, mark := range a.filter(a.normalized, nil) {
 			info.wanted = info.wanted || !mark.Weak
 			if mark.ID != event.WarningLevelMarkID {
 				info.marks = append(info.marks, mark.ID)

@@ -10,7 +10,7 @@ import (
 )
 
 func TestNovel_FirstOfEachKindAndHourBypassesTheFilter(t *testing.T) {
-	rejectAll := func(_ string, _ []byte, marks []event.Mark) []event.Mark { return marks }
+	rejectAll := func(_ []byte, marks []event.Mark) []event.Mark { return marks }
 	patterns := map[string]string{
 		"JSON":   `{"func":"pkg.%[2]s","level":"info","msg":"%[2]s item %[3]d","time":"2026-04-02T%[1]s.000Z"}`,
 		"logrus": `time="2026-04-02T%[1]sZ" level=info msg="%[2]s item %[3]d" func=pkg.%[2]s`,

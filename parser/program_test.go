@@ -46,7 +46,7 @@ func TestProgram_IdentifiedDespiteFilter(t *testing.T) {
 	for i := range 2 * maxStreams {
 		fmt.Fprintf(&b, "Nov 22 19:22:42 host%d ziti[7]: [   0.402]    INFO ziti/router.run: m\n", i)
 	}
-	events, src := readText(t, b.String(), Options{Filter: func(_ string, _ []byte, marks []event.Mark) []event.Mark { return marks }})
+	events, src := readText(t, b.String(), Options{Filter: func(_ []byte, marks []event.Mark) []event.Mark { return marks }})
 	if len(events) > 0 || len(src.Streams) != 2*maxStreams || src.Streams[0].Kind != diagnosis.Router {
 		t.Errorf("%d events, and %d hosts have a program, the first %q", len(events), len(src.Streams), src.Streams[0].Kind)
 	}
@@ -58,7 +58,7 @@ func TestProgram_VersionFromLastStartup(t *testing.T) {
 		return "(7)[        0.000]    INFO ziti-sdk:u.c:1 f() starting at (2026-11-22T19:32:09.476)\n(7)[        0.001]    INFO tunnel-sdk:t.c:1 f() Ziti Tunneler SDK (" + version + ")\n"
 	}
 	text := client("v1.18.5") + strings.Repeat("(7)[        1.001]    INFO tunnel-sdk:t.c:1 f() m\n", 2000) + client("v1.18.7")
-	_, src := readText(t, text, Options{Filter: func(string, []byte, []event.Mark) []event.Mark { return nil }})
+	_, src := readText(t, text, Options{Filter: func([]byte, []event.Mark) []event.Mark { return nil }})
 	if got := src.Streams[0].Version; got != "1.18.7" {
 		t.Errorf("version %q", got)
 	}

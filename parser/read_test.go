@@ -57,7 +57,7 @@ func checkLineCounts(t testing.TB, s diagnosis.Source) {
 
 // literalFilter returns a Filter that marks every occurrence of the given strings.
 func literalFilter(words []string) Filter {
-	return func(_ string, block []byte, marks []event.Mark) []event.Mark {
+	return func(block []byte, marks []event.Mark) []event.Mark {
 		for of, w := range words {
 			for pos := 0; ; {
 				i := bytes.Index(block[pos:], []byte(w))

@@ -319,8 +319,8 @@ func TestUnwrap_EveryWarningPassesFilter(t *testing.T) {
 }
 
 // warningFilter marks JSONWarningLiterals, as Options.FilterMarksWarnings requires.
-func warningFilter(source string, block []byte, marks []event.Mark) []event.Mark {
-	marks = literalFilter(JSONWarningLiterals())(source, block, marks)
+func warningFilter(block []byte, marks []event.Mark) []event.Mark {
+	marks = literalFilter(JSONWarningLiterals())(block, marks)
 	for i := range marks {
 		marks[i].ID = event.WarningLevelMarkID
 	}

@@ -17,10 +17,7 @@ import (
 // holds only for warnings, errors or dumps gets a weak mark, since the parser passes those records anyway.
 //
 // The alarms texts are marked as warnings. Signatures with one of the effects get weak marks too.
-func (s *Set) Prefilter(
-	alarms []string,
-	effects ...effect.Effect,
-) func(source string, block []byte, marks []event.Mark) []event.Mark {
+func (s *Set) Prefilter(alarms []string, effects ...effect.Effect) func([]byte, []event.Mark) []event.Mark {
 	prefilter := s.prefilterFor(alarms)
 	scratch := sync.Pool{New: func() any { return new([]multimatch.Hit) }}
 	limited := make([]bool, len(s.alternatives)) // by alternative: it has one of the effects
@@ -29,7 +26,7 @@ func (s *Set) Prefilter(
 	}
 
 	const parts = multimatch.ScanParts // bucketed by part, marks come out nearly in block order
-	return func(_ string, block []byte, marks []event.Mark) []event.Mark {
+	return func(block []byte, marks []event.Mark) []event.Mark {
 		finder, all := prefilter()
 
 		hits := scratch.Get().(*[]multimatch.Hit)

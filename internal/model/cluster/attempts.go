@@ -293,10 +293,6 @@ func (raft *Raft) controllerOn(host string) (found *nodes.Node) {
 	return found
 }
 
-func (raft *Raft) findControllers() []*nodes.Node {
-	return generic.Filter(raft.set.Nodes, func(n *nodes.Node) bool { return n.Kind() == diagnosis.Controller })
-}
-
 func (raft *Raft) tookPart(n *nodes.Node) bool {
 	mb := raft.roster.byNode[n]
 	return mb != nil && mb.tookPart

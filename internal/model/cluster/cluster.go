@@ -34,7 +34,7 @@ type Raft struct {
 	members         map[*nodes.Node]*memberState
 	generations     map[string][]Generation // by controller, in order
 	resolvedOutages map[*Outage]bool        // cache for outageResolved
-	controllers     func() []*nodes.Node    // findControllers, computed once
+	controllers     func() []*nodes.Node    // nodes.Set.Controllers, computed once
 }
 
 // memberState is what Raft's lines show about one node.
@@ -84,7 +84,7 @@ func newRaft(set *nodes.Set, commandNames []string) *Raft {
 		set: set, commandNames: commandNames, generations: map[string][]Generation{},
 		members: map[*nodes.Node]*memberState{}, resolvedOutages: map[*Outage]bool{},
 	}
-	raft.controllers = sync.OnceValue(raft.findControllers)
+	raft.controllers = sync.OnceValue(raft.set.Controllers)
 
 	for _, m := range set.Significant {
 		if raftlog.ShowsPeerContact(m) {

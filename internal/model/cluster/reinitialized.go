@@ -76,8 +76,7 @@ func (raft *Raft) servedStandalone(n *nodes.Node, created, until time.Time) bool
 func (raft *Raft) HadRouter(name, router string, before time.Time) bool {
 	n := raft.set.Controller(name)
 	return slices.ContainsFunc(n.ConnectionEvents, func(e connection.Event) bool {
-		isAdmitted := e.Kind == connection.FromRouter && e.State == connection.Up
-		return isAdmitted && e.Peer == router && e.Time.Add(-n.Offset).Before(before)
+		return e.AdmitsRouter() && e.Peer == router && e.Time.Add(-n.Offset).Before(before)
 	})
 }
 
@@ -87,7 +86,7 @@ func (raft *Raft) UsedNewNetworkBy(name string, since, at time.Time) bool {
 	n := raft.set.Controller(name)
 	if loss := raft.StandaloneDataLoss(name, since); loss != nil {
 		return at.Sub(loss.At) > maxSetupTime && slices.ContainsFunc(n.ConnectionEvents, func(e connection.Event) bool {
-			return e.Kind == connection.FromRouter && e.State == connection.Up && e.Time.Add(-n.Offset).After(loss.At)
+			return e.AdmitsRouter() && e.Time.Add(-n.Offset).After(loss.At)
 		})
 	}
 

@@ -7,6 +7,7 @@ import (
 	"sort"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
@@ -303,6 +304,11 @@ func commonPeriod(spans [][2]time.Time) (from, to time.Time) {
 // Controller returns the node with the given name, ID or address. Without a log, the node has only a name.
 func (s *Set) Controller(name string) *Node {
 	return cmp.Or(s.Node(name), s.FindNode(name, name), &Node{Name: name})
+}
+
+// Controllers returns the nodes that are known to be controllers.
+func (s *Set) Controllers() []*Node {
+	return generic.Filter(s.Nodes, func(n *Node) bool { return n.Kind() == diagnosis.Controller })
 }
 
 // Texts returns the text of the first limit matches of a node.

@@ -83,8 +83,7 @@ func wasStarting(n *nodes.Node, at time.Time) bool {
 
 	admitsRouter := func(e connection.Event) bool {
 		connected := e.Time.Add(-n.Offset)
-		return e.Kind == connection.FromRouter && e.State == connection.Up &&
-			connected.After(l.From) && !connected.After(at)
+		return e.AdmitsRouter() && connected.After(l.From) && !connected.After(at)
 	}
 	_, cameUp := n.CameUp(l)
 	return l.Failed || l.Start != nil && !cameUp && !slices.ContainsFunc(n.ConnectionEvents, admitsRouter)

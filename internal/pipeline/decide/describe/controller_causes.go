@@ -3,10 +3,8 @@ package describe
 import (
 	"slices"
 
-	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/model/connection"
-	"zlog/internal/model/nodes"
 )
 
 // hasServedRouters reports whether a router connected to the only affected controller.
@@ -15,23 +13,18 @@ func (q question) hasServedRouters() bool {
 	if n == nil || n.Kind() != diagnosis.Controller {
 		return false
 	}
-	return slices.ContainsFunc(n.ConnectionEvents, isRouterConnected)
+	return slices.ContainsFunc(n.ConnectionEvents, connection.Event.AdmitsRouter)
 }
 
 // isStandalone reports whether the logs have one controller, which started and served routers without any Raft message.
 // Its ID may show that too.
 func (q question) isStandalone() bool {
-	isController := func(n *nodes.Node) bool { return n.Kind() == diagnosis.Controller }
-	controllers := generic.Filter(q.Scope.History.Nodes, isController)
+	controllers := q.Scope.History.Controllers()
 	if len(controllers) != 1 || slices.ContainsFunc(q.Scope.IDs(), q.Scope.Rules.IsAboutRaft) {
 		return false
 	}
 
 	n := controllers[0]
 	hasStartup := len(n.Lifetimes) > 0 && n.Lifetimes[0].Start != nil
-	return diagnosis.IsRunID(n.ID) || hasStartup && slices.ContainsFunc(n.ConnectionEvents, isRouterConnected)
-}
-
-func isRouterConnected(e connection.Event) bool {
-	return e.Kind == connection.FromRouter && e.State == connection.Up
+	return diagnosis.IsRunID(n.ID) || hasStartup && slices.ContainsFunc(n.ConnectionEvents, connection.Event.AdmitsRouter)
 }

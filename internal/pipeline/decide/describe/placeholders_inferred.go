@@ -3,10 +3,7 @@ package describe
 import (
 	"slices"
 
-	"zlog/internal/base/generic"
-	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/inventory"
-	"zlog/internal/model/nodes"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 	"zlog/rules/fill"
@@ -147,7 +144,7 @@ func edgesFromPeers(c *finding.Linked) (edges []finding.Edge) {
 // logs show, and all of them have one address. No line may show that this address is that node's.
 func edgesToOnlyController(c *finding.Linked) (edges []finding.Edge) {
 	h := c.Scope.History
-	controllers := generic.Filter(h.Nodes, func(n *nodes.Node) bool { return n.Kind() == diagnosis.Controller })
+	controllers := h.Controllers()
 	if len(controllers) != 1 || controllers[0].Name != c.Nodes[0] || len(h.MemberNames()) > 1 {
 		return nil
 	}
