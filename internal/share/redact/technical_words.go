@@ -14,7 +14,7 @@ var (
 		// v1.30.2+k3s1, 5.14.0-427.el9.x86_64
 		`(?:v|go)?\d+\.\d+(?:[-+~.](?:\d+|g?[0-9a-f]{7,12}|\d*(?:` + releaseWords + `)[\du_]*))*`,
 		// error codes
-		`(?:ERR|ERROR|CRYPT|SEC|EAI|SSL|TLS|X509|MBEDTLS|CKR|UV|E|SQLITE|GFP)(?:_[A-Z]+\d*)+|WSAE[A-Z]+|AADSTS\d+`,
+		`(?:` + errorPrefixes + `)(?:_[A-Z]+\d*)+|WSAE[A-Z]+|AADSTS\d+`,
 		`[REHP]S(?:256|384|512)|ed25519|(?:sd|vd|xvd)[a-z]\d{1,2}`, // algorithms and disks
 		`(?:en[ops]?|eth|wlan|wlp|u?tun)\d{1,3}(?:[sf]\d{1,2})*`,   // network interfaces
 		// A pod whose deployment has an alias.
@@ -25,7 +25,7 @@ var (
 	flagPattern = newLazyRegexp(`^(?:--[a-z][a-z-]*|-[A-Za-z]{1,5})$`)
 
 	// identifierPattern matches a text that starts with a variable or a function: $NS, GOGC=400, uv_getaddrinfo().
-	identifierPattern = newLazyRegexp(`^(?:\$[A-Z_]+\b|(?:CAP|ZITI)_[A-Z\d_]+|[A-Z_]+=[^=\s]|` +
+	identifierPattern = newLazyRegexp(`^(?:\$[A-Z_]+\b|[A-Z_]+=[^=\s]|` +
 		`[A-Z][A-Z\d]*_[A-Z\d_]+=|[a-z\d]+_[a-z\d_]+\(\))`)
 
 	// idLabelPattern matches a text that ends in the label of an ID or a hash, or in a labeled list of hashes.
@@ -43,6 +43,9 @@ var (
 )
 
 const (
+	// errorPrefixes leaves out those that could begin a user's name for something, such as TLS or SEC alone.
+	errorPrefixes = `ERR|ERROR|(?:CRYPT|SEC|SSL|TLS)_(?:[EIR]|ERR|ERROR)|EAI|X509|MBEDTLS|CKR|UV|SQLITE|GFP`
+
 	releaseWords = `alpha|beta|rc|pre|dev|dirty|deb|ubuntu|el|fc|amzn|generic|aws|azure|gcp|eks|gke|k3s|rke2r|` +
 		`amd|arm|aarch|x`
 	podHashChar = `[b-df-hj-np-tv-xz2-9]`

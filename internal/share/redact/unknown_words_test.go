@@ -11,6 +11,7 @@ func TestUnknownWords_TechnicalWordsStay(t *testing.T) {
 		"limits: memory 256Mi, anon-rss:1048576kB, 1.5GiB free, age 2d3h4m",
 		"kubelet v1.30.2+k3s1 on 5.14.0-427.el9.x86_64, go1.24.1, 2.0.0-beta.3",
 		"connect: ECONNREFUSED, EAI_NONAME, ERR_TLS_CERT_ALTNAME_INVALID, error:0A000086, AADSTS50011",
+		"SEC_E_UNTRUSTED_ROOT, SSL_ERROR_SYSCALL without CAP_NET_ADMIN or ZITI_CTRL_ADVERTISED_ADDRESS",
 		"killed by SIGSEGV, then SIGXCPU; status=11/SEGV, status=6/ABRT",
 		"févr. 03 10:00:00 started since 2026-02-03 09:59:58 AEDT",
 		"GOMAXPROCS=2 QUOKKA_HOME=/opt in uv_getaddrinfo() on enp0s3",
@@ -34,6 +35,7 @@ func TestUnknownWords_AreReplacedInAnyLine(t *testing.T) {
 		`  client.open("admin","3waMmq7w7")`:       `  client.open("admin","word-1")`,
 		`login for CORP\rwhite failed`:             `login for word-1\word-2 failed`,
 		`{"level":"error","msg":"no ZITI_VICUNA"}`: `{"level":"error","msg":"no word-1"}`,
+		"TLS_VICUNA refused ZITI_QUOKKA_GW":        "word-1 refused word-2",
 		"retry with " + strings.Repeat("c0fe", 10): "retry with word-1",
 	} {
 		if got := learnAndRedact(t, Standard, line); got != want {
