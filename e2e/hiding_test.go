@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"zlog/e2e/zlogtest"
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/analysistest"
 )
@@ -101,6 +102,41 @@ func TestHiding_EmptiedStandalone(t *testing.T) {
 		claimCase{"a repeated first setup",
 			"ctrl1: 08:40 starts-without-database ctrl1, 08:45 router-accepted er1, 08:59 controller-stops" + emptied, ""},
 	)
+}
+
+func TestHiding_EmptiedDatabaseExplainsNoLaterCorruption(t *testing.T) {
+	t.Parallel()
+	const (
+		used    = "ctrl1: 07:00 starts-standalone ctrl1, 07:01 router-accepted er1, "
+		emptied = "09:00 starts-without-database ctrl1, 09:30 router-accepted er9"
+	)
+	const lost, corrupt = "standalone-database-lost", "database-corrupt"
+	for logs, want := range map[string][]string{
+		used + "08:59 hits-corrupt-page, " + emptied:                               {lost},
+		used + "08:59 controller-stops, " + emptied + ", 32:00 hits-corrupt-page":  {corrupt, lost},
+		used + "08:59 hits-corrupt-page, " + emptied + ", 32:00 hits-corrupt-page": {corrupt, lost},
+	} {
+		if got := openProblems(t, logs); !slices.Equal(got, want) {
+			t.Errorf("%s: got %q, want %q", logs, got, want)
+		}
+	}
+}
+
+// The fifth lost connection, which makes the channel unsteady, comes after the only run that counts as a recovery.
+func TestHiding_RelapseStaysInItsIncident(t *testing.T) {
+	t.Parallel()
+	got := listFindings(diagnoseEntries(t, map[string][]string{
+		"ctrl1": {
+			"09:00..09:12/4m killed-for-memory", "09:00:05..09:12:05/4m restarted-by-systemd",
+			"09:17:10 killed-for-memory", "09:17:15 restarted-by-systemd",
+		},
+		"er1": {"09:00..09:12/4m control-lost ctrl1", "09:00:10..09:12:10/4m control-back ctrl1", "09:17:10 control-lost ctrl1"},
+	}))
+
+	isRoot := func(finding string) bool { return finding[0] != '>' }
+	if roots := generic.Filter(got, isRoot); !slices.Equal(roots, []string{"host-out-of-memory ongoing 09:00-"}) {
+		t.Errorf("got %q", got)
+	}
 }
 
 func TestHiding_ClientRestartExcusesNoOtherClient(t *testing.T) {

@@ -38,6 +38,23 @@ func TestQuickRepair_LostConnectionKeepsItsName(t *testing.T) {
 	}
 }
 
+func TestQuickRepair_BriefLinkFailureExplainsNoDials(t *testing.T) {
+	t.Parallel()
+	const dials = " router-dial-fails service_id-wiki_has_no_online_terminators_for_instanceId_"
+
+	got := listFindings(diagnoseEntries(t, map[string][]string{
+		"er1": {
+			"07:00 router-starts er1", "09:00..09:04/10s link-silent", "09:04:05 link-back er2",
+			"09:00:10..09:04/10s" + dials, "09:30..12:00/5m router-runs",
+		},
+		"er3": {"08:50..09:20/10s" + dials, "12:00 router-runs"},
+	}))
+
+	if len(got) != 1 || !strings.HasPrefix(got[0], "dial-hosting-router-offline") {
+		t.Errorf("got %q", got)
+	}
+}
+
 func TestQuickRepair_GoodStartEndsStartupFault(t *testing.T) {
 	t.Parallel()
 	for want, later := range map[string][]string{

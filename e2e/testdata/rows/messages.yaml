@@ -103,6 +103,10 @@ panics: |
   panic: runtime error: index out of range [3] with length 3 at $TIME
 panics-without-spiffe-id: '$TIME ctrl1 ziti[$N]: panic: invalid SPIFFE id path: , should have /controller/ prefix'
 panics-with-other-id: "$TIME ctrl1 ziti[$N]: panic: spiffe id 'ctrl1', does not match subject identifier 'ctrl2'"
+killed-for-memory: |
+  $TIME ctrl1 systemd[1]: ziti-controller.service: Main process exited, code=killed, status=9/KILL
+  $TIME ctrl1 systemd[1]: ziti-controller.service: Failed with result 'oom-kill'.
+restarted-by-systemd: '$TIME ctrl1 ziti[$N]: {"level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","time":"$TIME"}'
 killed-and-restarted: |
   $TIME ctrl1 systemd[1]: ziti-controller.service: A process of this unit has been killed by the OOM killer.
   $TIME ctrl1 systemd[1]: Started ziti-controller.service - OpenZiti Controller.

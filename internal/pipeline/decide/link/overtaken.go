@@ -12,8 +12,8 @@ import (
 func markOvertaken(all []*finding.Linked) {
 	for _, c := range all {
 		c.Overtaken = slices.ContainsFunc(all, func(later *finding.Linked) bool {
-			isCurrent := later.Origin == nil && later.IsProblem() && later.Status == diagnosis.Ongoing
-			return isCurrent && hadStartedOverBy(c, later.From.Time)
+			isCurrent := later.Status == diagnosis.Ongoing || later.IsExit() && later.Status != diagnosis.Resolved
+			return isCurrent && later.Origin == nil && later.IsProblem() && hadStartedOverBy(c, later.From.Time)
 		})
 	}
 }
