@@ -108,6 +108,18 @@ func TestStock_AfterConfirmsRepair(t *testing.T) {
 	}
 }
 
+func TestStock_AfterMentionsAnEmptyDatabase(t *testing.T) {
+	t.Parallel()
+	in := stockInstallations["package"]
+	before, kept := writeLog(t, in.file, in.fullDisk(firstRun)), in.run(8, secondRun)
+	emptied := strings.Replace(kept, "edge datastore is up to date at version 41", "Migrated edge datastore from 0 to 41", 1)
+
+	for later, want := range map[string]string{kept: "!empty database", emptied: "vm-7 started with a new, empty database"} {
+		_, out, _ := zlogtest.Run(t, "", writeLog(t, in.file, later), "--after", before)
+		checkAnswer(t, out, want)
+	}
+}
+
 func TestStock_HostsStayApart(t *testing.T) {
 	t.Parallel()
 	one := stockInstallations["package"]
@@ -165,6 +177,8 @@ func TestStock_OnlyHealthyPasteAllowsAllClear(t *testing.T) {
 	for paste, want := range map[string]bool{
 		ps + "Up 3 hours (healthy)   3022/tcp\n":                                                                  true,
 		ps + "Up 3 hours (unhealthy)   3022/tcp\n":                                                                false,
+		"$ docker ps\nCONTAINER ID   IMAGE   STATUS\n":                                                            false,
+		"$ docker ps\nCONTAINER ID   IMAGE   STATUS\n4f0c2a1b9d3e   nginx   Up 3 hours\n":                         false,
 		ps + "Restarting (1) 4 seconds ago\n":                                                                     false,
 		"$ systemctl is-active ziti-router\nactive\n":                                                             true,
 		"$ systemctl is-active ziti-router\nfailed\n":                                                             false,

@@ -27,6 +27,7 @@ type Command struct {
 	token      [sha256.Size]byte // a hash of the enrollment token, as it was typed
 	isMisnamed bool              // the command rejected the name that it was given
 	isMistyped bool              // the command was refused before it tried anything
+	lacksEntry bool              // no line of its output matches what its kind must list
 }
 
 // FormatSession is the format of the lines by which commands report success.
@@ -45,7 +46,7 @@ var commandsYAML []byte
 type commandKind struct {
 	Command, Program    string
 	Success, Failure    string
-	Healthy             string
+	Healthy, Lists      string
 	Reads, Shows, Exact bool
 	Labels, Launches    bool
 	Interrupts          bool
@@ -55,7 +56,7 @@ type commandKind struct {
 	Selects, Token      []string
 	Same                map[string]string
 
-	command, success, failure, healthy, local, misnamed, file, serves *regexp.Regexp
+	command, success, failure, healthy, lists, local, misnamed, file, serves *regexp.Regexp
 }
 
 var commandKinds = sync.OnceValue(func() (list []*commandKind) {
@@ -67,6 +68,7 @@ var commandKinds = sync.OnceValue(func() (list []*commandKind) {
 		k.success = compileOptional(k.Success)
 		k.failure = compileOptional(k.Failure)
 		k.healthy = compileOptional(k.Healthy)
+		k.lists = compileOptional(k.Lists)
 		k.local = compileOptional(k.Local)
 		k.misnamed = compileOptional(k.Misnamed)
 		k.file = compileOptional(k.File)
@@ -172,7 +174,7 @@ func (s *terminalSession) start(chain []invocation, line, end int) {
 	s.until = end + maxCommandOutput
 	s.isSilent = true
 
-	c := Command{Name: first.kind.name(first.words), Line: line, End: end}
+	c := Command{Name: first.kind.name(first.words), Line: line, End: end, lacksEntry: first.kind.lists != nil}
 	if local := first.kind.local; local != nil && !s.open && local.MatchString(c.Name) {
 		c.Place = s.places.identify(placeOf(first, s.host))
 		c.token = sha256.Sum256([]byte(optionValue(first.words, first.kind.Token...)))
@@ -247,6 +249,7 @@ func (s *terminalSession) addOutput(p []byte, line int) bool {
 	s.isSilent = false
 	c.Failed = c.Failed || s.kind.isError(p)
 	c.isMisnamed = c.isMisnamed || s.kind.misnamed != nil && s.kind.misnamed.Match(p)
+	c.lacksEntry = c.lacksEntry && !s.kind.lists.Match(p)
 	c.isMistyped = c.isMistyped || mistypedCommand().Match(p)
 	success := s.kind.success != nil && s.kind.success.Match(p)
 	c.Succeeded = (c.Succeeded || success) && !c.Failed

@@ -53,6 +53,23 @@ func (in *incident) resetNotice(subjects []status.Subject, since time.Time) stri
 	return ""
 }
 
+// emptiedNotice says which standalone controller could not write to its database, and then created a new one. The later
+// log alone looks like a first boot. It returns "" if none did, or a current finding may say so.
+func (in *incident) emptiedNotice() string {
+	isAboutWrites := func(claim diagnosis.Claim) bool { return claim.Kind == diagnosis.CannotWrite }
+	if !slices.ContainsFunc(in.claims, isAboutWrites) || in.current.Result.Verdict == diagnosis.Problem {
+		return ""
+	}
+
+	for _, node := range in.nodes {
+		if in.current.History.StandaloneDataLoss(node, in.since) != nil {
+			return diagnosis.CapitalizeThisNode(node) + " started with a new, empty database. " +
+				"Unless you meant to start over, restore its data."
+		}
+	}
+	return ""
+}
+
 // adviceOn says how to settle a doubt about a service.
 func adviceOn(doubt *status.Doubt) string {
 	if !doubt.IsPending {

@@ -55,6 +55,7 @@ func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outco
 		out.Nodes = d.Nodes
 		if out.Status == diagnosis.Fixed {
 			in.sequels = slices.DeleteFunc(in.sequels, in.leavesConnectionDown)
+			out.Basis = cmp.Or(out.Basis, in.emptiedNotice())
 		}
 		followUp.Findings = append(followUp.Findings, out)
 		known = append(known, in.sequels...)
