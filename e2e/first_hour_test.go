@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -95,6 +96,25 @@ func TestOwnRule_AllMistakesAreReportedAtOnce(t *testing.T) {
 
 	_, out, errOut = zlogtest.Run(t, "", "rules", "check", literal)
 	checkAnswer(t, out+errOut, "matches only itself", "No errors")
+}
+
+func TestPipe_CountsNoErrorThatBelongsToTheFinding(t *testing.T) {
+	t.Parallel()
+	const response = `error: unable to authenticate to https://ctrl.test:1280/edge/management/v1. Status code: 400 Bad Request, Server returned: {
+    "error": {"cause": {"message": "username and password fields are required"}, "code": "COULD_NOT_VALIDATE", "message": "invalid"}
+}
+`
+	_, out, _ := zlogtest.Run(t, response)
+	checkAnswer(t, out, "cli-login-without-password", "!unexplained")
+
+	heartbeats := ""
+	for second := 0; second < 1200; second += 5 {
+		clock := fmt.Sprintf("09:%02d:%02d", second/60, second%60)
+		heartbeats += zlogtest.GoLine(clock, "error", "pulse failed to send heartbeat") +
+			zlogtest.GoLine(clock, "error", "failed to save endpoints", "error", "write /data/endpoints: no space left on device")
+	}
+	_, out, _ = zlogtest.Run(t, zlogtest.GoLine("07:00:00", "info", "starting ziti router")+heartbeats)
+	checkAnswer(t, out, "disk-full", "!unexplained")
 }
 
 func TestPipe_NothingVanishes(t *testing.T) {

@@ -81,14 +81,19 @@ func (a *Answer) OtherErrorsNote(r *diagnosis.Result, quoted []EvidenceLine) []s
 	types := 0
 	for _, u := range r.Unrecognized {
 		isCrash := func(c diagnosis.Crash) bool { return c.Source == u.Source && c.Line == u.Line }
-		isShown := isCited[u.Text] || slices.ContainsFunc(r.Crashes, isCrash)
+		introduces := func(e diagnosis.Evidence) bool { // as the CLI's line before the response that it prints
+			return u.First.IsZero() && e.Source == u.Source && e.Line == u.Line+1
+		}
+		isShown := isCited[u.Text] || slices.ContainsFunc(r.Crashes, isCrash) ||
+			slices.ContainsFunc(a.Finding.Evidence, introduces)
 		if u.Level != "warning" && u.Disposition == diagnosis.Unexplained && !isShown {
 			types++
 		}
 	}
 	for _, s := range r.Signatures {
 		isError := s.AliasOf == "" && s.Severity.Rank() >= diagnosis.Error.Rank()
-		if isError && s.Disposition == diagnosis.Unexplained && !s.Covered && !isPaste(r) { // a paste's are named
+		isExpected := s.Covered || s.InIncident && s.Normal != ""
+		if isError && s.Disposition == diagnosis.Unexplained && !isExpected && !isPaste(r) { // a paste's are named
 			types++
 		}
 	}
