@@ -107,6 +107,9 @@ func TestPipe_CountsNoErrorThatBelongsToTheFinding(t *testing.T) {
 	_, out, _ := zlogtest.Run(t, response)
 	checkAnswer(t, out, "cli-login-without-password", "!unexplained")
 
+	_, out, _ = zlogtest.Run(t, "ERROR: the spool is jammed\n"+zlogtest.GoLine("09:00:00", "fatal", "listen tcp :1280: bind: address already in use"))
+	checkAnswer(t, out, "1 other type of error is unexplained")
+
 	heartbeats := ""
 	for second := 0; second < 1200; second += 5 {
 		clock := fmt.Sprintf("09:%02d:%02d", second/60, second%60)

@@ -112,11 +112,13 @@ func TestHiding_EmptiedDatabaseExplainsNoLaterCorruption(t *testing.T) {
 	)
 	const lost, corrupt = "standalone-database-lost", "database-corrupt"
 	for logs, want := range map[string][]string{
-		used + "08:59 hits-corrupt-page, " + emptied:                               {lost},
-		used + "08:59 controller-stops, " + emptied + ", 32:00 hits-corrupt-page":  {corrupt, lost},
-		used + "08:59 hits-corrupt-page, " + emptied + ", 32:00 hits-corrupt-page": {corrupt, lost},
+		used + "08:59 hits-corrupt-page, " + emptied: {lost},
+		used + "08:59 hits-corrupt-page, " + emptied + ", 09:40 hits-corrupt-page, 09:50 starts-without-database ctrl1": {lost},
+		used + "08:59 controller-stops, " + emptied + ", 32:00 hits-corrupt-page":                                       {corrupt, lost},
+		used + "08:59 hits-corrupt-page, " + emptied + ", 32:00 hits-corrupt-page":                                      {corrupt, lost},
 	} {
-		if got := openProblems(t, logs); !slices.Equal(got, want) {
+		got := generic.Filter(openProblems(t, logs), func(id string) bool { return id == lost || id == corrupt })
+		if !slices.Equal(got, want) {
 			t.Errorf("%s: got %q, want %q", logs, got, want)
 		}
 	}

@@ -179,6 +179,7 @@ func TestStock_OnlyHealthyPasteAllowsAllClear(t *testing.T) {
 		ps + "Up 3 hours (unhealthy)   3022/tcp\n":                                                                false,
 		"$ docker ps\nCONTAINER ID   IMAGE   STATUS\n":                                                            false,
 		"$ docker ps\nCONTAINER ID   IMAGE   STATUS\n4f0c2a1b9d3e   nginx   Up 3 hours\n":                         false,
+		ps + "Up 3 hours\n$ docker ps -f status=exited\nCONTAINER ID   IMAGE   STATUS\n":                          true,
 		ps + "Restarting (1) 4 seconds ago\n":                                                                     false,
 		"$ systemctl is-active ziti-router\nactive\n":                                                             true,
 		"$ systemctl is-active ziti-router\nfailed\n":                                                             false,

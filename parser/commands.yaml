@@ -7,7 +7,7 @@
 #   reads    the output is a log or a running process's, which another run does not supersede
 #   shows    the command only displays something, so its success says nothing about the network
 #   healthy  matches each line that such a command prints if nothing is wrong; any other line counts as unread
-#   lists    matches a line that its output must have; without one, the command counts as unread
+#   lists    matches a line that such a command must print once in a session; otherwise it counts as unread
 #   exact    its options say what it acts on, so only a run with the same options is the same command
 #   labels   its output does not say what was asked, so rules see the command's words in the field `command-line`
 #   local    matches the commands that act where they run, so that a run on another host or container is no retry
@@ -84,7 +84,7 @@
 - command: '(?:docker|podman)(?:[ -]compose| container)? (?:-.* )?ps\b'
   shows: true
   healthy: '^(?:NAMES?|CONTAINER ID) |\sUp (?:\d+|About an?) (?:minute|hour|day|week|month|year)s?(?: \(healthy\))?(?:\s\s|$)'
-  lists: 'ziti|controller|router|quickstart'
+  lists: '(?i)ziti|controller|ctrl|router|quickstart'
 - command: 'systemctl (?:-\S+ )*is-(?:active|enabled)\b'
   shows: true
   healthy: '^(?:active|enabled)$'

@@ -27,7 +27,6 @@ type Command struct {
 	token      [sha256.Size]byte // a hash of the enrollment token, as it was typed
 	isMisnamed bool              // the command rejected the name that it was given
 	isMistyped bool              // the command was refused before it tried anything
-	lacksEntry bool              // no line of its output matches what its kind must list
 }
 
 // FormatSession is the format of the lines by which commands report success.
@@ -103,6 +102,8 @@ type terminalSession struct {
 	isSilent bool         // the last command has printed nothing so far
 	places   visitedPlaces
 
+	asksForList, hasListed bool // see "lists" in commands.yaml
+
 	// These describe the last command line.
 	text   string // with its continuation lines so far
 	host   string // in its prompt
@@ -173,8 +174,9 @@ func (s *terminalSession) start(chain []invocation, line, end int) {
 	s.pod = podOfCommand(strings.Join(first.words, " "))
 	s.until = end + maxCommandOutput
 	s.isSilent = true
+	s.asksForList = s.asksForList || first.kind.lists != nil
 
-	c := Command{Name: first.kind.name(first.words), Line: line, End: end, lacksEntry: first.kind.lists != nil}
+	c := Command{Name: first.kind.name(first.words), Line: line, End: end}
 	if local := first.kind.local; local != nil && !s.open && local.MatchString(c.Name) {
 		c.Place = s.places.identify(placeOf(first, s.host))
 		c.token = sha256.Sum256([]byte(optionValue(first.words, first.kind.Token...)))
@@ -247,9 +249,9 @@ func (s *terminalSession) addOutput(p []byte, line int) bool {
 
 	c.End = line
 	s.isSilent = false
+	s.hasListed = s.hasListed || s.kind.lists != nil && s.kind.lists.Match(p)
 	c.Failed = c.Failed || s.kind.isError(p)
 	c.isMisnamed = c.isMisnamed || s.kind.misnamed != nil && s.kind.misnamed.Match(p)
-	c.lacksEntry = c.lacksEntry && !s.kind.lists.Match(p)
 	c.isMistyped = c.isMistyped || mistypedCommand().Match(p)
 	success := s.kind.success != nil && s.kind.success.Match(p)
 	c.Succeeded = (c.Succeeded || success) && !c.Failed

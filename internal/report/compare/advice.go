@@ -64,7 +64,7 @@ func (in *incident) emptiedNotice() string {
 	for _, node := range in.nodes {
 		if in.current.History.StandaloneDataLoss(node, in.since) != nil {
 			return diagnosis.CapitalizeThisNode(node) + " started with a new, empty database. " +
-				"Unless you meant to start over, restore its data."
+				"Unless you meant to start over, check that its routers and identities are back."
 		}
 	}
 	return ""

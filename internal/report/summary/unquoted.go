@@ -82,7 +82,8 @@ func (a *Answer) OtherErrorsNote(r *diagnosis.Result, quoted []EvidenceLine) []s
 	for _, u := range r.Unrecognized {
 		isCrash := func(c diagnosis.Crash) bool { return c.Source == u.Source && c.Line == u.Line }
 		introduces := func(e diagnosis.Evidence) bool { // as the CLI's line before the response that it prints
-			return u.First.IsZero() && e.Source == u.Source && e.Line == u.Line+1
+			isResponse := e.Time.IsZero() && strings.HasPrefix(e.Text, "{")
+			return isResponse && e.Source == u.Source && e.Line == u.Line+1
 		}
 		isShown := isCited[u.Text] || slices.ContainsFunc(r.Crashes, isCrash) ||
 			slices.ContainsFunc(a.Finding.Evidence, introduces)

@@ -25,7 +25,7 @@ var (
 	flagPattern = newLazyRegexp(`^(?:--[a-z][a-z-]*|-[A-Za-z]{1,5})$`)
 
 	// identifierPattern matches a text that starts with a variable or a function: $NS, GOGC=400, uv_getaddrinfo().
-	identifierPattern = newLazyRegexp(`^(?:\$[A-Z_]+\b|[A-Z_]+=[^=\s]|` +
+	identifierPattern = newLazyRegexp(`^(?:\$[A-Z_]+\b|CAP_[A-Z_]+|[A-Z_]+=[^=\s]|` +
 		`[A-Z][A-Z\d]*_[A-Z\d_]+=|[a-z\d]+_[a-z\d_]+\(\))`)
 
 	// idLabelPattern matches a text that ends in the label of an ID or a hash, or in a labeled list of hashes.
@@ -44,7 +44,7 @@ var (
 
 const (
 	// errorPrefixes leaves out those that could begin a user's name for something, such as TLS or SEC alone.
-	errorPrefixes = `ERR|ERROR|(?:CRYPT|SEC|SSL|TLS)_(?:[EIR]|ERR|ERROR)|EAI|X509|MBEDTLS|CKR|UV|SQLITE|GFP`
+	errorPrefixes = `E|ERR|ERROR|(?:CRYPT|SEC|SSL|TLS)_(?:[EIR]|ERR|ERROR)|EAI|X509|MBEDTLS|CKR|UV|SQLITE|GFP`
 
 	releaseWords = `alpha|beta|rc|pre|dev|dirty|deb|ubuntu|el|fc|amzn|generic|aws|azure|gcp|eks|gke|k3s|rke2r|` +
 		`amd|arm|aarch|x`

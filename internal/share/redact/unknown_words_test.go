@@ -11,7 +11,7 @@ func TestUnknownWords_TechnicalWordsStay(t *testing.T) {
 		"limits: memory 256Mi, anon-rss:1048576kB, 1.5GiB free, age 2d3h4m",
 		"kubelet v1.30.2+k3s1 on 5.14.0-427.el9.x86_64, go1.24.1, 2.0.0-beta.3",
 		"connect: ECONNREFUSED, EAI_NONAME, ERR_TLS_CERT_ALTNAME_INVALID, error:0A000086, AADSTS50011",
-		"SEC_E_UNTRUSTED_ROOT, SSL_ERROR_SYSCALL without CAP_NET_ADMIN or ZITI_CTRL_ADVERTISED_ADDRESS",
+		"SEC_E_UNTRUSTED_ROOT, SSL_ERROR_SYSCALL without CAP_SETPCAP, E_INVALIDARG or ZITI_CTRL_ADVERTISED_ADDRESS",
 		"killed by SIGSEGV, then SIGXCPU; status=11/SEGV, status=6/ABRT",
 		"févr. 03 10:00:00 started since 2026-02-03 09:59:58 AEDT",
 		"GOMAXPROCS=2 QUOKKA_HOME=/opt in uv_getaddrinfo() on enp0s3",
