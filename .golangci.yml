@@ -1,6 +1,7 @@
-# check.sh pins the version. The standard linters (errcheck, govet, ineffassign, staticcheck, unused) are also enabled.
+# check.sh pins the version. The standard linters (errcheck, ineffassign, staticcheck, unused) are also enabled.
 version: "2"
 linters:
+  disable: [govet] # check.sh runs go vet itself
   enable:
     - asciicheck
     - bidichk

@@ -4,7 +4,6 @@ import (
 	"archive/tar"
 	"bytes"
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -33,38 +32,20 @@ func archiveFixture(t *testing.T, dir string) string {
 	return path
 }
 
-// incidents returns the verdict, and the ID, role and status of each problem that is not a consequence. The ID of an
-// unknown error depends on its text, which redaction changes.
-func incidents(r *diagnosis.Result) string {
-	out := []string{string(r.Verdict)}
-	for _, d := range r.Diagnoses {
-		if d.Unmatched {
-			d.ID = "unknown"
-		}
-		if d.Alarming() && d.Role != diagnosis.Consequence {
-			out = append(out, fmt.Sprint(d.ID, " ", d.Role, " ", d.Status))
-		}
-	}
-	return strings.Join(out, "; ")
-}
-
 // The way in which logs are handed over does not change what is decided about them.
+// TestTicket_RecipientSeesWhatSenderSaw has the redacted bundles of the same fixtures.
 func TestFindings_SameInEveryContainer(t *testing.T) {
 	t.Parallel()
 	testscope.SkipUnlessExhaustive(t)
 	for _, dir := range fixtureDirs(t) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			files := zlogtest.DiagnoseFixture(t, dir)
-			full, short := filepath.Join(t.TempDir(), "full.tar.gz"), filepath.Join(t.TempDir(), "short.tar.gz")
+			full := filepath.Join(t.TempDir(), "full.tar.gz")
 			zlogtest.Run(t, "", "bundle", "--level", "off", "--full", "-o", full, dir)
 			for _, path := range []string{dir, archiveFixture(t, dir), full} {
 				if got, want := describeDecision(zlogtest.Diagnose(t, "", path)), describeDecision(files); got != want {
 					t.Errorf("%s:\n%s\nfrom the files:\n%s", filepath.Base(path), got, want)
 				}
-			}
-			zlogtest.Run(t, "", "bundle", "-o", short, dir)
-			if got, want := incidents(zlogtest.Diagnose(t, "", short)), incidents(files); got != want {
-				t.Errorf("from a redacted bundle: %s\nfrom the files: %s", got, want)
 			}
 		})
 	}
