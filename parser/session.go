@@ -242,14 +242,13 @@ func (s *terminalSession) addOutput(p []byte, line int) bool {
 		return false
 	}
 
-	if s.kind.healthy != nil && !s.kind.healthy.Match(p) {
+	if !s.checkStatus(p) {
 		s.kind = nil
 		return false
 	}
 
 	c.End = line
 	s.isSilent = false
-	s.hasListed = s.hasListed || s.kind.lists != nil && s.kind.lists.Match(p)
 	c.Failed = c.Failed || s.kind.isError(p)
 	c.isMisnamed = c.isMisnamed || s.kind.misnamed != nil && s.kind.misnamed.Match(p)
 	c.isMistyped = c.isMistyped || mistypedCommand().Match(p)
@@ -263,6 +262,12 @@ func (s *terminalSession) addOutput(p []byte, line int) bool {
 		s.until = line
 	}
 	return success
+}
+
+// checkStatus reports whether the last command may print the line p if nothing is wrong, and notes what it lists.
+func (s *terminalSession) checkStatus(p []byte) bool {
+	s.hasListed = s.hasListed || s.kind.lists != nil && s.kind.lists.Match(p)
+	return s.kind.healthy == nil || s.kind.healthy.Match(p)
 }
 
 // ends reports whether p is a command's last word, a success or an error, and so no part of the record before it.

@@ -26,5 +26,6 @@ func (q question) isStandalone() bool {
 
 	n := controllers[0]
 	hasStartup := len(n.Lifetimes) > 0 && n.Lifetimes[0].Start != nil
-	return diagnosis.IsRunID(n.ID) || hasStartup && slices.ContainsFunc(n.ConnectionEvents, connection.Event.AdmitsRouter)
+	hasRouter := slices.ContainsFunc(n.ConnectionEvents, connection.Event.AdmitsRouter)
+	return diagnosis.IsRunID(n.ID) || hasStartup && hasRouter
 }
