@@ -60,7 +60,7 @@ func TestSkipRecords_SameResult(t *testing.T) {
 		}
 		return marks
 	}
-	for seed := range uint64(8) {
+	for seed := range testscope.Choose[uint64](2, 8) { // the race detector needs few
 		text := irregularLog(seed, 4000)
 		base := Options{Filter: weak, IncludeWarnings: true, FilterMarksWarnings: true, Limits: Limits{Line: 1000}}
 		events, summary := readAll(t, iotest.OneByteReader(strings.NewReader(text)), base)

@@ -54,7 +54,7 @@ func TestMatch_SpecificErrorBeatsEnvelope(t *testing.T) {
 			for _, e := range []*event.Event{&inMessage, &inField} {
 				pairs++
 				e.Text = outer.Msg + " " + inner.Msg
-				if got := set.Meaning(e).Signature; got != inner.sig && got.Bug == nil {
+				if got, _, _ := set.bestMatch(e); got != inner.sig && got.Bug == nil {
 					t.Errorf("%q in %q (fields: %d): got %s, want %s", inner.Msg, outer.Msg, len(e.Fields), got.ID, inner.sig.ID)
 				}
 			}

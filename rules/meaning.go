@@ -44,17 +44,7 @@ func (s *Set) Meaning(e *event.Event) *Meaning { return s.meaningOfEvent(e, fals
 func (s *Set) meaningOfEvent(e *event.Event, fragment bool) *Meaning {
 	at := LineContext{Text: e.Text, program: e.Program, partial: fragment}
 
-	var best *Signature
-	var match, innermostBug *event.Match
-	for _, m := range s.Match(e) {
-		if sig := s.byID[m.Signature]; best == nil || sig.Specificity() > best.Specificity() {
-			best, match = sig, m
-		}
-		if m.Capture(InnermostCapture) != "" {
-			innermostBug = m
-		}
-	}
-
+	best, match, innermostBug := s.bestMatch(e)
 	if best == nil {
 		// Routine lines use generic words too, as in "tunnel closed: 7168 bytes sent".
 		informational := e.Level != event.LevelUnknown && e.Level < event.LevelWarning && errorField(e) == ""
@@ -75,6 +65,20 @@ func (s *Set) meaningOfEvent(e *event.Event, fragment bool) *Meaning {
 		m.Causes = slices.Insert(m.Causes, 0, s.byID[innermostBug.Signature].AsPossibleCause())
 	}
 	return m
+}
+
+// bestMatch returns the most specific signature of e with its match, and the match of a bug in the innermost frame.
+// Each may be nil.
+func (s *Set) bestMatch(e *event.Event) (best *Signature, match, innermostBug *event.Match) {
+	for _, m := range s.Match(e) {
+		if sig := s.byID[m.Signature]; best == nil || sig.Specificity() > best.Specificity() {
+			best, match = sig, m
+		}
+		if m.Capture(InnermostCapture) != "" {
+			innermostBug = m
+		}
+	}
+	return best, match, innermostBug
 }
 
 // Specificity ranks the signatures that match one line. From the highest: a conclusive bug, a signature with texts or

@@ -1,4 +1,4 @@
-package evidence_test
+package acceptance
 
 import (
 	"os"
@@ -17,7 +17,7 @@ import (
 // cli returns the concatenation of some files of testdata/cli.
 func cli(names ...string) (text string) {
 	for _, name := range names {
-		data, err := os.ReadFile(filepath.Join("../../../testdata/cli", name))
+		data, err := os.ReadFile(filepath.Join("../../../../testdata/cli", name))
 		if err != nil {
 			panic(err)
 		}

@@ -1,4 +1,4 @@
-package evidence_test
+package acceptance
 
 import (
 	"crypto/ed25519"
@@ -61,7 +61,7 @@ func (f files) write(t *testing.T) string {
 	return dir
 }
 
-var builtinPack = builtin.Shared(os.DirFS("../../.."))
+var builtinPack = builtin.Shared(os.DirFS("../../../.."))
 
 func newRun(t *testing.T) *analysis.Analyzer {
 	set, err := builtin.Load(builtinPack, nil)

@@ -1,4 +1,4 @@
-package evidence_test
+package acceptance
 
 import (
 	"slices"
