@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/tidwall/gjson"
+
 	"zlog/e2e/zlogtest"
 	"zlog/internal/data/diagnosis"
 )
@@ -132,6 +134,99 @@ func TestStock_HostsStayApart(t *testing.T) {
 	}
 	if code, out, _ := zlogtest.Run(t, "", after, "--after", before); code == 0 {
 		t.Errorf("another host confirms the repair:\n%s", out)
+	}
+}
+
+// A stockSite is where a controller with random IDs runs. Its trust domain and its router may be "".
+type stockSite struct{ file, prefix, domain, router string }
+
+// write saves the lines of a plain run as the site would log them, after the warning that precedes a start.
+func (s stockSite) write(t *testing.T, start, run string) string {
+	t.Helper()
+	if s.domain != "" {
+		run = zlogtest.GoLine(start, "warning",
+			"this environment is using a default generated trust domain [spiffe://"+s.domain+"]") + run
+	}
+
+	var log strings.Builder
+	for line := range strings.Lines(run) {
+		if s.router != "" || !strings.Contains(line, `"r1"`) {
+			log.WriteString(strings.Replace(s.prefix, "TIME", gjson.Get(line, "time").String(), 1))
+			log.WriteString(strings.Replace(line, `"r1"`, `"`+s.router+`"`, 1))
+		}
+	}
+	return writeLog(t, s.file, log.String())
+}
+
+func TestStock_IdentifiersDecideBetweenNamesakes(t *testing.T) {
+	t.Parallel()
+	const (
+		compose, journal, unnamed = "ziti-controller-1  | ", "TIME vm-7 ziti[80]: ", "TIME localhost ziti[80]: "
+		one, two                  = "Kq3xT9bWm2", "Zp81mRvx0a"
+	)
+	var plain stockInstallation
+	for name, tc := range map[string]struct {
+		earlier, later stockSite
+		isSame         bool
+	}{
+		"same file name":   {stockSite{"c.log", "", "aa", one}, stockSite{"c.log", "", "bb", two}, false},
+		"same container":   {stockSite{"c.log", compose, "aa", one}, stockSite{"c.log", compose, "bb", two}, false},
+		"localhost":        {stockSite{"c.log", unnamed, "aa", one}, stockSite{"c.log", unnamed, "bb", two}, false},
+		"only routers":     {stockSite{"c.log", compose, "", one}, stockSite{"c.log", compose, "", two}, false},
+		"only domains":     {stockSite{"c.log", compose, "aa", ""}, stockSite{"c.log", compose, "bb", two}, false},
+		"copy of the host": {stockSite{"c.log", journal, "aa", one}, stockSite{"c.log", "TIME vm-8 ziti[9]: ", "aa", one}, false},
+		"other file name":  {stockSite{"before.log", "", "aa", one}, stockSite{"after.log", "", "aa", one}, true},
+		"new router":       {stockSite{"c.log", compose, "aa", one}, stockSite{"c.log", compose, "aa", two}, true},
+		"new CA":           {stockSite{"c.log", compose, "aa", one}, stockSite{"c.log", compose, "bb", one}, true},
+		"installed again":  {stockSite{"c.log", journal, "aa", one}, stockSite{"c.log", journal, "bb", two}, true},
+	} {
+		before := tc.earlier.write(t, "07:00:00", plain.fullDisk(firstRun))
+		repaired := tc.later.write(t, "08:00:00", plain.run(8, secondRun))
+		failing := tc.later.write(t, "08:00:00", strings.ReplaceAll(plain.fullDisk(secondRun), "T07:", "T08:"))
+		_, saved, _ := zlogtest.Run(t, "", before, "-o", "json")
+		report := writeLog(t, "report.json", saved)
+
+		if code, out, _ := zlogtest.Run(t, "", repaired, "--after", report); (code == 0) != tc.isSame {
+			t.Errorf("%s: --after exits with %d:\n%s", name, code, out)
+		}
+		if r := zlogtest.Diagnose(t, "", failing, "--baseline", report); (len(r.Diagnoses) == 0) != tc.isSame {
+			t.Errorf("%s: the baseline leaves %q", name, listFindings(r))
+		}
+		if !tc.isSame && len(zlogtest.Diagnose(t, "", before, repaired).Nodes) != 2 {
+			t.Errorf("%s: the logs are merged", name)
+		}
+	}
+}
+
+func TestStock_RedactedReportNeedsACommonLine(t *testing.T) {
+	t.Parallel()
+	var plain stockInstallation
+	for _, prefix := range []string{"TIME vm-7 ziti[80]: ", "ziti-controller-1  | "} {
+		site := stockSite{"ctrl.log", prefix, "5be1c07d9a42f3e8", "Kq3xT9bWm2"}
+		failure, repair := plain.fullDisk(firstRun), plain.run(8, secondRun)
+
+		_, saved, _ := zlogtest.Run(t, "", "report", site.write(t, "07:00:00", failure), "-o", "json")
+		checkAnswer(t, saved, "!identifiers", "!vm-7", "!"+site.domain)
+
+		report := writeLog(t, "report.json", saved)
+		for later, want := range map[string]string{failure + repair: "Resolved", repair: "Pass the earlier logs"} {
+			_, out, _ := zlogtest.Run(t, "", site.write(t, "07:00:00", later), "--after", report)
+			checkAnswer(t, out, want)
+		}
+	}
+}
+
+func TestStock_LogWithoutStartupKeepsItsHost(t *testing.T) {
+	t.Parallel()
+	in := stockInstallations["package"]
+	_, rest, _ := strings.Cut(in.fullDisk(firstRun), "\n")
+	before := writeLog(t, in.file, rest)
+
+	for host, want := range map[string]int{"vm-7": 0, "vm-7.example.com": 0, "vm-70": 2} {
+		later := writeLog(t, in.file, strings.ReplaceAll(in.run(8, secondRun), "vm-7", host))
+		if code, out, _ := zlogtest.Run(t, "", later, "--after", before); code != want {
+			t.Errorf("%s: status %d:\n%s", host, code, out)
+		}
 	}
 }
 

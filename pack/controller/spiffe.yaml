@@ -156,6 +156,8 @@ signatures:
     severity: warning
     when:
       - {msg: this environment is using a default generated trust domain}
+    capture:
+      generated-domain: [{field: msg, regex: 'trust domain \[spiffe://([^\]\s]+)\]'}]
     harmless-note: This is harmless on a standalone controller until you move to a cluster or replace the root CA.
     meaning: >-
       No trust domain is set in the certificates or config, so the controller derived one from the root CA. This works

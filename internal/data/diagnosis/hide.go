@@ -3,7 +3,6 @@ package diagnosis
 import (
 	"errors"
 	"fmt"
-	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -70,6 +69,7 @@ type acceptedList struct {
 	templates  []*regexp.Regexp
 
 	// From a baseline.
+	logged []Node
 	nodes  map[string]map[string]bool // by diagnosis ID
 	quoted map[string][]string        // the signatures of the evidence, by diagnosis ID
 	lines  map[citedLine]bool
@@ -141,7 +141,7 @@ func (l *acceptedList) addPattern(line string) error {
 // to another node counts as new.
 func (a *Accepted) AddBaseline(file string, r *Result) {
 	l := acceptedList{
-		file: file, end: r.End(), quoted: map[string][]string{},
+		file: file, end: r.End(), logged: r.Nodes, quoted: map[string][]string{},
 		nodes: map[string]map[string]bool{}, lines: map[citedLine]bool{}, groups: map[unknownGroup]bool{},
 	}
 
@@ -166,17 +166,18 @@ func (a *Accepted) AddBaseline(file string, r *Result) {
 	a.lists = append(a.lists, l)
 }
 
-// WithAliases returns a copy of a whose baselines also apply to renamed nodes. nameOf maps the name that a node may
-// have in a baseline to its name now.
-func (a *Accepted) WithAliases(nameOf func(string) string) *Accepted {
+// ForNodes returns a copy of a whose baselines apply to the current nodes: also to those that were renamed, and not to
+// a controller's namesake. nameOf maps the name that a node may have in a baseline to its name now.
+func (a *Accepted) ForNodes(current []Node, nameOf func(string) string) *Accepted {
 	c := *a
 	c.lists = slices.Clone(a.lists)
-	for i, l := range a.lists {
-		c.lists[i].nodes = maps.Clone(l.nodes)
+	for i := range a.lists {
+		l := &a.lists[i]
+		c.lists[i].nodes = map[string]map[string]bool{}
 		for id, nodes := range l.nodes {
-			renamed := maps.Clone(nodes)
+			renamed := map[string]bool{}
 			for node := range nodes {
-				if name := nameOf(node); name != "" {
+				for _, name := range l.currentNames(node, nameOf(node), current) {
 					renamed[name] = true
 				}
 			}
@@ -184,6 +185,17 @@ func (a *Accepted) WithAliases(nameOf func(string) string) *Accepted {
 		}
 	}
 	return &c
+}
+
+// currentNames returns the names that a node of the baseline may have among the current nodes. alias may be "".
+func (l *acceptedList) currentNames(name, alias string, current []Node) []string {
+	earlier := &Node{}
+	if i := slices.IndexFunc(l.logged, func(n Node) bool { return n.Name == name }); i >= 0 {
+		earlier = &l.logged[i]
+	}
+
+	names := []string{name, alias, earlier.LaterRunIn(current)}
+	return slices.DeleteFunc(names, func(now string) bool { return now == "" || earlier.IsOtherThan(now, current) })
 }
 
 // Hide removes accepted findings from r and records them in r.Hidden. It does not modify the slices that r had.

@@ -128,3 +128,8 @@ const (
 	ContainerField   Envelope = "container-field"   // a journal or a log shipper names the container
 	PodField         Envelope = "pod-field"         // a log shipper names the pod
 )
+
+// WrapperNamesHost reports whether a wrapper names its streams after their host. Others name a container or a pod.
+func WrapperNamesHost(wrapper string) bool {
+	return strings.HasPrefix(wrapper, "journald") || strings.HasPrefix(wrapper, "syslog")
+}

@@ -147,7 +147,7 @@ func (f *filter) apply(r *diagnosis.Result) {
 
 	r.Hidden.Files = []string{}
 	if f.Accepted != nil {
-		f.Accepted.WithAliases(f.inventory.NodeName).Hide(r)
+		f.Accepted.ForNodes(r.Nodes, f.inventory.NodeName).Hide(r)
 		if r.Hidden.Diagnoses > 0 {
 			rank.Findings(r.Diagnoses)
 		}

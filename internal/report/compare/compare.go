@@ -8,7 +8,6 @@ import (
 	"cmp"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"zlog/internal/data/diagnosis"
@@ -48,6 +47,11 @@ func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outco
 
 	var known []*diagnosis.Diagnosis
 	for _, d := range summary.Findings(earlier) {
+		if f := c.fateAmongNamesakes(d); f != nil {
+			followUp.Findings = append(followUp.Findings, *f)
+			continue
+		}
+
 		in := c.newIncident(d)
 		out := in.fate()
 		out.ID = d.ID
@@ -78,12 +82,20 @@ func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outco
 
 // currentName returns the name of an earlier node in the current logs, or "" if its log is missing.
 func (c *comparison) currentName(earlier *diagnosis.Node) string {
+	nodes := c.current.Result.Nodes
+	if name := earlier.LaterRunIn(nodes); name != "" {
+		return name
+	}
+	if name := c.likelyName(earlier); !earlier.IsOtherThan(name, nodes) {
+		return name
+	}
+	return ""
+}
+
+// likelyName returns the current node that the name, the ID or the lines of an earlier node suggest, or "".
+func (c *comparison) likelyName(earlier *diagnosis.Node) string {
 	if c.isOnlyNodeOfBoth(earlier) {
 		return c.current.Result.Nodes[0].Name
-	}
-
-	if name := c.laterRunOf(earlier); name != "" {
-		return name
 	}
 
 	inv := c.current.History.Inventory
@@ -94,21 +106,10 @@ func (c *comparison) currentName(earlier *diagnosis.Node) string {
 
 	// A controller and a router on one host both take its name, and logs on standard input have none.
 	isOtherKind := func(n diagnosis.Node) bool { return n.Name == name && kindsDiffer(n.Kind, earlier.Kind) }
-	if name != "" && !slices.ContainsFunc(c.current.Result.Nodes, isOtherKind) {
+	if name != "" && !slices.ContainsFunc(c.current.Result.Nodes, isOtherKind) && !c.lostIdentifiers(earlier) {
 		return name
 	}
 	return c.writerOfQuotedLine(earlier.Name)
-}
-
-// laterRunOf returns the current name of an earlier controller that has a new ID for each run, if the only such
-// controller is named after the same host or file. Otherwise it returns "".
-func (c *comparison) laterRunOf(earlier *diagnosis.Node) string {
-	name := c.current.History.Inventory.ControllerOfRun(earlier.ID)
-	host, _, _ := strings.Cut(name, " (")
-	if earlierHost, _, _ := strings.Cut(earlier.Name, " ("); host != earlierHost {
-		return ""
-	}
-	return name
 }
 
 // isOnlyNodeOfBoth reports whether each run has a single node, and neither their IDs nor their kinds tell them apart.
@@ -200,8 +201,8 @@ func (c *comparison) writerOfQuotedLine(node string) string {
 	}
 
 	for _, m := range c.current.History.Matches {
-		isKnown := func(n diagnosis.Node) bool { return n.Name == m.Node }
-		if quoted[line{m.Signature, m.LoggedAt.UnixMilli()}] && !slices.ContainsFunc(c.earlier.Nodes, isKnown) {
+		isOther := func(n diagnosis.Node) bool { return n.Name == m.Node && n.Name != node }
+		if quoted[line{m.Signature, m.LoggedAt.UnixMilli()}] && !slices.ContainsFunc(c.earlier.Nodes, isOther) {
 			return m.Node
 		}
 	}

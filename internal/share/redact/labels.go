@@ -49,7 +49,7 @@ func (r *Redactor) labelClass(wrapper string) Class {
 	switch {
 	case slices.Contains([]string{"kubectl", "stern"}, wrapper):
 		return r.classAtLevel(Pod)
-	case strings.HasPrefix(wrapper, "journald"), strings.HasPrefix(wrapper, "syslog"):
+	case diagnosis.WrapperNamesHost(wrapper):
 		return Host
 	}
 	return Node

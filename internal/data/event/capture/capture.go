@@ -158,3 +158,6 @@ const (
 	IdentityFile  = "identity-file"
 	IdentityState = "identity-state"
 )
+
+// GeneratedDomain is the trust domain that a controller derived from its root CA, which identifies its network.
+const GeneratedDomain = "generated-domain"
