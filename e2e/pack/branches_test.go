@@ -114,6 +114,20 @@ func TestPackProcedures_OneVariablePerValue(t *testing.T) {
 	}
 }
 
+func TestPackProcedures_VariableStaysBesideNestedQuotes(t *testing.T) {
+	t.Parallel()
+	steps := []diagnosis.Step{
+		{Command: `curl -sk "https://localhost:${PORT:?}/login" -d '{"username":"'"${MY_ADMIN:?}"'"}'`},
+		{Command: `curl -sk -X POST "https://localhost:${PORT:?}/enable"`},
+	}
+
+	zlogtest.Rules(t).SimplifySteps(steps)
+
+	if !steps[0].ReadOnly || !strings.Contains(steps[0].Command, "${PORT:?}") {
+		t.Errorf("got %+v", steps[0])
+	}
+}
+
 // After its check, a repair may only undo its temporary changes, or provide for one that lasts.
 func TestPackProcedures_EveryBranchEndsInCheck(t *testing.T) {
 	t.Parallel()
