@@ -92,6 +92,9 @@ func newReport(in Input, o *analysis.Outcome, redactor *redact.Redactor, scope S
 
 	redactor.KeepNodeNames(o.Evidence.Names()...)
 	redactor.DeclareNodes(res, dir)
+	for _, n := range o.History.Nodes {
+		redactor.DeclareRuns(n.RunIDs())
+	}
 	redactor.DeclareEntities(o.Entities())
 	declareEntityNames(o.Evidence, redactor)
 	redactor.DeclareAffected(res)

@@ -51,6 +51,17 @@ func (r *Redactor) DeclareEntities(entities []diagnosis.Entity) {
 	}
 }
 
+// DeclareRuns gives one alias to the IDs that a controller had in several runs. With one each, the runs would be
+// separate controllers in a redacted log. Call it before learning.
+func (r *Redactor) DeclareRuns(ids []string) {
+	for _, id := range ids {
+		if id != ids[0] {
+			r.Declare(Node, ids[0])
+			r.links = append(r.links, entityLink{Node, ids[0], id, true})
+		}
+	}
+}
+
 // DeclareAffected declares the clients and services that findings name, since the logs may have those names only as
 // part of a longer value. Call it after DeclareEntities.
 func (r *Redactor) DeclareAffected(res *diagnosis.Result) {
