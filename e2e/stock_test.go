@@ -161,8 +161,8 @@ func (s stockSite) write(t *testing.T, start, run string) string {
 func TestStock_IdentifiersDecideBetweenNamesakes(t *testing.T) {
 	t.Parallel()
 	const (
-		compose, journal, unnamed = "ziti-controller-1  | ", "TIME vm-7 ziti[80]: ", "TIME localhost ziti[80]: "
-		one, two                  = "Kq3xT9bWm2", "Zp81mRvx0a"
+		compose, journal = "ziti-controller-1  | ", "TIME vm-7 ziti[80]: "
+		one, two         = "Kq3xT9bWm2", "Zp81mRvx0a"
 	)
 	var plain stockInstallation
 	for name, tc := range map[string]struct {
@@ -171,14 +171,14 @@ func TestStock_IdentifiersDecideBetweenNamesakes(t *testing.T) {
 	}{
 		"same file name":   {stockSite{"c.log", "", "aa", one}, stockSite{"c.log", "", "bb", two}, false},
 		"same container":   {stockSite{"c.log", compose, "aa", one}, stockSite{"c.log", compose, "bb", two}, false},
-		"localhost":        {stockSite{"c.log", unnamed, "aa", one}, stockSite{"c.log", unnamed, "bb", two}, false},
+		"same hostname":    {stockSite{"c.log", journal, "aa", one}, stockSite{"c.log", journal, "bb", two}, false},
 		"only routers":     {stockSite{"c.log", compose, "", one}, stockSite{"c.log", compose, "", two}, false},
 		"only domains":     {stockSite{"c.log", compose, "aa", ""}, stockSite{"c.log", compose, "bb", two}, false},
 		"copy of the host": {stockSite{"c.log", journal, "aa", one}, stockSite{"c.log", "TIME vm-8 ziti[9]: ", "aa", one}, false},
 		"other file name":  {stockSite{"before.log", "", "aa", one}, stockSite{"after.log", "", "aa", one}, true},
 		"new router":       {stockSite{"c.log", compose, "aa", one}, stockSite{"c.log", compose, "aa", two}, true},
 		"new CA":           {stockSite{"c.log", compose, "aa", one}, stockSite{"c.log", compose, "bb", one}, true},
-		"installed again":  {stockSite{"c.log", journal, "aa", one}, stockSite{"c.log", journal, "bb", two}, true},
+		"shared CA":        {stockSite{"prod.log", "", "aa", one}, stockSite{"test.log", "", "aa", two}, false},
 	} {
 		before := tc.earlier.write(t, "07:00:00", plain.fullDisk(firstRun))
 		repaired := tc.later.write(t, "08:00:00", plain.run(8, secondRun))
@@ -191,9 +191,6 @@ func TestStock_IdentifiersDecideBetweenNamesakes(t *testing.T) {
 		}
 		if r := zlogtest.Diagnose(t, "", failing, "--baseline", report); (len(r.Diagnoses) == 0) != tc.isSame {
 			t.Errorf("%s: the baseline leaves %q", name, listFindings(r))
-		}
-		if !tc.isSame && len(zlogtest.Diagnose(t, "", before, repaired).Nodes) != 2 {
-			t.Errorf("%s: the logs are merged", name)
 		}
 	}
 }
@@ -216,13 +213,46 @@ func TestStock_RedactedReportNeedsACommonLine(t *testing.T) {
 	}
 }
 
+func TestStock_LostVolumeIsNoOtherController(t *testing.T) {
+	t.Parallel()
+	var plain stockInstallation
+	prefix := stockInstallations["compose"].prefix
+	stopped := plain.run(7, firstRun) + plain.line("07:59:58", "info", "shutting down ziti-controller")
+	emptied := strings.Replace(plain.run(8, secondRun),
+		"edge datastore is up to date at version 41", "Migrated edge datastore from 0 to 41", 1)
+
+	r := zlogtest.Diagnose(t, "", stockSite{"a.log", prefix, "aa", "r1"}.write(t, "07:00:00", stopped),
+		stockSite{"b.log", prefix, "bb", ""}.write(t, "08:00:00", emptied))
+
+	if len(r.Diagnoses) == 0 || r.Diagnoses[0].ID != "standalone-database-lost" {
+		t.Errorf("got %q", listFindings(r))
+	}
+}
+
+func TestStock_RedactedRunsAreOneController(t *testing.T) {
+	t.Parallel()
+	for name, level := range map[string]string{"package": "standard", "compose": "strict"} {
+		in, dir := stockInstallations[name], t.TempDir()
+		log := writeLog(t, in.file, in.fullDisk(firstRun)+in.run(8, secondRun))
+		if code, _, errOut := zlogtest.Run(t, "", "redact", log, "--redact", level, "-o", dir); code != 0 {
+			t.Fatal(errOut)
+		}
+
+		r := zlogtest.Diagnose(t, "", dir)
+
+		if len(r.Nodes) != 1 || diagnosis.IsRunID(r.Nodes[0].ID) || r.Diagnoses[0].Status != diagnosis.Resolved {
+			t.Errorf("%s: got %+v and %q", name, r.Nodes, listFindings(r))
+		}
+	}
+}
+
 func TestStock_LogWithoutStartupKeepsItsHost(t *testing.T) {
 	t.Parallel()
 	in := stockInstallations["package"]
 	_, rest, _ := strings.Cut(in.fullDisk(firstRun), "\n")
 	before := writeLog(t, in.file, rest)
 
-	for host, want := range map[string]int{"vm-7": 0, "vm-7.example.com": 0, "vm-70": 2} {
+	for host, want := range map[string]int{"vm-7": 0, "VM-7.example.com": 0, "vm-70": 2} {
 		later := writeLog(t, in.file, strings.ReplaceAll(in.run(8, secondRun), "vm-7", host))
 		if code, out, _ := zlogtest.Run(t, "", later, "--after", before); code != want {
 			t.Errorf("%s: status %d:\n%s", host, code, out)

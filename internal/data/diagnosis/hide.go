@@ -195,7 +195,7 @@ func (l *acceptedList) currentNames(name, alias string, current []Node) []string
 	}
 
 	names := []string{name, alias, earlier.LaterRunIn(current)}
-	return slices.DeleteFunc(names, func(now string) bool { return now == "" || earlier.IsOtherThan(now, current) })
+	return slices.DeleteFunc(names, func(now string) bool { return now == "" || earlier.CannotBe(now, current) })
 }
 
 // Hide removes accepted findings from r and records them in r.Hidden. It does not modify the slices that r had.

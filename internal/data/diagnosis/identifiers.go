@@ -19,46 +19,43 @@ type Identifiers struct {
 	Routers      []string `json:"routers,omitempty"`       // the IDs of the first that connected
 }
 
-// Match reports whether a and b show one controller. If they neither match nor conflict, they leave that open.
-func (a Identifiers) Match(b Identifiers) bool { return a.shareNetwork(b) && !a.hostsDiffer(b) }
+// Match reports whether a and b show one controller. A common trust domain does not, since networks can share a CA.
+func (a Identifiers) Match(b Identifiers) bool {
+	return textutil.Intersect(a.Routers, b.Routers) && !a.hostsDiffer(b)
+}
 
-// Conflict reports whether a and b show two controllers.
-func (a Identifiers) Conflict(b Identifiers) bool { return a.hostsDiffer(b) || a.NetworksDiffer(b) }
-
-// NetworksDiffer reports whether a and b show the controllers of two networks. A controller that was installed again on
-// its host does not count as another.
+// NetworksDiffer reports whether a and b can be compared, and have neither a trust domain nor a router in common. One
+// of the two may change, because a repair can replace the root CA or re-create the routers.
 func (a Identifiers) NetworksDiffer(b Identifiers) bool {
+	if textutil.Intersect(a.TrustDomains, b.TrustDomains) || textutil.Intersect(a.Routers, b.Routers) {
+		return false
+	}
+
 	haveDomains := len(a.TrustDomains) > 0 && len(b.TrustDomains) > 0
 	haveRouters := len(a.Routers) > 0 && len(b.Routers) > 0
-	return (haveDomains || haveRouters) && !a.shareNetwork(b) && !a.shareHost(b)
-}
-
-// shareNetwork needs only one sign, because a repair may replace the root CA or re-create the routers.
-func (a Identifiers) shareNetwork(b Identifiers) bool {
-	return textutil.Intersect(a.TrustDomains, b.TrustDomains) || textutil.Intersect(a.Routers, b.Routers)
-}
-
-// shareHost ignores the names that many hosts have. Docker's journald driver logs that of the container.
-func (a Identifiers) shareHost(b Identifiers) bool {
-	isDefault := strings.HasPrefix(a.Host, "localhost") || strings.Contains(a.Host, "ziti-controller")
-	return a.Host != "" && b.Host != "" && !isDefault && !a.hostsDiffer(b)
+	return haveDomains || haveRouters
 }
 
 // hostsDiffer allows for a domain after either name, which syslog may add.
 func (a Identifiers) hostsDiffer(b Identifiers) bool {
-	x, y := a.Host+".", b.Host+"."
+	x, y := strings.ToLower(a.Host)+".", strings.ToLower(b.Host)+"."
 	return a.Host != "" && b.Host != "" && !strings.HasPrefix(x, y) && !strings.HasPrefix(y, x)
 }
 
 // LaterRunIn returns the name that n has among the nodes of later logs, if n is a controller with a new ID for each
-// run. That is the only node with its identifiers or, failing that, the only such controller, if it is named after the
-// same host or file. Otherwise it returns "".
+// run. That is the only node with its ID or its routers or, failing that, the only such controller, if it is named
+// after the same host or file. Otherwise it returns "".
 func (n *Node) LaterRunIn(later []Node) string {
+	if !IsRunID(n.ID) {
+		return ""
+	}
+
 	runs := generic.Filter(later, func(o Node) bool { return IsRunID(o.ID) })
-	if same := generic.Filter(runs, func(o Node) bool { return n.Identifiers.Match(o.Identifiers) }); len(same) == 1 {
+	same := generic.Filter(runs, func(o Node) bool { return o.ID == n.ID || n.Identifiers.Match(o.Identifiers) })
+	if len(same) == 1 {
 		return same[0].Name
 	}
-	if !IsRunID(n.ID) || len(runs) != 1 || n.Identifiers.Conflict(runs[0].Identifiers) {
+	if len(runs) != 1 || n.CannotBe(runs[0].Name, runs) {
 		return ""
 	}
 
@@ -69,7 +66,11 @@ func (n *Node) LaterRunIn(later []Node) string {
 	return runs[0].Name
 }
 
-// IsOtherThan reports whether the node of later logs that has a name is another controller than n.
-func (n *Node) IsOtherThan(name string, later []Node) bool {
-	return slices.ContainsFunc(later, func(o Node) bool { return o.Name == name && n.Identifiers.Conflict(o.Identifiers) })
+// CannotBe reports whether the named node of later logs is on another host or in another network than n.
+func (n *Node) CannotBe(name string, later []Node) bool {
+	i := slices.IndexFunc(later, func(o Node) bool { return o.Name == name })
+	if i < 0 || n.ID != "" && n.ID == later[i].ID {
+		return false
+	}
+	return n.Identifiers.hostsDiffer(later[i].Identifiers) || n.Identifiers.NetworksDiffer(later[i].Identifiers)
 }

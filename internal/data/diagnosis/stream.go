@@ -129,7 +129,7 @@ const (
 	PodField         Envelope = "pod-field"         // a log shipper names the pod
 )
 
-// WrapperNamesHost reports whether a wrapper names its streams after their host. Others name a container or a pod.
+// WrapperNamesHost reports whether a wrapper names its streams after their host, unless they have a ContainerField.
 func WrapperNamesHost(wrapper string) bool {
 	return strings.HasPrefix(wrapper, "journald") || strings.HasPrefix(wrapper, "syslog")
 }

@@ -8,9 +8,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
-	"zlog/internal/input/streams"
 	"zlog/internal/model/connection"
-	"zlog/internal/model/intake"
 	"zlog/internal/model/raftlog"
 )
 
@@ -27,61 +25,34 @@ func (n *Node) RunIDs() (ids []string) {
 // hasLastingID reports whether n has an ID that can serve as its name.
 func (n *Node) hasLastingID() bool { return n.ID != "" && !diagnosis.IsRunID(n.ID) }
 
-// Identifiers returns what tells n from its namesakes, if it may be a controller without a lasting ID.
-func (n *Node) Identifiers() diagnosis.Identifiers {
+// IdentifiersOf returns what tells n from its namesakes, if it may be a controller without a lasting ID.
+func (s *Set) IdentifiersOf(n *Node) (found diagnosis.Identifiers) {
 	mayBeController := n.Kind() == diagnosis.Controller || n.Kind() == diagnosis.UnknownKind
 	if n.hasLastingID() || !mayBeController {
-		return diagnosis.Identifiers{}
-	}
-	return identifiersIn(n.Streams)
-}
-
-// identifiersIn returns the identifiers in some streams of one controller.
-func identifiersIn(parts []*intake.Stream) (found diagnosis.Identifiers) {
-	for _, st := range parts {
-		if diagnosis.WrapperNamesHost(st.Pieces[0].Wrapper) {
-			found.Host = cmp.Or(found.Host, st.Log().Host)
-		}
-	}
-	if !slices.ContainsFunc(parts, func(st *intake.Stream) bool { return st.StatedID() != "" }) {
 		return found
 	}
 
-	for _, st := range parts {
-		for _, m := range st.Matches {
-			if len(found.TrustDomains) < raftlog.MaxClues {
-				textutil.AppendUnique(&found.TrustDomains, m.Capture(capture.GeneratedDomain))
-			}
-			if m.Capture(capture.ConnectionType) == string(connection.FromRouter) && len(found.Routers) < raftlog.MaxClues {
-				textutil.AppendUnique(&found.Routers, m.Capture(capture.Remote))
-			}
+	if diagnosis.IsRunID(n.ID) {
+		found = n.networkIDs()
+	}
+	for _, p := range n.Pieces() {
+		namesHost := diagnosis.WrapperNamesHost(p.Wrapper) && p.Envelope != diagnosis.ContainerField
+		if source := s.Source(p.Source); namesHost && source != nil && !source.Copy { // a copy has aliases
+			found.Host = cmp.Or(found.Host, p.Host)
 		}
 	}
 	return found
 }
 
-// areRunsOfOneController reports whether two nodes with the IDs of runs can be merged. Their lines must name the same
-// host or container, or none.
-func areRunsOfOneController(a, b *Node) bool {
-	x, y := identifiersIn(a.Streams), identifiersIn(b.Streams)
-	if a.Streams[0].Log().Host == "" {
-		return x.Match(y)
-	}
-	return !x.Conflict(y)
-}
-
-// identifiersOfRuns returns the identifiers of each log whose writer has a new ID for each run.
-func identifiersOfRuns(parts []*intake.Stream, ids map[*intake.Stream]string) map[streams.Log]diagnosis.Identifiers {
-	logs := map[streams.Log][]*intake.Stream{}
-	for _, st := range parts {
-		if ids[st] == intake.AnyRun {
-			logs[st.Log()] = append(logs[st.Log()], st)
+// networkIDs returns the first trust domains and routers in the log of a controller.
+func (n *Node) networkIDs() (found diagnosis.Identifiers) {
+	for m := range n.Lines() {
+		if len(found.TrustDomains) < raftlog.MaxClues {
+			textutil.AppendUnique(&found.TrustDomains, m.Capture(capture.GeneratedDomain))
+		}
+		if m.Capture(capture.ConnectionType) == string(connection.FromRouter) && len(found.Routers) < raftlog.MaxClues {
+			textutil.AppendUnique(&found.Routers, m.Capture(capture.Remote))
 		}
 	}
-
-	byLog := map[streams.Log]diagnosis.Identifiers{}
-	for log, pieces := range logs {
-		byLog[log] = identifiersIn(pieces)
-	}
-	return byLog
+	return found
 }

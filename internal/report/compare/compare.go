@@ -47,11 +47,6 @@ func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outco
 
 	var known []*diagnosis.Diagnosis
 	for _, d := range summary.Findings(earlier) {
-		if f := c.fateAmongNamesakes(d); f != nil {
-			followUp.Findings = append(followUp.Findings, *f)
-			continue
-		}
-
 		in := c.newIncident(d)
 		out := in.fate()
 		out.ID = d.ID
@@ -86,7 +81,7 @@ func (c *comparison) currentName(earlier *diagnosis.Node) string {
 	if name := earlier.LaterRunIn(nodes); name != "" {
 		return name
 	}
-	if name := c.likelyName(earlier); !earlier.IsOtherThan(name, nodes) {
+	if name := c.likelyName(earlier); !earlier.CannotBe(name, nodes) {
 		return name
 	}
 	return ""
@@ -106,7 +101,7 @@ func (c *comparison) likelyName(earlier *diagnosis.Node) string {
 
 	// A controller and a router on one host both take its name, and logs on standard input have none.
 	isOtherKind := func(n diagnosis.Node) bool { return n.Name == name && kindsDiffer(n.Kind, earlier.Kind) }
-	if name != "" && !slices.ContainsFunc(c.current.Result.Nodes, isOtherKind) && !c.lostIdentifiers(earlier) {
+	if name != "" && !slices.ContainsFunc(c.current.Result.Nodes, isOtherKind) {
 		return name
 	}
 	return c.writerOfQuotedLine(earlier.Name)

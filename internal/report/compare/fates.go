@@ -12,13 +12,15 @@ import (
 
 type fate = diagnosis.FollowUpFinding
 
-// fates decide what became of an incident that one of the two reports has already judged. The first that returns a fate
-// applies. Any other incident ends as it would in a diagnosis; see ending.go.
+// fates decide what became of an incident that one of the two reports has already judged, or that neither can. The
+// first that returns a fate applies. Any other incident ends as it would in a diagnosis; see ending.go.
 var fates = []func(*incident) *fate{
+	(*incident).isOfOtherNetwork,
 	(*incident).checkRanAgain,
 	(*incident).nothingIsNewer,
 	(*incident).stillDiagnosed,
 	(*incident).wasOver,
+	(*incident).isUnidentifiable,
 	(*incident).isInDoubt,
 	(*incident).diagnosedAsOver,
 }

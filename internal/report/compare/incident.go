@@ -19,6 +19,7 @@ type incident struct {
 	identity diagnosis.Identity // with the current names of its nodes
 	nodes    []string           // the current names of the nodes that logged it, as far as their logs were provided
 	claims   []diagnosis.Claim  // see findClaims
+	replaced *diagnosis.Node    // see replacedController
 
 	sequels []*diagnosis.Diagnosis // the current incidents that continue it
 	since   time.Time              // its last failure, in either report
@@ -37,11 +38,14 @@ func (c *comparison) newIncident(d *diagnosis.Diagnosis) *incident {
 	}
 
 	in.claims = in.findClaims()
+	if isOpen(d) {
+		in.replaced = c.replacedController(d)
+	}
 	if d.Status == diagnosis.Ongoing { // the earlier diagnosis has weighed every success up to its end
 		in.since = event.Later(in.since, c.earlierEnd)
 	}
 	for _, lead := range summary.Findings(c.current.Result) {
-		if !in.isContinuedBy(lead) {
+		if in.replaced != nil || !in.isContinuedBy(lead) {
 			continue
 		}
 		in.sequels = append(in.sequels, lead)
