@@ -136,6 +136,12 @@ func (s *Set) IsAboutRaft(id string) bool {
 	return sig != nil && (sig.Category == "raft" || sig.Category == "mesh" && sig.Effect != "")
 }
 
+// MayBeAboutRaft is like IsAboutRaft, but includes the errors that are also logged for routers.
+func (s *Set) MayBeAboutRaft(id string) bool {
+	sig := s.Signature(id)
+	return sig != nil && (sig.Category == "raft" || sig.Category == "mesh")
+}
+
 // HasBuiltinSteps reports whether the rule with an ID is built in, and no user has replaced its steps.
 func (s *Set) HasBuiltinSteps(id string) bool {
 	isInPack := s.isInPack(id)

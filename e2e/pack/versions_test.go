@@ -109,3 +109,17 @@ func TestPackPlans_SnapshotLoopIsResetInEveryVersion(t *testing.T) {
 		zlogtest.CheckText(t, zlogtest.StepsText(zlogtest.Diagnose(t, log).Diagnoses[0].Remediation), c.want, c.not)
 	}
 }
+
+func TestPackPlans_UpgradeOfPossibleClusterKeepsItsPrecautions(t *testing.T) {
+	t.Parallel()
+	const rejected = "error receiving hello from [tls:192.0.2.7:40100] " +
+		"(receive error (hello message too big. header len: 5000, body len: 8))"
+	var log string
+	for i := range 3 {
+		log += zlogtest.JSONLine("error", rejected, "", 10*i)
+	}
+
+	steps := zlogtest.StepsText(zlogtest.Diagnose(t, log).Diagnoses[0].Remediation)
+
+	zlogtest.CheckText(t, steps, `back up the database.*Rename the .raft. section`, ``)
+}

@@ -79,13 +79,13 @@ func panicKinds(found []*finding.Linked) map[string]diagnosis.Kind {
 
 // markClustered records which nodes have logged Raft messages.
 func (a *stepAdapter) markClustered(whole *finding.Scope) {
+	a.mayRunRaft = slices.ContainsFunc(whole.IDs(), a.set.MayBeAboutRaft)
 	for _, id := range whole.IDs() {
 		if !a.set.IsAboutRaft(id) {
 			continue
 		}
 
 		for _, m := range whole.Of(id) {
-			a.logsRaft[m.Node] = true
 			if home := a.installations[m.Node]; home.ID() != "" && !home.Clustered {
 				home.Clustered = true
 				a.installations[m.Node] = home

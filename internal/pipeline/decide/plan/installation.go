@@ -23,7 +23,7 @@ type stepAdapter struct {
 	panicKinds    map[string]diagnosis.Kind // by node name, the component that its stack trace shows
 	runsV2        bool                      // the controllers and routers, as far as the logs show
 	crashed       []string                  // the cluster members that are down after a crash
-	logsRaft      map[string]bool           // by node name
+	mayRunRaft    bool                      // a line suggests that the controllers form a cluster
 	recipeKind    diagnosis.Kind            // the kind of node that the recipe being adapted acts on, if any
 
 	hasOlderController bool // a finding shows one that is behind the other nodes
@@ -32,7 +32,7 @@ type stepAdapter struct {
 func newStepAdapter(set *rules.Set, given rules.GivenInstallations) *stepAdapter {
 	return &stepAdapter{
 		set: set, detector: set.InstallationDetector(), given: given,
-		installations: map[string]rules.DetectedInstallation{}, logsRaft: map[string]bool{},
+		installations: map[string]rules.DetectedInstallation{},
 	}
 }
 

@@ -80,7 +80,7 @@ func (d *draft) pathOf(st *diagnosis.Step) rules.UpgradePath {
 	switch {
 	case catchesUp && len(versions) > 0:
 		path.To = versions[len(versions)-1]
-	case len(d.adapter.logsRaft) == 0:
+	case !d.adapter.mayRunRaft:
 		path.Members = nil // most controllers of the old versions are standalone
 	}
 	return path
