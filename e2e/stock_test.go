@@ -220,13 +220,16 @@ func TestStock_LostVolumeIsNoOtherController(t *testing.T) {
 	stopped := plain.run(7, firstRun) + plain.line("07:59:58", "info", "shutting down ziti-controller")
 	emptied := strings.Replace(plain.run(8, secondRun),
 		"edge datastore is up to date at version 41", "Migrated edge datastore from 0 to 41", 1)
+	earlier := stockSite{"a.log", prefix, "aa", "r1"}
+	later := stockSite{"b.log", prefix, "bb", ""}.write(t, "08:00:00", emptied)
 
-	r := zlogtest.Diagnose(t, "", stockSite{"a.log", prefix, "aa", "r1"}.write(t, "07:00:00", stopped),
-		stockSite{"b.log", prefix, "bb", ""}.write(t, "08:00:00", emptied))
-
+	r := zlogtest.Diagnose(t, "", earlier.write(t, "07:00:00", stopped), later)
 	if len(r.Diagnoses) == 0 || r.Diagnoses[0].ID != "standalone-database-lost" {
 		t.Errorf("got %q", listFindings(r))
 	}
+
+	_, out, _ := zlogtest.Run(t, "", later, "--after", earlier.write(t, "07:00:00", plain.fullDisk(firstRun)))
+	checkAnswer(t, out, "!Resolved", "started with a new, empty database")
 }
 
 func TestStock_RedactedRunsAreOneController(t *testing.T) {

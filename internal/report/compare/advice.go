@@ -60,8 +60,12 @@ func (in *incident) emptiedNotice() string {
 	if !slices.ContainsFunc(in.claims, isAboutWrites) || in.current.Result.Verdict == diagnosis.Problem {
 		return ""
 	}
+	return in.newDatabaseNotice(in.nodes)
+}
 
-	for _, node := range in.nodes {
+// newDatabaseNotice says which of some standalone controllers has created a database since the incident, or returns "".
+func (in *incident) newDatabaseNotice(nodes []string) string {
+	for _, node := range nodes {
 		if in.current.History.StandaloneDataLoss(node, in.since) != nil {
 			return diagnosis.CapitalizeThisNode(node) + " started with a new, empty database. " +
 				"Unless you meant to start over, check that its routers and identities are back."

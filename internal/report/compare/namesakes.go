@@ -34,8 +34,10 @@ func (in *incident) isOfOtherNetwork() *fate {
 
 	host := cmp.Or(in.replaced.Identifiers.Host, "the same host")
 	advice := "The controller in these logs shares no router or trust domain with the earlier one. " +
-		"Check that the logs are from " + host + ". If they are, the controller may have started with a new CA " +
-		"and an empty database: check that its routers and identities are back."
+		"Check that the logs are from " + host + ". If they are, run zlog without --after."
+	if notice := in.newDatabaseNotice([]string{in.replaced.Name}); notice != "" {
+		advice += " " + notice
+	}
 	return &fate{Status: diagnosis.TooEarly, Wait: advice}
 }
 
