@@ -162,7 +162,7 @@ func isJumble(word string) bool {
 			pieces++
 		}
 	}
-	isHash := len(word) >= 12 && isHex(word)
+	isHash := len(word) >= 12 && isHex(word) && letters > 0 // digits alone may be a time in microseconds
 	isMixed := word != lowerASCII(word) && word != strings.ToUpper(word)
 	return isHash || isMixed && pieces >= 3 && letters <= 2*pieces
 }

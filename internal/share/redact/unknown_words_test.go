@@ -17,6 +17,7 @@ func TestUnknownWords_TechnicalWordsStay(t *testing.T) {
 		"GOMAXPROCS=2 QUOKKA_HOME=/opt in uv_getaddrinfo() on enp0s3",
 		`closed circuit=3waMmq7w7 of "routerId": "Hs7Kd2Lq9W" on l/4Zk2mXw9Lp`,
 		`{"__CURSOR":"s=c9c2a0ae9eb540a082b7e0008e51e5ef;i=1ffd;m=eea1d8;x=9830f963fbe04a23","MESSAGE":"ready"}`,
+		`{"__REALTIME_TIMESTAMP":"1795413600123456","MESSAGE":"ready"}`,
 	} {
 		if got := learnAndRedact(t, Standard, line); got != line {
 			t.Errorf("%s\nbecomes %s", line, got)
