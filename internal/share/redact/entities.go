@@ -54,10 +54,16 @@ func (r *Redactor) DeclareEntities(entities []diagnosis.Entity) {
 // DeclareRuns gives one alias to the IDs that a controller had in several runs. With one each, the runs would be
 // separate controllers in a redacted log. Call it before learning.
 func (r *Redactor) DeclareRuns(ids []string) {
+	if len(ids) < 2 {
+		return
+	}
+
+	isMapped := func(id string) bool { return r.aliases.find(id) != nil } // by an earlier map
+	name := ids[max(0, slices.IndexFunc(ids, isMapped))]
+	r.Declare(Node, name)
 	for _, id := range ids {
-		if id != ids[0] {
-			r.Declare(Node, ids[0])
-			r.links = append(r.links, entityLink{Node, ids[0], id, true})
+		if id != name {
+			r.links = append(r.links, entityLink{Node, name, id, true})
 		}
 	}
 }

@@ -162,10 +162,14 @@ func isJumble(word string) bool {
 			pieces++
 		}
 	}
-	isHash := len(word) >= 12 && isHex(word) && letters > 0 // digits alone may be a time in microseconds
+	isHash := len(word) >= 12 && isHex(word) && !unixTimePattern.get().MatchString(word)
 	isMixed := word != lowerASCII(word) && word != strings.ToUpper(word)
 	return isHash || isMixed && pieces >= 3 && letters <= 2*pieces
 }
+
+// unixTimePattern matches a time from 2017 to 2039 in milliseconds, microseconds or nanoseconds, as the journal and log
+// stores write it. Any other long number may be that of a phone or an account.
+var unixTimePattern = newLazyRegexp(`^(?:1[5-9]|2[01])\d{8}(?:\d{3}){1,3}$`)
 
 // programExtensions holds the extensions of files that are named by programmers rather than by users.
 var programExtensions = newStringSet(`go c h s py js ts rs java sh so dll exe service sock pid lock tmp`)

@@ -31,6 +31,7 @@ func TestUnknownWords_AreReplacedInAnyLine(t *testing.T) {
 		"retry with 3waMmq7w7":                     "retry with word-1",
 		"cannot reach router NYCedge01a":           "cannot reach router word-1",
 		"service=vicuna-db\nVICUNA_PORT=1":         "service=service-1\nword-1=1",
+		"retry with 4915100000042":                 "retry with word-1",
 		"retry with a8K3x9Q2":                      "retry with word-1",
 		"session opened with -c 3waMmq7w7":         "session opened with -c word-1",
 		`  client.open("admin","3waMmq7w7")`:       `  client.open("admin","word-1")`,
