@@ -249,6 +249,30 @@ func TestStock_RedactedRunsAreOneController(t *testing.T) {
 	}
 }
 
+func TestStock_EarlierRunGetsAliasFromMap(t *testing.T) {
+	t.Parallel()
+	in, aliases := stockInstallations["package"], filepath.Join(t.TempDir(), "map.json")
+	for _, log := range []string{in.run(8, secondRun), in.fullDisk(firstRun) + in.run(8, secondRun)} {
+		dir := t.TempDir()
+		zlogtest.Run(t, "", "redact", writeLog(t, in.file, log), "--map", aliases, "-o", dir)
+
+		if nodes := zlogtest.Diagnose(t, "", dir).Nodes; len(nodes) != 1 {
+			t.Errorf("got %+v", nodes)
+		}
+	}
+}
+
+func TestStock_CommonLineOutweighsIdentifiers(t *testing.T) {
+	t.Parallel()
+	in := stockInstallations["package"]
+	errs := strings.TrimPrefix(in.fullDisk(firstRun), in.run(7, firstRun))
+	later := writeLog(t, in.file, errs+strings.ReplaceAll(in.run(8, secondRun), `"r1"`, `"r2"`))
+
+	if code, out, _ := zlogtest.Run(t, "", later, "--after", writeLog(t, in.file, in.fullDisk(firstRun))); code != 0 {
+		t.Errorf("status %d:\n%s", code, out)
+	}
+}
+
 func TestStock_LogWithoutStartupKeepsItsHost(t *testing.T) {
 	t.Parallel()
 	in := stockInstallations["package"]

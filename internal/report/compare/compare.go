@@ -81,13 +81,13 @@ func (c *comparison) currentName(earlier *diagnosis.Node) string {
 	if name := earlier.LaterRunIn(nodes); name != "" {
 		return name
 	}
-	if name := c.likelyName(earlier); !earlier.CannotBe(name, nodes) {
+	if name := c.likelyName(earlier); name != "" && !earlier.CannotBe(name, nodes) {
 		return name
 	}
-	return ""
+	return c.writerOfQuotedLine(earlier.Name)
 }
 
-// likelyName returns the current node that the name, the ID or the lines of an earlier node suggest, or "".
+// likelyName returns the current node that the name or the ID of an earlier node suggests, or "".
 func (c *comparison) likelyName(earlier *diagnosis.Node) string {
 	if c.isOnlyNodeOfBoth(earlier) {
 		return c.current.Result.Nodes[0].Name
@@ -101,10 +101,10 @@ func (c *comparison) likelyName(earlier *diagnosis.Node) string {
 
 	// A controller and a router on one host both take its name, and logs on standard input have none.
 	isOtherKind := func(n diagnosis.Node) bool { return n.Name == name && kindsDiffer(n.Kind, earlier.Kind) }
-	if name != "" && !slices.ContainsFunc(c.current.Result.Nodes, isOtherKind) {
-		return name
+	if slices.ContainsFunc(c.current.Result.Nodes, isOtherKind) {
+		return ""
 	}
-	return c.writerOfQuotedLine(earlier.Name)
+	return name
 }
 
 // isOnlyNodeOfBoth reports whether each run has a single node, and neither their IDs nor their kinds tell them apart.

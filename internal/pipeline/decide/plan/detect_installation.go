@@ -77,7 +77,7 @@ func panicKinds(found []*finding.Linked) map[string]diagnosis.Kind {
 	return kinds
 }
 
-// markClustered records which nodes have logged Raft messages.
+// markClustered records which nodes have logged Raft messages, and whether any may have.
 func (a *stepAdapter) markClustered(whole *finding.Scope) {
 	a.mayRunRaft = slices.ContainsFunc(whole.IDs(), a.set.MayBeAboutRaft)
 	for _, id := range whole.IDs() {
