@@ -69,6 +69,7 @@ const (
 	ClockWrong       SharedCause = "clock-wrong"
 	Loopback         SharedCause = "loopback"
 	Intercepted      SharedCause = "intercepted"
+	Proxied          SharedCause = "proxied"
 	OwnRouterDown    SharedCause = "own-router-down"
 	AddressWrong     SharedCause = "address-wrong"
 	ServerDown       SharedCause = "server-down"
@@ -97,7 +98,7 @@ var ListedCauses = []SharedCause{
 // SharedCauses lists the shared causes.
 var SharedCauses = append([]SharedCause{
 	AnyCause, Resolved, JustBegan, ErrorUnknown, PeerErrorUnknown, Stopped, Restarted, ClockWrong, Loopback, ServerDown,
-	OthersSucceed, Intercepted, OwnRouterDown, AddressWrong, Clustered, NeverUsed,
+	OthersSucceed, Intercepted, Proxied, OwnRouterDown, AddressWrong, Clustered, NeverUsed,
 	"dns-fails", "connect-fails", "tls-fails", "response-fails",
 }, ListedCauses...)
 

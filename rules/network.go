@@ -34,6 +34,23 @@ func (c Class) Layer() diagnosis.Layer {
 	return map[Class]diagnosis.Layer{Resource: diagnosis.HostLayer, Trust: diagnosis.TrustLayer}[c]
 }
 
+// An End is one end of a connection.
+type End string
+
+// The ends.
+const (
+	Dialer   End = "dialer"
+	Listener End = "listener"
+)
+
+// CanReject reports whether the lines of a signature may say why their node closed a connection at some layer.
+func (s *Set) CanReject(sig *Signature, layer diagnosis.Layer) bool {
+	own := s.LayerOf(sig)
+	// Routers and members share a controller's control port, whose errors belong to the category of the mesh.
+	sharesPort := s.PortOf(own) == s.PortOf(layer)
+	return own == "" || own == diagnosis.TrustLayer || sharesPort
+}
+
 // EffectiveLayer returns the layer of a diagnosis. Those that declare none are about the cluster.
 func (dg *Diagnosis) EffectiveLayer() diagnosis.Layer { return cmp.Or(dg.Layer, diagnosis.RaftLayer) }
 
@@ -51,6 +68,7 @@ type network struct {
 	Identifiers  []Mention   `yaml:"identifiers"` // mentions that only searches use
 	Quoted       []Mention   `yaml:"quoted"`      // mentions that only tell the repeats of a message apart
 	Faults       []FaultText `yaml:"faults"`
+	HangUps      []string    `yaml:"hang-ups"` // the signatures with which a node ends a connection itself
 }
 
 // A Mention is a way in which log lines refer to an entity. The named groups of its pattern (name, id, host, port, ip
@@ -112,6 +130,7 @@ func (n *network) add(d *decoder, root *yaml.Node, more network) {
 	n.Quoted = append(n.Quoted, more.Quoted...)
 	n.Ports = slices.Concat(more.Ports, n.Ports)
 	n.GenericNames = append(n.GenericNames, more.GenericNames...)
+	n.HangUps = append(n.HangUps, more.HangUps...)
 }
 
 // checkLayerAndClass reports values that are neither empty nor known.
@@ -147,6 +166,9 @@ func (s *Set) PortOf(layer diagnosis.Layer) string {
 
 // IsGenericName reports whether the name of a node says only what kind of node it is.
 func (s *Set) IsGenericName(name string) bool { return slices.Contains(s.network.GenericNames, name) }
+
+// IsHangUp reports whether a node logs a signature as it ends a connection itself.
+func (s *Set) IsHangUp(signature string) bool { return slices.Contains(s.network.HangUps, signature) }
 
 // FaultText returns the description of the fault with an ID or a name, or nil.
 func (s *Set) FaultText(id string) *FaultText {

@@ -136,6 +136,7 @@ signatures:
     title: Controller did not receive a valid hello message
     category: mesh
     severity: info
+    logged-by: listener
     when:
       - {msg: {prefix: error receiving hello}}
     unless:

@@ -140,6 +140,7 @@ signatures:
     title: Controller could not dial a peer
     category: mesh
     severity: warning
+    logged-by: dialer
     when:
       - {error: "error dialing peer "}
       - {error: "unable to dial tls:"}

@@ -107,6 +107,7 @@ signatures:
     title: Controller cannot open a Raft peer channel
     category: controllers
     severity: warning
+    logged-by: dialer
     program: controller
     operation: connect to a peer controller
     texts:
@@ -275,6 +276,7 @@ signatures:
     title: Controller failed to dial a cluster peer
     category: controllers
     severity: warning
+    logged-by: dialer
     program: controller
     operation: connect to a peer controller
     texts:

@@ -103,6 +103,7 @@ signatures:
     title: Inbound TLS handshake failed
     category: certificates
     severity: warning
+    logged-by: listener
     when:
       - msg: {is: handshake failed}
       - {msg: "http: TLS handshake error from"}
@@ -157,7 +158,9 @@ signatures:
       - {error: first record does not look like a TLS handshake}
       - {msg: first record does not look like a TLS handshake}
     unless:
-      - {underlayType: {exists: true}} # here and below, a router dialed a port that does not speak TLS
+      - {underlayType: {exists: true}} # here and below, the node dialed a port that does not speak TLS
+      - {error: error dialing}
+      - {func: .connectEdgeRouter}
       - {msg: '{quote:connect-failed}'}
       - {msg: '{quote:reconnect-failed}'}
     capture: {source: {field: remote, regex: '^(?:tls:)?(.+):\d+$'}}

@@ -41,6 +41,7 @@ signatures:
     title: Controller closed the router's connection with EOF
     category: routers
     severity: error
+    logged-by: dialer
     when:
       - {msg: '{quote:connect-failed}', error: 'error connecting ctrl (EOF)'}
       - {msg: '{quote:hello-failed}', text: '(EOF)'}

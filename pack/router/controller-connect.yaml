@@ -9,6 +9,7 @@ signatures:
     resolved-headline: 'Router could not connect to {peers} for {duration}: {error}'
     category: routers
     severity: error
+    logged-by: dialer
     program: router
     operation: connect to a controller
     texts:
@@ -44,11 +45,11 @@ signatures:
         if: {text: [i/o timeout, no route to host], not-text: [lookup], state: connect-fails}
       - id: eof
         cause: >-
-          The connection was accepted and then closed, which is how a controller rejects a router that is unknown or
-          disabled, or whose certificate has expired or changed. Only the controller logs the reason.
+          The connection was accepted and then closed. If the controller closed it, its log has the reason, such as a
+          router that is unknown or disabled, or a certificate that has expired or changed.
         resolved-meaning: >-
-          The connection was accepted and then closed, which is how a controller rejects a router. Only the controller
-          logged the reason.
+          The connection was accepted and then closed. If the controller closed it, its log has the reason. Otherwise, a
+          proxy did.
         check: >-
           at the same time, the controller logs `connection handler error`, `unknown/unenrolled router`, `router
           fingerprint mismatch` or `router disabled`.

@@ -28,6 +28,7 @@ signatures:
     resolved-headline: '{subject|The router} could not establish a link to {peers} for {duration}: {error}'
     category: routers
     severity: error
+    logged-by: dialer
     program: router
     operation: establish a link
     texts:
@@ -68,8 +69,10 @@ signatures:
       - id: eof
         cause: >-
           The remote end closed the connection, as a router does with a dial that is meant for another router or that it
-          cannot verify.
-        resolved-meaning: The remote end closed the connection, as a router does with a dial that it does not accept.
+          cannot verify. So does a proxy that does not forward it.
+        resolved-meaning: >-
+          The remote end closed the connection, as a router does with a dial that it does not accept, and a proxy with
+          one that it does not forward.
         check: at the same time, the peer logs `router id mismatch`, `unable to verify` or `connection handler error`.
         if: {text: [EOF, connection reset by peer]}
       - id: expired
@@ -104,7 +107,9 @@ signatures:
       - case: otherwise
         check: Read why the peer rejected the link.
         command: "@log ziti-router | @search-pattern 'router id mismatch|unable to verify|connection handler error' | tail"
-        expect: a line with the reason. Pipe it into zlog for the repair.
+        expect: >-
+          a line with the reason; pipe it into zlog for the repair. If there is none, make the proxy or load balancer in
+          front of that router pass TLS through unchanged.
         run-on: the other router's host
         for: eof
       - check: Look up the peer router.

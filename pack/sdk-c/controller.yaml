@@ -6,6 +6,7 @@ signatures:
     title: Client's TLS handshake with the controller failed
     category: clients
     severity: warning
+    logged-by: dialer
     symptom: true
     program: sdk-c
     operation: call the controller's API
@@ -33,7 +34,7 @@ signatures:
         if: {state: tls-fails}
       - cause: A proxy, load balancer or antivirus product intercepts TLS or closes the connection.
         check: look at the issuer in the openssl output.
-        if: {state: tls-fails}
+        if: {state: [tls-fails, proxied]}
       - cause: An established connection failed while the request was in progress.
         check: no TLS handshake error precedes the message.
     steps:
@@ -48,6 +49,7 @@ signatures:
     resolved-headline: '{subject|The client} could not reach the controller for {duration}: {error}'
     category: clients
     severity: warning
+    logged-by: dialer
     program: sdk-c
     operation: call the controller's API
     texts:
@@ -237,7 +239,7 @@ signatures:
         if: {state: tls-fails}
       - cause: If only clients on one network fail, a proxy or antivirus product is intercepting TLS.
         check: run `openssl s_client -connect <host>:<port> -showcerts` from that network.
-        if: {state: tls-fails}
+        if: {state: [tls-fails, proxied]}
       - cause: If only clients that were offline for a long time fail, they missed a CA rotation.
         if: {state: tls-fails}
     steps:

@@ -19,6 +19,7 @@ signatures:
     resolved-headline: '{subject|The client} could not connect to {peers} for {duration}: {error}'
     category: clients
     severity: warning
+    logged-by: dialer
     program: sdk-c
     operation: connect to an edge router
     texts:
@@ -72,6 +73,10 @@ signatures:
         warning: restarting drops its connections. Advertise a name in the router's SANs, or it may not start.
         for: [connect-fails, not loopback]
         risky: true
+      - case: a proxy, ingress or load balancer is in front of the router
+        repair: Make it pass TLS through (TCP mode or SSL passthrough), without the PROXY protocol.
+        if: {text: [eof, end of file, connection reset, application protocol]}
+        for: [proxied, not loopback]
       - case: the router was replaced and the client keeps dialing the old one
         repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'

@@ -8,6 +8,7 @@ signatures:
     severity: error
     program: sdk
     operation: authenticate
+    logged-by: dialer
     texts:
       - {text: failed to authenticate, file: sdk-golang/ziti/ziti.go, level: error}
       - {text: failed to authenticate, file: ziti/tunnel/root.go, level: error}
@@ -139,6 +140,7 @@ signatures:
     title: Go SDK client failed to refresh services or sessions
     category: tunnel
     severity: warning
+    logged-by: dialer
     program: sdk
     operation: refresh the service list
     texts:
@@ -178,6 +180,7 @@ signatures:
     title: Go SDK client could not get updates from an edge router
     category: tunnel
     severity: warning
+    logged-by: dialer
     program: sdk
     operation: refresh the service list
     texts:
@@ -215,6 +218,7 @@ signatures:
     severity: warning
     program: sdk
     operation: refresh an API session
+    logged-by: dialer
     retried: {limit: 10m}
     texts:
       - {text: 'unable to refresh apiSession, error type %s, will retry', level: info} # sdk-golang/ziti/ziti.go, from 1.2.0

@@ -267,6 +267,7 @@ signatures:
     title: Go SDK client cannot connect to an edge router
     category: tunnel
     severity: error
+    logged-by: dialer
     program: sdk
     operation: connect to an edge router
     when: # the message is the bare error: sdk-golang/ziti/ziti.go
@@ -383,6 +384,7 @@ signatures:
     title: Client could not list the cluster's controllers
     category: tunnel
     severity: warning
+    logged-by: dialer
     program: sdk
     operation: call the controller's API
     texts:

@@ -36,18 +36,20 @@ reasons:
         if: {state: tls-fails}
       - cause: A proxy or antivirus product is intercepting TLS.
         check: the certificate's issuer is a corporate CA or security product.
-        if: {state: tls-fails}
+        if: {state: [tls-fails, proxied]}
       - cause: The address points to a different server, such as a public website.
         check: look at the certificate's subject.
-        if: {state: tls-fails}
+        if: {state: [tls-fails, proxied]}
     steps:
       - recipe: recipe-peer-certificate
         with: {untrusted: 'yes', router-id: '{node.routerId}', port: '{.port}'}
         for: tls-fails
       - investigate: >-
-          Find out whether a proxy or firewall terminated TLS on the path to {.peer|the peer}, or its certificate was
-          replaced by one from another CA.
+          Find out whether the certificate of {.peer|the peer} was replaced by one from another CA, or lost its
+          intermediate.
         for: resolved
+      - investigate: If it was not, find out whether a proxy or firewall terminated TLS on the path.
+        for: [resolved, proxied]
       - prevent: Alert on the expiry and the issuer of that certificate.
         for: resolved
 
@@ -189,15 +191,17 @@ reasons:
         check: >-
           run `openssl s_client -connect <host>:<port> </dev/null | openssl x509 -noout -subject -ext subjectAltName`.
           For a controller's control port, give `s_client` the option `-alpn ziti-ctrl`.
-        if: {state: tls-fails}
+        if: {state: [tls-fails, proxied]}
     steps:
       - recipe: recipe-served-certificate
         with: {misnamed: 'yes', port: '{.port}'}
         for: tls-fails
       - investigate: >-
-          Find out whether the certificate of {.peer|the server} was reissued without the dialed name, or a proxy or
-          ingress answered with its own. The error lists the names that it had.
+          Find out whether the certificate of {.peer|the server} was reissued without the dialed name. The error lists
+          the names that it had.
         for: resolved
+      - investigate: If it was not, find out whether a proxy or ingress answered with its own.
+        for: [resolved, proxied]
       - prevent: Alert on the expiry and the issuer of that certificate.
         for: resolved
 

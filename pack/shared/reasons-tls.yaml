@@ -83,7 +83,12 @@ reasons:
         command: openssl s_client -connect {.host}:{.port} </dev/null
         expect: a certificate if the port needs `https://` or `tls:`, and `wrong version number` if it serves plaintext.
         run-on: '{.at|the affected host}'
-      - repair: Correct the scheme or port in the client's configuration.
+      - case: a proxy, ingress or load balancer serves plain HTTP there
+        repair: Make it pass TLS through (TCP mode or SSL passthrough).
+        if: {not-text: [processConn, handshake error from, HTTP request to an HTTPS server]}
+        for: proxied
+      - case: otherwise
+        repair: Correct the scheme or port in the client's configuration.
 
   - id: no-common-tls
     summary: no common TLS version or cipher suite
@@ -101,6 +106,9 @@ reasons:
       - {text: unsupported protocol, at-end: true}
     meaning: The client and server could not agree on TLS parameters.
     causes:
+      - cause: A proxy, ingress or load balancer ends TLS, with other versions or cipher suites.
+        check: the certificate that arrives is not yours, or none arrives.
+        if: {not-text: [processConn, handshake error from, 'tls: client offered', supported by both], state: [tls-fails, proxied]}
       - cause: An old client or operating system does not support TLS 1.2.
         check: run `openssl s_client -connect <host>:<port> -tls1_2`.
         if: {state: tls-fails}
@@ -121,6 +129,10 @@ reasons:
         expect: a certificate for each version that it accepts.
         run-on: the client
         for: tls-fails
+      - case: a proxy, ingress or load balancer answers there
+        repair: Make it pass TLS through (TCP mode or SSL passthrough).
+        if: {not-text: [processConn, handshake error from, 'tls: client offered', supported by both]}
+        for: proxied
       - case: an OpenZiti server accepts only one
         repair: Set `minTLSVersion` to `TLS1.2`, remove `maxTLSVersion` and restart it.
         run-on: the server

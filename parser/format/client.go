@@ -120,7 +120,8 @@ func parseClient(ev *event.Event, line, more string) string {
 	ev.Msg = rest
 	setLocation(ev, place)
 	name, text := cutWord(rest)
-	if open := strings.IndexByte(name, '('); !short && open >= 0 && strings.HasSuffix(name, ")") {
+	isObject := strings.Contains(name, "(0x") // tlsuv logs no function, and its messages can begin with "TLS(0x7f3a10)"
+	if open := strings.IndexByte(name, '('); !short && !isObject && open >= 0 && strings.HasSuffix(name, ")") {
 		ev.Func = name[:open]
 		ev.Msg = text
 	}

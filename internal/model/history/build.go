@@ -103,6 +103,7 @@ func (b *builder) buildCluster(m members, sources []diagnosis.Source) *History {
 	hist := &History{Set: set, Raft: raft, Coverage: report, Quiet: map[string]bool{}, routers: m.routers}
 	hist.markQuietNodes(b.collector.Warnings)
 	hist.connections = hist.replayConnections()
+	hist.addConnectionLimitFacts(b.Rules)
 	b.addDials(hist, m.dials)
 	return hist
 }

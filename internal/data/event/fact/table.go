@@ -176,6 +176,9 @@ var (
 		values("service services service-count subject since failed dials whom cause changed"),
 		values("client ingress router from to egress host server other stopped lost withdrawn"))
 
+	ConnectionLimit = declare("connection-limit", "Five connections to one peer ended after the same time",
+		values("peer for times"), oneOf("connection-type", "raft control-channel link edge-router"))
+
 	LinkUnsteady = declare("link-unsteady", "A router link repeatedly drops and recovers", linkOutages)
 
 	LinkLost = declare("link-lost", "A router link was down for more than a minute", linkOutages,

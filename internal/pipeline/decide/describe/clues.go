@@ -103,9 +103,6 @@ func describeKnownCause(d *diagnosis.Diagnosis, advice *finding.Advice, c *findi
 	if delay := c.Incident.From.Sub(line.At); delay >= time.Second {
 		when = textutil.Duration(delay) + " before the first failure"
 	}
-	if line.At.Sub(c.Incident.From.Time) > event.Simultaneous {
-		when = "and with each later attempt"
-	}
 	rejection, what := "", "this"
 	if c.Kind == finding.Signature && !c.Symptom && c.Incident.Lead().Layer == diagnosis.BackendLayer {
 		rejection, what = d.Summary, "the cause" // the host says what it rejected

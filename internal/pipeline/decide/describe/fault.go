@@ -60,7 +60,8 @@ func describeFault(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 	atPlace := at
 	atPlace.Shows = func(id rules.SharedCause, _ []string) logic.Truth { return at.Shows(id, fault.Place.Names()) }
 	listCauses(d, c.Scope.Rules.OpenCauses(text.Causes.Get(), value, atPlace))
-	if d.Confidence != diagnosis.Possible { // a doubt about the lines also applies to what follows from them
+	// A doubt about the lines also applies to what follows from them, unless that has lines of its own.
+	if d.Confidence != diagnosis.Possible || fault.Limit != nil {
 		d.Confidence = cmp.Or(text.Confidence, diagnosis.Likely)
 	}
 
@@ -188,7 +189,7 @@ func failingAddress(set *rules.Set, edges []finding.Edge) (host, port string) {
 	counts := map[[2]string]int{}
 	for i := 0; i < len(edges); i += 1 + len(edges)/maxRead {
 		e := edges[i]
-		if e.Port == "" && e.Class != "" {
+		if e.Port == "" && e.HasError() {
 			e.Host, e.Port = set.AddressIn(e.Line.Text)
 		}
 

@@ -8,6 +8,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event/capture"
+	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 	"zlog/rules/fill"
@@ -40,10 +41,14 @@ var faultPlaceholders = fill.Table[faultContext]{
 		{Name: "other-nodes", Says: "Their peers, with their kinds",
 			Value: func(c faultContext) string { return withKinds(c.Scope.Rules, c.fault.Others) },
 			List:  faultContext.otherNames},
+		{Name: "dialer", Says: "One of the nodes whose connections fail",
+			Value: faultContext.dialer},
 		{Name: "time", Says: "When the node logged the fault",
 			Value: faultContext.triggerTime},
 		{Name: "proxy", Says: "The proxy that the node named then",
 			Value: faultContext.proxy},
+		{Name: "lifetime", Says: "The time after which their connections end",
+			Value: func(c faultContext) string { return c.ofLimit(capture.For) }},
 		{Name: "error", Says: "The most frequent error",
 			Value: faultContext.mainError},
 		{Name: "address", Says: "The address that fails",
@@ -58,6 +63,8 @@ var faultPlaceholders = fill.Table[faultContext]{
 			Value: faultContext.numberedPorts},
 		{Name: "unit", Says: "The systemd unit of a node at fault",
 			Value: faultContext.unit},
+		{Name: "peer-unit", Says: "The systemd unit of one of their peers",
+			Value: func(c faultContext) string { return c.unitOf(c.fault.Others) }},
 		{Name: ".unit", Says: "The same as `{unit}`",
 			Value: faultContext.unit},
 	},
@@ -121,6 +128,13 @@ func (c faultContext) subject() string {
 	return subject
 }
 
+func (c faultContext) dialer() string {
+	if len(c.fault.Edges) == 0 {
+		return ""
+	}
+	return edgeToPort(c.fault.Edges, c.port).Observer.Name
+}
+
 func (c faultContext) triggerTime() string {
 	if c.fault.Trigger == nil {
 		return ""
@@ -135,9 +149,19 @@ func (c faultContext) proxy() string {
 	return c.fault.Trigger.Capture(capture.Proxy)
 }
 
+func (c faultContext) ofLimit(name string) string {
+	if c.fault.Limit == nil {
+		return ""
+	}
+	return c.fault.Limit.Capture(name)
+}
+
 // mainError returns the most frequent error. An error of trust takes precedence, since it says why handshakes fail.
 func (c faultContext) mainError() string {
 	const silence = "no response"
+	if c.fault.OfAttempts {
+		return errorOf(c.fault.Edges[0])
+	}
 	if lead := c.Incident.Lead(); lead.Class == rules.Trust && lead.Reason != nil && !lead.Own {
 		return cmp.Or(lead.Reason.Summary, silence)
 	}
@@ -162,6 +186,14 @@ func (c faultContext) mainError() string {
 	return cmp.Or(heaviest, silence)
 }
 
+// errorOf returns the error of a failed attempt, in the log's own words if no rule knows it.
+func errorOf(e finding.Edge) string {
+	if e.Reason != nil {
+		return e.Reason.Summary
+	}
+	return rules.Shorten(rules.ParseFailure(finding.Parse(e.Line.Text)).Error, maxHeadlineErrorLen)
+}
+
 func (c faultContext) address() string {
 	if c.port == "" {
 		return ""
@@ -180,7 +212,7 @@ func (c faultContext) failingHost() string {
 func (c faultContext) ports() string {
 	ports := map[string]bool{}
 	for _, e := range c.fault.Edges {
-		if e.Class != "" || len(ports) == 0 {
+		if e.HasError() || len(ports) == 0 {
 			ports[c.Scope.Rules.PortOf(e.Layer)] = true
 		}
 	}
@@ -194,11 +226,13 @@ func (c faultContext) numberedPorts() string {
 	return c.ports() + " (" + c.port + ")"
 }
 
-// unit returns the unit of the nodes at fault, or "" if they are different components.
-func (c faultContext) unit() string {
+func (c faultContext) unit() string { return c.unitOf(c.fault.Place) }
+
+// unitOf returns the unit of some nodes, or "" if they are different components.
+func (c faultContext) unitOf(nodes inventory.Set) string {
 	var unit string
 	var kind diagnosis.Kind
-	for _, e := range c.fault.Place.Sorted() {
+	for _, e := range nodes.Sorted() {
 		switch own := c.Scope.UnitOf(e.Name, diagnosis.Kind(e.Kind), ""); {
 		case unit == "":
 			unit, kind = own, diagnosis.Kind(e.Kind)

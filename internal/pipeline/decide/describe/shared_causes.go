@@ -37,6 +37,7 @@ var tests = map[rules.SharedCause]test{
 	rules.ClockWrong:       {question.isMisdated, question.isRejectedByOthers},
 	rules.Loopback:         {question.dialsLoopback, always},
 	rules.Intercepted:      {nil, question.hasNoIntercept},
+	rules.Proxied:          {nil, question.wasAnsweredByTarget},
 	rules.OwnRouterDown:    {nil, question.doOthersKeepRouters},
 	rules.AddressWrong:     {nil, question.hasKeptAddress},
 	rules.ServerDown:       {nil, question.isServerUp},
@@ -154,6 +155,10 @@ func (q question) followsNoStart() bool {
 	return !q.From.IsZero() && q.From.Before(since) && generic.Every(q.Nodes, func(name string) bool {
 		return q.Scope.History.NextStart(name, since).IsZero()
 	})
+}
+
+func (q question) wasAnsweredByTarget() bool {
+	return q.Incident != nil && q.Incident.OwnHandshake != nil
 }
 
 func (q question) isMisdated() bool { return q.Incident != nil && q.Incident.Lead().Displaced }

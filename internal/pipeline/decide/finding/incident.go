@@ -30,7 +30,11 @@ type Edge struct {
 	Reason           *rules.Reason // may be nil
 	Host, Port       string        // the address that the line names, if any
 	Line             *event.Match
+	IsAttempt        bool // the line is a failed attempt to connect, and not a loss or a failed send
 }
+
+// HasError reports whether the line says how the connection fails.
+func (e Edge) HasError() bool { return e.Class != "" || e.IsAttempt }
 
 // A Failure is the outages of a candidate up to a long pause. Its observers fail at one layer toward its targets, for
 // one reason.
@@ -50,6 +54,7 @@ type Failure struct {
 	Account   bool // the lines state the cause, so no inference from connections replaces them
 	Vague     bool // the lines name neither an error nor a target
 	OnDemand  bool // only requests show the failure, so its lines may start late and pause
+	Persists  bool // Reason is the error with which attempts to connect keep failing
 	Displaced bool // the timestamps are far outside the period of the other logs
 
 	JoinedBy table.Rule // the row that added the failure to its incident; zero for the first failure
@@ -91,6 +96,9 @@ type Incident struct {
 	Arguments []Argument    // the explanations that were tested
 	Services  inventory.Set // the services whose dials or binds fail
 	Dialers   inventory.Set // the clients that are known to fail to dial Services
+	// OwnHandshake is a line in which the target of the failed handshakes logs one of them. It is nil unless the target
+	// answered them itself.
+	OwnHandshake *event.Match
 	// Involved names the suspects, and the other nodes on which a change can have begun or ended the incident.
 	Involved []string
 	// LastEdits are the edits, as the incident ended, that bear on what had failed.
@@ -116,9 +124,11 @@ type Fault struct {
 	Place, Others inventory.Set // the nodes at fault, and their peers
 	Edges         []Edge        // the connections that show the fault, the most telling first
 	Trigger       *event.Match  // the line of Place about the fault, such as a shutdown; may be nil
+	Limit         *event.Match  // the fact that its connections end after the same time; may be nil
 	IsShared      bool          // Place reports that all peers fail at once, and so is itself at fault
 	Outbound      bool          // the failing connections start at Place
 	Observation   bool          // only the failure is known, and Place may not be at fault
+	OfAttempts    bool          // Edges are failed attempts to connect, and the first has the error that decides
 }
 
 // An Argument is the result of testing one explanation against the logs.

@@ -1,6 +1,7 @@
 package link
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -16,11 +17,23 @@ import (
 // explanations that were tested.
 func (n *network) blame(g *group) *finding.Fault {
 	lead := g.Lead()
-	if lead.Of.IsClusterRule() || lead.Of.Signature.StandsAlone() {
+	if lead.Of.Signature.StandsAlone() {
 		return nil
 	}
 
-	fault := n.explain(g)
+	base := n.newHypothesis(g)
+	g.Arguments = nil
+	g.OwnHandshake = nil
+	if fault := g.firstSupported(intermediaries, base); fault != nil {
+		return fault
+	}
+
+	g.OwnHandshake = base.ownHandshake()
+	if lead.Of.IsClusterRule() {
+		return nil
+	}
+
+	fault := cmp.Or(g.firstSupported(explanations, base), observe(base))
 	if !lead.IsFromHistory() || fault != nil && fault.IsShared {
 		return fault
 	}
@@ -34,20 +47,25 @@ func (n *network) blame(g *group) *finding.Fault {
 	return fault
 }
 
-// explain returns the fault of the first explanation that the logs support. If there is none, it returns the first
-// observation that holds, or nil.
-func (n *network) explain(g *group) (found *finding.Fault) {
-	base := hypothesis{n: n, g: g}
-	base.edges, base.class = edgesOf(g)
-	located := n.locate(base.edges, base.class)
-	if lead := g.Lead(); lead.Layer.IsConnection() && (!lead.Own || located.Outbound) {
-		base.located = located
-		base.outbound = located.Outbound
-	}
+// newHypothesis returns what all explanations of an incident start from.
+func (n *network) newHypothesis(g *group) hypothesis {
+	h := hypothesis{n: n, g: g, routes: n.routesOf(g)}
+	h.replies = n.repliesTo(g, h.routes)
+	h.edges, h.class = edgesOf(g, h.routes)
 
-	g.Arguments = nil
-	for _, explanation := range explanations {
-		argument := explanation.test(base)
+	located := n.locate(h.edges, h.class)
+	if lead := g.Lead(); lead.Layer.IsConnection() && (!lead.Own || located.Outbound) {
+		h.located = located
+		h.outbound = located.Outbound
+	}
+	return h
+}
+
+// firstSupported returns the fault of the first of some explanations that the logs support, or nil. It records in g those
+// that were tested.
+func (g *group) firstSupported(rows []explanation, base hypothesis) (found *finding.Fault) {
+	for _, row := range rows {
+		argument := row.test(base)
 		if argument == nil || found != nil && argument.Result != diagnosis.Refuted {
 			continue
 		}
@@ -56,26 +74,30 @@ func (n *network) explain(g *group) (found *finding.Fault) {
 			found = argument.Fault
 		}
 	}
+	return found
+}
 
-	for i := 0; found == nil && len(n.Nodes) > 1 && i < len(observations); i++ {
-		if argument := observations[i].test(base); argument != nil && argument.Result == diagnosis.Supported {
-			found = argument.Fault
-			found.Observation = true
+// observe returns the first observation that holds, or nil.
+func observe(base hypothesis) *finding.Fault {
+	for _, row := range observations {
+		if argument := row.test(base); argument != nil && argument.Result == diagnosis.Supported {
+			argument.Fault.Observation = true
+			return argument.Fault
 		}
 	}
-	return found
+	return nil
 }
 
 // edgesOf returns the failing connections that touch the core of an incident, and their prevailing class of error. That
 // is the class with which the most connections failed for the most minutes.
-func edgesOf(g *group) ([]finding.Edge, rules.Class) {
+func edgesOf(g *group, routes []*route) ([]finding.Edge, rules.Class) {
 	var edges []finding.Edge
 	for _, f := range g.Members {
 		if inventory.Union(f.Observers, f.Targets).Intersects(g.core) {
 			edges = append(edges, f.Edges...)
 		}
 	}
-	edges = withoutBystanders(g, edges)
+	edges = withoutEffects(withoutBystanders(g, edges), routes)
 	if g.Lead().Class == rules.Trust {
 		return edges, rules.Trust
 	}
@@ -134,7 +156,17 @@ func withoutBystanders(g *group, edges []finding.Edge) []finding.Edge {
 func (n *network) locate(edges []finding.Edge, class rules.Class) *finding.Fault {
 	shows := func(e finding.Edge) bool { return e.Class == class || class == rules.Trust && e.Class == rules.TLS }
 	// A controller that loses a router logs no error, but it is a witness all the same.
-	witnessed := func(e finding.Edge) bool { return shows(e) || e.Layer == diagnosis.ControlLayer && e.Class == "" }
+	// But a refusal counts only against its target, and so does the loss of a connection that is then refused.
+	isRefused := map[ends]bool{}
+	for _, e := range edges {
+		if e.Class == rules.Refused && shows(e) {
+			isRefused[ends{e.Observer, e.Target}] = true
+			isRefused[ends{e.Target, e.Observer}] = true
+		}
+	}
+	witnessed := func(e finding.Edge) bool {
+		return shows(e) || e.Layer == diagnosis.ControlLayer && e.Class == "" && !isRefused[ends{e.Observer, e.Target}]
+	}
 	place := n.culprits(generic.Filter(edges, witnessed))
 
 	fault := &finding.Fault{Place: inventory.Set{}, Others: inventory.Set{}}

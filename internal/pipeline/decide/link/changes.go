@@ -61,9 +61,6 @@ func (n *network) findChanges(g *group) {
 	}
 
 	g.LastEdits = o.lastEdits()
-	if g.Cause == nil {
-		g.Cause = n.listenersReason(g)
-	}
 	if g.Cause != nil && g.Lead().Of.Signature.StandsAlone() && n.Rules.Signature(g.Cause.Signature).IsBuiltin() {
 		g.Cause = nil
 	}

@@ -114,16 +114,23 @@ func involvedObservers(f *finding.Failure) inventory.Set {
 // end returns when the last failure of g ended, or a time after all logs if a failure is ongoing. Requests log no
 // recovery of their own, so once the lead is resolved, the other failures count as ended.
 func (g *group) end() time.Time {
+	if g.isOngoing() {
+		return g.last.AddDate(100, 0, 0)
+	}
+
 	end := g.last
-	leadEnded := g.Lead().LastOccurrence().Status == diagnosis.Resolved
 	for _, f := range g.Members {
-		if o := f.LastOccurrence(); o.Status == diagnosis.Ongoing && !leadEnded {
-			return end.AddDate(100, 0, 0)
-		} else if !f.Displaced {
+		if o := f.LastOccurrence(); !f.Displaced {
 			end = event.Later(end, o.End())
 		}
 	}
 	return end
+}
+
+// isOngoing reports whether a failure of g is ongoing, and its lead is not resolved.
+func (g *group) isOngoing() bool {
+	goesOn := func(f *finding.Failure) bool { return f.LastOccurrence().Status == diagnosis.Ongoing }
+	return g.Lead().LastOccurrence().Status != diagnosis.Resolved && slices.ContainsFunc(g.Members, goesOn)
 }
 
 // groupFailures returns the incidents that some failures form. Periods that no failure spans are grouped separately,

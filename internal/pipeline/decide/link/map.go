@@ -242,10 +242,11 @@ func (n *network) entityAt(hop diagnosis.Hop) *inventory.Entity {
 // mapPlace marks the place of an incident as failed, unless the fault is in the connections that lead there.
 func (n *network) mapPlace(m *mapBuilder, g *group) {
 	lead := g.Lead()
-	if g.Fault != nil && !g.Fault.Observation && marks[g.Fault.ID] == markPorts {
+	if g.Fault != nil && !g.Fault.Observation && marks[g.Fault.ID] != markPlace {
+		isPort := marks[g.Fault.ID] == markPorts
 		for _, e := range g.Fault.Edges {
 			m.add(e.Observer, diagnosis.MapAffected)
-			if target := m.add(e.Target, diagnosis.MapRelated); target != nil && e.Class != "" {
+			if target := m.add(e.Target, diagnosis.MapRelated); target != nil && isPort && e.Class != "" {
 				target.Error = n.Rules.PortOf(e.Layer) + " port unreachable"
 			}
 		}

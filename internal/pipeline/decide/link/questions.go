@@ -31,6 +31,10 @@ type hypothesis struct {
 
 	located  *finding.Fault // the nodes that edges have in common; nil unless connections fail
 	outbound bool           // the failing connections start at those nodes
+
+	routes  []*route // the connections whose attempts keep failing
+	replies []*reply // what their targets logged about failed handshakes
+	reply   *reply   // the one on which the fault rests, if any
 }
 
 // A question is what an explanation asks of the logs.
@@ -175,6 +179,9 @@ func rejectsEveryRouter(h *hypothesis) answer {
 		return yes.because(h.g.Lead().Lines[0], "%s has accepted no router since it started", node)
 	})
 }
+
+// hasSeveralLogs asks whether the log of more than one node was provided.
+func hasSeveralLogs(h *hypothesis) answer { return plainly(len(h.n.Nodes) > 1) }
 
 // namesPeers asks whether the logs name the peers of the place.
 func namesPeers(h *hypothesis) answer { return plainly(len(h.Others.Names()) > 0) }

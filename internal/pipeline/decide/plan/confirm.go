@@ -28,7 +28,7 @@ var proofs = []proof{
 	{"files", "recipe-confirm-files", func(d *draft) bool { return d.Finding.Kind == finding.Check }},
 	{"by-command", "recipe-confirm-command", (*draft).isErrorOfCLI},
 	{"by-pages", "recipe-confirm-pages", (*draft).hasCorruptPages},
-	{"cluster", "recipe-confirm-cluster", func(d *draft) bool { return d.Members != nil }},
+	{"cluster", "recipe-confirm-cluster", (*draft).isAboutMembers},
 	{"by-status", "recipe-confirm-status", func(d *draft) bool { return d.isExit() && d.serverUnit() != "" }},
 	{"by-router-list", "recipe-confirm-control-channel",
 		func(d *draft) bool { return d.lost(diagnosis.ControlChannel, diagnosis.ControlLayer) }},
@@ -89,6 +89,12 @@ func joinComparison(steps []diagnosis.Step) []diagnosis.Step {
 func (d *draft) lost(kind diagnosis.LinkKind, layer diagnosis.Layer) bool {
 	failed := d.Identity().Connections
 	return d.Layer == layer && len(failed) > 0 && failed[0].Kind == kind
+}
+
+// isAboutMembers reports whether the finding is about the members of a cluster, or the connections between them.
+func (d *draft) isAboutMembers() bool {
+	inc := d.Finding.Incident
+	return d.Members != nil || d.Layer == diagnosis.RaftLayer && inc != nil && inc.Fault != nil && inc.Fault.OfAttempts
 }
 
 // isErrorOfCLI reports whether the ziti CLI, which keeps no log, printed the error.

@@ -43,10 +43,11 @@ func (d *draft) takeStepsOfOwner() {
 	d.prepend(generic.Filter(d.expand(advice.Change), restoresService)...)
 }
 
-// withOwnResumption adds to another rule's repair the steps with which a signature repeats its failed operation.
+// withOwnResumption adds to another rule's repair the steps with which the finding repeats its failed operation.
 func (d *draft) withOwnResumption(repair []diagnosis.Step) []diagnosis.Step {
 	resumed := generic.Filter(d.Remediation, resumesOperation)
-	if d.Finding.Kind != finding.Signature || len(resumed) == 0 {
+	isOperation := d.Finding.Kind == finding.Signature || d.Finding.Attempt() != nil
+	if !isOperation || len(resumed) == 0 {
 		return repair
 	}
 	return append(slices.DeleteFunc(repair, withPurpose(diagnosis.ToPrevent)), resumed...)
