@@ -16,7 +16,6 @@ captures:
     - {field: text, regex: 'connection refused|actively refused', text: server refused}
     - {field: text, regex: '(dial (tcp|udp)|connect to \S+ failed:) .*(no route|unreachable|host is down)', text: server unreachable}
     - {field: text, regex: '(dial (tcp|udp)|connect to \S+ failed:) .*(timeout|timed out)', text: server no-answer}
-    - {field: text, regex: 'dial (tcp|udp) \S+: connect: |: connect to \S+ failed: ', text: server unknown}
     - {field: text, regex: 'host for terminator address .* not found|terminator for destination .* not found', text: host host-left}
     - {field: text, regex: 'xgress factory \[.*\] not found|cannot dial on invalid address|unable to create dialer for', text: egress-router misconfigured}
     - {field: text, regex: 'invalid link destination|no link from r/', text: path link-gone}

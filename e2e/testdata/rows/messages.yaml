@@ -2,10 +2,14 @@
 
 # Any Go program
 fatal: '{"level":"fatal","msg":"cannot sweep the spool"}'
+handshake-fails: '{"level":"error","msg":"handshake failed","_context":"tls:0.0.0.0:6262","remote":"192.0.2.20:$N","error":"$1"}'
+unknown-error: '{"level":"error","msg":"gatekeeper dismissed the caller"}'
 
 # Cluster members
 peer-connected: '{"level":"info","msg":"peer connected","peerAddr":"tls:$1.test:6262","peerId":"$1"}'
 peer-fails: '{"level":"error","msg":"failed to heartbeat to","peer":"tls:$1.test:6262","error":"error dialing peer tls:$1.test:6262: $2"}'
+peer-dial-error: '{"level":"error","msg":"unable to get or connect raft peer channel","address":"tls:$1.test:6262","error":"error dialing peer tls:$1.test:6262: $2"}'
+join-error: '{"level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:$1.test:6262: $2)","operation":"cluster.add-peer"}'
 peer-dial-fails: '{"level":"error","msg":"unable to get or connect raft peer channel","address":"tls:$1.test:6262","error":"error dialing peer tls:$1.test:6262: i/o timeout"}'
 elected: '{"level":"info","msg":"entering leader state"}'
 peer-connected-at: '{"level":"info","msg":"peer connected","peerAddr":"tls:$2:6262","peerId":"$1"}'
@@ -82,6 +86,7 @@ router-accepted: |
   {"level":"info","msg":"accepted new router connection","routerId":"$1"}
   {"level":"info","msg":"broker detected edge router connecting","routerId":"$1","routerName":"$1"}
 router-disconnected: '{"level":"warning","msg":"disconnected","routerId":"$1"}'
+router-silent: '{"level":"error","msg":"heartbeat not received in time, closing control channel connection","channelId":"$1"}'
 router-deleted: '{"level":"info","msg":"processing router delete","routerId":"$1"}'
 terminator-created: '{"level":"info","msg":"created terminator","routerId":"$1","service":"$2","serviceId":"id-$2"}'
 circuit-fails: '{"level":"error","msg":"responded with error","operation":"create.circuit","error":"service id-$1 has no terminators"}'
@@ -127,6 +132,8 @@ router-stops: '{"level":"info","msg":"shutting down ziti router"}'
 router-runs: '{"level":"info","func":"github.com/openziti/ziti/router/link.(*linkDestUpdate).ApplyListenerChanges","msg":"link already known","routerId":"er9"}'
 control-lost: '{"level":"error","_context":"u{reconnecting}->i{$1/a1} @tls:$1.test:6262","msg":"rx error. closed peer and starting reconnection process","error":"EOF"}'
 control-fails: '{"level":"error","_context":"u{reconnecting}->i{$1/a1} @tls:$1.test:6262","msg":"reconnection attempt [#1] failed (dial tcp 192.0.2.3:6262: $2)"}'
+control-error: '{"level":"error","_context":"u{reconnecting}->i{$1/a1} @tls:$1.test:6262","msg":"reconnection attempt [#1] failed ($2)"}'
+metrics-not-sent: '{"level":"error","ctrlId":"$1","msg":"failed to send metrics message","error":"timeout waiting to put message in send queue: context deadline exceeded"}'
 control-dial-fails: '{"level":"error","endpoint":"tls:$1.test:6262","msg":"unable to connect controller","error":"error connecting ctrl (dial tcp 192.0.2.3:6262: $2)"}'
 control-dialed: |
   {"level":"info","endpoint":"tls:$1.test:6262","msg":"successfully connected to controller"}

@@ -76,8 +76,8 @@ func (n *network) mayBeClosed(r *route) bool { return pointsToPeer(r.reason) || 
 
 func (n *network) isVague(r *rules.Reason) bool { return n.listsReason("tls-inbound-unexplained", r) }
 
-// isExpiry reports whether an error is about the dates of a certificate, which is then the network's own and no proxy's.
-func (n *network) isExpiry(r *rules.Reason) bool { return n.listsReason("clock", r) }
+// isDefect reports whether an error is about a certificate that is unusable anywhere. It is then the network's own.
+func (n *network) isDefect(r *rules.Reason) bool { return n.listsReason("certificate-defect", r) }
 
 // fitsError reports whether a listener can log s about a handshake that ends with the error of r.
 func (n *network) fitsError(s *series, r *route) bool {
@@ -153,6 +153,11 @@ func (n *network) wouldShowHandshakes(target *nodes.Node, r *route) bool {
 	isFiltered := n.Excerpt != nil || n.HidesSuccesses(target.Name)
 	if isFiltered || len(target.Dropped) > 0 || target.HasHole(r.first(), r.last()) {
 		return false
+	}
+
+	goesBack := func(gap diagnosis.Gap) bool { return gap.From.Sub(gap.To.Time) > event.Nearby }
+	if slices.ContainsFunc(target.Sources, func(s string) bool { return slices.ContainsFunc(n.Source(s).Gaps, goesBack) }) {
+		return false // its clock was set back, so its lines may have any date
 	}
 
 	// The target may have hung up with a message that no rule knows.

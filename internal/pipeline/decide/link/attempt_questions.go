@@ -79,7 +79,7 @@ func interceptedDialer(h *hypothesis) *finding.Fault {
 // other members too.
 func isUnexplained(h *hypothesis) answer {
 	lead := h.g.Lead()
-	if lead.Own || lead.Account || h.n.isExpiry(h.Edges[0].Reason) {
+	if lead.Own || lead.Account || h.n.isDefect(h.Edges[0].Reason) {
 		return no
 	}
 
@@ -129,6 +129,17 @@ func failInHandshake(h *hypothesis) answer {
 	return plainly(e.Class == rules.TLS || h.n.listsReason(handshakesFail, e.Reason))
 }
 
+// lacksAdvice asks whether the lead hides the failed handshakes, or has no advice for their error. A dialer's signature
+// knows why its peer closes connections, and an error with a class brings its own steps.
+func lacksAdvice(h *hypothesis) answer {
+	e, lead := h.Edges[0], h.g.Lead()
+	isOnlyListed := e.Class == "" && !pointsToPeer(e.Reason)
+	if isOnlyListed && lead.Of.Kind == finding.Signature && !lead.Own && !lead.Account {
+		return yes
+	}
+	return hidesAttempts(h)
+}
+
 // hidesAttempts asks whether the lead is an effect of the failed attempts, whose text would not state their error.
 func hidesAttempts(h *hypothesis) answer {
 	lead := h.g.Lead()
@@ -176,7 +187,7 @@ func (h *hypothesis) ownHandshake() *event.Match {
 	if len(h.replies) == 0 || !generic.Every(h.replies, func(r *reply) bool { return r.trace != logsNone }) {
 		return nil
 	}
-	if r := h.replies[0]; r.trace == logsThem && !h.n.isExpiry(r.routes[0].reason) {
+	if r := h.replies[0]; r.trace == logsThem && !h.n.isDefect(r.routes[0].reason) {
 		return r.echo.firstDuring(r.routes[0])
 	}
 	return nil

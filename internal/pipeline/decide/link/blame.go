@@ -159,13 +159,16 @@ func (n *network) locate(edges []finding.Edge, class rules.Class) *finding.Fault
 	// But a refusal counts only against its target, and so does the loss of a connection that is then refused.
 	isRefused := map[ends]bool{}
 	for _, e := range edges {
-		if e.Class == rules.Refused && shows(e) {
+		if blamedClass(e) == rules.Refused && shows(e) {
 			isRefused[ends{e.Observer, e.Target}] = true
 			isRefused[ends{e.Target, e.Observer}] = true
 		}
 	}
 	witnessed := func(e finding.Edge) bool {
-		return shows(e) || e.Layer == diagnosis.ControlLayer && e.Class == "" && !isRefused[ends{e.Observer, e.Target}]
+		if blamedClass(e) == "" && isRefused[ends{e.Observer, e.Target}] {
+			return false
+		}
+		return shows(e) || e.Layer == diagnosis.ControlLayer && e.Class == ""
 	}
 	place := n.culprits(generic.Filter(edges, witnessed))
 

@@ -29,7 +29,7 @@ func (n *network) culprits(edges []finding.Edge) inventory.Set {
 	left := map[pair]bool{}
 	nodes := inventory.Set{}
 	for _, e := range edges {
-		left[pair{pooled(e.Observer, e.Target), pooled(e.Target, e.Observer), e.Class}] = true
+		left[pair{pooled(e.Observer, e.Target), pooled(e.Target, e.Observer), blamedClass(e)}] = true
 		nodes.Add(e.Observer, e.Target)
 	}
 
@@ -54,6 +54,15 @@ func (n *network) culprits(edges []finding.Edge) inventory.Set {
 		}
 	}
 	return found
+}
+
+// blamedClass returns the class by which an edge counts against its ends. An attempt that the other end closes is as good
+// as refused.
+func blamedClass(e finding.Edge) rules.Class {
+	if e.IsAttempt && pointsToPeer(e.Reason) {
+		return rules.Refused
+	}
+	return e.Class
 }
 
 // suspicion scores the node e by the number of peers with which its connections in left fail. A refused connection

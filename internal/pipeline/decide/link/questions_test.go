@@ -10,7 +10,7 @@ const linksFail = "a link 10-30 r1,r2>r3 silence resolved"
 
 func (s *scenario) hypothesis() *hypothesis {
 	h := &hypothesis{n: s.net, g: newGroup(s.failures()...)}
-	h.edges, h.class = edgesOf(h.g)
+	h.edges, h.class = edgesOf(h.g, nil)
 	h.Fault = s.net.locate(h.edges, h.class)
 	h.outbound = h.Fault.Outbound
 	return h

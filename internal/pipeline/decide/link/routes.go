@@ -204,6 +204,13 @@ func decideError(errors []*route, isOngoing bool) *route {
 		persistent = generic.Filter(persistent, isCurrent)
 	}
 
+	// A timeout of the whole attempt does not say which stage stalled, whereas a failed lookup in between does.
+	isVague := func(r *route) bool {
+		return r.class() == rules.Silence && slices.ContainsFunc(persistent, func(o *route) bool {
+			return o.class().NamesCause() && o.first().Before(r.last()) && r.first().Before(o.last())
+		})
+	}
+	persistent = generic.Filter(persistent, func(r *route) bool { return !isVague(r) })
 	if len(persistent) == 0 {
 		return nil
 	}

@@ -1,0 +1,281 @@
+package e2e
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"zlog/e2e/zlogtest"
+	"zlog/internal/data/diagnosis"
+)
+
+// Errors as arguments of a log entry.
+const (
+	alpnError     = "remote_error:_tls:_no_application_protocol"
+	otherCAError  = "tls:_failed_to_verify_certificate:_x509:_certificate_signed_by_unknown_authority"
+	notTLSError   = "tls:_first_record_does_not_look_like_a_TLS_handshake"
+	noCertError   = "tls:_client_didn't_provide_a_certificate"
+	badCertAlert  = "remote_error:_tls:_bad_certificate"
+	timeoutError  = "dial_tcp_192.0.2.3:6262:_i/o_timeout"
+	refusedError  = "dial_tcp_192.0.2.3:6262:_connect:_connection_refused"
+	otherAnswers  = "answered-by-another-server"
+	limitedByPath = "connection-lifetime-limited"
+)
+
+// A connectionCase is some logs, and what the first finding must say about them.
+type connectionCase struct {
+	logs  map[string][]string
+	fault string // its label, which is its ID if it has no fault
+	says  string // a pattern for its headline, summary and steps
+	omits string
+}
+
+func checkConnectionCases(t *testing.T, cases map[string]connectionCase) {
+	t.Helper()
+	messages := readRowFile[string](t, "messages")
+	for name, c := range cases {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			r := diagnoseFiles(t, rowFixture{Logs: c.logs}.files(t, messages))
+			if len(r.Diagnoses) == 0 {
+				if c.fault != "" {
+					t.Fatalf("no finding, want %s", c.fault)
+				}
+				return
+			}
+
+			d := &r.Diagnoses[0]
+			text := strings.Join([]string{d.Headline, d.Title, d.Summary, zlogtest.StepsText(d.Remediation)}, "\n")
+			if d.Label() != c.fault {
+				t.Errorf("got %s, want %s\n%s", d.Label(), c.fault, text)
+			}
+			zlogtest.CheckText(t, text, c.says, c.omits)
+		})
+	}
+}
+
+// cutOffRouter returns the log of er1, which loses ctrl1 at 09:00, with further entries.
+func cutOffRouter(entries ...string) []string {
+	return append([]string{"08:00 router-starts er1", "08:00..09:30 router-runs", "09:00 control-lost ctrl1"}, entries...)
+}
+
+// runningController returns the log of ctrl1 until 09:30, with further entries.
+func runningController(entries ...string) []string {
+	return append([]string{"07:59 starts-standalone ctrl1", "08:00..09:30 controller-runs"}, entries...)
+}
+
+func TestAttempts_TheirErrorDecides(t *testing.T) {
+	t.Parallel()
+	const sends = "09:01..09:30 metrics-not-sent ctrl1"
+	checkConnectionCases(t, map[string]connectionCase{
+		"a handshake error outweighs timed-out sends": {
+			logs:  map[string][]string{"er1": cutOffRouter("09:00:01..09:30/10s control-error ctrl1 "+alpnError, sends)},
+			fault: "handshakes-failing", says: "no matching ALPN(?s:.*)pass TLS through", omits: "deadline|dropped",
+		},
+		"so does an unknown error": {
+			logs: map[string][]string{
+				"er1":   cutOffRouter("09:00:01..09:30/10s control-error ctrl1 gazebo_ledger_is_not_walnut", sends),
+				"ctrl1": runningController("09:00 router-disconnected er1"),
+			},
+			fault: "connection-attempts-failing", says: "gazebo ledger is not walnut", omits: "deadline|dropped",
+		},
+		"one router is refused by a running controller": {
+			logs: map[string][]string{
+				"er1":   cutOffRouter("09:00:01..09:30/10s control-error ctrl1 "+refusedError, sends),
+				"ctrl1": runningController("09:00 router-disconnected er1"),
+			},
+			fault: "address-refuses-connections",
+		},
+		"the current error leads": {
+			logs: map[string][]string{"ctrl1": runningController(), "er1": cutOffRouter(
+				"09:00:01..09:25/10s control-error ctrl1 "+timeoutError, "09:25:11..09:30/10s control-error ctrl1 "+alpnError)},
+			fault: otherAnswers, says: "no matching ALPN",
+		},
+		"a stray error at the end does not": {
+			logs: map[string][]string{"er1": cutOffRouter(
+				"09:00:01..09:29:45/10s control-error ctrl1 "+otherCAError, "09:29:55 control-error ctrl1 "+timeoutError)},
+			fault: "router-cannot-reach-controller", says: "unknown authority", omits: "timed out",
+		},
+		"after a repair, the longest does": {
+			logs: map[string][]string{"ctrl1": runningController(), "er1": cutOffRouter(
+				"09:00:01..09:03/3s control-error ctrl1 "+refusedError, "09:03:30..09:20/1m control-error ctrl1 "+alpnError,
+				"09:21 control-back ctrl1")},
+			fault: otherAnswers, says: "answered in place of .* no matching ALPN",
+		},
+		"a logged shutdown still leads": {
+			logs: map[string][]string{
+				"er1":   cutOffRouter("09:00:01..09:30/10s control-error ctrl1 EOF"),
+				"ctrl1": {"07:59 starts-standalone ctrl1", "08:00..08:59 controller-runs", "09:00 controller-stops"},
+			},
+			fault: "process-stopped", omits: "proxy",
+		},
+		"a member without a leader": {
+			logs: map[string][]string{"ctrl2": {
+				"08:00..08:59 controller-runs", "09:00..09:06/10s peer-dial-error ctrl1 EOF", "09:01 leaderless",
+				"09:06:10 follows ctrl1", "09:07..09:30 controller-runs",
+			}},
+			fault: "handshakes-failing", says: "EOF",
+		},
+	})
+}
+
+func TestAttempts_TargetShowsWhoAnswered(t *testing.T) {
+	t.Parallel()
+	const during = "09:00:01..09:30/13s "
+	failing := func(err string) []string { return cutOffRouter(during + "control-error ctrl1 " + err) }
+	with := func(err string, target ...string) map[string][]string {
+		return map[string][]string{"er1": failing(err), "ctrl1": target}
+	}
+	const plain, proxy = "router-cannot-reach-controller", "answer\\w+ in place of|[Pp]roxy (sends|ends)"
+
+	checkConnectionCases(t, map[string]connectionCase{
+		"it logs none": {
+			logs:  with(otherCAError, runningController()...),
+			fault: otherAnswers, says: "pass TLS through", omits: "(?i)re-enroll|reissue|append that root",
+		},
+		"it logs only health checks, a stale client and a scanner": {
+			logs: with(otherCAError, runningController("08:00..09:30/5s handshake-fails EOF",
+				"08:00..09:30/3s handshake-fails "+notTLSError, "08:00:07..09:30/1m handshake-fails "+badCertAlert,
+				"09:10..09:10:20/1s handshake-fails tls:_client_offered_only_unsupported_versions")...),
+			fault: otherAnswers,
+		},
+		"it logs the alerts": {
+			logs:  with(otherCAError, runningController(during+"handshake-fails "+badCertAlert)...),
+			fault: plain, says: "ctrl1 logged the same handshakes", omits: "pass TLS through",
+		},
+		"it logs them beside those of a stale client": {
+			logs: with(otherCAError, runningController(during+"handshake-fails "+badCertAlert,
+				"08:00:07..09:30/1m handshake-fails "+badCertAlert)...),
+			fault: plain, omits: proxy,
+		},
+		"it logs them by a slow clock": {
+			logs:  with(otherCAError, runningController("08:52:06..09:22/13s handshake-fails "+badCertAlert)...),
+			fault: plain, omits: proxy,
+		},
+		"it logs data that is not TLS": {
+			logs:  with("EOF", runningController(during+"handshake-fails "+notTLSError)...),
+			fault: "proxy-alters-connections", says: "PROXY protocol",
+		},
+		"a health check has sent such data all along": {
+			logs:  with("EOF", runningController("08:00..09:30/3s handshake-fails "+notTLSError)...),
+			fault: otherAnswers,
+		},
+		"it logs no client certificate": {
+			logs:  with("EOF", runningController(during+"handshake-fails "+noCertError)...),
+			fault: "proxy-ends-tls", says: "pass TLS through",
+		},
+		"the dialer is told so itself": {
+			logs: with("remote_error:_tls:_certificate_required",
+				runningController(during+"handshake-fails "+noCertError)...),
+			fault: "handshakes-failing", omits: proxy,
+		},
+		"it hangs up with a message that no rule knows": {
+			logs:  with("EOF", runningController(during+"unknown-error")...),
+			fault: plain, omits: proxy,
+		},
+		"its log ends at the onset": {
+			logs:  with(alpnError, "07:59 starts-standalone ctrl1", "08:00..09:00 controller-runs"),
+			fault: "possibly-answered-by-another-server", says: "may be answering",
+		},
+		"its log ends earlier": {
+			logs:  with(alpnError, "07:59 starts-standalone ctrl1", "08:00..08:45 controller-runs"),
+			fault: "handshakes-failing", omits: proxy,
+		},
+		"its log has only warnings": {
+			logs:  with(alpnError, "08:00..09:30/10m handshake-fails EOF", "09:00 router-disconnected er1"),
+			fault: "handshakes-failing", omits: proxy,
+		},
+		"an expired certificate is no proxy's": {
+			logs: with("tls:_failed_to_verify_certificate:_x509:_certificate_has_expired_or_is_not_yet_valid:_"+
+				"current_time_2026-11-22T09:00:01Z_is_after_2026-11-22T09:00:00Z", runningController()...),
+			fault: plain, omits: proxy,
+		},
+		"a failed start, toward a controller that is known only by its address": {
+			logs: map[string][]string{
+				"hub": {"07:59 starts-standalone hub", "08:00..09:30 controller-runs"},
+				"er1": {
+					"09:00 router-starts-alone er1 7",
+					"09:00:01..09:00:29/9s unit-logs er1 error unable_to_connect_controller " + alpnError,
+					"09:00:30 router-finds-no-controller er1",
+				},
+			},
+			fault: otherAnswers,
+		},
+		"one client with every router": {
+			logs: map[string][]string{
+				"er1": {"08:00 router-starts er1", "08:00..09:30 router-runs"},
+				"er2": {"08:00 router-starts er2", "08:00..09:30 router-runs"},
+				"er3": {
+					"08:00 router-starts er3", "08:00..09:30 router-runs",
+					during + "link-error er1 " + otherCAError, during + "link-error er2 " + otherCAError,
+				},
+			},
+			fault: "tls-intercepted", says: "exempt",
+		},
+		"a failed join is repeated": {
+			logs: map[string][]string{
+				"ctrl1": {"08:00 starts-alone ctrl1", "08:01..09:30 controller-runs", "09:00 join-error ctrl2 " + otherCAError},
+				"ctrl2": {"08:50 starts-empty ctrl2", "08:51..09:30/30s waits"},
+			},
+			fault: otherAnswers, says: "pass TLS through(?s:.*)cluster add", omits: "(?i)reissue",
+		},
+	})
+}
+
+func TestConnections_EndAfterTheSameTime(t *testing.T) {
+	t.Parallel()
+	flapping := func(times ...string) []string {
+		entries := []string{"08:00 router-starts er1", "08:00..10:01 router-runs"}
+		for _, at := range times {
+			entries = append(entries, at+" control-lost ctrl1", at+" control-back ctrl1")
+		}
+		return entries
+	}
+	regular := flapping("09:00..10:00/5m")
+	const unsteady = "router-connection-unsteady"
+
+	checkConnectionCases(t, map[string]connectionCase{
+		"a control channel": {
+			logs: map[string][]string{"er1": regular}, fault: limitedByPath, says: "cut after 5m",
+		},
+		"an edge connection": {
+			logs: map[string][]string{"anna": {
+				"08:00 tunneler-starts anna er1", "09:00..09:20/50s edge-lost er1", "09:00..09:20/50s edge-back",
+			}},
+			fault: limitedByPath, says: "cut after 50s",
+		},
+		"rare cuts are only a note": {
+			logs:  map[string][]string{"er1": flapping("08:30..14:30/1h")},
+			fault: "connection-cut-regularly", says: "after 1h",
+		},
+		"the times vary": {
+			logs:  map[string][]string{"er1": flapping("09:00", "09:04", "09:11", "09:14", "09:22", "09:27", "09:36", "09:42")},
+			fault: unsteady,
+		},
+		"the controller times out": {
+			logs: map[string][]string{
+				"er1": regular, "ctrl1": {"08:00..10:01 controller-runs", "09:00..10:00/5m router-silent er1"},
+			},
+			fault: "connections-unstable",
+		},
+		"API sessions expire": {
+			logs: map[string][]string{"anna": {
+				"08:00 tunneler-starts anna er1", "08:30..12:30/30m edge-lost er1", "08:30..12:30/30m edge-back",
+			}},
+		},
+	})
+}
+
+func TestConnections_RestartingPeerIsNoLimit(t *testing.T) {
+	t.Parallel()
+	logs := map[string][]string{
+		"er1":   {"08:00 router-starts er1", "09:00..10:00/10m control-lost ctrl1", "09:00:05..10:01/10m control-back ctrl1"},
+		"ctrl1": {"08:00..10:01 controller-runs", "09:00..10:00/10m controller-stops", "09:00:03..10:01/10m starts-standalone ctrl1"},
+	}
+	r := diagnoseFiles(t, rowFixture{Logs: logs}.files(t, readRowFile[string](t, "messages")))
+	if slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool {
+		return d.Fault == limitedByPath || d.ID == "connection-cut-regularly"
+	}) {
+		t.Errorf("got %q", listFindings(r))
+	}
+}
