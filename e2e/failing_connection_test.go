@@ -19,6 +19,7 @@ const (
 	timeoutError  = "dial_tcp_192.0.2.3:6262:_i/o_timeout"
 	refusedError  = "dial_tcp_192.0.2.3:6262:_connect:_connection_refused"
 	otherAnswers  = "answered-by-another-server"
+	foreignAnswer = "wrong-protocol-answers"
 	limitedByPath = "connection-lifetime-limited"
 )
 
@@ -70,7 +71,7 @@ func TestAttempts_TheirErrorDecides(t *testing.T) {
 	checkConnectionCases(t, map[string]connectionCase{
 		"a handshake error outweighs timed-out sends": {
 			logs:  map[string][]string{"er1": cutOffRouter("09:00:01..09:30/10s control-error ctrl1 "+alpnError, sends)},
-			fault: "handshakes-failing", says: "no matching ALPN(?s:.*)pass TLS through", omits: "deadline|dropped",
+			fault: foreignAnswer, says: "no matching ALPN(?s:.*)pass TLS through", omits: "deadline|dropped",
 		},
 		"so does an unknown error": {
 			logs: map[string][]string{
@@ -156,6 +157,11 @@ func TestAttempts_TargetShowsWhoAnswered(t *testing.T) {
 			logs:  with("EOF", runningController(during+"handshake-fails "+notTLSError)...),
 			fault: "proxy-alters-connections", says: "PROXY protocol",
 		},
+		"it logs a flood of such data, and a scanner's before": {
+			logs: with("EOF", runningController("08:58 handshake-fails "+notTLSError,
+				"09:00:01..09:30/1s handshake-fails "+notTLSError)...),
+			fault: "proxy-alters-connections",
+		},
 		"a health check has sent such data all along": {
 			logs:  with("EOF", runningController("08:00..09:30/3s handshake-fails "+notTLSError)...),
 			fault: otherAnswers,
@@ -173,17 +179,24 @@ func TestAttempts_TargetShowsWhoAnswered(t *testing.T) {
 			logs:  with("EOF", runningController(during+"unknown-error")...),
 			fault: plain, omits: proxy,
 		},
+		"a scanner is no echo of a few attempts": {
+			logs: map[string][]string{
+				"er1":   cutOffRouter("09:27..09:30/10s control-error ctrl1 " + alpnError),
+				"ctrl1": runningController("08:10..08:11/1m handshake-fails tls:_client_offered_only_unsupported_versions"),
+			},
+			fault: otherAnswers,
+		},
 		"its log ends at the onset": {
 			logs:  with(alpnError, "07:59 starts-standalone ctrl1", "08:00..09:00 controller-runs"),
 			fault: "possibly-answered-by-another-server", says: "may be answering",
 		},
 		"its log ends earlier": {
 			logs:  with(alpnError, "07:59 starts-standalone ctrl1", "08:00..08:45 controller-runs"),
-			fault: "handshakes-failing", omits: proxy,
+			fault: foreignAnswer, omits: proxy,
 		},
 		"its log has only warnings": {
 			logs:  with(alpnError, "08:00..09:30/10m handshake-fails EOF", "09:00 router-disconnected er1"),
-			fault: "handshakes-failing", omits: proxy,
+			fault: foreignAnswer, omits: proxy,
 		},
 		"an expired certificate is no proxy's": {
 			logs: with("tls:_failed_to_verify_certificate:_x509:_certificate_has_expired_or_is_not_yet_valid:_"+
@@ -244,9 +257,19 @@ func TestConnections_EndAfterTheSameTime(t *testing.T) {
 			}},
 			fault: limitedByPath, says: "cut after 50s",
 		},
-		"rare cuts are only a note": {
-			logs:  map[string][]string{"er1": flapping("08:30..14:30/1h")},
-			fault: "connection-cut-regularly", says: "after 1h",
+		"rare cuts": {
+			logs: map[string][]string{"er1": flapping("08:30..14:30/1h")}, fault: limitedByPath, says: "are cut after 1h",
+		},
+		"and then none": {
+			logs:  map[string][]string{"er1": append(flapping("08:30..14:30/1h"), "10:02..17:00/5m router-runs")},
+			fault: limitedByPath, says: "were cut after 1h",
+		},
+		"both ends log them": {
+			logs: map[string][]string{"er1": regular, "hub": {
+				"08:00..10:01 controller-runs", "09:00..10:00/5m router-disconnected er1",
+				"09:00..10:00/5m router-accepted er1",
+			}},
+			fault: limitedByPath, says: "^The connections of router er1 to \\w+ are cut",
 		},
 		"the times vary": {
 			logs:  map[string][]string{"er1": flapping("09:00", "09:04", "09:11", "09:14", "09:22", "09:27", "09:36", "09:42")},

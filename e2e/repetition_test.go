@@ -31,9 +31,9 @@ func TestVerdict_Repetition(t *testing.T) {
 	checkFindings(t, map[string]rowFixture{
 		"nine reconnects in eight minutes": oneLog("client-edge-router-lost over 09:00-09:08:05",
 			start, "09:00..09:08 edge-lost er1", "09:00:05..09:08:05 edge-back", later),
-		"seven reconnects": oneLog("", start, "09:00..09:06 edge-lost er1", "09:00:05..09:06:05 edge-back", later),
+		"seven reconnects": oneLog("", start, "09:00..09:06 edge-lost er1", "09:00:05..09:06:23/63s edge-back", later),
 		"nine reconnects in four minutes": oneLog("",
-			start, "09:00..09:04/30s edge-lost er1", "09:00:05..09:04:05/30s edge-back", later),
+			start, "09:00..09:04/30s edge-lost er1", "09:00:01..09:04:25/33s edge-back", later),
 		"a tunneler starts every minute": oneLog("exits-silently-in-loop ongoing 09:00-",
 			"09:00..09:10 tunneler-starts anna er1"),
 		"and then stays up": oneLog("exits-silently-in-loop over 09:00-09:10",

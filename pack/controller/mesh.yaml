@@ -145,6 +145,7 @@ signatures:
       - {error: "error dialing peer "}
       - {error: "unable to dial tls:"}
       - {msg: "unable to dial tls:"}
+    capture: [error]
     harmless-note: This is expected while a member restarts, and Raft retries automatically.
     meaning: >-
       A Raft heartbeat, vote request or `ziti agent cluster add` failed because the peer was unreachable. The cause

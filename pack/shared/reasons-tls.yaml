@@ -148,8 +148,6 @@ reasons:
     texts:
       - 'remote error: tls: internal error'
       - tlsv1 alert internal error
-      - 'remote error: tls: unrecognized name'
-      - tlsv1 unrecognized name
       - A fatal alert message was received from our peer
     meaning: The peer sent a fatal TLS alert. Only its log records why.
     causes:
@@ -158,7 +156,6 @@ reasons:
         if: {state: tls-fails}
       - cause: A shared web server or proxy has no certificate for the requested hostname (SNI).
         check: run `openssl s_client -connect <host>:<port> -servername <host>`.
-        confirmed-by: [unrecognized name]
         if: {state: tls-fails}
       - cause: The peer cannot use its own certificate or key.
         check: read its log at that time.
@@ -174,6 +171,23 @@ reasons:
         expect: the peer's own certificate. Otherwise, correct the address, or make the proxy pass TLS through.
         run-on: '{.at|the affected host}'
         for: tls-fails
+
+  - id: server-name-unknown
+    summary: server does not know the dialed name (SNI)
+    class: tls
+    owner: operator
+    texts:
+      - 'remote error: tls: unrecognized name'
+      - tlsv1 unrecognized name
+    meaning: >-
+      A proxy, ingress or shared web server answered, and had no certificate or route for that name. OpenZiti's own
+      listeners accept any name.
+    steps:
+      - recipe: recipe-reach-target
+        with: {host: '{.host}', port: '{.port}', at: '{.at}', peer: '{.peer}'}
+        for: tls-fails
+      - investigate: Find out what changed in the proxy, ingress or DNS record in front of {.peer|the peer}.
+        for: resolved
 
   - id: no-common-application-protocol
     summary: no matching ALPN protocol

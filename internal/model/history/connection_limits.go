@@ -26,7 +26,8 @@ var limitedKinds = []diagnosis.LinkKind{
 	diagnosis.ControlChannel, diagnosis.RouterLink, diagnosis.EdgeRouter, diagnosis.RaftPeer,
 }
 
-// addConnectionLimitFacts adds the fact connection-limit, once for each connection. set may be nil.
+// addConnectionLimitFacts adds the facts connection-limit and connection-limit-lifted, once for each connection. set may
+// be nil.
 func (hist *History) addConnectionLimitFacts(set *rules.Set) {
 	type pair struct {
 		kind diagnosis.LinkKind
@@ -44,7 +45,13 @@ func (hist *History) addConnectionLimitFacts(set *rules.Set) {
 		for _, spans := range byConnection(slices.Concat(n.Connections, hist.RaftSpans(n))) {
 			key := spans[0].Key
 			ends := pair{key.Kind, min(n.Name, key.Peer), max(n.Name, key.Peer)}
-			found[ends] = found[ends] || hist.addConnectionLimit(n, spans, set)
+			if key.Kind == diagnosis.ControlChannel && n.Kind() == diagnosis.Controller {
+				ends = pair{kind: key.Kind, a: key.Peer} // its router may know it by another name
+			}
+			if !found[ends] && hist.addConnectionLimit(n, spans, set) {
+				found[ends] = true
+				found[pair{kind: key.Kind, a: n.Name}] = true
+			}
 		}
 	}
 	slices.SortStableFunc(hist.Facts, event.ByTime)
@@ -86,8 +93,11 @@ func (hist *History) addConnectionLimit(n *nodes.Node, spans health.Spans, set *
 		capture.Peer, key.Peer, capture.ConnectionType, string(key.Kind),
 		capture.For, textutil.Duration(roundLifetime(lifetime)), "times", strconv.Itoa(len(cuts)),
 	), event.Sample(generic.Map(cuts, func(c health.Cut) *event.Match { return c.Loss.Match }))...)
-	f.LastAt = cuts[len(cuts)-1].Loss.Time
-	f.LastLoggedAt = f.LastAt.Add(n.Offset)
+	last := cuts[len(cuts)-1].Loss
+	nodes.ExtendFact(f, last.Time)
+	if back := last.Recovery; back != nil && n.Last.Sub(last.Until) > 2*lifetime+event.Nearby {
+		hist.AddFact(fact.ConnectionLimitLifted, n.Name, last.Until, nodes.Fields(capture.Peer, key.Peer), back.Match)
+	}
 	return true
 }
 

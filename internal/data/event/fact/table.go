@@ -179,6 +179,9 @@ var (
 	ConnectionLimit = declare("connection-limit", "Five connections to one peer ended after the same time",
 		values("peer for times"), oneOf("connection-type", "raft control-channel link edge-router"))
 
+	ConnectionLimitLifted = declare("connection-limit-lifted", "Such a connection then lasted twice as long",
+		values("peer"))
+
 	LinkUnsteady = declare("link-unsteady", "A router link repeatedly drops and recovers", linkOutages)
 
 	LinkLost = declare("link-lost", "A router link was down for more than a minute", linkOutages,

@@ -40,13 +40,9 @@ func newExpectedEventWindows(j *judge, found []*finding.Judged) *expectedEventWi
 	around := func(from, to time.Time) interval { return interval{from.Add(-event.Nearby), to.Add(event.Nearby)} }
 
 	for _, d := range found {
-		isCut := func(f *event.Match) bool { return f.Signature == fact.ConnectionLimit.ID }
-		if !d.Transient || slices.ContainsFunc(d.Facts(), isCut) { // nobody planned those
-			continue
-		}
-
 		for _, o := range d.Occurrences {
 			switch {
+			case !d.Transient:
 			// Only the drop of a link is expected. Later failures may be what keeps the link down.
 			case d.Rule.Layer == diagnosis.LinkLayer:
 				windows.events = append(windows.events, plannedEvent{interval: around(o.From.Time, o.From.Time)})

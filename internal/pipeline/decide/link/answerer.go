@@ -2,14 +2,12 @@ package link
 
 import (
 	"slices"
-	"sort"
 	"time"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
-	"zlog/internal/model/health"
 	"zlog/internal/model/nodes"
 	"zlog/rules"
 )
@@ -38,7 +36,7 @@ type series struct {
 	reason     *rules.Reason // may be nil
 	isListener bool          // the lines are about inbound handshakes
 	lines      []*event.Match
-	times      []time.Time
+	pace
 }
 
 // repliesTo returns what their targets logged about the failed handshakes of an incident.
@@ -197,7 +195,7 @@ func (n *network) seriesOf(target *nodes.Node, r *route) (all []*series) {
 			all = append(all, n.handshakeSeries(target.Name, id)...)
 		case pointsToPeer(r.reason) && n.Rules.CanReject(sig, r.layer):
 			if lines := generic.Filter(n.Whole().Of(id), isOnTarget); len(lines) > 0 {
-				all = append(all, &series{lines: lines, times: health.Attempts(lines)})
+				all = append(all, &series{lines: lines, pace: paceOf(lines)})
 			}
 		}
 	}
@@ -232,7 +230,7 @@ func (n *network) handshakeSeries(node, signature string) (all []*series) {
 	}
 
 	for _, s := range all {
-		s.times = health.Attempts(s.lines)
+		s.pace = paceOf(s.lines)
 	}
 	n.handshakes[key] = all
 	return all
@@ -262,40 +260,18 @@ func (n *network) isRoutine(s *series, r *route, onset time.Time) bool {
 }
 
 // accompanies reports whether a line of s coincides with most of some attempts of r. A frequent line coincides with
-// anything, so unless s is new at the onset, most of its lines must also coincide with an attempt.
+// anything, so unless s rose sharply at the onset, it must also be no more frequent than they are.
 func (n *network) accompanies(s *series, r *route, attempts []time.Time, onset time.Time) bool {
 	if len(attempts) < minAttempts && !r.persistsIn(attempts) {
 		return false
 	}
 
-	hits := 0
-	for _, at := range attempts {
-		hits += min(1, s.count(at.Add(-event.Simultaneous), at.Add(event.Simultaneous)))
-	}
-
-	before := onset.Add(-event.Nearby)
-	isNew := n.History.Observed(s.lines[0].Node, before) && s.count(before.Add(-together), before) == 0
-	during := s.count(attempts[0].Add(-event.Simultaneous), attempts[len(attempts)-1].Add(event.Simultaneous))
-	return 3*hits >= 2*len(attempts) && (isNew || 4*hits >= 3*during)
-}
-
-// resembles reports whether s, at any time, was logged in at least half as many minutes as some attempts, within as long
-// a period. It may then be their echo in a log with another clock.
-func (s *series) resembles(attempts []time.Time) bool {
-	own := health.Spaced(slices.Clone(s.times), event.Nearby)
-	wanted := (len(health.Spaced(slices.Clone(attempts), event.Nearby)) + 1) / 2
-	for i := 0; wanted > 0 && i+wanted <= len(own); i++ {
-		if own[i+wanted-1].Sub(own[i]) <= attempts[len(attempts)-1].Sub(attempts[0]) {
-			return true
-		}
-	}
-	return false
-}
-
-// count returns how many lines of s were logged within a period.
-func (s *series) count(from, to time.Time) int {
-	return sort.Search(len(s.times), func(i int) bool { return s.times[i].After(to) }) -
-		sort.Search(len(s.times), func(i int) bool { return !s.times[i].Before(from) })
+	hits := len(generic.Filter(attempts, s.covers))
+	first, last, before := attempts[0], attempts[len(attempts)-1], onset.Add(-event.Nearby)
+	during := s.count(first.Add(-event.Simultaneous), last.Add(event.Simultaneous))
+	expected := float64(s.count(before.Add(-together), before)) * max(1, last.Sub(first).Seconds()/together.Seconds())
+	isNew := n.History.Observed(s.lines[0].Node, before) && 4*expected <= float64(during)
+	return 3*hits >= 2*len(attempts) && (isNew || 4*paceOf(r.lines()).count(first, last) >= 3*during)
 }
 
 // firstDuring returns the first line of s that is about the attempts of r.

@@ -32,7 +32,7 @@ func failingDialers(h *hypothesis) *finding.Fault {
 }
 
 // targetsWith suspects the addresses of the targets whose logs show some trace of the failed handshakes. Members dial
-// each other, so of those it suspects only the one with which most peers fail.
+// each other, so of those it suspects only the ones with which most peers fail.
 func targetsWith(t trace) suspects {
 	return func(h *hypothesis) *finding.Fault {
 		replies := generic.Filter(h.replies, func(r *reply) bool { return r.trace == t })
@@ -40,7 +40,8 @@ func targetsWith(t trace) suspects {
 			return nil
 		}
 		if replies[0].routes[0].layer == diagnosis.RaftLayer {
-			replies = []*reply{slices.MaxFunc(replies, func(a, b *reply) int { return len(a.routes) - len(b.routes) })}
+			most := slices.Max(generic.Map(replies, func(r *reply) int { return len(r.routes) }))
+			replies = generic.Filter(replies, func(r *reply) bool { return len(r.routes) == most })
 		}
 
 		var routes []*route
@@ -127,6 +128,11 @@ func lostOwnConnections(h *hypothesis) answer {
 func failInHandshake(h *hypothesis) answer {
 	e := h.Edges[0]
 	return plainly(e.Class == rules.TLS || h.n.listsReason(handshakesFail, e.Reason))
+}
+
+// getsForeignAnswer asks whether the attempts end with an error that no listener of OpenZiti causes.
+func getsForeignAnswer(h *hypothesis) answer {
+	return plainly(h.n.listsReason(h.ID, h.Edges[0].Reason) && h.g.OwnHandshake == nil)
 }
 
 // lacksAdvice asks whether the lead hides the failed handshakes, or has no advice for their error. A dialer's signature

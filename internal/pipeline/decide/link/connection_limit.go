@@ -19,6 +19,10 @@ var limitedLayers = map[diagnosis.LinkKind]diagnosis.Layer{
 	diagnosis.RouterLink: diagnosis.LinkLayer, diagnosis.EdgeRouter: diagnosis.EdgeLayer,
 }
 
+func layerOfLimit(limit *event.Match) diagnosis.Layer {
+	return limitedLayers[diagnosis.LinkKind(limit.Capture(capture.ConnectionType))]
+}
+
 // limitedDialers suspects the nodes whose connections keep ending after the same time, if those are what the lead is
 // about. The trigger is the fact about the first such connection.
 func limitedDialers(h *hypothesis) *finding.Fault {
@@ -29,10 +33,9 @@ func limitedDialers(h *hypothesis) *finding.Fault {
 
 	involved := inventory.Union(lead.Observers, lead.Targets)
 	limits := generic.Filter(h.n.Of(fact.ConnectionLimit.ID), func(f *event.Match) bool {
-		kind := diagnosis.LinkKind(f.Capture(capture.ConnectionType))
 		coversLead := f.At.Sub(lead.Start) <= lag && lead.Last.Sub(f.LastAt) <= lag && f.At.Before(lead.Last)
 		hasEnd := involved[h.n.Inventory.Node(f.Node)] || slices.Contains(involved.Names(), f.Capture(capture.Peer))
-		return limitedLayers[kind] == lead.Layer && coversLead && hasEnd
+		return layerOfLimit(f) == lead.Layer && coversLead && hasEnd || slices.Contains(lead.Of.Facts(), f)
 	})
 	if len(limits) == 0 {
 		return nil
@@ -41,7 +44,7 @@ func limitedDialers(h *hypothesis) *finding.Fault {
 	fault := &finding.Fault{Place: inventory.Set{}, Others: inventory.Set{}, Limit: limits[0]}
 	for _, f := range limits {
 		if f.Capture(capture.For) == limits[0].Capture(capture.For) {
-			e := h.n.edgeOfLimit(f, lead.Layer)
+			e := h.n.edgeOfLimit(f)
 			fault.Place.Add(e.Observer)
 			fault.Others.Add(e.Target)
 			if e.Target != nil {
@@ -53,7 +56,8 @@ func limitedDialers(h *hypothesis) *finding.Fault {
 }
 
 // edgeOfLimit returns the first cut of a connection with a limit. Its target is nil if no line names the peer.
-func (n *network) edgeOfLimit(limit *event.Match, layer diagnosis.Layer) finding.Edge {
+func (n *network) edgeOfLimit(limit *event.Match) finding.Edge {
+	layer := layerOfLimit(limit)
 	observer := n.Inventory.Node(limit.Node)
 	kind := inventory.Router
 	if layer == diagnosis.RaftLayer || layer == diagnosis.ControlLayer && observer.Kind != inventory.Controller {

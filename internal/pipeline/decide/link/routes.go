@@ -177,7 +177,7 @@ func splitByError(edges []finding.Edge, isFinal bool) (all []*route) {
 	}
 
 	for _, r := range all {
-		r.attempts = health.Attempts(generic.Map(r.edges, func(e finding.Edge) *event.Match { return e.Line }))
+		r.attempts = health.Attempts(r.lines())
 	}
 	return all
 }
@@ -242,6 +242,10 @@ func (r *route) persistsIn(attempts []time.Time) bool {
 		return len(attempts) > 0
 	}
 	return len(attempts) >= minAttempts && attempts[len(attempts)-1].Sub(attempts[0]) >= event.Nearby
+}
+
+func (r *route) lines() []*event.Match {
+	return generic.Map(r.edges, func(e finding.Edge) *event.Match { return e.Line })
 }
 
 func (r *route) first() time.Time { return r.edges[0].Line.At }
