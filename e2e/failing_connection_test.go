@@ -80,6 +80,11 @@ func TestAttempts_TheirErrorDecides(t *testing.T) {
 			},
 			fault: "connection-attempts-failing", says: "gazebo ledger is not walnut", omits: "deadline|dropped",
 		},
+		"an error of the host brings its own steps": {
+			logs: map[string][]string{"er1": cutOffRouter(
+				"09:00:01..09:30/10s control-error ctrl1 dial_tcp_192.0.2.3:6262:_connect:_cannot_assign_requested_address")},
+			fault: "connection-attempts-failing", says: "ephemeral ports", omits: "firewall",
+		},
 		"one router is refused by a running controller": {
 			logs: map[string][]string{
 				"er1":   cutOffRouter("09:00:01..09:30/10s control-error ctrl1 "+refusedError, sends),
@@ -160,6 +165,10 @@ func TestAttempts_TargetShowsWhoAnswered(t *testing.T) {
 		"it logs a flood of such data, and a scanner's before": {
 			logs: with("EOF", runningController("08:58 handshake-fails "+notTLSError,
 				"09:00:01..09:30/1s handshake-fails "+notTLSError)...),
+			fault: "proxy-alters-connections",
+		},
+		"it logs such data only after a futile repair": {
+			logs:  with("EOF", runningController("09:21:41..09:30/13s handshake-fails "+notTLSError)...),
 			fault: "proxy-alters-connections",
 		},
 		"a health check has sent such data all along": {
@@ -269,7 +278,7 @@ func TestConnections_EndAfterTheSameTime(t *testing.T) {
 				"08:00..10:01 controller-runs", "09:00..10:00/5m router-disconnected er1",
 				"09:00..10:00/5m router-accepted er1",
 			}},
-			fault: limitedByPath, says: "^The connections of router er1 to \\w+ are cut",
+			fault: limitedByPath, says: "^The connections of router er1 to \\S+ are cut",
 		},
 		"the times vary": {
 			logs:  map[string][]string{"er1": flapping("09:00", "09:04", "09:11", "09:14", "09:22", "09:27", "09:36", "09:42")},

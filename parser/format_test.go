@@ -109,6 +109,12 @@ var formatCases = []struct {
 		time: "1970-01-01T00:00:10.22Z", clock: event.ClockStart,
 	},
 	{
+		name:   "a message that begins with an object",
+		text:   "[2026-11-22T19:32:10.476Z]   ERROR tlsuv:tls_link.c:83 TLS(0x7f3a10) handshake error",
+		format: format.Client.Name, level: event.LevelError, msg: "TLS(0x7f3a10) handshake error", file: "tls_link.c:83",
+		time: "2026-11-22T19:32:10.476Z", clock: event.ClockZoned, fields: map[string]string{"@module": "tlsuv"},
+	},
+	{
 		name:   "a tunneler on Windows",
 		text:   "[2026-11-22T19:32:10.476Z]    WARN tlsuv:engine.c:17 no function here",
 		format: format.Client.Name, level: event.LevelWarning, msg: "no function here", file: "engine.c:17",

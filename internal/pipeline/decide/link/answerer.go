@@ -126,7 +126,7 @@ func (n *network) askTarget(target *nodes.Node, r *route, onset time.Time) *repl
 		if !n.fitsError(s, r) {
 			continue
 		}
-		switch isEcho := n.accompanies(s, r, covered, onset); {
+		switch isEcho := n.accompanies(s, r, covered, onset) || s.joins(r, covered); {
 		case n.isRoutine(s, r, onset):
 		case isEcho && s.isTelling():
 			return &reply{trace: logsThem, echo: s}
@@ -272,6 +272,21 @@ func (n *network) accompanies(s *series, r *route, attempts []time.Time, onset t
 	expected := float64(s.count(before.Add(-together), before)) * max(1, last.Sub(first).Seconds()/together.Seconds())
 	isNew := n.History.Observed(s.lines[0].Node, before) && 4*expected <= float64(during)
 	return 3*hits >= 2*len(attempts) && (isNew || 4*paceOf(r.lines()).count(first, last) >= 3*during)
+}
+
+// joins reports whether s began during some attempts of r, and then has one line for each of them. That shows a change
+// on the way which the dialer does not notice.
+func (s *series) joins(r *route, attempts []time.Time) bool {
+	if len(s.times) == 0 || r.isFinal {
+		return false
+	}
+	later := generic.Filter(attempts, s.firstDuring(r).At.Add(-event.Simultaneous).Before)
+	if len(later) < 2*minAttempts || !r.persistsIn(later) {
+		return false
+	}
+
+	hits := len(generic.Filter(later, s.covers))
+	return 10*hits >= 9*len(later) && 4*hits >= 3*s.count(later[0], later[len(later)-1])
 }
 
 // firstDuring returns the first line of s that is about the attempts of r.

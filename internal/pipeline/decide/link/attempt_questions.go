@@ -138,8 +138,9 @@ func getsForeignAnswer(h *hypothesis) answer {
 // lacksAdvice asks whether the lead hides the failed handshakes, or has no advice for their error. A dialer's signature
 // knows why its peer closes connections, and an error with a class brings its own steps.
 func lacksAdvice(h *hypothesis) answer {
-	e, lead := h.Edges[0], h.g.Lead()
-	isOnlyListed := e.Class == "" && !pointsToPeer(e.Reason)
+	e, lead, text := h.Edges[0], h.g.Lead(), h.n.Rules.FaultText(h.ID)
+	isListed := e.Reason != nil && slices.Contains(slices.Concat(text.Reasons, text.DefersTo), e.Reason.ID)
+	isOnlyListed := isListed && e.Class == "" && !pointsToPeer(e.Reason)
 	if isOnlyListed && lead.Of.Kind == finding.Signature && !lead.Own && !lead.Account {
 		return yes
 	}

@@ -16,6 +16,7 @@
 //   - A failure is the outages of one candidate up to a long pause. Its observers are the nodes that logged it, and its
 //     targets are the nodes, services and backends that its lines name.
 //   - An edge is one line about a failing connection, from an observer to a target.
+//   - A route is a connection whose attempts keep failing, and a reply is what its target logged about them.
 //   - A layer is the level at which an operation fails, from the host up to the dial. Each needs the earlier layers.
 //   - A class is a kind of error: resource, trust, tls, dns, refused or silence. A reason is one specific error.
 //   - An incident is the failures with one cause, and a group is an incident that is still being assembled. The lead is
