@@ -114,6 +114,15 @@ func (sr *sourceReader) detectAndRead(name string, r io.Reader, depth int) {
 		return
 	}
 
+	if depth == 0 && (kind == containerGzip || kind == containerZstd || kind == containerTar) {
+		tooMany, rest := sr.checkEntries(peeker, kind)
+		if tooMany {
+			sr.fail(name, tooManyEntriesError(name, sr.opt.Limits.Entries+1, sr.opt.Limits))
+			return
+		}
+		peeker = bufio.NewReader(rest)
+	}
+
 	switch kind {
 	case containerGzip, containerZstd:
 		compressed := &countingReader{r: peeker}
