@@ -189,3 +189,14 @@ func cutVariants(t *testing.T, file string) map[string][]byte {
 
 // anyTimestamp matches a timestamp with whole-second precision.
 var anyTimestamp = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d`)
+
+func TestPager_AnswerAsksForWholeLines(t *testing.T) {
+	t.Parallel()
+	const line = "Feb 02 04:10:07 kiosk ziti-edge-tunnel[9]: (9)[        0.031]   ERROR ziti-edge-tunnel:tun.c:31 run() "
+	for end, want := range map[string]bool{"cmd{ip>": true, "got <nil>": false} {
+		out, _, _ := zlog(t, line+end+"\n")
+		if strings.Contains(out, "A pager cut off lines in the input") != want {
+			t.Errorf("%s:\n%s", end, out)
+		}
+	}
+}

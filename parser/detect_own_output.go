@@ -14,9 +14,9 @@ var (
 		`|\{"at":"[^"]*","nodes":\[` +
 		`|\{"(?:checks|clusters)":\[` +
 		`|\[\{"time":"[^"]*","node":"[^"]*","what":` +
-		`|\[\{"token":"[^"]*","class":` +
 		`|\{"\$schema":"[^"]*sarif)`)
-	ownTextPattern = textutil.LazyRegexp(`^(?:` +
+	aliasMapPattern = textutil.LazyRegexp(`^\[\s*\{\s*"token":\s*"[^"]*",\s*"class":`)
+	ownTextPattern  = textutil.LazyRegexp(`^(?:` +
 		`zlog: \S|redacted \(` + // messages on standard error
 		`|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ (?:OPEN|UPDATE|CHANGED|RESOLVED) +(?:info|warning|error|critical) ` +
 		`|(?:State|the cluster) at \d{4}-` +
@@ -55,7 +55,7 @@ func IsOwnOutput(head []byte) bool {
 				flat = append(flat, c)
 			}
 		}
-		return ownJSONPattern().Match(flat)
+		return ownJSONPattern().Match(flat) || IsAliasMap(flat)
 	}
 	head = colorCodePattern().ReplaceAll(head, nil)
 	switch {
@@ -67,8 +67,12 @@ func IsOwnOutput(head []byte) bool {
 	return ownTextPattern().Match(head)
 }
 
+// IsAliasMap reports whether a file that starts with head is a redaction map with at least one alias.
+func IsAliasMap(head []byte) bool { return aliasMapPattern().Match(head) }
+
 // IsLog reports whether a file that starts with head is an uncompressed log in a supported format, and not zlog's own
 // output.
 func IsLog(head []byte) bool {
-	return detectContainer(head) == containerNone && hasRecord(head[:min(len(head), headBytes)]) && !IsOwnOutput(head)
+	head = head[:min(len(head), headBytes)]
+	return detectContainer(head) == containerNone && hasRecordInAnyLayout(head) && !IsOwnOutput(head)
 }

@@ -106,6 +106,11 @@ func needsWholeFile(name string, head []byte) bool {
 // readLogOrEvidence reads an uncompressed file.
 func (sr *sourceReader) readLogOrEvidence(name string, r *bufio.Reader) {
 	head, _ := r.Peek(headBytes)
+	if isUTF16(head) {
+		r = bufio.NewReaderSize(newUTF16Reader(r, head), 2*headBytes)
+		head, _ = r.Peek(headBytes)
+	}
+
 	head, r = extendHead(name, head, r)
 	kind, isLog := inspectEvidence(name, head)
 

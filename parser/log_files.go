@@ -42,7 +42,7 @@ func looksLikeLog(name string, head []byte) bool {
 	if !strings.Contains(base, ".") {
 		return true
 	}
-	return hasRecord(head)
+	return hasRecordInAnyLayout(head)
 }
 
 // isHiddenPath reports whether an element of the path starts with a dot or is the metadata directory that macOS adds to

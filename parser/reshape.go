@@ -39,39 +39,86 @@ func (r *reshapeReader) writeRecord(line int, record []byte) {
 	r.linesWritten++
 }
 
-// toOneRecordPerLine detects the layout of r and returns a reader with one record per line. head and more are prefixes
-// of the input; more is twice as long.
-func toOneRecordPerLine(name string, r io.Reader, head, more []byte) io.Reader {
-	head = bytes.TrimPrefix(head, []byte("\xef\xbb\xbf"))
-	if bytes.IndexByte(head, '\n') < 0 && bytes.Count(head, []byte("\r")) > 1 { // classic Mac OS line endings
-		return crToNewlineReader{r}
+// A layout is a way to save a log other than with one record per line.
+type layout struct {
+	restore func(io.Reader) io.Reader
+
+	// splitsFields is set if a line does not show what its values are: a cell lacks the name of its column, or a word
+	// continues on the next line. Redaction could not judge such a line, so ReadRaw restores the records too.
+	splitsFields bool
+}
+
+// toOneRecordPerLine detects the layout of r, which is UTF-8 and starts with begin, and returns a reader with one
+// record per line. If raw is set, it changes only a layout that splits fields.
+func toOneRecordPerLine(name string, r io.Reader, begin []byte, raw bool) io.Reader {
+	found := detectLayout(name, withPlainLineEnds(begin))
+	if raw && (found == nil || !found.splitsFields) {
+		return r
 	}
-	switch {
-	case isJSONList(head):
-		return newJSONListReader(name, r)
-	case isCSV(head):
-		return newCSVReader(r, head)
+
+	if usesCarriageReturns(begin) {
+		r = crToNewlineReader{r}
+	}
+	if found == nil {
+		return r
+	}
+	return found.restore(withoutUTF8Mark(r))
+}
+
+// withPlainLineEnds returns the start of an input without a byte order mark, and with a newline after each line.
+func withPlainLineEnds(begin []byte) []byte {
+	if usesCarriageReturns(begin) {
+		begin = bytes.ReplaceAll(begin, []byte("\r"), []byte("\n"))
+	}
+	return bytes.TrimPrefix(begin, utf8Mark)
+}
+
+// usesCarriageReturns reports whether an input has the line endings of classic Mac OS, as Excel for Mac writes them.
+func usesCarriageReturns(begin []byte) bool {
+	head := begin[:min(len(begin), headBytes)]
+	return bytes.IndexByte(head, '\n') < 0 && bytes.Count(head, []byte("\r")) > 1
+}
+
+// detectLayout returns the layout of an input that starts with begin, or nil if it has one record per line.
+func detectLayout(name string, begin []byte) *layout {
+	head := begin[:min(len(begin), headBytes)]
+	if isJSONList(head) {
+		return &layout{restore: func(r io.Reader) io.Reader { return newJSONListReader(name, r) }}
+	}
+	if table := detectCSV(begin); table != nil {
+		return &layout{restore: table.newReader, splitsFields: table.fields != nil}
 	}
 	if read := detectLineDecoder(head); read != nil {
-		return newDecodingReader(r, read, isQuotedPrintable(head))
+		joinsLines := isQuotedPrintable(head)
+		return &layout{restore: func(r io.Reader) io.Reader { return newDecodingReader(r, read, joinsLines) }}
 	}
-	w := detectWrapping(more)
+
+	w := detectWrapping(begin)
 	if w == nil || w.atColumn && !w.quoted {
-		if width, first := detectTerminalWidth(more); width > 0 {
-			return newUnfoldReader(r, width, first)
+		if width, first := detectTerminalWidth(begin); width > 0 {
+			unfold := func(r io.Reader) io.Reader { return newUnfoldReader(r, width, first) }
+			return &layout{restore: unfold, splitsFields: true}
 		}
 	}
 	if w != nil {
-		return newUnwrapReader(r, w)
+		return &layout{restore: func(r io.Reader) io.Reader { return newUnwrapReader(r, w) }, splitsFields: w.atColumn}
 	}
-	return r
+	return nil
 }
 
-// hasPlainLayout reports whether an input that starts with begin has one record per line, in chronological order.
+// hasPlainLayout reports whether an input that starts with begin is UTF-8 with one record per line, in chronological
+// order.
 func hasPlainLayout(begin []byte) bool {
-	none := bytes.NewReader(nil)
-	return toOneRecordPerLine("", none, begin[:min(len(begin), headBytes)], begin) == io.Reader(none) &&
-		!isNewestFirst(begin)
+	if isUTF16(begin) || usesCarriageReturns(begin) {
+		return false
+	}
+	return detectLayout("", withPlainLineEnds(begin)) == nil && !isNewestFirst(begin)
+}
+
+// hasRecordInAnyLayout is hasRecord for an input that may be UTF-16, a CSV export or wrapped.
+func hasRecordInAnyLayout(head []byte) bool {
+	head = withPlainLineEnds(ToUTF8(head))
+	return hasRecord(head) || detectCSV(head) != nil || detectWrapping(head) != nil
 }
 
 // crToNewlineReader converts carriage returns to newlines.

@@ -34,6 +34,7 @@ func (sr *sourceReader) showsKnownBug(name string, r *bufio.Reader) (bool, *bufi
 	}
 	head, _ := r.Peek(headBytes)
 	trial.raw.r = io.TeeReader(io.LimitReader(r, maxStackSampleBytes), &seen)
-	trial.readLog(name, &trial.raw, bytes.Clone(head))
+	trial.longHead = bytes.Clone(head)
+	trial.readLog(name, &trial.raw, trial.longHead)
 	return known, bufio.NewReaderSize(io.MultiReader(&seen, r), 2*headBytes)
 }

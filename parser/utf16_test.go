@@ -38,7 +38,7 @@ func TestUTF16Reader_ConvertsToUTF8(t *testing.T) {
 				t.Fatalf("%s: %q is not detected as UTF-16", name, in)
 			}
 			for _, r := range []io.Reader{bytes.NewReader([]byte(in)), iotest.OneByteReader(bytes.NewReader([]byte(in))), iotest.DataErrReader(bytes.NewReader([]byte(in)))} {
-				got, err := io.ReadAll(newUTF16Reader(r))
+				got, err := io.ReadAll(newUTF16Reader(r, []byte(in)))
 				if err != nil || string(got) != want {
 					t.Errorf("%s: %q is %q, want %q (%v)", name, in, got, want, err)
 				}

@@ -97,19 +97,35 @@ func ignoredWriterLimitations(sources []diagnosis.Source) []diagnosis.Limitation
 	}}
 }
 
-// droppedLineLimitations returns a limitation for each notice in which a log collector says that it dropped lines.
+// droppedLineLimitations returns a limitation for each notice in which a log collector says that it dropped lines, and
+// one for the logs whose lines a pager cut off.
 func droppedLineLimitations(sources []diagnosis.Source) []diagnosis.Limitation {
 	var limits []diagnosis.Limitation
+	var paged []string
 	for i := range sources {
+		name := sourceLabel(filepath.Base(sources[i].Name))
 		for _, what := range sources[i].Lost {
+			if what == parser.CutByPager {
+				paged = append(paged, name)
+				continue
+			}
 			limits = append(limits, diagnosis.Limitation{
 				ID:     diagnosis.LinesLost,
-				Reason: "in " + sourceLabel(filepath.Base(sources[i].Name)) + ", " + what,
+				Reason: "in " + name + ", " + what,
 				Need:   "the missing lines",
 			})
 		}
 	}
-	return limits
+	if len(paged) == 0 {
+		return limits
+	}
+
+	return append(limits, diagnosis.Limitation{
+		ID: diagnosis.LinesCut,
+		Reason: "a pager cut off lines in " + textutil.AndAtMost(paged, 3, "other logs") +
+			" at `>`; to get the whole lines, redirect the command's output to a file",
+		Need: "the whole lines, saved without a pager",
+	})
 }
 
 // unobservedLimitations reports the periods that were given up to stay within the memory budget.
