@@ -37,7 +37,8 @@ type env struct {
 	pack              fs.FS
 	color             string // the value of --color
 	exitCode          int
-	outputFiles       []outputFile     // files that the command will write
+	outputFiles       []outputFile     // existing files that the command will write
+	newOutputFiles    []outputFile     // files that it will create
 	temp              fileio.TempFiles // removed when the command ends
 	state             *runState
 	started           time.Time

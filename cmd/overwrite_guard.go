@@ -13,11 +13,12 @@ import (
 	"zlog/parser"
 )
 
-// outputFile is an existing file that the command will write to.
+// outputFile is a file that the command will write to.
 type outputFile struct {
-	flag, file string // such as "-o" and "report.html"; flag is "" for a standard stream
-	info       fs.FileInfo
-	isLog      bool // the file contains log records
+	flag, file string      // such as "-o" and "report.html"; flag is "" for a standard stream
+	info       fs.FileInfo // nil for a new file
+	isLog      bool        // the file contains log records
+	isAliasMap bool
 }
 
 // noLogsError reports that the input consists only of zlog's own output.
@@ -35,9 +36,39 @@ func (e *env) registerOutput(flag, file string) {
 	if file == "" || file == "-" {
 		return
 	}
-	if info, err := os.Stat(file); err == nil && info.Mode().IsRegular() { // new files and devices are safe
-		e.outputFiles = append(e.outputFiles, outputFile{flag, file, info, parser.IsLog(fileio.Head(file))})
+
+	switch info, err := os.Stat(file); {
+	case err != nil:
+		e.newOutputFiles = append(e.newOutputFiles, outputFile{flag: flag, file: file})
+	case info.Mode().IsRegular(): // a device is safe
+		head := fileio.Head(file)
+		e.outputFiles = append(e.outputFiles, outputFile{flag, file, info, parser.IsLog(head), parser.IsAliasMap(head)})
 	}
+}
+
+// guardAliasMap returns an error if an output would replace an alias map: that of --map, which may not exist yet, or
+// one of an earlier command. Without its map, the aliases in what was shared cannot be restored.
+func (e *env) guardAliasMap() error {
+	outputs := slices.Concat(e.outputFiles, e.newOutputFiles)
+	var own outputFile
+	if i := slices.IndexFunc(outputs, func(t outputFile) bool { return t.flag == "--map" }); i >= 0 {
+		own = outputs[i]
+		outputs = slices.Delete(outputs, i, i+1)
+	}
+
+	for _, t := range outputs {
+		if t.isAliasMap || own.file != "" && fileio.SameTarget(t.file, own.file) {
+			return fmt.Errorf("%s %s would overwrite the alias map; write to another file",
+				t.flag, textutil.Escape(t.file))
+		}
+	}
+	for _, t := range e.redirectedStreams() {
+		if os.SameFile(t.info, own.info) {
+			return fmt.Errorf("%s is redirected to the alias map %s; write to another file",
+				t.file, textutil.Escape(own.file))
+		}
+	}
+	return nil
 }
 
 // redirectedStreams returns standard output and standard error, if they are redirected to regular files.
@@ -46,7 +77,7 @@ func (e *env) redirectedStreams() []outputFile {
 	for i, w := range []io.Writer{e.out, e.err} {
 		if f, ok := fileOf(w); ok {
 			if info, err := f.Stat(); err == nil && info.Mode().IsRegular() {
-				out = append(out, outputFile{"", []string{"standard output", "standard error"}[i], info, false})
+				out = append(out, outputFile{file: []string{"standard output", "standard error"}[i], info: info})
 			}
 		}
 	}
@@ -54,12 +85,16 @@ func (e *env) redirectedStreams() []outputFile {
 }
 
 // guardLogsAndDropOwnOutput keeps a command from overwriting logs and from reading its own output. It returns an error
-// if any output would modify a log, whether or not that log is an input. Files are compared by identity, so links are
-// detected.
+// if any output would modify an alias map or a log, whether or not that log is an input. Files are compared by
+// identity, so links are detected.
 //
 // It returns the sources without zlog's own output: earlier reports, and the empty file that the shell creates for
 // "zlog . >report.txt".
 func (e *env) guardLogsAndDropOwnOutput(sources []*parser.Source) ([]*parser.Source, error) {
+	if err := e.guardAliasMap(); err != nil {
+		return nil, err
+	}
+
 	streams := e.redirectedStreams()
 	var kept []*parser.Source
 	var skipErr error

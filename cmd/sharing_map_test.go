@@ -1,6 +1,7 @@
 package cmd
 
 import (
+	"bytes"
 	"os"
 	"path/filepath"
 	"strings"
@@ -85,5 +86,37 @@ func TestRedact_RemovesPartialCopiesOfKilledRun(t *testing.T) {
 	_, errOut, code := zlog(t, "", "redact", logWithHost(t, "wiki.kappa.example"), "-o", dir)
 	if left, _ := os.ReadDir(dir); code != exitOK || len(left) != 2 { // the copy and its index
 		t.Errorf("exit status %d, left %v: %s", code, left, errOut)
+	}
+}
+
+func TestMap_NoOutputReplacesIt(t *testing.T) {
+	t.Parallel()
+	log, dir := logWithHost(t, "wiki.kappa.example"), t.TempDir()
+	in := func(name string) string { return filepath.Join(dir, name) }
+	if _, errOut, code := zlog(t, "", "report", log, "-o", in("a.md"), "--map", in("map.json")); code != exitOK {
+		t.Fatal(errOut)
+	}
+	before, err := os.ReadFile(in("map.json"))
+	must(t, err)
+	must(t, os.Symlink("new.json", in("link.json")))
+
+	for _, args := range [][]string{
+		{"report", "-o", in("map.json"), "--map", in("map.json")},
+		{"diagnose", "-o", in("map.json")},
+		{"report", "-o", in("link.json"), "--map", in("new.json")},
+		{"bundle", "-o", in("new.tar.gz"), "--map", dir + "/./new.tar.gz"},
+		{"bundle", "-o", in("new.tar.gz"), "--issue", "--map", in("new.md")},
+		{"redact", "-o", dir, "--map", in("ctrl1.log")},
+	} {
+		_, errOut, code := zlog(t, "", append(args, log)...)
+		after, _ := os.ReadFile(in("map.json"))
+		files, _ := os.ReadDir(dir)
+		if code != exitError || !strings.Contains(errOut, "overwrite the alias map") || !bytes.Equal(after, before) || len(files) != 3 {
+			t.Errorf("%q: exit status %d, files %v: %s", args, code, files, errOut)
+		}
+	}
+
+	if _, errOut, code := zlog(t, "", "report", log, "-o", in("a.md"), "--map", in("map.json")); code != exitOK {
+		t.Errorf("the map cannot be continued: %s", errOut)
 	}
 }

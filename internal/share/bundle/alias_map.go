@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"zlog/internal/input/fileio"
 	"zlog/internal/share/redact"
@@ -65,6 +66,24 @@ func (m *MapLock) Write(r *redact.Redactor) error {
 		return err
 	}
 	return fileio.WritePrivate(m.name, bytes.NewReader(append(data, '\n')))
+}
+
+// checkCopies returns an error if one of the named copies in dir, or their index, would replace the map.
+func (m *MapLock) checkCopies(names map[string][]string, dir string) error {
+	if m == nil {
+		return nil
+	}
+
+	replacesMap := func(name string) bool { return fileio.SameTarget(filepath.Join(dir, name), m.name) }
+	found := replacesMap(CopyIndexFile)
+	for _, list := range names {
+		found = found || slices.ContainsFunc(list, replacesMap)
+	}
+	if found {
+		return fmt.Errorf("a file in %s would overwrite the alias map %s; keep the map outside that directory",
+			dir, m.name)
+	}
+	return nil
 }
 
 // hasChanged reports whether the map was created, replaced or written since it was locked. Earlier versions of zlog,

@@ -66,7 +66,7 @@ func (r *Report) writeCopies(ctx context.Context, opts CopyOptions) (*Copies, er
 
 	dir := &copyDir{}
 	if opts.Stream == nil {
-		err := checkOverwrite(sources, names, opts.Dir)
+		err := cmp.Or(opts.Map.checkCopies(names, opts.Dir), checkOverwrite(sources, names, opts.Dir))
 		if err != nil {
 			return nil, err
 		}
