@@ -72,3 +72,46 @@ func TestSharing_StrictReplacesNodesNamedWithCommonWords(t *testing.T) {
 	}
 	sharedOutputs{texts: map[string]string{"report": out}}.checkAbsent(t, []string{"primary", "secondary"})
 }
+
+func TestSharing_RandomUUIDsAndPasswordsOfCommonWords(t *testing.T) {
+	t.Parallel()
+	const failure = `{"level":"error","msg":"log not found","time":"2026-03-03T10:00:00Z"}`
+	labeled := []string{
+		"ERROR: secret_id=%s", "ERROR: bad token ID %s", "vault login --secret-id %s", "enrollment with %s failed",
+		`{"clientSecretId":"%s","level":"error","msg":"denied","time":"2026-03-03T10:00:00Z"}`,
+	}
+	lines := append([]string{`{"level":"error","msg":"cannot use %s here","time":"2026-03-03T10:00:00Z"}`}, unfamiliarLines...)
+
+	random := rand.New(rand.NewPCG(3, 4))
+	pick := func(choices string) string {
+		all := strings.Fields(choices)
+		return all[random.IntN(len(all))]
+	}
+	var log strings.Builder
+	var secrets []string
+	plant := func(line, secret string) {
+		secrets = append(secrets, secret)
+		fmt.Fprintf(&log, "Mar 03 10:00:00 box ziti[7]: "+line+"\nMar 03 10:00:00 box ziti[7]: %s\n", secret, failure)
+	}
+
+	for range 12 {
+		for _, line := range labeled {
+			uuid := []byte("xxxxxxxx-xxxx-4xxx-9xxx-xxxxxxxxxxxx")
+			for i, c := range uuid {
+				if c == 'x' { // with few letters, which are then words by chance
+					uuid[i] = "01234567890123456789abcdef"[random.IntN(26)]
+				}
+			}
+			plant(line, string(uuid))
+		}
+	}
+	for range 6 {
+		for _, line := range lines {
+			word, number, symbol := pick("Welcome Password admin Blue GreenHome"), 10+random.IntN(3000), pick("! # $ & * ? @ ^")
+			plant(line, fmt.Sprintf(pick("%[1]s%[2]d%[3]s %[1]s%[3]s%[2]d %[3]s%[1]s%[2]d"), word, number, symbol))
+		}
+	}
+
+	input := sharingFixture{files: map[string]string{"ctrl1.log": log.String()}}.write(t)
+	shareEverything(t, input, "standard").checkAbsent(t, secrets)
+}

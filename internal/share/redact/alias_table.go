@@ -31,6 +31,7 @@ type aliasEntry struct {
 	searchable  bool // the value is also replaced in free text
 	matchCase   bool // match case, because the lowercase form is a common word
 	isID        bool // the value is an ID that has the alias of its entity's name
+	isKeptName  bool // the value is an ID whose "alias" is its router's real name, so no map needs it
 	written     bool // the alias appears in the output of this or an earlier run
 }
 
@@ -226,7 +227,7 @@ func (r *Redactor) Map() []Entry {
 	out := []Entry{}
 	for _, ids := range []bool{true, false} { // a reader that keeps one value per alias ends up with the name
 		for _, v := range r.aliases.entries {
-			if (v.written || writtenForID[v.alias]) && v.isID == ids {
+			if (v.written || writtenForID[v.alias]) && v.isID == ids && !v.isKeptName {
 				out = append(out, Entry{Token: v.alias, Class: v.class, Value: v.text})
 			}
 		}

@@ -55,6 +55,8 @@ allow:
   # These identify no one, and a diagnosis may depend on them. OpenZiti's packages create the users and the chain.
   values: [admin, localhost, 127.0.0.1, 0.0.0.0, "::1", "::", 255.255.255.255,
     "ziti-controller:ziti-controller", "ziti-router:ziti-router", NF-INTERCEPT,
+    kubernetes.io, app.kubernetes.io, node.kubernetes.io, node-role.kubernetes.io, topology.kubernetes.io, helm.sh,
+    cert-manager.io, docker.io, registry-1.docker.io, ghcr.io, quay.io,
     netfoundry.io] # for links to the documentation; its subdomains are the controllers and routers of customers
   # Hosts of the source code that logs and stack traces refer to, and of the documentation that reports link to.
   hosts: [github.com, gopkg.in, golang.org, go.dev, google.golang.org, cloud.google.com, etcd.io, go.yaml.in, openziti.io,

@@ -91,9 +91,14 @@ func (r *Redactor) DeclareAffected(res *diagnosis.Result) {
 	}
 }
 
-// linkAliases gives each ID the alias of its name, if that name is private.
+// linkAliases gives each ID the alias of its name if that name is private, and otherwise a router's ID that name.
 func (r *Redactor) linkAliases() {
 	for _, link := range r.links {
+		if link.class == Router && r.isAllowed(link.name) {
+			r.replaceByKeptName(link)
+			continue
+		}
+
 		name := r.aliases.find(link.name)
 		if name == nil || r.isExempt(name.class, link.name) || r.isExempt(link.class, link.id) {
 			continue
@@ -115,6 +120,15 @@ func (r *Redactor) linkAliases() {
 		}
 	}
 	r.links = nil
+}
+
+// replaceByKeptName makes the name of a router, which stays, the replacement of its ID. An alias would look like
+// another router. An ID that needs no alias stays too, and one that an earlier map has keeps its alias.
+func (r *Redactor) replaceByKeptName(link entityLink) {
+	if id := r.aliases.find(link.id); id != nil && !id.written && id.class != Secret {
+		id.alias = link.name
+		id.isKeptName = true
+	}
 }
 
 // RedactEntities redacts the entities that were passed to DeclareEntities, in place. An ID that has the alias of its

@@ -56,7 +56,7 @@ var metadataSuffixes = strings.Fields(`id type count name audience audiences exp
 
 // secretClass returns Secret if a normalized key names a secret, and "" otherwise.
 func secretClass(key string) Class {
-	if secretKeys[key] {
+	if secretKeys[key] || isSecretID(key) {
 		return Secret
 	}
 
@@ -77,6 +77,22 @@ func secretClass(key string) Class {
 		}
 	}
 	return Secret
+}
+
+// isSecretID reports whether a normalized key names the ID of a secret, as secretId does, rather than that of something
+// else, as jwtSignerId does. OpenZiti calls the ID of a signer extJwtId too.
+func isSecretID(key string) bool {
+	name, ok := strings.CutSuffix(strings.TrimSuffix(key, "s"), "id")
+	if !ok || hasAnySuffix(name, "extjwt", "externaljwt") {
+		return false
+	}
+	for _, name := range []string{name, strings.TrimRight(name, "u"), strings.TrimSuffix(name, "gu")} { // UUID, GUID
+		name = strings.TrimSuffix(name, "s")
+		if hasAnySuffix(name, secretKeyWords...) || hasAnySuffix(name, "password", "pwd", "otp", "psk") {
+			return true
+		}
+	}
+	return false
 }
 
 // keyInfo is what the name of a field implies at one redaction level.

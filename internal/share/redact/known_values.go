@@ -155,6 +155,9 @@ func (r *Redactor) redactIndexed(index *valueIndex, s string) string {
 			}
 
 			alias := r.aliases.aliasFor(entry.class, entry.text) + r.keptSuffix(entry)
+			if r.keepsPodNames && entry.class != Secret {
+				alias += deploymentSuffix(entry.text, s[end:])
+			}
 			if entry.class == Path && s[i] == '/' { // still an absolute path
 				alias = "/" + alias
 			}
@@ -182,7 +185,7 @@ func (r *Redactor) isPrivateOccurrence(v *aliasEntry, s string, from, to int) bo
 	if v.matchCase && s[from:to] != v.text {
 		return false // "Max" is a name, "max" is not
 	}
-	if r.isExempt(v.class, s[from:to]) {
+	if r.isExempt(v.class, s[from:to]) || v.class != Secret && r.isInPublicPod(s, from, to) {
 		return false
 	}
 	writtenByZlog := isAliasPrefix(s, from, to) || r.isOwnWord(s, from, to)

@@ -73,10 +73,37 @@ func (r *Redactor) appendPlaceholder(dst []byte, p *placeholder, v string, depth
 	case holdsMessage:
 		return r.appendFreeText(dst, v, depth)
 	}
-	if p.holds == holdsPrivate && holdsMessageText(v) && r.aliases.find(v) == nil {
+	if p.holds != holdsPrivate || !strings.ContainsAny(v, ` "']`) || r.aliases.find(v) != nil {
+		return r.appendPrivate(dst, p.class, v, depth)
+	}
+	if holdsMessageText(v) {
 		return r.appendFreeText(dst, v, depth)
 	}
-	return r.appendPrivate(dst, p.class, v, depth)
+
+	from, to := quotedName(v, p.ender)
+	dst = r.appendPrivate(append(dst, v[:from]...), p.class, v[from:to], depth)
+	if to == len(v) {
+		return dst
+	}
+	return append(append(dst, v[to]), r.redactUnknownMessage(v[to+1:], depth)...)
+}
+
+// quotedName returns the bounds of the name in v, the value of a placeholder. The name ends at a closing quote, whose
+// opening one is the statement's or starts v. Without one, it is all of v.
+//
+//	Multi-Attach error for volume "pvc-1" Volume is already exclusively attached to one node
+func quotedName(v string, ender byte) (from, to int) {
+	if ender == 0 && v[0] == '"' {
+		ender = '"'
+		from = 1
+	}
+	for to = from; ender != 0 && to < len(v); to++ {
+		isApostrophe := ender == '\'' && isWordByte(byteAt(v, to+1))
+		if v[to] == ender && !isApostrophe {
+			return from, to
+		}
+	}
+	return 0, len(v)
 }
 
 // holdsMessageText reports whether a placeholder matched more than a value: an address followed by an error, or a piece

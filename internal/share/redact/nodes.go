@@ -255,5 +255,5 @@ func (r *Redactor) redactPrivateStem(stem string) string {
 	if !r.privateStems[stem] || r.isExempt(Name, stem) {
 		return stem
 	}
-	return r.aliases.aliasFor(Name, stem)
+	return r.aliases.aliasFor(Name, stem) + r.keptSuffix(r.aliases.findOrInsert(Name, abbreviate(stem)))
 }

@@ -20,10 +20,13 @@ func (r *Redactor) mayKeepPlatformNames() bool {
 
 // keptSuffix returns what follows the alias of v, as in host-1.svc.cluster.local. The alias stands for the whole name.
 func (r *Redactor) keptSuffix(v *aliasEntry) string {
-	if !r.keepsPlatformNames || v.class != Host || !strings.HasSuffix(v.text, clusterSuffix) {
-		return ""
+	switch {
+	case r.keepsPlatformNames && v.class == Host && strings.HasSuffix(v.text, clusterSuffix):
+		return clusterSuffix
+	case r.keepsPodNames && v.class != Secret:
+		return podSuffix(v.text)
 	}
-	return clusterSuffix
+	return ""
 }
 
 // isKeptResolver reports whether address is Docker's resolver, and may stay. A map may have an alias for it.

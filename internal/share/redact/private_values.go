@@ -43,6 +43,10 @@ func isPublicScalar(c Class, v string) bool {
 
 // appendUnaliasedValue appends the redacted form of a non-empty private value that has no alias, based on its form.
 func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int) []byte {
+	isGuess := c == Word || c == ID // nothing but its position makes v a name
+	if isGuess && r.isKeptTerm(v) {
+		return append(dst, v...)
+	}
 	if strings.Contains(v, "->") && !strings.ContainsAny(v, "{ ") && depth <= maxDepth {
 		return r.appendLinkKey(dst, v, depth+1)
 	}
@@ -318,7 +322,7 @@ func (r *Redactor) appendPath(dst []byte, v string) []byte {
 		switch {
 		case hasAnySuffix(v[:i], `Users\`, `Users\\`): // even if it is a common word, such as max
 			dst = append(dst, r.replaceValue(User, part)...)
-		case part == "", r.isAllowed(part), r.isAlias(part), isScalar(part), isGeneratedID(part):
+		case part == "", r.isAllowed(part), r.isAlias(part), isScalar(part), isGeneratedID(part), r.isKeptTerm(part):
 			dst = append(dst, part...)
 		case r.isCommonText(part):
 			dst = append(dst, r.searchCommonText(part)...)

@@ -168,6 +168,10 @@ func hasHashLength(v string) bool { return len(v) == 40 || len(v) == 64 }
 // isCommonCompound reports whether every part of word is a common word or a number, as in CreateCircuit,
 // pool.listener.link and edge-router-7.
 func (r *Redactor) isCommonCompound(word string) bool {
+	if containsUUID(word) { // its letters can be words by chance
+		return false
+	}
+
 	for i := 0; i < len(word); {
 		if word[i] >= 0x80 {
 			return false
@@ -183,6 +187,18 @@ func (r *Redactor) isCommonCompound(word string) bool {
 		i = end
 	}
 	return true
+}
+
+// containsUUID reports whether s has a UUID other than the one of zeros.
+func containsUUID(s string) bool {
+	const zeros = "00000000-0000-0000-0000-000000000000"
+	for from := 0; from+len(zeros) <= len(s); from++ {
+		uuid := s[from : from+len(zeros)]
+		if uuid[8] == '-' && uuid[13] == '-' && uuid[18] == '-' && uuid[23] == '-' && isGeneratedID(uuid) && uuid != zeros {
+			return true
+		}
+	}
+	return false
 }
 
 // isCommonCamelCase reports whether s, a run of letters, is a common word or a camel-case sequence of common words.
@@ -240,7 +256,8 @@ func lettersEnd(s string, i int) int {
 // words.
 func (r *Redactor) isCommonText(v string) bool {
 	for w := range strings.FieldsSeq(v) {
-		if !isScalar(w) && !r.isCommonCompound(w) {
+		isCommon := isScalar(w) || r.isCommonCompound(w) && !r.hasPassword(w) || r.isPublicPod(w)
+		if !isCommon {
 			return false
 		}
 	}
@@ -275,12 +292,6 @@ func isVersionQuad(before, v string) bool {
 // isRecordHeader reports whether v has the form of a record's time, level or source location. Such a value needs no
 // search, but the name of its field does not prove that: "file" may name a certificate, and "caller" a client.
 func isRecordHeader(v string) bool {
-	if lettersEnd(v, 0) == len(v) || isScalar(v) { // a level or a time
-		return true
-	}
-	// A wildcard name, a sentence or a URL could pass for a source location.
-	if v[0] == '*' || strings.IndexByte(v, ' ') >= 0 || strings.Contains(v, "://") {
-		return false
-	}
-	return isSourceLocation(v)
+	isLevelOrTime := lettersEnd(v, 0) == len(v) || isScalar(v)
+	return isLevelOrTime || isSourceLocation(v)
 }

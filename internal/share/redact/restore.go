@@ -53,7 +53,8 @@ func Restore(text string, entries []Entry) Restoration {
 		if strings.HasSuffix(entry.Value, clusterSuffix) && strings.HasPrefix(text[to:], clusterSuffix) {
 			to += len(clusterSuffix)
 		}
-		if found {
+		to += keptPodLength(entry.Value, text[to:])
+		if found && from >= sp.last {
 			sp.replace(from, to, entry.Value)
 		}
 	}

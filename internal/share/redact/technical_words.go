@@ -21,6 +21,9 @@ var (
 		`(?:host|name|node|word)-\d+-` + podHashChar + `{8,10}-` + podHashChar + `{5}`,
 	}, "|") + `)$`)
 
+	// goTypePattern captures the package and the name of a type.
+	goTypePattern = newLazyRegexp(`^([a-z][a-z\d_]*)\.([A-Za-z][A-Za-z_]*)$`)
+
 	// flagPattern matches a flag that has no value attached.
 	flagPattern = newLazyRegexp(`^(?:--[a-z][a-z-]*|-[A-Za-z]{1,5})$`)
 
@@ -38,6 +41,10 @@ var (
 		`[0-9a-f]{16}\\?"?, ?`,                                // the next of several fingerprints
 	}, "|") + `)$`)
 
+	// secretIDLabelPattern matches a text that ends in the label of a secret's ID, which may itself be the secret, as
+	// Vault's secret_id is.
+	secretIDLabelPattern = newLazyRegexp(`(?i)([\w.-]+?(?: key| code)?)[\W_]{0,3}(?:uu?)?ids?` + labelPunctuation + `$`)
+
 	// cursorLabelPattern matches a text that ends in a key of the journal's cursor, which differs in every entry.
 	cursorLabelPattern = newLazyRegexp(`(?:["\[=]s|[0-9a-f];[ibmtx])=$`)
 )
@@ -48,8 +55,7 @@ const (
 
 	releaseWords = `alpha|beta|rc|pre|dev|dirty|deb|ubuntu|el|fc|amzn|generic|aws|azure|gcp|eks|gke|k3s|rke2r|` +
 		`amd|arm|aarch|x`
-	podHashChar = `[b-df-hj-np-tv-xz2-9]`
-	idLabels    = `id|uu?id|circuit|session|link|terminator|fingerprint|commit|revision|` +
+	idLabels = `id|uu?id|circuit|session|link|terminator|fingerprint|commit|revision|` +
 		`sha1|sha256|boot|containerd`
 	labelPunctuation = `[ =:/\[({'"\\]+`
 )
@@ -63,9 +69,20 @@ var toolWords = newStringSet(`sudo systemctl journalctl daemon-reload kubectl he
 	-CAfile -enddate -alpn nginx haproxy traefik caddy envoy coredns dnsmasq certbot sshd cron CRON python3 ansible
 	terraform`)
 
-// isQuantityOrCode reports whether s[from:to] is a quantity, a version, an error code or the like.
+// isQuantityOrCode reports whether s[from:to] is a quantity, a version, an error code, a term or the like.
 func isQuantityOrCode(s string, from, to int) bool {
-	return technicalWordPattern.get().MatchString(s[from:to])
+	word := s[from:to]
+	return technicalWordPattern.get().MatchString(word) || isTerm(word)
+}
+
+// isPointerType reports whether s[from:to] is a Go type after its asterisk, as in *net.OpError. The package of one that
+// is not exported must be a common word, since a person's name has that form too.
+func (r *Redactor) isPointerType(s string, from, to int) bool {
+	if byteAt(s, from-1) != '*' || isWordByte(byteAt(s, from-2)) || byteAt(s, to) == '*' {
+		return false
+	}
+	m := goTypePattern.get().FindStringSubmatch(s[from:to])
+	return m != nil && (isUpper(m[2][0]) || r.isCommonWord(m[1]))
 }
 
 // isTechnicalWord is isQuantityOrCode, but also accepts tools, flags and variables.
@@ -81,18 +98,12 @@ func isTechnicalWord(s string, from, to int) bool {
 	return len(identifier) >= len(word) || flagPattern.get().MatchString(word)
 }
 
-// timestampPattern matches a time at the start of a line, with a month in any language, or a time with its zone.
-var timestampPattern = newLazyRegexp(`^\pL{3,6}\.? +\d\d? \d\d:\d\d:\d\d|` +
-	`\d\d:\d\d:[\d.]+ (?:[+-]\d{4} )?[A-Z]{2,4}[TKBZ]\b`)
+// syslogTimePattern matches a time at the start of a line, with a month in any language.
+var syslogTimePattern = newLazyRegexp(`^\pL{3,6}\.? +\d\d? \d\d:\d\d:\d\d`)
 
-// isInTimestamp reports whether s[from:to] is a month or a time zone.
-func isInTimestamp(s string, from, to int) bool {
-	if from > 0 && !isDigit(byteAt(s, from-2)) {
-		return false
-	}
-	start := max(0, from-len("15:04:05.999999999 -0700 "))
-	m := timestampPattern.get().FindStringIndex(s[start:min(len(s), to+len(". 02 15:04:05"))])
-	return m != nil && start+m[0] <= from && to <= start+m[1]
+// isMonthOfLine reports whether s[from:to] is the month with which a line starts.
+func isMonthOfLine(s string, from, to int) bool {
+	return from == 0 && syslogTimePattern.get().MatchString(s[:min(len(s), to+len(". 02 15:04:05"))])
 }
 
 // isKeptID reports whether word, which follows before, is a generated ID: it has an ID's label, or the analysis found
@@ -106,5 +117,12 @@ func (r *Redactor) isKeptID(before, word string) bool {
 	if !isGeneratedID(word) && !isHex(word) {
 		return false
 	}
-	return r.knownIDs[word] || idLabelPattern.get().MatchString(label)
+	return (r.knownIDs[word] || idLabelPattern.get().MatchString(label)) && !endsInSecretID(before)
+}
+
+// endsInSecretID reports whether a text ends in a label such as "secret id: " or "token (id=".
+func endsInSecretID(s string) bool {
+	const maxLabel = 40
+	m := secretIDLabelPattern.get().FindStringSubmatch(s[max(0, len(s)-maxLabel):])
+	return m != nil && isSecretID(normalizeKey(m[1])+"id")
 }

@@ -25,8 +25,11 @@ func (r *Redactor) redactWords(s string, isTechnical func(s string, from, to int
 	sp := splicer{src: s}
 	for from, to := range r.unknownWords(s) {
 		word := s[from:to]
+		isPublic := func() bool {
+			return isTechnical(s, from, to) || isInZoneName(s, from, to) || r.isPointerType(s, from, to)
+		}
 		stays := r.mode < Strict && (r.isKeptID(s[:from], word) || r.isKeptByUser(s, from, to) ||
-			isInTimestamp(s, from, to) || isTechnical(s, from, to) && !r.hasNameWord(word))
+			isMonthOfLine(s, from, to) || isPublic() && !r.hasNameWord(word))
 		if !stays {
 			sp.replace(from, to, r.replaceValue(wordClass(word), word))
 		}
@@ -69,48 +72,74 @@ func (r *Redactor) looksLikeName(word string) bool {
 }
 
 // unknownWords iterates over the start and end offsets of the words in s that are not in the dictionary. It skips
-// function names and source locations.
+// source locations.
 func (r *Redactor) unknownWords(s string) iter.Seq2[int, int] {
 	return func(yield func(from, to int) bool) {
 		isJSON := strings.Contains(s, `{"`) || strings.IndexByte(`{["`, byteAt(s, skipSpace(s, 0))) >= 0
-		checked := 0 // s[:checked] has been checked for source locations
+		var nextLocation, nextPassword int // neither starts before these offsets
 		for i := 0; i < len(s); i++ {
-			if i >= checked && (i == 0 || isBlankOrQuote(s[i-1])) {
-				end := i
-				for end < len(s) && !isBlankOrQuote(s[end]) {
-					end++
-				}
-				if isSourceLocation(s[i:end]) || strings.HasSuffix(s[:i], "created by ") {
-					i = end
-					checked = end
+			if endsToken(s[i]) && s[i] != '/' {
+				continue
+			}
+
+			if i >= nextLocation {
+				from := skipLineEscape(s, i)
+				n, form := scanLocation(s[from:])
+				nextLocation = from + n
+				if isPublicLocation(s, from, from+n, form) {
+					i = nextLocation - 1
 					continue
 				}
-				checked = end
 			}
 
 			i = r.skipEscape(s, i, isJSON)
-			from := i
-			for i < len(s) && !isWordSeparator(s[i]) {
-				i++
+			from, to := i, i
+			if i >= nextPassword {
+				to, nextPassword = r.passwordEnd(s, i)
 			}
-			word := strings.TrimLeftFunc(s[from:i], isNonASCIISymbol)
-			from = i - len(word)
-			word = strings.TrimRight(strings.TrimRightFunc(word, isNonASCIISymbol), ".!?-_")
-			if hasFileExtension(word) && !programExtensions[word[strings.LastIndexByte(word, '.')+1:]] { // petra.yml
-				word = word[:strings.LastIndexByte(word, '.')]
+			if to > from {
+				i = to
+			} else {
+				for i < len(s) && !isWordSeparator(s[i]) {
+					i++
+				}
+				if from, to = trimWord(s, from, i); r.isHarmlessWord(s[from:to]) {
+					continue
+				}
 			}
 
-			if r.isHarmlessWord(word) {
-				continue
-			}
-			if !yield(from, from+len(word)) {
+			if !yield(from, to) {
 				return
 			}
 		}
 	}
 }
 
-func isBlankOrQuote(c byte) bool { return c <= ' ' || c == '"' || c == '\'' }
+// trimWord returns the bounds of s[from:to] without the punctuation around it, and without the extension of a file that
+// a user may have named.
+func trimWord(s string, from, to int) (start, end int) {
+	word := strings.TrimLeftFunc(s[from:to], isNonASCIISymbol)
+	if byteAt(s, from-1) == '*' { // a wildcard name
+		word = strings.TrimPrefix(word, ".")
+	}
+	start = to - len(word)
+	word = strings.TrimRight(strings.TrimRightFunc(word, isNonASCIISymbol), ".!?-_")
+	if hasFileExtension(word) && !programExtensions[word[strings.LastIndexByte(word, '.')+1:]] { // petra.yml
+		word = word[:strings.LastIndexByte(word, '.')]
+	}
+	return start, start + len(word)
+}
+
+// skipLineEscape returns the end of the escaped newline or tab at s[i], or i if there is none.
+func skipLineEscape(s string, i int) int {
+	switch {
+	case byteAt(s, i-1) == '\\' && (s[i] == 'n' || s[i] == 't'):
+		return i + 1
+	case strings.HasPrefix(s[i:], "#011"), strings.HasPrefix(s[i:], "#012"):
+		return i + len("#011")
+	}
+	return i
+}
 
 // skipEscape returns the end of the escape, such as \n or \u003e, whose letter is s[i]. It returns i if there is none.
 func (r *Redactor) skipEscape(s string, i int, isJSON bool) int {
@@ -146,7 +175,10 @@ func (r *Redactor) isHarmlessWord(word string) bool {
 	if r.isCommonCompound(word) && !isJumble(word) {
 		return true
 	}
-	return r.isAlias(word) || r.classes[Class(word)] || r.isAllowed(word) || hasFileExtension(word)
+	if r.isAlias(word) || r.classes[Class(word)] || r.isAllowed(word) || r.isPublicPod(word) {
+		return true
+	}
+	return hasFileExtension(word) && !containsUUID(word)
 }
 
 // isJumble reports whether word is a random string whose pieces are so short, as in a8K3xIf2, that the dictionary has
@@ -176,27 +208,6 @@ var programExtensions = newStringSet(`go c h s py js ts rs java sh so dll exe se
 
 // isNonASCIISymbol reports whether c is a non-ASCII character other than a letter or digit, such as a box-drawing one.
 func isNonASCIISymbol(c rune) bool { return c >= 0x80 && !textutil.IsLetterOrDigit(c) }
-
-// isSourceLocation reports whether s, which has no spaces, is a function name or file position from a stack trace:
-//
-//	github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply(0xc0001b2000,
-//	/src/controller/raft/fsm.go:201
-//	main.main()
-func isSourceLocation(s string) bool {
-	if strings.Contains(s, ".go:") || strings.Contains(s, "(*") { // a position or a method
-		return true
-	}
-	if strings.HasPrefix(s, "*") && strings.Contains(s, ".") { // a type, such as *net.OpError
-		return true
-	}
-
-	call := strings.IndexByte(s, '(')
-	if call < 0 {
-		call = len(s)
-	}
-	dot := strings.IndexByte(s[strings.LastIndexByte(s[:call], '/')+1:call], '.')
-	return dot > 0 && (call < len(s) || strings.HasPrefix(s, "github.com/"))
-}
 
 // redactQuotedNames replaces bracketed or quoted values that follow a keyword, as in client[max] and identity 'west'.
 func (r *Redactor) redactQuotedNames(s string, depth int) string {
@@ -238,5 +249,5 @@ func endsInClassKeyword(s string) bool {
 
 // isWordSeparator reports whether c is whitespace, or punctuation that cannot be part of a name.
 func isWordSeparator(c byte) bool {
-	return c <= ' ' || strings.IndexByte("\"'`()[]{}<>,;:=|/\\@&%#*!?", c) >= 0
+	return c <= ' ' || !isHostByte(c) && strings.IndexByte("\"'`()[]{}<>,;:=|/\\@&%#*!?", c) >= 0
 }

@@ -1,0 +1,55 @@
+package cmd
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// killedPod returns the description of a controller's pod that ran out of memory, and the log of a router that lost it.
+func killedPod(pod string) sharingFixture {
+	const record = `{"_context":"u{reconnecting}->i{ctrl1/NUz8} @tls:%s.example.com:443","error":%q,` +
+		`"file":"github.com/openziti/channel/v4@v4.2.28/reconnecting_dialer.go:1",` +
+		`"func":"github.com/openziti/channel/v4.(*reconnectingDialer).Reconnect","level":%q,"msg":%q,` +
+		`"time":"2026-10-13T10:%02d:%02d.000Z"}` + "\n"
+	deployment := pod[:len(pod)-len("-7c9d6b8f54-x2lqw")]
+
+	log := `{"file":"github.com/openziti/ziti/router/router.go:1","func":"github.com/openziti/ziti/router.run",` +
+		`"level":"info","msg":"starting ziti router","time":"2026-10-13T10:30:00.000Z"}` + "\n"
+	log += fmt.Sprintf(record, deployment, "EOF", "error", "rx error. closed peer and starting reconnection process", 43, 40)
+	for n := range 8 {
+		message := fmt.Sprintf("reconnection attempt [#%d] failed (dial tcp 203.0.113.10:443: connect: connection refused)", n+1)
+		log += fmt.Sprintf(record, deployment, "", "error", message, 43+n, 40)
+	}
+
+	return sharingFixture{files: map[string]string{"er1.log": log, pod + "-status.txt": "Name:             " + pod + `
+Namespace:        ziti
+Containers:
+  ziti-controller:
+    Last State:     Terminated
+      Reason:       OOMKilled
+      Exit Code:    137
+      Started:      Tue, 13 Oct 2026 10:41:26 +0000
+      Finished:     Tue, 13 Oct 2026 10:43:40 +0000
+`}}
+}
+
+func TestBundle_PodStillExplainsTheOutage(t *testing.T) {
+	t.Parallel()
+	for _, pod := range []string{"ziti-controller1-7c9d6b8f54-x2lqw", "quokka-ziti-controller-7c9d6b8f54-x2lqw"} {
+		input := killedPod(pod).write(t)
+		ticket := filepath.Join(t.TempDir(), "ticket.tar.gz")
+		if _, errOut, code := zlog(t, "", "bundle", input, "-o", ticket); code != exitOK {
+			t.Fatal(errOut)
+		}
+
+		for _, path := range []string{input, ticket} {
+			out, _, _ := zlog(t, "", path)
+			if !strings.HasPrefix(out, "✘ Pod was OOMKilled") || strings.Contains(out, "other problem") ||
+				path == ticket && strings.Contains(out, "quokka") {
+				t.Errorf("%s, %s:\n%s", pod, filepath.Base(path), out)
+			}
+		}
+	}
+}

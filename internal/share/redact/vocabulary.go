@@ -1,0 +1,93 @@
+package redact
+
+import (
+	_ "embed"
+	"strings"
+	"sync"
+)
+
+// vocabularyText lists the terms that diagnose a fault, such as time zones and signals. Unlike a word of the
+// dictionary, a term counts only as a whole, so that it makes no name public of which it is a part.
+//
+//go:embed vocabulary.txt
+var vocabularyText string
+
+// vocabulary holds the sections of vocabularyText by their names.
+var vocabulary = sync.OnceValue(func() map[string]map[string]bool {
+	sections := map[string]map[string]bool{}
+	var section map[string]bool
+	for line := range strings.Lines(vocabularyText) {
+		if name, ok := strings.CutPrefix(strings.TrimSpace(line), "## "); ok {
+			section = map[string]bool{}
+			sections[name] = section
+		} else if line[0] != '#' {
+			for term := range strings.FieldsSeq(line) {
+				section[term] = true
+			}
+		}
+	}
+	return sections
+})
+
+// libraryPattern captures the name of a library, without its version and extension: libssl.so.3, libcrypto-3-x64.dll.
+var libraryPattern = newLazyRegexp(`^(.+?)(?:[-.]?\d[\d._]{0,8})?(?:-x64|-dev|t64|-x86[-_]64|-aarch64|-armhf)?` +
+	`(?:\.so(?:\.\d{1,3}){0,3}|\.dylib|\.dll)?$`)
+
+// maxTermBytes is more than the name of any cipher suite has.
+const maxTermBytes = 64
+
+// isKeptTerm reports whether the level keeps v because it is in the vocabulary, and no name is known to contain it.
+func (r *Redactor) isKeptTerm(v string) bool {
+	return r.mode < Strict && isTerm(v) && !r.hasNameWord(v)
+}
+
+// isTerm reports whether word is in the vocabulary.
+func isTerm(word string) bool {
+	if word == "" || len(word) > maxTermBytes {
+		return false
+	}
+
+	sections := vocabulary()
+	lower := lowerASCII(word)
+	if sections["exact"][word] || sections["words"][lower] {
+		return true
+	}
+	if hasOnlyParts(lower, sections["algorithms"]) || hasOnlyParts(lower, sections["platforms"]) {
+		return true
+	}
+	m := libraryPattern.get().FindStringSubmatch(lower)
+	return m != nil && sections["libraries"][m[1]]
+}
+
+// hasOnlyParts reports whether word consists of the given parts, joined by dashes and underscores.
+func hasOnlyParts(word string, parts map[string]bool) bool {
+	found := false
+	for part := range strings.FieldsFuncSeq(word, func(c rune) bool { return c == '-' || c == '_' }) {
+		if !parts[part] {
+			return false
+		}
+		found = true
+	}
+	return found
+}
+
+// isInZoneName reports whether s[from:to] is a part of the name of a time zone, such as Europe/Berlin.
+func isInZoneName(s string, from, to int) bool {
+	if byteAt(s, from-1) != '/' && byteAt(s, to) != '/' {
+		return false
+	}
+
+	start, end := from, to
+	for start > 0 && from-start < maxTermBytes && (isHostByte(s[start-1]) || s[start-1] == '/') {
+		start--
+	}
+	for end < len(s) && end-to < maxTermBytes && (isHostByte(s[end]) || s[end] == '/') {
+		end++
+	}
+
+	const directory = "/zoneinfo/"
+	if at := strings.Index(s[start:from], directory); at >= 0 {
+		start += at + len(directory)
+	}
+	return vocabulary()["exact"][strings.TrimRight(s[start:end], ".")]
+}
