@@ -24,6 +24,7 @@ import (
 type csvLayout struct {
 	preface int // lines above the table, such as a title
 	comma   rune
+	padded  bool        // a space follows each separator
 	names   []string    // of the columns; nil if there is no header
 	fields  *csvColumns // nil if a cell holds the whole line
 }
@@ -57,6 +58,8 @@ func detectCSV(head []byte) *csvLayout {
 		if declared == 0 {
 			layout.comma = mostFrequentSeparator(line)
 		}
+		hasSpaces := layout.comma != '\t' && bytes.Contains(line, []byte{byte(layout.comma), ' '})
+		layout.padded = hasSpaces && !hasRecord(line)
 		if first, _ := layout.newParser(bytes.NewReader(line)).Read(); !isTitle(first) {
 			if layout.inspect(head) {
 				return layout
@@ -158,6 +161,7 @@ func (l *csvLayout) newParser(r io.Reader) *csv.Reader {
 	rows := csv.NewReader(r)
 	rows.Comma = l.comma
 	rows.LazyQuotes = true
+	rows.TrimLeadingSpace = l.padded
 	rows.FieldsPerRecord = -1
 	return rows
 }

@@ -72,6 +72,7 @@ func savedLayouts() map[string]string {
 		"no header":    savedTable(',', "", syslogInCell),
 		"one column":   savedTable(',', "_raw", func(n int) []string { return []string{syslog(n)} }),
 		"fields":       savedTable(',', "time,level,msg,error,func,index,peer", fields),
+		"padded":       strings.ReplaceAll(savedTable('|', "time,level,msg,error,func,index,peer", fields), "|", "; "),
 		"sep=, fields": "sep=;\n" + savedTable(';', "Time,Level,Msg,Error,Func,index,peer", fields),
 		"renamed":      savedTable('\t', "@timestamp,log.level,message,@error,@func,@index,@peer,host.name", fieldsAndHost),
 		"nested": savedTable(',', "timestamp,severity,jsonPayload.msg,jsonPayload.error,jsonPayload.func,"+
@@ -127,6 +128,17 @@ func TestCSV_FieldColumnsKeepHostsAndPlainLines(t *testing.T) {
 	want := []string{"2 ctrl1 started", "3 ctrl2 started", "4 ctrl2 panic: runtime error: index out of range"}
 	if !slices.Equal(got, want) || source.Unparsed > 0 {
 		t.Errorf("got %q and %d lines that were not parsed, want %q", got, source.Unparsed, want)
+	}
+}
+
+func TestCSV_CarriageReturnsBesideNewlinesInCells(t *testing.T) {
+	const row = "2026-11-22T19:32:01.476Z,info,\"two\nlines\"\r"
+	events, _ := readText(t, "time,level,msg\r2026-11-22T19:32:00.476Z,info,one\r"+row+row, Options{})
+	if len(events) != 3 || events[2].Msg != "two\nlines" {
+		t.Errorf("got %+v", events)
+	}
+	if usesCarriageReturns([]byte("10%\r20%\r30%\n" + oneRecord)) {
+		t.Error("a progress bar was taken for three lines")
 	}
 }
 

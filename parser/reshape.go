@@ -76,7 +76,12 @@ func withPlainLineEnds(begin []byte) []byte {
 // usesCarriageReturns reports whether an input has the line endings of classic Mac OS, as Excel for Mac writes them.
 func usesCarriageReturns(begin []byte) bool {
 	head := begin[:min(len(begin), headBytes)]
-	return bytes.IndexByte(head, '\n') < 0 && bytes.Count(head, []byte("\r")) > 1
+	line, _, hasNewline := bytes.Cut(head, []byte("\n"))
+	if bytes.Count(line, []byte("\r")) <= 1 {
+		return false
+	}
+	// A cell may have newlines of its own. In any other file, a line with carriage returns is a progress bar.
+	return !hasNewline || detectCSV(bytes.ReplaceAll(begin, []byte("\r"), []byte("\n"))) != nil
 }
 
 // detectLayout returns the layout of an input that starts with begin, or nil if it has one record per line.
