@@ -76,7 +76,7 @@ func TestPasswords_OfCommonWordsAreReplaced(t *testing.T) {
 		Red&Green12 Test+1234 Password1? Blue*2026 Welcome_2026 Welcome-2026 Welcome.2026`) {
 		checkRedacted(t, Standard, map[string]string{
 			"retry with " + password + ".":                         "retry with word-1.",
-			"GET /login?k=" + password + "&n=1":                     "GET /login?k=word-1&n=1",
+			"GET /login?k=" + password + "&n=1":                    "GET /login?k=word-1&n=1",
 			`{"level":"info","msg":"x","type":"` + password + `"}`: `{"level":"info","msg":"x","type":"word-1"}`,
 		})
 	}

@@ -43,8 +43,8 @@ func (r *Redactor) passwordEnd(s string, from int) (end, examined int) {
 	}
 
 	token := strings.TrimRight(s[from:examined], ".")
-	if byteAt(s, examined) == '=' { // the last part is a key: ?limit=10&offset=0
-		token = token[:max(0, strings.LastIndexAny(token, "?&"))]
+	if key := strings.LastIndexAny(token, "?&"); key >= 0 && byteAt(s, examined) == '=' { // ?limit=10&offset=0
+		token = token[:key]
 	}
 	if !r.isPasswordLike(token) {
 		return from, examined

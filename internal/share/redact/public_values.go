@@ -194,7 +194,8 @@ func containsUUID(s string) bool {
 	const zeros = "00000000-0000-0000-0000-000000000000"
 	for from := 0; from+len(zeros) <= len(s); from++ {
 		uuid := s[from : from+len(zeros)]
-		if uuid[8] == '-' && uuid[13] == '-' && uuid[18] == '-' && uuid[23] == '-' && isGeneratedID(uuid) && uuid != zeros {
+		hasDashes := uuid[8] == '-' && uuid[13] == '-' && uuid[18] == '-' && uuid[23] == '-'
+		if hasDashes && isGeneratedID(uuid) && uuid != zeros {
 			return true
 		}
 	}

@@ -41,10 +41,6 @@ var (
 		`[0-9a-f]{16}\\?"?, ?`,                                // the next of several fingerprints
 	}, "|") + `)$`)
 
-	// secretIDLabelPattern matches a text that ends in the label of a secret's ID, which may itself be the secret, as
-	// Vault's secret_id is.
-	secretIDLabelPattern = newLazyRegexp(`(?i)([\w.-]+?(?: key| code)?)[\W_]{0,3}(?:uu?)?ids?` + labelPunctuation + `$`)
-
 	// cursorLabelPattern matches a text that ends in a key of the journal's cursor, which differs in every entry.
 	cursorLabelPattern = newLazyRegexp(`(?:["\[=]s|[0-9a-f];[ibmtx])=$`)
 )
@@ -120,9 +116,10 @@ func (r *Redactor) isKeptID(before, word string) bool {
 	return (r.knownIDs[word] || idLabelPattern.get().MatchString(label)) && !endsInSecretID(before)
 }
 
-// endsInSecretID reports whether a text ends in a label such as "secret id: " or "token (id=".
+// endsInSecretID reports whether a text ends in a label such as "secret id: " or "token (id=". Such an ID may itself be
+// the secret, as Vault's secret_id is.
 func endsInSecretID(s string) bool {
 	const maxLabel = 40
-	m := secretIDLabelPattern.get().FindStringSubmatch(s[max(0, len(s)-maxLabel):])
-	return m != nil && isSecretID(normalizeKey(m[1])+"id")
+	label := lowerASCII(strings.TrimRightFunc(s[max(0, len(s)-maxLabel):], isNotLetter))
+	return hasAnySuffix(label, "id", "ids") && isSecretID(strings.Join(strings.FieldsFunc(label, isNotLetter), ""))
 }
