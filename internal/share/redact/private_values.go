@@ -43,10 +43,6 @@ func isPublicScalar(c Class, v string) bool {
 
 // appendUnaliasedValue appends the redacted form of a non-empty private value that has no alias, based on its form.
 func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int) []byte {
-	isGuess := c == Word || c == ID // nothing but its position makes v a name
-	if isGuess && r.isKeptTerm(v) {
-		return append(dst, v...)
-	}
 	if strings.Contains(v, "->") && !strings.ContainsAny(v, "{ ") && depth <= maxDepth {
 		return r.appendLinkKey(dst, v, depth+1)
 	}
@@ -58,6 +54,11 @@ func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int
 			return append(dst, r.replaceValue(ID, v)...)
 		}
 		return append(dst, r.redactBase64OrHex(v, depth)...) // an encoded name or address looks like an ID
+	}
+
+	isGuess := c == Word || c == ID // nothing but its position makes v a name
+	if isGuess && r.isKeptTerm(v) {
+		return append(dst, v...)
 	}
 
 	if out, ok := r.appendComposite(dst, c, v, depth); ok {

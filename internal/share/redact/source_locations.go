@@ -19,7 +19,7 @@ const (
 func scanLocation(s string) (n int, form locationForm) {
 	hasReceiver := false
 	for n < len(s) {
-		if isPathByte(s[n]) {
+		if pathBytes[s[n]] {
 			n++
 		} else if end := receiverEnd(s, n); end > n {
 			n = end
@@ -46,8 +46,13 @@ func scanLocation(s string) (n int, form locationForm) {
 // typeParameters is how Go prints those of a generic function or type.
 const typeParameters = "[...]"
 
-// isPathByte reports whether c can be part of an import path, a file's path or a Java class.
-func isPathByte(c byte) bool { return isHostByte(c) || c == '/' || c == '@' || c == '+' || c == '$' }
+// pathBytes marks the bytes of an import path, a file's path or a Java class.
+var pathBytes = func() (marks [256]bool) {
+	for c := range marks {
+		marks[c] = isHostByte(byte(c)) || strings.ContainsRune("/@+$", rune(c))
+	}
+	return marks
+}()
 
 // receiverEnd returns the end of the pointer receiver at s[i], as in raft.(*Raft).run, or i if there is none.
 func receiverEnd(s string, i int) int {

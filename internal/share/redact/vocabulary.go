@@ -26,8 +26,16 @@ var vocabulary = sync.OnceValue(func() map[string]map[string]bool {
 			}
 		}
 	}
+
+	sections[libraryStarts] = map[string]bool{}
+	for name := range sections["libraries"] {
+		sections[libraryStarts][name[:2]] = true
+	}
 	return sections
 })
+
+// libraryStarts is a derived section, with the first two letters of each library.
+const libraryStarts = "library starts"
 
 // libraryPattern captures the name of a library, without its version and extension: libssl.so.3, libcrypto-3-x64.dll.
 var libraryPattern = newLazyRegexp(`^(.+?)(?:[-.]?\d[\d._]{0,8})?(?:-x64|-dev|t64|-x86[-_]64|-aarch64|-armhf)?` +
@@ -54,6 +62,9 @@ func isTerm(word string) bool {
 	}
 	if hasOnlyParts(lower, sections["algorithms"]) || hasOnlyParts(lower, sections["platforms"]) {
 		return true
+	}
+	if !sections[libraryStarts][lower[:min(len(lower), 2)]] { // the pattern is slow
+		return false
 	}
 	m := libraryPattern.get().FindStringSubmatch(lower)
 	return m != nil && sections["libraries"][m[1]]
