@@ -56,6 +56,11 @@ func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int
 		return append(dst, r.redactBase64OrHex(v, depth)...) // an encoded name or address looks like an ID
 	}
 
+	isGuess := c == Word || c == ID // nothing but its position makes v a name
+	if isGuess && r.isKeptTerm(v) {
+		return append(dst, v...)
+	}
+
 	if out, ok := r.appendComposite(dst, c, v, depth); ok {
 		return out
 	}
@@ -318,7 +323,7 @@ func (r *Redactor) appendPath(dst []byte, v string) []byte {
 		switch {
 		case hasAnySuffix(v[:i], `Users\`, `Users\\`): // even if it is a common word, such as max
 			dst = append(dst, r.replaceValue(User, part)...)
-		case part == "", r.isAllowed(part), r.isAlias(part), isScalar(part), isGeneratedID(part):
+		case part == "", r.isAllowed(part), r.isAlias(part), isScalar(part), isGeneratedID(part), r.isKeptTerm(part):
 			dst = append(dst, part...)
 		case r.isCommonText(part):
 			dst = append(dst, r.searchCommonText(part)...)
