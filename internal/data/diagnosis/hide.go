@@ -8,6 +8,9 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/event"
 )
 
 // Hidden summarizes what .zlogignore, a baseline or the directory's rule file removed from a report.
@@ -70,7 +73,9 @@ type acceptedList struct {
 
 	// From a baseline.
 	logged []Node
-	nodes  map[string]map[string]bool // by diagnosis ID
+	nodes  map[string]map[string]bool // by diagnosis ID, whether it was still open on each of its nodes
+	fails  map[string]map[string]bool // the same for its services
+	open   map[string]bool            // by diagnosis ID, whether it was still open anywhere
 	quoted map[string][]string        // the signatures of the evidence, by diagnosis ID
 	lines  map[citedLine]bool
 	groups map[unknownGroup]bool
@@ -138,20 +143,28 @@ func (l *acceptedList) addPattern(line string) error {
 }
 
 // AddBaseline accepts the diagnoses and unrecognized messages of an earlier report. A diagnosis that has since spread
-// to another node counts as new.
+// to another node counts as new, and so does one that had been resolved and is open again.
 func (a *Accepted) AddBaseline(file string, r *Result) {
 	l := acceptedList{
 		file: file, end: r.End(), logged: r.Nodes, quoted: map[string][]string{},
-		nodes: map[string]map[string]bool{}, lines: map[citedLine]bool{}, groups: map[unknownGroup]bool{},
+		nodes: map[string]map[string]bool{}, fails: map[string]map[string]bool{}, open: map[string]bool{},
+		lines: map[citedLine]bool{}, groups: map[unknownGroup]bool{},
 	}
 
 	for i := range r.Diagnoses {
 		d := &r.Diagnoses[i]
 		if l.nodes[d.ID] == nil {
 			l.nodes[d.ID] = map[string]bool{}
+			l.fails[d.ID] = map[string]bool{}
 		}
+
+		isOpen := d.Status != Resolved
+		l.open[d.ID] = l.open[d.ID] || isOpen
 		for _, node := range d.Nodes {
-			l.nodes[d.ID][node] = true
+			l.nodes[d.ID][node] = l.nodes[d.ID][node] || d.isOpenOn(node)
+		}
+		for _, service := range d.Identity().Services {
+			l.fails[d.ID][service] = l.fails[d.ID][service] || isOpen
 		}
 		for _, e := range d.Evidence {
 			l.lines[citedLine{e.Text, e.Time.UnixMilli()}] = true
@@ -176,9 +189,9 @@ func (a *Accepted) ForNodes(current []Node, nameOf func(string) string) *Accepte
 		c.lists[i].nodes = map[string]map[string]bool{}
 		for id, nodes := range l.nodes {
 			renamed := map[string]bool{}
-			for node := range nodes {
+			for node, isOpen := range nodes {
 				for _, name := range l.currentNames(node, nameOf(node), current) {
-					renamed[name] = true
+					renamed[name] = renamed[name] || isOpen
 				}
 			}
 			c.lists[i].nodes[id] = renamed
@@ -352,21 +365,52 @@ func (l *acceptedList) inBaseline(id string, d *Diagnosis) bool {
 	if nodes == nil {
 		return false
 	}
-
-	areListed := func(names []string) bool {
-		return !slices.ContainsFunc(names, func(n string) bool { return !nodes[n] })
-	}
-	if areListed(d.Nodes) {
+	if l.hasLinesOf(d) {
 		return true
 	}
+	if l.isRelapse(id, d) {
+		return false
+	}
 
+	isListed := func(name string) bool {
+		_, ok := nodes[name]
+		return ok
+	}
 	// Under another ID, the baseline may list the nodes that logged the lines instead.
-	if witnesses := l.witnesses(id, d); id != d.ID && len(witnesses) > 0 && areListed(witnesses) {
-		return true
-	}
+	witnesses := l.witnesses(id, d)
+	return generic.Every(d.Nodes, isListed) || id != d.ID && len(witnesses) > 0 && generic.Every(witnesses, isListed)
+}
 
+// hasLinesOf reports whether d shares a line with the baseline, and has no newer ones.
+func (l *acceptedList) hasLinesOf(d *Diagnosis) bool {
 	return !d.Last.IsZero() && d.Last.UnixMilli() <= l.end.UnixMilli() &&
 		slices.ContainsFunc(d.Evidence, func(e Evidence) bool { return l.lines[citedLine{e.Text, e.Time.UnixMilli()}] })
+}
+
+// isRelapse reports whether d is open for a node or a service for which the baseline has it, under the given ID, as
+// resolved. Times that count from the start of a process do not show which of two logs is the later one.
+func (l *acceptedList) isRelapse(id string, d *Diagnosis) bool {
+	isEarlier := event.HasDate(d.Last.Time) && d.Last.UnixMilli() <= l.end.UnixMilli()
+	if d.Status == Resolved || isEarlier {
+		return false
+	}
+
+	hadEnded := func(subjects map[string]bool, name string) bool {
+		isOpen, isListed := subjects[name]
+		return isListed && !isOpen
+	}
+	return !l.open[id] ||
+		slices.ContainsFunc(d.Nodes, func(n string) bool { return d.isOpenOn(n) && hadEnded(l.nodes[id], n) }) ||
+		slices.ContainsFunc(d.Identity().Services, func(s string) bool { return hadEnded(l.fails[id], s) })
+}
+
+// isOpenOn reports whether d is unresolved, unless all of its occurrences that name a node have ended.
+func (d *Diagnosis) isOpenOn(node string) bool {
+	own := generic.Filter(d.Occurrences, func(o Occurrence) bool {
+		return len(o.Nodes) == 0 || slices.Contains(o.Nodes, node)
+	})
+	hasEnded := len(own) > 0 && generic.Every(own, func(o Occurrence) bool { return o.Status == Resolved })
+	return d.Status != Resolved && !hasEnded
 }
 
 // witnesses returns the nodes that logged the kinds of evidence for d that the baseline has under an ID. A rule that

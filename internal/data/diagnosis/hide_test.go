@@ -174,3 +174,45 @@ func TestBaseline_FormerIDCoversItsWitnesses(t *testing.T) {
 		}
 	}
 }
+
+func TestBaseline_ResolvedFindingAcceptsNoRelapse(t *testing.T) {
+	day := func(n int) Time { return Time{time.Date(2026, 11, n, 9, 0, 0, 0, time.UTC)} }
+	finding := func(last Time, status Status, nodes ...string) Diagnosis {
+		return Diagnosis{ID: "disk-full", Last: last, Status: status, Nodes: nodes}
+	}
+	partly := finding(day(2), Ongoing, "a", "b")
+	partly.Occurrences = []Occurrence{{Status: Resolved, Nodes: []string{"a"}}, {Status: Ongoing, Nodes: []string{"b"}}}
+	about := func(service string, d Diagnosis) Diagnosis {
+		d.Impact = &Impact{Services: []string{service}}
+		return d
+	}
+	ended, open := finding(day(2), Resolved, "a"), finding(day(2), Ongoing, "a")
+	services := []Diagnosis{about("wiki", ended), about("crm", open)}
+
+	for name, tc := range map[string]struct {
+		baseline []Diagnosis
+		later    Diagnosis
+		isHidden bool
+	}{
+		"relapse":                {[]Diagnosis{ended}, finding(day(9), Ongoing, "a"), false},
+		"of unknown status":      {[]Diagnosis{ended}, finding(day(9), UnknownStatus, "a"), false},
+		"in an undated log":      {[]Diagnosis{ended}, finding(Time{time.Unix(60, 0)}, Ongoing, "a"), false},
+		"resolved again":         {[]Diagnosis{ended}, finding(day(9), Resolved, "a"), true},
+		"same period":            {[]Diagnosis{ended}, open, true},
+		"still open":             {[]Diagnosis{open}, finding(day(9), Ongoing, "a"), true},
+		"on the recovered node":  {[]Diagnosis{partly}, finding(day(9), Ongoing, "a"), false},
+		"on the failing node":    {[]Diagnosis{partly}, finding(day(9), Ongoing, "b"), true},
+		"for a repaired service": {services, about("wiki", finding(day(9), Ongoing, "a")), false},
+		"for a failing service":  {services, about("crm", finding(day(9), Ongoing, "a")), true},
+	} {
+		a := &Accepted{}
+		a.AddBaseline("old.json", &Result{Sources: []Source{{Last: day(3)}}, Diagnoses: tc.baseline})
+		r := &Result{Diagnoses: []Diagnosis{tc.later}}
+
+		a.ForNodes(nil, func(string) string { return "" }).Hide(r)
+
+		if isHidden := len(r.Diagnoses) == 0; isHidden != tc.isHidden {
+			t.Errorf("%s: hidden is %t", name, isHidden)
+		}
+	}
+}
