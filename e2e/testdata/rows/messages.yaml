@@ -230,3 +230,13 @@ edge-unlisted: |
 host-registered: 'INFO tunnel-cbs:ziti_dns.c:349 new_ipv4_entry() registered DNS entry $1 -> 100.64.0.6'
 host-released: 'INFO tunnel-cbs:ziti_dns.c:430 ziti_dns_deregister_intercept() DNS mapping $1 -> 100.64.0.6 is now inactive'
 controller-stops: '{"level":"info","msg":"shutting down ziti-controller"}'
+import-fails: |
+  {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v2.0.3"}
+  {"level":"panic","msg":"error bootstrapping raft","error":"source db not found at [/old/ctrl.db], either remove 'db' config setting or fix path"}
+starts-quietly: '{"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v2.0.3"}'
+is-uninitialized: '{"level":"warning","msg":"the controller has not yet been initialized, no default admin exists"}'
+opens-raft-storage: '{"level":"info","msg":"initializing fsm","dbPath":"/data/ctrl-ha.db"}'
+renews-subscription: '{"level":"info","msg":"data model subscription started","routerId":"$1"}'
+rest-disk-full: '{"level":"error","msg":"unhandled error returned to REST API","error":"write /data/bbolt.db: no space left on device"}'
+tunnel-terminator-refused: '{"func":"handler_edge_ctrl.(*createTunnelTerminatorV2Handler).returnError","level":"error","msg":"responded with error","routerId":"er1","terminatorId":"$1","error":"invalid edge router for session"}'
+tunnel-terminator-created: '{"func":"handler_edge_ctrl.(*createTunnelTerminatorV2Handler).CreateTerminator","level":"info","msg":"created terminator","routerId":"er1","terminatorId":"$1","serviceId":"sv1"}'

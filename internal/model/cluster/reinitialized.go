@@ -40,38 +40,6 @@ func (raft *Raft) addInitializationFacts(n *nodes.Node) {
 	}
 }
 
-// addEmptiedStandaloneFacts adds the fact database-emptied for each time that the standalone controller n created a
-// database in place of one that was in use.
-func (raft *Raft) addEmptiedStandaloneFacts(n *nodes.Node) {
-	var created time.Time // zero if the database is older than the log
-	for m := raft.StandaloneDataLoss(n.Name, created); m != nil && m.At.After(created); {
-		if raft.servedStandalone(n, created, m.At) {
-			raft.set.AddFact(fact.DatabaseEmptied, n.Name, m.At, nil, m)
-		}
-		created = m.At
-		m = raft.StandaloneDataLoss(n.Name, created.Add(1))
-	}
-}
-
-// servedStandalone reports whether a database was more than a first setup until a time: it had a router and was over
-// maxSetupTime old or, if it is older than the log, n ran on it for that long.
-func (raft *Raft) servedStandalone(n *nodes.Node, created, until time.Time) bool {
-	if until.Before(n.First) { // a followed log has dropped that period, except for the evidence of an open incident
-		return true
-	}
-	if !created.IsZero() {
-		return until.Sub(created) > maxSetupTime && len(raft.routersOf(n, until)) > 0
-	}
-
-	var ran time.Duration
-	for _, l := range n.Lifetimes {
-		if l.To.Before(until) && !l.Failed {
-			ran += l.To.Sub(l.From)
-		}
-	}
-	return ran > maxSetupTime || len(raft.routersOf(n, until)) > 0
-}
-
 // HadRouter reports whether a router had connected to a controller before a time.
 func (raft *Raft) HadRouter(name, router string, before time.Time) bool {
 	n := raft.set.Controller(name)
@@ -94,6 +62,27 @@ func (raft *Raft) UsedNewNetworkBy(name string, since, at time.Time) bool {
 	_, usedUntil := raft.changesBetween(n, data.From, at)
 	isWholeNetwork := data.Origin == Initialized && len(raft.otherHolders(name, data.From)) == 0
 	return isWholeNetwork && usedUntil.Sub(data.From) > maxSetupTime
+}
+
+// RebuiltAt returns when a controller began the new, empty network that it has at the end of the logs, if that network
+// has been given a router or other changes since. Otherwise it returns the zero time.
+func (raft *Raft) RebuiltAt(name string) (at time.Time) {
+	n := raft.set.Controller(name)
+	for m := raft.StandaloneDataLoss(name, at); m != nil && m.At.After(at); m = raft.StandaloneDataLoss(name, at.Add(1)) {
+		at = m.At
+	}
+
+	changes := 0
+	if data := raft.GenerationAt(name, nodes.Never); data.Origin == Initialized && data.Emptied != nil {
+		at = data.From
+		changes, _ = raft.changesBetween(n, at.Add(event.Nearby), nodes.Never)
+	}
+
+	admitsRouter := func(e connection.Event) bool { return e.AdmitsRouter() && e.Time.Add(-n.Offset).After(at) }
+	if changes == 0 && !slices.ContainsFunc(n.ConnectionEvents, admitsRouter) {
+		return time.Time{}
+	}
+	return at
 }
 
 // replacedAt says what n gave up at an empty start. It returns "" if no log shows earlier data, or n had left its

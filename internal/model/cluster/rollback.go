@@ -5,12 +5,10 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
-	"zlog/internal/data/event/effect"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/raftlog"
 	"zlog/rules"
@@ -168,7 +166,6 @@ func (t repairTarget) formerSnapshot() string {
 
 // emptiedAt ignores a crash with the database open, such as the exit of an empty controller that has no admin.
 func (t repairTarget) emptiedAt() string {
-	opensDatabase := func(m *event.Match) bool { return m.Effect == effect.ModelOpened || raftlog.CreatesDatabase(m) }
 	for _, l := range slices.Backward(t.node.Lifetimes) {
 		crash := l.CrashLine()
 		if crash != nil && !slices.ContainsFunc(t.node.MatchesBetween(l.From, l.To), opensDatabase) {
@@ -176,20 +173,6 @@ func (t repairTarget) emptiedAt() string {
 		}
 	}
 	return ""
-}
-
-// StandaloneDataLoss returns the first line since a time in which a standalone controller creates an empty database,
-// or nil.
-func (raft *Raft) StandaloneDataLoss(name string, since time.Time) *event.Match {
-	if slices.Contains(raft.MemberNames(), name) {
-		return nil
-	}
-
-	lines := raft.set.Controller(name).MatchesBetween(since, nodes.Never)
-	if i := slices.IndexFunc(lines, raftlog.CreatesDatabase); i >= 0 {
-		return lines[i]
-	}
-	return nil
 }
 
 // minuteOf returns the date and minute of m, or "" if m is nil or undated.

@@ -156,7 +156,7 @@ func (raft *Raft) routersOf(controller *nodes.Node, until time.Time) (routers []
 			switch {
 			case n == controller && e.Kind == connection.FromRouter:
 				routers = append(routers, e.Peer)
-			case e.Kind == diagnosis.ControlChannel && e.Peer != "" && e.Peer == controller.ID:
+			case e.Kind == diagnosis.ControlChannel && e.Peer != "" && (e.Peer == controller.ID || e.Peer == controller.Name):
 				routers = append(routers, cmp.Or(n.RouterID, n.Name))
 			}
 		}

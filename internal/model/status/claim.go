@@ -147,8 +147,8 @@ func Narrow(hist *history.History, claim diagnosis.Claim, failures []time.Time) 
 	return claim
 }
 
-// MayHaveEndedUnseen reports whether a controller has restarted and run since a claim about its database
-// last showed. No line says whether that file was replaced meanwhile.
+// MayHaveEndedUnseen reports whether a controller has restarted and run since a claim about its database last showed.
+// No line says whether that file was replaced meanwhile, unless the last process still rejects an earlier router.
 func MayHaveEndedUnseen(hist *history.History, claim diagnosis.Claim, last time.Time) bool {
 	if len(claim.Nodes) == 0 {
 		return false
@@ -159,8 +159,26 @@ func MayHaveEndedUnseen(hist *history.History, claim diagnosis.Claim, last time.
 	case diagnosis.CorruptData:
 		return len(n.StartedBetween(last, nodes.Never)) > 0 && !n.LastPeriod().State.IsDown()
 	case diagnosis.NoData: // the package creates the database in one process, and serves it in the next
-		isStandalone := hist.StandaloneDataLoss(n.Name, last) != nil
-		return isStandalone && len(n.StartedBetween(last.Add(event.Nearby), nodes.Never)) > 0
+		loss := hist.StandaloneDataLoss(n.Name, last)
+		later := n.StartedBetween(last.Add(event.Nearby), nodes.Never)
+		return loss != nil && len(later) > 0 && !hist.RejectsEarlierRouter(n.Name, loss.At, later[len(later)-1].From)
+	}
+	return false
+}
+
+// WasGivenUpBy reports whether the data that a claim is about had been replaced with a new network by a time, and
+// nothing has asked for it since. last is when the fault last showed. This is no repair, so it refutes nothing.
+func WasGivenUpBy(hist *history.History, claim diagnosis.Claim, last, by time.Time) bool {
+	for _, part := range hist.Parts() {
+		isGivenUp := func(given string) bool {
+			name := part.MemberName(given)
+			rebuilt := part.RebuiltAt(name)
+			followsFault := claim.Kind.IsLoss() || !rebuilt.Before(last)
+			return !rebuilt.IsZero() && rebuilt.Before(by) && followsFault && !part.RejectsEarlierRouter(name, rebuilt, by)
+		}
+		if len(claim.Nodes) > 0 && generic.Every(claim.Nodes, isGivenUp) {
+			return true
+		}
 	}
 	return false
 }

@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/event/capture"
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/connection"
+	"zlog/internal/model/history"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/process"
 )
@@ -57,7 +58,7 @@ func (q inquiry) startWithData() *Refutation {
 
 	for l, line := range q.laterRuns() {
 		data := q.hist.GenerationAt(q.name, l.To)
-		if continuesLoop(q.hist.Controller(q.name), l) || data.Origin == cluster.Empty || q.mayHaveLostNetwork(data) {
+		if continuesLoop(q.hist.Controller(q.name), l) || q.waitsForData(l, data) || q.mayHaveLostNetwork(data) {
 			continue
 		}
 		isRestored := restored[l] && l.From.After(lost.At)
@@ -72,6 +73,15 @@ func (q inquiry) startWithData() *Refutation {
 		}
 	}
 	return nil
+}
+
+// waitsForData reports whether a process ended without the network's data. A log without Raft's own lines shows that
+// only by the warning that the controller is uninitialized.
+func (q inquiry) waitsForData(l *process.Lifetime, data cluster.Generation) bool {
+	if data.Origin != cluster.Unlogged {
+		return data.Origin == cluster.Empty
+	}
+	return q.hist.PeriodsOf(q.name).At(l.To).Role.Name == process.Waiting
 }
 
 // wasStarting reports whether the process that failed at a time had not completed its startup.
@@ -95,6 +105,24 @@ func (q inquiry) returnOfDatabase() *Refutation {
 	for l := range q.laterRuns() {
 		if restored[l] {
 			return q.shownBy(l.From, "started with its earlier data", l.Start)
+		}
+	}
+	return nil
+}
+
+// NewDatabase returns the line since a time in which a standalone controller created an empty database, unless its
+// earlier data has returned. routers are the IDs of some routers that the earlier data is known to have.
+func NewDatabase(hist *history.History, name string, since time.Time, routers []string) *event.Match {
+	n := hist.Controller(name)
+	for loss := hist.StandaloneDataLoss(name, since); loss != nil; loss = hist.StandaloneDataLoss(name, loss.At.Add(1)) {
+		admitsEarlierRouter := func(e connection.Event) bool {
+			l := n.LifetimeAt(e.Time.Add(-n.Offset))
+			hasRestarted := l != nil && l.From.Sub(loss.At) > event.Nearby
+			return hasRestarted && e.AdmitsRouter() && slices.Contains(routers, e.Peer)
+		}
+		q := inquiry{hist: hist, name: name, since: loss.At}
+		if q.returnOfDatabase() == nil && !slices.ContainsFunc(n.ConnectionEvents, admitsEarlierRouter) {
+			return loss
 		}
 	}
 	return nil

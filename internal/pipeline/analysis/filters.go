@@ -11,6 +11,8 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/dial"
+	"zlog/internal/model/history"
+	"zlog/internal/model/status"
 	"zlog/internal/pipeline/decide/rank"
 	"zlog/rules"
 )
@@ -99,7 +101,7 @@ func (f *filter) skipsFormerDiagnosis(d *diagnosis.Diagnosis) bool {
 }
 
 // applyTimeRange removes the findings that --since and --until exclude.
-func (f *filter) applyTimeRange(r *diagnosis.Result) {
+func (f *filter) applyTimeRange(r *diagnosis.Result, hist *history.History) {
 	var first time.Time
 	for _, s := range r.Sources {
 		if first.IsZero() || !s.First.IsZero() && s.First.Before(first) {
@@ -114,8 +116,17 @@ func (f *filter) applyTimeRange(r *diagnosis.Result) {
 	if r.Filters.Empty {
 		r.Diagnoses = slices.DeleteFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return !d.Last.IsZero() })
 	} else if !f.since.IsZero() {
-		r.Diagnoses = dropEarlierFindings(r.Diagnoses, f.since)
+		r.Diagnoses = dropEarlierFindings(r.Diagnoses, func(d *diagnosis.Diagnosis) bool {
+			return d.Reaches(f.since) && !f.startsAfterRebuild(d, hist)
+		})
 	}
+}
+
+// startsAfterRebuild reports whether the user has begun the range after a new network replaced the data that d is
+// about. No repair would ever end d. A range that moves with the logs, such as the last hour, accepts nothing.
+func (f *filter) startsAfterRebuild(d *diagnosis.Diagnosis, hist *history.History) bool {
+	wasGivenUp := func(c diagnosis.Claim) bool { return status.WasGivenUpBy(hist, c, d.Last.Time, f.since) }
+	return f.Since.IsAbsolute() && d.Last.Before(f.since) && len(d.Claims) > 0 && generic.Every(d.Claims, wasGivenUp)
 }
 
 // apply applies --only, --skip, --node, --ongoing and the accepted findings to r.
@@ -156,12 +167,12 @@ func (f *filter) apply(r *diagnosis.Result) {
 	r.Signatures = f.Rules.WithAliases(r.Signatures)
 }
 
-// dropEarlierFindings removes the findings that had ended before a time, unless a consequence had not.
-func dropEarlierFindings(all []diagnosis.Diagnosis, since time.Time) []diagnosis.Diagnosis {
+// dropEarlierFindings removes the findings that are not in a time range, unless a consequence is.
+func dropEarlierFindings(all []diagnosis.Diagnosis, isInRange func(*diagnosis.Diagnosis) bool) []diagnosis.Diagnosis {
 	type key struct{ cluster, subject, id string }
 	keep := map[key]bool{}
 	for i := range all {
-		if d := &all[i]; d.Reaches(since) {
+		if d := &all[i]; isInRange(d) {
 			keep[key{d.Cluster, d.Subject, d.ID}] = true
 			keep[key{d.Cluster, d.Subject, d.ExplainedBy}] = true
 		}

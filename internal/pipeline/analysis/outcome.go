@@ -63,7 +63,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 			sections.Wait()
 			out.Evidence = report
 			found := slices.Clone(res.Diagnoses)
-			filter.applyTimeRange(res)
+			filter.applyTimeRange(res, out.History)
 			inRange := slices.Clone(res.Diagnoses)
 			filter.apply(res)
 			res.Crashes = withoutExcluded(history.Crashes(a.Node, sess.from), found, res.Diagnoses)

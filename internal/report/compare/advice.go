@@ -53,27 +53,6 @@ func (in *incident) resetNotice(subjects []status.Subject, since time.Time) stri
 	return ""
 }
 
-// emptiedNotice says which standalone controller could not write to its database, and then created a new one. The later
-// log alone looks like a first boot. It returns "" if none did, or a current finding may say so.
-func (in *incident) emptiedNotice() string {
-	isAboutWrites := func(claim diagnosis.Claim) bool { return claim.Kind == diagnosis.CannotWrite }
-	if !slices.ContainsFunc(in.claims, isAboutWrites) || in.current.Result.Verdict == diagnosis.Problem {
-		return ""
-	}
-	return in.newDatabaseNotice(in.nodes)
-}
-
-// newDatabaseNotice says which of some standalone controllers has created a database since the incident, or returns "".
-func (in *incident) newDatabaseNotice(nodes []string) string {
-	for _, node := range nodes {
-		if in.current.History.StandaloneDataLoss(node, in.since) != nil {
-			return diagnosis.CapitalizeThisNode(node) + " started with a new, empty database. " +
-				"Unless you meant to start over, check that its routers and identities are back."
-		}
-	}
-	return ""
-}
-
 // adviceOn says how to settle a doubt about a service.
 func adviceOn(doubt *status.Doubt) string {
 	if !doubt.IsPending {

@@ -49,12 +49,14 @@ func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outco
 	for _, d := range summary.Findings(earlier) {
 		in := c.newIncident(d)
 		out := in.fate()
+		if out.Status == diagnosis.Fixed {
+			out = *cmp.Or(in.isOnNewDatabase(), &out)
+		}
 		out.ID = d.ID
 		out.Title = cmp.Or(out.Title, summary.Title(d))
 		out.Nodes = d.Nodes
 		if out.Status == diagnosis.Fixed {
 			in.sequels = slices.DeleteFunc(in.sequels, in.leavesConnectionDown)
-			out.Basis = cmp.Or(out.Basis, in.emptiedNotice())
 		}
 		followUp.Findings = append(followUp.Findings, out)
 		known = append(known, in.sequels...)

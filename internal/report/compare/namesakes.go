@@ -35,8 +35,9 @@ func (in *incident) isOfOtherNetwork() *fate {
 	host := cmp.Or(in.replaced.Identifiers.Host, "the same host")
 	advice := "The controller in these logs shares no router or trust domain with the earlier one. " +
 		"Check that the logs are from " + host + ". If they are, run zlog without --after."
-	if notice := in.newDatabaseNotice([]string{in.replaced.Name}); notice != "" {
-		advice += " " + notice
+	if in.hasNewDatabase(in.replaced.Name, in.since) {
+		advice += " " + describeNewDatabase(in.replaced.Name) + ". " +
+			"Unless you meant to start over, check that its routers and identities are back."
 	}
 	return &fate{Status: diagnosis.TooEarly, Wait: advice}
 }

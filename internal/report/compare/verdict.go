@@ -20,6 +20,9 @@ func (c *comparison) carryVerdict(f *diagnosis.FollowUp) {
 	if len(c.earlier.Inconclusive) > 0 && len(f.Findings) == 0 { // its errors were no finding, so nothing followed them
 		f.Inconclusive = c.earlier.Reason
 	}
+	if name := c.emptiedController(); name != "" {
+		f.New = append(f.New, undecided(diagnosis.Incomplete, describeNewDatabase(name), newDatabaseAdvice))
+	}
 	if r.Verdict == diagnosis.Healthy {
 		return
 	}
