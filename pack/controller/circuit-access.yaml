@@ -140,7 +140,9 @@ signatures:
       operation: operation
       error: error
       hosted-service: [service, {field: error, regex: 'used for service (.+?) by identity '}]
-    retried: {subject: [routerId]}
+      # Only a router's own tunneler retries with the same ID.
+      retried-terminator: {field: text, regex: 'reateTunnelTerminator.*\bterminatorId\W+([\w-]+)'}
+    retried: {subject: [routerId, retried-terminator], success: [tunnel-terminator-created]}
     samples:
       match:
         - '{"error":"invalid edge router for session","level":"error","msg":"responded with error","routerId":"ra","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}'

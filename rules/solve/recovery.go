@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
 	"zlog/rules"
 )
@@ -58,7 +59,29 @@ func recoveryClauses(s *rules.Set, id string) []rules.Clause {
 			unnamed.Where = rules.Terms{{Name: op.Subject}}
 			return []rules.Clause{named, unnamed}
 		}
-		return []rules.Clause{clause}
+		return bySubject(s, sig, clause)
 	}
 	return nil
+}
+
+// bySubject divides the clause for the successes of sig. One of its own that names the whole subject of a retry counts
+// only for a subject that the finding mentions.
+func bySubject(s *rules.Set, sig *rules.Signature, all rules.Clause) []rules.Clause {
+	retry := s.RetrySettings(sig)
+	if retry == nil || len(retry.Subject) == 0 {
+		return []rules.Clause{all}
+	}
+
+	namesSubject := func(id string) bool {
+		return slices.Contains(retry.Success, id) && generic.Every(retry.Subject, func(name string) bool {
+			return slices.ContainsFunc(s.Signature(id).Capture, func(c rules.Capture) bool { return c.Name == name })
+		})
+	}
+	named, others := all, all
+	named.See = generic.Filter(all.See, namesSubject)
+	others.See = slices.DeleteFunc(slices.Clone(all.See), namesSubject)
+	for _, name := range retry.Subject {
+		named.Where = append(named.Where, rules.Term{Name: name, Value: "$" + name})
+	}
+	return []rules.Clause{named, others}
 }

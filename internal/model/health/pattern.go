@@ -46,7 +46,9 @@ func (b *backlog) takeFrequent() (found []Problem) {
 		elsewhere := b.total - len(near)
 		for _, chain := range b.chains(near) {
 			if b.isFrequent(chain, elsewhere) {
-				chains = append(chains, frequent(chain))
+				p := frequent(chain)
+				p.isAccepted = b.endsWithAcceptedRetry(chain)
+				chains = append(chains, p)
 				continue
 			}
 			others = append(others, chain...)
@@ -65,6 +67,13 @@ func (b *backlog) takeFrequent() (found []Problem) {
 
 	b.episodes = rest
 	return found
+}
+
+// endsWithAcceptedRetry reports whether a chain is one subject's retries, the last of which succeeded. A router's
+// tunneler retries a terminator every two to three minutes, so each of its failures is an episode of its own.
+func (b *backlog) endsWithAcceptedRetry(chain []Outage) bool {
+	isRetried := !b.OnDemand && !b.IsDial && b.subject.Name != "" && len(SplitAtGaps(chain, backoffGap)) == 1
+	return isRetried && chain[len(chain)-1].End == Success
 }
 
 // isFrequent reports whether some episodes are too many in a short time. elsewhere is the number of the

@@ -94,7 +94,8 @@ type Problem struct {
 	NextSuccess time.Time
 	DecidedBy   table.Rule // the row of alarms that reported the problem
 
-	list int // the index of the problem's list in the result of Judge
+	list       int  // the index of the problem's list in the result of Judge
+	isAccepted bool // its episodes are the slow retries of one request, and the last of them succeeded
 }
 
 // Judge splits the failures into episodes, and applies the table alarms. It returns the problems of each subject, in
@@ -107,7 +108,9 @@ func (r Retries) Judge() (problems [][]Problem, interruptions, unsettled []Outag
 	for found, rule := range alarms.All(&r) {
 		for _, p := range found {
 			p.DecidedBy = rule
-			r.track().Conclude(&p.Outage, p.Pattern)
+			if !p.isAccepted {
+				r.track().Conclude(&p.Outage, p.Pattern)
+			}
 			problems[p.list] = append(problems[p.list], p)
 		}
 	}

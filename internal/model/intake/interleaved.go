@@ -26,7 +26,7 @@ func (s *Stream) interleavedIDs() []string {
 		case effect.Stopping, effect.Stopped, effect.Panicked, effect.Crashed, effect.Aborted, effect.StartFailed:
 			ended = true
 		}
-		ended = ended || i > 0 && m.LoggedAt.Before(s.Matches[i-1].LoggedAt.Add(-2*time.Second))
+		ended = ended || i > 0 && stepsBack(s.Matches[i-1], m)
 
 		id := m.Capture(capture.ID)
 		if m.Effect != effect.Started || id == "" {
@@ -84,7 +84,7 @@ func splitByID(st *Stream) []*Stream {
 		// new log starts at the jump.
 		cut, jumps := i, false
 		for j := i; j > from && i-j < 8 && !jumps; j-- {
-			if all[j].LoggedAt.Before(all[j-1].LoggedAt.Add(-2 * time.Second)) {
+			if stepsBack(all[j-1], all[j]) {
 				cut, jumps = j, true
 			}
 		}
@@ -121,6 +121,13 @@ func splitByID(st *Stream) []*Stream {
 		id = got
 	}
 	return out
+}
+
+// stepsBack reports whether time jumps backward from one match to the next. The record of a crash dump is complete only
+// at the next record, so its match may follow those of later lines, such as systemd's "Started". That is no jump.
+func stepsBack(previous, next *event.Match) bool {
+	isEarlierLine := next.Source == previous.Source && next.Line < previous.Line
+	return !isEarlierLine && next.LoggedAt.Before(previous.LoggedAt.Add(-2*time.Second))
 }
 
 func timeRange(ms []*event.Match) (first, last time.Time) {

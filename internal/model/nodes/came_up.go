@@ -18,5 +18,10 @@ func (n *Node) CameUp(l *process.Lifetime) (line *event.Match, cameUp bool) {
 			return m, true
 		}
 	}
-	return nil, l.To.Sub(l.From) >= process.AssumeStartedAfter
+
+	until := l.To
+	if l.End != nil { // the lines after an exit are a supervisor's, or the first of the next process
+		until = l.End.At
+	}
+	return nil, until.Sub(l.From) >= process.AssumeStartedAfter
 }
