@@ -7,7 +7,7 @@
 #   reads    the output is a log or a running process's, which another run does not supersede
 #   shows    the command only displays something, so its success says nothing about the network
 #   healthy  matches each line that such a command prints if nothing is wrong; any other line counts as unread
-#   lists    matches a line that such a command must print once in a session; otherwise it counts as unread
+#   lists    what such a command lists instead, as listings.yaml names it
 #   exact    its options say what it acts on, so only a run with the same options is the same command
 #   labels   its output does not say what was asked, so rules see the command's words in the field `command-line`
 #   local    matches the commands that act where they run, so that a run on another host or container is no retry
@@ -79,12 +79,14 @@
   program: deployment
   exact: true
   success: '^[\w.-]+/\S+ (?:created|configured|unchanged|patched|restarted|scaled)$|" (?:deleted|successfully rolled out)$'
+- command: 'kubectl (?:-.* )?get (?:-.* )?(?:\S+,)?(?:pods?|po|all)(?:[ ,/]|$)'
+  shows: true
+  lists: pods
 - command: '(?:kubectl|helm) (?:-.* )?(?:get|describe|events|list|ls|status|history|repo)\b'
   shows: true
-- command: '(?:docker|podman)(?:[ -]compose| container)? (?:-.* )?ps\b'
+- command: '(?:docker|podman)(?:[ -]compose| container)? (?:-.* )?ps\b|(?:docker|podman) container (?:ls|list)\b'
   shows: true
-  healthy: '^(?:NAMES?|CONTAINER ID) |\sUp (?:\d+|About an?) (?:minute|hour|day|week|month|year)s?(?: \(healthy\))?(?:\s\s|$)'
-  lists: '(?i)ziti|controller|ctrl|router|quickstart'
+  lists: containers
 - command: 'systemctl (?:-\S+ )*is-(?:active|enabled)\b'
   shows: true
   healthy: '^(?:active|enabled)$'

@@ -55,7 +55,7 @@ type commandKind struct {
 	Selects, Token      []string
 	Same                map[string]string
 
-	command, success, failure, healthy, lists, local, misnamed, file, serves *regexp.Regexp
+	command, success, failure, healthy, local, misnamed, file, serves *regexp.Regexp
 }
 
 var commandKinds = sync.OnceValue(func() (list []*commandKind) {
@@ -67,7 +67,6 @@ var commandKinds = sync.OnceValue(func() (list []*commandKind) {
 		k.success = compileOptional(k.Success)
 		k.failure = compileOptional(k.Failure)
 		k.healthy = compileOptional(k.Healthy)
-		k.lists = compileOptional(k.Lists)
 		k.local = compileOptional(k.Local)
 		k.misnamed = compileOptional(k.Misnamed)
 		k.file = compileOptional(k.File)
@@ -102,7 +101,8 @@ type terminalSession struct {
 	isSilent bool         // the last command has printed nothing so far
 	places   visitedPlaces
 
-	asksForList, hasListed bool // see "lists" in commands.yaml
+	listing   *commandKind // of a command in the last command line that lists containers or pods, if any
+	listsOnly bool         // that line has no other commands
 
 	// These describe the last command line.
 	text   string // with its continuation lines so far
@@ -154,7 +154,9 @@ func (a *recordAssembler) addCommandLine(p []byte, info *lineInfo) bool {
 	}
 
 	s.open = continuation().MatchString(s.text)
-	s.start(findInvocations(s.text), s.line, info.line)
+	chain := findInvocations(s.text)
+	s.start(chain, s.line, info.line)
+	a.startListing(chain)
 	a.source.Session = len(s.commands) > 0
 	a.source.Continuation++
 	return true
@@ -163,6 +165,7 @@ func (a *recordAssembler) addCommandLine(p []byte, info *lineInfo) bool {
 // start makes the first command of chain, if any, the owner of the lines after end.
 func (s *terminalSession) start(chain []invocation, line, end int) {
 	s.kind = nil
+	s.listing = nil
 	if len(chain) == 0 || chain[0].kind.Reads || len(s.commands) == maxCommands {
 		return
 	}
@@ -174,7 +177,6 @@ func (s *terminalSession) start(chain []invocation, line, end int) {
 	s.pod = podOfCommand(strings.Join(first.words, " "))
 	s.until = end + maxCommandOutput
 	s.isSilent = true
-	s.asksForList = s.asksForList || first.kind.lists != nil
 
 	c := Command{Name: first.kind.name(first.words), Line: line, End: end}
 	if local := first.kind.local; local != nil && !s.open && local.MatchString(c.Name) {
@@ -242,7 +244,7 @@ func (s *terminalSession) addOutput(p []byte, line int) bool {
 		return false
 	}
 
-	if !s.checkStatus(p) {
+	if s.kind.healthy != nil && !s.kind.healthy.Match(p) {
 		s.kind = nil
 		return false
 	}
@@ -262,12 +264,6 @@ func (s *terminalSession) addOutput(p []byte, line int) bool {
 		s.until = line
 	}
 	return success
-}
-
-// checkStatus reports whether the last command may print the line p if nothing is wrong, and notes what it lists.
-func (s *terminalSession) checkStatus(p []byte) bool {
-	s.hasListed = s.hasListed || s.kind.lists != nil && s.kind.lists.Match(p)
-	return s.kind.healthy == nil || s.kind.healthy.Match(p)
 }
 
 // ends reports whether p is a command's last word, a success or an error, and so no part of the record before it.

@@ -133,6 +133,31 @@ recipes:
     steps:
       - do: "The answer rests on the other files."
 
+  - id: skipped-listed-not-healthy
+    title: Lists a container or pod that is not known to be healthy
+    steps:
+      - do: "Add its log if it has one, and for a pod the output of `kubectl describe pod`."
+
+  - id: skipped-program-not-listed
+    title: Does not list every program whose log was provided
+    steps:
+      - do: "Check that it is running. Include stopped containers with `ps -a`, or all namespaces with `get pods -A`."
+
+  - id: skipped-listing-not-read
+    title: Has a list of containers or pods that is in an unknown form, or has none of OpenZiti's
+    steps:
+      - do: "Paste the default output of `docker compose ps -a` or `kubectl get pods -A`."
+
+  - id: skipped-json-of-any-program
+    title: Has JSON lines that could be any program's
+    steps:
+      - do: "Export OpenZiti's logs unchanged, or leave out unrelated files."
+
+  - id: skipped-member-list-without-voters
+    title: Has a member list without voters, as an uninitialized controller prints
+    steps:
+      - do: "Add the list from the leader."
+
   - id: skipped-identity-may-be-unused
     title: Some identities have no online router for a service, which matters only if they use it
     steps:

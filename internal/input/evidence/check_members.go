@@ -18,8 +18,16 @@ func (r *Report) checkMemberLists() {
 		}
 	}
 
+	joined := map[string]bool{} // the sources whose last list has voters, as after a session's `cluster init`
 	for _, list := range r.set.memberLists {
-		if len(list.voters()) == 0 { // an uninitialized controller
+		joined[list.Source+"\x00"+list.label] = len(list.voters()) > 0
+	}
+
+	for _, list := range r.set.memberLists {
+		if len(list.voters()) == 0 {
+			if !joined[list.Source+"\x00"+list.label] {
+				r.skip(list.Source, ListWithoutVoters)
+			}
 			continue
 		}
 

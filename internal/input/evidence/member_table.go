@@ -17,6 +17,18 @@ import (
 //	ctrl1: Γöé ID    Γöé ADDRESS Γöé VOTER Γöé LEADER Γöé VERSION Γöé CONNECTED Γöé
 var memberHeader = textutil.LazyRegexp(`^(.*?)([^\w\s:]+) *ID *[^\w\s]+ *ADDRESS *[^\w\s]+ *VOTER *[^\w\s]`)
 
+// lineNumber matches what cat -n, grep -n or an editor puts before a line.
+var lineNumber = textutil.LazyRegexp(`^ *\d+(?:\t|[:-]| +)`)
+
+// memberRow matches a row of a member table, whatever separates its cells.
+//
+//	│ ctrl1 │ tls:ctrl1.example.com:6262 │ true  │ true   │ v1.1.15 │ true      │
+var memberRow = textutil.LazyRegexp(`(?i)\btls:[\w.:\[\]-]+:\d+\W+(?:true|false)\W+(?:true|false)\W`)
+
+func isMemberRow(line []byte) bool {
+	return bytes.Contains(line, []byte("tls:")) && memberRow().Match(line)
+}
+
 // cutMemberHeader returns the label and the column separator of a header line. The separator is "" for other lines.
 func cutMemberHeader(line []byte) (label, separator string) {
 	if bytes.Contains(line, []byte("VOTER")) {
@@ -86,6 +98,7 @@ func parseMemberTables(p part) ([]*MemberList, error) {
 
 	for line := range bytes.Lines(p.text) {
 		number++
+		line = line[len(lineNumber().Find(line)):]
 		if label, found := cutMemberHeader(line); found != "" {
 			separator = found
 			_, row, _ := strings.Cut(string(line), separator)
@@ -111,6 +124,9 @@ func parseMemberTables(p part) ([]*MemberList, error) {
 		label, row, found := strings.Cut(string(line), separator)
 		table := tables[strings.TrimSpace(label)]
 		inTable := found && table != nil && table.list != nil
+		if !inTable && found && separator != "" && isMemberRow(line) {
+			return nil, &lineError{number, "member list with other text before its rows; save the output unmodified"}
+		}
 		if !inTable || strings.Trim(row, separator+"-+: \r\n") == "" {
 			continue
 		}

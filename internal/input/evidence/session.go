@@ -95,5 +95,5 @@ func IsCLIOutput(line []byte) bool {
 		return true
 	}
 	isAdvice := bytes.Contains(line, []byte(") Common Routers: ("))
-	return isAdvice || isValidationRow(line)
+	return isAdvice || isValidationRow(line) || isMemberRow(line)
 }

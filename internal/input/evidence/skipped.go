@@ -35,6 +35,11 @@ const (
 	CommandMissing      Reason = "skipped-output-lacks-command"
 	ToolOutputUnread    Reason = "skipped-output-of-other-tool"
 	StatusOnly          Reason = "skipped-status-only"
+	ListedNotHealthy    Reason = "skipped-listed-not-healthy"
+	NotListed           Reason = "skipped-program-not-listed"
+	ListingUnread       Reason = "skipped-listing-not-read"
+	PlainJSON           Reason = "skipped-json-of-any-program"
+	ListWithoutVoters   Reason = "skipped-member-list-without-voters"
 	IdentityMayBeUnused Reason = "skipped-identity-may-be-unused"
 	NotValidated        Reason = "skipped-terminator-not-validated"
 	NothingChecked      Reason = "skipped-nothing-to-check"
@@ -45,7 +50,8 @@ const (
 func MayHideProblem(r Reason) bool {
 	return slices.Contains([]Reason{
 		NotRecognized, LeftOut, UnknownForm, InsideLog, ListOriginUnknown, ListIncomplete, NoIdentities, SessionUnknown,
-		NoTerminators, LinkDown, NotValidated, NothingChecked,
+		NoTerminators, LinkDown, NotValidated, NothingChecked, ListedNotHealthy, NotListed, ListingUnread, PlainJSON,
+		ListWithoutVoters,
 	}, r)
 }
 

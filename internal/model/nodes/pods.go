@@ -19,8 +19,10 @@ import (
 var podName = regexp.MustCompile(`^(.+)-[b-df-hj-np-tv-xz24-9]{6,10}-[b-df-hj-np-tv-xz24-9]{5}$`)
 
 // deployment returns the deployment of the pod that the stream or its file is named after, or "".
-func deployment(s *intake.Stream) string {
-	name := hostOrFile(s)
+func deployment(s *intake.Stream) string { return DeploymentOf(hostOrFile(s)) }
+
+// DeploymentOf returns the deployment in the name of a pod, or "".
+func DeploymentOf(name string) string {
 	if n := len(name) - 6; n < 0 || name[n] != '-' { // fast path
 		return ""
 	}

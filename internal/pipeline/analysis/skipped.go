@@ -16,7 +16,8 @@ import (
 // of the input.
 func (sess *Session) reportSkipped(out *Outcome) {
 	result := out.Result
-	reasons := skipReasons(out)
+	doubts := doubtsOfListings(out)
+	reasons := skipReasons(out, doubts)
 	files := 0
 	for i := range result.Sources {
 		s := &result.Sources[i]
@@ -28,7 +29,8 @@ func (sess *Session) reportSkipped(out *Outcome) {
 			if s.Notice != "" && !strings.HasSuffix(s.Notice, ".") {
 				s.Notice += "."
 			}
-			subjects := out.Evidence.Subjects[evidence.Skip{Source: s.Name, Reason: reason}]
+			skip := evidence.Skip{Source: s.Name, Reason: reason}
+			subjects := slices.Concat(out.Evidence.Subjects[skip], doubts[skip])
 			s.Notice = strings.TrimSpace(s.Notice + " " + sess.describeSkip(reason, subjects))
 		}
 
@@ -48,7 +50,7 @@ func (sess *Session) reportSkipped(out *Outcome) {
 }
 
 // skipReasons returns, by source, why it was not read or a check on it could not run.
-func skipReasons(out *Outcome) map[string][]evidence.Reason {
+func skipReasons(out *Outcome, doubts listingDoubts) map[string][]evidence.Reason {
 	sources := out.Result.Sources
 	reasons := map[string][]evidence.Reason{}
 	listed := map[string]bool{}
@@ -70,8 +72,16 @@ func skipReasons(out *Outcome) map[string][]evidence.Reason {
 	for _, name := range unrecognizedSources(out) {
 		reasons[name] = append(reasons[name], evidence.NotRecognized)
 	}
+	for _, name := range plainJSONSources(out.Result) {
+		reasons[name] = append(reasons[name], evidence.PlainJSON)
+	}
+	for skip := range doubts { // the caller sorts them
+		reasons[skip.Source] = append(reasons[skip.Source], skip.Reason)
+	}
 	for _, name := range statusOnlySources(out) {
-		reasons[name] = append(reasons[name], evidence.StatusOnly)
+		if len(reasons[name]) == 0 {
+			reasons[name] = append(reasons[name], evidence.StatusOnly)
+		}
 	}
 	for _, name := range uncheckedSources(out) {
 		if !slices.ContainsFunc(reasons[name], evidence.MayHideProblem) {
@@ -91,7 +101,23 @@ func statusOnlySources(out *Outcome) (names []string) {
 	for i := range sources {
 		s := &sources[i]
 		isOwn := func(m *event.Match) bool { return m.Source == s.Name }
-		if s.Session && s.Events+s.Unparsed+len(s.Pods) == 0 && !slices.ContainsFunc(out.History.Matches, isOwn) {
+		if s.Session && s.Events+s.Unparsed+len(s.Pods)+len(s.Skipped) == 0 &&
+			!slices.ContainsFunc(out.History.Matches, isOwn) {
+			names = append(names, s.Name)
+		}
+	}
+	return names
+}
+
+// plainJSONSources returns the logs whose records could be any program's. It returns nil if that is true of the whole
+// input, since the verdict then says so.
+func plainJSONSources(r *diagnosis.Result) (names []string) {
+	if r.IsMostlyPlainJSON() {
+		return nil
+	}
+
+	for i := range r.Sources {
+		if s := &r.Sources[i]; s.Events > 0 && s.IsMostlyPlainJSON() {
 			names = append(names, s.Name)
 		}
 	}

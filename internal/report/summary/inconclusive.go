@@ -52,6 +52,9 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 		a.Headline = "A process exited abnormally, and no rule explains why"
 	case r.Reason == diagnosis.OnlyEvents:
 		a.Headline = "Not enough data: the controller's log is missing"
+	case r.Reason == diagnosis.FilesSkipped && slices.ContainsFunc(r.Sources, listsDoubtfulProgram):
+		a.Headline = "Not enough data: a container or pod may be down"
+		a.Explanation = "No problems were found in the logs, but a program that is not running logs nothing."
 	case r.Reason == diagnosis.FilesSkipped:
 		a.Headline = "Not enough data: part of the input was not checked"
 		a.Explanation = "No problems were found in the rest."
@@ -168,6 +171,10 @@ func showsRunningUnit(s diagnosis.Source) bool { return s.UnitRunning }
 
 func isGoroutineDump(s diagnosis.Source) bool {
 	return s.Unparsed == 0 && len(s.Streams) == 1 && rules.IsStackDump(s.Streams[0].Dump.Latest)
+}
+
+func listsDoubtfulProgram(s diagnosis.Source) bool {
+	return slices.Contains(s.Skipped, evidence.ListedNotHealthy) || slices.Contains(s.Skipped, evidence.NotListed)
 }
 
 func isScriptOutput(r *diagnosis.Result) bool {

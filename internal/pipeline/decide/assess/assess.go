@@ -10,6 +10,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/input/evidence"
 	"zlog/internal/input/streams"
 	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
@@ -144,7 +145,8 @@ func inputReason(r *diagnosis.Result) diagnosis.Reason {
 		failed = failed || s.Error != ""
 		unreliable = unreliable || slices.Contains(s.Lost, parser.IncompleteLine)
 	}
-	for _, log := range streams.CountByLog(r.Sources) {
+	mayBeOwn := func(s diagnosis.Source) bool { return !slices.Contains(s.Skipped, evidence.PlainJSON) }
+	for _, log := range streams.CountByLog(generic.Filter(r.Sources, mayBeOwn)) {
 		unreliable = unreliable || log.MostlyUnparsed()
 	}
 

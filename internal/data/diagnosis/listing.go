@@ -1,0 +1,22 @@
+package diagnosis
+
+// A Listing is a list of containers or pods in a terminal session.
+type Listing struct {
+	Installation string // the type whose programs it lists, such as docker
+	Namespace    string // the one that its command asked for, or ""
+	// IsElsewhere is set if its command asked for a namespace whose name does not suggest OpenZiti.
+	IsElsewhere bool
+	HasUnread   bool // some of its lines are in an unknown form
+	Rows        []ListedProgram
+}
+
+// A ListedProgram is one container or pod in a Listing.
+type ListedProgram struct {
+	Line        int
+	Name        string
+	ContainerID string // as far as the row shows it
+	State       string // as printed, such as "0/1 Pending"
+	Kinds       []Kind // of the programs that it may run
+	IsOpenZiti  bool
+	IsHealthy   bool // it is known to work, or is a task that has finished
+}
