@@ -2,11 +2,15 @@ package diagnosis
 
 import (
 	"encoding/json"
-	"slices"
+	"reflect"
+	"sync"
 )
 
-// Clone returns a deep copy of the serialized fields of r, and of the others on which its rendering depends. Names that
-// are not serialized, such as Source.Host, are left out, so that a copy for sharing cannot carry them.
+// Clone returns a deep copy of r that renders as r does, and that is safe to redact and share.
+//
+// The copy has the serialized fields, as a saved report has them. Every other field declares whether it is copied, with
+// the tag clone:"keep" or clone:"drop". Keep a field that a view reads. Drop one with raw text or with a name that
+// redaction does not know, such as Source.Host. A kept struct is copied without the fields that it drops itself.
 func (r *Result) Clone() *Result {
 	data, err := json.Marshal(r)
 	if err != nil {
@@ -17,85 +21,71 @@ func (r *Result) Clone() *Result {
 		panic(err)
 	}
 
-	for i, s := range r.Sources {
-		to := &clone.Sources[i]
-		to.ReversedLines = s.ReversedLines
-		to.Zoned = s.Zoned
-		to.HasOffset = s.HasOffset
-		to.Copy = s.Copy
-		to.Lost = slices.Clone(s.Lost)
-		to.Uptime = s.Uptime
-		to.UnitRunning = s.UnitRunning
-	}
-
-	for i := range r.Nodes {
-		clone.Nodes[i].Nameless = r.Nodes[i].Nameless
-	}
-	for i := range r.Signatures {
-		clone.Signatures[i].UnprovenBug = r.Signatures[i].UnprovenBug
-		clone.Signatures[i].FromScript = r.Signatures[i].FromScript
-	}
-	if r.Excerpt != nil {
-		clone.Excerpt.Routine = r.Excerpt.Routine
-	}
-
-	for i := range r.Diagnoses {
-		r.Diagnoses[i].copyUnserialized(&clone.Diagnoses[i])
-	}
-	for i := range r.Inconclusive {
-		r.Inconclusive[i].copyUnserialized(&clone.Inconclusive[i])
-	}
+	restoreKept(reflect.ValueOf(clone), reflect.ValueOf(r))
 	return clone
 }
 
-// copyUnserialized gives a copy of d that was made through JSON the other fields on which its rendering depends.
-func (d *Diagnosis) copyUnserialized(cloned *Diagnosis) {
-	cloned.Permanent = d.Permanent
-	cloned.Interpreted = d.Interpreted
-	cloned.SharedTitle = d.SharedTitle
-	cloned.PlacesDiffer = d.PlacesDiffer
-	cloned.SummaryAt = d.SummaryAt
-	cloned.HeadlineLacksStatus = d.HeadlineLacksStatus
-	cloned.HeadlineHasTime = d.HeadlineHasTime
-	cloned.Quotation = d.Quotation
-	cloned.QuoteWhole = d.QuoteWhole
-	cloned.Unquoted = d.Unquoted
-	cloned.Aside = d.Aside
-	if d.Dial != nil {
-		copy(cloned.Dial.Path, d.Dial.Path)
-	}
-	if d.Members != nil {
-		for k, m := range d.Members.Members {
-			cloned.Members.Members[k].MayBeLogged = m.MayBeLogged
+// restoreKept gives to, a copy of from that was made through JSON, the fields that are kept but not serialized.
+func restoreKept(to, from reflect.Value) {
+	switch from.Kind() {
+	case reflect.Pointer:
+		if !from.IsNil() && !to.IsNil() {
+			restoreKept(to.Elem(), from.Elem())
+		}
+	case reflect.Slice:
+		for i := range min(from.Len(), to.Len()) {
+			restoreKept(to.Index(i), from.Index(i))
+		}
+	case reflect.Struct:
+		for _, f := range clonedFieldsOf(from.Type()) {
+			if f.isSerialized {
+				restoreKept(to.Field(f.index), from.Field(f.index))
+			} else {
+				copyKept(to.Field(f.index), from.Field(f.index))
+			}
 		}
 	}
+}
 
-	for k, e := range d.Evidence {
-		cloned.Evidence[k].Message = e.Message
-		cloned.Evidence[k].Total = e.Total
-		cloned.Evidence[k].Recovery = e.Recovery
+// copyKept sets to, which is zero, to a deep copy of from without the dropped fields.
+func copyKept(to, from reflect.Value) {
+	switch {
+	case from.Kind() == reflect.Slice && !from.IsNil():
+		to.Set(reflect.MakeSlice(from.Type(), from.Len(), from.Len()))
+		for i := range from.Len() {
+			copyKept(to.Index(i), from.Index(i))
+		}
+	case from.Kind() == reflect.Struct && len(clonedFieldsOf(from.Type())) > 0:
+		for _, f := range clonedFieldsOf(from.Type()) {
+			copyKept(to.Field(f.index), from.Field(f.index))
+		}
+	default: // a scalar or a time; a test rules out pointers and maps
+		to.Set(from)
 	}
-	for k, e := range d.Clues {
-		cloned.Clues[k].Total = e.Total
-		cloned.Clues[k].Incidental = e.Incidental
-	}
-	for k, check := range d.Confirm {
-		cloned.Confirm[k].Hidden = check.Hidden
+}
+
+type clonedField struct {
+	index        int
+	isSerialized bool
+}
+
+// clonedFields caches the results of clonedFieldsOf, by type.
+var clonedFields sync.Map
+
+// clonedFieldsOf returns the exported fields of a struct that a clone has.
+func clonedFieldsOf(t reflect.Type) []clonedField {
+	if cached, ok := clonedFields.Load(t); ok {
+		return cached.([]clonedField)
 	}
 
-	for k, st := range d.Remediation {
-		to := &cloned.Remediation[k]
-		to.ReadOnly = st.ReadOnly
-		to.Summary = st.Summary
-		to.Risk = st.Risk
-		to.Introduces = st.Introduces
-		to.Does = st.Does
-		to.Shell = st.Shell
-		to.RefersTo = st.RefersTo
-		to.Safety = st.Safety
-		to.Outline = st.Outline
-		to.PartsCommand = ""
-		to.RunOn.Place = st.RunOn.Place // a part of Machine
-		to.Retry = st.Retry             // a part of Do
+	var fields []clonedField
+	for i := range t.NumField() {
+		f := t.Field(i)
+		isSerialized, tag := f.Tag.Get("json") != "-", f.Tag.Get("clone")
+		if f.IsExported() && (tag == "keep" || isSerialized && tag != "drop") {
+			fields = append(fields, clonedField{i, isSerialized})
+		}
 	}
+	clonedFields.Store(t, fields)
+	return fields
 }

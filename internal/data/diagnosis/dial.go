@@ -149,7 +149,7 @@ type Hop struct {
 	Node  string    `json:"node"` // its name, or the address of a server; "" if unknown
 	State StepState `json:"state"`
 
-	Nameless bool `json:"-"` // Node is only the name of a file; see Node.Nameless
+	Nameless bool `json:"-" clone:"keep"` // Node is only the name of a file; see Node.Nameless
 }
 
 // DialIncident describes the failing dials behind a finding.
@@ -161,6 +161,6 @@ type DialIncident struct {
 	Path     []Hop    `json:"path"`
 	Missing  []string `json:"missing,omitempty"` // logs that would narrow down the cause
 
-	OneClient bool         `json:"-"` // its fact says that only one client fails
-	DecidedBy []table.Rule `json:"-"` // the rows that reported the failures and traced them to their origin
+	OneClient bool         `json:"-" clone:"keep"` // its fact says that only one client fails
+	DecidedBy []table.Rule `json:"-" clone:"drop"` // the rows that reported the failures and traced them to their origin
 }

@@ -5,8 +5,8 @@ type Excerpt struct {
 	Lines    int  `json:"lines"` // not counting blank lines
 	From     Time `json:"from"`  // zero if no line has a timestamp
 	To       Time `json:"to"`
-	Filtered bool `json:"filtered"` // it contains only warnings and errors
-	Routine  bool `json:"-"`        // it has warnings, and shows that each was routine or has ended
+	Filtered bool `json:"filtered"`       // it contains only warnings and errors
+	Routine  bool `json:"-" clone:"keep"` // it has warnings, and shows that each was routine or has ended
 }
 
 // IDs of Result.Limitations entries about the input as a whole.

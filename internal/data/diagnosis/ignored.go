@@ -37,7 +37,7 @@ type UnfamiliarWriter struct {
 	// MayBeZiti is set if it repeats an error of the Go SDK, or crashed in a library that OpenZiti uses.
 	MayBeZiti bool `json:"may_be_openziti"`
 
-	Suspect []SuspectPeriod `json:"-"` // the periods that are the reason for MayBeZiti
+	Suspect []SuspectPeriod `json:"-" clone:"drop"` // the periods that are the reason for MayBeZiti
 }
 
 // A SuspectPeriod is a time in which an ignored program failed as OpenZiti does. It is zero if the lines have no date.
@@ -53,5 +53,5 @@ func (s *Source) OwnLines() int { return s.Lines - s.Ignored }
 
 // IsIgnored reports whether the source has lines of other programs, and nothing of or about OpenZiti.
 func (s *Source) IsIgnored() bool {
-	return s.Ignored > 0 && s.Events+s.Unparsed == 0 && s.First.IsZero() && len(s.Streams) == 0
+	return s.Ignored > 0 && s.Events+s.Unparsed == 0 && s.First.IsZero() && len(s.Streams) == 0 && !s.IsDump
 }

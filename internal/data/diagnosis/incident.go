@@ -33,11 +33,11 @@ type Impact struct {
 	// UntracedDials counts the other failed dials, whose lines name no service.
 	UntracedDials int `json:"untraced_dials,omitempty"`
 
-	FailsDials bool `json:"-"` // dials are among the operations that fail, whether or not the logs count them
+	FailsDials bool `json:"-" clone:"keep"` // dials are among the operations that fail, whether or not the logs count them
 	// FailedAtOnset is set if dials kept working, except in the first minute.
-	FailedAtOnset bool `json:"-"`
+	FailedAtOnset bool `json:"-" clone:"keep"`
 	// Offline lists the tunnelers that got through the start of the incident, but can no longer dial or host services.
-	Offline []string `json:"-"`
+	Offline []string `json:"-" clone:"drop"`
 }
 
 // A DialTally counts the dials during an incident whose lines name one service. There may have been more.

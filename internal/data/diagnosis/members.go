@@ -23,8 +23,8 @@ type Member struct {
 	Since    Time        `json:"since,omitzero"`
 	// LastSeen is the last sign of life, if nothing proves State at the time of the table.
 	LastSeen      Time   `json:"last_seen,omitzero"`
-	Logged        bool   `json:"logged"` // its own log was provided
-	MayBeLogged   bool   `json:"-"`      // a log that shows no Raft ID may be its own
+	Logged        bool   `json:"logged"`         // its own log was provided
+	MayBeLogged   bool   `json:"-" clone:"keep"` // a log that shows no Raft ID may be its own
 	Leaderless    bool   `json:"leaderless,omitempty"`
 	Uninitialized bool   `json:"uninitialized,omitempty"`
 	NewAddress    string `json:"new_address,omitempty"` // where it runs, if that is not Address

@@ -3,8 +3,8 @@ package diagnosis
 // RunOn is where a step is performed. Step.Machine is rendered from it.
 type RunOn struct {
 	Place  string   // one host or several, as the reader sees them: "ctrl2 and ctrl3", "the leader"
-	Hosts  []string // each host in Place: the name of a node, or else a rule's words for it
-	Manner string   // such as "as root"; may be empty
+	Hosts  []string `clone:"drop"` // each host in Place: the name of a node, or else a rule's words for it
+	Manner string   `clone:"drop"` // such as "as root"; may be empty
 }
 
 // String returns the place and the manner: "ctrl2 and ctrl3, as root".

@@ -32,40 +32,40 @@ type Step struct {
 	// several.
 	AssumesInstallation string `json:"assumes_installation,omitempty"`
 	// Target is the node that Command was adapted to, if it acts on exactly one.
-	Target string `json:"-"`
+	Target string `json:"-" clone:"drop"`
 
-	RunOn    RunOn  `json:"-"` // the parts of Machine; see SetRunOn
-	Script   string `json:"-"` // Command with its named actions, until it has been adapted to an installation
-	ReadOnly bool   `json:"-"` // its command only looks
+	RunOn    RunOn  `json:"-" clone:"keep"` // the parts of Machine; see SetRunOn
+	Script   string `json:"-" clone:"drop"` // Command with its named actions, until it has been adapted to an installation
+	ReadOnly bool   `json:"-" clone:"keep"` // its command only looks
 	// What a summary shows in place of a whole recipe or a last resort: an instruction and a warning, if any.
-	Summary, Risk string `json:"-"`
-	RecipeCase    string `json:"-"` // the alternative that its whole recipe belongs to
-	Setup         bool   `json:"-"` // it is from a recipe that is marked once
-	OpenPlatform  bool   `json:"-"` // it is for some platforms only, and the platform is unknown
-	Risky         bool   `json:"-"` // it widens access, grants privileges or deletes something
-	AsksRunning   bool   `json:"-"` // it finds out whether the process on Machine is running
-	StartsStopped bool   `json:"-"` // it starts the process on Machine, if that has stopped
-	AppliesRepair bool   `json:"-"` // it only starts or restarts a process, as any repair requires
-	Resumes       bool   `json:"-"` // it repeats an operation that had failed, or confirms that
-	ForInnerError bool   `json:"-"` // it holds the place of the steps for the error that a line wraps
-	Introduces    bool   `json:"-"` // it has the instruction and the warning for a recipe that follows
-	Conditional   bool   `json:"-"` // Do opens with a condition that the reader must test
-	Retry         string `json:"-"` // the part of Do that remains if its command cannot compare the logs
+	Summary, Risk string `json:"-" clone:"keep"`
+	RecipeCase    string `json:"-" clone:"drop"` // the alternative that its whole recipe belongs to
+	Setup         bool   `json:"-" clone:"drop"` // it is from a recipe that is marked once
+	OpenPlatform  bool   `json:"-" clone:"drop"` // it is for some platforms only, and the platform is unknown
+	Risky         bool   `json:"-" clone:"drop"` // it widens access, grants privileges or deletes something
+	AsksRunning   bool   `json:"-" clone:"drop"` // it finds out whether the process on Machine is running
+	StartsStopped bool   `json:"-" clone:"drop"` // it starts the process on Machine, if that has stopped
+	AppliesRepair bool   `json:"-" clone:"drop"` // it only starts or restarts a process, as any repair requires
+	Resumes       bool   `json:"-" clone:"drop"` // it repeats an operation that had failed, or confirms that
+	ForInnerError bool   `json:"-" clone:"drop"` // it holds the place of the steps for the error that a line wraps
+	Introduces    bool   `json:"-" clone:"keep"` // it has the instruction and the warning for a recipe that follows
+	Conditional   bool   `json:"-" clone:"keep"` // Do opens with a condition that the reader must test
+	Retry         string `json:"-" clone:"keep"` // the part of Do that remains if its command cannot compare the logs
 
-	Does     CommandKind `json:"-"` // what its command does
-	Shell    Shell       `json:"-"` // the shell that runs its command
-	RefersTo string      `json:"-"` // the ID of the rule or recipe that its command only prints
-	Upgrades Upgrade     `json:"-"` // the nodes that it upgrades, if any
+	Does     CommandKind `json:"-" clone:"keep"` // what its command does
+	Shell    Shell       `json:"-" clone:"keep"` // the shell that runs its command
+	RefersTo string      `json:"-" clone:"keep"` // the ID of the rule or recipe that its command only prints
+	Upgrades Upgrade     `json:"-" clone:"drop"` // the nodes that it upgrades, if any
 
-	UpgradesTo string `json:"-"` // the version that it installs, "latest", or "" if it does not say
+	UpgradesTo string `json:"-" clone:"drop"` // the version that it installs, "latest", or "" if it does not say
 
 	// The values for the recipe that it refers to, and for the one that it belongs to, until the plan is complete.
-	Arguments, RecipeArguments []RecipeArgument `json:"-"`
+	Arguments, RecipeArguments []RecipeArgument `json:"-" clone:"drop"`
 
-	Outline `json:"-"`
-	Safety  `json:"-"`
+	Outline `json:"-" clone:"keep"`
+	Safety  `json:"-" clone:"keep"`
 
-	FetchesLog bool `json:"-"` // it exports the full log of an excerpt
+	FetchesLog bool `json:"-" clone:"drop"` // it exports the full log of an excerpt
 
 	Recipe *Recipe `json:"recipe,omitempty"` // the shared procedure that the step belongs to, if any
 }
@@ -76,7 +76,7 @@ type Outline struct {
 	OwnCase      string // of a part, its Case among the other parts; see InProcedure
 	IsOptional   bool   // its parts are followed only under a condition that it states
 	PartsWarning string // what is at stake in its parts, for a view that omits them
-	PartsCommand string // the command that prints its parts, for such a view; it is private, so a clone lacks it
+	PartsCommand string `clone:"drop"` // the command that prints its parts, for such a view; it has private paths
 	Mark         string // identifies it in that command, after MarkSeparator
 	Procedure    int    // identifies the procedure in its parts, if another step may point to them
 	SameAs       int    // the Procedure that it points to, instead of having parts

@@ -147,6 +147,7 @@ func (sess *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagno
 	for i := range res.Sources {
 		s := &res.Sources[i]
 		out.ReadFailed = out.ReadFailed || s.Error != ""
+		s.IsDump = s.Unparsed == 0 && len(s.Streams) == 1 && rules.IsStackDump(s.Streams[0].Dump.Latest)
 		if s.Node == "" && !s.Evidence && !s.IsIgnored() {
 			s.Node = out.History.NodeOf(s.Name, "")
 		}

@@ -9,7 +9,6 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
-	"zlog/rules"
 )
 
 // describeInconclusive fills in the answer for a result that supports no verdict.
@@ -169,9 +168,7 @@ func hasOwnText(s diagnosis.Source) bool { return s.Lines > s.Blank && !s.IsIgno
 
 func showsRunningUnit(s diagnosis.Source) bool { return s.UnitRunning }
 
-func isGoroutineDump(s diagnosis.Source) bool {
-	return s.Unparsed == 0 && len(s.Streams) == 1 && rules.IsStackDump(s.Streams[0].Dump.Latest)
-}
+func isGoroutineDump(s diagnosis.Source) bool { return s.IsDump }
 
 func listsDoubtfulProgram(s diagnosis.Source) bool {
 	return slices.Contains(s.Skipped, evidence.ListedNotHealthy) || slices.Contains(s.Skipped, evidence.NotListed)
