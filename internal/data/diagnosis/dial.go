@@ -162,5 +162,5 @@ type DialIncident struct {
 	Missing  []string `json:"missing,omitempty"` // logs that would narrow down the cause
 
 	OneClient bool         `json:"-" clone:"keep"` // its fact says that only one client fails
-	DecidedBy []table.Rule `json:"-" clone:"drop"` // the rows that reported the failures and traced them to their origin
+	DecidedBy []table.Rule `json:"-" clone:"drop"` // the rows that reported the failures and found their origin
 }

@@ -33,7 +33,7 @@ type Impact struct {
 	// UntracedDials counts the other failed dials, whose lines name no service.
 	UntracedDials int `json:"untraced_dials,omitempty"`
 
-	FailsDials bool `json:"-" clone:"keep"` // dials are among the operations that fail, whether or not the logs count them
+	FailsDials bool `json:"-" clone:"keep"` // dials are among the failing operations, even if no log counts them
 	// FailedAtOnset is set if dials kept working, except in the first minute.
 	FailedAtOnset bool `json:"-" clone:"keep"`
 	// Offline lists the tunnelers that got through the start of the incident, but can no longer dial or host services.

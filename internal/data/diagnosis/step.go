@@ -35,7 +35,7 @@ type Step struct {
 	Target string `json:"-" clone:"drop"`
 
 	RunOn    RunOn  `json:"-" clone:"keep"` // the parts of Machine; see SetRunOn
-	Script   string `json:"-" clone:"drop"` // Command with its named actions, until it has been adapted to an installation
+	Script   string `json:"-" clone:"drop"` // Command with its named actions, until adapted to an installation
 	ReadOnly bool   `json:"-" clone:"keep"` // its command only looks
 	// What a summary shows in place of a whole recipe or a last resort: an instruction and a warning, if any.
 	Summary, Risk string `json:"-" clone:"keep"`

@@ -68,8 +68,8 @@ func (raft *Raft) UsedNewNetworkBy(name string, since, at time.Time) bool {
 // has been given a router or other changes since. Otherwise it returns the zero time.
 func (raft *Raft) RebuiltAt(name string) (at time.Time) {
 	n := raft.set.Controller(name)
-	for m := raft.StandaloneDataLoss(name, at); m != nil && m.At.After(at); m = raft.StandaloneDataLoss(name, at.Add(1)) {
-		at = m.At
+	for loss := range raft.StandaloneDataLosses(name, time.Time{}) {
+		at = loss.At
 	}
 
 	changes := 0

@@ -144,6 +144,9 @@ func earliest(a, b time.Time) time.Time {
 // Raft log that it has at until.
 func (raft *Raft) routersOf(controller *nodes.Node, until time.Time) (routers []string) {
 	since := raft.GenerationAt(controller.Name, until).raftLogFrom()
+	isController := func(peer string) bool { // one without a lasting ID is given by name
+		return peer != "" && (peer == controller.ID || peer == controller.Name)
+	}
 	for _, n := range raft.set.Nodes {
 		for _, e := range n.ConnectionEvents {
 			// After an empty start, a router may still notice the loss of the earlier process, or be turned away.
@@ -156,7 +159,7 @@ func (raft *Raft) routersOf(controller *nodes.Node, until time.Time) (routers []
 			switch {
 			case n == controller && e.Kind == connection.FromRouter:
 				routers = append(routers, e.Peer)
-			case e.Kind == diagnosis.ControlChannel && e.Peer != "" && (e.Peer == controller.ID || e.Peer == controller.Name):
+			case e.Kind == diagnosis.ControlChannel && isController(e.Peer):
 				routers = append(routers, cmp.Or(n.RouterID, n.Name))
 			}
 		}

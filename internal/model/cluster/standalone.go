@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"iter"
 	"slices"
 	"time"
 
@@ -18,17 +19,26 @@ const replacedUnknown = "unknown"
 // StandaloneDataLoss returns the first line since a time in which a standalone controller creates an empty database,
 // or nil.
 func (raft *Raft) StandaloneDataLoss(name string, since time.Time) *event.Match {
-	if slices.Contains(raft.MemberNames(), name) {
-		return nil
-	}
-
-	n := raft.set.Controller(name)
-	for _, m := range n.MatchesBetween(since, nodes.Never) {
-		if raftlog.CreatesDatabase(m) && !opensRaftStorageNear(n, m) {
-			return m
-		}
+	for loss := range raft.StandaloneDataLosses(name, since) {
+		return loss
 	}
 	return nil
+}
+
+// StandaloneDataLosses is like StandaloneDataLoss, but yields every such line.
+func (raft *Raft) StandaloneDataLosses(name string, since time.Time) iter.Seq[*event.Match] {
+	return func(yield func(*event.Match) bool) {
+		if slices.Contains(raft.MemberNames(), name) {
+			return
+		}
+
+		n := raft.set.Controller(name)
+		for _, m := range n.MatchesBetween(since, nodes.Never) {
+			if raftlog.CreatesDatabase(m) && !opensRaftStorageNear(n, m) && !yield(m) {
+				return
+			}
+		}
+	}
 }
 
 // opensRaftStorageNear reports whether the process that created a database is clustered. A short log of 2.1 may not
@@ -64,12 +74,14 @@ func (raft *Raft) RejectsEarlierRouter(name string, created, from time.Time) boo
 // database in place of one that was, or may have been, in use.
 func (raft *Raft) addEmptiedStandaloneFacts(n *nodes.Node) {
 	var created time.Time // zero if the database is older than the log
-	for m := raft.StandaloneDataLoss(n.Name, created); m != nil && m.At.After(created); {
+	for m := range raft.StandaloneDataLosses(n.Name, time.Time{}) {
+		if !m.At.After(created) { // it has no time, or repeats the previous line
+			continue
+		}
 		if replaced := raft.replacedStandalone(n, created, m.At); replaced != "" {
 			raft.set.AddFact(fact.DatabaseEmptied, n.Name, m.At, nodes.Fields("replaced", replaced), m)
 		}
 		created = m.At
-		m = raft.StandaloneDataLoss(n.Name, created.Add(1))
 	}
 }
 

@@ -174,7 +174,8 @@ func WasGivenUpBy(hist *history.History, claim diagnosis.Claim, last, by time.Ti
 			name := part.MemberName(given)
 			rebuilt := part.RebuiltAt(name)
 			followsFault := claim.Kind.IsLoss() || !rebuilt.Before(last)
-			return !rebuilt.IsZero() && rebuilt.Before(by) && followsFault && !part.RejectsEarlierRouter(name, rebuilt, by)
+			isInTime := !rebuilt.IsZero() && rebuilt.Before(by)
+			return isInTime && followsFault && !part.RejectsEarlierRouter(name, rebuilt, by)
 		}
 		if len(claim.Nodes) > 0 && generic.Every(claim.Nodes, isGivenUp) {
 			return true

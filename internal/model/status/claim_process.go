@@ -114,7 +114,7 @@ func (q inquiry) returnOfDatabase() *Refutation {
 // earlier data has returned. routers are the IDs of some routers that the earlier data is known to have.
 func NewDatabase(hist *history.History, name string, since time.Time, routers []string) *event.Match {
 	n := hist.Controller(name)
-	for loss := hist.StandaloneDataLoss(name, since); loss != nil; loss = hist.StandaloneDataLoss(name, loss.At.Add(1)) {
+	for loss := range hist.StandaloneDataLosses(name, since) {
 		admitsEarlierRouter := func(e connection.Event) bool {
 			l := n.LifetimeAt(e.Time.Add(-n.Offset))
 			hasRestarted := l != nil && l.From.Sub(loss.At) > event.Nearby

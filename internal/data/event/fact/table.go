@@ -121,7 +121,8 @@ var (
 	Initialized = declare("initialized", "A controller started empty and bootstrapped a new network",
 		oneOf("replaced", "network setup"), values("holders"))
 
-	DatabaseEmptied = declare("database-emptied", "A standalone controller created a database in place of an earlier one",
+	DatabaseEmptied = declare("database-emptied",
+		"A standalone controller created a database in place of an earlier one",
 		oneOf("replaced", "network unknown"))
 
 	AwaitsData = declare("awaits-data", "A removed member was reset, and has not been added again")
