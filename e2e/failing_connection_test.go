@@ -62,7 +62,8 @@ func cutOffRouter(entries ...string) []string {
 
 // runningController returns the log of ctrl1 until 09:30, with further entries.
 func runningController(entries ...string) []string {
-	return append([]string{"07:59 starts-standalone ctrl1", "08:00..09:30 controller-runs"}, entries...)
+	return append([]string{"07:59 starts-standalone ctrl1", "08:00..09:30 controller-runs", "09:00 router-disconnected er1"},
+		entries...)
 }
 
 func TestAttempts_TheirErrorDecides(t *testing.T) {
@@ -76,7 +77,7 @@ func TestAttempts_TheirErrorDecides(t *testing.T) {
 		"so does an unknown error": {
 			logs: map[string][]string{
 				"er1":   cutOffRouter("09:00:01..09:30/10s control-error ctrl1 gazebo_ledger_is_not_walnut", sends),
-				"ctrl1": runningController("09:00 router-disconnected er1"),
+				"ctrl1": runningController(),
 			},
 			fault: "connection-attempts-failing", says: "gazebo ledger is not walnut", omits: "deadline|dropped",
 		},
@@ -88,7 +89,7 @@ func TestAttempts_TheirErrorDecides(t *testing.T) {
 		"one router is refused by a running controller": {
 			logs: map[string][]string{
 				"er1":   cutOffRouter("09:00:01..09:30/10s control-error ctrl1 "+refusedError, sends),
-				"ctrl1": runningController("09:00 router-disconnected er1"),
+				"ctrl1": runningController(),
 			},
 			fault: "address-refuses-connections",
 		},
@@ -199,6 +200,15 @@ func TestAttempts_TargetShowsWhoAnswered(t *testing.T) {
 			logs:  with(alpnError, "07:59 starts-standalone ctrl1", "08:00..09:00 controller-runs"),
 			fault: "possibly-answered-by-another-server", says: "may be answering",
 		},
+		"its log lacks the loss of the router": {
+			logs:  with(otherCAError, "07:59 starts-standalone ctrl1", "08:00..09:30 controller-runs"),
+			fault: "possibly-answered-by-another-server",
+		},
+		"it rejects the router, beside a health check": {
+			logs: with("EOF", runningController(during+"router-is-unknown er1",
+				"09:00..09:30/3s handshake-fails "+notTLSError)...),
+			fault: "router-unknown", omits: proxy,
+		},
 		"its log ends earlier": {
 			logs:  with(alpnError, "07:59 starts-standalone ctrl1", "08:00..08:45 controller-runs"),
 			fault: foreignAnswer, omits: proxy,
@@ -279,6 +289,16 @@ func TestConnections_EndAfterTheSameTime(t *testing.T) {
 				"09:00..10:00/5m router-accepted er1",
 			}},
 			fault: limitedByPath, says: "^The connections of router er1 to \\S+ are cut",
+		},
+		"a restart follows the last cut": {
+			logs: map[string][]string{"er1": append(flapping("08:30..14:30/1h"),
+				"14:40 router-stops", "14:40:05 router-starts er1", "14:41..20:00/5m router-runs")},
+			fault: limitedByPath, says: "were cut after 1h",
+		},
+		"a rarely restarted router has no log": {
+			logs: map[string][]string{"anna": {
+				"08:00 tunneler-starts anna er1", "09:00..15:00/1h edge-lost er1", "09:00:08..15:01/1h edge-back",
+			}},
 		},
 		"the times vary": {
 			logs:  map[string][]string{"er1": flapping("09:00", "09:04", "09:11", "09:14", "09:22", "09:27", "09:36", "09:42")},

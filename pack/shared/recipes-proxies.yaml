@@ -26,7 +26,9 @@ recipes:
         with: {port: '{port}', peer: '{peer}'}
       - do: Find out who answers at that address.
         command: '@inspect-certificate {host|the hostname} {port|the port}'
-        expect: a certificate that names the proxy or the other server, or none if that rejects the connection.
+        expect: >-
+          another server's certificate, or none. If it is that of {peer|the peer} itself, run zlog again with its whole,
+          unfiltered log.
         run-on: '{at|the affected host}'
 
   - id: recipe-reach-target

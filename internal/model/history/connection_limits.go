@@ -1,6 +1,7 @@
 package history
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"time"
@@ -21,9 +22,15 @@ import (
 // connection of a client whose API session expires, and logs nothing about that.
 const sessionLifetime = 30 * time.Minute
 
-// limitedKinds are the kinds of connection that something between their ends can cut.
-var limitedKinds = []diagnosis.LinkKind{
-	diagnosis.ControlChannel, diagnosis.RouterLink, diagnosis.EdgeRouter, diagnosis.RaftPeer,
+// limitedLayers has the layer of each kind of connection that something between its ends can cut.
+var limitedLayers = map[diagnosis.LinkKind]diagnosis.Layer{
+	diagnosis.RaftPeer: diagnosis.RaftLayer, diagnosis.ControlChannel: diagnosis.ControlLayer,
+	diagnosis.RouterLink: diagnosis.LinkLayer, diagnosis.EdgeRouter: diagnosis.EdgeLayer,
+}
+
+// LayerOfLimit returns the layer of the connection in a fact connection-limit.
+func LayerOfLimit(limit *event.Match) diagnosis.Layer {
+	return limitedLayers[diagnosis.LinkKind(limit.Capture(capture.ConnectionType))]
 }
 
 // addConnectionLimitFacts adds the facts connection-limit and connection-limit-lifted, once for each connection. set may
@@ -61,7 +68,7 @@ func (hist *History) addConnectionLimitFacts(set *rules.Set) {
 func byConnection(all health.Spans) (lists []health.Spans) {
 	index := map[connection.Key]int{}
 	for _, s := range all {
-		if !slices.Contains(limitedKinds, s.Kind) {
+		if limitedLayers[s.Kind] == "" {
 			continue
 		}
 		if _, found := index[s.Key]; !found {
@@ -75,53 +82,77 @@ func byConnection(all health.Spans) (lists []health.Spans) {
 
 // addConnectionLimit adds a fact and reports true if something other than its ends keeps cutting one connection of n.
 func (hist *History) addConnectionLimit(n *nodes.Node, spans health.Spans, set *rules.Set) bool {
-	key := spans[0].Key
+	key, peer := spans[0].Key, hist.Node(spans[0].Peer)
 	cuts, lifetime := health.SameLifetime(spans.Cuts())
 	isSessionEnd := key.Kind == diagnosis.EdgeRouter && (lifetime-sessionLifetime).Abs() <= sessionLifetime/100
 	if cuts == nil || isSessionEnd || set == nil {
 		return false
 	}
 
-	byOwnEnd := generic.Filter(cuts, func(c health.Cut) bool {
-		return endsConnectionAt(n, c.Loss.Time, set) || endsConnectionAt(hist.Node(key.Peer), c.Loss.Time, set)
-	})
-	if 2*len(byOwnEnd) >= len(cuts) {
+	first, last := cuts[0].Loss, cuts[len(cuts)-1].Loss
+	holdsForHalf := func(test func(health.Cut) bool) bool { return 2*len(generic.Filter(cuts, test)) >= len(cuts) }
+	restarts := func(end *nodes.Node) bool { // at any time, because its clock may be off
+		return end != nil && 2*len(end.StartedBetween(first.Time.Add(-lifetime), last.Time.Add(lifetime))) >= len(cuts)
+	}
+	if restarts(n) || restarts(peer) || holdsForHalf(func(c health.Cut) bool { return hist.isByEnd(n, c.Loss, set) }) {
 		return false
 	}
 
-	f := hist.AddFact(fact.ConnectionLimit, n.Name, cuts[0].Loss.Time, nodes.Fields(
-		capture.Peer, key.Peer, capture.ConnectionType, string(key.Kind),
-		capture.For, textutil.Duration(roundLifetime(lifetime)), "times", strconv.Itoa(len(cuts)),
-	), event.Sample(generic.Map(cuts, func(c health.Cut) *event.Match { return c.Loss.Match }))...)
-	last := cuts[len(cuts)-1].Loss
-	nodes.ExtendFact(f, last.Time)
-	if back := last.Recovery; back != nil && n.Last.Sub(last.Until) > 2*lifetime+event.Nearby {
-		hist.AddFact(fact.ConnectionLimitLifted, n.Name, last.Until, nodes.Fields(capture.Peer, key.Peer), back.Match)
+	// Without the peer's log, a witness must show that it kept running, or else a redial that succeeds at once.
+	peerRan := peer != nil || n.Kind() != diagnosis.Controller && holdsForHalf(func(c health.Cut) bool {
+		online, _ := hist.RoutersAt(c.Loss.Time.Add(time.Second))
+		return online[key.Peer] || c.Loss.Recovery != nil && c.Loss.Until.Sub(c.Loss.Time) < time.Second
+	})
+
+	subject := string(key.Kind) + " " + key.Peer // the peer may have no name
+	captures := nodes.Fields("subject", subject, capture.Peer, key.Peer, capture.ConnectionType, string(key.Kind),
+		capture.For, textutil.Duration(roundLifetime(lifetime)), "times", strconv.Itoa(len(cuts)))
+	if peerRan {
+		captures = append(captures, nodes.Fields("peer-ran", "yes")...)
+	}
+	lines := generic.Map(cuts, func(c health.Cut) *event.Match { return c.Loss.Match })
+	nodes.ExtendFact(hist.AddFact(fact.ConnectionLimit, n.Name, first.Time, captures, lines...), last.Time)
+
+	if up := hist.firstToOutlast(spans, last.Time, 2*lifetime+event.Nearby); up != nil {
+		hist.AddFact(fact.ConnectionLimitLifted, n.Name, up.Time, nodes.Fields("subject", subject), up.Match)
 	}
 	return true
 }
 
-// endsConnectionAt reports whether a node, which may be nil, exited, started or hung up at about some time.
-func endsConnectionAt(n *nodes.Node, at time.Time, set *rules.Set) bool {
-	if n == nil {
-		return false
+// firstToOutlast returns the first of some spans, from a time on, in which the connection stayed up for longer than a
+// limit. An idle node logs nothing, so the last span lasts as long as any log.
+func (hist *History) firstToOutlast(spans health.Spans, from time.Time, limit time.Duration) *health.Span {
+	for _, s := range spans {
+		if s.State == connection.Up && !s.Time.Before(from) && cmp.Or(s.Until, hist.End()).Sub(s.Time) > limit {
+			return s
+		}
+	}
+	return nil
+}
+
+// isByEnd reports whether one of the ends of a connection of n caused a loss: it hung up, or the peer was gone.
+func (hist *History) isByEnd(n *nodes.Node, loss *health.Span, set *rules.Set) bool {
+	const margin = 5 * time.Second
+	from, to := loss.Time.Add(-margin), loss.Time.Add(margin)
+	hangsUp := func(m *event.Match) bool { return set.IsHangUp(m.Signature) }
+	failsToDial := func(m *event.Match) bool {
+		sig := set.Signature(m.Signature)
+		return sig != nil && sig.LoggedBy == rules.Dialer && set.LayerOf(sig) == limitedLayers[loss.Kind]
 	}
 
-	const margin = 5 * time.Second
-	if n.Periods.At(at.Add(-margin)).Process != n.Periods.At(at.Add(event.Nearby/2)).Process {
+	own := n.MatchesBetween(from, to)
+	if slices.ContainsFunc(own, hangsUp) || slices.ContainsFunc(n.MatchesBetween(loss.Time, to), failsToDial) {
 		return true
 	}
-
-	from, _ := slices.BinarySearchFunc(n.Matches, &event.Match{At: at.Add(-margin)}, event.ByTime)
-	for _, m := range n.Matches[from:] {
-		if m.At.Sub(at) > margin {
-			break
-		}
-		if set.IsHangUp(m.Signature) {
-			return true
-		}
+	if peer := hist.Node(loss.Peer); peer != nil {
+		return slices.ContainsFunc(peer.MatchesBetween(from, to), hangsUp)
 	}
-	return false
+
+	return loss.Kind != diagnosis.ControlChannel && slices.ContainsFunc(hist.Nodes, func(other *nodes.Node) bool {
+		return slices.ContainsFunc(other.Connections.At(loss.Time.Add(time.Second)), func(s *health.Span) bool {
+			return s.Kind == diagnosis.ControlChannel && s.Peer == loss.Peer && s.State != connection.Up
+		})
+	})
 }
 
 // roundLifetime returns a lifetime as it was probably configured.

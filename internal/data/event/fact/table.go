@@ -179,10 +179,11 @@ var (
 		values("client ingress router from to egress host server other stopped lost withdrawn"))
 
 	ConnectionLimit = declare("connection-limit", "Five connections to one peer ended after the same time",
-		values("peer for times"), oneOf("connection-type", "raft control-channel link edge-router"))
+		values("subject peer for times"), oneOf("connection-type", "raft control-channel link edge-router"),
+		oneOf("peer-ran", "yes"))
 
 	ConnectionLimitLifted = declare("connection-limit-lifted", "Such a connection then lasted twice as long",
-		values("peer"))
+		values("subject"))
 
 	LinkUnsteady = declare("link-unsteady", "A router link repeatedly drops and recovers", linkOutages)
 

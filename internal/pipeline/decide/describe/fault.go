@@ -61,7 +61,7 @@ func describeFault(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 	atPlace.Shows = func(id rules.SharedCause, _ []string) logic.Truth { return at.Shows(id, fault.Place.Names()) }
 	listCauses(d, c.Scope.Rules.OpenCauses(text.Causes.Get(), value, atPlace))
 	// A doubt about the lines also applies to what follows from them, unless that has lines of its own.
-	if d.Confidence != diagnosis.Possible || fault.Limit != nil {
+	if d.Confidence != diagnosis.Possible || fault.Limits != nil {
 		d.Confidence = cmp.Or(text.Confidence, diagnosis.Likely)
 	}
 

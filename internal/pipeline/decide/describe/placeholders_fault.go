@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -48,7 +49,7 @@ var faultPlaceholders = fill.Table[faultContext]{
 		{Name: "proxy", Says: "The proxy that the node named then",
 			Value: faultContext.proxy},
 		{Name: "lifetime", Says: "The time after which their connections end",
-			Value: func(c faultContext) string { return c.ofLimit(capture.For) }},
+			Value: faultContext.lifetime},
 		{Name: "error", Says: "The most frequent error",
 			Value: faultContext.mainError},
 		{Name: "address", Says: "The address that fails",
@@ -149,11 +150,12 @@ func (c faultContext) proxy() string {
 	return c.fault.Trigger.Capture(capture.Proxy)
 }
 
-func (c faultContext) ofLimit(name string) string {
-	if c.fault.Limit == nil {
-		return ""
+func (c faultContext) lifetime() string {
+	all := map[string]bool{}
+	for _, f := range c.fault.Limits {
+		all[f.Capture(capture.For)] = true
 	}
-	return c.fault.Limit.Capture(name)
+	return strings.Join(textutil.SortedKeys(all), " or ")
 }
 
 // mainError returns the most frequent error. An error of trust takes precedence, since it says why handshakes fail.

@@ -119,16 +119,16 @@ func (inc *Incident) Lead() *Failure { return inc.Members[0] }
 
 // A Fault is the cause of an incident and its place, where they are more than its lead says.
 type Fault struct {
-	ID            string        // the ID of the fault's text in the pack
-	Reason        *rules.Reason // the error that states the fault; nil if the fault was inferred
-	Place, Others inventory.Set // the nodes at fault, and their peers
-	Edges         []Edge        // the connections that show the fault, the most telling first
-	Trigger       *event.Match  // the line of Place about the fault, such as a shutdown; may be nil
-	Limit         *event.Match  // the fact that its connections end after the same time; may be nil
-	IsShared      bool          // Place reports that all peers fail at once, and so is itself at fault
-	Outbound      bool          // the failing connections start at Place
-	Observation   bool          // only the failure is known, and Place may not be at fault
-	OfAttempts    bool          // Edges are failed attempts to connect, and the first has the error that decides
+	ID            string         // the ID of the fault's text in the pack
+	Reason        *rules.Reason  // the error that states the fault; nil if the fault was inferred
+	Place, Others inventory.Set  // the nodes at fault, and their peers
+	Edges         []Edge         // the connections that show the fault, the most telling first
+	Trigger       *event.Match   // the line of Place about the fault, such as a shutdown; may be nil
+	Limits        []*event.Match // the facts that its connections end after the same time
+	IsShared      bool           // Place reports that all peers fail at once, and so is itself at fault
+	Outbound      bool           // the failing connections start at Place
+	Observation   bool           // only the failure is known, and Place may not be at fault
+	OfAttempts    bool           // Edges are failed attempts to connect, and the first has the error that decides
 }
 
 // An Argument is the result of testing one explanation against the logs.

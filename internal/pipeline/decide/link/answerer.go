@@ -1,6 +1,7 @@
 package link
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -8,6 +9,8 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
+	"zlog/internal/model/connection"
+	"zlog/internal/model/health"
 	"zlog/internal/model/nodes"
 	"zlog/rules"
 )
@@ -17,10 +20,10 @@ import (
 type trace int
 
 const (
-	noEvidence  trace = iota // its log is missing or incomplete, or has lines that may be about them
-	logsThem                 // it logs the same handshakes
-	logsNone                 // it was running, and logs none of them
-	endsAtOnset              // it logs none of them, but its log ends as they begin
+	noEvidence trace = iota // its log is missing or incomplete, or has lines that may be about them
+	logsThem                // it logs the same handshakes
+	logsNone                // it was running, and logs none of them
+	mayLogNone              // it logs none of them, but its log ends as they begin, or lacks the loss of the connection
 )
 
 // A reply is what the log of one target says about some routes to it.
@@ -33,9 +36,10 @@ type reply struct {
 
 // A series is the lines of a target that have one error.
 type series struct {
-	reason     *rules.Reason // may be nil
-	isListener bool          // the lines are about inbound handshakes
-	lines      []*event.Match
+	reason      *rules.Reason // may be nil
+	isListener  bool          // the lines are about inbound handshakes
+	isRejection bool          // they say why the target closed a connection after its handshake
+	lines       []*event.Match
 	pace
 }
 
@@ -121,29 +125,48 @@ func (n *network) askTarget(target *nodes.Node, r *route, onset time.Time) *repl
 		return isLogged && target.Periods.At(at.Add(-event.Simultaneous)).IsProven()
 	})
 
+	var echo *series
 	mayBeEcho := false
 	for _, s := range n.seriesOf(target, r) {
 		if !n.fitsError(s, r) {
 			continue
 		}
 		switch isEcho := n.accompanies(s, r, covered, onset) || s.joins(r, covered); {
+		case isEcho && s.isRejection: // so the handshakes succeed, and any that fail are someone else's
+			return &reply{}
 		case n.isRoutine(s, r, onset):
 		case isEcho && s.isTelling():
-			return &reply{trace: logsThem, echo: s}
+			echo = cmp.Or(echo, s)
 		case isEcho, s.isTelling() && s.resembles(r.attempts):
 			mayBeEcho = true
 		}
 	}
 
+	missesLoss := n.missesLoss(target, r, onset)
 	switch {
-	case mayBeEcho || !n.wouldShowHandshakes(target, r):
+	case echo != nil:
+		return &reply{trace: logsThem, echo: echo}
+	case mayBeEcho || !n.wouldShowHandshakes(target, r) || missesLoss && !r.to.Logged:
 		return &reply{}
-	case r.persistsIn(covered):
+	case r.persistsIn(covered) && !missesLoss:
 		return &reply{trace: logsNone}
-	case hasFallenIdle(target, r, onset):
-		return &reply{trace: endsAtOnset}
+	case r.persistsIn(covered) || hasFallenIdle(target, r, onset):
+		return &reply{trace: mayLogNone}
 	}
 	return &reply{}
+}
+
+// missesLoss reports whether a router lost its control channel at the onset, and the log of its target shows no such loss.
+// That log is then filtered, has another clock, or is that of another controller.
+func (n *network) missesLoss(target *nodes.Node, r *route, onset time.Time) bool {
+	lostWithin := func(node *nodes.Node, delay time.Duration) bool {
+		return node != nil && slices.ContainsFunc(node.Connections, func(s *health.Span) bool {
+			isThen := onset.Sub(s.Time) <= event.Nearby && s.Time.Sub(onset) <= delay
+			return s.Kind == diagnosis.ControlChannel && s.State == connection.Down && isThen
+		})
+	}
+	return r.layer == diagnosis.ControlLayer && lostWithin(n.History.Node(r.from.Name), event.Nearby) &&
+		!lostWithin(target, together) && target.Last.Sub(onset) > together
 }
 
 // wouldShowHandshakes reports whether the log of a target is complete enough for the absence of a line to count.
@@ -195,7 +218,7 @@ func (n *network) seriesOf(target *nodes.Node, r *route) (all []*series) {
 			all = append(all, n.handshakeSeries(target.Name, id)...)
 		case pointsToPeer(r.reason) && n.Rules.CanReject(sig, r.layer):
 			if lines := generic.Filter(n.Whole().Of(id), isOnTarget); len(lines) > 0 {
-				all = append(all, &series{lines: lines, pace: paceOf(lines)})
+				all = append(all, &series{isRejection: sig.StatesCause, lines: lines, pace: paceOf(lines)})
 			}
 		}
 	}

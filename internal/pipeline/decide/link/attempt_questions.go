@@ -107,8 +107,8 @@ func arrivesAltered(h *hypothesis) answer {
 
 // missedThem states what targetsWith and interceptedDialer have found in a log without the failed handshakes.
 func missedThem(h *hypothesis) answer {
-	if h.reply.trace == endsAtOnset {
-		return yes.because(nil, "the log of %s ends as they begin, without an exit", h.reply.target.Name)
+	if h.reply.trace == mayLogNone {
+		return yes.because(nil, "the log of %s has neither the failed handshakes nor an exit", h.reply.target.Name)
 	}
 	return yes.because(nil, "%s was running, and logged none of the failed handshakes", h.reply.target.Name)
 }
@@ -191,6 +191,14 @@ func reconnectedAtOnce(h *hypothesis) answer {
 
 // ownHandshake returns the line in which the target of an incident's failed handshakes logs them itself, or nil.
 func (h *hypothesis) ownHandshake() *event.Match {
+	if lead := h.g.Lead().Of; len(h.replies) == 0 && lead.IsClusterRule() { // the rule has matched both ends
+		for _, m := range slices.Concat(lead.Lines, lead.Supporting) {
+			if r := h.n.readings[m]; r != nil && h.n.listsReason("target-answers", r.reason) {
+				return m
+			}
+		}
+	}
+
 	if len(h.replies) == 0 || !generic.Every(h.replies, func(r *reply) bool { return r.trace != logsNone }) {
 		return nil
 	}
