@@ -42,6 +42,7 @@ signatures:
     operation: initialize a controller
     texts:
       - the Ziti Edge has not been initialized via 'ziti controller edge init', no default admin exists # controller/server/controller.go
+    capture: {uninitialized: {text: "yes"}}
     retried: {limit: 10m, once: true}
     meaning: The database has no administrator, so no one can log in. The controller is standalone, so it exits.
     causes:

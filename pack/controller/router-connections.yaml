@@ -59,6 +59,7 @@ signatures:
     severity: warning
     when:
       - {msg: 'router already connected, but churn threshold met. replacing connection'}
+    capture: [routerId, routerName]
     harmless-note: This is expected when a router reconnects before the controller detects that the old connection is dead.
     meaning: The controller still had a connection for the same router ID and dropped it in favor of the new one.
     causes:
@@ -87,6 +88,8 @@ signatures:
       fp: fp
       givenFp: givenFp
       givenFps: givenFps
+      given: [{field: text, regex: '(?:given fingerprints?: |givenFps?\W+)\[?([0-9a-f]{40})'}]
+      host: [{field: msg, regex: 'error for \[\w+:(.+):\d+\]'}]
       routerId: [routerId, {field: text, regex: 'routerId: ([^,)\s]+)'}]
       router: [routerId, {field: text, regex: 'routerId: ([^,)\s]+)'}]
     meaning: The router presented a certificate that the controller does not have on record, and was rejected.

@@ -25,6 +25,8 @@ line-values: # values such as {host} that are parsed from the line, for use in r
     - '\bconnect to (?:tcp:|udp:)?(?P<address>(?P<host>\[[^\]]+\]|[^\s:]+)):(?P<port>\d+) failed'
     - 'creating route for \[s/[^\]]+\] on \[r/(?P<at>[^\]]+)\] \([^()]*: dial ' # the error comes from that router, wherever it is logged
     - 'lookup (?P<name>[^\s:]+)(?: on \S+)?: '
+    - 'lookup \S+ on (?P<resolver>\S+):53: '
+    - '(?: @|"endpoint":"| endpoint=\[?)tls:(?P<host>[A-Za-z][\w.-]*):(?P<port>\d+)' # as configured, and not as resolved
     - 'dial (?:tcp|udp)[46]? (?P<host>\[[^\]]+\]|[^\s:]+):(?P<port>\d+)'
     - '\b(?:tls|tcp|dtls|wss?):(?://)?(?P<host>\[[^\]]+\]|[1-9A-Za-z][^\s:\]/]*):(?P<port>\d+)'
     - '\bhttps?://(?P<host>\[[^\]]+\]|[1-9A-Za-z][^\s:\]/"]*):(?P<port>\d+)'
@@ -59,6 +61,8 @@ line-values: # values such as {host} that are parsed from the line, for use in r
     - '\baddress (?P<value>\S+): (?:missing port|too many colons)'
     - '\bduration \\?"(?P<value>\d[\w.]*)\\?"'
     - '\bduplicate value ''(?P<value>[^'']+)'''
+    - '(?P<recreated>verification (?:error|failure))\W+ while trying to verify candidate authority' # the same name, another key
+    - '(?P<spent>token is expired|INVALID_ENROLLMENT_TOKEN|ENROLLMENT_EXPIRED|set ZITI_ENROLL_TOKEN to|ZITI_ENROLL_TOKEN is required)'
     - '\bunknown userid (?P<uid>\d+)'
 
 retry-defaults: # operations that are retried, so that occasional failures are expected

@@ -1035,3 +1035,5 @@ moved:
   - {from: raft-bootstrap-panic, to: import-failed-runs-empty, was: cause}
   - {from: not-initialized, to: import-failed-runs-empty, was: symptom, quotes: not-initialized}
   - {from: router-unknown, to: import-failed-runs-empty, was: symptom, quotes: router-unknown-to-controller}
+  - {from: router-unknown, to: router-certificate-outdated}
+  - {from: controller-without-administrator, to: standalone-database-lost, was: symptom}

@@ -33,8 +33,12 @@ func (raft *Raft) addInitializationFacts(n *nodes.Node) {
 			continue
 		}
 
-		captures := nodes.Fields("replaced", raft.replacedAt(n, g.Emptied),
-			"holders", textutil.And(raft.otherHolders(n.Name, g.Emptied.At)))
+		replaced := raft.replacedAt(n, g.Emptied)
+		if replaced == "" && raft.locksOutRouterFrom(n, g.Emptied.At) {
+			replaced = replacedNetwork
+		}
+
+		captures := nodes.Fields("replaced", replaced, "holders", textutil.And(raft.otherHolders(n.Name, g.Emptied.At)))
 		f := raft.set.AddFact(fact.Initialized, n.Name, g.Emptied.At, captures, g.Emptied, g.Line)
 		nodes.ExtendFact(f, g.Line.At)
 	}

@@ -33,12 +33,27 @@ func (raft *Raft) StandaloneDataLosses(name string, since time.Time) iter.Seq[*e
 		}
 
 		n := raft.set.Controller(name)
-		for _, m := range n.MatchesBetween(since, nodes.Never) {
+		for _, m := range raft.withSetupLines(n, since) {
 			if raftlog.CreatesDatabase(m) && !opensRaftStorageNear(n, m) && !yield(m) {
 				return
 			}
 		}
 	}
+}
+
+// withSetupLines returns the lines of n since a time, with those of the logs that end just before one of its starts and
+// have none themselves. An init container writes such a log.
+func (raft *Raft) withSetupLines(n *nodes.Node, since time.Time) []*event.Match {
+	lines := n.MatchesBetween(since, nodes.Never)
+	for _, setup := range raft.set.Nodes {
+		isBrief := !setup.First.IsZero() && setup.Last.Sub(setup.First) <= event.Nearby
+		if setup != n && isBrief && len(setup.Lifetimes) <= 1 && setup.Version == "" &&
+			len(n.StartedBetween(setup.Last, setup.Last.Add(event.Nearby))) > 0 {
+			lines = slices.Concat(lines, setup.MatchesBetween(since, nodes.Never))
+			slices.SortStableFunc(lines, event.ByTime)
+		}
+	}
+	return lines
 }
 
 // opensRaftStorageNear reports whether the process that created a database is clustered. A short log of 2.1 may not
@@ -68,6 +83,18 @@ func (raft *Raft) RejectsEarlierRouter(name string, created, from time.Time) boo
 		id := m.Capture(capture.UnknownRouter)
 		return id != "" && !isOfNewNetwork[id] && !m.LastAt.Before(from)
 	})
+}
+
+// locksOutRouterFrom reports whether n rejects an earlier router for minutes, from soon after it created a database. That
+// router has a certificate from its PKI, so the network existed before, although no log may show it.
+func (raft *Raft) locksOutRouterFrom(n *nodes.Node, created time.Time) bool {
+	const minLockout = 3 * time.Minute // a new router is unknown for some seconds
+	for _, m := range n.MatchesBetween(created, created.Add(event.Related)) {
+		if m.Capture(capture.UnknownRouter) != "" {
+			return raft.RejectsEarlierRouter(n.Name, created, m.At.Add(minLockout))
+		}
+	}
+	return false
 }
 
 // addEmptiedStandaloneFacts adds the fact database-emptied for each time that the standalone controller n created a
@@ -101,10 +128,12 @@ func (raft *Raft) replacedStandalone(n *nodes.Node, created, until time.Time) st
 	ran := runningTime(n, until)
 	hadDatabase := ran > event.Nearby || slices.ContainsFunc(earlier, opensDatabase)
 	switch {
-	case hadRouters, ran > maxSetupTime, slices.ContainsFunc(earlier, loadsUsedModel):
+	case hadRouters, ran > maxSetupTime, slices.ContainsFunc(earlier, showsUse):
 		return replacedNetwork
-	case hadDatabase && raft.RejectsEarlierRouter(n.Name, until, until):
+	case hadDatabase && raft.RejectsEarlierRouter(n.Name, until, until), raft.locksOutRouterFrom(n, until):
 		return replacedNetwork
+	case slices.ContainsFunc(earlier, awaitsInitialization):
+		return ""
 	}
 	return valueIf(hadDatabase && slices.ContainsFunc(earlier, isError), replacedUnknown)
 }
@@ -138,9 +167,12 @@ func opensDatabase(m *event.Match) bool {
 	return m.Effect == effect.ModelOpened || m.Effect == effect.ModelMigrated
 }
 
-// loadsUsedModel reports whether m shows a data model with more changes than a first setup makes.
-func loadsUsedModel(m *event.Match) bool {
-	return m.Effect == effect.ModelLoaded && raftlog.ParseIndex(m.Capture(capture.Index)) > maxSetupWrites
+// showsUse reports whether m shows a connected router, or a data model with more changes than a first setup makes.
+func showsUse(m *event.Match) bool {
+	isUsedModel := m.Effect == effect.ModelLoaded && raftlog.ParseIndex(m.Capture(capture.Index)) > maxSetupWrites
+	return isUsedModel || m.Capture(capture.Serves) != ""
 }
+
+func awaitsInitialization(m *event.Match) bool { return m.Capture(capture.Uninitialized) != "" }
 
 func isError(m *event.Match) bool { return m.Level >= event.LevelError || m.Effect == effect.Panicked }

@@ -161,3 +161,12 @@ const (
 
 // GeneratedDomain is the trust domain that a controller derived from its root CA, which identifies its network.
 const GeneratedDomain = "generated-domain"
+
+// These show how a node was set up, and whether it was in use.
+const (
+	Advertises = "advertises" // the address at which its peers dial it
+	Creates    = "creates"    // it is creating a root CA
+	Serves     = "serves"     // a router is connected to it
+
+	Uninitialized = "uninitialized" // its database has no administrator
+)

@@ -36,6 +36,8 @@ var faultPlaceholders = fill.Table[faultContext]{
 			List:  faultContext.placeNames},
 		{Name: "member", Says: "The cluster member at fault, if the connections to its advertised address fail",
 			Value: faultContext.member},
+		{Name: "member-of-several", Says: "The node at fault, if it is a member of a cluster that has others",
+			Value: faultContext.memberOfSeveral},
 		{Name: "others", Says: "Their peers",
 			Value: func(c faultContext) string { return listNames(c.otherNames()) },
 			List:  faultContext.otherNames},
@@ -94,6 +96,13 @@ func (c faultContext) member() string {
 		return ""
 	}
 	return names[0]
+}
+
+func (c faultContext) memberOfSeveral() string {
+	if names, now := c.placeNames(), c.Scope.History.Now(); len(names) == 1 && len(now.Members) > 1 {
+		return names[0]
+	}
+	return ""
 }
 
 func (c faultContext) placeNames() []string {

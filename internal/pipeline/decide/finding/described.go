@@ -28,6 +28,8 @@ type Advice struct {
 	Cause   *Procedure       // of the line that produced the incident
 	Settled *Procedure       // of the cause that the output of the ziti CLI confirms
 
+	Circumstances []*Procedure // of the setup that the error points to
+
 	Summary  string   // a sentence on what the steps of Rule do; may be empty
 	RepeatOn []string // the other nodes that need the steps of Rule
 

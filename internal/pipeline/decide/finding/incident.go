@@ -99,6 +99,8 @@ type Incident struct {
 	// OwnHandshake is a line in which the target of the failed handshakes logs one of them. It is nil unless the target
 	// answered them itself.
 	OwnHandshake *event.Match
+	// Circumstances are what the setup of its nodes adds to its error.
+	Circumstances []Circumstance
 	// Involved names the suspects, and the other nodes on which a change can have begun or ended the incident.
 	Involved []string
 	// LastEdits are the edits, as the incident ended, that bear on what had failed.
@@ -129,6 +131,16 @@ type Fault struct {
 	Outbound      bool           // the failing connections start at Place
 	Observation   bool           // only the failure is known, and Place may not be at fault
 	OfAttempts    bool           // Edges are failed attempts to connect, and the first has the error that decides
+}
+
+// A Circumstance adds a sentence to an answer, and steps that come before the others.
+type Circumstance struct {
+	ID     string            // that of its text among the pack's faults
+	Line   *event.Match      // the failure that it is about
+	Proof  *event.Match      // another line that shows it; may be nil
+	Values map[string]string // for the placeholders of the text; "place" is the node that it is about
+	// InContainer lists the nodes of which one must run in a container or pod, if that is a condition.
+	InContainer []string
 }
 
 // An Argument is the result of testing one explanation against the logs.

@@ -12,6 +12,7 @@ import (
 	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
 	"zlog/internal/model/nodes"
+	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
 
@@ -48,7 +49,7 @@ func (n *network) repliesTo(g *group, routes []*route) (replies []*reply) {
 	for _, r := range routes {
 		// A few failed handshakes at one end of another outage do not speak for it.
 		isMarginal := !r.isFinal && 3*r.last().Sub(r.first()) < g.last.Sub(g.start) && g.last.Sub(r.last()) > together
-		target := n.loggedTarget(r)
+		target := n.loggedTarget(r.edges[0])
 		if target == nil || isMarginal || !n.failsInHandshake(r) {
 			continue
 		}
@@ -100,19 +101,19 @@ func (n *network) listsReason(fault string, r *rules.Reason) bool {
 	return text != nil && r != nil && slices.Contains(text.Reasons, r.ID)
 }
 
-// loggedTarget returns the node that r leads to, or nil if its log was not provided. A standalone controller does not log
+// loggedTarget returns the node that e leads to, or nil if its log was not provided. A standalone controller does not log
 // its address, so a controller that is known only by that is taken for the only one with a log.
-func (n *network) loggedTarget(r *route) *inventory.Entity {
-	target := r.to
+func (n *network) loggedTarget(e finding.Edge) *inventory.Entity {
+	target := e.Target
 	if logged := n.Inventory.Nodes().OfKind(inventory.Controller); !target.Logged && len(logged) == 1 {
 		only := logged.Sorted()[0]
-		hasOtherAddress := only.Host != "" && only.Host != r.edges[0].Host
+		hasOtherAddress := only.Host != "" && only.Host != e.Host
 		if target.Kind == inventory.Controller && len(n.History.Now().Members) <= 1 && !hasOtherAddress {
 			target = only
 		}
 	}
 
-	if !target.Logged || target == r.from || n.History.Node(target.Name) == nil {
+	if !target.Logged || target == e.Observer || n.History.Node(target.Name) == nil {
 		return nil
 	}
 	return target

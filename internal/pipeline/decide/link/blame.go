@@ -24,7 +24,7 @@ func (n *network) blame(g *group) *finding.Fault {
 	base := n.newHypothesis(g)
 	g.Arguments = nil
 	g.OwnHandshake = nil
-	if fault := g.firstSupported(intermediaries, base); fault != nil {
+	if fault := g.firstSupported(substitutes, base); fault != nil {
 		return fault
 	}
 

@@ -23,7 +23,7 @@ func (n *network) culprits(edges []finding.Edge) inventory.Set {
 		if e.Kind == inventory.Controller && other.Kind != inventory.Controller {
 			return nil
 		}
-		return e
+		return e.Resolve() // as in a Set, or no suspect would be at that end
 	}
 
 	left := map[pair]bool{}

@@ -16,6 +16,7 @@ import (
 	"zlog/internal/model/connection"
 	"zlog/internal/model/dial"
 	"zlog/internal/model/health"
+	"zlog/internal/model/history"
 	"zlog/internal/model/process"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -35,6 +36,8 @@ type hypothesis struct {
 	routes  []*route // the connections whose attempts keep failing
 	replies []*reply // what their targets logged about failed handshakes
 	reply   *reply   // the one on which the fault rests, if any
+
+	start *history.FreshStart // that of the place, if it is a restarted controller
 }
 
 // A question is what an explanation asks of the logs.

@@ -46,7 +46,8 @@ func (n *network) routesOf(g *group) []*route {
 
 	edges := n.attemptsAmong(lines)
 	if len(edges) == 0 && g.Lead().Layer == diagnosis.RaftLayer {
-		edges = n.attemptsAmong(n.peerDials(g))
+		end := event.Later(g.last, g.Lead().LastOccurrence().Until.Time)
+		edges = n.attemptsAmong(n.readPeerDials(g.start.Add(-together), end))
 	}
 	touchesCore := func(e finding.Edge) bool { return g.core[e.Observer] || g.core[e.Target] }
 	lead := g.Lead().Of
@@ -96,13 +97,12 @@ func (n *network) asAttempt(m *event.Match) *event.Match {
 	return nil
 }
 
-// peerDials reads and returns the failed dials between controllers during g. Those that recover within minutes are no
-// finding, although the loss of the leader that they cause is.
-func (n *network) peerDials(g *group) (lines []*event.Match) {
-	end := event.Later(g.last, g.Lead().LastOccurrence().Until.Time)
+// readPeerDials reads and returns the failed dials between controllers in a period. Those that recover within minutes are
+// no finding, although the loss of the leader that they cause is.
+func (n *network) readPeerDials(from, to time.Time) (lines []*event.Match) {
 	for _, sig := range n.dialerSignatures {
 		if n.Rules.LayerOf(sig) == diagnosis.RaftLayer {
-			lines = append(lines, between(n.Of(sig.ID), g.start.Add(-together), end)...)
+			lines = append(lines, between(n.Of(sig.ID), from, to)...)
 		}
 	}
 	n.read(lines)

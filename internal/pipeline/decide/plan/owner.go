@@ -39,6 +39,10 @@ func (d *draft) takeStepsOfOwner() {
 
 	d.upgradeForConclusiveBug()
 
+	for _, p := range slices.Backward(advice.Circumstances) {
+		d.prepend(d.expand(p)...)
+	}
+
 	// A change before the incident may be a coincidence, so it adds only the step that undoes it.
 	d.prepend(generic.Filter(d.expand(advice.Change), restoresService)...)
 }

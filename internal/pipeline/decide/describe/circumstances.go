@@ -1,0 +1,39 @@
+package describe
+
+import (
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+	"zlog/rules/fill"
+)
+
+// describeCircumstances adds the sentence and the steps of each circumstance of the incident of c.
+func describeCircumstances(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linked, nodes []diagnosis.Node) {
+	isInContainer := func(name string) bool {
+		in := commonInstallation(nodes, name)
+		return in == "docker" || in == "kubernetes"
+	}
+
+	for _, one := range c.Incident.Circumstances {
+		text := c.Scope.Rules.FaultText(one.ID)
+		if text == nil || one.InContainer != nil && !slices.ContainsFunc(one.InContainer, isInContainer) {
+			continue
+		}
+
+		place := one.Values["place"]
+		own := map[string]string{"unit": c.Scope.UnitOf(place, c.Scope.Node(place).Kind, "")}
+		if services := c.Incident.Services.Names(); len(services) == 1 {
+			own["service"] = services[0]
+		}
+		value := func(name string) string { return one.Values[name] + own[name] }
+
+		addAside(d, fill.Prose(text.Summary, value))
+		if one.Proof != nil {
+			quoteTrigger(d, c, one.Proof, "")
+		}
+		at := rules.LineContext{Text: one.Line.Text, Installation: commonInstallation(nodes, place), Shows: sharedCauses(c)}
+		advice.Circumstances = append(advice.Circumstances, &finding.Procedure{Steps: text.Steps.Get(), Value: value, At: at})
+	}
+}

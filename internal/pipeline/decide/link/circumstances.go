@@ -1,0 +1,275 @@
+package link
+
+import (
+	"cmp"
+	"net/netip"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/dialstep"
+	"zlog/internal/input/inventory"
+	"zlog/internal/model/health"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// A destination is the address that an incident fails to reach, as the node that dials it sees it.
+type destination struct {
+	*event.Match
+	class          rules.Class
+	layer          diagnosis.Layer
+	dialer, target string // either may be ""
+	host, resolver string
+}
+
+// dockerDNS is the resolver of a container on a Docker network.
+const dockerDNS = "127.0.0.11"
+
+// scopes lists the addresses that work only from some places. The first row that applies decides.
+var scopes = []struct {
+	id             string
+	class          rules.Class
+	applies        func(destination) bool
+	needsContainer bool
+}{
+	{"loopback-in-container", rules.Refused, func(d destination) bool { return inventory.IsLoopback(d.host) }, true},
+	{"docker-host-refuses", rules.Refused, func(d destination) bool { return d.isDockerHost() }, false},
+	{"docker-host-undefined", rules.DNS, destination.isDockerHost, false},
+	{"cluster-name", rules.DNS, destination.isClusterName, false},
+	{"bare-name", rules.DNS, func(d destination) bool { return d.isBare() && d.resolver == dockerDNS }, false},
+	{"bare-name", rules.DNS, destination.isBare, true},
+}
+
+func (d destination) isDockerHost() bool {
+	return strings.HasSuffix(d.host, ".docker.internal") || d.host == "host.containers.internal" || d.host == "172.17.0.1"
+}
+
+func (d destination) isClusterName() bool {
+	return strings.HasSuffix(d.host, ".svc") || strings.HasSuffix(d.host, ".cluster.local")
+}
+
+func (d destination) isBare() bool {
+	_, err := netip.ParseAddr(d.host)
+	return err != nil && !strings.Contains(d.host, ".") && !inventory.IsLoopback(d.host)
+}
+
+// findCircumstances returns what the setup of its nodes adds to the error of an incident, the most telling first.
+func (n *network) findCircumstances(g *group) (all []finding.Circumstance) {
+	lead := g.Lead()
+	if lead.Own || lead.Account || g.Fault != nil && (g.Fault.Trigger != nil || g.Fault.Limits != nil) {
+		return nil
+	}
+
+	if d := n.destinationOf(g); d != nil && !n.hadReached(g, d) && !n.wasDown(g, d) {
+		if all = n.scopeOf(d); all == nil || all[0].InContainer != nil {
+			all = append(all, n.savedEndpoint(g, d)...)
+		}
+	}
+	return append(all, n.newAddresses(g)...)
+}
+
+// destinationOf returns the address with which most lines of the lead of g fail, or nil.
+func (n *network) destinationOf(g *group) (most *destination) {
+	lead := g.Lead()
+	edges := map[*event.Match]finding.Edge{}
+	for _, e := range lead.Edges {
+		edges[e.Line] = e
+	}
+
+	const maxRead = 50
+	lines := generic.Filter(lead.Lines, func(m *event.Match) bool {
+		r := n.readings[m]
+		return r != nil && r.class != "" && (r.class == lead.Class || lead.Class == "")
+	})
+	counts, byHost := map[string]int{}, map[string]*destination{}
+	for i := len(lines) - 1; i >= 0; i -= 1 + len(lines)/maxRead {
+		d := n.readDestination(lines[i], edges[lines[i]])
+		if former := byHost[d.host]; former == nil || former.dialer == "" {
+			byHost[d.host] = d
+		}
+		counts[d.host] += d.Count
+		if d.host != "" && (most == nil || counts[d.host] >= counts[most.host]) {
+			most = byHost[d.host]
+		}
+	}
+	return most
+}
+
+// readDestination returns the destination of a line, whose edge may be zero. A node that only relays the error of a dial
+// is not its dialer.
+func (n *network) readDestination(m *event.Match, e finding.Edge) *destination {
+	r := n.readings[m]
+	dialed, _ := n.Rules.AddressIn(m.Text)
+	d := &destination{
+		Match: m, class: r.class, layer: diagnosis.BackendLayer, resolver: n.Rules.ValueIn("resolver", m.Text),
+		host: strings.TrimSuffix(cmp.Or(e.Host, dialed), "."),
+	}
+	if r.class == rules.DNS {
+		d.host = strings.TrimSuffix(cmp.Or(n.Rules.ValueIn("name", m.Text), d.host), ".")
+	}
+
+	switch step := dialstep.Step(m.Capture(capture.At)); {
+	case e.Target != nil:
+		d.dialer, d.target, d.layer = m.Node, e.Target.Name, e.Layer
+		d.host = cmp.Or(d.host, e.Target.Host)
+	case r.layer.IsConnection():
+		d.dialer, d.layer = m.Node, r.layer
+	case r.layer == diagnosis.BackendLayer, step == dialstep.Host, step == dialstep.Egress:
+		d.dialer = m.Node
+	}
+	return d
+}
+
+// hadReached reports whether the process that fails to reach d did so before the incident or after it, with no edit
+// in between.
+func (n *network) hadReached(g *group, d *destination) bool {
+	if len(g.LastEdits) > 0 || slices.ContainsFunc(g.Changes, func(c finding.Change) bool {
+		return c.Related && c.Line.Node != d.dialer || c.Related && d.layer == diagnosis.BackendLayer && !n.isStart(c.Line)
+	}) {
+		return false
+	}
+
+	var since time.Time
+	if node := n.History.Node(d.dialer); node != nil {
+		if l := node.LifetimeAt(d.At); l != nil && l.StartLine() != nil {
+			since = l.From
+		}
+	}
+
+	if d.layer == diagnosis.BackendLayer {
+		next := n.History.NextStart(d.dialer, d.At)
+		recovered := g.Status == diagnosis.Resolved && (next.IsZero() || next.After(g.Until.Time))
+		return recovered || slices.ContainsFunc(g.Services.Names(), func(service string) bool {
+			return slices.ContainsFunc(n.Dials.Successes(service, since, g.start), func(at time.Time) bool {
+				return at.After(since) && g.start.Sub(at) > event.Simultaneous
+			})
+		})
+	}
+
+	until := cmp.Or(n.History.NextStart(d.dialer, d.At), n.History.End().Add(time.Second)).Add(-1)
+	return slices.ContainsFunc(n.History.Connected(d.dialer, since, until), func(s *health.Span) bool {
+		if d.layer == diagnosis.ControlLayer || d.layer == diagnosis.APILayer {
+			return s.Kind == diagnosis.ControlChannel || d.layer == diagnosis.APILayer
+		}
+		return s.Peer == d.target && !n.restartedBetween(d.target, s.Time, d.At) // it may then advertise another address
+	})
+}
+
+func (n *network) isStart(m *event.Match) bool {
+	return n.History.NextStart(m.Node, m.At.Add(-event.Simultaneous)).Sub(m.At).Abs() <= event.Simultaneous
+}
+
+func (n *network) restartedBetween(name string, a, b time.Time) bool {
+	node := n.History.Node(name)
+	return node != nil && len(node.StartedBetween(event.Earlier(a, b), event.Later(a, b))) > 0
+}
+
+// wasDown reports whether the failure to reach d is an effect, because the log of its target shows that it was not running.
+func (n *network) wasDown(g *group, d *destination) bool {
+	targets := []string{d.target}
+	if n.History.Node(d.target) == nil && (d.layer == diagnosis.ControlLayer || d.layer == diagnosis.APILayer) {
+		targets = n.Inventory.Nodes().OfKind(inventory.Controller).Names()
+	}
+
+	return slices.ContainsFunc(targets, func(name string) bool {
+		p := n.History.PeriodsOf(name).At(g.midpoint())
+		return p.State.IsDown() || p.CrashLoopAt(g.midpoint()) != nil
+	})
+}
+
+// scopeOf returns the circumstance that d works only from some places, if it does.
+func (n *network) scopeOf(d *destination) []finding.Circumstance {
+	for _, row := range scopes {
+		if row.class != d.class || !row.applies(*d) {
+			continue
+		}
+
+		c := d.circumstance(row.id)
+		if row.needsContainer {
+			c.InContainer = []string{d.dialer}
+		}
+		if row.needsContainer && d.class == rules.DNS && d.layer != diagnosis.BackendLayer { // its owner chose the name
+			c.InContainer = slices.Concat(c.InContainer, []string{d.target},
+				n.Inventory.Nodes().OfKind(inventory.Controller).Names())
+		}
+		return []finding.Circumstance{c}
+	}
+	return nil
+}
+
+func (d *destination) circumstance(id string) finding.Circumstance {
+	values := map[string]string{"place": d.dialer, "peer": d.target, "host": d.host, "resolver": d.resolver}
+	if d.target == d.host {
+		delete(values, "peer")
+	}
+
+	switch d.layer {
+	case diagnosis.BackendLayer:
+		values["backend"] = "yes"
+	case diagnosis.ControlLayer:
+		values["endpoint"] = "yes"
+	case diagnosis.APILayer:
+		values["api"] = "yes"
+	default:
+		values["advertised"] = "yes"
+	}
+	return finding.Circumstance{ID: id, Line: d.Match, Values: values}
+}
+
+// savedEndpoint returns the circumstance that a router loaded d from its endpoints file, while a controller was running.
+func (n *network) savedEndpoint(g *group, d *destination) []finding.Circumstance {
+	node := n.History.Node(d.dialer)
+	isRunning := func(name string) bool { return n.History.PeriodsOf(name).At(g.midpoint()).IsProven() }
+	if d.layer != diagnosis.ControlLayer || node == nil || node.LifetimeAt(d.At) == nil ||
+		!slices.ContainsFunc(n.Inventory.Nodes().OfKind(inventory.Controller).Names(), isRunning) {
+		return nil
+	}
+
+	for _, m := range node.MatchesBetween(node.LifetimeAt(d.At).From, d.At) {
+		if file := m.Capture(capture.EndpointsFile); file != "" {
+			c := d.circumstance("saved-endpoint")
+			c.Values["file"], c.Proof = file, m
+			return []finding.Circumstance{c}
+		}
+	}
+	return nil
+}
+
+// newAddresses returns a circumstance for each node of an incident that began to advertise another address at its onset.
+func (n *network) newAddresses(g *group) (all []finding.Circumstance) {
+	for _, e := range inventory.Union(g.Place, g.Lead().Targets, g.Lead().Observers).Sorted() {
+		node := n.History.Node(e.Name)
+		if node == nil {
+			continue
+		}
+
+		advertised := func(from, to time.Time) (lines []*event.Match, addresses []string) {
+			for _, m := range node.MatchesBetween(from, to) {
+				if address := m.Capture(capture.Advertises); address != "" {
+					lines, addresses = append(lines, m), append(addresses, address)
+				}
+			}
+			return lines, addresses
+		}
+
+		starts := node.StartedBetween(g.start.Add(-event.Related), g.start.Add(event.Nearby))
+		if len(starts) == 0 {
+			continue
+		}
+		latest := starts[len(starts)-1].From
+		_, old := advertised(time.Time{}, latest.Add(-1))
+		lines, now := advertised(latest, latest.Add(event.Nearby))
+		if len(old) > 0 && len(now) > 0 && !slices.Contains(now, old[len(old)-1]) {
+			all = append(all, finding.Circumstance{
+				ID: "new-address", Line: g.Lead().Lines[len(g.Lead().Lines)-1], Proof: lines[0],
+				Values: map[string]string{"place": e.Name, "old": old[len(old)-1], "new": now[len(now)-1]},
+			})
+		}
+	}
+	return all
+}

@@ -1,0 +1,188 @@
+package link
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/internal/model/connection"
+	"zlog/internal/model/health"
+	"zlog/internal/pipeline/decide/finding"
+)
+
+// lostFiles is the fault whose reasons are the errors with which a node rejects a CA.
+const lostFiles = "lost-files"
+
+// restartedController suspects a controller that started as the incident began, or was down until it started during it.
+// Its edges are the rejections of its CA.
+func restartedController(h *hypothesis) *finding.Fault {
+	lead := h.g.Lead()
+	if lead.Own || lead.Account && lead.Class != "" {
+		return nil
+	}
+
+	for _, e := range h.n.Inventory.Nodes().OfKind(inventory.Controller).Sorted() {
+		fault := h.distrustOf(e)
+		until := h.g.last
+		if len(fault.Edges) > 0 {
+			until = fault.Edges[0].Line.At
+		} else if !h.g.core[e] {
+			continue
+		}
+
+		h.start = h.n.History.FreshStart(e.Name, h.g.start.Add(-lag), until.Add(event.Simultaneous))
+		if h.start != nil {
+			fault.Trigger = cmp.Or(h.start.PKI, h.start.Database, h.start.Start)
+			return fault
+		}
+	}
+	return nil
+}
+
+// distrustedController suspects the first controller whose CA is rejected, with or without its log.
+func distrustedController(h *hypothesis) *finding.Fault {
+	for _, e := range h.edges {
+		if e.Target.Kind == inventory.Controller && h.rejectsAuthority(e) {
+			return h.distrustOf(cmp.Or(h.n.loggedTarget(e), e.Target))
+		}
+	}
+	return nil
+}
+
+// distrustOf returns the fault whose place is a controller, and whose edges are the attempts that reject its CA, in order.
+func (h *hypothesis) distrustOf(controller *inventory.Entity) *finding.Fault {
+	fault := &finding.Fault{Place: inventory.NewSet(controller), Others: inventory.Set{}}
+	for _, e := range h.edges {
+		if h.rejectsAuthority(e) && cmp.Or(h.n.loggedTarget(e), e.Target) == controller {
+			fault.Edges = append(fault.Edges, e)
+			fault.Others.Add(e.Observer)
+		}
+	}
+	slices.SortStableFunc(fault.Edges, func(a, b finding.Edge) int { return event.ByTime(a.Line, b.Line) })
+	return fault
+}
+
+func (h *hypothesis) rejectsAuthority(e finding.Edge) bool {
+	return e.IsAttempt && h.n.listsReason(lostFiles, e.Reason)
+}
+
+// hasNewDatabase asks whether the controller started without its data.
+func hasNewDatabase(h *hypothesis) answer {
+	if line := h.start.Database; line != nil {
+		return yes.because(line, "%s started without data", names(h.Place))
+	}
+	return no
+}
+
+// hasNewRoot asks whether the controller created a root CA at its start.
+func hasNewRoot(h *hypothesis) answer {
+	if line := h.start.PKI; line != nil {
+		return yes.because(line, "%s started with a new root CA", names(h.Place))
+	}
+	return no
+}
+
+// hasOtherRoot is like hasNewRoot, but also takes the rejections of its peers for proof.
+func hasOtherRoot(h *hypothesis) answer {
+	switch {
+	case h.start.PKI != nil:
+		return hasNewRoot(h)
+	case len(h.Edges) > 0 && !h.start.KeptRoot:
+		return yes.because(h.Edges[0].Line, "%s rejected its CA", names(h.Others))
+	}
+	return no.because(nil, "nothing shows that %s had another CA", names(h.Place))
+}
+
+// meetsRecreatedRoot asks whether a peer found a CA with the name of the one that it trusts, but with another key. No
+// proxy has that.
+func meetsRecreatedRoot(h *hypothesis) answer {
+	if e := h.Edges[0]; h.n.Rules.ValueIn("recreated", e.Line.Text) != "" {
+		return yes.because(e.Line, "the CA had the name that %s trusted, but another key", e.Observer.Name)
+	}
+	return no
+}
+
+// rejectsItself asks whether the controller's peers have rejected its own certificate ever since its start.
+func rejectsItself(h *hypothesis) answer {
+	isOwn := slices.ContainsFunc(h.replies, func(r *reply) bool { return h.Place[r.target] && r.trace == logsThem })
+	if !isOwn || len(h.Edges) == 0 {
+		return no
+	}
+
+	reconnects := func(e *inventory.Entity) bool {
+		return slices.ContainsFunc(h.n.History.Connected(e.Name, h.start.At, h.Edges[0].Line.At), func(s *health.Span) bool {
+			return s.State == connection.Up && s.Kind == diagnosis.ControlChannel
+		})
+	}
+	return plainly(!slices.ContainsFunc(h.Others.Sorted(), reconnects))
+}
+
+// keptRoot asks whether the controller logged the same root CA as at its previous start.
+func keptRoot(h *hypothesis) answer {
+	if h.start.KeptRoot {
+		return yes.because(nil, "%s had the same trust domain as before", names(h.Place))
+	}
+	return answer{}
+}
+
+// hadWorked asks whether the controller was in use before its start or, if that is unknown, before it was rejected.
+func hadWorked(h *hypothesis) answer {
+	if rule := h.g.Lead().Of.Rule; rule != nil && rule.Claim == diagnosis.NoData {
+		return yes
+	}
+
+	until := h.g.start.Add(event.Simultaneous)
+	if h.start != nil {
+		until = h.start.At
+	}
+
+	witnesses := inventory.Union(h.Place, h.Others)
+	if len(h.Edges) == 0 {
+		witnesses = inventory.Union(witnesses, h.g.Observers(diagnosis.ControlLayer))
+	}
+	for _, e := range witnesses.Sorted() {
+		if spans := h.n.History.Connected(e.Name, time.Time{}, until); len(spans) > 0 {
+			return yes.because(spans[0].Match, "%s had been connected before", e.Name)
+		}
+	}
+	return no.because(nil, "no log shows that %s had been in use", names(h.Place))
+}
+
+// enrollingRouter suspects the router whose enrollment fails as one fails whose token is spent or missing.
+func enrollingRouter(h *hypothesis) *finding.Fault {
+	lead, text := h.g.Lead(), h.n.Rules.FaultText("lost-identity")
+	if text == nil || len(lead.Observers) != 1 || !slices.Contains(text.Symptoms, lead.Of.ID) {
+		return nil
+	}
+
+	isSpent := func(m *event.Match) bool { return h.n.Rules.ValueIn("spent", m.Text) != "" }
+	if !slices.ContainsFunc(lead.Lines, isSpent) {
+		return nil
+	}
+	return &finding.Fault{Place: lead.Observers, Others: inventory.Set{}}
+}
+
+// wasEnrolled asks whether the router had been connected, and has not been since it began to enroll. A new container has a
+// log of its own, so if that keeps failing, a router that a controller lost just before is taken for it.
+func wasEnrolled(h *hypothesis) answer {
+	lead, router := h.g.Lead(), h.Place.Sorted()[0]
+	isControl := func(s *health.Span) bool { return s.Kind == diagnosis.ControlChannel }
+	own := generic.Filter(h.n.History.Connected(router.Name, time.Time{}, lead.Last), isControl)
+	if len(own) > 0 && !own[len(own)-1].Time.After(lead.Start) && !own[len(own)-1].Covers(lead.Last) {
+		return yes.because(own[0].Match, "%s had been connected before", router.Name)
+	}
+
+	for _, c := range h.n.Inventory.Nodes().OfKind(inventory.Controller).Sorted() {
+		for _, s := range h.n.History.Connected(c.Name, lead.Start.Add(-lag), lead.Start.Add(event.Nearby)) {
+			isAway := s.State == connection.Down && (s.Until.IsZero() || s.Until.After(lead.Last))
+			if isControl(s) && isAway && lead.Of.Count >= minAttempts {
+				return yes.because(s.Match, "%s had lost router %s just before", c.Name, s.Peer)
+			}
+		}
+	}
+	return no
+}

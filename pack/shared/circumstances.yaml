@@ -1,0 +1,151 @@
+# What the setup of a node adds to an error. Each adds its summary to the answer, and its steps come first.
+# internal/pipeline/decide/link/circumstances.go says when they apply.
+version: 1
+
+network:
+  faults:
+    - id: loopback-in-container
+      summary: >-
+        {place} runs in a container or pod, so {host} is that container itself and not its host or another container, unless
+        it shares the host's network.
+      steps:
+        - repair: >-
+            Unless {place} uses the host's network, replace {host} in the service's host config. For another container, use
+            its Compose service name. For the Docker host, use `host.docker.internal`, with `extra_hosts:
+            ["host.docker.internal:host-gateway"]`, and let the server listen on more than 127.0.0.1.
+          command: zlog rules show recipe-correct-backend-address
+          with: {service: '{service}'}
+          if: {known: backend, except-for: [kubernetes]}
+        - repair: >-
+            Unless the server is in the same pod, or {place} uses the host's network, replace {host} in the service's host
+            config by the name of the server's Service, or by the address of its host.
+          command: zlog rules show recipe-correct-backend-address
+          with: {service: '{service}'}
+          if: {known: backend, only-for: [kubernetes]}
+        - recipe: recipe-use-reachable-name
+          with: {host: '{host}', at: '{place}', peer: '{peer}', endpoint: '{endpoint}', advertised: '{advertised}', api: '{api}'}
+        - prevent: In a container, use no loopback address for a server outside it.
+          for: resolved
+
+    - id: docker-host-refuses
+      summary: >-
+        From a container, {host} is the Docker host's address on the bridge, which a server that listens only on 127.0.0.1
+        does not serve.
+      steps:
+        - case: the server listens only on 127.0.0.1
+          repair: Make it listen on the Docker bridge too.
+          warning: listening on all addresses can expose the server to other hosts.
+
+    - id: docker-host-undefined
+      summary: >-
+        {host} is Docker's name for its host. On Linux, it exists only in a container that was started with a `host-gateway`
+        entry, and never in a pod or on a host.
+      steps:
+        - case: '{place|the node that dials} runs in a Docker container'
+          repair: >-
+            Add `extra_hosts: ["{host}:host-gateway"]` to its Compose service (`--add-host` for `docker run`), and recreate
+            it. The server must listen on the bridge or on all addresses.
+          warning: recreating the container drops its connections.
+          if: {only-for: [docker]}
+        - case: '{place|the node that dials} runs outside Docker'
+          repair: Replace {host} in the service's host config by an address of the server that works from there.
+          command: zlog rules show recipe-correct-backend-address
+          with: {service: '{service}'}
+          if: {known: backend, not-text: ['127.0.0.11:53']}
+        - recipe: recipe-use-reachable-name
+          with: {host: '{host}', at: '{place}', peer: '{peer}', endpoint: '{endpoint}', advertised: '{advertised}', api: '{api}'}
+          if: {not-text: ['127.0.0.11:53']}
+        - prevent: Keep the `extra_hosts` entry in the Compose file, or use an address that works outside Docker.
+          for: resolved
+
+    - id: cluster-name
+      summary: >-
+        {host} is the internal name of a Kubernetes Service. It resolves only in pods of that cluster that use its DNS, and
+        only while that Service exists.
+      steps:
+        - case: '{place|the node that dials} is a pod of that cluster with `hostNetwork` or `dnsPolicy: Default`'
+          repair: 'Set its `dnsPolicy` to `ClusterFirstWithHostNet`.'
+          warning: replacing the pod drops its connections.
+          if: {only-for: [kubernetes], not-text: ['.0.10:53', '127.0.0.11:53', '127.0.0.53:53']} # cluster DNS, Docker, a host
+        - case: the Service was renamed, or is in another namespace
+          repair: Use its current name.
+          command: kubectl get services --all-namespaces
+          if: {only-for: [kubernetes], not-text: ['127.0.0.11:53', '127.0.0.53:53']}
+        - case: '{place|the node that dials} is outside that cluster'
+          repair: Bind the service only on a router or tunneler in that cluster, or use an address that is published outside it.
+          if: {known: backend}
+        - recipe: recipe-use-reachable-name
+          with: {host: '{host}', at: '{place}', peer: '{peer}', endpoint: '{endpoint}', advertised: '{advertised}', api: '{api}'}
+        - prevent: Give nodes outside a cluster only names that resolve there.
+          for: resolved
+
+    - id: bare-name
+      summary: >-
+        {host} has no dot, like the name of a Compose service or a Kubernetes Service. Such a name resolves only on the same
+        Docker network while that container runs, or in the same namespace.
+      steps:
+        - case: the container {host} is on this host, but is stopped or on another Docker network
+          repair: Start it, or attach both containers to one network, declared as `external` in the other Compose project.
+          command: docker ps --all --format 'table {{.Names}}\t{{.Status}}\t{{.Networks}}'
+          warning: recreating a container drops its connections.
+          if: {only-for: [docker]}
+        - case: the Service {host} is in another namespace
+          repair: Use its full name, `NAME.NAMESPACE.svc.cluster.local`.
+          command: kubectl get services --all-namespaces
+          if: {only-for: [kubernetes], not-text: ['127.0.0.11:53']}
+        - case: the server runs elsewhere
+          repair: Put its full name or its address in the service's host config.
+          command: zlog rules show recipe-correct-backend-address
+          with: {service: '{service}'}
+          if: {known: backend}
+        - recipe: recipe-use-reachable-name
+          with: {host: '{host}', at: '{place}', peer: '{peer}', endpoint: '{endpoint}', advertised: '{advertised}', api: '{api}'}
+        - prevent: Use a name without a dot only within one Docker network or namespace.
+          for: resolved
+
+    - id: saved-endpoint
+      summary: '{place} loaded that address from {file}, which overrides `ctrl.endpoint` in its config.'
+      steps:
+        - case: the controller now has another address than {host}
+          repair: Put that in `ctrl.endpoint`, move {file} aside, and restart the router.
+          command: '@restart ziti-router'
+          run-on: '{place}'
+          warning: restarting drops its connections.
+
+    - id: new-address
+      summary: At that start, {place} began to advertise {new} instead of {old}.
+      steps:
+        - case: a certificate in `alt_server_certs` has the new name
+          repair: Advertise a name that only the network's own certificate has, and restart. Peers trust no other CA.
+          run-on: '{place}'
+          warning: restarting drops its connections.
+          if: {text: [unknown authority]}
+        - case: the change to {new} was not intended
+          repair: Advertise {old} again, and restart.
+          run-on: '{place}'
+          warning: restarting drops its connections.
+
+recipes:
+  - id: recipe-use-reachable-name
+    title: Give a controller or router an address that its peers can use
+    inline: true
+    steps:
+      - case: '{host} does not lead from {at|the router} to the controller'
+        repair: >-
+          Put a name that does in `ctrl.endpoint` and in the router's endpoints file, and restart it. The controller must
+          have that name in its certificate and, in a cluster, advertise it.
+        command: '@restart ziti-router'
+        run-on: '{at|the router}'
+        warning: restarting drops its connections.
+        if: {known: endpoint}
+      - case: '{host} does not lead from {at|the node that dials} to {peer|its peer}'
+        repair: >-
+          Have {peer|the peer} advertise a name that does, publish its port there, add the name to its certificate, and
+          restart it.
+        warning: a node does not start if its certificate lacks the advertised name.
+        if: {known: advertised}
+      - case: '{host} does not lead from {at|the client} to the controller'
+        repair: >-
+          Make that name resolve there, or have the controller advertise one that does, and put it in `ztAPI` in the identity
+          file. The controller's certificate must have that name.
+        if: {known: api}

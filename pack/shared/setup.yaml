@@ -1,0 +1,55 @@
+# Lines that show how a node was set up, and whether it was in use.
+version: 1
+
+signatures:
+  - id: root-ca-used
+    title: Setup issued an intermediate CA from a root CA
+    category: scripts
+    severity: info
+    program: deployment
+    when: [{text: {regex: 'Using CA name: +\S*root\S*\s*$'}, hint: 'Using CA name: '}] # ziti/cmd/pki/pki_create.go
+    capture: {creates: {text: "yes"}}
+    harmless-note: This is expected at the first start of a controller.
+    meaning: The package and the image do this only after they have created a new root CA.
+    samples:
+      match: ['Using CA name:  root']
+      no-match: ['Using CA name:  intermediate']
+
+  - id: router-subscribed
+    title: Router subscribed to the data model
+    category: routers
+    severity: info
+    program: controller
+    when: [{msg: {is: data model subscription request received}}]
+    capture: {serves: {text: "yes"}}
+    harmless-note: This is a routine message.
+    meaning: A connected router renews its subscription every few minutes.
+    samples:
+      match: ['{"index":7,"level":"info","msg":"data model subscription request received","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","msg":"data model subscription started","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: router-advertises
+    title: Router advertised its link listener
+    category: routers
+    severity: info
+    program: router
+    when: [{msg: {prefix: started Xlink listener with binding}}]
+    capture: {advertises: {field: msg, regex: 'advertising \[(?:\w+:)?([^\]]+)\]'}}
+    harmless-note: This is a routine message.
+    meaning: Other routers dial this address.
+    samples:
+      match: ['{"level":"info","msg":"started Xlink listener with binding [transport] advertising [tls:er1.test:3022]","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","msg":"started Xlink dialer with binding [transport]","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: router-certificate-replaced
+    title: Controller renewed a router's certificate
+    category: routers
+    severity: info
+    program: controller
+    when: [{msg: {is: enrollment certificate response sent}}]
+    capture: {replaced: fingerprint, router: routerId, name: routerName}
+    harmless-note: This is expected a week before expiry, and at every startup with `--extend`.
+    meaning: Once the router confirms it, the controller accepts only the new certificate. `fingerprint` is that of the old one.
+    samples:
+      match: ['{"fingerprint":"86f7","level":"info","msg":"enrollment certificate response sent","routerId":"ra","routerName":"er1","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","msg":"enrollment extension done","time":"2026-04-02T08:00:00.000Z"}']
