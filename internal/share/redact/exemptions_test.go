@@ -33,6 +33,8 @@ func TestSourceLocations_StayInTracesFieldsAndHeaders(t *testing.T) {
 		"init-1  | quokka.Dig()",
 		"github.com/quokka/numbat.(*Wombat).Dig",
 		"created by quokka.Dig in goroutine 7",
+		"created by runtime.gcenable",
+		"created by quokka/numbat.New",
 		"\t/src/quokka/dig.go:12 +0x1d",
 		"\t/src/quokka/dig.go:12",
 		"\tat org.quokka.Wombat.dig(Wombat.java:12)",
@@ -49,6 +51,8 @@ func TestSourceLocations_LookalikesAreReplaced(t *testing.T) {
 		"marta.quokka(admin) failed":                         "word-1(admin) failed",
 		"login failed for marta.quokka()":                    "login failed for word-1()",
 		"created by marta.quokka":                            "created by word-1",
+		"created by quokka/marta.numbat":                     "created by word-1/word-2",
+		"it was created by main.quokka":                      "it was created by word-1",
 		"retry with quokka(*numbat":                          "retry with word-1(*word-2",
 		"retry with *marta.quokka":                           "retry with *word-1",
 		"quokka,main.go:12,numbat":                           "word-1,main.go:12,word-2",
@@ -73,7 +77,8 @@ func TestUUIDs_AreNoCommonWords(t *testing.T) {
 
 func TestPasswords_OfCommonWordsAreReplaced(t *testing.T) {
 	for _, password := range strings.Fields(`Welcome2026! Welcome#2026 !Welcome1 welcome$2026 Welcome%2026 P@ssw0rd
-		Red&Green12 Test+1234 Password1? Blue*2026 Welcome_2026 Welcome-2026 Welcome.2026`) {
+		Red&Green12 Test+1234 Password1? Blue*2026 Welcome_2026 Welcome-2026 Welcome.2026
+		Welcome-12 admin#12 #Welcome1! Windows-2026`) {
 		checkRedacted(t, Standard, map[string]string{
 			"retry with " + password + ".":                         "retry with word-1.",
 			"GET /login?k=" + password + "&n=1":                    "GET /login?k=word-1&n=1",
@@ -84,12 +89,19 @@ func TestPasswords_OfCommonWordsAreReplaced(t *testing.T) {
 		"raft@v1.7.1 at main+0x12 on #101-Ubuntu", "open new%20file%20name2", `{"level":"info","msg":"x","type":"router1@tls"}`)
 }
 
+func TestPasswords_RolesKeepTheirSignAndCountsStay(t *testing.T) {
+	const roles = "roles [#word-1 @word-2] match nothing"
+	checkRedacted(t, Standard, map[string]string{"roles [#level1 @router1] match nothing": roles})
+	checkUnchanged(t, Standard, roles, "attempt#3 and retry#12 failed with Error-404 on Windows-10 and Ubuntu-22")
+}
+
 func TestVocabulary_TermsStay(t *testing.T) {
 	checkUnchanged(t, Standard,
 		"notAfter=Oct  1 09:00:00 2026 GMT, or 05:00 EDT",
 		"zone America/Argentina/Buenos_Aires in /usr/share/zoneinfo/Asia/Kolkata.",
 		"status=4/ILL status=8/FPE status=200/CHDIR",
 		"audit[7]: No ALPN negotiated",
+		"ECDSA P-256 with SHA-1 or MD5 on linux/arm",
 		"built for aarch64-linux-gnu, not armv7l",
 		"ECDHE-RSA-CHACHA20-POLY1305 TLS_AES_256_GCM_SHA384 sha256WithRSAEncryption prime256v1",
 		"libstdc++.so.6: version GLIBC_2.34 not found",
@@ -109,6 +121,23 @@ func TestVocabulary_AdmitsNoOtherName(t *testing.T) {
 		"service=audit\nfrom audit":              "service=service-1\nfrom service-1",
 	})
 	checkRedacted(t, Strict, map[string]string{"at 05:00 EDT": "at 05:00 word-1"})
+}
+
+func TestVocabulary_DoesNotOutrankAPrivatePosition(t *testing.T) {
+	const record = `{"level":"error","msg":"x",`
+	checkRedacted(t, Standard, map[string]string{
+		record + `"path":"/home/aarch64/ca.pem"}`: record + `"path":"/home/user-1/ca.pem"}`,
+		record + `"path":"/srv/stratum/ca.pem"}`:  record + `"path":"/srv/name-1/ca.pem"}`,
+		record + `"customer":"stratum"}`:          record + `"customer":"name-1"}`,
+		"from Ede, des-1, Leap, ARM and AIA":      "from word-1, word-2, word-3, word-4 and word-5",
+	})
+}
+
+func TestStatements_QuoteInsideANameDoesNotEndIt(t *testing.T) {
+	checkRedacted(t, Standard, map[string]string{
+		`service "my" home camera has no terminators`: "service service-1 has no terminators",
+		`service "x" 4711 has no terminators`:         "service service-1 has no terminators",
+	})
 }
 
 func TestStatements_NameEndsAtItsClosingQuote(t *testing.T) {

@@ -80,30 +80,26 @@ func (r *Redactor) appendPlaceholder(dst []byte, p *placeholder, v string, depth
 		return r.appendFreeText(dst, v, depth)
 	}
 
-	from, to := quotedName(v, p.ender)
-	dst = r.appendPrivate(append(dst, v[:from]...), p.class, v[from:to], depth)
-	if to == len(v) {
+	end := nameEnd(v, p.ender)
+	dst = r.appendPrivate(dst, p.class, v[:end], depth)
+	if end == len(v) {
 		return dst
 	}
-	return append(append(dst, v[to]), r.redactUnknownMessage(v[to+1:], depth)...)
+	return append(append(dst, v[end]), r.redactUnknownMessage(v[end+1:], depth)...)
 }
 
-// quotedName returns the bounds of the name in v, the value of a placeholder. The name ends at a closing quote, whose
-// opening one is the statement's or starts v. Without one, it is all of v.
+// nameEnd returns the end of the name in v, the value of a placeholder. Only a quote that the statement opened can end
+// the name early, since any other may be a part of it.
 //
 //	Multi-Attach error for volume "pvc-1" Volume is already exclusively attached to one node
-func quotedName(v string, ender byte) (from, to int) {
-	if ender == 0 && v[0] == '"' {
-		ender = '"'
-		from = 1
-	}
-	for to = from; ender != 0 && to < len(v); to++ {
-		isApostrophe := ender == '\'' && isWordByte(byteAt(v, to+1))
-		if v[to] == ender && !isApostrophe {
-			return from, to
+func nameEnd(v string, ender byte) int {
+	for i := 0; ender != 0 && i < len(v); i++ {
+		isApostrophe := ender == '\'' && isWordByte(byteAt(v, i+1))
+		if v[i] == ender && !isApostrophe {
+			return i
 		}
 	}
-	return 0, len(v)
+	return len(v)
 }
 
 // holdsMessageText reports whether a placeholder matched more than a value: an address followed by an error, or a piece

@@ -30,6 +30,9 @@ var (
 
 	// joinedPasswordPattern matches a password whose symbol also joins the words of names, which are in lowercase.
 	joinedPasswordPattern = newLazyRegexp(`^(?:[A-Z][a-z]{3,})+(?:[-_.]\d+|\d+[-_])$`)
+
+	// numberedTermPattern matches a count, a status or a release, which only its word tells from Welcome#12.
+	numberedTermPattern = newLazyRegexp(`^(?i:attempt|retry|error|windows|ubuntu|debian)[#-]\d{1,3}$`)
 )
 
 // endsToken reports whether c separates words, and is not among the symbols of a password.
@@ -59,11 +62,11 @@ func (r *Redactor) isPasswordLike(token string) bool {
 	}
 	if !strings.ContainsAny(token, passwordSymbols) {
 		return isUpper(token[0]) && joinedPasswordPattern.get().MatchString(token) &&
-			!r.isAlias(lowerASCII(token)) && !r.isAllowed(token) && !isTerm(token)
+			!r.isAlias(lowerASCII(token)) && !r.isAllowed(token) && !isNumberedOrListedTerm(token)
 	}
 
 	word := strings.TrimRight(token, "!?") // the end of a sentence
-	if r.isCommonWord(word) || isTerm(word) {
+	if r.isCommonWord(word) || isNumberedOrListedTerm(word) {
 		return false
 	}
 	isSymbol := func(c rune) bool { return strings.ContainsRune(passwordSymbols, c) }
@@ -74,6 +77,15 @@ func (r *Redactor) isPasswordLike(token string) bool {
 		}
 	}
 	return strings.ContainsAny(technicalSymbolsPattern.get().ReplaceAllString(token, ""), passwordSymbols)
+}
+
+func isNumberedOrListedTerm(word string) bool {
+	return isTerm(word) || numberedTermPattern.get().MatchString(word)
+}
+
+// isLikeRole reports whether the only symbol of token is the sign that starts a role, as in #tier2 and @router1.
+func isLikeRole(token string) bool {
+	return (token[0] == '#' || token[0] == '@') && !strings.ContainsAny(token[1:], passwordSymbols)
 }
 
 // mixesLettersAndDigits reports whether s has a digit and at least three letters, and no byte that ends a token.

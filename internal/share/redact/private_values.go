@@ -320,16 +320,18 @@ func (r *Redactor) appendPath(dst []byte, v string) []byte {
 			part, extension = part[:dot], part[dot:]
 		}
 
+		isHome := hasAnySuffix(v[:i], "home/", "Users/")
 		switch {
 		case hasAnySuffix(v[:i], `Users\`, `Users\\`): // even if it is a common word, such as max
 			dst = append(dst, r.replaceValue(User, part)...)
-		case part == "", r.isAllowed(part), r.isAlias(part), isScalar(part), isGeneratedID(part), r.isKeptTerm(part):
+		case part == "", r.isAllowed(part), r.isAlias(part), isScalar(part), isGeneratedID(part),
+			!isHome && r.isKeptTerm(part):
 			dst = append(dst, part...)
 		case r.isCommonText(part):
 			dst = append(dst, r.searchCommonText(part)...)
 		default:
 			c := Name
-			if hasAnySuffix(v[:i], "home/", "Users/") {
+			if isHome {
 				c = User
 			}
 			dst = append(dst, r.replaceValue(c, part)...)

@@ -86,7 +86,7 @@ func isPublicLocation(s string, from, to int, form locationForm) bool {
 	case noLocation:
 		return false
 	case dottedName:
-		return isCallFrame(before, after)
+		return isCallFrame(before, after) || isCreatorFrame(before, s[from:to], after)
 	}
 
 	return isCallFrame(before, after) || strings.HasPrefix(after, " +0x") || strings.HasSuffix(before, "created by ") ||
@@ -112,6 +112,19 @@ func isCallFrame(before, after string) bool {
 	}
 	indent, isFrame := strings.CutSuffix(before, "at ")
 	return isFrame && hasAnySuffix(indent, "  ", "\t", `\t`, "#011")
+}
+
+// creatorPattern matches the start of a function that no account is named like: one in a basic package of Go's, or an
+// exported function or a closure after an import path.
+var creatorPattern = newLazyRegexp(`^(?:(?:context|main|net|os|runtime|sync|time)\.|` +
+	`[a-z][\w./-]*/[a-z][\w.-]*\.(?:[A-Z]|func\d))`)
+
+// isCreatorFrame reports whether name is a goroutine's creator, on a line that does not give the parent goroutine:
+//
+//	created by runtime.gcenable
+func isCreatorFrame(before, name, after string) bool {
+	start, isCreator := strings.CutSuffix(before, "created by ")
+	return isCreator && startsLine(start) && endsLine(after) && creatorPattern.get().MatchString(name)
 }
 
 // startsLine reports whether a text ends where a program's line starts, perhaps after a collector's prefix.

@@ -99,6 +99,9 @@ func (r *Redactor) unknownWords(s string) iter.Seq2[int, int] {
 			}
 			if to > from {
 				i = to
+				if isLikeRole(s[from:to]) { // the sign tells an attribute from a name
+					from++
+				}
 			} else {
 				for i < len(s) && !isWordSeparator(s[i]) {
 					i++

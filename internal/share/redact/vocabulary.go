@@ -44,9 +44,10 @@ var libraryPattern = newLazyRegexp(`^(.+?)(?:[-.]?\d[\d._]{0,8})?(?:-x64|-dev|t6
 // maxTermBytes is more than the name of any cipher suite has.
 const maxTermBytes = 64
 
-// isKeptTerm reports whether the level keeps v because it is in the vocabulary, and no name is known to contain it.
+// isKeptTerm reports whether the level keeps v although its position suggests a name: v is a term such as libssl.so.3,
+// and no name is known to contain it. A term that has only letters may be a name too.
 func (r *Redactor) isKeptTerm(v string) bool {
-	return r.mode < Strict && isTerm(v) && !r.hasNameWord(v)
+	return r.mode < Strict && lettersEnd(v, 0) < len(v) && isTerm(v) && !r.hasNameWord(v)
 }
 
 // isTerm reports whether word is in the vocabulary.
@@ -60,6 +61,9 @@ func isTerm(word string) bool {
 	if sections["exact"][word] || sections["words"][lower] {
 		return true
 	}
+	if isLikeShortName(word) {
+		return false
+	}
 	if hasOnlyParts(lower, sections["algorithms"]) || hasOnlyParts(lower, sections["platforms"]) {
 		return true
 	}
@@ -68,6 +72,12 @@ func isTerm(word string) bool {
 	}
 	m := libraryPattern.get().FindStringSubmatch(lower)
 	return m != nil && sections["libraries"][m[1]]
+}
+
+// isLikeShortName reports whether word is written like Ede or des-1, which consist of the parts of terms by chance.
+func isLikeShortName(word string) bool {
+	const maxBytes = 5
+	return len(word) <= maxBytes && (lettersEnd(word, 0) == len(word) || strings.ContainsAny(word, "-_"))
 }
 
 // hasOnlyParts reports whether word consists of the given parts, joined by dashes and underscores.
