@@ -121,13 +121,21 @@ func (l *csvLayout) inspect(table []byte) bool {
 			whole++
 		}
 	}
-	if 2*whole < len(data) {
+	if 2*whole < len(data) && (whole > 0 || slices.ContainsFunc(data, rowShowsZiti)) {
 		l.fields = findCSVColumns(l.names, data)
 	}
 	return l.fields != nil || whole > 0 ||
 		slices.ContainsFunc(data[:min(len(data), 5)], func(row []string) bool {
 			return rowHasBareRecord(&u.classifier, row)
 		})
+}
+
+// rowShowsZiti reports whether a row has a source location or the name of an OpenZiti program. Columns for a level and
+// a message prove nothing: a table of customers may have them, and would then be shared as a log.
+func rowShowsZiti(row []string) bool {
+	return slices.ContainsFunc(row, func(cell string) bool {
+		return hasZitiLocation(cell) || listings().Certain.MatchString(cell)
+	})
 }
 
 // sample returns the first rows of a table, for as long as they have equal numbers of cells.

@@ -116,7 +116,7 @@ func TestRead_EveryLayoutInEveryEncoding(t *testing.T) {
 
 func TestCSV_FieldColumnsKeepHostsAndPlainLines(t *testing.T) {
 	events, source := readText(t, `time,level,msg,host
-2026-11-22T19:32:01.476Z,info,started,ctrl1
+2026-11-22T19:32:01.476Z,info,started ziti-controller,ctrl1
 2026-11-22T19:32:02.476Z,info,started,ctrl2
 ,,panic: runtime error: index out of range,ctrl2
 `, Options{})
@@ -125,7 +125,9 @@ func TestCSV_FieldColumnsKeepHostsAndPlainLines(t *testing.T) {
 	for _, e := range events {
 		got = append(got, fmt.Sprintf("%d %s %s", e.Line, e.Stream, e.Msg))
 	}
-	want := []string{"2 ctrl1 started", "3 ctrl2 started", "4 ctrl2 panic: runtime error: index out of range"}
+	want := []string{
+		"2 ctrl1 started ziti-controller", "3 ctrl2 started", "4 ctrl2 panic: runtime error: index out of range",
+	}
 	if !slices.Equal(got, want) || source.Unparsed > 0 {
 		t.Errorf("got %q and %d lines that were not parsed, want %q", got, source.Unparsed, want)
 	}
@@ -133,7 +135,7 @@ func TestCSV_FieldColumnsKeepHostsAndPlainLines(t *testing.T) {
 
 func TestCSV_CarriageReturnsBesideNewlinesInCells(t *testing.T) {
 	const row = "2026-11-22T19:32:01.476Z,info,\"two\nlines\"\r"
-	events, _ := readText(t, "time,level,msg\r2026-11-22T19:32:00.476Z,info,one\r"+row+row, Options{})
+	events, _ := readText(t, "time,level,msg\r2026-11-22T19:32:00.476Z,info,ziti-router\r"+row+row, Options{})
 	if len(events) != 3 || events[2].Msg != "two\nlines" {
 		t.Errorf("got %+v", events)
 	}
@@ -147,6 +149,8 @@ func TestCSV_OtherTextIsNoExport(t *testing.T) {
 	for name, text := range map[string]string{
 		"a journal with commas": "Feb 02 04:10:07 kiosk systemd[1]: Started, at last\n" + tunneler + "no, never\n",
 		"a table of others":     "name,level,message\nanna,3,hello\nben,4,hello\n",
+		"a table of customers":  "date,name,status,message\n2026-04-02 08:00:00,Anna,error,ziti is slow\n",
+		"another program's log": "time,level,msg\n2026-04-02T08:00:00Z,error,out of paper\n",
 		"a table of nothing":    "sep=,\nname,city\nanna,Lund\n",
 		"a table after a log":   tunneler + "failed\n" + savedLayouts()["fields"],
 	} {
@@ -193,6 +197,8 @@ func TestRead_NotesLinesCutByPager(t *testing.T) {
 		record + "could>  ":                                               true,
 		savedRecord(1)[:99] + ">":                                         true,
 		journal + record + "failed: <nil>":                                false,
+		journal + record + "route 10.0.0.0 =>":                            false,
+		journal + record + "redirect output >":                            false,
 		journal + record + "ch{ctrl}->":                                   false,
 		`PS C:\Program Files (x86)\NetFoundry Inc\Ziti Desktop Edge\bin>`: false,
 	} {

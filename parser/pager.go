@@ -24,10 +24,12 @@ func (a *recordAssembler) notePagerCut(line []byte) {
 	}
 }
 
-// endsInPagerMark reports whether line is as wide as a window, and ends in a ">" that neither is an arrow's nor closes
-// a bracket, as in <nil>.
+// endsInPagerMark reports whether line is as wide as a window, and ends in a ">" that is no arrow or operator, and
+// closes no bracket, as in <nil>. A cut after a space looks like an operator, so it takes another line to reveal it.
 func endsInPagerMark(line []byte) bool {
-	if !bytes.HasSuffix(line, []byte(">")) || bytes.HasSuffix(line, []byte("->")) {
+	text, hasMark := bytes.CutSuffix(line, []byte(">"))
+	if !hasMark || bytes.HasSuffix(text, []byte("-")) || bytes.HasSuffix(text, []byte("=")) ||
+		bytes.HasSuffix(text, []byte(" ")) {
 		return false
 	}
 	if width := countColumns(line); width < minTerminalWidth || width > maxTerminalWidth {
