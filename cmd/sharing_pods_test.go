@@ -53,3 +53,17 @@ func TestBundle_PodStillExplainsTheOutage(t *testing.T) {
 		}
 	}
 }
+
+func TestReport_SaysThatALeftOutListHasAnUnhealthyPod(t *testing.T) {
+	t.Parallel()
+	input := sharingFixture{files: map[string]string{
+		"ctrl1.log": `{"level":"info","msg":"starting ziti-controller","time":"2026-10-13T10:30:00.000Z"}` + "\n",
+		"terminal.txt": "$ kubectl -n ziti get pods\nNAME   READY   STATUS   RESTARTS   AGE\n" +
+			"quokka-6d8f7b9c55-k7w2n   0/1   Pending   0   3h\n",
+	}}.write(t)
+
+	out, _, _ := zlog(t, "", "report", input, "-o", "json")
+	if !strings.Contains(out, "left out: it lists a container or pod that is not") || strings.Contains(out, "quokka") {
+		t.Error(out)
+	}
+}

@@ -8,6 +8,7 @@ import (
 	"zlog/internal/base/progress"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	ev "zlog/internal/input/evidence"
 	"zlog/internal/pipeline/analysis"
 	"zlog/parser"
 )
@@ -15,6 +16,7 @@ import (
 // Notices about files that are neither logs nor evidence.
 const (
 	leftOutNotice       = "left out: zlog can redact only the logs and evidence that it recognizes"
+	unhealthyListNotice = "left out: it lists a container or pod that is not known to be healthy"
 	partlyLeftOutNotice = "left out, except for the recognized messages: zlog cannot redact the other lines"
 	unsafeCopyNotice    = "not recognized as a log, so the copy may still contain personal details and secrets; " +
 		"review every line before you share it"
@@ -99,6 +101,8 @@ func (u unknownFiles) omitsLine(name string, line int) bool {
 // notice returns what the user is told about s, or "" if all of it is shared.
 func (u unknownFiles) notice(s *diagnosis.Source) string {
 	switch lines := u[s.Name]; {
+	case u.omitsFile(s.Name) && slices.Contains(s.Skipped, ev.ListedNotHealthy): // the row itself may be private
+		return unhealthyListNotice
 	case u.omitsFile(s.Name):
 		return leftOutNotice
 	case lines != nil && lines.count < s.Lines-s.Blank:
