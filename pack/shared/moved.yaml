@@ -1032,6 +1032,6 @@ moved:
   - {from: go-panic, to: trust-domain-not-generated, texts: ['could not generate default trust domain']}
   - {from: router-unknown, to: router-cannot-reach-controller, was: cause, quotes: router-cannot-reach-controller, texts: ['unknown authority']}
   - {from: router-unknown, to: raft-section-ignored, was: symptom, quotes: router-unknown-to-controller}
-  - {from: raft-bootstrap-panic, to: import-failed-runs-empty, was: cause}
+  - {from: raft-bootstrap-panic, to: import-failed-runs-empty, was: symptom}
   - {from: not-initialized, to: import-failed-runs-empty, was: symptom, quotes: not-initialized}
   - {from: router-unknown, to: import-failed-runs-empty, was: symptom, quotes: router-unknown-to-controller}
