@@ -65,8 +65,8 @@ func (raft *Raft) UsedNewNetworkBy(name string, since, at time.Time) bool {
 }
 
 // RebuiltAt returns when a controller began the new, empty network that it has at the end of the logs, if that network
-// has been given a router or other changes since. Otherwise it returns the zero time.
-func (raft *Raft) RebuiltAt(name string) (at time.Time) {
+// had been given a router or other changes before usedBy. Otherwise it returns the zero time.
+func (raft *Raft) RebuiltAt(name string, usedBy time.Time) (at time.Time) {
 	n := raft.set.Controller(name)
 	for loss := range raft.StandaloneDataLosses(name, time.Time{}) {
 		at = loss.At
@@ -75,10 +75,13 @@ func (raft *Raft) RebuiltAt(name string) (at time.Time) {
 	changes := 0
 	if data := raft.GenerationAt(name, nodes.Never); data.Origin == Initialized && data.Emptied != nil {
 		at = data.From
-		changes, _ = raft.changesBetween(n, at.Add(event.Nearby), nodes.Never)
+		changes, _ = raft.changesBetween(n, at.Add(event.Nearby), usedBy)
 	}
 
-	admitsRouter := func(e connection.Event) bool { return e.AdmitsRouter() && e.Time.Add(-n.Offset).After(at) }
+	admitsRouter := func(e connection.Event) bool {
+		admitted := e.Time.Add(-n.Offset)
+		return e.AdmitsRouter() && admitted.After(at) && admitted.Before(usedBy)
+	}
 	if changes == 0 && !slices.ContainsFunc(n.ConnectionEvents, admitsRouter) {
 		return time.Time{}
 	}

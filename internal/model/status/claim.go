@@ -166,13 +166,13 @@ func MayHaveEndedUnseen(hist *history.History, claim diagnosis.Claim, last time.
 	return false
 }
 
-// WasGivenUpBy reports whether the data that a claim is about had been replaced with a new network by a time, and
-// nothing has asked for it since. last is when the fault last showed. This is no repair, so it refutes nothing.
+// WasGivenUpBy reports whether the data that a claim is about had been replaced with a network that was in use by a
+// time, and nothing has asked for it since. last is when the fault last showed. Being no repair, this refutes nothing.
 func WasGivenUpBy(hist *history.History, claim diagnosis.Claim, last, by time.Time) bool {
 	for _, part := range hist.Parts() {
 		isGivenUp := func(given string) bool {
 			name := part.MemberName(given)
-			rebuilt := part.RebuiltAt(name)
+			rebuilt := part.RebuiltAt(name, by)
 			followsFault := claim.Kind.IsLoss() || !rebuilt.Before(last)
 			isInTime := !rebuilt.IsZero() && rebuilt.Before(by)
 			return isInTime && followsFault && !part.RejectsEarlierRouter(name, rebuilt, by)

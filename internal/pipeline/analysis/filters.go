@@ -116,9 +116,12 @@ func (f *filter) applyTimeRange(r *diagnosis.Result, hist *history.History) {
 	if r.Filters.Empty {
 		r.Diagnoses = slices.DeleteFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return !d.Last.IsZero() })
 	} else if !f.since.IsZero() {
+		isGivenUp := func(d diagnosis.Diagnosis) bool { return d.Reaches(f.since) && f.startsAfterRebuild(&d, hist) }
+		givenUp := len(generic.Filter(r.Diagnoses, isGivenUp))
 		r.Diagnoses = dropEarlierFindings(r.Diagnoses, func(d *diagnosis.Diagnosis) bool {
-			return d.Reaches(f.since) && !f.startsAfterRebuild(d, hist)
+			return d.Reaches(f.since) && !isGivenUp(*d)
 		})
+		r.Filters.LossExcluded = len(generic.Filter(r.Diagnoses, isGivenUp)) < givenUp
 	}
 }
 
