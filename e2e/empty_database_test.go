@@ -72,6 +72,7 @@ func TestEmptyDatabase_SinceAcceptsOnlyAnEarlierRebuild(t *testing.T) {
 
 	checkControllerFindings(t, rebuilt, "", since...)
 	checkControllerFindings(t, rebuilt, lost, "--since", "1h")
+	checkControllerFindings(t, rebuilt, lost, "--since", "2026-11-22 09:05")
 	checkControllerFindings(t, rebuilt, lost, "--since", "2026-11-22 08:50")
 	checkControllerFindings(t, strings.TrimSuffix(emptied, ", "), lost, since...)
 	checkControllerFindings(t, rebuilt+", 09:02..10:00 router-is-unknown er1", stillLost, since...)
@@ -81,9 +82,13 @@ func TestEmptyDatabase_SinceAcceptsOnlyAnEarlierRebuild(t *testing.T) {
 		"09:01 starts-empty ctrl1, 09:02 bootstraps, 09:10..10:50/5m controller-runs"
 	checkControllerFindings(t, initialized, "network-initialized-again ongoing")
 	checkControllerFindings(t, initialized, "", since...)
+	checkControllerFindings(t, initialized, "network-initialized-again ongoing", "--since", "2026-11-22 09:05")
 
 	_, out, _ := zlogtest.Run(t, "", controllerLog(t, rebuilt))
-	checkAnswer(t, out, "`--since`", "!zlogignore")
+	checkAnswer(t, out, "`--since`", "!zlogignore", "!was excluded")
+
+	_, out, _ = zlogtest.Run(t, "", append(since, controllerLog(t, rebuilt))...)
+	checkAnswer(t, out, "that loss was excluded")
 }
 
 func TestEmptyDatabase_AfterConfirmsNothing(t *testing.T) {
@@ -106,6 +111,30 @@ func TestEmptyDatabase_AfterConfirmsNothing(t *testing.T) {
 	}
 }
 
+func TestEmptyDatabase_AfterConfirmsAFirstBoot(t *testing.T) {
+	t.Parallel()
+	const (
+		fails = "08:01..08:03 controller-lacks-config"
+		boots = "09:01 starts-without-database ctrl1, 09:02 router-accepted er2, 09:05..09:30 renews-subscription er2"
+	)
+	for _, tc := range []struct {
+		earlier, later string
+		isConfirmed    bool
+	}{
+		{fails, boots, true},
+		{fails, boots + ", 09:03 router-is-unknown er1", false},
+		{fails, "08:30 starts-standalone ctrl1, 08:31 controller-stops, " + boots, false},
+		{"08:00:30 starts-standalone ctrl1, 08:00:40 controller-stops, " + fails, boots, false},
+		{"07:30 renews-subscription er1, " + fails, boots, false},
+		{"08:01..08:03 controller-cannot-open-database", boots, false},
+	} {
+		code, out, _ := zlogtest.Run(t, "", controllerLog(t, tc.later), "--after", controllerLog(t, tc.earlier))
+		if (code == 0) != tc.isConfirmed {
+			t.Errorf("%s after %s: status %d:\n%s", tc.later, tc.earlier, code, out)
+		}
+	}
+}
+
 func TestEmptyDatabase_FailedImportStaysOpen(t *testing.T) {
 	t.Parallel()
 	const (
@@ -123,6 +152,8 @@ func TestEmptyDatabase_FailedImportStaysOpen(t *testing.T) {
 	} {
 		checkControllerFindings(t, entries, want)
 	}
+
+	checkControllerFindings(t, fails+waits, open, "--skip", "raft-bootstrap-panic")
 
 	steps := zlogtest.Remediation(t, controllerLog(t, fails+waits))
 	initializes := func(st diagnosis.Step) bool { return strings.Contains(st.Command, "cluster init") }

@@ -237,6 +237,8 @@ edge-unlisted: |
 host-registered: 'INFO tunnel-cbs:ziti_dns.c:349 new_ipv4_entry() registered DNS entry $1 -> 100.64.0.6'
 host-released: 'INFO tunnel-cbs:ziti_dns.c:430 ziti_dns_deregister_intercept() DNS mapping $1 -> 100.64.0.6 is now inactive'
 controller-stops: '{"level":"info","msg":"shutting down ziti-controller"}'
+controller-lacks-config: '{"level":"error","msg":"error starting ziti-controller","error":"open /etc/ziti/config.yml: no such file or directory"}'
+controller-cannot-open-database: '{"level":"error","msg":"error starting ziti-controller","error":"unable to open controller database [/data/bbolt.db] (open /data/bbolt.db: permission denied)"}'
 import-fails: |
   {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v2.0.3"}
   {"level":"panic","msg":"error bootstrapping raft","error":"source db not found at [/old/ctrl.db], either remove 'db' config setting or fix path"}

@@ -4,8 +4,12 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
 	"zlog/internal/model/status"
+	"zlog/internal/report/summary"
 )
 
 const newDatabaseAdvice = "Check that its routers and identities are back. " +
@@ -40,7 +44,7 @@ func (c *comparison) emptiedController() string {
 }
 
 // hasNewDatabase reports whether a current node created a standalone database since a time, and has not got its
-// earlier data back.
+// earlier data back. A first boot does not count.
 func (c *comparison) hasNewDatabase(name string, since time.Time) bool {
 	var routers []string
 	for i := range c.earlier.Nodes {
@@ -48,7 +52,53 @@ func (c *comparison) hasNewDatabase(name string, since time.Time) bool {
 			routers = append(routers, n.Identifiers.Routers...)
 		}
 	}
-	return status.NewDatabase(c.current.History, name, since, routers) != nil
+	created := status.NewDatabase(c.current.History, name, since, routers)
+	return created != nil && !(c.neverStartedEarlier(name) && c.isFirstDatabase(name, created))
+}
+
+// neverStartedEarlier reports whether the earlier report has only a current controller's failed starts, which began
+// with its log and did not reach its storage. Any other node may have been a member of its network.
+func (c *comparison) neverStartedEarlier(name string) bool {
+	nodes := c.earlier.Nodes
+	if len(nodes) != 1 || c.nodeNames[nodes[0].Name] != name || len(nodes[0].Identifiers.Routers) > 0 {
+		return false
+	}
+	for i := range c.earlier.Signatures {
+		if sig := c.rules.Signature(c.earlier.Signatures[i].ID); sig != nil && showsDatabase(sig.Effect) {
+			return false
+		}
+	}
+
+	findings := summary.Findings(c.earlier)
+	return len(findings) > 0 && generic.Every(findings, c.failedToStartThroughout)
+}
+
+// failedToStartThroughout reports whether an earlier finding is a failure to start, for a reason other than the host or
+// the data, that lasted from the start of the logs to their end.
+func (c *comparison) failedToStartThroughout(d *diagnosis.Diagnosis) bool {
+	cannotStart := func(claim diagnosis.Claim) bool { return claim.Kind == diagnosis.CannotStart }
+	if d.Layer != diagnosis.ProcessLayer || len(d.Claims) == 0 || !generic.Every(d.Claims, cannotStart) {
+		return false
+	}
+
+	beginsEarlier := func(s diagnosis.Source) bool {
+		return !s.First.IsZero() && d.From.Sub(s.First.Time) > event.Nearby
+	}
+	return d.Status != diagnosis.Resolved && !slices.ContainsFunc(c.earlier.Sources, beginsEarlier)
+}
+
+// isFirstDatabase reports whether the current logs show no other database of a controller than the one that it created
+// in a line, and no router of another.
+func (c *comparison) isFirstDatabase(name string, created *event.Match) bool {
+	hist := c.current.History
+	before := hist.Controller(name).MatchesBetween(time.Time{}, created.At.Add(-event.Simultaneous))
+	return !slices.ContainsFunc(before, func(m *event.Match) bool { return showsDatabase(m.Effect) }) &&
+		hist.StandaloneDataLoss(name, created.At.Add(event.Nearby)) == nil &&
+		!hist.RejectsEarlierRouter(name, created.At, created.At)
+}
+
+func showsDatabase(what effect.Effect) bool {
+	return what == effect.ModelOpened || what == effect.ModelMigrated || what == effect.ModelLoaded
 }
 
 func describeNewDatabase(node string) string {
