@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -72,4 +73,19 @@ func TestRepaired_RetryOfTheSameTerminator(t *testing.T) {
 			t.Errorf("%s: --after exits with %d:\n%s", id, code, out)
 		}
 	}
+}
+
+func TestRepaired_RefusalsOfOneRouterAreOneOutage(t *testing.T) {
+	t.Parallel()
+	var newIDs []string
+	for i := range 12 {
+		newIDs = append(newIDs, fmt.Sprintf("09:%02d tunnel-terminator-refused t%d", 3*i, i))
+	}
+	_, out, _ := zlogtest.Run(t, "", controllerLog(t, strings.Join(newIDs, ", ")))
+	checkAnswer(t, out, "ongoing since", "at least 12 times", "(routerId er1)")
+
+	const two = servesRouter + "09:00..09:20/150s tunnel-terminator-refused t1, " +
+		"09:00:01..09:20:01/150s tunnel-terminator-refused t2, 09:22:30 tunnel-terminator-created t1"
+	checkControllerFindings(t, two, "bind-router-not-allowed ongoing")
+	checkControllerFindings(t, two+", 09:22:31 tunnel-terminator-created t2", "bind-router-not-allowed over")
 }

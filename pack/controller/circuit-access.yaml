@@ -140,7 +140,7 @@ signatures:
       operation: operation
       error: error
       hosted-service: [service, {field: error, regex: 'used for service (.+?) by identity '}]
-      # Only a router's own tunneler retries with the same ID.
+      # Only a router's own tunneler retries with the same ID. In a subject, it selects the successes but splits no outage.
       retried-terminator: {field: text, regex: 'reateTunnelTerminator.*\bterminatorId\W+([\w-]+)'}
     retried: {subject: [routerId, retried-terminator], success: [tunnel-terminator-created]}
     samples:

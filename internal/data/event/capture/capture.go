@@ -161,3 +161,6 @@ const (
 
 // GeneratedDomain is the trust domain that a controller derived from its root CA, which identifies its network.
 const GeneratedDomain = "generated-domain"
+
+// RetriedTerminator is, in the subject of a retry, the ID that a success must have. It does not divide the failures.
+const RetriedTerminator = "retried-terminator"

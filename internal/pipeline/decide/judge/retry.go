@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -22,6 +23,8 @@ type retryPolicy struct {
 	subject   []string // the captures that name the peer or the service of an attempt
 	success   []string // the IDs of the signatures that show a success
 	carriesOn bool     // a failed attempt logs a success too
+
+	acceptances []string // like success, but each of their lines is about one terminator; see acceptanceTimes
 
 	isConnection bool // see rules.Set.IsOwnConnection
 
@@ -57,7 +60,12 @@ func newRetryPolicy(s *rules.Set, sig *rules.Signature) *retryPolicy {
 	p.Limit = cmp.Or(settings.Limit.Duration, health.DefaultLimit)
 	p.subject = settings.Subject
 	p.Once = settings.Once
-	p.success = slices.Concat(p.success, settings.Success)
+	if i := slices.Index(p.subject, capture.RetriedTerminator); i >= 0 {
+		p.subject = slices.Concat(p.subject[:i], p.subject[i+1:])
+		p.acceptances = settings.Success
+	} else {
+		p.success = slices.Concat(p.success, settings.Success)
+	}
 	p.Provable = p.OnDemand && len(settings.Success) > 0
 	if settings.Noise > 0 {
 		p.Noise = newNoise(settings.Noise, time.Hour, nil)
@@ -120,11 +128,12 @@ func (p *retryPolicy) harmlessUntimed(j *judge, m *event.Match, n int) bool {
 // order.
 func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 	node := ms[0].Node
+	success := slices.Concat(p.success, p.acceptances)
 	r := health.Retries{
-		Policy: p.Policy, Log: j.logOf(node), Lines: ms, NeverSucceeds: len(j.Times(p.success, nil)[node]) == 0,
+		Policy: p.Policy, Log: j.logOf(node), Lines: ms, NeverSucceeds: len(j.Times(success, nil)[node]) == 0,
 		Sustained: p.sustained, Isolated: p.isolated, Stray: p.stray, Dials: j.Dials,
 	}
-	r.Recovers = len(p.success) > 0
+	r.Recovers = len(success) > 0
 	if p.IsAPI {
 		r.Hosted = j.hostedOutages(node)
 	}
@@ -133,6 +142,10 @@ func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 	for _, name := range textutil.SortedKeys(bySubject) {
 		lines := bySubject[name]
 		successes := j.successTimes(p, lines)
+		if len(p.acceptances) > 0 {
+			successes = slices.Concat(successes, j.acceptanceTimes(p, lines))
+			slices.SortFunc(successes, time.Time.Compare)
+		}
 		if p.Once && p.IsAPI {
 			successes = j.withoutEarlySuccesses(p.success, successes, lines)
 		}
@@ -214,6 +227,34 @@ func (j *judge) successTimes(p *retryPolicy, failures []*event.Match) []time.Tim
 		return unnamed
 	}
 	return slices.SortedFunc(slices.Values(slices.Concat(all[own], unnamed)), time.Time.Compare)
+}
+
+// acceptanceTimes returns when a refused terminator was created while no other was still being refused. The refusals,
+// which must be in order, are all of one subject. They form one outage, since a retry can have a new terminator ID.
+func (j *judge) acceptanceTimes(p *retryPolicy, refusals []*event.Match) (times []time.Time) {
+	created := j.Times(p.acceptances, slices.Concat(p.subject, []string{capture.RetriedTerminator}))
+
+	type wait struct{ from, until time.Time }
+	var waits []wait // from each refusal until its terminator was created, or is no longer retried
+	for _, m := range refusals {
+		own := created[solve.SubjectKey(m, p.subject)+"\x00"+m.Capture(capture.RetriedTerminator)]
+		next, _ := slices.BinarySearchFunc(own, m.LastAt, time.Time.Compare)
+		w := wait{m.At, m.LastAt.Add(event.Related)}
+		if next < len(own) {
+			times = append(times, own[next])
+			w.until = event.Earlier(w.until, own[next])
+		}
+		waits = append(waits, w)
+	}
+	slices.SortFunc(times, time.Time.Compare)
+
+	var waitsUntil time.Time
+	return generic.Filter(slices.CompactFunc(times, time.Time.Equal), func(at time.Time) bool {
+		for ; len(waits) > 0 && !waits[0].from.After(at); waits = waits[1:] {
+			waitsUntil = event.Later(waitsUntil, waits[0].until)
+		}
+		return !waitsUntil.After(at)
+	})
 }
 
 // recursWithin reports whether one of some sorted failures is logged within a period after a time.
