@@ -68,7 +68,7 @@ func isWrappedAt(lines [][]byte, width int, first []byte) bool {
 		}
 
 		full++
-		if next := lines[i+1]; !haveSimilarRecordStart(next, first) {
+		if next := lines[i+1]; !haveSimilarRecordStart(next, first) && !areRowsOfOneTable(l, next) {
 			continued++
 			l = bytes.TrimRight(l, "\r")
 			if len(next) > 0 && isNameByte(next[0]) && isNameByte(l[len(l)-1]) {
@@ -78,6 +78,22 @@ func isWrappedAt(lines [][]byte, width int, first []byte) bool {
 	}
 
 	return len(cut) >= minMidWordBreaks && 3*len(cut) >= full && 8*continued >= 7*full
+}
+
+// areRowsOfOneTable reports whether two lines have padded cells that start in the same columns. The rows of a table are
+// often equally wide.
+func areRowsOfOneTable(a, b []byte) bool {
+	const minCommonColumns = 2
+	x, y := bytes.Runes(a), bytes.Runes(b)
+	startsCell := func(line []rune, i int) bool { return line[i-2] == ' ' && line[i-1] == ' ' && line[i] != ' ' }
+
+	common := 0
+	for i := 2; i < min(len(x), len(y)); i++ {
+		if startsCell(x, i) && startsCell(y, i) {
+			common++
+		}
+	}
+	return common >= minCommonColumns
 }
 
 // typicalLine returns the line whose start resembles the most other lines.
