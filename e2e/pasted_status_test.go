@@ -92,6 +92,70 @@ func TestPaste_EveryLoggedContainerMustBeListed(t *testing.T) {
 	}
 }
 
+func TestPaste_OnlyCurrentPodsOfOpenZitiCount(t *testing.T) {
+	t.Parallel()
+	const (
+		running  = routerPod + "1/1   Running   0   6d\n"
+		pending  = routerPod + "0/1   Pending   0   6d\n"
+		previous = "edge1-6d8f7b9c55-zzzzz   0/1   "
+		all      = "$ kubectl get pods -A\nnet   " + controllerPod
+		aligned  = "NAME                                READY   STATUS    RESTARTS   AGE\n" +
+			"ziti-controller1-7c9d6b5f48-x2m4q   1/1     Running   0          42m\n" +
+			"edge1-6d8f7b9c55-k7w2n              1/1     Running   0          42m\n"
+	)
+	for paste, want := range map[string]evidence.Reason{
+		listPods + controllerPod + pending + running:                                              "",
+		listPods + controllerPod + running + pending:                                              evidence.ListedNotHealthy,
+		listPods + pending + listPods + controllerPod + running:                                   "",
+		listPods + pending + "$ kubectl --context b -n ziti get pods\n" + controllerPod + running: evidence.ListedNotHealthy,
+		listPods + controllerPod + running + previous + "Completed   0   9d\n":                    "",
+		listPods + controllerPod + running + previous + "Pending   0   9d\n":                      evidence.ListedNotHealthy,
+		all + "ci   runner-controller-0   0/1   Pending   0   6d\n":                               "",
+		all + "net   second-controller-0   0/1   Pending   0   6d\n":                              evidence.ListedNotHealthy,
+		"$ kubectl -n ziti get pods -l app=edge1\n" + running:                                     "",
+		"$ kubectl -n ziti get pods -l app=edge1\n" + pending:                                     evidence.ListedNotHealthy,
+		"$ kubectl -n ziti get pods -l app=ctrl\nNo resources found\n":                            evidence.NotListed,
+		"$ kubectl -n ziti get pods\n" + aligned + "ops@laptop:~$ exit\n":                         "",
+	} {
+		checkPaste(t, stockInstallations["helm"], paste, want)
+	}
+}
+
+const controllerContainer = "net-ziti-controller-1   openziti/ziti-controller   6 days ago   Up 6 days\n"
+
+func TestPaste_UnknownLineOrContainerIsNotHealthy(t *testing.T) {
+	t.Parallel()
+	const (
+		list     = "$ docker compose ps\n" + controllerContainer
+		chain    = "$ docker compose ps && systemctl is-active ziti-router\n" + controllerContainer
+		restarts = "   6 days ago   Restarting (1) 5 seconds ago\n"
+	)
+	for paste, want := range map[string]evidence.Reason{
+		chain + "active\n": "",
+		chain + "failed\n": evidence.ListingUnread,
+		"$ docker compose ps && ziti edge list edge-routers\n" + controllerContainer + "it broke\n": evidence.ListingUnread,
+		list + "net-gw-1   registry.test/edge:1" + restarts:                                         evidence.ListedNotHealthy,
+		list + "postgres-tunnel   registry.test/zet:1" + restarts:                                   evidence.ListedNotHealthy,
+		list + "net-db-1   postgres:17" + restarts:                                                  "",
+	} {
+		checkPaste(t, stockInstallations["compose"], paste, want)
+	}
+}
+
+func TestPaste_SecondStandaloneControllerIsOfAnotherProject(t *testing.T) {
+	t.Parallel()
+	in := stockInstallations["compose"]
+	other := stockInstallation{prefix: "ctrl-b-1  | "}
+
+	r := diagnoseFiles(t, map[string]string{
+		in.file: in.run(7, firstRun), "b.log": other.run(7, secondRun), "ps.txt": "$ docker compose ps\n" + controllerContainer,
+	})
+
+	if len(r.Nodes) != 2 || r.Verdict != diagnosis.Healthy {
+		t.Errorf("got %s for %+v", r.Verdict, r.Nodes)
+	}
+}
+
 func TestPaste_AnswerNamesThePod(t *testing.T) {
 	t.Parallel()
 	in := stockInstallations["helm"]

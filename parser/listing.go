@@ -20,14 +20,15 @@ var listingsYAML []byte
 
 // listingForms is listings.yaml, which explains its fields.
 type listingForms struct {
-	Lists                          map[string]listingForm
-	Certain, Foreign, Likely, Task *regexp.Regexp
-	Kinds                          map[string]*regexp.Regexp
+	Lists                                  map[string]listingForm
+	Certain, Foreign, Likely, Common, Task *regexp.Regexp
+	Kinds                                  map[string]*regexp.Regexp
 }
 
 type listingForm struct {
 	Installation                  string
 	Row, Healthy, Finished, Other *regexp.Regexp
+	Ended, Partial                *regexp.Regexp // may be nil
 }
 
 var listings = sync.OnceValue(func() (forms listingForms) {
@@ -50,16 +51,23 @@ func (a *recordAssembler) startListing(chain []invocation) {
 		return
 	}
 
-	namespace := ""
+	s.listing = &listers[0]
+	s.listedWith = generic.Filter(chain, func(c invocation) bool { return c.kind.Lists == "" })
+
+	form := listings().Lists[s.listing.kind.Lists]
+	list := diagnosis.Listing{Installation: form.Installation, HasPods: s.listing.kind.Lists == "pods"}
 	if len(listers) == 1 {
-		namespace = podOfCommand(strings.Join(listers[0].words, " ")).namespace
+		command := strings.Join(s.listing.words, " ")
+		asked := podOfCommand(command)
+		list.Namespace = asked.namespace
+		list.IsElsewhere = asked.namespace != "" && !listings().suggestsOpenZiti(asked.namespace)
+		list.IsPartial = form.Partial != nil && form.Partial.MatchString(command)
+		list.Place = s.host + " " + strings.Join(s.listing.prefix, " ")
+		if asked.otherContext {
+			list.Place += " " + command
+		}
 	}
-	s.listing = listers[0].kind
-	s.listsOnly = generic.Every(chain, func(c invocation) bool { return c.kind.Lists != "" })
-	a.source.Listings = append(a.source.Listings, diagnosis.Listing{
-		Installation: listings().Lists[s.listing.Lists].Installation, Namespace: namespace,
-		IsElsewhere: namespace != "" && !listings().suggestsOpenZiti(namespace),
-	})
+	a.source.Listings = append(a.source.Listings, list)
 }
 
 // addToListing notes a line that may belong to the last listing. A log record ends the listing.
@@ -75,12 +83,16 @@ func (a *recordAssembler) addToListing(p []byte, shape *lineShape, info *lineInf
 	}
 
 	list := &a.source.Listings[len(a.source.Listings)-1]
-	form := listings().Lists[s.listing.Lists]
+	form := listings().Lists[s.listing.kind.Lists]
 	state := form.Row.FindSubmatch(p)
 	switch {
 	case form.Other.Match(p):
+	case state == nil && s.isHarmlessBesideListing(p):
+	case state == nil && slices.ContainsFunc(s.listedWith, func(c invocation) bool { return c.kind.Reads }):
+		s.listing = nil // a log has begun
+		s.kind = nil
 	case state == nil:
-		list.HasUnread = list.HasUnread || s.listsOnly
+		list.HasUnread = true
 	default:
 		row := listings().readRow(form, string(p), info.pod, list.Namespace)
 		row.Line = info.line
@@ -89,18 +101,37 @@ func (a *recordAssembler) addToListing(p []byte, shape *lineShape, info *lineInf
 	}
 }
 
+// isHarmlessBesideListing reports whether another command in the line of the listing prints p if nothing is wrong. Any
+// line can be a row of the same tool's other tables, as in "kubectl get pods; kubectl get svc".
+func (s *terminalSession) isHarmlessBesideListing(p []byte) bool {
+	isHealthy := func(c invocation) bool { return c.kind.healthy != nil && c.kind.healthy.Match(p) }
+	showsOtherTable := func(c invocation) bool { return c.kind.Shows && c.words[0] == s.listing.words[0] }
+	if slices.ContainsFunc(s.listedWith, isHealthy) {
+		return true
+	}
+	return len(s.listedWith) > 0 && generic.Every(s.listedWith, showsOtherTable)
+}
+
 // readRow returns what a row says about its program. pod is empty for a container.
 func (f listingForms) readRow(form listingForm, text string, pod podRef, namespace string) diagnosis.ListedProgram {
-	row := diagnosis.ListedProgram{Name: pod.name}
+	row := diagnosis.ListedProgram{Name: pod.name, Namespace: cmp.Or(pod.namespace, namespace)}
 	about := pod.name // the wide form also names the Kubernetes node
+	image := ""
 	if pod.name == "" {
-		row.ContainerID, row.Name = identifyContainer(form, text)
+		row.ContainerID, row.Name, image = identifyContainer(form, text)
 		about = text
 	}
 
 	isInOwnNamespace := f.suggestsOpenZiti(namespace) || f.suggestsOpenZiti(pod.namespace)
 	row.IsOpenZiti = f.suggestsOpenZiti(about) || isInOwnNamespace && !f.Foreign.MatchString(about)
+	if pod.name == "" {
+		hasForeignImage := f.Foreign.MatchString(image) && !f.Likely.MatchString(image)
+		row.IsUncertain = !row.IsOpenZiti && !hasForeignImage
+	} else if row.IsOpenZiti && row.Namespace != "" {
+		row.IsUncertain = !f.Likely.MatchString(f.Common.ReplaceAllString(row.Namespace+" "+pod.name, ""))
+	}
 
+	row.HasEnded = form.Ended != nil && form.Ended.MatchString(text)
 	hasFinished := form.Finished.MatchString(text) && f.Task.MatchString(row.Name)
 	row.IsHealthy = form.Healthy.MatchString(text) || hasFinished
 	for _, kind := range textutil.SortedKeys(f.Kinds) {
@@ -111,19 +142,23 @@ func (f listingForms) readRow(form listingForm, text string, pod podRef, namespa
 	return row
 }
 
-// identifyContainer returns the ID and the name in a row. docker ps has the name last, and Compose has it first.
-func identifyContainer(form listingForm, text string) (id, name string) {
+// identifyContainer returns the ID, the name and the image in a row. docker ps has the name last, and Compose has it
+// first. In both, the image is second.
+func identifyContainer(form listingForm, text string) (id, name, image string) {
 	state := form.Row.FindStringIndex(text)
 	before, after := strings.Fields(text[:state[0]]), strings.Fields(text[state[1]:])
+	if len(before) > 1 {
+		image = before[1]
+	}
 	if len(before) > 0 && containerID().MatchString(before[0]) {
 		id, before = before[0], before[1:]
 	}
 
 	candidates := slices.Concat(after[max(0, len(after)-1):], before)
 	if i := slices.IndexFunc(candidates, containerName().MatchString); i >= 0 {
-		return id, candidates[i]
+		return id, candidates[i], image
 	}
-	return id, cmp.Or(id, "a container")
+	return id, cmp.Or(id, "a container"), image
 }
 
 func (f listingForms) suggestsOpenZiti(text string) bool {

@@ -4,6 +4,8 @@
 #   row           matches a row, and captures its state
 #   healthy       matches the row of a program that is known to work
 #   finished      matches the row of a program that ended without an error, which is healthy for a task
+#   ended         matches the row of a pod that is gone for good, which is healthy beside a healthy replacement
+#   partial       matches a command that asks for only some programs
 #   other         matches the remaining lines that it may have; any other line makes the list unreadable
 lists:
   containers:
@@ -18,12 +20,17 @@ lists:
     # A pod in a crash loop is ready between its crashes, so its last restart must be ten minutes ago.
     healthy: '\s(?:1/1|2/2|3/3|4/4|5/5|6/6|7/7|8/8|9/9) +Running +\d+ +(?:\((?:\d\d+m|\d+[hdy])\w* ago\)|\d)'
     finished: '\sCompleted\s'
+    ended: '\s(?:Completed +0|Evicted|Terminating|ContainerStatusUnknown)\s'
+    partial: ' (?:-l|--selector)| (?:pods?|po)[ /][a-z0-9]'
     other: '^NAME(?:SPACE)?\s|^No resources found|^Warning: |^```|^(?:\S+ +)?(?:service|secret|configmap|persistent\w+|[a-z]+\.[a-z0-9.]+)/'
 
 # Whose row it is. The first of these three that matches the row or its namespace decides.
 certain: '(?i)openziti/|ziti-(?:controller|router|host|edge-tunnel|tunnel)'
 foreign: '(?i)\b(?:busybox|alpine|nginx|traefik|haproxy|caddy|envoy|istio|metallb|calico|cilium|flannel|coredns|kube-\w+|(?:cert|trust)-manager|argocd|flux|csi|svclb|prometheus|grafana|loki|promtail|fluent\w*|influxdb|postgres\w*|mysql|mariadb|redis|rabbitmq|keycloak|hello-world)\b'
 likely: '(?i)ziti|zrok|controller|ctrl|router|tunnel|quickstart'
+
+# The part of `likely` that many other pods have in their names too.
+common: '(?i)controller'
 
 # The names of containers and pods that are meant to finish. Those of a CronJob have its time.
 task: '(?i)(?:^|[-_])(?:init|chown|wait|login|setup|bootstrap|enroll|job|hook|install|migrate|migration|backup|snapshot|test|\d{8})(?:[-_]|$)'

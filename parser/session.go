@@ -101,8 +101,8 @@ type terminalSession struct {
 	isSilent bool         // the last command has printed nothing so far
 	places   visitedPlaces
 
-	listing   *commandKind // of a command in the last command line that lists containers or pods, if any
-	listsOnly bool         // that line has no other commands
+	listing    *invocation  // the command in the last command line that lists containers or pods, if any
+	listedWith []invocation // the commands in that line that list neither
 
 	// These describe the last command line.
 	text   string // with its continuation lines so far

@@ -19,6 +19,9 @@ type Identifiers struct {
 	Routers      []string `json:"routers,omitempty"`       // the IDs of the first that connected
 }
 
+// ShowStandalone reports whether a belongs to a controller that is the only one of its network.
+func (a Identifiers) ShowStandalone() bool { return len(a.TrustDomains)+len(a.Routers) > 0 }
+
 // Match reports whether a and b show one controller. A common trust domain does not, since networks can share a CA.
 func (a Identifiers) Match(b Identifiers) bool {
 	return textutil.Intersect(a.Routers, b.Routers) && !a.hostsDiffer(b)

@@ -6,7 +6,10 @@ type Listing struct {
 	Namespace    string // the one that its command asked for, or ""
 	// IsElsewhere is set if its command asked for a namespace whose name does not suggest OpenZiti.
 	IsElsewhere bool
-	HasUnread   bool // some of its lines are in an unknown form
+	HasPods     bool   // rather than containers
+	IsPartial   bool   // its command asked for only some programs
+	Place       string // tells apart the hosts and Kubernetes contexts of one session
+	HasUnread   bool   // some of its lines are in an unknown form
 	Rows        []ListedProgram
 }
 
@@ -14,9 +17,12 @@ type Listing struct {
 type ListedProgram struct {
 	Line        int
 	Name        string
+	Namespace   string // of a pod, if known
 	ContainerID string // as far as the row shows it
 	State       string // as printed, such as "0/1 Pending"
 	Kinds       []Kind // of the programs that it may run
 	IsOpenZiti  bool
+	IsUncertain bool // IsOpenZiti is a guess, as for a private image or a pod that is merely called a controller
+	HasEnded    bool // it is a pod that will not run again
 	IsHealthy   bool // it is known to work, or is a task that has finished
 }

@@ -21,7 +21,8 @@ type listingDoubts map[evidence.Skip][]string
 // A roster is all pasted lists of one type of installation. Together, they must show that every program works.
 type roster struct {
 	installation string
-	sources      []string // those with a list that may have OpenZiti's programs
+	hasPods      bool
+	sources      []string // those with a list that should have all of OpenZiti's programs
 	namespaces   []string // of those lists; "" for one that may span namespaces
 	rows         []*rosterRow
 	byName       map[string][]*rosterRow // by each of listedNames
@@ -30,7 +31,8 @@ type roster struct {
 type rosterRow struct {
 	diagnosis.ListedProgram
 	source   string
-	isLogged bool // a log has its name
+	place    string // see diagnosis.Listing
+	isLogged bool   // a log has its name
 }
 
 // doubtsOfListings compares the pasted lists with the nodes, whose installations must be known.
@@ -46,7 +48,9 @@ func doubtsOfListings(out *Outcome) listingDoubts {
 		s := &out.Result.Sources[i]
 		for _, list := range s.Listings {
 			if rosters[list.Installation] == nil {
-				rosters[list.Installation] = &roster{installation: list.Installation, byName: map[string][]*rosterRow{}}
+				rosters[list.Installation] = &roster{
+					installation: list.Installation, hasPods: list.HasPods, byName: map[string][]*rosterRow{},
+				}
 			}
 			rosters[list.Installation].add(s.Name, list)
 			if list.HasUnread {
@@ -58,19 +62,16 @@ func doubtsOfListings(out *Outcome) listingDoubts {
 	for _, r := range rosters {
 		missing := r.missingNodes(out)
 		isRelevant := func(row *rosterRow) bool { return row.IsOpenZiti || row.isLogged }
-		relevant := generic.Filter(r.rows, isRelevant)
 		for _, source := range r.sources {
 			if len(missing) > 0 {
 				add(source, evidence.NotListed, missing...)
-			} else if len(relevant) == 0 {
+			} else if !slices.ContainsFunc(r.rows, isRelevant) {
 				add(source, evidence.ListingUnread)
 			}
 		}
 
-		for _, row := range withoutReported(out, relevant) {
-			if !row.IsHealthy {
-				add(row.source, evidence.ListedNotHealthy, row.Name+": "+row.State)
-			}
+		for _, row := range withoutReported(out, r.unhealthyRows()) {
+			add(row.source, evidence.ListedNotHealthy, row.Name+": "+row.State)
 		}
 	}
 	return doubts
@@ -78,13 +79,14 @@ func doubtsOfListings(out *Outcome) listingDoubts {
 
 func (r *roster) add(source string, list diagnosis.Listing) {
 	isOpenZiti := func(p diagnosis.ListedProgram) bool { return p.IsOpenZiti }
-	if !list.IsElsewhere || len(list.Rows) == 0 || slices.ContainsFunc(list.Rows, isOpenZiti) {
+	mayHaveAll := !list.IsPartial && (!list.IsElsewhere || slices.ContainsFunc(list.Rows, isOpenZiti))
+	if mayHaveAll || len(list.Rows) == 0 {
 		textutil.AppendUnique(&r.sources, source)
 		textutil.AppendUnique(&r.namespaces, list.Namespace)
 	}
 
 	for _, program := range list.Rows {
-		row := &rosterRow{ListedProgram: program, source: source}
+		row := &rosterRow{ListedProgram: program, source: source, place: list.Place}
 		r.rows = append(r.rows, row)
 		for _, name := range listedNames(program) {
 			r.byName[name] = append(r.byName[name], row)
@@ -92,19 +94,71 @@ func (r *roster) add(source string, list diagnosis.Listing) {
 	}
 }
 
+// unhealthyRows returns the rows that may be OpenZiti's and are not known to be healthy. An uncertain row counts unless
+// OpenZiti is known to be in other namespaces only.
+func (r *roster) unhealthyRows() []*rosterRow {
+	isCertain := func(row *rosterRow) bool { return row.isLogged || row.IsOpenZiti && !row.IsUncertain }
+	ownNamespaces := map[string]bool{}
+	for _, row := range generic.Filter(r.rows, isCertain) {
+		ownNamespaces[row.Namespace] = true
+	}
+
+	return generic.Filter(r.currentRows(), func(row *rosterRow) bool {
+		mayBeOwn := len(ownNamespaces) == 0 || ownNamespaces[""] || ownNamespaces[row.Namespace]
+		return !row.IsHealthy && (isCertain(row) || row.IsUncertain && mayBeOwn)
+	})
+}
+
+// currentRows leaves out the rows of a pod that its session lists again, and those of a pod that has ended and has a
+// healthy replacement. A container's name can be the same on several hosts, so every row of one counts.
+func (r *roster) currentRows() []*rosterRow {
+	if !r.hasPods {
+		return r.rows
+	}
+
+	type key struct{ source, place, namespace, name string }
+	podOf := func(row *rosterRow) key { return key{row.source, row.place, row.Namespace, row.Name} }
+	deploymentOf := func(row *rosterRow) key {
+		return key{row.source, row.place, row.Namespace, cmp.Or(nodes.DeploymentOf(row.Name), row.Name)}
+	}
+
+	last := map[key]*rosterRow{}
+	for _, row := range r.rows {
+		last[podOf(row)] = row
+	}
+	rows := generic.Filter(r.rows, func(row *rosterRow) bool { return last[podOf(row)] == row })
+
+	hasHealthyPod := map[key]bool{}
+	for _, row := range rows {
+		hasHealthyPod[deploymentOf(row)] = hasHealthyPod[deploymentOf(row)] || row.IsHealthy
+	}
+	return slices.DeleteFunc(rows, func(row *rosterRow) bool { return row.HasEnded && hasHealthyPod[deploymentOf(row)] })
+}
+
 // missingNodes returns the nodes that should be in the roster and are not, and marks the rows of the others. A node
-// whose log does not name its container or pod may be any remaining row of its kind.
+// whose log does not name its container or pod may be any remaining row of its kind. A standalone
+// controller belongs to another Compose project if the roster has a different controller whose log was provided.
 func (r *roster) missingNodes(out *Outcome) (missing []string) {
+	var standalone []string // missing, unless hasController
+	hasController := false
 	unnamed := map[diagnosis.Kind][]string{}
 	for i := range out.Result.Nodes {
 		n := &out.Result.Nodes[i]
 		switch names, isExpected := r.namesOf(out, n); {
-		case r.markLogged(names), !isExpected:
+		case r.markLogged(names):
+			hasController = hasController || n.Kind == diagnosis.Controller
+		case !isExpected:
+		case len(names) > 0 && !r.hasPods && n.Identifiers.ShowStandalone():
+			standalone = append(standalone, n.Name)
 		case len(names) > 0:
 			missing = append(missing, n.Name)
 		case slices.Contains([]diagnosis.Kind{diagnosis.Controller, diagnosis.Router, diagnosis.Tunneler}, n.Kind):
 			unnamed[n.Kind] = append(unnamed[n.Kind], n.Name)
 		}
+	}
+
+	if !hasController {
+		missing = append(missing, standalone...)
 	}
 
 	for kind, names := range unnamed {
