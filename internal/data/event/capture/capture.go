@@ -170,3 +170,6 @@ const (
 
 	Uninitialized = "uninitialized" // its database has no administrator
 )
+
+// RetriedTerminator is, in the subject of a retry, the ID that a success must have. It does not divide the failures.
+const RetriedTerminator = "retried-terminator"
