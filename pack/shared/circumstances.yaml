@@ -1,5 +1,5 @@
-# What the setup of a node adds to an error. Each adds its summary to the answer, and its steps come first.
-# internal/pipeline/decide/link/circumstances.go says when they apply.
+# What the setup of a node adds to an error. Each adds its summary and its open causes to the answer,
+# and its steps come first. internal/pipeline/decide/link/circumstances.go says when they apply.
 version: 1
 
 network:
@@ -112,8 +112,33 @@ network:
           run-on: '{place}'
           warning: restarting drops its connections.
 
+    - id: other-endpoint
+      summary: Before its start, {place} had reached its controller at {old} instead of {host}.
+      causes:
+        - cause: The controller may serve that name with a public certificate from `alt_server_certs`.
+          if: {text: [unknown authority]}
+      steps:
+        - case: a certificate in the controller's `alt_server_certs` has the name {host}
+          repair: Put {old} back in `ctrl.endpoint`, and restart the router. It trusts only the network's own CA.
+          command: '@restart ziti-router'
+          run-on: '{place}'
+          warning: restarting drops its connections.
+          if: {text: [unknown authority]}
+        - case: the controller is still at {old}
+          repair: Put that in `ctrl.endpoint` and in the router's endpoints file, if it has one, and restart the router.
+          command: '@restart ziti-router'
+          run-on: '{place}'
+          warning: restarting drops its connections.
+          if: {not-text: [unknown authority]}
+
+    - id: new-version
+      summary: The failures began as {place} started with {new} instead of {old}.
+
     - id: new-address
-      summary: At that start, {place} began to advertise {new} instead of {old}.
+      summary: The failures began as {place} started to advertise {new} instead of {old}.
+      causes:
+        - cause: It may serve that name with a public certificate from `alt_server_certs`.
+          if: {text: [unknown authority]}
       steps:
         - case: a certificate in `alt_server_certs` has the new name
           repair: Advertise a name that only the network's own certificate has, and restart. Peers trust no other CA.
@@ -132,8 +157,9 @@ recipes:
     steps:
       - case: '{host} does not lead from {at|the router} to the controller'
         repair: >-
-          Put a name that does in `ctrl.endpoint` and in the router's endpoints file, and restart it. The controller must
-          have that name in its certificate and, in a cluster, advertise it.
+          Make sure that the controller's port is published under a name that does, and that its certificate has that name.
+          Then put it in `ctrl.endpoint` and in the router's endpoints file, and restart the router. A cluster member must
+          also advertise it.
         command: '@restart ziti-router'
         run-on: '{at|the router}'
         warning: restarting drops its connections.
@@ -149,3 +175,10 @@ recipes:
           Make that name resolve there, or have the controller advertise one that does, and put it in `ztAPI` in the identity
           file. The controller's certificate must have that name.
         if: {known: api}
+
+  - id: recipe-stop-if-repaired
+    title: End a plan whose first repair has helped
+    inline: true
+    steps:
+      - check: If you changed anything, try again.
+        expect: no new error. Then stop here, because the other steps are for other causes.

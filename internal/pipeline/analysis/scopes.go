@@ -30,6 +30,7 @@ func (sess *Session) buildScopes(
 			s := scopeOf(p.History, p.Sources)
 			s.Cluster = p.Name
 			s.ClusterID = p.ID
+			s.Clusters = parts
 			scopes = append(scopes, s)
 		}
 

@@ -2,6 +2,7 @@ package describe
 
 import (
 	"slices"
+	"strings"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/decide/finding"
@@ -29,11 +30,16 @@ func describeCircumstances(d *diagnosis.Diagnosis, advice *finding.Advice, c *fi
 		}
 		value := func(name string) string { return one.Values[name] + own[name] }
 
-		addAside(d, fill.Prose(text.Summary, value))
+		if now := value("new"); now == "" || !strings.Contains(d.Headline+d.Summary, now) {
+			addAside(d, fill.Prose(text.Summary, value))
+		}
 		if one.Proof != nil {
 			quoteTrigger(d, c, one.Proof, "")
 		}
 		at := rules.LineContext{Text: one.Line.Text, Installation: commonInstallation(nodes, place), Shows: sharedCauses(c)}
+		for _, open := range c.Scope.Rules.OpenCauses(text.Causes.Get(), value, at) {
+			addAside(d, open.Cause)
+		}
 		advice.Circumstances = append(advice.Circumstances, &finding.Procedure{Steps: text.Steps.Get(), Value: value, At: at})
 	}
 }

@@ -28,6 +28,7 @@ type Scope struct {
 	Subject   string // see Part
 	Phase     Phase  // of the subject
 	History   *history.History
+	Clusters  []history.Part // all of them, if there are several
 	Inventory *inventory.Inventory
 	Sources   []diagnosis.Source
 	Unknown   []rules.UnknownGroup

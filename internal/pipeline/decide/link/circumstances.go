@@ -67,10 +67,10 @@ func (n *network) findCircumstances(g *group) (all []finding.Circumstance) {
 
 	if d := n.destinationOf(g); d != nil && !n.hadReached(g, d) && !n.wasDown(g, d) {
 		if all = n.scopeOf(d); all == nil || all[0].InContainer != nil {
-			all = append(all, n.savedEndpoint(g, d)...)
+			all = slices.Concat(all, n.otherEndpoint(d), n.savedEndpoint(g, d))
 		}
 	}
-	return append(all, n.newAddresses(g)...)
+	return append(all, n.newAtStart(g)...)
 }
 
 // destinationOf returns the address with which most lines of the lead of g fail, or nil.
@@ -185,7 +185,7 @@ func (n *network) wasDown(g *group, d *destination) bool {
 // scopeOf returns the circumstance that d works only from some places, if it does.
 func (n *network) scopeOf(d *destination) []finding.Circumstance {
 	for _, row := range scopes {
-		if row.class != d.class || !row.applies(*d) {
+		if row.class != d.class || !row.applies(*d) || n.Rules.ValueIn("unanswered", d.Text) != "" {
 			continue
 		}
 
@@ -219,57 +219,4 @@ func (d *destination) circumstance(id string) finding.Circumstance {
 		values["advertised"] = "yes"
 	}
 	return finding.Circumstance{ID: id, Line: d.Match, Values: values}
-}
-
-// savedEndpoint returns the circumstance that a router loaded d from its endpoints file, while a controller was running.
-func (n *network) savedEndpoint(g *group, d *destination) []finding.Circumstance {
-	node := n.History.Node(d.dialer)
-	isRunning := func(name string) bool { return n.History.PeriodsOf(name).At(g.midpoint()).IsProven() }
-	if d.layer != diagnosis.ControlLayer || node == nil || node.LifetimeAt(d.At) == nil ||
-		!slices.ContainsFunc(n.Inventory.Nodes().OfKind(inventory.Controller).Names(), isRunning) {
-		return nil
-	}
-
-	for _, m := range node.MatchesBetween(node.LifetimeAt(d.At).From, d.At) {
-		if file := m.Capture(capture.EndpointsFile); file != "" {
-			c := d.circumstance("saved-endpoint")
-			c.Values["file"], c.Proof = file, m
-			return []finding.Circumstance{c}
-		}
-	}
-	return nil
-}
-
-// newAddresses returns a circumstance for each node of an incident that began to advertise another address at its onset.
-func (n *network) newAddresses(g *group) (all []finding.Circumstance) {
-	for _, e := range inventory.Union(g.Place, g.Lead().Targets, g.Lead().Observers).Sorted() {
-		node := n.History.Node(e.Name)
-		if node == nil {
-			continue
-		}
-
-		advertised := func(from, to time.Time) (lines []*event.Match, addresses []string) {
-			for _, m := range node.MatchesBetween(from, to) {
-				if address := m.Capture(capture.Advertises); address != "" {
-					lines, addresses = append(lines, m), append(addresses, address)
-				}
-			}
-			return lines, addresses
-		}
-
-		starts := node.StartedBetween(g.start.Add(-event.Related), g.start.Add(event.Nearby))
-		if len(starts) == 0 {
-			continue
-		}
-		latest := starts[len(starts)-1].From
-		_, old := advertised(time.Time{}, latest.Add(-1))
-		lines, now := advertised(latest, latest.Add(event.Nearby))
-		if len(old) > 0 && len(now) > 0 && !slices.Contains(now, old[len(old)-1]) {
-			all = append(all, finding.Circumstance{
-				ID: "new-address", Line: g.Lead().Lines[len(g.Lead().Lines)-1], Proof: lines[0],
-				Values: map[string]string{"place": e.Name, "old": old[len(old)-1], "new": now[len(now)-1]},
-			})
-		}
-	}
-	return all
 }

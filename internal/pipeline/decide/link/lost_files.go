@@ -11,6 +11,7 @@ import (
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
+	"zlog/internal/model/history"
 	"zlog/internal/pipeline/decide/finding"
 )
 
@@ -27,17 +28,50 @@ func restartedController(h *hypothesis) *finding.Fault {
 
 	for _, e := range h.n.Inventory.Nodes().OfKind(inventory.Controller).Sorted() {
 		fault := h.distrustOf(e)
-		until := h.g.last
+		from, until := h.g.start.Add(-lag), h.g.last
 		if len(fault.Edges) > 0 {
 			until = fault.Edges[0].Line.At
+			from = cmp.Or(h.n.lastTrusted(fault.Edges[0]), from)
 		} else if !h.g.core[e] {
 			continue
 		}
 
-		h.start = h.n.History.FreshStart(e.Name, h.g.start.Add(-lag), until.Add(event.Simultaneous))
+		until = until.Add(event.Simultaneous)
+		h.start = cmp.Or(h.n.History.FreshStart(e.Name, from, until), h.n.successorOf(e.Name, until))
 		if h.start != nil {
 			fault.Trigger = cmp.Or(h.start.PKI, h.start.Database, h.start.Start)
 			return fault
+		}
+	}
+	return nil
+}
+
+// lastTrusted returns when the observer of e had last connected to a controller, or the zero time.
+func (n *network) lastTrusted(e finding.Edge) (at time.Time) {
+	for _, s := range n.History.Connected(e.Observer.Name, time.Time{}, e.Line.At) {
+		if s.State == connection.Up && s.Kind == diagnosis.ControlChannel {
+			at = s.Time
+		}
+	}
+	return at
+}
+
+// successorOf returns the first setup of a controller whose log begins after that of another has ended with an exit. With
+// its new CA and ID, it counts as another node, or even another cluster.
+func (n *network) successorOf(name string, until time.Time) *history.FreshStart {
+	if !n.History.PeriodsOf(name).Last().State.IsDown() {
+		return nil
+	}
+
+	histories := generic.Map(n.Clusters, func(p history.Part) *history.History { return p.History })
+	for _, hist := range append(histories, n.History) {
+		for _, next := range hist.Nodes {
+			if next.Kind() != diagnosis.Controller || next.First.Before(n.History.EndOf(name)) {
+				continue
+			}
+			if start := hist.FreshStart(next.Name, next.First, until); start != nil && start.Database != nil {
+				return start
+			}
 		}
 	}
 	return nil
@@ -109,16 +143,8 @@ func meetsRecreatedRoot(h *hypothesis) answer {
 // rejectsItself asks whether the controller's peers have rejected its own certificate ever since its start.
 func rejectsItself(h *hypothesis) answer {
 	isOwn := slices.ContainsFunc(h.replies, func(r *reply) bool { return h.Place[r.target] && r.trace == logsThem })
-	if !isOwn || len(h.Edges) == 0 {
-		return no
-	}
-
-	reconnects := func(e *inventory.Entity) bool {
-		return slices.ContainsFunc(h.n.History.Connected(e.Name, h.start.At, h.Edges[0].Line.At), func(s *health.Span) bool {
-			return s.State == connection.Up && s.Kind == diagnosis.ControlChannel
-		})
-	}
-	return plainly(!slices.ContainsFunc(h.Others.Sorted(), reconnects))
+	reconnected := func(e finding.Edge) bool { return h.n.lastTrusted(e).After(h.start.At) }
+	return plainly(isOwn && len(h.Edges) > 0 && !reconnected(h.Edges[0]))
 }
 
 // keptRoot asks whether the controller logged the same root CA as at its previous start.
@@ -152,15 +178,18 @@ func hadWorked(h *hypothesis) answer {
 	return no.because(nil, "no log shows that %s had been in use", names(h.Place))
 }
 
-// enrollingRouter suspects the router whose enrollment fails as one fails whose token is spent or missing.
+// enrollingRouter suspects the router whose enrollment fails because its token is spent or missing.
 func enrollingRouter(h *hypothesis) *finding.Fault {
-	lead, text := h.g.Lead(), h.n.Rules.FaultText("lost-identity")
-	if text == nil || len(lead.Observers) != 1 || !slices.Contains(text.Symptoms, lead.Of.ID) {
+	lead := h.g.Lead()
+	if len(lead.Observers) != 1 || h.n.Rules.ValueIn("spent", lead.Lines[0].Text) == "" {
 		return nil
 	}
 
-	isSpent := func(m *event.Match) bool { return h.n.Rules.ValueIn("spent", m.Text) != "" }
-	if !slices.ContainsFunc(lead.Lines, isSpent) {
+	text := h.n.Rules.FaultText("lost-identity")
+	isOfRouter := func(id string) bool {
+		return slices.ContainsFunc(h.n.Of(id), func(m *event.Match) bool { return m.Coincides(lead.Lines[0]) })
+	}
+	if text == nil || !slices.ContainsFunc(text.Symptoms, isOfRouter) {
 		return nil
 	}
 	return &finding.Fault{Place: lead.Observers, Others: inventory.Set{}}

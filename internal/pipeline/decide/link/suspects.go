@@ -28,6 +28,17 @@ func targets(h *hypothesis) *finding.Fault {
 	return h.located
 }
 
+// onlyController suspects the controller whose log was provided, if the attempts of its peers lead to it under any name.
+func onlyController(h *hypothesis) *finding.Fault {
+	if len(h.routes) == 0 || h.routes[0].to.Kind != inventory.Controller {
+		return nil
+	}
+
+	fault := faultOfRoutes(generic.Filter(h.routes, func(r *route) bool { return r.to == h.routes[0].to }))
+	fault.Place, fault.Others = inventory.NewSet(h.n.loggedTarget(fault.Edges[0])), fault.Place
+	return fault
+}
+
 // observers suspects the nodes whose own outbound connections fail. With only one log, that node must fail to reach
 // several peers.
 func observers(h *hypothesis) *finding.Fault {

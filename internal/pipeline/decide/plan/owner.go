@@ -39,12 +39,23 @@ func (d *draft) takeStepsOfOwner() {
 
 	d.upgradeForConclusiveBug()
 
-	for _, p := range slices.Backward(advice.Circumstances) {
-		d.prepend(d.expand(p)...)
-	}
+	d.leadWithCircumstances()
 
 	// A change before the incident may be a coincidence, so it adds only the step that undoes it.
 	d.prepend(generic.Filter(d.expand(advice.Change), restoresService)...)
+}
+
+// leadWithCircumstances puts the repairs of the setup first. Each has a condition that the logs leave open, so the other
+// steps remain, for a reader whom they do not help.
+func (d *draft) leadWithCircumstances() {
+	var steps []diagnosis.Step
+	for _, p := range d.Advice.Circumstances {
+		steps = append(steps, d.expand(p)...)
+	}
+	if len(steps) > 0 && !d.Past() {
+		steps = append(steps, d.recipeSteps("recipe-stop-if-repaired", nil)...)
+	}
+	d.prepend(steps...)
 }
 
 // withOwnResumption adds to another rule's repair the steps with which the finding repeats its failed operation.

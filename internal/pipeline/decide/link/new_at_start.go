@@ -1,0 +1,97 @@
+package link
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
+	"zlog/internal/input/inventory"
+	"zlog/internal/model/connection"
+	"zlog/internal/model/nodes"
+	"zlog/internal/pipeline/decide/finding"
+)
+
+// savedEndpoint returns the circumstance that a router loaded d from its endpoints file, while a controller was running.
+func (n *network) savedEndpoint(g *group, d *destination) []finding.Circumstance {
+	node := n.History.Node(d.dialer)
+	isRunning := func(name string) bool { return n.History.PeriodsOf(name).At(g.midpoint()).IsProven() }
+	if d.layer != diagnosis.ControlLayer || g.OwnHandshake != nil || node == nil || node.LifetimeAt(d.At) == nil ||
+		!slices.ContainsFunc(n.Inventory.Nodes().OfKind(inventory.Controller).Names(), isRunning) {
+		return nil
+	}
+
+	for _, m := range node.MatchesBetween(node.LifetimeAt(d.At).From, d.At) {
+		if file := m.Capture(capture.EndpointsFile); file != "" {
+			c := d.circumstance("saved-endpoint")
+			c.Values["file"], c.Proof = file, m
+			return []finding.Circumstance{c}
+		}
+	}
+	return nil
+}
+
+// otherEndpoint returns the circumstance that an earlier process of a router had reached its controller at another address
+// than d.
+func (n *network) otherEndpoint(d *destination) []finding.Circumstance {
+	old := ""
+	for _, s := range n.History.Connected(d.dialer, time.Time{}, d.At) {
+		if s.Kind != diagnosis.ControlChannel || s.State != connection.Up || s.Instance == "" {
+			continue
+		}
+		if old = strings.TrimPrefix(s.Instance, "tls:"); strings.HasPrefix(old, d.host+":") {
+			return nil
+		}
+	}
+	if old == "" || d.layer != diagnosis.ControlLayer {
+		return nil
+	}
+
+	c := d.circumstance("other-endpoint")
+	c.Values["old"] = old
+	return []finding.Circumstance{c}
+}
+
+// newAtStart returns what differs from the previous start, for each node whose connections began to fail as it started.
+func (n *network) newAtStart(g *group) (all []finding.Circumstance) {
+	lead := g.Lead()
+	if lead.Of.IsClusterRule() {
+		return nil
+	}
+
+	for _, e := range inventory.Union(g.Place, lead.Targets, involvedObservers(lead)).Sorted() {
+		node := n.History.Node(e.Name)
+		if node == nil {
+			continue
+		}
+		add := func(id, old, now string, proof *event.Match) {
+			all = append(all, finding.Circumstance{
+				ID: id, Line: lead.Lines[len(lead.Lines)-1], Proof: proof,
+				Values: map[string]string{"place": e.Name, "old": old, "new": now},
+			})
+		}
+
+		for _, l := range node.StartedBetween(g.start.Add(-event.Nearby), g.start.Add(event.Nearby)) {
+			if c := node.VersionChangeAt(l.From); c != nil && c.From != "" && c.Start == l.StartLine() {
+				add("new-version", c.From, c.To, nil)
+			}
+
+			old, now := advertised(node, time.Time{}, l.From.Add(-1)), advertised(node, l.From, l.To)
+			isKept := func(m *event.Match) bool { return addressOf(m) == addressOf(old[len(old)-1]) }
+			if len(old) > 0 && len(now) > 0 && !slices.ContainsFunc(now, isKept) {
+				add("new-address", addressOf(old[len(old)-1]), addressOf(now[0]), now[0])
+			}
+		}
+	}
+	return all
+}
+
+// advertised returns the lines of a period in which a node logs an address that it advertises.
+func advertised(node *nodes.Node, from, to time.Time) []*event.Match {
+	return generic.Filter(node.MatchesBetween(from, to), func(m *event.Match) bool { return addressOf(m) != "" })
+}
+
+func addressOf(m *event.Match) string { return m.Capture(capture.Advertises) }
