@@ -187,7 +187,7 @@ func TestAttempts_TargetShowsWhoAnswered(t *testing.T) {
 		},
 		"it hangs up with a message that no rule knows": {
 			logs:  with("EOF", runningController(during+"unknown-error")...),
-			fault: plain, omits: proxy,
+			fault: "handshakes-failing", omits: proxy,
 		},
 		"a scanner is no echo of a few attempts": {
 			logs: map[string][]string{

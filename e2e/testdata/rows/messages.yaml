@@ -125,6 +125,16 @@ router-finds-no-controller: |
   $TIME $1 ziti[7]: {"level":"fatal","msg":"unable to connect to any controllers before timeout","time":"$TIME"}
   $TIME $1 systemd[1]: ziti-router.service: Main process exited, code=exited, status=1/FAILURE
 router-starts-alone: '$TIME $1 ziti[$2]: {"level":"info","msg":"starting ziti router","routerId":"$1","version":"v1.6.8","time":"$TIME"}'
+router-loads-endpoints: '{"level":"info","msg":"loading controller endpoints from [$1/endpoints.yml]"}'
+router-boots: '{"level":"info","msg":"starting ziti router","routerId":"$1","version":"$2"}'
+router-reaches: '{"level":"info","msg":"successfully connected to controller","endpoint":"tls:$1:6262"}'
+router-dials: '{"level":"error","endpoint":"tls:$1:6262","msg":"unable to connect controller","error":"error connecting ctrl ($2)"}'
+router-advertises: '{"level":"info","msg":"started Xlink listener with binding [transport] advertising [tls:$1:3022]"}'
+router-token-used: '{"level":"fatal","msg":"enrollment failure: (enrollment failed received HTTP status [400 Bad Request]: INVALID_ENROLLMENT_TOKEN)"}'
+router-renewal-sent: '{"level":"info","msg":"enrollment certificate response sent","routerId":"$1","routerName":"$1","fingerprint":"$2"}'
+router-presents: '{"level":"error","msg":"router fingerprint mismatch","routerId":"$1","givenFp":"$2"}'
+generates-domain: '{"level":"warning","msg":"this environment is using a default generated trust domain [spiffe://$1], it is recommended"}'
+backend-error: 'ERROR tunnel-cbs:ziti_hosting.c:275 on_hosted_tcp_connector_connect() hosted_service[wiki] client[anna]: connect to $1:80 failed: $2'
 router-lacks-resolver: '{"level":"error","msg":"failed to start DNS resolver. using dummy resolver","error":"listen udp 127.0.0.1:53: bind: permission denied"}'
 unit-logs: '$TIME $1 ziti[7]: {"level":"$2","msg":"$3","error":"$4","endpoint":"tls:ctrl1.test:6262","time":"$TIME"}'
 subscription-fails: '{"level":"error","msg":"error to subscribing to router data model changes","ctrlId":"$1","error":"timeout waiting for message to be written to wire: context deadline exceeded"}'

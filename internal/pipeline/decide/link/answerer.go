@@ -160,14 +160,12 @@ func (n *network) askTarget(target *nodes.Node, r *route, onset time.Time) *repl
 // missesLoss reports whether a router lost its control channel at the onset, and the log of its target shows no such loss.
 // That log is then filtered, has another clock, or is that of another controller.
 func (n *network) missesLoss(target *nodes.Node, r *route, onset time.Time) bool {
-	lostWithin := func(node *nodes.Node, delay time.Duration) bool {
-		return node != nil && slices.ContainsFunc(node.Connections, func(s *health.Span) bool {
-			isThen := onset.Sub(s.Time) <= event.Nearby && s.Time.Sub(onset) <= delay
-			return s.Kind == diagnosis.ControlChannel && s.State == connection.Down && isThen
-		})
+	lostWithin := func(node string, delay time.Duration) bool {
+		return slices.ContainsFunc(n.History.Connected(node, onset.Add(-event.Nearby), onset.Add(delay)),
+			func(s *health.Span) bool { return s.Kind == diagnosis.ControlChannel && s.State == connection.Down })
 	}
-	return r.layer == diagnosis.ControlLayer && lostWithin(n.History.Node(r.from.Name), event.Nearby) &&
-		!lostWithin(target, together) && target.Last.Sub(onset) > together
+	return r.layer == diagnosis.ControlLayer && lostWithin(r.from.Name, event.Nearby) &&
+		!lostWithin(target.Name, together) && target.Last.Sub(onset) > together
 }
 
 // wouldShowHandshakes reports whether the log of a target is complete enough for the absence of a line to count.
