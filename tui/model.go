@@ -251,7 +251,7 @@ func (m *Model) applyUpdate(u Update) {
 
 // setResult replaces the displayed result and invalidates the caches that depend on it.
 func (m *Model) setResult(r *diagnosis.Result) {
-	m.result = r
+	m.result = r.WithDisplayText()
 	m.resultVersion++
 
 	m.cachedSummary = nil

@@ -44,6 +44,7 @@ const changesTitle = "Changes before the first failure"
 
 // Dial writes the report on the dials of one service. r is the result of the same input.
 func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) error {
+	d, r = diagnosis.ForPeople(r, d), r.ForPeople()
 	if in, own := d.Incident, d.Diagnosis; in != nil && own != nil && in.ID == own.ID && in.Fault == own.Fault {
 		narrowed := *d // the trace tells the same fault for this service alone
 		narrowed.Incident = nil

@@ -31,6 +31,7 @@ var followUpLabels = []struct {
 // FollowUp writes the current status of an earlier report's findings, for a terminal. r is the result of the later
 // logs.
 func FollowUp(w io.Writer, f *diagnosis.FollowUp, r *diagnosis.Result, o TextOptions) error {
+	f, r = diagnosis.ForPeople(r, f), r.ForPeople()
 	t := newTextReport(r, o)
 	clock := summary.Clock{Days: f.Earlier.UTC().Format(time.DateOnly) != f.Until.UTC().Format(time.DateOnly)}
 	all := slices.Concat(f.Findings, f.New)

@@ -14,7 +14,7 @@ import (
 )
 
 // JSON writes r as indented JSON in the zlog.report/v1 schema, followed by a newline.
-func JSON(w io.Writer, r *diagnosis.Result) error { return EncodeJSON(w, r, "  ") }
+func JSON(w io.Writer, r *diagnosis.Result) error { return EncodeJSON(w, r.WithDisplayText(), "  ") }
 
 // EncodeJSON writes v as JSON followed by a newline, on one line if indent is empty. JSON requires escapes only below
 // U+0020, but EncodeJSON also escapes the other control and invisible characters, because the output may contain log

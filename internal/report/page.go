@@ -32,9 +32,9 @@ const (
 	maxTextBytes        = 4 << 10 // bytes of one line
 )
 
-// sanitizeResult returns a deep copy of r in which every string has been sanitized.
+// sanitizeResult returns a deep copy of r for people, in which every string has been sanitized.
 func sanitizeResult(r *diagnosis.Result) *diagnosis.Result {
-	out := r.Clone()
+	out := r.ForPeople().Clone()
 	sanitizeValue(reflect.ValueOf(out).Elem())
 	return out
 }

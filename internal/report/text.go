@@ -21,6 +21,7 @@ type TextOptions struct {
 // Text writes the result for a terminal. Commands are never wrapped, so that they can be copied; everything else fits
 // the width.
 func Text(w io.Writer, r *diagnosis.Result, o TextOptions) error {
+	r = r.ForPeople()
 	t := newTextReport(r, o)
 	a := summary.ForResult(r)
 	hasIncident := a.Status == summary.StatusProblem || a.Status == summary.StatusResolved

@@ -33,7 +33,7 @@ func Tickets(w io.Writer, rows []Ticket, o TextOptions) error {
 	var all []summarized
 	nameWidth, problems := 0, 0
 	for _, r := range rows {
-		t := summarized{r, summary.ForResult(r.Result)}
+		t := summarized{r, summary.ForResult(r.Result.ForPeople())}
 		all = append(all, t)
 		nameWidth = max(nameWidth, textutil.Width(textutil.Escape(r.Name)))
 		if t.Status == summary.StatusProblem {

@@ -9,28 +9,12 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/model/intake"
 )
 
-// podName matches the name of a pod in a Kubernetes deployment: the deployment name, a template hash and a random
-// suffix, the last two without vowels. A replacement pod has a new name but is the same node.
-//
-//	ziti-router-6c9f7d5b8-4xk2p
-var podName = regexp.MustCompile(`^(.+)-[b-df-hj-np-tv-xz24-9]{6,10}-[b-df-hj-np-tv-xz24-9]{5}$`)
-
 // deployment returns the deployment of the pod that the stream or its file is named after, or "".
-func deployment(s *intake.Stream) string { return DeploymentOf(hostOrFile(s)) }
-
-// DeploymentOf returns the deployment in the name of a pod, or "".
-func DeploymentOf(name string) string {
-	if n := len(name) - 6; n < 0 || name[n] != '-' { // fast path
-		return ""
-	}
-	if found := podName.FindStringSubmatch(name); found != nil {
-		return found[1]
-	}
-	return ""
-}
+func deployment(s *intake.Stream) string { return diagnosis.DeploymentOf(hostOrFile(s)) }
 
 // hostOrFile returns the host that the lines of s name, or else the name of its file without the extension.
 func hostOrFile(s *intake.Stream) string {
@@ -38,7 +22,7 @@ func hostOrFile(s *intake.Stream) string {
 	return cmp.Or(s.Log().Host, strings.TrimSuffix(file, path.Ext(file)))
 }
 
-// podSuffix matches the end of a pod's name, more loosely than podName.
+// podSuffix matches the end of a pod's name, more loosely than diagnosis.DeploymentOf.
 var podSuffix = regexp.MustCompile(`-[a-z0-9]{6,10}-[a-z0-9]{5}$`)
 
 // podIDs returns those of some Raft IDs that are in the name of the pod that n is named after. The chart makes one

@@ -68,6 +68,15 @@ func addNamesOfPreviousRuns(hist *history.History) {
 	}
 }
 
+// addDisplayNames lets what an answer calls a node select that node.
+func addDisplayNames(hist *history.History, res *diagnosis.Result) {
+	for name, display := range res.DisplayNames() {
+		if hist.Inventory.NodeName(display) == "" {
+			hist.Inventory.AddFormerName(display, name)
+		}
+	}
+}
+
 // pathEnds returns the last element of a path, the last two, and so on.
 func pathEnds(file string) []string {
 	elements := strings.Split(file, "/")

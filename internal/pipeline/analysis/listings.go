@@ -11,7 +11,6 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
 	"zlog/internal/model/intake"
-	"zlog/internal/model/nodes"
 )
 
 // listingDoubts has the reasons why pasted lists of containers or pods support no all-clear, each with the programs
@@ -145,7 +144,7 @@ func (r *roster) namesOf(out *Outcome, n *diagnosis.Node) (names []string, isExp
 		switch {
 		case p.Host != "" && !namesMachine:
 			names = append(names, p.Host)
-		case nodes.DeploymentOf(file) != "":
+		case diagnosis.DeploymentOf(file) != "":
 			names = append(names, file)
 			continue
 		case r.isReplicaName(file):
@@ -174,7 +173,7 @@ func (r *roster) markLogged(names []string) (isListed bool) {
 		if len(name) > shortIDLength && isHex(name[:shortIDLength]) {
 			name = name[:shortIDLength]
 		}
-		rows := r.byName[normalizeName(cmp.Or(nodes.DeploymentOf(name), name))]
+		rows := r.byName[normalizeName(cmp.Or(diagnosis.DeploymentOf(name), name))]
 		if len(rows) == 0 {
 			continue
 		}
@@ -196,7 +195,7 @@ func isHex(s string) bool { return strings.Trim(s, "0123456789abcdef") == "" }
 // listedNames returns the names that the log of a listed program may have. A pod's replacement has the same deployment.
 // Compose labels a line without the project, which may have hyphens itself, and Podman also without the number.
 func listedNames(p diagnosis.ListedProgram) (names []string) {
-	if deployment := nodes.DeploymentOf(p.Name); deployment != "" {
+	if deployment := diagnosis.DeploymentOf(p.Name); deployment != "" {
 		return []string{deployment}
 	}
 	if p.ContainerID != "" {

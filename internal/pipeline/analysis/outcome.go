@@ -29,6 +29,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 			Files: a.Rules.Files, Signatures: len(a.Rules.Signatures), Diagnoses: len(a.Rules.Diagnoses),
 		}},
 	}
+	addDisplayNames(history, res)
 
 	out := &Outcome{Result: res, History: history, Network: history.Dials, Rules: a.Rules}
 	out.record = sess.History.Record

@@ -40,6 +40,18 @@ func fileNameNote(r *diagnosis.Result, d *diagnosis.Diagnosis) []string {
 	return []string{"Logs: " + textutil.And(pairs) + "."}
 }
 
+// idNote gives the IDs of the nodes of d that are called by another name, since other logs and the CLI show those.
+func idNote(r *diagnosis.Result, d *diagnosis.Diagnosis) (notes []string) {
+	for i := range r.Nodes {
+		n := &r.Nodes[i]
+		isMentioned := slices.Contains(d.Nodes, n.Name) || slices.Contains(d.Place, n.Name)
+		if isMentioned && n.Name == n.DisplayName && n.HasDefaultID() {
+			notes = append(notes, "The ID of "+n.Name+` is "`+n.ID+`".`)
+		}
+	}
+	return notes
+}
+
 // capitalizer returns a function that capitalizes a sentence, unless it starts with the name of a node or file.
 func capitalizer(r *diagnosis.Result) func(string) string {
 	names := map[string]bool{}

@@ -1,0 +1,165 @@
+package diagnosis
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/base/textutil"
+)
+
+// theController is what a controller is called if the input shows no name for it.
+const theController = "the controller"
+
+var (
+	// podName matches the name of a pod in a Kubernetes deployment: the deployment name, a template hash and a random
+	// suffix, the last two without vowels. A replacement pod has a new name but is the same node.
+	//
+	//	ziti-router-6c9f7d5b8-4xk2p
+	podName = textutil.LazyRegexp(`^(.+)-[b-df-hj-np-tv-xz24-9]{6,10}-[b-df-hj-np-tv-xz24-9]{5}$`)
+	// chartID matches the ID that the Helm chart gives a standalone controller.
+	//
+	//	ziti-controller1-ctrl-plane-client-identity
+	chartID = textutil.LazyRegexp(`^(.+)-ctrl-plane-(?:client-)?identity$`)
+	// composeContainer matches the first container of one of OpenZiti's Compose services, if its project is "ziti" or
+	// its service has a number. An operator may well have chosen the name ziti-router-1.
+	//
+	//	ziti-ziti-controller-1, ziti-controller1-1
+	composeContainer = textutil.LazyRegexp(
+		`^(?:ziti-(ziti-(?:controller|router)\d*)|(ziti-(?:controller|router)\d+))-1$`)
+	// stockName matches a name that every Compose project has.
+	stockName = textutil.LazyRegexp(`^(?:ziti-)?ziti-(?:controller|router)\d*(?:-1)?$`)
+
+	// certificateNames are the names in default client certificates, which a standalone controller takes as its ID.
+	certificateNames = []string{"client", strings.TrimSpace(RunIDPrefix)}
+	// toolNames are the names of files that hold the output of commands, and say nothing about whose it is.
+	toolNames = []string{"terminal", "kubectl"}
+)
+
+// DeploymentOf returns the deployment in the name of a pod, or "".
+func DeploymentOf(name string) string {
+	if n := len(name) - 6; n < 0 || name[n] != '-' { // fast path
+		return ""
+	}
+	if found := podName().FindStringSubmatch(name); found != nil {
+		return found[1]
+	}
+	return ""
+}
+
+// ShortName returns the deployment or Compose service in a generated name. Any other name is returned unchanged.
+func ShortName(name string) string {
+	if deployment := DeploymentOf(name); deployment != "" {
+		return deployment
+	}
+	if !strings.HasSuffix(name, "-identity") && !strings.HasSuffix(name, "-1") { // fast path
+		return name
+	}
+
+	if found := chartID().FindStringSubmatch(name); found != nil {
+		return found[1]
+	}
+	if found := composeContainer().FindStringSubmatch(name); found != nil {
+		return found[1] + found[2]
+	}
+	return name
+}
+
+// HasDefaultID reports whether the ID of n is that of a certificate which its installation generated.
+func (n *Node) HasDefaultID() bool {
+	return n.Address == "" && (slices.Contains(certificateNames, n.ID) || chartID().MatchString(n.ID))
+}
+
+// DisplayNames maps the default or accidental names of nodes to what text for people calls them. No two nodes share a
+// name. The names come only from r, so those of a redacted result are redacted too.
+func (r *Result) DisplayNames() map[string]string {
+	options := map[string][]string{}
+	for i := range r.Diagnoses { // a node whose log was not provided
+		for _, name := range r.Diagnoses[i].Place {
+			options[name] = nil
+			if chartID().MatchString(name) {
+				options[name] = []string{ShortName(name)}
+			}
+		}
+	}
+	for i := range r.Nodes {
+		options[r.Nodes[i].Name] = r.betterNames(&r.Nodes[i])
+	}
+
+	uses := map[string]int{}
+	for name, better := range options {
+		uses[name]++
+		for _, option := range slices.Compact(slices.Sorted(slices.Values(better))) {
+			uses[option]++
+		}
+	}
+
+	names := map[string]string{}
+	for name, better := range options {
+		if i := slices.IndexFunc(better, func(option string) bool { return uses[option] == 1 }); i >= 0 {
+			names[name] = better[i]
+		}
+	}
+	return names
+}
+
+// betterNames returns what n could be called, best first. It returns nothing if the operator chose its name.
+func (r *Result) betterNames(n *Node) []string {
+	base, qualifier, isQualified := strings.Cut(n.Name, " (")
+	file := ""
+	if len(n.Sources) > 0 && n.Sources[0] != "-" {
+		file = path.Base(strings.ReplaceAll(n.Sources[0], `\`, "/"))
+	}
+	stem := strings.TrimSuffix(file, path.Ext(file))
+
+	var names []string
+	switch {
+	case n.DisplayName != "": // from a saved report
+		names = []string{n.DisplayName}
+	case base == n.ID && n.Address != "": // a member of a cluster, whose ID the operator sees in its list
+	case base == n.ID && slices.Contains(certificateNames, base):
+		names = []string{r.onlyHost(n), ShortName(stem), theController}
+		if r.sharesFirstSource(n) || slices.Contains(toolNames, stem) {
+			names[1] = ""
+		}
+	case slices.Contains(toolNames, n.Name) && n.Name == stem:
+		names = []string{r.onlyHost(n), file}
+	case isQualified && qualifier == file+")" && stockName().MatchString(base):
+		names = []string{ShortName(stem)}
+	case isQualified:
+		names = []string{ShortName(base) + " (" + qualifier}
+	case n.Name != n.ID || n.HasDefaultID():
+		names = []string{ShortName(n.Name)}
+	}
+	return generic.Filter(names, func(name string) bool { return name != "" && name != n.Name })
+}
+
+// onlyHost returns the deployment, Compose service or host that the sources of n name, or "" unless there is one.
+func (r *Result) onlyHost(n *Node) string {
+	var hosts []string
+	for _, s := range r.Sources {
+		if !slices.Contains(n.Sources, s.Name) {
+			continue
+		}
+		for i := range s.Streams {
+			if st := &s.Streams[i]; st.Host != "" && st.Kind == n.Kind {
+				textutil.AppendUnique(&hosts, ShortName(st.Host))
+			}
+		}
+		for _, pod := range s.Pods {
+			textutil.AppendUnique(&hosts, ShortName(pod.Pod))
+		}
+	}
+
+	if len(hosts) != 1 {
+		return ""
+	}
+	return hosts[0]
+}
+
+func (r *Result) sharesFirstSource(n *Node) bool {
+	return len(n.Sources) > 0 && slices.ContainsFunc(r.Nodes, func(other Node) bool {
+		return other.Name != n.Name && slices.Contains(other.Sources, n.Sources[0])
+	})
+}
