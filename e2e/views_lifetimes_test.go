@@ -99,7 +99,7 @@ func TestViews_LineWithoutTimestampHasOnlyALowerBound(t *testing.T) {
 	log := zrokLine(0, "info", "[] -> GET /") +
 		"[ERROR]: unable to create share (unable to load environment; did you 'zrok enable'?)\n" +
 		zrokLine(time.Hour, "info", "access your zrok share: https://demo.share.example.com")
-	if _, out, _ := zlogtest.Run(t, log); !strings.Contains(out, "error · between 2 Apr 08:00:00 and 09:00:00") {
+	if _, out, _ := zlogtest.Run(t, log); !strings.Contains(out, "resolved · between 2 Apr 08:00:00 and 09:00:00") {
 		t.Errorf("want the period as bounds:\n%s", out)
 	}
 }

@@ -221,7 +221,7 @@ func TestHeadline_KeepsNewFindingUntilOpened(t *testing.T) {
 	}
 
 	tell(diagnosis.Resolved)
-	if got := s.text(); !strings.HasPrefix(got, "● NEW: Resolved: A disk was full") {
+	if got := s.text(); !strings.HasPrefix(got, "● NEW: A disk was full") {
 		t.Errorf("the finding is not marked as resolved:\n%s", got)
 	}
 

@@ -113,7 +113,7 @@ func TestHTML_SeveralIncidentsHaveHeadingsAndNotesComeLast(t *testing.T) {
 	r.Diagnoses[0].Title, r.Diagnoses[0].Summary, r.Diagnoses[1].Title = "First title", "First summary.", "Second title"
 	r.Interruptions = &diagnosis.Interruptions{Count: 2, LongestMS: 3000}
 	rest := renderHTML(t, Page{Result: r})
-	for _, want := range []string{"Second title", "First title</h2>", "First summary.", "Separately, 2 brief bursts", "</header>",
+	for _, want := range []string{"Second title", "First title</h2>", "First summary.", "2 brief bursts", "</header>",
 		"All incidents", "2. Second title", "Incident 1 in detail"} {
 		var found bool
 		if _, rest, found = strings.Cut(rest, want); !found {

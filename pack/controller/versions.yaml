@@ -216,7 +216,7 @@ diagnoses:
     resolved-headline: 'The cluster was read-only for {duration} while its controllers were {change.direction} one at a time'
     kind: transient
     severity: info
-    summary: '{node} was {change.direction} from {change.from|an older version} to {change.to}.'
+    summary: '{nodes} was {change.direction} from {change.from|an older version} to {change.to}.'
     cause: The cluster is read-only for as long as the versions of its controllers differ.
     remedy:
       - investigate: Confirm that every controller runs the same version.
@@ -234,13 +234,14 @@ diagnoses:
         confidence: certain
         blame: [node]
         starts-at: change
+        summary: The controllers were {change.direction} from {change.from|an older version} to {change.to}.
         steps:
           - {see: fact:version-changed, at: node, as: change, where: {kind: controller}}
           - {see: exiting-readonly, at: node, after: change}
           - {absent: fact:versions-differ, where: {over: "no"}}
       - name: last or disconnected controller
         confidence: certain
-        resolved-headline: '{node} was {change.direction} from {change.from|an older version} to {change.to}'
+        resolved-headline: '{nodes} was {change.direction} from {change.from|an older version} to {change.to}'
         blame: [node]
         starts-at: change
         steps:

@@ -52,6 +52,18 @@ signatures:
       match: ['(7)[        0.012]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:424 load_id_cb() identity[/etc/ids/till.json] loaded']
       no-match: ['(7)[        0.011]    WARN ziti-edge-tunnel:instance.c:39 find_tunnel_identity() Identity ztx[/etc/ids/till.json] is not loaded yet or already removed.']
 
+  - id: client-names-answering-controller
+    title: Client read the version of a controller
+    category: clients
+    severity: info
+    when: [{msg: '] connected to controller https://'}] # ziti-sdk-c/library/ziti.c
+    capture: {answered-by: {field: msg, regex: 'controller https://([\w.-]+)'}}
+    harmless-note: This is a routine message.
+    meaning: That controller is reachable. Authentication comes next and can still fail.
+    samples:
+      match: ['(7)[        0.212]    INFO ziti-sdk:ziti.c:2219 version_pre_auth_cb() ztx[1] connected to controller https://ctrl.example.net:443 version v1.6.8(91ac0de 2026-06-01T10:00:00Z)']
+      no-match: ['(7)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx[anna] connected to controller']
+
   - id: identity-names-controller
     title: Client read the controller's address from its identity
     category: clients

@@ -380,6 +380,20 @@ reasons:
         expect: the user, which is root if empty, and the capabilities that systemd grants it.
         run-on: '{.at|the affected host}'
 
+  - id: template-malformed
+    summary: syntax error in a chart's template
+    owner: operator
+    texts: # helm 3. The second text outranks the EOF of a connection.
+      - 'parse error at (%s/templates/%s)'
+      - 'parse error at (%s/templates/%s): unexpected EOF'
+    meaning: Helm could not parse a template of the chart, so it applied nothing.
+    resolved-meaning: Helm could not parse a template of the chart, so it applied nothing.
+    causes:
+      - cause: That version of the chart has a bug, or the local copy of the template was edited.
+    steps:
+      - repair: Use another version of the chart. `helm search repo openziti --versions` lists them.
+        warning: do not downgrade an existing controller; an older version may not open its database.
+
   - id: json-malformed
     summary: invalid JSON
     owner: operator

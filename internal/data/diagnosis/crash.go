@@ -11,6 +11,9 @@ type Crash struct {
 	Source    string    `json:"source"`
 	Line      int       `json:"line"`
 	Text      string    `json:"text"`
+
+	// LineIsEarlier is set if Line is that of an earlier crash with the same message, because the last was only counted.
+	LineIsEarlier bool `json:"-" clone:"keep"`
 }
 
 // A CrashKind says what reports a crash.

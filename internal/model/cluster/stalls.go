@@ -288,7 +288,12 @@ func ranUntil(n *nodes.Node, from time.Time, m *event.Match) bool {
 	if m.Effect == effect.Started || m.Effect == effect.Starting {
 		return false
 	}
-	return n.LifetimeAt(from) == n.LifetimeAt(m.At) && !n.HasHole(from, m.At)
+
+	l := n.LifetimeAt(from)
+	if l != nil && l.Ended.State != "" && l.Ended.At.Before(m.At) {
+		return false // m is a supervisor's line about the next process
+	}
+	return l == n.LifetimeAt(m.At) && !n.HasHole(from, m.At)
 }
 
 // firstTimeouts returns the earliest run of timeouts which shows that mb was more than idle during a silence, or nil.

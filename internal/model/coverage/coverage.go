@@ -42,7 +42,7 @@ func Merge(set *nodes.Set, raft *cluster.Raft, parts []*Report) *Report {
 
 // IDs of the limits of the input. They appear in Result.Limitations along with diagnosis IDs.
 const (
-	limitNoStartup    = "log-begins-midway"       // no log includes a complete startup
+	limitNoStartup    = "log-begins-midway"       // no controller's log includes a complete startup
 	limitNoRaftLog    = "log-without-raft"        // a controller's log has no Raft messages
 	limitEmpty        = "log-is-empty"            // a log has no lines
 	limitBackwardJump = "log-goes-back-in-time"   // timestamps go backward without a restart
@@ -168,10 +168,10 @@ func (c *Report) missingLines() []omission {
 	}
 
 	if names := c.controllersWithoutStartup(); len(names) > 0 {
+		why := "no controller's log includes a complete startup"
 		out = append(out, omission{
-			id: limitNoStartup, need: startupLogRequest(names),
-			why:    "no log includes a complete startup",
-			reason: "no log includes a complete startup, so earlier problems may be missed",
+			id: limitNoStartup, need: startupLogRequest(names), why: why,
+			reason: why + ", so earlier problems may be missed",
 		})
 	}
 	return out
@@ -326,13 +326,14 @@ func describeGap(g nodes.Gap, subject string) string {
 
 	switch {
 	case g.Kind == nodes.GapLate:
-		return fmt.Sprintf("%s starts %s after the other logs, when the process was already running", subject, length)
+		return fmt.Sprintf("%s starts %s after the earliest log, when the process was already running",
+			subject, length)
 	case g.Kind == nodes.GapStart && g.Node.ConnectedSinceLastStart():
 		return fmt.Sprintf("%s ends shortly after a start, at %s", subject, from)
 	case g.Kind == nodes.GapStart:
 		return fmt.Sprintf("%s ends during startup, at %s", subject, from)
 	case g.Kind == nodes.GapEarly:
-		return fmt.Sprintf("%s ends %s before the other logs, without a shutdown%s", subject, length,
+		return fmt.Sprintf("%s ends %s before the latest log, without a shutdown%s", subject, length,
 			detectionClause(g))
 	case g.ExtraHoles > 0:
 		return fmt.Sprintf("%s has %d gaps between %s and %s%s", subject, g.ExtraHoles+1, from, to, detectionClause(g))

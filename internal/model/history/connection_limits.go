@@ -92,7 +92,7 @@ func (hist *History) addConnectionLimit(n *nodes.Node, spans health.Spans, set *
 	f := hist.AddFact(fact.ConnectionLimit, n.Name, cuts[0].Loss.Time, nodes.Fields(
 		capture.Peer, key.Peer, capture.ConnectionType, string(key.Kind),
 		capture.For, textutil.Duration(roundLifetime(lifetime)), "times", strconv.Itoa(len(cuts)),
-	), event.Sample(generic.Map(cuts, func(c health.Cut) *event.Match { return c.Loss.Match }))...)
+	), generic.Map(cuts, func(c health.Cut) *event.Match { return c.Loss.Match })...)
 	last := cuts[len(cuts)-1].Loss
 	nodes.ExtendFact(f, last.Time)
 	if back := last.Recovery; back != nil && n.Last.Sub(last.Until) > 2*lifetime+event.Nearby {

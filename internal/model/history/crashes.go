@@ -41,14 +41,23 @@ func lastCrash(n *nodes.Node, since time.Time) (crash diagnosis.Crash) {
 			continue
 		}
 
-		quoted := line.Quotable()
+		number, isLast := lastLineOf(line)
 		crash = diagnosis.Crash{
 			Node: n.Name, Kind: crashKind(line), At: diagnosis.Time{Time: line.LastAt}, Untimed: line.Untimed,
 			Count: crash.Count + max(1, l.Crashes()), Restarted: restarted,
-			Source: quoted.Source, Line: quoted.Line, Text: quoted.Text,
+			Source: line.Source, Line: number, Text: line.Text, LineIsEarlier: !isLast,
 		}
 	}
 	return crash
+}
+
+// lastLineOf returns the number of the latest line of m that is known, and whether that is its last.
+func lastLineOf(m *event.Match) (number int, isLast bool) {
+	if len(m.Repeats) == 0 {
+		return m.Line, m.Count <= 1
+	}
+	last := m.Repeats[len(m.Repeats)-1]
+	return int(last.Line), last.Count == 1
 }
 
 func crashKind(line *event.Match) diagnosis.CrashKind {

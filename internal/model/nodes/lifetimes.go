@@ -6,6 +6,8 @@ import (
 	"sort"
 	"time"
 
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/process"
@@ -91,6 +93,26 @@ func (s *Set) NextStart(node string, after time.Time) time.Time {
 		}
 	}
 	return time.Time{}
+}
+
+// RestartedAfter reports whether a startup follows the shutdown that begins with a line, even if the clock was set
+// back in between.
+func (s *Set) RestartedAfter(shutdown *event.Match) bool {
+	n := s.Node(shutdown.Node)
+	i := slices.IndexFunc(n.Lifetimes, func(l *process.Lifetime) bool { return l.Shutdown == shutdown })
+	hasStartup := func(l *process.Lifetime) bool { return l.StartLine() != nil }
+	return i >= 0 && slices.ContainsFunc(n.Lifetimes[i+1:], hasStartup) || s.MayContinueElsewhere(n)
+}
+
+// MayContinueElsewhere reports whether the log of the only other controller opens with a startup just after that of the
+// controller n ends. It may be the next file of n, without the ID that would join them.
+func (s *Set) MayContinueElsewhere(n *Node) bool {
+	others := generic.Filter(s.Nodes, func(o *Node) bool { return o != n && o.Kind() == diagnosis.Controller })
+	if n.Kind() != diagnosis.Controller || len(others) != 1 || n.hasLastingID() && others[0].hasLastingID() {
+		return false
+	}
+	start := others[0].FirstStartup()
+	return start != nil && !others[0].First.Before(n.Last) && start.At.Sub(n.Last) <= event.Nearby
 }
 
 // Observed reports whether a node's log shows what it did up to a time: the log begins earlier, or with its startup.

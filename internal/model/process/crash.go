@@ -29,6 +29,9 @@ func (l *Lifetime) noteCrash(m *event.Match, kind ExitKind) {
 	}
 
 	if !isSameCrash {
+		if l.End != nil && l.End.Count > 1 { // the turns of a fast loop, whose starts were counted together too
+			l.earlierCrashes += l.End.Count
+		}
 		l.firstCrashLine = m
 	}
 	l.Exit = kind

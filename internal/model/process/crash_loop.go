@@ -38,7 +38,7 @@ func (l *Lifetime) Crashes() int {
 	endsAtExitLine := l.Ended.Basis == Logged && l.Ended.Line == l.End
 	switch {
 	case crashed && endsAtExitLine:
-		return l.End.Count
+		return l.End.Count + l.earlierCrashes
 	case l.Exit == ExitSilent && l.Ended.State == "": // many clients never log a shutdown, so only a short run counts
 		return generic.Btoi(l.StartLine() != nil && l.Ended.At.Sub(l.From) <= maxLoopWindow)
 	case l.Exit == ExitSilent, l.Exit == ExitLogEnd && l.Ended.Basis == Logged:
@@ -51,6 +51,9 @@ func (l *Lifetime) Crashes() int {
 func FindLoops(all []*Lifetime) {
 	var crashed []int // indexes into all; one appears repeatedly if it stands for several crashes
 	for i, l := range all {
+		if i+1 < len(all) && l.endsLongRunSilently() && all[i+1].CrashLine() != nil {
+			continue // such as a power cut, which may be the cause of the loop but is no part of it
+		}
 		for range min(l.Crashes(), MinLoopCrashes) {
 			crashed = append(crashed, i)
 		}
@@ -85,6 +88,11 @@ func FindLoops(all []*Lifetime) {
 			loop.LastRestart = all[i].From
 		}
 	}
+}
+
+// endsLongRunSilently reports whether the process logged no exit, and had run for longer than any in a loop.
+func (l *Lifetime) endsLongRunSilently() bool {
+	return l.Exit == ExitSilent && l.Ended.Basis != Logged && (l.predatesLog || l.Ended.At.Sub(l.From) > maxLoopWindow)
 }
 
 // add counts the crashes of l, unless it is already part of a loop.

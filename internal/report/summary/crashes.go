@@ -5,6 +5,7 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"zlog/internal/base/generic"
@@ -124,16 +125,12 @@ func (a *Answer) describeCrash(crash diagnosis.Crash, nodes []diagnosis.Node) st
 	if diagnosis.Mention(nodes, who) == diagnosis.ThisNode {
 		who = "The process"
 	}
-	what := who + " " + crashVerbs[crash.Kind]
-
-	when := a.Clock.At(crash.At)
-	if when != "" && crash.Untimed {
-		when = " after " + when
-	} else if when != "" {
-		when = " at " + when
-	}
 	if crash.Count > 1 {
-		when += fmt.Sprintf(" (the last of %s exits)", textutil.Thousands(crash.Count))
+		who += " last"
+	}
+	what := who + " " + crashVerbs[crash.Kind]
+	if at := a.Clock.At(crash.At); at != "" && !crash.Untimed {
+		what += " at " + at
 	}
 
 	since := ", and no restart is logged"
@@ -145,7 +142,11 @@ func (a *Answer) describeCrash(crash diagnosis.Crash, nodes []diagnosis.Node) st
 		since += `: "` + message + `"`
 	}
 
-	return fmt.Sprintf("%s%s%s (%s:%d).", what, when, since, path.Base(filepath.ToSlash(crash.Source)), crash.Line)
+	place := path.Base(filepath.ToSlash(crash.Source))
+	if !crash.LineIsEarlier {
+		place += ":" + strconv.Itoa(crash.Line)
+	}
+	return fmt.Sprintf("%s%s (%s).", what, since, place)
 }
 
 // crashMessage returns the message of a crash without its stack trace.

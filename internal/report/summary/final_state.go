@@ -50,19 +50,16 @@ func (a *Answer) shortOutageNotes(r *diagnosis.Result) (out []string) {
 func (a *Answer) shortOutageNote(r *diagnosis.Result, o diagnosis.ShortOutage) string {
 	failure := o.Signature
 	if i := slices.IndexFunc(r.Signatures, func(s diagnosis.Signature) bool { return s.ID == o.Signature }); i >= 0 {
-		failure = join(": ", r.Signatures[i].Title, o.Because)
+		failure = join(": ", textutil.PastTense(r.Signatures[i].Title), o.Because)
 	}
 
-	logged := fmt.Sprintf(`%s logged "%s"`, textutil.AndAtMost(o.Nodes, 2, "other nodes"), failure)
-	period := a.Clock.period(o.First, o.Last)
-	dials := textutil.Count(o.Failed, "dial", "dials")
-	switch isBesideProblem := r.Reason == diagnosis.ProblemFound; {
-	case o.Failed == 0 && isBesideProblem:
-		return fmt.Sprintf("Separately, %s from %s.", logged, period)
-	case o.Failed == 0:
-		return fmt.Sprintf("From %s, %s.", period, logged)
-	case isBesideProblem:
-		return fmt.Sprintf("Separately, at least %s failed from %s, while %s.", dials, period, logged)
+	note := fmt.Sprintf("%s (%s, %s).", failure, textutil.AndAtMost(o.Nodes, 2, "other nodes"),
+		a.Clock.period(o.First, o.Last))
+	if o.Failed > 0 {
+		note += " At least " + textutil.Count(o.Failed, "dial", "dials") + " failed in that time."
 	}
-	return fmt.Sprintf("At least %s failed from %s, while %s.", dials, period, logged)
+	if r.Reason == diagnosis.ProblemFound {
+		return "Short outage: " + note
+	}
+	return note
 }

@@ -154,7 +154,7 @@ func (a *Answer) eventNotes(r *diagnosis.Result) []string {
 		case len(out) < maxEventNotes && len(plannedDowntimes(r, d)) > 1:
 			out = append(out, a.restartNote(d, plannedDowntimes(r, d)))
 		case len(out) < maxEventNotes:
-			out = append(out, a.eventNote(d))
+			out = append(out, a.eventNote(r, d))
 		default:
 			more++
 		}
@@ -167,13 +167,17 @@ func (a *Answer) eventNotes(r *diagnosis.Result) []string {
 }
 
 // eventNote returns the first sentence of a finding, with the time of the event that it describes.
-func (a *Answer) eventNote(d *diagnosis.Diagnosis) string {
+func (a *Answer) eventNote(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
 	note := strings.TrimSuffix(a.Clock.RewriteTimestamps(firstSentence(d.Summary)), ".")
 	at := a.Clock.At(d.SummaryAt)
 	first := a.Clock.At(startOf(d))
 	n := len(d.Occurrences)
 	if n > 0 {
 		first = a.Clock.At(d.Occurrences[0].From)
+	}
+
+	if down := plannedDowntimes(r, d); len(down) == 1 && down[0].To.Sub(down[0].From.Time) >= time.Minute {
+		note += " after " + textutil.Duration(down[0].To.Sub(down[0].From.Time))
 	}
 
 	switch {
@@ -249,8 +253,6 @@ func (a *Answer) interruptionNote(r *diagnosis.Result) []string {
 	}
 	if len(r.ShortOutages) > 0 {
 		subject = "In all, " + subject
-	} else if len(r.Diagnoses) > 0 {
-		subject = "Separately, " + subject
 	}
 
 	switch {

@@ -36,15 +36,14 @@ func TestEventNotes_CountPlannedRestarts(t *testing.T) {
 	}
 }
 
-func TestInterruptionNote_IsApartFromFindings(t *testing.T) {
-	for want, found := range map[string][]diagnosis.Diagnosis{
-		"5 brief bursts of errors came and went; the longest lasted 21s.":             nil,
-		"Separately, 5 brief bursts of errors came and went; the longest lasted 21s.": {{ID: "planned-restart"}},
-	} {
-		r := &diagnosis.Result{Diagnoses: found, Interruptions: &diagnosis.Interruptions{Count: 5, LongestMS: 21_000}}
-		if got := new(Answer).interruptionNote(r)[0]; got != want {
-			t.Errorf("got %q, want %q", got, want)
-		}
+func TestInterruptionNote_DoesNotSetBurstsApartFromRestarts(t *testing.T) {
+	r := &diagnosis.Result{
+		Diagnoses:     []diagnosis.Diagnosis{{ID: "planned-restart"}},
+		Interruptions: &diagnosis.Interruptions{Count: 5, LongestMS: 21_000},
+	}
+	const want = "5 brief bursts of errors came and went; the longest lasted 21s."
+	if got := new(Answer).interruptionNote(r)[0]; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 
@@ -76,7 +75,7 @@ func TestEventNote_HasTheTimeOfItsEvent(t *testing.T) {
 		"Upgraded (2 times, starting 02:00:00).":                        {Occurrences: twice},
 	} {
 		d.Summary, d.First = "Upgraded.", atHour(1)
-		if got := (&Answer{}).eventNote(&d); got != want {
+		if got := (&Answer{}).eventNote(&diagnosis.Result{}, &d); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

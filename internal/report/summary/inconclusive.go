@@ -43,7 +43,7 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 		a.Evidence = about.Evidence
 		a.Steps = about.Steps
 	case r.Reason == diagnosis.MemberLogMissing:
-		a.Headline = "Not enough data: a cluster member is unreachable, and no log shows why"
+		a.Headline = "Not enough data: a cluster member is unreachable, and its log is missing or ends early"
 		a.Explanation = textutil.Capitalize(EnsurePeriod(UnreachableMemberNote(r)))
 	case r.Reason == diagnosis.UnknownErrors:
 		a.describeUnknownErrors(r)
@@ -215,10 +215,11 @@ func (a *Answer) describeUnknownErrors(r *diagnosis.Result) {
 	a.Unrecognized = r.Unrecognized
 	for _, s := range r.Signatures {
 		if s.Disposition == diagnosis.Unexplained {
-			a.Headline = "Unexplained errors: " + s.Title
-			a.Explanation = fmt.Sprintf("This message was logged %s times, last at %s, and nothing in the logs "+
-				"shows why. Run `zlog rules show %s` for its possible causes.",
-				textutil.Thousands(s.Count), a.Clock.At(s.Last), s.ID)
+			a.Headline = "Repeated errors: " + s.Title
+			a.Explanation = fmt.Sprintf("This message was logged %s times, from %s. "+
+				"Run `zlog rules show %s` for its possible causes.",
+				textutil.Thousands(s.Count), a.Clock.period(s.First, s.Last), s.ID)
+			a.Notes = a.eventNotes(r)
 			return
 		}
 	}

@@ -6,7 +6,6 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 	"zlog/rules/fill"
@@ -83,7 +82,7 @@ func knownCauseHeadline(c *finding.Linked) string {
 		return ""
 	}
 	return fillComplete(set.Signature(inc.Cause.Signature).Headline,
-		func(string) string { return withKinds(set, inc.CauseOn) },
+		func(string) string { return withKinds(c.Scope, inc.CauseOn) },
 		func(string) []string { return inc.CauseOn.Names() })
 }
 
@@ -99,19 +98,12 @@ func describeKnownCause(d *diagnosis.Diagnosis, advice *finding.Advice, c *findi
 	ensureHeadline(d)
 	d.Headline = cmp.Or(knownCauseHeadline(c), sig.Title) + "; " + diagnosis.LowerFirstWord(d.Headline)
 
-	when := "as the failures began"
-	if delay := c.Incident.From.Sub(line.At); delay >= time.Second {
-		when = textutil.Duration(delay) + " before the first failure"
-	}
-	rejection, what := "", "this"
+	rejection := ""
 	if c.Kind == finding.Signature && !c.Symptom && c.Incident.Lead().Layer == diagnosis.BackendLayer {
-		rejection, what = d.Summary, "the cause" // the host says what it rejected
+		rejection = d.Summary // the host says what it rejected
 	}
-	logged := nodeSubject(c.Scope, line.Node) + " logged " + what + " at " + event.TimeOfDay(line.At) +
-		", " + when + "."
 	meaning := narratorOf(c).Tell(sig.Meaning.Get(), sig.ResolvedMeaning)
-	cause := textutil.AppendSentence(logged, fill.Prose(meaning, loggedValues(c.Scope, sig, line)))
-	d.Summary = textutil.AppendSentence(rejection, cause)
+	d.Summary = textutil.AppendSentence(rejection, fill.Prose(meaning, loggedValues(c.Scope, sig, line)))
 	d.Quotation = ""
 	d.Aside = ""
 	d.Cause = ""

@@ -201,12 +201,12 @@ func TestFindings_Reasoning(t *testing.T) {
 		{"refuted without facts", argued(finding.Argument{Result: diagnosis.Refuted}), "[]"},
 		{"supported only by its edges", argued(finding.Argument{Result: diagnosis.Supported, Unchecked: facts[1:]}), "[c2 is down. 1 whether its own log agrees, because y. 0]"},
 		{"an unrelated change is only listed", changed("failed 5; edit 0", false), "1 Meaning. Fix. 1"},
-		{"a related one is in the summary", changed("failed 5; edit 0", true), "1 Meaning. A policy changed 5m before the first failure. Fix. 1 2*"},
+		{"a related one is in the summary", changed("failed 5; edit 0", true), "1 Meaning. A policy changed 5m before the first logged failure. Fix. 1 2*"},
 		{"until it is resolved", changed("failed 5; edit 5", true, resolved),
 			"1 What the error means: Meaning. A policy changed as the failures began. Fix. 1 2*"},
 		{"a shutdown is quoted once", quoted(described("failed 0", fault("gone", "c1"), func(c *finding.Linked) { c.Incident.Fault.Trigger = c.Lines[0] })), "1*"},
 		{"a schedule", described("failed 0", incident(), func(c *finding.Linked) { c.Incident.Schedule = &finding.Schedule{Every: 29 * time.Minute, Count: 3} }).Summary,
-			"Meaning. It happened 3 times on a schedule: every 30m, for about 1m. That points to a scheduled job."},
+			"Meaning. It happened 3 times, about every 30m."},
 	})
 }
 

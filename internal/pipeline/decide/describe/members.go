@@ -157,11 +157,7 @@ func describeLosses(t *cluster.Trouble, logsBegin time.Time, past bool) string {
 		case first.Since.Sub(logsBegin) <= raftlog.MaxDetectionTime && !wasSeen:
 			clause = fmt.Sprintf("%s %s already missing when the logs begin", names, be(n, true))
 		case first.LogBeginsLater(): // it may have logged anything meanwhile
-		case first.State == diagnosis.MemberSilent && first.HasLog && first.LastSeen.IsZero():
-			clause += textutil.Plural(n,
-				", and logged nothing meanwhile, so it was stalled or cut off",
-				", and logged nothing meanwhile, so they were stalled or cut off")
-		case first.State == diagnosis.MemberSilent && first.HasLog:
+		case first.State == diagnosis.MemberSilent && first.HasLog && !first.LastSeen.IsZero():
 			clause += textutil.Plural(n, ", and has logged nothing since", ", and have logged nothing since")
 		}
 

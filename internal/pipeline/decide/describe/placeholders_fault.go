@@ -39,7 +39,7 @@ var faultPlaceholders = fill.Table[faultContext]{
 			Value: func(c faultContext) string { return listNames(c.otherNames()) },
 			List:  faultContext.otherNames},
 		{Name: "other-nodes", Says: "Their peers, with their kinds",
-			Value: func(c faultContext) string { return withKinds(c.Scope.Rules, c.fault.Others) },
+			Value: func(c faultContext) string { return withKinds(c.Scope, c.fault.Others) },
 			List:  faultContext.otherNames},
 		{Name: "dialer", Says: "One of the nodes whose connections fail",
 			Value: faultContext.dialer},
@@ -115,7 +115,7 @@ func (c faultContext) place() string {
 }
 
 func (c faultContext) subject() string {
-	subject := withKinds(c.Scope.Rules, c.fault.Place)
+	subject := withKinds(c.Scope, c.fault.Place)
 	if isPlaceUnnamed(c.Linked) {
 		subject = c.place()
 	}

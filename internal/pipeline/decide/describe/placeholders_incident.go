@@ -17,7 +17,7 @@ var incidentPlaceholders = fill.Table[*finding.Linked]{
 			Value: func(c *finding.Linked) string { return listNames(incidentObservers(c).Names()) },
 			List:  func(c *finding.Linked) []string { return incidentObservers(c).Names() }},
 		{Name: "subject", Says: "The same nodes, with their kinds",
-			Value: func(c *finding.Linked) string { return withKinds(c.Scope.Rules, incidentObservers(c)) },
+			Value: func(c *finding.Linked) string { return withKinds(c.Scope, incidentObservers(c)) },
 			List:  func(c *finding.Linked) []string { return incidentObservers(c).Names() }},
 		{Name: "peers", Says: "The controllers and routers that they cannot reach",
 			Value: func(c *finding.Linked) string { return listNames(incidentPeers(c).Names()) },

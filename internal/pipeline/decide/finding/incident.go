@@ -198,9 +198,9 @@ const (
 
 // A Schedule is the rhythm of an incident that returns.
 type Schedule struct {
-	Since        time.Time
-	Count        int
-	Every, Lasts time.Duration
+	Since time.Time
+	Count int
+	Every time.Duration
 }
 
 // Interval says how often the failure comes, as precisely as its lines can show.

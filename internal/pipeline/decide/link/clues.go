@@ -41,8 +41,6 @@ type search struct {
 	g    *group
 	node *nodes.Node
 	log  *survey.Node
-
-	isSuspect bool // only then does the end of its log suggest that it stopped
 }
 
 // findClues searches every log for the lines that stand out at either end of an incident. It records the best of them
@@ -56,7 +54,6 @@ func (n *network) findClues(g *group) {
 	var found []finding.Clue
 	for _, node := range n.History.Nodes {
 		s := n.search(g, node.Name)
-		s.isSuspect = slices.Contains(r.suspects, node.Name)
 		found = slices.Concat(found, s.lastWords(), s.differentStart(), s.firstTimes(), s.missingAtStart())
 	}
 
@@ -146,8 +143,8 @@ func (s search) lastWords() []finding.Clue {
 	return nil
 }
 
-// endNearOnset returns when a process of the node began to shut down or logged its last line, if that was shortly
-// before the incident. Otherwise it returns the zero time.
+// endNearOnset returns when a process of the node began to shut down or exited, if that was shortly before the
+// incident. Otherwise it returns the zero time.
 func (s search) endNearOnset() time.Time {
 	for _, l := range s.node.Lifetimes {
 		var end time.Time
@@ -156,8 +153,6 @@ func (s search) endNearOnset() time.Time {
 			end = cmp.Or(s.History.LastShutdown(s.node.Name, l.End.At.Add(1)), l.End).At.Add(-reactionTime)
 		case l.End != nil:
 			end = l.End.At
-		case l.Exit == process.ExitLogEnd && s.isSuspect && !s.node.Quiet && s.g.last.Sub(s.node.Last) > event.Nearby:
-			end = s.node.Last
 		}
 		if s.g.start.Sub(end) <= lag && end.Sub(s.g.start) <= event.Simultaneous {
 			return end

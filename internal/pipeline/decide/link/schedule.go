@@ -47,7 +47,6 @@ func scheduleOf(turns []*group) *finding.Schedule {
 		if (g.start.Sub(turns[i].start) - s.Every).Abs() > min(s.Every/20, lag) {
 			return nil
 		}
-		s.Lasts += turns[i].End().Sub(turns[i].start) / time.Duration(len(turns)-1)
 	}
 	return s
 }
