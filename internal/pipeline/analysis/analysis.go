@@ -37,6 +37,7 @@ type Analyzer struct {
 	Limits       parser.Limits
 	Budget       record.Budget // record.BatchBudget if zero
 	ZitiVersion  string        // assumed for the controllers and routers whose logs do not show their version
+	ForceVersion bool          // ZitiVersion also replaces the versions that the logs show
 	NoPrefilter  bool          // parse every record instead of using the prefilter; for tests
 
 	Installations rules.GivenInstallations

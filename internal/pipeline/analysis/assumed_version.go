@@ -7,7 +7,7 @@ import (
 )
 
 // assumeVersion gives ZitiVersion to the nodes that log no version, or the v0.0.0 of a local build, and returns nodes.
-// Tunnelers and SDKs are numbered differently, so they are left alone.
+// With ForceVersion, every node gets it. Tunnelers and SDKs are numbered differently, so they are left alone.
 func (a *Analyzer) assumeVersion(nodes []diagnosis.Node) []diagnosis.Node {
 	if a.ZitiVersion == "" {
 		return nodes
@@ -16,7 +16,7 @@ func (a *Analyzer) assumeVersion(nodes []diagnosis.Node) []diagnosis.Node {
 	for i := range nodes {
 		n := &nodes[i]
 		isZiti := n.Kind == diagnosis.Controller || n.Kind == diagnosis.Router || n.Kind == diagnosis.UnknownKind
-		if isZiti && (n.Version == "" || n.Version == "v0.0.0") {
+		if isZiti && (a.ForceVersion || n.Version == "" || n.Version == "v0.0.0") {
 			n.Version = "v" + strings.TrimPrefix(a.ZitiVersion, "v")
 		}
 	}
