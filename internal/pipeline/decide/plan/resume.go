@@ -38,6 +38,9 @@ func (d *draft) resumeOperations() {
 	if slices.ContainsFunc(resumed, diagnosis.Step.ConfirmsPlan) {
 		repair = slices.DeleteFunc(repair, diagnosis.Step.ConfirmsPlan)
 	}
+	if slices.ContainsFunc(resumed, removesMember) {
+		repair = withoutOfferedRemoval(repair)
+	}
 	d.Remediation = slices.Concat(repair, resumed)
 }
 
@@ -50,3 +53,22 @@ func (d *draft) isAboutOperationOf(effect *draft) bool {
 }
 
 func resumesOperation(st diagnosis.Step) bool { return st.Resumes }
+
+func removesMember(st diagnosis.Step) bool { return st.Hazard == diagnosis.RemoveMember }
+
+// withoutOfferedRemoval drops the removal of a member that the reader would have to choose, with its guard. A removal
+// that names its member, or is part of a procedure, stays.
+func withoutOfferedRemoval(steps []diagnosis.Step) []diagnosis.Step {
+	removal := slices.IndexFunc(steps, func(st diagnosis.Step) bool {
+		return removesMember(st) && st.Member == "" && st.Recipe == nil
+	})
+	if removal < 0 {
+		return steps
+	}
+
+	first := removal
+	for first > 0 && steps[first-1].StandardGuard == diagnosis.RemoveMember {
+		first--
+	}
+	return slices.Delete(steps, first, removal+1)
+}
