@@ -27,8 +27,8 @@ signatures:
         command: '@inspect-certificate {.host} {.port}'
         expect: your network's CA, and a recent `notBefore` date if the certificates were replaced.
       - check: >-
-          Confirm with the controller's administrator that its certificates changed. If they did not, do not log in,
-          because the server may be an impostor.
+          Confirm with the controller's administrator that its certificates changed. If not, do not log in to a
+          possible impostor; correct the address or proxy.
       - repair: If the change is confirmed, log out. Then repeat your login, answering Y to accept the new certificates.
         command: ziti edge logout
         warning: >-
@@ -244,6 +244,10 @@ signatures:
         expect: an error at the time of the attempt. Pass that line to `zlog explain` for its repair.
         run-on: the controller's host
         for: peer-error-unknown
+      - case: the controller is uninitialized, or belongs to another network
+        repair: Log in to another member, or to the right network.
+      - case: the identity is locked or disabled, or may not use a password
+        repair: Wait for the lockout to end, or ask an administrator to enable it or change its auth policy.
       - case: the password is lost and another administrator can log in
         repair: Ask them to reset the password.
         command: ziti edge update authenticator updb --identity {.name|the identity name}

@@ -41,7 +41,9 @@ signatures:
         for: unknown-authority
       - check: Test the connection to the controller's port.
         command: '@test-port {.host} {.port}'
-        expect: a successful connection. If it is refused, start the controller; if it times out, check the firewall.
+        expect: a successful connection.
+        for: connect-fails
+      - repair: If that fails, correct the address, start the controller, or restore the path to it.
         for: connect-fails
 
   - id: curl-distrusts-certificate
@@ -264,12 +266,10 @@ signatures:
     steps:
       - check: Look for a similar name or ID among the entities of that type.
         command: ziti edge list {entities|the entity type} 'true limit none'
-        expect: >-
-          the entity that you meant. Names are case-sensitive. If the list is unfamiliar, `ziti edge use` shows which
-          controller the CLI is using.
+        expect: the entity that you meant. Names are case-sensitive.
       - check: >-
           Repeat the command with the listed name, or create the entity first. In a policy, write `#` before an
-          attribute and `@` before a name.
+          attribute and `@` before a name. If the list is another network's, switch with `ziti edge use`.
 
   - id: cli-name-ambiguous
     title: Entity name or ID is ambiguous
@@ -404,6 +404,7 @@ signatures:
         command: '@cluster list'
         expect: one row with true in the LEADER column.
         run-on: the controller's host
+        if: {text: [leader, leadership, raft, timeout, timed out]} # only a write needs one, and its error says so
     see-also: The change may still have been applied, so check before you retry it.
 
   - id: cli-wrong-number-of-words

@@ -172,16 +172,20 @@ signatures:
         check: run `ziti edge list auth-policies`.
         confirmed-by: [primary external jwt processing failed on authentication policy]
         after: [write-authentication-policy]
-      - cause: The token's key ID (`kid`) is not among the signing keys that the controller has for that issuer.
+      - id: kid-unknown
+        cause: The token's key ID (`kid`) is not among the signing keys that the controller has for that issuer.
         if: {text: ['] not found for issuer']}
-      - cause: The identity is disabled, for example after too many failed password attempts.
-        check: the error contains `is disabled`.
+      - id: disabled
+        cause: The identity is disabled, for example after too many failed password attempts.
+        if: {text: ['the identity […] is disabled']}
       - cause: The controller could not fetch the provider's JWKS.
         check: look for a nearby message about resolving cert/jwks or about `kid`.
+        if: {text: [token is unverifiable], not-text: ['] not found for issuer']}
       - cause: No signer exactly matches the token's issuer, including any trailing slash.
         check: run `ziti edge list ext-jwt-signers`.
-      - cause: By the controller's clock, the token is outside its validity period.
-        confirmed-by: [token is expired, used before issued]
+      - id: outdated
+        cause: By the controller's clock, the token is outside its validity period.
+        if: {text: [token is expired, used before issued, not valid yet]}
       - {id: key-unknown, if: {text: [token is unverifiable]}}
     steps:
       - check: >-
@@ -191,28 +195,54 @@ signatures:
         expect: the token's issuer, audience and claims.
         run-on: a host with a browser
         versions: '>=1.5'
+        for: not kid-unknown or disabled
       - check: Check the signer's issuer, audience and claims property.
         command: ziti edge list ext-jwt-signers -j
         expect: the same values as in the token.
-      - case: the provider has replaced its signing key
-        repair: Re-authenticate to get a token signed with the current key.
-        if: {text: [token is unverifiable]}
+        for: not kid-unknown or disabled
+      - repair: Wait for the identity's lockout to end or, if it should have access, enable it.
+        command: zlog rules show recipe-enable-identity
+        warning: this also restores access for a deliberately blocked user.
+        for: disabled
+        risky: true
+      - repair: Correct the clock of the controller or the provider if it is wrong, and log in again.
+        for: outdated
+      - check: Find out where the signer gets its keys.
+        command: ziti edge list ext-jwt-signers -j
+        expect: a `certPem` or a `jwksEndpoint`.
+        for: kid-unknown
+      # In 1.6.14 and 2.0.3, `update -f` sends the file's name instead of its contents.
+      - case: it has a `certPem`
+        repair: Give the signer the provider's current certificate and key ID.
+        command: |-
+          PEM=$(cat "${CERT:?the certificate file}") &&
+          ziti edge update ext-jwt-signer {.signer,extJwtSignerId|the signer name} \
+            -p "$PEM" --kid {.kid|the key ID in the error}
+        warning: get the certificate from the provider itself, because whoever has its key can log in as any user.
+        for: kid-unknown
+      - case: the signer's `jwksEndpoint` is outdated, or the controller cannot reach it
+        repair: Restore that access, or set the provider's current URL with `--jwks-endpoint` (CLI 1.6.1 and later).
+        for: key-unknown
+      - case: the provider no longer publishes the token's key
+        repair: Log in again, to get a token signed with the current key.
+        for: key-unknown
       - case: the identity's external ID is wrong
         repair: Correct it.
         command: ziti edge update identity {.name|the identity name} -x {.externalid|the external ID}
         warning: verify who owns this ID; they gain this identity's access. Its old external ID stops working.
-        for: not claim-missing or wrong-audience or signer-not-allowed or key-unknown
+        for: not claim-missing or wrong-audience or signer-not-allowed or key-unknown or disabled
       - case: the user's auth policy does not allow this signer
         repair: Assign one that does.
         command: ziti edge update identity {.name,identityId|the identity name} -P {.policy}
         warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
-        for: not claim-missing or wrong-audience or no-identity or key-unknown
+        for: not claim-missing or wrong-audience or no-identity or key-unknown or disabled
       - case: the token lacks a claim or audience that it should have
         repair: Add it at the identity provider.
-        for: not no-identity or signer-not-allowed or key-unknown
+        for: not no-identity or signer-not-allowed or key-unknown or disabled
       - case: the signer's settings are wrong
         recipe: recipe-correct-signer
         with: {signer: '{.signer,extJwtSignerId}'}
+        for: not kid-unknown or disabled
 
   - id: idp-login-identity-unknown
     title: 'Authentication failed: no matching identity'

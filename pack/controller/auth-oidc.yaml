@@ -343,6 +343,10 @@ signatures:
         run-on: the proxy
         warning: the change briefly drops connections through the proxy.
         for: no-client-certificate
+      - repair: >-
+          If only this client fails, have it present its login certificate with every request. The ziti CLI can log in
+          with a password instead.
+        for: no-client-certificate
       - check: Check whether the CA was deliberately removed or disabled.
         command: ziti edge list cas
         expect: >-

@@ -112,7 +112,8 @@ signatures:
         expect: one for each connected host, in the Identity column.
         for: no-terminator
       - case: '{instance-id|the ID} is the right host, but is not listed'
-        repair: Start its tunneler or application.
+        repair: >-
+          Start its tunneler or application. If that runs, make it bind with this ID, as in `listenOptions.identity`.
         if: {known: instance-id}
       - case: clients should reach one specific host
         repair: Dial a listed ID, using `dialOptions.identity` in `intercept.v1` or the SDK's identity dial option.

@@ -136,7 +136,7 @@ diagnoses:
     remedy:
       - recipe: inner-error
       - repair: >-
-          Once the cluster has a leader, repeat the removal, unless it named the wrong member. Stop the removed
+          If you still want to retire that member, repeat the removal once the cluster has a leader. Stop the removed
           controller only afterward.
         command: '@cluster remove {.member-id,attempt.id|the ID of the member to remove}'
         run-on: '{attempt.leader|a member that stays}'

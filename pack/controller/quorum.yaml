@@ -274,6 +274,7 @@ diagnoses:
         warning: do not remove, reset or initialize a member, which can prolong the outage or lose data.
         if: {known: loss.unreachable, unknown: loss.start}
         for: [not not-parsed, stopped]
+      - {recipe: recipe-unblock-pod, if: {unknown: [loss.one-sided, loss.candidates]}, for: not not-parsed}
       - check: Test the control port of any running voter that is still missing.
         command: '@test-port {loss.address.host|the hostname} {loss.address.port|the port}'
         expect: >-
@@ -295,7 +296,7 @@ diagnoses:
         run-on: '{loss.candidates}'
         if: {known: loss.candidates}
       - check: Check for a stalled disk or memory pressure, which keeps the controller from voting.
-        command: sudo journalctl -k | grep -iE 'hung|stall|oom|i/o error' | tail
+        command: sudo journalctl -k | grep -iE 'hung|stall|oom|i/o error|timeout' | tail
         expect: a line that names the stalled resource. No output suggests that the process or its VM was paused.
         run-on: '{loss.hung}'
         if: {known: loss.hung}
@@ -457,6 +458,7 @@ diagnoses:
         upgrades: older-controller
         for: no-version
       - recipe: inner-error
+      - {recipe: recipe-unblock-pod, for: not restart-required or no-version}
       - repair: If {away.member} is gone for good, remove it from the cluster. A voter counts toward quorum until then.
         command: '@cluster remove {away.id|the listed ID}'
         run-on: the leader

@@ -406,7 +406,9 @@ recipes:
     requires:
       - Log in as an administrator with `ziti edge login`.
     steps:
-      - do: Recreate the router. Add `-a` with its role attributes, and `-t` if it was a tunneler.
+      - do: >-
+          Recreate the router, with `-a` for its role attributes and `-t` if it was a tunneler. If it has already been
+          created again, skip this command, and save its token as router.jwt.
         command: ziti edge create edge-router {name|the router name} -o router.jwt
       - do: Copy router.jwt to the current directory, and back up, enroll and restart the router.
         command: |-

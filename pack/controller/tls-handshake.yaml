@@ -219,7 +219,9 @@ signatures:
         for: wants-control
       - repair: Give the connecting client the port under `web` in the controller's configuration.
         for: wants-api
-      - repair: Ignore a health check or a scanner. Give any other HTTPS client the address that it was meant to use.
+      - repair: >-
+          Point the health check or other HTTPS client at its own port. The router's `health-checks` need a separate one
+          under `web`. Ignore a scanner.
         for: probes-port
       - repair: >-
           Make each of the router's link and edge listeners advertise a port that leads to it, and restart the router.

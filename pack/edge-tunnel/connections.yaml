@@ -200,11 +200,13 @@ signatures:
         command: ziti edge list edge-routers 'true limit none'
         expect: ONLINE true.
         for: [router-offline, own-router-down]
+      - case: '`ziti_write failed` precedes the error, or new connections work'
+        repair: Reconnect the application. If this recurs, run zlog on the hosting tunneler's log.
       - case: otherwise
-        check: Look for errors or a gap in the log at that time.
+        repair: Look for a gap in the log at that time, and restart a busy router whose log has stopped.
         command: '@log-recent ziti-router 1h'
-        expect: the usual activity. A busy router whose log stops may be hung.
         run-on: each edge router that the client uses
+        warning: restarting drops all connections through the router.
       - investigate: >-
           Look in the system log for a Wi-Fi, VPN or address change at that time. If there is none, read the edge
           routers' logs.

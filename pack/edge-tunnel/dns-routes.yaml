@@ -148,9 +148,12 @@ signatures:
         risky: true
       - check: Check that systemd-resolved responds, and that systemd is 243 or later.
         command: resolvectl status; systemctl --version
-        expect: a list of links and their DNS servers. Otherwise, start systemd-resolved.
+        expect: a list of links and their DNS servers.
         run-on: the client (Linux package)
         for: not refused
+      - case: systemd-resolved does not respond
+        repair: Start it.
+        for: not refused or no-interface
       - case: systemd is older than 243
         repair: Run the service as root.
         command: '@set-root-user ziti-edge-tunnel'

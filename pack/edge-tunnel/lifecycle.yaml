@@ -132,7 +132,7 @@ signatures:
         expect: >-
           `Dial: N` if a client lost its access, `Bind: N` if a host did, or an error if the service was deleted.
         for: no-service-policy
-      - case: the service exists and the identity should have access
+      - case: the advisor shows N, and the identity should have access
         repair: >-
           Restore the service policy or role attribute that granted it, or create a policy. For a host, use `Bind`
           instead of `Dial`.
@@ -142,6 +142,8 @@ signatures:
         risky: true
       - case: the service was deleted by mistake
         repair: Recreate it with its configs and role attributes.
+      - case: all its services disappeared together
+        repair: Start the tunneler, and enable the identity there and on the controller.
       - recipe: recipe-find-policy-change
         for: resolved
     see-also: '`service event (removed)` follows, but is also logged when a service is merely updated.'

@@ -115,8 +115,10 @@ diagnoses:
       - case: otherwise
         check: Test each advertised address that the dump lists.
         command: '@test-port {.host} {.port}'
-        expect: a successful connection. Otherwise, correct that address, its DNS record or the firewall.
+        expect: a successful connection.
         run-on: the client
+      - case: otherwise
+        repair: Correct any address that fails, its DNS record or the firewall.
     confirm: [{command: '@tunneler dump', expect: 'connected[N] for every channel'}]
     alternatives: [{cause: The device had just woken up, check: save the dump again}]
     references: ["https://netfoundry.io/docs/openziti/reference/tunnelers"]

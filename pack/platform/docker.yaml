@@ -487,14 +487,19 @@ signatures:
       - 'ERROR: failed to create access control policies after retries' # quickstart/docker/image/access-control.sh
       - 'ERROR: timed out waiting for https://%s' # quickstart/docker/image/ziti-cli-functions.sh
     meaning: >-
-      The older quickstart could not create the database or the initial policies, or could not create or reach a
-      router. The network is incomplete.
+      A script of the older quickstart failed while setting up the database, the initial policies or a router.
     causes:
       - cause: The controller is not running or has no leader.
         check: run `docker compose logs ziti-controller`.
         if: {not-text: [initializing the controller]}
       - cause: A partially initialized volume remains from an earlier attempt.
         check: run `docker volume ls`.
+        if: {not-text: [default admin already defined]}
+      - id: already-set-up
+        cause: >-
+          The database already exists. The script repeats its setup at every start while `access-control.init` is
+          missing.
+        if: {text: [default admin already defined]}
       - cause: The router did not come online before the timeout.
         if: {text: [timed out waiting]}
       - id: on-host
@@ -503,6 +508,14 @@ signatures:
     steps:
       - repair: Fix the error in the log file that the message names, and rerun the quickstart.
         for: on-host
+      # quickstart/docker/image/run-controller.sh, 2.0.3. The same file makes the script for the policies skip them.
+      - repair: >-
+          Create the empty file `access-control.init` in the volume, beside the controller's `.yaml` file, and rerun
+          Compose. If the quickstart's policies are then missing, create your own.
+        command: docker compose up -d
+        run-on: the container host
+        warning: do not delete the volume, which holds the whole network.
+        for: already-set-up
       - investigate: Read the preceding messages and the controller's log.
         command: docker compose logs --tail 100
         run-on: the container host
@@ -517,6 +530,10 @@ signatures:
         run-on: the container host
         warning: '`-v` deletes the entire network, including its certificates, identities and services.'
         risky: true
+      - confirm: Confirm that the containers stay up.
+        command: docker compose ps
+        run-on: the container host
+        expect: the controller and the routers running after a few minutes.
 
   - id: quickstart-already-set-up
     title: Docker quickstart is already initialized

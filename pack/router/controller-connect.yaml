@@ -75,7 +75,7 @@ signatures:
         cause: The router runs 2.x but the controller runs 1.x. Controllers must be upgraded first.
         check: run `ziti version` on both hosts.
         if: {text: [does not support JWT format legacy sessions]}
-      - {id: unreachable, if: {text: [connection refused, i/o timeout, no route to host]}}
+      - {id: refused, if: {text: [connection refused]}}
       - {id: lookup, if: {text: [lookup]}}
       - {id: not-a-rejection, if: {text: [x509, dial tcp, already connected, duplicate channel, JWT format legacy sessions]}}
       - {id: answered, if: {text: [already connected, duplicate channel, JWT format legacy sessions]}}
@@ -87,15 +87,16 @@ signatures:
       - repair: If the controller is not running, start it.
         command: '@start ziti-controller'
         run-on: the controller's host
-        for: [unreachable, not lookup, connect-fails, stopped]
+        for: [refused, not lookup, connect-fails, stopped]
       - check: Check that the controller's port is reachable.
         command: '@test-port {.host,endpoint.host} {.port,endpoint.port}'
         expect: a successful connection. "Refused" means that nothing listens there, and a timeout suggests a firewall.
         run-on: the router's host
         for: [not eof or lookup or answered, connect-fails, any]
       - repair: >-
-          If the controller is running but unreachable, open its port in the firewall. If it has moved, correct
-          `ctrl.endpoint` and {node.endpointsFile|the router's saved endpoints file}, which overrides it.
+          If it is unreachable, start the controller's host if that is down, or open the port in the firewall. If the
+          controller has moved, correct `ctrl.endpoint` and {node.endpointsFile|the router's saved endpoints file},
+          which overrides it.
         for: [not eof or lookup or answered, connect-fails, any]
         risky: true
       - investigate: Find out why the controller rejected the connection.

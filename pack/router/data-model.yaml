@@ -521,7 +521,16 @@ signatures:
     steps:
       - recipe: recipe-resync-router-model
         with: {router: '{node.routerId}'}
-      - confirm: After five minutes, confirm that the router has not logged this error again.
+        if: {except-for: [controller]}
+      - repair: If the errors continue, restart the controller, which rebuilds the model from its database.
+        command: '@restart ziti-controller'
+        run-on: the controller's host
+        warning: its routers and clients must fail over until it is back.
+        impact: stop
+        if: {only-for: [controller]}
+      - repair: If they return, look for dangling references in the controller's database.
+        command: zlog rules show recipe-repair-integrity
+      - confirm: After five minutes, confirm that this error has not been logged again.
     see-also: On a controller, `could not apply change set` means that the change was not sent to its routers.
     samples:
       match:

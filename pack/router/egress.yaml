@@ -221,8 +221,9 @@ signatures:
     causes:
       - cause: The backend server is down or listens on a different address or port.
         check: test the address in the error from the router's host or container.
-        if: {state: connect-fails}
-      - cause: The router cannot resolve the hostname in host.v1.
+        if: {not-text: [no such host], state: connect-fails}
+      - id: name-unknown
+        cause: The router cannot resolve the hostname in host.v1.
         check: run `getent hosts` with that name on the router.
         if: {text: [no such host], state: dns-fails}
       - cause: The host.v1 config uses `127.0.0.1`, which is the router's own host or container.
@@ -245,9 +246,9 @@ signatures:
         command: '@test-port {.host} {.port}'
         expect: a successful connection. "Refused" means that nothing listens there, and a timeout suggests a firewall.
         run-on: "{.at|the router's host}"
-        for: [not too-many-open, connect-fails]
+        for: [not too-many-open or name-unknown, connect-fails]
       - repair: If the backend server does not accept connections, start it, or open its port in the firewall.
-        for: [not too-many-open, connect-fails, server-down, any]
+        for: [not too-many-open or name-unknown, connect-fails, server-down, any]
         risky: true
       - repair: If the server's name is right, restore its DNS record, or fix the router's resolver.
         if: {text: [no such host]}

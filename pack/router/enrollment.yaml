@@ -42,7 +42,10 @@ signatures:
       - case: a proxy or load balancer terminates TLS
         repair: Make it pass TLS through, so that the router receives the controller's own certificate.
         for: signature-invalid
-      - case: there is no proxy
+      - case: the certificate is the controller's public one from `alt_server_certs`
+        repair: Give it a different hostname from the one in `edge.api.address`, and restart the controller.
+        for: signature-invalid
+      - case: your network's own CA issued it
         repair: Issue a new token, which the controller signs with its current key.
         command: ziti edge re-enroll edge-router {.router} -o router.jwt
         warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.

@@ -174,6 +174,9 @@ signatures:
         recipe: recipe-renew-identity
         with: {identity: '{.identity,node.identity}'}
         for: not external-provider or controller-down or controller-unavailable
+      - case: its auth policy requires MFA or forbids this method
+        repair: Enroll in MFA in the client, or have an administrator give the identity its intended auth policy.
+        for: not external-provider or controller-down or controller-unavailable
       - case: the controller is reachable and the client does not recover
         repair: Restart the client, and complete any MFA or browser login.
         warning: restarting drops the connections of all of its identities.
@@ -289,6 +292,8 @@ signatures:
         repair: Start it, or restore the path to it.
       - case: the client is prompting for an MFA code or a browser login
         repair: Complete the login.
+      - case: the controller logs a rejection
+        repair: Run zlog on that log.
       - case: otherwise
         repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'
@@ -678,6 +683,15 @@ signatures:
         command: '@curl -ksSi -m 10 https://{.host}:{.port}/oidc/.well-known/openid-configuration'
         expect: status 200. Otherwise, the output shows whether DNS, the connection or the request failed.
         run-on: the client
+      - case: that address is private, wrong or the management API's
+        repair: >-
+          Under `web`, put `- binding: edge-oidc` on the client API's listener, with an `address` that clients can
+          reach. Restart the controllers one at a time.
+        run-on: the controller's host
+        warning: >-
+          do not open the management port instead. The controller does not start unless `edge.api.address` matches an
+          address of the client API.
+        risky: true
       - case: the hostname does not resolve
         repair: Restore its DNS record, or fix the client's resolver.
         for: dns-fails
@@ -688,10 +702,7 @@ signatures:
         repair: Allow `/oidc` through the proxy.
         for: not no-response
         risky: true
-      - case: the address is wrong
-        repair: >-
-          Correct the `address` of the `edge-oidc` listener under `web`, and restart the controllers one at a time.
-        run-on: the controller's host
-        warning: the controller does not start unless `edge.api.address` matches an address of the client API.
-        risky: true
+      - case: the controller returns 404
+        repair: Point the client at the listener's `address`, or add its hostname to the server certificate's SANs.
+        for: not no-response
     see-also: '`using OIDC authentication method` precedes this error.'

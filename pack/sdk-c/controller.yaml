@@ -96,13 +96,16 @@ signatures:
         expect: the controller's version, as JSON.
         run-on: the client
         for: not lookup-failed
+      - case: the network is retired
+        repair: Remove the identity from the client.
+        for: [not lookup-failed, connect-fails]
       - case: the controller is stopped
         repair: Start the controller.
         command: '@start ziti-controller'
         run-on: the controller's host
         for: [not lookup-failed, connect-fails, stopped]
       - case: the controller is running but the test fails
-        repair: Open its API port in the firewalls on the path.
+        repair: Open the client API's port in the firewalls, or correct its DNS record if it has moved.
         for: [not lookup-failed, connect-fails]
         risky: true
     see-also: The controller logs either nothing or a TLS handshake error at the same time.

@@ -357,11 +357,19 @@ signatures:
       - cause: The identity's policies or posture changed.
         check: run `ziti edge policy-advisor identities` with the identity and the logged service.
       - cause: The API session expired, for example during sleep.
+      - cause: The identity was deleted.
     steps:
       - check: Retry the connection. If it fails again, check the identity's access.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-        expect: >-
-          OKAY and `Dial: Y`. With `Dial: N`, restore its Dial policy. For an ERROR row, add `| zlog` to get the repair.
+        expect: 'OKAY and `Dial: Y`. For an ERROR row, add `| zlog` to get the repair.'
+        for: no-service-policy
+      - case: the advisor does not know the identity, which was deleted by mistake
+        repair: Create and enroll it again.
+        command: zlog rules show recipe-recreate-identity
+        with: {identity: '{.identity}'}
+        risky: true
+      - case: 'it shows `Dial: N`, and the identity should have access'
+        repair: Restore its Dial policy or role attribute, or make the device pass its posture checks.
         for: no-service-policy
       - case: the client is an SDK application rather than a tunneler
         repair: Restart it.

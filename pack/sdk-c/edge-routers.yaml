@@ -68,7 +68,9 @@ signatures:
         run-on: '{router|the router''s host}'
         for: [connect-fails, stopped, not loopback]
       - case: the router is running but the test fails
-        repair: Fix DNS, open that port, or correct `advertise` in its edge listener and restart it.
+        repair: >-
+          Fix DNS, open that port in any firewall or VPN, including the client's, or correct `advertise` in its edge
+          listener and restart it.
         run-on: "{router|the router's host}"
         warning: restarting drops its connections. Advertise a name in the router's SANs, or it may not start.
         for: [connect-fails, not loopback]
@@ -77,6 +79,9 @@ signatures:
         repair: Make it pass TLS through (TCP mode or SSL passthrough), without the PROXY protocol.
         if: {text: [eof, end of file, connection reset, application protocol]}
         for: [proxied, not loopback]
+      - case: the test succeeds, and a `tlsuv` error precedes this one
+        repair: Pass that line to `zlog explain` for its repair.
+        for: [tls-fails, not loopback or connection-refused]
       - case: the router was replaced and the client keeps dialing the old one
         repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'

@@ -268,10 +268,10 @@ signatures:
         run-on: the client (Linux package)
         warning: restarting drops all connections through the tunneler.
       - repair: If the error persists, upgrade the client and then the router.
-      - check: If you cannot upgrade yet, check whether your security policy allows access without this posture check.
+      - check: If the error remains, check whether your security policy allows access without this posture check.
       - repair: >-
-          If it does, remove the posture check from the service policy, and restore it once the client and router are
-          upgraded.
+          If it does, remove the posture check from the service policy, and restore it once the client sends its
+          posture data.
         warning: this admits devices that would fail the check.
         risky: true
     references: [https://github.com/openziti/ziti-sdk-c/issues/1147]

@@ -41,6 +41,7 @@ signatures:
       - cause: The identity file was deleted or is not readable by the service account.
         check: run `sudo ls -l /opt/openziti/etc/identities`.
       - cause: The file is corrupt, empty or not an identity file.
+      - cause: The file is intact, but the key that it refers to cannot be loaded.
       - id: set-own-cert
         cause: The private key does not match the certificate.
         headline: '{subject|Tunneler} cannot load an identity: private key does not match the certificate'
@@ -142,9 +143,15 @@ signatures:
           this restarts the tunneler and drops every identity's connections. A copy that predates the last certificate
           renewal will fail to authenticate.
         for: not set-own-cert
-      - case: otherwise
+      - case: the file is corrupt and has no backup
         recipe: recipe-enroll-identity
         with: {identity: '{.identity}'}
+        for: not set-own-cert
+      - case: otherwise
+        repair: >-
+          Restore access to the key that `id.key` names, such as a PKCS#11 token, and restart the tunneler. The
+          `load_tls` error just before has the reason.
+        warning: restarting drops the connections of every identity on this tunneler.
         for: not set-own-cert
       - repair: Restart the tunneler to reload the file.
         command: '@restart ziti-edge-tunnel'

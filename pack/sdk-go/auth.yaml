@@ -111,11 +111,11 @@ signatures:
         command: '@curl -ski https://{.controller|the controller hostname and port}/oidc/.well-known/openid-configuration | head -1'
         expect: status 200 if the controller serves OIDC at this address.
         run-on: the affected host
-      - case: it returns 404 only for this hostname or port
-        repair: Point the client at the listener's `address`.
+      - case: it returns 404, and this hostname is not in the listener's `address`
+        repair: Point the client at that `address`.
       - case: it returns 404
         repair: >-
-          Make any proxy forward `/oidc`, or add `- binding: edge-oidc` to the listener's `apis` under `web`, and
+          Make any proxy forward `/oidc`, or add `- binding: edge-oidc` to this listener's `apis` under `web`, and
           restart the controllers one at a time.
         run-on: the controller's host
         warning: restarting a standalone controller interrupts authentication and new dials.

@@ -114,8 +114,8 @@ recipes:
         warning: never change a system, home or shared directory. Configure a path outside it instead.
         if: {known: file.own, unknown: by-user, only-for: [package, docker, macos]}
       - repair: >-
-          Copy {file|the file} to the service's own directory, make its user the owner of the copy, with mode 600, and
-          put the new path in its configuration or command line. Repeat that if other software renews the original.
+          Copy {file|the file} to the service's own directory, with its key if it is a certificate. Give the copies to
+          the service user, with mode 600, and configure their paths. Repeat that if other software renews them.
         run-on: '{node|the affected host}'
         warning: do not change the owner of the original, which other software may use.
         if: {known: [file.shared, file.well-known], unknown: any-file}

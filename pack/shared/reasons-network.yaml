@@ -168,15 +168,18 @@ reasons:
     steps:
       - check: Check that the peer is reachable.
         command: '@test-port {.host} {.port}'
-        expect: a successful connection. Otherwise, start the peer, or correct its address or the firewall.
+        expect: a successful connection.
         run-on: '{.at|the affected host}'
         for: connect-fails
       - investigate: Check the peer's load and its log at that time.
         command: |-
           @show-load
           @log-since {.peer-unit|the systemd unit of the peer} "{.time}"
-        expect: a load below the number of CPUs, and no errors. Otherwise, add CPUs or run zlog on that log.
+        expect: a load below the number of CPUs, and no errors.
         run-on: "{.peer|the peer's host}"
+      - repair: >-
+          If the peer is unreachable, start it, or correct its address or the firewall. If it is overloaded, add CPUs.
+          If it logs errors, run zlog on that log.
       - prevent: >-
           If the peer responds but is slow, raise the timeout. This can mask an overload and let requests pile up.
 
@@ -536,6 +539,10 @@ reasons:
         for: dns-fails
       - case: the host is offline
         repair: Restore its network connection.
+        for: dns-fails
+      - case: other names resolve, and this one is internal to another host or network
+        repair: Have its node advertise a name that resolves here, and that is in its certificate's SANs.
+        if: {text: [server misbehaving, temporary failure]}
         for: dns-fails
       - case: the DNS server is down or failing
         repair: Restore that server, or configure a working one.

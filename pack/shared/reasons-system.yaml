@@ -66,9 +66,9 @@ reasons:
         if: {only-for: [linux, macos]}
         for: not not-a-file or not-created
       - repair: >-
-          If the configuration names this path, copy {.denied-file} to the service's own directory, readable only by
-          its user, and configure the copy. Repeat that whenever other software renews the original. Otherwise, restore
-          the path's usual mode, or lift the restriction on the service.
+          If the configuration names this path, copy {.denied-file} to the service's own directory, with its key if it
+          is a certificate. Make the copies readable only by its user, configure them, and repeat that after each
+          renewal. Otherwise, restore the path's usual mode, or lift the restriction on the service.
         run-on: '{.at|the affected host}'
         warning: do not change the owner of the original, which the system or other software may use.
         if: {known: [.denied-file.shared, .denied-file.well-known], only-for: [linux, macos]}

@@ -163,13 +163,17 @@ reasons:
     steps:
       - investigate: Find the reason in the peer's log at that time.
         command: '@log-since {.peer-unit|the systemd unit of the peer} "{.time}"'
-        expect: a handshake error. `not handler for requested protocols` means that the dialed port is wrong.
+        expect: a handshake error, unless another server answered.
         run-on: "{.peer|the peer's host}"
         for: peer-error-unknown
-      - check: If the peer logged nothing, check whether a proxy or another server is responding at that address.
-        command: openssl s_client -connect {.host}:{.port} -servername {.host} </dev/null
-        expect: the peer's own certificate. Otherwise, correct the address, or make the proxy pass TLS through.
-        run-on: '{.at|the affected host}'
+      - case: it logs `not handler for requested protocols`, and the dialed port is wrong
+        repair: Dial the port of the right listener. For a router's `ctrl.endpoint`, that is `ctrl.listener`.
+        for: tls-fails
+      - case: it logs another error, or that one on the right port
+        repair: Run zlog on that log from its last start, to repair the certificate or listener that it did not load.
+        for: tls-fails
+      - case: it logs nothing
+        repair: Correct the address, or make the proxy there pass TLS through for this hostname.
         for: tls-fails
 
   - id: server-name-unknown

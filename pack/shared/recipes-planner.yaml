@@ -137,6 +137,14 @@ recipes:
         run-on: the affected host
         if: {unknown: unit}
 
+  - id: recipe-start-exited-router # precedes the confirmation, if a fault outside the router made it exit
+    title: Start a router that has exited
+    steps:
+      - repair: If the router is still down, and should run, start it.
+        command: '@start {unit}'
+        run-on: the router's host
+        if: {only-for: [package, docker, macos, windows]} # Kubernetes restarts a pod by itself
+
   - id: recipe-restore-leader # precedes a step that needs a leader, if the cluster has none
     title: Restore a leader before changing the members
     steps:

@@ -214,13 +214,13 @@ signatures:
         for: ui-running
       - check: Check the service's status.
         command: Get-Service ziti
-        expect: '`Stopped`, or `StopPending` if it is stuck.'
+        expect: '`Stopped`, or `StopPending` or `Running` if it is stuck.'
         run-on: the client (PowerShell)
-      - repair: If it is stuck in `StopPending`, kill the process; Desktop Edge 1.6.15 and later try this automatically.
+      - repair: If it has not stopped, kill the process; Desktop Edge 1.6.15 and later try this automatically.
         command: Stop-Process -Name ziti-edge-tunnel -Force
         run-on: the client (PowerShell as administrator)
         warning: this drops all connections through the tunneler.
-      - repair: Start the service.
+      - repair: If an update was interrupted, run it again. Then start the service.
         command: Start-Service ziti
         run-on: the client (PowerShell as administrator)
       - confirm: Confirm that the service is running.

@@ -90,12 +90,12 @@ signatures:
           `api-v1.zrok.io`.
         check: run `zrok2 version` and `zrok2 status`.
         confirmed-by: [does not match any accepted patterns, 'version, received']
-        if: {not-text: [connection refused, connection reset, i/o timeout, timed out, no such host, x509]}
+        if: {not-text: [connection refused, connection reset, timeout, timed out, deadline exceeded, no such host, server misbehaving, unreachable, no route to host, EOF, x509, "tls: "]}
       - cause: The connection to the API endpoint failed, so the version itself was never checked.
-        confirmed-by: [connection refused, connection reset, i/o timeout, timed out]
+        confirmed-by: [connection refused, connection reset, i/o timeout, timed out, deadline exceeded]
         if: {not-text: [does not match any accepted patterns, 'version, received']}
       - id: connection-refused
-        if: {text: [connection refused, connection reset, i/o timeout, timed out, no such host, x509]}
+        if: {text: [connection refused, connection reset, timeout, timed out, deadline exceeded, no such host, server misbehaving, unreachable, no route to host, EOF, x509, "tls: "]}
       - {id: does-not-match, if: {text: [does not match any accepted patterns, 'version, received']}}
     steps:
       - check: Check the client version and API endpoint (use `zrok` before 2.0).
@@ -105,7 +105,7 @@ signatures:
         for: not connection-refused
       - repair: >-
           Install the latest client with the instance's major version, from https://github.com/openziti/zrok/releases.
-        for: not connection-refused
+        for: does-not-match
       - check: Check that the API is reachable.
         command: '@curl -sSI https://{.api|the hostname of the API endpoint}'
         expect: an HTTP status line. A reset or a timeout means that the API is down or blocked.
@@ -114,7 +114,10 @@ signatures:
       - case: the endpoint is not your instance's
         repair: Correct it with `zrok2 config set apiEndpoint <url>` (`zrok` before 2.0).
         for: not does-not-match
-      - case: the API responds from another network
+      - case: the API responds here, and rejects this version
+        repair: Install the latest client with its major version, from https://github.com/openziti/zrok/releases.
+        for: not does-not-match or connection-refused
+      - case: the API responds only from another network
         repair: Allow its hostname in this network's firewall, proxy or antivirus software.
         for: not does-not-match
         risky: true
@@ -283,9 +286,13 @@ signatures:
     steps:
       - check: Check whether this user has a zrok environment directory.
         command: ls -d ~/.zrok2 ~/.zrok
-        expect: neither exists. If you enabled zrok as another user or with another major version, use that one instead.
+        expect: neither exists, or only that of another major version.
         run-on: the zrok host, as the user who runs zrok
-      - repair: Enable zrok as that user, with the account token from the web console (`zrok enable <token>` before 2.0).
+      - case: you enabled zrok as another user, with another HOME or with another major version
+        repair: Run it in the same way, for example with `User=` and `Environment=HOME=` in its unit.
+      - case: otherwise
+        repair: >-
+          Enable zrok as this user, with the account token from the web console (`zrok enable <token>` before 2.0).
         command: zrok2 enable {.token|the account token}
         run-on: the zrok host
 
@@ -499,11 +506,12 @@ signatures:
         check: the same error repeats every few seconds.
       - cause: The zrok instance is overloaded or is being restarted.
     steps:
+      - repair: >-
+          If a supervisor or script keeps restarting the command, stop it. Delay each restart by a minute, or let
+          `zrok2 agent` run the share.
       - repair: Wait at least as long as the message says, or a minute.
       - confirm: >-
           Repeat the command, and confirm that it succeeds. If the error persists, contact the instance's operator.
-      - prevent: >-
-          If a supervisor restarts the command, delay each restart by a minute, or let `zrok2 agent` run the share.
     samples:
       match: ['{"level":"error","msg":"unable to create share (the zrok service is busy, retry in 7 seconds)"}']
 
@@ -515,19 +523,24 @@ signatures:
     operation: share with zrok
     texts:
       - 'unable to reach the zrok controller: %s' # zrok/cmd/zrok2/failure.go, after 2.0.4
+      - '"https://api-v2.zrok.io/api/v2/%s": %s' # Go's net/http, for a request to hosted zrok that got no response
+      - '"https://api-v1.zrok.io/api/v1/%s": %s'
+      - '"https://api.zrok.io/api/v1/%s": %s'
     capture: [error]
     meaning: The request got no response, and the command exited.
     causes:
       - cause: The instance is down, the API endpoint is wrong, or this network blocks the connection.
-        if: {text: [connection refused, connection reset, i/o timeout, timed out]}
+        if: {text: [connection refused, connection reset, i/o timeout, timed out, deadline exceeded]}
     steps:
       - check: Check which API endpoint zrok is using (`zrok status` before 2.0).
         command: zrok2 status
-        expect: the instance where you have your account. Otherwise, run `zrok2 config set apiEndpoint <url>`.
+        expect: the instance where you have your account.
         run-on: the zrok host
       - check: Request that endpoint from another network.
         command: '@curl -sSI -m 10 https://{.api|the hostname of the API endpoint}'
         expect: an HTTP status line if the instance is up.
+      - case: the endpoint is not your instance's
+        repair: Correct it with `zrok2 config set apiEndpoint <url>`.
       - case: the API responds there
         repair: Allow its hostname in this network's firewall, proxy or antivirus software.
         risky: true
@@ -536,6 +549,9 @@ signatures:
     samples:
       match:
         - '{"level":"error","msg":"unable to create share (unable to reach the zrok controller: dial tcp 192.0.2.8:443: i/o timeout)"}'
+        - '{"level":"error","msg":"Get \"https://api-v2.zrok.io/api/v2/detail/account\": context deadline exceeded"}'
+      no-match:
+        - '{"level":"error","msg":"Get \"https://docs.zrok.io/\": context deadline exceeded"}'
 
   - id: zrok-nothing-to-disable
     title: zrok had no environment to disable

@@ -402,9 +402,17 @@ signatures:
       - error enrolling agent # zrok/cmd/zrok2/agentEnroll.go
     capture: [error]
     meaning: The command exited with an error.
+    causes:
+      - {id: hosted, if: {text: ['.zrok.io/api/…": ']}} # a request to hosted zrok got no response
     steps:
       - repair: Correct the file, address or option that the error in parentheses names.
         recipe: inner-error
+        for: not hosted
+      - repair: >-
+          If the command works from another network, allow zrok.io in this one's DNS, firewall, proxy or antivirus
+          software. Otherwise, wait for zrok's operator to restore the service.
+        for: hosted
+        risky: true
       - confirm: Confirm that the command now succeeds.
 
   - id: zrok-frontend-does-not-see-names

@@ -2,9 +2,11 @@ package plan
 
 import (
 	"slices"
+	"strings"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/rules"
 )
 
 // hasCrashed reports whether the log of one of the nodes ends in a crash.
@@ -38,8 +40,35 @@ func startsProcess(st diagnosis.Step) bool {
 
 // leavesProcessDown reports whether a process has exited, and neither its supervisor nor a step starts it again.
 func (d *draft) leavesProcessDown() bool {
-	isDown := func(n diagnosis.Node) bool { return n.State == diagnosis.MemberCrashed && n.CrashLoop == nil }
-	return d.hasNode(isDown) && !slices.ContainsFunc(d.Remediation, startsProcess)
+	return d.hasNode(staysDown) && !slices.ContainsFunc(d.Remediation, startsProcess)
+}
+
+// staysDown reports whether a node has exited, and no supervisor keeps restarting it.
+func staysDown(n diagnosis.Node) bool {
+	return n.State == diagnosis.MemberCrashed && n.CrashLoop == nil
+}
+
+// startExitedRouter ends the repair with a start, if a fault such as an unreachable controller made a router exit. The
+// router would otherwise never make the connection that the plan confirms.
+func (d *draft) startExitedRouter() {
+	isDownRouter := func(n diagnosis.Node) bool { return n.Kind == diagnosis.Router && staysDown(n) }
+	unit := d.serverUnit()
+	if d.Past() || !d.leads() || d.Layer == diagnosis.ProcessLayer || unit == "" || !d.hasNode(isDownRouter) {
+		return
+	}
+
+	startsRouter := func(st diagnosis.Step) bool {
+		return st.Case == "" && startsProcess(st) && strings.Contains(st.Command, unit)
+	}
+	recipe := d.set.Recipe("recipe-start-exited-router")
+	if recipe == nil || slices.ContainsFunc(d.Remediation, startsRouter) {
+		return
+	}
+
+	values := map[string]string{"unit": unit}
+	at := rules.LineContext{Installation: d.adapter.installations[d.Nodes[0]].ID()}
+	start := d.set.Steps(recipe.Steps.Get(), func(name string) string { return values[name] }, at)
+	d.Remediation = slices.Concat(d.Remediation, start)
 }
 
 // hasNode reports whether one of the finding's nodes passes a test.

@@ -35,6 +35,7 @@ var edits = []edit{
 	{(*draft).startAfterBug, complete},
 	{(*draft).notePrevention, complete},
 	{(*draft).selectForResolved, complete},
+	{(*draft).startExitedRouter, complete},
 	{(*draft).orderForOngoing, complete},
 	{(*draft).offerRollback, complete},
 	{(*draft).continueRepair, complete},

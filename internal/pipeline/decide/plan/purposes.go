@@ -214,6 +214,9 @@ func (d *draft) recipeStepsWith(id string, value fill.ValueFunc) []diagnosis.Ste
 
 	lists := map[string][]string{"place": d.placeToSearch(), "named-hosts": d.Nodes}
 	at := rules.LineContext{Lists: func(name string) []string { return lists[name] }}
+	if d.hasCorruptPages() {
+		at.Text = d.Finding.LastLine().Text // the kind of damage decides how it can be tested
+	}
 	return set.Steps(recipe.Steps.Get(), value, at)
 }
 
