@@ -10,6 +10,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
 	"zlog/rules/fill"
 )
 
@@ -71,7 +72,7 @@ func (s *Set) meaningOfEvent(e *event.Event, fragment bool) *Meaning {
 // Each may be nil.
 func (s *Set) bestMatch(e *event.Event) (best *Signature, match, innermostBug *event.Match) {
 	for _, m := range s.Match(e) {
-		if sig := s.byID[m.Signature]; best == nil || sig.Specificity() > best.Specificity() {
+		if sig := s.byID[m.Signature]; best == nil || sig.explainsBetterThan(best) {
 			best, match = sig, m
 		}
 		if m.Capture(InnermostCapture) != "" {
@@ -79,6 +80,15 @@ func (s *Set) bestMatch(e *event.Event) (best *Signature, match, innermostBug *e
 		}
 	}
 	return best, match, innermostBug
+}
+
+// explainsBetterThan reports whether sig says more than other about a line that matches both. Of equally specific
+// signatures, that of a program's start is preferred, because the others describe only its effect on something else.
+func (sig *Signature) explainsBetterThan(other *Signature) bool {
+	if sig.Specificity() != other.Specificity() {
+		return sig.Specificity() > other.Specificity()
+	}
+	return sig.Effect == effect.Started || sig.Effect == effect.RouterStarting
 }
 
 // Specificity ranks the signatures that match one line. From the highest: a conclusive bug, a signature with texts or
