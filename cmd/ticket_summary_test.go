@@ -1,6 +1,8 @@
 package cmd
 
 import (
+	"compress/gzip"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -33,7 +35,7 @@ func TestTicketSummary_OpensEveryReport(t *testing.T) {
 	unfolded, _, _ := strings.Cut(markdown, "<details>")
 	opening, observations, _ := strings.Cut(post, "### ")
 	observations, _, _ = strings.Cut(observations, "Names of the form")
-	isInOrder := strings.HasPrefix(unfolded, opening+"### Next steps\n1. ") && strings.Contains(markdown, "</details>\n\n### "+observations)
+	isInOrder := strings.HasPrefix(unfolded, opening+"### Next steps\n1. ") && strings.Contains(markdown, "\n\n### "+observations)
 	if !isInOrder || strings.Count(unfolded, "\n") > 45 {
 		t.Errorf("the report does not open with the post and the steps, in one page:\n%s\n%s", unfolded, post)
 	}
@@ -54,6 +56,25 @@ func TestTicketSummary_OpensEveryReport(t *testing.T) {
 
 	strict, _, _ := zlog(t, "", "report", dir, "-o", "markdown", "--level", "strict")
 	checkTexts(t, "the strict report", strict, []string{"added member"}, []string{"is an address of", "ctrl3"})
+}
+
+func TestTicketSummary_ShowsCommandsAndUnexplainedErrorsButNoEchoes(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	must(t, os.CopyFS(dir, os.DirFS("../testdata/networks/backend-stopped")))
+	log, err := os.OpenFile(filepath.Join(dir, "ctrl-syd.log.gz"), os.O_APPEND|os.O_WRONLY, 0)
+	must(t, err)
+	packer := gzip.NewWriter(log)
+	fmt.Fprintln(packer, `{"level":"error","msg":"audit hook gave up","circuitId":"wag9mEzXz7SWB7gssnyxDD","time":"2026-09-13T18:15:00.000Z"}`)
+	must(t, errors.Join(packer.Close(), log.Close()))
+
+	out, _, _ := zlog(t, "", "report", dir, "-o", "markdown")
+	visible, _, found := strings.Cut(out, "<details><summary>At the end of each log</summary>")
+	if !found {
+		t.Errorf("the last lines are not folded:\n%.6000s", out)
+	}
+	checkTexts(t, "the visible page", visible, []string{"nc -vz", "gave up (circuitId="},
+		[]string{"<details>", "received failed route status", "sending cleanup unroutes"})
 }
 
 func TestTicketSummary_QuotesOnlySharedLinesSinceTheOnset(t *testing.T) {

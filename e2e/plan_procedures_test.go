@@ -132,7 +132,7 @@ func checkNumbers(t *testing.T, plan []diagnosis.Step, brief, verbose, markdown 
 		t.Errorf("--verbose has the steps %v, and the JSON %v", printed, want)
 	}
 
-	_, list, _ := strings.Cut(markdown, "**Next steps")
+	_, list, _ := strings.Cut(markdown, "### Next steps")
 	got := stepLabels(markdownMargin.FindAllStringSubmatch(list, -1))
 	if len(got) < len(want) || !slices.Equal(got[:len(want)], want) {
 		t.Errorf("the Markdown has the steps %v, and the JSON %v", got, want)

@@ -77,6 +77,11 @@ func issueEvidence(r *diagnosis.Result, a *summary.Answer) (quotes []summary.Quo
 	return quotes
 }
 
+// OpeningQuotes returns the evidence that every ticket on r quotes.
+func OpeningQuotes(r *diagnosis.Result) []summary.Quote {
+	return issueEvidence(r, summary.ForResult(r))
+}
+
 func issueQuote(q summary.Quote, context string) string {
 	message := shortQuote(&q, context)
 	quote := textutil.Escape(strings.TrimSpace(q.Location + " " + q.At + " " + q.Annotate(message)))

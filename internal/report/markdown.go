@@ -182,37 +182,6 @@ func (m *markdownBuilder) writeHeadline(r *diagnosis.Result, a *summary.Answer) 
 	m.writeParagraphs(slices.Concat(a.Alerts, a.Suppressed)...)
 }
 
-// blankNote matches a sentence about a value that a step's command needs.
-var blankNote = textutil.LazyRegexp(" (?:Replace `<[a-z-]+>` with|Set MY_\\w+ to) (?:[^.]|\\.\\S)*\\.")
-
-// writePlan lists the top-level steps, and folds the plan with its procedures and commands below them.
-func (m *markdownBuilder) writePlan(r *diagnosis.Result, a *summary.Answer) {
-	plan := summary.StepList("Next steps", a.Steps)
-	if a.Finding != nil {
-		plan = summary.ForFinding(r, a.Finding).Plan()
-	}
-	if len(plan) == 0 {
-		return
-	}
-
-	if steps := plan[0]; steps.Kind == summary.KindSteps {
-		m.printf("### %s\n", steps.Title)
-		for _, step := range summary.Procedures(steps.Items) {
-			marker, _ := stepMarker(step.Item)
-			m.printf("%s%s", marker, escapeProse(blankNote().ReplaceAllString(step.Text, "")))
-			if step.Warning != "" {
-				m.printf(" **Warning:** %s", escapeProse(step.Warning))
-			}
-			m.printf("\n")
-		}
-		m.printf("\n")
-	}
-	m.writeCollapsed("Commands and procedures (read these before you act)", func() {
-		m.writeParagraphs(summary.AliasNote(r))
-		m.writeSections(plan)
-	})
-}
-
 // writeAnswer writes in full what the opening shortens: the incidents, the cause, the main evidence and the notes.
 func (m *markdownBuilder) writeAnswer(a *summary.Answer) {
 	if a.CountsIncidents() {
@@ -368,10 +337,14 @@ func (m *markdownBuilder) writeSections(groups ...[]summary.Section) {
 	for _, s := range slices.Concat(groups...) {
 		m.printf("**%s**\n\n", s.Title)
 		m.writeItems(s)
-		if s.Note != "" && s.Note != m.lastNote {
-			m.lastNote = s.Note
-			m.writeParagraphs(s.Note)
-		}
+		m.writeSectionNote(s)
+	}
+}
+
+func (m *markdownBuilder) writeSectionNote(s summary.Section) {
+	if s.Note != "" && s.Note != m.lastNote {
+		m.lastNote = s.Note
+		m.writeParagraphs(s.Note)
 	}
 }
 
@@ -398,44 +371,6 @@ func (m *markdownBuilder) writeItems(s summary.Section) {
 
 	if !strings.HasSuffix(m.b.String(), "\n\n") { // ends a list
 		m.printf("\n")
-	}
-}
-
-// stepMarker returns what opens the list item of a step, and the indentation of its content. Anything less would end
-// the item. Markdown has neither lettered lists nor numbers such as 3.1, so those steps get bullets.
-func stepMarker(s summary.Item) (marker, indent string) {
-	marker = fmt.Sprintf("%d. ", s.Root().Number)
-	indent = strings.Repeat(" ", len(marker))
-	if s.Root().Alternative > 0 && (s.Level > 0 || s.Alternative > 0) {
-		marker = indent + "- **" + s.Root().Letter() + ".** "
-		indent += "  "
-	}
-	if s.Level > 0 {
-		marker = indent + "- **" + s.Position.Label() + "** "
-		indent += "  "
-	}
-
-	if s.Continues {
-		return indent, indent
-	}
-	return marker, indent
-}
-
-func (m *markdownBuilder) writeStep(s summary.Item) {
-	marker, indent := stepMarker(s)
-	m.printf("%s%s\n\n", marker, escapeProse(s.Text))
-	if s.Warning != "" {
-		m.printf("%s**Warning:** %s\n\n", indent, escapeProse(s.Warning))
-	}
-	if s.Command != "" {
-		m.writeCodeBlock(s.Command, indent, "sh")
-	}
-	if s.Write != "" {
-		m.printf("%sWrite:\n\n", indent)
-		m.writeCodeBlock(s.Write, indent, "text")
-	}
-	if s.Check != "" {
-		m.printf("%s%s\n\n", indent, escapeProse(s.Check))
 	}
 }
 

@@ -78,7 +78,7 @@ func TestMarkdown_HostileTextKeepsStructure(t *testing.T) {
 		}
 	}
 
-	own := regexp.MustCompile(`^(<details><summary>[\w ()]+</summary>|</details>)?$`)
+	own := regexp.MustCompile(`^(<details><summary>[\w ()-]+</summary>|</details>)?$`)
 	for _, h := range html {
 		if !own.MatchString(h) {
 			t.Errorf("markup from a log: %.200q", h)

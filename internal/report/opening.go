@@ -59,8 +59,11 @@ func (m *markdownBuilder) writeOpening(r *diagnosis.Result) []summary.Quote {
 func (m *markdownBuilder) writeObservations(r *diagnosis.Result, quoted []summary.Quote) {
 	a := summary.ForResult(r)
 	changes, messages, states := observedLists(r, m.cite, quoted)
-	for _, list := range []observedList{changes, messages, states, otherIncidents(a)} {
-		m.writeObserved(list)
+	m.writeObserved(changes)
+	m.writeObserved(messages)
+	m.writeObserved(otherIncidents(a))
+	if len(states.Entries) > 0 {
+		m.printf("<details><summary>%s</summary>\n\n%s\n</details>\n\n", states.Title, states.markdownList())
 	}
 	m.writeLabeled("Limits", a.Limitations, " ")
 	if hasAliases(r) {
@@ -106,12 +109,16 @@ func (m *markdownBuilder) writeLabeled(label string, items []string, separator s
 }
 
 func (m *markdownBuilder) writeObserved(l observedList) {
-	if len(l.Entries) == 0 {
-		return
+	if len(l.Entries) > 0 {
+		m.printf("### %s\n%s\n", l.Title, l.markdownList())
 	}
+}
+
+// markdownList returns the items of l, and one for those that it omits.
+func (l observedList) markdownList() string {
 	items := l.markdown()
 	if l.Omitted > 0 {
 		items = append(items, "- "+l.OmittedNote()+"\n")
 	}
-	m.printf("### %s\n%s\n", l.Title, strings.Join(items, ""))
+	return strings.Join(items, "")
 }

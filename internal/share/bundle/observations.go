@@ -7,21 +7,25 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/report"
 )
 
 // observe selects the facts with which a ticket and a brief let their reader check the diagnosis.
 func (s *ranking) observe() *diagnosis.Observations {
 	o := &diagnosis.Observations{Changes: s.observeChanges()}
-	o.Messages = s.observeMessages()
-	o.States = s.observeStates(o)
+	o.Messages = s.observeMessages(s.groups[recognized])
+	o.States = s.observeStates(o) // a node that logged only echoes is involved too
+
+	isEcho := newEchoes(s.outcome.Rules, report.OpeningQuotes(s.outcome.Result)).includes
+	o.Messages = s.observeMessages(slices.DeleteFunc(slices.Clone(s.groups[recognized]), isEcho))
 	return o
 }
 
-// observeMessages returns the warnings and errors since the onset. There are more than a summary has room for, because
-// it leaves out those that it quotes elsewhere.
-func (s *ranking) observeMessages() diagnosis.ObservationList {
+// observeMessages returns the unexplained warnings and errors since the onset, and those among known. There are more
+// than a summary has room for, because it leaves out those that it quotes elsewhere.
+func (s *ranking) observeMessages(known []*messageGroup) diagnosis.ObservationList {
 	var all []diagnosis.Observation
-	for _, g := range slices.SortedFunc(slices.Values(slices.Concat(s.groups[:]...)), s.byScore) {
+	for _, g := range slices.SortedFunc(slices.Values(slices.Concat(s.groups[unexplained], known)), s.byScore) {
 		if s.isSinceOnset(g) && !g.isChatter && s.mayQuote(g.Source, s.lineInFile(g.Source, g.Line)) {
 			all = append(all, diagnosis.Observation{
 				Time: diagnosis.Time{Time: g.at}, First: g.First, Last: g.Last, Count: g.Count,
