@@ -54,7 +54,7 @@ func TestMan_EveryCommandHasAPage(t *testing.T) {
 func TestMan_TUIPageListsTheKeys(t *testing.T) {
 	t.Parallel()
 	page := string(manPage(findCommand(rootCommand(&env{}), "tui")))
-	for _, want := range []string{".SH KEYS\n", ".SS Read the log\n.TP\n\\fBb\\fR\nWrap long lines", `j/\(da k/\(ua`} {
+	for _, want := range []string{".SH KEYS\n", ".SS Read the log\n.TP\n\\fBb u\\fR\nWrap long lines", `j/\(da k/\(ua`} {
 		if !strings.Contains(page, want) {
 			t.Errorf("no %q in:\n%s", want, page)
 		}

@@ -33,10 +33,13 @@ func (m *Model) explanation(id uint32, w, h int) []string {
 // explanationHeading returns a heading with the record's location, its level and the number of similar lines.
 func (m *Model) explanationHeading(e *event.Event, k *Meaning, w int) string {
 	title := m.formatLocation(e.Source, e.Line) + " " + m.symbols.dot + " " + levelName(e.Level)
-	if k.Count == 1 {
+	switch {
+	case k.Count == 1:
 		title += " " + m.symbols.dot + " once"
-	} else if k.Count > 1 {
-		title += " " + m.symbols.dot + " " + textutil.Thousands(k.Count) + " lines of this kind"
+	case k.Count > 1 && k.ID != "":
+		title += " " + m.symbols.dot + " its rule matches " + plural(k.Count, "line")
+	case k.Count > 1:
+		title += " " + m.symbols.dot + " " + textutil.Thousands(k.Count) + " like it in all logs"
 	}
 	hint := ""
 	if m.view == viewLog {

@@ -1,18 +1,30 @@
 package tui
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/base/timespec"
+	"zlog/internal/data/event"
 	"zlog/internal/search/query"
 
 	tea "github.com/charmbracelet/bubbletea"
 )
 
 // resolveTime parses a time as --since does. A time of day is on the cursor's day, if the logs cover it there.
+// +10s and -10s count from the cursor, except that logs without dates show their times as +10s.
 func (m *Model) resolveTime(text string) (time.Time, error) {
 	begin, end := m.result.Timeline.From.Time, m.result.Timeline.To.Time
+	if distance, err := textutil.ParseDuration(strings.TrimLeft(text, "+-")); err == nil {
+		switch cursor := cmp.Or(m.cursorTime, begin); {
+		case text[0] == '-':
+			return cursor.Add(-distance), nil
+		case text[0] == '+' && event.HasDate(begin):
+			return cursor.Add(distance), nil
+		}
+	}
 	if sinceMidnight, ok := query.ParseTimeOfDay(text); ok {
 		if at := m.cursorTime.Truncate(24 * time.Hour).Add(sinceMidnight); !at.Before(begin) && !at.After(end) {
 			return at, nil
@@ -24,7 +36,7 @@ func (m *Model) resolveTime(text string) (time.Time, error) {
 
 // drawTimeHint renders how the typed time is read.
 func (p *prompt) drawTimeHint(m *Model, w int) []string {
-	hint := "Type a time such as 14:05, 13 Jun 13:45, yesterday or 2h ago."
+	hint := "Type a time such as 14:05, 13 Jun 13:45 or 2h ago, or move by +10s or -10s."
 	if at, err := m.resolveTime(strings.TrimSpace(p.input.Value())); err == nil && !at.IsZero() {
 		hint = formatTimestamp(at)
 	}

@@ -24,85 +24,59 @@ var keyHelp = []struct {
 		{"reasoning", "Show why zlog reached this conclusion"},
 		{"changes", "Show what changed around this time"},
 		{"all-evidence", "Show all the evidence, or less"},
-		{"steps", "Go to the steps of the repair"},
-		{"step-done", "Mark a step as done, and go to the next"},
+		{"steps step-done", "Go to the repair; mark a step as done"},
 		{"tree-in tree-out", "Expand or collapse an effect or procedure"},
-		{"about", "Focus on a node, client or service"},
-		{"about-line", "Focus on what this line is about"},
-		{"compare", "Compare with another incident or log"},
-		{"next-difference previous-difference", "Go to the next or previous difference"},
+		{"about about-line", "Focus on a node or service; on this line's"},
+		{"compare next-difference previous-difference", "Compare; next or previous difference"},
 	}},
 	{"Move around", []helpEntry{
 		{"expand collapse open-line copy-step copy-text open-incident details open", "Open, expand or copy this row"},
-		{"back", "Go back, or undo a filter or search"},
+		{"back back-or-quit", "Go back or undo; q quits the Answer page"},
 		{"page-Answer page-Log page-Time page-Files", "Show the Answer, Log, Time or Files page"},
 		{"next-page previous-page", "Show the next or previous page"},
-		{"down up", "Move down or up"},
-		{"half-down half-up", "Move down or up by half a screen"},
-		{"page-down page-up", "Move down or up by a screen"},
+		{"down up half-down half-up", "Move by a row; by half a screen"},
+		{"page-down page-up", "Move by a screen"},
 		{"first last", "Go to the first or last row"},
+		{"go-to zoom-in zoom-out", "Go to a time; zoom the time strip in, out"},
+		{"earlier later far-earlier far-later", "Move in time on the Time page; further"},
 	}},
 	{"Read the log", []helpEntry{
-		{"wrap", "Wrap long lines, or stop wrapping"},
-		{"fold", "Fold repeated messages, or unfold them"},
-		{"states", "Show or hide a column per node's state"},
-		{"explain", "Hide or show the meaning of the line"},
-		{"left right", "Scroll left or right"},
-		{"far-left far-right", "Scroll to the start, or far to the right"},
-		{"follow", "Follow new lines"},
-		{"open-more", "Add more logs"},
+		{"wrap fold", "Wrap long lines; fold repeated messages"},
+		{"explain states", "Toggle the line's meaning; nodes' states"},
+		{"left right far-left far-right", "Scroll left or right; further"},
+		{"follow open-more", "Follow new lines; add more logs"},
 	}},
 	{"Find lines", []helpEntry{
-		{"search", "Search"},
-		{"next-match previous-match", "Go to the next or previous match"},
-		{"same-message", "Search for this line's message"},
-		{"filter", "Show only the lines that match a filter"},
-		{"filter-off", "Turn the filter off or on"},
-		{"next-error previous-error", "Go to the next or previous error"},
-		{"next-warning previous-warning", "Go to the next or previous warning"},
-		{"next-evidence previous-evidence", "Go to the next or previous evidence"},
-		{"next-gap previous-gap", "Go to the next or previous gap in time"},
+		{"search next-match previous-match same-message", "Search; next, previous match; same message"},
+		{"filter filter-off", "Filter the lines; turn the filter off or on"},
+		{"next-error previous-error next-warning previous-warning", "Go to the next or previous error; warning"},
+		{"next-evidence previous-evidence next-gap previous-gap", "Go to the next or previous evidence; gap"},
 		{"mark next-mark", "Mark this line, or go to the next mark"},
 	}},
-	{"Move in time", []helpEntry{
-		{"go-to", "Go to a time"},
-		{"zoom-in zoom-out", "Zoom the time strip in or out"},
-		{"earlier later", "Move earlier or later on the Time page"},
-		{"far-earlier far-later", "Move ten times as far"},
-	}},
 	{"Copy, save and ignore", []helpEntry{
-		{"copy-command copy", "Copy this command, or choose what to copy"},
-		{"copy-this", "Copy this row"},
-		{"select", "Select several lines"},
-		{"ticket", "Export a ticket: Markdown, HTML or bundle"},
-		{"report", "Save a redacted HTML report at once"},
+		{"copy-command copy copy-this select", "Copy; copy this row; select several lines"},
+		{"ticket report", "Export a ticket or bundle; HTML at once"},
 		{"save", "Save this view, unredacted"},
 		{"ignore", "Ignore this finding from now on"},
 	}},
 	{"Control zlog", []helpEntry{
-		{"help", "Show this help"},
-		{"commands", "Run a command by name"},
+		{"commands help", "Run a command by name; show this help"},
 		{"mouse", "Use the mouse to click, or to select text"},
-		{"redraw", "Redraw the screen"},
-		{"suspend", "Suspend zlog; resume it with fg"},
-		{"back-or-quit", "Go back, or quit from the Answer page"},
+		{"redraw suspend", "Redraw; suspend zlog until you run fg"},
 		{"quit-now", "Quit immediately"},
 	}},
 }
 
-var filterHelp = HelpGroup{"Filter and search terms", [][2]string{
-	{"this|that", "Lines with either word"},
-	{"!word", "Lines without the word"},
+// FilterHelp lists the terms of a filter.
+var FilterHelp = HelpGroup{"Filter and search terms", [][2]string{
+	{"this|that !word", "Lines with either word; without the word"},
 	{`"exact text"`, "Exact text"},
-	{"/regex/", "A regular expression"},
-	{"~ldrshp", "These letters in order, within one word"},
-	{"ctrl2", "Lines from or about a node or service"},
-	{"node=ctrl2", "Only that node's own log; != excludes it"},
+	{"/regex/ ~ldrshp", "A regular expression; letters in one word"},
+	{"wiki node=ctrl2", "About a service or node; a node's own log"},
 	{"error", "This level and above"},
-	{"key=value", "A field; * matches any text"},
+	{"key=value key>2", "A field, where * is any text; a number"},
 	{"20:00-20:05", "A time range"},
-	{"since:10m", "The last ten minutes of the logs"},
-	{"until:19:40", "Lines up to a time"},
+	{"since:10m", "The last ten minutes; also until:19:40"},
 	{"rule:raft-*", "Lines that match a rule"},
 	{"source:ctrl1*", "Lines from some files"},
 }}
@@ -134,7 +108,7 @@ func Help() (groups []HelpGroup) {
 		}
 		groups = append(groups, group)
 	}
-	return append(groups, filterHelp)
+	return append(groups, FilterHelp)
 }
 
 func (e helpEntry) actionsIn(all []action) (found []action) {
@@ -152,22 +126,28 @@ func keysOf(list []action) string {
 	return strings.Join(slices.Compact(keys), " ")
 }
 
-// helpItems returns the rows of the help. Enter runs the first action of a row that is enabled.
+// helpItems returns the rows of the help. Enter runs the enabled action whose key was typed, or else a row's first.
 func (m *Model) helpItems() (items []promptItem) {
 	for _, g := range keyHelp {
 		for _, e := range g.entries {
 			list := e.actionsIn(m.actions)
 			item := promptItem{group: g.title, name: e.actions, key: keysOf(list), desc: e.text}
+			item.runByKey = map[string]func(*Model) tea.Cmd{}
 			item.run = func(m *Model) tea.Cmd { return m.notifyError(item.key + ": " + list[0].disabledHint) }
 			if i := slices.IndexFunc(list, func(a action) bool { return a.enabled == nil || a.enabled(m) }); i >= 0 {
 				item.enabled = true
 				item.run = list[i].run
+				for _, a := range slices.Backward(list) {
+					if a.enabled == nil || a.enabled(m) {
+						item.runByKey[a.key.Keys()[0]] = a.run
+					}
+				}
 			}
 			items = append(items, item)
 		}
 	}
 
-	for _, g := range []HelpGroup{filterHelp, symbolHelp(m.symbols)} {
+	for _, g := range []HelpGroup{FilterHelp, symbolHelp(m.symbols)} {
 		for _, row := range g.Rows {
 			items = append(items, promptItem{
 				group: g.Title, key: row[0], desc: row[1], enabled: true, run: func(*Model) tea.Cmd { return nil },
@@ -188,6 +168,11 @@ func (p *prompt) narrowHelp() {
 		return slices.ContainsFunc(strings.Fields(strings.ToLower(typed)),
 			func(word string) bool { return !strings.Contains(text, word) })
 	})
+	for i, item := range p.items {
+		if run := item.runByKey[typed]; run != nil {
+			p.items[i].run = run
+		}
+	}
 	p.cur = min(0, len(p.items)-1)
 }
 

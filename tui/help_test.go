@@ -26,7 +26,7 @@ func TestHelp_ShowsEveryRowWholeWithoutInternalNames(t *testing.T) {
 		s := newTestScreen(t, size[0], size[1])
 		s.press("?")
 		seen := s.text()
-		for range 4 {
+		for range 2 { // three screens hold it all
 			s.press("pgdown")
 			seen += s.text()
 		}
@@ -47,6 +47,13 @@ func TestHelp_RunsTheRowThatWasSearchedFor(t *testing.T) {
 		if s.press("2", "?", typed, "enter"); !s.m.log.wraps {
 			t.Errorf("%q does not run the action:\n%s", typed, s.text())
 		}
+	}
+}
+
+func TestHelp_RunsTheTypedKeyOfARow(t *testing.T) {
+	s := newTestScreen(t, 80, 24)
+	if s.press("2", "g", "?", "w", "enter"); s.m.log.row() != 6 {
+		t.Errorf("w does not go to the first warning:\n%s", s.text())
 	}
 }
 

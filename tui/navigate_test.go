@@ -80,3 +80,16 @@ func TestAnswer_ShowsDialPathEvidenceAndWarning(t *testing.T) {
 		}
 	}
 }
+
+func TestGoTo_SignedDurationMovesFromCursor(t *testing.T) {
+	s := newTestScreen(t, 80, 24)
+	s.press("2", "t", "19:36:20", "enter")
+	for _, move := range []struct {
+		typed  string
+		second int
+	}{{"+10s", 30}, {"-25s", 5}} {
+		if s.press("t", move.typed, "enter"); !s.m.cursorTime.Equal(sampleTime(move.second).Time) {
+			t.Errorf("%s moves to %v", move.typed, s.m.cursorTime)
+		}
+	}
+}

@@ -56,6 +56,7 @@ type promptItem struct {
 	group           string // for the help
 	enabled         bool
 	run             func(*Model) tea.Cmd
+	runByKey        map[string]func(*Model) tea.Cmd // for a row of the help, which can have several keys
 
 	// These are for a lineList.
 	source  string

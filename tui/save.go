@@ -2,10 +2,14 @@ package tui
 
 import (
 	"bufio"
+	"cmp"
+	"fmt"
 	"io"
 	"strings"
 
 	tea "github.com/charmbracelet/bubbletea"
+
+	"zlog/internal/data/event"
 )
 
 // save writes the current view to a new file and reports its path. The Log page saves the raw lines that pass the
@@ -45,16 +49,38 @@ func (m *Model) saveLogLines() tea.Cmd {
 	}
 
 	dir := m.opt.Dir
+	originOf := m.recordOrigins()
 	return whileSaving(nil, func() tea.Msg {
 		name, err := writeNewFile(dir, "zlog-view", ".log", func(w io.Writer) error {
-			return writeRecords(w, log, n, idAt)
+			return writeRecords(w, log, n, idAt, originOf)
 		})
 		return savedNote(plural(n, "unredacted line"), name, err)
 	})
 }
 
-// writeRecords writes the text of the n records that idAt returns.
-func writeRecords(w io.Writer, log Log, n int, idAt func(row int) uint32) error {
+// recordOrigins returns a function that names the file of a record, below its node if the file's name lacks that. The
+// function does not use m, so it may run in the background.
+func (m *Model) recordOrigins() func(*event.Event) string {
+	files := map[string]string{}
+	for _, s := range m.result.Sources {
+		files[s.Name] = strings.TrimSuffix(m.formatLocation(s.Name, 0), ":0")
+	}
+	nodeOf := m.latest.NodeOf
+	hasSeveralNodes := nodeOf != nil && len(m.result.Nodes) > 1
+
+	return func(e *event.Event) string {
+		file := cmp.Or(files[e.Source], sanitize(e.Source))
+		if hasSeveralNodes {
+			if node := sanitize(nodeOf(e.Source, e.Stream)); !strings.Contains(file, node) {
+				return node + "/" + file
+			}
+		}
+		return file
+	}
+}
+
+// writeRecords writes the text of the n records that idAt returns, each after a grep-style FILE:LINE: prefix.
+func writeRecords(w io.Writer, log Log, n int, idAt func(row int) uint32, originOf func(*event.Event) string) error {
 	const batchSize = 256
 	b := bufio.NewWriterSize(w, 1<<20)
 	for at := 0; at < n; at += batchSize {
@@ -64,7 +90,7 @@ func writeRecords(w io.Writer, log Log, n int, idAt func(row int) uint32) error 
 		}
 
 		for _, e := range log.Events(batch) {
-			if _, err := b.WriteString(e.Text + "\n"); err != nil {
+			if _, err := fmt.Fprintf(b, "%s:%d:%s\n", originOf(&e), e.Line, e.Text); err != nil {
 				return err
 			}
 		}
