@@ -14,7 +14,8 @@ import (
 )
 
 // BenchmarkRecorded runs zlog as a process on recordings of real controllers, extended to 40 MB. For comparison,
-// ripgrep counts the lines with the rules' texts, and jq and lnav filter for warnings and errors.
+// ripgrep counts the lines with the rules' texts, and jq and lnav filter for warnings and errors. jq also repeats a
+// search, and prints the values of a count.
 func BenchmarkRecorded(b *testing.B) {
 	bin, texts := buildZlog(b), writeLiterals(b, loadBuiltinRules(b))
 	commands := []struct {
@@ -25,6 +26,10 @@ func BenchmarkRecorded(b *testing.B) {
 		{"bundle", []string{bin, "bundle", "-q", "-o", filepath.Join(b.TempDir(), "ticket.tar.gz")}},
 		{"rg", []string{"rg", "-F", "-f", texts, "-c", "--no-mmap"}},
 		{"jq", []string{"jq", "-c", `select(.level == "warning" or .level == "error")`}},
+		{"search", []string{bin, "search", `"entering leader state"`}},
+		{"jq-search", []string{"jq", "-cR", `fromjson? | select(.msg | contains("entering leader state"))`}},
+		{"count", []string{bin, "search", "level=info", "--count-by", "func"}},
+		{"jq-count", []string{"jq", "-cR", `fromjson? | select(.level == "info") | .func`}},
 		{"lnav", []string{"lnav", "-n", "-c", `:filter-in "level":"(warning|error)"`}},
 	}
 	for _, run := range []struct{ name, recording string }{

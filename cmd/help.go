@@ -66,7 +66,10 @@ var commandGroups = []struct {
 }{
 	{
 		"Troubleshoot",
-		[]string{"diagnose", "collect", "explain", "dial", "timeline", "state", "preflight", "compare", "tui", "fleet"},
+		[]string{
+			"diagnose", "collect", "explain", "search", "dial", "timeline", "state", "preflight", "compare", "tui",
+			"fleet",
+		},
 	},
 	{"Share", []string{"report", "bundle", "redact", "mcp"}},
 	{"Find", []string{"list", "search", "show"}},

@@ -183,7 +183,7 @@ func rootCommand(e *env) *cobra.Command {
 	c.AddCommand(diagnoseCommand(e), tuiCommand(e), timelineCommand(e), stateCommand(e), explainCommand(e),
 		dialCommand(e), preflightCommand(e), collectCommand(e), redactCommand(e), reportCommand(e), bundleCommand(e),
 		mcpCommand(e), fleetCommand(e), rulesCommand(e), versionCommand(e), storesTopic(), demoCommand(e),
-		compareCommand(e), manCommand(e))
+		compareCommand(e), searchCommand(e), manCommand(e))
 	c.SetOut(e.out) // before the next line, because the completion command captures the writer
 	addCompletionCommand(c)
 	addUsageToArgCountErrors(c)

@@ -1,6 +1,7 @@
 package cmd
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"slices"
@@ -8,11 +9,13 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"zlog/rules/fill"
 )
 
 // prependInferredCommand returns args with the command name first, inferring the command if it was omitted: "zlog
 // ctrl1.log" runs diagnose, and "zlog 'a line'" runs explain. A command name takes precedence over a file of the same
-// name, which can be given as ./state.
+// name, which can be given as ./state; but see namesOnlyPaths.
 func (e *env) prependInferredCommand(root *cobra.Command, args []string) ([]string, error) {
 	if len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) { // the last word is incomplete
 		if isFlagName := strings.HasPrefix(args[len(args)-1], "-"); isFlagName {
@@ -30,7 +33,8 @@ func (e *env) prependInferredCommand(root *cobra.Command, args []string) ([]stri
 		}
 		return nil
 	}
-	at := firstPositional(args, longFlag, findCommand(root, "diagnose").Flags().ShorthandLookup)
+	shortFlag := findCommand(root, "diagnose").Flags().ShorthandLookup
+	at := firstPositional(args, longFlag, shortFlag)
 	word := ""
 	if at < len(args) {
 		word = args[at]
@@ -41,6 +45,8 @@ func (e *env) prependInferredCommand(root *cobra.Command, args []string) ([]stri
 		return args, nil
 	case word == "":
 		e.versionIfEmpty = slices.Equal(args, []string{"-v"})
+		return append([]string{"diagnose"}, args...), nil
+	case word == "search" && namesOnlyPaths(args[at:], longFlag, shortFlag):
 		return append([]string{"diagnose"}, args...), nil
 	case isCommand(root, word): // move it first, so cobra need not guess which flags take values
 		return slices.Concat(args[at:at+1], args[:at], args[at+1:]), nil
@@ -114,6 +120,18 @@ func firstPositional(args []string, long, short func(string) *pflag.Flag) int {
 	return len(args)
 }
 
+// namesOnlyPaths reports whether every positional argument is an existing path. "zlog search ctrl1.log" diagnosed a
+// directory named search before that was a command, and still does.
+func namesOnlyPaths(args []string, long, short func(string) *pflag.Flag) bool {
+	for at := firstPositional(args, long, short); at < len(args); at = firstPositional(args, long, short) {
+		if !pathExists(args[at]) {
+			return false
+		}
+		args = args[at+1:]
+	}
+	return true
+}
+
 func findCommand(root *cobra.Command, name string) *cobra.Command {
 	if i := slices.IndexFunc(root.Commands(), func(c *cobra.Command) bool { return c.Name() == name }); i >= 0 {
 		return root.Commands()[i]
@@ -143,7 +161,7 @@ var commandSynonyms = map[string]string{
 	"cat": "zlog", "read": "zlog", "run": "zlog", "scan": "zlog", "parse": "zlog",
 	"tail": "zlog -f", "follow": "zlog -f", "watch": "zlog -f", "monitor": "zlog -f",
 	"browse": "zlog tui", "view": "zlog tui", "open": "zlog tui", "ui": "zlog tui", "less": "zlog tui",
-	"grep": "zlog rules search", "search": "zlog rules search", "find": "zlog rules search", "list": "zlog rules list",
+	"grep": "zlog search", "events": "zlog search", "find": "zlog search", "list": "zlog rules list",
 	"export": "zlog report", "html": "zlog report", "ticket": "zlog bundle",
 	"anonymize": "zlog redact", "anonymise": "zlog redact", "sanitize": "zlog redact",
 }
@@ -155,7 +173,8 @@ func unknownCommandError(parent *cobra.Command, word, detail string, args []stri
 	if parent.HasParent() || suggestion == "" {
 		suggestion = ""
 		parent.SuggestionsMinimumDistance = 2
-		if near := parent.SuggestionsFor(word); len(near) > 0 {
+		isFar := func(name string) bool { return !sharesMostLetters(word, name) }
+		if near := slices.DeleteFunc(parent.SuggestionsFor(word), isFar); len(near) > 0 {
 			suggestion = parent.CommandPath() + " " + near[0]
 		}
 	}
@@ -163,12 +182,32 @@ func unknownCommandError(parent *cobra.Command, word, detail string, args []stri
 		return fmt.Errorf("unknown command %q%s; see %s --help", word, detail, parent.CommandPath())
 	}
 
-	for _, a := range args[slices.Index(args, word)+1:] {
+	rest := args[slices.Index(args, word)+1:]
+	if suggestion == "zlog search" {
+		filter := "FILTER"
+		if len(rest) > 0 && !pathExists(rest[0]) && !strings.HasPrefix(rest[0], "-") {
+			filter, rest = cmp.Or(fill.ShellQuote(rest[0]), filter), rest[1:]
+		}
+		suggestion += " " + filter
+	}
+	for _, a := range rest {
 		if looksLikePath(a) {
 			suggestion += " " + a
 		}
 	}
 	return fmt.Errorf("unknown command %q; did you mean %q?", word, suggestion)
+}
+
+// sharesMostLetters reports whether name has more than half of the letters of word. Two edits alone turn a short word
+// into almost any other, such as top into mcp.
+func sharesMostLetters(word, name string) bool {
+	shared := 0
+	for _, letter := range strings.ToLower(word) {
+		if strings.ContainsRune(name, letter) {
+			shared++
+		}
+	}
+	return 2*shared > len(word)
 }
 
 // addUsageToArgCountErrors makes the subcommands of parent print their usage line when given the wrong number of

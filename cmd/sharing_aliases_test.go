@@ -119,8 +119,8 @@ func TestSharing_SameAliasesInEveryOutput(t *testing.T) {
 	}
 }
 
-// askAssistantTools runs zlog mcp and returns the results of its tools that depend on the logs.
-func askAssistantTools(t *testing.T, args ...string) map[string]string {
+// connectMCP runs zlog mcp until the test ends, and returns a client's session with it.
+func connectMCP(t *testing.T, args ...string) *mcp.ClientSession {
 	t.Helper()
 
 	serverIn, clientOut := io.Pipe()
@@ -132,13 +132,19 @@ func askAssistantTools(t *testing.T, args ...string) map[string]string {
 		serverOut.Close()
 		done <- code
 	}()
-	defer func() { <-done }()
+	t.Cleanup(func() { <-done })
 
 	client := mcp.NewClient(&mcp.Implementation{Name: "test", Version: "1"}, nil)
 	session, err := client.Connect(t.Context(), &mcp.IOTransport{Reader: clientIn, Writer: clientOut}, nil)
 	must(t, err)
-	defer session.Close()
+	t.Cleanup(func() { _ = session.Close() })
+	return session
+}
 
+// askAssistantTools runs zlog mcp and returns the results of its tools that depend on the logs.
+func askAssistantTools(t *testing.T, args ...string) map[string]string {
+	t.Helper()
+	session := connectMCP(t, args...)
 	results := map[string]string{}
 	call := func(tool, args string, into any) {
 		res, err := session.CallTool(t.Context(), &mcp.CallToolParams{Name: tool, Arguments: json.RawMessage(args)})

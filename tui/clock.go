@@ -33,8 +33,8 @@ func (m *Model) describeCorrection(id uint32) string {
 	return fmt.Sprintf(format, formatTimestamp(logged), textutil.Duration(offset.Abs()))
 }
 
-// onCommonClock returns a predicate that calls keep with the corrected time of each record. It is for the methods of
-// Log that pass records with the time that was logged, and is not safe for concurrent use.
+// onCommonClock returns a predicate that calls keep with the corrected time of each record. It is for Log.Next,
+// which passes records with the time that was logged, and is not safe for concurrent use.
 func (m *Model) onCommonClock(keep func(*event.Event) bool) func(*event.Event) bool {
 	nodeOf := m.latest.NodeOf
 	offsets := map[string]time.Duration{}

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -74,6 +75,14 @@ func TestWrap_ScrollingShowsEveryWord(t *testing.T) {
 type lateLog struct{ *memoryLog }
 
 func (l lateLog) CorrectedTime(id uint32) time.Time { return l.events[id].Time.Add(5 * time.Hour) }
+
+func (l lateLog) Scan(ctx context.Context, q Scan, found func([]uint32, int64, int64)) error {
+	corrected := &memoryLog{events: slices.Clone(l.events)}
+	for i := range corrected.events {
+		corrected.events[i].Time = l.CorrectedTime(uint32(i))
+	}
+	return corrected.Scan(ctx, q, found)
+}
 
 func TestTimes_AreCorrectedExceptInTheDetails(t *testing.T) {
 	s := newTestScreen(t, 100, 30)

@@ -18,9 +18,7 @@ func (m *Model) parseQuery(s string) (*query.Query, error) { return query.Parse(
 // scanFor returns the conditions of q. Its times of day refer to the date of the cursor when it is first used.
 func (m *Model) scanFor(q *query.Query) Scan {
 	q.Day = cmp.Or(q.Day, m.cursorTime.Truncate(24*time.Hour))
-	scan := q.Scan(m.opt.Log, m.latest.NodeOf)
-	scan.Keep = m.onCommonClock(scan.Keep)
-	return scan
+	return q.Scan(m.opt.Log, m.latest.NodeOf)
 }
 
 // possibleID matches the words that are long enough to be a generated ID.

@@ -2,10 +2,8 @@ package tui
 
 import (
 	"context"
-	"strings"
 	"time"
 
-	"zlog/internal/data/event"
 	"zlog/internal/search/query"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -140,13 +138,7 @@ func (m *Model) scan(ctx context.Context, head scanProgressMsg, q *query.Query, 
 		}
 	}
 
-	ruleMatches, err := m.findRuleMatches(ctx, q)
-	if err == nil && ruleMatches != nil {
-		err = m.scanRecords(ctx, scan, ruleMatches, found)
-	} else if err == nil {
-		err = log.Scan(ctx, scan, found)
-	}
-
+	err := q.Select(ctx, log, scan, m.opt.RuleLines, found)
 	if err != nil && ctx.Err() == nil {
 		msg := head
 		msg.err = err
@@ -171,58 +163,6 @@ func sendIfReady(ch chan<- scanProgressMsg, msg scanProgressMsg) bool {
 	default:
 		return false
 	}
-}
-
-// findRuleMatches returns the records that match the rule: terms of q, or q.records if it has no such terms.
-func (m *Model) findRuleMatches(ctx context.Context, q *query.Query) ([]uint32, error) {
-	rules := q.RulePatterns()
-	if len(rules) == 0 {
-		return q.Records, nil
-	}
-	ids := []uint32{}
-	for _, p := range rules {
-		if err := m.opt.RuleLines(ctx, p, func(source string, line int) {
-			if id, ok := m.opt.Log.Find(source, line); ok {
-				ids = append(ids, id)
-			}
-		}); err != nil {
-			return nil, err
-		}
-	}
-	return ids, nil
-}
-
-// satisfies reports whether e passes each test that scan has.
-func satisfies(e *event.Event, scan Scan) bool {
-	if scan.Keep != nil && !scan.Keep(e) {
-		return false
-	}
-	if !strings.Contains(strings.ToLower(e.Text), string(scan.Need)) {
-		return false
-	}
-	return scan.Match == nil || scan.Match([]byte(e.Text))
-}
-
-// scanRecords passes those of the records in ids that satisfy scan to found.
-func (m *Model) scanRecords(ctx context.Context, scan Scan, ids []uint32, found func([]uint32, int64, int64)) error {
-	total := int64(len(ids))
-	for at := 0; at < len(ids); at += 256 {
-		if err := ctx.Err(); err != nil {
-			return err
-		}
-		part := ids[at:min(at+256, len(ids))]
-		var out []uint32
-		for i, e := range m.opt.Log.Events(part) {
-			if satisfies(&e, scan) {
-				out = append(out, part[i])
-			}
-		}
-		if out != nil {
-			found(out, int64(at), total)
-		}
-	}
-	found(nil, total, total)
-	return nil
 }
 
 // handleScanProgress applies a filter or search result and returns a command that waits for the next one.

@@ -12,6 +12,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/search/index"
+	"zlog/internal/search/query"
 )
 
 // Log provides the merged records of all sources. A record's ID is stable, but its row, which is its position in the
@@ -81,11 +82,10 @@ type Meaning struct {
 
 // Options holds the TUI's settings and dependencies. Accept and Open may be nil, which disables their keys.
 type Options struct {
-	Updates <-chan Update
-	Log     Log                           // required
-	Meaning func(e *event.Event) *Meaning // optional
-	// RuleLines calls found for each line that matches a signature whose ID matches pattern, which may contain *.
-	RuleLines func(ctx context.Context, pattern string, found func(source string, line int)) error
+	Updates   <-chan Update
+	Log       Log                           // required
+	Meaning   func(e *event.Event) *Meaning // optional
+	RuleLines query.RuleLines
 	Report    func(kind string, w io.Writer, r *diagnosis.Result) error // kind is one of Kinds
 	Kinds     []string                                                  // report formats, preferred first
 	// WriteTicket writes a redacted report or bundle, and returns notes to read before sharing it. It is slow.

@@ -2,7 +2,9 @@ package loader
 
 import (
 	"context"
+	"fmt"
 	"io"
+	"math"
 	"time"
 
 	"zlog/internal/data/diagnosis"
@@ -67,23 +69,21 @@ func (l *Loader) indexFile(ctx context.Context, s *input, sorter *sortScheduler)
 		if err != nil {
 			return nil //nolint:nilerr // the report names what cannot be read
 		}
+		opt.ReuseBuffers = true
+		if l.need != nil {
+			opt.Filter = index.MarkLines(l.need)
+			opt.Silence = math.MaxInt64 // a record after a silence would bypass the filter
+		}
 		l.read(ctx, name, f.Reader(s.src.Size()), opt, func(e *event.Event) { f.Add(e, 0) })
 		return ctx.Err()
 	}
 
-	var read []diagnosis.Source
-	err := l.spoolRecords(ctx, func(emit func(*event.Event)) { read = s.src.Read(ctx, opt, emit) })
-	for i := range read {
-		if read[i].ReversedLines > 0 {
-			l.index.RenumberReversed(read[i].Name, read[i].ReversedLines)
-		}
-	}
-	return err
+	return l.spoolRecords(ctx, func(emit func(*event.Event)) []diagnosis.Source { return s.src.Read(ctx, opt, emit) })
 }
 
 // spoolRecords indexes a compressed file or archive. It copies the text of each record that read emits to the spool,
 // because the index cannot read it back from the source.
-func (l *Loader) spoolRecords(ctx context.Context, read func(emit func(*event.Event))) error {
+func (l *Loader) spoolRecords(ctx context.Context, read func(emit func(*event.Event)) []diagnosis.Source) error {
 	if l.spool == nil {
 		spool, err := fileio.CreateTemp()
 		if err != nil {
@@ -100,7 +100,7 @@ func (l *Loader) spoolRecords(ctx context.Context, read func(emit func(*event.Ev
 		end = info.Size()
 	}
 
-	read(func(e *event.Event) {
+	sources := read(func(e *event.Event) {
 		if f == nil || e.Source != member {
 			if f != nil {
 				end = f.End()
@@ -110,8 +110,16 @@ func (l *Loader) spoolRecords(ctx context.Context, read func(emit func(*event.Ev
 		}
 		if failed == nil && f.End() < fileio.MaxTempBytes {
 			failed = f.Spool(e)
+		} else if failed == nil && l.opt.Batch {
+			failed = fmt.Errorf("%s: the compressed logs have more than %d GB; unpack them first",
+				e.Source, fileio.MaxTempBytes>>30)
 		}
 	})
+	for i := range sources {
+		if sources[i].ReversedLines > 0 {
+			l.index.RenumberReversed(sources[i].Name, sources[i].ReversedLines)
+		}
+	}
 	if failed != nil {
 		return failed
 	}
@@ -127,6 +135,9 @@ type sortScheduler struct {
 }
 
 func (s *sortScheduler) sortIfDue(ctx context.Context) {
+	if s.l.opt.Batch {
+		return
+	}
 	if s.l.index.Added() >= s.nextSortAt {
 		s.sortNow(ctx)
 	} else if time.Since(s.lastPublished) > 200*time.Millisecond {
@@ -197,13 +208,14 @@ func (l *Loader) indexNewLines(ctx context.Context, g *growingSource, ended bool
 		return nil
 	}
 
-	if g.file == nil && g.input.spooler.isArchiveOrCompressed() {
+	s := g.input.spooler
+	if g.file == nil && (s.isArchiveOrCompressed() || ended && !parser.IsPlainText(s.name, s.spool)) {
 		if !ended || g.lastRecordOpen {
 			return nil
 		}
 		g.lastRecordOpen = true // an archive is read only once
-		return l.spoolRecords(ctx, func(emit func(*event.Event)) {
-			l.read(ctx, g.input.src.Name, g.input.spooler.newReader(), parser.Options{}, emit)
+		return l.spoolRecords(ctx, func(emit func(*event.Event)) []diagnosis.Source {
+			return l.read(ctx, g.input.src.Name, g.input.spooler.newReader(), parser.Options{}, emit)
 		})
 	}
 

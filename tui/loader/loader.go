@@ -1,5 +1,5 @@
-// Package loader reads logs for the TUI. One goroutine analyzes them exactly as zlog diagnose does, another indexes
-// every record, and both publish their progress as tui.Updates.
+// Package loader reads logs for the TUI and zlog search. One goroutine analyzes them exactly as zlog diagnose does,
+// another indexes every record, and both publish their progress as tui.Updates.
 //
 //	paths ─► Open ─┬─► analysis (prefiltered; a preview first if the input is large) ─┬─► Updates
 //	               └─► index (every record) ─────────────────────────────────────────┘
@@ -9,8 +9,10 @@ package loader
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"os"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -38,6 +40,12 @@ type Options struct {
 
 	Follow     bool   // keep reading files as they grow, rotate and appear
 	IgnoreFile string // where Accept records patterns
+
+	// Batch is for a caller that needs only the last update. It omits early results, the timeline and Log.Type.
+	Batch bool
+	// IndexOnly returns, given the result of a Batch, lower-case text without which a record of a plain file need not
+	// be indexed. It may be nil, or return nil.
+	IndexOnly func(tui.Update) []byte
 }
 
 // Loader loads logs in the background. Its methods are safe for concurrent use.
@@ -52,6 +60,7 @@ type Loader struct {
 	ready     chan struct{} // closed once analysis is set
 	following atomic.Bool   // files are being followed, so sources may still appear or grow
 	spool     *os.File      // holds the records of archives
+	need      []byte        // the result of Options.IndexOnly
 	err       error
 
 	analyzing sync.Mutex // held for a whole analysis, so that an older result never replaces a newer one
@@ -85,7 +94,9 @@ func Start(ctx context.Context, opt Options) *Loader {
 	l.index = index.New(func(chunk io.Reader, emit func(*event.Event)) {
 		l.read(context.Background(), "", chunk, parser.Options{}, emit)
 	})
-	l.index.Types = &survey.Types{}
+	if !opt.Batch {
+		l.index.Types = &survey.Types{}
+	}
 	l.wg.Go(func() {
 		defer l.closeUpdates()
 		if err := l.run(ctx); err != nil && ctx.Err() == nil {
@@ -101,6 +112,14 @@ func (l *Loader) Updates() <-chan tui.Update { return l.updates }
 
 // Log returns the records loaded so far.
 func (l *Loader) Log() tui.Log { return l.index }
+
+// ReadBatch returns the first records of ids; see index.Index.ReadBatch.
+func (l *Loader) ReadBatch(ids []uint32) []event.Event { return l.index.ReadBatch(ids) }
+
+// FailedToOpen reports whether Options.Open returned the named source as unreadable.
+func (l *Loader) FailedToOpen(name string) bool {
+	return slices.ContainsFunc(l.unreadableSources(), func(s diagnosis.Source) bool { return s.Name == name })
+}
 
 // Snapshot analyzes the input loaded so far. open returns that input again, without the lines that a pipe or a followed
 // file has gained since, whose names redaction would not know. It must not be called before the first result.
@@ -178,9 +197,11 @@ func (l *Loader) Close() (*diagnosis.Result, error) {
 }
 
 // read parses r as the named source. Text between records is included, because it may be evidence.
-func (l *Loader) read(ctx context.Context, name string, r io.Reader, opt parser.Options, emit func(*event.Event)) {
+func (l *Loader) read(
+	ctx context.Context, name string, r io.Reader, opt parser.Options, emit func(*event.Event),
+) []diagnosis.Source {
 	opt.Limits, opt.IncludeUnstructured = l.analysis.Limits, true
-	l.newSource(name, r).Read(ctx, opt, emit)
+	return l.newSource(name, r).Read(ctx, opt, emit)
 }
 
 // newSource returns a source with the given name that reads from r.
@@ -245,6 +266,10 @@ func (l *Loader) run(ctx context.Context) error {
 			wg.Go(func() { s.spooler.run(ctx) })
 		}
 	}
+	if l.opt.Batch {
+		wg.Wait()
+		return panics.Catch(func() error { return l.runBatch(ctx) })
+	}
 	if l.opt.Follow && len(l.filePaths()) > 0 {
 		live = true
 		l.following.Store(true)
@@ -267,6 +292,23 @@ func (l *Loader) run(ctx context.Context) error {
 		u.Loading = nil
 	})
 	return errors.Join(errs...)
+}
+
+// runBatch analyzes the input, which must have ended, and then indexes it.
+func (l *Loader) runBatch(ctx context.Context) error {
+	for _, s := range l.allInputs() {
+		if s.spooler != nil && s.spooler.err != nil {
+			return fmt.Errorf("read %s: %w", s.src.Name, s.spooler.err)
+		}
+	}
+	if err := l.analyze(ctx, 0, 1); err != nil {
+		return err
+	}
+
+	if l.opt.IndexOnly != nil {
+		l.need = l.opt.IndexOnly(l.latest) // no other goroutine changes it
+	}
+	return l.indexAll(ctx)
 }
 
 // newInput decides how the lines of s are read back.
@@ -421,7 +463,10 @@ func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error 
 	}
 
 	nodeOf := cachedNodeNames(o.History.Set)
-	moments := o.Timeline()
+	var moments []diagnosis.Moment
+	if !l.opt.Batch {
+		moments = o.Timeline()
+	}
 	subjects := o.Subjects()
 	l.index.SetClock(o.History.OffsetOf)
 	if limit == 0 {

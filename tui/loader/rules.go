@@ -1,8 +1,8 @@
 package loader
 
 import (
+	"cmp"
 	"context"
-	"fmt"
 	"path"
 	"strings"
 	"sync"
@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/nodes"
+	"zlog/internal/search/query"
 	"zlog/parser"
 	"zlog/rules"
 	"zlog/tui"
@@ -39,49 +40,25 @@ func (l *Loader) Meaning(e *event.Event) *tui.Meaning {
 	return out
 }
 
-// RuleLines reads the input again and calls found for each line that matches a signature whose ID matches pattern.
+// Rules returns the rules. It must not be called before the first result.
+func (l *Loader) Rules() *rules.Set { return l.analysis.Rules }
+
+// RuleLines implements query.RuleLines.
 func (l *Loader) RuleLines(ctx context.Context, pattern string, found func(source string, line int)) error {
 	<-l.ready
+	l.mu.Lock()
+	result := cmp.Or(l.latest.Result, &diagnosis.Result{})
+	l.mu.Unlock()
+	return query.RuleFinder{Rules: l.analysis.Rules, Result: result, Read: l.readAll}.Lines(ctx, pattern, found)
+}
 
-	known := false
-	for _, sig := range l.analysis.Rules.Signatures {
-		ok, err := path.Match(pattern, sig.ID)
-		if err != nil {
-			return fmt.Errorf("rule:%s: %w", pattern, err)
-		}
-		known = known || ok
+// readAll reads the input loaded so far again.
+func (l *Loader) readAll(ctx context.Context, opt parser.Options, emit func(*event.Event)) {
+	opt.Limits = l.analysis.Limits
+	open := l.freezeInput()
+	for _, src := range open() {
+		src.Read(ctx, opt, emit)
 	}
-	if !known {
-		return fmt.Errorf("no rule matches %q", pattern)
-	}
-
-	emit := func(e *event.Event) {
-		for _, m := range l.analysis.Rules.Match(e) {
-			if ok, _ := path.Match(pattern, m.Signature); ok {
-				found(e.Source, e.Line)
-				return
-			}
-		}
-	}
-	opt := parser.Options{
-		Filter:              l.analysis.Rules.Prefilter(parser.JSONWarningLiterals()),
-		IncludeWarnings:     true,
-		FilterMarksWarnings: true,
-		IncludeUnstructured: true,
-		Limits:              l.analysis.Limits,
-	}
-
-	for _, s := range l.allInputs() {
-		if s.spooler != nil {
-			l.read(ctx, s.src.Name, s.spooler.newReader(), opt, emit)
-		} else {
-			s.src.Read(ctx, opt, emit)
-		}
-		if ctx.Err() != nil {
-			return ctx.Err()
-		}
-	}
-	return nil
 }
 
 // cachedNodeNames returns a memoized st.NodeOf that falls back to the stream name, then to the file's base name.

@@ -19,6 +19,7 @@ type spooler struct {
 	in       io.Reader // if nil, run opens the file called name
 	followed bool
 	spool    *os.File
+	err      error // why run stopped early; valid once it has returned
 
 	mu       sync.Mutex
 	n        int64 // bytes in the spool
@@ -93,11 +94,17 @@ func (s *spooler) Write(b []byte) (int, error) {
 func (s *spooler) run(ctx context.Context) {
 	defer s.finish()
 	if s.in != nil {
-		s.copy(ctx, s.in)
-	} else if f, err := os.Open(s.name); err == nil {
-		defer f.Close()
-		s.copy(ctx, f)
+		s.err = s.copy(ctx, s.in)
+		return
 	}
+
+	f, err := os.Open(s.name)
+	if err != nil {
+		s.err = err
+		return
+	}
+	defer f.Close()
+	s.err = s.copy(ctx, f)
 }
 
 // finish marks the input as ended.
@@ -108,16 +115,17 @@ func (s *spooler) finish() {
 }
 
 // copy spools in until EOF. A blocked read is canceled when ctx is done.
-func (s *spooler) copy(ctx context.Context, in io.Reader) {
+func (s *spooler) copy(ctx context.Context, in io.Reader) error {
 	r, err := cancelreader.NewReader(in)
 	if err != nil {
-		_, _ = io.Copy(s, in)
-		return
+		_, err = io.Copy(s, in)
+		return err
 	}
 	defer r.Close()
 	stop := context.AfterFunc(ctx, func() { r.Cancel() })
 	defer stop()
-	_, _ = io.CopyBuffer(writerOnly{s}, r, make([]byte, 256<<10))
+	_, err = io.CopyBuffer(writerOnly{s}, r, make([]byte, 256<<10))
+	return err
 }
 
 // writerOnly hides any ReadFrom method, so that io.CopyBuffer uses the given buffer.

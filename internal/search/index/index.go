@@ -10,6 +10,7 @@ package index
 
 import (
 	"io"
+	"strings"
 	"sync"
 	"time"
 
@@ -111,6 +112,8 @@ func (idx *Index) streamID(source, stream string) uint16 {
 		return 0
 	}
 
+	stream = strings.Clone(stream) // the parser may reuse its buffers
+	k.stream = stream
 	w := streamClock{source: source, stream: stream}
 	if idx.clock != nil {
 		w.offset = idx.clock(source, stream).Milliseconds()

@@ -3,6 +3,7 @@ package index
 import (
 	"bytes"
 	"container/list"
+	"slices"
 	"sort"
 
 	"zlog/internal/data/event"
@@ -11,31 +12,83 @@ import (
 // Events rereads and parses the records with the given IDs. If a record cannot be read, its message is the error.
 func (idx *Index) Events(ids []uint32) []event.Event {
 	out := make([]event.Event, len(ids))
-	missing := map[*File][]int{}
+	var missing []int
 	idx.mu.Lock()
 	for i, id := range ids {
 		if e, ok := idx.cache.get(id); ok {
 			out[i] = e
 		} else {
-			f := idx.chunks[id>>chunkBits].file
-			missing[f] = append(missing[f], i)
+			missing = append(missing, i)
 		}
 	}
 	idx.mu.Unlock()
 
-	for f, positions := range missing {
-		line := func(i int) int { return f.firstLineOf(ids[positions[i]]) }
-		sort.Slice(positions, func(a, b int) bool { return line(a) < line(b) })
-		for len(positions) > 0 { // read and parse nearby records together
-			n := 1
-			for n < len(positions) && line(n)-line(n-1) < 2*checkpointInterval {
-				n++
-			}
-			f.loadEvents(ids, positions[:n], out)
-			positions = positions[n:]
-		}
+	idx.load(ids, missing, out)
+
+	idx.mu.Lock()
+	defer idx.mu.Unlock()
+	for _, p := range missing {
+		idx.cache.put(ids[p], out[p])
 	}
 	return out
+}
+
+// ReadBatch is like Events, but for one pass over many records: it bypasses the cache, and returns only the first
+// records, as many as have a few megabytes of text. There is at least one, unless ids is empty.
+func (idx *Index) ReadBatch(ids []uint32) []event.Event {
+	const maxRecords = 16384
+	var positions []int
+	var size int64
+	lastBlock := map[*File][2]int64{}
+
+	idx.mu.RLock()
+	for len(positions) < min(len(ids), maxRecords) && size < maxRunBytes {
+		f, r := idx.record(ids[len(positions)])
+		start, end := f.blockOf(int(r.line), int(r.line)+int(r.lines))
+		if block := [2]int64{start, end}; block != lastBlock[f] {
+			lastBlock[f] = block
+			size += end - start
+		}
+		positions = append(positions, len(positions))
+	}
+	idx.mu.RUnlock()
+
+	out := make([]event.Event, len(positions))
+	idx.load(ids, positions, out)
+	return out
+}
+
+// A wantedRecord is a record to load, with its position in the result.
+type wantedRecord struct {
+	position   int
+	from, to   int   // its zero-based lines, without to
+	start, end int64 // the offsets of the checkpoints around them
+}
+
+// load sets out[p] to the record ids[p] for each p in positions. It reads and parses nearby records together.
+func (idx *Index) load(ids []uint32, positions []int, out []event.Event) {
+	byFile := map[*File][]wantedRecord{}
+	idx.mu.RLock()
+	for _, p := range positions {
+		f, r := idx.record(ids[p])
+		w := wantedRecord{position: p, from: int(r.line), to: int(r.line) + int(r.lines)}
+		w.start, w.end = f.blockOf(w.from, w.to)
+		byFile[f] = append(byFile[f], w)
+	}
+	idx.mu.RUnlock()
+
+	for f, wanted := range byFile {
+		slices.SortFunc(wanted, func(a, b wantedRecord) int { return a.from - b.from })
+		for len(wanted) > 0 {
+			n := 1
+			for n < len(wanted) && wanted[n].from-wanted[n-1].from < 2*checkpointInterval &&
+				wanted[n].end-wanted[0].start <= maxRunBytes {
+				n++
+			}
+			f.loadEvents(ids, wanted[:n], out)
+			wanted = wanted[n:]
+		}
+	}
 }
 
 func (f *File) firstLineOf(id uint32) int {
@@ -45,41 +98,35 @@ func (f *File) firstLineOf(id uint32) int {
 	return int(r.line)
 }
 
-// loadEvents sets out[p] to the record ids[p] for each p in positions, which must be sorted by line.
-func (f *File) loadEvents(ids []uint32, positions []int, out []event.Event) {
+// loadEvents sets the element of out for each wanted record. They must be sorted by line.
+func (f *File) loadEvents(ids []uint32, wanted []wantedRecord, out []event.Event) {
 	idx := f.index
-	idx.mu.RLock()
-	_, first := idx.record(ids[positions[0]])
-	_, last := idx.record(ids[positions[len(positions)-1]])
-	from := int(first.line)
-	to := int(last.line) + int(last.lines)
-	idx.mu.RUnlock()
-
-	raw, err := f.readLines(from, to)
-	byLine := make(map[int]event.Event, len(positions))
+	from := wanted[0].from
+	raw, err := f.readLines(from, wanted[len(wanted)-1].to)
 	if err == nil {
 		idx.parse(bytes.NewReader(raw), func(e *event.Event) {
-			own := *e
-			own.Fields = append([]event.Field(nil), e.Fields...)
-			byLine[own.Line-1+from] = own
+			line := e.Line - 1 + from
+			i := sort.Search(len(wanted), func(i int) bool { return wanted[i].from >= line })
+			for ; i < len(wanted) && wanted[i].from == line; i++ {
+				out[wanted[i].position] = *e
+				out[wanted[i].position].Fields = append([]event.Field(nil), e.Fields...)
+			}
 		})
 	}
 
-	idx.mu.Lock()
-	defer idx.mu.Unlock()
-	for _, p := range positions {
-		id := ids[p]
-		head := idx.head(id)
-		_, r := idx.record(id)
-		e, ok := byLine[int(r.line)]
+	idx.mu.RLock()
+	defer idx.mu.RUnlock()
+	for _, w := range wanted {
+		head := idx.head(ids[w.position])
+		e := &out[w.position]
 		switch {
 		case err != nil:
 			head.Msg = "cannot reread this line: " + err.Error()
-			e = head
-		case !ok:
-			head.Text = string(sliceLines(raw, int(r.line)-from, int(r.lines)))
+			*e = head
+		case e.Line == 0: // the parser found no record there
+			head.Text = string(sliceLines(raw, w.from-from, w.to-w.from))
 			head.Msg = head.Text
-			e = head
+			*e = head
 		default:
 			e.Source = head.Source
 			e.Line = head.Line
@@ -91,8 +138,6 @@ func (f *File) loadEvents(ids []uint32, positions []int, out []event.Event) {
 				e.Stream = head.Stream
 			}
 		}
-		out[p] = e
-		idx.cache.put(id, e)
 	}
 }
 
@@ -116,18 +161,28 @@ func sliceLines(raw []byte, skip, n int) []byte {
 	return bytes.TrimSuffix(raw[:end], []byte("\n"))
 }
 
-// maxReadBytes limits the size of a single read, because each record can be 1 MiB long.
-const maxReadBytes = 8 << 20
+const (
+	// maxRunBytes limits the text that is read for several records at once.
+	maxRunBytes = 4 << 20
+	// maxReadBytes limits a read for one record, which begins at a checkpoint. Each line before it can be 1 MiB long.
+	maxReadBytes = (checkpointInterval + 8) << 20
+)
+
+// blockOf returns the offsets of the checkpoints around the zero-based lines from through to-1. The caller must hold
+// the index's lock.
+func (f *File) blockOf(from, to int) (start, end int64) {
+	start = f.checkpoints[min(from/checkpointInterval, len(f.checkpoints)-1)]
+	if next := (to + checkpointInterval - 1) / checkpointInterval; next < len(f.checkpoints) {
+		return start, f.checkpoints[next]
+	}
+	return start, f.end
+}
 
 // readLines returns the text of the zero-based lines from through to-1.
 func (f *File) readLines(from, to int) ([]byte, error) {
 	f.index.mu.RLock()
 	mark := min(from/checkpointInterval, len(f.checkpoints)-1)
-	start := f.checkpoints[mark]
-	end := f.end
-	if m := (to + checkpointInterval - 1) / checkpointInterval; m < len(f.checkpoints) {
-		end = f.checkpoints[m]
-	}
+	start, end := f.blockOf(from, to)
 	f.index.mu.RUnlock()
 
 	buf := make([]byte, min(end-start, maxReadBytes))

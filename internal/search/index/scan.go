@@ -5,14 +5,15 @@ import (
 	"context"
 	"io"
 	"sort"
+	"time"
 
-	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 )
 
-// Query selects records for Scan. A record matches if Keep accepts its Head, and one of its raw lines both contains
-// Need and satisfies Match. Need must be lower case and is matched case-insensitively. Nil fields are ignored. The line
-// passed to Match is valid only during the call. If Need is nil, Keep sees a record just before Match sees its lines.
+// Query selects records for Scan. A record matches if Keep accepts its Head, whose time is on the common clock, and one
+// of its raw lines both contains Need and satisfies Match. Need must be lower case and is matched case-insensitively.
+// Nil fields are ignored. The line passed to Match is valid only during the call. If Need is nil, Keep sees a record
+// just before Match sees its lines.
 type Query struct {
 	Keep  func(*event.Event) bool
 	Need  []byte
@@ -79,7 +80,7 @@ func (s *fileSearcher) run(ctx context.Context) error {
 	if !inLineOrder {
 		sort.SliceStable(s.ids, func(a, b int) bool { return s.f.firstLineOf(s.ids[a]) < s.f.firstLineOf(s.ids[b]) })
 	}
-	if s.match == nil && s.need == nil {
+	if s.match == nil && s.need == nil || len(s.ids) == 0 {
 		return s.filterHeads(ctx)
 	}
 
@@ -126,10 +127,14 @@ func (s *fileSearcher) run(ctx context.Context) error {
 // searchBlock examines only the lines of b that contain s.need. Counting the newlines between them is much cheaper than
 // visiting every line.
 func (s *fileSearcher) searchBlock(b []byte) {
-	s.lowered = textutil.AppendLower(s.lowered[:0], b)
 	s.idx.mu.RLock()
 	defer s.idx.mu.RUnlock()
+	if lines := bytes.Count(b, []byte{'\n'}); !s.hasRecordWithin(lines) { // an index from MarkLines has few
+		s.line += lines
+		return
+	}
 
+	s.lowered = lowerBlock(s.lowered, b)
 	at := 0
 	for {
 		i := bytes.Index(s.lowered[at:], s.need)
@@ -158,6 +163,19 @@ func (s *fileSearcher) searchBlock(b []byte) {
 	s.line += bytes.Count(s.lowered[at:], []byte{'\n'})
 }
 
+// hasRecordWithin reports whether the current line or one of the next n may belong to a record.
+func (s *fileSearcher) hasRecordWithin(n int) bool {
+	after := sort.Search(len(s.ids), func(i int) bool {
+		_, r := s.idx.record(s.ids[i])
+		return int(r.line) > s.line+n
+	})
+	if after == 0 {
+		return false
+	}
+	_, r := s.idx.record(s.ids[after-1])
+	return r.lines == 255 || int(r.line)+int(r.lines) > s.line
+}
+
 // addCurrentRecord adds the record that contains the current line to the batch, unless it is already there.
 func (s *fileSearcher) addCurrentRecord() {
 	n := sort.Search(len(s.ids)-s.next, func(i int) bool {
@@ -178,12 +196,21 @@ func (s *fileSearcher) addCurrentRecord() {
 		return
 	}
 	s.decided = true
-	if s.keep != nil {
-		if h := s.idx.head(id); !s.keep(&h) {
-			return
-		}
+	if s.keeps(id) {
+		s.batch = append(s.batch, id)
 	}
-	s.batch = append(s.batch, id)
+}
+
+// keeps reports whether s.keep accepts a record. The caller must hold the index's lock.
+func (s *fileSearcher) keeps(id uint32) bool {
+	if s.keep == nil {
+		return true
+	}
+	s.head = s.idx.head(id)
+	if _, r := s.idx.record(id); r.at != noTime {
+		s.head.Time = time.UnixMilli(s.idx.correctedMillis(r)).UTC()
+	}
+	return s.keep(&s.head)
 }
 
 // matchLines calls s.match for each line of b. Records are sorted by line, so one pass pairs lines with records.
@@ -205,14 +232,10 @@ func (s *fileSearcher) matchLines(b []byte) {
 				break
 			}
 			s.next++
-			s.decided = false
+			s.decided = !s.keeps(id)
 			s.recordEnd = int(r.line) + int(r.lines)
 			if r.lines == 255 {
 				s.recordEnd = 1 << 62
-			}
-			if s.keep != nil {
-				s.head = s.idx.head(id)
-				s.decided = !s.keep(&s.head)
 			}
 		}
 
@@ -237,8 +260,7 @@ func (s *fileSearcher) filterHeads(ctx context.Context) error {
 		n := min(len(s.ids), chunkSize)
 		s.idx.mu.RLock()
 		for _, id := range s.ids[:n] {
-			h := s.idx.head(id)
-			if s.keep == nil || s.keep(&h) {
+			if s.keeps(id) {
 				s.batch = append(s.batch, id)
 			}
 		}

@@ -112,6 +112,8 @@ func isLikelyTypo(a, b string) bool {
 	return at == len(a) && a[0] == b[0]
 }
 
+const maxListedSources = 5
+
 // Warning describes likely mistakes in q: misspelled keys and unknown nodes or sources. It returns "" if there are
 // none.
 func (q *Query) Warning(known Names) string {
@@ -130,7 +132,8 @@ func (q *Query) Warning(known Names) string {
 			_, p = splitOperator(p[len("source"):])
 			matches := func(s string) bool { return matchGlob(p, s) || matchGlob(p, path.Base(s)) }
 			if !slices.ContainsFunc(known.Sources, matches) {
-				out = append(out, "unknown source “"+p+"”; press 4 for the list")
+				out = append(out, "unknown source “"+p+"”; known sources: "+
+					textutil.AndAtMost(known.Sources, maxListedSources, "more"))
 			}
 		}
 	}

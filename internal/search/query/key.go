@@ -1,6 +1,7 @@
 package query
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"slices"
@@ -26,7 +27,9 @@ func parseKeyedTerm(s string) (t Term, ok bool, err error) {
 			matchMeta:   func(h *recordMeta) bool { return matchAnyGlob(list, h.node()) },
 		}
 	case hasKey(s, "rule"):
-		_, t.rule = splitOperator(s[len("rule"):])
+		var op string
+		op, t.rule = splitOperator(s[len("rule"):])
+		t.Negated = op == "!="
 		if t.rule == "" {
 			return t, true, fmt.Errorf("rule: needs a rule ID, which may contain *")
 		}
@@ -42,7 +45,7 @@ func parseKeyedTerm(s string) (t Term, ok bool, err error) {
 		if err != nil {
 			return t, true, err
 		}
-		t = Term{Description: s[:5] + " this time", matchMeta: func(h *recordMeta) bool {
+		t = Term{Description: s[:5] + " this time", testsTime: true, matchMeta: func(h *recordMeta) bool {
 			at := bound(h)
 			if s[0] == 's' {
 				return !h.e.Time.Before(at)
@@ -75,20 +78,43 @@ func parseLevelTerm(s string) (Term, error) {
 	if want == event.LevelUnknown {
 		return Term{}, fmt.Errorf("level: want trace, debug, info, warn, error, fatal or panic")
 	}
-	holds := map[string]func(event.Level) bool{
-		">=": func(l event.Level) bool { return l >= want },
-		">":  func(l event.Level) bool { return l > want },
-		"<=": func(l event.Level) bool { return l <= want },
-		"<":  func(l event.Level) bool { return l < want },
-		"=":  func(l event.Level) bool { return l == want },
-		":":  func(l event.Level) bool { return l == want },
-		"==": func(l event.Level) bool { return l == want },
-		"!=": func(l event.Level) bool { return l != want },
-	}[op]
+	holds := comparisons[event.Level]()[op]
 	if holds == nil {
 		return Term{}, fmt.Errorf("level%s: want =, !=, <, <=, > or >=", op)
 	}
-	return Term{Description: "log level", matchMeta: func(h *recordMeta) bool { return holds(h.e.Level) }}, nil
+	return Term{Description: "log level", matchMeta: func(h *recordMeta) bool { return holds(h.e.Level, want) }}, nil
+}
+
+// comparisons returns the meaning of each operator.
+func comparisons[T cmp.Ordered]() map[string]func(a, b T) bool {
+	equal := func(a, b T) bool { return a == b }
+	return map[string]func(a, b T) bool{
+		">=": func(a, b T) bool { return a >= b },
+		">":  func(a, b T) bool { return a > b },
+		"<=": func(a, b T) bool { return a <= b },
+		"<":  func(a, b T) bool { return a < b },
+		"!=": func(a, b T) bool { return a != b },
+		"=":  equal, ":": equal, "==": equal,
+	}
+}
+
+// Restrict adds the terms for --node, --since and --until, each of which may be empty.
+func (q *Query) Restrict(node string, since, until timespec.Spec) {
+	if node != "" {
+		t, _, _ := parseKeyedTerm("node=" + node) // any name is valid
+		t.Text = "node=" + node
+		q.Terms = append(q.Terms, t)
+	}
+	if since != (timespec.Spec{}) {
+		q.Terms = append(q.Terms, Term{testsTime: true, matchMeta: func(h *recordMeta) bool {
+			return !h.e.Time.Before(since.Resolve(h.begin, h.end))
+		}})
+	}
+	if until != (timespec.Spec{}) {
+		q.Terms = append(q.Terms, Term{testsTime: true, matchMeta: func(h *recordMeta) bool {
+			return !h.e.Time.After(until.Resolve(h.begin, h.end))
+		}})
+	}
 }
 
 // parseTimeBound parses a time in any form that --since takes. A time of day is on Query.Day.

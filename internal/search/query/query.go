@@ -1,12 +1,14 @@
-// Package query implements the filter language of the TUI and the MCP server.
+// Package query implements the filter language of zlog search, the TUI and the MCP server.
 package query
 
 import (
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -14,7 +16,7 @@ import (
 
 // Query is a parsed filter or search. A record matches if it satisfies every term.
 //
-//	word  this|that  !not  "exact text"  key=value  /regex/  ~fuzzy
+//	word  this|that  !not  "exact text"  key=value  key>2  /regex/  ~fuzzy
 //	ctrl2  error  20:00:50-20:00:58    (a name, a level, a time range; quote them to match text)
 //	about=wiki  level>=warn  node=ctrl2,ctrl3  rule:raft-*  source:ctrl1*  since:10m  until:19:40
 type Query struct {
@@ -36,6 +38,7 @@ type Term struct {
 	requiredText []byte   // lower-case text that every match contains, or nil
 	isVerbatim   bool     // matchLine needs the line neither decoded nor in lower case
 	ownNodes     []string // their records count as satisfying matchLine
+	testsTime    bool     // matchMeta depends on when the log begins or ends
 	rule         string
 	highlight    string // regular expression for the text to highlight
 }
@@ -69,7 +72,22 @@ func NamesIn(r *diagnosis.Result, subjects []diagnosis.Subject) Names {
 	return n
 }
 
-// Parse parses a query. It returns nil if s has no terms.
+// A SyntaxError says what is wrong with a term, and where the term begins.
+type SyntaxError struct {
+	Query  string
+	Offset int // in bytes
+	Err    error
+}
+
+// Error implements error.
+func (e *SyntaxError) Error() string { return e.Err.Error() }
+
+// Column returns the position of the term in characters, starting at 1.
+func (e *SyntaxError) Column() int { return utf8.RuneCountInString(e.Query[:e.Offset]) + 1 }
+
+var errOpenQuote = errors.New(`missing closing quote; write "exact text" or key="two words"`)
+
+// Parse parses a query. It returns nil if s has no terms. Its error is a *SyntaxError.
 func Parse(s string, known Names) (*Query, error) {
 	s = strings.TrimSpace(strings.ToValidUTF8(s, "\ufffd")) // plain mode may read invalid UTF-8
 	q := &Query{Text: s}
@@ -88,7 +106,7 @@ func Parse(s string, known Names) (*Query, error) {
 		for _, t := range parts {
 			parsed, err := q.parseTerm(t, known)
 			if err != nil {
-				return nil, err
+				return nil, &SyntaxError{s, t.offset, err}
 			}
 			parsed.Text = t.raw
 			q.Terms = append(q.Terms, parsed)
@@ -123,16 +141,17 @@ func isPastedLine(s string) bool { return logLinePrefix.MatchString(s) || len(s)
 
 type token struct {
 	raw     string
+	offset  int // of raw in the query
 	text    string
 	exact   bool
 	negated bool
 }
 
-// tokenize splits s at spaces that are not inside quotes or a /regex/.
-func tokenize(s string) ([]token, error) {
+// tokenize splits query at spaces that are not inside quotes or a /regex/.
+func tokenize(query string) ([]token, error) {
 	var out []token
-	for s = strings.TrimLeft(s, " "); s != ""; s = strings.TrimLeft(s, " ") {
-		var t token
+	for s := strings.TrimLeft(query, " "); s != ""; s = strings.TrimLeft(s, " ") {
+		t := token{offset: len(query) - len(s)}
 		whole := s
 		if s[0] == '!' && len(s) > 1 {
 			t.negated = true
@@ -147,7 +166,7 @@ func tokenize(s string) ([]token, error) {
 		case s[0] == '"':
 			n := strings.IndexByte(s[1:], '"')
 			if n < 0 {
-				return nil, fmt.Errorf(`missing closing quote`)
+				return nil, &SyntaxError{query, t.offset, errOpenQuote}
 			}
 			t.text = s[1 : n+1]
 			t.exact = true
@@ -159,7 +178,7 @@ func tokenize(s string) ([]token, error) {
 			if at := strings.Index(s, `="`); at >= 0 && at < end { // key="more words"
 				n := strings.IndexByte(s[at+2:], '"')
 				if n < 0 {
-					return nil, fmt.Errorf(`missing closing quote`)
+					return nil, &SyntaxError{query, t.offset, errOpenQuote}
 				}
 				end = at + 3 + n
 			}
@@ -203,6 +222,11 @@ func (q *Query) parseTerm(t token, known Names) (Term, error) {
 		}, nil
 	}
 
+	if parsed, ok := q.parseComparison(t.text); ok {
+		parsed.Negated = t.negated
+		return parsed, nil
+	}
+
 	if key, _, ok := strings.Cut(t.text, ":"); ok {
 		q.checkKeyTypo(key, ":", "plain text")
 	}
@@ -229,7 +253,8 @@ func parseTextTerm(s string) (Term, error) {
 	if len(s) > 2 && s[0] == '/' && s[len(s)-1] == '/' {
 		re, err := regexp.Compile("(?i)" + s[1:len(s)-1])
 		if err != nil {
-			return Term{}, fmt.Errorf("%s: %s", s, strings.TrimPrefix(err.Error(), "error parsing regexp: "))
+			why, _, _ := strings.Cut(strings.TrimPrefix(err.Error(), "error parsing regexp: "), ": `(?i)")
+			return Term{}, fmt.Errorf(`%s: %s; to match text, write "%s"`, s, why, s[1:len(s)-1])
 		}
 		return Term{
 			Description: "regular expression",
@@ -310,7 +335,7 @@ func parseImplicitTerm(s string, known Names) (Term, bool) {
 		end += timePrecision(to) // 20:00 is the whole minute
 	}
 
-	return Term{Description: TimeRangeTerm, matchMeta: func(h *recordMeta) bool {
+	return Term{Description: TimeRangeTerm, testsTime: true, matchMeta: func(h *recordMeta) bool {
 		day := h.day
 		from, to := day.Add(start), day.Add(end)
 		if end < start {

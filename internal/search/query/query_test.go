@@ -48,6 +48,35 @@ func TestFieldFilters(t *testing.T) {
 	}
 }
 
+func TestQuery_ComparesNumbers(t *testing.T) {
+	for _, test := range []struct {
+		filter, line string
+		want         bool
+	}{
+		{"term>2", `{"term":10}`, true},
+		{"term>2", `{"term":2}`, false},
+		{"term>=2", `level=info term=2 msg=x`, true},
+		{"lastIndex<2.5", `INFO x: {lastIndex=[-3]} y`, true},
+		{"term<=3", `{"msg":"{\"term\":\"3\"}"}`, true},
+		{"term>2", `{"last-term":9,"terminator":9,"term":1}`, false},
+		{"term>2", `{"msg":"long term","term":3}`, true},
+		{"peer.port>80", `{"peer":{"port":443}}`, true},
+		{"took>2", `{"took":"3ms"}`, false},
+		{"v>1", `{"v":"1.6.8"} v=19:30:00 v=inf`, false},
+		{"term>2", `{"msg":"expected term\u003e2"}`, true},
+		{"!term>2", `{"term":3}`, false},
+		{"a>b", `a>b`, true},
+	} {
+		q, err := Parse(test.filter, Names{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := q.lineFilter()([]byte(test.line)); got != test.want {
+			t.Errorf("%s of %s: %t", test.filter, test.line, got)
+		}
+	}
+}
+
 // FuzzQuery checks that no input panics, and that every line a query matches contains the query's required text.
 func FuzzQuery(f *testing.F) {
 	for _, s := range []string{"level>=warn node=x", `a="b c" d!=e*`, "\xff=\xfe", `"`, "!", "=", "a=*", "since:", "a.b=[(", "\\", "rule:[", "x=\"", "(?i"} {

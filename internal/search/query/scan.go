@@ -46,6 +46,14 @@ func (q *Query) Scan(log Log, nodeOf func(source, stream string) string) index.Q
 	}}
 }
 
+// DecidingText returns lower-case text such that the records without it have no effect on the result of q, or nil.
+func (q *Query) DecidingText() []byte {
+	if slices.ContainsFunc(q.Terms, func(t Term) bool { return t.testsTime }) {
+		return nil
+	}
+	return q.requiredText()
+}
+
 // metaFilter returns a predicate for the terms that test record metadata, or nil if there are none.
 func (q *Query) metaFilter(log Log, nodeOf func(source, stream string) string) func(*event.Event) bool {
 	var tests []Term

@@ -158,31 +158,27 @@ func (s *snapshot) search(ctx context.Context, filter string, offset, limit int)
 	}
 	q = cmp.Or(q, &query.Query{})
 
-	ruled, err := s.matchRules(ctx, q.RulePatterns())
-	if err != nil {
-		return nil, 0, err
+	var all []uint32
+	finder := query.RuleFinder{Rules: s.analyzer.Rules, Result: s.result, Read: s.readAll}
+	add := func(found []uint32, _, _ int64) { all = append(all, found...) }
+	if err := q.Select(ctx, s.index, q.Scan(s.index, s.nodeOf), finder.Lines, add); err != nil {
+		return nil, 0, fmt.Errorf("invalid filter: %w", err)
 	}
 
-	var matched []bool // by record ID
-	err = s.index.Scan(ctx, q.Scan(s.index, s.nodeOf), func(found []uint32, _, _ int64) {
-		for _, id := range found {
-			if ruled == nil || ruled[id] {
-				matched = append(matched, make([]bool, max(0, int(id)+1-len(matched)))...)
-				matched[id] = true
-				total++
-			}
-		}
-	})
+	page := s.index.SortByRow(all)[min(max(offset, 0), len(all)):]
+	return page[:min(max(limit, 0), len(page))], len(all), nil
+}
 
-	for row, seen := 0, 0; seen < total && len(ids) < limit; row++ {
-		if id := s.index.At(row); int(id) < len(matched) && matched[id] {
-			seen++
-			if seen > offset {
-				ids = append(ids, id)
-			}
-		}
+// readAll reads every source again.
+func (s *snapshot) readAll(ctx context.Context, opt parser.Options, emit func(*event.Event)) {
+	opt.Limits = s.analyzer.Limits
+	for _, src := range s.sources {
+		name := s.relative(src.Name)
+		src.Read(ctx, opt, func(e *event.Event) {
+			e.Source = name
+			emit(e)
+		})
 	}
-	return ids, total, err
 }
 
 // findings returns the findings, followed by the open questions.

@@ -1,0 +1,96 @@
+package query
+
+import (
+	"context"
+	"fmt"
+	"path"
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/parser"
+	"zlog/rules"
+)
+
+// RuleLines calls found for each line that the term rule:pattern selects.
+type RuleLines func(ctx context.Context, pattern string, found func(source string, line int)) error
+
+// RuleFinder finds the lines of a rule by reading the logs again.
+type RuleFinder struct {
+	Rules  *rules.Set
+	Result *diagnosis.Result // of the logs
+	// Read reads every source with the given options, to which it adds its limits.
+	Read func(ctx context.Context, opt parser.Options, emit func(*event.Event))
+}
+
+// Lines implements RuleLines. A signature stands for the lines that match it. A diagnosis stands for its evidence, the
+// signatures that it tests and those that its findings explain.
+func (f RuleFinder) Lines(ctx context.Context, pattern string, found func(source string, line int)) error {
+	if _, err := path.Match(pattern, ""); err != nil {
+		return fmt.Errorf("rule:%s: %w", pattern, err)
+	}
+	signatures, cited, known := f.resolve(pattern)
+	if !known {
+		return fmt.Errorf("no rule matches %q; use the ID of a finding, or one from zlog rules list", pattern)
+	}
+	for _, e := range cited {
+		found(e.Source, e.Line)
+	}
+
+	opt := parser.Options{
+		Filter:              f.Rules.Prefilter(parser.JSONWarningLiterals()),
+		IncludeWarnings:     true,
+		FilterMarksWarnings: true,
+		IncludeUnstructured: true,
+	}
+	matcher := f.Rules.Matcher()
+	f.Read(ctx, opt, func(e *event.Event) {
+		if slices.ContainsFunc(matcher.Match(e), func(m *event.Match) bool { return signatures[m.Signature] }) {
+			found(e.Source, e.Line)
+		}
+	})
+	return ctx.Err()
+}
+
+// resolve returns the signatures and the evidence that pattern stands for, and whether it names any rule.
+func (f RuleFinder) resolve(pattern string) (signatures map[string]bool, cited []diagnosis.Evidence, known bool) {
+	signatures = map[string]bool{}
+	for _, sig := range f.Rules.Signatures {
+		if matchGlob(pattern, sig.ID) {
+			signatures[sig.ID] = true
+			known = true
+		}
+	}
+
+	for _, rule := range f.Rules.Diagnoses {
+		if !matchGlob(pattern, rule.ID) {
+			continue
+		}
+		known = true
+		for _, variant := range rule.When {
+			for _, clause := range variant.Clauses {
+				for _, id := range clause.See {
+					signatures[id] = true
+				}
+			}
+		}
+	}
+
+	hasOwnLines := map[string]bool{}
+	for _, row := range f.Result.Signatures {
+		hasOwnLines[row.ID] = true
+	}
+	standsForOthers := func(id string) bool { return id != "" && !hasOwnLines[id] && matchGlob(pattern, id) }
+	for _, d := range slices.Concat(f.Result.Diagnoses, f.Result.Inconclusive) {
+		if standsForOthers(d.ID) {
+			cited = append(cited, d.Evidence...)
+			known = true
+		}
+	}
+	for _, row := range f.Result.Signatures {
+		if standsForOthers(row.ExplainedBy) {
+			signatures[row.ID] = true
+		}
+	}
+	return signatures, cited, known
+}
