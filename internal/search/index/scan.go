@@ -33,9 +33,13 @@ func (idx *Index) Scan(ctx context.Context, q Query, found func(ids []uint32, do
 	}
 	idx.mu.RUnlock()
 
+	var need *textFinder
+	if q.Need != nil {
+		need = newTextFinder(q.Need)
+	}
 	for _, f := range files {
 		s := fileSearcher{
-			idx: idx, f: f, keep: q.Keep, need: q.Need, match: q.Match, done: done, total: total, found: found,
+			idx: idx, f: f, keep: q.Keep, need: need, match: q.Match, done: done, total: total, found: found,
 		}
 		if err := s.run(ctx); err != nil {
 			return err
@@ -50,9 +54,8 @@ type fileSearcher struct {
 	idx         *Index
 	f           *File
 	keep        func(*event.Event) bool
-	need        []byte
+	need        *textFinder
 	match       func([]byte) bool
-	lowered     []byte
 	found       func([]uint32, int64, int64)
 	done, total int64
 	start, end  int64
@@ -134,18 +137,17 @@ func (s *fileSearcher) searchBlock(b []byte) {
 		return
 	}
 
-	s.lowered = lowerBlock(s.lowered, b)
 	at := 0
 	for {
-		i := bytes.Index(s.lowered[at:], s.need)
+		i := s.need.index(b[at:])
 		if i < 0 {
 			break
 		}
 
-		begin := at + bytes.LastIndexByte(s.lowered[at:at+i], '\n') + 1
-		s.line += bytes.Count(s.lowered[at:begin], []byte{'\n'})
+		begin := at + bytes.LastIndexByte(b[at:at+i], '\n') + 1
+		s.line += bytes.Count(b[at:begin], []byte{'\n'})
 		end := len(b)
-		if k := bytes.IndexByte(s.lowered[at+i:], '\n'); k >= 0 {
+		if k := bytes.IndexByte(b[at+i:], '\n'); k >= 0 {
 			end = at + i + k
 		}
 
@@ -160,7 +162,7 @@ func (s *fileSearcher) searchBlock(b []byte) {
 		s.line++
 		at = end + 1
 	}
-	s.line += bytes.Count(s.lowered[at:], []byte{'\n'})
+	s.line += bytes.Count(b[at:], []byte{'\n'})
 }
 
 // hasRecordWithin reports whether the current line or one of the next n may belong to a record.
