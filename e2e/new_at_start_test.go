@@ -11,7 +11,7 @@ func TestStart_NodeLostItsFiles(t *testing.T) {
 	distrusts := func(err string) []string { return cutOffRouter(during + "control-error ctrl1 " + err) }
 	returns := func(start ...string) []string {
 		return append([]string{
-			"07:59 starts-standalone ctrl1", "07:59 generates-domain aaa", "08:00..08:59 controller-runs",
+			"07:59 starts-standalone ctrl1", "07:59 generates-domain aaa",
 			"09:00 controller-stops", during + "handshake-fails " + badCertAlert,
 		}, start...)
 	}
@@ -48,6 +48,14 @@ func TestStart_NodeLostItsFiles(t *testing.T) {
 		"the same trust domain": {
 			logs: map[string][]string{
 				"er1": distrusts(otherCAError), "ctrl1": returns("09:01 starts-standalone ctrl1", "09:01 generates-domain aaa"),
+			},
+			fault: "router-cannot-reach-controller",
+		},
+		"other routers have used the new CA": {
+			logs: map[string][]string{
+				"er1": {"07:00 router-starts er1", "07:30 router-stops", "09:01 router-boots er1 v1.6.8",
+					during + "router-dials ctrl1.test " + sameName},
+				"ctrl1": {"08:00 starts-without-database ctrl1", "08:05 router-accepted er2", during + "handshake-fails " + badCertAlert},
 			},
 			fault: "router-cannot-reach-controller",
 		},
@@ -125,7 +133,7 @@ func TestStart_DiffersFromThePreviousOne(t *testing.T) {
 					"09:00 router-starts er2", "09:00 router-advertises new.test", "09:01..09:30 router-runs",
 				},
 			},
-			fault: "address-refuses-connections", says: "advertise new.test:3022 instead of er2.test:3022",
+			fault: "address-refuses-connections", says: "advertised new.test:3022 instead of er2.test:3022",
 		},
 	})
 }

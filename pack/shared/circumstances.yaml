@@ -135,7 +135,7 @@ network:
       summary: The failures began as {place} started with {new} instead of {old}.
 
     - id: new-address
-      summary: The failures began as {place} started to advertise {new} instead of {old}.
+      summary: Since its start before the failures, {place} has advertised {new} instead of {old}.
       causes:
         - cause: It may serve that name with a public certificate from `alt_server_certs`.
           if: {text: [unknown authority]}

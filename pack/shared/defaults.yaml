@@ -63,6 +63,7 @@ line-values: # values such as {host} that are parsed from the line, for use in r
     - '\bduration \\?"(?P<value>\d[\w.]*)\\?"'
     - '\bduplicate value ''(?P<value>[^'']+)'''
     - '(?P<recreated>verification (?:error|failure))\W+while trying to verify candidate authority' # the same name, another key
+    - '^(?P<defaultname>ziti-(?:edge-)?(?:router|controller)\d*)$' # a service in upstream's Compose files
     - '(?P<spent>token is expired|INVALID_ENROLLMENT_TOKEN|ENROLLMENT_EXPIRED|set ZITI_ENROLL_TOKEN to|ZITI_ENROLL_TOKEN is required)'
     - '\bunknown userid (?P<uid>\d+)'
 

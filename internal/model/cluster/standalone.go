@@ -9,6 +9,7 @@ import (
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/data/event/fact"
+	"zlog/internal/model/connection"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/raftlog"
 )
@@ -86,12 +87,15 @@ func (raft *Raft) RejectsEarlierRouter(name string, created, from time.Time) boo
 }
 
 // locksOutRouterFrom reports whether n rejects an earlier router for minutes, from soon after it created a database. That
-// router has a certificate from its PKI, so the network existed before, although no log may show it.
+// router has a certificate from its PKI, so the network existed before, unless a first setup has just enrolled routers.
 func (raft *Raft) locksOutRouterFrom(n *nodes.Node, created time.Time) bool {
 	const minLockout = 3 * time.Minute // a new router is unknown for some seconds
 	for _, m := range n.MatchesBetween(created, created.Add(event.Related)) {
 		if m.Capture(capture.UnknownRouter) != "" {
-			return raft.RejectsEarlierRouter(n.Name, created, m.At.Add(minLockout))
+			admits := func(e connection.Event) bool {
+				return e.AdmitsRouter() && e.Time.Add(-n.Offset).Before(m.At.Add(minLockout))
+			}
+			return !slices.ContainsFunc(n.ConnectionEvents, admits) && raft.RejectsEarlierRouter(n.Name, created, m.At.Add(minLockout))
 		}
 	}
 	return false

@@ -74,7 +74,7 @@ func (s *FreshStart) findRoot(n *nodes.Node) {
 		case former != "" && domain != former:
 			s.PKI = m
 		case former != "":
-			s.KeptRoot = true
+			s.KeptRoot, s.PKI = true, nil
 		}
 	}
 }

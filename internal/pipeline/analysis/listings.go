@@ -118,7 +118,7 @@ func (r *roster) currentRows() []*rosterRow {
 	type key struct{ source, place, namespace, name string }
 	podOf := func(row *rosterRow) key { return key{row.source, row.place, row.Namespace, row.Name} }
 	deploymentOf := func(row *rosterRow) key {
-		return key{row.source, row.place, row.Namespace, cmp.Or(nodes.DeploymentOf(row.Name), row.Name)}
+		return key{row.source, row.place, row.Namespace, cmp.Or(diagnosis.DeploymentOf(row.Name), row.Name)}
 	}
 
 	last := map[key]*rosterRow{}

@@ -57,10 +57,19 @@ func (j *judge) noteDismissed(c *finding.Judged, lines []*event.Match) {
 			runs.Add(at)
 		}
 
-		if begin, _ := j.Span(node); runs.Lasting.IsNew(begin) && 2*runs.Lasting.Count > len(attempts) {
+		begin, _ := j.Span(node)
+		if run := runs.Lasting; run.IsNew(begin) && 2*run.Count > len(attempts) && !j.isDuringBriefLoss(node, run) {
 			j.Ledger.Note(c.ID, diagnosis.Unexplained)
 		}
 	}
+}
+
+// isDuringBriefLoss reports whether a node had no control channel during a run of errors, and was back within minutes.
+func (j *judge) isDuringBriefLoss(node string, run event.Run) bool {
+	return slices.ContainsFunc(j.History.Connected(node, run.From.Add(-event.Nearby), run.From), func(s *health.Span) bool {
+		isBrief := s.Recovery != nil && s.Until.Sub(s.Time) <= event.Related
+		return s.Kind == diagnosis.ControlChannel && isBrief && run.Last.Sub(s.Until) <= event.Nearby
+	})
 }
 
 // noteOpenRejections handles the certificate errors that begin during a log and repeat up to its end. Any browser or

@@ -160,6 +160,12 @@ func hidesAttempts(h *hypothesis) answer {
 	return plainly(!slices.ContainsFunc(lead.Lines, isAttempt))
 }
 
+// failsAsIfStopped asks whether the attempts are refused, or Docker does not know a name, as that of a stopped container.
+func failsAsIfStopped(h *hypothesis) answer {
+	e := h.Edges[0]
+	return plainly(e.Class == rules.Refused || h.n.Rules.ValueIn("resolver", e.Line.Text) == dockerDNS)
+}
+
 // failWithoutTimeout asks whether the attempts at the layer of the lead fail with an error other than silence, which a
 // dead host or a broken path does not cause.
 func failWithoutTimeout(h *hypothesis) answer {

@@ -73,7 +73,7 @@ func (n *network) findCircumstances(g *group) (all []finding.Circumstance) {
 	return append(all, n.newAtStart(g)...)
 }
 
-// destinationOf returns the address with which most lines of the lead of g fail, or nil.
+// destinationOf returns the address with which most of the last lines of the lead of g fail, or nil.
 func (n *network) destinationOf(g *group) (most *destination) {
 	lead := g.Lead()
 	edges := map[*event.Match]finding.Edge{}
@@ -87,8 +87,8 @@ func (n *network) destinationOf(g *group) (most *destination) {
 		return r != nil && r.class != "" && (r.class == lead.Class || lead.Class == "")
 	})
 	counts, byHost := map[string]int{}, map[string]*destination{}
-	for i := len(lines) - 1; i >= 0; i -= 1 + len(lines)/maxRead {
-		d := n.readDestination(lines[i], edges[lines[i]])
+	for _, m := range slices.Backward(lines[max(0, len(lines)-maxRead):]) {
+		d := n.readDestination(m, edges[m])
 		if former := byHost[d.host]; former == nil || former.dialer == "" {
 			byHost[d.host] = d
 		}
@@ -134,13 +134,7 @@ func (n *network) hadReached(g *group, d *destination) bool {
 		return false
 	}
 
-	var since time.Time
-	if node := n.History.Node(d.dialer); node != nil {
-		if l := node.LifetimeAt(d.At); l != nil && l.StartLine() != nil {
-			since = l.From
-		}
-	}
-
+	since := n.lastStart(d.Match)
 	if d.layer == diagnosis.BackendLayer {
 		next := n.History.NextStart(d.dialer, d.At)
 		recovered := g.Status == diagnosis.Resolved && (next.IsZero() || next.After(g.Until.Time))
@@ -190,10 +184,10 @@ func (n *network) scopeOf(d *destination) []finding.Circumstance {
 		}
 
 		c := d.circumstance(row.id)
-		if row.needsContainer {
+		if row.needsContainer && n.Rules.ValueIn("defaultname", d.host) == "" {
 			c.InContainer = []string{d.dialer}
 		}
-		if row.needsContainer && d.class == rules.DNS && d.layer != diagnosis.BackendLayer { // its owner chose the name
+		if c.InContainer != nil && d.class == rules.DNS && d.layer != diagnosis.BackendLayer { // its owner chose the name
 			c.InContainer = slices.Concat(c.InContainer, []string{d.target},
 				n.Inventory.Nodes().OfKind(inventory.Controller).Names())
 		}

@@ -77,11 +77,11 @@ func (n *network) successorOf(name string, until time.Time) *history.FreshStart 
 	return nil
 }
 
-// distrustedController suspects the first controller whose CA is rejected, with or without its log.
+// distrustedController suspects a controller whose CA is rejected, and whose log was not provided.
 func distrustedController(h *hypothesis) *finding.Fault {
 	for _, e := range h.edges {
-		if e.Target.Kind == inventory.Controller && h.rejectsAuthority(e) {
-			return h.distrustOf(cmp.Or(h.n.loggedTarget(e), e.Target))
+		if e.Target.Kind == inventory.Controller && h.rejectsAuthority(e) && h.n.loggedTarget(e) == nil {
+			return h.distrustOf(e.Target)
 		}
 	}
 	return nil
@@ -134,7 +134,8 @@ func hasOtherRoot(h *hypothesis) answer {
 // meetsRecreatedRoot asks whether a peer found a CA with the name of the one that it trusts, but with another key. No
 // proxy has that.
 func meetsRecreatedRoot(h *hypothesis) answer {
-	if e := h.Edges[0]; h.n.Rules.ValueIn("recreated", e.Line.Text) != "" {
+	if len(h.Edges) > 0 && h.n.Rules.ValueIn("recreated", h.Edges[0].Line.Text) != "" {
+		e := h.Edges[0]
 		return yes.because(e.Line, "the CA had the name that %s trusted, but another key", e.Observer.Name)
 	}
 	return no
@@ -155,27 +156,56 @@ func keptRoot(h *hypothesis) answer {
 	return answer{}
 }
 
-// hadWorked asks whether the controller was in use before its start or, if that is unknown, before it was rejected.
+// servedSince asks whether the controller accepted a router after its start, and either before any rejected it or after
+// all had ceased to. The change was then intended, or the fault is in the router that disagrees.
+func servedSince(h *hypothesis) answer {
+	var last time.Time
+	for _, e := range h.Edges {
+		last = event.Later(last, e.Line.LastAt)
+	}
+
+	for _, s := range h.n.History.Connected(h.Place.Sorted()[0].Name, h.start.At, h.n.History.End()) {
+		isOutside := len(h.Edges) == 0 || s.Time.Before(h.Edges[0].Line.At) || h.g.isOngoing() && s.Time.After(last)
+		if s.Kind == diagnosis.ControlChannel && s.State == connection.Up && isOutside {
+			return yes.because(nil, "%s had accepted router %s since its start", names(h.Place), s.Peer)
+		}
+	}
+	return answer{}
+}
+
+// hadWorked asks whether the controller was in use before its start. Beside the only controller, any router is a witness.
 func hadWorked(h *hypothesis) answer {
 	if rule := h.g.Lead().Of.Rule; rule != nil && rule.Claim == diagnosis.NoData {
 		return yes
 	}
 
-	until := h.g.start.Add(event.Simultaneous)
-	if h.start != nil {
-		until = h.start.At
-	}
-
+	logged := h.n.Inventory.Nodes()
 	witnesses := inventory.Union(h.Place, h.Others)
-	if len(h.Edges) == 0 {
-		witnesses = inventory.Union(witnesses, h.g.Observers(diagnosis.ControlLayer))
+	if len(logged.OfKind(inventory.Controller)) == 1 {
+		witnesses = inventory.Union(witnesses, logged.OfKind(inventory.Router))
 	}
 	for _, e := range witnesses.Sorted() {
-		if spans := h.n.History.Connected(e.Name, time.Time{}, until); len(spans) > 0 {
+		if spans := h.n.History.Connected(e.Name, time.Time{}, h.start.At); len(spans) > 0 {
 			return yes.because(spans[0].Match, "%s had been connected before", e.Name)
 		}
 	}
 	return no.because(nil, "no log shows that %s had been in use", names(h.Place))
+}
+
+// wasConnected asks whether the process that rejects the CA had been connected, so that its own files are unchanged.
+func wasConnected(h *hypothesis) answer {
+	e := h.Edges[0]
+	return plainly(len(h.n.History.Connected(e.Observer.Name, h.n.lastStart(e.Line), e.Line.At)) > 0)
+}
+
+// lastStart returns when the process that logged a line started, or the zero time if its log does not show that.
+func (n *network) lastStart(m *event.Match) time.Time {
+	if node := n.History.Node(m.Node); node != nil {
+		if l := node.LifetimeAt(m.At); l != nil && l.StartLine() != nil {
+			return l.From
+		}
+	}
+	return time.Time{}
 }
 
 // enrollingRouter suspects the router whose enrollment fails because its token is spent or missing.
@@ -208,7 +238,8 @@ func wasEnrolled(h *hypothesis) answer {
 	for _, c := range h.n.Inventory.Nodes().OfKind(inventory.Controller).Sorted() {
 		for _, s := range h.n.History.Connected(c.Name, lead.Start.Add(-lag), lead.Start.Add(event.Nearby)) {
 			isAway := s.State == connection.Down && (s.Until.IsZero() || s.Until.After(lead.Last))
-			if isControl(s) && isAway && lead.Of.Count >= minAttempts {
+			hasOwnLog := s.Peer != router.Name && h.n.History.Node(s.Peer) != nil
+			if isControl(s) && isAway && !hasOwnLog && lead.Of.Count >= minAttempts {
 				return yes.because(s.Match, "%s had lost router %s just before", c.Name, s.Peer)
 			}
 		}

@@ -15,16 +15,21 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 )
 
-// savedEndpoint returns the circumstance that a router loaded d from its endpoints file, while a controller was running.
+// savedEndpoint returns the circumstance that a router loaded d from its endpoints file, if a controller was running or
+// the router later reached one elsewhere.
 func (n *network) savedEndpoint(g *group, d *destination) []finding.Circumstance {
 	node := n.History.Node(d.dialer)
-	isRunning := func(name string) bool { return n.History.PeriodsOf(name).At(g.midpoint()).IsProven() }
-	if d.layer != diagnosis.ControlLayer || g.OwnHandshake != nil || node == nil || node.LifetimeAt(d.At) == nil ||
-		!slices.ContainsFunc(n.Inventory.Nodes().OfKind(inventory.Controller).Names(), isRunning) {
+	if d.layer != diagnosis.ControlLayer || g.OwnHandshake != nil || node == nil {
 		return nil
 	}
 
-	for _, m := range node.MatchesBetween(node.LifetimeAt(d.At).From, d.At) {
+	isRunning := func(name string) bool { return n.History.PeriodsOf(name).At(g.midpoint()).IsProven() }
+	if !slices.ContainsFunc(n.Inventory.Nodes().OfKind(inventory.Controller).Names(), isRunning) &&
+		n.reachedElsewhere(d, d.At, n.History.End()) == "" {
+		return nil
+	}
+
+	for _, m := range node.MatchesBetween(n.lastStart(d.Match), d.At) {
 		if file := m.Capture(capture.EndpointsFile); file != "" {
 			c := d.circumstance("saved-endpoint")
 			c.Values["file"], c.Proof = file, m
@@ -34,18 +39,9 @@ func (n *network) savedEndpoint(g *group, d *destination) []finding.Circumstance
 	return nil
 }
 
-// otherEndpoint returns the circumstance that an earlier process of a router had reached its controller at another address
-// than d.
+// otherEndpoint returns the circumstance that an earlier process of a router had dialed another address than d.
 func (n *network) otherEndpoint(d *destination) []finding.Circumstance {
-	old := ""
-	for _, s := range n.History.Connected(d.dialer, time.Time{}, d.At) {
-		if s.Kind != diagnosis.ControlChannel || s.State != connection.Up || s.Instance == "" {
-			continue
-		}
-		if old = strings.TrimPrefix(s.Instance, "tls:"); strings.HasPrefix(old, d.host+":") {
-			return nil
-		}
-	}
+	old := n.reachedElsewhere(d, time.Time{}, d.At)
 	if old == "" || d.layer != diagnosis.ControlLayer {
 		return nil
 	}
@@ -53,6 +49,19 @@ func (n *network) otherEndpoint(d *destination) []finding.Circumstance {
 	c := d.circumstance("other-endpoint")
 	c.Values["old"] = old
 	return []finding.Circumstance{c}
+}
+
+// reachedElsewhere returns the last address at which the dialer of d reached a controller in a period, or "" if any was d.
+func (n *network) reachedElsewhere(d *destination, from, to time.Time) (address string) {
+	for _, s := range n.History.Connected(d.dialer, from, to) {
+		if s.Kind != diagnosis.ControlChannel || s.State != connection.Up || s.Instance == "" {
+			continue
+		}
+		if address = strings.TrimPrefix(s.Instance, "tls:"); strings.HasPrefix(address, d.host+":") {
+			return ""
+		}
+	}
+	return address
 }
 
 // newAtStart returns what differs from the previous start, for each node whose connections began to fail as it started.
@@ -74,8 +83,9 @@ func (n *network) newAtStart(g *group) (all []finding.Circumstance) {
 			})
 		}
 
-		for _, l := range node.StartedBetween(g.start.Add(-event.Nearby), g.start.Add(event.Nearby)) {
-			if c := node.VersionChangeAt(l.From); c != nil && c.From != "" && c.Start == l.StartLine() {
+		for _, l := range node.StartedBetween(g.start.Add(-event.Related), g.start.Add(event.Nearby)) {
+			isAtOnset := g.start.Sub(l.From) <= event.Nearby // an address matters only once a peer dials it
+			if c := node.VersionChangeAt(l.From); isAtOnset && c != nil && c.From != "" && c.Start == l.StartLine() {
 				add("new-version", c.From, c.To, nil)
 			}
 

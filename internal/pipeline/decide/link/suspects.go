@@ -34,8 +34,13 @@ func onlyController(h *hypothesis) *finding.Fault {
 		return nil
 	}
 
+	target := h.n.loggedTarget(h.routes[0].edges[0])
+	if target == nil {
+		return nil
+	}
+
 	fault := faultOfRoutes(generic.Filter(h.routes, func(r *route) bool { return r.to == h.routes[0].to }))
-	fault.Place, fault.Others = inventory.NewSet(h.n.loggedTarget(fault.Edges[0])), fault.Place
+	fault.Place, fault.Others = inventory.NewSet(target), fault.Place
 	return fault
 }
 
