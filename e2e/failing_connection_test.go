@@ -116,6 +116,14 @@ func TestAttempts_TheirErrorDecides(t *testing.T) {
 			},
 			fault: "process-stopped", omits: "proxy",
 		},
+		"so does a rule about the target's lines": {
+			logs: map[string][]string{
+				"er1": cutOffRouter("09:00:01..09:30/10s control-error ctrl1 EOF"),
+				"ctrl1": runningController("09:00:01..09:30/1m router-is-connected er1 192.0.2.7",
+					"09:00:31..09:30/1m router-is-connected er1 192.0.2.8"),
+			},
+			fault: "router-identity-shared",
+		},
 		"a member without a leader": {
 			logs: map[string][]string{"ctrl2": {
 				"08:00..08:59 controller-runs", "09:00..09:06/10s peer-dial-error ctrl1 EOF", "09:01 leaderless",

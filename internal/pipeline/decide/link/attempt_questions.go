@@ -154,6 +154,8 @@ func hidesAttempts(h *hypothesis) answer {
 	switch {
 	case lead.Own || lead.Account:
 		return no
+	case lead.Of.Kind == finding.Rule && len(lead.Of.Facts()) == 0 && !lead.Of.Symptom: // its lines name a cause
+		return no
 	case lead.Of.Kind == finding.Rule: // one that asks for such a line has weighed its error
 		return plainly(lead.Of.Best == nil || !slices.ContainsFunc(lead.Of.Best.Evidence, isAttempt))
 	}
