@@ -308,6 +308,13 @@ func TestConnections_EndAfterTheSameTime(t *testing.T) {
 				"08:00 tunneler-starts anna er1", "09:00..15:00/1h edge-lost er1", "09:00:08..15:01/1h edge-back",
 			}},
 		},
+		"but a controller never lost it": {
+			logs: map[string][]string{
+				"anna":  {"08:00 tunneler-starts anna er1", "09:00..15:00/1h edge-lost er1", "09:00:08..15:01/1h edge-back"},
+				"ctrl1": {"08:00..15:01/5m controller-runs"},
+			},
+			fault: limitedByPath,
+		},
 		"the times vary": {
 			logs:  map[string][]string{"er1": flapping("09:00", "09:04", "09:11", "09:14", "09:22", "09:27", "09:36", "09:42")},
 			fault: unsteady,

@@ -98,10 +98,13 @@ func (hist *History) addConnectionLimit(n *nodes.Node, spans health.Spans, set *
 		return false
 	}
 
-	// Without the peer's log, a witness must show that it kept running, or else a redial that succeeds at once.
+	// Without the peer's log, a controller that did not lose it shows that it ran, as does an instant redial.
 	peerRan := peer != nil || n.Kind() != diagnosis.Controller && holdsForHalf(func(c health.Cut) bool {
-		online, _ := hist.RoutersAt(c.Loss.Time.Add(time.Second))
-		return online[key.Peer] || c.Loss.Recovery != nil && c.Loss.Until.Sub(c.Loss.Time) < time.Second
+		wouldNotice := func(other *nodes.Node) bool {
+			return other.Kind() == diagnosis.Controller && other.Periods.At(c.Loss.Time).IsProven()
+		}
+		isWatched := key.Kind != diagnosis.ControlChannel && slices.ContainsFunc(hist.Nodes, wouldNotice)
+		return isWatched || c.Loss.Recovery != nil && c.Loss.Until.Sub(c.Loss.Time) < time.Second
 	})
 
 	subject := string(key.Kind) + " " + key.Peer // the peer may have no name
