@@ -63,7 +63,7 @@ func TestSearch_PrintsAndCounts(t *testing.T) {
 		{args: []string{"", "--node", "a", "--count-by", "level"}, out: "2  error\n1  info\n"},
 		{args: []string{"level=info", "--count-by", "node"}, out: "1  a\n"},
 		{args: []string{"", "--count-by", "5m"}, out: "4  2026-03-04 09:00:00\n0  2026-03-04 09:05:00\n1  2026-03-04 09:10:00\n"},
-		{args: []string{"error", "--count-by", "adress"}, message: "their fields include address, id and term"},
+		{args: []string{"error", "--count-by", "addresz"}, message: "their fields include address, id and term"},
 		{args: []string{"", "--count-by", "5x"}, message: "a duration such as 5m", code: exitError},
 		{args: []string{"node=c"}, message: "unknown node", code: exitNoMatch},
 		{args: []string{`é "open`}, message: "column 3: missing closing quote; write \"exact text\" or key=\"two words\"\n  é \"open\n    ^\n", code: exitError},

@@ -12,7 +12,8 @@ type Crash struct {
 	Line      int       `json:"line"`
 	Text      string    `json:"text"`
 
-	// LineIsEarlier is set if Line is that of an earlier crash with the same message, because the last was only counted.
+	// LineIsEarlier is set if Line is that of an earlier crash with the same message, because the last was only
+	// counted.
 	LineIsEarlier bool `json:"-" clone:"keep"`
 }
 

@@ -86,16 +86,16 @@ func (raft *Raft) RejectsEarlierRouter(name string, created, from time.Time) boo
 	})
 }
 
-// locksOutRouterFrom reports whether n rejects an earlier router for minutes, from soon after it created a database. That
-// router has a certificate from its PKI, so the network existed before, unless a first setup has just enrolled routers.
+// locksOutRouterFrom reports whether n rejects an earlier router for minutes, from soon after it created a database.
+// That router has a certificate from its PKI, so the network existed before, unless a first setup has just enrolled
+// routers.
 func (raft *Raft) locksOutRouterFrom(n *nodes.Node, created time.Time) bool {
 	const minLockout = 3 * time.Minute // a new router is unknown for some seconds
 	for _, m := range n.MatchesBetween(created, created.Add(event.Related)) {
 		if m.Capture(capture.UnknownRouter) != "" {
-			admits := func(e connection.Event) bool {
-				return e.AdmitsRouter() && e.Time.Add(-n.Offset).Before(m.At.Add(minLockout))
-			}
-			return !slices.ContainsFunc(n.ConnectionEvents, admits) && raft.RejectsEarlierRouter(n.Name, created, m.At.Add(minLockout))
+			until := m.At.Add(minLockout)
+			admits := func(e connection.Event) bool { return e.AdmitsRouter() && e.Time.Add(-n.Offset).Before(until) }
+			return !slices.ContainsFunc(n.ConnectionEvents, admits) && raft.RejectsEarlierRouter(n.Name, created, until)
 		}
 	}
 	return false

@@ -33,8 +33,8 @@ func LayerOfLimit(limit *event.Match) diagnosis.Layer {
 	return limitedLayers[diagnosis.LinkKind(limit.Capture(capture.ConnectionType))]
 }
 
-// addConnectionLimitFacts adds the facts connection-limit and connection-limit-lifted, once for each connection. set may
-// be nil.
+// addConnectionLimitFacts adds the facts connection-limit and connection-limit-lifted, once for each connection. set
+// may be nil.
 func (hist *History) addConnectionLimitFacts(set *rules.Set) {
 	type pair struct {
 		kind diagnosis.LinkKind

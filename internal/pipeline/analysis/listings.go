@@ -131,7 +131,8 @@ func (r *roster) currentRows() []*rosterRow {
 	for _, row := range rows {
 		hasHealthyPod[deploymentOf(row)] = hasHealthyPod[deploymentOf(row)] || row.IsHealthy
 	}
-	return slices.DeleteFunc(rows, func(row *rosterRow) bool { return row.HasEnded && hasHealthyPod[deploymentOf(row)] })
+	isReplaced := func(row *rosterRow) bool { return row.HasEnded && hasHealthyPod[deploymentOf(row)] }
+	return slices.DeleteFunc(rows, isReplaced)
 }
 
 // missingNodes returns the nodes that should be in the roster and are not, and marks the rows of the others. A node

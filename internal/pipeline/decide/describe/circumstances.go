@@ -36,10 +36,12 @@ func describeCircumstances(d *diagnosis.Diagnosis, advice *finding.Advice, c *fi
 		if one.Proof != nil {
 			quoteTrigger(d, c, one.Proof, "")
 		}
-		at := rules.LineContext{Text: one.Line.Text, Installation: commonInstallation(nodes, place), Shows: sharedCauses(c)}
+		installation := commonInstallation(nodes, place)
+		at := rules.LineContext{Text: one.Line.Text, Installation: installation, Shows: sharedCauses(c)}
 		for _, open := range c.Scope.Rules.OpenCauses(text.Causes.Get(), value, at) {
 			addAside(d, open.Cause)
 		}
-		advice.Circumstances = append(advice.Circumstances, &finding.Procedure{Steps: text.Steps.Get(), Value: value, At: at})
+		steps := &finding.Procedure{Steps: text.Steps.Get(), Value: value, At: at}
+		advice.Circumstances = append(advice.Circumstances, steps)
 	}
 }

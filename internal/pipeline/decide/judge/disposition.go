@@ -66,7 +66,8 @@ func (j *judge) noteDismissed(c *finding.Judged, lines []*event.Match) {
 
 // isDuringBriefLoss reports whether a node had no control channel during a run of errors, and was back within minutes.
 func (j *judge) isDuringBriefLoss(node string, run event.Run) bool {
-	return slices.ContainsFunc(j.History.Connected(node, run.From.Add(-event.Nearby), run.From), func(s *health.Span) bool {
+	losses := j.History.Connected(node, run.From.Add(-event.Nearby), run.From)
+	return slices.ContainsFunc(losses, func(s *health.Span) bool {
 		isBrief := s.Recovery != nil && s.Until.Sub(s.Time) <= event.Related
 		return s.Kind == diagnosis.ControlChannel && isBrief && run.Last.Sub(s.Until) <= event.Nearby
 	})

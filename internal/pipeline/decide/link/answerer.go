@@ -101,8 +101,8 @@ func (n *network) listsReason(fault string, r *rules.Reason) bool {
 	return text != nil && r != nil && slices.Contains(text.Reasons, r.ID)
 }
 
-// loggedTarget returns the node that e leads to, or nil if its log was not provided. A standalone controller does not log
-// its address, so a controller that is known only by that is taken for the only one with a log.
+// loggedTarget returns the node that e leads to, or nil if its log was not provided. A standalone controller does not
+// log its address, so a controller that is known only by that is taken for the only one with a log.
 func (n *network) loggedTarget(e finding.Edge) *inventory.Entity {
 	target := e.Target
 	if logged := n.Inventory.Nodes().OfKind(inventory.Controller); !target.Logged && len(logged) == 1 {
@@ -157,8 +157,8 @@ func (n *network) askTarget(target *nodes.Node, r *route, onset time.Time) *repl
 	return &reply{}
 }
 
-// missesLoss reports whether a router lost its control channel at the onset, and the log of its target shows no such loss.
-// That log is then filtered, has another clock, or is that of another controller.
+// missesLoss reports whether a router lost its control channel at the onset, and the log of its target shows no such
+// loss. That log is then filtered, has another clock, or is that of another controller.
 func (n *network) missesLoss(target *nodes.Node, r *route, onset time.Time) bool {
 	lostWithin := func(node string, delay time.Duration) bool {
 		return slices.ContainsFunc(n.History.Connected(node, onset.Add(-event.Nearby), onset.Add(delay)),
@@ -176,7 +176,8 @@ func (n *network) wouldShowHandshakes(target *nodes.Node, r *route) bool {
 	}
 
 	goesBack := func(gap diagnosis.Gap) bool { return gap.From.Sub(gap.To.Time) > event.Nearby }
-	if slices.ContainsFunc(target.Sources, func(s string) bool { return slices.ContainsFunc(n.Source(s).Gaps, goesBack) }) {
+	wasSetBack := func(source string) bool { return slices.ContainsFunc(n.Source(source).Gaps, goesBack) }
+	if slices.ContainsFunc(target.Sources, wasSetBack) {
 		return false // its clock was set back, so its lines may have any date
 	}
 
@@ -187,9 +188,9 @@ func (n *network) wouldShowHandshakes(target *nodes.Node, r *route) bool {
 	})
 }
 
-// hasFallenIdle reports whether the log of a target ends at the onset of an incident, without an exit. A node that nothing
-// reaches has nothing to log. A proxy also closes the connections for a target that has died, so after that error the
-// target must have logged since the onset.
+// hasFallenIdle reports whether the log of a target ends at the onset of an incident, without an exit. A node that
+// nothing reaches has nothing to log. A proxy also closes the connections for a target that has died, so after that
+// error the target must have logged since the onset.
 func hasFallenIdle(target *nodes.Node, r *route, onset time.Time) bool {
 	if target.LastPeriod().State != diagnosis.MemberRunning || target.ContinuesAfterRange() {
 		return false
@@ -258,12 +259,13 @@ func (n *network) handshakeSeries(node, signature string) (all []*series) {
 	return all
 }
 
-// isTelling reports whether the lines of s say why handshakes failed. A client that only hangs up or stalls may be a TCP
-// health check.
+// isTelling reports whether the lines of s say why handshakes failed. A client that only hangs up or stalls may be a
+// TCP health check.
 func (s *series) isTelling() bool { return s.isListener && (s.reason == nil || !s.reason.Transient) }
 
-// isRoutine reports whether s had been logged before the onset of an incident, and did not become more frequent with the
-// attempts of r, as with a health check or a stale client. It must outlast them, or it may be their echo on a slow clock.
+// isRoutine reports whether s had been logged before the onset of an incident, and did not become more frequent with
+// the attempts of r, as with a health check or a stale client. It must outlast them, or it may be their echo on a slow
+// clock.
 func (n *network) isRoutine(s *series, r *route, onset time.Time) bool {
 	if logBegin, _ := n.Span(r.from.Name); len(s.times) < minAttempts || onset.Sub(logBegin) <= event.Nearby {
 		return false

@@ -15,7 +15,8 @@ import (
 // handshakesFail is the fault whose reasons are the errors, apart from those of TLS, that end an accepted connection.
 const handshakesFail = "handshakes-fail"
 
-// failingDialers suspects the nodes whose attempts keep failing at the layer of the lead, with the error of the busiest.
+// failingDialers suspects the nodes whose attempts keep failing at the layer of the lead, with the error of the
+// busiest.
 func failingDialers(h *hypothesis) *finding.Fault {
 	lead := h.g.Lead()
 	routes := generic.Filter(h.routes, func(r *route) bool { return r.layer == lead.Layer })
@@ -76,8 +77,8 @@ func interceptedDialer(h *hypothesis) *finding.Fault {
 	return fault
 }
 
-// isUnexplained asks whether the lead leaves open why connections fail. The history of a cluster may know better, or miss
-// other members too.
+// isUnexplained asks whether the lead leaves open why connections fail. The history of a cluster may know better, or
+// miss other members too.
 func isUnexplained(h *hypothesis) answer {
 	lead := h.g.Lead()
 	if lead.Own || lead.Account || h.n.isDefect(h.Edges[0].Reason) {
@@ -93,8 +94,8 @@ func isUnexplained(h *hypothesis) answer {
 	return plainly(!lead.Of.IsClusterRule() || lead.Layer == diagnosis.TrustLayer || lead.Of.Attempt() != nil)
 }
 
-// arrivesAltered asks whether the target closed the connections because of one of the errors that the pack lists for the
-// fault. A dialer that had sent the wrong thing itself would get an alert instead.
+// arrivesAltered asks whether the target closed the connections because of one of the errors that the pack lists for
+// the fault. A dialer that had sent the wrong thing itself would get an alert instead.
 func arrivesAltered(h *hypothesis) answer {
 	r := h.reply.routes[0]
 	if !h.n.mayBeClosed(r) || !h.n.listsReason(h.ID, h.reply.echo.reason) {
@@ -162,7 +163,8 @@ func hidesAttempts(h *hypothesis) answer {
 	return plainly(!slices.ContainsFunc(lead.Lines, isAttempt))
 }
 
-// failsAsIfStopped asks whether the attempts are refused, or Docker does not know a name, as that of a stopped container.
+// failsAsIfStopped asks whether the attempts are refused, or Docker does not know a name, as that of a stopped
+// container.
 func failsAsIfStopped(h *hypothesis) answer {
 	e := h.Edges[0]
 	return plainly(e.Class == rules.Refused || h.n.Rules.ValueIn("resolver", e.Line.Text) == dockerDNS)

@@ -61,8 +61,8 @@ func (n *network) newHypothesis(g *group) hypothesis {
 	return h
 }
 
-// firstSupported returns the fault of the first of some explanations that the logs support, or nil. It records in g those
-// that were tested.
+// firstSupported returns the fault of the first of some explanations that the logs support, or nil. It records in g
+// those that were tested.
 func (g *group) firstSupported(rows []explanation, base hypothesis) (found *finding.Fault) {
 	for _, row := range rows {
 		argument := row.test(base)

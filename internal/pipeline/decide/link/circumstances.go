@@ -46,7 +46,8 @@ var scopes = []struct {
 }
 
 func (d destination) isDockerHost() bool {
-	return strings.HasSuffix(d.host, ".docker.internal") || d.host == "host.containers.internal" || d.host == "172.17.0.1"
+	const bridge = "172.17.0.1"
+	return strings.HasSuffix(d.host, ".docker.internal") || d.host == "host.containers.internal" || d.host == bridge
 }
 
 func (d destination) isClusterName() bool {
@@ -100,8 +101,8 @@ func (n *network) destinationOf(g *group) (most *destination) {
 	return most
 }
 
-// readDestination returns the destination of a line, whose edge may be zero. A node that only relays the error of a dial
-// is not its dialer.
+// readDestination returns the destination of a line, whose edge may be zero. A node that only relays the error of a
+// dial is not its dialer.
 func (n *network) readDestination(m *event.Match, e finding.Edge) *destination {
 	r := n.readings[m]
 	dialed, _ := n.Rules.AddressIn(m.Text)
@@ -128,9 +129,10 @@ func (n *network) readDestination(m *event.Match, e finding.Edge) *destination {
 // hadReached reports whether the process that fails to reach d did so before the incident or after it, with no edit
 // in between.
 func (n *network) hadReached(g *group, d *destination) bool {
-	if len(g.LastEdits) > 0 || slices.ContainsFunc(g.Changes, func(c finding.Change) bool {
-		return c.Related && c.Line.Node != d.dialer || c.Related && d.layer == diagnosis.BackendLayer && !n.isStart(c.Line)
-	}) {
+	mayMoveIt := func(c finding.Change) bool {
+		return c.Related && (c.Line.Node != d.dialer || d.layer == diagnosis.BackendLayer && !n.isStart(c.Line))
+	}
+	if len(g.LastEdits) > 0 || slices.ContainsFunc(g.Changes, mayMoveIt) {
 		return false
 	}
 
@@ -150,7 +152,8 @@ func (n *network) hadReached(g *group, d *destination) bool {
 		if d.layer == diagnosis.ControlLayer || d.layer == diagnosis.APILayer {
 			return s.Kind == diagnosis.ControlChannel || d.layer == diagnosis.APILayer
 		}
-		return s.Peer == d.target && !n.restartedBetween(d.target, s.Time, d.At) // it may then advertise another address
+		// After a restart, the target may advertise another address.
+		return s.Peer == d.target && !n.restartedBetween(d.target, s.Time, d.At)
 	})
 }
 
@@ -163,7 +166,8 @@ func (n *network) restartedBetween(name string, a, b time.Time) bool {
 	return node != nil && len(node.StartedBetween(event.Earlier(a, b), event.Later(a, b))) > 0
 }
 
-// wasDown reports whether the failure to reach d is an effect, because the log of its target shows that it was not running.
+// wasDown reports whether the failure to reach d is an effect, because the log of its target shows that it was not
+// running.
 func (n *network) wasDown(g *group, d *destination) bool {
 	targets := []string{d.target}
 	if n.History.Node(d.target) == nil && (d.layer == diagnosis.ControlLayer || d.layer == diagnosis.APILayer) {
@@ -187,7 +191,7 @@ func (n *network) scopeOf(d *destination) []finding.Circumstance {
 		if row.needsContainer && n.Rules.ValueIn("defaultname", d.host) == "" {
 			c.InContainer = []string{d.dialer}
 		}
-		if c.InContainer != nil && d.class == rules.DNS && d.layer != diagnosis.BackendLayer { // its owner chose the name
+		if c.InContainer != nil && d.class == rules.DNS && d.layer != diagnosis.BackendLayer { // the target chose it
 			c.InContainer = slices.Concat(c.InContainer, []string{d.target},
 				n.Inventory.Nodes().OfKind(inventory.Controller).Names())
 		}

@@ -56,8 +56,8 @@ func (n *network) culprits(edges []finding.Edge) inventory.Set {
 	return found
 }
 
-// blamedClass returns the class by which an edge counts against its ends. An attempt that the other end closes is as good
-// as refused.
+// blamedClass returns the class by which an edge counts against its ends. An attempt that the other end closes is as
+// good as refused.
 func blamedClass(e finding.Edge) rules.Class {
 	if e.IsAttempt && pointsToPeer(e.Reason) {
 		return rules.Refused

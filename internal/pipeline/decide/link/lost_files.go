@@ -56,8 +56,8 @@ func (n *network) lastTrusted(e finding.Edge) (at time.Time) {
 	return at
 }
 
-// successorOf returns the first setup of a controller whose log begins after that of another has ended with an exit. With
-// its new CA and ID, it counts as another node, or even another cluster.
+// successorOf returns the first setup of a controller whose log begins after that of another has ended with an exit.
+// With its new CA and ID, it counts as another node, or even another cluster.
 func (n *network) successorOf(name string, until time.Time) *history.FreshStart {
 	if !n.History.PeriodsOf(name).Last().State.IsDown() {
 		return nil
@@ -87,7 +87,8 @@ func distrustedController(h *hypothesis) *finding.Fault {
 	return nil
 }
 
-// distrustOf returns the fault whose place is a controller, and whose edges are the attempts that reject its CA, in order.
+// distrustOf returns the fault whose place is a controller, and whose edges are the attempts that reject its CA, in
+// order.
 func (h *hypothesis) distrustOf(controller *inventory.Entity) *finding.Fault {
 	fault := &finding.Fault{Place: inventory.NewSet(controller), Others: inventory.Set{}}
 	for _, e := range h.edges {
@@ -173,7 +174,8 @@ func servedSince(h *hypothesis) answer {
 	return answer{}
 }
 
-// hadWorked asks whether the controller was in use before its start. Beside the only controller, any router is a witness.
+// hadWorked asks whether the controller was in use before its start. Beside the only controller, any router is a
+// witness.
 func hadWorked(h *hypothesis) answer {
 	if rule := h.g.Lead().Of.Rule; rule != nil && rule.Claim == diagnosis.NoData {
 		return yes
@@ -225,8 +227,8 @@ func enrollingRouter(h *hypothesis) *finding.Fault {
 	return &finding.Fault{Place: lead.Observers, Others: inventory.Set{}}
 }
 
-// wasEnrolled asks whether the router had been connected, and has not been since it began to enroll. A new container has a
-// log of its own, so if that keeps failing, a router that a controller lost just before is taken for it.
+// wasEnrolled asks whether the router had been connected, and has not been since it began to enroll. A new container
+// has a log of its own, so if that keeps failing, a router that a controller lost just before is taken for it.
 func wasEnrolled(h *hypothesis) answer {
 	lead, router := h.g.Lead(), h.Place.Sorted()[0]
 	isControl := func(s *health.Span) bool { return s.Kind == diagnosis.ControlChannel }

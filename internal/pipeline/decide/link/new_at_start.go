@@ -51,7 +51,8 @@ func (n *network) otherEndpoint(d *destination) []finding.Circumstance {
 	return []finding.Circumstance{c}
 }
 
-// reachedElsewhere returns the last address at which the dialer of d reached a controller in a period, or "" if any was d.
+// reachedElsewhere returns the last address at which the dialer of d reached a controller in a period, or "" if any was
+// d.
 func (n *network) reachedElsewhere(d *destination, from, to time.Time) (address string) {
 	for _, s := range n.History.Connected(d.dialer, from, to) {
 		if s.Kind != diagnosis.ControlChannel || s.State != connection.Up || s.Instance == "" {

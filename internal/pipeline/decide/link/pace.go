@@ -9,7 +9,8 @@ import (
 	"zlog/internal/model/health"
 )
 
-// A pace says when a message was logged. Of a frequent message, only the number of lines in part of each minute is kept.
+// A pace says when a message was logged. Of a frequent message, only the number of lines in part of each minute is
+// kept.
 type pace struct {
 	times  []time.Time     // at most one in two seconds; within a flood, they are spread evenly
 	floods []health.Outage // those parts, in order
@@ -22,9 +23,9 @@ func paceOf(lines []*event.Match) pace {
 			return
 		}
 		p.floods = append(p.floods, health.Outage{From: from, Last: from.Add(span)})
-		steps := min(time.Duration(count-1), span/event.Simultaneous)
+		steps := min(count-1, int(span/event.Simultaneous))
 		for i := range steps {
-			p.times = append(p.times, from.Add(span*(i+1)/steps))
+			p.times = append(p.times, from.Add(span*time.Duration(i+1)/time.Duration(steps)))
 		}
 	}
 
@@ -55,8 +56,8 @@ func (p pace) covers(at time.Time) bool {
 	return isInFlood || p.count(at.Add(-event.Simultaneous), at.Add(event.Simultaneous)) > 0
 }
 
-// resembles reports whether the message, at any time, was logged half as often as some attempts within as long a period,
-// and in half as many minutes. It may then be their echo in a log with another clock.
+// resembles reports whether the message, at any time, was logged half as often as some attempts within as long a
+// period, and in half as many minutes. It may then be their echo in a log with another clock.
 func (p pace) resembles(attempts []time.Time) bool {
 	period := attempts[len(attempts)-1].Sub(attempts[0])
 	isAsDense := func(gap time.Duration) bool {

@@ -38,9 +38,9 @@ func routeKeyOf(e finding.Edge) routeKey { return routeKey{ends{e.Observer, e.Ta
 
 // routesOf returns the connections of an incident whose attempts keep failing, those with the most attempts first.
 func (n *network) routesOf(g *group) []*route {
+	isDuring := func(m *event.Match) bool { return g.start.Sub(m.LastAt) <= together && m.At.Sub(g.last) <= together }
 	var lines []*event.Match
 	for _, f := range g.Members {
-		isDuring := func(m *event.Match) bool { return g.start.Sub(m.LastAt) <= together && m.At.Sub(g.last) <= together }
 		lines = slices.Concat(lines, f.Lines, generic.Filter(f.Of.Supporting, isDuring))
 	}
 
@@ -97,8 +97,8 @@ func (n *network) asAttempt(m *event.Match) *event.Match {
 	return nil
 }
 
-// readPeerDials reads and returns the failed dials between controllers in a period. Those that recover within minutes are
-// no finding, although the loss of the leader that they cause is.
+// readPeerDials reads and returns the failed dials between controllers in a period. Those that recover within minutes
+// are no finding, although the loss of the leader that they cause is.
 func (n *network) readPeerDials(from, to time.Time) (lines []*event.Match) {
 	for _, sig := range n.dialerSignatures {
 		if n.Rules.LayerOf(sig) == diagnosis.RaftLayer {
@@ -191,8 +191,8 @@ func detailOf(e finding.Edge) int {
 // peer closes ends with EOF or with a reset.
 func isSameError(a, b *rules.Reason) bool { return a == b || pointsToPeer(a) && pointsToPeer(b) }
 
-// decideError returns the error that speaks for a connection, given all its errors, or nil if none persists. That is the
-// most lasting error or, during an outage, the most lasting of those that no other has replaced.
+// decideError returns the error that speaks for a connection, given all its errors, or nil if none persists. That is
+// the most lasting error or, during an outage, the most lasting of those that no other has replaced.
 func decideError(errors []*route, isOngoing bool) *route {
 	persistent := generic.Filter(errors, func(r *route) bool { return r.persistsIn(r.attempts) })
 	isCurrent := func(r *route) bool {
@@ -225,7 +225,8 @@ func timeWith(r *route, errors []*route) (total time.Duration) {
 	for _, at := range r.attempts {
 		var next time.Time
 		for _, e := range errors {
-			if i := sort.Search(len(e.attempts), func(i int) bool { return e.attempts[i].After(at) }); i < len(e.attempts) {
+			i := sort.Search(len(e.attempts), func(i int) bool { return e.attempts[i].After(at) })
+			if i < len(e.attempts) {
 				next = event.Earlier(cmp.Or(next, e.attempts[i]), e.attempts[i])
 			}
 		}
@@ -259,8 +260,8 @@ func (r *route) last() time.Time {
 
 func (r *route) class() rules.Class { return r.edges[0].Class }
 
-// withoutEffects returns a copy of edges in which only the error that speaks for each of some routes remains. The loss of
-// such a connection, the sends that time out while it is down and its other errors still show that it failed.
+// withoutEffects returns a copy of edges in which only the error that speaks for each of some routes remains. The loss
+// of such a connection, the sends that time out while it is down and its other errors still show that it failed.
 func withoutEffects(edges []finding.Edge, routes []*route) []finding.Edge {
 	byKey := map[routeKey]*route{}
 	for _, r := range routes {

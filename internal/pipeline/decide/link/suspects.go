@@ -28,7 +28,8 @@ func targets(h *hypothesis) *finding.Fault {
 	return h.located
 }
 
-// onlyController suspects the controller whose log was provided, if the attempts of its peers lead to it under any name.
+// onlyController suspects the controller whose log was provided, if the attempts of its peers lead to it under any
+// name.
 func onlyController(h *hypothesis) *finding.Fault {
 	if len(h.routes) == 0 || h.routes[0].to.Kind != inventory.Controller {
 		return nil

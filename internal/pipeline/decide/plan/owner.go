@@ -45,8 +45,8 @@ func (d *draft) takeStepsOfOwner() {
 	d.prepend(generic.Filter(d.expand(advice.Change), restoresService)...)
 }
 
-// leadWithCircumstances puts the repairs of the setup first. Each has a condition that the logs leave open, so the other
-// steps remain, for a reader whom they do not help.
+// leadWithCircumstances puts the repairs of the setup first. Each has a condition that the logs leave open, so the
+// other steps remain, for a reader whom they do not help.
 func (d *draft) leadWithCircumstances() {
 	var steps []diagnosis.Step
 	for _, p := range d.Advice.Circumstances {
