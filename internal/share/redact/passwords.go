@@ -6,7 +6,7 @@ import "strings"
 // rules for passwords demand, tells them apart.
 
 const (
-	passwordSymbols   = "!#$%&*+?@^~"
+	passwordSymbols   = "!#$%&*+?@^~" //nolint:gosec // the symbols, and no password
 	minPasswordLength = 6
 )
 
