@@ -152,7 +152,7 @@ func (in *inputFlags) searchQuery(filter string, known query.Names) (*query.Quer
 	}
 
 	q = cmp.Or(q, &query.Query{})
-	q.Restrict(in.node, since, until)
+	q.Restrict(known, in.node, since, until)
 	return q, nil
 }
 

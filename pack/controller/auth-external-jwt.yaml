@@ -218,7 +218,9 @@ signatures:
           PEM=$(cat "${CERT:?the certificate file}") &&
           ziti edge update ext-jwt-signer {.signer,extJwtSignerId|the signer name} \
             -p "$PEM" --kid {.kid|the key ID in the error}
-        warning: get the certificate from the provider itself, because whoever has its key can log in as any user.
+        warning: >-
+          get the certificate from the provider itself, because whoever has its key can log in as any user. In 2.x, the
+          update clears the signer's tags.
         for: kid-unknown
       - case: the signer's `jwksEndpoint` is outdated, or the controller cannot reach it
         repair: Restore that access, or set the provider's current URL with `--jwks-endpoint` (CLI 1.6.1 and later).

@@ -303,8 +303,9 @@ signatures:
       - {text: failure accepting edge channel %s with underlay, generic: true} # router/xgress_edge/accept.go, from 1.6.0
       - {text: failure accepting edge channel %s with mult-underlay, generic: true} # router/xgress_edge/accept.go, from 1.6.0
       - {text: error accepting (%s), quote: accept-failed} # router/xgress_edge/accept.go, until 2.0.3
+    unless: [{msg: error accepting (closed)}] # see router-side-stopped
     capture: [error]
-    harmless-note: This is expected when a client disconnects while connecting and, with `closed`, at shutdown.
+    harmless-note: This is expected when a client disconnects while connecting.
     retried: {subject: [error]}
     meaning: The edge listener dropped an incoming connection during setup, for the reason in the error.
     steps:

@@ -292,8 +292,6 @@ signatures:
         repair: Start it, or restore the path to it.
       - case: the client is prompting for an MFA code or a browser login
         repair: Complete the login.
-      - case: the controller logs a rejection
-        repair: Run zlog on that log.
       - case: otherwise
         repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'

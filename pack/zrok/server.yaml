@@ -403,7 +403,8 @@ signatures:
     capture: [error]
     meaning: The command exited with an error.
     causes:
-      - {id: hosted, if: {text: ['.zrok.io/api/…": ']}} # a request to hosted zrok got no response
+      # A request to hosted zrok got no response.
+      - {id: hosted, if: {text: ['.zrok.io/api/…": '], not-text: [x509, proxyconnect]}}
     steps:
       - repair: Correct the file, address or option that the error in parentheses names.
         recipe: inner-error

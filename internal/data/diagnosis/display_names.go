@@ -30,6 +30,8 @@ var (
 		`^(?:ziti-(ziti-(?:controller|router)\d*)|(ziti-(?:controller|router)\d+))-1$`)
 	// stockName matches a name that every Compose project has.
 	stockName = textutil.LazyRegexp(`^(?:ziti-)?ziti-(?:controller|router)\d*(?:-1)?$`)
+	// genericStem matches the name of a file that would misname a controller.
+	genericStem = textutil.LazyRegexp(`(?i)^(?:ziti-)?(?:router|tunnel(?:er)?|client|host|logs?|output)$`)
 
 	// certificateNames are the names in default client certificates, which a standalone controller takes as its ID.
 	certificateNames = []string{"client", strings.TrimSpace(RunIDPrefix)}
@@ -120,7 +122,7 @@ func (r *Result) betterNames(n *Node) []string {
 	case base == n.ID && n.Address != "": // a member of a cluster, whose ID the operator sees in its list
 	case base == n.ID && slices.Contains(certificateNames, base):
 		names = []string{r.onlyHost(n), ShortName(stem), theController}
-		if r.sharesFirstSource(n) || slices.Contains(toolNames, stem) {
+		if r.sharesFirstSource(n) || slices.Contains(toolNames, stem) || genericStem().MatchString(stem) {
 			names[1] = ""
 		}
 	case slices.Contains(toolNames, n.Name) && n.Name == stem:

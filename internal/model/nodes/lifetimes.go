@@ -111,6 +111,11 @@ func (s *Set) MayContinueElsewhere(n *Node) bool {
 	if n.Kind() != diagnosis.Controller || len(others) != 1 || n.hasLastingID() && others[0].hasLastingID() {
 		return false
 	}
+	host, otherHost := n.Streams[0].Log().Host, others[0].Streams[0].Log().Host
+	if host != "" && otherHost != "" && diagnosis.ShortName(host) != diagnosis.ShortName(otherHost) {
+		return false
+	}
+
 	start := others[0].FirstStartup()
 	return start != nil && !others[0].First.Before(n.Last) && start.At.Sub(n.Last) <= event.Nearby
 }

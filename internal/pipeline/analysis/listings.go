@@ -228,6 +228,9 @@ func (r *roster) markLogged(names []string) (isListed bool) {
 			name = name[:shortIDLength]
 		}
 		rows := r.byName[normalizeName(cmp.Or(diagnosis.DeploymentOf(name), name))]
+		if len(rows) == 0 { // a listing may have only the Compose service
+			rows = r.byName[diagnosis.ShortName(name)]
+		}
 		if len(rows) == 0 {
 			continue
 		}

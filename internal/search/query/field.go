@@ -122,7 +122,8 @@ func (q *Query) Warning(known Names) string {
 		op, v := splitOperator(strings.TrimPrefix(strings.TrimPrefix(t.Text, "!"), "node"))
 		if hasKey(strings.TrimPrefix(t.Text, "!"), "node") && op != "" && len(known.Nodes) > 0 {
 			for _, n := range strings.Split(v, ",") {
-				if !slices.ContainsFunc(known.Nodes, func(name string) bool { return matchGlob(n, name) }) {
+				nodes := known.withNodesCalled(n)
+				if !slices.ContainsFunc(known.Nodes, func(name string) bool { return matchAnyGlob(nodes, name) }) {
 					out = append(out, "unknown node “"+n+"”; known nodes: "+strings.Join(known.Nodes, ", "))
 				}
 			}

@@ -14,17 +14,18 @@ import (
 
 // parseKeyedTerm parses a term that starts with level, node, rule, source, since or until. ok is false for any other
 // term.
-func parseKeyedTerm(s string) (t Term, ok bool, err error) {
+func parseKeyedTerm(s string, known Names) (t Term, ok bool, err error) {
 	switch {
 	case hasKey(s, "level"):
 		t, err = parseLevelTerm(s[len("level"):])
 	case hasKey(s, "node"):
 		op, v := splitOperator(s[len("node"):])
 		list := strings.Split(v, ",")
+		nodes := known.withNodesCalled(list...)
 		t = Term{
 			Description: "logged by " + strings.Join(list, " or "),
 			Negated:     op == "!=",
-			matchMeta:   func(h *recordMeta) bool { return matchAnyGlob(list, h.node()) },
+			matchMeta:   func(h *recordMeta) bool { return matchAnyGlob(nodes, h.node()) },
 		}
 	case hasKey(s, "rule"):
 		var op string
@@ -99,9 +100,9 @@ func comparisons[T cmp.Ordered]() map[string]func(a, b T) bool {
 }
 
 // Restrict adds the terms for --node, --since and --until, each of which may be empty.
-func (q *Query) Restrict(node string, since, until timespec.Spec) {
+func (q *Query) Restrict(known Names, node string, since, until timespec.Spec) {
 	if node != "" {
-		t, _, _ := parseKeyedTerm("node=" + node) // any name is valid
+		t, _, _ := parseKeyedTerm("node="+node, known) // any name is valid
 		t.Text = "node=" + node
 		q.Terms = append(q.Terms, t)
 	}

@@ -58,11 +58,22 @@ type recordMeta struct {
 type Names struct {
 	Nodes, Sources []string
 	Subjects       []diagnosis.Subject
+	displayNames   map[string]string // by node
+}
+
+// withNodesCalled adds to some names those of the nodes that an answer calls by one of them.
+func (known Names) withNodesCalled(names ...string) []string {
+	for _, node := range known.Nodes {
+		if display := known.displayNames[node]; display != "" && slices.Contains(names, display) {
+			names = append(names, node)
+		}
+	}
+	return names
 }
 
 // NamesIn returns the names in a result, and those of some subjects.
 func NamesIn(r *diagnosis.Result, subjects []diagnosis.Subject) Names {
-	n := Names{Subjects: subjects}
+	n := Names{Subjects: subjects, displayNames: r.DisplayNames()}
 	for i := range r.Nodes {
 		n.Nodes = append(n.Nodes, r.Nodes[i].Name)
 	}
@@ -200,7 +211,7 @@ func (q *Query) parseTerm(t token, known Names) (Term, error) {
 		return parsed, nil
 	}
 
-	parsed, ok, err := parseKeyedTerm(t.text)
+	parsed, ok, err := parseKeyedTerm(t.text, known)
 	if err != nil || ok {
 		parsed.Negated = parsed.Negated != t.negated
 		return parsed, err

@@ -79,8 +79,8 @@ func relevantChanges(c *finding.Linked) []finding.Change {
 		func(change finding.Change) bool { return !change.Related && !isStart(c.Scope, change.Line) })
 }
 
-// startsAround returns the last start of a node at the onset of the incident of c, and a start with another version
-// at the recovery. At the onset, a start with another version takes precedence.
+// startsAround returns the last start of a node at the onset of the incident of c, and a start that ended it or that
+// brought another version near its end. At the onset, a start with another version takes precedence.
 func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 	inc := c.Incident
 	node := c.Scope.History.Node(name)
@@ -114,7 +114,7 @@ func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 			before = turn
 		case ahead >= -event.Simultaneous, ahead >= -event.Nearby && change != nil && !isAtEnd:
 			before = cmp.Or(before, turn)
-		case isAtEnd && change != nil:
+		case isAtEnd && (change != nil || left.Abs() <= event.Simultaneous):
 			after = turn
 		}
 	}

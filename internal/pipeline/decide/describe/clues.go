@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 	"zlog/rules/fill"
@@ -98,12 +99,16 @@ func describeKnownCause(d *diagnosis.Diagnosis, advice *finding.Advice, c *findi
 	ensureHeadline(d)
 	d.Headline = cmp.Or(knownCauseHeadline(c), sig.Title) + "; " + diagnosis.LowerFirstWord(d.Headline)
 
-	rejection := ""
+	opening := ""
 	if c.Kind == finding.Signature && !c.Symptom && c.Incident.Lead().Layer == diagnosis.BackendLayer {
-		rejection = d.Summary // the host says what it rejected
+		opening = d.Summary // the host says what it rejected
+	}
+	if line.Level <= event.LevelInfo { // only its time ties a routine change to the failures
+		opening = textutil.AppendSentence(opening,
+			nodeSubject(c.Scope, line.Node)+" logged the change at "+event.TimeOfDay(line.At)+".")
 	}
 	meaning := narratorOf(c).Tell(sig.Meaning.Get(), sig.ResolvedMeaning)
-	d.Summary = textutil.AppendSentence(rejection, fill.Prose(meaning, loggedValues(c.Scope, sig, line)))
+	d.Summary = textutil.AppendSentence(opening, fill.Prose(meaning, loggedValues(c.Scope, sig, line)))
 	d.Quotation = ""
 	d.Aside = ""
 	d.Cause = ""

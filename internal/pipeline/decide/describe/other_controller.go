@@ -3,6 +3,7 @@ package describe
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -25,14 +26,16 @@ func noteOtherController(d *diagnosis.Diagnosis, c *finding.Linked) {
 
 	var connected *event.Match
 	for _, m := range n.MatchesBetween(n.LastLifetime().From, n.Last) {
-		if host := m.Capture(answeredBy); host != "" && host != failing {
+		if host := m.Capture(answeredBy); host != "" && !strings.EqualFold(host, failing) {
 			connected = m
 		}
 	}
 
-	isOther := func(m *event.Match) bool { return cmp.Or(m.Capture(requestedHost), failing) != failing }
+	isOther := func(m *event.Match) bool {
+		return !strings.EqualFold(cmp.Or(m.Capture(requestedHost), failing), failing)
+	}
 	if connected != nil && !slices.ContainsFunc(c.Lines, isOther) {
 		addAside(d, "These errors are about "+failing+". The same process connected to "+connected.Capture(answeredBy)+
-			" at "+event.TimeOfDay(connected.LastAt)+", so another identity may still work.")
+			" at "+event.TimeOfDay(connected.LastAt)+".")
 	}
 }

@@ -140,7 +140,8 @@ func TestChangesAround(t *testing.T) {
 	check(t, []row{
 		{"the last start before the onset", around(restarts(12, 15)), "start 15"},
 		{"a start at that very time", around(restarts(20)), "start 20"},
-		{"starts at the end", around(restarts(38, 40.5)), ""},
+		{"a start that ends the failures", around(restarts(40)), "start 40"},
+		{"starts near the end", around(restarts(38, 40.5)), ""},
 		{"starts at other times", around(restarts(9, 30, 42)), ""},
 		{"the evidence has the last edit", around("edit 15; edit 18"), "edit 15"},
 		{"an unrelated edit", around("edit 15 | other; edit 18"), ""},
