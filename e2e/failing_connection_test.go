@@ -118,7 +118,7 @@ func TestAttempts_TheirErrorDecides(t *testing.T) {
 		},
 		"so does a rule about the target's lines": {
 			logs: map[string][]string{
-				"er1": cutOffRouter("09:00:01..09:30/10s control-error ctrl1 EOF"),
+				"er1": cutOffRouter("09:00:01..09:30/30s control-error ctrl1 EOF"),
 				"ctrl1": runningController("09:00:01..09:30/1m router-is-connected er1 192.0.2.7",
 					"09:00:31..09:30/1m router-is-connected er1 192.0.2.8"),
 			},

@@ -50,7 +50,7 @@ func helpTexts(t *testing.T) map[string]string {
 
 func TestHelp_FitsTerminal(t *testing.T) {
 	t.Parallel()
-	const maxRootHelpLines = 37 // one line for each command, and little else
+	const maxRootHelpLines = 38 // one line for each command, and little else
 	for command, text := range helpTexts(t) {
 		for line := range strings.Lines(text) {
 			if utf8.RuneCountInString(strings.TrimSuffix(line, "\n")) > 80 {

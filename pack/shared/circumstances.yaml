@@ -87,6 +87,7 @@ network:
         - case: the container {host} is on this host, but is stopped or on another Docker network
           repair: Start it, or attach both containers to one network, declared as `external` in the other Compose project.
           command: docker ps --all --format 'table {{.Names}}\t{{.Status}}\t{{.Networks}}'
+          run-on: the Docker host
           warning: recreating a container drops its connections.
           if: {only-for: [docker]}
         - case: the Service {host} is in another namespace

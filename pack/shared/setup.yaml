@@ -7,7 +7,8 @@ signatures:
     category: scripts
     severity: info
     program: deployment
-    when: [{text: {regex: 'Using CA name: +\S*root\S*\s*$'}, hint: 'Using CA name: '}] # ziti/cmd/pki/pki_create.go
+    texts:
+      - {text: 'Using CA name:  root', level: info} # ziti/cmd/pki/pki_create.go
     capture: {creates: {text: "yes"}}
     harmless-note: This is expected at the first start of a controller.
     meaning: The package and the image do this only after they have created a new root CA.
@@ -49,7 +50,7 @@ signatures:
     when: [{msg: {is: enrollment certificate response sent}}]
     capture: {replaced: fingerprint, router: routerId, name: routerName}
     harmless-note: This is expected a week before expiry, and at every startup with `--extend`.
-    meaning: Once the router confirms it, the controller accepts only the new certificate. `fingerprint` is that of the old one.
+    meaning: Once the router confirms it, the controller accepts only the new certificate.
     samples:
       match: ['{"fingerprint":"86f7","level":"info","msg":"enrollment certificate response sent","routerId":"ra","routerName":"er1","time":"2026-04-02T08:00:00.000Z"}']
       no-match: ['{"level":"info","msg":"enrollment extension done","time":"2026-04-02T08:00:00.000Z"}']

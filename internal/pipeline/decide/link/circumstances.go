@@ -2,7 +2,6 @@ package link
 
 import (
 	"cmp"
-	"net/netip"
 	"slices"
 	"strings"
 	"time"
@@ -55,8 +54,7 @@ func (d destination) isClusterName() bool {
 }
 
 func (d destination) isBare() bool {
-	_, err := netip.ParseAddr(d.host)
-	return err != nil && !strings.Contains(d.host, ".") && !inventory.IsLoopback(d.host)
+	return !strings.ContainsAny(d.host, ".:") && !inventory.IsLoopback(d.host)
 }
 
 // findCircumstances returns what the setup of its nodes adds to the error of an incident, the most telling first.
