@@ -162,18 +162,18 @@ func TestCertificateExpired_AlternativesAreSeparate(t *testing.T) {
 	zlogtest.CheckText(t, zlogtest.StepsText(mainPath(plan)), `already renewed.*restart.*renew them.*Otherwise, reissue.*-dates`, sequence)
 
 	// A reader whose package has no renewal service reissues the certificates instead, and skips the rest.
-	reissue := zlogtest.FollowChoice(zlogtest.PartsOf(plan, "1d"), "1d.2", "a")
-	if last := reissue[len(reissue)-1]; last.Number != "1d.2a" || !strings.HasPrefix(last.Next, "Follow steps 1e.1 to ") {
+	reissue := zlogtest.FollowChoice(zlogtest.PartsOf(plan, "1b"), "1b.2", "a")
+	if last := reissue[len(reissue)-1]; last.Number != "1b.2a" || !strings.HasPrefix(last.Next, "Follow steps 1c.1 to ") {
 		t.Errorf("step %s ends the renewal with %q", last.Number, last.Next)
 	}
-	zlogtest.CheckText(t, zlogtest.StepsText(zlogtest.PartsOf(plan, "1e")),
+	zlogtest.CheckText(t, zlogtest.StepsText(zlogtest.PartsOf(plan, "1c")),
 		`pki create server.*systemctl restart`, restartsTwice+`|start ziti-controller-cert-renewal`)
-	zlogtest.CheckText(t, zlogtest.StepsText(zlogtest.FollowChoice(zlogtest.PartsOf(plan, "1d"), "1d.2", "b")),
+	zlogtest.CheckText(t, zlogtest.StepsText(zlogtest.FollowChoice(zlogtest.PartsOf(plan, "1b"), "1b.2", "b")),
 		`start ziti-controller-cert-renewal.*systemctl restart`, sequence)
 
 	plan = zlogtest.Remediation(t, "testdata/logs/certificate-expired")
 	zlogtest.CheckText(t, zlogtest.StepsText(mainPath(plan)), `already renewed.*restart.*Otherwise, reissue`, sequence)
-	zlogtest.CheckText(t, zlogtest.StepsText(zlogtest.PartsOf(plan, "1e")), `pki create server.*on ctrl3, restart the controller`, restartsTwice)
+	zlogtest.CheckText(t, zlogtest.StepsText(zlogtest.PartsOf(plan, "1c")), `pki create server.*on ctrl3, restart the controller`, restartsTwice)
 }
 
 func TestRenewal_UpgradedPackageFallsBackToReissuing(t *testing.T) {
