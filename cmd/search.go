@@ -47,7 +47,7 @@ filter matches everything. The output is not redacted.
 ` + filterTermsHelp() + `
 
 Exit status: 0 a record matches, 1 no record matches, 2 error.`,
-		Example: `  zlog search 'error node=ctrl2' logs/
+		Example: `  zlog search 'level>=warn node=ctrl2' logs/
   zlog search error logs/ --count-by address
   zlog search 'term>2' logs/ -o jsonl | jq .fields.term`,
 		Args: cobra.MinimumNArgs(1),

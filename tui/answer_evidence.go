@@ -96,7 +96,7 @@ func (c *chainBuilder) formatQuote(q *summary.Quote, lead, indent, context strin
 	text := summary.FitQuote(q.Message.WithFieldsMentionedIn(context), q.Phrase, summary.MaxWholeQuote)
 	repeats := q.Repeats
 	if count := summary.CountSuffix(q.Count); count != "" { // the explanation below has another count
-		repeats = strings.Replace(repeats, count, " (logged "+plural(q.Count, "time")+")", 1)
+		repeats = strings.Replace(repeats, count, " ("+plural(q.Count, "time")+")", 1)
 	}
 	text = sanitize(q.Attribute(text)) + repeats
 	margin := width(lead)

@@ -56,7 +56,7 @@ signatures:
     title: Client read the version of a controller
     category: clients
     severity: info
-    when: [{msg: '] connected to controller https://'}] # ziti-sdk-c/library/ziti.c
+    when: [{msg: '{quote:controller-version-read}', text: {regex: 'controller https://'}}]
     capture: {answered-by: {field: msg, regex: 'controller https://([\w.-]+)'}}
     harmless-note: This is a routine message.
     meaning: That controller is reachable. Authentication comes next and can still fail.
@@ -350,7 +350,7 @@ signatures:
     program: sdk-c
     operation: call the controller's API
     texts:
-      - connected to controller %s version %s(%s %s) # ziti-sdk-c/library/ziti.c
+      - {text: 'connected to controller %s version %s(%s %s)', quote: controller-version-read} # ziti-sdk-c/library/ziti.c
       - connected to %s controller %s version %s(%s %s) # ziti-sdk-c/library/ziti.c, from 1.1.0, until 1.9.4
       - using %s authentication method # ziti-sdk-c/library/ziti.c, from 1.9.5
     capture: [controller, ctx]

@@ -11,7 +11,7 @@ signatures:
     texts:
       - {text: starting ziti router, quote: router-starting} # ziti/run/run_router.go, from 1.1.2
       - created xgress listener [%s] at [%s] # router/router.go
-      - started Xlink listener # router/link/subsystem.go, from 2.1.0-pre2
+      - {text: started Xlink listener, quote: link-listener-started} # router/link/subsystem.go, from 2.1.0-pre2
       - started Xlink listener with binding [%s] advertising [%s] # router/router.go, until 2.1.0-pre1
       - {text: 'loading controller endpoints from [%s]', quote: endpoints-loading} # router/router.go
     capture: [version, routerId, configFile]

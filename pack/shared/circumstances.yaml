@@ -5,6 +5,7 @@ version: 1
 network:
   faults:
     - id: loopback-in-container
+      title: Container dials a loopback address
       summary: >-
         {place} runs in a container or pod, so {host} is that container itself and not its host or another container, unless
         it shares the host's network.
@@ -28,6 +29,7 @@ network:
           for: resolved
 
     - id: docker-host-refuses
+      title: Docker's host refuses a container's connections
       summary: >-
         From a container, {host} is the Docker host's address on the bridge, which a server that listens only on 127.0.0.1
         does not serve.
@@ -37,6 +39,7 @@ network:
           warning: listening on all addresses can expose the server to other hosts.
 
     - id: docker-host-undefined
+      title: Docker's name for its host is not defined
       summary: >-
         {host} is Docker's name for its host. On Linux, it exists only in a container that was started with a `host-gateway`
         entry, and never in a pod or on a host.
@@ -59,6 +62,7 @@ network:
           for: resolved
 
     - id: cluster-name
+      title: Cluster's internal name does not resolve
       summary: >-
         {host} is the internal name of a Kubernetes Service. It resolves only in pods of that cluster that use its DNS, and
         only while that Service exists.
@@ -80,6 +84,7 @@ network:
           for: resolved
 
     - id: bare-name
+      title: Name without a dot does not resolve
       summary: >-
         {host} has no dot, like the name of a Compose service or a Kubernetes Service. Such a name resolves only on the same
         Docker network while that container runs, or in the same namespace.
@@ -105,6 +110,7 @@ network:
           for: resolved
 
     - id: saved-endpoint
+      title: Router dials an address from its endpoints file
       summary: '{place} loaded that address from {file}, which overrides `ctrl.endpoint` in its config.'
       steps:
         - case: the controller now has another address than {host}
@@ -114,6 +120,7 @@ network:
           warning: restarting drops its connections.
 
     - id: other-endpoint
+      title: Router dials another address than before its start
       summary: Before its start, {place} had reached its controller at {old} instead of {host}.
       causes:
         - cause: The controller may serve that name with a public certificate from `alt_server_certs`.
@@ -133,9 +140,11 @@ network:
           if: {not-text: [unknown authority]}
 
     - id: new-version
+      title: Node started with another version
       summary: The failures began as {place} started with {new} instead of {old}.
 
     - id: new-address
+      title: Node advertises another address
       summary: Since its start before the failures, {place} has advertised {new} instead of {old}.
       causes:
         - cause: It may serve that name with a public certificate from `alt_server_certs`.

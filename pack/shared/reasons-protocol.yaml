@@ -392,7 +392,7 @@ reasons:
       - cause: That version of the chart has a bug, or the local copy of the template was edited.
     steps:
       - repair: Use another version of the chart. `helm search repo openziti --versions` lists them.
-        warning: do not downgrade an existing controller; an older version may not open its database.
+        warning: keep `image.tag`, because an older release may not read what a newer one has stored.
 
   - id: json-malformed
     summary: invalid JSON

@@ -34,7 +34,7 @@ signatures:
     category: routers
     severity: info
     program: router
-    when: [{msg: {prefix: started Xlink listener with binding}}]
+    when: [{msg: {prefix: '{quote:link-listener-started}'}}]
     capture: {advertises: {field: msg, regex: 'advertising \[(?:\w+:)?([^\]]+)\]'}}
     harmless-note: This is a routine message.
     meaning: Other routers dial this address.
@@ -47,7 +47,8 @@ signatures:
     category: routers
     severity: info
     program: controller
-    when: [{msg: {is: enrollment certificate response sent}}]
+    texts:
+      - {text: enrollment certificate response sent, level: info, quote: renewal-sent} # controller/handler_edge_ctrl/extend_enrollment.go
     capture: {replaced: fingerprint, router: routerId, name: routerName}
     harmless-note: This is expected a week before expiry, and at every startup with `--extend`.
     meaning: Once the router confirms it, the controller accepts only the new certificate.
