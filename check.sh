@@ -161,13 +161,17 @@ do_connections() {
   lab/connections/swap-errors "$scratch/zlog" --seed 1 --sample 60 --max-failing 0.05
 }
 
-# Asks zlog the same questions in different ways, on the fixtures, and requires that its answers agree. Of the two
-# largest sets it takes a sample, because all of their cases would double the time.
+# Asks zlog the same questions in different ways, on the fixtures, and requires that its answers agree. Of the three
+# largest sets it takes a sample, because all of their cases would triple the time.
 do_agree() {
   python3 -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null ||
     skip "agree: Python 3.11 is not installed"
   build_zlog
-  lab/agree --zlog "$scratch/zlog" --verbose testdata/{dial,raft,tunnelers} testdata/claims/client-restarted \
+  local raft=(testdata/raft/*/) sample=() i
+  for ((i = 0; i < ${#raft[@]}; i += 3)); do
+    sample+=("${raft[i]}")
+  done
+  lab/agree --zlog "$scratch/zlog" --verbose "${sample[@]}" testdata/{dial,tunnelers} testdata/claims/client-restarted \
     testdata/networks/{partial-upgrade,site-uplink-down} \
     testdata/logs/{certificate-expired,clock-skew-v2.0.3,config-malformed,disk-full,failover,healthy-join} \
     testdata/logs/{frozen-follower-text-v2.0.3,never-initialized,quorum-loss,two-bootstrapped-join,upgrade-1.6-to-2.0}
