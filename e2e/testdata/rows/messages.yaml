@@ -86,6 +86,10 @@ controller-runs: '{"level":"info","index":"$N","msg":"apply log with type *model
 router-accepted: |
   {"level":"info","msg":"accepted new router connection","routerId":"$1"}
   {"level":"info","msg":"broker detected edge router connecting","routerId":"$1","routerName":"$1"}
+router-accepted-as: |
+  {"level":"info","msg":"accepted new router connection","routerId":"$2"}
+  {"level":"info","msg":"broker detected edge router connecting","routerId":"$2","routerName":"$1"}
+identity-is-unknown: '{"level":"error","msg":"failed to find authenticator by fingerprint","fingerprint":"$1"}'
 router-disconnected: '{"level":"warning","msg":"disconnected","routerId":"$1"}'
 router-silent: '{"level":"error","msg":"heartbeat not received in time, closing control channel connection","channelId":"$1"}'
 router-deleted: '{"level":"info","msg":"processing router delete","routerId":"$1"}'

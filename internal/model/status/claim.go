@@ -59,6 +59,9 @@ var refutations = table.New([]table.Row[inquiry, *Refutation]{
 	// A controller starts without its volume at 09:00, and with it at 09:10.
 	{Name: "data-returned", Says: "It ended when the controller started with its earlier data.",
 		Try: refutes(inquiry.returnOfData, diagnosis.NoData, diagnosis.MissingEntries)},
+	// A network is started over at 09:00. Its last router is enrolled again at 09:20, and nothing is rejected by 09:30.
+	{Name: "network-rebuilt", Says: "It ended when every earlier router had been enrolled in the new network.",
+		Try: refutes(inquiry.rebuild, diagnosis.NoData)},
 	// A member starts from an older copy of its data at 09:00, and the leader replicates to it at 09:01.
 	{Name: "caught-up", Says: "It ended when a leader sent the controller the missing entries.",
 		Try: refutes(inquiry.catchUp, diagnosis.MissingEntries)},
@@ -167,7 +170,7 @@ func MayHaveEndedUnseen(hist *history.History, claim diagnosis.Claim, last time.
 }
 
 // WasGivenUpBy reports whether the data that a claim is about had been replaced with a network that was in use by a
-// time, and nothing has asked for it since. last is when the fault last showed. Being no repair, this refutes nothing.
+// time, and nothing has asked for it since. last is when the fault last showed. This alone refutes nothing.
 func WasGivenUpBy(hist *history.History, claim diagnosis.Claim, last, by time.Time) bool {
 	for _, part := range hist.Parts() {
 		isGivenUp := func(given string) bool {

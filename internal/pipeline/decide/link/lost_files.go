@@ -174,8 +174,8 @@ func servedSince(h *hypothesis) answer {
 	return answer{}
 }
 
-// hadWorked asks whether the controller was in use before its start. Beside the only controller, any router is a
-// witness.
+// hadWorked asks whether the controller was in use before its start. The history says so if it found the loss of a
+// database. A lost PKI needs a witness, and beside the only controller, any router is one.
 func hadWorked(h *hypothesis) answer {
 	if rule := h.g.Lead().Of.Rule; rule != nil && rule.Claim == diagnosis.NoData {
 		return yes
