@@ -27,7 +27,7 @@ line-values: # values such as {host} that are parsed from the line, for use in r
     - 'lookup (?P<name>[^\s:]+)(?: on \S+)?: '
     - 'lookup \S+ on (?P<resolver>\S+):53: '
     - 'lookup \S+(?: on \S+)?: (?P<unanswered>read udp|dial udp|i/o timeout)' # the resolver is down, whatever the name
-    - '(?: @|"endpoint":"| endpoint=\[?)tls:(?P<host>[A-Za-z][\w.-]*):(?P<port>\d+)' # as configured, and not as resolved
+    - '(?: @|"endpoint": ?"| endpoint=\[?)tls:(?P<host>[A-Za-z][\w.-]*):(?P<port>\d+)' # as configured, and not as resolved
     - 'dial (?:tcp|udp)[46]? (?P<host>\[[^\]]+\]|[^\s:]+):(?P<port>\d+)'
     - '\b(?:tls|tcp|dtls|wss?):(?://)?(?P<host>\[[^\]]+\]|[1-9A-Za-z][^\s:\]/]*):(?P<port>\d+)'
     - '\bhttps?://(?P<host>\[[^\]]+\]|[1-9A-Za-z][^\s:\]/"]*):(?P<port>\d+)'
