@@ -5,6 +5,7 @@ import (
 	"compress/gzip"
 	"encoding/json"
 	"fmt"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -103,6 +104,20 @@ func TestSearch_ReadsPipeInAnyEncoding(t *testing.T) {
 		if code != exitOK || !strings.Contains(out, `"line":2,`) || !strings.Contains(out, `"id":"42"`) {
 			t.Errorf("exit status %d\n%s\n%s", code, out, message)
 		}
+	}
+}
+
+func TestSearch_ReadsLogStore(t *testing.T) {
+	t.Parallel()
+	store := &fakeVictoriaLogs{}
+	store.put(slices.Collect(strings.Lines(searchLogA))...)
+	server := httptest.NewServer(store)
+	defer server.Close()
+
+	out, message, code := zlog(t, "", "search", "term>2", "-o", "jsonl", "--from", "victorialogs+"+server.URL,
+		"--since", "2026-03-04T00:00:00Z", "--until", "2026-03-05T00:00:00Z")
+	if code != exitOK || strings.Count(out, "\n") != 1 || !strings.Contains(out, `"msg":"audit 18 refused"`) {
+		t.Errorf("exit status %d\n%s\n%s", code, out, message)
 	}
 }
 
