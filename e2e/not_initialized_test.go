@@ -70,3 +70,12 @@ func TestNotInitialized_NotReportedAfterPeerDials(t *testing.T) {
 		t.Errorf("uninitialized: %v, want none after a member dialed it", got)
 	}
 }
+
+// Only 1.x logs that it has an administrator.
+func TestNotInitialized_BootstrapNeedsNoConfirmationFrom2(t *testing.T) {
+	t.Parallel()
+	const bootstraps = " ctrl1, 09:00:01 is-uninitialized, 09:00:05 bootstraps, 09:00:06 wins-alone, 09:30 renews-subscription er1"
+
+	checkControllerFindings(t, "09:00 starts-quietly"+bootstraps, "")
+	checkControllerFindings(t, "09:00 controller-starts"+bootstraps, "not-initialized unknown")
+}

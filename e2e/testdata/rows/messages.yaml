@@ -60,6 +60,7 @@ waits: '{"level":"warning","msg":"no known peers, aborting election"}'
 bootstraps: |
   {"level":"info","msg":"raft cluster bootstrap complete"}
   {"level":"info","msg":"entering leader state"}
+wins-alone: '{"level":"info","msg":"election won","tally":1,"term":2}'
 catches-up: '{"level":"warning","msg":"failed to get previous log","last-index":0,"previous-index":40,"error":"log not found"}'
 lacks-entries: '{"level":"warning","msg":"failed to get previous log","last-index":$1,"previous-index":900,"error":"log not found"}'
 restores-ahead: |
