@@ -72,6 +72,13 @@ func TestStart_NodeLostItsFiles(t *testing.T) {
 			},
 			fault: "standalone-database-lost",
 		},
+		"its setup is not logged, and one router has been enrolled again": {
+			logs: map[string][]string{"ctrl1": {
+				"09:01 starts-standalone ctrl1", during + "router-is-unknown er1", during + "router-is-unknown er2",
+				"09:01:01..09:15/13s router-is-unknown er3", "09:16 router-accepted er4",
+			}},
+			fault: "controller-rejects-all-routers", omits: "create edge-router",
+		},
 		"a router enrolls again": {
 			logs: map[string][]string{
 				"er1": {"08:00 router-starts er1", "08:59 router-stops", "09:00..09:10 router-token-used"},
@@ -124,6 +131,14 @@ func TestStart_DiffersFromThePreviousOne(t *testing.T) {
 				"ctrl1": runningController(),
 			},
 			fault: "hostname-not-resolving", says: "loaded that address from /var/lib/ziti-router/endpoints.yml",
+		},
+		"a saved name that the certificate has lost": {
+			logs: map[string][]string{
+				"er1": restarts("v1.6.8", "old.test", "tls:_failed_to_verify_certificate:_x509:_certificate_is_valid_for_new.test,_not_old.test",
+					"09:00 router-loads-endpoints /var/lib/ziti-router"),
+				"ctrl1": runningController("09:00:01..09:30/10s handshake-fails " + badCertAlert),
+			},
+			fault: "server-certificate-rejected", says: "loaded that address from",
 		},
 		"an advertised address": {
 			logs: map[string][]string{

@@ -111,6 +111,7 @@ network:
 
     - id: saved-endpoint
       title: Router dials an address from its endpoints file
+      reasons: [name-mismatch] # the controller answers, but may have given up that name
       summary: '{place} loaded that address from {file}, which overrides `ctrl.endpoint` in its config.'
       steps:
         - case: the controller now has another address than {host}

@@ -23,6 +23,12 @@ data-returned:
   with: [data-dir-lost over 09:00-09:10]
   without: [data-dir-lost ongoing 09:00-]
 
+data-returned/initialized:
+  logs:
+    ctrl1: [05:00 starts-alone ctrl1, 05:01 router-accepted er1, 05:10..08:50/10m controller-runs, 09:00 controller-stops, 09:01 starts-empty ctrl1, 09:02 bootstraps, 09:29 controller-stops, 09:30 starts-quietly ctrl1, 09:31 router-accepted er1, 09:35 renews-subscription er1]
+  with: [network-initialized-again over 09:01-09:30]
+  without: [network-initialized-again ongoing 09:01-]
+
 network-rebuilt:
   logs:
     ctrl1: [05:00 starts-standalone ctrl1, 05:01 router-accepted-as er1 old1, 09:00 controller-stops, 09:01 starts-without-database ctrl1, 09:02..09:15 router-is-unknown old1, 09:20 router-accepted-as er1 new1, 09:25..09:40/5m renews-subscription new1]

@@ -85,7 +85,24 @@ func (q inquiry) returnOfData() *Refutation {
 			return q.shownBy(g.From, "started with its earlier data", g.Line)
 		}
 	}
-	return q.returnOfDatabase()
+	return earlier(q.returnOfDatabase(), q.returnAfterInitialization())
+}
+
+// returnAfterInitialization serves a log that does not show the earlier members or index, as that of a cluster of one
+// may not. A router of the earlier network proves the data, unless the controller has rejoined or imported meanwhile.
+func (q inquiry) returnAfterInitialization() *Refutation {
+	data := q.hist.GenerationAt(q.name, q.since.Add(event.Simultaneous))
+	if data.Origin != cluster.Initialized {
+		return nil
+	}
+
+	restored := q.runsWithRoutersFrom(data.Emptied)
+	for l := range q.laterRuns() {
+		if restored[l] && q.hist.GenerationAt(q.name, l.To) == data {
+			return q.shownBy(l.From, "started with its earlier data", l.Start)
+		}
+	}
+	return nil
 }
 
 // catchUp returns the first sign that the controller receives a leader's entries into the Raft log that lacked them.

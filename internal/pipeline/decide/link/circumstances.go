@@ -60,11 +60,19 @@ func (d destination) isBare() bool {
 // findCircumstances returns what the setup of its nodes adds to the error of an incident, the most telling first.
 func (n *network) findCircumstances(g *group) (all []finding.Circumstance) {
 	lead := g.Lead()
-	if lead.Own || lead.Account || g.Fault != nil && (g.Fault.Trigger != nil || g.Fault.Limits != nil) {
+	if lead.Own || lead.Account {
 		return nil
 	}
 
-	if d := n.destinationOf(g); d != nil && !n.hadReached(g, d) && !n.wasDown(g, d) {
+	d := n.destinationOf(g)
+	if d != nil && n.listsReason(savedEndpointID, n.readings[d.Match].reason) {
+		all = n.savedEndpoint(g, d)
+	}
+	if g.Fault != nil && (g.Fault.Trigger != nil || g.Fault.Limits != nil) {
+		return all
+	}
+
+	if d != nil && all == nil && !n.hadReached(g, d) && !n.wasDown(g, d) {
 		if all = n.scopeOf(d); all == nil || all[0].InContainer != nil {
 			all = slices.Concat(all, n.otherEndpoint(d), n.savedEndpoint(g, d))
 		}

@@ -39,11 +39,19 @@ func restartedController(h *hypothesis) *finding.Fault {
 		until = until.Add(event.Simultaneous)
 		h.start = cmp.Or(h.n.History.FreshStart(e.Name, from, until), h.n.successorOf(e.Name, until))
 		if h.start != nil {
-			fault.Trigger = cmp.Or(h.start.PKI, h.start.Database, h.start.Start)
+			fault.Trigger = cmp.Or(ifTimed(h.start.PKI), h.start.Database, h.start.Start)
 			return fault
 		}
 	}
 	return nil
+}
+
+// ifTimed returns m, or nil if it has no time of its own, like the output of a setup script.
+func ifTimed(m *event.Match) *event.Match {
+	if m == nil || m.Untimed || m.At.IsZero() {
+		return nil
+	}
+	return m
 }
 
 // lastTrusted returns when the observer of e had last connected to a controller, or the zero time.

@@ -15,11 +15,15 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 )
 
+// savedEndpointID is the circumstance whose reasons are the errors of a name that a controller has given up.
+const savedEndpointID = "saved-endpoint"
+
 // savedEndpoint returns the circumstance that a router loaded d from its endpoints file, if a controller was running or
 // the router later reached one elsewhere.
 func (n *network) savedEndpoint(g *group, d *destination) []finding.Circumstance {
 	node := n.History.Node(d.dialer)
-	if d.layer != diagnosis.ControlLayer || g.OwnHandshake != nil || node == nil {
+	reachesController := g.OwnHandshake != nil && !n.listsReason(savedEndpointID, n.readings[d.Match].reason)
+	if d.layer != diagnosis.ControlLayer || reachesController || node == nil {
 		return nil
 	}
 
@@ -31,7 +35,7 @@ func (n *network) savedEndpoint(g *group, d *destination) []finding.Circumstance
 
 	for _, m := range node.MatchesBetween(n.lastStart(d.Match), d.At) {
 		if file := m.Capture(capture.EndpointsFile); file != "" {
-			c := d.circumstance("saved-endpoint")
+			c := d.circumstance(savedEndpointID)
 			c.Values["file"], c.Proof = file, m
 			return []finding.Circumstance{c}
 		}

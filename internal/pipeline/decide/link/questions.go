@@ -161,7 +161,7 @@ func rejectsAsUntimely(h *hypothesis) answer {
 func lostSeveral(h *hypothesis) answer { return plainly(len(h.Place) == 1 && len(h.Others) >= 3) }
 
 // rejectsEveryRouter asks whether the controllers restarted, so that all routers had to connect again, and then
-// rejected several and accepted none.
+// rejected several and accepted none. A router that is accepted only much later has been enrolled since.
 func rejectsEveryRouter(h *hypothesis) answer {
 	const minRouters = 3
 	if len(h.Others) < minRouters || h.g.Lead().Class != "" {
@@ -174,12 +174,12 @@ func rejectsEveryRouter(h *hypothesis) answer {
 			return no.because(nil, "%s had not restarted", node)
 		}
 		if slices.ContainsFunc(h.n.History.Node(node).Connections, func(s *health.Span) bool {
-			isDuring := s.Time.After(start) && s.Time.Before(h.g.last)
+			isDuring := s.Time.After(start) && s.Time.Before(event.Earlier(h.g.last, start.Add(event.Related)))
 			return s.Kind == diagnosis.ControlChannel && s.State == connection.Up && isDuring
 		}) {
 			return no.because(nil, "%s accepted other routers", node)
 		}
-		return yes.because(h.g.Lead().Lines[0], "%s has accepted no router since it started", node)
+		return yes.because(h.g.Lead().Lines[0], "%s accepted no router when it started", node)
 	})
 }
 
