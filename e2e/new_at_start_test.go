@@ -3,6 +3,9 @@ package e2e
 import (
 	"strings"
 	"testing"
+
+	"zlog/e2e/zlogtest"
+	"zlog/internal/pipeline/analysistest"
 )
 
 func TestStart_NodeLostItsFiles(t *testing.T) {
@@ -79,6 +82,26 @@ func TestStart_NodeLostItsFiles(t *testing.T) {
 			}},
 			fault: "controller-rejects-all-routers", omits: "create edge-router",
 		},
+		"both of its routers are unknown after a start": {
+			logs: map[string][]string{"ctrl1": {
+				"08:00 starts-standalone ctrl1", "08:01 router-accepted er1", "08:01 router-accepted er2", "09:00 controller-stops",
+				"09:01 starts-standalone ctrl1", during + "router-is-unknown er1", during + "router-is-unknown er2",
+			}},
+			fault: "controller-rejects-all-routers",
+		},
+		"two routers that it never had are unknown": {
+			logs: map[string][]string{"ctrl1": {
+				"09:01 starts-standalone ctrl1", during + "router-is-unknown er1", during + "router-is-unknown er2",
+			}},
+			fault: "router-unknown",
+		},
+		"the only member starts empty, and rejects its router": {
+			logs: map[string][]string{"ctrl1": {
+				"08:00 starts-alone ctrl1", "08:01 router-accepted er1", "09:00 controller-stops", "09:01 starts-empty ctrl1",
+				during + "router-is-unknown er1",
+			}},
+			fault: "data-dir-lost", omits: "create edge-router",
+		},
 		"a router enrolls again": {
 			logs: map[string][]string{
 				"er1": {"08:00 router-starts er1", "08:59 router-stops", "09:00..09:10 router-token-used"},
@@ -89,6 +112,19 @@ func TestStart_NodeLostItsFiles(t *testing.T) {
 			logs: map[string][]string{"er1": {"09:00..09:10 router-token-used"}}, fault: "enrol-token-not-known",
 		},
 	})
+}
+
+func TestStart_EntrypointErrorWithoutTimeEndsWithItsSuccess(t *testing.T) {
+	t.Parallel()
+	const lacksToken = "ERROR: set ZITI_ENROLL_TOKEN to enrollment token\n"
+	runs := analysistest.Files(t, "er1: 09:00 router-boots er1 v1.6.8, 09:00:01 router-reaches ctrl1.test, 09:30 router-runs")["er1.log"]
+
+	for log, isOpen := range map[string]bool{lacksToken + runs: false, runs + lacksToken: true, lacksToken: true} {
+		got := strings.Join(listFindings(zlogtest.Diagnose(t, log)), ", ")
+		if strings.Contains(got, "router-start-without-identity") != isOpen {
+			t.Errorf("got %q for:\n%s", got, log)
+		}
+	}
 }
 
 func TestRouter_PresentsReplacedCertificate(t *testing.T) {

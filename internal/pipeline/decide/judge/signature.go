@@ -112,7 +112,7 @@ func (j *judge) judgeSignature(c *finding.Judged, lines []*event.Match, mayBeHar
 			retried, fatal = j.splitRetriedAndFatal(sig, fatal)
 		}
 		j.addRetried(&found, policy, retried)
-		j.addFatal(&found, c, fatal)
+		j.addFatal(&found, c, j.withoutSupersededSetup(sig, fatal))
 	}
 
 	if len(found.lines) == 0 {
@@ -158,6 +158,22 @@ func groupByNode(lines []*event.Match) map[string][]*event.Match {
 		byNode[m.Node] = append(byNode[m.Node], m)
 	}
 	return byNode
+}
+
+// withoutSupersededSetup drops the failures of an entrypoint that precede every timestamp of their log, if that log goes
+// on to show the success of their operation. Having no time, they could not be resolved.
+func (j *judge) withoutSupersededSetup(sig *rules.Signature, ms []*event.Match) []*event.Match {
+	op := j.Rules.Operation(sig.Operation)
+	if op == nil || sig.Program != "deployment" || len(ms) == 0 || !ms[len(ms)-1].At.IsZero() {
+		return ms
+	}
+
+	last := ms[len(ms)-1]
+	follows := func(m *event.Match) bool { return m.Node == last.Node && m.Source == last.Source && m.Line > last.Line }
+	if slices.ContainsFunc(op.Success, func(id string) bool { return slices.ContainsFunc(j.Of(id), follows) }) {
+		return nil
+	}
+	return ms
 }
 
 // addFatal adds to p the failures on one node that are not retried. Only a success line can end them, the refutation of

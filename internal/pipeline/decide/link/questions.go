@@ -163,8 +163,7 @@ func lostSeveral(h *hypothesis) answer { return plainly(len(h.Place) == 1 && len
 // rejectsEveryRouter asks whether the controllers restarted, so that all routers had to connect again, and then
 // rejected several and accepted none. A router that is accepted only much later has been enrolled since.
 func rejectsEveryRouter(h *hypothesis) answer {
-	const minRouters = 3
-	if len(h.Others) < minRouters || h.g.Lead().Class != "" {
+	if !h.rejectsEnoughRouters() || h.g.Lead().Class != "" {
 		return no.because(nil, "only some routers were rejected")
 	}
 
@@ -181,6 +180,19 @@ func rejectsEveryRouter(h *hypothesis) answer {
 		}
 		return yes.because(h.g.Lead().Lines[0], "%s accepted no router when it started", node)
 	})
+}
+
+// rejectsEnoughRouters reports whether too many routers are rejected to have been deleted one by one: three, or two
+// that had been connected before.
+func (h *hypothesis) rejectsEnoughRouters() bool {
+	wasConnected := func(router *inventory.Entity) bool {
+		return slices.ContainsFunc(h.Place.Names(), func(controller string) bool {
+			return slices.ContainsFunc(h.n.History.Connected(controller, time.Time{}, h.g.start), func(s *health.Span) bool {
+				return s.State == connection.Up && s.Peer == router.Name
+			})
+		})
+	}
+	return len(h.Others) >= 3 || len(h.Others) == 2 && generic.Every(h.Others.Sorted(), wasConnected)
 }
 
 // hasSeveralLogs asks whether the log of more than one node was provided.
