@@ -67,6 +67,7 @@ func TestPackGuards_OrderInProcedures(t *testing.T) {
 		{"recipe-restore-alone", "1.6.8", "package", `db du.*disable --now.*To go back`, `disable --now.*db du`},
 		{"recipe-keep-joiner-data", "1.1.15", "package", `init-from-db.*list identities.*create identity.*mv ctrl-ha`, `has restarted`},
 		{"recipe-reset-in-place", "2.0.3", "docker", `for a leader.*compose stop`, `heck the voters`},
+		{"recipe-rejoin-node", "1.6.8", "package", `shows no leader.*reset it in place.*ist the members`, ``},
 		{"recipe-fresh-data", "1.6.8", "package", `systemctl edit.*cluster add.*-enddate`, ``},
 		{"recipe-migrate-controller", "1.6.8", "docker", `snapshot-db.*recipe-keep-certificates.*compose up.*create identity`, `mv ctrl-ha`},
 		{"recipe-leave-standalone", "2.0.3", "docker", `snapshot-db.*ZITI_PWD.*compose start`, ``},

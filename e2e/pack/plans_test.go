@@ -39,3 +39,21 @@ func TestPackPlans_BackupCopiesStandaloneDatabase(t *testing.T) {
 	t.Parallel()
 	zlogtest.CheckText(t, zlogtest.StepsText(recipeBranch(t, "recipe-copy-data", "1.6.8", "package")), `cp -n "\$\{MY_DB_FILE`, "")
 }
+
+func TestPackPlans_RepairTheCausesThatTheErrorLeaves(t *testing.T) {
+	t.Parallel()
+	const oidc = "failed to configure OIDC[https://mgmt.internal:8441/oidc] (no more URLs to try): "
+	const rebind = `edge-oidc.*do not open the management port`
+	for _, c := range []struct{ msg, want, not string }{
+		{oidc + "-110/connection timed out", rebind + `.*make that port reachable`, `DNS record`},
+		{oidc + "-3008/unknown node or service", rebind + `.*DNS record`, `make that port reachable`},
+		{
+			"ctrl[https://ctrl.test:1280] request[/services] failed: -103(software caused connection abort)",
+			`Correct the address and port.*cuts connections.*Verify the server's chain`, ``,
+		},
+	} {
+		log := zlogtest.CLine("10:00:00", "ERROR", c.msg) + zlogtest.CLine("10:20:00", "ERROR", c.msg)
+		r, _ := zlogtest.DiagnosePasted(t, log)
+		zlogtest.CheckText(t, zlogtest.StepsText(r.Diagnoses[0].Remediation), "(?i)"+c.want, c.not)
+	}
+}

@@ -239,15 +239,12 @@ signatures:
       - repair: >-
           If `ZITI_PWD` has changed since the Docker quickstart first started, set it back and recreate the containers.
         if: {platform: docker}
-      - investigate: If the login still fails, find the rejection reason in the controller's log.
+      - investigate: >-
+          If the login still fails, pass the logged reason, such as a lockout, to `zlog explain`, and follow its steps.
         command: '@log-recent ziti-controller 10m'
-        expect: an error at the time of the attempt. Pass that line to `zlog explain` for its repair.
+        expect: an error at the time of the attempt. Otherwise, log in to the right controller, or to another member.
         run-on: the controller's host
         for: peer-error-unknown
-      - case: the controller is uninitialized, or belongs to another network
-        repair: Log in to another member, or to the right network.
-      - case: the identity is locked or disabled, or may not use a password
-        repair: Wait for the lockout to end, or ask an administrator to enable it or change its auth policy.
       - case: the password is lost and another administrator can log in
         repair: Ask them to reset the password.
         command: ziti edge update authenticator updb --identity {.name|the identity name}

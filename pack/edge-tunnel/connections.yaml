@@ -187,9 +187,7 @@ signatures:
       - cause: The connection's source stopped answering TCP keepalives, as when a LAN client goes offline.
         check: new connections to the same service work.
     steps:
-      - check: >-
-          Check the client's own network path: measure packet loss to each of its edge routers, whose addresses `ziti
-          edge list edge-routers -j` shows.
+      - check: Measure the packet loss to each edge router. `ziti edge list edge-routers -j` shows their addresses.
         command: '@ping 20 {.router-address|the address of an edge router}'
         expect: no lost packets on a healthy path.
         run-on: the affected host
@@ -200,10 +198,10 @@ signatures:
         command: ziti edge list edge-routers 'true limit none'
         expect: ONLINE true.
         for: [router-offline, own-router-down]
-      - case: '`ziti_write failed` precedes the error, or new connections work'
+      - case: new connections work
         repair: Reconnect the application. If this recurs, run zlog on the hosting tunneler's log.
       - case: otherwise
-        repair: Look for a gap in the log at that time, and restart a busy router whose log has stopped.
+        repair: Read the log, and restart a busy router that has stopped logging.
         command: '@log-recent ziti-router 1h'
         run-on: each edge router that the client uses
         warning: restarting drops all connections through the router.

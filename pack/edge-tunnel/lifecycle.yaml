@@ -154,8 +154,8 @@ signatures:
         risky: true
       - case: the service was deleted by mistake
         repair: Recreate it with its configs and role attributes.
-      - case: all its services disappeared together
-        repair: Start the tunneler, and enable the identity there and on the controller.
+      - case: it shows Y
+        repair: Start the tunneler, and enable the identity.
       - recipe: recipe-find-policy-change
         for: resolved
     see-also: '`service event (removed)` follows, but is also logged when a service is merely updated.'

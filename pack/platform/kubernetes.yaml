@@ -118,10 +118,10 @@ signatures:
     steps:
       - check: Look up the pod's memory limit.
         command: kubectl -n {.namespace} describe pod {.pod} | grep -A4 -i limits
-        expect: a `memory` limit. Without one, the node itself ran out of memory and needs more.
+        expect: a `memory` limit, unless the node itself ran out of memory.
       - repair: >-
-          Raise or remove `resources.limits.memory`, then upgrade the release. If memory use keeps growing, also upgrade
-          OpenZiti.
+          Raise `resources.limits.memory`, and upgrade the release. Without a limit, give the node more memory instead.
+          If memory use keeps growing, also upgrade OpenZiti.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
         warning: replacing the pod drops its connections.
       - confirm: Confirm that the pod's restart count has stopped rising.

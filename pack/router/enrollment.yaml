@@ -40,10 +40,10 @@ signatures:
         risky: true
       - {recipe: recipe-check-token-server, with: {at: the router's host}, for: signature-invalid}
       - case: a proxy or load balancer terminates TLS
-        repair: Make it pass TLS through, so that the router receives the controller's own certificate.
+        repair: Make it pass TLS through.
         for: signature-invalid
-      - case: the certificate is the controller's public one from `alt_server_certs`
-        repair: Give it a different hostname from the one in `edge.api.address`, and restart the controller.
+      - case: it is from `alt_server_certs`
+        repair: Give it another hostname than that in `edge.api.address`, and restart the controller.
         for: signature-invalid
       - case: your network's own CA issued it
         repair: Issue a new token, which the controller signs with its current key.

@@ -156,7 +156,7 @@ signatures:
         for: [not external-provider or controller-answered, connect-fails]
       - investigate: Find the reason for the rejection in the controller's log.
         command: '@log-recent ziti-controller 1h'
-        expect: a rejection, for example of an expired or unknown certificate, or a request for MFA.
+        expect: an expired or unknown certificate, or an unmet auth policy.
         run-on: the controller's host
         for: [not external-provider or controller-down or controller-unavailable, peer-error-unknown]
       - case: the identity was disabled by mistake
@@ -175,7 +175,7 @@ signatures:
         with: {identity: '{.identity,node.identity}'}
         for: not external-provider or controller-down or controller-unavailable
       - case: its auth policy requires MFA or forbids this method
-        repair: Enroll in MFA in the client, or have an administrator give the identity its intended auth policy.
+        repair: Enroll in MFA in the client, or ask an administrator for another policy.
         for: not external-provider or controller-down or controller-unavailable
       - case: the controller is reachable and the client does not recover
         repair: Restart the client, and complete any MFA or browser login.
@@ -681,7 +681,7 @@ signatures:
         command: '@curl -ksSi -m 10 https://{.host}:{.port}/oidc/.well-known/openid-configuration'
         expect: status 200. Otherwise, the output shows whether DNS, the connection or the request failed.
         run-on: the client
-      - case: that address is private, wrong or the management API's
+      - case: that address is not meant for clients, such as the management API's
         repair: >-
           Under `web`, put `- binding: edge-oidc` on the client API's listener, with an `address` that clients can
           reach. Restart the controllers one at a time.
@@ -692,9 +692,12 @@ signatures:
         risky: true
       - case: the hostname does not resolve
         repair: Restore its DNS record, or fix the client's resolver.
+        # Naming the errors keeps this plan. The reason's own would not move OIDC off an internal name.
+        if: {text: [unknown node or service, temporary failure]}
         for: dns-fails
       - case: the connection times out or is refused
         repair: Start the controller, or make that port reachable from the client.
+        if: {not-text: [unknown node or service, temporary failure]}
         for: connect-fails
       - case: a proxy returns an error
         repair: Allow `/oidc` through the proxy.

@@ -39,7 +39,7 @@ signatures:
         check: no TLS handshake error precedes the message.
     steps:
       - recipe: recipe-served-certificate
-        with: {at: the client, may-enroll: 'yes', port: '{.port}'}
+        with: {at: the client, may-enroll: 'yes', may-be-cut: 'yes', port: '{.port}'}
         for: tls-fails
     see-also: >-
       At the same time, the controller logs a TLS handshake error, such as `remote error` with `unknown certificate`.

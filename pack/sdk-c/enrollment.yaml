@@ -29,8 +29,8 @@ signatures:
           browser, or run `openssl s_client -connect <host>:<port>`.
         run-on: the client
         if: {except-for: [linux, macos]}
-      - case: the certificate is the controller's public one from `alt_server_certs`
-        repair: Give it a different hostname from the one in `edge.api.address`.
+      - case: it is from `alt_server_certs`
+        repair: Give it another hostname than that in `edge.api.address`, and restart the controller.
       - case: a proxy or load balancer presents the certificate
         repair: Pass TLS through to the controller.
       - case: the token is shorter than the original

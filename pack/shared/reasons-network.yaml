@@ -542,7 +542,8 @@ reasons:
         for: dns-fails
       - case: other names resolve, and this one is internal to another host or network
         repair: Have its node advertise a name that resolves here, and that is in its certificate's SANs.
-        if: {text: [server misbehaving, temporary failure], not-text: [zrok.io]}
+        # In a Docker network, the circumstance `bare-name` has this repair.
+        if: {text: [server misbehaving, temporary failure], not-text: [zrok.io, '127.0.0.11:53']}
         for: dns-fails
       - case: the DNS server is down or failing
         repair: Restore that server, or configure a working one.
