@@ -267,7 +267,8 @@ signatures:
         for: [killed-process, not own-limit]
       - prevent: After such a kill, raise the memory or its limit, or upgrade a process whose use keeps growing.
         for: resolved
-      - investigate: If a controller's or router's memory keeps growing, save a heap profile for a bug report, and upgrade.
+      - investigate: >-
+          If a controller's or router's memory keeps growing, save a heap profile for a bug report, and upgrade.
         command: '@agent pprof-heap -o heap.pprof'
         run-on: its host
         for: any

@@ -27,8 +27,8 @@ recipes:
       - do: Find out who answers at that address.
         command: '@inspect-certificate {host|the hostname} {port|the port}'
         expect: >-
-          another server's certificate, or none. A proxy can also have a copy of that of {peer|the peer}. If there is no
-          proxy and the address is right, run zlog again with its whole, unfiltered log.
+          another server's certificate, or none. If it is {peer|the peer}'s, and no proxy has a copy, run zlog again
+          with that node's unfiltered log.
         run-on: '{at|the affected host}'
 
   - id: recipe-reach-target
