@@ -99,7 +99,7 @@ func (tw *termWriter) signatureRule(set *rules.Set, s *rules.Signature, in rules
 	}
 	tw.sections(summary.CauseList("Possible causes", causes, true))
 
-	tw.stepList("Steps", ruleSteps(set, s.Steps.Get(), in))
+	tw.stepList("Steps", plan.ForRule(set, s.Steps.Get(), in))
 	tw.ruleSection("See also", s.SeeAlso.Get())
 	tw.writeUnwrappedSection("References", s.References)
 
@@ -129,29 +129,15 @@ func (tw *termWriter) signatureRule(set *rules.Set, s *rules.Signature, in rules
 	tw.writeUnwrappedSection("Lines that must not match", s.Samples.Get().NoMatch)
 }
 
-func ruleSteps(set *rules.Set, list []rules.RemediationStep, in rules.DetectedInstallation) []diagnosis.Step {
-	steps := diagnosis.ReferToBranches(set.ExpandSteps(list))
-	if in.ID() != "" {
-		steps = plan.ForInstallation(set, steps, in)
-	}
-	for i, st := range steps {
-		if set.Recipe(st.RefersTo) != nil {
-			set.CompletePointer(&steps[i], rules.Target{Installation: in})
-		}
-	}
-
-	return diagnosis.WarnInRecipes(steps, len(steps))
-}
-
 func (tw *termWriter) diagnosisRule(set *rules.Set, d *rules.Diagnosis, in rules.DetectedInstallation) {
 	tw.ruleTitle(d.Title, d.ID, "diagnosis", string(d.Severity), d.Kind, disabledLabel(d.Enabled))
 	tw.ruleText(d.Summary, d.Cause)
-	tw.stepList("Steps", ruleSteps(set, d.Remedy.Get(), in))
+	tw.stepList("Steps", plan.ForRule(set, d.Remedy.Get(), in))
 
 	var checks []diagnosis.Step
 	for _, c := range d.Confirm.Get() {
 		check := rules.RemediationStep{Do: "Run this check.", Command: c.Command, Expect: c.Expect}
-		checks = append(checks, ruleSteps(set, []rules.RemediationStep{check}, in)...)
+		checks = append(checks, plan.ForRule(set, []rules.RemediationStep{check}, in)...)
 	}
 	tw.stepList("To confirm", checks)
 

@@ -37,7 +37,7 @@ func runsV2(nodes []diagnosis.Node, whole *finding.Scope) bool {
 // noteOlderController records that a controller may still run 1.x, if a step takes it to a later release series.
 func (d *draft) noteOlderController(st diagnosis.Step) {
 	crossesSeries := st.Upgrades == diagnosis.UpgradesController && st.RefersTo == upgradeRecipe
-	if d.depth == complete && (crossesSeries || st.Upgrades == diagnosis.UpgradesOlderController) {
+	if d.use == asFinding && (crossesSeries || st.Upgrades == diagnosis.UpgradesOlderController) {
 		d.adapter.hasOlderController = true
 	}
 }

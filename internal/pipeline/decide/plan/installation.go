@@ -36,47 +36,6 @@ func newStepAdapter(set *rules.Set, given rules.GivenInstallations) *stepAdapter
 	}
 }
 
-// ForInstallation adapts steps that are about no particular node, and warns of what their upgrades may break. The
-// installation may be unknown.
-func ForInstallation(set *rules.Set, steps []diagnosis.Step, in rules.DetectedInstallation) []diagnosis.Step {
-	a := newStepAdapter(set, rules.GivenInstallations{All: in})
-
-	d := draft{Planner: &Planner{set: set, adapter: a}}
-	d.Remediation = slices.Clone(steps)
-	d.fitUpgrades()
-	return a.planAlone(d.Remediation, nil)
-}
-
-// ForCluster adapts steps for the controllers among some nodes. about is the one that the steps call the affected host.
-func ForCluster(
-	set *rules.Set, steps []diagnosis.Step, nodes []diagnosis.Node, about string, given rules.GivenInstallations,
-) []diagnosis.Step {
-	given.All.Clustered = true
-	a := newStepAdapter(set, given)
-	a.nodes = nodes
-	for _, n := range nodes {
-		if in, err := a.detector.ByID(cmp.Or(n.Tool, n.Installation)); err == nil {
-			in.Clustered = true
-			a.installations[n.Name] = in
-		}
-	}
-
-	return a.planAlone(steps, []string{about})
-}
-
-// planAlone adapts and completes steps that belong to no finding.
-func (a *stepAdapter) planAlone(steps []diagnosis.Step, about []string) []diagnosis.Step {
-	steps = a.adaptSteps(a.set.GuardWithoutLogs(steps, 0), about)
-	a.set.SeparateHostVariables(steps)
-	for i := range steps {
-		steps[i].Command = rules.SimplifyZlogCalls(steps[i].Command)
-	}
-
-	a.completePointers(steps, about, false)
-	a.useOtherTools(steps)
-	return diagnosis.SettleChoices(steps)
-}
-
 // adaptToInstallations adapts the steps and the confirmation commands.
 func (d *draft) adaptToInstallations() {
 	a := d.adapter
@@ -109,6 +68,13 @@ func (d *draft) simplifyCommands() {
 	d.set.SimplifySteps(d.Remediation)
 	for i := range d.Remediation {
 		d.Remediation[i].Script = ""
+	}
+}
+
+// simplifyZlogCalls simplifies only the calls of zlog. Other commands keep the variables that adapting gave them.
+func (d *draft) simplifyZlogCalls() {
+	for i := range d.Remediation {
+		d.Remediation[i].Command = rules.SimplifyZlogCalls(d.Remediation[i].Command)
 	}
 }
 

@@ -1,13 +1,13 @@
 package plan
 
-import (
-	"zlog/internal/data/diagnosis"
-	"zlog/rules"
-)
+import "zlog/rules"
 
 // useOtherTools writes the plan for Podman where a node uses it. No edit may follow that looks for Docker's commands.
 func (d *draft) useOtherTools() {
-	d.adapter.useOtherTools(d.Remediation)
+	for i := range d.Remediation {
+		st := &d.Remediation[i]
+		d.adapter.commonTool([]string{st.Target}).UseOtherToolInStep(st)
+	}
 
 	in := d.adapter.commonTool(d.Nodes)
 	for i := range d.Confirm {
@@ -15,13 +15,6 @@ func (d *draft) useOtherTools() {
 	}
 	for i := range d.Alternatives {
 		d.Alternatives[i].Check = in.UseOtherTool(d.Alternatives[i].Check)
-	}
-}
-
-func (a *stepAdapter) useOtherTools(steps []diagnosis.Step) {
-	for i := range steps {
-		st := &steps[i]
-		a.commonTool([]string{st.Target}).UseOtherToolInStep(st)
 	}
 }
 

@@ -160,7 +160,7 @@ func (b *partsBuilder) includes(st diagnosis.Step) bool {
 
 // withholds reports whether the evidence is too thin for the commands of the recipe that a step refers to.
 func (d *draft) withholds(reference diagnosis.Step) bool {
-	if isEstablished := d.depth == complete && !d.Advice.Unconfirmed; isEstablished {
+	if isEstablished := d.use == asFinding && !d.Advice.Unconfirmed; isEstablished {
 		return false
 	}
 	return isDestructive(reference) || slices.ContainsFunc(d.set.Overview(reference.RefersTo).Steps, isDestructive)

@@ -1,6 +1,6 @@
 // Package plan gives each described finding its steps. One rule owns a plan (owner.go), and package rules expands its
-// steps. The edits listed in this file then fit them to the incident. private.go has the values that a
-// command fills in afterward.
+// steps. The edits in edits.go then fit them to the incident, and also finish steps that belong to no finding
+// (alone.go). private.go has the values that a command fills in afterward.
 package plan
 
 import (
@@ -10,72 +10,6 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
-
-// A depth says which of the edits a plan goes through. Each depth includes the earlier ones.
-type depth int
-
-const (
-	gathered depth = iota // the steps as the rules give them
-	pasted                // fit to be shown for a message that is not even a candidate
-	readable              // fit to be shown for a candidate that is no finding
-	complete              // fitted to the incident and the cluster
-)
-
-// An edit is one pass over a plan.
-type edit struct {
-	apply func(*draft)
-	from  depth
-}
-
-// edits make a plan. Each is applied to all findings before the next.
-var edits = []edit{
-	{(*draft).takeStepsOfOwner, gathered},
-
-	// Choose and order the steps.
-	{(*draft).startAfterBug, complete},
-	{(*draft).notePrevention, complete},
-	{(*draft).selectForResolved, complete},
-	{(*draft).startExitedRouter, complete},
-	{(*draft).orderForOngoing, complete},
-	{(*draft).offerRollback, complete},
-	{(*draft).continueRepair, complete},
-	{(*draft).referToBranches, pasted},
-	{(*draft).fitMembers, complete},
-	{(*draft).fitUpgrades, pasted},
-	{(*draft).leaveRetiredStopped, complete},
-	{(*draft).warnOfRetired, complete},
-	{(*draft).guardHazards, pasted},
-	{(*draft).checkUnknownStatus, complete},
-	{(*draft).summarizeRemedy, complete},
-
-	// Write their commands and hosts. Adapting needs the roles that nameHosts replaces.
-	{(*draft).adaptToInstallations, pasted},
-	{(*draft).separateHostVariables, pasted},
-	{(*draft).simplifyCommands, pasted},
-	{(*draft).fillPastedPod, readable},
-	{(*draft).nameHosts, pasted},
-
-	// Finish the plan. Only now do equal steps look the same.
-	{(*draft).restoreConsequences, complete},
-	{(*draft).restoreOnce, complete},
-	{(*draft).resumeOperations, complete},
-	{(*draft).restoreLeaderFirst, complete},
-	{(*draft).putConfirmationFirst, complete},
-	{(*draft).deferDestructiveSteps, readable},
-	{(*draft).useUnitStates, complete},
-	{(*draft).settleChoices, pasted},
-	{(*draft).warnInShortRecipes, pasted},
-	{(*draft).includeProcedures, pasted},
-	{(*draft).completePointers, pasted},
-	{(*draft).hideNeedlessChecks, readable},
-	{(*draft).useOtherTools, pasted},
-}
-
-// editsOfParts are the edits that write the commands of a procedure which a step refers to.
-var editsOfParts = []func(*draft){
-	(*draft).fitUpgrades, (*draft).guardHazards, (*draft).adaptToInstallations, (*draft).separateHostVariables,
-	(*draft).simplifyCommands, (*draft).settleChoices,
-}
 
 // A Planner holds what the plans of one result have in common.
 type Planner struct {
@@ -96,10 +30,11 @@ type draft struct {
 	*Planner
 	finding.Described
 
-	depth depth
-	all   []*draft // the findings that are planned together, including this one
+	use use      // for the parts of a step, that of their plan
+	all []*draft // the findings that are planned together, including this one
 
 	guarded  diagnosis.CommandKind // for the parts of a step, the hazards that earlier steps have guarded
+	actsOn   diagnosis.Kind        // for the parts of a step, the kind of node that their recipe acts on, if any
 	bugSince string                // the first version with the OpenZiti bug that the plan fixes, if that is known
 }
 
@@ -114,16 +49,16 @@ func New(r *diagnosis.Result, whole *finding.Scope, found []*finding.Linked, fil
 
 // Findings returns the findings with their complete plans.
 func (p *Planner) Findings(found []finding.Described) []diagnosis.Diagnosis {
-	return p.run(complete, found...)
+	return p.run(asFinding, found...)
 }
 
 // Alone plans a candidate that is not among the findings.
-func (p *Planner) Alone(c finding.Described) diagnosis.Diagnosis { return p.run(readable, c)[0] }
+func (p *Planner) Alone(c finding.Described) diagnosis.Diagnosis { return p.run(asCandidate, c)[0] }
 
 // Unedited returns a candidate with the steps that its rules give.
 func Unedited(c finding.Described) diagnosis.Diagnosis {
 	p := Planner{set: c.Finding.Scope.Rules}
-	return p.run(gathered, c)[0]
+	return p.run(asUnedited, c)[0]
 }
 
 // Message adds the steps to a pasted message. It is not even a candidate, so only the edits that need none apply.
@@ -133,39 +68,27 @@ func Message(
 	version string,
 ) diagnosis.Diagnosis {
 	p := &Planner{set: set, adapter: newStepAdapter(set, given), givenVersion: version}
-	d := draft{Planner: p, Described: finding.Described{Diagnosis: described}, depth: pasted}
+	d := draft{Planner: p, Described: finding.Described{Diagnosis: described}, use: asMessage}
 	if meaning == nil {
 		d.replace([]diagnosis.Step{{Do: "Paste the whole line for an exact answer."}})
 		return d.Diagnosis
 	}
 
 	d.replace(stepsOrRemedy(meaning.Steps, meaning.Remedy))
-	applyEdits([]*draft{&d}, pasted, pasted)
+	applyEdits(asMessage, &d)
 	return d.Diagnosis
 }
 
-func (p *Planner) run(to depth, found ...finding.Described) []diagnosis.Diagnosis {
+func (p *Planner) run(as use, found ...finding.Described) []diagnosis.Diagnosis {
 	drafts := make([]*draft, len(found))
 	for i := range found {
-		drafts[i] = &draft{Planner: p, Described: found[i], depth: to, all: drafts}
+		drafts[i] = &draft{Planner: p, Described: found[i], use: as, all: drafts}
 	}
-	applyEdits(drafts, gathered, to)
+	applyEdits(as, drafts...)
 
 	out := make([]diagnosis.Diagnosis, len(drafts))
 	for i, d := range drafts {
 		out[i] = d.Diagnosis
 	}
 	return out
-}
-
-// applyEdits applies the edits whose depth lies between two others.
-func applyEdits(drafts []*draft, from, to depth) {
-	for _, edit := range edits {
-		if edit.from < from || edit.from > to {
-			continue
-		}
-		for _, d := range drafts {
-			edit.apply(d)
-		}
-	}
 }

@@ -16,17 +16,24 @@ func (d *draft) referToBranches() { d.Remediation = diagnosis.ReferToBranches(d.
 // completePointers gives each pointer the flags that fit its recipe to the incident.
 func (d *draft) completePointers() {
 	assumes := func(st diagnosis.Step) bool { return st.AssumesPackage && st.Level == 0 }
-	assumesPackage := d.depth > pasted && slices.ContainsFunc(d.Remediation, assumes)
-	d.adapter.completePointers(d.Remediation, d.Nodes, assumesPackage)
+	assumesPackage := d.use&analyzed != 0 && slices.ContainsFunc(d.Remediation, assumes)
+
+	for i := range d.Remediation {
+		st := &d.Remediation[i]
+		if d.set.Recipe(st.RefersTo) != nil {
+			d.adapter.completePointer(st, d.adapter.targetOf(*st, d.Nodes), assumesPackage)
+		}
+		st.Arguments = nil // redaction does not know these values
+	}
 }
 
-// completePointers adds flags to the pointers among steps. about are the finding's nodes.
-func (a *stepAdapter) completePointers(steps []diagnosis.Step, about []string, assumesPackage bool) {
-	for i := range steps {
-		if st := &steps[i]; a.set.Recipe(st.RefersTo) != nil {
-			a.completePointer(st, a.targetOf(*st, about), assumesPackage)
+// passGivenInstallation gives each pointer the installation that the reader asked for, even that of a desktop, and a
+// blank for each flag that its recipe still needs.
+func (d *draft) passGivenInstallation() {
+	for i := range d.Remediation {
+		if st := &d.Remediation[i]; d.set.Recipe(st.RefersTo) != nil {
+			d.set.CompletePointer(st, rules.Target{Installation: d.adapter.given.All})
 		}
-		steps[i].Arguments = nil // redaction does not know these values
 	}
 }
 

@@ -12,9 +12,10 @@ func TestCompletePointers(t *testing.T) {
 	flags := func(log, recipe, written string, st step) string {
 		st.PointTo(recipe)
 		st.Command += written
-		steps := list(st)
-		newAdapter(log).completePointers(steps, list("c1"), false)
-		return strings.TrimSpace(strings.TrimPrefix(steps[0].Command, diagnosis.ShowCommand+recipe))
+		d := draft{Planner: &Planner{set: testRules(), adapter: newAdapter(log)}}
+		d.Nodes, d.Remediation = list("c1"), list(st)
+		d.completePointers()
+		return strings.TrimSpace(strings.TrimPrefix(d.Remediation[0].Command, diagnosis.ShowCommand+recipe))
 	}
 	reset := step{Impact: diagnosis.ImpactReset}
 

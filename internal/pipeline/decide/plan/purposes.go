@@ -280,3 +280,7 @@ func (d *draft) settleChoices() { d.Remediation = diagnosis.SettleChoices(d.Reme
 func (d *draft) warnInShortRecipes() {
 	d.Remediation = diagnosis.WarnInRecipes(d.Remediation, diagnosis.MaxInlineSteps)
 }
+
+func (d *draft) warnInAllRecipes() {
+	d.Remediation = diagnosis.WarnInRecipes(d.Remediation, len(d.Remediation))
+}

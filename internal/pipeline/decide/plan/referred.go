@@ -23,7 +23,7 @@ func (d *draft) referredSteps(reference diagnosis.Step) []diagnosis.Step {
 	planner.adapter = d.adapter.forRecipe(target, kind)
 
 	// The recipe may be about a peer, so the finding's own nodes say nothing about its hosts.
-	part := &draft{Planner: &planner, Described: d.Described, depth: d.depth, guarded: reference.Guarded}
+	part := &draft{Planner: &planner, Described: d.Described, use: d.use, guarded: reference.Guarded, actsOn: kind}
 	part.Nodes = nil
 	part.Confirm = nil
 	if target.isNamed {
@@ -50,10 +50,7 @@ func (d *draft) referredSteps(reference diagnosis.Step) []diagnosis.Step {
 	if d.Finding != nil {
 		part.Remediation = withoutCompletedRemovals(part.Remediation, d.Finding.Scope.History)
 	}
-	for _, edit := range editsOfParts {
-		edit(part)
-	}
-	part.nameUnknownHosts(kind)
+	applyEdits(asParts, part)
 	return part.Remediation
 }
 
@@ -132,16 +129,14 @@ func assumingPackage(steps []diagnosis.Step) []diagnosis.Step {
 	return steps
 }
 
-// nameUnknownHosts keeps a procedure from calling its target "the affected host", which would be the finding's node.
+// nameUnknownTarget keeps a procedure from calling its target "the affected host", which would be the finding's node.
 // Nor can it be "that controller", because the previous step may have been on the leader.
-func (d *draft) nameUnknownHosts(kind diagnosis.Kind) {
-	place := "the " + string(kind) + " that this procedure is for"
+func (d *draft) nameUnknownTarget() {
+	place := "the " + string(d.actsOn) + " that this procedure is for"
 	for i := range d.Remediation {
 		st := &d.Remediation[i]
-		if kind != "" && len(d.Nodes) == 0 && d.set.MeansAffectedNode(st.RunOn.Place) {
+		if d.actsOn != "" && len(d.Nodes) == 0 && d.set.MeansAffectedNode(st.RunOn.Place) {
 			st.SetRunOn(diagnosis.RunOn{Place: place, Manner: st.RunOn.Manner})
 		}
 	}
-
-	d.nameHosts()
 }

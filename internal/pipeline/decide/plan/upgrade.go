@@ -37,7 +37,7 @@ func (d *draft) fitUpgrades() {
 		}
 
 		hasOwnCommand := st.Command != "" && (st.RefersTo != upgradeRecipe || len(st.Arguments) > 0)
-		canRefer := !hasOwnCommand && d.depth == complete
+		canRefer := !hasOwnCommand && d.use == asFinding
 		isUnknown := len(path.Members) > 0 && path.Members[0].Covers(rules.AnyVersion)
 		if canRefer && isUnknown && st.Upgrades == diagnosis.UpgradesController {
 			st.PointTo(upgradeRecipe)
