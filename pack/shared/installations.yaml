@@ -5,6 +5,8 @@
 version: 1
 
 installations:
+  # e2e/pack/testdata/run-on.yaml lists the role that these patterns give each run-on of the pack. The other spellings
+  # are for users' rules.
   targets:
     - {run-on: "the affected host|this host|its host|the host that wrote the line|this computer|the host of the program|where the program runs"}
     - {component: controller, run-on: "(?:the|this) controller's (?:host|machine)|the controller(?: that logged the message)?", commands: 'ziti-controller|ziti agent (?:cluster|controller)|DATADIR|@pki |@set-(?:advertised-address|controller-sans|spiffe-id|root-issuer)|-chart-certificate|@back-up-secrets'}
