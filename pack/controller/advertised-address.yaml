@@ -105,7 +105,7 @@ recipes:
           Put the new address in `ctrl.endpoint` and in the saved endpoints file, which overrides it, and restart the
           router. The file is `endpoints.yml` beside the configuration, unless `ctrl.endpointsFile` is set.
         command: '@restart ziti-router'
-        run-on: each router
+        run-on: each router's host
         warning: restarting drops the router's connections.
 
 diagnoses:

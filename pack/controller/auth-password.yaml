@@ -124,7 +124,7 @@ signatures:
       - case: a cluster's only administrator is locked out
         repair: Add the debug administrator to a new snapshot.
         command: '@controller snapshot-db {.copy|the backup file} && ziti ops db add-debug-admin {.copy|the backup file} {.new-username|an unused username} {.password}'
-        run-on: the leader's host, as the service user
+        run-on: the leader, as the service user
         warning: this procedure is untested. Change only the snapshot, and never the database of a member.
         risky: true
         for: any

@@ -243,7 +243,7 @@ signatures:
         expect: >-
           a link dial error, such as a timeout at a firewall, and its repair. Without one, give the router a
           `link.dialers` entry whose `groups` match the listener's.
-        run-on: each of the two routers
+        run-on: both routers' hosts
       - case: otherwise
         check: Validate both routers' links against the controller.
         command: ziti fabric validate router-links 'id="{source-id|the first router ID}" or id="{destination-id|the second router ID}"'

@@ -415,11 +415,11 @@ signatures:
       - check: Check whether an earlier quickstart is using the ports.
         command: '@show-ports'
         expect: a `ziti` process on those ports if one is still running.
-        run-on: this host
+        run-on: the affected host
         for: not root-ca-unreadable
       - repair: Retry with different ports and a new `--home` directory, which starts an empty network and keeps it.
         command: ziti edge quickstart --home {.dir|the directory} --ctrl-port {.ctrl-port|a free port for the controller} --router-port {.router-port|a free port for the router}
-        run-on: this host
+        run-on: the affected host
         warning: >-
           do not stop an earlier quickstart that is still needed, because without `--home` its data is deleted on exit.
         for: not root-ca-unreadable
@@ -442,7 +442,7 @@ signatures:
     steps:
       - repair: >-
           Repair the file, or pass the original `--ctrl-address`, `--ctrl-port`, `--router-address` and `--router-port`.
-        run-on: this host
+        run-on: the affected host
       - confirm: Confirm that the quickstart now starts its controller and router, and keeps running.
     samples:
       match:
@@ -461,7 +461,7 @@ signatures:
       - check: Find the remaining quickstart processes by their ports, and stop them before the next run.
         command: '@show-ports'
         expect: a `ziti` process on those ports if one is still running.
-        run-on: this host
+        run-on: the affected host
         warning: another controller or router may use the same ports. Stop only the processes of this quickstart.
       - confirm: Confirm that those ports are free, and run the quickstart again.
     samples:
@@ -631,7 +631,7 @@ signatures:
       - repair: Fix the directory's ownership before the next run.
         command: '@on-host sudo chown -R "$USER" {.folder|the directory}'
         warning: this changes everything in the directory, so use it only on one that the quickstart created.
-        run-on: this host
+        run-on: the affected host
       - repair: >-
           If a router enrollment token was left behind, delete only that `.jwt` file so that the next run does not
           enroll with it again.

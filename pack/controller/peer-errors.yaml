@@ -234,7 +234,7 @@ signatures:
       - check: Check the disk and free up space if it is full. No other action is needed.
         command: '@df -h {.datadir|the cluster.dataDir path}'
         expect: free space on the database's file system.
-        run-on: this controller's host
+        run-on: the controller's host
     references: ["https://github.com/openziti/ziti/issues/3501"]
 
   - id: cluster-members-not-stored
@@ -261,7 +261,7 @@ signatures:
       - check: Check the disk and free up space if it is full.
         command: '@df -h {.datadir|the cluster.dataDir path}'
         expect: free space on the database's file system.
-        run-on: this controller's host
+        run-on: the controller's host
       - repair: Force the member list to be rewritten by removing a nonexistent ID.
         command: '@cluster remove none'
         run-on: any member
@@ -304,7 +304,7 @@ signatures:
       - check: Test the peer's control port.
         command: '@test-port {.host} {.port}'
         expect: a connection. A refusal means that nothing is listening, and a timeout points to a firewall or route.
-        run-on: this controller's host
+        run-on: the controller's host
         for: connect-fails
       - case: the peer can be brought back
         repair: Start the controller or, if it is running, restore the network to it.

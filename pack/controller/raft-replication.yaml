@@ -372,7 +372,7 @@ signatures:
     steps:
       - check: If the controller should join a cluster, do not initialize it, and check whether it is already listed.
         command: '@cluster list'
-        run-on: a member
+        run-on: a member of the cluster
       - repair: If it should join an existing cluster and holds unneeded data from an old installation, reset it.
         command: zlog rules show recipe-fresh-data
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.

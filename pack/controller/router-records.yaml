@@ -350,7 +350,7 @@ signatures:
         versions: '>=1.4'
       - repair: If clients still do not discover the peer, restart it.
         command: '@restart ziti-controller'
-        run-on: the host of that controller
+        run-on: that controller
         warning: >-
           restart one controller at a time, and only while there is a leader. It cannot serve authentication or new
           connections until it is back.

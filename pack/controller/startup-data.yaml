@@ -153,7 +153,7 @@ signatures:
           leader resends the snapshot automatically.
         command: '@df -h {.datadir,node.datadir|the cluster.dataDir path}; @in-data ls -l {.datadir,node.datadir|the cluster.dataDir path}'
         expect: room for two more copies of `ctrl-ha.db`, and the service user as the owner of every file.
-        run-on: this controller's host
+        run-on: the controller's host
         warning: >-
           do not restart the controller. It would use the old database and permanently miss the intervening changes.
         for: not corrupt
@@ -166,7 +166,7 @@ signatures:
       - check: >-
           Wait a few minutes for `restored snapshot to initialized system`, which confirms success in 1.2 and later.
         command: "@log-follow ziti-controller | @search 'restored snapshot'"
-        run-on: this controller's host
+        run-on: the controller's host
       - repair: >-
           If that message does not appear or the controller restarted before it, reset and rejoin the controller:
         warning: do not restore `ctrl-ha.db.backup`; it is missing the later changes.
@@ -199,7 +199,7 @@ signatures:
     steps:
       - repair: Stop the service and back up the data directory.
         command: '@stop ziti-controller && @back-up-data {.datadir,directory|the cluster.dataDir path} {.safe-dir|a directory on another disk}'
-        run-on: this controller's host
+        run-on: the controller's host
         warning: >-
           each further startup can overwrite `ctrl-ha.db.previous`, which may be the only copy of the old database.
         impact: stop
@@ -208,11 +208,11 @@ signatures:
         recipe: inner-error
       - repair: If `ctrl-ha.db` is missing, put the old database back.
         command: '@in-data mv -n {.datadir,directory|the cluster.dataDir path}/ctrl-ha.db.previous {.datadir,directory|the cluster.dataDir path}/ctrl-ha.db'
-        run-on: this controller's host
+        run-on: the controller's host
         warning: do not start the controller without `ctrl-ha.db`; it would create an empty database.
       - repair: Start the controller to retry the restore.
         command: '@start ziti-controller'
-        run-on: this controller's host
+        run-on: the controller's host
         for: any
     samples:
       match: ['panic: unable to rename current db file [/srv/raft/ctrl-ha.db] to [/srv/raft/ctrl-ha.db.previous] (rename /srv/raft/ctrl-ha.db /srv/raft/ctrl-ha.db.previous: permission denied)']
@@ -239,7 +239,7 @@ signatures:
     steps:
       - repair: If this controller held data before, stop it immediately.
         command: '@stop ziti-controller'
-        run-on: this controller's host
+        run-on: the controller's host
         warning: >-
           do not delete anything, and do not run `cluster init` even though the log suggests it. Either could lose the
           cluster's data.
@@ -247,7 +247,7 @@ signatures:
         unguarded: each minute with an empty database adds to the damage
       - repair: Back up the entire data directory.
         command: '@back-up-data {.datadir,node.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}'
-        run-on: this controller's host
+        run-on: the controller's host
       - check: Check whether the cluster has other members, and whether they have a leader.
         command: '@cluster list'
         expect: a leader other than this controller, unless it is the only member.

@@ -860,7 +860,7 @@ diagnoses:
       - case: it shows no common routers
         repair: Let zlog name the missing router policy.
         command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service} | zlog
-        run-on: a host with the ziti CLI
+        run-on: any host with the ziti CLI
         for: no-router-policy
       - confirm: Confirm that the service has a terminator again.
         command: ziti edge list service terminators {dial.service|the service}

@@ -285,11 +285,11 @@ diagnoses:
       - check: Test the peer's link port.
         command: '@test-port {fails.address.host|the other router} {fails.address.port|the port}'
         expect: a timeout or a refusal, unless the port is open.
-        run-on: '{link.from|the dialing router}'
+        run-on: "{link.from|the dialing router's host}"
       - case: the connection is refused
         repair: Start the router.
         command: '@start ziti-router'
-        run-on: '{link.to|the other router}'
+        run-on: "{link.to|the other router's host}"
         for: stopped
       - case: the test times out
         repair: >-
@@ -299,7 +299,7 @@ diagnoses:
       - case: it connects, but the link stays down
         check: Analyze the other router's log, which shows why it rejects the link.
         command: '@log-recent ziti-router 1h | zlog'
-        run-on: '{link.to|the other router}'
+        run-on: "{link.to|the other router's host}"
       - confirm: Confirm that the routers are linked.
         command: ziti fabric list links 'limit none'
         expect: a link between the two, with the status up.

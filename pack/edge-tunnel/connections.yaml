@@ -282,7 +282,7 @@ signatures:
       - check: Check that the server listens on that UDP port, and start it if not.
         command: sudo ss -lunp
         expect: a row with that port. If the server uses another port, correct the service's host config.
-        run-on: the backend server
+        run-on: the backend's host
         for: server-down
       - confirm: Send a request to the service from a client, and confirm that the server receives it.
     samples:

@@ -25,7 +25,7 @@ diagnoses:
           ziti edge login {.second-api|the API address of the other} -i second &&
           @compare-exports
         expect: what only each cluster has.
-        run-on: a host with the ziti CLI
+        run-on: any host with the ziti CLI
       - repair: "Reset each controller of the other cluster, then add it to the cluster that you keep."
         command: zlog rules show recipe-fresh-data
         warning: >-
@@ -58,7 +58,7 @@ diagnoses:
       - check: List the members again. An election normally takes a few seconds.
         command: '@cluster list'
         expect: one member with true under Leader.
-        run-on: any controller
+        run-on: any controller's host
       - repair: "If there is still no leader, collect and analyze the logs from all controllers."
         command: 'zlog collect --sudo --ssh "${HOSTS:?the controller hosts, separated by commas}"'
         run-on: a host with SSH access to the controllers

@@ -13,11 +13,11 @@ diagnoses:
       - check: Check whether an existing policy needs a role attribute that the identity or the service is missing.
         command: ziti edge list service-policies 'true limit none'
         expect: a policy whose identity roles match the identity, and whose service roles match the service.
-        run-on: a host with the ziti CLI
+        run-on: any host with the ziti CLI
       - repair: If the identity should have access, create a policy. Use `Bind` instead of `Dial` for hosting.
         risky: true
         command: '@create-service-policy {.name|a name for the policy} Dial @{f.identity} @{f.service}'
-        run-on: a host with the ziti CLI
+        run-on: any host with the ziti CLI
     confirm: [{command: ziti edge list service-policies 'true limit none', expect: no policy matches both the identity and the service}]
     alternatives: [{cause: The policies changed after the output was saved, check: run the policy advisor again}]
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
@@ -45,24 +45,24 @@ diagnoses:
     remedy:
       - check: "List the edge routers of {f.service}."
         command: ziti edge list service edge-routers {f.service} 'limit none'
-        run-on: a host with the ziti CLI
+        run-on: any host with the ziti CLI
         for: not service-has-none
       - repair: "Give {f.identity} one of those routers that is online."
         command: |-
           ziti edge create edge-router-policy {f.identity}-routers \
             --identity-roles @{f.identity} --edge-router-roles @{.router|the name of the router}
-        run-on: a host with the ziti CLI
+        run-on: any host with the ziti CLI
         for: not service-has-none
         risky: true
       - check: "List the edge routers of {f.identity}."
         command: ziti edge list identity edge-routers {f.identity} 'limit none'
-        run-on: a host with the ziti CLI
+        run-on: any host with the ziti CLI
         for: service-has-none
       - repair: "Assign {f.service} one of those routers that is online."
         command: |-
           ziti edge create service-edge-router-policy {f.service}-routers \
             --service-roles @{f.service} --edge-router-roles @{.router|the name of the router}
-        run-on: a host with the ziti CLI
+        run-on: any host with the ziti CLI
         for: service-has-none
         risky: true
       - confirm: Confirm that the policy advisor shows a common router.
@@ -70,7 +70,7 @@ diagnoses:
         expect: >-
           a number above 0 after `Common Routers` for {f.identity} and the hosting identity. Pass any row with an error
           to zlog.
-        run-on: a host with the ziti CLI
+        run-on: any host with the ziti CLI
     causes: [{id: service-has-none, if: {text: [problem=service]}}]
     confirm: [{command: "ziti edge policy-advisor identities {f.identity} {f.service} -q", expect: "Common Routers: (0/0)"}]
     alternatives: [{cause: The policies changed after the output was saved, check: run the policy advisor again}]
@@ -98,7 +98,7 @@ diagnoses:
       - check: Find the offline routers of {f.service}.
         command: ziti edge list service edge-routers {f.service} 'limit none'
         expect: false under Online.
-        run-on: a host with the ziti CLI
+        run-on: any host with the ziti CLI
       - repair: Start the router. If it was running, its log shows why it cannot reach the controller.
         command: |-
           @start ziti-router

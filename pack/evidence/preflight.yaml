@@ -120,7 +120,7 @@ recipes:
     steps:
       - do: "Check that the advertised address is reachable."
         command: '@test-port {address.host|the advertised host} {address.port|the advertised port}'
-        run-on: each member
+        run-on: every member
 
   - id: preflight-compare-versions
     title: Compare the controllers' versions

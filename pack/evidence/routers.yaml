@@ -48,7 +48,7 @@ diagnoses:
       - confirm: Confirm that the router is online again.
         command: ziti edge list edge-routers 'true limit none'
         expect: true under Online.
-        run-on: a host with the ziti CLI
+        run-on: any host with the ziti CLI
       - prevent: Host each service through at least two routers.
     confirm: [{command: ziti edge list edge-routers 'true limit none', expect: "ONLINE is false for {f.routers}"}]
     alternatives: [{cause: The router is connected only to other controllers, check: a list from another controller shows it as online}]
@@ -96,7 +96,7 @@ diagnoses:
       - confirm: Confirm that the routers are online.
         command: ziti edge list edge-routers 'true limit none'
         expect: true in the ONLINE column.
-        run-on: a host with the ziti CLI
+        run-on: any host with the ziti CLI
     confirm: [{command: ziti edge list edge-routers 'true limit none', expect: ONLINE is false in every row}]
     alternatives: [{cause: The routers are connected only to other controllers, check: a list from another controller shows them as online}]
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
@@ -116,10 +116,10 @@ diagnoses:
         for: any
         warning: A service that loses its last terminator cannot be dialed until its host binds again.
         risky: true
-        run-on: a host with the ziti CLI
+        run-on: any host with the ziti CLI
       - confirm: Confirm that each service still has a terminator. Restart the hosting application of one that has none.
         command: ziti edge list terminators 'true limit none'
-        run-on: a host with the ziti CLI
+        run-on: any host with the ziti CLI
     confirm: [{command: ziti fabric validate terminators, expect: the same terminator is invalid}]
     alternatives: [{cause: The host was disconnecting during the validation, check: a second validation does not list the terminator}]
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]

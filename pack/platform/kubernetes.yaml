@@ -727,8 +727,8 @@ signatures:
         for: no-address
       - repair: Start `minikube tunnel` in another terminal and leave it running. Then rerun the script.
         command: minikube --profile miniziti tunnel
-        run-on: this host
+        run-on: the affected host
         for: no-tunnel
       - repair: If the error names a hostname and an IP address, add them to the hosts file. Then rerun the script.
-        run-on: this host
+        run-on: the affected host
         for: not no-tunnel or no-address

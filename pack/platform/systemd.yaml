@@ -270,7 +270,7 @@ signatures:
       - investigate: >-
           If a controller's or router's memory keeps growing, save a heap profile for a bug report, and upgrade.
         command: '@agent pprof-heap -o heap.pprof'
-        run-on: its host
+        run-on: the affected host
         for: any
         if: {only-for: [controller, router]}
       - confirm: Confirm that the process is running, and that its memory use levels off under load.

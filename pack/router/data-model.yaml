@@ -291,7 +291,7 @@ signatures:
         expect: one match if it is a third-party CA.
       - case: a CA matches
         repair: Reissue its certificate with the same subject and key, so that its client certificates stay valid.
-        run-on: the host that holds that CA
+        run-on: the host that holds the CA
       - case: a CA matches
         repair: >-
           Register the reissued certificate as a second CA, adding the old CA's enrollment and external ID options.

@@ -191,7 +191,7 @@ signatures:
         command: '@test-port {.host} {.port}'
         expect: >-
           a successful connection. If it is refused or times out, restore the route or the firewall rule for that port.
-        run-on: the router that dials the link
+        run-on: the dialing router's host
       - confirm: Confirm that the link comes up. The next dial can take five minutes.
         command: ziti fabric list links 'true limit none'
         expect: a row with both routers and the status up.
@@ -233,7 +233,7 @@ signatures:
         expect: >-
           a successful connection. If it is refused, start the peer; if it times out, restore the route or firewall
           rule.
-        run-on: the router that dials the link
+        run-on: the dialing router's host
       - confirm: Confirm that the link comes up. The next dial can take five minutes.
         command: ziti fabric list links 'true limit none'
         expect: a row with both routers and the status up.

@@ -347,7 +347,7 @@ signatures:
       - {recipe: recipe-enroll-expired-token, for: enrollment-expired}
       - investigate: Find out which controllers are disconnected.
         command: '@cluster list'
-        run-on: one of the controllers
+        run-on: any controller's host
         for: cluster-no-leader
       - investigate: Read the controller's log for details.
         command: '@log-recent ziti-controller 10m'

@@ -66,7 +66,7 @@ signatures:
         command: |-
           ziti edge create identity {.identity} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt &&
           @enroll-to-new-file
-        run-on: a host where you are logged in
+        run-on: any host with the ziti CLI
         risky: true
       - case: only this identity fails and its certificate has expired or is no longer on record
         recipe: recipe-enroll-application

@@ -92,7 +92,7 @@ network:
         - case: the container {host} is on this host, but is stopped or on another Docker network
           repair: Start it, or attach both containers to one network, declared as `external` in the other Compose project.
           command: docker ps --all --format 'table {{.Names}}\t{{.Status}}\t{{.Networks}}'
-          run-on: the Docker host
+          run-on: the container host
           warning: recreating a container drops its connections.
           if: {only-for: [docker]}
         - case: the Service {host} is in another namespace
@@ -172,7 +172,7 @@ recipes:
           Then put it in `ctrl.endpoint` and in the router's endpoints file, and restart the router. A cluster member must
           also advertise it.
         command: '@restart ziti-router'
-        run-on: '{at|the router}'
+        run-on: "{at|the router's host}"
         warning: restarting drops its connections.
         if: {known: endpoint}
       - case: '{host} does not lead from {at|the node that dials} to {peer|its peer}'

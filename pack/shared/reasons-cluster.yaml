@@ -139,10 +139,10 @@ reasons:
       - check: Find the disconnected controllers.
         command: '@cluster list'
         expect: false under Connected for each. A leader needs more than half of the voters.
-        run-on: a controller's host
+        run-on: any controller's host
       - repair: Start the controllers that are down, or restore the network between the controllers.
         command: '@start ziti-controller'
-        run-on: each missing controller's host
+        run-on: each missing member
         warning: do not run `cluster init` or remove members; either makes the outage worse.
 
   - id: leader-changed
@@ -163,7 +163,7 @@ reasons:
       - check: Check that the cluster has a leader again.
         command: '@cluster list'
         expect: one member with true under Leader.
-        run-on: a controller's host
+        run-on: any controller's host
       - check: Check whether the change was applied before you retry it.
 
   - id: controllers-of-different-releases
@@ -328,7 +328,7 @@ reasons:
       - check: If the message keeps appearing, check that all controllers are connected.
         command: '@cluster list'
         expect: one leader, and every member connected.
-        run-on: a controller's host
+        run-on: any controller's host
         warning: do not run `cluster init` on any of them; it bootstraps a new cluster.
       - repair: If the error persists, back up both databases before changing anything.
         command: '@controller snapshot-db'

@@ -203,7 +203,7 @@ reasons:
       - check: In a cluster, check that there is a leader.
         command: '@cluster list'
         expect: one leader, and every member connected. Otherwise, start the missing controllers.
-        run-on: a controller's host
+        run-on: any controller's host
         if: {only-for: [controller, router, cli]}
         for: clustered
       - investigate: Check the controller's load and its log at that time.

@@ -199,7 +199,7 @@ reasons:
       - check: Check whether the command quoted after `exec:` is installed.
         command: command -v {.name}
         expect: its path. If it is installed, add its directory to the service's PATH.
-        run-on: where the program runs
+        run-on: the affected host
       - repair: If it is missing, install its package and restart the process.
         warning: restarting drops all connections through this process.
 

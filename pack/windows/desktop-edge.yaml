@@ -155,7 +155,7 @@ signatures:
     steps:
       - repair: Start the tunneler as a service.
         command: net start ziti
-        run-on: the client, in an administrator terminal
+        run-on: the client, as administrator
 
   - id: tunneler-service-not-installed-on-windows
     title: Tunneler's Windows service could not be installed or removed
