@@ -211,22 +211,22 @@ signatures:
         command: ziti edge list ext-jwt-signers -j
         expect: a `certPem` or a `jwksEndpoint`.
         for: kid-unknown
+      - case: the provider no longer signs with the token's key
+        repair: Log in again, to get a token signed with the current key.
+        for: key-unknown
       # In 1.6.14 and 2.0.3, `update -f` sends the file's name instead of its contents.
-      - case: it has a `certPem`
+      - case: the signer has a `certPem` whose `kid` is not the provider's current one
         repair: Give the signer the provider's current certificate and key ID.
         command: |-
           PEM=$(cat "${CERT:?the certificate file}") &&
           ziti edge update ext-jwt-signer {.signer,extJwtSignerId|the signer name} \
-            -p "$PEM" --kid {.kid|the key ID in the error}
+            -p "$PEM" --kid "${KID:?the current key ID}"
         warning: >-
-          get the certificate from the provider itself, because whoever has its key can log in as any user. In 2.x, the
-          update clears the signer's tags.
+          this replaces the signer's only key. Get the certificate from the provider itself, because whoever has its key
+          can log in as any user. In 2.x, the update clears the signer's tags.
         for: kid-unknown
       - case: the signer's `jwksEndpoint` is outdated, or the controller cannot reach it
         repair: Restore that access, or set the provider's current URL with `--jwks-endpoint` (CLI 1.6.1 and later).
-        for: key-unknown
-      - case: the provider no longer publishes the token's key
-        repair: Log in again, to get a token signed with the current key.
         for: key-unknown
       - case: the identity's external ID is wrong
         repair: Correct it.

@@ -198,7 +198,7 @@ signatures:
         command: ziti edge list edge-routers 'true limit none'
         expect: ONLINE true.
         for: [router-offline, own-router-down]
-      - case: new connections work
+      - case: new connections always work
         repair: Reconnect the application. If this recurs, run zlog on the hosting tunneler's log.
       - case: otherwise
         repair: Read the log, and restart a busy router that has stopped logging.

@@ -675,7 +675,7 @@ signatures:
         check: '`curl -ski https://CONTROLLER/oidc/.well-known/openid-configuration | head -1` should return 200.'
       - cause: The controller does not serve OIDC under this hostname; see `oidc-name-not-served`.
         check: repeat the request with another of the controller's hostnames.
-      - {id: no-response, if: {text: [timed out, connection refused, unknown node or service, temporary failure, unreachable]}}
+      - {id: no-response, if: {text: [timed out, connection refused, unknown node or service, temporary failure, no address, unreachable]}}
     steps:
       - check: Request the OIDC discovery document.
         command: '@curl -ksSi -m 10 https://{.host}:{.port}/oidc/.well-known/openid-configuration'
@@ -693,11 +693,11 @@ signatures:
       - case: the hostname does not resolve
         repair: Restore its DNS record, or fix the client's resolver.
         # Naming the errors keeps this plan. The reason's own would not move OIDC off an internal name.
-        if: {text: [unknown node or service, temporary failure]}
+        if: {text: [unknown node or service, temporary failure, no address]}
         for: dns-fails
       - case: the connection times out or is refused
         repair: Start the controller, or make that port reachable from the client.
-        if: {not-text: [unknown node or service, temporary failure]}
+        if: {not-text: [unknown node or service, temporary failure, no address]}
         for: connect-fails
       - case: a proxy returns an error
         repair: Allow `/oidc` through the proxy.

@@ -143,14 +143,14 @@ signatures:
           this restarts the tunneler and drops every identity's connections. A copy that predates the last certificate
           renewal will fail to authenticate.
         for: not set-own-cert
-      - case: the file is corrupt and has no backup
+      - case: the file is corrupt or no identity, and has no backup
         recipe: recipe-enroll-identity
         with: {identity: '{.identity}'}
         for: not set-own-cert
       - case: otherwise
         repair: >-
           Restore access to the key that `id.key` names, such as a PKCS#11 token, and restart the tunneler. The
-          `load_tls` error just before has the reason.
+          error just before has the reason.
         warning: restarting drops the connections of every identity on this tunneler.
         for: not set-own-cert
       - repair: Restart the tunneler to reload the file.
