@@ -73,10 +73,12 @@ func TestEmptyDatabase_RebuildEndsOnlyIfEverythingWorks(t *testing.T) {
 	for entries, want := range map[string]string{
 		rebuilt + runs: "standalone-database-lost over",
 		emptied + runs: lost,
-		emptied + "09:20 router-accepted-as er3 new3, " + runs:   lost,
-		rebuilt + "09:25 renews-subscription new1":               lost,
-		rebuilt + "09:02..09:50 router-is-unknown old3, " + runs: stillLost,
-		rebuilt + "09:02..09:50 identity-is-unknown ab, " + runs: stillLost + ", > login-cert-unknown ongoing",
+		emptied + "09:20 router-accepted-as er3 new3, " + runs:                 lost,
+		rebuilt + "09:25 renews-subscription new1":                             lost,
+		rebuilt + "09:30 handshake-fails " + badCertAlert + ", " + runs:        "standalone-database-lost over",
+		rebuilt + "09:02..09:50 handshake-fails " + badCertAlert + ", " + runs: stillLost,
+		rebuilt + "09:02..09:50 router-is-unknown old3, " + runs:               stillLost,
+		rebuilt + "09:02..09:50 identity-is-unknown ab, " + runs:               stillLost + ", > login-cert-unknown ongoing",
 	} {
 		checkControllerFindings(t, entries, want)
 	}

@@ -172,6 +172,7 @@ func TestStart_DiffersFromThePreviousOne(t *testing.T) {
 			logs: map[string][]string{
 				"er1": restarts("v1.6.8", "old.test", "tls:_failed_to_verify_certificate:_x509:_certificate_is_valid_for_new.test,_not_old.test",
 					"09:00 router-loads-endpoints /var/lib/ziti-router"),
+				"er2":   {"09:05 router-boots er2 v1.6.8", "09:05:01 router-reaches new.test", "09:30 router-runs"},
 				"ctrl1": runningController("09:00:01..09:30/10s handshake-fails " + badCertAlert),
 			},
 			fault: "server-certificate-rejected", says: "loaded that address from",

@@ -77,5 +77,7 @@ func TestNotInitialized_BootstrapNeedsNoConfirmationFrom2(t *testing.T) {
 	const bootstraps = " ctrl1, 09:00:01 is-uninitialized, 09:00:05 bootstraps, 09:00:06 wins-alone, 09:30 renews-subscription er1"
 
 	checkControllerFindings(t, "09:00 starts-quietly"+bootstraps, "")
+	checkControllerFindings(t, "09:00 starts-quietly"+bootstraps+
+		", 09:09:59 controller-stops, 09:10 starts-quietly ctrl1, 09:10:01 is-uninitialized", "not-initialized ongoing")
 	checkControllerFindings(t, "09:00 controller-starts"+bootstraps, "not-initialized unknown")
 }

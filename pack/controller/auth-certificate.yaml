@@ -94,7 +94,7 @@ signatures:
     operation: authenticate with a certificate
     texts:
       - failed to find authenticator by fingerprint # controller/model/authenticator_mod_cert.go
-    capture: {fingerprint: fingerprint, changeContext: changeContext, unknown-identity: {text: "yes"}}
+    capture: {fingerprint: fingerprint, changeContext: changeContext, estranged: {text: "yes"}}
     harmless-note: >-
       This is expected after an identity is deliberately deleted, because the device retries for as long as it has the
       identity file.

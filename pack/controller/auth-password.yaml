@@ -47,7 +47,7 @@ signatures:
     operation: authenticate with a password
     texts:
       - could not authenticate, authenticator lookup returned nil # controller/model/authenticator_mod_updb.go
-    capture: [username]
+    capture: {username: username, estranged: {text: "yes"}}
     harmless-note: This is expected when scanners guess usernames on a public API.
     retried: {limit: 10m, subject: [username], noise: 20}
     meaning: This controller has no password login for {username|that username}, so no password can succeed.

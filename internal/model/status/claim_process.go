@@ -153,6 +153,9 @@ func (q inquiry) runsWithRoutersFrom(loss *event.Match) map[*process.Lifetime]bo
 		case at.Before(loss.At):
 			known[e.Peer] = true
 		case e.State != connection.Up:
+		case n.LifetimeAt(at) == n.LifetimeAt(loss.At): // it was registered again under its ID
+			delete(known, e.Peer)
+			delete(rejectedAt, e.Peer)
 		case known[e.Peer], wasRejected && rejection.Before(at):
 			runs[n.LifetimeAt(at)] = true
 		default: // the router belongs to the new network

@@ -1,7 +1,6 @@
 package status
 
 import (
-	"slices"
 	"time"
 
 	"zlog/internal/data/diagnosis"
@@ -12,11 +11,15 @@ import (
 	"zlog/internal/model/nodes"
 )
 
-// rebuild returns the connection with which a controller's new network had every router of the lost one. Its log must
-// continue for ten minutes, and reject no earlier router or identity from then on.
+// maxStrayRejections is how many failed logins and handshakes a browser or a typo may cause after a rebuild. A device
+// that is locked out keeps retrying.
+const maxStrayRejections = 4
+
+// rebuild returns the connection with which the new network of the only controller had every router of the lost one.
+// Its log must continue for ten minutes, and show no router or client that is still locked out.
 func (q inquiry) rebuild() *Refutation {
 	began := q.hist.RebuiltAt(q.name, nodes.Never)
-	if began.IsZero() || began.Before(q.since.Add(-event.Related)) {
+	if began.IsZero() || began.Before(q.since.Add(-event.Related)) || len(q.hist.MemberNames()) > 1 {
 		return nil
 	}
 
@@ -25,15 +28,20 @@ func (q inquiry) rebuild() *Refutation {
 		return nil
 	}
 
-	lines := n.MatchesBetween(began, nodes.Never)
-	rejectsIdentity := func(m *event.Match) bool {
-		return m.Capture(capture.UnknownIdentity) != "" && m.LastAt.After(last.Time)
+	var admission *event.Match
+	rejections := 0
+	for _, m := range n.MatchesBetween(began, nodes.Never) {
+		if m.Source == last.Source && m.Line == last.Line {
+			admission = m
+		}
+		if m.Capture(capture.Estranged) != "" && m.LastAt.After(last.Time) {
+			rejections += m.Count
+		}
 	}
-	i := slices.IndexFunc(lines, func(m *event.Match) bool { return m.Source == last.Source && m.Line == last.Line })
-	if i < 0 || slices.ContainsFunc(lines, rejectsIdentity) {
+	if rejections > maxStrayRejections {
 		return nil
 	}
-	return q.shownBy(last.Time, "had all its routers enrolled in the new network", lines[i])
+	return q.shownBy(last.Time, "had all its routers enrolled in the new network", admission)
 }
 
 // lastRouterBackSince returns the connection of the last router to come back to the controller, of those that it had

@@ -168,8 +168,8 @@ const (
 	Creates    = "creates"    // it is creating a root CA
 	Serves     = "serves"     // a router is connected to it
 
-	Uninitialized   = "uninitialized"    // its database has no administrator
-	UnknownIdentity = "unknown-identity" // its database lacks the identity of a certificate that its PKI issued
+	Uninitialized = "uninitialized" // its database has no administrator
+	Estranged     = "estranged"     // it does not know a client, or a peer does not trust it
 )
 
 // RetriedTerminator is, in the subject of a retry, the ID that a success must have. It does not divide the failures.

@@ -65,7 +65,7 @@ func (n *network) findCircumstances(g *group) (all []finding.Circumstance) {
 	}
 
 	d := n.destinationOf(g)
-	if d != nil && n.listsReason(savedEndpointID, n.readings[d.Match].reason) {
+	if d != nil && n.isGivenUpName(d, g.start) {
 		all = n.savedEndpoint(g, d)
 	}
 	if g.Fault != nil && (g.Fault.Trigger != nil || g.Fault.Limits != nil) {

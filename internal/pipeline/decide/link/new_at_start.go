@@ -22,8 +22,7 @@ const savedEndpointID = "saved-endpoint"
 // the router later reached one elsewhere.
 func (n *network) savedEndpoint(g *group, d *destination) []finding.Circumstance {
 	node := n.History.Node(d.dialer)
-	reachesController := g.OwnHandshake != nil && !n.listsReason(savedEndpointID, n.readings[d.Match].reason)
-	if d.layer != diagnosis.ControlLayer || reachesController || node == nil {
+	if d.layer != diagnosis.ControlLayer || g.OwnHandshake != nil && !n.isGivenUpName(d, g.start) || node == nil {
 		return nil
 	}
 
@@ -41,6 +40,17 @@ func (n *network) savedEndpoint(g *group, d *destination) []finding.Circumstance
 		}
 	}
 	return nil
+}
+
+// isGivenUpName reports whether the controller's certificate lacks the name of d, while a router has reached it by
+// another since a time.
+func (n *network) isGivenUpName(d *destination, since time.Time) bool {
+	usesAnother := func(router string) bool {
+		other := &destination{dialer: router, host: d.host}
+		return n.reachedElsewhere(other, since, n.History.End()) != ""
+	}
+	return n.listsReason(savedEndpointID, n.readings[d.Match].reason) &&
+		slices.ContainsFunc(n.Inventory.Nodes().OfKind(inventory.Router).Names(), usesAnother)
 }
 
 // otherEndpoint returns the circumstance that an earlier process of a router had dialed another address than d.

@@ -11,6 +11,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/dialreason"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/connection"
@@ -161,7 +162,7 @@ func rejectsAsUntimely(h *hypothesis) answer {
 func lostSeveral(h *hypothesis) answer { return plainly(len(h.Place) == 1 && len(h.Others) >= 3) }
 
 // rejectsEveryRouter asks whether the controllers restarted, so that all routers had to connect again, and then
-// rejected several and accepted none. A router that is accepted only much later has been enrolled since.
+// rejected several and accepted none. Once a rejected router has given up, a new one may have taken its place.
 func rejectsEveryRouter(h *hypothesis) answer {
 	if !h.rejectsEnoughRouters() || h.g.Lead().Class != "" {
 		return no.because(nil, "only some routers were rejected")
@@ -172,14 +173,32 @@ func rejectsEveryRouter(h *hypothesis) answer {
 		if start.IsZero() || start.Sub(h.g.start) > event.Nearby {
 			return no.because(nil, "%s had not restarted", node)
 		}
+
+		until := event.Earlier(h.g.last, event.Later(h.firstGivingUp(), start.Add(event.Related)))
 		if slices.ContainsFunc(h.n.History.Node(node).Connections, func(s *health.Span) bool {
-			isDuring := s.Time.After(start) && s.Time.Before(event.Earlier(h.g.last, start.Add(event.Related)))
+			isDuring := s.Time.After(start) && s.Time.Before(until)
 			return s.Kind == diagnosis.ControlChannel && s.State == connection.Up && isDuring
 		}) {
 			return no.because(nil, "%s accepted other routers", node)
 		}
 		return yes.because(h.g.Lead().Lines[0], "%s accepted no router when it started", node)
 	})
+}
+
+// firstGivingUp returns when the rejections of the first router ended.
+func (h *hypothesis) firstGivingUp() time.Time {
+	lastOf := map[string]time.Time{}
+	for _, m := range h.g.Lead().Lines {
+		if id := m.Capture(capture.UnknownRouter); id != "" {
+			lastOf[id] = event.Later(lastOf[id], m.LastAt)
+		}
+	}
+
+	first := h.g.last
+	for _, last := range lastOf {
+		first = event.Earlier(first, last)
+	}
+	return first
 }
 
 // rejectsEnoughRouters reports whether too many routers are rejected to have been deleted one by one: three, or two
