@@ -161,22 +161,30 @@ func (e *env) followConfig(
 
 // setFollowOutputs connects a session to standard output and to the metrics files.
 func (e *env) setFollowOutputs(cfg *follow.Config, outs []output) {
-	cfg.Print = func(ev follow.Event) error {
-		if slices.Contains(outs, output{format: "json"}) {
-			return report.EncodeJSON(e.out, ev, "")
-		}
+	show := func(ev follow.Event) error {
 		return report.WriteIncidentChange(e.out, ev.Event, ev.Why, &ev.Diagnosis, e.enableColorIfWanted(e.out))
 	}
+	isJSON := slices.Contains(outs, output{format: "json"})
+	var screen *followScreen
+	if isTTY(e.out) && !isJSON {
+		screen = &followScreen{w: e.out, options: e.textOptions(), resumes: cfg.StateFile != ""}
+		show = screen.print
+	}
 
+	latest := &diagnosis.Result{}
 	announced := map[string]bool{}
-	cfg.Observe = func(r *diagnosis.Result) { e.warnHiddenFindings(r, announced) }
-	if isTTY(e.out) && !slices.Contains(outs, output{format: "json"}) {
-		screen := &followScreen{w: e.out, options: e.textOptions(), resumes: cfg.StateFile != ""}
-		cfg.Print = screen.print
-		cfg.Observe = func(r *diagnosis.Result) {
-			e.warnHiddenFindings(r, announced)
-			screen.observe(r)
+	cfg.Observe = func(r *diagnosis.Result) {
+		latest = r
+		e.warnHiddenFindings(r, announced)
+		if screen != nil {
+			screen.observe(r.ForPeople())
 		}
+	}
+	cfg.Print = func(ev follow.Event) error {
+		if isJSON {
+			return report.EncodeJSON(e.out, ev, "")
+		}
+		return show(diagnosis.ForPeople(latest, ev))
 	}
 
 	var metricsFiles []string

@@ -43,7 +43,7 @@ func (p *pipePreview) check(ctx context.Context, input []byte) string {
 		return ""
 	}
 
-	answer := summary.ForResult(o.Result)
+	answer := summary.ForResult(o.Result.ForPeople())
 	if answer.Headline == p.headline {
 		return ""
 	}

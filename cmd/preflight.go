@@ -1,6 +1,8 @@
 package cmd
 
 import (
+	"cmp"
+
 	"github.com/spf13/cobra"
 
 	"zlog/internal/data/diagnosis"
@@ -31,7 +33,7 @@ func preflightCommand(e *env) *cobra.Command {
 	hideFlags(c.Flags(), "node")
 
 	return e.withAnalysis(c, in, []string{"text", "json"}, func(o *analysis.Outcome, outs []output) error {
-		result, err := preflight.Run(o, *joiner)
+		result, err := preflight.Run(o, cmp.Or(o.History.Inventory.NodeName(*joiner), *joiner))
 		if err != nil {
 			return err
 		}

@@ -118,7 +118,7 @@ func (e *env) runSearch(c *cobra.Command, in *inputFlags, flags *searchFlags, fi
 		_, _ = logs.Close() // its error was in the last update
 	}()
 
-	found, err := e.findRecords(ctx, logs, in, filter)
+	found, err := e.findRecords(ctx, logs, in, filter, flags.format)
 	if err != nil {
 		return err
 	}
@@ -178,7 +178,7 @@ type foundRecords struct {
 // findRecords waits for logs to load, and returns the records that match filter and the flags. It reports the sources
 // that could not be read.
 func (e *env) findRecords(
-	ctx context.Context, logs *loader.Loader, in *inputFlags, filter string,
+	ctx context.Context, logs *loader.Loader, in *inputFlags, filter, format string,
 ) (*foundRecords, error) {
 	var last tui.Update
 	for update := range logs.Updates() {
@@ -210,6 +210,9 @@ func (e *env) findRecords(
 	}
 	if warning := q.Warning(names); warning != "" && len(ids) == 0 {
 		e.warn(warning)
+	}
+	if format == "text" {
+		last = last.ForPeople()
 	}
 	return &foundRecords{ids: ids, logs: logs, nodeOf: last.NodeOf}, nil
 }

@@ -46,6 +46,14 @@ func timelineCommand(e *env) *cobra.Command {
 func (e *env) printTimeline(o *analysis.Outcome, nodes []diagnosis.Node, moments []diagnosis.Moment) error {
 	r := o.Result
 	opt := e.textOptions()
+	nodeCalled := map[string]string{}
+	names := r.DisplayNames()
+	for i := range nodes {
+		nodeCalled[names.Of(nodes[i].Name)] = nodes[i].Name
+	}
+	isRunning := func(name string, at time.Time) bool { return o.Views.IsRunning(nodeCalled[name], at) }
+	nodes, moments = diagnosis.ForPeople(r, nodes), diagnosis.ForPeople(r, moments)
+
 	if e.quiet || e.verbose {
 		nodes = nil // a list instead of columns, in which an event of several nodes would repeat one node's position
 	}
@@ -60,10 +68,10 @@ func (e *env) printTimeline(o *analysis.Outcome, nodes []diagnosis.Node, moments
 		moments = report.CiteMoments(r, moments)
 	}
 
-	if err := report.Timeline(e.out, nodes, moments, o.Views.IsRunning, opt.Width); err != nil || !e.verbose {
+	if err := report.Timeline(e.out, nodes, moments, isRunning, opt.Width); err != nil || !e.verbose {
 		return err
 	}
-	return report.Sources(e.out, r, opt)
+	return report.Sources(e.out, r.ForPeople(), opt)
 }
 
 func stateCommand(e *env) *cobra.Command {
@@ -89,6 +97,7 @@ func stateCommand(e *env) *cobra.Command {
 		states := slices.DeleteFunc(append([]diagnosis.State{}, o.Views.StatesAt(when)...), otherNode)
 
 		return e.writeJSONOrText(outs, map[string]any{"at": diagnosis.Time{Time: when}, "nodes": states}, func() error {
+			states := diagnosis.ForPeople(o.Result, states)
 			if e.quiet {
 				return report.StateHeadline(e.out, states, e.textOptions())
 			}
@@ -96,7 +105,7 @@ func stateCommand(e *env) *cobra.Command {
 			if err != nil || !e.verbose {
 				return err
 			}
-			return report.StateDetails(e.out, states, o.Result, e.textOptions())
+			return report.StateDetails(e.out, states, o.Result.ForPeople(), e.textOptions())
 		})
 	})
 }

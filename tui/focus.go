@@ -30,7 +30,7 @@ func (m *Model) subjectsOfLine() []diagnosis.Subject {
 		found = append(found, diagnosis.Subject{Kind: diagnosis.CircuitKind, Name: circuit})
 	}
 	for _, s := range m.latest.Subjects {
-		if s.Logged && s.Name == m.nodeName(e.Source, e.Stream) {
+		if s.Logged && s.Name == m.received.NodeOf(e.Source, e.Stream) {
 			own = append(own, s)
 		} else if query.Mentions(e.Text, s.Words()...) {
 			found = append(found, s)
@@ -46,7 +46,8 @@ func (m *Model) focusChoices() (items []promptItem) {
 		if key := [2]string{s.Kind, s.Name}; !listed[key] {
 			listed[key] = true
 			items = append(items, promptItem{
-				name: sanitize(s.Name), key: cmp.Or(s.Kind, "node"), desc: sanitize(strings.Join(s.Words()[1:], " ")),
+				name: sanitize(m.displayed(s).Name), key: cmp.Or(s.Kind, "node"),
+				desc:    sanitize(strings.Join(s.Words()[1:], " ")),
 				enabled: true, run: func(m *Model) tea.Cmd { return m.focusOn(s) },
 			})
 		}
@@ -72,7 +73,8 @@ func (m *Model) focusOn(s diagnosis.Subject) tea.Cmd {
 	}
 	runs := m.latest.Dials(&s)
 	dials, tally := m.dialItems(&s, runs)
-	items := slices.Concat(m.incidentItems(&s, runs), m.eventItems(&s), dials)
+	shown := m.displayed(s)
+	items := slices.Concat(m.incidentItems(shown, runs), m.eventItems(shown), dials)
 	sortItemsByTime(items)
 	cur := 0
 	for i := range items {
@@ -81,7 +83,7 @@ func (m *Model) focusOn(s diagnosis.Subject) tea.Cmd {
 		}
 	}
 	m.openList(lineList{
-		title:    cmp.Or(s.Kind, "node") + " " + s.Name,
+		title:    cmp.Or(s.Kind, "node") + " " + shown.Name,
 		subtitle: tally + " Esc shows all its lines.",
 	}, items, cur)
 	return cmd

@@ -23,7 +23,8 @@ type Model struct {
 	symbols *symbols
 	w, h    int
 
-	latest        Update
+	received      Update            // has the names by which filters and Options know the nodes
+	latest        Update            // received, with display names
 	result        *diagnosis.Result // never nil
 	cachedCiter   *summary.Citer    // see cite
 	cachedSummary *summary.Answer   // see overallSummary
@@ -232,7 +233,8 @@ func (m *Model) applyUpdate(u Update) {
 		return
 	}
 
-	changed := u.Result != nil && u.Result != m.latest.Result
+	changed := u.Result != nil && u.Result != m.received.Result
+	m.received, u = u, u.ForPeople()
 	if m.latest.Live && !u.Live && u.Err == nil {
 		m.notify(endOfInput)
 	}
@@ -251,7 +253,7 @@ func (m *Model) applyUpdate(u Update) {
 
 // setResult replaces the displayed result and invalidates the caches that depend on it.
 func (m *Model) setResult(r *diagnosis.Result) {
-	m.result = r.WithDisplayText()
+	m.result = r
 	m.resultVersion++
 
 	m.cachedSummary = nil

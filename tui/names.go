@@ -6,11 +6,22 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/search/query"
 )
 
-func (m *Model) knownNames() query.Names { return query.NamesIn(m.result, m.latest.Subjects) }
+func (m *Model) knownNames() query.Names {
+	return query.NamesIn(cmp.Or(m.received.Result, m.result), m.received.Subjects)
+}
+
+// displayed returns a copy of s that has the name under which it is shown.
+func (m *Model) displayed(s diagnosis.Subject) *diagnosis.Subject {
+	if s.Logged && m.received.Result != nil {
+		s.Name = m.received.Result.DisplayNames().Of(s.Name)
+	}
+	return &s
+}
 
 // parseQuery parses s using the names in the current result. It returns nil for an empty query.
 func (m *Model) parseQuery(s string) (*query.Query, error) { return query.Parse(s, m.knownNames()) }
@@ -18,7 +29,7 @@ func (m *Model) parseQuery(s string) (*query.Query, error) { return query.Parse(
 // scanFor returns the conditions of q. Its times of day refer to the date of the cursor when it is first used.
 func (m *Model) scanFor(q *query.Query) Scan {
 	q.Day = cmp.Or(q.Day, m.cursorTime.Truncate(24*time.Hour))
-	return q.Scan(m.opt.Log, m.latest.NodeOf)
+	return q.Scan(m.opt.Log, m.received.NodeOf)
 }
 
 // possibleID matches the words that are long enough to be a generated ID.

@@ -261,7 +261,7 @@ func (p *plainSession) applyUpdate(u Update) {
 	}
 
 	first := p.m.resultVersion == 0
-	changed := u.Result != nil && u.Result != p.m.latest.Result
+	changed := u.Result != nil && u.Result != p.m.received.Result
 	p.m.applyUpdate(u)
 	p.m.log.version = 0
 	if !changed {

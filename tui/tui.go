@@ -56,6 +56,27 @@ type Update struct {
 	Changes   func(from, to time.Time) []diagnosis.Moment
 }
 
+// ForPeople returns u with the display names of its nodes. Subjects keep their names, by which the logs mention them.
+func (u Update) ForPeople() Update {
+	if u.Result == nil {
+		return u
+	}
+	names := u.Result.DisplayNames()
+	if len(names) == 0 {
+		return u
+	}
+
+	shown := u
+	shown.Result = u.Result.ForPeople()
+	shown.Events = diagnosis.ForPeople(u.Result, u.Events)
+	shown.NodeOf = func(source, stream string) string { return names.Of(u.NodeOf(source, stream)) }
+	shown.States = func(at time.Time) []diagnosis.State { return diagnosis.ForPeople(u.Result, u.States(at)) }
+	shown.Changes = func(from, to time.Time) []diagnosis.Moment {
+		return diagnosis.ForPeople(u.Result, u.Changes(from, to))
+	}
+	return shown
+}
+
 // Progress reports how many bytes of a source have been read. Total is 0 if the size is unknown.
 type Progress struct {
 	Source      string

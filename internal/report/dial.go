@@ -311,6 +311,7 @@ func linesNotIn(lines, evidence []diagnosis.Evidence) []diagnosis.Evidence {
 
 // DialedServices writes a line for each service that was dialed. r is the result of the same input.
 func DialedServices(w io.Writer, services []diagnosis.DialSummary, r *diagnosis.Result, o TextOptions) error {
+	services, r = diagnosis.ForPeople(r, services), r.ForPeople()
 	t := newTextReport(r, o)
 	const maxNameWidth = 40
 	width := 0

@@ -44,6 +44,7 @@ type junitSuite struct {
 // JUnit writes each diagnosis as a test case, which fails at severity warning or above. Unreadable or insufficient
 // input is an error. Unrecognized errors, undecided diagnoses and ignored findings are skipped tests.
 func JUnit(w io.Writer, r *diagnosis.Result) error {
+	r = r.WithDisplayText()
 	suite := &junitSuite{Name: "zlog", Cases: []junitCase{}}
 	if end := (diagnosis.Time{Time: summary.LogEnd(r)}); summary.HasDate(end) {
 		suite.Time = formatTime(end, "2006-01-02T15:04:05")

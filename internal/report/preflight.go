@@ -13,6 +13,7 @@ import (
 
 // Preflight writes the result of the preflight checks for a terminal. result is the diagnosis of the same input.
 func Preflight(w io.Writer, r *diagnosis.Preflight, result *diagnosis.Result, o TextOptions) error {
+	r, result = diagnosis.ForPeople(result, r), result.ForPeople()
 	t := newTextReport(result, o)
 	if o.Quiet {
 		t.quietHeadline(preflightHeadline(r))

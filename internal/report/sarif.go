@@ -20,7 +20,7 @@ type object = map[string]any
 // SARIF writes the diagnoses as SARIF 2.1.0, with the properties that GitHub code scanning requires. Each diagnosis
 // becomes a rule and a result, and its evidence becomes the result's locations.
 func SARIF(w io.Writer, p Page) error {
-	r := p.Result
+	r := p.Result.WithDisplayText()
 	builder := sarifBuilder{
 		folder: p.SourceDir, sources: map[string]*diagnosis.Source{}, aliasNote: summary.AliasNote(p.Result),
 	}

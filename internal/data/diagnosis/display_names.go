@@ -1,6 +1,7 @@
 package diagnosis
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -73,9 +74,15 @@ func (n *Node) HasDefaultID() bool {
 	return n.Address == "" && (slices.Contains(certificateNames, n.ID) || chartID().MatchString(n.ID))
 }
 
-// DisplayNames maps the default or accidental names of nodes to what text for people calls them. No two nodes share a
-// name. The names come only from r, so those of a redacted result are redacted too.
-func (r *Result) DisplayNames() map[string]string {
+// DisplayNames maps the default or accidental names of nodes to what text for people calls them.
+type DisplayNames map[string]string
+
+// Of returns what text for people calls a node.
+func (names DisplayNames) Of(node string) string { return cmp.Or(names[node], node) }
+
+// DisplayNames returns the display names of the nodes of r. No two nodes share one. The names come only from r, so
+// those of a redacted result are redacted too.
+func (r *Result) DisplayNames() DisplayNames {
 	options := map[string][]string{}
 	for i := range r.Diagnoses { // a node whose log was not provided
 		for _, name := range r.Diagnoses[i].Place {
@@ -97,7 +104,7 @@ func (r *Result) DisplayNames() map[string]string {
 		}
 	}
 
-	names := map[string]string{}
+	names := DisplayNames{}
 	for name, better := range options {
 		if i := slices.IndexFunc(better, func(option string) bool { return uses[option] == 1 }); i >= 0 {
 			names[name] = better[i]

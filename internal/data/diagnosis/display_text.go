@@ -8,20 +8,22 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 )
 
 // The fields in which a display name replaces the name of a node. Commands, IDs, paths and log text keep theirs.
 var (
-	nameFields = strings.Fields(`Name Node Nodes Place Member Leader Peer Clients Dialer UnreachableFrom`)
+	nameFields = strings.Fields(`Name Node Nodes Place Member Leader Peer Clients Dialer UnreachableFrom Joiner
+		Blocked Offline`)
 	textFields = strings.Fields(`Title Headline SharedTitle Summary Quotation Unquoted Aside Cause Caveat Check
 		Statement Note Names What Why Reason Need Missing Clock Do Machine Hosts Danger Risk Retry Expect Case OwnCase
-		PartsWarning`)
+		PartsWarning Label`)
 )
 
 // A renamer copies a value, and puts display names in its fields.
 type renamer struct {
-	names     map[string]string
+	names     DisplayNames
 	mention   *regexp.Regexp // a quotation, or one of the names
 	keepsKeys bool           // only sentences change
 }
@@ -44,7 +46,7 @@ func (r *Result) renamed(keepsKeys bool) *Result {
 	return out
 }
 
-func rename[T any](names map[string]string, keepsKeys bool, v T) T {
+func rename[T any](names DisplayNames, keepsKeys bool, v T) T {
 	if len(names) == 0 {
 		return v
 	}
@@ -110,10 +112,13 @@ func (rn renamer) inField(s, field string) string {
 	if !isText && (rn.keepsKeys || !slices.Contains(nameFields, field)) {
 		return s
 	}
-	if display, isName := rn.names[s]; isName || !isText {
-		return cmp.Or(display, s)
+	if display, isName := rn.names[s]; isName {
+		return display
 	}
-	return rn.inText(s)
+	if isText {
+		return rn.inText(s)
+	}
+	return strings.Join(generic.Map(strings.Split(s, ", "), rn.names.Of), ", ") // a Moment can have several nodes
 }
 
 var (

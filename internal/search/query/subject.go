@@ -11,8 +11,9 @@ import (
 
 // subjectsCalled returns the subjects that a word identifies.
 func (known Names) subjectsCalled(word string) (found []diagnosis.Subject) {
+	names := known.withNodesCalled(word)
 	for _, s := range known.Subjects {
-		if s.IsCalled(word) {
+		if s.IsCalled(word) || s.Logged && slices.Contains(names, s.Name) {
 			found = append(found, s)
 		}
 	}

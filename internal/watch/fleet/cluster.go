@@ -67,7 +67,8 @@ func (c *Cluster) summarize(r *diagnosis.Result) {
 	c.Verdict = r.Verdict
 	c.metrics = prometheus.MetricsOf(r)
 
-	answer := summary.ForResult(r)
+	shown := r.ForPeople()
+	answer := summary.ForResult(shown)
 	c.mark = answer.Status
 	c.Headline = answer.Headline
 	c.Status = answer.Subtitle
@@ -78,15 +79,14 @@ func (c *Cluster) summarize(r *diagnosis.Result) {
 		c.Since = d.First
 	}
 
-	findings := summary.Findings(r)
-	for _, d := range findings {
+	for _, d := range summary.Findings(r) {
 		c.findings = append(c.findings, d.ID)
 		for _, service := range d.FailingServices() {
 			c.findings = append(c.findings, d.ID+serviceSeparator+service)
 		}
 	}
-	if len(findings) > 1 {
-		first := summary.ForFinding(r, findings[0])
+	if findings := summary.Findings(shown); len(findings) > 1 {
+		first := summary.ForFinding(shown, findings[0])
 		c.Headline = first.Headline
 		c.Status = first.Subtitle + " · " + textutil.Count(len(findings)-1, "more finding", "more findings")
 	}

@@ -16,3 +16,19 @@ func TestCluster_LeadsWithCurrentIncident(t *testing.T) {
 		t.Errorf("root cause %q, headline %q, severity %q; want the ongoing finding", c.RootCause, c.Headline, c.Severity)
 	}
 }
+
+func TestCluster_HasDisplayNamesOnlyInSentences(t *testing.T) {
+	const id = "hub-ctrl-plane-client-identity"
+	c := newCluster("east")
+	c.summarize(&diagnosis.Result{
+		Verdict: diagnosis.Problem,
+		Nodes:   []diagnosis.Node{{Name: id, ID: id}},
+		Diagnoses: []diagnosis.Diagnosis{{
+			ID: "full", Headline: id + " is full", Role: diagnosis.RootCause, Severity: diagnosis.Error,
+			Status: diagnosis.Ongoing, Nodes: []string{id},
+		}},
+	})
+	if c.Headline != "hub is full" || len(c.Nodes) != 1 || c.Nodes[0] != id {
+		t.Errorf("headline %q, nodes %q", c.Headline, c.Nodes)
+	}
+}
