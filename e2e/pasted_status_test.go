@@ -87,6 +87,8 @@ func TestPaste_EveryLoggedContainerMustBeListed(t *testing.T) {
 	checkPaste(t, stockInstallations["compose"], router+row("ziti-controller2", "openziti/ziti-controller", "Up 6 days"),
 		evidence.NotListed)
 	checkPaste(t, stockInstallations["package"], router, "")
+	checkPaste(t, stockInstallation{file: "ziti-ziti-controller-1.log", ids: named.ids},
+		"$ docker compose ps\nNAME   IMAGE   STATUS\nziti-controller   openziti/ziti-controller   Up 6 days\n", "")
 	for _, row := range []string{"openziti/ziti-controller   Up 6 days   1280/tcp   net-ziti-controller-1", "net-ziti-controller-1   Up 6 days"} {
 		checkPaste(t, stockInstallations["compose"], "$ docker ps\n4f0c2a1b9d3e   "+row+"\n", "")
 	}

@@ -224,7 +224,7 @@ func TestReasoning_Schedule(t *testing.T) {
 		for _, hour := range []int{0, 4, third} {
 			logs.loseRouter(hour*3600, timedOutInC)
 		}
-		if d := firstFinding(t, logs); strings.Contains(d.Summary, "times, about every 4h") != want || len(d.Occurrences) != 3 {
+		if d := firstFinding(t, logs); strings.Contains(d.Summary, "recurred about every 4h") != want || len(d.Occurrences) != 3 {
 			t.Errorf("third after %d hours: %d occurrences: %s", third, len(d.Occurrences), d.Summary)
 		}
 	}

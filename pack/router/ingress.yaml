@@ -320,6 +320,7 @@ signatures:
         - '{"error":"no token attribute provided","file":"github.com/openziti/ziti/v2/router/xgress_edge/accept.go:288","level":"error","msg":"failure accepting edge channel u{classic}->i{Qx3k} with underlay","time":"2026-11-22T20:02:53.424Z"}'
       no-match:
         - '{"error":"no api session found for token [7c1f], fingerprint: [ab12], subjects [[CN=Qx3k]]","file":"github.com/openziti/ziti/v2/router/xgress_edge/accept.go:288","level":"error","msg":"failure accepting edge channel u{classic}->i{Qx3k} with underlay","time":"2026-11-22T20:02:53.424Z"}'
+        - '{"level":"error","msg":"error accepting (closed)","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: client-certificate-not-of-its-login
     title: Router rejected the client certificate for an API session

@@ -30,6 +30,7 @@ func TestDisplayNames(t *testing.T) {
 		{"a chosen name", nodes{loggedIn("ziti-router-1", "", "a.log")}, nil},
 		{"namesakes", nodes{loggedIn("ziti-router-1 (shop.log)", "", "shop.log")}, names{"ziti-router-1 (shop.log)": "shop"}},
 		{"a certificate's name", nodes{loggedIn("client", "client", "logs/hub.log")}, names{"client": "hub"}},
+		{"a misleading file", nodes{loggedIn("client", "client", "router.log")}, names{"client": "the controller"}},
 		{"without a file", nodes{loggedIn("client", "client", "-")}, names{"client": "the controller"}},
 		{"a client's file", nodes{loggedIn("client", "", "client.log")}, nil},
 		{"a cluster member", nodes{{Name: "client", ID: "client", Address: "tls:a:1280"}}, nil},

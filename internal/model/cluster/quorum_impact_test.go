@@ -41,6 +41,8 @@ func TestQuorumRisks(t *testing.T) {
 		{"unknown member", three, []diagnosis.Step{{Impact: stop, Member: "ctrl9"}, {Impact: stop, Member: "x:1"}}, []string{"", ""}},
 		{"one that is known by its address", pair, []diagnosis.Step{{Impact: stop, Member: "b:1"}}, []string{"With two voters"}},
 		{"the only copy", append([]string{"applied@b 5s index=21 type=Update"}, three...), []diagnosis.Step{{Impact: empty, Member: "ctrl2"}}, []string{"this may be the only copy"}},
+		{"a copy on a member that no log lists", slices.Concat(three[:2], three[5:7]),
+			[]diagnosis.Step{{Impact: empty, Member: "ctrl2"}}, []string{""}},
 		{"a member without a log", append([]string{"peer-connected@a 5s peer=ctrl3 address=c:1"}, three[:2]...), []diagnosis.Step{{Impact: stop, Member: "ctrl2"}}, []string{""}},
 		{"no list, but it is down",
 			slices.Concat(three[:2], []string{"peer-connected@a 5s peer=ctrl2", "stopping@b 9s", "working@a 900s"}),

@@ -101,12 +101,18 @@ func (s *Set) RestartedAfter(shutdown *event.Match) bool {
 	n := s.Node(shutdown.Node)
 	i := slices.IndexFunc(n.Lifetimes, func(l *process.Lifetime) bool { return l.Shutdown == shutdown })
 	hasStartup := func(l *process.Lifetime) bool { return l.StartLine() != nil }
-	return i >= 0 && slices.ContainsFunc(n.Lifetimes[i+1:], hasStartup) || s.MayContinueElsewhere(n)
+	return i >= 0 && slices.ContainsFunc(n.Lifetimes[i+1:], hasStartup) || s.EndsRestarting(n)
 }
 
-// MayContinueElsewhere reports whether the log of the only other controller opens with a startup just after that of the
+// EndsRestarting reports whether the log of n ends as a new process begins, whose startup it does not show.
+func (s *Set) EndsRestarting(n *Node) bool {
+	final := n.Matches[len(n.Matches)-1].Effect // an excerpt may have an election without the start before it
+	return final == effect.ServiceStarted || final == effect.BecameLeader || s.mayContinueElsewhere(n)
+}
+
+// mayContinueElsewhere reports whether the log of the only other controller opens with a startup just after that of the
 // controller n ends. It may be the next file of n, without the ID that would join them.
-func (s *Set) MayContinueElsewhere(n *Node) bool {
+func (s *Set) mayContinueElsewhere(n *Node) bool {
 	others := generic.Filter(s.Nodes, func(o *Node) bool { return o != n && o.Kind() == diagnosis.Controller })
 	if n.Kind() != diagnosis.Controller || len(others) != 1 || n.hasLastingID() && others[0].hasLastingID() {
 		return false

@@ -140,6 +140,7 @@ const maxMissedTurns = 2.5
 // A SlowLoop is a series of crashes that may be too far apart for a CrashLoop. The node recovers at every turn, so only
 // a failure that recurs with them shows that they belong together. The zero value is no loop.
 type SlowLoop struct {
+	From     time.Time // the first crash
 	Count    int
 	Interval time.Duration // the mean time from one turn to the next
 }
@@ -157,7 +158,8 @@ func FindSlowLoop(all []*Lifetime, from, last time.Time) SlowLoop {
 	if turns < MinLoopCrashes {
 		return SlowLoop{}
 	}
-	return SlowLoop{Count: len(crashes), Interval: crashes[len(crashes)-1].Sub(crashes[0]) / time.Duration(turns-1)}
+	interval := crashes[len(crashes)-1].Sub(crashes[0]) / time.Duration(turns-1)
+	return SlowLoop{From: crashes[0], Count: len(crashes), Interval: interval}
 }
 
 // MayContinueAfter reports whether the next crash is not yet overdue after some time without a failure.

@@ -132,9 +132,7 @@ func (f *finder) addStayedDownFact(n *nodes.Node) {
 		return
 	}
 
-	final := n.Matches[len(n.Matches)-1].Effect // an excerpt may have an election without the start before it
-	restarting := final == effect.ServiceStarted || final == effect.BecameLeader || f.set.MayContinueElsewhere(n)
-	if endsLog := n.Last.Sub(last.End.At) <= event.Nearby; endsLog && !restarting {
+	if endsLog := n.Last.Sub(last.End.At) <= event.Nearby; endsLog && !f.set.EndsRestarting(n) {
 		f.set.AddFact(fact.StayedDown, n.Name, last.End.At, nodes.Fields("how", string(last.Exit), "id", n.ID),
 			last.End)
 	}

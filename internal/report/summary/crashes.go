@@ -125,10 +125,10 @@ func (a *Answer) describeCrash(crash diagnosis.Crash, nodes []diagnosis.Node) st
 	if diagnosis.Mention(nodes, who) == diagnosis.ThisNode {
 		who = "The process"
 	}
-	if crash.Count > 1 {
-		who += " last"
-	}
 	what := who + " " + crashVerbs[crash.Kind]
+	if crash.Count > 1 {
+		what += " again"
+	}
 	if at := a.Clock.At(crash.At); at != "" && !crash.Untimed {
 		what += " at " + at
 	}

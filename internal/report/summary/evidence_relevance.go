@@ -27,6 +27,9 @@ func reportedEvidence(r *diagnosis.Result, d *diagnosis.Diagnosis) []diagnosis.E
 		if reported.Contains(e.Time.Time) || reported.Contains(at) {
 			return true
 		}
+		if d.Unmatched && e.Count > 1 && reported.Contains(e.Last.Time) {
+			return true // only the first line of an unknown message is kept
+		}
 		if e.Key && e.Signature == d.ID && len(d.Occurrences) == 1 {
 			return true // whatever its time, which is wrong if the node's clock had jumped
 		}

@@ -205,8 +205,8 @@ func TestFindings_Reasoning(t *testing.T) {
 		{"until it is resolved", changed("failed 5; edit 5", true, resolved),
 			"1 What the error means: Meaning. A policy changed as the failures began. Fix. 1 2*"},
 		{"a shutdown is quoted once", quoted(described("failed 0", fault("gone", "c1"), func(c *finding.Linked) { c.Incident.Fault.Trigger = c.Lines[0] })), "1*"},
-		{"a schedule", described("failed 0", incident(), func(c *finding.Linked) { c.Incident.Schedule = &finding.Schedule{Every: 29 * time.Minute, Count: 3} }).Summary,
-			"Meaning. It happened 3 times, about every 30m."},
+		{"a schedule", described("failed 0", incident(), func(c *finding.Linked) { c.Incident.Schedule = &finding.Schedule{Every: 29 * time.Minute} }).Summary,
+			"Meaning. It recurred about every 30m."},
 	})
 }
 

@@ -104,7 +104,7 @@ func unlessBound(name string, value func(*finding.Linked) string) func(*finding.
 }
 
 func nodesExited(c *finding.Linked) string {
-	if inc := c.Incident; inc != nil && inc.Crashes > 0 {
+	if inc := c.Incident; inc != nil && inc.Loop.Count > 0 {
 		return nodeSubject(c.Scope, inc.CrashingNode) + " keeps exiting"
 	}
 	return nodeSubject(c.Scope, textutil.And(c.Nodes)) + " exited"

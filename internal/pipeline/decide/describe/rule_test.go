@@ -27,12 +27,13 @@ func TestOtherNodes(t *testing.T) {
 }
 
 func TestFindings_NamelessNode(t *testing.T) {
-	keepsExiting := func(c *finding.Linked) { c.Incident.CrashingNode, c.Incident.Crashes = "c1", 4 }
+	// The count is followed by the zero time.
+	keepsExiting := func(c *finding.Linked) { c.Incident.CrashingNode, c.Incident.Loop.Count = "c1", 4 }
 	check(t, []row{
 		{"a headline gives its kind", described("failed 0", asRule("exited")).Headline, "Controller exited"},
 		{"a summary does not name its file", mentioned(described("failed 0", asRule("counted")).Summary), "1"},
-		{"nor does a count of its exits", mentioned(described("failed 0", asRule("exited"), incident(), keepsExiting).Summary), "4"},
-		{"a logged name is used", mentioned(described("failed 0 id=c1", asRule("exited"), incident(), keepsExiting).Summary), "c1 4"},
+		{"nor does a count of its exits", mentioned(described("failed 0", asRule("exited"), incident(), keepsExiting).Summary), "4 0001 01 00"},
+		{"a logged name is used", mentioned(described("failed 0 id=c1", asRule("exited"), incident(), keepsExiting).Summary), "c1 4 0001 01 00"},
 	})
 }
 

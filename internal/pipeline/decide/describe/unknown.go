@@ -49,9 +49,7 @@ func describeUnknown(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.
 
 	var sentences []string
 	if run := group.Runs.Lasting; run.Lasts() && !c.Conditional {
-		sentences = append(sentences, fmt.Sprintf("It was logged %s times in %s, about every %s.",
-			textutil.Thousands(run.Count), textutil.Duration(run.Last.Sub(run.From)),
-			textutil.Duration(run.Interval())))
+		sentences = append(sentences, "It was logged about every "+textutil.Duration(run.Interval())+".")
 	}
 	if code := set.ErrnoIn(group.Text); code != "" {
 		sentences = append(sentences, "On Linux, its error code is "+code+".")

@@ -211,7 +211,6 @@ const (
 // A Schedule is the rhythm of an incident that returns.
 type Schedule struct {
 	Since time.Time
-	Count int
 	Every time.Duration
 }
 

@@ -35,8 +35,7 @@ func (j *judge) judgeUnknown(c *finding.Judged) {
 	c.Course = health.Counted(whole, isError && whole.IsNew(begin), end)
 	if c.Exits && len(group.Nodes) == 1 {
 		if starts := j.goodStartsBetween(ends); len(starts) > 0 && starts[len(starts)-1].After(whole.Last) {
-			crashes := []health.Outage{{From: whole.From, Last: whole.Last}}
-			c.SetOccurrences(health.PersistentOccurrences(crashes, starts, true, end))
+			c.SetOccurrences(health.PersistentOccurrences(j.exitsWith(group, whole), starts, true, end))
 		}
 	}
 
@@ -47,6 +46,21 @@ func (j *judge) judgeUnknown(c *finding.Judged) {
 		c.Course = health.Counted(run, true, end)
 		c.Conditional = false
 	}
+}
+
+// exitsWith returns each exit with the message of g, whose lines are whole. The group keeps only their ends, so if the
+// node's history has other exits or fewer, they count as one outage.
+func (j *judge) exitsWith(g *rules.UnknownGroup, whole event.Run) (exits []health.Outage) {
+	for _, l := range j.History.Node(g.Node).Lifetimes {
+		if m := l.CrashLine(); m != nil && !m.At.Before(whole.From) && !m.At.After(whole.Last) {
+			exits = append(exits, health.Outage{From: m.At, Last: m.LastAt})
+		}
+	}
+
+	if len(exits) != whole.Count {
+		return []health.Outage{{From: whole.From, Last: whole.Last}}
+	}
+	return exits
 }
 
 // endsProcess reports whether the message of g is fatal, or is the last thing that one of OpenZiti's commands printed.

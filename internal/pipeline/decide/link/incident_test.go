@@ -76,18 +76,18 @@ func TestRun_ReportedIncident(t *testing.T) {
 	check(t, onFirst(func(c *finding.Linked) any {
 		text := words(statusOf(c.Status), clock(c.From.Time), c.Pattern)
 		if s := c.Incident.Schedule; s != nil {
-			return words(text, s.Count, "times, every", s.Every.Minutes())
+			return words(text, "every", s.Every.Minutes())
 		}
 		return text
 	}), []row{
 		{"the last of equals", twice + "t1 logs 120", "resolved 110"},
 		{"the worst status", "a api 10 t1> unclear; a api 110 t1> resolved", "unknown 10"},
-		{"three turns make a schedule", twice + "a api 210 t1>", "ongoing 10 periodic 3 times, every 100"},
-		{"a resolved schedule", twice + "a api 210 t1> resolved", "resolved 210 3 times, every 100"},
+		{"three turns make a schedule", twice + "a api 210 t1>", "ongoing 10 periodic every 100"},
+		{"a resolved schedule", twice + "a api 210 t1> resolved", "resolved 210 every 100"},
 		{"irregular turns", twice + "a api 250 t1>", "ongoing 250"},
 		{"a turn on another node", twice + "a api 210 t2>", "ongoing 210"},
 		{"one fault under several messages", "a api 210 t1> disk-full; z api 10 t1> disk-full resolved=14; z api 110 t1> disk-full resolved=116",
-			"ongoing 10 periodic 3 times, every 100"},
+			"ongoing 10 periodic every 100"},
 	})
 }
 

@@ -40,7 +40,7 @@ func (g *group) finding() *finding.Linked { return cmp.Or(g.lastTurn, g).Lead().
 // scheduleOf returns the schedule on which some incidents begin, or nil if they have none.
 func scheduleOf(turns []*group) *finding.Schedule {
 	first, last := turns[0], turns[len(turns)-1]
-	s := &finding.Schedule{Since: first.start, Count: len(turns)}
+	s := &finding.Schedule{Since: first.start}
 	s.Every = last.start.Sub(first.start) / time.Duration(len(turns)-1)
 
 	for i, g := range turns[1:] {

@@ -1,0 +1,227 @@
+package e2e
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"zlog/e2e/zlogtest"
+)
+
+// A draftLog is the lines of one node, by the second after midnight at which each was logged.
+type draftLog []draftLine
+
+type draftLine struct {
+	second int
+	text   string
+}
+
+const (
+	sixAM, sevenAM, eightAM, nineAM, tenAM = 6 * 3600, 7 * 3600, 8 * 3600, 9 * 3600, 10 * 3600
+
+	hubRefuses  = "dial tcp 10.0.0.5:1280: connect: connection refused"
+	hubTimesOut = "dial tcp 10.0.0.5:1280: i/o timeout"
+	hubUnknown  = "dial tcp: lookup hub.example on 127.0.0.53:53: no such host"
+)
+
+func clockAt(second int) string { return time.Unix(int64(second), 0).UTC().Format(time.TimeOnly) }
+
+// every adds a record at an interval, from one second until just before another.
+func (l draftLog) every(from, to, interval int, level, msg string, fields ...string) draftLog {
+	l = slices.Clone(l)
+	for s := from; s < to; s += interval {
+		l = append(l, draftLine{s, zlogtest.GoLine(clockAt(s), level, msg, fields...)})
+	}
+	return l
+}
+
+func (l draftLog) at(second int, level, msg string, fields ...string) draftLog {
+	return l.every(second, second+1, 1, level, msg, fields...)
+}
+
+func (l draftLog) plain(second int, text string) draftLog {
+	return append(slices.Clone(l), draftLine{second, text + "\n"})
+}
+
+func (l draftLog) idle(from, to int) draftLog { return l.every(from, to, 900, "info", "nothing to do") }
+
+func (l draftLog) controllerStarts(second int, id string) draftLog {
+	return l.at(second, "info", "starting ziti-controller", "nodeId", id, "version", "v1.6.8").
+		at(second, "info", "edge initialized").
+		at(second+5, "info", "accepted new router connection", "routerId", "er1")
+}
+
+func (l draftLog) routerStarts(second int, id string) draftLog {
+	return l.at(second, "info", "starting ziti router", "routerId", id, "version", "v1.6.8").connects(second + 5)
+}
+
+func (l draftLog) connects(second int) draftLog {
+	return l.at(second, "info", "successfully connected to controller",
+		"endpoint", "tls:hub.example:1280", "func", "github.com/openziti/ziti/router/env.connect")
+}
+
+// reconnects adds a loss of the control channel, and its recovery.
+func (l draftLog) reconnects(lost, back int) draftLog {
+	const channel = "u{reconnecting}->i{hub/fmlZ}"
+	return l.at(lost, "error", "rx error. closed peer and starting reconnection process", "_context", channel).
+		at(back, "info", "reconnected", "_context", channel).
+		at(back, "info", "resending link states after reconnect", "ctrlId", "hub")
+}
+
+func (l draftLog) cannotConnect(from, to int, err string) draftLog {
+	return l.every(from, to, 20, "error", "unable to connect controller",
+		"endpoint", "tls:hub.example:1280", "error", "error connecting ctrl ("+err+")")
+}
+
+// inJournal returns l as journalctl prints it. Lines about the unit are systemd's.
+func (l draftLog) inJournal() (out draftLog) {
+	for _, line := range l {
+		writer := "ziti[824]"
+		if strings.Contains(line.text, "ziti-controller.service") {
+			writer = "systemd[1]"
+		}
+		text := fmt.Sprintf("2026-04-02T%s+00:00 hub %s: %s", clockAt(line.second), writer, line.text)
+		out = append(out, draftLine{line.second, text})
+	}
+	return out
+}
+
+type draftLogs map[string]draftLog
+
+func (logs draftLogs) answer(t *testing.T) string {
+	t.Helper()
+	dir := t.TempDir()
+	for name, log := range logs {
+		var text strings.Builder
+		bySecond := func(a, b draftLine) int { return a.second - b.second }
+		for _, line := range slices.SortedStableFunc(slices.Values(log), bySecond) {
+			text.WriteString(line.text)
+		}
+		if err := os.WriteFile(filepath.Join(dir, name+".log"), []byte(text.String()), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	_, out, _ := zlogtest.Run(t, "", dir)
+	return out
+}
+
+// A refutation is some logs that would make a sentence of the answer false.
+type refutation struct {
+	name      string
+	logs      draftLogs
+	want, not string
+}
+
+func checkRefutations(t *testing.T, all []refutation) {
+	t.Helper()
+	for _, c := range all {
+		t.Run(c.name, func(t *testing.T) { zlogtest.CheckText(t, c.logs.answer(t), c.want, c.not) })
+	}
+}
+
+func TestStatements_Shutdown(t *testing.T) {
+	t.Parallel()
+	stopped := draftLog{}.controllerStarts(sixAM, "hub").idle(sixAM, sevenAM).
+		at(sevenAM, "info", "shutting down ziti-controller")
+	router := draftLog{}.routerStarts(sixAM, "er1").idle(sixAM, eightAM)
+	refused := router.cannotConnect(sevenAM+1, eightAM, hubRefuses)
+	unnamed := draftLog{}.idle(sixAM, sevenAM).
+		at(sixAM, "info", "edge initialized", "func", "github.com/openziti/ziti/controller/server.Run").
+		at(sevenAM, "info", "shutting down ziti-controller")
+	next := draftLog{}.controllerStarts(sevenAM+5, "other").idle(sevenAM+10, eightAM)
+
+	checkRefutations(t, []refutation{
+		{"nothing follows", draftLogs{"hub": stopped, "er1": refused}, "did not restart", ""},
+		{"a panic follows", draftLogs{"hub": stopped.plain(sevenAM, "panic: close of closed channel"), "er1": refused},
+			"hub crashed", "not crash"},
+		{"systemd starts it", draftLogs{
+			"hub": stopped.plain(sevenAM+30, "Started ziti-controller.service - OpenZiti Controller.").inJournal(),
+			"er1": refused,
+		}, "shut down at 07:00 and restarted", "not restart"},
+		{"a router reconnects", draftLogs{"hub": stopped, "er1": router.reconnects(sevenAM, sevenAM+20)},
+			"No problems found", "not restarted"},
+		{"the next file may be its own", draftLogs{"old": unnamed, "new": next}, "No problems found", "not restarted"},
+		{"the next file is another's", draftLogs{"hub": stopped, "other": next}, "hub shut down .* not restarted", ""},
+	})
+}
+
+func TestStatements_Exits(t *testing.T) {
+	t.Parallel()
+	running := draftLog{}.controllerStarts(sixAM, "hub").idle(sixAM, tenAM+1000)
+	killedAt := func(seconds ...int) draftLogs {
+		log := running
+		for _, s := range seconds {
+			log = log.plain(s, "ziti-controller.service: Main process exited, code=killed, status=9/KILL").
+				plain(s, "ziti-controller.service: Failed with result 'oom-kill'.").
+				controllerStarts(s+5, "hub")
+		}
+		return draftLogs{"hub": log.inJournal()}
+	}
+	const fatal = "out of widgets"
+	twice := running.at(sevenAM, "fatal", fatal).controllerStarts(sevenAM+5, "hub").
+		at(eightAM, "fatal", fatal).controllerStarts(eightAM+5, "hub")
+
+	fastLoop := draftLog{}.controllerStarts(sixAM, "hub").idle(sixAM+840, sevenAM).
+		every(sevenAM, sevenAM+120, 3, "info", "starting ziti-controller", "nodeId", "hub").
+		every(sevenAM+1, sevenAM+120, 3, "fatal", fatal)
+
+	checkRefutations(t, []refutation{
+		{"one OOM kill", killedAt(sevenAM), "was killed by the OOM killer .*resolved", "without logging|no rule"},
+		{"OOM kills recur", killedAt(sevenAM, eightAM+400, nineAM, tenAM),
+			"ongoing .* hub has exited 4 times since 2 Apr 07:00:00", ""},
+		{"OOM kills come in pairs", killedAt(sevenAM, sevenAM+600, sevenAM+5400, sevenAM+6000, tenAM),
+			"ongoing .* ×5", "3 times"},
+		{"two brief exits are no long outage", draftLogs{"hub": twice},
+			"2 times, last 2 Apr 08:00:00 to 08:00:05 .*×2", ""},
+		{"a fast loop after a power cut", draftLogs{"hub": fastLoop}, "exited 40 times", ""},
+	})
+}
+
+func TestStatements_Connections(t *testing.T) {
+	t.Parallel()
+	router := func(id string) draftLog { return draftLog{}.routerStarts(sixAM, id).idle(sixAM, tenAM) }
+	cutOff := func(id string) draftLog { return router(id).cannotConnect(nineAM, tenAM, hubTimesOut) }
+	hub := draftLog{}.controllerStarts(sixAM, "hub")
+
+	checkRefutations(t, []refutation{
+		{"all lose the controller", draftLogs{
+			"hub": hub.idle(sixAM, eightAM), "er1": cutOff("er1"), "er2": cutOff("er2"),
+		}, "went down", ""},
+		{"another router connects", draftLogs{
+			"hub": hub.idle(sixAM, eightAM), "er1": cutOff("er1"), "er2": cutOff("er2"),
+			"er3": router("er3").reconnects(nineAM+900, nineAM+901),
+		}, "er1 and er2 cannot reach", "went down"},
+		{"the log of the controller only ends", draftLogs{
+			"hub": hub.idle(sixAM, nineAM).at(nineAM-5, "warning", "widget cache is cold"), "er1": cutOff("er1"),
+		}, "timed out", "before it stopped"},
+		{"a lookup failed before the certificate did", draftLogs{
+			"hub": hub.idle(sixAM, tenAM),
+			"er1": router("er1").cannotConnect(sevenAM, sevenAM+600, hubUnknown).
+				cannotConnect(sevenAM+600, sevenAM+1800, "x509: certificate signed by unknown authority").
+				connects(sevenAM + 1800),
+		}, "for (about|at least) (19|20)m", "about 30m"},
+		{"interfaces change all the time", draftLogs{
+			"er1": router("er1").
+				every(sixAM+3400, nineAM, 3600, "info", "reporting 7 interfaces because interfaces changed").
+				every(nineAM, tenAM, 30, "error", "accept failed", "error", "accept4: too many open files"),
+		}, "too many open files", "interfaces"},
+	})
+}
+
+func TestStatements_UnknownErrorAfterAPause(t *testing.T) {
+	t.Parallel()
+	failing := func(l draftLog, from, to int) draftLog {
+		return l.every(from, to, 30, "error", "could not frobnicate", "error", "widget is bent")
+	}
+	ongoing := failing(draftLog{}.controllerStarts(sixAM, "hub").idle(sixAM, nineAM), nineAM, nineAM+900)
+
+	checkRefutations(t, []refutation{
+		{"an earlier run", draftLogs{"hub": failing(ongoing, sevenAM, sevenAM+900)}, "×60", "30 times"},
+		{"an earlier line", draftLogs{"hub": failing(ongoing, sixAM+500, sixAM+501)}, "×31", "other type of error"},
+	})
+}
