@@ -29,9 +29,6 @@ func (l *Lifetime) noteCrash(m *event.Match, kind ExitKind) {
 	}
 
 	if !isSameCrash {
-		if l.End != nil && l.End.Count > 1 { // the turns of a fast loop, whose starts were counted together too
-			l.earlierCrashes += l.End.Count
-		}
 		l.firstCrashLine = m
 	}
 	l.Exit = kind
@@ -51,10 +48,12 @@ func isAlsoFailedStart(m *event.Match, later []*event.Match) bool {
 	return false
 }
 
-// hasExitedBefore reports whether m is the fatal line of a later process, which exited before it logged its startup.
+// hasExitedBefore reports whether m is the fatal line or the panic of a later process, which exited before it logged
+// its startup.
 func (l *Lifetime) hasExitedBefore(m *event.Match) bool {
 	isFatal := m.Effect == effect.Crashed && m.Level == event.LevelFatal
-	return isFatal && l.Exit == ExitCrashed && m.At.Sub(l.End.LastAt) > event.Simultaneous
+	crashesAgain := isFatal && l.Exit == ExitCrashed || m.Effect == effect.Panicked && l.Exit == ExitPanic
+	return crashesAgain && m.At.Sub(l.End.LastAt) > event.Simultaneous
 }
 
 // withLastStarts returns matches with one more for each start that survived a fast crash loop. The record counts the

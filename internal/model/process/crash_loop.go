@@ -38,7 +38,7 @@ func (l *Lifetime) Crashes() int {
 	endsAtExitLine := l.Ended.Basis == Logged && l.Ended.Line == l.End
 	switch {
 	case crashed && endsAtExitLine:
-		return l.End.Count + l.earlierCrashes
+		return l.End.Count
 	case l.Exit == ExitSilent && l.Ended.State == "": // many clients never log a shutdown, so only a short run counts
 		return generic.Btoi(l.StartLine() != nil && l.Ended.At.Sub(l.From) <= maxLoopWindow)
 	case l.Exit == ExitSilent, l.Exit == ExitLogEnd && l.Ended.Basis == Logged:

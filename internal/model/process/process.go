@@ -27,7 +27,6 @@ type Lifetime struct {
 	LastStartupLine *event.Match // its last startup line
 	Shutdown        *event.Match // the first line of its orderly shutdown, or nil
 	firstCrashLine  *event.Match // of the lines that report its crash
-	earlierCrashes  int          // that were counted together, before those of End
 	lastSnapshot    *event.Match // the last snapshot that it installed or restored
 	predatesLog     bool         // it had finished starting when the log begins
 
