@@ -182,6 +182,24 @@ func TestStatements_Exits(t *testing.T) {
 	})
 }
 
+func TestStatements_FastLoopCountsEveryPanic(t *testing.T) {
+	t.Parallel()
+	var log draftLog
+	for s := sevenAM; s < sevenAM+180; s += 3 {
+		log = log.plain(s, "Started ziti-controller.service - OpenZiti Controller.").
+			at(s, "error", "error loading config", "error", "bad config").plain(s, "panic: bad config").
+			plain(s, "ziti-controller.service: Main process exited, code=exited, status=2/INVALIDARGUMENT")
+	}
+	var text strings.Builder
+	for _, line := range log.inJournal() {
+		text.WriteString(line.text)
+	}
+
+	if crash := zlogtest.Diagnose(t, text.String()).Crashes[0]; crash.Count != 60 {
+		t.Errorf("want 60 crashes; got %+v", crash)
+	}
+}
+
 func TestStatements_Connections(t *testing.T) {
 	t.Parallel()
 	router := func(id string) draftLog { return draftLog{}.routerStarts(sixAM, id).idle(sixAM, tenAM) }
