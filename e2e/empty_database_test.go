@@ -67,18 +67,18 @@ func TestEmptyDatabase_RebuildEndsOnlyIfEverythingWorks(t *testing.T) {
 		emptied = "05:00 starts-standalone ctrl1, 05:01 router-accepted-as er1 old1, 05:01 router-accepted-as er2 old2, " +
 			losesData + "09:10 router-accepted-as er1 new1, "
 		rebuilt = emptied + "09:20 router-accepted-as er2 new2, "
-		runs    = "09:25..09:50/5m renews-subscription new1"
+		runs    = "09:25..10:30/5m renews-subscription new1"
 		lost    = "standalone-database-lost unknown"
 	)
 	for entries, want := range map[string]string{
 		rebuilt + runs: "standalone-database-lost over",
 		emptied + runs: lost,
 		emptied + "09:20 router-accepted-as er3 new3, " + runs:                 lost,
-		rebuilt + "09:25 renews-subscription new1":                             lost,
+		rebuilt + "09:50 renews-subscription new1":                             lost,
 		rebuilt + "09:30 handshake-fails " + badCertAlert + ", " + runs:        "standalone-database-lost over",
-		rebuilt + "09:02..09:50 handshake-fails " + badCertAlert + ", " + runs: stillLost,
-		rebuilt + "09:02..09:50 router-is-unknown old3, " + runs:               stillLost,
-		rebuilt + "09:02..09:50 identity-is-unknown ab, " + runs:               stillLost + ", > login-cert-unknown ongoing",
+		rebuilt + "09:02..10:30 handshake-fails " + badCertAlert + ", " + runs: stillLost,
+		rebuilt + "09:02..10:30 router-is-unknown old3, " + runs:               stillLost,
+		rebuilt + "09:02..10:30 identity-is-unknown ab, " + runs:               stillLost + ", > login-cert-unknown ongoing",
 	} {
 		checkControllerFindings(t, entries, want)
 	}

@@ -11,12 +11,16 @@ import (
 	"zlog/internal/model/nodes"
 )
 
-// maxStrayRejections is how many failed logins and handshakes a browser or a typo may cause after a rebuild. A device
-// that is locked out keeps retrying.
-const maxStrayRejections = 4
+const (
+	// minRebuildUse gives the clients of the lost network time to call. Routers may enroll again by themselves.
+	minRebuildUse = time.Hour
+	// maxStrayRejections is how many failed logins and handshakes a browser or a typo may cause after a rebuild. A
+	// device that is locked out keeps retrying.
+	maxStrayRejections = 4
+)
 
 // rebuild returns the connection with which the new network of the only controller had every router of the lost one.
-// Its log must continue for ten minutes, and show no router or client that is still locked out.
+// Its log must continue for an hour, and show no router or client that is still locked out.
 func (q inquiry) rebuild() *Refutation {
 	began := q.hist.RebuiltAt(q.name, nodes.Never)
 	if began.IsZero() || began.Before(q.since.Add(-event.Related)) || len(q.hist.MemberNames()) > 1 {
@@ -24,7 +28,7 @@ func (q inquiry) rebuild() *Refutation {
 	}
 
 	n, last := q.hist.Controller(q.name), q.lastRouterBackSince(began)
-	if last == nil || n.Last.Sub(last.Time) < event.Related || q.hist.RejectsEarlierRouter(q.name, began, last.Time) {
+	if last == nil || n.Last.Sub(last.Time) < minRebuildUse || q.hist.RejectsEarlierRouter(q.name, began, last.Time) {
 		return nil
 	}
 

@@ -13,6 +13,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/dialreason"
+	"zlog/internal/data/event/effect"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/dial"
@@ -201,17 +202,27 @@ func (h *hypothesis) firstGivingUp() time.Time {
 	return first
 }
 
-// rejectsEnoughRouters reports whether too many routers are rejected to have been deleted one by one: three, or two
-// that had been connected before.
+// rejectsEnoughRouters reports whether too many routers are rejected to have been deleted one by one: three, or both
+// of the two that had been connected, if no deletion is logged.
 func (h *hypothesis) rejectsEnoughRouters() bool {
-	wasConnected := func(router *inventory.Entity) bool {
-		return slices.ContainsFunc(h.Place.Names(), func(controller string) bool {
-			return slices.ContainsFunc(h.n.History.Connected(controller, time.Time{}, h.g.start), func(s *health.Span) bool {
-				return s.State == connection.Up && s.Peer == router.Name
-			})
-		})
+	if len(h.Others) != 2 {
+		return len(h.Others) > 2
 	}
-	return len(h.Others) >= 3 || len(h.Others) == 2 && generic.Every(h.Others.Sorted(), wasConnected)
+
+	var earlier []string
+	for _, controller := range h.Place.Names() {
+		isDeletion := func(m *event.Match) bool { return m.Effect == effect.RouterDeleted }
+		if slices.ContainsFunc(h.n.History.Controller(controller).Matches, isDeletion) {
+			return false
+		}
+		for _, s := range h.n.History.Connected(controller, time.Time{}, h.g.start) {
+			if s.Kind == diagnosis.ControlChannel {
+				textutil.AppendUnique(&earlier, s.Peer)
+			}
+		}
+	}
+	slices.Sort(earlier)
+	return slices.Equal(earlier, h.Others.Names())
 }
 
 // hasSeveralLogs asks whether the log of more than one node was provided.
