@@ -86,16 +86,19 @@ func TestQuickRepair_PodExitExplainsOnlyItsOwnTime(t *testing.T) {
 	t.Parallel()
 	messages := readRowFile[string](t, "messages")
 	down := routerOutage("09:20:01", "connect:_connection_refused")[:4]
+	flaps := append(slices.Clone(down), "09:02:05 router-reaches ctrl1.test", "09:02:06 control-lost ctrl1")
 	for _, tc := range []struct {
+		log           []string
 		pod, finished string
 		want          bool
 	}{
-		{"ziti-controller", "09:00:00", true},
-		{"ziti-controller", "08:10:00", false},
-		{"ziti-controller", "09:10:01", false},
-		{"postgres", "09:00:00", false},
+		{down, "ziti-controller", "09:00:00", true},
+		{down, "ziti-controller", "08:10:00", false},
+		{down, "ziti-controller", "09:10:01", false},
+		{flaps, "ziti-controller", "09:10:01", true},
+		{down, "postgres", "09:00:00", false},
 	} {
-		files := rowFixture{Logs: map[string][]string{"er1": down}}.files(t, messages)
+		files := rowFixture{Logs: map[string][]string{"er1": tc.log}}.files(t, messages)
 		files["pod.txt"] = "$ kubectl -n ziti describe pod " + tc.pod + "-7c9d6b5f48-x2m4q\nName:  " + tc.pod + "-7c9d6b5f48-x2m4q\n" +
 			"Containers:\n  main:\n    Image:  openziti/" + tc.pod + ":1.6.8\n" +
 			"    Last State:  Terminated\n      Reason:       OOMKilled\n      Exit Code:  137\n" +

@@ -500,6 +500,11 @@ diagnoses:
     resolved-by:
       - {see: fact:stayed-up, at: node}
     when:
+      - name: a router, at longer intervals
+        confidence: likely
+        blame: [node]
+        summary: '{node} restarted at least four times in a row, each time within two hours, and dropped its connections.'
+        steps: [{see: fact:silent-loop, at: node, as: loop, where: {spread: "yes"}}]
       # Many clients never log a shutdown, and someone who edits a config restarts them three or four times.
       - {confidence: likely, blame: [node], steps: [{see: fact:silent-loop, at: node, as: loop, where: {times: ">=6"}}]}
 

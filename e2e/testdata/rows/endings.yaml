@@ -14,6 +14,19 @@ clock-corrected:
   with: [router-cannot-reach-controller over 09:00:10-09:20:10]
   without: [router-cannot-reach-controller ongoing 09:00:10-]
 
+# A router boots with its clock six weeks behind.
+clock-behind:
+  logs:
+    ctrl1: [1000:00 controller-starts ctrl1, 1001:30 controller-runs]
+    er1:
+      - 1000:00 router-starts-alone er1 8
+      - 1000:01 router-reaches-alone er1
+      - clock set back
+      - 09:00 router-starts-alone er1 9
+      - 09:00:01..09:20/20s router-dials-alone er1 x509:_certificate_has_expired_or_is_not_yet_valid
+  with: [router-cannot-reach-controller ongoing 09:00:01-]
+  without: [router-cannot-reach-controller over 09:00:01-09:19:41]
+
 # A controller runs out of memory every ten minutes, last at 09:30.
 crash-loop:
   logs:

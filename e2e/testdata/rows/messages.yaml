@@ -131,6 +131,8 @@ router-finds-no-controller: |
   $TIME $1 ziti[7]: {"level":"fatal","msg":"unable to connect to any controllers before timeout","time":"$TIME"}
   $TIME $1 systemd[1]: ziti-router.service: Main process exited, code=exited, status=1/FAILURE
 router-starts-alone: '$TIME $1 ziti[$2]: {"level":"info","msg":"starting ziti router","routerId":"$1","version":"v1.6.8","time":"$TIME"}'
+router-dials-alone: '$TIME $1 ziti[9]: {"level":"error","endpoint":"tls:ctrl1.test:6262","msg":"unable to connect controller","error":"error connecting ctrl ($2)","time":"$TIME"}'
+router-reaches-alone: '$TIME $1 ziti[8]: {"level":"info","msg":"successfully connected to controller","time":"$TIME"}'
 router-loads-endpoints: '{"level":"info","msg":"loading controller endpoints from [$1/endpoints.yml]"}'
 router-boots: '{"level":"info","msg":"starting ziti router","routerId":"$1","version":"$2"}'
 router-reaches: '{"level":"info","msg":"successfully connected to controller","endpoint":"tls:$1:6262"}'

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -37,6 +38,7 @@ func AddFacts(set *nodes.Set, raft *cluster.Raft, growing bool) {
 		f.addStayedDownFact(n)
 		f.addRouterRestartFacts(n)
 		f.addSilentLoopFacts(n)
+		f.addRecurringKillFacts(n)
 		f.addStartupFacts(n)
 		f.addStuckStartFacts(n)
 	}
@@ -186,6 +188,41 @@ func (f *finder) addSilentLoopFacts(n *nodes.Node) {
 		f.set.AddFact(fact.SilentLoop, n.Name, prev.Ended.At, captures, next.StartLine())
 		if next.From.Equal(loop.Until) { // a recovery must be later than the last failure
 			f.set.AddFact(fact.StayedUp, n.Name, event.Later(loop.Until, loop.Last.Add(1)), nil, next.StartLine())
+		}
+	}
+}
+
+// addRecurringKillFacts adds the fact silent-loop if a router, which always logs an orderly shutdown, keeps restarting
+// without one at intervals too long for a crash loop. It has stayed up once it outlives its longest run twice.
+func (f *finder) addRecurringKillFacts(n *nodes.Node) {
+	const (
+		minKills = 4
+		maxRun   = 2 * time.Hour
+	)
+	if n.Kind() != diagnosis.Router {
+		return
+	}
+
+	var restarts []*process.Lifetime // each after a kill, in a row
+	var longest time.Duration
+	for i, next := range n.Lifetimes[min(1, len(n.Lifetimes)):] {
+		prev := n.Lifetimes[i]
+		run := next.From.Sub(prev.From)
+		if prev.Exit != process.ExitSilent || prev.Loop != nil || next.StartLine() == nil || run > maxRun {
+			restarts, longest = nil, 0
+			continue
+		}
+
+		restarts, longest = append(restarts, next), max(longest, run)
+		if len(restarts) < minKills {
+			continue
+		}
+
+		captures := nodes.Fields("times", strconv.Itoa(len(restarts)), "spread", "yes")
+		starts := generic.Map(restarts[len(restarts)-minKills:], (*process.Lifetime).StartLine)
+		nodes.ExtendFact(f.set.AddFact(fact.SilentLoop, n.Name, restarts[0].From, captures, starts...), next.From)
+		if next.To.Sub(next.From) > 2*longest {
+			f.set.AddFact(fact.StayedUp, n.Name, next.From.Add(1), nil, next.StartLine())
 		}
 	}
 }

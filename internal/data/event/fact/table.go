@@ -35,8 +35,8 @@ var (
 	RestartLoop = declare("restart-loop", "Three panics or silent exits in ten minutes", exit,
 		values("times away id error"), oneOf("fatal", "yes"))
 
-	SilentLoop = declare("silent-loop", "A router or client exited silently three times in ten minutes",
-		values("times"))
+	SilentLoop = declare("silent-loop", "A router or client keeps exiting silently",
+		values("times"), oneOf("spread", "yes"))
 
 	StayedUp = declare("stayed-up", "A silent loop ended")
 

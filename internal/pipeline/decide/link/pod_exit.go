@@ -12,6 +12,7 @@ import (
 	"zlog/internal/model/health"
 	"zlog/internal/model/nodes"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
 )
 
 // linkPodExits makes the end of a container the cause of the incident that it is part of, and gives it those times.
@@ -27,7 +28,8 @@ func linkPodExits(all []*finding.Linked) {
 }
 
 // endsPeerOf holds if cause is kubectl's undated reason why a container ended, and a node lost its connection to that
-// kind of program in the same seconds, in the incident that effect leads.
+// kind of program in the same seconds, in the incident that effect leads. In a crash loop, the node may not have
+// reconnected by then, so it is enough if the only such program had been accepting and refusing it in turn.
 func endsPeerOf(cause, effect *finding.Linked) bool {
 	if cause.Kind != finding.Signature || !cause.First.IsZero() || !cause.IsProblem() || cause.Origin != nil {
 		return false
@@ -47,11 +49,24 @@ func endsPeerOf(cause, effect *finding.Linked) bool {
 	}
 
 	return slices.ContainsFunc(effect.Incident.Members, func(f *finding.Failure) bool {
+		if len(f.Targets) == 1 && f.Targets.HasOnly(kind) && isRefusedInTurns(f, ended) {
+			return true
+		}
 		return slices.ContainsFunc(f.Edges, func(e finding.Edge) bool {
 			return e.Target.Kind == kind && e.Line.At.Sub(ended).Abs() <= event.Simultaneous &&
 				lostConnectionAt(cause.Scope.History.Node(e.Line.Node), ended)
 		})
 	})
+}
+
+// isRefusedInTurns reports whether the connections of f were refused before and after a time, although they had come
+// back since f began.
+func isRefusedInTurns(f *finding.Failure, at time.Time) bool {
+	cameBack := func(name string) bool {
+		isUp := func(s *health.Span) bool { return s.State == connection.Up }
+		return slices.ContainsFunc(f.Of.Scope.History.Connected(name, f.Start, at), isUp)
+	}
+	return f.Class == rules.Refused && f.Last.After(at) && slices.ContainsFunc(f.Observers.Names(), cameBack)
 }
 
 // lostConnectionAt reports whether a connection of n went down at a time. A mere retry would coincide with anything.
