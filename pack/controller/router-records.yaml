@@ -410,7 +410,7 @@ recipes:
           Recreate the router, with `-a` for its role attributes and `-t` if it was a tunneler. If it has already been
           created again, skip this command, and save its token as router.jwt.
         command: ziti edge create edge-router {name|the router name} -o router.jwt
-      - do: Copy router.jwt to the current directory, and back up, enroll and restart the router.
+      - do: Copy router.jwt to the current directory, enroll the router and restart it.
         command: |-
           @back-up-router &&
           @enroll-router "$PWD/router.jwt" &&

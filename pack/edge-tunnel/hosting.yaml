@@ -228,13 +228,14 @@ signatures:
         for: denied
       - repair: >-
           Start the server at {server|the service's address} if it is not running, and find out why it stopped. If it
-          runs, correct its listen address or its firewall. If it has moved, correct `address` and `port` in the
-          service's host.v1 or host.v2 config.
+          has moved, correct `address` and `port` in the service's host.v1 or host.v2 config.
         run-on: '{server.host|the server''s host}'
         for: [connection-refused, server-down, not through-proxy]
       - confirm: Confirm that the server accepts connections, and then retry the service.
         command: '@test-port {.address,.host} {.port}'
-        expect: a successful connection. A container has its own localhost.
+        expect: >-
+          a successful connection. If a running server still refuses, correct its listen address or its firewall. In a
+          container, localhost is the container itself.
         run-on: the affected host
         for: [connection-refused, server-down, not through-proxy]
       - investigate: Read the log of the server, to find out why it was not listening.

@@ -245,11 +245,11 @@ signatures:
         expect: "`Memory cgroup out of memory` for its own limit, and `Out of memory` alone for the host's."
         run-on: the affected host
         for: not killed-process
-      - repair: >-
+      - prevent: >-
           Raise the container's memory limit, or the service's with `sudo systemctl set-property <unit>
           MemoryMax=<size>`.
         for: own-limit
-      - repair: >-
+      - prevent: >-
           Add memory to the host or, if the process reached its limit, raise the container's limit or run `sudo
           systemctl set-property <unit> MemoryMax=<size>`.
         for: not killed-process
@@ -259,16 +259,13 @@ signatures:
         run-on: the affected host
         for: [killed-process, not own-limit]
       - case: the process held far more than usual
-        repair: Upgrade it, because it is probably leaking. Report the leak if it persists.
+        prevent: Upgrade it, because it is probably leaking. Report the leak if it persists.
         upgrades: affected-node
         for: [killed-process, not own-limit]
       - case: otherwise
-        repair: Add memory to the host, or move other workloads elsewhere.
+        prevent: Add memory to the host, or move other workloads elsewhere.
         for: [killed-process, not own-limit]
-      - prevent: After such a kill, raise the memory or its limit, or upgrade a process whose use keeps growing.
-        for: resolved
-      - investigate: >-
-          If a controller's or router's memory keeps growing, save a heap profile for a bug report, and upgrade.
+      - investigate: If a controller's or router's memory keeps growing, capture a heap profile for a bug report.
         command: '@agent pprof-heap -o heap.pprof'
         run-on: the affected host
         for: any

@@ -105,9 +105,6 @@ signatures:
         repair: Open the client API's port in the firewalls, or correct its DNS record if it has moved.
         for: [not lookup-failed, connect-fails]
         risky: true
-      - case: the network is retired
-        repair: Remove the identity from the client.
-        for: [not lookup-failed, connect-fails]
     see-also: The controller logs either nothing or a TLS handshake error at the same time.
 
   - id: client-controller-list-not-updated

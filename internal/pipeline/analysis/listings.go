@@ -269,7 +269,8 @@ func listedNames(p diagnosis.ListedProgram) (names []string) {
 // normalizeName gives a name the separator of Compose 2.
 func normalizeName(name string) string { return strings.ReplaceAll(name, "_", "-") }
 
-// withoutReported returns the rows that no finding quotes.
+// withoutReported returns the rows that no finding quotes. The only such row also counts as reported if an ongoing
+// finding quotes another part of its paste, such as the description of that pod.
 func withoutReported(out *Outcome, rows []*rosterRow) []*rosterRow {
 	type position struct {
 		source string
@@ -279,6 +280,9 @@ func withoutReported(out *Outcome, rows []*rosterRow) []*rosterRow {
 	for i := range out.Result.Diagnoses {
 		for _, e := range out.Result.Diagnoses[i].Evidence {
 			quoted[position{e.Source, e.Line}] = true
+			if len(rows) == 1 && e.Source == rows[0].source && out.Result.Diagnoses[i].Status == diagnosis.Ongoing {
+				return nil
+			}
 		}
 	}
 	return generic.Filter(rows, func(row *rosterRow) bool { return !quoted[position{row.source, row.Line}] })

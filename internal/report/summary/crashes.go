@@ -132,6 +132,9 @@ func (a *Answer) describeCrash(crash diagnosis.Crash, nodes []diagnosis.Node) st
 	if at := a.Clock.At(crash.At); at != "" && !crash.Untimed {
 		what += " at " + at
 	}
+	if crash.Count > 2 { // exits without a line of their own are not counted
+		what += fmt.Sprintf(" (at least %s times in all)", textutil.Thousands(crash.Count))
+	}
 
 	since := ", and no restart is logged"
 	if crash.Restarted {

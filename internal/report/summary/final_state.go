@@ -53,13 +53,14 @@ func (a *Answer) shortOutageNote(r *diagnosis.Result, o diagnosis.ShortOutage) s
 		failure = join(": ", textutil.PastTense(r.Signatures[i].Title), o.Because)
 	}
 
-	note := fmt.Sprintf("%s (%s, %s).", failure, textutil.AndAtMost(o.Nodes, 2, "other nodes"),
-		a.Clock.period(o.First, o.Last))
-	if o.Failed > 0 {
-		note += " At least " + textutil.Count(o.Failed, "dial", "dials") + " failed in that time."
-	}
+	period, nodes := a.Clock.period(o.First, o.Last), textutil.AndAtMost(o.Nodes, 2, "other nodes")
+	lead := "From"
 	if r.Reason == diagnosis.ProblemFound {
-		return "Short outage: " + note
+		lead = "Separately, from"
 	}
-	return note
+	if o.Failed == 0 {
+		return fmt.Sprintf("%s %s, there was a short outage on %s (%s).", lead, period, nodes, failure)
+	}
+	dials := textutil.Count(o.Failed, "dial", "dials")
+	return fmt.Sprintf("%s %s, at least %s failed in a short outage on %s (%s).", lead, period, dials, nodes, failure)
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/base/generic"
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
@@ -79,8 +80,8 @@ func relevantChanges(c *finding.Linked) []finding.Change {
 		func(change finding.Change) bool { return !change.Related && !isStart(c.Scope, change.Line) })
 }
 
-// startsAround returns the last start of a node at the onset of the incident of c, and a start that ended it or that
-// brought another version near its end. At the onset, a start with another version takes precedence.
+// startsAround returns the last start of a node at the onset of the incident of c, and its last start at the recovery.
+// At the onset, a start with another version takes precedence.
 func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 	inc := c.Incident
 	node := c.Scope.History.Node(name)
@@ -95,12 +96,13 @@ func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 		}
 
 		change := node.VersionChangeAt(l.From)
-		what := nodeSubject(c.Scope, name) + " started"
-		if change != nil {
-			what += " " + change.Phrase()
-		}
-		turn := diagnosis.Turn{
-			Time: diagnosis.Time{Time: l.From}, Kind: diagnosis.NodeRestarted, What: what + ".", Node: name,
+		turn := func(when string) diagnosis.Turn {
+			if change != nil {
+				when = change.Phrase() + ", " + when
+			}
+			at := diagnosis.Time{Time: l.From}
+			what := nodeSubject(c.Scope, name) + " started " + when + "."
+			return diagnosis.Turn{Time: at, Kind: diagnosis.NodeRestarted, What: what, Node: name}
 		}
 
 		ahead := inc.From.Sub(l.From)
@@ -111,11 +113,15 @@ func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 		case ahead >= -event.Simultaneous && isAboutStart(c, name, l.From):
 		case ahead >= time.Second && change == nil && node.VersionChangeAt(before.Time.Time) != nil:
 		case ahead >= time.Second:
-			before = turn
+			before = turn(textutil.Duration(ahead) + " before the first logged failure")
 		case ahead >= -event.Simultaneous, ahead >= -event.Nearby && change != nil && !isAtEnd:
-			before = cmp.Or(before, turn)
-		case isAtEnd && (change != nil || left.Abs() <= event.Simultaneous):
-			after = turn
+			before = cmp.Or(before, turn("as the failures began"))
+		case isAtEnd && left > event.Simultaneous:
+			after = turn(textutil.Duration(left) + " before the failures ended")
+		case isAtEnd && left < -event.Simultaneous:
+			after = cmp.Or(after, turn(textutil.Duration(-left)+" after the failures ended"))
+		case isAtEnd:
+			after = turn("as the failures ended")
 		}
 	}
 	return slices.DeleteFunc([]diagnosis.Turn{before, after}, func(t diagnosis.Turn) bool { return t.What == "" })

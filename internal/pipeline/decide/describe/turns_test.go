@@ -138,10 +138,10 @@ func TestChangesAround(t *testing.T) {
 		return turns(c)
 	}
 	check(t, []row{
-		{"the last start before the onset", around(restarts(12, 15)), "start 15"},
-		{"a start at that very time", around(restarts(20)), "start 20"},
-		{"a start that ends the failures", around(restarts(40)), "start 40"},
-		{"starts near the end", around(restarts(38, 40.5)), ""},
+		{"the last start before each end", around(restarts(12, 15, 37.5, 39)), "start 15 start 39"},
+		{"starts at those very times", around(restarts(20, 40)), "start 20 start 40"},
+		{"one just after the last failure", around(restarts(40.5)), "start 40.5"},
+		{"one before it explains more", around(restarts(38, 40.5)), "start 38"},
 		{"starts at other times", around(restarts(9, 30, 42)), ""},
 		{"the evidence has the last edit", around("edit 15; edit 18"), "edit 15"},
 		{"an unrelated edit", around("edit 15 | other; edit 18"), ""},
