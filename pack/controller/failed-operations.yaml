@@ -136,8 +136,8 @@ diagnoses:
     remedy:
       - recipe: inner-error
       - repair: >-
-          If you still want to retire that member, repeat the removal once the cluster has a leader. Stop the removed
-          controller only afterward.
+          If you still want to retire that member, repeat the removal once the cluster has a leader, unless it named the
+          wrong member. Stop the removed controller only afterward.
         command: '@cluster remove {.member-id,attempt.id|the ID of the member to remove}'
         run-on: '{attempt.leader|a member that stays}'
         warning: a wrong ID removes a healthy member.
