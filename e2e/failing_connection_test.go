@@ -333,6 +333,19 @@ func TestConnections_EndAfterTheSameTime(t *testing.T) {
 	})
 }
 
+func TestConnections_LeaderCutsANonMemberAfterAMinute(t *testing.T) {
+	t.Parallel()
+	for every, isLimit := range map[string]bool{"1m": false, "2m": true} {
+		r := diagnoseEntries(t, map[string][]string{"ctrl2": {
+			"08:00 starts-as-member ctrl2", "09:00..09:20/" + every + " peer-leaves ctrl1",
+			"09:00:01..09:21/" + every + " peer-connected ctrl1", "09:02:05 leaderless",
+		}})
+		if slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.Fault == limitedByPath }) != isLimit {
+			t.Errorf("every %s: got %q", every, listFindings(r))
+		}
+	}
+}
+
 func TestConnections_RestartingPeerIsNoLimit(t *testing.T) {
 	t.Parallel()
 	logs := map[string][]string{

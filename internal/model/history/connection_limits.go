@@ -22,6 +22,10 @@ import (
 // connection of a client whose API session expires, and logs nothing about that.
 const sessionLifetime = 30 * time.Minute
 
+// nonMemberGrace is how long a leader keeps the connection of a controller that is no member, in
+// controller/raft/mesh/mesh.go. Only the leader logs why it closes it.
+const nonMemberGrace = time.Minute
+
 // limitedLayers has the layer of each kind of connection that something between its ends can cut.
 var limitedLayers = map[diagnosis.LinkKind]diagnosis.Layer{
 	diagnosis.RaftPeer: diagnosis.RaftLayer, diagnosis.ControlChannel: diagnosis.ControlLayer,
@@ -85,7 +89,8 @@ func (hist *History) addConnectionLimit(n *nodes.Node, spans health.Spans, set *
 	key, peer := spans[0].Key, hist.Node(spans[0].Peer)
 	cuts, lifetime := health.SameLifetime(spans.Cuts())
 	isSessionEnd := key.Kind == diagnosis.EdgeRouter && (lifetime-sessionLifetime).Abs() <= sessionLifetime/100
-	if cuts == nil || isSessionEnd || set == nil {
+	mayBeNonMember := key.Kind == diagnosis.RaftPeer && peer == nil && roundLifetime(lifetime) == nonMemberGrace
+	if cuts == nil || isSessionEnd || mayBeNonMember || set == nil {
 		return false
 	}
 
