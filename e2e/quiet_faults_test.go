@@ -12,15 +12,26 @@ import (
 
 func TestRouter_KilledAtIntervalsIsAFinding(t *testing.T) {
 	t.Parallel()
-	const kills = "er1: 08:00 router-starts er1, 08:30 router-starts er1, 09:00 router-starts er1, 09:20 router-starts er1, "
+	starts := func(times ...string) (entries string) {
+		for _, at := range times {
+			entries += at + " entrypoint-finds-config, " + at + ":01 router-starts er1, "
+		}
+		return entries
+	}
+	const ongoing, over = "exits-silently-in-loop ongoing", "exits-silently-in-loop over"
+	three := starts("07:00", "08:30", "09:00", "09:20")
+	four := three + starts("09:50")
+
 	for entries, want := range map[string]string{
-		kills + "09:50 router-starts er1, 09:55 router-runs":                        "exits-silently-in-loop ongoing",
-		kills + "09:50 router-starts er1, 09:55..12:00/10m router-runs":             "exits-silently-in-loop over",
-		kills + "09:55 router-runs":                                                 "",
-		kills + "09:49:59 router-stops, 09:50 router-starts er1, 09:55 router-runs": "",
-		kills + "12:00 router-starts er1, 12:05 router-runs":                        "",
+		four + "09:55 router-runs":           ongoing,
+		four + "09:55..11:00/5m router-runs": over,
+		four + "09:59 router-stops, " + starts("10:00") + "10:05..11:10/5m router-runs": over,
+		three + "09:55 router-runs": "",
+		three + "09:49 router-stops, " + starts("09:50") + "09:55 router-runs":                   "",
+		three + starts("12:00") + "12:05 router-runs":                                            "",
+		strings.ReplaceAll(four, "entrypoint-finds-config", "router-runs") + "09:55 router-runs": "",
 	} {
-		got := strings.Join(listFindings(diagnoseFiles(t, analysistest.Files(t, entries))), ", ")
+		got := strings.Join(listFindings(diagnoseFiles(t, analysistest.Files(t, "er1: "+entries))), ", ")
 		if !strings.HasPrefix(got, want) || want == "" && got != "" {
 			t.Errorf("%s: got %q, want %q", entries, got, want)
 		}
@@ -30,12 +41,13 @@ func TestRouter_KilledAtIntervalsIsAFinding(t *testing.T) {
 func TestRouter_BusyPortIsNotTheControllers(t *testing.T) {
 	t.Parallel()
 	const inUse = "listen tcp 0.0.0.0:3022: bind: address already in use"
-	log := zlogtest.GoLine("09:00:00", "info", "starting ziti router", "routerId", "er1") +
+	log := zlogtest.GoLine("09:00:00", "info", "starting ziti router", "routerId", "er1", "version", "v1.6.8") +
+		zlogtest.GoLine("09:00:00", "info", "started", "file", "github.com/openziti/ziti/router/forwarder/faulter.go:78") +
 		zlogtest.GoLine("09:00:01", "error", "failed to register with shared listener", "_context", "edge/tls:0.0.0.0:3022", "error", inUse) +
 		zlogtest.GoLine("09:00:01", "fatal", "error listening [edge] ("+inUse+")")
 
-	_, out, _ := zlogtest.Run(t, log)
-	checkAnswer(t, out, "router-client-port-not-opened", "!Controller")
+	_, out, _ := zlogtest.Run(t, "", writeLog(t, "er1.log", log))
+	checkAnswer(t, out, "router cannot listen", "!this controller")
 }
 
 func TestRouter_ClockThatIsSetBackAtABootIsTheCause(t *testing.T) {

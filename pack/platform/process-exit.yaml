@@ -504,9 +504,11 @@ diagnoses:
         confidence: likely
         blame: [node]
         summary: '{node} restarted at least four times in a row, each time within two hours, and dropped its connections.'
-        steps: [{see: fact:silent-loop, at: node, as: loop, where: {spread: "yes"}}]
+        steps:
+          - {see: fact:silent-loop, at: node, as: loop, where: {spread: "yes"}}
+          - {see: entrypoint-config-found, at: node, times: 4} # a filter that drops the shutdowns would drop these too
       # Many clients never log a shutdown, and someone who edits a config restarts them three or four times.
-      - {confidence: likely, blame: [node], steps: [{see: fact:silent-loop, at: node, as: loop, where: {times: ">=6"}}]}
+      - {confidence: likely, blame: [node], steps: [{see: fact:silent-loop, at: node, as: loop, where: {times: ">=6", spread: ""}}]}
 
   - id: exited-for-snapshot
     title: Controller exited to load a Raft snapshot and has not restarted

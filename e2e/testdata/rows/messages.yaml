@@ -7,6 +7,7 @@ unknown-error: '{"level":"error","msg":"gatekeeper dismissed the caller"}'
 
 # Cluster members
 peer-connected: '{"level":"info","msg":"peer connected","peerAddr":"tls:$1.test:6262","peerId":"$1"}'
+peer-leaves: '{"level":"info","msg":"peer disconnected","peerAddr":"tls:$1.test:6262","peerId":"$1"}'
 peer-fails: '{"level":"error","msg":"failed to heartbeat to","peer":"tls:$1.test:6262","error":"error dialing peer tls:$1.test:6262: $2"}'
 peer-dial-error: '{"level":"error","msg":"unable to get or connect raft peer channel","address":"tls:$1.test:6262","error":"error dialing peer tls:$1.test:6262: $2"}'
 join-error: '{"level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:$1.test:6262: $2)","operation":"cluster.add-peer"}'
@@ -133,6 +134,7 @@ router-finds-no-controller: |
 router-starts-alone: '$TIME $1 ziti[$2]: {"level":"info","msg":"starting ziti router","routerId":"$1","version":"v1.6.8","time":"$TIME"}'
 router-dials-alone: '$TIME $1 ziti[9]: {"level":"error","endpoint":"tls:ctrl1.test:6262","msg":"unable to connect controller","error":"error connecting ctrl ($2)","time":"$TIME"}'
 router-reaches-alone: '$TIME $1 ziti[8]: {"level":"info","msg":"successfully connected to controller","time":"$TIME"}'
+entrypoint-finds-config: '$TIME INFO: config file exists in /ziti-router/config.yml'
 router-loads-endpoints: '{"level":"info","msg":"loading controller endpoints from [$1/endpoints.yml]"}'
 router-boots: '{"level":"info","msg":"starting ziti router","routerId":"$1","version":"$2"}'
 router-reaches: '{"level":"info","msg":"successfully connected to controller","endpoint":"tls:$1:6262"}'

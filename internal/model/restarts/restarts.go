@@ -193,7 +193,7 @@ func (f *finder) addSilentLoopFacts(n *nodes.Node) {
 }
 
 // addRecurringKillFacts adds the fact silent-loop if a router, which always logs an orderly shutdown, keeps restarting
-// without one at intervals too long for a crash loop. It has stayed up once it outlives its longest run twice.
+// without one at intervals too long for a crash loop. It has stayed up once a process outlives two of those intervals.
 func (f *finder) addRecurringKillFacts(n *nodes.Node) {
 	const (
 		minKills = 4
@@ -204,25 +204,29 @@ func (f *finder) addRecurringKillFacts(n *nodes.Node) {
 	}
 
 	var restarts []*process.Lifetime // each after a kill, in a row
-	var longest time.Duration
+	var longest time.Duration        // between two of them
+	var awaited time.Duration        // the run that ends a reported series, or 0
 	for i, next := range n.Lifetimes[min(1, len(n.Lifetimes)):] {
 		prev := n.Lifetimes[i]
 		run := next.From.Sub(prev.From)
-		if prev.Exit != process.ExitSilent || prev.Loop != nil || next.StartLine() == nil || run > maxRun {
-			restarts, longest = nil, 0
-			continue
+		switch {
+		case prev.Exit != process.ExitSilent || prev.Loop != nil || next.StartLine() == nil:
+			restarts = nil
+		case len(restarts) == 0 || run > maxRun:
+			restarts, longest = []*process.Lifetime{next}, 0
+		default:
+			restarts, longest = append(restarts, next), max(longest, run)
 		}
 
-		restarts, longest = append(restarts, next), max(longest, run)
-		if len(restarts) < minKills {
-			continue
+		if len(restarts) >= minKills {
+			captures := nodes.Fields("times", strconv.Itoa(len(restarts)), "spread", "yes")
+			starts := generic.Map(restarts[len(restarts)-minKills:], (*process.Lifetime).StartLine)
+			nodes.ExtendFact(f.set.AddFact(fact.SilentLoop, n.Name, restarts[0].From, captures, starts...), next.From)
+			awaited = 2 * longest
 		}
-
-		captures := nodes.Fields("times", strconv.Itoa(len(restarts)), "spread", "yes")
-		starts := generic.Map(restarts[len(restarts)-minKills:], (*process.Lifetime).StartLine)
-		nodes.ExtendFact(f.set.AddFact(fact.SilentLoop, n.Name, restarts[0].From, captures, starts...), next.From)
-		if next.To.Sub(next.From) > 2*longest {
+		if awaited > 0 && next.To.Sub(next.From) > awaited {
 			f.set.AddFact(fact.StayedUp, n.Name, next.From.Add(1), nil, next.StartLine())
+			awaited = 0
 		}
 	}
 }
