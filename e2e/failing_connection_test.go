@@ -333,6 +333,22 @@ func TestConnections_EndAfterTheSameTime(t *testing.T) {
 	})
 }
 
+func TestAttempts_HostWithoutNetworkIsNoDNSFault(t *testing.T) {
+	t.Parallel()
+	for err, isDNS := range map[string]bool{"-101/network_is_unreachable": false, "-110/connection_timed_out": true} {
+		r := diagnoseEntries(t, map[string][]string{
+			"anna": {
+				"07:00 tunneler-starts anna er1", "09:00 edge-lost er1", "09:00:10..09:30/21s edge-fails er1 " + err,
+				"09:01:05..09:29:50/47s edge-fails er1 -3001/temporary_failure",
+			},
+			"er1": {"07:00 router-starts er1", "09:30 router-runs"},
+		})
+		if d := r.Diagnoses[0]; strings.Contains(d.Headline, "resolve") != isDNS {
+			t.Errorf("%s: got %s (%s)", err, d.Headline, d.Fault)
+		}
+	}
+}
+
 func TestConnections_LeaderCutsANonMemberAfterAMinute(t *testing.T) {
 	t.Parallel()
 	for every, isLimit := range map[string]bool{"1m": false, "2m": true} {

@@ -206,7 +206,8 @@ func decideError(errors []*route, isOngoing bool) *route {
 
 	// A timeout of the whole attempt does not say which stage stalled, whereas a failed lookup in between does.
 	isVague := func(r *route) bool {
-		return r.class() == rules.Silence && slices.ContainsFunc(persistent, func(o *route) bool {
+		isOffline := r.reason != nil && r.reason.Owner == "self" // which also fails the lookups
+		return r.class() == rules.Silence && !isOffline && slices.ContainsFunc(persistent, func(o *route) bool {
 			return o.class().NamesCause() && o.first().Before(r.last()) && r.first().Before(o.last())
 		})
 	}
