@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"sort"
+	"sync"
 	"time"
 
 	"zlog/internal/data/diagnosis"
@@ -154,18 +155,21 @@ func (c *Report) gapsFromSkippedEntries(n *nodes.Node) []nodes.Gap {
 		return nil
 	}
 
-	own := map[uint64]bool{}
-	for _, a := range n.Applied() {
-		own[a.Index] = true
-	}
+	own := sync.OnceValue(func() map[uint64]bool { // most logs skip nothing
+		indexes := map[uint64]bool{}
+		for _, a := range n.Applied() {
+			indexes[a.Index] = true
+		}
+		return indexes
+	})
 
 	var out []nodes.Gap
 	for _, witness := range n.Witnesses {
-		if len(own) == 0 || c.raft.InDifferentClusters(witness, n) {
+		if c.raft.InDifferentClusters(witness, n) {
 			continue
 		}
 
-		theirs := witness.SortedEntries()
+		entriesOfWitness := sync.OnceValue(witness.SortedEntries)
 		for _, st := range n.Streams {
 			var scattered nodes.Gap // accumulates losses that are too small to count individually
 			for i := 1; i < len(st.Applied); i++ {
@@ -176,9 +180,10 @@ func (c *Report) gapsFromSkippedEntries(n *nodes.Node) []nodes.Gap {
 				}
 
 				var lost []intake.Entry
+				theirs := entriesOfWitness()
 				first := sort.Search(len(theirs), func(k int) bool { return theirs[k].Index > previous.Index })
 				for k := first; k < len(theirs) && theirs[k].Index < next.Index; k++ {
-					if !own[theirs[k].Index] {
+					if !own()[theirs[k].Index] {
 						lost = append(lost, theirs[k])
 					}
 				}

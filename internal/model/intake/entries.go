@@ -1,7 +1,7 @@
 package intake
 
 import (
-	"cmp"
+	"maps"
 	"math/bits"
 	"slices"
 	"time"
@@ -150,18 +150,18 @@ func (c *Collector) thinned(s *Stream, quota int) []Entry {
 }
 
 // highest returns up to n of the positions below length that have the highest positive weight. Later ones win a tie.
-func highest(length, n int, weight func(int) int) []int {
-	weights := make([]int, length)
-	var positions []int
-	for i := range length {
-		weights[i] = weight(i)
-		if weights[i] > 0 {
-			positions = append(positions, i)
+func highest(length, n int, weight func(int) int) (positions []int) {
+	byWeight := map[int][]int{} // there are few weights, so this is faster than sorting the positions
+	for i := length - 1; i >= 0; i-- {
+		if w := weight(i); w > 0 {
+			byWeight[w] = append(byWeight[w], i)
 		}
 	}
 
-	slices.SortFunc(positions, func(a, b int) int { return cmp.Or(weights[b]-weights[a], b-a) })
-	return positions[:min(n, len(positions))]
+	for _, w := range slices.Backward(slices.Sorted(maps.Keys(byWeight))) {
+		positions = append(positions, byWeight[w][:min(n-len(positions), len(byWeight[w]))]...)
+	}
+	return positions
 }
 
 // EntriesAt returns the entries of s that have one of some sorted indexes. Raft applies entries in order, so that

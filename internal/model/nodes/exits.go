@@ -154,6 +154,12 @@ func (s *Set) isFirstAttemptAfter(lastLine time.Time, lost *event.Match) bool {
 
 // WriteTimes returns when the node applied Raft entries, in order.
 func (n *Node) WriteTimes() (times []time.Time) {
+	count := 0
+	for _, st := range n.Streams {
+		count += len(st.Applied)
+	}
+
+	times = slices.Grow(times, count)
 	for at := range n.Applied() {
 		times = append(times, at)
 	}
