@@ -380,7 +380,7 @@ diagnoses:
         if: {known: lock.path}
       - check: List the controller processes, with their start times and services, before you stop one.
         command: ps -C ziti -o pid,lstart,unit,args
-        expect: two controllers, or other processes, with the same data directory. The older one holds the lock. Otherwise, stop nothing.
+        expect: two controllers with the same data directory. The older one holds the lock. Otherwise, stop nothing.
         guards: stop
         run-on: '{node}'
         if: {unknown: lock.path}

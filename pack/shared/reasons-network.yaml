@@ -540,7 +540,7 @@ reasons:
       - case: the host is offline
         repair: Restore its network connection.
         for: dns-fails
-      - case: other names resolve, and this one is internal to another host or network
+      - case: only this name fails, because it is internal to another host or network
         repair: Have its node advertise a name that resolves here, and that is in its certificate's SANs.
         # In a Docker network, the circumstance `bare-name` has this repair.
         if: {text: [server misbehaving, temporary failure], not-text: [zrok.io, '127.0.0.11:53']}

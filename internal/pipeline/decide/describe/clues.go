@@ -104,8 +104,11 @@ func describeKnownCause(d *diagnosis.Diagnosis, advice *finding.Advice, c *findi
 		opening = d.Summary // the host says what it rejected
 	}
 	if line.Level <= event.LevelInfo { // only its time ties a routine change to the failures
-		opening = textutil.AppendSentence(opening,
-			nodeSubject(c.Scope, line.Node)+" logged the change at "+event.TimeOfDay(line.At)+".")
+		when := event.TimeOfDay(line.At)
+		if delay := c.Incident.From.Sub(line.At); delay >= time.Second {
+			when += ", " + textutil.Duration(delay) + " before the first logged failure"
+		}
+		opening = textutil.AppendSentence(opening, nodeSubject(c.Scope, line.Node)+" logged the change at "+when+".")
 	}
 	meaning := narratorOf(c).Tell(sig.Meaning.Get(), sig.ResolvedMeaning)
 	d.Summary = textutil.AppendSentence(opening, fill.Prose(meaning, loggedValues(c.Scope, sig, line)))
