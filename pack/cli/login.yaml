@@ -240,7 +240,8 @@ signatures:
           If `ZITI_PWD` has changed since the Docker quickstart first started, set it back and recreate the containers.
         if: {platform: docker}
       - investigate: >-
-          If the login still fails, pass the logged reason, such as a lockout, to `zlog explain`, and follow its steps.
+          If the login still fails, find the reason in the controller's log, such as a lockout, and pass that line to
+          `zlog explain` for its repair.
         command: '@log-recent ziti-controller 10m'
         expect: an error at the time of the attempt. Otherwise, log in to the right controller, or to another member.
         run-on: the controller's host

@@ -15,7 +15,7 @@ clock-corrected:
   without: [router-cannot-reach-controller ongoing 09:00:10-]
 
 # A router boots with its clock six weeks behind.
-clock-behind:
+clock-corrected/not-yet:
   logs:
     ctrl1: [1000:00 controller-starts ctrl1, 1001:30 controller-runs]
     er1:

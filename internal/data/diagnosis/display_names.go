@@ -32,8 +32,8 @@ var (
 	// stockName matches a name that every Compose project has.
 	stockName = textutil.LazyRegexp(`^(?:ziti-)?ziti-(?:controller|router)\d*(?:-1)?$`)
 	// genericStem matches the name of a file that would misname a controller.
-	genericStem = textutil.LazyRegexp(
-		`(?i)^(?:ziti-)?(?:router\d*|tunnel(?:er)?|client|host|logs?|output|errors?|warnings?|info|debug|std(?:err|out))$`)
+	genericStem = textutil.LazyRegexp(`(?i)^(?:ziti-)?(?:router\d*|tunnel(?:er)?|client|host|logs?|output|` +
+		`errors?|warnings?|info|debug|std(?:err|out))$`)
 
 	// certificateNames are the names in default client certificates, which a standalone controller takes as its ID.
 	certificateNames = []string{"client", strings.TrimSpace(RunIDPrefix)}

@@ -160,8 +160,8 @@ func groupByNode(lines []*event.Match) map[string][]*event.Match {
 	return byNode
 }
 
-// withoutSupersededSetup drops the failures of an entrypoint that precede every timestamp of their log, if that log goes
-// on to show the success of their operation. Having no time, they could not be resolved.
+// withoutSupersededSetup drops the failures of an entrypoint that precede every timestamp of their log, if that log
+// goes on to show the success of their operation. Having no time, they could not be resolved.
 func (j *judge) withoutSupersededSetup(sig *rules.Signature, ms []*event.Match) []*event.Match {
 	op := j.Rules.Operation(sig.Operation)
 	if op == nil || sig.Program != "deployment" || len(ms) == 0 || !ms[len(ms)-1].At.IsZero() {
