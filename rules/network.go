@@ -172,11 +172,12 @@ func (s *Set) IsHangUp(signature string) bool { return slices.Contains(s.network
 
 // FaultText returns the description of the fault with an ID or a name, or nil.
 func (s *Set) FaultText(id string) *FaultText {
-	i := slices.IndexFunc(s.network.Faults, func(t FaultText) bool { return t.ID == id || t.Label() == id })
-	if i < 0 {
-		return nil
+	for i := range s.network.Faults { // they are too large to copy for each failed attempt
+		if t := &s.network.Faults[i]; t.ID == id || t.Label() == id {
+			return t
+		}
 	}
-	return &s.network.Faults[i]
+	return nil
 }
 
 // Label returns the name by which users know the fault.

@@ -97,8 +97,11 @@ func (n *network) fitsError(s *series, r *route) bool {
 
 // listsReason reports whether an error, which may be nil, is among the reasons of a fault.
 func (n *network) listsReason(fault string, r *rules.Reason) bool {
+	if r == nil {
+		return false
+	}
 	text := n.Rules.FaultText(fault)
-	return text != nil && r != nil && slices.Contains(text.Reasons, r.ID)
+	return text != nil && slices.Contains(text.Reasons, r.ID)
 }
 
 // loggedTarget returns the node that e leads to, or nil if its log was not provided. A standalone controller does not
