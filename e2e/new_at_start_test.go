@@ -114,6 +114,40 @@ func TestStart_NodeLostItsFiles(t *testing.T) {
 	})
 }
 
+func TestStart_NewDatabaseIsALossOnlyWithEvidence(t *testing.T) {
+	t.Parallel()
+	const rejects = "09:01:05..09:30/13s router-is-unknown er1"
+	besideSetup := func(afterStart ...string) map[string][]string {
+		return map[string][]string{"init": {"09:00:50 creates-database"}, "ctrl1": append([]string{
+			"05:00 starts-standalone ctrl1", "05:01 router-accepted er1", "09:00 controller-stops", "09:01 starts-standalone ctrl1",
+		}, afterStart...)}
+	}
+
+	for name, tc := range map[string]struct {
+		logs   map[string][]string
+		isLoss bool
+	}{
+		"its init container created it":       {besideSetup(rejects), true},
+		"another network's did":               {besideSetup("09:01:05 router-accepted er1"), false},
+		"and a browser rejects the first one": {besideSetup("09:01:02 handshake-fails "+badCertAlert, "09:01:05 router-accepted er1"), false},
+		"a stale router meets a first setup": {map[string][]string{"ctrl1": {
+			"09:00 starts-without-database ctrl1", rejects, "09:15 router-accepted er2",
+		}}, false},
+		"two routers are locked out, and a third was enrolled again": {map[string][]string{"ctrl1": {
+			"09:00 starts-without-database ctrl1", rejects, "09:01:06..09:30/13s router-is-unknown er3", "09:15 router-accepted er2",
+		}}, true},
+		"an empty first setup is started over": {map[string][]string{"ctrl1": {
+			"08:50 starts-standalone ctrl1", "08:50 loads-index 0", "08:55 handshake-fails " + badCertAlert,
+			"09:00 controller-stops", "09:01 starts-without-database ctrl1", "09:05 router-accepted er1",
+		}}, false},
+	} {
+		got := strings.Join(listFindings(diagnoseEntries(t, tc.logs)), ", ")
+		if strings.Contains(got, "standalone-database-lost") != tc.isLoss {
+			t.Errorf("%s: got %q", name, got)
+		}
+	}
+}
+
 func TestStart_EntrypointErrorWithoutTimeEndsWithItsSuccess(t *testing.T) {
 	t.Parallel()
 	const lacksToken = "ERROR: set ZITI_ENROLL_TOKEN to enrollment token\n"

@@ -42,6 +42,7 @@ starts-standalone: |
 starts-without-database: |
   {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}
   {"level":"info","msg":"Migrated edge datastore from 0 to 41"}
+creates-database: '{"level":"info","msg":"Migrated edge datastore from 0 to 41"}'
 router-is-connected: '{"level":"error","msg":"connection handler error for [tls:$2:40112] (router already connected id: $1, name: $1)"}'
 router-is-unknown: |
   {"level":"error","msg":"unknown/unenrolled router","routerId":"$1"}

@@ -35,6 +35,7 @@ type Raft struct {
 	generations     map[string][]Generation // by controller, in order
 	resolvedOutages map[*Outage]bool        // cache for outageResolved
 	controllers     func() []*nodes.Node    // nodes.Set.Controllers, computed once
+	setups          func() []setupLog       // findSetupLogs, computed once
 }
 
 // memberState is what Raft's lines show about one node.
@@ -85,6 +86,7 @@ func newRaft(set *nodes.Set, commandNames []string) *Raft {
 		members: map[*nodes.Node]*memberState{}, resolvedOutages: map[*Outage]bool{},
 	}
 	raft.controllers = sync.OnceValue(raft.set.Controllers)
+	raft.setups = sync.OnceValue(raft.findSetupLogs)
 
 	for _, m := range set.Significant {
 		if raftlog.ShowsPeerContact(m) {

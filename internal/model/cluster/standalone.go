@@ -1,10 +1,12 @@
 package cluster
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
@@ -34,27 +36,16 @@ func (raft *Raft) StandaloneDataLosses(name string, since time.Time) iter.Seq[*e
 		}
 
 		n := raft.set.Controller(name)
-		for _, m := range raft.withSetupLines(n, since) {
-			if raftlog.CreatesDatabase(m) && !opensRaftStorageNear(n, m) && !yield(m) {
+		own := generic.Filter(n.MatchesBetween(since, nodes.Never), raftlog.CreatesDatabase)
+		created := slices.Concat(own, raft.setupsOf(n))
+		slices.SortStableFunc(created, event.ByTime)
+
+		for _, m := range created {
+			if !m.At.Before(since) && !opensRaftStorageNear(n, m) && !yield(m) {
 				return
 			}
 		}
 	}
-}
-
-// withSetupLines returns the lines of n since a time, with those of the logs that end just before one of its starts and
-// have none themselves. An init container writes such a log.
-func (raft *Raft) withSetupLines(n *nodes.Node, since time.Time) []*event.Match {
-	lines := n.MatchesBetween(since, nodes.Never)
-	for _, setup := range raft.set.Nodes {
-		isBrief := !setup.First.IsZero() && setup.Last.Sub(setup.First) <= event.Nearby
-		if setup != n && isBrief && len(setup.Lifetimes) <= 1 && setup.Version == "" &&
-			len(n.StartedBetween(setup.Last, setup.Last.Add(event.Nearby))) > 0 {
-			lines = slices.Concat(lines, setup.MatchesBetween(since, nodes.Never))
-			slices.SortStableFunc(lines, event.ByTime)
-		}
-	}
-	return lines
 }
 
 // opensRaftStorageNear reports whether the process that created a database is clustered. A short log of 2.1 may not
@@ -88,17 +79,34 @@ func (raft *Raft) RejectsEarlierRouter(name string, created, from time.Time) boo
 
 // locksOutRouterFrom reports whether n rejects an earlier router for minutes, from soon after it created a database.
 // That router has a certificate from its PKI, so the network existed before, unless a first setup has just enrolled
-// routers.
+// routers. A single router that stays unknown while the new network gets its own is left over from an earlier attempt.
 func (raft *Raft) locksOutRouterFrom(n *nodes.Node, created time.Time) bool {
 	const minLockout = 3 * time.Minute // a new router is unknown for some seconds
+
+	var until time.Time
+	rejected := map[string]bool{}
 	for _, m := range n.MatchesBetween(created, created.Add(event.Related)) {
-		if m.Capture(capture.UnknownRouter) != "" {
-			until := m.At.Add(minLockout)
-			admits := func(e connection.Event) bool { return e.AdmitsRouter() && e.Time.Add(-n.Offset).Before(until) }
-			return !slices.ContainsFunc(n.ConnectionEvents, admits) && raft.RejectsEarlierRouter(n.Name, created, until)
+		if id := m.Capture(capture.UnknownRouter); id != "" {
+			until = cmp.Or(until, m.At.Add(minLockout))
+			rejected[id] = true
 		}
 	}
-	return false
+	if len(rejected) == 0 {
+		return false
+	}
+
+	setupEnd := until
+	if len(rejected) == 1 {
+		setupEnd = created.Add(maxSetupTime)
+	}
+	return !admitsRouterBetween(n, time.Time{}, setupEnd) && raft.RejectsEarlierRouter(n.Name, created, until)
+}
+
+func admitsRouterBetween(n *nodes.Node, from, to time.Time) bool {
+	return slices.ContainsFunc(n.ConnectionEvents, func(e connection.Event) bool {
+		at := e.Time.Add(-n.Offset)
+		return e.AdmitsRouter() && !at.Before(from) && at.Before(to)
+	})
 }
 
 // addEmptiedStandaloneFacts adds the fact database-emptied for each time that the standalone controller n created a
@@ -136,7 +144,7 @@ func (raft *Raft) replacedStandalone(n *nodes.Node, created, until time.Time) st
 		return replacedNetwork
 	case hadDatabase && raft.RejectsEarlierRouter(n.Name, until, until), raft.locksOutRouterFrom(n, until):
 		return replacedNetwork
-	case slices.ContainsFunc(earlier, awaitsInitialization):
+	case slices.ContainsFunc(earlier, awaitsInitialization), slices.ContainsFunc(earlier, loadsEmptyModel):
 		return ""
 	}
 	return valueIf(hadDatabase && slices.ContainsFunc(earlier, isError), replacedUnknown)
@@ -175,6 +183,10 @@ func opensDatabase(m *event.Match) bool {
 func showsUse(m *event.Match) bool {
 	isUsedModel := m.Effect == effect.ModelLoaded && raftlog.ParseIndex(m.Capture(capture.Index)) > maxSetupWrites
 	return isUsedModel || m.Capture(capture.Serves) != ""
+}
+
+func loadsEmptyModel(m *event.Match) bool {
+	return m.Effect == effect.ModelLoaded && m.Capture(capture.Index) == "0"
 }
 
 func awaitsInitialization(m *event.Match) bool { return m.Capture(capture.Uninitialized) != "" }
