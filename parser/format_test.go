@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"maps"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -370,7 +371,7 @@ func TestRead_LeadingNULs(t *testing.T) {
 	rec := `{"level":"info","msg":"m","time":"2026-11-22T19:19:36.376Z"}`
 	for _, hole := range []int{1, 99, 100, 101, 300_000, 3 << 20} {
 		for _, limit := range []int{len(rec) - 1, len(rec), 100, 1 << 20} {
-			before := strings.Repeat(rec+"\n", 200) // NULs near the start would make the file count as binary
+			before := strings.Repeat(rec+"\n", 200)
 			text := before + strings.Repeat("\x00", hole) + rec + "\n" + strings.Repeat("\x00", hole)
 			events, summary := readText(t, text, Options{Limits: Limits{Line: limit}})
 			cut := max(0, len(rec)-limit)
@@ -387,6 +388,28 @@ func TestRead_LeadingNULs(t *testing.T) {
 			if src := l.End(); n != 201 || src.Lines != 202 || src.Blank != 1 || src.CutBytes != int64(201*cut) {
 				t.Errorf("live, %d NULs, limit %d: %d events, summary %+v", hole, limit, n, src)
 			}
+		}
+	}
+}
+
+func TestRead_NULsAfterTornLine(t *testing.T) {
+	rec := `{"level":"info","msg":"m","time":"2026-11-22T19:19:36.376Z"}`
+	for _, hole := range []int{16, 4096, 3 << 20} {
+		text := rec + "\n" + rec[:30] + strings.Repeat("\x00", hole) + rec + "\n" + rec + "\n"
+		events, summary := readText(t, text, Options{})
+		if len(events) != 3 || events[1].Text != rec || events[2].Line != 3 || summary.Unparsed > 0 {
+			t.Errorf("%d NULs: %d events, summary %+v", hole, len(events), summary)
+		}
+
+		n := 0
+		l := NewLiveReader("a.log", Options{}, func(*event.Event) { n++ })
+		for p := range slices.Chunk([]byte(text), 5000) {
+			if _, err := l.Write(p); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if src := l.End(); n != 3 || src.Unparsed > 0 {
+			t.Errorf("live, %d NULs: %d events, summary %+v", hole, n, src)
 		}
 	}
 }

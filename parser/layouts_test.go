@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"encoding/csv"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -50,6 +51,27 @@ func savedTable(comma rune, header string, row func(n int) []string) string {
 	return text.String()
 }
 
+// savedGrep returns what grep prints for two groups of four lines, of which the third matches.
+func savedGrep(file string, numbered bool, line func(n int) string) (text string) {
+	for n := range savedRecords {
+		separator := "-"
+		if n%4 == 2 {
+			separator = ":"
+		}
+		if n == 4 {
+			text += "--\n"
+		}
+		if file != "" {
+			text += file + separator
+		}
+		if numbered {
+			text += fmt.Sprint(98+n+n/4*50) + separator
+		}
+		text += line(n) + "\n"
+	}
+	return text
+}
+
 func savedLayouts() map[string]string {
 	syslog := func(n int) string { return "Nov 22 19:32:09 ctrl1 ziti[7]: " + savedRecord(n) }
 	lineInCell := func(n int) []string { return []string{savedTime(n), savedRecord(n)} }
@@ -60,7 +82,20 @@ func savedLayouts() map[string]string {
 	fieldsAndHost := func(n int) []string { return append(fields(n), "ctrl1") }
 	fold := func(line string) string { return strings.Join(breakAtColumn(line, 80), "\n") }
 
+	zeros := strings.Repeat("\x00", 3000)
+	beforeRecord := func(n int, text string) string {
+		return strings.Replace(savedLines(strings.Clone), savedRecord(n), text+savedRecord(n), 1)
+	}
+
 	return map[string]string{
+		"zeros":                beforeRecord(2, zeros),
+		"zeros in a torn line": beforeRecord(2, savedRecord(9)[:60]+zeros),
+		"zeros at the end":     savedLines(strings.Clone) + zeros,
+		"grep -C":              savedGrep("logs/ctrl-1.log", false, savedRecord),
+		"grep -nC":             savedGrep("ctrl1", true, savedRecord),
+		"grep -hnC":            savedGrep("", true, syslog),
+		"grep -C of syslog":    savedGrep("/var/log/syslog", false, syslog),
+
 		"plain":        savedLines(strings.Clone),
 		"folded":       savedLines(fold),
 		"JSON array":   "[\n" + strings.TrimSuffix(savedLines(func(s string) string { return s + "," }), ",\n") + "\n]\n",
@@ -103,13 +138,34 @@ func TestRead_EveryLayoutInEveryEncoding(t *testing.T) {
 			for n, e := range events {
 				got := fieldsOf(e)
 				if e.Msg != "join failed" || e.Level != event.LevelError || e.Func != savedFunc || e.Time.Second() != n ||
-					got["error"] != savedError(n) || got["index"] != fmt.Sprint(n) || got["peer"] != "" {
+					got["error"] != savedError(n) || got["index"] != fmt.Sprint(n) || got["peer"] != "" ||
+					e.Stream != events[0].Stream {
 					t.Errorf("%s in %s: record %d is %+v", layout, encoding, n, e)
 				}
 			}
 			if layout != "JSON array" && !looksLikeLog("export.csv", []byte(saved)) {
 				t.Errorf("%s in %s is skipped in a directory", layout, encoding)
 			}
+		}
+	}
+}
+
+func TestGrepContext_ReadsLikeMatches(t *testing.T) {
+	long := strings.Repeat("a.log-"+savedRecord(1)+"\n", 200) // more than the head of a file
+	for name, c := range map[string]struct{ text, want string }{
+		"a colon in the context":  {"a.log-panic: x\na.log:y\na.log-z\n", "a.log:panic: x\na.log:y\na.log:z\n"},
+		"times before the text":   {"a.log-09:14:07 x\na.log:09:14:08 y\n", "a.log:09:14:07 x\na.log:09:14:08 y\n"},
+		"a rotated file":          {"a.log-x\na.log:y\n--\na.log-2026-x\na.log-2026:y\n", "a.log:x\na.log:y\n\na.log-2026:x\na.log-2026:y\n"},
+		"numbers and dates":       {"7-2026-11-22 x\n8:2026-11-22 y\n2026-11-22 z\n", "7:2026-11-22 x\n8:2026-11-22 y\n2026-11-22 z\n"},
+		"a late first match":      {long + "a.log:y\n", strings.ReplaceAll(long, "a.log-", "a.log:") + "a.log:y\n"},
+		"matches of similar logs": {"r:x\nr-2:y\nr-2:z\nr:x\n", "r:x\nr-2:y\nr-2:z\nr:x\n"},
+		"a rotated file's match":  {"a.log:x\na.log-20261122:y\n", "a.log:x\na.log-20261122:y\n"},
+		"ordinary lines":          {"2026-11-22T19:32:01Z x\n2026-11-22T19:32:02Z y\n--\n", "2026-11-22T19:32:01Z x\n2026-11-22T19:32:02Z y\n--\n"},
+	} {
+		begin := []byte(c.text[:min(len(c.text), 2*headBytes)])
+		got, err := io.ReadAll(toOneRecordPerLine("", strings.NewReader(c.text), begin, true))
+		if err != nil || string(got) != c.want {
+			t.Errorf("%s: got %.200q, %v", name, got, err)
 		}
 	}
 }

@@ -154,9 +154,9 @@ func (l *lineReader) readLongLine(ctx context.Context) (have int, err error) {
 		return l.submitLines(len(l.buf)), nil
 	}
 
-	if l.buf[0] == 0 { // a file that was truncated while open starts with NULs; the line follows them
+	if l.buf[0] == 0 || hasHole(l.buf) { // the line follows the NULs
 		l.droppedNULs = true
-		return max(1, copy(l.buf, trimLeadingNULs(l.buf))), nil // keep one byte to show that a line has started
+		return keepAfterHoles(l.buf), nil
 	}
 
 	cut := len(l.buf) - l.maxLineBytes
@@ -199,20 +199,6 @@ func (l *lineReader) submitFullBuffer(ctx context.Context) (have int, err error)
 	l.submit(l.buf, 0, n == 0)
 	return copy(l.buf, spare[:n]), err
 }
-
-// trimLeadingNULs removes the NULs that start a file that was truncated while open for writing. There may be gigabytes
-// of them, so they are compared in chunks, which is ten times as fast.
-func trimLeadingNULs(line []byte) []byte {
-	if len(line) == 0 || line[0] != 0 {
-		return line
-	}
-	for len(line) >= len(nulChunk) && bytes.Equal(line[:len(nulChunk)], nulChunk[:]) {
-		line = line[len(nulChunk):]
-	}
-	return bytes.TrimLeft(line, "\x00")
-}
-
-var nulChunk [1 << 10]byte
 
 // finish submits what remains in the buffer and returns err, unless it is io.EOF.
 func (l *lineReader) finish(have int, err error) error {
@@ -405,7 +391,7 @@ func (l *lineReader) deliverLine(b *block, span *lineSpan, pos int, marks []even
 	cut := b.cutBytes
 	if len(raw) > l.maxLineBytes || b.droppedNULs && pos == 0 {
 		// Shorter lines are left to the assembler, since NULs can be data in a journal export.
-		raw = trimLeadingNULs(raw)
+		raw = intactText(raw)
 	}
 	if len(raw) > l.maxLineBytes {
 		cut = len(raw) - l.maxLineBytes

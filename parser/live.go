@@ -122,7 +122,7 @@ func (l *LiveReader) Write(p []byte) (int, error) {
 }
 
 // appendPartial buffers part of an unterminated line. It keeps one byte over the limit, so that the line is seen to be
-// too long. In such a line, leading NULs are dropped.
+// too long. In such a line, NULs and what precedes them are dropped.
 func (l *LiveReader) appendPartial(p []byte) {
 	for len(p) > 0 {
 		if room := l.lines.maxLineBytes + 1 - len(l.partial); room >= len(p) {
@@ -133,14 +133,13 @@ func (l *LiveReader) appendPartial(p []byte) {
 			p = p[room:]
 		}
 
-		if l.partial[0] != 0 {
+		if l.partial[0] != 0 && (l.overflow > 0 || !hasHole(l.partial)) {
 			l.overflow += len(p)
 			return
 		}
 
 		had := len(l.partial)
-		// Keep at least one byte, to show that a line has started.
-		l.partial = l.partial[:max(1, copy(l.partial, trimLeadingNULs(l.partial)))]
+		l.partial = l.partial[:keepAfterHoles(l.partial)]
 		l.droppedNULs += had - len(l.partial)
 		l.lines.droppedNULs = true
 	}

@@ -43,8 +43,9 @@ func (r *reshapeReader) writeRecord(line int, record []byte) {
 type layout struct {
 	restore func(io.Reader) io.Reader
 
-	// splitsFields is set if a line does not show what its values are: a cell lacks the name of its column, or a word
-	// continues on the next line. Redaction could not judge such a line, so ReadRaw restores the records too.
+	// splitsFields is set if a line does not show what its values are: a cell lacks the name of its column, a word
+	// continues on the next line, or a file's name runs into the text. Redaction could not judge such a line, so ReadRaw
+	// restores the records too.
 	splitsFields bool
 }
 
@@ -65,8 +66,10 @@ func toOneRecordPerLine(name string, r io.Reader, begin []byte, raw bool) io.Rea
 	return found.restore(withoutUTF8Mark(r))
 }
 
-// withPlainLineEnds returns the start of an input without a byte order mark, and with a newline after each line.
+// withPlainLineEnds returns the start of an input without a byte order mark or runs of NULs, and with a newline after
+// each line.
 func withPlainLineEnds(begin []byte) []byte {
+	begin = withoutHoles(begin)
 	if usesCarriageReturns(begin) {
 		begin = bytes.ReplaceAll(begin, []byte("\r"), []byte("\n"))
 	}
@@ -89,6 +92,9 @@ func detectLayout(name string, begin []byte) *layout {
 	head := begin[:min(len(begin), headBytes)]
 	if isJSONList(head) {
 		return &layout{restore: func(r io.Reader) io.Reader { return newJSONListReader(name, r) }}
+	}
+	if hasGrepContext(begin) {
+		return &layout{restore: newGrepContextReader, splitsFields: true}
 	}
 	if table := detectCSV(begin); table != nil {
 		return &layout{restore: table.newReader, splitsFields: table.fields != nil}
