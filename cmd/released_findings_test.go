@@ -63,6 +63,23 @@ func writeBaseline(t *testing.T, ids []string, found []diagnosis.Diagnosis) stri
 	return name
 }
 
+// A test's name is a headline, so CI systems can track a finding only by its classname.
+func TestReleased_JUnitClassnames(t *testing.T) {
+	t.Parallel()
+	out := expectExit(t, exitFound, "-o", "junit", releasedLog)
+	forEachRelease(t, func(t *testing.T, dir string) {
+		data, err := os.ReadFile(dir + "report.json")
+		must(t, err)
+		var released diagnosis.Result
+		must(t, json.Unmarshal(data, &released))
+
+		id := released.Diagnoses[0].ID
+		if !strings.Contains(out, `classname="zlog.`+id+`"`) {
+			t.Errorf("no test case for %s:\n%s", id, out)
+		}
+	})
+}
+
 // A filter that was written for the answer of a release must select and hide the answer of this build, unless
 // corrected.txt says why the release was wrong. Baselines hide by the same IDs as .zlogignore does.
 func TestReleased_FiltersFollowFindings(t *testing.T) {
