@@ -1,10 +1,13 @@
 package cmd
 
 import (
+	"encoding/json"
 	"fmt"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"zlog/internal/data/diagnosis"
 )
 
 // killedPod returns the description of a controller's pod that ran out of memory, and the log of a router that lost it.
@@ -50,6 +53,39 @@ func TestBundle_PodStillExplainsTheOutage(t *testing.T) {
 				path == ticket && strings.Contains(out, "quokka") {
 				t.Errorf("%s, %s:\n%s", pod, filepath.Base(path), out)
 			}
+		}
+	}
+}
+
+// A pod's name may contain a host's, and that of its previous log is too long to be kept as a node's.
+func TestBundle_PodLosesItsReleaseAndStaysOneNode(t *testing.T) {
+	t.Parallel()
+	const record = `{"endpoint":"tls:ziti-router.example.com:1280","error":"error connecting ctrl (dial tcp 203.0.113.10:1280: ` +
+		`connect: connection refused)","file":"github.com/openziti/ziti/router/env/ctrls.go:208","level":"error",` +
+		`"msg":"unable to connect controller","time":"2026-10-13T%d:%d:00.000Z"}` + "\n"
+	logAt := func(hour int) (log string) {
+		for minute := 10; minute < 20; minute++ {
+			log += fmt.Sprintf(record, hour, minute)
+		}
+		return log
+	}
+
+	for _, deployment := range []string{"quokka-ziti-router", "quokka-eastern-europe-ziti-router", "quokka-edge"} {
+		pod := deployment + "-7c9d6b8f54-x2lqw"
+		input := sharingFixture{files: map[string]string{pod + "-previous.log": logAt(10), pod + ".log": logAt(11)}}.write(t)
+		ticket := filepath.Join(t.TempDir(), "ticket.tar.gz")
+		expectExit(t, exitOK, "bundle", input, "-o", ticket)
+
+		shared := expectExit(t, exitFound, "-o", "json", ticket)
+		var r diagnosis.Result
+		must(t, json.Unmarshal([]byte(shared), &r))
+		if len(r.Nodes) != 1 {
+			t.Errorf("%s: the bundle has %d nodes", pod, len(r.Nodes))
+		}
+
+		report, _, _ := zlog(t, "", "report", input, "-o", "markdown=-")
+		if !strings.Contains(report, "connection refused") || strings.Contains(shared+report, "quokka") {
+			t.Errorf("%s:\n%s\n%s", pod, report, shared)
 		}
 	}
 }

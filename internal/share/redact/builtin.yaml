@@ -34,6 +34,11 @@ commands:
   - {name: zrok enable, argument: 1, switches: [--headless, -v, --verbose, -p, --panic]}
   - {name: zrok2 enable, argument: 1, switches: [--headless, -v, --verbose, -p, --panic]}
   - {name: zrok admin create account, argument: 2, switches: [-v, --verbose, -p, --panic]}   # EMAIL PASSWORD
+  - {name: verify_mfa, flags: [-c, --authcode]}
+  - {name: submit_mfa, flags: [-c, --authcode]}
+  - {name: remove_mfa, flags: [-c, --authcode]}
+  - {name: generate_mfa_codes, flags: [-c, --authcode]}
+  - {name: get_mfa_codes, flags: [-c, --authcode]}
 patterns:
   # The quickstart's ziti-cli-functions.sh, and the prompt of the package's bootstrap.bash, whose default is a password too.
   - {class: secret, mode: secrets, regex: 'ZITI_PWD overridden: +(\S.*?)(?:(?:\\n)?"[ ,}]|"$|: |\]\} |\]? [\w.-]+=|\s*(?m:$))'}

@@ -17,6 +17,9 @@ var (
 	chartPodPattern = newLazyRegexp(
 		`^(?:([\w.-]+)-)?(ziti-(?:controller|router)\d{0,3}(?:-\d{1,3})?)(?:-([\w-]+))??(` + podHashes + `)([-_.].*)?$`)
 	podHashesPattern = newLazyRegexp(`^` + podHashes + `\b`)
+
+	// deploymentPodPattern captures the deployment in the name of its pod, or of a file that is named after that.
+	deploymentPodPattern = newLazyRegexp(`^([a-z0-9][a-z0-9.-]*)` + podHashes + `\b`)
 )
 
 // mayKeepPodNames reports whether the mode keeps the program and the hashes, and no configured name includes a program.
@@ -104,4 +107,21 @@ func (r *Redactor) isInPublicPod(s string, from, to int) bool {
 		end++
 	}
 	return r.isPublicPod(s[start:end])
+}
+
+// isPrivatePod reports whether name starts with that of a pod whose deployment has a word that is not in the
+// dictionary, such as the name of a Helm release.
+func (r *Redactor) isPrivatePod(name string) bool {
+	m := deploymentPodPattern.get().FindStringSubmatch(name)
+	return m != nil && !r.isCommonText(m[1])
+}
+
+// declarePod declares the pod with which name starts. It is replaced before anything else, which could take a host from
+// within it and leave the rest.
+func (r *Redactor) declarePod(name string) {
+	pod := deploymentPodPattern.get().FindString(name)
+	if class := r.classAtLevel(Pod); !r.isExempt(class, pod) {
+		r.Declare(class, pod)
+		r.compoundIndex.add(pod)
+	}
 }

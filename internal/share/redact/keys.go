@@ -40,13 +40,13 @@ var harmlessKeys = newStringSet(`file func level time timestamp version goversio
 
 // secretKeyWords holds the substrings that mark a field as a secret.
 var secretKeyWords = strings.Fields(`passw passphrase secret apikey accesskey privatekey authorization cookie
-	credential token bearer jwt recoverycode encryptionkey signingkey sharedkey accountkey sessionkey masterkey
+	credential creds token bearer jwt recoverycode encryptionkey signingkey sharedkey accountkey sessionkey masterkey
 	privkey zitipwd contraseña passwort kennwort motdepasse senha wachtwoord lösenord hasło пароль 密码 密碼 パスワード
 	비밀번호`)
 
 // secretKeys holds the field names that mark a secret only as an exact match.
 var secretKeys = newStringSet(`pwd pass otp totp sig signature xamzsignature auth pin seed salt nonce ztsession
-	xauth ott ottca erott csrf xsrf pgpass psk userpass hmac mfacode basicauth connectionstring dsn codeverifier`)
+	xauth ott ottca erott csrf xsrf pgpass psk userpass hmac mfacode authcode totpcode passcode basicauth connectionstring dsn codeverifier`)
 
 // metadataSuffixes mark a field as describing a secret rather than holding it, as in tokenType or secretName.
 var metadataSuffixes = strings.Fields(`id type count name audience audiences expires expiresat expiry expiration

@@ -155,7 +155,8 @@ func (r *Redactor) redactIndexed(index *valueIndex, s string) string {
 			}
 
 			alias := r.aliases.aliasFor(entry.class, entry.text) + r.keptSuffix(entry)
-			if r.keepsPodNames && entry.class != Secret {
+			startsWord := byteAt(s, i-1) != '-'
+			if r.keepsPodNames && entry.class != Secret && startsWord {
 				alias += deploymentSuffix(entry.text, s[end:])
 			}
 			if entry.class == Path && s[i] == '/' { // still an absolute path

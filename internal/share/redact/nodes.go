@@ -38,7 +38,11 @@ func (r *Redactor) DeclareNodes(res *diagnosis.Result, dir string) {
 		r.KeepNodeNames(n.ID)
 		r.serverNames = append(r.serverNames, n.Name)
 		for _, source := range n.Sources {
-			r.KeepNodeNames(fileStem(source))
+			if r.isPrivatePod(fileStem(source)) {
+				r.declarePod(fileStem(source))
+			} else {
+				r.KeepNodeNames(fileStem(source))
+			}
 			r.serverNames = append(r.serverNames, fileStem(source))
 			for _, stem := range pathStems(source, dir) {
 				serverStems[stem] = true
@@ -189,9 +193,9 @@ func isProgramName(name string) bool {
 }
 
 // logSuffixPattern splits a file name such as ctrl1.log.2.gz or ctrl1-2026-11-22.json into its stem, which may be a
-// hostname, and its date and extensions.
+// hostname, and its date and extensions. A pod's two logs, POD.log and POD-previous.log, have the same stem.
 var logSuffixPattern = newLazyRegexp(
-	`(?s)^(.*?)((?:[-._]20\d\d-?[01]\d-?[0-3]\d)?` +
+	`(?s)^(.*?)((?:[-._]previous)?(?:[-._]20\d\d-?[01]\d-?[0-3]\d)?` +
 		`(?:\.(?:log|json|jsonl|ndjson|txt|out|err|gz|zst|zip|tar|tgz|yml|yaml|pem|crt|cert|cas)` +
 		`(?:[.-]\d[\dT:_-]{0,24})?)*)$`,
 )

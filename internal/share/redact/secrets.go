@@ -7,6 +7,10 @@ import (
 
 var awsKeyPattern = newLazyRegexp(`\b(?:AKIA|ASIA|ABIA|AROA|AIDA)[A-Z0-9]{16}\b`)
 
+// numericSecretPattern matches "PIN is 7319" and "MFA code 731 904".
+var numericSecretPattern = newLazyRegexp(`(?i)\b(?:pass(?:word|code|phrase)|pin|t?otp|mfa|2fa)(?: code)?(?: is| was)?:? ` +
+	`(\d{3}[ -]\d{3}|\d{4,})(?:[.:-]?(?:\s|$)|[,;)"'])`)
+
 // secretCondition is an additional test that a pattern's match must pass to count as a secret.
 type secretCondition uint8
 
@@ -116,6 +120,11 @@ var secretPatterns = []secretPattern{
 	{"code", ifRandom, newLazyRegexp(
 		`(?i)\b(?:mfa|totp|otp|verification|recovery|one.time)[ _-]?codes?\b[ :=]*(?:is |was )?[\[('"]*` +
 			`([A-Za-z0-9]{6,12})\b`)},
+	{"pass", alwaysSecret, numericSecretPattern},
+	{"pin ", alwaysSecret, numericSecretPattern},
+	{"otp", alwaysSecret, numericSecretPattern},
+	{"mfa", alwaysSecret, numericSecretPattern},
+	{"2fa", alwaysSecret, numericSecretPattern},
 }
 
 // secretKeywords returns the filter for the keywords of secretPatterns.

@@ -1,0 +1,117 @@
+package redact
+
+import "strings"
+
+// In a typed command or in prose, a long number may be a password, a one-time code or a phone number. Like an unknown
+// word, it is replaced unless something explains it. OpenZiti's own records are judged by their structure instead.
+
+const (
+	minUnknownDigits = 6 // longer than a port
+
+	// labelSuffixes may end a longer label, as in lastIndex, whereas labelWords must stand alone.
+	labelSuffixes = `pid|uid|gid|index|idx|size|byte|length|limit|offset|time|timeout|stamp|usec|nofile|max|errno`
+	labelWords    = `count|process|kill|goroutine|thread|tid|term|entry|sector|block|inode|ino|page|line|len|capacity|` +
+		`seq|serial|since|until|tail|min|total|used|free|available|usage|failcnt|rss|ttl|version|build|revision|` +
+		`status|error|(?:exit|error|status|return) code|chown|file|expected|got|wanted`
+)
+
+var (
+	// freeNumberPattern matches a phone number without a country code, or else a long number.
+	freeNumberPattern = newLazyRegexp(strings.Join([]string{
+		`\(\d{2,5}\) ?\d{3,5}[ .-]?\d{3,4}`,         // (202) 555-0143
+		`(?:1[ .-])?[2-9]\d\d[ .-]\d{3}[ .-]\d{4}`,  // 202 555 0143
+		`0[1-9]\d{0,3}[ -]\d{3,4}[ -]\d{2}[ -]?\d+`, // 020 7946 0958
+		`0[1-9]\d{0,3}[ /-]\d{6,8}`,                 // 07700 900123
+		`0[1-9](?:[ .]\d\d){4}`,                     // 01 99 00 12 34
+		`\d{6,}`,
+	}, "|"))
+
+	// numberLabelPattern matches a text, in lowercase, that ends in the label of a count, a size, a time or an ID.
+	numberLabelPattern = newLazyRegexp(`(?:` + strings.Join([]string{
+		`(?:` + labelSuffixes + `|(?:^|[^a-z])(?:` + labelWords + `))(?:es|s)?(?: is| was| of)?[ =:#'"(]*`,
+		`\w\[|range \[:?|/proc/|[├└]─ *`,     // ziti[1234567], and a process in systemctl status
+		`\b(?:ps|top|lsof) -p |\bkill -\w+ `, // a PID
+		`\d:\d\d:\d\d[.\d]* +`,               // a thread in a line's header
+		`\b0x[0-9a-f]+ +`,                    // a dump of memory
+	}, "|") + `)$`)
+
+	// numberUnitPattern matches a text that starts with a unit, or with what is counted.
+	numberUnitPattern = newLazyRegexp(`^(?: ?(?:%|[kKMGT]i?B\b)| (?i:bytes?|bits|[nuµm]?s|\w*seconds|secs?|minutes|` +
+		`times|lines|entries|records|files|pages|blocks|packets|messages|events|errors|connections|circuits|dials|` +
+		`requests|attempts|goroutines|sessions|identities|services|terminators|more|in use|of)\b)`)
+
+	// timeNumberPattern matches a Unix time up to 2033, or a date since 2020 with an optional time.
+	timeNumberPattern = newLazyRegexp(`^(?:1[5-9]\d{8}(?:\d{3}){0,3}|20[23]\d[01]\d[0-3]\d(?:\d{4}|\d{6})?)$`)
+
+	// tableRowPattern matches a row of ls -l, du, df, free or ps, whose numbers are explained by their column.
+	tableRowPattern = newLazyRegexp(`^[-dl][-rwxsStT]{9}|^\d+\t|\S(?: {2,}|\t)\S.*(?: {2,}|\t)\S|^\S.* \d+% /`)
+)
+
+// redactFreeNumbers replaces the phone numbers and the unexplained long numbers in a line that is not a record.
+func (r *Redactor) redactFreeNumbers(line string) string {
+	if !hasManyDigits(line) {
+		return line
+	}
+
+	start := payloadStart(line)
+	text := line[start:]
+	isTableRow := tableRowPattern.get().MatchString(text) && commandStart(line) < 0
+
+	sp := splicer{src: text}
+	for _, m := range freeNumberPattern.findAll(text) {
+		from, to := m[0], m[1]
+		number := text[from:to]
+		if !standsAlone(text, from, to) || r.isExempt(Word, number) {
+			continue
+		}
+
+		isInColumn := isTableRow && strings.Trim(number, "0123456789 ") == ""
+		if isInColumn || isExplainedNumber(text[:from], number, text[to:]) {
+			continue
+		}
+
+		if !isDigits(number) {
+			sp.replace(from, to, r.replaceValue(Phone, number))
+			continue
+		}
+		// It is not searched for elsewhere, where the same digits may be a size or an index.
+		r.countReplacement(Word)
+		sp.replace(from, to, r.aliases.aliasFor(Word, number))
+	}
+	return line[:start] + sp.finish()
+}
+
+// hasManyDigits reports whether s has minUnknownDigits digits with nothing but a phone number's punctuation among them.
+func hasManyDigits(s string) bool {
+	digits := 0
+	for i := 0; i < len(s) && digits < minUnknownDigits; i++ {
+		if isDigit(s[i]) {
+			digits++
+		} else if strings.IndexByte(" .-/)", s[i]) < 0 {
+			digits = 0
+		}
+	}
+	return digits == minUnknownDigits
+}
+
+// standsAlone reports whether s[from:to] is neither a part of a word, a decimal or a time, nor a number in JSON.
+func standsAlone(s string, from, to int) bool {
+	before, after := byteAt(s, from-1), byteAt(s, to)
+	if isWordByte(before) || isWordByte(after) || strings.IndexByte("-+@", before) >= 0 {
+		return false
+	}
+
+	continuesWord := before == '.' && isWordByte(byteAt(s, from-2))
+	wordContinues := (after == '.' || after == '-') && isWordByte(byteAt(s, to+1))
+	startsTime := after == ':' && isDigit(byteAt(s, to+1))
+	isJSONValue := strings.HasSuffix(strings.TrimRight(s[:from], " "), `":`)
+	return !continuesWord && !wordContinues && !startsTime && !isJSONValue
+}
+
+// isExplainedNumber reports whether number is a time, or has a label or a unit.
+func isExplainedNumber(before, number, after string) bool {
+	const maxLabel = 24
+	return timeNumberPattern.get().MatchString(number) ||
+		numberLabelPattern.get().MatchString(lowerASCII(before[max(0, len(before)-maxLabel):])) ||
+		numberUnitPattern.get().MatchString(after[:min(len(after), maxLabel)])
+}
