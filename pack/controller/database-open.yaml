@@ -311,7 +311,7 @@ diagnoses:
       - {id: standalone, if: {text: [unable to open controller database], not-text: [ctrl-ha.db, raft.db]}}
     remedy:
       - investigate: Check the disk for errors before reusing it.
-        command: sudo dmesg | grep -iE 'i/o error|bad sector'
+        command: '@show-disk-errors'
         expect: no output. Otherwise, replace the disk first.
         run-on: '{node}'
         warning: do not modify or delete the corrupt files. The most recent data may be stored with them.

@@ -296,7 +296,7 @@ diagnoses:
         run-on: '{loss.candidates}'
         if: {known: loss.candidates}
       - check: Check for a stalled disk or memory pressure, which keeps the controller from voting.
-        command: sudo journalctl -k | grep -iE 'hung|stall|oom|i/o error|timeout' | tail
+        command: '@show-stalls'
         expect: a line that names the stalled resource. No output suggests that the process or its VM was paused.
         run-on: '{loss.hung}'
         if: {known: loss.hung}

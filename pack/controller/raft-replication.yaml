@@ -154,7 +154,7 @@ signatures:
         if: {not-text: [log not found]}
     steps:
       - check: Check for disk errors. Do not try to repair the file.
-        command: sudo journalctl -k | grep -i 'i/o error' | tail
+        command: '@show-disk-errors'
         expect: no output. Otherwise, replace the disk first.
         run-on: the controller's host
       - check: Check that the other members have a leader.

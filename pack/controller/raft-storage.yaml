@@ -210,7 +210,7 @@ signatures:
       - This controller's files were copied or restored manually.
     steps:
       - check: Check for disk errors.
-        command: sudo journalctl -k | grep -i 'i/o error' | tail
+        command: '@show-disk-errors'
         expect: no output. Otherwise, replace the disk first.
         run-on: the controller's host
       - recipe: recipe-copy-model

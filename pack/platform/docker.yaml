@@ -252,7 +252,7 @@ signatures:
     meaning: Docker could not find the TUN device on the host.
     causes:
       - cause: The `tun` kernel module is not loaded.
-        check: run `lsmod | grep tun`.
+        check: run `ls /sys/class/misc/tun`, which fails without it.
       - cause: The host is an LXC container or a NAS without TUN support.
         check: run `systemd-detect-virt`.
     steps:

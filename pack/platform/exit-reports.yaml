@@ -43,7 +43,7 @@ signatures:
         run-on: '{.at|the affected host}'
         for: stopped
       - investigate: Check the kernel log for an OOM kill.
-        command: sudo journalctl _TRANSPORT=kernel --grep oom
+        command: sudo journalctl _TRANSPORT=kernel --grep 'out of memory'
         expect: >-
           a `Killed process` line that names the process. Without one, a user or a supervisor probably sent the
           signal.

@@ -396,7 +396,9 @@ signatures:
       - The disk is full or failing, if storage errors come just before the panic.
     steps:
       - investigate: Check for a full or failing disk.
-        command: "@df -h; sudo dmesg | grep -i 'i/o error'"
+        command: |-
+          @df -h;
+          @show-disk-errors
         expect: free space and no I/O errors. Otherwise, free space or repair the disk first.
         run-on: the controller's host
       - repair: If the controller is still down, start it.

@@ -65,7 +65,9 @@ signatures:
         if: {text: [fault]}
     steps:
       - investigate: Check for a full or failing disk.
-        command: "@df -h; sudo dmesg | grep -i 'i/o error'"
+        command: |-
+          @df -h;
+          @show-disk-errors
         expect: free space and no I/O errors. Otherwise, free space or repair the disk first.
         run-on: the affected host
         for: unreadable-file

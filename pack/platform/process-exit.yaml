@@ -423,7 +423,7 @@ diagnoses:
     cause: Each restart lasted a few minutes at most.
     remedy:
       - investigate: Read the last messages before each startup. If none explains the exit, check for OOM kills.
-        command: sudo journalctl -k --grep oom
+        command: sudo journalctl -k --grep 'out of memory'
         run-on: '{node}'
         if: {unknown: [loop.error]}
       - investigate: Read the fatal error and the messages before it, and correct any file or setting that they name.
@@ -478,7 +478,7 @@ diagnoses:
         expect: '`9/KILL` (137 in a container) for SIGKILL, and `11/SEGV` or `6/ABRT` for a crash.'
         run-on: '{node}'
       - investigate: Check for OOM kills and segmentation faults.
-        command: sudo journalctl -k --grep 'oom|segfault'
+        command: sudo journalctl -k --grep 'out of memory|segfault'
         expect: a line that names the process, if the kernel ended it.
         run-on: '{node}'
       - case: the OOM killer ended the process
@@ -562,7 +562,7 @@ diagnoses:
       an OOM kill and a host failure do not.
     remedy:
       - investigate: Check for an OOM kill or a reboot at that time.
-        command: sudo journalctl _TRANSPORT=kernel --grep oom; last -x reboot
+        command: sudo journalctl _TRANSPORT=kernel --grep 'out of memory'; last -x reboot
         expect: >-
           an OOM kill that names ziti, or a boot at that time. With neither, a user or a supervisor probably killed
           it.

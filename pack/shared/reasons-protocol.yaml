@@ -371,7 +371,7 @@ reasons:
       - cause: The command is incompatible with this system.
         check: run it manually.
       - cause: The command was killed with SIGKILL before it finished.
-        check: run `sudo journalctl -k | grep -i oom`.
+        check: run `sudo journalctl -k | grep -i 'out of memory'`.
         if: {text: ['signal: killed']}
     steps:
       - investigate: Read the command's output after the exit status or in the preceding line.

@@ -300,12 +300,12 @@ reasons:
         check: run `findmnt -O ro` and `systemctl show <unit> -p ProtectSystem -p ReadWritePaths`.
         if: {only-for: [linux]}
       - cause: The kernel remounted the volume read-only after disk errors.
-        check: run `dmesg | grep -i "remount\|i/o error"`.
+        check: run `dmesg | grep -i 'remounting filesystem'`.
         if: {only-for: [linux]}
     steps:
       - investigate: Check the kernel log for disk errors, and list the read-only mounts.
         command: |-
-          sudo dmesg | grep -i "remount\|i/o error"
+          @show-disk-errors;
           findmnt -O ro
         expect: no disk errors if a mount option or a systemd sandbox is the cause.
         run-on: '{.at|the affected host}'
@@ -447,7 +447,7 @@ reasons:
     resolved-meaning: The system ran out of memory, network buffers or process slots.
     causes:
       - cause: The host is low on memory, or the process has reached its memory limit.
-        check: run `free -m` and `journalctl -k | grep -i oom`.
+        check: run `free -m` and `journalctl -k | grep -i 'out of memory'`.
       - cause: A network buffer or table was full, as when traffic exceeds what an interface or tun device can queue.
         check: the errors come in bursts.
         if: {text: [buffer space]}
@@ -462,7 +462,7 @@ reasons:
         command: |-
           free -m
           ps aux --sort=-rss | head
-          sudo journalctl -k | grep -i oom
+          sudo journalctl -k | grep -i 'out of memory'
         expect: little available memory if the host is short of it. Otherwise, the process reached a limit of its own.
         run-on: '{.at|the affected host}'
         if: {only-for: [linux]}
