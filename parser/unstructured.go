@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"fmt"
 	"hash/crc32"
+	"slices"
 	"strconv"
 	"time"
 
@@ -56,10 +57,37 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 		return
 	}
 	if !relevant && !a.acceptsUnattributedLine(st, ident) {
+		a.addUnrelated(st, p, ident, wrapperTime, info)
 		return
 	}
 	a.unstructuredCount++
 
+	at := a.emitLoose(st, p, wrapperTime, program, info)
+	if relevant {
+		st.times.extend(at)
+		a.times.extend(at) // the log goes on after the process has exited
+	}
+}
+
+// addUnrelated emits a line that is no evidence, such as another program's, if Options.IncludeUnrelated is set. The
+// name of its writer, if any, stays in front of it.
+func (a *recordAssembler) addUnrelated(st *stream, p, ident []byte, wrapperTime timestamp, info *lineInfo) {
+	p = trimTrailingSpace(p)
+	isWanted := info.wanted || !a.hasFilter
+	if !a.emitUnrelated || !isWanted || len(p) == 0 {
+		return
+	}
+
+	if len(ident) > 0 {
+		p = slices.Concat(ident, []byte(": "), p)
+	}
+	a.emitLoose(st, p, wrapperTime, "", info)
+}
+
+// emitLoose emits a line that is not a record, and returns its time.
+func (a *recordAssembler) emitLoose(
+	st *stream, p []byte, wrapperTime timestamp, program string, info *lineInfo,
+) timestamp {
 	// Events leave in line order. The exception is a crash dump, which systemd's lines about the exit often interrupt.
 	if st.held && !st.emitted && st.kind != kindDump {
 		st.emitted = true
@@ -81,10 +109,6 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 		at = st.clock.last
 	}
 	at = a.applyZone(st, at)
-	if relevant {
-		st.times.extend(at)
-		a.times.extend(at) // the log goes on after the process has exited
-	}
 
 	text := a.eventText(p)
 	a.ev = event.Event{
@@ -110,6 +134,7 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 	}
 	a.emit(&a.ev)
 	a.ev.Loose = false // the JSON fast path does not reset this field
+	return at
 }
 
 // acceptsUnattributedLine reports whether to emit an unstructured line of st that mentions no known program.

@@ -287,6 +287,9 @@ func (a *recordAssembler) ignore(w *writer, line *unwrappedLine, shape *lineShap
 	}
 	a.properties.lines = 0 // claimPropertyLines would recount them as if they were unparsed
 	a.keepIgnored(w, line, shape, info)
+	if a.emitUnrelated {
+		a.addUnrelated(a.streamFor(line.stream), line.payload, line.ident, line.at, info)
+	}
 }
 
 // signOf returns what a line shows about its writer, who is not known to be OpenZiti's.
