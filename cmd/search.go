@@ -6,17 +6,16 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"iter"
 	"runtime/debug"
 	"slices"
 	"strings"
 	"syscall"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/data/event"
 	"zlog/internal/pipeline/analysis"
 	"zlog/internal/search/query"
 	"zlog/parser"
@@ -33,7 +32,12 @@ const searchMemoryLimit = 400 << 20
 var searchFormats = []string{"text", "jsonl"}
 
 // searchFlags holds the flags that only the search command has.
-type searchFlags struct{ format, countBy string }
+type searchFlags struct {
+	format                 string
+	countBy, nodes         []string
+	count, follow          bool
+	after, before, context int
+}
 
 func searchCommand(e *env) *cobra.Command {
 	in := &inputFlags{}
@@ -42,31 +46,75 @@ func searchCommand(e *env) *cobra.Command {
 		Use:   "search FILTER [PATH...]",
 		Short: "Print or count the log records that match a filter",
 		Long: `Print the records that match every term of FILTER, from all logs in order of time. An empty
-filter matches everything. The output is not redacted.
+filter matches everything. Case is ignored. The output is not redacted.
 
 ` + filterTermsHelp() + `
 
+A key is a field or a path such as peer.ID. The keys service, client, peer and address also find
+values inside messages, and KEY.host is a value without its port.
+
 Exit status: 0 a record matches, 1 no record matches, 2 error.`,
 		Example: `  zlog search 'level>=warn node=ctrl2' logs/
-  zlog search error logs/ --count-by address
+  zlog search '"log not found"|"leadership lost"' logs/ -C 2
+  zlog search 'error="*connection refused*"' logs/ --count-by address.host
+  zlog search error logs/ --count-by service,client
   zlog search 'term>2' logs/ -o jsonl | jq .fields.term`,
 		Args: cobra.MinimumNArgs(1),
 	}
 
 	f := c.Flags()
 	f.SortFlags = false
-	f.StringVar(&flags.countBy, "count-by", "",
-		"`KEY` count the records by a field, by node, level, rule or message, or in periods such as 5m")
+	f.BoolVarP(&flags.follow, "follow", "f", false, "keep printing matches as files grow or a pipe delivers")
+	f.IntVarP(&flags.after, "after-context", "A", 0, "`N` also print N records of the same log after each match")
+	f.IntVarP(&flags.before, "before-context", "B", 0, "`N` the same, before each match")
+	f.IntVarP(&flags.context, "context", "C", 0, "`N` the same, before and after")
+	f.BoolVarP(&flags.count, "count", "c", false, "print only the number of matches")
+	f.StringSliceVar(&flags.countBy, "count-by", nil, "`KEY` count the records by a key, by node, source, level, rule or "+
+		"message, or in periods such as 5m; node,message counts pairs")
+	f.BoolP("ignore-case", "i", false, "has no effect, because case is always ignored")
 	f.StringVarP(&flags.format, "output", "o", "text", "`FORMAT` "+textutil.Or(searchFormats))
 	in.register(e, c)
-	f.Lookup("node").Usage = "`NAME` search only this node's log"
+
+	nodes := pflag.NewFlagSet("", pflag.ContinueOnError)
+	nodes.StringArrayVar(&flags.nodes, "node", nil, "")
+	f.Lookup("node").Value = nodes.Lookup("node").Value
+	f.Lookup("node").Usage = "`NAME` search only this node's log; repeat it for several"
+
 	hideFlags(f, "only", "skip", "baseline", "no-ignore")
-	groupFlags(f, outputGroup, "count-by", "output")
+	groupFlags(f, inputGroup, "follow")
+	groupFlags(f, outputGroup,
+		"after-context", "before-context", "context", "count", "count-by", "ignore-case", "output")
 	registerFlagCompletions(c, "output", searchFormats)
-	registerFlagCompletions(c, "count-by", []string{"node", "level", "rule", "message"})
+	registerFlagCompletions(c, "count-by", []string{
+		"node", "source", "level", "rule", "message",
+		query.ServiceKey, query.ClientKey, query.PeerKey, query.AddressKey,
+	})
+	c.SetFlagErrorFunc(addGrepFlagHint)
 
 	c.RunE = func(cc *cobra.Command, args []string) error { return e.runSearch(cc, in, flags, args[0], args[1:]) }
 	return c
+}
+
+// grepFlagHints says what to do instead of each flag of grep that search lacks.
+var grepFlagHints = map[string]string{
+	"v": "to exclude a word, write !word in the filter",
+	"E": "for a regular expression, write /regex/ in the filter",
+	"P": "for a regular expression, write /regex/ in the filter",
+	"w": `for a whole word, write /\bword\b/ in the filter`,
+	"F": `for exact text, write "exact text" in the filter`,
+	"e": `for alternatives, write this|"that text" in the filter`,
+	"r": "directories are always searched recursively",
+	"R": "directories are always searched recursively",
+	"n": "line numbers are always printed; to limit the output, pipe it to head or tail",
+	"m": "to limit the output, pipe it to head",
+	"l": "to see which logs match, use --count-by source",
+}
+
+func addGrepFlagHint(c *cobra.Command, err error) error {
+	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok && grepFlagHints[unknown.GetSpecifiedName()] != "" {
+		return fmt.Errorf("%w; %s", err, grepFlagHints[unknown.GetSpecifiedName()])
+	}
+	return addFlagErrorHint(c, err)
 }
 
 func filterTermsHelp() string {
@@ -77,83 +125,84 @@ func filterTermsHelp() string {
 	return strings.Join(lines, "\n")
 }
 
-func (e *env) runSearch(c *cobra.Command, in *inputFlags, flags *searchFlags, filter string, paths []string) error {
-	if !slices.Contains(searchFormats, flags.format) {
-		return fmt.Errorf("-o %s: want %s; to write a file, redirect the output",
-			flags.format, textutil.Or(searchFormats))
+// validate checks the flags, and applies -C.
+func (f *searchFlags) validate(c *cobra.Command, in *inputFlags) error {
+	switch {
+	case !slices.Contains(searchFormats, f.format):
+		return fmt.Errorf("-o %s: want %s; to write a file, redirect the output", f.format, textutil.Or(searchFormats))
+	case min(f.after, f.before, f.context) < 0:
+		return errors.New("-A, -B and -C want a number of records, which cannot be negative")
+	case f.count && len(f.countBy) > 0:
+		return errors.New("-c cannot be used with --count-by; use one for a total, or the other for each value")
+	case f.follow && f.isCounting():
+		return errors.New("--follow cannot be used with -c or --count-by, because a count needs the end of the logs")
+	case f.follow && in.store.from != "":
+		return errors.New("search --follow supports only files and pipes")
 	}
-	key, err := parseCountKey(flags.countBy)
+
+	if !c.Flags().Changed("after-context") {
+		f.after = f.context
+	}
+	if !c.Flags().Changed("before-context") {
+		f.before = f.context
+	}
+	return nil
+}
+
+func (f *searchFlags) isCounting() bool { return f.count || len(f.countBy) > 0 }
+
+func (f *searchFlags) showsNeighbors() bool { return f.after+f.before > 0 && !f.isCounting() }
+
+func (e *env) runSearch(c *cobra.Command, in *inputFlags, flags *searchFlags, filter string, paths []string) error {
+	s := &search{env: e, flags: flags, filter: filter, restrictions: query.Flags{Nodes: flags.nodes}}
+	err := flags.validate(c, in)
 	if err != nil {
 		return err
 	}
-	if _, err := in.searchQuery(filter, query.Names{}); err != nil { // before the input is read, which can take long
+	if s.countKeys, err = parseCountKeys(flags.countBy); err != nil {
+		return err
+	}
+	if s.restrictions.Since, s.restrictions.Until, err = in.timeWindow(); err != nil {
+		return err
+	}
+	q, err := s.parse(filter) // before the input is read, which can take long
+	if err != nil {
 		return e.markSyntaxError(err)
 	}
 	if len(paths) == 0 && lacksPipedInput(e.in) && pathExists(filter) {
 		return fmt.Errorf("search: the filter comes first; to print every record, run: zlog search '' %s", filter)
 	}
+	if note := q.OperatorNote(); note != "" {
+		e.warn(note)
+	}
 
 	defer catchBrokenPipe()()
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(searchMemoryLimit))
-	opt := e.loaderOptions(c, in, false, paths)
+	opt := e.loaderOptions(c, in, flags.follow, paths)
 	open := opt.Open
 	opt.Open = func() (*analysis.Analyzer, []*parser.Source, []diagnosis.Source, error) {
 		defer e.state.pipe.Store(nil) // the loader reads the pipe itself, so a signal must cancel the search
-		return open()
+		a, sources, unopened, err := open()
+		s.markReported(unopened)
+		return a, sources, unopened, err
 	}
 	opt.FillCommands = nil
-	opt.Batch = true
-	opt.IndexOnly = func(u tui.Update) []byte {
-		q, err := in.searchQuery(filter, query.NamesIn(u.Result, u.Subjects))
-		if err != nil {
-			return nil
-		}
-		return q.DecidingText()
-	}
 
 	ctx, cancel := context.WithCancel(c.Context())
-	logs := loader.Start(ctx, opt)
+	s.logs, err = loader.Load(ctx, opt)
 	defer func() {
 		cancel()
-		_, _ = logs.Close() // its error was in the last update
+		_, _ = s.logs.Close() // a Batch returns its errors as they occur
 	}()
-
-	found, err := e.findRecords(ctx, logs, in, filter, flags.format)
 	if err != nil {
 		return err
 	}
-	if len(found.ids) == 0 {
-		e.exitCode = cmp.Or(e.exitCode, exitNoMatch)
-		return nil
-	}
 
-	out := bufio.NewWriterSize(e.out, 64<<10)
-	if flags.countBy != "" {
-		err = e.printCounts(ctx, out, found, key, flags.format)
-	} else {
-		found.ids = logs.Log().SortByRow(found.ids)
-		err = printRecords(ctx, out, found, flags.format)
-	}
-	if err = cmp.Or(err, out.Flush()); errors.Is(err, syscall.EPIPE) {
+	s.out = bufio.NewWriterSize(e.out, 64<<10)
+	if err = cmp.Or(s.run(ctx), s.out.Flush()); errors.Is(err, syscall.EPIPE) {
 		return nil
 	}
 	return err
-}
-
-// searchQuery returns the query for filter, --node, --since and --until. It has no terms if they are all empty.
-func (in *inputFlags) searchQuery(filter string, known query.Names) (*query.Query, error) {
-	since, until, err := in.timeWindow()
-	if err != nil {
-		return nil, err
-	}
-	q, err := query.Parse(filter, known)
-	if err != nil {
-		return nil, err
-	}
-
-	q = cmp.Or(q, &query.Query{})
-	q.Restrict(known, in.node, since, until)
-	return q, nil
 }
 
 // markSyntaxError prints an error in a filter with a mark below its position. It returns any other error unchanged.
@@ -166,70 +215,4 @@ func (e *env) markSyntaxError(err error) error {
 	fmt.Fprintf(e.err, "zlog: invalid filter at column %d: %s\n  %s\n  %s^\n",
 		bad.Column(), textutil.Escape(bad.Error()), textutil.Escape(bad.Query), indent)
 	return errAlreadyReported
-}
-
-// foundRecords is the result of a search.
-type foundRecords struct {
-	ids    []uint32
-	logs   *loader.Loader
-	nodeOf func(source, stream string) string
-}
-
-// findRecords waits for logs to load, and returns the records that match filter and the flags. It reports the sources
-// that could not be read.
-func (e *env) findRecords(
-	ctx context.Context, logs *loader.Loader, in *inputFlags, filter, format string,
-) (*foundRecords, error) {
-	var last tui.Update
-	for update := range logs.Updates() {
-		last = update
-	}
-	if err := cmp.Or(ctx.Err(), last.Err); err != nil {
-		return nil, err
-	}
-	for _, s := range last.Result.Sources {
-		if s.Error != "" {
-			e.exitCode = exitError
-		}
-		if s.Error != "" && !logs.FailedToOpen(s.Name) { // openSources has reported the others
-			e.warnUnreadable(s.Error)
-		}
-	}
-
-	names := query.NamesIn(last.Result, last.Subjects)
-	q, err := in.searchQuery(filter, names)
-	if err != nil {
-		return nil, err
-	}
-
-	var ids []uint32
-	log := logs.Log()
-	add := func(batch []uint32, _, _ int64) { ids = append(ids, batch...) }
-	if err := q.Select(ctx, log, q.Scan(log, last.NodeOf), logs.RuleLines, add); err != nil {
-		return nil, err
-	}
-	if warning := q.Warning(names); warning != "" && len(ids) == 0 {
-		e.warn(warning)
-	}
-	if format == "text" {
-		last = last.ForPeople()
-	}
-	return &foundRecords{ids: ids, logs: logs, nodeOf: last.NodeOf}, nil
-}
-
-// events yields the records, with their times on the common clock, until ctx is done.
-func (f *foundRecords) events(ctx context.Context) iter.Seq[*event.Event] {
-	return func(yield func(*event.Event) bool) {
-		log := f.logs.Log()
-		for rest := f.ids; len(rest) > 0 && ctx.Err() == nil; {
-			events := f.logs.ReadBatch(rest)
-			for i := range events {
-				events[i].Time = log.CorrectedTime(rest[i])
-				if !yield(&events[i]) {
-					return
-				}
-			}
-			rest = rest[len(events):]
-		}
-	}
 }

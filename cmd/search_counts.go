@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -12,6 +11,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 	"zlog/internal/report"
+	"zlog/internal/search/query"
 	"zlog/internal/search/tally"
 	"zlog/rules"
 )
@@ -21,83 +21,109 @@ const (
 	maxBarWidth      = 20
 	maxFilledPeriods = 2000 // a longer histogram has no rows for its empty periods
 	maxSuggestedKeys = 12
+	valueSeparator   = "\x00" // between the values of several keys
 	periodLayout     = "2006-01-02T15:04:05.000Z"
 )
 
-// countKey is the value of --count-by.
+// countKey is a value of --count-by.
 type countKey struct {
 	name   string
 	period time.Duration // of a histogram; otherwise 0
 }
 
-func parseCountKey(s string) (countKey, error) {
+func parseCountKeys(names []string) (keys []countKey, err error) {
+	for _, name := range names {
+		key, ok := parseCountKey(strings.TrimSpace(name))
+		if !ok {
+			return nil, fmt.Errorf(
+				"--count-by %s: want a field, node, level, rule, message or a duration such as 5m", name)
+		}
+		if !slices.Contains(keys, key) {
+			keys = append(keys, key)
+		}
+	}
+	return keys, nil
+}
+
+func parseCountKey(s string) (key countKey, ok bool) {
 	if s == "" || !strings.ContainsAny(s[:1], "0123456789+-.") {
-		return countKey{name: s}, nil
+		return countKey{name: s}, s != ""
 	}
 	period, err := textutil.ParseDuration(s)
-	if err != nil || period < time.Millisecond {
-		return countKey{}, fmt.Errorf(
-			"--count-by %s: want a field, node, level, rule, message or a duration such as 5m", s)
-	}
-	return countKey{name: "time", period: period}, nil
+	return countKey{name: "time", period: period}, err == nil && period >= time.Millisecond
 }
 
-// valuesIn returns a function that passes the values of the key in a record to add. A record can match several rules.
-func (k countKey) valuesIn(found *foundRecords, add func(value string)) func(*event.Event) {
-	addIfSet := func(value string) {
-		if value != "" {
-			add(value)
-		}
-	}
-
+// valuesOf returns the values of a key in a record. There are several if it matches several rules.
+func (s *search) valuesOf(key countKey, e *event.Event, keys *query.Keys) []string {
+	var value string
 	switch {
-	case k.period > 0:
-		return func(e *event.Event) {
-			if !e.Time.IsZero() {
-				add(e.Time.Truncate(k.period).Format(periodLayout))
-			}
-		}
-	case k.name == "node":
-		return func(e *event.Event) { addIfSet(found.nodeOf(e.Source, e.Stream)) }
-	case k.name == "level":
-		return func(e *event.Event) { addIfSet(e.Level.String()) }
-	case k.name == "message":
-		return func(e *event.Event) { addIfSet(rules.Template(e)) }
-	case k.name == "rule":
-		matcher := found.logs.Rules().Matcher()
-		return func(e *event.Event) {
-			for _, m := range matcher.Match(e) {
-				add(m.Signature)
-			}
-		}
+	case key.period > 0 && !e.Time.IsZero():
+		value = e.Time.Truncate(key.period).Format(periodLayout)
+	case key.period > 0:
+	case key.name == "node":
+		value = s.nodeOf(e.Source, e.Stream)
+	case key.name == "source":
+		value = e.Source
+	case key.name == "message":
+		value = rules.MessagePattern(e)
+	case key.name == "rule":
+		return keys.Signatures(e)
+	default:
+		value = keys.Value(e, key.name)
 	}
-	return func(e *event.Event) {
-		if value, ok := e.Field(k.name); ok {
-			add(value)
-		}
+	if value == "" {
+		return nil
 	}
+	return []string{value}
 }
 
-// printCounts prints how many of the records have each value of key, and then says what the counts leave out.
-func (e *env) printCounts(
-	ctx context.Context, w *bufio.Writer, found *foundRecords, key countKey, format string,
-) error {
-	counter := tally.New(maxCountBytes)
-	hasValue := false
-	count := key.valuesIn(found, func(value string) {
-		counter.Add(value)
-		hasValue = true
-	})
+// combinationsOf returns the values of all keys in a record, joined by valueSeparator, or else the key that it lacks.
+func (s *search) combinationsOf(e *event.Event, keys *query.Keys) (all []string, missing string) {
+	for i, key := range s.countKeys {
+		values := s.valuesOf(key, e, keys)
+		if len(values) == 0 {
+			return nil, key.name
+		}
 
-	uncounted := 0
+		var longer []string
+		for _, value := range values {
+			value = strings.ReplaceAll(value, valueSeparator, "\ufffd")
+			if i == 0 {
+				longer = append(longer, value)
+			}
+			for _, earlier := range all {
+				longer = append(longer, earlier+valueSeparator+value)
+			}
+		}
+		all = longer
+	}
+	return all, ""
+}
+
+// printTotal prints the number of matches.
+func (s *search) printTotal(n int) error {
+	if s.flags.format == "jsonl" {
+		return report.EncodeJSON(s.out, map[string]int{"count": n}, "")
+	}
+	_, err := fmt.Fprintln(s.out, n)
+	return err
+}
+
+// printCounts prints how many of the records have each value of the keys, and then says what the counts leave out.
+func (s *search) printCounts(ctx context.Context, ids []uint32) error {
+	counter := tally.New(maxCountBytes)
+	keys := query.NewKeys(s.names)
+	uncounted := map[string]int{} // by the key that the records lack
 	otherKeys := map[string]bool{}
-	for record := range found.events(ctx) {
-		hasValue = false
-		count(record)
-		if hasValue {
+	for _, record := range s.events(ctx, ids) {
+		values, missing := s.combinationsOf(record, keys)
+		for _, value := range values {
+			counter.Add(value)
+		}
+		if missing == "" {
 			continue
 		}
-		uncounted++
+		uncounted[missing]++
 		for _, f := range record.Fields {
 			if len(otherKeys) < maxSuggestedKeys {
 				otherKeys[strings.Clone(f.Key)] = true
@@ -108,93 +134,143 @@ func (e *env) printCounts(
 		return err
 	}
 
-	if err := e.writeCounts(w, counter.Rows(), key, format); err != nil {
+	rows := counter.Rows()
+	if err := s.writeCounts(rows); err != nil {
 		return err
 	}
-	if uncounted > 0 {
-		note := fmt.Sprintf("not counted: %s without %q", textutil.Count(uncounted, "record", "records"), key.name)
-		if uncounted == len(found.ids) && len(otherKeys) > 0 {
-			note += "; their fields include " + textutil.And(slices.Sorted(maps.Keys(otherKeys)))
+	for _, key := range textutil.SortedKeys(uncounted) {
+		note := fmt.Sprintf("not counted: %s without %q", textutil.Count(uncounted[key], "record", "records"), key)
+		if len(rows) == 0 && len(otherKeys) > 0 {
+			note += "; their fields include " + textutil.And(textutil.SortedKeys(otherKeys))
 		}
-		e.warn(note)
+		s.warn(note)
 	}
 	if missed := counter.MaxMissed(); missed > 0 {
-		e.warn("the counts are partial, because there are too many values: rare ones are missing, and a count " +
+		s.warn("the counts are partial, because there are too many values: rare ones are missing, and a count " +
 			"may be up to " + textutil.Thousands(missed) + " too low; for exact counts, narrow the filter")
 	}
 	return nil
 }
 
-// writeCounts writes rows, which have the most frequent first, and flushes w. A histogram is written in order of time.
-func (e *env) writeCounts(w *bufio.Writer, rows []tally.Row, key countKey, format string) error {
+// writeCounts writes rows, which have the most frequent first. Those with a period are written in order of time.
+func (s *search) writeCounts(rows []tally.Row) error {
 	if len(rows) == 0 {
 		return nil
 	}
 	most := rows[0].Count
-	if key.period > 0 {
-		slices.SortFunc(rows, func(a, b tally.Row) int { return strings.Compare(a.Value, b.Value) })
+	if at := slices.IndexFunc(s.countKeys, func(key countKey) bool { return key.period > 0 }); at >= 0 {
+		timeOf := func(row tally.Row) string { return strings.Split(row.Value, valueSeparator)[at] }
+		slices.SortStableFunc(rows, func(a, b tally.Row) int { return strings.Compare(timeOf(a), timeOf(b)) })
+	}
+	if s.flags.format == "jsonl" {
+		return s.writeJSONCounts(rows)
 	}
 
-	if format == "jsonl" {
-		for _, row := range rows {
-			if err := report.EncodeJSON(w, row, ""); err != nil {
-				return err
-			}
-		}
-		return w.Flush()
+	if period := s.countKeys[0].period; period > 0 && len(s.countKeys) == 1 {
+		rows = withEmptyPeriods(rows, period)
 	}
-
-	if key.period > 0 {
-		rows = histogramRows(rows, key.period)
+	leads := s.layOutValues(rows)
+	if isTTY(s.env.out) {
+		writeBars(s.out, rows, leads, most, terminalWidth(s.env.out))
+		return s.out.Flush()
 	}
-	if !isTTY(e.out) {
-		for _, row := range rows {
-			fmt.Fprintf(w, "%*d  %s\n", len(fmt.Sprint(most)), row.Count, textutil.Escape(row.Value))
-		}
-		return w.Flush()
+	for i, row := range rows {
+		fmt.Fprintf(s.out, "%*d  %s%s\n", len(fmt.Sprint(most)), row.Count, leads[i], row.Value)
 	}
-	writeBars(w, rows, most, terminalWidth(e.out))
-	return w.Flush()
+	return s.out.Flush()
 }
 
-// histogramRows returns the periods with readable times, and with the empty ones between them.
-func histogramRows(rows []tally.Row, period time.Duration) (out []tally.Row) {
-	start := func(row tally.Row) time.Time {
-		t, _ := time.Parse(periodLayout, row.Value) // valuesIn has formatted it
-		return t
+func (s *search) writeJSONCounts(rows []tally.Row) error {
+	for _, row := range rows {
+		count := struct {
+			Value any `json:"value"` // a list if there are several keys
+			Count int `json:"count"`
+		}{row.Value, row.Count}
+		if len(s.countKeys) > 1 {
+			count.Value = strings.Split(row.Value, valueSeparator)
+		}
+		if err := report.EncodeJSON(s.out, count, ""); err != nil {
+			return err
+		}
 	}
-	fraction := ""
-	if period%time.Second != 0 {
-		fraction = ".000"
+	return s.out.Flush()
+}
+
+// layOutValues turns the values into escaped text with readable times. It leaves that of the last key in each row, and
+// returns the columns before it.
+func (s *search) layOutValues(rows []tally.Row) (leads []string) {
+	const maxColumnWidth = 40
+	cellsOf := func(row tally.Row) []string {
+		cells := strings.Split(row.Value, valueSeparator)
+		for i, key := range s.countKeys {
+			switch {
+			case key.period == 0:
+				cells[i] = textutil.Escape(cells[i])
+			case key.period%time.Second == 0:
+				cells[i] = formatRecordTime(parsePeriod(cells[i]), "")
+			default:
+				cells[i] = formatRecordTime(parsePeriod(cells[i]), ".000")
+			}
+		}
+		return cells
 	}
 
-	next := start(rows[0])
-	fills := start(rows[len(rows)-1]).Sub(next)/period < maxFilledPeriods
+	widths := make([]int, len(s.countKeys)-1)
 	for _, row := range rows {
-		at := start(row)
-		for ; fills && next.Before(at); next = next.Add(period) {
-			out = append(out, tally.Row{Value: formatRecordTime(next, fraction)})
+		for i, cell := range cellsOf(row)[:len(widths)] {
+			widths[i] = max(widths[i], min(textutil.Width(cell), maxColumnWidth))
 		}
-		out = append(out, tally.Row{Value: formatRecordTime(at, fraction), Count: row.Count})
+	}
+	for i, row := range rows {
+		cells := cellsOf(row)
+		lead := ""
+		for j, width := range widths {
+			lead += textutil.Pad(cells[j], width) + "  "
+		}
+		leads = append(leads, lead)
+		rows[i].Value = cells[len(widths)]
+	}
+	return leads
+}
+
+// parsePeriod returns the start of a period that valuesOf has formatted.
+func parsePeriod(value string) time.Time {
+	t, _ := time.Parse(periodLayout, value)
+	return t
+}
+
+// withEmptyPeriods returns the rows of a histogram with the empty periods between them, unless those are too many.
+func withEmptyPeriods(rows []tally.Row, period time.Duration) (out []tally.Row) {
+	next := parsePeriod(rows[0].Value)
+	if parsePeriod(rows[len(rows)-1].Value).Sub(next)/period >= maxFilledPeriods {
+		return rows
+	}
+
+	for _, row := range rows {
+		at := parsePeriod(row.Value)
+		for ; next.Before(at); next = next.Add(period) {
+			out = append(out, tally.Row{Value: next.Format(periodLayout)})
+		}
+		out = append(out, row)
 		next = at.Add(period)
 	}
 	return out
 }
 
-// writeBars writes each row as its count, a bar that is longest for most, and its value, wrapped to width.
-func writeBars(w *bufio.Writer, rows []tally.Row, most, width int) {
+// writeBars writes each row as its count, a bar that is longest for most, its lead and its value, wrapped to width.
+func writeBars(w *bufio.Writer, rows []tally.Row, leads []string, most, width int) {
 	block := "█"
 	if asciiLocale() {
 		block = "#"
 	}
 	digits := len(textutil.Thousands(most))
 	barWidth := max(1, min(maxBarWidth, width/5))
-	margin := digits + 1 + barWidth + 1
 
-	for _, row := range rows {
+	for i, row := range rows {
+		margin := digits + 1 + barWidth + 1 + textutil.Width(leads[i])
 		bar := strings.Repeat(block, (row.Count*barWidth+most-1)/most)
-		value := textutil.Wrap(textutil.Escape(row.Value), max(width-margin, 20))
-		fmt.Fprintf(w, "%*s %s %s\n", digits, textutil.Thousands(row.Count), textutil.Pad(bar, barWidth),
+		value := textutil.Wrap(row.Value, max(width-margin, 20))
+		fmt.Fprintf(w, "%*s %s %s%s\n", digits, textutil.Thousands(row.Count), textutil.Pad(bar, barWidth), leads[i],
 			strings.Join(value, "\n"+strings.Repeat(" ", margin)))
 	}
 }

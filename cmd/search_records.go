@@ -4,45 +4,76 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"fmt"
-	"io"
+	"iter"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/report"
+	"zlog/internal/search/query"
 )
 
 // jsonRecord is a line of "zlog search -o jsonl".
 type jsonRecord struct {
-	Source string         `json:"source"`
-	Line   int            `json:"line"`
-	Node   string         `json:"node"`
-	Time   diagnosis.Time `json:"time"`
-	Level  string         `json:"level"`
-	Msg    string         `json:"msg"`
-	Fields map[string]any `json:"fields"`
+	Source  string         `json:"source"`
+	Line    int            `json:"line"`
+	Node    string         `json:"node"`
+	Time    diagnosis.Time `json:"time"`
+	Level   string         `json:"level"`
+	Msg     string         `json:"msg"`
+	Fields  map[string]any `json:"fields"`
+	Service string         `json:"service,omitempty"`
+	Client  string         `json:"client,omitempty"`
+	Peer    string         `json:"peer,omitempty"`
+	Address string         `json:"address,omitempty"`
+	Context bool           `json:"context,omitempty"` // it is a neighbor of a match
 }
 
-func printRecords(ctx context.Context, w io.Writer, found *foundRecords, format string) error {
-	for e := range found.events(ctx) {
-		var err error
-		if node := found.nodeOf(e.Source, e.Stream); format == "jsonl" {
-			err = report.EncodeJSON(w, newJSONRecord(e, node), "")
-		} else {
-			_, err = io.WriteString(w, formatRecord(e, node))
-		}
-		if err != nil {
-			return err
+// printRecords prints some matches, which must be in order of time, with their neighbors.
+func (s *search) printRecords(ctx context.Context, q *query.Query, ids []uint32) error {
+	keys := query.NewKeys(s.names)
+	style := recordStyle{color: s.flags.format == "text" && s.enableColorIfWanted(s.env.out), match: q.Highlight}
+
+	for rows := range inBatches(s.context.Rows(s.logs.Index(), ids)) {
+		for i, e := range s.events(ctx, generic.Map(rows, func(r query.Row) uint32 { return r.ID })) {
+			var err error
+			if node := s.nodeOf(e.Source, e.Stream); s.flags.format == "jsonl" {
+				err = report.EncodeJSON(s.out, newJSONRecord(e, node, keys, rows[i]), "")
+			} else {
+				_, err = s.out.WriteString(style.format(e, node, rows[i]))
+			}
+			if err != nil {
+				return err
+			}
 		}
 	}
-	return ctx.Err()
+	return cmp.Or(ctx.Err(), s.out.Flush())
 }
 
-func newJSONRecord(e *event.Event, node string) jsonRecord {
+// inBatches yields rows in slices that are long enough to be read efficiently.
+func inBatches(rows iter.Seq[query.Row]) iter.Seq[[]query.Row] {
+	const size = 16384
+	return func(yield func([]query.Row) bool) {
+		var batch []query.Row
+		for row := range rows {
+			if batch = append(batch, row); len(batch) < size {
+				continue
+			}
+			if !yield(batch) {
+				return
+			}
+			batch = batch[:0]
+		}
+		yield(batch)
+	}
+}
+
+func newJSONRecord(e *event.Event, node string, keys *query.Keys, row query.Row) jsonRecord {
 	fields := make(map[string]any, len(e.Fields)+2)
 	if e.Func != "" {
 		fields["func"] = e.Func
@@ -53,7 +84,14 @@ func newJSONRecord(e *event.Event, node string) jsonRecord {
 	for _, f := range e.Fields {
 		fields[f.Key] = typedValue(e, f)
 	}
-	return jsonRecord{e.Source, e.Line, node, diagnosis.Time{Time: e.Time}, e.Level.String(), messageOf(e), fields}
+
+	return jsonRecord{
+		Source: e.Source, Line: e.Line, Node: node, Time: diagnosis.Time{Time: e.Time},
+		Level: e.Level.String(), Msg: messageOf(e), Fields: fields,
+		Service: keys.Value(e, query.ServiceKey), Client: keys.Value(e, query.ClientKey),
+		Peer: keys.Value(e, query.PeerKey), Address: keys.Value(e, query.AddressKey),
+		Context: row.IsNeighbor,
+	}
 }
 
 // typedValue returns the value of a field as a JSON number, boolean, object or array if it was logged as one, and
@@ -75,26 +113,64 @@ func messageOf(e *event.Event) string {
 	return e.Msg
 }
 
-// formatRecord returns a record as a line of text. Further lines of its message are indented, so that none can pass for
-// a record.
-func formatRecord(e *event.Event, node string) string {
+// The SGR codes of a record's parts. Those of the match and the position are grep's.
+const (
+	matchColor    = "1;31"
+	positionColor = "35"
+	neighborColor = "2"
+)
+
+// A recordStyle formats records as text.
+type recordStyle struct {
+	color bool
+	match *regexp.Regexp // the text to highlight; may be nil
+}
+
+// format returns a record as a line of text. Further lines of its message are indented, so that none can pass for a
+// record. As in grep, a neighbor has a hyphen before its line number, and a line of two hyphens marks a gap.
+func (st recordStyle) format(e *event.Event, node string, row query.Row) string {
 	source := e.Source
 	if source == "-" {
 		source = "stdin"
 	}
+	mark, color := ":", positionColor
+	if row.IsNeighbor {
+		mark, color = "-", neighborColor
+		st.match = nil
+	}
+	position := textutil.Escape(source) + mark + strconv.Itoa(e.Line)
 	first, below, _ := strings.Cut(strings.TrimRight(messageOf(e), "\n"), "\n")
 
 	var b strings.Builder
-	fmt.Fprintf(&b, "%-*s  %s  %s  %-7s  %s", len(source)+len(":9999"),
-		textutil.Escape(source)+":"+strconv.Itoa(e.Line), formatRecordTime(e.Time, ".000"),
-		textutil.Escape(cmp.Or(node, "-")), cmp.Or(e.Level.String(), "-"), textutil.Escape(first))
+	if row.AfterGap {
+		b.WriteString("--\n")
+	}
+	b.WriteString(st.paint(color, textutil.Pad(position, len(source)+len(":9999"))))
+	b.WriteString("  " + formatRecordTime(e.Time, ".000") + "  " + textutil.Escape(cmp.Or(node, "-")))
+	b.WriteString("  " + textutil.Pad(cmp.Or(e.Level.String(), "-"), len("warning")))
+	b.WriteString("  " + st.highlight(textutil.Escape(first)))
 	for _, f := range e.Fields {
-		b.WriteString("  " + textutil.Escape(f.Key+"="+f.Value))
+		b.WriteString("  " + st.highlight(textutil.Escape(f.Key+"="+f.Value)))
 	}
 	for line := range strings.Lines(below) {
-		b.WriteString("\n    " + textutil.EscapeLines(strings.TrimRight(line, "\r\n")))
+		b.WriteString("\n    " + st.highlight(textutil.EscapeLines(strings.TrimRight(line, "\r\n"))))
 	}
 	return b.String() + "\n"
+}
+
+func (st recordStyle) paint(color, text string) string {
+	if !st.color || text == "" {
+		return text
+	}
+	return "\x1b[" + color + "m" + text + "\x1b[0m"
+}
+
+// highlight colors the matches in text, which must have been escaped.
+func (st recordStyle) highlight(text string) string {
+	if !st.color || st.match == nil {
+		return text
+	}
+	return st.match.ReplaceAllStringFunc(text, func(found string) string { return st.paint(matchColor, found) })
 }
 
 // formatRecordTime formats t in UTC, with the given layout for its fraction, and with a date if the log has one.

@@ -58,7 +58,7 @@ func TestSearch_PrintsAndCounts(t *testing.T) {
 			"a.log:2     2026-03-04 09:00:02.000  a  error    audit 17 refused  address=10.0.0.1  id=42\n"},
 		{args: []string{"odd"}, out: "b.log.gz:2     2026-03-04 09:00:03.000  b.log  warning  odd \\x1b[2J\n    b.log:1 text\n"},
 		{args: []string{"term>2", "-o", "jsonl"}, out: `{"source":"a.log","line":3,"node":"a","time":"2026-03-04T09:11:00.000Z",` +
-			`"level":"error","msg":"audit 18 refused","fields":{"address":"10.0.0.2","term":3}}` + "\n"},
+			`"level":"error","msg":"audit 18 refused","fields":{"address":"10.0.0.2","term":3},"address":"10.0.0.2"}` + "\n"},
 		{args: []string{"", "--count-by", "address"}, out: "2  10.0.0.2\n1  10.0.0.1\n", message: `2 records without "address"`},
 		{args: []string{"error", "--count-by", "message", "-o", "jsonl"}, out: `{"value":"audit <n> refused","count":3}` + "\n"},
 		{args: []string{"", "--node", "a", "--count-by", "level"}, out: "2  error\n1  info\n"},
@@ -66,6 +66,24 @@ func TestSearch_PrintsAndCounts(t *testing.T) {
 		{args: []string{"", "--count-by", "5m"}, out: "4  2026-03-04 09:00:00\n0  2026-03-04 09:05:00\n1  2026-03-04 09:10:00\n"},
 		{args: []string{"error", "--count-by", "addresz"}, message: "their fields include address, id and term"},
 		{args: []string{"", "--count-by", "5x"}, message: "a duration such as 5m", code: exitError},
+		{args: []string{"error", "-c", "-i", "-C", "1"}, out: "3\n"},
+		{args: []string{"error", "--node", "a", "--node", "b.log", "--count-by", "node", "--count-by", "address"},
+			out: "1  a      10.0.0.1\n1  a      10.0.0.2\n1  b.log  10.0.0.2\n"},
+		{args: []string{"term=3", "--count-by", "node,level", "-o", "jsonl"}, out: `{"value":["a","error"],"count":1}` + "\n"},
+		{args: []string{`"audit 19"|follower`, "-A", "1", "--until", "09:00:01"}, out: "" +
+			"a.log:1     2026-03-04 09:00:00.000  a  info     entering follower state  term=2\n" +
+			"a.log-2     2026-03-04 09:00:02.000  a  error    audit 17 refused  address=10.0.0.1  id=42\n--\n" +
+			"b.log.gz:1     2026-03-04 09:00:01.000  b.log  error    audit 19 refused  address=10.0.0.2\n" +
+			"b.log.gz-2     2026-03-04 09:00:03.000  b.log  warning  odd \\x1b[2J\n    b.log:1 text\n"},
+		{args: []string{"odd", "--color", "always"}, out: "\x1b[35mb.log.gz:2   \x1b[0m  2026-03-04 09:00:03.000  b.log  warning  " +
+			"\x1b[1;31modd\x1b[0m \\x1b[2J\n    b.log:1 text\n"},
+		{args: []string{"zebrafish", "-c"}, out: "0\n", message: "no record matches zebrafish", code: exitNoMatch},
+		{args: []string{"follower error"}, message: "  1  follower  (word)\n  3  error ", code: exitNoMatch},
+		{args: []string{"msg=refused"}, message: "matches 3 records:\n  msg=*refused*\n", code: exitNoMatch},
+		{args: []string{"audit OR odd", "-c"}, out: "0\n", message: "OR is treated as text", code: exitNoMatch},
+		{args: []string{"since:10:00"}, message: "the logs cover 2026-03-04 09:00:00 to 09:11:00 UTC", code: exitNoMatch},
+		{args: []string{"error", "-f", "-c"}, message: "--follow cannot be used with -c", code: exitError},
+		{args: []string{"error", "-v"}, message: "write !word", code: exitError},
 		{args: []string{"node=c"}, message: "unknown node", code: exitNoMatch},
 		{args: []string{`é "open`}, message: "column 3: missing closing quote; write \"exact text\" or key=\"two words\"\n  é \"open\n    ^\n", code: exitError},
 		{args: []string{"rule:nothing"}, message: "no rule matches", code: exitError},

@@ -72,7 +72,7 @@ func TestTUI_NameAndIDSelectTheSameLines(t *testing.T) {
 	s, l, last := loadTUI(t, false, nil, backendStopped)
 	const id = "LcNSEjToDlUf7ld5WkBW38" // of jenkins
 	count := func(filter string) (n int) {
-		f, err := query.Parse(filter, query.NamesIn(last.Result, last.Subjects))
+		f, err := query.Parse(filter, query.NamesIn(last.Result, last.Subjects, last.Rules))
 		if err == nil {
 			err = l.Log().Scan(t.Context(), f.Scan(l.Log(), last.NodeOf), func(ids []uint32, _, _ int64) { n += len(ids) })
 		}

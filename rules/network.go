@@ -206,6 +206,18 @@ func (s *Set) References(text string) []Reference {
 // Identifiers returns the addresses and circuits in a line. An address without a name or an ID is that of its writer.
 func (s *Set) Identifiers(text string) []Reference { return findMentions(s.network.Identifiers, text) }
 
+// ClientsIn returns the clients that a line names, in any kind of mention.
+func (s *Set) ClientsIn(text string) (out []Reference) {
+	for _, mentions := range [][]Mention{s.network.Quoted, s.network.Mentions, s.network.Identifiers} {
+		for i := range mentions {
+			if m := &mentions[i]; m.Kind == string(diagnosis.Tunneler) && strings.Contains(text, m.Hint) {
+				out = m.appendReference(out, plainRecord(text))
+			}
+		}
+	}
+	return out
+}
+
 // findMentions returns what some mentions find in a line.
 func findMentions(mentions []Mention, text string) (out []Reference) {
 	for _, m := range mentions {

@@ -70,7 +70,7 @@ var keyHelp = []struct {
 // FilterHelp lists the terms of a filter.
 var FilterHelp = HelpGroup{"Filter and search terms", [][2]string{
 	{"this|that !word", "Lines with either word; without the word"},
-	{`"exact text"`, "Exact text"},
+	{`"a b" "a b"|"c"`, "Exact text; either of two texts"},
 	{"/regex/ ~ldrshp", "A regular expression; letters in one word"},
 	{"wiki node=ctrl2", "About a service or node; a node's own log"},
 	{"error", "This level and above"},

@@ -12,7 +12,7 @@ import (
 )
 
 func (m *Model) knownNames() query.Names {
-	return query.NamesIn(cmp.Or(m.received.Result, m.result), m.received.Subjects)
+	return query.NamesIn(cmp.Or(m.received.Result, m.result), m.received.Subjects, m.received.Rules)
 }
 
 // displayed returns a copy of s that has the name under which it is shown.

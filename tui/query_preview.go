@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -38,13 +39,13 @@ func (p *prompt) previewQuery(m *Model) tea.Cmd {
 	}
 
 	p.counts.query = q
-	p.warning = sanitize(q.Warning(m.knownNames()))
+	p.warning = sanitize(cmp.Or(q.OperatorNote(), q.Warning(m.knownNames())))
 	p.addSuggestions(m, q)
 
 	queries := []*query.Query{q}
 	for _, t := range q.Terms {
 		p.counts.perTerm = append(p.counts.perTerm, -1)
-		queries = append(queries, &query.Query{Terms: []query.Term{t}, Day: q.Day})
+		queries = append(queries, q.With(t))
 	}
 	for _, c := range p.items {
 		p.counts.perSuggestion = append(p.counts.perSuggestion, -1)
@@ -218,8 +219,7 @@ func (l *logPage) findEmptyingTerm(m *Model) tea.Cmd {
 
 	var scans []Scan
 	for i := range q.Terms[:len(q.Terms)-1] {
-		part := &query.Query{Terms: q.Terms[:i+1], Day: q.Day}
-		scans = append(scans, m.scanFor(part))
+		scans = append(scans, m.scanFor(q.With(q.Terms[:i+1]...)))
 	}
 
 	seq := l.filterJob.seq

@@ -13,6 +13,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/search/index"
 	"zlog/internal/search/query"
+	"zlog/rules"
 )
 
 // Log provides the merged records of all sources. A record's ID is stable, but its row, which is its position in the
@@ -51,6 +52,7 @@ type Update struct {
 
 	// These are set together with Result.
 	Subjects  []diagnosis.Subject
+	Rules     *rules.Set
 	Dials     func(*diagnosis.Subject) []diagnosis.DialRun
 	CircuitIn func(line string) string
 	Changes   func(from, to time.Time) []diagnosis.Moment

@@ -14,8 +14,9 @@ import (
 )
 
 // followFiles copies new data into the spools of the followed files, across rotation, and adds an input for each new
-// file. It returns when ctx is done.
-func (l *Loader) followFiles(ctx context.Context) {
+// file. It calls caughtUp whenever there is nothing left to copy, and returns when ctx is done.
+func (l *Loader) followFiles(ctx context.Context, caughtUp func()) {
+	defer caughtUp()
 	defer func() {
 		for _, s := range l.allInputs() {
 			if s.spooler != nil && s.spooler.followed {
@@ -69,6 +70,7 @@ func (l *Loader) followFiles(ctx context.Context) {
 
 	for ctx.Err() == nil {
 		if !follower.Read() {
+			caughtUp()
 			follower.Wait(ctx, 0)
 		}
 	}
@@ -79,8 +81,10 @@ func (l *Loader) shouldFollow(name string) bool {
 	if fileio.IsPipe(name) || isArchiveOrCompressed(name) {
 		return false
 	}
-	isInput := l.findInput(name) != nil
-	return isInput || !isTUIOutput(name)
+	if in := l.findInput(name); in != nil {
+		return in.spooler != nil
+	}
+	return !isTUIOutput(name)
 }
 
 // filePaths returns the paths that are not pipes.

@@ -43,7 +43,7 @@ func (l *Loader) indexAll(ctx context.Context) error {
 
 // redate corrects the index with the dates that the analysis has learned from one log about another.
 func (l *Loader) redate(ctx context.Context) error {
-	opt := parser.Options{Limits: l.analysis.Limits, IncludeUnstructured: true}
+	opt := l.indexOptions()
 	open := l.freezeInput()
 	for _, src := range open() {
 		l.index.Redate(func(emit func(*event.Event)) { src.Read(ctx, opt, emit) })
@@ -55,14 +55,15 @@ func (l *Loader) redate(ctx context.Context) error {
 // indexFile indexes a static file or archive. Read errors are left for the analysis to report.
 func (l *Loader) indexFile(ctx context.Context, s *input, sorter *sortScheduler) error {
 	name := s.src.Name
-	opt := parser.Options{Limits: l.analysis.Limits, IncludeUnstructured: true, Progress: func(n int64) {
+	opt := l.indexOptions()
+	opt.Progress = func(n int64) {
 		if l.indexedBytes[name] != n {
 			l.mu.Lock()
 			l.indexedBytes[name] = n
 			l.mu.Unlock()
 			sorter.sortIfDue(ctx)
 		}
-	}}
+	}
 
 	if !s.container {
 		f, err := l.index.Open(name, name)
@@ -70,16 +71,23 @@ func (l *Loader) indexFile(ctx context.Context, s *input, sorter *sortScheduler)
 			return nil //nolint:nilerr // the report names what cannot be read
 		}
 		opt.ReuseBuffers = true
-		if l.need != nil {
-			opt.Filter = index.MarkLines(l.need)
+		if l.batch != nil && l.batch.need != nil {
+			opt.Filter = index.MarkLines(l.batch.need)
 			opt.Silence = math.MaxInt64 // a record after a silence would bypass the filter
 		}
-		l.read(ctx, name, f.Reader(s.src.Size()), opt, func(e *event.Event) { f.Add(e, 0) })
+		l.read(ctx, name, f.Reader(s.src.Size()), opt, func(e *event.Event) {
+			if !l.isRepeat(e) {
+				f.Add(e, 0)
+			}
+		})
 		return ctx.Err()
 	}
 
 	return l.spoolRecords(ctx, func(emit func(*event.Event)) []diagnosis.Source { return s.src.Read(ctx, opt, emit) })
 }
+
+// isRepeat reports whether the index leaves e out because another file has it too. Only a Batch knows that in time.
+func (l *Loader) isRepeat(e *event.Event) bool { return l.batch != nil && l.batch.repeats.IsRepeat(e) }
 
 // spoolRecords indexes a compressed file or archive. It copies the text of each record that read emits to the spool,
 // because the index cannot read it back from the source.
@@ -101,6 +109,9 @@ func (l *Loader) spoolRecords(ctx context.Context, read func(emit func(*event.Ev
 	}
 
 	sources := read(func(e *event.Event) {
+		if l.isRepeat(e) {
+			return
+		}
 		if f == nil || e.Source != member {
 			if f != nil {
 				end = f.End()
@@ -110,7 +121,7 @@ func (l *Loader) spoolRecords(ctx context.Context, read func(emit func(*event.Ev
 		}
 		if failed == nil && f.End() < fileio.MaxTempBytes {
 			failed = f.Spool(e)
-		} else if failed == nil && l.opt.Batch {
+		} else if failed == nil && l.batch != nil {
 			failed = fmt.Errorf("%s: the compressed logs have more than %d GB; unpack them first",
 				e.Source, fileio.MaxTempBytes>>30)
 		}
@@ -135,7 +146,7 @@ type sortScheduler struct {
 }
 
 func (s *sortScheduler) sortIfDue(ctx context.Context) {
-	if s.l.opt.Batch {
+	if s.l.batch != nil {
 		return
 	}
 	if s.l.index.Added() >= s.nextSortAt {
@@ -166,22 +177,30 @@ type growingSource struct {
 	lastRecordOpen bool // the last record may continue in the next batch
 }
 
+// growingSources holds the progress of each input that has a spooler.
+type growingSources map[*input]*growingSource
+
+func (all growingSources) of(in *input) *growingSource {
+	if all[in] == nil {
+		all[in] = &growingSource{input: in}
+	}
+	return all[in]
+}
+
+// pollInterval is how often the spools are checked for new lines.
+const pollInterval = 100 * time.Millisecond
+
 // indexGrowing indexes new data from the spoolers until all of them have finished.
 func (l *Loader) indexGrowing(ctx context.Context) error {
-	var sources []*growingSource
-	known := map[*input]bool{}
+	sources := growingSources{}
 	for {
 		ended := l.spoolersDone()
-		for _, s := range l.allInputs() {
-			if s.spooler != nil && !known[s] {
-				known[s] = true
-				sources = append(sources, &growingSource{input: s})
-			}
-		}
-
 		before := l.index.Added()
-		for _, g := range sources {
-			if err := l.indexNewLines(ctx, g, ended); err != nil {
+		for _, s := range l.allInputs() {
+			if s.spooler == nil {
+				continue
+			}
+			if err := l.indexNewLines(ctx, sources.of(s), ended); err != nil {
 				return err
 			}
 		}
@@ -196,7 +215,7 @@ func (l *Loader) indexGrowing(ctx context.Context) error {
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
-		case <-time.After(100 * time.Millisecond):
+		case <-time.After(pollInterval):
 		}
 	}
 }
@@ -215,14 +234,13 @@ func (l *Loader) indexNewLines(ctx context.Context, g *growingSource, ended bool
 		}
 		g.lastRecordOpen = true // an archive is read only once
 		return l.spoolRecords(ctx, func(emit func(*event.Event)) []diagnosis.Source {
-			return l.read(ctx, g.input.src.Name, g.input.spooler.newReader(), parser.Options{}, emit)
+			return l.read(ctx, g.input.src.Name, g.input.spooler.newReader(), l.indexOptions(), emit)
 		})
 	}
 
 	if g.file == nil {
 		g.file = l.index.AddGrowing(g.input.src.Name, g.input.spooler.spool)
-		opt := parser.Options{Limits: l.analysis.Limits, IncludeUnstructured: true}
-		g.parser = parser.NewLiveReader(g.input.src.Name, opt, func(e *event.Event) { g.emit(e) })
+		g.parser = parser.NewLiveReader(g.input.src.Name, l.indexOptions(), func(e *event.Event) { g.emit(e) })
 	}
 	if to <= g.file.End() {
 		return nil
@@ -236,6 +254,9 @@ func (l *Loader) indexNewLines(ctx context.Context, g *growingSource, ended bool
 			g.file.ExtendLastRecord(e.Line - base - 1)
 		}
 		first = false
+		if l.isRepeat(e) {
+			return
+		}
 		last = e.Line + e.Lines - 1
 		g.file.Add(e, 0)
 	}

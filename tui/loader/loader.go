@@ -9,10 +9,8 @@ package loader
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"os"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -40,12 +38,6 @@ type Options struct {
 
 	Follow     bool   // keep reading files as they grow, rotate and appear
 	IgnoreFile string // where Accept records patterns
-
-	// Batch is for a caller that needs only the last update. It omits early results, the timeline and Log.Type.
-	Batch bool
-	// IndexOnly returns, given the result of a Batch, lower-case text without which a record of a plain file need not
-	// be indexed. It may be nil, or return nil.
-	IndexOnly func(tui.Update) []byte
 }
 
 // Loader loads logs in the background. Its methods are safe for concurrent use.
@@ -60,7 +52,7 @@ type Loader struct {
 	ready     chan struct{} // closed once analysis is set
 	following atomic.Bool   // files are being followed, so sources may still appear or grow
 	spool     *os.File      // holds the records of archives
-	need      []byte        // the result of Options.IndexOnly
+	batch     *Batch        // set if the loader is part of one
 	err       error
 
 	analyzing sync.Mutex // held for a whole analysis, so that an older result never replaces a newer one
@@ -84,19 +76,8 @@ type input struct {
 
 // Start begins loading. The caller must cancel ctx and then call Close.
 func Start(ctx context.Context, opt Options) *Loader {
-	l := &Loader{
-		opt:          opt,
-		updates:      make(chan tui.Update, 1),
-		ignored:      ignoreList{file: opt.IgnoreFile},
-		ready:        make(chan struct{}),
-		indexedBytes: map[string]int64{},
-	}
-	l.index = index.New(func(chunk io.Reader, emit func(*event.Event)) {
-		l.read(context.Background(), "", chunk, parser.Options{}, emit)
-	})
-	if !opt.Batch {
-		l.index.Types = &survey.Types{}
-	}
+	l := newLoader(opt)
+	l.index.Types = &survey.Types{}
 	l.wg.Go(func() {
 		defer l.closeUpdates()
 		if err := l.run(ctx); err != nil && ctx.Err() == nil {
@@ -107,19 +88,35 @@ func Start(ctx context.Context, opt Options) *Loader {
 	return l
 }
 
+func newLoader(opt Options) *Loader {
+	l := &Loader{
+		opt:          opt,
+		updates:      make(chan tui.Update, 1),
+		ignored:      ignoreList{file: opt.IgnoreFile},
+		ready:        make(chan struct{}),
+		indexedBytes: map[string]int64{},
+	}
+	l.index = l.newIndex()
+	return l
+}
+
+func (l *Loader) newIndex() *index.Index {
+	return index.New(func(chunk io.Reader, emit func(*event.Event)) {
+		l.read(context.Background(), "", chunk, l.indexOptions(), emit)
+	})
+}
+
+// indexOptions returns how to parse the records of the index. Text between records is included, because it may be
+// evidence.
+func (l *Loader) indexOptions() parser.Options {
+	return parser.Options{Limits: l.analysis.Limits, IncludeUnstructured: true, IncludeUnrelated: l.batch != nil}
+}
+
 // Updates returns the channel of updates. It is closed when all input has been loaded.
 func (l *Loader) Updates() <-chan tui.Update { return l.updates }
 
 // Log returns the records loaded so far.
 func (l *Loader) Log() tui.Log { return l.index }
-
-// ReadBatch returns the first records of ids; see index.Index.ReadBatch.
-func (l *Loader) ReadBatch(ids []uint32) []event.Event { return l.index.ReadBatch(ids) }
-
-// FailedToOpen reports whether Options.Open returned the named source as unreadable.
-func (l *Loader) FailedToOpen(name string) bool {
-	return slices.ContainsFunc(l.unreadableSources(), func(s diagnosis.Source) bool { return s.Name == name })
-}
 
 // Snapshot analyzes the input loaded so far. open returns that input again, without the lines that a pipe or a followed
 // file has gained since, whose names redaction would not know. It must not be called before the first result.
@@ -196,11 +193,10 @@ func (l *Loader) Close() (*diagnosis.Result, error) {
 	return l.latest.Result, l.err
 }
 
-// read parses r as the named source. Text between records is included, because it may be evidence.
+// read parses r as the named source.
 func (l *Loader) read(
 	ctx context.Context, name string, r io.Reader, opt parser.Options, emit func(*event.Event),
 ) []diagnosis.Source {
-	opt.Limits, opt.IncludeUnstructured = l.analysis.Limits, true
 	return l.newSource(name, r).Read(ctx, opt, emit)
 }
 
@@ -238,19 +234,19 @@ func (l *Loader) closeUpdates() {
 	close(l.updates)
 }
 
-func (l *Loader) run(ctx context.Context) error {
+// open resolves the paths, and reports whether some input is still arriving.
+func (l *Loader) open() (live bool, err error) {
 	a, sources, bad, err := l.opt.Open()
 	if err != nil {
-		return err
+		return false, err
 	}
 
 	l.analysis = a
 	l.unreadable = bad
-	live := false
 	for _, s := range sources {
 		in, err := l.newInput(s)
 		if err != nil {
-			return err
+			return false, err
 		}
 		if in.spooler != nil && !in.spooler.ended() {
 			live = true
@@ -258,23 +254,40 @@ func (l *Loader) run(ctx context.Context) error {
 		l.inputs = append(l.inputs, in)
 	}
 	close(l.ready)
+	return live || l.FollowsFiles(), nil
+}
 
-	var wg sync.WaitGroup
-	errs := make([]error, 2)
+// FollowsFiles reports whether the input has files that are read as they grow.
+func (l *Loader) FollowsFiles() bool { return l.opt.Follow && len(l.filePaths()) > 0 }
+
+// startSpooling starts to copy the pipes and the followed files. The channel is closed once the files have been copied
+// up to their ends.
+func (l *Loader) startSpooling(ctx context.Context, wg *sync.WaitGroup) <-chan struct{} {
 	for _, s := range l.allInputs() {
 		if s.spooler != nil && !s.spooler.followed && !s.spooler.ended() {
 			wg.Go(func() { s.spooler.run(ctx) })
 		}
 	}
-	if l.opt.Batch {
-		wg.Wait()
-		return panics.Catch(func() error { return l.runBatch(ctx) })
+
+	caughtUp := make(chan struct{})
+	if !l.FollowsFiles() {
+		close(caughtUp)
+		return caughtUp
 	}
-	if l.opt.Follow && len(l.filePaths()) > 0 {
-		live = true
-		l.following.Store(true)
-		wg.Go(func() { l.followFiles(ctx) })
+	l.following.Store(true)
+	wg.Go(func() { l.followFiles(ctx, sync.OnceFunc(func() { close(caughtUp) })) })
+	return caughtUp
+}
+
+func (l *Loader) run(ctx context.Context) error {
+	live, err := l.open()
+	if err != nil {
+		return err
 	}
+
+	var wg sync.WaitGroup
+	errs := make([]error, 2)
+	l.startSpooling(ctx, &wg)
 	l.publish(ctx, func(u *tui.Update) {
 		u.Live = live
 		u.Loading = l.progress()
@@ -284,7 +297,7 @@ func (l *Loader) run(ctx context.Context) error {
 	wg.Go(func() { errs[1] = panics.Catch(func() error { return l.indexAll(ctx) }) })
 	wg.Wait()
 
-	if a.Limits.Calendar.HasLearned() {
+	if l.analysis.Limits.Calendar.HasLearned() {
 		errs = append(errs, panics.Catch(func() error { return l.redate(ctx) }))
 	}
 	l.publish(ctx, func(u *tui.Update) {
@@ -292,23 +305,6 @@ func (l *Loader) run(ctx context.Context) error {
 		u.Loading = nil
 	})
 	return errors.Join(errs...)
-}
-
-// runBatch analyzes the input, which must have ended, and then indexes it.
-func (l *Loader) runBatch(ctx context.Context) error {
-	for _, s := range l.allInputs() {
-		if s.spooler != nil && s.spooler.err != nil {
-			return fmt.Errorf("read %s: %w", s.src.Name, s.spooler.err)
-		}
-	}
-	if err := l.analyze(ctx, 0, 1); err != nil {
-		return err
-	}
-
-	if l.opt.IndexOnly != nil {
-		l.need = l.opt.IndexOnly(l.latest) // no other goroutine changes it
-	}
-	return l.indexAll(ctx)
 }
 
 // newInput decides how the lines of s are read back.
@@ -335,6 +331,9 @@ func (l *Loader) canGrow(s *parser.Source) bool {
 	}
 	if s.Size() == 0 && fileio.IsPipe(s.Name) {
 		return true
+	}
+	if l.batch != nil { // it must miss no line, and a growing file is parsed only as plain text
+		return l.opt.Follow && s.IsPlainText()
 	}
 	return l.opt.Follow && !isArchiveOrCompressed(s.Name)
 }
@@ -464,8 +463,11 @@ func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error 
 
 	nodeOf := cachedNodeNames(o.History.Set)
 	var moments []diagnosis.Moment
-	if !l.opt.Batch {
+	if l.batch == nil {
 		moments = o.Timeline()
+	} else {
+		l.batch.overlaps = o.Overlaps
+		l.batch.offsetOf = o.History.OffsetOf
 	}
 	subjects := o.Subjects()
 	l.index.SetClock(o.History.OffsetOf)
@@ -481,6 +483,7 @@ func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error 
 		u.NodeOf = nodeOf
 		u.CircuitIn = o.Rules.CircuitIn
 		u.Subjects = subjects
+		u.Rules = o.Rules
 		u.Dials = o.Network.Runs
 		u.Changes = o.Changes
 	})

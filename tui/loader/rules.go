@@ -40,9 +40,6 @@ func (l *Loader) Meaning(e *event.Event) *tui.Meaning {
 	return out
 }
 
-// Rules returns the rules. It must not be called before the first result.
-func (l *Loader) Rules() *rules.Set { return l.analysis.Rules }
-
 // RuleLines implements query.RuleLines.
 func (l *Loader) RuleLines(ctx context.Context, pattern string, found func(source string, line int)) error {
 	<-l.ready

@@ -18,6 +18,7 @@ import (
 	"zlog/internal/input/evidence"
 	"zlog/internal/input/fileio"
 	"zlog/internal/input/record"
+	"zlog/internal/input/streams"
 	"zlog/internal/input/survey"
 	"zlog/internal/model/dial"
 	"zlog/internal/model/history"
@@ -69,8 +70,9 @@ type Outcome struct {
 	Result     *diagnosis.Result
 	History    *history.History
 	Views      *views.Views
-	Network    *dial.Network // the dials found in the logs
-	ReadFailed bool          // a source could not be read completely
+	Network    *dial.Network    // the dials found in the logs
+	Overlaps   streams.Overlaps // the lines that several sources have
+	ReadFailed bool             // a source could not be read completely
 
 	Evidence *evidence.Report // the checks on configurations, certificates and lists
 	Rules    *rules.Set       // the rules that produced Result

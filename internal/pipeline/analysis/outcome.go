@@ -31,7 +31,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	}
 	addDisplayNames(history, res)
 
-	out := &Outcome{Result: res, History: history, Network: history.Dials, Rules: a.Rules}
+	out := &Outcome{Result: res, History: history, Network: history.Dials, Rules: a.Rules, Overlaps: sess.overlaps}
 	out.record = sess.History.Record
 	out.Survey = sess.survey.ByNode(history)
 

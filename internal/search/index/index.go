@@ -14,6 +14,7 @@ import (
 	"sync"
 	"time"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/survey"
 )
@@ -166,6 +167,26 @@ func (idx *Index) CorrectedTime(id uint32) time.Time {
 		return time.Time{}
 	}
 	return time.UnixMilli(r.at - idx.writers[r.writer].offset).UTC()
+}
+
+// Neighbor returns the record that the same host wrote to the same file before (step -1) or after (step 1) another, and
+// reports whether there is one.
+func (idx *Index) Neighbor(id uint32, step int) (uint32, bool) {
+	idx.mu.RLock()
+	defer idx.mu.RUnlock()
+	hostOf := func(id uint32) string {
+		_, r := idx.record(id)
+		return diagnosis.StreamHost(idx.writers[r.writer].stream)
+	}
+
+	f, _ := idx.record(id)
+	host := hostOf(id)
+	for i := idx.ordinal(id) + step; i >= 0 && i < f.count; i += step {
+		if hostOf(f.id(i)) == host {
+			return f.id(i), true
+		}
+	}
+	return 0, false
 }
 
 func (idx *Index) ordinal(id uint32) int {

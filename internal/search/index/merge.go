@@ -229,6 +229,15 @@ func (idx *Index) SortByRow(ids []uint32) []uint32 {
 	return out
 }
 
+// SortByTime is like SortByRow, but keeps the records that were added since the last Merge.
+func (idx *Index) SortByTime(ids []uint32) []uint32 {
+	if idx.Len() == idx.Added() {
+		return idx.SortByRow(ids)
+	}
+	slices.SortStableFunc(ids, func(a, b uint32) int { return idx.CorrectedTime(a).Compare(idx.CorrectedTime(b)) })
+	return ids
+}
+
 // sortKey returns the time by which Merge sorts a record: the latest corrected time in its run up to that record.
 func (idx *Index) sortKey(id uint32) int64 {
 	c := idx.chunks[id>>chunkBits]

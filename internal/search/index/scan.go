@@ -18,7 +18,16 @@ type Query struct {
 	Keep  func(*event.Event) bool
 	Need  []byte
 	Match func(line []byte) bool
+	// Confirm has the last word on a record that matches so far, given the parsed record and the line that Match
+	// accepted. It is slow, and requires Match.
+	Confirm func(e *event.Event, line []byte) bool
+	// Resume limits the scan to what the files have gained since the last scan with the same Bookmark.
+	Resume Bookmark
 }
+
+// A Bookmark holds the number of records that have been scanned in each file. The last one is scanned again, because it
+// may have gained lines.
+type Bookmark map[*File]int
 
 // Scan searches each file in turn and passes the IDs of matching records to found in batches, along with its progress
 // in bytes. It reads from disk only if q has Need or Match.
@@ -39,7 +48,8 @@ func (idx *Index) Scan(ctx context.Context, q Query, found func(ids []uint32, do
 	}
 	for _, f := range files {
 		s := fileSearcher{
-			idx: idx, f: f, keep: q.Keep, need: need, match: q.Match, done: done, total: total, found: found,
+			idx: idx, f: f, keep: q.Keep, need: need, match: q.Match, confirm: q.Confirm, resume: q.Resume,
+			done: done, total: total, found: found,
 		}
 		if err := s.run(ctx); err != nil {
 			return err
@@ -56,6 +66,8 @@ type fileSearcher struct {
 	keep        func(*event.Event) bool
 	need        *textFinder
 	match       func([]byte) bool
+	confirm     func(*event.Event, []byte) bool
+	resume      Bookmark
 	found       func([]uint32, int64, int64)
 	done, total int64
 	start, end  int64
@@ -65,17 +77,23 @@ type fileSearcher struct {
 	recordEnd   int  // first line after the current record
 	decided     bool // the current record is already in the batch or was rejected
 	batch       []uint32
+	batchLines  [][]byte    // the matching line of each record in batch, if confirm is set
 	head        event.Event // passed to keep; reused, so that it is not allocated for each record
 }
 
 const scanBlockBytes = 256 << 10
 
-func (s *fileSearcher) run(ctx context.Context) error {
+// listRecords sets the records to scan, and the bytes that hold them.
+func (s *fileSearcher) listRecords() {
 	s.idx.mu.RLock()
 	s.start = s.f.checkpoints[0]
 	s.end = s.f.end
-	for i := range s.f.count {
+	first := max(0, s.resume[s.f]-1)
+	for i := first; i < s.f.count; i++ {
 		s.ids = append(s.ids, s.f.id(i))
+	}
+	if s.resume != nil {
+		s.resume[s.f] = s.f.count
 	}
 	inLineOrder := s.f.inLineOrder
 	s.idx.mu.RUnlock()
@@ -83,6 +101,18 @@ func (s *fileSearcher) run(ctx context.Context) error {
 	if !inLineOrder {
 		sort.SliceStable(s.ids, func(a, b int) bool { return s.f.firstLineOf(s.ids[a]) < s.f.firstLineOf(s.ids[b]) })
 	}
+
+	if first > 0 {
+		checkpoint := s.f.firstLineOf(s.ids[0]) / checkpointInterval
+		s.line = checkpoint * checkpointInterval
+		s.idx.mu.RLock()
+		s.start = s.f.checkpoints[checkpoint]
+		s.idx.mu.RUnlock()
+	}
+}
+
+func (s *fileSearcher) run(ctx context.Context) error {
+	s.listRecords()
 	if s.match == nil && s.need == nil || len(s.ids) == 0 {
 		return s.filterHeads(ctx)
 	}
@@ -121,10 +151,35 @@ func (s *fileSearcher) run(ctx context.Context) error {
 			s.matchLines(buf[:end])
 		}
 		buffered = copy(buf, buf[end:buffered])
-		s.found(s.batch, s.done+at-s.start, s.total)
+		s.found(s.confirmed(), s.done+at-s.start, s.total)
 		s.batch = nil
+		s.batchLines = nil
 	}
 	return nil
+}
+
+// addToBatch adds a record whose line has matched.
+func (s *fileSearcher) addToBatch(id uint32, line []byte) {
+	s.batch = append(s.batch, id)
+	if s.confirm != nil {
+		s.batchLines = append(s.batchLines, bytes.Clone(line))
+	}
+}
+
+// confirmed returns the records of the batch that s.confirm accepts.
+func (s *fileSearcher) confirmed() (ids []uint32) {
+	if s.confirm == nil {
+		return s.batch
+	}
+	for done := 0; done < len(s.batch); {
+		for _, e := range s.idx.ReadBatch(s.batch[done:]) {
+			if s.confirm(&e, s.batchLines[done]) {
+				ids = append(ids, s.batch[done])
+			}
+			done++
+		}
+	}
+	return ids
 }
 
 // searchBlock examines only the lines of b that contain s.need. Counting the newlines between them is much cheaper than
@@ -152,7 +207,7 @@ func (s *fileSearcher) searchBlock(b []byte) {
 		}
 
 		if s.match == nil || s.match(b[begin:end]) {
-			s.addCurrentRecord()
+			s.addCurrentRecord(b[begin:end])
 		}
 
 		at = begin
@@ -179,7 +234,7 @@ func (s *fileSearcher) hasRecordWithin(n int) bool {
 }
 
 // addCurrentRecord adds the record that contains the current line to the batch, unless it is already there.
-func (s *fileSearcher) addCurrentRecord() {
+func (s *fileSearcher) addCurrentRecord(line []byte) {
 	n := sort.Search(len(s.ids)-s.next, func(i int) bool {
 		_, r := s.idx.record(s.ids[s.next+i])
 		return int(r.line) > s.line
@@ -199,7 +254,7 @@ func (s *fileSearcher) addCurrentRecord() {
 	}
 	s.decided = true
 	if s.keeps(id) {
-		s.batch = append(s.batch, id)
+		s.addToBatch(id, line)
 	}
 }
 
@@ -247,7 +302,7 @@ func (s *fileSearcher) matchLines(b []byte) {
 		}
 		if s.match(line) {
 			s.decided = true
-			s.batch = append(s.batch, s.ids[s.next-1])
+			s.addToBatch(s.ids[s.next-1], line)
 		}
 	}
 }

@@ -1,63 +1,114 @@
 package query
 
 import (
+	"bytes"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
 )
 
 // fieldMatcher matches a field such as peerId=ctrl3 in a raw line of any log format.
 type fieldMatcher struct {
-	key, value string
-	negated    bool
-	re         *regexp.Regexp
+	key     string
+	values  []string // the alternatives, in which * is any text
+	negated bool
+	prefix  *regexp.Regexp // matches the rest of a line if it starts with one of the values
+	whole   *regexp.Regexp // matches one of the values and nothing else
 }
 
-var fieldTermPattern = regexp.MustCompile(`^([A-Za-z_][\w.-]*)(!?=)(.+)$`)
+const keyPattern = `[A-Za-z_][\w.-]*`
 
-// parseField parses key=value and key!=value. The value may be quoted and may contain * wildcards.
-//
-// Every log format separates a key from its value by punctuation only, so a regular expression can match the field
-// without parsing the line.
-func parseField(t token) (fieldMatcher, bool) {
+var fieldTermPattern = regexp.MustCompile(`^(` + keyPattern + `)(!?=)(.+)$`)
+
+// parseField parses key=value and key!=value. The value may be quoted, may contain * wildcards, and may be a list such
+// as a|"b c".
+func parseField(t token) (*fieldMatcher, bool) {
 	m := fieldTermPattern.FindStringSubmatch(t.text)
 	if m == nil {
-		return fieldMatcher{}, false
+		return nil, false
 	}
-	f := fieldMatcher{key: m[1], value: strings.Trim(m[3], `"`), negated: t.negated != (m[2] == "!=")}
-	if strings.Trim(f.value, "*") == "" {
-		f.value = "*"
+	f := &fieldMatcher{key: m[1], values: []string{m[3]}, negated: t.negated != (m[2] == "!=")}
+	if listPattern.FindString(m[3]) == m[3] {
+		f.values = alternativePattern.FindAllString(m[3], -1)
+	}
+	for i, value := range f.values {
+		value = strings.TrimPrefix(value, f.key+"=") // peer=a|peer=b
+		if f.values[i] = strings.Trim(value, `"`); strings.Trim(f.values[i], "*") == "" {
+			f.values[i] = "*"
+		}
 	}
 
-	key := regexp.QuoteMeta(f.key)
-	if i := strings.LastIndexByte(f.key, '.'); i >= 0 { // a nested field is logged under its last name
-		key = "(?:" + key + "|" + regexp.QuoteMeta(f.key[i+1:]) + ")"
-	}
-	value := strings.ReplaceAll(regexp.QuoteMeta(f.value), `\*`, `[^"\]]*`)
-
-	// MustCompile cannot panic, because the key and the value are quoted.
-	f.re = regexp.MustCompile(`(?i)(?:^|[^\w.-])` + key + `\\?"?\s*[:=]\s*[\\\["{]*` + value + `(?:$|[^\w.:-])`)
+	// MustCompile cannot panic, because the values are quoted.
+	f.prefix = regexp.MustCompile(`(?i)^[\\\["{]*` + f.pattern(`[^"\]]*`) + `(?:$|[^\w.:-])`)
+	f.whole = regexp.MustCompile(`(?is)^` + f.pattern(`.*`) + `$`)
 	return f, true
 }
 
-// requiredText returns lower-case text that every matching line contains, or nil.
-func (f *fieldMatcher) requiredText() []byte {
-	if f.negated || !textutil.IsPrintableASCII(f.value) {
-		return nil
+// pattern returns a regular expression for the values, given one for a wildcard.
+func (f *fieldMatcher) pattern(wildcard string) string {
+	var patterns []string
+	for _, value := range f.values {
+		patterns = append(patterns, strings.ReplaceAll(regexp.QuoteMeta(value), `\*`, wildcard))
 	}
-	best := ""
-	for part := range strings.SplitSeq(f.value, "*") {
-		if len(part) > len(best) {
-			best = part
+	return "(?:" + strings.Join(patterns, "|") + ")"
+}
+
+// literals returns the longest text without a wildcard in each value.
+func (f *fieldMatcher) literals() (all []string) {
+	for _, value := range f.values {
+		all = append(all, slices.MaxFunc(strings.Split(value, "*"), func(a, b string) int { return len(a) - len(b) }))
+	}
+	return all
+}
+
+// term returns the term that tests f.
+func (f *fieldMatcher) term(known Names) Term {
+	t := Term{Description: "field match", Negated: f.negated, field: f}
+	literals := f.literals()
+	if isDerivedKey(f.key) {
+		literals = append(literals, known.idsOf(f.whole.MatchString)...)
+	}
+
+	var patterns []string
+	var texts [][]byte
+	for _, text := range literals {
+		texts = append(texts, []byte(strings.ToLower(text)))
+		if text != "" {
+			patterns = append(patterns, regexp.QuoteMeta(text))
 		}
 	}
-	if best == "" {
-		return nil
+	t.highlight = strings.Join(patterns, "|")
+	if len(texts) == 1 && len(texts[0]) > 0 && !f.negated && textutil.IsPrintableASCII(literals[0]) {
+		t.requiredText = texts[0]
 	}
-	return []byte(strings.ToLower(best))
+
+	inLine := f.lineTest()
+	if !isDerivedKey(f.key) {
+		t.matchLine = func(_, low []byte) bool { return inLine(low) }
+		return t
+	}
+
+	t.matchLine = func(_, low []byte) bool {
+		return slices.ContainsFunc(texts, func(text []byte) bool { return bytes.Contains(low, text) })
+	}
+	t.matchRecord = func(keys *Keys, e *event.Event, low []byte) bool {
+		return inLine(low) || slices.ContainsFunc(keys.spellings(e, f.key), f.whole.MatchString)
+	}
+	return t
+}
+
+// lineTest returns a function that reports whether a line in lower case has the field.
+func (f *fieldMatcher) lineTest() func(low []byte) bool {
+	key := newFieldPath(f.key)
+	hasWildcard := strings.Contains(strings.Join(f.values, ""), "*")
+	isWanted := func(rest []byte) bool {
+		return f.prefix.Match(rest) || hasWildcard && f.whole.Match(enclosedValue(rest))
+	}
+	return func(low []byte) bool { return key.hasValue(low, isWanted) }
 }
 
 // filterKeys lists the built-in filter keys, each with an example.
@@ -121,7 +172,7 @@ func (q *Query) Warning(known Names) string {
 	for _, t := range q.Terms {
 		op, v := splitOperator(strings.TrimPrefix(strings.TrimPrefix(t.Text, "!"), "node"))
 		if hasKey(strings.TrimPrefix(t.Text, "!"), "node") && op != "" && len(known.Nodes) > 0 {
-			for _, n := range strings.Split(v, ",") {
+			for _, n := range splitNodes(v) {
 				nodes := known.withNodesCalled(n)
 				if !slices.ContainsFunc(known.Nodes, func(name string) bool { return matchAnyGlob(nodes, name) }) {
 					out = append(out, "unknown node “"+n+"”; known nodes: "+strings.Join(known.Nodes, ", "))

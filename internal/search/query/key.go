@@ -20,7 +20,7 @@ func parseKeyedTerm(s string, known Names) (t Term, ok bool, err error) {
 		t, err = parseLevelTerm(s[len("level"):])
 	case hasKey(s, "node"):
 		op, v := splitOperator(s[len("node"):])
-		list := strings.Split(v, ",")
+		list := splitNodes(v)
 		nodes := known.withNodesCalled(list...)
 		t = Term{
 			Description: "logged by " + strings.Join(list, " or "),
@@ -58,6 +58,9 @@ func parseKeyedTerm(s string, known Names) (t Term, ok bool, err error) {
 	}
 	return t, true, err
 }
+
+// splitNodes splits ctrl1,ctrl2 or ctrl1|ctrl2.
+func splitNodes(list string) []string { return strings.Split(strings.ReplaceAll(list, "|", ","), ",") }
 
 func hasKey(s, key string) bool {
 	rest, ok := strings.CutPrefix(s, key)
@@ -99,22 +102,30 @@ func comparisons[T cmp.Ordered]() map[string]func(a, b T) bool {
 	}
 }
 
-// Restrict adds the terms for --node, --since and --until, each of which may be empty.
-func (q *Query) Restrict(known Names, node string, since, until timespec.Spec) {
-	if node != "" {
-		t, _, _ := parseKeyedTerm("node="+node, known) // any name is valid
-		t.Text = "node=" + node
+// Flags are the conditions that a command line adds to a filter. Each may be empty.
+type Flags struct {
+	Nodes        []string
+	Since, Until timespec.Spec
+}
+
+// Restrict adds the terms for the flags.
+func (q *Query) Restrict(flags Flags) {
+	if len(flags.Nodes) > 0 {
+		text := "node=" + strings.Join(flags.Nodes, ",")
+		t, _, _ := parseKeyedTerm(text, q.known) // any name is valid
+		t.Text = text
 		q.Terms = append(q.Terms, t)
 	}
-	if since != (timespec.Spec{}) {
-		q.Terms = append(q.Terms, Term{testsTime: true, matchMeta: func(h *recordMeta) bool {
-			return !h.e.Time.Before(since.Resolve(h.begin, h.end))
-		}})
+
+	if flags.Since != (timespec.Spec{}) {
+		isLateEnough := func(h *recordMeta) bool { return !h.e.Time.Before(flags.Since.Resolve(h.begin, h.end)) }
+		q.Terms = append(q.Terms,
+			Term{Text: "--since", Description: "since this time", testsTime: true, matchMeta: isLateEnough})
 	}
-	if until != (timespec.Spec{}) {
-		q.Terms = append(q.Terms, Term{testsTime: true, matchMeta: func(h *recordMeta) bool {
-			return !h.e.Time.After(until.Resolve(h.begin, h.end))
-		}})
+	if flags.Until != (timespec.Spec{}) {
+		isEarlyEnough := func(h *recordMeta) bool { return !h.e.Time.After(flags.Until.Resolve(h.begin, h.end)) }
+		q.Terms = append(q.Terms,
+			Term{Text: "--until", Description: "until this time", testsTime: true, matchMeta: isEarlyEnough})
 	}
 }
 

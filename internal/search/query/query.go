@@ -12,11 +12,12 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/rules"
 )
 
 // Query is a parsed filter or search. A record matches if it satisfies every term.
 //
-//	word  this|that  !not  "exact text"  key=value  key>2  /regex/  ~fuzzy
+//	word  this|"that text"  !not  "exact text"  key=value  key>2  /regex/  ~fuzzy
 //	ctrl2  error  20:00:50-20:00:58    (a name, a level, a time range; quote them to match text)
 //	about=wiki  level>=warn  node=ctrl2,ctrl3  rule:raft-*  source:ctrl1*  since:10m  until:19:40
 type Query struct {
@@ -25,26 +26,33 @@ type Query struct {
 	warnings  []string       // about possible typos
 	Highlight *regexp.Regexp // finds the text to highlight; nil if no term matches text
 	Day       time.Time      // the date that times of day refer to
-	Records   []uint32       // if not nil, only these can match
+	known     Names
+	Records   []uint32 // if not nil, only these can match
 }
 
 // Term is one condition of a query. It tests a record's metadata, its raw line or the rules that match it.
 type Term struct {
-	Text         string // as typed
-	Description  string // how the term was interpreted, for the preview
-	Negated      bool
-	matchMeta    func(h *recordMeta) bool
-	matchLine    func(line, low []byte) bool
-	requiredText []byte   // lower-case text that every match contains, or nil
-	isVerbatim   bool     // matchLine needs the line neither decoded nor in lower case
-	ownNodes     []string // their records count as satisfying matchLine
-	testsTime    bool     // matchMeta depends on when the log begins or ends
+	Text        string // as typed
+	Description string // how the term was interpreted, for the preview
+	Negated     bool
+	matchMeta   func(h *recordMeta) bool
+	matchLine   func(line, low []byte) bool
+	// matchRecord is the test if it is set. A line can then satisfy it only if it satisfies matchLine.
+	matchRecord  func(keys *Keys, e *event.Event, low []byte) bool
+	field        *fieldMatcher // set for key=value
+	requiredText []byte        // lower-case text that every match contains, or nil
+	isVerbatim   bool          // matchLine needs the line neither decoded nor in lower case
+	ownNodes     []string      // their records count as satisfying matchLine
+	testsTime    bool          // matchMeta depends on when the log begins or ends
 	rule         string
 	highlight    string // regular expression for the text to highlight
 }
 
 // IsInterpreted reports whether the term was taken for a level, a time or a node rather than for text.
 func (t *Term) IsInterpreted() bool { return t.matchMeta != nil || t.ownNodes != nil }
+
+// TestsTime reports whether the term selects a time.
+func (t *Term) TestsTime() bool { return t.testsTime }
 
 // recordMeta is the input to a term that tests a record's metadata.
 type recordMeta struct {
@@ -58,6 +66,7 @@ type recordMeta struct {
 type Names struct {
 	Nodes, Sources []string
 	Subjects       []diagnosis.Subject
+	Rules          *rules.Set        // say which service, client, peer or address a record is about; may be nil
 	displayNames   map[string]string // by node
 }
 
@@ -72,8 +81,8 @@ func (known Names) withNodesCalled(names ...string) []string {
 }
 
 // NamesIn returns the names in a result, and those of some subjects.
-func NamesIn(r *diagnosis.Result, subjects []diagnosis.Subject) Names {
-	n := Names{Subjects: subjects, displayNames: r.DisplayNames()}
+func NamesIn(r *diagnosis.Result, subjects []diagnosis.Subject, set *rules.Set) Names {
+	n := Names{Subjects: subjects, Rules: set, displayNames: r.DisplayNames()}
 	for i := range r.Nodes {
 		n.Nodes = append(n.Nodes, r.Nodes[i].Name)
 	}
@@ -101,7 +110,7 @@ var errOpenQuote = errors.New(`missing closing quote; write "exact text" or key=
 // Parse parses a query. It returns nil if s has no terms. Its error is a *SyntaxError.
 func Parse(s string, known Names) (*Query, error) {
 	s = strings.TrimSpace(strings.ToValidUTF8(s, "\ufffd")) // plain mode may read invalid UTF-8
-	q := &Query{Text: s}
+	q := &Query{Text: s, known: known}
 	if s == "" {
 		return nil, nil
 	}
@@ -131,6 +140,12 @@ func Parse(s string, known Names) (*Query, error) {
 	return q, nil
 }
 
+// All returns a query without terms, which matches every record.
+func All(known Names) *Query { return &Query{known: known} }
+
+// With returns a query that has other terms, but otherwise the settings of q.
+func (q *Query) With(terms ...Term) *Query { return &Query{Terms: terms, Day: q.Day, known: q.known} }
+
 // compileHighlight sets q.Highlight from the terms.
 func (q *Query) compileHighlight() {
 	var patterns []string
@@ -148,14 +163,37 @@ func (q *Query) compileHighlight() {
 var logLinePrefix = regexp.MustCompile(`^(\{"|time="|\[ *\d+\.\d+\] |\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d\S* \S)`)
 
 // isPastedLine reports whether s looks like a whole log line, which is searched for literally.
-func isPastedLine(s string) bool { return logLinePrefix.MatchString(s) || len(s) > 160 }
+func isPastedLine(s string) bool {
+	return logLinePrefix.MatchString(s) || len(s) > 160 && !strings.Contains(s, `"|"`)
+}
 
 type token struct {
-	raw     string
-	offset  int // of raw in the query
-	text    string
-	exact   bool
-	negated bool
+	raw          string
+	offset       int // of raw in the query
+	text         string
+	exact        bool
+	alternatives []string // set if some of them are in quotes, which they keep
+	negated      bool
+}
+
+const (
+	alternative = `(?:"[^"]+"|[^\s"|]+)`
+	listOfTwo   = alternative + `(?:\|` + alternative + `)+`
+)
+
+var (
+	alternativePattern = regexp.MustCompile(alternative)
+	listPattern        = regexp.MustCompile(`^` + listOfTwo)
+	fieldListPattern   = regexp.MustCompile(`^` + keyPattern + `!?=` + listOfTwo)
+)
+
+// quotedAlternatives returns the start of s if it is a list such as "log not found"|timeout, and otherwise "".
+func quotedAlternatives(s string) string {
+	list := listPattern.FindString(s)
+	if !strings.Contains(list, `"`) || s[0] == '/' || fieldListPattern.MatchString(s) {
+		return ""
+	}
+	return list
 }
 
 // tokenize splits query at spaces that are not inside quotes or a /regex/.
@@ -173,7 +211,10 @@ func tokenize(query string) ([]token, error) {
 		if end < 0 {
 			end = len(s)
 		}
-		switch {
+		switch list := quotedAlternatives(s); {
+		case list != "":
+			t.text, s = list, s[len(list):]
+			t.alternatives = alternativePattern.FindAllString(list, -1)
 		case s[0] == '"':
 			n := strings.IndexByte(s[1:], '"')
 			if n < 0 {
@@ -186,7 +227,9 @@ func tokenize(query string) ([]token, error) {
 			n := strings.IndexByte(s[1:], '/') + 2
 			t.text, s = s[:n], s[n:]
 		default:
-			if at := strings.Index(s, `="`); at >= 0 && at < end { // key="more words"
+			if field := fieldListPattern.FindString(s); strings.Contains(field, `"`) {
+				end = len(field)
+			} else if at := strings.Index(s, `="`); at >= 0 && at < end { // key="more words"
 				n := strings.IndexByte(s[at+2:], '"')
 				if n < 0 {
 					return nil, &SyntaxError{query, t.offset, errOpenQuote}
@@ -205,6 +248,11 @@ func tokenize(query string) ([]token, error) {
 }
 
 func (q *Query) parseTerm(t token, known Names) (Term, error) {
+	if t.alternatives != nil {
+		parsed, err := anyOfTerm(t.alternatives, known)
+		parsed.Negated = t.negated
+		return parsed, err
+	}
 	if t.exact {
 		parsed := exactTerm(t.text)
 		parsed.Negated = t.negated
@@ -224,13 +272,7 @@ func (q *Query) parseTerm(t token, known Names) (Term, error) {
 
 	if f, ok := parseField(t); ok {
 		q.checkKeyTypo(f.key, "=", "a field match")
-		return Term{
-			Description:  "field match",
-			Negated:      f.negated,
-			requiredText: f.requiredText(),
-			matchLine:    func(line, _ []byte) bool { return f.re.Match(line) },
-			highlight:    regexp.QuoteMeta(f.value),
-		}, nil
+		return f.term(known), nil
 	}
 
 	if parsed, ok := q.parseComparison(t.text); ok {
@@ -256,6 +298,34 @@ func exactTerm(s string) Term {
 		matchLine:    func(_, low []byte) bool { return containsText(low, text) },
 		highlight:    regexp.QuoteMeta(s),
 	}
+}
+
+// anyOfTerm returns a term for a list of phrases in quotes and words.
+func anyOfTerm(alternatives []string, known Names) (Term, error) {
+	t := Term{Description: "any of these texts"}
+	var parts []Term
+	var patterns []string
+	for _, text := range alternatives {
+		part, isSubject := parseSubjectTerm(text, known)
+		var err error
+		if text[0] == '"' {
+			part = exactTerm(strings.Trim(text, `"`))
+		} else if !isSubject {
+			part, err = parseTextTerm(text)
+		}
+		if err != nil {
+			return t, err
+		}
+		parts = append(parts, part)
+		patterns = append(patterns, part.highlight)
+		t.ownNodes = append(t.ownNodes, part.ownNodes...)
+	}
+
+	t.highlight = strings.Join(slices.DeleteFunc(patterns, func(p string) bool { return p == "" }), "|")
+	t.matchLine = func(line, low []byte) bool {
+		return slices.ContainsFunc(parts, func(part Term) bool { return part.matchLine(line, low) })
+	}
+	return t, nil
 }
 
 // parseTextTerm parses word, this|that, /regex/ and ~fuzzy. A word that contains regular expression metacharacters

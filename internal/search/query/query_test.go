@@ -1,11 +1,19 @@
 package query
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"zlog/internal/base/fuzzseed"
+	"zlog/internal/data/event"
 )
+
+// matchesLine reports whether q matches a record that has only a raw line.
+func matchesLine(q *Query, line string) bool {
+	confirm := q.recordFilter()
+	return q.lineFilter()([]byte(line)) && (confirm == nil || confirm(&event.Event{}, []byte(line)))
+}
 
 func TestFieldFilters(t *testing.T) {
 	for _, test := range []struct {
@@ -33,13 +41,32 @@ func TestFieldFilters(t *testing.T) {
 		{"address=tls:127.0.1.2:6262", `{"address":"tls:127.0.1.2:6262"}`, true},
 		{"peer=*", `{"peer":"x"}`, true},
 		{"peer=*", `{"level":"info"}`, false},
+		{"peer.ID=ctrl1", `{"peer":{"Suffrage":0,"ID":"ctrl1"}}`, true},
+		{"peer.ID=ctrl1", `level=info peer="{\"ID\":\"ctrl1\"}"`, true},
+		{"peer.ID=ctrl1", `INFO x: {peer=[{Suffrage:Voter ID:ctrl1}]} y`, true},
+		{"peer.ID=ctrl1", `{"peer.ID":"ctrl1"}`, true},
+		{"peer.ID=ctrl1", `{"peer":{"ID":"ctrl2"},"target":{"ID":"ctrl1"}}`, false},
+		{"peer.ID=ctrl1", `{"peer":{"via":{"ID":"ctrl1"}}}`, false},
+		{"peer.ID=ctrl1", `{"peer":"x","ID":"ctrl1"}`, false},
+		{"peers.id=b", `{"peers":[{"id":"a"},{"id":"b"}]}`, true},
+		{"peers.1.id=b", `{"peers":[{"id":"a"},{"id":"b"}]}`, true},
+		{"peers.0.id=b", `{"peers":[{"id":"a"},{"id":"b"}]}`, false},
+		{"fields.term=2", `{"term":2}`, true},
+		{"fields.peer.ID=ctrl1", `{"peer":{"ID":"ctrl1"}}`, true},
+		{`error="*refused*"`, `{"error":"Get \"https://[::1]\": connection refused"}`, true},
+		{`error="*refused*"`, `ERROR x: {error=[dial [::1]:1: refused]} y`, true},
+		{`error="*refused*"`, `{"error":"EOF","msg":"refused"}`, false},
+		{"term=1|2", `{"term":2}`, true},
+		{"term=1|term=2", `{"term":2}`, true},
+		{`error="a b"|"c d" term=2`, `{"error":"c d","term":2}`, true},
+		{`error="a b"|"c d"`, `{"error":"EOF","msg":"c d"}`, false},
 	} {
 		q, err := Parse(test.filter, Names{})
 		if err != nil || q.Terms[0].Description != "field match" {
 			t.Errorf("%s: %v, %+v", test.filter, err, q)
 			continue
 		}
-		if got := q.lineFilter()([]byte(test.line)); got != test.want {
+		if got := matchesLine(q, test.line); got != test.want {
 			t.Errorf("%s of %s: %t", test.filter, test.line, got)
 		}
 		if need := string(q.requiredText()); test.want && !strings.Contains(strings.ToLower(test.line), need) {
@@ -61,6 +88,7 @@ func TestQuery_ComparesNumbers(t *testing.T) {
 		{"term>2", `{"last-term":9,"terminator":9,"term":1}`, false},
 		{"term>2", `{"msg":"long term","term":3}`, true},
 		{"peer.port>80", `{"peer":{"port":443}}`, true},
+		{"peer.port>80", `{"peer":{"ID":1},"port":443}`, false},
 		{"took>2", `{"took":"3ms"}`, false},
 		{"v>1", `{"v":"1.6.8"} v=19:30:00 v=inf`, false},
 		{"term>2", `{"msg":"expected term\u003e2"}`, true},
@@ -88,6 +116,7 @@ func FuzzQuery(f *testing.F) {
 			return
 		}
 		_ = q.Warning(Names{})
+		_ = q.Suggestions()
 		if match := q.lineFilter(); match != nil && match([]byte(line)) && !strings.Contains(strings.ToLower(line), string(q.requiredText())) {
 			t.Errorf("%q keeps %q, which lacks %q", s, line, q.requiredText())
 		}
@@ -96,7 +125,8 @@ func FuzzQuery(f *testing.F) {
 
 func TestQuery_TextAndRegexpTerms(t *testing.T) {
 	for text, want := range map[string]bool{"no quorum": true, "NO QUORUM": true, "(quorum|leader)": true, "quo.um": false, "/quo.um/": true, `q[u]orum`: true, "(": false,
-		"leader|quorum": true, "leader|member": false, "!leader": true, "there !quorum": false, "~qrm": true} {
+		"leader|quorum": true, "leader|member": false, "!leader": true, "there !quorum": false, "~qrm": true,
+		`"no leader"|"no quorum"`: true, `leader|"is no"`: true, `"is no"|leader there`: true, `"no leader"|"quorum no"`: false, `!"no leader"|"no quorum"`: false} {
 		q, err := Parse(text, Names{})
 		if err != nil {
 			t.Fatal(err)
@@ -123,5 +153,22 @@ func BenchmarkFuzzyWord(b *testing.B) {
 	b.SetBytes(int64(len(line)))
 	for b.Loop() {
 		match(line)
+	}
+}
+
+func TestQuery_SuggestsWhatWasMeant(t *testing.T) {
+	for filter, want := range map[string]string{
+		`term=2 error="connection refused"`: `term=2 error="*connection refused*"`,
+		`a OR "b c" AND NOT d`:              `a|"b c" !d`,
+		`leadership lost\|log not found`:    `"leadership lost"|"log not found"`,
+		`renew error`:                       `renew "error"`,
+	} {
+		q, err := Parse(filter, Names{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if !slices.ContainsFunc(q.Suggestions(), func(s Suggestion) bool { return s.Filter == want }) {
+			t.Errorf("%s: %v", filter, q.Suggestions())
+		}
 	}
 }

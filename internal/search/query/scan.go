@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 	"zlog/internal/search/index"
@@ -24,7 +25,7 @@ type Log interface {
 func (q *Query) Scan(log Log, nodeOf func(source, stream string) string) index.Query {
 	keep := q.metaFilter(log, nodeOf)
 	if nodeOf == nil || !slices.ContainsFunc(q.Terms, func(t Term) bool { return t.ownNodes != nil }) {
-		return index.Query{Keep: keep, Need: q.requiredText(), Match: q.lineFilter()}
+		return index.Query{Keep: keep, Need: q.requiredText(), Match: q.lineFilter(), Confirm: q.recordFilter()}
 	}
 
 	var source, stream, node string // of the record whose lines are being tested
@@ -37,7 +38,7 @@ func (q *Query) Scan(log Log, nodeOf func(source, stream string) string) index.Q
 		}
 	}
 
-	return index.Query{Match: bound.lineFilter(), Keep: func(e *event.Event) bool {
+	return index.Query{Match: bound.lineFilter(), Confirm: q.recordFilter(), Keep: func(e *event.Event) bool {
 		if e.Source != source || e.Stream != stream {
 			source, stream = e.Source, e.Stream
 			node = nodeOf(source, stream)
@@ -120,18 +121,43 @@ func (q *Query) lineFilter() func([]byte) bool {
 	decodes := slices.ContainsFunc(tests, func(t Term) bool { return !t.isVerbatim })
 	return func(line []byte) bool {
 		if decodes {
-			if bytes.IndexByte(line, '\\') >= 0 { // reports show decoded text, so a term may match either form
-				line = slices.Concat(line, []byte("\n"), []byte(jsonEscapes.Replace(string(line))))
-			}
+			line = withDecoded(line)
 			low = textutil.AppendLower(low[:0], line)
 		}
 		for i := range tests {
+			if tests[i].Negated && tests[i].matchRecord != nil {
+				continue // only the parsed record can rule it out
+			}
 			if tests[i].matchLine(line, low) == tests[i].Negated {
 				return false
 			}
 		}
 		return true
 	}
+}
+
+// recordFilter returns a predicate for the terms that test the parsed record, or nil if there are none.
+func (q *Query) recordFilter() func(e *event.Event, line []byte) bool {
+	tests := generic.Filter(q.Terms, func(t Term) bool { return t.matchRecord != nil })
+	if len(tests) == 0 {
+		return nil
+	}
+
+	keys := NewKeys(q.known)
+	var low []byte
+	return func(e *event.Event, line []byte) bool {
+		low = textutil.AppendLower(low[:0], withDecoded(line))
+		return generic.Every(tests, func(t Term) bool { return t.matchRecord(keys, e, low) != t.Negated })
+	}
+}
+
+// withDecoded appends to a line with JSON escapes a copy without them. Reports show decoded text, so a term may match
+// either form.
+func withDecoded(line []byte) []byte {
+	if bytes.IndexByte(line, '\\') < 0 {
+		return line
+	}
+	return slices.Concat(line, []byte("\n"), []byte(jsonEscapes.Replace(string(line))))
 }
 
 var jsonEscapes = strings.NewReplacer(`\u003e`, ">", `\u003c`, "<", `\u0026`, "&", `\"`, `"`, `\\`, `\`, `\/`, "/")

@@ -23,6 +23,16 @@ func (known Names) subjectsCalled(word string) (found []diagnosis.Subject) {
 	return found
 }
 
+// idsOf returns the IDs of the subjects whose names are wanted.
+func (known Names) idsOf(isWanted func(name string) bool) (ids []string) {
+	for _, s := range known.Subjects {
+		if isWanted(s.Name) {
+			ids = append(ids, s.IDs...)
+		}
+	}
+	return ids
+}
+
 // subjectTerm returns a term for the lines that some subjects logged, or that mention one by any of its identifiers.
 func subjectTerm(subjects []diagnosis.Subject) Term {
 	t := Term{isVerbatim: true}

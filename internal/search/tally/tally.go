@@ -21,8 +21,8 @@ type Counter struct {
 
 // A Row is a value and how often it was counted.
 type Row struct {
-	Value string `json:"value"`
-	Count int    `json:"count"`
+	Value string
+	Count int
 }
 
 // New returns a Counter that uses about budget bytes at most.

@@ -152,7 +152,7 @@ func (s *snapshot) close() {
 
 // search returns a page of the records that match a filter expression, in time order, and the number of matches.
 func (s *snapshot) search(ctx context.Context, filter string, offset, limit int) (ids []uint32, total int, err error) {
-	q, err := query.Parse(filter, query.NamesIn(s.result, s.subjects))
+	q, err := query.Parse(filter, query.NamesIn(s.result, s.subjects, s.analyzer.Rules))
 	if err != nil {
 		return nil, 0, fmt.Errorf("invalid filter: %w", err)
 	}

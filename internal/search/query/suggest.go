@@ -1,0 +1,119 @@
+package query
+
+import (
+	"slices"
+	"strings"
+
+	"zlog/internal/data/event"
+)
+
+// A Suggestion is a filter that the user may have meant.
+type Suggestion struct {
+	Reason string // what the user may have overlooked
+	Filter string
+}
+
+// Suggestions returns variants of the filter that are worth trying if it matches nothing.
+func (q *Query) Suggestions() (all []Suggestion) {
+	tokens, err := tokenize(q.Text)
+	if err != nil || isPastedLine(q.Text) {
+		return nil
+	}
+	add := func(reason, filter string) {
+		if filter != "" && filter != q.Text {
+			all = append(all, Suggestion{reason, filter})
+		}
+	}
+
+	if q.OperatorNote() != "" {
+		add("the operators are written differently", withOwnOperators(tokens))
+		return all
+	}
+	add("an alternative of several words needs quotes", asPhrases(q.Text))
+
+	for i, t := range q.Terms[:len(tokens)] {
+		with := func(text string) string {
+			return q.Text[:tokens[i].offset] + text + q.Text[tokens[i].offset+len(t.Text):]
+		}
+		switch {
+		case t.Negated:
+		case t.field != nil:
+			add("the text is only part of the field", with(t.field.asParts()))
+			add("the text is elsewhere in the line", with(t.field.asText()))
+		case t.Description == TimeRangeTerm || event.ParseLevel(t.Text) != event.LevelUnknown:
+			add("in quotes, "+t.Text+" is matched as text", with(`"`+t.Text+`"`))
+		}
+	}
+	return all
+}
+
+// asParts returns a term for the fields that contain one of the values.
+func (f *fieldMatcher) asParts() string {
+	var parts []string
+	for _, value := range f.values {
+		part := "*" + strings.Trim(value, "*") + "*"
+		if strings.ContainsAny(part, " |") {
+			part = `"` + part + `"`
+		}
+		parts = append(parts, part)
+	}
+	return f.key + "=" + strings.Join(parts, "|")
+}
+
+// asText returns a term for the lines that contain one of the values.
+func (f *fieldMatcher) asText() string { return `"` + strings.Join(f.literals(), `"|"`) + `"` }
+
+// asPhrases turns one two|three four, as grep -E reads it, into "one two"|"three four". It returns "" for other text.
+func asPhrases(text string) string {
+	text = strings.ReplaceAll(text, `\|`, "|")
+	if !strings.Contains(text, "|") || strings.ContainsAny(text, `"=!/`) {
+		return ""
+	}
+	return `"` + strings.ReplaceAll(text, "|", `"|"`) + `"`
+}
+
+// The words that other tools have as operators.
+var (
+	andWords = []string{"AND", "&&"}
+	orWords  = []string{"OR", "||", "|"}
+	notWords = []string{"NOT"}
+)
+
+// OperatorNote returns a warning if a term is an operator of other tools, or else "". Such a filter may well match
+// something, but hardly what was meant.
+func (q *Query) OperatorNote() string {
+	for _, t := range q.Terms {
+		var remedy string
+		switch {
+		case slices.Contains(andWords, t.Text):
+			remedy = "leave it out, because every term must match"
+		case slices.Contains(orWords, t.Text):
+			remedy = `write this|"that text", without spaces around the bar`
+		case slices.Contains(notWords, t.Text):
+			remedy = "write !word"
+		default:
+			continue
+		}
+		return t.Text + " is treated as text, not as an operator; " + remedy
+	}
+	return ""
+}
+
+// withOwnOperators returns a filter in which AND, OR and NOT are replaced by their equivalents.
+func withOwnOperators(tokens []token) string {
+	var b strings.Builder
+	separator, prefix := "", ""
+	for _, t := range tokens {
+		switch {
+		case slices.Contains(andWords, t.raw):
+		case slices.Contains(orWords, t.raw):
+			separator = "|"
+		case slices.Contains(notWords, t.raw):
+			prefix = "!"
+		default:
+			b.WriteString(separator + prefix + t.raw)
+			separator, prefix = " ", ""
+		}
+	}
+	return b.String()
+}

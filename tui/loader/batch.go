@@ -1,0 +1,153 @@
+package loader
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/streams"
+	"zlog/internal/search/index"
+	"zlog/tui"
+)
+
+// A Batch loads logs step by step on the goroutine of its caller, for zlog search. Unlike that of the TUI, its index
+// has the lines of other programs, has a line of overlapping files once, and has no types.
+type Batch struct {
+	*Loader
+	overlaps streams.Overlaps
+	offsetOf func(source, stream string) time.Duration
+	repeats  *streams.RepeatFilter
+	need     []byte // see Build
+	growing  growingSources
+
+	analyzedSize, indexedSize int64 // of the spools
+	analyzedInputs            int
+	ended                     bool // the index has all that there will be
+}
+
+// Load reads and analyzes the input: with Options.Follow as much as there is now, and otherwise all of it. Even after
+// an error, the caller must cancel ctx and then call Close.
+func Load(ctx context.Context, opt Options) (*Batch, error) {
+	b := &Batch{Loader: newLoader(opt)}
+	b.batch = b
+	if _, err := b.open(); err != nil {
+		return b, err
+	}
+
+	<-b.startSpooling(ctx, &b.wg)
+	if !opt.Follow {
+		b.wg.Wait()
+		if err := b.spoolError(); err != nil {
+			return b, err
+		}
+	}
+	return b, b.reanalyze(ctx)
+}
+
+// Latest returns the result of the latest analysis.
+func (b *Batch) Latest() tui.Update { return b.latest }
+
+// Index returns the records that Build and Grow have added.
+func (b *Batch) Index() *index.Index { return b.index }
+
+// Unreadable returns the sources that could not be opened or followed. Those from Options.Open come first.
+func (b *Batch) Unreadable() []diagnosis.Source { return b.unreadableSources() }
+
+// Build replaces the index. If need is not nil, the records of plain files that lack this lower-case text are left out.
+func (b *Batch) Build(ctx context.Context, need []byte) error {
+	_ = b.index.Close() // it only read
+	b.index = b.newIndex()
+	b.index.SetClock(b.offsetOf)
+	b.need = need
+	b.repeats = b.overlaps.NewRepeatFilter()
+	b.growing = growingSources{}
+
+	for _, in := range b.allInputs() {
+		if in.spooler != nil {
+			continue
+		}
+		if err := b.indexFile(ctx, in, &sortScheduler{l: b.Loader}); err != nil {
+			return err
+		}
+	}
+	err := b.indexSpools(ctx)
+	b.index.Merge()
+	return err
+}
+
+// Complete adds the records that Build left out, which changes the IDs of all.
+func (b *Batch) Complete(ctx context.Context) error {
+	if b.need == nil {
+		return nil
+	}
+	return b.Build(ctx, nil)
+}
+
+// Grow waits for more input or for a new error in a source, and indexes the input. It reports false if no more will
+// come. The new records may not be merged.
+func (b *Batch) Grow(ctx context.Context) (bool, error) {
+	if b.ended {
+		return false, b.spoolError()
+	}
+
+	unreadable := len(b.Unreadable())
+	for b.spooledBytes() == b.indexedSize && !b.spoolersDone() && len(b.Unreadable()) == unreadable {
+		select {
+		case <-ctx.Done():
+			return false, ctx.Err()
+		case <-time.After(pollInterval):
+		}
+	}
+
+	if err := b.indexSpools(ctx); err != nil || !b.isAnalysisDue() {
+		return err == nil, err
+	}
+	return true, b.reanalyze(ctx)
+}
+
+func (b *Batch) indexSpools(ctx context.Context) error {
+	b.ended = b.spoolersDone()
+	b.indexedSize = b.spooledBytes()
+	for _, in := range b.allInputs() {
+		if in.spooler == nil {
+			continue
+		}
+		if err := b.indexNewLines(ctx, b.growing.of(in), b.ended); err != nil {
+			return err
+		}
+	}
+	return ctx.Err()
+}
+
+// isAnalysisDue reports whether to learn the names and clocks in the new input. A large input must have grown by half,
+// so that all the analyses together cost at most three times as much as the last one.
+func (b *Batch) isAnalysisDue() bool {
+	const small = 1 << 20
+	inputs := b.allInputs()
+	var fixed int64
+	for _, in := range inputs {
+		if in.spooler == nil {
+			fixed += in.src.Size()
+		}
+	}
+
+	before, now := fixed+b.analyzedSize, fixed+b.indexedSize
+	return now <= small || now >= before*3/2 || len(inputs) > b.analyzedInputs
+}
+
+func (b *Batch) reanalyze(ctx context.Context) error {
+	b.analyzedSize = b.spooledBytes()
+	b.analyzedInputs = len(b.allInputs())
+	return b.analyze(ctx, 0, 1)
+}
+
+// spoolError returns the reason why a pipe was not read to its end. All of them must have ended.
+func (b *Batch) spoolError() error {
+	inputs := b.allInputs()
+	if i := slices.IndexFunc(inputs, func(in *input) bool { return in.spooler != nil && in.spooler.err != nil }); i >= 0 {
+		return fmt.Errorf("read %s: %w", inputs[i].src.Name, inputs[i].spooler.err)
+	}
+	return nil
+}
