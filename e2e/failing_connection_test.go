@@ -28,7 +28,9 @@ type connectionCase struct {
 	logs  map[string][]string
 	fault string // its label, which is its ID if it has no fault
 	says  string // a pattern for its headline, summary and steps
-	omits string
+	omits string // a pattern for the same, apart from the branch for a refuted inference
+	// literal is a pattern for that branch, which must then exist.
+	literal string
 }
 
 func checkConnectionCases(t *testing.T, cases map[string]connectionCase) {
@@ -46,7 +48,12 @@ func checkConnectionCases(t *testing.T, cases map[string]connectionCase) {
 			}
 
 			d := &r.Diagnoses[0]
-			text := strings.Join([]string{d.Headline, d.Title, d.Summary, zlogtest.StepsText(d.Remediation)}, "\n")
+			steps, literal := splitLiteralBranch(t, d.Remediation)
+			if c.literal != "" {
+				zlogtest.CheckText(t, zlogtest.StepsText(literal), c.literal, "")
+			}
+
+			text := strings.Join([]string{d.Headline, d.Title, d.Summary, zlogtest.StepsText(steps)}, "\n")
 			if d.Label() != c.fault {
 				t.Errorf("got %s, want %s\n%s", d.Label(), c.fault, text)
 			}
@@ -147,6 +154,7 @@ func TestAttempts_TargetShowsWhoAnswered(t *testing.T) {
 		"it logs none": {
 			logs:  with(otherCAError, runningController()...),
 			fault: otherAnswers, says: "pass TLS through", omits: "(?i)re-enroll|reissue|append that root",
+			literal: "append that intermediate(?s:.*)re-enroll(?s:.*)invalidates",
 		},
 		"it logs only health checks, a stale client and a scanner": {
 			logs: with(otherCAError, runningController("08:00..09:30/5s handshake-fails EOF",
@@ -239,7 +247,7 @@ func TestAttempts_TargetShowsWhoAnswered(t *testing.T) {
 					"09:00:30 router-finds-no-controller er1",
 				},
 			},
-			fault: otherAnswers,
+			fault: foreignAnswer, says: "a proxy may be answering", omits: "hub",
 		},
 		"one client with every router": {
 			logs: map[string][]string{
@@ -308,12 +316,31 @@ func TestConnections_EndAfterTheSameTime(t *testing.T) {
 				"08:00 tunneler-starts anna er1", "09:00..15:00/1h edge-lost er1", "09:00:08..15:01/1h edge-back",
 			}},
 		},
-		"but a controller never lost it": {
+		"a controller never lost it, but no dial fails": {
 			logs: map[string][]string{
 				"anna":  {"08:00 tunneler-starts anna er1", "09:00..15:00/1h edge-lost er1", "09:00:08..15:01/1h edge-back"},
 				"ctrl1": {"08:00..15:01/5m controller-runs"},
 			},
-			fault: limitedByPath,
+		},
+		"a dial fails during a cut": {
+			logs: map[string][]string{"anna": {
+				"08:00 tunneler-starts anna er1", "09:00..15:00/1h edge-lost er1", "09:00:08..15:01/1h edge-back",
+				"11:00:01 dial-fails wiki connection_is_closed",
+			}},
+			fault: limitedByPath, says: "check whether er1 keeps restarting",
+		},
+		"two failed dials beside many cuts": {
+			logs: map[string][]string{"anna": {
+				"08:00 tunneler-starts anna er1", "09:00..09:46/50s edge-lost er1", "09:00..09:46/50s edge-back",
+				"09:40:25 no-terminator wiki", "09:45:25 no-terminator wiki",
+			}},
+			fault: limitedByPath, literal: "er1|router",
+		},
+		"only the controller's log shows the cuts": {
+			logs: map[string][]string{"hub": {
+				"08:00..10:01 controller-runs", "09:00..10:00/90s router-disconnected er1", "09:00:05..10:01/90s router-accepted er1",
+			}},
+			fault: "dial-router-disconnected", says: "-u ziti-router", omits: "cut after",
 		},
 		"the times vary": {
 			logs:  map[string][]string{"er1": flapping("09:00", "09:04", "09:11", "09:14", "09:22", "09:27", "09:36", "09:42")},
@@ -349,15 +376,21 @@ func TestAttempts_HostWithoutNetworkIsNoDNSFault(t *testing.T) {
 	}
 }
 
-func TestConnections_LeaderCutsANonMemberAfterAMinute(t *testing.T) {
+// A leader cuts a controller that is no member after a minute, and only its own log says so.
+func TestConnections_MemberIsCutOnlyIfItsPeerRan(t *testing.T) {
 	t.Parallel()
-	for every, isLimit := range map[string]bool{"1m": false, "2m": true} {
-		r := diagnoseEntries(t, map[string][]string{"ctrl2": {
-			"08:00 starts-as-member ctrl2", "09:00..09:20/" + every + " peer-leaves ctrl1",
-			"09:00:01..09:21/" + every + " peer-connected ctrl1", "09:02:05 leaderless",
-		}})
-		if slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.Fault == limitedByPath }) != isLimit {
-			t.Errorf("every %s: got %q", every, listFindings(r))
+	for _, hasPeerLog := range []bool{false, true} {
+		logs := map[string][]string{"ctrl2": {
+			"08:00 starts-as-member ctrl2", "09:00..09:20/2m peer-leaves ctrl1",
+			"09:00:01..09:21/2m peer-connected ctrl1", "09:02:05 leaderless",
+		}}
+		if hasPeerLog {
+			logs["ctrl1"] = []string{"08:00 starts-as-member ctrl1", "08:01..09:21 controller-runs"}
+		}
+
+		r := diagnoseEntries(t, logs)
+		if slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.Fault == limitedByPath }) != hasPeerLog {
+			t.Errorf("with the peer's log %t: got %q", hasPeerLog, listFindings(r))
 		}
 	}
 }

@@ -33,20 +33,20 @@ func TestStart_NodeLostItsFiles(t *testing.T) {
 				"er1":   distrusts(otherCAError),
 				"ctrl1": {"09:01 starts-without-database ctrl1", during + "handshake-fails " + badCertAlert},
 			},
-			fault: "controller-lost-its-files",
+			fault: "controller-lost-its-files", says: "unknown authority", literal: "earlier database",
 		},
 		"another trust domain": {
 			logs: map[string][]string{
 				"er1": distrusts(otherCAError), "ctrl1": returns("09:01 starts-standalone ctrl1", "09:01 generates-domain bbb"),
 			},
-			fault: "controller-lost-its-pki",
+			fault: "controller-lost-its-pki", omits: "age of",
 		},
 		"a CA of the same name, without the controller's log": {
-			logs: map[string][]string{"er1": distrusts(sameName)}, fault: "controller-lost-its-pki",
+			logs: map[string][]string{"er1": distrusts(sameName)}, fault: "controller-lost-its-pki", literal: "re-enroll",
 		},
 		"only rejections": {
 			logs:  map[string][]string{"er1": distrusts(otherCAError), "ctrl1": returns("09:01 starts-standalone ctrl1")},
-			fault: "controller-came-back-untrusted", says: "may have(?s:.*)intermediate",
+			fault: "controller-came-back-untrusted", says: "may have(?s:.*)intermediate", literal: "CA bundle",
 		},
 		"the same trust domain": {
 			logs: map[string][]string{
@@ -106,7 +106,7 @@ func TestStart_NodeLostItsFiles(t *testing.T) {
 			logs: map[string][]string{
 				"er1": {"08:00 router-starts er1", "08:59 router-stops", "09:00..09:10 router-token-used"},
 			},
-			fault: "router-lost-its-identity", says: "earlier volume",
+			fault: "router-lost-its-identity", says: "logged error is(?s:.*)ZITI_BOOTSTRAP_ENROLLMENT(?s:.*)earlier volume", literal: "token",
 		},
 		"a new router has a used token": {
 			logs: map[string][]string{"er1": {"09:00..09:10 router-token-used"}}, fault: "enrol-token-not-known",
@@ -243,7 +243,7 @@ func TestAddress_IsReadFromWhereItsDialerRuns(t *testing.T) {
 	checkConnectionCases(t, map[string]connectionCase{
 		"loopback in a container": {
 			logs:  dials("localhost", refused, inContainer),
-			fault: plain, says: "localhost is that container itself(?s:.*)nc -vz -w 5 localhost",
+			fault: plain, says: "localhost is that container itself(?s:.*)NetworkMode", literal: "nc -vz -w 5 localhost",
 		},
 		"loopback on a host": {logs: dials("localhost", refused), fault: plain, omits: "container"},
 		"loopback that has worked": {

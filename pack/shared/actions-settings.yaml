@@ -60,6 +60,20 @@ actions:
         command: docker compose up -d {compose|the Compose service}
         note: Add the lines to its service in the Compose file, and then apply them.
 
+  - name: show-network-mode # of a container or pod
+    args: [unit]
+    command: 'systemctl show -p PrivateNetwork {unit}'
+    by-name: true
+    forms:
+      - in: docker
+        command: docker inspect {container-name|the name that docker ps shows} | grep NetworkMode
+        expect: the name of a Docker network. With `host` or `container:`, it shares one.
+      - in: kubernetes
+        command: |-
+          kubectl -n {namespace|the namespace} get pod/{pod|the pod name} -o json |
+            jq '.spec | .hostNetwork, .containers[].name'
+        expect: null or false, and no container of the server. With true, it shares the host's network.
+
   # Any setting of the process
   - name: show-unit
     args: [unit, ...properties]

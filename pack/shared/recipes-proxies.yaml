@@ -19,24 +19,33 @@ recipes:
   # Without ALPN, a proxy that shares no protocol with OpenZiti still presents its certificate.
   - id: recipe-identify-server
     title: Find out who answers at an address
-    purpose: check
     inline: true
     steps:
       - recipe: recipe-find-router-address
         with: {port: '{port}', peer: '{peer}'}
-      - do: Find out who answers at that address.
+      - check: Find out who answers at that address.
         command: '@inspect-certificate {host|the hostname} {port|the port}'
         expect: >-
           another server's certificate, or none. If it is {peer|the peer}'s, and no proxy has a copy, run zlog again
           with that node's unfiltered log.
         run-on: '{at|the affected host}'
+        if: {unknown: inferred}
+      - check: Find out who answers at that address.
+        command: '@inspect-certificate {host|the hostname} {port|the port}'
+        expect: another server's certificate, or none.
+        run-on: '{at|the affected host}'
+        if: {known: inferred}
+      - case: the certificate is that of {peer|the peer} (`server_cert` or `alt_server_certs`), and no proxy has a copy
+        repair: Repair the logged error instead.
+        recipe: inner-error
+        if: {known: inferred}
 
   - id: recipe-reach-target
     title: Make TLS connections reach their target unchanged
     inline: true
     steps:
       - recipe: recipe-identify-server
-        with: {host: '{host}', port: '{port}', at: '{at}', peer: '{peer}'}
+        with: {host: '{host}', port: '{port}', at: '{at}', peer: '{peer}', inferred: '{inferred}'}
       - case: an ingress is in front of {peer|the peer}
         repair: >-
           Make it pass TLS through for {host|that hostname}. ingress-nginx needs both the `ssl-passthrough` annotation

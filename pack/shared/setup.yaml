@@ -11,7 +11,7 @@ signatures:
       - {text: 'Using CA name:  root', level: info} # ziti/cmd/pki/pki_create.go
     capture: {creates: {text: "yes"}}
     harmless-note: This is expected at the first start of a controller.
-    meaning: The package and the image do this only after they have created a new root CA.
+    meaning: The package and the image do this with a new root CA or, on a joining member, with a copy of the cluster's.
     samples:
       match: ['Using CA name:  root']
       no-match: ['Using CA name:  intermediate']

@@ -42,6 +42,8 @@ starts-standalone: |
 starts-without-database: |
   {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}
   {"level":"info","msg":"Migrated edge datastore from 0 to 41"}
+uses-root-ca: '$TIME Using CA name:  root'
+awaits-admin: '{"level":"warning","msg":"the controller has not been initialized, no default admin exists. Add this node to a cluster using ''ziti agent cluster add tls:$1.test:6262'' against an existing cluster member"}'
 creates-database: '{"level":"info","msg":"Migrated edge datastore from 0 to 41"}'
 router-is-connected: '{"level":"error","msg":"connection handler error for [tls:$2:40112] (router already connected id: $1, name: $1)"}'
 router-is-unknown: |

@@ -22,10 +22,6 @@ import (
 // connection of a client whose API session expires, and logs nothing about that.
 const sessionLifetime = 30 * time.Minute
 
-// nonMemberGrace is how long a leader keeps the connection of a controller that is no member, in
-// controller/raft/mesh/mesh.go. Only the leader logs why it closes it.
-const nonMemberGrace = time.Minute
-
 // limitedLayers has the layer of each kind of connection that something between its ends can cut.
 var limitedLayers = map[diagnosis.LinkKind]diagnosis.Layer{
 	diagnosis.RaftPeer: diagnosis.RaftLayer, diagnosis.ControlChannel: diagnosis.ControlLayer,
@@ -89,8 +85,7 @@ func (hist *History) addConnectionLimit(n *nodes.Node, spans health.Spans, set *
 	key, peer := spans[0].Key, hist.Node(spans[0].Peer)
 	cuts, lifetime := health.SameLifetime(spans.Cuts())
 	isSessionEnd := key.Kind == diagnosis.EdgeRouter && (lifetime-sessionLifetime).Abs() <= sessionLifetime/100
-	mayBeNonMember := key.Kind == diagnosis.RaftPeer && peer == nil && roundLifetime(lifetime) == nonMemberGrace
-	if cuts == nil || isSessionEnd || mayBeNonMember || set == nil {
+	if cuts == nil || isSessionEnd || set == nil {
 		return false
 	}
 
@@ -112,11 +107,22 @@ func (hist *History) addConnectionLimit(n *nodes.Node, spans health.Spans, set *
 		return isWatched || c.Loss.Recovery != nil && c.Loss.Until.Sub(c.Loss.Time) < time.Second
 	})
 
+	if !peerRan && key.Kind != diagnosis.EdgeRouter { // a peer that keeps restarting looks the same
+		return false
+	}
+
+	// Clients also reconnect after sleep or for a new token, which is harmless unless a dial fails.
+	isHarmful := key.Kind != diagnosis.EdgeRouter ||
+		slices.ContainsFunc(cuts, func(c health.Cut) bool { return failsDialDuring(n, c.Loss, set) })
+
 	subject := string(key.Kind) + " " + key.Peer // the peer may have no name
 	captures := nodes.Fields("subject", subject, capture.Peer, key.Peer, capture.ConnectionType, string(key.Kind),
 		capture.For, textutil.Duration(roundLifetime(lifetime)), "times", strconv.Itoa(len(cuts)))
 	if peerRan {
 		captures = append(captures, nodes.Fields("peer-ran", "yes")...)
+	}
+	if isHarmful {
+		captures = append(captures, nodes.Fields("harmful", "yes")...)
 	}
 	lines := generic.Map(cuts, func(c health.Cut) *event.Match { return c.Loss.Match })
 	nodes.ExtendFact(hist.AddFact(fact.ConnectionLimit, n.Name, first.Time, captures, lines...), last.Time)
@@ -125,6 +131,15 @@ func (hist *History) addConnectionLimit(n *nodes.Node, spans health.Spans, set *
 		hist.AddFact(fact.ConnectionLimitLifted, n.Name, up.Time, nodes.Fields("subject", subject), up.Match)
 	}
 	return true
+}
+
+// failsDialDuring reports whether a dial of a client failed while it had lost a connection.
+func failsDialDuring(client *nodes.Node, loss *health.Span, set *rules.Set) bool {
+	from, to := loss.Time.Add(-event.Simultaneous), event.Later(loss.Time, loss.Until).Add(event.Simultaneous)
+	return slices.ContainsFunc(client.MatchesBetween(from, to), func(m *event.Match) bool {
+		sig := set.Signature(m.Signature)
+		return sig != nil && m.Level >= event.LevelWarning && set.LayerOf(sig) == diagnosis.DialLayer
+	})
 }
 
 // firstToOutlast returns the first of some spans, from a time on, in which the connection stayed up for longer than a
@@ -157,10 +172,25 @@ func (hist *History) isByEnd(n *nodes.Node, loss *health.Span, set *rules.Set) b
 	}
 
 	return loss.Kind != diagnosis.ControlChannel && slices.ContainsFunc(hist.Nodes, func(other *nodes.Node) bool {
-		return slices.ContainsFunc(other.Connections.At(loss.Time.Add(time.Second)), func(s *health.Span) bool {
-			return s.Kind == diagnosis.ControlChannel && s.Peer == loss.Peer && s.State != connection.Up
-		})
+		return lostRouterNear(other, loss.Peer, loss.Time)
 	})
+}
+
+// lostRouterNear reports whether a controller was without a router at about some time, by a clock that may be off.
+func lostRouterNear(controller *nodes.Node, router string, at time.Time) bool {
+	isLoss := func(s *health.Span) bool {
+		return s.Kind == diagnosis.ControlChannel && s.Peer == router && s.State != connection.Up
+	}
+
+	for _, s := range controller.Connections.After(at.Add(-event.Nearby)) {
+		if s.Time.Sub(at) > event.Nearby {
+			break
+		}
+		if isLoss(s) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(controller.Connections.At(at), isLoss)
 }
 
 // roundLifetime returns a lifetime as it was probably configured.

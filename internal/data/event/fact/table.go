@@ -180,7 +180,7 @@ var (
 
 	ConnectionLimit = declare("connection-limit", "Five connections to one peer ended after the same time",
 		values("subject peer for times"), oneOf("connection-type", "raft control-channel link edge-router"),
-		oneOf("peer-ran", "yes"))
+		oneOf("peer-ran", "yes"), oneOf("harmful", "yes"))
 
 	ConnectionLimitLifted = declare("connection-limit-lifted", "Such a connection then lasted twice as long",
 		values("subject"))

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -12,17 +13,8 @@ import (
 
 // describeCircumstances adds the sentence and the steps of each circumstance of the incident of c.
 func describeCircumstances(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linked, nodes []diagnosis.Node) {
-	isInContainer := func(name string) bool {
-		in := commonInstallation(nodes, name)
-		return in == "docker" || in == "kubernetes"
-	}
-
-	for _, one := range c.Incident.Circumstances {
+	for _, one := range circumstancesOf(c, nodes) {
 		text := c.Scope.Rules.FaultText(one.ID)
-		if text == nil || one.InContainer != nil && !slices.ContainsFunc(one.InContainer, isInContainer) {
-			continue
-		}
-
 		place := one.Values["place"]
 		own := map[string]string{"unit": c.Scope.UnitOf(place, c.Scope.Node(place).Kind, "")}
 		if services := c.Incident.Services.Names(); len(services) == 1 {
@@ -44,4 +36,17 @@ func describeCircumstances(d *diagnosis.Diagnosis, advice *finding.Advice, c *fi
 		steps := &finding.Procedure{Steps: text.Steps.Get(), Value: value, At: at}
 		advice.Circumstances = append(advice.Circumstances, steps)
 	}
+}
+
+// circumstancesOf returns the circumstances of the incident of c that apply to the installations of its nodes.
+func circumstancesOf(c *finding.Linked, nodes []diagnosis.Node) []finding.Circumstance {
+	isInContainer := func(name string) bool {
+		in := commonInstallation(nodes, name)
+		return in == "docker" || in == "kubernetes"
+	}
+
+	return generic.Filter(c.Incident.Circumstances, func(one finding.Circumstance) bool {
+		applies := one.InContainer == nil || slices.ContainsFunc(one.InContainer, isInContainer)
+		return applies && c.Scope.Rules.FaultText(one.ID) != nil
+	})
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event/capture"
@@ -44,6 +45,11 @@ var faultPlaceholders = fill.Table[faultContext]{
 		{Name: "other-nodes", Says: "Their peers, with their kinds",
 			Value: func(c faultContext) string { return withKinds(c.Scope, c.fault.Others) },
 			List:  faultContext.otherNames},
+		{Name: "unlogged", Says: "Their peers whose logs were not provided",
+			Value: func(c faultContext) string { return listNames(c.unloggedNames()) },
+			List:  faultContext.unloggedNames},
+		{Name: "inferred", Says: "Set if the fault rests on silence or timing, so that its steps must test it",
+			Value: faultContext.inferred},
 		{Name: "dialer", Says: "One of the nodes whose connections fail",
 			Value: faultContext.dialer},
 		{Name: "time", Says: "When the node logged the fault",
@@ -113,6 +119,17 @@ func (c faultContext) placeNames() []string {
 }
 
 func (c faultContext) otherNames() []string { return c.fault.Others.Names() }
+
+func (c faultContext) unloggedNames() []string {
+	return generic.Filter(c.otherNames(), func(name string) bool { return c.Scope.History.Node(name) == nil })
+}
+
+func (c faultContext) inferred() string {
+	if c.fault.Literal == nil {
+		return ""
+	}
+	return "yes"
+}
 
 func (c faultContext) place() string {
 	if !isPlaceUnnamed(c.Linked) {

@@ -158,7 +158,7 @@ func (q question) followsNoStart() bool {
 }
 
 func (q question) wasAnsweredByTarget() bool {
-	return q.Incident != nil && q.Incident.OwnHandshake != nil
+	return q.Incident != nil && (q.Incident.OwnHandshake != nil || q.Incident.RulesOutProxy)
 }
 
 func (q question) isMisdated() bool { return q.Incident != nil && q.Incident.Lead().Displaced }

@@ -30,6 +30,9 @@ type Advice struct {
 
 	Circumstances []*Procedure // of the setup that the error points to
 
+	// Literal is the finding without the inference on which it rests, if a live test may refute that.
+	Literal *Described
+
 	Summary  string   // a sentence on what the steps of Rule do; may be empty
 	RepeatOn []string // the other nodes that need the steps of Rule
 

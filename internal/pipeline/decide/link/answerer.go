@@ -146,29 +146,36 @@ func (n *network) askTarget(target *nodes.Node, r *route, onset time.Time) *repl
 		}
 	}
 
-	missesLoss := n.missesLoss(target, r, onset)
+	// A load balancer closes the connections for a target that does not listen yet.
+	isStarting := func(at time.Time) bool {
+		return n.mayBeClosed(r) && len(target.StartedBetween(at.Add(-event.Related), at)) > 0
+	}
+	covered = slices.DeleteFunc(covered, isStarting)
+
+	dialerLost := r.layer == diagnosis.ControlLayer && n.lostControlChannel(r.from.Name, onset, event.Nearby)
+	targetLost := n.lostControlChannel(target.Name, onset, together)
+	missesLoss := dialerLost && !targetLost && target.Last.Sub(onset) > together // it is filtered, or has another clock
+	isTarget := r.to.Logged || dialerLost && targetLost
+
 	switch {
 	case echo != nil:
 		return &reply{trace: logsThem, echo: echo}
-	case mayBeEcho || !n.wouldShowHandshakes(target, r) || missesLoss && !r.to.Logged:
+	case mayBeEcho || !n.wouldShowHandshakes(target, r):
+		return &reply{}
+	case !isTarget: // another controller would be silent too
 		return &reply{}
 	case r.persistsIn(covered) && !missesLoss:
 		return &reply{trace: logsNone}
-	case r.persistsIn(covered) || hasFallenIdle(target, r, onset):
+	case r.persistsIn(covered) || hasFallenIdle(target, r, onset) && !isStarting(r.last()):
 		return &reply{trace: mayLogNone}
 	}
 	return &reply{}
 }
 
-// missesLoss reports whether a router lost its control channel at the onset, and the log of its target shows no such
-// loss. That log is then filtered, has another clock, or is that of another controller.
-func (n *network) missesLoss(target *nodes.Node, r *route, onset time.Time) bool {
-	lostWithin := func(node string, delay time.Duration) bool {
-		return slices.ContainsFunc(n.History.Connected(node, onset.Add(-event.Nearby), onset.Add(delay)),
-			func(s *health.Span) bool { return s.Kind == diagnosis.ControlChannel && s.State == connection.Down })
-	}
-	return r.layer == diagnosis.ControlLayer && lostWithin(r.from.Name, event.Nearby) &&
-		!lostWithin(target.Name, together) && target.Last.Sub(onset) > together
+// lostControlChannel reports whether a node logged the loss of a control channel at an onset, or at most delay later.
+func (n *network) lostControlChannel(node string, onset time.Time, delay time.Duration) bool {
+	return slices.ContainsFunc(n.History.Connected(node, onset.Add(-event.Nearby), onset.Add(delay)),
+		func(s *health.Span) bool { return s.Kind == diagnosis.ControlChannel && s.State == connection.Down })
 }
 
 // wouldShowHandshakes reports whether the log of a target is complete enough for the absence of a line to count.

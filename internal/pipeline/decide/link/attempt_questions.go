@@ -15,6 +15,9 @@ import (
 // handshakesFail is the fault whose reasons are the errors, apart from those of TLS, that end an accepted connection.
 const handshakesFail = "handshakes-fail"
 
+// foreignAnswer is the fault whose reasons are the errors that no listener of OpenZiti causes.
+const foreignAnswer = "foreign-answer"
+
 // failingDialers suspects the nodes whose attempts keep failing at the layer of the lead, with the error of the
 // busiest.
 func failingDialers(h *hypothesis) *finding.Fault {

@@ -25,10 +25,31 @@ func (n *network) blame(g *group) *finding.Fault {
 	g.Arguments = nil
 	g.OwnHandshake = nil
 	if fault := g.firstSupported(substitutes, base); fault != nil {
+		if isInferred(fault) {
+			fault.Literal = g.readLiterally(fault, base)
+		}
 		return fault
 	}
 
 	g.OwnHandshake = base.ownHandshake()
+	return g.explain(base)
+}
+
+// readLiterally returns the reading that an inferred fault displaces, or nil if the error itself points to that fault.
+func (g *group) readLiterally(inferred *finding.Fault, base hypothesis) *finding.Literal {
+	tested := g.Arguments
+	literal := &finding.Literal{Fault: g.explain(base), RulesOutProxy: blamesProxy(inferred)}
+	g.Arguments = tested
+
+	if literal.RulesOutProxy && literal.Fault != nil && literal.Fault.ID == foreignAnswer {
+		return nil
+	}
+	return literal
+}
+
+// explain returns the fault that the errors of an incident show, or nil if the lead already says all that is known.
+func (g *group) explain(base hypothesis) *finding.Fault {
+	lead := g.Lead()
 	if lead.Of.IsClusterRule() {
 		return nil
 	}

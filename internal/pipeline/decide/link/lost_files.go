@@ -6,13 +6,17 @@ import (
 	"time"
 
 	"zlog/internal/base/generic"
+	"zlog/internal/base/logic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
 	"zlog/internal/model/history"
+	"zlog/internal/model/nodes"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
 )
 
 // lostFiles is the fault whose reasons are the errors with which a node rejects a CA.
@@ -37,7 +41,11 @@ func restartedController(h *hypothesis) *finding.Fault {
 		}
 
 		until = until.Add(event.Simultaneous)
-		h.start = cmp.Or(h.n.History.FreshStart(e.Name, from, until), h.n.successorOf(e.Name, until))
+		h.start = h.n.History.FreshStart(e.Name, from, until)
+		fault.LoggedNewRoot = h.start != nil && h.start.PKI != nil
+		if h.start == nil && len(fault.Edges) > 0 { // only a peer that met the new CA ties another log to this one
+			h.start = h.n.successorOf(e.Name, until)
+		}
 		if h.start != nil {
 			fault.Trigger = cmp.Or(ifTimed(h.start.PKI), h.start.Database, h.start.Start)
 			return fault
@@ -121,19 +129,38 @@ func hasNewDatabase(h *hypothesis) answer {
 	return no
 }
 
-// hasNewRoot asks whether the controller created a root CA at its start.
+// hasNewRoot asks whether the controller created a root CA at its start. The setup of a joining member logs the same
+// with a copy of its cluster's root, so unless the trust domain changed, a peer must also have rejected the CA.
 func hasNewRoot(h *hypothesis) answer {
-	if line := h.start.PKI; line != nil {
+	line := h.start.PKI
+	if line != nil && (line.Capture(capture.Creates) == "" || len(h.Edges) > 0 || h.logsDistrust()) {
 		return yes.because(line, "%s started with a new root CA", names(h.Place))
 	}
 	return no
 }
 
+// logsDistrust reports whether, since its start, the controller has logged that a peer rejects its certificate, and no
+// router has got past that certificate.
+func (h *hypothesis) logsDistrust() bool {
+	node := h.n.History.Node(h.start.Start.Node)
+	if node == nil {
+		return false
+	}
+
+	lines := node.MatchesBetween(h.start.At, nodes.Never)
+	isDistrust := func(m *event.Match) bool {
+		sig := h.n.Rules.Signature(m.Signature)
+		return sig != nil && sig.LoggedBy == rules.Listener && h.n.listsReason("target-answers", h.n.Read(m)[0].Reason)
+	}
+	passedTLS := func(m *event.Match) bool { return m.Capture(capture.UnknownRouter) != "" }
+	return !slices.ContainsFunc(lines, passedTLS) && slices.ContainsFunc(lines, isDistrust)
+}
+
 // hasOtherRoot is like hasNewRoot, but also takes the rejections of its peers for proof.
 func hasOtherRoot(h *hypothesis) answer {
-	switch {
-	case h.start.PKI != nil:
-		return hasNewRoot(h)
+	switch created := hasNewRoot(h); {
+	case created.is == logic.Yes:
+		return created
 	case len(h.Edges) > 0 && !h.start.KeptRoot:
 		return yes.because(h.Edges[0].Line, "%s rejected its CA", names(h.Others))
 	}

@@ -13,6 +13,7 @@ import (
 	"zlog/internal/model/connection"
 	"zlog/internal/model/nodes"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
 )
 
 // savedEndpointID is the circumstance whose reasons are the errors of a name that a controller has given up.
@@ -23,6 +24,10 @@ const savedEndpointID = "saved-endpoint"
 func (n *network) savedEndpoint(g *group, d *destination) []finding.Circumstance {
 	node := n.History.Node(d.dialer)
 	if d.layer != diagnosis.ControlLayer || g.OwnHandshake != nil && !n.isGivenUpName(d, g.start) || node == nil {
+		return nil
+	}
+
+	if d.class == rules.Silence && !n.isReachedElsewhere(d, g.start) { // a firewall is more likely than a move
 		return nil
 	}
 
@@ -45,12 +50,16 @@ func (n *network) savedEndpoint(g *group, d *destination) []finding.Circumstance
 // isGivenUpName reports whether the controller's certificate lacks the name of d, while a router has reached it by
 // another since a time.
 func (n *network) isGivenUpName(d *destination, since time.Time) bool {
+	return n.listsReason(savedEndpointID, n.readings[d.Match].reason) && n.isReachedElsewhere(d, since)
+}
+
+// isReachedElsewhere reports whether, since a time, a router has reached a controller at another address than d.
+func (n *network) isReachedElsewhere(d *destination, since time.Time) bool {
 	usesAnother := func(router string) bool {
 		other := &destination{dialer: router, host: d.host}
 		return n.reachedElsewhere(other, since, n.History.End()) != ""
 	}
-	return n.listsReason(savedEndpointID, n.readings[d.Match].reason) &&
-		slices.ContainsFunc(n.Inventory.Nodes().OfKind(inventory.Router).Names(), usesAnother)
+	return slices.ContainsFunc(n.Inventory.Nodes().OfKind(inventory.Router).Names(), usesAnother)
 }
 
 // otherEndpoint returns the circumstance that an earlier process of a router had dialed another address than d.

@@ -5,17 +5,34 @@ import (
 	"time"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
 )
 
-// markOvertaken marks the losses of data that have to rank below a later, current problem.
+// markOvertaken marks the findings that have to rank below a current problem: a loss of data that preceded it, and a
+// few failed dials of a client whose connection keeps being cut.
 func markOvertaken(all []*finding.Linked) {
 	for _, c := range all {
 		c.Overtaken = slices.ContainsFunc(all, func(later *finding.Linked) bool {
 			isCurrent := later.Status == diagnosis.Ongoing || later.IsExit() && later.Status != diagnosis.Resolved
-			return isCurrent && later.Origin == nil && later.IsProblem() && hadStartedOverBy(c, later.From.Time)
+			return isCurrent && later.Origin == nil && later.IsProblem() &&
+				(hadStartedOverBy(c, later.From.Time) || failsAmidCuts(c, later))
 		})
 	}
+}
+
+// failsAmidCuts reports whether dials is far fewer failed dials than their client has had cuts, all since those began.
+func failsAmidCuts(dials, cuts *finding.Linked) bool {
+	const minCutsPerDial = 5
+	if dials.Incident == nil || cuts.Incident == nil || cuts.Incident.Fault == nil {
+		return false
+	}
+
+	lead := dials.Incident.Lead()
+	return lead.OnDemand && slices.ContainsFunc(cuts.Incident.Fault.Limits, func(limit *event.Match) bool {
+		isOfClient := slices.Contains(lead.Observers.Names(), limit.Node)
+		return isOfClient && lead.Start.After(limit.At) && len(limit.Because) >= minCutsPerDial*dials.Count
+	})
 }
 
 // hadStartedOverBy reports whether c is a loss of data, and a new network was in use in its place by a time.

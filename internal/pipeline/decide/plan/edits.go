@@ -85,6 +85,7 @@ func edits() []edit {
 		{(*draft).passGivenInstallation, pages},
 		{(*draft).hideNeedlessChecks, analyzed},
 		{(*draft).useOtherTools, adapted &^ asParts},
+		{(*draft).includeLiteralReading, analyzed}, // that plan is complete already
 	}
 }
 

@@ -46,16 +46,23 @@ func (d *draft) takeStepsOfOwner() {
 }
 
 // leadWithCircumstances puts the repairs of the setup first. Each has a condition that the logs leave open, so the
-// other steps remain, for a reader whom they do not help.
+// other steps remain, for a reader whom they do not help. Nothing precedes the test of an inference.
 func (d *draft) leadWithCircumstances() {
 	var steps []diagnosis.Step
 	for _, p := range d.Advice.Circumstances {
 		steps = append(steps, d.expand(p)...)
 	}
-	if len(steps) > 0 && !d.Past() {
-		steps = append(steps, d.recipeSteps("recipe-stop-if-repaired", nil)...)
+
+	switch branch := d.literalBranchIn(d.Remediation); {
+	case len(steps) == 0 || d.Past():
+		d.prepend(steps...)
+	case branch >= 0:
+		d.Remediation = slices.Insert(d.Remediation, branch+1, steps...)
+	case d.literalBranchIn(steps) >= 0: // that branch has the other steps
+		d.replace(steps)
+	default:
+		d.prepend(append(steps, d.recipeSteps("recipe-stop-if-repaired", nil)...)...)
 	}
-	d.prepend(steps...)
 }
 
 // withOwnResumption adds to another rule's repair the steps with which the finding repeats its failed operation.

@@ -26,8 +26,8 @@ func Findings(all []diagnosis.Diagnosis) {
 
 // Sort sorts things that hold a finding into report order: current problems, earlier incidents by impact, information,
 // consequences and transient events. Within a section, a fault that locates an outage comes first, then ongoing
-// outages, then root causes, then findings that have a rule, then the most severe, most certain and oldest. A loss
-// of data that a later problem has overtaken comes last.
+// outages, then root causes, then findings that have a rule, then the most severe, most certain and oldest. A
+// finding that another has overtaken comes last.
 func Sort[T any](list []T, of func(T) *diagnosis.Diagnosis) {
 	type key struct{ cluster, subject, id string }
 	lines := map[key]int{} // of each finding and its consequences
