@@ -43,7 +43,7 @@ func TestAnswer_FitsTheLines(t *testing.T) {
 		},
 		"an inconclusive excerpt starts with a read-only check": {
 			`{"level":"error","msg":"handshake failed","error":"remote error: tls: bad certificate","remote":"192.0.2.7:4100","time":"2026-03-02T08:00:00.000Z"}`,
-			[]string{"not enough data", "1. On any host, check", "reissue", "4. Export"}, []string{"5. "},
+			[]string{"not enough data", "1. On a host that rejects it, check", "reissue", "4. Export"}, []string{"5. "},
 		},
 		"a notice needs no longer log": {
 			`{"level":"warning","msg":"'db' is set but this clustered controller is already initialized; the 'db' setting is ignored and should be removed from the configuration","time":"2026-03-02T08:00:00.000Z"}`,

@@ -90,6 +90,10 @@ func (s *Set) ReasonOfPanic(record string) *Reason {
 		return nil
 	}
 
+	if r := s.reasonOfCode(headLine(value)); r != nil { // a server's reply
+		return r
+	}
+
 	found, _, _ := s.findReasonText(strings.ToLower(headLine(value)))
 	if found == nil || found.text.Generic {
 		return nil

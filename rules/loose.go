@@ -44,6 +44,10 @@ func (m *Matcher) matchNonRecordText(e *event.Event) int {
 
 // standsAlone reports whether the message occurs on its own in text that is not a log record.
 func (p *messagePattern) standsAlone(text string) bool {
+	if p.isErrorOfExit(text) {
+		return true
+	}
+
 	level, rest, _ := strings.Cut(text, " ")
 	if event.ParseLevel(level) >= event.LevelWarning && level == strings.ToUpper(level) {
 		text = strings.TrimLeft(rest, " ")
@@ -67,6 +71,16 @@ func (p *messagePattern) standsAlone(text string) bool {
 	startsAtBoundary := before == "" || strings.IndexByte(standalonePrefixes, before[len(before)-1]) >= 0
 	endsAtBoundary := after == "" || strings.IndexByte(standaloneSuffixes, after[0]) >= 0
 	return startsAtBoundary && endsAtBoundary
+}
+
+// isErrorOfExit reports whether the message is all that precedes the reason in the error with which zrok exits. That
+// form is distinctive even if the message is short:
+//
+//	[ERROR]: agent aborted (listen unix …)
+func (p *messagePattern) isErrorOfExit(text string) bool {
+	rest, isLabeled := strings.CutPrefix(text, "[ERROR]: ")
+	message, _, hasReason := strings.Cut(rest, " (")
+	return isLabeled && hasReason && p.program == "zrok" && len(p.parts) == 1 && p.parts[0] == message
 }
 
 // isWordRune reports whether r can be part of a word or a name, such as ziti-router or ZITI_HOME.

@@ -25,6 +25,7 @@ signatures:
     steps:
       - check: Check the certificate's issuer and start date.
         command: '@inspect-certificate {.host} {.port}'
+        run-on: the host that runs the CLI
         expect: your network's CA, and a recent `notBefore` date if the certificates were replaced.
       - check: >-
           Confirm with the controller's administrator that its certificates changed. If not, do not log in to a
@@ -108,6 +109,7 @@ signatures:
     steps:
       - check: Check the certificate's issuer.
         command: '@inspect-certificate {.host} {.port}'
+        run-on: the host that runs the CLI
         expect: your network's CA. Any other issuer means a proxy, or a certificate from `alt_server_certs`.
       - case: the certificate is a proxy's
         repair: >-

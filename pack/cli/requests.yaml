@@ -28,6 +28,7 @@ signatures:
     steps:
       - check: Check who issued the certificate.
         command: '@inspect-certificate {.host} {.port}'
+        run-on: the host that runs the CLI
         expect: a public CA or your network's CA as the issuer. Any other suggests a proxy.
         for: unknown-authority
       - case: it is a public CA

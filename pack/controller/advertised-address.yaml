@@ -102,9 +102,10 @@ recipes:
     purpose: repair
     steps:
       - do: >-
-          Put the new address in `ctrl.endpoint` and in the saved endpoints file, which overrides it, and restart the
-          router. The file is `endpoints.yml` beside the configuration, unless `ctrl.endpointsFile` is set.
-        command: '@restart ziti-router'
+          Put the new address in `ctrl.endpoint`, as `tls:HOST:PORT`. Move the saved endpoints file aside, because it
+          overrides that, and restart the router. The file is `endpoints.yml` beside the configuration, unless
+          `ctrl.endpointsFile` is set.
+        command: '@restart-at-endpoint'
         run-on: each router's host
         warning: restarting drops the router's connections.
 

@@ -165,6 +165,7 @@ signatures:
       - repair: >-
           If a custom application is affected, add its URI to the `edge-oidc` API's `redirectURIs` option under `web`,
           then restart the controllers one at a time.
+        command: '@edit-config ziti-controller'
         run-on: each controller's host
         warning: >-
           setting `redirectURIs` replaces the defaults, which locks out standard clients. Also list
@@ -182,10 +183,10 @@ signatures:
     texts:
       - a server certificate has a wildcard DNS SAN but no edge-oidc 'allowedHostnames' are configured; the wildcard will not be used as an OIDC issuer # controller/webapis/oidc-api.go, from 2.1.0
       - {text: 'edge-oidc allowedHostnames entry "%s" is not covered by any active server certificate SAN; ignoring', values: [entry]} # controller/webapis/oidc-api.go, from 2.1.0
-    harmless-note: This is harmless if clients use a hostname that is an exact SAN in the certificate.
+    harmless-note: This is harmless if clients use the listener's `address`, as tunnelers do, or an exact SAN.
     meaning: >-
-      OIDC requires an explicit hostname that matches a server certificate, and a wildcard SAN alone is not enough.
-      Clients that use any other hostname get `404` for `/oidc` and cannot authenticate.
+      OIDC is served for the listener's `address`, which tunnelers use, and for exact SANs, but not for a wildcard SAN
+      alone. Only clients that use another hostname get `404` for `/oidc` and cannot authenticate.
     causes:
       - cause: The certificate is a wildcard and the `edge-oidc` API has no `allowedHostnames`.
         check: >-

@@ -448,7 +448,7 @@ diagnoses:
       - repair: >-
           Restore the old addresses in `ctrl.listener` and `ctrl.options.advertiseAddress`, and restart each controller.
           If a host cannot have its old address, forward that to the new one.
-        command: '@restart ziti-controller'
+        command: '@restart-reconfigured ziti-controller'
         run-on: '{change.displaced}'
         warning: do not reset or initialize a member. Its data is intact.
         impact: stop

@@ -274,7 +274,7 @@ diagnoses:
         run-on: '{node}'
       - repair: >-
           Mount the data volume, or set `db:` in the configuration to the file's real path. Then start the controller.
-        command: '@start ziti-controller'
+        command: '@start-reconfigured ziti-controller'
         run-on: '{node}'
         warning: >-
           do not create the directory. The controller would start with an empty database and no identities or

@@ -409,7 +409,7 @@ signatures:
         run-on: the controller's host
       - case: they all fail
         repair: Restore the correct certificate and key in `edge.enrollment.signingCert`, then restart the controller.
-        command: '@restart ziti-controller'
+        command: '@restart-with-files ziti-controller'
         run-on: the controller's host
         warning: >-
           back up both files first. If the signing certificate changes, keep the old one in that section's `ca` file, or
@@ -449,7 +449,7 @@ signatures:
         for: not signing-failed
       - case: '`edge.api.address` is wrong'
         repair: Correct it and the matching `web` bind point's `address`, then restart.
-        command: '@restart ziti-controller'
+        command: '@restart-reconfigured ziti-controller'
         run-on: the controller's host
         warning: the controller will not start if the two differ. The restart pauses authentication and new connections.
         impact: stop

@@ -269,6 +269,8 @@ signatures:
       - repair: >-
           If the errors continue, raise the top-level `commandHandler.maxQueueSize` in each controller's configuration,
           and restart them one at a time.
+        command: '@edit-config ziti-controller'
+        run-on: the controller's host
       - confirm: Confirm that a write through a follower now succeeds under the usual load.
     samples:
       match:

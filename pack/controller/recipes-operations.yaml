@@ -32,18 +32,35 @@ recipes:
         run-on: the controller's host
         warning: this restores access for a deliberately blocked user and allows any password-guessing attack to resume.
 
+  # In 1.6.14 and 2.0.3, `update -f` sends the file's name instead of its contents.
+  - id: recipe-replace-signer-key
+    title: Give an external JWT signer its provider's current certificate
+    inline: true
+    steps:
+      - repair: Give the signer the provider's current certificate and key ID.
+        command: |-
+          PEM=$(cat "${CERT:?the certificate file}") &&
+          ziti edge update ext-jwt-signer {signer|the signer name} \
+            --cert-pem "$PEM" --kid "${KID:?the current key ID}"
+        run-on: any host with the ziti CLI
+        warning: >-
+          this replaces the signer's only key. Get the certificate from the provider itself, because whoever has its key
+          can log in as any user. In 2.x, the update clears the signer's tags.
+
   - id: recipe-compare-token
     title: Compare an identity provider's token with its external JWT signer
     purpose: check
     steps:
       - do: Get a token for an affected user from the provider's token preview or the application, and decode it.
-        command: printf %s {token|the JWT from the provider} | cut -d. -f2 | tr '_-' '/+' | base64 -d 2>/dev/null
-        expect: JSON with `iss`, `aud` and `exp`. The token has expired if `exp` is less than `date +%s`.
+        command: |-
+          printf %s {token|the JWT from the provider} | cut -d. -f1 | tr '_-' '/+' | base64 -d 2>/dev/null;
+          printf %s {token|the JWT from the provider} | cut -d. -f2 | tr '_-' '/+' | base64 -d 2>/dev/null
+        expect: JSON with `kid`, `iss`, `aud` and `exp`. The token has expired if `exp` is less than `date +%s`.
       - do: Compare the token with the signer.
         command: ziti edge list ext-jwt-signers -j
         expect: >-
           an enabled signer whose `issuer` equals `iss`, whose `audience` is in `aud`, and whose `claimsProperty` names
-          a claim of the token. Any difference is a fault.
+          a claim. With a `certPem`, the `kid` must match too.
 
   - id: recipe-correct-signer
     title: Correct a setting of an external JWT signer

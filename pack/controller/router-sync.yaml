@@ -389,7 +389,7 @@ signatures:
       - repair: >-
           If the error is about signing, restore the certificate and key in `edge.enrollment.signingCert`, and restart
           the controller.
-        command: '@restart ziti-controller'
+        command: '@restart-with-files ziti-controller'
         run-on: the controller's host
         warning: restarting interrupts logins and new dials through this controller.
         impact: stop

@@ -41,7 +41,7 @@ signatures:
       - repair: >-
           Correct `cluster.dataDir`, mount its volume or create the directory for the service user. Then start
           the controller.
-        command: '@start ziti-controller'
+        command: '@start-reconfigured ziti-controller'
         run-on: the controller's host
         warning: if this controller has run before, find its data first. It would start empty in a new directory.
         for: no-directory
@@ -343,6 +343,7 @@ signatures:
         warning: do not initialize it. To start without `db`, the 1.x package must stop renewing its certificates.
       - case: it is the first member of a new or restored cluster
         repair: Set `raft.minClusterSize` to 1.
+        command: '@edit-config ziti-controller'
         run-on: the controller's host
         warning: do not do this on any other member. It would bootstrap a second cluster.
       - case: it is already a member

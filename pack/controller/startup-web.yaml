@@ -590,5 +590,5 @@ signatures:
       - repair: >-
           Set `server_cert` to the new chain file and `server_key` to its key in each `identity` that has the old
           certificate, including under `web`. Make them readable by the service user, and start the controller.
-        command: '@start ziti-controller'
+        command: '@start-reconfigured ziti-controller'
         run-on: the controller's host

@@ -232,6 +232,8 @@ signatures:
     steps:
       - repair: >-
           Set `db:` in the controller's configuration to the path of the existing database, and start the controller.
+        command: '@edit-config ziti-controller'
+        run-on: the controller's host
       - repair: >-
           If an empty cluster has already started (1.1.0 and earlier), restore the old database to it.
         command: zlog rules show recipe-restore-cluster

@@ -153,6 +153,8 @@ signatures:
       - repair: >-
           Set `ctrl.options.advertiseAddress` to `tls:<host>:<port>`, with a host in the certificate's SANs. If it is
           already set, fill in the empty `db` or `dataDir`.
+        command: '@edit-config ziti-controller'
+        run-on: the controller's host
         warning: a member whose address changes is unreachable until it is re-added to the cluster.
 
   - id: defect-xweb-32

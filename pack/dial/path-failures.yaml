@@ -167,7 +167,7 @@ diagnoses:
         risky: true
       - case: otherwise
         repair: Correct the setting in the router's config that the error names, and restart the router.
-        command: '@restart ziti-router'
+        command: '@restart-reconfigured ziti-router'
         run-on: '{dial.egress|the terminating router}'
         warning: restarting drops all connections through the router.
       - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.

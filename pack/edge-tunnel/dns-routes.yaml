@@ -510,7 +510,7 @@ signatures:
         if: {text: [server port]}
     steps:
       - repair: >-
-          In the command or unit that starts the tunneler, set `--dns-upstream` to an IPv4 address, without a port.
+          In the tunneler's command, unit, Compose file or Helm values, set `--dns-upstream` to an IPv4 address, without a port.
         run-on: the client
       - repair: Restart the tunneler.
         command: '@recreate ziti-edge-tunnel'

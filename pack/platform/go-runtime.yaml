@@ -122,7 +122,9 @@ signatures:
         expect: '`infinity` for a limit that is not set.'
         run-on: the affected host
       - repair: >-
-          Raise any limit with `sudo systemctl edit <unit>`, or else add memory to the host. Then start the process.
+          >-
+          Raise the memory limit in its unit, its Compose file or its release's values, or else add memory to the host. Then
+          start the process.
       - prevent: >-
           If its memory use keeps growing, report a leak with two `ziti agent pprof-heap` profiles taken hours apart.
     samples:

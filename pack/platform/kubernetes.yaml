@@ -597,15 +597,12 @@ signatures:
           anything created in the new database is not carried over. To migrate later, move /persistent/raft aside and
           use `cluster.mode: cluster-migrate`, or the old data will not be imported.
       - case: the mode did not change
-        check: Look for the old volume. A Released volume still has its data.
-        command: kubectl get pv; kubectl get pvc -A
+        repair: Give the old volume a new claim, and switch the release to it. A Released volume still has its data.
+        command: zlog rules show recipe-rebind-volume --installation kubernetes
         warning: do not delete any PV or PVC; it may hold the only copy of the data.
       - case: the mode did not change
-        repair: >-
-          Set `persistence.existingClaim` to the PVC with the data, and upgrade. For a Released volume, first remove
-          its `claimRef` and create a PVC that names it in `volumeName`.
-        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
-        warning: Helm then deletes the chart's own PVC, so the PVC with the data must have a different name.
+        repair: Start the controller.
+        command: kubectl -n {.namespace} scale deployment {deployment|the deployment of the controller} --replicas=1
 
   - id: controller-pod-already-set-up
     title: Controller pod is already initialized

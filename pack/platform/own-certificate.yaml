@@ -20,6 +20,8 @@ signatures:
         repair: Correct it.
       - case: it is a public name, such as that of a WebSocket listener
         repair: Add a certificate for it to the `identity` section.
+        command: '@edit-config {.unit|the systemd unit, such as ziti-router}'
+        run-on: the affected host
         write: |
           alt_server_certs:
             - server_cert: <fullchain-file>

@@ -261,6 +261,8 @@ signatures:
     steps:
       - repair: Correct the named `web` entry as the error describes.
         recipe: inner-error
+        command: '@edit-config ziti-controller'
+        run-on: the controller's host
       - confirm: Start the process, and confirm that it stays up.
     samples:
       match:

@@ -399,8 +399,9 @@ signatures:
     meaning: The heartbeat could not be written to the connection in time.
     causes:
       - The peer is restarting, if `reconnection attempt` messages appear nearby.
-      - The connection is hung, if this repeats every few seconds with no reconnect attempts.
-    remedy: Wait for the connection to be re-established automatically.
+      - The connection is busy, so its send queue is full. `handleUnresponded` waits only 10 ms.
+      - The connection is hung, if `pulse failed` repeats every few seconds with no reconnect attempts.
+    remedy: If traffic still flows, look at the connection's load. Otherwise, wait for it to be re-established automatically.
     samples:
       match:
         - '{"channelId":"ch{ctrl}-\u003eu{reconnecting}-\u003ei{lR7Y}","error":"timeout waiting for message to be written to wire: context deadline exceeded","file":"github.com/openziti/channel/v3@v3.0.5/heartbeater.go:180","func":"github.com/openziti/channel/v3.(*heartbeater).sendHeartbeat","level":"error","msg":"pulse failed to send heartbeat","time":"2026-11-22T19:38:02.484Z"}'

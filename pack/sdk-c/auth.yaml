@@ -691,7 +691,9 @@ signatures:
           address of the client API.
         risky: true
       - case: the hostname does not resolve
-        repair: Restore its DNS record, or fix the client's resolver.
+        repair: >-
+          Restore its DNS record, or fix the client's resolver. If the name is wrong or internal, correct it in the
+          `address` of that listener under `web`.
         # Naming the errors keeps this plan. The reason's own would not move OIDC off an internal name.
         if: {text: [unknown node or service, temporary failure, no address]}
         for: dns-fails

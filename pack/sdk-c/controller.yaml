@@ -85,7 +85,20 @@ signatures:
         if: {text: [Unknown system error -10013], state: connect-fails}
       - {id: lookup-failed, if: {text: [unknown node or service, temporary failure]}}
     steps:
-      - repair: Restore the DNS record of the controller's hostname, or fix the client's resolver.
+      - check: Check that the hostname is the controller's current one, and look it up.
+        command: '@resolve {.name,.host,.controller.host}'
+        expect: no address. If you get one, DNS has recovered.
+        run-on: the client
+        for: name-unknown
+      - case: the name is misspelled or outdated
+        repair: >-
+          Put the current one in `ztAPI` and `ztAPIs` in the identity file, and restart the client. The controller's
+          certificate must have that name.
+        run-on: the client
+        warning: keep a copy of the identity file, which has the private key.
+        for: name-unknown
+      - case: the name is right
+        repair: Restore its DNS record, or fix the client's resolver.
         for: name-unknown
       - repair: Allow the tunneler through the Windows firewall, or quit the other VPN client.
         warning: stopping another VPN client drops its connections, possibly including your session to this host.

@@ -61,6 +61,49 @@ signatures:
           `ziti-edge-tunnel verify_mfa` accepts its first code.
     see-also: With `no api session token set`, the request never reached the controller.
 
+  # An event with the action auth_challenge is a prompt, and is never successful.
+  - id: client-mfa-event-failed
+    title: Tunneler reported a failed MFA operation
+    category: clients
+    severity: warning
+    program: edge-tunnel
+    operation: complete MFA
+    finding: true
+    when: # desktop-edge-win/ZitiDesktopEdge.Client/ServiceClient/DataClient.cs logs each event at trace level
+      - msg: UI-DataClient-read-event
+        text: {regex: '"Op":"mfa","Action":"(?:enrollment_\w+|mfa_auth_status)".*"Successful":false.*"Error":"[^"]'}
+    capture:
+      action: {field: text, regex: '"Action":"(\w+)"'}
+      why: {field: text, regex: '"Error":"([^"]+)"'}
+    retried: {once: true, success: [client-mfa-event-succeeded]}
+    meaning: The MFA operation {action|that the user requested} failed with "{why|an error}".
+    steps:
+      - repair: Check in the app that the identity is connected, and repeat the operation with a current code.
+        run-on: the client
+      - investigate: If it fails again, run zlog on the tunneler's own log, which has the controller's reply.
+        command: '@log ziti-edge-tunnel | zlog'
+        run-on: the client
+    samples:
+      match:
+        - "[2026-03-03T10:00:00.000Z] TRACE\tZitiDesktopEdge.ServiceClient.DataClient\tUI-DataClient-read-event: {\"Op\":\"mfa\",\"Action\":\"mfa_auth_status\",\"Successful\":false,\"Error\":\"the token provided was invalid\"}"
+        - "[2026-03-03T10:00:00.000Z] TRACE\tZitiDesktopEdge.ServiceClient.DataClient\tUI-DataClient-read-event: {\"Op\":\"mfa\",\"Action\":\"enrollment_remove\",\"Successful\":false,\"Error\":\"not authorized\"}"
+      no-match:
+        - "[2026-03-03T10:00:00.000Z] TRACE\tZitiDesktopEdge.ServiceClient.DataClient\tUI-DataClient-read-event: {\"Op\":\"mfa\",\"Action\":\"auth_challenge\",\"Successful\":false}"
+
+  - id: client-mfa-event-succeeded
+    title: Tunneler reported a successful MFA operation
+    category: clients
+    severity: info
+    program: edge-tunnel
+    when:
+      - {msg: UI-DataClient-read-event, text: {regex: '"Op":"mfa".*"Successful":true'}}
+    meaning: An MFA enrollment, verification or removal succeeded.
+    samples:
+      match:
+        - "[2026-03-03T10:00:00.000Z] TRACE\tZitiDesktopEdge.ServiceClient.DataClient\tUI-DataClient-read-event: {\"Op\":\"mfa\",\"Action\":\"mfa_auth_status\",\"Successful\":true}"
+      no-match:
+        - "[2026-03-03T10:00:00.000Z] TRACE\tZitiDesktopEdge.ServiceClient.DataClient\tUI-DataClient-read-event: {\"Op\":\"mfa\",\"Action\":\"auth_challenge\",\"Successful\":false}"
+
   - id: client-mfa-code-needed
     title: Identity is waiting for an MFA code
     category: clients

@@ -23,7 +23,7 @@ signatures:
     capture: [error]
     harmless-note: A few failures are expected while controllers restart or after sleep.
     retried: {limit: 10m}
-    meaning: The identity has no API session, so it has no services. The client retries automatically.
+    meaning: The identity has no API session, so it has no services.
     resolved-meaning: The identity had no API session, so it had no services.
     causes:
       - cause: The controller is unreachable, or its certificate is not trusted.
@@ -117,6 +117,7 @@ signatures:
         repair: >-
           Make any proxy forward `/oidc`, or add `- binding: edge-oidc` to this listener's `apis` under `web`, and
           restart the controllers one at a time.
+        command: '@edit-config ziti-controller'
         run-on: the controller's host
         warning: restarting a standalone controller interrupts authentication and new dials.
       - case: '`redirectURIs` of `edge-oidc` does not allow the logged redirect URL'
@@ -485,3 +486,9 @@ signatures:
     steps:
       - recipe: recipe-meet-posture-check
         with: {service: '{.service}'}
+
+recipes:
+  - id: recipe-rerun-exited-command # the planner puts it in place of the confirmation
+    title: Run a command that has exited again
+    steps:
+      - confirm: Run the command again, because it exited with this error, and confirm that it now works.

@@ -253,7 +253,7 @@ signatures:
         expect: a `tls` URL under `supportedProtocols`. If there is one, the client uses it and needs no repair.
         for: websocket
       - repair: If there is none, add or correct a `tls` edge listener under `listeners`, and restart the router.
-        command: '@restart ziti-router'
+        command: '@restart-reconfigured ziti-router'
         run-on: the router's host
         warning: >-
           the router will not start unless its certificate includes the advertised name. Add a new name to

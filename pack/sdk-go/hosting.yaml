@@ -110,7 +110,8 @@ signatures:
     harmless-note: This is expected for about a minute during restarts.
     retried: {}
     meaning: >-
-      The application may have no terminator on one or more routers. The SDK retries unless the error is permanent.
+      The application may have no terminator on one or more routers. While it runs, the SDK retries unless the error is
+      permanent.
     resolved-meaning: The application may have had no terminator on one or more routers.
     causes:
       - cause: The router or controller is restarting or overloaded.

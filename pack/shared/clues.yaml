@@ -20,8 +20,8 @@ clues:
   wrappers: # messages whose rule keeps its usual causes for an inner error that it does not mention
     connection: '(?i)connect|\bdial|reach|\bproxy|probe|handshake|upstream|resolv|\bDNS\b|\bTLS\b|circuit|\broute\b' # for a network error
     verdict: '(?i)pars(?:e|ing)|valid|decod|decrypt|unmarshal|verif' # for an unknown error, which only says where the input is wrong
-    # A panic whose value names a path, an address, a user or a setting gets the steps of its error.
-    repairable: '(?i)(?:^|[\s"''\[(=])(?:\.{0,2}/[\w.-]|[a-z]:\\)|\b(?:open|stat|mkdir|exec:|address) \S+: |\b(?:dial|listen) (?:tcp|udp|unix)|\buser|config|\byaml\b|certificate|\bkey\b|invalid database|\b(?:tty|terminal|duration)\b'
+    # A panic whose value names a path, an address, a URL, a user or a setting gets the steps of its error.
+    repairable: '(?i)(?:^|[\s"''\[(=])(?:\.{0,2}/[\w.-]|[a-z]:\\)|\b(?:open|stat|mkdir|exec:|address) \S+: |\b(?:dial|listen) (?:tcp|udp|unix)|\b(?:get|post|put|patch|delete) "https?://|\buser|config|\byaml\b|certificate|\bkey\b|invalid database|\b(?:tty|terminal|duration)\b'
   errnos: # lower numbers are left out, because lwIP and the C SDK have codes of their own there
     "98": EADDRINUSE (address already in use)
     "99": EADDRNOTAVAIL (address not available)

@@ -540,6 +540,10 @@ reasons:
       - case: the host is offline
         repair: Restore its network connection.
         for: dns-fails
+      - case: only this name fails, and it is misspelled or outdated
+        repair: Correct it where it is configured, and restart the process.
+        warning: restarting drops all connections through this process.
+        for: dns-fails
       - case: only this name fails, because it is internal to another host or network
         repair: Have its node advertise a name that resolves here, and that is in its certificate's SANs.
         # In a Docker network, the circumstance `bare-name` has this repair.
@@ -676,6 +680,24 @@ reasons:
         repair: Look for two listeners with that port in the configuration, and change one.
       - repair: Start the process that failed, unless it was the duplicate.
 
+  - id: socket-file-in-use
+    summary: socket file already exists
+    owner: self
+    texts:
+      - 'listen unix %s: bind: address already in use'
+    meaning: Another process is listening on that Unix socket, or one that was killed left the file behind.
+    resolved-meaning: Another process was listening on that Unix socket, or one that was killed had left the file behind.
+    steps:
+      - check: Check whether a process listens on the socket that the error names.
+        command: sudo ss -xlp
+        expect: no row with its path if the file is stale.
+        run-on: '{.at|the affected host}'
+      - case: no process does
+        repair: Remove the stale file, and start the process that failed.
+      - case: a second instance does
+        repair: Keep that one, or stop it first.
+        warning: stopping the live instance drops its connections. Never run two instances on the same data.
+
   - id: address-not-on-this-host
     summary: cannot assign requested address
     owner: operator
@@ -730,26 +752,40 @@ reasons:
     texts:
       - An attempt was made to access a socket in a way forbidden by its access permissions.
       - Unknown system error -10013
-    meaning: Windows denied the process access to the port.
+    meaning: Windows denied the process the use of this socket.
     see-also: On Linux, the equivalent error for a port below 1024 is `permission denied`.
     causes:
+      - cause: The local firewall, antivirus software or a VPN client is blocking the process.
+        check: look for the process in that product's log.
       - cause: On Windows, Hyper-V, WSL or Docker has reserved a range that includes the port.
         check: run `netsh int ipv4 show excludedportrange protocol=tcp`.
+        if: {not-text: [connectex, dial tcp, dial udp, 'ctrl[']}
       - cause: Another process has exclusive use of the port.
         check: run `netstat -ano`.
-      - cause: Antivirus software or the firewall is blocking the process.
-        check: look for the process in that product's log.
+        if: {not-text: [connectex, dial tcp, dial udp, 'ctrl[']}
     steps:
+      - check: Check whether the Windows firewall, antivirus software or a VPN client's kill switch blocks this executable.
+        run-on: '{.at|the affected host}'
+        if: {not-text: [listen, bind]}
       - check: Check whether the port is in a reserved range.
         command: netsh int ipv4 show excludedportrange protocol=tcp
         expect: no range that includes the port.
         run-on: '{.at|the affected host}'
+        if: {text: [listen, bind]}
       - case: it is reserved
         repair: Choose a port outside those ranges, and update the advertised address.
         warning: moving a controller's port locks out enrolled routers and clients until they are reconfigured.
-      - case: '`netstat -ano` shows another process on the port'
-        repair: Move one of the two to another port.
-      - case: antivirus or firewall software logged a block
+        if: {text: [listen, bind]}
+      - case: another VPN client is running
+        repair: Exempt this executable in it, or quit it.
+        warning: stopping a VPN client drops its connections, possibly including your session to this host.
+        if: {not-text: [listen, bind]}
+      - case: the firewall or antivirus software blocks it
         repair: Add an exception for this executable.
         warning: do not disable the protection; exempt only this executable.
         risky: true
+      - case: otherwise
+        repair: >-
+          Use another port if `netstat -ano` shows a process on it, or `netsh int ipv4 show excludedportrange protocol=tcp`
+          a range that includes it.
+        if: {not-text: [connectex, dial tcp, dial udp, 'ctrl[']}

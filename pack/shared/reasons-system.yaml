@@ -118,12 +118,23 @@ reasons:
       - case: the file is elsewhere
         repair: Put its absolute path in the configuration or the command.
       - case: it exists only outside the container
-        repair: Mount it at that path.
+        repair: Mount it at that path, under `volumes` in the Compose file or `additionalVolumes` in the release's values.
         if: {only-for: [docker, kubernetes]}
       - case: the file was deleted
         repair: Restore it from a backup. A private key cannot be recreated.
       - case: the file never existed
         repair: Complete the enrollment or bootstrap rather than creating an empty one.
+
+  - id: home-not-set
+    summary: HOME is not set
+    owner: operator
+    texts:
+      - $HOME is not defined
+      - neither $XDG_CONFIG_HOME nor $HOME are defined
+    meaning: The process does not know its home directory.
+    steps:
+      - repair: Set HOME in its environment, and start it again. In a system unit, `User=` does that.
+        run-on: '{.at|the affected host}'
 
   - id: wrong-kind-of-path
     summary: path is the wrong file type

@@ -49,12 +49,13 @@ recipes:
       - case: an ingress is in front of {peer|the peer}
         repair: >-
           Make it pass TLS through for {host|that hostname}. ingress-nginx needs both the `ssl-passthrough` annotation
-          and `--enable-ssl-passthrough`, and Traefik needs an IngressRouteTCP with `tls.passthrough`.
+          and `--enable-ssl-passthrough`, and Traefik needs an IngressRouteTCP with `tls.passthrough`. Both route by
+          hostname, so peers must not dial an IP address.
         warning: restarting an ingress drops its connections. Do not trust the CA that arrives.
         if: {only-for: [kubernetes]}
       - case: a proxy or load balancer is in front of {peer|the peer}
         repair: >-
-          Make it pass TLS through (TCP mode or SSL passthrough) for {host|that hostname}, to the listening port of
+          Make it pass TLS through (in HAProxy, TCP mode without `ssl` on `bind`) for {host|that hostname}, to the listening port of
           {peer|the peer}, without the PROXY protocol.
         warning: reconfiguring it can drop every connection through it. Do not trust the CA that arrives.
       - case: the name or the port leads to another server

@@ -11,7 +11,9 @@ signatures:
       - {text: 'Using CA name:  root', level: info} # ziti/cmd/pki/pki_create.go
     capture: {creates: {text: "yes"}}
     harmless-note: This is expected at the first start of a controller.
-    meaning: The package and the image do this with a new root CA or, on a joining member, with a copy of the cluster's.
+    meaning: >-
+      The image and the package's bootstrap script do this with a new root CA or, on a joining member, with a copy of the
+      cluster's.
     samples:
       match: ['Using CA name:  root']
       no-match: ['Using CA name:  intermediate']

@@ -296,6 +296,33 @@ signatures:
         command: zrok2 enable {.token|the account token}
         run-on: the zrok host
 
+  - id: zrok-home-not-set
+    title: 'zrok exited: HOME is not set'
+    category: commands
+    layer: process
+    severity: error
+    program: zrok
+    operation: start zrok
+    effect: start-failed
+    texts: # Go's os.UserHomeDir, in zrok/environment/env_v0_4/dirs.go
+      - error loading environment ($HOME is not defined)
+      - error loading root ($HOME is not defined)
+      - unable to load environment ($HOME is not defined)
+    meaning: >-
+      zrok keeps its environment in the user's home directory. systemd sets HOME only for a unit that has `User=`.
+    steps:
+      - repair: >-
+          Run zrok as the user who ran `zrok enable`. In its unit, set `User=` under `[Service]`. Elsewhere, set HOME to
+          that user's home directory.
+        command: '@edit-unit {.unit|the systemd unit that runs zrok}'
+        run-on: the zrok host
+      - confirm: Start zrok again, and confirm that it keeps running.
+    samples:
+      match:
+        - '{"level":"error","msg":"[ERROR]: error loading environment ($HOME is not defined)"}'
+        - '{"level":"error","msg":"[ERROR]: unable to load environment ($HOME is not defined)"}'
+      no-match: ['{"level":"error","msg":"[ERROR]: error loading environment (permission denied)"}']
+
   - id: zrok-service-refused
     title: zrok controller rejected the request
     category: commands
@@ -405,13 +432,22 @@ signatures:
     capture:
       name: {field: text, regex: 'name ''([^'']+)'' in namespace'}
       share: {field: text, regex: "in use by share '([^']+)'"}
-    meaning: A name can belong to only one share at a time, so no share was created for {name|this name}.
+    meaning: A name can belong to only one share at a time, so this request for {name|the name} failed.
     causes:
       - cause: An earlier zrok process was killed or lost its connection, and did not delete its share.
         check: '`zrok2 list shares` shows the share, but no zrok process is serving it.'
-      - cause: The share is still running, under the agent, in a container or on another host.
+      - cause: The share is still running, in a container, on another host, or under an agent that has saved it twice.
         check: run `zrok2 agent status`.
     steps:
+      - check: Check whether the agent has saved this share twice.
+        command: zrok2 agent status
+        expect: one row that is active with this name, and one that retries with a token such as `err_…`, if it has.
+        run-on: the zrok host
+        if: {text: [failed to restart]}
+      - repair: If it has, the share works. Release the duplicate entry, and stop here.
+        command: zrok2 agent release share {.failed-token|the token that starts with err_}
+        run-on: the zrok host
+        if: {text: [failed to restart]}
       - check: Find the share that holds the name, and its environment.
         command: zrok2 list names; zrok2 list shares
         expect: a share token beside the name. The share is stale if no zrok process in its environment serves it.

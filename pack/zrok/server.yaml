@@ -230,13 +230,37 @@ signatures:
     causes:
       - cause: The credentials in zrok's `ziti` section are wrong or do not belong to an administrator.
         confirmed-by: [401, UNAUTHORIZED]
+        if: {not-text: [connection refused, connection reset, timeout, timed out, deadline exceeded, no such host, server misbehaving, unreachable, no route to host, EOF]}
       - cause: The `api_endpoint` is wrong, or the OpenZiti controller is down.
         if: {state: connect-fails}
+      - {id: unanswered, if: {text: [connection refused, connection reset, timeout, timed out, deadline exceeded, no such host, server misbehaving, unreachable, no route to host, EOF, 502 Bad, 503 Service, 504 Gateway]}}
       - cause: zrok refers to an entity that does not exist, as after the OpenZiti network is rebuilt.
         confirmed-by: [404, NOT_FOUND, with id '…' not found]
       - {id: not-found, if: {text: [NOT_FOUND, with id '…' not found]}}
     steps:
+      - check: Check whether the OpenZiti controller's management API responds.
+        command: '@curl -sSk -m 10 https://{.controller|its hostname and port}/edge/management/v1/version'
+        expect: its version, within a second.
+        run-on: the zrok controller's host
+        for: unanswered
+      - investigate: Check whether the OpenZiti controller is running, and its load.
+        command: |-
+          @status ziti-controller;
+          @show-cpu-load
+        expect: running, with a load below the number of CPUs.
+        run-on: the OpenZiti controller's host
+        for: unanswered
+      - case: the OpenZiti controller is stopped
+        repair: Start it.
+        for: unanswered
+      - case: it is overloaded or slow to respond
+        repair: Run zlog on its log, which may show why, and give it more CPUs or a faster disk.
+        for: unanswered
+      - case: it runs, but zrok's host cannot reach it
+        repair: Restore the DNS record or the path to it, or correct `api_endpoint` and restart the zrok controller.
+        for: unanswered
       - check: Look up the endpoint and username that zrok uses, without exposing the password.
+        for: not unanswered
         command: grep -nE 'api_endpoint|username' {.ctrl|the zrok controller configuration, such as /etc/zrok/ctrl.yml}
         expect: the management API of the OpenZiti controller, and the name of an administrator.
         run-on: the zrok controller's host
@@ -244,8 +268,9 @@ signatures:
         command: ziti edge login {.api|the api_endpoint} -u {.admin|the username in that configuration}
         expect: a token if the credentials are valid.
         run-on: the zrok controller's host
+        for: not unanswered
       - repair: If the login fails, correct the `ziti` section, and restart the zrok controller.
-        for: not not-found
+        for: not not-found or unanswered
       - repair: >-
           If the network was rebuilt, bootstrap zrok again (`zrok-not-bootstrapped`) and re-enable each environment.
         for: not-found
@@ -552,7 +577,10 @@ signatures:
       - {id: agent-already-enrolled, if: {text: [agent already enrolled]}}
       - {id: about-enrollment, if: {text: [agent not enrolled, agent already enrolled]}}
       - {id: agent-reported-version, if: {text: [agent reported version]}}
-      - {id: address-already-in, if: {text: [address already in use]}}
+      - id: address-already-in
+        cause: The agent exited without restoring any share.
+        headline: 'zrok agent exited: its socket file already exists'
+        if: {text: [address already in use]}
       - id: unknown-token
         cause: The agent has no share or access with that token.
         if: {text: [agent has no share, agent has no access]}
@@ -563,18 +591,23 @@ signatures:
         for: agent-already-enrolled
       - repair: Repeat the command with a token from `zrok2 agent status` (`zrok` before 2.0).
         for: unknown-token
+      - check: Check whether another agent is running (use `zrok` before 2.0).
+        command: zrok2 agent status
+        expect: an error, if a killed agent left the file behind. If it lists shares, use that agent, and stop here.
+        run-on: the zrok host, as the user who runs zrok
+        for: address-already-in
       - check: Check whether the agent is running.
         command: zrok2 agent status
         run-on: the zrok host
-        for: not about-enrollment
+        for: not about-enrollment or address-already-in
       - repair: Restart the agent with the same zrok version as this command.
         for: agent-reported-version
-      - repair: If no agent is running, remove the stale `~/.zrok2/agent.socket` (`~/.zrok` before 2.0).
+      - repair: If no agent is running, remove the stale socket file that the error names, and start the agent.
         for: address-already-in
       - repair: If the agent is not running, start it.
         command: zrok2 agent start
         run-on: the zrok host
-        for: not about-enrollment
+        for: not about-enrollment or address-already-in
 
   - id: zrok-visitor-login-failed
     title: zrok share OAuth login failed

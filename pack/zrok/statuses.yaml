@@ -4,7 +4,7 @@ version: 1
 
 clues:
   codes:
-    - pattern: '\[[A-Z]+ /(?:agent|account|(?:un)?access|(?:un)?share|(?:en|dis)able|detail|overview|frontend|namespace|organization|invite|regenerate|clientVersionCheck)[^\] ]*\](?:\[| \w+ \(status )(\d{3})'
+    - pattern: '\[[A-Z]+ /(?:agent|account|(?:un)?access|(?:un)?share|(?:en|dis)able|detail|environments|members|metrics|sparklines|overview|frontend|namespace|organization|invite|regenerate|clientVersionCheck)[^\] ]*\](?:\[| \w+ \(status )(\d{3})'
       rules:
         "400": zrok-status-invalid
         "401": zrok-status-unauthorized

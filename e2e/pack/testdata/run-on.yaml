@@ -68,6 +68,7 @@ none:
   - NODE and the host that issued the certificate
   - a computer that is connected to the device
   - a healthy member
+  - a host that rejects it
   - a host with SSH access to the controllers
   - a host with a browser
   - a host with kubectl access
@@ -81,7 +82,6 @@ none:
   - another member
   - any controller whose certificate was renewed while it ran
   - any controller's host
-  - any host
   - any host with the ziti CLI
   - any member
   - any other joining controller
@@ -122,6 +122,7 @@ none:
   - that controller
   - that router's host
   - the Mac
+  - the OpenZiti controller's host
   - the Proxmox host
   - the account owner's host
   - the authenticator device and the controller's host

@@ -93,7 +93,7 @@ func (u *uncertainty) enclose(headline string) string { return u.before + headli
 
 // endsInExit reports whether a process exited abnormally with one of the lines of c, or just after it.
 func endsInExit(c *finding.Linked) bool {
-	return slices.ContainsFunc(c.Lines, func(m *event.Match) bool {
+	return c.GaveUp() || slices.ContainsFunc(c.Lines, func(m *event.Match) bool {
 		if m.Level == event.LevelFatal || m.Effect == effect.ServiceExited {
 			return true
 		}

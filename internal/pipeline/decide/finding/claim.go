@@ -77,6 +77,11 @@ func (s *Scope) EndFor(claim diagnosis.Claim) time.Time {
 	return cmp.Or(s.End(claim.Nodes[0]), s.End(""))
 }
 
+// GaveUp reports whether a command exited with an error of the Go SDK, whose rules describe a client that keeps running.
+func (c *Candidate) GaveUp() bool {
+	return c.FailedCommand && c.Signature != nil && c.Signature.Program == "sdk"
+}
+
 // IsExit reports whether the rule of c is about a process that crashed or could not start.
 func (c *Candidate) IsExit() bool {
 	if c.Kind == Signature {

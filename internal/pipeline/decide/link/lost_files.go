@@ -168,7 +168,7 @@ func hasOtherRoot(h *hypothesis) answer {
 }
 
 // meetsRecreatedRoot asks whether a peer found a CA with the name of the one that it trusts, but with another key. No
-// proxy has that.
+// proxy has that. The chart's root keeps its name, whereas the image's gets a random one and is not recognized.
 func meetsRecreatedRoot(h *hypothesis) answer {
 	if len(h.Edges) > 0 && h.n.Rules.ValueIn("recreated", h.Edges[0].Line.Text) != "" {
 		e := h.Edges[0]

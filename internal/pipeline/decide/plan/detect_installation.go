@@ -33,7 +33,7 @@ func detectInstallations(
 	adapter.detectPods(whole.History)
 	adapter.detectWindows(found)
 	adapter.detectFromCollection(files)
-	adapter.detectFromCertificates(texts)
+	adapter.detectFromOtherLogs(texts, setupTexts(whole))
 	adapter.assumeContainers(possible)
 	adapter.applyGiven(whole.History)
 
@@ -210,9 +210,20 @@ func (a *stepAdapter) detectFromCollection(files *evidence.Report) {
 	}
 }
 
-// detectFromCertificates recognizes the installation of the controllers by the names in a certificate. The node that
-// rejected the certificate may be installed in any way.
-func (a *stepAdapter) detectFromCertificates(texts map[string][]string) {
+// setupTexts returns the first line of each message of a setup script. An init container's log belongs to no node.
+func setupTexts(whole *finding.Scope) (texts []string) {
+	for _, id := range whole.IDs() {
+		if sig := whole.Signature(id); sig != nil && sig.Program == "deployment" && len(whole.Of(id)) > 0 {
+			texts = append(texts, whole.Of(id)[0].Text)
+		}
+	}
+	return texts
+}
+
+// detectFromOtherLogs recognizes the installation of the controllers by the names in a certificate, or by the lines
+// that set one up. The node that rejected the certificate may be installed in any way.
+func (a *stepAdapter) detectFromOtherLogs(texts map[string][]string, setup []string) {
+	a.controllers = a.detector.ByCertificate(setup...)
 	for _, n := range a.nodes {
 		if in := a.detector.ByCertificate(texts[n.Name]...); in.ID() != "" {
 			a.controllers = in

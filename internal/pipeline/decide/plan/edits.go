@@ -44,6 +44,8 @@ func edits() []edit {
 		{(*draft).takeStepsOfOwner, analyzed | asUnedited},
 
 		// Choose and order the steps.
+		{(*draft).leaveToOperator, analyzed},
+		{(*draft).rerunExitedCommand, asFinding},
 		{(*draft).startAfterBug, asFinding},
 		{(*draft).notePrevention, asFinding},
 		{(*draft).selectForResolved, asFinding},
@@ -58,6 +60,7 @@ func edits() []edit {
 		{(*draft).warnOfRetired, asFinding},
 		{(*draft).guardHazards, adapted},
 		{(*draft).checkUnknownStatus, asFinding},
+		{(*draft).inspectMissingPod, asFinding},
 		{(*draft).summarizeRemedy, asFinding},
 
 		// Write their commands and hosts. Adapting needs the roles that nameHosts replaces.

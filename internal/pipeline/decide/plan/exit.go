@@ -71,6 +71,17 @@ func (d *draft) startExitedRouter() {
 	d.Remediation = slices.Concat(d.Remediation, start)
 }
 
+// rerunExitedCommand ends the plan with another attempt, if a command exited with an error that a running client would
+// have retried.
+func (d *draft) rerunExitedCommand() {
+	if !d.Finding.GaveUp() || d.Past() || d.set.HasUserSteps(d.ID) {
+		return
+	}
+
+	d.Remediation = slices.DeleteFunc(d.Remediation, withPurpose(diagnosis.ToConfirm))
+	d.Remediation = append(d.Remediation, d.recipeSteps("recipe-rerun-exited-command", nil)...)
+}
+
 // hasNode reports whether one of the finding's nodes passes a test.
 func (d *draft) hasNode(passes func(diagnosis.Node) bool) bool {
 	return slices.ContainsFunc(d.nodes, func(n diagnosis.Node) bool {

@@ -17,7 +17,7 @@ type stepAdapter struct {
 	set           *rules.Set
 	detector      *rules.InstallationDetector
 	installations map[string]rules.DetectedInstallation // by node name
-	controllers   rules.DetectedInstallation            // as their certificates show it
+	controllers   rules.DetectedInstallation            // as their certificates or their setup show it
 	given         rules.GivenInstallations
 	nodes         []diagnosis.Node
 	panicKinds    map[string]diagnosis.Kind // by node name, the component that its stack trace shows
@@ -169,10 +169,12 @@ func (a *stepAdapter) hasAgentOfUnknownInstallation(all []diagnosis.Step, about 
 
 // isLeftCrashed reports whether a step is for a node that has crashed, and no earlier step may have stopped it.
 func (a *stepAdapter) isLeftCrashed(st diagnosis.Step, earlier []diagnosis.Step) bool {
-	const stops = diagnosis.StopProcess | diagnosis.DisableProcess
-	mayStop := func(o diagnosis.Step) bool { return o.Impact != "" || o.Calls(stops) }
-	return st.Recipe == nil && !slices.ContainsFunc(earlier, mayStop) &&
+	return st.Recipe == nil && !slices.ContainsFunc(earlier, mayStopProcess) &&
 		slices.ContainsFunc(a.crashed, st.RunOn.StartsWith)
+}
+
+func mayStopProcess(st diagnosis.Step) bool {
+	return st.Impact != "" || st.Calls(diagnosis.StopProcess|diagnosis.DisableProcess)
 }
 
 // commandsOnHost returns the command of a step, and the others that its recipe runs on the same host. One command alone

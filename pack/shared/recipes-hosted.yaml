@@ -1,0 +1,31 @@
+# Steps for a controller or router that a provider runs. The value `hosted` in defaults.yaml recognizes its name.
+version: 1
+
+recipes:
+  - id: recipe-reach-hosted-server
+    title: Reach a hosted controller or router
+    inline: true
+    steps:
+      - check: Test the hosted server's name and port, and repeat that on another network, such as a phone's hotspot.
+        command: |-
+          @resolve {host};
+          @test-port {host} {port|the port}
+        expect: an address and a connection.
+        run-on: the affected host
+      - case: the name resolves only on the other network
+        repair: Give the host a working DNS server, or exempt the name from DNS filtering.
+      - case: the port is reachable only from the other network
+        repair: Allow outbound connections to that name and port in your firewall, proxy or VPN.
+        risky: true
+      - case: otherwise
+        repair: >-
+          Send the error and its time to the network's operator. NetFoundry hosts this server, so you cannot repair it.
+      - confirm: Confirm that the error has stopped. If a command or process exited with it, start that again.
+
+  - id: recipe-ask-operator
+    title: Hand a fault to the operator of a hosted network
+    inline: true
+    steps:
+      - repair: >-
+          If the error persists, send it and its time to the network's operator. NetFoundry hosts {host|the controller},
+          so only they can read its log or change it.
