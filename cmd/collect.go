@@ -41,7 +41,7 @@ func collectCommand(e *env) *cobra.Command {
 	f.BoolVar(&opt.Sudo, "sudo", false, "run the commands on hosts with sudo -n")
 	f.BoolVar(&opt.Kube, "kube", false, "collect from Kubernetes pods")
 	f.StringSliceVarP(&opt.Namespaces, "namespace", "n", nil, "`NAMES` Kubernetes namespaces")
-	f.StringVarP(&since, "since", "S", "24h", "`TIME` start at 6h or 2d ago, or at 2026-11-22 14:30 UTC (default 24h)")
+	f.StringVarP(&since, "since", "S", "24h", "`TIME` start at 6h or 2d ago, or at 2026-11-22 14:30 (default 24h)")
 	f.StringVarP(&archive, "output", "o", "", "`FILE` archive to write (default zlog-DATE-TIME.tar.gz)")
 	f.BoolVar(&dryRun, "dry-run", false, "print the commands without running them")
 	f.StringArrayVar(
@@ -56,13 +56,14 @@ func collectCommand(e *env) *cobra.Command {
 	f.StringVar(&opt.Context, "context", "", "`NAME` kubectl context")
 	f.DurationVar(&opt.Timeout, "timeout", 2*time.Minute, "`DURATION` timeout for each command (default 2m)")
 	f.Int64Var(&opt.MaxLogBytes, "max-log", 256<<20, "`BYTES` keep at most this much of each log")
+	e.registerTZ(c)
 
 	c.RunE = func(c *cobra.Command, _ []string) (err error) {
 		opt.Time = time.Now()
 		if os.Geteuid() == 0 && os.Getenv("SUDO_USER") != "root" {
 			opt.SudoUser = os.Getenv("SUDO_USER")
 		}
-		if opt.Since, err = collect.ParseSince(since, opt.Time); err != nil {
+		if opt.Since, err = collect.ParseSince(since, opt.Time, e.zone.Location()); err != nil {
 			return err
 		}
 

@@ -51,7 +51,7 @@ needs the paths that the answer was given.`,
 	}
 
 	in := &inputFlags{}
-	in.registerZone(c)
+	in.registerZone(e, c)
 	in.registerInstallation(e, c)
 	formats := addOutputFlags(c, "text", "text", "json")
 	e.addVerbosityFlags(c, "the headline", "every cause, related messages and the whole log line")

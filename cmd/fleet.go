@@ -122,10 +122,10 @@ func (e *env) runFleet(ctx context.Context, flags *fleetFlags) error {
 func (e *env) printFleet(clusters []fleet.Cluster) error {
 	if e.quiet {
 		var b strings.Builder
-		return cmp.Or(fleet.WriteText(&b, clusters), e.printFirstLine(b.String()))
+		return cmp.Or(fleet.WriteText(&b, clusters, e.outputZone()), e.printFirstLine(b.String()))
 	}
 
-	if err := fleet.WriteText(e.out, clusters); err != nil || !e.verbose {
+	if err := fleet.WriteText(e.out, clusters, e.outputZone()); err != nil || !e.verbose {
 		return err
 	}
 
@@ -163,6 +163,7 @@ func (e *env) fleetOptions(ctx context.Context, flags *fleetFlags) (*fleet.Optio
 		return nil, e.explainQuery(q)
 	}
 	return &fleet.Options{
+		Zone:     e.zone,
 		Analysis: a, Query: *q, Load: flags.input.loadOptions(), ClusterLabel: flags.clusterLabel, Shard: shard,
 	}, nil
 }

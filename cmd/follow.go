@@ -174,6 +174,13 @@ func (e *env) setFollowOutputs(cfg *follow.Config, outs []output) {
 	latest := &diagnosis.Result{}
 	announced := map[string]bool{}
 	cfg.Observe = func(r *diagnosis.Result) {
+		if screen != nil {
+			r = r.In(e.zone)
+		}
+		if note := e.assumedZoneNote(r); screen != nil && note != e.zoneNote && note != "" {
+			e.zoneNote = note
+			e.warn(note)
+		}
 		latest = r
 		e.warnHiddenFindings(r, announced)
 		if screen != nil {

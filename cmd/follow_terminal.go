@@ -31,7 +31,7 @@ func (s *followScreen) observe(r *diagnosis.Result) {
 	switch {
 	case !s.started && hasLines:
 		s.started = true
-		_ = report.WriteCurrentState(s.w, summary.ForResult(r), "Following; press Ctrl-C for the report.", s.options)
+		_ = report.WriteCurrentState(s.w, r, "Following; press Ctrl-C for the report.", s.options)
 	case s.result == nil:
 		_, _ = io.WriteString(s.w, "Waiting for log lines.\n")
 	}

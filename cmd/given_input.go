@@ -66,6 +66,9 @@ func newGivenInput(c *cobra.Command, in *inputFlags, paths []string) givenInput 
 	}
 	addFlag("--since", in.since)
 	addFlag("--until", in.until)
+	if since, until, _ := in.timeWindow(); since.DependsOnZone() || until.DependsOnZone() {
+		addFlag("--tz", in.typedZone().String())
+	}
 	sharedFlagsStart := len(words) // --after omits the time range, which would also cut the newer logs
 	addFlag("--zone", in.zones...)
 	addFlag("--date-order", in.limits.Dates.Order)

@@ -307,7 +307,8 @@ func (e *env) printMissingInput(c *cobra.Command) error {
 // to --help.
 func addFlagErrorHint(c *cobra.Command, err error) error {
 	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
-		names := &cobra.Command{SuggestionsMinimumDistance: 2} // reuse cobra's command suggestions
+		// Reuse cobra's command suggestions. Two edits would turn any single letter into --tz.
+		names := &cobra.Command{SuggestionsMinimumDistance: min(2, len(unknown.GetSpecifiedName())-1)}
 		c.Flags().VisitAll(func(f *pflag.Flag) {
 			if !f.Hidden {
 				names.AddCommand(&cobra.Command{Use: f.Name, Run: func(*cobra.Command, []string) {}})
@@ -324,6 +325,9 @@ func addFlagErrorHint(c *cobra.Command, err error) error {
 
 	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
 		hints := map[string]string{"int": "a number", "int64": "a number", "duration": "a duration such as 90s or 10m"}
+		if invalid.GetFlag().Name == "tz" {
+			return fmt.Errorf("--tz %s: %w", invalid.GetValue(), invalid.Unwrap())
+		}
 		if want := hints[invalid.GetFlag().Value.Type()]; want != "" {
 			return fmt.Errorf("--%s %s: want %s", invalid.GetFlag().Name, invalid.GetValue(), want)
 		}

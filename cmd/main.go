@@ -19,6 +19,7 @@ import (
 
 	"zlog/internal/base/panics"
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/input/fileio"
 	"zlog/rules"
 )
@@ -35,7 +36,10 @@ type env struct {
 	in                io.Reader
 	out, err          io.Writer
 	pack              fs.FS
-	color             string // the value of --color
+	color             string       // the value of --color
+	zone              timefmt.Zone // the value of --tz
+	knowsLogZone      bool         // --zone names the zone of all logs
+	zoneNote          string       // follows the text output; see assumedZoneNote
 	exitCode          int
 	outputFiles       []outputFile     // existing files that the command will write
 	newOutputFiles    []outputFile     // files that it will create

@@ -252,6 +252,7 @@ func (e *env) writeOutput(o output, render func(format string) error) error {
 		}
 		return e.confirmWritten(o.file, fileio.WriteFile(o.file, buffer.Bytes()))
 	case o.format == "text":
+		e.appendZoneNote(buffer)
 		return e.showText(buffer.escaped())
 	}
 	return e.writeStdout(buffer.Bytes())
@@ -295,7 +296,7 @@ func (e *env) printHeadline(outs []output, r *diagnosis.Result) error {
 		return nil
 	}
 	return report.Text(unwrapEscapingWriter(e.err), r, report.TextOptions{
-		Quiet: true, Width: terminalWidth(e.err), Color: e.wantsColor(e.err), ASCII: asciiLocale(),
+		Quiet: true, Width: terminalWidth(e.err), Color: e.wantsColor(e.err), ASCII: asciiLocale(), Zone: e.zone,
 	})
 }
 

@@ -50,14 +50,14 @@ func (p *pipePreview) check(ctx context.Context, input []byte) string {
 	p.headline = answer.Headline
 
 	var b bytes.Buffer
-	_ = report.WriteCurrentState(&b, answer, "This is the answer so far. To follow an open pipe, add -f.", p.options)
+	_ = report.WriteCurrentState(&b, o.Result, "This is the answer so far. To follow an open pipe, add -f.", p.options)
 	return b.String()
 }
 
 // previewPipe shows the answer so far above the meter whenever the pipe pauses, until stop is called.
 func (e *env) previewPipe(ctx context.Context, a analysis.Analyzer, pipe *fileio.Pipe, m *progressMeter) (stop func()) {
 	p := pipePreview{analyzer: a, options: report.TextOptions{
-		Width: m.width, Color: e.enableColorIfWanted(e.err), ASCII: asciiLocale(),
+		Width: m.width, Color: e.enableColorIfWanted(e.err), ASCII: asciiLocale(), Zone: e.zone,
 	}}
 
 	ctx, cancel := context.WithCancel(ctx)

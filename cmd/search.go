@@ -45,8 +45,9 @@ func searchCommand(e *env) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "search FILTER [PATH...]",
 		Short: "Print or count the log records that match a filter",
-		Long: `Print the records that match every term of FILTER, from all logs in order of time. An empty
-filter matches everything. Case is ignored. The output is not redacted.
+		Long: `Print the records that match every term of FILTER, from all logs in order of time. A space
+separates terms, so a phrase needs its own quotes. An empty filter matches everything.
+Case is ignored. The output is not redacted.
 
 ` + filterTermsHelp() + `
 
@@ -107,6 +108,7 @@ var grepFlagHints = map[string]string{
 	"R": "directories are always searched recursively",
 	"n": "line numbers are always printed; to limit the output, pipe it to head or tail",
 	"m": "to limit the output, pipe it to head",
+	"q": "for the exit status alone, use -c and redirect the output",
 	"l": "to see which logs match, use --count-by source",
 }
 
@@ -155,6 +157,7 @@ func (f *searchFlags) showsNeighbors() bool { return f.after+f.before > 0 && !f.
 
 func (e *env) runSearch(c *cobra.Command, in *inputFlags, flags *searchFlags, filter string, paths []string) error {
 	s := &search{env: e, flags: flags, filter: filter, restrictions: query.Flags{Nodes: flags.nodes}}
+	s.names.Zone = e.zone
 	err := flags.validate(c, in)
 	if err != nil {
 		return err

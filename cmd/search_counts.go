@@ -5,10 +5,12 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/event"
 	"zlog/internal/report"
 	"zlog/internal/search/query"
@@ -53,12 +55,20 @@ func parseCountKey(s string) (key countKey, ok bool) {
 	return countKey{name: "time", period: period}, err == nil && period >= time.Millisecond
 }
 
+// periodZone returns the zone whose round times begin the periods. Output for programs does not depend on --tz.
+func (s *search) periodZone() timefmt.Zone {
+	if s.flags.format == "jsonl" {
+		return timefmt.UTC
+	}
+	return s.zone
+}
+
 // valuesOf returns the values of a key in a record. There are several if it matches several rules.
 func (s *search) valuesOf(key countKey, e *event.Event, keys *query.Keys) []string {
 	var value string
 	switch {
 	case key.period > 0 && !e.Time.IsZero():
-		value = e.Time.Truncate(key.period).Format(periodLayout)
+		value = s.periodZone().Floor(e.Time, key.period).Format(periodLayout)
 	case key.period > 0:
 	case key.name == "node":
 		value = s.nodeOf(e.Source, e.Stream)
@@ -113,7 +123,8 @@ func (s *search) printTotal(n int) error {
 func (s *search) printCounts(ctx context.Context, ids []uint32) error {
 	counter := tally.New(maxCountBytes)
 	keys := query.NewKeys(s.names)
-	uncounted := map[string]int{} // by the key that the records lack
+	uncounted := 0
+	lacking := map[string]bool{}
 	otherKeys := map[string]bool{}
 	for _, record := range s.events(ctx, ids) {
 		values, missing := s.combinationsOf(record, keys)
@@ -123,7 +134,8 @@ func (s *search) printCounts(ctx context.Context, ids []uint32) error {
 		if missing == "" {
 			continue
 		}
-		uncounted[missing]++
+		uncounted++
+		lacking[strconv.Quote(missing)] = true
 		for _, f := range record.Fields {
 			if len(otherKeys) < maxSuggestedKeys {
 				otherKeys[strings.Clone(f.Key)] = true
@@ -138,8 +150,9 @@ func (s *search) printCounts(ctx context.Context, ids []uint32) error {
 	if err := s.writeCounts(rows); err != nil {
 		return err
 	}
-	for _, key := range textutil.SortedKeys(uncounted) {
-		note := fmt.Sprintf("not counted: %s without %q", textutil.Count(uncounted[key], "record", "records"), key)
+	if uncounted > 0 {
+		note := fmt.Sprintf("not counted: %s without %s", textutil.Count(uncounted, "record", "records"),
+			textutil.Or(textutil.SortedKeys(lacking)))
 		if len(rows) == 0 && len(otherKeys) > 0 {
 			note += "; their fields include " + textutil.And(textutil.SortedKeys(otherKeys))
 		}
@@ -161,13 +174,14 @@ func (s *search) writeCounts(rows []tally.Row) error {
 	if at := slices.IndexFunc(s.countKeys, func(key countKey) bool { return key.period > 0 }); at >= 0 {
 		timeOf := func(row tally.Row) string { return strings.Split(row.Value, valueSeparator)[at] }
 		slices.SortStableFunc(rows, func(a, b tally.Row) int { return strings.Compare(timeOf(a), timeOf(b)) })
+		s.nameZone()
 	}
 	if s.flags.format == "jsonl" {
 		return s.writeJSONCounts(rows)
 	}
 
 	if period := s.countKeys[0].period; period > 0 && len(s.countKeys) == 1 {
-		rows = withEmptyPeriods(rows, period)
+		rows = withEmptyPeriods(rows, period, s.zone)
 	}
 	leads := s.layOutValues(rows)
 	if isTTY(s.env.out) {
@@ -207,9 +221,9 @@ func (s *search) layOutValues(rows []tally.Row) (leads []string) {
 			case key.period == 0:
 				cells[i] = textutil.Escape(cells[i])
 			case key.period%time.Second == 0:
-				cells[i] = formatRecordTime(parsePeriod(cells[i]), "")
+				cells[i] = s.zone.Timestamp(parsePeriod(cells[i]), timefmt.Second)
 			default:
-				cells[i] = formatRecordTime(parsePeriod(cells[i]), ".000")
+				cells[i] = s.zone.Timestamp(parsePeriod(cells[i]), timefmt.Milli)
 			}
 		}
 		return cells
@@ -240,7 +254,7 @@ func parsePeriod(value string) time.Time {
 }
 
 // withEmptyPeriods returns the rows of a histogram with the empty periods between them, unless those are too many.
-func withEmptyPeriods(rows []tally.Row, period time.Duration) (out []tally.Row) {
+func withEmptyPeriods(rows []tally.Row, period time.Duration, zone timefmt.Zone) (out []tally.Row) {
 	next := parsePeriod(rows[0].Value)
 	if parsePeriod(rows[len(rows)-1].Value).Sub(next)/period >= maxFilledPeriods {
 		return rows
@@ -248,11 +262,11 @@ func withEmptyPeriods(rows []tally.Row, period time.Duration) (out []tally.Row) 
 
 	for _, row := range rows {
 		at := parsePeriod(row.Value)
-		for ; next.Before(at); next = next.Add(period) {
+		for ; next.Before(at); next = zone.Next(next, period) {
 			out = append(out, tally.Row{Value: next.Format(periodLayout)})
 		}
 		out = append(out, row)
-		next = at.Add(period)
+		next = zone.Next(at, period)
 	}
 	return out
 }

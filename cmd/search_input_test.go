@@ -156,3 +156,21 @@ func TestSearch_FollowsFilesAcrossRotation(t *testing.T) {
 	must(t, os.WriteFile(filepath.Join(dir, "b.log"), []byte(numberedRecords("", 90, 91)), 0o600))
 	expect("step 90")
 }
+
+func TestSearch_SaysWhenGrepWouldFindOtherRecords(t *testing.T) {
+	t.Parallel()
+	const logs = "../testdata/logs/quorum-loss"
+	for filter, want := range map[string]string{
+		"entering leader state":              `"entering leader state"`,
+		"failed.*heartbeat|election timeout": "/failed.*heartbeat|election timeout/",
+		"error heartbeat|vote":               "",
+		`"entering leader state"`:            "",
+		"ctrl2":                              "",
+		"127.0.2.2:6262":                     "stands for the records by or about ctrl2",
+	} {
+		_, message, code := zlog(t, "", "search", filter, logs, "-c")
+		if code != exitOK || !strings.Contains(message, want) || want == "" && message != "" {
+			t.Errorf("%s: exit status %d: %s", filter, code, message)
+		}
+	}
+}

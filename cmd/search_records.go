@@ -8,10 +8,10 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
-	"time"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/report"
@@ -37,7 +37,11 @@ type jsonRecord struct {
 // printRecords prints some matches, which must be in order of time, with their neighbors.
 func (s *search) printRecords(ctx context.Context, q *query.Query, ids []uint32) error {
 	keys := query.NewKeys(s.names)
-	style := recordStyle{color: s.flags.format == "text" && s.enableColorIfWanted(s.env.out), match: q.Highlight}
+	style := recordStyle{match: q.Highlight, zone: s.zone}
+	style.color = s.flags.format == "text" && s.enableColorIfWanted(s.env.out)
+	if len(ids) > 0 {
+		s.nameZone()
+	}
 
 	for rows := range inBatches(s.context.Rows(s.logs.Index(), ids)) {
 		for i, e := range s.events(ctx, generic.Map(rows, func(r query.Row) uint32 { return r.ID })) {
@@ -123,6 +127,7 @@ const (
 // A recordStyle formats records as text.
 type recordStyle struct {
 	color bool
+	zone  timefmt.Zone
 	match *regexp.Regexp // the text to highlight; may be nil
 }
 
@@ -141,12 +146,17 @@ func (st recordStyle) format(e *event.Event, node string, row query.Row) string 
 	position := textutil.Escape(source) + mark + strconv.Itoa(e.Line)
 	first, below, _ := strings.Cut(strings.TrimRight(messageOf(e), "\n"), "\n")
 
+	at := "-"
+	if !e.Time.IsZero() {
+		at = st.zone.Timestamp(e.Time, timefmt.Milli)
+	}
+
 	var b strings.Builder
 	if row.AfterGap {
 		b.WriteString("--\n")
 	}
 	b.WriteString(st.paint(color, textutil.Pad(position, len(source)+len(":9999"))))
-	b.WriteString("  " + formatRecordTime(e.Time, ".000") + "  " + textutil.Escape(cmp.Or(node, "-")))
+	b.WriteString("  " + at + "  " + textutil.Escape(cmp.Or(node, "-")))
 	b.WriteString("  " + textutil.Pad(cmp.Or(e.Level.String(), "-"), len("warning")))
 	b.WriteString("  " + st.highlight(textutil.Escape(first)))
 	for _, f := range e.Fields {
@@ -171,15 +181,4 @@ func (st recordStyle) highlight(text string) string {
 		return text
 	}
 	return st.match.ReplaceAllStringFunc(text, func(found string) string { return st.paint(matchColor, found) })
-}
-
-// formatRecordTime formats t in UTC, with the given layout for its fraction, and with a date if the log has one.
-func formatRecordTime(t time.Time, fraction string) string {
-	switch {
-	case t.IsZero():
-		return "-"
-	case event.HasDate(t):
-		return t.Format(time.DateTime + fraction)
-	}
-	return t.Format(time.TimeOnly + fraction)
 }

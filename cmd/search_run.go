@@ -7,8 +7,10 @@ import (
 	"iter"
 	"maps"
 
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/report/summary"
 	"zlog/internal/search/index"
 	"zlog/internal/search/query"
 	"zlog/parser"
@@ -24,11 +26,12 @@ type search struct {
 	countKeys    []countKey
 	out          *bufio.Writer
 
-	logs     *loader.Batch
-	names    query.Names
-	nodeOf   func(source, stream string) string // as the output names the node
-	reported map[string]bool                    // the errors of sources
-	context  query.Context
+	logs      *loader.Batch
+	names     query.Names
+	nodeOf    func(source, stream string) string // as the output names the node
+	reported  map[string]bool                    // the errors of sources
+	context   query.Context
+	namedZone bool
 }
 
 // run prints or counts the matches in the loaded logs, and then follows them if the flags say so.
@@ -37,6 +40,10 @@ func (s *search) run(ctx context.Context) error {
 	q, err := s.refresh()
 	if err != nil {
 		return err
+	}
+
+	for _, note := range q.AliasNotes() {
+		s.warn(note)
 	}
 
 	need := q.DecidingText()
@@ -60,12 +67,15 @@ func (s *search) run(ctx context.Context) error {
 	default:
 		err = s.printRecords(ctx, q, s.logs.Index().SortByRow(ids))
 	}
-	if err != nil || len(ids) > 0 {
+	if err = cmp.Or(err, s.out.Flush()); err != nil {
 		return err
 	}
 
+	if len(ids) > 0 {
+		return s.suggestPhrases(ctx, q, len(ids))
+	}
 	s.exitCode = cmp.Or(s.exitCode, exitNoMatch)
-	return cmp.Or(s.out.Flush(), s.explainNoMatch(ctx, q))
+	return s.explainNoMatch(ctx, q)
 }
 
 // follow prints the matches so far, and then those that arrive, until the input ends.
@@ -106,10 +116,10 @@ func (s *search) follow(ctx context.Context) error {
 // refresh takes the names from the latest analysis, reports the sources that could not be read, and returns the query.
 func (s *search) refresh() (*query.Query, error) {
 	latest := s.logs.Latest()
-	s.names = query.NamesIn(latest.Result, latest.Subjects, latest.Rules)
+	s.names = query.NamesIn(latest.Result.In(s.zone), latest.Subjects, latest.Rules)
 	s.nodeOf = latest.NodeOf
 	if s.flags.format == "text" {
-		s.nodeOf = latest.ForPeople().NodeOf
+		s.nodeOf = latest.ForPeople(timefmt.UTC).NodeOf
 	}
 
 	for _, source := range append(s.logs.Unreadable(), latest.Result.Sources...) {
@@ -123,6 +133,24 @@ func (s *search) refresh() (*query.Query, error) {
 		}
 	}
 	return s.parse(s.filter)
+}
+
+// nameZone says, before the first times that are printed, which zone they are in. That is for a terminal, but a doubt
+// about their conversion is reported in any case.
+func (s *search) nameZone() {
+	result := s.logs.Latest().Result
+	label := summary.ZoneLabel(result.In(s.zone))
+	if s.namedZone || s.flags.format != "text" || label == "" {
+		return
+	}
+
+	s.namedZone = true
+	if isTTY(s.err) {
+		s.warn("times are in " + label)
+	}
+	if note := s.assumedZoneNote(result); note != "" {
+		s.warn(note)
+	}
 }
 
 // markReported notes that the errors of some sources have been printed.

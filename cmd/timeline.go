@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zlog/internal/base/timefmt"
 	"zlog/internal/base/timespec"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/analysis"
@@ -44,8 +45,8 @@ func timelineCommand(e *env) *cobra.Command {
 }
 
 func (e *env) printTimeline(o *analysis.Outcome, nodes []diagnosis.Node, moments []diagnosis.Moment) error {
-	r := o.Result
 	opt := e.textOptions()
+	r := o.Result.In(opt.Zone)
 	nodeCalled := map[string]string{}
 	names := r.DisplayNames()
 	for i := range nodes {
@@ -68,7 +69,7 @@ func (e *env) printTimeline(o *analysis.Outcome, nodes []diagnosis.Node, moments
 		moments = report.CiteMoments(r, moments)
 	}
 
-	if err := report.Timeline(e.out, nodes, moments, isRunning, opt.Width); err != nil || !e.verbose {
+	if err := report.Timeline(e.out, nodes, moments, isRunning, opt); err != nil || !e.verbose {
 		return err
 	}
 	return report.Sources(e.out, r.ForPeople(), opt)
@@ -88,7 +89,7 @@ func stateCommand(e *env) *cobra.Command {
 	at := c.Flags().String("at", "end", "`TIME` the time to show: end, or any time that --since accepts")
 
 	return e.withAnalysis(c, in, []string{"text", "json"}, func(o *analysis.Outcome, outs []output) error {
-		when, err := parseAtFlag(o, *at)
+		when, err := parseAtFlag(o, *at, e.zone)
 		if err != nil {
 			return err
 		}
@@ -97,15 +98,17 @@ func stateCommand(e *env) *cobra.Command {
 		states := slices.DeleteFunc(append([]diagnosis.State{}, o.Views.StatesAt(when)...), otherNode)
 
 		return e.writeJSONOrText(outs, map[string]any{"at": diagnosis.Time{Time: when}, "nodes": states}, func() error {
-			states := diagnosis.ForPeople(o.Result, states)
+			opt := e.textOptions()
+			r := o.Result.In(opt.Zone)
+			states := diagnosis.ForPeople(r, states)
 			if e.quiet {
-				return report.StateHeadline(e.out, states, e.textOptions())
+				return report.StateHeadline(e.out, states, opt)
 			}
-			err := report.States(e.out, states, when, o.History.Begin(), o.History.End(), terminalWidth(e.out))
+			err := report.States(e.out, states, when, o.History.Begin(), o.History.End(), opt)
 			if err != nil || !e.verbose {
 				return err
 			}
-			return report.StateDetails(e.out, states, o.Result.ForPeople(), e.textOptions())
+			return report.StateDetails(e.out, states, r.ForPeople(), opt)
 		})
 	})
 }
@@ -147,11 +150,11 @@ func exitCodeForReadErrors(o *analysis.Outcome) int {
 func (e *env) writeJSON(v any) error { return report.EncodeJSON(e.out, v, "  ") }
 
 // parseAtFlag resolves the value of --at: "end", or any time that --since accepts.
-func parseAtFlag(o *analysis.Outcome, s string) (time.Time, error) {
+func parseAtFlag(o *analysis.Outcome, s string, zone timefmt.Zone) (time.Time, error) {
 	if s == "end" {
 		return o.History.End(), nil
 	}
-	w, err := timespec.Parse(s)
+	w, err := timespec.Parse(s, zone)
 	if err != nil {
 		return time.Time{}, fmt.Errorf("--at %w", err)
 	}

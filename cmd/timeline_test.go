@@ -23,12 +23,12 @@ func TestTimelineAndState_Golden(t *testing.T) {
 					return s.Node == node && !slices.Contains([]string{"stopped", "gone", "unknown"}, s.Role)
 				})
 			}
-			if err := report.Timeline(&b, u.Result.Nodes, u.Events, isRunning, 120); err != nil {
+			if err := report.Timeline(&b, u.Result.Nodes, u.Events, isRunning, report.TextOptions{Width: 120}); err != nil {
 				t.Fatal(err)
 			}
 			begin, end := u.Result.Timeline.From.Time, u.Result.Timeline.To.Time
 			at := begin.Add(end.Sub(begin) * 2 / 3)
-			if err := report.States(&b, u.States(at), at, begin, end, 120); err != nil {
+			if err := report.States(&b, u.States(at), at, begin, end, report.TextOptions{Width: 120}); err != nil {
 				t.Fatal(err)
 			}
 			checkGolden(t, filepath.Join("testdata", "screens", name+"-timeline.txt"), filepath.ToSlash(b.String()))

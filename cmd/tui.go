@@ -16,6 +16,7 @@ import (
 
 	"zlog/internal/base/progress"
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/fileio"
 	"zlog/internal/pipeline/analysis"
@@ -129,6 +130,7 @@ func (e *env) runTUI(
 		Load:        func(path string) (*tui.Update, error) { return quiet.loadComparison(ctx, c, *in, path) },
 		Args:        reopenArgs(e.args), At: flags.at, Filter: flags.filter, Env: os.Getenv, Dir: ".",
 		ASCII: flags.ascii || asciiLocale(), Color: e.enableColorIfWanted(e.out), Width: terminalWidth(e.out),
+		Zone: e.zone, DoubtsZone: e.zone != timefmt.UTC && !in.namesDefaultZone(),
 	}
 	if !in.noIgnore {
 		opt.Accept = logs.Accept

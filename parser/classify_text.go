@@ -69,7 +69,6 @@ func (c *classifier) parseTextTime(shape *lineShape, p []byte) bool {
 		_, east, n = parseZone(p, n+1)
 		if !yearless {
 			at.clock = event.ClockZoned
-			at.hadOffset = east != 0
 		}
 		at.sec -= east
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/event"
 )
 
@@ -33,33 +34,21 @@ func (d *DateOptions) Configure(zones ...string) error {
 	for _, arg := range zones {
 		equals := strings.LastIndexByte(arg, '=')
 		name := arg[equals+1:]
-		zone, err := loadZone(name)
+		zone, err := timefmt.ParseZone(name)
 		switch {
 		case equals == 0 || equals > 0 && name == "":
 			return fmt.Errorf("--zone %s: want NODE=ZONE, such as ctrl1=Europe/Berlin", arg)
 		case err != nil:
-			return fmt.Errorf("--zone %s: want a zone such as Europe/Berlin, or a UTC offset such as +01:00", arg)
+			return fmt.Errorf("--zone %s: %w", arg, err)
 		case equals > 0:
-			d.NodeZones[arg[:equals]] = zone
-		case zone == time.UTC:
+			d.NodeZones[arg[:equals]] = zone.Location()
+		case zone == timefmt.UTC:
 			d.Zone = nil
 		default:
-			d.Zone = zone
+			d.Zone = zone.Location()
 		}
 	}
 	return nil
-}
-
-// loadZone returns the zone with a name or a UTC offset.
-func loadZone(name string) (*time.Location, error) {
-	t, err := time.Parse("-07:00", name)
-	if err != nil {
-		return time.LoadLocation(name)
-	}
-	if _, east := t.Zone(); east != 0 {
-		return time.FixedZone(name, east), nil
-	}
-	return time.UTC, nil
 }
 
 // Values for DateOptions.Order.

@@ -11,8 +11,6 @@ type timestamp struct {
 	sec   int64 // since the Unix epoch
 	nsec  int32
 	clock event.TimestampKind
-
-	hadOffset bool // it was logged in a zone other than UTC
 }
 
 func (t timestamp) time() time.Time {
@@ -115,7 +113,6 @@ func (c *classifier) parseTimestamp(b []byte) (s timestamp, n, digits int, z zon
 	if z != zoneNone {
 		s.clock = event.ClockZoned
 		s.sec -= off
-		s.hadOffset = off != 0
 	}
 	return s, n, digits, z
 }

@@ -12,6 +12,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/search/query"
@@ -73,25 +74,25 @@ func (m *Model) showChanges() tea.Cmd {
 type period struct{ from, to time.Time }
 
 // periodsAround returns the periods that the list can cover, from minutes to the whole day.
-func periodsAround(at time.Time) []period {
-	day := at.Truncate(24 * time.Hour)
+func periodsAround(at time.Time, zone timefmt.Zone) []period {
+	day := zone.Floor(at, 24*time.Hour)
 	return []period{
 		{at.Add(-10 * time.Minute), at.Add(5 * time.Minute)},
 		{at.Add(-90 * time.Minute), at.Add(30 * time.Minute)},
-		{day, day.AddDate(0, 0, 1)},
+		{day, zone.Next(day, 24*time.Hour)},
 	}
 }
 
 // listChanges lists the changes and the new or surging message types in one of the periods around a time.
 func (m *Model) listChanges(at time.Time, size int) tea.Cmd {
 	begin, end := m.result.Timeline.From.Time, m.result.Timeline.To.Time
-	periods := periodsAround(cmp.Or(at, end))
+	periods := periodsAround(cmp.Or(at, end), m.opt.Zone)
 	size = max(0, min(size, len(periods)-1))
 	p := period{event.Later(periods[size].from, begin), event.Earlier(periods[size].to, end.Add(time.Millisecond))}
 
 	var items []promptItem
 	add := func(e diagnosis.Moment, label string) {
-		items = append(items, lineItem(formatClockSeconds(e.Time.Time)+" "+label+e.What, e.Source, e.Line, e.Time.Time))
+		items = append(items, lineItem(m.formatClockSeconds(e.Time.Time)+" "+label+e.What, e.Source, e.Line, e.Time.Time))
 	}
 	for _, c := range m.latest.Changes(p.from, p.to) {
 		add(c, "change ")
@@ -120,7 +121,7 @@ func (m *Model) listChanges(at time.Time, size int) tea.Cmd {
 	sortItemsByTime(items[changes:])
 
 	m.openList(lineList{
-		title:    "What changed, " + m.formatTime(p.from) + " to " + formatClockSeconds(p.to),
+		title:    "What changed, " + m.formatTime(p.from) + " to " + m.formatClockSeconds(p.to),
 		subtitle: subtitle + " Left, Right: 15 min, 2 h, whole day",
 		resize:   func(m *Model, step int) tea.Cmd { return m.listChanges(at, size+step) },
 	}, items, 0)
@@ -162,7 +163,7 @@ func (m *Model) unusualMessage(ids []uint32, p period, baseline time.Duration) (
 	e := &log.Events(within[:1])[0]
 	at := log.CorrectedTime(within[0])
 	level, _ := m.levelSymbol(e.Level.String())
-	text := fmt.Sprintf("%s %-5s %4d %s %s ", formatClockSeconds(at), kind, len(within), m.histogram(within, p), level)
+	text := fmt.Sprintf("%s %-5s %4d %s %s ", m.formatClockSeconds(at), kind, len(within), m.histogram(within, p), level)
 	if m.w >= 100 {
 		text += fitWidth(sanitize(m.nodeName(e.Source, e.Stream)), m.nodeWidth()) + " "
 	}

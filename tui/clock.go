@@ -1,10 +1,13 @@
 package tui
 
 import (
+	"cmp"
 	"fmt"
+	"strings"
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/report/summary"
@@ -30,7 +33,7 @@ func (m *Model) describeCorrection(id uint32) string {
 	if offset < 0 {
 		format = "Logged as %s, by a clock that is %s behind the others."
 	}
-	return fmt.Sprintf(format, formatTimestamp(logged), textutil.Duration(offset.Abs()))
+	return fmt.Sprintf(format, timefmt.UTC.Timestamp(logged, timefmt.Milli), textutil.Duration(offset.Abs()))
 }
 
 // onCommonClock returns a predicate that calls keep with the corrected time of each record. It is for Log.Next,
@@ -60,3 +63,36 @@ func (m *Model) onCommonClock(keep func(*event.Event) bool) func(*event.Event) b
 		return keep(&corrected)
 	}
 }
+
+// formatClock formats the time of day with milliseconds, or returns blanks of equal width for the zero time.
+func (m *Model) formatClock(t time.Time) string {
+	if t.IsZero() {
+		return strings.Repeat(" ", len(timefmt.Milli))
+	}
+	return m.opt.Zone.Format(t, timefmt.Milli)
+}
+
+// formatDay formats the date of t. It returns "" for times from logs that have no dates.
+func (m *Model) formatDay(t time.Time) string {
+	if !timefmt.HasDate(t) {
+		return ""
+	}
+	return m.opt.Zone.Format(t, timefmt.Day)
+}
+
+func (m *Model) formatClockSeconds(t time.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	return m.opt.Zone.Format(t, timefmt.Second)
+}
+
+func (m *Model) formatTimestamp(t time.Time) string {
+	if t.IsZero() {
+		return "no time"
+	}
+	return m.opt.Zone.Timestamp(t, timefmt.Milli)
+}
+
+// zoneLabel names the zone of the times on the screen.
+func (m *Model) zoneLabel() string { return cmp.Or(summary.ZoneLabel(m.result), "UTC") }

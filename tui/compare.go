@@ -123,7 +123,7 @@ func (m *Model) handleCompareMsg(msg compareLoadedMsg) tea.Cmd {
 	if m.answer.finding != nil {
 		a.name = summary.Title(m.answer.finding)
 	}
-	return m.openCompareView(a, compareSide{name: msg.path, events: msg.update.ForPeople().Events})
+	return m.openCompareView(a, compareSide{name: msg.path, events: msg.update.ForPeople(m.opt.Zone).Events})
 }
 
 // openCompareView aligns a and b and shows them side by side, below any facts.

@@ -13,6 +13,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/fileio"
@@ -244,6 +245,16 @@ func (m *Model) copyFinding() tea.Cmd {
 	return m.copy("the finding as unredacted Markdown", m.markdown(m.answer.finding))
 }
 
+// sameFinding returns the finding of other that is in the same position as d is in r. The results differ only in text.
+func sameFinding(d *diagnosis.Diagnosis, r, other *diagnosis.Result) []diagnosis.Diagnosis {
+	isSame := func(x diagnosis.Diagnosis) bool { return findingKey(&x) == findingKey(d) && x.Title == d.Title }
+	i := slices.IndexFunc(slices.Concat(r.Diagnoses, r.Inconclusive), isSame)
+	if i < 0 {
+		return nil
+	}
+	return slices.Concat(other.Diagnoses, other.Inconclusive)[i : i+1]
+}
+
 // markdown renders d as a Markdown report. It returns "" if d is nil or rendering fails.
 func (m *Model) markdown(d *diagnosis.Diagnosis) string {
 	if d == nil {
@@ -252,6 +263,10 @@ func (m *Model) markdown(d *diagnosis.Diagnosis) string {
 	var b strings.Builder
 	one := *m.result
 	one.Diagnoses = []diagnosis.Diagnosis{*d}
+	if m.opt.Zone != timefmt.UTC { // a ticket is in UTC
+		one = *m.received.Result.ForPeople()
+		one.Diagnoses = sameFinding(d, m.result, &one)
+	}
 	quoted := one.QuotedSignatures() // the messages of other findings must not be listed as having none
 	one.Signatures = slices.DeleteFunc(slices.Clone(one.Signatures),
 		func(s diagnosis.Signature) bool { return !quoted[s.ID] })

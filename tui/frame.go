@@ -11,6 +11,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
@@ -201,8 +202,8 @@ func (m *Model) statusText() string {
 	if status == "" && m.resultVersion > 0 {
 		status = m.inputSizeText()
 	}
-	if m.w >= 72 {
-		status = strings.TrimPrefix(status+" "+m.symbols.dot+" UTC", " "+m.symbols.dot+" ")
+	if m.w >= 72 || m.opt.Zone != timefmt.UTC {
+		status = strings.TrimPrefix(status+" "+m.symbols.dot+" "+m.zoneLabel(), " "+m.symbols.dot+" ")
 	}
 	if status != "" {
 		parts = append(parts, m.styles.dim.Render(status))

@@ -26,11 +26,12 @@ func (m *Model) resolveTime(text string) (time.Time, error) {
 		}
 	}
 	if sinceMidnight, ok := query.ParseTimeOfDay(text); ok {
-		if at := m.cursorTime.Truncate(24 * time.Hour).Add(sinceMidnight); !at.Before(begin) && !at.After(end) {
+		wall := query.DayOf(m.cursorTime, m.opt.Zone).Add(sinceMidnight)
+		if at := timespec.Wall(wall, m.opt.Zone).Resolve(begin, end); !at.Before(begin) && !at.After(end) {
 			return at, nil
 		}
 	}
-	spec, err := timespec.Parse(text)
+	spec, err := timespec.Parse(text, m.opt.Zone)
 	return spec.Resolve(begin, end), err
 }
 
@@ -38,7 +39,7 @@ func (m *Model) resolveTime(text string) (time.Time, error) {
 func (p *prompt) drawTimeHint(m *Model, w int) []string {
 	hint := "Type a time such as 14:05, 13 Jun 13:45 or 2h ago, or move by +10s or -10s."
 	if at, err := m.resolveTime(strings.TrimSpace(p.input.Value())); err == nil && !at.IsZero() {
-		hint = formatTimestamp(at)
+		hint = m.formatTimestamp(at)
 	}
 	span := m.formatTime(m.result.Timeline.From.Time) + " to " + m.formatTime(m.result.Timeline.To.Time)
 	return []string{m.heading("Go to a time", span, w), " " + hint}

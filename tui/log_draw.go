@@ -235,12 +235,12 @@ func (l *logPage) separators(m *Model, a, b time.Time) []string {
 	if b.IsZero() {
 		return out
 	}
-	sameClock := (formatDay(a) == "") == (formatDay(b) == "")
+	sameClock := (m.formatDay(a) == "") == (m.formatDay(b) == "")
 	if d := b.Sub(a); d >= m.minGap() && l.query == nil && !l.fold.on && len(out) == 0 && sameClock {
 		out = append(out, wrapped("no log lines for "+textutil.Duration(d)))
 	}
-	if formatDay(a) != formatDay(b) && m.spansDays() {
-		out = append(out, m.symbols.rule+m.symbols.rule+" "+formatDay(b)+" "+m.symbols.rule+m.symbols.rule)
+	if m.formatDay(a) != m.formatDay(b) && m.spansDays() {
+		out = append(out, m.symbols.rule+m.symbols.rule+" "+m.formatDay(b)+" "+m.symbols.rule+m.symbols.rule)
 	}
 	return out
 }
@@ -277,9 +277,9 @@ func (l *logPage) formatLead(m *Model, e *event.Event, id uint32, w int) string 
 	}
 	node := m.nodeName(e.Source, e.Stream)
 	at := l.cachedTime(m, id)
-	when := formatClock(at)
+	when := m.formatClock(at)
 	if w < 100 { // the message matters more than the milliseconds
-		when = fitWidth(formatClockSeconds(at), len("15:04:05"))
+		when = fitWidth(m.formatClockSeconds(at), len("15:04:05"))
 	}
 	if e.Untimed {
 		when = fitWidth("", width(when))

@@ -28,6 +28,7 @@ type Model struct {
 	result        *diagnosis.Result // never nil
 	cachedCiter   *summary.Citer    // see cite
 	cachedSummary *summary.Answer   // see overallSummary
+	assumesZone   bool              // see Options.DoubtsZone
 	resultVersion int               // incremented for each result; 0 before the first
 	unseenKey     string            // findingKey of a new finding that has not been opened yet
 
@@ -227,6 +228,9 @@ func (m *Model) notifyError(text string) tea.Cmd {
 	return nil
 }
 
+// assumedZone is short enough for the status line.
+const assumedZone = "--tz assumed that the logs are in UTC; if they are not, add --zone"
+
 // applyUpdate applies u, keeping the selection. It announces new findings and the end of the input.
 func (m *Model) applyUpdate(u Update) {
 	if u.Serial < m.latest.Serial { // a reanalysis and the loader can overtake each other
@@ -234,7 +238,11 @@ func (m *Model) applyUpdate(u Update) {
 	}
 
 	changed := u.Result != nil && u.Result != m.received.Result
-	m.received, u = u, u.ForPeople()
+	m.received, u = u, u.ForPeople(m.opt.Zone)
+	if changed && m.opt.DoubtsZone && !m.assumesZone && m.received.Result.AssumesZone() {
+		m.assumesZone = true
+		m.notify(assumedZone)
+	}
 	if m.latest.Live && !u.Live && u.Err == nil {
 		m.notify(endOfInput)
 	}

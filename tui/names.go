@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
-	"time"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -12,7 +11,8 @@ import (
 )
 
 func (m *Model) knownNames() query.Names {
-	return query.NamesIn(cmp.Or(m.received.Result, m.result), m.received.Subjects, m.received.Rules)
+	result := cmp.Or(m.received.Result, m.result).In(m.opt.Zone)
+	return query.NamesIn(result, m.received.Subjects, m.received.Rules)
 }
 
 // displayed returns a copy of s that has the name under which it is shown.
@@ -28,7 +28,7 @@ func (m *Model) parseQuery(s string) (*query.Query, error) { return query.Parse(
 
 // scanFor returns the conditions of q. Its times of day refer to the date of the cursor when it is first used.
 func (m *Model) scanFor(q *query.Query) Scan {
-	q.Day = cmp.Or(q.Day, m.cursorTime.Truncate(24*time.Hour))
+	q.Day = cmp.Or(q.Day, query.DayOf(m.cursorTime, m.opt.Zone))
 	return q.Scan(m.opt.Log, m.received.NodeOf)
 }
 

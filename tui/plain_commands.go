@@ -109,7 +109,7 @@ func (p *plainSession) printLogPage() {
 }
 
 func (p *plainSession) printRecord(e *event.Event, id uint32) {
-	p.printUnwrapped("%s %s %s: %s", formatClock(p.m.opt.Log.CorrectedTime(id)),
+	p.printUnwrapped("%s %s %s: %s", p.m.formatClock(p.m.opt.Log.CorrectedTime(id)),
 		sanitize(p.m.nodeName(e.Source, e.Stream)), e.Level, p.m.formatMessage(e))
 }
 
@@ -180,9 +180,9 @@ func (p *plainSession) printTimeline() {
 		if o.Count > 1 {
 			times = ", " + textutil.Thousands(o.Count) + " times"
 		}
-		at := formatClock(o.Time.Time)
+		at := p.m.formatClock(o.Time.Time)
 		if p.m.spansDays() {
-			at = formatDay(o.Time.Time) + " " + at
+			at = p.m.formatDay(o.Time.Time) + " " + at
 		}
 		p.printWrapped("%s %s %s%s", at, sanitize(o.Node), sanitize(o.What), times)
 	}
@@ -193,7 +193,7 @@ func (p *plainSession) printNodes() {
 		p.printWrapped("No nodes found yet.")
 		return
 	}
-	p.printWrapped("At %s:", formatTimestamp(p.m.cursorTime))
+	p.printWrapped("At %s:", p.m.formatTimestamp(p.m.cursorTime))
 	states := p.m.rankedStates()
 	if len(states) == 0 {
 		states = p.m.nodeStatesAtCursor()

@@ -26,6 +26,12 @@ func (p *plainSession) printOverview() {
 	a := p.m.overallSummary()
 	p.printWrapped("Verdict: %s. %s. %s.%s", p.m.result.Verdict, plural(p.m.incidents().count, "incident"),
 		spoken(stripANSI(p.m.inputSizeText())), share)
+	if label := summary.ZoneLabel(p.m.result); label != "" {
+		p.printWrapped("Times are in %s.", label)
+	}
+	if p.m.assumesZone {
+		p.printWrapped("%s.", assumedZone)
+	}
 	if a.Finding == nil || a.Headline != summary.Title(a.Finding) {
 		p.printWrapped("%s", sanitize(summary.EnsurePeriod(a.Headline)))
 	}

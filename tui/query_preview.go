@@ -126,7 +126,7 @@ func (p *prompt) addSuggestions(m *Model, q *query.Query) {
 	}
 	e := m.opt.Log.Events([]uint32{m.log.currentID(m)})[0]
 	if at := m.opt.Log.CorrectedTime(m.log.currentID(m)); !at.IsZero() {
-		add(q.Text+" since:"+formatClockSeconds(at), "from the selected line onward")
+		add(q.Text+" since:"+m.formatClockSeconds(at), "from the selected line onward")
 	}
 	const maxSuggestions = 4
 	for _, f := range e.Fields {

@@ -127,7 +127,7 @@ func (m *Model) recordDetailLines(e *event.Event, id uint32, w int) []string {
 
 	plain := m.styles.plain.Render
 	level := m.styles.level(e.Level).Render(levelName(e.Level))
-	head := formatTimestamp(m.opt.Log.CorrectedTime(id)) + "  " + m.nodeName(e.Source, e.Stream) + "  " + level
+	head := m.formatTimestamp(m.opt.Log.CorrectedTime(id)) + "  " + m.nodeName(e.Source, e.Stream) + "  " + level
 	if e.Untimed {
 		head = "after " + head
 	}

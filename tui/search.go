@@ -11,6 +11,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/search/query"
 )
 
@@ -156,7 +157,7 @@ func (l *logPage) jumpToNextHit(m *Model, step int, here bool) tea.Cmd {
 		text := "no matches for " + l.activeSearch.Text
 		if q := l.activeSearch.Query; m.spansDays() &&
 			slices.ContainsFunc(q.Terms, func(t query.Term) bool { return t.Description == query.TimeRangeTerm }) {
-			text += " on " + q.Day.Format("2 Jan") + "; put a time in quotes to search all days"
+			text += " on " + timefmt.UTC.Format(q.Day, timefmt.Day) + "; put a time in quotes to search all days"
 		}
 		return m.notifyError(text)
 	}

@@ -2,13 +2,10 @@ package tui
 
 import (
 	"strings"
-	"time"
 
 	"github.com/charmbracelet/x/ansi"
 
 	"zlog/internal/base/textutil"
-	"zlog/internal/data/diagnosis"
-	"zlog/internal/report/summary"
 )
 
 func stripANSI(s string) string { return ansi.Strip(s) }
@@ -99,36 +96,3 @@ func wrapAtMost(s string, w, n int) []string {
 
 // plural formats a count of a noun that has a regular plural, as in "3 nodes".
 func plural(n int, one string) string { return textutil.Count(n, one, one+"s") }
-
-// formatClock formats the UTC time of day with milliseconds, or returns blanks of equal width for the zero time.
-func formatClock(t time.Time) string {
-	if t.IsZero() {
-		return "            "
-	}
-	return t.UTC().Format("15:04:05.000")
-}
-
-// formatDay formats the date of t. It returns "" for times from logs that have no dates.
-func formatDay(t time.Time) string {
-	if !summary.HasDate(diagnosis.Time{Time: t}) {
-		return ""
-	}
-	return t.UTC().Format("2 Jan")
-}
-
-func formatClockSeconds(t time.Time) string {
-	if t.IsZero() {
-		return ""
-	}
-	return t.UTC().Format("15:04:05")
-}
-
-func formatTimestamp(t time.Time) string {
-	if t.IsZero() {
-		return "no time"
-	}
-	if formatDay(t) == "" {
-		return t.UTC().Format("15:04:05.000")
-	}
-	return t.UTC().Format("2006-01-02 15:04:05.000")
-}

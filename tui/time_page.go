@@ -198,7 +198,7 @@ func (p *timePage) drawEvents(m *Model, w, h, y int) []string {
 
 		nameWidth := max(p.nameWidth, min(width(sanitize(o.Node)), w/3)) // a list of nodes may overflow
 		name := fitWidth(sanitize(o.Node), nameWidth)
-		left := formatClock(o.Time.Time) + "  " + m.renderInNodeColor(o.Node, name) + "  "
+		left := m.formatClock(o.Time.Time) + "  " + m.renderInNodeColor(o.Node, name) + "  "
 		text := sanitize(o.What)
 		if o.Count > 1 {
 			text += " " + m.symbols.times + textutil.Thousands(o.Count)
@@ -211,7 +211,7 @@ func (p *timePage) drawEvents(m *Model, w, h, y int) []string {
 			if o.Kind == diagnosis.IncidentResolved {
 				sign, style = m.statusSymbol(summary.StatusHealthy)
 			}
-			left = formatClock(o.Time.Time) + "  "
+			left = m.formatClock(o.Time.Time) + "  "
 			text = style.Render(sign + " " + text)
 		}
 
@@ -234,7 +234,7 @@ func (p *timePage) separator(m *Model, i int) string {
 	now := m.latest.Events[i].Time.Time
 	if i == 0 {
 		if m.spansDays() {
-			return "  " + formatDay(now)
+			return "  " + m.formatDay(now)
 		}
 		return ""
 	}
@@ -243,8 +243,8 @@ func (p *timePage) separator(m *Model, i int) string {
 	if quiet >= 10*time.Minute {
 		text = "  " + m.symbols.pause + " " + textutil.Duration(quiet) + " " + m.symbols.pause
 	}
-	if m.spansDays() && formatDay(now) != formatDay(before) {
-		text += "  " + formatDay(now)
+	if m.spansDays() && m.formatDay(now) != m.formatDay(before) {
+		text += "  " + m.formatDay(now)
 	}
 	return text
 }
@@ -363,9 +363,9 @@ func (m *Model) cursorTimeText() string {
 	case m.cursorTime.IsZero():
 		return "the end"
 	case m.spansDays():
-		return strings.TrimSpace(formatDay(m.cursorTime) + " " + formatClock(m.cursorTime))
+		return strings.TrimSpace(m.formatDay(m.cursorTime) + " " + m.formatClock(m.cursorTime))
 	}
-	return formatClock(m.cursorTime)
+	return m.formatClock(m.cursorTime)
 }
 
 // stateText describes a node's state in one sentence, for plain mode.

@@ -10,6 +10,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/report"
@@ -396,15 +397,15 @@ func (s *timeStrip) drawHistogram(m *Model, here int) string {
 // drawAxis renders the time labels below the lanes, between the cursor time and the number of hidden nodes.
 func (s *timeStrip) drawAxis(m *Model, w int) string {
 	const labelColumns = 12 // at least, from one label to the next
-	layout, step := "15:04:05", report.RoundInterval(s.columnStart(labelColumns).Sub(s.from))
+	layout, step := timefmt.Second, report.RoundInterval(s.columnStart(labelColumns).Sub(s.from))
 	if step >= time.Minute {
-		layout = "15:04"
+		layout = timefmt.Minute
 	}
 	if s.to.Sub(s.from) > 36*time.Hour {
-		layout = "2 Jan 15:04"
+		layout = timefmt.DayMinute
 	}
 	if !summary.HasDate(diagnosis.Time{Time: s.from}) {
-		layout = "15:04:05"
+		layout = timefmt.Second
 	}
 
 	line, margin := "", m.stripMargin()
@@ -417,8 +418,9 @@ func (s *timeStrip) drawAxis(m *Model, w int) string {
 	}
 
 	room := w - 1 - len(more)
-	for t := s.from.Add(-1).Truncate(step).Add(step); s.column(t) >= 0; t = t.Add(step) {
-		if x, text := margin+s.column(t), t.UTC().Format(layout); x > len(line) && x+len(text) <= room {
+	zone := m.opt.Zone
+	for t := zone.Next(zone.Floor(s.from.Add(-1), step), step); s.column(t) >= 0; t = zone.Next(t, step) {
+		if x, text := margin+s.column(t), zone.Format(t, layout); x > len(line) && x+len(text) <= room {
 			line = fitWidth(line, x) + text
 		}
 	}

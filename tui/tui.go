@@ -9,6 +9,7 @@ import (
 	_ "a.zlog/terminit" // must be initialized before bubbletea; see its package comment
 	tea "github.com/charmbracelet/bubbletea"
 
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/search/index"
@@ -58,16 +59,18 @@ type Update struct {
 	Changes   func(from, to time.Time) []diagnosis.Moment
 }
 
-// ForPeople returns u with the display names of its nodes. Subjects keep their names, by which the logs mention them.
-func (u Update) ForPeople() Update {
+// ForPeople returns u with the display names of its nodes, and with the times in its sentences in a zone. Subjects keep
+// their names, by which the logs mention them.
+func (u Update) ForPeople(zone timefmt.Zone) Update {
 	if u.Result == nil {
 		return u
 	}
 	names := u.Result.DisplayNames()
-	if len(names) == 0 {
+	if len(names) == 0 && zone == timefmt.UTC {
 		return u
 	}
 
+	u.Result = u.Result.In(zone)
 	shown := u
 	shown.Result = u.Result.ForPeople()
 	shown.Events = diagnosis.ForPeople(u.Result, u.Events)
@@ -115,18 +118,20 @@ type Options struct {
 	WriteTicket func(t Ticket, w io.Writer) (notes string, err error)
 	TicketPhase func() string // returns what WriteTicket is doing; may be nil
 	// Accept ignores a finding or message type in later analyses. Calling undo reverts that.
-	Accept    func(pattern, reason string) (undo func() error, err error)
-	Reanalyze func() (Update, error)             // slow; required with Accept
-	Load      func(path string) (*Update, error) // loads other logs for comparison
-	Open      func(path string) error            // adds a path to read when the TUI restarts
-	Args      []string                           // command-line arguments that reopen these logs
-	At        string                             // initial position, as FILE:LINE
-	Filter    string                             // initial filter
-	Env       func(string) string
-	Dir       string // directory for saved files
-	ASCII     bool   // draw only ASCII characters
-	Color     bool
-	Width     int // line width for Plain; 0 means 80
+	Accept     func(pattern, reason string) (undo func() error, err error)
+	Reanalyze  func() (Update, error)             // slow; required with Accept
+	Load       func(path string) (*Update, error) // loads other logs for comparison
+	Open       func(path string) error            // adds a path to read when the TUI restarts
+	Args       []string                           // command-line arguments that reopen these logs
+	At         string                             // initial position, as FILE:LINE
+	Filter     string                             // initial filter
+	Env        func(string) string
+	Dir        string // directory for saved files
+	ASCII      bool   // draw only ASCII characters
+	Color      bool
+	Zone       timefmt.Zone // of the times that are shown and typed
+	DoubtsZone bool         // warn if the zone of the logs themselves is only assumed
+	Width      int          // line width for Plain; 0 means 80
 
 	AfterLastStep string // replaces the message that a plan is done
 }

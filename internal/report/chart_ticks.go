@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -18,7 +19,7 @@ func (c *chart) addTicks() {
 	add := func(t time.Time, x float64, anchor, layout string) {
 		at := diagnosis.Time{Time: t}
 		date := c.spec.clock.Date(at)
-		text := t.UTC().Format(layout)
+		text := c.spec.clock.Zone.Format(t, layout)
 		switch {
 		case date == "":
 			text = c.spec.clock.At(at)
@@ -43,11 +44,11 @@ func (c *chart) addTicks() {
 		}
 
 		step := tickStep(s, 90)
-		layout := time.TimeOnly
+		layout := timefmt.Second
 		if step >= 24*time.Hour {
 			layout = ""
 		} else if step >= time.Minute {
-			layout = "15:04"
+			layout = timefmt.Minute
 		}
 		start := layout
 		date := c.spec.clock.Date(diagnosis.Time{Time: s.from})

@@ -7,11 +7,11 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"go.yaml.in/yaml/v3"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/report/summary"
@@ -104,7 +104,7 @@ func (c *checklistAdvice) missingLogs(r *diagnosis.Result, d *diagnosis.Diagnosi
 	window := ""
 	if from, to := summary.LogTimeRange(r); event.HasDate(from) {
 		window = fmt.Sprintf(` --since "%s UTC" --until "%s UTC"`,
-			from.UTC().Format(time.DateTime), to.UTC().Format(time.DateTime))
+			timefmt.UTC.Format(from, timefmt.DateSecond), timefmt.UTC.Format(to, timefmt.DateSecond))
 	}
 
 	names := map[diagnosis.MapRole][]string{}

@@ -44,6 +44,7 @@ const changesTitle = "Changes before the first failure"
 
 // Dial writes the report on the dials of one service. r is the result of the same input.
 func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) error {
+	r = r.In(o.Zone)
 	d, r = diagnosis.ForPeople(r, d), r.ForPeople()
 	if in, own := d.Incident, d.Diagnosis; in != nil && own != nil && in.ID == own.ID && in.Fault == own.Fault {
 		narrowed := *d // the trace tells the same fault for this service alone
@@ -180,7 +181,7 @@ func (t *textReport) dialTime(at diagnosis.Time) string {
 	if !summary.HasDate(at) {
 		return t.cite.Clock.At(at)
 	}
-	return t.cite.Clock.Date(at) + at.UTC().Format(" 15:04")
+	return t.cite.Clock.DayAndMinute(at)
 }
 
 // otherDials says how the service is for other clients, and whether dials failed that may have been for it.
@@ -311,6 +312,7 @@ func linesNotIn(lines, evidence []diagnosis.Evidence) []diagnosis.Evidence {
 
 // DialedServices writes a line for each service that was dialed. r is the result of the same input.
 func DialedServices(w io.Writer, services []diagnosis.DialSummary, r *diagnosis.Result, o TextOptions) error {
+	r = r.In(o.Zone)
 	services, r = diagnosis.ForPeople(r, services), r.ForPeople()
 	t := newTextReport(r, o)
 	const maxNameWidth = 40

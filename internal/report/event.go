@@ -4,7 +4,9 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"time"
 
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
@@ -13,7 +15,7 @@ import (
 // when it opens, its summary. kind is "open", "update" or "resolved". why describes what changed or what resolved
 // the incident.
 func WriteIncidentChange(w io.Writer, kind, why string, d *diagnosis.Diagnosis, color bool) error {
-	head, text := describeChange(kind, why, d)
+	head, text := describeChange(kind, why, d, timefmt.UTC)
 	p := termWriter{color: color}
 	p.line(append(head, span{"  " + text, plain})...)
 	_, err := w.Write(p.buf.Bytes())
@@ -24,7 +26,7 @@ func WriteIncidentChange(w io.Writer, kind, why string, d *diagnosis.Diagnosis, 
 func WriteWrappedChange(
 	w io.Writer, kind, why string, d *diagnosis.Diagnosis, steps []diagnosis.Step, o TextOptions,
 ) error {
-	head, text := describeChange(kind, why, d)
+	head, text := describeChange(kind, why, d, o.Zone)
 	tw := newTermWriter(o)
 	tw.line(head...)
 	tw.wrapped(span{"  ", plain}, text, plain)
@@ -32,9 +34,11 @@ func WriteWrappedChange(
 	return tw.flush(w, o)
 }
 
-// WriteCurrentState writes the headline and the first step of an answer for input that continues, and then a hint.
-func WriteCurrentState(w io.Writer, a *summary.Answer, hint string, o TextOptions) error {
-	tw := newTermWriter(o)
+// WriteCurrentState writes the headline and the first step of the answer for input that continues, and then a hint.
+func WriteCurrentState(w io.Writer, r *diagnosis.Result, hint string, o TextOptions) error {
+	r = r.In(o.Zone).ForPeople()
+	a := summary.ForResult(r)
+	tw := newTextReport(r, o)
 	tw.headline(a.Status, a.Headline, a.Subtitle)
 	tw.firstStep(a.Steps)
 	tw.wrapped(span{}, hint, dim)
@@ -48,7 +52,7 @@ func (tw *termWriter) firstStep(steps []diagnosis.Step) {
 	}
 }
 
-func describeChange(kind, why string, d *diagnosis.Diagnosis) (head []span, text string) {
+func describeChange(kind, why string, d *diagnosis.Diagnosis, zone timefmt.Zone) (head []span, text string) {
 	at := d.Last
 	if kind == "open" && at.IsZero() {
 		at = d.First
@@ -58,7 +62,7 @@ func describeChange(kind, why string, d *diagnosis.Diagnosis) (head []span, text
 	}
 	when := "                   -"
 	if !at.IsZero() {
-		when = at.UTC().Format("2006-01-02T15:04:05Z")
+		when = zone.Format(at.Time, time.RFC3339)
 	}
 
 	parts := []string{firstNonEmpty(d.Headline, d.Title)}

@@ -108,6 +108,7 @@ func Explain(w io.Writer, result *Explanation, o TextOptions) error {
 
 // Findings writes some of the findings in r, each in full.
 func Findings(w io.Writer, r *diagnosis.Result, found []*diagnosis.Diagnosis, o TextOptions) error {
+	r = r.In(o.Zone)
 	found, r = diagnosis.ForPeople(r, found), r.ForPeople()
 	t := newTextReport(r, o)
 	shown := map[*diagnosis.Diagnosis]bool{}

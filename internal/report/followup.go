@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"time"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -31,9 +30,10 @@ var followUpLabels = []struct {
 // FollowUp writes the current status of an earlier report's findings, for a terminal. r is the result of the later
 // logs.
 func FollowUp(w io.Writer, f *diagnosis.FollowUp, r *diagnosis.Result, o TextOptions) error {
+	r = r.In(o.Zone)
 	f, r = diagnosis.ForPeople(r, f), r.ForPeople()
 	t := newTextReport(r, o)
-	clock := summary.Clock{Days: f.Earlier.UTC().Format(time.DateOnly) != f.Until.UTC().Format(time.DateOnly)}
+	clock := summary.Clock{Days: !o.Zone.SameDay(f.Earlier.Time, f.Until.Time), Zone: o.Zone}
 	all := slices.Concat(f.Findings, f.New)
 	mark, head := followUpHeadline(all)
 	if f.Inconclusive != "" {
@@ -48,8 +48,8 @@ func FollowUp(w io.Writer, f *diagnosis.FollowUp, r *diagnosis.Result, o TextOpt
 
 	t.headline(mark, head, "")
 	if !f.Earlier.IsZero() && !f.Until.IsZero() {
-		t.wrapped(indentBy(2), fmt.Sprintf("The earlier report ends at %s and these logs end at %s.",
-			clock.At(f.Earlier), clock.At(f.Until)), dim)
+		t.wrapped(indentBy(2), t.withZone(fmt.Sprintf("The earlier report ends at %s and these logs end at %s.",
+			clock.At(f.Earlier), clock.At(f.Until))), dim)
 	}
 
 	for _, kind := range followUpLabels {

@@ -10,9 +10,9 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/netmap"
 	"zlog/internal/report/summary"
@@ -162,9 +162,9 @@ func HTML(w io.Writer, p Page) error {
 	page.addTopSteps(a)
 	page.Class, page.Symbol = statusClassAndSymbol(a.Status)
 	if made := p.CreatedAt; made.IsZero() {
-		page.CreatedAt = summary.Timestamp(diagnosis.Time{Time: summary.LogEnd(r)})
+		page.CreatedAt = a.Clock.Timestamp(diagnosis.Time{Time: summary.LogEnd(r)})
 	} else {
-		page.CreatedAt = made.UTC().Format(time.DateTime)
+		page.CreatedAt = timefmt.UTC.Format(made, timefmt.DateSecond)
 	}
 
 	page.addRows(r, a)

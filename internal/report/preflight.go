@@ -13,6 +13,7 @@ import (
 
 // Preflight writes the result of the preflight checks for a terminal. result is the diagnosis of the same input.
 func Preflight(w io.Writer, r *diagnosis.Preflight, result *diagnosis.Result, o TextOptions) error {
+	result = result.In(o.Zone)
 	r, result = diagnosis.ForPeople(result, r), result.ForPeople()
 	t := newTextReport(result, o)
 	if o.Quiet {
@@ -52,7 +53,7 @@ func Preflight(w io.Writer, r *diagnosis.Preflight, result *diagnosis.Result, o 
 	notes := slices.Clone(r.Notices)
 	if !r.CheckedAt.IsZero() {
 		notes = append(notes, "Certificate dates were checked against the current time, "+
-			r.CheckedAt.UTC().Format("2006-01-02 15:04 UTC")+".")
+			o.Zone.Labeled(r.CheckedAt.Time)+".")
 	}
 	if len(notes) > 0 {
 		t.line()

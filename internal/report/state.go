@@ -9,21 +9,17 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
 
 // States writes a table of each node's state at time at, followed by the evidence for that state and the node's
 // incidents and connections. begin and end are the time range of the logs.
-func States(w io.Writer, states []diagnosis.State, at, begin, end time.Time, width int) error {
-	format := func(t time.Time) string {
-		if summary.HasDate(diagnosis.Time{Time: t}) {
-			return t.UTC().Format("2006-01-02 15:04:05.000")
-		}
-		return t.UTC().Format("15:04:05.000")
-	}
+func States(w io.Writer, states []diagnosis.State, at, begin, end time.Time, o TextOptions) error {
+	format := func(t time.Time) string { return o.Zone.Timestamp(t, timefmt.Milli) }
 
-	fmt.Fprintf(w, "State at %s UTC\n", format(at))
+	fmt.Fprintf(w, "State at %s %s\n", format(at), o.Zone.Label(at))
 	switch {
 	case len(states) == 0:
 		_, err := fmt.Fprintln(w, "\nNo nodes found.")
@@ -35,11 +31,11 @@ func States(w io.Writer, states []diagnosis.State, at, begin, end time.Time, wid
 	}
 
 	fmt.Fprintln(w)
-	writeTable(w, stateTable(states), width)
+	writeTable(w, stateTable(states), o.Width)
 
 	var notes strings.Builder
 	for i := range states {
-		writeStateNotes(&notes, &states[i], at, width)
+		writeStateNotes(&notes, &states[i], at, o)
 	}
 	if notes.Len() > 0 {
 		fmt.Fprint(w, "\n", notes.String())
@@ -49,11 +45,13 @@ func States(w io.Writer, states []diagnosis.State, at, begin, end time.Time, wid
 
 // writeStateNotes writes the evidence for a state, and the node's incidents and connections. That a node logs is no
 // news if the table shows it running.
-func writeStateNotes(w io.Writer, s *diagnosis.State, at time.Time, width int) {
+func writeStateNotes(w io.Writer, s *diagnosis.State, at time.Time, o TextOptions) {
+	width := o.Width
 	var details strings.Builder
 	for _, in := range s.Incidents {
 		text := fmt.Sprintf(involvementFormats[in.Part], in.Finding)
-		writeHanging(&details, "  ✘ ", textutil.Escape(text+", which began at "+timeOnDay(in.From, at)), width)
+		clock := summary.Clock{Days: !o.Zone.SameDay(in.From.Time, at), Zone: o.Zone}
+		writeHanging(&details, "  ✘ ", textutil.Escape(text+", which began at "+clock.At(in.From)), width)
 	}
 	for _, l := range s.Links {
 		if text := describeLink(l); text != "" && s.Role != "stopped" && s.Role != "gone" {
@@ -81,11 +79,6 @@ var involvementFormats = map[diagnosis.Involvement]string{
 	diagnosis.Observer:       "involved in incident %s",
 	diagnosis.AffectedClient: "affected by incident %s",
 	diagnosis.AffectedHost:   "hosts a service that is affected by incident %s",
-}
-
-// timeOnDay formats t, with its date unless that is the date of day.
-func timeOnDay(t diagnosis.Time, day time.Time) string {
-	return summary.Clock{Days: t.UTC().Format(time.DateOnly) != day.UTC().Format(time.DateOnly)}.At(t)
 }
 
 // describeLink returns the state of a connection and its basis, or "" if the logs say nothing about it.

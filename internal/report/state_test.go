@@ -9,7 +9,7 @@ import (
 func TestStates_UndatedLogs(t *testing.T) {
 	var b strings.Builder
 	end := time.Date(1970, 1, 1, 19, 54, 35, 0, time.UTC)
-	if err := States(&b, nil, end, end, end, 80); err != nil {
+	if err := States(&b, nil, end, end, end, TextOptions{Width: 80}); err != nil {
 		t.Fatal(err)
 	}
 	if !strings.HasPrefix(b.String(), "State at 19:54:35.000 UTC\n") {

@@ -14,7 +14,7 @@ import (
 // Step writes one step of the answer's plan with all its parts, below the headline. selector is the number of a step, a
 // choice or a part. If the mark of a step follows the number, the mark decides.
 func Step(w io.Writer, r *diagnosis.Result, selector string, o TextOptions) error {
-	r = r.ForPeople()
+	r = r.In(o.Zone).ForPeople()
 	a := summary.ForResult(r)
 	printed, mark, isMarked := strings.Cut(selector, diagnosis.MarkSeparator)
 	number := printed

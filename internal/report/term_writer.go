@@ -37,7 +37,9 @@ type termWriter struct {
 	color      bool // emit SGR codes
 	started    bool // at least one line has been written
 
-	lastNote string // of a section; it is not repeated
+	lastNote    string // of a section; it is not repeated
+	zoneLabel   string // of the times, until it has been written
+	isConverted bool   // the zone is not UTC
 }
 
 // line writes one line of spans. It does not wrap.

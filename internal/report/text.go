@@ -4,24 +4,28 @@ import (
 	"io"
 	"strings"
 
+	"github.com/charmbracelet/x/ansi"
+
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
 
 // TextOptions control a text report. The zero value is 80 columns without color.
 type TextOptions struct {
-	Width    int  // columns; 80 if unset, and at least 40
-	Color    bool // use the terminal's 16 colors
-	Quiet    bool // print only the headline
-	Verbose  bool // add the full procedure, more evidence, the reasoning and the timeline of the leading incident
-	Complete bool // with Verbose, leave out nothing
-	ASCII    bool // use only ASCII symbols
+	Width    int          // columns; 80 if unset, and at least 40
+	Color    bool         // use the terminal's 16 colors
+	Quiet    bool         // print only the headline
+	Verbose  bool         // add the full procedure, more evidence, the reasoning and the timeline of the leading incident
+	Complete bool         // with Verbose, leave out nothing
+	ASCII    bool         // use only ASCII symbols
+	Zone     timefmt.Zone // of the times
 }
 
 // Text writes the result for a terminal. Commands are never wrapped, so that they can be copied; everything else fits
 // the width.
 func Text(w io.Writer, r *diagnosis.Result, o TextOptions) error {
-	r = r.ForPeople()
+	r = r.In(o.Zone).ForPeople()
 	t := newTextReport(r, o)
 	a := summary.ForResult(r)
 	hasIncident := a.Status == summary.StatusProblem || a.Status == summary.StatusResolved
@@ -56,11 +60,36 @@ func newTermWriter(o TextOptions) termWriter {
 	if o.Width <= 0 {
 		o.Width = 80
 	}
-	return termWriter{width: max(o.Width, 40), proseWidth: 100, color: o.Color}
+	return termWriter{width: max(o.Width, 40), proseWidth: 100, color: o.Color, isConverted: o.Zone != timefmt.UTC}
 }
 
-// flush writes the buffered text to w.
+// withZone names the zone after the last time in a status line, unless the output has named it already.
+func (tw *termWriter) withZone(status string) string {
+	if tw.zoneLabel == "" || !timefmt.HasTime(status) {
+		return status
+	}
+	status = timefmt.WithLabel(status, tw.zoneLabel)
+	tw.zoneLabel = ""
+	return status
+}
+
+// zoneSentence returns a sentence that names the zone, if the output has times and has not named it yet.
+func (tw *termWriter) zoneSentence() string {
+	label := tw.zoneLabel
+	if label == "" || !timefmt.HasTime(ansi.Strip(tw.buf.String())) {
+		return ""
+	}
+	tw.zoneLabel = ""
+	return "Times are in " + label + "."
+}
+
+// flush writes the buffered text to w. It names the zone if no status line has.
 func (tw *termWriter) flush(w io.Writer, o TextOptions) error {
+	if sentence := tw.zoneSentence(); sentence != "" {
+		tw.blank()
+		tw.wrapped(span{}, sentence, dim)
+	}
+
 	if o.ASCII {
 		_, err := asciiReplacer.WriteString(w, tw.buf.String())
 		return err

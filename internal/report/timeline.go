@@ -8,26 +8,28 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
 
-const stampWidth = len("15:04:05.000")
+const stampWidth = len(timefmt.Milli)
 
 // minColumnWidth is the narrowest node column that is still readable.
 const minColumnWidth = 14
 
-// Timeline writes events as a table with one column per node, at most width cells wide. A node without an event
+// Timeline writes events as a table with one column per node, at most o.Width cells wide. A node without an event
 // shows │ if it is running. Incidents span all columns. If the columns would be too narrow, it writes a list instead.
 func Timeline(
-	w io.Writer, all []diagnosis.Node, moments []diagnosis.Moment, isRunning func(string, time.Time) bool, width int,
+	w io.Writer, all []diagnosis.Node, moments []diagnosis.Moment, isRunning func(string, time.Time) bool, o TextOptions,
 ) error {
+	width := o.Width
 	if len(moments) == 0 {
 		_, err := fmt.Fprintln(w, "No events found.")
 		return err
 	}
 
-	t := &timelineWriter{w: w, width: width, isRunning: isRunning}
+	t := &timelineWriter{w: w, width: width, isRunning: isRunning, zone: o.Zone}
 	var uncompared []string
 	for _, n := range all {
 		t.nodes = append(t.nodes, n.Name)
@@ -63,20 +65,36 @@ func Timeline(
 
 // timelineWriter holds the state of Timeline while it writes.
 type timelineWriter struct {
-	w           io.Writer
-	nodes       []string
-	isRunning   func(node string, at time.Time) bool
-	width       int
-	columnWidth int // of each node column, in cells
-	day         string
+	w              io.Writer
+	nodes          []string
+	isRunning      func(node string, at time.Time) bool
+	width          int
+	columnWidth    int // of each node column, in cells
+	zone           timefmt.Zone
+	day, zoneLabel string // of the previous event
 }
 
-// writeDate writes the date of m if it differs from that of the previous event.
+// writeDate writes the date of m if it differs from that of the previous event. It names the zone the first time, and
+// when the clocks have changed.
 func (t *timelineWriter) writeDate(m *diagnosis.Moment) {
-	if d := m.Time.UTC().Format(time.DateOnly); d != t.day && summary.HasDate(m.Time) {
-		t.day = d
-		fmt.Fprintln(t.w, d)
+	day, label := t.zone.Format(m.Time.Time, timefmt.Date), t.zone.Label(m.Time.Time)
+	switch {
+	case !summary.HasDate(m.Time):
+		return
+	case label != t.zoneLabel:
+		fmt.Fprintln(t.w, day, label)
+	case day != t.day:
+		fmt.Fprintln(t.w, day)
 	}
+	t.day, t.zoneLabel = day, label
+}
+
+// stamp returns the time of m, padded to its column.
+func (t *timelineWriter) stamp(m *diagnosis.Moment) string {
+	if m.Time.IsZero() {
+		return textutil.Pad("", stampWidth)
+	}
+	return t.zone.Format(m.Time.Time, timefmt.Milli)
 }
 
 func eventText(m *diagnosis.Moment) string {
@@ -95,7 +113,7 @@ func (t *timelineWriter) writeList(moments []diagnosis.Moment) {
 
 // writeFullWidthEvent writes an event across the full width.
 func (t *timelineWriter) writeFullWidthEvent(m *diagnosis.Moment) {
-	lead := textutil.Pad(formatTime(m.Time, "15:04:05.000"), stampWidth) + "  "
+	lead := t.stamp(m) + "  "
 	text := eventText(m)
 	switch m.Kind {
 	case diagnosis.IncidentStarted:
@@ -145,7 +163,7 @@ func (t *timelineWriter) writeColumns(moments []diagnosis.Moment) {
 		for i, text := range textutil.Wrap(textutil.Escape(eventText(m)), t.columnWidth) {
 			line := textutil.Pad("", stampWidth)
 			if i == 0 {
-				line = textutil.Pad(formatTime(m.Time, "15:04:05.000"), stampWidth)
+				line = t.stamp(m)
 			}
 			for _, n := range t.nodes {
 				cell := "│"

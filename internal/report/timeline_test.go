@@ -22,7 +22,7 @@ func TestTimeline_FitsWidth(t *testing.T) {
 	for _, n := range []int{1, 2, 4, 7} {
 		for _, width := range []int{40, 80, 200} {
 			var b strings.Builder
-			if err := Timeline(&b, nodes[:n], moments[:n], func(string, time.Time) bool { return true }, width); err != nil {
+			if err := Timeline(&b, nodes[:n], moments[:n], func(string, time.Time) bool { return true }, TextOptions{Width: width}); err != nil {
 				t.Fatal(err)
 			}
 			for l := range strings.Lines(b.String()) {
@@ -50,7 +50,7 @@ func TestShortenDistinct(t *testing.T) {
 func TestTimeline_NamesTheNodesOfAnIncidentOnce(t *testing.T) {
 	for what, want := range map[string]string{"er1 was cut off": "er1 was cut off", "er10 failed": "er10 failed (er1)"} {
 		var b strings.Builder
-		err := Timeline(&b, nil, []diagnosis.Moment{{Node: "er1", What: what, Kind: diagnosis.IncidentStarted}}, nil, 80)
+		err := Timeline(&b, nil, []diagnosis.Moment{{Node: "er1", What: what, Kind: diagnosis.IncidentStarted}}, nil, TextOptions{Width: 80})
 		if err != nil || !strings.HasSuffix(b.String(), want+"\n") {
 			t.Errorf("got %q and %v, want %q", b.String(), err, want)
 		}

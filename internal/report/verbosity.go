@@ -13,13 +13,15 @@ import (
 // This file has the parts of --quiet and --verbose that several commands share, and those of timeline and state.
 
 func newTextReport(r *diagnosis.Result, o TextOptions) *textReport {
-	return &textReport{termWriter: newTermWriter(o), r: r, o: o, cite: summary.NewCiter(r)}
+	t := &textReport{termWriter: newTermWriter(o), r: r, o: o, cite: summary.NewCiter(r)}
+	t.zoneLabel = summary.ZoneLabel(r)
+	return t
 }
 
 // quietHeadline writes a headline and its status line as one line.
 func (tw *termWriter) quietHeadline(m summary.Status, head, status string) {
 	if status != "" {
-		head += " (" + status + ")"
+		head += " (" + tw.withZone(status) + ")"
 	}
 	tw.proseWidth = tw.width
 	tw.wrapped(statusSymbols[m], head, statusSymbols[m].style)
@@ -37,6 +39,7 @@ func (t *textReport) flushWithSources(w io.Writer) error {
 func Sources(w io.Writer, r *diagnosis.Result, o TextOptions) error {
 	t := newTextReport(r, o)
 	t.started = true
+	t.zoneLabel = "" // the output above names it
 	t.writeSourcesSection()
 	return t.flush(w, o)
 }
@@ -83,11 +86,12 @@ func StateHeadline(w io.Writer, states []diagnosis.State, o TextOptions) error {
 func StateDetails(w io.Writer, states []diagnosis.State, r *diagnosis.Result, o TextOptions) error {
 	t := newTextReport(r, o)
 	t.started = true
+	t.zoneLabel = "" // the output above names it
 	for i := range states {
 		s := &states[i]
 		t.heading(textutil.Escape(s.Node), "")
 		t.property("State", s.RoleName())
-		t.property("Since", summary.Timestamp(s.Since))
+		t.property("Since", t.cite.Clock.Timestamp(s.Since))
 		t.property("ID", s.ID)
 		t.property("Cluster ID", s.ClusterID)
 		t.property("Address", s.Address)

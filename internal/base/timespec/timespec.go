@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"zlog/internal/base/timefmt"
 )
 
 // Spec is the value of a flag such as --since: an absolute time, a time of day, a named day, or a duration before
@@ -17,6 +19,7 @@ type Spec struct {
 	isTimeOfDay bool          // at is a time of day
 	isYearless  bool          // at is a date in the year 0
 	day         int           // 1 for "today", 2 for "yesterday", 0 otherwise
+	zone        timefmt.Zone  // whose clocks show at, and whose days count
 }
 
 // namedTimes are the keywords that journalctl accepts. They are relative to the end of the logs rather than the current
@@ -25,33 +28,36 @@ var namedTimes = map[string]Spec{"now": {before: time.Nanosecond}, "today": {day
 
 var timeLayouts = []string{
 	time.RFC3339Nano, "2006-01-02T15:04:05", "2006-01-02 15:04:05", "2006-01-02 15:04:05Z07:00",
-	"2006-01-02 15:04:05 MST", "2006-01-02T15:04", "2006-01-02 15:04", "2006-01-02",
+	"2006-01-02T15:04", "2006-01-02 15:04", "2006-01-02",
 	"2006-01-02T15:04:05Z0700", "2 Jan 2006 15:04:05", "2 Jan 2006 15:04", "2 Jan 2006",
 }
 
 // yearlessLayouts are the dates in zlog's answers and in journalctl's output.
 var yearlessLayouts = []string{"2 Jan 15:04:05", "2 Jan 15:04", "2 Jan", "Jan _2 15:04:05", "Jan _2 15:04"}
 
-// Parse parses an RFC 3339 time, a date with an optional time (UTC unless it has an offset), a time of day, or
+// Parse parses an RFC 3339 time, a date with an optional time (in zone unless it states its own), a time of day, or
 // a duration before the end of the logs. It also accepts journalctl's forms: "yesterday", "2 hours ago", "-2h" and
 // "@1763840000", and every time that zlog prints, such as "13 Jun 13:45", "≥09:12:40" and the uptime "+2m5s".
-func Parse(s string) (Spec, error) {
+func Parse(s string, zone timefmt.Zone) (Spec, error) {
 	if s == "" {
 		return Spec{}, nil
 	}
 
-	s = strings.TrimSuffix(strings.TrimPrefix(s, "≥"), " UTC")
+	s, zone = cutZone(strings.TrimPrefix(s, "≥"), zone)
 	if uptime, err := time.ParseDuration(s); err == nil && s[0] == '+' {
 		return At(time.Unix(0, 0).UTC().Add(uptime)), nil
 	}
 
 	for _, layout := range yearlessLayouts {
 		if t, err := time.Parse(layout, s); err == nil {
-			return Spec{at: t, isYearless: true}, nil
+			return Spec{at: t, isYearless: true, zone: zone}, nil
 		}
 	}
 
 	if named, ok := namedTimes[s]; ok {
+		if named.day > 0 {
+			named.zone = zone
+		}
 		return named, nil
 	}
 	if d, err := parseAgo(s); err == nil && d > 0 {
@@ -59,15 +65,15 @@ func Parse(s string) (Spec, error) {
 	}
 
 	for _, layout := range timeLayouts {
-		// Zone abbreviations other than UTC are ambiguous.
-		if t, err := time.Parse(layout, s); err == nil &&
-			(t.Location() == time.UTC || !strings.HasSuffix(layout, "MST")) {
+		if t, err := time.Parse(layout, s); err == nil && strings.Contains(layout, "Z07") {
 			return Spec{at: t}, nil
+		} else if err == nil {
+			return Spec{at: t, zone: zone}, nil
 		}
 	}
 	for _, layout := range []string{"15:04:05", "15:04"} {
 		if t, err := time.Parse(layout, s); err == nil {
-			return Spec{at: t, isTimeOfDay: true}, nil
+			return Spec{at: t, isTimeOfDay: true, zone: zone}, nil
 		}
 	}
 
@@ -77,6 +83,25 @@ func Parse(s string) (Spec, error) {
 
 	return Spec{}, fmt.Errorf("%q: want a time such as 2026-11-22T19:32:20Z, a time of day such as 19:32:20, "+
 		"or a duration before the end of the logs such as 10m", s)
+}
+
+// cutZone removes the label of a zone from the end of s, and returns the zone of the rest. An abbreviation is ambiguous,
+// so it counts only if it is that of the given zone.
+func cutZone(s string, zone timefmt.Zone) (string, timefmt.Zone) {
+	space := strings.LastIndexByte(s, ' ')
+	if space < 0 {
+		return s, zone
+	}
+
+	label := s[space+1:]
+	if strings.HasPrefix(label, "UTC") {
+		if stated, err := timefmt.ParseZone(label); err == nil {
+			return s[:space], stated
+		}
+	} else if stated, ok := zone.Abbreviated(label); ok {
+		return s[:space], stated
+	}
+	return s, zone
 }
 
 // timeUnits are journalctl's names for units of time. Abbreviations such as "2h" are left to parseDuration.
@@ -122,11 +147,11 @@ func parseDuration(s string) (time.Duration, error) {
 
 // ParseAbsolute is like Parse, but accepts only absolute times. It returns the zero time for "".
 func ParseAbsolute(s string) (time.Time, error) {
-	w, err := Parse(s)
+	w, err := Parse(s, timefmt.UTC)
 	if err == nil && !w.IsAbsolute() {
 		err = fmt.Errorf("%q: want a date and a time", s)
 	}
-	return w.at, err
+	return w.Resolve(time.Time{}, time.Time{}), err
 }
 
 // IsAbsolute reports whether the time can be resolved without reading the logs.
@@ -134,12 +159,26 @@ func (s Spec) IsAbsolute() bool {
 	return s.before == 0 && !s.isTimeOfDay && !s.isYearless && s.day == 0
 }
 
+// DependsOnZone reports whether the same text would be another time without --tz.
+func (s Spec) DependsOnZone() bool { return s.zone != timefmt.UTC }
+
 // Resolve returns the absolute time for logs that cover begin to end. A time of day resolves to its last occurrence
 // within the logs or, if there is none, to the day on which they end.
 func (s Spec) Resolve(begin, end time.Time) time.Time {
-	switch {
-	case s.before > 0:
+	if s.before > 0 {
 		return end.Add(-s.before)
+	}
+
+	instants := s.zone.Instants(s.resolveWall(s.zone.Wall(begin), s.zone.Wall(end)))
+	if instants[0].Before(begin) { // the logs begin after the clocks were set back
+		return instants[len(instants)-1]
+	}
+	return instants[0]
+}
+
+// resolveWall is Resolve for times as the clocks of the zone show them.
+func (s Spec) resolveWall(begin, end time.Time) time.Time {
+	switch {
 	case s.day > 0:
 		y, m, d := end.UTC().Date()
 		return time.Date(y, m, d-s.day+1, 0, 0, 0, 0, time.UTC)
@@ -163,3 +202,6 @@ func (s Spec) Resolve(begin, end time.Time) time.Time {
 
 // At returns a Spec for the absolute time t.
 func At(t time.Time) Spec { return Spec{at: t} }
+
+// Wall returns a Spec for the time at which the clocks of a zone show wall; see timefmt.Zone.Wall.
+func Wall(wall time.Time, zone timefmt.Zone) Spec { return Spec{at: wall, zone: zone} }

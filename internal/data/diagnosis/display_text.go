@@ -21,21 +21,28 @@ var (
 		PartsWarning Label`)
 )
 
-// A renamer copies a value, and puts display names in its fields.
+// A renamer puts display names in the fields of a value.
 type renamer struct {
 	names     DisplayNames
 	mention   *regexp.Regexp // a quotation, or one of the names
 	keepsKeys bool           // only sentences change
 }
 
-// ForPeople returns r with display names in place of default or accidental ones. It does not modify r.
-func (r *Result) ForPeople() *Result { return r.renamed(false) }
+// ForPeople returns r with display names in place of default or accidental ones, and with the times in its
+// sentences in r.Zone. It does not modify r.
+func (r *Result) ForPeople() *Result {
+	out := inZoneOf(r, r)
+	if out != r {
+		out.HasLocalTimes = true
+	}
+	return out.renamed(false)
+}
 
 // WithDisplayText is ForPeople for a program that finds nodes by their names. Only the sentences change.
 func (r *Result) WithDisplayText() *Result { return r.renamed(true) }
 
-// ForPeople returns v, which describes the nodes of r, with their display names. It does not modify v.
-func ForPeople[T any](r *Result, v T) T { return rename(r.DisplayNames(), false, v) }
+// ForPeople returns v, which describes the nodes of r, with their display names and in its zone. It does not modify v.
+func ForPeople[T any](r *Result, v T) T { return rename(r.DisplayNames(), false, inZoneOf(r, v)) }
 
 func (r *Result) renamed(keepsKeys bool) *Result {
 	names := r.DisplayNames()
@@ -61,20 +68,26 @@ func rename[T any](names DisplayNames, keepsKeys bool, v T) T {
 		return v
 	}
 
-	renamer{names, mention, keepsKeys}.rewrite(reflect.ValueOf(&v).Elem(), "")
+	rn := renamer{names, mention, keepsKeys}
+	rewriteCopy(reflect.ValueOf(&v).Elem(), "", nil, func(s, field string, _ []reflect.Value) string {
+		return rn.inField(s, field)
+	})
 	return v
 }
 
-// rewrite replaces v, which is or belongs to the named field, by a renamed copy.
-func (rn renamer) rewrite(v reflect.Value, field string) {
+// An edit returns the new text of a field, given the structs that contain it, outermost first.
+type edit func(s, field string, owners []reflect.Value) string
+
+// rewriteCopy replaces v, which is or belongs to the named field of the last owner, by a copy with edited strings.
+func rewriteCopy(v reflect.Value, field string, owners []reflect.Value, change edit) {
 	switch v.Kind() {
 	case reflect.String:
-		v.SetString(rn.inField(v.String(), field))
+		v.SetString(change(v.String(), field, owners))
 	case reflect.Pointer:
 		if !v.IsNil() {
 			target := reflect.New(v.Type().Elem())
 			target.Elem().Set(v.Elem())
-			rn.rewrite(target.Elem(), field)
+			rewriteCopy(target.Elem(), field, owners, change)
 			v.Set(target)
 		}
 	case reflect.Slice:
@@ -82,13 +95,14 @@ func (rn renamer) rewrite(v reflect.Value, field string) {
 			v.Set(reflect.AppendSlice(reflect.MakeSlice(v.Type(), 0, v.Len()), v))
 		}
 		for i := range v.Len() {
-			rn.rewrite(v.Index(i), field)
+			rewriteCopy(v.Index(i), field, owners, change)
 		}
 	case reflect.Struct:
+		owners = append(owners, v)
 		for i := range v.NumField() {
 			f := v.Type().Field(i)
 			if name, isRenamed := roleOfField(v.Type(), f); isRenamed {
-				rn.rewrite(v.Field(i), name)
+				rewriteCopy(v.Field(i), name, owners, change)
 			}
 		}
 	}

@@ -3,6 +3,8 @@ package event
 import (
 	"cmp"
 	"time"
+
+	"zlog/internal/base/timefmt"
 )
 
 // The meanings of "at about the same time".
@@ -33,9 +35,8 @@ func ByTime(a, b *Match) int {
 	return cmp.Compare(a.Seq, b.Seq)
 }
 
-// HasDate reports whether t has a real date. Some logs only count seconds since midnight or since startup, and their
-// times fall in 1970.
-func HasDate(t time.Time) bool { return t.UTC().Year() > 1970 }
+// HasDate reports whether t has a real date. See timefmt.HasDate.
+func HasDate(t time.Time) bool { return timefmt.HasDate(t) }
 
 // Later returns the later of two times.
 func Later(a, b time.Time) time.Time {
@@ -54,12 +55,12 @@ func Earlier(a, b time.Time) time.Time {
 }
 
 // TimeOfDay formats the time of day in UTC.
-func TimeOfDay(t time.Time) string { return t.UTC().Format(time.TimeOnly) }
+func TimeOfDay(t time.Time) string { return timefmt.UTC.Format(t, timefmt.Second) }
 
 // JournalTime formats t for journalctl's --since and --until, or returns "" if t has no real date.
 func JournalTime(t time.Time) string {
 	if !HasDate(t) {
 		return ""
 	}
-	return t.UTC().Format("2006-01-02 15:04 UTC")
+	return timefmt.UTC.Labeled(t)
 }

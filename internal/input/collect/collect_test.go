@@ -233,7 +233,7 @@ func TestParseSince(t *testing.T) {
 		"2026-03-02T12:00:00+01:00": time.Hour,
 		"yesterday":                 0,
 	} {
-		if got, err := ParseSince(text, now); got != want || (err != nil) != (want == 0) {
+		if got, err := ParseSince(text, now, time.UTC); got != want || (err != nil) != (want == 0) {
 			t.Errorf("%s: got %v, %v", text, got, err)
 		}
 	}

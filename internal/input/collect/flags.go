@@ -8,9 +8,9 @@ import (
 	"time"
 )
 
-// ParseSince returns how long before now a --since value is: a duration such as 6h or 2d, or a time, which is UTC
-// unless it has a zone.
-func ParseSince(text string, now time.Time) (time.Duration, error) {
+// ParseSince returns how long before now a --since value is: a duration such as 6h or 2d, or a time, which is in zone
+// unless it states its own.
+func ParseSince(text string, now time.Time, zone *time.Location) (time.Duration, error) {
 	if d, err := time.ParseDuration(text); err == nil {
 		return d, nil
 	}
@@ -21,7 +21,7 @@ func ParseSince(text string, now time.Time) (time.Duration, error) {
 	}
 	for _, layout := range []string{time.RFC3339, time.DateTime, "2006-01-02 15:04", "2006-01-02T15:04",
 		time.DateOnly} {
-		if t, err := time.Parse(layout, text); err == nil {
+		if t, err := time.ParseInLocation(layout, text, zone); err == nil {
 			return now.Sub(t), nil
 		}
 	}

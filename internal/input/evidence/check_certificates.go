@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -102,7 +103,6 @@ func (r *Report) checkDates(o Outcome, chain presentedChain, renewal Renewal) {
 
 	invalid := slices.IndexFunc(needed, func(cert *Certificate) bool { return !valid(cert) })
 	cert := needed[max(invalid, 0)]
-	const layout = "2006-01-02 15:04 UTC"
 	date := cert.NotAfter.UTC()
 	detail := "notAfter="
 	if r.Time.Before(cert.NotBefore) {
@@ -126,8 +126,8 @@ func (r *Report) checkDates(o Outcome, chain presentedChain, renewal Renewal) {
 	when := map[string]string{
 		"logs": "the end of the logs", "collection": "the time of collection", "clock": "the current time",
 	}[r.TimeSource]
-	o.fail("role", role, "subject", cert.CommonName, "file", cert.baseFileName(), "date", date.Format(layout),
-		"when", when, "time", r.Time.UTC().Format(layout))
+	o.fail("role", role, "subject", cert.CommonName, "file", cert.baseFileName(), "date", timefmt.UTC.Labeled(date),
+		"when", when, "time", timefmt.UTC.Labeled(r.Time))
 	r.add(o)
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/event"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/raftlog"
@@ -180,7 +181,7 @@ func minuteOf(m *event.Match) string {
 	if m == nil || !event.HasDate(m.At) {
 		return ""
 	}
-	return m.At.UTC().Format("2 Jan 15:04")
+	return timefmt.UTC.Format(m.At, timefmt.DayMinute)
 }
 
 // snapshotPath matches the path of a snapshot. The first group is set if the path is plain and absolute.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
@@ -377,7 +378,7 @@ func formatTime(t time.Time) string {
 	if t.Unix() < int64(365*24*time.Hour/time.Second) {
 		return fmt.Sprintf("second %d (relative time)", t.Unix())
 	}
-	return t.UTC().Format("2006-01-02 15:04:05")
+	return timefmt.UTC.Format(t, timefmt.DateSecond)
 }
 
 // NeededLogs describes the logs of members that were not provided, and the gaps in those of some nodes.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"zlog/internal/base/table"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/dialreason"
@@ -257,7 +258,7 @@ func (n *Network) firstHostLog(service string) *processLog {
 // count from a startup.
 func (n *Network) timeOfDay(m *event.Match) string {
 	if at := n.timeOf(m); !m.LoggedAt.IsZero() && event.HasDate(at) {
-		return at.UTC().Format("15:04")
+		return timefmt.UTC.Format(at, timefmt.Minute)
 	}
 	return ""
 }

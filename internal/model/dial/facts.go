@@ -10,6 +10,7 @@ import (
 
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
@@ -282,7 +283,7 @@ func (n *Network) captures(d *Dial) map[string]string {
 	all[capture.Step] = string(d.Step)
 	all[capture.Why] = d.Why
 	if since := d.Since(); event.HasDate(since) {
-		all[capture.Since] = since.UTC().Format("15:04")
+		all[capture.Since] = timefmt.UTC.Format(since, timefmt.Minute)
 	}
 
 	cause := ""

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/streams"
@@ -146,7 +147,7 @@ func (sess *Session) unobservedLimitations(set *nodes.Set) []diagnosis.Limitatio
 	period := "the first lines"
 	need := "a shorter part of the logs"
 	if !until.IsZero() {
-		period = "the lines up to " + until.Format("2 Jan 15:04")
+		period = "the lines up to " + timefmt.UTC.Format(until, timefmt.DayMinute)
 		need = "a second run with --until"
 	}
 	return []diagnosis.Limitation{{

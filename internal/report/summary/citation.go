@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 )
@@ -38,7 +38,7 @@ func NewCiter(r *diagnosis.Result) *Citer {
 
 	c.Clock = ClockOf(r)
 	if t := LogEnd(r); !c.Clock.Days && event.HasDate(t) {
-		c.Date = t.UTC().Format(time.DateOnly)
+		c.Date = r.Zone.Format(t, timefmt.Date)
 	}
 	return c
 }
@@ -48,7 +48,7 @@ func (c *Citer) Time(t diagnosis.Time) string {
 	if t.IsZero() {
 		return "-"
 	}
-	return c.Clock.At(t) + t.UTC().Format(".000")
+	return c.Clock.At(t) + c.Clock.Zone.Format(t.Time, ".000")
 }
 
 // Source returns the short display name of a source.

@@ -8,14 +8,16 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 )
 
-// Clock formats times in UTC as briefly as one result allows.
+// Clock formats times as briefly as one result allows.
 type Clock struct {
 	Days  bool // the result spans several days, so times include the day
 	Years bool // the result spans several years, so dates include the year
+	Zone  timefmt.Zone
 
 	year   int  // of the logs
 	uptime bool // every time without a date counts from the start of a process
@@ -31,8 +33,8 @@ func ClockOf(r *diagnosis.Result) Clock {
 	add := func(ts ...diagnosis.Time) {
 		for _, t := range ts {
 			if HasDate(t) {
-				days[t.UTC().Format(time.DateOnly)] = true
-				years[t.UTC().Year()] = true
+				days[r.Zone.Format(t.Time, timefmt.Date)] = true
+				years[r.Zone.Wall(t.Time).Year()] = true
 			}
 		}
 	}
@@ -54,7 +56,9 @@ func ClockOf(r *diagnosis.Result) Clock {
 		add(d.First, d.Last, d.From, d.Until)
 	}
 
-	return Clock{Days: len(days) > 1, Years: len(years) > 1, year: r.End().UTC().Year(), uptime: uptime}
+	return Clock{
+		Days: len(days) > 1, Years: len(years) > 1, Zone: r.Zone, year: r.Zone.Wall(r.End()).Year(), uptime: uptime,
+	}
 }
 
 // Date formats the day of t, or returns "" if t has no date.
@@ -63,9 +67,9 @@ func (c Clock) Date(t diagnosis.Time) string {
 	case !HasDate(t):
 		return ""
 	case c.Years:
-		return t.UTC().Format("2 Jan 2006")
+		return c.Zone.Format(t.Time, timefmt.DayYear)
 	}
-	return t.UTC().Format("2 Jan")
+	return c.Zone.Format(t.Time, timefmt.Day)
 }
 
 // At formats t to the second, as "+2m5s" if it counts from the start of a process, or returns "" for the zero time.
@@ -80,7 +84,7 @@ func (c Clock) At(t diagnosis.Time) string {
 		return "+" + uptime.Truncate(time.Second).String()
 	}
 
-	at := t.UTC().Format(time.TimeOnly)
+	at := c.Zone.Format(t.Time, timefmt.Second)
 	if c.Days && HasDate(t) {
 		return c.Date(t) + " " + at
 	}
@@ -102,8 +106,15 @@ func (c Clock) asLogged(l *EvidenceLine) string {
 	if l.Logged.IsZero() || l.Untimed {
 		return ""
 	}
-	c.Days = c.Date(l.Logged) != c.Date(l.Time)
+	shownDay := c.Date(l.Time)
+	c.Zone = timefmt.UTC // it is what the reader finds in the log
+	c.Days = c.Date(l.Logged) != shownDay
 	return " (logged as " + c.At(l.Logged) + ")"
+}
+
+// DayAndMinute formats t, which must have a date, to the minute.
+func (c Clock) DayAndMinute(t diagnosis.Time) string {
+	return c.Date(t) + " " + c.Zone.Format(t.Time, timefmt.Minute)
 }
 
 // dateTime formats t with its day, even if the result covers only one.
@@ -229,7 +240,7 @@ func (c Clock) RewriteTimestamps(text string) string {
 			time.DateTime} {
 			if t, err := time.Parse(layout, s); err == nil {
 				clock := c
-				clock.Years = c.Years || c.year != t.Year()
+				clock.Years = c.Years || c.year != c.Zone.Wall(t).Year()
 				return clock.dateTime(diagnosis.Time{Time: t})
 			}
 		}
@@ -348,7 +359,7 @@ func (c Clock) logSpan(r *diagnosis.Result) string {
 		return ""
 	}
 
-	first, last := c.Date(from)+from.UTC().Format(" 15:04"), c.Date(to)+to.UTC().Format(" 15:04")
+	first, last := c.DayAndMinute(from), c.DayAndMinute(to)
 	if first == last {
 		return first
 	}
@@ -356,14 +367,11 @@ func (c Clock) logSpan(r *diagnosis.Result) string {
 }
 
 // Timestamp formats t to the second, with its date if it has one.
-func Timestamp(t diagnosis.Time) string {
-	switch {
-	case t.IsZero():
+func (c Clock) Timestamp(t diagnosis.Time) string {
+	if t.IsZero() {
 		return ""
-	case !HasDate(t):
-		return t.UTC().Format(time.TimeOnly)
 	}
-	return t.UTC().Format(time.DateTime)
+	return c.Zone.Timestamp(t.Time, timefmt.Second)
 }
 
 // LogEnd returns the last time in the logs, preferring times that have a date.
@@ -402,10 +410,5 @@ func LogRange(r *diagnosis.Result) string {
 	if begin.IsZero() {
 		return ""
 	}
-
-	from, to := Timestamp(diagnosis.Time{Time: begin}), Timestamp(diagnosis.Time{Time: end})
-	if day, _, ok := strings.Cut(from, " "); ok {
-		to = strings.TrimPrefix(to, day+" ")
-	}
-	return from + " to " + to + " UTC"
+	return r.Zone.Range(begin, end)
 }

@@ -19,7 +19,7 @@ func expiryNotes(r *diagnosis.Result) (notes []string) {
 			renewals = append(renewals, c.Renewal)
 		}
 		name := sourceName(&diagnosis.Source{Name: c.Source}, dir)
-		files[c.Renewal] = append(files[c.Renewal], name+" on "+c.Expires.UTC().Format("2006-01-02 15:04 UTC"))
+		files[c.Renewal] = append(files[c.Renewal], name+" on "+r.Zone.Labeled(c.Expires.Time))
 	}
 
 	for _, renewal := range renewals {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 )
@@ -219,7 +220,7 @@ func (a *Answer) restartNote(d *diagnosis.Diagnosis, down []diagnosis.Span) stri
 	rolling := len(d.Nodes) > 1
 	longest := time.Duration(0)
 	for i, s := range down {
-		days[s.From.UTC().Format(time.DateOnly)] = true
+		days[a.Clock.Zone.Format(s.From.Time, timefmt.Date)] = true
 		rolling = rolling && (i == 0 || !s.From.Before(down[i-1].To.Time))
 		longest = max(longest, s.To.Sub(s.From.Time))
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/timefmt"
 	"zlog/internal/base/timespec"
 	"zlog/internal/data/event"
 )
@@ -42,7 +43,7 @@ func parseKeyedTerm(s string, known Names) (t Term, ok bool, err error) {
 		}}
 	case hasKey(s, "since"), hasKey(s, "until"):
 		_, v := splitOperator(s[5:])
-		bound, err := parseTimeBound(v)
+		bound, err := parseTimeBound(v, known.Zone)
 		if err != nil {
 			return t, true, err
 		}
@@ -118,28 +119,28 @@ func (q *Query) Restrict(flags Flags) {
 	}
 
 	if flags.Since != (timespec.Spec{}) {
-		isLateEnough := func(h *recordMeta) bool { return !h.e.Time.Before(flags.Since.Resolve(h.begin, h.end)) }
+		isLateEnough := func(h *recordMeta) bool { return !h.e.Time.Before(h.resolve(flags.Since)) }
 		q.Terms = append(q.Terms,
 			Term{Text: "--since", Description: "since this time", testsTime: true, matchMeta: isLateEnough})
 	}
 	if flags.Until != (timespec.Spec{}) {
-		isEarlyEnough := func(h *recordMeta) bool { return !h.e.Time.After(flags.Until.Resolve(h.begin, h.end)) }
+		isEarlyEnough := func(h *recordMeta) bool { return !h.e.Time.After(h.resolve(flags.Until)) }
 		q.Terms = append(q.Terms,
 			Term{Text: "--until", Description: "until this time", testsTime: true, matchMeta: isEarlyEnough})
 	}
 }
 
 // parseTimeBound parses a time in any form that --since takes. A time of day is on Query.Day.
-func parseTimeBound(s string) (func(h *recordMeta) time.Time, error) {
+func parseTimeBound(s string, zone timefmt.Zone) (func(h *recordMeta) time.Time, error) {
 	s = strings.Trim(s, `"`)
 	if d, ok := ParseTimeOfDay(s); ok {
-		return func(h *recordMeta) time.Time { return h.day.Add(d) }, nil
+		return func(h *recordMeta) time.Time { return h.resolve(timespec.Wall(h.day.Add(d), zone)) }, nil
 	}
-	spec, err := timespec.Parse(s)
+	spec, err := timespec.Parse(s, zone)
 	if err != nil || s == "" {
 		return nil, fmt.Errorf("%q: want a duration such as 10m, a time such as 19:36:20, or a date and time", s)
 	}
-	return func(h *recordMeta) time.Time { return spec.Resolve(h.begin, h.end) }, nil
+	return func(h *recordMeta) time.Time { return h.resolve(spec) }, nil
 }
 
 func matchAnyGlob(patterns []string, name string) bool {

@@ -2,7 +2,6 @@ package query
 
 import (
 	"cmp"
-	"net"
 	"regexp"
 	"slices"
 	"strings"
@@ -206,6 +205,9 @@ func firstAddress(refs []rules.Reference) string {
 // schemePattern matches what precedes the host in tls:ctrl1:6262 and https://ctrl1:1280.
 var schemePattern = regexp.MustCompile(`^(?:\w+://|(?:tls|dtls|tcp|udp|ws|wss|transport):)`)
 
+// hostAndPort matches ctrl1:6262 and [::1]:6262, but not a bare IPv6 address.
+var hostAndPort = regexp.MustCompile(`^(?:\[(.*)\]|([^:]*)):\d+$`)
+
 // hostSpellings returns the host in an address, alone and with the address's scheme.
 func hostSpellings(address string) []string {
 	if address == "" {
@@ -213,8 +215,8 @@ func hostSpellings(address string) []string {
 	}
 	scheme := schemePattern.FindString(address)
 	host, _, _ := strings.Cut(address[len(scheme):], "/")
-	if withoutPort, _, err := net.SplitHostPort(host); err == nil {
-		host = withoutPort
+	if m := hostAndPort.FindStringSubmatch(host); m != nil {
+		host = m[1] + m[2]
 	}
 	return []string{host, scheme + host}
 }

@@ -10,6 +10,8 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"zlog/internal/base/timefmt"
+	"zlog/internal/base/timespec"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/rules"
@@ -25,7 +27,7 @@ type Query struct {
 	Terms     []Term
 	warnings  []string       // about possible typos
 	Highlight *regexp.Regexp // finds the text to highlight; nil if no term matches text
-	Day       time.Time      // the date that times of day refer to
+	Day       time.Time      // the date that times of day refer to; see DayOf
 	known     Names
 	Records   []uint32 // if not nil, only these can match
 }
@@ -60,6 +62,17 @@ type recordMeta struct {
 	node       func() string
 	begin, end time.Time // of the log
 	day        time.Time
+	resolved   map[timespec.Spec]time.Time
+}
+
+// resolve returns the time that spec stands for in the log.
+func (h *recordMeta) resolve(spec timespec.Spec) time.Time {
+	at, ok := h.resolved[spec]
+	if !ok {
+		at = spec.Resolve(h.begin, h.end)
+		h.resolved[spec] = at
+	}
+	return at
 }
 
 // Names holds the names that a query can refer to.
@@ -67,6 +80,7 @@ type Names struct {
 	Nodes, Sources []string
 	Subjects       []diagnosis.Subject
 	Rules          *rules.Set        // say which service, client, peer or address a record is about; may be nil
+	Zone           timefmt.Zone      // of the times in a query
 	displayNames   map[string]string // by node
 }
 
@@ -82,7 +96,7 @@ func (known Names) withNodesCalled(names ...string) []string {
 
 // NamesIn returns the names in a result, and those of some subjects.
 func NamesIn(r *diagnosis.Result, subjects []diagnosis.Subject, set *rules.Set) Names {
-	n := Names{Subjects: subjects, Rules: set, displayNames: r.DisplayNames()}
+	n := Names{Subjects: subjects, Rules: set, Zone: r.Zone, displayNames: r.DisplayNames()}
 	for i := range r.Nodes {
 		n.Nodes = append(n.Nodes, r.Nodes[i].Name)
 	}
@@ -422,15 +436,19 @@ func parseImplicitTerm(s string, known Names) (Term, bool) {
 		if end < start {
 			to = to.Add(24 * time.Hour)
 		}
-		if h.e.Time.Before(from) {
+		at := known.Zone.Wall(h.e.Time)
+		if at.Before(from) {
 			return false
 		}
 		if ranged { // 20:00-20:05 includes 20:05:00
-			return !h.e.Time.After(to)
+			return !at.After(to)
 		}
-		return h.e.Time.Before(to)
+		return at.Before(to)
 	}}, true
 }
+
+// DayOf returns the date that the clocks of a zone show at t, as midnight in UTC.
+func DayOf(t time.Time, zone timefmt.Zone) time.Time { return zone.Wall(t).Truncate(24 * time.Hour) }
 
 // TimeRangeTerm is the description of a term that selects a time of day, on the date in Query.Day.
 const TimeRangeTerm = "time range"

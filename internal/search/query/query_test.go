@@ -161,6 +161,7 @@ func TestQuery_SuggestsWhatWasMeant(t *testing.T) {
 		`term=2 error="connection refused"`: `term=2 error="*connection refused*"`,
 		`a OR "b c" AND NOT d`:              `a|"b c" !d`,
 		`leadership lost\|log not found`:    `"leadership lost"|"log not found"`,
+		`failed.*beat|election timeout`:     `/failed.*beat|election timeout/`,
 		`renew error`:                       `renew "error"`,
 	} {
 		q, err := Parse(filter, Names{})

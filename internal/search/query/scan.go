@@ -9,6 +9,7 @@ import (
 
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timespec"
 	"zlog/internal/data/event"
 	"zlog/internal/search/index"
 	"zlog/rules"
@@ -67,12 +68,13 @@ func (q *Query) metaFilter(log Log, nodeOf func(source, stream string) string) f
 		return nil
 	}
 
-	meta := &recordMeta{} // reused, so the predicate is not safe for concurrent use
+	// It is reused, so the predicate is not safe for concurrent use.
+	meta := &recordMeta{resolved: map[timespec.Spec]time.Time{}}
 	if n := log.Len(); n > 0 {
 		meta.begin = log.CorrectedTime(log.At(0))
 		meta.end = log.CorrectedTime(log.At(n - 1))
 	}
-	q.Day = cmp.Or(q.Day, meta.end.Truncate(24*time.Hour))
+	q.Day = cmp.Or(q.Day, DayOf(meta.end, q.known.Zone))
 	meta.day = q.Day
 	meta.node = func() string {
 		if nodeOf == nil {

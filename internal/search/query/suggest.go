@@ -1,9 +1,13 @@
 package query
 
 import (
+	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 )
 
@@ -12,6 +16,9 @@ type Suggestion struct {
 	Reason string // what the user may have overlooked
 	Filter string
 }
+
+// WordsApart is why a filter matches other records than the result of AsInGrep.
+const WordsApart = "a space separates two terms, which are matched apart"
 
 // Suggestions returns variants of the filter that are worth trying if it matches nothing.
 func (q *Query) Suggestions() (all []Suggestion) {
@@ -29,7 +36,8 @@ func (q *Query) Suggestions() (all []Suggestion) {
 		add("the operators are written differently", withOwnOperators(tokens))
 		return all
 	}
-	add("an alternative of several words needs quotes", asPhrases(q.Text))
+	together, _ := q.AsInGrep()
+	add(WordsApart, together)
 
 	for i, t := range q.Terms[:len(tokens)] {
 		with := func(text string) string {
@@ -63,13 +71,41 @@ func (f *fieldMatcher) asParts() string {
 // asText returns a term for the lines that contain one of the values.
 func (f *fieldMatcher) asText() string { return `"` + strings.Join(f.literals(), `"|"`) + `"` }
 
-// asPhrases turns one two|three four, as grep -E reads it, into "one two"|"three four". It returns "" for other text.
-func asPhrases(text string) string {
-	text = strings.ReplaceAll(text, `\|`, "|")
-	if !strings.Contains(text, "|") || strings.ContainsAny(text, `"=!/`) {
-		return ""
+// AsInGrep returns the filter that reads the words of q as grep -E would: together, up to each bar. It also returns a
+// filter for each of its alternatives that has several words. It returns nothing unless q has only such words.
+func (q *Query) AsInGrep() (filter string, phrases []string) {
+	text := strings.ReplaceAll(q.Text, `\|`, "|")
+	if !strings.Contains(text, " ") || strings.ContainsAny(text, `"=!/<>~`) || isPastedLine(text) {
+		return "", nil
 	}
-	return `"` + strings.ReplaceAll(text, "|", `"|"`) + `"`
+
+	quote := `"`
+	if _, err := regexp.Compile(text); err == nil && strings.ContainsAny(text, `\^$*+?`) {
+		quote = "/"
+	}
+	for part := range strings.SplitSeq(text, "|") {
+		if strings.Contains(part, " ") {
+			phrases = append(phrases, quote+part+quote)
+		}
+	}
+	if quote == `"` {
+		text = strings.ReplaceAll(text, "|", `"|"`)
+	}
+	return quote + text + quote, phrases
+}
+
+// AliasNotes returns a note for each address or ID in q that also selects records which do not contain it.
+func (q *Query) AliasNotes() (notes []string) {
+	for _, t := range q.Terms {
+		word := strings.TrimPrefix(t.Text, "!")
+		isAlias := func(s diagnosis.Subject) bool { return !slices.Contains(q.known.withNodesCalled(word), s.Name) }
+		called := q.known.subjectsCalled(word)
+		if len(called) > 0 && generic.Every(called, isAlias) && !strings.EqualFold(called[0].Name, word) {
+			notes = append(notes, fmt.Sprintf(`%s stands for the records %s; to match only this text, write "%s"`,
+				word, t.Description, word))
+		}
+	}
+	return notes
 }
 
 // The words that other tools have as operators.

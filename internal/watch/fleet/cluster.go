@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/prometheus"
 	"zlog/internal/report/summary"
@@ -32,9 +33,13 @@ type Cluster struct {
 	Worst diagnosis.Severity `json:"-"`
 
 	mark     summary.Status
-	findings []string // rule IDs, each also with every service at which it began
+	texts    map[timefmt.Zone]clusterText // in UTC and in Options.Zone
+	findings []string                     // rule IDs, each also with every service at which it began
 	metrics  prometheus.Metrics
 }
+
+// clusterText is the headline of a cluster and its status line, for a reader.
+type clusterText struct{ headline, status string }
 
 // Ranks for sorting. Clusters with a current problem come before these, in order of severity.
 const (
@@ -63,15 +68,18 @@ func (c *Cluster) setError(message string) {
 }
 
 // summarize fills in c from its result, which is too large to keep for every cluster.
-func (c *Cluster) summarize(r *diagnosis.Result) {
+func (c *Cluster) summarize(r *diagnosis.Result, zone timefmt.Zone) {
 	c.Verdict = r.Verdict
 	c.metrics = prometheus.MetricsOf(r)
 
-	shown := r.ForPeople()
-	answer := summary.ForResult(shown)
+	answer := summary.ForResult(r.ForPeople())
 	c.mark = answer.Status
-	c.Headline = answer.Headline
-	c.Status = answer.Subtitle
+	c.Headline, c.Status = headlineAndStatus(r)
+	c.texts = map[timefmt.Zone]clusterText{}
+	for _, zoned := range slices.Compact([]*diagnosis.Result{r, r.In(zone)}) {
+		headline, status := headlineAndStatus(zoned)
+		c.texts[zoned.Zone] = clusterText{headline, timefmt.WithLabel(status, summary.ZoneLabel(zoned))}
+	}
 	if d := answer.Finding; d != nil {
 		c.RootCause = d.ID
 		c.Title = d.Title
@@ -84,11 +92,6 @@ func (c *Cluster) summarize(r *diagnosis.Result) {
 		for _, service := range d.FailingServices() {
 			c.findings = append(c.findings, d.ID+serviceSeparator+service)
 		}
-	}
-	if findings := summary.Findings(shown); len(findings) > 1 {
-		first := summary.ForFinding(shown, findings[0])
-		c.Headline = first.Headline
-		c.Status = first.Subtitle + " · " + textutil.Count(len(findings)-1, "more finding", "more findings")
 	}
 
 	for i := range r.Nodes {
@@ -127,4 +130,15 @@ func (c *Cluster) rank() int {
 		return rankResolved
 	}
 	return rankHealthy
+}
+
+// headlineAndStatus returns the two lines that sum up a result. With several findings, they are about the first.
+func headlineAndStatus(r *diagnosis.Result) (headline, status string) {
+	shown := r.ForPeople()
+	if findings := summary.Findings(shown); len(findings) > 1 {
+		first := summary.ForFinding(shown, findings[0])
+		return first.Headline, first.Subtitle + " · " + textutil.Count(len(findings)-1, "more finding", "more findings")
+	}
+	answer := summary.ForResult(shown)
+	return answer.Headline, answer.Subtitle
 }

@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	"zlog/internal/base/timefmt"
 	"zlog/internal/input/fileio"
 	"zlog/internal/pipeline/analysis"
 	"zlog/internal/watch/logstore"
@@ -32,6 +33,7 @@ type Options struct {
 	Load         logstore.LoadOptions // Temp is set for each cluster
 	ClusterLabel string
 	Shard        Shard
+	Zone         timefmt.Zone // of the times that WriteText shows
 }
 
 // Diagnose analyzes each cluster separately and returns the results, most urgent first.
@@ -121,7 +123,7 @@ func (opt *Options) analyze(ctx context.Context, c *Cluster) error {
 	if err != nil {
 		return err
 	}
-	c.summarize(outcome.Result)
+	c.summarize(outcome.Result, opt.Zone)
 	return nil
 }
 

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
@@ -29,12 +30,12 @@ func TestWriteText(t *testing.T) {
 ✘ c\x1b[2J  The disk is full
             ongoing
 ? dark      timeout
-? mute      No logs since 22 Nov 19:36:11. Check the nodes and the log collector.
+? mute      No logs since 22 Nov 19:36:11 UTC. Check the nodes and the log collector.
 ● past      Quorum was lost
 ✔ 2 healthy: a, b
 `
 	var out strings.Builder
-	if err := WriteText(&out, sampleClusters()); err != nil || out.String() != want {
+	if err := WriteText(&out, sampleClusters(), timefmt.UTC); err != nil || out.String() != want {
 		t.Errorf("error %v, got\n%swant\n%s", err, &out, want)
 	}
 }

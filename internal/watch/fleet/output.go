@@ -2,11 +2,13 @@ package fleet
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/report/prometheus"
 	"zlog/internal/report/summary"
 )
@@ -21,7 +23,8 @@ var symbols = map[summary.Status]string{
 }
 
 // WriteText writes a headline for each cluster that needs attention, followed by one line for all healthy clusters.
-func WriteText(w io.Writer, clusters []Cluster) error {
+// zone is UTC or Options.Zone.
+func WriteText(w io.Writer, clusters []Cluster, zone timefmt.Zone) error {
 	var healthy []string
 	var problems, unknown, nameWidth int
 	for i := range clusters {
@@ -42,7 +45,7 @@ func WriteText(w io.Writer, clusters []Cluster) error {
 	fmt.Fprintln(&b, headline(problems, unknown))
 	for i := range clusters {
 		if c := &clusters[i]; c.rank() != rankHealthy {
-			c.writeText(&b, nameWidth)
+			c.writeText(&b, nameWidth, zone)
 		}
 	}
 	if len(healthy) > 0 {
@@ -65,15 +68,16 @@ func headline(problems, unknown int) string {
 	return "No ongoing problems found"
 }
 
-func (c *Cluster) writeText(b *bytes.Buffer, nameWidth int) {
+func (c *Cluster) writeText(b *bytes.Buffer, nameWidth int, zone timefmt.Zone) {
 	symbol := symbols[summary.StatusInconclusive]
 	var lines []string
 	if c.Headline != "" && c.mark != summary.StatusHealthy {
 		symbol = symbols[c.mark]
-		lines = []string{c.Headline, c.Status}
+		shown := cmp.Or(c.texts[zone], clusterText{c.Headline, c.Status})
+		lines = []string{shown.headline, shown.status}
 	}
 	if c.Silent != nil {
-		since := c.Silent.UTC().Format("2 Jan 15:04:05")
+		since := zone.Format(c.Silent.Time, timefmt.DaySecond) + " " + zone.Label(c.Silent.Time)
 		lines = append(lines, "No logs since "+since+". Check the nodes and the log collector.")
 	}
 

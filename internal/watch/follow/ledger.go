@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 )
@@ -335,7 +336,9 @@ func (inc *Incident) endWith(o *diagnosis.Occurrence) Event {
 	return inc.event(Resolved, recoveredAt(o.Until), &inc.Last)
 }
 
-func recoveredAt(t diagnosis.Time) string { return "recovered at " + t.UTC().Format(time.TimeOnly) }
+func recoveredAt(t diagnosis.Time) string {
+	return "recovered at " + timefmt.UTC.Format(t.Time, timefmt.Second)
+}
 
 // failsAgain reports whether d is ongoing, with a failure since inc was resolved. The lines that it quotes may all be
 // older, as when a backend that refused connections now resets them.

@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/input/inventory"
@@ -166,7 +167,7 @@ func (c faultContext) triggerTime() string {
 	if c.fault.Trigger == nil {
 		return ""
 	}
-	return c.fault.Trigger.At.UTC().Format("15:04")
+	return timefmt.UTC.Format(c.fault.Trigger.At, timefmt.Minute)
 }
 
 func (c faultContext) proxy() string {

@@ -5,6 +5,7 @@ import (
 
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -95,7 +96,7 @@ func (d *draft) stepsForSchedule() []diagnosis.Step {
 	inc := d.Finding.Incident
 	values := d.placeAndPeriod()
 	values["every"] = inc.Schedule.Interval()
-	values["last"] = inc.From.UTC().Format("15:04")
+	values["last"] = timefmt.UTC.Format(inc.From.Time, timefmt.Minute)
 	return d.recipeSteps("recipe-scheduled-job", values)
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -31,7 +32,7 @@ func (s *search) explainNoMatch(ctx context.Context, q *query.Query) error {
 	}
 
 	if slices.ContainsFunc(q.Terms, func(t query.Term) bool { return t.TestsTime() }) {
-		if period := summary.LogRange(result); period != "" {
+		if period := summary.LogRange(result.In(s.zone)); period != "" {
 			s.warn("the logs cover " + period)
 		} else {
 			s.warn("the logs have no timestamps")
@@ -80,20 +81,55 @@ func describeTerm(t query.Term) string {
 // suggest prints the first suggestion that matches something.
 func (s *search) suggest(ctx context.Context, suggestions []query.Suggestion) error {
 	for _, suggestion := range suggestions {
-		q, err := s.parse(suggestion.Filter)
-		if err != nil {
-			continue
-		}
-		ids, err := s.find(ctx, q, nil)
+		n, err := s.count(ctx, suggestion.Filter)
 		if err != nil {
 			return err
 		}
-		if len(ids) > 0 {
-			s.warn(fmt.Sprintf("%s; this filter matches %s:", suggestion.Reason,
-				textutil.Count(len(ids), "record", "records")))
-			fmt.Fprintf(s.err, "  %s\n", textutil.Escape(suggestion.Filter))
+		if n > 0 {
+			s.printSuggestion(suggestion, n)
 			return nil
 		}
 	}
 	return nil
+}
+
+// suggestPhrases offers the filter that keeps the words of q together, if the logs have them together and the result
+// would differ. A user of grep would take the n matches for those.
+func (s *search) suggestPhrases(ctx context.Context, q *query.Query, n int) error {
+	together, phrases := q.AsInGrep()
+	if together == "" || q.OperatorNote() != "" {
+		return nil
+	}
+	if strings.Contains(together, "|") {
+		if err := s.logs.Complete(ctx); err != nil {
+			return err
+		}
+	}
+
+	count := 0
+	for _, filter := range slices.Compact(append(phrases, together)) {
+		var err error
+		if count, err = s.count(ctx, filter); err != nil || count == 0 {
+			return err
+		}
+	}
+	if count != n {
+		s.printSuggestion(query.Suggestion{Reason: query.WordsApart, Filter: together}, count)
+	}
+	return nil
+}
+
+// count returns the number of records that match a filter, which is 0 if the filter is invalid.
+func (s *search) count(ctx context.Context, filter string) (int, error) {
+	q, err := s.parse(filter)
+	if err != nil {
+		return 0, nil //nolint:nilerr // zlog made the filter up, so the user cannot correct it
+	}
+	ids, err := s.find(ctx, q, nil)
+	return len(ids), err
+}
+
+func (s *search) printSuggestion(suggestion query.Suggestion, matches int) {
+	s.warn(fmt.Sprintf("%s; this filter matches %s:", suggestion.Reason, textutil.Count(matches, "record", "records")))
+	fmt.Fprintf(s.err, "  %s\n", textutil.Escape(suggestion.Filter))
 }

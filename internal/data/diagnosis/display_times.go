@@ -1,0 +1,76 @@
+package diagnosis
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/base/timefmt"
+)
+
+// timedTextFields are the fields, besides textFields, whose sentences can have a time.
+var timedTextFields = strings.Fields(`Affected Basis Because Wait`)
+
+// In returns r for a reader in a zone. ForPeople then converts the times in its sentences. It does not modify r.
+func (r *Result) In(zone timefmt.Zone) *Result {
+	if r.Zone == zone {
+		return r
+	}
+	zoned := *r
+	zoned.Zone = zone
+	return &zoned
+}
+
+// AssumesZone reports whether some times are in UTC only by assumption.
+func (r *Result) AssumesZone() bool {
+	isAssumed := func(s Stream) bool { return s.Records > 0 && timefmt.HasDate(s.First) && !s.Zoned }
+	return slices.ContainsFunc(r.Sources, func(s Source) bool { return slices.ContainsFunc(s.Streams, isAssumed) })
+}
+
+// inZoneOf returns a copy of v, which describes r, whose sentences have their times in the zone of r.
+func inZoneOf[T any](r *Result, v T) T {
+	if r.Zone == timefmt.UTC || r.HasLocalTimes {
+		return v
+	}
+
+	rewriteCopy(reflect.ValueOf(&v).Elem(), "", nil, func(s, field string, owners []reflect.Value) string {
+		if !slices.Contains(textFields, field) && !slices.Contains(timedTextFields, field) {
+			return s
+		}
+		return r.Zone.Convert(s, func() (context timefmt.Context) {
+			for i := len(owners) - 1; i >= 0 && len(context.Times) == 0; i-- {
+				addToContext(&context, owners[i])
+			}
+			if len(context.Times) == 0 {
+				addToContext(&context, reflect.ValueOf(r.Sources))
+			}
+			return context
+		})
+	})
+	return v
+}
+
+// addToContext adds the times and the log text in v.
+func addToContext(context *timefmt.Context, v reflect.Value) {
+	switch v.Kind() {
+	case reflect.Pointer:
+		addToContext(context, v.Elem())
+	case reflect.Slice:
+		for i := range v.Len() {
+			addToContext(context, v.Index(i))
+		}
+	case reflect.Struct:
+		if t, ok := reflect.TypeAssert[time.Time](v); ok && !t.IsZero() {
+			context.Times = append(context.Times, t)
+		}
+		if line, ok := reflect.TypeAssert[Evidence](v); ok {
+			context.Quoted = append(context.Quoted, line.Text)
+		}
+		for i := range v.NumField() {
+			if f := v.Type().Field(i); f.IsExported() {
+				addToContext(context, v.Field(i))
+			}
+		}
+	}
+}
