@@ -51,8 +51,9 @@ Case is ignored. The output is not redacted.
 
 ` + filterTermsHelp() + `
 
-A key is a field or a path such as peer.ID. The keys service, client, peer and address also find
-values inside messages, and KEY.host is a value without its port.
+A key is a field or a path such as peer.ID, and key="a"|"b" takes either value. The keys
+service, client, peer and address also find values inside messages, and KEY.host is a
+value without its port.
 
 Exit status: 0 a record matches, 1 no record matches, 2 error.`,
 		Example: `  zlog search 'level>=warn node=ctrl2' logs/

@@ -221,9 +221,9 @@ func (s *search) layOutValues(rows []tally.Row) (leads []string) {
 			case key.period == 0:
 				cells[i] = textutil.Escape(cells[i])
 			case key.period%time.Second == 0:
-				cells[i] = s.zone.Timestamp(parsePeriod(cells[i]), timefmt.Second)
+				cells[i] = s.timestamp(parsePeriod(cells[i]), timefmt.Second)
 			default:
-				cells[i] = s.zone.Timestamp(parsePeriod(cells[i]), timefmt.Milli)
+				cells[i] = s.timestamp(parsePeriod(cells[i]), timefmt.Milli)
 			}
 		}
 		return cells

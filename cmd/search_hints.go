@@ -33,7 +33,7 @@ func (s *search) explainNoMatch(ctx context.Context, q *query.Query) error {
 
 	if slices.ContainsFunc(q.Terms, func(t query.Term) bool { return t.TestsTime() }) {
 		if period := summary.LogRange(result.In(s.zone)); period != "" {
-			s.warn("the logs cover " + period)
+			s.warn("the logs cover " + period + dayHint(result.In(s.zone)))
 		} else {
 			s.warn("the logs have no timestamps")
 		}
@@ -42,6 +42,14 @@ func (s *search) explainNoMatch(ctx context.Context, q *query.Query) error {
 		s.warn(warning)
 	}
 	return s.suggest(ctx, suggestions)
+}
+
+// dayHint says how to select another day, if the logs have several.
+func dayHint(r *diagnosis.Result) string {
+	if r.Zone.SameDay(summary.LogTimeRange(r)) {
+		return ""
+	}
+	return "; for an earlier day, give the date, as in since:2026-11-22T19:40"
 }
 
 // explainTerms names the only term of q, or says how many records each term matches alone.

@@ -49,14 +49,16 @@ func TestSearch_OverlapCountsOnce(t *testing.T) {
 func TestSearch_FindsOtherProgramsInJournal(t *testing.T) {
 	t.Parallel()
 	const certbot = "Mar 04 09:00:05 edge1 certbot[902]: Failed to renew certificate\n"
+	const caddy = `Mar 04 09:00:04 edge1 caddy[8]: {"level":"error","msg":"old","time":"2026-03-01T09:00:00Z"}` + "\n"
 	own := numberedRecords("Mar 04 09:00:00 edge1 ziti[7]: ", 0, 30)
 	kernel := strings.Repeat("Mar 04 09:00:40 edge1 kernel: eth0 flaps\n", 10_050) // more than a diagnosis reads
 
 	for name, args := range map[string][]string{
-		"file":                {writeSearchLogs(t, "journal.log", certbot+own+kernel)},
-		"pipe":                {"-"},
-		"beside a unit's":     {writeSearchLogs(t, "journal.log", certbot+own+kernel, "a.log", own)},
-		"beside its own copy": {writeSearchLogs(t, "journal.log", certbot+own+kernel, "a.log", certbot+own)},
+		"file":                 {writeSearchLogs(t, "journal.log", certbot+own+kernel)},
+		"pipe":                 {"-"},
+		"beside a unit's":      {writeSearchLogs(t, "journal.log", certbot+own+kernel, "a.log", own)},
+		"beside its own copy":  {writeSearchLogs(t, "journal.log", certbot+own+kernel, "a.log", certbot+own)},
+		"cut by an old record": {writeSearchLogs(t, "journal.log", own+caddy+certbot+kernel, "a.log", own+certbot)},
 	} {
 		out, message, _ := zlog(t, certbot+own+kernel, append([]string{"search", "certbot"}, args...)...)
 		if strings.Count(out, "\n") != 1 || !strings.HasSuffix(out, "-03-04 09:00:05.000  edge1  -        certbot[902]: Failed to renew certificate\n") {
@@ -75,12 +77,13 @@ func TestSearch_KeysSayWhoIsAffected(t *testing.T) {
 		"hosted_service[wiki] client[laptop-1] client_src_addr[tcp:100.64.0.1:36452]: connect to tcp:db.internal:5432 failed: connection refused\n",
 		"ctrl.log", ""+
 			`{"level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl2","Address":"tls:ctrl2:6262"},"error":"read tcp 198.51.100.96:8442->198.51.100.90:52522: EOF","time":"2026-03-04T09:00:01.000Z"}`+"\n"+
-			`{"level":"warning","msg":"odd","service":"git","remote":"[2001:db8::1]:4001","time":"2026-03-04T09:00:02.000Z"}`+"\n")
+			`{"level":"warning","msg":"odd","service":"git","error":"no service=wiki","remote":"[2001:db8::1]:4001","time":"2026-03-04T09:00:02.000Z"}`+"\n")
 
 	for args, want := range map[string]string{
 		"warn --count-by service":                "1  git\n1  wiki\n",
 		"service=wiki --count-by client,address": "1  laptop-1  tcp:db.internal:5432\n",
 		"service!=wiki -c":                       "2\n",
+		"peer.id=ctrl2 --count-by peer.id":       "1  ctrl2\n",
 		"service=wik -c":                         "0\n",
 		"client=laptop-* -c":                     "1\n",
 		"peer=ctrl2 --count-by peer":             "1  ctrl2\n",

@@ -37,7 +37,7 @@ type jsonRecord struct {
 // printRecords prints some matches, which must be in order of time, with their neighbors.
 func (s *search) printRecords(ctx context.Context, q *query.Query, ids []uint32) error {
 	keys := query.NewKeys(s.names)
-	style := recordStyle{match: q.Highlight, zone: s.zone}
+	style := recordStyle{match: q.Highlight}
 	style.color = s.flags.format == "text" && s.enableColorIfWanted(s.env.out)
 	if len(ids) > 0 {
 		s.nameZone()
@@ -49,7 +49,7 @@ func (s *search) printRecords(ctx context.Context, q *query.Query, ids []uint32)
 			if node := s.nodeOf(e.Source, e.Stream); s.flags.format == "jsonl" {
 				err = report.EncodeJSON(s.out, newJSONRecord(e, node, keys, rows[i]), "")
 			} else {
-				_, err = s.out.WriteString(style.format(e, node, rows[i]))
+				_, err = s.out.WriteString(style.format(e, s.timestamp(e.Time, timefmt.Milli), node, rows[i]))
 			}
 			if err != nil {
 				return err
@@ -127,13 +127,12 @@ const (
 // A recordStyle formats records as text.
 type recordStyle struct {
 	color bool
-	zone  timefmt.Zone
 	match *regexp.Regexp // the text to highlight; may be nil
 }
 
 // format returns a record as a line of text. Further lines of its message are indented, so that none can pass for a
 // record. As in grep, a neighbor has a hyphen before its line number, and a line of two hyphens marks a gap.
-func (st recordStyle) format(e *event.Event, node string, row query.Row) string {
+func (st recordStyle) format(e *event.Event, at, node string, row query.Row) string {
 	source := e.Source
 	if source == "-" {
 		source = "stdin"
@@ -145,11 +144,6 @@ func (st recordStyle) format(e *event.Event, node string, row query.Row) string 
 	}
 	position := textutil.Escape(source) + mark + strconv.Itoa(e.Line)
 	first, below, _ := strings.Cut(strings.TrimRight(messageOf(e), "\n"), "\n")
-
-	at := "-"
-	if !e.Time.IsZero() {
-		at = st.zone.Timestamp(e.Time, timefmt.Milli)
-	}
 
 	var b strings.Builder
 	if row.AfterGap {

@@ -6,6 +6,7 @@ import (
 	"context"
 	"iter"
 	"maps"
+	"time"
 
 	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
@@ -26,12 +27,13 @@ type search struct {
 	countKeys    []countKey
 	out          *bufio.Writer
 
-	logs      *loader.Batch
-	names     query.Names
-	nodeOf    func(source, stream string) string // as the output names the node
-	reported  map[string]bool                    // the errors of sources
-	context   query.Context
-	namedZone bool
+	logs         *loader.Batch
+	names        query.Names
+	nodeOf       func(source, stream string) string // as the output names the node
+	reported     map[string]bool                    // the errors of sources
+	context      query.Context
+	clocksChange bool // during the logs, in the zone of --tz
+	namedZone    bool
 }
 
 // run prints or counts the matches in the loaded logs, and then follows them if the flags say so.
@@ -117,6 +119,8 @@ func (s *search) follow(ctx context.Context) error {
 func (s *search) refresh() (*query.Query, error) {
 	latest := s.logs.Latest()
 	s.names = query.NamesIn(latest.Result.In(s.zone), latest.Subjects, latest.Rules)
+	begin, end := summary.LogTimeRange(latest.Result)
+	s.clocksChange = s.zone.Label(begin) != s.zone.Label(end)
 	s.nodeOf = latest.NodeOf
 	if s.flags.format == "text" {
 		s.nodeOf = latest.ForPeople(timefmt.UTC).NodeOf
@@ -151,6 +155,17 @@ func (s *search) nameZone() {
 	if note := s.assumedZoneNote(result); note != "" {
 		s.warn(note)
 	}
+}
+
+// timestamp formats a time. If the clocks changed during the logs, it adds the zone, because an hour may occur twice.
+func (s *search) timestamp(t time.Time, layout string) string {
+	switch {
+	case t.IsZero():
+		return "-"
+	case s.clocksChange:
+		return s.zone.Timestamp(t, layout) + " " + s.zone.Label(t)
+	}
+	return s.zone.Timestamp(t, layout)
 }
 
 // markReported notes that the errors of some sources have been printed.

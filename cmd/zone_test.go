@@ -32,9 +32,10 @@ func TestTZ_CrossesChangeOfClocks(t *testing.T) {
 	dir := logsAcrossClockChange(t)
 	for args, wanted := range map[string][]string{
 		"search error":                  {"2026-10-25 02:40:00.000", "2026-10-25 03:00:00.000", "note=due 23:59:00", "--zone"},
-		"search error --count-by 1h":    {"1  2026-10-25 01:00:00\n3  2026-10-25 02:00:00\n3  2026-10-25 02:00:00\n1  2026-10-25 03:00:00\n"},
-		"search error --count-by 24h":   {"8  2026-10-25 00:00:00\n"},
+		"search error --count-by 1h":    {"3  2026-10-25 02:00:00 CEST\n3  2026-10-25 02:00:00 CET\n1  2026-10-25 03:00:00 CET\n"},
+		"search error --count-by 24h":   {"8  2026-10-25 00:00:00 CEST\n"},
 		"search 02:00-02:30 -c":         {"4\n"},
+		"search 02:30-02:10 -c":         {"2\n"},
 		"search until:01:50 -c":         {"1\n"},
 		"search error --since 02:50 -c": {"4\n"},
 		"diagnose":                      {"25 Oct 01:40:00 CEST/CET", "--zone."},
@@ -99,5 +100,12 @@ func TestTZ_AppliesToTUI(t *testing.T) {
 	screen.press("enter")
 	if view := screen.m.View(); !strings.Contains(view, "03:00:00.000") || strings.Contains(view, "02:40:00") || !strings.Contains(view, "CEST/CET") {
 		t.Error(view)
+	}
+}
+
+func TestTZ_RangeBeforeMidnightIsOnTheDayOfTheLogs(t *testing.T) {
+	t.Parallel()
+	if out, message, _ := zlog(t, "", "search", "23:00-23:30", "-c", logsAcrossClockChange(t), "--tz", "-01:00"); out != "2\n" {
+		t.Error(out, message)
 	}
 }

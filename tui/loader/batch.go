@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/streams"
 	"zlog/internal/search/index"
@@ -64,7 +65,7 @@ func (b *Batch) Build(ctx context.Context, need []byte) error {
 	b.repeats = b.overlaps.NewRepeatFilter()
 	b.growing = growingSources{}
 
-	for _, in := range b.allInputs() {
+	for _, in := range b.originalsFirst() {
 		if in.spooler != nil {
 			continue
 		}
@@ -75,6 +76,20 @@ func (b *Batch) Build(ctx context.Context, need []byte) error {
 	err := b.indexSpools(ctx)
 	b.index.Merge()
 	return err
+}
+
+// originalsFirst returns the inputs in an order in which a repeated line counts where the diagnosis cites it.
+func (b *Batch) originalsFirst() []*input {
+	isCopy := map[string]bool{}
+	for _, s := range b.latest.Result.Sources {
+		isCopy[s.Name] = s.Repeats != ""
+	}
+
+	inputs := b.allInputs()
+	slices.SortStableFunc(inputs, func(x, y *input) int {
+		return generic.Btoi(isCopy[x.src.Name]) - generic.Btoi(isCopy[y.src.Name])
+	})
+	return inputs
 }
 
 // Complete adds the records that Build left out, which changes the IDs of all.
@@ -110,7 +125,7 @@ func (b *Batch) Grow(ctx context.Context) (bool, error) {
 func (b *Batch) indexSpools(ctx context.Context) error {
 	b.ended = b.spoolersDone()
 	b.indexedSize = b.spooledBytes()
-	for _, in := range b.allInputs() {
+	for _, in := range b.originalsFirst() {
 		if in.spooler == nil {
 			continue
 		}

@@ -7,7 +7,6 @@ import (
 	"path"
 	"slices"
 	"strings"
-	"time"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -37,11 +36,10 @@ type Overlaps struct {
 // An overlap is the part of a stream that another one has too.
 type overlap struct {
 	kept         *candidate
-	complete     bool      // the overlap is the whole stream
-	startsWithin bool      // the overlap includes the start of the stream
-	mirror       bool      // see diagnosis.MirrorLog
-	byTime       bool      // one of the streams is redacted, so only their times can be compared
-	from, to     time.Time // the period that both streams cover
+	complete     bool // the overlap is the whole stream
+	startsWithin bool // the overlap includes the start of the stream
+	mirror       bool // see diagnosis.MirrorLog
+	byTime       bool // one of the streams is redacted, so only their times can be compared
 }
 
 // A candidate is a stream that is compared with the others.
@@ -214,7 +212,6 @@ func (o *Overlaps) compare(c, kept *candidate, matching int, stride int64) {
 	}
 
 	x := overlap{kept: kept, byTime: c.comparesByTime(kept), startsWithin: !c.First.Before(kept.First)}
-	x.from, x.to = event.Later(c.First, kept.First), event.Earlier(c.Last, kept.Last)
 	x.complete = c.isWithin(kept) && (shared == 0 || shared == c.Records)
 	o.byStream[c.Key] = append(o.byStream[c.Key], x)
 }

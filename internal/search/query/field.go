@@ -25,18 +25,17 @@ const keyPattern = `[A-Za-z_][\w.-]*`
 var fieldTermPattern = regexp.MustCompile(`^(` + keyPattern + `)(!?=)(.+)$`)
 
 // parseField parses key=value and key!=value. The value may be quoted, may contain * wildcards, and may be a list such
-// as a|"b c".
+// as a|"b c". Without any quotes, a bar is part of the value.
 func parseField(t token) (*fieldMatcher, bool) {
 	m := fieldTermPattern.FindStringSubmatch(t.text)
 	if m == nil {
 		return nil, false
 	}
 	f := &fieldMatcher{key: m[1], values: []string{m[3]}, negated: t.negated != (m[2] == "!=")}
-	if listPattern.FindString(m[3]) == m[3] {
+	if quotedAlternatives(m[3]) == m[3] {
 		f.values = alternativePattern.FindAllString(m[3], -1)
 	}
 	for i, value := range f.values {
-		value = strings.TrimPrefix(value, f.key+"=") // peer=a|peer=b
 		if f.values[i] = strings.Trim(value, `"`); strings.Trim(f.values[i], "*") == "" {
 			f.values[i] = "*"
 		}
@@ -96,6 +95,9 @@ func (f *fieldMatcher) term(known Names) Term {
 		return slices.ContainsFunc(texts, func(text []byte) bool { return bytes.Contains(low, text) })
 	}
 	t.matchRecord = func(keys *Keys, e *event.Event, low []byte) bool {
+		if own := ownField(e, f.key); own != "" && !isObject(own) {
+			return f.prefix.MatchString(own) || f.whole.MatchString(own)
+		}
 		return inLine(low) || slices.ContainsFunc(keys.spellings(e, f.key), f.whole.MatchString)
 	}
 	return t
@@ -172,7 +174,7 @@ func (q *Query) Warning(known Names) string {
 	for _, t := range q.Terms {
 		op, v := splitOperator(strings.TrimPrefix(strings.TrimPrefix(t.Text, "!"), "node"))
 		if hasKey(strings.TrimPrefix(t.Text, "!"), "node") && op != "" && len(known.Nodes) > 0 {
-			for _, n := range splitNodes(v) {
+			for _, n := range strings.Split(v, ",") {
 				nodes := known.withNodesCalled(n)
 				if !slices.ContainsFunc(known.Nodes, func(name string) bool { return matchAnyGlob(nodes, name) }) {
 					out = append(out, "unknown node “"+n+"”; known nodes: "+strings.Join(known.Nodes, ", "))

@@ -21,7 +21,7 @@ func parseKeyedTerm(s string, known Names) (t Term, ok bool, err error) {
 		t, err = parseLevelTerm(s[len("level"):])
 	case hasKey(s, "node"):
 		op, v := splitOperator(s[len("node"):])
-		list := splitNodes(v)
+		list := strings.Split(v, ",")
 		nodes := known.withNodesCalled(list...)
 		t = Term{
 			Description: "logged by " + strings.Join(list, " or "),
@@ -59,9 +59,6 @@ func parseKeyedTerm(s string, known Names) (t Term, ok bool, err error) {
 	}
 	return t, true, err
 }
-
-// splitNodes splits ctrl1,ctrl2 or ctrl1|ctrl2.
-func splitNodes(list string) []string { return strings.Split(strings.ReplaceAll(list, "|", ","), ",") }
 
 func hasKey(s, key string) bool {
 	rest, ok := strings.CutPrefix(s, key)

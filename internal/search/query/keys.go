@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/tidwall/gjson"
+
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
@@ -54,13 +56,14 @@ var derivedKeys = map[string]derivedKey{
 	AddressKey: {
 		captures: []string{capture.Address, capture.Server, capture.Endpoint, capture.Remote},
 		fields:   []string{capture.Endpoint, capture.Remote},
-		isValid:  func(value string) bool { return strings.ContainsAny(value, ".:") }, // some rules capture a name
+		isValid:  isAddress,
 		mention:  func(set *rules.Set, text string) string { return firstAddress(set.References(text)) },
 	},
 }
 
 // isDerivedKey reports whether a record can have a value for key without a field of that name.
 func isDerivedKey(key string) bool {
+	key = strings.ToLower(key)
 	_, ok := derivedKeys[key]
 	return ok || strings.HasSuffix(key, hostSuffix)
 }
@@ -106,9 +109,8 @@ func (k *Keys) Signatures(e *event.Event) (ids []string) {
 // spellings returns the ways to write the value of a key in e, the preferred one first.
 func (k *Keys) spellings(e *event.Event, key string) []string {
 	own := ownField(e, key)
-	derived, isDerived := derivedKeys[key]
-	isObject := strings.HasPrefix(own, "{")
-	if own != "" && !(isDerived && isObject) {
+	derived, isDerived := derivedKeys[strings.ToLower(key)]
+	if own != "" && !(isDerived && isObject(own)) {
 		return []string{own}
 	}
 
@@ -119,8 +121,8 @@ func (k *Keys) spellings(e *event.Event, key string) []string {
 		return nil
 	}
 
-	value := cmp.Or(ownField(e, key+".ID"), ownField(e, key+".id"), k.derive(e, derived), own)
-	if name := k.names[value]; name != "" && !isObject {
+	value := cmp.Or(ownField(e, key+".ID"), k.derive(e, derived), own)
+	if name := k.names[value]; name != "" && own == "" {
 		return []string{name, value}
 	}
 	return slices.DeleteFunc([]string{value}, func(s string) bool { return s == "" })
@@ -135,11 +137,36 @@ func ownField(e *event.Event, key string) string {
 		if strings.EqualFold(f.Key, key) {
 			return f.Value
 		}
+		if head, rest, _ := strings.Cut(key, "."); strings.EqualFold(f.Key, head) && isObject(f.Value) {
+			return member(f.Value, rest)
+		}
 	}
 	if short, ok := strings.CutPrefix(key, "fields."); ok {
 		return ownField(e, short)
 	}
 	return ""
+}
+
+func isObject(value string) bool { return strings.HasPrefix(value, "{") }
+
+// member returns the value at a path in a JSON object, ignoring the case of keys.
+func member(object, path string) (value string) {
+	first, rest, isNested := strings.Cut(path, ".")
+	gjson.Parse(object).ForEach(func(key, v gjson.Result) bool {
+		if strings.EqualFold(key.String(), first) {
+			value = v.String()
+		}
+		return value == ""
+	})
+	if isNested && value != "" {
+		return member(value, rest)
+	}
+	return value
+}
+
+// isAddress reports whether a value is an address. Under the same names, some rules capture an ID or a list.
+func isAddress(value string) bool {
+	return strings.ContainsAny(value, ".:") && !strings.ContainsAny(value, ` {"`)
 }
 
 func (k *Keys) derive(e *event.Event, key derivedKey) string {

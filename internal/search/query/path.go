@@ -53,6 +53,7 @@ func hasPath(text, path []byte, isObject bool, isWanted func([]byte) bool) bool 
 // number in the path selects an item of the list.
 func hasMember(value, path []byte, isWanted func([]byte) bool) bool {
 	value = bytes.TrimLeft(value, `\"& `)
+	value = withoutQuotedBraces(value)
 	value = value[:bracketEnd(value)]
 
 	first, rest, _ := bytes.Cut(path, []byte("."))
@@ -72,6 +73,26 @@ func hasMember(value, path []byte, isWanted func([]byte) bool) bool {
 		}
 		value = value[end:]
 	}
+}
+
+// withoutQuotedBraces returns a copy of a JSON value in which no string has unbalanced braces.
+func withoutQuotedBraces(value []byte) []byte {
+	if !bytes.HasPrefix(bytes.TrimPrefix(value, []byte("[")), []byte(`{"`)) {
+		return value
+	}
+
+	value = bytes.Clone(value)
+	for i := 0; i < len(value); i++ {
+		if value[i] != '"' {
+			continue
+		}
+		text := enclosedValue(value[i:])
+		if bytes.Count(text, []byte("{")) != bytes.Count(text, []byte("}")) {
+			copy(text, bytes.ReplaceAll(bytes.ReplaceAll(text, []byte("{"), []byte("(")), []byte("}"), []byte(")")))
+		}
+		i += len(text) + 1
+	}
+	return value
 }
 
 // hasKeyWith reports whether text has a key with a wanted value. See hasPath for isObject.

@@ -63,6 +63,7 @@ type recordMeta struct {
 	begin, end time.Time // of the log
 	day        time.Time
 	resolved   map[timespec.Spec]time.Time
+	periods    map[timesOfDay][2]time.Time
 }
 
 // resolve returns the time that spec stands for in the log.
@@ -119,7 +120,10 @@ func (e *SyntaxError) Error() string { return e.Err.Error() }
 // Column returns the position of the term in characters, starting at 1.
 func (e *SyntaxError) Column() int { return utf8.RuneCountInString(e.Query[:e.Offset]) + 1 }
 
-var errOpenQuote = errors.New(`missing closing quote; write "exact text" or key="two words"`)
+var (
+	errOpenQuote          = errors.New(`missing closing quote; write "exact text" or key="two words"`)
+	errFieldAsAlternative = errors.New(`a bar cannot join a field to another term; write key="a"|"b" for its values`)
+)
 
 // Parse parses a query. It returns nil if s has no terms. Its error is a *SyntaxError.
 func Parse(s string, known Names) (*Query, error) {
@@ -178,7 +182,7 @@ var logLinePrefix = regexp.MustCompile(`^(\{"|time="|\[ *\d+\.\d+\] |\d{4}-\d\d-
 
 // isPastedLine reports whether s looks like a whole log line, which is searched for literally.
 func isPastedLine(s string) bool {
-	return logLinePrefix.MatchString(s) || len(s) > 160 && !strings.Contains(s, `"|"`)
+	return logLinePrefix.MatchString(s) || len(s) > 160 && !strings.Contains(s, `"|`) && !strings.Contains(s, `|"`)
 }
 
 type token struct {
@@ -197,6 +201,8 @@ const (
 
 var (
 	alternativePattern = regexp.MustCompile(alternative)
+	phrasePattern      = regexp.MustCompile(`"[^"]*"`)
+	fieldAfterBar      = regexp.MustCompile(`\|` + keyPattern + `!?=`)
 	listPattern        = regexp.MustCompile(`^` + listOfTwo)
 	fieldListPattern   = regexp.MustCompile(`^` + keyPattern + `!?=` + listOfTwo)
 )
@@ -208,6 +214,12 @@ func quotedAlternatives(s string) string {
 		return ""
 	}
 	return list
+}
+
+// hasFieldAsAlternative reports whether a term such as "a b"|key=c has both phrases and a field after a bar.
+func hasFieldAsAlternative(term string) bool {
+	withoutPhrases := phrasePattern.ReplaceAllString(term, "x")
+	return withoutPhrases != term && term[0] != '/' && fieldAfterBar.MatchString(withoutPhrases)
 }
 
 // tokenize splits query at spaces that are not inside quotes or a /regex/.
@@ -253,6 +265,9 @@ func tokenize(query string) ([]token, error) {
 			t.text, s = s[:end], s[end:]
 		}
 
+		if !t.exact && hasFieldAsAlternative(t.text+strings.SplitN(s, " ", 2)[0]) {
+			return nil, &SyntaxError{query, t.offset, errFieldAsAlternative}
+		}
 		t.raw = strings.TrimSpace(whole[:len(whole)-len(s)])
 		if t.text != "" {
 			out = append(out, t)
@@ -430,48 +445,8 @@ func parseImplicitTerm(s string, known Names) (Term, bool) {
 		end += timePrecision(to) // 20:00 is the whole minute
 	}
 
-	return Term{Description: TimeRangeTerm, testsTime: true, matchMeta: func(h *recordMeta) bool {
-		day := h.day
-		from, to := day.Add(start), day.Add(end)
-		if end < start {
-			to = to.Add(24 * time.Hour)
-		}
-		at := known.Zone.Wall(h.e.Time)
-		if at.Before(from) {
-			return false
-		}
-		if ranged { // 20:00-20:05 includes 20:05:00
-			return !at.After(to)
-		}
-		return at.Before(to)
-	}}, true
-}
-
-// DayOf returns the date that the clocks of a zone show at t, as midnight in UTC.
-func DayOf(t time.Time, zone timefmt.Zone) time.Time { return zone.Wall(t).Truncate(24 * time.Hour) }
-
-// TimeRangeTerm is the description of a term that selects a time of day, on the date in Query.Day.
-const TimeRangeTerm = "time range"
-
-// ParseTimeOfDay parses 20:00, 20:00:50 or 20:00:50.123 as a duration since midnight.
-func ParseTimeOfDay(s string) (time.Duration, bool) {
-	for _, layout := range []string{"15:04:05", "15:04"} {
-		if t, err := time.Parse(layout, s); err == nil {
-			return t.Sub(t.Truncate(24 * time.Hour)), true
-		}
-	}
-	return 0, false
-}
-
-// timePrecision returns the precision of the time of day s: a minute for 20:00, a second for 20:00:50.
-func timePrecision(s string) time.Duration {
-	switch {
-	case strings.Contains(s, "."):
-		return time.Millisecond
-	case strings.Count(s, ":") == 2:
-		return time.Second
-	}
-	return time.Minute
+	span := timesOfDay{start: start, end: end, includesEnd: ranged, zone: known.Zone}
+	return Term{Description: TimeRangeTerm, testsTime: true, matchMeta: span.contains}, true
 }
 
 // RulePatterns returns the patterns of the query's rule: terms.

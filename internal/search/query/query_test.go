@@ -56,8 +56,9 @@ func TestFieldFilters(t *testing.T) {
 		{`error="*refused*"`, `{"error":"Get \"https://[::1]\": connection refused"}`, true},
 		{`error="*refused*"`, `ERROR x: {error=[dial [::1]:1: refused]} y`, true},
 		{`error="*refused*"`, `{"error":"EOF","msg":"refused"}`, false},
-		{"term=1|2", `{"term":2}`, true},
-		{"term=1|term=2", `{"term":2}`, true},
+		{"mode=a|b", `{"mode":"a"}`, false},
+		{"mode=a|b", `{"mode":"a|b"}`, true},
+		{"peer.ID=ctrl1", `{"peer":{"Tag":"x}","ID":"ctrl1"}}`, true},
 		{`error="a b"|"c d" term=2`, `{"error":"c d","term":2}`, true},
 		{`error="a b"|"c d"`, `{"error":"EOF","msg":"c d"}`, false},
 	} {
@@ -162,6 +163,7 @@ func TestQuery_SuggestsWhatWasMeant(t *testing.T) {
 		`a OR "b c" AND NOT d`:              `a|"b c" !d`,
 		`leadership lost\|log not found`:    `"leadership lost"|"log not found"`,
 		`failed.*beat|election timeout`:     `/failed.*beat|election timeout/`,
+		`term=1 OR term=2 peer=a|b`:         `term="1"|"2" peer="a"|"b"`,
 		`renew error`:                       `renew "error"`,
 	} {
 		q, err := Parse(filter, Names{})
@@ -170,6 +172,14 @@ func TestQuery_SuggestsWhatWasMeant(t *testing.T) {
 		}
 		if !slices.ContainsFunc(q.Suggestions(), func(s Suggestion) bool { return s.Filter == want }) {
 			t.Errorf("%s: %v", filter, q.Suggestions())
+		}
+	}
+}
+
+func TestParse_RejectsFieldAsAlternative(t *testing.T) {
+	for filter, want := range map[string]bool{`"a b"|term=2`: true, `a="b"|c="d"`: true, `a|b="c d"`: true, `"a|b=c"`: false, `"a"|"b=c"`: false, `/"a"|b=c/`: false} {
+		if _, err := Parse(filter, Names{}); (err != nil) != want {
+			t.Errorf("%s: %v", filter, err)
 		}
 	}
 }

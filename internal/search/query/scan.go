@@ -69,7 +69,7 @@ func (q *Query) metaFilter(log Log, nodeOf func(source, stream string) string) f
 	}
 
 	// It is reused, so the predicate is not safe for concurrent use.
-	meta := &recordMeta{resolved: map[timespec.Spec]time.Time{}}
+	meta := &recordMeta{resolved: map[timespec.Spec]time.Time{}, periods: map[timesOfDay][2]time.Time{}}
 	if n := log.Len(); n > 0 {
 		meta.begin = log.CorrectedTime(log.At(0))
 		meta.end = log.CorrectedTime(log.At(n - 1))

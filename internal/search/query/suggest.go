@@ -127,6 +127,8 @@ func (q *Query) OperatorNote() string {
 			remedy = `write this|"that text", without spaces around the bar`
 		case slices.Contains(notWords, t.Text):
 			remedy = "write !word"
+		case t.field != nil && strings.Contains(t.Text, "|") && !strings.Contains(t.Text, `"`):
+			return "the bar in " + t.Text + ` does not separate values; for that, write key="a"|"b"`
 		default:
 			continue
 		}
@@ -135,21 +137,37 @@ func (q *Query) OperatorNote() string {
 	return ""
 }
 
+// withQuotedValues turns key=a|b and key=a|key=b into key="a"|"b". It returns any other term unchanged.
+func withQuotedValues(term string) string {
+	m := fieldTermPattern.FindStringSubmatch(term)
+	if m == nil || !strings.Contains(term, "|") || strings.Contains(term, `"`) {
+		return term
+	}
+	values := strings.ReplaceAll(m[3], "|"+m[1]+m[2], "|")
+	if strings.Contains(values, "=") {
+		return term
+	}
+	return m[1] + m[2] + `"` + strings.ReplaceAll(values, "|", `"|"`) + `"`
+}
+
 // withOwnOperators returns a filter in which AND, OR and NOT are replaced by their equivalents.
 func withOwnOperators(tokens []token) string {
-	var b strings.Builder
-	separator, prefix := "", ""
+	var terms []string
+	joins, prefix := false, ""
 	for _, t := range tokens {
 		switch {
 		case slices.Contains(andWords, t.raw):
 		case slices.Contains(orWords, t.raw):
-			separator = "|"
+			joins = len(terms) > 0
 		case slices.Contains(notWords, t.raw):
 			prefix = "!"
+		case joins:
+			terms[len(terms)-1] += "|" + t.raw
+			joins = false
 		default:
-			b.WriteString(separator + prefix + t.raw)
-			separator, prefix = " ", ""
+			terms = append(terms, prefix+t.raw)
+			prefix = ""
 		}
 	}
-	return b.String()
+	return strings.Join(generic.Map(terms, withQuotedValues), " ")
 }
