@@ -121,7 +121,7 @@ func (d *draft) takeOwnSteps() {
 	switch c := d.Finding; c.Kind {
 	case finding.Rule, finding.Check:
 		own := *d.Advice.Rule
-		if d.Advice.Error != nil {
+		if d.Advice.Error != nil && !d.resumesWithResetOfError() {
 			own.At.InnerSteps = d.Advice.Error.Steps
 		}
 		d.replace(procedure(d.Advice.Subject, own.Steps, own.Value, own.At, d.nodes))
@@ -140,6 +140,15 @@ func (d *draft) takeOwnSteps() {
 	case finding.Doubt:
 		d.replace(d.stepsOfDoubt())
 	}
+}
+
+// resumesWithResetOfError reports whether the steps for the inner error reset a controller, and the finding's rule does
+// so itself to finish its operation. The rule's steps are kept, because they name the controllers.
+func (d *draft) resumesWithResetOfError() bool {
+	if !slices.ContainsFunc(d.Advice.Error.Steps, d.resetsMember) {
+		return false
+	}
+	return slices.ContainsFunc(generic.Filter(d.expand(d.Advice.Rule), resumesOperation), d.resetsMember)
 }
 
 // repeatOnOtherNodes extends the steps for one node to the others with its fault. The steps have the values of the

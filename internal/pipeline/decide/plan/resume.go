@@ -41,7 +41,35 @@ func (d *draft) resumeOperations() {
 	if slices.ContainsFunc(resumed, removesMember) {
 		repair = withoutOfferedRemoval(repair)
 	}
-	d.Remediation = slices.Concat(repair, resumed)
+	d.Remediation = slices.Concat(repair, d.withoutRepeatedResets(resumed, repair))
+}
+
+// withoutRepeatedResets drops the resumed steps and choices that reset a controller which the repair has reset. That
+// reset ends by adding the controller, so a second one would discard a member of the repaired cluster.
+func (d *draft) withoutRepeatedResets(resumed, repair []diagnosis.Step) []diagnosis.Step {
+	resets := generic.Filter(repair, d.resetsMember)
+	isRepeated := func(st diagnosis.Step) bool {
+		return d.resetsMember(st) && slices.ContainsFunc(resets, func(earlier diagnosis.Step) bool {
+			if earlier.Member == "" || st.Member == "" {
+				return !earlier.Conditional || earlier.IsPreference()
+			}
+			return earlier.Member == st.Member
+		})
+	}
+
+	parts := slices.DeleteFunc(diagnosis.Numbered(resumed), func(part []diagnosis.Step) bool {
+		return slices.ContainsFunc(part, isRepeated)
+	})
+	return slices.Concat(parts...)
+}
+
+// resetsMember reports whether a step resets a controller's data, or refers to a procedure that does.
+func (d *draft) resetsMember(st diagnosis.Step) bool {
+	if st.Impact == diagnosis.ImpactReset {
+		return true
+	}
+	return d.set.Recipe(st.RefersTo) != nil &&
+		diagnosis.HasImpact(d.set.Overview(st.RefersTo).Steps, diagnosis.ImpactReset)
 }
 
 // isAboutOperationOf reports whether the finding's own plan already finishes the operation of effect.
