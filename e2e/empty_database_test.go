@@ -61,7 +61,8 @@ func TestEmptyDatabase_RejectionAfterRestartKeepsTheLoss(t *testing.T) {
 	checkControllerFindings(t, restarts+"09:40 renews-subscription er2", "standalone-database-lost unknown")
 }
 
-func TestEmptyDatabase_RebuildEndsOnlyIfEverythingWorks(t *testing.T) {
+// The controller's log cannot show that every client is back, so only --since accepts a rebuild.
+func TestEmptyDatabase_RebuildResolvesNothing(t *testing.T) {
 	t.Parallel()
 	const (
 		emptied = "05:00 starts-standalone ctrl1, 05:01 router-accepted-as er1 old1, 05:01 router-accepted-as er2 old2, " +
@@ -71,11 +72,11 @@ func TestEmptyDatabase_RebuildEndsOnlyIfEverythingWorks(t *testing.T) {
 		lost    = "standalone-database-lost unknown"
 	)
 	for entries, want := range map[string]string{
-		rebuilt + runs: "standalone-database-lost over",
+		rebuilt + runs: lost,
 		emptied + runs: lost,
 		emptied + "09:20 router-accepted-as er3 new3, " + runs:                 lost,
 		rebuilt + "09:50 renews-subscription new1":                             lost,
-		rebuilt + "09:30 handshake-fails " + badCertAlert + ", " + runs:        "standalone-database-lost over",
+		rebuilt + "09:30 handshake-fails " + badCertAlert + ", " + runs:        lost,
 		rebuilt + "09:02..10:30 handshake-fails " + badCertAlert + ", " + runs: stillLost,
 		rebuilt + "09:02..10:30 router-is-unknown old3, " + runs:               stillLost,
 		rebuilt + "09:02..10:30 identity-is-unknown ab, " + runs:               stillLost + ", > login-cert-unknown ongoing",

@@ -29,18 +29,6 @@ data-returned/initialized:
   with: [network-initialized-again over 09:01-09:30]
   without: [network-initialized-again ongoing 09:01-]
 
-network-rebuilt:
-  logs:
-    ctrl1: [05:00 starts-standalone ctrl1, 05:01 router-accepted-as er1 old1, 09:00 controller-stops, 09:01 starts-without-database ctrl1, 09:02..09:15 router-is-unknown old1, 09:20 router-accepted-as er1 new1, 09:25..10:30/5m renews-subscription new1]
-  with: [standalone-database-lost over 09:01-09:20]
-  without: [standalone-database-lost ongoing 09:01-]
-
-network-rebuilt/clustered:
-  logs:
-    ctrl1: [05:00 starts-alone ctrl1, 05:01 router-accepted-as er1 old1, 05:10..08:50/10m controller-runs, 09:00 controller-stops, 09:01 starts-empty ctrl1, 09:02 bootstraps, 09:20 router-accepted-as er1 new1, 09:10..10:30/5m controller-runs]
-  with: [network-initialized-again over 09:01-09:20]
-  without: [network-initialized-again ongoing 09:01-]
-
 serves-again:
   logs:
     ctrl1: [09:00 finds-corruption ctrl1, 09:30 starts-alone ctrl1, 09:31..09:50 controller-runs]

@@ -59,9 +59,6 @@ var refutations = table.New([]table.Row[inquiry, *Refutation]{
 	// A controller starts without its volume at 09:00, and with it at 09:10.
 	{Name: "data-returned", Says: "It ended when the controller started with its earlier data.",
 		Try: refutes(inquiry.returnOfData, diagnosis.NoData, diagnosis.MissingEntries)},
-	// A network is started over at 09:00. Its last router is enrolled again at 09:20, and nothing is rejected by 10:20.
-	{Name: "network-rebuilt", Says: "It ended when every earlier router had been enrolled in the new network.",
-		Try: refutes(inquiry.rebuild, diagnosis.NoData)},
 	// A member starts from an older copy of its data at 09:00, and the leader replicates to it at 09:01.
 	{Name: "caught-up", Says: "It ended when a leader sent the controller the missing entries.",
 		Try: refutes(inquiry.catchUp, diagnosis.MissingEntries)},
