@@ -83,6 +83,7 @@ func byConnection(all health.Spans) (lists []health.Spans) {
 // addConnectionLimit adds a fact and reports true if something other than its ends keeps cutting one connection of n.
 func (hist *History) addConnectionLimit(n *nodes.Node, spans health.Spans, set *rules.Set) bool {
 	key, peer := spans[0].Key, hist.Node(spans[0].Peer)
+	spans = slices.Concat(spans, hist.laterSpansOfPeer(n, key))
 	cuts, lifetime := health.SameLifetime(spans.Cuts())
 	isSessionEnd := key.Kind == diagnosis.EdgeRouter && (lifetime-sessionLifetime).Abs() <= sessionLifetime/100
 	if cuts == nil || isSessionEnd || set == nil {
@@ -133,6 +134,23 @@ func (hist *History) addConnectionLimit(n *nodes.Node, spans health.Spans, set *
 	return true
 }
 
+// laterSpansOfPeer returns what the other end logs about a connection after the log of n has ended.
+func (hist *History) laterSpansOfPeer(n *nodes.Node, key connection.Key) health.Spans {
+	peer := hist.Node(key.Peer)
+	if peer == nil && key.Kind == diagnosis.ControlChannel && n.Kind() != diagnosis.Controller {
+		if all := hist.Controllers(); len(all) == 1 { // a router may know it only by its address
+			peer = all[0]
+		}
+	}
+	if peer == nil || !peer.Last.After(n.Last) {
+		return nil
+	}
+
+	return generic.Filter(slices.Concat(peer.Connections, hist.RaftSpans(peer)), func(s *health.Span) bool {
+		return s.Kind == key.Kind && s.Peer == n.Name && s.Time.Sub(n.Last) > event.Simultaneous
+	})
+}
+
 // failsDialDuring reports whether a dial of a client failed while it had lost a connection.
 func failsDialDuring(client *nodes.Node, loss *health.Span, set *rules.Set) bool {
 	from, to := loss.Time.Add(-event.Simultaneous), event.Later(loss.Time, loss.Until).Add(event.Simultaneous)
@@ -145,8 +163,12 @@ func failsDialDuring(client *nodes.Node, loss *health.Span, set *rules.Set) bool
 // firstToOutlast returns the first of some spans, from a time on, in which the connection stayed up for longer than a
 // limit. An idle node logs nothing, so the last span lasts as long as any log.
 func (hist *History) firstToOutlast(spans health.Spans, from time.Time, limit time.Duration) *health.Span {
-	for _, s := range spans {
-		if s.State == connection.Up && !s.Time.Before(from) && cmp.Or(s.Until, hist.End()).Sub(s.Time) > limit {
+	for i, s := range spans {
+		until := cmp.Or(s.Until, hist.End())
+		if i+1 < len(spans) { // the peer's log may continue it
+			until = event.Earlier(until, spans[i+1].Time)
+		}
+		if s.State == connection.Up && !s.Time.Before(from) && until.Sub(s.Time) > limit {
 			return s
 		}
 	}

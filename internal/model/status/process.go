@@ -13,6 +13,7 @@ import (
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/process"
 	"zlog/internal/model/raftlog"
+	"zlog/internal/model/restarts"
 )
 
 // A Process is the program of a node. It works again once a later process stays up and does its work.
@@ -37,9 +38,31 @@ func (p Process) stateIn(hist *history.History, since time.Time) State {
 	}
 
 	if start := last.StartLine(); start != nil && start.At.After(since) && ranWell(hist, n, last) {
+		if awaitsNextKill(hist, n, since) {
+			return State{}
+		}
 		return State{Working, start, p.Node + " started, stayed up and did its work"}
 	}
 	return State{}
+}
+
+// awaitsNextKill reports whether a router has exited without a shutdown since a time, and its last process has yet to
+// outlive two of the runs that ended so.
+func awaitsNextKill(hist *history.History, n *nodes.Node, since time.Time) bool {
+	if n.Kind() != diagnosis.Router {
+		return false
+	}
+
+	var longest time.Duration
+	for i := len(n.Lifetimes) - 1; i > 0; i-- {
+		killed, next := n.Lifetimes[i-1], n.Lifetimes[i]
+		run := next.From.Sub(killed.From)
+		if killed.Exit != process.ExitSilent || !killed.To.After(since) || run > restarts.MaxRunBetweenKills {
+			break
+		}
+		longest = max(longest, run)
+	}
+	return hist.End().Sub(n.LastLifetime().From) < 2*longest
 }
 
 // GoodStarts returns, in order, when a node started a process that stayed up and did its work. Each ends the failures

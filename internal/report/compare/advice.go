@@ -84,7 +84,7 @@ func awaited(subject status.Subject) string {
 		}
 		return "a Raft entry that " + s.Name + " applies. Make a change, and include the log of every controller."
 	case status.Process:
-		return "a start of " + s.Node + " after which it connects and stays up for a minute."
+		return "a start of " + s.Node + " after which it connects and stays up."
 	}
 	return ""
 }

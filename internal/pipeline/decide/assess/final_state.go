@@ -2,6 +2,7 @@ package assess
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -178,6 +179,10 @@ func (c *Open) openFailures(failedDials []*event.Match) (all [][]*event.Match) {
 	for id, lines := range groupBySignature(slices.DeleteFunc(c.failedStarts(), c.isExcused)) {
 		bySignature[id] = lines
 		needsNoRepeat[id] = true
+	}
+	for i := range c.Scope.Nodes {
+		failures := c.Scope.History.FailuresAfterSetBack(c.Scope.Nodes[i].Name, c.Scope.Rules)
+		maps.Copy(bySignature, groupBySignature(slices.DeleteFunc(failures, c.isExcused)))
 	}
 	for _, m := range c.errorsAt(failedDials) {
 		needsNoRepeat[m.Signature] = true

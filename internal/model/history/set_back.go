@@ -1,0 +1,70 @@
+package history
+
+import (
+	"slices"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/event"
+	"zlog/internal/input/streams"
+	"zlog/internal/model/connection"
+	"zlog/internal/model/nodes"
+	"zlog/rules"
+)
+
+// maxRedialPause allows for the backoff between two attempts to connect.
+const maxRedialPause = event.Related / 2
+
+// FailuresAfterSetBack returns the failed attempts to connect with which the log of a node ends, if its clock went back
+// and has not caught up. The lines that are dated after them were written before, and so show no recovery.
+func (hist *History) FailuresAfterSetBack(name string, set *rules.Set) []*event.Match {
+	n := hist.Node(name)
+	if n == nil {
+		return nil
+	}
+	end := pieceAfterSetBack(n)
+	if end == nil {
+		return nil
+	}
+
+	connected := 0
+	for _, e := range n.ConnectionEvents {
+		if e.Source == end.Source && e.State == connection.Up {
+			connected = max(connected, e.Line)
+		}
+	}
+
+	lines := n.MatchesBetween(end.First.Add(-n.Offset), end.Last.Add(-n.Offset))
+	failures := generic.Filter(lines, func(m *event.Match) bool {
+		sig := set.Signature(m.Signature)
+		return m.Source == end.Source && m.Line > connected && sig != nil && sig.LoggedBy == rules.Dialer
+	})
+	isRecent := func(m *event.Match) bool { return end.Last.Sub(m.LastLoggedAt) <= maxRedialPause }
+	if !slices.ContainsFunc(failures, isRecent) {
+		return nil
+	}
+	return failures
+}
+
+// pieceAfterSetBack returns the piece that ends the log of n although others are dated later, or nil. A piece that
+// another continues is no such end, as when rotated files were joined in the wrong order.
+func pieceAfterSetBack(n *nodes.Node) *streams.Piece {
+	all := n.Pieces()
+	for _, p := range slices.Backward(all) {
+		stepsBack := p.Step != nil || p.Cut != nil && !p.Cut.Returns && p.Cut.From.Sub(p.Cut.To) > event.Nearby
+		if !stepsBack {
+			continue
+		}
+
+		continuesIt := func(next *streams.Piece) bool {
+			isCutFromIt := next.Source == p.Source && next.Cut != nil && next.Cut.After == p.Stream.ID
+			pause := next.First.Sub(p.Last)
+			return next != p && (isCutFromIt || pause >= -streams.Jitter && pause <= event.Related)
+		}
+		isBehind := n.Last.Add(n.Offset).Sub(p.Last) > event.Nearby
+		if isBehind && !p.Repeat && !slices.ContainsFunc(all, continuesIt) {
+			return p
+		}
+		return nil
+	}
+	return nil
+}
