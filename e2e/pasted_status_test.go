@@ -158,6 +158,77 @@ func TestPaste_SecondStandaloneControllerIsOfAnotherProject(t *testing.T) {
 	}
 }
 
+func TestPaste_OutputMustBeKnownToBeHealthy(t *testing.T) {
+	t.Parallel()
+	const (
+		members = "$ ziti agent cluster list\n╭───╮\n│ ID │ ADDRESS │ VOTER │ LEADER │ VERSION │ CONNECTED │\n├───┤\n" +
+			"│ a │ tls:a.test:6262 │ true │ true │ v1.6.8 │ true │\n╰───╯\n"
+		curl = "$ curl -sk https://ctrl.test:1280/version\n"
+		unit = "$ systemctl status ziti-router\n● ziti-router.service - Router\n     Active: "
+	)
+	in := stockInstallations["package"]
+	log := in.run(7, in.ids[0])
+
+	for paste, command := range map[string]string{ // the command that the answer names, if it is not healthy
+		"$ kubectl -n ziti get deploy\nNAME   READY\nedge1   0/1   1   0   3h\n":                            "kubectl get deploy",
+		"$ kubectl -n ziti get deploy\nNAME   READY\nedge1   2/2   2   2   3h\n":                            "",
+		"$ kubectl get all\npod/" + controllerPod + "service/edge1   LoadBalancer   10.0.0.4   <pending>\n": "kubectl get all",
+		"$ kubectl get pvc\nedge1   Pending   standard   3h\n":                                              "kubectl get pvc",
+		"$ kubectl logs edge1\nError from server (NotFound): pods \"edge1\" not found\n":                    "kubectl logs",
+		"$ helm status edge1\nNAME: edge1\nSTATUS: failed\n":                                                "helm status",
+		"$ helm status edge1\nNAME: edge1\nSTATUS: deployed\n":                                              "",
+		curl + "curl: (7) Failed to connect to ctrl.test port 1280\n":                                       "curl",
+		curl + `{"data":{"revision":"abc","version":"v1.6.8"},"meta":{}}` + "\n":                            "",
+		"$ df -h\n/dev/sda1   20G   20G   0   100% /\n":                                                     "df",
+		"$ df -h\n/dev/sda1   20G   2G   18G   10% /\n":                                                     "",
+		unit + "inactive (dead)\n":                                                                          "systemctl status",
+		unit + "active (running)\n":                                                                         "",
+		"$ ./check-edge secret\nnot good\n":                                                                 "check-edge",
+		"$ cd /var/log\n$ exit\n":                                                                           "",
+	} {
+		for place, files := range map[string]map[string]string{
+			"beside the log":  {in.file: log, "zz.txt": paste},
+			"below it":        {in.file: log + paste},
+			"above it":        {in.file: paste + log},
+			"before its tail": {in.file: paste + "$ tail -100 ziti.log\n" + log},
+			"below a list":    {in.file: log, "zz.txt": members + paste},
+		} {
+			r := diagnoseFiles(t, files)
+			notice := r.Sources[len(r.Sources)-1].Notice
+			if (r.Verdict == diagnosis.Healthy) != (command == "") || command != "" && !strings.Contains(notice, "`"+command+"`") {
+				t.Errorf("%s: got %s and %q for:\n%s", place, r.Verdict, notice, paste)
+			}
+		}
+	}
+}
+
+func TestPaste_ToolErrorWithoutItsCommandCountsOnlyAtTheEnd(t *testing.T) {
+	t.Parallel()
+	const failure = "curl: (7) Failed to connect to ctrl.test port 1280\n"
+	in := stockInstallations["package"]
+	log := in.run(7, in.ids[0])
+
+	for text, want := range map[string]diagnosis.Verdict{log + failure: diagnosis.NotAssessable, failure + log: diagnosis.Healthy} {
+		if r := diagnoseFiles(t, map[string]string{in.file: text}); r.Verdict != want {
+			t.Errorf("got %s, want %s, for:\n%s", r.Verdict, want, text)
+		}
+	}
+}
+
+func TestPaste_FilteredListNeedNotHaveEveryContainer(t *testing.T) {
+	t.Parallel()
+	const router = "\nnet-ziti-router-1   openziti/ziti-router   6 days ago   Up 6 days\n"
+	for command, want := range map[string]evidence.Reason{
+		"$ docker ps | grep router":        "",
+		"$ docker ps --filter name=router": "",
+		"$ docker compose ps ziti-router":  "",
+		"$ docker ps | grep ziti":          evidence.NotListed,
+		"$ docker ps -f status=running":    evidence.NotListed,
+	} {
+		checkPaste(t, stockInstallations["compose"], command+router, want)
+	}
+}
+
 func TestPaste_AnswerNamesThePod(t *testing.T) {
 	t.Parallel()
 	in := stockInstallations["helm"]

@@ -66,8 +66,7 @@ func FindCommand(line string) (at int, ok bool) {
 func startsCommand(p []byte) bool {
 	head := p[:min(len(p), maxPromptBytes)]
 	mayContinue := bytes.HasSuffix(p, []byte(`\`))
-	if !bytes.ContainsAny(head, "$#%>❯➜") && !mentionsZiti(head) && !bytes.Contains(head, []byte("helm ")) &&
-		!bytes.Contains(head, []byte("kubectl ")) && !mayContinue {
+	if !bytes.ContainsAny(head, "$#%>❯➜") && !mentionsZiti(head) && !mentionsTool(head) && !mayContinue {
 		return false
 	}
 
@@ -90,6 +89,14 @@ func startsCommand(p []byte) bool {
 		return false
 	}
 	return indentOf(p) == 0 || found.kind.Labels // manifests have indented scripts with other commands
+}
+
+// mentionsTool reports whether a line without a prompt may run one of the other programs in commands.yaml.
+func mentionsTool(head []byte) bool {
+	head = bytes.TrimPrefix(head, []byte("sudo "))
+	isProgram := func(name string) bool { return bytes.HasPrefix(head, []byte(name)) }
+	return bytes.Contains(head, []byte("helm ")) || bytes.Contains(head, []byte("kubectl ")) ||
+		slices.ContainsFunc([]string{"curl ", "nc ", "openssl ", "df ", "ping "}, isProgram)
 }
 
 // cutPrompt returns the command in p, and reports whether it follows a prompt that can be nothing else.

@@ -7,6 +7,9 @@
 #   reads    the output is a log or a running process's, which another run does not supersede
 #   shows    the command only displays something, so its success says nothing about the network
 #   healthy  matches each line that such a command prints if nothing is wrong; any other line counts as unread
+#   proves   matches a line by which a longer output shows that nothing is wrong
+#   fault    matches a line that shows the opposite, whatever the other lines say
+#   resources  matches each healthy row of a table of Kubernetes resources other than pods
 #   lists    what such a command lists instead, as listings.yaml names it
 #   exact    its options say what it acts on, so only a run with the same options is the same command
 #   labels   its output does not say what was asked, so rules see the command's words in the field `command-line`
@@ -32,6 +35,7 @@
   reads: true
 - command: 'kubectl (?:.* )?(?:logs|exec)\b'
   reads: true
+  fault: *launch-failure
 - command: 'ziti (?:(?:edge|fabric) (?:list|show|inspect|policy-advisor|validate)|agent (?:cluster )?list|agent stack)\b'
   program: cli
   shows: true
@@ -82,8 +86,24 @@
 - command: 'kubectl (?:-.* )?get (?:-.* )?(?:\S+,)?(?:pods?|po|all)(?:[ ,/]|$)'
   shows: true
   lists: pods
-- command: '(?:kubectl|helm) (?:-.* )?(?:get|describe|events|list|ls|status|history|repo)\b'
+  resources: &healthy-resource "^(?:NAME|NAMESPACE|LAST SEEN)\\s\
+    |\\s(?:1/1|2/2|3/3|4/4|5/5|6/6|7/7|8/8|9/9)\\s\
+    |\\s(?:0 +0 +0|1 +1 +1|2 +2 +2|3 +3 +3|4 +4 +4|5 +5 +5) +\\d\
+    |\\s(?:ClusterIP|NodePort|ExternalName|Bound|Ready|Active|Normal|Opaque)(?:\\s|$)\
+    |\\sLoadBalancer +\\S+ +[^<\\s]|^(?:\\S+ +){1,2}True\\s|\\s(?:kubernetes.io|helm.sh)/\\S+ +\\d|(?:^|\\s)configmap/"
+- command: 'kubectl (?:-.* )?(?:get|events)\b'
   shows: true
+  resources: *healthy-resource
+- command: 'kubectl (?:-.* )?describe\b'
+  shows: true
+  proves: '^ +(?:Ready|Available) +True\b'
+  fault: '^ +(?:Ready|Available) +False\b|^ +Warning '
+- command: 'helm (?:-.* )?(?:list|ls|history)\b'
+  shows: true
+  healthy: '^(?:NAME|REVISION)\s|\s(?:deployed|superseded)\s'
+- command: 'helm (?:-.* )?(?:get|status|repo)\b'
+  shows: true
+  proves: '^STATUS: deployed$'
 - command: '(?:docker|podman)(?:[ -]compose| container)? (?:-.* )?ps\b|(?:docker|podman) container (?:ls|list)\b'
   shows: true
   lists: containers
@@ -96,6 +116,30 @@
 - command: 'systemctl (?:-\S+ )*status\b'
   shows: true
   healthy: '^\s*(?:[●*] \S+ - |Loaded: loaded |Active: active \(running\)|Process: .*status=0/SUCCESS|(?:Docs|Drop-In|Invocation|Main PID|Tasks|Memory|CPU|CGroup): |[├└]─)'
+  proves: '^\s*Active: active \(running\)'
+  fault: '^\s*Active: (?:failed|inactive|activating|deactivating)|^Unit \S+ could not be found'
+- command: 'docker[ -]compose (?:-.* )?(?:up (?:.* )?(?:-d|--detach)|start|restart)\b'
+  shows: true
+  healthy: '^\[\+\] |^\W*(?:Container|Network|Volume) \S+ +(?:Creat|Recreat|Start|Restart|Running|Waiting|Healthy)'
+- command: 'curl -|curl https?://'
+  shows: true
+  healthy: '^\{"data":.*"version":"v?\d|^"?v\d+\.\d+\.\d+\S*$|^200$'
+  proves: '^(?:< )?HTTP/[\d.]+ 200\b|^ *"version": "v\d'
+  fault: '^curl: \(|^(?:< )?HTTP/[\d.]+ [45]'
+- command: 'nc(?:at)? -'
+  shows: true
+  healthy: ' succeeded!$|^Ncat: (?:Version|Connected to|\d+ bytes sent)|\) open$'
+- command: 'openssl (?:s_client|verify) '
+  shows: true
+  healthy: '^\S+: OK$'
+  proves: '^\s*Verify return code: 0 \(ok\)|^Verification: OK'
+  fault: '^no peer certificate|^verify error|:error:|errno='
+- command: 'ping (?:-|\S+$)'
+  shows: true
+  proves: ', 0(?:\.0)?% packet loss'
+- command: 'df(?: -\w+)*(?: [/.]\S*)*$'
+  shows: true
+  healthy: '^Filesystem\s|\s(?:[1-8]?\d%|-) +/|^/dev/loop\d'
 - command: '(?:uptime|date)(?: -\w+)*$'
   shows: true
   healthy: '^ ?(?:\d\d:\d\d:\d\d )?up \d|^[A-Z][a-z]{2} [\w ]+ \d\d:\d\d:\d\d [\w +-]+$'

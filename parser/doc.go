@@ -26,7 +26,7 @@
 //   - Ignoring other programs' lines: writer_filter.go, writers.go, writer_signs.go, ignored_record.go, unfamiliar.go,
 //     retries.go.
 //   - Turning lines into records, with package format: assembler.go, classify*.go, unstructured.go, ascii.go.
-//   - Terminal sessions: session.go, command_line.go, listing.go.
+//   - Terminal sessions: session.go, command_line.go, command_output.go, listing.go.
 //   - JSON records: json_record.go, json_event.go, json_scanner.go, json_fields.go, json_values.go, unescape.go.
 //   - Crashes and stacks: dump.go, split_dump.go, prefixed_crash.go, goroutines.go, stack_sample.go, last_words.go.
 //   - Time: timestamp.go, clock.go, dates.go, calendar.go, uptime.go, time_range.go.

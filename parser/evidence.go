@@ -22,6 +22,10 @@ type EvidenceFile struct {
 	Data  []byte // UTF-8; nil if the kind is never parsed
 	Err   error  // set if the file could not be read or is too large
 	InLog bool   // Data is a log with output of the ziti CLI, and the rest of it is read as a log
+
+	// These are from the other commands in a terminal session; see diagnosis.Source.
+	Listings      []diagnosis.Listing
+	UnreadOutputs []diagnosis.UnreadOutput
 }
 
 // errorWords matches the errors that commands print, which rules can recognize although they are not records.
@@ -133,6 +137,7 @@ func (sr *sourceReader) readLogOrEvidence(name string, r *bufio.Reader) {
 			_, isLog = inspectEvidence(name, whole.Data) // log lines may follow a long configuration
 		}
 		if !isLog {
+			sr.addSession(&whole)
 			sr.emitEvidence(whole)
 			return
 		}

@@ -22,13 +22,16 @@ var listingsYAML []byte
 type listingForms struct {
 	Lists                                  map[string]listingForm
 	Certain, Foreign, Likely, Common, Task *regexp.Regexp
+	Filter                                 *regexp.Regexp
+	BroadFilter                            *regexp.Regexp `yaml:"broad-filter"`
 	Kinds                                  map[string]*regexp.Regexp
 }
 
 type listingForm struct {
 	Installation                  string
 	Row, Healthy, Finished, Other *regexp.Regexp
-	Ended, Partial                *regexp.Regexp // may be nil
+	Partial                       *regexp.Regexp
+	Ended, Resource               *regexp.Regexp // may be nil
 }
 
 var listings = sync.OnceValue(func() (forms listingForms) {
@@ -61,7 +64,8 @@ func (a *recordAssembler) startListing(chain []invocation) {
 		asked := podOfCommand(command)
 		list.Namespace = asked.namespace
 		list.IsElsewhere = asked.namespace != "" && !listings().suggestsOpenZiti(asked.namespace)
-		list.IsPartial = form.Partial != nil && form.Partial.MatchString(command)
+		isFiltered := form.Partial.MatchString(command) || listings().Filter.MatchString(s.text)
+		list.IsPartial = isFiltered && !listings().BroadFilter.MatchString(s.text)
 		list.Place = s.host + " " + strings.Join(s.listing.prefix, " ")
 		if asked.otherContext {
 			list.Place += " " + command
@@ -87,6 +91,10 @@ func (a *recordAssembler) addToListing(p []byte, shape *lineShape, info *lineInf
 	state := form.Row.FindSubmatch(p)
 	switch {
 	case form.Other.Match(p):
+	case form.Resource != nil && form.Resource.Match(p):
+		if !s.listing.kind.isHealthy(p) {
+			s.output.addFault(info.line)
+		}
 	case state == nil && s.isHarmlessBesideListing(p):
 	case state == nil && slices.ContainsFunc(s.listedWith, func(c invocation) bool { return c.kind.Reads }):
 		s.listing = nil // a log has begun
@@ -101,15 +109,10 @@ func (a *recordAssembler) addToListing(p []byte, shape *lineShape, info *lineInf
 	}
 }
 
-// isHarmlessBesideListing reports whether another command in the line of the listing prints p if nothing is wrong. Any
-// line can be a row of the same tool's other tables, as in "kubectl get pods; kubectl get svc".
+// isHarmlessBesideListing reports whether another command in the line of the listing prints p if nothing is wrong.
 func (s *terminalSession) isHarmlessBesideListing(p []byte) bool {
-	isHealthy := func(c invocation) bool { return c.kind.healthy != nil && c.kind.healthy.Match(p) }
-	showsOtherTable := func(c invocation) bool { return c.kind.Shows && c.words[0] == s.listing.words[0] }
-	if slices.ContainsFunc(s.listedWith, isHealthy) {
-		return true
-	}
-	return len(s.listedWith) > 0 && generic.Every(s.listedWith, showsOtherTable)
+	isHealthy := func(c invocation) bool { return c.kind.isHealthy(p) }
+	return slices.ContainsFunc(s.listedWith, isHealthy)
 }
 
 // readRow returns what a row says about its program. pod is empty for a container.

@@ -6,6 +6,7 @@
 #   finished      matches the row of a program that ended without an error, which is healthy for a task
 #   ended         matches the row of a pod that is gone for good, which is healthy beside a healthy replacement
 #   partial       matches a command that asks for only some programs
+#   resource      matches the row of something else, which commands.yaml judges
 #   other         matches the remaining lines that it may have; any other line makes the list unreadable
 lists:
   containers:
@@ -13,6 +14,7 @@ lists:
     row: '\s((?:Up|Exited|Created|Restarting|Paused|Dead|Removal)\b(?: \S+)*)'
     healthy: '\sUp (?:\d+|About an?) (?:minute|hour|day|week|month|year)s?(?: \(healthy\))?(?:\s\s|\t|$)'
     finished: '\sExited \(0\) '
+    partial: ' (?:-f|--filter)[ =]["'']?(?:name|ancestor|id|label|network|publish|expose)=| ps(?: -[aq]+| --all)* (?:[a-z][\w.-]*|-l|--latest|-n|--last)(?: |$)'
     other: '^(?:NAMES?|CONTAINER ID)\s|^WARN\[|^Emulate Docker CLI|^```'
   pods:
     installation: kubernetes
@@ -21,8 +23,13 @@ lists:
     healthy: '\s(?:1/1|2/2|3/3|4/4|5/5|6/6|7/7|8/8|9/9) +Running +\d+ +(?:\((?:\d\d+m|\d+[hdy])\w* ago\)|\d)'
     finished: '\sCompleted\s'
     ended: '\s(?:Completed +0|Evicted|Terminating|ContainerStatusUnknown)\s'
-    partial: ' (?:-l|--selector)| (?:pods?|po)[ /][a-z0-9]'
-    other: '^NAME(?:SPACE)?\s|^No resources found|^Warning: |^```|^(?:\S+ +)?(?:service|secret|configmap|persistent\w+|[a-z]+\.[a-z0-9.]+)/'
+    partial: ' (?:-l|--selector|--field-selector)| (?:pods?|po)[ /][a-z0-9]'
+    other: '^NAME(?:SPACE)?\s|^No resources found|^Warning: |^```'
+    resource: '^(?:\S+ +)?(?:service|secret|configmap|persistent\w+|[a-z]+\.[a-z0-9.]+)/'
+
+# A pipe that makes any list partial, and a filter that keeps all of OpenZiti's programs anyway.
+filter: '\| *(?:[ef]?grep|rg|head|tail|awk|sed|findstr|Select-String)\b'
+broad-filter: '(?:(?:grep|rg)(?: -i)? |name=)["'']?(?:open)?ziti["'']?(?: *$| -)'
 
 # Whose row it is. The first of these three that matches the row or its namespace decides.
 certain: '(?i)openziti/|ziti-(?:controller|router|host|edge-tunnel|tunnel)'

@@ -23,6 +23,7 @@ type Command struct {
 	Answered  bool   // the command is known to have run
 	Failed    bool   // the command printed an error
 	Succeeded bool   // the command reported success, or returned without printing anything
+	Shows     bool   // the command only displays something, so it has no success to report
 
 	token      [sha256.Size]byte // a hash of the enrollment token, as it was typed
 	isMisnamed bool              // the command rejected the name that it was given
@@ -46,6 +47,8 @@ type commandKind struct {
 	Command, Program    string
 	Success, Failure    string
 	Healthy, Lists      string
+	Proves, Fault       string
+	Resources           string
 	Reads, Shows, Exact bool
 	Labels, Launches    bool
 	Interrupts          bool
@@ -56,6 +59,7 @@ type commandKind struct {
 	Same                map[string]string
 
 	command, success, failure, healthy, local, misnamed, file, serves *regexp.Regexp
+	proves, fault, resources                                          *regexp.Regexp
 }
 
 var commandKinds = sync.OnceValue(func() (list []*commandKind) {
@@ -67,6 +71,9 @@ var commandKinds = sync.OnceValue(func() (list []*commandKind) {
 		k.success = compileOptional(k.Success)
 		k.failure = compileOptional(k.Failure)
 		k.healthy = compileOptional(k.Healthy)
+		k.proves = compileOptional(k.Proves)
+		k.fault = compileOptional(k.Fault)
+		k.resources = compileOptional(k.Resources)
 		k.local = compileOptional(k.Local)
 		k.misnamed = compileOptional(k.Misnamed)
 		k.file = compileOptional(k.File)
@@ -100,6 +107,7 @@ type terminalSession struct {
 	until    int          // the last line that can be the last command's output
 	isSilent bool         // the last command has printed nothing so far
 	places   visitedPlaces
+	output   *commandOutput // of the last command line, whether or not its program is known; may be nil
 
 	listing    *invocation  // the command in the last command line that lists containers or pods, if any
 	listedWith []invocation // the commands in that line that list neither
@@ -138,6 +146,7 @@ func (a *recordAssembler) addCommandLine(p []byte, info *lineInfo) bool {
 		}
 
 		a.flush(a.root)
+		a.endOutput()
 		a.properties.lines = 0
 		a.crash = crashBuffer{replaying: a.crash.replaying}
 		a.unwrapper.described = podRef{}
@@ -157,6 +166,7 @@ func (a *recordAssembler) addCommandLine(p []byte, info *lineInfo) bool {
 	chain := findInvocations(s.text)
 	s.start(chain, s.line, info.line)
 	a.startListing(chain)
+	a.startOutput(chain)
 	a.source.Session = len(s.commands) > 0
 	a.source.Continuation++
 	return true
@@ -178,7 +188,7 @@ func (s *terminalSession) start(chain []invocation, line, end int) {
 	s.until = end + maxCommandOutput
 	s.isSilent = true
 
-	c := Command{Name: first.kind.name(first.words), Line: line, End: end}
+	c := Command{Name: first.kind.name(first.words), Line: line, End: end, Shows: first.kind.Shows}
 	if local := first.kind.local; local != nil && !s.open && local.MatchString(c.Name) {
 		c.Place = s.places.identify(placeOf(first, s.host))
 		c.token = sha256.Sum256([]byte(optionValue(first.words, first.kind.Token...)))

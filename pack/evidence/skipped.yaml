@@ -124,9 +124,9 @@ recipes:
       - do: "Run the command for the failing service without a pipe, and save it with the command line and the next prompt."
 
   - id: skipped-output-of-other-tool
-    title: Has output of another tool, such as nc or openssl, that was not read
+    title: Has command output that is not known to be healthy
     steps:
-      - do: "Compare that output with the step that asked for it."
+      - do: "Check that output yourself, or leave it out."
 
   - id: skipped-status-only
     title: Has only commands and their status, which show no known fault

@@ -26,3 +26,10 @@ type ListedProgram struct {
 	HasEnded    bool // it is a pod that will not run again
 	IsHealthy   bool // it is known to work, or is a task that has finished
 }
+
+// An UnreadOutput is what a pasted command printed, if that is neither a log nor known to be healthy.
+type UnreadOutput struct {
+	Command   string // its program and subcommands, without arguments
+	Line, End int    // the command line, and the last line of its output
+	Lines     []int  // those that only a rule may still recognize, in order
+}

@@ -53,7 +53,6 @@ var (
 	// $ ziti agent cluster list --app-id ctrl2
 	memberCommand = textutil.LazyRegexp(`ziti +agent +cluster +list(?:.* (?:--app-id|-i)[ =]+([\w.-]+))?`)
 	// $ sudo nc -vz ctrl1 6262
-	toolCommand   = textutil.LazyRegexp(`\s(?:nc|ncat|openssl|curl|dig|getent|nslookup|ping|ss|systemctl) `)
 	shellWord     = textutil.LazyRegexp(`(?:'[^']*'|"(?:\\.|[^"\\])*"|[^\s'"|>])+|\S`)
 	pagingClause  = textutil.LazyRegexp(`(?i)\b(?:limit +\w+|skip +\d+|sort by [\w.]+(?: asc| desc)?)`)
 	serviceFilter = textutil.LazyRegexp(

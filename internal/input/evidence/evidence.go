@@ -75,9 +75,6 @@ func (s *Set) Add(name string, kind Kind, data []byte) error {
 	if found.hasOtherOutput {
 		s.skipped = append(s.skipped, Skip{name, OutputUnused})
 	}
-	if found.hasToolOutput {
-		s.skipped = append(s.skipped, Skip{name, ToolOutputUnread})
-	}
 	return s.addParts(name, found.parts)
 }
 

@@ -77,7 +77,6 @@ func (s *splitter) startCommand(line []byte, number int) {
 		s.parts[n-1].command.finished = true
 	}
 	s.pending = parseCommands(line)
-	s.inTool = toolCommand().Match(line)
 }
 
 // addPrinted adds the output of the next pending command.

@@ -51,7 +51,7 @@ func MayHideProblem(r Reason) bool {
 	return slices.Contains([]Reason{
 		NotRecognized, LeftOut, UnknownForm, InsideLog, ListOriginUnknown, ListIncomplete, NoIdentities, SessionUnknown,
 		NoTerminators, LinkDown, NotValidated, NothingChecked, ListedNotHealthy, NotListed, ListingUnread, PlainJSON,
-		ListWithoutVoters,
+		ListWithoutVoters, ToolOutputUnread,
 	}, r)
 }
 

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/base64"
 	"encoding/json"
+	"slices"
 
 	"zlog/internal/base/textutil"
 )
@@ -42,8 +43,6 @@ type splitter struct {
 
 	pending        []command // the ziti commands whose output comes next
 	hasOtherOutput bool      // one of them printed something that is not evidence
-	inTool         bool      // the last command is a tool such as nc
-	hasToolOutput  bool      // such a tool printed something that is not evidence
 }
 
 func split(name string, data []byte) *splitter {
@@ -79,6 +78,19 @@ func partsOf(name string, kind Kind, data []byte) *splitter {
 		s.parts = []part{{Position: Position{name, 1}, kind: kind, text: data}}
 	}
 	return s
+}
+
+// FirstLines returns the number of the first line of each piece of evidence in a file, in order. It returns nil if the
+// file is one as a whole.
+func FirstLines(name string, kind Kind, data []byte) (lines []int) {
+	if spec := kind.spec(); spec.isWhole || spec.parse == nil {
+		return nil
+	}
+	for _, p := range split(name, data).parts {
+		lines = append(lines, p.Line)
+	}
+	slices.Sort(lines)
+	return lines
 }
 
 // separator matches the lines between the outputs of commands, and between YAML documents.
@@ -126,7 +138,6 @@ func (s *splitter) addOutput(p part) {
 	default:
 		s.other = append(s.other, p.text...)
 		s.hasOtherOutput = s.hasOtherOutput || len(s.pending) > 0 && s.pending[0].entity == ""
-		s.hasToolOutput = s.hasToolOutput || s.inTool
 		s.pending = nil // the text may be the rest of the command line
 	}
 }

@@ -5,8 +5,10 @@ import (
 	"slices"
 	"strconv"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/input/evidence"
 	"zlog/internal/pipeline/decide/judge"
 	"zlog/parser"
 )
@@ -51,7 +53,8 @@ func (sess *Session) unconfirmedCommandLimitations(sources []diagnosis.Source) (
 
 		for n, c := range all {
 			again := func(later parser.Command) bool { return later.Name == c.Name && later.Place == c.Place }
-			if !c.Succeeded && !c.Failed && !slices.ContainsFunc(all[n+1:], again) {
+			hasOutcome := c.Succeeded || c.Failed || c.Shows
+			if !hasOutcome && !slices.ContainsFunc(all[n+1:], again) {
 				limits = append(limits, diagnosis.Limitation{
 					ID: diagnosis.ShortExcerpt, Need: "the full logs",
 					Reason: fmt.Sprintf("the command on line %d did not report success", c.Line),
@@ -61,4 +64,37 @@ func (sess *Session) unconfirmedCommandLimitations(sources []diagnosis.Source) (
 		}
 	}
 	return limits
+}
+
+// addUnreadOutputs adds a doubt for each pasted command that printed something which no rule recognized, unless a
+// finding quotes its output.
+func (doubts listingDoubts) addUnreadOutputs(out *Outcome) {
+	hasOutput := func(s diagnosis.Source) bool { return len(s.UnreadOutputs) > 0 }
+	if !slices.ContainsFunc(out.Result.Sources, hasOutput) {
+		return
+	}
+
+	matched, quoted := map[event.Position]bool{}, map[event.Position]bool{}
+	for _, m := range out.History.Matches {
+		matched[m.Position()] = true
+	}
+	out.Result.VisitCitations(func(source *string, line *int) {
+		quoted[event.Position{Source: *source, Line: *line}] = true
+	})
+
+	for i := range out.Result.Sources {
+		s := &out.Result.Sources[i]
+		if slices.Contains(s.Skipped, evidence.InsideLog) { // that output is not unknown, but in the wrong place
+			continue
+		}
+
+		isMatched := func(line int) bool { return matched[event.Position{Source: s.Name, Line: line}] }
+		isQuoted := func(line int) bool { return quoted[event.Position{Source: s.Name, Line: line}] }
+		for _, output := range s.UnreadOutputs {
+			if !generic.Every(output.Lines, isMatched) && !slices.ContainsFunc(output.Lines, isQuoted) {
+				skip := evidence.Skip{Source: s.Name, Reason: evidence.ToolOutputUnread}
+				doubts[skip] = append(doubts[skip], fmt.Sprintf("`%s` on line %d", output.Command, output.Line))
+			}
+		}
+	}
 }

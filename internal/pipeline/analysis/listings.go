@@ -13,8 +13,8 @@ import (
 	"zlog/internal/model/intake"
 )
 
-// listingDoubts has the reasons why pasted lists of containers or pods support no all-clear, each with the programs
-// that it concerns.
+// listingDoubts has the reasons why pasted lists and other output support no all-clear, each with the programs or
+// commands that it concerns.
 type listingDoubts map[evidence.Skip][]string
 
 // A roster is all pasted lists of one type of installation. Together, they must show that every program works.

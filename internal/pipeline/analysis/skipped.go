@@ -17,6 +17,7 @@ import (
 func (sess *Session) reportSkipped(out *Outcome) {
 	result := out.Result
 	doubts := doubtsOfListings(out)
+	doubts.addUnreadOutputs(out)
 	reasons := skipReasons(out, doubts)
 	files := 0
 	for i := range result.Sources {
@@ -70,7 +71,9 @@ func skipReasons(out *Outcome, doubts listingDoubts) map[string][]evidence.Reaso
 	}
 
 	for _, name := range unrecognizedSources(out) {
-		reasons[name] = append(reasons[name], evidence.NotRecognized)
+		if doubts[evidence.Skip{Source: name, Reason: evidence.ToolOutputUnread}] == nil { // that says more
+			reasons[name] = append(reasons[name], evidence.NotRecognized)
+		}
 	}
 	for _, name := range plainJSONSources(out.Result) {
 		reasons[name] = append(reasons[name], evidence.PlainJSON)

@@ -201,7 +201,7 @@ func TestCLIOutput_Findings(t *testing.T) {
 		{"a removed terminator", strings.Replace(invalid, "false", "true", 1), "", ""},
 		{"an unanswered validation", strings.Replace(invalid, "InvalidBadState", "Unknown", 1), "", evidence.NotValidated},
 		{"an unfinished validation", strings.TrimSuffix(allValid, "$\n"), "", evidence.NothingChecked},
-		{"another tool", outage + "$ nc -vz localhost 6262\nConnection succeeded!\n", evidence.OfflineRouters, evidence.ToolOutputUnread},
+		{"another tool", outage + "$ nc -vz localhost 6262\nConnection timed out\n", evidence.OfflineRouters, evidence.ToolOutputUnread},
 		{"the guide", guide + orphan + cli("advisor.txt")[strings.Index(cli("advisor.txt"), "ERROR"):], "", ""},
 		{"beside log lines", log + cli("advisor.txt"), "", ""},
 		{"the administrator alone", strings.Replace(orphan, "laptop", "Default Admin", 1), "", evidence.NothingChecked},
