@@ -47,8 +47,13 @@ func parseGrepMatch(line []byte, index int) (grepMatch, bool) {
 	if _, isTime := parseTimeOfDay(line[len(m[0])-len(m[3])-1:]); isTime && m[3] != nil { // a.log:09:14:07
 		m[3] = nil
 	}
-	number, err := strconv.Atoi(string(m[1]) + string(m[3]))
-	return grepMatch{file: string(m[2]), numbered: err == nil, offset: number - index}, true
+
+	match := grepMatch{file: string(m[2])}
+	if number, err := strconv.Atoi(string(m[1]) + string(m[3])); err == nil {
+		match.numbered = true
+		match.offset = number - index
+	}
+	return match, true
 }
 
 // prefixAt returns the prefix of the line with the given index in the group of m, with separator after each part.
@@ -126,7 +131,7 @@ func looksLikeGrepContext(line []byte) bool {
 	return false
 }
 
-// grepContextReader gives each context line the prefix of a match, and blanks the lines between the groups.
+// grepContextReader gives each context line the prefix of a match.
 type grepContextReader struct {
 	reshapeReader
 	lines *bufio.Reader
@@ -148,27 +153,26 @@ func (g *grepContextReader) convertGroup() error {
 	for size := 0; size < maxGrepGroupBytes && err == nil && !ended; {
 		var line []byte
 		line, err = g.lines.ReadBytes('\n')
-		if ended = string(bytes.TrimRight(line, "\r\n")) == grepSeparator; ended {
-			line = []byte("\n")
-		}
+		ended = string(bytes.TrimRight(line, "\r\n")) == grepSeparator
 		group = append(group, line)
 		size += len(line)
 	}
 
-	matches := map[string]grepMatch{} // by file
+	matches := map[grepMatch]bool{}
 	for i, line := range group {
 		if m, ok := parseGrepMatch(line, g.index+i); ok {
-			if _, seen := matches[m.file]; !seen {
-				matches[m.file] = m
-			}
+			matches[m] = true
 		}
 	}
 	if g.last != nil {
-		matches[g.last.file] = *g.last
+		matches[*g.last] = true
 	}
 
 	for _, line := range group {
-		g.convertLine(line, matches)
+		if m, ok := matchOfContext(line, g.index, matches); ok {
+			copy(line, m.prefixAt(g.index, ':'))
+			g.last = &m
+		}
 		g.out = append(g.out, line...)
 		g.index++
 	}
@@ -178,18 +182,27 @@ func (g *grepContextReader) convertGroup() error {
 	return err
 }
 
-// convertLine replaces the hyphens in the prefix of line if it is the context of one of matches. The shortest name
-// decides, because a context line such as "a.log-panic: …" looks like a match in a file with a longer name.
-func (g *grepContextReader) convertLine(line []byte, matches map[string]grepMatch) {
-	for end, c := range line[:min(len(line), maxPrefixBytes)] {
+// matchOfContext returns the match whose context is the line with the given index. The shortest name decides, because a
+// context line such as "a.log-panic: …" looks like a match in a file with a longer name.
+func matchOfContext(line []byte, index int, matches map[grepMatch]bool) (grepMatch, bool) {
+	head := line[:min(len(line), maxPrefixBytes)]
+	if end := bytes.IndexAny(head, " {"); end >= 0 {
+		head = head[:end]
+	}
+
+	for end, c := range head {
 		if end > 0 && c != '-' {
 			continue
 		}
-		m, ok := matches[string(line[:end])]
-		if ok && m.isContext(line, g.index) {
-			copy(line, m.prefixAt(g.index, ':'))
-			g.last = &m
-			return
+
+		file := string(head[:end])
+		digits, _, _ := bytes.Cut(bytes.TrimPrefix(head[end:], []byte("-")), []byte("-"))
+		number, _ := strconv.Atoi(string(digits))
+		for _, m := range []grepMatch{{file: file, numbered: true, offset: number - index}, {file: file}} {
+			if matches[m] && m.isContext(line, index) {
+				return m, true
+			}
 		}
 	}
+	return grepMatch{}, false
 }

@@ -93,6 +93,7 @@ func savedLayouts() map[string]string {
 		"zeros at the end":     savedLines(strings.Clone) + zeros,
 		"grep -C":              savedGrep("logs/ctrl-1.log", false, savedRecord),
 		"grep -nC":             savedGrep("ctrl1", true, savedRecord),
+		"grep -hC":             savedGrep("", false, savedRecord),
 		"grep -hnC":            savedGrep("", true, syslog),
 		"grep -C of syslog":    savedGrep("/var/log/syslog", false, syslog),
 
@@ -155,8 +156,9 @@ func TestGrepContext_ReadsLikeMatches(t *testing.T) {
 	for name, c := range map[string]struct{ text, want string }{
 		"a colon in the context":  {"a.log-panic: x\na.log:y\na.log-z\n", "a.log:panic: x\na.log:y\na.log:z\n"},
 		"times before the text":   {"a.log-09:14:07 x\na.log:09:14:08 y\n", "a.log:09:14:07 x\na.log:09:14:08 y\n"},
-		"a rotated file":          {"a.log-x\na.log:y\n--\na.log-2026-x\na.log-2026:y\n", "a.log:x\na.log:y\n\na.log-2026:x\na.log-2026:y\n"},
+		"a rotated file":          {"a.log-x\na.log:y\n--\na.log-2026-x\na.log-2026:y\n", "a.log:x\na.log:y\n--\na.log-2026:x\na.log-2026:y\n"},
 		"numbers and dates":       {"7-2026-11-22 x\n8:2026-11-22 y\n2026-11-22 z\n", "7:2026-11-22 x\n8:2026-11-22 y\n2026-11-22 z\n"},
+		"no group separator":      {"a-1-x\na:2:y\na-8-x\na:9:y\n", "a:1:x\na:2:y\na:8:x\na:9:y\n"},
 		"a late first match":      {long + "a.log:y\n", strings.ReplaceAll(long, "a.log-", "a.log:") + "a.log:y\n"},
 		"matches of similar logs": {"r:x\nr-2:y\nr-2:z\nr:x\n", "r:x\nr-2:y\nr-2:z\nr:x\n"},
 		"a rotated file's match":  {"a.log:x\na.log-20261122:y\n", "a.log:x\na.log-20261122:y\n"},

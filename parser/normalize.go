@@ -12,6 +12,10 @@ var nonBreakingSpace = []byte("\u00a0")
 // normalize removes color codes from a line and replaces non-breaking spaces. Either may have hidden a literal from the
 // filter, so it runs the filter again. Once a line has needed this, the fast path is off for the rest of the source.
 func (a *recordAssembler) normalize(p []byte, info *lineInfo) []byte {
+	if string(p) == grepSeparator { // as good as a blank line
+		return nil
+	}
+
 	hasBareColor := bareColorCodeLen(p) > 0 // web pages drop the escape character but keep the rest of a color code
 	hasColors := hasBareColor || bytes.IndexByte(p, 0x1b) >= 0
 	if !hasColors && !hasNonBreakingSpace(p) {

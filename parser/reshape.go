@@ -44,8 +44,8 @@ type layout struct {
 	restore func(io.Reader) io.Reader
 
 	// splitsFields is set if a line does not show what its values are: a cell lacks the name of its column, a word
-	// continues on the next line, or a file's name runs into the text. Redaction could not judge such a line, so ReadRaw
-	// restores the records too.
+	// continues on the next line, or a file's name runs into the text. Redaction could not judge such a line, so
+	// ReadRaw restores the records too.
 	splitsFields bool
 }
 
