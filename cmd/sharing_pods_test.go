@@ -70,8 +70,11 @@ func TestBundle_PodLosesItsReleaseAndStaysOneNode(t *testing.T) {
 		return log
 	}
 
-	for _, deployment := range []string{"quokka-ziti-router", "quokka-eastern-europe-ziti-router", "quokka-edge"} {
-		pod := deployment + "-7c9d6b8f54-x2lqw"
+	const hashes = "-7c9d6b8f54-x2lqw"
+	for _, pod := range []string{
+		"quokka-ziti-router" + hashes, "quokka-eastern-europe-ziti-router" + hashes, "quokka-edge" + hashes,
+		"quokka-ziti-router-0", "quokka-ziti-router-x2lqw",
+	} {
 		input := sharingFixture{files: map[string]string{pod + "-previous.log": logAt(10), pod + ".log": logAt(11)}}.write(t)
 		ticket := filepath.Join(t.TempDir(), "ticket.tar.gz")
 		expectExit(t, exitOK, "bundle", input, "-o", ticket)

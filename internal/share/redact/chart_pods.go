@@ -18,8 +18,10 @@ var (
 		`^(?:([\w.-]+)-)?(ziti-(?:controller|router)\d{0,3}(?:-\d{1,3})?)(?:-([\w-]+))??(` + podHashes + `)([-_.].*)?$`)
 	podHashesPattern = newLazyRegexp(`^` + podHashes + `\b`)
 
-	// deploymentPodPattern captures the deployment in the name of its pod, or of a file that is named after that.
-	deploymentPodPattern = newLazyRegexp(`^([a-z0-9][a-z0-9.-]*)` + podHashes + `\b`)
+	// workloadPodPattern matches the name of a pod at the start of a file's name. It captures the name of a deployment,
+	// or else that of a DaemonSet or StatefulSet.
+	workloadPodPattern = newLazyRegexp(`^(?:([a-z0-9][a-z0-9.-]*)` + podHashes +
+		`|([a-z0-9][a-z0-9.-]*-ziti-[a-z-]+)-(?:0|` + podHashChar + `{5}))\b`)
 )
 
 // mayKeepPodNames reports whether the mode keeps the program and the hashes, and no configured name includes a program.
@@ -109,17 +111,17 @@ func (r *Redactor) isInPublicPod(s string, from, to int) bool {
 	return r.isPublicPod(s[start:end])
 }
 
-// isPrivatePod reports whether name starts with that of a pod whose deployment has a word that is not in the
+// isPrivatePod reports whether name starts with that of a pod whose workload has a word that is not in the
 // dictionary, such as the name of a Helm release.
 func (r *Redactor) isPrivatePod(name string) bool {
-	m := deploymentPodPattern.get().FindStringSubmatch(name)
-	return m != nil && !r.isCommonText(m[1])
+	m := workloadPodPattern.get().FindStringSubmatch(name)
+	return m != nil && !r.isCommonText(m[1]+m[2])
 }
 
 // declarePod declares the pod with which name starts. It is replaced before anything else, which could take a host from
 // within it and leave the rest.
 func (r *Redactor) declarePod(name string) {
-	pod := deploymentPodPattern.get().FindString(name)
+	pod := workloadPodPattern.get().FindString(name)
 	if class := r.classAtLevel(Pod); !r.isExempt(class, pod) {
 		r.Declare(class, pod)
 		r.compoundIndex.add(pod)

@@ -1,6 +1,9 @@
 package redact
 
-import "strings"
+import (
+	"strconv"
+	"strings"
+)
 
 // In a typed command or in prose, a long number may be a password, a one-time code or a phone number. Like an unknown
 // word, it is replaced unless something explains it. OpenZiti's own records are judged by their structure instead.
@@ -9,10 +12,12 @@ const (
 	minUnknownDigits = 6 // longer than a port
 
 	// labelSuffixes may end a longer label, as in lastIndex, whereas labelWords must stand alone.
-	labelSuffixes = `pid|uid|gid|index|idx|size|byte|length|limit|offset|time|timeout|stamp|usec|nofile|max|errno`
+	labelSuffixes = `pid|uid|gid|index|idx|size|byte|length|limit|offset|time|timeout|stamp|[nu]sec|nofile|max|` +
+		`errno`
 	labelWords    = `count|process|kill|goroutine|thread|tid|term|entry|sector|block|inode|ino|page|line|len|capacity|` +
 		`seq|serial|since|until|tail|min|total|used|free|available|usage|failcnt|rss|ttl|version|build|revision|` +
-		`status|error|(?:exit|error|status|return) code|chown|file|expected|got|wanted`
+		`status|error|(?:exit|error|status|return) code|chown|file|expected|got|wanted|port|applied|commit|committed|` +
+		`(?:memory|tasks|limit)[a-z]+|(?:net|fs|vm|kernel)\.[\w.-]+`
 )
 
 var (
@@ -26,25 +31,33 @@ var (
 		`\d{6,}`,
 	}, "|"))
 
+	// labeledPhonePattern matches a line of a signature, such as "Mobile: +1 (202) 555-0143".
+	labeledPhonePattern = newLazyRegexp(`(?i)\b(?:(?:tele)?phone|mobile|fax|tel): *([+(\d][\d ().-]{5,}\d)`)
+
 	// numberLabelPattern matches a text, in lowercase, that ends in the label of a count, a size, a time or an ID.
 	numberLabelPattern = newLazyRegexp(`(?:` + strings.Join([]string{
 		`(?:` + labelSuffixes + `|(?:^|[^a-z])(?:` + labelWords + `))(?:es|s)?(?: is| was| of)?[ =:#'"(]*`,
-		`\w\[|range \[:?|/proc/|[├└]─ *`,     // ziti[1234567], and a process in systemctl status
-		`\b(?:ps|top|lsof) -p |\bkill -\w+ `, // a PID
-		`\d:\d\d:\d\d[.\d]* +`,               // a thread in a line's header
-		`\b0x[0-9a-f]+ +`,                    // a dump of memory
+		`\w\[|range \[:?|/proc/|[├└]─ *`,                 // ziti[1234567], and a process in systemctl status
+		`\b(?:ps|top|lsof) -p |\bkill -\w+ |\btask \S+:`, // a PID
+		`\d:\d\d:\d\d\.\d+ +`,                            // a thread in a line's header
+		`\b0x[0-9a-f]+ +`,                                // a dump of memory
 	}, "|") + `)$`)
 
 	// numberUnitPattern matches a text that starts with a unit, or with what is counted.
 	numberUnitPattern = newLazyRegexp(`^(?: ?(?:%|[kKMGT]i?B\b)| (?i:bytes?|bits|[nuµm]?s|\w*seconds|secs?|minutes|` +
 		`times|lines|entries|records|files|pages|blocks|packets|messages|events|errors|connections|circuits|dials|` +
-		`requests|attempts|goroutines|sessions|identities|services|terminators|more|in use|of)\b)`)
+		`requests|attempts|goroutines|sessions|identities|services|terminators|more|in use|of \d+)\b|` +
+		`/[a-z]| (?:/|ziti|zrok))`) // and a PID before its program, as netstat and pgrep print it
 
 	// timeNumberPattern matches a Unix time up to 2033, or a date since 2020 with an optional time.
 	timeNumberPattern = newLazyRegexp(`^(?:1[5-9]\d{8}(?:\d{3}){0,3}|20[23]\d[01]\d[0-3]\d(?:\d{4}|\d{6})?)$`)
 
 	// tableRowPattern matches a row of ls -l, du, df, free or ps, whose numbers are explained by their column.
 	tableRowPattern = newLazyRegexp(`^[-dl][-rwxsStT]{9}|^\d+\t|\S(?: {2,}|\t)\S.*(?: {2,}|\t)\S|^\S.* \d+% /`)
+
+	// raftWordPattern and privateWordPattern match a word that says what the other numbers of its line are.
+	raftWordPattern    = newLazyRegexp(`(?i)\b(?:raft|index|indexes|applied)\b`)
+	privateWordPattern = newLazyRegexp(`(?i)\b(?:codes?|pin|pass\w*|t?otp|mfa|phone|tel|mobile|call|typed)\b`)
 )
 
 // redactFreeNumbers replaces the phone numbers and the unexplained long numbers in a line that is not a record.
@@ -55,7 +68,7 @@ func (r *Redactor) redactFreeNumbers(line string) string {
 
 	start := payloadStart(line)
 	text := line[start:]
-	isTableRow := tableRowPattern.get().MatchString(text) && commandStart(line) < 0
+	isAboutCounts := holdsCounts(text) && commandStart(line) < 0
 
 	sp := splicer{src: text}
 	for _, m := range freeNumberPattern.findAll(text) {
@@ -65,8 +78,8 @@ func (r *Redactor) redactFreeNumbers(line string) string {
 			continue
 		}
 
-		isInColumn := isTableRow && strings.Trim(number, "0123456789 ") == ""
-		if isInColumn || isExplainedNumber(text[:from], number, text[to:]) {
+		isCount := isAboutCounts && strings.Trim(number, "0123456789 ") == ""
+		if isCount || isExplainedNumber(text[:from], number, text[to:]) {
 			continue
 		}
 
@@ -79,6 +92,30 @@ func (r *Redactor) redactFreeNumbers(line string) string {
 		sp.replace(from, to, r.aliases.aliasFor(Word, number))
 	}
 	return line[:start] + sp.finish()
+}
+
+// redactLabeledPhones replaces a whole number after its label. Read as a key and a value, it would lose only its first
+// group of digits.
+func (r *Redactor) redactLabeledPhones(line string) string {
+	if !hasManyDigits(line) || !hasPhoneKeyword(line) {
+		return line
+	}
+	return r.replaceMatches(line, labeledPhonePattern, func(v string) string { return r.replaceValue(Phone, v) })
+}
+
+// holdsCounts reports whether a line is a row of a table or is about Raft's log, and names no secret or phone.
+func holdsCounts(text string) bool {
+	if privateWordPattern.get().MatchString(text) {
+		return false
+	}
+	return tableRowPattern.get().MatchString(text) || raftWordPattern.get().MatchString(text)
+}
+
+// isRoundSize reports whether number is a multiple of a memory page, as the bare output of ulimit or a cgroup is.
+func isRoundSize(number string) bool {
+	const pageBytes = 4096
+	n, err := strconv.ParseUint(number, 10, 64)
+	return err == nil && number[0] != '0' && n%pageBytes == 0
 }
 
 // hasManyDigits reports whether s has minUnknownDigits digits with nothing but a phone number's punctuation among them.
@@ -110,8 +147,8 @@ func standsAlone(s string, from, to int) bool {
 
 // isExplainedNumber reports whether number is a time, or has a label or a unit.
 func isExplainedNumber(before, number, after string) bool {
-	const maxLabel = 24
-	return timeNumberPattern.get().MatchString(number) ||
+	const maxLabel = 48
+	return timeNumberPattern.get().MatchString(number) || isRoundSize(number) ||
 		numberLabelPattern.get().MatchString(lowerASCII(before[max(0, len(before)-maxLabel):])) ||
 		numberUnitPattern.get().MatchString(after[:min(len(after), maxLabel)])
 }

@@ -42,7 +42,8 @@ func (r *Redactor) appendRedacted(dst []byte, s string) []byte {
 		return out
 	}
 
-	out := r.redactUnknownWords(r.redactFreeNumbers(r.redactNumberedArguments(r.redactUntilStable(s, 0))))
+	out := r.redactUntilStable(r.redactLabeledPhones(s), 0)
+	out = r.redactUnknownWords(r.redactFreeNumbers(r.redactNumberedArguments(out)))
 	for i := 0; i < 3 && r.mode >= Strict; i++ { // replacing a word such as "build" can expose an address
 		next := r.redactUnknownWords(r.redactUntilStable(out, 0))
 		if next == out {

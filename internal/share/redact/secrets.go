@@ -8,8 +8,8 @@ import (
 var awsKeyPattern = newLazyRegexp(`\b(?:AKIA|ASIA|ABIA|AROA|AIDA)[A-Z0-9]{16}\b`)
 
 // numericSecretPattern matches "PIN is 7319" and "MFA code 731 904".
-var numericSecretPattern = newLazyRegexp(`(?i)\b(?:pass(?:word|code|phrase)|pin|t?otp|mfa|2fa)(?: code)?(?: is| was)?:? ` +
-	`(\d{3}[ -]\d{3}|\d{4,})(?:[.:-]?(?:\s|$)|[,;)"'])`)
+var numericSecretPattern = newLazyRegexp(`(?i)\b(?:pass(?:word|code|phrase)|pin|t?otp|mfa|2fa)(?: code)?` +
+	`(?: is| was)?:? (\d{3}[ -]\d{3}|\d{4,})(?:[.:-]?(?:\s|$)|[,;)"'])`)
 
 // secretCondition is an additional test that a pattern's match must pass to count as a secret.
 type secretCondition uint8
