@@ -97,6 +97,15 @@ func TestPlan_InnerErrorDecides(t *testing.T) {
 				"2026-03-03T10:00:00Z is after 2026-03-01T00:00:00Z")),
 			want: []string{"network's operator", "s_client"}, wantNot: []string{"ziti-controller", "Reissue", "reissue"},
 		},
+		"the reader's proxy refuses": {
+			files:   oneLog(routerCannotConnect(hosted, "proxyconnect tcp: dial tcp 10.0.0.5:3128: connect: connection refused")),
+			want:    []string{"proxy setting"},
+			wantNot: []string{"NetFoundry", "ziti-controller"},
+		},
+		"a name that only contains the provider's": {
+			files:   oneLog(routerCannotConnect(hosted+".corp.test", "dial tcp 192.0.2.8:443: i/o timeout")),
+			wantNot: []string{"NetFoundry"},
+		},
 		"zrok's request is refused": {
 			files: automation("dial tcp 192.0.2.8:1280: connect: connection refused"),
 			want:  []string{"OpenZiti controller is running"}, wantNot: []string{"credentials"},
@@ -129,8 +138,12 @@ func TestPlan_RepairsLastInContainers(t *testing.T) {
 		},
 		"the chart's CA": {
 			files: oneLog(routerCannotConnect("ctrl.test", `x509: certificate signed by unknown authority (possibly because of `+
-				`\"x509: ECDSA verification failure\" while trying to verify candidate authority certificate \"c1-edge-root\")`)),
+				`\"x509: ECDSA verification failure\" while trying to verify candidate authority certificate \"ziti-controller1-edge-root\")`)),
 			flags: []string{"--verbose"}, want: []string{"kubectl"},
+		},
+		"a host that is named like a CA": {
+			files:   oneLog(routerCannotConnect("acme-edge-root", "dial tcp 192.0.2.8:443: connect: connection refused")),
+			wantNot: []string{"kubectl"},
 		},
 		"a missing pod":     {files: refused, flags: kubernetes, want: []string{"why the pod is missing", "--replicas=1"}},
 		"a stopped service": {files: refused, flags: docker, wantNot: []string{" pod"}},

@@ -59,8 +59,8 @@ recipes:
       - do: Compare the token with the signer.
         command: ziti edge list ext-jwt-signers -j
         expect: >-
-          an enabled signer whose `issuer` equals `iss`, whose `audience` is in `aud`, and whose `claimsProperty` names
-          a claim. With a `certPem`, the `kid` must match too.
+          an enabled signer whose `issuer`, `audience`, `claimsProperty` and any `kid` match the token's `iss`, `aud`,
+          claims and `kid`. Any difference is a fault.
 
   - id: recipe-correct-signer
     title: Correct a setting of an external JWT signer

@@ -122,7 +122,6 @@ signatures:
         expect: '`infinity` for a limit that is not set.'
         run-on: the affected host
       - repair: >-
-          >-
           Raise the memory limit in its unit, its Compose file or its release's values, or else add memory to the host. Then
           start the process.
       - prevent: >-

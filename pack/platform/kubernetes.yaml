@@ -598,7 +598,7 @@ signatures:
           use `cluster.mode: cluster-migrate`, or the old data will not be imported.
       - case: the mode did not change
         repair: Give the old volume a new claim, and switch the release to it. A Released volume still has its data.
-        command: zlog rules show recipe-rebind-volume --installation kubernetes
+        command: zlog rules show recipe-rebind-volume
         warning: do not delete any PV or PVC; it may hold the only copy of the data.
       - case: the mode did not change
         repair: Start the controller.

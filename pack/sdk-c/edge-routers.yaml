@@ -76,7 +76,7 @@ signatures:
         for: [connect-fails, not loopback]
         risky: true
       - case: a proxy, ingress or load balancer is in front of the router
-        repair: Make it pass TLS through (in HAProxy, TCP mode without `ssl` on `bind`), without the PROXY protocol.
+        repair: Make it pass TLS through (SSL passthrough; in HAProxy, TCP mode without `ssl` on `bind`), without the PROXY protocol.
         if: {text: [eof, end of file, connection reset, application protocol]}
         for: [proxied, not loopback]
       - case: the test succeeds, and a `tlsuv` error precedes this one

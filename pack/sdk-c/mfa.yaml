@@ -75,7 +75,7 @@ signatures:
     capture:
       action: {field: text, regex: '"Action":"(\w+)"'}
       why: {field: text, regex: '"Error":"([^"]+)"'}
-    retried: {once: true, success: [client-mfa-event-succeeded]}
+    retried: {once: true, subject: [action], success: [client-mfa-event-succeeded]}
     meaning: The MFA operation {action|that the user requested} failed with "{why|an error}".
     steps:
       - repair: Check in the app that the identity is connected, and repeat the operation with a current code.
@@ -97,6 +97,8 @@ signatures:
     program: edge-tunnel
     when:
       - {msg: UI-DataClient-read-event, text: {regex: '"Op":"mfa".*"Successful":true'}}
+    capture:
+      action: {field: text, regex: '"Action":"(\w+)"'}
     meaning: An MFA enrollment, verification or removal succeeded.
     samples:
       match:

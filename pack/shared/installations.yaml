@@ -9,7 +9,7 @@ installations:
   # are for users' rules.
   targets:
     - {run-on: "the affected host|this host|its host|the host that wrote the line|this computer|the host of the program|where the program runs"}
-    - {component: controller, run-on: "(?:the|this) controller's (?:host|machine)|the controller(?: that logged the message)?", commands: 'ziti-controller|ziti agent (?:cluster|controller)|DATADIR|@pki |@set-(?:advertised-address|controller-sans|spiffe-id|root-issuer)|-chart-certificate|@back-up-secrets|@switch-claim'}
+    - {component: controller, run-on: "(?:the|this) controller's (?:host|machine)|the controller(?: that logged the message)?", commands: 'ziti-controller|ziti agent (?:cluster|controller)|DATADIR|@pki |@set-(?:advertised-address|controller-sans|spiffe-id|root-issuer)|-chart-certificate|@back-up-secrets'}
     - {component: router, run-on: "the router(?:'s (?:host|machine))?", commands: 'ziti-router|@set-router-sans|@set-link-listener|@set-controller-endpoint|@restart-at-endpoint'}
     - {component: tunneler, run-on: "the (?:client|tunneler|tunneler's (?:host|machine)|client's machine)(?: \\(.*\\))?", commands: ziti-edge-tunnel|-Service ziti}
   local: "(?:the (?:client|device|host|zrok host|sharing host|dialing host|(?:tunneler|application)'s host|host that runs the \\w+|host with the PKI directory)(?: \\(.*\\))?)?"
@@ -59,7 +59,7 @@ installations:
       borrows: docker # the same images, and the same log files where Docker is the runtime
       # What shows the controller's chart in any log: the names of its Services, which are in its certificates and which
       # other nodes dial, the common names of those certificates, and the lines of its init containers.
-      certificates: '(?:valid for:? \[?(?:[\w.*:-]+,? )*|lookup |tls:)[\w-]+-(?:ctrl|client|mgmt)\.[\w-]+\.svc\b|\w-(?:ctrl-plane-(?:root|intermediate|(?:client-)?identity)|(?:edge|web)-root|web-(?:intermediate|identity)|edge-signer)(?:[^\w./-]|$)|INFO: (?:noop because BoltDB exists|initializing Ziti (?:Controller|Cluster)|cluster already initialized - marker|already joined cluster - marker)'
+      certificates: '(?:valid for:? \[?(?:[\w.*:-]+,? )*|lookup |tls:)[\w-]+-(?:ctrl|client|mgmt)\.[\w-]+\.svc\b|(?:^|[^\w./-])[\w-]*(?:\w-ctrl-plane-(?:root|intermediate|(?:client-)?identity)|ziti-controller[\w-]*-(?:(?:edge|web)-root|web-(?:intermediate|identity)|edge-signer))(?:[^\w./-]|$)|INFO: (?:noop because BoltDB exists|initializing Ziti (?:Controller|Cluster)|cluster already initialized - marker|already joined cluster - marker)'
       hostnames: '[\w-]\.[\w-]+\.svc(?:\.cluster\.local)?\.?(?::\d+)?$'
       # A tunneler's identity file is named after the release and the chart.
       pattern: '\bnodeId\W{1,3}[\w-]+-ctrl-plane-(?:client-)?identity\b|/etc/ziti/config/(?:ziti-router\.yaml|endpoints|[\w.-]+\.(?:cert|cas|key)\b)|/etc/ziti/(?:ziti-controller\.yaml|ctrl-plane-|edge-signer/|web-(?:client-)?identity/)|/persistent/(?:raft|ctrl|cluster\.)|/ziti-edge-tunnel/[\w.-]*ziti-(?:host|edge-tunnel)[\w.-]*-identity\.|\b(?:Liveness|Readiness|Startup) probe failed: |Back-off restarting failed container|Error: (?:INSTALLATION|UPGRADE) FAILED: '

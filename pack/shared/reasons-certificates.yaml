@@ -396,7 +396,7 @@ reasons:
       - check: Check that the client dials the intended port, and that it is configured with a certificate.
         if: {except-for: [controller, router]}
       - case: a load balancer or proxy terminates TLS
-        repair: Switch it to TLS passthrough (in HAProxy, TCP mode without `ssl` on `bind`).
+        repair: Switch it to TLS passthrough (SSL passthrough; in HAProxy, TCP mode without `ssl` on `bind`).
         warning: this change drops every connection through that device.
       - case: the client has no certificate
         repair: Give it the identity file that its enrollment created.

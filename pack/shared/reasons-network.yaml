@@ -483,9 +483,19 @@ reasons:
         run-on: '{.at|the affected host}'
         for: dns-fails
       - case: the name is misspelled or outdated
+        repair: >-
+          Put the right one in `ctrl.endpoint`, as `tls:HOST:PORT`, move the router's endpoints file aside, which overrides
+          that, and restart the router.
+        command: '@restart-at-endpoint'
+        run-on: '{.at|the affected host}'
+        warning: restarting drops all connections through this router.
+        if: {text: [connecting ctrl, 'u{reconnecting']}
+        for: dns-fails
+      - case: the name is misspelled or outdated
         repair: Correct the configuration and restart the process.
         run-on: '{.at|the affected host}'
         warning: restarting drops all connections through this process.
+        if: {not-text: [connecting ctrl, 'u{reconnecting']}
         for: dns-fails
       - case: it resolves on other hosts
         repair: Restore this host's network or VPN connection, or give it a DNS server that has the name.
@@ -759,27 +769,27 @@ reasons:
         check: look for the process in that product's log.
       - cause: On Windows, Hyper-V, WSL or Docker has reserved a range that includes the port.
         check: run `netsh int ipv4 show excludedportrange protocol=tcp`.
-        if: {not-text: [connectex, dial tcp, dial udp, 'ctrl[']}
+        if: {not-text: [connectex, 'ctrl[']}
       - cause: Another process has exclusive use of the port.
         check: run `netstat -ano`.
-        if: {not-text: [connectex, dial tcp, dial udp, 'ctrl[']}
+        if: {not-text: [connectex, 'ctrl[']}
     steps:
       - check: Check whether the Windows firewall, antivirus software or a VPN client's kill switch blocks this executable.
         run-on: '{.at|the affected host}'
-        if: {not-text: [listen, bind]}
+        if: {not-text: [listen]}
       - check: Check whether the port is in a reserved range.
         command: netsh int ipv4 show excludedportrange protocol=tcp
         expect: no range that includes the port.
         run-on: '{.at|the affected host}'
-        if: {text: [listen, bind]}
+        if: {text: [listen]}
       - case: it is reserved
         repair: Choose a port outside those ranges, and update the advertised address.
         warning: moving a controller's port locks out enrolled routers and clients until they are reconfigured.
-        if: {text: [listen, bind]}
+        if: {text: [listen]}
       - case: another VPN client is running
         repair: Exempt this executable in it, or quit it.
         warning: stopping a VPN client drops its connections, possibly including your session to this host.
-        if: {not-text: [listen, bind]}
+        if: {not-text: [listen]}
       - case: the firewall or antivirus software blocks it
         repair: Add an exception for this executable.
         warning: do not disable the protection; exempt only this executable.
@@ -788,4 +798,4 @@ reasons:
         repair: >-
           Use another port if `netstat -ano` shows a process on it, or `netsh int ipv4 show excludedportrange protocol=tcp`
           a range that includes it.
-        if: {not-text: [connectex, dial tcp, dial udp, 'ctrl[']}
+        if: {not-text: [connectex, 'ctrl[']}

@@ -84,7 +84,7 @@ reasons:
         expect: a certificate if the port needs `https://` or `tls:`, and `wrong version number` if it serves plaintext.
         run-on: '{.at|the affected host}'
       - case: a proxy, ingress or load balancer serves plain HTTP there
-        repair: Make it pass TLS through (in HAProxy, TCP mode without `ssl` on `bind`).
+        repair: Make it pass TLS through (SSL passthrough; in HAProxy, TCP mode without `ssl` on `bind`).
         if: {not-text: [processConn, handshake error from, HTTP request to an HTTPS server]}
         for: proxied
       - case: otherwise
@@ -130,7 +130,7 @@ reasons:
         run-on: the client
         for: tls-fails
       - case: a proxy, ingress or load balancer answers there
-        repair: Make it pass TLS through (in HAProxy, TCP mode without `ssl` on `bind`).
+        repair: Make it pass TLS through (SSL passthrough; in HAProxy, TCP mode without `ssl` on `bind`).
         if: {not-text: [processConn, handshake error from, 'tls: client offered', supported by both]}
         for: proxied
       - case: an OpenZiti server accepts only one

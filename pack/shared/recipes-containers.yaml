@@ -73,14 +73,6 @@ actions:
       - {in: kubernetes, command: '@restart {unit}', note: Change the files on the pod's volume; an edit elsewhere in it is lost.}
       - {in: windows, command: '@restart {unit}'}
 
-  - name: switch-claim
-    forms:
-      - in: kubernetes
-        command: |-
-          kubectl -n {namespace|the namespace} annotate --overwrite pvc {claim|the present volume claim} \
-            helm.sh/resource-policy=keep &&
-          @set-values ziti-controller --set persistence.existingClaim={earlier-claim|ziti-restored or the Bound claim}
-
   - name: trust-ca # in the system's trust store, as Debian and Ubuntu have it
     does: restart
     args: [unit]
@@ -116,8 +108,8 @@ recipes:
     steps:
       - check: Find out why the pod is missing.
         expect: >-
-          0/0 ready and no pod, if it was scaled down. If a pod is Pending, evicted or crashing, scaling changes nothing, so
-          repair what its events show instead.
+          0/0 ready, if it was scaled down. Scaling does not help a Pending, evicted or crashing pod, so repair what its
+          events show.
 
   - id: recipe-mount-file
     title: Make a file visible in a container
@@ -149,8 +141,8 @@ recipes:
       - check: Find the earlier volume.
         command: kubectl get pv
         expect: >-
-          one whose CLAIM is the controller's earlier claim. If it is Bound in this namespace, skip the next step, and use
-          that claim. Without one, stop here.
+          one with the controller's earlier CLAIM. If it is Bound in this namespace, skip the next step. Without one, stop
+          here.
       - repair: Keep the Released volume from being deleted, and bind it to a new claim.
         command: |-
           vi claim.yaml &&
@@ -170,6 +162,11 @@ recipes:
             resources: {requests: {storage: <its capacity>}}
       - repair: If the release's CA is new, restore all of its Secrets from your copy now, because the next step starts the pod.
       - repair: Keep the present claim, which Helm would delete, and switch the release to the earlier volume.
-        command: '@switch-claim'
-        run-on: "{node|the controller's host}"
+        command: |-
+          kubectl -n {namespace|the namespace} annotate --overwrite pvc {claim|the present volume claim} \
+            helm.sh/resource-policy=keep &&
+          helm -n {namespace|the namespace} upgrade {release|the Helm release} openziti/ziti-controller \
+            --version {chart-version|its chart version from helm list} --reuse-values \
+            --set persistence.existingClaim={earlier-claim|ziti-restored or the Bound claim}
+        run-on: a host with kubectl access
         warning: this restarts the controller. Whatever was created since the loss stays in the present volume.

@@ -55,7 +55,7 @@ recipes:
         if: {only-for: [kubernetes]}
       - case: a proxy or load balancer is in front of {peer|the peer}
         repair: >-
-          Make it pass TLS through (in HAProxy, TCP mode without `ssl` on `bind`) for {host|that hostname}, to the listening port of
+          Make it pass TLS through (SSL passthrough; in HAProxy, TCP mode without `ssl` on `bind`) for {host|that hostname}, to the listening port of
           {peer|the peer}, without the PROXY protocol.
         warning: reconfiguring it can drop every connection through it. Do not trust the CA that arrives.
       - case: the name or the port leads to another server

@@ -77,7 +77,7 @@ func (s *Scope) EndFor(claim diagnosis.Claim) time.Time {
 	return cmp.Or(s.End(claim.Nodes[0]), s.End(""))
 }
 
-// GaveUp reports whether a command exited with an error of the Go SDK, whose rules describe a client that keeps running.
+// GaveUp reports whether a command exited with an error of the Go SDK, whose rules describe a running client.
 func (c *Candidate) GaveUp() bool {
 	return c.FailedCommand && c.Signature != nil && c.Signature.Program == "sdk"
 }

@@ -17,10 +17,14 @@ func (d *draft) leaveToOperator() {
 
 	line := d.Finding.LastLine().Text
 	host := d.set.ValueIn("hosted", line)
-	if host == "" {
+	mayDialOwnNode := d.Layer == diagnosis.LinkLayer || d.Layer == diagnosis.BackendLayer
+	if host == "" || mayDialOwnNode {
 		return
 	}
-	values := map[string]string{"host": host, "port": d.set.ValueIn("hostedport", line)}
+
+	values := map[string]string{
+		"host": host, "port": d.set.ValueIn("hostedport", line), "diverted": d.set.ValueIn("diverted", line),
+	}
 
 	if reason := d.set.InnermostReason(line); reason != nil && meansNoAnswer(reason) {
 		d.replace(d.recipeSteps("recipe-reach-hosted-server", values))
@@ -40,9 +44,13 @@ func (d *draft) leaveToOperator() {
 	d.Remediation = slices.Insert(d.Remediation, end, d.recipeSteps("recipe-ask-operator", values)...)
 }
 
-// meansNoAnswer reports whether an error says only that a server was not found, or did not answer.
+// meansNoAnswer reports whether an error says only that a server was not found, or did not answer. A failing resolver
+// is the reader's own.
 func meansNoAnswer(r *rules.Reason) bool {
-	return r.Class == rules.DNS || r.Transient && r.Owner != "self"
+	if r.Class == rules.DNS {
+		return !r.Transient
+	}
+	return r.Transient && (r.Class != "" || r.Owner != "self")
 }
 
 // actsOnController reports whether a step needs a controller's host, or refers to a procedure that does.
