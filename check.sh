@@ -22,7 +22,7 @@ axe=axe-core@4.14.1
 ruff=0.16.9
 victorialogs=github.com/VictoriaMetrics/VictoriaLogs/app/victoria-logs@v1.52.2
 
-source_steps=(format modules vet lint python lab rules leaks agree aftermath membership connections)
+source_steps=(format modules vet lint python lab rules leaks agree aftermath membership connections collected)
 release_steps=(stores kubernetes logql metrics page cross bench vulnerabilities)
 # No other step may run beside these. The first fills every core, and the others write to the checkout or copy it.
 lone_steps=(race package reproducible)
@@ -159,6 +159,14 @@ do_connections() {
     skip "connections: Python 3.11 is not installed"
   build_zlog
   lab/connections/swap-errors "$scratch/zlog" --seed 1 --sample 60 --max-failing 0.05
+}
+
+# Cuts, renames and splits a seeded sample of the recordings, as operators do. No log may get a wrong ID or a false ✔.
+do_collected() {
+  python3 -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null ||
+    skip "collected: Python 3.11 is not installed"
+  build_zlog
+  lab/as-collected "$scratch/zlog" --seed 1 --sample 20 --max-failing 0.04 --min-joined 0.45
 }
 
 # Asks zlog the same questions in different ways, on the fixtures, and requires that its answers agree. Of the three
