@@ -15,7 +15,7 @@ import (
 // A source may hold several logs, or one log out of order. It is split wherever the writer may have changed: at a file
 // header, at a change of host or program, and at a step back in time. Package streams decides what belongs together.
 const (
-	minStepBack = 5 * time.Second // after a stall, lines can be out of order by about a second
+	minStepBack = 3 * time.Second // after a stall, lines can be out of order by about a second
 	maxCuts     = 2000            // per source; more means that the lines are in no order
 	maxPieces   = 20_000          // per source; further ones are read, but not summarized
 )

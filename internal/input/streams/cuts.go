@@ -76,7 +76,10 @@ func (plan *Plan) fitsBeside(p *Piece, log []*Piece) bool {
 	if slices.ContainsFunc(log, func(o *Piece) bool { return plan.sharesLines(p, o) }) {
 		return true
 	}
-	return !slices.ContainsFunc(log, func(o *Piece) bool { return haveDifferentWriters(p, o) || overlapInTime(p, o) })
+	return !slices.ContainsFunc(log, func(o *Piece) bool {
+		beginTogether := p.First.Sub(o.First).Abs() <= Jitter // a log that ends at once is too short to overlap
+		return haveDifferentWriters(p, o) || overlapInTime(p, o) || beginTogether
+	})
 }
 
 func (plan *Plan) sharesLines(a, b *Piece) bool {

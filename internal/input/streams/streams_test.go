@@ -33,6 +33,7 @@ func TestArrange(t *testing.T) {
 		{"the same export twice", router("a", 0, 60) + router("a", 0, 60), "A A="},
 		{"two nodes", router("a", 0, 60) + router("b", 2, 61), "A B"},
 		{"two nodes that end alike", router("a", 0, 300) + router("x", 300, 301) + router("b", 250, 300) + router("x", 300, 301), "A B"},
+		{"a log that ends at once", router("a", 0, 60) + router("b", 0, 60) + router("c", 0, 1), "A B C"},
 		{"two tails", router("a", 0, 600) + router("b", 500, 600), "A B"},
 		{"a clock set back", router("a", 0, 100) + router("b", 70, 200), "A A+"},
 		{"a misdated line", router("a", 0, 9) + router("a", 600, 601) + router("b", 9, 600), "A A+"},
