@@ -73,13 +73,17 @@ func (r *reader) addChange(l *processLog, m *event.Match) {
 }
 
 // addHostingChange records a change if a tunneler begins to host a service at another address than before, or a service
-// that it did not host when it first listed its services.
+// that it did not host when it first listed its services. A log that begins midway lacks the former address, but shows
+// that the config differs.
 func (r *reader) addHostingChange(l *processLog, m *event.Match, service string) {
 	c := change.Change{Line: m, Affects: []string{string(dialstep.Server)}, Service: service}
 	was, hosted := l.hosts[service]
+	reconfigured, hasNewConfig := l.reconfigured[service]
 	switch is := m.Capture(capture.Server); {
 	case was != "" && is != "" && was != is:
 		c.Description = "The backend address of " + service + " changed from " + was + " to " + is
+	case was == "" && hasNewConfig && m.LoggedAt.Sub(reconfigured) <= event.Simultaneous:
+		c.Description = "The host config of " + service + " changed"
 	case !hosted && !l.listedAt.IsZero() && m.LoggedAt.Sub(l.listedAt) > event.Nearby:
 		c.IsNewHost = true
 	default:

@@ -111,6 +111,7 @@ var captures = map[Effect][]Capture{
 		OneOf("identity-state", "enrolling authenticated failing off"),
 		OneOf("starts", "yes"),
 		OneOf("hosts", "yes"),
+		OneOf("did", "reconfigure"),
 		OneOf("barred", "yes")),
 }
 
