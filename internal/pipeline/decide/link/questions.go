@@ -329,7 +329,8 @@ func loggedShutdown(h *hypothesis) answer {
 }
 
 // keptRunning asks whether the node's own log shows that it ran during the incident. The node must have logged during
-// the incident, or afterward without having started in between.
+// the incident, or afterward without having started in between. An idle router logs nothing, so its orderly shutdown
+// counts too, and so does a startup that does not end the timeouts.
 func keptRunning(h *hypothesis) answer {
 	from, to := h.middle()
 	return h.ofEach(func(node string) answer {
@@ -351,12 +352,30 @@ func keptRunning(h *hypothesis) answer {
 			return no.because(then.Line, "%s had exited", node)
 		case loggedBeforeRestart && line.At.Before(to):
 			return yes.because(line, "%s kept logging", node)
+		case then.Process != nil && then.Process.Shutdown != nil:
+			return yes.because(then.Process.Shutdown, "%s ran until it shut down in order", node)
+		case h.timeoutsOutlast(node, start):
+			return yes.because(nil, "the timeouts went on after %s had started again", node)
 		case h.n.HidesSuccesses(node):
 			return notObserved.because(nil, "the log of %s has only warnings and errors", node)
 		case start.IsZero() || start.Sub(h.g.end()) > lag:
 			return yes.because(line, "%s logged later, and had not restarted", node)
 		}
 		return no.because(line, "%s logged nothing until it started again", node)
+	})
+}
+
+// timeoutsOutlast reports whether connections to a node kept timing out for minutes after a startup, although the new
+// process went on running. start may be zero.
+func (h *hypothesis) timeoutsOutlast(node string, start time.Time) bool {
+	const minOutlasting = 2 * event.Nearby // longer than a startup and one attempt
+	if start.IsZero() || !h.n.History.NextStart(node, start.Add(event.Nearby)).IsZero() {
+		return false
+	}
+
+	isDown := h.n.History.PeriodsOf(node).Last().State.IsDown()
+	return !isDown && slices.ContainsFunc(h.edges, func(e finding.Edge) bool {
+		return e.Target.Name == node && e.Class == rules.Silence && e.Line.LastAt.Sub(start) > minOutlasting
 	})
 }
 
