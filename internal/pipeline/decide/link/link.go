@@ -72,6 +72,7 @@ func Run(judged []*finding.Judged) Result {
 	}
 	settleOutlasted(out.Found)
 	endWithSharedLines(out.Found)
+	demoteSlightSkew(out.Found)
 
 	for _, c := range out.Found {
 		c.Place = namePlace(c)
