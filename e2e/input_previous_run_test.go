@@ -22,7 +22,7 @@ func TestPreviousRun_IsSameNodeUnlessLinesDiffer(t *testing.T) {
 	}{
 		"with a dot":        {".previous.log", earlier, 1},
 		"with a hyphen":     {"-previous.log", earlier, 1},
-		"another word":      {"-previously.log", earlier, 2},
+		"another word":      {"-previously.log", run("", "07:00:00", "07:59:00"), 2},
 		"another router":    {".previous.log", run("r2", "07:00:00", "07:59:00"), 2},
 		"another component": {".previous.log", controller, 2},
 		"at the same time":  {".previous.log", run("", "07:00:00", "08:20:00"), 2},

@@ -1,28 +1,58 @@
 package cluster
 
-import "zlog/internal/data/event"
+import (
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+)
 
-// A Cut is a voter that takes no part in the cluster, although nothing shows that its process has exited.
+// A Cut is a member that takes no part in the cluster, although its own log shows no exit.
 type Cut struct {
-	Voter string
-	By    string       // the member that fails to reach it, or "" if only its own log shows the cut
-	Line  *event.Match // the last failure to reach it, or else its own line about the loss of its leader
+	Member  string
+	MayVote bool
+	By      string       // the member that fails to reach it, or "" if only its own log shows the cut
+	Line    *event.Match // the last failure to reach it, or else its own line about the loss of its leader
 }
 
-// CutOffVoters returns the voters that are cut off at the end of the logs, for however short a time.
-func (raft *Raft) CutOffVoters() (all []Cut) {
+// CutOffMembers returns the members that are cut off at the end of the logs, for however short a time.
+func (raft *Raft) CutOffMembers() (all []Cut) {
 	s := raft.Now()
+	isShutDown := s.At.Before(raft.set.End())
 	for _, st := range s.Members {
-		if !st.MayVote() || st.State.IsDown() {
-			continue
+		isInPlannedRestart := st.State == diagnosis.MemberStopped || st.State == diagnosis.MemberExited
+		cut := Cut{Member: st.Name, MayVote: st.MayVote()}
+		var f *failure
+		switch {
+		case isInPlannedRestart:
+		case st.MayVote() && !st.State.IsDown():
+			f = s.currentFailure(st)
+			cut.Line = s.lossOfLeader(st)
+		case !isShutDown: // a member without a log may merely have been the first to stop
+			f = s.retriedFailure(st)
 		}
-		if f := s.currentFailure(st); f != nil {
-			all = append(all, Cut{Voter: st.Name, By: f.by.name, Line: f.latest})
-		} else if line := s.lossOfLeader(st); line != nil {
-			all = append(all, Cut{Voter: st.Name, Line: line})
+
+		if f != nil {
+			cut.By = f.by.name
+			cut.Line = f.latest
+		}
+		if cut.Line != nil {
+			all = append(all, cut)
 		}
 	}
 	return all
+}
+
+// retriedFailure returns a failure to reach a member whose attempts go on until the end of their log, or nil. A
+// follower dials only during an election, so its last attempt says nothing about the time since.
+func (s *Snapshot) retriedFailure(st *Status) *failure {
+	for _, f := range st.failures {
+		last := f.latest.LastAt
+		isRetried := f.dials > 0 && f.by.node.Last.Sub(last) <= maxElectionPause && !f.by.foundLeaderAround(last)
+		isBack := st.member.heardBetween(last, s.At) || !st.member.writeAfter(last).IsZero()
+		if isRetried && !isBack && s.countsFailure(f) {
+			return f
+		}
+	}
+	return nil
 }
 
 // currentFailure returns a failure of the cluster to reach a member that has applied no entry since, or nil. Raft logs

@@ -68,8 +68,9 @@ func startsBlank(n *nodes.Node, m *event.Match) bool {
 	return m.Effect == effect.Blank
 }
 
-// exitWithState returns the line with which the process before an uninitialized startup exited, if the node had applied
-// entries since the previous such startup, which may be nil. It serves logs that begin long after the last election.
+// exitWithState returns the line with which the process before an uninitialized startup exited or was last seen, if the
+// node had applied entries since the previous such startup, which may be nil. It serves logs that begin long after the
+// last election.
 func exitWithState(n *nodes.Node, before, blank *event.Match) *event.Match {
 	i := n.LifetimeIndexAt(blank.At)
 	since := n.First.Add(-time.Second)
@@ -81,7 +82,7 @@ func exitWithState(n *nodes.Node, before, blank *event.Match) *event.Match {
 	if i < 1 || !isDated || n.AppliedIndexAt(blank.At) <= maxBootstrapIndex || !appliedBetween(n, since, blank.At) {
 		return nil
 	}
-	return n.Lifetimes[i-1].End
+	return cmp.Or(n.Lifetimes[i-1].End, n.Lifetimes[i-1].Ended.Line)
 }
 
 // previousExitInGap reports whether the exit before the process that ran at the given time is missing from the log. If

@@ -174,9 +174,11 @@ func (s *Snapshot) restsOnFreshStarts() bool {
 }
 
 // isLastingLoss rules out an election, and the start of a stopped cluster, whose first member waits for the others.
+// After a restore, all members exit to load the snapshot.
 func isLastingLoss(t *Trouble) bool {
 	started := t.Witness.Since
-	wasStopped := t.Witness.member.periods.At(started.Add(-1)).State == diagnosis.MemberStopped
+	before := t.Witness.member.periods.At(started.Add(-1)).State
+	wasStopped := before == diagnosis.MemberStopped || before == diagnosis.MemberExited
 	isColdStart := wasStopped && !t.first.Before(started) && t.IsOver() && t.Until.Sub(started) <= maxColdStart
 
 	if !t.Snapshot.Listed { // an unseen voter may be about to win

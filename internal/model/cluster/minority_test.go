@@ -76,7 +76,7 @@ func TestMinority_ViewIsNotTheClusters(t *testing.T) {
 	}
 }
 
-func TestCutOffVoters(t *testing.T) {
+func TestCutOffMembers(t *testing.T) {
 	const late = "contact-missed@ctrl1 100s peer=ctrl3"
 	for _, x := range []struct {
 		name  string
@@ -90,11 +90,15 @@ func TestCutOffVoters(t *testing.T) {
 		{"an election has just begun", []string{"became-candidate@ctrl3 100s", "noise@ctrl3 101s"}, ""},
 		{"it keeps campaigning", []string{"became-candidate@ctrl3 100s 110s 5s"}, "ctrl3"},
 		{"it follows again, and is idle", []string{"became-candidate@ctrl3 100s", "became-follower@ctrl3 101s", "noise@ctrl1 200s"}, ""},
+		{"it refuses connections", []string{"noise@ctrl3 60s", "unreachable@ctrl1 100s 120s 5s peer=ctrl3 why=refused"}, "ctrl3"},
+		{"it refused, and has connected since", []string{"unreachable@ctrl2 100s peer=ctrl3 why=refused", "peer-connected@ctrl1 104s peer=ctrl3", "noise@ctrl2 110s"}, ""},
+		{"a follower's last dial is old", []string{"unreachable@ctrl2 100s peer=ctrl3 why=refused", "noise@ctrl2 140s"}, ""},
+		{"the others then shut down too", []string{"unreachable@ctrl1 100s 120s 5s peer=ctrl3 why=refused", "stopping@ctrl1 121s", "stopping@ctrl2 121s", "noise@ctrl3 10s"}, ""},
 		{"it was stopped", []string{"stopping@ctrl3 10s", late, "noise@ctrl1 105s"}, ""},
 	} {
 		var got []string
-		for _, cut := range logtest.Build(append(ledByCtrl1("ctrl1", "ctrl2", "ctrl3"), x.lines...)...).CutOffVoters() {
-			got = append(got, cut.Voter)
+		for _, cut := range logtest.Build(append(ledByCtrl1("ctrl1", "ctrl2", "ctrl3"), x.lines...)...).CutOffMembers() {
+			got = append(got, cut.Member)
 		}
 		if strings.Join(got, " ") != x.want {
 			t.Errorf("%s: got %q, want %q", x.name, got, x.want)

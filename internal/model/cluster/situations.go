@@ -144,7 +144,7 @@ func (st *Status) refusalWhileRunning(f *failure) time.Duration {
 // isWell reports whether there is news, since t last held, that a member runs, has a leader and can be reached.
 func isWell(st *Status, t *Trouble) bool {
 	isRecent := st.IsProven() || st.State == diagnosis.MemberRunning && !st.LastSeen.Before(t.Last)
-	return isRecent && !st.Leaderless && len(st.failures) == 0
+	return isRecent && !st.Leaderless && len(st.failures) == 0 && !st.isMissedUnderAnyID()
 }
 
 func areAllWell(s *Snapshot, t *Trouble) bool {
@@ -161,13 +161,18 @@ func findPartition(s *Snapshot, open []*Status) []*Trouble {
 		return nil
 	}
 
-	running := generic.Filter(open, func(st *Status) bool {
+	isRunningVoter := func(st *Status) bool {
 		isIdle := s.excludesMinority && st.HasLog && st.State == diagnosis.MemberRunning && !st.Leaderless
 		return (st.IsProven() || isIdle) && st.MayVote()
-	})
+	}
+	running := generic.Filter(open, isRunningVoter)
+	running = append(running, generic.Filter(s.unmatchedLogsBesides(running), isRunningVoter)...)
+
 	losesPackets := func(from, to *Status) bool {
-		f := to.failureBy(from)
-		return f != nil && f.isSilence()
+		return to.member.holdsForWriter(func(mb *member) bool {
+			f, found := covering(mb.failures[from.member], s.At)
+			return found && f.isSilence()
+		})
 	}
 	isSevered := func(a, b *Status) bool { return losesPackets(a, b) || losesPackets(b, a) }
 	ends := generic.Filter(running, func(a *Status) bool {
@@ -184,7 +189,8 @@ func findPartition(s *Snapshot, open []*Status) []*Trouble {
 	t.Others = generic.Filter(ends, func(st *Status) bool { return !slices.Contains(t.Members, st) })
 
 	leads := func(st *Status) bool { return st.Name == s.Leader }
-	isLargerSide := len(t.Members) > len(t.Others) && !slices.ContainsFunc(t.Others, leads)
+	mayHideLeader := func(st *Status) bool { return leads(st) || st.member.isUnmatched && st.hasLeader() }
+	isLargerSide := len(t.Members) > len(t.Others) && !slices.ContainsFunc(t.Others, mayHideLeader)
 	if len(t.Others) > 0 && (isLargerSide || slices.ContainsFunc(t.Members, leads)) {
 		t.Members, t.Others = t.Others, t.Members
 	}

@@ -87,6 +87,10 @@ func proofOf(members ...*Status) (lines []*event.Match) {
 		if st.State != diagnosis.MemberRunning || !st.HasLog {
 			lines = append(lines, st.Line)
 		}
+		for i := 0; i < len(st.member.mayBe) && st.isMissedUnderAnyID(); i++ {
+			lost, _ := covering(st.member.mayBe[i].absences, st.at)
+			lines = append(lines, lost.line)
+		}
 		for i := 0; i < len(st.failures) && !st.State.IsAway(); i++ {
 			lines = append(lines, st.failures[i].line)
 		}
@@ -198,6 +202,7 @@ func (r *roster) reportPartition(t *Trouble) {
 	if scope == "inbound" { // the direction to test is the one that fails
 		first, peer = peer, first
 	}
+	peer = t.Snapshot.seatToTest(peer)
 
 	because := slices.Concat(proofOf(t.Members...), proofOf(t.Others...),
 		leaderlessProofOf(t.Snapshot.At, t.Members...))

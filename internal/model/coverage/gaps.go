@@ -106,7 +106,7 @@ func (c *Report) gapsFromUnloggedExits(n *nodes.Node) []nodes.Gap {
 	examined := 0
 	for i := range n.Lifetimes[1:] {
 		prev, next := n.Lifetimes[i], n.Lifetimes[i+1]
-		if prev.Exit != process.ExitSilent || prev.Start == nil {
+		if prev.Exit != process.ExitSilent || prev.Start == nil && i > 0 { // the log may begin after the first start
 			continue
 		}
 

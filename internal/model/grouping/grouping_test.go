@@ -20,6 +20,12 @@ func TestPartition(t *testing.T) {
 		}
 		return out
 	}
+	leader := func(log, network string) []string {
+		return []string{"unreachable@" + log + " 0s 90s 10s why=timeout peer=" + log + "3 address=tls:" + network + ".3:6262"}
+	}
+	cutOff := func(log, network, why string) []string {
+		return []string{"became-candidate@" + log + " 0s 90s 10s", "unreachable@" + log + " 5s 90s 10s why=" + why + " peer=" + log + "1 address=tls:" + network + ".1:6262"}
+	}
 	for _, x := range []struct {
 		name, want string
 		lines      []string
@@ -32,6 +38,10 @@ func TestPartition(t *testing.T) {
 			[]string{"refused-cluster@a/ctrl1 9s ours=x theirs=y"})},
 		{"controllers with the same name and address", "a: ctrl1 (a) | b: ctrl1 (b)", joined(bootstrapped("a", "ctrl1", "x", "0"), bootstrapped("b", "ctrl1", "y", "300"))},
 		{"reset and bootstrapped again in one file", ": ctrl1", joined(bootstrapped("a", "ctrl1", "x", "0"), bootstrapped("a", "ctrl1", "y", "300"))},
+		{"the sides of a partition that began earlier", ": a b", joined(leader("a", "10.0.0"), cutOff("b", "10.0.0", "timeout"))},
+		{"a lost quorum beside another cluster's lost member", "a: a | b: b", joined(leader("a", "10.0.0"), cutOff("b", "10.0.0", "refused"))},
+		{"partitions in two networks", "a: a | b: b", joined(leader("a", "10.0.0"), cutOff("b", "192.168.0", "timeout"))},
+		{"a side with two counterparts", "a: a | b: b | c: c", joined(leader("a", "10.0.0"), cutOff("b", "10.0.1", "timeout"), leader("c", "10.0.2"))},
 		{"a controller that waits", ": ctrl1 ctrl2", joined(bootstrapped("a", "ctrl1", "x", "0"), []string{"started@b/ctrl2 1s id=ctrl2", "blank@b/ctrl2 2s", "waiting@b/ctrl2 3s"})},
 		{"one that waits, and was dialed by a member without a log", ": ctrl1 ctrl2", joined(bootstrapped("a", "ctrl1", "x", "0"),
 			[]string{"started@a/ctrl2 1s id=ctrl2", "waiting@a/ctrl2 3s", "peer-connected@a/ctrl2 5s peer=ctrl9 address=tls:10.0.0.9:6262"})},

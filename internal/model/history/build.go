@@ -74,7 +74,15 @@ type members struct {
 
 // findNodes returns the nodes that wrote the streams of one cluster. The dials of the unnamed nodes count as theirs.
 func (b *builder) findNodes(group []*intake.Stream, unnamed []*nodes.Node) members {
-	all := nodes.Group(group)
+	found := b.identify(nodes.Group(group), unnamed)
+	if merged := nodes.MergeSuccessors(found.nodes); merged != nil {
+		return b.identify(merged, unnamed)
+	}
+	return found
+}
+
+// identify reads the dials of some nodes, and gives the nodes their clocks, router IDs and names.
+func (b *builder) identify(all, unnamed []*nodes.Node) members {
 	dials := dial.Read(b.collector.Record, slices.Concat(all, unnamed), b.Listed)
 	nodes.AlignClocks(all, dials.Traffic(), b.logs.Offsets)
 

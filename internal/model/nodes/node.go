@@ -1,6 +1,6 @@
 // Package nodes decides which controller, router or client wrote each stream, names them, and orders their lines.
 //
-//	streams ─► Group ─► AlignClocks ─► Identify ─► NewSet ─► Set
+//	streams ─► Group ─► AlignClocks ─► Identify ─► MergeSuccessors ─► NewSet ─► Set
 package nodes
 
 import (
@@ -68,10 +68,11 @@ type Node struct {
 	// shows no successes, and ends with its last failure.
 	Quiet bool
 
-	baseName  string         // Name without the suffix that distinguishes clusters
-	fromFile  bool           // no line gave it a name, so it got that of its file
-	shutdowns []*event.Match // the Shutdown of each lifetime that has one
-	lineTimes []time.Time    // in order; cache for SilenceBounds
+	formerNames []string       // what it was called before other logs showed its ID, or joined its logs
+	newest      *intake.Stream // the first of its last container, if the logs of several were joined
+	fromFile    bool           // no line gave it a name, so it got that of its file
+	shutdowns   []*event.Match // the Shutdown of each lifetime that has one
+	lineTimes   []time.Time    // in order; cache for SilenceBounds
 }
 
 // A Gap is a period in which a node's log is, or may be, missing lines.

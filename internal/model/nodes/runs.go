@@ -27,8 +27,7 @@ func (n *Node) hasLastingID() bool { return n.ID != "" && !diagnosis.IsRunID(n.I
 
 // IdentifiersOf returns what tells n from its namesakes, if it may be a controller without a lasting ID.
 func (s *Set) IdentifiersOf(n *Node) (found diagnosis.Identifiers) {
-	mayBeController := n.Kind() == diagnosis.Controller || n.Kind() == diagnosis.UnknownKind
-	if n.hasLastingID() || !mayBeController {
+	if n.hasLastingID() || !n.mayBeController() {
 		return found
 	}
 

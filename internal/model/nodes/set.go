@@ -47,6 +47,10 @@ func NewSet(ns []*Node, sources []diagnosis.Source) *Set {
 	s := newIndexedSet(ns, slices.Concat(matches...), sources)
 	s.resolveIdentities()
 	s.indexPeerMentions()
+	s.inferFirstVersions()
+	for _, n := range ns {
+		n.findVersionChanges()
+	}
 	return s
 }
 
@@ -94,6 +98,11 @@ func newIndexedSet(ns []*Node, matches []*event.Match, sources []diagnosis.Sourc
 		s.rank[n] = i
 		s.byName[n.Name] = cmp.Or(s.byName[n.Name], n)
 		s.Inventory.AddLog(n.Name, n.Alias)
+		for _, name := range n.formerNames {
+			if name != n.Name {
+				s.Inventory.AddFormerName(name, n.Name)
+			}
+		}
 		s.Inventory.AddRaftID(n.Name, n.ID)
 		if diagnosis.IsRunID(n.ID) {
 			s.Inventory.AddRuns(n.Name, n.RunIDs())

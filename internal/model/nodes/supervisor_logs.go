@@ -2,7 +2,6 @@ package nodes
 
 import (
 	"slices"
-	"strings"
 
 	"zlog/internal/data/event"
 	"zlog/internal/model/intake"
@@ -48,13 +47,4 @@ func attachSupervisorLogs(ns []*Node) []*Node {
 		owners[0].Sources = append(owners[0].Sources, n.Sources...)
 		return true
 	})
-}
-
-var separatorsToDashes = strings.NewReplacer("_", "-", ".", "-")
-
-// hasWord reports whether name contains word, delimited by dashes, underscores or dots.
-func hasWord(name, word string) bool {
-	name = separatorsToDashes.Replace(name)
-	word = separatorsToDashes.Replace(word)
-	return word != "" && strings.Contains("-"+name+"-", "-"+word+"-")
 }

@@ -123,7 +123,7 @@ func (c *VersionChange) extendedBy(later *VersionChange) *VersionChange {
 	return &both
 }
 
-// findVersionChanges compares the versions in the node's startup lines.
+// findVersionChanges compares the versions of the node's processes.
 func (n *Node) findVersionChanges() {
 	var (
 		current           = &VersionChange{} // the version that runs; it is listed once it is known to be a change
@@ -132,6 +132,10 @@ func (n *Node) findVersionChanges() {
 		wasCopied         bool // a start has copied a database, as a refused one does
 		lostData          bool // the version that runs began with an empty database, and is no first installation
 	)
+
+	if len(n.Lifetimes) > 0 && n.Lifetimes[0].Start == nil {
+		current.To = n.Lifetimes[0].Version
+	}
 
 	for _, m := range n.Matches {
 		switch version := n.versionAtStart(m); {

@@ -5,11 +5,56 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/data/event/fact"
 )
+
+// inferFirstVersions sets the version of each controller's first process, if the log lacks its startup. Controllers log
+// each other's versions when these differ.
+func (s *Set) inferFirstVersions() {
+	var all []string
+	for _, m := range s.Significant {
+		if m.Effect == effect.Started || m.Effect == effect.ReadOnly {
+			all = addClue(all, m.Capture(capture.Version))
+		}
+	}
+
+	for _, n := range s.Nodes {
+		if len(n.Lifetimes) == 0 || n.Lifetimes[0].Start != nil {
+			continue
+		}
+
+		until := Never
+		if len(n.Lifetimes) > 1 {
+			until = n.Lifetimes[1].From.Add(-event.Simultaneous)
+		}
+		n.Lifetimes[0].Version = s.versionBefore(n, until, all)
+		if len(n.Lifetimes) == 1 {
+			n.Version = n.Lifetimes[0].Version
+		}
+	}
+}
+
+// versionBefore returns the version that the last line about a mismatch before a time shows for n, or "". all has every
+// version in the logs.
+func (s *Set) versionBefore(n *Node, until time.Time, all []string) (version string) {
+	isMismatch := func(m *event.Match) bool { return m.Effect == effect.ReadOnly && m.At.Before(until) }
+	for _, m := range generic.Filter(n.Significant, isMismatch) {
+		others := generic.Filter(all, func(v string) bool { return v != m.Capture(capture.Version) })
+		if len(all) == 2 && len(others) == 1 { // 1.6 logs its own version as {}
+			version = others[0]
+		}
+		version = cmp.Or(m.Capture(capture.Local), version)
+	}
+
+	for _, m := range generic.Filter(s.MentionsOf(n), isMismatch) {
+		version = cmp.Or(m.Capture(capture.Version), version)
+	}
+	return version
+}
 
 // addVersionFacts adds the fact versions-differ: two nodes ran different versions at the same time. Its capture "over"
 // is "yes" if both end on the same version, and "unknown" if a gap may hide an upgrade.

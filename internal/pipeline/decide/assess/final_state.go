@@ -44,7 +44,7 @@ func addFinalState(r *diagnosis.Result, clusters []Open) {
 			c.addTooEarly(r, lines)
 		}
 		if len(failures) == 0 { // the errors of open failures say more than a lost contact
-			c.addCutOffVoters(r)
+			c.addCutOffMembers(r)
 		}
 	}
 }
@@ -93,9 +93,10 @@ func (c *Open) addTooEarly(r *diagnosis.Result, lines []*event.Match) *diagnosis
 	return &r.Inconclusive[len(r.Inconclusive)-1]
 }
 
-// addCutOffVoters adds to r the voters that are cut off at the end of the logs, but not yet for long enough to report.
-func (c *Open) addCutOffVoters(r *diagnosis.Result) {
-	for _, cut := range c.Scope.History.CutOffVoters() {
+// addCutOffMembers adds to r the members that are cut off at the end of the logs, but not yet for long enough to
+// report.
+func (c *Open) addCutOffMembers(r *diagnosis.Result) {
+	for _, cut := range c.Scope.History.CutOffMembers() {
 		if cut.Line.LastAt.Before(c.Scope.Since) || c.isExcused(cut.Line) {
 			continue
 		}
@@ -104,12 +105,15 @@ func (c *Open) addCutOffVoters(r *diagnosis.Result) {
 			continue
 		}
 
-		voter := diagnosis.Mention(c.Scope.Nodes, cut.Voter)
-		summary := voter + " has no leader."
+		member := diagnosis.Mention(c.Scope.Nodes, cut.Member)
+		summary := member + " has no leader."
 		if cut.By != "" {
-			summary = diagnosis.Mention(c.Scope.Nodes, cut.By) + " cannot reach " + voter + "."
+			summary = diagnosis.Mention(c.Scope.Nodes, cut.By) + " cannot reach " + member + "."
 		}
 		d.Title = "A voter is out of contact with the cluster"
+		if !cut.MayVote {
+			d.Title = "A non-voter is out of contact with the cluster"
+		}
 		d.Summary = diagnosis.CapitalizeThisNode(summary)
 		d.Quotation = ""
 		d.Aside = ""

@@ -25,7 +25,7 @@ func (q question) isStandalone() bool {
 	}
 
 	n := controllers[0]
-	hasStartup := len(n.Lifetimes) > 0 && n.Lifetimes[0].Start != nil
+	hasStartup := n.FirstStartup() != nil
 	hasRouter := slices.ContainsFunc(n.ConnectionEvents, connection.Event.AdmitsRouter)
 	return diagnosis.IsRunID(n.ID) || hasStartup && hasRouter
 }

@@ -3,6 +3,7 @@ package judge
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -46,6 +47,20 @@ func (j *judge) explainsAbsence(c *finding.Judged, id string, absence *event.Mat
 		from, to := a.Span()
 		during := !from.After(absence.LastAt) && !to.Before(absence.At.Add(-event.Nearby))
 		isFault := cmp.Or(a.Variant.Kind, c.Rule.Kind) == "fault"
+		if endsProcess && j.ranAgainThroughout(absence, to) {
+			return false
+		}
 		return during && isFault && slices.ContainsFunc(a.Required, isAboutMember)
 	})
+}
+
+// ranAgainThroughout reports whether the absent member had restarted by the end of a fault, and was lost only
+// afterward, with that process still running.
+func (j *judge) ranAgainThroughout(absence *event.Match, faultEnd time.Time) bool {
+	n := j.History.Node(absence.Capture(capture.Member))
+	if n == nil || !absence.At.After(faultEnd) {
+		return false
+	}
+	restarted := n.LifetimeAt(faultEnd)
+	return restarted != nil && restarted.From.Equal(faultEnd) && n.RanThroughout(faultEnd, absence.LastAt)
 }

@@ -1,0 +1,110 @@
+package grouping
+
+import (
+	"net"
+	"net/netip"
+	"slices"
+	"strings"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/model/raftlog"
+)
+
+// If a partition began before the logs, each side names only the other, and the side without a leader applies no
+// entries. Their logs then have no key in common.
+//
+//	leader    fails to reach ctrl3, applies entries
+//	follower  applies entries
+//	ctrl3     fails to reach ctrl1 and ctrl2, starts elections
+
+// joinPartitionSides merges each pair of groups that can only be the two sides of one partition. Unrelated clusters may
+// fail together, so it leaves alone a side that has two possible counterparts.
+func joinPartitionSides(groups []*logGroup) []*logGroup {
+	sides := generic.Filter(groups, (*logGroup).mayBeSide)
+	if len(sides) > raftlog.MaxNodesToIdentify {
+		return groups
+	}
+
+	counterparts := map[*logGroup][]*logGroup{}
+	for _, g := range sides {
+		counterparts[g] = generic.Filter(sides, g.mayFace)
+	}
+
+	isMerged := map[*logGroup]bool{}
+	for _, g := range sides {
+		if isMerged[g] || len(counterparts[g]) != 1 {
+			continue
+		}
+		if other := counterparts[g][0]; len(counterparts[other]) == 1 {
+			for _, l := range other.logs {
+				g.addLog(l)
+			}
+			isMerged[other] = true
+		}
+	}
+	return slices.DeleteFunc(groups, func(g *logGroup) bool { return isMerged[g] })
+}
+
+// addCut records what m shows about a partition.
+func (l *logSummary) addCut(m *event.Match) {
+	l.campaigned = l.campaigned || m.Effect == effect.BecameCandidate
+	isSilence := m.Effect == effect.Unreachable && m.Capture(capture.Why) == "timeout"
+	if isSilence && len(l.silent) < raftlog.MaxClues {
+		textutil.AppendUnique(&l.silent, m.Capture(capture.Address))
+	}
+}
+
+// mayBeSide reports whether a group's dials to a peer time out, and none of its logs states an ID. The other side would
+// name that ID, which would have joined them.
+func (g *logGroup) mayBeSide() bool {
+	statesID := func(l *logSummary) bool { return len(l.ids) > 0 }
+	return len(g.silentAddresses()) > 0 && !slices.ContainsFunc(g.logs, statesID)
+}
+
+// silentAddresses returns the addresses to which the group's dials time out.
+func (g *logGroup) silentAddresses() (addresses []string) {
+	for _, l := range g.logs {
+		addresses = append(addresses, l.silent...)
+	}
+	return addresses
+}
+
+// neverHadLeader reports whether the group's logs have elections, but neither a leader nor an entry.
+func (g *logGroup) neverHadLeader() bool {
+	return generic.Every(g.logs, func(l *logSummary) bool { return l.campaigned && !l.hadLeader && l.index == 0 })
+}
+
+// mayFace reports whether two groups may be the sides of one partition: only one of them lacks a leader, they ran at
+// the same time, and they dial similar addresses.
+func (g *logGroup) mayFace(o *logGroup) bool {
+	if g.neverHadLeader() == o.neverHadLeader() || archiveOf(g.logs[0].dir) != archiveOf(o.logs[0].dir) {
+		return false
+	}
+
+	overlaps := func(l *logSummary) bool {
+		return slices.ContainsFunc(o.logs, func(k *logSummary) bool {
+			return l.first.Before(k.last) && k.first.Before(l.last)
+		})
+	}
+	domains := func(g *logGroup) []string { return generic.Map(g.silentAddresses(), domainOf) }
+	return slices.ContainsFunc(g.logs, overlaps) && textutil.Intersect(domains(g), domains(o))
+}
+
+// domainOf returns what the addresses of one cluster's members usually share: the last two labels of a hostname, or the
+// first byte of a private IP address. It returns "" for a public IP address or a bare name.
+func domainOf(address string) string {
+	_, hostAndPort, _ := strings.Cut(address, ":")
+	host, _, _ := net.SplitHostPort(hostAndPort)
+	labels := strings.Split(host, ".")
+	switch ip, err := netip.ParseAddr(host); {
+	case err == nil && ip.IsPrivate() && ip.Is4():
+		return labels[0]
+	case err == nil || len(labels) < 3:
+		return ""
+	}
+	return strings.Join(labels[len(labels)-2:], ".")
+}
