@@ -29,7 +29,8 @@ var (
 		`|<\?xml [^\n]*\n<testsuites? name="zlog"` +
 		`|# HELP zlog_verdict ` +
 		`|<svg )`)
-	headlinePattern = textutil.LazyRegexp(`^[✔✘●] \S`)
+	headlinePattern   = textutil.LazyRegexp(`^[✔✘●] \S`)
+	ownFindingPattern = textutil.LazyRegexp(`^[✘●] (?:[^\n]+\n){1,3}  (?:critical|error|warning)\b[^\n]* · `)
 	// systemctl puts the same symbol before the name of a unit or a host:
 	//
 	//	● ziti-router.service - OpenZiti Router

@@ -14,7 +14,7 @@ func looksLikeLog(name string, head []byte) bool {
 	}
 
 	if kind, _ := inspectEvidence(name, head); kind != "" {
-		return true
+		return !ownFindingPattern().Match(head) // the steps of a saved answer can look like a terminal session
 	}
 
 	ext := strings.ToLower(path.Ext(name))
