@@ -54,7 +54,9 @@ func (l *logSummary) addCut(m *event.Match) {
 	l.campaigned = l.campaigned || m.Effect == effect.BecameCandidate
 	isSilence := m.Effect == effect.Unreachable && m.Capture(capture.Why) == "timeout"
 	if isSilence && len(l.silent) < raftlog.MaxClues {
-		textutil.AppendUnique(&l.silent, m.Capture(capture.Address))
+		for _, trait := range traitsOf(m.Capture(capture.Peer), m.Capture(capture.Address)) {
+			textutil.AppendUnique(&l.silent, trait)
+		}
 	}
 }
 
@@ -62,15 +64,15 @@ func (l *logSummary) addCut(m *event.Match) {
 // name that ID, which would have joined them.
 func (g *logGroup) mayBeSide() bool {
 	statesID := func(l *logSummary) bool { return len(l.ids) > 0 }
-	return len(g.silentAddresses()) > 0 && !slices.ContainsFunc(g.logs, statesID)
+	return len(g.silentTraits()) > 0 && !slices.ContainsFunc(g.logs, statesID)
 }
 
-// silentAddresses returns the addresses to which the group's dials time out.
-func (g *logGroup) silentAddresses() (addresses []string) {
+// silentTraits returns the traits of the peers to which the group's dials time out.
+func (g *logGroup) silentTraits() (traits []string) {
 	for _, l := range g.logs {
-		addresses = append(addresses, l.silent...)
+		traits = append(traits, l.silent...)
 	}
-	return addresses
+	return traits
 }
 
 // neverHadLeader reports whether the group's logs have elections, but neither a leader nor an entry.
@@ -79,7 +81,7 @@ func (g *logGroup) neverHadLeader() bool {
 }
 
 // mayFace reports whether two groups may be the sides of one partition: only one of them lacks a leader, they ran at
-// the same time, and they dial similar addresses.
+// the same time, and the peers that they miss are alike.
 func (g *logGroup) mayFace(o *logGroup) bool {
 	if g.neverHadLeader() == o.neverHadLeader() || archiveOf(g.logs[0].dir) != archiveOf(o.logs[0].dir) {
 		return false
@@ -90,21 +92,28 @@ func (g *logGroup) mayFace(o *logGroup) bool {
 			return l.first.Before(k.last) && k.first.Before(l.last)
 		})
 	}
-	domains := func(g *logGroup) []string { return generic.Map(g.silentAddresses(), domainOf) }
-	return slices.ContainsFunc(g.logs, overlaps) && textutil.Intersect(domains(g), domains(o))
+	return slices.ContainsFunc(g.logs, overlaps) && textutil.Intersect(g.silentTraits(), o.silentTraits())
 }
 
-// domainOf returns what the addresses of one cluster's members usually share: the last two labels of a hostname, or the
-// first byte of a private IP address. It returns "" for a public IP address or a bare name.
-func domainOf(address string) string {
+// traitsOf returns what a member probably has in common with the others of its cluster: its subnet or domain, or else
+// its ID without a number, together with the kind of its address.
+func traitsOf(id, address string) (traits []string) {
 	_, hostAndPort, _ := strings.Cut(address, ":")
 	host, _, _ := net.SplitHostPort(hostAndPort)
 	labels := strings.Split(host, ".")
-	switch ip, err := netip.ParseAddr(host); {
-	case err == nil && ip.IsPrivate() && ip.Is4():
-		return labels[0]
-	case err == nil || len(labels) < 3:
-		return ""
+	kind := ""
+	if ip, err := netip.ParseAddr(host); err == nil && ip.Is4() {
+		traits = append(traits, strings.Join(labels[:3], "."))
+		if ip.IsPrivate() {
+			kind = labels[0]
+		}
+	} else if len(labels) > 2 {
+		traits = append(traits, strings.Join(labels[1:], "."))
+		kind = strings.Join(labels[len(labels)-2:], ".")
 	}
-	return strings.Join(labels[len(labels)-2:], ".")
+
+	if stem := strings.TrimRight(id, "0123456789"); stem != id {
+		traits = append(traits, stem+" at "+kind)
+	}
+	return traits
 }

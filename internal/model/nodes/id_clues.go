@@ -1,6 +1,7 @@
 package nodes
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -32,7 +33,7 @@ type idClues struct {
 	wasLeader  bool                // the node logged something that only a leader does
 	campaigned bool                // it started an election, in which it dials every other voter
 	hasStartup bool
-	shutdown   *event.Match // the first line of its last orderly shutdown, or nil
+	shutdown   *event.Match // the first line of the orderly shutdown of its last process, or nil
 
 	leads       []*event.Match // lines in which it became leader, or missed a follower
 	follows     []*event.Match // lines in which it followed or lost a named leader
@@ -93,10 +94,10 @@ func (c *idClues) addRole(m *event.Match) {
 	c.hasStartup = c.hasStartup || effect.IsStartup(m.Effect)
 
 	switch m.Effect {
+	case effect.Started:
+		c.shutdown = nil
 	case effect.Stopping:
-		if c.shutdown == nil || m.LoggedAt.Sub(c.shutdown.LoggedAt) > event.Nearby {
-			c.shutdown = m
-		}
+		c.shutdown = cmp.Or(c.shutdown, m)
 	case effect.BecameLeader, effect.ContactMissed:
 		c.leads = addClue(c.leads, m)
 	case effect.BecameFollower, effect.LostLeader:

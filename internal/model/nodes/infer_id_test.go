@@ -82,9 +82,11 @@ func TestInferIDs_Rows(t *testing.T) {
 		{"shutdown-was-seen", leads + losesC2 + "stopping@b 50s", "a=c1 b=c2"},
 		{"but two are lost", leads + losesC2 + "peer-disconnected@a 51s peer=c3; stopping@b 50s", "a=c1 b="},
 		{"but the leader stops too", leads + "peer-disconnected@a 50s peer=c2; stopping@a 51s; stopping@b 50s", "a=c1 b="},
+		{"but all stop, and one had restarted", "started@x 0s id=c3; stopping@x 20s; started@x 21s id=c3; peer-connected@x 22s peer=c1; peer-disconnected@x 50s peer=c2; stopping@x 50.1s; contact-missed@a 1s peer=c3; stopping@a 50s", "a= x=c3"},
 
 		{"continued-elsewhere", leads + losesC2 + "applied@b 45s index=40 type=x; started@new 90s id=c2", "a=c1 b+new=c2"},
 		{"but it ended long before the loss", leads + losesC2 + "applied@b 5s index=40 type=x; started@new 90s id=c2", "a=c1 b= new=c2"},
+		{"but another is lost too", leads + losesC2 + "peer-disconnected@a 50.2s peer=c3; applied@b 45s index=40 type=x; started@new 90s id=c2", "a=c1 b= new=c2"},
 		{"but it failed to start", leads + losesC2 + "start-failed@b 45s; started@new 90s id=c2", "a=c1 b= new=c2"},
 		{"a name alone", leads + "noise@c2 45s; started@new 90s id=c2", "a=c1 c2= new=c2"},
 

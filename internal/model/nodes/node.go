@@ -44,6 +44,9 @@ type Node struct {
 
 	VersionChanges []*VersionChange // in order
 
+	// FormerNames are what it was called before other logs showed its ID, or joined its logs.
+	FormerNames []string
+
 	// StatedIdentity is the name that the controller last gave a tunneler. ZitiName may be only that of its file.
 	StatedIdentity string
 
@@ -68,11 +71,10 @@ type Node struct {
 	// shows no successes, and ends with its last failure.
 	Quiet bool
 
-	formerNames []string       // what it was called before other logs showed its ID, or joined its logs
-	newest      *intake.Stream // the first of its last container, if the logs of several were joined
-	fromFile    bool           // no line gave it a name, so it got that of its file
-	shutdowns   []*event.Match // the Shutdown of each lifetime that has one
-	lineTimes   []time.Time    // in order; cache for SilenceBounds
+	newest    *intake.Stream // the first of its last container, if the logs of several were joined
+	fromFile  bool           // no line gave it a name, so it got that of its file
+	shutdowns []*event.Match // the Shutdown of each lifetime that has one
+	lineTimes []time.Time    // in order; cache for SilenceBounds
 }
 
 // A Gap is a period in which a node's log is, or may be, missing lines.

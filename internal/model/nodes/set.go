@@ -98,7 +98,7 @@ func newIndexedSet(ns []*Node, matches []*event.Match, sources []diagnosis.Sourc
 		s.rank[n] = i
 		s.byName[n.Name] = cmp.Or(s.byName[n.Name], n)
 		s.Inventory.AddLog(n.Name, n.Alias)
-		for _, name := range n.formerNames {
+		for _, name := range n.FormerNames {
 			if name != n.Name {
 				s.Inventory.AddFormerName(name, n.Name)
 			}

@@ -36,6 +36,15 @@ func (s *Set) inferFirstVersions() {
 			n.Version = n.Lifetimes[0].Version
 		}
 	}
+
+	// A member whose version is unknown may have been skipped, so the others' changes must not pass as a whole upgrade.
+	if slices.ContainsFunc(s.Nodes, func(n *Node) bool { return n.Version == "" && n.IsActiveController() }) {
+		for _, n := range s.Nodes {
+			if len(n.Lifetimes) > 1 && n.Lifetimes[0].Start == nil {
+				n.Lifetimes[0].Version = ""
+			}
+		}
+	}
 }
 
 // versionBefore returns the version that the last line about a mismatch before a time shows for n, or "". all has every

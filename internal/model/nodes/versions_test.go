@@ -12,6 +12,7 @@ func TestVersionChanges_LogBeginsMidway(t *testing.T) {
 		{"a peer logs its former version", upgraded + "read-only@c2 55s peer=c1 version=v1.6.7", "v1.6.7"},
 		{"it differed from the only other version", upgraded + "read-only@c1 55s peer=c2 version=v1.6.8; read-only@c2 55s peer=c3 version=v1.6.7", "v1.6.7"},
 		{"the line is about its next process", upgraded + "read-only@c2 115s peer=c1 version=v1.6.7", ""},
+		{"another member's version is unknown", upgraded + "read-only@c2 55s peer=c1 version=v1.6.7; applied@c3 0s index=40 type=x", ""},
 		{"no line has it", upgraded + "noise@c2 55s", ""},
 	} {
 		got := ""

@@ -77,7 +77,8 @@ func TestReturned_RouterRestartsCleanly(t *testing.T) {
 func TestKilled_LogBeginsMidway(t *testing.T) {
 	const restart = "started@c1 300s id=c1; storage-opened@c1 300.1s; noise@c1 320s"
 	for _, x := range []struct{ name, log, want string }{
-		{"it had applied an entry", "applied@c1 10s index=40 type=x; started@c1 300s id=c1", "c1"},
+		{"it had applied an entry", "applied@c1 10s index=40 type=x;" + restart, "c1"},
+		{"a grep for entries and startups", "applied@c1 10s index=40 type=x; started@c1 300s id=c1", ""},
 		{"it had run for minutes", "peer-connected@c1 10s peer=c2; peer-connected@c1 200s peer=c3;" + restart, "c1"},
 		{"it shut down", "applied@c1 10s index=40 type=x; stopping@c1 200s;" + restart, ""},
 		{"a few chosen lines", "peer-connected@c1 10s peer=c2; peer-connected@c1 200s peer=c3; started@c1 300s id=c1", ""},

@@ -10,6 +10,8 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"zlog/internal/base/generic"
+	"zlog/internal/base/textutil"
 	"zlog/internal/base/timefmt"
 	"zlog/internal/base/timespec"
 	"zlog/internal/data/diagnosis"
@@ -80,15 +82,15 @@ func (h *recordMeta) resolve(spec timespec.Spec) time.Time {
 type Names struct {
 	Nodes, Sources []string
 	Subjects       []diagnosis.Subject
-	Rules          *rules.Set        // say which service, client, peer or address a record is about; may be nil
-	Zone           timefmt.Zone      // of the times in a query
-	displayNames   map[string]string // by node
+	Rules          *rules.Set          // say which service, client, peer or address a record is about; may be nil
+	Zone           timefmt.Zone        // of the times in a query
+	otherNames     map[string][]string // by node: what an answer calls it, and its former names
 }
 
-// withNodesCalled adds to some names those of the nodes that an answer calls by one of them.
+// withNodesCalled adds to some names those of the nodes that also go by one of them.
 func (known Names) withNodesCalled(names ...string) []string {
 	for _, node := range known.Nodes {
-		if display := known.displayNames[node]; display != "" && slices.Contains(names, display) {
+		if textutil.Intersect(names, known.otherNames[node]) {
 			names = append(names, node)
 		}
 	}
@@ -97,10 +99,20 @@ func (known Names) withNodesCalled(names ...string) []string {
 
 // NamesIn returns the names in a result, and those of some subjects.
 func NamesIn(r *diagnosis.Result, subjects []diagnosis.Subject, set *rules.Set) Names {
-	n := Names{Subjects: subjects, Rules: set, Zone: r.Zone, displayNames: r.DisplayNames()}
+	n := Names{Subjects: subjects, Rules: set, Zone: r.Zone, otherNames: map[string][]string{}}
+	isNode := map[string]bool{}
 	for i := range r.Nodes {
 		n.Nodes = append(n.Nodes, r.Nodes[i].Name)
+		isNode[r.Nodes[i].Name] = true
 	}
+	for i := range r.Nodes {
+		node := &r.Nodes[i]
+		n.otherNames[node.Name] = generic.Filter(node.FormerNames, func(name string) bool { return !isNode[name] })
+	}
+	for node, display := range r.DisplayNames() {
+		n.otherNames[node] = append(n.otherNames[node], display)
+	}
+
 	for i := range r.Sources {
 		n.Sources = append(n.Sources, r.Sources[i].Name)
 	}
