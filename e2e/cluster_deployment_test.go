@@ -72,7 +72,7 @@ func TestCluster_LogsNamedAfterPods(t *testing.T) {
 	_, answer, _ := zlogtest.Run(t, "", dir)
 	answer = strings.Join(strings.Fields(answer), " ")
 	if regexp.MustCompile(`Missing:|log is missing|cluster remove`).MatchString(answer) ||
-		!strings.Contains(answer, "could not be matched to a cluster member") {
+		!strings.Contains(answer, "partition cut ctrl3 off from ctrl1") {
 		t.Errorf("with names that show no ID: %s", answer)
 	}
 }

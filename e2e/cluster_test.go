@@ -40,12 +40,12 @@ var raftCases = map[string]string{
 	"slow-voter-then-stop":    "quorum-loss ongoing",
 	"slow-voters":             "quorum-loss ongoing",
 	"killed-then-removed":     "member-down over",
-	"loss-during-absence":     "quorum-loss over, quorum-loss over, member-down over, member-down over",
+	"loss-during-absence":     "quorum-loss over, quorum-loss over, killed-without-trace over, member-down over",
 	"relapse":                 "quorum-loss ongoing",
 	"loss-after-recovery":     "leaderless-threshold ongoing, network-partition over, network-partition over",
 	"rest-killed":             "quorum-loss over",
 	"slow-crash-loop":         "killed-without-trace ongoing",
-	"faults-in-a-row": "quorum-loss ongoing, removed-member-still-running ongoing, quorum-loss over, member-down over, " +
+	"faults-in-a-row": "quorum-loss ongoing, removed-member-still-running ongoing, quorum-loss over, killed-without-trace over, " +
 		"member-down over",
 
 	// Without Raft's own lines.

@@ -1,8 +1,6 @@
 package grouping
 
 import (
-	"net"
-	"net/netip"
 	"slices"
 	"strings"
 
@@ -12,6 +10,7 @@ import (
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/raftlog"
+	"zlog/rules/fill"
 )
 
 // If a partition began before the logs, each side names only the other, and the side without a leader applies no
@@ -98,21 +97,19 @@ func (g *logGroup) mayFace(o *logGroup) bool {
 // traitsOf returns what a member probably has in common with the others of its cluster: its subnet or domain, or else
 // its ID without a number, together with the kind of its address.
 func traitsOf(id, address string) (traits []string) {
-	_, hostAndPort, _ := strings.Cut(address, ":")
-	host, _, _ := net.SplitHostPort(hostAndPort)
+	const digits = "0123456789"
+	host, _ := fill.SplitEndpoint(address)
 	labels := strings.Split(host, ".")
 	kind := ""
-	if ip, err := netip.ParseAddr(host); err == nil && ip.Is4() {
+	if isIP := len(labels) == 4 && strings.Trim(host, digits+".") == ""; isIP {
 		traits = append(traits, strings.Join(labels[:3], "."))
-		if ip.IsPrivate() {
-			kind = labels[0]
-		}
+		kind = labels[0]
 	} else if len(labels) > 2 {
 		traits = append(traits, strings.Join(labels[1:], "."))
 		kind = strings.Join(labels[len(labels)-2:], ".")
 	}
 
-	if stem := strings.TrimRight(id, "0123456789"); stem != id {
+	if stem := strings.TrimRight(id, digits); stem != id {
 		traits = append(traits, stem+" at "+kind)
 	}
 	return traits

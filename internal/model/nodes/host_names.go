@@ -2,13 +2,12 @@ package nodes
 
 import (
 	"cmp"
-	"net"
-	"net/netip"
 	"path"
 	"strings"
 
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/intake"
+	"zlog/rules/fill"
 )
 
 // hostOrFile returns the host that the lines of s name, or else the name of its file without the extension.
@@ -23,14 +22,13 @@ func directory(s *intake.Stream) string { return path.Base(path.Dir(s.Path())) }
 // isHostOf reports whether a name is that of the host in an address such as tls:ctrl1.corp.example:6262. Either may
 // lack the domain, and clouds name a host after its IP address, as in ip-10-0-1-111.
 func isHostOf(name, address string) bool {
-	_, hostAndPort, _ := strings.Cut(address, ":")
-	host, _, err := net.SplitHostPort(strings.ToLower(hostAndPort))
-	if err != nil || inventory.IsLoopback(host) {
+	host, _ := fill.SplitEndpoint(strings.ToLower(address))
+	if host == "" || inventory.IsLoopback(host) {
 		return false
 	}
 
 	name = strings.ToLower(name)
-	if _, err := netip.ParseAddr(host); err == nil {
+	if isIP := strings.Trim(host, digits+".") == ""; isIP {
 		return hasWord(name, host)
 	}
 	return name == host || strings.HasPrefix(host, name+".") || strings.HasPrefix(name, host+".")
