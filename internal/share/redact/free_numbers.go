@@ -14,10 +14,10 @@ const (
 	// labelSuffixes may end a longer label, as in lastIndex, whereas labelWords must stand alone.
 	labelSuffixes = `pid|uid|gid|index|idx|size|byte|length|limit|offset|time|timeout|stamp|[nu]sec|nofile|max|` +
 		`errno`
-	labelWords    = `count|process|kill|goroutine|thread|tid|term|entry|sector|block|inode|ino|page|line|len|capacity|` +
-		`seq|serial|since|until|tail|min|total|used|free|available|usage|failcnt|rss|ttl|version|build|revision|` +
-		`status|error|(?:exit|error|status|return) code|chown|file|expected|got|wanted|port|applied|commit|committed|` +
-		`(?:memory|tasks|limit)[a-z]+|(?:net|fs|vm|kernel)\.[\w.-]+`
+	labelWords = `count|process|kill|goroutine|thread|tid|term|entry|sector|block|inode|ino|page|line|len|` +
+		`capacity|seq|serial|since|until|tail|min|total|used|free|available|usage|rss|ttl|version|build|` +
+		`revision|status|error|(?:exit|error|status|return) code|chown|file|expected|got|wanted|port|applied|` +
+		`commit|committed|(?:memory|tasks|limit)[a-z]+|(?:net|fs|vm|kernel)\.[\w.-]+`
 )
 
 var (
