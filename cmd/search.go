@@ -71,8 +71,8 @@ Exit status: 0 a record matches, 1 no record matches, 2 error.`,
 	f.IntVarP(&flags.before, "before-context", "B", 0, "`N` the same, before each match")
 	f.IntVarP(&flags.context, "context", "C", 0, "`N` the same, before and after")
 	f.BoolVarP(&flags.count, "count", "c", false, "print only the number of matches")
-	f.StringSliceVar(&flags.countBy, "count-by", nil, "`KEY` count the records by a key, by node, source, level, rule or "+
-		"message, or in periods such as 5m; node,message counts pairs")
+	f.StringSliceVar(&flags.countBy, "count-by", nil, "`KEY` count the records by a key, by node, source, "+
+		"level, rule or message, or in periods such as 5m; node,message counts pairs")
 	f.BoolP("ignore-case", "i", false, "has no effect, because case is always ignored")
 	f.StringVarP(&flags.format, "output", "o", "text", "`FORMAT` "+textutil.Or(searchFormats))
 	in.register(e, c)

@@ -57,7 +57,7 @@ func (e *env) assumedZoneNote(r *diagnosis.Result) string {
 	if e.zone == timefmt.UTC || e.knowsLogZone || !r.AssumesZone() {
 		return ""
 	}
-	return "Some logs do not state their zone, so --tz converted their times from UTC. " +
+	return "--tz assumed that some logs are in UTC; OpenZiti's JSON logs end a time in Z in any zone. " +
 		"If a host logs local time, name its zone with --zone."
 }
 

@@ -92,7 +92,8 @@ func (m *Model) listChanges(at time.Time, size int) tea.Cmd {
 
 	var items []promptItem
 	add := func(e diagnosis.Moment, label string) {
-		items = append(items, lineItem(m.formatClockSeconds(e.Time.Time)+" "+label+e.What, e.Source, e.Line, e.Time.Time))
+		text := m.formatClockSeconds(e.Time.Time) + " " + label + e.What
+		items = append(items, lineItem(text, e.Source, e.Line, e.Time.Time))
 	}
 	for _, c := range m.latest.Changes(p.from, p.to) {
 		add(c, "change ")
@@ -163,7 +164,8 @@ func (m *Model) unusualMessage(ids []uint32, p period, baseline time.Duration) (
 	e := &log.Events(within[:1])[0]
 	at := log.CorrectedTime(within[0])
 	level, _ := m.levelSymbol(e.Level.String())
-	text := fmt.Sprintf("%s %-5s %4d %s %s ", m.formatClockSeconds(at), kind, len(within), m.histogram(within, p), level)
+	text := fmt.Sprintf("%s %-5s %4d %s %s ",
+		m.formatClockSeconds(at), kind, len(within), m.histogram(within, p), level)
 	if m.w >= 100 {
 		text += fitWidth(sanitize(m.nodeName(e.Source, e.Stream)), m.nodeWidth()) + " "
 	}

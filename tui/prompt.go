@@ -105,8 +105,8 @@ func (m *Model) initialFilterText() string {
 	if m.view == viewLog && l.selecting && l.rowCount(m) > 0 {
 		from, to := l.selection(m)
 		a, b := m.opt.Log.CorrectedTime(l.idAt(m, from)), m.opt.Log.CorrectedTime(l.idAt(m, to))
-		text = strings.TrimSpace(text + " " + m.formatClockSeconds(a) + "-" + m.formatClockSeconds(b.Add(time.Second-1)) +
-			" ")
+		span := m.formatClockSeconds(a) + "-" + m.formatClockSeconds(b.Add(time.Second-1))
+		text = strings.TrimSpace(text + " " + span)
 	}
 	return text
 }

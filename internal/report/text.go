@@ -13,13 +13,14 @@ import (
 
 // TextOptions control a text report. The zero value is 80 columns without color.
 type TextOptions struct {
-	Width    int          // columns; 80 if unset, and at least 40
-	Color    bool         // use the terminal's 16 colors
-	Quiet    bool         // print only the headline
-	Verbose  bool         // add the full procedure, more evidence, the reasoning and the timeline of the leading incident
-	Complete bool         // with Verbose, leave out nothing
-	ASCII    bool         // use only ASCII symbols
-	Zone     timefmt.Zone // of the times
+	Width    int  // columns; 80 if unset, and at least 40
+	Color    bool // use the terminal's 16 colors
+	Quiet    bool // print only the headline
+	Verbose  bool // add the full procedure, more evidence, the reasoning and the timeline of the leading incident
+	Complete bool // with Verbose, leave out nothing
+	ASCII    bool // use only ASCII symbols
+
+	Zone timefmt.Zone // of the times
 }
 
 // Text writes the result for a terminal. Commands are never wrapped, so that they can be copied; everything else fits

@@ -21,7 +21,8 @@ const minColumnWidth = 14
 // Timeline writes events as a table with one column per node, at most o.Width cells wide. A node without an event
 // shows │ if it is running. Incidents span all columns. If the columns would be too narrow, it writes a list instead.
 func Timeline(
-	w io.Writer, all []diagnosis.Node, moments []diagnosis.Moment, isRunning func(string, time.Time) bool, o TextOptions,
+	w io.Writer, all []diagnosis.Node, moments []diagnosis.Moment, isRunning func(string, time.Time) bool,
+	o TextOptions,
 ) error {
 	width := o.Width
 	if len(moments) == 0 {

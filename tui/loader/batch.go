@@ -160,9 +160,10 @@ func (b *Batch) reanalyze(ctx context.Context) error {
 
 // spoolError returns the reason why a pipe was not read to its end. All of them must have ended.
 func (b *Batch) spoolError() error {
-	inputs := b.allInputs()
-	if i := slices.IndexFunc(inputs, func(in *input) bool { return in.spooler != nil && in.spooler.err != nil }); i >= 0 {
-		return fmt.Errorf("read %s: %w", inputs[i].src.Name, inputs[i].spooler.err)
+	for _, in := range b.allInputs() {
+		if in.spooler != nil && in.spooler.err != nil {
+			return fmt.Errorf("read %s: %w", in.src.Name, in.spooler.err)
+		}
 	}
 	return nil
 }

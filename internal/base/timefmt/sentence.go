@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 )
 
 // timeOrQuotation matches a quotation, a timestamp that states its zone, or else a time in one of the layouts. The
@@ -22,7 +23,8 @@ func findTimes(text string) (found [][]int) {
 	}
 	for _, m := range timeOrQuotation.FindAllStringSubmatchIndex(text, -1) {
 		before, after := text[:m[0]], text[m[1]:]
-		startsWord := before == "" || strings.HasSuffix(before, "≥") || strings.ContainsAny(before[len(before)-1:], " (\n")
+		previous, _ := utf8.DecodeLastRuneInString(before)
+		startsWord := before == "" || strings.ContainsRune(" (\n≥", previous)
 		if m[6] >= 0 && startsWord && !continuesWord.MatchString(after[:min(len(after), 2)]) {
 			found = append(found, m)
 		}

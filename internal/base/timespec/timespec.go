@@ -85,8 +85,8 @@ func Parse(s string, zone timefmt.Zone) (Spec, error) {
 		"or a duration before the end of the logs such as 10m", s)
 }
 
-// cutZone removes the label of a zone from the end of s, and returns the zone of the rest. An abbreviation is ambiguous,
-// so it counts only if it is that of the given zone.
+// cutZone removes the label of a zone from the end of s, and returns the zone of the rest. An abbreviation is
+// ambiguous, so it counts only if it is that of the given zone.
 func cutZone(s string, zone timefmt.Zone) (string, timefmt.Zone) {
 	space := strings.LastIndexByte(s, ' ')
 	if space < 0 {

@@ -194,7 +194,8 @@ var logLinePrefix = regexp.MustCompile(`^(\{"|time="|\[ *\d+\.\d+\] |\d{4}-\d\d-
 
 // isPastedLine reports whether s looks like a whole log line, which is searched for literally.
 func isPastedLine(s string) bool {
-	return logLinePrefix.MatchString(s) || len(s) > 160 && !strings.Contains(s, `"|`) && !strings.Contains(s, `|"`)
+	listsPhrases := strings.Contains(s, `"|`) || strings.Contains(s, `|"`)
+	return logLinePrefix.MatchString(s) || len(s) > 160 && !listsPhrases
 }
 
 type token struct {

@@ -47,7 +47,10 @@ func (r timesOfDay) contains(h *recordMeta) bool {
 	}
 
 	shown := r.zone.Wall(at).Sub(DayOf(period[0], r.zone)) // a range within the repeated hour is two periods
-	return shown >= r.start && (shown < r.end || r.includesEnd && shown == r.end)
+	if shown == r.end {
+		return r.includesEnd
+	}
+	return shown >= r.start && shown < r.end
 }
 
 // DayOf returns the date that the clocks of a zone show at t, as midnight in UTC.
