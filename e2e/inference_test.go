@@ -80,6 +80,13 @@ func TestInference_NearMisses(t *testing.T) {
 			},
 			fault: "port-blocked", omits: "endpoints.yml",
 		},
+		"a router is recreated every hour, so its log begins after the last cut": {
+			logs: map[string][]string{
+				"er1": {"14:00:02 router-starts er1", "14:01..14:20 router-runs"},
+				"ctrl1": {"07:00 starts-standalone ctrl1", "08:00..14:20/5m controller-runs",
+					"09:00..14:00/1h router-disconnected er1", "08:00:02..14:01/1h router-accepted er1"},
+			},
+		},
 		"an earlier process of a container reached its loopback address": {
 			logs: map[string][]string{"er1": {
 				"08:00 router-boots er1 v1.6.8", "08:00:01 router-reaches localhost", "08:59 router-stops",

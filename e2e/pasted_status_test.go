@@ -184,6 +184,8 @@ func TestPaste_OutputMustBeKnownToBeHealthy(t *testing.T) {
 		unit + "inactive (dead)\n":                                                                          "systemctl status",
 		unit + "active (running)\n":                                                                         "",
 		"$ ./check-edge secret\nnot good\n":                                                                 "check-edge",
+		"$ kubectl get pods | grep -v Running\nNAME   READY   STATUS\n":                                     "",
+		"$ for h in a b; do dig $h; done\nno answer\n":                                                      "dig",
 		"$ cd /var/log\n$ exit\n":                                                                           "",
 	} {
 		for place, files := range map[string]map[string]string{
@@ -202,13 +204,17 @@ func TestPaste_OutputMustBeKnownToBeHealthy(t *testing.T) {
 	}
 }
 
-func TestPaste_ToolErrorWithoutItsCommandCountsOnlyAtTheEnd(t *testing.T) {
+func TestPaste_TextWithoutACommandCountsOnlyAsAFinalError(t *testing.T) {
 	t.Parallel()
 	const failure = "curl: (7) Failed to connect to ctrl.test port 1280\n"
 	in := stockInstallations["package"]
 	log := in.run(7, in.ids[0])
 
-	for text, want := range map[string]diagnosis.Verdict{log + failure: diagnosis.NotAssessable, failure + log: diagnosis.Healthy} {
+	for text, want := range map[string]diagnosis.Verdict{
+		log + failure: diagnosis.NotAssessable,
+		failure + log: diagnosis.Healthy,
+		log + "$ df -h\n/dev/sda1   20G   2G   18G   10% /\n\nIs this fine? Thanks!\n": diagnosis.Healthy,
+	} {
 		if r := diagnoseFiles(t, map[string]string{in.file: text}); r.Verdict != want {
 			t.Errorf("got %s, want %s, for:\n%s", r.Verdict, want, text)
 		}
@@ -219,11 +225,12 @@ func TestPaste_FilteredListNeedNotHaveEveryContainer(t *testing.T) {
 	t.Parallel()
 	const router = "\nnet-ziti-router-1   openziti/ziti-router   6 days ago   Up 6 days\n"
 	for command, want := range map[string]evidence.Reason{
-		"$ docker ps | grep router":        "",
-		"$ docker ps --filter name=router": "",
-		"$ docker compose ps ziti-router":  "",
-		"$ docker ps | grep ziti":          evidence.NotListed,
-		"$ docker ps -f status=running":    evidence.NotListed,
+		"$ docker ps | grep router":         "",
+		"$ docker ps --filter name=router":  "",
+		"$ docker compose ps ziti-router":   "",
+		"$ docker ps | grep -E ziti- | cat": evidence.NotListed,
+		"$ docker ps | grep ziti":           evidence.NotListed,
+		"$ docker ps -f status=running":     evidence.NotListed,
 	} {
 		checkPaste(t, stockInstallations["compose"], command+router, want)
 	}

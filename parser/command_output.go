@@ -21,6 +21,8 @@ var (
 	// terminalNote matches what a terminal, a chat or journalctl adds to the output of any command.
 	terminalNote = textutil.LazyRegexp("^(?:```|~~~|" + `\^C|\[sudo\] password|(?:logout|exit)$|` +
 		`Connection to \S+ closed|-- .* --$|Defaulted container |\.\.\.$|lines \d+-\d+)`)
+	// remark matches what a person adds to a paste.
+	remark = textutil.LazyRegexp(`^(?:I|We|My|Our|Thanks|Thank you)\b|^[A-Z][\w ,']+\?`)
 	// toolError matches the error of a network tool, which shows its command even if that was not pasted.
 	toolError     = textutil.LazyRegexp(`^(curl|wget|nc|Ncat|telnet|ping): `)
 	listSeparator = textutil.LazyRegexp(`&&|\|\||;`)
@@ -107,29 +109,38 @@ func (a *recordAssembler) startUntypedOutput(p []byte, line int) {
 func (a *recordAssembler) endOutput() {
 	out := a.session.output
 	a.session.output = nil
-	if out == nil || len(out.Lines) == 0 || out.isProven && !out.hasFault {
+	if out == nil || len(out.Lines) == 0 {
 		return
 	}
-	if len(a.source.UnreadOutputs) < maxCommands {
+
+	isHealthy := out.isProven && !out.hasFault
+	if !isHealthy && len(a.source.UnreadOutputs) < maxCommands {
 		a.source.UnreadOutputs = append(a.source.UnreadOutputs, out.UnreadOutput)
 	}
 }
 
 // add notes a line of plain text.
 func (out *commandOutput) add(p []byte, line int) {
-	isUnderstood := out.hasEnded || terminalNote().Match(p) || isSeparatorLine(p)
+	isUnderstood := out.hasEnded || isNoOutput(p)
 	for _, k := range out.kinds {
 		if k.fault != nil && k.fault.Match(p) {
 			out.addFault(line)
 			return
 		}
-		out.isProven = out.isProven || len(out.kinds) == 1 && k.proves != nil && k.proves.Match(p)
+		if len(out.kinds) == 1 && k.proves != nil && k.proves.Match(p) { // it says nothing about another command
+			out.isProven = true
+		}
 		isUnderstood = isUnderstood || k.judges(p)
 	}
 
 	if !isUnderstood {
 		out.Lines = append(out.Lines, line)
 	}
+}
+
+// isNoOutput reports whether a line below a command is from a terminal or a person instead.
+func isNoOutput(p []byte) bool {
+	return terminalNote().Match(p) || remark().Match(p) || isSeparatorLine(p)
 }
 
 // addFault notes a line that shows that something does not work. out may be nil.
@@ -153,6 +164,10 @@ func (k *commandKind) isHealthy(p []byte) bool {
 // nameOfCommandLine returns the program of the first known command in a line, or else of its first command, with the
 // subcommands of a well-known program.
 func nameOfCommandLine(text string, chain []invocation) string {
+	if _, body, isLoop := strings.Cut(text, "; do "); isLoop {
+		text = body
+	}
+
 	words := slices.DeleteFunc(splitCommands(text)[0], commandPrefix().MatchString)
 	if len(chain) > 0 {
 		words = chain[0].words

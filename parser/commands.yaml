@@ -36,7 +36,11 @@
 - command: 'kubectl (?:.* )?(?:logs|exec)\b'
   reads: true
   fault: *launch-failure
-- command: 'ziti (?:(?:edge|fabric) (?:list|show|inspect|policy-advisor|validate)|agent (?:cluster )?list|agent stack)\b'
+- command: 'ziti agent list\b'
+  program: cli
+  shows: true
+  proves: '^│ +\d+ │'
+- command: 'ziti (?:(?:edge|fabric) (?:list|show|inspect|policy-advisor|validate)|agent cluster list|agent stack)\b'
   program: cli
   shows: true
 - command: 'ziti (?:agent|ops|fabric)(?: -\S+[ =]\S+)* (?:cluster|raft|controller|c)(?: -\S+[ =]\S+)* (?:add|join|remove|transfer|init|restore|snapshot-db)'
@@ -125,7 +129,7 @@
   shows: true
   healthy: '^\{"data":.*"version":"v?\d|^"?v\d+\.\d+\.\d+\S*$|^200$'
   proves: '^(?:< )?HTTP/[\d.]+ 200\b|^ *"version": "v\d'
-  fault: '^curl: \(|^(?:< )?HTTP/[\d.]+ [45]'
+  fault: '^curl: \(|^(?:< )?HTTP/[\d.]+ [45]|"healthy": ?false'
 - command: 'nc(?:at)? -'
   shows: true
   healthy: ' succeeded!$|^Ncat: (?:Version|Connected to|\d+ bytes sent)|\) open$'

@@ -24,6 +24,7 @@ type listingForms struct {
 	Certain, Foreign, Likely, Common, Task *regexp.Regexp
 	Filter                                 *regexp.Regexp
 	BroadFilter                            *regexp.Regexp `yaml:"broad-filter"`
+	InverseFilter                          *regexp.Regexp `yaml:"inverse-filter"`
 	Kinds                                  map[string]*regexp.Regexp
 }
 
@@ -66,6 +67,7 @@ func (a *recordAssembler) startListing(chain []invocation) {
 		list.IsElsewhere = asked.namespace != "" && !listings().suggestsOpenZiti(asked.namespace)
 		isFiltered := form.Partial.MatchString(command) || listings().Filter.MatchString(s.text)
 		list.IsPartial = isFiltered && !listings().BroadFilter.MatchString(s.text)
+		list.MayBeEmpty = listings().InverseFilter.MatchString(s.text) && list.IsPartial
 		list.Place = s.host + " " + strings.Join(s.listing.prefix, " ")
 		if asked.otherContext {
 			list.Place += " " + command

@@ -29,7 +29,9 @@ lists:
 
 # A pipe that makes any list partial, and a filter that keeps all of OpenZiti's programs anyway.
 filter: '\| *(?:[ef]?grep|rg|head|tail|awk|sed|findstr|Select-String)\b'
-broad-filter: '(?:(?:grep|rg)(?: -i)? |name=)["'']?(?:open)?ziti["'']?(?: *$| -)'
+broad-filter: '(?:(?:grep|rg)(?: -[iEFe]+)* |name=)["'']?(?i:\^?(?:open)?ziti)[-_/]?["'']?(?:[ |]|$)'
+# A filter that removes rows, and so may leave none if all is well.
+inverse-filter: '(?:grep|rg)(?: -\w+)* -\w*v'
 
 # Whose row it is. The first of these three that matches the row or its namespace decides.
 certain: '(?i)openziti/|ziti-(?:controller|router|host|edge-tunnel|tunnel)'

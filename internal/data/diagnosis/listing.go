@@ -8,6 +8,7 @@ type Listing struct {
 	IsElsewhere bool
 	HasPods     bool   // rather than containers
 	IsPartial   bool   // its command asked for only some programs
+	MayBeEmpty  bool   // its command removed rows, such as the healthy ones
 	Place       string // tells apart the hosts and Kubernetes contexts of one session
 	HasUnread   bool   // some of its lines are in an unknown form
 	Rows        []ListedProgram

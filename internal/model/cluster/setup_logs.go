@@ -49,8 +49,8 @@ func (raft *Raft) setupsOf(n *nodes.Node) (created []*event.Match) {
 	return slices.Compact(created)
 }
 
-// behavesAsEmpty reports whether, soon after a start, a controller has an empty model or does not know its peers, before
-// it admits any router.
+// behavesAsEmpty reports whether, soon after a start, a controller has an empty model or does not know its peers,
+// before it admits any router.
 func behavesAsEmpty(n *nodes.Node, start time.Time) bool {
 	for _, m := range n.MatchesBetween(start, start.Add(event.Related)) {
 		if showsUse(m) {

@@ -99,8 +99,10 @@ func (hist *History) addConnectionLimit(n *nodes.Node, spans health.Spans, set *
 		return false
 	}
 
-	// Without the peer's log, a controller that did not lose it shows that it ran, as does an instant redial.
-	peerRan := peer != nil || n.Kind() != diagnosis.Controller && holdsForHalf(func(c health.Cut) bool {
+	// Without the peer's log from that time, a controller that did not lose it shows that it ran, as does an instant
+	// redial.
+	isLogged := peer != nil && holdsForHalf(func(c health.Cut) bool { return peer.First.Before(c.Loss.Time) })
+	peerRan := isLogged || n.Kind() != diagnosis.Controller && holdsForHalf(func(c health.Cut) bool {
 		wouldNotice := func(other *nodes.Node) bool {
 			return other.Kind() == diagnosis.Controller && other.Periods.At(c.Loss.Time).IsProven()
 		}

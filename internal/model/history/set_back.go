@@ -50,15 +50,16 @@ func (hist *History) FailuresAfterSetBack(name string, set *rules.Set) []*event.
 func pieceAfterSetBack(n *nodes.Node) *streams.Piece {
 	all := n.Pieces()
 	for _, p := range slices.Backward(all) {
-		stepsBack := p.Step != nil || p.Cut != nil && !p.Cut.Returns && p.Cut.From.Sub(p.Cut.To) > event.Nearby
-		if !stepsBack {
+		stepsBack := p.Cut != nil && !p.Cut.Returns && p.Cut.From.Sub(p.Cut.To) > event.Nearby
+		if !stepsBack && p.Step == nil { // Step also covers the start of a rotated file
 			continue
 		}
 
 		continuesIt := func(next *streams.Piece) bool {
 			isCutFromIt := next.Source == p.Source && next.Cut != nil && next.Cut.After == p.Stream.ID
 			pause := next.First.Sub(p.Last)
-			return next != p && (isCutFromIt || pause >= -streams.Jitter && pause <= event.Related)
+			beginsAtItsEnd := pause >= -streams.Jitter && pause <= event.Related
+			return next != p && (isCutFromIt || beginsAtItsEnd)
 		}
 		isBehind := n.Last.Add(n.Offset).Sub(p.Last) > event.Nearby
 		if isBehind && !p.Repeat && !slices.ContainsFunc(all, continuesIt) {

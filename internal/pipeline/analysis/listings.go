@@ -79,7 +79,7 @@ func doubtsOfListings(out *Outcome) listingDoubts {
 func (r *roster) add(source string, list diagnosis.Listing) {
 	isOpenZiti := func(p diagnosis.ListedProgram) bool { return p.IsOpenZiti }
 	mayHaveAll := !list.IsPartial && (!list.IsElsewhere || slices.ContainsFunc(list.Rows, isOpenZiti))
-	if mayHaveAll || len(list.Rows) == 0 {
+	if mayHaveAll || len(list.Rows) == 0 && !list.MayBeEmpty {
 		textutil.AppendUnique(&r.sources, source)
 		textutil.AppendUnique(&r.namespaces, list.Namespace)
 	}

@@ -2,7 +2,6 @@ package assess
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"time"
 
@@ -186,7 +185,10 @@ func (c *Open) openFailures(failedDials []*event.Match) (all [][]*event.Match) {
 	}
 	for i := range c.Scope.Nodes {
 		failures := c.Scope.History.FailuresAfterSetBack(c.Scope.Nodes[i].Name, c.Scope.Rules)
-		maps.Copy(bySignature, groupBySignature(slices.DeleteFunc(failures, c.isExcused)))
+		for id, lines := range groupBySignature(slices.DeleteFunc(failures, c.isExcused)) {
+			isOfSameNode := func(m *event.Match) bool { return m.Node == lines[0].Node }
+			bySignature[id] = append(slices.DeleteFunc(bySignature[id], isOfSameNode), lines...)
+		}
 	}
 	for _, m := range c.errorsAt(failedDials) {
 		needsNoRepeat[m.Signature] = true

@@ -46,7 +46,7 @@ var faultPlaceholders = fill.Table[faultContext]{
 		{Name: "other-nodes", Says: "Their peers, with their kinds",
 			Value: func(c faultContext) string { return withKinds(c.Scope, c.fault.Others) },
 			List:  faultContext.otherNames},
-		{Name: "unlogged", Says: "Their peers whose logs were not provided",
+		{Name: "unlogged", Says: "Their peers whose logs are missing, or begin after the incident did",
 			Value: func(c faultContext) string { return listNames(c.unloggedNames()) },
 			List:  faultContext.unloggedNames},
 		{Name: "inferred", Says: "Set if the fault rests on silence or timing, so that its steps must test it",
@@ -122,7 +122,10 @@ func (c faultContext) placeNames() []string {
 func (c faultContext) otherNames() []string { return c.fault.Others.Names() }
 
 func (c faultContext) unloggedNames() []string {
-	return generic.Filter(c.otherNames(), func(name string) bool { return c.Scope.History.Node(name) == nil })
+	return generic.Filter(c.otherNames(), func(name string) bool {
+		n := c.Scope.History.Node(name)
+		return n == nil || n.First.After(c.Incident.From.Time)
+	})
 }
 
 func (c faultContext) inferred() string {

@@ -133,7 +133,12 @@ func hasNewDatabase(h *hypothesis) answer {
 // with a copy of its cluster's root, so unless the trust domain changed, a peer must also have rejected the CA.
 func hasNewRoot(h *hypothesis) answer {
 	line := h.start.PKI
-	if line != nil && (line.Capture(capture.Creates) == "" || len(h.Edges) > 0 || h.logsDistrust()) {
+	if line == nil {
+		return no
+	}
+
+	mayBeCopy := line.Capture(capture.Creates) != ""
+	if !mayBeCopy || len(h.Edges) > 0 || h.logsDistrust() {
 		return yes.because(line, "%s started with a new root CA", names(h.Place))
 	}
 	return no

@@ -15,8 +15,10 @@ func markOvertaken(all []*finding.Linked) {
 	for _, c := range all {
 		c.Overtaken = slices.ContainsFunc(all, func(later *finding.Linked) bool {
 			isCurrent := later.Status == diagnosis.Ongoing || later.IsExit() && later.Status != diagnosis.Resolved
-			return isCurrent && later.Origin == nil && later.IsProblem() &&
-				(hadStartedOverBy(c, later.From.Time) || failsAmidCuts(c, later))
+			if !isCurrent || later.Origin != nil || !later.IsProblem() {
+				return false
+			}
+			return hadStartedOverBy(c, later.From.Time) || failsAmidCuts(c, later)
 		})
 	}
 }
