@@ -30,6 +30,7 @@ archives:
       - LICENSE
       - README.md
       - DESIGN.md
+      - SECURITY.md
       - docs/**
       - rules.yaml # the rule docs link to this and the next three
       - pack/shared/*.yaml
@@ -66,7 +67,7 @@ nfpms:
       - {src: .release/changelog.gz, dst: /usr/share/doc/ziti-zlog/changelog.gz, packager: deb}
       - {src: LICENSE, dst: /usr/share/doc/ziti-zlog/LICENSE, packager: rpm}
       - {src: LICENSE, dst: /usr/share/doc/ziti-zlog/LICENSE, packager: apk}
-      - {src: "{README,DESIGN}.md", dst: /usr/share/doc/ziti-zlog/}
+      - {src: "{README,DESIGN,SECURITY}.md", dst: /usr/share/doc/ziti-zlog/}
       - {src: "pack/shared/{attempts,recipes}.yaml", dst: /usr/share/doc/ziti-zlog/pack/shared/}
       - {src: docs, dst: /usr/share/doc/ziti-zlog/docs, type: tree}
 

@@ -33,7 +33,7 @@ func TestDocs_FlagsAreInHelp(t *testing.T) {
 	mention := regexp.MustCompile("`(--[a-z][a-z-]*)")
 	checked := 0
 	for page, text := range markdownFiles(t) {
-		if page != "README.md" && !strings.HasPrefix(page, "docs/") {
+		if page != "README.md" && page != "SECURITY.md" && !strings.HasPrefix(page, "docs/") {
 			continue
 		}
 		text = strings.ReplaceAll(text, "\\\n", " ")

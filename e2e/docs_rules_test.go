@@ -69,7 +69,7 @@ func TestRuleDocs_Tutorial(t *testing.T) {
 	}
 	t.Chdir(t.TempDir())
 	checkPage(t, path, replayPage(t, readText(t, path), map[string]string{"json": "ctrl1.log", "yaml": "zlog.rules.yaml"}))
-	if code, out, _ := zlogtest.Run(t, "", "ctrl1.log"); code != 1 || !strings.Contains(out, "site-audit-quota") {
+	if code, out, _ := zlogtest.Run(t, "", "ctrl1.log"); code != 1 || !strings.Contains(out, "site-upload-quota") {
 		t.Errorf("after the tutorial: exit %d\n%s", code, out)
 	}
 }
