@@ -61,7 +61,7 @@ signatures:
         repair: Restore that certificate, and restart the controller.
         command: '@recreate ziti-controller'
         run-on: the controller's host
-        warning: its routers and clients must fail over until it is back.
+        warning: this interrupts logins and new dials through this controller.
         impact: stop
         if: {only-for: [package, docker, macos, windows]}
       - case: otherwise

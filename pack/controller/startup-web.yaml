@@ -315,7 +315,7 @@ signatures:
       - 'encountered error building handler for api binding [%s]: %s' # xweb/v3 server.go:101
       - too many default handlers found, ensure that only one handler is marked as the default # xweb/v3 demux.go:145
       - '%s must be supplied in the %s options' # controller/webapis/spa.go, from 1.3.0
-    capture: {unit: {shared: crashed-unit}}
+    capture: {unit: {shared: crashed-unit}, binding: {field: text, regex: 'invalid binding ([\w-]+)'}}
     meaning: The controller or router exits because it cannot load an entry in the `web` section.
     causes:
       - id: error-parsing-identity
@@ -354,7 +354,12 @@ signatures:
           entries from 0.
         command: '@edit-config ziti-controller'
         run-on: '{.at|the affected host}'
+        if: {unknown: binding}
         for: not error-parsing-identity or console-options
+      - repair: 'Under `web` in the configuration, correct or remove the entry with `binding: {binding}`.'
+        command: '@edit-config ziti-controller'
+        run-on: '{.at|the affected host}'
+        if: {known: binding}
       - repair: Give that binding the directory of the console's files and, for `spa`, its URL path.
         command: '@edit-config ziti-controller'
         write: |

@@ -246,12 +246,12 @@ signatures:
         run-on: the affected host
         for: not killed-process
       - prevent: >-
-          Raise the container's memory limit, or the service's with `sudo systemctl set-property <unit>
+          Raise the container's memory limit, or the service's with `sudo systemctl set-property {.unit|<unit>}
           MemoryMax=<size>`.
         for: own-limit
       - prevent: >-
           Add memory to the host or, if the process reached its limit, raise the container's limit or run `sudo
-          systemctl set-property <unit> MemoryMax=<size>`.
+          systemctl set-property {.unit|<unit>} MemoryMax=<size>`.
         for: not killed-process
       - investigate: Compare `anon-rss` in the message, the memory that the process held, with the host's total.
         command: free -k

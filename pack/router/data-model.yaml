@@ -525,7 +525,7 @@ signatures:
       - repair: If the errors continue, restart the controller, which rebuilds the model from its database.
         command: '@restart ziti-controller'
         run-on: the controller's host
-        warning: its routers and clients must fail over until it is back.
+        warning: this interrupts logins and new dials through this controller.
         impact: stop
         if: {only-for: [controller]}
       - repair: If they return, look for dangling references in the controller's database.

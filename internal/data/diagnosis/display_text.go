@@ -35,7 +35,7 @@ func (r *Result) ForPeople() *Result {
 	if out != r {
 		out.HasLocalTimes = true
 	}
-	return out.renamed(false)
+	return out.renamed(false).withStepHosts()
 }
 
 // WithDisplayText is ForPeople for a program that finds nodes by their names. Only the sentences change.

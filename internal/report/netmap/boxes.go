@@ -29,7 +29,8 @@ type mapKey struct {
 	state diagnosis.MapState
 	noLog bool
 	note  string
-	alone int // from 1, the element that has the box to itself
+	fails bool // of a host: its connection to a backend server fails
+	alone int  // from 1, the element that has the box to itself
 }
 
 // mapEdge stands for the connections in one state between the elements of two boxes.
@@ -62,13 +63,20 @@ const maxSeparate = 3
 
 // groupMap reduces a map to boxes. notes has a remark for some nodes, by name.
 func groupMap(m *diagnosis.IncidentMap, notes map[string]string) *mapGraph {
+	failsAtBackend := map[int]bool{}
+	for _, c := range m.Connections {
+		if c.Kind == diagnosis.BackendConnection && c.State == diagnosis.MapFailed {
+			failsAtBackend[c.From] = true
+		}
+	}
+
 	keys := make([]mapKey, len(m.Elements))
 	tiers := assignTiers(m)
 	size := map[mapKey]int{}
 	for i, e := range m.Elements {
 		keys[i] = mapKey{
 			tier: tiers[i], role: e.Role, state: e.State, noLog: e.Role.IsNode() && !e.Logged,
-			note: cmp.Or(e.Error, notes[e.Name]),
+			note: cmp.Or(e.Error, notes[e.Name]), fails: failsAtBackend[i],
 		}
 		size[keys[i]]++
 	}

@@ -131,3 +131,19 @@ func TestMap_LongNameBreaksAtSeparator(t *testing.T) {
 		}
 	}
 }
+
+func TestMap_FailingHostHasItsOwnBox(t *testing.T) {
+	g := groupMap(&diagnosis.IncidentMap{
+		Elements: []diagnosis.MapElement{
+			{Name: "gw1", Role: diagnosis.MapHost, State: diagnosis.MapRelated, Logged: true},
+			{Name: "gw2", Role: diagnosis.MapHost, State: diagnosis.MapRelated, Logged: true},
+			{Name: "db:5432", Role: diagnosis.MapBackend, State: diagnosis.MapRelated},
+		},
+		Connections: []diagnosis.MapConnection{
+			{From: 1, To: 2, Kind: diagnosis.BackendConnection, State: diagnosis.MapFailed},
+		},
+	}, nil)
+	if len(g.boxes) != 3 {
+		t.Errorf("%d boxes, want one for each host and one for the server", len(g.boxes))
+	}
+}

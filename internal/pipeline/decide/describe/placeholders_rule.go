@@ -117,7 +117,15 @@ func boundRouterName(c *finding.Linked) string {
 	return ""
 }
 
-func journalStart(c *finding.Linked) string { return event.JournalTime(c.From.Add(-time.Minute)) }
+// journalStart returns a minute before c began, or before the line that shows its fault, if that is earlier. The first
+// failure can follow a shutdown by minutes.
+func journalStart(c *finding.Linked) string {
+	start := c.From.Time
+	if inc := c.Incident; inc != nil && inc.Fault != nil && inc.Fault.Trigger != nil {
+		start = event.Earlier(start, inc.Fault.Trigger.At)
+	}
+	return event.JournalTime(start.Add(-time.Minute))
+}
 
 func findingDuration(c *finding.Linked) string {
 	if c.Until.After(c.From.Time) {

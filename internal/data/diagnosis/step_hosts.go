@@ -1,0 +1,44 @@
+package diagnosis
+
+import (
+	"slices"
+	"strings"
+)
+
+// packageInstallation is the installation in which the host that a log names is a machine to log in to.
+const packageInstallation = "package"
+
+// withStepHosts returns r with the host in each step that is run on one node, if the node's log shows a host of
+// another name: "ip-172-31-8-14 (ziti)". It does not modify r.
+func (r *Result) withStepHosts() *Result {
+	hosts := map[string]string{}
+	for i := range r.Nodes {
+		n := &r.Nodes[i]
+		if host := r.onlyHost(n); n.Installation == packageInstallation && isOtherName(host, n.Name) {
+			hosts[n.Name] = host + " (" + n.Name + ")"
+		}
+	}
+	if len(hosts) == 0 {
+		return r
+	}
+
+	out := *r
+	out.Diagnoses = slices.Clone(r.Diagnoses)
+	for i := range out.Diagnoses {
+		steps := slices.Clone(out.Diagnoses[i].Remediation)
+		for j := range steps {
+			if on := steps[j].RunOn; hosts[on.Place] != "" {
+				on.Place = hosts[on.Place]
+				steps[j].SetRunOn(on)
+			}
+		}
+		out.Diagnoses[i].Remediation = steps
+	}
+	return &out
+}
+
+// isOtherName reports whether a host, which may be "", has a name that the reader could not guess from that of its node.
+func isOtherName(host, node string) bool {
+	short, _, _ := strings.Cut(host, ".")
+	return host != "" && short != "localhost" && short != node && !strings.Contains(node, short)
+}
