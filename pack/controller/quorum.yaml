@@ -301,6 +301,12 @@ diagnoses:
         run-on: '{loss.hung}'
         if: {known: loss.hung}
         for: not not-parsed
+      - repair: Once there is a leader, add {loss.removed} back, unless you meant to retire it.
+        command: '@cluster add {loss.removed.address|the address that it advertises, such as tls:host:6262}'
+        run-on: '{node}'
+        expect: success. If you need to remove another member, do that afterward.
+        if: {known: loss.removed}
+        for: not not-parsed
       - case: '{loss.spare} can be brought back'
         repair: >-
           Start its host and controller, or restore the network to it, so that the cluster can tolerate another failure.
@@ -367,6 +373,7 @@ diagnoses:
         check: another controller would have won an election in the meantime.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     suppresses: [failover]
+    explains: [member-list-has-no-leader]
     evidence: [raft-stepping-down-quorum, raft-failed-to-contact, leaderless-threshold, cluster-no-leader, raft-leadership-lost-committing, raft-election-timeout, raft-requestvote-failed, cluster-peer-not-connected, other-controller-silent]
     resolved-by:
       - {see: fact:recovered, where: {trouble: $loss.trouble}}

@@ -198,6 +198,20 @@ exits-for-outage:
   with: [dial-egress-offline ongoing 09:00-, '> service-ended-with-error over 09:30:30-09:30:33']
   without: [dial-egress-offline ongoing 09:00-, service-ended-with-error over 09:30:30-09:30:33]
 
+same-handshake:
+  logs:
+    ctrl1: [07:00 controller-starts ctrl1, 08:10..09:20/50s controller-rejected-as-expired, 09:00..09:20/20s handshake-fails remote_error:_tls:_bad_certificate]
+    er1: [09:00..09:20/20s control-error edge tls:_failed_to_verify_certificate:_x509:_certificate_has_expired_or_is_not_yet_valid]
+  with: [cert-remote-expired ongoing 08:10-, '> router-cannot-reach-controller ongoing 09:00-']
+  without: [cert-remote-expired ongoing 08:10-, router-cannot-reach-controller ongoing 09:00-]
+
+cannot-come-back:
+  logs:
+    ctrl1: [07:00 controller-starts ctrl1, 07:00 router-accepted er1, 07:01..10:05 controller-runs, 09:00 router-disconnected er1]
+    er1: [10:00 router-starts-alone er1 9, 10:00:01..10:05/20s router-dials-alone er1 dial_tcp:_lookup_ctrl1.test:_no_such_host]
+  with: [router-cannot-reach-controller ongoing 09:00-, '> dial-router-disconnected ongoing 09:00-']
+  without: [router-cannot-reach-controller ongoing 10:00:01-, dial-router-disconnected ongoing 09:00-]
+
 just-stopped:
   logs:
     batch: [09:00..09:15/20s sdk-edge-fails er1]

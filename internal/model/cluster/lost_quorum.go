@@ -54,6 +54,35 @@ func findLostQuorum(s *Snapshot, _ []*Status) []*Trouble {
 	return []*Trouble{t}
 }
 
+// decisiveRemoval returns the voter whose removal cost the quorum, given the first snapshot of the loss t, or nil. Of
+// three voters, ctrl3 is stopped at 10:00 and the others carry on, until ctrl2 is removed at 10:05.
+func (r *roster) decisiveRemoval(t *Trouble) *Status {
+	if t.Witness == nil || len(t.Members) == 0 || len(t.candidates) > 0 {
+		return nil
+	}
+
+	formerVoters := len(t.Snapshot.Voters()) + 1
+	if formerVoters-len(t.Members) < Quorum(formerVoters) {
+		return nil
+	}
+
+	for _, st := range t.Snapshot.Outsiders {
+		if st.Removal == nil || t.Snapshot.At.Sub(st.Removal.At) > event.Nearby {
+			continue
+		}
+
+		before := r.snapshotAt(st.Removal.At.Add(-time.Millisecond))
+		then := before.Find(st.Name)
+		wasVoting := slices.Contains(before.Members, then) && then.MayVote() && !then.State.IsAway()
+		if wasVoting && before.HasLeader() && st.Removal.At.After(t.LastLost().lostAt()) {
+			removed := *then
+			removed.Removal = st.Removal
+			return &removed
+		}
+	}
+	return nil
+}
+
 // isMissedBy reports whether witness cannot get the vote of st. seesAll is set if the logs show every member.
 func (st *Status) isMissedBy(witness *Status, seesAll bool) bool {
 	if st.State.IsAway() {

@@ -274,7 +274,21 @@ func (r *roster) reportLostQuorum(t *Trouble) {
 	}
 
 	because := slices.Concat(leaderlessProofOf(t.Snapshot.At, t.Witness), proofOf(t.Members...))
+	if t.Removed != nil {
+		because = append(because, t.Removed.Removal)
+		captures = append(captures, r.returnCaptures(t.Removed)...)
+	}
 	missing.addTo(r.addFact(t, kind, t.Witness.member, because, captures...))
+}
+
+// returnCaptures returns what the steps need to add a removed voter back. It returns nothing if the voter is a member
+// again, or was stopped after its removal, as one that is being retired is.
+func (r *roster) returnCaptures(removed *Status) []string {
+	now := r.snapshotAt(r.set.End()).Find(removed.Name)
+	if now.Removal == nil || now.State == diagnosis.MemberStopped {
+		return nil
+	}
+	return []string{"removed", removed.Name}
 }
 
 func (r *roster) reportFailedElections(t *Trouble) {

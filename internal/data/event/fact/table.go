@@ -15,7 +15,7 @@ var (
 	trouble   = slices.Concat(values("trouble for"), oneOf("over", "yes no"))
 	shortfall = slices.Concat(
 		values("voters gone need refused address members unreachable hung start start-first start-later spare"),
-		values("exited"),
+		values("exited removed"),
 		oneOf("one-sided", "yes"), oneOf("merely-stopped", "yes"), oneOf("all-stopped", "yes"),
 		oneOf("too-few-voters", "yes"))
 	seat = slices.Concat(values("member old other"), oneOf("voter", "true false"),

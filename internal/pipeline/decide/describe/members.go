@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/raftlog"
 	"zlog/internal/pipeline/decide/finding"
@@ -48,33 +49,56 @@ func addMembers(d *diagnosis.Diagnosis, c *finding.Linked) {
 
 // markLosses points out the lines that show since when each member has been missing.
 func markLosses(d *diagnosis.Diagnosis, t *cluster.Trouble) {
-	for _, st := range t.Members {
+	mark := func(line *event.Match, note string) {
 		i := slices.IndexFunc(d.Evidence, func(e diagnosis.Evidence) bool {
-			return st.State.IsAway() && st.Line != nil &&
-				e.Source == st.Line.Source && e.Line == st.Line.Quotable().Line
+			return e.Source == line.Source && e.Line == line.Quotable().Line
 		})
-		if i >= 0 && t.Witness != nil && st == t.LastLost() {
-			d.Evidence[i].Note = "quorum is lost"
-		} else if i >= 0 {
-			d.Evidence[i].Note = st.Name + " is lost"
+		if i >= 0 {
+			d.Evidence[i].Note = note
 		}
+	}
+
+	for _, st := range t.Members {
+		switch {
+		case !st.State.IsAway() || st.Line == nil:
+		case t.Witness != nil && t.Removed == nil && st == t.LastLost():
+			mark(st.Line, "quorum is lost")
+		default:
+			mark(st.Line, st.Name+" is lost")
+		}
+	}
+	if t.Removed != nil {
+		mark(t.Removed.Removal, t.Removed.Name+" is removed, and quorum is lost")
 	}
 }
 
 // missingMembers says which members of the trouble of c are missing, and in what state.
 func missingMembers(c *finding.Linked) string {
-	if t := c.Trouble(); t != nil {
-		return describeMissing(t.Members, c.Status == diagnosis.Resolved)
+	t := c.Trouble()
+	if t == nil {
+		return ""
 	}
-	return ""
+
+	missing := describeMissing(t.Members, c.Status == diagnosis.Resolved)
+	if t.Removed != nil {
+		return fmt.Sprintf("%s was removed, and %s", t.Removed.Name, missing)
+	}
+	return missing
 }
 
 // memberLosses says when and how each member of the trouble of c was lost.
 func memberLosses(c *finding.Linked) string {
-	if t := c.Trouble(); t != nil {
-		return describeLosses(t, c.Scope.History.Begin(), c.Status == diagnosis.Resolved)
+	t := c.Trouble()
+	if t == nil {
+		return ""
 	}
-	return ""
+
+	losses := describeLosses(t, c.Scope.History.Begin(), c.Status == diagnosis.Resolved)
+	if t.Removed != nil {
+		return fmt.Sprintf("%s The others kept quorum until the working voter %s was removed at %s.",
+			losses, t.Removed.Name, t.From.UTC().Format(time.RFC3339))
+	}
+	return losses
 }
 
 // voterCount compares the voters that are left in the trouble of c with the quorum.

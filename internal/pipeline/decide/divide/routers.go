@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
@@ -30,7 +31,7 @@ func (d *division) byRouter() (all []Subject) {
 		}
 
 		waves := wavesOf(d.Scope, inc)
-		if !isDivisible(len(waves)) {
+		if !isDivisible(len(waves)) || failAlike(inc) {
 			continue
 		}
 
@@ -44,6 +45,18 @@ func (d *division) byRouter() (all []Subject) {
 		}
 	}
 	return all
+}
+
+// failAlike reports whether the nodes of an incident all get the same error from one target, and no fault is known that
+// could tell them apart. Each wave would only repeat the headline of the first.
+func failAlike(inc *finding.Incident) bool {
+	lead := inc.Lead()
+	if inc.Fault != nil || len(lead.Targets) != 1 {
+		return false
+	}
+
+	errors := generic.Filter(lead.Edges, func(e finding.Edge) bool { return e.Reason != nil })
+	return generic.Every(errors, func(e finding.Edge) bool { return e.Reason == errors[0].Reason })
 }
 
 // outageIn returns the part of an incident that concerns the nodes of w and the services that depend on them.

@@ -15,6 +15,10 @@ func (d *draft) resumeOperations() {
 		return
 	}
 
+	if t := d.Finding.Trouble(); t != nil && t.Removed != nil {
+		return // the commands that failed were meant to undo that removal, which the plan does
+	}
+
 	var resumed []diagnosis.Step
 	for _, effect := range d.all {
 		// The plan of a finding about several clusters joins them in its own way.

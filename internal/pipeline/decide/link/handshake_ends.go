@@ -1,0 +1,80 @@
+package link
+
+import (
+	"slices"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/internal/model/health"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// alertsOf returns all lines in which peers reject the certificate of the only observer of f, if f is about such lines.
+// Each TLS library words its alert differently, so the lines of f may be only some of them.
+func (n *network) alertsOf(f *finding.Failure) (lines []*event.Match) {
+	if len(f.Edges) > 0 || len(f.Observers) != 1 || !n.listsReason("target-answers", f.Reason) {
+		return nil
+	}
+	listener := n.History.Node(f.Observers.Names()[0])
+	if listener == nil {
+		return nil
+	}
+
+	for _, s := range n.seriesOf(listener, &route{}) {
+		if n.listsReason("target-answers", s.reason) {
+			lines = append(lines, s.lines...)
+		}
+	}
+	slices.SortFunc(lines, event.ByTime)
+	return lines
+}
+
+// refusalsOf returns the lines in which the observers of f reject the certificate of a node that they dial. If f is an
+// exit that names no cause, those are the attempts before it, which may be too few to be a failure of their own.
+func (n *network) refusalsOf(f *finding.Failure) (lines []*event.Match) {
+	if f.Class == rules.Trust && len(f.Edges) > 0 {
+		return f.Lines
+	}
+	exit := f.Lines[len(f.Lines)-1]
+	if !f.Vague || exit.Level < event.LevelFatal {
+		return nil
+	}
+
+	for _, sig := range n.dialerSignatures {
+		for _, m := range between(n.Of(sig.ID), exit.At.Add(-event.Nearby), exit.At) {
+			if reason := n.Read(m)[0].Reason; m.Node == exit.Node && reason != nil && reason.Class == rules.Trust {
+				lines = append(lines, m)
+			}
+		}
+	}
+	slices.SortFunc(lines, event.ByTime)
+	return lines
+}
+
+// areEndsOfHandshakes reports whether dialer rejects a certificate, and listener is the other end of those handshakes.
+// Their times show that, even if no log says at which address the listener is.
+func areEndsOfHandshakes(dialer, listener *finding.Failure) bool {
+	if len(dialer.Refusals) == 0 || len(listener.Alerts) == 0 || dialer.Observers.Intersects(listener.Observers) {
+		return false
+	}
+	if len(dialer.Edges) > 0 && !mayBeTarget(listener.Observers, dialer.Edges[0].Target) {
+		return false
+	}
+
+	attempts := health.Attempts(dialer.Refusals)
+	answered := generic.Filter(attempts, paceOf(listener.Alerts).covers)
+	return len(attempts) > 0 && 3*len(answered) >= 2*len(attempts)
+}
+
+// mayBeTarget reports whether a dial to target may have reached the only node in listener.
+func mayBeTarget(listener inventory.Set, target *inventory.Entity) bool {
+	switch {
+	case target.Logged:
+		return listener[target]
+	case target.Kind == inventory.Controller:
+		return !listener.HasOnly(inventory.Router)
+	}
+	return !listener.HasOnly(inventory.Controller)
+}
