@@ -1037,3 +1037,5 @@ moved:
   - {from: router-unknown, to: import-failed-runs-empty, was: symptom, quotes: router-unknown-to-controller}
   - {from: router-unknown, to: router-certificate-outdated}
   - {from: controller-without-administrator, to: standalone-database-lost, was: symptom}
+  - {from: router-certificate-expired, to: signing-ca-expired, was: cause, quotes: router-refused-certificate-expired}
+  - {from: login-cert-not-trusted, to: signing-ca-expired, was: symptom}
