@@ -34,7 +34,7 @@ func TestWhatHappened_OnePhase(t *testing.T) {
 	_, account, _ := strings.Cut(answer, "What happened")
 	account, _, _ = strings.Cut(zlogtest.Unwrap(account), "Evidence")
 	for _, want := range []string{
-		"pinned the route", "host started 55s before", "detour through", "dropped the override", "10:20:05",
+		"pinned the route", "detour through", "dropped the override",
 	} {
 		var found bool
 		if _, account, found = strings.Cut(account, want); !found || strings.Count(zlogtest.Unwrap(answer), want) != 1 {
@@ -42,7 +42,7 @@ func TestWhatHappened_OnePhase(t *testing.T) {
 		}
 	}
 	_, shared, _ := zlogtest.Run(t, "", "report", "-o", "markdown", "--level", "strict", dir)
-	if !strings.Contains(shared, "after the failures ended") || strings.Contains(shared, "203.0.113.77") {
+	if !strings.Contains(shared, "succeeded at 10:20:20") || strings.Contains(shared, "host.log") || strings.Contains(shared, "203.0.113.77") {
 		t.Errorf("want a readable account without the address in:\n%s", shared)
 	}
 	if strings.Contains(answer, "swept") {

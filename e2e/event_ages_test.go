@@ -13,7 +13,7 @@ func TestEventAges_OldEventExplainsNoNewOne(t *testing.T) {
 		listed    = "%s   Warning   FailedMount   pod/hub-0   MountVolume.SetUp failed: %s not found\n"
 		described = "  Warning  FailedMount  %s (x9 over 5d)  kubelet  MountVolume.SetUp failed: %s not found\n"
 		bundle    = "^✘ Pod is waiting for the ctrl-plane-cas.*Other findings"
-		secret    = "^✘ Controller pod is waiting for a certificate secret.*Also logged"
+		secret    = "^✘ Controller pod is waiting for a certificate secret"
 	)
 	cases := map[string]struct{ row, secretAge, bundleAge, want string }{
 		"an old secret":    {listed, "55m", "5s", bundle},

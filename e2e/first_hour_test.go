@@ -127,7 +127,7 @@ func TestPipe_NothingVanishes(t *testing.T) {
 		zlogtest.GoLine("10:00:02", "error", "leadership lost") + zlogtest.GoLine("10:00:03", "error", "name must be unique")
 
 	_, out, _ := zlogtest.Run(t, routine+founding+zlogtest.GoLine("10:00:04", "error", "the spool is jammed"))
-	checkAnswer(t, out, "1 other type of error is unexplained", "zlog tui", "zlog report", "!no lines at info level")
+	checkAnswer(t, out, "1 other type of error is unexplained", "!no lines at info level")
 
 	for _, other := range []string{"", zlogtest.GoLine("08:00:00", "info", "cache warmed")} {
 		code, out, _ := zlogtest.Run(t, other+strings.Repeat(routine, 50))

@@ -243,3 +243,18 @@ func TestStatements_UnknownErrorAfterAPause(t *testing.T) {
 		{"an earlier line", draftLogs{"hub": failing(ongoing, sixAM+500, sixAM+501)}, "×31", "other type of error"},
 	})
 }
+
+func TestStatements_HowItEnded(t *testing.T) {
+	t.Parallel()
+	running := draftLog{}.routerStarts(sixAM, "er1").idle(sixAM, tenAM)
+	failing := draftLog{}.idle(sixAM, tenAM).cannotConnect(sevenAM, eightAM, hubUnknown)
+	restarted := running.cannotConnect(sevenAM, eightAM, hubUnknown).at(eightAM, "info", "shutting down ziti router").
+		at(eightAM+5, "info", "starting ziti router", "routerId", "er1")
+	checkRefutations(t, []refutation{
+		{"a success proves the recovery", draftLogs{"er1": failing.connects(eightAM)}, "connected at 08:00:00|← the recovery", "no proof"},
+		{"a start does not", draftLogs{"er1": restarted}, "er1", "← the recovery|Nothing is left|No repair is needed"},
+		{"a relapse", draftLogs{"er1": failing.connects(eightAM).cannotConnect(nineAM, tenAM, hubUnknown)}, "ongoing", "Nothing is left|No repair is needed"},
+		{"the error outlasts a restart", draftLogs{"er1": restarted.cannotConnect(eightAM+10, tenAM, hubUnknown)}, "Restarting .* at 08:00:05 did not help", "Nothing is left"},
+		{"another error follows it", draftLogs{"er1": restarted.cannotConnect(eightAM+10, tenAM, hubRefuses)}, "ongoing", "did not help"},
+	})
+}

@@ -28,8 +28,11 @@ func (c *chainBuilder) quotesOf(l *chainLink) []summary.Quote {
 	}
 	var rows []summary.Quote
 	a := c.answerOf(l)
-	for _, line := range a.ShortenProof(a.StrongestEvidence(c.size.quotes), c.cut) {
-		rows = append(rows, c.m.cite().Quote(line))
+	lines := a.ShortenProof(a.StrongestEvidence(c.size.quotes), c.cut)
+	for _, line := range lines {
+		if !line.Recovery || len(lines) <= c.size.quotes { // a small page needs the room for the cause
+			rows = append(rows, c.m.cite().Quote(line))
+		}
 	}
 	return rows
 }
@@ -71,7 +74,7 @@ func (c *chainBuilder) addQuotes(l *chainLink, indent, parent string) {
 		key := fmt.Sprint("line ", q.Source, ":", q.Line, " ", q.Time.UnixNano())
 		if l != c.root { // an effect may cite the same line as its cause
 			key += parent
-		} else if q.Weight > heaviest && !c.page.showAllEvidence {
+		} else if q.Weight > heaviest && !q.Recovery && !c.page.showAllEvidence {
 			heaviest = q.Weight
 			c.page.bestEvidenceKey = key
 		}

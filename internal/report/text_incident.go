@@ -54,6 +54,9 @@ func (t *textReport) writeLeadingIncident(a *summary.Answer) {
 
 	t.blank()
 	t.wrapped(indentBy(0), "Add --finding 1 for all evidence and messages.", dim)
+	if a.Status == summary.StatusProblem {
+		t.wrapped(indentBy(0), "To browse the logs, use zlog tui. For a ticket, use zlog report.", dim)
+	}
 }
 
 // representativeEvidence returns a few lines of all: those of the default answer, and then the first of each other

@@ -37,6 +37,7 @@ clues:
     raft-housekeeping: 'raft already bootstrapped|pre-vote successful|acting as leader|\(\*Raft\)\.(?:takeSnapshot|compactLogs)|\(\*FileSnapshot(?:Store|Sink)\)|\(\*BoltDbFsm\)\.Snapshot'
     raft-mesh: '(?:establish\w+ new|connect msg to|connect request from) raft peer|invoking raft connect|raft peer connection (?:sent|return)|(?:closed|close called on|closing raft) peer connection'
     connections: '(?i)\bdialing\b|\breconnect|\bconnecting\b| (?:dis)?connected$|\] connected to controller|status is OK$|attempting to switch endpoint|switching to endpoint'
+    defaults: ', setting to default \['
     posture: first run or potential controller restart detected
     terminators: '(?i)\bterminator (?:\w+ )?(?:succeeded|established|created)|[Tt]erminator\S* updated state$|sending create terminator'
     goroutines: ' (?:started|exited|exiting)$'

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/dialreason"
@@ -178,7 +179,7 @@ func (d *Dial) refineReason() {
 			if !c.IsLocal { // otherwise it begins with the name of a node
 				what = strings.ToLower(what[:1]) + what[1:]
 			}
-			d.captures[capture.Changed] = "At " + c.Line.At.UTC().Format("15:04") + " " + what + "."
+			d.captures[capture.Changed] = "At " + timefmt.UTC.Format(c.Line.At, timefmt.Minute) + " " + what + "."
 		}
 	}
 }

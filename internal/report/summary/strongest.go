@@ -50,7 +50,7 @@ func (a *Answer) DecidingFirst(lines []EvidenceLine) []EvidenceLine {
 
 	best := 0
 	for i := range lines {
-		if a.compareStrength(lines[i], lines[best]) > 0 {
+		if !lines[i].Recovery && (lines[best].Recovery || a.compareStrength(lines[i], lines[best]) > 0) {
 			best = i
 		}
 	}

@@ -49,7 +49,7 @@ func TestTitle_LabelsResolvedFindingOnce(t *testing.T) {
 	for want, d := range map[string]diagnosis.Diagnosis{
 		"Disk was full":                 {Title: "Disk is full"},
 		"Resolved: Disk fills up":       {Title: "Disk fills up"},
-		"Resolved: Disk was full (er1)": {Headline: "Disk was full (er1)", HeadlineLacksStatus: true},
+		"Disk was full (er1)":           {Headline: "Disk was full (er1)", HeadlineLacksStatus: true},
 		"Disk was full for 2m":          {Headline: "Disk was full for 2m"},
 		"Resolved: Disk was full (er2)": {Headline: "Resolved: Disk was full (er2)"}, // as earlier builds saved it
 	} {

@@ -9,9 +9,11 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 )
 
+const recoveryNote = "the recovery"
+
 // markRecoveries points out the lines that show a recovery, which would otherwise read as routine or as more failures.
 func markRecoveries(d *diagnosis.Diagnosis, c *finding.Linked) {
-	note := "the recovery"
+	note := recoveryNote
 	if ending := c.Ending(); ending != nil {
 		note = cmp.Or(ending.Note, note)
 	}

@@ -114,18 +114,6 @@ func TestTellOutages_Turns(t *testing.T) {
 	})
 }
 
-func TestTellOutages_FutileRestarts(t *testing.T) {
-	noted := func(o diagnosis.Occurrence, at ...float64) string {
-		return mentioned(tell(newStory(failedDials("0 20")+restarts(at...)).fault("s1", o)).Impact.Statement)
-	}
-	check(t, []row{
-		{"dials outlast a restart", noted(logtest.Ongoing(0, 20), 10.5), "t2 19:10"},
-		{"they may still catch up", noted(logtest.Ongoing(0, 20), 17.5), ""},
-		{"no restart", noted(logtest.Ongoing(0, 20)), ""},
-		{"the outage is over", noted(endedAt(0, 20), 10.5), ""},
-	})
-}
-
 func TestChangesAround(t *testing.T) {
 	around := func(log string, options ...option) string {
 		c := newStory(log).fault("s1", endedAt(20, 40))
@@ -138,10 +126,9 @@ func TestChangesAround(t *testing.T) {
 		return turns(c)
 	}
 	check(t, []row{
-		{"the last start before each end", around(restarts(12, 15, 37.5, 39)), "start 15 start 39"},
-		{"starts at those very times", around(restarts(20, 40)), "start 20 start 40"},
-		{"one just after the last failure", around(restarts(40.5)), "start 40.5"},
-		{"one before it explains more", around(restarts(38, 40.5)), "start 38"},
+		{"the last start before the onset", around(restarts(12, 15, 37.5, 39)), "start 15"},
+		{"a start at that very time", around(restarts(20, 40)), "start 20"},
+		{"one at the end, with the same version", around(restarts(40.5)), ""},
 		{"starts at other times", around(restarts(9, 30, 42)), ""},
 		{"the evidence has the last edit", around("edit 15; edit 18"), "edit 15"},
 		{"an unrelated edit", around("edit 15 | other; edit 18"), ""},

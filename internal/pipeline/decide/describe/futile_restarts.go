@@ -1,0 +1,81 @@
+package describe
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/base/timefmt"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/nodes"
+	"zlog/internal/model/process"
+	"zlog/internal/pipeline/decide/finding"
+)
+
+// noteFutileRestarts names the restarts that an ongoing incident has outlasted, so that nobody tries them again.
+func noteFutileRestarts(d *diagnosis.Diagnosis, c *finding.Linked) {
+	if d.Status != diagnosis.Ongoing || c.Incident == nil || c.Origin != nil {
+		return
+	}
+
+	var names []string
+	var last time.Time
+	for _, n := range concernedNodes(d, c) {
+		l := lastOperatorRestart(c, n)
+		if l != nil && l.From.Sub(d.From.Time) > event.Nearby && errorOutlasts(c, n, l) {
+			names = append(names, diagnosis.LowerFirstWord(nodeSubject(c.Scope, n.Name)))
+			last = event.Later(last, l.From)
+		}
+	}
+
+	when := event.TimeOfDay(last)
+	if !timefmt.UTC.SameDay(last, d.From.Time) && event.HasDate(last) {
+		when = timefmt.UTC.Format(last, timefmt.DaySecond)
+	}
+	switch {
+	case len(names) == 1:
+		addAside(d, "Restarting "+names[0]+" at "+when+" did not help: the same error followed.")
+	case len(names) > 1:
+		addAside(d, "Restarting "+listNames(names)+" (last at "+when+") did not help: the same error followed.")
+	}
+}
+
+// lastOperatorRestart returns the last process of a node that an operator started in place of another, or nil. A start
+// after a crash is the supervisor's doing, and no attempt at a repair.
+func lastOperatorRestart(c *finding.Linked, n *nodes.Node) *process.Lifetime {
+	isAboutExits := c.Incident.Lead().Layer.Depth() <= diagnosis.ProcessLayer.Depth()
+	for i := len(n.Lifetimes) - 1; i > 0; i-- {
+		previous := n.Lifetimes[i-1]
+		mayHaveCrashed := previous.CrashLine() != nil || previous.Loop != nil || isAboutExits || n.IsController()
+		if n.Lifetimes[i].StartLine() != nil && (previous.Exit == process.ExitClean || !mayHaveCrashed) {
+			return n.Lifetimes[i]
+		}
+	}
+	return nil
+}
+
+// errorOutlasts reports whether one error of c both precedes and follows the start of a process. Other nodes fail
+// during any restart, so their lines count only once it has had time to come up.
+func errorOutlasts(c *finding.Linked, n *nodes.Node, l *process.Lifetime) bool {
+	lines := event.Logged(slices.Concat(c.Lines, c.Incident.Lead().Lines)...)
+	errorOf := func(m *event.Match) string { return cmp.Or(c.Scope.Read(m.Quotable())[0].Phrase, m.Signature) }
+	exit := n.Lifetimes[slices.Index(n.Lifetimes, l)-1].Ended.At
+	up := l.From.Add(event.Nearby / 2)
+
+	var before, after *event.Match // the nearest of each, so that few lines are read
+	for _, m := range lines {
+		if m.Level < event.LevelWarning {
+			continue
+		}
+		if m.At.Before(exit) && (before == nil || m.At.After(before.At)) {
+			before = m
+		}
+		if isAfter := m.LastAt.After(up) || m.Node == n.Name && m.LastAt.After(l.From); isAfter {
+			if before != nil && m.Signature == before.Signature || after == nil {
+				after = m
+			}
+		}
+	}
+	return before != nil && after != nil && errorOf(before) == errorOf(after)
+}
