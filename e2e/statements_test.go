@@ -258,3 +258,33 @@ func TestStatements_HowItEnded(t *testing.T) {
 		{"another error follows it", draftLogs{"er1": restarted.cannotConnect(eightAM+10, tenAM, hubRefuses)}, "ongoing", "did not help"},
 	})
 }
+
+func TestStatements_HalfRepairs(t *testing.T) {
+	t.Parallel()
+	hosts := func(l draftLog, from, to int, level, outcome string) draftLog {
+		for s := from; s < to; s += 120 {
+			l = l.plain(s, fmt.Sprintf("(7)[2026-04-02T%s.000Z] %7s tunnel-cbs:ziti_hosting.c:735 on_hosted_client_connect() "+
+				"hosted_service[git] client[laptop] %s", clockAt(s), level, outcome))
+		}
+		return l
+	}
+	const works = "client_src_addr[tcp:100.64.0.1:40423] dst_addr[tcp:10.0.0.4:443]: incoming connection"
+	rejected := hosts(nil, sevenAM, eightAM, "ERROR",
+		"failed to compute destination port: requested port '22' is not in allowedPortRanges")
+
+	const invalid = "yaml: line 4: did not find expected key"
+	loops := func(id string, until int) (l draftLog) {
+		for s := sevenAM; s < until; s += 10 {
+			l = l.at(s, "error", "error loading ziti router config", "error", invalid, "routerId", id).
+				plain(s, "panic: "+invalid)
+		}
+		return l
+	}
+	repaired := loops("er1", sevenAM+300).routerStarts(sevenAM+300, "er1").idle(sevenAM+310, eightAM)
+
+	checkRefutations(t, []refutation{
+		{"dials work again", draftLogs{"gw": hosts(rejected, eightAM+60, tenAM, "INFO", works)}, "A dial to git succeeded", "no proof"},
+		{"another port always worked", draftLogs{"gw": hosts(rejected, sevenAM+60, tenAM, "INFO", works)}, "git", "succeeded|Nothing is left"},
+		{"one of two routers returns", draftLogs{"er1": repaired, "er2": loops("er2", sevenAM+100)}, "er2 (is|was) in a restart loop", "Nothing is left"},
+	})
+}

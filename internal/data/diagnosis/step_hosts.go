@@ -37,7 +37,7 @@ func (r *Result) withStepHosts() *Result {
 	return &out
 }
 
-// isOtherName reports whether a host, which may be "", has a name that the reader could not guess from that of its node.
+// isOtherName reports whether a host, which may be "", has a name that the reader could not guess from its node's.
 func isOtherName(host, node string) bool {
 	short, _, _ := strings.Cut(host, ".")
 	return host != "" && short != "localhost" && short != node && !strings.Contains(node, short)

@@ -22,6 +22,11 @@ func noteFutileRestarts(d *diagnosis.Diagnosis, c *finding.Linked) {
 	var names []string
 	var last time.Time
 	for _, n := range concernedNodes(d, c) {
+		isNamed := slices.Contains(d.Nodes, n.Name) || slices.Contains(d.Place, n.Name)
+		if !isNamed && c.Incident.Lead().Layer == diagnosis.RaftLayer { // every member is involved
+			continue
+		}
+
 		l := lastOperatorRestart(c, n)
 		if l != nil && l.From.Sub(d.From.Time) > event.Nearby && errorOutlasts(c, n, l) {
 			names = append(names, diagnosis.LowerFirstWord(nodeSubject(c.Scope, n.Name)))

@@ -72,10 +72,11 @@ func failedServices(d *diagnosis.Diagnosis) []diagnosis.DialTally {
 		func(t diagnosis.DialTally) bool { return t.Failed > 0 })
 }
 
-// redial returns the position of the first dial that succeeded after those of a tally, or nil.
+// redial returns the position of the first dial that succeeded after those of a tally, or nil. If some dials worked
+// throughout, such as those to another port, a later one proves nothing.
 func redial(c *finding.Linked, t diagnosis.DialTally) *event.Match {
 	at := c.Scope.Dials.RecoveryOf(t.Service, t.First.Time, t.Last.Time).Dialed
-	if at.IsZero() {
+	if at.IsZero() || t.Dials > t.Failed {
 		return nil
 	}
 	return c.Scope.Dials.SuccessAt(t.Service, at)
