@@ -145,3 +145,24 @@ func TestStatedCause_LeavesIncidentalCluesToVerbose(t *testing.T) {
 	zlogtest.CheckText(t, brief, "Evidence", clue)
 	zlogtest.CheckText(t, verbose, clue, "")
 }
+
+func TestStatedCause_KeepsClueAboutSameTypeOfFile(t *testing.T) {
+	t.Parallel()
+	for file, wantShown := range map[string]bool{"/srv/real.db": true, "/srv/notes.txt": false} {
+		t.Run(file, func(t *testing.T) {
+			log := zlogtest.GoLine("07:00:00", "info", "starting ziti-controller", "nodeId", "ctrl1")
+			for i := range 300 { // an excerpt has no clues
+				log += zlogtest.GoLine(fmt.Sprintf("07:%02d:%02d", i/6, i%6*10), "info", "swept the cache")
+			}
+			log += zlogtest.GoLine("07:58:00", "info", "archived "+file, "func", "github.com/openziti/ziti/common.Run") +
+				zlogtest.GoLine("08:00:00", "panic", "error bootstrapping raft",
+					"error", "migration source db [/srv/ctrl.db] is not a valid initialized controller database")
+
+			_, out, _ := zlogtest.Run(t, "", writeLogs(t, map[string]string{"ctrl1.log": log}))
+
+			if strings.Contains(out, file) != wantShown {
+				t.Errorf("want the clue: %t, got\n%s", wantShown, out)
+			}
+		})
+	}
+}

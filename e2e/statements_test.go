@@ -255,6 +255,7 @@ func TestStatements_HowItEnded(t *testing.T) {
 		{"a start does not", draftLogs{"er1": restarted}, "er1", "← the recovery|Nothing is left|No repair is needed"},
 		{"a relapse", draftLogs{"er1": failing.connects(eightAM).cannotConnect(nineAM, tenAM, hubUnknown)}, "ongoing", "Nothing is left|No repair is needed"},
 		{"the error outlasts a restart", draftLogs{"er1": restarted.cannotConnect(eightAM+10, tenAM, hubUnknown)}, "Restarting .* at 08:00:05 did not help", "Nothing is left"},
+		{"it helped for a while", draftLogs{"er1": restarted.connects(eightAM+10).cannotConnect(eightAM+200, tenAM, hubUnknown)}, "ongoing", "did not help"},
 		{"another error follows it", draftLogs{"er1": restarted.cannotConnect(eightAM+10, tenAM, hubRefuses)}, "ongoing", "did not help"},
 	})
 }

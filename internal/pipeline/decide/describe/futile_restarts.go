@@ -8,6 +8,7 @@ import (
 	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/process"
 	"zlog/internal/pipeline/decide/finding"
@@ -60,8 +61,8 @@ func lastOperatorRestart(c *finding.Linked, n *nodes.Node) *process.Lifetime {
 	return nil
 }
 
-// errorOutlasts reports whether one error of c both precedes and follows the start of a process. Other nodes fail
-// during any restart, so their lines count only once it has had time to come up.
+// errorOutlasts reports whether one error with one peer both precedes and follows the start of a process, with no
+// success between. Other nodes fail during any restart, so their lines count only once it has had time to come up.
 func errorOutlasts(c *finding.Linked, n *nodes.Node, l *process.Lifetime) bool {
 	lines := event.Logged(slices.Concat(c.Lines, c.Incident.Lead().Lines)...)
 	errorOf := func(m *event.Match) string { return cmp.Or(c.Scope.Read(m.Quotable())[0].Phrase, m.Signature) }
@@ -77,10 +78,21 @@ func errorOutlasts(c *finding.Linked, n *nodes.Node, l *process.Lifetime) bool {
 			before = m
 		}
 		if isAfter := m.LastAt.After(up) || m.Node == n.Name && m.LastAt.After(l.From); isAfter {
-			if before != nil && m.Signature == before.Signature || after == nil {
+			if after == nil || before != nil && m.Signature == before.Signature && haveSameEnds(c, m, before) {
 				after = m
 			}
 		}
 	}
-	return before != nil && after != nil && errorOf(before) == errorOf(after)
+	if before == nil || after == nil || !haveSameEnds(c, before, after) {
+		return false
+	}
+
+	isBetween := func(m *event.Match) bool { return m.LastAt.After(l.From) && m.At.Before(after.LastAt) }
+	return errorOf(before) == errorOf(after) && !slices.ContainsFunc(successesFor(c, after), isBetween)
+}
+
+// haveSameEnds reports whether two failures have the same target at the same address. A success may have another.
+func haveSameEnds(c *finding.Linked, a, b *event.Match) bool {
+	differs := func(name string) bool { return a.Signature == b.Signature && a.Capture(name) != b.Capture(name) }
+	return haveSameTarget(c, a, b) && !differs(capture.Host) && !differs(capture.Endpoint)
 }

@@ -96,28 +96,41 @@ func citeDial(d *diagnosis.Diagnosis, c *finding.Linked) {
 // laterSuccess returns the first line after the failures of c in which their operation succeeded, or nil.
 func laterSuccess(d *diagnosis.Diagnosis, c *finding.Linked) (first *event.Match) {
 	lines := event.Logged(c.Incident.Lead().Lines...)
-	if len(lines) == 0 {
-		return nil
-	}
-	last := lines[len(lines)-1]
-	sig := c.Scope.Rules.Signature(last.Signature)
-	if sig == nil || c.Scope.Rules.IsFollowedBySuccess(sig) || c.Incident.Lead().Layer.IsConnection() {
+	if len(lines) == 0 || c.Incident.Lead().Layer.IsConnection() {
 		return nil
 	}
 
-	agree := func(a, b string) bool { return a == b || a == "" || b == "" }
-	for _, id := range c.Scope.Rules.Successes(sig) {
-		for _, m := range c.Scope.Of(id) {
-			isLater := m.Node == last.Node && m.At.After(last.LastAt) && m.At.Sub(d.Until.Time) <= event.Related
-			isSame := agree(c.Scope.Peer(m), c.Scope.Peer(last)) &&
-				agree(m.Capture(capture.Service), last.Capture(capture.Service))
-			isProof := isLater && isSame && m.Text != "" && !effect.IsStartup(m.Effect)
-			if isProof && (first == nil || m.At.Before(first.At)) {
-				first = m
-			}
+	last := lines[len(lines)-1]
+	for _, m := range successesFor(c, last) {
+		isProof := m.At.After(last.LastAt) && m.At.Sub(d.Until.Time) <= event.Related && m.Text != ""
+		if isProof && (first == nil || m.At.Before(first.At)) {
+			first = m
 		}
 	}
 	return first
+}
+
+// successesFor returns the lines in which the node of a failure succeeded in the same operation, apart from its starts.
+func successesFor(c *finding.Linked, failure *event.Match) (found []*event.Match) {
+	sig := c.Scope.Rules.Signature(failure.Signature)
+	if sig == nil || c.Scope.Rules.IsFollowedBySuccess(sig) {
+		return nil
+	}
+
+	for _, id := range c.Scope.Rules.Successes(sig) {
+		for _, m := range c.Scope.Of(id) {
+			if m.Node == failure.Node && !effect.IsStartup(m.Effect) && haveSameTarget(c, m, failure) {
+				found = append(found, m)
+			}
+		}
+	}
+	return found
+}
+
+// haveSameTarget reports whether two lines agree in their peer and service, as far as both name one.
+func haveSameTarget(c *finding.Linked, a, b *event.Match) bool {
+	agree := func(x, y string) bool { return x == y || x == "" || y == "" }
+	return agree(c.Scope.Peer(a), c.Scope.Peer(b)) && agree(a.Capture(capture.Service), b.Capture(capture.Service))
 }
 
 // connectionsOfLayer lists the kinds of connection whose return shows that a layer works again.
