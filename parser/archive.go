@@ -114,7 +114,8 @@ func (sr *sourceReader) detectAndRead(name string, r io.Reader, depth int) {
 		return
 	}
 
-	if depth == 0 && (kind == containerGzip || kind == containerZstd || kind == containerTar) {
+	mayHoldTar := kind == containerGzip || kind == containerZstd || kind == containerTar
+	if depth == 0 && mayHoldTar {
 		tooMany, rest := sr.checkEntries(peeker, kind)
 		if tooMany {
 			sr.fail(name, tooManyEntriesError(name, sr.opt.Limits.Entries+1, sr.opt.Limits))

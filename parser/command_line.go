@@ -138,9 +138,15 @@ func splitCommands(text string) [][]string {
 func findInvocations(text string) (all []invocation) {
 	for _, words := range splitCommands(text) {
 		found, ok := findInvocation(words, nil)
-		if n := len(all); ok && n > 0 && (all[n-1].kind.Shows || all[n-1].kind.Reads) && found.kind.Labels {
-			all[n-1] = found
-		} else if ok {
+		if !ok {
+			continue
+		}
+
+		last := len(all) - 1
+		followsDisplay := last >= 0 && (all[last].kind.Shows || all[last].kind.Reads)
+		if followsDisplay && found.kind.Labels {
+			all[last] = found
+		} else {
 			all = append(all, found)
 		}
 	}

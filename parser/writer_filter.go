@@ -103,7 +103,9 @@ func (f *WriterFilter) expects(w *writer) bool {
 	}
 	return slices.ContainsFunc(f.Expected, func(name string) bool {
 		_, stem := logStem(name)
-		return w.kind == fileWriter && w.name == stem || w.kind == containerWriter && w.place == name
+		isItsFile := w.kind == fileWriter && w.name == stem
+		isItsContainer := w.kind == containerWriter && w.place == name
+		return isItsFile || isItsContainer
 	})
 }
 

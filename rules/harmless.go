@@ -34,7 +34,10 @@ func (c *HarmlessCondition) DependsOnEpisode() bool {
 // RestsOnOtherLine reports whether c holds only if another line of the node shows that the message was routine or has
 // ended. Such a condition can be trusted in an excerpt too.
 func (c *HarmlessCondition) RestsOnOtherLine() bool {
-	return !c.DependsOnEpisode() && (len(c.Then) > 0 || len(c.After) > 0 || c.Stop.Duration > 0)
+	if c.DependsOnEpisode() {
+		return false
+	}
+	return len(c.Then) > 0 || len(c.After) > 0 || c.Stop.Duration > 0
 }
 
 // HarmlessConditions returns the conditions under which the lines of sig are harmless.

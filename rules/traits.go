@@ -133,7 +133,10 @@ func (s *Set) IsOwnConnection(sig *Signature) bool {
 // errors of the mesh are also logged for routers, and have no effect on a cluster's history.
 func (s *Set) IsAboutRaft(id string) bool {
 	sig := s.Signature(id)
-	return sig != nil && (sig.Category == "raft" || sig.Category == "mesh" && sig.Effect != "")
+	if sig == nil {
+		return false
+	}
+	return sig.Category == "raft" || sig.Category == "mesh" && sig.Effect != ""
 }
 
 // MayBeAboutRaft is like IsAboutRaft, but includes the errors that are also logged for routers.

@@ -82,7 +82,8 @@ func clonedFieldsOf(t reflect.Type) []clonedField {
 	for i := range t.NumField() {
 		f := t.Field(i)
 		isSerialized, tag := f.Tag.Get("json") != "-", f.Tag.Get("clone")
-		if f.IsExported() && (tag == "keep" || isSerialized && tag != "drop") {
+		isWanted := tag == "keep" || isSerialized && tag != "drop"
+		if f.IsExported() && isWanted {
 			fields = append(fields, clonedField{i, isSerialized})
 		}
 	}

@@ -181,6 +181,8 @@ func isMention(before, name, after string) bool {
 		return false
 	}
 	isWord := !strings.ContainsAny(name, " -")
-	return !isWord || opensClause().MatchString(before) ||
-		opensObject().MatchString(before) && endsObject().MatchString(after)
+	if !isWord || opensClause().MatchString(before) {
+		return true
+	}
+	return opensObject().MatchString(before) && endsObject().MatchString(after)
 }

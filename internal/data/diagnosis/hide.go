@@ -376,9 +376,13 @@ func (l *acceptedList) inBaseline(id string, d *Diagnosis) bool {
 		_, ok := nodes[name]
 		return ok
 	}
+	if generic.Every(d.Nodes, isListed) {
+		return true
+	}
+
 	// Under another ID, the baseline may list the nodes that logged the lines instead.
 	witnesses := l.witnesses(id, d)
-	return generic.Every(d.Nodes, isListed) || id != d.ID && len(witnesses) > 0 && generic.Every(witnesses, isListed)
+	return id != d.ID && len(witnesses) > 0 && generic.Every(witnesses, isListed)
 }
 
 // hasLinesOf reports whether d shares a line with the baseline, and has no newer ones.

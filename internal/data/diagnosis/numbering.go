@@ -150,7 +150,8 @@ func (n *numbering) conditionOf(i int, part Step) string {
 	st := n.steps[i]
 	isOwnCase := st.Level == 0 && st.Case != ""
 	isAmbiguous := st.Case != "" && st.Case == part.OwnCase
-	if isAmbiguous || !isOwnCase && (st.IsOptional || st.OwnCase != "") {
+	mayBeSkipped := st.IsOptional || st.OwnCase != ""
+	if isAmbiguous || mayBeSkipped && !isOwnCase {
 		return "step " + n.at[i].Label() + " applies"
 	}
 	return st.Case

@@ -244,7 +244,8 @@ func (raft *Raft) WritesBefore(controller string, until time.Time) string {
 	seen := map[uint64]bool{}
 	count := 0
 	for when, a := range raft.set.Controller(controller).Applied() {
-		if a.Kind != 0 && !seen[a.Index] && (until.IsZero() || when.Before(until)) {
+		isInPeriod := until.IsZero() || when.Before(until)
+		if a.Kind != 0 && !seen[a.Index] && isInPeriod {
 			seen[a.Index] = true
 			count += 1 + int(a.Omitted)
 		}

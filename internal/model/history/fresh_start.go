@@ -63,7 +63,8 @@ func (s *FreshStart) findRoot(n *nodes.Node) {
 	for _, m := range n.MatchesBetween(time.Time{}, s.At.Add(event.Simultaneous)) {
 		isAtStart := s.At.Sub(m.At) <= event.Nearby
 		precedes := m.Source == s.Start.Source && m.Line < s.Start.Line && s.Start.Line-m.Line <= maxSetupLines
-		if m.Capture(capture.Creates) != "" && (isAtStart || precedes && (m.Untimed || m.At.IsZero())) {
+		isUntimedSetup := precedes && (m.Untimed || m.At.IsZero())
+		if m.Capture(capture.Creates) != "" && (isAtStart || isUntimedSetup) {
 			s.PKI = m
 		}
 
@@ -87,6 +88,7 @@ func (hist *History) Connected(name string, from, to time.Time) health.Spans {
 	}
 	return generic.Filter(n.Connections, func(s *health.Span) bool {
 		wasLost := s.State == connection.Down && (len(s.Attempts) == 0 || s.Attempts[0] != s.Match)
-		return (s.State == connection.Up || wasLost) && !s.Time.Before(from) && !s.Time.After(to)
+		isInPeriod := !s.Time.Before(from) && !s.Time.After(to)
+		return isInPeriod && (s.State == connection.Up || wasLost)
 	})
 }

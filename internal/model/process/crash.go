@@ -52,8 +52,9 @@ func isAlsoFailedStart(m *event.Match, later []*event.Match) bool {
 // its startup.
 func (l *Lifetime) hasExitedBefore(m *event.Match) bool {
 	isFatal := m.Effect == effect.Crashed && m.Level == event.LevelFatal
-	crashesAgain := isFatal && l.Exit == ExitCrashed || m.Effect == effect.Panicked && l.Exit == ExitPanic
-	return crashesAgain && m.At.Sub(l.End.LastAt) > event.Simultaneous
+	isFatalAgain := isFatal && l.Exit == ExitCrashed
+	panicsAgain := m.Effect == effect.Panicked && l.Exit == ExitPanic
+	return (isFatalAgain || panicsAgain) && m.At.Sub(l.End.LastAt) > event.Simultaneous
 }
 
 // withLastStarts returns matches with one more for each start that survived a fast crash loop. The record counts the

@@ -92,7 +92,10 @@ func FindLoops(all []*Lifetime) {
 
 // endsLongRunSilently reports whether the process logged no exit, and had run for longer than any in a loop.
 func (l *Lifetime) endsLongRunSilently() bool {
-	return l.Exit == ExitSilent && l.Ended.Basis != Logged && (l.predatesLog || l.Ended.At.Sub(l.From) > maxLoopWindow)
+	if l.Exit != ExitSilent || l.Ended.Basis == Logged {
+		return false
+	}
+	return l.predatesLog || l.Ended.At.Sub(l.From) > maxLoopWindow
 }
 
 // add counts the crashes of l, unless it is already part of a loop.

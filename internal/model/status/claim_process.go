@@ -87,7 +87,7 @@ func (q inquiry) waitsForData(l *process.Lifetime, data cluster.Generation) bool
 // wasStarting reports whether the process that failed at a time had not completed its startup.
 func wasStarting(n *nodes.Node, at time.Time) bool {
 	l := n.LifetimeAt(at)
-	if l == nil {
+	if l == nil || l.Failed {
 		return true
 	}
 
@@ -96,7 +96,7 @@ func wasStarting(n *nodes.Node, at time.Time) bool {
 		return e.AdmitsRouter() && connected.After(l.From) && !connected.After(at)
 	}
 	_, cameUp := n.CameUp(l)
-	return l.Failed || l.Start != nil && !cameUp && !slices.ContainsFunc(n.ConnectionEvents, admitsRouter)
+	return l.Start != nil && !cameUp && !slices.ContainsFunc(n.ConnectionEvents, admitsRouter)
 }
 
 // returnOfDatabase returns the first start of a standalone controller with the data that it had lost.

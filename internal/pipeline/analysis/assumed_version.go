@@ -16,7 +16,8 @@ func (a *Analyzer) assumeVersion(nodes []diagnosis.Node) []diagnosis.Node {
 	for i := range nodes {
 		n := &nodes[i]
 		isZiti := n.Kind == diagnosis.Controller || n.Kind == diagnosis.Router || n.Kind == diagnosis.UnknownKind
-		if isZiti && (a.ForceVersion || n.Version == "" || n.Version == "v0.0.0") {
+		lacksVersion := n.Version == "" || n.Version == "v0.0.0"
+		if isZiti && (lacksVersion || a.ForceVersion) {
 			n.Version = "v" + strings.TrimPrefix(a.ZitiVersion, "v")
 		}
 	}

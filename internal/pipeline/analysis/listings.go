@@ -103,8 +103,11 @@ func (r *roster) unhealthyRows() []*rosterRow {
 	}
 
 	return generic.Filter(r.currentRows(), func(row *rosterRow) bool {
+		if row.IsHealthy {
+			return false
+		}
 		mayBeOwn := len(ownNamespaces) == 0 || ownNamespaces[""] || ownNamespaces[row.Namespace]
-		return !row.IsHealthy && (isCertain(row) || row.IsUncertain && mayBeOwn)
+		return isCertain(row) || row.IsUncertain && mayBeOwn
 	})
 }
 

@@ -112,7 +112,10 @@ func (c *comparison) likelyName(earlier *diagnosis.Node) string {
 // isOnlyNodeOfBoth reports whether each run has a single node, and neither their IDs nor their kinds tell them apart.
 func (c *comparison) isOnlyNodeOfBoth(earlier *diagnosis.Node) bool {
 	nodes := c.current.Result.Nodes
-	if len(nodes) != 1 || len(c.earlier.Nodes) != 1 || nodes[0].ID != "" && earlier.ID != "" {
+	if len(nodes) != 1 || len(c.earlier.Nodes) != 1 {
+		return false
+	}
+	if nodes[0].ID != "" && earlier.ID != "" {
 		return false
 	}
 	if mayBeApplication(earlier.Kind) && c.quotesGoSDK() {

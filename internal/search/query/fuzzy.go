@@ -69,5 +69,8 @@ func matchFuzzyWord(line, w []byte) bool {
 }
 
 func isWordByte(c byte) bool {
-	return c >= 'a' && c <= 'z' || c >= '0' && c <= '9' || c == '-' || c == '_' || c == '.' || c == ':' || c >= 0x80
+	isLower := c >= 'a' && c <= 'z'
+	isDigit := c >= '0' && c <= '9'
+	isJoiner := c == '-' || c == '_' || c == '.' || c == ':'
+	return isLower || isDigit || isJoiner || c >= 0x80
 }

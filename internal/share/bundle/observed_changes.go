@@ -185,6 +185,10 @@ func (s *ranking) followsStart(node string, at time.Time, d time.Duration) bool 
 	if n == nil {
 		return false
 	}
+	if at.Sub(n.First) <= d {
+		return true
+	}
+
 	l := n.LifetimeAt(at.Add(event.Simultaneous))
-	return at.Sub(n.First) <= d || l != nil && l.StartLine() != nil && at.Sub(l.From) <= d
+	return l != nil && l.StartLine() != nil && at.Sub(l.From) <= d
 }

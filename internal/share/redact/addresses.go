@@ -212,7 +212,7 @@ func hasIPSeparators(s string) bool {
 }
 
 func isIPByte(c byte) bool {
-	return isDigit(c) || c >= 'a' && c <= 'f' || c >= 'A' && c <= 'F' || c == ':' || c == '.'
+	return isHexDigit(c) || c == ':' || c == '.'
 }
 
 // findIP looks for an IP address in s[from:to], a run of hex digits, dots and colons. It returns the address's alias

@@ -49,10 +49,12 @@ func isDigits(s string) bool {
 	return len(s) > 0
 }
 
+func isHexDigit(c byte) bool { return isDigit(c) || lowerByte(c) >= 'a' && lowerByte(c) <= 'f' }
+
 // isHex reports whether s consists of hex digits.
 func isHex(s string) bool {
 	for i := range len(s) {
-		if c := lowerByte(s[i]); !isDigit(c) && (c < 'a' || c > 'f') {
+		if !isHexDigit(s[i]) {
 			return false
 		}
 	}
@@ -61,7 +63,7 @@ func isHex(s string) bool {
 
 // isWordByte reports whether c is an ASCII letter, a digit or an underscore.
 func isWordByte(c byte) bool {
-	return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c == '_'
+	return isLetter(c) || isDigit(c) || c == '_'
 }
 
 // isHostByte reports whether c can be part of a hostname.

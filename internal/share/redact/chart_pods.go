@@ -92,7 +92,8 @@ func (r *Redactor) isPublicPod(word string) bool {
 	if pod.prefix == "" && pod.infix == "" {
 		return r.aliases.find(pod.program+pod.hashes) == nil // an earlier map may have an alias for it
 	}
-	return (pod.prefix == "" || r.isAlias(pod.prefix)) && (pod.infix == "" || r.isAlias(pod.infix))
+	isPublic := func(part string) bool { return part == "" || r.isAlias(part) }
+	return isPublic(pod.prefix) && isPublic(pod.infix)
 }
 
 // isInPublicPod reports whether s[from:to] starts with the program in a word for which isPublicPod holds.

@@ -39,7 +39,7 @@ func listedWords(list string) iter.Seq2[int, string] {
 // itemAsWord returns an item of a list as the word of a shell, and the word's offset in item. A quoted word is never
 // read as a flag, so only values that need quotes keep them.
 func itemAsWord(item string) (at int, word string) {
-	isQuoted := len(item) > 2 && (item[0] == '"' || item[0] == '\'') && item[len(item)-1] == item[0]
+	isQuoted := len(item) > 2 && isQuoteMark(item[0]) && item[len(item)-1] == item[0]
 	if !isQuoted {
 		return 0, item
 	}
@@ -109,8 +109,10 @@ func (s *Stream) continueList(line string) (earlier string, isListed bool) {
 // the closing quote that a truncated item lacks.
 func cutBlockItem(line string) (item string, isItem bool) {
 	item, isItem = strings.CutPrefix(strings.TrimSpace(line), "- ")
-	if isItem && (item[0] == '"' || item[0] == '\'') && !strings.Contains(item[1:], item[:1]) {
+	if isItem && isQuoteMark(item[0]) && !strings.Contains(item[1:], item[:1]) {
 		item += item[:1]
 	}
 	return item, isItem
 }
+
+func isQuoteMark(c byte) bool { return c == '"' || c == '\'' }

@@ -199,7 +199,8 @@ func isJumble(word string) bool {
 	}
 	isHash := len(word) >= 12 && isHex(word) && !unixTimePattern.get().MatchString(word)
 	isMixed := word != lowerASCII(word) && word != strings.ToUpper(word)
-	return isHash || isMixed && pieces >= 3 && letters <= 2*pieces
+	hasShortPieces := pieces >= 3 && letters <= 2*pieces
+	return isHash || isMixed && hasShortPieces
 }
 
 // unixTimePattern matches a time from 2017 to 2039 in milliseconds, microseconds or nanoseconds, as the journal and log

@@ -98,11 +98,12 @@ func isInZoneName(s string, from, to int) bool {
 		return false
 	}
 
+	isZoneByte := func(c byte) bool { return isHostByte(c) || c == '/' }
 	start, end := from, to
-	for start > 0 && from-start < maxTermBytes && (isHostByte(s[start-1]) || s[start-1] == '/') {
+	for start > 0 && from-start < maxTermBytes && isZoneByte(s[start-1]) {
 		start--
 	}
-	for end < len(s) && end-to < maxTermBytes && (isHostByte(s[end]) || s[end] == '/') {
+	for end < len(s) && end-to < maxTermBytes && isZoneByte(s[end]) {
 		end++
 	}
 

@@ -303,7 +303,12 @@ func (c *Open) byDistanceFromCause(a, b []*event.Match) int {
 func (c *Open) reasonOf(lines []*event.Match) *rules.Reason {
 	last := cmp.Or(c.Scope.Read(lines[len(lines)-1])[0].Reason, &rules.Reason{})
 	usual := c.Scope.Read(lines[len(lines)/2])[0].Reason
-	if usual != nil && (last.Class == rules.Refused || usual.Class.NamesCause() && !usual.Transient) {
+	if usual == nil {
+		return last
+	}
+
+	namesLastingCause := usual.Class.NamesCause() && !usual.Transient
+	if last.Class == rules.Refused || namesLastingCause {
 		return usual
 	}
 	return last

@@ -103,7 +103,12 @@ func (c *Open) lostConnection(burst health.Outage) (period diagnosis.DialTally, 
 	}
 	lasted := period.Last.Sub(period.First.Time)
 	closest = c.closestToCause(attempts, period)
-	if closest == nil || lasted < event.Nearby || lasted < maxRestart && c.reasonOf(closest).Class == rules.Refused {
+	if closest == nil || lasted < event.Nearby {
+		return period, nil
+	}
+
+	mayBeRestart := lasted < maxRestart && c.reasonOf(closest).Class == rules.Refused
+	if mayBeRestart {
 		return period, nil
 	}
 	return period, closest

@@ -90,8 +90,11 @@ func explainsAllEdges(f *finding.Failure, fault *finding.Fault) bool {
 
 	quoted := slices.IndexFunc(fault.Edges, func(e finding.Edge) bool { return isQuoted[e.Line] })
 	return quoted >= 0 && generic.Every(fault.Edges, func(e finding.Edge) bool {
+		if isQuoted[e.Line] {
+			return true
+		}
 		failsAlike := e.Class == "" || e.Class == fault.Edges[quoted].Class
-		return isQuoted[e.Line] || failsAlike && isFaultOfClient(f) && f.Observers[e.Observer]
+		return failsAlike && isFaultOfClient(f) && f.Observers[e.Observer]
 	})
 }
 

@@ -28,7 +28,10 @@ func blocksAttempt(cause, effect *finding.Linked) bool {
 	case isEchoOf(cause, effect):
 		return saysMoreThanAttempt(cause, effect)
 	}
-	return isOngoing && hasVagueError(effect) && (keepsSubjectDown(cause, attempt) || missesSubject(cause, attempt))
+	if !isOngoing || !hasVagueError(effect) {
+		return false
+	}
+	return keepsSubjectDown(cause, attempt) || missesSubject(cause, attempt)
 }
 
 // rejectsUndatedWrite holds if write is the undated error of a command, such as an enrollment, and a controller has
@@ -52,8 +55,12 @@ func outdatesAttempt(retry, first *finding.Linked) bool {
 	}
 
 	op := retry.Scope.Rules.Operation(retry.Operation())
-	return op != nil && op.Subject != "" && retry.Status != diagnosis.Resolved &&
-		isUnreachable(first) && !isUnreachable(retry) && retriesAll(retry, first, op.Subject)
+	if op == nil || op.Subject == "" || retry.Status == diagnosis.Resolved {
+		return false
+	}
+
+	gotFurther := isUnreachable(first) && !isUnreachable(retry)
+	return gotFurther && retriesAll(retry, first, op.Subject)
 }
 
 // isUnreachable reports whether an attempt failed before it reached its server.
@@ -124,7 +131,8 @@ func saysMoreThanAttempt(echo, operation *finding.Linked) bool {
 		return true
 	}
 
-	namesCause := echo.Kind != finding.Unknown && !echo.Symptom && (echo.Reason == nil || !echo.Reason.Transient)
+	isTransient := echo.Reason != nil && echo.Reason.Transient
+	namesCause := echo.Kind != finding.Unknown && !echo.Symptom && !isTransient
 	return namesCause && hasOwnLine(echo, operation) && hasVagueError(operation)
 }
 

@@ -26,7 +26,8 @@ func limitedDialers(h *hypothesis) *finding.Fault {
 	limits := generic.Filter(h.n.Of(fact.ConnectionLimit.ID), func(f *event.Match) bool {
 		coversLead := f.At.Sub(lead.Start) <= lag && lead.Last.Sub(f.LastAt) <= lag && f.At.Before(lead.Last)
 		hasEnd := involved[h.n.Inventory.Node(f.Node)] || slices.Contains(involved.Names(), f.Capture(capture.Peer))
-		return history.LayerOfLimit(f) == lead.Layer && coversLead && hasEnd || slices.Contains(lead.Of.Facts(), f)
+		explainsLead := history.LayerOfLimit(f) == lead.Layer && coversLead && hasEnd
+		return explainsLead || slices.Contains(lead.Of.Facts(), f)
 	})
 	if len(limits) == 0 {
 		return nil

@@ -127,7 +127,8 @@ func assignRoles(all []*finding.Linked) {
 // hasCause reports whether an incident has a fault, an exhausted resource or a known error at a backend server.
 func hasCause(in *finding.Incident) bool {
 	lead := in.Lead()
-	return in.Fault != nil || lead.Class == rules.Resource || lead.Layer == diagnosis.BackendLayer && lead.Class != ""
+	isKnownBackendError := lead.Layer == diagnosis.BackendLayer && lead.Class != ""
+	return in.Fault != nil || lead.Class == rules.Resource || isKnownBackendError
 }
 
 // lastFailedCommand returns c, unless c is the error of a typed command or an enrollment. It then returns the last

@@ -206,7 +206,8 @@ func servedSince(h *hypothesis) answer {
 	}
 
 	for _, s := range h.n.History.Connected(h.Place.Sorted()[0].Name, h.start.At, h.n.History.End()) {
-		isOutside := len(h.Edges) == 0 || s.Time.Before(h.Edges[0].Line.At) || h.g.isOngoing() && s.Time.After(last)
+		precedesRejections := len(h.Edges) == 0 || s.Time.Before(h.Edges[0].Line.At)
+		isOutside := precedesRejections || h.g.isOngoing() && s.Time.After(last)
 		if s.Kind == diagnosis.ControlChannel && s.State == connection.Up && isOutside {
 			return yes.because(nil, "%s had accepted router %s since its start", names(h.Place), s.Peer)
 		}

@@ -23,7 +23,10 @@ const savedEndpointID = "saved-endpoint"
 // the router later reached one elsewhere.
 func (n *network) savedEndpoint(g *group, d *destination) []finding.Circumstance {
 	node := n.History.Node(d.dialer)
-	if d.layer != diagnosis.ControlLayer || g.OwnHandshake != nil && !n.isGivenUpName(d, g.start) || node == nil {
+	if d.layer != diagnosis.ControlLayer || node == nil {
+		return nil
+	}
+	if g.OwnHandshake != nil && !n.isGivenUpName(d, g.start) {
 		return nil
 	}
 

@@ -94,7 +94,8 @@ func (d *draft) lost(kind diagnosis.LinkKind, layer diagnosis.Layer) bool {
 // isAboutMembers reports whether the finding is about the members of a cluster, or the connections between them.
 func (d *draft) isAboutMembers() bool {
 	inc := d.Finding.Incident
-	return d.Members != nil || d.Layer == diagnosis.RaftLayer && inc != nil && inc.Fault != nil && inc.Fault.OfAttempts
+	isOfAttempts := inc != nil && inc.Fault != nil && inc.Fault.OfAttempts
+	return d.Members != nil || d.Layer == diagnosis.RaftLayer && isOfAttempts
 }
 
 // isErrorOfCLI reports whether the ziti CLI, which keeps no log, printed the error.

@@ -17,8 +17,10 @@ func (d *draft) hasCrashed() bool {
 // isExit reports whether a node's final crash is the fault. After any other fault, a process can stay up and still not
 // work.
 func (d *draft) isExit() bool {
-	isOfProcess := d.Layer == diagnosis.ProcessLayer
-	return d.hasCrashed() && (isOfProcess || d.hasNode(d.neverRan) || d.hasNode(d.hasCrashLine))
+	if !d.hasCrashed() {
+		return false
+	}
+	return d.Layer == diagnosis.ProcessLayer || d.hasNode(d.neverRan) || d.hasNode(d.hasCrashLine)
 }
 
 // wouldExitAgain reports whether starting the process is futile before the repair: it was over before it had finished

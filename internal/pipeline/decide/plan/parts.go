@@ -110,7 +110,8 @@ func (b *partsBuilder) expand(reference diagnosis.Step) (heading diagnosis.Step,
 	}
 
 	last := len(parts) - 1
-	if last > 0 && parts[last].ConfirmsPlan() && (b.isConfirmed || reference.Level > 0) {
+	endsWithConfirmation := last > 0 && parts[last].ConfirmsPlan()
+	if endsWithConfirmation && (b.isConfirmed || reference.Level > 0) {
 		parts = parts[:last]
 	}
 	return heading, parts
