@@ -220,3 +220,24 @@ func TestOf_HostsThatAreNamedAlike(t *testing.T) {
 		row{"a member in another domain", reached + "ctrl ctrl.b.example", ""},
 	)
 }
+
+func TestOfAll_AllWorkNeedsProofOfEach(t *testing.T) {
+	hist := analysistest.Analyze(t, host+"09:05 dial-arrives wiki, 09:06 backend-fails crm connection_refused").History
+	works, fails, unknown := status.Service{Name: "wiki"}, status.Service{Name: "crm"}, status.Service{Name: "mail"}
+	for _, c := range []struct {
+		subjects []status.Subject
+		counts   [3]int // working, failing, unknown
+		allWork  bool
+	}{
+		{nil, [3]int{}, false},
+		{[]status.Subject{works}, [3]int{1, 0, 0}, true},
+		{[]status.Subject{works, fails}, [3]int{1, 1, 0}, false},
+		{[]status.Subject{works, unknown}, [3]int{1, 0, 1}, false},
+	} {
+		tally := status.OfAll(hist, c.subjects, analysistest.At(t, "09:00"))
+		counts := [3]int{len(tally.Working), len(tally.Failing), len(tally.Unknown)}
+		if counts != c.counts || tally.AllWork() != c.allWork {
+			t.Errorf("%v: got %v and %v, want %v and %v", c.subjects, counts, tally.AllWork(), c.counts, c.allWork)
+		}
+	}
+}
