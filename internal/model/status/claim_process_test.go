@@ -23,12 +23,15 @@ func TestNewDatabase_UnlessEarlierDataReturns(t *testing.T) {
 		{"it did so earlier", "ctrl1: 08:00 starts-without-database ctrl1", nil, false},
 		{"a later process admits an earlier router", earlier + emptied + restarts + "er1", nil, false},
 		{"it admits a new router", earlier + emptied + restarts + "er2", nil, true},
-		{"the router was registered again", earlier + emptied + ", 09:10 router-accepted er1" + restarts + "er1", nil, true},
-		{"it admits a router that it had rejected", "ctrl1: " + emptied + ", 09:05 router-is-unknown er1" + restarts + "er1", nil, false},
+		{"the router was registered again",
+			earlier + emptied + ", 09:10 router-accepted er1" + restarts + "er1", nil, true},
+		{"it admits a router that it had rejected",
+			"ctrl1: " + emptied + ", 09:05 router-is-unknown er1" + restarts + "er1", nil, false},
 		{"only the caller knows the router", "ctrl1: " + emptied + restarts + "er1", []string{"er1"}, false},
 		{"nothing shows that the router is an earlier one", "ctrl1: " + emptied + restarts + "er1", nil, true},
 	} {
-		created := status.NewDatabase(analysistest.Analyze(t, c.logs).History, "ctrl1", analysistest.At(t, "09:00"), c.routers)
+		hist := analysistest.Analyze(t, c.logs).History
+		created := status.NewDatabase(hist, "ctrl1", analysistest.At(t, "09:00"), c.routers)
 		if got := created != nil; got != c.want {
 			t.Errorf("%s: got %v, want %v", c.name, got, c.want)
 		}
