@@ -7,6 +7,7 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/process"
 	"zlog/internal/model/raftlog"
@@ -74,13 +75,30 @@ func (r *roster) decisiveRemoval(t *Trouble) *Status {
 		before := r.snapshotAt(st.Removal.At.Add(-time.Millisecond))
 		then := before.Find(st.Name)
 		wasVoting := slices.Contains(before.Members, then) && then.MayVote() && !then.State.IsAway()
-		if wasVoting && before.HasLeader() && st.Removal.At.After(t.LastLost().lostAt()) {
+		wasWorking := wasVoting && !r.wasFailingAtRemoval(st, t.Snapshot.Members)
+		if wasWorking && before.HasLeader() && st.Removal.At.After(t.LastLost().lostAt()) {
 			removed := *then
 			removed.Removal = st.Removal
 			return &removed
 		}
 	}
 	return nil
+}
+
+// wasFailingAtRemoval reports whether attempts to reach a member failed just before its removal. A log that begins
+// midway may never give its address, so every failure counts that is not about one of the remaining members.
+func (r *roster) wasFailingAtRemoval(removed *Status, remaining []*Status) bool {
+	at := removed.Removal.At
+	return slices.ContainsFunc(r.set.Significant, func(m *event.Match) bool {
+		isFailure := m.Effect == effect.Unreachable || m.Effect == effect.ContactMissed
+		if !isFailure || !m.At.Before(at) || at.Sub(m.LastAt) > event.Nearby {
+			return false
+		}
+
+		target := r.find(m.Capture(capture.Peer), m.Capture(capture.Address))
+		isTarget := func(st *Status) bool { return st.member == target }
+		return !slices.ContainsFunc(remaining, isTarget) && !removed.member.heardBetween(m.LastAt, at)
+	})
 }
 
 // isMissedBy reports whether witness cannot get the vote of st. seesAll is set if the logs show every member.

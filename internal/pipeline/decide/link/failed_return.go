@@ -2,10 +2,13 @@ package link
 
 import (
 	"slices"
+	"time"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
+	"zlog/internal/model/nodes"
+	"zlog/internal/model/process"
 	"zlog/internal/pipeline/decide/finding"
 )
 
@@ -36,7 +39,7 @@ func keepsAway(f, loss *finding.Failure) bool {
 	}
 
 	node := f.Of.Scope.History.Node(f.Observers.Names()[0])
-	if node == nil {
+	if node == nil || loggedPastLoss(node, loss.Start) {
 		return false
 	}
 	resumed := node.First
@@ -44,6 +47,13 @@ func keepsAway(f, loss *finding.Failure) bool {
 		resumed = next
 	}
 	return resumed.After(loss.Start) && f.Start.Sub(resumed).Abs() <= event.Nearby
+}
+
+// loggedPastLoss reports whether the process that peers lost at a time went on logging. Then no exit explains the loss.
+func loggedPastLoss(node *nodes.Node, lostAt time.Time) bool {
+	return slices.ContainsFunc(node.Lifetimes, func(l *process.Lifetime) bool {
+		return l.From.Before(lostAt) && l.To.Sub(lostAt) > event.Nearby
+	})
 }
 
 // keepsAwayFrom reports whether the lead of g is the reason why a node that another group misses has not come back.

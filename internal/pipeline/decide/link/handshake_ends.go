@@ -2,6 +2,7 @@ package link
 
 import (
 	"slices"
+	"time"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
@@ -63,9 +64,34 @@ func areEndsOfHandshakes(dialer, listener *finding.Failure) bool {
 		return false
 	}
 
+	if listener.Own && !rejectsAsUnusable(dialer) { // the alerts name an expiry, and the dialer another defect
+		return false
+	}
+
 	attempts := health.Attempts(dialer.Refusals)
-	answered := generic.Filter(attempts, paceOf(listener.Alerts).covers)
-	return len(attempts) > 0 && 3*len(answered) >= 2*len(attempts)
+	alerts := paceOf(listener.Alerts)
+	if len(attempts) == 0 || coversByChance(alerts, attempts) {
+		return false
+	}
+	return 3*len(generic.Filter(attempts, alerts.covers)) >= 2*len(attempts)
+}
+
+// rejectsAsUnusable reports whether dialer rejects a certificate for a defect that every peer would see, such as its
+// expiry. A missing SAN or an unknown CA depends on the dialer.
+func rejectsAsUnusable(dialer *finding.Failure) bool {
+	set := dialer.Of.Scope.Rules
+	defects := set.FaultText("certificate-defect")
+	return defects != nil && slices.ContainsFunc(dialer.Refusals, func(m *event.Match) bool {
+		reason := set.InnermostReason(m.Text)
+		return reason != nil && slices.Contains(defects.Reasons, reason.ID)
+	})
+}
+
+// coversByChance reports whether the alerts around some attempts are so dense that one is close to almost any time.
+func coversByChance(alerts pace, attempts []time.Time) bool {
+	from, to := attempts[0].Add(-event.Nearby), attempts[len(attempts)-1].Add(event.Nearby)
+	covered := time.Duration(alerts.count(from, to)) * 2 * event.Simultaneous
+	return covered >= to.Sub(from)/5*4
 }
 
 // mayBeTarget reports whether a dial to target may have reached the only node in listener.
