@@ -57,7 +57,7 @@ value without its port.
 
 Exit status: 0 a record matches, 1 no record matches, 2 error.`,
 		Example: `  zlog search 'level>=warn node=ctrl2' logs/
-  zlog search '"log not found"|"leadership lost"' logs/ -C 2
+  zlog search '"timed out"|"reset by peer"' logs/ -C 2
   zlog search 'error="*connection refused*"' logs/ --count-by address.host
   zlog search error logs/ --count-by service,client
   zlog search 'term>2' logs/ -o jsonl | jq .fields.term`,

@@ -241,7 +241,8 @@ func keepDecisiveError(d *diagnosis.Diagnosis, c *finding.Linked) {
 	if d.Status != diagnosis.Resolved || c.Incident == nil || c.Origin != nil {
 		return
 	}
-	if c.Incident.Lead().Layer == diagnosis.RaftLayer && !c.IsExit() { // Raft's errors are symptoms
+	isAboutCluster := c.Incident.Lead().Layer == diagnosis.RaftLayer || d.Members != nil
+	if isAboutCluster && !c.IsExit() { // Raft's errors are symptoms
 		return
 	}
 
