@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"zlog/internal/pipeline/logtest"
 )
@@ -60,6 +61,41 @@ func TestClockJump_ReportedAsSkew(t *testing.T) {
 	} {
 		if got := logtest.FactNodes(logtest.Build(x.lines...), "clock-skew") != ""; got != x.skew {
 			t.Errorf("%s: clock skew = %v, want %v", x.name, got, x.skew)
+		}
+	}
+}
+
+// A clock that is wrong only after a restart makes no jump, and most entries of its log agree with those of the others.
+func TestClockSkew_BeginsWithRestart(t *testing.T) {
+	applied := func(node string, from, to int, ahead time.Duration) (lines []string) { // entry N at minute N
+		for i := from; i <= to; i++ {
+			lines = append(lines, fmt.Sprintf("applied@%s %v index=%d type=Update", node, time.Duration(i)*time.Minute+ahead, i))
+		}
+		return lines
+	}
+	restarted := func(ahead time.Duration) []string {
+		restart := []string{"stopping@ctrl2 20m10s", fmt.Sprintf("started@ctrl2 %v id=ctrl2", 20*time.Minute+20*time.Second+ahead)}
+		return slices.Concat(logtest.ConnectedPair(), applied("ctrl1", 1, 25, 0),
+			applied("ctrl2", 1, 20, 0), restart, applied("ctrl2", 21, 25, ahead))
+	}
+	third := slices.Concat([]string{"started@ctrl3 0s id=ctrl3"}, applied("ctrl3", 1, 25, 0))
+
+	for _, x := range []struct {
+		name, want string
+		lines      []string
+	}{
+		{"two witnesses agree", "ctrl2 by 4m from 19:21 to 19:25", slices.Concat(restarted(4*time.Minute), third)},
+		{"one witness does not show whose clock is wrong", "", restarted(4 * time.Minute)},
+		{"a slow disk would be as late", "", slices.Concat(restarted(10*time.Second), third)},
+	} {
+		got := ""
+		for _, f := range logtest.Build(x.lines...).Facts {
+			if f.Signature == "fact:clock-skew" {
+				got += fmt.Sprintf("%s by %s from %s to %s", f.Node, f.Capture("offset"), f.At.Format("15:04"), f.LastAt.Format("15:04"))
+			}
+		}
+		if got != x.want {
+			t.Errorf("%s: got %q, want %q", x.name, got, x.want)
 		}
 	}
 }
