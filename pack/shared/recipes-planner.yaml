@@ -152,8 +152,7 @@ recipes:
           Bring back {missing}, because the cluster has no leader and cannot be changed without one. A majority of the
           voters must be running and reachable at their stored addresses.
         if: {known: missing}
-      - restore: >-
-          Find out why the voters elect no leader, and repair that first. The cluster cannot be changed without one.
+      - restore: Repair what keeps the voters from electing a leader, because the cluster cannot be changed without one.
         if: {unknown: missing}
       - check: Wait until `ziti agent cluster list` shows a leader.
 

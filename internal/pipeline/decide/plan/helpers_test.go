@@ -52,6 +52,7 @@ recipes:
   - {id: recipe-find-past-cause, title: Search, steps: [{investigate: Search.}]}
   - {id: recipe-scheduled-job, title: Job, steps: [{investigate: Job., run-on: "{place|the affected host}"}]}
   - {id: recipe-start-after-bug, title: Start, steps: [{restore: "Start {unit|it}."}]}
+  - {id: recipe-restore-leader, title: Leader, steps: [{restore: "Bring back {missing}.", if: {known: missing}}, {restore: Repair the elections., if: {unknown: missing}}]}
   - {id: recipe-stopped-unit, title: Start, steps: [{restore: "Start {unit}."}]}
   - {id: recipe-confirm-files, title: Confirm, steps: [{confirm: files}]}
   - {id: recipe-confirm-command, title: Confirm, steps: [{confirm: by-command}]}

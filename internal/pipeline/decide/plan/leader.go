@@ -3,6 +3,7 @@ package plan
 import (
 	"slices"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/model/cluster"
 )
@@ -22,7 +23,9 @@ func (d *draft) restoreLeaderFirst() {
 		return
 	}
 
-	values := map[string]string{"missing": listNames(cluster.Names(loss.Members))}
+	// A voter that provably runs needs no bringing back, even if the others miss it, as with too short timeouts.
+	away := generic.Filter(loss.Members, func(st *cluster.Status) bool { return st.State.IsAway() })
+	values := map[string]string{"missing": listNames(cluster.Names(away))}
 	d.Remediation = slices.Insert(d.Remediation, at, d.recipeSteps(leaderRecipe, values)...)
 }
 
