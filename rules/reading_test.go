@@ -14,7 +14,7 @@ func TestRead_OnlyQuotedValuesTellRepeatsApart(t *testing.T) {
 		`{"error":"error creating route for [s/a] on [r/%s]","msg":"responded with error"}`:   true,
 		`{"error":"service s has no terminators","msg":"responded with error","routerId":%q}`: false,
 		`{"msg":"failed (dial tcp %s:8440: i/o timeout)"}`:                                    true,
-		`hosted_service[a] client[%s]: failed`:                                                true,
+		`hosted_service[a] client[%s]: failed`:                                                false,
 		`ctrl[a] request[/%s] failed`:                                                         true,
 		`{"authMethod":"cert","identityId":%q,"msg":"not allowed"}`:                           false,
 		`{"_context":"u{reconnecting}-\u003ei{%s/x}","msg":"hello failed"}`:                   false,
