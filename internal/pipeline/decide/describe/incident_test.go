@@ -193,8 +193,8 @@ func TestFindings_Reasoning(t *testing.T) {
 	facts := []finding.Fact{{Text: "x", Line: &event.Match{Line: 7}}, {Text: "y"}}
 	check(t, []row{
 		{"one observation for each layer", texts("failed 0 1 1; named 0 layer=control; vague 0; no-host@t1 0", incident("named", "vague", "no-host")),
-			"[Failure (2 lines from c1). 1 Failure (1 line from t1). 5]"},
-		{"a vague lead in a single log", texts("vague 0", incident()), "[Failure (1 line). 1]"},
+			"[Failure (logged by c1). 1 Failure (logged by t1). 5]"},
+		{"a vague lead in a single log", texts("vague 0", incident()), "[Failure. 1]"},
 		{"supported", argued(finding.Argument{Result: diagnosis.Supported, Facts: facts}), "[c2 is down, because x, and y. 7]"},
 		{"refuted", argued(finding.Argument{Result: diagnosis.Refuted, Facts: facts}), "[that c2 is down, because x, and y. 7]"},
 		{"unchecked", argued(finding.Argument{Result: diagnosis.Unchecked, Facts: facts}), "[whether c2 is down, because x, and y. 7]"},

@@ -31,6 +31,8 @@ func (n *network) blame(g *group) *finding.Fault {
 		return fault
 	}
 
+	// Substitutes are tried for every incident, so one that fails is no alternative to what the errors show.
+	g.Arguments = slices.DeleteFunc(g.Arguments, func(a finding.Argument) bool { return a.Result == diagnosis.Refuted })
 	g.OwnHandshake = base.ownHandshake()
 	return g.explain(base)
 }
