@@ -147,3 +147,20 @@ func TestTicketSummary_WithFilters(t *testing.T) {
 	checkTexts(t, "--node", out,
 		[]string{"ctrl1: added member ctrl3", "ctrl2: removed member ctrl3"}, []string{"ctrl1: added member ctrl2"})
 }
+
+func TestTicket_MarkdownHasOnlyTheRecommendedProcedure(t *testing.T) {
+	t.Parallel()
+	dir := demoWith(t, "")
+	markdown, _, _ := zlog(t, "", "report", dir, "-o", "markdown")
+	checkTexts(t, "Markdown", markdown, []string{
+		"**b.** To keep ctrl3's data", "(30 steps, which the HTML report and `zlog --verbose` list)",
+		"Afterward, skip to step 4.", "**Warning:** anything that exists only on the other controllers will be lost",
+		"**3.13**", "\n4. Export fresh logs", `"msg":"failed to get previous log"`,
+	}, []string{"2b.1", "init-from-db", "| ctrl1.log:13 | 20:11:14 |", "Confirm that the restart was planned", "Ruled out"})
+
+	html, _, _ := zlog(t, "", "report", dir, "-o", "html")
+	verbose, _, _ := zlog(t, "", "diagnose", "--verbose", dir)
+	for name, out := range map[string]string{"HTML": html, "--verbose": verbose} {
+		checkTexts(t, name, out, []string{"2b.30", "init-from-db"}, nil)
+	}
+}

@@ -117,6 +117,7 @@ func (s *RemediationStep) unfilled(open *Precondition) diagnosis.Step {
 		Write: strings.TrimRight(s.Write, "\n"), Expect: s.Expect, AppliesRepair: s.appliesAnyRepair(),
 		Resumes: s.Resumes, Shell: shellOf(s.RunOn), RefersTo: referenceIn(s.Command),
 		Arguments: s.referenceArguments(), Outline: diagnosis.Outline{Replaces: s.Replaces}, UpgradesTo: s.UpgradesTo,
+		Recommended: strings.Contains(s.Do, "(recommended)"),
 	}
 
 	open.unstatedIn(s.Case).applyTo(&st)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
@@ -15,7 +16,7 @@ import (
 const (
 	mdMaxDiagnoses = 12
 	mdMaxEvidence  = 8
-	mdMaxSymptoms  = 2 // lines of evidence for a consequence
+	mdMaxSymptoms  = 2 // lines of evidence for a consequence or a note
 	mdMaxEvents    = 25
 	mdMaxMessages  = 10
 	mdMaxLineBytes = 1200
@@ -36,10 +37,10 @@ func Markdown(w io.Writer, p Page) error {
 func buildMarkdown(r *diagnosis.Result) *markdownBuilder {
 	a := summary.ForResult(r)
 	m := &markdownBuilder{cite: summary.NewCiter(r)}
-	quoted := m.writeOpening(r)
+	m.quoted = m.writeOpening(r)
 	m.endSection("the summary")
 	m.writePlan(r, a)
-	m.writeObservations(r, quoted)
+	m.writeObservations(r, m.quoted)
 	m.endSection("the observations")
 
 	m.printf("<details><summary>Full report</summary>\n\n")
@@ -57,11 +58,12 @@ func buildMarkdown(r *diagnosis.Result) *markdownBuilder {
 			m.writeIntro(about)
 		}
 
-		if d.Role == diagnosis.Consequence && d != a.Finding { // the steps of its cause apply
+		needsNoPlan := d.Role == diagnosis.Consequence || d.Severity == diagnosis.Info
+		if needsNoPlan && d != a.Finding {
 			m.writeEvidence(d, mdMaxSymptoms)
 		} else {
 			if d != a.Finding {
-				m.writeSections(about.Plan())
+				m.writeSections(about.RecommendedPlan(otherPlans))
 			}
 			m.writeSections(summary.Causes(d), summary.Background(d))
 			if reasoning := m.cite.Reasoning(d); len(reasoning) > 0 {
@@ -95,6 +97,7 @@ type markdownBuilder struct {
 	b        strings.Builder
 	cite     *summary.Citer
 	sections []mdSection
+	quoted   []summary.Quote // by the opening
 
 	foldedFrom int    // where the fold begins that lasts to the end of the report
 	lastNote   string // of a section; it is not repeated
@@ -204,10 +207,11 @@ func (m *markdownBuilder) writeAnswer(a *summary.Answer) {
 	m.writeParagraphs(slices.Concat(a.Notes, a.Details, a.Limitations[min(len(a.Limitations), maxOpeningItems):])...)
 }
 
-// writeKeyEvidence writes the main evidence and the unrecognized errors as a table.
+// writeKeyEvidence writes, as a table, the main evidence and the unrecognized errors that the opening has no room for.
 func (m *markdownBuilder) writeKeyEvidence(a *summary.Answer) {
 	unknown := m.cite.UnknownErrors(a)
 	quotes := append(m.cite.KeyEvidence(a), unknown[:min(len(unknown), mdMaxMessages)]...)
+	quotes = slices.DeleteFunc(quotes, func(q summary.Quote) bool { return m.isQuoted(q.Evidence) })
 	if len(quotes) == 0 {
 		return
 	}
@@ -217,6 +221,13 @@ func (m *markdownBuilder) writeKeyEvidence(a *summary.Answer) {
 		m.writeRow(q.Location, q.At, q.String())
 	}
 	m.printf("\n")
+}
+
+// isQuoted reports whether the opening quotes e.
+func (m *markdownBuilder) isQuoted(e diagnosis.Evidence) bool {
+	return slices.ContainsFunc(m.quoted, func(q summary.Quote) bool {
+		return q.Source == e.Source && q.Line == e.Line && q.Label == e.Label
+	})
 }
 
 func (m *markdownBuilder) writeRow(cells ...string) {
@@ -374,8 +385,10 @@ func (m *markdownBuilder) writeItems(s summary.Section) {
 	}
 }
 
+// writeEvidence writes whole records of d. Those that the opening shortens are the first to get a place.
 func (m *markdownBuilder) writeEvidence(d *diagnosis.Diagnosis, limit int) {
-	lines, note := summary.Limit(d.Evidence, limit, "lines of evidence")
+	others := slices.DeleteFunc(slices.Clone(d.Evidence), m.isQuoted)
+	lines, note := summary.Limit(append(generic.Filter(d.Evidence, m.isQuoted), others...), limit, "lines of evidence")
 	if len(lines) == 0 {
 		return
 	}

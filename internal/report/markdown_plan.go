@@ -12,12 +12,15 @@ import (
 // mdMaxCommandLines is the length of the longest command that a plan shows without a fold.
 const mdMaxCommandLines = 3
 
+// otherPlans says where to find the steps of an alternative that zlog does not recommend.
+const otherPlans = "which the HTML report and `zlog --verbose` list"
+
 // writePlan writes the steps with their warnings and short commands. A procedure or a long command is folded below its
 // step, whole.
 func (m *markdownBuilder) writePlan(r *diagnosis.Result, a *summary.Answer) {
 	plan := summary.StepList("Next steps", a.Steps)
 	if a.Finding != nil {
-		plan = summary.ForFinding(r, a.Finding).Plan()
+		plan = summary.ForFinding(r, a.Finding).RecommendedPlan(otherPlans)
 	}
 	if len(plan) == 0 {
 		return

@@ -50,6 +50,7 @@ type Step struct {
 	ForInnerError bool   `json:"-" clone:"drop"` // it holds the place of the steps for the error that a line wraps
 	Introduces    bool   `json:"-" clone:"keep"` // it has the instruction and the warning for a recipe that follows
 	Conditional   bool   `json:"-" clone:"keep"` // Do opens with a condition that the reader must test
+	Recommended   bool   `json:"-" clone:"keep"` // Do says that its alternative is the one to choose
 	Retry         string `json:"-" clone:"keep"` // the part of Do that remains if its command cannot compare the logs
 
 	Does     CommandKind `json:"-" clone:"keep"` // what its command does
