@@ -330,7 +330,6 @@ func exportActions() []action {
 		{
 			name:         "report",
 			key:          newBinding("r", "report", "r"),
-			footerRank:   5,
 			enabled:      answered,
 			run:          func(m *Model) tea.Cmd { return m.writeReport("") },
 			disabledHint: "not until the analysis finishes",

@@ -97,11 +97,7 @@ func (c *chainBuilder) addQuotes(l *chainLink, indent, parent string) {
 // in context are quoted with the message.
 func (c *chainBuilder) formatQuote(q *summary.Quote, lead, indent, context string) []string {
 	text := summary.FitQuote(q.Message.WithFieldsMentionedIn(context), q.Phrase, summary.MaxWholeQuote)
-	repeats := q.Repeats
-	if count := summary.CountSuffix(q.Count); count != "" { // the explanation below has another count
-		repeats = strings.Replace(repeats, count, " ("+plural(q.Count, "time")+")", 1)
-	}
-	text = sanitize(q.Attribute(text)) + repeats
+	text = sanitize(q.Attribute(text)) + q.Repeats
 	margin := width(lead)
 	rows := c.wrapQuote(text, q.Note, c.w-1-margin)
 	if below := c.wrapQuote(text, q.Note, c.w-3-width(indent)); 1+len(below) < len(rows) {

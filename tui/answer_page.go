@@ -112,7 +112,7 @@ func (p *answerPage) sync(m *Model) {
 	justLoaded := p.builtFor.incomplete && !incomplete && p.atInitialCursor
 	strip := p.strip
 
-	p.build(m, max(answerWidth(m.w), minWidth))
+	p.build(m, max(m.w, minWidth))
 	key.chosen = p.chosen
 	p.builtFor = key
 
@@ -223,57 +223,12 @@ func (p *answerPage) rowTexts(*Model) []string {
 	return out
 }
 
-// draw renders the items and, on a wide screen, an explanation of the selected log line beside them.
+// draw renders the visible items.
 func (p *answerPage) draw(m *Model, w, h int) []string {
 	if m.resultVersion == 0 {
 		return m.loadingMessage(w)
 	}
-	if answerWidth(w) == w {
-		return p.drawItems(m, w, h)
-	}
-	side := w - answerWidth(w) - 3
-	rows := p.drawItems(m, w-side-3, h)
-	u := p.currentItem()
-	if u == nil {
-		return rows
-	}
-	id, ok := m.locate(u.source, u.line)
-	if !ok {
-		return rows
-	}
 
-	rows = append(slices.Clone(rows), make([]string, h-len(rows))...)
-	from, to := p.rowsBetweenCommands(h)
-	copy(rows[from:], m.joinColumns(rows[from:to], w-side-3, m.explanation(id, side, to-from), side, to-from))
-	return rows
-}
-
-// rowsBetweenCommands returns the range of the h visible rows around the cursor that have no command.
-func (p *answerPage) rowsBetweenCommands(h int) (from, to int) {
-	row := -p.top
-	for i, u := range p.items {
-		for k := range u.lines {
-			if u.commandRows[k] && row >= 0 && row < h {
-				if i > p.cur {
-					return from, row
-				}
-				from = row + 1
-			}
-			row++
-		}
-	}
-	return from, h
-}
-
-// answerWidth returns the width of the items on a screen of w cells.
-func answerWidth(w int) int {
-	if w < 140 {
-		return w
-	}
-	return w - min(w/3, 80) - 3
-}
-
-func (p *answerPage) drawItems(m *Model, w, h int) []string {
 	p.sync(m)
 	var lines []string
 	var itemAt []int // item index of each line
@@ -291,7 +246,7 @@ func (p *answerPage) drawItems(m *Model, w, h int) []string {
 		p.top = 0
 		p.atInitialCursor = false
 		p.shareCursorWithPages(m)
-		return p.drawItems(m, w, h)
+		return p.draw(m, w, h)
 	}
 	if u := p.currentItem(); u != nil && u.key == p.copiedKey { // a step that is too tall gives up its instruction
 		first += u.instructionLines

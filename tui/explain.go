@@ -30,22 +30,14 @@ func (m *Model) explanation(id uint32, w, h int) []string {
 	return append([]string{m.explanationHeading(&e, k, w)}, fitParts(parts, h-1, w, m.symbols.ellipsis)...)
 }
 
-// explanationHeading returns a heading with the record's location, its level and the number of similar lines.
+// explanationHeading returns a heading with the record's location and level. Only a message that no rule matches gets
+// a count, the same as on the Answer page. The lines of a rule may be about several peers and incidents.
 func (m *Model) explanationHeading(e *event.Event, k *Meaning, w int) string {
 	title := m.formatLocation(e.Source, e.Line) + " " + m.symbols.dot + " " + levelName(e.Level)
-	switch {
-	case k.Count == 1:
-		title += " " + m.symbols.dot + " once"
-	case k.Count > 1 && k.ID != "":
-		title += " " + m.symbols.dot + " its rule matches " + plural(k.Count, "line")
-	case k.Count > 1:
+	if k.Count > 1 {
 		title += " " + m.symbols.dot + " " + textutil.Thousands(k.Count) + " like it in all logs"
 	}
-	hint := ""
-	if m.view == viewLog {
-		hint = "b: wrap, u: fold"
-	}
-	return m.heading(title, hint, w)
+	return m.heading(title, "b: wrap, u: fold", w)
 }
 
 func levelName(l event.Level) string {
@@ -78,9 +70,7 @@ func (m *Model) explanationParts(e *event.Event, k *Meaning) []explanationPart {
 	} else {
 		out = append(out, explanationPart{"Error", k.Because, plain})
 	}
-	if d := m.answer.finding; m.view != viewAnswer || d == nil || k.findings != summary.Title(d) {
-		out = append(out, explanationPart{"Finding", k.findings, plain})
-	}
+	out = append(out, explanationPart{"Finding", k.findings, plain})
 	for i, c := range k.Causes[:min(3, len(k.Causes))] {
 		out = append(out, explanationPart{map[bool]string{true: "Possibly"}[i == 0], c, plain})
 	}
@@ -152,11 +142,6 @@ func (m *Model) cachedMeaning(id uint32, e *event.Event) *Meaning {
 	if m.opt.Meaning != nil {
 		if got := m.opt.Meaning(e); got != nil {
 			k = got
-		}
-	}
-	for i := range m.result.Signatures {
-		if s := &m.result.Signatures[i]; s.ID == k.ID && k.ID != "" {
-			k.Count = s.Count
 		}
 	}
 	for i := range m.result.Unrecognized {

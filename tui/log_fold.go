@@ -164,10 +164,11 @@ func (l *logPage) foldStatus(m *Model) string {
 	return plural(f.input.matches, "line") + " in " + plural(len(f.ids), "row")
 }
 
-// repeatCount returns the prefix of the message in a row that stands for several records.
+// repeatCount returns the prefix of the message in a row that hides other records. It does not use the sign of a
+// quote's count, which covers one peer and one incident.
 func (m *Model) repeatCount(run repeatRun) string {
 	if run.count < 2 {
 		return ""
 	}
-	return m.styles.accent.Render(m.symbols.times+textutil.Thousands(int(run.count))) + " "
+	return m.styles.accent.Render("+"+textutil.Thousands(int(run.count-1))) + " "
 }

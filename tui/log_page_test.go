@@ -37,7 +37,7 @@ func TestFold_KeepsEveryLineWithinReach(t *testing.T) {
 	if s.press("/", `"line 42 "`, "enter"); s.m.log.currentID(s.m) != 42 || s.m.log.folded() == nil {
 		t.Errorf("a search does not reach a folded line:\n%s", s.text())
 	}
-	if s.press("f", "error", "enter"); !strings.Contains(s.text(), "×6 no quorum") || s.m.log.rowCount(s.m) != 1 {
+	if s.press("f", "error", "enter"); !strings.Contains(s.text(), "+5 no quorum") || s.m.log.rowCount(s.m) != 1 {
 		t.Errorf("the filtered lines are not folded:\n%s", s.text())
 	}
 	if s.press("ctrl+s"); strings.Count(s.onlyFileContent(), "\n") != 6 {

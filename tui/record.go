@@ -3,12 +3,9 @@ package tui
 import (
 	"fmt"
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/charmbracelet/x/ansi"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -39,77 +36,6 @@ func qualifiedMessage(e *event.Event) string {
 	}
 	return sanitize(path.Base(e.Func) + ": " + e.Msg)
 }
-
-// fitMessage formats a record for a row of w cells. A failure that is too long gives up its other fields, and then the
-// middle of its error chain, because the end names the cause. Any other record loses its end.
-func (m *Model) fitMessage(e *event.Event, w int) string {
-	text := qualifiedMessage(e)
-	i := slices.IndexFunc(e.Fields, func(f event.Field) bool {
-		return f.Value != "" && slices.Contains(errorFields, f.Key)
-	})
-	if i >= 0 {
-		text += "  " + e.Fields[i].Key + "=" + sanitize(truncateBytes(e.Fields[i].Value, 8<<10))
-	}
-	isFailure := i >= 0 || e.Level >= event.LevelWarning
-	if !isFailure || width(text) <= w || w < minWrapWidth {
-		return truncate(m.formatMessage(e), w)
-	}
-	return fitErrorChain(text, w)
-}
-
-// chainSeparator matches what precedes the next error in a chain.
-var chainSeparator = regexp.MustCompile(`: |\b(?:` + strings.Join(errorFields, "|") + `)=`)
-
-// fitErrorChain shortens a chain of errors to w cells. It keeps the start of the message, which says what failed, and
-// as many of the last errors as fit. Each part starts where an error or its address does, because leaving out the first
-// words of an error could reverse its meaning.
-func fitErrorChain(text string, w int) string {
-	const gap = " … "
-	separators := chainSeparator.FindAllStringIndex(text, maxChainErrors)
-	if width(text) <= w || len(separators) == 0 {
-		return truncate(text, w)
-	}
-
-	message := strings.TrimSpace(text[:separators[0][0]])
-	cause := strings.TrimSpace(text[separators[len(separators)-1][1]:])
-	head := firstWords(message, max(w-width(gap+cause), w*2/5))
-	room := w - width(head+gap)
-
-	tail := cause
-	var starts []int
-	for _, at := range separators {
-		starts = append(starts, at[1])
-	}
-	for _, at := range addressWord.FindAllStringIndex(text, maxChainErrors) {
-		starts = append(starts, at[0])
-	}
-	for _, start := range starts {
-		longer := strings.TrimSpace(text[start:])
-		if start > len(head) && len(longer) > len(tail) && width(longer) <= room {
-			tail = longer
-		}
-	}
-	return head + gap + truncate(tail, room)
-}
-
-// firstWords returns the words at the start of text that fit in w cells, or as much of the first word as fits.
-func firstWords(text string, w int) string {
-	if width(text) <= w {
-		return text
-	}
-
-	start := ansi.Truncate(text, w+1, "")
-	if space := strings.LastIndexByte(start, ' '); space > w/2 {
-		return strings.TrimRight(start[:space], " ,;")
-	}
-	return ansi.Truncate(text, w, "")
-}
-
-// addressWord matches a host and port, with any scheme, as in "read tcp 10.0.0.7:41022->10.0.1.4:3022: read: EOF".
-var addressWord = regexp.MustCompile(`(?:[a-z]+:/*)?(?:[\w.-]*[a-zA-Z.][\w-]*|\[[\da-f:]+\]):\d+\b`)
-
-// maxChainErrors bounds the work on a very long line.
-const maxChainErrors = 32
 
 func truncateBytes(s string, n int) string {
 	if len(s) <= n {

@@ -9,6 +9,7 @@ import (
 
 	"zlog/internal/base/fuzzseed"
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
 	"zlog/internal/search/query"
 )
 
@@ -226,6 +227,45 @@ func TestFitErrorChain_KeepsTheStartAndTheCause(t *testing.T) {
 	} {
 		if got := fitErrorChain(c.text, c.width); got != c.want {
 			t.Errorf("in %d cells: got %q, want %q", c.width, got, c.want)
+		}
+	}
+}
+
+func TestFitMessage_KeepsThePeerOfAFailure(t *testing.T) {
+	const dial = "unable to get or connect raft peer channel"
+	m := newTestScreen(t, 80, 24).m
+	for _, c := range []struct {
+		message, err, peer string
+		width              int
+		want               string
+	}{
+		{dial, "error dialing peer tls:10.0.2.2:6262: dial tcp 10.0.2.2:6262: connect: connection refused", "", 61,
+			"unable to get or connect … 10.0.2.2:6262 … connection refused"},
+		{dial, "error dialing peer tls:ctrl2.prod.eu-west.example.com:6262: dial tcp: i/o timeout", "", 56,
+			"unable to get or connect raft peer … ctrl2 … i/o timeout"},
+		{"the controller has not been initialized. Add it with 'ziti agent cluster add tls:10.0.2.1:6262'", "", "", 40,
+			"the controller has not been initialized…"},
+		{"hosted_service[wiki] client_src_addr[tcp:100.64.0.1:36452]: connect to db.internal:5432 failed: connection refused", "", "", 61,
+			"hosted_service[wiki] … db.internal:5432 … connection refused"},
+		{"failed to appendEntries to", "connection closed", `{"ID":"ctrl2","Address":"tls:10.0.2.2:6262"}`, 63,
+			"failed to appendEntries to … 10.0.2.2:6262 … connection closed"},
+		{"rx error. closed peer and starting reconnection process", "read tcp 10.0.0.7:41022->10.0.1.4:3022: read: connection reset by peer", "", 61,
+			"rx error. closed … 10.0.1.4:3022 … connection reset by peer"},
+		{dial, "at mesh.go:412: the time 2026-11-22T19:46:26Z is too late: expired", "", 50,
+			"unable to get or connect raft peer … expired"},
+		{dial, "dial tcp 10.0.2.2:6262: connect: connection refused", "", 36, "unable to get … connection refused"},
+	} {
+		e := &event.Event{Level: event.LevelError, Msg: c.message, Fields: []event.Field{{Key: "error", Value: c.err}}}
+		if c.peer != "" {
+			e.Fields = append(e.Fields, event.Field{Key: "peer", Value: c.peer})
+		}
+		if got := m.fitMessage(e, c.width); got != c.want {
+			t.Errorf("in %d cells: got %q, want %q", c.width, got, c.want)
+		}
+		for w := 1; w < 160; w++ {
+			if got := m.fitMessage(e, w); width(got) > w {
+				t.Errorf("%q does not fit in %d cells", got, w)
+			}
 		}
 	}
 }

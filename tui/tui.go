@@ -97,7 +97,7 @@ type Meaning struct {
 	Causes   []string // most frequent first
 	Template string   // message template, if no rule matches the line
 
-	Count   int    // number of similar lines
+	Count   int    // number of similar lines, if no rule matches the line
 	Because string // the error at the end of an unrecognized line
 
 	findings   string // the titles of those that the line is part of
