@@ -73,7 +73,7 @@ func TestBundle_PodLosesItsReleaseAndStaysOneNode(t *testing.T) {
 	const hashes = "-7c9d6b8f54-x2lqw"
 	for _, pod := range []string{
 		"quokka-ziti-router" + hashes, "quokka-eastern-europe-ziti-router" + hashes, "quokka-edge" + hashes,
-		"quokka-ziti-router-0", "quokka-ziti-router-x2lqw",
+		"quokka-ziti-router-0", "quokka-ziti-router-1", "quokka-ziti-router-12", "quokka-ziti-router-x2lqw",
 	} {
 		input := sharingFixture{files: map[string]string{pod + "-previous.log": logAt(10), pod + ".log": logAt(11)}}.write(t)
 		ticket := filepath.Join(t.TempDir(), "ticket.tar.gz")

@@ -21,7 +21,7 @@ var (
 	// workloadPodPattern matches the name of a pod at the start of a file's name. It captures the name of a deployment,
 	// or else that of a DaemonSet or StatefulSet.
 	workloadPodPattern = newLazyRegexp(`^(?:([a-z0-9][a-z0-9.-]*)` + podHashes +
-		`|([a-z0-9][a-z0-9.-]*-ziti-[a-z-]+)-(?:0|` + podHashChar + `{5}))\b`)
+		`|([a-z0-9][a-z0-9.-]*-ziti-[a-z-]+)-(?:\d{1,3}|` + podHashChar + `{5}))\b`)
 )
 
 // mayKeepPodNames reports whether the mode keeps the program and the hashes, and no configured name includes a program.

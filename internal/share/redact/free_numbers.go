@@ -37,10 +37,12 @@ var (
 	// numberLabelPattern matches a text, in lowercase, that ends in the label of a count, a size, a time or an ID.
 	numberLabelPattern = newLazyRegexp(`(?:` + strings.Join([]string{
 		`(?:` + labelSuffixes + `|(?:^|[^a-z])(?:` + labelWords + `))(?:es|s)?(?: is| was| of)?[ =:#'"(]*`,
-		`\w\[|range \[:?|/proc/|[├└]─ *`,                 // ziti[1234567], and a process in systemctl status
-		`\b(?:ps|top|lsof) -p |\bkill -\w+ |\btask \S+:`, // a PID
-		`\d:\d\d:\d\d\.\d+ +`,                            // a thread in a line's header
-		`\b0x[0-9a-f]+ +`,                                // a dump of memory
+		`\w\[|range \[:?|/proc/|[├└]─ *`,                              // ziti[1234567], and a process in systemctl status
+		`\b(?:ps|top|lsof|agent [a-z -]+) -p |\bkill (?:-\w+ |\d+ )+`, // a PID
+		`\bnsenter (?:-t|--target)[ =]|\b(?:gcore|coredumpctl \w+) `,  // likewise
+		`\btask \S+:|^\[\d+\][+-]? +|: line \d+: +`,                   // as the kernel and a shell report one
+		`\d:\d\d:\d\d\.\d+ +`,                                         // a thread in a line's header
+		`\b0x[0-9a-f]+ +`,                                             // a dump of memory
 	}, "|") + `)$`)
 
 	// numberUnitPattern matches a text that starts with a unit, or with what is counted.
@@ -53,7 +55,17 @@ var (
 	timeNumberPattern = newLazyRegexp(`^(?:1[5-9]\d{8}(?:\d{3}){0,3}|20[23]\d[01]\d[0-3]\d(?:\d{4}|\d{6})?)$`)
 
 	// tableRowPattern matches a row of ls -l, du, df, free or ps, whose numbers are explained by their column.
-	tableRowPattern = newLazyRegexp(`^[-dl][-rwxsStT]{9}|^\d+\t|\S(?: {2,}|\t)\S.*(?: {2,}|\t)\S|^\S.* \d+% /`)
+	tableRowPattern = newLazyRegexp(`^[-dl][-rwxsStT]{9}|^\d+\t|\S(?: {2,}|\t)\S.*(?: {2,}|\t)\S|^\S.* \d+% /` +
+		`|^\S+ +\d+ +\d[\d. ]* .*\d:\d\d +\S+ +[\d:]+:\d\d \S`)
+
+	// pidListPattern matches the output of pgrep and pidof, up to about the kernel's limit of 4194304. A bare PID of
+	// six digits cannot be told from an MFA code.
+	pidListPattern = newLazyRegexp(`^(?: *(?:[1-3]\d|4[01])\d{5}\b)+\s*$`)
+
+	// secretLabelPattern matches a text, in lowercase, after which a number is private even if it could be a time or a
+	// size. It may end in the earlier numbers of a list.
+	secretLabelPattern = newLazyRegexp(`\b(?:code|pin|pass[a-z]*|secret|token|key|t?otp|mfa|2fa|typed|entered|admin|` +
+		`phone|call)s?(?: (?:is|was|are|were))?[ =:#'"(]*(?:\d+[ ,]+)*$`)
 
 	// raftWordPattern and privateWordPattern match a word that says what the other numbers of its line are.
 	raftWordPattern    = newLazyRegexp(`(?i)\b(?:raft|index|indexes|applied)\b`)
@@ -103,12 +115,14 @@ func (r *Redactor) redactLabeledPhones(line string) string {
 	return r.replaceMatches(line, labeledPhonePattern, func(v string) string { return r.replaceValue(Phone, v) })
 }
 
-// holdsCounts reports whether a line is a row of a table or is about Raft's log, and names no secret or phone.
+// holdsCounts reports whether a line is a row of a table, a list of PIDs or about Raft's log, and names no secret or
+// phone.
 func holdsCounts(text string) bool {
 	if privateWordPattern.get().MatchString(text) {
 		return false
 	}
-	return tableRowPattern.get().MatchString(text) || raftWordPattern.get().MatchString(text)
+	return tableRowPattern.get().MatchString(text) || pidListPattern.get().MatchString(text) ||
+		raftWordPattern.get().MatchString(text)
 }
 
 // isRoundSize reports whether number is a multiple of a memory page, as the bare output of ulimit or a cgroup is.
@@ -145,10 +159,16 @@ func standsAlone(s string, from, to int) bool {
 	return !continuesWord && !wordContinues && !startsTime && !isJSONValue
 }
 
-// isExplainedNumber reports whether number is a time, or has a label or a unit.
+// isExplainedNumber reports whether number has a label or a unit, or else looks like a time or a size and does not
+// follow the label of a secret.
 func isExplainedNumber(before, number, after string) bool {
 	const maxLabel = 48
-	return timeNumberPattern.get().MatchString(number) || isRoundSize(number) ||
-		numberLabelPattern.get().MatchString(lowerASCII(before[max(0, len(before)-maxLabel):])) ||
-		numberUnitPattern.get().MatchString(after[:min(len(after), maxLabel)])
+	label := lowerASCII(before[max(0, len(before)-maxLabel):])
+	unit := after[:min(len(after), maxLabel)]
+	if numberLabelPattern.get().MatchString(label) || numberUnitPattern.get().MatchString(unit) {
+		return true
+	}
+
+	hasKnownForm := timeNumberPattern.get().MatchString(number) || isRoundSize(number)
+	return hasKnownForm && !secretLabelPattern.get().MatchString(label)
 }

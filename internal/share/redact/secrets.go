@@ -7,9 +7,20 @@ import (
 
 var awsKeyPattern = newLazyRegexp(`\b(?:AKIA|ASIA|ABIA|AROA|AIDA)[A-Z0-9]{16}\b`)
 
-// numericSecretPattern matches "PIN is 7319" and "MFA code 731 904".
-var numericSecretPattern = newLazyRegexp(`(?i)\b(?:pass(?:word|code|phrase)|pin|t?otp|mfa|2fa)(?: code)?` +
-	`(?: is| was)?:? (\d{3}[ -]\d{3}|\d{4,})(?:[.:-]?(?:\s|$)|[,;)"'])`)
+// endOfNumber follows a number that is not the start of a time, a decimal or a word.
+const endOfNumber = `(?:[.:-]?(?:\s|$)|[,;)"'])`
+
+var (
+	// numericSecretPattern matches "PIN is 7319" and "MFA code 731 904".
+	numericSecretPattern = newLazyRegexp(`(?i)\b(?:pass(?:word|code|phrase)|pin|t?otp|mfa|2fa)(?: code)?` +
+		`(?: is| was)?:? (\d{3}[ -]\d{3}|\d{4,})` + endOfNumber)
+
+	// numericTokenPattern matches "the token is 731904". A shorter number after these words is a count.
+	numericTokenPattern = newLazyRegexp(`(?i)\b(?:secret|token|api[ _-]?key)(?: is| was)? (\d{6,})` + endOfNumber)
+)
+
+// agentPIDPattern matches a command whose only -p selects a process: ziti agent stack -p 1234.
+var agentPIDPattern = newLazyRegexp(`^[^-]*\bziti agent [a-z -]*[a-z] -p \d+\s*$`)
 
 // secretCondition is an additional test that a pattern's match must pass to count as a secret.
 type secretCondition uint8
@@ -105,6 +116,7 @@ var secretPatterns = []secretPattern{
 	{"secret", ifRandom, newLazyRegexp(
 		`(?i)\bsecret` + separatorFragment + `+(?:is |was )?([A-Za-z0-9+/=_.~\-]{16,})`)},
 	{"code", alwaysSecret, newLazyRegexp(`(?i)\b(?:recovery|backup)[ _-]?codes?\b[^\[\n]{0,12}\[([^\]\n]{4,})\]`)},
+	{"codes", alwaysSecret, newLazyRegexp(`(?i)\b(?:recovery|backup) codes:? +((?:\d{6,8},? +)+\d{6,8})\b`)},
 	{"code=", alwaysSecret, newLazyRegexp(`[?&]code=([\w\-./~%]{8,})`)},
 	// openssl pkcs12 -passout pass:PASSWORD
 	{"pass:", alwaysSecret, newLazyRegexp(`-(?:pass(?:in|out|word)?|secret)[ =]+['"]?pass:([^\s'"]+)`)},
@@ -125,6 +137,9 @@ var secretPatterns = []secretPattern{
 	{"otp", alwaysSecret, numericSecretPattern},
 	{"mfa", alwaysSecret, numericSecretPattern},
 	{"2fa", alwaysSecret, numericSecretPattern},
+	{"secret ", alwaysSecret, numericTokenPattern},
+	{"token ", alwaysSecret, numericTokenPattern},
+	{"key ", alwaysSecret, numericTokenPattern},
 }
 
 // secretKeywords returns the filter for the keywords of secretPatterns.
@@ -148,6 +163,9 @@ func (r *Redactor) redactSecrets(s string) string {
 
 		out := r.replaceMatches(s, p.re, func(v string) string {
 			if r.isAlias(v) || isBlankSecret(v) || !r.meetsCondition(p.condition, v) {
+				return v
+			}
+			if p.keyword == " -p" && isDigits(v) && agentPIDPattern.get().MatchString(s) {
 				return v
 			}
 			if p.keyword == "@" && r.isRedactedUserinfo(v) {
@@ -175,39 +193,6 @@ func (r *Redactor) meetsCondition(condition secretCondition, v string) bool {
 		return hasDigitAndNonNumeric(v) && !r.isProse(v)
 	}
 	return true
-}
-
-// oneTimeCodePattern matches a TOTP or recovery code in a field that is just called "code":
-//
-//	{"Command":"SubmitMFA","Data":{"Identifier":"a.json","Code":"915370"}}
-var oneTimeCodePattern = newLazyRegexp(`(?i)(?:mfa|totp).*?\bcode\\*"\s*:\s*\\*"([a-z0-9]{6,8})\\*"` +
-	`|\bcode\\*"\s*:\s*\\*"(\d{6})\\*"`)
-
-// redactOneTimeCodes replaces MFA codes.
-func (r *Redactor) redactOneTimeCodes(s string) string {
-	if !mayHaveCodeKey(s) {
-		return s
-	}
-	return r.replaceMatches(s, oneTimeCodePattern, func(v string) string {
-		if !strings.ContainsAny(v, "0123456789") && r.isProse(v) {
-			return v
-		}
-		return r.replaceValue(Secret, v)
-	})
-}
-
-// mayHaveCodeKey reports whether s contains the end of a quoted "code" or "Code", with or without an escaped quote.
-func mayHaveCodeKey(s string) bool {
-	for {
-		var found bool
-		_, s, found = strings.Cut(s, "ode")
-		if !found || s == "" {
-			return false
-		}
-		if s[0] == '"' || s[0] == '\\' {
-			return true
-		}
-	}
 }
 
 // isRedactedUserinfo reports whether v, the user or user:password part of a URL, already consists of aliases.
