@@ -37,7 +37,7 @@ type ActionForm struct {
 	Clustered bool   `yaml:"clustered"` // it fits only a controller that runs Raft
 	Unknown   string `yaml:"unknown"`   // it fits only if the log does not give this name, such as deployment
 	Command   string `yaml:"command"`   // may call other actions; empty if the action is not possible there
-	Omit      bool   `yaml:"omit"`      // the action is not needed there
+	Omit      bool   `yaml:"omit"`      // no command is needed there
 	Note      string `yaml:"note"`      // a sentence to add to the step
 	Write     string `yaml:"write"`     // replaces the lines to write
 	Expect    string `yaml:"expect"`    // replaces the expected result

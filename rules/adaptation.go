@@ -19,6 +19,7 @@ type adaptation struct {
 	command string // "" if the script cannot be run there
 	needed  bool   // the step applies there
 	notes   []string
+	aside   string // the note of a form that has no command
 	write   *string // nil if the lines to write stay the same
 	expect  string
 }
@@ -95,6 +96,7 @@ func (a *adaptation) expandCall(call *actionCall, depth int) (command string, po
 		return "", false
 	}
 	if form.Omit {
+		a.aside = cmp.Or(a.aside, form.Note)
 		return "", true
 	}
 	a.recordTexts(call, form)

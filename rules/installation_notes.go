@@ -18,9 +18,21 @@ type InstallationNote struct {
 	Write  string `yaml:"write"` // for a step done by hand, the lines to write instead; may use ${1}
 }
 
-// NoteFor returns the first note that matches a step, or the zero value. A step that has its own command for the
-// installation needs none.
+// asideFor returns the sentence that a step gets from an action without a command, such as @change-config, or "".
+func (i DetectedInstallation) asideFor(st diagnosis.Step) string {
+	if i.typ == nil || !strings.HasPrefix(unchecked(st.Script), "@") {
+		return ""
+	}
+	return i.adapt(st.Script, "").aside
+}
+
+// NoteFor returns the note of a step's action, or else the first that matches the step, or the zero value. A step that
+// has its own command for the installation matches none.
 func (i DetectedInstallation) NoteFor(original, adapted diagnosis.Step) InstallationNote {
+	if aside := i.asideFor(original); aside != "" {
+		return InstallationNote{Text: aside}
+	}
+
 	callsAction := strings.HasPrefix(unchecked(original.Script), "@")
 	hasOwnCommand := adapted.Command != "" && (callsAction || adapted.Command != original.Command)
 	if i.typ == nil || hasOwnCommand {

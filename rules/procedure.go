@@ -132,6 +132,9 @@ func (p *Procedure) adapt(s *Set, steps []diagnosis.Step, version string, in Det
 		if s.IsUnavailable(st, adapted) {
 			p.Unavailable = append(p.Unavailable, adapted)
 		}
+		if aside := in.asideFor(st); aside != "" {
+			adapted.Do = textutil.AppendSentence(adapted.Do, aside)
+		}
 		out = append(out, adapted)
 	}
 	return out

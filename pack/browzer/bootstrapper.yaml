@@ -30,6 +30,7 @@ signatures:
       - repair: >-
           If it returns no version, start the controller, unblock its port, or correct `ZITI_CONTROLLER_HOST` and
           `ZITI_CONTROLLER_PORT`.
+        command: '@change-unit'
       - repair: Start the bootstrapper.
         run-on: the bootstrapper's host
       - confirm: Confirm that a BrowZer application loads.
@@ -97,6 +98,7 @@ signatures:
       - repair: >-
           If the network's private CA issued it, add a publicly trusted certificate for a separate name under the web
           listener's `alt_server_certs` and restart the controller.
+        command: '@change-config'
         write: |
           alt_server_certs:
             - server_cert: <fullchain-file>
@@ -104,6 +106,7 @@ signatures:
         run-on: the controller's host
         warning: do not replace the controller's other certificates. Routers and clients need them to connect.
       - repair: Set `ZITI_CONTROLLER_HOST` to that name and restart the bootstrapper.
+        command: '@change-unit'
         for: not expired
       - repair: Renew the certificate.
         for: expired
@@ -137,6 +140,7 @@ signatures:
         repair: >-
           Add a publicly trusted certificate for a separate name to the web listener's `identity`, and restart the
           controller.
+        command: '@change-config'
         write: |
           alt_server_certs:
             - server_cert: <fullchain-file>
@@ -145,6 +149,7 @@ signatures:
         warning: do not replace the controller's other certificates. Routers and clients need them to connect.
       - case: the network's private CA issued it
         repair: Set `ZITI_CONTROLLER_HOST` to that name and restart the bootstrapper.
+        command: '@change-unit'
       - case: otherwise
         repair: >-
           Check the identity provider in the same way. Both servers must present a public certificate with its
@@ -217,6 +222,7 @@ signatures:
     meaning: The request's Host header matches no `vhost` in `ZITI_BROWZER_BOOTSTRAPPER_TARGETS`.
     steps:
       - repair: If the hostname is yours, add a target with that `vhost` and restart the bootstrapper.
+        command: '@change-unit'
         run-on: the bootstrapper's host
 
   - id: browzer-targets-wrong

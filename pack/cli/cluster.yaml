@@ -84,6 +84,7 @@ signatures:
         repair: >-
           Replace `db` with a `cluster` section (`raft` before 1.4) and start it. It then waits to be initialized or
           added to a cluster.
+        command: '@change-config'
         run-on: the controller's host
         versions: '>=1.2'
         for: never-used

@@ -171,6 +171,7 @@ signatures:
         if: {text: [could not parse ztAPI]}
     steps:
       - repair: Correct that URL in the identity file.
+        command: '@change-file'
         for: bad-url
       - check: Check the path given to `--file` and the file's permissions.
         for: not-found

@@ -83,6 +83,7 @@ signatures:
       - prevent: >-
           If the terminator uses `edge_transport` or `transport`, set `connectTimeout: 5s` in that binding's `options`
           under `dialers:` so that the router reports errors in time.
+        command: '@change-config'
         run-on: the terminating router's host
         warning: this requires a router restart, which drops all connections through it.
     see-also: >-

@@ -349,6 +349,7 @@ diagnoses:
         repair: >-
           Assign it to the host again, or replace it with `0.0.0.0` (every interface) in `ctrl.listener` or in the
           `interface` under `web`.
+        command: '@change-config'
         run-on: '{node}'
         warning: do not change the advertised address, which other nodes use to connect.
         for: not address-already-in or permission-denied
@@ -400,6 +401,7 @@ diagnoses:
       - repair: >-
           Create or restore the DNS record, or add the name to the hosts file of each member and router. Routers are
           sent the same address.
+        command: '@change-resolver'
         warning: do not change the advertised address instead. Raft keeps the old one until a leader stores another.
       - confirm: Confirm that every member has connected.
         command: '@cluster list'

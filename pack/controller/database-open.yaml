@@ -46,6 +46,7 @@ signatures:
           backup or another tool, let it finish.
         for: timeout
       - repair: Make the service user the owner of the file and its directory, and start the controller.
+        command: '@change-file'
         run-on: the controller's host
         for: [permission-denied, not agent-error-performing]
       - repair: Free up space or make the volume writable, and start the controller.
@@ -73,6 +74,7 @@ signatures:
         risky: true
       - case: the file is corrupt and this is a standalone controller
         repair: Move the file aside and put the latest backup in its place.
+        command: '@change-file'
         warning: all changes since the backup will be lost.
         for: not timeout or permission-denied or no-space-left or agent-error-performing-2
         risky: true
@@ -80,6 +82,7 @@ signatures:
           Repeat the restore with an intact copy that the service user can write. The controller's data is unchanged.
         for: agent-error-performing
       - repair: If the `db:` file to migrate is corrupt, replace it with an intact copy.
+        command: '@change-file'
         warning: to join an existing cluster, remove `db:` instead, or this controller will bootstrap a second cluster.
         for: [error-bootstrapping-raft, not timeout or permission-denied or no-space-left]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]

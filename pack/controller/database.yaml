@@ -85,6 +85,7 @@ signatures:
         risky: true
       - case: this is a standalone controller
         repair: Put the latest backup in place of its `db:` file, with the same owner.
+        command: '@change-file'
         warning: all changes since the backup will be lost.
         risky: true
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
@@ -138,6 +139,7 @@ signatures:
         for: any
       - case: this is a standalone controller
         repair: Put the latest backup in place of its `db:` file, with the same owner.
+        command: '@change-file'
         warning: all changes since the backup will be lost.
         risky: true
         for: any

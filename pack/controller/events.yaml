@@ -357,9 +357,11 @@ signatures:
       - repair: >-
           If the event file's disk is full, move old event files off it, and limit their number with the handler's
           `maxbackups` under `events`. Otherwise, make the file writable for the service user.
+        command: '@change-config'
         warning: archive old event files before deleting them. They may be your only usage records.
         for: not not-formatted or queue-full
       - repair: Start the broker if it is down. Otherwise, raise the handler's `bufferSize` under `events` and restart.
+        command: '@change-config'
         for: queue-full
       - repair: Report the message to OpenZiti, with its `error` field and the version.
         for: not-formatted

@@ -192,6 +192,7 @@ signatures:
       - prevent: >-
           Restart controllers at quiet times, because all their clients reconnect together. To shorten the backlog, add
           CPUs or raise `tls.rateLimiter.maxSize`.
+        command: '@change-config'
         for: resolved
     samples:
       match:

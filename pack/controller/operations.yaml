@@ -43,6 +43,7 @@ signatures:
           certificate will be trusted.
         for: not certificate
       - repair: If a key was logged, remove it from the CA file immediately and review who can read the log.
+        command: '@change-file'
         run-on: the controller's host
         warning: >-
           if the configuration refers to that key, move it to a separate file. The controller will not start without
@@ -62,6 +63,7 @@ signatures:
       - repair: Purge the messages from the log and from every log collector.
         for: not certificate
       - repair: Find the logged `block` in those files. If the network needs that CA, install a valid copy.
+        command: '@change-file'
         run-on: the controller's host
         warning: >-
           if the rejected block is the signing certificate, replace it with a CA certificate. Nothing signed by a non-CA
@@ -503,6 +505,7 @@ signatures:
       - prevent: >-
           If drops continue, raise `--log-queue-size` (default 4096), or set `--log-block-threshold info` to block
           instead of dropping `info` messages, which slows the process.
+        command: '@change-unit'
         run-on: in the service's command line
       - confirm: Confirm that the process reports no more dropped messages.
     samples:

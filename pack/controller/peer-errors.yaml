@@ -36,6 +36,7 @@ signatures:
         run-on: the network that carries the service
         for: not no-mutual-tls or setting-missing
       - repair: Correct the bind point's `identity:` settings and restart the controller.
+        command: '@change-config'
         run-on: in the `web` configuration
         warning: restarting interrupts logins and new dials through this controller.
         cluster-warning: In a cluster, restart one at a time, to keep quorum.

@@ -259,6 +259,7 @@ signatures:
         repair: >-
           Enroll the router with this network. Add its CA to `identity.ca` only if that is this network's own signing
           CA.
+        command: '@change-file'
         warning: re-enrolling invalidates the router's current certificate.
         risky: true
         for: not no-certificate

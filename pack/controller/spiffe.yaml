@@ -337,6 +337,7 @@ diagnoses:
       - case: the SPIFFE ID is right
         repair: >-
           Point `identity.cert` to reissued.chain.pem, which is in the CA's `certs` directory, and renew it yearly.
+        command: '@change-config'
         run-on: '{node}'
       - recipe: recipe-start
         with: {node: '{node}'}

@@ -213,6 +213,7 @@ signatures:
         for: any
       - case: to avoid that on a new installation
         repair: Configure port 1024 or higher.
+        command: '@change-config'
         warning: do not change the port on an existing network; routers and clients would keep dialing the old one.
       - repair: Start the service.
         command: '@start {unit,.unit|the systemd unit, such as ziti-router}'
@@ -453,6 +454,7 @@ signatures:
       - repair: >-
           In the configuration file, correct the setting that the error names, or remove an optional one to use its
           default. Write durations with a unit, such as `30s`, and numbers without quotes.
+        command: '@change-config'
         run-on: '{.at|the affected host}'
       - repair: Start the service.
         command: '@start {.unit|the systemd unit, such as ziti-router}'
@@ -490,10 +492,13 @@ signatures:
         run-on: '{.at|the affected host}'
       - case: it is the wrong file
         repair: Pass the correct config path.
+        command: '@change-unit'
       - case: it is truncated
         repair: Restore it from a backup.
+        command: '@change-file'
       - case: only the version is missing or mistyped
         repair: 'Set an unindented `v: 3` at the top.'
+        command: '@change-config'
       - repair: Start the service.
         command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
@@ -537,6 +542,7 @@ signatures:
       - repair: Set absolute paths that the service user can read, then restart the controller.
         run-on: in `edge.enrollment.signingCert`
       - repair: If the files are missing, restore them from a backup.
+        command: '@change-file'
         warning: do not create a new signing certificate; existing router and client certificates depend on the old one.
 
   - id: controller-ca-file-unreadable
@@ -560,7 +566,7 @@ signatures:
       - repair: >-
           If `identity.ca` is missing or has a `file:` or `pem:` prefix, set it to the absolute path of the CA bundle.
           Then start the controller.
-        command: '@start ziti-controller'
+        command: '@start-reconfigured ziti-controller'
         run-on: the controller's host
 
   - id: api-key-type-unsupported

@@ -33,6 +33,7 @@ signatures:
       - repair: >-
           Remove everything after the last `-----END` line in each configured CA file, including blank lines. Then
           restart the controller.
+        command: '@change-file'
 
   - id: defect-fabric-738
     title: Route timeout is misreported as connection refused
@@ -174,6 +175,7 @@ signatures:
     meaning: A configured `entityChange` subscription received an event with no parent-event flag.
     steps:
       - repair: Remove the `entityChange` subscription until you upgrade. Changes will not be recorded in the meantime.
+        command: '@change-config'
       - repair: Start the controller if it is still down.
         command: '@start ziti-controller'
         run-on: the affected host

@@ -159,6 +159,7 @@ signatures:
       - repair: >-
           Add `edge-client` to that listener, if exposing the client API there is acceptable, and start the
           controller.
+        command: '@change-config'
 
   - id: defect-ziti-2343
     title: Raft leadership transfer fails intermittently

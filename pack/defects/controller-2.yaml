@@ -333,6 +333,7 @@ signatures:
           Fix the error logged just before the panic, and start the controller. If a redirect URI was rejected, append
           it to `redirectURIs` and keep the other entries. If the list is new, also include the defaults, because it
           replaces them; see `zlog rules show oidc-request-refused`.
+        command: '@change-config'
 
   - id: defect-ziti-4145
     title: 'Pre-upgrade sessions are rejected: token is malformed'

@@ -302,6 +302,7 @@ signatures:
       The lock for the status file is initialized only with `--identity-dir`. Identity files and traffic are unaffected.
     steps:
       - repair: Ignore this message, or start the tunneler with `--identity-dir`.
+        command: '@change-unit'
 
   - id: defect-ziti-tunnel-sdk-c-454
     title: run-host crashes at startup with a single identity file
@@ -328,6 +329,7 @@ signatures:
     meaning: An add request with no name or token causes the same crash.
     steps:
       - repair: Start the tunneler with `--identity-dir`.
+        command: '@change-unit'
 
   - id: defect-ziti-tunnel-sdk-c-757
     title: Tunneler crashes on a DNS query for an empty name

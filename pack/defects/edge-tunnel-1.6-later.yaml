@@ -18,6 +18,7 @@ signatures:
       - prevent: >-
           Limit the tunneler's memory, so that only the tunneler is restarted. For a service, run `sudo systemctl
           set-property ziti-edge-tunnel MemoryMax=<size>`.
+        command: '@change-unit'
     samples:
       match: ['(812)[      431.207]    WARN ziti-sdk:connect.c:231 close_conn_internal() conn[0.7/Qm3x/Closed] dumping 734003200 bytes of undelivered data']
       no-match: ['(812)[      431.207]    WARN ziti-sdk:connect.c:231 close_conn_internal() conn[0.7/Qm3x/Closed] dumping 4096 bytes of undelivered data']
@@ -58,6 +59,7 @@ signatures:
       - repair: >-
           Free disk space or fix permissions. If the identity file is missing or incomplete, restore it from its `.bak`
           file.
+        command: '@change-file'
 
   - id: defect-ziti-sdk-c-1114
     title: Tunneler does not retry a failed post-authentication request
@@ -360,6 +362,7 @@ signatures:
       - repair: >-
           Move the copied identity file out of the identity directory, enroll this host with its own JWT, and start
           the tunneler.
+        command: '@change-file'
 
   - id: defect-desktop-edge-win-824
     title: 'Re-enrolling an identity on Windows fails: Object already exists'

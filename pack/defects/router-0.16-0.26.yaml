@@ -15,6 +15,7 @@ signatures:
     meaning: The panic occurs on the tunneler's first service list request.
     steps:
       - repair: Upgrade the router to 0.26.10 or later. Until then, run 0.26.8 or remove the `tunnel` listener.
+        command: '@change-config'
         upgrades: router
         warning: without that listener, the router neither hosts nor intercepts services.
 

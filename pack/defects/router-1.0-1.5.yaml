@@ -40,6 +40,7 @@ signatures:
       - repair: >-
           If it lists none, stop the router, delete the file, and start the router to reload the addresses from its
           config.
+        command: '@change-file'
         warning: >-
           stopping drops all connections through this router. Confirm that the addresses in its config are current.
         risky: true
@@ -141,6 +142,7 @@ signatures:
       - check: Check the `mode` of the router's tunnel binding. Unless it starts with `tproxy`, ignore the error.
       - repair: >-
           In tproxy mode, free port 53, correct `resolver` or, for `permission denied`, grant CAP_NET_BIND_SERVICE.
+        command: '@change-config'
         risky: true
 
   - id: defect-ziti-2424

@@ -278,6 +278,7 @@ signatures:
       files` means that the limit is too low for the number of clients.
     steps:
       - repair: Fix any recurring dial errors and restart the process. If there are none, raise the open file limit.
+        command: '@change-unit'
         warning: restarting drops all connections through this process.
 
   - id: defect-ziti-3444

@@ -42,6 +42,7 @@ signatures:
         command: ziti fabric list services 'limit none'
         expect: a row for it if it exists.
       - repair: If the failures persist, create the service, or correct its name in the listener's config or its client.
+        command: '@change-config'
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"INVALID_SERVICE"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']

@@ -35,9 +35,11 @@ diagnoses:
         warning: restarting drops their connections. Advertise a name in the router's SANs, or it may not start.
       - case: the other router cannot reach that address
         repair: Open the port in the firewalls or VPN, or advertise a correct name from the listener's SANs.
+        command: '@change-config'
         risky: true
       - case: otherwise
         repair: Give the other router a `link.dialers` entry whose `groups` match the listener's, and restart it.
+        command: '@change-config'
         warning: restarting drops its connections.
       - confirm: Confirm that the routers are linked.
         command: ziti fabric list links 'limit none'

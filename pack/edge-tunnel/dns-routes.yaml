@@ -84,6 +84,7 @@ signatures:
       - repair: >-
           If that is not possible and you only host services, start the tunneler with `run-host` instead of `run`. That
           mode needs no TUN device or privileges.
+        command: '@change-unit'
         for: any
       - confirm: Confirm that the tunneler stays up.
         command: '@tunneler tunnel_status'
@@ -232,6 +233,7 @@ signatures:
         run-on: the affected host
       - case: neither is possible and you only host services
         repair: Start the tunneler with `run-host` instead of `run`. That mode does not configure DNS.
+        command: '@change-unit'
         run-on: the affected host
       - confirm: Confirm that the tunneler stays up.
         command: '@tunneler tunnel_status'

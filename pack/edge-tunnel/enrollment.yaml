@@ -84,10 +84,12 @@ signatures:
         run-on: the client
         for: exists
       - repair: If it is empty, delete it. To enroll another identity, give `--identity` a new file name.
+        command: '@change-file'
         warning: keep a file that is not empty; it may hold the only copy of a private key.
         for: exists
         risky: true
       - repair: Create the file's directory if it is missing, and let the user that runs the tunneler write to it.
+        command: '@change-file'
         for: unwritable
       - {recipe: recipe-enroll-valid-token, for: any}
     samples:

@@ -30,6 +30,7 @@ signatures:
         if: {text: [is not a directory]}
     steps:
       - repair: Move {folder|that file} out of the way.
+        command: '@change-file'
         for: not-directory
       - repair: Make the tunneler's user the owner.
         command: '@give-socket-directory {owner|the user that runs the tunneler} {sockets|the socket directory}'
@@ -458,6 +459,7 @@ signatures:
         for: not enroll-failed or not-attempted or expired
       - case: the volume holds only a JWT
         repair: Set `ZITI_IDENTITY_BASENAME` to its file name without `.jwt`.
+        command: '@change-unit'
         for: not enroll-failed or attempted
       - case: the old container still exists
         repair: Copy its identity out.
@@ -542,6 +544,7 @@ signatures:
       - {id: invalid-ip-range, if: {text: [Invalid IP range]}}
     steps:
       - repair: Set `--dns-ip-range` (`ZITI_DNS_IP_RANGE` in the Linux package) to a range such as 100.64.0.1/10.
+        command: '@change-unit'
         for: invalid-ip-range
       - check: Review the usage help and correct the option named in the error. Append a subcommand to see its options.
         command: '@tunneler help'

@@ -53,6 +53,7 @@ diagnoses:
       - repair: >-
           Renew the CA certificate with its existing key and subject. Update the chain files and CA bundles that
           contain it.
+        command: '@change-file'
         warning: Do not give the CA a new key. Every router and identity enrolled under it would have to re-enroll.
         for: role-ca
       - case: the controller's package, image or chart issued it
@@ -184,9 +185,11 @@ diagnoses:
         run-on: '{f.verifier}'
       - case: it is an intermediate CA
         repair: Append that certificate to {f.file} and restart {f.node}.
+        command: '@change-file'
         warning: restarting drops the node's connections.
       - case: the certificates are already under the network's root CA
         repair: Correct the identity.ca bundle of {f.verifiers}.
+        command: '@change-file'
       - case: otherwise
         repair: Reissue the certificates under the network's root CA.
         command: zlog rules show recipe-change-ca
@@ -222,6 +225,7 @@ diagnoses:
     remedy:
       - case: the advertised address is a mistake
         repair: Change it in {f.config} to a name that the certificate covers, and restart the process.
+        command: '@change-config'
         run-on: '{f.node}'
         warning: >-
           a member with a new address is unreachable until re-added, and enrolled clients may keep the old one.

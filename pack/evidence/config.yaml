@@ -17,9 +17,11 @@ diagnoses:
       - repair: >-
           Remove the db setting from {f.config}. The 1.x Linux package then needs the override in
           `package-check-refuses-clustered`.
+        command: '@change-config'
         run-on: "{f.node}"
         for: setting-db
       - repair: "Set raft.minClusterSize to 2 or more in {f.config}."
+        command: '@change-config'
         run-on: "{f.node}"
         for: setting-min-cluster
       - repair: "Back up the database."
@@ -77,6 +79,7 @@ diagnoses:
     cause: The raft section was renamed to cluster in 1.4.0. The other name is ignored without a warning.
     remedy:
       - repair: "Rename the {f.section} section to {f.expected} in {f.config}."
+        command: '@change-config'
         run-on: "{f.node}"
         warning: >-
           Changes made while the controller ran standalone exist only in the db file. If the data directory is empty
@@ -113,6 +116,7 @@ diagnoses:
     cause: A clustered controller needs a directory for its Raft data and an address at which its peers can reach it.
     remedy:
       - repair: "Set {f.settings} in {f.config}."
+        command: '@change-config'
         run-on: "{f.node}"
         warning: >-
           If the controller has been a member before, use its previous data directory and address, or the cluster will

@@ -16,6 +16,7 @@ recipes:
     title: A CA certificate expires soon
     steps:
       - do: "Renew the CA certificate with its existing key and subject, and update the chains and bundles that contain it."
+        command: '@change-file'
 
   - id: expiring-other-certificate
     title: A certificate expires soon

@@ -73,6 +73,7 @@ recipes:
     purpose: repair
     steps:
       - do: "Set ctrl.options.advertiseAddress to an address that is in its SANs and that no other controller uses."
+        command: '@change-config'
         run-on: "{node|the joining controller}"
 
   - id: preflight-routable-address
@@ -82,6 +83,7 @@ recipes:
       - do: >-
           Set ctrl.options.advertiseAddress to an address that the members and routers can reach and that is in its
           SANs, and restart the controller.
+        command: '@change-config'
         run-on: "{node|the joining controller}"
         warning: >-
           Do not add it before that. The cluster would store an address that it cannot dial, and a sole voter would lose
@@ -152,6 +154,7 @@ recipes:
       - do: >-
           Replace the db setting with cluster.dataDir (raft.dataDir before 1.4.0). The 1.x Linux package then needs
           the override in `package-check-refuses-clustered`.
+        command: '@change-config'
         run-on: "{node|the joining controller}"
         warning: The data in the db file is not carried over. Keep the file if you may still need it.
 

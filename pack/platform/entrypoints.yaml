@@ -90,10 +90,12 @@ signatures:
         if: {text: [failed to cd]}
     steps:
       - repair: Set `ZITI_HOME` to the path at which the data volume is mounted, or mount the volume there.
+        command: '@change-unit'
         run-on: the affected host
         warning: with an empty directory, a controller starts as a new network that no router or client trusts.
         for: home
       - repair: Correct the variable that the error names, or remove it to use the default.
+        command: '@change-unit'
         run-on: the affected host
         for: not home
       - {recipe: recipe-recreate-after-entrypoint, for: any}
@@ -157,6 +159,7 @@ signatures:
         run-on: the affected host
         warning: the output can contain the admin password or the router's JWT, so do not share it.
       - repair: Correct the variable or the volume that the command uses, and remove `DEBUG`.
+        command: '@change-unit'
         run-on: the affected host
       - {recipe: recipe-recreate-after-entrypoint, for: any}
     samples:

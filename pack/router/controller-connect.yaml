@@ -97,6 +97,7 @@ signatures:
           If it is unreachable, start the controller's host if that is down, or open the port in the firewall. If the
           controller has moved, correct `ctrl.endpoint` and {node.endpointsFile|the router's saved endpoints file},
           which overrides it.
+        command: '@change-config'
         for: [not eof or lookup or answered, connect-fails, any]
         risky: true
       - investigate: Find out why the controller rejected the connection.

@@ -44,6 +44,7 @@ signatures:
         for: signature-invalid
       - case: it is from `alt_server_certs`
         repair: Give it another hostname than that in `edge.api.address`, and restart the controller.
+        command: '@change-config'
         for: signature-invalid
       - case: your network's own CA issued it
         repair: Issue a new token, which the controller signs with its current key.
@@ -235,6 +236,7 @@ signatures:
         if: {text: [no such file or directory]}
     steps:
       - repair: Create the directory of the logged path, and that of every other file under `identity`.
+        command: '@change-file'
         run-on: the router's host
         for: no-directory
       - repair: Free disk space or correct the permissions, so that the logged path is writable.

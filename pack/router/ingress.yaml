@@ -464,7 +464,7 @@ signatures:
         command: ziti fabric list services 'name="{.service}" or id="{.service}"'
         expect: one row.
       - repair: If the name is wrong, correct it and restart the router.
-        command: '@restart ziti-router'
+        command: '@restart-reconfigured ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
       - repair: If the service exists, diagnose the controller's log, which shows where the circuit failed.

@@ -144,6 +144,7 @@ signatures:
         run-on: the client (with sudo on Linux)
         for: ziti-context-disabled
       - repair: Back up the identity file, then restore its `.bak` copy if there is one, or enroll again.
+        command: '@change-file'
         for: configuration-invalid
       - check: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity,node.identity}"' -j
@@ -685,6 +686,7 @@ signatures:
         repair: >-
           Under `web`, put `- binding: edge-oidc` on the client API's listener, with an `address` that clients can
           reach. Restart the controllers one at a time.
+        command: '@change-config'
         run-on: the controller's host
         warning: >-
           do not open the management port instead. The controller does not start unless `edge.api.address` matches an
@@ -694,6 +696,7 @@ signatures:
         repair: >-
           Restore its DNS record, or fix the client's resolver. If the name is wrong or internal, correct it in the
           `address` of that listener under `web`.
+        command: '@change-config'
         # Naming the errors keeps this plan. The reason's own would not move OIDC off an internal name.
         if: {text: [unknown node or service, temporary failure, no address]}
         for: dns-fails

@@ -273,6 +273,7 @@ signatures:
         run-on: the client
       - case: the identity is already enrolled
         repair: Set `id.key` in its identity file to `file://` and the matching key's absolute path, and restart the client.
+        command: '@change-file'
         run-on: the client
         warning: back up the identity file first; it may hold the only copy of a private key.
       - case: otherwise
@@ -339,6 +340,7 @@ signatures:
         repair: Switch it to TLS passthrough.
       - case: otherwise
         repair: Get an unexpired client certificate from that CA, and append its intermediate CAs to the file.
+        command: '@change-file'
       - confirm: Repeat the enrollment, and confirm that it writes an identity file.
 
   - id: sdk-code-missing-cert-claim

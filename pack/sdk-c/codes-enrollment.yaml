@@ -27,6 +27,7 @@ signatures:
         run-on: the client
       - case: it was deleted and you have a backup, such as its `.bak` copy
         repair: Copy the backup to that path, and start the client again.
+        command: '@change-file'
         run-on: the client
       - case: otherwise
         recipe: recipe-enroll-identity

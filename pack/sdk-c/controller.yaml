@@ -94,6 +94,7 @@ signatures:
         repair: >-
           Put the current one in `ztAPI` and `ztAPIs` in the identity file, and restart the client. The controller's
           certificate must have that name.
+        command: '@change-file'
         run-on: the client
         warning: keep a copy of the identity file, which has the private key.
         for: name-unknown
@@ -186,6 +187,7 @@ signatures:
       - case: it has moved and the old name is lost
         repair: >-
           Stop the tunneler, and back up the identity file. Update `ztAPI` and `ztAPIs` in it, and start the tunneler.
+        command: '@change-file'
         run-on: the client
         warning: >-
           stopping the tunneler drops its connections. Keep the backup; the file holds the only copy of the private
@@ -278,9 +280,11 @@ signatures:
       - {id: failed-load-ca, if: {text: [failed to load CA]}}
     steps:
       - repair: Restore `id.ca` in the identity file from a backup, or correct the path that it names.
+        command: '@change-file'
         run-on: the client
         for: failed-load-ca
       - repair: Install or repair the system's CA certificates, such as the `ca-certificates` package on Linux.
+        command: '@change-file'
         run-on: the client
         for: not failed-load-ca
       - repair: Restart the client to reload the certificates.

@@ -71,6 +71,7 @@ signatures:
         repair: >-
           Fix DNS, open that port in any firewall or VPN, including the client's, or correct `advertise` in its edge
           listener and restart it.
+        command: '@change-config'
         run-on: "{router|the router's host}"
         warning: restarting drops its connections. Advertise a name in the router's SANs, or it may not start.
         for: [connect-fails, not loopback]

@@ -31,6 +31,7 @@ signatures:
         if: {except-for: [linux, macos]}
       - case: it is from `alt_server_certs`
         repair: Give it another hostname than that in `edge.api.address`, and restart the controller.
+        command: '@change-config'
       - case: a proxy or load balancer presents the certificate
         repair: Pass TLS through to the controller.
       - case: the token is shorter than the original
@@ -82,6 +83,7 @@ signatures:
         repair: >-
           Serve your network's own certificate there, and move the other to `alt_server_certs` under a different
           hostname.
+        command: '@change-config'
         for: untrusted
       - case: the issuer is a public CA, or another that is not in the controller's CA bundle
         repair: Enroll with a new token.

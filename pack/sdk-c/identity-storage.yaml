@@ -101,6 +101,7 @@ signatures:
     steps:
       - repair: >-
           Make the identity file readable by the tunneler or, if it is missing or corrupt, restore its `.bak` copy.
+        command: '@change-file'
         warning: >-
           do not restart the tunneler until it logs `updated config file`; a renewed certificate exists only in
           memory.
@@ -110,6 +111,7 @@ signatures:
         expect: write access for the user that runs the process, and a file system below 100%.
         run-on: the client
       - repair: Make the file and its directory writable by the client, or free disk space.
+        command: '@change-file'
         warning: do not restart the client until the file is saved; a renewed certificate exists only in memory.
       - confirm: Before any restart, confirm that the identity file was saved.
         command: ls -l {path|the identity file}
@@ -171,6 +173,7 @@ signatures:
       - repair: >-
           Correct the `pkcs11://` URI in the identity file or the `--key` option. It needs an `id` or a `label` and, on
           Windows, the form `pkcs11:///C:/...`.
+        command: '@change-file'
         warning: a wrong PIN in the URI can lock the token, because every start retries it.
         for: uri-invalid
       - check: >-
@@ -181,6 +184,7 @@ signatures:
         warning: repeated attempts with a wrong PIN can lock the token.
       - case: the key is there
         repair: Correct the `pkcs11://` URI in the identity file or the `--key` option.
+        command: '@change-file'
         warning: a wrong PIN in the URI can lock the token, because every start retries it.
       - case: the key is no longer on the token
         repair: Re-enroll the device with a new enrollment token.
@@ -216,6 +220,7 @@ signatures:
       - repair: >-
           Install zfw or correct the interface name. If you do not need the diverter, remove `--diverter` or
           `ZITI_DIVERTER`.
+        command: '@change-unit'
         run-on: the client
 
   - id: tunneler-upstream-dns-not-opened
@@ -501,12 +506,14 @@ signatures:
         if: {text: [not supported on this operating system]}
     steps:
       - repair: Start the tunneler without `--l2` and `--pcap-iface`.
+        command: '@change-unit'
         for: not-supported-on
       - check: List the network interfaces.
         command: ip -br link
         run-on: the client (Linux)
         for: not not-supported-on
       - repair: If the interface is not listed, correct its name with `--pcap-iface`.
+        command: '@change-unit'
         for: not not-supported-on
       - check: If the interface exists, check the tunneler's user and capabilities.
         if: {only-for: [linux]}
@@ -537,6 +544,7 @@ signatures:
         command: ip -br link
         run-on: the client (Linux)
       - repair: Start the tunneler with `--pcap-iface` set to an Ethernet interface that has a MAC address.
+        command: '@change-unit'
       - confirm: Confirm that the tunneler starts without this warning.
     samples:
       match:

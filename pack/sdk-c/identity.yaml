@@ -289,6 +289,7 @@ signatures:
         run-on: the client (Linux package)
         risky: true
       - repair: If the identity file is missing or corrupt, restore its `.bak` copy.
+        command: '@change-file'
         warning: back up the current file first; it may hold the only copy of the private key.
         for: not-parsed
       - case: the tunneler has not restarted since the error

@@ -257,6 +257,7 @@ signatures:
         if: {text: [controller URL should be provided, controller/tls has to be set]}
     steps:
       - repair: Set `ztAPI` in the identity file to `https://<host>:<port>/edge/client/v1`, and load the identity again.
+        command: '@change-file'
         warning: keep a copy of the current file; it may hold the only copy of the private key.
         for: no-controller-url
       - check: Check that the identity file is complete and that the files it references exist.

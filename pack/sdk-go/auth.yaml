@@ -123,6 +123,7 @@ signatures:
       - case: '`redirectURIs` of `edge-oidc` does not allow the logged redirect URL'
         repair: >-
           Add the logged redirect URL to `redirectURIs` of `edge-oidc`, and restart the controllers one at a time.
+        command: '@change-config'
         run-on: each controller's host
         warning: >-
           setting `redirectURIs` replaces the defaults, which locks out standard clients. Also list

@@ -306,7 +306,7 @@ signatures:
         for: own-host
       - case: they share a host
         repair: Start the router if it is stopped. If it is running, make it advertise the port on which it listens.
-        command: '@start ziti-router'
+        command: '@change-config && @start ziti-router'
         run-on: the router's host
         for: own-host
       - case: the address is wrong

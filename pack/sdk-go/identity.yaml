@@ -82,6 +82,7 @@ signatures:
       - repair: Correct the path or the permissions, or enroll the identity to that path.
         for: not could-not-parse
       - repair: Back up the identity file, then correct the controller URL in `ztAPI` and `ztAPIs`.
+        command: '@change-file'
         for: could-not-parse
       - confirm: Start the application, and confirm that it loads the identity without this error.
 
@@ -368,6 +369,7 @@ signatures:
         if: {text: [failed to scan directory]}
     steps:
       - repair: Set `--identity-dir` to a directory that the tunneler's user can list, and start the tunneler.
+        command: '@change-unit'
         for: failed-scan-directory
       - check: Check that the application's user can read the file and any key file that it references.
         command: ls -l {.file|the identity file}

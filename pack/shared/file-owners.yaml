@@ -116,6 +116,7 @@ recipes:
       - repair: >-
           Copy {file|the file} to the service's own directory, with its key if it is a certificate. Give the copies to
           the service user, with mode 600, and configure their paths. Repeat that if other software renews them.
+        command: '@change-file'
         run-on: '{node|the affected host}'
         warning: do not change the owner of the original, which other software may use.
         if: {known: [file.shared, file.well-known], unknown: any-file}

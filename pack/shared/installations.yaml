@@ -15,7 +15,7 @@ installations:
   local: "(?:the (?:client|device|host|zrok host|sharing host|dialing host|(?:tunneler|application)'s host|host that runs the \\w+|host with the PKI directory)(?: \\(.*\\))?)?"
   # A dial's error travels from the host through the routers and the controller.
   relayed: '\[r/|reason=|message\[|\[s/|creat\w+ circuit|circuit failed|connection with terminator|dial fabric|dial service'
-  packaged: '(?:systemctl|journalctl) [^;|&]*ziti|/var/lib/(?:private/)?ziti|/opt/openziti|sudo ziti-edge-tunnel |(?:^|&& |sudo )ziti agent |@(?:in-data|inside|df|show-mount|trace-path|check-(?:stored-)?pem|check-key|verify-chain|search-config|edit-config) |@show-(?:listeners|disk-latency)|@set-advertised-address|@set-link-listener'
+  packaged: '(?:systemctl|journalctl) [^;|&]*ziti|/var/lib/(?:private/)?ziti|/opt/openziti|sudo ziti-edge-tunnel |(?:^|&& |sudo )ziti agent |@(?:in-data|inside|df|show-mount|trace-path|check-(?:stored-)?pem|check-key|verify-chain|search-config|edit-config) |@show-(?:listeners|disk-latency)|@set-advertised-address|@set-link-listener|@change-'
   types:
     - id: package
       excludes: PowerShell|Windows

@@ -106,6 +106,7 @@ reasons:
         for: connect-fails
       - case: the dialed address is outdated or private
         repair: Correct it where it is configured or advertised, or in DNS.
+        command: '@change-config'
         for: connect-fails
       - case: the server listens at that address
         repair: Open the port in the firewalls and security groups on the path.
@@ -493,6 +494,7 @@ reasons:
         for: dns-fails
       - case: the name is misspelled or outdated
         repair: Correct the configuration and restart the process.
+        command: '@change-config'
         run-on: '{.at|the affected host}'
         warning: restarting drops all connections through this process.
         if: {not-text: [connecting ctrl, 'u{reconnecting']}
@@ -552,6 +554,7 @@ reasons:
         for: dns-fails
       - case: only this name fails, and it is misspelled or outdated
         repair: Correct it where it is configured, and restart the process.
+        command: '@change-config'
         warning: restarting drops all connections through this process.
         for: dns-fails
       - case: only this name fails, because it is internal to another host or network
@@ -561,6 +564,7 @@ reasons:
         for: dns-fails
       - case: the DNS server is down or failing
         repair: Restore that server, or configure a working one.
+        command: '@change-resolver'
         warning: a wrong entry breaks DNS for the whole host, so keep a copy of the current setting.
         for: dns-fails
       - case: lookups fail only at boot
@@ -688,6 +692,7 @@ reasons:
         warning: moving a controller's port locks out enrolled routers and clients until they are reconfigured.
       - case: nothing holds it
         repair: Look for two listeners with that port in the configuration, and change one.
+        command: '@change-config'
       - repair: Start the process that failed, unless it was the duplicate.
 
   - id: socket-file-in-use

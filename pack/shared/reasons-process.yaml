@@ -43,3 +43,4 @@ reasons:
         confirmed-by: required configuration value
     steps:
       - repair: Add the key that the error names to the configuration file.
+        command: '@change-config'

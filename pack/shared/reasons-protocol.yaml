@@ -23,6 +23,7 @@ reasons:
       - check: Check the remote address; an unknown one is probably a scanner and can be ignored.
         for: not could-not-negotiate
       - repair: If one of your routers or clients dialed the wrong port, correct its configuration and restart it.
+        command: '@change-config'
         run-on: the dialing host
         warning: restarting drops all connections through this process.
 
@@ -138,6 +139,7 @@ reasons:
       - {id: needs-credentials, if: {text: [received 407, Proxy Authentication Required]}}
     steps:
       - repair: Add the proxy's username and password to the proxy setting.
+        command: '@change-unit'
         for: needs-credentials
       - check: Look for the proxy setting in the environment.
         command: printenv | grep -i proxy
@@ -149,6 +151,7 @@ reasons:
         for: not needs-credentials
       - case: it is not required
         repair: Remove the setting and restart the process.
+        command: '@change-config'
         run-on: '{.at|the affected host}'
         warning: >-
           restarting drops the process's connections. Confirm first with `nc -vz <host> <port>` that the target is
@@ -427,6 +430,7 @@ reasons:
         expect: a size of 0, or the line of the syntax error.
         run-on: '{.at|the affected host}'
       - repair: Correct the URL or the file, or restore the file from a backup.
+        command: '@change-file'
         warning: copy the corrupt file first; an identity file may hold the only copy of a private key.
 
   - id: yaml-malformed
@@ -496,4 +500,5 @@ reasons:
         command: grep -nF "{.value}" {.file,.configuration|the configuration file}
         run-on: '{.at|the affected host}'
       - repair: Correct the value, using a plain number, `true`, `false` or a duration such as 30s or 24h, and retry.
+        command: '@change-config'
         run-on: '{.at|the affected host}'

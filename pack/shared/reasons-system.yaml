@@ -69,6 +69,7 @@ reasons:
           If the configuration names this path, copy {.denied-file} to the service's own directory, with its key if it
           is a certificate. Make the copies readable only by its user, configure them, and repeat that after each
           renewal. Otherwise, restore the path's usual mode, or lift the restriction on the service.
+        command: '@change-file'
         run-on: '{.at|the affected host}'
         warning: do not change the owner of the original, which the system or other software may use.
         if: {known: [.denied-file.shared, .denied-file.well-known], only-for: [linux, macos]}
@@ -117,11 +118,13 @@ reasons:
         run-on: '{.at|the affected host}'
       - case: the file is elsewhere
         repair: Put its absolute path in the configuration or the command.
+        command: '@change-config'
       - case: it exists only outside the container
         repair: Mount it at that path, under `volumes` in the Compose file or `additionalVolumes` in the release's values.
         if: {only-for: [docker, kubernetes]}
       - case: the file was deleted
         repair: Restore it from a backup. A private key cannot be recreated.
+        command: '@change-file'
       - case: the file never existed
         repair: Complete the enrollment or bootstrap rather than creating an empty one.
 
@@ -134,6 +137,7 @@ reasons:
     meaning: The process does not know its home directory.
     steps:
       - repair: Set HOME in its environment, and start it again. In a system unit, `User=` does that.
+        command: '@change-unit'
         run-on: '{.at|the affected host}'
 
   - id: wrong-kind-of-path
@@ -159,6 +163,7 @@ reasons:
         run-on: the affected host
       - case: the setting is wrong
         repair: Correct the path in the configuration.
+        command: '@change-config'
       - case: Docker created an empty directory
         repair: Stop the container, replace the directory with the file and recreate the container.
         command: rmdir {.path}
@@ -336,6 +341,7 @@ reasons:
         repair: >-
           Configure a writable path, mount this one read-write, or add it to the unit's `ReadWritePaths`. Then restart
           the process.
+        command: '@change-unit'
         run-on: '{.at|the affected host}'
         warning: restarting drops its connections.
 

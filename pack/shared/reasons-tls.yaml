@@ -40,6 +40,7 @@ reasons:
         repair: Put the node's own certificate first, and restart the process.
       - case: the matching file still exists
         repair: Restore it from a backup or the last renewal, and restart the process.
+        command: '@change-file'
         run-on: '{.faulty-peer|the host that owns the key pair}'
         warning: >-
           move the old key aside instead of overwriting it; another certificate may depend on it. Restarting drops the
@@ -135,6 +136,7 @@ reasons:
         for: proxied
       - case: an OpenZiti server accepts only one
         repair: Set `minTLSVersion` to `TLS1.2`, remove `maxTLSVersion` and restart it.
+        command: '@change-config'
         run-on: the server
         warning: >-
           do not allow versions older than TLS 1.2, which are insecure. Restarting drops the server's connections.
@@ -168,6 +170,7 @@ reasons:
         for: peer-error-unknown
       - case: it logs `not handler for requested protocols`, and the dialed port is wrong
         repair: Dial the port of the right listener. For a router's `ctrl.endpoint`, that is `ctrl.listener`.
+        command: '@change-config'
         for: tls-fails
       - case: it logs another error, or that one on the right port
         repair: Run zlog on that log from its last start, to repair the certificate or listener that it did not load.
@@ -289,8 +292,10 @@ reasons:
         if: {text: [key specified for identity]}
     steps:
       - repair: Replace the value with the path of the certificate file.
+        command: '@change-config'
         for: location-scheme-not
       - repair: Set `key` in the `identity` section to the path of the certificate's private key.
+        command: '@change-config'
         for: key-specified-for
       - check: Read the PEM headers of the certificate and the key.
         command: '@in-data grep -om1 ''^-----[A-Z ]*'' {.cert|the certificate} {.key}'
@@ -299,10 +304,12 @@ reasons:
         for: not location-scheme-not or key-specified-for
       - case: the paths are swapped or wrong
         repair: Correct the configuration and start the process.
+        command: '@change-config'
         run-on: '{.at|the affected host}'
         for: not location-scheme-not or key-specified-for
       - case: a file is empty or corrupt
         repair: Restore it from a backup.
+        command: '@change-file'
         for: not location-scheme-not or key-specified-for
       - case: the key is encrypted
         repair: Create a decrypted copy and point the configuration at it.
@@ -321,8 +328,10 @@ reasons:
     meaning: The certificate is a `pem:` value in the configuration, so there is no file in which to save a new one.
     steps:
       - repair: Copy the inline `cert` and `server_cert` values to files that the process can write.
+        command: '@change-file'
         run-on: '{.at|the affected host}'
       - repair: Replace the `pem:` values with the paths of those files, and restart the process.
+        command: '@change-config'
         run-on: '{.at|the affected host}'
         warning: restarting drops all connections through this process.
 

@@ -13,6 +13,38 @@ actions:
           kubectl -n {namespace|the namespace} get deployment/{deployment|the deployment name} &&
           kubectl -n {namespace|the namespace} describe pods {deployment|the deployment name}
 
+  # These mark a step that leaves a change to the reader. They add no command, and on a host no sentence either.
+  - name: change-config # a setting in the configuration file
+    forms:
+      - {in: docker, omit: true, note: 'In a container, edit the configuration on its volume, which `docker inspect` lists.'}
+      - {in: kubernetes, omit: true, note: "A pod's configuration comes from the release's values, so change those with `helm upgrade`."}
+
+  - name: change-file # any other file, such as a certificate, an identity or a trust store
+    forms:
+      - {in: docker, omit: true, note: 'In a container, the change lasts only on a volume or in a file mounted from the host.'}
+      - {in: kubernetes, omit: true, note: 'In a pod, the change lasts only on its volume or in the Secret that supplies the file.'}
+
+  - name: change-unit # an option, a variable, a limit or a mount
+    forms:
+      - {in: docker, omit: true, note: 'For a container, make the change in the Compose file, and apply it with `docker compose up -d`.'}
+      - {in: kubernetes, omit: true, note: "For a pod, make the change in the release's values, and apply it with `helm upgrade`."}
+
+  - name: change-resolver # the DNS servers or the hosts file
+    forms:
+      - {in: docker, omit: true, note: 'A container gets its DNS servers and hosts entries from `dns` and `extra_hosts` in the Compose file.'}
+      - {in: kubernetes, omit: true, note: "A pod's resolver files are generated, so change the cluster's DNS or the release's values."}
+
+  # A saved Secret's UID and version would be rejected. Only TLS Secrets are restored, and not Helm's record of the release.
+  - name: restore-secrets
+    forms:
+      - in: kubernetes
+        command: |-
+          @back-up-secrets &&
+          kubectl create --dry-run=client -o json -f {saved-secrets|the file with the earlier Secrets} |
+            jq '.items[]? // . | select(.type == "kubernetes.io/tls") |
+              del(.metadata | .uid, .resourceVersion, .ownerReferences)' |
+            kubectl -n {namespace|the namespace} replace -f -
+
   # These follow an edit of the configuration that the step describes. On a host, the reader has the file at hand.
   - name: restart-reconfigured
     does: restart
@@ -160,7 +192,9 @@ recipes:
             storageClassName: "<its class>"
             accessModes: [ReadWriteOnce]
             resources: {requests: {storage: <its capacity>}}
-      - repair: If the release's CA is new, restore all of its Secrets from your copy now, because the next step starts the pod.
+      - repair: If the release's CA is new, restore its Secrets from your copy now, because the next step starts the pod.
+        command: '@restore-secrets'
+        run-on: the controller's host
       - repair: Keep the present claim, which Helm would delete, and switch the release to the earlier volume.
         command: |-
           kubectl -n {namespace|the namespace} annotate --overwrite pvc {claim|the present volume claim} \

@@ -33,6 +33,7 @@ signatures:
       - repair: >-
           Run the tunneler in `tproxy` mode, or remove its identity from the service's Dial policy if it should only
           host.
+        command: '@change-unit'
         warning: without CAP_NET_ADMIN, a `tproxy` router fails to start, taking its links and clients down.
         for: can-not-intercept
       - repair: If the error names an address, port or protocol, correct it in the service's intercept config.
@@ -137,7 +138,7 @@ signatures:
       - repair: >-
           Set `lanIf` (`--lanIf` for `ziti tunnel tproxy`) to the LAN interface and restart, so that the tunneler
           allows the service addresses.
-        command: '@restart ziti-router'
+        command: '@change-config && @restart ziti-router'
         run-on: the tunneler's host
         warning: >-
           restarting drops every connection through the tunneler and, on a router, those of its other clients. A
@@ -208,6 +209,7 @@ signatures:
         run-on: the tunneler's host
         for: not hosts-file
       - repair: If the DNS IP range is full, enlarge `dnsSvcIpRange`.
+        command: '@change-config'
         run-on: the tunneler's host
         warning: choose an unused range; real hosts inside it become unreachable.
         for: not hosts-file

@@ -290,6 +290,7 @@ signatures:
         run-on: the zrok host, as the user who runs zrok
       - case: you enabled zrok as another user, with another HOME or with another major version
         repair: Run it in the same way, for example with `User=` and `Environment=HOME=` in its unit.
+        command: '@change-unit'
       - case: otherwise
         repair: >-
           Enable zrok as this user, with the account token from the web console (`zrok enable <token>` before 2.0).
@@ -728,6 +729,7 @@ signatures:
       - repair: Start the share on its host.
         for: terminators
       - repair: Start the AMQP broker, or correct its URL in the `bridge` section of the controller's configuration.
+        command: '@change-config'
         for: dialing-amqp
       - check: Check that a process is listening on {server|the target port}.
         command: '@show-ports'

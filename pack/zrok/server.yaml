@@ -78,6 +78,7 @@ signatures:
       - repair: >-
           Set `cert_path` and `key_path` in the `tls` section, or remove that section if a proxy terminates TLS. Then
           start the controller.
+        command: '@change-config'
         run-on: the host of the zrok service
       - confirm: Confirm that the zrok controller stays up, and that you can log in to its web console.
 
@@ -118,6 +119,7 @@ signatures:
         command: grep -n '^v:' {.ctrl|the zrok controller configuration, such as /etc/zrok/ctrl.yml}
         run-on: the zrok controller's host
       - repair: Back up the file, migrate its settings, set `v:` to the expected version and restart the controller.
+        command: '@change-config'
         run-on: the zrok controller's host
         warning: do not change only `v:`; settings in the old format would be silently ignored.
       - confirm: Confirm that the zrok controller stays up, and that you can log in to its web console.
@@ -141,6 +143,7 @@ signatures:
         run-on: the zrok frontend's host
       - repair: >-
           Back up the file, migrate any `oauth` section, set `v:` to the expected version and restart the frontend.
+        command: '@change-config'
         run-on: the zrok frontend's host
       - confirm: Confirm that a share opens at its public URL.
 
@@ -258,6 +261,7 @@ signatures:
         for: unanswered
       - case: it runs, but zrok's host cannot reach it
         repair: Restore the DNS record or the path to it, or correct `api_endpoint` and restart the zrok controller.
+        command: '@change-config'
         for: unanswered
       - check: Look up the endpoint and username that zrok uses, without exposing the password.
         for: not unanswered
@@ -270,6 +274,7 @@ signatures:
         run-on: the zrok controller's host
         for: not unanswered
       - repair: If the login fails, correct the `ziti` section, and restart the zrok controller.
+        command: '@change-config'
         for: not not-found or unanswered
       - repair: >-
           If the network was rebuilt, bootstrap zrok again (`zrok-not-bootstrapped`) and re-enable each environment.
@@ -292,6 +297,7 @@ signatures:
       - repair: >-
           Set `HOME` to the home directory of the user who ran `zrok admin bootstrap` or, for a private access, `zrok
           enable`. Then start the process again.
+        command: '@change-unit'
         run-on: the zrok host
     see-also: A missing identity file is reported as `error loading config` instead.
 
@@ -337,6 +343,7 @@ signatures:
       - repair: >-
           Correct `host`, `port`, `username`, `password` and `from` in the `email` section, using a STARTTLS port such
           as 587. Set `registration.registration_url_template` if it is missing, and restart the zrok controller.
+        command: '@change-config'
         run-on: the zrok controller's host
       - repair: If a user cannot wait, create the account with `ZROK_ADMIN_TOKEN` set (`zrok2` and `ZROK2_` in 2.x).
         command: zrok admin create account {.email|the email address} {.password|a password}
@@ -394,6 +401,7 @@ signatures:
         for: limited-share
       - repair: >-
           If the limit is too low, raise it in the account's limit class, or in `limits` and restart the controller.
+        command: '@change-config'
         run-on: the zrok controller's host
         for: any
 
@@ -646,6 +654,7 @@ signatures:
       - repair: >-
           Add an `oauth` section to the frontend's configuration, following `etc/frontend.yml` for your version in the
           zrok repository, and restart the frontend.
+        command: '@change-config'
         run-on: the zrok frontend's host
         for: missing-oauth-configuration
       - check: If no visitor can log in, check that the frontend can reach the provider, and review its `oauth` section.
@@ -664,6 +673,7 @@ signatures:
     meaning: The frontend keeps running, but visitors cannot log in to shares that require OAuth.
     steps:
       - repair: Free the port, or change `oauth.bind_address` and point `oauth.endpoint_url` or its reverse proxy there.
+        command: '@change-config'
         run-on: the zrok frontend's host
       - repair: Restart the frontend, which does not retry automatically.
         run-on: the zrok frontend's host

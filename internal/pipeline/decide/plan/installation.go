@@ -11,6 +11,9 @@ import (
 	"zlog/rules"
 )
 
+// changeActions starts the calls that mark a change which the reader makes by hand, by default on the affected node.
+const changeActions = "@change-"
+
 // stepAdapter gives the commands in remediation steps the form for the way each node is installed (package, Docker,
 // Kubernetes), as far as the logs reveal it.
 type stepAdapter struct {
@@ -202,6 +205,9 @@ func (a *stepAdapter) targetInstallation(
 ) (rules.DetectedInstallation, string) {
 	kind, onlyAffected := a.detector.StepTargetKind(command, on.String())
 	named, _ := a.detector.StepTargetKind(command, "")
+	if on.Place == "" && kind == "" && strings.HasPrefix(command, changeActions) {
+		onlyAffected = true
+	}
 
 	var meant []diagnosis.Node
 	for _, n := range a.nodes {
