@@ -9,61 +9,19 @@ import (
 	"zlog/internal/data/diagnosis"
 )
 
-func TestAnswer_FitsTheLines(t *testing.T) {
-	t.Parallel()
+// An answerCase is a log, and phrases that its answer must and must not have.
+type answerCase struct {
+	log       string
+	args      []string // flags, or paths that are read instead of the log
+	want, not []string
+}
 
-	const (
-		tunneler = "(7)[2026-03-02T08:00:00.000Z]   ERROR "
-		router   = `{"level":"error","msg":"unable to connect controller","endpoint":"tls:ctrl.test:6262","time":"2026-03-02T08:00:00.000Z","error":"error connecting ctrl (`
-	)
-	tests := map[string]struct {
-		log       string
-		want, not []string
-	}{
-		"the error is quoted once, in the evidence": {
-			router + `dial tcp 192.0.2.1:6262: connect: connection refused)"}`,
-			[]string{"connect: connection refused", "A longer log"}, []string{"reported"},
-		},
-		"a restart does not explain a permanent error, and the steps reach the fix on the peer": {
-			router + `x509: certificate has expired or is not yet valid: current time 2026-03-02T08:00:00Z is after 2026-03-01T00:00:00Z)"}`,
-			[]string{"restart ctrl.test", "renew the certificate", "-alpn ziti-ctrl"}, []string{"A longer log", "unconfirmed", "restart ziti-router"},
-		},
-		"the line before gives the reason, and excludes the other causes": {
-			tunneler + "ziti-sdk:config.c:41 load_config_file() /srv/ids/kiosk.json - No such file or directory\n" +
-				tunneler + "ziti-edge-tunnel:ziti-edge-tunnel.c:533 load_id_cb() identity[/srv/ids/kiosk.json] failed to load: failed to initialize ziti",
-			[]string{"does not exist", "Correct the path"}, []string{"chown", "unrecognized"},
-		},
-		"the last failed command of a session leads, whatever its rule's severity": {
-			"$ ziti pki create client --ca-name lab --key-file kiosk\nUsing CA name:  lab\n" +
-				"error: cannot sign: failed fetching private key: open lab/keys/kiosk.key: no such file or directory\n" +
-				"$ ziti pki create key --ca-name lab --key-file kiosk\nUsing CA name:  lab\nSuccess\n" +
-				"$ ziti pki create client --ca-name lab --key-file kiosk\nUsing CA name:  lab\n" +
-				"error: cannot sign: a bundle already exists for the name kiosk within CA lab",
-			[]string{"· pki-name-exists", "--allow-overwrite"}, []string{"ot parsed"},
-		},
-		"an inconclusive excerpt starts with a read-only check": {
-			`{"level":"error","msg":"handshake failed","error":"remote error: tls: bad certificate","remote":"192.0.2.7:4100","time":"2026-03-02T08:00:00.000Z"}`,
-			[]string{"not enough data", "1. On a host that rejects it, check", "reissue", "4. Export"}, []string{"5. "},
-		},
-		"a notice needs no longer log": {
-			`{"level":"warning","msg":"'db' is set but this clustered controller is already initialized; the 'db' setting is ignored and should be removed from the configuration","time":"2026-03-02T08:00:00.000Z"}`,
-			[]string{"Remove `db:`"}, []string{"Export"},
-		},
-		"a relative time is no time of day": {
-			"(7)[       65.120]   ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:533 load_id_cb() identity[a.json] failed to load: bad",
-			[]string{"+1m5s"}, []string{"00:01:05"},
-		},
-		"a stack trace without its tabs is parsed, and its top frame is named": {
-			"panic: gadget table is missing\n\ngoroutine 1 [running]:\nmain.(*gadgets).load(0x0)\ncmd/gadgets.go:38 +0x10b\nmain.main()\ncmd/main.go:9 +0x1a",
-			[]string{"main.(*gadgets).load"}, []string{"ot parsed"},
-		},
-	}
-
-	for name, c := range tests {
+func checkAnswers(t *testing.T, cases map[string]answerCase) {
+	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			_, out, _ := zlogtest.Run(t, c.log+"\n", "diagnose")
+			_, out, _ := zlogtest.Run(t, c.log+"\n", append([]string{"diagnose"}, c.args...)...)
 
-			flat := strings.Join(strings.Fields(out), " ")
+			flat := zlogtest.Unwrap(out)
 			for _, text := range c.want {
 				if !strings.Contains(flat, text) {
 					t.Errorf("%q is missing:\n%s", text, out)
@@ -76,6 +34,54 @@ func TestAnswer_FitsTheLines(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestAnswer_FitsTheLines(t *testing.T) {
+	t.Parallel()
+
+	const (
+		tunneler = "(7)[2026-03-02T08:00:00.000Z]   ERROR "
+		router   = `{"level":"error","msg":"unable to connect controller","endpoint":"tls:ctrl.test:6262","time":"2026-03-02T08:00:00.000Z","error":"error connecting ctrl (`
+	)
+	checkAnswers(t, map[string]answerCase{
+		"the error is quoted once, in the evidence": {
+			log:  router + `dial tcp 192.0.2.1:6262: connect: connection refused)"}`,
+			want: []string{"connect: connection refused", "A longer log"}, not: []string{"reported"},
+		},
+		"a restart does not explain a permanent error, and the steps reach the fix on the peer": {
+			log:  router + `x509: certificate has expired or is not yet valid: current time 2026-03-02T08:00:00Z is after 2026-03-01T00:00:00Z)"}`,
+			want: []string{"restart ctrl.test", "renew the certificate", "-alpn ziti-ctrl"}, not: []string{"A longer log", "unconfirmed", "restart ziti-router"},
+		},
+		"the line before gives the reason, and excludes the other causes": {
+			log: tunneler + "ziti-sdk:config.c:41 load_config_file() /srv/ids/kiosk.json - No such file or directory\n" +
+				tunneler + "ziti-edge-tunnel:ziti-edge-tunnel.c:533 load_id_cb() identity[/srv/ids/kiosk.json] failed to load: failed to initialize ziti",
+			want: []string{"does not exist", "Correct the path"}, not: []string{"chown", "unrecognized"},
+		},
+		"the last failed command of a session leads, whatever its rule's severity": {
+			log: "$ ziti pki create client --ca-name lab --key-file kiosk\nUsing CA name:  lab\n" +
+				"error: cannot sign: failed fetching private key: open lab/keys/kiosk.key: no such file or directory\n" +
+				"$ ziti pki create key --ca-name lab --key-file kiosk\nUsing CA name:  lab\nSuccess\n" +
+				"$ ziti pki create client --ca-name lab --key-file kiosk\nUsing CA name:  lab\n" +
+				"error: cannot sign: a bundle already exists for the name kiosk within CA lab",
+			want: []string{"· pki-name-exists", "--allow-overwrite"}, not: []string{"ot parsed"},
+		},
+		"an inconclusive excerpt starts with a read-only check": {
+			log:  `{"level":"error","msg":"handshake failed","error":"remote error: tls: bad certificate","remote":"192.0.2.7:4100","time":"2026-03-02T08:00:00.000Z"}`,
+			want: []string{"not enough data", "1. On a host that rejects it, check", "reissue", "4. Export"}, not: []string{"5. "},
+		},
+		"a notice needs no longer log": {
+			log:  `{"level":"warning","msg":"'db' is set but this clustered controller is already initialized; the 'db' setting is ignored and should be removed from the configuration","time":"2026-03-02T08:00:00.000Z"}`,
+			want: []string{"Remove `db:`"}, not: []string{"Export"},
+		},
+		"a relative time is no time of day": {
+			log:  "(7)[       65.120]   ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:533 load_id_cb() identity[a.json] failed to load: bad",
+			want: []string{"+1m5s"}, not: []string{"00:01:05"},
+		},
+		"a stack trace without its tabs is parsed, and its top frame is named": {
+			log:  "panic: gadget table is missing\n\ngoroutine 1 [running]:\nmain.(*gadgets).load(0x0)\ncmd/gadgets.go:38 +0x10b\nmain.main()\ncmd/main.go:9 +0x1a",
+			want: []string{"main.(*gadgets).load"}, not: []string{"ot parsed"},
+		},
+	})
 }
 
 func TestAnswer_EvidenceKeepsTheError(t *testing.T) {

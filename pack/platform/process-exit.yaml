@@ -334,12 +334,17 @@ diagnoses:
     cause: This is probably a bug in {end.product|the program}.
     causes:
       - {id: zrok, if: {text: [zrok]}}
+      - {id: interrupted, if: {text: [EOF, connection reset, broken pipe, deadline exceeded, i/o timeout]}}
     remedy:
       - repair: Check whether the process has restarted, and start it if not.
         command: systemctl status 'ziti*'
         expect: '`active (running)`. Otherwise, run `sudo systemctl start <unit>`.'
         run-on: '{node}'
         for: [not zrok, stopped]
+      - restore: >-
+          Run the command again, or start its service. The error suggests that a connection was closed or timed out, which
+          may not recur.
+        for: [zrok, interrupted]
       - prevent: If the panic recurs, upgrade to the latest version, and repeat what failed.
         upgrades: affected-node
         upgrades-to: latest
@@ -531,6 +536,7 @@ diagnoses:
       - prevent: >-
           Set `Restart=always` in the controller's unit. Without a service manager, 2.0 and later can restart
           themselves with `cluster.restartSelfOnSnapshot: true`.
+        command: '@change-unit'
     confirm:
       - command: '@show-unit ziti-controller -p ActiveState -p Restart'
         expect: '`inactive`, and a policy other than `always`'

@@ -13,9 +13,11 @@ recipes:
         if: {known: diverted}
       - case: the address is private
         repair: Remove the entry for that name from the hosts file, the DNS server or the tunneler's intercepts.
+        command: '@change-resolver'
         if: {known: diverted}
       - case: otherwise
         repair: Restore the proxy, or correct the process's proxy setting.
+        command: '@change-unit'
         if: {known: diverted}
       - check: Test the hosted server's name and port, and repeat that on another network, such as a phone's hotspot.
         command: |-
@@ -34,6 +36,73 @@ recipes:
       - case: otherwise
         repair: Send the error and its time to the network's operator. NetFoundry hosts this server, so you cannot repair it.
         if: {unknown: diverted}
+      - confirm: Confirm that the error has stopped. If a command or process exited with it, start that again.
+
+  # The provider holds the CA and the server's certificate. Only the path, the clock and the identity are the reader's.
+  - id: recipe-hosted-certificate
+    title: Find out why a certificate is rejected in a hosted network
+    inline: true
+    steps:
+      - recipe: recipe-hosted-server-rejected
+        with: {host: '{host}', port: '{port}', is-router: '{is-router}'}
+        if: {not-text: ['remote error: tls', alert]}
+      - recipe: recipe-rejected-by-hosted-server
+        with: {host: '{host}', is-router: '{is-router}'}
+        if: {text: ['remote error: tls', alert]}
+
+  - id: recipe-hosted-server-rejected
+    title: Find out why a hosted server's certificate is rejected
+    inline: true
+    steps:
+      - check: Check who issued the certificate that arrives, and repeat that on another network, such as a phone's hotspot.
+        command: '@show-served-dates {host|the hostname} {port|the port} -alpn ziti-ctrl'
+        expect: the same issuer on both, and dates that include the host's own time.
+        run-on: the affected host
+        if: {known: is-router}
+      - check: Check who issued the certificate that arrives, and repeat that on another network, such as a phone's hotspot.
+        command: '@show-served-dates {host|the hostname} {port|the port} -showcerts'
+        expect: the same issuer on both, and dates that include the host's own time.
+        run-on: the affected host
+        if: {unknown: is-router}
+      - case: the issuer differs, or is a proxy, a firewall or antivirus software
+        repair: Exempt {host|that name} from its TLS inspection, or correct a DNS entry that leads there.
+      - case: the host's clock is wrong
+        repair: Correct that clock.
+        if: {not-text: [unknown authority, is valid for]}
+      - case: otherwise
+        repair: >-
+          Send the error and that output to the network's operator. NetFoundry hosts this server, so only they can repair
+          its certificate, or tell you to enroll again under a new CA.
+      - confirm: Confirm that the error has stopped. If a command or process exited with it, start that again.
+
+  - id: recipe-rejected-by-hosted-server
+    title: Find out why a hosted server rejects a certificate
+    inline: true
+    steps:
+      - check: Check the issuer and dates of the router's `identity.cert`.
+        command: '@check-pem {cert-file|the identity.cert path} x509 -noout -issuer -dates'
+        expect: a future notAfter date, and this network's CA.
+        run-on: the affected host
+        if: {known: is-router}
+      - check: Check the issuer and dates of the certificate in the identity file.
+        command: "@on-host sudo jq -r '.id.cert | ltrimstr(\"pem:\")' {identity-file|the identity file} | openssl x509 -noout -issuer -dates"
+        expect: a future notAfter date, and this network's CA.
+        run-on: the affected host
+        if: {unknown: is-router}
+      - case: it has expired, or is from another network
+        repair: Re-enroll the router, with a token from NetFoundry's console if you have no CLI access.
+        command: zlog rules show recipe-enrol-router
+        warning: the router is offline until the enrollment completes.
+        if: {known: is-router}
+        risky: true
+      - case: it has expired, or is from another network
+        repair: Get a new enrollment token from NetFoundry's console or the network's operator, and enroll again.
+        warning: keep the old identity file until the new one works; it may hold the only copy of the private key.
+        if: {unknown: is-router}
+      - case: otherwise
+        repair: >-
+          Send the error and its time to the network's operator. NetFoundry hosts {host|the server}, so only they can read
+          its log or change what it trusts.
       - confirm: Confirm that the error has stopped. If a command or process exited with it, start that again.
 
   - id: recipe-ask-operator

@@ -16,17 +16,29 @@ func (d *draft) leaveToOperator() {
 	}
 
 	line := d.Finding.LastLine().Text
-	host := d.set.ValueIn("hosted", line)
+	reason := d.set.InnermostReason(line)
+	isAboutCertificate := reason != nil && (reason.Class == rules.Trust || reason.Owner == "pki")
+
+	named := line
+	if isAboutCertificate && d.set.ValueIn("hosted", line) == "" {
+		named = d.lineOfFailedRequest()
+	}
+
+	host := d.set.ValueIn("hosted", named)
 	mayDialOwnNode := d.Layer == diagnosis.LinkLayer || d.Layer == diagnosis.BackendLayer
 	if host == "" || mayDialOwnNode {
 		return
 	}
 
 	values := map[string]string{
-		"host": host, "port": d.set.ValueIn("hostedport", line), "diverted": d.set.ValueIn("diverted", line),
+		"host": host, "port": d.set.ValueIn("hostedport", named), "diverted": d.set.ValueIn("diverted", line),
 	}
 
-	if reason := d.set.InnermostReason(line); reason != nil && meansNoAnswer(reason) {
+	if isAboutCertificate {
+		d.replace(d.hostedCertificateSteps(line, values))
+		return
+	}
+	if reason != nil && meansNoAnswer(reason) {
 		d.replace(d.recipeSteps("recipe-reach-hosted-server", values))
 		return
 	}
@@ -42,6 +54,31 @@ func (d *draft) leaveToOperator() {
 		end = first + at
 	}
 	d.Remediation = slices.Insert(d.Remediation, end, d.recipeSteps("recipe-ask-operator", values)...)
+}
+
+// lineOfFailedRequest returns the last line of the finding's first direct consequence, or "". The C SDK's TLS library
+// names no server, but the request that fails with it does.
+func (d *draft) lineOfFailedRequest() string {
+	for _, effect := range d.all {
+		if effect.Finding.Origin == d.Finding && len(effect.Finding.Lines) > 0 {
+			return effect.Finding.LastLine().Text
+		}
+	}
+	return ""
+}
+
+// hostedCertificateSteps returns the plan for a line in which a hosted server is rejected, or rejects its peer.
+func (d *draft) hostedCertificateSteps(line string, values map[string]string) []diagnosis.Step {
+	recipe := d.set.Recipe("recipe-hosted-certificate")
+	if recipe == nil {
+		return nil
+	}
+
+	if d.hasNode(func(n diagnosis.Node) bool { return n.Kind == diagnosis.Router }) {
+		values["is-router"] = "yes"
+	}
+	value := func(name string) string { return values[name] }
+	return d.set.Steps(recipe.Steps.Get(), value, rules.LineContext{Text: line})
 }
 
 // meansNoAnswer reports whether an error says only that a server was not found, or did not answer. A failing resolver
