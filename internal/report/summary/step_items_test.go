@@ -1,6 +1,7 @@
 package summary
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -42,5 +43,32 @@ func TestAssumption_ExplainsNsenterOnce(t *testing.T) {
 	}
 	if got := Assumption([]diagnosis.Step{direct}); got != "" {
 		t.Errorf("got %q, want no note", got)
+	}
+}
+
+func TestStepItems_ChoiceShowsOneRepair(t *testing.T) {
+	procedure := func(condition string) []diagnosis.Step {
+		part := diagnosis.Step{Do: "Run it.", Command: "run"}
+		part.Level = 1
+		return []diagnosis.Step{diagnosis.Step{Do: "Repair it."}.WithCase(condition), part, part}
+	}
+	restart := diagnosis.Step{Do: "Restart it.", Command: "restart"}.WithCase("otherwise")
+
+	for name, c := range map[string]struct {
+		steps []diagnosis.Step
+		want  string
+	}{
+		"only procedures":       {slices.Concat(procedure("it is old"), procedure("it is new")), "1b"},
+		"another has a command": {append(procedure("it is old"), restart), "1a"},
+	} {
+		var folded []string
+		for _, item := range StepItems(c.steps) {
+			if item.IsLong {
+				folded = append(folded, item.Position.Label())
+			}
+		}
+		if got := strings.Join(folded, " "); got != c.want {
+			t.Errorf("%s: folded %q, want %q", name, got, c.want)
+		}
 	}
 }
