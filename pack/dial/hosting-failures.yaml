@@ -197,7 +197,8 @@ diagnoses:
       refused. {dial.changed| }
     remedy:
       - check: >-
-          Compare how {dial.host|the hosting tunneler} resolves and reaches the server with a host whose dials succeed.
+          Compare how {dial.host|the hosting tunneler} resolves and reaches the server with {working-host|a host},
+          whose dials succeed.
         command: '@resolve {backend-host,dial.server.host|the server name}'
         expect: the same address on both. If so, a firewall rejects only this host.
         run-on: '{dial.host|the hosting tunneler}'

@@ -269,13 +269,14 @@ signatures:
         repair: Restore the DNS record of {server.host|the server}, or fix the resolver on the tunneler's host.
         for: [name-unknown, not through-proxy]
       - repair: >-
-          Look up the server's name here and on a host of the service that works. If the addresses differ, correct
-          this host's DNS or hosts entry.
+          Look up the server's name, and compare it with the result on {.working-host|another host of the service},
+          whose dials succeed. If the addresses differ, correct the failing host's DNS or hosts entry.
         command: '@resolve {.address,.host}'
         run-on: the affected host
         for: [others-succeed, not local-error or no-local-port or through-proxy or name-unknown]
       - repair: >-
-          If they are the same, give this host the same firewall rules and routes to the server as the one that works.
+          If they are the same, give {node.name|the failing host} the same firewall rules and routes to the server as
+          {.working-host|the one that works}.
         for: [others-succeed, not local-error or no-local-port or through-proxy or name-unknown]
       - check: Test the connection to the backend server.
         command: '@test-port {.address,.host} {.port}'

@@ -1,6 +1,7 @@
 package dial
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -218,8 +219,9 @@ func (n *Network) ServicesBehind(routers []string, from, to time.Time) (services
 }
 
 // ServerAccepted reports whether a backend server at which the dials of some services failed in a period accepted
-// connections in the last quarter of that period, for any service: from any host, and from one without such failures.
-func (n *Network) ServerAccepted(services []string, from, to time.Time) (fromAny, fromOther bool) {
+// connections in the last quarter of that period, for any service. workingHost is the first by name of the hosts without
+// such failures whose connections it accepted, or "".
+func (n *Network) ServerAccepted(services []string, from, to time.Time) (fromAny bool, workingHost string) {
 	failing := map[server]bool{}
 	for _, service := range services {
 		for _, o := range failedDials(n.outcomes(service), from, to) {
@@ -229,7 +231,7 @@ func (n *Network) ServerAccepted(services []string, from, to time.Time) (fromAny
 		}
 	}
 	if len(failing) == 0 {
-		return false, false
+		return false, ""
 	}
 
 	accepted := map[string][]*observation{} // by address
@@ -239,11 +241,16 @@ func (n *Network) ServerAccepted(services []string, from, to time.Time) (fromAny
 
 	for s := range failing {
 		for _, o := range accepted[s.address] {
-			if at := (server{o.log, o.server}); s.is(at) {
-				fromAny = true
-				fromOther = fromOther || !failing[at]
+			at := server{o.log, o.server}
+			if !s.is(at) {
+				continue
+			}
+
+			fromAny = true
+			if name := o.log.node.Name; !failing[at] {
+				workingHost = min(cmp.Or(workingHost, name), name)
 			}
 		}
 	}
-	return fromAny, fromOther
+	return fromAny, workingHost
 }

@@ -48,6 +48,8 @@ var rulePlaceholders = fill.Table[*finding.Linked]{
 			Value: dialedServices},
 		{Name: "dial.client", Says: "The client whose dials fail",
 			Value: unlessBound("dial.client", onlyDialer)},
+		{Name: "working-host", Says: "A host whose connections the failing backend server accepts",
+			Value: hostThatSucceeds},
 		{Name: "backend-server", Says: "The failing backend server, if several outages are concurrent",
 			Value: backendServer},
 		{Name: "missing-members", Says: "For a cluster: \"ctrl3 is stopped and ctrl4 is unreachable\"",

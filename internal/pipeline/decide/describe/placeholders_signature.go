@@ -26,6 +26,8 @@ var signaturePlaceholders = fill.Table[signatureContext]{
 			List:  func(c signatureContext) []string { return incidentPeers(c.Linked).Names() }},
 		{Name: ".peer-unit", Says: "That peer's systemd unit",
 			Value: signatureContext.peerUnit},
+		{Name: ".working-host", Says: "A host whose connections the failing backend server accepts",
+			Value: func(c signatureContext) string { return hostThatSucceeds(c.Linked) }},
 		{Name: "node.name", Says: "The name of the only affected node",
 			Value: func(c signatureContext) string { return ownName(c.Linked) }},
 		{Name: "node.routerId", Says: "The router ID of the only affected node",

@@ -21,7 +21,7 @@ type question struct {
 
 	// These search many lines or dials, so the causes of a finding share their results.
 	dialedHost     func() string
-	serverAccepted func() (fromAny, fromOther bool)
+	serverAccepted func() (fromAny bool, workingHost string)
 }
 
 // A test says when the logs confirm a shared cause, and when they refute it. Either may be nil.
@@ -50,7 +50,7 @@ var tests = map[rules.SharedCause]test{
 // sharedCauses returns what the output of the ziti CLI, or else the history, shows about each shared cause of c.
 func sharedCauses(c *finding.Linked) func(rules.SharedCause, []string) logic.Truth {
 	dialedHost := sync.OnceValue(func() string { return dialedHost(c) })
-	serverAccepted := sync.OnceValues(func() (bool, bool) { return serverAccepted(c) })
+	serverAccepted := sync.OnceValues(func() (bool, string) { return serverAccepted(c) })
 	return func(cause rules.SharedCause, hosts []string) logic.Truth {
 		listed := slices.IndexFunc(c.Settled, func(s finding.Settlement) bool { return s.Cause == cause })
 		t := tests[cause]
@@ -177,8 +177,8 @@ func (q question) isRejectedByOthers() bool {
 // isServerUp reports whether the fault is the host's own, or the server accepted other dials. A server that refuses
 // connections is down at times, whatever else it accepts from the same host.
 func (q question) isServerUp() bool {
-	fromAny, fromOther := q.serverAccepted()
-	if fromOther {
+	fromAny, workingHost := q.serverAccepted()
+	if workingHost != "" {
 		return true
 	}
 	if q.Incident == nil || q.Incident.Lead().Class == rules.Refused {
@@ -189,15 +189,21 @@ func (q question) isServerUp() bool {
 
 // doOtherHostsSucceed reports whether the backend server accepted the connections of a host without failures.
 func (q question) doOtherHostsSucceed() bool {
-	_, fromOther := q.serverAccepted()
-	return fromOther
+	_, workingHost := q.serverAccepted()
+	return workingHost != ""
 }
 
-func serverAccepted(c *finding.Linked) (fromAny, fromOther bool) {
+// hostThatSucceeds returns the name of such a host, or "".
+func hostThatSucceeds(c *finding.Linked) string {
+	_, workingHost := serverAccepted(c)
+	return workingHost
+}
+
+func serverAccepted(c *finding.Linked) (fromAny bool, workingHost string) {
 	if inc := c.Incident; inc != nil {
 		return c.Scope.Dials.ServerAccepted(inc.Services.Names(), inc.From.Time, inc.Last.Time)
 	}
-	return false, false
+	return false, ""
 }
 
 // always is the refutation of a cause that is worth mentioning only if it is confirmed.

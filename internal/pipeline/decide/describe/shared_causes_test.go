@@ -31,6 +31,11 @@ func TestSharedCauses(t *testing.T) {
 	accepts := func(host string) string {
 		return backend + "dial@" + host + " 8.5 at=host went=ok service=s2 server=b1:80; up@" + host + " 20"
 	}
+	workingHost := func(log string) string {
+		c := linked(log, inNetwork(log), incident())
+		c.Incident.Services = entities("s1")
+		return hostThatSucceeds(c)
+	}
 	const refused = "failed 0 | connection refused"
 	intercept := func(address, host string) logic.Truth {
 		return shows(rules.Intercepted, "failed 1 port=80 peer="+host+"; dial-name 0 service=s1 addresses="+address, fault("gone", "c2"))
@@ -82,6 +87,7 @@ func TestSharedCauses(t *testing.T) {
 		{"it never had the link", address("failed 25 30 5; up@r1 0 30 5"), open},
 
 		{"the server accepts another host", shows(rules.OthersSucceed, "failed 0"+accepts("t2"), incident()), yes},
+		{"and a step can name that host", workingHost("failed 0" + accepts("t2")), "t2"},
 		{"only the failing one", shows(rules.OthersSucceed, "failed 0"+accepts("t1"), incident()), no},
 		{"a server that accepts connections is up", shows(rules.ServerDown, "failed 0"+accepts("t1"), incident()), no},
 		{"unless it also refuses that host", shows(rules.ServerDown, refused+accepts("t1"), incident()), open},
