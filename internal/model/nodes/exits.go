@@ -38,7 +38,7 @@ func (s *Set) dateExits(n *Node) {
 // endOf returns how a process ended. next is the start of the node's next process, and writes are the times at which
 // the node applied Raft entries. The first case that applies decides.
 func (s *Set) endOf(n *Node, l *process.Lifetime, next time.Time, writes []time.Time) process.Ending {
-	last, line := n.lastSignOfLife(next, writes)
+	last, line := n.lastSignOfLife(n.LaunchOf(next), writes)
 	last = event.Later(last, l.From)
 	state := exitStates[l.Exit]
 	survived := state == diagnosis.MemberCrashed && !l.Failed && last.Sub(l.End.LastAt) > raftlog.MaxDetectionTime
@@ -84,6 +84,17 @@ func (s *Set) endOf(n *Node, l *process.Lifetime, next time.Time, writes []time.
 
 	// Its last line is at 08:00, it starts again at 10:00, and no log shows anything in between.
 	return process.Ending{At: last.Add(1), Line: line}
+}
+
+// LaunchOf returns when a supervisor launched the process whose startup line is at a time, or else that time. A process
+// may log warnings about its configuration between the two.
+func (n *Node) LaunchOf(start time.Time) time.Time {
+	for _, m := range slices.Backward(n.MatchesBetween(start.Add(-event.Simultaneous), start)) {
+		if m.Effect == effect.ServiceStarted {
+			return m.At
+		}
+	}
+	return start
 }
 
 // silentSince returns the time of the last line, matched or not, before the long silence that ends with a start. It
