@@ -260,6 +260,50 @@ func TestStatements_HowItEnded(t *testing.T) {
 	})
 }
 
+func TestStatements_StartBySystemdIsNoProof(t *testing.T) {
+	t.Parallel()
+	const generated = "this environment is using a default generated trust domain [spiffe://174b35fe]"
+	killed := draftLog{}.idle(sixAM, tenAM).at(sevenAM-20, "error", "handshake failed", "error", "EOF").
+		plain(sevenAM, "ziti-controller.service: Main process exited, code=killed, status=9/KILL").
+		plain(sevenAM, "ziti-controller.service: Failed with result 'oom-kill'.").
+		plain(sevenAM+8, "Started ziti-controller.service - OpenZiti Controller.").
+		at(sevenAM+8, "warning", generated).at(sevenAM+9, "info", "starting ziti-controller", "nodeId", "hub")
+
+	checkRefutations(t, []refutation{
+		{"a warning precedes the startup line", draftLogs{"hub": killed.inJournal()}, "out of memory",
+			"Controller\\. +← the recovery|without logging a shutdown|No repair is needed"},
+	})
+}
+
+func TestStatements_FailedReloadBeforeFailedStart(t *testing.T) {
+	t.Parallel()
+	const denied = "open /pki/server.key: permission denied"
+	startsFail := func(err string) draftLogs {
+		log := draftLog{}.idle(sixAM, nineAM).at(sevenAM, "error", "could not reload identity configuration: "+denied)
+		return draftLogs{"hub": log.every(nineAM, nineAM+20, 5, "error", "error starting ziti-controller", "error", err)}
+	}
+
+	checkRefutations(t, []refutation{
+		{"the same file", startsFail("unable to load identity (" + denied + ")"), "unreadable", "Other findings"},
+		{"another file", startsFail("unable to load identity (open /pki/ca.pem: permission denied)"),
+			"Other findings.*reload failed", "resolved"},
+	})
+}
+
+func TestStatements_ResolverStartsAgain(t *testing.T) {
+	t.Parallel()
+	failed := draftLog{}.routerStarts(sixAM, "er1").idle(sixAM, tenAM).
+		at(sixAM+6, "error", "failed to start DNS resolver. using dummy resolver",
+			"error", "dns server failed to start: listen udp 127.0.0.1:53: bind: address already in use").
+		at(sevenAM, "info", "shutting down ziti router").routerStarts(sevenAM+5, "er1")
+
+	checkRefutations(t, []refutation{
+		{"it listens", draftLogs{"er1": failed.at(sevenAM+7, "info", "dns server running at 127.0.0.1:53")},
+			"dns server running at 127.0.0.1:53 ← the recovery", "no proof"},
+		{"only the start is logged", draftLogs{"er1": failed}, "no proof", "Nothing is left"},
+	})
+}
+
 func TestStatements_HalfRepairs(t *testing.T) {
 	t.Parallel()
 	hosts := func(l draftLog, from, to int, level, outcome string) draftLog {
@@ -285,6 +329,9 @@ func TestStatements_HalfRepairs(t *testing.T) {
 
 	checkRefutations(t, []refutation{
 		{"dials work again", draftLogs{"gw": hosts(rejected, eightAM+60, tenAM, "INFO", works)}, "A dial to git succeeded", "no proof"},
+		{"the only later dial may yet time out",
+			draftLogs{"gw": hosts(rejected.idle(eightAM, nineAM), nineAM, nineAM+1, "INFO", works).idle(nineAM+40, nineAM+41)},
+			"git", "succeeded|Nothing is left"},
 		{"another port always worked", draftLogs{"gw": hosts(rejected, sevenAM+60, tenAM, "INFO", works)}, "git", "succeeded|Nothing is left"},
 		{"one of two routers returns", draftLogs{"er1": repaired, "er2": loops("er2", sevenAM+100)}, "er2 (is|was) in a restart loop", "Nothing is left"},
 	})

@@ -94,6 +94,7 @@ operations:
   - {name: stop intercepting a service, layer: bind, failure: cannot remove a service intercept}
   - {name: set up interception, layer: process, failure: cannot set up interception}
   - {name: resolve DNS names, layer: dial, every-start: true, failure: cannot resolve DNS names}
+  - {name: resolve DNS names locally, layer: dial, every-start: true, failure: cannot resolve DNS names, success: [story-tunnel-name-resolved]}
   - {name: receive load balancer traffic, layer: dial, failure: cannot receive load balancer traffic}
   - {name: share with zrok, layer: dial, failure: cannot serve a zrok share, success: [zrok-started]}
   - {name: handle an SDK event, layer: dial, failure: cannot handle an SDK event}

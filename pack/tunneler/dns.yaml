@@ -7,7 +7,7 @@ signatures:
     category: tunnel
     severity: error
     program: tunnel
-    operation: resolve DNS names
+    operation: resolve DNS names locally
     texts:
       - failed to start DNS resolver. using dummy resolver # router/xgress_edge_tunnel/tunneler.go, from 0.33.0
       - {text: failed to start DNS resolver, file: router/xgress_edge_tunnel/tunneler.go, level: error} # until 0.32.2

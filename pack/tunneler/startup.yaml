@@ -450,7 +450,7 @@ signatures:
     operation: resolve DNS names
     texts:
       - adding %s = %s to resolver # tunnel/dns/server.go
-      - dns server running at %s # tunnel/dns/dns_linux.go
+      - {text: dns server running at %s, level: info} # tunnel/dns/dns_linux.go
     meaning: The resolver is listening, or it assigned an intercept IP address to a service hostname.
 
   - id: tunnel-internal-messages

@@ -29,7 +29,10 @@ func noteFutileRestarts(d *diagnosis.Diagnosis, c *finding.Linked) {
 		}
 
 		l := lastOperatorRestart(c, n)
-		if l != nil && l.From.Sub(d.From.Time) > event.Nearby && errorOutlasts(c, n, l) {
+		if l == nil || l.From.Sub(d.From.Time) <= event.Nearby {
+			continue
+		}
+		if errorOutlasts(c, n, l) && !dialsWorkedAfter(d, c, l.From) {
 			names = append(names, diagnosis.LowerFirstWord(nodeSubject(c.Scope, n.Name)))
 			last = event.Later(last, l.From)
 		}
@@ -89,6 +92,14 @@ func errorOutlasts(c *finding.Linked, n *nodes.Node, l *process.Lifetime) bool {
 
 	isBetween := func(m *event.Match) bool { return m.LastAt.After(l.From) && m.At.Before(after.LastAt) }
 	return errorOf(before) == errorOf(after) && !slices.ContainsFunc(successesFor(c, after), isBetween)
+}
+
+// dialsWorkedAfter reports whether a service that failed in every dial until a restart then worked for a while.
+func dialsWorkedAfter(d *diagnosis.Diagnosis, c *finding.Linked, restart time.Time) bool {
+	return slices.ContainsFunc(failedServices(d), func(t diagnosis.DialTally) bool {
+		firstSuccess := c.Scope.Dials.RecoveryOf(t.Service, t.First.Time, t.First.Time).Dialed
+		return firstSuccess.After(restart)
+	})
 }
 
 // haveSameEnds reports whether two failures have the same target at the same address. A success may have another.

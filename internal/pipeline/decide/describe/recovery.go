@@ -31,7 +31,7 @@ func proveRecovery(d *diagnosis.Diagnosis, c *finding.Linked) {
 
 	isStart := func(e diagnosis.Evidence) bool {
 		sig := c.Scope.Rules.Signature(e.Signature)
-		return sig != nil && (effect.IsStartup(sig.Effect) || sig.Effect == effect.ServiceStarted)
+		return sig != nil && isBareStart(sig.Effect)
 	}
 	if slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool { return e.Recovery && !isStart(e) }) {
 		d.RecoveryIsProven = true
@@ -56,6 +56,9 @@ func proveRecovery(d *diagnosis.Diagnosis, c *finding.Linked) {
 	}
 }
 
+// isBareStart reports whether a line with an effect shows only that a process started, in its words or systemd's.
+func isBareStart(e effect.Effect) bool { return effect.IsStartup(e) || e == effect.ServiceStarted }
+
 // citeSuccess states a success whose text was not kept. Its position goes into the reasoning, because redaction does
 // not find the name of a file in a sentence.
 func citeSuccess(d *diagnosis.Diagnosis, what string, line *event.Match) {
@@ -73,10 +76,10 @@ func failedServices(d *diagnosis.Diagnosis) []diagnosis.DialTally {
 }
 
 // redial returns the position of the first dial that succeeded after those of a tally, or nil. If some dials worked
-// throughout, such as those to another port, a later one proves nothing.
+// throughout, such as those to another port, a later one proves nothing. Nor does one that may yet time out.
 func redial(c *finding.Linked, t diagnosis.DialTally) *event.Match {
 	at := c.Scope.Dials.RecoveryOf(t.Service, t.First.Time, t.Last.Time).Dialed
-	if at.IsZero() || t.Dials > t.Failed {
+	if at.IsZero() || t.Dials > t.Failed || c.Scope.Dials.MayTimeOut(t.Service, at) {
 		return nil
 	}
 	return c.Scope.Dials.SuccessAt(t.Service, at)
@@ -119,7 +122,7 @@ func successesFor(c *finding.Linked, failure *event.Match) (found []*event.Match
 
 	for _, id := range c.Scope.Rules.Successes(sig) {
 		for _, m := range c.Scope.Of(id) {
-			if m.Node == failure.Node && !effect.IsStartup(m.Effect) && haveSameTarget(c, m, failure) {
+			if m.Node == failure.Node && !isBareStart(m.Effect) && haveSameTarget(c, m, failure) {
 				found = append(found, m)
 			}
 		}
