@@ -26,7 +26,7 @@ func (a *Answer) RecommendedPlan(where string) []Section {
 		parts := partsOf(a.Steps, i)
 		best := recommended[at[i].Numeral()]
 		isNotRecommended := best > 0 && at[i].Alternative != best
-		if isNotRecommended && isLong(parts, at[i]) && !isReferredTo(a.Steps, i) {
+		if isNotRecommended && isLong(a.Steps, at, i) && !isReferredTo(a.Steps, i) {
 			st.Do = fmt.Sprintf("%s (%d steps, %s).", strings.TrimRight(st.Do, ".:"), at[i].Parts, where)
 			st.Danger = cmp.Or(st.Danger, st.PartsWarning)
 			i += len(parts)
