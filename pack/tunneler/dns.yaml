@@ -48,6 +48,7 @@ signatures:
         expect: '`tproxy`, which is also the default. With `host` or `proxy`, no action is needed.'
         run-on: the tunneler's host
       - repair: Correct the setting that the error names. `resolver` takes `udp://<address>:<port>` or `file://<path>`.
+        command: '@change-config'
         run-on: the tunneler's host
         for: invalid-resolver-configuration
       - check: Find the process that is using port 53.
@@ -64,6 +65,7 @@ signatures:
         repair: >-
           Set `resolver: udp://<address>:53` to another local address, and list it ahead of the host's other DNS
           servers.
+        command: '@change-config'
         run-on: the tunneler's host
         warning: never leave `resolver` empty in `tproxy` mode; the process crashes on the first service connection.
         for: address-already-in
@@ -77,6 +79,7 @@ signatures:
         repair: >-
           Set `resolver: udp://<address>:53` to another local address, and list it ahead of the host's other DNS
           servers.
+        command: '@change-config'
         run-on: the tunneler's host
         warning: never leave `resolver` empty in `tproxy` mode; the process crashes on the first service connection.
         for: not invalid-resolver-configuration or address-already-in
@@ -189,6 +192,7 @@ signatures:
         for: systemd-resolved
       - case: otherwise
         repair: Make the tunneler's address, 127.0.0.1 by default, the first DNS server in /etc/resolv.conf.
+        command: '@change-resolver'
         write: |
           nameserver 127.0.0.1
           nameserver <usual-server>
@@ -286,6 +290,7 @@ signatures:
       - repair: >-
           Set `dnsSvcIpRange` in the router's tunnel listener (`--dnsSvcIpRange` for `ziti tunnel`) to a CIDR such as
           `100.64.0.1/10`, or remove it.
+        command: '@change-config'
         run-on: the tunneler's host
       - repair: Start the tunneler.
         command: '@start ziti-router'

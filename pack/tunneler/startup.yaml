@@ -25,6 +25,7 @@ signatures:
       - {id: resolver-configuration, if: {text: [resolver configuration, upstream, unanswerable]}}
     steps:
       - repair: Correct the option that the error names. `--resolver` takes `udp://<address>:<port>` or `file://<path>`.
+        command: '@change-unit'
         for: resolver-configuration
       - check: Find the process that is using port 53.
         command: '@show-port 53'
@@ -249,6 +250,7 @@ signatures:
       - repair: >-
           Correct `lanIf` in the router's tunnel listener options, or `--lanIf` for `ziti tunnel tproxy`. Without it,
           your own firewall rules must accept the service addresses.
+        command: '@change-config'
         run-on: the tunneler's host
       - repair: Start the tunneler.
         command: '@start ziti-router'
@@ -282,7 +284,7 @@ signatures:
       - repair: >-
           If the diverter still fails, use iptables instead: set `mode: tproxy` or omit `--diverter`, and restart the
           tunneler.
-        command: '@restart ziti-router'
+        command: '@change-config && @restart ziti-router'
         run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
       - confirm: Confirm the fix by connecting to a service through this tunneler.
@@ -362,6 +364,7 @@ signatures:
       - repair: >-
           Correct the logged value. Specify proxied services as `<name>:<port>`, `<name>:<port>:tcp` or
           `<name>:<port>:udp`.
+        command: '@change-unit'
         run-on: the tunneler's host
         for: service-list
       - repair: If the service name contains a colon, set its port in a `proxy.v1` config instead.
@@ -385,6 +388,7 @@ signatures:
         if: {text: ['getwd: no such file or directory']}
     steps:
       - repair: Start the tunneler with an absolute path in `--identity-dir`.
+        command: '@change-unit'
         run-on: the tunneler's host
     samples:
       match: ['{"level":"fatal","msg":"failed to listing file anna.json: getwd: no such file or directory"}']

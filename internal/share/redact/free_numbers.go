@@ -37,7 +37,7 @@ var (
 	// numberLabelPattern matches a text, in lowercase, that ends in the label of a count, a size, a time or an ID.
 	numberLabelPattern = newLazyRegexp(`(?:` + strings.Join([]string{
 		`(?:` + labelSuffixes + `|(?:^|[^a-z])(?:` + labelWords + `))(?:es|s)?(?: is| was| of)?[ =:#'"(]*`,
-		`\w\[|range \[:?|/proc/|[├└]─ *`,                              // ziti[1234567], and a process in systemctl status
+		`\w\[|range \[:?|/proc/|[├└]─ *`,                              // ziti[1234567], and in systemctl status
 		`\b(?:ps|top|lsof|agent [a-z -]+) -p |\bkill (?:-\w+ |\d+ )+`, // a PID
 		`\bnsenter (?:-t|--target)[ =]|\b(?:gcore|coredumpctl \w+) `,  // likewise
 		`\btask \S+:|^\[\d+\][+-]? +|: line \d+: +`,                   // as the kernel and a shell report one
