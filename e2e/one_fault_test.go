@@ -25,6 +25,8 @@ func TestOneFault_IsOneFinding(t *testing.T) {
 		"expired-certificate-router-exits": "cert-remote-expired",
 		"expired-ca":                       "signing-ca-expired",
 		"expired-ca-one-login":             "signing-ca-expired",
+		"expired-ca-routers-later":         "signing-ca-expired",
+		"expired-ca-renewed":               "signing-ca-expired",
 		"expired-ca-then-router":           "router-certificate-expired signing-ca-expired",
 		"rejections-and-one-probe":         "certificate-refused-by-many",
 		"rejections-behind-nat":            "certificate-refused-by-many",
