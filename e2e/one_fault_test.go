@@ -27,6 +27,7 @@ func TestOneFault_IsOneFinding(t *testing.T) {
 		"expired-ca-one-login":             "signing-ca-expired",
 		"expired-ca-routers-later":         "signing-ca-expired",
 		"expired-ca-renewed":               "signing-ca-expired",
+		"expired-ca-router-stays-out":      "dial-router-disconnected signing-ca-expired",
 		"expired-ca-then-router":           "router-certificate-expired signing-ca-expired",
 		"rejections-and-one-probe":         "certificate-refused-by-many",
 		"rejections-behind-nat":            "certificate-refused-by-many",

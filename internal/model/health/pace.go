@@ -19,7 +19,7 @@ func (p pace) isSteady() bool { return p.attempts >= minAttempts && p.span >= Re
 
 // overdue returns the silence after which steady failures have stopped.
 func (p pace) overdue() time.Duration {
-	return max(minSilence, missedTurns*p.mean, 2*p.longest)
+	return max(MinSilence, missedTurns*p.mean, 2*p.longest)
 }
 
 // Reported is what a saved report keeps of the pace of some failures.

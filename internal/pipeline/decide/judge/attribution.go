@@ -57,7 +57,7 @@ func (a attribution) explains(sig *rules.Signature, m *event.Match, depth int) b
 		if m.Level == event.LevelFatal && c.IsBareLoop() { // such a rule quotes the error, but does not explain it
 			return false
 		}
-		if c.IsNoiseBeside(sig) {
+		if c.IsNoiseBeside(sig) || c.Outlasting[m] {
 			return false
 		}
 		layer := c.Rule.EffectiveLayer()

@@ -162,6 +162,26 @@ func (j *judge) dateLastFailures(c *finding.Judged) {
 	c.LastSeenIn(event.Logged(slices.Concat(c.Lines, related)...), c.Rule.Layer == diagnosis.LinkLayer)
 }
 
+// releaseOutlasting moves a lost connection from c.Supporting to c.Outlasting, if it is still down long after the
+// failed attempts of c have stopped. Silence ends such a rule, but the attempts also stop when the peer is turned off.
+func (j *judge) releaseOutlasting(c *finding.Judged) {
+	if c.Rule.Retried == nil || c.Transient || len(c.Recoveries) > 0 {
+		return
+	}
+
+	c.Outlasting = map[*event.Match]bool{}
+	for _, id := range c.Rule.Evidence {
+		for _, e := range j.connectionOutages(j.Rules.Signature(id)) {
+			staysDown := e.End == health.Open || e.End == health.Unobserved
+			for _, m := range e.Lines {
+				_, end := j.Span(m.Node)
+				c.Outlasting[m] = staysDown && end.Sub(c.Last.Time) >= health.MinSilence
+			}
+		}
+	}
+	c.Supporting = slices.DeleteFunc(c.Supporting, func(m *event.Match) bool { return c.Outlasting[m] })
+}
+
 // connectionOutages returns the episodes, on all nodes, of a signature that is logged once for each lost connection.
 // For any other signature it returns nil.
 func (j *judge) connectionOutages(sig *rules.Signature) (all []health.Outage) {
