@@ -31,6 +31,7 @@ func TestOneFault_IsOneFinding(t *testing.T) {
 		"expired-ca-then-router":           "router-certificate-expired signing-ca-expired",
 		"rejections-and-one-probe":         "certificate-refused-by-many",
 		"rejections-behind-nat":            "certificate-refused-by-many",
+		"rejections-beside-monitor":        "certificate-refused-by-many",
 		"rejections-outlast-probe":         "certificate-refused-by-many",
 		"scan":                             "",
 		"rejections-during-scan":           "certificate-refused-by-many",
