@@ -113,6 +113,8 @@ func TestTwoFaults_StayApart(t *testing.T) {
 			rejects + "certificate_is_valid_for_ctrl1.test,_not_edge.test",
 		"alerts that would match any attempt": starts + "08:10..09:25/2s controller-rejected-as-expired" +
 			rejects + "certificate_has_expired_or_is_not_yet_valid",
+		"alerts that would match most attempts": starts + "08:10..09:20/5s controller-rejected-as-expired" +
+			rejects + "certificate_has_expired_or_is_not_yet_valid",
 	} {
 		if got := incidentsOfEntries(t, logs, nil); len(got) != 2 {
 			t.Errorf("%s: %d incidents, want 2", name, len(got))

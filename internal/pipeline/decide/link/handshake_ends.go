@@ -87,11 +87,18 @@ func rejectsAsUnusable(dialer *finding.Failure) bool {
 	})
 }
 
-// coversByChance reports whether the alerts around some attempts are so dense that one is close to almost any time.
+// coversByChance reports whether the alerts are so dense that they would coincide with the attempts of any dialer. The
+// alerts during the attempts may be the dialer's own, whereas those before the first attempt are from other peers.
 func coversByChance(alerts pace, attempts []time.Time) bool {
-	from, to := attempts[0].Add(-event.Nearby), attempts[len(attempts)-1].Add(event.Nearby)
-	covered := time.Duration(alerts.count(from, to)) * 2 * event.Simultaneous
-	return covered >= to.Sub(from)/5*4
+	coveredShare := func(from, to time.Time) float64 {
+		covered := time.Duration(alerts.count(from, to)) * 2 * event.Simultaneous
+		return covered.Seconds() / to.Sub(from).Seconds()
+	}
+
+	first, last := attempts[0], attempts[len(attempts)-1]
+	before := coveredShare(first.Add(-event.Nearby), first.Add(-event.Simultaneous))
+	around := coveredShare(first.Add(-event.Nearby), last.Add(event.Nearby))
+	return before >= 0.5 || around >= 0.8
 }
 
 // mayBeTarget reports whether a dial to target may have reached the only node in listener.
