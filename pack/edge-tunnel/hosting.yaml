@@ -328,6 +328,7 @@ signatures:
         for: dns-fails
       - case: the name resolves on other hosts
         repair: Give the tunneler's host a DNS server that has the name, or an entry in its hosts file.
+        command: '@change-resolver'
       - case: otherwise
         repair: >-
           Add a DNS record for the name, or use an IP address in the host config, which all hosting tunnelers share.
