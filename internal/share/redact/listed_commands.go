@@ -87,15 +87,25 @@ func listsAsCommands(s string) string {
 	return string(commands)
 }
 
-// continueList is continueCommand for a YAML list with one word on each line. It reports whether line is part of one.
+// continueList is continueCommand for a list with one word on each line, in YAML or as kubectl describes a container.
+// It reports whether line is part of one.
 func (s *Stream) continueList(line string) (earlier string, isListed bool) {
 	item, isItem := cutBlockItem(line)
+	isDescribedItem := s.describedIndent != "" && strings.HasPrefix(line, s.describedIndent)
+
 	switch {
+	case isDescribedItem && s.listed != "":
 	case item == "args:" || item == "command:" || item == "entrypoint:":
 		s.listed = cmp.Or(s.listed, " ") // the arguments may continue a command
+		s.describedIndent = ""
+		return "", true
+	case item == "Args:" || item == "Command:":
+		s.listed = cmp.Or(s.listed, " ")
+		s.describedIndent = strings.Repeat(" ", len(line)-len(strings.TrimLeft(line, " "))+1)
 		return "", true
 	case !isItem || s.listed == "":
 		s.listed = ""
+		s.describedIndent = ""
 		return "", false
 	}
 

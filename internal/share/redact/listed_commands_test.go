@@ -7,21 +7,23 @@ import (
 
 func TestListedCommands_LoseOnlyTheirSecret(t *testing.T) {
 	tests := map[string]string{
-		"quoted words":       `args: ["edge", "login", "-u", "admin", "-p", "plumtart"]`,
-		"plain words":        `args: [ziti, edge, login, -p, plumtart]`,
-		"a long flag":        `command: ['ziti','edge','quickstart','--password','plumtart']`,
-		"a position":         `args: ["agent", "cluster", "init", "admin", "plumtart", "Admin"]`,
-		"a shell's script":   `command: ["sh", "-c", "ziti edge login -p plumtart"]`,
-		"blanks and a comma": `args: [agent, cluster, init, admin, plumtart, Default Admin,]`,
-		"one word per line":  "- args:\n  - edge\n  - login\n  - '-p'\n  - plumtart\n  - -y",
-		"a quoted line":      "command:\n- ziti\nargs:\n- --password\n- \"plumtart\"",
-		"another list":       "args:\n- edge\n- login\n- -p\nports:\n- 1280",
-		"a prompt":           "Enter password [admin]: plumtart",
-		"an attached flag":   `args: ["edge", "login", "-pplumtart"]`,
-		"a flag and a blank": `args: ["edge", "login", "-p plumtart"]`,
-		"a shell after su":   "Password:\nroot@er1:~# ziti edge login -p plumtart",
-		"a refusal":          "Password:\nSorry, try again.\nPassword:\nplumtart",
-		"another command":    `args: ["edge", "list", "login", "-p", "1280"]`,
+		"quoted words":        `args: ["edge", "login", "-u", "admin", "-p", "plumtart"]`,
+		"plain words":         `args: [ziti, edge, login, -p, plumtart]`,
+		"a long flag":         `command: ['ziti','edge','quickstart','--password','plumtart']`,
+		"a position":          `args: ["agent", "cluster", "init", "admin", "plumtart", "Admin"]`,
+		"a shell's script":    `command: ["sh", "-c", "ziti edge login -p plumtart"]`,
+		"blanks and a comma":  `args: [agent, cluster, init, admin, plumtart, Default Admin,]`,
+		"one word per line":   "- args:\n  - edge\n  - login\n  - '-p'\n  - plumtart\n  - -y",
+		"a quoted line":       "command:\n- ziti\nargs:\n- --password\n- \"plumtart\"",
+		"another list":        "args:\n- edge\n- login\n- -p\nports:\n- 1280",
+		"a described pod":     "  Command:\n    ziti\n  Args:\n    edge\n    login\n    -p\n    plumtart\n  State: Running",
+		"after a description": "  Args:\n    edge\n    login\n    -p\n  Ports:\n    1280\n\n    x",
+		"a prompt":            "Enter password [admin]: plumtart",
+		"an attached flag":    `args: ["edge", "login", "-pplumtart"]`,
+		"a flag and a blank":  `args: ["edge", "login", "-p plumtart"]`,
+		"a shell after su":    "Password:\nroot@er1:~# ziti edge login -p plumtart",
+		"a refusal":           "Password:\nSorry, try again.\nPassword:\nplumtart",
+		"another command":     `args: ["edge", "list", "login", "-p", "1280"]`,
 	}
 	for name, line := range tests {
 		t.Run(name, func(t *testing.T) {

@@ -20,6 +20,7 @@ type Stream struct {
 	wrap            wrapState
 	command         string                   // the lines so far of a command that continues, joined by spaces
 	listed          string                   // likewise for a command with one word on each line
+	describedIndent string                   // starts each word of that command, if kubectl describe printed it
 	bracketed       string                   // likewise for a list in brackets
 	partials        map[string]partialRecord // unfinished container log records, by output stream
 	unterminated    map[string]int           // first line of a record that never ends, by output stream
