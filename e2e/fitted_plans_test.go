@@ -29,6 +29,13 @@ func TestPlan_InnerErrorDecides(t *testing.T) {
 		timeout = "dial tcp 192.0.2.8:443: i/o timeout"
 		hosted  = "a1.production.netfoundry.io"
 	)
+	tunnelerCannotConnect := func(host string) (log string) {
+		for minute := range 12 {
+			log += fmt.Sprintf("(7)[2026-03-03T10:%02d:01.000Z]    WARN ziti-sdk:ziti_ctrl.c:180 ctrl_resp_cb() "+
+				"ctrl[%s:443] request failed: -111(connection refused)\n", minute, host)
+		}
+		return log
+	}
 	automation := func(failure string) string {
 		return twelveMinutes(`"level":"error","msg":"error getting automation client: ` + failure + `"`)
 	}
@@ -95,6 +102,19 @@ func TestPlan_InnerErrorDecides(t *testing.T) {
 			log:  routerCannotConnect(hosted, "proxyconnect tcp: dial tcp 10.0.0.5:3128: connect: connection refused"),
 			want: []string{"proxy setting"},
 			not:  []string{"NetFoundry", "ziti-controller"},
+		},
+		"the tunneler's own proxy refuses": {
+			log: "(7)[2026-03-03T10:00:00.000Z]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:1 run() connecting to OpenZiti " +
+				"controller and edge routers through proxy 'proxy.test:3128'\n" + tunnelerCannotConnect(hosted),
+			want: []string{"status is 407"}, not: []string{"NetFoundry"},
+		},
+		"a hosted name does not resolve": {
+			log:  routerCannotConnect(hosted, "dial tcp: lookup "+hosted+" on 127.0.0.53:53: no such host"),
+			want: []string{"current name", "endpoints file"},
+		},
+		"the reader's host has no route": {
+			log:  routerCannotConnect(hosted, "dial tcp 192.0.2.8:443: connect: network is unreachable"),
+			want: []string{"ip route"}, not: []string{"NetFoundry", "controller's host"},
 		},
 		"a name that only contains the provider's": {
 			log: routerCannotConnect(hosted+".corp.test", "dial tcp 192.0.2.8:443: i/o timeout"),

@@ -19,23 +19,37 @@ recipes:
         repair: Restore the proxy, or correct the process's proxy setting.
         command: '@change-unit'
         if: {known: diverted}
+      - check: Check the host's routes.
+        command: '@show-routes'
+        expect: no default route, or none for the IP version of the target.
+        run-on: the affected host
+        if: {known: no-route, unknown: diverted}
+      - repair: Reconnect the cable, Wi-Fi or VPN, or restore the default route.
+        if: {known: no-route, unknown: diverted}
       - check: Test the hosted server's name and port, and repeat that on another network, such as a phone's hotspot.
         command: |-
           @resolve {host};
           @test-port {host} {port|the port}
         expect: an address and a connection.
         run-on: the affected host
-        if: {unknown: diverted}
+        if: {unknown: [diverted, no-route]}
       - case: the name resolves only on the other network
         repair: Give the host a working DNS server, or exempt the name from DNS filtering.
-        if: {unknown: diverted}
+        if: {unknown: [diverted, no-route]}
+      - case: the name resolves on neither
+        repair: >-
+          Ask the network's operator for the current name. Correct it in the configuration, also in a router's endpoints
+          file, and restart the process.
+        command: '@change-config'
+        warning: restarting drops its remaining connections.
+        if: {known: unresolved, unknown: diverted}
       - case: the port is reachable only from the other network
         repair: Restore the host's own connection, or allow that name and port in your firewall, proxy or VPN.
         risky: true
-        if: {unknown: diverted}
+        if: {unknown: [diverted, no-route]}
       - case: otherwise
         repair: Send the error and its time to the network's operator. NetFoundry hosts this server, so you cannot repair it.
-        if: {unknown: diverted}
+        if: {unknown: [diverted, no-route]}
       - confirm: Confirm that the error has stopped. If a command or process exited with it, start that again.
 
   # The provider holds the CA and the server's certificate. Only the path, the clock and the identity are the reader's.

@@ -38,7 +38,13 @@ func (d *draft) leaveToOperator() {
 		d.replace(d.hostedCertificateSteps(line, values))
 		return
 	}
-	if reason != nil && meansNoAnswer(reason) {
+	if reason != nil && meansNoAnswer(reason) && !d.blamesDialer() {
+		switch {
+		case reason.Class == rules.DNS:
+			values["unresolved"] = "yes"
+		case reason.Owner == "self":
+			values["no-route"] = "yes"
+		}
 		d.replace(d.recipeSteps("recipe-reach-hosted-server", values))
 		return
 	}
@@ -88,6 +94,15 @@ func meansNoAnswer(r *rules.Reason) bool {
 		return !r.Transient
 	}
 	return r.Transient && (r.Class != "" || r.Owner != "self")
+}
+
+// blamesDialer reports whether the logs place the fault on the side of the node that connects, such as at its proxy.
+func (d *draft) blamesDialer() bool {
+	inc := d.Finding.Incident
+	if inc == nil || inc.Fault == nil || inc.Fault.Observation {
+		return false
+	}
+	return inc.Fault.Place.Intersects(inc.Lead().Observers)
 }
 
 // actsOnController reports whether a step needs a controller's host, or refers to a procedure that does.
