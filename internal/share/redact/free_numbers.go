@@ -58,10 +58,6 @@ var (
 	tableRowPattern = newLazyRegexp(`^[-dl][-rwxsStT]{9}|^\d+\t|\S(?: {2,}|\t)\S.*(?: {2,}|\t)\S|^\S.* \d+% /` +
 		`|^\S+ +\d+ +\d[\d. ]* .*\d:\d\d +\S+ +[\d:]+:\d\d \S`)
 
-	// pidListPattern matches the output of pgrep and pidof, up to about the kernel's limit of 4194304. A bare PID of
-	// six digits cannot be told from an MFA code.
-	pidListPattern = newLazyRegexp(`^(?: *(?:[1-3]\d|4[01])\d{5}\b)+\s*$`)
-
 	// secretLabelPattern matches a text, in lowercase, after which a number is private even if it could be a time or a
 	// size. It may end in the earlier numbers of a list.
 	secretLabelPattern = newLazyRegexp(`\b(?:code|pin|pass[a-z]*|secret|token|key|t?otp|mfa|2fa|typed|entered|admin|` +
@@ -115,14 +111,13 @@ func (r *Redactor) redactLabeledPhones(line string) string {
 	return r.replaceMatches(line, labeledPhonePattern, func(v string) string { return r.replaceValue(Phone, v) })
 }
 
-// holdsCounts reports whether a line is a row of a table, a list of PIDs or about Raft's log, and names no secret or
-// phone.
+// holdsCounts reports whether a line is a row of a table or is about Raft's log, and names no secret or phone. A bare
+// number may be a PID, but also a password that was printed or typed, so it is no count.
 func holdsCounts(text string) bool {
 	if privateWordPattern.get().MatchString(text) {
 		return false
 	}
-	return tableRowPattern.get().MatchString(text) || pidListPattern.get().MatchString(text) ||
-		raftWordPattern.get().MatchString(text)
+	return tableRowPattern.get().MatchString(text) || raftWordPattern.get().MatchString(text)
 }
 
 // isRoundSize reports whether number is a multiple of a memory page, as the bare output of ulimit or a cgroup is.
