@@ -290,6 +290,21 @@ func TestStatements_FailedReloadBeforeFailedStart(t *testing.T) {
 	})
 }
 
+func TestStatements_ReloadNamesTheChangedFile(t *testing.T) {
+	t.Parallel()
+	reloads := func(event string) draftLogs {
+		return draftLogs{"hub": draftLog{}.controllerStarts(sixAM, "hub").every(sixAM, nineAM, 60, "info", "nothing to do").
+			at(eightAM-1, "info", "identity file watcher received event, queuing reload: "+event).
+			at(eightAM, "info", "reloading identity configuration").
+			at(eightAM, "error", "could not reload identity configuration: failed to reload identity: no certificate found")}
+	}
+
+	checkRefutations(t, []refutation{
+		{"a certificate", reloads(`WRITE "pki/server.chain.pem"`), "server.chain.pem", ""},
+		{"no file", reloads("WRITE"), "reload failed", "file watcher"},
+	})
+}
+
 func TestStatements_ResolverStartsAgain(t *testing.T) {
 	t.Parallel()
 	failed := draftLog{}.routerStarts(sixAM, "er1").idle(sixAM, tenAM).
