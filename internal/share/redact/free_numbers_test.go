@@ -79,6 +79,7 @@ func TestFreeNumbers_ExplainedOnesStay(t *testing.T) {
 		"524288",
 		"$ kill 1234567 123456",
 		"$ ziti agent stack -p 123456",
+		"$ sudo -u ziti-controller ziti agent stack -p 123456 > stack.txt",
 		"$ coredumpctl info 123456",
 		"$ sudo nsenter --target 123456 --mount",
 		"[1]+ 123456 Killed  ziti controller run",

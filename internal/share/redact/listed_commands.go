@@ -92,9 +92,10 @@ func listsAsCommands(s string) string {
 func (s *Stream) continueList(line string) (earlier string, isListed bool) {
 	item, isItem := cutBlockItem(line)
 	isDescribedItem := s.describedIndent != "" && strings.HasPrefix(line, s.describedIndent)
+	isScriptLine := isDescribedItem && strings.Contains(item, " ") && strings.Contains(s.listed, "sh -") // bash -c
 
 	switch {
-	case isDescribedItem && s.listed != "":
+	case isDescribedItem && s.listed != "" && !isScriptLine:
 	case item == "args:" || item == "command:" || item == "entrypoint:":
 		s.listed = cmp.Or(s.listed, " ") // the arguments may continue a command
 		s.describedIndent = ""

@@ -17,6 +17,7 @@ func TestListedCommands_LoseOnlyTheirSecret(t *testing.T) {
 		"a quoted line":       "command:\n- ziti\nargs:\n- --password\n- \"plumtart\"",
 		"another list":        "args:\n- edge\n- login\n- -p\nports:\n- 1280",
 		"a described pod":     "  Command:\n    ziti\n  Args:\n    edge\n    login\n    -p\n    plumtart\n  State: Running",
+		"a described script":  "  Command:\n    bash\n    -c\n  Args:\n    ziti edge login -p plumtart\n    mkdir -p /var/lib/ziti",
 		"after a description": "  Args:\n    edge\n    login\n    -p\n  Ports:\n    1280\n\n    x",
 		"a prompt":            "Enter password [admin]: plumtart",
 		"an attached flag":    `args: ["edge", "login", "-pplumtart"]`,

@@ -19,8 +19,13 @@ var (
 	numericTokenPattern = newLazyRegexp(`(?i)\b(?:secret|token|api[ _-]?key)(?: is| was)? (\d{6,})` + endOfNumber)
 )
 
-// agentPIDPattern matches a command whose only -p selects a process: ziti agent stack -p 1234.
-var agentPIDPattern = newLazyRegexp(`^[^-]*\bziti agent [a-z -]*[a-z] -p \d+\s*$`)
+// agentPIDPattern matches a command whose -p selects a process: ziti agent stack -p 1234.
+var agentPIDPattern = newLazyRegexp(`\bziti agent [a-z -]*[a-z] -p \d+(?:\s|$)`)
+
+// selectsProcess reports whether the only -p in a text is that of ziti agent.
+func selectsProcess(s string) bool {
+	return strings.Count(s, " -p") == 1 && agentPIDPattern.get().MatchString(s)
+}
 
 // secretCondition is an additional test that a pattern's match must pass to count as a secret.
 type secretCondition uint8
@@ -165,7 +170,7 @@ func (r *Redactor) redactSecrets(s string) string {
 			if r.isAlias(v) || isBlankSecret(v) || !r.meetsCondition(p.condition, v) {
 				return v
 			}
-			if p.keyword == " -p" && isDigits(v) && agentPIDPattern.get().MatchString(s) {
+			if p.keyword == " -p" && isDigits(v) && selectsProcess(s) {
 				return v
 			}
 			if p.keyword == "@" && r.isRedactedUserinfo(v) {
