@@ -108,6 +108,24 @@ func TestPlan_InnerErrorDecides(t *testing.T) {
 				"controller and edge routers through proxy 'proxy.test:3128'\n" + tunnelerCannotConnect(hosted),
 			want: []string{"status is 407"}, not: []string{"NetFoundry"},
 		},
+		"the reader's clock is behind": {
+			log: routerCannotConnect(hosted, "x509: certificate has expired or is not yet valid: current time "+
+				"2026-03-03T10:00:00Z is before 2028-03-01T00:00:00Z"),
+			want: []string{"timedatectl"}, not: []string{"hotspot"},
+		},
+		"another server's certificate is rejected": {
+			log: "(7)[2026-03-03T10:00:00.000Z]   ERROR ziti-sdk:channel.c:1 on_tls_connect() ch[1] failed to connect to " +
+				"ER[er1] [-103/certificate verify failed]\n" +
+				"(7)[2026-03-03T10:00:00.001Z]   ERROR ziti-sdk:ziti_ctrl.c:180 ctrl_resp_cb() ctrl[" + hosted + ":443] " +
+				"request failed: -110(connection timed out)",
+			not: []string{"-connect " + hosted},
+		},
+		"a hosted name starts with a digit": {
+			log: "(7)[2026-03-03T10:00:00.000Z]    WARN ziti-sdk:ziti_ctrl.c:178 ctrl_resp_cb() ctrl[https://7" + hosted +
+				":443] request[/version] failed: -3008(unknown node or service)",
+			args: []string{"--installation", "docker"},
+			want: []string{"7" + hosted}, not: []string{"no dot", "endpoints file"},
+		},
 		"a hosted name does not resolve": {
 			log:  routerCannotConnect(hosted, "dial tcp: lookup "+hosted+" on 127.0.0.53:53: no such host"),
 			want: []string{"current name", "endpoints file"},

@@ -21,10 +21,14 @@ recipes:
         if: {known: diverted}
       - check: Check the host's routes.
         command: '@show-routes'
-        expect: no default route, or none for the IP version of the target.
+        expect: a default route.
         run-on: the affected host
         if: {known: no-route, unknown: diverted}
-      - repair: Reconnect the cable, Wi-Fi or VPN, or restore the default route.
+      - case: the error names an IPv6 address, and the host or its container has only IPv4
+        repair: Find out why the name's IPv4 address is not used, or enable IPv6 there.
+        if: {known: no-route, unknown: diverted}
+      - case: otherwise
+        repair: Reconnect the cable, Wi-Fi or VPN, or restore the default route or the gateway's uplink.
         if: {known: no-route, unknown: diverted}
       - check: Test the hosted server's name and port, and repeat that on another network, such as a phone's hotspot.
         command: |-
@@ -38,11 +42,14 @@ recipes:
         if: {unknown: [diverted, no-route]}
       - case: the name resolves on neither
         repair: >-
-          Ask the network's operator for the current name. Correct it in the configuration, also in a router's endpoints
-          file, and restart the process.
+          Ask the network's operator for the current name. Correct it in the router's configuration and endpoints file,
+          and restart the router.
         command: '@change-config'
         warning: restarting drops its remaining connections.
-        if: {known: unresolved, unknown: diverted}
+        if: {known: is-router, unknown: [diverted, resolves]}
+      - case: the name resolves on neither
+        repair: Ask the network's operator whether the network has moved, and for a new enrollment if it has.
+        if: {unknown: [diverted, resolves, is-router]}
       - case: the port is reachable only from the other network
         repair: Restore the host's own connection, or allow that name and port in your firewall, proxy or VPN.
         risky: true

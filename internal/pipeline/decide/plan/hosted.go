@@ -17,10 +17,10 @@ func (d *draft) leaveToOperator() {
 
 	line := d.Finding.LastLine().Text
 	reason := d.set.InnermostReason(line)
-	isAboutCertificate := reason != nil && (reason.Class == rules.Trust || reason.Owner == "pki")
+	isAboutCertificate := rejectsCertificate(reason)
 
 	named := line
-	if isAboutCertificate && d.set.ValueIn("hosted", line) == "" {
+	if isAboutCertificate && len(d.Finding.Scope.Read(d.Finding.LastLine())[0].References) == 0 {
 		named = d.lineOfFailedRequest()
 	}
 
@@ -34,15 +34,19 @@ func (d *draft) leaveToOperator() {
 		"host": host, "port": d.set.ValueIn("hostedport", named), "diverted": d.set.ValueIn("diverted", line),
 	}
 
+	if d.hasNode(func(n diagnosis.Node) bool { return n.Kind == diagnosis.Router }) {
+		values["is-router"] = "yes"
+	}
+
 	if isAboutCertificate {
 		d.replace(d.hostedCertificateSteps(line, values))
 		return
 	}
 	if reason != nil && meansNoAnswer(reason) && !d.blamesDialer() {
-		switch {
-		case reason.Class == rules.DNS:
-			values["unresolved"] = "yes"
-		case reason.Owner == "self":
+		if reason.Class != rules.DNS {
+			values["resolves"] = "yes"
+		}
+		if reason.Owner == "self" {
 			values["no-route"] = "yes"
 		}
 		d.replace(d.recipeSteps("recipe-reach-hosted-server", values))
@@ -80,11 +84,17 @@ func (d *draft) hostedCertificateSteps(line string, values map[string]string) []
 		return nil
 	}
 
-	if d.hasNode(func(n diagnosis.Node) bool { return n.Kind == diagnosis.Router }) {
-		values["is-router"] = "yes"
-	}
 	value := func(name string) string { return values[name] }
 	return d.set.Steps(recipe.Steps.Get(), value, rules.LineContext{Text: line})
+}
+
+// rejectsCertificate reports whether an error, which may be nil, is about a certificate. One that is not valid yet shows
+// the reader's own clock to be wrong.
+func rejectsCertificate(r *rules.Reason) bool {
+	if r == nil || r.Owner == "clock" {
+		return false
+	}
+	return r.Class == rules.Trust || r.Owner == "pki"
 }
 
 // meansNoAnswer reports whether an error says only that a server was not found, or did not answer. A failing resolver
