@@ -19,7 +19,7 @@ type adaptation struct {
 	command string // "" if the script cannot be run there
 	needed  bool   // the step applies there
 	notes   []string
-	aside   string // the note of a form that has no command
+	aside   string  // the note of a form that has no command
 	write   *string // nil if the lines to write stay the same
 	expect  string
 }

@@ -219,8 +219,8 @@ func (n *Network) ServicesBehind(routers []string, from, to time.Time) (services
 }
 
 // ServerAccepted reports whether a backend server at which the dials of some services failed in a period accepted
-// connections in the last quarter of that period, for any service. workingHost is the first by name of the hosts without
-// such failures whose connections it accepted, or "".
+// connections in the last quarter of that period, for any service. workingHost is the first by name of the hosts
+// without such failures whose connections it accepted, or "".
 func (n *Network) ServerAccepted(services []string, from, to time.Time) (fromAny bool, workingHost string) {
 	failing := map[server]bool{}
 	for _, service := range services {

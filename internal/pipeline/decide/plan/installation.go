@@ -203,11 +203,8 @@ func commandsOnHost(st diagnosis.Step, all []diagnosis.Step) string {
 func (a *stepAdapter) targetInstallation(
 	command string, on diagnosis.RunOn, about []string,
 ) (rules.DetectedInstallation, string) {
-	kind, onlyAffected := a.detector.StepTargetKind(command, on.String())
+	kind, onlyAffected := a.targetKind(command, on)
 	named, _ := a.detector.StepTargetKind(command, "")
-	if on.Place == "" && kind == "" && strings.HasPrefix(command, changeActions) {
-		onlyAffected = true
-	}
 
 	var meant []diagnosis.Node
 	for _, n := range a.nodes {
@@ -249,6 +246,14 @@ func (a *stepAdapter) targetInstallation(
 		return a.given.All, ""
 	}
 	return rules.DetectedInstallation{}, ""
+}
+
+// targetKind returns the kind of node that a step acts on, and whether it acts only on the affected one. A change that
+// is left to the reader does, unless the step names a place.
+func (a *stepAdapter) targetKind(command string, on diagnosis.RunOn) (kind diagnosis.Kind, onlyAffected bool) {
+	kind, onlyAffected = a.detector.StepTargetKind(command, on.String())
+	isUnplacedChange := on.Place == "" && kind == "" && strings.HasPrefix(command, changeActions)
+	return kind, onlyAffected || isUnplacedChange
 }
 
 // installationByHostname returns the installation that the name of a step's only host shows, unless the user gave one.
