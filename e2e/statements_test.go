@@ -290,6 +290,44 @@ func TestStatements_FailedReloadBeforeFailedStart(t *testing.T) {
 	})
 }
 
+func TestStatements_KillAfterFullDisk(t *testing.T) {
+	t.Parallel()
+	restartsAt := func(second int) draftLogs {
+		return draftLogs{"hub": draftLog{}.controllerStarts(sixAM, "hub").every(sixAM+60, tenAM+900, 20, "info", "nothing to do").
+			every(sevenAM, sevenAM+300, 60, "error", "unhandled error returned to REST API",
+				"error", "write /data/bbolt.db: no space left on device").
+			controllerStarts(second, "hub")}
+	}
+
+	checkRefutations(t, []refutation{
+		{"during the errors", restartsAt(sevenAM + 305), "disk was full", "2 earlier incidents"},
+		{"hours later", restartsAt(tenAM + 5), "2 earlier incidents.*without logging a shutdown", ""},
+	})
+}
+
+func TestStatements_OneOfTwoControllersIsRepaired(t *testing.T) {
+	t.Parallel()
+	const expired = "x509: certificate has expired or is not yet valid: current time 2026-04-02T07:00:00Z is after " +
+		"2026-04-02T06:59:00Z"
+	rejects := func(id string, until int) draftLog {
+		return draftLog{}.controllerStarts(sixAM, id).idle(sixAM, nineAM).
+			every(sevenAM, until, 120, "error", "error verifying client certificate via static trust anchor pool, trying other pools",
+				"error", expired).
+			every(sevenAM+10, until, 60, "error", "connection handler error for [tls:192.0.2.31:42710] ("+expired+")")
+	}
+	restarted := func(l draftLog) draftLog {
+		return l.at(eightAM, "info", "shutting down ziti-controller").
+			at(eightAM+5, "info", "starting ziti-controller", "nodeId", "one", "version", "v1.6.8")
+	}
+
+	checkRefutations(t, []refutation{
+		{"only the other still fails", draftLogs{"one": restarted(rejects("one", eightAM-30)), "two": rejects("two", nineAM)},
+			"ongoing", "did not help"},
+		{"both still fail", draftLogs{"one": restarted(rejects("one", nineAM)), "two": rejects("two", nineAM)},
+			"did not help", ""},
+	})
+}
+
 func TestStatements_ReloadNamesTheChangedFile(t *testing.T) {
 	t.Parallel()
 	reloads := func(event string) draftLogs {
@@ -315,6 +353,9 @@ func TestStatements_ResolverStartsAgain(t *testing.T) {
 	checkRefutations(t, []refutation{
 		{"it listens", draftLogs{"er1": failed.at(sevenAM+7, "info", "dns server running at 127.0.0.1:53")},
 			"dns server running at 127.0.0.1:53 ← the recovery", "no proof"},
+		{"it then fails its test", draftLogs{"er1": failed.at(sevenAM+7, "info", "dns server running at 127.0.0.1:53").
+			at(sevenAM+8, "error", "system resolver test failed: failed to resolve ziti-tunnel.resolver.test: no such host")},
+			"resolver", "← the recovery|Nothing is left"},
 		{"only the start is logged", draftLogs{"er1": failed}, "no proof", "Nothing is left"},
 	})
 }
@@ -347,6 +388,9 @@ func TestStatements_HalfRepairs(t *testing.T) {
 		{"the only later dial may yet time out",
 			draftLogs{"gw": hosts(rejected.idle(eightAM, nineAM), nineAM, nineAM+1, "INFO", works).idle(nineAM+40, nineAM+41)},
 			"git", "succeeded|Nothing is left"},
+		{"the last dial fails again", draftLogs{"gw": hosts(hosts(rejected, eightAM+60, nineAM, "INFO", works).idle(nineAM, tenAM+900),
+			tenAM-900, tenAM-899, "ERROR", "failed to compute destination port: requested port '22' is not in allowedPortRanges")},
+			"failed again|ongoing", "Nothing is left|No repair is needed"},
 		{"another port always worked", draftLogs{"gw": hosts(rejected, sevenAM+60, tenAM, "INFO", works)}, "git", "succeeded|Nothing is left"},
 		{"one of two routers returns", draftLogs{"er1": repaired, "er2": loops("er2", sevenAM+100)}, "er2 (is|was) in a restart loop", "Nothing is left"},
 	})

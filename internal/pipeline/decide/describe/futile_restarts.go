@@ -72,6 +72,13 @@ func errorOutlasts(c *finding.Linked, n *nodes.Node, l *process.Lifetime) bool {
 	exit := n.Lifetimes[slices.Index(n.Lifetimes, l)-1].Ended.At
 	up := l.From.Add(event.Nearby / 2)
 
+	isOwn := func(m *event.Match) bool { return m.Node == n.Name && m.Level >= event.LevelWarning }
+	if n.IsController() && slices.ContainsFunc(lines, isOwn) { // another controller may still need the same repair
+		lines = slices.DeleteFunc(slices.Clone(lines), func(m *event.Match) bool {
+			return m.Node != n.Name && c.Scope.Node(m.Node).Kind == diagnosis.Controller
+		})
+	}
+
 	var before, after *event.Match // the nearest of each, so that few lines are read
 	for _, m := range lines {
 		if m.Level < event.LevelWarning {

@@ -15,6 +15,7 @@ import (
 	"zlog/internal/model/health"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/raftlog"
+	"zlog/internal/model/status"
 	"zlog/internal/pipeline/decide/finding"
 )
 
@@ -58,6 +59,23 @@ func proveRecovery(d *diagnosis.Diagnosis, c *finding.Linked) {
 
 // isBareStart reports whether a line with an effect shows only that a process started, in its words or systemd's.
 func isBareStart(e effect.Effect) bool { return effect.IsStartup(e) || e == effect.ServiceStarted }
+
+// noteRelapse says so if the last dial to a service of a resolved incident failed. Too few may have failed again to be
+// an incident of their own.
+func noteRelapse(d *diagnosis.Diagnosis, c *finding.Linked) {
+	if d.Status != diagnosis.Resolved || c.Incident == nil || c.Origin != nil {
+		return
+	}
+
+	for _, t := range failedServices(d) {
+		state := status.Of(c.Scope.History, status.Service{Name: t.Service}, d.Until.Add(event.Nearby))
+		if state.Condition == status.Failing {
+			addAside(d, "The last dial to "+t.Service+" failed again, at "+event.TimeOfDay(state.Line.LastAt)+".")
+			d.HasRelapsed = true
+			return
+		}
+	}
+}
 
 // citeSuccess states a success whose text was not kept. Its position goes into the reasoning, because redaction does
 // not find the name of a file in a sentence.
@@ -109,6 +127,12 @@ func laterSuccess(d *diagnosis.Diagnosis, c *finding.Linked) (first *event.Match
 		if isProof && (first == nil || m.At.Before(first.At)) {
 			first = m
 		}
+	}
+
+	// A resolver listens again, and then fails its self-test.
+	beginsLater := func(f *finding.Failure) bool { return f.Start.After(first.At) }
+	if first == nil || slices.ContainsFunc(c.Incident.Members, beginsLater) {
+		return nil
 	}
 	return first
 }
