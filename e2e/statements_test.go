@@ -290,6 +290,16 @@ func TestStatements_FailedReloadBeforeFailedStart(t *testing.T) {
 	})
 }
 
+func TestStatements_ExitAfterTheQuotedError(t *testing.T) {
+	t.Parallel()
+	const denied = "open /var/lib/ziti-controller/raft/raft.db: permission denied"
+	log := draftLog{}.at(sevenAM, "info", "starting ziti-controller", "nodeId", "hub", "version", "v2.0.3").
+		at(sevenAM, "error", "failed to initialize raft bolt storage", "error", denied).
+		at(sevenAM, "panic", "error starting raft", "error", denied)
+
+	checkRefutations(t, []refutation{{"it stays down", draftLogs{"hub": log}, "exited with a fatal error|the process exits", ""}})
+}
+
 func TestStatements_KillAfterFullDisk(t *testing.T) {
 	t.Parallel()
 	restartsAt := func(second int) draftLogs {
