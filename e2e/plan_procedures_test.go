@@ -110,6 +110,16 @@ func insertBelowItsStep(labels []string, label string) []string {
 	return slices.Insert(labels, at, label)
 }
 
+// isPartOfOtherAlternative reports whether a label is that of a part of an alternative, such as 2b.1, in a choice that
+// recommends another. Markdown may omit it.
+func isPartOfOtherAlternative(plan []diagnosis.Step, label string) bool {
+	alternative, _, isPart := strings.Cut(label, ".")
+	return isPart && slices.ContainsFunc(plan, func(st diagnosis.Step) bool {
+		isSibling := st.Number != alternative && st.Number[:len(st.Number)-1] == alternative[:len(alternative)-1]
+		return isSibling && strings.Contains(st.Do, "(recommended)")
+	})
+}
+
 // checkNumbers requires the numbers of a plan in the full views, and those outside long procedures in the brief one.
 func checkNumbers(t *testing.T, plan []diagnosis.Step, brief, verbose, markdown string) {
 	t.Helper()
@@ -134,7 +144,10 @@ func checkNumbers(t *testing.T, plan []diagnosis.Step, brief, verbose, markdown 
 
 	_, list, _ := strings.Cut(markdown, "### Next steps")
 	got := stepLabels(markdownMargin.FindAllStringSubmatch(list, -1))
-	if len(got) < len(want) || !slices.Equal(got[:len(want)], want) {
+	inTicket := slices.DeleteFunc(slices.Clone(want), func(label string) bool {
+		return isPartOfOtherAlternative(plan, label) && !slices.Contains(got, label)
+	})
+	if len(got) < len(inTicket) || !slices.Equal(got[:len(inTicket)], inTicket) {
 		t.Errorf("the Markdown has the steps %v, and the JSON %v", got, want)
 	}
 

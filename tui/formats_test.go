@@ -56,8 +56,9 @@ func TestFormats_ShowTheAssembledContent(t *testing.T) {
 				t.Fatal(err)
 			}
 
-			answer, appendices := assembledAnswer(outcome.Result), assembledAppendices(outcome.Result)
+			appendices := assembledAppendices(outcome.Result)
 			for format, out := range renderFormats(t, outcome.Result) {
+				answer := assembledAnswer(outcome.Result, format)
 				wants := slices.Clone(answer)
 				if !strings.Contains(out, "shortened to fit into a comment") {
 					wants = append(wants, appendices...)
@@ -89,7 +90,7 @@ func TestFormats_ShowTheAssembledContent(t *testing.T) {
 }
 
 // assembledAnswer returns the notes on r, and the explanation, evidence and sections of its leading finding.
-func assembledAnswer(r *diagnosis.Result) []string {
+func assembledAnswer(r *diagnosis.Result, format string) []string {
 	a, cite := summary.ForResult(r), summary.NewCiter(r)
 	texts := slices.Concat([]string{a.Headline}, a.Alerts, a.Notes, a.Details, a.Limitations)
 	if len(summary.Findings(r)) == 0 {
@@ -102,7 +103,12 @@ func assembledAnswer(r *diagnosis.Result) []string {
 			texts = append(texts, q.Location, q.Phrase)
 		}
 	}
-	for _, s := range slices.Concat(summary.Actions(d), summary.Causes(d), cite.Reasoning(d), summary.Background(d)) {
+
+	plan := summary.Actions(d)
+	if format == "Markdown" {
+		plan = summary.ForFinding(r, d).RecommendedPlan("which the HTML report and `zlog --verbose` list")
+	}
+	for _, s := range slices.Concat(plan, summary.Causes(d), cite.Reasoning(d), summary.Background(d)) {
 		for _, item := range s.Items {
 			texts = append(texts, item.Label+item.Text, item.Warning, item.Check)
 		}
