@@ -300,6 +300,22 @@ func TestStatements_ExitAfterTheQuotedError(t *testing.T) {
 	checkRefutations(t, []refutation{{"it stays down", draftLogs{"hub": log}, "exited with a fatal error|the process exits", ""}})
 }
 
+func TestStatements_CloneIsTurnedOff(t *testing.T) {
+	t.Parallel()
+	log := draftLog{}.controllerStarts(sixAM, "hub").every(sixAM, tenAM, 120, "info", "nothing to do")
+	for turn := range 20 {
+		from := sevenAM + turn*60
+		rejected := fmt.Sprintf("connection handler error for [tls:192.0.2.%d:40000] "+
+			"(router already connected id: er1, name: er1)", 1+turn%2)
+		log = log.at(from, "warning", "router already connected, but churn threshold met. replacing connection", "routerId", "er1").
+			at(from, "info", "accepted new router connection", "routerId", "er1").
+			every(from+5, from+60, 5, "error", "router already connected and churn threshold not met", "routerId", "er1").
+			every(from+5, from+60, 5, "error", rejected)
+	}
+
+	checkRefutations(t, []refutation{{"the other stays connected", draftLogs{"hub": log}, "Two hosts used", "ongoing"}})
+}
+
 func TestStatements_KillAfterFullDisk(t *testing.T) {
 	t.Parallel()
 	restartsAt := func(second int) draftLogs {

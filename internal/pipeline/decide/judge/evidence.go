@@ -163,9 +163,13 @@ func (j *judge) dateLastFailures(c *finding.Judged) {
 }
 
 // releaseOutlasting moves a lost connection from c.Supporting to c.Outlasting, if it is still down long after the
-// failed attempts of c have stopped. Silence ends such a rule, but the attempts also stop when the peer is turned off.
+// rejected handshakes of c have stopped. Silence ends such a rule, but they also stop when the peer is turned off.
+// This is only for certificates. If a router's clone is rejected, for example, turning it off is the repair.
 func (j *judge) releaseOutlasting(c *finding.Judged) {
-	if c.Rule.Retried == nil || c.Transient || len(c.Recoveries) > 0 {
+	if c.Rule.Layer != diagnosis.TrustLayer || c.Rule.Retried == nil {
+		return
+	}
+	if c.Transient || len(c.Recoveries) > 0 {
 		return
 	}
 
