@@ -88,8 +88,8 @@ func (d *draft) hostedCertificateSteps(line string, values map[string]string) []
 	return d.set.Steps(recipe.Steps.Get(), value, rules.LineContext{Text: line})
 }
 
-// rejectsCertificate reports whether an error, which may be nil, is about a certificate. One that is not valid yet shows
-// the reader's own clock to be wrong.
+// rejectsCertificate reports whether an error, which may be nil, is about a certificate. One that is not valid yet
+// shows the reader's own clock to be wrong.
 func rejectsCertificate(r *rules.Reason) bool {
 	if r == nil || r.Owner == "clock" {
 		return false
