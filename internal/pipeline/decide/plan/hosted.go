@@ -39,7 +39,8 @@ func (d *draft) leaveToOperator() {
 	}
 
 	if isAboutCertificate {
-		d.replace(d.hostedCertificateSteps(line, values))
+		value := func(name string) string { return values[name] }
+		d.replace(d.recipeStepsForLine("recipe-hosted-certificate", value, line))
 		return
 	}
 	if reason != nil && meansNoAnswer(reason) && !d.blamesDialer() {
@@ -75,17 +76,6 @@ func (d *draft) lineOfFailedRequest() string {
 		}
 	}
 	return ""
-}
-
-// hostedCertificateSteps returns the plan for a line in which a hosted server is rejected, or rejects its peer.
-func (d *draft) hostedCertificateSteps(line string, values map[string]string) []diagnosis.Step {
-	recipe := d.set.Recipe("recipe-hosted-certificate")
-	if recipe == nil {
-		return nil
-	}
-
-	value := func(name string) string { return values[name] }
-	return d.set.Steps(recipe.Steps.Get(), value, rules.LineContext{Text: line})
 }
 
 // rejectsCertificate reports whether an error, which may be nil, is about a certificate. One that is not valid yet
