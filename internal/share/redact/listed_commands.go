@@ -87,12 +87,16 @@ func listsAsCommands(s string) string {
 	return string(commands)
 }
 
+// shellScriptPattern matches a command that ends where its script begins, such as "/bin/bash -ec ". A script that is
+// run by its name, as in "login.sh -c", takes ordinary arguments.
+var shellScriptPattern = newLazyRegexp(`(?:^|[ /])(?:ba|da|a|z)?sh (?:-[a-z]+ )*-[a-z]*c[a-z]* $`)
+
 // continueList is continueCommand for a list with one word on each line, in YAML or as kubectl describes a container.
 // It reports whether line is part of one.
 func (s *Stream) continueList(line string) (earlier string, isListed bool) {
 	item, isItem := cutBlockItem(line)
 	isDescribedItem := s.describedIndent != "" && strings.HasPrefix(line, s.describedIndent)
-	isScriptLine := isDescribedItem && strings.Contains(item, " ") && strings.Contains(s.listed, "sh -") // bash -c
+	isScriptLine := isDescribedItem && strings.Contains(item, " ") && shellScriptPattern.get().MatchString(s.listed)
 
 	switch {
 	case isDescribedItem && s.listed != "" && !isScriptLine:

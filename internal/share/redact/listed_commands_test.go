@@ -18,6 +18,7 @@ func TestListedCommands_LoseOnlyTheirSecret(t *testing.T) {
 		"another list":        "args:\n- edge\n- login\n- -p\nports:\n- 1280",
 		"a described pod":     "  Command:\n    ziti\n  Args:\n    edge\n    login\n    -p\n    plumtart\n  State: Running",
 		"a described script":  "  Command:\n    bash\n    -c\n  Args:\n    ziti edge login -p plumtart\n    mkdir -p /var/lib/ziti",
+		"a described wrapper": "  Command:\n    /bin/login.sh\n  Args:\n    -u\n    Default Admin\n    --password\n    plumtart",
 		"after a description": "  Args:\n    edge\n    login\n    -p\n  Ports:\n    1280\n\n    x",
 		"a prompt":            "Enter password [admin]: plumtart",
 		"an attached flag":    `args: ["edge", "login", "-pplumtart"]`,
