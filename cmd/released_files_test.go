@@ -22,7 +22,7 @@ const (
 // releases lists the directories in releasedDir, oldest first.
 var releases = []string{
 	"6ede854", "a5a221d", "009a0f0", "626725d", "3364786d", "98978c18", "7054b2b4", "b396166f", "21902167",
-	"e4798f0f", "8fa769c3", "45e11a0e", "cc5a17f7", "335ad989",
+	"e4798f0f", "8fa769c3", "45e11a0e", "cc5a17f7", "335ad989", "2e4e7568",
 }
 
 // forEachRelease runs a subtest with a temporary copy of the files that each release wrote.
