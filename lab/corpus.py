@@ -1,6 +1,7 @@
 """Find cases and run zlog on them, for the scripts that change a case's logs and compare the answers."""
 
 import argparse
+import gzip
 import json
 import os
 import pathlib
@@ -11,6 +12,7 @@ import tempfile
 
 RECORDINGS = pathlib.Path(__file__).resolve().parent / "recordings"
 CONTROLLERS, TUNNELERS = RECORDINGS / "controllers.tar.xz", RECORDINGS / "tunnelers.tar.xz"
+NOT_INPUT = {"case.yaml", "case.md", "expect.json", "truth.txt", "truth.json", "README.md", "answer.golden"}
 
 
 def new_parser(description: str) -> argparse.ArgumentParser:
@@ -41,6 +43,30 @@ def unpack(corpus: pathlib.Path, scratch: pathlib.Path) -> pathlib.Path:
     directory = pathlib.Path(tempfile.mkdtemp(dir=scratch, prefix="."), corpus.name.partition(".")[0])
     shutil.unpack_archive(corpus, directory)
     return directory
+
+
+def inputs(case: pathlib.Path) -> list[pathlib.Path]:
+    return [file for file in sorted(case.iterdir()) if file.is_file() and file.name not in NOT_INPUT]
+
+
+def read_inputs(case: pathlib.Path) -> dict[str, bytes]:
+    """Return the content of a case's inputs by name, as gunzip would leave them."""
+    files = {file.name: file.read_bytes() for file in inputs(case)}
+    for name in list(files):
+        if name.endswith(".gz") and (plain := name.removesuffix(".gz")) not in files:
+            files[plain] = gzip.decompress(files.pop(name))
+    return dict(sorted(files.items()))
+
+
+def decode(content: bytes) -> str:
+    """Return the text of a log, with Unix line endings."""
+    return content.decode(errors="replace").replace("\r\n", "\n").replace("\r", "\n")
+
+
+def write_files(directory: pathlib.Path, files: dict[str, bytes]) -> None:
+    directory.mkdir(parents=True, exist_ok=True)
+    for name, content in files.items():
+        (directory / name).write_bytes(content)
 
 
 def sample(cases: list, options: argparse.Namespace) -> list:
