@@ -1,0 +1,1 @@
+"""The modules of who-is-back."""
