@@ -201,7 +201,7 @@ exits-for-outage:
 same-handshake:
   logs:
     ctrl1: [07:00 controller-starts ctrl1, 08:10..09:20/50s controller-rejected-as-expired, 09:00..09:20/20s handshake-fails remote_error:_tls:_bad_certificate]
-    er1: [09:00..09:20/20s control-error edge tls:_failed_to_verify_certificate:_x509:_certificate_has_expired_or_is_not_yet_valid]
+    er1: [07:00 router-starts er1, 09:00..09:20/20s control-error edge tls:_failed_to_verify_certificate:_x509:_certificate_has_expired_or_is_not_yet_valid]
   with: [cert-remote-expired ongoing 08:10-, '> router-cannot-reach-controller ongoing 09:00-']
   without: [cert-remote-expired ongoing 08:10-, router-cannot-reach-controller ongoing 09:00-]
 
@@ -211,6 +211,38 @@ cannot-come-back:
     er1: [10:00 router-starts-alone er1 9, 10:00:01..10:05/20s router-dials-alone er1 dial_tcp:_lookup_ctrl1.test:_no_such_host]
   with: [router-cannot-reach-controller ongoing 09:00-, '> dial-router-disconnected ongoing 09:00-']
   without: [router-cannot-reach-controller ongoing 10:00:01-, dial-router-disconnected ongoing 09:00-]
+
+# The router's log is that of its last container, and the controller sees it return.
+cannot-come-back/repaired:
+  logs:
+    ctrl1: [07:00 controller-starts ctrl1, 07:00 router-accepted er1, 07:01..11:00 controller-runs, 09:00 router-disconnected er1, 10:05 router-accepted er1]
+    er1:
+      - 10:00 router-boots er1 v1.6.8
+      - 10:00:01..10:00:29/4s router-dials ctrl1.test x509:_certificate_signed_by_unknown_authority
+      - 10:00:30 router-gives-up
+  with:
+    - router-cannot-reach-controller over 09:00-10:05
+    - '> router-side-no-controller-at-start over 10:00:30-10:05'
+    - '> dial-router-disconnected over 09:00-10:05'
+  without:
+    - router-cannot-reach-controller ongoing 10:00:01-
+    - dial-router-disconnected over 09:00-10:05
+    - '> router-side-no-controller-at-start ongoing 10:00:30-'
+
+error-opens-log:
+  logs:
+    anna: [07:00 tunneler-starts anna er1, 09:00..10:20 edge-fails er1 -103/certificate_verify_failed]
+    ctrl1: [07:00 controller-starts ctrl1, 07:00 router-accepted er1, 07:01..10:20 controller-runs]
+    er2: [10:00..10:20/30s link-fails er1 x509:_certificate_has_expired_or_is_not_yet_valid]
+  with: [link-dial-fails ongoing 09:00-, '> client-edge-router-unreachable ongoing 09:00-']
+  without: [client-edge-router-unreachable ongoing 09:00-, link-dial-fails ongoing 10:00-]
+
+cause-opens-log:
+  logs:
+    anna: [07:00 tunneler-starts anna er1, 09:00..10:20 dial-unanswered wiki]
+    gateway: [10:00..10:20 bind-rejected wiki]
+  with: [host-cannot-offer-service ongoing 09:00-, '> client-dial-no-answer ongoing 09:00-']
+  without: [client-dial-no-answer ongoing 09:00-, host-cannot-offer-service ongoing 10:00-]
 
 just-stopped:
   logs:

@@ -32,6 +32,10 @@ starts-as-member: |
 starts-as-voter: |
   {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}
   {"level":"info","msg":"initial configuration","index":5,"servers":"[[{Suffrage:Voter ID:ctrl1 Address:tls:ctrl1.test:6262} {Suffrage:Voter ID:ctrl2 Address:tls:ctrl2.test:6262}]]"}
+starts-in-three: |
+  {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}
+  {"level":"info","msg":"initial configuration","index":5,"servers":"[[{Suffrage:Voter ID:ctrl1 Address:tls:ctrl1.test:6262} {Suffrage:Voter ID:ctrl2 Address:tls:ctrl2.test:6262} {Suffrage:Voter ID:ctrl3 Address:tls:ctrl3.test:6262}]]"}
+asks-in-vain: '{"level":"error","msg":"failed to make requestVote RPC","target":{"Suffrage":0,"ID":"$1","Address":"tls:$1.test:6262"},"error":"error dialing peer tls:$1.test:6262: dial tcp 192.0.2.4:6262: i/o timeout"}'
 starts-alone: |
   {"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}
   {"level":"info","msg":"initial configuration","index":1,"servers":"[[{Suffrage:Voter ID:$1 Address:tls:$1.test:6262}]]"}
@@ -138,6 +142,7 @@ router-starts-alone: '$TIME $1 ziti[$2]: {"level":"info","msg":"starting ziti ro
 router-dials-alone: '$TIME $1 ziti[9]: {"level":"error","endpoint":"tls:ctrl1.test:6262","msg":"unable to connect controller","error":"error connecting ctrl ($2)","time":"$TIME"}'
 router-reaches-alone: '$TIME $1 ziti[8]: {"level":"info","msg":"successfully connected to controller","time":"$TIME"}'
 entrypoint-finds-config: '$TIME INFO: config file exists in /ziti-router/config.yml'
+router-gives-up: '{"level":"fatal","msg":"unable to connect to any controllers before timeout"}'
 router-loads-endpoints: '{"level":"info","msg":"loading controller endpoints from [$1/endpoints.yml]"}'
 router-boots: '{"level":"info","msg":"starting ziti router","routerId":"$1","version":"$2"}'
 router-reaches: '{"level":"info","msg":"successfully connected to controller","endpoint":"tls:$1:6262"}'

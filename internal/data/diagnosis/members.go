@@ -21,6 +21,8 @@ type Member struct {
 	Suffrage Suffrage    `json:"suffrage"`
 	State    MemberState `json:"state"`
 	Since    Time        `json:"since,omitzero"`
+	// SinceAtLeast is set if the member was already missing when the log that misses it begins.
+	SinceAtLeast bool `json:"since_at_least,omitempty"`
 	// LastSeen is the last sign of life, if nothing proves State at the time of the table.
 	LastSeen      Time   `json:"last_seen,omitzero"`
 	Logged        bool   `json:"logged"`         // its own log was provided

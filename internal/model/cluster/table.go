@@ -20,7 +20,8 @@ func (s *Snapshot) Table() *diagnosis.MemberTable {
 	for _, st := range s.Members {
 		row := diagnosis.Member{
 			Name: st.Name, Address: st.Address, Suffrage: st.Suffrage, State: st.State, Logged: st.HasLog,
-			Since: diagnosis.Time{Time: st.Since}, LastSeen: diagnosis.Time{Time: st.LastSeen},
+			Since: diagnosis.Time{Time: st.Since}, SinceAtLeast: st.WasAwayAlready(),
+			LastSeen:   diagnosis.Time{Time: st.LastSeen},
 			Leaderless: st.Leaderless, Uninitialized: st.Uninitialized, NewAddress: st.NewAddress,
 			CrashLoop: st.CrashLoopAt(s.At), MayBeLogged: !st.HasLog && st.member.isUnmatched,
 		}

@@ -74,9 +74,20 @@ var awayPhrases = map[diagnosis.MemberState]string{
 	diagnosis.MemberSilent:   "unreachable since ",
 }
 
+// openAwayPhrases describe the states that other logs can show, if they began at a time or earlier.
+var openAwayPhrases = map[diagnosis.MemberState]string{
+	diagnosis.MemberCrashed:  "down since at least ",
+	diagnosis.MemberStalled:  "hung since at least ",
+	diagnosis.MemberRefusing: "refusing connections since at least ",
+	diagnosis.MemberSilent:   "unreachable since at least ",
+}
+
 func (c Clock) describeMember(t *diagnosis.MemberTable, m *diagnosis.Member) string {
 	if loop := m.CrashLoop; loop != nil && m.State == diagnosis.MemberCrashed {
 		return "in a crash loop since " + c.At(loop.Since) + " (" + textutil.Thousands(loop.Count) + " crashes)"
+	}
+	if m.SinceAtLeast {
+		return openAwayPhrases[m.State] + c.At(m.Since)
 	}
 	if m.State.IsAway() {
 		return awayPhrases[m.State] + c.At(m.Since)

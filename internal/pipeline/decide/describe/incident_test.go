@@ -19,7 +19,7 @@ func TestIncidentDuration(t *testing.T) {
 			Edges: []finding.Edge{{Class: rules.Refused, Line: &event.Match{LastAt: minute(lastRefusal)}}},
 		}}
 		inc.From, inc.Until = stamp(0), stamp(recovery)
-		return incidentDuration(inc)
+		return incidentDuration(inc, false)
 	}
 	check(t, []row{
 		{"the next attempt succeeds", lasted(6.9, 7.1), "about 7m"},
@@ -36,7 +36,7 @@ func TestIncidentDuration_AnotherErrorFollows(t *testing.T) {
 		}
 		inc := &finding.Incident{Fault: &finding.Fault{Edges: edges[:1]}, Members: []*finding.Failure{{}}}
 		inc.From, inc.Until, inc.Lead().Edges = stamp(0), stamp(6), edges
-		return incidentDuration(inc)
+		return incidentDuration(inc, false)
 	}
 	check(t, []row{
 		{"with a cause of its own", lasted(rules.DNS), "at least 2m"},

@@ -61,6 +61,8 @@ func markLosses(d *diagnosis.Diagnosis, t *cluster.Trouble) {
 	for _, st := range t.Members {
 		switch {
 		case !st.State.IsAway() || st.Line == nil:
+		case st.WasAwayAlready():
+			mark(st.Line, st.Name+" is already missing")
 		case t.Witness != nil && t.Removed == nil && st == t.LastLost():
 			mark(st.Line, "quorum is lost")
 		default:
@@ -146,14 +148,14 @@ func describeMissing(members []*cluster.Status, past bool) string {
 	return textutil.And(clauses)
 }
 
-// lossClauses say how members were lost, given their names and the time.
+// lossClauses say how members were lost, given their names and the time with its preposition.
 var lossClauses = map[diagnosis.MemberState]string{
-	diagnosis.MemberStopped:  "%s shut down at %s",
-	diagnosis.MemberCrashed:  "%s exited without a clean shutdown at %s",
-	diagnosis.MemberExited:   "%s exited to load a Raft snapshot at %s",
-	diagnosis.MemberStalled:  "%s hung at %s",
-	diagnosis.MemberRefusing: "%s began to refuse connections at %s",
-	diagnosis.MemberSilent:   "%s became unreachable at %s",
+	diagnosis.MemberStopped:  "%s shut down %s",
+	diagnosis.MemberCrashed:  "%s exited without a clean shutdown %s",
+	diagnosis.MemberExited:   "%s exited to load a Raft snapshot %s",
+	diagnosis.MemberStalled:  "%s hung %s",
+	diagnosis.MemberRefusing: "%s began to refuse connections %s",
+	diagnosis.MemberSilent:   "%s became unreachable %s",
 }
 
 // describeLosses tells how each member was lost, in order. Those that went in the same second share a clause.
@@ -172,7 +174,11 @@ func describeLosses(t *cluster.Trouble, logsBegin time.Time, past bool) string {
 		}
 
 		names := listNames(slices.Sorted(slices.Values(cluster.Names(lost[:n]))))
-		clause := fmt.Sprintf(lossClauses[first.State], names, lost[n-1].Since.UTC().Format(time.RFC3339))
+		preposition := "at "
+		if first.WasAwayAlready() {
+			preposition = "by "
+		}
+		clause := fmt.Sprintf(lossClauses[first.State], names, preposition+lost[n-1].Since.UTC().Format(time.RFC3339))
 		wasSeen := slices.ContainsFunc(lost[:n], (*cluster.Status).WasSeen)
 		switch loop := first.CrashLoopAt(at); {
 		case loop != nil:
@@ -180,7 +186,7 @@ func describeLosses(t *cluster.Trouble, logsBegin time.Time, past bool) string {
 				names, textutil.Thousands(loop.Count), loop.Since.UTC().Format(time.RFC3339))
 		case first.Since.Sub(logsBegin) <= raftlog.MaxDetectionTime && !wasSeen:
 			clause = fmt.Sprintf("%s %s already missing when the logs begin", names, be(n, true))
-		case first.LogBeginsLater(): // it may have logged anything meanwhile
+		case first.LogBeginsLater(), first.WasAwayAlready(): // it may have logged anything meanwhile
 		case first.State == diagnosis.MemberSilent && first.HasLog && !first.LastSeen.IsZero():
 			clause += textutil.Plural(n, ", and has logged nothing since", ", and have logged nothing since")
 		}
@@ -216,7 +222,7 @@ func joinClauses(clauses []string) string {
 
 // wereLostAlike reports whether one sentence can tell the loss of two members, as of the time at.
 func wereLostAlike(a, b *cluster.Status, at time.Time) bool {
-	if a.State != b.State || a.HasLog != b.HasLog {
+	if a.State != b.State || a.HasLog != b.HasLog || a.WasAwayAlready() != b.WasAwayAlready() {
 		return false
 	}
 	if a.CrashLoopAt(at) != nil || b.CrashLoopAt(at) != nil {

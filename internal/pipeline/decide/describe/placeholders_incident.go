@@ -29,7 +29,7 @@ var incidentPlaceholders = fill.Table[*finding.Linked]{
 		{Name: "error", Says: "The underlying error",
 			Value: func(c *finding.Linked) string { return cmp.Or(c.Incident.Lead().Reason, &rules.Reason{}).Summary }},
 		{Name: "duration", Says: "How long the cause lasted, once the incident has ended",
-			Value: func(c *finding.Linked) string { return incidentDuration(c.Incident) }},
+			Value: func(c *finding.Linked) string { return incidentDuration(c.Incident, c.PredatesLogs()) }},
 	},
 }
 

@@ -130,10 +130,14 @@ func journalStart(c *finding.Linked) string {
 }
 
 func findingDuration(c *finding.Linked) string {
+	length := c.Scope.Value("duration", c.Best)
 	if c.Until.After(c.From.Time) {
-		return textutil.Duration(c.Until.Sub(c.From.Time))
+		length = textutil.Duration(c.Until.Sub(c.From.Time))
 	}
-	return c.Scope.Value("duration", c.Best)
+	if length != "" && c.PredatesLogs() {
+		return "at least " + length
+	}
+	return length
 }
 
 func dialedServices(c *finding.Linked) string {

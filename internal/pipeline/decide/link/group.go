@@ -48,7 +48,7 @@ func newGroup(members ...*finding.Failure) *group {
 			return false
 		}
 		mayShowLate := f.Own || f.OnDemand || f.Layer.Depth() <= diagnosis.RaftLayer.Depth()
-		return f.Start.Sub(onset) <= lag || mayShowLate || f.Displaced
+		return f.Start.Sub(onset) <= lag || mayShowLate || f.Displaced || beganUnseen(f, members)
 	})
 	lead := members[max(i, 0)]
 	if i := slices.IndexFunc(members, func(f *finding.Failure) bool { return saysWhy(f, lead) }); i >= 0 {

@@ -68,7 +68,9 @@ func areEndsOfHandshakes(dialer, listener *finding.Failure) bool {
 		return false
 	}
 
-	attempts := health.Attempts(dialer.Refusals)
+	// The listener's log can have only the attempts since it began.
+	begin, _ := listener.Of.Scope.Span(listener.Observers.Names()[0])
+	attempts := generic.Filter(health.Attempts(dialer.Refusals), func(at time.Time) bool { return !at.Before(begin) })
 	alerts := paceOf(listener.Alerts)
 	if len(attempts) == 0 || coversByChance(alerts, attempts) {
 		return false

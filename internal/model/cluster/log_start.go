@@ -1,0 +1,60 @@
+package cluster
+
+import (
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/process"
+)
+
+// WasAwayAlready reports whether the member may have been lost before Since, because the log that misses it does so
+// from its beginning, and no log shows it just before.
+func (st *Status) WasAwayAlready() bool {
+	lost, found := covering(st.member.absences, st.Since)
+	if !found || !st.State.IsAway() || st.Basis != process.Inferred {
+		return false
+	}
+
+	mb := st.member
+	loggedJustBefore := st.HasLog && !st.LogBeginsLater() && st.Since.Sub(mb.node.Last) <= event.Nearby
+	wasHeard := mb.heardBetween(st.Since.Add(-event.Nearby), st.Since)
+	return lost.by.node.MissesOnset(st.Since, event.Nearby) && !loggedJustBefore && !wasHeard
+}
+
+// PredatesLogs reports whether t was under way when the log that shows it begins.
+func (t *Trouble) PredatesLogs() bool {
+	switch {
+	case t.Removed != nil || len(t.Members) == 0:
+		return false
+	case t.Witness != nil:
+		return t.LastLost().WasAwayAlready()
+	case t.Subject != nil && t.Subject.State.IsAway():
+		return t.Subject.WasAwayAlready()
+	}
+	return false
+}
+
+// joinAtLogStart makes the absence of a member part of the partition that its log shows from its first line. Until that
+// line, the member only seemed to be away.
+func joinAtLogStart(all []*Trouble) []*Trouble {
+	return slices.DeleteFunc(slices.Clone(all), func(away *Trouble) bool {
+		if away.situation.name != "member-away" || away.Subject.State != diagnosis.MemberSilent {
+			return false
+		}
+		node := away.Subject.member.node
+		if node == nil || !away.From.Before(node.First) {
+			return false
+		}
+
+		for _, t := range all {
+			isCutOff := t.situation.name == "partition" && slices.Contains(Names(t.Members), away.Subject.Name)
+			// A member that starts as its log begins was down until then, which is another fault.
+			if isCutOff && away.End().After(t.From) && node.MissesOnset(t.From, event.Nearby) {
+				t.From = event.Earlier(t.From, away.From)
+				return true
+			}
+		}
+		return false
+	})
+}
