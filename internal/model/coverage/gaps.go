@@ -105,7 +105,7 @@ func (c *Report) gapsFromUnloggedExits(n *nodes.Node) []nodes.Gap {
 	var out []nodes.Gap
 	examined := 0
 	for i := range n.Lifetimes[1:] {
-		prev, next := n.Lifetimes[i], n.Lifetimes[i+1]
+		prev := n.Lifetimes[i]
 		if prev.Exit != process.ExitSilent || prev.Start == nil && i > 0 { // the log may begin after the first start
 			continue
 		}
@@ -115,19 +115,33 @@ func (c *Report) gapsFromUnloggedExits(n *nodes.Node) []nodes.Gap {
 			break
 		}
 
-		if p := c.raft.PeerViewOfExit(n, i); p.ShowsTruncation() || p.NeverLostContact() && openedStorage(next, n) {
+		if gap, isMissing := c.gapAtExit(n, i); isMissing {
 			prev.Exit = process.ExitInGap
-			out = append(out, nodes.Gap{
-				Kind:           nodes.GapHole,
-				Node:           n,
-				From:           prev.To,
-				To:             next.From,
-				MissingEntries: p.MissedEntries,
-				PeerEvidence:   p.LostContact,
-			})
+			out = append(out, gap)
 		}
 	}
 	return out
+}
+
+// gapAtExit returns the gap between the node's i-th process and the next, if something shows that the former ran on
+// after its last line.
+func (c *Report) gapAtExit(n *nodes.Node, i int) (gap nodes.Gap, isMissing bool) {
+	prev, next := n.Lifetimes[i], n.Lifetimes[i+1]
+	gap = nodes.Gap{Kind: nodes.GapHole, Node: n, From: prev.To, To: next.From}
+	if p := c.raft.PeerViewOfExit(n, i); p.ShowsTruncation() || p.NeverLostContact() && openedStorage(next, n) {
+		gap.MissingEntries, gap.PeerEvidence = p.MissedEntries, p.LostContact
+		return gap, true
+	}
+	if loggedEffectBetween(n, prev.To, next.From, effect.ServiceExited) {
+		return gap, false
+	}
+
+	if n.SkipsEntriesAfter(prev) {
+		gap.OwnEvidence = "the next process resumed at a later Raft index than the log had reached"
+	} else if c.set.MissesRenewal(n, prev) {
+		gap.OwnEvidence = "its routers' regular subscription renewals stop long before a peer lost the connection"
+	}
+	return gap, gap.OwnEvidence != ""
 }
 
 // mergeGaps sorts holes by time and merges those that touch or overlap.

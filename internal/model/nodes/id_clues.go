@@ -34,6 +34,7 @@ type idClues struct {
 	campaigned bool                // it started an election, in which it dials every other voter
 	hasStartup bool
 	shutdown   *event.Match // the first line of the orderly shutdown of its last process, or nil
+	end        time.Time    // of its latest line
 
 	leads       []*event.Match // lines in which it became leader, or missed a follower
 	follows     []*event.Match // lines in which it followed or lost a named leader
@@ -50,11 +51,12 @@ type absence struct {
 func collectIDClues(n *Node) *idClues {
 	c := &idClues{
 		Node: n, peers: map[string]bool{}, members: map[string]bool{}, mentioned: map[string]bool{},
-		addresses: map[string][]string{}, absences: map[string][]absence{},
+		addresses: map[string][]string{}, absences: map[string][]absence{}, end: n.lastStream().Last,
 	}
 
 	lists := map[string]bool{}
 	for m := range n.Lines() {
+		c.end = event.Later(c.end, m.LastLoggedAt)
 		c.addRole(m)
 		if raftlog.NamesPeer(m) {
 			c.addPeer(m)
@@ -159,6 +161,15 @@ func (c *idClues) covers(at time.Time, margin time.Duration) bool {
 		}
 	}
 	return false
+}
+
+// isAtEdge reports whether the log may have been cut between a time and the lines that belong with it: a member
+// connects to its peers, or loses them, one after another. Nothing is missing before a startup or after a shutdown.
+func (c *idClues) isAtEdge(at time.Time) bool {
+	const margin = 2 * event.Simultaneous // both ends of a connection can be that far from a third
+	followsCut := at.Sub(c.Streams[0].First) < margin && !c.opensWithStartup()
+	precedesCut := c.end.Sub(at) < margin && c.shutdown == nil
+	return followsCut || precedesCut
 }
 
 // connectionsDuring returns the connects and disconnects with a peer that the log of other would show too.

@@ -59,6 +59,7 @@ type Node struct {
 	Witnesses      []*Node        // the nodes that its log is compared with
 
 	ConnectionEvents []connection.Event // as logged
+	Renewals         []time.Time        // when routers subscribed to its data model, as logged and in order
 
 	// These need more than the node's own log, and are set while the history is built.
 	Periods     process.Periods // its state and role over time; see Set.FindPeriods
