@@ -72,10 +72,11 @@ type Node struct {
 	// shows no successes, and ends with its last failure.
 	Quiet bool
 
-	newest    *intake.Stream // the first of its last container, if the logs of several were joined
-	fromFile  bool           // no line gave it a name, so it got that of its file
-	shutdowns []*event.Match // the Shutdown of each lifetime that has one
-	lineTimes []time.Time    // in order; cache for SilenceBounds
+	newest     *intake.Stream // the first of its last container, if the logs of several were joined
+	fromFile   bool           // no line gave it a name, so it got that of its file
+	isMisnamed bool           // its host or file is named like a member that it may not be
+	shutdowns  []*event.Match // the Shutdown of each lifetime that has one
+	lineTimes  []time.Time    // in order; cache for SilenceBounds
 }
 
 // A Gap is a period in which a node's log is, or may be, missing lines.
