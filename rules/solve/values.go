@@ -2,9 +2,12 @@ package solve
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 )
 
 // Value returns what a placeholder such as {joiner.id} or {gone.peer.address} stands for in a solution, or "".
@@ -33,7 +36,7 @@ func (l *Logs) Blamed(a *Solution) []string {
 	for _, v := range a.Variant.Blame {
 		n, bound := a.nodes.get(v)
 		if !bound {
-			n = l.NodeName(l.resolve(v, nil, a))
+			n = l.NodeName(l.resolvePeer(v, a))
 		}
 		if n != "" {
 			names = append(names, n)
@@ -78,6 +81,23 @@ func (l *Logs) resolve(ref string, m *event.Match, a *Solution) string {
 	return v
 }
 
+// resolvePeer returns the ID or address that a reference stands for. In place of a line's address that identifies
+// nobody, it returns the ID of the peer in that line, if there is one.
+func (l *Logs) resolvePeer(ref string, a *Solution) string {
+	peer := l.resolve(ref, nil, a)
+	clause, part, _ := strings.Cut(ref, ".")
+	if m, ok := a.named.get(clause); ok && part == capture.Address && l.isShared(peer) {
+		return cmp.Or(m.Capture(capture.Peer), peer)
+	}
+	return peer
+}
+
+// isShared reports whether a node has an address that does not identify it.
+func (l *Logs) isShared(address string) bool {
+	hasIt := func(n diagnosis.Node) bool { return n.Address == address }
+	return address != "" && l.NodeName(address) == "" && slices.ContainsFunc(l.Nodes, hasIt)
+}
+
 // peerProperty resolves a placeholder such as {gone.peer.address}: the ID, address or name of the node that a capture
 // identifies by ID or address.
 func (l *Logs) peerProperty(name string, a *Solution) string {
@@ -89,14 +109,15 @@ func (l *Logs) peerProperty(name string, a *Solution) string {
 		return ""
 	}
 
-	peer := l.resolve(name[:dot], nil, a)
+	peer := l.resolvePeer(name[:dot], a)
 	part := name[dot+1:]
 	if peer == "" {
 		return ""
 	}
 
+	isShared := l.isShared(peer)
 	for _, n := range l.Nodes {
-		if n.ID != peer && n.Address != peer {
+		if n.ID != peer && (n.Address != peer || isShared) {
 			continue
 		}
 		switch part {

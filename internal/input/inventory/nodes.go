@@ -3,6 +3,7 @@ package inventory
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"zlog/internal/data/diagnosis"
 )
@@ -26,6 +27,7 @@ type raftIndex struct {
 	order       map[string]int      // of the nodes, by name
 	ids         map[string][]string // node names
 	addresses   map[string][]string
+	shared      map[string]bool   // see AddSharedAddress
 	members     map[string]string // IDs, by the ID or address in a member list
 	formerNames map[string]string // see NodeName
 	runs        []string          // the controllers whose IDs last for only one run
@@ -70,6 +72,17 @@ func (inv *Inventory) ControllerOfRun(id string) string {
 	return inv.raft.formerNames[id]
 }
 
+// AddSharedAddress records that several members have a Raft address at the same time, so that it identifies none. It
+// must be called before that address is added otherwise.
+func (inv *Inventory) AddSharedAddress(address string) {
+	_, hostAndPort, _ := strings.Cut(address, ":")
+	inv.raft.shared[address] = true
+	inv.raft.shared[hostAndPort] = true
+}
+
+// IsShared reports whether an address, with or without its protocol, identifies no member.
+func (inv *Inventory) IsShared(address string) bool { return inv.raft.shared[address] }
+
 // AddRaftAddress records an address at which a controller whose log was provided has been seen.
 func (inv *Inventory) AddRaftAddress(node, address string) {
 	nodes := inv.raft.addresses[address]
@@ -81,7 +94,7 @@ func (inv *Inventory) AddRaftAddress(node, address string) {
 // AddMember records a row of a member list. The first row with an ID or address counts.
 func (inv *Inventory) AddMember(id, address string) {
 	for _, word := range []string{id, address} {
-		if word != "" {
+		if word != "" && !inv.IsShared(word) {
 			inv.raft.members[word] = cmp.Or(inv.raft.members[word], id)
 		}
 	}
@@ -103,12 +116,13 @@ func (inv *Inventory) At(address string) []string {
 	return inv.raft.addresses[address]
 }
 
-// LoggedController returns the name of the first logged controller with an ID or, failing that, an address, or "".
+// LoggedController returns the name of the first logged controller with an ID or, failing that, an address that is
+// not shared. It returns "" if there is none.
 func (inv *Inventory) LoggedController(id, address string) string {
 	if names := inv.WithID(id); len(names) > 0 {
 		return names[0]
 	}
-	if names := inv.At(address); len(names) > 0 {
+	if names := inv.At(address); len(names) > 0 && !inv.IsShared(address) {
 		return names[0]
 	}
 	return ""

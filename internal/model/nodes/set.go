@@ -93,6 +93,10 @@ func newIndexedSet(ns []*Node, matches []*event.Match, sources []diagnosis.Sourc
 		}
 	}
 
+	for address := range sharedAddresses(generic.Filter(ns, (*Node).mayBeController)) {
+		s.Inventory.AddSharedAddress(address)
+	}
+
 	firstWriters := map[streams.Key]*Node{}
 	for i, n := range s.Nodes {
 		s.rank[n] = i
