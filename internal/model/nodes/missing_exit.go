@@ -12,7 +12,6 @@ import (
 	"zlog/internal/model/connection"
 	"zlog/internal/model/intake"
 	"zlog/internal/model/process"
-	"zlog/internal/model/raftlog"
 )
 
 // The lines of a process can end before the process does: its log was saved early, or a rotated file is missing. Its
@@ -76,15 +75,23 @@ func (s *Set) MissesRenewal(n *Node, l *process.Lifetime) bool {
 // closedByPeer returns when, between two times, the other controllers lost an open connection to n for good, or the
 // zero time.
 func (s *Set) closedByPeer(n *Node, from, to time.Time) time.Time {
-	lost := s.finalContactLoss(n, from, to)
-	closes := func(m *event.Match) bool { return m.Effect == effect.PeerDisconnected && s.PeerOf(m) == n }
+	if lost := s.finalContactLoss(n, from, to); s.ClosesConnection(lost, n) {
+		return lost.At
+	}
+	return time.Time{}
+}
+
+// ClosesConnection reports whether a line about the loss of n, which may be nil, comes with the end of a connection.
+// That shows n to have been connected until then, even if the connect precedes the log.
+func (s *Set) ClosesConnection(lost *event.Match, n *Node) bool {
 	if lost == nil {
-		return time.Time{}
+		return false
 	}
-	if !slices.ContainsFunc(s.SignificantBetween(lost.At, lost.At.Add(raftlog.MaxDetectionTime)), closes) {
-		return time.Time{}
-	}
-	return lost.At
+
+	next := s.SignificantBetween(lost.At, lost.At.Add(event.Simultaneous))
+	return slices.ContainsFunc(next, func(m *event.Match) bool {
+		return m.Effect == effect.PeerDisconnected && m.Node == lost.Node && s.PeerOf(m) == n
+	})
 }
 
 // closedByRouter returns when, between two times, a router first lost its control channel to n, or the zero time.
