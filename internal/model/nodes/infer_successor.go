@@ -133,8 +133,8 @@ func (c *idClues) lostLeaderAround(leader string, at time.Time) bool {
 	})
 }
 
-// firstIndexAfter returns the index of the first entry that c applied soon after a time, or 0. An entry that a restarted
-// process applies again does not count.
+// firstIndexAfter returns the index of the first entry that c applied soon after a time, or 0. An entry that a
+// restarted process applies again does not count.
 func (c *idClues) firstIndexAfter(at time.Time) uint64 {
 	i := slices.IndexFunc(c.Streams, func(st *intake.Stream) bool {
 		return len(st.Applied) > 0 && st.Applied[len(st.Applied)-1].At().After(at)
