@@ -49,12 +49,16 @@ func (raft *Raft) PeerViewOfExit(n *nodes.Node, i int) PeerView {
 
 	for _, peer := range raft.set.Mentioning(n) {
 		isAlignedPeer := n.ID != "" && peer.ID != n.ID && clock.Comparable(&peer.Log, &n.Log)
-		if !isAlignedPeer || !raft.wasConnected(peer, n, lifetime.To) || exitedSilentlyAround(peer, lifetime.To) {
+		if !isAlignedPeer || exitedSilentlyAround(peer, lifetime.To) {
+			continue
+		}
+
+		lost := raft.firstContactLoss(peer, n, lifetime.To, until)
+		if !raft.wasConnected(peer, n, lifetime.To) && !raft.set.ClosesConnection(lost, n) {
 			continue
 		}
 
 		view.connected = true
-		lost := raft.firstContactLoss(peer, n, lifetime.To, until)
 		by := peer.Last
 		if lost != nil {
 			by = lost.At.Add(-inFlightWindow)

@@ -54,7 +54,8 @@ func (r *roster) addDialedAddresses() {
 			isServed := !mb.writeAfter(first[address].Add(maxRaftDial)).IsZero() // so the leader reaches it
 			return mb.address == "" && !isServed && !slices.Contains(dialers[address], mb)
 		}
-		if r.find("", address) == nil && !slices.ContainsFunc(r.members, mayBeThere) {
+		isUnknown := r.find("", address) == nil && !r.set.Inventory.IsShared(address)
+		if isUnknown && !slices.ContainsFunc(r.members, mayBeThere) {
 			_, hostAndPort, _ := strings.Cut(address, ":")
 			r.byAddress[address] = r.add(&member{name: hostAndPort, address: address})
 		}
