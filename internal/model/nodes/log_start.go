@@ -37,6 +37,12 @@ func (n *Node) ResumesWith(first time.Time, pause time.Duration, lostAt time.Tim
 	return !next.IsZero() && first.Sub(next).Abs() <= event.Nearby && !slices.ContainsFunc(n.Lifetimes, loggedPastLoss)
 }
 
+// Observed reports whether a node's log shows what it did up to a time: the log begins earlier, or with its startup.
+func (s *Set) Observed(node string, at time.Time) bool {
+	n := s.Node(node)
+	return n == nil || n.First.Before(at) || n.opensWithStartup()
+}
+
 func (n *Node) opensWithStartup() bool {
 	start := n.nextStart(time.Time{})
 	return !start.IsZero() && start.Sub(n.First) <= event.Nearby
@@ -52,8 +58,4 @@ func (n *Node) opensWithCrash(first time.Time, pause time.Duration) bool {
 	isReplacedSoon := len(n.Lifetimes) >= process.MinLoopCrashes && n.Lifetimes[1].From.Sub(n.First) <= pause
 	exitsSoon := l.End != nil && l.Ended.At.Sub(first) <= event.Nearby
 	return isReplacedSoon || exitsSoon
-}
-
-func (n *Node) nextStart(after time.Time) time.Time {
-	return (&Set{byName: map[string]*Node{"": n}}).NextStart("", after)
 }
