@@ -173,6 +173,10 @@ func (raft *Raft) splitOffWith(n *nodes.Node, g Generation) bool {
 // LostNetworkBy reports whether, at a time, the cluster had only an empty network in place of the one that a controller
 // could not serve at since. Either that controller initialized the new network, or it had been the only member.
 func (raft *Raft) LostNetworkBy(name string, since, at time.Time) bool {
+	if at.Before(since) { // nothing can have replaced that network yet
+		return false
+	}
+
 	var source Generation // the last that brought new data into the cluster
 	founder := ""
 	for _, mb := range raft.roster.members {
