@@ -7,13 +7,14 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
 	"zlog/internal/input/streams"
+	"zlog/internal/model/intake"
 )
 
-// markQuietNodes marks the nodes whose logs have only warnings and errors. warnings counts those by stream.
-func (hist *History) markQuietNodes(warnings map[streams.Key]int) {
+// markQuietNodes marks the nodes whose logs have only warnings and errors.
+func (hist *History) markQuietNodes(c *intake.Collector) {
 	for _, n := range hist.Nodes {
 		pieces := slices.DeleteFunc(n.Pieces(), func(p *streams.Piece) bool { return p.Records == 0 })
-		hasOnlyWarnings := func(p *streams.Piece) bool { return warnings[p.Key] >= p.Records }
+		hasOnlyWarnings := func(p *streams.Piece) bool { return c.CountWarnings(p.Key, p.Records) >= p.Records }
 		n.Quiet = len(pieces) > 0 && generic.Every(pieces, hasOnlyWarnings)
 		hist.Quiet[n.Name] = n.Quiet
 	}

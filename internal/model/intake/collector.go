@@ -22,6 +22,7 @@ type Collector struct {
 	Record *record.Store
 	// Warnings counts the warnings, errors and crashes of each stream, matched or not.
 	Warnings map[streams.Key]int
+	searched map[streams.Key]bool // see CountLevel
 
 	streams      map[streams.Key]*Stream
 	order        []*Stream
@@ -39,7 +40,7 @@ type Collector struct {
 func NewCollector(store *record.Store) *Collector {
 	return &Collector{
 		Record: store, streams: map[streams.Key]*Stream{}, commandIDs: map[string]int32{"": 0},
-		commandNames: []string{""}, Warnings: map[streams.Key]int{},
+		commandNames: []string{""}, Warnings: map[streams.Key]int{}, searched: map[streams.Key]bool{},
 	}
 }
 
@@ -179,6 +180,9 @@ func (c *Collector) Merge(fork *Collector) {
 
 	for key, n := range fork.Warnings {
 		c.Warnings[key] += n
+	}
+	for key, isHit := range fork.searched {
+		c.noteSearched(key, isHit)
 	}
 	c.Record.Merge(fork.Record)
 }

@@ -35,12 +35,8 @@ func (c *Collector) Rename(from, to string) bool {
 		return false
 	}
 
-	for key, n := range maps.Clone(c.Warnings) {
-		if key.Source == from {
-			delete(c.Warnings, key)
-			c.Warnings[streams.Key{Source: to, Stream: key.Stream}] = n
-		}
-	}
+	renameSource(c.Warnings, from, to)
+	renameSource(c.searched, from, to)
 
 	for _, s := range c.order {
 		if s.Key.Source != from {
@@ -52,6 +48,15 @@ func (c *Collector) Rename(from, to string) bool {
 		c.streams[s.Key] = s
 	}
 	return true
+}
+
+func renameSource[V any](byStream map[streams.Key]V, from, to string) {
+	for key, value := range maps.Clone(byStream) {
+		if key.Source == from {
+			delete(byStream, key)
+			byStream[streams.Key{Source: to, Stream: key.Stream}] = value
+		}
+	}
 }
 
 // Trim bounds memory when logs are followed for weeks. It keeps the lines for which hold returns true.
@@ -66,8 +71,9 @@ func (c *Collector) Trim(hold func(source string, line int) bool) {
 
 // Saved is the serializable form of a Collector.
 type Saved struct {
-	Streams  []SavedStream             `json:"streams"`
-	Warnings map[string]map[string]int `json:"warnings,omitempty"` // by source and stream
+	Streams  []SavedStream              `json:"streams"`
+	Warnings map[string]map[string]int  `json:"warnings,omitempty"` // by source and stream
+	Searched map[string]map[string]bool `json:"searched"`           // likewise; see Collector.CountLevel
 }
 
 // SavedStream is the serializable form of one stream.
@@ -95,14 +101,7 @@ type SavedApply struct {
 
 // Save returns the Collector's current contents. It thins the applied entries of each stream to a few hundred.
 func (c *Collector) Save() Saved {
-	out := Saved{Streams: []SavedStream{}, Warnings: map[string]map[string]int{}}
-	for key, n := range c.Warnings {
-		if out.Warnings[key.Source] == nil {
-			out.Warnings[key.Source] = map[string]int{}
-		}
-		out.Warnings[key.Source][key.Stream] = n
-	}
-
+	out := Saved{Streams: []SavedStream{}, Warnings: saveByStream(c.Warnings), Searched: saveByStream(c.searched)}
 	for _, s := range c.order {
 		v := SavedStream{Source: s.Key.Source, Name: s.Key.Stream, First: s.First, Last: s.Last}
 		v.Saved = c.Record.Log(s.Key).Save()
@@ -125,9 +124,11 @@ func (c *Collector) Save() Saved {
 
 // Restore loads saved contents into an empty Collector.
 func (c *Collector) Restore(v Saved) error {
-	for source, counts := range v.Warnings {
-		for stream, n := range counts {
-			c.Warnings[streams.Key{Source: source, Stream: stream}] = n
+	restoreByStream(c.Warnings, v.Warnings)
+	restoreByStream(c.searched, v.Searched)
+	if v.Searched == nil { // an earlier build saved it, so a few new lines must not make a log look searched
+		for _, sv := range v.Streams {
+			c.searched[streams.Key{Source: sv.Source, Stream: sv.Name}] = false
 		}
 	}
 
@@ -151,4 +152,23 @@ func (c *Collector) Restore(v Saved) error {
 		}
 	}
 	return nil
+}
+
+func saveByStream[V any](byStream map[streams.Key]V) map[string]map[string]V {
+	bySource := map[string]map[string]V{}
+	for key, value := range byStream {
+		if bySource[key.Source] == nil {
+			bySource[key.Source] = map[string]V{}
+		}
+		bySource[key.Source][key.Stream] = value
+	}
+	return bySource
+}
+
+func restoreByStream[V any](byStream map[streams.Key]V, bySource map[string]map[string]V) {
+	for source, values := range bySource {
+		for stream, value := range values {
+			byStream[streams.Key{Source: source, Stream: stream}] = value
+		}
+	}
 }

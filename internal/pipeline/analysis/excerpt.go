@@ -89,7 +89,7 @@ func (sess *Session) hasOnlyWarnings(sources []diagnosis.Source) bool {
 
 func (sess *Session) countWarnings(src *diagnosis.Source) (n int) {
 	for _, s := range src.Streams {
-		n += sess.History.Warnings[streams.Key{Source: src.Name, Stream: s.ID}]
+		n += sess.History.CountWarnings(streams.Key{Source: src.Name, Stream: s.ID}, s.Records)
 	}
 	return n
 }

@@ -11,6 +11,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/streams"
+	"zlog/internal/model/history"
 	"zlog/internal/model/nodes"
 	"zlog/parser"
 )
@@ -21,7 +22,7 @@ const maxUnfilteredWarnings = 10
 
 // filteredInputLimitations reports input that is missing a whole class of lines and therefore cannot support a healthy
 // verdict. Every OpenZiti process logs many lines below the warning level, unless they were filtered out.
-func (sess *Session) filteredInputLimitations(sources []diagnosis.Source, matches int) []diagnosis.Limitation {
+func (sess *Session) filteredInputLimitations(sources []diagnosis.Source, h *history.History) []diagnosis.Limitation {
 	records := 0
 	for i := range sources {
 		records += sources[i].Events
@@ -35,14 +36,32 @@ func (sess *Session) filteredInputLimitations(sources []diagnosis.Source, matche
 			Reason: "the logs contain only warnings and errors, and most causes appear in other lines",
 			Need:   "the full logs",
 		}}
-	case records > 0 && matches == 0 && !slices.ContainsFunc(sources, isLog):
+	case records > 0 && len(h.Matches) == 0 && !slices.ContainsFunc(sources, isLog):
 		return []diagnosis.Limitation{{
 			ID:     diagnosis.EventsOnly,
 			Reason: "the input is a controller's event stream, which records changes rather than errors",
 			Need:   "the controller's log",
 		}}
 	}
-	return nil
+	return filteredControllerLimitations(h)
+}
+
+// filteredControllerLimitations reports the controllers whose logs were filtered, although other logs were not.
+func filteredControllerLimitations(h *history.History) (all []diagnosis.Limitation) {
+	for _, n := range h.Controllers() {
+		records := 0
+		for _, piece := range n.Pieces() {
+			records += piece.Records
+		}
+		if n.Quiet && records > maxUnfilteredWarnings {
+			all = append(all, diagnosis.Limitation{
+				ID:     diagnosis.LogFiltered,
+				Reason: "the log from " + n.Name + " has only warnings and errors, so problems there may be missed",
+				Need:   "the full log from " + n.Name,
+			})
+		}
+	}
+	return all
 }
 
 // mostlyUnparsedLimitations reports input of which most lines were not parsed, naming the source if only one is

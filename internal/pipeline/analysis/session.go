@@ -134,9 +134,7 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 	}
 
 	return func(e *event.Event) {
-		if !e.Loose && (e.Level >= event.LevelWarning || e.Level == event.LevelUnknown) {
-			sess.History.Warnings[streams.Key{Source: e.Source, Stream: e.Stream}]++
-		}
+		sess.History.CountLevel(e)
 
 		afterRange := !sess.to.IsZero() && sess.commonTime(e).After(sess.to)
 		if afterRange || sess.overlaps.IsRepeat(e) || isProse(e) {

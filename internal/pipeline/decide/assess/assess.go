@@ -64,6 +64,9 @@ func Run(r *diagnosis.Result, clusters []Open, unknown *diagnosis.Diagnosis) {
 	if r.Reason == diagnosis.NothingFound {
 		r.Reason = cmp.Or(weakest, r.Reason)
 	}
+	if r.Reason == diagnosis.NothingFound && r.HasLimitation(diagnosis.LogFiltered) { // any other reason says more
+		r.Reason = diagnosis.Incomplete
+	}
 	r.Verdict = r.Reason.Verdict()
 
 	switch {

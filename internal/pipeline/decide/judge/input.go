@@ -3,6 +3,7 @@ package judge
 import (
 	"slices"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
@@ -16,6 +17,7 @@ func (j *judge) limitToInput(c *finding.Judged) {
 	if slices.ContainsFunc(c.Lines, func(m *event.Match) bool { return j.Pasted[m.Position()] }) {
 		c.Confidence = diagnosis.Possible
 	}
+	j.limitToFilteredLogs(c)
 	if j.Excerpt == nil {
 		return
 	}
@@ -32,6 +34,20 @@ func (j *judge) limitToInput(c *finding.Judged) {
 
 	seenOnce := c.Count == 1 && len(event.Logged(lines...)) == 1
 	if seenOnce || brief && c.Confidence == diagnosis.Possible {
+		c.Doubt()
+	}
+}
+
+// limitToFilteredLogs doubts an ongoing trouble of the cluster that only filtered logs show. An election and a member's
+// return are logged at info level, so a rolling restart looks like a quorum that stays lost.
+func (j *judge) limitToFilteredLogs(c *finding.Judged) {
+	if c.Status != diagnosis.Ongoing || c.Trouble() == nil {
+		return
+	}
+
+	isFiltered := func(m *event.Match) bool { return j.HidesSuccesses(m.Node) }
+	if generic.Every(c.Lines, isFiltered) {
+		c.Confidence = diagnosis.Possible
 		c.Doubt()
 	}
 }
