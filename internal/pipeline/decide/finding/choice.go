@@ -34,5 +34,13 @@ func (c *Judged) Choice() cluster.Choice {
 	if keeps != "" {
 		return cluster.Choice{Sides: sides, Keep: h.Controller(keeps).Name}
 	}
+
+	var all []*cluster.Raft
+	for _, part := range c.Scope.Clusters {
+		all = append(all, part.Raft)
+	}
+	if h.MayLackSide(sides, c.From.Time, all) {
+		return cluster.Choice{Sides: sides}
+	}
 	return cluster.Choose(sides)
 }
