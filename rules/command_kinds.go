@@ -38,12 +38,16 @@ var commandKindsByPrefix = []struct {
 	{[]string{"systemctl restart", "docker restart", "docker up", "kubectl rollout restart", "Restart-Service"},
 		diagnosis.RestartProcess},
 	{[]string{"systemctl stop", "docker stop", "kubectl scale --replicas=0", "Stop-Service"}, diagnosis.StopProcess},
+	{[]string{"systemctl disable", "systemctl mask"}, diagnosis.DisableProcess},
 	{[]string{"ziti agent cluster add"}, diagnosis.CallAgent | diagnosis.AddMember},
 	{[]string{"ziti agent cluster remove"}, diagnosis.CallAgent | diagnosis.RemoveMember},
 	{[]string{"ziti agent cluster transfer-leadership"}, diagnosis.CallAgent | diagnosis.TransferLeader},
 	{[]string{"ziti agent"}, diagnosis.CallAgent},
 	{[]string{"zlog logs/"}, diagnosis.AnalyzeLogs},
 	{[]string{"ziti edge re-enroll edge-router"}, diagnosis.Connect | diagnosis.ReenrollRouter},
+	{[]string{"ziti edge delete", "ziti fabric delete"}, diagnosis.Connect | diagnosis.Delete},
+	{[]string{"rm", "Remove-Item", "docker rm", "docker volume rm", "kubectl delete", "helm uninstall"},
+		diagnosis.Delete},
 	{[]string{"ziti edge", "ziti fabric", "openssl s_client"}, diagnosis.Connect},
 }
 

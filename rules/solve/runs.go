@@ -20,7 +20,7 @@ type clauseOnNode struct {
 // runsOf returns the runs that satisfy a clause with thresholds. If they depend only on the node, every choice for the
 // earlier clauses has the same runs. Only the first then gets all of a long one, or the cost would be quadratic.
 func (s *solver) runsOf(clause *rules.Clause, a *Solution) [][]*event.Match {
-	from, to := s.window(clause, a)
+	from, to := a.window(clause)
 	conditions := len(clause.NotAt) + len(clause.Bind) + len(clause.Where)
 	if conditions > 0 || !cmp.Or(from, to).IsZero() {
 		return s.runsMeetingThresholds(clause, a)

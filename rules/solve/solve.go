@@ -187,7 +187,7 @@ func (s *solver) searchAbsent(i int, clause *rules.Clause, a *Solution) {
 		return
 	}
 
-	from, to := s.window(clause, a)
+	from, to := a.window(clause)
 	if s.Missing != nil {
 		if why := s.Missing(a.node(clause.At), from, to); why != "" {
 			s.missing = append(s.missing, why)
@@ -198,17 +198,17 @@ func (s *solver) searchAbsent(i int, clause *rules.Clause, a *Solution) {
 }
 
 // window returns the period that a clause applies to. A zero time means no bound.
-func (s *solver) window(clause *rules.Clause, a *Solution) (from, to time.Time) {
-	if of, has := a.named.get(clause.Within.Of); has {
+func (s *Solution) window(clause *rules.Clause) (from, to time.Time) {
+	if of, has := s.named.get(clause.Within.Of); has {
 		from, to = of.At.Add(clause.Within.From.Duration), of.At.Add(clause.Within.To.Duration)
 	}
-	if m, has := a.named.get(clause.During); has {
+	if m, has := s.named.get(clause.During); has {
 		from, to = m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby)
 	}
-	if m, has := a.named.get(clause.After); has && m.At.After(from) {
+	if m, has := s.named.get(clause.After); has && m.At.After(from) {
 		from = m.At
 	}
-	if m, has := a.named.get(clause.Before); has && (to.IsZero() || m.At.Before(to)) {
+	if m, has := s.named.get(clause.Before); has && (to.IsZero() || m.At.Before(to)) {
 		to = m.At
 	}
 	return from, to
@@ -226,7 +226,7 @@ func (s *solver) candidates(clause *rules.Clause, ids []string, a *Solution) []*
 
 // eachCandidate calls yield for each candidate, in time order, until yield returns false.
 func (s *solver) eachCandidate(clause *rules.Clause, ids []string, a *Solution, yield func(*event.Match) bool) {
-	from, to := s.window(clause, a)
+	from, to := a.window(clause)
 	before, _ := a.named.get(clause.Within.Of)
 	if clause.Within.From.Duration <= 0 {
 		before = nil

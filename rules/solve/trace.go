@@ -144,7 +144,7 @@ func (s *solver) explainFailure(result *ClauseTrace, partial *Solution) {
 			result.Why = "this must be absent, but was found"
 			return
 		}
-		from, to := s.window(clause, partial)
+		from, to := partial.window(clause)
 		result.State = ClauseNotAssessable
 		if s.Missing != nil {
 			result.Why = s.Missing(partial.node(clause.At), from, to)
@@ -200,7 +200,7 @@ func (s *solver) nearMisses(clause *rules.Clause, a *Solution) []Miss {
 	}
 	var all []far
 
-	from, to := s.window(clause, a)
+	from, to := a.window(clause)
 	for _, id := range clause.See {
 		for i, m := range s.byID[id] {
 			if i >= maxMissCandidates {

@@ -26,6 +26,7 @@ const (
 	ReplaceCertificate                         // replaces a controller's certificate
 	ReplaceCA                                  // replaces a controller's CA
 	ReenrollRouter                             // invalidates a router's certificate
+	Delete                                     // deletes files, entities, containers or volumes
 )
 
 // Calls reports whether the command of the step is of any of kinds.

@@ -70,26 +70,10 @@ func suspectedBug(c *finding.Linked) *rules.Signature {
 
 // qualifyUnconfirmed hedges the headline of an unconfirmed finding. The summary does not repeat the doubt.
 func qualifyUnconfirmed(d *diagnosis.Diagnosis, c *finding.Linked) {
-	open := uncertaintyOf(d, c)
-	if open == nil {
-		return
-	}
-
-	headline := &d.Headline
-	if d.Headline == "" {
-		headline = &d.Title
-	}
-	isQualified := c.Kind == finding.Rule && strings.Contains(*headline, " may ") // by the rule's author
-	if !isQualified {
-		*headline = open.enclose(*headline)
-	}
-
-	if d.SharedTitle != "" {
-		d.SharedTitle = open.enclose(d.SharedTitle)
+	if open := uncertaintyOf(d, c); open != nil {
+		c.Hedge(d, open.before, open.after)
 	}
 }
-
-func (u *uncertainty) enclose(headline string) string { return u.before + headline + u.after }
 
 // endsInExit reports whether a process exited abnormally with one of the lines of c, or just after it.
 func endsInExit(c *finding.Linked) bool {

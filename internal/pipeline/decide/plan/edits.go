@@ -58,6 +58,7 @@ func edits() []edit {
 		{(*draft).fitUpgrades, adapted &^ asPreflight}, // it reads the nodes' versions from a finding
 		{(*draft).leaveRetiredStopped, asFinding},
 		{(*draft).warnOfRetired, asFinding},
+		{(*draft).doubtUncoveredAbsence, analyzed},
 		{(*draft).guardHazards, adapted},
 		{(*draft).checkUnknownStatus, asFinding},
 		{(*draft).inspectMissingPod, asFinding},

@@ -36,6 +36,8 @@ type draft struct {
 	guarded  diagnosis.CommandKind // for the parts of a step, the hazards that earlier steps have guarded
 	actsOn   diagnosis.Kind        // for the parts of a step, the kind of node that their recipe acts on, if any
 	bugSince string                // the first version with the OpenZiti bug that the plan fixes, if that is known
+
+	needsFullLogs bool // only they can confirm the finding; see doubtUncoveredAbsence
 }
 
 // New returns the Planner for some ranked findings. It adds to the nodes of r how each is installed, which package
