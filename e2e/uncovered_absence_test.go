@@ -187,8 +187,8 @@ func TestFollowersFullDisk_IsNotRepairedOnTheLeader(t *testing.T) {
 	t.Parallel()
 	const failure = "failed to create snapshot: write /data/snapshots/2-9.tmp/meta.json: no space left on device"
 	for want, fields := range map[string][]string{
-		"ctrl3":        {"error", failure, "peer", "ctrl3"},
-		"the follower": {"error", failure},
+		"ctrl3":               {"error", failure, "peer", "ctrl3"},
+		"the follower's host": {"error", failure},
 	} {
 		log := zlogtest.GoLine("09:00:00", "error", "failed to install snapshot", fields...)
 		d := findingByID(t, zlogtest.Diagnose(t, "", writeLogs(t, map[string]string{"ctrl1.log": log})), "disk-full")
