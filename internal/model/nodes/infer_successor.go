@@ -28,13 +28,14 @@ func (s *idSearch) bySuccessor(log *idClues) []string {
 	}
 
 	var lost []string
-	isWitnessed := false
+	isWitnessed, wasLeader := false, false
 	for _, witness := range s.others(log) {
 		for _, m := range witness.lossesAround(log.lastStream().Last, raftlog.MaxDetectionTime) {
 			id := m.Capture(capture.Peer)
 			if !log.peers[id] {
 				textutil.AppendUnique(&lost, id)
 				isWitnessed = isWitnessed || witness.seesRestart(m, s.owner(id))
+				wasLeader = wasLeader || witness.lostLeaderAround(id, m.LoggedAt)
 			}
 		}
 	}
@@ -42,7 +43,8 @@ func (s *idSearch) bySuccessor(log *idClues) []string {
 	if !isWitnessed || s.contradicts(log, lost[0]) {
 		return nil
 	}
-	if !log.endsWithExit() && s.mayBeBystander(log, lost[0]) {
+	// However idle a follower is, it logs the election that follows the loss of its leader.
+	if !log.endsWithExit() && !wasLeader && s.mayBeBystander(log, lost[0]) {
 		return nil
 	}
 	return s.ifCandidate(log, lost)

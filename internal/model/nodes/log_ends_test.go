@@ -30,6 +30,12 @@ func TestInferIDs_IdleFollowerIsNoOldContainer(t *testing.T) {
 			"a=ctrl1 b+new=ctrl3 f=ctrl2",
 		},
 		{
+			"a follower would have logged the election",
+			"started@a 0s id=ctrl1; peer-disconnected@a 50s peer=ctrl3; lost-leader@a 52s leader=ctrl3; noise@a 200s;" +
+				"applied@b 49.9s index=40 type=x;" + restarts,
+			"a=ctrl1 b+new=ctrl3",
+		},
+		{
 			"the later log has its own shutdown",
 			"started@a 0s id=ctrl1; replicating@a 1s peer=ctrl3;" + loses + "applied@b 45s index=40 type=x; stopping@new 49.9s; started@new 55s id=ctrl3",
 			"a=ctrl1 b= new=ctrl3",
