@@ -27,6 +27,15 @@ func TestLogStart_NewFaultInheritsNoUnrelatedLoss(t *testing.T) {
 		{"a certificate expired at the loss", lost, []string{starts, expired + "2026-11-22T08:59:30Z"}, true},
 		{"a certificate expired after the loss", lost, []string{starts, expired + "2026-11-22T09:50:00Z"}, false},
 		{"the router was back in between", append(lost, "09:58 router-accepted er1"), []string{starts, unresolved}, false},
+		{
+			"one file shows a stop and a much later start", lost,
+			[]string{"07:00 router-starts er1", "09:00 router-stops", "10:00 router-boots er1 v1.6.8", "10:00:01..10:08/20s control-dial-fails ctrl1 no_such_host"},
+			false,
+		},
+		{
+			"a process that kept running was repaired", append(lost, "10:25:10 router-accepted er1"),
+			[]string{"10:00 router-boots er1 v1.6.8", "10:00:01..10:25/20s control-dial-fails ctrl1 no_such_host", "10:25:10 router-reaches ctrl1.test"}, false,
+		},
 		{"the log opens well before the fault", lost, []string{"09:30 router-starts er1", unresolved}, false},
 		{"only a link fails", lost, []string{starts, "10:00:01..10:08/20s link-fails er2 lookup_er2.test:_no_such_host"}, false},
 		{
@@ -78,9 +87,11 @@ func TestLogStart_TailDoesNotDateLostQuorum(t *testing.T) {
 	tail := []string{
 		"10:00..10:05/10s campaigns", "10:00:03..10:05/10s asks-in-vain ctrl2", "10:00:03..10:05/10s asks-in-vain ctrl3",
 	}
-	for first, atLeast := range map[string]bool{"10:00 controller-runs": true, "09:50 controller-runs": false} {
+	for first, atLeast := range map[string]bool{
+		"10:00 controller-runs": true, "09:50 controller-runs": false, "10:00:02 peer-leaves ctrl2;10:00:02 peer-leaves ctrl3": false,
+	} {
 		r := diagnoseEntries(t, map[string][]string{
-			"ctrl1": append([]string{first}, tail...),
+			"ctrl1": append(strings.Split(first, ";"), tail...),
 			"ctrl2": {"09:00 starts-in-three ctrl2", "09:01..09:30 controller-runs"},
 			"ctrl3": {"09:00 starts-in-three ctrl3", "09:01..09:30 controller-runs"},
 		})
@@ -88,7 +99,7 @@ func TestLogStart_TailDoesNotDateLostQuorum(t *testing.T) {
 		if d.ID != "quorum-loss" {
 			t.Fatalf("from %s: got %q", first, listFindings(r))
 		}
-		if d.FromAtLeast != atLeast || strings.Contains(d.Summary, "unreachable by") != atLeast {
+		if d.FromAtLeast != atLeast || strings.Contains(d.Summary, " by 2026") != atLeast {
 			t.Errorf("from %s: %s, from_at_least %v: %s", first, d.ID, d.FromAtLeast, d.Summary)
 		}
 		for _, m := range d.Members.Members {
@@ -116,9 +127,9 @@ func TestLogStart_TailDoesNotSplitPartition(t *testing.T) {
 func TestRestart_MentionedIfNodeWorkedUntilIt(t *testing.T) {
 	t.Parallel()
 	const fails = " control-dial-fails ctrl1 no_such_host"
-	for earlier, want := range map[string]bool{"09:01..09:59 router-runs": true, "09:59:30..09:59:58/4s" + fails: false} {
+	for earlier, want := range map[string]bool{"09:59:40 router-runs": true, "09:59:30..09:59:58/4s" + fails: false} {
 		r := diagnoseEntries(t, map[string][]string{"er1": {
-			"09:00 router-starts er1", earlier, "10:00 router-stops", "10:00:04 router-boots er1 v1.6.8", "10:00:05..10:10/20s" + fails,
+			earlier, "10:00 router-stops", "10:00:04 router-boots er1 v1.6.8", "10:00:05..10:10/20s" + fails,
 		}})
 		isStart := func(turn diagnosis.Turn) bool { return turn.Kind == diagnosis.NodeRestarted }
 		if got := r.Diagnoses[0].WhatHappened; slices.ContainsFunc(got, isStart) != want {
@@ -137,5 +148,21 @@ func TestLogStart_RelayedErrorLeadsWithoutItsOwnLog(t *testing.T) {
 	r := diagnoseFiles(t, rowFixture{Logs: map[string][]string{"ctrl1": {"09:00..09:20 fails"}}}.files(t, messages))
 	if got := listFindings(r); len(got) == 0 || !strings.HasPrefix(got[0], "router-could-not-reach-server ") {
 		t.Errorf("got %q", got)
+	}
+}
+
+func TestLogEnd_PeerWithSameHostNameIsNoSuccessor(t *testing.T) {
+	t.Parallel()
+	messages := readRowFile[string](t, "messages")
+	files := rowFixture{Logs: map[string][]string{
+		"host1": {"10:05..10:08/10s campaigns", "10:05..10:08/10s asks-in-vain ctrl2"},
+		"host2": {"09:00 starts-as-voter ctrl2", "09:01..10:00 controller-runs"},
+	}}.files(t, messages)
+	for name, log := range files {
+		files[name] = strings.ReplaceAll("\n"+log, "\n{", "\nziti-controller-1  | {")[1:]
+	}
+
+	if r := diagnoseFiles(t, files); len(r.Nodes) != 2 {
+		t.Errorf("the logs of two members are %d nodes", len(r.Nodes))
 	}
 }

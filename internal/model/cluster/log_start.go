@@ -9,17 +9,21 @@ import (
 )
 
 // WasAwayAlready reports whether the member may have been lost before Since, because the log that misses it does so
-// from its beginning, and no log shows it just before.
+// from its beginning, and no log shows it after that.
 func (st *Status) WasAwayAlready() bool {
 	lost, found := covering(st.member.absences, st.Since)
 	if !found || !st.State.IsAway() || st.Basis != process.Inferred {
 		return false
 	}
 
-	mb := st.member
-	loggedJustBefore := st.HasLog && !st.LogBeginsLater() && st.Since.Sub(mb.node.Last) <= event.Nearby
-	wasHeard := mb.heardBetween(st.Since.Add(-event.Nearby), st.Since)
-	return lost.by.node.MissesOnset(st.Since, event.Nearby) && !loggedJustBefore && !wasHeard
+	witness := lost.by.node
+	if !witness.MissesOnset(st.Since, event.Nearby) {
+		return false
+	}
+
+	loggedSince := st.Process != nil && st.Process.To.After(witness.First)
+	i := latest(st.member.contacts, st.Since.Add(event.Simultaneous)) // a connection that closes was open until then
+	return !loggedSince && (i < 0 || st.member.contacts[i].At.Before(witness.First))
 }
 
 // PredatesLogs reports whether t was under way when the log that shows it begins.

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/input/streams"
+	"zlog/internal/model/intake"
 	"zlog/internal/model/process"
 )
 
@@ -23,7 +25,7 @@ func (n *Node) MissesOnset(first time.Time, pause time.Duration) bool {
 }
 
 // ResumesWith is like OpensWith for the part of the log after a time at which peers lost the node. That part begins
-// with the log or with the next startup. If the process logged past the loss, no part of the log is missing.
+// with the log, or with a later file that opens with a startup.
 func (n *Node) ResumesWith(first time.Time, pause time.Duration, lostAt time.Time) bool {
 	if n == nil {
 		return false
@@ -34,7 +36,23 @@ func (n *Node) ResumesWith(first time.Time, pause time.Duration, lostAt time.Tim
 
 	loggedPastLoss := func(l *process.Lifetime) bool { return l.From.Before(lostAt) && l.To.Sub(lostAt) > event.Nearby }
 	next := n.nextStart(lostAt)
-	return !next.IsZero() && first.Sub(next).Abs() <= event.Nearby && !slices.ContainsFunc(n.Lifetimes, loggedPastLoss)
+	opensFile := func(st *intake.Stream) bool {
+		return slices.ContainsFunc(st.Pieces, func(p *streams.Piece) bool {
+			return next.Add(n.Offset).Sub(p.First).Abs() <= event.Nearby && p.First.Add(-n.Offset).After(lostAt)
+		})
+	}
+	return !next.IsZero() && first.Sub(next).Abs() <= event.Nearby && slices.ContainsFunc(n.Streams, opensFile) &&
+		!slices.ContainsFunc(n.Lifetimes, loggedPastLoss)
+}
+
+// KeptRunningFrom reports whether a process started just before a time and ran on for minutes. Its failures then have
+// an onset of their own, whereas those of one turn of a crash loop stand for the earlier turns.
+func (n *Node) KeptRunningFrom(first time.Time) bool {
+	l := n.LifetimeAt(first)
+	if l == nil || l.StartLine() == nil || first.Sub(l.From) > event.Nearby {
+		return false
+	}
+	return l.End == nil || l.Ended.At.Sub(first) > event.Nearby
 }
 
 // Observed reports whether a node's log shows what it did up to a time: the log begins earlier, or with its startup.
@@ -56,6 +74,6 @@ func (n *Node) opensWithCrash(first time.Time, pause time.Duration) bool {
 	}
 
 	isReplacedSoon := len(n.Lifetimes) >= process.MinLoopCrashes && n.Lifetimes[1].From.Sub(n.First) <= pause
-	exitsSoon := l.End != nil && l.Ended.At.Sub(first) <= event.Nearby
+	exitsSoon := l.End != nil && l.Ended.At.Sub(event.Later(first, n.First)) <= event.Nearby
 	return isReplacedSoon || exitsSoon
 }
