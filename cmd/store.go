@@ -114,7 +114,12 @@ func (e *env) storeQuery(
 		return nil, fmt.Errorf("--from: %w", err)
 	}
 
-	sel := logstore.Selection{Query: sf.query, Label: sf.label, Span: logstore.SpanOf(a, time.Now())}
+	span, err := logstore.SpanOf(a, time.Now())
+	if err != nil {
+		return nil, err
+	}
+
+	sel := logstore.Selection{Query: sf.query, Label: sf.label, Span: span}
 	return &logstore.Query{Selection: sel, Store: store, URL: sf.from, Warn: e.warn}, nil
 }
 

@@ -66,6 +66,7 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 	if relevant {
 		st.times.extend(at)
 		a.times.extend(at) // the log goes on after the process has exited
+		a.noteCutoff(st, at)
 	}
 }
 

@@ -192,12 +192,17 @@ func (s Spec) resolveWall(begin, end time.Time) time.Time {
 		return s.at
 	}
 
-	y, m, d := end.UTC().Date()
-	at := time.Date(y, m, d, s.at.Hour(), s.at.Minute(), s.at.Second(), s.at.Nanosecond(), time.UTC)
+	at := s.wallOn(end)
 	if before := at.AddDate(0, 0, -1); at.After(end) && !before.Before(begin) {
 		return before
 	}
 	return at
+}
+
+// wallOn returns a time of day on the date of day. Both are as the clocks of the zone show them.
+func (s Spec) wallOn(day time.Time) time.Time {
+	y, m, d := day.UTC().Date()
+	return time.Date(y, m, d, s.at.Hour(), s.at.Minute(), s.at.Second(), s.at.Nanosecond(), time.UTC)
 }
 
 // At returns a Spec for the absolute time t.

@@ -111,9 +111,10 @@ func (f *filter) applyTimeRange(r *diagnosis.Result, hist *history.History) {
 
 	r.Filters.Since.Time, r.Filters.Until.Time = f.since, f.until
 	startsAfterRange := !f.until.IsZero() && f.until.Before(first)
-	r.Filters.Empty = !first.IsZero() && (r.End().Before(f.since) || startsAfterRange)
+	isOutsideLogs := !first.IsZero() && (r.End().Before(f.since) || startsAfterRange)
+	r.Filters.Empty = isOutsideLogs || f.isInSilence(r.Sources)
 
-	if r.Filters.Empty {
+	if isOutsideLogs { // a failure that began before a silence may last through it
 		r.Diagnoses = slices.DeleteFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return !d.Last.IsZero() })
 	} else if !f.since.IsZero() {
 		isGivenUp := func(d diagnosis.Diagnosis) bool { return d.Reaches(f.since) && f.startsAfterRebuild(&d, hist) }
@@ -123,6 +124,13 @@ func (f *filter) applyTimeRange(r *diagnosis.Result, hist *history.History) {
 		})
 		r.Filters.LossExcluded = len(generic.Filter(r.Diagnoses, isGivenUp)) < givenUp
 	}
+}
+
+// isInSilence reports whether the last line before the end of the time range also precedes its start.
+func (f *filter) isInSilence(sources []diagnosis.Source) bool {
+	earlier := generic.Filter(sources, func(s diagnosis.Source) bool { return s.PrecedesCutoff })
+	isQuiet := func(s diagnosis.Source) bool { return f.until.Add(-s.QuietFor).Before(f.since) }
+	return len(earlier) > 0 && generic.Every(earlier, isQuiet)
 }
 
 // startsAfterRebuild reports whether the user has begun the range after a new network replaced the data that d is

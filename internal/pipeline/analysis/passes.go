@@ -28,6 +28,11 @@ func (s *settled) commonTime(e *event.Event) time.Time {
 	return e.Time.Add(-s.offsets[streams.Key{Source: e.Source, Stream: e.Stream}])
 }
 
+// endOf returns the end of the time range on the clock of a stream.
+func (s *settled) endOf(source, stream string) time.Time {
+	return s.to.Add(s.offsets[streams.Key{Source: source, Stream: stream}])
+}
+
 // rejoins reports whether some lines of a finished job count differently because of the lines of another source.
 func (s *settled) rejoins(j *readJob) bool {
 	for i := range j.stats {
@@ -82,7 +87,10 @@ func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, e
 	}
 
 	assumed := p.settled
-	learned := p.settleTimeRange()
+	learned, err := p.settleTimeRange()
+	if err != nil && ctx.Err() == nil {
+		return nil, err
+	}
 	if a.Store == nil {
 		learned.overlaps = streams.FindOverlaps(p.sources, &p.edges)
 		learned.dumps = streams.FindSplitDumps(p.sources)
@@ -159,11 +167,11 @@ func statedYear(sources []diagnosis.Source) time.Time {
 }
 
 // settleTimeRange resolves Since and Until on the common clock of the lines that were added so far.
-func (sess *Session) settleTimeRange() settled {
+func (sess *Session) settleTimeRange() (settled, error) {
 	a := sess.analyzer
 	s := sess.settled
 	if !a.rangeDependsOnLogs() {
-		return s
+		return s, nil
 	}
 
 	history := sess.buildHistory()
@@ -181,20 +189,25 @@ func (sess *Session) settleTimeRange() settled {
 	}
 	end = event.Later(end, history.End()) // a supervisor's lines are no records
 
-	s.from = a.Since.Resolve(begin, end)
-	s.to = a.Until.Resolve(begin, end)
-	return s
+	var err error
+	s.from, s.to, err = timespec.Range{Since: a.Since, Until: a.Until}.Resolve(begin, end)
+	return s, err
 }
 
 // SettleTimeRange resolves a relative Since against the sources of a session that follows logs.
-func (sess *Session) SettleTimeRange(sources []diagnosis.Source) {
+func (sess *Session) SettleTimeRange(sources []diagnosis.Source) error {
 	sess.History.SetSources(sources, true)
-	sess.settle(sess.settleTimeRange())
+	s, err := sess.settleTimeRange()
+	sess.settle(s)
+	return err
 }
 
 func (sess *Session) settle(s settled) {
 	for ; sess != nil; sess = sess.trusted {
 		sess.settled = s
 		sess.History.SetTimeRange(s.from, s.to, s.offsets)
+		if !s.to.IsZero() {
+			sess.Options.Cutoff = s.endOf
+		}
 	}
 }

@@ -54,6 +54,8 @@ func parseKeyedTerm(s string, known Names) (t Term, ok bool, err error) {
 			}
 			return !h.e.Time.After(at)
 		}}
+		t.bound, _ = timespec.Parse(strings.Trim(v, `"`), known.Zone) // parseTimeBound has accepted it
+		t.isStart = s[0] == 's'
 	default:
 		return t, false, nil
 	}
@@ -115,15 +117,14 @@ func (q *Query) Restrict(flags Flags) {
 		q.Terms = append(q.Terms, t)
 	}
 
+	asked := timespec.Range{Since: flags.Since, Until: flags.Until}
 	if flags.Since != (timespec.Spec{}) {
-		isLateEnough := func(h *recordMeta) bool { return !h.e.Time.Before(h.resolve(flags.Since)) }
 		q.Terms = append(q.Terms,
-			Term{Text: "--since", Description: "since this time", testsTime: true, matchMeta: isLateEnough})
+			Term{Text: "--since", Description: "since this time", testsTime: true, matchMeta: startsBy(asked)})
 	}
 	if flags.Until != (timespec.Spec{}) {
-		isEarlyEnough := func(h *recordMeta) bool { return !h.e.Time.After(h.resolve(flags.Until)) }
 		q.Terms = append(q.Terms,
-			Term{Text: "--until", Description: "until this time", testsTime: true, matchMeta: isEarlyEnough})
+			Term{Text: "--until", Description: "until this time", testsTime: true, matchMeta: lastsTo(asked)})
 	}
 }
 

@@ -48,6 +48,8 @@ type Term struct {
 	isVerbatim   bool          // matchLine needs the line neither decoded nor in lower case
 	ownNodes     []string      // their records count as satisfying matchLine
 	testsTime    bool          // matchMeta depends on when the log begins or ends
+	bound        timespec.Spec // of since: or until:
+	isStart      bool          // the term is since:
 	rule         string
 	highlight    string // regular expression for the text to highlight
 }
@@ -64,7 +66,9 @@ type recordMeta struct {
 	node       func() string
 	begin, end time.Time // of the log
 	day        time.Time
+	isLastDay  bool // the log ends on day
 	resolved   map[timespec.Spec]time.Time
+	ranges     map[timespec.Range][2]time.Time
 	periods    map[timesOfDay][2]time.Time
 }
 
@@ -164,6 +168,10 @@ func Parse(s string, known Names) (*Query, error) {
 	}
 	if len(q.Terms) == 0 {
 		return nil, nil
+	}
+
+	if err := q.pairTimeBounds(); err != nil {
+		return nil, err
 	}
 
 	q.compileHighlight()

@@ -69,13 +69,17 @@ func (q *Query) metaFilter(log Log, nodeOf func(source, stream string) string) f
 	}
 
 	// It is reused, so the predicate is not safe for concurrent use.
-	meta := &recordMeta{resolved: map[timespec.Spec]time.Time{}, periods: map[timesOfDay][2]time.Time{}}
+	meta := &recordMeta{
+		resolved: map[timespec.Spec]time.Time{}, ranges: map[timespec.Range][2]time.Time{},
+		periods: map[timesOfDay][2]time.Time{},
+	}
 	if n := log.Len(); n > 0 {
 		meta.begin = log.CorrectedTime(log.At(0))
 		meta.end = log.CorrectedTime(log.At(n - 1))
 	}
 	q.Day = cmp.Or(q.Day, DayOf(meta.end, q.known.Zone))
 	meta.day = q.Day
+	meta.isLastDay = q.Day.Equal(DayOf(meta.end, q.known.Zone))
 	meta.node = func() string {
 		if nodeOf == nil {
 			return ""

@@ -218,7 +218,9 @@ func (s *Session) loop(ctx context.Context) {
 		if !s.caughtUp {
 			s.caughtUp = true
 			s.sources.drainUnfollowedFiles()
-			s.reading.SettleTimeRange(s.sources.summaries())
+			if err := s.reading.SettleTimeRange(s.sources.summaries()); err != nil {
+				s.warn(err.Error())
+			}
 		}
 
 		if s.evaluationDue() {

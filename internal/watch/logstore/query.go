@@ -1,10 +1,12 @@
 package logstore
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
 
+	"zlog/internal/base/timespec"
 	"zlog/internal/pipeline/analysis"
 )
 
@@ -23,18 +25,17 @@ type Query struct {
 	Warn  func(string) // receives problems that do not stop the query; may be nil
 }
 
-// SpanOf returns the time range to request for an analysis. Until defaults to now, and a relative Since counts back
-// from Until.
-func SpanOf(a *analysis.Analyzer, now time.Time) Span {
-	s := Span{To: a.Until.Resolve(time.Time{}, now)}
-	if s.To.IsZero() {
-		s.To = now
+// SpanOf returns the time range to request for an analysis. Until defaults to now, and a Since that is a duration
+// counts back from Until.
+func SpanOf(a *analysis.Analyzer, now time.Time) (Span, error) {
+	asked := timespec.Range{Since: a.Since, Until: cmp.Or(a.Until, timespec.At(now))}
+	if a.Since.IsDuration() || a.Since == (timespec.Spec{}) {
+		to := asked.Until.Resolve(time.Time{}, now)
+		return Span{From: cmp.Or(a.Since.Resolve(time.Time{}, to), to.Add(-defaultSpan)), To: to}, nil
 	}
-	s.From = a.Since.Resolve(time.Time{}, s.To)
-	if s.From.IsZero() {
-		s.From = s.To.Add(-defaultSpan)
-	}
-	return s
+
+	from, to, err := asked.Resolve(time.Time{}, now)
+	return Span{From: from, To: to}, err
 }
 
 // String formats the span in UTC.
