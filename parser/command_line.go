@@ -24,7 +24,7 @@ var (
 	// weakPrompt matches a prompt that could also be a comment or a quotation.
 	weakPrompt = textutil.LazyRegexp(`^[ \t]*(?:(?:\[\S+ )?\S*[$#%>] +)?`)
 	// commandStart matches a program, a path or a variable, and so rules out most lines of a log cheaply.
-	commandStart = textutil.LazyRegexp(`^(?:[a-z./~][\w./\\-]* |[A-Z_]+=|: )`)
+	commandStart = textutil.LazyRegexp(`^(?:[a-z./~][\w./\\-]*(?: |$)|[A-Z_]+=|: )`)
 	// continuation matches the end of a command line that goes on, in a POSIX shell or in PowerShell.
 	continuation = textutil.LazyRegexp("(?:\\\\| `|&&| \\|+|\\) \\{)$")
 	// continuationPrompt matches the prompt of a continuation line, such as ">" or zsh's "cmdand>".
@@ -59,7 +59,12 @@ func FindCommand(line string) (at int, ok bool) {
 	if !startsCommand(head) {
 		return 0, false
 	}
-	return len(prompt().Find(head)), true
+	return PromptLength(line), true
+}
+
+// PromptLength returns the length of the shell's prompt with which a line starts, or 0.
+func PromptLength(line string) int {
+	return len(prompt().FindString(line[:min(len(line), maxPromptBytes)]))
 }
 
 // startsCommand reports whether p is a bare prompt or the first line of a command.
@@ -96,7 +101,7 @@ func mentionsTool(head []byte) bool {
 	head = bytes.TrimPrefix(head, []byte("sudo "))
 	isProgram := func(name string) bool { return bytes.HasPrefix(head, []byte(name)) }
 	return bytes.Contains(head, []byte("helm ")) || bytes.Contains(head, []byte("kubectl ")) ||
-		slices.ContainsFunc([]string{"curl ", "nc ", "openssl ", "df ", "ping "}, isProgram)
+		slices.ContainsFunc([]string{"curl ", "nc ", "openssl ", "df ", "ping ", "ls -", "free -", "uname -"}, isProgram)
 }
 
 // cutPrompt returns the command in p, and reports whether it follows a prompt that can be nothing else.

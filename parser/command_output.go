@@ -18,13 +18,10 @@ var (
 		`[ez]?grep|rg|sed|awk|jq|Get-Content|logs|run|up)(?:\s|$)`)
 	// logsIn matches a command that only opens a shell, after a greeting.
 	logsIn = textutil.LazyRegexp(`^(?:ssh(?: -[ilpJ] \S+| -\w+)* \S+|sudo -[is]|(?:sudo )?su(?: -)?(?: \w+)?)$`)
-	// terminalNote matches what a terminal, a chat or journalctl adds to the output of any command.
-	terminalNote = textutil.LazyRegexp("^(?:```|~~~|" + `\^C|\[sudo\] password|(?:logout|exit)$|` +
-		`Connection to \S+ closed|-- .* --$|Defaulted container |\.\.\.$|lines \d+-\d+)`)
-	// remark matches what a person adds to a paste.
-	remark = textutil.LazyRegexp(`^(?:I|We|My|Our|Thanks|Thank you)\b|^[A-Z][\w ,']+\?`)
-	// toolError matches the error of a network tool, which shows its command even if that was not pasted.
-	toolError     = textutil.LazyRegexp(`^(curl|wget|nc|Ncat|telnet|ping): `)
+	// savesOutput matches a command line that writes to a file what it would print.
+	savesOutput = textutil.LazyRegexp(`(?: -[a-zA-Z]*o| --output| -out| >>?) *(?:[^\s/&]|/[^d])| -[a-zA-Z]*O\b`)
+	// replicaSetRow captures the deployment of a ReplicaSet, and the number of pods that it should have.
+	replicaSetRow = textutil.LazyRegexp(`^((?:[a-z]\S* +)?[a-z]\S*)-\w+ +(\d+) +\d+ +\d+ +\d+[smhdy]`)
 	listSeparator = textutil.LazyRegexp(`&&|\|\||;`)
 	subcommand    = textutil.LazyRegexp(`^[a-z][a-z_-]*$`)
 )
@@ -35,85 +32,115 @@ var takesSubcommand = []string{
 	"kubectl describe", "helm", "docker", "docker compose", "podman", "systemctl", "openssl",
 }
 
-// A commandOutput follows the output of the last command line, to find the lines that nothing judges.
+// A commandOutput follows the output of the last command line, or the text below a log, to find the lines that nothing
+// judges.
 type commandOutput struct {
 	diagnosis.UnreadOutput
 
-	kinds    []*commandKind // of the known commands in that line
-	mayBeLog bool           // a log record shows that all of the output is a log
-	hasEnded bool           // a log record has followed, so further text is part of that log
-	isProven bool           // one of its lines shows that what was asked about works
-	hasFault bool           // one of its lines shows the opposite
+	kinds      []*commandKind // of the known commands in that line
+	records    int            // the number of log records before it
+	isTyped    bool           // it follows a command line
+	isGreeting bool           // the command opens a shell, so only its failure counts
+	mayBeLog   bool           // a log record shows that all of the output is a log
+	mustAnswer bool           // the command prints something if all is well
+	hasEnded   bool           // a log has followed, so further text is not the command's
+	hasAnswer  bool           // the command has printed something
+	isProven   bool           // one of its lines shows that what was asked about works
+	hasFault   bool           // one of its lines shows the opposite
+
+	idleSets map[string]int // by deployment, a row of a ReplicaSet without pods; 0 if another one has pods
+
+	proseLine int  // the last line that a person wrote
+	proseEnd  byte // its last character
+	isSigning bool // a name may follow it
 }
 
 // startOutput begins to follow the output of the command line that the session has just read.
 func (a *recordAssembler) startOutput(chain []invocation) {
 	s := &a.session
 	s.output = nil
-	if s.open || strings.TrimSpace(s.text) == "" || logsIn().MatchString(s.text) {
+	if s.open || strings.TrimSpace(s.text) == "" {
 		return
 	}
 
-	name := nameOfCommandLine(s.text, chain)
-	s.output = &commandOutput{UnreadOutput: diagnosis.UnreadOutput{Command: name, Line: s.line}}
+	out := &commandOutput{
+		UnreadOutput: diagnosis.UnreadOutput{Command: nameOfCommandLine(s.text, chain), Line: s.line},
+		records:      a.countLogRecords(), isTyped: true, isGreeting: logsIn().MatchString(s.text),
+	}
 	for _, c := range chain {
-		s.output.kinds = append(s.output.kinds, c.kind)
-		s.output.mayBeLog = s.output.mayBeLog || c.kind.Reads
+		out.kinds = append(out.kinds, c.kind)
+		out.mayBeLog = out.mayBeLog || c.kind.Reads
+		out.mustAnswer = out.mustAnswer || c.kind.Answers && !savesOutput().MatchString(s.text)
 	}
 	for _, pipeline := range listSeparator().Split(s.text, -1) {
 		first, _, _ := strings.Cut(pipeline, "|")
-		s.output.mayBeLog = s.output.mayBeLog || printsLog().MatchString(first)
+		out.mayBeLog = out.mayBeLog || printsLog().MatchString(first)
 	}
+	s.output = out
 }
 
-// addToOutput notes a line that may have been printed by a command.
-func (a *recordAssembler) addToOutput(p []byte, shape *lineShape, wrapperTime timestamp, info *lineInfo) {
-	s := &a.session
-	isText := shape.kind == kindUnknown && wrapperTime.clock == event.ClockNone && len(p) > 0
-	if isText && (s.output == nil || s.output.hasEnded) {
-		a.startUntypedOutput(p, info.line)
-	}
+// countLogRecords returns the number of records so far, without those that commands print as their result.
+func (a *recordAssembler) countLogRecords() int {
+	return a.source.Events - a.source.PlainJSON - a.session.successes
+}
 
-	out := s.output
-	if out == nil || shape.kind == kindBlank || len(p) == 0 {
-		return
-	}
-	if info.line-out.Line > maxCommandOutput {
-		a.endOutput()
+// addToOutput notes a line that may have been printed by the last command.
+func (a *recordAssembler) addToOutput(p []byte, shape *lineShape, wrapperTime timestamp, info *lineInfo) {
+	a.noteRecordsInOutput()
+	out := a.session.output
+	if out == nil || !out.isTyped || shape.kind == kindBlank || len(p) == 0 || info.line-out.Line > maxCommandOutput {
 		return
 	}
 
 	out.End = info.line
 	switch {
-	case !isText && out.mayBeLog && !out.hasFault:
-		s.output = nil
-	case !isText:
-		out.hasEnded = true
+	case shape.isPlainJSON:
+		out.hasAnswer = true
+	case shape.kind != kindUnknown || wrapperTime.clock != event.ClockNone:
+		a.endOutputAtLog()
 	default:
 		out.add(p, info.line)
 	}
 }
 
-// startUntypedOutput begins the output of a tool whose command is missing, if p is its error. The scripts of containers
-// print the same while they wait for a peer, so it counts only if no record follows.
-func (a *recordAssembler) startUntypedOutput(p []byte, line int) {
-	if found := toolError().FindSubmatch(p); found != nil {
-		a.endOutput()
-		a.session.output = &commandOutput{
-			UnreadOutput: diagnosis.UnreadOutput{Command: string(found[1]), Line: line}, mayBeLog: true,
-		}
+// noteRecordsInOutput ends the current output if a record has followed it. Most records take a path that skips this
+// file.
+func (a *recordAssembler) noteRecordsInOutput() {
+	if out := a.session.output; out != nil && a.countLogRecords() > out.records {
+		a.endOutputAtLog()
 	}
 }
 
-// endOutput adds the output of the last command line to the source, if some of it was not understood.
+// endOutputAtLog notes that a line of a log follows the current output.
+func (a *recordAssembler) endOutputAtLog() {
+	out := a.session.output
+	out.hasEnded = true
+	out.hasAnswer = true
+	if out.mayBeLog && !out.hasFault {
+		a.session.output = nil
+	}
+}
+
+// endOutput adds the current output to the source, if some of it was not understood or its answer is missing.
 func (a *recordAssembler) endOutput() {
+	a.noteRecordsInOutput()
 	out := a.session.output
 	a.session.output = nil
-	if out == nil || len(out.Lines) == 0 {
+	if out == nil {
 		return
 	}
 
-	isHealthy := out.isProven && !out.hasFault
+	if out.mustAnswer && !out.hasAnswer {
+		out.addFault(out.Line)
+	}
+	for _, line := range out.idleSets {
+		if line > 0 {
+			out.addFault(line)
+		}
+	}
+	slices.Sort(out.Lines)
+
+	isHealthy := len(out.Lines) == 0 || out.isProven && !out.hasFault
 	if !isHealthy && len(a.source.UnreadOutputs) < maxCommands {
 		a.source.UnreadOutputs = append(a.source.UnreadOutputs, out.UnreadOutput)
 	}
@@ -121,7 +148,17 @@ func (a *recordAssembler) endOutput() {
 
 // add notes a line of plain text.
 func (out *commandOutput) add(p []byte, line int) {
-	isUnderstood := out.hasEnded || isNoOutput(p)
+	if out.isGreeting {
+		if isLaunchFailure(p) || out.isHangAt(p) {
+			out.addFault(line)
+		}
+		out.hasAnswer = true
+		return
+	}
+
+	isNoOutput := terminalNote().Match(p) || isSeparatorLine(p) || out.followProse(string(p), line)
+	isUnderstood := out.hasEnded || isNoOutput && !out.isHangAt(p)
+	out.hasAnswer = out.hasAnswer || !isNoOutput
 	for _, k := range out.kinds {
 		if k.fault != nil && k.fault.Match(p) {
 			out.addFault(line)
@@ -129,6 +166,9 @@ func (out *commandOutput) add(p []byte, line int) {
 		}
 		if len(out.kinds) == 1 && k.proves != nil && k.proves.Match(p) { // it says nothing about another command
 			out.isProven = true
+		}
+		if k.resources != nil {
+			out.addReplicaSet(p, line)
 		}
 		isUnderstood = isUnderstood || k.judges(p)
 	}
@@ -138,9 +178,33 @@ func (out *commandOutput) add(p []byte, line int) {
 	}
 }
 
-// isNoOutput reports whether a line below a command is from a terminal or a person instead.
-func isNoOutput(p []byte) bool {
-	return terminalNote().Match(p) || remark().Match(p) || isSeparatorLine(p)
+// isHangAt reports whether p is the Ctrl-C that ended a command before its answer. A log is followed until then.
+func (out *commandOutput) isHangAt(p []byte) bool {
+	awaitsProof := slices.ContainsFunc(out.kinds, func(k *commandKind) bool { return k.Answers && k.proves != nil })
+	return bytes.HasPrefix(bytes.TrimSpace(p), []byte("^C")) && !out.mayBeLog && (!out.hasAnswer || awaitsProof)
+}
+
+// addReplicaSet notes p if it is the row of a ReplicaSet. One without pods is healthy only beside its successor.
+func (out *commandOutput) addReplicaSet(p []byte, line int) {
+	row := replicaSetRow().FindSubmatch(p)
+	if row == nil {
+		return
+	}
+	if out.idleSets == nil {
+		out.idleSets = map[string]int{}
+	}
+
+	deployment := strings.Join(strings.Fields(string(row[1])), " ")
+	if _, isKnown := out.idleSets[deployment]; string(row[2]) != "0" {
+		out.idleSets[deployment] = 0
+	} else if !isKnown {
+		out.idleSets[deployment] = line
+	}
+}
+
+// isLaunchFailure reports whether p is an error of a program that runs another, such as ssh.
+func isLaunchFailure(p []byte) bool {
+	return slices.ContainsFunc(commandKinds(), func(k *commandKind) bool { return k.Launches && k.failure.Match(p) })
 }
 
 // addFault notes a line that shows that something does not work. out may be nil.

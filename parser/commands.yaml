@@ -7,6 +7,8 @@
 #   reads    the output is a log or a running process's, which another run does not supersede
 #   shows    the command only displays something, so its success says nothing about the network
 #   healthy  matches each line that such a command prints if nothing is wrong; any other line counts as unread
+#   distinct matches the healthy lines that can be recognized without their command
+#   answers  it prints something if nothing is wrong, so that silence or ^C is not healthy
 #   proves   matches a line by which a longer output shows that nothing is wrong
 #   fault    matches a line that shows the opposite, whatever the other lines say
 #   resources  matches each healthy row of a table of Kubernetes resources other than pods
@@ -26,13 +28,15 @@
 #   concludes  its output always ends with a success or a failure, so a run without either has no outcome
 - command: '(?:sudo|su|runuser|nsenter|(?:ba)?sh) -|(?:ssh|doas|env|time) |(?:docker|podman|nerdctl|kubectl|oc|k|k3s|microk8s|lxc)\b.* exec '
   launches: true
-  failure: &launch-failure '^(?:ssh|nsenter): |: Permission denied \(publickey|^OCI runtime exec failed|^sudo: .*(?:password|not found)|^Error (?:from server|response from daemon)|^(?i:error): (?:unable to upgrade connection|Internal error occurred|You must be logged in|no container with|can only create exec)|^service "\S+" is not running'
+  failure: &launch-failure '^(?:ssh|nsenter|su|kex_exchange_identification): |^Host key verification failed|^Connection (?:closed|reset) by \S+ port |: Permission denied \(publickey|^OCI runtime exec failed|^sudo: .*(?:password|not found)|^Error (?:from server|response from daemon)|^(?i:error): (?:unable to upgrade connection|Internal error occurred|You must be logged in|no container with|can only create exec)|^service "\S+" is not running'
 - command: 'timeout '
   launches: true
   interrupts: true
   failure: *launch-failure
 - command: 'ziti (?:edge quickstart|(?:controller|router) run|run|tunnel|edge (?:tunnel|router run))\b|ziti-edge-tunnel run'
   reads: true
+  # The advice after a failed test of the resolver, which is judged by its record.
+  distinct: '^(?:ziti-tunnel runs an internal DNS|resolver configuration\. On|be achieved by adding| +prepend domain-name-servers) '
 - command: 'kubectl (?:.* )?(?:logs|exec)\b'
   reads: true
   fault: *launch-failure
@@ -92,7 +96,8 @@
   lists: pods
   resources: &healthy-resource "^(?:NAME|NAMESPACE|LAST SEEN)\\s\
     |\\s(?:1/1|2/2|3/3|4/4|5/5|6/6|7/7|8/8|9/9)\\s\
-    |\\s(?:0 +0 +0|1 +1 +1|2 +2 +2|3 +3 +3|4 +4 +4|5 +5 +5) +\\d\
+    |^(?:[a-z]\\S* +){1,2}(?:0 +0 +0|1 +1 +1|2 +2 +2|3 +3 +3|4 +4 +4|5 +5 +5) +\\d+[smhdy]\
+    |^(?:[a-z]\\S* +){1,2}(?:(?:1 +){5}|(?:2 +){5}|(?:3 +){5}|(?:4 +){5}|(?:5 +){5})\
     |\\s(?:ClusterIP|NodePort|ExternalName|Bound|Ready|Active|Normal|Opaque)(?:\\s|$)\
     |\\sLoadBalancer +\\S+ +[^<\\s]|^(?:\\S+ +){1,2}True\\s|\\s(?:kubernetes.io|helm.sh)/\\S+ +\\d|(?:^|\\s)configmap/"
 - command: 'kubectl (?:-.* )?(?:get|events)\b'
@@ -125,28 +130,53 @@
 - command: 'docker[ -]compose (?:-.* )?(?:up (?:.* )?(?:-d|--detach)|start|restart)\b'
   shows: true
   healthy: '^\[\+\] |^\W*(?:Container|Network|Volume) \S+ +(?:Creat|Recreat|Start|Restart|Running|Waiting|Healthy)'
-- command: 'curl -|curl https?://'
+- command: 'curl -|curl .*https?://'
   shows: true
+  answers: true
   healthy: '^\{"data":.*"version":"v?\d|^"?v\d+\.\d+\.\d+\S*$|^200$'
-  proves: '^(?:< )?HTTP/[\d.]+ 200\b|^ *"version": "v\d'
-  fault: '^curl: \(|^(?:< )?HTTP/[\d.]+ [45]|"healthy": ?false'
-- command: 'nc(?:at)? -'
+  proves: '^(?:< )?HTTP/[\d.]+ 200(?: OK)?$|^ *"version": "v\d'
+  fault: '^curl: \(|^(?:< )?HTTP/[\d.]+ [45]|"healthy": ?false|\^C$'
+- command: 'nc(?:at)? (?:-|.* \d+$)'
   shows: true
+  answers: true
+  proves: ' succeeded!$|^Ncat: Connected to|\) open$'
+  fault: '(?i)failed|refused|timed? ?out|unreachable|no route'
   healthy: ' succeeded!$|^Ncat: (?:Version|Connected to|\d+ bytes sent)|\) open$'
 - command: 'openssl (?:s_client|verify) '
   shows: true
+  answers: true
   healthy: '^\S+: OK$'
   proves: '^\s*Verify return code: 0 \(ok\)|^Verification: OK'
   fault: '^no peer certificate|^verify error|:error:|errno='
 - command: 'ping (?:-|\S+$)'
   shows: true
+  answers: true
   proves: ', 0(?:\.0)?% packet loss'
 - command: 'df(?: -\w+)*(?: [/.]\S*)*$'
   shows: true
-  healthy: '^Filesystem\s|\s(?:[1-8]?\d%|-) +/|^/dev/loop\d'
+  healthy: &healthy-disk '^Filesystem\s|\s(?:[1-8]?\d%|-) +/|^/dev/loop\d'
+  distinct: *healthy-disk
 - command: '(?:uptime|date)(?: -\w+)*$'
   shows: true
   healthy: '^ ?(?:\d\d:\d\d:\d\d )?up \d|^[A-Z][a-z]{2} [\w ]+ \d\d:\d\d:\d\d [\w +-]+$'
 - command: '(?:hostname|whoami|pwd)(?: -\w+)*$'
   shows: true
   healthy: '^[\w./-]+$'
+- command: '(?:ss|netstat|lsof|pgrep|pidof|getent|dig|ps) '
+  shows: true
+  answers: true
+- command: 'l[sl](?: |$)'
+  shows: true
+  healthy: '^ +Directory: |^Mode +LastWriteTime|^[-dl][-a-z]{4,5} +\d|^total \S+$|^\S+ +\d+ \S+ +\S+ +\S+ \S+ +\d\d? +(?:\d\d:\d\d|\d{4}) |^ *(?:\d+ +)?[-dlcbps][-rwxsStT]{9}|^[\w./~-]+:?$|^ *(?:(?:[\w.@+=~,:-]+[*/]?|''[^'']+'')(?:\s\s+|\t|$))+$'
+  distinct: '^ +Directory: |^Mode +LastWriteTime|^[-dl][-a-z]{4,5} +\d|^total [\d.]+[KMG]?$|^\S+ +\d+ \S+ +\S+ +\S+ \S+ +\d\d? +(?:\d\d:\d\d|\d{4}) |^[-dlcbps][-rwxsStT]{9}|^(?:[\w.-]+/?\s\s+)*[\w.-]+\.(?:ya?ml|json|db|log|pem|cert|crt|key|cas|env|jwt|gz|sh|txt)(?:\s\s+[\w.-]+/?)*$'
+- command: 'free(?: \S*-\S+)*$'
+  shows: true
+  healthy: &memory '^\s*total +used +free\b|^(?:Mem|Swap|Total|Low|High|-/\+ buffers/cache): +\S*\d\S* +\S*\d'
+  distinct: *memory
+- command: 'uname(?: \S*-\S+)*$'
+  shows: true
+  healthy: '^(?:Linux|Darwin|FreeBSD)\b|^[\w.+-]+(?: \w+)?$'
+  distinct: '^(?:Linux|Darwin) \S+ \d+\.\d'
+- command: '(?:docker|podman)(?: container)? (?:re)?start '
+  shows: true
+  healthy: '^[\w.-]+$'

@@ -48,18 +48,18 @@ type commandKind struct {
 	Success, Failure    string
 	Healthy, Lists      string
 	Proves, Fault       string
-	Resources           string
+	Resources, Distinct string
 	Reads, Shows, Exact bool
 	Labels, Launches    bool
 	Interrupts          bool
-	Concludes           bool
+	Concludes, Answers  bool
 	Local, Misnamed     string
 	File, Serves        string
 	Selects, Token      []string
 	Same                map[string]string
 
 	command, success, failure, healthy, local, misnamed, file, serves *regexp.Regexp
-	proves, fault, resources                                          *regexp.Regexp
+	proves, fault, resources, distinct                                *regexp.Regexp
 }
 
 var commandKinds = sync.OnceValue(func() (list []*commandKind) {
@@ -74,6 +74,7 @@ var commandKinds = sync.OnceValue(func() (list []*commandKind) {
 		k.proves = compileOptional(k.Proves)
 		k.fault = compileOptional(k.Fault)
 		k.resources = compileOptional(k.Resources)
+		k.distinct = compileOptional(k.Distinct)
 		k.local = compileOptional(k.Local)
 		k.misnamed = compileOptional(k.Misnamed)
 		k.file = compileOptional(k.File)
@@ -108,6 +109,10 @@ type terminalSession struct {
 	isSilent bool         // the last command has printed nothing so far
 	places   visitedPlaces
 	output   *commandOutput // of the last command line, whether or not its program is known; may be nil
+
+	successes    int // the number of lines by which commands reported success
+	lastBlank    int // the last blank line
+	firstWrapped int // the line of the first record that seemed to go on after a line break
 
 	listing    *invocation  // the command in the last command line that lists containers or pods, if any
 	listedWith []invocation // the commands in that line that list neither

@@ -43,6 +43,7 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 	switch {
 	case info.success:
 		a.source.Events++
+		a.session.successes++
 		a.countFormat(FormatSession)
 	case relevant && wrapperTime.clock != event.ClockNone, a.session.owns(info.line), info.described:
 		a.source.Continuation++ // from systemd, a command or Kubernetes

@@ -30,7 +30,7 @@ type ListedProgram struct {
 
 // An UnreadOutput is what a pasted command printed, if that is neither a log nor known to be healthy.
 type UnreadOutput struct {
-	Command   string // its program and subcommands, without arguments
+	Command   string // its program and subcommands, without arguments; empty for text below a log
 	Line, End int    // the command line, and the last line of its output
 	Lines     []int  // those that only a rule may still recognize, in order
 }

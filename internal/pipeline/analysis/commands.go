@@ -93,8 +93,16 @@ func (doubts listingDoubts) addUnreadOutputs(out *Outcome) {
 		for _, output := range s.UnreadOutputs {
 			if !generic.Every(output.Lines, isMatched) && !slices.ContainsFunc(output.Lines, isQuoted) {
 				skip := evidence.Skip{Source: s.Name, Reason: evidence.ToolOutputUnread}
-				doubts[skip] = append(doubts[skip], fmt.Sprintf("`%s` on line %d", output.Command, output.Line))
+				doubts[skip] = append(doubts[skip], describeOutput(output))
 			}
 		}
 	}
+}
+
+// describeOutput says where an output is, and whose if its command was recognized.
+func describeOutput(output diagnosis.UnreadOutput) string {
+	if output.Command == "" {
+		return fmt.Sprintf("from line %d", output.Line)
+	}
+	return fmt.Sprintf("`%s` on line %d", output.Command, output.Line)
 }
