@@ -9,7 +9,7 @@ var (
 	wrapperPattern = newLazyRegexp(`^(?:(?:\pL{3} [ \d]\d [\d:.]{8,}|\d{4}-\d\d-\d\d[T ]\d\S+) ` +
 		`(?:\w\S* [\w./\-]+(?:\[\d+\])?: |std(?:out|err) F )?|\w[\w.\-]* +\|(?: |$)|\[pod/\S+\] )+`)
 	// otherPromptPattern matches what shows a command although the parser ignores it: a shell's trace, a bare root
-	// prompt before a usual tool, the prompts of cmd.exe and of containers, and one whose user@host is now an alias.
+	// prompt before a usual tool, the prompts of cmd.exe and of containers, and one whose user@host is a single alias.
 	otherPromptPattern = newLazyRegexp(`^(\++ |[A-Z]:\\[^>]*> ?|(?:ba)?sh-[\d.]+[$#] |[/~]\S* ?[$#] ` +
 		`|(?:\(\S+\) )?\[?[a-z]+-\d+(?:[: ]\S*)? ?[$#%] +)[a-zA-Z./]` +
 		`|^([#%] )?(?:sudo [a-z-]|(?:docker|podman) (?:run|exec|compose|login) |(?:curl|ssh) -)`)

@@ -19,6 +19,7 @@ func (r *Redactor) appendRedacted(dst []byte, s string) []byte {
 		return append(dst, s...)
 	}
 
+	s = r.redactPrompt(s)
 	at, header := findRecord(s)
 	// Any program may have written a tagged line.
 	if logcat, ok := format.CutLogcatHeader(s[max(at, 0):][:header.End]); ok && logcat.Tag != "" {

@@ -22,8 +22,8 @@ var phrasePatterns = []struct {
 	re       *lazyRegexp
 	unquoted bool
 }{
-	{"home/", User, newLazyRegexp(`(?:/home|/var/home)/([^/\s"':]+)`), false},
-	{"users", User, newLazyRegexp(`(?i)(?:/|\\)Users(?:/|\\+)(?:([^/\\"'\n:]{1,40})[/\\]|([^/\\\s"':]+))`), false},
+	{"home/", User, newLazyRegexp(`(?:/home|/var/home)/([^/\s"':]*[^/\s"':$#>\]])`), false},
+	{"users", User, newLazyRegexp(`(?i)(?:/|\\)Users(?:/|\\+)(?:([^/\\"'\n:>]{1,40})[/\\>]|([^/\\\s"':>]+))`), false},
 	{"~", User, newLazyRegexp(`(?:^|[\s"'=:(])~([A-Za-z_][\w.\-]*)/`), false},
 	{"id=", User, newLazyRegexp(`\b[ug]id=\d+\(([^)\s]+)\)`), false},
 	{"sudo", User, newLazyRegexp(`\bsudo: +([\w.\-]+) : `), false},

@@ -112,7 +112,7 @@ func (r *Redactor) findContinuation(w *wrapState, text string) *wrappedSecret {
 	case encoded && piece == text && len(piece) >= minWrapWidth:
 		found := cmp.Or(r.findSecretAcross(borrowString(w.previous), piece), &wrappedSecret{})
 		return &wrappedSecret{to: len(piece), head: found.head}
-	case len(w.previous) == 0:
+	case len(w.previous) == 0, promptEnd(text) > 0:
 		return nil
 	case !encoded && (!wasFull || startsRecord(text)): // the previous line ended by itself
 		return nil
