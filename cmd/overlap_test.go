@@ -104,8 +104,8 @@ func TestVerdict_MostlyUnparsedIsNotHealthy(t *testing.T) {
 	t.Parallel()
 	record := `{"level":"info","msg":"m","time":"2026-11-22T19:22:42.208Z"}` + "\n"
 	for text, want := range map[string]diagnosis.Verdict{
-		record + "GET /a 200\nGET /b 200\n":          diagnosis.NotAssessable,
-		strings.Repeat(record, 3) + "GET /a 200\n\n": diagnosis.Healthy,
+		record + "GET /a 200\nGET /b 200\n":         diagnosis.NotAssessable,
+		record + record + "GET /a 200\n\n" + record: diagnosis.Healthy,
 	} {
 		file := filepath.Join(t.TempDir(), "a.log")
 		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
