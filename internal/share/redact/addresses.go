@@ -350,6 +350,9 @@ var userAgentProducts = newStringSet(`chrome chromium safari firefox edg edge op
 var versionWords = strings.Fields(`version release build ver rev revision oid schema protocol kernel linux
 	windows macos ubuntu driver firmware openssl`)
 
+// versionedProducts have versions of four parts. An address may follow their names too, but has a higher first part.
+var versionedProducts = []string{"desktop edge", "mobile edge", "zdew", "zde"}
+
 // followsVersionWord reports whether the dotted quad at s[i] is a version number, because it follows a word such as
 // "version" or a product name and a slash.
 func followsVersionWord(s string, i int) bool {
@@ -363,6 +366,10 @@ func followsVersionWord(s string, i int) bool {
 		if isWholeWord || len(word) > 3 { // "ver" must not match "server"
 			return true
 		}
+	}
+
+	if hasAnySuffix(preceding, versionedProducts...) && byteAt(s, i+1) == '.' && s[i] < '8' {
+		return true
 	}
 
 	if i > 1 && s[i-1] == '/' {

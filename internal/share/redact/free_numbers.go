@@ -21,13 +21,17 @@ const (
 )
 
 var (
-	// freeNumberPattern matches a phone number without a country code, or else a long number.
+	// freeNumberPattern matches a phone number without a country code, a code in groups, or else a long number.
 	freeNumberPattern = newLazyRegexp(strings.Join([]string{
-		`\(\d{2,5}\) ?\d{3,5}[ .-]?\d{3,4}`,         // (202) 555-0143
-		`(?:1[ .-])?[2-9]\d\d[ .-]\d{3}[ .-]\d{4}`,  // 202 555 0143
-		`0[1-9]\d{0,3}[ -]\d{3,4}[ -]\d{2}[ -]?\d+`, // 020 7946 0958
-		`0[1-9]\d{0,3}[ /-]\d{6,8}`,                 // 07700 900123
-		`0[1-9](?:[ .]\d\d){4}`,                     // 01 99 00 12 34
+		`\(\d{2,5}\) ?(?:\d{2,5}(?:[ .-]\d{2,4}){1,3}|\d{6,9})`, // (202) 555-0143
+		`(?:1[ .-])?[2-9]\d\d[ .-]\d{3}[ .-]\d{4}`,              // 202 555 0143
+		`0[1-9]\d{0,3}[ -]\d{3,4}[ -]\d{2}[ -]?\d+`,             // 020 7946 0958
+		`0[1-9]\d{0,3}[ /-]\d{6,8}`,                             // 07700 900123
+		`0[1-9](?:[ .]\d\d){4}`,                                 // 01 99 00 12 34
+		`\b0[1-9]\d{1,3}[ /-]\d{2,4}(?:[ -]\d{2,4}){1,3}`,       // 030 555 01 44
+		`\b(?:\d\d )?\d{3}(?: \d{3})?(?: \d\d){2,3}\b`,          // 22 555 01 44
+		`\b\d{3}[ -]\d{3}(?:[ -]\d{2,4}){0,2}`,                  // 224 555 871, or a one-time code
+		`\b\d{4}(?: \d{4}){1,3}`,                                // 5550 0144
 		`\d{6,}`,
 	}, "|"))
 
@@ -42,6 +46,7 @@ var (
 		`\bnsenter (?:-t|--target)[ =]|\b(?:gcore|coredumpctl \w+) `,  // likewise
 		`\btask \S+:|^\[\d+\][+-]? +|: line \d+: +`,                   // as the kernel and a shell report one
 		`\d:\d\d:\d\d\.\d+ +`,                                         // a thread in a line's header
+		`http/[\d.]+"? `,                                              // a status and a size
 		`\b0x[0-9a-f]+ +`,                                             // a dump of memory
 	}, "|") + `)$`)
 
@@ -65,7 +70,7 @@ var (
 
 	// raftWordPattern and privateWordPattern match a word that says what the other numbers of its line are.
 	raftWordPattern    = newLazyRegexp(`(?i)\b(?:raft|index|indexes|applied)\b`)
-	privateWordPattern = newLazyRegexp(`(?i)\b(?:codes?|pin|pass\w*|t?otp|mfa|phone|tel|mobile|call|typed)\b`)
+	privateWordPattern = newLazyRegexp(`(?i)\b(?:codes?|pin|pass\w*|t?otp|mfa|phone|tel|mobile|call|typed|authenticator)\b`)
 )
 
 // redactFreeNumbers replaces the phone numbers and the unexplained long numbers in a line that is not a record.

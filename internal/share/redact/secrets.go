@@ -95,7 +95,11 @@ var secretPatterns = []secretPattern{
 	{"$6$", alwaysSecret, newLazyRegexp(`\$6\$[^\s"':]{20,}`)},
 	// ziti edge login -u admin -p …; mysql -p…
 	{" -p", alwaysSecret, newLazyRegexp(
-		`(?i)\b(?:login|ziti|mysql|psql|sshpass)\b[^\n]*? -p[ =]?['"]?([^\s'"]{2,}\\"\w[^\s'"]*|[^\s'"]{3,})`)},
+		`(?:(?i:\b(?:login|ziti|sshpass)\b[^\n]*? -p)|(?i:\bmysql\b)[^\n]*? -p)[ =]?['"]?` +
+			`([^\s'"]{2,}\\"\w[^\s'"]*|[^\s'"]{3,})`)},
+	// mysql -P and psql -p take a port. Anything else there may be a password after the wrong flag.
+	{" -p", alwaysSecret, newLazyRegexp(
+		`(?i)\b(?:mysql|psql)\b[^\n]*? -p[ =]?['"]?(\d*[^\s'"\d][^\s'"]{2,}|\d+[^\s'"\d;][^\s'"]*|\d{6,})`)},
 	// --password …, --client-secret=…, --basic-auth 'bob:two words'
 	{"--", alwaysSecret, newLazyRegexp(
 		`(?i)--(?:(?:[a-z]+-)*(?:pass(?:word|phrase)|pwd|secret|token)|pass|jwt|basic-auth|api-key)[ =]+` +

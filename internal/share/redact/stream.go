@@ -18,6 +18,7 @@ type Stream struct {
 	pendingKey      string // JSON key at the end of the previous line, if its value is private
 	afterSecretName bool   // the previous line named an environment variable that holds a secret
 	wrap            wrapState
+	numbers         numberContext
 	command         string                   // the lines so far of a command that continues, joined by spaces
 	listed          string                   // likewise for a command with one word on each line
 	describedIndent string                   // starts each word of that command, if kubectl describe printed it
@@ -65,6 +66,7 @@ func (s *Stream) rewind() {
 	s.pendingKey = ""
 	s.afterSecretName = false
 	s.wrap = wrapState{}
+	s.numbers = numberContext{}
 	s.command = ""
 	s.bracketed = ""
 }
@@ -136,7 +138,7 @@ func (s *Stream) advance(line string, t *batchLine) string {
 
 	t.pendingKey = s.pendingKey
 	t.afterSecretName = s.afterSecretName
-	t.listedSecrets = s.findListedSecrets(text)
+	t.listedSecrets = append(s.findListedSecrets(text), s.numbers.findColumnSecrets(text)...)
 	t.command = s.continueCommand(text)
 	s.afterSecretName = endsInSecretName(text)
 	s.pendingKey = s.r.trailingSensitiveKey(text)
@@ -164,6 +166,9 @@ func (s *Stream) advance(line string, t *batchLine) string {
 
 	s.inPEM = opensPEMBlock(text)
 	t.wrapped = s.findWrappedSecret(text)
+	if s.numbers.isExplainedByCommand(text, s.lineNumber) && !t.dependsOnPrevious() {
+		t.verbatim = true
+	}
 	return text
 }
 
