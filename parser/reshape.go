@@ -104,6 +104,10 @@ func detectLayout(name string, begin []byte) *layout {
 		return &layout{restore: func(r io.Reader) io.Reader { return newDecodingReader(r, read, joinsLines) }}
 	}
 
+	if b := detectBox(begin); b != nil {
+		return &layout{restore: b.newReader, splitsFields: true}
+	}
+
 	w := detectWrapping(begin)
 	if w == nil || w.atColumn && !w.quoted {
 		if width, first := detectTerminalWidth(begin); width > 0 {
