@@ -101,8 +101,10 @@ func mentionsTool(head []byte) bool {
 	head = bytes.TrimPrefix(head, []byte("sudo "))
 	isProgram := func(name string) bool { return bytes.HasPrefix(head, []byte(name)) }
 	return bytes.Contains(head, []byte("helm ")) || bytes.Contains(head, []byte("kubectl ")) ||
-		slices.ContainsFunc([]string{"curl ", "nc ", "openssl ", "df ", "ping ", "ls -", "free -", "uname -"}, isProgram)
+		slices.ContainsFunc(toolStarts, isProgram)
 }
+
+var toolStarts = []string{"curl ", "nc ", "openssl ", "df ", "ping ", "ls -", "free -", "uname -"}
 
 // cutPrompt returns the command in p, and reports whether it follows a prompt that can be nothing else.
 func cutPrompt(p []byte) (text string, prompted bool) {

@@ -70,7 +70,7 @@ var (
 
 	// raftWordPattern and privateWordPattern match a word that says what the other numbers of its line are.
 	raftWordPattern    = newLazyRegexp(`(?i)\b(?:raft|index|indexes|applied)\b`)
-	privateWordPattern = newLazyRegexp(`(?i)\b(?:codes?|pin|pass\w*|t?otp|mfa|phone|tel|mobile|call|typed|authenticator)\b`)
+	privateWordPattern = newLazyRegexp(`(?i)\b(?:codes?|pin|pass\w*|t?otp|mfa|phone|tel|mobile|call|typed)\b`)
 )
 
 // redactFreeNumbers replaces the phone numbers and the unexplained long numbers in a line that is not a record.
