@@ -167,7 +167,7 @@ func (c *idClues) covers(at time.Time, margin time.Duration) bool {
 // connects to its peers, or loses them, one after another. Nothing is missing before a startup or after a shutdown.
 func (c *idClues) isAtEdge(at time.Time) bool {
 	const margin = 2 * event.Simultaneous // both ends of a connection can be that far from a third
-	followsCut := at.Sub(c.Streams[0].First) < margin && !c.opensWithStartup()
+	followsCut := at.Sub(c.Streams[0].First) < margin && !c.opensWithNewProcess()
 	precedesCut := c.end.Sub(at) < margin && c.shutdown == nil
 	return followsCut || precedesCut
 }
