@@ -102,9 +102,12 @@ func TestTwoFaults_StayApart(t *testing.T) {
 	t.Parallel()
 	const (
 		starts  = "ctrl1: 07:00 controller-starts ctrl1, "
-		rejects = "; er1: 09:00..09:20/20s control-error edge tls:_failed_to_verify_certificate:_x509:_"
+		fails   = "09:00..09:20/20s control-error edge tls:_failed_to_verify_certificate:_x509:_"
+		rejects = "; er1: 07:00 router-starts er1, " + fails
 	)
 	for name, logs := range map[string]string{
+		"an expiry, and a log that opens with a missing SAN": starts + "08:10..09:20/50s controller-rejected-as-expired; er1: " +
+			fails + "certificate_is_valid_for_ctrl1.test,_not_edge.test",
 		"a blocked port, then a failed start": starts + "07:00 router-accepted er1, 07:01..09:59 controller-runs, " +
 			"10:00 controller-stops, 10:00:10 controller-starts ctrl1, 10:00:11 controller-cannot-open-database; " +
 			"er1: 07:00 router-starts er1, 08:30 control-lost ctrl1, 08:30..10:05/30s control-fails ctrl1 i/o_timeout",
