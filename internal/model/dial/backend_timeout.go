@@ -15,15 +15,15 @@ func IsSilence(reason string) bool {
 	return reason == dialreason.NoAnswer || slices.Contains(timeoutReasons, reason)
 }
 
-// MayTimeOut reports whether the only successes of a service from a time on are arrivals at hosts whose logs end before
+// mayTimeOut reports whether the only successes of a service from a time on are arrivals at hosts whose logs end before
 // a connection to the backend server would time out.
-func (n *Network) MayTimeOut(service string, from time.Time) bool {
+func (n *Network) mayTimeOut(service string, from time.Time) bool {
 	return generic.Every(successfulDials(n.outcomes(service), from, n.lastLine), func(o *observation) bool {
 		return o.isArrival() && o.log.end().Sub(o.firstTime()) < connectTimeout
 	})
 }
 
-// UnprovenArrival returns the first success of a service after a time if MayTimeOut holds for it, and how much longer
+// UnprovenArrival returns the first success of a service after a time if mayTimeOut holds for it, and how much longer
 // the log of its host must be to prove it. Otherwise the line is nil.
 func (n *Network) UnprovenArrival(service string, since time.Time) (line *event.Match, wait time.Duration) {
 	if failure := n.LastFailure(service); failure != nil {
@@ -31,7 +31,7 @@ func (n *Network) UnprovenArrival(service string, since time.Time) (line *event.
 	}
 
 	arrivals := successfulDials(n.outcomes(service), since, n.lastLine)
-	if len(arrivals) == 0 || !n.MayTimeOut(service, since) {
+	if len(arrivals) == 0 || !n.mayTimeOut(service, since) {
 		return nil, 0
 	}
 

@@ -58,18 +58,14 @@ func (s Service) stateFor(hist *history.History, client *diagnosis.Subject, sinc
 		since = failure.LastAt
 	}
 
-	recovery := dials.RecoveryOf(s.Name, since, since)
-	if !recovery.Dialed.IsZero() {
-		if s.TimedOut && dials.MayTimeOut(s.Name, recovery.Dialed) {
+	if proof := dials.ProofOf(s.Name, since, since); proof.Line != nil {
+		if s.TimedOut && proof.MayTimeOut || s.NeedsDial && proof.Reset != nil {
 			return State{}
 		}
-		if s.NeedsDial && dials.LastReset(s.Name, recovery.Dialed) != nil {
-			return State{}
-		}
-		return State{Working, dials.SuccessAt(s.Name, recovery.Dialed), "A dial to " + s.Name + " succeeded"}
+		return State{Working, proof.Line, "A dial to " + s.Name + " succeeded"}
 	}
 
-	needsOnlyHost := !recovery.At.IsZero() || s.LackedHost && !hasFailed
+	needsOnlyHost := !dials.RecoveryOf(s.Name, since, since).At.IsZero() || s.LackedHost && !hasFailed
 	if line := dials.NextTerminator(s.Name, since); line != nil && needsOnlyHost && !s.NeedsDial {
 		return State{Working, line, "Service " + s.Name + " got a terminator"}
 	}
