@@ -398,6 +398,8 @@ func TestStatements_HalfRepairs(t *testing.T) {
 	const works = "client_src_addr[tcp:100.64.0.1:40423] dst_addr[tcp:10.0.0.4:443]: incoming connection"
 	rejected := hosts(nil, sevenAM, eightAM, "ERROR",
 		"failed to compute destination port: requested port '22' is not in allowedPortRanges")
+	timedOut := hosts(nil, sevenAM, eightAM, "ERROR",
+		"client_src_addr[tcp:100.64.0.1:40422]: connect to 10.0.0.4:443 failed: connection timed out")
 
 	const invalid = "yaml: line 4: did not find expected key"
 	loops := func(id string, until int) (l draftLog) {
@@ -412,7 +414,7 @@ func TestStatements_HalfRepairs(t *testing.T) {
 	checkRefutations(t, []refutation{
 		{"dials work again", draftLogs{"gw": hosts(rejected, eightAM+60, tenAM, "INFO", works)}, "A dial to git succeeded", "no proof"},
 		{"the only later dial may yet time out",
-			draftLogs{"gw": hosts(rejected.idle(eightAM, nineAM), nineAM, nineAM+1, "INFO", works).idle(nineAM+40, nineAM+41)},
+			draftLogs{"gw": hosts(timedOut.idle(eightAM, nineAM), nineAM, nineAM+1, "INFO", works).idle(nineAM+40, nineAM+41)},
 			"git", "succeeded|Nothing is left"},
 		{"the last dial fails again", draftLogs{"gw": hosts(hosts(rejected, eightAM+60, nineAM, "INFO", works).idle(nineAM, tenAM+900),
 			tenAM-900, tenAM-899, "ERROR", "failed to compute destination port: requested port '22' is not in allowedPortRanges")},

@@ -312,3 +312,18 @@ attempts-paused/retries:
     anna: [07:00 tunneler-starts anna er1, 09:00..09:20/10s api-fails -111(connection_refused), 09:27 tunneler-runs]
   with: [client-controller-unreachable unknown 09:00-]
   without: [client-controller-unreachable ongoing 09:00-]
+
+# Two routers are lost. One reconnects, and the other is deleted.
+rest-retired:
+  logs:
+    ctrl1:
+      - 07:00 controller-starts ctrl1
+      - 07:00 router-accepted er1
+      - 07:00 router-accepted er2
+      - 07:01..11:00 controller-runs
+      - 09:00 router-disconnected er1
+      - 09:00:02 router-disconnected er2
+      - 09:20 router-accepted er1
+      - 09:25 router-deleted er2
+  with: [dial-router-disconnected over 09:00-09:25]
+  without: [dial-router-disconnected ongoing 09:00-]

@@ -23,20 +23,14 @@ func (n *Network) mayTimeOut(service string, from time.Time) bool {
 	})
 }
 
-// UnprovenArrival returns the first success of a service after a time if mayTimeOut holds for it, and how much longer
-// the log of its host must be to prove it. Otherwise the line is nil.
-func (n *Network) UnprovenArrival(service string, since time.Time) (line *event.Match, wait time.Duration) {
-	if failure := n.LastFailure(service); failure != nil {
-		since = event.Later(since, failure.LastAt)
+// WaitFor returns how much longer the log of a host must be to show that the dial in a line did not time out.
+func (n *Network) WaitFor(arrival *event.Match) time.Duration {
+	for _, l := range n.orderedLogs {
+		if l.node.Name == arrival.Node {
+			return max(connectTimeout-l.end().Sub(arrival.At), 0)
+		}
 	}
-
-	arrivals := successfulDials(n.outcomes(service), since, n.lastLine)
-	if len(arrivals) == 0 || !n.mayTimeOut(service, since) {
-		return nil, 0
-	}
-
-	first := arrivals[0]
-	return first.successLine(), connectTimeout - first.log.end().Sub(first.firstTime())
+	return 0
 }
 
 // supersedeInterrupted marks the arrivals whose host restarted before they could time out, as others were doing.

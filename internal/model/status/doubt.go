@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/model/dial"
 	"zlog/internal/model/history"
 )
 
@@ -44,22 +45,22 @@ func (s Service) doubt(hist *history.History, since time.Time) *Doubt {
 
 	for _, part := range hist.Parts() {
 		dials := part.Dials
+		proof := s.proof(dials, since)
 		line, wait := dials.PendingDial(s.Name)
-		if line == nil && s.TimedOut {
-			line, wait = dials.UnprovenArrival(s.Name, since)
-		}
-		if line != nil {
-			says := "A dial to " + s.Name + " reached its host, and has not failed so far"
-			return &Doubt{Service: s.Name, Line: line, Says: says, IsPending: true, Wait: wait}
+		if line == nil && proof.Doubt == dial.MayTimeOut {
+			line, wait = proof.Line, dials.WaitFor(proof.Line)
 		}
 
-		from := since
-		if failure := dials.LastFailure(s.Name); failure != nil {
-			from = event.Later(from, failure.LastAt)
-		}
-		if reset := dials.LastReset(s.Name, from); reset != nil && s.NeedsDial {
+		switch {
+		case line != nil:
+			says := "A dial to " + s.Name + " reached its host, and has not failed so far"
+			return &Doubt{Service: s.Name, Line: line, Says: says, IsPending: true, Wait: wait}
+		case proof.Doubt == dial.IsReset:
 			says := "A backend connection broke after each of the last dials to " + s.Name
-			return &Doubt{Service: s.Name, Line: reset, Says: says}
+			return &Doubt{Service: s.Name, Line: proof.Reset, Says: says}
+		case proof.Doubt == dial.OthersWorked:
+			says := "A dial to " + s.Name + " succeeded, but so did some during the failures"
+			return &Doubt{Service: s.Name, Line: proof.Line, Says: says}
 		}
 	}
 	return nil

@@ -54,23 +54,30 @@ func (s Service) stateFor(hist *history.History, client *diagnosis.Subject, sinc
 	dials := hist.Dials.Select(client, time.Time{})
 	failure := dials.LastFailure(s.Name)
 	hasFailed := failure != nil && failure.LastAt.After(since)
+	proof := s.proof(dials, since)
+	if proof.Holds() {
+		return State{Working, proof.Line, "A dial to " + s.Name + " succeeded"}
+	}
 	if hasFailed {
 		since = failure.LastAt
 	}
 
-	if proof := dials.ProofOf(s.Name, since, since); proof.Line != nil {
-		if s.TimedOut && proof.MayTimeOut || s.NeedsDial && proof.Reset != nil {
-			return State{}
-		}
-		return State{Working, proof.Line, "A dial to " + s.Name + " succeeded"}
-	}
-
-	needsOnlyHost := !dials.RecoveryOf(s.Name, since, since).At.IsZero() || s.LackedHost && !hasFailed
+	recovery := dials.RecoveryOf(s.Name, since, since)
+	needsOnlyHost := !recovery.At.Equal(recovery.Dialed) || s.LackedHost && !hasFailed
 	if line := dials.NextTerminator(s.Name, since); line != nil && needsOnlyHost && !s.NeedsDial {
 		return State{Working, line, "Service " + s.Name + " got a terminator"}
 	}
-	if hasFailed {
+	if hasFailed && proof.Line == nil {
 		return State{Failing, failure, "A dial to " + s.Name + " failed"}
 	}
 	return State{}
+}
+
+// proof returns the first successful dial after since and after the last failure.
+func (s Service) proof(dials *dial.Network, since time.Time) dial.Proof {
+	failed := dial.Failed{Last: since, TimedOut: s.TimedOut}
+	if failure := dials.LastFailure(s.Name); failure != nil && failure.LastAt.After(since) {
+		failed.Last = failure.LastAt
+	}
+	return dials.ProofOf(s.Name, failed)
 }

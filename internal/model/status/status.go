@@ -10,7 +10,7 @@ import (
 	"zlog/internal/model/history"
 )
 
-// A Subject is something that can work or fail: a Service, a Connection, a Process, a Tunneler or a Member.
+// A Subject is something that can work or fail: a Service, a Host, a Connection, a Process, a Tunneler or a Member.
 type Subject interface {
 	stateIn(hist *history.History, since time.Time) State
 }

@@ -75,6 +75,8 @@ func awaited(subject status.Subject) string {
 			by = " from " + s.Clients[0]
 		}
 		return "a successful dial to " + s.Name + ". Dial it" + by + ", and include the log of its host."
+	case status.Host:
+		return "a successful dial through " + s.Node + ". Dial until one reaches it, and include its log."
 	case status.Connection:
 		return "a connection from " + s.From + " to " + s.To + ". Include logs that begin before the repair."
 	case status.Member:

@@ -62,7 +62,8 @@ func (n *network) awaitsDials(g *group) bool {
 	for _, name := range g.Services.Names() {
 		services = append(services, status.Service{Name: name})
 	}
-	return status.DoubtAbout(n.History, services, g.start) != nil
+	doubt := status.DoubtAbout(n.History, services, g.start)
+	return doubt != nil && doubt.IsPending
 }
 
 // membersReunited returns the last failure of an incident in which controllers briefly failed to reach each other, if
