@@ -1039,5 +1039,7 @@ moved:
   - {from: controller-without-administrator, to: standalone-database-lost, was: symptom}
   - {from: router-certificate-expired, to: signing-ca-expired, was: cause, quotes: router-refused-certificate-expired}
   - {from: login-cert-not-trusted, to: signing-ca-expired, was: symptom}
+  - {from: login-cert-not-trusted, to: login-ca-expired, was: cause}
+  - {from: login-cert-not-trusted, to: login-from-stale-device, was: cause}
   - {from: login-cert-other-pool-tried, to: login-cert-not-trusted, texts: ['via static trust anchor pool']}
   - {from: cert-expired, to: login-cert-not-trusted, texts: ['via static trust anchor pool']}
