@@ -30,7 +30,7 @@ const (
 	EndsFailing   Reason = "ends-failing" // the logs end during failures that are not yet an outage
 	UnknownErrors Reason = "unknown-errors"
 	FilesSkipped  Reason = "files-skipped"
-	NodeCrashed   Reason = "node-crashed" // a node crashed, and no finding reports it
+	NodeCrashed   Reason = "node-crashed" // a node crashed or kept exiting, and no finding reports it
 )
 
 // Verdict returns the verdict that follows from the reason.

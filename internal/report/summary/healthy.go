@@ -49,7 +49,7 @@ func (a *Answer) describeHealthy(r *diagnosis.Result) {
 	}
 	sentences := slices.Concat(a.shortOutageNotes(r), a.openFailureNotes(r), changes)
 	a.Explanation = cmp.Or(a.Explanation, strings.Join(sentences, " "))
-	a.Notes = slices.Concat(a.eventNotes(r), a.interruptionNote(r), dispositionNotes(r))
+	a.Notes = slices.Concat(a.frequentRestartNotes(r), a.eventNotes(r), a.interruptionNote(r), dispositionNotes(r))
 }
 
 // provesMissingLines reports whether u shows that the input lacks something. An idle process logs nothing, so a log
@@ -151,7 +151,7 @@ func (a *Answer) eventNotes(r *diagnosis.Result) []string {
 	more := 0
 	for i := range r.Diagnoses {
 		switch d := &r.Diagnoses[i]; {
-		case d == a.Finding:
+		case d == a.Finding, isCountedAsFrequent(r, d):
 		case len(out) < maxEventNotes && len(plannedDowntimes(r, d)) > 1:
 			out = append(out, a.restartNote(d, plannedDowntimes(r, d)))
 		case len(out) < maxEventNotes:
@@ -194,7 +194,7 @@ func (a *Answer) eventNote(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
 
 // plannedDowntimes returns, in time order, the periods in which the nodes of a finding about clean restarts were down.
 func plannedDowntimes(r *diagnosis.Result, d *diagnosis.Diagnosis) []diagnosis.Span {
-	if d.ID != "planned-restart" && d.ID != "router-restarted" {
+	if !isCleanRestart(d) {
 		return nil
 	}
 

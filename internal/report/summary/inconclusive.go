@@ -47,6 +47,8 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 		a.Explanation = textutil.Capitalize(EnsurePeriod(UnreachableMemberNote(r)))
 	case r.Reason == diagnosis.UnknownErrors:
 		a.describeUnknownErrors(r)
+	case r.Reason == diagnosis.NodeCrashed && len(r.Crashes) == 0:
+		a.describeAbruptRestarts(r)
 	case r.Reason == diagnosis.NodeCrashed:
 		a.Headline = "A process exited abnormally, and no rule explains why"
 	case r.Reason == diagnosis.OnlyEvents:
@@ -72,6 +74,7 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 		a.Headline = "Not enough data to rule out a problem"
 	}
 
+	a.Notes = append(a.frequentRestartNotes(r), a.Notes...)
 	if a.Finding != nil {
 		a.Unrecognized = slices.DeleteFunc(slices.Clone(r.Unrecognized), func(u diagnosis.Unknown) bool {
 			isCited := func(e diagnosis.Evidence) bool { return e.Source == u.Source && e.Line == u.Line }

@@ -109,7 +109,7 @@ func verdictReason(r *diagnosis.Result) diagnosis.Reason {
 		return diagnosis.TooShort
 	case r.HasLimitation(diagnosis.NotChecked):
 		return diagnosis.FilesSkipped
-	case len(r.Crashes) > 0:
+	case len(r.Crashes) > 0, slices.ContainsFunc(r.Restarts, diagnosis.Restarts.IsAbrupt):
 		return diagnosis.NodeCrashed
 	}
 	return diagnosis.NothingFound
@@ -248,6 +248,7 @@ func restrict(r *diagnosis.Result, s *finding.Scope) *diagnosis.Result {
 			own.Crashes = append(own.Crashes, crash)
 		}
 	}
+	own.Restarts = generic.Filter(r.Restarts, func(x diagnosis.Restarts) bool { return s.Node(x.Node).Name != "" })
 	for _, sig := range r.Signatures {
 		if textutil.Intersect(sig.Nodes, nodeNames(s)) {
 			own.Signatures = append(own.Signatures, sig)

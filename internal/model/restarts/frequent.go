@@ -1,0 +1,100 @@
+package restarts
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/model/nodes"
+	"zlog/internal/model/process"
+)
+
+// Restarts are frequent if minFrequent of them fall within frequentWindow. The window has some slack, so that it holds
+// three runs of a job that is scheduled every 30 minutes.
+const (
+	minFrequent    = 3
+	frequentWindow = time.Hour + event.Nearby
+)
+
+// A restart is the start of a process that replaced another.
+type restart struct {
+	at      time.Time
+	orderly bool // the previous process logged its shutdown, or its supervisor was asked to stop it
+	unseen  bool // the lines about its exit are missing from the log
+}
+
+// Frequent counts the restarts of a node since a time, and reports whether they are frequent. An application or a
+// command may well be meant to run briefly, so only controllers, routers and tunnelers count.
+func Frequent(n *nodes.Node, since time.Time) (diagnosis.Restarts, bool) {
+	if kind := n.Kind(); kind != diagnosis.Controller && kind != diagnosis.Router && kind != diagnosis.Tunneler {
+		return diagnosis.Restarts{}, false
+	}
+
+	all := slices.DeleteFunc(listRestarts(n), func(r restart) bool { return r.at.IsZero() || r.at.Before(since) })
+	out := diagnosis.Restarts{Node: n.Name, Count: len(all), AllOrderly: true}
+	first, unexamined := 0, 0
+	for i, r := range all {
+		for r.at.Sub(all[first].at) > frequentWindow {
+			first++
+		}
+		out.AllOrderly = out.AllOrderly && r.orderly
+		if i+1-first < minFrequent {
+			continue
+		}
+
+		out.InHour = max(out.InHour, i+1-first)
+		out.First.Time, out.Last.Time = all[0].at, all[len(all)-1].at
+		for _, one := range all[max(first, unexamined) : i+1] {
+			if !one.orderly && !one.unseen {
+				out.Abrupt++
+			}
+		}
+		unexamined = i + 1
+	}
+	return out, out.InHour > 0
+}
+
+// listRestarts returns the restarts that a node or its supervisor logged, in order.
+func listRestarts(n *nodes.Node) []restart {
+	var all []restart
+	for i, next := range n.Lifetimes[min(1, len(n.Lifetimes)):] {
+		prev := n.Lifetimes[i]
+		all = append(all, restart{
+			at: next.From, unseen: prev.Exit == process.ExitInGap,
+			orderly: prev.Exit == process.ExitClean || prev.Exit == process.ExitSnapshot ||
+				prev.Exit == process.ExitSilent && slices.ContainsFunc(n.MatchesBetween(prev.From, next.From), isStop),
+		})
+	}
+
+	all = append(all, supervisedRestarts(n)...)
+	slices.SortStableFunc(all, func(a, b restart) int { return a.at.Compare(b.at) })
+	return all
+}
+
+// supervisedRestarts returns the restarts that only the supervisor logged, as for a process that logs only warnings.
+func supervisedRestarts(n *nodes.Node) (all []restart) {
+	wasStopped, hasExited := false, false
+	for _, m := range n.Matches {
+		wasStopped = wasStopped || isStop(m)
+		hasExited = hasExited || m.Effect == effect.ServiceExited
+		if m.Effect != effect.ServiceStarted {
+			continue
+		}
+
+		started := n.StartedBetween(m.At.Add(-event.Nearby), m.At.Add(event.Nearby))
+		isListed := slices.ContainsFunc(started, func(l *process.Lifetime) bool { return l != n.Lifetimes[0] })
+		if (wasStopped || hasExited) && !isListed {
+			all = append(all, restart{at: m.At, orderly: wasStopped})
+		}
+		wasStopped, hasExited = false, false
+	}
+	return all
+}
+
+// isStop reports whether m shows that a process was asked to stop.
+func isStop(m *event.Match) bool {
+	return m.Effect == effect.Stopping || m.Effect == effect.RouterStopping || m.Capture(capture.StopRequested) != ""
+}
