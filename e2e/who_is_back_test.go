@@ -15,27 +15,29 @@ func TestWhoIsBack_AnswerNamesWhatIsLeft(t *testing.T) {
 			"09:00 router-disconnected er1", "09:00:02 router-disconnected er2", "09:20 router-accepted er1",
 		}, later...)}
 	}
-	hosts := func(later ...string) map[string][]string {
-		log := []string{"07:00 tunneler-starts gw er1", "07:00 hosts wiki", "09:00..09:20 backend-fails wiki connection_refused"}
+	hostsOf := func(server string, later ...string) map[string][]string {
+		log := []string{"07:00 tunneler-starts gw er1", "07:00 hosts wiki", "09:00..09:20 backend-error " + server + " connection_refused"}
 		return map[string][]string{
 			"gw-a": append(log[:3:3], "09:21..10:30 dial-arrives wiki"), "gw-b": append(log[:3:3], later...),
 		}
 	}
+	hosts := func(later ...string) map[string][]string { return hostsOf("127.0.0.1", later...) }
 
 	for _, c := range []struct {
 		name       string
 		logs       map[string][]string
 		want, lack string
 	}{
-		{"all routers", routers("09:21 router-accepted er2"), "09:21:00 accepted new router connection .routerId=er2. ← the recovery", "No recovery"},
+		{"all routers", routers("09:21 router-accepted er2"), "09:21:00 accepted new router connection .routerId=er2. ← the recovery", "but not for|No recovery"},
 		{"one of two routers", routers(), "er2", allClear + "|resolved"},
 		{
 			"a router drops again", routers("09:21 router-accepted er2", "10:00 router-disconnected er2", "10:00:08 router-accepted er2"),
 			"er2 lost its connection again at 10:00:00", allClear,
 		},
-		{"the other router is deleted", routers("09:25 router-deleted er2"), "resolved.*Router er2 was deleted at 09:25:00", "No recovery"},
-		{"both hosts", hosts("09:22..10:30 dial-arrives wiki"), "resolved.*A dial to wiki succeeded through gw-b at 09:22", "No recovery"},
-		{"one of two hosts", hosts(), "No recovery is logged for gw-b", allClear + "|resolved"},
+		{"the other router is deleted", routers("09:25 router-deleted er2"), "resolved.*Router er2 was deleted at 09:25:00", "but not for|No recovery"},
+		{"both hosts", hosts("09:22..10:30 dial-arrives wiki"), "resolved.*A dial to wiki succeeded through gw-b at 09:22", "but not for|No recovery"},
+		{"one of two hosts", hosts(), "logged for gw-a, but not for gw-b", allClear + "|resolved"},
+		{"a standby of a shared server", hostsOf("wiki.test"), "resolved.*but not for gw-b", allClear},
 		{"a host resets its dials", hosts("09:22..10:30 dial-arrives wiki", "09:22:01..10:30:01 backend-resets"), "gw-b", allClear},
 	} {
 		t.Run(c.name, func(t *testing.T) {

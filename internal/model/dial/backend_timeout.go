@@ -16,10 +16,11 @@ func IsSilence(reason string) bool {
 }
 
 // mayTimeOut reports whether the only successes of a service from a time on are arrivals at hosts whose logs end before
-// a connection to the backend server would time out.
-func (n *Network) mayTimeOut(service string, from time.Time) bool {
+// a connection to the backend server would time out. If host is set, only its dials count.
+func (n *Network) mayTimeOut(service, host string, from time.Time) bool {
 	return generic.Every(successfulDials(n.outcomes(service), from, n.lastLine), func(o *observation) bool {
-		return o.isArrival() && o.log.end().Sub(o.firstTime()) < connectTimeout
+		isElsewhere := host != "" && o.log.node.Name != host
+		return isElsewhere || o.isArrival() && o.log.end().Sub(o.firstTime()) < connectTimeout
 	})
 }
 

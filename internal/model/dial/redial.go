@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
 )
 
@@ -44,63 +43,75 @@ func (p Proof) Holds() bool { return p.Line != nil && p.Doubt == NoDoubt }
 // ProofOf says whether a dial proves that a service works again. The diagnosis, zlog dial and --after all ask here.
 func (n *Network) ProofOf(service string, failed Failed) (p Proof) {
 	if failed.From.IsZero() {
-		failed.From = failed.Last
-		if start := n.outageStart(service, failed.Last); !start.IsZero() && n.Tally(service, failed.Last, failed.Last).Failed > 0 {
-			failed.From = start
-		}
+		failed.From = n.startOfFailures(service, failed.Last)
 	}
-	if failed.Host != "" {
-		return n.proofAtHost(service, failed)
-	}
-
-	at := n.RecoveryOf(service, failed.From, failed.Last).Dialed
-	if at.IsZero() {
+	line, at := n.nextSuccess(service, failed)
+	if line == nil {
 		return p
 	}
-	p.Line = n.SuccessAt(service, at)
-	p.Reset = n.lastReset(service, "", at)
 
+	p.Line = line
+	p.Reset = n.lastReset(service, failed.Host, at)
 	last := n.lastFailureAtBackend(service, failed)
-	switch {
+	switch timedOut := failed.TimedOut || last != nil && IsSilence(last.reason); {
 	case p.Reset != nil:
 		p.Doubt = IsReset
-	case (failed.TimedOut || last != nil && IsSilence(last.reason)) && n.mayTimeOut(service, at):
+	case timedOut && n.mayTimeOut(service, failed.Host, at):
 		p.Doubt = MayTimeOut
-	case last != nil && n.failedSelectively(service, failed) && !n.hasWorkedLike(last, at):
+	case last != nil && n.failedSelectively(service, failed) && !n.hasWorkedLike(last, at) && !n.hasLeft(last):
 		p.Doubt = OthersWorked
 	}
 	return p
 }
 
-// proofAtHost is ProofOf for one of several hosts of a service.
-func (n *Network) proofAtHost(service string, failed Failed) (p Proof) {
-	isLaterSuccess := func(o *observation) bool {
-		return o.ok && o.log.node.Name == failed.Host && o.lastTime().After(failed.Last)
+// startOfFailures returns when the outage began that ends with a failed dial at a time. If no dial failed then, it
+// returns that time.
+func (n *Network) startOfFailures(service string, last time.Time) time.Time {
+	if n.Tally(service, last, last).Failed == 0 {
+		return last
 	}
-	later := generic.Filter(n.outcomes(service), isLaterSuccess)
-	if len(later) == 0 {
-		return p
+	return cmp.Or(n.outageStart(service, last), last)
+}
+
+// nextSuccess returns the line and the time of the first dial that succeeded after some failures, or nil.
+func (n *Network) nextSuccess(service string, failed Failed) (*event.Match, time.Time) {
+	if failed.Host == "" {
+		at := n.RecoveryOf(service, failed.From, failed.Last).Dialed
+		if at.IsZero() {
+			return nil, at
+		}
+		return n.SuccessAt(service, at), at
 	}
 
-	first := cmp.Or(later[0].between(failed.Last.Add(1), later[0].lastTime()), later[0])
-	p.Line = first.successLine()
-	p.Reset = n.lastReset(service, failed.Host, failed.Last)
-
-	last := n.lastFailureAtBackend(service, failed)
-	switch timedOut := failed.TimedOut || last != nil && IsSilence(last.reason); {
-	case p.Reset != nil:
-		p.Doubt = IsReset
-	case timedOut && first.isArrival() && first.log.end().Sub(first.firstTime()) < connectTimeout:
-		p.Doubt = MayTimeOut
+	for _, o := range n.outcomes(service) {
+		if o.ok && o.log.node.Name == failed.Host && o.lastTime().After(failed.Last) {
+			first := cmp.Or(o.between(failed.Last.Add(1), o.lastTime()), o)
+			return first.successLine(), first.firstTime()
+		}
 	}
-	return p
+	return nil, time.Time{}
+}
+
+// hasLeft reports whether the host that logged a failure has since been shut down, or has given the service up.
+func (n *Network) hasLeft(failure *observation) bool {
+	if !failure.isAtHost() {
+		return false
+	}
+
+	host := failure.log.node
+	if l := host.LastLifetime(); l != nil && l.Shutdown != nil && l.Shutdown.At.After(failure.lastTime()) {
+		return true
+	}
+	withdrawal := n.Withdrawal(host.Name, failure.service)
+	return withdrawal != nil && withdrawal.At.After(failure.lastTime())
 }
 
 // lastFailureAtBackend returns the last of some failed dials that reached a host, preferably as that host logged it.
 // It returns nil if none did.
 func (n *Network) lastFailureAtBackend(service string, failed Failed) (last *observation) {
 	l := n.ledgerOf(service)
-	for _, f := range slices.Backward(l.failures[l.index(failed.From):max(l.index(failed.From), l.index(failed.Last.Add(1)))]) {
+	first := l.index(failed.From)
+	for _, f := range slices.Backward(l.failures[first:max(first, l.index(failed.Last.Add(1)))]) {
 		switch {
 		case f.reach() != ReachedHost && !f.isAtHost(), failed.Host != "" && f.log.node.Name != failed.Host:
 		case f.isAtHost():
@@ -123,7 +134,8 @@ func (n *Network) hasWorkedLike(failure *observation, from time.Time) bool {
 	if !failure.isAtHost() || failure.server == "" {
 		return false
 	}
-	return slices.ContainsFunc(successfulDials(n.outcomes(failure.service), from, n.lastLine), func(o *observation) bool {
+	later := successfulDials(n.outcomes(failure.service), from, n.lastLine)
+	return slices.ContainsFunc(later, func(o *observation) bool {
 		return o.log.node == failure.log.node && (o.server == "" || portOf(o.server) == portOf(failure.server))
 	})
 }

@@ -2,10 +2,12 @@ package link
 
 import (
 	"cmp"
+	"slices"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
+	"zlog/internal/input/inventory"
 	"zlog/internal/model/dial"
 	"zlog/internal/model/health"
 	"zlog/internal/model/status"
@@ -18,25 +20,52 @@ func (n *network) rollOfHosts(g *group) (roll health.Roll) {
 	}
 
 	key := func(m *event.Match) string { return m.Node + " " + m.Capture(capture.Service) }
-	for _, last := range lastLines(g.Lead().Lines, key) {
-		host, service := last.Node, last.Capture(capture.Service)
-		if !n.Dials.IsOneOfSeveralHosts(host, service) {
-			return nil
-		}
+	failures := lastLines(g.Lead().Lines, key)
+	isShared := func(m *event.Match) bool { return n.Dials.IsOneOfSeveralHosts(m.Node, m.Capture(capture.Service)) }
+	if !slices.ContainsFunc(failures, isShared) {
+		return nil
+	}
 
-		e := health.Return{Name: host, Says: "A dial to " + service + " succeeded through " + host, IsNeeded: true}
-		proof := n.Dials.ProofOf(service, dial.Failed{From: g.start, Last: last.LastAt, Host: host})
-		switch withdrawal := n.Dials.Withdrawal(host, service); {
-		case proof.Holds():
-			e.Fate, e.Line = health.Back, proof.Line
-		case withdrawal != nil && withdrawal.At.After(g.start):
-			e.Fate, e.Line, e.Says = health.Retired, withdrawal, host+" stopped hosting "+service
-		case proof.Line == nil && last.LastAt.After(g.start):
-			e.Fate = health.Missing
+	reached := map[string]bool{} // the servers of the hosts that are back
+	for _, last := range failures {
+		roll = append(roll, n.returnOfHost(g, last))
+		if roll[len(roll)-1].Fate == health.Back {
+			reached[n.remoteServerIn(last)] = true
 		}
-		roll = append(roll, n.unlessRetired(e, last.LastAt))
+	}
+
+	// A standby gets no dial while another host serves them. If they share their server, it keeps nothing open.
+	for i, last := range failures {
+		server := n.remoteServerIn(last)
+		roll[i].IsNeeded = server == "" || !reached[server]
 	}
 	return roll
+}
+
+// returnOfHost returns what became of a host after its last failure in g to reach a backend server.
+func (n *network) returnOfHost(g *group, last *event.Match) health.Return {
+	host, service := last.Node, last.Capture(capture.Service)
+	e := health.Return{Name: host, Says: "A dial to " + service + " succeeded through " + host}
+	proof := n.Dials.ProofOf(service, dial.Failed{From: g.start, Last: last.LastAt, Host: host})
+	switch withdrawal := n.Dials.Withdrawal(host, service); {
+	case proof.Holds():
+		e.Fate, e.Line = health.Back, proof.Line
+	case withdrawal != nil && withdrawal.At.After(g.start):
+		e.Fate, e.Line, e.Says = health.Retired, withdrawal, host+" stopped hosting "+service
+	case proof.Line == nil && last.LastAt.After(g.start):
+		e.Fate = health.Missing
+	}
+	return n.unlessRetired(e, last.LastAt)
+}
+
+// remoteServerIn returns the address of the backend server in a line, or "" if it has none or is that of a loopback
+// interface, where each host has a server of its own.
+func (n *network) remoteServerIn(m *event.Match) string {
+	host, port := n.Rules.AddressIn(m.Text)
+	if host == "" || inventory.IsLoopback(host) {
+		return ""
+	}
+	return host + ":" + port
 }
 
 // rollOfServices lists the services whose dials failed.
