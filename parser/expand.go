@@ -303,7 +303,10 @@ func (e *pathExpander) add(s *Source, place string) {
 // canonicalPath returns the absolute form of path, with symlinks resolved.
 func (e *pathExpander) canonicalPath(path string) string {
 	if !filepath.IsAbs(path) {
-		here, _ := e.workDir()
+		here, err := e.workDir()
+		if err != nil { // the directory was deleted or is unreachable, but ../FILE may still open
+			return filepath.Clean(path)
+		}
 		path = filepath.Join(here, path)
 	}
 	return e.resolveSymlinks(filepath.Clean(path))
