@@ -32,6 +32,7 @@ archives:
       - DESIGN.md
       - SECURITY.md
       - docs/**
+      - packaging/monitoring/* # docs/monitoring.md installs these
       - rules.yaml # the rule docs link to this and the next three
       - pack/shared/*.yaml
       - pack/dial/trace.yaml
@@ -70,6 +71,7 @@ nfpms:
       - {src: "{README,DESIGN,SECURITY}.md", dst: /usr/share/doc/ziti-zlog/}
       - {src: "pack/shared/{attempts,recipes}.yaml", dst: /usr/share/doc/ziti-zlog/pack/shared/}
       - {src: docs, dst: /usr/share/doc/ziti-zlog/docs, type: tree}
+      - {src: packaging/monitoring, dst: /usr/share/doc/ziti-zlog/packaging/monitoring, type: tree}
 
 checksum:
   name_template: checksums.txt

@@ -373,6 +373,7 @@ do_package() {
   dpkg-deb -x "$scratch/zlog.deb" "$root"
   [ -s "$root/usr/share/man/man1/zlog.1.gz" ]
   [ -s "$root/usr/share/bash-completion/completions/zlog" ]
+  [ -s "$root/usr/share/doc/ziti-zlog/packaging/monitoring/zlog-metrics.timer" ]
   run_in_root "$root" /usr/bin/zlog demo | grep two-bootstrapped-clusters-joined
   run_in_root "$root" /usr/bin/zlog version | grep -F 0.0.0-check
 }
