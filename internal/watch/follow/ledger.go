@@ -174,8 +174,16 @@ func isMereSymptom(
 	if lead == d {
 		return false
 	}
+
+	// While the lead is provisional, its first open symptom stands in for it. systemd alone logs two at each exit.
+	standsIn := func(o *diagnosis.Diagnosis) bool {
+		isOpen := o.Status != diagnosis.Resolved && !slices.Contains(due, causeOf(o, findings))
+		return isOpen && leadOf(o, findings) == lead
+	}
+	hasStandIn := slices.ContainsFunc(due[:slices.Index(due, d)], standsIn)
+
 	// Its direct cause may still be provisional, and a symptom that is over is no news.
-	return isOver || slices.Contains(due, lead)
+	return isOver || slices.Contains(due, lead) || hasStandIn
 }
 
 // reopen opens an incident for d and returns it, or returns nil if d is no news. incident is the closed incident that d
