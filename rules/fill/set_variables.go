@@ -9,14 +9,16 @@ import (
 )
 
 // unknownValue matches the forms in which a command has a value that was not known: "${MY_POD:?the pod}" and <pod>.
-var unknownValue = textutil.LazyRegexp(`"\$\{MY_([A-Z0-9_]+)(?::\?[^}]*)?\}"|<([a-z]+)>`)
+// Within a longer quoted text, such as a command substitution, the variable has no quotes of its own.
+var unknownValue = textutil.LazyRegexp(`"\$\{MY_([A-Z0-9_]+)(?::\?[^}]*)?\}"|<([a-z]+)>|` +
+	`\$\{MY_([A-Z0-9_]+)(?::\?[^}]*)?\}|\$MY_([A-Z0-9_]+)`)
 
 // SetVariables completes a command with values that became known after it was written. They are keyed by names such as
 // POD, and must need no quoting.
 func SetVariables(command string, values map[string]string) string {
 	valueOf := func(variable string) string {
 		name := unknownValue().FindStringSubmatch(variable)
-		withoutHost, _, _ := strings.Cut(name[1], diagnosis.HostMarker)
+		withoutHost, _, _ := strings.Cut(name[1]+name[3]+name[4], diagnosis.HostMarker)
 		return values[strings.ToUpper(withoutHost+name[2])]
 	}
 
