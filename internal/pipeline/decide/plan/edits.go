@@ -90,6 +90,7 @@ func edits() []edit {
 		{(*draft).hideNeedlessChecks, analyzed},
 		{(*draft).useOtherTools, adapted &^ asParts},
 		{(*draft).includeLiteralReading, analyzed}, // that plan is complete already
+		{(*draft).referToRepeatedScripts, plans},
 	}
 }
 
