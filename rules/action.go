@@ -35,6 +35,7 @@ type ActionForm struct {
 	First     string `yaml:"first"`     // it fits only this first argument
 	Versions  string `yaml:"versions"`  // it fits only these OpenZiti versions
 	Clustered bool   `yaml:"clustered"` // it fits only a controller that runs Raft
+	Input     bool   `yaml:"input"`     // it fits only a call that reads a file with <
 	Unknown   string `yaml:"unknown"`   // it fits only if the log does not give this name, such as deployment
 	Command   string `yaml:"command"`   // may call other actions; empty if the action is not possible there
 	Omit      bool   `yaml:"omit"`      // no command is needed there
@@ -203,6 +204,9 @@ func (f *ActionForm) fits(args []string, in DetectedInstallation, version string
 		return false
 	}
 	if f.Clustered && !in.Clustered {
+		return false
+	}
+	if f.Input && !slices.ContainsFunc(args, func(word string) bool { return strings.HasPrefix(word, "<") }) {
 		return false
 	}
 	return in.placeholderValue(f.Unknown) == "" && fitsKnownVersion(f.Versions, version)

@@ -48,7 +48,7 @@ var commandKindsByPrefix = []struct {
 	{[]string{"ziti edge delete", "ziti fabric delete"}, diagnosis.Connect | diagnosis.Delete},
 	{[]string{"rm", "Remove-Item", "docker rm", "docker volume rm", "kubectl delete", "helm uninstall"},
 		diagnosis.Delete},
-	{[]string{"ziti edge", "ziti fabric", "openssl s_client"}, diagnosis.Connect},
+	{[]string{"ziti edge", "ziti fabric", "openssl s_client", "timeout 10 openssl s_client"}, diagnosis.Connect},
 }
 
 // kindsOfStep returns what the unfilled command of a step does. It is cached, because plans expand a recipe many times.

@@ -30,7 +30,7 @@ func TestPackCommands_AdaptToInstallation(t *testing.T) {
 	// The commands without @ are those of a rule file that does not use actions.
 	for _, c := range []struct{ in, command, want string }{
 		{"package", "sudo systemctl restart ziti-router", "sudo systemctl restart ziti-router"},
-		{"package", "@cluster list", `sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount -- ziti agent cluster list --app-type controller`},
+		{"package", "@cluster list", `systemctl is-active ziti-controller && sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount -- ziti agent cluster list --app-type controller`},
 		{"package", "@agent stack > dump.txt", `sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount -- ziti agent stack > dump.txt`},
 		{"package", "@agent stats -t router", "sudo ziti agent stats -t router"},
 		{"compose", "sudo systemctl restart ziti-router", "docker compose restart ziti-router"},
@@ -74,7 +74,7 @@ func TestPackCommands_WindowsFallsBackToGitBash(t *testing.T) {
 	pack := zlogtest.Rules(t)
 	windows, _ := pack.InstallationDetector().ByID("windows")
 	for script, want := range map[string]string{
-		"@inspect-certificate er1 443": `^In Git Bash, look\. \$ openssl s_client .* a result`,
+		"@inspect-certificate er1 443": `^In Git Bash, look\. \$ timeout 10 openssl s_client .* a result`,
 		"sudo ls -l {file}":            `^In Git Bash, look\. \$ ls -l `,
 		`ziti edge list cas 'id="a"'`:  `^In Git Bash, look\. \$ ziti edge list cas 'id="a"'`,
 		"sudo ls -l /opt/openziti":     `^Look\. \$\s+!\s*$`,

@@ -228,7 +228,7 @@ func (s *sandbox) prepare(ctx context.Context, call []string) ([]string, error) 
 	return call, nil
 }
 
-// innerCall returns the command that sudo, flock, docker or kubectl runs, or nil.
+// innerCall returns the command that sudo, exec, flock, docker or kubectl runs, or nil.
 func innerCall(call []string) []string {
 	after := func(word string, skip int) []string {
 		if i := slices.Index(call, word); i >= 0 {
@@ -246,6 +246,8 @@ func innerCall(call []string) []string {
 		if len(call) > 1 && !strings.HasPrefix(call[1], "-") {
 			return call[1:]
 		}
+	case "exec":
+		return call[1:]
 	case "flock":
 		return after("-n", 1)
 	case "docker":

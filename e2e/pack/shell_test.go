@@ -176,8 +176,8 @@ var clientPrefixes = []string{
 // Prefixes of commands that only read, and of commands that can lose data or cause an outage.
 // "zlog set" is zlog on a path from allSet.
 var (
-	readOnlyPrefixes = []string{"base64", "bbolt check", "curl -sk https", "curl -ski", "cut", "df", "diff", "dmesg", "findmnt", "fuser", "getent", "grep", "head", "iostat", "journalctl", "jq", "id", "last", "ldd", "ls", "namei", "nc -vz",
-		"openssl", "pgrep", "printf", "python3 -c import sys,yaml; yaml.safe_load", "sh -c", "sleep", "ss", "systemctl cat", "systemctl show", "systemctl status", "tail", "timedatectl", "tr",
+	readOnlyPrefixes = []string{"base64", "bbolt check", "curl -sSk -m 10 https", "curl -sSki", "cut", "df", "diff", "dmesg", "findmnt", "fuser", "getent", "grep", "head", "iostat", "journalctl", "jq", "id", "last", "ldd", "ls", "namei", "nc -vz",
+		"openssl", "pgrep", "printf", "python3 -c import sys,yaml; yaml.safe_load", "sh -c", "sleep", "ss", "systemctl cat", "systemctl is-active", "timeout 10 openssl", "systemctl show", "systemctl status", "tail", "timedatectl", "tr",
 		"route print", "ziti-edge-tunnel dump", "ziti-edge-tunnel tunnel_status", "ziti agent cluster list", "ziti agent stack", "ziti edge list", "ziti edge login", "ziti edge policy-advisor",
 		"ziti edge show", "ziti fabric db check-integrity-status", "ziti fabric inspect", "ziti fabric list", "ziti fabric stream", "ziti fabric validate", "ziti --version", "ziti version", "zlog --after", "zlog -o", "zlog --verbose", "zlog compare", "zlog logs/", "zlog new-logs/", "zlog dial", "zlog timeline", "zlog explain", "zlog rules show", "zlog set", ":", "true"}
 	destructivePrefixes = []string{"docker volume rm", "kubectl delete", "mv", "rm", "systemctl disable", "systemctl restart", "systemctl stop", "timedatectl set-ntp", "truncate", "ziti agent cluster init",

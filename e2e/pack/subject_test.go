@@ -99,7 +99,7 @@ func TestSubject_ComesFromTheLine(t *testing.T) {
 	reset := zrok("wsasend: An existing connection was forcibly closed by the remote host.")
 	for name, c := range map[string]struct{ log, want, not string }{
 		"an SDK with a known error": {login, `On ctrl\.corp\.example, list the listening`, "CLI|enrollment"},
-		"Windows and an API":        {reset, `curl\.exe -sSI https://zrok\.corp\.example`, "Install a client|sudo"},
+		"Windows and an API":        {reset, `curl\.exe -sSI -m 10 https://zrok\.corp\.example`, "Install a client|sudo"},
 		"a source is no host":       {reset, `request that failed\.`, "on pasted"},
 		"an unknown error": {
 			zlogtest.CLine("08:00:00", "ERROR", "conn[0.1/a/Connecting](wiki) failed to connect, reason=quux lattice drifted"),

@@ -59,7 +59,7 @@ var controllerInstallations = []installedAs{
 	{"compose", "NODE-1  | ", "/ziti-controller/raft", `^docker compose start NODE$`, `^docker compose stop NODE$`,
 		`^docker compose exec NODE ziti agent`, `^docker compose run .* sh NODE .* sh /ziti-controller/raft$`, `sudo|systemctl|kubectl`},
 	{"cri", "TIME stderr F ", "/persistent/raft", `kubectl .*--replicas=1`, `kubectl .*--replicas=0`, `^kubectl .* -- ziti agent`,
-		`^kubectl .*touch \.\./cluster\.initialized \.\./cluster\.joined`, `sudo|systemctl|docker`},
+		`^echo \| kubectl .*touch \.\./cluster\.initialized \.\./cluster\.joined`, `sudo|systemctl|docker`},
 }
 
 // install returns a directory with the logs of a case as an installation would have written them.

@@ -24,7 +24,7 @@ signatures:
         if: {not-text: [timeout attempting]}
     steps:
       - check: Request the controller's version from the bootstrapper's host or container.
-        command: '@curl -k https://{controllerHost}:{controllerPort}/version'
+        command: '@curl -k -m 10 https://{controllerHost}:{controllerPort}/version'
         expect: JSON with the version of the controller.
         run-on: the bootstrapper's host
       - repair: >-
@@ -202,7 +202,7 @@ signatures:
       - cause: The provider is down, or its hostname does not resolve inside the container.
     steps:
       - check: Request the provider's OIDC discovery document.
-        command: '@curl -sS {.url|the address in brackets}/.well-known/openid-configuration'
+        command: '@curl -sS -m 10 {.url|the address in brackets}/.well-known/openid-configuration'
         expect: JSON with an `issuer` property.
         run-on: the bootstrapper's host
       - repair: If that fails, correct the URL or restore access to the provider, and restart the bootstrapper.

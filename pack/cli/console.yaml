@@ -191,14 +191,14 @@ signatures:
     meaning: The console's version request did not return a valid controller response.
     causes:
       - cause: The URL has a router's port, no port, or `http` instead of `https`.
-        check: request `/edge/management/v1/version` at that address with `curl -sk`.
+        check: request `/edge/management/v1/version` at that address with `curl -sSk`.
       - cause: The browser or the standalone console server cannot reach or does not trust the controller.
         check: open the URL in a new tab, and confirm that the hostname resolves inside the console's container.
       - cause: The management API and the client API use different ports.
         check: review the controller's `web` configuration.
     steps:
       - check: Check whether a controller responds at this address. For a standalone console, run this on its host.
-        command: '@curl -sk https://{.host}:{.port}/edge/management/v1/version'
+        command: '@curl -sSk -m 10 https://{.host}:{.port}/edge/management/v1/version'
         expect: JSON with the version of the controller.
       - case: the controller responds
         repair: Enter its URL in the console as `https://<host>:<port>`, with no trailing path.
@@ -372,7 +372,7 @@ signatures:
       - check: Check that {blockedUrl|the blocked URL} opens in a new tab without a certificate warning.
         run-on: in the browser
       - check: Check that the response has exactly one CORS header.
-        command: "@curl -sk -D - -o /dev/null -H 'Origin: https://example.com' {blockedUrl|the blocked URL} | grep -i access-control-allow-origin"
+        command: "@curl -sSk -m 10 -D - -o /dev/null -H 'Origin: https://example.com' {blockedUrl|the blocked URL} | grep -i access-control-allow-origin"
       - case: the header appears twice
         repair: Remove it from the proxy's configuration.
         run-on: the proxy
@@ -401,11 +401,11 @@ signatures:
     causes:
       - cause: The network is new and still uses its private CA.
         check: >-
-          `openssl s_client -connect <host>:<port> </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
+          `openssl s_client -connect <host>:<port> </dev/null | openssl x509 -noout -subject -issuer
           -dates` shows your CA as the issuer.
       - cause: The hostname in the URL is not in the certificate's SANs.
         check: >-
-          run `openssl s_client -connect <host>:<port> </dev/null 2>/dev/null | openssl x509 -noout -ext
+          run `openssl s_client -connect <host>:<port> </dev/null | openssl x509 -noout -ext
           subjectAltName`.
         confirmed-by: [ERR_CERT_COMMON_NAME_INVALID]
       - cause: A different server is responding.
@@ -452,5 +452,5 @@ signatures:
       - repair: >-
           Retry with the right ALPN protocol: `ziti-edge` for a router's edge listener, `ziti-ctrl` for the control
           channel or `ziti-link` for links.
-        command: openssl s_client -connect {.host}:{.port} -alpn ziti-edge -showcerts </dev/null
+        command: timeout 10 openssl s_client -connect {.host}:{.port} -alpn ziti-edge -showcerts </dev/null
       - confirm: Confirm that the output now includes a certificate.

@@ -72,7 +72,7 @@ signatures:
         command: ziti edge login {.host}:{.port} --ca {.authority|the CA file}
         for: input-data-empty
       - check: Check that the CA bundle endpoint returns base64 data.
-        command: '@curl -sk https://{.host}:{.port}/.well-known/est/cacerts | head -c 80'
+        command: '@curl -sSk -m 10 https://{.host}:{.port}/.well-known/est/cacerts | head -c 80'
         expect: text that starts with `MII`.
       - case: this is not the `address` under `web`, `bindPoints` in the controller's configuration
         repair: Log in at that address.
@@ -100,7 +100,7 @@ signatures:
     causes:
       - cause: A proxy or load balancer terminates TLS with its own certificate.
         check: >-
-          run `openssl s_client -connect <host>:<port> </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
+          run `openssl s_client -connect <host>:<port> </dev/null | openssl x509 -noout -subject -issuer
           -dates`.
       - cause: The API certificate's CA is missing from the controller identity's `ca` file.
         check: the same issuer appears when you connect from the controller's host.
@@ -411,7 +411,7 @@ signatures:
         check: identify it from the response headers.
     steps:
       - check: Check the response headers to identify the server.
-        command: '@curl -ski https://{.host}:{.port}/edge/management/v1/version | head -20'
+        command: '@curl -sSki -m 10 https://{.host}:{.port}/edge/management/v1/version | head -20'
         expect: a `Server` header that names the proxy. The controller's own starts with `ziti-controller`.
       - repair: Connect from the controller's own network, or ask the proxy's administrator for access.
 

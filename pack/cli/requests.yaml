@@ -67,7 +67,7 @@ signatures:
       - case: the server is your own controller
         repair: >-
           Add `--cacert <file>` with a copy of its `identity.ca` file. For a quick test, skip verification with `-k`.
-        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
+        command: '@curl -k -m 10 https://{.host}:{.port}/edge/client/v1/version'
         warning: never send a password or token with `-k`, because the server is not verified.
         for: not expired
       - case: it is a public site
@@ -198,7 +198,7 @@ signatures:
     meaning: The request got no response from the address that was given to `ziti edge login`.
     causes:
       - cause: The controller is down or blocked by a firewall.
-        check: request the URL in the error with `curl -sk`.
+        check: request the URL in the error with `curl -sSk`.
         if: {state: connect-fails}
       - cause: The saved login points to a different controller or an outdated address.
         check: run `ziti edge use`.
@@ -210,7 +210,7 @@ signatures:
         command: ziti edge use
         expect: the intended URL in the row of the current login. Otherwise, log in again with `ziti edge login`.
       - check: Test the controller's management API.
-        command: '@curl -sk https://{.host}:{.port}/edge/management/v1/version'
+        command: '@curl -sSk -m 10 https://{.host}:{.port}/edge/management/v1/version'
         expect: JSON with the version of the controller.
       - repair: If the controller responds slowly, add `--timeout 60` to your command.
         for: not connection-refused

@@ -220,7 +220,7 @@ signatures:
         impact: stop
         for: not-covered
       - confirm: Confirm that OIDC discovery works for the hostname that clients use.
-        command: '@curl -ski https://{.name}:{.port}/oidc/.well-known/openid-configuration | head -1'
+        command: '@curl -sSki -m 10 https://{.name}:{.port}/oidc/.well-known/openid-configuration | head -1'
         expect: status 200. A 404 means that the hostname is still not served.
     see-also: >-
       The controller does not log the 404 responses. In 2.0, authentication through a wildcard hostname fails silently

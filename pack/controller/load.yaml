@@ -95,7 +95,7 @@ signatures:
         run-on: the controller's host
       - case: only authentication fails
         check: Test the identity provider's JWKS endpoint.
-        command: '@curl -v {.jwksendpoint|the JWKS endpoint}'
+        command: '@curl -v -m 10 {.jwksendpoint|the JWKS endpoint}'
         expect: a prompt response with a `keys` list. Otherwise, restore this host's access to the provider.
         run-on: the controller's host
       - case: otherwise

@@ -19,14 +19,14 @@ recipes:
     steps:
       - do: Get an administrator's session token from the management API, whose port is usually 1280.
         command: |-
-          @curl -sk "https://localhost:${PORT:?the port of that API}/edge/management/v1/authenticate?method=password" \
+          @curl -sSk -m 10 "https://localhost:${PORT:?the port of that API}/edge/management/v1/authenticate?method=password" \
             -H 'Content-Type: application/json' \
             -d '{"username":"{admin|the username}","password":"{password|the password}"}'
         expect: JSON with a `token`.
         run-on: the controller's host
       - do: Enable the identity through that API, because the CLI has no command for it.
         command: |-
-          @curl -sk -X POST -H "zt-session: ${TOKEN:?that token}" \
+          @curl -sSk -m 10 -X POST -H "zt-session: ${TOKEN:?that token}" \
             https://localhost:"${PORT:?the port of that API}"/edge/management/v1/identities/{identity|the identity ID}/enable
         expect: JSON without an `error`.
         run-on: the controller's host

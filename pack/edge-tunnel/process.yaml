@@ -296,7 +296,7 @@ signatures:
       - repair: Wait for the client to resubmit its data. It does not resend the report of a wake or an unlock.
         for: just-began
       - check: If the error persists, check that the controller responds.
-        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
+        command: '@curl -k -m 10 https://{.host}:{.port}/edge/client/v1/version'
         expect: the controller's version. Otherwise, start the controller or restore the path to it.
         run-on: the client
         for: not failed-update-posture

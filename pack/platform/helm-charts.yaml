@@ -73,8 +73,7 @@ signatures:
       - cause: The joining member's `endpoint` is not set to the first member's HOST:PORT, without `tls:`.
         if: {text: [endpoint]}
     steps:
-      - repair: Add the value to your values file and rerun the command.
-        command: helm -n {.namespace} upgrade --install {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
+      - repair: Add the value to your values file, and rerun your Helm command.
         warning: use the first member's trust domain and never change it; a member with a different one cannot join.
 
   - id: chart-address-missing

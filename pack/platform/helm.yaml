@@ -84,8 +84,7 @@ signatures:
         command: kubectl -n {.namespace} get pods; kubectl -n {.namespace} logs deploy/{deployment|the deployment of the controller} -c ziti-controller --tail 30
         for: not uninstalled
       - case: the controller logs `Unsupported edge datastore version`
-        repair: Upgrade again without `--atomic` and fix the readiness failure.
-        command: helm -n {.namespace} upgrade {.controller-release|the Helm release of the controller} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
+        repair: Rerun your upgrade without `--atomic`, and fix the readiness failure.
         warning: do not delete the volume or the database. See `database-too-new`.
         for: not uninstalled
       - case: otherwise
@@ -107,10 +106,11 @@ signatures:
     steps:
       - repair: >-
           If the release is your own earlier attempt, upgrade it with the same values. Otherwise, choose another name.
-        command: helm -n {.namespace} upgrade --install {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
+        command: |-
+          helm -n {.namespace} upgrade --install {.release|the Helm release} openziti/{.chart} \
+            --version {.chart-version|the chart version} --reuse-values -f {.values|your values file}
         warning: >-
-          this replaces all of the release's values. Never run `helm uninstall` to fix this; it also deletes the volume
-          with the database and all identities.
+          never run `helm uninstall` to fix this; it also deletes the volume with the database and all identities.
 
   - id: kubernetes-not-reachable
     title: Kubernetes API or controller is unreachable

@@ -116,7 +116,7 @@ signatures:
       - repair: Correct that path in the command. A relative path starts at your current directory.
         for: local-file
       - check: Render the chart with your values, and read the line that the error names.
-        command: helm template --debug openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
+        command: helm template --debug openziti/{.chart} --version {.chart-version|the chart version} -f {.values|your values file}
         expect: the invalid YAML, under a `Source` comment that names the template.
         for: yaml-parse-error
       - case: that line comes from your values

@@ -193,7 +193,7 @@ signatures:
       - {id: package-ziti-edge, if: {text: [package ziti-edge-tunnel]}}
     steps:
       - repair: Run the install script to add the repository and install the package.
-        command: '@curl -sS https://get.openziti.io/install.bash | sudo bash -s {package|the package that apt could not locate}'
+        command: '@curl -sS -m 10 https://get.openziti.io/install.bash | sudo bash -s {package|the package that apt could not locate}'
         run-on: the host
         for: not package-ziti-edge
       - repair: >-
@@ -232,7 +232,7 @@ signatures:
         run-on: the host
         for: no-gnu-pg
       - repair: Pass the package name as an argument.
-        command: '@curl -sS https://get.openziti.io/install.bash | sudo bash -s openziti'
+        command: '@curl -sS -m 10 https://get.openziti.io/install.bash | sudo bash -s openziti'
         run-on: the host
         for: no-arguments-provided
       - repair: Use the container images or release binaries on this distribution.

@@ -55,7 +55,7 @@ signatures:
       - repair: Copy the token file again; it must hold a single line that starts with `ey`.
         for: token-malformed
       - check: Check that the controller URL in the token is reachable, and restore access if it is not.
-        command: '@curl -k https://{.host}:{.port}/version'
+        command: '@curl -k -m 10 https://{.host}:{.port}/version'
         expect: JSON with the controller's version.
         run-on: the router's host
         for: [not token-expired or signature-invalid or token-malformed, connect-fails]
@@ -86,7 +86,7 @@ signatures:
         if: {state: tls-fails}
     steps:
       - check: Check that the controller returns its CA bundle.
-        command: '@curl -k https://{.host}:{.port}/.well-known/est/cacerts'
+        command: '@curl -k -m 10 https://{.host}:{.port}/.well-known/est/cacerts'
         expect: a long base64 string. Anything else suggests a proxy, which must pass TLS through instead.
         run-on: the router's host
       - {recipe: recipe-verify-token-address, with: {at: the router's host}, for: tls-fails}

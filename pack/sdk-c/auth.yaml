@@ -151,7 +151,7 @@ signatures:
         expect: one identity, with `disabled` false. Otherwise, skip to the repair.
         for: not external-provider or controller-down or controller-unavailable
       - check: Check that the controller is reachable at the `ztAPI` address in the identity file.
-        command: '@curl -k https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
+        command: '@curl -k -m 10 https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
         expect: the controller's version. Otherwise, start the controller or restore the path to it.
         run-on: the client
         for: [not external-provider or controller-answered, connect-fails]
@@ -286,7 +286,7 @@ signatures:
       - cause: The controller is unreachable.
     steps:
       - check: Check that the controller is reachable.
-        command: '@curl -k https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
+        command: '@curl -k -m 10 https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
         expect: the controller's version, as JSON.
         run-on: the client
       - case: the controller does not respond
@@ -365,7 +365,7 @@ signatures:
         if: {text: [auth_method was never set up]}
     steps:
       - check: Check that the controller is reachable, and the identity provider if one is used.
-        command: '@curl -k https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
+        command: '@curl -k -m 10 https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
         expect: the controller's version. Otherwise, start the controller or restore the path to it.
         run-on: the client
         for: connect-fails
@@ -637,7 +637,7 @@ signatures:
     meaning: The request to the controller failed, so the client cannot offer a browser login.
     steps:
       - check: Check that the controller is reachable at the `ztAPI` address in the identity file.
-        command: '@curl -k https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
+        command: '@curl -k -m 10 https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
         expect: the controller's version.
         run-on: the client
         for: connect-fails
@@ -673,7 +673,7 @@ signatures:
     resolved-meaning: The controller advertised OIDC, but discovery failed, so the identity could not authenticate.
     causes:
       - cause: The URL is unreachable from the client, or a proxy does not forward `/oidc` to the controller.
-        check: '`curl -ski https://CONTROLLER/oidc/.well-known/openid-configuration | head -1` should return 200.'
+        check: '`curl -sSki https://CONTROLLER/oidc/.well-known/openid-configuration | head -1` should return 200.'
       - cause: The controller does not serve OIDC under this hostname; see `oidc-name-not-served`.
         check: repeat the request with another of the controller's hostnames.
       - {id: no-response, if: {text: [timed out, connection refused, unknown node or service, temporary failure, no address, unreachable]}}

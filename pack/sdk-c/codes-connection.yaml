@@ -23,7 +23,7 @@ signatures:
       - cause: The controller returned an error because it is overloaded or has no leader.
     steps:
       - check: Check that the controller is reachable at the `ztAPI` address in the identity file.
-        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
+        command: '@curl -k -m 10 https://{.host}:{.port}/edge/client/v1/version'
         expect: the controller's version. Otherwise, start the controller or restore the path to it.
         run-on: the client
       - investigate: Read the preceding log line for the underlying DNS, network, TLS or API error.

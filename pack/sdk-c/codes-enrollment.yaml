@@ -110,7 +110,7 @@ signatures:
       - cause: A proxy that holds the controller's key returned something other than the CA bundle.
     steps:
       - check: Request the CA bundle from the controller's address.
-        command: '@curl -k https://{.host}:{.port}/.well-known/est/cacerts'
+        command: '@curl -k -m 10 https://{.host}:{.port}/.well-known/est/cacerts'
         expect: a long base64 string. A web page or an error means that the request did not reach the controller.
         run-on: the client
       - repair: If a proxy responds, route the address directly to the controller.

@@ -106,7 +106,7 @@ signatures:
         for: unknown-system-error
         risky: true
       - check: Test the controller's API, at the `ztAPI` address in the identity file.
-        command: '@curl -k https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
+        command: '@curl -k -m 10 https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
         expect: the controller's version, as JSON.
         run-on: the client
         for: not lookup-failed
@@ -175,7 +175,7 @@ signatures:
       - cause: The controllers are down or have moved to a new address.
     steps:
       - check: Check that a controller is reachable, at the `ztAPI` address in the identity file.
-        command: '@curl -k https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
+        command: '@curl -k -m 10 https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
         expect: the controller's version, as JSON.
         run-on: the client
       - case: the controller is stopped
@@ -394,7 +394,7 @@ signatures:
       - cause: The client is much older than the controller.
     steps:
       - check: Check that the address returns the controller's version.
-        command: '@curl -k https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
+        command: '@curl -k -m 10 https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
         expect: the controller's version, as JSON.
         run-on: the client
       - case: another server responds

@@ -98,7 +98,7 @@ signatures:
         warning: keep the CA and all existing SANs, or enrolled routers and clients will reject it.
         for: untrusted
       - check: Test the controller address in the token.
-        command: '@curl -k https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
+        command: '@curl -k -m 10 https://{.host,.controller.host}:{.port,.controller.port}/edge/client/v1/version'
         expect: the controller's version, as JSON.
         run-on: the client
         for: [not untrusted or name-unknown, any]

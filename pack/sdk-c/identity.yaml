@@ -241,7 +241,7 @@ signatures:
       a newly added CA.
     steps:
       - check: Request the CA bundle from the controller's address.
-        command: '@curl -k https://{.host}:{.port}/.well-known/est/cacerts'
+        command: '@curl -k -m 10 https://{.host}:{.port}/.well-known/est/cacerts'
         expect: a long base64 string. A web page or an error means that the request did not reach the controller.
         run-on: the client
       - repair: If another server responds, route the address directly to the controller.

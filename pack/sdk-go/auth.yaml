@@ -45,12 +45,12 @@ signatures:
       - {id: invalid-auth, if: {text: [INVALID_AUTH, '401']}}
     steps:
       - check: Check that the controller is reachable.
-        command: '@curl -k https://{.controller|the controller hostname and port}/edge/client/v1/version'
+        command: '@curl -k -m 10 https://{.controller|the controller hostname and port}/edge/client/v1/version'
         expect: the controller's version. Otherwise, start the controller or restore the path to it.
         run-on: the affected host
         for: [not invalid-auth, connect-fails]
       - check: Check the certificate's expiry date.
-        command: jq -r '.id.cert | ltrimstr("pem:")' {.file|the identity file} | openssl x509 -noout -enddate
+        command: sudo jq -r '.id.cert | ltrimstr("pem:")' {.file|the identity file} | openssl x509 -noout -enddate
         expect: a future date.
         run-on: the affected host
       - check: Check that the identity exists and is enabled.
@@ -91,7 +91,7 @@ signatures:
     meaning: The controller advertises OIDC, but the authorization request failed or was rejected.
     causes:
       - cause: The `edge-oidc` API is bound to a different listener in the controller's `web` section.
-        check: '`curl -ski https://CONTROLLER/oidc/.well-known/openid-configuration | head -1` should return 200.'
+        check: '`curl -sSki https://CONTROLLER/oidc/.well-known/openid-configuration | head -1` should return 200.'
         if: {text: [404]}
       - cause: A proxy in front of the controller does not forward `/oidc`.
         check: the discovery URL returns 200 when requested directly on the controller's host.
@@ -108,7 +108,7 @@ signatures:
       - {id: no-server-error, if: {text: ['404', dial tcp, x509]}}
     steps:
       - check: Request the OIDC discovery document.
-        command: '@curl -ski https://{.controller|the controller hostname and port}/oidc/.well-known/openid-configuration | head -1'
+        command: '@curl -sSki -m 10 https://{.controller|the controller hostname and port}/oidc/.well-known/openid-configuration | head -1'
         expect: status 200 if the controller serves OIDC at this address.
         run-on: the affected host
       - case: it returns 404, and this hostname is not in the listener's `address`
@@ -169,7 +169,7 @@ signatures:
         if: {text: [failed to refresh session for …]}
     steps:
       - check: If the errors last more than a few minutes, check that the controller is reachable.
-        command: '@curl -k https://{.controller|the controller hostname and port}/edge/client/v1/version'
+        command: '@curl -k -m 10 https://{.controller|the controller hostname and port}/edge/client/v1/version'
         expect: the controller's version. Otherwise, start the controller or restore the path to it.
         run-on: the affected host
         for: connect-fails
@@ -245,7 +245,7 @@ signatures:
       - repair: Restart the application so that it re-authenticates, and rebuild it with a newer Go SDK.
         for: oidc-error
       - check: Check that the controller is reachable.
-        command: '@curl -k https://{.controller|the controller hostname and port}/edge/client/v1/version'
+        command: '@curl -k -m 10 https://{.controller|the controller hostname and port}/edge/client/v1/version'
         expect: the controller's version, as JSON.
         run-on: the affected host
         for: [not oidc-error or session-lost, connect-fails]

@@ -189,7 +189,7 @@ signatures:
         check: look for controller errors in the preceding lines.
     steps:
       - check: Check that the controller is reachable.
-        command: '@curl -k https://{.controller|the controller hostname and port}/edge/client/v1/version'
+        command: '@curl -k -m 10 https://{.controller|the controller hostname and port}/edge/client/v1/version'
         expect: the controller's version. Otherwise, start the controller or restore the path to it.
         run-on: the affected host
       - repair: Restart the application once the controller responds.

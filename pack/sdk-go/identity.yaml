@@ -106,7 +106,7 @@ signatures:
     resolved-meaning: The controller rejected the identity or was unreachable.
     steps:
       - check: Check that the controller is reachable.
-        command: '@curl -k https://{.controller|the controller hostname and port}/edge/client/v1/version'
+        command: '@curl -k -m 10 https://{.controller|the controller hostname and port}/edge/client/v1/version'
         expect: the controller's version, as JSON.
         run-on: the affected host
         for: connect-fails
@@ -422,7 +422,7 @@ signatures:
         if: {not-text: [certificates]}
     steps:
       - check: Request the CA bundle from the controller's address.
-        command: '@curl -k https://{.controller|the controller hostname and port}/.well-known/est/cacerts'
+        command: '@curl -k -m 10 https://{.controller|the controller hostname and port}/.well-known/est/cacerts'
         expect: a long base64 string. A web page or an error means that the request did not reach the controller.
         run-on: the affected host
         for: certificates

@@ -2,6 +2,7 @@
 # - The controller's and the router's image run as user 2171, and have coreutils, util-linux and vi, but no openssl.
 # - A pod's first container is the component. Its paths exist only in a pod with the same mounts.
 # - The output of a container's main process goes to its log, even in a temporary one. That of `exec` does not.
+# - `kubectl run -i` shows only what a pod prints after kubectl has attached, so the pod first waits for its input.
 version: 1
 
 actions:
@@ -14,7 +15,13 @@ actions:
         command: |-
           docker compose run --rm --no-deps -T --entrypoint env {compose|the Compose service} \
             {command}
-      - in: kubernetes # beside the component's pod, if there is one, because only one node can attach the volume
+      - {in: kubernetes, input: true, command: '@beside-deployment {command}'}
+      - {in: kubernetes, command: "echo | @beside-deployment sh -c 'read -r _ && exec \"$@\"' sh {command}"}
+
+  - name: beside-deployment # on the node of its pod, if there is one, because only one node can attach the volume
+    args: [...command]
+    forms:
+      - in: kubernetes
         command: |-
           kubectl -n {namespace|the namespace} run ziti-files --rm -iq --restart=Never \
             --image=unset --override-type=strategic --overrides="$(
@@ -32,6 +39,12 @@ actions:
     also: [macos]
     forms:
       - {in: docker, command: '@in-data {command}'}
+      - {in: kubernetes, input: true, command: '@beside-pod {command}'}
+      - {in: kubernetes, command: "echo | @beside-pod sh -c 'read -r _ && exec \"$@\"' sh {command}"}
+
+  - name: beside-pod
+    args: [...command]
+    forms:
       - in: kubernetes
         command: |-
           kubectl -n {namespace|the namespace} run ziti-files --rm -iq --restart=Never \
@@ -71,7 +84,7 @@ actions:
 
   - name: show-mount
     args: [path]
-    command: 'findmnt -T {path}'
+    command: 'sudo findmnt -T {path}' # a 1.x package's data is below /var/lib/private
     forms:
       - {in: docker, command: '@in-data findmnt -T {path}'}
       - {in: kubernetes, command: '@in-data findmnt -T {path}'}
@@ -79,8 +92,8 @@ actions:
   - name: remount
     args: [path]
     command: |-
-      findmnt -T {path} &&
-      target=$(findmnt -no target -T {path}) &&
+      sudo findmnt -T {path} &&
+      target=$(sudo findmnt -no target -T {path}) &&
       sudo mount -o remount,rw "$target"
     forms:
       - in: docker
@@ -294,12 +307,17 @@ actions:
       - {in: kubernetes, first: ziti-router, command: '@in-data ls -la /etc/ziti/config/'}
       - {in: kubernetes, first: ziti-controller, command: '@in-data ls -la /persistent/'}
 
-  - name: forget-endpoints # of a stopped router
+  - name: forget-endpoints # of a stopped router; a 1.1 router of a standalone controller has no such file
     command: sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'
     forms:
-      - {in: docker, command: "@in-data sh -c 'mkdir -p old && mv --backup=numbered endpoints* old/'"}
+      - in: docker
+        command: |-
+          @in-data sh -c 'mkdir -p old &&
+              if ls endpoints*; then mv --backup=numbered endpoints* old/; fi'
       - in: kubernetes
-        command: "@in-data sh -c 'cd /etc/ziti/config &&\n    mkdir -p old && mv --backup=numbered endpoints* old/'"
+        command: |-
+          @in-data sh -c 'cd /etc/ziti/config && mkdir -p old &&
+              if ls endpoints*; then mv --backup=numbered endpoints* old/; fi'
 
   - name: forget-data-model # of a stopped router
     command: sudo mv /var/lib/ziti-router/config.yml.proto.gzip /var/tmp/

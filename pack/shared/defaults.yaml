@@ -13,7 +13,7 @@ programs: # the other programs whose logs can contain each program's messages; *
 
 line-values: # values such as {host} that are parsed from the line, for use in read-only commands only
   read-only-commands: [cat, dig, free, uptime, uname, ps, date, id, stat, du, findstr, netstat, lsof, dscacheutil, journalctl, systemctl status,
-    systemctl list-timers,
+    systemctl list-timers, systemctl is-active, timeout 10 openssl,
     systemctl show, systemctl cat, resolvectl status, resolvectl query, docker logs, docker ps, docker inspect,
     docker compose logs, Test-NetConnection, Resolve-DnsName, Get-Content, Select-String, curl.exe, ziti edge show,
     ziti fabric inspect, nc, ping, getent, nslookup, openssl, curl, ls, ss, ip, df, findmnt, namei, fuser, grep, head, tail, sort, wc, jq, ziti edge list, ziti fabric list, ziti edge policy-advisor,

@@ -103,9 +103,9 @@ installations:
       # Git for Windows has these programs. No argument may be a path of Linux.
       fallback:
         run-on: in Git Bash
-        commands: '(?::|base64|cat|cp|curl|cut|df|file|grep|head|ls|mv|openssl|printenv|printf|sha256sum|tail|tr|uname|which|ziti (?:edge|fabric|ops|pki)|zlog|zrok2?)(?:\s+(?:[^/\s]\S*|/dev/null))*'
+        commands: '(?::|base64|cat|cp|curl|cut|df|file|grep|head|ls|mv|(?:timeout 10 )?openssl|printenv|printf|sha256sum|tail|tr|uname|which|ziti (?:edge|fabric|ops|pki)|zlog|zrok2?)(?:\s+(?:[^/\s]\S*|/dev/null))*'
       # Only the commands of ziti, zrok and zlog may have variables.
-      unsupported: 'sudo |systemctl|journalctl|nsenter|\|\||\$\(|"\$[A-Z]|(?s:^[^z].*)\$\{|(?:^|[;|] *)(?:ls|cat|head|tail|grep|ss|df|date|openssl|getent|timedatectl|ip|env|du|mv|command|pgrep|fuser|findmnt|namei|sysctl|ausearch|free|ps|top|cut|printf|file|uname|iostat|vmstat|mtr) |^\w+=|\b(?:dmesg|uptime|resolvectl|firewall-cmd|systemd-detect-virt)\b|ping -[cM] |/proc/|/opt/|/var/|/etc/'
+      unsupported: 'sudo |systemctl|journalctl|nsenter|\|\||\$\(|"\$[A-Z]|(?s:^[^z].*)\$\{|(?:^|[;|] *)(?:ls|cat|head|tail|grep|ss|df|date|timeout|openssl|getent|timedatectl|ip|env|du|mv|command|pgrep|fuser|findmnt|namei|sysctl|ausearch|free|ps|top|cut|printf|file|uname|iostat|vmstat|mtr) |^\w+=|\b(?:dmesg|uptime|resolvectl|firewall-cmd|systemd-detect-virt)\b|ping -[cM] |/proc/|/opt/|/var/|/etc/'
 
     - id: macos
       desktop: true

@@ -425,7 +425,7 @@ reasons:
       - {id: certificate-not-trusted, if: {text: [certificate is not trusted]}}
     steps:
       - check: Check the certificate's validity period, SANs and extended key usage.
-        command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -dates -ext subjectAltName,extendedKeyUsage
+        command: timeout 10 openssl s_client -connect {.host}:{.port} </dev/null | openssl x509 -noout -dates -ext subjectAltName,extendedKeyUsage
         expect: >-
           a future notAfter date, the dialed name among the SANs, and server authentication among any key usages.
         run-on: the Mac

@@ -419,7 +419,7 @@ reasons:
     steps:
       - case: the message names a URL
         check: Inspect its response.
-        command: '@curl -ki {.url|the URL}'
+        command: '@curl -ki -m 10 {.url|the URL}'
         expect: JSON. An HTML page comes from a proxy or the wrong server.
         run-on: '{.at|the affected host}'
       - case: the message names a file

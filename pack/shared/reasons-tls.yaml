@@ -81,7 +81,7 @@ reasons:
       - check: On a server, check the remote address; an unknown one is probably a scanner and can be ignored.
         if: {only-for: [controller, router]}
       - check: If this is a client, check whether the target port serves TLS.
-        command: openssl s_client -connect {.host}:{.port} </dev/null
+        command: timeout 10 openssl s_client -connect {.host}:{.port} </dev/null
         expect: a certificate if the port needs `https://` or `tls:`, and `wrong version number` if it serves plaintext.
         run-on: '{.at|the affected host}'
       - case: a proxy, ingress or load balancer serves plain HTTP there
@@ -125,8 +125,8 @@ reasons:
     steps:
       - check: Check that the server accepts TLS 1.2 or TLS 1.3.
         command: |-
-          openssl s_client -connect {.host}:{.port} -tls1_2 </dev/null
-          openssl s_client -connect {.host}:{.port} -tls1_3 </dev/null
+          timeout 10 openssl s_client -connect {.host}:{.port} -tls1_2 </dev/null
+          timeout 10 openssl s_client -connect {.host}:{.port} -tls1_3 </dev/null
         expect: a certificate for each version that it accepts.
         run-on: the client
         for: tls-fails
@@ -222,7 +222,7 @@ reasons:
       - check: >-
           Test the port with the expected protocol: `ziti-ctrl` for a control channel, `ziti-link` for a link,
           `ziti-edge` for an SDK client or `h2` for the API.
-        command: openssl s_client -alpn ziti-ctrl -connect {.host}:{.port} </dev/null
+        command: timeout 10 openssl s_client -alpn ziti-ctrl -connect {.host}:{.port} </dev/null
         expect: that protocol after `ALPN protocol:`.
         run-on: the dialing host
         for: tls-fails

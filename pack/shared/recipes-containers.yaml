@@ -87,6 +87,14 @@ actions:
         command: '@set-controller-endpoint && @forget-endpoints && @restart ziti-router'
         note: The chart adds `tls:` to its value.
 
+  - name: restart-without-forced-enrollment # the chart takes the variable from the release
+    does: restart
+    command: sudo systemctl restart ziti-router
+    by-name: true
+    forms:
+      - {in: docker, command: '@recreate ziti-router'}
+      - {in: kubernetes, command: '@set-values ziti-router --set-string bootstrapEnv.ZITI_BOOTSTRAP_ENROLLMENT=true'}
+
   - name: restart-with-files # after a certificate, key or CA bundle was changed
     does: restart
     args: [unit]

@@ -107,7 +107,7 @@ signatures:
           Install the latest client with the instance's major version, from https://github.com/openziti/zrok/releases.
         for: does-not-match
       - check: Check that the API is reachable.
-        command: '@curl -sSI https://{.api|the hostname of the API endpoint}'
+        command: '@curl -sSI -m 10 https://{.api|the hostname of the API endpoint}'
         expect: an HTTP status line. A reset or a timeout means that the API is down or blocked.
         run-on: the zrok host
         for: not does-not-match

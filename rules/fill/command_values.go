@@ -36,7 +36,7 @@ var valueForms = []valueForm{
 	},
 	{
 		names: textutil.LazyRegexp(`(?i)(?:url|jwksEndpoint)$`),
-		after: textutil.LazyRegexp(`(?:^|[\s;|&@])curl(?: -[ikLsSIv]+)* $`),
+		after: textutil.LazyRegexp(`(?:^|[\s;|&@])curl(?: -[ikLsSIv]+| -m \d+)* $`),
 		form:  textutil.LazyRegexp(`^https?://[\p{L}\p{N}_.:%/?&=~+@,\[\]-]+$`),
 	},
 	{ // systemctl and kubectl would take a wildcard or a slash for other targets
