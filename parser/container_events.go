@@ -128,6 +128,10 @@ func unwrapEventRow(columns []string, w *unwrappedLine) bool {
 	w.clusterEvent = true
 
 	typeColumn := slices.IndexFunc(columns, func(c string) bool { return c == "Warning" || c == "Normal" })
+	if typeColumn >= 0 && typeColumn+1 < len(columns) {
+		w.eventReason = columns[typeColumn+1]
+	}
+
 	hasObject := false
 	for _, column := range columns {
 		if age := ageColumn().FindStringSubmatch(column); age != nil && w.eventAge == "" {

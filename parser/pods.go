@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"strings"
-	"time"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -65,24 +64,5 @@ func (a *recordAssembler) recordPod(line int, own podRef) {
 	case len(pods) < maxUnstructuredLines:
 		lines := diagnosis.PodLines{First: line, Last: line, Namespace: own.namespace, Pod: own.name}
 		a.source.Pods = append(pods, lines)
-	}
-}
-
-// recordContainerEnd notes the time in a line of a pod's description.
-//
-//	Finished:     Thu, 02 Apr 2026 08:00:00 +0000
-func (a *recordAssembler) recordContainerEnd(line int, text []byte) {
-	pods := a.source.Pods
-	if len(pods) == 0 || pods[len(pods)-1].Last != line {
-		return
-	}
-
-	value, isEnd := bytes.CutPrefix(bytes.TrimSpace(text), []byte("Finished:"))
-	if at, err := time.Parse(time.RFC1123Z, string(bytes.TrimSpace(value))); isEnd && err == nil {
-		pod := &pods[len(pods)-1]
-		if pod.Finished == nil {
-			pod.Finished = map[int]time.Time{}
-		}
-		pod.Finished[line] = at
 	}
 }

@@ -3,7 +3,10 @@ package parser
 import (
 	"bytes"
 	"cmp"
+	"slices"
+	"strings"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 )
 
@@ -19,6 +22,9 @@ type hostProcess struct {
 // processStream returns the stream for a line of a host's journal, in which a controller, a router and a tunneler may
 // all write. host is the stream of the first of them.
 func (a *recordAssembler) processStream(host *stream, w *unwrappedLine, shape *lineShape) *stream {
+	if string(w.ident) == "kernel" {
+		return a.streamOfExecutable(host, host.killedExecutable(w.payload))
+	}
 	if !bytes.HasSuffix(w.ident, []byte("]")) {
 		return host
 	}
@@ -45,11 +51,73 @@ func (a *recordAssembler) processStream(host *stream, w *unwrappedLine, shape *l
 		}
 	}
 
+	return a.streamOfExecutable(host, executable)
+}
+
+// streamOfExecutable returns the stream of an executable on a host, or that of the host if it is "".
+func (a *recordAssembler) streamOfExecutable(host *stream, executable string) *stream {
 	host.process = cmp.Or(host.process, executable)
 	if executable == "" || executable == host.process {
 		return host
 	}
 	return a.openStream(host.name, executable)
+}
+
+// killedProcess matches the process ID in the kernel's lines about an OOM kill.
+//
+//	oom-kill:…,task_memcg=/system.slice/ziti-controller.service,task=ziti,pid=1724,uid=64093
+//	Memory cgroup out of memory: Killed process 1724 (ziti) total-vm:1329908kB, anon-rss:97840kB
+var killedProcess = textutil.LazyRegexp(`(?:,task=[^,]*,pid=|Killed process )(\d+)`)
+
+// killedExecutable returns the executable of the process that a line of the kernel reports as killed, or "". A
+// controller and a router are both called ziti there, so the records of that process decide, or else its unit.
+func (st *stream) killedExecutable(line []byte) string {
+	match := killedProcess().FindSubmatch(line)
+	if match == nil {
+		return ""
+	}
+
+	if pid := "[" + string(match[1]) + "]"; pid != st.killed.pid {
+		st.killed.pid = pid
+		st.killed.executable = ""
+		for _, ident := range textutil.SortedKeys(st.processes) {
+			if strings.HasSuffix(ident, pid) {
+				st.killed.executable = cmp.Or(st.killed.executable, st.processes[ident].executable)
+			}
+		}
+	}
+
+	st.killed.executable = cmp.Or(st.killed.executable, mentionedExecutable(line))
+	return st.killed.executable
+}
+
+// bootLine matches the line with which journalctl separates two boots. Before systemd 247, it has no ID.
+//
+//	-- Boot 30f1e5385df74ccab758c7ba2f2657bb --
+var bootLine = textutil.LazyRegexp(`^-- (?:Boot [0-9a-f]{32}|Reboot) --$`)
+
+// addBoot emits p if it marks a boot in the journal of one host. It has neither a host nor a time, so it belongs to
+// each program there, at the time of its last record.
+func (a *recordAssembler) addBoot(p []byte, info *lineInfo) {
+	if !a.emitUnstructured || len(p) == 0 || !bootLine().Match(p) {
+		return
+	}
+
+	var writers []*stream
+	for _, st := range a.streams {
+		if st.records > 0 && st.key.file == a.pieces.file {
+			writers = append(writers, st)
+		}
+	}
+	if slices.ContainsFunc(writers, func(st *stream) bool { return st.name != writers[0].name }) {
+		return
+	}
+
+	info.isBoot = true
+	slices.SortFunc(writers, func(x, y *stream) int { return cmp.Compare(x.id, y.id) })
+	for _, st := range writers {
+		a.emitLoose(st, p, timestamp{}, deploymentProgram, info)
+	}
 }
 
 // executableOf returns the executable whose source code logged a record, or "" if that is shared or unknown.

@@ -125,7 +125,7 @@ func (a *recordAssembler) emitLoose(
 		Fields: a.session.label(a.fields[:0], info.line),
 		Marks:  info.marks,
 		Marked: info.marksComplete,
-		Loose:  true,
+		Loose:  !info.isBoot,
 
 		Untimed:  isBorrowed(at, timestamp{}, wrapperTime),
 		Program:  program,

@@ -90,6 +90,7 @@ type unwrappedLine struct {
 	decoded      bool   // the payload does not appear verbatim in the raw line
 	clusterEvent bool   // the payload is the message of a Kubernetes event
 	eventAge     string // how long ago that event was last seen, as kubectl prints it
+	eventReason  string // such as FailedMount
 	pod          podRef // the pod that a line of kubectl is about
 	inContainer  bool   // a journal names the container that wrote the line
 	nested       bool   // more than one wrapper was removed

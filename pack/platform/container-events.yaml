@@ -1,10 +1,12 @@
-# Container starts, stops and kills in the Docker daemon's log.
+# Container starts, stops and kills in Docker's events, and the status that zlog collect and docs/collecting.md ask for.
 version: 1
 
 signatures:
   - id: container-killed-for-memory
     title: Container was OOM-killed
-    resolved-headline: Container was OOM-killed and has restarted
+    headline: "{subject} was OOM-killed in its container"
+    resolved-headline: "{subject} was OOM-killed in its container, and has restarted"
+    class: resource
     category: deployment
     severity: critical
     program: deployment
@@ -12,19 +14,27 @@ signatures:
     texts:
       - 'container oom %sopenziti/%s' # moby 27 daemon/monitor.go
       - '"OOMKilled": true' # docker inspect
-      - container was OOM-killed # zlog collect
+      - container was OOM-killed # earlier versions of zlog collect
+      - 'container has status %s (oomKilled=true %s)'
+    capture:
+      running: {field: msg, regex: 'has status (running) '}
     meaning: >-
-      The process exceeded the container's memory limit or the host's memory, and the kernel killed it. All of its
+      The kernel killed {.unit|the process}, which exceeded the container's memory limit or the host's memory. All of its
       connections dropped.
     resolved-meaning: >-
-      The process exceeded the container's memory limit or the host's memory, and the kernel killed it. Its connections
-      dropped.
+      The kernel killed {.unit|the process}, which exceeded the container's memory limit or the host's memory. Its
+      connections dropped.
     causes:
       - cause: The container's memory limit is too low.
         check: see its limit in `docker stats --no-stream`.
       - cause: The process is leaking memory.
         check: track `docker stats --no-stream` over several days.
+      - {id: down, if: {text: ['has status exited']}}
     steps:
+      - restore: Start the container.
+        command: docker start {.container}
+        run-on: the host
+        for: down
       - check: Check the container's memory use and limit.
         command: docker stats --no-stream
         expect: a LIMIT below the host's memory if the container has its own. Usage that only grows suggests a leak.
@@ -73,6 +83,78 @@ signatures:
         command: docker ps -a
         expect: a STATUS of `Up`. Otherwise, start it with `docker start <container>`.
         run-on: the host
+
+  - id: container-not-running
+    title: Container exited and is not running
+    headline: "{subject} is not running: its container has exited"
+    resolved-headline: "{subject} was not running after its container exited"
+    category: deployment
+    severity: critical
+    symptom: true
+    program: deployment
+    operation: stay running
+    effect: service-exited
+    texts:
+      - 'container has status exited (oomKilled=false %s)'
+      - 'container has status restarting (oomKilled=false %s)'
+      - 'container has status dead (oomKilled=false %s)'
+    capture:
+      code: {field: msg, regex: 'exitCode=(\d+)'}
+    harmless: [{stop: 15s}]
+    meaning: Docker reports exit code {code}, and the log shows no orderly shutdown.
+    resolved-meaning: Docker reported exit code {code}, and the log shows no orderly shutdown.
+    causes:
+      - cause: A user, a script or the OOM killer sent SIGKILL.
+        check: run `sudo journalctl -k | grep -i 'out of memory'`.
+        if: {text: [exitCode=137]}
+      - cause: '`docker stop` timed out, as it does if the 2.0 controller image has `ZITI_PWD` set.'
+        if: {text: [exitCode=137]}
+      - cause: The process failed for the reason in its last messages.
+        if: {not-text: [exitCode=137]}
+    steps:
+      - investigate: Read the end of the container's log.
+        command: docker logs --tail 50 {.container}
+        expect: an error just before the exit, unless the process was killed.
+        run-on: the host
+      - repair: Start the container, unless it is meant to stay down.
+        command: docker start {.container}
+        run-on: the host
+        warning: a controller that was removed from its cluster must stay stopped.
+      - confirm: Confirm that the container stays up.
+        command: docker ps -a
+        expect: a STATUS of `Up`, with a time that keeps growing.
+        run-on: the host
+    samples:
+      match: ['{"level":"error","msg":"container has status exited (oomKilled=false exitCode=137 restarts=0)"}']
+      no-match: ['{"level":"error","msg":"container has status running (oomKilled=false exitCode=0 restarts=3)"}']
+
+  - id: container-stopped
+    title: Container was stopped
+    category: deployment
+    severity: info
+    program: deployment
+    effect: stopped
+    texts:
+      - 'container has status %s (oomKilled=false exitCode=130 restarts=%s)'
+      - 'container has status %s (oomKilled=false exitCode=143 restarts=%s)'
+    meaning: Exit codes 130 and 143 follow SIGINT and SIGTERM, with which a process is asked to stop.
+    samples:
+      match: ['{"level":"error","msg":"container has status exited (oomKilled=false exitCode=143 restarts=0)"}']
+
+  # The count has no age, so it only corroborates exits that the log shows.
+  - id: container-restarted
+    title: Docker restarted the container after it exited
+    category: deployment
+    severity: info
+    program: deployment
+    texts:
+      - 'container has status running (oomKilled=false %s)'
+      - 'container has status %s (oomKilled=false exitCode=0 restarts=%s)'
+    capture:
+      restarts: {field: msg, regex: 'restarts=(\d+)'}
+    meaning: Docker counts only the restarts by its restart policy, and not those by a command.
+    samples:
+      match: ['{"level":"error","msg":"container has status running (oomKilled=false exitCode=0 restarts=3)"}']
 
   - id: container-started
     title: Container started

@@ -20,8 +20,7 @@ signatures:
       - check: List the current PVC settings.
         command: kubectl -n {.namespace} get pvc -o wide
         expect: the size, access modes and storage class that the values must keep.
-      - repair: Set `persistence` (`pvc` for the tunneler) to match them, and rerun the upgrade.
-        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
+      - repair: Set `persistence` (`pvc` for the tunneler) to match them, and rerun your upgrade with `--reuse-values`.
         warning: do not delete the PVC; you would lose the database and all identities.
 
   - id: pod-crashes-again-and-again
@@ -82,8 +81,10 @@ signatures:
         command: kubectl -n {.namespace} describe pod {.pod} | tail -20
         expect: '`not found` for a wrong tag, or a DNS error or timeout for an unreachable registry.'
       - case: '`image.tag` is wrong'
-        repair: Correct or remove it and upgrade.
-        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
+        repair: Correct it, and upgrade the release.
+        command: |-
+          helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} \
+            --version {.chart-version|the chart version} --reuse-values --set image.tag={.tag|an existing version}
         warning: do not downgrade a controller; an older version cannot open the newer database.
       - case: the registry is reachable only through the tunneler
         repair: Load the image onto the node manually or roll back.
@@ -99,17 +100,27 @@ signatures:
 
   - id: pod-killed-for-memory
     title: Pod was OOMKilled
+    headline: 'Pod {pod} was OOMKilled, and its restart count is {restarts}'
+    resolved-headline: 'Pod {pod} was OOMKilled, and has restarted'
+    class: resource
     category: deployment
     severity: critical
     program: deployment
+    operation: stay running
     texts:
       - 'Reason: %sOOMKilled' # kubernetes 1.31
       - 'Reason:       OOMKilled' # as kubectl describe prints it
       - 'reason: OOMKilled' # kubernetes 1.31
       - container was OOMKilled # zlog collect
+    capture: # the intake adds these to a line of kubectl describe
+      pod: {field: msg, regex: '\(pod=(\S+)'}
+      restarts: {field: msg, regex: 'restarts=(\d+)'}
+      looping: {field: msg, regex: 'looping=(yes)'}
+      running: {field: msg, regex: 'running=(yes)'}
     meaning: >-
-      The container exceeded its memory limit or the node's memory. All of its connections dropped, and Kubernetes is
-      restarting it.
+      A container of {pod|the pod} exceeded its memory limit or the node's memory. All of its connections dropped.
+    resolved-meaning: >-
+      A container of {pod|the pod} exceeded its memory limit or the node's memory, and Kubernetes restarted it.
     causes:
       - cause: "`resources.limits.memory` is too low; the charts' 128Mi is only an example."
         check: run `kubectl -n <namespace> get pod <pod> -o yaml | grep -A6 resources`.
@@ -122,7 +133,9 @@ signatures:
       - repair: >-
           Raise `resources.limits.memory`, and upgrade the release. Without a limit, give the node more memory instead.
           If memory use keeps growing, also upgrade OpenZiti.
-        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
+        command: |-
+          helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} \
+            --version {.chart-version|the chart version} --reuse-values --set resources.limits.memory={.limit|a higher limit, such as 1Gi}
         warning: replacing the pod drops its connections.
       - confirm: Confirm that the pod's restart count has stopped rising.
         command: kubectl -n {.namespace} get pods
@@ -136,9 +149,51 @@ signatures:
     program: deployment
     texts:
       - container has terminated # zlog collect
+    capture:
+      restarts: {field: msg, regex: 'restarts=(\d+)'}
     meaning: Kubernetes recorded the exit code. The end of the container's log usually shows the cause.
     samples:
       match: ['{"level":"error","msg":"container has terminated (container=ziti-controller reason=Error exitCode=2 restarts=1)"}']
+
+  - id: pod-container-not-running
+    title: Container in a pod exited and is not running
+    category: deployment
+    severity: critical
+    symptom: true
+    program: deployment
+    operation: stay running
+    texts:
+      - 'container is not running (pod=%s)' # zlog collect
+      - 'State:          Terminated' # kubectl describe; the intake keeps it only after a failure
+    capture:
+      pod: {field: msg, regex: '\(pod=(\S+)'}
+      code: {field: msg, regex: 'exitCode=(\d+)'}
+    harmless: [{stop: 15s}]
+    meaning: Kubernetes reports exit code {code} for a container of {pod|the pod}.
+    resolved-meaning: Kubernetes reported exit code {code} for a container of {pod|the pod}.
+    steps:
+      - investigate: Read the end of the pod's logs.
+        command: kubectl -n {.namespace} logs {.pod} --all-containers --ignore-errors --tail 50
+        expect: an error just before the exit, unless the code is 137, for SIGKILL.
+      - repair: If Kubernetes does not restart the container, replace the pod.
+        warning: do not delete the pod's PVC; its data would be lost.
+      - confirm: Confirm that the pod is running and ready.
+        command: kubectl -n {.namespace} get pods
+        expect: STATUS `Running`, with every container counted in READY.
+    samples:
+      match: ['{"level":"error","msg":"container is not running (pod=er1 container=ziti-router reason=Error exitCode=137 restarts=0)"}']
+
+  - id: pod-container-running
+    title: Kubernetes restarted a container
+    category: deployment
+    severity: info
+    program: deployment
+    operation: stay running
+    texts:
+      - 'State:          Running' # kubectl describe; the intake keeps it only after an exit
+    meaning: Kubernetes restarted the container after its last exit.
+    samples:
+      match: ['{"level":"error","msg":"State:          Running"}']
 
   - id: pod-waits-for-volume
     title: Pod is pending on an unbound PersistentVolumeClaim
@@ -419,9 +474,10 @@ signatures:
         command: kubectl -n {.namespace} logs {.pod} --previous --tail 50
         expect: no error if the process was only slow. Pass any error to zlog for its repair.
       - prevent: >-
-          If the process was only slow, raise `livenessProbe.timeoutSeconds` and `failureThreshold`, or
-          `resources.limits.cpu`.
-        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
+          If the process was only slow, raise the probe's timeout or, in the same way, `resources.limits.cpu`.
+        command: |-
+          helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} \
+            --version {.chart-version|the chart version} --reuse-values --set livenessProbe.timeoutSeconds={.seconds|a longer timeout in seconds}
         warning: replacing the pod drops its connections.
       - confirm: Confirm that the pod's restart count has stopped rising.
         command: kubectl -n {.namespace} get pods

@@ -512,8 +512,15 @@ diagnoses:
         blame: [node]
         summary: '{node} restarted at least four times in a row, each time within two hours, and dropped its connections.'
         steps:
-          - {see: fact:silent-loop, at: node, as: loop, where: {spread: "yes"}}
+          - {see: fact:silent-loop, at: node, as: loop, where: {spread: "yes", times: ">=4"}}
           - {see: entrypoint-config-found, at: node, times: 4} # a filter that drops the shutdowns would drop these too
+      - name: the container runtime counts the restarts
+        confidence: likely
+        blame: [node]
+        summary: '{node} exited {loop.times} times in a row, and dropped its connections each time.'
+        steps:
+          - {see: fact:silent-loop, at: node, as: loop}
+          - {see: [container-restarted, pod-container-terminated], at: node, where: {restarts: ">=3"}}
       # Many clients never log a shutdown, and someone who edits a config restarts them three or four times.
       - {confidence: likely, blame: [node], steps: [{see: fact:silent-loop, at: node, as: loop, where: {times: ">=6", spread: ""}}]}
 
@@ -568,6 +575,12 @@ diagnoses:
     resolved-summary: >-
       {nodes} stopped logging abruptly. A normal stop or a panic would have left a message in the log, whereas SIGKILL,
       an OOM kill and a host failure do not.
+    causes:
+      - cause: It was restarted on purpose. With `ZITI_PWD` set, the 2.0 image passes no signal on to the controller.
+        check: '`docker events` shows a `kill` with signal 15.'
+        if: {only-for: [docker], except-for: [package], versions: '>=2.0', unknown: [boot.host-booted]}
+      - {id: reset, cause: 'The host lost power, crashed or was reset.', if: {text: ['-- Boot ', '-- Reboot --']}}
+    labels: {host-booted: the next boot}
     remedy:
       - investigate: Check for an OOM kill or a reboot at that time.
         command: sudo journalctl _TRANSPORT=kernel --grep 'out of memory'; last -x reboot
@@ -576,6 +589,7 @@ diagnoses:
           it.
         run-on: '{node}'
         for: not resolved
+        if: {unknown: [boot.host-booted]}
       - restore: If the controller is still down, start it.
         command: '@start ziti-controller'
         run-on: '{node}'
@@ -584,10 +598,12 @@ diagnoses:
         for: stopped
       - case: the controller ran out of memory
         repair: Raise its memory limit, or add memory to the host.
+        if: {unknown: [boot.host-booted]}
       - case: the host rebooted
         repair: Fix its power, hardware or hypervisor.
       - case: a liveness probe, a watchdog or a script killed the controller
         repair: Correct its settings.
+        if: {unknown: [boot.host-booted]}
       - investigate: Check the system journal for an OOM kill or a reboot.
         command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
         expect: >-
@@ -595,6 +611,12 @@ diagnoses:
           killed it.
         machine: '{node}'
         for: resolved
+        if: {unknown: [boot.host-booted]}
+      - investigate: Read how that boot ended. If the host has rebooted again, use `-b -2`.
+        command: sudo journalctl -b -1 -n 50 --no-pager
+        expect: a kernel panic or a watchdog. If it just stops, the host lost power or its hypervisor reset it.
+        run-on: '{node}'
+        if: {known: [boot.host-booted]}
     confirm:
       - command: last -x reboot
         expect: whether the host rebooted at that time
@@ -611,6 +633,18 @@ diagnoses:
     evidence: [index-wait-timeout, cluster-peer-not-connected, peer-conn-refused]
     claim: cannot-start
     when:
+      - name: the host rebooted
+        confidence: certain
+        headline: '{node} went down with its host'
+        resolved-headline: '{node} went down with its host, and later restarted'
+        summary: '{node} logged no shutdown, and the journal continues with a new boot.'
+        resolved-summary: '{node} logged no shutdown, and the journal continues with a new boot.'
+        blame: [node]
+        steps:
+          - {see: fact:killed, at: node, as: kill}
+          - {see: host-booted, at: node, as: boot, within: {of: kill, from: -1s, to: 1s}}
+          - {absent: [service-program-killed, host-out-of-memory], at: node, within: {of: kill, from: -1m, to: 1s}}
+          - {absent: [fact:quorum-lost, fact:quorum-unreachable], within: {of: kill, from: 0s, to: 1m}}
       - confidence: likely
         blame: [node]
         steps:

@@ -206,6 +206,21 @@ signatures:
       - Started OpenZiti Router
     meaning: systemd started or restarted the process.
 
+  - id: host-booted
+    title: Host booted
+    category: deployment
+    severity: info
+    program: deployment
+    texts:
+      - '-- Boot %s --' # journalctl 252
+      - '-- Reboot --' # before 247
+    capture:
+      host-booted: {text: 'yes'}
+    meaning: journalctl prints this between the lines of two boots. It has the time of the last message before it.
+    samples:
+      match: ['{"level":"error","msg":"-- Boot 30f1e5385df74ccab758c7ba2f2657bb --"}']
+      no-match: ['{"level":"error","msg":"-- No entries --"}']
+
   - id: host-out-of-memory
     title: Process was killed by the OOM killer
     headline: '{subject} is running out of memory and being killed by the OOM killer'
@@ -223,10 +238,10 @@ signatures:
       - 'Out of memory: Killed process %s(ziti' # Linux kernel
       - 'Memory cgroup out of memory: Killed process %s(ziti' # Linux kernel
     meaning: >-
-      The kernel kills a process when its host or container runs out of memory. The process cannot log a shutdown, and
-      each kill drops all of its connections.
+      The kernel kills {.unit|a process} when its host or container runs out of memory. The process cannot log a shutdown,
+      and each kill drops all of its connections.
     resolved-meaning: >-
-      The kernel killed the process because its host or container had no memory left. Each kill dropped all connections
+      The kernel killed {.unit|the process} because its host or container had no memory left. Each kill dropped all connections
       of the process.
     causes:
       - cause: The host has too little memory, or another process is using it.
@@ -266,7 +281,7 @@ signatures:
         prevent: Add memory to the host, or move other workloads elsewhere.
         for: [killed-process, not own-limit]
       - investigate: If a controller's or router's memory keeps growing, capture a heap profile for a bug report.
-        command: '@agent pprof-heap -o heap.pprof'
+        command: '@profile-heap {.unit|the systemd unit, such as ziti-router}'
         run-on: the affected host
         for: any
         if: {only-for: [controller, router]}

@@ -16,7 +16,7 @@ operations:
   - {name: run a tunneler, layer: process, failure: failed while running, success: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
   - {name: run a router's tunneler, layer: process, failure: cannot run its built-in tunneler, success: [host-registered]}
   - {name: shut down, layer: process, failure: cannot shut down cleanly}
-  - {name: stay running, layer: process, failure: cannot stay running, success: [container-started, service-started, start-controller, router-side-started], depends-on: [stay running, start a controller, start a router, start a tunneler, load the configuration, load certificates, load an identity, load or enroll an identity, listen on a port, enroll a router, open or upgrade the database]}
+  - {name: stay running, layer: process, failure: cannot stay running, success: [container-started, pod-container-running, service-started, start-controller, router-side-started], depends-on: [stay running, start a controller, start a router, start a tunneler, load the configuration, load certificates, load an identity, load or enroll an identity, listen on a port, enroll a router, open or upgrade the database]}
   - {name: initialize a controller, layer: process, failure: cannot be initialized, success: [edge-initialized, bootstrap-complete]}
   - {name: run a quickstart, layer: process, failure: cannot run the quickstart}
   - {name: load the configuration, layer: process, failure: cannot load its configuration, success: [start-controller, router-side-started]}

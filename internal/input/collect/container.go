@@ -31,6 +31,7 @@ type container struct {
 		ExitCode                       int
 		FinishedAt                     string // empty in some engines until it has stopped
 	}
+	RestartCount int // by its restart policy, since it was last started by a command
 }
 
 // process returns what the container runs. Config.Image is the name that the container was created with, whereas
@@ -41,6 +42,24 @@ func (c *container) process() process {
 		image = c.Config.Labels["name"]
 	}
 	return newProcess(image, append([]string{c.Path}, c.Args...), parseAssignments(c.Config.Env), c.Config.WorkingDir)
+}
+
+// lastExit describes how the container last exited, or returns "" if nothing suggests a failure. The command in
+// docs/collecting.md prints the same text. A running container no longer has its exit code.
+func (c *container) lastExit(program string) string {
+	state := c.State
+	if !state.OOMKilled && state.ExitCode == 0 && c.RestartCount == 0 {
+		return ""
+	}
+
+	status := "exited"
+	if state.Restarting {
+		status = "restarting"
+	} else if state.Running {
+		status = "running"
+	}
+	return fmt.Sprintf("container has status %s (oomKilled=%t exitCode=%d restarts=%d program=%s)",
+		status, state.OOMKilled, state.ExitCode, c.RestartCount, program)
 }
 
 // findContainers returns the containers, running or not, of OpenZiti programs. It skips those in seen and adds to it.
@@ -129,8 +148,7 @@ func (h *host) containerInstance(engine, name string, c *container) *instance {
 	}}}
 
 	finished, _ := time.Parse(time.RFC3339Nano, c.State.FinishedAt)
-	if state := c.State; state.OOMKilled && h.inWindow(finished) {
-		text := fmt.Sprintf("container was OOM-killed (program=%s exitCode=%d)", in.program, state.ExitCode)
+	if text := c.lastExit(in.program); text != "" && h.inWindow(finished) {
 		in.status = func(context.Context) (file, bool) {
 			return statusFile(in.dir, name, engine+" container inspect "+name, []statusLine{{finished, engine, text}})
 		}

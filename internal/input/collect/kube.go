@@ -99,7 +99,7 @@ func placeholderPods(namespace string) []pod {
 		for _, container := range p.Spec.Containers {
 			p.Status.ContainerStatuses = append(p.Status.ContainerStatuses, containerStatus{
 				Name:  container.Name,
-				State: containerState{Running: &struct{}{}}, LastState: containerState{Terminated: &termination{}},
+				State: containerState{Running: &running{}}, LastState: containerState{Terminated: &termination{}},
 			})
 		}
 		pods = append(pods, p)

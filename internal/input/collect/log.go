@@ -61,6 +61,10 @@ func (in *instance) collectLog(ctx context.Context, source logSource) (logConten
 	}
 
 	head, _ := io.ReadAll(io.NewSectionReader(data, 0, inspectedBytes))
+	if reason := logUnavailable.FindSubmatch(head); reason != nil {
+		return logContent{}, &commandError{command: cmd.String(), reason: printable(string(reason[1]))}
+	}
+
 	content := inspectLog(ctx, head)
 	switch {
 	case content.records:
@@ -74,6 +78,11 @@ func (in *instance) collectLog(ctx context.Context, source logSource) (logConten
 	in.progress(in.dir, "collected %s (%s)", source.what, formatSize(data.Size()))
 	return content, err
 }
+
+// logUnavailable matches the answer of a kubelet that has lost a container's log. kubectl prints it, and succeeds.
+//
+//	[pod/ctrl1-0/ziti-controller] unable to retrieve container logs for containerd://af61b0a166cd
+var logUnavailable = regexp.MustCompile(`^(?:\[pod/\S+\] )?(unable to retrieve container logs) for \S+\s*$`)
 
 // inspectLog parses the start of a log.
 func inspectLog(ctx context.Context, head []byte) logContent {

@@ -1,6 +1,7 @@
 package collect
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -13,6 +14,7 @@ type pod struct {
 		Name, Namespace, UID string
 		Labels               map[string]string
 		CreationTimestamp    time.Time
+		DeletionTimestamp    time.Time
 		OwnerReferences      []struct{ Kind, Name string }
 	}
 	Spec struct {
@@ -55,15 +57,17 @@ type containerStatus struct {
 }
 
 type containerState struct {
-	Running    *struct{}
+	Running    *running
 	Waiting    *struct{ Reason, Message string }
 	Terminated *termination
 }
 
+type running struct{ StartedAt time.Time }
+
 type termination struct {
-	Reason     string
-	ExitCode   int
-	FinishedAt time.Time
+	Reason                string
+	ExitCode              int
+	StartedAt, FinishedAt time.Time
 }
 
 // chart returns the OpenZiti Helm chart that created the pod, or "". The charts set no "app" label.
@@ -111,9 +115,7 @@ func (p *pod) helpers(main *podContainer) []podContainer {
 		}
 		_, isOpenZiti := imageName(c.Image)
 		isInit := i < len(p.Spec.InitContainers)
-		exit := p.status(c.Name).State.Terminated
-		succeeded := exit != nil && exit.ExitCode == 0
-		blocksMain := isInit && !succeeded && !started
+		blocksMain := isInit && !p.status(c.Name).hasSucceeded() && !started
 		if isOpenZiti || c.Image == main.Image || blocksMain {
 			helpers = append(helpers, c)
 		}
@@ -199,6 +201,19 @@ func (c *podContainer) process() process {
 
 // hasRun reports whether the container has a log.
 func (s containerStatus) hasRun() bool { return s.State.Running != nil || s.lastExit() != nil }
+
+// hasSucceeded reports whether the container has finished its work, as an init container does.
+func (s containerStatus) hasSucceeded() bool {
+	return s.State.Terminated != nil && s.State.Terminated.ExitCode == 0
+}
+
+// lastStart returns when the container last started, or the zero time.
+func (s containerStatus) lastStart() time.Time {
+	if s.State.Running != nil {
+		return s.State.Running.StartedAt
+	}
+	return cmp.Or(s.lastExit(), &termination{}).StartedAt
+}
 
 // hasPreviousLog reports whether "kubectl logs --previous" returns a second log. While a container waits to restart,
 // it returns the same one as "kubectl logs" (validateContainerLogStatus in the kubelet).

@@ -7,6 +7,9 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // podEvent holds the fields of "kubectl get events -o json" that are used.
@@ -27,7 +30,9 @@ func (c *collector) podStatus(ctx context.Context, dir string, p *pod, main *pod
 	var lines []statusLine
 	containers := []string{main.Name}
 	for _, helper := range p.helpers(main) {
-		containers = append(containers, helper.Name)
+		if !p.status(helper.Name).hasSucceeded() { // its earlier failures are over
+			containers = append(containers, helper.Name)
+		}
 	}
 	for _, name := range containers {
 		lines = append(lines, c.containerStatusLines(p, p.status(name))...)
@@ -45,13 +50,28 @@ func (c *collector) podStatus(ctx context.Context, dir string, p *pod, main *pod
 	if err := c.kubectlJSON(ctx, cmd, &events); err != nil {
 		c.recordFailedCommand(ctx, dir, "the events", err, false)
 	}
+	setUpAt := lastSetUp(p, events.Items)
 	for _, e := range events.Items {
-		if c.inWindow(e.time()) && isRelevantEvent(&e, p, containers) {
+		isOver := diagnosis.PreventsSetUp(e.Reason) && !e.time().After(setUpAt)
+		if c.inWindow(e.time()) && isRelevantEvent(&e, p, containers) && !isOver {
 			lines = append(lines, statusLine{e.time(), "event", e.Message})
 		}
 	}
 	pods := c.kubectl(p.Metadata.Namespace, "get", "pods", "--output=json")
 	return statusFile(dir, p.Metadata.Name, pods.String()+"; "+cmd.String(), lines)
+}
+
+// lastSetUp returns the latest time at which a pod had its node, its volumes and its sandbox, or the zero time.
+func lastSetUp(p *pod, events []podEvent) (at time.Time) {
+	for _, s := range slices.Concat(p.Status.InitContainerStatuses, p.Status.ContainerStatuses) {
+		at = event.Later(at, s.lastStart())
+	}
+	for _, e := range events {
+		if diagnosis.ShowsSetUp(e.Reason) && e.InvolvedObject.UID == p.Metadata.UID {
+			at = event.Later(at, e.time())
+		}
+	}
+	return at
 }
 
 // containerStatusLines describes the failed exits of a container, and why it waits.
@@ -64,8 +84,11 @@ func (c *collector) containerStatusLines(p *pod, s containerStatus) []statusLine
 		switch {
 		case exit == nil || !c.inWindow(exit.FinishedAt):
 		case exit.Reason == "OOMKilled":
-			add(exit.FinishedAt, "container was OOMKilled (container=%s exitCode=%d restarts=%d)",
-				s.Name, exit.ExitCode, s.RestartCount)
+			add(exit.FinishedAt, "container was OOMKilled (pod=%s container=%s exitCode=%d restarts=%d%s)",
+				p.Metadata.Name, s.Name, exit.ExitCode, s.RestartCount, c.presentState(s, exit))
+		case exit == s.State.Terminated && diagnosis.IsFailureCode(exit.ExitCode) && !p.isGoingAway():
+			add(exit.FinishedAt, "container is not running (pod=%s container=%s reason=%s exitCode=%d restarts=%d)",
+				p.Metadata.Name, s.Name, exit.Reason, exit.ExitCode, s.RestartCount)
 		case exit.ExitCode != 0 || exit == s.LastState.Terminated:
 			add(exit.FinishedAt, "container has terminated (container=%s reason=%s exitCode=%d restarts=%d)",
 				s.Name, exit.Reason, exit.ExitCode, s.RestartCount)
@@ -84,6 +107,27 @@ func (c *collector) containerStatusLines(p *pod, s containerStatus) []statusLine
 			s.Name, waiting.Reason, cmp.Or(waiting.Message, "no message"))
 	}
 	return lines
+}
+
+// presentState returns the field that says whether a container has recovered from an exit, or "" if it is not running.
+func (c *collector) presentState(s containerStatus, exit *termination) string {
+	if s.State.Running == nil {
+		return ""
+	}
+
+	state := diagnosis.ContainerState{
+		Restarts: s.RestartCount, RunningSince: s.lastStart(),
+		Exit: diagnosis.ContainerExit{Started: exit.StartedAt, Finished: exit.FinishedAt},
+	}
+	if state.IsLoopingAt(c.Time) {
+		return " looping=yes"
+	}
+	return " running=yes"
+}
+
+// isGoingAway reports whether the pod is being deleted or was evicted, which accounts for the exits of its containers.
+func (p *pod) isGoingAway() bool {
+	return !p.Metadata.DeletionTimestamp.IsZero() || p.Status.Message != ""
 }
 
 // isRelevantEvent reports whether an event is a failure of the pod or of one of the given containers. What preceded

@@ -85,6 +85,7 @@ func (c *Collector) placeStreams(plan *streams.Plan) []*Stream {
 			}
 		}
 	})
+	c.applyPodStates()
 
 	joined := map[streams.Key]*Stream{} // the copy that replaces each stream of a resumed log
 	for _, p := range plan.Pieces {

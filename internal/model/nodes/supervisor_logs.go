@@ -2,8 +2,11 @@ package nodes
 
 import (
 	"slices"
+	"strings"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/model/intake"
 )
 
@@ -35,7 +38,9 @@ func attachSupervisorLogs(ns []*Node) []*Node {
 			if n.Streams[0].First.Year() == 1970 && event.HasDate(p.Streams[0].First) {
 				continue // the supervisor's timestamps have no year
 			}
-			if alone || hasWord(n.Streams[0].Log().Host, p.ID) || hasWord(n.Streams[0].Log().Host, fileName(p)) {
+			isOnlyCandidate := alone && !datesOtherPod(n.Streams[0], p)
+			host := n.Streams[0].Log().Host
+			if isOnlyCandidate || hasWord(host, p.ID) || hasWord(host, fileName(p)) {
 				owners = append(owners, p)
 			}
 		}
@@ -47,4 +52,22 @@ func attachSupervisorLogs(ns []*Node) []*Node {
 		owners[0].Sources = append(owners[0].Sources, n.Sources...)
 		return true
 	})
+}
+
+// kindWords are the words by which the name of a pod shows its program.
+var kindWords = map[diagnosis.Kind][]string{
+	diagnosis.Controller: {"controller", "ctrl"},
+	diagnosis.Router:     {"router"},
+	diagnosis.Tunneler:   {"tunnel", "ziti-host"},
+}
+
+// datesOtherPod reports whether st has the exit of a described pod whose name does not fit the program of n. People
+// describe the pod that they suspect, and add the log of the one that complains.
+func datesOtherPod(st *intake.Stream, n *Node) bool {
+	hasExit := slices.ContainsFunc(st.Matches, func(m *event.Match) bool {
+		return m.Capture(capture.Pod) != "" && !m.LoggedAt.IsZero()
+	})
+	fits := func(word string) bool { return strings.Contains(st.Log().Host, word) }
+	words := kindWords[n.Streams[0].Pieces[0].Kind]
+	return hasExit && words != nil && !slices.ContainsFunc(words, fits)
 }

@@ -272,7 +272,7 @@ func listedNames(p diagnosis.ListedProgram) (names []string) {
 // normalizeName gives a name the separator of Compose 2.
 func normalizeName(name string) string { return strings.ReplaceAll(name, "_", "-") }
 
-// withoutReported returns the rows that no finding quotes. The only such row also counts as reported if an ongoing
+// withoutReported returns the rows that no finding quotes. The only such row also counts as reported if a current
 // finding quotes another part of its paste, such as the description of that pod.
 func withoutReported(out *Outcome, rows []*rosterRow) []*rosterRow {
 	type position struct {
@@ -283,7 +283,7 @@ func withoutReported(out *Outcome, rows []*rosterRow) []*rosterRow {
 	for i := range out.Result.Diagnoses {
 		for _, e := range out.Result.Diagnoses[i].Evidence {
 			quoted[position{e.Source, e.Line}] = true
-			if len(rows) == 1 && e.Source == rows[0].source && out.Result.Diagnoses[i].Status == diagnosis.Ongoing {
+			if len(rows) == 1 && e.Source == rows[0].source && out.Result.Diagnoses[i].Status != diagnosis.Resolved {
 				return nil
 			}
 		}

@@ -218,6 +218,7 @@ func (j *judge) addFatal(p *problems, c *finding.Judged, ms []*event.Match) {
 		isObservable = isObservable || isOfStartup && len(successes) > 0
 	}
 
+	successes = withPlatformState(successes, ms[len(ms)-1])
 	_, end := j.Span(ms[0].Node)
 	p.occurrences = append(p.occurrences,
 		health.PersistentOccurrences(health.Failures(ms), successes, isObservable, end))

@@ -2,10 +2,9 @@ package link
 
 import (
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/pipeline/decide/finding"
 )
@@ -38,25 +37,11 @@ func latestEvent(c *finding.Linked, all []*finding.Linked) *finding.Linked {
 // eventAges returns the ages of the lines of c, or nil unless each line has one.
 func eventAges(c *finding.Linked) (ages []time.Duration) {
 	for _, m := range c.Lines {
-		age, err := parseAge(m.Capture(capture.Age))
+		age, err := diagnosis.ParseEventAge(m.Capture(capture.Age))
 		if err != nil {
 			return nil
 		}
 		ages = append(ages, age)
 	}
 	return ages
-}
-
-// parseAge parses an age as kubectl prints it, such as 2m5s or 3d4h.
-func parseAge(text string) (time.Duration, error) {
-	count, rest, hasDays := strings.Cut(text, "d")
-	if !hasDays {
-		return time.ParseDuration(text)
-	}
-
-	days, err := strconv.Atoi(count)
-	if err != nil {
-		return 0, err
-	}
-	return time.ParseDuration(strconv.Itoa(24*days) + "h" + rest)
 }

@@ -29,7 +29,7 @@ func causesLoop(cause, effect *finding.Linked) bool {
 
 // isSilentLoop reports whether c says only that some processes kept exiting without a message.
 func isSilentLoop(c *finding.Linked) bool {
-	return c.Best != nil && len(c.Best.Evidence) == 1 && c.Best.Evidence[0].Signature == fact.SilentLoop.ID
+	return c.Best != nil && len(c.Best.Evidence) > 0 && c.Best.Evidence[0].Signature == fact.SilentLoop.ID
 }
 
 // endsProcess reports whether one of some lines of c is the reason for a crash, in a loop or not.

@@ -1,12 +1,12 @@
 package link
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
@@ -27,23 +27,25 @@ func linkPodExits(all []*finding.Linked) {
 	}
 }
 
-// endsPeerOf holds if cause is kubectl's undated reason why a container ended, and a node lost its connection to that
+// endsPeerOf holds if cause is kubectl's reason why a container ended, and a node lost its connection to that
 // kind of program in the same seconds, in the incident that effect leads. In a crash loop, the node may not have
 // reconnected by then, so it is enough if the only such program had been accepting and refusing it in turn.
 func endsPeerOf(cause, effect *finding.Linked) bool {
-	if cause.Kind != finding.Signature || !cause.First.IsZero() || !cause.IsProblem() || cause.Origin != nil {
+	if cause.Kind != finding.Signature || cause == effect || !cause.IsProblem() || cause.Origin != nil {
 		return false
 	}
 	if effect.Incident == nil || cause.Signature.Program != "deployment" {
 		return false
 	}
 
-	if effect.Status == diagnosis.Resolved { // the pod may be waiting to restart all the same
+	// If the peer has recovered, the pod may be waiting to restart all the same. If the pod has, something else fails.
+	if effect.Status == diagnosis.Resolved || cause.Status == diagnosis.Resolved {
 		return false
 	}
 
-	pod, ended := endOfContainer(cause.Scope, cause.LastLine())
-	kind := inventory.Kind(cause.Scope.Rules.ProgramIn(pod))
+	exit := cause.LastLine()
+	ended := exit.At
+	kind := inventory.Kind(cause.Scope.Rules.ProgramIn(exit.Capture(capture.Pod)))
 	if ended.IsZero() || kind == "" {
 		return false
 	}
@@ -74,20 +76,4 @@ func lostConnectionAt(n *nodes.Node, at time.Time) bool {
 	return n != nil && slices.ContainsFunc(n.Connections, func(s *health.Span) bool {
 		return s.State != connection.Up && s.Time.Sub(at).Abs() <= event.Simultaneous
 	})
-}
-
-// endOfContainer returns the pod of a container's reason, and the time that kubectl prints below it. The time is zero
-// if there is none.
-//
-//	Reason:       OOMKilled
-//	Exit Code:    137
-//	Started:      Thu, 02 Apr 2026 07:58:00 +0000
-//	Finished:     Thu, 02 Apr 2026 08:00:00 +0000
-func endOfContainer(s *finding.Scope, reason *event.Match) (pod string, at time.Time) {
-	for _, lines := range s.Source(reason.Source).Pods {
-		if lines.First <= reason.Line && reason.Line <= lines.Last {
-			return lines.Pod, cmp.Or(lines.Finished[reason.Line+2], lines.Finished[reason.Line+3])
-		}
-	}
-	return "", time.Time{}
 }

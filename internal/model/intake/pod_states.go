@@ -1,0 +1,180 @@
+package intake
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+	"strconv"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
+)
+
+// applyPodStates completes the matches in kubectl's output with what its other lines say. It dates those about a
+// container's exit, and drops those about a failure that the same output shows to be over.
+func (c *Collector) applyPodStates() {
+	var end time.Time // of all logs
+	for _, st := range c.order {
+		end = event.Later(end, st.Last)
+	}
+
+	outputs := map[string]*podOutput{}
+	for i := range c.sources {
+		if source := &c.sources[i]; len(source.Pods) > 0 {
+			outputs[source.Name] = newPodOutput(source)
+		}
+	}
+
+	for _, st := range c.order {
+		if output := outputs[st.Key.Source]; output != nil {
+			slices.Reverse(st.Matches) // a container's state precedes its last exit, but depends on it
+			st.Matches = slices.DeleteFunc(st.Matches, func(m *event.Match) bool { return !output.apply(m, st, end) })
+			slices.Reverse(st.Matches)
+		}
+	}
+}
+
+// podOutput is what one source says about pods.
+type podOutput struct {
+	pods []diagnosis.PodLines
+	// By the line of an event: whether its failure is over, and the exit after which Kubernetes backs off.
+	isOver       map[int]bool
+	backOffSince map[int]time.Time
+	// isHealthy has the pods that a list shows to have been up for long. A description does not say when it was made.
+	isHealthy map[string]bool
+
+	lastExited *diagnosis.ContainerState // of the last match that was about an exit
+}
+
+func newPodOutput(source *diagnosis.Source) *podOutput {
+	pods := source.Pods
+	type podName struct{ namespace, name string }
+	lastSetUp := map[podName]diagnosis.PodEvent{} // a table of events has the rows of several pods in any order
+	for _, pod := range pods {
+		name := podName{pod.Namespace, pod.Pod}
+		for _, e := range pod.Events {
+			if last, ok := lastSetUp[name]; diagnosis.ShowsSetUp(e.Reason) && (!ok || isLater(e, last)) {
+				lastSetUp[name] = e
+			}
+		}
+	}
+
+	output := &podOutput{
+		pods: pods, isOver: map[int]bool{}, backOffSince: map[int]time.Time{}, isHealthy: map[string]bool{},
+	}
+	for _, list := range source.Listings {
+		for _, row := range list.Rows {
+			output.isHealthy[row.Name] = row.IsHealthy
+		}
+	}
+
+	var described diagnosis.PodLines // the description above the events
+	for _, pod := range pods {
+		isSamePod := pod.Namespace == described.Namespace && pod.Pod == described.Pod
+		if !isSamePod || len(pod.Containers) > 0 || pod.IsReady {
+			described = pod
+		}
+
+		setUp, wasSetUp := lastSetUp[podName{pod.Namespace, pod.Pod}]
+		for _, e := range pod.Events {
+			precedesSetUp := diagnosis.PreventsSetUp(e.Reason) && wasSetUp && isLater(setUp, e)
+			container := containerNamed(described.Containers, e.Container)
+			output.isOver[e.Line] = precedesSetUp || e.IsProbe && described.IsReady || container.HasSucceeded()
+			output.backOffSince[e.Line] = container.Exit.Finished
+		}
+	}
+	return output
+}
+
+// containerNamed returns the state of a container, which is empty if the name is "" or unknown.
+func containerNamed(all []diagnosis.ContainerState, name string) *diagnosis.ContainerState {
+	for i := range all {
+		if name != "" && all[i].Name == name {
+			return &all[i]
+		}
+	}
+	return &diagnosis.ContainerState{}
+}
+
+// isLater reports whether a was last seen after b. kubectl rounds the ages, but prints the rows in order.
+func isLater(a, b diagnosis.PodEvent) bool { return a.Age < b.Age || a.Age == b.Age && a.Line > b.Line }
+
+// ownPodName matches the names of OpenZiti's pods and containers. The exit of any other stays undated, or it would seem
+// to explain whatever failed at that time.
+var ownPodName = textutil.LazyRegexp(`ziti|ctrl|controller|router|tunnel`)
+
+// apply completes a match of st, and reports whether to keep it. end is the end of all logs.
+func (o *podOutput) apply(m *event.Match, st *Stream, end time.Time) bool {
+	if o.isOver[m.Line] {
+		return m.Count > 1 // a repeat may be later
+	}
+	st.date(m, o.backOffSince[m.Line])
+
+	i := sort.Search(len(o.pods), func(i int) bool { return o.pods[i].Last >= m.Line })
+	if i == len(o.pods) {
+		return true
+	}
+	pod := &o.pods[i]
+	k := sort.Search(len(pod.Containers), func(k int) bool { return pod.Containers[k].Last >= m.Line })
+	if k == len(pod.Containers) || pod.Containers[k].First > m.Line {
+		return true
+	}
+
+	container := &pod.Containers[k]
+	if container.HasSucceeded() {
+		return false
+	}
+	if container.Exit.Line == 0 || m.Line < container.Exit.Line { // the line is about its present state
+		if !container.RunningSince.IsZero() && container != o.lastExited {
+			return false // a start matters only as the end of an exit
+		}
+		st.date(m, cmp.Or(container.RunningSince, container.Exit.Finished))
+		return true
+	}
+
+	exit := container.Exit
+	if container.Earlier.Line > 0 && m.Line >= container.Earlier.Line {
+		exit = container.Earlier
+	}
+	if m.Line == container.First && container.IsTerminated && !diagnosis.IsFailureCode(exit.Code) {
+		return false
+	}
+
+	if pod.Pod == "" || ownPodName().MatchString(pod.Pod+" "+container.Name) {
+		o.lastExited = container
+		st.date(m, exit.Finished)
+	}
+	addCapture(m, capture.Pod, pod.Pod)
+	addCapture(m, capture.Code, strconv.Itoa(exit.Code))
+	if container.Restarts > 0 {
+		addCapture(m, capture.Restarts, strconv.Itoa(container.Restarts))
+	}
+	if !container.RunningSince.IsZero() && container.IsLoopingAt(end) && !o.isHealthy[pod.Pod] {
+		addCapture(m, capture.Looping, "yes")
+	}
+	return true
+}
+
+// date gives a match of s a time, unless that is zero.
+func (s *Stream) date(m *event.Match, at time.Time) {
+	if at.IsZero() {
+		return
+	}
+
+	at = at.UTC()
+	m.LoggedAt = at
+	m.LastLoggedAt = at
+	m.Clock = event.ClockZoned
+	m.Untimed = false
+	s.First = event.Earlier(cmp.Or(s.First, at), at)
+	s.Last = event.Later(s.Last, at)
+}
+
+func addCapture(m *event.Match, key, value string) {
+	if value != "" {
+		m.Captures = append(slices.Clip(m.Captures), event.Field{Key: key, Value: value})
+	}
+}
