@@ -7,6 +7,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"time"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -38,6 +39,8 @@ type overlap struct {
 	kept         *candidate
 	complete     bool // the overlap is the whole stream
 	startsWithin bool // the overlap includes the start of the stream
+	endsWithin   bool // the overlap includes its end; set only if restamped
+	restamped    bool // the lines are equal, but their times are not; see compareRestamped
 	mirror       bool // see diagnosis.MirrorLog
 	byTime       bool // one of the streams is redacted, so only their times can be compared
 }
@@ -60,7 +63,7 @@ func FindOverlaps(sources []diagnosis.Source, edges *Edges) Overlaps {
 		return found
 	}
 
-	index := newSampleIndex(all)
+	index, texts := newSampleIndex(all), textIndex{}
 	for _, c := range all {
 		if main := mirroredBy(c, all); main != nil {
 			found.byStream[c.Key] = []overlap{{kept: main, complete: true, mirror: true}}
@@ -72,9 +75,14 @@ func FindOverlaps(sources []diagnosis.Source, edges *Edges) Overlaps {
 		for _, kept := range slices.SortedFunc(maps.Keys(matching), byRank) {
 			found.compare(c, kept, matching[kept], index.stride)
 		}
+		shifts := texts.shifts(c)
+		for _, kept := range slices.SortedFunc(maps.Keys(shifts), byRank) {
+			found.compareRestamped(c, kept, shifts[kept])
+		}
 
 		if !slices.ContainsFunc(found.byStream[c.Key], func(o overlap) bool { return o.complete }) {
 			index.add(c)
+			texts.add(c, index.stride)
 		}
 	}
 	return found
@@ -107,7 +115,8 @@ func (o Overlaps) IsRepeat(e *event.Event) bool {
 		// The first lines of an export may be the rest of a record, without its time.
 		orphan := e.Time.IsZero() && x.startsWithin
 		coveredByTime := orphan || within && x.byTime
-		if x.complete || coveredByTime || x.kept.edge.has(markOf(e)) {
+		coveredByText := x.restamped && x.kept.covers(e.Time, e.Checksum)
+		if x.complete || coveredByTime || coveredByText || x.kept.edge.has(markOf(e)) {
 			return true
 		}
 	}
@@ -122,7 +131,7 @@ func (o Overlaps) trim(p *Piece) {
 			p.Repeat = true
 		case x.startsWithin:
 			p.First = event.Later(p.First, x.kept.Last)
-		case !p.Last.After(x.kept.Last) && p.Last.After(x.kept.First):
+		case x.endsWithin, !p.Last.After(x.kept.Last) && p.Last.After(x.kept.First):
 			p.Last = x.kept.First
 		}
 	}
@@ -147,8 +156,8 @@ func rankCandidates(sources []diagnosis.Source, edges *Edges) []*candidate {
 
 	for _, list := range [][]*candidate{originals, copies} {
 		slices.SortStableFunc(list, func(a, b *candidate) int {
-			return cmp.Or(b.Records-a.Records, strings.Count(a.Source, "/")-strings.Count(b.Source, "/"),
-				len(a.Source)-len(b.Source))
+			return cmp.Or(b.Records-a.Records, cmp.Compare(a.resolution(), b.resolution()),
+				strings.Count(a.Source, "/")-strings.Count(b.Source, "/"), len(a.Source)-len(b.Source))
 		})
 	}
 
@@ -158,6 +167,14 @@ func rankCandidates(sources []diagnosis.Source, edges *Edges) []*candidate {
 	}
 	joinRotated(all)
 	return all
+}
+
+// resolution returns the smallest step between the times of a stream.
+func (c *candidate) resolution() time.Duration {
+	if c.Fingerprint.Coarse {
+		return time.Second
+	}
+	return time.Millisecond
 }
 
 // mirroredBy returns the main log that c mirrors, or nil.
