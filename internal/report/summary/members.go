@@ -38,7 +38,7 @@ func (c Clock) Members(t *diagnosis.MemberTable, isPast bool) *MemberList {
 	for i := range t.Members {
 		m := &t.Members[i]
 		row := MemberRow{Name: m.Name, Suffrage: string(m.Suffrage), State: c.describeMember(t, m)}
-		row.IsAway = m.State.IsAway() || len(m.UnreachableFrom) > 0
+		row.IsAway = m.State.IsAway() || isAtFaultInPartition(t, m)
 		if m.Suffrage == "" {
 			row.Suffrage = "member"
 		}
@@ -48,6 +48,31 @@ func (c Clock) Members(t *diagnosis.MemberTable, isPast bool) *MemberList {
 		list.Rows = append(list.Rows, row)
 	}
 	return list
+}
+
+// isAtFaultInPartition reports whether a member is cut off, or unreachable from one that is not. The members that only
+// the minority cannot reach are healthy.
+func isAtFaultInPartition(t *diagnosis.MemberTable, m *diagnosis.Member) bool {
+	isInMajority := func(name string) bool { return !isCutOff(t, name) }
+	return isCutOff(t, m.Name) || slices.ContainsFunc(m.UnreachableFrom, isInMajority)
+}
+
+// isCutOff reports whether a member fails to reach others, and is in the minority: it lacks the leader that they have,
+// or it misses too many of them to form a majority. If it misses only one, either end may be at fault.
+func isCutOff(t *diagnosis.MemberTable, name string) bool {
+	missed, isLeaderless := 0, false
+	for i := range t.Members {
+		m := &t.Members[i]
+		isLeaderless = isLeaderless || m.Name == name && m.Leaderless
+		if slices.Contains(m.UnreachableFrom, name) {
+			missed++
+		}
+	}
+
+	if missed == 0 || name == t.Leader {
+		return false
+	}
+	return isLeaderless && t.Leader != "" || missed > 1 && 2*missed >= len(t.Members)
 }
 
 // Leads returns the name and the suffrage of each row, padded to one width.
