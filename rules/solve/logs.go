@@ -27,6 +27,8 @@ type Input struct {
 	End func(node string) time.Time
 	// NodeName returns the name of the node with the given ID or address, or "" if it is unknown.
 	NodeName func(called string) string
+	// IsShared reports whether several members have an address, so that it identifies none. It may be nil.
+	IsShared func(address string) bool
 }
 
 // Logs is an Input, indexed for the questions that rules ask. Only Evaluate may use it from several goroutines.
@@ -57,6 +59,9 @@ func NewLogs(set *rules.Set, in Input) *Logs {
 	}
 	if l.NodeName == nil {
 		l.NodeName = func(string) string { return "" }
+	}
+	if l.IsShared == nil {
+		l.IsShared = func(string) bool { return false }
 	}
 	return l
 }

@@ -282,7 +282,7 @@ func (s *solver) satisfies(clause *rules.Clause, m *event.Match, a *Solution, wh
 		if c.perMatch {
 			*c = s.parseComparison(t.Value, m, a)
 		}
-		if !c.holds(m.Capture(t.Name), m) {
+		if !c.holdsFor(m, t.Name) {
 			return false
 		}
 	}

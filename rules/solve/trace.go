@@ -264,7 +264,7 @@ func (s *solver) failedConditions(clause *rules.Clause, m *event.Match, a *Solut
 		name := t.Name
 		want := t.Value
 		got := m.Capture(t.Name)
-		if x := s.parseComparison(want, m, a); x.holds(got, m) {
+		if x := s.parseComparison(want, m, a); x.holdsFor(m, name) {
 			continue
 		}
 

@@ -2,10 +2,8 @@ package solve
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
-	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 )
@@ -86,16 +84,10 @@ func (l *Logs) resolve(ref string, m *event.Match, a *Solution) string {
 func (l *Logs) resolvePeer(ref string, a *Solution) string {
 	peer := l.resolve(ref, nil, a)
 	clause, part, _ := strings.Cut(ref, ".")
-	if m, ok := a.named.get(clause); ok && part == capture.Address && l.isShared(peer) {
+	if m, ok := a.named.get(clause); ok && part == capture.Address && l.IsShared(peer) {
 		return cmp.Or(m.Capture(capture.Peer), peer)
 	}
 	return peer
-}
-
-// isShared reports whether a node has an address that does not identify it.
-func (l *Logs) isShared(address string) bool {
-	hasIt := func(n diagnosis.Node) bool { return n.Address == address }
-	return address != "" && l.NodeName(address) == "" && slices.ContainsFunc(l.Nodes, hasIt)
 }
 
 // peerProperty resolves a placeholder such as {gone.peer.address}: the ID, address or name of the node that a capture
@@ -115,7 +107,7 @@ func (l *Logs) peerProperty(name string, a *Solution) string {
 		return ""
 	}
 
-	isShared := l.isShared(peer)
+	isShared := l.IsShared(peer)
 	for _, n := range l.Nodes {
 		if n.ID != peer && (n.Address != peer || isShared) {
 			continue

@@ -64,6 +64,7 @@ func (sess *Session) newScope(
 		Logs: solve.NewLogs(sess.analyzer.Rules, solve.Input{
 			Matches: v.Matches, Facts: slices.Concat(v.Facts, dials.Facts, sess.commandFacts(sources)), Nodes: v.Nodes,
 			Missing: h.Coverage.IncompleteLogReason, End: h.ObservedUntil(), NodeName: h.Inventory.ControllerName,
+			IsShared: h.Inventory.IsShared,
 		}),
 		History: h, Inventory: h.Inventory, Sources: sources, Dials: dials, Since: sess.from,
 		Excerpt: sess.detectExcerpt(distinct, h.Nodes), Quiet: h.Quiet, Pasted: sess.pasted, Wakings: h.Wakings,

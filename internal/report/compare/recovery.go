@@ -47,7 +47,10 @@ func (in *incident) declaredRecovery() *event.Match {
 	for _, part := range in.current.History.Parts() {
 		v := part.View()
 		successes = append(successes, solve.FindRecoveryEvidence(in.rules,
-			&solve.Input{Matches: v.Matches, Facts: v.Facts, Nodes: v.Nodes, NodeName: part.Inventory.ControllerName},
+			&solve.Input{
+				Matches: v.Matches, Facts: v.Facts, Nodes: v.Nodes,
+				NodeName: part.Inventory.ControllerName, IsShared: part.Inventory.IsShared,
+			},
 			solve.PriorFinding{ID: in.was.ID, Nodes: in.nodes, Since: since, Mentions: in.mentions})...)
 	}
 	if len(successes) == 0 {
