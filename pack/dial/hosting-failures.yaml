@@ -234,7 +234,7 @@ diagnoses:
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: refused}}]}]
 
   - id: dial-server-name-unknown
-    title: Hosting tunneler cannot resolve the backend server's hostname
+    title: Hostname of the service's backend server does not resolve
     layer: backend
     headline: "Dials to {dial.services} fail: the backend hostname does not resolve"
     resolved-headline: "Dials to {dial.services} failed: the backend hostname did not resolve"
@@ -261,7 +261,7 @@ diagnoses:
       - case: it does not resolve
         repair: Restore its DNS record or the resolver.
       - case: it resolves and dials still fail
-        repair: Upgrade the tunneler or use the IP address in the host config.
+        repair: Upgrade {dial.host|the hosting tunneler} or use the IP address in the host config.
       - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
       - investigate: >-
           Find out what changed in the DNS record of {backend-host,dial.server.host,dial.server|the server}, or in the
@@ -333,7 +333,7 @@ diagnoses:
     when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {step: server, why: no-answer}}]}]
 
   - id: dial-server-unreachable
-    title: Hosting tunneler has no route to the service's backend server
+    title: Service's backend server is unreachable from its host
     layer: backend
     headline: "Dials to {dial.services} fail: there is no route to the {backend-server|backend server}"
     resolved-headline: "Dials to {dial.services} failed: there was no route to the {backend-server|backend server}"
