@@ -88,6 +88,7 @@ signatures:
       fp: fp
       givenFp: givenFp
       givenFps: givenFps
+      rejected-router: [routerId, {field: text, regex: 'unenrolled router, routerId: ([\w.-]+)'}]
       given: [{field: text, regex: '(?:given fingerprints?: |givenFps?\W+)\[?([0-9a-f]{40})'}]
       host: [{field: msg, regex: 'error for \[\w+:(.+):\d+\]'}]
       routerId: [routerId, {field: text, regex: 'routerId: ([^,)\s]+)'}]

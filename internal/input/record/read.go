@@ -118,6 +118,20 @@ func (l *Log) lines(wanted func(role) bool) iter.Seq[*Line] {
 	}
 }
 
+// TracedSamples yields the matches of the traced lines whose text was kept, with all their captures. l may be nil.
+func (l *Log) TracedSamples(yield func(*event.Match) bool) {
+	if l == nil {
+		return
+	}
+	for _, x := range l.samples {
+		for _, m := range x.line {
+			if IsTraced(m) && !yield(m) {
+				return
+			}
+		}
+	}
+}
+
 // Texts yields the lines whose text was kept: the first of each series, and the samples.
 func (l *Log) Texts(yield func(string) bool) {
 	for _, of := range l.series {

@@ -15,6 +15,8 @@ import (
 // node of its own in earlier versions. The name selects the device, and keeps its series in the metrics.
 func addFormerNames(hist *history.History, all []diagnosis.Source) {
 	addNamesOfPreviousRuns(hist)
+	addNamesOfTiedRouters(hist, all)
+	addNamesOfCopies(hist, all)
 
 	nodeOf := map[string]string{} // by device
 	logs := map[string][]*diagnosis.Source{}

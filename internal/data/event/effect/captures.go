@@ -108,6 +108,8 @@ var captures = map[Effect][]Capture{
 		OneOf("sees", "yes no"),
 		OneOf("login", "refused unreachable"),
 		Capture{Name: "identity-file"},
+		Capture{Name: "tie"},
+		Capture{Name: "tie-issuer"},
 		OneOf("identity-state", "enrolling authenticated failing off"),
 		OneOf("starts", "yes"),
 		OneOf("hosts", "yes"),

@@ -310,8 +310,15 @@ func usesProxy(h *hypothesis) answer {
 func loggedShutdown(h *hypothesis) answer {
 	return h.ofEach(func(node string) answer {
 		stop := h.n.History.LastShutdown(node, h.onset().Add(event.Simultaneous))
-		if stop == nil || h.g.start.Sub(stop.At) > lag {
+		final := h.finalShutdown(node)
+		isOld := stop != nil && h.g.start.Sub(stop.At) > lag
+		switch {
+		case (stop == nil || isOld) && final == nil:
 			return no.because(nil, "%s logged no shutdown", node)
+		case stop == nil || isOld && stop != final:
+			return no.because(final, "%s shut down only after the failures had begun", node)
+		case isOld && !h.mayDateFrom(stop):
+			return no.because(stop, "%s shut down long before the failures began", node)
 		}
 
 		half := h.g.midpoint()
@@ -325,6 +332,27 @@ func loggedShutdown(h *hypothesis) answer {
 
 		h.Trigger = stop
 		return yes.because(stop, "%s logged its shutdown", node)
+	})
+}
+
+// finalShutdown returns the orderly shutdown with which the log of a node ends, or nil.
+func (h *hypothesis) finalShutdown(node string) *event.Match {
+	history := h.n.History
+	stop := history.LastShutdown(node, history.EndOf(node).Add(event.Simultaneous))
+	if stop == nil || history.RestartedAfter(stop) || history.NextLine(node, stop.At.Add(event.Nearby)) != nil {
+		return nil
+	}
+	return stop
+}
+
+// mayDateFrom reports whether the incident may be as old as a shutdown: each log that shows it opens with it, and has
+// no later connection to that node.
+func (h *hypothesis) mayDateFrom(stop *event.Match) bool {
+	observers := h.g.Lead().Observers.Without(h.Place).Sorted()
+	return len(observers) > 0 && generic.Every(observers, func(e *inventory.Entity) bool {
+		connected := h.n.History.NextConnect(e.Name, stop.Node, stop.At)
+		hasConnected := !connected.IsZero() && connected.Before(h.g.last)
+		return !hasConnected && h.n.History.Node(e.Name).OpensWith(h.g.start, event.Related)
 	})
 }
 

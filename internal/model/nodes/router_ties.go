@@ -1,0 +1,135 @@
+package nodes
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/internal/input/record"
+	"zlog/internal/model/connection"
+)
+
+// A router states its ID at startup, which most logs have lost. Four kinds of evidence tie such a log to a router:
+//
+//	terminator  it has a terminator that a controller created for that router
+//	connection  its control channel has the connection ID of that router's
+//	exit        it ends with an exit just as the controllers lose that router
+//	deployment  it is from a pod whose deployment has the name of that router
+//
+// A tie holds only if all evidence about the log names one router, and no other log is or may be that router's. It
+// therefore never gives MergeSuccessors two logs to join.
+
+// chartSuffix is what the router's Helm chart may append to the name of a release.
+const chartSuffix = "-ziti-router"
+
+// tieRouters identifies the routers whose IDs are still unknown, and returns them.
+func tieRouters(all []*Node, names inventory.Pairs, store *record.Store) (tied []*Node) {
+	unknown := generic.Filter(all, func(n *Node) bool { return n.RouterID == "" && n.Kind() == diagnosis.Router })
+	if len(unknown) == 0 || len(all) == 1 {
+		return nil
+	}
+
+	// Routers go by their IDs here, or by their names if no line shows the ID.
+	logs := map[string]int{} // how many may be those of each router
+	for _, n := range all {
+		logs[n.RouterID]++
+	}
+
+	owners, exits, named := findTieOwners(all, store), newRouterExits(all), routersByName(all, names)
+	candidates := map[*Node][]string{}
+	for _, n := range unknown {
+		found := owners.routersOf(n, store)
+		found[exits.lostAtEndOf(n)] = true
+		found[n.routerOfDeployment(named)] = true
+		delete(found, "")
+
+		candidates[n] = slices.Collect(maps.Keys(found))
+		for router := range found {
+			logs[router]++
+		}
+	}
+
+	for _, n := range unknown {
+		if len(candidates[n]) != 1 {
+			continue
+		}
+		router := candidates[n][0]
+		if logs[router] != 1 || n.hasLinkTo(router) || exits.contradict(n, router) {
+			continue
+		}
+
+		if isName := named[router] == router && names.NameOf[router] == ""; isName {
+			n.ZitiName = router
+		} else {
+			n.RouterID = router
+		}
+		tied = append(tied, n)
+	}
+	return tied
+}
+
+// routersByName returns the ID of each router whose name the logs show, or that name again if they lack the ID.
+func routersByName(all []*Node, names inventory.Pairs) map[string]string {
+	named := maps.Clone(names.IDOf)
+	hasOnlyID := func(n *Node) bool { return n.RouterID != "" && names.NameOf[n.RouterID] == "" }
+	if slices.ContainsFunc(all, hasOnlyID) { // any name without an ID may be that router's
+		return named
+	}
+
+	for _, n := range all {
+		for _, e := range n.ConnectionEvents {
+			if e.Kind == diagnosis.EdgeRouter && e.Peer != "" {
+				named[e.Peer] = cmp.Or(named[e.Peer], e.Peer)
+			}
+		}
+	}
+	return named
+}
+
+// routerOfDeployment returns the only router that the deployment of n is named after, or "".
+func (n *Node) routerOfDeployment(named map[string]string) string {
+	name := deployment(n.lastStream())
+	exact, release := named[name], named[strings.TrimSuffix(name, chartSuffix)]
+	if exact != "" && release != "" && exact != release {
+		return ""
+	}
+	return cmp.Or(exact, release)
+}
+
+func (n *Node) hasLinkTo(router string) bool {
+	return slices.ContainsFunc(n.ConnectionEvents, func(e connection.Event) bool {
+		return e.Kind == diagnosis.RouterLink && e.Peer == router
+	})
+}
+
+// contradict reports whether a log that ends with an exit cannot be that of a router, because a standalone controller
+// lost that router just then, whereas the log shows that its control channel had been down for long.
+func (r *routerExits) contradict(n *Node, router string) bool {
+	if r.lostAtEndOf(n) != router {
+		return false
+	}
+
+	end := n.lastStream().Last
+	last, found := n.lastControlEvent()
+	if !found || last.State == connection.Up || end.Sub(last.Time) <= event.Nearby {
+		return false
+	}
+
+	i := slices.IndexFunc(r.losses, func(l routerExit) bool { return l.router == router })
+	return !r.losses[i].writer.runsRaft() // in a cluster, that channel may lead to another member
+}
+
+// lastControlEvent returns the last line of a router about any of its control channels.
+func (n *Node) lastControlEvent() (last connection.Event, found bool) {
+	for _, e := range slices.Backward(n.ConnectionEvents) {
+		if e.Kind == diagnosis.ControlChannel {
+			return e, true
+		}
+	}
+	return last, false
+}
