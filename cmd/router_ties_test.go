@@ -134,6 +134,9 @@ func TestTies_NameRouterLogs(t *testing.T) {
 		"a terminator in a list": {logFiles{
 			"c.log": controllerLog(tieLine(951, "controller/handler_ctrl/remove.go", "info", "removed terminators", `"routerId":"id-a","terminatorIds":["other-terminator","`+t1+`"],`)),
 			"x.log": idle + routerDrops(950, t1)}, "er-a"},
+		"an error about a terminator": {logFiles{
+			"c.log": controllerLog(controllerCreates(5, "a", t1)),
+			"x.log": idle + tieLine(950, "router/xgress_edge/hosted.go", "error", "error establishing terminator", `"error":"timeout","terminatorId":"`+t1+`",`)}, "er-a"},
 		"another terminator": {logFiles{"c.log": controllerLog(controllerCreates(5, "a", t2)), "x.log": idle + routerDrops(950, t1)}, "x"},
 		"terminators of two routers": {logFiles{
 			"c.log": controllerLog(controllerCreates(5, "a", t1), controllerCreates(6, "b", t2)),

@@ -26,7 +26,7 @@ signatures:
     category: dial
     severity: info
     effect: dial-name
-    when: [{text: router/xgress_edge, terminatorId: {exists: true}, hint: terminatorId}]
+    when: [{text: router/xgress_edge, level: info, terminatorId: {exists: true}, hint: terminatorId}]
     capture: {tie: terminatorId}
     harmless-note: A router logs each change to a terminator.
     meaning: zlog uses the terminator's ID to identify the router.
@@ -63,12 +63,15 @@ signatures:
     severity: info
     effect: dial-name
     when:
-      - {text: 'u{reconnecting}'}
-      - {text: 'ch{ctrl/'}
+      - {msg: {is: '{quote:connection-control-channel-down}'}}
+      - {msg: '{quote:reconnect-failed}'}
+      - {msg: '{quote:hello-failed}'}
+      - {msg: {is: reconnected}, text: 'u{reconnecting}'}
+      - {msg: '{quote:hosting-router-could-not-build-route}', text: 'ch{ctrl'}
     capture:
       tie: {field: text, regex: '(?:u\{reconnecting\}|ch\{ctrl/[^{}]*\}-(?:>|\\u003e)u\{\w+\})-(?:>|\\u003e)i\{(?:[^{}]*/)?(\w+)\}'}
       tie-issuer: {field: text, regex: '(?:u\{reconnecting\}|ch\{ctrl/[^{}]*\}-(?:>|\\u003e)u\{\w+\})-(?:>|\\u003e)i\{([^{}]*)/\w+\}'}
-    harmless-note: A router logs this ID with every message about the channel.
+    harmless-note: A router logs this ID with many messages about the channel.
     meaning: zlog uses the connection ID to identify the router.
     samples:
       match:

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
 	"zlog/internal/input/streams"
 )
 
@@ -69,7 +70,8 @@ func New(traits Traits, budget Budget) *Store {
 // Add records copies of the matches of one line. Either all or none of them must be traced. The lines of one stream
 // must be added in order.
 func (s *Store) Add(line ...*event.Match) {
-	m := line[0]
+	isDial := func(m *event.Match) bool { return m.Effect == effect.Dial }
+	m := line[max(0, slices.IndexFunc(line, isDial))] // only that match has the circuit
 	l := s.log(streams.Key{Source: m.Source, Stream: m.Stream})
 	of := s.seriesOf(l, line)
 	if !l.countInLastTick(of, m.LoggedAt) {

@@ -58,6 +58,12 @@ func (owners tieOwners) routersOf(n *Node, store *record.Store) map[string]bool 
 			}
 		}
 	}
+
+	for m := range n.Lines() { // the errors about a terminator
+		for _, o := range owners[m.Capture(capture.TerminatorIDField)] {
+			routers[o.router] = true
+		}
+	}
 	return routers
 }
 
