@@ -18,6 +18,7 @@ signatures:
     samples:
       match:
         - '{"level":"info","msg":"created terminator","routerId":"rb","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"level":"info","msg":"terminator already exists","routerId":"rb","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}'
         - '{"level":"info","msg":"removed terminators","routerId":"rb","terminatorIds":["t1","t2"],"time":"2026-04-02T08:00:00.000Z"}'
       no-match: ['{"level":"info","msg":"created terminator","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}']
 
@@ -55,6 +56,9 @@ signatures:
     samples:
       match:
         - '{"_context":"ch{rb}-\u003eu{classic}-\u003ei{rb/W6LD}","level":"info","msg":"closing Xctrl instances","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"_context":"ch{rb}->u{classic}->i{W6LD}","level":"info","msg":"created terminator","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"_context":"ch{rb}->u{classic}->i{W6LD}","level":"info","msg":"removed terminators","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"_context":"ch{rb}->u{classic}->i{W6LD}","error":"service sv1 has no terminators","level":"error","msg":"responded with error","time":"2026-04-02T08:00:00.000Z"}'
       no-match: ['{"_context":"ch{rb}","level":"info","msg":"closing Xctrl instances","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-control-channel-held
@@ -76,4 +80,8 @@ signatures:
     samples:
       match:
         - '{"_context":"u{reconnecting}-\u003ei{ctrl1/W6LD}","level":"info","msg":"reconnected","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"_context":"u{reconnecting}->i{ctrl1/W6LD}","level":"error","msg":"rx error. closed peer and starting reconnection process","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"_context":"u{reconnecting}->i{ctrl1/W6LD}","level":"error","msg":"reconnection attempt [#1] failed (EOF)","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"_context":"u{reconnecting}->i{ctrl1/W6LD}","level":"error","msg":"hello attempt [#1] failed (EOF)","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"_context":"ch{ctrl/ctrl1}->u{classic}->i{ctrl1/W6LD}","level":"error","msg":"failure while handling route update","time":"2026-04-02T08:00:00.000Z"}'
       no-match: ['{"_context":"ch{edge}-\u003eu{classic}-\u003ei{laptop/W6LD}","level":"info","msg":"closed","time":"2026-04-02T08:00:00.000Z"}']
