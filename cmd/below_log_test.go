@@ -15,7 +15,8 @@ const (
 
 // belowLog has text that may be pasted below a healthy log, and whether the answer stays healthy.
 var belowLog = map[string]bool{
-	"ssh: connect to host gate5 port 22: No route to host": false,
+	"ssh: connect to host gate5 port 22: No route to host":                             false,
+	"No space left on device while writing logs":                                       false,
 	"Request timed out.":                                                               false,
 	"I ran this:\nbash: ziti: command not found":                                       false,
 	"C:\\>sc query ziti\n    STATE   : 1  STOPPED":                                     false,
@@ -32,6 +33,11 @@ var belowLog = map[string]bool{
 	"Oct  7 14:0": true,
 	"^C\nlogout\nConnection to gate4 closed.":                                             true,
 	"The dial failed twice, but we see no error.\nThanks,\nTamsin":                        true,
+	"No errors since the restart.":                                                        true,
+	"The router went down around 14:00.":                                                  true,
+	"Version: 1.6.8\nOS: Ubuntu 24.04":                                                    true,
+	"Let me know if you need more.\n\nBest,\nTamsin":                                      true,
+	bashPrompt + "curl -sk https://gate5 > /dev/null":                                     true,
 	"The controller was upgraded on Monday.":                                              true,
 	memoryRows:                                                                            true,
 	"# free -h\n" + memoryRows + "\n#":                                                    true,

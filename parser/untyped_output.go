@@ -29,10 +29,13 @@ var (
 	// personalWord matches the words of people, which tools do not use.
 	personalWord = textutil.LazyRegexp(`(?i)(?:^| )(?:i|i'[a-z]+|we|we'[a-z]+|my|our|me|us|thanks|thank you|hi|` +
 		`regards|cheers|anyone|anybody|ideas?|users|customers?|colleagues?|yesterday|today|morning|afternoon|` +
-		`tonight|sometimes|attached|above|everything|nothing|fine|logs?|here|seems?|looks|think|` +
-		`happen(?:s|ed)?|night|week|weekend)[,.!?:]*(?: |$)`)
+		`tonight|sometimes|attached|above|everything|nothing|fine|(?:the|these|full) logs?|^logs?|here|seems?|` +
+		`looks|think|happen(?:s|ed)?|night|week|weekend|since|around|appreciated|know|best|` +
+		`(?:mon|tues|wednes|thurs|fri|satur|sun)day)[,.!?:]*(?: |$)`)
+	// setupDetail matches a line in which a person states what they run.
+	setupDetail = textutil.LazyRegexp(`(?i)^(?:\w+ )?(?:version|os|platform|environment): +[\w .()+/-]+$`)
 	// farewell matches the line before a signature, which has a name or a company on each line.
-	farewell  = textutil.LazyRegexp(`(?i)^(?:\w+ )?(?:thanks|thank you|regards|cheers)[,.!]?$`)
+	farewell  = textutil.LazyRegexp(`(?i)^(?:\w+ )?(?:thanks|thank you|regards|cheers|best)[,.!]?$`)
 	signature = textutil.LazyRegexp(`^[\pL\d,.'-]+(?: [\pL\d,.'-]+){0,3}$`)
 	// question matches a question in plain words. Those of tools name an address or an option.
 	question = textutil.LazyRegexp(`^\pL[\w ,'’-]+\?`)
@@ -69,6 +72,9 @@ func (a *recordAssembler) addUntypedOutput(p []byte, line int) {
 	}
 
 	text := string(p[:min(len(p), maxCommandBytes)])
+	if setupDetail().MatchString(text) && !failureWord().MatchString(text) {
+		return
+	}
 	if !out.followProse(text, line) && (len(out.Lines) > 0 || !isPlainSentence(text)) {
 		out.Lines = append(out.Lines, line)
 		out.Line = out.Lines[0]
