@@ -310,10 +310,15 @@ func (n *Network) hostName(d *Dial, egress string) string {
 	if host := n.firstHostLog(d.Service); host != nil {
 		return host.node.Label()
 	}
-	if d.Step == dialstep.Server {
-		return egress
+	if d.Step != dialstep.Server {
+		return ""
 	}
-	return ""
+	for _, o := range d.decisive { // with the binding "edge", the router only relays the error of an SDK
+		if o.loggedBy == dialstep.Egress && o.capture("binding") != "edge" {
+			return cmp.Or(egress, o.log.node.Label())
+		}
+	}
+	return egress
 }
 
 // sortedFields converts the values that are not empty to captures, in order of key.
