@@ -46,7 +46,7 @@ needs the paths that the answer was given.`,
   zlog explain INVALID_AUTH
   zlog explain quorum-loss
   zlog explain ctrl1.log:242 logs/
-  journalctl -u ziti-router -n 5 -o cat | zlog explain`,
+  journalctl -u ziti-router -n 5 -o short-iso | zlog explain`,
 		ValidArgsFunction: e.completeIDs(""),
 	}
 

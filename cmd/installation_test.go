@@ -26,7 +26,7 @@ func crashedRouter(t *testing.T, prefix, first, failure string) string {
 const (
 	portInUse        = "error listening [edge] (listen tcp 0.0.0.0:3022: bind: address already in use)"
 	assumedPackage   = "Commands assume the Linux package"
-	assumedDocker    = "Commands for a container assume Docker"
+	assumedDocker    = "Commands assume Docker"
 	chartCertificate = "x509: certificate is valid for localhost, c1-ctrl, c1-ctrl.ziti, c1-ctrl.ziti.svc, not c1.example"
 )
 

@@ -154,7 +154,7 @@ func rootCommand(e *env) *cobra.Command {
 		Use:   "zlog",
 		Short: "Diagnose OpenZiti problems from logs",
 		Long:  "Diagnose OpenZiti problems from controller, router and tunneler logs.",
-		Example: `  journalctl -u ziti-controller | zlog
+		Example: `  journalctl -u ziti-controller -o short-iso | zlog
   zlog ctrl1.log ctrl2.log ctrl3.log
   zlog explain 'service 5xTq has no terminators'`,
 		SilenceUsage:  true,

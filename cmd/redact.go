@@ -33,7 +33,7 @@ left out; if the whole input is one such file, it is copied with a warning.
 
 With --restore, print a reply, from files or standard input, with the real names from --map in place of its aliases.`,
 		Example: `  zlog redact ctrl1.log ctrl2.log ctrl3.log -o redacted/
-  journalctl -u ziti-controller | zlog redact -o redacted/ --level strict
+  journalctl -u ziti-router -o short-iso | zlog redact -o safe/ --level strict
   zlog redact --restore --map aliases.json reply.txt`,
 	}
 

@@ -37,7 +37,7 @@ names are redacted by default; see --level. The same logs always produce the sam
 Without -o, print the report in Markdown. -o brief prints a short summary, to paste into a chat, a forum
 post or an AI assistant.`,
 		Example: `  zlog report ctrl1.log ctrl2.log ctrl3.log -o report.html -o report.md
-  journalctl -u ziti-controller | zlog report -o report.html
+  journalctl -u ziti-controller -o short-iso | zlog report -o report.html
   zlog report logs/ -o brief
   zlog report logs/ -o sarif=results.json --level strict`,
 	}

@@ -35,7 +35,7 @@ func TestTicketSummary_OpensEveryReport(t *testing.T) {
 	unfolded, _, _ := strings.Cut(markdown, "<details>")
 	opening, observations, _ := strings.Cut(post, "### ")
 	observations, _, _ = strings.Cut(observations, "Names of the form")
-	isInOrder := strings.HasPrefix(unfolded, opening+"### Next steps\n1. ") && strings.Contains(markdown, "\n\n### "+observations)
+	isInOrder := strings.HasPrefix(unfolded, opening+"### Next steps\n"+assumedPackage) && strings.Contains(markdown, "\n\n### "+observations)
 	if !isInOrder || strings.Count(unfolded, "\n") > 45 {
 		t.Errorf("the report does not open with the post and the steps, in one page:\n%s\n%s", unfolded, post)
 	}

@@ -12,6 +12,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/analysis"
 	"zlog/internal/report"
+	"zlog/internal/report/summary"
 )
 
 func timelineCommand(e *env) *cobra.Command {
@@ -104,6 +105,7 @@ func stateCommand(e *env) *cobra.Command {
 			if e.quiet {
 				return report.StateHeadline(e.out, states, opt)
 			}
+			opt.ZoneDoubt = summary.ZoneDoubt(r, nil)
 			err := report.States(e.out, states, when, o.History.Begin(), o.History.End(), opt)
 			if err != nil || !e.verbose {
 				return err

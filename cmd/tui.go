@@ -42,7 +42,7 @@ func tuiCommand(e *env) *cobra.Command {
 Logs can be piped in. Without a terminal, the report is printed instead.`,
 		Example: `  zlog tui ctrl1.log ctrl2.log ctrl3.log
   zlog tui --follow /var/log/ziti/
-  journalctl -f -u ziti-controller -o cat | zlog tui`,
+  journalctl -f -u ziti-controller -o short-iso | zlog tui`,
 	}
 
 	in.register(e, c)

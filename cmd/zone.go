@@ -26,7 +26,8 @@ func (zoneFlag) Type() string { return "string" }
 // registerTZ adds --tz.
 func (e *env) registerTZ(c *cobra.Command) {
 	c.Flags().Var(zoneFlag{&e.zone}, "tz",
-		"`ZONE` show and type times in a zone such as Europe/Berlin, +01:00 or local (default UTC)")
+		"`ZONE` zone of the times that you type and of the terminal's answer, such as Europe/Berlin, +01:00 or "+
+			"local (default UTC); reports and files stay in UTC")
 	groupFlags(c.Flags(), outputGroup, "tz")
 	registerFlagCompletions(c, "tz", []string{"local", "UTC"})
 }

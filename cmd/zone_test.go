@@ -40,7 +40,7 @@ func TestTZ_CrossesChangeOfClocks(t *testing.T) {
 		"search error --since 02:50 -c": {"4\n"},
 		"diagnose":                      {"25 Oct 01:40:00 CEST/CET", "--zone."},
 		"state --at 03:00":              {"State at 2026-10-25 03:00:00.000 CET"},
-		"timeline":                      {"2026-10-25 CEST\n01:40:00.000"},
+		"timeline":                      {"2026-10-25 CEST (assumed)\n01:40:00.000"},
 	} {
 		out, message, _ := zlog(t, "", append(strings.Fields(args), dir, "--tz", "Europe/Berlin")...)
 		for _, want := range wanted {

@@ -36,8 +36,11 @@ func TestAnswer_EveryFixture(t *testing.T) {
 			table, _, _ = strings.Cut(table, "\n\n")
 			beyond := max(0, terminalLines(stepsSection.FindString(answer))-linesForSteps)
 			got := terminalLines(answer) - terminalLines(table) - beyond
-			if strings.Contains(answer, "\n\nCommands assume ") { // nor do these two lines
+			if strings.Contains(answer, "\n  Commands assume ") { // nor does this note, which allows one more line
 				got -= 2
+			}
+			if status, _, _ := strings.Cut(answer, "\n\n"); strings.Contains(status, " UTC (assumed)\n") {
+				got-- // nor does the zone, if it wraps the status line
 			}
 			if strings.Contains(answer, "\nTo browse the logs") {
 				got--

@@ -52,12 +52,13 @@ func hourlyLog(name, day string, from, to int) string {
 	return log.String()
 }
 
-func TestZone_NamingTheDefaultChangesNothing(t *testing.T) {
+func TestZone_NamingTheDefaultChangesNoTime(t *testing.T) {
 	t.Parallel()
 	dir := writeLogs(t, withShiftedLog(t, "logs/quorum-loss", "ctrl1.log", -5*time.Hour))
-	_, want, _ := zlogtest.Run(t, "", "diagnose", "-v", dir)
+	_, want, _ := zlogtest.Run(t, "", "timeline", dir)
+	want = strings.Replace(want, " (assumed)", "", 1)
 	for _, zone := range []string{"UTC", "+00:00"} {
-		if _, got, _ := zlogtest.Run(t, "", "diagnose", "-v", "--zone", zone, dir); got != want {
+		if _, got, _ := zlogtest.Run(t, "", "timeline", "--zone", zone, dir); got != want {
 			t.Errorf("--zone %s: got\n%s\nwant\n%s", zone, got, want)
 		}
 	}

@@ -77,7 +77,7 @@ func TestOneFault_RemovalDatesLostQuorum(t *testing.T) {
 
 func TestOneFault_JournalCommandCoversTheStop(t *testing.T) {
 	t.Parallel()
-	if plan := planOf(&diagnoseOneFault(t, "host-stopped").Diagnoses[0]); !strings.Contains(plan, "02:16 UTC") {
+	if plan := planOf(&diagnoseOneFault(t, "host-stopped").Diagnoses[0]); !strings.Contains(plan, `02:16"`) {
 		t.Errorf("no command reads the journal from before the stop at 02:17:38:\n%s", plan)
 	}
 }

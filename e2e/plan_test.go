@@ -207,7 +207,7 @@ func TestPlan_UsesWhatIsKnown(t *testing.T) {
 		args      []string
 		want, not string
 	}{
-		{[]string{"demo", "-v"}, "systemctl stop ziti-controller.*Commands assume the Linux package", "<type>"},
+		{[]string{"demo", "-v"}, "Commands assume the Linux package.*systemctl stop ziti-controller", "<type>"},
 		{[]string{"explain", backend}, "nc .*wiki.example 8080.*Start wiki.example", ""},
 		{[]string{"explain", broker + "dial tcp 192.0.2.6:5672: connect: connection refused"},
 			"start the broker", "credentials"},

@@ -21,6 +21,12 @@ var logWrappers = []logWrapper{
 	{"journald short-iso", true, func(node string, at time.Time, line string) string {
 		return at.Format("2006-01-02T15:04:05-0700 ") + node + " ziti[123]: " + line + "\n"
 	}},
+	{"journald short, east of its records", true, func(node string, at time.Time, line string) string {
+		return at.Add(330*time.Minute).Format("Jan _2 15:04:05 ") + node + " ziti[123]: " + line + "\n"
+	}},
+	{"journald short-iso, west of its records", true, func(node string, at time.Time, line string) string {
+		return at.In(time.FixedZone("", -7*3600)).Format("2006-01-02T15:04:05-0700 ") + node + " ziti[123]: " + line + "\n"
+	}},
 	{"journald json", true, func(node string, at time.Time, line string) string {
 		message := quoteJSON(line)
 		if strings.Contains(line, "\x1b") { // journalctl writes unprintable messages as byte arrays

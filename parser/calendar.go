@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 )
 
@@ -20,8 +21,8 @@ const (
 	maxRecordsSearched = 100_000 // in all of them
 )
 
-// A Calendar supplies what a log leaves out of its timestamps: the year, as in syslog and journalctl, or the start of
-// the process. Every reader of the same input must use the same Calendar. It is safe for concurrent use.
+// A Calendar supplies what a log leaves out of its timestamps: the year, as in syslog and journalctl, the zone, or the
+// start of the process. Every reader of the same input must use the same Calendar. It is safe for concurrent use.
 type Calendar struct {
 	mu      sync.Mutex
 	sources []*Source
@@ -30,7 +31,8 @@ type Calendar struct {
 	starts  map[[2]string]time.Time // by source and stream
 	latest  time.Time
 
-	zones map[string]zonesByOrigin // by source
+	zones    map[string]zonesByOrigin      // by source
+	prefixes map[string][]diagnosis.Stream // by source
 }
 
 // An Origin identifies the lines of a source that have the same "==> FILE <==" header and name the same host. Unlike
@@ -46,6 +48,8 @@ func NewCalendar(latest time.Time) *Calendar {
 		starts: map[[2]string]time.Time{},
 		zones:  map[string]zonesByOrigin{},
 		latest: latest,
+
+		prefixes: map[string][]diagnosis.Stream{},
 	}
 }
 
@@ -76,6 +80,31 @@ func (c *Calendar) LearnZone(source string, origin Origin, zone *time.Location) 
 	return isNew
 }
 
+// LearnPrefixClocks provides the clocks of a source that has been read, if some of its lines were dated without them.
+// It reports whether they were.
+func (c *Calendar) LearnPrefixClocks(source *diagnosis.Source) bool {
+	isLate := func(s diagnosis.Stream) bool { return s.Prefix != nil && s.Prefix.IsLate }
+	if !slices.ContainsFunc(source.Streams, isLate) {
+		return false
+	}
+
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.prefixes[source.Name] = slices.Clone(source.Streams)
+	return true
+}
+
+// prefixClocksOf returns the streams that LearnPrefixClocks provided for a source. c may be nil.
+func (c *Calendar) prefixClocksOf(source string) []diagnosis.Stream {
+	if c == nil {
+		return nil
+	}
+
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.prefixes[source]
+}
+
 // HasZones reports whether LearnZone has been called.
 func (c *Calendar) HasZones() bool {
 	c.mu.Lock()
@@ -94,7 +123,7 @@ func (c *Calendar) zonesOf(source string) zonesByOrigin {
 	return maps.Clone(c.zones[source])
 }
 
-// HasLearned reports whether LearnYear, LearnStart or LearnZone has been called. c may be nil.
+// HasLearned reports whether c has been provided with anything. c may be nil.
 func (c *Calendar) HasLearned() bool {
 	if c == nil {
 		return false
@@ -102,7 +131,7 @@ func (c *Calendar) HasLearned() bool {
 
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return !c.learned.IsZero() || len(c.starts) > 0 || len(c.zones) > 0
+	return !c.learned.IsZero() || len(c.starts) > 0 || len(c.zones) > 0 || len(c.prefixes) > 0
 }
 
 // startOf returns what LearnStart provided. c may be nil.

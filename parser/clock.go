@@ -17,7 +17,8 @@ type streamClock struct {
 	pid    int           // the process whose start cSDK was last anchored at
 	inRun  bool          // the process with that ID wrote the last record
 
-	own, wrap timestamp // the last record's own time and its wrapper's, both without a zone; see inRecordZone
+	east      time.Duration // the offset of the records' zone, if a wrapper with a zone has shown it
+	knowsEast bool
 }
 
 // relativeClock converts one program's relative timestamps, in seconds since midnight or since startup, to absolute
@@ -38,7 +39,8 @@ type relativeClock struct {
 const maxStartupSeconds = 100
 
 // resolve returns a record's time, given its own timestamp and its wrapper's. own.clock is ClockNone if the record has
-// no time, ClockDay for pfxlog's relative seconds, and ClockStart for the C SDK's.
+// no time, ClockDay for pfxlog's relative seconds, and ClockStart for the C SDK's. In those cases, wrap must come
+// from timeOfPrefix.
 func (sc *streamClock) resolve(own, wrap timestamp) timestamp {
 	resolved := own
 	switch own.clock {
@@ -46,7 +48,7 @@ func (sc *streamClock) resolve(own, wrap timestamp) timestamp {
 		if wrap.clock == event.ClockNone {
 			return sc.last
 		}
-		resolved = sc.inRecordZone(wrap)
+		resolved = wrap
 	case event.ClockDay, event.ClockStart:
 		relative := &sc.pfxlog
 		if own.clock == event.ClockStart {
@@ -54,13 +56,11 @@ func (sc *streamClock) resolve(own, wrap timestamp) timestamp {
 		}
 		resolved = relative.resolve(own, sc.last)
 		if wrap.clock != event.ClockNone { // an absolute time is better
-			resolved = sc.withYear(wrap)
+			resolved = wrap
 		}
 	case event.ClockLocal:
 		if wrap.clock == event.ClockZoned {
-			resolved = inferZone(own, wrap)
-		} else if wrap.clock != event.ClockNone {
-			sc.own, sc.wrap = own, wrap
+			resolved = sc.inferZone(own, wrap)
 		}
 		sc.pfxlog.anchored = false
 	default:
@@ -121,27 +121,29 @@ func (sc *streamClock) withYear(wrap timestamp) timestamp {
 	return best
 }
 
-// inRecordZone converts a wrapper's time to the zone of the neighboring records. A container may use UTC while its host
-// does not.
-func (sc *streamClock) inRecordZone(wrap timestamp) timestamp {
-	s, w := sc.withYear(wrap), sc.withYear(sc.wrap)
-	if s.clock != event.ClockLocal || w.clock != event.ClockLocal {
-		return s
-	}
-	return s.addSeconds(sc.own.sec - inferZone(sc.own, w).sec)
+// A wrapper's time is usually within maxWrapperDelay of its record's. A busy journal can take up to maxBacklog.
+const (
+	maxWrapperDelay = 5 * time.Second
+	maxBacklog      = 2 * time.Minute
+)
+
+// zoneDifference returns the time of a record minus that of its wrapper, if that is about a multiple of 15 minutes.
+func zoneDifference(own, wrap timestamp) (by time.Duration, ok bool) {
+	d := own.since(wrap)
+	by = d.Round(15 * time.Minute)
+	return by, (d - by).Abs() <= maxWrapperDelay
 }
 
-// inferZone infers the zone of a record's time from its wrapper's. If they differ by a multiple of 15 minutes, within
-// 5s, that difference is the zone offset. The record's own milliseconds are kept, being more accurate.
-func inferZone(own, wrap timestamp) timestamp {
-	const quarter = 15 * 60
-	d := wrap.since(own)
-	q := int64(d.Round(quarter*time.Second) / time.Second)
-	if rest := d - time.Duration(q)*time.Second; rest > 5*time.Second || rest < -5*time.Second {
+// inferZone converts a record's local time to UTC, given its wrapper's time in UTC. A record that was delayed is in the
+// zone of the previous one. The record's own milliseconds are kept, being more accurate.
+func (sc *streamClock) inferZone(own, wrap timestamp) timestamp {
+	if east, ok := zoneDifference(own, wrap); ok {
+		sc.east, sc.knowsEast = east, true
+	} else if delay := wrap.since(own) + sc.east; !sc.knowsEast || delay < 0 || delay > maxBacklog {
 		return own
 	}
 
-	s := own.addSeconds(q)
+	s := own.addSeconds(-int64(sc.east / time.Second))
 	s.clock = event.ClockZoned
 	return s
 }

@@ -16,6 +16,8 @@ type DateOptions struct {
 	// Zone is assumed for times without a zone; nil means UTC. Like UTC, it is only an assumption, which the events
 	// that two logs share may correct.
 	Zone *time.Location
+	// HasZone is set if the user has named Zone, even as UTC.
+	HasZone bool
 	// NodeZones holds the zones of single nodes. The parser does not know nodes, so a zone takes effect once
 	// Calendar.LearnZone has assigned it to the node's logs.
 	NodeZones map[string]*time.Location
@@ -29,7 +31,7 @@ func (d *DateOptions) Configure(zones ...string) error {
 		return fmt.Errorf("--date-order %s: want %s or %s", d.Order, DayFirst, MonthFirst)
 	}
 
-	d.Zone = nil
+	d.Zone, d.HasZone = nil, false
 	d.NodeZones = map[string]*time.Location{}
 	for _, arg := range zones {
 		equals := strings.LastIndexByte(arg, '=')
@@ -43,9 +45,9 @@ func (d *DateOptions) Configure(zones ...string) error {
 		case equals > 0:
 			d.NodeZones[arg[:equals]] = zone.Location()
 		case zone == timefmt.UTC:
-			d.Zone = nil
+			d.Zone, d.HasZone = nil, true
 		default:
-			d.Zone = zone.Location()
+			d.Zone, d.HasZone = zone.Location(), true
 		}
 	}
 	return nil

@@ -178,6 +178,7 @@ func (u *unwrapper) cutHostAndTag(p []byte, w *unwrappedLine) bool {
 	if string(host) == "localhost" { // does not identify a host
 		w.stream = nil
 	}
+	w.machine = host[:len(w.stream)]
 	if slash := bytes.LastIndexByte(w.ident, '/'); slash > 0 {
 		container, _, _ := bytes.Cut(w.ident[slash+1:], []byte("["))
 		w.stream = []byte(u.streamName(string(host), string(container)))

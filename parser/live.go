@@ -22,6 +22,7 @@ type LiveReader struct {
 	overflow    int    // further bytes of the last line that were dropped
 	droppedNULs int    // leading NULs of the last line that were dropped
 	started     bool
+	previewed   int // bytes; see previewShifts
 }
 
 // NewLiveReader returns a LiveReader positioned at the start of a source.
@@ -58,6 +59,10 @@ func (l *LiveReader) Resume(src diagnosis.Source) {
 	}
 
 	l.assembler.pieces.restore(src.Streams)
+	l.assembler.prefixClocks.learn(src.Streams)
+	for _, p := range l.assembler.pieces.all {
+		p.prefix = l.assembler.prefixClocks.byWriter[p.key]
+	}
 	l.assembler.switchFile(l.assembler.pieces.file)
 	if k := wrapperNamed(src.Wrapper); k != wrapNone {
 		l.assembler.wrapperCounts[k] = src.Events
@@ -87,6 +92,7 @@ func (l *LiveReader) Write(p []byte) (int, error) {
 	}
 
 	l.assembler.source.Bytes += int64(n)
+	l.previewShifts(p)
 
 	// Complete the line that the previous call left unterminated.
 	if len(l.partial) > 0 {
@@ -194,7 +200,7 @@ func (l *LiveReader) Summary() diagnosis.Source {
 	src := l.assembler.source
 	src.Gaps = append([]diagnosis.Gap{}, src.Gaps...)
 	src.Format, src.Wrapper = l.assembler.dominantFormat()
-	src.Streams = l.assembler.pieces.summarize()
+	src.Streams = l.assembler.pieces.summarize(l.assembler.isZoneGiven)
 	src.Host = l.assembler.onlyStreamName()
 	src.Unfamiliar = l.assembler.writers.unfamiliar()
 	l.assembler.times.writeTo(&src)

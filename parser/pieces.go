@@ -26,6 +26,8 @@ type piece struct {
 	key         pieceKey
 	cut         *diagnosis.Cut
 	clock       streamClock
+	prefix      *prefixClock        // nil unless its records have prefixes without a zone
+	looseClock  event.TimestampKind // the best of the lines that are not records
 	program     programInfo
 	process     string // the first executable that was recognized
 	mixed       bool
@@ -95,6 +97,7 @@ func (ps *pieceSet) cutBefore(st *stream, from, to time.Time) {
 		from.Sub(st.leap.last.time()) < from.Sub(to)/20
 
 	next.clock = st.clock
+	next.prefix = st.prefix
 	next.yearAssumed = st.yearAssumed
 	if st.key.host != "" {
 		next.process = st.process
@@ -186,8 +189,19 @@ func (a *recordAssembler) switchFile(name string) {
 	a.inspectUntil = a.source.Lines + inspectFirstLines
 }
 
+// zoneBasis says how the zone of the piece's times is known. isGiven is whether the user has named it.
+func (p *piece) zoneBasis(isGiven bool) diagnosis.ZoneBasis {
+	switch clock := cmp.Or(p.times.last.clock, p.looseClock); {
+	case clock < event.ClockLocal:
+		return diagnosis.NoZone
+	case clock == event.ClockZoned || isGiven:
+		return diagnosis.StatedZone
+	}
+	return diagnosis.AssumedZone
+}
+
 // summarize returns the pieces that have any lines.
-func (ps *pieceSet) summarize() []diagnosis.Stream {
+func (ps *pieceSet) summarize(isZoneGiven bool) []diagnosis.Stream {
 	programs, _ := loadPrograms()
 	var all []diagnosis.Stream
 	for _, p := range ps.all {
@@ -209,6 +223,8 @@ func (ps *pieceSet) summarize() []diagnosis.Stream {
 			First:       p.times.first.time(),
 			Last:        p.times.last.time(),
 			Zoned:       p.times.last.clock == event.ClockZoned,
+			ZoneBasis:   p.zoneBasis(isZoneGiven),
+			Prefix:      p.prefix.summary(),
 			YearAssumed: p.yearAssumed,
 			FirstLine:   p.firstLine,
 			Fingerprint: p.fingerprint.summary(),

@@ -27,6 +27,7 @@ type stream struct {
 	lastUsed  int                              // number of the stream's most recent line
 	processes map[string]*hostProcess          // by name and process ID
 	killed    struct{ pid, executable string } // the last process that the kernel killed
+	machine   *journalHost                     // nil until a wrapper's time lacks a zone
 
 	held          bool // a record is waiting for continuation lines
 	emitted       bool // the held record was already emitted; further lines are only counted

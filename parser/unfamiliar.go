@@ -75,7 +75,13 @@ func (a *recordAssembler) timeOfIgnored(line *unwrappedLine, shape *lineShape) t
 	st := stream{piece: &piece{}}
 	st.key = pieceKey{file: a.root.key.file, host: string(line.stream)}
 	st.clock.wall = a.statedDate
-	return a.applyZone(&st, st.clock.resolve(own, line.at.ifPlausible()))
+
+	wrap := st.clock.withYear(line.at.ifPlausible())
+	if host := a.prefixClocks.hosts[Origin{File: st.key.file, Host: string(line.host())}]; host != nil &&
+		lacksZone(wrap) && !own.hasDate() {
+		wrap = host.lead.convert(wrap, a.source.Lines, false)
+	}
+	return a.applyZone(&st, st.clock.resolve(own, wrap))
 }
 
 // unfamiliar returns the unfamiliar writers that were ignored although rules match their errors, sorted by name.

@@ -106,11 +106,12 @@ func (a *recordAssembler) emitLoose(
 	}
 
 	a.inferYear(st, timestamp{}, wrapperTime)
-	at := st.clock.inRecordZone(wrapperTime)
+	at := a.timeOfPrefix(st, wrapperTime)
 	if at.clock == event.ClockNone {
 		at = st.clock.last
 	}
 	at = a.applyZone(st, at)
+	st.looseClock = max(st.looseClock, at.clock)
 
 	text := a.eventText(p)
 	a.ev = event.Event{
@@ -189,7 +190,7 @@ func (a *recordAssembler) recordJournaldSuppression(st *stream, p []byte, wrappe
 		return
 	}
 
-	from, to := a.applyZone(st, st.clock.last), a.applyZone(st, st.clock.inRecordZone(wrapperTime))
+	from, to := a.applyZone(st, st.clock.last), a.applyZone(st, a.timeOfPrefix(st, wrapperTime))
 	a.recordLoss(from.time(), to.time(), fmt.Sprintf(
 		"journald dropped %d lines of %s because of rate limiting (RateLimitBurst in journald.conf)", n, unit))
 }

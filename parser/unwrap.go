@@ -93,9 +93,18 @@ type unwrappedLine struct {
 	eventReason  string // such as FailedMount
 	pod          podRef // the pod that a line of kubectl is about
 	inContainer  bool   // a journal names the container that wrote the line
+	machine      []byte // the host in a journal's prefix, which stream may not be; nil without one
 	nested       bool   // more than one wrapper was removed
 
 	origin diagnosis.Envelope // what shows that a container wrote the line, if anything
+}
+
+// host returns the name of the stream or, for a container in a journal, that of its host.
+func (w *unwrappedLine) host() []byte {
+	if w.machine != nil {
+		return w.machine
+	}
+	return w.stream
 }
 
 // unwrapper removes wrappers from the lines of one source. It tries the most recently matched wrapper first.

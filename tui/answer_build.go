@@ -131,7 +131,8 @@ func (b *answerBuilder) addFinding(root *chainLink) {
 			b.addDialPath(d.Dial.Path, "")
 		}
 	} else {
-		b.addText(b.m.styles.dim.Render, string(d.Severity)+" · "+describeTime(a.Clock, root.finding))
+		when := summary.WithZone(describeTime(a.Clock, root.finding), summary.ZoneLabelOf(b.m.result, d))
+		b.addText(b.m.styles.dim.Render, string(d.Severity)+" · "+when)
 		b.addText(b.m.styles.plain.Render, root.finding.Title)
 		for i := range plan {
 			plan[i].Title = "Next steps for the occurrence at " + a.Clock.At(d.From)
@@ -158,7 +159,9 @@ func (b *answerBuilder) addLabeled(label, text string) {
 
 // addCause adds the status and the cause of in, whose summary is a.
 func (b *answerBuilder) addCause(in *incident, a *summary.Answer) {
-	if !b.m.headlineShows(a.Headline) || !b.m.headlineShows(afterSeparator(a.Subtitle, " · ")) {
+	showsStatus := b.m.headlineShows(afterSeparator(a.Subtitle, " · ")) ||
+		b.m.headlineShows(b.m.shortStatus(a.Subtitle))
+	if !b.m.headlineShows(a.Headline) || !showsStatus {
 		b.addText(b.m.styles.dim.Render, a.Subtitle)
 	}
 	if in.cause != nil {

@@ -16,6 +16,7 @@ const stepKeyPrefix = "step "
 func (b *answerBuilder) addPlan(ignorePattern string, plan []summary.Section) {
 	for _, s := range plan {
 		b.addHeading(s.Title, "s: select, y: copy, m: done")
+		b.addText(b.m.styles.plain.Render, s.Preface)
 		for i, step := range summary.Procedures(s.Items) {
 			u := b.stepItem(b.withMark(step.Item), step.Margin(1))
 			u.key = fmt.Sprint(stepKeyPrefix, i)
@@ -41,7 +42,7 @@ func (b *answerBuilder) addPlanNote(steps []diagnosis.Step) {
 		}
 	}
 	if len(shown) > 0 {
-		b.addText(b.m.styles.dim.Render, summary.Assumption(shown))
+		b.addText(b.m.styles.dim.Render, summary.CommandNote(shown))
 	}
 }
 

@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -94,5 +93,19 @@ func (m *Model) formatTimestamp(t time.Time) string {
 	return m.opt.Zone.Timestamp(t, timefmt.Milli)
 }
 
-// zoneLabel names the zone of the times on the screen.
-func (m *Model) zoneLabel() string { return cmp.Or(summary.ZoneLabel(m.result), "UTC") }
+// zoneLabel names the zone of the times on the screen, if the row of tabs has room for it.
+func (m *Model) zoneLabel() string {
+	if m.w < 72 && m.opt.Zone == timefmt.UTC {
+		return ""
+	}
+	return summary.ZoneLabel(m.result)
+}
+
+// shortStatus returns a status line without its first part, and without the zone if the row of tabs names it.
+func (m *Model) shortStatus(status string) string {
+	status = afterSeparator(status, " · ")
+	if label := m.zoneLabel(); label != "" {
+		status = strings.TrimSuffix(strings.Replace(status+" · ", " "+label+" · ", " · ", 1), " · ")
+	}
+	return status
+}

@@ -11,7 +11,6 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"zlog/internal/base/textutil"
-	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
@@ -116,7 +115,7 @@ func (m *Model) headline() string {
 
 	sign, style := m.statusSymbol(mark)
 	left := style.Bold(true).Render(sign + " " + sanitize(head))
-	for _, t := range []string{aside, afterSeparator(aside, " · ")} {
+	for _, t := range []string{aside, afterSeparator(aside, " · "), m.shortStatus(aside)} {
 		t = sanitize(t)
 		if width(left)+2+width(t) <= m.w {
 			return left + strings.Repeat(" ", m.w-width(left)-width(t)) + m.styles.dim.Render(t)
@@ -202,8 +201,8 @@ func (m *Model) statusText() string {
 	if status == "" && m.resultVersion > 0 {
 		status = m.inputSizeText()
 	}
-	if m.w >= 72 || m.opt.Zone != timefmt.UTC {
-		status = strings.TrimPrefix(status+" "+m.symbols.dot+" "+m.zoneLabel(), " "+m.symbols.dot+" ")
+	if zone := m.zoneLabel(); zone != "" {
+		status = strings.TrimPrefix(status+" "+m.symbols.dot+" "+zone, " "+m.symbols.dot+" ")
 	}
 	if status != "" {
 		parts = append(parts, m.styles.dim.Render(status))

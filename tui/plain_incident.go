@@ -186,6 +186,7 @@ func describeDialPath(hops []diagnosis.Hop) string {
 // printSections prints each item after a label, so that it makes sense when read aloud on its own.
 func (p *plainSession) printSections(sections []summary.Section) {
 	for _, s := range sections {
+		p.printWrapped("%s", s.Preface)
 		for _, item := range s.Items {
 			label := cmp.Or(item.Label, s.Label, s.Title)
 			if s.Kind == summary.KindSteps {

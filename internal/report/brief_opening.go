@@ -72,6 +72,7 @@ func briefSteps(a *summary.Answer) *briefSection {
 	m := &markdownBuilder{}
 	plan, _ := summary.BriefSteps(s.heading, a.Steps, "in the full report")
 	for _, section := range plan {
+		m.writeParagraphs(section.Preface)
 		for _, item := range section.Items {
 			m.writeStep(item)
 		}

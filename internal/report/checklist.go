@@ -103,8 +103,12 @@ func (c *checklistAdvice) missingLogs(r *diagnosis.Result, d *diagnosis.Diagnosi
 
 	window := ""
 	if from, to := summary.LogTimeRange(r); event.HasDate(from) {
-		window = fmt.Sprintf(` --since "%s UTC" --until "%s UTC"`,
-			timefmt.UTC.Format(from, timefmt.DateSecond), timefmt.UTC.Format(to, timefmt.DateSecond))
+		zone := " UTC"
+		if diagnosis.AssumesZoneOf(d, r.Nodes) {
+			zone = "" // journalctl then uses that of its host
+		}
+		window = fmt.Sprintf(` --since "%s" --until "%s"`,
+			timefmt.UTC.Format(from, timefmt.DateSecond)+zone, timefmt.UTC.Format(to, timefmt.DateSecond)+zone)
 	}
 
 	names := map[diagnosis.MapRole][]string{}

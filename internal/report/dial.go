@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event/dialreason"
 	"zlog/internal/data/event/dialstep"
@@ -210,11 +211,15 @@ func untracedNote(n int) string {
 // dialStatus returns the line below the headline:
 // "error · at least 4 of 4 dials failed since 10 Mar 08:40 · dial-no-path".
 func (t *textReport) dialStatus(d *diagnosis.Dial) string {
-	if d.Unknown {
+	finding := cmp.Or(d.Incident, d.Diagnosis)
+	zone := summary.ZoneLabelOf(t.r, finding)
+	switch {
+	case d.Unknown && finding == nil:
 		return ""
+	case d.Unknown:
+		return summary.WithZone("", zone)
 	}
 
-	finding := cmp.Or(d.Incident, d.Diagnosis)
 	var parts []string
 	switch {
 	case d.Resolved, d.Incident != nil && d.IncidentFailures == 0:
@@ -226,6 +231,9 @@ func (t *textReport) dialStatus(d *diagnosis.Dial) string {
 	hasCurrentDial := !d.Outdated && (finding == nil || d.Client != "")
 	if summary.HasDate(d.LastAttempt) && (hasCurrentDial || d.Offline != "") {
 		parts = append(parts, "last dial "+t.dialTime(d.LastAttempt))
+	}
+	if when := summary.WithZone(strings.Join(parts, " · "), zone); when != "" {
+		parts = []string{when}
 	}
 	if finding != nil {
 		if d.Status != diagnosis.DialsUnconfirmed && d.Status != diagnosis.DialsBlocked { // they are no findings
@@ -327,10 +335,11 @@ func DialedServices(w io.Writer, services []diagnosis.DialSummary, r *diagnosis.
 		return t.flush(w, o)
 	}
 
+	zone := summary.ZoneLabel(r)
 	for _, s := range services {
 		mark := statusSymbols[dialMarks[s.Status]]
 		name := textutil.Pad(textutil.Clip(textutil.Escape(s.Service), width), width)
-		t.wrapped(span{mark.text + name + "  ", mark.style}, t.dialRow(&s), plain)
+		t.wrapped(span{mark.text + name + "  ", mark.style}, timefmt.WithLabel(t.dialRow(&s), zone), plain)
 	}
 
 	if len(services) > 0 && services[0].UntracedDials > 0 {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
@@ -48,8 +49,8 @@ func FollowUp(w io.Writer, f *diagnosis.FollowUp, r *diagnosis.Result, o TextOpt
 
 	t.headline(mark, head, "")
 	if !f.Earlier.IsZero() && !f.Until.IsZero() {
-		t.wrapped(indentBy(2), t.withZone(fmt.Sprintf("The earlier report ends at %s and these logs end at %s.",
-			clock.At(f.Earlier), clock.At(f.Until))), dim)
+		t.wrapped(indentBy(2), timefmt.WithLabel(fmt.Sprintf("The earlier report ends at %s and these logs end at %s.",
+			clock.At(f.Earlier), clock.At(f.Until)), summary.ZoneLabel(r)), dim)
 	}
 
 	for _, kind := range followUpLabels {

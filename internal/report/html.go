@@ -41,6 +41,7 @@ var pageTemplate = sync.OnceValue(func() *template.Template {
 		"items":      summary.StepItems,
 		"procedures": summary.Procedures,
 		"assumed":    summary.Assumption,
+		"explained":  summary.CommandNote,
 	}).ParseFS(pageTemplates, "page/*.html"))
 })
 
@@ -229,7 +230,7 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 	found := mainFindings(r, a)
 	page := func(d *diagnosis.Diagnosis) pageDiagnosis {
 		finding := pageDiagnosis{
-			Diagnosis: *d, Ref: anchorOf(r, d), Heading: summary.Title(d), When: a.Clock.When(d),
+			Diagnosis: *d, Ref: anchorOf(r, d), Heading: summary.Title(d), When: summary.WhenInZone(r, a.Clock, d),
 			Why: summary.ForFinding(r, d).Cause, ImpactText: a.FullImpact(r, d),
 			Rule: summary.DescribeRule(d), Actions: summary.Actions(d),
 			Details: slices.Concat(summary.Causes(d), cite.Reasoning(d), summary.Background(d)),

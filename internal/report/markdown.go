@@ -99,8 +99,9 @@ type markdownBuilder struct {
 	sections []mdSection
 	quoted   []summary.Quote // by the opening
 
-	foldedFrom int    // where the fold begins that lasts to the end of the report
-	lastNote   string // of a section; it is not repeated
+	foldedFrom  int    // where the fold begins that lasts to the end of the report
+	lastNote    string // of a section; it is not repeated
+	lastPreface string // likewise
 }
 
 // mdSection marks a point at which the report may be cut.
@@ -176,7 +177,7 @@ func (m *markdownBuilder) writeHeadline(r *diagnosis.Result, a *summary.Answer) 
 		m.printf("> **Not redacted.** %s\n\n", escapeProse(warning))
 	}
 	if a.Subtitle != "" {
-		m.printf("**%s**", escapeMarkdown(a.Subtitle+utcSuffix(a.Subtitle)))
+		m.printf("**%s**", escapeMarkdown(a.Subtitle))
 		if a.Finding != nil {
 			m.printf(" · `%s`", a.Finding.Label())
 		}
@@ -216,7 +217,7 @@ func (m *markdownBuilder) writeKeyEvidence(a *summary.Answer) {
 		return
 	}
 
-	m.printf("| Line | Time (UTC) | Message |\n| --- | --- | --- |\n")
+	m.printf("| Line | Time | Message |\n| --- | --- | --- |\n")
 	for _, q := range quotes {
 		m.writeRow(q.Location, q.At, q.String())
 	}
@@ -235,14 +236,6 @@ func (m *markdownBuilder) writeRow(cells ...string) {
 		m.printf("| %s ", escapeCell(cell))
 	}
 	m.printf("|\n")
-}
-
-// utcSuffix returns a time zone suffix if text contains a time.
-func utcSuffix(text string) string {
-	if strings.Contains(text, ":") {
-		return " · UTC"
-	}
-	return ""
 }
 
 // writeTable writes t and its notes as a collapsed section.
@@ -282,7 +275,7 @@ func (m *markdownBuilder) writeEvents() {
 	}
 
 	m.writeCollapsed("Events", func() {
-		m.printf("| Time (UTC) | Node | Event | Line |\n| --- | --- | --- | --- |\n")
+		m.printf("| Time | Node | Event | Line |\n| --- | --- | --- | --- |\n")
 		left := len(events) - mdMaxEvents
 		for i, s := range events {
 			if left > 0 && i >= mdMaxEvents/2 && i < mdMaxEvents/2+left { // keep the first and last events
@@ -308,8 +301,8 @@ func (m *markdownBuilder) writeIntro(a *summary.Answer) {
 	if len(d.Nodes) > 0 {
 		facts = append(facts, escapeMarkdown(textutil.AndAtMost(d.Nodes, mdMaxNames, "more")))
 	}
-	if when := m.cite.Clock.When(d); when != "" {
-		facts = append(facts, escapeMarkdown(when+utcSuffix(when)))
+	if when := m.cite.WhenInZone(d); when != "" {
+		facts = append(facts, escapeMarkdown(when))
 	}
 	m.printf("%s\n\n", strings.Join(facts, " · "))
 
@@ -347,8 +340,16 @@ func (m *markdownBuilder) writeMembers(list *summary.MemberList) {
 func (m *markdownBuilder) writeSections(groups ...[]summary.Section) {
 	for _, s := range slices.Concat(groups...) {
 		m.printf("**%s**\n\n", s.Title)
+		m.writePreface(s)
 		m.writeItems(s)
 		m.writeSectionNote(s)
+	}
+}
+
+func (m *markdownBuilder) writePreface(s summary.Section) {
+	if s.Preface != "" && s.Preface != m.lastPreface {
+		m.lastPreface = s.Preface
+		m.writeParagraphs(s.Preface)
 	}
 }
 

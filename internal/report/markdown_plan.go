@@ -28,6 +28,10 @@ func (m *markdownBuilder) writePlan(r *diagnosis.Result, a *summary.Answer) {
 
 	if steps := plan[0]; steps.Kind == summary.KindSteps {
 		m.printf("### %s\n", steps.Title)
+		if steps.Preface != "" {
+			m.lastPreface = steps.Preface
+			m.printf("%s\n\n", escapeProse(steps.Preface))
+		}
 		for _, p := range summary.Procedures(steps.Items) {
 			m.writeProcedure(p)
 		}

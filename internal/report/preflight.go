@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
@@ -21,7 +22,11 @@ func Preflight(w io.Writer, r *diagnosis.Preflight, result *diagnosis.Result, o 
 		return t.flush(w, o)
 	}
 
-	t.headline(preflightHeadline(r))
+	mark, head, status := preflightHeadline(r)
+	if slices.ContainsFunc(r.Checks, func(c diagnosis.Check) bool { return timefmt.HasTime(c.Label) }) {
+		status = summary.WithZone(status, summary.ZoneLabel(result))
+	}
+	t.headline(mark, head, status)
 	problems := r.Count(diagnosis.CheckProblem)
 
 	t.line()

@@ -30,6 +30,10 @@ func Procedure(w io.Writer, proc *rules.Procedure, o TextOptions) error {
 
 	tw.ruleTitle(proc.Title, proc.ID, textutil.Count(len(diagnosis.Numbered(proc.Steps)), "step", "steps"))
 	tw.ruleText(proc.Summary)
+	if proc.Installation == "" {
+		tw.blank()
+		tw.preface("Commands assume the Linux package.")
+	}
 
 	if len(proc.Instead)+len(proc.Requires)+len(proc.Setup) > 0 {
 		tw.heading("Before you start", "")
@@ -58,15 +62,12 @@ func Procedure(w io.Writer, proc *rules.Procedure, o TextOptions) error {
 	if slices.ContainsFunc(proc.Steps, func(s diagnosis.Step) bool { return s.Versions != "" }) {
 		flags = append(flags, "--ziti-version VERSION")
 	}
-	assumed := ""
 	if proc.Installation == "" {
-		assumed = "Commands assume the Linux package. "
 		flags = append(flags, "--installation TYPE")
 	}
 	if len(flags) > 0 {
 		tw.blank()
-		tw.wrapped(indentBy(0),
-			assumed+"Add "+strings.Join(flags, " and ")+" to show only the steps for your deployment.", dim)
+		tw.wrapped(indentBy(0), "Add "+strings.Join(flags, " and ")+" to show only the steps for your deployment.", dim)
 	}
 	return tw.flush(w, o)
 }

@@ -205,7 +205,7 @@ func formatSteps(d diagnosis.Diagnosis, note string) string {
 	}
 
 	var b strings.Builder
-	b.WriteString(note + "\n")
+	b.WriteString(strings.TrimSpace(note+"\n"+summary.Assumption(d.Remediation)) + "\n")
 	for _, s := range summary.StepItems(d.Remediation) {
 		if s.Warning != "" {
 			s.Warning = "Warning: " + s.Warning
@@ -219,7 +219,7 @@ func formatSteps(d diagnosis.Diagnosis, note string) string {
 			}
 		}
 	}
-	return strings.TrimSpace(b.String() + summary.Assumption(d.Remediation))
+	return strings.TrimSpace(b.String() + summary.CommandNote(d.Remediation))
 }
 
 // sourceURI returns the URI of a source: relative to the repository root if its path is relative, and a file URI

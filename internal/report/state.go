@@ -19,7 +19,11 @@ import (
 func States(w io.Writer, states []diagnosis.State, at, begin, end time.Time, o TextOptions) error {
 	format := func(t time.Time) string { return o.Zone.Timestamp(t, timefmt.Milli) }
 
-	fmt.Fprintf(w, "State at %s %s\n", format(at), o.Zone.Label(at))
+	zone := ""
+	if timefmt.HasDate(at) {
+		zone = " " + o.Zone.Label(at) + o.ZoneDoubt
+	}
+	fmt.Fprintf(w, "State at %s%s\n", format(at), zone)
 	switch {
 	case len(states) == 0:
 		_, err := fmt.Fprintln(w, "\nNo nodes found.")

@@ -12,7 +12,7 @@ func TestStates_UndatedLogs(t *testing.T) {
 	if err := States(&b, nil, end, end, end, TextOptions{Width: 80}); err != nil {
 		t.Fatal(err)
 	}
-	if !strings.HasPrefix(b.String(), "State at 19:54:35.000 UTC\n") {
+	if !strings.HasPrefix(b.String(), "State at 19:54:35.000\n") {
 		t.Error(b.String())
 	}
 }

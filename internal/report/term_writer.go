@@ -38,8 +38,7 @@ type termWriter struct {
 	started    bool // at least one line has been written
 
 	lastNote    string // of a section; it is not repeated
-	zoneLabel   string // of the times, until it has been written
-	isConverted bool   // the zone is not UTC
+	lastPreface string // likewise
 }
 
 // line writes one line of spans. It does not wrap.

@@ -4,8 +4,6 @@ import (
 	"io"
 	"strings"
 
-	"github.com/charmbracelet/x/ansi"
-
 	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
@@ -20,7 +18,8 @@ type TextOptions struct {
 	Complete bool // with Verbose, leave out nothing
 	ASCII    bool // use only ASCII symbols
 
-	Zone timefmt.Zone // of the times
+	Zone      timefmt.Zone // of the times
+	ZoneDoubt string       // for States, which has no result; see summary.ZoneDoubt
 }
 
 // Text writes the result for a terminal. Commands are never wrapped, so that they can be copied; everything else fits
@@ -54,6 +53,7 @@ type textReport struct {
 
 	causedBy summary.CausedBy       // set for verbose output
 	quoted   []summary.EvidenceLine // the evidence that the default output had room for
+	zoneRows int                    // what naming the zone adds to the status line; it displaces nothing
 }
 
 // newTermWriter returns an empty termWriter. Paragraphs are limited to 100 columns, beyond which they are hard to read.
@@ -61,36 +61,11 @@ func newTermWriter(o TextOptions) termWriter {
 	if o.Width <= 0 {
 		o.Width = 80
 	}
-	return termWriter{width: max(o.Width, 40), proseWidth: 100, color: o.Color, isConverted: o.Zone != timefmt.UTC}
+	return termWriter{width: max(o.Width, 40), proseWidth: 100, color: o.Color}
 }
 
-// withZone names the zone after the last time in a status line, unless the output has named it already.
-func (tw *termWriter) withZone(status string) string {
-	if tw.zoneLabel == "" || !timefmt.HasTime(status) {
-		return status
-	}
-	status = timefmt.WithLabel(status, tw.zoneLabel)
-	tw.zoneLabel = ""
-	return status
-}
-
-// zoneSentence returns a sentence that names the zone, if the output has times and has not named it yet.
-func (tw *termWriter) zoneSentence() string {
-	label := tw.zoneLabel
-	if label == "" || !timefmt.HasTime(ansi.Strip(tw.buf.String())) {
-		return ""
-	}
-	tw.zoneLabel = ""
-	return "Times are in " + label + "."
-}
-
-// flush writes the buffered text to w. It names the zone if no status line has.
+// flush writes the buffered text to w.
 func (tw *termWriter) flush(w io.Writer, o TextOptions) error {
-	if sentence := tw.zoneSentence(); sentence != "" {
-		tw.blank()
-		tw.wrapped(span{}, sentence, dim)
-	}
-
 	if o.ASCII {
 		_, err := asciiReplacer.WriteString(w, tw.buf.String())
 		return err

@@ -126,6 +126,7 @@ func (t *textReport) otherEvents(shown map[*diagnosis.Diagnosis]bool) {
 	}
 	for _, d := range informational {
 		t.minorFinding(d)
+		t.preface(summary.Assumption(d.Remediation))
 		for _, s := range summary.StepItems(d.Remediation) {
 			t.step(strings.Repeat("  ", s.Level)+"    - ", s, map[string]bool{})
 		}

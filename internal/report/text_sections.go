@@ -14,17 +14,30 @@ import (
 func (tw *termWriter) sections(sections []summary.Section) {
 	for _, s := range sections {
 		tw.heading(s.Title, "")
+		tw.preface(s.Preface)
 		if s.Kind == summary.KindSteps {
 			tw.plan(s.Items)
 		} else {
 			tw.sectionItems(s)
 		}
+		tw.sectionNote(s.Note)
+	}
+}
 
-		if s.Note != "" && s.Note != tw.lastNote {
-			tw.lastNote = s.Note
-			tw.blank()
-			tw.wrapped(indentBy(0), s.Note, dim)
-		}
+// preface writes what precedes the items of a section, unless the previous one has said it.
+func (tw *termWriter) preface(text string) {
+	if text != "" && text != tw.lastPreface {
+		tw.lastPreface = text
+		tw.wrapped(indentBy(2), text, plain)
+	}
+}
+
+// sectionNote writes what follows the items of a section, unless the previous one has said it.
+func (tw *termWriter) sectionNote(text string) {
+	if text != "" && text != tw.lastNote {
+		tw.lastNote = text
+		tw.blank()
+		tw.wrapped(indentBy(0), text, dim)
 	}
 }
 

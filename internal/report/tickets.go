@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"zlog/internal/base/textutil"
-	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
@@ -35,7 +34,6 @@ func Tickets(w io.Writer, rows []Ticket, o TextOptions) error {
 	nameWidth, problems := 0, 0
 	for _, r := range rows {
 		t := summarized{r, summary.ForResult(r.Result.In(o.Zone).ForPeople())}
-		t.Subtitle = timefmt.WithLabel(t.Subtitle, summary.ZoneLabel(r.Result.In(o.Zone)))
 		all = append(all, t)
 		nameWidth = max(nameWidth, textutil.Width(textutil.Escape(r.Name)))
 		if t.Status == summary.StatusProblem {

@@ -31,6 +31,9 @@ func Timeline(
 	}
 
 	t := &timelineWriter{w: w, width: width, isRunning: isRunning, zone: o.Zone}
+	if diagnosis.AssumesZoneOf(nil, all) {
+		t.zoneDoubt = timefmt.Assumed
+	}
 	var uncompared []string
 	for _, n := range all {
 		t.nodes = append(t.nodes, n.Name)
@@ -72,13 +75,14 @@ type timelineWriter struct {
 	width          int
 	columnWidth    int // of each node column, in cells
 	zone           timefmt.Zone
+	zoneDoubt      string // follows the name of the zone
 	day, zoneLabel string // of the previous event
 }
 
 // writeDate writes the date of m if it differs from that of the previous event. It names the zone the first time, and
 // when the clocks have changed.
 func (t *timelineWriter) writeDate(m *diagnosis.Moment) {
-	day, label := t.zone.Format(m.Time.Time, timefmt.Date), t.zone.Label(m.Time.Time)
+	day, label := t.zone.Format(m.Time.Time, timefmt.Date), t.zone.Label(m.Time.Time)+t.zoneDoubt
 	switch {
 	case !summary.HasDate(m.Time):
 		return

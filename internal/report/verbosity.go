@@ -13,15 +13,13 @@ import (
 // This file has the parts of --quiet and --verbose that several commands share, and those of timeline and state.
 
 func newTextReport(r *diagnosis.Result, o TextOptions) *textReport {
-	t := &textReport{termWriter: newTermWriter(o), r: r, o: o, cite: summary.NewCiter(r)}
-	t.zoneLabel = summary.ZoneLabel(r)
-	return t
+	return &textReport{termWriter: newTermWriter(o), r: r, o: o, cite: summary.NewCiter(r)}
 }
 
 // quietHeadline writes a headline and its status line as one line.
 func (tw *termWriter) quietHeadline(m summary.Status, head, status string) {
 	if status != "" {
-		head += " (" + tw.withZone(status) + ")"
+		head += " (" + status + ")"
 	}
 	tw.proseWidth = tw.width
 	tw.wrapped(statusSymbols[m], head, statusSymbols[m].style)
@@ -39,7 +37,6 @@ func (t *textReport) flushWithSources(w io.Writer) error {
 func Sources(w io.Writer, r *diagnosis.Result, o TextOptions) error {
 	t := newTextReport(r, o)
 	t.started = true
-	t.zoneLabel = "" // the output above names it
 	t.writeSourcesSection()
 	return t.flush(w, o)
 }
@@ -86,7 +83,6 @@ func StateHeadline(w io.Writer, states []diagnosis.State, o TextOptions) error {
 func StateDetails(w io.Writer, states []diagnosis.State, r *diagnosis.Result, o TextOptions) error {
 	t := newTextReport(r, o)
 	t.started = true
-	t.zoneLabel = "" // the output above names it
 	for i := range states {
 		s := &states[i]
 		t.heading(textutil.Escape(s.Node), "")

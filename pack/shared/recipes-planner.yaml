@@ -182,7 +182,7 @@ recipes:
   - id: recipe-scheduled-job # the plan of an incident that recurs at a fixed interval
     title: Stop a scheduled job from causing an outage
     steps:
-      - investigate: Find the scheduled job that runs every {every|few hours}, last at {last|the start of the outage} UTC.
+      - investigate: Find the scheduled job that runs every {every|few hours}, last at {last|the start of the outage}.
         command: systemctl list-timers --all
         run-on: '{place|the affected host}'
         expect: >-

@@ -28,6 +28,9 @@ const (
 	DateMilli  = Date + " " + Milli
 )
 
+// Assumed follows the name of a zone if no log states the one that its times are in.
+const Assumed = " (assumed)"
+
 const day = 24 * time.Hour
 
 // HasDate reports whether t has a real date. Some logs only count seconds since midnight or since startup, and their

@@ -43,7 +43,7 @@ func Parse(s string, zone timefmt.Zone) (Spec, error) {
 		return Spec{}, nil
 	}
 
-	s, zone = cutZone(strings.TrimPrefix(s, "≥"), zone)
+	s, zone = cutZone(strings.TrimSuffix(strings.TrimPrefix(s, "≥"), timefmt.Assumed), zone)
 	if uptime, err := time.ParseDuration(s); err == nil && s[0] == '+' {
 		return At(time.Unix(0, 0).UTC().Add(uptime)), nil
 	}

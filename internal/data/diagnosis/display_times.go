@@ -24,8 +24,25 @@ func (r *Result) In(zone timefmt.Zone) *Result {
 
 // AssumesZone reports whether some times are in UTC only by assumption.
 func (r *Result) AssumesZone() bool {
-	isAssumed := func(s Stream) bool { return s.Records > 0 && timefmt.HasDate(s.First) && !s.Zoned }
-	return slices.ContainsFunc(r.Sources, func(s Source) bool { return slices.ContainsFunc(s.Streams, isAssumed) })
+	return slices.ContainsFunc(r.Nodes, func(n Node) bool { return n.ZoneBasis == AssumedZone })
+}
+
+// AssumesZoneOf reports whether the times of d are in UTC only by assumption, because no log that it quotes states a
+// zone or is aligned with one that does. If d is nil or quotes no dated log, the logs of all nodes count.
+func AssumesZoneOf(d *Diagnosis, nodes []Node) bool {
+	var all, quoted []ZoneBasis
+	for _, n := range nodes {
+		all = append(all, n.ZoneBasis)
+		isQuoted := d != nil && slices.ContainsFunc(d.Evidence, func(e Evidence) bool { return e.Node == n.Name })
+		if isQuoted && n.ZoneBasis != NoZone {
+			quoted = append(quoted, n.ZoneBasis)
+		}
+	}
+
+	if len(quoted) == 0 {
+		quoted = all
+	}
+	return slices.Contains(quoted, AssumedZone) && !slices.Contains(quoted, StatedZone)
 }
 
 // inZoneOf returns a copy of v, which describes r, whose sentences have their times in the zone of r.

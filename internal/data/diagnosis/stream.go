@@ -33,6 +33,9 @@ type Stream struct {
 	Dump        DumpEnds    `json:"-"`
 	Device      Device      `json:"-"`
 
+	ZoneBasis ZoneBasis    `json:"-"`
+	Prefix    *PrefixClock `json:"prefix,omitempty"` // set if its records have a journal's prefix that names no zone
+
 	// These are set if its timestamps count from the start of a process.
 	UndatedRun *Run `json:"-"`                 // at its first line
 	LastRun    Run  `json:"last_run,omitzero"` // at its last line, if the start is known
@@ -46,6 +49,16 @@ func (s *Stream) RecordSpan() (first, last time.Time) {
 	}
 	return time.UnixMilli(s.Fingerprint.Head[0].Time).UTC(), time.UnixMilli(s.Fingerprint.End.Time).UTC()
 }
+
+// A ZoneBasis says why some times are taken to be in UTC.
+type ZoneBasis int
+
+// The bases, in an order in which the greatest holds for several streams together.
+const (
+	NoZone      ZoneBasis = iota // the times have no date
+	StatedZone                   // a wrapper, the records or the user state a zone, from which they were converted
+	AssumedZone                  // they may be local; the Z in the JSON of OpenZiti's Go programs states nothing
+)
 
 // DumpEnds holds the parts of crash dumps at the ends of a stream.
 type DumpEnds struct {

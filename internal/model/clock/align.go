@@ -85,7 +85,9 @@ func Align(logs []*Log, witnesses Witnesses, traffic []*Traffic) {
 		}
 
 		rebaseOnMajorityClock(component)
+		isUTC := len(component) > 1 && slices.ContainsFunc(component, (*Log).showsUTC)
 		for _, log := range component {
+			log.alignsWithUTC = isUTC
 			if log.Offset > -time.Second && log.Offset < time.Second {
 				log.Offset = 0
 			} else if IsTimeZone(log.Offset) && distanceFromTimeZone(log.Offset) < time.Second {

@@ -24,6 +24,8 @@ type Log struct {
 	IsUnplaced bool
 
 	dialPairs int // number of circuits and links that support Offset
+
+	alignsWithUTC bool // shared events tie it to a log that states its zone
 }
 
 // Witnesses holds, for each log, the other logs that it is compared with.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/streams"
 )
 
@@ -21,6 +22,40 @@ func IsTimeZone(offset time.Duration) bool {
 // IsZoned reports whether the node's timestamps are known to be UTC.
 func (log *Log) IsZoned() bool {
 	return !slices.ContainsFunc(log.Pieces(), func(p *streams.Piece) bool { return p.Records > 0 && !p.Zoned })
+}
+
+// ZoneBasis says why the log's times are taken to be in UTC, once they are on the common clock.
+func (log *Log) ZoneBasis() diagnosis.ZoneBasis {
+	if log.alignsWithUTC {
+		return diagnosis.StatedZone
+	}
+	if own := log.ownZoneBasis(); own != diagnosis.NoZone || !log.isDated() {
+		return own
+	}
+	return diagnosis.AssumedZone // it has the dates of a log that states no zone
+}
+
+func (log *Log) ownZoneBasis() (basis diagnosis.ZoneBasis) {
+	for _, p := range log.Pieces() {
+		basis = max(basis, p.ZoneBasis)
+	}
+	return basis
+}
+
+// showsUTC reports whether the log states its zone, and agrees with the common clock about the hour.
+func (log *Log) showsUTC() bool {
+	return log.ownZoneBasis() == diagnosis.StatedZone && log.Offset.Abs() < ZoneStep/2
+}
+
+// HostAhead returns how far the clock of the log's host is ahead of the common one at t, in whole zones. That is known
+// only from the prefixes of a journal that names no zone.
+func (log *Log) HostAhead(t time.Time) (ahead time.Duration, known bool) {
+	for _, p := range log.Pieces() {
+		if p.Prefix != nil && (!known || !p.First.After(t.Add(log.Offset))) {
+			ahead, known = log.Offset.Round(ZoneStep)-p.Prefix.ShiftAt(t.Add(log.Offset)), true
+		}
+	}
+	return ahead, known
 }
 
 // distanceFromTimeZone returns how far offset is from the nearest multiple of 15 minutes.

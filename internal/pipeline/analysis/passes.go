@@ -133,7 +133,7 @@ func (a *Analyzer) rangeDependsOnLogs() bool {
 	return !a.Since.IsAbsolute() || a.Until != (timespec.Spec{})
 }
 
-// completeCalendar adds to c the dates that some streams show and others lacked, and reports whether there are any.
+// completeCalendar adds to c what some lines show of the times that others lacked, and reports whether there are any.
 func completeCalendar(c *parser.Calendar, sources []diagnosis.Source) bool {
 	if c == nil {
 		return false
@@ -148,7 +148,11 @@ func completeCalendar(c *parser.Calendar, sources []diagnosis.Source) bool {
 		c.LearnStart(key.Source, key.Stream, start)
 	}
 
-	return !year.IsZero() || len(starts) > 0
+	hasShifts := false
+	for i := range sources {
+		hasShifts = c.LearnPrefixClocks(&sources[i]) || hasShifts
+	}
+	return !year.IsZero() || len(starts) > 0 || hasShifts
 }
 
 // statedYear returns a time from a line that shows its year, if another year was assumed for some stream before that

@@ -351,8 +351,8 @@ func requestedSpan(r *diagnosis.Result) (from, to diagnosis.Time, clipped bool) 
 	return from, to, clipped
 }
 
-// logSpan formats the time span of the logs within --since and --until to the minute, or returns "" if the logs have no
-// dates.
+// logSpan formats the time span of the logs within --since and --until to the minute, with its zone. It returns ""
+// if the logs have no dates.
 func (c Clock) logSpan(r *diagnosis.Result) string {
 	from, to, _ := requestedSpan(r)
 	if from.IsZero() {
@@ -360,10 +360,10 @@ func (c Clock) logSpan(r *diagnosis.Result) string {
 	}
 
 	first, last := c.DayAndMinute(from), c.DayAndMinute(to)
-	if first == last {
-		return first
+	if first != last {
+		first += " to " + strings.TrimPrefix(last, c.Date(from)+" ")
 	}
-	return first + " to " + strings.TrimPrefix(last, c.Date(from)+" ")
+	return join(" ", first, ZoneLabel(r))
 }
 
 // Timestamp formats t to the second, with its date if it has one.
@@ -410,5 +410,5 @@ func LogRange(r *diagnosis.Result) string {
 	if begin.IsZero() {
 		return ""
 	}
-	return r.Zone.Range(begin, end)
+	return r.Zone.Range(begin, end) + ZoneDoubt(r, nil)
 }

@@ -15,7 +15,9 @@ type Section struct {
 	Title string
 	Label string // names one item, in layouts without headings
 	Items []Item
-	Note  string // a sentence that follows the items
+
+	Preface string // what the reader must know before the first item
+	Note    string // a sentence that follows the items
 }
 
 // Kind says what the items of a section are, which determines their layout.
@@ -87,7 +89,8 @@ func Confirmation(d *diagnosis.Diagnosis) []Section {
 // StepList returns a section for steps, if there are any.
 func StepList(title string, steps []diagnosis.Step) []Section {
 	return nonEmpty(Section{
-		Kind: KindSteps, Title: title, Label: "Step", Items: StepItems(steps), Note: Assumption(steps),
+		Kind: KindSteps, Title: title, Label: "Step", Items: StepItems(steps),
+		Preface: Assumption(steps), Note: CommandNote(steps),
 	})
 }
 

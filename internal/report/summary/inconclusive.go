@@ -33,10 +33,10 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 		a.Subtitle = join(" · ", strings.ToLower(excerptHeadline(r)), describeNodes(r), a.Clock.logSpan(r))
 		if about.Finding.Unmatched {
 			a.Subtitle = join(" · ", "unrecognized error", nodesUnlessIn(about.Headline, about.Finding),
-				a.Clock.When(about.Finding))
+				WhenInZone(r, a.Clock, about.Finding))
 		}
 		if about.Finding.Interpreted {
-			a.Subtitle = "too few lines to confirm or rule out a problem"
+			a.Subtitle = WithZone("too few lines to confirm or rule out a problem", ZoneLabel(r))
 		}
 		a.Finding = about.Finding
 		a.Explanation = about.Explanation

@@ -2,6 +2,7 @@ package summary
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"zlog/internal/base/textutil"
@@ -26,26 +27,13 @@ func MissingData(r *diagnosis.Result) []Section {
 
 // timeZoneNote explains how ambiguous timestamps were interpreted. It returns "" if there are none.
 func timeZoneNote(r *diagnosis.Result) string {
-	local, undated := false, false
-	for i := range r.Sources {
-		s := &r.Sources[i]
-		if s.First.IsZero() {
-			continue
-		}
-		undated = undated || !HasDate(s.First)
-		if s.Zoned {
-			continue
-		}
-		switch s.Wrapper { // these wrappers record the time zone
-		case "journald-json", "journald-export", "docker-json", "cri", "syslog-5424", "journald-iso":
-			continue
-		}
-		local = local || s.Format == "pfxlog-json" || s.Format == "pfxlog-text"
-	}
+	undated := slices.ContainsFunc(r.Sources, func(s diagnosis.Source) bool {
+		return !s.First.IsZero() && !HasDate(s.First)
+	})
 
 	note := ""
-	if local {
-		note = "OpenZiti logs local time with a Z suffix. UTC is assumed; use --zone to override."
+	if r.AssumesZone() {
+		note = "OpenZiti logs local time with a Z suffix. If a log is not in UTC, name its zone with --zone."
 	}
 	if undated {
 		note += " Timestamps without a date count from midnight or from process start."

@@ -39,7 +39,7 @@ func OneStep(steps []diagnosis.Step, number string) []Section {
 		shown = append(shown, FirstStep(steps[last.Index:])...)
 	}
 
-	own.Note = Assumption(shown)
+	own.Preface, own.Note = Assumption(shown), CommandNote(shown)
 	if last.Position.Label() == number && last.next == "" && last.resumesAt != "" {
 		own.Note = join(" ", last.wayBack(), own.Note)
 	}

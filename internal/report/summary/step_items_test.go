@@ -36,12 +36,12 @@ func TestStepItems_LetterAlternatives(t *testing.T) {
 	}
 }
 
-func TestAssumption_ExplainsNsenterOnce(t *testing.T) {
+func TestCommandNote_ExplainsNsenterOnce(t *testing.T) {
 	entered, direct := diagnosis.Step{Command: "sudo nsenter -m ziti agent list"}, diagnosis.Step{Command: "ziti agent list"}
-	if got := Assumption([]diagnosis.Step{entered, entered}); strings.Count(got, "private /tmp") != 1 {
+	if got := CommandNote([]diagnosis.Step{entered, entered}); strings.Count(got, "private /tmp") != 1 {
 		t.Errorf("got %q, want one explanation", got)
 	}
-	if got := Assumption([]diagnosis.Step{direct}); got != "" {
+	if got := CommandNote([]diagnosis.Step{direct}); got != "" {
 		t.Errorf("got %q, want no note", got)
 	}
 }

@@ -78,7 +78,7 @@ func (c *Cluster) summarize(r *diagnosis.Result, zone timefmt.Zone) {
 	c.texts = map[timefmt.Zone]clusterText{}
 	for _, zoned := range slices.Compact([]*diagnosis.Result{r, r.In(zone)}) {
 		headline, status := headlineAndStatus(zoned)
-		c.texts[zoned.Zone] = clusterText{headline, timefmt.WithLabel(status, summary.ZoneLabel(zoned))}
+		c.texts[zoned.Zone] = clusterText{headline, status}
 	}
 	if d := answer.Finding; d != nil {
 		c.RootCause = d.ID

@@ -34,6 +34,7 @@ func detectInstallations(
 	adapter.detectWindows(found)
 	adapter.detectFromCollection(files)
 	adapter.detectFromOtherLogs(texts, setupTexts(whole))
+	adapter.assumeLikeMembers(possible, whole.History)
 	adapter.assumeContainers(possible)
 	adapter.applyGiven(whole.History)
 
@@ -233,6 +234,35 @@ func (a *stepAdapter) detectFromOtherLogs(texts map[string][]string, setup []str
 	for _, n := range a.nodes {
 		if n.Kind == diagnosis.Controller && a.installations[n.Name].ID() == "" {
 			a.installations[n.Name] = a.controllers
+		}
+	}
+}
+
+// assumeLikeMembers gives a controller whose log shows no installation the one that the other members of its cluster
+// show, if they agree. Routers and tunnelers are too often installed in different ways for that.
+func (a *stepAdapter) assumeLikeMembers(possible possibleTypes, history *history.History) {
+	for _, part := range history.Parts() {
+		var unknown []string
+		var shown []rules.DetectedInstallation
+		for _, member := range part.Now().Members {
+			if in := a.installations[member.Name]; in.ID() != "" {
+				shown = append(shown, in)
+			} else if member.HasLog {
+				unknown = append(unknown, member.Name)
+			}
+		}
+
+		differs := func(in rules.DetectedInstallation) bool { return in.Name() != shown[0].Name() }
+		if len(shown) == 0 || slices.ContainsFunc(shown, differs) {
+			continue
+		}
+
+		in := shown[0].WithoutProgramName()
+		in.Assumed, in.Collected = true, false
+		for _, name := range unknown {
+			if possible.allow(name, in) {
+				a.installations[name] = in
+			}
 		}
 	}
 }

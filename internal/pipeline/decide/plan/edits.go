@@ -86,9 +86,11 @@ func edits() []edit {
 		{(*draft).warnInAllRecipes, pages},   // a page gives no recipe a heading
 		{(*draft).includeProcedures, plans},
 		{(*draft).completePointers, adapted &^ asParts},
+		{(*draft).markPackaged, asRule},
 		{(*draft).passGivenInstallation, pages},
 		{(*draft).hideNeedlessChecks, analyzed},
 		{(*draft).useOtherTools, adapted &^ asParts},
+		{(*draft).useHostTimes, analyzed},
 		{(*draft).includeLiteralReading, analyzed}, // that plan is complete already
 		{(*draft).referToRepeatedScripts, plans},
 	}

@@ -111,7 +111,7 @@ func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 		if home.ID() == "" {
 			st = a.assumePackage(st, version)
 		}
-		noteTarget(&st, original, home)
+		a.noteTarget(&st, original, home)
 
 		isSame := func(o diagnosis.Step) bool { return o.Command == st.Command && o.Case == st.Case }
 		duplicate := original.Command != st.Command && st.Command != "" && slices.ContainsFunc(all, isSame)
@@ -123,12 +123,24 @@ func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 }
 
 // noteTarget records in an adapted step which node it acts on, and whether its command rests on an assumption.
-func noteTarget(st *diagnosis.Step, original diagnosis.Step, home rules.DetectedInstallation) {
+func (a *stepAdapter) noteTarget(st *diagnosis.Step, original diagnosis.Step, home rules.DetectedInstallation) {
 	if len(st.RunOn.Hosts) < 2 {
 		st.Target = home.Node
 	}
-	if home.Assumed && st.Command != original.Command {
-		st.AssumesInstallation = home.ID()
+	isPackage := home.ID() == rules.PackageInstallation
+	if st.Command != original.Command || isPackage && a.detector.PresumesPackage(st.Command) {
+		noteAssumption(st, home)
+	}
+}
+
+// noteAssumption records that the command of a step is for an installation, if that is only assumed.
+func noteAssumption(st *diagnosis.Step, in rules.DetectedInstallation) {
+	switch {
+	case !in.Assumed:
+	case in.ID() == rules.PackageInstallation:
+		st.AssumesPackage = true
+	default:
+		st.AssumesInstallation = in.ID()
 	}
 }
 
@@ -156,6 +168,14 @@ func (a *stepAdapter) assumePackage(st diagnosis.Step, version string) diagnosis
 	st.Command = cmp.Or(command, st.Command)
 	st.AssumesPackage = true
 	return st
+}
+
+// markPackaged marks the steps whose commands, as written, presume the Linux package.
+func (d *draft) markPackaged() {
+	for i := range d.Remediation {
+		st := &d.Remediation[i]
+		st.AssumesPackage = !st.OpenPlatform && d.adapter.detector.PresumesPackage(st.Command)
+	}
 }
 
 // hasAgentOfUnknownInstallation reports whether a step calls the agent of a node whose installation is unknown. That
@@ -234,7 +254,11 @@ func (a *stepAdapter) targetInstallation(
 	case len(meant) == 1:
 		return a.installations[meant[0].Name], meant[0].Version
 	case kind != "" && a.haveOneInstallation(sameKind):
-		return a.installations[sameKind[0].Name].WithoutProgramName(), sameKind[0].Version
+		in := a.installations[sameKind[0].Name].WithoutProgramName()
+		for _, n := range sameKind {
+			in.Assumed = in.Assumed || a.installations[n.Name].Assumed
+		}
+		return in, sameKind[0].Version
 	case isOnlyWindows && a.detector.IsLocal(on.Place) && runsOnDesktop:
 		return a.installations[a.nodes[0].Name], "" // the reader's own shell is probably that of the only log
 	case needsServer && a.given.All.IsDesktop():

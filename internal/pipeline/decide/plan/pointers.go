@@ -54,9 +54,7 @@ func (a *stepAdapter) completePointer(st *diagnosis.Step, target recipeTarget, a
 	if st.AssumesPackage {
 		known.Installation, _ = a.detector.ByID(rules.PackageInstallation)
 	}
-	if known.Installation.Assumed {
-		st.AssumesInstallation = known.Installation.ID()
-	}
+	noteAssumption(st, known.Installation)
 
 	a.set.CompletePointer(st, known)
 }

@@ -1,0 +1,56 @@
+package plan
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/base/timefmt"
+	"zlog/internal/data/diagnosis"
+)
+
+var (
+	// sudo journalctl -S '2026-11-22 19:04 UTC' -U '2026-11-22 19:11 UTC'
+	journalCall = textutil.LazyRegexp(`\bjournalctl (?:\\\n|[^;|&\n])*`)
+	journalTime = textutil.LazyRegexp(`\d{4}-\d\d-\d\d \d\d:\d\d UTC`)
+)
+
+// useHostTimes removes "UTC" from the times that are passed to journalctl, unless a log states their zone. journalctl
+// then reads them in the zone of its host, which is the one in which the host logs. Docker and kubectl keep UTC, which
+// is the default in a container.
+func (d *draft) useHostTimes() {
+	if !diagnosis.AssumesZoneOf(&d.Diagnosis, d.nodes) {
+		return
+	}
+
+	for i := range d.Remediation {
+		st := &d.Remediation[i]
+		if !strings.Contains(st.Command, " UTC") {
+			continue
+		}
+		st.Command = journalCall().ReplaceAllStringFunc(st.Command, func(call string) string {
+			return journalTime().ReplaceAllStringFunc(call, d.hostTime)
+		})
+	}
+}
+
+// hostTime rewrites a time from event.JournalTime as the prefixes of the journals show it, if they all agree.
+func (d *draft) hostTime(labeled string) string {
+	plain := strings.TrimSuffix(labeled, " UTC")
+	t, err := time.Parse(timefmt.DateMinute, plain)
+	if err != nil || d.history == nil {
+		return plain
+	}
+
+	var all []time.Duration
+	for _, n := range d.history.Nodes {
+		if ahead, known := n.HostAhead(t); known && !slices.Contains(all, ahead) {
+			all = append(all, ahead)
+		}
+	}
+	if len(all) != 1 {
+		return plain
+	}
+	return timefmt.UTC.Format(t.Add(all[0]), timefmt.DateMinute)
+}
