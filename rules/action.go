@@ -257,12 +257,6 @@ func (s *Set) addActionTexts(st *diagnosis.Step) {
 	}
 }
 
-// setScript fills in the script of a step and sets its command.
-func (s *Set) setScript(st *diagnosis.Step, script string, value fill.ValueFunc) {
-	st.Script = fill.Command(script, value)
-	st.Command = s.DefaultCommand(st.Script)
-}
-
 // checkCalls reports the calls in a script that name no action or have the wrong arguments.
 func (c *checker) checkCalls(p position, id, script string) {
 	if !strings.Contains(script, "@") {

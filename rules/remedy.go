@@ -84,7 +84,7 @@ func (s *Set) prepareUnfilledSteps(out []diagnosis.Step) []diagnosis.Step {
 		}
 		place, manner := fill.SplitRunOn(st.Machine)
 		st.SetRunOn(diagnosis.RunOn{Place: stripFallbacks(place), Manner: stripFallbacks(manner)})
-		s.setScript(st, st.Command, noValues)
+		s.FillCommand(st, st.Command, noValues, &LineContext{})
 	}
 	return out
 }
@@ -309,7 +309,7 @@ func (l *LineContext) fillSteps(unfilled []diagnosis.Step, value fill.ValueFunc)
 		st.Summary = fill.Prose(st.Summary, inSummary)
 		st.Risk = fill.Prose(st.Risk, inSummary)
 
-		l.set.setScript(st, st.Command, value)
+		l.set.FillCommand(st, st.Command, value, l)
 		l.set.clearImpactOfOtherProgram(st)
 		st.Arguments = fillArguments(st.Arguments, value)
 		st.RecipeArguments = fillArguments(st.RecipeArguments, value)

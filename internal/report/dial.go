@@ -145,7 +145,8 @@ func (t *textReport) dialHeadline(d *diagnosis.Dial) string {
 	case d.Status == diagnosis.NoDials, d.Why == dialreason.NotCaught:
 		return "The logs show no dials " + subject
 	case d.Offline != "":
-		return d.Offline + " has gone offline since the last dial to service " + d.Service
+		return diagnosis.CapitalizeRole(t.mention(d.Offline)) + " has gone offline since the last dial to service " +
+			d.Service
 	case d.Status == diagnosis.DialsOutdated:
 		return "No dial " + subject + " since " + t.dialTime(d.LastAttempt)
 	case d.Status == diagnosis.DialsAtRisk:
@@ -157,7 +158,8 @@ func (t *textReport) dialHeadline(d *diagnosis.Dial) string {
 	case d.Status == diagnosis.DialsRecovered:
 		return "Dials " + subject + " have recovered"
 	case d.Status == diagnosis.DialsBlocked && d.Step == dialstep.ClientLogin:
-		return d.Blocked + " is not authenticated, so it cannot dial service " + d.Service
+		return diagnosis.CapitalizeRole(t.mention(d.Blocked)) + " is not authenticated, so it cannot dial service " +
+			d.Service
 	case d.Status == diagnosis.DialsUnconfirmed:
 		return strings.TrimSpace("The last dial " + subject + " failed " + dialFailureLocations[d.Step])
 	case finding != nil:
@@ -357,12 +359,15 @@ func DialedServices(w io.Writer, services []diagnosis.DialSummary, r *diagnosis.
 	return t.flushWithSources(w)
 }
 
+// mention returns what a sentence calls a node.
+func (t *textReport) mention(node string) string { return diagnosis.InSentence(t.r.Nodes, node) }
+
 // dialRow says how a service is, for the list of services.
 func (t *textReport) dialRow(s *diagnosis.DialSummary) string {
 	counts := t.dialCounts(s)
 	switch {
 	case s.Offline != "":
-		return "not dialed since " + s.Offline + " went offline; last dial " + t.dialTime(s.LastAttempt)
+		return "not dialed since " + t.mention(s.Offline) + " went offline; last dial " + t.dialTime(s.LastAttempt)
 	case s.Outdated:
 		return "not dialed since an outage began; last dial " + t.dialTime(s.LastAttempt)
 	case s.Resolved:
@@ -370,9 +375,9 @@ func (t *textReport) dialRow(s *diagnosis.DialSummary) string {
 	case s.IncidentFailures > 0:
 		return strings.TrimSuffix(counts+", "+dialFailureLocations[s.Step], ", ")
 	case s.Blocked != "" && s.Step == dialstep.Intercept:
-		counts += "; " + s.Blocked + " has no access to it"
+		counts += "; " + t.mention(s.Blocked) + " has no access to it"
 	case s.Blocked != "":
-		counts += "; " + s.Blocked + " is not authenticated"
+		counts += "; " + t.mention(s.Blocked) + " is not authenticated"
 	case s.Status == diagnosis.DialsAtRisk:
 		counts = textutil.Count(s.Dials-s.Failed, "dial", "dials") + " succeeded, but an outage may affect others"
 	case s.Status == diagnosis.DialsRecovered:

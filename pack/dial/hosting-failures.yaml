@@ -718,7 +718,7 @@ diagnoses:
     cause: Without an API session, a tunneler cannot host any service.
     remedy:
       - check: Check whether the identity exists and is enabled.
-        command: ziti edge list identities 'name="{dial.host|the name}"' -j
+        command: ziti edge list identities 'name="{dial.host|the name of the identity}"' -j
         expect: one identity, with `disabled` false. An empty list means that it was deleted.
       - case: it is disabled and should have access
         repair: Wait until its `disabledUntil` time, or enable it.
@@ -726,7 +726,7 @@ diagnoses:
         risky: true
       - case: it was deleted by mistake
         repair: Create it again, with a token to enroll the tunneler.
-        command: ziti edge create identity {dial.host|the name} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
+        command: ziti edge create identity {dial.host|the name of the identity} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
         risky: true
       - case: it was deleted by mistake
         recipe: recipe-replace-identity

@@ -43,6 +43,7 @@ signatures:
       connection-type: {text: edge-router}
       state: [{field: msg, regex: ' removed$', text: removed}, {field: msg, regex: ' connected$', text: up}, {text: down}]
       remote: {field: msg, regex: '\] router (.+) \w+$'}
+      own-identity: {field: msg, regex: '^ztx\[(.+?)\] router '}
     harmless-note: This is expected when a router restarts.
     meaning: The tunneler can dial and host services through this edge router only while they are connected.
     samples:

@@ -19,6 +19,12 @@ line-values: # values such as {host} that are parsed from the line, for use in r
     ziti fabric inspect, nc, ping, getent, nslookup, openssl, curl, ls, ss, ip, df, findmnt, namei, fuser, grep, head, tail, sort, wc, jq, ziti edge list, ziti fabric list, ziti edge policy-advisor,
     timedatectl, ziti agent cluster list, ziti agent list, kubectl get, kubectl describe, kubectl logs, dmesg, pgrep,
     command -v, docker compose ps, sha256sum, printenv, mtr, ziti fabric validate]
+  lookups: # how to find a name that a command needs, if the logs have only that of a file or a host
+    identity: >-
+      The logs do not name the identity. Find its name in `ziti edge list identities 'limit none'`, where `-j` adds the
+      hostname of each.
+    router: The logs do not name the router. Find its name in `ziti edge list edge-routers 'limit none'`.
+    member: The logs do not show the ID of the member. Find it in `ziti agent cluster list`.
   ignore: # the client's end of a connection is never the address to test
     - '\b(?:client_)?src_addr\[[^\]]*\]'
   patterns:

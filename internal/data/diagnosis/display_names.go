@@ -125,24 +125,33 @@ func (r *Result) betterNames(n *Node) []string {
 
 	var names []string
 	switch {
-	case n.DisplayName != "": // from a saved report
+	case n.DisplayName == n.Name: // it has been renamed already
+	case n.Unnamed:
+		names = append([]string{n.DisplayName, r.onlyHost(n)}, r.fileNames(n)...)
+	case n.DisplayName != "": // the name of its identity, or from a saved report
 		names = []string{n.DisplayName}
 	case base == n.ID && n.Address != "": // a member of a cluster, whose ID the operator sees in its list
 	case base == n.ID && slices.Contains(certificateNames, base):
-		names = []string{r.onlyHost(n), ShortName(stem), theController}
+		names = []string{r.onlyHost(n), r.nameFromFile(n, stem), theController}
 		if r.sharesFirstSource(n) || slices.Contains(toolNames, stem) || genericStem().MatchString(stem) {
 			names[1] = ""
 		}
-	case slices.Contains(toolNames, n.Name) && n.Name == stem:
-		names = []string{r.onlyHost(n), file}
 	case isQualified && qualifier == file+")" && stockName().MatchString(base):
-		names = []string{ShortName(stem)}
+		names = []string{r.nameFromFile(n, stem)}
 	case isQualified:
 		names = []string{ShortName(base) + " (" + qualifier}
 	case n.Name != n.ID || n.HasDefaultID():
 		names = []string{ShortName(n.Name)}
 	}
 	return generic.Filter(names, func(name string) bool { return name != "" && name != n.Name })
+}
+
+// nameFromFile returns the stem of the file of n if that says what n is, and otherwise the file.
+func (r *Result) nameFromFile(n *Node, stem string) string {
+	if stem == "" || SaysRole(stem, n.Kind) {
+		return ShortName(stem)
+	}
+	return r.fileNames(n)[0]
 }
 
 // onlyHost returns the deployment, Compose service or host that the sources of n name, or "" unless there is one.

@@ -28,13 +28,13 @@ func TestDisplayNames(t *testing.T) {
 		{"the name is taken", nodes{loggedIn(pod, "", "a.log"), loggedIn("edge", "", "b.log")}, nil},
 		{"a container", nodes{loggedIn("ziti-ziti-router-1", "", "-")}, names{"ziti-ziti-router-1": "ziti-router"}},
 		{"a chosen name", nodes{loggedIn("ziti-router-1", "", "a.log")}, nil},
-		{"namesakes", nodes{loggedIn("ziti-router-1 (shop.log)", "", "shop.log")}, names{"ziti-router-1 (shop.log)": "shop"}},
-		{"a certificate's name", nodes{loggedIn("client", "client", "logs/hub.log")}, names{"client": "hub"}},
+		{"namesakes", nodes{loggedIn("ziti-router-1 (er2.log)", "", "er2.log")}, names{"ziti-router-1 (er2.log)": "er2"}},
+		{"a certificate's name", nodes{loggedIn("client", "client", "logs/ctrl.log")}, names{"client": "ctrl"}},
 		{"a misleading file", nodes{loggedIn("client", "client", "router.log")}, names{"client": "the controller"}},
 		{"without a file", nodes{loggedIn("client", "client", "-")}, names{"client": "the controller"}},
 		{"a client's file", nodes{loggedIn("client", "", "client.log")}, nil},
 		{"a cluster member", nodes{{Name: "client", ID: "client", Address: "tls:a:1280"}}, nil},
-		{"a terminal", nodes{loggedIn("terminal", "", "terminal.txt")}, names{"terminal": "terminal.txt"}},
+		{"a terminal", nodes{unnamed("terminal", "", "terminal.txt")}, names{"terminal": "terminal.txt"}},
 	} {
 		if got := (&diagnosis.Result{Nodes: c.nodes}).DisplayNames(); !maps.Equal(got, c.want) {
 			t.Errorf("%s: got %v, want %v", c.name, got, c.want)

@@ -16,16 +16,19 @@ import (
 var (
 	nameFields = strings.Fields(`Name Node Nodes Place Member Leader Peer Clients Dialer UnreachableFrom Joiner
 		Blocked Offline`)
-	textFields = strings.Fields(`Title Headline SharedTitle Summary Quotation Unquoted Aside Cause Caveat Check
-		Statement Note Names What Why Reason Need Missing Clock Do Machine Hosts Danger Risk Retry Expect Case OwnCase
-		PartsWarning Label`)
+	sentenceFields = strings.Fields(`Title Headline SharedTitle Summary Unquoted Aside Cause Caveat Statement Do Retry`)
+	textFields     = slices.Concat(sentenceFields, strings.Fields(`Quotation Check Note Names What Why Reason Need
+		Missing Clock Machine Hosts Danger Risk Expect Case OwnCase PartsWarning Label`))
 )
 
 // A renamer puts display names in the fields of a value.
 type renamer struct {
-	names     DisplayNames
-	mention   *regexp.Regexp // a quotation, or one of the names
-	keepsKeys bool           // only sentences change
+	names       DisplayNames
+	inSentences DisplayNames      // those names, and the words that redaction has left in their place
+	roles       map[string]string // by display name, if that is a file
+	nodes       map[string]bool   // the names that sentences have for all nodes
+	mention     *regexp.Regexp    // a quotation, or one of the names
+	keepsKeys   bool              // only sentences change
 }
 
 // ForPeople returns r with display names in place of default or accidental ones, and with the times in its
@@ -42,25 +45,26 @@ func (r *Result) ForPeople() *Result {
 func (r *Result) WithDisplayText() *Result { return r.renamed(true) }
 
 // ForPeople returns v, which describes the nodes of r, with their display names and in its zone. It does not modify v.
-func ForPeople[T any](r *Result, v T) T { return rename(r.DisplayNames(), false, inZoneOf(r, v)) }
+func ForPeople[T any](r *Result, v T) T { return rename(r, r.DisplayNames(), false, inZoneOf(r, v)) }
 
 func (r *Result) renamed(keepsKeys bool) *Result {
 	names := r.DisplayNames()
-	out := rename(names, keepsKeys, r)
+	out := rename(r, names, keepsKeys, r)
 	for i := 0; out != r && i < len(r.Nodes); i++ {
 		out.Nodes[i].DisplayName = cmp.Or(names[r.Nodes[i].Name], r.Nodes[i].DisplayName)
 	}
 	return out
 }
 
-func rename[T any](names DisplayNames, keepsKeys bool, v T) T {
+func rename[T any](r *Result, names DisplayNames, keepsKeys bool, v T) T {
 	if len(names) == 0 {
 		return v
 	}
 
+	rn := newRenamer(r, names, keepsKeys)
 	longestFirst := func(a, b string) int { return cmp.Or(len(b)-len(a), strings.Compare(a, b)) }
 	alternatives := []string{`"[^"]*"`, "`[^`]*`"}
-	for _, name := range slices.SortedFunc(maps.Keys(names), longestFirst) {
+	for _, name := range slices.SortedFunc(maps.Keys(rn.inSentences), longestFirst) {
 		alternatives = append(alternatives, regexp.QuoteMeta(name))
 	}
 	mention, err := regexp.Compile(strings.Join(alternatives, "|"))
@@ -68,11 +72,35 @@ func rename[T any](names DisplayNames, keepsKeys bool, v T) T {
 		return v
 	}
 
-	rn := renamer{names, mention, keepsKeys}
+	rn.mention = mention
 	rewriteCopy(reflect.ValueOf(&v).Elem(), "", nil, func(s, field string, _ []reflect.Value) string {
 		return rn.inField(s, field)
 	})
 	return v
+}
+
+func newRenamer(r *Result, names DisplayNames, keepsKeys bool) renamer {
+	rn := renamer{
+		names: names, inSentences: maps.Clone(names), roles: map[string]string{}, nodes: map[string]bool{},
+		keepsKeys: keepsKeys,
+	}
+	for i := range r.Nodes {
+		n := &r.Nodes[i]
+		rn.nodes[n.Name] = true
+		display := names[n.Name]
+		if display == "" {
+			continue
+		}
+
+		if n.isOwnFile(display) {
+			rn.roles[display] = n.role()
+		}
+		if word := string(n.Word); word != "" {
+			rn.inSentences[word] = display
+			rn.nodes[word] = true
+		}
+	}
+	return rn
 }
 
 // An edit returns the new text of a field, given the structs that contain it, outermost first.
@@ -126,63 +154,64 @@ func (rn renamer) inField(s, field string) string {
 	if !isText && (rn.keepsKeys || !slices.Contains(nameFields, field)) {
 		return s
 	}
+	if isText {
+		return rn.inText(s, slices.Contains(sentenceFields, field))
+	}
 	if display, isName := rn.names[s]; isName {
 		return display
-	}
-	if isText {
-		return rn.inText(s)
 	}
 	return strings.Join(generic.Map(strings.Split(s, ", "), rn.names.Of), ", ") // a Moment can have several nodes
 }
 
 var (
-	// A name is no mention of its node inside a longer name or a path, or where a sentence needs the pod or the ID.
-	joinsBefore = textutil.LazyRegexp(`(?:[\w./:=@-]|\b(?:[Pp]od|[Cc]ontainer|ID) )$`)
-	joinsAfter  = textutil.LazyRegexp(`^(?:[\w/@-]|[.:]\w)`)
-
-	// A word such as "client" is a name only where the noun would be capitalized, or would have an article.
-	opensClause = textutil.LazyRegexp(`(?:^|[.;] |\b(?:[Cc]ontroller|[Rr]outer|when|while) )$`)
-	opensObject = textutil.LazyRegexp(`(?:\(|[,:] |\b(?:and|at|by|for|from|of|[Oo]n|reach|to|with) )$`)
-	endsObject  = textutil.LazyRegexp(`^(?:$|[,.:;)]|'s\b| (?:\(|(?:and|are|as|at|for|ha[ds]|is|to|was|were|\w+ed)\b))`)
-
-	endsWithKind = textutil.LazyRegexp(`(?:\b[Tt]he )?\b[Cc]ontroller $`)
+	endsWithController = textutil.LazyRegexp(`(?:\b[Tt]he )?\b[Cc]ontroller $`)
+	// endsWithRole has the groups for an article and a role.
+	endsWithRole = textutil.LazyRegexp(`(?i)\b(?:(the|its) )?((?:(?:edge|hosting|initiating|terminating) )?` +
+		`(?:controller|router|tunneler|client|process|node|member|voter|leader|peer)) $`)
+	// A list that follows its role, or stands in parentheses, has only files.
+	endsInList = textutil.LazyRegexp(
+		`(?:\b(?i:controllers|routers|tunnelers|clients|members|voters) |\()(?:[^\s()]+(?:,| and) )*$`)
 )
 
-// contextBytes is how much text before a name decides whether it is one.
-const contextBytes = 20
-
-// inText replaces the mentions of nodes in some sentences.
-func (rn renamer) inText(s string) string {
+// inText replaces the mentions of nodes in some sentences, or in a part of one.
+func (rn renamer) inText(s string, isSentence bool) string {
 	var out strings.Builder
 	done := 0
 	for _, span := range rn.mention.FindAllStringIndex(s, -1) {
-		name, before, after := s[span[0]:span[1]], s[max(0, span[0]-contextBytes):span[0]], s[span[1]:]
-		display := rn.names[name]
-		if display == "" || !isMention(before, name, after) {
+		found := nameInText{s[max(0, span[0]-contextBytes):span[0]], s[span[0]:span[1]], s[span[1]:], isSentence}
+		display := rn.inSentences[found.name]
+		if display == "" || found.name != s && !found.isMention(rn.isNode) {
 			continue
 		}
 
-		start := span[0]
-		if display == theController { // and not "Controller the controller"
-			start = max(done, start-len(endsWithKind().FindString(before)))
-			if start == 0 || strings.HasSuffix(s[:start], ". ") {
-				display = textutil.Capitalize(display)
-			}
+		words, replaced := rn.phrase(display, s[max(done, span[0]-contextBytes):span[0]], found.before)
+		start := span[0] - replaced
+		opens := start == 0 && isSentence || strings.HasSuffix(s[:start], ". ")
+		if opens && (words != display || display == theController) {
+			words = textutil.Capitalize(words)
 		}
-		out.WriteString(s[done:start] + display)
+		out.WriteString(s[done:start] + words)
 		done = span[1]
 	}
 	return out.String() + s[done:]
 }
 
-// isMention reports whether a name refers to its node, given the text around it.
-func isMention(before, name, after string) bool {
-	if joinsBefore().MatchString(before) || joinsAfter().MatchString(after) {
-		return false
+// phrase returns the words for a display name, and how much of the unchanged text before it they replace: "Router
+// before" becomes "The router in before.txt".
+func (rn renamer) phrase(display, unchanged, before string) (words string, replaced int) {
+	role := rn.roles[display]
+	switch {
+	case display == theController:
+		return display, len(endsWithController().FindString(unchanged))
+	case role == "" || endsInList().MatchString(before):
+		return display, 0
 	}
-	isWord := !strings.ContainsAny(name, " -")
-	if !isWord || opensClause().MatchString(before) {
-		return true
+
+	if found := endsWithRole().FindStringSubmatch(unchanged); found != nil {
+		words = strings.TrimPrefix(writerIn(strings.ToLower(found[2]), display), "the")
+		return cmp.Or(found[1], "the") + words, len(found[0])
 	}
-	return opensObject().MatchString(before) && endsObject().MatchString(after)
+	return writerIn(role, display), 0
 }
+
+func (rn renamer) isNode(name string) bool { return rn.nodes[name] }

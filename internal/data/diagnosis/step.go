@@ -53,6 +53,9 @@ type Step struct {
 	Recommended   bool   `json:"-" clone:"keep"` // Do says that its alternative is the one to choose
 	Retry         string `json:"-" clone:"keep"` // the part of Do that remains if its command cannot compare the logs
 
+	// Lookup says how to find a name that Command lacks, until the plan is complete.
+	Lookup string `json:"-" clone:"drop"`
+
 	Does     CommandKind `json:"-" clone:"keep"` // what its command does
 	Shell    Shell       `json:"-" clone:"keep"` // the shell that runs its command
 	RefersTo string      `json:"-" clone:"keep"` // the ID of the rule or recipe that its command only prints

@@ -53,7 +53,7 @@ func (r *reader) addChange(l *processLog, m *event.Match) {
 		subject := strings.TrimSpace(kind + " " + cmp.Or(m.Capture(capture.Name), c.Service))
 		c.Description = subject + " was " + m.Capture(capture.Did)
 		if m.Capture(capture.NamesClient) != "" {
-			c.Description += " " + cmp.Or(l.client, l.stream, "a tunneler")
+			c.Description += " " + cmp.Or(l.clientName(), l.stream, "a tunneler")
 		}
 		if by := m.Capture(capture.By); by != "" {
 			c.Description += " by " + by

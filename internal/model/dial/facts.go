@@ -271,7 +271,7 @@ func (n *Network) captures(d *Dial) map[string]string {
 	for _, o := range d.failing {
 		switch {
 		case o.loggedBy == dialstep.Client:
-			all[capture.Client] = cmp.Or(all[capture.Client], o.log.client)
+			all[capture.Client] = cmp.Or(all[capture.Client], o.log.clientName())
 			all[capture.Ingress] = cmp.Or(all[capture.Ingress], o.log.onlyRouter())
 		case o.loggedBy == dialstep.Ingress && all[capture.Router] == "":
 			all[capture.Router] = o.log.node.Label()

@@ -17,7 +17,7 @@ func (lines *Lines) Identifiers() (all []*nodes.Identifiers, routerNames invento
 			Node: l.node, Connections: &l.connections,
 			RouterID: l.statedRouterID, Clients: map[string]bool{}, RouterAt: map[nodes.Hop]string{},
 			Identity: l.client, ClientKey: lines.names.Clients.Find(l.clientKey()), EdgeRouter: l.ingress,
-			StatedIdentity: l.statedIdentity, Renewals: l.renewals,
+			Renewals: l.renewals,
 		}
 		for _, o := range l.observations {
 			o.addIdentifiers(ids)

@@ -102,7 +102,7 @@ func (n *Network) failingClient(d *Dial) string {
 	name := ""
 	for _, o := range d.failing {
 		if o.loggedBy == dialstep.Client && o.log.client != "" {
-			return o.log.client
+			return o.log.clientName()
 		}
 		name = cmp.Or(name, o.client, o.peer)
 	}

@@ -27,7 +27,7 @@ type Node struct {
 	clock.Log
 
 	Name      string
-	ZitiName  string // its router or identity name, which OpenZiti's messages and commands use; "" if unknown
+	ZitiName  string // the name of its router, its identity or its identity file, or ""; see StatedName
 	Alias     string // the name of its file or host, if Name is not that
 	RouterID  string // "" unless it is a router whose ID is known
 	Address   string
@@ -47,7 +47,6 @@ type Node struct {
 	// FormerNames are what it was called before other logs showed its ID, or joined its logs.
 	FormerNames []string
 
-	// StatedIdentity is the name that the controller last gave a tunneler. ZitiName may be only that of its file.
 	StatedIdentity string
 
 	Nameless       bool // see diagnosis.Node
@@ -73,7 +72,8 @@ type Node struct {
 	Quiet bool
 
 	newest     *intake.Stream // the first of its last container, if the logs of several were joined
-	fromFile   bool           // no line gave it a name, so it got that of its file
+	given      Name           // Name, without what tells it from its namesakes
+	identities []Name         // see AddIdentity
 	isMisnamed bool           // its host or file is named like a member that it may not be
 	shutdowns  []*event.Match // the Shutdown of each lifetime that has one
 	lineTimes  []time.Time    // in order; cache for SilenceBounds

@@ -53,7 +53,8 @@ func (a *Answer) shortOutageNote(r *diagnosis.Result, o diagnosis.ShortOutage) s
 		failure = join(": ", textutil.PastTense(r.Signatures[i].Title), o.Because)
 	}
 
-	period, nodes := a.Clock.period(o.First, o.Last), textutil.AndAtMost(o.Nodes, 2, "other nodes")
+	period := a.Clock.period(o.First, o.Last)
+	nodes := textutil.AndAtMost(diagnosis.AllInSentence(r.Nodes, o.Nodes), 2, "other nodes")
 	lead := "From"
 	if r.Reason == diagnosis.ProblemFound {
 		lead = "Separately, from"

@@ -25,7 +25,7 @@ func (a *Answer) describeHealthy(r *diagnosis.Result) {
 		a.Headline += " in the requested time range"
 	}
 	if len(r.Stopped) > 0 {
-		a.Headline += ", but " + a.describeStops(r.Stopped)
+		a.Headline += ", but " + a.describeStops(r, r.Stopped)
 	} else if slices.ContainsFunc(r.Limitations, provesMissingLines) {
 		a.Headline += ", but the logs are incomplete"
 	} else if slices.ContainsFunc(r.Limitations, diagnosis.Limitation.IsOfInput) {
@@ -59,11 +59,11 @@ func provesMissingLines(u diagnosis.Limitation) bool {
 }
 
 // describeStops returns a clause about the nodes whose logs end with a shutdown.
-func (a *Answer) describeStops(all []diagnosis.Stop) string {
+func (a *Answer) describeStops(r *diagnosis.Result, all []diagnosis.Stop) string {
 	var names []string
 	var last diagnosis.Time
 	for _, stop := range all {
-		names = append(names, stop.Node)
+		names = append(names, diagnosis.InSentence(r.Nodes, stop.Node))
 		last.Time = event.Later(last.Time, stop.At.Time)
 	}
 	slices.Sort(names)
@@ -80,7 +80,7 @@ func (a *Answer) describeStops(all []diagnosis.Stop) string {
 func (a *Answer) openFailureNotes(r *diagnosis.Result) (out []string) {
 	const minRepeats = 10
 	out = a.unrecoveredNote(r)
-	out = append(out, a.disconnectionNote(r.Disconnected)...)
+	out = append(out, a.disconnectionNote(r)...)
 
 	for _, u := range r.Unrecognized {
 		if u.Count >= minRepeats && !u.First.IsZero() && a.Unrecognized == nil {
@@ -111,18 +111,20 @@ func (a *Answer) unrecoveredNote(r *diagnosis.Result) (out []string) {
 	return out
 }
 
-func (a *Answer) disconnectionNote(all []diagnosis.Disconnection) []string {
+func (a *Answer) disconnectionNote(r *diagnosis.Result) []string {
+	all := r.Disconnected
 	var peers []string
 	for _, d := range all {
-		peers = append(peers, d.Peer)
+		peers = append(peers, diagnosis.InSentence(r.Nodes, d.Peer))
 	}
 
 	switch len(all) {
 	case 0:
 		return nil
 	case 1:
+		who := textutil.AndAtMost(diagnosis.AllInSentence(r.Nodes, all[0].Nodes), 2, "other nodes")
 		return []string{fmt.Sprintf("%s lost the connection to %s at %s, and no reconnect is logged.",
-			textutil.AndAtMost(all[0].Nodes, 2, "other nodes"), all[0].Peer, a.Clock.At(all[0].Since))}
+			diagnosis.CapitalizeRole(who), peers[0], a.Clock.At(all[0].Since))}
 	}
 	return []string{fmt.Sprintf("The connections to %s were lost, and no reconnect is logged.",
 		textutil.AndAtMost(peers, 2, "other nodes"))}

@@ -52,7 +52,7 @@ func limitedImpact(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
 	case len(r.Nodes) == 1 || d.Members != nil:
 		return unseen
 	}
-	return "The problem involves " + textutil.And(d.Nodes) + ". " + unseen
+	return "The problem involves " + textutil.And(diagnosis.AllInSentence(r.Nodes, d.Nodes)) + ". " + unseen
 }
 
 // unseenImpact says on whom the input cannot show an effect, or returns "".

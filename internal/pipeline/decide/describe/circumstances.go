@@ -29,7 +29,9 @@ func describeCircumstances(d *diagnosis.Diagnosis, advice *finding.Advice, c *fi
 			quoteTrigger(d, c, one.Proof, "")
 		}
 		installation := commonInstallation(nodes, place)
-		at := rules.LineContext{Text: one.Line.Text, Installation: installation, Shows: sharedCauses(c)}
+		at := rules.LineContext{
+			Text: one.Line.Text, Installation: installation, Shows: sharedCauses(c), Names: c.KnownAs,
+		}
 		for _, open := range c.Scope.Rules.OpenCauses(text.Causes.Get(), value, at) {
 			addAside(d, open.Cause)
 		}

@@ -49,6 +49,7 @@ func describeFault(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 	installation := commonInstallation(nodes, fault.Place.Names()...)
 	at := rules.LineContext{
 		Inferred: inferredValues(c), Lists: faultLists(c), Installation: installation, Shows: sharedCauses(c),
+		Names: c.KnownAs,
 	}
 	if len(fault.Edges) > 0 {
 		at.Text = edgeToPort(fault.Edges, value("port")).Line.Text

@@ -151,7 +151,7 @@ func onlyDialer(c *finding.Linked) string {
 	if c.Incident == nil || len(c.Incident.Dialers) != 1 {
 		return ""
 	}
-	return strings.Join(provenIdentities(c, c.Incident.Dialers), "")
+	return strings.Join(identitiesOf(c, c.Incident.Dialers), "")
 }
 
 func ownUnit(c *finding.Linked) string {

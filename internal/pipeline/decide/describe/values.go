@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
@@ -99,24 +98,27 @@ func ownConfiguration(c *finding.Linked) string {
 	return ""
 }
 
-// startupLines is how many of a tunneler's first lines are searched for the name of its identity.
-const startupLines = 200
-
 // failingIdentities returns the identities that log the lead of an incident, those that dial first.
 func failingIdentities(c *finding.Linked) []string {
 	observers := c.Incident.Lead().Observers
 	hosts := observers.Without(c.Incident.Dialers)
-	return append(provenIdentities(c, observers.Without(hosts)), provenIdentities(c, hosts)...)
+	return append(identitiesOf(c, observers.Without(hosts)), identitiesOf(c, hosts)...)
 }
 
-// provenIdentities returns the names of the tunnelers in a set that are also those of their identities. A node may be
-// named after its file, so its name counts only if its log has it too.
-func provenIdentities(c *finding.Linked, nodes inventory.Set) []string {
-	return generic.Filter(nodes.OfKind(inventory.Tunneler).Names(), func(name string) bool {
-		return slices.ContainsFunc(c.Scope.History.Texts(name, startupLines), func(text string) bool {
-			return strings.Contains(text, "["+name+"]") || strings.Contains(text, "/"+name+".json")
-		})
-	})
+// identitiesOf returns the tunnelers in a set whose logs say something about their identities, first those with a
+// stated name. The others have only the name of an identity file, so a command asks for theirs.
+func identitiesOf(c *finding.Linked, set inventory.Set) (names []string) {
+	var unstated []string
+	for _, name := range set.OfKind(inventory.Tunneler).Names() {
+		switch n := c.Scope.History.Node(name); {
+		case n == nil:
+		case n.StatedName() != "":
+			names = append(names, n.StatedName())
+		case n.ZitiName != "":
+			unstated = append(unstated, n.Name)
+		}
+	}
+	return append(names, unstated...)
 }
 
 // evidenceContext returns what the evidence of a finding shows, for choosing its steps and filling them in.
@@ -128,7 +130,7 @@ func evidenceContext(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosi
 
 	at := rules.LineContext{
 		Text: text.String(), Inferred: inferredValues(c), Installation: commonInstallation(nodes, c.Nodes...),
-		Shows: sharedCauses(c), Nameless: diagnosis.OnlyNameless(nodes),
+		Shows: sharedCauses(c), Nameless: diagnosis.OnlyNameless(nodes), Names: c.KnownAs,
 	}
 	if len(c.Nodes) == 1 {
 		at.Kind = c.Scope.Node(c.Nodes[0]).Kind

@@ -60,7 +60,7 @@ func (d *draft) onlyClient() string {
 	}
 
 	node := d.Finding.Scope.History.Node(clients[0])
-	if isFileName := node != nil && node.ZitiName == ""; isFileName {
+	if isFileName := node != nil && node.ZitiName == "" && node.StatedName() == ""; isFileName {
 		return ""
 	}
 	return diagnosis.Mention(d.nodes, clients[0])

@@ -91,6 +91,7 @@ func edits() []edit {
 		{(*draft).hideNeedlessChecks, analyzed},
 		{(*draft).useOtherTools, adapted &^ asParts},
 		{(*draft).useHostTimes, analyzed},
+		{(*draft).addLookups, plans},
 		{(*draft).includeLiteralReading, analyzed}, // that plan is complete already
 		{(*draft).referToRepeatedScripts, plans},
 	}

@@ -127,8 +127,9 @@ func (d *draft) takeOwnSteps() {
 		d.replace(procedure(d.Advice.Subject, own.Steps, own.Value, own.At, d.nodes))
 
 		for _, check := range c.Rule.Confirm.Get() {
-			check.Script = fill.Command(check.Command, own.Value)
-			check.Command = d.set.DefaultCommand(check.Script)
+			var filled diagnosis.Step
+			d.set.FillCommand(&filled, check.Command, own.Value, &own.At)
+			check.Script, check.Command = filled.Script, filled.Command
 			check.Expect = fill.Prose(check.Expect, own.Value)
 			d.Confirm = append(d.Confirm, check)
 		}

@@ -33,6 +33,7 @@ func (d *draft) referredSteps(reference diagnosis.Step) []diagnosis.Step {
 	expand := func(installation string) []diagnosis.Step {
 		at := rules.LineContext{
 			Installation: installation, Nameless: diagnosis.OnlyNameless(d.nodes), Shows: d.showsInRecipe,
+			Names: d.Finding.KnownAs,
 		}
 		steps := d.set.ReferredSteps(d.set.Recipe(reference.RefersTo), textutil.SortedKeys(arguments),
 			d.withMemberProperties(arguments), at)
