@@ -93,8 +93,18 @@ func (r *Result) DisplayNames() DisplayNames {
 			}
 		}
 	}
+	isWanted := map[string]bool{} // by a node that has a name
 	for i := range r.Nodes {
-		options[r.Nodes[i].Name] = r.betterNames(&r.Nodes[i])
+		n := &r.Nodes[i]
+		options[n.Name] = r.betterNames(n)
+		for _, option := range options[n.Name] {
+			isWanted[option] = isWanted[option] || !n.Unnamed
+		}
+	}
+	for i := range r.Nodes {
+		if n := &r.Nodes[i]; n.Unnamed { // it can always fall back on its file
+			options[n.Name] = slices.DeleteFunc(options[n.Name], func(option string) bool { return isWanted[option] })
+		}
 	}
 
 	uses := map[string]int{}

@@ -154,6 +154,9 @@ func (rn renamer) inField(s, field string) string {
 	if !isText && (rn.keepsKeys || !slices.Contains(nameFields, field)) {
 		return s
 	}
+	if field == "Machine" { // a step has it after this word
+		return strings.TrimPrefix(rn.inText("on "+s, false), "on ")
+	}
 	if isText {
 		return rn.inText(s, slices.Contains(sentenceFields, field))
 	}

@@ -16,7 +16,8 @@ type OrdinaryWord string
 
 var ordinaryWords = strings.Fields(`log logs journal stdin stdout stderr output error errors debug console terminal cli
 	status events system kernel docker container app application sdk tunnel edge raft cluster leader follower member
-	before after first second last old new other current previous latest final failing working broken full data info`)
+	before after first second last old new other current previous latest final failing working broken full data info
+	pod node server startup messages config another`)
 
 func isOrdinary(name string) bool {
 	return len(name) == 1 || isNumber(name) && len(name) < 3 || slices.Contains(ordinaryWords, strings.ToLower(name))
@@ -28,7 +29,8 @@ const (
 	// verbs follow a subject. They cannot be taken for nouns, unlike presentVerbs.
 	verbs = `is|was|ha[ds]|can|cannot|could|did|does|may|must|will|would|still|also|never|no longer|now|probably|` +
 		`silently|shut|lost|became|began|found|ran|left|sent|took|got|went|kept|keeps|belongs|rejects|refuses|` +
-		`authenticates|connects|reconnects|leads|adds|removes|accepts|receives|appears|shows|stays|[a-z]{2,}[a-df-z]ed`
+		`authenticates|connects|reconnects|leads|adds|removes|accepts|receives|appears|shows|stays|begins|ends|` +
+		`[a-z]{2,}[a-df-z]ed`
 	presentVerbs = `logs|runs|hosts|dials|starts|stops|fails|reports|lists|uses|needs|exits|joins|works|restarts`
 )
 
@@ -36,26 +38,35 @@ var (
 	// A name is no mention of its node inside a longer name or a path, or where a sentence needs a pod, an ID or the
 	// name of something else.
 	joinsBefore = textutil.LazyRegexp(`(?:[\w./:=@-]|\b(?:[Pp]od|[Cc]ontainer|ID|[Ss]ervice|file|[Ss]teps?) )$`)
-	joinsAfter  = textutil.LazyRegexp(`^(?:[\w/@-]|[.:,]\w)`)
+	joinsAfter  = textutil.LazyRegexp(`^(?:[\w/@-]|[.:,]\w| \d\d:\d\d(?: UTC|:))`)
 
 	opensSentence = textutil.LazyRegexp(`(?:^|\. )$`)
 	followsKind   = textutil.LazyRegexp(`(?:\b(?i:controller|router|tunneler)s?|(?:^|\. )(?:Client|Process)s?) $`)
-	opensClause   = textutil.LazyRegexp(`(?:^|[.;:,] |\b(?i:and|but|because|if|once|since|so|that|until|when|` +
-		`whether|while|after|before) )$`)
+	opensClause   = textutil.LazyRegexp(`(?:^|[.;:,] |\b(?i:and|but|because|if|once|since|so|until|when|` +
+		`whether|while|after|before|(?:check|confirm|ensure|means|shows?|so|suggests|sure|verify) that) )$`)
 	startsPredicate = textutil.LazyRegexp(`^(?:'s| (?:` + verbs + `))\b`)
-	startsPresent   = textutil.LazyRegexp(`^ (?:` + presentVerbs + `)\b`)
+	startsPresent   = textutil.LazyRegexp(`^ (?:` + presentVerbs + `|[a-z]+s (?:the|its|an?|no))\b`)
 
-	opensObject = textutil.LazyRegexp(`(?:\(|\b(?i:by|for|from|of|on|with|between|through|reach|involves|` +
+	opensObject = textutil.LazyRegexp(`(?:\(|\b(?i:by|for|from|of|on|with|between|through|reach|involves|keep|` +
 		`adds?|added|remov(?:e|es|ed|ing)|reset|(?:re)?start(?:ing)?|stop|upgrade|rejected|rejects|lost|` +
 		`(?:\w*connect\w*|dials?|channels?|links?|heartbeats?|traffic|access) to) )$`)
 	endsObject = textutil.LazyRegexp(`^(?:$|[,.:;)]|'s\b| \(| (?:and|again|are|as|at|because|but|fails?|for|from|in|` +
 		`on|since|to|were|with|` + verbs + `)\b)`)
 
-	// These have a word such as "last" or "2" in its usual sense.
-	ordinaryUse = textutil.LazyRegexp(`(?i)^(?:(?:first|last) (?:at|logged|seen|failed|dialed|worked|tried|used)|` +
-		`before (?:and after|the)|\d+ (?:of|to|more|others?|and \d))\b`)
-	ordinaryObject = textutil.LazyRegexp(`(?i)\b(?:(?:of|with|for|by|from|lost) (?:data|output|errors?|logs)|` +
-		`(?:re)?start (?:first|last|failing|working)|(?:of|by|with|for|lost) \d+)$`)
+	followsLog = textutil.LazyRegexp(`\blogs? (?:of|from) $`)
+
+	// These have a word such as "last" or "2" in its usual sense. The first opens with it, and the others end with it.
+	ordinaryOpening = textutil.LazyRegexp(`(?i)^(?:(?:first|last) (?:at|logged|seen|failed|dialed|started|worked)|` +
+		`before (?:and after|the)|\d+ (?:of|more|others?|planned|(?:and|to) \d+)|logs failed)\b`)
+	ordinaryEnding = textutil.LazyRegexp(`(?i)\b(?:data|startup|events|messages|errors|logs|output|another|` +
+		`(?:(?:re)?start|stop|keep|removed) (?:first|last|log|timeout|\w+ing)|(?:of|by|with|for|lost|keep|adds?) \d+|for good|` +
+		`from backup|on (?:failure|restart|success)|(?:controller|router|tunneler|rejected) (?:pod|container|config|log)|` +
+		`client and server|\w: node)$`)
+	// compoundNoun has a role that only describes the next word, as in "a router restart".
+	compoundNoun = textutil.LazyRegexp(`(?i)\b(?:an?|the|any|that|no|its|each|or|after|and) (?:\w+ )?\w+ $`)
+	// followsLetter is what can follow the name "a", but not the article.
+	followsLetter = textutil.LazyRegexp(`^(?:$|[,.:;)]|'s| \(| (?:and|at|for|in|on|to|with|is|was|ha[ds]|can|cannot|` +
+		`could|did|does|\w+ (?:the|its|to|at|with|down))\b)`)
 
 	endsWithItem   = textutil.LazyRegexp(`([^\s(]+)(?:,| and| or) $`)
 	startsWithItem = textutil.LazyRegexp(`^(?:,| and| or) ([^\s,;)']*[^\s,;)'.:])`)
@@ -82,13 +93,25 @@ func (o nameInText) isMention(isNode func(string) bool) bool {
 		return true
 	case o.isSentence && opensSentence().MatchString(o.before) && unicode.IsLower([]rune(o.name)[0]):
 		return true
-	case ordinaryUse().MatchString(o.name+o.after) && !o.isListed(isNode), ordinaryObject().MatchString(o.before + o.name):
+	case followsLog().MatchString(o.before) && endsObject().MatchString(o.after):
+		return true
+	case o.isOrdinaryUse():
 		return false
 	}
 	return o.isSubject() || o.isObject() || o.isListed(isNode)
 }
 
+// isOrdinaryUse reports whether the word is known to have its usual sense here.
+func (o nameInText) isOrdinaryUse() bool {
+	isCapitalized := opensSentence().MatchString(o.before) && unicode.IsUpper([]rune(o.name)[0])
+	return isCapitalized && isOrdinary(o.name) || o.name == "a" && !followsLetter().MatchString(o.after) ||
+		ordinaryOpening().MatchString(o.name+o.after) || ordinaryEnding().MatchString(o.before+o.name)
+}
+
 func (o nameInText) isSubject() bool {
+	if isNumber(o.name) && endsWithItem().MatchString(o.before) { // one of several counts
+		return false
+	}
 	hasVerb := startsPredicate().MatchString(o.after) || !isOrdinary(o.name) && startsPresent().MatchString(o.after)
 	return hasVerb && (opensClause().MatchString(o.before) || followsKind().MatchString(o.before))
 }
@@ -97,7 +120,8 @@ func (o nameInText) isObject() bool {
 	if isNumber(o.name) && strings.HasSuffix(o.before, "(") && o.after != ")" { // a count
 		return false
 	}
-	return endsObject().MatchString(o.after) && (opensObject().MatchString(o.before) || followsKind().MatchString(o.before))
+	hasKind := followsKind().MatchString(o.before) && !isOrdinary(o.name) && !compoundNoun().MatchString(o.before)
+	return (hasKind || opensObject().MatchString(o.before)) && endsObject().MatchString(o.after)
 }
 
 // isListed reports whether the name is next to that of another node in a list.
@@ -107,6 +131,6 @@ func (o nameInText) isListed(isNode func(string) bool) bool {
 	}
 
 	previous := endsWithItem().FindStringSubmatch(o.before)
-	return previous != nil && isNode(previous[1]) && !ordinaryUse().MatchString(o.name+o.after) &&
+	return previous != nil && isNode(previous[1]) &&
 		(endsObject().MatchString(o.after) || !isOrdinary(o.name) && startsPresent().MatchString(o.after))
 }

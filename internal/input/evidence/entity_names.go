@@ -47,14 +47,17 @@ func (r *Report) EntityNames() (services, routers []string) {
 }
 
 // IdentityNames returns the names of the identities in the output of the ziti CLI, possibly repeated.
-func (r *Report) IdentityNames() (names []string) {
-	for _, row := range r.set.advice.Rows {
+func (r *Report) IdentityNames() []string { return r.set.IdentityNames() }
+
+// IdentityNames is that of the Report, before any check has run.
+func (s *Set) IdentityNames() (names []string) {
+	for _, row := range s.advice.Rows {
 		names = append(names, row.Identity)
 	}
-	for _, l := range r.set.listings.Rows {
+	for _, l := range s.listings.Rows {
 		names = append(names, l.Identity)
 	}
-	for _, t := range r.set.terminators.Rows {
+	for _, t := range s.terminators.Rows {
 		if t.Instance != nil { // usually the name of the hosting identity
 			names = append(names, *t.Instance)
 		}

@@ -1,6 +1,8 @@
 package history
 
 import (
+	"slices"
+
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/nodes"
@@ -25,5 +27,5 @@ func (hist *History) describeName(view *diagnosis.Node, n *nodes.Node) {
 
 func (hist *History) mentions(name string) bool {
 	return hist.Dials != nil && hist.Dials.Mentions(name) || hist.Inventory.ControllerName(name) != "" ||
-		hist.Inventory.Find(inventory.Service, name) != nil
+		hist.Inventory.Find(inventory.Service, name) != nil || slices.Contains(hist.ListedIdentities, name)
 }

@@ -75,10 +75,14 @@ func (n *Node) NameOrigin() Origin {
 	if n.Name == n.ID || n.given.Text == n.StatedName() {
 		return Stated
 	}
+	if slices.ContainsFunc(n.Addresses, func(address string) bool { return isHostOf(n.given.Text, address) }) {
+		return max(n.given.Origin, FromHost)
+	}
 	return n.given.Origin
 }
 
 // HasMadeUpName reports whether zlog made up the name of n, as "ziti-host-1 (vm-nas.log)" to tell it from a namesake.
 func (n *Node) HasMadeUpName() bool {
-	return n.Name == diagnosis.ThisNode || n.isMisnamed && n.Name != n.ID || n.given.Text != "" && n.Name != n.given.Text
+	isQualified := n.given.Text != "" && n.Name != n.given.Text
+	return isQualified || n.Name == diagnosis.ThisNode || n.isMisnamed && n.Name != n.ID
 }

@@ -34,16 +34,20 @@ func (c *Linked) KnownAs(entity fill.Entity, placeholder, value string) (fill.Kn
 	case entity == fill.Member:
 		return fill.Known{}, c.Scope.History.Inventory.ControllerName(value) == ""
 	}
-	return c.identityOf(n), true
+	return c.identityOf(n, entity), true
 }
 
 // identityOf returns how OpenZiti knows the router or the identity that has the name of a node. The identity of a
 // router has the name and the ID of that router.
-func (c *Linked) identityOf(n *nodes.Node) fill.Known {
+func (c *Linked) identityOf(n *nodes.Node, entity fill.Entity) fill.Known {
 	own := fill.Known{Name: n.StatedName(), ID: n.RouterID}
 	servers := c.Scope.Dials.ServersOf(n.Name)
+	isClient := inventory.KindOf(n.Kind()) == inventory.Tunneler
+	isRouter := c.Scope.Dials.NamesRouter(n.Name) && (entity == fill.Router || !isClient)
 	switch {
-	case own.Name == n.Name, servers == nil && !c.Scope.Dials.NamesRouter(n.Name):
+	case isClient && isRouter: // it shares its host with that router
+		return fill.Known{Name: n.Name}
+	case own.Name == n.Name, servers == nil && !isRouter:
 		return own
 	case own.Name != "", slices.Contains(servers, n): // its file is named after another node, so either may be meant
 		return fill.Known{}
@@ -69,8 +73,13 @@ func (c *Linked) routerWithoutName(entity fill.Entity, value string) (fill.Known
 	return fill.Known{ID: value}, true
 }
 
-// captures reports whether a line of c gives a placeholder its value, which then only coincides with a node's name.
+// captures reports whether a line of c, or the output of the ziti CLI, gives a placeholder its value.
 func (c *Linked) captures(placeholder, value string) bool {
+	isSettled := slices.ContainsFunc(c.Settled, func(s Settlement) bool { return s.Values[placeholder] == value })
+	if isSettled && slices.Contains(c.Scope.History.ListedIdentities, value) {
+		return true
+	}
+
 	lines := c.Lines[max(len(c.Lines)-1, 0):]
 	if c.Best != nil {
 		lines = c.Best.Evidence
