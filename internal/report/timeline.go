@@ -62,7 +62,8 @@ func Timeline(
 		writeHanging(w, "", "An event that several nodes logged is shown once, at its earliest time.", width)
 	}
 	if len(uncompared) > 0 && len(all) > 1 {
-		writeHanging(w, "", "Times are not corrected for clock skew on "+strings.Join(uncompared, ", ")+".", width)
+		hosts := strings.Join(diagnosis.AllInSentence(all, uncompared), ", ")
+		writeHanging(w, "", "Times are not corrected for clock skew on "+hosts+".", width)
 	}
 	return nil
 }

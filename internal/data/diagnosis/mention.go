@@ -19,6 +19,10 @@ var ordinaryWords = strings.Fields(`log logs journal stdin stdout stderr output 
 	before after first second last old new other current previous latest final failing working broken full data info
 	pod node server startup messages config another`)
 
+// terms stand wherever a name can in zlog's sentences, so only what follows a role, a list or "on" tells them apart.
+var terms = strings.Fields(`backup boot both certificate controller default device dial dials disk enrollment host
+	identity it login memory network one policy quorum recovery router tunneler user zlog`)
+
 func isOrdinary(name string) bool {
 	return len(name) == 1 || isNumber(name) && len(name) < 3 || slices.Contains(ordinaryWords, strings.ToLower(name))
 }
@@ -53,7 +57,10 @@ var (
 	endsObject = textutil.LazyRegexp(`^(?:$|[,.:;)]|'s\b| \(| (?:and|again|are|as|at|because|but|fails?|for|from|in|` +
 		`on|since|to|were|with|` + verbs + `)\b)`)
 
-	followsLog = textutil.LazyRegexp(`\blogs? (?:of|from) $`)
+	opensIndirectObject = textutil.LazyRegexp(`\bgives? (?:(?:router|tunneler|client) )?$`)
+	endsPlace           = textutil.LazyRegexp(`^(?:$|,)`)
+	startsWithArticle   = textutil.LazyRegexp(`^ (?:an?|the|no) `)
+	followsLog          = textutil.LazyRegexp(`\blogs? (?:of|from) $`)
 
 	// These have a word such as "last" or "2" in its usual sense. The first opens with it, and the others end with it.
 	ordinaryOpening = textutil.LazyRegexp(`(?i)^(?:(?:first|last) (?:at|logged|seen|failed|dialed|started|worked)|` +
@@ -97,8 +104,10 @@ func (o nameInText) isMention(isNode func(string) bool) bool {
 		return true
 	case o.isOrdinaryUse():
 		return false
+	case slices.Contains(terms, strings.ToLower(o.name)):
+		return o.isIndirectObject() || o.isListed(isNode) || o.before == "on " && endsPlace().MatchString(o.after)
 	}
-	return o.isSubject() || o.isObject() || o.isListed(isNode)
+	return o.isSubject() || o.isObject() || o.isIndirectObject() || o.isListed(isNode)
 }
 
 // isOrdinaryUse reports whether the word is known to have its usual sense here.
@@ -122,6 +131,11 @@ func (o nameInText) isObject() bool {
 	}
 	hasKind := followsKind().MatchString(o.before) && !isOrdinary(o.name) && !compoundNoun().MatchString(o.before)
 	return (hasKind || opensObject().MatchString(o.before)) && endsObject().MatchString(o.after)
+}
+
+// isIndirectObject reports whether the name is used as in "gives tunneler anna an edge router".
+func (o nameInText) isIndirectObject() bool {
+	return opensIndirectObject().MatchString(o.before) && startsWithArticle().MatchString(o.after)
 }
 
 // isListed reports whether the name is next to that of another node in a list.

@@ -2,6 +2,7 @@ package diagnosis
 
 import (
 	"cmp"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -124,10 +125,28 @@ func writerIn(role, file string) string {
 	return "the " + role + " in " + strings.TrimSuffix(file, " ("+role+")")
 }
 
+// OtherNames returns what else selects each node: its display name and, if that is a file, the stem that earlier
+// versions showed.
+func (r *Result) OtherNames() map[string][]string {
+	names := r.DisplayNames()
+	others := map[string][]string{}
+	for node, display := range names {
+		others[node] = []string{display}
+	}
+
+	for i := range r.Nodes {
+		if n := &r.Nodes[i]; !n.Unnamed && n.isOwnFile(names[n.Name]) {
+			file := path.Base(strings.TrimPrefix(names[n.Name], filePrefix))
+			others[n.Name] = append(others[n.Name], strings.TrimSuffix(file, path.Ext(file)))
+		}
+	}
+	return others
+}
+
 // InSentence returns what a sentence calls a node of a result that ForPeople has returned.
 func InSentence(nodes []Node, name string) string {
 	for i := range nodes {
-		if n := &nodes[i]; n.Name == name && n.DisplayName == name && n.isOwnFile(name) {
+		if n := &nodes[i]; n.Name == name && (n.Unnamed || n.DisplayName == name) && n.isOwnFile(name) {
 			return writerIn(n.role(), name)
 		}
 	}

@@ -66,7 +66,7 @@ func TestDisplayNames_Unnamed(t *testing.T) {
 
 func TestForPeople_UnnamedNodes(t *testing.T) {
 	r := &diagnosis.Result{Nodes: []diagnosis.Node{loggedIn("er1", "", "er1.log")}}
-	for _, name := range []string{"before", "last", "2", "share", "restart", "pod2"} {
+	for _, name := range []string{"before", "last", "2", "share", "restart", "pod2", "quorum"} {
 		r.Nodes = append(r.Nodes, unnamed(name, diagnosis.Router, name+".txt"))
 	}
 
@@ -79,6 +79,7 @@ func TestForPeople_UnnamedNodes(t *testing.T) {
 		"Routers er1 and before are offline.":   "Routers er1 and before.txt are offline.",
 		"Links from er1 and last to it failed.": "Links from er1 and the router in last.txt to it failed.",
 		"It failed on er1, last at 10:40.":      "",
+		"The cluster lost quorum.":              "",
 		"Back it up before you restart.":        "",
 		"Only 2 of 3 voters are up.":            "",
 		"If that share is stale, delete it.":    "",

@@ -72,9 +72,12 @@ func addNamesOfPreviousRuns(hist *history.History) {
 
 // addDisplayNames lets what an answer calls a node select that node.
 func addDisplayNames(hist *history.History, res *diagnosis.Result) {
-	for name, display := range res.DisplayNames() {
-		if hist.Inventory.NodeName(display) == "" {
-			hist.Inventory.AddFormerName(display, name)
+	others := res.OtherNames()
+	for _, name := range textutil.SortedKeys(others) {
+		for _, other := range others[name] {
+			if hist.Inventory.NodeName(other) == "" {
+				hist.Inventory.AddFormerName(other, name)
+			}
 		}
 	}
 }

@@ -123,7 +123,7 @@ func (c *Citer) describeLines(count int, label string, nodes []string, first, la
 	out := fmt.Sprintf("×%s (%s)", textutil.Thousands(count), label)
 	if len(nodes) > 0 {
 		const maxNames = 8
-		out += " on " + textutil.AndAtMost(nodes, maxNames, "other nodes")
+		out += " on " + textutil.AndAtMost(diagnosis.AllInSentence(c.r.Nodes, nodes), maxNames, "other nodes")
 	}
 	if !first.IsZero() {
 		out += ", " + c.Time(first)

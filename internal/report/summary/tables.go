@@ -154,7 +154,7 @@ func (c *Citer) clockNotes() (out []string) {
 			out = append(out, fmt.Sprintf(
 				"The clock of %s is %s %s the others. Its times were corrected, and the full evidence also "+
 					"gives them as logged.",
-				n.Name, offset.Abs().Round(10*time.Millisecond), direction))
+				diagnosis.InSentence(c.r.Nodes, n.Name), offset.Abs().Round(10*time.Millisecond), direction))
 		}
 	}
 	return out

@@ -113,8 +113,8 @@ func NamesIn(r *diagnosis.Result, subjects []diagnosis.Subject, set *rules.Set) 
 		node := &r.Nodes[i]
 		n.otherNames[node.Name] = generic.Filter(node.FormerNames, func(name string) bool { return !isNode[name] })
 	}
-	for node, display := range r.DisplayNames() {
-		n.otherNames[node] = append(n.otherNames[node], display)
+	for node, others := range r.OtherNames() {
+		n.otherNames[node] = append(n.otherNames[node], others...)
 	}
 
 	for i := range r.Sources {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
@@ -102,7 +103,12 @@ func ownConfiguration(c *finding.Linked) string {
 func failingIdentities(c *finding.Linked) []string {
 	observers := c.Incident.Lead().Observers
 	hosts := observers.Without(c.Incident.Dialers)
-	return append(identitiesOf(c, observers.Without(hosts)), identitiesOf(c, hosts)...)
+	names := append(identitiesOf(c, observers.Without(hosts)), identitiesOf(c, hosts)...)
+	if len(names) == 0 && len(c.Scope.Nodes) > 1 { // the answer calls them after their files or hosts
+		return generic.Filter(observers.OfKind(inventory.Tunneler).Names(),
+			func(name string) bool { return c.Scope.History.Node(name) != nil })
+	}
+	return names
 }
 
 // identitiesOf returns the tunnelers in a set whose logs say something about their identities, first those with a
