@@ -100,12 +100,14 @@ func (o nameInText) isMention(isNode func(string) bool) bool {
 		return true
 	case o.isSentence && opensSentence().MatchString(o.before) && unicode.IsLower([]rune(o.name)[0]):
 		return true
-	case followsLog().MatchString(o.before) && endsObject().MatchString(o.after):
+	case slices.Contains(terms, strings.ToLower(o.name)):
+		isPlace := o.before == "on " && endsPlace().MatchString(o.after)
+		return isPlace || o.isIndirectObject() || o.isListed(isNode)
+	case followsLog().MatchString(o.before) &&
+		(endsObject().MatchString(o.after) || startsPresent().MatchString(o.after)):
 		return true
 	case o.isOrdinaryUse():
 		return false
-	case slices.Contains(terms, strings.ToLower(o.name)):
-		return o.isIndirectObject() || o.isListed(isNode) || o.before == "on " && endsPlace().MatchString(o.after)
 	}
 	return o.isSubject() || o.isObject() || o.isIndirectObject() || o.isListed(isNode)
 }
@@ -129,7 +131,8 @@ func (o nameInText) isObject() bool {
 	if isNumber(o.name) && strings.HasSuffix(o.before, "(") && o.after != ")" { // a count
 		return false
 	}
-	hasKind := followsKind().MatchString(o.before) && !isOrdinary(o.name) && !compoundNoun().MatchString(o.before)
+	mayBeNoun := isOrdinary(o.name) && unicode.IsLower([]rune(o.name)[0]) && len(o.name) > 1
+	hasKind := followsKind().MatchString(o.before) && !mayBeNoun && !compoundNoun().MatchString(o.before)
 	return (hasKind || opensObject().MatchString(o.before)) && endsObject().MatchString(o.after)
 }
 
