@@ -60,7 +60,7 @@ func commandsOfRules(n *yaml.Node) (commands []*yaml.Node) {
 // patternFor describes the pattern that adapts a script to a container, or returns "".
 func patternFor(set *Set, script string) string {
 	var st diagnosis.Step
-	set.setScript(&st, script, noValues)
+	set.FillCommand(&st, script, noValues, &LineContext{})
 	for simple := range fill.SimpleCommands(strings.ReplaceAll(st.Script, "{", hiddenBrace)) {
 		if call := set.spelledOutCall(simple); call != nil {
 			return "being taken for @" + call.name

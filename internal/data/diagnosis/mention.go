@@ -66,9 +66,9 @@ var (
 	ordinaryOpening = textutil.LazyRegexp(`(?i)^(?:(?:first|last) (?:at|logged|seen|failed|dialed|started|worked)|` +
 		`before (?:and after|the)|\d+ (?:of|more|others?|planned|(?:and|to) \d+)|logs failed)\b`)
 	ordinaryEnding = textutil.LazyRegexp(`(?i)\b(?:data|startup|events|messages|errors|logs|output|another|` +
-		`(?:(?:re)?start|stop|keep|removed) (?:first|last|log|timeout|\w+ing)|(?:of|by|with|for|lost|keep|adds?) \d+|for good|` +
-		`from backup|on (?:failure|restart|success)|(?:controller|router|tunneler|rejected) (?:pod|container|config|log)|` +
-		`client and server|\w: node)$`)
+		`(?:(?:re)?start|stop|keep|removed) (?:first|last|log|timeout|\w+ing)|` +
+		`(?:of|by|with|for|lost|keep|adds?) \d+|for good|on (?:failure|restart|success)|` +
+		`(?:controller|router|tunneler|rejected) (?:pod|container|config|log)|client and server|\w: node)$`)
 	// compoundNoun has a role that only describes the next word, as in "a router restart".
 	compoundNoun = textutil.LazyRegexp(`(?i)\b(?:an?|the|any|that|no|its|each|or|after|and) (?:\w+ )?\w+ $`)
 	// followsLetter is what can follow the name "a", but not the article.

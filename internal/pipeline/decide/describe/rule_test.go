@@ -47,7 +47,8 @@ func TestPlaceholderValues_Dials(t *testing.T) {
 		return mentioned(placeholderValues(c)("backend-server"))
 	}
 	client := func(dialers ...string) string {
-		const log = "failed@t1 0 | identity[t1]; failed@t2 0 | loaded /etc/t2.json; failed@t3 0"
+		const log = "failed@t1 0; dial-name@t1 0 self=client client=t1 own-identity=t1;" +
+			"failed@t2 0; dial-name@t2 0 own-identity=anna; failed@t3 0"
 		c := linked(log, inNetwork(log), asRule("dials"), incident())
 		c.Incident.Dialers = entities(dialers...)
 		return placeholderValues(c)("dial.client")
@@ -56,7 +57,7 @@ func TestPlaceholderValues_Dials(t *testing.T) {
 		{"one of several outages names its server", server(backend, true), "b1:80"},
 		{"the only outage need not", server(backend, false), ""},
 		{"the dials reach no server", server("failed 0; dial@t1 0 9 1 at=client went=failed why=host~nobody-hosts service=s1", true), ""},
-		{"the only client logs its identity", client("t1") + " " + client("t2"), "t1 t2"},
+		{"the only client logs its identity", client("t1") + " " + client("t2"), "t1 anna"},
 		{"its name may be that of a file", client("t3"), ""},
 		{"one of two clients", client("t1", "t2"), ""},
 	})
