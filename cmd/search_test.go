@@ -55,24 +55,24 @@ func TestSearch_PrintsAndCounts(t *testing.T) {
 	}{
 		{args: []string{"error", "--until", "09:01"}, out: "" +
 			"b.log.gz:1     2026-03-04 09:00:01.000  b.log  error    audit 19 refused  address=10.0.0.2\n" +
-			"a.log:2     2026-03-04 09:00:02.000  a  error    audit 17 refused  address=10.0.0.1  id=42\n"},
+			"a.log:2     2026-03-04 09:00:02.000  a.log  error    audit 17 refused  address=10.0.0.1  id=42\n"},
 		{args: []string{"odd"}, out: "b.log.gz:2     2026-03-04 09:00:03.000  b.log  warning  odd \\x1b[2J\n    b.log:1 text\n"},
 		{args: []string{"term>2", "-o", "jsonl"}, out: `{"source":"a.log","line":3,"node":"a","time":"2026-03-04T09:11:00.000Z",` +
 			`"level":"error","msg":"audit 18 refused","fields":{"address":"10.0.0.2","term":3},"address":"10.0.0.2"}` + "\n"},
 		{args: []string{"", "--count-by", "address"}, out: "2  10.0.0.2\n1  10.0.0.1\n", message: `2 records without "address"`},
 		{args: []string{"error", "--count-by", "message", "-o", "jsonl"}, out: `{"value":"audit <n> refused","count":3}` + "\n"},
 		{args: []string{"", "--node", "a", "--count-by", "level"}, out: "2  error\n1  info\n"},
-		{args: []string{"level=info", "--count-by", "node"}, out: "1  a\n"},
+		{args: []string{"level=info", "--count-by", "node"}, out: "1  a.log\n"},
 		{args: []string{"", "--count-by", "5m"}, out: "4  2026-03-04 09:00:00\n0  2026-03-04 09:05:00\n1  2026-03-04 09:10:00\n"},
 		{args: []string{"error", "--count-by", "addresz"}, message: "their fields include address, id and term"},
 		{args: []string{"", "--count-by", "5x"}, message: "a duration such as 5m", code: exitError},
 		{args: []string{"error", "-c", "-i", "-C", "1"}, out: "3\n"},
 		{args: []string{"error", "--node", "a", "--node", "b.log", "--count-by", "node", "--count-by", "address"},
-			out: "1  a      10.0.0.1\n1  a      10.0.0.2\n1  b.log  10.0.0.2\n"},
+			out: "1  a.log  10.0.0.1\n1  a.log  10.0.0.2\n1  b.log  10.0.0.2\n"},
 		{args: []string{"term=3", "--count-by", "node,level", "-o", "jsonl"}, out: `{"value":["a","error"],"count":1}` + "\n"},
 		{args: []string{`"audit 19"|follower`, "-A", "1", "--until", "09:00:01"}, out: "" +
-			"a.log:1     2026-03-04 09:00:00.000  a  info     entering follower state  term=2\n" +
-			"a.log-2     2026-03-04 09:00:02.000  a  error    audit 17 refused  address=10.0.0.1  id=42\n--\n" +
+			"a.log:1     2026-03-04 09:00:00.000  a.log  info     entering follower state  term=2\n" +
+			"a.log-2     2026-03-04 09:00:02.000  a.log  error    audit 17 refused  address=10.0.0.1  id=42\n--\n" +
 			"b.log.gz:1     2026-03-04 09:00:01.000  b.log  error    audit 19 refused  address=10.0.0.2\n" +
 			"b.log.gz-2     2026-03-04 09:00:03.000  b.log  warning  odd \\x1b[2J\n    b.log:1 text\n"},
 		{args: []string{"odd", "--color", "always"}, out: "\x1b[35mb.log.gz:2   \x1b[0m  2026-03-04 09:00:03.000  b.log  warning  " +

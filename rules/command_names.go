@@ -43,8 +43,11 @@ func (s *Set) knownFromLines(lines string, entity fill.Entity, placeholder, valu
 	if entity == fill.NoEntity {
 		return fill.Known{Name: value}
 	}
+	if strings.HasSuffix(placeholder, "Id") || strings.HasSuffix(placeholder, "-id") {
+		return fill.Known{ID: value}
+	}
 
-	isID := strings.HasSuffix(placeholder, "Id") || strings.HasSuffix(placeholder, "-id")
+	isID := false
 	for line := range strings.Lines(lines) {
 		if !strings.Contains(line, value) {
 			continue

@@ -102,7 +102,8 @@ var captures = map[Effect][]Capture{
 		OneOf("names-client", "yes"), // the name of the client that logged the line completes "did"
 		Capture{Name: "touches", Words: []Vocabulary{open(stages + " " + reasons)}, IsList: true},
 		Capture{Name: "makes", Words: []Vocabulary{open(reasons), open(reasons)}}),
-	DialName: append(AnyValue("addresses client egress ingress ports router router-host router-id server service-id"),
+	DialName: append(
+		AnyValue("addresses client egress ingress own-identity ports router router-host router-id server service-id"),
 		OneOf("self", "client router"),
 		OneOf("role", "client"),
 		OneOf("sees", "yes no"),
