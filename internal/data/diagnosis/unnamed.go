@@ -25,7 +25,7 @@ var roleWords = map[Kind]func() *regexp.Regexp{
 var (
 	clientWord = roleWord(`tunnel|client|laptop|desktop|workstation|gateway`, `host|zet|zdew?|sdk|app|gw|srv|pc|ws|nb`)
 	// machineName matches what an installation or a cloud calls a machine, as opposed to a mere "ziti.log".
-	machineName = textutil.LazyRegexp(`(?i)^ziti(?:\d|-[a-z]\d?$|-prod)|zrok|^ip(?:-\d+){4}`)
+	machineName = textutil.LazyRegexp(`(?i)^ziti(?:\d|-[a-z]\d?$|-prod)|zrok|^ip(?:-\d+){4}|^node\d+$`)
 )
 
 // roleWord returns the pattern for a name that contains one of some parts, or has one of some words.
