@@ -47,8 +47,6 @@ type Node struct {
 	// FormerNames are what it was called before other logs showed its ID, or joined its logs.
 	FormerNames []string
 
-	StatedIdentity string
-
 	Nameless       bool // see diagnosis.Node
 	StatesRouterID bool // RouterID is in its own log, and not inferred from other logs
 	HasController  bool // if set, router startups and shutdowns are those of an embedded router
