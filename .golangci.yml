@@ -28,6 +28,10 @@ linters:
           files: ["**/internal/**", "**/parser/**", "**/rules/**", "**/tui/**"]
           deny:
             - {pkg: zlog/cmd, desc: only main and the end-to-end tests import cmd}
+        search-stands-alone:
+          files: ["**/cmd/search*.go", "!$test"]
+          deny:
+            - {pkg: zlog/tui, desc: what search and the TUI share belongs in internal/search or internal/watch/loader}
         parser:
           files: ["**/parser/**"]
           deny: [pkg: zlog/rules, pkg: zlog/internal/model, pkg: zlog/internal/pipeline]

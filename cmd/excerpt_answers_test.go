@@ -10,8 +10,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"zlog/internal/base/testscope"
+	"zlog/internal/watch/loader"
 	"zlog/tui"
-	"zlog/tui/loader"
 )
 
 // writeTemp writes text to a new file with the given name, and returns its path.

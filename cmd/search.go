@@ -18,9 +18,8 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/analysis"
 	"zlog/internal/search/query"
+	"zlog/internal/watch/loader"
 	"zlog/parser"
-	"zlog/tui"
-	"zlog/tui/loader"
 )
 
 // exitNoMatch is the exit code of a search that finds nothing, as in grep.
@@ -122,7 +121,7 @@ func addGrepFlagHint(c *cobra.Command, err error) error {
 
 func filterTermsHelp() string {
 	var lines []string
-	for _, row := range tui.FilterHelp.Rows {
+	for _, row := range query.TermHelp {
 		lines = append(lines, "  "+textutil.Pad(row[0], 18)+row[1])
 	}
 	return strings.Join(lines, "\n")

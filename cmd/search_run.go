@@ -14,8 +14,8 @@ import (
 	"zlog/internal/report/summary"
 	"zlog/internal/search/index"
 	"zlog/internal/search/query"
+	"zlog/internal/watch/loader"
 	"zlog/parser"
-	"zlog/tui/loader"
 )
 
 // search is one run of the search command.

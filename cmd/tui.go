@@ -19,11 +19,9 @@ import (
 	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/fileio"
-	"zlog/internal/pipeline/analysis"
 	"zlog/internal/report"
-	"zlog/parser"
+	"zlog/internal/watch/loader"
 	"zlog/tui"
-	"zlog/tui/loader"
 )
 
 // tuiFlags holds the flags that only the tui command has.
@@ -121,7 +119,7 @@ func (e *env) runTUI(
 	var saving progress.Tracker
 	defer fileio.RemoveUnfinished() // the user may quit while a file is being saved
 	opt := tui.Options{
-		Updates: logs.Updates(), Log: logs.Log(), Meaning: logs.Meaning, RuleLines: logs.RuleLines,
+		Updates: logs.Updates(), Log: logs.Log(), Meaning: tui.MeaningFrom(logs.Rules), RuleLines: logs.RuleLines,
 		Report: e.writeUnredacted, Kinds: formatsByReadability(),
 		WriteTicket: func(t tui.Ticket, w io.Writer) (string, error) {
 			return e.writeTicket(progress.With(ctx, &saving), in, logs, t, w)
@@ -169,20 +167,6 @@ func (e *env) runTUI(
 		return loadErr
 	}
 	return err
-}
-
-// loaderOptions returns the options for loading paths with the flags of c.
-func (e *env) loaderOptions(c *cobra.Command, in *inputFlags, follow bool, paths []string) loader.Options {
-	return loader.Options{
-		Paths: paths, Stdin: e.in, Follow: follow, IgnoreFile: ignoreFile,
-		Open: func() (*analysis.Analyzer, []*parser.Source, []diagnosis.Source, error) {
-			return e.openSources(c, in, paths)
-		},
-		FillCommands: func(o *analysis.Outcome) {
-			o.FillCollectedValues()
-			o.Result = newGivenInput(c, in, paths).fillSteps(o.Result)
-		},
-	}
 }
 
 // loadComparison analyzes the logs at path, for the TUI to compare with the ones it shows.

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/watch/loader"
 	"zlog/tui"
-	"zlog/tui/loader"
 )
 
 // followedLoader wraps a loader in follow mode and remembers its last update.

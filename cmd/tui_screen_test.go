@@ -21,9 +21,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/watch/loader"
 	"zlog/parser"
 	"zlog/tui"
-	"zlog/tui/loader"
 )
 
 var updateScreens = flag.Bool("update", false, "rewrite the golden screens of testdata/screens")
@@ -116,7 +116,8 @@ func newTUIDriver(t testing.TB, l *loader.Loader, last tui.Update, opt tui.Optio
 	updates <- last
 	close(updates)
 	e := testEnv(nil)
-	opt.Updates, opt.Log, opt.Meaning, opt.RuleLines, opt.Report = updates, l.Log(), l.Meaning, l.RuleLines, e.writeUnredacted
+	opt.Meaning = tui.MeaningFrom(l.Rules)
+	opt.Updates, opt.Log, opt.RuleLines, opt.Report = updates, l.Log(), l.RuleLines, e.writeUnredacted
 	opt.WriteTicket = func(ticket tui.Ticket, w io.Writer) (string, error) {
 		return e.writeTicket(t.Context(), &inputFlags{limits: parser.DefaultLimits()}, l, ticket, w)
 	}

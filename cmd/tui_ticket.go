@@ -10,8 +10,8 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/input/fileio"
 	"zlog/internal/share/bundle"
+	"zlog/internal/watch/loader"
 	"zlog/tui"
-	"zlog/tui/loader"
 )
 
 // writeTicket writes what zlog report or zlog bundle would for the logs that l has loaded. It returns the notes that

@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"zlog/internal/base/testscope"
+	"zlog/internal/watch/loader"
 	"zlog/parser"
 	"zlog/tui"
-	"zlog/tui/loader"
 )
 
 func ticketText(t *testing.T, l *loader.Loader, format string) string {

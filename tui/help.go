@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	tea "github.com/charmbracelet/bubbletea"
+
+	"zlog/internal/search/query"
 )
 
 // helpEntry describes one or more related actions. Their keys come from the action table.
@@ -67,19 +69,7 @@ var keyHelp = []struct {
 	}},
 }
 
-// FilterHelp lists the terms of a filter.
-var FilterHelp = HelpGroup{"Filter and search terms", [][2]string{
-	{"this|that !word", "Lines with either word; without the word"},
-	{`"a b" "a b"|"c"`, "Exact text; either of two texts"},
-	{"/regex/ ~ldrshp", "A regular expression; letters in one word"},
-	{"wiki node=ctrl2", "About a service or node; a node's own log"},
-	{"error", "This level and above"},
-	{"key=value key>2", "A field, where * is any text; a number"},
-	{"20:00-20:05", "A time range"},
-	{"since:10m", "The last ten minutes; also until:19:40"},
-	{"rule:raft-*", "Lines that match a rule"},
-	{"source:ctrl1*", "Lines from some files"},
-}}
+var filterHelp = HelpGroup{"Filter and search terms", query.TermHelp}
 
 func symbolHelp(s *symbols) HelpGroup {
 	return HelpGroup{"Symbols", [][2]string{
@@ -108,7 +98,7 @@ func Help() (groups []HelpGroup) {
 		}
 		groups = append(groups, group)
 	}
-	return append(groups, FilterHelp)
+	return append(groups, filterHelp)
 }
 
 func (e helpEntry) actionsIn(all []action) (found []action) {
@@ -147,7 +137,7 @@ func (m *Model) helpItems() (items []promptItem) {
 		}
 	}
 
-	for _, g := range []HelpGroup{FilterHelp, symbolHelp(m.symbols)} {
+	for _, g := range []HelpGroup{filterHelp, symbolHelp(m.symbols)} {
 		for _, row := range g.Rows {
 			items = append(items, promptItem{
 				group: g.Title, key: row[0], desc: row[1], enabled: true, run: func(*Model) tea.Cmd { return nil },

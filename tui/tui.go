@@ -14,6 +14,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/search/index"
 	"zlog/internal/search/query"
+	"zlog/internal/watch/loader"
 	"zlog/rules"
 )
 
@@ -39,54 +40,11 @@ type Log interface {
 // Scan selects records.
 type Scan = index.Query
 
-// Update is a snapshot of the loading and analysis state. Each Update replaces the previous one.
-type Update struct {
-	Serial  int                                  // higher in a later snapshot
-	Result  *diagnosis.Result                    // nil until the first analysis finishes
-	Share   float64                              // fraction of the input that Result is based on
-	Loading []Progress                           // sources that are still being read
-	Live    bool                                 // more lines may arrive
-	Events  []diagnosis.Moment                   // all events, in time order
-	States  func(at time.Time) []diagnosis.State // returns each node's state at a given time
-	NodeOf  func(source, stream string) string
-	Err     error // why loading failed
+// Update is a snapshot of the loading and analysis state.
+type Update = loader.Update
 
-	// These are set together with Result.
-	Subjects  []diagnosis.Subject
-	Rules     *rules.Set
-	Dials     func(*diagnosis.Subject) []diagnosis.DialRun
-	CircuitIn func(line string) string
-	Changes   func(from, to time.Time) []diagnosis.Moment
-}
-
-// ForPeople returns u with the display names of its nodes, and with the times in its sentences in a zone. Subjects keep
-// their names, by which the logs mention them.
-func (u Update) ForPeople(zone timefmt.Zone) Update {
-	if u.Result == nil {
-		return u
-	}
-	names := u.Result.DisplayNames()
-	if len(names) == 0 && zone == timefmt.UTC {
-		return u
-	}
-
-	u.Result = u.Result.In(zone)
-	shown := u
-	shown.Result = u.Result.ForPeople()
-	shown.Events = diagnosis.ForPeople(u.Result, u.Events)
-	shown.NodeOf = func(source, stream string) string { return names.Of(u.NodeOf(source, stream)) }
-	shown.States = func(at time.Time) []diagnosis.State { return diagnosis.ForPeople(u.Result, u.States(at)) }
-	shown.Changes = func(from, to time.Time) []diagnosis.Moment {
-		return diagnosis.ForPeople(u.Result, u.Changes(from, to))
-	}
-	return shown
-}
-
-// Progress reports how many bytes of a source have been read. Total is 0 if the size is unknown.
-type Progress struct {
-	Source      string
-	Done, Total int64
-}
+// Progress reports how much of a source has been read.
+type Progress = loader.Progress
 
 // Meaning describes what the rules know about a log line, and how often similar lines occur.
 type Meaning struct {
@@ -104,6 +62,33 @@ type Meaning struct {
 	isEvidence bool   // one of them is a problem
 	isProblem  bool   // the rule of that problem is the line's own
 	incident   string // the title of the one that was in progress
+}
+
+// MeaningFrom returns a function for Options.Meaning. loaded returns the rules, or nil while they are being loaded.
+func MeaningFrom(loaded func() *rules.Set) func(*event.Event) *Meaning {
+	return func(e *event.Event) *Meaning {
+		if set := loaded(); set != nil {
+			return meaningOf(set, e)
+		}
+		return nil
+	}
+}
+
+func meaningOf(set *rules.Set, e *event.Event) *Meaning {
+	m := set.Meaning(e)
+	if m == nil || m.Signature == nil {
+		out := &Meaning{Template: rules.Template(e)}
+		if m != nil {
+			out.Because = m.Summary
+		}
+		return out
+	}
+
+	out := &Meaning{ID: m.Signature.ID, Title: m.Title, Means: m.Summary, Harmless: m.HarmlessNote}
+	for _, c := range m.Causes {
+		out.Causes = append(out.Causes, c.Cause)
+	}
+	return out
 }
 
 // Options holds the TUI's settings and dependencies. Accept and Open may be nil, which disables their keys.

@@ -12,7 +12,6 @@ import (
 	"zlog/internal/input/fileio"
 	"zlog/internal/search/index"
 	"zlog/parser"
-	"zlog/tui"
 )
 
 // indexAll adds every record to the index: first the static sources, one at a time, then the growing ones as complete
@@ -28,7 +27,7 @@ func (l *Loader) indexAll(ctx context.Context) error {
 		if err := l.indexFile(ctx, s, sorter); err != nil {
 			return err
 		}
-		l.publish(ctx, func(u *tui.Update) {
+		l.publish(ctx, func(u *Update) {
 			l.indexedBytes[s.src.Name] = -1
 			u.Loading = l.progress()
 		})
@@ -164,7 +163,7 @@ func (s *sortScheduler) sortNow(ctx context.Context) {
 
 func (s *sortScheduler) publishProgress(ctx context.Context) {
 	s.lastPublished = time.Now()
-	s.l.publish(ctx, func(u *tui.Update) { u.Loading = s.l.progress() })
+	s.l.publish(ctx, func(u *Update) { u.Loading = s.l.progress() })
 }
 
 // growingSource tracks how much of a pipe or followed file has been indexed.
@@ -206,7 +205,7 @@ func (l *Loader) indexGrowing(ctx context.Context) error {
 		}
 		if l.index.Added() != before {
 			l.index.Merge()
-			l.publish(ctx, func(*tui.Update) {})
+			l.publish(ctx, func(*Update) {})
 		}
 
 		if ended {

@@ -13,31 +13,16 @@ import (
 	"zlog/internal/search/query"
 	"zlog/parser"
 	"zlog/rules"
-	"zlog/tui"
 )
 
-// Meaning returns what the rules say about e, or nil if they have not been loaded yet.
-func (l *Loader) Meaning(e *event.Event) *tui.Meaning {
+// Rules returns the rules, or nil if they have not been loaded yet.
+func (l *Loader) Rules() *rules.Set {
 	select {
 	case <-l.ready:
+		return l.analysis.Rules
 	default:
 		return nil
 	}
-
-	m := l.analysis.Rules.Meaning(e)
-	if m == nil || m.Signature == nil {
-		out := &tui.Meaning{Template: rules.Template(e)}
-		if m != nil {
-			out.Because = m.Summary
-		}
-		return out
-	}
-
-	out := &tui.Meaning{ID: m.Signature.ID, Title: m.Title, Means: m.Summary, Harmless: m.HarmlessNote}
-	for _, c := range m.Causes {
-		out.Causes = append(out.Causes, c.Cause)
-	}
-	return out
 }
 
 // RuleLines implements query.RuleLines.

@@ -10,7 +10,6 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/streams"
 	"zlog/internal/search/index"
-	"zlog/tui"
 )
 
 // A Batch loads logs step by step on the goroutine of its caller, for zlog search. Unlike that of the TUI, its index
@@ -48,7 +47,7 @@ func Load(ctx context.Context, opt Options) (*Batch, error) {
 }
 
 // Latest returns the result of the latest analysis.
-func (b *Batch) Latest() tui.Update { return b.latest }
+func (b *Batch) Latest() Update { return b.latest }
 
 // Index returns the records that Build and Grow have added.
 func (b *Batch) Index() *index.Index { return b.index }

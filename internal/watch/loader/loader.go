@@ -1,5 +1,5 @@
 // Package loader reads logs for the TUI and zlog search. One goroutine analyzes them exactly as zlog diagnose does,
-// another indexes every record, and both publish their progress as tui.Updates.
+// another indexes every record, and both publish their progress as Updates.
 //
 //	paths ─► Open ─┬─► analysis (prefiltered; a preview first if the input is large) ─┬─► Updates
 //	               └─► index (every record) ─────────────────────────────────────────┘
@@ -23,7 +23,6 @@ import (
 	"zlog/internal/pipeline/analysis"
 	"zlog/internal/search/index"
 	"zlog/parser"
-	"zlog/tui"
 )
 
 // Options says what to load.
@@ -44,7 +43,7 @@ type Options struct {
 type Loader struct {
 	opt     Options
 	index   *index.Index
-	updates chan tui.Update
+	updates chan Update
 	wg      sync.WaitGroup
 	ignored ignoreList
 
@@ -62,7 +61,7 @@ type Loader struct {
 	unreadable []diagnosis.Source
 
 	mu           sync.Mutex // guards latest, loaded and indexedBytes
-	latest       tui.Update
+	latest       Update
 	loaded       bool             // updates is closed
 	indexedBytes map[string]int64 // bytes indexed, by source; -1 when complete
 }
@@ -82,7 +81,7 @@ func Start(ctx context.Context, opt Options) *Loader {
 		defer l.closeUpdates()
 		if err := l.run(ctx); err != nil && ctx.Err() == nil {
 			l.err = err
-			l.publish(ctx, func(u *tui.Update) { u.Err, u.Loading = err, nil })
+			l.publish(ctx, func(u *Update) { u.Err, u.Loading = err, nil })
 		}
 	})
 	return l
@@ -91,7 +90,7 @@ func Start(ctx context.Context, opt Options) *Loader {
 func newLoader(opt Options) *Loader {
 	l := &Loader{
 		opt:          opt,
-		updates:      make(chan tui.Update, 1),
+		updates:      make(chan Update, 1),
 		ignored:      ignoreList{file: opt.IgnoreFile},
 		ready:        make(chan struct{}),
 		indexedBytes: map[string]int64{},
@@ -113,10 +112,10 @@ func (l *Loader) indexOptions() parser.Options {
 }
 
 // Updates returns the channel of updates. It is closed when all input has been loaded.
-func (l *Loader) Updates() <-chan tui.Update { return l.updates }
+func (l *Loader) Updates() <-chan Update { return l.updates }
 
 // Log returns the records loaded so far.
-func (l *Loader) Log() tui.Log { return l.index }
+func (l *Loader) Log() *index.Index { return l.index }
 
 // Snapshot analyzes the input loaded so far. open returns that input again, without the lines that a pipe or a followed
 // file has gained since, whose names redaction would not know. It must not be called before the first result.
@@ -170,7 +169,7 @@ func (l *Loader) freezeInput() func() []*parser.Source {
 
 // Reanalyze analyzes the input loaded so far again, and returns the latest update. It must not be called before the
 // first result.
-func (l *Loader) Reanalyze(ctx context.Context) (tui.Update, error) {
+func (l *Loader) Reanalyze(ctx context.Context) (Update, error) {
 	err := panics.Catch(func() error { return l.analyze(ctx, 0, 1) })
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -208,7 +207,7 @@ func (l *Loader) newSource(name string, r io.Reader) *parser.Source {
 }
 
 // publish applies change to the latest update and sends it, replacing one that has not been received yet.
-func (l *Loader) publish(ctx context.Context, change func(*tui.Update)) {
+func (l *Loader) publish(ctx context.Context, change func(*Update)) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	change(&l.latest)
@@ -288,7 +287,7 @@ func (l *Loader) run(ctx context.Context) error {
 	var wg sync.WaitGroup
 	errs := make([]error, 2)
 	l.startSpooling(ctx, &wg)
-	l.publish(ctx, func(u *tui.Update) {
+	l.publish(ctx, func(u *Update) {
 		u.Live = live
 		u.Loading = l.progress()
 	})
@@ -300,7 +299,7 @@ func (l *Loader) run(ctx context.Context) error {
 	if l.analysis.Limits.Calendar.HasLearned() {
 		errs = append(errs, panics.Catch(func() error { return l.redate(ctx) }))
 	}
-	l.publish(ctx, func(u *tui.Update) {
+	l.publish(ctx, func(u *Update) {
 		u.Live = false
 		u.Loading = nil
 	})
@@ -339,14 +338,14 @@ func (l *Loader) canGrow(s *parser.Source) bool {
 }
 
 // progress reports how much of each file has been indexed. Indexing is slower than analysis.
-func (l *Loader) progress() []tui.Progress {
-	var out []tui.Progress
+func (l *Loader) progress() []Progress {
+	var out []Progress
 	for _, s := range l.allInputs() {
 		n := l.indexedBytes[s.src.Name]
 		if s.spooler != nil || n < 0 {
 			continue
 		}
-		out = append(out, tui.Progress{Source: s.src.Name, Done: n, Total: s.src.Size()})
+		out = append(out, Progress{Source: s.src.Name, Done: n, Total: s.src.Size()})
 	}
 	return out
 }
@@ -475,7 +474,7 @@ func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error 
 		l.index.Merge()
 	}
 
-	l.publish(ctx, func(u *tui.Update) {
+	l.publish(ctx, func(u *Update) {
 		u.Result = o.Result
 		u.Share = share
 		u.Events = moments
