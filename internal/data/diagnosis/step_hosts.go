@@ -11,9 +11,19 @@ const packageInstallation = "package"
 // withStepHosts returns r with the host in each step that is run on one node, if the node's log shows a host of
 // another name: "ip-172-31-8-14 (ziti)". It does not modify r.
 func (r *Result) withStepHosts() *Result {
+	hasStep := map[string]bool{}
+	for i := range r.Diagnoses {
+		for _, step := range r.Diagnoses[i].Remediation {
+			hasStep[step.RunOn.Place] = true
+		}
+	}
+
 	hosts := map[string]string{}
 	for i := range r.Nodes {
 		n := &r.Nodes[i]
+		if !hasStep[n.Name] { // onlyHost visits every source
+			continue
+		}
 		if host := r.onlyHost(n); n.Installation == packageInstallation && isOtherName(host, n.Name) {
 			hosts[n.Name] = host + " (" + n.Name + ")"
 		}

@@ -40,9 +40,10 @@ func ClockOf(r *diagnosis.Result) Clock {
 	}
 
 	uptime := slices.ContainsFunc(r.Sources, func(s diagnosis.Source) bool { return s.Uptime })
+	clocks := sourceClocksOf(r)
 	for i := range r.Sources {
 		s := &r.Sources[i]
-		add(sourceSpan(r, s))
+		add(clocks.span(s))
 		if isUndated := !s.First.IsZero() && !HasDate(s.First); isUndated && !s.Uptime {
 			uptime = false // a time without a date may be this source's time of day
 		}
@@ -327,8 +328,9 @@ func (c Clock) whenResolved(d *diagnosis.Diagnosis) string {
 
 // requestedSpan returns the time span of the logs within --since and --until, and whether those flags clipped it.
 func requestedSpan(r *diagnosis.Result) (from, to diagnosis.Time, clipped bool) {
+	clocks := sourceClocksOf(r)
 	for i := range r.Sources {
-		first, last := sourceSpan(r, &r.Sources[i])
+		first, last := clocks.span(&r.Sources[i])
 		if HasDate(first) && (from.IsZero() || first.Before(from.Time)) {
 			from = first
 		}
@@ -387,8 +389,9 @@ func LogTimeRange(r *diagnosis.Result) (begin, end time.Time) {
 		dated = dated || HasDate(r.Sources[i].Last)
 	}
 
+	clocks := sourceClocksOf(r)
 	for i := range r.Sources {
-		first, last := sourceSpan(r, &r.Sources[i])
+		first, last := clocks.span(&r.Sources[i])
 		for _, t := range []diagnosis.Time{first, last} {
 			if t.IsZero() || dated && !HasDate(t) {
 				continue

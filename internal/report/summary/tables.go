@@ -84,20 +84,21 @@ func (c *Citer) SourceTable() Table {
 		versions[n.Name] = n.Version
 	}
 
+	clocks := sourceClocksOf(c.r)
 	for i := range c.r.Sources {
 		s := &c.r.Sources[i]
-		first, last := sourceSpan(c.r, s)
+		first, last := clocks.span(s)
 		cells := []string{
 			c.Source(s.Name), s.Node, versions[s.Node], join(" in ", s.Format, s.Wrapper),
 			textutil.Thousands(s.Lines), textutil.Thousands(s.Unparsed), c.Clock.At(first), c.Clock.At(last),
 		}
-		t.Rows = append(t.Rows, Row{Cells: cells, Warnings: c.sourceWarnings(s), Detail: c.accountForLines(s)})
+		t.Rows = append(t.Rows, Row{Cells: cells, Warnings: c.sourceWarnings(s, clocks), Detail: c.accountForLines(s)})
 	}
 	return t
 }
 
 // sourceWarnings describes the parts of s that were unreadable, skipped or never recorded.
-func (c *Citer) sourceWarnings(s *diagnosis.Source) (out []string) {
+func (c *Citer) sourceWarnings(s *diagnosis.Source, clocks sourceClocks) (out []string) {
 	name := c.Source(s.Name)
 	if s.Error != "" {
 		out = append(out, readErrorNote(s, c.commonDir))
@@ -106,7 +107,7 @@ func (c *Citer) sourceWarnings(s *diagnosis.Source) (out []string) {
 		out = append(out, name+": skipped "+textutil.Size(s.CutBytes)+" of overlong lines")
 	}
 	for _, g := range s.Gaps {
-		from, to := onCommonClock(c.r, "", s.Name, g.From), onCommonClock(c.r, "", s.Name, g.To)
+		from, to := clocks.correct(s, g.From), clocks.correct(s, g.To)
 		out = append(out, fmt.Sprintf("%s: gap from %s to %s: %s", name, c.Time(from), c.Time(to), g.Reason))
 	}
 	return out

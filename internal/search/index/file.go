@@ -5,7 +5,6 @@ import (
 	"errors"
 	"io"
 	"os"
-	"slices"
 	"sort"
 
 	"zlog/internal/data/event"
@@ -64,6 +63,7 @@ func (idx *Index) add(f *File) *File {
 	f.inLineOrder = true
 	f.lastTime = noTime
 	idx.files = append(idx.files, f)
+	idx.bySource[f.source] = append(idx.bySource[f.source], f)
 	return f
 }
 
@@ -220,11 +220,10 @@ func (idx *Index) Redate(read func(emit func(*event.Event))) {
 		idx.mu.Lock()
 		defer idx.mu.Unlock()
 		if f == nil || f.source != e.Source {
-			i := slices.IndexFunc(idx.files, func(f *File) bool { return f.source == e.Source })
-			if i < 0 {
+			if len(idx.bySource[e.Source]) == 0 {
 				return
 			}
-			f = idx.files[i]
+			f = idx.bySource[e.Source][0]
 			next = 0
 			f.lastTime = noTime
 			f.lastWriter = 0
@@ -289,8 +288,8 @@ func (f *File) recordAtLine(line uint32) int {
 func (idx *Index) RenumberReversed(source string, lines int) {
 	idx.mu.Lock()
 	defer idx.mu.Unlock()
-	for _, f := range idx.files {
-		if f.source == source && f.sourceLines != nil && !f.reversed {
+	for _, f := range idx.bySource[source] {
+		if f.sourceLines != nil && !f.reversed {
 			f.reversed = true
 			for i := range f.sourceLines {
 				f.sourceLines[i] = uint32(lines + 1 - int(f.sourceLines[i]))
@@ -303,10 +302,7 @@ func (idx *Index) RenumberReversed(source string, lines int) {
 func (idx *Index) Find(source string, line int) (uint32, bool) {
 	idx.mu.RLock()
 	defer idx.mu.RUnlock()
-	for _, f := range idx.files {
-		if f.source != source {
-			continue
-		}
+	for _, f := range idx.bySource[source] {
 		if i := f.recordAtSourceLine(line); i >= 0 {
 			return f.id(i), true
 		}

@@ -62,6 +62,7 @@ type Index struct {
 	mergeMu   sync.Mutex // serializes Merge, so that an older result cannot replace a newer one
 	parse     Parse
 	files     []*File
+	bySource  map[string][]*File
 	chunks    []*chunk
 	writers   []streamClock
 	writerIDs map[streamKey]uint16
@@ -78,7 +79,9 @@ type streamKey struct{ source, stream string }
 
 // New returns an empty index that uses parse to reread records.
 func New(parse Parse) *Index {
-	return &Index{parse: parse, writerIDs: map[streamKey]uint16{}, cache: newEventCache(2048)}
+	return &Index{
+		parse: parse, bySource: map[string][]*File{}, writerIDs: map[streamKey]uint16{}, cache: newEventCache(2048),
+	}
 }
 
 // Close closes the files that the index opened.

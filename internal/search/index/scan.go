@@ -117,7 +117,7 @@ func (s *fileSearcher) run(ctx context.Context) error {
 		return s.filterHeads(ctx)
 	}
 
-	buf := make([]byte, scanBlockBytes)
+	buf := make([]byte, min(scanBlockBytes, s.end-s.start+1))
 	buffered := 0
 	at := s.start
 	s.decided = true
