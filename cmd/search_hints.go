@@ -21,6 +21,11 @@ func (s *search) explainNoMatch(ctx context.Context, q *query.Query) error {
 		return nil
 	}
 
+	if s.logs.HasDropped() { // the counts below would cover only the end of the logs
+		s.warn("no record matches")
+		return nil
+	}
+
 	suggestions := q.Suggestions()
 	if len(q.Terms) > 1 || len(suggestions) > 0 {
 		if err := s.logs.Complete(ctx); err != nil {

@@ -105,6 +105,11 @@ func (s *search) follow(ctx context.Context) error {
 			s.warn("waiting for new records")
 		}
 
+		if newIDs := s.logs.Trim(ctx, s.flags.before); newIDs != nil {
+			s.context.Renumber(newIDs)
+			scanned.SkipToEnd()
+		}
+
 		switch more, err := s.logs.Grow(ctx); {
 		case err != nil, !more && hasMatches:
 			return err
@@ -205,7 +210,9 @@ func (s *search) find(ctx context.Context, q *query.Query, scanned index.Bookmar
 				}
 			}) // it fails only if ctx is done
 		}
-		ruleLines = query.RuleFinder{Rules: s.names.Rules, Result: s.logs.Latest().Result, Read: readNew}.Lines
+		ruleLines = query.RuleFinder{
+			Rules: s.names.Rules, Result: s.logs.Latest().Result, Read: readNew, AcceptsUnknown: true,
+		}.Lines
 	}
 
 	err = q.Select(ctx, log, scan, ruleLines, func(batch []uint32, _, _ int64) { ids = append(ids, batch...) })

@@ -18,12 +18,14 @@ type File struct {
 	index       *Index
 	number      int
 	source      string
-	file        *os.File
-	owned       bool    // Index.Close closes file
-	checkpoints []int64 // offsets of lines 0, 32, 64 and so on
-	lines       int     // number of newlines read
-	end         int64   // offset after the last byte read
-	count       int     // number of records
+	file        io.ReaderAt
+	spool       io.WriterAt // the same file, if Spool may write to it
+	owned       io.Closer   // the same file, if Index.Close closes it
+	checkpoints []int64     // offsets of firstLine and of every 32nd line after it
+	firstLine   int         // zero-based; Trim has dropped the lines before it
+	lines       int         // number of newlines read
+	end         int64       // offset after the last byte read
+	count       int         // number of records
 	chunks      []uint32
 	inLineOrder bool // the records were added in line order
 	sourceLines []uint32
@@ -41,18 +43,20 @@ func (idx *Index) Open(source, path string) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
-	return idx.add(&File{source: source, file: f, owned: true, checkpoints: []int64{0}}), nil
+	return idx.add(&File{source: source, file: f, owned: f, checkpoints: []int64{0}}), nil
 }
 
 // AddGrowing adds a log that is being appended to f. The caller must close f after closing the index.
-func (idx *Index) AddGrowing(source string, f *os.File) *File {
+func (idx *Index) AddGrowing(source string, f io.ReaderAt) *File {
 	return idx.add(&File{source: source, file: f, checkpoints: []int64{0}})
 }
 
 // AddSpooled adds a source, such as an archive member, whose records are copied to spool starting at offset start. The
 // caller owns spool. Only the returned File may write to it until the next source is added.
 func (idx *Index) AddSpooled(source string, spool *os.File, start int64) *File {
-	return idx.add(&File{source: source, file: spool, checkpoints: []int64{start}, end: start, sourceLines: []uint32{}})
+	return idx.add(&File{
+		source: source, file: spool, spool: spool, checkpoints: []int64{start}, end: start, sourceLines: []uint32{},
+	})
 }
 
 func (idx *Index) add(f *File) *File {
@@ -68,10 +72,10 @@ func (idx *Index) add(f *File) *File {
 }
 
 func (f *File) close() error {
-	if !f.owned {
+	if f.owned == nil {
 		return nil
 	}
-	return f.file.Close()
+	return f.owned.Close()
 }
 
 // End returns the offset after the last byte read or written, where the next spooled source starts.
@@ -137,7 +141,7 @@ func (f *File) trackLines(p []byte) {
 // Spool writes the text of e to the spool file and adds e to the index.
 func (f *File) Spool(e *event.Event) error {
 	text := append(bytes.ReplaceAll([]byte(e.Text), []byte("\r"), nil), '\n')
-	if _, err := f.file.WriteAt(text, f.end); err != nil {
+	if _, err := f.spool.WriteAt(text, f.end); err != nil {
 		return err
 	}
 
@@ -179,6 +183,14 @@ func (f *File) Add(e *event.Event, before int) {
 		f.untimed[r.line] = true
 	}
 
+	if c := f.appendRecord(r); idx.Types != nil {
+		c.types = append(c.types, idx.Types.Of(e))
+	}
+}
+
+// appendRecord stores r after the other records of f, and returns its chunk. The caller must hold the index's lock.
+func (f *File) appendRecord(r record) *chunk {
+	idx := f.index
 	if f.count%chunkSize == 0 {
 		c := &chunk{file: f, first: f.count, latest: noTime}
 		f.chunks = append(f.chunks, uint32(len(idx.chunks)))
@@ -195,11 +207,9 @@ func (f *File) Add(e *event.Event, before int) {
 	}
 
 	c.records = append(c.records, r)
-	if idx.Types != nil {
-		c.types = append(c.types, idx.Types.Of(e))
-	}
 	f.count++
 	idx.count++
+	return c
 }
 
 // noteTime starts a new run if r is the first record of a stream, and earlier than the record before it.

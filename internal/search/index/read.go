@@ -171,17 +171,24 @@ const (
 // blockOf returns the offsets of the checkpoints around the zero-based lines from through to-1. The caller must hold
 // the index's lock.
 func (f *File) blockOf(from, to int) (start, end int64) {
-	start = f.checkpoints[min(from/checkpointInterval, len(f.checkpoints)-1)]
-	if next := (to + checkpointInterval - 1) / checkpointInterval; next < len(f.checkpoints) {
+	_, start = f.checkpointBefore(from)
+	if next := (to - f.firstLine + checkpointInterval - 1) / checkpointInterval; next < len(f.checkpoints) {
 		return start, f.checkpoints[next]
 	}
 	return start, f.end
 }
 
+// checkpointBefore returns the last checkpoint that is not after a zero-based line. The caller must hold the index's
+// lock.
+func (f *File) checkpointBefore(line int) (checkpointLine int, offset int64) {
+	i := min((line-f.firstLine)/checkpointInterval, len(f.checkpoints)-1)
+	return f.firstLine + i*checkpointInterval, f.checkpoints[i]
+}
+
 // readLines returns the text of the zero-based lines from through to-1.
 func (f *File) readLines(from, to int) ([]byte, error) {
 	f.index.mu.RLock()
-	mark := min(from/checkpointInterval, len(f.checkpoints)-1)
+	first, _ := f.checkpointBefore(from)
 	start, end := f.blockOf(from, to)
 	f.index.mu.RUnlock()
 
@@ -190,7 +197,7 @@ func (f *File) readLines(from, to int) ([]byte, error) {
 	if n < len(buf) && err != nil {
 		return nil, err
 	}
-	return sliceLines(buf, from-mark*checkpointInterval, to-from), nil
+	return sliceLines(buf, from-first, to-from), nil
 }
 
 // eventCache is an LRU cache of parsed records.

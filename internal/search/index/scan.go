@@ -86,7 +86,7 @@ const scanBlockBytes = 256 << 10
 // listRecords sets the records to scan, and the bytes that hold them.
 func (s *fileSearcher) listRecords() {
 	s.idx.mu.RLock()
-	s.start = s.f.checkpoints[0]
+	s.line, s.start = s.f.firstLine, s.f.checkpoints[0]
 	s.end = s.f.end
 	first := max(0, s.resume[s.f]-1)
 	for i := first; i < s.f.count; i++ {
@@ -103,10 +103,9 @@ func (s *fileSearcher) listRecords() {
 	}
 
 	if first > 0 {
-		checkpoint := s.f.firstLineOf(s.ids[0]) / checkpointInterval
-		s.line = checkpoint * checkpointInterval
+		line := s.f.firstLineOf(s.ids[0])
 		s.idx.mu.RLock()
-		s.start = s.f.checkpoints[checkpoint]
+		s.line, s.start = s.f.checkpointBefore(line)
 		s.idx.mu.RUnlock()
 	}
 }

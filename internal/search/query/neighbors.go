@@ -2,6 +2,7 @@ package query
 
 import (
 	"iter"
+	"math"
 	"slices"
 )
 
@@ -64,6 +65,33 @@ func (c *Context) Rows(log NeighborLog, matches []uint32) iter.Seq[Row] {
 			}
 		}
 	}
+}
+
+// Renumber gives the records the IDs that index.Index.Trim has returned, and forgets those that it dropped.
+func (c *Context) Renumber(newIDs map[uint32]uint32) {
+	for _, set := range []*idSet{&c.matches, &c.shown, &c.printed} {
+		var renumbered idSet
+		for from, to := range newIDs {
+			if set.has(from) {
+				renumbered.add(to)
+			}
+		}
+		*set = renumbered
+	}
+
+	var owed []debt
+	for _, d := range c.owed {
+		if id, ok := newIDs[d.after]; ok {
+			owed = append(owed, debt{id, d.count})
+		}
+	}
+	c.owed = owed
+
+	last, ok := newIDs[c.last]
+	if !ok {
+		last = math.MaxUint32 // no record has this ID, so the next row comes after a gap
+	}
+	c.last = last
 }
 
 // show marks up to count neighbors of a record in one direction. It stops at a match, which has its own.

@@ -21,6 +21,8 @@ type RuleFinder struct {
 	Result *diagnosis.Result // of the logs
 	// Read reads every source with the given options, to which it adds its limits.
 	Read func(ctx context.Context, opt parser.Options, emit func(*event.Event))
+	// AcceptsUnknown is for growing logs, in which the finding that a pattern named may be gone.
+	AcceptsUnknown bool
 }
 
 // Lines implements RuleLines. A signature stands for the lines that match it. A diagnosis stands for its evidence, the
@@ -30,7 +32,7 @@ func (f RuleFinder) Lines(ctx context.Context, pattern string, found func(source
 		return fmt.Errorf("rule:%s: %w", pattern, err)
 	}
 	signatures, cited, known := f.resolve(pattern)
-	if !known {
+	if !known && !f.AcceptsUnknown {
 		return fmt.Errorf("no rule matches %q; use the ID of a finding, or one from zlog rules list", pattern)
 	}
 	for _, e := range cited {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/base/generic"
+	"zlog/internal/base/panics"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/streams"
 	"zlog/internal/search/index"
@@ -21,8 +22,11 @@ type Batch struct {
 	repeats  *streams.RepeatFilter
 	need     []byte // see Build
 	growing  growingSources
+	live     *liveAnalysis // nil until the input grows
 
 	analyzedSize, indexedSize int64 // of the spools
+	trimmedSize               int64 // indexedSize at the last Trim; negative before the first
+	hasDropped                bool
 	analyzedInputs            int
 	ended                     bool // the index has all that there will be
 }
@@ -30,8 +34,11 @@ type Batch struct {
 // Load reads and analyzes the input: with Options.Follow as much as there is now, and otherwise all of it. Even after
 // an error, the caller must cancel ctx and then call Close.
 func Load(ctx context.Context, opt Options) (*Batch, error) {
-	b := &Batch{Loader: newLoader(opt)}
+	b := &Batch{Loader: newLoader(opt), trimmedSize: -1}
 	b.batch = b
+	if opt.Follow {
+		b.throttle = newThrottle()
+	}
 	if _, err := b.open(); err != nil {
 		return b, err
 	}
@@ -43,7 +50,8 @@ func Load(ctx context.Context, opt Options) (*Batch, error) {
 			return b, err
 		}
 	}
-	return b, b.reanalyze(ctx)
+	b.markAnalyzed()
+	return b, b.analyze(ctx, 0, 1)
 }
 
 // Latest returns the result of the latest analysis.
@@ -99,15 +107,45 @@ func (b *Batch) Complete(ctx context.Context) error {
 	return b.Build(ctx, nil)
 }
 
+// Trim drops what has been searched, if enough has accumulated, and returns the new IDs of the remaining records, or
+// nil if nothing changed. Each log keeps its last record, which may still grow, and at least neighbors before it.
+func (b *Batch) Trim(ctx context.Context, neighbors int) (newIDs map[uint32]uint32) {
+	if b.ended || b.trimmedSize >= 0 && b.indexedSize-b.trimmedSize < trimAfterBytes {
+		return nil
+	}
+	b.trimmedSize = b.indexedSize
+	b.feedAnalysis(ctx)
+	b.repeats = b.overlaps.NewRepeatFilter() // it remembers every line
+
+	records := b.index.Added()
+	newIDs = b.index.Trim(index.Tail{
+		Bytes: tailBytes / int64(max(1, len(b.growing))), Records: neighbors + 1, MaxBytes: maxRecordBytes,
+	})
+	b.hasDropped = b.hasDropped || len(newIDs) < records
+	for in, g := range b.growing {
+		if g.file != nil {
+			in.spooler.dropBefore(g.file.Start())
+		}
+	}
+	return newIDs
+}
+
+// HasDropped reports whether Trim has dropped any record.
+func (b *Batch) HasDropped() bool { return b.hasDropped }
+
 // Grow waits for more input or for a new error in a source, and indexes the input. It reports false if no more will
-// come. The new records may not be merged.
+// come. The new records may not be merged. It requires Options.Follow.
 func (b *Batch) Grow(ctx context.Context) (bool, error) {
-	if b.ended {
-		return false, b.spoolError()
+	if err := b.spoolError(); err != nil || b.ended {
+		return false, err
 	}
 
 	unreadable := len(b.Unreadable())
 	for b.spooledBytes() == b.indexedSize && !b.spoolersDone() && len(b.Unreadable()) == unreadable {
+		if err := b.spoolError(); err != nil {
+			return false, err
+		}
+		b.throttle.release()
 		select {
 		case <-ctx.Done():
 			return false, ctx.Err()
@@ -115,10 +153,15 @@ func (b *Batch) Grow(ctx context.Context) (bool, error) {
 		}
 	}
 
+	b.throttle.release()
 	if err := b.indexSpools(ctx); err != nil || !b.isAnalysisDue() {
 		return err == nil, err
 	}
-	return true, b.reanalyze(ctx)
+	b.markAnalyzed()
+	return true, panics.Catch(func() error {
+		b.adopt(ctx, b.diagnoseLive(ctx), 1, true)
+		return ctx.Err()
+	})
 }
 
 func (b *Batch) indexSpools(ctx context.Context) error {
@@ -136,7 +179,7 @@ func (b *Batch) indexSpools(ctx context.Context) error {
 }
 
 // isAnalysisDue reports whether to learn the names and clocks in the new input. A large input must have grown by half,
-// so that all the analyses together cost at most three times as much as the last one.
+// so that the analyses take little of the time, or have ended.
 func (b *Batch) isAnalysisDue() bool {
 	const small = 1 << 20
 	inputs := b.allInputs()
@@ -148,19 +191,18 @@ func (b *Batch) isAnalysisDue() bool {
 	}
 
 	before, now := fixed+b.analyzedSize, fixed+b.indexedSize
-	return now <= small || now >= before*3/2 || len(inputs) > b.analyzedInputs
+	return b.ended || now <= small || now >= before*3/2 || len(inputs) > b.analyzedInputs
 }
 
-func (b *Batch) reanalyze(ctx context.Context) error {
+func (b *Batch) markAnalyzed() {
 	b.analyzedSize = b.spooledBytes()
 	b.analyzedInputs = len(b.allInputs())
-	return b.analyze(ctx, 0, 1)
 }
 
-// spoolError returns the reason why a pipe was not read to its end. All of them must have ended.
+// spoolError returns the reason why a pipe was not read to its end.
 func (b *Batch) spoolError() error {
 	for _, in := range b.allInputs() {
-		if in.spooler != nil && in.spooler.err != nil {
+		if in.spooler != nil && in.spooler.ended() && in.spooler.err != nil {
 			return fmt.Errorf("read %s: %w", in.src.Name, in.spooler.err)
 		}
 	}

@@ -26,6 +26,7 @@ func (l *Loader) followFiles(ctx context.Context, caughtUp func()) {
 		l.following.Store(false)
 	}()
 
+	isLoaded := false // the files that existed at the start have been opened
 	buffers := map[*follow.File]*lineBuffer{}
 	paths := follow.Paths(l.filePaths())
 	names := func() []string {
@@ -49,9 +50,15 @@ func (l *Loader) followFiles(ctx context.Context, caughtUp func()) {
 				return 0
 			}
 			buffers[f] = &lineBuffer{spooler: s.spooler}
-			return 0
+			if isLoaded {
+				return 0
+			}
+			return s.spooler.adoptBacklog(f)
 		},
 		Data: func(f *follow.File, p []byte) error {
+			if l.throttle != nil && l.throttle.admit(ctx, len(p), caughtUp) != nil {
+				return nil //nolint:nilerr // ctx is done, which is no fault of the file
+			}
 			if buffer := buffers[f]; buffer != nil {
 				return buffer.write(p)
 			}
@@ -69,7 +76,9 @@ func (l *Loader) followFiles(ctx context.Context, caughtUp func()) {
 	defer follower.Close()
 
 	for ctx.Err() == nil {
-		if !follower.Read() {
+		more := follower.Read()
+		isLoaded = true
+		if !more {
 			caughtUp()
 			follower.Wait(ctx, 0)
 		}
@@ -107,12 +116,17 @@ func (l *Loader) allInputs() []*input {
 }
 
 func (l *Loader) findInput(name string) *input {
-	for _, s := range l.allInputs() {
-		if s.src.Name == name {
-			return s
-		}
+	l.inputMu.Lock()
+	defer l.inputMu.Unlock()
+	return l.inputByName[name]
+}
+
+// addInput adds an input. Once loading has begun, the caller must hold l.inputMu.
+func (l *Loader) addInput(in *input) {
+	l.inputs = append(l.inputs, in)
+	if l.inputByName[in.src.Name] == nil {
+		l.inputByName[in.src.Name] = in
 	}
-	return nil
 }
 
 // ensureFollowedInput returns the input for a followed file, creating it if the file is new.
@@ -120,7 +134,7 @@ func (l *Loader) ensureFollowedInput(name string) (*input, error) {
 	if s := l.findInput(name); s != nil {
 		return s, nil
 	}
-	p, err := newSpooler(name, nil)
+	p, err := l.newSpooler(name)
 	if err != nil {
 		return nil, err
 	}
@@ -129,7 +143,7 @@ func (l *Loader) ensureFollowedInput(name string) (*input, error) {
 
 	l.inputMu.Lock()
 	defer l.inputMu.Unlock()
-	l.inputs = append(l.inputs, s)
+	l.addInput(s)
 	l.unreadable = slices.DeleteFunc(l.unreadable, func(b diagnosis.Source) bool { return b.Name == name })
 	return s, nil
 }

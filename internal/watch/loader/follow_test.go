@@ -7,7 +7,7 @@ import (
 )
 
 func TestTail_KeepsLinesWhole(t *testing.T) {
-	p, err := newSpooler("x", nil)
+	p, err := newFileSpooler("x")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,6 +1,7 @@
 package loader
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -174,6 +175,7 @@ type growingSource struct {
 	emit           func(*event.Event) // for the current batch
 	lines          int
 	lastRecordOpen bool // the last record may continue in the next batch
+	isUnpacked     bool // the input is not plain text, and has been indexed as a whole
 }
 
 // growingSources holds the progress of each input that has a spooler.
@@ -227,18 +229,18 @@ func (l *Loader) indexNewLines(ctx context.Context, g *growingSource, ended bool
 	}
 
 	s := g.input.spooler
-	if g.file == nil && (s.isArchiveOrCompressed() || ended && !parser.IsPlainText(s.name, s.spool)) {
-		if !ended || g.lastRecordOpen {
+	if g.file == nil && (s.isArchiveOrCompressed() || ended && !parser.IsPlainText(s.name, s)) {
+		if !ended || g.isUnpacked {
 			return nil
 		}
-		g.lastRecordOpen = true // an archive is read only once
+		g.isUnpacked = true
 		return l.spoolRecords(ctx, func(emit func(*event.Event)) []diagnosis.Source {
 			return l.read(ctx, g.input.src.Name, g.input.spooler.newReader(), l.indexOptions(), emit)
 		})
 	}
 
 	if g.file == nil {
-		g.file = l.index.AddGrowing(g.input.src.Name, g.input.spooler.spool)
+		g.file = l.index.AddGrowing(g.input.src.Name, s)
 		g.parser = parser.NewLiveReader(g.input.src.Name, l.indexOptions(), func(e *event.Event) { g.emit(e) })
 	}
 	if to <= g.file.End() {
@@ -260,7 +262,10 @@ func (l *Loader) indexNewLines(ctx context.Context, g *growingSource, ended bool
 		g.file.Add(e, 0)
 	}
 
-	_, _ = io.Copy(g.parser, g.file.Reader(to)) // the analysis reports what cannot be read
+	if _, err := io.Copy(g.parser, g.file.Reader(to)); l.throttle != nil && (err != nil || g.file.End() < to) {
+		// Otherwise, the search would go on without this log. The TUI's analysis reports what cannot be read.
+		return cmp.Or(err, fmt.Errorf("%s: truncated while it was being searched", s.name))
+	}
 	g.parser.Flush(true)
 	if ended {
 		g.parser.End()

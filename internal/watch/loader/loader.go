@@ -4,6 +4,8 @@
 //	paths ─► Open ─┬─► analysis (prefiltered; a preview first if the input is large) ─┬─► Updates
 //	               └─► index (every record) ─────────────────────────────────────────┘
 //	pipe or followed file ─► spool file ─► the same, repeated as the spool grows
+//
+// The TUI can go back to any line, so its spools keep everything. A Batch that follows keeps only a window in memory.
 package loader
 
 import (
@@ -52,13 +54,15 @@ type Loader struct {
 	following atomic.Bool   // files are being followed, so sources may still appear or grow
 	spool     *os.File      // holds the records of archives
 	batch     *Batch        // set if the loader is part of one
+	throttle  *throttle     // set if that Batch follows its input
 	err       error
 
 	analyzing sync.Mutex // held for a whole analysis, so that an older result never replaces a newer one
 
-	inputMu    sync.Mutex // guards inputs and unreadable
-	inputs     []*input
-	unreadable []diagnosis.Source
+	inputMu     sync.Mutex // guards inputs, inputByName and unreadable
+	inputs      []*input
+	inputByName map[string]*input
+	unreadable  []diagnosis.Source
 
 	mu           sync.Mutex // guards latest, loaded and indexedBytes
 	latest       Update
@@ -94,6 +98,7 @@ func newLoader(opt Options) *Loader {
 		ignored:      ignoreList{file: opt.IgnoreFile},
 		ready:        make(chan struct{}),
 		indexedBytes: map[string]int64{},
+		inputByName:  map[string]*input{},
 	}
 	l.index = l.newIndex()
 	return l
@@ -159,7 +164,7 @@ func (l *Loader) freezeInput() func() []*parser.Source {
 		for i, in := range inputs {
 			src := in.src
 			if in.spooler != nil {
-				src = l.newSource(src.Name, io.NewSectionReader(in.spooler.spool, 0, sizes[i]))
+				src = l.newSource(src.Name, io.NewSectionReader(in.spooler, 0, sizes[i]))
 			}
 			sources = append(sources, src)
 		}
@@ -250,7 +255,7 @@ func (l *Loader) open() (live bool, err error) {
 		if in.spooler != nil && !in.spooler.ended() {
 			live = true
 		}
-		l.inputs = append(l.inputs, in)
+		l.addInput(in)
 	}
 	close(l.ready)
 	return live || l.FollowsFiles(), nil
@@ -315,12 +320,26 @@ func (l *Loader) newInput(s *parser.Source) (*input, error) {
 	if !l.canGrow(s) {
 		return &input{src: s, container: isArchiveOrCompressed(s.Name) || !s.IsPlainText()}, nil
 	}
-	growing, err := newSpooler(s.Name, l.opt.Stdin)
+	growing, err := l.newSpooler(s.Name)
 	if err != nil {
 		return nil, err
 	}
 	growing.followed = s.Name != "-" && !fileio.IsPipe(s.Name)
 	return &input{src: s, spooler: growing}, nil
+}
+
+// newSpooler returns a spooler for a pipe or a followed file.
+func (l *Loader) newSpooler(name string) (s *spooler, err error) {
+	if l.throttle != nil {
+		s = &spooler{name: name, window: &window{}, throttle: l.throttle}
+	} else if s, err = newFileSpooler(name); err != nil {
+		return nil, err
+	}
+
+	if name == "-" {
+		s.in = l.opt.Stdin
+	}
+	return s, nil
 }
 
 // canGrow reports whether s is standard input, another pipe or a followed file.
@@ -456,6 +475,12 @@ func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error 
 	if err != nil {
 		return err
 	}
+	l.adopt(ctx, o, share, limit == 0)
+	return nil
+}
+
+// adopt publishes an outcome, and gives its clocks to the index, which it also sorts if merge is set.
+func (l *Loader) adopt(ctx context.Context, o *analysis.Outcome, share float64, merge bool) {
 	if l.opt.FillCommands != nil {
 		l.opt.FillCommands(o)
 	}
@@ -470,7 +495,7 @@ func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error 
 	}
 	subjects := o.Subjects()
 	l.index.SetClock(o.History.OffsetOf)
-	if limit == 0 {
+	if merge {
 		l.index.Merge()
 	}
 
@@ -486,7 +511,6 @@ func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error 
 		u.Dials = o.Network.Runs
 		u.Changes = o.Changes
 	})
-	return nil
 }
 
 // diagnose analyzes sources with the findings accepted so far. The caller must hold l.analyzing.

@@ -13,33 +13,48 @@ import (
 	"zlog/internal/input/fileio"
 )
 
-// spooler copies a pipe or a followed file into an append-only temporary file, so that it can be read repeatedly.
+// spooler keeps what a pipe or a followed file delivers, so that it can be read repeatedly: all of it in a temporary
+// file, or only its end in a window.
 type spooler struct {
 	name     string
 	in       io.Reader // if nil, run opens the file called name
 	followed bool
-	spool    *os.File
-	err      error // why run stopped early; valid once it has returned
+	throttle *throttle // of a pipe that has a window
+	err      error     // why run stopped early; valid once the input has ended
 
 	mu       sync.Mutex
-	n        int64 // bytes in the spool
+	spool    *os.File // nil if there is a window
+	window   *window
+	n        int64 // bytes that have been kept, including those that the window has dropped since
 	lineEnd  int64 // offset after the last complete line
 	finished bool
 }
 
-func newSpooler(name string, stdin io.Reader) (*spooler, error) {
+func newFileSpooler(name string) (*spooler, error) {
 	spool, err := fileio.CreateTemp()
 	if err != nil {
 		return nil, err
 	}
-	p := &spooler{name: name, spool: spool}
-	if name == "-" {
-		p.in = stdin
-	}
-	return p, nil
+	return &spooler{name: name, spool: spool}, nil
 }
 
-func (s *spooler) close() { fileio.RemoveTemp(s.spool) }
+func (s *spooler) close() {
+	fileio.RemoveTemp(s.spool)
+	if s.window != nil {
+		s.window.closeBacklog()
+	}
+}
+
+// ReadAt implements io.ReaderAt.
+func (s *spooler) ReadAt(p []byte, offset int64) (int, error) {
+	s.mu.Lock()
+	if s.window == nil {
+		s.mu.Unlock()
+		return s.spool.ReadAt(p, offset)
+	}
+	defer s.mu.Unlock()
+	return s.window.ReadAt(p, offset)
+}
 
 func (s *spooler) size() int64 {
 	s.mu.Lock()
@@ -65,26 +80,36 @@ func (s *spooler) completeLineBytes() int64 {
 
 // newReader returns a reader for the complete lines spooled so far.
 func (s *spooler) newReader() io.Reader {
-	return io.NewSectionReader(s.spool, 0, s.completeLineBytes())
+	return io.NewSectionReader(s, 0, s.completeLineBytes())
 }
 
 // isArchiveOrCompressed reports whether the spooled data is compressed or an archive.
 func (s *spooler) isArchiveOrCompressed() bool {
 	head := make([]byte, 512)
-	n, _ := s.spool.ReadAt(head[:min(512, s.size())], 0)
+	n, _ := s.ReadAt(head[:min(512, s.size())], 0)
 	return hasContainerMagic(head[:n])
 }
 
 // Write implements io.Writer.
-func (s *spooler) Write(b []byte) (int, error) {
-	if s.n+int64(len(b)) > fileio.MaxTempBytes {
-		return 0, fmt.Errorf("spool: more than %d GB", fileio.MaxTempBytes>>30)
-	}
-	n, err := s.spool.WriteAt(b, s.n)
+func (s *spooler) Write(b []byte) (n int, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if i := bytes.LastIndexByte(b[:n], '\n'); i >= 0 {
-		s.lineEnd = s.n + int64(i) + 1
+
+	lineEnd := bytes.LastIndexByte(b, '\n') + 1
+	switch {
+	case s.window != nil && lineEnd == 0 && s.n-s.lineEnd > maxRecordBytes:
+		return len(b), nil // the middle of an endless line
+	case s.window != nil:
+		s.window.recent = append(s.window.recent, b...)
+		n = len(b)
+	case s.n+int64(len(b)) > fileio.MaxTempBytes:
+		return 0, fmt.Errorf("spool: more than %d GB", fileio.MaxTempBytes>>30)
+	default:
+		n, err = s.spool.WriteAt(b, s.n)
+	}
+
+	if 0 < lineEnd && lineEnd <= n {
+		s.lineEnd = s.n + int64(lineEnd)
 	}
 	s.n += int64(n)
 	return n, err
@@ -116,15 +141,20 @@ func (s *spooler) finish() {
 
 // copy spools in until EOF. A blocked read is canceled when ctx is done.
 func (s *spooler) copy(ctx context.Context, in io.Reader) error {
+	var out io.Writer = s
+	if s.throttle != nil {
+		out = throttledPipe{ctx, s}
+	}
+
 	r, err := cancelreader.NewReader(in)
 	if err != nil {
-		_, err = io.Copy(s, in)
+		_, err = io.Copy(out, in)
 		return err
 	}
 	defer r.Close()
 	stop := context.AfterFunc(ctx, func() { r.Cancel() })
 	defer stop()
-	_, err = io.CopyBuffer(writerOnly{s}, r, make([]byte, 256<<10))
+	_, err = io.CopyBuffer(writerOnly{out}, r, make([]byte, 256<<10))
 	return err
 }
 
