@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"syscall"
+	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -190,6 +191,9 @@ func (e *env) runSearch(c *cobra.Command, in *inputFlags, flags *searchFlags, fi
 		return a, sources, unopened, err
 	}
 	opt.FillCommands = nil
+	if isTTY(e.err) {
+		opt.WhilePipeIsOpen = func(done <-chan struct{}) { s.explainWait(time.After(openPipeDelay), done) }
+	}
 
 	ctx, cancel := context.WithCancel(c.Context())
 	s.logs, err = loader.Load(ctx, opt)

@@ -5,12 +5,40 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 	"zlog/internal/search/query"
 )
+
+// explainWait says why nothing is printed, if the input has not ended when patience runs out.
+func (s *search) explainWait(patience <-chan time.Time, ended <-chan struct{}) {
+	select {
+	case <-ended:
+	case <-patience:
+		if s.flags.isCounting() {
+			s.warn("still reading, because a count needs the end of the input; " +
+				"to print matches as they arrive, use -f instead")
+		} else {
+			s.warn("still reading; to print matches as they arrive, add -f")
+		}
+	}
+}
+
+// warnUnparsed warns of the logs with many lines that were not parsed. It does so once, even if they grow.
+func (s *search) warnUnparsed(r *diagnosis.Result) {
+	if s.hasUnparsed == nil {
+		s.hasUnparsed = map[string]bool{}
+	}
+	for _, warning := range summary.UnparsedWarnings(r) {
+		if !s.hasUnparsed[warning.Logs] {
+			s.hasUnparsed[warning.Logs] = true
+			s.warn(warning.Text + "; the search may miss matches there")
+		}
+	}
+}
 
 // explainNoMatch says on standard error why no record matches q, and which similar filters would match some.
 func (s *search) explainNoMatch(ctx context.Context, q *query.Query) error {

@@ -31,6 +31,7 @@ type search struct {
 	names        query.Names
 	nodeOf       func(source, stream string) string // as the output names the node
 	reported     map[string]bool                    // the errors of sources
+	hasUnparsed  map[string]bool                    // see warnUnparsed
 	context      query.Context
 	clocksChange bool // during the logs, in the zone of --tz
 	namedZone    bool
@@ -120,7 +121,7 @@ func (s *search) follow(ctx context.Context) error {
 	}
 }
 
-// refresh takes the names from the latest analysis, reports the sources that could not be read, and returns the query.
+// refresh takes the names from the latest analysis, reports what could not be read or parsed, and returns the query.
 func (s *search) refresh() (*query.Query, error) {
 	latest := s.logs.Latest()
 	s.names = query.NamesIn(latest.Result.In(s.zone), latest.Subjects, latest.Rules)
@@ -141,6 +142,7 @@ func (s *search) refresh() (*query.Query, error) {
 			s.markReported([]diagnosis.Source{source})
 		}
 	}
+	s.warnUnparsed(latest.Result)
 	return s.parse(s.filter)
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"zlog/internal/base/generic"
@@ -45,13 +46,25 @@ func Load(ctx context.Context, opt Options) (*Batch, error) {
 
 	<-b.startSpooling(ctx, &b.wg)
 	if !opt.Follow {
-		b.wg.Wait()
+		b.waitForPipes()
 		if err := b.spoolError(); err != nil {
 			return b, err
 		}
 	}
 	b.markAnalyzed()
 	return b, b.analyze(ctx, 0, 1)
+}
+
+func (b *Batch) waitForPipes() {
+	done := make(chan struct{})
+	var notifier sync.WaitGroup
+	if b.opt.WhilePipeIsOpen != nil && !b.spoolersDone() {
+		notifier.Go(func() { b.opt.WhilePipeIsOpen(done) })
+	}
+
+	b.wg.Wait()
+	close(done)
+	notifier.Wait()
 }
 
 // Latest returns the result of the latest analysis.

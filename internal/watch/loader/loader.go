@@ -39,6 +39,10 @@ type Options struct {
 
 	Follow     bool   // keep reading files as they grow, rotate and appear
 	IgnoreFile string // where Accept records patterns
+
+	// WhilePipeIsOpen runs beside Load for as long as that waits for the end of a pipe. It must return once done is
+	// closed. It may be nil.
+	WhilePipeIsOpen func(done <-chan struct{})
 }
 
 // Loader loads logs in the background. Its methods are safe for concurrent use.
