@@ -26,13 +26,15 @@ type RuleFinder struct {
 }
 
 // Lines implements RuleLines. A signature stands for the lines that match it. A diagnosis stands for its evidence, the
-// signatures that it tests and those that its findings explain.
+// signatures that it tests and those that its findings explain. A former ID also stands for the lines and the findings
+// that have moved from it.
 func (f RuleFinder) Lines(ctx context.Context, pattern string, found func(source string, line int)) error {
 	if _, err := path.Match(pattern, ""); err != nil {
 		return fmt.Errorf("rule:%s: %w", pattern, err)
 	}
-	signatures, cited, known := f.resolve(pattern)
-	if !known && !f.AcceptsUnknown {
+	moves := f.Rules.MovesFrom(func(id string) bool { return matchGlob(pattern, id) })
+	signatures, cited, known := f.resolve(pattern, moves)
+	if !known && len(moves) == 0 && !f.AcceptsUnknown {
 		return fmt.Errorf("no rule matches %q; use the ID of a finding, or one from zlog rules list", pattern)
 	}
 	for _, e := range cited {
@@ -45,9 +47,12 @@ func (f RuleFinder) Lines(ctx context.Context, pattern string, found func(source
 		FilterMarksWarnings: true,
 		IncludeUnstructured: true,
 	}
+	isWanted := func(m *event.Match) bool {
+		return signatures[m.Signature] || slices.ContainsFunc(moves, func(mv *rules.Move) bool { return mv.HasMoved(m) })
+	}
 	matcher := f.Rules.Matcher()
 	f.Read(ctx, opt, func(e *event.Event) {
-		if slices.ContainsFunc(matcher.Match(e), func(m *event.Match) bool { return signatures[m.Signature] }) {
+		if slices.ContainsFunc(matcher.Match(e), isWanted) {
 			found(e.Source, e.Line)
 		}
 	})
@@ -55,10 +60,13 @@ func (f RuleFinder) Lines(ctx context.Context, pattern string, found func(source
 }
 
 // resolve returns the signatures and the evidence that pattern stands for, and whether it names any rule.
-func (f RuleFinder) resolve(pattern string) (signatures map[string]bool, cited []diagnosis.Evidence, known bool) {
+// moves are those from the IDs that it matches.
+func (f RuleFinder) resolve(
+	pattern string, moves []*rules.Move,
+) (signatures map[string]bool, cited []diagnosis.Evidence, known bool) {
 	signatures = map[string]bool{}
 	for _, sig := range f.Rules.Signatures {
-		if matchGlob(pattern, sig.ID) {
+		if slices.ContainsFunc(f.Rules.AllIDs(sig.ID), func(id string) bool { return matchGlob(pattern, id) }) {
 			signatures[sig.ID] = true
 			known = true
 		}
@@ -83,14 +91,23 @@ func (f RuleFinder) resolve(pattern string) (signatures map[string]bool, cited [
 		hasOwnLines[row.ID] = true
 	}
 	standsForOthers := func(id string) bool { return id != "" && !hasOwnLines[id] && matchGlob(pattern, id) }
+	isSuccessor := map[string]bool{}
 	for _, d := range slices.Concat(f.Result.Diagnoses, f.Result.Inconclusive) {
-		if standsForOthers(d.ID) {
-			cited = append(cited, d.Evidence...)
-			known = true
+		replaces := func(mv *rules.Move) bool {
+			isAboutLines := mv.Was == "" && f.Rules.Signature(mv.To) != nil // see Move.HasMoved
+			return mv.To == d.ID && !isAboutLines && !hasOwnLines[mv.From] &&
+				slices.Contains(slices.Concat(d.LineIDs...), mv.From)
 		}
+		if slices.ContainsFunc(moves, replaces) {
+			isSuccessor[d.ID] = true
+		} else if !standsForOthers(d.ID) {
+			continue
+		}
+		cited = append(cited, d.Evidence...)
+		known = true
 	}
 	for _, row := range f.Result.Signatures {
-		if standsForOthers(row.ExplainedBy) {
+		if standsForOthers(row.ExplainedBy) || isSuccessor[row.ExplainedBy] || isSuccessor[row.ID] {
 			signatures[row.ID] = true
 		}
 	}
