@@ -27,6 +27,10 @@ func WriteWrappedChange(
 	w io.Writer, kind, why string, d *diagnosis.Diagnosis, steps []diagnosis.Step, o TextOptions,
 ) error {
 	head, text := describeChange(kind, why, d, o.Zone)
+	if o.Zone != timefmt.UTC { // ForPeople leaves the timestamps that name their zone
+		text = summary.Clock{Days: true, Zone: o.Zone}.RewriteTimestamps(text)
+	}
+
 	tw := newTermWriter(o)
 	tw.line(head...)
 	tw.wrapped(span{"  ", plain}, text, plain)
