@@ -106,9 +106,8 @@ func (s *search) follow(ctx context.Context) error {
 			s.warn("waiting for new records")
 		}
 
-		if newIDs := s.logs.Trim(ctx, s.flags.before); newIDs != nil {
-			s.context.Renumber(newIDs)
-			scanned.SkipToEnd()
+		if err := s.dropSearched(ctx, scanned); err != nil {
+			return err
 		}
 
 		switch more, err := s.logs.Grow(ctx); {
@@ -119,6 +118,16 @@ func (s *search) follow(ctx context.Context) error {
 			return s.explainNoMatch(ctx, q)
 		}
 	}
+}
+
+// dropSearched frees the records that have been searched and cannot become the neighbors of a match.
+func (s *search) dropSearched(ctx context.Context, scanned index.Bookmark) error {
+	newIDs, err := s.logs.Trim(ctx, s.flags.before)
+	if newIDs != nil {
+		s.context.Renumber(newIDs)
+		scanned.SkipToEnd()
+	}
+	return err
 }
 
 // refresh takes the names from the latest analysis, reports what could not be read or parsed, and returns the query.

@@ -181,7 +181,7 @@ func (f *File) blockOf(from, to int) (start, end int64) {
 // checkpointBefore returns the last checkpoint that is not after a zero-based line. The caller must hold the index's
 // lock.
 func (f *File) checkpointBefore(line int) (checkpointLine int, offset int64) {
-	i := min((line-f.firstLine)/checkpointInterval, len(f.checkpoints)-1)
+	i := min(max(0, line-f.firstLine)/checkpointInterval, len(f.checkpoints)-1)
 	return f.firstLine + i*checkpointInterval, f.checkpoints[i]
 }
 

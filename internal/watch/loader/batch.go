@@ -1,6 +1,7 @@
 package loader
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -122,9 +123,9 @@ func (b *Batch) Complete(ctx context.Context) error {
 
 // Trim drops what has been searched, if enough has accumulated, and returns the new IDs of the remaining records, or
 // nil if nothing changed. Each log keeps its last record, which may still grow, and at least neighbors before it.
-func (b *Batch) Trim(ctx context.Context, neighbors int) (newIDs map[uint32]uint32) {
+func (b *Batch) Trim(ctx context.Context, neighbors int) (newIDs map[uint32]uint32, err error) {
 	if b.ended || b.trimmedSize >= 0 && b.indexedSize-b.trimmedSize < trimAfterBytes {
-		return nil
+		return nil, nil
 	}
 	b.trimmedSize = b.indexedSize
 	b.feedAnalysis(ctx)
@@ -137,10 +138,10 @@ func (b *Batch) Trim(ctx context.Context, neighbors int) (newIDs map[uint32]uint
 	b.hasDropped = b.hasDropped || len(newIDs) < records
 	for in, g := range b.growing {
 		if g.file != nil {
-			in.spooler.dropBefore(g.file.Start())
+			err = cmp.Or(err, in.spooler.dropBefore(g.file.Start()))
 		}
 	}
-	return newIDs
+	return newIDs, err
 }
 
 // HasDropped reports whether Trim has dropped any record.

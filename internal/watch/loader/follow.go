@@ -27,6 +27,7 @@ func (l *Loader) followFiles(ctx context.Context, caughtUp func()) {
 	}()
 
 	isLoaded := false // the files that existed at the start have been opened
+	var copied int64  // of their lines
 	buffers := map[*follow.File]*lineBuffer{}
 	paths := follow.Paths(l.filePaths())
 	names := func() []string {
@@ -53,10 +54,14 @@ func (l *Loader) followFiles(ctx context.Context, caughtUp func()) {
 			if isLoaded {
 				return 0
 			}
+			if copied+f.Info.Size() <= maxCopiedBacklog {
+				copied += f.Info.Size()
+				return 0
+			}
 			return s.spooler.adoptBacklog(f)
 		},
 		Data: func(f *follow.File, p []byte) error {
-			if l.throttle != nil && l.throttle.admit(ctx, len(p), caughtUp) != nil {
+			if isLoaded && l.throttle != nil && l.throttle.admit(ctx, len(p), caughtUp) != nil {
 				return nil //nolint:nilerr // ctx is done, which is no fault of the file
 			}
 			if buffer := buffers[f]; buffer != nil {

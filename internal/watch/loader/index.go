@@ -1,8 +1,8 @@
 package loader
 
 import (
-	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"math"
@@ -176,6 +176,7 @@ type growingSource struct {
 	lines          int
 	lastRecordOpen bool // the last record may continue in the next batch
 	isUnpacked     bool // the input is not plain text, and has been indexed as a whole
+	isRejected     bool // a Batch has reported that the input is no log
 }
 
 // growingSources holds the progress of each input that has a spooler.
@@ -262,9 +263,8 @@ func (l *Loader) indexNewLines(ctx context.Context, g *growingSource, ended bool
 		g.file.Add(e, 0)
 	}
 
-	if _, err := io.Copy(g.parser, g.file.Reader(to)); l.throttle != nil && (err != nil || g.file.End() < to) {
-		// Otherwise, the search would go on without this log. The TUI's analysis reports what cannot be read.
-		return cmp.Or(err, fmt.Errorf("%s: truncated while it was being searched", s.name))
+	if err := l.parseUpTo(g, to); err != nil {
+		return err
 	}
 	g.parser.Flush(true)
 	if ended {
@@ -278,4 +278,23 @@ func (l *Loader) indexNewLines(ctx context.Context, g *growingSource, ended bool
 	}
 	g.lastRecordOpen = last >= g.lines
 	return nil
+}
+
+// parseUpTo passes the bytes of g up to an offset to its parser.
+func (l *Loader) parseUpTo(g *growingSource, to int64) error {
+	if l.throttle == nil {
+		_, _ = io.Copy(g.parser, g.file.Reader(to)) // the analysis reports what cannot be read
+		return nil
+	}
+
+	if !g.isRejected {
+		_, err := io.Copy(g.parser, g.file.Reader(to))
+		if err == nil || errors.Is(err, errTruncated) {
+			return err
+		}
+		g.isRejected = true
+		l.recordUnreadable(g.input.src.Name, err)
+	}
+	_, err := io.Copy(io.Discard, g.file.Reader(to)) // so that Trim can drop it
+	return err
 }

@@ -37,7 +37,7 @@ func (b *Batch) feedAnalysis(ctx context.Context) {
 			b.live.whole[in] = in.src.Read(ctx, session.Options, session.AddEvent)
 		case g != nil && g.isUnpacked:
 			b.live.whole[in] = b.read(ctx, in.src.Name, in.spooler.newReader(), session.Options, session.AddEvent)
-		case g != nil && g.file != nil:
+		case g != nil && g.file != nil && !g.isRejected:
 			b.live.feed(in, g.file.End())
 		}
 	}

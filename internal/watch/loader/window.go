@@ -1,8 +1,10 @@
 package loader
 
 import (
+	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"slices"
@@ -14,19 +16,24 @@ import (
 
 // The limits of a Batch that follows its input, which they keep in memory.
 const (
-	maxUnsearchedBytes = 4 << 20 // reading pauses until the search has caught up
-	trimAfterBytes     = 4 << 20 // of new input
-	tailBytes          = 1 << 20 // kept by a trim, of all logs together
-	maxRecordBytes     = 8 << 20 // kept of one line, and of one log for the sake of its last records
+	maxUnsearchedBytes = 4 << 20  // reading pauses until the search has caught up
+	trimAfterBytes     = 4 << 20  // of new input
+	tailBytes          = 1 << 20  // kept by a trim, of all logs together
+	maxCopiedBacklog   = 16 << 20 // of the lines that the files had at the start; the others are read in place
+	maxRecordBytes     = 8 << 20  // kept of one line, and of one log for the sake of its last records
 )
 
-// A window holds the end of a growing log, at its offsets in the whole log. The lines that a file had at the start are
-// read in place.
+// A window holds the end of a growing log, at its offsets in the whole log. The lines that a large file had at the
+// start are read in place.
 type window struct {
 	backlog *os.File // has the bytes before start; nil if they have been dropped
+	head    []byte   // its first bytes, which a truncation would change
 	start   int64
 	recent  []byte
 }
+
+// errTruncated ends a search, which would otherwise miss lines or print the wrong ones.
+var errTruncated = errors.New("truncated before its earlier lines had been searched; run the search again")
 
 // ReadAt implements io.ReaderAt.
 func (w *window) ReadAt(p []byte, offset int64) (n int, err error) {
@@ -34,8 +41,8 @@ func (w *window) ReadAt(p []byte, offset int64) (n int, err error) {
 		if w.backlog == nil {
 			return 0, errors.New("the start of the log has been dropped")
 		}
-		if n, err = w.backlog.ReadAt(p[:min(int64(len(p)), w.start-offset)], offset); err != nil {
-			return n, err
+		if n, err = w.readBacklog(p[:min(int64(len(p)), w.start-offset)], offset); err != nil {
+			return 0, err
 		}
 		offset = w.start
 	}
@@ -47,13 +54,30 @@ func (w *window) ReadAt(p []byte, offset int64) (n int, err error) {
 	return n, nil
 }
 
+func (w *window) readBacklog(p []byte, offset int64) (int, error) {
+	n, err := w.backlog.ReadAt(p, offset)
+	if errors.Is(err, io.EOF) || err == nil && !bytes.Equal(readHead(w.backlog, len(w.head)), w.head) {
+		return 0, fmt.Errorf("%s: %w", w.backlog.Name(), errTruncated)
+	}
+	return n, err
+}
+
+func readHead(f *os.File, size int) []byte {
+	head := make([]byte, size)
+	n, _ := f.ReadAt(head, 0)
+	return head[:n]
+}
+
 // dropBefore frees the bytes before an offset, and lets go of the file, which rotation may truncate or delete.
-func (w *window) dropBefore(offset int64) {
+func (w *window) dropBefore(offset int64) error {
 	tail := make([]byte, max(0, w.start-offset))
-	_, _ = w.ReadAt(tail, offset) // it has been searched, so a truncation loses only neighbors
+	if _, err := w.ReadAt(tail, offset); err != nil {
+		return err
+	}
 	w.recent = slices.Concat(tail, w.recent[max(0, offset-w.start):])
 	w.start = offset
 	w.closeBacklog()
+	return nil
 }
 
 func (w *window) closeBacklog() {
@@ -64,12 +88,13 @@ func (w *window) closeBacklog() {
 }
 
 // dropBefore frees the bytes before an offset, if s has a window.
-func (s *spooler) dropBefore(offset int64) {
+func (s *spooler) dropBefore(offset int64) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.window != nil {
-		s.window.dropBefore(offset)
+	if s.window == nil {
+		return nil
 	}
+	return s.window.dropBefore(offset)
 }
 
 // adoptBacklog makes the lines that f already has the start of an empty window, and returns their size.
@@ -91,7 +116,7 @@ func (s *spooler) adoptBacklog(f *follow.File) int64 {
 
 	s.n = lastLineEnd(backlog, f.Info.Size())
 	s.lineEnd = s.n
-	s.window = &window{backlog: backlog, start: s.n}
+	s.window = &window{backlog: backlog, head: readHead(backlog, follow.HeadSize), start: s.n}
 	return s.n
 }
 
