@@ -166,9 +166,14 @@ func (r *Result) nameFromFile(n *Node, stem string) string {
 
 // onlyHost returns the deployment, Compose service or host that the sources of n name, or "" unless there is one.
 func (r *Result) onlyHost(n *Node) string {
+	isOwn := make(map[string]bool, len(n.Sources))
+	for _, name := range n.Sources {
+		isOwn[name] = true
+	}
+
 	var hosts []string
 	for _, s := range r.Sources {
-		if !slices.Contains(n.Sources, s.Name) {
+		if !isOwn[s.Name] {
 			continue
 		}
 		for i := range s.Streams {
