@@ -96,6 +96,9 @@ func (b *Batch) Build(ctx context.Context, need []byte) error {
 	}
 	err := b.indexSpools(ctx)
 	b.index.Merge()
+	if err == nil && b.opt.Follow && b.indexedSize > b.analyzedSize { // a pipe has delivered more since Load
+		return b.analyzeIfDue(ctx)
+	}
 	return err
 }
 
@@ -168,11 +171,18 @@ func (b *Batch) Grow(ctx context.Context) (bool, error) {
 	}
 
 	b.throttle.release()
-	if err := b.indexSpools(ctx); err != nil || !b.isAnalysisDue() {
-		return err == nil, err
+	if err := b.indexSpools(ctx); err != nil {
+		return false, err
+	}
+	return true, b.analyzeIfDue(ctx)
+}
+
+func (b *Batch) analyzeIfDue(ctx context.Context) error {
+	if !b.isAnalysisDue() {
+		return nil
 	}
 	b.markAnalyzed()
-	return true, panics.Catch(func() error {
+	return panics.Catch(func() error {
 		b.adopt(ctx, b.diagnoseLive(ctx), 1, true)
 		return ctx.Err()
 	})
