@@ -9,11 +9,11 @@ import (
 	"zlog/internal/model/process"
 )
 
-// stuckStarts returns the startup lines of the node's processes that wait for another process to release its storage.
-func (v *Views) stuckStarts(n *nodes.Node) map[*event.Match]bool {
+// stuckStarts returns the startup lines of the processes that wait for another process to release its storage.
+func (v *Views) stuckStarts() map[*event.Match]bool {
 	stuck := map[*event.Match]bool{}
 	for _, f := range v.Facts {
-		if f.Signature == fact.StartStuck.ID && f.Node == n.Name {
+		if f.Signature == fact.StartStuck.ID {
 			stuck[f.Because[0]] = true
 		}
 	}

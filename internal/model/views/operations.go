@@ -103,8 +103,9 @@ func versionChanges(n *nodes.Node) (all []Operation) {
 // Restarts returns the starts and exits of processes since a time, in order.
 func (v *Views) Restarts(since time.Time) (all []diagnosis.Moment) {
 	var l momentList
+	stuck := v.stuckStarts()
 	for _, n := range v.Nodes {
-		l.addProcesses(n, v.stuckStarts(n))
+		l.addProcesses(n, stuck)
 	}
 	l = slices.DeleteFunc(l, func(m *moment) bool { return m.Time.Before(since) })
 	slices.SortStableFunc(l, func(a, b *moment) int { return a.Time.Compare(b.Time.Time) })
