@@ -22,7 +22,8 @@ func UnparsedWarnings(r *diagnosis.Result) []UnparsedWarning {
 	readable.Sources = generic.Filter(r.Sources, func(s diagnosis.Source) bool { return s.Error == "" })
 	texts := unreadableLogNotes(&readable, false)
 	if more := len(texts) - maxNamedUnreadable; more > 0 {
-		texts = append(texts[:maxNamedUnreadable], "not parsed: lines in "+textutil.Count(more, "more log", "more logs"))
+		others := textutil.Count(more, "more log", "more logs")
+		texts = append(texts[:maxNamedUnreadable], "not parsed: lines in "+others)
 	}
 	for _, u := range r.Limitations {
 		if u.ID == diagnosis.MostlyUnparsed {

@@ -24,7 +24,9 @@ func (idx *Index) Trim(keep Tail) (newIDs map[uint32]uint32) {
 
 	for _, f := range idx.files {
 		before := *f
-		recordAt := func(ordinal int) record { return old[before.chunks[ordinal>>chunkBits]].records[ordinal%chunkSize] }
+		recordAt := func(ordinal int) record {
+			return old[before.chunks[ordinal>>chunkBits]].records[ordinal%chunkSize]
+		}
 		neededLine := f.lines
 		for i := max(0, f.count-keep.Records); i < f.count; i++ {
 			neededLine = min(neededLine, int(recordAt(i).line))

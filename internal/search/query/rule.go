@@ -48,7 +48,8 @@ func (f RuleFinder) Lines(ctx context.Context, pattern string, found func(source
 		IncludeUnstructured: true,
 	}
 	isWanted := func(m *event.Match) bool {
-		return signatures[m.Signature] || slices.ContainsFunc(moves, func(mv *rules.Move) bool { return mv.HasMoved(m) })
+		return signatures[m.Signature] ||
+			slices.ContainsFunc(moves, func(mv *rules.Move) bool { return mv.HasMoved(m) })
 	}
 	matcher := f.Rules.Matcher()
 	f.Read(ctx, opt, func(e *event.Event) {
