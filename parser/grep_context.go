@@ -75,7 +75,7 @@ func (m grepMatch) isContext(line []byte, index int) bool {
 
 // hasGrepContext reports whether an input that starts with begin is the output of grep with context.
 func hasGrepContext(begin []byte) bool {
-	lines := bytes.Split(begin, []byte("\n"))
+	lines := bytes.Split(stripColors(begin), []byte("\n"))
 	for i, line := range lines {
 		m, ok := parseGrepMatch(line, i)
 		if !ok {
@@ -85,6 +85,9 @@ func hasGrepContext(begin []byte) bool {
 			if k >= 0 && k < len(lines) && m.isContext(lines[k], k) && !isMatchOfLongerName(lines[k], m) {
 				return true
 			}
+		}
+		for range contextByOffset(lines, i, m.file) {
+			return true
 		}
 	}
 
@@ -153,6 +156,7 @@ func (g *grepContextReader) convertGroup() error {
 	for size := 0; size < maxGrepGroupBytes && err == nil && !ended; {
 		var line []byte
 		line, err = g.lines.ReadBytes('\n')
+		line = stripColors(line)
 		ended = string(bytes.TrimRight(line, "\r\n")) == grepSeparator
 		group = append(group, line)
 		size += len(line)
@@ -162,6 +166,10 @@ func (g *grepContextReader) convertGroup() error {
 	for i, line := range group {
 		if m, ok := parseGrepMatch(line, g.index+i); ok {
 			matches[m] = true
+			for prefix := range contextByOffset(group, i, m.file) {
+				numbers := prefix[len(m.file):]
+				copy(numbers, bytes.ReplaceAll(numbers, []byte("-"), []byte(":")))
+			}
 		}
 	}
 	if g.last != nil {
