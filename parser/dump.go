@@ -98,7 +98,7 @@ func cStackFunctions(text string) string {
 //	rax    0x0
 func isDumpStackLine(p []byte) bool {
 	isIndented := isSpaceOrTab(p[0])
-	if isIndented || isFunctionCall(p) || isFramePosition(p) {
+	if isIndented || isFunctionCall(p) || isCutCall(p) || isFramePosition(p) {
 		return true
 	}
 	for _, head := range stackLinePrefixes {
@@ -114,6 +114,14 @@ func isDumpStackLine(p []byte) bool {
 func isFunctionCall(p []byte) bool {
 	open := bytes.IndexByte(p, '(')
 	return open > 0 && p[len(p)-1] == ')' && bytes.IndexByte(p[:open], ' ') < 0
+}
+
+// isCutCall reports whether p is what `ziti ops log-format` leaves of a call: its arguments from the first brace on.
+func isCutCall(p []byte) bool {
+	first := bytes.TrimLeft(p, "{")
+	isArgument := bytes.HasPrefix(first, []byte("0x")) || bytes.HasPrefix(first, []byte("_")) ||
+		bytes.HasPrefix(first, []byte("..."))
+	return len(first) < len(p) && isArgument && p[len(p)-1] == ')'
 }
 
 // isFramePosition reports whether p is the file and line of a frame without its tab, which web pages remove.
@@ -157,6 +165,9 @@ func parseDump(ev *event.Event) {
 	ev.Msg = strings.ToValidUTF8(ev.Msg, "\uFFFD")
 }
 
+// unnamedFrame stands for a function outside the runtime whose name was cut off.
+const unnamedFrame = "?"
+
 // stackFunctions returns the function names in the first stack trace of a dump, one per line, without their arguments:
 //
 //	goroutine 1 [running]:
@@ -167,9 +178,14 @@ func stackFunctions(text string) string {
 		return cStackFunctions(text)
 	}
 	var names []string
-	inside := false
+	inside, isCut := false, false
 	for line := range strings.SplitSeq(text, "\n") {
 		line = strings.TrimRight(line, "\r")
+		if isCut && !strings.Contains(line, "runtime/") && len(names) < maxStackFrames {
+			names = append(names, unnamedFrame)
+		}
+		isCut = inside && isCutCall([]byte(line))
+
 		switch {
 		case !inside:
 			inside = isGoroutineHeader([]byte(line))

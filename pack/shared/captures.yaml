@@ -6,8 +6,8 @@ captures:
   address: [address, peerAddr, peer.Address, target.Address, {field: error, regex: 'dialing peer (\S+?): '}, {field: error, regex: 'unable to dial (\S+?): '}, {field: msg, regex: 'unable to dial (\S+?): '}, {field: peer, regex: '((?:tls|tcp|dtls|ws|wss|transport):[^\s}]+)'}, {field: target, regex: '((?:tls|tcp|dtls|ws|wss|transport):[^\s}]+)'}]
   suffrage: [peer.Suffrage, target.Suffrage, {field: peer, regex: '^\{(\w+) \S+ \S+\}$'}, {field: target, regex: '^\{(\w+) \S+ \S+\}$'}]
   management-api: [{field: text, regex: '\bhttps://([\w.:-]+)/(?:edge/management|fabric)/v1\b'}] # that the CLI called
-  crash: # the innermost OpenZiti functions in a stack trace, skipping the code that recovered the panic
-    - {field: frames, regex: '(?s)^(?:(?:.*\n)?(?:panic|runtime\.[^\n]*)\n)?(?:[^\n]+\n)*?(github\.com/(?:openziti|netfoundry)/[^\n]+(?:\ngithub\.com/(?:openziti|netfoundry)/[^\n]+)?)'}
+  crash: # the innermost OpenZiti functions in a stack trace, skipping the code that recovered the panic but no unnamed frame
+    - {field: frames, regex: '(?s)^(?:(?:.*\n)?(?:panic|runtime\.[^\n]*)\n)?(?:[^?\n][^\n]*\n)*?(github\.com/(?:openziti|netfoundry)/[^\n]+(?:\ngithub\.com/(?:openziti|netfoundry)/[^\n]+)?)'}
     - {field: msg, regex: '(?s)^.*\n(?:panic|runtime\.\w+)\([^\n]*\n[^\n]*\n(?:[^\n]*\n)*?(github\.com/(?:openziti|netfoundry)/[^\n]+)\('}
     - {field: frames, regex: '(?m)^([a-tv-z][a-z0-9]*_\w+|u[a-uw-z][a-z0-9]*_\w+)$'} # C functions, except libuv's
     - {field: frames, regex: '(?m)^(main\.\S+)$'} # a program whose own code is all in its main package
