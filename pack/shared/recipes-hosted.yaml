@@ -133,3 +133,12 @@ recipes:
       - repair: >-
           If the error persists, send it and its time to the network's operator. NetFoundry hosts {host|the controller},
           so only they can read its log or change it.
+
+  - id: recipe-ask-operator-why
+    title: Ask the operator of a hosted network for the cause of a fault
+    inline: true
+    steps:
+      - check: >-
+          Find out the cause before you change anything. Look in NetFoundry's console, or send the error and its time to
+          the network's operator, who can read the log of {host|the controller}.
+        expect: the reason for the failure. If no step below fits it, the operator must repair it.

@@ -54,11 +54,24 @@ func (d *draft) leaveToOperator() {
 		return
 	}
 
+	d.replaceStepsOnController(values)
+}
+
+// replaceStepsOnController replaces the steps on a hosted controller with a request to its operator. That request takes
+// the place of a check from which the reader was to choose a repair, and otherwise follows the remaining repairs.
+func (d *draft) replaceStepsOnController(values map[string]string) {
 	first := slices.IndexFunc(d.Remediation, d.actsOnController)
 	if first < 0 {
 		return
 	}
+	removed := d.Remediation[first]
 	d.Remediation = slices.DeleteFunc(d.Remediation, d.actsOnController)
+
+	findsCause := removed.Purpose == diagnosis.ToCheck || removed.Purpose == diagnosis.ToInvestigate
+	if findsCause && removed.Case == "" && slices.ContainsFunc(d.Remediation[first:], withPurpose(diagnosis.ToRepair)) {
+		d.Remediation = slices.Insert(d.Remediation, first, d.recipeSteps("recipe-ask-operator-why", values)...)
+		return
+	}
 
 	end := len(d.Remediation)
 	if at := slices.IndexFunc(d.Remediation[first:], withPurpose(diagnosis.ToConfirm)); at >= 0 {
