@@ -18,21 +18,26 @@ signatures:
     meaning: The username {username|in the request} exists, but the password is wrong.
     resolved-meaning: The username {username|in the request} exists, but the password was wrong.
     causes:
+      - cause: A job, a script or a saved CLI login has an outdated password.
+        check: one `username` fails at regular intervals.
       - cause: The user mistyped or forgot the password.
         check: one `username` fails a few times, then stops.
-      - cause: A script or saved CLI login has an outdated password.
-        check: one `username` fails at regular intervals.
       - cause: An attacker is guessing passwords.
-        check: >-
-          there are many failures per minute or many usernames. The `authentication` events record the source address.
+        check: there are many failures per minute or many usernames.
     steps:
-      - case: there are many failures or many usernames
-        repair: Block their source; the `authentication` events record its address.
+      - check: >-
+          Identify the sender. One username that fails at regular intervals is usually a job with an old password, so
+          compare the times with your schedules. The controller's `authentication` events record the source address.
+      - case: the sender is one of your jobs, scripts or saved logins
+        repair: Give it the current password, or an identity of its own.
       - case: the user forgot the password
         repair: Reset it. Update any client that stores it, or its retries may lock the identity.
         command: ziti edge update authenticator updb --identity {identityId}
+      - case: the source address is not one of yours
+        repair: Block that address.
+        warning: behind a proxy or NAT, legitimate clients may share the address.
       - case: otherwise
-        repair: Retry with the correct password, and update any script or saved login that has an old one.
+        repair: Retry with the correct password.
     see-also: >-
       Versions before 1.6.2 do not log wrong passwords. Later versions also emit a failed `authentication` event with
       the remote address and reason, if subscribed under `events`. C SDK clients (ziti-edge-tunnel, desktop and

@@ -76,7 +76,8 @@ signatures:
       - {msg: raft cluster bootstrap complete}
     effect: founded
     meaning: >-
-      The controller is now the only voter in a new cluster. In 1.1, the cluster also includes any `bootstrapMembers`.
+      The controller is now the only voter in a new cluster. In 1.1, the cluster also includes any `bootstrapMembers`,
+      and the members that were added to reach `minClusterSize`.
     causes:
       - The first controller was initialized. The same message on a second controller means that there are two clusters.
     samples:

@@ -55,6 +55,10 @@ signatures:
       - {error: invalid database}
       - msg: {regex: '^panic: .*invalid database'}
         hint: invalid database
+      - error: {regex: 'unable to open controller database \[.*\]:? \(?(?:checksum error|version mismatch)'}
+        hint: unable to open controller database
+      - msg: {regex: '^panic: .*unable to open controller database \[.*\]:? \(?(?:checksum error|version mismatch)'}
+        hint: unable to open controller database
     unless: # the leader logs a follower's error
       - {msg: failed to install snapshot}
       - {msg: failed to send snapshot to}
@@ -91,6 +95,7 @@ signatures:
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
+        - '{"error":"unable to open controller database [/srv/ctrl.db] (checksum error)","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:59:41.447Z"}'
         - '{"error":"failed to init FSM (unable to open controller database [/var/lib/ziti/ctrl3/ctrl-ha.db] (invalid database))","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T19:59:41.447Z"}'
         - |-
           panic: unable to open controller database [/var/lib/ziti/ctrl.db] (invalid database)

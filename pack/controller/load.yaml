@@ -121,6 +121,8 @@ signatures:
       - Too many requests to alter state have been issued # controller/apierror/messages.go; also logged by clients
     unless:
       - {msg: {is: handshake failed}} # see tls-handshake-rate-limited
+    capture:
+      refused-login: {field: text, regex: '(?i)/authenticate|(?:failed|unable) to (?:login|authenticate)', text: 'yes'}
     meaning: >-
       The write was rejected, which API clients see as HTTP 429. In 2.0 and later, the same error can mean that the
       leader was unreachable or did not respond within 5 seconds.
@@ -134,15 +136,19 @@ signatures:
       - cause: The leader's disk or quorum is slow.
         confirmed-by: [timed out enqueuing operation]
       - This member cannot reach the leader, in which case `cause` is a dial error.
-      - Many clients are authenticating at once, which `edge.authRateLimiter` limits.
+      - id: login
+        cause: Many clients are authenticating at once, which `edge.authRateLimiter` limits.
+        confirmed-by: [/authenticate, failed to login, failed to authenticate, unable to authenticate]
     steps:
-      - recipe: recipe-relieve-writes
+      - {recipe: recipe-relieve-logins, if: {known: refused-login}, for: login}
+      - {recipe: recipe-relieve-writes, for: not login}
       - repair: >-
-          If bursts of legitimate writes still fail, raise the limit in the configuration, and restart the controllers
-          one at a time. A cluster on 2.x, or on 1.6 from 1.6.15, uses `cluster.rateLimiter.maxSize` (default 250).
+          If short bursts still fail with CPU and disk to spare, raise the limit in the configuration, and restart the
+          controllers one at a time. A cluster on 2.x, or on 1.6 from 1.6.15, uses `cluster.rateLimiter.maxSize` (default 250).
           Others use the top-level `commandRateLimiter.maxQueued` (default 100), which `command.rateLimiter` overrides
           in 2.x.
         command: '@edit-config ziti-controller'
+        for: not login
       - confirm: Confirm that the request that failed now succeeds under the usual load.
     references: ["https://github.com/openziti/ziti/issues/4156"]
     samples:
@@ -291,22 +297,26 @@ diagnoses:
     resolved-summary: >-
       {node} rejected data model updates while its queue was full, and logged {rejected.count} such errors.
     remedy:
-      - recipe: recipe-relieve-writes
-      - case: the load is legitimate
+      - {recipe: recipe-relieve-logins, if: {known: rejected.refused-login}}
+      - {recipe: recipe-relieve-writes, if: {unknown: rejected.refused-login}}
+      - case: only short bursts fail, with CPU and disk to spare
+        if: {unknown: rejected.refused-login}
         repair: >-
           Raise `commandRateLimiter.maxQueued` and, in a cluster, `commandHandler.maxQueueSize`. A cluster on 1.6 from
           1.6.15 uses `cluster.rateLimiter.maxSize` instead of the first.
         command: '@edit-config ziti-controller'
         run-on: each controller's host
         versions: <2.0
-      - case: the load is legitimate
+      - case: only short bursts fail, with CPU and disk to spare
+        if: {unknown: rejected.refused-login}
         repair: >-
           Raise `cluster.rateLimiter.maxSize` and `cluster.commandHandler.maxQueueSize`, or
           `command.rateLimiter.maxQueued` on a standalone controller.
         command: '@edit-config ziti-controller'
         run-on: each controller's host
         versions: '>=2.0'
-      - case: the load is legitimate
+      - case: only short bursts fail, with CPU and disk to spare
+        if: {unknown: rejected.refused-login}
         repair: Restart the controllers one at a time to apply the change.
         recipe: recipe-restart-each
     confirm:

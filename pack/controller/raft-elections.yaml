@@ -197,7 +197,12 @@ signatures:
       - >-
         Only this controller has lost the leader, in which case the others log `rejecting pre-vote request since we
         have a leader`.
-    remedy: Restore this controller's connectivity to the voters in the failed requests.
+      - >-
+        This controller's Raft log is behind, in which case the others log `rejecting pre-vote request since our last`
+        term or index is greater.
+    remedy: >-
+      Restore this controller's connectivity to the voters in any failed requests. If its log is behind, another voter
+      must win the election, so start those that are down.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runCandidate","level":"info","msg":"pre-vote campaign failed, waiting for election timeout","refused":2,"tally":1,"term":2,"time":"2026-11-22T19:38:01.641Z","votesNeeded":2}'

@@ -93,12 +93,18 @@ recipes:
     title: Relieve a controller that cannot keep up with writes
     purpose: repair
     steps:
+      - check: Check whether the CPU limits writes.
+        command: '@show-cpu-load'
+        expect: a load below the number of cores. A container can reach its CPU limit on an idle host.
+        run-on: the leader or the standalone controller
       - check: Check whether the disk limits writes.
         command: '@show-disk-latency'
         expect: a `w_await` of a few milliseconds on a healthy data disk. Much more means that the disk is slow.
         run-on: the leader or the standalone controller
-      - case: a script or bulk import is making many changes
-        repair: Slow it down, and have it retry the writes that failed.
+      - case: a script, a bulk import or a rollout of hosting tunnelers is making many changes
+        repair: Pause it or slow it down, and have a script retry the writes that failed.
+      - case: the controller is short of CPU
+        repair: Stop other work on its host, or give it more cores or a higher CPU limit.
       - case: the leader's disk is slow and another voter's is faster
         repair: Make that voter the leader.
         command: '@cluster transfer-leadership {voter|the ID of that voter}'
@@ -106,3 +112,22 @@ recipes:
         warning: writes fail for a few seconds.
       - case: every controller's disk is slow
         repair: Stop other work on those disks, or give the controllers faster volumes.
+
+  - id: recipe-relieve-logins
+    title: Relieve a controller that cannot keep up with logins
+    purpose: repair
+    inline: true
+    steps:
+      - check: Check whether the CPU limits logins, which `edge.authRateLimiter` rejects while the controller is behind.
+        command: '@show-cpu-load'
+        expect: a load below the number of cores. A container can reach its CPU limit on an idle host.
+        run-on: the controller's host
+      - case: many clients are starting or reconnecting at once
+        repair: Let them retry, and start any others in small groups. Restarting the controller adds more logins.
+      - case: the controller is short of CPU, or its disk is slow
+        repair: Stop other work on its host, or give it more CPU or a faster volume.
+      - case: only short bursts fail, with CPU and disk to spare
+        repair: Raise `edge.authRateLimiter.maxSize`, and restart the controllers one at a time.
+        command: '@edit-config ziti-controller'
+        run-on: each controller's host
+        warning: restarting drops the controller's connections. Do not disable the limiter, which prevents an overload.

@@ -217,8 +217,8 @@ signatures:
     texts:
       - could not check if a default admin exists
     meaning: >-
-      The default admin check reads the database after a snapshot restore has closed it. In that case, the restart is
-      intended and no data is lost.
+      The default admin check reads the database after a snapshot restore has closed it. In that case, the controller
+      had to restart anyway.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
         command: '@start ziti-controller'

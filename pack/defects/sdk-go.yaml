@@ -76,8 +76,8 @@ signatures:
     bug: {issue: openziti/sdk-golang#999, product: OpenZiti, fixed: [2.1.0], conclusive: false}
     meaning: >-
       The hosting application drops the dial instead of rejecting it. Late data for a closed connection logs the same
-      info or debug message, so only `zlog explain` recognizes it. The fix is in sdk-golang 2.0.0-pre4, and in 1.8
-      after 1.8.1.
+      info or debug message, so only `zlog explain` recognizes it. The fix is in sdk-golang 2.0.0-pre4, and in the
+      1.8 releases after 1.8.1, but not in 1.9.0.
     steps:
       - repair: Retry the dial.
       - prevent: >-

@@ -327,21 +327,29 @@ diagnoses:
     resolved-summary: "{dial.client|The client} had no fully authenticated API session. {dial.changed| }"
     cause: Without an API session, a client cannot dial any service.
     remedy:
+      - recipe: recipe-reach-login-address
+        with: {tunneler: '{dial.client}', host: '{dial.unanswered.host}', port: '{dial.unanswered.port}'}
+        if: {known: dial.unanswered}
       - check: Check whether the identity exists and is enabled.
+        if: {unknown: dial.unanswered}
         command: ziti edge list identities 'name="{dial.client|the name}"' -j
         expect: one identity, with `disabled` false. An empty list means that it was deleted.
       - case: it is disabled and should have access
+        if: {unknown: dial.unanswered}
         repair: Wait until its `disabledUntil` time, or enable it.
         command: zlog rules show recipe-enable-identity
         risky: true
       - case: it was deleted by mistake
+        if: {unknown: dial.unanswered}
         repair: Create it again, with a token to enroll the tunneler.
         command: ziti edge create identity {dial.client|the name} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
         risky: true
       - case: it was deleted by mistake
+        if: {unknown: dial.unanswered}
         recipe: recipe-replace-identity
         risky: true
       - case: otherwise
+        if: {unknown: dial.unanswered}
         check: Analyze the controller's log for the reason of the rejection.
         command: '@log-recent ziti-controller 1h | zlog'
         expect: a failed authentication. Otherwise, look for a certificate or connection error in the tunneler's log.
@@ -360,7 +368,11 @@ diagnoses:
         confidence: certain
         summary: '{dial.client|The client} has no API session, because its identity is disabled. {dial.whom}'
         steps: [{see: "fact:dial-fails", as: dial, where: {step: client-login}}, {see: client-login-refused, at: client, as: refused}, {see: login-identity-disabled, at: controller, not-at: [client], within: {of: refused, from: -3s, to: 3s}}]
-      - {confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {step: client-login}}]}
+      - name: no response
+        confidence: certain
+        summary: '{dial.client|The client} has no API session, because it could not connect to {dial.unanswered} to authenticate. {dial.whom}'
+        steps: [{see: "fact:dial-fails", as: dial, where: {step: client-login, unanswered: "!"}}]
+      - {confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {step: client-login, unanswered: ""}}]}
 
   - id: dial-session-stale
     title: Dials fail with an invalid session

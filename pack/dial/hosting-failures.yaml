@@ -717,22 +717,30 @@ diagnoses:
       {dial.host|The hosting tunneler} had no API session, so it could not host {dial.services}. {dial.changed| }
     cause: Without an API session, a tunneler cannot host any service.
     remedy:
+      - recipe: recipe-reach-login-address
+        with: {tunneler: '{dial.host}', host: '{dial.unanswered.host}', port: '{dial.unanswered.port}'}
+        if: {known: dial.unanswered}
       - check: Check whether the identity exists and is enabled.
+        if: {unknown: dial.unanswered}
         command: ziti edge list identities 'name="{dial.host|the name of the identity}"' -j
         expect: one identity, with `disabled` false. An empty list means that it was deleted.
       - case: it is disabled and should have access
+        if: {unknown: dial.unanswered}
         repair: Wait until its `disabledUntil` time, or enable it.
         command: zlog rules show recipe-enable-identity
         risky: true
       - case: it was deleted by mistake
+        if: {unknown: dial.unanswered}
         repair: Create it again, with a token to enroll the tunneler.
         command: ziti edge create identity {dial.host|the name of the identity} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
         risky: true
       - case: it was deleted by mistake
+        if: {unknown: dial.unanswered}
         recipe: recipe-replace-identity
         with: {host: '{dial.host|the hosting tunneler}'}
         risky: true
       - case: otherwise
+        if: {unknown: dial.unanswered}
         check: Analyze the controller's log for the reason of the rejection.
         command: '@log-recent ziti-controller 1h | zlog'
         expect: a failed authentication. Otherwise, look for a certificate or connection error in the tunneler's log.
@@ -748,7 +756,12 @@ diagnoses:
         check: its log would show connection errors, and the identity would be valid.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
     evidence: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
-    when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {why: host-not-logged-in}}]}]
+    when:
+      - name: no response
+        confidence: likely
+        summary: '{dial.host|The hosting tunneler} has no API session, because it could not connect to {dial.unanswered} to authenticate.'
+        steps: [{see: "fact:dial-fails", as: dial, where: {why: host-not-logged-in, unanswered: "!"}}]
+      - {confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {why: host-not-logged-in, unanswered: ""}}]}
 
   - id: dial-instance-not-hosted
     title: No host of the service has the instance ID that clients dial

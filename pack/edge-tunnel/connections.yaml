@@ -225,8 +225,10 @@ signatures:
     operation: connect to a backend server
     effect: backend-broke
     when: [{msg: {regex: '^br\[[\d.]+\] err = -\d+$'}, level: [warning], hint: '] err = -'}] # ziti-sdk-c/library/conn_bridge.c
+    capture:
+      reset: {field: msg, regex: 'err = -(?:104|54|4077)$', text: 'yes'} # ECONNRESET on Linux, macOS and Windows
     finding: true
-    harmless-note: A few are expected, because some servers end a connection with a reset.
+    harmless-note: A small, steady share is expected, because some servers end a connection with a reset.
     retried: {noise: 30}
     meaning: >-
       The hosting tunneler connected to the server, but reading from it failed. The line does not name the service, and

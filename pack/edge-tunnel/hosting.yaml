@@ -182,6 +182,7 @@ signatures:
       client: client
       address: address
       server: {field: msg, regex: 'connect to (?:tcp:|udp:)?(\S+:\d+) failed'}
+      ipv6-loopback: {field: msg, regex: 'connect to (?:tcp:|udp:)?\[?::1\]?:\d+ failed', text: 'yes'}
     retried: {subject: [service]}
     meaning: Dials reach the hosting tunneler, but its connection to {server|the backend server or its proxy} fails.
     resolved-meaning: Dials reached the hosting tunneler, but its connection to {server|the backend server} failed.
@@ -226,6 +227,11 @@ signatures:
         for: through-proxy
       - repair: If the connection should be allowed, permit it in that host's outbound firewall, SELinux or AppArmor.
         for: denied
+      - repair: >-
+          If the server is running but listens only on IPv4, set `address` in the service's host config to 127.0.0.1.
+          The tunneler dialed the IPv6 address ::1, and before 1.14.7 it tries only the first address of `localhost`.
+        if: {known: ipv6-loopback}
+        for: [connection-refused, not through-proxy]
       - repair: >-
           Start the server at {server|the service's address} if it is not running, and find out why it stopped. If it
           has moved, correct `address` and `port` in the service's host.v1 or host.v2 config.

@@ -104,25 +104,36 @@ signatures:
     capture: [ctx, connId, marker, service, serviceId]
     harmless-note: This is expected for a few seconds after the hosting application or its router restarts.
     retried: {subject: [service, serviceId]}
-    meaning: No identity is hosting the service, or none is bound under the requested instance ID.
-    resolved-meaning: No identity was hosting the service, or none was bound under the requested instance ID.
+    meaning: The controller found no terminator for the dial, so it could not create a circuit.
+    resolved-meaning: The controller found no terminator for the dials, so it could not create their circuits.
     causes:
       - cause: The hosting tunneler or application is stopped, unauthenticated or not connected to a router.
         check: look for the logged service in `ziti edge list terminators`.
+        if: {not-text: [for instanceId]}
       - cause: The hosting identity has no Bind policy, or the service has no host config.
         check: run `ziti edge policy-advisor services` with the logged service.
         after: [write-service-policy, dial-policy-changed]
+        if: {not-text: [for instanceId]}
       - id: for-instance-id
+        headline: 'Dial failed: the service has terminators, but none with the requested instance ID'
         cause: >-
           No terminator matches the intercept config's `dialOptions.identity`. An empty instance ID means that every
           host binds with a name but the client requested none.
         check: look for the logged service in `ziti edge list terminators`.
         if: {text: [for instanceId]}
     steps:
+      - check: List the service's terminators, whose instance IDs are in the Identity column.
+        command: ziti edge list service terminators {service,serviceId|the service}
+        expect: a row for each connected host.
+        for: for-instance-id
       - repair: >-
           If the dialed host is stopped, start it. Otherwise, make `dialOptions.identity` in the intercept config
           match `listenOptions.identity` or `bindUsingEdgeIdentity` in the host config.
         warning: these configs apply to every client and host of the service, so a mistake breaks it for all of them.
+        for: for-instance-id
+      - confirm: Confirm that a terminator has the requested instance ID.
+        command: ziti edge list service terminators {service,serviceId|the service}
+        expect: the ID that follows `instanceId` in the error, in the Identity column.
         for: for-instance-id
       - check: Check who may host the service.
         command: ziti edge policy-advisor services {service} -q
@@ -153,6 +164,7 @@ signatures:
       - confirm: Confirm that the service has a terminator.
         command: ziti edge list terminators 'service.name="{service}"'
         expect: at least one row.
+        for: not for-instance-id
     see-also: >-
       The controller logs the same error in `responded with error`, with the `routerId`. On the hosting tunneler, look
       for `unable to host service` or `failed to get session for service`. The Go SDK and `ziti tunnel` wrap it in

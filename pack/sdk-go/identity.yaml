@@ -73,14 +73,30 @@ signatures:
       `not found`.
     causes:
       - {id: could-not-parse, if: {text: [could not parse ZtAPI]}}
+      - id: no-token
+        cause: In the `ziti-tunnel` image, the file is missing if the container has neither an identity nor an enrollment token.
+        check: the entrypoint logs `looking for` with each path at which it expects a token.
+        if: {text: [netfoundry/%s.json) is not found]}
     steps:
+      - case: the identity was enrolled before
+        repair: Mount the volume that holds its file at /netfoundry, readable by the container's user, and recreate the container.
+        warning: files that are not in a volume are lost.
+        for: no-token
+      - case: otherwise
+        repair: >-
+          Set `ZITI_ENROLL_TOKEN` to the identity's enrollment token, or mount the token's `.jwt` file at a path that
+          the log lists. Then recreate the container.
+        warning: keep /netfoundry on a volume, because a token enrolls only once.
+        for: no-token
       - check: Check that the file exists and that the application's user can read it.
         command: ls -l {.path|the path in the message}
         expect: a file of several kilobytes that this user can read.
         run-on: the application's host
-        for: not could-not-parse
-      - repair: Correct the path or the permissions, or enroll the identity to that path.
-        for: not could-not-parse
+        for: not could-not-parse or no-token
+      - repair: >-
+          Correct the path or the permissions, or enroll the identity to that path. The `ziti-tunnel` image enrolls it
+          if you set `ZITI_ENROLL_TOKEN`.
+        for: not could-not-parse or no-token
       - repair: Back up the identity file, then correct the controller URL in `ztAPI` and `ztAPIs`.
         command: '@change-file'
         for: could-not-parse

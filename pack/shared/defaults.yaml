@@ -72,7 +72,7 @@ line-values: # values such as {host} that are parsed from the line, for use in r
     - '^(?P<defaultname>ziti-(?:edge-)?(?:router|controller)\d*)$' # a service in upstream's Compose files
     - '(?P<spent>token is expired|INVALID_ENROLLMENT_TOKEN|ENROLLMENT_EXPIRED|set ZITI_ENROLL_TOKEN to|ZITI_ENROLL_TOKEN is required)'
     - '(?P<hosted>[\w-]+\.(?:production|staging)\.netfoundry\.io)(?::(?P<hostedport>\d+)|[^\w.-]|$)' # a server that the reader does not run
-    - '(?P<diverted>proxyconnect|dial tcp (?:127\.|10\.|192\.168\.|100\.64\.|0\.0\.0\.0|\[::1\]))' # the attempt stayed in the reader's network
+    - '(?P<diverted>proxyconnect|dial tcp (?:127\.|10\.|172\.(?:1[6-9]|2\d|3[01])\.|192\.168\.|100\.(?:6[4-9]|[7-9]\d|1[01]\d|12[0-7])\.|0\.0\.0\.0|\[::1\]))' # the attempt stayed in the reader's network
     - '\bcurrent time \S+ is after (?P<expiry>\d{4}-[\d-]+T[\d:]+Z)'
     - '\bunknown userid (?P<uid>\d+)'
 

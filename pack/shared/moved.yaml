@@ -427,8 +427,12 @@ moved:
   - {from: db-not-open, to: mfa-prompt-checks-not-read, texts: ['database not open']}
   - {from: db-not-open, to: restore-index-not-stored, texts: ['database not open']}
   - {from: db-not-open, to: router-cache-not-refreshed, texts: ['database not open']}
+  - {from: tunnel-may-not-change-network, to: tunnel-diverter-failed, texts: ['tproxy initialization failed']}
+  - {from: tunnel-may-not-change-network, to: tunnel-iptables-unusable, texts: ['tproxy initialization failed']}
+  - {from: tunnel-may-not-change-network, to: tunnel-lan-interface-unknown, texts: ['tproxy initialization failed']}
   - {from: db-open-failed, to: container-volume-not-writable, texts: ['unable to open controller database']}
   - {from: db-open-failed, to: controller-did-not-start, texts: ['unable to open controller database']}
+  - {from: db-open-failed, to: database-corrupt, texts: ['checksum error', 'version mismatch']}
   - {from: db-open-failed, to: db-folder-missing, texts: ['unable to open controller database']}
   - {from: db-open-failed, to: router-not-started, texts: ['unable to open controller database']}
   - from: delayed-cleanup-repeats

@@ -171,11 +171,22 @@ signatures:
       - case: the tunneler runs on Windows or macOS, or in `host` or `proxy` mode
         repair: Ignore this error and stop here. Only `tproxy` mode on Linux needs the resolver.
         for: not linux-resolver
-      - case: the tunneler runs in a container
+      - case: the tunneler runs in a Kubernetes pod
+        repair: >-
+          Set the pod's `dnsPolicy` and `dnsConfig`, which are values of the router's chart. Add any search domains that
+          the pod needs.
+        write: |
+          dnsPolicy: None
+          dnsConfig:
+            nameservers: [127.0.0.1, <cluster-dns-address>]
+        warning: this replaces the pod. Without the cluster's DNS server, the controller's name may not resolve.
+        if: {only-for: [kubernetes], not-text: ['127.0.0.11:53']}
+      - case: the tunneler runs in Docker
         repair: >-
           Recreate the container with `--dns 127.0.0.1 --dns <server>` (`dns` in Compose), where `<server>` is your
           usual DNS server.
         warning: without `<server>`, the controller's name may not resolve. Files that are not in a volume are lost.
+        if: {only-for: [docker]}
         for: container-dns
       - case: the host uses systemd-resolved
         repair: Make the tunneler's address, 127.0.0.1 by default, the first DNS server in /etc/systemd/resolved.conf.
@@ -183,12 +194,14 @@ signatures:
           [Resolve]
           DNS=127.0.0.1 <usual-server>
         warning: keep your usual server second, or other names stop resolving on the whole host. Back up the file first.
+        if: {only-for: [package, docker]}
         for: systemd-resolved
       - case: the host uses systemd-resolved
         repair: Restart systemd-resolved.
         command: sudo systemctl restart systemd-resolved
         run-on: the tunneler's host
         warning: DNS is briefly unavailable on the whole host.
+        if: {only-for: [package, docker]}
         for: systemd-resolved
       - case: otherwise
         repair: Make the tunneler's address, 127.0.0.1 by default, the first DNS server in /etc/resolv.conf.
@@ -197,6 +210,7 @@ signatures:
           nameserver 127.0.0.1
           nameserver <usual-server>
         warning: keep your usual server second, or other names stop resolving on the whole host. Back up the file first.
+        if: {only-for: [package, docker]}
       - confirm: Confirm that a service's hostname resolves, inside the container if there is one.
         command: '@resolve {.service-hostname|the hostname of a service}'
         expect: an address in the tunneler's range, which is 100.64.0.0/10 by default.

@@ -90,7 +90,7 @@ signatures:
       - failed to initialize tproxy interceptor # router/xgress_edge_tunnel/tunneler.go
       - {text: 'tproxy initialization failed: %s', level: info} # ziti/tunnel/run.go
     unless:
-      - {level: info, msg: failed to initialize iptables handle}
+      - {level: info, msg: {regex: 'failed to (?:\w+ iptables|create .* link|launch external tproxy)|invalid lanIf'}} # these have rules of their own
     capture: [error]
     meaning: The process exited because it could not set up interception.
     resolved-meaning: The process exited at every start until it could set up interception.
@@ -100,7 +100,10 @@ signatures:
           `ZITI_ROUTER_MODE=tproxy`.
         check: run `systemctl show ziti-router -p AmbientCapabilities`.
         resolved-meaning: It was missing CAP_NET_ADMIN.
-        if: {text: ['netlink receive: operation not permitted']}
+        if: {text: ['netlink receive: operation not permitted'], only-for: [router]}
+      - cause: '`ziti tunnel` needs root or CAP_NET_ADMIN to intercept traffic.'
+        resolved-meaning: It was missing CAP_NET_ADMIN.
+        if: {text: ['netlink receive: operation not permitted'], except-for: [router]}
       - cause: In a container, the process is not root or is missing NET_ADMIN.
         check: run `docker inspect -f '{{.Config.User}} {{.HostConfig.CapAdd}}' <container>`.
         if: {not-text: [lanIf, fork/exec, executable file not found]}
@@ -117,6 +120,11 @@ signatures:
         command: '@show-unit ziti-router -p User -p AmbientCapabilities'
         expect: '`cap_net_admin`, or root as the user.'
         run-on: the tunneler's host
+        if: {only-for: [router]}
+        for: not denied or other-error or other-os
+      - check: Check which user runs the tunneler.
+        expect: root, or one with CAP_NET_ADMIN.
+        if: {except-for: [router]}
         for: not denied or other-error or other-os
       - repair: >-
           Follow `zlog rules show` for the part that the error names: `tunnel-iptables-unusable`,
@@ -129,24 +137,33 @@ signatures:
         command: '@edit-config ziti-router && @start ziti-router'
         run-on: the tunneler's host
         warning: applications that rely on this router's intercepts will lose access.
+        if: {only-for: [router]}
         for: any
-      - case: you use `ziti tunnel tproxy` or `ziti tunnel run`
+      - case: applications can use a local port instead of the service's address
+        repair: Run `ziti tunnel proxy`, which needs no privileges.
+        command: ziti tunnel proxy -i {.file|the identity file} {.service-and-port|the service and a local port, as in wiki:8080}
+        run-on: the tunneler's host
+        warning: it listens on every interface, so anyone who can reach that port can use the service.
+        if: {except-for: [router]}
+        for: any
+      - case: you run `ziti tunnel` outside a container
         repair: Run the tunneler as root.
         run-on: the tunneler's host
+        if: {only-for: [client, package]}
         risky: true
         for: [denied, not other-error or other-os]
       - case: the router runs from the Linux package
         repair: Grant the router these capabilities, and start it.
         command: '@allow-interception ziti-router && @start ziti-router'
         run-on: the tunneler's host
-        if: {platform: package}
+        if: {platform: package, only-for: [router]}
         risky: true
         for: [denied, not other-error or other-os]
       - case: it runs in Docker
         repair: 'Set `user: root` and `cap_add: [NET_ADMIN]`, then recreate the container.'
         command: docker compose up -d
         run-on: the container host
-        warning: recreating the container destroys any router files that are not in a volume.
+        warning: recreating the container destroys any files that are not in a volume.
         if: {platform: docker}
         risky: true
         for: [denied, not other-error or other-os]
@@ -171,6 +188,9 @@ signatures:
       - 'failed to list iptables %s chains: %s' # tunnel/intercept/tproxy/tproxy_linux.go
       - 'failed to create iptables chain: %s' # tunnel/intercept/tproxy/tproxy_linux.go
       - 'failed to create ''%s'' link: ''%s'' --> ''%s''' # tunnel/intercept/tproxy/tproxy_linux.go
+      - {text: 'tproxy initialization failed: %sfailed to list iptables', level: info} # ziti/tunnel/run.go
+      - {text: 'tproxy initialization failed: %sfailed to create iptables chain', level: info} # ziti/tunnel/run.go
+      - {text: 'tproxy initialization failed: %sfailed to create ''%s'' link', level: info} # ziti/tunnel/run.go
     capture: [error]
     meaning: The `tproxy` mode depends on iptables to intercept traffic, so the process exited.
     causes:
@@ -203,6 +223,11 @@ signatures:
           Grant the tunneler these capabilities. In a container, use `user: root` and `cap_add: [NET_ADMIN]` instead.
         command: '@allow-interception ziti-router'
         run-on: the tunneler's host
+        if: {only-for: [router]}
+        for: permission-denied
+        risky: true
+      - repair: 'Run the tunneler as root. In a container, also add the NET_ADMIN capability.'
+        if: {except-for: [router]}
         for: permission-denied
         risky: true
       - repair: If `iptables -V` shows `legacy`, run the tunneler as root or switch the host to the nft variant.
@@ -220,6 +245,10 @@ signatures:
       - repair: Start the tunneler. If you ran it from a terminal, repeat that command instead.
         command: '@start ziti-router'
         run-on: the tunneler's host
+        if: {only-for: [router]}
+        for: any
+      - repair: Start `ziti tunnel` again.
+        if: {except-for: [router]}
         for: any
     see-also: >-
       This error is wrapped in `error starting` (router), `failed to initialize tproxy interceptor` (`ziti tunnel
@@ -233,6 +262,7 @@ signatures:
     operation: set up interception
     texts:
       - invalid lanIf '%s' # tunnel/intercept/tproxy/tproxy_linux.go
+      - {text: 'tproxy initialization failed: %sinvalid lanIf', level: info} # ziti/tunnel/run.go
     capture: [error]
     meaning: The interface named in `lanIf` did not exist at startup.
     causes:
@@ -255,6 +285,10 @@ signatures:
       - repair: Start the tunneler.
         command: '@start ziti-router'
         run-on: the tunneler's host
+        if: {only-for: [router]}
+        for: any
+      - repair: Start `ziti tunnel` again.
+        if: {except-for: [router]}
         for: any
     see-also: This error is wrapped in `error starting` (router) or `failed to initialize tproxy interceptor`.
 
@@ -267,6 +301,7 @@ signatures:
     texts:
       - 'failed to launch external tproxy diverter %s: %s' # tunnel/intercept/tproxy/tproxy_linux.go
       - 'diverter command failed. output: %s' # tunnel/intercept/tproxy/tproxy_linux.go
+      - {text: 'tproxy initialization failed: %sfailed to launch external tproxy diverter', level: info} # ziti/tunnel/run.go
     capture: [command, error]
     meaning: >-
       The diverter set by `mode: tproxy:PROGRAM` or `--diverter` returned an error. `failed to launch` is fatal at

@@ -152,8 +152,18 @@ signatures:
     texts:
       - is not currently accepting new users # zrok/cmd/zrok2/invite.go
       - there was a problem creating an invitation! # zrok/cmd/zrok2/invite.go
-    meaning: The instance is closed to new users, or the request failed, for example because it needs an invite token.
+    meaning: >-
+      The instance is closed to new users, or the request failed, for example because it needs an invite token or went
+      to the wrong API endpoint.
     steps:
+      - check: Check which instance the request went to.
+        command: zrok2 status
+        expect: the URL of your instance as `apiEndpoint`.
+        run-on: the zrok host
+      - case: the endpoint is wrong
+        repair: Correct it, and request the invitation again.
+        command: zrok2 config set apiEndpoint {.api-endpoint|the URL of the instance}
+        run-on: the zrok host
       - case: you run the instance
         repair: Set `ZROK2_ADMIN_TOKEN` and create the account directly.
         command: zrok2 admin create account {.email} {.password}
@@ -308,6 +318,7 @@ signatures:
     texts: # Go's os.UserHomeDir, in zrok/environment/env_v0_4/dirs.go
       - error loading environment ($HOME is not defined)
       - error loading root ($HOME is not defined)
+      - error loading zrokdir ($HOME is not defined)
       - unable to load environment ($HOME is not defined)
     meaning: >-
       zrok keeps its environment in the user's home directory. systemd sets HOME only for a unit that has `User=`.
@@ -321,6 +332,7 @@ signatures:
     samples:
       match:
         - '{"level":"error","msg":"[ERROR]: error loading environment ($HOME is not defined)"}'
+        - '{"level":"error","msg":"[ERROR]: error loading zrokdir ($HOME is not defined)"}'
         - '{"level":"error","msg":"[ERROR]: unable to load environment ($HOME is not defined)"}'
       no-match: ['{"level":"error","msg":"[ERROR]: error loading environment (permission denied)"}']
 

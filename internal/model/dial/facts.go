@@ -140,6 +140,9 @@ func (c *Conclusions) addDialFailsFact(group []*Dial) {
 	captures[capture.Subject] = textutil.Plural(len(group), "service ", "services ") + captures[capture.Services]
 	captures[capture.Failed] = strconv.Itoa(about.Failed)
 	captures[capture.Dials] = strconv.Itoa(dials)
+	if address := n.unansweredLogin(first); address != "" {
+		captures[capture.Unanswered] = address
+	}
 	dialFails.Captures = sortedFields(captures)
 
 	c.Facts = append(c.Facts, dialFails)

@@ -176,7 +176,7 @@ var (
 	DialFails = declare("dial-fails", "Dials to a service fail",
 		[]effect.Capture{effect.DialStep, effect.DialWhy},
 		values("service services service-count subject since failed dials whom cause changed"),
-		values("client ingress router from to egress host server other stopped lost withdrawn"))
+		values("client ingress router from to egress host server other stopped lost withdrawn unanswered"))
 
 	ConnectionLimit = declare("connection-limit", "Five connections to one peer ended after the same time",
 		values("subject peer for times"), oneOf("connection-type", "raft control-channel link edge-router"),

@@ -28,7 +28,7 @@ func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged 
 	bySource := func(a, b *finding.Judged) int { return cmp.Compare(j.sourceOf(a.Signature), j.sourceOf(b.Signature)) }
 	for _, c := range slices.SortedStableFunc(slices.Values(all), bySource) {
 		lines := c.Lines
-		if !c.IsConclusiveBug() && !c.Signature.StandsAlone() {
+		if (!c.IsConclusiveBug() || isListedCrash(c, found)) && !c.Signature.StandsAlone() {
 			depth := j.depthOfOwnError(c)
 			isRaft := j.Rules.LayerOf(c.Signature) == diagnosis.RaftLayer && depth >= diagnosis.RaftLayer.Depth()
 			lines = slices.DeleteFunc(slices.Clone(lines), func(m *event.Match) bool {
@@ -41,6 +41,7 @@ func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged 
 			continue
 		}
 
+		lines = j.withoutOrdinaryResets(c.Signature, lines)
 		judgedLines[c] = lines
 		isReportable := c.Signature.IsFinding() || c.FailedCommand
 		if isReportable && j.judgeSignature(c, lines, !c.FailedCommand) {

@@ -1,0 +1,200 @@
+package dial
+
+import (
+	"maps"
+	"math"
+	"slices"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
+)
+
+// Some servers end a part of their connections with a reset, so the number of resets says little. Their share of each
+// service's connections does, and so does a rise in it. A reset names no service, so it is counted for the latest
+// connection that arrived within resetDelay before it.
+const (
+	minConnections   = 20   // that a log must show for a share to be known
+	minResets        = 3    // of one service, for its share to count
+	maxOrdinaryShare = 0.25 // one broken server of three is above it
+	maxUnclearShare  = 0.1  // of the resets, that may follow no connection
+	latestSampled    = 10   // connections of a service; see mayAllBeReset
+	maxRiseWindow    = 1280 // connections
+	riseOdds         = 50   // how many logs with a steady share it takes for one to show a rise by chance, at least
+)
+
+// A ResetShare says how many connections of a hosting tunneler its backend servers reset. In the zero value, the share
+// is unknown.
+type ResetShare struct {
+	IsOrdinary bool // the share of each service is small and steady
+
+	// Resets and Connections are those of the service whose share is too large or has risen, if there is one.
+	Resets, Connections int
+}
+
+// A backendConn is the arrival of one connection for a backend server.
+type backendConn struct {
+	at      time.Time
+	service string
+	isReset bool
+}
+
+// ResetShareOf returns the share of some lines about broken backend connections, which are all from one node.
+func (n *Network) ResetShareOf(lines []*event.Match) ResetShare {
+	isOtherError := func(m *event.Match) bool { return m.Capture(capture.Reset) == "" || m.At.IsZero() }
+	if len(lines) == 0 || slices.ContainsFunc(lines, isOtherError) {
+		return ResetShare{}
+	}
+	return resetShare(n.arrivalsAt(lines[0].Node), occurrenceTimes(lines))
+}
+
+// arrivalsAt returns the connections that a hosting tunneler logged, in order.
+func (n *Network) arrivalsAt(node string) (all []backendConn) {
+	for _, l := range n.orderedLogs {
+		if l.node.Name != node {
+			continue
+		}
+		for _, o := range l.observations {
+			if !o.isArrival() || o.superseded || o.time.IsZero() {
+				continue
+			}
+			for _, at := range o.appendTimes(nil, o.firstTime()) {
+				all = append(all, backendConn{at: at, service: o.service})
+			}
+		}
+	}
+	slices.SortStableFunc(all, func(a, b backendConn) int { return a.at.Compare(b.at) })
+	return all
+}
+
+// occurrenceTimes returns a time for each occurrence of some lines, in order. Those of which only the first and the
+// last time were kept are spread evenly.
+func occurrenceTimes(lines []*event.Match) (times []time.Time) {
+	spread := func(from time.Time, span time.Duration, count int) {
+		for i := range count {
+			times = append(times, from.Add(span/time.Duration(max(1, count-1))*time.Duration(i)))
+		}
+	}
+
+	for _, m := range lines {
+		count, span := m.Count, m.LastAt.Sub(m.At)
+		for _, r := range m.Repeats {
+			spread(m.At.Add(r.After), r.Span, int(r.Count))
+			count -= int(r.Count)
+			span = min(span, r.After)
+		}
+		spread(m.At, span, count)
+	}
+	slices.SortFunc(times, time.Time.Compare)
+	return times
+}
+
+// resetShare judges some resets by the connections of their log. Both are in order.
+func resetShare(arrivals []backendConn, resets []time.Time) (share ResetShare) {
+	unclear := markResets(arrivals, resets)
+	if len(arrivals) < minConnections || float64(unclear) > maxUnclearShare*float64(len(resets)) {
+		return share
+	}
+
+	byService := map[string][]backendConn{}
+	for _, a := range arrivals {
+		byService[a.service] = append(byService[a.service], a)
+	}
+
+	isOrdinary := true
+	for _, service := range slices.Sorted(maps.Keys(byService)) {
+		own := byService[service]
+		count := countResets(own)
+		isLarge := count >= minResets && float64(count) > maxOrdinaryShare*float64(len(own))
+		isFault := isLarge || hasRise(own)
+		if isFault && count > share.Resets {
+			share.Resets, share.Connections = count, len(own)
+		}
+		isOrdinary = isOrdinary && !isFault && !mayAllBeReset(own, resets)
+	}
+	share.IsOrdinary = isOrdinary
+	return share
+}
+
+// markResets gives each reset to the latest arrival that has none, and returns how many resets follow no such arrival.
+func markResets(arrivals []backendConn, resets []time.Time) (unclear int) {
+	var open []*backendConn
+	next := 0
+	for _, at := range resets {
+		for ; next < len(arrivals) && !arrivals[next].at.After(at); next++ {
+			open = append(open, &arrivals[next])
+		}
+
+		last := len(open) - 1
+		if last < 0 || at.Sub(open[last].at) > resetDelay {
+			unclear++
+			continue
+		}
+		open[last].isReset = true
+		open = open[:last]
+	}
+	return unclear
+}
+
+func countResets(arrivals []backendConn) (count int) {
+	for _, a := range arrivals {
+		if a.isReset {
+			count++
+		}
+	}
+	return count
+}
+
+// hasRise reports whether some consecutive arrivals have more resets than chance explains, given those of the others.
+func hasRise(arrivals []backendConn) bool {
+	total := countResets(arrivals)
+	limit := math.Log(riseOdds * float64(len(arrivals)))
+	for size := sampledDials; size < len(arrivals) && size <= maxRiseWindow; size *= 2 {
+		count := countResets(arrivals[:size])
+		most := count
+		for i, a := range arrivals[size:] {
+			if a.isReset {
+				count++
+			}
+			if arrivals[i].isReset {
+				count--
+			}
+			most = max(most, count)
+		}
+
+		usual := float64(total-most+1) / float64(len(arrivals)-size+2)
+		if most >= sampledDials && surprise(most, size, usual) > limit {
+			return true
+		}
+	}
+	return false
+}
+
+// surprise returns how unlikely so many resets among some connections are at the usual share, as the negative logarithm
+// of Chernoff's bound.
+func surprise(resets, connections int, usual float64) float64 {
+	share := float64(resets) / float64(connections)
+	if share <= usual {
+		return 0
+	}
+
+	sum := float64(resets) * math.Log(share/usual)
+	if resets < connections {
+		sum += float64(connections-resets) * math.Log((1-share)/(1-usual))
+	}
+	return sum
+}
+
+// mayAllBeReset reports whether each of the latest arrivals of a service has a reset of its own within resetDelay. The
+// arrivals of a busier service may have been given those resets. The very last one may not have been reset yet.
+func mayAllBeReset(own []backendConn, resets []time.Time) bool {
+	own = own[max(0, len(own)-1-latestSampled) : len(own)-1]
+	for _, a := range own {
+		i, _ := slices.BinarySearchFunc(resets, a.at, time.Time.Compare)
+		if i == len(resets) || resets[i].Sub(a.at) > resetDelay {
+			return false
+		}
+		resets = resets[i+1:]
+	}
+	return len(own) >= minResets
+}

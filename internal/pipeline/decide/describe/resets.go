@@ -1,0 +1,28 @@
+package describe
+
+import (
+	"fmt"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/pipeline/decide/finding"
+)
+
+// noteResetShare says what share of its connections a backend server broke.
+func noteResetShare(d *diagnosis.Diagnosis, c *finding.Linked) {
+	if c.Signature.Effect != effect.BackendBroke {
+		return
+	}
+
+	node := c.LastLine().Node
+	lines := generic.Filter(c.Scope.Of(c.Signature.ID), func(m *event.Match) bool { return m.Node == node })
+	note := "The share of a service's connections that broke is unknown."
+	if share := c.Scope.Dials.ResetShareOf(lines); share.Resets > 0 {
+		note = fmt.Sprintf("A reset closely followed %d of the %d connections to one service.",
+			share.Resets, share.Connections)
+	}
+	d.Summary = textutil.AppendSentence(d.Summary, note)
+}
