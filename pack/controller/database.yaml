@@ -95,6 +95,10 @@ signatures:
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
+        - |-
+          panic: unable to open controller database [/srv/ctrl.db] (checksum error)
+
+          goroutine 1 [running]:
         - '{"error":"unable to open controller database [/srv/ctrl.db] (checksum error)","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:59:41.447Z"}'
         - '{"error":"failed to init FSM (unable to open controller database [/var/lib/ziti/ctrl3/ctrl-ha.db] (invalid database))","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T19:59:41.447Z"}'
         - |-

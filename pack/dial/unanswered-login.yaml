@@ -8,8 +8,10 @@ signatures:
     severity: info
     when:
       - msg: {regex: '^ctrl\[.* failed: -\d+\((?:connection (?:timed out|refused)|unknown node|temporary failure|\w+ is unreachable|no route)'}
+        level: [warning, error]
         hint: ' failed: -'
       - msg: {regex: '^failed to \w+ OIDC\[.* -\d+/(?:connection (?:timed out|refused)|unknown node|temporary failure|\w+ is unreachable|no route)'}
+        level: [warning, error]
         hint: ' OIDC['
     capture:
       unanswered: {field: msg, regex: '\[(?:https://)?([^\]/]+)'}
@@ -32,7 +34,9 @@ recipes:
         expect: a failure while the fault lasts.
         run-on: "{tunneler|the tunneler's host}"
       - case: clients are not meant to use that name or port
-        repair: Correct the address that the controller advertises, or the one in the identity file, and restart what you changed.
+        repair: Correct the address that the controller advertises, and restart it. If it has moved, correct the identity file instead.
+        command: '@change-config'
+        run-on: the controller's host
         warning: the controller's certificate must include a new name first. Restarting it drops its connections.
       - case: otherwise
         repair: Start the controller, or restore the DNS record, route or firewall rule that leads to it.

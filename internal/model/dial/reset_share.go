@@ -110,7 +110,7 @@ func resetShare(arrivals []backendConn, resets []time.Time) (share ResetShare) {
 		if isFault && count > share.Resets {
 			share.Resets, share.Connections = count, len(own)
 		}
-		isOrdinary = isOrdinary && !isFault && !mayAllBeReset(own, resets)
+		isOrdinary = isOrdinary && !isFault && !endsWithResets(own) && !mayAllBeReset(own, resets)
 	}
 	share.IsOrdinary = isOrdinary
 	return share
@@ -143,6 +143,11 @@ func countResets(arrivals []backendConn) (count int) {
 		}
 	}
 	return count
+}
+
+// endsWithResets reports whether the latest arrivals were all reset, which may be the start of a rise.
+func endsWithResets(arrivals []backendConn) bool {
+	return countResets(arrivals[max(0, len(arrivals)-minResets):]) == minResets
 }
 
 // hasRise reports whether some consecutive arrivals have more resets than chance explains, given those of the others.

@@ -25,6 +25,8 @@ func TestResetShare(t *testing.T) {
 		"a third":        {time.Hour, map[string]service{"wiki": {30 * s, s, oneIn(3)}}, ResetShare{Resets: 40, Connections: 120}},
 		"a rise at the end": {time.Hour, map[string]service{"wiki": {30 * s, s, func(i int) bool { return i >= 114 }}},
 			ResetShare{Resets: 6, Connections: 120}},
+		"the start of a rise": {time.Hour, map[string]service{"wiki": {30 * s, s, func(i int) bool { return i >= 117 }}},
+			ResetShare{}},
 		"a quiet service beside a busy one": {time.Hour,
 			map[string]service{"wiki": {3 * s, s, never}, "db": {301 * s, ms, always}}, ResetShare{Resets: 12, Connections: 12}},
 		"a busy service takes the resets": {time.Hour,

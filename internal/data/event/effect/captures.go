@@ -57,6 +57,8 @@ var Action = OneOf(capture.Action, "init add join promote demote remove transfer
 
 // captures lists what each effect accepts besides the common captures. An effect that is absent accepts only those.
 var captures = map[Effect][]Capture{
+	BackendBroke: flags(capture.Reset),
+
 	AddressesListed: AnyValue("addresses index"),
 	AppendRejected:  AnyValue("next"),
 	Applied:         AnyValue("index type"),
