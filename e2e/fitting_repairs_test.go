@@ -51,6 +51,17 @@ func resetsOfOneIn(n int, showsConnections bool) string {
 	return log.String()
 }
 
+// hostedEOF returns the log of a router whose hosted controller closes every connection.
+func hostedEOF() string {
+	var log strings.Builder
+	for minute := range 20 {
+		fmt.Fprintf(&log, `{"endpoint":"tls:a1.production.netfoundry.io:443","error":"error connecting ctrl (EOF)",`+
+			`"file":"github.com/openziti/ziti/router/env/ctrls.go:1","level":"error","msg":"unable to connect controller",`+
+			`"time":"2026-03-04T08:%02d:00.000Z"}`+"\n", minute)
+	}
+	return log.String()
+}
+
 func TestPlan_FitsTheDecidingDetail(t *testing.T) {
 	t.Parallel()
 	const (
@@ -60,6 +71,8 @@ func TestPlan_FitsTheDecidingDetail(t *testing.T) {
 			"failed to connect, reason=service s1 has no terminators%s\n"
 		run = "[   0.034]    INFO ziti/v2/ziti/tunnel.run: tproxy initialization failed: %s\n" +
 			"[   0.034]   FATAL ziti/v2/ziti/tunnel.run: failed to initialize an interceptor\n"
+		noFile = "[   0.023]   FATAL ziti/v2/ziti/tunnel.startIdentity: failed to load ziti configuration from %[1]s: " +
+			"config file (%[1]s) is not found\n"
 		limited = `{"error":"Too many requests to alter state have been issued.","level":"error","msg":"%s",` +
 			`"time":"2026-03-04T08:00:00.000Z"}` + "\n"
 		fullDiskAndExpiry = `{"error":"write /srv/ctrl.db: no space left on device","level":"error",` +
@@ -81,10 +94,13 @@ func TestPlan_FitsTheDecidingDetail(t *testing.T) {
 		"no terminator":                  {fmt.Sprintf(dial, ""), "at least one row", "instance ID"},
 		"no mangle table": {fmt.Sprintf(run, "failed to list iptables mangle chains: Table does not exist"),
 			"modprobe iptable_mangle", "ziti-router"},
-		"a wrong interface": {fmt.Sprintf(run, "invalid lanIf 'eth9'"), "tunnel-lan-interface-unknown", "rules show"},
-		"a limited login":   {fmt.Sprintf(limited, "unable to authenticate"), "edge.authRateLimiter.maxSize", "commandRateLimiter"},
-		"a limited write":   {fmt.Sprintf(limited, "could not create terminator"), "CPU limits writes", "authRateLimiter.maxSize"},
-		"two faults":        {fullDiskAndExpiry, "has expired", "No problems"},
+		"a wrong interface":          {fmt.Sprintf(run, "invalid lanIf 'eth9'"), "tunnel-lan-interface-unknown", "rules show"},
+		"a limited login":            {fmt.Sprintf(limited, "unable to authenticate"), "edge.authRateLimiter.maxSize", "commandRateLimiter"},
+		"a limited write":            {fmt.Sprintf(limited, "could not create terminator"), "CPU limits writes", "authRateLimiter.maxSize"},
+		"an image without a token":   {fmt.Sprintf(noFile, "/netfoundry/a.json"), "ZITI_ENROLL_TOKEN", "ls -l"},
+		"another missing identity":   {fmt.Sprintf(noFile, "/opt/a.json"), "ls -l /opt/a.json", "/netfoundry"},
+		"a hosted controller closes": {hostedEOF(), "1. Find out the cause", "If the error persists"},
+		"two faults":                 {fullDiskAndExpiry, "has expired", "No problems"},
 	} {
 		_, out, _ := zlogtest.Run(t, c.log)
 		if flat := strings.Join(strings.Fields(out), " "); !strings.Contains(flat, c.want) || strings.Contains(flat, c.not) {

@@ -74,8 +74,8 @@ func (a attribution) explains(sig *rules.Signature, m *event.Match, depth int) b
 		slices.ContainsFunc(a.similar[similarityKey{m.Signature, anyNode}], during)
 }
 
-// isListedCrash reports whether c is a known crash that a diagnosis rule in found lists as evidence. That rule names the
-// fault which keeps triggering the bug.
+// isListedCrash reports whether c is a known crash that a diagnosis rule in found lists as evidence. That rule names
+// the fault which keeps triggering the bug.
 func isListedCrash(c *finding.Judged, found []*finding.Judged) bool {
 	return len(c.Signature.Frames) > 0 &&
 		slices.ContainsFunc(found, func(f *finding.Judged) bool { return slices.Contains(f.Rule.Evidence, c.ID) })
