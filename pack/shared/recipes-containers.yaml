@@ -35,6 +35,7 @@ actions:
       - {in: kubernetes, omit: true, note: "A pod's resolver files are generated, so change the cluster's DNS or the release's values."}
 
   # A saved Secret's UID and version would be rejected. Only TLS Secrets are restored, and not Helm's record of the release.
+  # cert-manager then reissues them, so a restart must wait for the Certificates.
   - name: restore-secrets
     forms:
       - in: kubernetes
@@ -43,7 +44,8 @@ actions:
           kubectl create --dry-run=client -o json -f {saved-secrets|the file with the earlier Secrets} |
             jq '.items[]? // . | select(.type == "kubernetes.io/tls") |
               del(.metadata | .uid, .resourceVersion, .ownerReferences)' |
-            kubectl -n {namespace|the namespace} replace -f -
+            kubectl -n {namespace|the namespace} replace -f - &&
+          kubectl -n {namespace|the namespace} wait --for=condition=Ready certificate --all --timeout=2m
 
   # These follow an edit of the configuration that the step describes. On a host, the reader has the file at hand.
   - name: restart-reconfigured
