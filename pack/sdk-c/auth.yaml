@@ -666,11 +666,19 @@ signatures:
       - {text: 'failed to configure OIDC[%s] client: %s/%s', values: [endpoint]} # ziti-sdk-c/library/ha_auth.c, older releases
       - {text: 'failed to configure OIDC[%s] client: %s', values: [endpoint]} # ziti-sdk-c/library/oidc_auth.c, until 1.9.13
       - invalid provider URL[%s] # ziti-sdk-c/library/oidc.c
-    capture: [url, code]
+    capture:
+      url: url
+      code: code
+      advertised-oidc: {field: msg, regex: 'OIDC\[(https://[^\]]+)\]'}
+      unreached:
+        field: msg
+        regex: 'OIDC\[https://([^/\]]+).*(?:timed out|connection refused|unknown node or service|temporary failure|no address|unreachable)'
     harmless-note: One occurrence is expected while a controller restarts.
     retried: {limit: 10m, once: true}
-    meaning: The controller advertised OIDC, but discovery failed, so the identity could not authenticate.
-    resolved-meaning: The controller advertised OIDC, but discovery failed, so the identity could not authenticate.
+    meaning: The controller advertised {advertised-oidc|an address} for OIDC, but discovery failed, so the identity could not authenticate.
+    resolved-meaning: >-
+      The controller advertised {advertised-oidc|an address} for OIDC, but discovery failed, so the identity could not
+      authenticate.
     causes:
       - cause: The URL is unreachable from the client, or a proxy does not forward `/oidc` to the controller.
         check: '`curl -sSki https://CONTROLLER/oidc/.well-known/openid-configuration | head -1` should return 200.'
@@ -682,10 +690,10 @@ signatures:
         command: '@curl -ksSi -m 10 https://{.host}:{.port}/oidc/.well-known/openid-configuration'
         expect: status 200. Otherwise, the output shows whether DNS, the connection or the request failed.
         run-on: the client
-      - case: that address is not meant for clients, such as the management API's
+      - case: that address is not meant for clients, such as the management API's or an unpublished port
         repair: >-
           Under `web`, put `- binding: edge-oidc` on the client API's listener, with an `address` that clients can
-          reach. Restart the controllers one at a time.
+          reach. Add a new name to the certificate first. Restart the controllers one at a time.
         command: '@change-config'
         run-on: the controller's host
         warning: >-
@@ -695,7 +703,7 @@ signatures:
       - case: the hostname does not resolve
         repair: >-
           Restore its DNS record, or fix the client's resolver. If the name is wrong or internal, correct it in the
-          `address` of that listener under `web`.
+          `address` of that listener under `web`, once the certificate has the right one.
         command: '@change-config'
         # Naming the errors keeps this plan. The reason's own would not move OIDC off an internal name.
         if: {text: [unknown node or service, temporary failure, no address]}

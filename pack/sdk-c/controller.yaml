@@ -410,10 +410,12 @@ signatures:
     program: sdk-c
     operation: call the controller's API
     texts:
-      - controller supplied new address[%s] # ziti-sdk-c/library/ziti_ctrl.c, from 0.26.21
+      - {text: 'controller supplied new address[%s]', level: info} # ziti-sdk-c/library/ziti_ctrl.c, from 0.26.21
       - switching to endpoint[%s] # ziti-sdk-c/library/ziti_ctrl.c, from 1.1.0
       - attempting to switch endpoint # ziti-sdk-c/library/ziti_ctrl.c, from 1.1.0
-    capture: [controller]
+    capture:
+      controller: controller
+      api-address: {field: msg, regex: 'new address\[https://([^/\]]+)'}
     meaning: >-
       After a failed request, the client tries another known controller, if it has one. A new address that the
       controller supplies also replaces the old one in the identity file.

@@ -73,7 +73,7 @@ signatures:
           listener and restart it.
         command: '@change-config'
         run-on: "{router|the router's host}"
-        warning: restarting drops its connections. Advertise a name in the router's SANs, or it may not start.
+        warning: restarting drops its connections. For a new name, follow `zlog rules show recipe-rename-router`, or it may not start.
         for: [connect-fails, not loopback]
         risky: true
       - case: a proxy, ingress or load balancer is in front of the router
@@ -90,10 +90,10 @@ signatures:
         warning: restarting drops the connections of every identity on this tunneler.
         for: not loopback
       - case: the router advertises a loopback address
-        repair: Set `advertise` in its edge listener to one that clients can reach, and restart it.
-        command: '@set-advertised-host ziti-router'
-        run-on: "{router|the router's host}"
-        warning: restarting drops its connections. Advertise a name in the router's SANs, or it may not start.
+        repair: Add a name that clients can reach to `csr.sans`, renew the certificate, and then advertise that name.
+        command: zlog rules show recipe-rename-router
+        with: {router: '{router}', peers: clients}
+        warning: restarting drops its connections.
         for: loopback
     see-also: >-
       A deleted router stays in the client's list until the next refresh, 10 seconds by default in the tunneler.

@@ -297,12 +297,10 @@ signatures:
         run-on: the affected host
         for: [connect-fails, not loopback]
       - case: the client and the router are on different hosts or in different containers
-        repair: Set `advertise` in the router's edge listener to a name that clients can reach, and restart the router.
-        command: '@set-advertised-host ziti-router'
-        run-on: the router's host
-        warning: >-
-          the router will not start unless its certificate includes the advertised name. Add a new name to
-          `edge.csr.sans` and re-enroll first. Restarting drops all connections through this router.
+        repair: Add a name that clients can reach to `csr.sans`, renew the certificate, and then advertise that name.
+        command: zlog rules show recipe-rename-router
+        with: {router: '{router}', peers: clients}
+        warning: restarting drops all connections through this router.
         for: own-host
       - case: they share a host
         repair: Start the router if it is stopped. If it is running, make it advertise the port on which it listens.
@@ -310,12 +308,10 @@ signatures:
         run-on: the router's host
         for: own-host
       - case: the address is wrong
-        repair: Correct the edge listener's `advertise` value and restart the router.
-        command: '@set-advertised-host ziti-router'
-        run-on: the router's host
-        warning: >-
-          the router will not start unless its certificate includes the advertised name. Add a new name to
-          `edge.csr.sans` and re-enroll first. Restarting drops all connections through this router.
+        repair: Add the right name to `csr.sans`, renew the certificate, and then advertise that name.
+        command: zlog rules show recipe-rename-router
+        with: {router: '{router}', peers: clients}
+        warning: restarting drops all connections through this router.
         for: not own-host
       - case: the router is stopped
         repair: Start the router.

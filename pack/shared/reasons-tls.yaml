@@ -420,7 +420,7 @@ reasons:
         repair: Start it.
         for: connect-fails
       - case: the address is outdated or private
-        repair: Correct the peer's advertised address.
+        repair: Make sure that the peer's certificate has the right name, and then correct its advertised address.
         command: '@set-advertised-host {.peer-unit|the systemd unit of the peer}'
         run-on: "{.peer|the peer's host}"
         warning: in 1.4 and later, a controller or router exits if its advertised address is not in its SANs.

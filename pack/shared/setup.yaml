@@ -44,6 +44,22 @@ signatures:
       match: ['{"level":"info","msg":"started Xlink listener with binding [transport] advertising [tls:er1.test:3022]","time":"2026-04-02T08:00:00.000Z"}']
       no-match: ['{"level":"info","msg":"started Xlink dialer with binding [transport]","time":"2026-04-02T08:00:00.000Z"}']
 
+  - id: router-advertises-to-clients
+    title: Router told the controller its edge address
+    category: routers
+    severity: info
+    program: controller
+    when: [{msg: {prefix: edge router sent hello}}] # controller/sync_strats/sync_instant.go
+    unless: [{text: {regex: 'value"?:"?tls:.*advertise"?:.*address"?:[^}]*value"?:"?tls:'}}] # several TLS listeners
+    capture:
+      advertiser: routerName
+      edge-address: {field: text, regex: 'value"?:"?tls:.*?advertise"?:.*?value"?:"?(?:tls:)?([^" ]+:\d+)'}
+    harmless-note: This is a routine message.
+    meaning: The controller gives this address to the clients that may use the router.
+    samples:
+      match: ['{"level":"info","listeners":[{"address":{"value":"tls:0.0.0.0:3022"},"advertise":{"value":"er1.test:3022"}}],"msg":"edge router sent hello","routerName":"er1","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","msg":"edge router sync starting","time":"2026-04-02T08:00:00.000Z"}']
+
   - id: router-certificate-replaced
     title: Controller renewed a router's certificate
     category: routers

@@ -64,6 +64,28 @@ func (hist *History) addConnectionLimitFacts(set *rules.Set) {
 	slices.SortStableFunc(hist.Facts, event.ByTime)
 }
 
+// CommonLifetime returns the time after which a node's connections at a layer kept ending in a period, whoever ended
+// them, or 0.
+func (hist *History) CommonLifetime(name string, layer diagnosis.Layer, from, to time.Time) time.Duration {
+	n := hist.Node(name)
+	if n == nil {
+		return 0
+	}
+
+	isInPeriod := func(c health.Cut) bool {
+		return from.Sub(c.Loss.Time) <= event.Nearby && c.Loss.Time.Sub(to) <= event.Nearby
+	}
+	for _, spans := range byConnection(slices.Concat(n.Connections, hist.RaftSpans(n))) {
+		if limitedLayers[spans[0].Kind] != layer {
+			continue
+		}
+		if cuts, lifetime := health.SameLifetime(generic.Filter(spans.Cuts(), isInPeriod)); cuts != nil {
+			return roundLifetime(lifetime)
+		}
+	}
+	return 0
+}
+
 // byConnection divides the spans of a node by their kind and peer, in order of appearance.
 func byConnection(all health.Spans) (lists []health.Spans) {
 	index := map[connection.Key]int{}

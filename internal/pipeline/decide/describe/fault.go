@@ -3,11 +3,13 @@ package describe
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/base/logic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 	"zlog/rules/fill"
@@ -130,6 +132,26 @@ func edgeToPort(edges []finding.Edge, port string) finding.Edge {
 	return edges[max(0, slices.IndexFunc(edges, func(e finding.Edge) bool { return port != "" && e.Port == port }))]
 }
 
+// advertiser returns the router at fault, if only the connections to its listeners fail.
+func (c faultContext) advertiser() string {
+	isToOther := func(e finding.Edge) bool { return e.HasError() && !e.IsToRouter() }
+	if len(c.fault.Edges) == 0 || slices.ContainsFunc(c.fault.Edges, isToOther) {
+		return ""
+	}
+	if len(c.fault.Place) != len(c.fault.Place.OfKind(inventory.Router)) {
+		return ""
+	}
+	return c.place()
+}
+
+// linkAdvertiser returns the advertiser if no client fails to reach it.
+func (c faultContext) linkAdvertiser() string {
+	if slices.ContainsFunc(c.fault.Edges, func(e finding.Edge) bool { return e.Layer == diagnosis.EdgeLayer }) {
+		return ""
+	}
+	return c.advertiser()
+}
+
 // listCauses leaves the cause of d open between some possible causes.
 func listCauses(d *diagnosis.Diagnosis, causes []rules.Cause) {
 	d.Cause, d.Alternatives = rules.SplitCauses(&rules.Meaning{Causes: causes})
@@ -192,6 +214,9 @@ func failingAddress(set *rules.Set, edges []finding.Edge) (host, port string) {
 		e := edges[i]
 		if e.Port == "" && e.HasError() {
 			e.Host, e.Port = set.AddressIn(e.Line.Text)
+		}
+		if e.Host == "" && e.Class == rules.DNS {
+			e.Host = strings.TrimSuffix(set.ValueIn("name", e.Line.Text), ".")
 		}
 
 		address := [2]string{e.Host, e.Port}

@@ -11,6 +11,7 @@ import (
 	"zlog/internal/data/event/capture"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/connection"
+	"zlog/internal/model/health"
 	"zlog/internal/model/nodes"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -18,6 +19,9 @@ import (
 
 // savedEndpointID is the circumstance whose reasons are the errors of a name that a controller has given up.
 const savedEndpointID = "saved-endpoint"
+
+// newAddress is the circumstance that a node began to advertise another address as the failures began.
+const newAddress = "new-address"
 
 // savedEndpoint returns the circumstance that a router loaded d from its endpoints file, if a controller was running or
 // the router later reached one elsewhere.
@@ -30,8 +34,8 @@ func (n *network) savedEndpoint(g *group, d *destination) []finding.Circumstance
 		return nil
 	}
 
-	if d.class == rules.Silence && !n.isReachedElsewhere(d, g.start) { // a firewall is more likely than a move
-		return nil
+	if d.class == rules.Silence && !n.isReachedElsewhere(d, g.start) && !n.isLeftBehind(g, d) {
+		return nil // a firewall is more likely than a move
 	}
 
 	isRunning := func(name string) bool { return n.History.PeriodsOf(name).At(g.midpoint()).IsProven() }
@@ -48,6 +52,21 @@ func (n *network) savedEndpoint(g *group, d *destination) []finding.Circumstance
 		}
 	}
 	return nil
+}
+
+// isLeftBehind reports whether a controller may have moved away from d: it started after the failures began, and another
+// router then reached it.
+func (n *network) isLeftBehind(g *group, d *destination) bool {
+	if d.layer != diagnosis.ControlLayer || g.Status == diagnosis.Resolved {
+		return false
+	}
+
+	return slices.ContainsFunc(n.History.Controllers(), func(controller *nodes.Node) bool {
+		starts := controller.StartedBetween(g.start.Add(-event.Nearby), d.At)
+		return len(starts) > 0 && slices.ContainsFunc(controller.Connections.At(d.At), func(s *health.Span) bool {
+			return s.Kind == diagnosis.ControlChannel && s.State == connection.Up && s.Peer != d.dialer
+		})
+	})
 }
 
 // isGivenUpName reports whether the controller's certificate lacks the name of d, while a router has reached it by
@@ -119,7 +138,7 @@ func (n *network) newAtStart(g *group) (all []finding.Circumstance) {
 			old, now := advertised(node, time.Time{}, l.From.Add(-1)), advertised(node, l.From, l.To)
 			isKept := func(m *event.Match) bool { return addressOf(m) == addressOf(old[len(old)-1]) }
 			if len(old) > 0 && len(now) > 0 && !slices.ContainsFunc(now, isKept) {
-				add("new-address", addressOf(old[len(old)-1]), addressOf(now[0]), now[0])
+				add(newAddress, addressOf(old[len(old)-1]), addressOf(now[0]), now[0])
 			}
 		}
 	}
