@@ -69,11 +69,11 @@ func TestAdvertisedAddresses(t *testing.T) {
 		},
 		"a private IP address": {
 			logs:  logs{"hub": {"08:00 hello 172.31.4.9:3022"}, "anna": {timedOut}},
-			fault: "port-blocked", says: "172.31.4.9 is a private address(?s:.*)" + inOrder,
+			fault: "connections-time-out", says: "172.31.4.9 is a private address(?s:.*)" + inOrder,
 		},
 		"a public IP address": {
 			logs:  logs{"hub": {"08:00 hello 192.0.2.9:3022"}, "anna": {timedOut}},
-			fault: "port-blocked", says: "192.0.2.9:3022", omits: "is a private address",
+			fault: "connections-time-out", says: "192.0.2.9:3022", omits: "is a private address",
 		},
 		"a loopback address": {
 			logs:  logs{"hub": {"08:00 hello localhost:3022"}, "anna": {refused}},
@@ -113,11 +113,11 @@ func TestAdvertisedAddresses(t *testing.T) {
 		},
 		"a controller came back and only another router found it": {
 			logs:  logs{"er1": stranded, "hub": {"09:05 starts-standalone ctrl1", "09:06 router-accepted er2", "09:30 controller-runs"}},
-			fault: "port-blocked", says: "endpoints.yml",
+			fault: "connections-time-out", says: "endpoints.yml",
 		},
 		"a controller kept running": {
 			logs:  logs{"er1": stranded, "hub": {"08:00 starts-standalone ctrl1", "08:06 router-accepted er2", "09:30 controller-runs"}},
-			fault: "port-blocked", omits: "endpoints.yml",
+			fault: "connections-time-out", omits: "endpoints.yml",
 		},
 		"one end shows regular cuts": {
 			logs: logs{"er1": {

@@ -22,7 +22,7 @@ diagnoses:
     remedy:
       - check: Request the OIDC discovery document.
         command: '@curl -ksSi -m 10 https://{oidc.unreached}/oidc/.well-known/openid-configuration'
-        expect: the same error. After status 200, the address works again, so skip the repair.
+        expect: the same error. After status 200, skip the repair, and diagnose the tunneler's latest lines instead.
         run-on: '{dial.host|the hosting tunneler}'
       - case: that address is meant for clients
         repair: Restore its DNS record, start the controller, or make that port reachable, as the error indicates.
@@ -36,11 +36,10 @@ diagnoses:
     when:
       - confidence: likely
         steps:
-          - {see: client-oidc-login-not-served, at: tunneler, as: oidc, where: {unreached: "!"}}
-          - {see: "fact:dial-fails", as: dial, where: {why: host-not-logged-in, host: $tunneler.name}}
+          - {see: "fact:dial-fails", at: tunneler, as: dial, where: {why: host-not-logged-in}}
+          - {see: client-oidc-login-not-served, at: tunneler, as: oidc, where: {unreached: "!"},
+            within: {of: dial, from: -5s, to: 10000h}}
           - {absent: dial-client-named, at: tunneler, after: oidc}
-          # Each failed discovery is also logged as a failed authentication.
-          - {absent: client-login-refused, at: tunneler, within: {of: oidc, from: 5s, to: 10000h}}
 
 recipes:
   - id: recipe-advertise-api-address

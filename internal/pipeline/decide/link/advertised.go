@@ -124,7 +124,7 @@ func dialsInternalName(h *hypothesis) answer {
 
 // wasOffline reports whether the controllers had lost a router at some time, and none had it.
 func (n *network) wasOffline(router string, at time.Time) (lost bool) {
-	for _, controller := range n.History.Controllers() {
+	for _, controller := range n.History.Nodes {
 		for _, s := range controller.Connections.At(at) {
 			if s.Kind != diagnosis.ControlChannel || s.Peer != router {
 				continue
