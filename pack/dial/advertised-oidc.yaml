@@ -14,10 +14,10 @@ diagnoses:
     severity: error
     summary: >-
       The controller advertises {oidc.unreached} for OIDC. {dial.host|The hosting tunneler} could not connect there, so it
-      has no API session.
+      cannot authenticate.
     resolved-summary: >-
       The controller advertised {oidc.unreached} for OIDC. {dial.host|The hosting tunneler} could not connect there, so it
-      had no API session.
+      could not authenticate.
     cause: Without an API session, a tunneler cannot host any service.
     remedy:
       - check: Request the OIDC discovery document.

@@ -64,14 +64,12 @@ func (hist *History) addConnectionLimitFacts(set *rules.Set) {
 	slices.SortStableFunc(hist.Facts, event.ByTime)
 }
 
-// CommonLifetime returns the time after which a node's connections at a layer kept ending in a period, whoever ended
-// them, or 0.
-func (hist *History) CommonLifetime(name string, layer diagnosis.Layer, from, to time.Time) time.Duration {
-	n := hist.Node(name)
-	if n == nil {
-		return 0
-	}
-
+// CommonLifetime returns the time after which a node's connections at a layer kept ending in a period, or 0. It is also
+// 0 if the logs show that one of the ends caused that.
+func (hist *History) CommonLifetime(n *nodes.Node, layer diagnosis.Layer, from, to time.Time,
+	set *rules.Set,
+) time.Duration {
+	isByEnd := func(c health.Cut) bool { return hist.isByEnd(n, c.Loss, set) }
 	isInPeriod := func(c health.Cut) bool {
 		return from.Sub(c.Loss.Time) <= event.Nearby && c.Loss.Time.Sub(to) <= event.Nearby
 	}
@@ -79,7 +77,8 @@ func (hist *History) CommonLifetime(name string, layer diagnosis.Layer, from, to
 		if limitedLayers[spans[0].Kind] != layer {
 			continue
 		}
-		if cuts, lifetime := health.SameLifetime(generic.Filter(spans.Cuts(), isInPeriod)); cuts != nil {
+		cuts, lifetime := health.SameLifetime(generic.Filter(spans.Cuts(), isInPeriod))
+		if 2*len(generic.Filter(cuts, isByEnd)) < len(cuts) {
 			return roundLifetime(lifetime)
 		}
 	}

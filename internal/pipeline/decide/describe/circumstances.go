@@ -6,6 +6,8 @@ import (
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 	"zlog/rules/fill"
@@ -26,7 +28,7 @@ func describeCircumstances(d *diagnosis.Diagnosis, advice *finding.Advice, c *fi
 			addAside(d, fill.Prose(text.Summary, value))
 		}
 		if one.Proof != nil {
-			quoteTrigger(d, c, one.Proof, "")
+			quoteTrigger(d, c, one.Proof, noteOfProof(one.Proof))
 		}
 		installation := commonInstallation(nodes, place)
 		at := rules.LineContext{
@@ -38,6 +40,14 @@ func describeCircumstances(d *diagnosis.Diagnosis, advice *finding.Advice, c *fi
 		steps := &finding.Procedure{Steps: text.Steps.Get(), Value: value, At: at}
 		advice.Circumstances = append(advice.Circumstances, steps)
 	}
+}
+
+// noteOfProof returns the address in a router's hello, which a quotation would omit, or "" for another line.
+func noteOfProof(line *event.Match) string {
+	if address := line.Capture(capture.EdgeAddress); address != "" {
+		return "advertises " + address
+	}
+	return ""
 }
 
 // circumstancesOf returns the circumstances of the incident of c that apply to the installations of its nodes.
