@@ -22,7 +22,7 @@ var advertisingMessages = map[string]string{
 	"api-supplied": "INFO ziti-sdk:ziti_ctrl.c:200 ctrl_resp_cb() ctrl[https://public.test:443] " +
 		"controller supplied new address[https://ctrl1.test:1280]",
 	"oidc-fails": "ERROR ziti-sdk:oidc.c:1145 oidc_auth_config_cb() failed to configure " +
-		"OIDC[https://ctrl1.test:8441/oidc] (no more URLs to try): -110/connection timed out",
+		"OIDC[https://$1:8441/oidc] (no more URLs to try): -110/connection timed out",
 	"auth-fails": "ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:563 on_event() ztx[/etc/web.json] " +
 		"failed to connect to controller due to failed to authenticate",
 }
@@ -101,22 +101,32 @@ func TestAdvertisedAddresses(t *testing.T) {
 		},
 		"a host cannot reach the OIDC address": {
 			logs: logs{"anna": dials, "web": {
-				"08:00 tunneler-starts web er1", "08:00:01 hosts wiki", "09:00..09:20 oidc-fails", "09:00..09:20 auth-fails",
+				"08:00 tunneler-starts web er1", "08:00:01 hosts wiki", "09:00..09:20 oidc-fails ctrl1.test",
+				"09:00..09:20 auth-fails",
 			}},
-			fault: "dial-host-cannot-reach-oidc", says: "ctrl1.test:8441", omits: "create identity",
+			fault: "dial-host-cannot-reach-oidc", says: "ctrl1.test:8441", omits: "create identity|usually",
+		},
+		"an internal OIDC address": {
+			logs:  logs{"anna": {"09:00..09:20 oidc-fails 10.0.0.5"}},
+			fault: "client-oidc-login-not-served", says: "advertised https://10.0.0.5:8441/oidc.*like 10.0.0.5 usually",
 		},
 		"a host is rejected after OIDC works again": {
 			logs: logs{"anna": dials, "web": {
-				"08:00 tunneler-starts web er1", "08:00:01 hosts wiki", "08:40 oidc-fails", "09:00..09:20 auth-fails",
+				"08:00 tunneler-starts web er1", "08:00:01 hosts wiki", "08:40 oidc-fails ctrl1.test",
+				"09:00..09:20 auth-fails",
 			}},
 			fault: "dial-host-not-logged-in",
 		},
 		"a controller came back and only another router found it": {
-			logs:  logs{"er1": stranded, "hub": {"09:05 starts-standalone ctrl1", "09:06 router-accepted er2", "09:30 controller-runs"}},
+			logs: logs{"er1": stranded, "hub": {
+				"09:05 starts-standalone ctrl1", "09:06 router-accepted er2", "09:30 controller-runs",
+			}},
 			fault: "connections-time-out", says: "endpoints.yml",
 		},
 		"a controller kept running": {
-			logs:  logs{"er1": stranded, "hub": {"08:00 starts-standalone ctrl1", "08:06 router-accepted er2", "09:30 controller-runs"}},
+			logs: logs{"er1": stranded, "hub": {
+				"08:00 starts-standalone ctrl1", "08:06 router-accepted er2", "09:30 controller-runs",
+			}},
 			fault: "connections-time-out", omits: "endpoints.yml",
 		},
 		"one end shows regular cuts": {

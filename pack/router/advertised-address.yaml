@@ -14,7 +14,7 @@ actions:
     forms:
       - in: docker
         command: '@restart-reconfigured ziti-router'
-        note: Changing `ZITI_ROUTER_ADVERTISED_ADDRESS` does not edit an existing config.
+        note: Changing `ZITI_ROUTER_ADVERTISED_ADDRESS` does not edit an existing config. The Compose file must publish its port.
       - in: kubernetes
         command: '@set-values ziti-router --set "csr.sans.dns={{new-host|that name}}"'
         note: This replaces the list, so include any names that the release already sets.

@@ -19,12 +19,13 @@ import (
 	"zlog/rules"
 )
 
-// These faults and circumstances are about the address that a router advertises.
+// These faults and circumstances are about the address that a router or controller advertises.
 const (
 	internalName        = "internal-name"
 	internalLinkAddress = "internal-link-address"
 	privateAddress      = "private-address"
 	edgeAddress         = "edge-address"
+	apiAddress          = "api-address"
 )
 
 // An announcement is a controller's line with the edge address that a router advertises.
@@ -198,12 +199,36 @@ func (n *network) suppliedAPIAddress(g *group, d *destination) []finding.Circums
 	for _, m := range n.History.Node(d.dialer).MatchesBetween(g.start.Add(-event.Nearby), d.At) {
 		address := m.Capture(capture.APIAddress)
 		if address != "" && m.At.Sub(g.start) <= event.Nearby && strings.Contains(d.Text, address) {
-			c := d.circumstance("api-address")
+			c := d.circumstance(apiAddress)
 			c.Values["address"], c.Proof = address, m
 			return []finding.Circumstance{c}
 		}
 	}
 	return nil
+}
+
+// internalAPIAddress returns the circumstance that a controller has sent a client to an API or OIDC address of an
+// internal form, unless one of the known circumstances is about that form.
+func internalAPIAddress(g *group, known []finding.Circumstance) []finding.Circumstance {
+	lead := g.Lead()
+	var address string
+	for _, m := range slices.Concat(lead.Of.Supporting, lead.Lines) {
+		address = cmp.Or(m.Capture(capture.Unreached), address)
+	}
+	for _, c := range known {
+		if c.ID != apiAddress {
+			return nil
+		}
+		address = c.Values["address"]
+	}
+
+	host := internalHost(address)
+	if host == "" {
+		return nil
+	}
+	return []finding.Circumstance{{
+		ID: "internal-api-address", Line: lead.Lines[len(lead.Lines)-1], Values: map[string]string{"host": host},
+	}}
 }
 
 // failsOnlyToRouters reports whether every connection of g that fails with an error leads to a router's listener.
@@ -237,10 +262,8 @@ func (n *network) internalLinkAddresses(g *group) (all []finding.Circumstance) {
 		}
 
 		last := lines[len(lines)-1]
-		host, _, _ := net.SplitHostPort(addressOf(last))
-		d := destination{host: host}
-		isInternal := host != "" && (d.isInternalName() || d.isPrivateIP() || inventory.IsLoopback(host))
-		if isInternal && !slices.ContainsFunc(n.History.Connected(node.Name, last.At, g.last), isLink) {
+		hadLink := slices.ContainsFunc(n.History.Connected(node.Name, last.At, g.last), isLink)
+		if internalHost(addressOf(last)) != "" && !hadLink {
 			all = append(all, finding.Circumstance{
 				ID: internalLinkAddress, Line: failure, Proof: last,
 				Values: map[string]string{"place": node.Name, "address": addressOf(last)},
@@ -248,6 +271,16 @@ func (n *network) internalLinkAddresses(g *group) (all []finding.Circumstance) {
 		}
 	}
 	return all
+}
+
+// internalHost returns the host of an address if its form is usually internal, or else "".
+func internalHost(address string) string {
+	host, _, err := net.SplitHostPort(address)
+	d := destination{host: host}
+	if err == nil && (d.isInternalName() || d.isPrivateIP() || inventory.IsLoopback(host)) {
+		return host
+	}
+	return ""
 }
 
 func (d destination) isOfRouter() bool {
