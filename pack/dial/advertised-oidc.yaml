@@ -31,6 +31,13 @@ diagnoses:
       - confirm: Confirm that the service has a terminator again. If the tunneler does not retry, restart it.
         command: ziti edge list service terminators {dial.service|the service}
         expect: at least one row.
+    confirm:
+      - command: '@curl -ksSi -m 10 https://{oidc.unreached}/oidc/.well-known/openid-configuration'
+        expect: no connection from the tunneler's host
+    alternatives:
+      - cause: The controller is stopped.
+        check: its other ports would not respond either.
+    references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
     includes: [dial-host-not-logged-in]
     evidence: [client-oidc-login-not-served, client-login-refused, client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
     when:

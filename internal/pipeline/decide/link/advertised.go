@@ -2,8 +2,6 @@ package link
 
 import (
 	"cmp"
-	"net"
-	"net/netip"
 	"slices"
 	"strings"
 	"time"
@@ -17,6 +15,7 @@ import (
 	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 // These faults and circumstances are about the address that a router or controller advertises.
@@ -37,7 +36,7 @@ type announcement struct {
 	since  time.Time
 }
 
-func (a *announcement) address() string { return net.JoinHostPort(a.host, a.port) }
+func (a *announcement) address() string { return a.Capture(capture.EdgeAddress) }
 
 // listAnnouncements returns the announcements of each router in order, by its name.
 func (n *network) listAnnouncements() map[string][]*announcement {
@@ -53,8 +52,8 @@ func (n *network) listAnnouncements() map[string][]*announcement {
 
 	byRouter := map[string][]*announcement{}
 	for _, m := range lines {
-		host, port, err := net.SplitHostPort(m.Capture(capture.EdgeAddress))
-		if err != nil {
+		host, port := fill.SplitEndpoint(m.Capture(capture.EdgeAddress))
+		if host == "" || port == "" {
 			continue
 		}
 
@@ -179,7 +178,7 @@ func (d *destination) routerScope(g *group) (all []finding.Circumstance, isDecid
 		return nil, true
 	case fault == "refusing" && d.announcement != nil && inventory.IsLoopback(d.host):
 		return []finding.Circumstance{d.circumstance("loopback-for-clients")}, true
-	case d.class == rules.Silence && d.isOfRouter() && d.isPrivateIP() && failsOnlyToRouters(g):
+	case d.class == rules.Silence && d.isOfRouter() && inventory.IsPrivate(d.host) && failsOnlyToRouters(g):
 		c := d.circumstance(privateAddress)
 		if fault == "port-blocked" { // its own plan changes the address
 			delete(c.Values, "to-router")
@@ -275,9 +274,9 @@ func (n *network) internalLinkAddresses(g *group) (all []finding.Circumstance) {
 
 // internalHost returns the host of an address if its form is usually internal, or else "".
 func internalHost(address string) string {
-	host, _, err := net.SplitHostPort(address)
+	host, _ := fill.SplitEndpoint(address)
 	d := destination{host: host}
-	if err == nil && (d.isInternalName() || d.isPrivateIP() || inventory.IsLoopback(host)) {
+	if host != "" && (d.isInternalName() || inventory.IsPrivate(host) || inventory.IsLoopback(host)) {
 		return host
 	}
 	return ""
@@ -291,9 +290,4 @@ func (d destination) isInternalName() bool {
 	hasSuffix := func(suffix string) bool { return strings.HasSuffix(d.host, suffix) }
 	isPrivateZone := slices.ContainsFunc([]string{".internal", ".local", ".localdomain"}, hasSuffix)
 	return !d.isDockerHost() && (d.isBare() || d.isClusterName() || isPrivateZone)
-}
-
-func (d destination) isPrivateIP() bool {
-	ip, err := netip.ParseAddr(d.host)
-	return err == nil && ip.IsPrivate()
 }

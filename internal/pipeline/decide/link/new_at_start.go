@@ -54,8 +54,8 @@ func (n *network) savedEndpoint(g *group, d *destination) []finding.Circumstance
 	return nil
 }
 
-// isLeftBehind reports whether a controller may have moved away from d: it started after the failures began, and another
-// router then reached it.
+// isLeftBehind reports whether a controller may have moved away from d: it started after the failures began, and
+// another router then reached it.
 func (n *network) isLeftBehind(g *group, d *destination) bool {
 	if d.layer != diagnosis.ControlLayer || g.Status == diagnosis.Resolved {
 		return false
