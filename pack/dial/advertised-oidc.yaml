@@ -32,8 +32,8 @@ diagnoses:
         command: ziti edge list service terminators {dial.service|the service}
         expect: at least one row.
     confirm:
-      - command: '@curl -ksSi -m 10 https://{oidc.unreached}/oidc/.well-known/openid-configuration'
-        expect: no connection from the tunneler's host
+      - command: ziti edge list identities 'true limit none'
+        expect: the identity exists and is enabled
     alternatives:
       - cause: The controller is stopped.
         check: its other ports would not respond either.
