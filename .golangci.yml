@@ -65,6 +65,7 @@ linters:
         input:
           files: ["**/internal/input/**", "!$test"]
           deny:
+            - pkg: zlog/rules$
             - pkg: zlog/internal/model
             - pkg: zlog/internal/pipeline
             - pkg: zlog/internal/report

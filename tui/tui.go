@@ -12,6 +12,7 @@ import (
 	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/logtext"
 	"zlog/internal/search/index"
 	"zlog/internal/search/query"
 	"zlog/internal/watch/loader"
@@ -77,7 +78,7 @@ func MeaningFrom(loaded func() *rules.Set) func(*event.Event) *Meaning {
 func meaningOf(set *rules.Set, e *event.Event) *Meaning {
 	m := set.Meaning(e)
 	if m == nil || m.Signature == nil {
-		out := &Meaning{Template: rules.Template(e)}
+		out := &Meaning{Template: logtext.Template(e)}
 		if m != nil {
 			out.Because = m.Summary
 		}
