@@ -16,6 +16,7 @@ import (
 type routerExits struct {
 	losses []routerExit       // in order
 	exits  []routerExit       // in order
+	joins  []routerExit       // the lines in which a controller accepts a router
 	byID   map[string][]*Node // the routers whose IDs are known
 }
 
@@ -35,6 +36,8 @@ func newRouterExits(all []*Node) *routerExits {
 		for _, e := range n.ConnectionEvents {
 			if e.Kind == connection.FromRouter && e.State == connection.Down {
 				r.losses = append(r.losses, routerExit{n, e.Peer, e.Time.Add(-n.Offset)})
+			} else if e.Kind == connection.FromRouter && e.State == connection.Up {
+				r.joins = append(r.joins, routerExit{n, e.Peer, e.Time.Add(-n.Offset)})
 			}
 		}
 

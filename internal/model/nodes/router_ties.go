@@ -42,11 +42,16 @@ func tieRouters(all []*Node, names inventory.Pairs, store *record.Store) (tied [
 
 	owners, exits, named := findTieOwners(all, store), newRouterExits(all), routersByName(all, names)
 	candidates := map[*Node][]string{}
+	isDoubtful := map[*Node]bool{} // only its exit ties it, and routers that are patched together stop together
 	for _, n := range unknown {
 		found := owners.routersOf(n, store)
-		found[exits.lostAtEndOf(n)] = true
 		found[n.routerOfDeployment(named)] = true
 		delete(found, "")
+		if lost := exits.lostAtEndOf(n); lost != "" {
+			isDoubtful[n] = len(found) == 0 &&
+				(n.isNamedAfterAnother(lost, names.NameOf[lost], named) || exits.mayBeAnother(n, lost))
+			found[lost] = true
+		}
 
 		candidates[n] = slices.Collect(maps.Keys(found))
 		for router := range found {
@@ -55,7 +60,7 @@ func tieRouters(all []*Node, names inventory.Pairs, store *record.Store) (tied [
 	}
 
 	for _, n := range unknown {
-		if len(candidates[n]) != 1 {
+		if len(candidates[n]) != 1 || isDoubtful[n] {
 			continue
 		}
 		router := candidates[n][0]
