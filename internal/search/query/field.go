@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 )
@@ -175,9 +176,10 @@ func (q *Query) Warning(known Names) string {
 		op, v := splitOperator(strings.TrimPrefix(strings.TrimPrefix(t.Text, "!"), "node"))
 		if hasKey(strings.TrimPrefix(t.Text, "!"), "node") && op != "" && len(known.Nodes) > 0 {
 			for _, n := range strings.Split(v, ",") {
-				nodes := known.withNodesCalled(n)
+				nodes := known.withNodesMatching(n)
 				if !slices.ContainsFunc(known.Nodes, func(name string) bool { return matchAnyGlob(nodes, name) }) {
-					out = append(out, "unknown node “"+n+"”; known nodes: "+strings.Join(known.Nodes, ", "))
+					shown := generic.Map(known.Nodes, known.displayNames.Of)
+					out = append(out, "unknown node “"+n+"”; known nodes: "+strings.Join(shown, ", "))
 				}
 			}
 		}

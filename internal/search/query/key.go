@@ -22,7 +22,7 @@ func parseKeyedTerm(s string, known Names) (t Term, ok bool, err error) {
 	case hasKey(s, "node"):
 		op, v := splitOperator(s[len("node"):])
 		list := strings.Split(v, ",")
-		nodes := known.withNodesCalled(list...)
+		nodes := known.withNodesMatching(list...)
 		t = Term{
 			Description: "logged by " + strings.Join(list, " or "),
 			Negated:     op == "!=",

@@ -89,6 +89,14 @@ type Names struct {
 	Rules          *rules.Set          // say which service, client, peer or address a record is about; may be nil
 	Zone           timefmt.Zone        // of the times in a query
 	otherNames     map[string][]string // by node: what an answer calls it, and its former names
+	displayNames   diagnosis.DisplayNames
+}
+
+// withNodesMatching adds to some globs the nodes that also go by a name that one of them matches.
+func (known Names) withNodesMatching(globs ...string) []string {
+	matches := func(name string) bool { return matchAnyGlob(globs, name) }
+	hasMatch := func(node string) bool { return slices.ContainsFunc(known.otherNames[node], matches) }
+	return slices.Concat(globs, generic.Filter(known.Nodes, hasMatch))
 }
 
 // withNodesCalled adds to some names those of the nodes that also go by one of them.
@@ -104,6 +112,7 @@ func (known Names) withNodesCalled(names ...string) []string {
 // NamesIn returns the names in a result, and those of some subjects.
 func NamesIn(r *diagnosis.Result, subjects []diagnosis.Subject, set *rules.Set) Names {
 	n := Names{Subjects: subjects, Rules: set, Zone: r.Zone, otherNames: map[string][]string{}}
+	n.displayNames = r.DisplayNames()
 	isNode := map[string]bool{}
 	for i := range r.Nodes {
 		n.Nodes = append(n.Nodes, r.Nodes[i].Name)
