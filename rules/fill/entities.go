@@ -104,7 +104,8 @@ func (s slot) choose(value string, known Known) string {
 
 // CommandFor is Command for the values of a log. Wherever the command names an entity, it gets a name or an ID by
 // which OpenZiti knows that, or else a variable. A filter on names that would get an ID becomes one on IDs.
-// withheld is the first entity that has a variable although its placeholder has a value.
+// withheld is the first entity that has a variable although its placeholder has a value, or else the one that a filter
+// on names looks for without any.
 func CommandFor(command string, value ValueFunc, known KnownFunc) (filled string, withheld Entity) {
 	chosen := map[string]string{} // by name; a value may also be part of another word, such as the name of a policy
 	checked := func(name string) string {
@@ -119,7 +120,8 @@ func CommandFor(command string, value ValueFunc, known KnownFunc) (filled string
 	}
 
 	var b strings.Builder
-	last := 0
+	last, sought := 0, NoEntity
+	isFilled := map[Entity]bool{}
 	for p := range placeholders(command) {
 		s := slotAfter(command[:p.start])
 		if s.entity == NoEntity {
@@ -137,9 +139,15 @@ func CommandFor(command string, value ValueFunc, known KnownFunc) (filled string
 			}
 		}
 
-		if isKnown := ValueFunc(checked).First(p.Names) != ""; !isKnown && value.First(p.Names) != "" {
+		isKnown := ValueFunc(checked).First(p.Names) != ""
+		isFilled[s.entity] = isFilled[s.entity] || isKnown
+		switch {
+		case !isKnown && value.First(p.Names) != "":
 			withheld = cmp.Or(withheld, s.entity)
-		} else if isKnown && isID && s.takes == nameFilter {
+		case s.takes != nameFilter:
+		case !isKnown:
+			sought = cmp.Or(sought, s.entity)
+		case isID:
 			b.WriteString(onIDs(command[last:p.start]))
 			last = p.start
 		}
@@ -149,7 +157,10 @@ func CommandFor(command string, value ValueFunc, known KnownFunc) (filled string
 	if last > 0 {
 		filled = withoutRepeatedTerm(filled)
 	}
-	return filled, withheld
+	if isFilled[sought] { // the filter also has its ID
+		sought = NoEntity
+	}
+	return filled, cmp.Or(withheld, sought)
 }
 
 var (
