@@ -21,7 +21,7 @@ var ordinaryWords = strings.Fields(`log logs journal stdin stdout stderr output 
 
 // terms stand wherever a name can in zlog's sentences, so only what follows a role, a list or "on" tells them apart.
 var terms = strings.Fields(`backup boot both certificate controller default device dial dials disk enrollment host
-	identity it login memory network one policy quorum recovery router tunneler user zlog`)
+	identity it login memory network one policy quorum recovery router tunneler zlog`)
 
 func isOrdinary(name string) bool {
 	return len(name) == 1 || isNumber(name) && len(name) < 3 || slices.Contains(ordinaryWords, strings.ToLower(name))
@@ -58,19 +58,23 @@ var (
 		`on|since|to|were|with|` + verbs + `)\b)`)
 
 	opensIndirectObject = textutil.LazyRegexp(`\bgives? (?:(?:router|tunneler|client) )?$`)
-	endsPlace           = textutil.LazyRegexp(`^(?:$|,)`)
+	opensPlace          = textutil.LazyRegexp(`(?:^on|\b[Tt]hen, on|\bincluding those from|\(logged by) $`)
+	endsPlace           = textutil.LazyRegexp(`^(?:$|[,.)]| and )`)
 	startsWithArticle   = textutil.LazyRegexp(`^ (?:an?|the|no) `)
 	followsLog          = textutil.LazyRegexp(`\blogs? (?:of|from) $`)
 
 	// These have a word such as "last" or "2" in its usual sense. The first opens with it, and the others end with it.
 	ordinaryOpening = textutil.LazyRegexp(`(?i)^(?:(?:first|last) (?:at|logged|seen|failed|dialed|started|worked)|` +
 		`before (?:and after|the)|\d+ (?:of|more|others?|planned|(?:and|to) \d+)|logs failed)\b`)
-	ordinaryEnding = textutil.LazyRegexp(`(?i)\b(?:data|startup|events|messages|errors|logs|output|another|` +
+	ordinaryEnding = textutil.LazyRegexp(`(?i)\b(?:another|` +
+		`(?:for|of|with|by) (?:data|startup|events|messages|errors|logs|output)|` +
 		`(?:(?:re)?start|stop|keep|removed) (?:first|last|log|timeout|\w+ing)|` +
 		`(?:of|by|with|for|lost|keep|adds?) \d+|for good|on (?:failure|restart|success)|` +
 		`(?:controller|router|tunneler|rejected) (?:pod|container|config|log)|client and server|\w: node)$`)
 	// compoundNoun has a role that only describes the next word, as in "a router restart".
 	compoundNoun = textutil.LazyRegexp(`(?i)\b(?:an?|the|any|that|no|its|each|or|after|and) (?:\w+ )?\w+ $`)
+	// endsReason is the rest of an error such as "permission denied", which a log may word in any way.
+	endsReason = textutil.LazyRegexp(`^ [a-z]+ed(?:$|[.,;:)]| by\b)`)
 	// followsLetter is what can follow the name "a", but not the article.
 	followsLetter = textutil.LazyRegexp(`^(?:$|[,.:;)]|'s| \(| (?:and|at|for|in|on|to|with|is|was|ha[ds]|can|cannot|` +
 		`could|did|does|\w+ (?:the|its|to|at|with|down))\b)`)
@@ -90,7 +94,7 @@ type nameInText struct {
 
 // isMention reports whether the name refers to its node. isNode tells the names of all nodes.
 func (o nameInText) isMention(isNode func(string) bool) bool {
-	if joinsBefore().MatchString(o.before) || joinsAfter().MatchString(o.after) {
+	if o.isJoined() {
 		return false
 	}
 
@@ -100,9 +104,21 @@ func (o nameInText) isMention(isNode func(string) bool) bool {
 		return true
 	case o.isSentence && opensSentence().MatchString(o.before) && unicode.IsLower([]rune(o.name)[0]):
 		return true
+	case opensPlace().MatchString(o.before) && endsPlace().MatchString(o.after):
+		return true
+	}
+	return o.standsLikeName(isNode) && (slices.Contains(certificateNames, o.name) || !o.isOwnWording(isNode))
+}
+
+func (o nameInText) isJoined() bool {
+	return joinsBefore().MatchString(o.before) || joinsAfter().MatchString(o.after)
+}
+
+// standsLikeName reports whether a word stands where a sentence could have a name.
+func (o nameInText) standsLikeName(isNode func(string) bool) bool {
+	switch {
 	case slices.Contains(terms, strings.ToLower(o.name)):
-		isPlace := o.before == "on " && endsPlace().MatchString(o.after)
-		return isPlace || o.isIndirectObject() || o.isListed(isNode)
+		return o.isIndirectObject() || o.isListed(isNode)
 	case followsLog().MatchString(o.before) &&
 		(endsObject().MatchString(o.after) || startsPresent().MatchString(o.after)):
 		return true
@@ -121,6 +137,9 @@ func (o nameInText) isOrdinaryUse() bool {
 
 func (o nameInText) isSubject() bool {
 	if isNumber(o.name) && endsWithItem().MatchString(o.before) { // one of several counts
+		return false
+	}
+	if strings.HasSuffix(o.before, ": ") && endsReason().MatchString(o.after) {
 		return false
 	}
 	hasVerb := startsPredicate().MatchString(o.after) || !isOrdinary(o.name) && startsPresent().MatchString(o.after)
@@ -149,5 +168,6 @@ func (o nameInText) isListed(isNode func(string) bool) bool {
 
 	previous := endsWithItem().FindStringSubmatch(o.before)
 	return previous != nil && isNode(previous[1]) &&
-		(endsObject().MatchString(o.after) || !isOrdinary(o.name) && startsPresent().MatchString(o.after))
+		(endsObject().MatchString(o.after) || startsWithArticle().MatchString(o.after) ||
+			!isOrdinary(o.name) && startsPresent().MatchString(o.after))
 }
