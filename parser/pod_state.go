@@ -21,6 +21,7 @@ type podDescription struct {
 
 var (
 	readyCondition = textutil.LazyRegexp(`^Ready +True$`)
+	noEvents       = textutil.LazyRegexp(`^Events: +<none>$`)
 	probeFailure   = textutil.LazyRegexp(`^(?:Readiness|Startup) probe `)
 	backOffEvent   = textutil.LazyRegexp(`^Back-off restarting failed container (\S+) in pod `)
 )
@@ -39,6 +40,8 @@ func (a *recordAssembler) recordPodState(p []byte, info *lineInfo) {
 		recordPodEvent(pod, text, info)
 	case readyCondition().MatchString(text):
 		pod.IsReady = true
+	case noEvents().MatchString(text):
+		pod.HasNoEvents = true
 	default:
 		a.description.add(pod, text, info.line)
 	}

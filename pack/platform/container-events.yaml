@@ -17,6 +17,7 @@ signatures:
       - container was OOM-killed # earlier versions of zlog collect
       - 'container has status %s (oomKilled=true %s)'
     capture:
+      last-status: {field: msg, regex: 'has status (\w+) '}
       running: {field: msg, regex: 'has status (running) '}
     meaning: >-
       The kernel killed {.unit|the process}, which exceeded the container's memory limit or the host's memory. All of its
@@ -30,11 +31,16 @@ signatures:
       - cause: The process is leaking memory.
         check: track `docker stats --no-stream` over several days.
       - {id: down, if: {text: ['has status exited']}}
+      - {id: dead, if: {text: ['has status dead']}}
     steps:
       - restore: Start the container.
         command: docker start {.container}
         run-on: the host
         for: down
+      - restore: Remove the container and create it again, because Docker cannot start a dead one.
+        run-on: the host
+        warning: removing the container deletes any data that is not in a volume.
+        for: dead
       - check: Check the container's memory use and limit.
         command: docker stats --no-stream
         expect: a LIMIT below the host's memory if the container has its own. Usage that only grows suggests a leak.
@@ -97,8 +103,10 @@ signatures:
     texts:
       - 'container has status exited (oomKilled=false %s)'
       - 'container has status restarting (oomKilled=false %s)'
+      - 'container has status restarting (oomKilled=false exitCode=0 restarts=%s)' # outranks container-restarted
       - 'container has status dead (oomKilled=false %s)'
     capture:
+      last-status: {field: msg, regex: 'has status (\w+) '}
       code: {field: msg, regex: 'exitCode=(\d+)'}
     harmless: [{stop: 15s}]
     meaning: Docker reports exit code {code}, and the log shows no orderly shutdown.
@@ -111,6 +119,8 @@ signatures:
         if: {text: [exitCode=137]}
       - cause: The process failed for the reason in its last messages.
         if: {not-text: [exitCode=137]}
+      - {id: down, if: {text: ['has status exited']}}
+      - {id: dead, if: {text: ['has status dead']}}
     steps:
       - investigate: Read the end of the container's log.
         command: docker logs --tail 50 {.container}
@@ -120,6 +130,11 @@ signatures:
         command: docker start {.container}
         run-on: the host
         warning: a controller that was removed from its cluster must stay stopped.
+        for: down
+      - repair: Remove the container and create it again, because Docker cannot start a dead one.
+        run-on: the host
+        warning: removing the container deletes any data that is not in a volume.
+        for: dead
       - confirm: Confirm that the container stays up.
         command: docker ps -a
         expect: a STATUS of `Up`, with a time that keeps growing.
@@ -137,6 +152,8 @@ signatures:
     texts:
       - 'container has status %s (oomKilled=false exitCode=130 restarts=%s)'
       - 'container has status %s (oomKilled=false exitCode=143 restarts=%s)'
+    capture:
+      last-status: {field: msg, regex: 'has status (\w+) '}
     meaning: Exit codes 130 and 143 follow SIGINT and SIGTERM, with which a process is asked to stop.
     samples:
       match: ['{"level":"error","msg":"container has status exited (oomKilled=false exitCode=143 restarts=0)"}']
@@ -151,6 +168,7 @@ signatures:
       - 'container has status running (oomKilled=false %s)'
       - 'container has status %s (oomKilled=false exitCode=0 restarts=%s)'
     capture:
+      last-status: {field: msg, regex: 'has status (\w+) '}
       restarts: {field: msg, regex: 'restarts=(\d+)'}
     meaning: Docker counts only the restarts by its restart policy, and not those by a command.
     samples:

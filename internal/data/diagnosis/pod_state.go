@@ -31,11 +31,20 @@ const (
 	minLoopRestarts = 3
 )
 
-// IsLoopingAt reports whether a running container is, at a time, only between two turns of a crash loop. The count of
-// restarts has no age, so the last run and the present one must both be short.
+// MaxRunBetweenKills is the longest run after which a kill continues a series.
+const MaxRunBetweenKills = 2 * time.Hour
+
+// IsLoopingAt reports whether a running container is, at a time, only between two of a series of exits. The count of
+// restarts has no age, so the last run must be short, and the present one must not have lasted twice as long.
 func (c *ContainerState) IsLoopingAt(now time.Time) bool {
-	return c.Restarts >= minLoopRestarts && c.Exit.Finished.Sub(c.Exit.Started) < backOffReset &&
-		now.Sub(c.RunningSince) < backOffReset
+	lastRun := c.Exit.Finished.Sub(c.Exit.Started)
+	return c.Restarts >= minLoopRestarts && lastRun <= MaxRunBetweenKills &&
+		now.Sub(c.RunningSince) < max(backOffReset, 2*lastRun)
+}
+
+// WasBackedOff reports whether the last run was so short that, in a loop, the kubelet delayed the next with an event.
+func (c *ContainerState) WasBackedOff() bool {
+	return c.Exit.Finished.Sub(c.Exit.Started) < backOffReset
 }
 
 // HasSucceeded reports whether the container has finished its work, as an init container does.

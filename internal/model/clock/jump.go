@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/intake"
 )
@@ -243,6 +244,9 @@ func findBackwardJump(st *intake.Stream, from, to int) (before, after *event.Mat
 			continue
 		}
 		if b.Line < a.Line { // a crash dump is added after the lines that interrupt it
+			continue
+		}
+		if b.Capture(capture.LastStatus) != "" { // it is appended to the log, but has the time of the last exit
 			continue
 		}
 

@@ -5,7 +5,9 @@ import (
 	"time"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/input/streams"
+	"zlog/internal/model/intake"
 )
 
 // Many logs are in local time without saying so: syslog has no zone, and Go's JSON formatter appends Z to local time.
@@ -32,7 +34,14 @@ func (log *Log) ZoneBasis() diagnosis.ZoneBasis {
 	if own := log.ownZoneBasis(); own != diagnosis.NoZone || !log.isDated() {
 		return own
 	}
+	if slices.ContainsFunc(log.Streams, hasZonedMatch) { // as in the description of a pod
+		return diagnosis.StatedZone
+	}
 	return diagnosis.AssumedZone // it has the dates of a log that states no zone
+}
+
+func hasZonedMatch(st *intake.Stream) bool {
+	return slices.ContainsFunc(st.Matches, func(m *event.Match) bool { return m.Clock == event.ClockZoned })
 }
 
 func (log *Log) ownZoneBasis() (basis diagnosis.ZoneBasis) {

@@ -131,7 +131,11 @@ func (o *podOutput) apply(m *event.Match, st *Stream, end time.Time) bool {
 		if !container.RunningSince.IsZero() && container != o.lastExited {
 			return false // a start matters only as the end of an exit
 		}
-		st.date(m, cmp.Or(container.RunningSince, container.Exit.Finished))
+		at := cmp.Or(container.RunningSince, container.Exit.Finished)
+		if !at.IsZero() && container.RunningSince.Equal(container.Exit.Finished) {
+			at = at.Add(time.Second) // kubectl prints whole seconds, and a recovery must be later than its failure
+		}
+		st.date(m, at)
 		return true
 	}
 
@@ -152,7 +156,11 @@ func (o *podOutput) apply(m *event.Match, st *Stream, end time.Time) bool {
 	if container.Restarts > 0 {
 		addCapture(m, capture.Restarts, strconv.Itoa(container.Restarts))
 	}
-	if !container.RunningSince.IsZero() && container.IsLoopingAt(end) && !o.isHealthy[pod.Pod] {
+
+	// Without a log, nothing says how long the container has been up, except that the events of its loop have expired.
+	hasSettled := o.isHealthy[pod.Pod] ||
+		!event.HasDate(end) && pod.IsReady && pod.HasNoEvents && container.WasBackedOff()
+	if !container.RunningSince.IsZero() && container.IsLoopingAt(end) && !hasSettled {
 		addCapture(m, capture.Looping, "yes")
 	}
 	return true

@@ -38,9 +38,7 @@ func attachSupervisorLogs(ns []*Node) []*Node {
 			if n.Streams[0].First.Year() == 1970 && event.HasDate(p.Streams[0].First) {
 				continue // the supervisor's timestamps have no year
 			}
-			isOnlyCandidate := alone && !datesOtherPod(n.Streams[0], p)
-			host := n.Streams[0].Log().Host
-			if isOnlyCandidate || hasWord(host, p.ID) || hasWord(host, fileName(p)) {
+			if describes(n, p, alone) {
 				owners = append(owners, p)
 			}
 		}
@@ -54,6 +52,26 @@ func attachSupervisorLogs(ns []*Node) []*Node {
 	})
 }
 
+// describes reports whether a supervisor's output is about p. alone is whether the input has nothing else.
+func describes(supervisor, p *Node, alone bool) bool {
+	st := supervisor.Streams[0]
+	isNamedIn := func(name string) bool { return hasWord(name, p.ID) || hasWord(name, fileName(p)) }
+	host := st.Log().Host
+
+	// The manual appends Docker's status to the container's log, so a file with nothing else is a silent container's.
+	i := slices.IndexFunc(st.Matches, func(m *event.Match) bool { return m.Capture(capture.LastStatus) != "" })
+	if i >= 0 && host == "" {
+		return isNamedIn(fileName(supervisor)) && !outlives(p, st.Matches[i])
+	}
+	return isNamedIn(host) || alone && !showsOtherPod(st, p)
+}
+
+// outlives reports whether n still logged after the exit of a container that Docker reports to be down.
+func outlives(n *Node, status *event.Match) bool {
+	logsLater := func(st *intake.Stream) bool { return st.Last.Sub(status.LoggedAt) > event.Simultaneous }
+	return status.Capture(capture.LastStatus) != "running" && slices.ContainsFunc(n.Streams, logsLater)
+}
+
 // kindWords are the words by which the name of a pod shows its program.
 var kindWords = map[diagnosis.Kind][]string{
 	diagnosis.Controller: {"controller", "ctrl"},
@@ -61,12 +79,10 @@ var kindWords = map[diagnosis.Kind][]string{
 	diagnosis.Tunneler:   {"tunnel", "ziti-host"},
 }
 
-// datesOtherPod reports whether st has the exit of a described pod whose name does not fit the program of n. People
+// showsOtherPod reports whether st has the exit of a described pod whose name does not fit the program of n. People
 // describe the pod that they suspect, and add the log of the one that complains.
-func datesOtherPod(st *intake.Stream, n *Node) bool {
-	hasExit := slices.ContainsFunc(st.Matches, func(m *event.Match) bool {
-		return m.Capture(capture.Pod) != "" && !m.LoggedAt.IsZero()
-	})
+func showsOtherPod(st *intake.Stream, n *Node) bool {
+	hasExit := slices.ContainsFunc(st.Matches, func(m *event.Match) bool { return m.Capture(capture.Pod) != "" })
 	fits := func(word string) bool { return strings.Contains(st.Log().Host, word) }
 	words := kindWords[n.Streams[0].Pieces[0].Kind]
 	return hasExit && words != nil && !slices.ContainsFunc(words, fits)

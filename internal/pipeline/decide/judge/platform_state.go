@@ -17,8 +17,10 @@ func withPlatformState(successes []time.Time, exit *event.Match) []time.Time {
 	}
 
 	// The start may have been rotated out of the log, or precede the collected period.
-	if exit.Capture(capture.Running) != "" && !slices.ContainsFunc(successes, exit.LastAt.Before) {
-		return append(slices.Clip(successes), exit.LastAt.Add(1))
+	restarted := exit.LastAt.Add(1)
+	if exit.Capture(capture.Running) != "" && !anyBetween(successes, restarted, restarted.Add(event.Unrelated)) {
+		i, _ := slices.BinarySearchFunc(successes, restarted, time.Time.Compare)
+		return slices.Insert(slices.Clone(successes), i, restarted)
 	}
 	return successes
 }

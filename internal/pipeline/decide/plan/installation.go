@@ -101,6 +101,10 @@ func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 			needed = true
 		}
 
+		if home.Assumed && st.Command == "" && a.readsHostJournal(original) {
+			st = original // the installation is only a guess, and the command does not depend on it
+		}
+
 		note := home.NoteFor(original, st)
 		if needed && !note.ByHand && a.set.IsUnavailable(original, st) && isProcedure(rest) {
 			out = withhold(out, st, len(rest)-1, home)
@@ -120,6 +124,11 @@ func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 		}
 	}
 	return out
+}
+
+// readsHostJournal reports whether a step reads the journal of a whole host, and not that of a package's unit.
+func (a *stepAdapter) readsHostJournal(st diagnosis.Step) bool {
+	return journalCall().MatchString(st.Command) && !a.detector.PresumesPackage(st.Command)
 }
 
 // noteTarget records in an adapted step which node it acts on, and whether its command rests on an assumption.

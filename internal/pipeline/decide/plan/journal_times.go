@@ -30,21 +30,26 @@ func (d *draft) useHostTimes() {
 			continue
 		}
 		st.Command = journalCall().ReplaceAllStringFunc(st.Command, func(call string) string {
-			return journalTime().ReplaceAllStringFunc(call, d.hostTime)
+			return journalTime().ReplaceAllStringFunc(call, func(at string) string { return d.hostTime(at, st.RunOn) })
 		})
 	}
 }
 
-// hostTime rewrites a time from event.JournalTime as the prefixes of the journals show it, if they all agree.
-func (d *draft) hostTime(labeled string) string {
+// hostTime rewrites a time from event.JournalTime as the prefixes of the journals show it, if they agree. Only the
+// journals of the step's hosts count, unless none of those has a log.
+func (d *draft) hostTime(labeled string, on diagnosis.RunOn) string {
 	plain := strings.TrimSuffix(labeled, " UTC")
 	t, err := time.Parse(timefmt.DateMinute, plain)
 	if err != nil || d.history == nil {
 		return plain
 	}
 
+	hasOwnLog := slices.ContainsFunc(on.Hosts, func(host string) bool { return d.history.Node(host) != nil })
 	var all []time.Duration
 	for _, n := range d.history.Nodes {
+		if hasOwnLog && !slices.Contains(on.Hosts, n.Name) {
+			continue
+		}
 		if ahead, known := n.HostAhead(t); known && !slices.Contains(all, ahead) {
 			all = append(all, ahead)
 		}
