@@ -31,10 +31,14 @@ func TestContainerState_BelongsToItsFile(t *testing.T) {
 	t.Parallel()
 	log := lastControllerRun(t)
 	for name, c := range map[string]struct{ file, status, want, not string }{
-		"an earlier exit":  {"router.log", dockerStatus("09:00:00", "exited", false, 1), "^✘", "ctrl3 is not"},
-		"a later kill":     {"router.log", dockerStatus("20:40:00", "exited", true, 137), "^✘", "ziti-controller|ctrl3 was"},
-		"a similar name":   {"ctrl-2.log", dockerStatus("09:00:00", "exited", false, 1), "^✘", "ctrl3 is not"},
-		"the log's status": {"ctrl-status.log", dockerStatus("20:40:00", "exited", false, 1), "^✘ Controller ctrl3", ""},
+		"an earlier exit": {"router.log", dockerStatus("09:00:00", "exited", false, 1), "^✘", "ctrl3 is not"},
+		"a later kill": {
+			"router.log", dockerStatus("20:40:00", "exited", true, 137), "^✘", "ziti-controller|ctrl3 was",
+		},
+		"a similar name": {"ctrl-2.log", dockerStatus("09:00:00", "exited", false, 1), "^✘", "ctrl3 is not"},
+		"the log's status": {
+			"ctrl-status.log", dockerStatus("20:40:00", "exited", false, 1), "^✘ Controller ctrl3", "",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			zlogtest.CheckText(t, answerToFiles(t, map[string]string{"ctrl.log": log, c.file: c.status}), c.want, c.not)

@@ -38,7 +38,7 @@ var ConnectionCaptures = append(AnyValue("remote origin channel instance iterati
 	OneOf("state", "up down failed removed cut"))
 
 // common lists the captures that zlog reads from a line whatever its effect is.
-var common = AnyValue("address endpoint error identityId leader list member peer persists servers service")
+var common = AnyValue("address endpoint error identityId last-status leader list member peer persists servers service")
 
 // stages are the stages of a dial, in order.
 var stages = strings.Join(generic.Map(dialstep.All, func(s dialstep.Step) string { return string(s) }), " ")
