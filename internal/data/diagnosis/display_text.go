@@ -27,6 +27,7 @@ type renamer struct {
 	inSentences DisplayNames      // those names, and the words that redaction has left in their place
 	roles       map[string]string // by display name, if that is a file
 	nodes       map[string]bool   // the names that sentences have for all nodes
+	services    map[string]bool   // those of them that a service has too
 	mention     *regexp.Regexp    // a quotation, or one of the names
 	keepsKeys   bool              // only sentences change
 }
@@ -57,11 +58,11 @@ func (r *Result) renamed(keepsKeys bool) *Result {
 }
 
 func rename[T any](r *Result, names DisplayNames, keepsKeys bool, v T) T {
-	if len(names) == 0 {
+	rn := newRenamer(r, names, keepsKeys)
+	if len(rn.inSentences) == 0 {
 		return v
 	}
 
-	rn := newRenamer(r, names, keepsKeys)
 	longestFirst := func(a, b string) int { return cmp.Or(len(b)-len(a), strings.Compare(a, b)) }
 	alternatives := []string{`"[^"]*"`, "`[^`]*`"}
 	for _, name := range slices.SortedFunc(maps.Keys(rn.inSentences), longestFirst) {
@@ -82,12 +83,16 @@ func rename[T any](r *Result, names DisplayNames, keepsKeys bool, v T) T {
 func newRenamer(r *Result, names DisplayNames, keepsKeys bool) renamer {
 	rn := renamer{
 		names: names, inSentences: maps.Clone(names), roles: map[string]string{}, nodes: map[string]bool{},
-		keepsKeys: keepsKeys,
+		services: map[string]bool{}, keepsKeys: keepsKeys,
 	}
 	for i := range r.Nodes {
 		n := &r.Nodes[i]
 		rn.nodes[n.Name] = true
 		display := names[n.Name]
+		if display == "" && n.NamedLikeService && len(n.Sources) > 0 { // only in sentences
+			file := r.fileNames(n)[0]
+			rn.inSentences[n.Name], rn.roles[file], rn.services[n.Name] = file, n.role(), true
+		}
 		if display == "" {
 			continue
 		}
@@ -183,7 +188,7 @@ func (rn renamer) inText(s string, isSentence bool) string {
 	for _, span := range rn.mention.FindAllStringIndex(s, -1) {
 		found := nameInText{s[max(0, span[0]-contextBytes):span[0]], s[span[0]:span[1]], s[span[1]:], isSentence}
 		display := rn.inSentences[found.name]
-		if display == "" || found.name != s && !found.isMention(rn.isNode) {
+		if display == "" || !rn.isMention(found, s) {
 			continue
 		}
 
@@ -215,6 +220,13 @@ func (rn renamer) phrase(display, unchanged, before string) (words string, repla
 		return cmp.Or(found[1], "the") + words, len(found[0])
 	}
 	return writerIn(role, display), 0
+}
+
+func (rn renamer) isMention(found nameInText, text string) bool {
+	if rn.services[found.name] {
+		return found.isNoService()
+	}
+	return found.name == text || found.isMention(rn.isNode)
 }
 
 func (rn renamer) isNode(name string) bool { return rn.nodes[name] }

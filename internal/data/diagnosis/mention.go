@@ -104,10 +104,19 @@ func (o nameInText) isMention(isNode func(string) bool) bool {
 		return true
 	case o.isSentence && opensSentence().MatchString(o.before) && unicode.IsLower([]rune(o.name)[0]):
 		return true
-	case opensPlace().MatchString(o.before) && endsPlace().MatchString(o.after):
+	case o.isPlace():
 		return true
 	}
 	return o.standsLikeName(isNode) && (slices.Contains(certificateNames, o.name) || !o.isOwnWording(isNode))
+}
+
+// isNoService reports whether a name that a service has too can only be that of the node.
+func (o nameInText) isNoService() bool {
+	return !o.isJoined() && (followsKind().MatchString(o.before) || o.isPlace())
+}
+
+func (o nameInText) isPlace() bool {
+	return opensPlace().MatchString(o.before) && endsPlace().MatchString(o.after)
 }
 
 func (o nameInText) isJoined() bool {

@@ -74,10 +74,13 @@ func (n *Network) NamesRouter(name string) bool {
 // ServersOf returns the nodes that log a dial from the identity with a name.
 func (n *Network) ServersOf(identity string) []*nodes.Node { return n.logged().identities[identity] }
 
-// Mentions reports whether a line gives a name to an identity, a router, a service or a host.
+// Mentions reports whether a line gives a name to an identity, a router or a host.
 func (n *Network) Mentions(name string) bool {
-	return n.NamesRouter(name) || n.ServersOf(name) != nil || n.logged().others[name] || n.byService[name] != nil
+	return n.NamesRouter(name) || n.ServersOf(name) != nil || n.logged().others[name]
 }
+
+// NamesService reports whether a line gives a service a name.
+func (n *Network) NamesService(name string) bool { return n.byService[name] != nil }
 
 // ServiceWithID reports whether a line has id as the ID of a service, and returns its name if that is known.
 func (n *Network) ServiceWithID(id string) (name string, isID bool) {

@@ -17,6 +17,10 @@ func (hist *History) describeName(view *diagnosis.Node, n *nodes.Node) {
 	}
 
 	saysRole := diagnosis.SaysRole(n.Name, view.Kind)
+	if hist.Dials != nil && hist.Dials.NamesService(n.Name) || hist.Inventory.Find(inventory.Service, n.Name) != nil {
+		view.NamedLikeService = !saysRole && origin == nodes.FromLogFile
+		return
+	}
 	if !saysRole || origin == nodes.FromIdentityFile {
 		view.DisplayName = n.StatedName()
 	}
@@ -27,5 +31,5 @@ func (hist *History) describeName(view *diagnosis.Node, n *nodes.Node) {
 
 func (hist *History) mentions(name string) bool {
 	return hist.Dials != nil && hist.Dials.Mentions(name) || hist.Inventory.ControllerName(name) != "" ||
-		hist.Inventory.Find(inventory.Service, name) != nil || slices.Contains(hist.ListedIdentities, name)
+		slices.Contains(hist.ListedIdentities, name)
 }

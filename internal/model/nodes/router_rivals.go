@@ -39,7 +39,8 @@ func (n *Node) isNamedAfterAnother(id, name string, named map[string]string) boo
 
 		words := distinctiveWords(own)
 		readsLikeRouter := diagnosis.SaysRole(own, diagnosis.Router) || own == deployment(n.lastStream())
-		hasAllTheirs := len(theirs) > 0 && generic.Every(theirs, func(w string) bool { return slices.Contains(words, w) })
+		isOwn := func(word string) bool { return slices.Contains(words, word) }
+		hasAllTheirs := len(theirs) > 0 && generic.Every(theirs, isOwn)
 		return name != "" && readsLikeRouter && !hasAllTheirs && !generic.Every(words, isTheirs)
 	})
 }
