@@ -12,15 +12,18 @@ import (
 
 // Some servers end a part of their connections with a reset, so the number of resets says little. Their share of each
 // service's connections does, and so does a rise in it. A reset names no service, so it is counted for the latest
-// connection that arrived within resetDelay before it.
+// connection that arrived within resetDelay before it. A busy service thus takes the resets of a quiet one, so the share
+// is unknown if another way to count them would show a fault.
 const (
 	minConnections   = 20   // that a log must show for a share to be known
 	minResets        = 3    // of one service, for its share to count
 	maxOrdinaryShare = 0.25 // one broken server of three is above it
 	maxUnclearShare  = 0.1  // of the resets, that may follow no connection
-	latestSampled    = 10   // connections of a service; see mayAllBeReset
+	latestSampled    = 10   // connections; see mayAllBeReset
 	maxRiseWindow    = 1280 // connections
 	riseOdds         = 50   // how many logs with a steady share it takes for one to show a rise by chance, at least
+
+	slowResetDelay = 30 * time.Second // of a server that waits before it resets each connection
 )
 
 // A ResetShare says how many connections of a hosting tunneler its backend servers reset. In the zero value, the share
@@ -36,6 +39,7 @@ type ResetShare struct {
 type backendConn struct {
 	at      time.Time
 	service string
+	client  string
 	isReset bool
 }
 
@@ -59,7 +63,7 @@ func (n *Network) arrivalsAt(node string) (all []backendConn) {
 				continue
 			}
 			for _, at := range o.appendTimes(nil, o.firstTime()) {
-				all = append(all, backendConn{at: at, service: o.service})
+				all = append(all, backendConn{at: at, service: o.service, client: o.client})
 			}
 		}
 	}
@@ -91,33 +95,77 @@ func occurrenceTimes(lines []*event.Match) (times []time.Time) {
 
 // resetShare judges some resets by the connections of their log. Both are in order.
 func resetShare(arrivals []backendConn, resets []time.Time) (share ResetShare) {
-	unclear := markResets(arrivals, resets)
+	unclear := markResets(arrivals, resets, resetDelay)
 	if len(arrivals) < minConnections || float64(unclear) > maxUnclearShare*float64(len(resets)) {
 		return share
 	}
 
-	byService := map[string][]backendConn{}
-	for _, a := range arrivals {
-		byService[a.service] = append(byService[a.service], a)
-	}
-
-	isOrdinary := true
-	for _, service := range slices.Sorted(maps.Keys(byService)) {
-		own := byService[service]
+	perSecond := float64(len(resets)) / max(1, arrivals[len(arrivals)-1].at.Sub(arrivals[0].at).Seconds())
+	isOrdinary, isClear := true, true
+	for _, own := range groupConns(arrivals, func(a backendConn) string { return a.service }) {
 		count := countResets(own)
-		isLarge := count >= minResets && float64(count) > maxOrdinaryShare*float64(len(own))
-		isFault := isLarge || hasRise(own)
-		if isFault && count > share.Resets {
-			share.Resets, share.Connections = count, len(own)
+		switch {
+		case isLargeShare(own) || hasRise(own):
+			if count > share.Resets {
+				share.Resets, share.Connections = count, len(own)
+			}
+			isOrdinary = false
+		case mayBeFault(own, resets, perSecond):
+			isOrdinary, isClear = false, false
+		case endsWithResets(own):
+			isOrdinary = false
 		}
-		isOrdinary = isOrdinary && !isFault && !endsWithResets(own) && !mayAllBeReset(own, resets)
+
+		for _, ofClient := range groupConns(own, func(a backendConn) string { return a.client }) {
+			isOrdinary = isOrdinary && (len(ofClient) <= latestSampled || !mayAllBeReset(ofClient, resets))
+		}
+	}
+	if !isClear {
+		return ResetShare{}
 	}
 	share.IsOrdinary = isOrdinary
 	return share
 }
 
+// groupConns splits some arrivals by a key, in the order of the keys.
+func groupConns(arrivals []backendConn, key func(backendConn) string) (groups [][]backendConn) {
+	byKey := map[string][]backendConn{}
+	for _, a := range arrivals {
+		byKey[key(a)] = append(byKey[key(a)], a)
+	}
+	for _, k := range slices.Sorted(maps.Keys(byKey)) {
+		groups = append(groups, byKey[k])
+	}
+	return groups
+}
+
+func isLargeShare(arrivals []backendConn) bool {
+	count := countResets(arrivals)
+	return count >= minResets && float64(count) > maxOrdinaryShare*float64(len(arrivals))
+}
+
+// mayBeFault reports whether one service would have a fault if it took every reset that can be its own. Where resets
+// are frequent, many connections are followed by one anyway, so the share must also be above chance.
+func mayBeFault(own []backendConn, resets []time.Time, perSecond float64) bool {
+	for _, delay := range []time.Duration{resetDelay, slowResetDelay} {
+		worst := slices.Clone(own)
+		markResets(worst, resets, delay)
+
+		chance := 1 - math.Exp(-perSecond*delay.Seconds())
+		isAboveChance := surprise(countResets(worst), len(worst), chance) > math.Log(riseOdds)
+		if isLargeShare(worst) && isAboveChance || delay == resetDelay && hasRise(worst) {
+			return true
+		}
+	}
+	return mayAllBeReset(own, resets)
+}
+
 // markResets gives each reset to the latest arrival that has none, and returns how many resets follow no such arrival.
-func markResets(arrivals []backendConn, resets []time.Time) (unclear int) {
+func markResets(arrivals []backendConn, resets []time.Time, delay time.Duration) (unclear int) {
+	for i := range arrivals {
+		arrivals[i].isReset = false
+	}
+
 	var open []*backendConn
 	next := 0
 	for _, at := range resets {
@@ -126,7 +174,7 @@ func markResets(arrivals []backendConn, resets []time.Time) (unclear int) {
 		}
 
 		last := len(open) - 1
-		if last < 0 || at.Sub(open[last].at) > resetDelay {
+		if last < 0 || at.Sub(open[last].at) > delay {
 			unclear++
 			continue
 		}
@@ -190,8 +238,8 @@ func surprise(resets, connections int, usual float64) float64 {
 	return sum
 }
 
-// mayAllBeReset reports whether each of the latest arrivals of a service has a reset of its own within resetDelay. The
-// arrivals of a busier service may have been given those resets. The very last one may not have been reset yet.
+// mayAllBeReset reports whether each of the latest arrivals has a reset of its own within resetDelay. The very last
+// one may not have been reset yet.
 func mayAllBeReset(own []backendConn, resets []time.Time) bool {
 	own = own[max(0, len(own)-1-latestSampled) : len(own)-1]
 	for _, a := range own {

@@ -31,6 +31,10 @@ func TestResetShare(t *testing.T) {
 			map[string]service{"wiki": {3 * s, s, never}, "db": {301 * s, ms, always}}, ResetShare{Resets: 12, Connections: 12}},
 		"a busy service takes the resets": {time.Hour,
 			map[string]service{"wiki": {s, s, never}, "db": {301 * s, 5 * s, always}}, ResetShare{}},
+		"a busy service takes half of them": {time.Hour,
+			map[string]service{"wiki": {s, s, never}, "db": {121 * s, 2 * s, oneIn(2)}}, ResetShare{}},
+		"a busy service takes slow resets": {time.Hour,
+			map[string]service{"wiki": {s, s, never}, "db": {121 * s, 15 * s, always}}, ResetShare{}},
 		"long after their connections": {time.Hour, map[string]service{"wiki": {30 * s, 20 * s, oneIn(6)}}, ResetShare{}},
 		"too few connections":          {5 * time.Minute, map[string]service{"wiki": {30 * s, s, oneIn(6)}}, ResetShare{}},
 	} {
