@@ -16,7 +16,7 @@ const (
 		`errno`
 	labelWords = `count|process|kill|goroutine|thread|tid|term|entry|sector|block|inode|ino|page|line|len|` +
 		`capacity|seq|serial|since|until|tail|min|total|used|free|available|usage|rss|ttl|version|build|` +
-		`revision|status|error|(?:exit|error|status|return) code|chown|file|expected|got|wanted|port|applied|` +
+		`revision|status|error|(?:exit|error|status|return) code|chown|file|expected|got|wanted|port|applied|listening on|` +
 		`commit|committed|(?:memory|tasks|limit)[a-z]+|(?:net|fs|vm|kernel)\.[\w.-]+`
 )
 
@@ -31,7 +31,8 @@ var (
 		`\b0[1-9]\d{1,3}[ /-]\d{2,4}(?:[ -]\d{2,4}){1,3}`,       // 030 555 01 44
 		`\b(?:\d\d )?\d{3}(?: \d{3})?(?: \d\d){2,3}\b`,          // 22 555 01 44
 		`\b\d{3}[ -]\d{3}(?:[ -]\d{2,4}){0,2}`,                  // 224 555 871, or a one-time code
-		`\b\d{4}(?: \d{4}){1,3}`,                                // 5550 0144
+		`\b\d{4}(?: \d{4})+`,                                    // 5550 0144
+		`\b\d{5} \d{5}\b`,                                       // 98765 43210
 		`\d{6,}`,
 	}, "|"))
 

@@ -2,6 +2,7 @@ package redact
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -20,6 +21,8 @@ var (
 		`(?:wc -l|grep -c) [^;&|]*|cat /proc/sys/fs/[\w-]+|systemctl show [^;&|]*MainPID[^;&|]*)$`)
 	bareNumbersPattern = newLazyRegexp(`^\s*\d+(?:\s+\d+)*\s*$`)
 )
+
+const maxPID = 1 << 22 // on Linux
 
 // numberContext is what a Stream remembers of the lines that explain later numbers.
 type numberContext struct {
@@ -75,10 +78,11 @@ func mayBeSecretHeader(line string) bool { return !strings.ContainsAny(line, "01
 // isExplainedByCommand reports whether a line has only the PIDs or the count that the command above it prints.
 func (c *numberContext) isExplainedByCommand(line string, number int) bool {
 	if number == c.explainedLine && bareNumbersPattern.get().MatchString(line) {
-		if c.isList {
-			c.explainedLine++
+		if !c.isList {
+			return len(strings.Fields(line)) == 1
 		}
-		return true
+		c.explainedLine++
+		return arePIDs(strings.Fields(line))
 	}
 
 	if end := promptEnd(line); end > 0 {
@@ -89,4 +93,14 @@ func (c *numberContext) isExplainedByCommand(line string, number int) bool {
 		}
 	}
 	return false
+}
+
+// arePIDs reports whether some numbers can all be the IDs of different processes.
+func arePIDs(numbers []string) bool {
+	isOther := func(s string) bool {
+		n, err := strconv.Atoi(s)
+		return err != nil || s[0] == '0' || n > maxPID
+	}
+	distinct := slices.Compact(slices.Sorted(slices.Values(numbers)))
+	return len(distinct) == len(numbers) && !slices.ContainsFunc(numbers, isOther)
 }
