@@ -55,6 +55,10 @@ func TestAdvertisedAddresses(t *testing.T) {
 			logs:  logs{"hub": {"08:00 hello er1.corp.internal:3022"}, "anna": worked},
 			fault: noRecord, says: "lookups of er1.corp.internal", omits: "usually",
 		},
+		"an internal name that was replaced in vain": {
+			logs:  logs{"hub": {"08:00 hello ziti-router:3022", "09:14 hello er1.example.com:3022"}, "anna": {unresolved}},
+			fault: noRecord, says: "advertised er1.example.com:3022",
+		},
 		"another name used to work": {
 			logs:  logs{"hub": {"08:00 hello er1.example.com:3022", "08:59:55 hello er1.ziti.svc:443"}, "anna": worked},
 			fault: internal, says: "advertise er1.example.com:3022 again",

@@ -105,6 +105,12 @@ func (n *network) addAnnouncedAddress(r *reading, m *event.Match) {
 	}
 }
 
+// replaces reports whether d is the address that a router has advertised since it stopped advertising that of earlier.
+func (d *destination) replaces(earlier *destination) bool {
+	return d.announcement != nil && earlier.announcement != nil && d.target == earlier.target &&
+		d.announcement.former == earlier.announcement.address()
+}
+
 // dialsInternalName asks whether a router advertises a name of an internal form, which has never worked for the dialer.
 // Docker's DNS drops the name of a stopped container, so the router must not be known to be away.
 func dialsInternalName(h *hypothesis) answer {
