@@ -122,8 +122,9 @@ func TestNoise_ProbesBesideRejections(t *testing.T) {
 			logs: shared(0, 55, 69).every(7*time.Minute, 56, 69, other).onController(), want: rejecting + "09:55",
 		},
 		"for an hour after the probes began": {
-			logs: withStray(shared(0, 10, 69)), want: rejecting + "09:10",
+			logs: shared(0, 10, 69).every(5*time.Minute, 12, 17, other).onController(), want: rejecting + "09:10",
 		},
+		"an hour with one stray client": {logs: withStray(shared(0, 10, 69)), want: `^\? Repeated errors`},
 		"both go on for an hour": {
 			logs: shared(0, 0, 69).every(5*time.Minute, 0, 69, other).onController(), want: rejecting + "09:00",
 		},
