@@ -420,6 +420,10 @@ func TestStatements_HalfRepairs(t *testing.T) {
 			tenAM-900, tenAM-899, "ERROR", "failed to compute destination port: requested port '22' is not in allowedPortRanges")},
 			"failed again|ongoing", "Nothing is left|No repair is needed"},
 		{"another port always worked", draftLogs{"gw": hosts(rejected, sevenAM+60, tenAM, "INFO", works)}, "git", "succeeded|Nothing is left"},
+		{"another port works after a change", draftLogs{"gw": hosts(hosts(rejected, sevenAM+60, eightAM+120, "INFO", works).
+			plain(eightAM+130, "(7)[2026-04-02T"+clockAt(eightAM+130)+".000Z]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:566 "+
+				"on_event() =============== service event (removed) - git:s1 ==============="),
+			eightAM+180, tenAM, "INFO", works)}, "git", "Nothing is left"},
 		{"one of two routers returns", draftLogs{"er1": repaired, "er2": loops("er2", sevenAM+100)}, "er2 (is|was) in a restart loop", "Nothing is left"},
 	})
 }

@@ -58,8 +58,12 @@ func (n *Network) ProofOf(service string, failed Failed) (p Proof) {
 		p.Doubt = IsReset
 	case timedOut && n.mayTimeOut(service, failed.Host, at):
 		p.Doubt = MayTimeOut
-	case last != nil && n.failedSelectively(service, failed) && !n.hasWorkedLike(last, at) && !n.hasLeft(last):
-		p.Doubt = OthersWorked
+	case last != nil && n.failedSelectively(service, failed):
+		if like := n.successLike(last, at); like != nil {
+			p.Line = like
+		} else if !n.hasLeft(last) {
+			p.Doubt = OthersWorked
+		}
 	}
 	return p
 }
@@ -103,7 +107,11 @@ func (n *Network) hasLeft(failure *observation) bool {
 		return true
 	}
 	withdrawal := n.Withdrawal(host.Name, failure.service)
-	return withdrawal != nil && withdrawal.At.After(failure.lastTime())
+	if withdrawal == nil || !withdrawal.At.After(failure.lastTime()) {
+		return false
+	}
+	served, _ := n.nextSuccess(failure.service, Failed{Last: withdrawal.At, Host: host.Name})
+	return served == nil // a changed config removes the service too, and adds it again
 }
 
 // lastFailureAtBackend returns the last of some failed dials that reached a host, preferably as that host logged it.
@@ -129,15 +137,18 @@ func (n *Network) failedSelectively(service string, failed Failed) bool {
 	return tally.Failed >= minSelectiveFailures && tally.Dials > tally.Failed
 }
 
-// hasWorkedLike reports whether, from a time on, the host that logged a failure has served a dial to the same port.
-func (n *Network) hasWorkedLike(failure *observation, from time.Time) bool {
+// successLike returns the first line, from a time on, in which the host that logged a failure serves a dial to the same
+// port, or nil.
+func (n *Network) successLike(failure *observation, from time.Time) *event.Match {
 	if !failure.isAtHost() || failure.server == "" {
-		return false
+		return nil
 	}
-	later := successfulDials(n.outcomes(failure.service), from, n.lastLine)
-	return slices.ContainsFunc(later, func(o *observation) bool {
-		return o.log.node == failure.log.node && (o.server == "" || portOf(o.server) == portOf(failure.server))
-	})
+	for _, o := range successfulDials(n.outcomes(failure.service), from, n.lastLine) {
+		if o.log.node == failure.log.node && (o.server == "" || portOf(o.server) == portOf(failure.server)) {
+			return cmp.Or(o.between(from, o.lastTime()), o).successLine()
+		}
+	}
+	return nil
 }
 
 // portOf returns what follows the last colon of an address.
