@@ -93,7 +93,12 @@ func (r *Result) DisplayNames() DisplayNames {
 			}
 		}
 	}
-	isWanted := map[string]bool{} // by a node that has a name
+	isWanted := map[string]bool{} // by a node that has a name, or by a member without a log
+	for _, cluster := range r.Memberships {
+		for _, m := range cluster.Table.Members {
+			isWanted[m.Name] = true
+		}
+	}
 	for i := range r.Nodes {
 		n := &r.Nodes[i]
 		options[n.Name] = r.betterNames(n)

@@ -81,3 +81,16 @@ func TestForPeople_KeepsCommandsAndKeys(t *testing.T) {
 		t.Errorf("the original changed: %+v", r)
 	}
 }
+
+func TestDisplayNames_LeaveAMemberItsName(t *testing.T) {
+	west := diagnosis.Node{Name: "west", Kind: diagnosis.Controller, Sources: []string{"west.log"}}
+	west.MarkUnnamed()
+	r := &diagnosis.Result{
+		Nodes:       []diagnosis.Node{west},
+		Sources:     []diagnosis.Source{{Name: "west.log", Streams: []diagnosis.Stream{{Host: "c1", Kind: diagnosis.Controller}}}},
+		Memberships: []diagnosis.Membership{{Table: diagnosis.MemberTable{Members: []diagnosis.Member{{Name: "west"}, {Name: "c1"}}}}},
+	}
+	if got := r.DisplayNames().Of("west"); got == "c1" {
+		t.Errorf("the writer of west.log is called %s, like the member without a log", got)
+	}
+}
