@@ -113,20 +113,24 @@ func TestDial_UnansweredLoginKeepsTheIdentity(t *testing.T) {
 	t.Parallel()
 	const oidc = "  ERROR ziti-sdk:oidc.c:1145 oidc_auth_config_cb() failed to configure OIDC[https://c.test:1280/oidc] " +
 		"(no more URLs to try): -110/connection timed out"
+	const api = "   WARN ziti-sdk:ziti_ctrl.c:180 ctrl_resp_cb() ctrl[https://c.test:1280] request[/version] failed: " +
+		"-110(connection timed out)"
 	fails := phase{200, 240, "  ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:563 on_event() ztx[/ids/host.json] failed to " +
 		"connect to controller due to failed to authenticate"}
 	dials := phase{200, 240, "  ERROR ziti-sdk:connect.c:1098 connect_reply_cb() conn[1.4/x/Connecting](wiki) failed to " +
 		"connect, reason=service s1 has no terminators"}
 	for name, c := range map[string]struct {
 		host     []phase
+		says     string
 		replaces bool
 	}{
-		"a timeout":          {[]phase{{200, 240, oidc}, fails}, false},
-		"an earlier timeout": {[]phase{{200, 200, oidc}, fails}, true},
+		"an OIDC timeout":    {[]phase{{200, 240, oidc}, fails}, "cannot reach the OIDC", false},
+		"a timeout":          {[]phase{{200, 240, api}, fails}, "cannot reach the API", false},
+		"an earlier timeout": {[]phase{{200, 200, api}, fails}, "not authenticated", true},
 	} {
 		dir := writeTunnelers(t, map[string][]phase{"host": c.host, "anna": {dials}})
 		_, out, _ := zlogtest.Run(t, "", "dial", "wiki", "--verbose", dir)
-		if strings.Contains(out, "create identity") != c.replaces || !strings.Contains(out, "not authenticated") {
+		if strings.Contains(out, "create identity") != c.replaces || !strings.Contains(out, c.says) {
 			t.Errorf("%s:\n%s", name, out)
 		}
 	}

@@ -42,7 +42,7 @@ recipes:
         run-on: "{router|the router's host}"
         warning: each restart drops its connections.
       - do: After a minute, check that it has renewed its certificate, as it does when started with `--extend`.
-        command: "@log-recent ziti-router 5m | grep 'enrollment extension'"
+        command: "@log-recent ziti-router 5m | @search 'enrollment extension'"
         expect: '"{quote:router-renewed}", and no error. Otherwise, first re-enroll it with `zlog rules show recipe-enrol-router`.'
         run-on: "{router|the router's host}"
       - do: >-
