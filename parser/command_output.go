@@ -19,7 +19,8 @@ var (
 	// logsIn matches a command that only opens a shell, after a greeting.
 	logsIn = textutil.LazyRegexp(`^(?:ssh(?: -[ilpJ] \S+| -\w+)* \S+|sudo -[is]|(?:sudo )?su(?: -)?(?: \w+)?)$`)
 	// savesOutput matches a command line that writes to a file what it would print.
-	savesOutput = textutil.LazyRegexp(`(?: -[a-zA-Z]*o| --output| -out| >>?) *(?:[^\s/&]|/[^d])| -[a-zA-Z]*O\b| > ?/dev/null`)
+	savesOutput = textutil.LazyRegexp(`(?: -[a-zA-Z]*o| --output| -out| >>?) *(?:[^\s/&]|/[^d])` +
+		`| -[a-zA-Z]*O\b| > ?/dev/null`)
 	// replicaSetRow captures the deployment of a ReplicaSet, and the number of pods that it should have.
 	replicaSetRow = textutil.LazyRegexp(`^((?:[a-z]\S* +)?[a-z]\S*)-\w+ +(\d+) +\d+ +\d+ +\d+[smhdy]`)
 	listSeparator = textutil.LazyRegexp(`&&|\|\||;`)

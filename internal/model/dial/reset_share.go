@@ -12,8 +12,8 @@ import (
 
 // Some servers end a part of their connections with a reset, so the number of resets says little. Their share of each
 // service's connections does, and so does a rise in it. A reset names no service, so it is counted for the latest
-// connection that arrived within resetDelay before it. A busy service thus takes the resets of a quiet one, so the share
-// is unknown if another way to count them would show a fault.
+// connection that arrived within resetDelay before it. A busy service thus takes the resets of a quiet one, so the
+// share is unknown if another way to count them would show a fault.
 const (
 	minConnections   = 20   // that a log must show for a share to be known
 	minResets        = 3    // of one service, for its share to count

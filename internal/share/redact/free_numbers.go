@@ -16,8 +16,8 @@ const (
 		`errno`
 	labelWords = `count|process|kill|goroutine|thread|tid|term|entry|sector|block|inode|ino|page|line|len|` +
 		`capacity|seq|serial|since|until|tail|min|total|used|free|available|usage|rss|ttl|version|build|` +
-		`revision|status|error|(?:exit|error|status|return) code|chown|file|expected|got|wanted|port|applied|listening on|` +
-		`commit|committed|(?:memory|tasks|limit)[a-z]+|(?:net|fs|vm|kernel)\.[\w.-]+`
+		`revision|status|error|(?:exit|error|status|return) code|chown|file|expected|got|wanted|port|applied|` +
+		`listening on|commit|committed|(?:memory|tasks|limit)[a-z]+|(?:net|fs|vm|kernel)\.[\w.-]+`
 )
 
 var (

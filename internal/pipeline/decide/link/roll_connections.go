@@ -83,7 +83,8 @@ func (n *network) rollOfFirstConnections(g *group) (roll health.Roll) {
 		e := health.Return{Name: node.Name}
 		for _, s := range node.Connections.After(last.LastAt.Add(-1)) {
 			isAtEnd := s.Time.Sub(event.Later(g.last, endOf(g.Lead()))) <= event.Nearby
-			if e.Line == nil && isAtEnd && s.State == connection.Up && s.Witness == "" && slices.Contains(kinds, s.Kind) {
+			isUp := s.State == connection.Up && s.Witness == ""
+			if e.Line == nil && isAtEnd && isUp && slices.Contains(kinds, s.Kind) {
 				e.Fate, e.Line = health.Back, n.proofOfSpan(node, s)
 			}
 		}
