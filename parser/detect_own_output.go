@@ -21,7 +21,7 @@ var (
 		`|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ (?:OPEN|UPDATE|CHANGED|RESOLVED) +(?:info|warning|error|critical) ` +
 		`|(?:State|the cluster) at \d{4}-` +
 		`|May [^\n]+ join the cluster\?\n` +
-		`|(?:TIME|time)  +\S[^\n]*\n\d{4}-\d\d-\d\d(?: [A-Z+-]\S*)?\n` +
+		`|(?:TIME|time)  +\S[^\n]*\n\d{4}-\d\d-\d\d(?: [A-Z+-]\S*)?(?: \(assumed\))?\n` +
 		`|cluster +verdict +since ` +
 		`|## (?:❌|🟡|❔|✅|[^\n]*\n\n[^\n]*\n\n\*\*Verdict:\*\*) ` +
 		`|<!doctype html>\n<html lang="en">\n<head>\n<meta charset="utf-8">\n` +
