@@ -35,7 +35,7 @@ func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 	crowded := map[string]bool{
 		"all-moved-v2.0.3": true, "certificate-expired": true, "standalone-is-added-v1.5.4": true,
 		"never-joined-v2.0.3": true, "never-joined-v2.1.0-pre2": true, "disk-full": true,
-		"router-of-another-network-v1.3.3": true,
+		"router-of-another-network-v1.3.3": true, "added-and-stopped-v2.0.0": true, "certificate-expired-2.0": true,
 	}
 
 	seen := 0

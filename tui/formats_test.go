@@ -56,9 +56,9 @@ func TestFormats_ShowTheAssembledContent(t *testing.T) {
 				t.Fatal(err)
 			}
 
-			appendices := assembledAppendices(outcome.Result)
+			appendices := assembledAppendices(outcome.Result.ForPeople())
 			for format, out := range renderFormats(t, outcome.Result) {
-				answer := assembledAnswer(outcome.Result, format)
+				answer := assembledAnswer(outcome.Result.ForPeople(), format)
 				wants := slices.Clone(answer)
 				if !strings.Contains(out, "shortened to fit into a comment") {
 					wants = append(wants, appendices...)

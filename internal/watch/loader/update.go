@@ -44,7 +44,9 @@ func (u Update) ForPeople(zone timefmt.Zone) Update {
 	shown.Result = u.Result.ForPeople()
 	shown.Events = diagnosis.ForPeople(u.Result, u.Events)
 	shown.NodeOf = func(source, stream string) string { return names.Of(u.NodeOf(source, stream)) }
-	shown.States = func(at time.Time) []diagnosis.State { return diagnosis.ForPeople(u.Result, u.States(at)) }
+	if u.States != nil {
+		shown.States = func(at time.Time) []diagnosis.State { return diagnosis.ForPeople(u.Result, u.States(at)) }
+	}
 	shown.Changes = func(from, to time.Time) []diagnosis.Moment {
 		return diagnosis.ForPeople(u.Result, u.Changes(from, to))
 	}
