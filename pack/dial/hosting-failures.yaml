@@ -261,7 +261,7 @@ diagnoses:
       - case: it does not resolve
         repair: Restore its DNS record or the resolver.
       - case: it resolves and dials still fail
-        repair: Upgrade {dial.host|the hosting tunneler} or use the IP address in the host config.
+        repair: Upgrade OpenZiti on {dial.host|the hosting tunneler}, or use the IP address in the host config.
       - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
       - investigate: >-
           Find out what changed in the DNS record of {backend-host,dial.server.host,dial.server|the server}, or in the
