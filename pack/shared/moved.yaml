@@ -433,6 +433,7 @@ moved:
   - {from: db-open-failed, to: container-volume-not-writable, texts: ['unable to open controller database']}
   - {from: db-open-failed, to: controller-did-not-start, texts: ['unable to open controller database']}
   - {from: db-open-failed, to: database-corrupt, texts: ['checksum error', 'version mismatch']}
+  - {from: db-open-failed, to: db-invalid, texts: ['checksum error', 'version mismatch']}
   - {from: db-open-failed, to: db-folder-missing, texts: ['unable to open controller database']}
   - {from: db-open-failed, to: router-not-started, texts: ['unable to open controller database']}
   - from: delayed-cleanup-repeats
@@ -628,6 +629,8 @@ moved:
   - {from: cli-session-over, to: api-session-rejected, texts: ['The request could not be completed']}
   - {from: tunnel-may-not-change-network, to: tunnel-iptables-unusable, texts: ['tproxy initialization failed']}
   - {from: tunnel-cannot-start, to: tunnel-iptables-unusable, texts: ['tproxy initialization failed']}
+  - {from: tunnel-cannot-start, to: tunnel-lan-interface-unknown, texts: ['tproxy initialization failed']}
+  - {from: tunnel-cannot-start, to: tunnel-diverter-failed, texts: ['tproxy initialization failed']}
   - {from: zrok-command-failed, to: zrok-name-limit-reached, texts: ['names limit reached']}
   - {from: invalid-auth, to: client-identity-refused, texts: ['The authentication request failed']}
   - {from: invalid-field, to: api-entity-refused, texts: ['is invalid']}
