@@ -55,8 +55,8 @@ recipes:
     steps:
       - repair: >-
           Choose the host and port at which clients reach the controller. If its certificate lacks that name, reissue it
-          first (`zlog rules show recipe-controller-certificate`). Then put both in `edge.api.address`, and in the `address`
-          of the `web` listener that serves `edge-client`. Serve `edge-oidc` only there, and restart the controller.
+          first. Then put both in `edge.api.address`, and in the `address` of the `web` listener that serves
+          `edge-client`. Serve `edge-oidc` only there, and restart the controller.
         command: '@advertise-api-address'
         run-on: the controller's host
         warning: >-

@@ -34,6 +34,8 @@ recipes:
     title: Give a router another advertised name
     purpose: repair
     summary: Renew the certificate first. In 1.4 and later, a router exits if it advertises a name that is not in its SANs.
+    instead:
+      - If the router does not renew its certificate in step 2, use `zlog rules show recipe-enrol-router` for that step.
     steps:
       - do: >-
           Add a name that {peers|its peers} can reach to `csr.sans.dns` (an IP address to `csr.sans.ip`), and restart the
@@ -43,7 +45,7 @@ recipes:
         warning: each restart drops its connections.
       - do: After a minute, check that it has renewed its certificate, as it does when started with `--extend`.
         command: "@log-recent ziti-router 5m | @search 'enrollment extension'"
-        expect: '"{quote:router-renewed}", and no error. Otherwise, first re-enroll it with `zlog rules show recipe-enrol-router`.'
+        expect: '"{quote:router-renewed}", and no error. Otherwise, re-enroll it before you continue.'
         run-on: "{router|the router's host}"
       - do: >-
           Put that name in `advertise` of the `edge` listener, and of a link listener that has the same old name. Restart

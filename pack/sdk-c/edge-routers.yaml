@@ -73,9 +73,7 @@ signatures:
           listener and restart it.
         command: '@change-config'
         run-on: "{router|the router's host}"
-        warning: >-
-          restarting drops its connections. Add a new name to its SANs first (`zlog rules show recipe-rename-router`), or it
-          may not start.
+        warning: restarting drops its connections. Add a new name to its certificate first, or it may not start.
         for: [connect-fails, not loopback]
         risky: true
       - case: a proxy, ingress or load balancer is in front of the router
