@@ -3,6 +3,7 @@ package e2e
 import (
 	"math/rand/v2"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -11,6 +12,8 @@ import (
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
+
+var routerVariable = regexp.MustCompile(`"\$\{MY_ROUTER:\?[^}]*}"`)
 
 // dropRows removes rows as grep does, and shows that in the advisor's command line or removes that line. Nothing else
 // could reveal that one of the advisor's rows is missing, whereas a table has its total.
@@ -44,6 +47,19 @@ func addStrangers(random *rand.Rand, output string) string {
 	return output
 }
 
+// withRouterNamed returns the steps of d with its own node as the router. A file's name stays out of commands until a
+// row confirms it, which even a damaged table can do.
+func withRouterNamed(d diagnosis.Diagnosis) []diagnosis.Step {
+	if len(d.Nodes) != 1 {
+		return nil
+	}
+	steps := slices.Clone(d.Remediation)
+	for i := range steps {
+		steps[i].Command = routerVariable.ReplaceAllLiteralString(steps[i].Command, d.Nodes[0])
+	}
+	return steps
+}
+
 // Damaged output may leave the cause open. It never confirms another one, and never yields another repair.
 func TestChecks_DamagedOutputNeverChangesTheCause(t *testing.T) {
 	t.Parallel()
@@ -65,7 +81,7 @@ func TestChecks_DamagedOutputNeverChangesTheCause(t *testing.T) {
 			return all[i]
 		}
 		settled, random := incident(output), rand.New(rand.NewPCG(1, uint64(seed)))
-		known := slices.Concat(open.Remediation, settled.Remediation)
+		known := slices.Concat(open.Remediation, withRouterNamed(open), settled.Remediation)
 		for round := range 21 {
 			damaged, combination := output, 1+round%7
 			for i, damage := range damages {
