@@ -70,7 +70,7 @@ signatures:
       - {msg: {is: '{quote:connection-control-channel-down}'}}
       - {msg: '{quote:reconnect-failed}'}
       - {msg: '{quote:hello-failed}'}
-      - {msg: {is: reconnected}, text: 'u{reconnecting}'}
+      - {msg: {is: '{quote:router-side-reconnected}'}, text: 'u{reconnecting}'}
       - {msg: '{quote:hosting-router-could-not-build-route}', text: 'ch{ctrl'}
     capture:
       tie: {field: text, regex: '(?:u\{reconnecting\}|ch\{ctrl/[^{}]*\}-(?:>|\\u003e)u\{\w+\})-(?:>|\\u003e)i\{(?:[^{}]*/)?(\w+)\}'}

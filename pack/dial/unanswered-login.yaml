@@ -10,7 +10,8 @@ signatures:
       - msg: {regex: '^ctrl\[.* failed: -\d+\((?:connection (?:timed out|refused)|unknown node|temporary failure|\w+ is unreachable|no route)'}
         level: [warning, error]
         hint: ' failed: -'
-      - msg: {regex: '^failed to \w+ OIDC\[.* -\d+/(?:connection (?:timed out|refused)|unknown node|temporary failure|\w+ is unreachable|no route)'}
+      - msg: '{quote:client-oidc-login-not-served}'
+        text: {regex: ' OIDC\[.* -\d+/(?:connection (?:timed out|refused)|unknown node|temporary failure|\w+ is unreachable|no route)'}
         level: [warning, error]
         hint: ' OIDC['
     capture:

@@ -89,8 +89,9 @@ signatures:
       - 'failed to initialize tproxy interceptor: %s' # ziti/tunnel/tproxy.go
       - failed to initialize tproxy interceptor # router/xgress_edge_tunnel/tunneler.go
       - {text: 'tproxy initialization failed: %s', level: info} # ziti/tunnel/run.go
-    unless:
-      - {level: info, msg: {regex: 'failed to (?:\w+ iptables|create .* link|launch external tproxy)|invalid lanIf'}} # these have rules of their own
+    unless: # these have rules of their own
+      - msg: {regex: 'tproxy initialization failed: .*failed to (?:\w+ iptables|create .* link|launch external tproxy)'}
+      - msg: {regex: 'tproxy initialization failed: .*invalid lanIf'}
     capture: [error]
     meaning: The process exited because it could not set up interception.
     resolved-meaning: The process exited at every start until it could set up interception.
