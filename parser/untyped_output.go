@@ -20,6 +20,8 @@ var (
 	// recordStart matches the start of a record or of a collector's prefix, up to where a copy may have cut it.
 	recordStart = textutil.LazyRegexp(`^(?:[\[(<](?:[ \d]|p|$)|[\d/:T. -]+$|t(?:ime?|i)?$|time=|` +
 		`[A-Z][a-z]{2} [ \d]\d? ?(?:\d[\d:]*(?: |$)|$))`)
+	// lastSetting matches text that ends with a setting, such as "mtu=0".
+	lastSetting = textutil.LazyRegexp(`(?:^|\s)[a-z][\w.]*=\S+$`)
 
 	// toolSyntax matches what sets a tool's line apart from a sentence: a leading label, prompt or failure, or columns.
 	toolSyntax = textutil.LazyRegexp(`^\S+: |^\S*[$#%>] ?[\w./]|^\*|\t|[^\s.,?!]  +\S|: .*: |` +
@@ -88,9 +90,15 @@ func (a *recordAssembler) addContinuedOutput(st *stream, p []byte, info *lineInf
 	if s.firstWrapped == 0 {
 		s.firstWrapped = st.line
 	}
-	if s.firstWrapped == st.line && !info.boxed && st.kind != kindDump {
+	if s.firstWrapped == st.line && !info.boxed && st.kind != kindDump && !st.continuesSettings(p, info.line) {
 		a.addUntypedOutput(p, info.line)
 	}
+}
+
+// continuesSettings reports whether p is the next in a list of settings that the held record has, one on each line.
+func (st *stream) continuesSettings(p []byte, line int) bool {
+	return st.line+st.lines == line && !slices.Contains(p, ' ') && lastSetting().Match(p) &&
+		lastSetting().Match(st.text)
 }
 
 // isOfLog reports whether p is a line of the log that is no record: it has a time, or it was cut short.
