@@ -11,6 +11,7 @@ import (
 // The copy has the serialized fields, as a saved report has them. Every other field declares whether it is copied, with
 // the tag clone:"keep" or clone:"drop". Keep a field that a view reads. Drop one with raw text or with a name that
 // redaction does not know, such as Source.Host. A kept struct is copied without the fields that it drops itself.
+// Node.StepHost is the exception: it is set here, and redaction removes it.
 func (r *Result) Clone() *Result {
 	data, err := json.Marshal(r)
 	if err != nil {
@@ -22,6 +23,10 @@ func (r *Result) Clone() *Result {
 	}
 
 	restoreKept(reflect.ValueOf(clone), reflect.ValueOf(r))
+	hosts := r.stepHosts()
+	for i := range clone.Nodes {
+		clone.Nodes[i].StepHost = hosts[clone.Nodes[i].Name]
+	}
 	return clone
 }
 

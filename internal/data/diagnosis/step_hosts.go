@@ -1,6 +1,7 @@
 package diagnosis
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
@@ -8,9 +9,8 @@ import (
 // packageInstallation is the installation in which the host that a log names is a machine to log in to.
 const packageInstallation = "package"
 
-// withStepHosts returns r with the host in each step that is run on one node, if the node's log shows a host of
-// another name: "ip-172-31-8-14 (ziti)". It does not modify r.
-func (r *Result) withStepHosts() *Result {
+// stepHosts returns the host of each node that a step is run on, if the node's log shows a host of another name.
+func (r *Result) stepHosts() map[string]string {
 	hasStep := map[string]bool{}
 	for i := range r.Diagnoses {
 		for _, step := range r.Diagnoses[i].Remediation {
@@ -24,10 +24,18 @@ func (r *Result) withStepHosts() *Result {
 		if !hasStep[n.Name] { // onlyHost visits every source
 			continue
 		}
-		if host := r.onlyHost(n); n.Installation == packageInstallation && isOtherName(host, n.Name) {
-			hosts[n.Name] = host + " (" + n.Name + ")"
+		host := cmp.Or(n.StepHost, r.onlyHost(n))
+		if n.Installation == packageInstallation && isOtherName(host, n.Name) {
+			hosts[n.Name] = host
 		}
 	}
+	return hosts
+}
+
+// withStepHosts returns r with the host in each step that is run on one node, if the node's log shows a host of
+// another name: "ip-172-31-8-14 (ziti)". It does not modify r.
+func (r *Result) withStepHosts() *Result {
+	hosts := r.stepHosts()
 	if len(hosts) == 0 {
 		return r
 	}
@@ -38,7 +46,7 @@ func (r *Result) withStepHosts() *Result {
 		steps := slices.Clone(out.Diagnoses[i].Remediation)
 		for j := range steps {
 			if on := steps[j].RunOn; hosts[on.Place] != "" {
-				on.Place = hosts[on.Place]
+				on.Place = hosts[on.Place] + " (" + on.Place + ")"
 				steps[j].SetRunOn(on)
 			}
 		}
