@@ -56,13 +56,14 @@ func TestFormats_ShowTheAssembledContent(t *testing.T) {
 				t.Fatal(err)
 			}
 
-			appendices := assembledAppendices(outcome.Result.ForPeople())
+			shown := outcome.Result.ForPeople()
+			appendices := assembledAppendices(shown)
 			for format, out := range renderFormats(t, outcome.Result) {
-				answer := assembledAnswer(outcome.Result.ForPeople(), format)
+				answer := assembledAnswer(shown, format)
 				wants := slices.Clone(answer)
 				if !strings.Contains(out, "shortened to fit into a comment") {
 					wants = append(wants, appendices...)
-					for _, row := range summary.NewCiter(outcome.Result).SourceTable().Limit(10, 0).Rows {
+					for _, row := range summary.NewCiter(shown).SourceTable().Limit(10, 0).Rows {
 						if format != "text" || strings.HasSuffix(row.Detail, " unparsed") ||
 							strings.Contains(row.Detail, "overlaps") {
 							wants = append(wants, row.Detail)
@@ -70,11 +71,11 @@ func TestFormats_ShowTheAssembledContent(t *testing.T) {
 					}
 				}
 				if !strings.Contains(format, "TUI") && len(wants) > len(answer) { // the TUI shows one finding at a time
-					wants = append(wants, assembledIntroductions(outcome.Result)...)
+					wants = append(wants, assembledIntroductions(shown)...)
 				}
 				if format == "TUI" { // it lists those under "What changed"
 					wants = slices.DeleteFunc(wants, func(want string) bool {
-						return slices.Contains(coincidences(outcome.Result), want)
+						return slices.Contains(coincidences(shown), want)
 					})
 				}
 
