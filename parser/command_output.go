@@ -182,7 +182,8 @@ func (out *commandOutput) add(p []byte, line int) {
 // isHangAt reports whether p is the Ctrl-C that ended a command before its answer. A log is followed until then.
 func (out *commandOutput) isHangAt(p []byte) bool {
 	awaitsProof := slices.ContainsFunc(out.kinds, func(k *commandKind) bool { return k.Answers && k.proves != nil })
-	return bytes.HasPrefix(bytes.TrimSpace(p), []byte("^C")) && !out.mayBeLog && (!out.hasAnswer || awaitsProof)
+	isWaiting := !out.hasAnswer || awaitsProof
+	return bytes.HasPrefix(bytes.TrimSpace(p), []byte("^C")) && !out.mayBeLog && isWaiting
 }
 
 // addReplicaSet notes p if it is the row of a ReplicaSet. One without pods is healthy only beside its successor.

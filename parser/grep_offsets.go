@@ -56,7 +56,11 @@ func contextByOffset(lines [][]byte, i int, file string) iter.Seq[[]byte] {
 			for _, step := range []int{-1, 1} {
 				for k, last := i+step, match; k >= 0 && k < len(lines); k += step {
 					next, ok := parseOffsetLine(lines[k], file, numbers, '-')
-					if !ok || step < 0 && next.end != last.start || step > 0 && next.start != last.end {
+					adjoins := next.start == last.end
+					if step < 0 {
+						adjoins = next.end == last.start
+					}
+					if !ok || !adjoins {
 						break
 					}
 					if !yield(next.prefix) {

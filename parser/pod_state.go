@@ -83,7 +83,8 @@ func (d *podDescription) add(pod *diagnosis.PodLines, text string, line int) {
 	d.previous = key
 
 	isOpen := len(pod.Containers) > 0 && pod.Containers[len(pod.Containers)-1].Last == line-1
-	beginsBlock := key == "State" || !isOpen && (key == "Last State" || key == "Reason")
+	isDetail := key == "Last State" || key == "Reason"
+	beginsBlock := key == "State" || !isOpen && isDetail
 	if beginsBlock && len(pod.Containers) < maxUnstructuredLines {
 		pod.Containers = append(pod.Containers, diagnosis.ContainerState{Name: d.container, First: line})
 		*d = podDescription{}

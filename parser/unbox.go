@@ -106,7 +106,10 @@ func (b *box) startsRecord(text []byte) bool {
 // continues reports whether text may be the rest of a row, because its first word did not fit there.
 func (b *box) continues(row, text []byte) bool {
 	_, room := b.measure(row)
-	return len(text) > 0 && (room <= maxLostSpaces || !b.cutsWords && countColumns(firstWord(text)) >= room)
+	if len(text) == 0 {
+		return false
+	}
+	return room <= maxLostSpaces || !b.cutsWords && countColumns(firstWord(text)) >= room
 }
 
 // separator returns what the break after a row has replaced.

@@ -24,7 +24,8 @@ var terms = strings.Fields(`backup boot both certificate controller default devi
 	identity it login memory network one policy quorum recovery router tunneler zlog`)
 
 func isOrdinary(name string) bool {
-	return len(name) == 1 || isNumber(name) && len(name) < 3 || slices.Contains(ordinaryWords, strings.ToLower(name))
+	isSmallNumber := isNumber(name) && len(name) < 3
+	return len(name) == 1 || isSmallNumber || slices.Contains(ordinaryWords, strings.ToLower(name))
 }
 
 func isNumber(name string) bool { return strings.Trim(name, "0123456789") == "" }
@@ -140,7 +141,9 @@ func (o nameInText) standsLikeName(isNode func(string) bool) bool {
 // isOrdinaryUse reports whether the word is known to have its usual sense here.
 func (o nameInText) isOrdinaryUse() bool {
 	isCapitalized := opensSentence().MatchString(o.before) && unicode.IsUpper([]rune(o.name)[0])
-	return isCapitalized && isOrdinary(o.name) || o.name == "a" && !followsLetter().MatchString(o.after) ||
+	isFirstWord := isCapitalized && isOrdinary(o.name)
+	isArticle := o.name == "a" && !followsLetter().MatchString(o.after)
+	return isFirstWord || isArticle ||
 		ordinaryOpening().MatchString(o.name+o.after) || ordinaryEnding().MatchString(o.before+o.name)
 }
 
@@ -176,7 +179,9 @@ func (o nameInText) isListed(isNode func(string) bool) bool {
 	}
 
 	previous := endsWithItem().FindStringSubmatch(o.before)
-	return previous != nil && isNode(previous[1]) &&
-		(endsObject().MatchString(o.after) || startsWithArticle().MatchString(o.after) ||
-			!isOrdinary(o.name) && startsPresent().MatchString(o.after))
+	if previous == nil || !isNode(previous[1]) {
+		return false
+	}
+	precedesVerb := !isOrdinary(o.name) && startsPresent().MatchString(o.after)
+	return endsObject().MatchString(o.after) || startsWithArticle().MatchString(o.after) || precedesVerb
 }

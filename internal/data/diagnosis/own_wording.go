@@ -56,6 +56,7 @@ func (o nameInText) isOwnWording(isNode func(string) bool) bool {
 
 	mayOpenText := next != anyWord && !followsKind().MatchString(o.before)
 	mayEndText := previous != anyWord
-	isInPart := mayOpenText && known[o.between(anyWord, next)] || mayEndText && known[o.between(previous, anyWord)]
-	return isInPart && !o.isListed(isNode)
+	opensText := mayOpenText && known[o.between(anyWord, next)]
+	endsText := mayEndText && known[o.between(previous, anyWord)]
+	return (opensText || endsText) && !o.isListed(isNode)
 }

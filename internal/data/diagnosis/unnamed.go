@@ -117,7 +117,8 @@ func (n *Node) isOwnFile(display string) bool {
 	if file == standardInput {
 		return slices.Contains(n.Sources, "-")
 	}
-	return (hasPrefix || strings.ContainsAny(file, "./")) && len(n.Sources) > 0 && hasPathEnd(n.Sources[0], file)
+	isFileName := hasPrefix || strings.ContainsAny(file, "./")
+	return isFileName && len(n.Sources) > 0 && hasPathEnd(n.Sources[0], file)
 }
 
 // writerIn returns what a sentence calls the writer of a file.
@@ -146,7 +147,9 @@ func (r *Result) OtherNames() map[string][]string {
 // InSentence returns what a sentence calls a node of a result that ForPeople has returned.
 func InSentence(nodes []Node, name string) string {
 	for i := range nodes {
-		if n := &nodes[i]; n.Name == name && (n.Unnamed || n.DisplayName == name) && n.isOwnFile(name) {
+		n := &nodes[i]
+		mayBeFile := n.Unnamed || n.DisplayName == name
+		if n.Name == name && mayBeFile && n.isOwnFile(name) {
 			return writerIn(n.role(), name)
 		}
 	}

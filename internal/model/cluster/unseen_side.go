@@ -91,13 +91,16 @@ func (raft *Raft) hasStranger(accounted, contacts []*nodes.Node) bool {
 
 // isSameController reports whether other, which may be nil or may stand for an ID or address without a log, is n.
 func isSameController(n, other *nodes.Node) bool {
-	return other != nil && (n == other || other.Name == n.ID || other.Name == n.Address)
+	if other == nil {
+		return false
+	}
+	return n == other || other.Name == n.ID || other.Name == n.Address
 }
 
 // namesPeer reports whether a line of n has other, which may have no log, as its Raft peer or its leader.
 func namesPeer(n, other *nodes.Node) bool {
 	isOther := func(name string) bool {
-		return name != "" && (name == other.Name || name == other.ID || name == other.Address)
+		return name != "" && slices.Contains([]string{other.Name, other.ID, other.Address}, name)
 	}
 	return slices.ContainsFunc(n.Significant, func(m *event.Match) bool {
 		isPeer := raftlog.NamesPeer(m) && (isOther(m.Capture(capture.Peer)) || isOther(m.Capture(capture.Address)))

@@ -153,7 +153,10 @@ func mayBeFault(own []backendConn, resets []time.Time, perSecond float64) bool {
 
 		chance := 1 - math.Exp(-perSecond*delay.Seconds())
 		isAboveChance := surprise(countResets(worst), len(worst), chance) > math.Log(riseOdds)
-		if isLargeShare(worst) && isAboveChance || delay == resetDelay && hasRise(worst) {
+		if isLargeShare(worst) && isAboveChance {
+			return true
+		}
+		if delay == resetDelay && hasRise(worst) {
 			return true
 		}
 	}

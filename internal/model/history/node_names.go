@@ -30,6 +30,6 @@ func (hist *History) describeName(view *diagnosis.Node, n *nodes.Node) {
 }
 
 func (hist *History) mentions(name string) bool {
-	return hist.Dials != nil && hist.Dials.Mentions(name) || hist.Inventory.ControllerName(name) != "" ||
-		slices.Contains(hist.ListedIdentities, name)
+	isInDials := hist.Dials != nil && hist.Dials.Mentions(name)
+	return isInDials || hist.Inventory.ControllerName(name) != "" || slices.Contains(hist.ListedIdentities, name)
 }

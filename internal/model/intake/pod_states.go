@@ -82,7 +82,8 @@ func newPodOutput(source *diagnosis.Source) *podOutput {
 		for _, e := range pod.Events {
 			precedesSetUp := diagnosis.PreventsSetUp(e.Reason) && wasSetUp && isLater(setUp, e)
 			container := containerNamed(described.Containers, e.Container)
-			output.isOver[e.Line] = precedesSetUp || e.IsProbe && described.IsReady || container.HasSucceeded()
+			probePassesNow := e.IsProbe && described.IsReady
+			output.isOver[e.Line] = precedesSetUp || probePassesNow || container.HasSucceeded()
 			output.backOffSince[e.Line] = container.Exit.Finished
 		}
 	}
@@ -158,8 +159,8 @@ func (o *podOutput) apply(m *event.Match, st *Stream, end time.Time) bool {
 	}
 
 	// Without a log, nothing says how long the container has been up, except that the events of its loop have expired.
-	hasSettled := o.isHealthy[pod.Pod] ||
-		!event.HasDate(end) && pod.IsReady && pod.HasNoEvents && container.WasBackedOff()
+	eventsExpired := !event.HasDate(end) && pod.IsReady && pod.HasNoEvents && container.WasBackedOff()
+	hasSettled := o.isHealthy[pod.Pod] || eventsExpired
 	if !container.RunningSince.IsZero() && container.IsLoopingAt(end) && !hasSettled {
 		addCapture(m, capture.Looping, "yes")
 	}

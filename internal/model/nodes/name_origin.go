@@ -84,5 +84,6 @@ func (n *Node) NameOrigin() Origin {
 // HasMadeUpName reports whether zlog made up the name of n, as "ziti-host-1 (vm-nas.log)" to tell it from a namesake.
 func (n *Node) HasMadeUpName() bool {
 	isQualified := n.given.Text != "" && n.Name != n.given.Text
-	return isQualified || n.Name == diagnosis.ThisNode || n.isMisnamed && n.Name != n.ID
+	isRenamed := n.isMisnamed && n.Name != n.ID
+	return isQualified || isRenamed || n.Name == diagnosis.ThisNode
 }

@@ -78,7 +78,8 @@ func (r *routerExits) lostAtEndOf(n *Node) string {
 
 	id := losses[0].router
 	isRival := func(e routerExit) bool { // the next container may fail at once
-		return e.writer != n && (e.router == "" || e.router == id) && !e.writer.mayContinue(n)
+		mayBeRouter := e.router == "" || e.router == id
+		return e.writer != n && mayBeRouter && !e.writer.mayContinue(n)
 	}
 	ranAlongside := func(o *Node) bool { return !o.lastStream().Precedes(n.Streams[0]) && !last.Precedes(o.Streams[0]) }
 	exits := simultaneous(r.exits, losses[0].at)

@@ -62,10 +62,11 @@ func listRestarts(n *nodes.Node) []restart {
 	var all []restart
 	for i, next := range n.Lifetimes[min(1, len(n.Lifetimes)):] {
 		prev := n.Lifetimes[i]
+		wasStopped := prev.Exit == process.ExitSilent &&
+			slices.ContainsFunc(n.MatchesBetween(prev.From, next.From), isStop)
 		all = append(all, restart{
 			at: next.From, unseen: prev.Exit == process.ExitInGap,
-			orderly: prev.Exit == process.ExitClean || prev.Exit == process.ExitSnapshot ||
-				prev.Exit == process.ExitSilent && slices.ContainsFunc(n.MatchesBetween(prev.From, next.From), isStop),
+			orderly: prev.Exit == process.ExitClean || prev.Exit == process.ExitSnapshot || wasStopped,
 		})
 	}
 

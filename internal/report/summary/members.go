@@ -72,7 +72,9 @@ func isCutOff(t *diagnosis.MemberTable, name string) bool {
 	if missed == 0 || name == t.Leader {
 		return false
 	}
-	return isLeaderless && t.Leader != "" || missed > 1 && 2*missed >= len(t.Members)
+	missesLeader := isLeaderless && t.Leader != ""
+	missesHalf := missed > 1 && 2*missed >= len(t.Members)
+	return missesLeader || missesHalf
 }
 
 // Leads returns the name and the suffrage of each row, padded to one width.

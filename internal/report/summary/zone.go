@@ -12,7 +12,8 @@ func ZoneLabel(r *diagnosis.Result) string { return ZoneLabelOf(r, nil) }
 // ZoneLabelOf is ZoneLabel for the times of one finding, which may be nil.
 func ZoneLabelOf(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
 	begin, end := LogTimeRange(r)
-	if d != nil && !startOf(d).IsZero() && (!HasDate(startOf(d)) || !timefmt.HasDate(end)) {
+	hasStart := d != nil && !startOf(d).IsZero()
+	if hasStart && (!HasDate(startOf(d)) || !timefmt.HasDate(end)) {
 		begin, end = startOf(d).Time, startOf(d).Time // its log has no dates, or no log has a record
 	}
 	if !timefmt.HasDate(end) {

@@ -282,7 +282,8 @@ func (n *network) internalLinkAddresses(g *group) (all []finding.Circumstance) {
 func internalHost(address string) string {
 	host, _ := fill.SplitEndpoint(address)
 	d := destination{host: host}
-	if host != "" && (d.isInternalName() || inventory.IsPrivate(host) || inventory.IsLoopback(host)) {
+	isInternalIP := inventory.IsPrivate(host) || inventory.IsLoopback(host)
+	if host != "" && (d.isInternalName() || isInternalIP) {
 		return host
 	}
 	return ""
@@ -293,7 +294,10 @@ func (d destination) isOfRouter() bool {
 }
 
 func (d destination) isInternalName() bool {
+	if d.isDockerHost() {
+		return false
+	}
 	hasSuffix := func(suffix string) bool { return strings.HasSuffix(d.host, suffix) }
 	isPrivateZone := slices.ContainsFunc([]string{".internal", ".local", ".localdomain"}, hasSuffix)
-	return !d.isDockerHost() && (d.isBare() || d.isClusterName() || isPrivateZone)
+	return d.isBare() || d.isClusterName() || isPrivateZone
 }

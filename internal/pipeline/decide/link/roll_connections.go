@@ -141,8 +141,9 @@ func (n *network) returnOf(node *nodes.Node, down *health.Span) health.Return {
 	}
 
 	for _, s := range node.Connections.After(down.Time) {
+		hasOtherPeer := s.Peer != down.Peer && s.Peer != "" && down.Peer != ""
 		switch {
-		case s.Kind != down.Kind || s.Peer != down.Peer && s.Peer != "" && down.Peer != "":
+		case s.Kind != down.Kind || hasOtherPeer:
 		case e.Line == nil && s.State == connection.Up:
 			e.Fate, e.Line = health.Back, n.proofOfSpan(node, s)
 		case e.Line == nil && s.State == connection.Removed:
