@@ -77,3 +77,27 @@ func TestIncidentNodes_PeersThatAreStillDown(t *testing.T) {
 		{"a past incident names them all", peers(diagnosis.Resolved, "r1"), "[r1 r2]"},
 	})
 }
+
+func TestOwnCapture(t *testing.T) {
+	captured := func(log string) string { return ownCapture(linked(log, inNetwork(log)), "peer") }
+	check(t, []row{
+		{"the lines agree", captured("failed 0 peer=r1; failed 5; failed 9 peer=r1"), "r1"},
+		{"they differ", captured("failed 0 peer=r1; failed 5 peer=r2"), ""},
+		{"none has the value", captured("failed 0"), ""},
+		{"two nodes fail", captured("failed 0 peer=r1; failed@c2 5 peer=r1"), ""},
+	})
+}
+
+func TestAdvertiser(t *testing.T) {
+	advertisers := func(log, place string) string {
+		found := linked(log, fault("cut-off", place))
+		c := faultContext{Linked: found, fault: found.Incident.Fault}
+		return show(c.advertiser() != "", c.linkAdvertiser() != "")
+	}
+	const refused = " | connection refused"
+	check(t, []row{
+		{"a link fails", advertisers("failed@r2 0 peer=r1 layer=link"+refused, "r1"), show(true, true)},
+		{"a client fails", advertisers("failed@t1 0 peer=r1 layer=edge"+refused, "r1"), show(true, false)},
+		{"a controller is the target", advertisers("failed@r2 0 peer=c1 layer=control"+refused, "c1"), show(false, false)},
+	})
+}
