@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"slices"
 	"testing"
 
 	"zlog/e2e/zlogtest"
@@ -22,6 +23,14 @@ func TestWhoIsBack_AnswerNamesWhatIsLeft(t *testing.T) {
 		}
 	}
 	hosts := func(later ...string) map[string][]string { return hostsOf("127.0.0.1", later...) }
+	cutOff := func(role ...string) map[string][]string {
+		const fails = " edge-fails er1 -113/no_route_to_host"
+		lost := slices.Concat([]string{"07:00 tunneler-starts gw er1"}, role, []string{"09:00 edge-lost er1", "09:00:05..09:20" + fails})
+		return map[string][]string{
+			"gw-a": slices.Concat(lost, []string{"09:20:10 edge-back-named er1", "09:21..10:30 tunneler-runs"}),
+			"gw-b": slices.Concat(lost, []string{"09:21..09:30" + fails, "09:30:10 tunneler-stops"}),
+		}
+	}
 
 	for _, c := range []struct {
 		name       string
@@ -35,6 +44,11 @@ func TestWhoIsBack_AnswerNamesWhatIsLeft(t *testing.T) {
 			"er2 lost its connection again at 10:00:00", allClear,
 		},
 		{"the other router is deleted", routers("09:25 router-deleted er2"), "resolved.*Router er2 was deleted at 09:25:00", "but not for|No recovery"},
+		{"it may have been deleted to be enrolled again", routers("10:27 router-deleted er2"), "er2", allClear + "|resolved"},
+		{"the other host is withdrawn", hosts("09:25 service-removed wiki"), "resolved.*gw-b stopped hosting wiki", "but not for"},
+		{"an edit is no withdrawal", hosts("09:25 service-removed wiki", "09:25 service-added wiki"), "but not for gw-b", allClear + "|stopped hosting"},
+		{"a host that is stopped is not back", cutOff("07:00:01 hosts crm"), "^✘", "was shut down"},
+		{"a client that is stopped has left", cutOff(), "resolved.*gw-b was shut down", "^✘"},
 		{"both hosts", hosts("09:22..10:30 dial-arrives wiki"), "resolved.*A dial to wiki succeeded through gw-b at 09:22", "but not for|No recovery"},
 		{"one of two hosts", hosts(), "logged for gw-a, but not for gw-b", allClear + "|resolved"},
 		{"a standby of a shared server", hostsOf("wiki.test"), "resolved.*but not for gw-b", allClear},

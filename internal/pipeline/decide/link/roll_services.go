@@ -55,7 +55,7 @@ func (n *network) returnOfHost(g *group, last *event.Match) health.Return {
 	case proof.Line == nil && last.LastAt.After(g.start):
 		e.Fate = health.Missing
 	}
-	return n.unlessRetired(e, last.LastAt)
+	return n.unlessShutDown(n.unlessRetired(e, last.LastAt), last.LastAt) // the other hosts take its dials
 }
 
 // remoteServerIn returns the address of the backend server in a line, or "" if it has none or is that of a loopback
