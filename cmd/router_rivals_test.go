@@ -26,6 +26,15 @@ func TestTies_ExitYieldsToAnotherRouter(t *testing.T) {
 	}
 }
 
+func TestTies_ExitDoesNotTieARouterThatWasCutOff(t *testing.T) {
+	t.Parallel()
+	_, attempts, _ := strings.Cut(routerRetries(0, "AbCd"), "\n") // the log begins after the loss
+	files := logFiles{"c.log": controllerLog(controllerLoses(600, "a")), "x.log": attempts + routerStops(600)}
+	if got := routerNames(files.diagnose(t)); got != "x" {
+		t.Errorf("routers %q, want x", got)
+	}
+}
+
 func TestTies_GlobMatchesFormerName(t *testing.T) {
 	t.Parallel()
 	dir := logFiles{

@@ -9,6 +9,7 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/input/inventory"
 	"zlog/internal/input/record"
 	"zlog/internal/model/connection"
@@ -48,8 +49,8 @@ func tieRouters(all []*Node, names inventory.Pairs, store *record.Store) (tied [
 		found[n.routerOfDeployment(named)] = true
 		delete(found, "")
 		if lost := exits.lostAtEndOf(n); lost != "" {
-			isDoubtful[n] = len(found) == 0 &&
-				(n.isNamedAfterAnother(lost, names.NameOf[lost], named) || exits.mayBeAnother(n, lost))
+			mayBeAnother := n.isNamedAfterAnother(lost, names.NameOf[lost], named) || exits.mayBeAnother(n, lost)
+			isDoubtful[n] = len(found) == 0 && (mayBeAnother || n.endsCutOff())
 			found[lost] = true
 		}
 
@@ -115,18 +116,26 @@ func (n *Node) hasLinkTo(router string) bool {
 // contradict reports whether a log that ends with an exit cannot be that of a router, because a standalone controller
 // lost that router just then, whereas the log shows that its control channel had been down for long.
 func (r *routerExits) contradict(n *Node, router string) bool {
-	if r.lostAtEndOf(n) != router {
-		return false
-	}
-
-	end := n.lastStream().Last
-	last, found := n.lastControlEvent()
-	if !found || last.State == connection.Up || end.Sub(last.Time) <= event.Nearby {
+	if r.lostAtEndOf(n) != router || !n.endsCutOff() {
 		return false
 	}
 
 	i := slices.IndexFunc(r.losses, func(l routerExit) bool { return l.router == router })
 	return !r.losses[i].writer.runsRaft() // in a cluster, that channel may lead to another member
+}
+
+// endsCutOff reports whether a control channel of a router had been down for long when its log ended.
+func (n *Node) endsCutOff() bool {
+	stream := n.lastStream()
+	if last, found := n.lastControlEvent(); found {
+		return last.State != connection.Up && stream.Last.Sub(last.Time) > event.Nearby
+	}
+
+	// The log begins after the loss, and has only the attempts to reconnect.
+	return slices.ContainsFunc(stream.Matches, func(m *event.Match) bool {
+		isAttempt := m.Level >= event.LevelError && m.Capture(capture.Endpoint) != ""
+		return isAttempt && stream.Last.Sub(m.LoggedAt) > event.Nearby
+	})
 }
 
 // lastControlEvent returns the last line of a router about any of its control channels.
