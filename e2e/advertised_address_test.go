@@ -23,6 +23,7 @@ var advertisingMessages = map[string]string{
 		"controller supplied new address[https://ctrl1.test:1280]",
 	"oidc-fails": "ERROR ziti-sdk:oidc.c:1145 oidc_auth_config_cb() failed to configure " +
 		"OIDC[https://$1:8441/oidc] (no more URLs to try): -110/connection timed out",
+	"oidc-rejects": "ERROR ziti-sdk:oidc.c:238 failed_auth_req() oidc[internal] OIDC authorization failed: Unauthorized",
 	"auth-fails": "ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:563 on_event() ztx[/etc/web.json] " +
 		"failed to connect to controller due to failed to authenticate",
 }
@@ -113,6 +114,13 @@ func TestAdvertisedAddresses(t *testing.T) {
 		"an internal OIDC address": {
 			logs:  logs{"anna": {"09:00..09:20 oidc-fails 10.0.0.5"}},
 			fault: "client-oidc-login-not-served", says: "advertised https://10.0.0.5:8441/oidc.*like 10.0.0.5 usually",
+		},
+		"a host is rejected right after one timeout": {
+			logs: logs{"anna": dials, "web": {
+				"08:00 tunneler-starts web er1", "08:00:01 hosts wiki", "09:00 oidc-fails ctrl1.test",
+				"09:00..09:20 auth-fails", "09:01..09:20 oidc-rejects",
+			}},
+			fault: "dial-host-not-logged-in",
 		},
 		"a host is rejected after OIDC works again": {
 			logs: logs{"anna": dials, "web": {

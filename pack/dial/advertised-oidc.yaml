@@ -6,9 +6,10 @@ diagnoses:
   - id: dial-host-cannot-reach-oidc
     title: "Service has no terminators: its hosting tunneler cannot reach the controller's OIDC address"
     layer: api
-    headline: 'Service {dial.service} has no terminators: {dial.host} cannot reach the OIDC address {oidc.unreached}'
+    headline: >-
+      Service {dial.service} has no terminators: its hosting tunneler cannot reach the OIDC address {oidc.unreached}
     resolved-headline: >-
-      Service {dial.service} had no terminators: {dial.host} could not reach the OIDC address {oidc.unreached}
+      Service {dial.service} had no terminators: its hosting tunneler could not reach the OIDC address {oidc.unreached}
     program: any
     kind: fault
     severity: error
@@ -47,6 +48,8 @@ diagnoses:
           - {see: client-oidc-login-not-served, at: tunneler, as: oidc, where: {unreached: "!"},
             within: {of: dial, from: -5s, to: 10000h}}
           - {absent: dial-client-named, at: tunneler, after: oidc}
+          - {absent: client-identity-refused, at: tunneler, after: oidc}
+          - {absent: client-login-refused, at: tunneler, after: oidc, where: {oidc-answer: "!"}}
 
 recipes:
   - id: recipe-advertise-api-address

@@ -86,6 +86,7 @@ signatures:
       controller: controller
       identity-file: {field: msg, regex: '^ztx\[([^\]]+?\.json)[/\]]'}
       provider-name: {field: text, regex: 'ext_oidc\.c:\d+ \S+ oidc\[([^\]]+)\]'}
+      oidc-answer: {field: msg, regex: 'OIDC authorization failed: (Unauthorized)'}
     harmless-note: >-
       A burst is expected during re-authentication if `{quote:client-connected}` follows within seconds.
       `context is disabled` is expected for disabled identities.
