@@ -62,6 +62,17 @@ func TestContainerState_AppendedToLog(t *testing.T) {
 	}
 }
 
+func TestContainerState_StopOutlastsGracePeriod(t *testing.T) {
+	t.Parallel()
+	router := `{"level":"info","msg":"starting ziti router","routerId":"er1","time":"2027-01-04T20:00:00.000Z"}` + "\n" +
+		`{"level":"info","msg":"successfully connected to controller","time":"2027-01-04T20:00:01.000Z"}` + "\n"
+	for program, log := range map[string]string{"ziti-controller": lastControllerRun(t), "ziti router": router} {
+		stop := `{"level":"info","msg":"shutting down ` + program + `","time":"2027-01-04T20:39:00.000Z"}` + "\n"
+		answer := answerToFiles(t, map[string]string{"ziti.log": log + stop + dockerStatus("20:40:00", "exited", false, 137)})
+		zlogtest.CheckText(t, answer, "^✔.* shut down at 20:39:00", "")
+	}
+}
+
 // killedPod is the format of a description, given a pod's name and the start and end of its last run.
 const killedPod = `Name:             %s
 Namespace:        ziti

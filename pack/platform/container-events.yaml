@@ -108,9 +108,9 @@ signatures:
     capture:
       last-status: {field: msg, regex: 'has status (\w+) '}
       code: {field: msg, regex: 'exitCode=(\d+)'}
-    harmless: [{stop: 15s}]
-    meaning: Docker reports exit code {code}, and the log shows no orderly shutdown.
-    resolved-meaning: Docker reported exit code {code}, and the log shows no orderly shutdown.
+    harmless: [{stop: 2m}] # a stop may run past its grace period
+    meaning: Docker reports exit code {code}.
+    resolved-meaning: Docker reported exit code {code}.
     causes:
       - cause: A user, a script or the OOM killer sent SIGKILL.
         check: run `sudo journalctl -k | grep -i 'out of memory'`.
@@ -119,6 +119,8 @@ signatures:
         if: {text: [exitCode=137]}
       - cause: The process failed for the reason in its last messages.
         if: {not-text: [exitCode=137]}
+      - cause: The host or Docker stopped abruptly.
+        if: {text: [exitCode=255]}
       - {id: down, if: {text: ['has status exited']}}
       - {id: dead, if: {text: ['has status dead']}}
     steps:
