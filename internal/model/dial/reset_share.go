@@ -17,7 +17,7 @@ import (
 const (
 	minConnections   = 20   // that a log must show for a share to be known
 	minResets        = 3    // of one service, for its share to count
-	maxOrdinaryShare = 0.25 // one broken server of three is above it
+	maxOrdinaryShare = 0.22 // one broken server of four is above it
 	maxUnclearShare  = 0.1  // of the resets, that may follow no connection
 	latestSampled    = 10   // connections; see mayAllBeReset
 	maxRiseWindow    = 1280 // connections

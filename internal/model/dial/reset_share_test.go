@@ -22,6 +22,7 @@ func TestResetShare(t *testing.T) {
 		want     ResetShare
 	}{
 		"a steady sixth": {time.Hour, map[string]service{"wiki": {30 * s, s, oneIn(6)}}, ResetShare{IsOrdinary: true}},
+		"a quarter":      {time.Hour, map[string]service{"wiki": {30 * s, s, oneIn(4)}}, ResetShare{Resets: 30, Connections: 120}},
 		"a third":        {time.Hour, map[string]service{"wiki": {30 * s, s, oneIn(3)}}, ResetShare{Resets: 40, Connections: 120}},
 		"a rise at the end": {time.Hour, map[string]service{"wiki": {30 * s, s, func(i int) bool { return i >= 114 }}},
 			ResetShare{Resets: 6, Connections: 120}},
