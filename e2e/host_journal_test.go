@@ -66,3 +66,11 @@ func TestHostJournal_SurvivesAssumedInstallation(t *testing.T) {
 	})
 	zlogtest.CheckText(t, answerToFiles(t, files), "On ctrl1, .*journalctl -S", "")
 }
+
+func TestHostJournal_ContainerTimesStayInUTC(t *testing.T) {
+	t.Parallel()
+	for prefix, want := range map[string]string{"": `19:4\d' `, "NODE-1  | ": `19:4\d UTC' `} {
+		files := partitionLogs(t, func(node string, _ time.Time) string { return strings.ReplaceAll(prefix, "NODE", node) })
+		zlogtest.CheckText(t, answerToFiles(t, files), "journalctl -S '2026-01-28 "+want, "")
+	}
+}

@@ -9,6 +9,11 @@ import (
 // packageInstallation is the installation in which the host that a log names is a machine to log in to.
 const packageInstallation = "package"
 
+// IsContainer reports whether the nodes of a type of installation run in containers.
+func IsContainer(installation string) bool {
+	return installation == "docker" || installation == "kubernetes"
+}
+
 // stepHosts returns the host of each node that a step is run on, if the node's log shows a host of another name.
 func (r *Result) stepHosts() map[string]string {
 	hasStep := map[string]bool{}

@@ -52,10 +52,7 @@ func noteOfProof(line *event.Match) string {
 
 // circumstancesOf returns the circumstances of the incident of c that apply to the installations of its nodes.
 func circumstancesOf(c *finding.Linked, nodes []diagnosis.Node) []finding.Circumstance {
-	isInContainer := func(name string) bool {
-		in := commonInstallation(nodes, name)
-		return in == "docker" || in == "kubernetes"
-	}
+	isInContainer := func(name string) bool { return diagnosis.IsContainer(commonInstallation(nodes, name)) }
 
 	return generic.Filter(c.Incident.Circumstances, func(one finding.Circumstance) bool {
 		applies := one.InContainer == nil || slices.ContainsFunc(one.InContainer, isInContainer)

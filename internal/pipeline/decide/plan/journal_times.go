@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
@@ -17,8 +18,8 @@ var (
 )
 
 // useHostTimes removes "UTC" from the times that are passed to journalctl, unless a log states their zone. journalctl
-// then reads them in the zone of its host, which is the one in which the host logs. Docker and kubectl keep UTC, which
-// is the default in a container.
+// then reads them in the zone of its host, which is the one in which the host logs. A container logs in UTC by default,
+// whatever the zone of its host, so its times keep that label unless a journal shows the difference.
 func (d *draft) useHostTimes() {
 	if !diagnosis.AssumesZoneOf(&d.Diagnosis, d.nodes) {
 		return
@@ -54,8 +55,18 @@ func (d *draft) hostTime(labeled string, on diagnosis.RunOn) string {
 			all = append(all, ahead)
 		}
 	}
-	if len(all) != 1 {
+	switch {
+	case len(all) == 0 && d.quotesOnlyContainers():
+		return labeled
+	case len(all) != 1:
 		return plain
 	}
 	return timefmt.UTC.Format(t.Add(all[0]), timefmt.DateMinute)
+}
+
+// quotesOnlyContainers reports whether all nodes of the finding run in containers.
+func (d *draft) quotesOnlyContainers() bool {
+	return len(d.Nodes) > 0 && generic.Every(d.Nodes, func(name string) bool {
+		return diagnosis.IsContainer(d.adapter.installations[name].ID())
+	})
 }
