@@ -35,6 +35,12 @@ func emptyStarts(times int) string {
 	return log.String()
 }
 
+// lastingStart is a start of the controller of emptyStarts, which then runs for half an hour.
+const lastingStart = `{"level":"info","msg":"starting ziti-controller","nodeId":"ctrl3","time":"2026-03-04T08:05:00.000Z"}
+{"level":"info","msg":"edge datastore is up to date at version 41","time":"2026-03-04T08:05:01.000Z"}
+{"level":"info","msg":"apply log with type *model.CreateIdentityWithEnrollmentsCmd","index":20,"time":"2026-03-04T08:35:00.000Z"}
+`
+
 // resetsOfOneIn returns a host's log of 120 connections, of which one in so many is reset.
 func resetsOfOneIn(n int, showsConnections bool) string {
 	var log strings.Builder
@@ -84,6 +90,7 @@ func TestPlan_FitsTheDecidingDetail(t *testing.T) {
 		"a cut frame":                    {formattedPanic("handler_edge_ctrl/common_tunnel.go"), "ziti#4442", "probably a bug"},
 		"a cut frame in another package": {formattedPanic("model/service.go"), "controller-panic", "CreateCircuit"},
 		"empty at every start":           {emptyStarts(3), "data-dir-not-persistent", "rejoin"},
+		"a start keeps its data":         {emptyStarts(3) + lastingStart, "ctrl3 had lost its data directory", "ongoing"},
 		"one reset of a member":          {emptyStarts(1), "", "data-dir-not-persistent"},
 		"ordinary resets":                {resetsOfOneIn(6, true), "No problems found", "breaks"},
 		"many resets":                    {resetsOfOneIn(2, true), "60 of the 120 connections", "is unknown"},
