@@ -13,7 +13,7 @@ const endOfNumber = `(?:[.:-]?(?:\s|$)|[,;)"'])`
 var (
 	// numericSecretPattern matches "PIN is 7319" and "MFA code 731 904".
 	numericSecretPattern = newLazyRegexp(`(?i)\b(?:pass(?:word|code|phrase)|pin|t?otp|mfa|2fa)(?: code)?` +
-		`(?: is| was)?:? (\d{3}[ -]\d{3}|\d{4,})` + endOfNumber)
+		`(?: is| was)?:? (\d{3}[ .-]\d{3}|\d\d[ -]\d\d[ -]?\d\d|\d{4,})` + endOfNumber)
 
 	// numericTokenPattern matches "the token is 731904". A shorter number after these words is a count.
 	numericTokenPattern = newLazyRegexp(`(?i)\b(?:secret|token|api[ _-]?key)(?: is| was)? (\d{6,})` + endOfNumber)
