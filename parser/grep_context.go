@@ -25,7 +25,7 @@ const (
 
 var (
 	// grepMatchPrefix matches "FILE:", "FILE:N:" and "N:".
-	grepMatchPrefix = textutil.LazyRegexp(`^(?:(\d{1,10}):|((?:[A-Z]:\\)?[^\s:"{\[(]{1,255}):(?:(\d{1,10}):)?)`)
+	grepMatchPrefix = textutil.LazyRegexp(`^(?:(\d{1,10}):|((?:[A-Z]:\\)?[^\s:"{\[(]+):(?:(\d{1,10}):)?)`)
 
 	// grepContextPrefix matches a name and a hyphen before a record that starts with a bracket.
 	grepContextPrefix = textutil.LazyRegexp(`^[^\s:"{\[(]+-[{\[(]`)
@@ -40,8 +40,9 @@ type grepMatch struct {
 
 // parseGrepMatch returns the prefix of the line with the given index, if it has the form of a match.
 func parseGrepMatch(line []byte, index int) (grepMatch, bool) {
+	const maxNameBytes = 255 // as a count in the pattern, this would make it many times slower
 	m := grepMatchPrefix().FindSubmatch(line)
-	if m == nil {
+	if m == nil || len(m[2]) > maxNameBytes {
 		return grepMatch{}, false
 	}
 	if _, isTime := parseTimeOfDay(line[len(m[0])-len(m[3])-1:]); isTime && m[3] != nil { // a.log:09:14:07

@@ -159,10 +159,11 @@ func bestOffset(pairs []pairing) (best time.Duration, most int) {
 	return best, most
 }
 
-// bestOffsetAndRival is bestOffset, and also returns the weight of the best offset among the remaining pairs.
+// bestOffsetAndRival is bestOffset, and also returns the weight of the best offset among the remaining pairs. It
+// overwrites pairs.
 func bestOffsetAndRival(pairs []pairing) (best time.Duration, weight, rival int) {
 	best, weight = bestOffset(pairs)
-	_, rival = bestOffset(slices.DeleteFunc(slices.Clone(pairs), func(p pairing) bool { return p.isAt(best) }))
+	_, rival = bestOffset(slices.DeleteFunc(pairs, func(p pairing) bool { return p.isAt(best) }))
 	return best, weight, rival
 }
 
@@ -189,16 +190,23 @@ func differencesBySeries(traffic []*Traffic) []difference {
 // matchSeries returns a difference for each dial of a series that t shares with a router. The intervals between the
 // dials must be the same in both logs, and must match at only one offset.
 func matchSeries(t *Traffic, pairs []pairing) (all []difference) {
+	counts := map[*Traffic]int{}
+	for _, p := range pairs {
+		counts[p.other]++
+	}
+
 	var routers []*Traffic
 	byRouter := map[*Traffic][]pairing{}
 	for _, p := range pairs {
-		if p.weight < ByCircuit {
-			p.weight = 1
-			byRouter[p.other] = append(byRouter[p.other], p)
-			if len(byRouter[p.other]) == 1 {
-				routers = append(routers, p.other)
-			}
+		if p.weight >= ByCircuit {
+			continue
 		}
+		if byRouter[p.other] == nil {
+			routers = append(routers, p.other)
+			byRouter[p.other] = make([]pairing, 0, counts[p.other])
+		}
+		p.weight = 1
+		byRouter[p.other] = append(byRouter[p.other], p)
 	}
 
 	for _, router := range routers {

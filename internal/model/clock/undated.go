@@ -57,7 +57,7 @@ func (t *Traffic) placeAmong(placed dialIndex, logs []*Log) bool {
 		pairs[i].ahead += p.other.Log.Offset
 	}
 
-	offset, weight, rival := bestOffsetAndRival(pairs)
+	offset, weight, rival := bestOffsetAndRival(slices.Clone(pairs))
 	if weight <= 2*max(rival, 1) {
 		return false
 	}
