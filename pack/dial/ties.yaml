@@ -50,7 +50,7 @@ signatures:
       - {msg: {is: responded with error}, text: 'u{classic}'}
     capture:
       tie: {field: text, regex: 'u\{classic\}-(?:>|\\u003e)i\{(?:[^{}]*/)?(\w+)\}'}
-      router-id: {field: text, regex: '\bch\{([\w.-]+)\}-(?:>|\\u003e)u\{classic\}'}
+      router-id: {field: text, regex: 'ch\{([\w.-]+)\}-(?:>|\\u003e)u\{classic\}'}
     harmless-note: A controller logs this ID with many messages about a router.
     meaning: zlog uses the connection ID to identify the log of that router.
     samples:
@@ -73,8 +73,12 @@ signatures:
       - {msg: {is: '{quote:router-side-reconnected}'}, text: 'u{reconnecting}'}
       - {msg: '{quote:hosting-router-could-not-build-route}', text: 'ch{ctrl'}
     capture:
-      tie: {field: text, regex: '(?:u\{reconnecting\}|ch\{ctrl/[^{}]*\}-(?:>|\\u003e)u\{\w+\})-(?:>|\\u003e)i\{(?:[^{}]*/)?(\w+)\}'}
-      tie-issuer: {field: text, regex: '(?:u\{reconnecting\}|ch\{ctrl/[^{}]*\}-(?:>|\\u003e)u\{\w+\})-(?:>|\\u003e)i\{([^{}]*)/\w+\}'}
+      tie: # a pattern that begins with a literal is much faster
+        - {field: text, regex: 'u\{reconnecting\}-(?:>|\\u003e)i\{(?:[^{}]*/)?(\w+)\}'}
+        - {field: text, regex: 'ch\{ctrl/[^{}]*\}-(?:>|\\u003e)u\{\w+\}-(?:>|\\u003e)i\{(?:[^{}]*/)?(\w+)\}'}
+      tie-issuer:
+        - {field: text, regex: 'u\{reconnecting\}-(?:>|\\u003e)i\{([^{}]*)/\w+\}'}
+        - {field: text, regex: 'ch\{ctrl/[^{}]*\}-(?:>|\\u003e)u\{\w+\}-(?:>|\\u003e)i\{([^{}]*)/\w+\}'}
     harmless-note: A router logs this ID with many messages about the channel.
     meaning: zlog uses the connection ID to identify the router.
     samples:
