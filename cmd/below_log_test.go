@@ -50,6 +50,17 @@ var belowLog = map[string]bool{
 	"entrypoint: waiting for the database\n" + strings.ReplaceAll(hourlyLog(), "2026-10", "2026-11"):                     true,
 }
 
+func TestTextBelowLog_MayBeAFieldOfTheLastRecord(t *testing.T) {
+	t.Parallel()
+	const record = "[   1.900]    INFO ziti/tunnel/dns.NewDnsServer: starting dns server...\n" +
+		"[   3.900]   ERROR ziti/router.Start: {error=[the test failed:\n\n    nameserver 127.0.0.1;\n\n]} failed to start DNS resolver\n"
+	for text, want := range map[string]bool{"": false, "ssh: connect to host gate5 port 22: No route to host\n": true} {
+		if out, _, _ := zlog(t, record+text, "diagnose"); strings.Contains(out, "command output") != want {
+			t.Errorf("with %q:\n%s", text, out)
+		}
+	}
+}
+
 func TestTextBelowLog_DecidesVerdictOfLogAndBundle(t *testing.T) {
 	t.Parallel()
 	for text, isHealthy := range belowLog {

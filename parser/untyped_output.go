@@ -22,6 +22,8 @@ var (
 		`[A-Z][a-z]{2} [ \d]\d? ?(?:\d[\d:]*(?: |$)|$))`)
 	// lastSetting matches text that ends with a setting, such as "mtu=0".
 	lastSetting = textutil.LazyRegexp(`(?:^|\s)[a-z][\w.]*=\S+$`)
+	// closesFields matches the last line of a text record whose last field has several: "]} failed to start".
+	closesFields = textutil.LazyRegexp(`^\]\} \w`)
 
 	// toolSyntax matches what sets a tool's line apart from a sentence: a leading label, prompt or failure, or columns.
 	toolSyntax = textutil.LazyRegexp(`^\S+: |^\S*[$#%>] ?[\w./]|^\*|\t|[^\s.,?!]  +\S|: .*: |` +
@@ -90,8 +92,14 @@ func (a *recordAssembler) addContinuedOutput(st *stream, p []byte, info *lineInf
 	if s.firstWrapped == 0 {
 		s.firstWrapped = st.line
 	}
-	if s.firstWrapped == st.line && !info.boxed && st.kind != kindDump && !st.continuesSettings(p, info.line) {
+	if s.firstWrapped != st.line || info.boxed || st.kind == kindDump || st.continuesSettings(p, info.line) {
+		return
+	}
+
+	if !closesFields().Match(p) {
 		a.addUntypedOutput(p, info.line)
+	} else if out := s.output; out != nil && !out.isTyped && out.Line > st.line {
+		s.output = nil // those lines were the value of a field
 	}
 }
 
