@@ -73,12 +73,12 @@ func (e *env) runFollow(
 	}
 	e.setFollowOutputs(cfg, outs)
 
+	e.state.slowShutdown.Store(true) // before any input is open, so that a signal never cuts off saving the state
 	session, err := follow.NewSession(ctx, *cfg)
 	if err != nil {
 		return err
 	}
 	defer session.Close(ctx) // after the report, so that a slow hook does not delay it
-	e.state.slowShutdown.Store(true)
 	e.noPager = true
 
 	outcome, printErr := session.Run(ctx)
