@@ -28,7 +28,7 @@ func (l *logPage) status(m *Model) string {
 func (l *logPage) filterStatus(m *Model) string {
 	t := textutil.Thousands(len(l.filterJob.ids)) + " of " + plural(m.opt.Log.Len(), "line") + ", " +
 		plural(len(l.query.Terms), "term")
-	if l.filterJob.running && !l.filterJob.isRerun {
+	if l.filterJob.isPartial() {
 		t += " (" + strconv.Itoa(l.filterJob.percent()) + "%)"
 	}
 	return t

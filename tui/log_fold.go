@@ -94,8 +94,8 @@ func (l *logPage) requestFold(m *Model) tea.Cmd {
 	if !l.fold.on || l.fold.running {
 		return nil
 	}
-	if l.filterJob.running && !l.filterJob.isRerun {
-		return nil // the matches of a new filter are still arriving
+	if l.filterJob.isPartial() {
+		return nil
 	}
 
 	log := m.opt.Log

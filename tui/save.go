@@ -34,8 +34,14 @@ func (m *Model) save() tea.Cmd {
 	}
 }
 
-// saveLogLines saves the raw lines that pass the filter, including the repeats that are folded.
+// saveLogLines saves the raw lines that pass the filter, including the repeats that are folded. If the filter is still
+// running, they are saved when it ends.
 func (m *Model) saveLogLines() tea.Cmd {
+	if m.log.filterJob.isPartial() {
+		m.log.filterJob.saveAtEnd = true
+		m.notify("the lines will be saved when the filter finishes")
+		return nil
+	}
 	if m.log.rowCount(m) == 0 {
 		return m.notifyError("nothing to save here")
 	}

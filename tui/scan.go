@@ -29,7 +29,11 @@ type scanJob struct {
 	startedAt   time.Time
 	isRerun     bool // rescanning a log that grew; ids is kept until the scan finishes
 	stale       bool // the log grew during the scan
+	saveAtEnd   bool // the user asked to save the matches before all had arrived
 }
+
+// isPartial reports whether the matches of a new query are still arriving.
+func (j *scanJob) isPartial() bool { return j.running && !j.isRerun }
 
 // scanProgressMsg carries the progress and the matches so far of a scanJob.
 type scanProgressMsg struct {
@@ -51,6 +55,7 @@ func (j *scanJob) stop() {
 	j.running = false
 	j.isRerun = false
 	j.stale = false
+	j.saveAtEnd = false
 	j.seq++
 }
 
@@ -209,6 +214,10 @@ func (l *logPage) handleScanProgress(m *Model, msg scanProgressMsg) tea.Cmd {
 		l.emptyingTerm = ""
 		if msg.last && len(j.ids) == 0 {
 			next = tea.Batch(next, l.findEmptyingTerm(m))
+		}
+		if msg.last && j.saveAtEnd {
+			j.saveAtEnd = false
+			next = tea.Batch(next, m.saveLogLines())
 		}
 	} else if wider := l.widenSearch(m); wider != nil {
 		next = wider

@@ -3,6 +3,7 @@ package tui
 import (
 	"context"
 	"runtime"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -81,6 +82,35 @@ func TestFilter_KeepsResultsDuringRescan(t *testing.T) {
 	s.runCmd(cmd)
 	if n := len(s.m.log.filterJob.ids); n != 7 {
 		t.Errorf("got %d matches, want 7", n)
+	}
+}
+
+func TestSave_WaitsForRunningFilter(t *testing.T) {
+	for _, removed := range []bool{false, true} {
+		s := newTestScreen(t, 80, 24)
+		log := newBlockingLog(s)
+		s.press("2")
+		q, err := query.Parse("level>=error", query.Names{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		cmd := s.m.filterBy(q)
+		if s.press("ctrl+s"); len(s.files()) > 0 || !strings.Contains(s.text(), "when the filter finishes") {
+			t.Fatalf("during the scan: files %v, screen\n%s", s.files(), s.text())
+		}
+		close(log.gate)
+
+		if removed {
+			s.runCmd(s.m.filterBy(nil))
+			if s.runCmd(s.m.filterBy(q)); len(s.files()) > 0 {
+				t.Errorf("a later filter was saved to %v", s.files())
+			}
+			continue
+		}
+		s.runCmd(cmd)
+		if n := strings.Count(s.onlyFileContent(), "\n"); n != 6 {
+			t.Errorf("saved %d lines, want 6", n)
+		}
 	}
 }
 
