@@ -39,7 +39,7 @@ func (m *Model) save() tea.Cmd {
 func (m *Model) saveLogLines() tea.Cmd {
 	if m.log.filterJob.isPartial() {
 		m.log.filterJob.saveAtEnd = true
-		m.notify("the lines will be saved when the filter finishes")
+		m.notify("will save when the filter finishes, unless you change it or quit")
 		return nil
 	}
 	if m.log.rowCount(m) == 0 {

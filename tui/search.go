@@ -125,7 +125,7 @@ func (l *logPage) searchStatus(m *Model) string {
 			t += " (fuzzy)"
 		}
 	}
-	if l.searchJob.running && !l.searchJob.isRerun {
+	if l.searchJob.isPartial() {
 		t += " so far (" + strconv.Itoa(l.searchJob.percent()) + "%)"
 	}
 	return t
