@@ -217,9 +217,9 @@ func TestNoise_RestartsInJournal(t *testing.T) {
 		signal = own + "WARN ziti-edge-tunnel:ziti-edge-tunnel.c:1165 on_exit_signal() received signal: Terminated"
 		runs   = own + "INFO ziti-edge-tunnel:ziti-edge-tunnel.c:563 on_event() running"
 	)
-	journal := func(restart ...string) map[string]string {
+	journalOf := func(minutes int, restart ...string) map[string]string {
 		var log strings.Builder
-		for minute := range 120 {
+		for minute := range minutes {
 			lines := []string{runs}
 			if slices.Contains([]int{30, 50, 70}, minute) {
 				lines = restart
@@ -231,8 +231,13 @@ func TestNoise_RestartsInJournal(t *testing.T) {
 		}
 		return map[string]string{"gw1": log.String()}
 	}
+	journal := func(restart ...string) map[string]string { return journalOf(120, restart...) }
+	endsWith := func(lines ...string) map[string]string { return journalOf(31, lines...) }
 
 	checkCertificateCases(t, map[string]certificateCase{
+		"dies after a restart":     {logs: endsWith(stops, signal, exits, starts, banner, runs, exits), want: "^✘ Service exited"},
+		"stops after a restart":    {logs: endsWith(stops, signal, exits, starts, banner, stops, exits), not: "✘"},
+		"is started once more":     {logs: endsWith(stops, signal, exits, starts, banner, exits, starts), not: "✘"},
 		"stopped by systemd":       {logs: journal(stops, starts, banner), want: "^✔.*restarted 3 times.*clean"},
 		"stopped with status 1":    {logs: journal(stops, signal, exits, starts, banner), want: "^✔.*restarted 3 times.*clean"},
 		"only systemd logs it":     {logs: journal(stops, starts), want: "^✔.*restarted 3 times.*clean"},
