@@ -1,6 +1,8 @@
 package cmd
 
 import (
+	"encoding/json"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -79,4 +81,20 @@ func TestPack_OneSignatureSpellsOutEachMessage(t *testing.T) {
 			check(e)
 		})
 	}
+}
+
+// exampleLines returns the samples of every signature, and a line for each of its texts.
+func exampleLines(t *testing.T, set *rules.Set) []string {
+	verb := regexp.MustCompile(`%[-+#\d.]*[a-zA-Z]`)
+	var lines []string
+	for _, sig := range set.Signatures {
+		lines = append(lines, sig.Samples.Get().Match...)
+		for _, text := range sig.Texts {
+			line, err := json.Marshal(map[string]string{"file": text.File + ":1", "level": "error",
+				"msg": verb.ReplaceAllString(text.Text, "7"), "time": "2026-11-22T19:00:00.000Z"})
+			must(t, err)
+			lines = append(lines, string(line))
+		}
+	}
+	return lines
 }

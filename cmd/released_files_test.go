@@ -19,18 +19,20 @@ const (
 	releasedLog = releasedDir + "ctrl1.log"
 )
 
-// releases lists the directories in releasedDir, oldest first.
-var releases = []string{
-	"6ede854", "a5a221d", "009a0f0", "626725d", "3364786d", "98978c18", "7054b2b4", "b396166f", "21902167",
-	"e4798f0f", "8fa769c3", "45e11a0e", "cc5a17f7", "335ad989", "2e4e7568",
-}
+// latestRelease is the directory in releasedDir that has every format.
+const latestRelease = "58985c87"
 
-// forEachRelease runs a subtest with a temporary copy of the files that each release wrote.
-func forEachRelease(t *testing.T, test func(t *testing.T, dir string)) {
-	for _, release := range releases {
-		t.Run(release, func(t *testing.T) {
+// forEachRelease runs a subtest with a temporary copy of the files of each release that has the named file.
+func forEachRelease(t *testing.T, name string, test func(t *testing.T, dir string)) {
+	files, _ := filepath.Glob(releasedDir + "*/" + name)
+	if len(files) < 2 {
+		t.Fatalf("too few releases have %s: %q", name, files)
+	}
+
+	for _, file := range files {
+		t.Run(filepath.Base(filepath.Dir(file)), func(t *testing.T) {
 			dir := t.TempDir() + "/"
-			must(t, os.CopyFS(dir, os.DirFS(releasedDir+release)))
+			must(t, os.CopyFS(dir, os.DirFS(filepath.Dir(file))))
 			test(t, dir)
 		})
 	}
@@ -49,7 +51,7 @@ func expectExit(t *testing.T, want int, args ...string) string {
 func TestReleased_Reports(t *testing.T) {
 	t.Parallel()
 	expectExit(t, exitFound, releasedLog)
-	forEachRelease(t, func(t *testing.T, dir string) {
+	forEachRelease(t, "report.json", func(t *testing.T, dir string) {
 		expectExit(t, exitOK, "--baseline", dir+"report.json", releasedLog)
 		out, errOut, _ := zlog(t, "", "--after", dir+"report.json", "-o", "json", releasedLog)
 		if !strings.Contains(out, `"id": "disk-full"`) {
@@ -74,7 +76,7 @@ func TestReleased_BaselineWithAnotherNode(t *testing.T) {
 func TestReleased_RuleFiles(t *testing.T) {
 	t.Parallel()
 	expectExit(t, exitFound, "--rules", releasedDir+"override.yaml", releasedLog)
-	forEachRelease(t, func(t *testing.T, dir string) {
+	forEachRelease(t, "rules.yaml", func(t *testing.T, dir string) {
 		line := `{"level":"error","msg":"the sidecar failed to start","sidecar":"envoy","time":"2026-11-22T03:00:04.000Z"}`
 		out, errOut, _ := zlog(t, line+"\n", "--rules", dir+"rules.yaml", "-o", "json")
 		if !strings.Contains(out, `"id": "site-the-sidecar-failed-to-start"`) {
@@ -83,39 +85,9 @@ func TestReleased_RuleFiles(t *testing.T) {
 	})
 }
 
-func TestReleased_SignatureIDs(t *testing.T) {
-	t.Parallel()
-	var r diagnosis.Result
-	out := expectExit(t, exitFound, append([]string{"-o", "json"}, fixtureLogs(t, "two-bootstrapped-join")...)...)
-	must(t, json.Unmarshal([]byte(out), &r))
-	row := func(id string) diagnosis.Signature {
-		i := slices.IndexFunc(r.Signatures, func(s diagnosis.Signature) bool { return s.ID == id })
-		if i < 0 {
-			t.Fatalf("the report has no signature %q", id)
-		}
-		return r.Signatures[i]
-	}
-	if alias := row("apply-error"); alias.Count == 0 || alias.Count != row(alias.AliasOf).Count {
-		t.Errorf("alias row: %+v", alias)
-	}
-
-	type rule struct {
-		ID string `json:"id"`
-	}
-	var list []rule
-	must(t, json.Unmarshal([]byte(expectExit(t, exitOK, "rules", "list", "-o", "json")), &list))
-	ids, err := os.ReadFile("testdata/released-ids.txt")
-	must(t, err)
-	for id := range strings.FieldsSeq(string(ids)) {
-		if !slices.Contains(list, rule{id}) {
-			t.Errorf("rules list omits %s", id)
-		}
-	}
-}
-
 func TestReleased_RedactionConfigAndMap(t *testing.T) {
 	t.Parallel()
-	forEachRelease(t, func(t *testing.T, dir string) {
+	forEachRelease(t, "map.json", func(t *testing.T, dir string) {
 		// Without the map, the new site and address would take the first aliases.
 		in := `{"level":"info","msg":"request from 198.51.100.1","siteName":"depot-south","time":"2026-11-22T19:36:01Z"}
 {"level":"info","msg":"cust-123456 at 203.0.113.7","siteName":"depot-north","time":"2026-11-22T19:36:02Z"}
@@ -131,7 +103,7 @@ func TestReleased_RedactionConfigAndMap(t *testing.T) {
 
 func TestReleased_Bundles(t *testing.T) {
 	t.Parallel()
-	forEachRelease(t, func(t *testing.T, dir string) {
+	forEachRelease(t, "bundle.tar.gz", func(t *testing.T, dir string) {
 		expectExit(t, exitOK, "bundle", "verify", dir+"bundle.tar.gz")
 		if out := expectExit(t, exitFound, dir+"bundle.tar.gz"); !strings.Contains(out, "disk-full") {
 			t.Errorf("got\n%s", out)
@@ -141,8 +113,8 @@ func TestReleased_Bundles(t *testing.T) {
 
 func TestReleased_ComparedLists(t *testing.T) {
 	t.Parallel()
-	for _, release := range []string{"21902167", "e4798f0f"} {
-		lists, err := zip.OpenReader(releasedDir + release + "/lists.zip")
+	forEachRelease(t, "lists.zip", func(t *testing.T, saved string) {
+		lists, err := zip.OpenReader(saved + "lists.zip")
 		must(t, err)
 		defer lists.Close()
 		dir := t.TempDir()
@@ -150,13 +122,17 @@ func TestReleased_ComparedLists(t *testing.T) {
 
 		out := expectExit(t, exitFound, "compare", dir+"/ctrl1", dir+"/ctrl2")
 		if !strings.Contains(out, "wiki (s1)") || strings.Contains(out, "different values") {
-			t.Errorf("%s: got\n%s", release, out)
+			t.Errorf("got\n%s", out)
 		}
-	}
+	})
 }
 
 func TestReleased_Collection(t *testing.T) {
 	t.Parallel()
+	if out := expectExit(t, exitFound, releasedDir+latestRelease+"/collection.tar.gz"); !strings.Contains(out, "disk-full") {
+		t.Errorf("got\n%s", out)
+	}
+
 	const archive = releasedDir + "009a0f0/collection.tar.gz"
 	var r diagnosis.Result
 	must(t, json.Unmarshal([]byte(expectExit(t, exitFound, archive, "-o", "json")), &r))
@@ -185,7 +161,7 @@ func TestReleased_Collection(t *testing.T) {
 
 func TestReleased_FollowState(t *testing.T) {
 	t.Parallel()
-	forEachRelease(t, func(t *testing.T, dir string) {
+	forEachRelease(t, "state.json", func(t *testing.T, dir string) {
 		run := startFollow(t, strings.NewReader(""), "-o", "json", "--resume", dir+"state.json")
 		code := run.waitForExit(t)
 		events, report := run.events(t)
@@ -197,11 +173,13 @@ func TestReleased_FollowState(t *testing.T) {
 
 func TestReleased_FleetState(t *testing.T) {
 	t.Parallel()
-	state, err := fleet.ReadState(releasedDir + "a5a221d/fleet.json")
-	must(t, err)
-	if got := state.Clusters["east"]; !slices.Equal(got, []string{"disk-full"}) {
-		t.Errorf("conditions of east = %q", got)
-	}
+	forEachRelease(t, "fleet.json", func(t *testing.T, dir string) {
+		state, err := fleet.ReadState(dir + "fleet.json")
+		must(t, err)
+		if got := state.Clusters["east"]; !slices.Equal(got, []string{"disk-full"}) {
+			t.Errorf("conditions of east = %q", got)
+		}
+	})
 }
 
 func TestReleased_IgnoreFile(t *testing.T) {

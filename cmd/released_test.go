@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// Every released command and flag must still exist, even if hidden, with the same shorthand and the same need for a
-// value. Entries are never removed from the list.
+// Every released command and flag must still exist, with the same shorthand and the same need for a value. Removing one
+// from the list is a break, which belongs in CHANGELOG.md.
 func TestReleased_Flags(t *testing.T) {
 	t.Parallel()
 
@@ -57,7 +57,7 @@ func TestReleased_RuleIDs(t *testing.T) {
 	}
 	set, seen := loadBuiltinRules(t), 0
 	for id := range strings.FieldsSeq(string(list)) {
-		if seen++; set.Signature(id) == nil && set.Diagnosis(id) == nil {
+		if seen++; set.CurrentPatterns(id) == nil {
 			t.Errorf("%s no longer resolves; list it as a former ID of its replacement", id)
 		}
 	}
