@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/analysis"
 	"zlog/internal/pipeline/decide/plan"
@@ -174,7 +175,7 @@ func (e *env) explainFinding(c *cobra.Command, set *rules.Set, id string, paths 
 	var found []*diagnosis.Diagnosis
 	for _, list := range [][]diagnosis.Diagnosis{o.Result.Diagnoses, o.Result.Inconclusive} {
 		for i := range list {
-			if slices.Contains(set.AllIDs(list[i].ID), id) || list[i].Fault == id {
+			if textutil.Intersect(list[i].IDs(), set.CurrentPatterns(id)) {
 				found = append(found, &list[i])
 			}
 		}
@@ -226,7 +227,7 @@ func (e *env) explainLines(ctx context.Context, set *rules.Set, in io.Reader, fo
 	}
 
 	read := ruletest.NewParseFunc(ctx, nil)
-	scanner := bufio.NewScanner(in)
+	scanner := bufio.NewScanner(parser.NewUTF8Reader(in))
 	scanner.Buffer(nil, maxExplainedBytes)
 	if format == "text" {
 		scanner.Split(scanMessages)
@@ -236,7 +237,7 @@ func (e *env) explainLines(ctx context.Context, set *rules.Set, in io.Reader, fo
 	written := 0
 	var combined *diagnosis.Result
 	for n := 1; scanner.Scan(); n++ {
-		text := strings.TrimSpace(strings.TrimPrefix(scanner.Text(), "\ufeff"))
+		text := strings.TrimSpace(scanner.Text())
 		if text == "" && format == "text" {
 			continue
 		}

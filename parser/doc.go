@@ -14,7 +14,7 @@
 // # Files
 //
 //   - Entry points, for whole, growing and raw input: parser.go, source.go, live.go, raw.go.
-//   - Finding and unpacking files: expand.go, log_files.go, archive.go, tar_entries.go, zip.go, utf16.go.
+//   - Finding and unpacking files: expand.go, log_files.go, archive.go, tar_entries.go, zip.go, encoding.go.
 //   - Input that is no log: evidence.go, document.go, detect_own_output.go.
 //   - Restoring one record per line: reshape.go, csv*.go, json_list.go, journal_export.go, reverse.go, unfold.go,
 //     word_wrap.go, normalize.go, substitutions.go, pager.go.

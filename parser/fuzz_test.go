@@ -103,7 +103,7 @@ func FuzzRead(f *testing.F) {
 		for _, a := range full {
 			checkLineCounts(t, a)
 			// UTF-16 is counted after conversion to UTF-8
-			if a.Error == "" && a.Bytes != int64(len(text)) && !isUTF16(text) {
+			if a.Error == "" && a.Bytes != int64(len(ToUTF8(text))) {
 				t.Errorf("%d bytes of %d", a.Bytes, len(text))
 			}
 		}

@@ -124,7 +124,6 @@ func TestRead_EveryLayoutInEveryEncoding(t *testing.T) {
 		"classic Mac OS":  func(s string) string { return strings.ReplaceAll(s, "\n", "\r") },
 		"UTF-16LE":        func(s string) string { return string(encodeUTF16(binary.LittleEndian, crlf(s))) },
 		"UTF-16BE":        func(s string) string { return string(encodeUTF16(binary.BigEndian, s)) },
-		"UTF-16, no mark": func(s string) string { return string(encodeUTF16(binary.LittleEndian, s)[2:]) },
 		"UTF-16 in gzip":  func(s string) string { return string(gzipBytes(encodeUTF16(binary.LittleEndian, s))) },
 	}
 

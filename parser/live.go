@@ -86,7 +86,7 @@ func (l *LiveReader) Write(p []byte) (int, error) {
 			return 0, fmt.Errorf("%s: cannot follow a compressed file or an archive", l.assembler.source.Name)
 		}
 		if isBinary(p[:min(n, headBytes)]) {
-			return 0, fmt.Errorf("%s: not a log: binary data", l.assembler.source.Name)
+			return 0, binaryDataError(l.assembler.source.Name)
 		}
 		l.started = true
 	}

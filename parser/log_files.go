@@ -85,7 +85,7 @@ func isSnapshotMetadata(name string) bool {
 // a log, such as the database in a Raft snapshot.
 func isOtherData(name string, head []byte) bool {
 	base := strings.TrimSuffix(strings.TrimSuffix(strings.ToLower(path.Base(name)), ".gz"), ".zst")
-	return detectContainer(head) == containerNone && !isUTF16(head) && !isLogName(base) && isBinary(head)
+	return detectContainer(head) == containerNone && !isLogName(base) && isBinary(ToUTF8(head))
 }
 
 // isLogName reports whether a file is named like a log, such as ctrl.log, ctrl.log.1, ctrl.log-20261122 or ctrl.json.

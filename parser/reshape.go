@@ -63,17 +63,16 @@ func toOneRecordPerLine(name string, r io.Reader, begin []byte, raw bool) io.Rea
 	if found == nil {
 		return r
 	}
-	return found.restore(withoutUTF8Mark(r))
+	return found.restore(r)
 }
 
-// withPlainLineEnds returns the start of an input without a byte order mark or runs of NULs, and with a newline after
-// each line.
+// withPlainLineEnds returns the start of an input without runs of NULs, and with a newline after each line.
 func withPlainLineEnds(begin []byte) []byte {
 	begin = withoutHoles(begin)
 	if usesCarriageReturns(begin) {
 		begin = bytes.ReplaceAll(begin, []byte("\r"), []byte("\n"))
 	}
-	return bytes.TrimPrefix(begin, utf8Mark)
+	return begin
 }
 
 // usesCarriageReturns reports whether an input has the line endings of classic Mac OS, as Excel for Mac writes them.
@@ -124,10 +123,10 @@ func detectLayout(name string, begin []byte) *layout {
 // hasPlainLayout reports whether an input that starts with begin is UTF-8 with one record per line, in chronological
 // order.
 func hasPlainLayout(begin []byte) bool {
-	if isUTF16(begin) || usesCarriageReturns(begin) {
+	if isBinary(begin) || usesCarriageReturns(begin) {
 		return false
 	}
-	return detectLayout("", withPlainLineEnds(begin)) == nil && !isNewestFirst(begin)
+	return detectLayout("", withPlainLineEnds(ToUTF8(begin))) == nil && !isNewestFirst(begin)
 }
 
 // hasRecordInAnyLayout is hasRecord for an input that may be UTF-16, a CSV export or wrapped.

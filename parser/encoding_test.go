@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"testing/iotest"
 	"unicode/utf16"
@@ -25,7 +26,7 @@ func encodeUTF16(order binary.ByteOrder, s string) []byte {
 	return out
 }
 
-func TestUTF16Reader_ConvertsToUTF8(t *testing.T) {
+func TestUTF8Reader_ConvertsUTF16(t *testing.T) {
 	const text = "plain\r\nümläut 日本 \U0001f600 end\n"
 	for name, order := range map[string]binary.ByteOrder{"little": binary.LittleEndian, "big": binary.BigEndian} {
 		for in, want := range map[string]string{
@@ -34,11 +35,8 @@ func TestUTF16Reader_ConvertsToUTF8(t *testing.T) {
 			string(append(encodeUTF16(order, ""), encodeUnits(order, 0xd83d, 'a')...)):        "\ufffda",
 			string(append(encodeUTF16(order, "half"), encodeUnits(order, 0xde00, 0xd83d)...)): "half\ufffd\ufffd",
 		} {
-			if !isUTF16([]byte(in)) {
-				t.Fatalf("%s: %q is not detected as UTF-16", name, in)
-			}
 			for _, r := range []io.Reader{bytes.NewReader([]byte(in)), iotest.OneByteReader(bytes.NewReader([]byte(in))), iotest.DataErrReader(bytes.NewReader([]byte(in)))} {
-				got, err := io.ReadAll(newUTF16Reader(r, []byte(in)))
+				got, err := io.ReadAll(NewUTF8Reader(r))
 				if err != nil || string(got) != want {
 					t.Errorf("%s: %q is %q, want %q (%v)", name, in, got, want, err)
 				}
@@ -79,5 +77,12 @@ func TestToUTF8(t *testing.T) {
 		if got := string(ToUTF8(text)); got != "id\r\n" {
 			t.Errorf("%s: %q", name, got)
 		}
+	}
+}
+
+func TestRead_RefusesUTF16WithoutMark(t *testing.T) {
+	text := encodeUTF16(binary.LittleEndian, `{"level":"error","msg":"failed to commit logs"}`+"\r\n")[2:]
+	if _, source := readText(t, string(text), Options{}); !strings.Contains(source.Error, "iconv -f UTF-16") {
+		t.Errorf("error %q", source.Error)
 	}
 }
