@@ -31,6 +31,7 @@ archives:
       - README.md
       - DESIGN.md
       - SECURITY.md
+      - CHANGELOG.md
       - docs/**
       - packaging/monitoring/* # docs/monitoring.md installs these
       - rules.yaml # the rule docs link to this and the next three
@@ -68,7 +69,7 @@ nfpms:
       - {src: .release/changelog.gz, dst: /usr/share/doc/ziti-zlog/changelog.gz, packager: deb}
       - {src: LICENSE, dst: /usr/share/doc/ziti-zlog/LICENSE, packager: rpm}
       - {src: LICENSE, dst: /usr/share/doc/ziti-zlog/LICENSE, packager: apk}
-      - {src: "{README,DESIGN,SECURITY}.md", dst: /usr/share/doc/ziti-zlog/}
+      - {src: "{README,DESIGN,SECURITY,CHANGELOG}.md", dst: /usr/share/doc/ziti-zlog/}
       - {src: "pack/shared/{attempts,recipes}.yaml", dst: /usr/share/doc/ziti-zlog/pack/shared/}
       - {src: docs, dst: /usr/share/doc/ziti-zlog/docs, type: tree}
       - {src: packaging/monitoring, dst: /usr/share/doc/ziti-zlog/packaging/monitoring, type: tree}
@@ -86,7 +87,7 @@ source:
   enabled: true
 
 changelog:
-  disable: true # users read docs/upgrading.md, not a list of commits
+  disable: true # users read CHANGELOG.md, not a list of commits
 
 release:
   disable: true # nothing is uploaded; publish the files in dist/ yourself

@@ -5,16 +5,18 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"slices"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/fileio"
+	"zlog/rules"
 )
 
 // ignoreFile lists accepted findings. It is read from the current directory.
 const ignoreFile = ".zlogignore"
 
 // loadAccepted reads the baseline reports and, unless noIgnore is set, .zlogignore.
-func loadAccepted(baselines []string, noIgnore bool) (*diagnosis.Accepted, error) {
+func (e *env) loadAccepted(set *rules.Set, baselines []string, noIgnore bool) (*diagnosis.Accepted, error) {
 	accepted := &diagnosis.Accepted{}
 	if !noIgnore {
 		text, err := fileio.ReadText(ignoreFile, maxIgnoreFileBytes)
@@ -23,7 +25,8 @@ func loadAccepted(baselines []string, noIgnore bool) (*diagnosis.Accepted, error
 		case err != nil:
 			return nil, err
 		default:
-			if err := accepted.AddIgnoreFile(ignoreFile, string(text)); err != nil {
+			resolve := func(pattern string, line int) []string { return e.resolveStoredID(set, pattern, ignoreFile, line) }
+			if err := accepted.AddIgnoreFile(ignoreFile, string(text), resolve); err != nil {
 				return nil, err
 			}
 		}
@@ -44,6 +47,7 @@ func loadAccepted(baselines []string, noIgnore bool) (*diagnosis.Accepted, error
 				name, r.Schema, diagnosis.Schema)
 		}
 
+		r.Diagnoses = slices.Concat(e.upgradeFindings(set, r.Diagnoses, name, data)...)
 		accepted.AddBaseline(name, &r)
 	}
 	return accepted, nil

@@ -19,6 +19,7 @@ import (
 	"zlog/internal/report/compare"
 	"zlog/internal/share/bundle"
 	"zlog/parser"
+	"zlog/rules"
 )
 
 // compareWithEarlierReport runs diagnose --after, which compares newer logs with earlier logs or their report.
@@ -31,13 +32,13 @@ func (e *env) compareWithEarlierReport(
 		}
 	}
 
-	old, err := e.loadEarlier(c, *in, earlier, paths)
-	if err != nil {
-		return fmt.Errorf("--after %s: %w", strings.Join(earlier, ", "), err)
-	}
 	set, err := e.loadRules(in.rules)
 	if err != nil {
 		return err
+	}
+	old, err := e.loadEarlier(c, set, *in, earlier, paths)
+	if err != nil {
+		return fmt.Errorf("--after %s: %w", strings.Join(earlier, ", "), err)
 	}
 
 	in.earlier = old
@@ -72,7 +73,9 @@ func followUpExitCode(f *diagnosis.FollowUp) int {
 }
 
 // loadEarlier returns the findings in the values of --after. newer are the paths of the logs to compare them with.
-func (e *env) loadEarlier(c *cobra.Command, in inputFlags, earlier, newer []string) (*diagnosis.Result, error) {
+func (e *env) loadEarlier(
+	c *cobra.Command, set *rules.Set, in inputFlags, earlier, newer []string,
+) (*diagnosis.Result, error) {
 	var paths []string
 	for _, path := range earlier {
 		matches, _ := filepath.Glob(path)
@@ -86,7 +89,7 @@ func (e *env) loadEarlier(c *cobra.Command, in inputFlags, earlier, newer []stri
 
 	switch {
 	case len(paths) == len(earlier) && generic.Every(paths, isSavedReport): // of several reports, the last counts
-		return e.readEarlierReport(paths[len(paths)-1])
+		return e.readEarlierReport(set, paths[len(paths)-1])
 	case len(earlier) > 1 && slices.ContainsFunc(paths, isSavedReport):
 		return nil, errors.New("give either one report or any number of logs")
 	}
@@ -159,7 +162,7 @@ func isAtOrBelow(path, dir string) bool {
 }
 
 // readEarlierReport reads a JSON report, or the report inside a bundle.
-func (e *env) readEarlierReport(name string) (*diagnosis.Result, error) {
+func (e *env) readEarlierReport(set *rules.Set, name string) (*diagnosis.Result, error) {
 	data, err := fileio.ReadText(name, maxReportBytes)
 	if info, statErr := os.Stat(name); statErr != nil || err != nil && !info.IsDir() {
 		return nil, cmp.Or(statErr, err)
@@ -167,7 +170,7 @@ func (e *env) readEarlierReport(name string) (*diagnosis.Result, error) {
 
 	r := &diagnosis.Result{}
 	if err != nil || json.Unmarshal(data, r) != nil {
-		data, err := bundle.ReadReport(name)
+		data, err = bundle.ReadReport(name)
 		if err != nil || json.Unmarshal(data, r) != nil {
 			return nil, errors.New("not a zlog JSON report or bundle, or a damaged one; " +
 				"give the earlier log files instead")
@@ -179,6 +182,10 @@ func (e *env) readEarlierReport(name string) (*diagnosis.Result, error) {
 	}
 	if readNothing(r) {
 		return nil, errors.New("the run that wrote it read no log records; save it again from the earlier logs")
+	}
+
+	for i, upgraded := range e.upgradeFindings(set, r.Diagnoses, name, data) {
+		r.Diagnoses[i] = upgraded[0]
 	}
 	return r, nil
 }

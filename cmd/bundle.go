@@ -204,8 +204,6 @@ func (e *env) bundleOptions(in *inputFlags, flags *bundleFlags) (opts bundle.Opt
 	opts.Analyzer = &analysis.Analyzer{
 		Version: version(),
 		Node:    in.node,
-		Only:    in.only,
-		Skip:    in.skip,
 		Ongoing: in.ongoing,
 	}
 	if opts.Analyzer.Since, opts.Analyzer.Until, err = in.timeWindow(); err != nil {
@@ -214,12 +212,7 @@ func (e *env) bundleOptions(in *inputFlags, flags *bundleFlags) (opts bundle.Opt
 	if opts.Analyzer.Rules, err = builtin.Load(e.pack, custom); err != nil {
 		return opts, err
 	}
-
-	if opts.Analyzer.Accepted, err = loadAccepted(in.baseline, in.noIgnore); err != nil {
-		return opts, err
-	}
-	opts.Analyzer.Accepted.AllIDs = opts.Analyzer.Rules.AllIDs
-	return opts, nil
+	return opts, e.loadFilters(opts.Analyzer, in)
 }
 
 // printBundleSummary prints what was written and what support may still ask for.

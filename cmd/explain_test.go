@@ -151,7 +151,7 @@ func TestExplain_EveryIDIsKnown(t *testing.T) {
 		if err := answers.Decode(&x); err != nil {
 			t.Fatal(err)
 		}
-		if !x.Known || x.Kind == "" || x.Title == "" || !slices.Contains(set.AllIDs(x.ID), id) {
+		if !x.Known || x.Kind == "" || x.Title == "" || x.ID != id && !slices.Contains(set.CurrentIDs(id), x.ID) {
 			t.Errorf("%s: known %v, kind %q, ID %q, title %q", id, x.Known, x.Kind, x.ID, x.Title)
 		}
 	}

@@ -81,6 +81,7 @@ func (e *env) runFleet(ctx context.Context, flags *fleetFlags) error {
 		if state, err = fleet.ReadState(flags.resume); err != nil {
 			return fmt.Errorf("--resume: %w", err)
 		}
+		state.RenameIDs(opt.Analysis.Rules.CurrentPatterns)
 	}
 
 	ctx, meter := e.showPhases(ctx, "diagnosing clusters")
@@ -90,7 +91,7 @@ func (e *env) runFleet(ctx context.Context, flags *fleetFlags) error {
 		return err
 	}
 
-	shown := state.MarkNew(clusters, opt.Analysis.Rules.AllIDs)
+	shown := state.MarkNew(clusters)
 	if flags.resume == "" {
 		shown = clusters
 	}

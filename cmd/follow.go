@@ -39,7 +39,6 @@ func (ff *followFlags) register(c *cobra.Command) {
 		"`TIME` with -f: timeout for the --on-finding command (default 30s)")
 	f.DurationVar(&ff.settle, "settle", time.Millisecond, "with -f: how long to wait for related lines in other logs")
 
-	addFlagAlias(f, "resume", "state")
 	hideFlags(f, "settle")
 	groupFlags(f, inputGroup, "follow")
 	groupFlags(f, scriptingGroup, "on-finding", "resume")
@@ -48,7 +47,7 @@ func (ff *followFlags) register(c *cobra.Command) {
 
 // validate rejects flags that have no effect without --follow.
 func (ff *followFlags) validate(c *cobra.Command) error {
-	for _, name := range []string{"resume", "state", "on-finding", "on-finding-timeout", "settle"} {
+	for _, name := range []string{"resume", "on-finding", "on-finding-timeout", "settle"} {
 		if !ff.enabled && c.Flags().Changed(name) {
 			return fmt.Errorf("--%s requires --follow", name)
 		}

@@ -136,7 +136,7 @@ func TestFollow_ResumeRepeatsNoEvents(t *testing.T) {
 	dir := t.TempDir()
 	log, state := filepath.Join(dir, "ctrl.log"), filepath.Join(dir, "zlog.state")
 	run := func(waitFor string) (string, *diagnosis.Result) {
-		f := startFollow(t, nil, "-o", "json", "--state", state, dir)
+		f := startFollow(t, nil, "-o", "json", "--resume", state, dir)
 		if waitFor != "" {
 			f.out.wait(t, waitFor)
 		}
@@ -238,14 +238,14 @@ func TestFollow_RotationBetweenRunsReadsEachLineOnce(t *testing.T) {
 				}
 
 				appendTo(t, log, plainLine(1), diskFullLine, plainLine(2))
-				f := startFollow(t, nil, "-o", "json", "--state", state, path)
+				f := startFollow(t, nil, "-o", "json", "--resume", state, path)
 				f.out.wait(t, "disk-full")
 				f.stop(t)
 
 				c.rotate(t, log)
 
 				for again := range 2 { // the second run finds nothing new
-					f = startFollow(t, nil, "-o", "json", "--state", state, path)
+					f = startFollow(t, nil, "-o", "json", "--resume", state, path)
 					f.stop(t)
 					events, r := f.events(t)
 					if got := lineCounts(r); got != want || formatEvents(events) != "" || len(r.Nodes) != 1 {
@@ -269,7 +269,7 @@ func TestFollow_RejectsInvalidStateFile(t *testing.T) {
 		`{"schema":"zlog.state/v1","sources":[null],"ledger":{"incidents":{"x":null}},"story":{"streams":[{"matches":[null]}]}}`: "",
 	} {
 		must(t, os.WriteFile(state, []byte(text), 0o600))
-		f := startFollow(t, strings.NewReader(diskFullLine), "--state", state)
+		f := startFollow(t, strings.NewReader(diskFullLine), "--resume", state)
 		code := f.waitForExit(t)
 		if got := f.err.String(); want != "" && (code != exitError || !strings.Contains(got, want)) || want == "" && got != "" {
 			t.Errorf("%s: exit code %d, stderr: %s", text, code, got)
@@ -279,7 +279,7 @@ func TestFollow_RejectsInvalidStateFile(t *testing.T) {
 
 func TestFollow_UnwritableStateWarnsOnce(t *testing.T) {
 	t.Parallel()
-	f := startFollow(t, strings.NewReader(diskFullLine), "--state", filepath.Join(t.TempDir(), "none", "x"))
+	f := startFollow(t, strings.NewReader(diskFullLine), "--resume", filepath.Join(t.TempDir(), "none", "x"))
 	f.waitForExit(t)
 	if got := f.err.String(); strings.Count(got, "--resume: write ") != 1 || !strings.Contains(f.out.String(), "OPEN") {
 		t.Errorf("stderr: %q and\n%s", got, f.out)

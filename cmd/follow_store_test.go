@@ -77,7 +77,7 @@ func TestFollow_ResumesLogStore(t *testing.T) {
 	defer server.Close()
 	state := filepath.Join(t.TempDir(), "state")
 	start := func() *followRun {
-		return startFollow(t, nil, "-o", "json", "--from", "victorialogs+"+server.URL, "--since", "2026-11-22T00:00:00Z", "--state", state)
+		return startFollow(t, nil, "-o", "json", "--from", "victorialogs+"+server.URL, "--since", "2026-11-22T00:00:00Z", "--resume", state)
 	}
 	s.put(log[:lost]...)
 	run := start()

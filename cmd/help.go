@@ -50,15 +50,6 @@ func hideFlags(f *pflag.FlagSet, names ...string) {
 	}
 }
 
-// addFlagAlias adds a hidden flag, old, that sets the same value as the flag name.
-func addFlagAlias(f *pflag.FlagSet, name, old string) {
-	alias := *f.Lookup(name)
-	alias.Name = old
-	alias.Shorthand = ""
-	alias.Hidden = true
-	f.AddFlag(&alias)
-}
-
 // commandGroups lists the commands of "zlog" and "zlog rules" in the order in which help shows them.
 var commandGroups = []struct {
 	title    string
@@ -107,7 +98,7 @@ func (h *helpWriter) paragraphs(text string) {
 			h.line("%s", p)
 			continue
 		}
-		for _, l := range wrapWords("", "", p, h.width) {
+		for _, l := range textutil.Wrap(p, h.width) {
 			h.line("%s", l)
 		}
 	}
@@ -143,8 +134,9 @@ func (h *helpWriter) commandList(c *cobra.Command) {
 			listed[sub] = true
 
 			name := fmt.Sprintf("  %-11s ", sub.Name())
-			for _, l := range wrapWords(name, strings.Repeat(" ", len(name)), sub.Short, h.width) {
-				h.line("%s", l)
+			for _, l := range textutil.Wrap(sub.Short, h.width-len(name)) {
+				h.line("%s%s", name, l)
+				name = strings.Repeat(" ", len(name))
 			}
 		}
 	}
@@ -243,7 +235,7 @@ func (h *helpWriter) flag(f *pflag.Flag) {
 		name += " " + value
 	}
 
-	for i, l := range wrapWords("", "", usage, h.width-column) {
+	for i, l := range textutil.Wrap(usage, h.width-column) {
 		switch {
 		case i > 0:
 			name = ""

@@ -177,7 +177,7 @@ func TestInstallation_CollectedContainer(t *testing.T) {
 			t.Errorf("want only the commands of %s, with the container's name:\n%s", engine, out)
 		}
 
-		out, _, _ = zlog(t, "", "report", dir, "--redact=standard", "-o", "json")
+		out, _, _ = zlog(t, "", "report", dir, "--level=standard", "-o", "json")
 		if !strings.Contains(out, `"installation": "docker"`) || strings.Contains(out, "quillon") {
 			t.Errorf("want the installation, but not the container's name:\n%s", out)
 		}

@@ -45,7 +45,7 @@ func TestOutput_NeverOverwritesALog(t *testing.T) {
 
 	reads := []string{"ctrl1.log", "./other/../ctrl1.log", "soft.log", "hard.log", ".", "*.log", "folder", "ctrl2.log", "-"}
 	writes := []string{"ctrl1.log", "other/../ctrl1.log", "soft.log", "hard.log", "folder/ctrl1.log", "other/ctrl3.json"}
-	commands := []string{"diagnose IN -o text=OUT", "diagnose --follow IN -o text=OUT", "diagnose --follow IN --state OUT", "report IN -o html=OUT", "report IN -o html=x.html --map OUT",
+	commands := []string{"diagnose IN -o text=OUT", "diagnose --follow IN -o text=OUT", "diagnose --follow IN --resume OUT", "report IN -o html=OUT", "report IN -o html=x.html --map OUT",
 		"bundle IN -o OUT", "bundle IN -o t.tgz --map OUT", "redact IN -o new --map OUT", "redact IN -o .", "redact IN -o folder", "timeline IN -o svg=OUT", "rules export --to logql raft-append-rejected -o OUT"}
 
 	for _, command := range testscope.Sample(t, commands, 3) {
@@ -77,7 +77,7 @@ func TestOutput_NeverOverwritesALog(t *testing.T) {
 		})
 	}
 
-	for _, command := range []string{"diagnose IN", "diagnose --follow IN", "report IN -o text=-", "redact IN -o -", "timeline IN", "state IN", "preflight IN", "rules explain disk-full IN", "rules new --from IN:1"} {
+	for _, command := range []string{"diagnose IN", "diagnose --follow IN", "report IN -o text=-", "redact IN -o -", "timeline IN", "state IN", "preflight IN", "rules trace disk-full IN", "rules new IN:1"} {
 		t.Run(command+" >>", func(t *testing.T) {
 			setUp(t)
 			before := whole()

@@ -39,11 +39,8 @@ func (r *redactionFlags) register(c *cobra.Command) {
 	f.StringArrayVar(&r.configs, "redact-config", nil, "`FILE` additional patterns, keys and exceptions, in YAML")
 	f.StringVar(&r.mapFile, "map", "", "`FILE` save the real value of each alias, and reuse the aliases already there")
 
-	addFlagAlias(f, "level", "redact")
 	groupFlags(f, redactionGroup, "level", "redact-config", "map")
-	for _, name := range []string{"level", "redact"} {
-		registerFlagCompletions(c, name, []string{"off", "secrets", "standard", "strict"})
-	}
+	registerFlagCompletions(c, "level", []string{"off", "secrets", "standard", "strict"})
 }
 
 // addRedactionVerbosityFlags adds -q and -v to a command whose result is a redacted file. They apply to its summary.

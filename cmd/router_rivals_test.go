@@ -35,7 +35,7 @@ func TestTies_ExitDoesNotTieARouterThatWasCutOff(t *testing.T) {
 	}
 }
 
-func TestTies_GlobMatchesFormerName(t *testing.T) {
+func TestTies_GlobMatchesFileName(t *testing.T) {
 	t.Parallel()
 	dir := logFiles{
 		"today.log": controllerLog(controllerLoses(600, "a")), "before.txt": routerIdles(10) + routerStops(600),

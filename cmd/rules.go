@@ -4,13 +4,12 @@ import (
 	"bytes"
 	"fmt"
 	"strings"
-	"text/tabwriter"
-	"unicode/utf8"
 
 	"github.com/spf13/cobra"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/pipeline/builtin"
+	"zlog/internal/report"
 	"zlog/rules"
 )
 
@@ -64,11 +63,7 @@ func (e *env) loadPackAndGivenRules(paths []string) (*rules.Set, []string, error
 // printTable prints rows in aligned columns. On a terminal, long lines are clipped.
 func (e *env) printTable(rows [][]string) error {
 	var b bytes.Buffer
-	w := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
-	for _, r := range rows {
-		fmt.Fprintln(w, strings.Join(r, "\t"))
-	}
-	if err := w.Flush(); err != nil {
+	if err := report.WriteTable(&b, rows, unlimitedWidth); err != nil {
 		return err
 	}
 
@@ -83,28 +78,6 @@ func (e *env) printTable(rows [][]string) error {
 		}
 	}
 	return nil
-}
-
-// wrapWords wraps text to width without breaking words. first is the prefix of the first line, and rest is the prefix
-// of each later line.
-func wrapWords(first, rest, text string, width int) []string {
-	var out []string
-	line := first
-	empty := true
-	for _, word := range strings.Fields(text) {
-		if !empty && utf8.RuneCountInString(line)+1+utf8.RuneCountInString(word) > width {
-			out = append(out, line)
-			line = rest
-			empty = true
-		}
-
-		if !empty {
-			line += " "
-		}
-		line += word
-		empty = false
-	}
-	return append(out, line)
 }
 
 // countNoun returns n with a regular noun, such as "1 file" or "2 files".

@@ -50,7 +50,12 @@ func (e *env) printCoverage(coverage authoring.Coverage, dir string, cases int) 
 		incrementIf(&used, len(s.UsedBy) > 0)
 	}
 
-	rows = append(rows, []string{""}, []string{"DIAGNOSIS", "VARIANTS", "CASES", "FORBIDDEN IN", "REFERENCES", "NAMES"})
+	if err := e.printTable(rows); err != nil {
+		return err
+	}
+	fmt.Fprintln(e.out)
+
+	rows = [][]string{{"DIAGNOSIS", "VARIANTS", "CASES", "FORBIDDEN IN", "REFERENCES", "NAMES"}}
 	for _, d := range coverage.Diagnoses {
 		rows = append(rows, []string{
 			d.ID,

@@ -8,7 +8,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/fileio"
 	"zlog/rules"
@@ -83,13 +82,6 @@ matches, or --skip to omit such rules.`,
 		}
 
 		e.warnLossyExport(losses)
-		for _, id := range ids {
-			if current := set.CurrentIDs(id); current[0] != id && set.Diagnosis(id) == nil {
-				e.warn(
-					id + " has been replaced by " + textutil.And(current) + "; update any references to the old name",
-				)
-			}
-		}
 		if filter.alertsOnly {
 			fmt.Fprintln(e.err, "zlog: omitted rules that do not justify an alert; select them by ID or --severity")
 		}
@@ -208,8 +200,7 @@ func (f *ruleFilter) predicate(set *rules.Set, ids []string) (func(kind, id stri
 
 	picked := map[string]bool{}
 	for _, r := range rows {
-		if len(ids) == 0 ||
-			slices.ContainsFunc(set.AllIDs(r.ID), func(id string) bool { return slices.Contains(ids, id) }) {
+		if len(ids) == 0 || slices.Contains(ids, r.ID) {
 			picked[r.Kind+" "+r.ID] = true
 		}
 	}
@@ -218,7 +209,7 @@ func (f *ruleFilter) predicate(set *rules.Set, ids []string) (func(kind, id stri
 		switch {
 		case set.Signature(id) == nil && set.Diagnosis(id) == nil:
 			return nil, unknownRuleError(set, id)
-		case !picked["signature "+set.CurrentIDs(id)[0]] && !picked["diagnosis "+id]:
+		case !picked["signature "+id] && !picked["diagnosis "+id]:
 			return nil, fmt.Errorf("%s is disabled, or excluded by --kind, --category or --severity", id)
 		}
 	}

@@ -37,7 +37,7 @@ func rulesListCommand(e *env) *cobra.Command {
 		}
 
 		entries = slices.DeleteFunc(entries, func(r catalog.Entry) bool { return !r.Contains(*text) })
-		return e.printRules(catalog.WithAliases(set, entries), formats)
+		return e.printRules(entries, formats)
 	})
 }
 
@@ -79,9 +79,7 @@ func (e *env) printRules(entries []catalog.Entry, formats *outputFlags) error {
 
 		rows := [][]string{{"KIND", "SEVERITY", "CATEGORY", "ID", "TITLE"}}
 		for _, r := range entries {
-			if r.AliasOf == "" { // aliases appear only in JSON
-				rows = append(rows, []string{r.Kind, string(r.Severity), r.Category, r.ID, r.Title})
-			}
+			rows = append(rows, []string{r.Kind, string(r.Severity), r.Category, r.ID, r.Title})
 		}
 		return e.printTable(rows)
 	})

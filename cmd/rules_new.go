@@ -20,8 +20,7 @@ import (
 )
 
 func rulesNewCommand(e *env) *cobra.Command {
-	var location string
-	c := &cobra.Command{
+	return &cobra.Command{
 		Use:   "new FILE:LINE",
 		Short: "Draft a signature from a log line",
 		Long: `Print a signature for one log line. It matches the constant part of the message, captures the line's
@@ -29,13 +28,11 @@ fields and uses the line as its sample. Replace each TODO in the draft, then run
 		Example: "  zlog rules new ctrl1.log:57 >> zlog.rules.yaml",
 		Args:    cobra.MaximumNArgs(1),
 		RunE: func(cc *cobra.Command, args []string) error {
-			if len(args) > 0 {
-				location = args[0]
-			}
-			if location == "" {
+			if len(args) == 0 {
 				return errors.New("missing FILE:LINE, such as ctrl1.log:57")
 			}
 
+			location := args[0]
 			colon := strings.LastIndex(location, ":")
 			line, err := strconv.Atoi(location[colon+1:])
 			if colon < 0 || err != nil || line < 1 {
@@ -44,10 +41,6 @@ fields and uses the line as its sample. Replace each TODO in the draft, then run
 			return e.printDraft(cc.Context(), location[:colon], line)
 		},
 	}
-
-	c.Flags().StringVar(&location, "from", "", "the log file and line number")
-	hideFlags(c.Flags(), "from")
-	return c
 }
 
 func (e *env) printDraft(ctx context.Context, file string, line int) error {

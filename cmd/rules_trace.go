@@ -16,9 +16,8 @@ import (
 func rulesTraceCommand(e *env) *cobra.Command {
 	in := &inputFlags{}
 	c := &cobra.Command{
-		Use:     "trace ID PATH...",
-		Aliases: []string{"explain"},
-		Short:   "Show why a rule does or does not match",
+		Use:   "trace ID PATH...",
+		Short: "Show why a rule does or does not match",
 		Long: `For a diagnosis, show each step of each variant with the line that satisfied it, or with the closest line
 and why it was rejected. For a signature, show the matching lines and the conditions that similar lines failed.`,
 		Example: "  zlog rules trace quorum-loss ctrl1.log ctrl2.log\n  zlog rules trace raft-prev-log-not-found logs/",

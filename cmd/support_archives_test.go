@@ -274,21 +274,14 @@ func TestSupportArchives_ShareOnlyRedactedSummaries(t *testing.T) {
 	}
 }
 
-func TestSupportArchives_FormerNodeNames(t *testing.T) {
+func TestSupportArchives_DeviceAnswersToItsFiles(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	for name, host := range map[string]string{"a.zip": "DESK-771", "b.zip": "DESK-772"} {
 		must(t, os.WriteFile(filepath.Join(dir, name), []byte(windowsCapture(host, 4, name == "a.zip").zip(t)), 0o600))
 	}
 	expectExit(t, exitFound, filepath.Join(dir, "a.zip"), "--node", "ZitiDesktopEdge")
-	expectExit(t, exitFound, dir, "--node", "a.zip/UI/ZitiDesktopEdge")
-	expectExit(t, exitOK, dir, "--node", "b.zip/UI/ZitiDesktopEdge")
-	metrics := expectExit(t, exitFound, filepath.Join(dir, "a.zip"), "-o", "prometheus")
-	for _, want := range []string{`{node="ZitiDesktopEdge"} 1777881540` + "\n", "zlog_nodes 1\n"} {
-		if !strings.Contains(metrics, want) {
-			t.Errorf("want %q:\n%s", want, metrics)
-		}
-	}
+	expectExit(t, exitError, dir, "--node", "ZitiDesktopEdge") // both devices have that file
 }
 
 func TestStackSample_ShowsKnownBug(t *testing.T) {

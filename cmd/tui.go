@@ -26,8 +26,8 @@ import (
 
 // tuiFlags holds the flags that only the tui command has.
 type tuiFlags struct {
-	follow, plain, noMouse, ascii bool
-	at, filter                    string
+	follow, plain, ascii bool
+	at, filter           string
 }
 
 func tuiCommand(e *env) *cobra.Command {
@@ -54,8 +54,6 @@ func (t *tuiFlags) register(c *cobra.Command) {
 	f := c.Flags()
 	f.BoolVarP(&t.follow, "follow", "f", false, "keep reading as files grow and rotate")
 	f.BoolVar(&t.plain, "plain", false, "use a line-based interface, for screen readers and dumb terminals")
-	f.BoolVar(&t.noMouse, "no-mouse", false, "do not capture the mouse (the default)")
-	_ = f.MarkHidden("no-mouse") // it is now the default
 	f.StringVar(&t.at, "at", "", "`FILE:LINE` open the log view at this line")
 	f.StringVar(&t.filter, "filter", "", "`TERMS` start with this filter applied")
 	f.BoolVar(&t.ascii, "ascii", false, "use only ASCII characters (the default without a UTF-8 locale)")

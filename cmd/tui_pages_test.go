@@ -128,7 +128,7 @@ func TestTUI_CompareShowsFirstDifference(t *testing.T) {
 		return testEnv(nil).loadComparison(context.Background(), c, inputFlags{}, path)
 	}})
 	s.resize(100, 40)
-	s.press("W", filepath.Join("..", "testdata", "logs", "healthy-join"), "enter")
+	s.press("c", filepath.Join("..", "testdata", "logs", "healthy-join"), "enter")
 	if got := s.text(); !strings.Contains(strings.Join(strings.Fields(got), " "), "”: ctrl2 bootstrapped a Raft cluster.") {
 		t.Errorf("wrong first difference:\n%s", got)
 	}

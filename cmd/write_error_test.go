@@ -16,7 +16,7 @@ func TestOutput_WriteErrorSetsExitCode(t *testing.T) {
 
 	const logs = "../testdata/logs/failover"
 	commands := []string{"", "--help", "help diagnose", "--version", "version", "completion bash", "__complete d", "rules", "rules list", "rules show failover",
-		"rules show raft-peer-added", "rules search raft", "rules coverage", "rules export --to logql raft-append-rejected", "rules explain failover " + logs,
+		"rules show raft-peer-added", "rules search raft", "rules coverage", "rules export --to logql raft-append-rejected", "rules trace failover " + logs,
 		"diagnose " + logs, "diagnose -o json " + logs, "timeline " + logs, "state --at 1h " + logs, "redact -o - " + logs, "report -o json=- " + logs}
 
 	for _, args := range commands {

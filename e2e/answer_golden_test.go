@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"cmp"
 	"io/fs"
 	"maps"
 	"os"
@@ -39,10 +38,8 @@ func TestFixtures_FrequentFindingsLead(t *testing.T) {
 		t.Fatal("no fixtures")
 	}
 
-	// The lists in testdata/released name these directories, so they keep the ID that a release reported.
-	moved := map[string]string{"dial-server-name-unknown": "host-server-unreachable"}
 	for _, dir := range dirs {
-		want := cmp.Or(moved[filepath.Base(dir)], filepath.Base(dir))
+		want := filepath.Base(dir)
 		if r := zlogtest.DiagnoseFixture(t, dir); len(r.Diagnoses) == 0 || r.Diagnoses[0].ID != want {
 			t.Errorf("%s is not named after its first finding: %s", dir, describeDecision(r))
 		}

@@ -128,7 +128,7 @@ func TestSides_VariableMeansOneControllerInPlanAndRecipe(t *testing.T) {
 		t.Errorf("the reset of oslo does not use its variable:\n%s", recipe)
 	}
 
-	_, shared, _ := zlogtest.Run(t, "", "report", logs, "--installation", "docker", "-o", "json", "--redact", "strict")
+	_, shared, _ := zlogtest.Run(t, "", "report", logs, "--installation", "docker", "-o", "json", "--level", "strict")
 	if lower := strings.ToLower(shared); !strings.Contains(shared, "MY_COMPOSE_ON_") ||
 		strings.Contains(lower, "oslo") || strings.Contains(lower, "lima") {
 		t.Errorf("a redacted report has the variables %q", composeVariable.FindAllString(shared, -1))

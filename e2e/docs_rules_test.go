@@ -90,7 +90,7 @@ func TestRuleDocs_ReferenceExamples(t *testing.T) {
 				}
 			})
 		case "zlogignore":
-			if err := (&diagnosis.Accepted{}).AddIgnoreFile(".zlogignore", m[2]); err != nil {
+			if err := (&diagnosis.Accepted{}).AddIgnoreFile(".zlogignore", m[2], nil); err != nil {
 				t.Error(err)
 			}
 		}

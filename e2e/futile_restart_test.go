@@ -263,15 +263,10 @@ func TestFutileRestart_NewTerminatorDoesNotRepairBackend(t *testing.T) {
 	}
 }
 
-// The message of the host now leads where a released version reported the traced dials.
-func TestYieldingRule_FiltersAndOverridesStillApply(t *testing.T) {
+// The message of the host leads, unless the user has overridden the rule for the traced dials.
+func TestYieldingRule_OverrideStillApplies(t *testing.T) {
 	t.Parallel()
 	logs := writeEntries(t, workingHost+", 09:00..09:20/20s backend-fails wiki connection_refused")
-	for id, want := range map[string]int{"dial-server-refuses": 0, "dial-server-silent": 1} {
-		if code, out, _ := zlogtest.Run(t, "", "diagnose", "--skip", id, logs); code != want {
-			t.Errorf("--skip %s: exit status %d, want %d:\n%s", id, code, want, out)
-		}
-	}
 
 	override := filepath.Join(t.TempDir(), "rules.yaml")
 	const rule = "version: 1\ndiagnoses:\n  - {id: dial-server-refuses, severity: critical}\n"

@@ -237,7 +237,7 @@ func TestStock_RedactedRunsAreOneController(t *testing.T) {
 	for name, level := range map[string]string{"package": "standard", "compose": "strict"} {
 		in, dir := stockInstallations[name], t.TempDir()
 		log := writeLog(t, in.file, in.fullDisk(firstRun)+in.run(8, secondRun))
-		if code, _, errOut := zlogtest.Run(t, "", "redact", log, "--redact", level, "-o", dir); code != 0 {
+		if code, _, errOut := zlogtest.Run(t, "", "redact", log, "--level", level, "-o", dir); code != 0 {
 			t.Fatal(errOut)
 		}
 

@@ -26,7 +26,7 @@ day=$(date -R -u -d "@$SOURCE_DATE_EPOCH" 2>/dev/null || date -u -r "$SOURCE_DAT
 gzip -9nc >.release/changelog.gz <<END
 ziti-zlog (${1:-0}) stable; urgency=medium
 
-  * See docs/upgrading.md.
+  * See CHANGELOG.md.
 
  -- The zlog authors <${CONTACT:-zlog@example.org}>  $day
 END

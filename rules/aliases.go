@@ -1,10 +1,10 @@
 package rules
 
 import (
+	"maps"
+	"path"
 	"slices"
 	"strings"
-
-	"zlog/internal/data/diagnosis"
 )
 
 // CurrentIDs returns the current IDs for a signature ID that may come from an earlier version. A signature that was
@@ -28,31 +28,33 @@ func (s *Set) CurrentIDs(id string) []string {
 	return out
 }
 
-// AllIDs returns a rule's ID followed by the IDs that it had in earlier versions.
-func (s *Set) AllIDs(id string) []string {
-	if sig := s.byID[id]; sig != nil {
-		return append([]string{id}, sig.Aliases...)
+// CurrentPatterns returns what an ID or a pattern from a filter or a stored file stands for: itself if it matches a
+// rule, or else the signatures that were renamed from the IDs that it matches. It returns nil if there are none.
+func (s *Set) CurrentPatterns(pattern string) (renamed []string) {
+	isDefined := s.byID[pattern] != nil || s.diagByID[pattern] != nil
+	if isDefined || strings.HasPrefix(pattern, strings.TrimSuffix(UnmatchedPrefix, "-")) {
+		return []string{pattern}
 	}
-	for i := range s.network.Faults {
-		if fault := &s.network.Faults[i]; len(fault.Aliases) > 0 && fault.Label() == id {
-			return append([]string{id}, fault.Aliases...)
-		}
-	}
-	return []string{id}
-}
 
-// WithAliases returns rows followed by a copy of each row under each of its former IDs, so that scripts which select
-// signatures by ID keep working after a rename.
-func (s *Set) WithAliases(rows []diagnosis.Signature) []diagnosis.Signature {
-	all := slices.Clip(rows)
-	for _, row := range rows {
-		row.AliasOf = row.ID
-		for _, row.ID = range s.AllIDs(row.AliasOf)[1:] {
-			row.Nodes = slices.Clone(row.Nodes)
-			all = append(all, row)
+	matches := func(id string) bool {
+		ok, _ := path.Match(pattern, id)
+		return ok
+	}
+	ids := slices.AppendSeq(slices.Collect(maps.Keys(s.byID)), maps.Keys(s.diagByID))
+	for _, fault := range s.FaultTexts() {
+		ids = append(ids, fault.Label())
+	}
+	if slices.ContainsFunc(ids, matches) {
+		return []string{pattern}
+	}
+
+	for id, sig := range s.byID {
+		if slices.ContainsFunc(sig.Aliases, matches) {
+			renamed = append(renamed, id)
 		}
 	}
-	return all
+	slices.Sort(renamed)
+	return renamed
 }
 
 // resolveAliases replaces former IDs in references between rules with the current ones.

@@ -28,15 +28,14 @@ diagnoses:
 		if sig := s.Signature(id); sig.Severity != "error" || sig.Title == "" || sig.ID != id {
 			t.Errorf("%s: %+v", id, sig)
 		}
-		if got := s.AllIDs(id); strings.Join(got, " ") != id+" door" {
-			t.Errorf("%s was %v", id, got)
-		}
 	}
 	if got := s.Diagnosis("site-doors").When[0].Clauses[0].See; strings.Join(got, " ") != "door-open door-shut" {
 		t.Errorf("see %v", got)
 	}
-	if sig := s.Signature("door"); sig == nil || sig.ID != "door-open" {
-		t.Errorf("door is %+v", sig)
+	for pattern, want := range map[string]string{"door": "door-open door-shut", "door*": "door*", "*oor": "door-open door-shut", "gate": ""} {
+		if got := strings.Join(s.CurrentPatterns(pattern), " "); got != want {
+			t.Errorf("%s stands for %q, want %q", pattern, got, want)
+		}
 	}
 
 	s = loadWithBase(t, `signatures: [{id: door-open, was: [door], title: Open, category: site, severity: info, texts: [the door is open now]}]`, "disable: [door]")

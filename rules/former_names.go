@@ -63,3 +63,11 @@ var formerOperations = sync.OnceValue(func() (names map[string]string) {
 	}
 	return names
 })
+
+// A retiredKey is the value of a key that made one ID stand for another rule's findings. Files that have it still load.
+type retiredKey struct{}
+
+// readNode implements nodeReader.
+func (*retiredKey) readNode(d *decoder, n *yaml.Node) {
+	d.warnings.add(d.at(n), "", "this list has no effect; in filters and overrides, name each rule by its own ID")
+}

@@ -17,19 +17,6 @@ func PlacesInnerError(steps []RemediationStep) bool {
 	return slices.ContainsFunc(steps, func(st RemediationStep) bool { return st.Recipe == InnerError })
 }
 
-// HasUserSteps reports whether a user wrote the steps of a rule. Those yield to no other rule's.
-func (s *Set) HasUserSteps(id string) bool {
-	return slices.ContainsFunc(s.AllIDs(id), func(id string) bool {
-		return slices.Contains(s.overridden[id], "steps") || slices.Contains(s.overridden[id], "remedy")
-	})
-}
-
-// HasUserChecks reports whether a user's file supplies the commands that confirm a diagnosis.
-func (s *Set) HasUserChecks(id string) bool {
-	setsChecks := func(id string) bool { return slices.Contains(s.overridden[id], "confirm") }
-	return slices.ContainsFunc(s.AllIDs(id), setsChecks)
-}
-
 // An adviser is the rule that supplies the steps for a line.
 type adviser int
 

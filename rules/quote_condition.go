@@ -72,7 +72,7 @@ func (s *Set) quotedWordings(ids []string) map[string][]wording {
 
 	for _, id := range ids {
 		for _, w := range s.byID[id].wordings() {
-			for _, name := range append(s.AllIDs(id), w.Quote) {
+			for _, name := range append([]string{id, w.Quote}, s.byID[id].Aliases...) {
 				if earlier, isQuoted := wordings[name]; isQuoted {
 					wordings[name] = append(earlier, w)
 				}

@@ -58,6 +58,8 @@ func (b *schemaBuilder) special(t reflect.Type) any {
 			"additionalProperties": b.define("condition", b.condition)}
 	case reflect.TypeFor[diagnosis.Purpose]():
 		return object{"enum": purposes}
+	case reflect.TypeFor[retiredKey]():
+		return object{"type": "array"}
 	case reflect.TypeFor[OptionalBool]():
 		return object{"type": "boolean"}
 	case reflect.TypeFor[Text]():

@@ -18,7 +18,6 @@ type action struct {
 	enabled      func(*Model) bool // nil means always enabled
 	disabledHint string            // shown when the key is pressed while the action is disabled
 	run          func(*Model) tea.Cmd
-	hidden       bool // legacy key: it works but is not listed
 }
 
 func newBinding(help, desc string, keys ...string) key.Binding {
@@ -32,7 +31,7 @@ func onPage(views ...pageID) func(*Model) bool {
 func (m *Model) availableActions() []*action {
 	var out []*action
 	for i := range m.actions {
-		if a := &m.actions[i]; !a.hidden && (a.enabled == nil || a.enabled(m)) {
+		if a := &m.actions[i]; a.enabled == nil || a.enabled(m) {
 			out = append(out, a)
 		}
 	}
@@ -160,14 +159,6 @@ func compareActions() []action {
 			enabled: open, disabledHint: "only while comparing; press c", run: differ(-1)},
 		{name: "compare", key: newBinding("c", "compare with another incident", "c"),
 			enabled: compares, disabledHint: "not until the analysis finishes", run: ask},
-		{
-			name:         "compare-here",
-			key:          newBinding("W", "compare with another incident", "W"),
-			enabled:      both(onPage(viewAnswer), compares),
-			disabledHint: "only on the Answer page",
-			run:          ask,
-			hidden:       true,
-		},
 	}
 }
 
@@ -273,14 +264,6 @@ func logActions() []action {
 			enabled:      onPage(viewLog),
 			disabledHint: hintLogOnly,
 			run:          func(m *Model) tea.Cmd { m.hideExplanation = !m.hideExplanation; return nil },
-		},
-		{
-			name:         "log-alone",
-			key:          newBinding("+", "toggle explanation", "+"),
-			enabled:      onPage(viewLog),
-			disabledHint: hintLogOnly,
-			run:          func(m *Model) tea.Cmd { m.hideExplanation = !m.hideExplanation; return nil },
-			hidden:       true,
 		},
 		{name: "wrap", key: newBinding("b", "toggle line wrap", "b"),
 			enabled: onPage(viewLog), disabledHint: hintLogOnly,
@@ -418,17 +401,11 @@ func pageActions() []action {
 			run:  func(m *Model) tea.Cmd { return m.showPage(v) },
 		}
 	}
-	legacy := func(k string, v pageID) action { // keys of pages that earlier releases had
-		a := view(v, k)
-		a.name, a.hidden = "former-"+k, true
-		return a
-	}
 	turn := func(d pageID) func(*Model) tea.Cmd {
 		return func(m *Model) tea.Cmd { return m.showPage((m.view + d) % viewCount) }
 	}
 	return []action{
 		view(viewAnswer, "1"), view(viewLog, "2"), view(viewTime, "3"), view(viewFiles, "4"),
-		legacy("5", viewTime), legacy("6", viewAnswer), legacy("7", viewFiles),
 		{name: "next-page", key: newBinding("Tab", "next page", "tab"), run: turn(1)},
 		{name: "previous-page", key: newBinding("S-Tab", "previous page", "shift+tab"), run: turn(viewCount - 1)},
 	}

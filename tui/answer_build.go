@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report"
 	"zlog/internal/report/summary"
@@ -86,7 +87,7 @@ func (b *answerBuilder) add(u answerItem) { b.page.items = append(b.page.items, 
 func (b *answerBuilder) addText(style func(...string) string, text string) {
 	var lines []string
 	for _, part := range sanitizeLines(text) {
-		for _, l := range wrap(part, min(b.w-2, 100)) {
+		for _, l := range textutil.WrapVerbatim(part, min(b.w-2, 100)) {
 			lines = append(lines, style(l))
 		}
 	}
@@ -226,7 +227,7 @@ func (b *answerBuilder) addDialPath(hops []diagnosis.Hop, indent string) {
 
 // appendWrapped appends text to u, prefixed with lead and wrapped with a hanging indent.
 func (b *answerBuilder) appendWrapped(u *answerItem, lead, text string, style func(...string) string) {
-	for i, l := range wrap(sanitize(text), min(b.w-2-width(lead), 100)) {
+	for i, l := range textutil.WrapVerbatim(sanitize(text), min(b.w-2-width(lead), 100)) {
 		if i > 0 {
 			lead = strings.Repeat(" ", width(lead))
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report"
 	"zlog/internal/report/summary"
@@ -220,7 +221,7 @@ func (c *chainBuilder) formatLink(l *chainLink, lead, indent string, whole bool)
 
 	rows := []string{sanitize(title)}
 	if whole && title != "" {
-		rows = wrap(sanitize(title), room)
+		rows = textutil.WrapVerbatim(sanitize(title), room)
 	}
 	out := []string{lead + fitWidth(rows[0], room) + c.m.styles.dim.Render(right)}
 	for _, row := range rows[1:] {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
@@ -114,7 +115,7 @@ func (c *chainBuilder) formatQuote(q *summary.Quote, lead, indent, context strin
 
 // wrapQuote wraps a message, followed by the note that says what it proves, into lines of w cells.
 func (c *chainBuilder) wrapQuote(text, note string, w int) []string {
-	rows := wrap(text, w)
+	rows := textutil.WrapVerbatim(text, w)
 	if len(rows) == 0 {
 		rows = []string{""}
 	}
@@ -126,7 +127,7 @@ func (c *chainBuilder) wrapQuote(text, note string, w int) []string {
 		rows[last] += "  " + c.m.styles.accent.Render(note)
 		return rows
 	}
-	for _, l := range wrap(note, w) {
+	for _, l := range textutil.WrapVerbatim(note, w) {
 		rows = append(rows, c.m.styles.accent.Render(l))
 	}
 	return rows

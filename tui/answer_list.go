@@ -58,7 +58,7 @@ func (b *answerBuilder) addIncidentList(found []*incident, chosen int) {
 			fitWidth(sanitize(in.Title), room-width(effects)) + b.m.styles.dim.Render(effects),
 		}
 		if isHeadline {
-			lines = wrap(sanitize(in.Title), room)
+			lines = textutil.WrapVerbatim(sanitize(in.Title), room)
 		}
 
 		u := b.incidentItem("incident ", in.Finding, in.key())

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
@@ -142,7 +143,7 @@ func (b *answerBuilder) appendFileLines(u *answerItem, indent, code string) {
 	for line := range strings.Lines(code) {
 		text := strings.TrimLeft(line, " ")
 		margin := indent + "  " + line[:len(line)-len(text)]
-		for _, l := range wrap(sanitize(strings.TrimSpace(text)), max(1, b.w-1-len(margin))) {
+		for _, l := range textutil.WrapVerbatim(sanitize(strings.TrimSpace(text)), max(1, b.w-1-len(margin))) {
 			u.lines = append(u.lines, margin+b.m.styles.command.Render(l))
 		}
 	}

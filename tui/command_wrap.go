@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"strings"
 
+	"zlog/internal/base/textutil"
 	"zlog/rules/fill"
 )
 
@@ -117,7 +118,7 @@ func (c commandWrapper) splitWord(tokens []commandToken, n int) (head string, re
 
 // wrapComment returns a comment as rows that are each a comment.
 func (c commandWrapper) wrapComment(indent, comment string) []string {
-	rows := wrap(strings.TrimLeft(comment, "# "), c.w-len(indent)-len("# "))
+	rows := textutil.WrapVerbatim(strings.TrimLeft(comment, "# "), c.w-len(indent)-len("# "))
 	for i := range rows {
 		rows[i] = indent + "# " + rows[i]
 	}

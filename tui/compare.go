@@ -340,7 +340,7 @@ func (v *compareView) drawSelected(m *Model, w int) []string {
 	}
 
 	out := []string{m.heading(title, "d: next difference", w)}
-	for _, l := range wrap(who+": "+sanitize(moment.Node)+" "+sanitize(moment.What)+".", w-2) {
+	for _, l := range textutil.WrapVerbatim(who+": "+sanitize(moment.Node)+" "+sanitize(moment.What)+".", w-2) {
 		out = append(out, " "+l)
 	}
 	return out

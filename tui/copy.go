@@ -5,7 +5,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -221,24 +220,12 @@ func (m *Model) copyReopenCommand() tea.Cmd {
 	if m.log.query != nil {
 		args = append(args, "--filter", m.log.query.Text)
 	}
-	for i := range args {
-		args[i] = shellQuote(args[i])
-	}
-	for _, a := range m.opt.Args {
-		args = append(args, shellQuote(a))
-	}
-	return m.copy("a command that reopens this view", strings.Join(args, " "))
-}
 
-// plainShellWord matches a word that a shell takes literally, except for a leading tilde.
-var plainShellWord = regexp.MustCompile(`^[-\w./:=,@%+~]+$`)
-
-// shellQuote quotes s for a POSIX shell, if necessary.
-func shellQuote(s string) string {
-	if plainShellWord.MatchString(s) && !strings.HasPrefix(s, "~") {
-		return s
+	command, err := textutil.ShellJoin(append(args, m.opt.Args...))
+	if err != nil {
+		return m.notifyError(err.Error())
 	}
-	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
+	return m.copy("a command that reopens this view", command)
 }
 
 func (m *Model) copyFinding() tea.Cmd {

@@ -88,7 +88,7 @@ func (m *Model) frame() []string {
 // tooSmallMessage returns the lines to show when the terminal is below the minimum size.
 func (m *Model) tooSmallMessage() []string {
 	const format = "Too small: %dx%d. zlog needs at least %dx%d. Press Ctrl-C to quit."
-	return wrap(fmt.Sprintf(format, m.w, m.h, minWidth, minHeight), max(m.w, 4))
+	return textutil.WrapVerbatim(fmt.Sprintf(format, m.w, m.h, minWidth, minHeight), max(m.w, 4))
 }
 
 // headline returns the top line of the screen, which names the selected incident. In follow mode it shows a new finding
@@ -130,7 +130,7 @@ func (m *Model) headlineRows() []string {
 	if width(line) <= m.w || m.h < 24 || m.isLogCramped() {
 		return []string{truncate(line, m.w)}
 	}
-	first := width(wrap(stripANSI(line), m.w)[0])
+	first := width(textutil.WrapVerbatim(stripANSI(line), m.w)[0])
 	return []string{ansi.Truncate(line, first, ""), truncate(" "+skipCells(line, first), m.w)}
 }
 
@@ -276,7 +276,7 @@ func (m *Model) loadingMessage(w int) []string {
 		text = "Waiting for input."
 	}
 	var out []string
-	for _, l := range wrap(sanitize(text), min(w-1, 90)) {
+	for _, l := range textutil.WrapVerbatim(sanitize(text), min(w-1, 90)) {
 		out = append(out, " "+l)
 	}
 	return out
@@ -307,7 +307,7 @@ func (m *Model) noteLines(note string) []string {
 	if m.noteIsError {
 		style = m.styles.warning
 	}
-	lines := wrap(sanitize(note), m.w)
+	lines := textutil.WrapVerbatim(sanitize(note), m.w)
 	if len(lines) > 4 {
 		lines = append(lines[:3], truncate(strings.Join(lines[3:], " "), m.w))
 	}

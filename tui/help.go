@@ -16,7 +16,7 @@ type helpEntry struct {
 	text    string
 }
 
-// keyHelp lists every action that is not hidden, grouped by task. The help and the man page are generated from it.
+// keyHelp lists every action, grouped by task. The help and the man page are generated from it.
 var keyHelp = []struct {
 	title   string
 	entries []helpEntry

@@ -15,8 +15,8 @@ func TestHelp_DescribesEveryActionOnce(t *testing.T) {
 		}
 	}
 	for _, a := range actions() {
-		if want := map[bool]int{false: 1}[a.hidden]; listed[a.name] != want {
-			t.Errorf("%s is listed %d times, want %d", a.name, listed[a.name], want)
+		if listed[a.name] != 1 {
+			t.Errorf("%s is listed %d times", a.name, listed[a.name])
 		}
 	}
 }

@@ -1,5 +1,7 @@
 package tui
 
+import "zlog/internal/base/textutil"
+
 // labeledText lays out paragraphs with labels in the left margin.
 type labeledText struct {
 	m      *Model
@@ -27,7 +29,7 @@ func (t *labeledText) addParagraph(label, text string, style func(...string) str
 	}
 
 	for _, part := range sanitizeLines(text) {
-		for _, l := range wrap(part, min(t.w-indent-1, 110)) {
+		for _, l := range textutil.WrapVerbatim(part, min(t.w-indent-1, 110)) {
 			t.lines = append(t.lines, t.m.styles.accent.Render(fitWidth(" "+label, indent))+style(l))
 			label = ""
 		}

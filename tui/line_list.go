@@ -8,6 +8,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -88,7 +89,7 @@ func (p *prompt) openListItem(m *Model) tea.Cmd {
 // drawList renders the items in h rows, the last of which show the selected item in full.
 func (p *prompt) drawList(m *Model, w, h int) []string {
 	out := []string{m.heading(sanitize(p.list.title), "Enter: open, Esc: close", w)}
-	subtitle := wrap(sanitize(p.list.subtitle), w-1)
+	subtitle := textutil.WrapVerbatim(sanitize(p.list.subtitle), w-1)
 	for _, line := range subtitle[:min(len(subtitle), h/4)] {
 		out = append(out, m.styles.dim.Render(" "+line))
 	}
@@ -113,7 +114,7 @@ func (p *prompt) drawSelectedItem(m *Model, w, h int) []string {
 	item := &p.items[p.cur]
 	var lines []string
 	if width(item.name) >= w && !item.isQuote {
-		lines = wrap(item.name, w-1)
+		lines = textutil.WrapVerbatim(item.name, w-1)
 	}
 	title := "Selected"
 	if item.run == nil {

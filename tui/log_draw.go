@@ -352,7 +352,7 @@ func (l *logPage) emptyMessage(m *Model, w int) []string {
 	}
 	var out []string
 	for _, part := range sanitizeLines(text) {
-		for _, t := range wrap(part, w-1) {
+		for _, t := range textutil.WrapVerbatim(part, w-1) {
 			out = append(out, " "+t)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 )
 
@@ -209,7 +210,7 @@ func RunPlain(ctx context.Context, opt Options, in io.Reader, out io.Writer) err
 
 // printWrapped prints a formatted message, wrapped to the terminal width.
 func (p *plainSession) printWrapped(format string, args ...any) {
-	for _, l := range wrap(p.m.toASCII(fmt.Sprintf(format, args...)), p.m.w) {
+	for _, l := range textutil.WrapVerbatim(p.m.toASCII(fmt.Sprintf(format, args...)), p.m.w) {
 		fmt.Fprintln(p.out, l)
 	}
 }

@@ -361,9 +361,6 @@ func (m *Model) paletteItems() []promptItem {
 	var here, not []promptItem
 	for i := range m.actions {
 		a := &m.actions[i]
-		if a.hidden {
-			continue
-		}
 		c := promptItem{
 			name:    a.name,
 			key:     a.key.Help().Key,

@@ -3,6 +3,8 @@ package tui
 import (
 	"strings"
 
+	"zlog/internal/base/textutil"
+
 	tea "github.com/charmbracelet/bubbletea"
 )
 
@@ -29,12 +31,12 @@ func (r *receipt) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 
 func (r *receipt) draw(m *Model) []string {
 	var lines []string
-	for _, l := range wrap(sanitize(r.saved), m.w) {
+	for _, l := range textutil.WrapVerbatim(sanitize(r.saved), m.w) {
 		lines = append(lines, m.styles.good.Render(l))
 	}
 	for note := range strings.Lines(r.notes) {
 		indent := note[:len(note)-len(strings.TrimLeft(note, " "))]
-		for _, l := range wrap(sanitize(strings.TrimSpace(note)), m.w-len(indent)) {
+		for _, l := range textutil.WrapVerbatim(sanitize(strings.TrimSpace(note)), m.w-len(indent)) {
 			lines = append(lines, indent+l)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 )
@@ -94,7 +95,7 @@ func (m *Model) recordDetailLines(e *event.Event, id uint32, w int) []string {
 
 	s.lines = append(s.lines, "", m.heading("Raw line", "", w))
 	for _, part := range sanitizeLines(truncateBytes(strings.TrimRight(e.Text, "\n"), 64<<10)) {
-		s.lines = append(s.lines, wrap(part, w)...)
+		s.lines = append(s.lines, textutil.WrapVerbatim(part, w)...)
 	}
 	return s.lines
 }

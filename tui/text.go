@@ -49,42 +49,10 @@ func skipCells(s string, n int) string {
 	return ansi.TruncateLeft(s, n, "")
 }
 
-// wrap breaks s into lines of at most w cells. It breaks at spaces, so that IDs and paths can be copied intact, and
-// splits a word only if it is longer than a line.
-func wrap(s string, w int) []string {
-	w = max(w, 4)
-	var out []string
-	line, used := "", 0
-	for _, word := range strings.Split(s, " ") {
-		n := width(word)
-		if used > 0 && used+1+n <= w {
-			line, used = line+" "+word, used+1+n
-			continue
-		}
-		if used > 0 {
-			out = append(out, line)
-		}
-		for n > w {
-			head := ansi.Truncate(word, w, "")
-			if head == "" {
-				break
-			}
-			out = append(out, head)
-			word = word[len(head):]
-			n = width(word)
-		}
-		line, used = word, n
-	}
-	if used > 0 {
-		out = append(out, line)
-	}
-	return out
-}
-
-// wrapAtMost is like wrap, but returns between one and n lines. The last ends with an ellipsis if s needs more.
+// wrapAtMost is like textutil.WrapVerbatim, but returns between one and n lines. The last ends with an ellipsis if s needs more.
 func wrapAtMost(s string, w, n int) []string {
 	n = max(n, 1)
-	lines := wrap(truncate(s, (w+1)*(n+1)), w)
+	lines := textutil.WrapVerbatim(truncate(s, (w+1)*(n+1)), w)
 	if len(lines) == 0 {
 		return []string{""}
 	}

@@ -54,12 +54,12 @@ func FuzzClean(f *testing.F) {
 }
 
 func TestWrap_KeepsWordsWhole(t *testing.T) {
-	got := wrap("the id is c8297388-d397-4580-bc22-6844e5e36efe, really", 40)
+	got := textutil.WrapVerbatim("the id is c8297388-d397-4580-bc22-6844e5e36efe, really", 40)
 	want := []string{"the id is", "c8297388-d397-4580-bc22-6844e5e36efe,", "really"}
 	if strings.Join(got, "|") != strings.Join(want, "|") {
 		t.Errorf("%q, want %q", got, want)
 	}
-	for _, l := range wrap(strings.Repeat("x", 100), 30) {
+	for _, l := range textutil.WrapVerbatim(strings.Repeat("x", 100), 30) {
 		if width(l) > 30 {
 			t.Errorf("%q is too wide", l)
 		}

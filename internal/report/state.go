@@ -35,7 +35,9 @@ func States(w io.Writer, states []diagnosis.State, at, begin, end time.Time, o T
 	}
 
 	fmt.Fprintln(w)
-	writeTable(w, stateTable(states), o.Width)
+	if err := WriteTable(w, stateTable(states), o.Width); err != nil {
+		return err
+	}
 
 	var notes strings.Builder
 	for i := range states {
@@ -129,28 +131,4 @@ func stateTable(states []diagnosis.State) [][]string {
 		}
 	}
 	return rows
-}
-
-// writeTable writes a table, dropping the trailing columns that do not fit in width.
-func writeTable(w io.Writer, rows [][]string, width int) {
-	widths := make([]int, len(rows[0]))
-	total := 0
-	fit := 0
-	for c := range widths {
-		for _, r := range rows {
-			widths[c] = max(widths[c], textutil.Width(r[c]))
-		}
-		total += widths[c] + 2
-		if total-2 <= width || c < 1 {
-			fit = c + 1
-		}
-	}
-
-	for _, r := range rows {
-		var b strings.Builder
-		for i, c := range r[:fit] {
-			b.WriteString(textutil.Pad(c, widths[i]) + "  ")
-		}
-		fmt.Fprintln(w, strings.TrimRight(b.String(), " "))
-	}
 }

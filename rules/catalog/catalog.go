@@ -18,7 +18,6 @@ type Entry struct {
 	Severity diagnosis.Severity `json:"severity"`
 	Category string             `json:"category"` // for a diagnosis: fault, transient or client
 	Title    string             `json:"title"`
-	AliasOf  string             `json:"alias_of,omitempty"` // for an entry under a former ID, the current ID
 
 	text string // the searchable text
 }
@@ -32,10 +31,10 @@ func (e Entry) Contains(s string) bool {
 func Rules(set *rules.Set) []Entry {
 	var entries []Entry
 	for _, d := range set.Diagnoses {
-		entries = append(entries, Entry{KindDiagnosis, d.ID, d.Severity, d.Kind, d.Title, "", d.SearchText()})
+		entries = append(entries, Entry{KindDiagnosis, d.ID, d.Severity, d.Kind, d.Title, d.SearchText()})
 	}
 	for _, s := range set.Signatures {
-		entries = append(entries, Entry{KindSignature, s.ID, s.Severity, s.Category, s.Title, "", s.SearchText()})
+		entries = append(entries, Entry{KindSignature, s.ID, s.Severity, s.Category, s.Title, s.SearchText()})
 	}
 	return entries
 }
@@ -45,20 +44,7 @@ func Recipes(set *rules.Set) []Entry {
 	var entries []Entry
 	for _, r := range set.Recipes() {
 		text := strings.Join([]string{r.ID, r.Title, r.Summary}, " ")
-		entries = append(entries, Entry{KindRecipe, r.ID, diagnosis.Info, "procedure", r.Title, "", text})
-	}
-	return entries
-}
-
-// WithAliases appends a copy of each signature's entry under each of its former IDs.
-func WithAliases(set *rules.Set, entries []Entry) []Entry {
-	for _, e := range entries {
-		if e.Kind == KindSignature {
-			e.AliasOf = e.ID
-			for _, e.ID = range set.AllIDs(e.AliasOf)[1:] {
-				entries = append(entries, e)
-			}
-		}
+		entries = append(entries, Entry{KindRecipe, r.ID, diagnosis.Info, "procedure", r.Title, text})
 	}
 	return entries
 }

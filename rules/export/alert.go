@@ -60,9 +60,6 @@ func (o *Options) alert(rule *exportedRule, query string) *yaml.Node {
 	if rule.harmlessWhen != "" {
 		addPair(notes, "harmless", templateLiteral(rule.harmlessWhen))
 	}
-	if len(rule.formerIDs) > 0 {
-		addPair(notes, "former_ids", yamlString(strings.Join(rule.formerIDs, " ")))
-	}
 	if len(rule.links) > 0 {
 		addPair(notes, "references", templateLiteral(strings.Join(rule.links, "\n")))
 	}

@@ -67,8 +67,7 @@ func (ls Losses) Error() string {
 type exportedRule struct {
 	kind         string // "signature" or "diagnosis"
 	id           string
-	formerIDs    []string // IDs in earlier versions
-	variant      int      // from 1; 0 for a signature or a diagnosis with one variant
+	variant      int // from 1; 0 for a signature or a diagnosis with one variant
 	title        string
 	category     string // for a diagnosis, its kind
 	severity     diagnosis.Severity
@@ -241,7 +240,6 @@ func fromSignature(sig *rules.Signature) *exportedRule {
 		remedy:       oneLine(sig.Remedy.Get()),
 		harmlessWhen: oneLine(sig.HarmlessNote),
 		links:        sig.References,
-		formerIDs:    sig.Aliases,
 		minMatches:   1,
 		perNode:      true,
 	}

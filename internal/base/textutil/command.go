@@ -1,6 +1,8 @@
 package textutil
 
 import (
+	"mvdan.cc/sh/v3/syntax"
+
 	"errors"
 	"fmt"
 	"strings"
@@ -54,4 +56,22 @@ func SplitCommand(line string) ([]string, error) {
 		return nil, errors.New("no command specified")
 	}
 	return args, nil
+}
+
+// ShellJoin returns the command line that a POSIX shell splits into args. It fails if one has a control character.
+func ShellJoin(args []string) (string, error) {
+	words := make([]string, len(args))
+	for i, arg := range args {
+		word, err := syntax.Quote(arg, syntax.LangPOSIX)
+		switch {
+		case err != nil:
+			return "", fmt.Errorf("%q has a character that no shell command can hold", arg)
+		case word[0] == '"': // an interactive shell expands "!" from its history, except in single quotes
+			word = strings.ReplaceAll(word, "!", `"\!"`)
+		case word[0] != '\'':
+			word = strings.ReplaceAll(word, "!", `\!`)
+		}
+		words[i] = word
+	}
+	return strings.Join(words, " "), nil
 }

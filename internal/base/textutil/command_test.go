@@ -21,3 +21,13 @@ func TestSplitCommand(t *testing.T) {
 		}
 	}
 }
+
+func TestShellJoin(t *testing.T) {
+	got, err := ShellJoin([]string{"zlog", "", "a b", "--node=x", "up!", "it's !1", "~"})
+	if want := `zlog '' 'a b' '--node=x' up\! "it's "\!"1" '~'`; got != want || err != nil {
+		t.Errorf("got %s, %v; want %s", got, err, want)
+	}
+	if _, err := ShellJoin([]string{"a\nb"}); err == nil {
+		t.Error("a newline was accepted")
+	}
+}

@@ -92,13 +92,21 @@ func Pad(s string, width int) string {
 	return s
 }
 
-// Wrap breaks s at spaces into lines of at most width cells, splitting words that are longer than a line. It returns
-// at least one line.
+// Wrap breaks s at white space into lines of at most width cells, splitting words that are longer than a line. It
+// returns at least one line.
 func Wrap(s string, width int) []string {
-	width = max(width, 8)
+	if lines := WrapVerbatim(strings.Join(strings.Fields(s), " "), max(width, 8)); lines != nil {
+		return lines
+	}
+	return []string{""}
+}
+
+// WrapVerbatim is Wrap for one line whose runs of spaces matter, such as a log record. It returns nil if s is blank.
+func WrapVerbatim(s string, width int) []string {
+	width = max(width, 4)
 	var out []string
 	line, used := "", 0
-	for _, word := range strings.Fields(s) {
+	for word := range strings.SplitSeq(s, " ") {
 		w := Width(word)
 		if used > 0 && used+1+w <= width {
 			line, used = line+" "+word, used+1+w
@@ -118,7 +126,10 @@ func Wrap(s string, width int) []string {
 		}
 		line, used = word, w
 	}
-	return append(out, line)
+	if used > 0 {
+		out = append(out, line)
+	}
+	return out
 }
 
 // throughLastSeparator shortens the start of a long word so that it ends with a separator, if its second half has one.

@@ -31,7 +31,7 @@ func remainingIDs(r *Result) string {
 
 func TestIgnore_HidesAndCountsMatches(t *testing.T) {
 	a := &Accepted{}
-	if err := a.AddIgnoreFile(".zlogignore", "# known\n\nquorum-* # since May\npeer-lost\nunrecognised:probe from <addr> * [x]\r\n"); err != nil {
+	if err := a.AddIgnoreFile(".zlogignore", "# known\n\nquorum-* # since May\npeer-lost\nunrecognised:probe from <addr> * [x]\r\n", nil); err != nil {
 		t.Fatal(err)
 	}
 	r := sampleResult()
@@ -49,7 +49,7 @@ func TestIgnore_HidesAndCountsMatches(t *testing.T) {
 
 func TestHide_RemovesConsequenceFromItsCause(t *testing.T) {
 	a := &Accepted{}
-	if err := a.AddIgnoreFile("x", "noise"); err != nil {
+	if err := a.AddIgnoreFile("x", "noise", nil); err != nil {
 		t.Fatal(err)
 	}
 	r := sampleResult()
@@ -83,7 +83,7 @@ func TestHide_NothingAccepted(t *testing.T) {
 }
 
 func TestIgnore_ReportsEveryInvalidLine(t *testing.T) {
-	err := (&Accepted{}).AddIgnoreFile("f", "two words\nok\n[bad\nunknown:x\n")
+	err := (&Accepted{}).AddIgnoreFile("f", "two words\nok\n[bad\nunknown:x\n", nil)
 	want := `f:1: "two words" is not a rule ID; to ignore an unrecognized message, write "unrecognized:TEMPLATE"
 f:3: "[bad" is not a valid pattern
 f:4: "unknown:x" is not a rule ID; to ignore an unrecognized message, write "unrecognized:TEMPLATE"`
@@ -100,29 +100,11 @@ func TestIgnore_TemplateWildcards(t *testing.T) {
 		{"a", "a", true}, {"a", "ab", false}, {"a*", "a/b]", true}, {"*b", "a/b", true}, {"a*c*e", "abcde", true}, {"a*e*c", "abcde", false}, {"*", "", true}, {"a*a", "a", false},
 	} {
 		a, r := &Accepted{}, &Result{Unrecognized: []Unknown{{Template: c.text}}}
-		if err := a.AddIgnoreFile("f", unrecognizedPatternPrefix+c.pattern); err != nil {
+		if err := a.AddIgnoreFile("f", unrecognizedPatternPrefix+c.pattern, nil); err != nil {
 			t.Fatal(err)
 		}
 		if a.Hide(r); (len(r.Unrecognized) == 0) != c.want {
 			t.Errorf("%q hides %q: %v", c.pattern, c.text, !c.want)
-		}
-	}
-}
-
-func TestHide_AcceptsFormerIDs(t *testing.T) {
-	was := func(id string) []string {
-		return append([]string{id}, map[string][]string{"killed": {"old-killed"}}[id]...)
-	}
-	ignored, known := &Accepted{AllIDs: was}, &Accepted{AllIDs: was}
-	if err := ignored.AddIgnoreFile("x", "old-*"); err != nil {
-		t.Fatal(err)
-	}
-	known.AddBaseline("y", &Result{Diagnoses: []Diagnosis{{ID: "old-killed", Nodes: []string{"ctrl2"}}}})
-	for _, a := range []*Accepted{ignored, known} {
-		r := sampleResult()
-		a.Hide(r)
-		if got := remainingIDs(r); !strings.HasPrefix(got, "quorum-loss,noise,") {
-			t.Errorf("left: %s", got)
 		}
 	}
 }
@@ -145,32 +127,6 @@ func TestBaseline_AcceptsReattributedIncidentUnlessItContinues(t *testing.T) {
 	} {
 		if a.Hide(c.r); remainingIDs(c.r) != c.want {
 			t.Errorf("%s: left %q, want %q", name, remainingIDs(c.r), c.want)
-		}
-	}
-}
-
-// The former rule named the client that logged the failures, and the current one names the host at fault.
-func TestBaseline_FormerIDCoversItsWitnesses(t *testing.T) {
-	refused := func(node string) Evidence { return Evidence{Signature: "refused", Node: node} }
-	for name, c := range map[string]struct {
-		id       string
-		evidence []Evidence
-		want     bool
-	}{
-		"the same client":    {"no-config", []Evidence{refused("laptop"), {Signature: "seen", Node: "gw"}}, true},
-		"another client too": {"no-config", []Evidence{refused("laptop"), refused("phone")}, false},
-		"other lines":        {"no-config", []Evidence{{Signature: "seen", Node: "laptop"}}, false},
-		"the same rule":      {"no-host", []Evidence{refused("laptop")}, false},
-	} {
-		a := &Accepted{}
-		a.AddBaseline("y", &Result{Diagnoses: []Diagnosis{
-			{ID: "no-host", Nodes: []string{"laptop"}, Evidence: []Evidence{refused("laptop")}},
-		}})
-		r := &Result{Diagnoses: []Diagnosis{
-			{ID: c.id, Nodes: []string{"gw"}, LineIDs: [][]string{{c.id, "no-host"}}, Evidence: c.evidence},
-		}}
-		if a.Hide(r); (len(r.Diagnoses) == 0) != c.want {
-			t.Errorf("%s: hidden is %v", name, !c.want)
 		}
 	}
 }

@@ -233,7 +233,7 @@ func (r *Result) QuotedSignatures() map[string]bool {
 func (r *Result) OtherMessages() (other []*Signature) {
 	quoted := r.QuotedSignatures()
 	for i := range r.Signatures {
-		if s := &r.Signatures[i]; s.AliasOf == "" && s.ExplainedBy == "" && !s.Covered && !quoted[s.ID] &&
+		if s := &r.Signatures[i]; s.ExplainedBy == "" && !s.Covered && !quoted[s.ID] &&
 			s.Severity.Rank() >= Warning.Rank() {
 			other = append(other, s)
 		}

@@ -2,7 +2,6 @@ package diagnosis
 
 import (
 	"cmp"
-	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -124,24 +123,6 @@ func (n *Node) isOwnFile(display string) bool {
 // writerIn returns what a sentence calls the writer of a file.
 func writerIn(role, file string) string {
 	return "the " + role + " in " + strings.TrimSuffix(file, " ("+role+")")
-}
-
-// OtherNames returns what else selects each node: its display name and, if that is a file, the stem that earlier
-// versions showed.
-func (r *Result) OtherNames() map[string][]string {
-	names := r.DisplayNames()
-	others := map[string][]string{}
-	for node, display := range names {
-		others[node] = []string{display}
-	}
-
-	for i := range r.Nodes {
-		if n := &r.Nodes[i]; !n.Unnamed && n.isOwnFile(names[n.Name]) {
-			file := path.Base(strings.TrimPrefix(names[n.Name], filePrefix))
-			others[n.Name] = append(others[n.Name], strings.TrimSuffix(file, path.Ext(file)))
-		}
-	}
-	return others
 }
 
 // InSentence returns what a sentence calls a node of a result that ForPeople has returned.

@@ -43,6 +43,8 @@ type command struct {
 	args []string
 	// isRemote is set if the last of args is a command line that ssh runs on a host.
 	isRemote bool
+	// err is set if that command line cannot be written.
+	err error
 	// mergeStderr treats standard error as output. Docker replays a container's standard error on its own.
 	mergeStderr bool
 	// withoutSudo, if set, returns the arguments that replace args if sudo refuses to run the program.
@@ -58,7 +60,12 @@ func (c *command) String() string {
 			args[i] = controlPathOption + socketPlaceholder
 		}
 	}
-	return quote(args)
+
+	line, err := textutil.ShellJoin(args)
+	if err != nil {
+		return fmt.Sprintf("%q", args)
+	}
+	return line
 }
 
 // run executes a command and copies at most limit bytes of its output to w. It returns the end of standard error.
@@ -80,6 +87,9 @@ var sudoRefusal = regexp.MustCompile(`a password is required|interactive authent
 	`I'm afraid I can't|sudo is not installed|sudo: (?:command )?not found|command not found: sudo`)
 
 func (c *collector) runOnce(ctx context.Context, cmd *command, w io.Writer, limit int64) (stderr string, err error) {
+	if cmd.err != nil {
+		return "", cmd.err
+	}
 	if c.plan != nil {
 		c.plan(cmd)
 		return "", nil
@@ -199,20 +209,6 @@ func isNotInstalled(err error) bool {
 
 func isMissingFile(err error) bool {
 	return err != nil && strings.Contains(err.Error(), "No such file")
-}
-
-var plainWord = regexp.MustCompile(`^[A-Za-z0-9_./:@%+,-][A-Za-z0-9_./:@%+,=-]*$`)
-
-// quote joins arguments so that a POSIX shell splits them into the same words.
-func quote(args []string) string {
-	words := make([]string, len(args))
-	for i, arg := range args {
-		words[i] = arg
-		if !plainWord.MatchString(arg) {
-			words[i] = "'" + strings.ReplaceAll(arg, "'", `'\''`) + "'"
-		}
-	}
-	return strings.Join(words, " ")
 }
 
 func inMemory(data []byte) *io.SectionReader {

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/input/evidence"
 )
 
@@ -76,7 +77,8 @@ func (h *host) commandAsUser(args ...string) *command {
 	if h.destination == "" {
 		return &command{args: args}
 	}
-	return &command{args: append(h.sshArgs(), quote(args)), isRemote: true}
+	line, err := textutil.ShellJoin(args)
+	return &command{args: append(h.sshArgs(), line), isRemote: true, err: err}
 }
 
 // commandWithOptionalSudo returns the local command that runs args on the host, with sudo if that was requested. A

@@ -14,7 +14,6 @@ import (
 type Routers struct {
 	inventory.Pairs
 	LinkEnds map[string][2]string // the IDs of the dialing and the dialed router, by link ID
-	Tied     []*Node              // the logs that tieRouters identified
 
 	logged map[string]*Node // by the name of the router, or else by its ID
 }
@@ -37,7 +36,6 @@ func MergeRouters(parts []*Routers) *Routers {
 		maps.Copy(all.IDOf, p.IDOf)
 		maps.Copy(all.LinkEnds, p.LinkEnds)
 		maps.Copy(all.logged, p.logged)
-		all.Tied = append(all.Tied, p.Tied...)
 	}
 	return all
 }

@@ -104,7 +104,7 @@ func newIndexedSet(ns []*Node, matches []*event.Match, sources []diagnosis.Sourc
 		s.Inventory.AddLog(n.Name, n.Alias)
 		for _, name := range n.FormerNames {
 			if name != n.Name {
-				s.Inventory.AddFormerName(name, n.Name)
+				s.Inventory.AddOtherName(name, n.Name)
 			}
 		}
 		s.Inventory.AddRaftID(n.Name, n.ID)

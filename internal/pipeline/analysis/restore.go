@@ -9,11 +9,16 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 )
 
-// RestoreHistory loads a saved history. Some failures end only with a success of the same subject, which an earlier
-// version may not have captured, so the subjects are read again from the saved lines.
+// RestoreHistory loads a saved history, under the current IDs of its signatures. Some failures end only with a success
+// of the same subject, which an earlier version may not have captured, so the subjects are read again from the lines.
 func (sess *Session) RestoreHistory(saved intake.Saved) error {
 	for i := range saved.Streams {
 		stream := &saved.Streams[i]
+		for _, m := range slices.Concat(stream.Matches, slices.Concat(stream.Series...)) {
+			if m != nil {
+				m.Signature = sess.analyzer.Rules.CurrentIDs(m.Signature)[0]
+			}
+		}
 		for _, subject := range sess.subjectsOf(stream.Matches) {
 			stream.Supplement(sess.finderOf(subject))
 		}

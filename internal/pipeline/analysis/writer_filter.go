@@ -33,7 +33,7 @@ func (a *Analyzer) citedWriters() (names, signatures []string) {
 		for _, e := range d.Evidence {
 			if a.mayBeFromApplication(e) {
 				names = append(names, e.Source, e.Node)
-				signatures = append(signatures, a.Rules.AllIDs(e.Signature)...)
+				signatures = append(signatures, e.Signature)
 			}
 		}
 	}

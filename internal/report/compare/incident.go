@@ -97,7 +97,7 @@ func (in *incident) isContinuedBy(lead *diagnosis.Diagnosis) bool {
 // sharesRuleWith reports whether d has the rule of the incident or one of its symptoms. Shorter logs may show a symptom
 // without its cause.
 func (in *incident) sharesRuleWith(d *diagnosis.Diagnosis) bool {
-	ids := slices.Concat(d.IDLists(in.rules.AllIDs)...)
+	ids := append(d.IDs(), d.Absorbed...)
 	if slices.Contains(ids, in.was.ID) || textutil.Intersect(ids, in.was.Explains) {
 		return true
 	}
@@ -106,9 +106,8 @@ func (in *incident) sharesRuleWith(d *diagnosis.Diagnosis) bool {
 
 // hasSymptom reports whether the earlier finding quotes a warning or an error of a signature.
 func (in *incident) hasSymptom(signature string) bool {
-	ids := in.rules.AllIDs(signature)
 	return slices.ContainsFunc(in.was.Evidence, func(old diagnosis.Evidence) bool {
-		return slices.Contains(ids, old.Signature) && in.isSymptom(old)
+		return old.Signature == signature && in.isSymptom(old)
 	})
 }
 

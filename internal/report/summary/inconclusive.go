@@ -186,7 +186,7 @@ func describeHarmlessMessages(r *diagnosis.Result) string {
 	const maxDescribed = 2
 	var sentences []string
 	for i := range r.Signatures {
-		if s := &r.Signatures[i]; s.AliasOf == "" && s.Normal != "" {
+		if s := &r.Signatures[i]; s.Normal != "" {
 			sentences = append(sentences, "Recognized: "+EnsurePeriod(s.Title)+" "+s.Normal)
 		}
 	}

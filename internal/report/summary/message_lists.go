@@ -83,7 +83,7 @@ func (c *Citer) AccountedMessages() MessageList {
 	others := c.r.OtherMessages()
 	for i := range c.r.Signatures {
 		s := &c.r.Signatures[i]
-		if s.AliasOf != "" || s.Covered || slices.Contains(others, s) {
+		if s.Covered || slices.Contains(others, s) {
 			continue
 		}
 

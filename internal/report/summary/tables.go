@@ -24,6 +24,7 @@ type Table struct {
 type Column struct {
 	Name    string
 	Numeric bool
+	Whole   bool // its cells are never clipped
 	Warns   bool // a number other than 0 must stand out
 }
 

@@ -113,17 +113,9 @@ func (known Names) withNodesCalled(names ...string) []string {
 func NamesIn(r *diagnosis.Result, subjects []diagnosis.Subject, set *rules.Set) Names {
 	n := Names{Subjects: subjects, Rules: set, Zone: r.Zone, otherNames: map[string][]string{}}
 	n.displayNames = r.DisplayNames()
-	isNode := map[string]bool{}
 	for i := range r.Nodes {
 		n.Nodes = append(n.Nodes, r.Nodes[i].Name)
-		isNode[r.Nodes[i].Name] = true
-	}
-	for i := range r.Nodes {
-		node := &r.Nodes[i]
-		n.otherNames[node.Name] = generic.Filter(node.FormerNames, func(name string) bool { return !isNode[name] })
-	}
-	for node, others := range r.OtherNames() {
-		n.otherNames[node] = append(n.otherNames[node], others...)
+		n.otherNames[r.Nodes[i].Name] = r.Nodes[i].OtherNames
 	}
 
 	for i := range r.Sources {

@@ -16,7 +16,7 @@ func TestResult_RedactsEveryString(t *testing.T) {
 	own := map[string]bool{"Schema": true, "Verdict": true, "ID": true, "Role": true, "Severity": true, "Confidence": true, "Format": true, "Wrapper": true,
 		"State": true, "Term": true, "Why": true, "Signature": true, "Level": true, "Versions": true, "Explains": true, "ExplainedBy": true, "References": true,
 		"Version": true, "LastState": true, "ClusterID": true, "Mode": true, "Class": true, "Kind": true, "Status": true, "Takes": true, "ShownAs": true, "Installation": true,
-		"AliasOf": true, "Fault": true, "Tool": true, "AssumesInstallation": true, "Number": true, "Next": true}
+		"Fault": true, "Tool": true, "AssumesInstallation": true, "Number": true, "Next": true}
 	var fill func(v reflect.Value, name string)
 	fill = func(v reflect.Value, name string) {
 		switch v.Kind() {

@@ -63,21 +63,19 @@ func TestState_ReportsEachConditionOnce(t *testing.T) {
 	withFindings := func(ids ...string) Cluster { return Cluster{Name: "a", mark: summary.StatusProblem, findings: ids} }
 	full, healthy := withFindings("disk-full"), Cluster{Name: "a", mark: summary.StatusHealthy}
 	unreadable := Cluster{Name: "a", mark: summary.StatusInconclusive, Error: "timeout"}
-	allIDs := func(id string) []string { return []string{id, strings.TrimPrefix(id, "renamed-")} }
 	for i, run := range []struct {
 		cluster Cluster
 		isNew   bool
 	}{
 		{full, true}, {full, false}, {withFindings("disk-full", "quorum-loss"), true}, {full, false},
 		{unreadable, true}, {unreadable, false}, {full, false}, {healthy, false}, {full, true},
-		{withFindings("renamed-disk-full"), false},
 	} {
 		s, err := ReadState(file)
 		if err != nil {
 			t.Fatal(err)
 		}
 		clusters := []Cluster{run.cluster}
-		if got := len(s.MarkNew(clusters, allIDs)) > 0; got != run.isNew {
+		if got := len(s.MarkNew(clusters)) > 0; got != run.isNew {
 			t.Errorf("run %d: new = %v, want %v", i+1, got, run.isNew)
 		}
 		if err := s.Save(file, clusters); err != nil {
@@ -114,8 +112,18 @@ func TestState_AnotherServiceIsNew(t *testing.T) {
 	for recorded, want := range map[string]bool{"refuses": false, "refuses,refuses crm": true, "refuses,refuses wiki": false} {
 		state := &State{Clusters: map[string][]string{"east": strings.Split(recorded, ",")}}
 		clusters := []Cluster{{Name: "east", mark: summary.StatusProblem, findings: []string{"refuses", "refuses wiki"}}}
-		if got := len(state.MarkNew(clusters, func(id string) []string { return []string{id} })) > 0; got != want {
+		if got := len(state.MarkNew(clusters)) > 0; got != want {
 			t.Errorf("after %q: new = %v", recorded, got)
 		}
+	}
+}
+
+func TestState_RenamedRuleIsNotNew(t *testing.T) {
+	s := &State{Clusters: map[string][]string{"a": {"old", "unknown"}}}
+	s.RenameIDs(func(id string) []string { return map[string][]string{"old": {"one", "two"}}[id] })
+
+	clusters := []Cluster{{Name: "a", mark: summary.StatusProblem, findings: []string{"two", "unknown"}}}
+	if changed := s.MarkNew(clusters); len(changed) > 0 {
+		t.Errorf("new: %+v", changed)
 	}
 }

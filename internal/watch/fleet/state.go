@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/input/fileio"
 	"zlog/internal/report/summary"
 )
@@ -48,15 +49,30 @@ func ReadState(name string) (*State, error) {
 	return s, nil
 }
 
-// MarkNew sets New for each cluster with a condition that s does not record, and returns those clusters. allIDs
-// returns a rule ID together with the IDs that the rule had in earlier versions.
-func (s *State) MarkNew(clusters []Cluster, allIDs func(id string) []string) []Cluster {
+// RenameIDs replaces each recorded rule ID with the IDs that current returns for it, if there are any.
+func (s *State) RenameIDs(current func(id string) []string) {
+	for cluster, conditions := range s.Clusters {
+		var renamed []string
+		for _, condition := range conditions {
+			id, _, _ := strings.Cut(condition, serviceSeparator)
+			ids := current(id)
+			if ids == nil {
+				ids = []string{id}
+			}
+			renamed = append(renamed, generic.Map(ids, func(now string) string { return now + condition[len(id):] })...)
+		}
+		s.Clusters[cluster] = renamed
+	}
+}
+
+// MarkNew sets New for each cluster with a condition that s does not record, and returns those clusters.
+func (s *State) MarkNew(clusters []Cluster) []Cluster {
 	var changed []Cluster
 	for i := range clusters {
 		c := &clusters[i]
 		c.New = slices.ContainsFunc(c.reportableConditionIDs(), func(condition string) bool {
 			id, service, _ := strings.Cut(condition, serviceSeparator)
-			return !slices.ContainsFunc(allIDs(id), func(id string) bool { return s.records(c.Name, id, service) })
+			return !s.records(c.Name, id, service)
 		})
 		if c.New {
 			changed = append(changed, *c)

@@ -2,7 +2,6 @@ package follow
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -83,7 +82,7 @@ func (s *Session) restore() error {
 	s.heldBack = saved.HookEvents
 	if saved.Ledger != nil && saved.Ledger.Incidents != nil {
 		s.ledger = saved.Ledger
-		s.ledger.migrate(currentIDs(s.cfg.Analysis.Rules))
+		s.ledger.migrate(func(id string) string { return append(s.cfg.Analysis.Rules.CurrentPatterns(id), id)[0] })
 	}
 
 	if s.cfg.Store != nil { // the store still has the lines, so they are read again
@@ -104,19 +103,6 @@ func (s *Session) restore() error {
 	s.reading.RestoreUnknown(saved.Unknown)
 	s.sources.restore(saved.Sources)
 	return nil
-}
-
-// currentIDs returns a function that gives the ID of a rule that may have had another in an earlier version.
-func currentIDs(set *rules.Set) func(id string) string {
-	renamed := map[string]string{}
-	for _, sig := range set.Signatures {
-		for _, formerID := range sig.Aliases {
-			if set.Diagnosis(formerID) == nil {
-				renamed[formerID] = sig.ID
-			}
-		}
-	}
-	return func(id string) string { return cmp.Or(renamed[id], id) }
 }
 
 // rewind forgets what was read from the files that still exist, so that they are read again. Another version kept only

@@ -31,7 +31,7 @@ func (l *Loader) Accept(pattern, reason string) (undo func() error, err error) {
 }
 
 func (l *ignoreList) accept(pattern, reason string) (undo func() error, err error) {
-	if err := (&diagnosis.Accepted{}).AddIgnoreFile(l.file, pattern); err != nil {
+	if err := (&diagnosis.Accepted{}).AddIgnoreFile(l.file, pattern, nil); err != nil {
 		return nil, err
 	}
 
@@ -99,5 +99,5 @@ func (l *ignoreList) addedTo(atStartup *diagnosis.Accepted) (*diagnosis.Accepted
 		return atStartup, nil
 	}
 	all := *cmp.Or(atStartup, &diagnosis.Accepted{})
-	return &all, all.AddIgnoreFile(l.file, strings.Join(l.patterns, "\n"))
+	return &all, all.AddIgnoreFile(l.file, strings.Join(l.patterns, "\n"), nil)
 }
