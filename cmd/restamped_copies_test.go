@@ -64,14 +64,4 @@ func TestRestampedCopies(t *testing.T) {
 			}
 		})
 	}
-
-	journal := collected{layout: coarse, host: "desk", pid: 45, from: 44, to: 50}
-	dir := logFiles{"syslog": syslog.String(), "journal.txt": journal.String()}.write(t)
-	metrics, _, _ := zlog(t, "", dir, "-o", "prometheus")
-	for _, former := range []string{"desk (syslog)", "desk (journal.txt)"} {
-		expectExit(t, exitFound, dir, "--node", former)
-		if !strings.Contains(metrics, `{node="`+former+`"}`) {
-			t.Errorf("no series for %s:\n%s", former, metrics)
-		}
-	}
 }

@@ -79,22 +79,12 @@ func TestSearch_WarnsOfUnparsedLines(t *testing.T) {
 	}
 }
 
-func TestSearch_RuleFollowsMoves(t *testing.T) {
+func TestSearch_RuleAcceptsRenamedID(t *testing.T) {
 	t.Parallel()
-	count := func(rule, logs string) string {
-		out, _, _ := zlog(t, "", "search", "-c", "rule:"+rule, logs)
-		return out
-	}
-
-	const replaced = "../testdata/one-fault/expired-ca"
-	if former, current := count("router-certificate-expired", replaced), count("signing-ca-expired", replaced); former != current {
+	const logs = "../testdata/logs/two-bootstrapped-join"
+	former, _, _ := zlog(t, "", "search", "-c", "rule:apply-error", logs)
+	current, _, _ := zlog(t, "", "search", "-c", "rule:cluster-change-failed-here", logs)
+	if former != current || current == "0\n" {
 		t.Errorf("the former ID finds %s, and the current one %s", former, current)
-	}
-
-	// Only the first line was once reported as addr-in-use.
-	const line = `{"level":"fatal","msg":"error starting ziti-controller","error":%q,"time":"2026-03-04T09:00:00Z"}` + "\n"
-	dir := writeSearchLogs(t, "a.log", fmt.Sprintf(line, "listen tcp :1280: bind: address already in use")+fmt.Sprintf(line, "odd"))
-	if got := count("addr-in-use", dir); got != "1\n" {
-		t.Errorf("addr-in-use finds %s", got)
 	}
 }

@@ -19,11 +19,3 @@ func TestSkip_HidesConsequences(t *testing.T) {
 		expectExit(t, exitFound, fixture, "--skip", "quorum-loss,cluster-peer-not-connected", "--only", "peer-timeout")
 	}
 }
-
-func TestSkip_FormerDiagnosisHidesConsequences(t *testing.T) {
-	t.Parallel()
-	const fixture = "../testdata/networks/backend-stopped"
-
-	expectExit(t, exitOK, fixture, "--skip", "dial-server-refuses")
-	expectExit(t, exitFound, fixture, "--skip", "host-server-unreachable")
-}

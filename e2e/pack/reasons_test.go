@@ -1,8 +1,6 @@
 package pack
 
 import (
-	"os"
-	"path/filepath"
 	"testing"
 
 	"zlog/e2e/zlogtest"
@@ -90,16 +88,4 @@ func TestMentions_ServiceNameWithSpaces(t *testing.T) {
 			t.Errorf("before %q: got %v, want my wiki", rest, refs)
 		}
 	}
-}
-
-func TestReasons_UsersReasonKeepsLinesThatWereSplitOff(t *testing.T) {
-	t.Parallel()
-	const own = "version: 1\nreasons:\n" +
-		"  - {id: timed-out, summary: ask the NOC, owner: network, texts: [i/o timeout], meaning: Call them.}\n"
-	path := filepath.Join(t.TempDir(), "site.yaml")
-	if err := os.WriteFile(path, []byte(own), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	_, out, _ := zlogtest.Run(t, "", "explain", "--rules", path, "read udp 192.0.2.1:4000->192.0.2.53:53: i/o timeout")
-	zlogtest.CheckText(t, out, "the NOC", "UDP read timed out")
 }

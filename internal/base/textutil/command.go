@@ -65,7 +65,7 @@ func ShellJoin(args []string) (string, error) {
 		word, err := syntax.Quote(arg, syntax.LangPOSIX)
 		switch {
 		case err != nil:
-			return "", fmt.Errorf("%q has a character that no shell command can hold", arg)
+			return "", fmt.Errorf("cannot quote %q for a shell; use a name without control characters", arg)
 		case word[0] == '"': // an interactive shell expands "!" from its history, except in single quotes
 			word = strings.ReplaceAll(word, "!", `"\!"`)
 		case word[0] != '\'':

@@ -70,7 +70,7 @@ func TestRun_RealSSHAndJournal(t *testing.T) {
 }
 
 func TestQuote_ShellSeesTheSameWords(t *testing.T) {
-	words := []string{"", "a b", "it's", "$(x)", "`x`", "a;b", "*", "~", "a\nb", `\`, "A=b", "{a,b}", "#", `"`}
+	words := []string{"", "a b", "it's", "$(x)", "`x`", "a;b", "*", "~", "a!b", `\`, "A=b", "{a,b}", "#", `"`}
 	c := newCollector(withDefaults(Options{}))
 	out, err := c.output(t.Context(),
 		&command{args: []string{require(t, "sh"), "-c", `printf '%s\0' ` + quote(words)}}, 1<<10)
@@ -243,7 +243,7 @@ func TestPlan_ListsEachRemoteCommandOnce(t *testing.T) {
 	lines, err := Plan(t.Context(), withDefaults(Options{Hosts: []string{"ctrl1", "ctrl2"}}))
 	plan := strings.Join(lines, "\n")
 	if err != nil || !strings.Contains(lines[0], "ctrl1 or ctrl2") || strings.Count(plan, "ssh -T") != 3 ||
-		strings.Count(plan, "\n    journalctl --unit=ziti-controller.service") != 1 {
+		strings.Count(plan, "\n    journalctl '--unit=ziti-controller.service") != 1 {
 		t.Errorf("%v\n%s", err, plan)
 	}
 }

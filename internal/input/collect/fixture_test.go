@@ -21,7 +21,10 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
 	"time"
+
+	"zlog/internal/base/textutil"
 
 	"github.com/tidwall/gjson"
 
@@ -321,4 +324,12 @@ func (c *collected) diagnose(t *testing.T) *diagnosis.Result {
 		t.Errorf("read %d of the archive's %d files: %+v", got, want, outcome.Result.Sources)
 	}
 	return outcome.Result
+}
+
+func quote(args []string) string {
+	line, err := textutil.ShellJoin(args)
+	if err != nil {
+		panic(err)
+	}
+	return line
 }
