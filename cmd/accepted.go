@@ -25,7 +25,9 @@ func (e *env) loadAccepted(set *rules.Set, baselines []string, noIgnore bool) (*
 		case err != nil:
 			return nil, err
 		default:
-			resolve := func(pattern string, line int) []string { return e.resolveStoredID(set, pattern, ignoreFile, line) }
+			resolve := func(pattern string, line int) []string {
+				return e.resolveStoredID(set, pattern, ignoreFile, line)
+			}
 			if err := accepted.AddIgnoreFile(ignoreFile, string(text), resolve); err != nil {
 				return nil, err
 			}

@@ -23,5 +23,6 @@ func ToUTF8(text []byte) []byte {
 
 // binaryDataError returns the error for a file that is not text. UTF-16 without a byte order mark looks the same.
 func binaryDataError(name string) error {
-	return fmt.Errorf("%s: not a log: binary data; if it is UTF-16 text, convert it with: iconv -f UTF-16 -t UTF-8", name)
+	const remedy = "if it is UTF-16 text, convert it with: iconv -f UTF-16LE -t UTF-8"
+	return fmt.Errorf("%s: not a log: binary data; %s", name, remedy)
 }

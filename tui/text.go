@@ -49,7 +49,8 @@ func skipCells(s string, n int) string {
 	return ansi.TruncateLeft(s, n, "")
 }
 
-// wrapAtMost is like textutil.WrapVerbatim, but returns between one and n lines. The last ends with an ellipsis if s needs more.
+// wrapAtMost is like textutil.WrapVerbatim, but returns between one and n lines. The last ends with an ellipsis if
+// s needs more.
 func wrapAtMost(s string, w, n int) []string {
 	n = max(n, 1)
 	lines := textutil.WrapVerbatim(truncate(s, (w+1)*(n+1)), w)

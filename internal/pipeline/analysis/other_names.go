@@ -23,7 +23,9 @@ func addOtherNames(hist *history.History, res *diagnosis.Result) {
 		}
 	}
 	for _, p := range hist.Plan.Pieces {
-		names := []string{p.Host, fileStem(streams.RotationStem(p.Source)), fileStem(p.PreviousRunFile())}
+		names := []string{
+			p.Host, path.Base(p.Source), fileStem(streams.RotationStem(p.Source)), fileStem(p.PreviousRunFile()),
+		}
 		add(hist.NodeOf(p.Source, p.ID), slices.Concat(names, generic.Map(names, diagnosis.ShortName))...)
 	}
 	for node, name := range res.DisplayNames() {
