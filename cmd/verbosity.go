@@ -31,6 +31,7 @@ func (e *env) textOptions() report.TextOptions {
 	o := report.TextOptions{
 		Width: terminalWidth(e.out), Color: e.enableColorIfWanted(e.out), ASCII: asciiLocale(),
 		Quiet: e.quiet, Verbose: e.verbose, Complete: e.finding > 0, Zone: e.outputZone(),
+		Arguments: e.input.Arguments,
 	}
 	if e.quiet && !isTTY(e.out) {
 		o.Width = unlimitedWidth // a script gets the headline on one line

@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
+	"zlog/internal/watch/loader"
 )
 
 // The minimum terminal size. Below it, keys are ignored and only a message is shown.
@@ -60,7 +61,7 @@ type Model struct {
 	// Caches for values that every redraw needs.
 	cachedIncidents *incidentList
 	cachedNames     map[string]string // by ID
-	survey          *survey
+	survey          *loader.Survey
 	unusualGap      time.Duration // 0 until it is computed
 	cachedStates    []diagnosis.State
 	statesTime      time.Time

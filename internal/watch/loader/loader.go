@@ -29,6 +29,9 @@ import (
 
 // Options says what to load.
 type Options struct {
+	// ListsChanges makes a Batch keep the events and the types of message, for a Survey. A Loader always does.
+	ListsChanges bool
+
 	Paths []string // files, directories and patterns; "-" is Stdin
 	Stdin io.Reader
 
@@ -491,9 +494,10 @@ func (l *Loader) adopt(ctx context.Context, o *analysis.Outcome, share float64, 
 
 	nodeOf := cachedNodeNames(o.History.Set)
 	var moments []diagnosis.Moment
-	if l.batch == nil {
+	if l.batch == nil || l.opt.ListsChanges {
 		moments = o.Timeline()
-	} else {
+	}
+	if l.batch != nil {
 		l.batch.overlaps = o.Overlaps
 		l.batch.offsetOf = o.History.OffsetOf
 	}
