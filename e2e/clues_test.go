@@ -53,9 +53,9 @@ func TestClues_NeedNoRule(t *testing.T) {
 			"draining for maintenance: just before it stopped"},
 		{"last words that it logs all day", []string{"07:20:00 swept the cache", "07:40:00 swept the cache", "07:59:55 swept the cache"},
 			stop("07:59:59") + start("08:19:58"), ""},
-		{"a first time", []string{"07:59:20 rebound the listeners"}, running, "rebound the listeners: first logged just before"},
+		{"a first time", []string{"07:59:20 rebound the listeners"}, running, "rebound the listeners: first of its kind in this log"},
 		{"the nearest first", []string{"07:58:00 alpha was set", "07:58:30 beta was set", "07:59:00 gamma was set"}, running,
-			"gamma was set: first logged just before; beta was set: first logged then; alpha was set: first logged then"},
+			"gamma was set: first of its kind in this log; beta was set: first of its kind in this log; alpha was set: first of its kind in this log"},
 		{"a first time long before", []string{"07:40:00 rebound the listeners"}, running, ""},
 		{"a first time after the onset", []string{"08:00:30 rebound the listeners"}, running, ""},
 	}

@@ -18,6 +18,8 @@ type TextOptions struct {
 	Complete bool // with Verbose, leave out nothing
 	ASCII    bool // use only ASCII symbols
 
+	Arguments string // those that give the same logs to another command, quoted for a shell; may be empty
+
 	Zone      timefmt.Zone // of the times
 	ZoneDoubt string       // for States, which has no result; see summary.ZoneDoubt
 }

@@ -422,8 +422,9 @@ diagnoses:
     when:
       - confidence: certain
         steps:
-          - {see: peer-dns, at: node, as: dial, where: {address: "!"}, times: 2}
-          # Docker and Kubernetes stop resolving the name of a container that has exited.
+          - {see: peer-dns, at: node, as: dial, where: {address: "!", docker-dns: ""}, times: 2}
+          # Docker and Kubernetes stop resolving the name of a container that has exited. If a member is known to run, a
+          # sign tells of its name.
           - {absent: fact:dialed-while-down, at: node, where: {address: $dial.address}, during: dial}
 
   - id: advertise-address-changed

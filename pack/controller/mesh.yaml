@@ -354,6 +354,7 @@ signatures:
       peer: {shared: peer}
       address: {shared: address}
       why: {text: name}
+      docker-dns: {field: text, regex: ' on (127\.0\.0\.11):53: '}
     meaning: >-
       DNS resolution failed for a member's advertise address. Raft stores that address, so a renamed host keeps its
       old name in the member list.

@@ -52,10 +52,10 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      The tunneler on {dial.host|the hosting side}, which hosts {dial.services}, was stopped at
+      {dial.host|The hosting tunneler}, which hosts {dial.services}, was stopped at
       {dial.stopped|an unknown time} and has logged no restart. {dial.whom}
     resolved-summary: >-
-      The tunneler on {dial.host|the hosting side}, which hosts {dial.services}, was stopped at {dial.stopped|an
+      {dial.host|The hosting tunneler}, which hosts {dial.services}, was stopped at {dial.stopped|an
       unknown time}. Dials failed until the service was hosted again.
     cause: Without a terminator, the controller cannot create circuits.
     remedy:

@@ -49,7 +49,7 @@ signatures:
       - {msg: {is: '{quote:dial-host-removed}'}, text: 'u{classic}'}
       - {msg: {is: responded with error}, text: 'u{classic}'}
     capture:
-      tie: {field: text, regex: 'u\{classic\}-(?:>|\\u003e)i\{(?:[^{}]*/)?(\w+)\}'}
+      tie: {field: text, regex: 'u\{classic\}-(?:>|\\u003e)i\{(?:[^{}]*/)?(\w+(?:-\d+)?)\}'}
       router-id: {field: text, regex: 'ch\{([\w.-]+)\}-(?:>|\\u003e)u\{classic\}'}
     harmless-note: A controller logs this ID with many messages about a router.
     meaning: zlog uses the connection ID to identify the log of that router.
@@ -74,11 +74,11 @@ signatures:
       - {msg: '{quote:hosting-router-could-not-build-route}', text: 'ch{ctrl'}
     capture:
       tie: # a pattern that begins with a literal is much faster
-        - {field: text, regex: 'u\{reconnecting\}-(?:>|\\u003e)i\{(?:[^{}]*/)?(\w+)\}'}
-        - {field: text, regex: 'ch\{ctrl/[^{}]*\}-(?:>|\\u003e)u\{\w+\}-(?:>|\\u003e)i\{(?:[^{}]*/)?(\w+)\}'}
+        - {field: text, regex: 'u\{reconnecting\}-(?:>|\\u003e)i\{(?:[^{}]*/)?(\w+(?:-\d+)?)\}'}
+        - {field: text, regex: 'ch\{ctrl/[^{}]*\}-(?:>|\\u003e)u\{\w+\}-(?:>|\\u003e)i\{(?:[^{}]*/)?(\w+(?:-\d+)?)\}'}
       tie-issuer:
-        - {field: text, regex: 'u\{reconnecting\}-(?:>|\\u003e)i\{([^{}]*)/\w+\}'}
-        - {field: text, regex: 'ch\{ctrl/[^{}]*\}-(?:>|\\u003e)u\{\w+\}-(?:>|\\u003e)i\{([^{}]*)/\w+\}'}
+        - {field: text, regex: 'u\{reconnecting\}-(?:>|\\u003e)i\{([^{}]*)/\w+(?:-\d+)?\}'}
+        - {field: text, regex: 'ch\{ctrl/[^{}]*\}-(?:>|\\u003e)u\{\w+\}-(?:>|\\u003e)i\{([^{}]*)/\w+(?:-\d+)?\}'}
     harmless-note: A router logs this ID with many messages about the channel.
     meaning: zlog uses the connection ID to identify the router.
     samples:

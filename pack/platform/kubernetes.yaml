@@ -114,13 +114,14 @@ signatures:
       - container was OOMKilled # zlog collect
     capture: # the intake adds these to a line of kubectl describe
       pod: {field: msg, regex: '\(pod=(\S+)'}
+      pod-container: {field: msg, regex: 'container=(\S+)'}
       restarts: {field: msg, regex: 'restarts=(\d+)'}
       looping: {field: msg, regex: 'looping=(yes)'}
       running: {field: msg, regex: 'running=(yes)'}
     meaning: >-
-      A container of {pod|the pod} exceeded its memory limit or the node's memory. All of its connections dropped.
+      In {pod|the pod}, {pod-container|a container} exceeded its memory limit or the node's memory. All of its connections dropped.
     resolved-meaning: >-
-      A container of {pod|the pod} exceeded its memory limit or the node's memory, and Kubernetes restarted it.
+      In {pod|the pod}, {pod-container|a container} exceeded its memory limit or the node's memory, and Kubernetes restarted it.
     causes:
       - cause: "`resources.limits.memory` is too low; the charts' 128Mi is only an example."
         check: run `kubectl -n <namespace> get pod <pod> -o yaml | grep -A6 resources`.

@@ -38,6 +38,7 @@ clues:
     raft-mesh: '(?:establish\w+ new|connect msg to|connect request from) raft peer|invoking raft connect|raft peer connection (?:sent|return)|(?:closed|close called on|closing raft) peer connection'
     connections: '(?i)\bdialing\b|\breconnect|\bconnecting\b| (?:dis)?connected$|\] connected to controller|status is OK$|attempting to switch endpoint|switching to endpoint'
     defaults: ', setting to default \['
+    router-sync: 'edge router (?:connected, adding to sync|sync starting|sent hello)|sending edge router hello|started synchronizing edge router|exiting synchronization, final status: SYNC_DONE'
     posture: first run or potential controller restart detected
     terminators: '(?i)\bterminator (?:\w+ )?(?:succeeded|established|created)|[Tt]erminator\S* updated state$|sending create terminator'
     goroutines: ' (?:started|exited|exiting)$'

@@ -13,3 +13,11 @@ const (
 
 // String returns "no", "unknown" or "yes".
 func (t Truth) String() string { return [...]string{"no", "unknown", "yes"}[t-No] }
+
+// Of returns Yes or No.
+func Of(holds bool) Truth {
+	if holds {
+		return Yes
+	}
+	return No
+}

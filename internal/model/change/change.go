@@ -20,7 +20,7 @@ const (
 type Change struct {
 	Line        *event.Match // with its node, and its time on the common clock
 	Description string       // a sentence without its period; empty if the line has to speak for itself
-	// Affects lists what can fail afterward: the steps and reasons of dials or, for a known cause, layers.
+	// Affects lists what can fail afterward: the steps and reasons of dials.
 	Affects []string
 	Service string // the service that changed, if any
 	Router  string // the ID of the router that changed, if any
@@ -28,8 +28,6 @@ type Change struct {
 	Edit    *Edit  // set if the line is an event about an entity
 	// IsNewHost is set if the node that logged the change began to host Service.
 	IsNewHost bool
-	// IsKnownCause is set if the line's signature produces failures. Other changes are usually harmless.
-	IsKnownCause bool
 
 	// The following are set by List.Between.
 	IsRoutine bool // such changes were made throughout the preceding day, so this one explains nothing
@@ -65,7 +63,7 @@ func (l List) Between(from, to time.Time) List {
 	return found
 }
 
-// CanBreak reports whether c affects one of some steps, reasons or layers.
+// CanBreak reports whether c affects one of some steps or reasons.
 func (c *Change) CanBreak(failing ...string) bool {
 	return slices.ContainsFunc(failing, func(word string) bool { return slices.Contains(c.Affects, word) })
 }

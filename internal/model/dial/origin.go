@@ -99,6 +99,9 @@ var origins = table.New([]table.Row[inquiry, *origin]{
 			if q.mayHaveHostLog(q.Dial) {
 				return nil
 			}
+			if q.mayHostByName(q.Dial) {
+				return &origin{why: q.Why}
+			}
 			return &origin{why: q.Why, missing: hostLogRequest(q.Dial)}
 		})},
 	// A client has failed to authenticate since 09:00, and its dials find no edge router.

@@ -153,6 +153,9 @@ func (o *podOutput) apply(m *event.Match, st *Stream, end time.Time) bool {
 		st.date(m, exit.Finished)
 	}
 	addCapture(m, capture.Pod, pod.Pod)
+	if len(pod.Containers) > 1 {
+		addCapture(m, capture.PodContainer, container.Name)
+	}
 	addCapture(m, capture.Code, strconv.Itoa(exit.Code))
 	if container.Restarts > 0 {
 		addCapture(m, capture.Restarts, strconv.Itoa(container.Restarts))

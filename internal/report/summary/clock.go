@@ -249,12 +249,23 @@ func (c Clock) RewriteTimestamps(text string) string {
 	})
 }
 
-// startOf returns when the problem started. Its evidence may begin earlier.
+// startOf returns when the problem started. Its evidence may begin earlier. If an open problem began with a line that
+// has only an uptime, the first quoted line with a date stands for it.
 func startOf(d *diagnosis.Diagnosis) diagnosis.Time {
-	if d.From.IsZero() {
-		return d.First
+	start := d.From
+	if start.IsZero() {
+		start = d.First
 	}
-	return d.From
+	if start.IsZero() || HasDate(start) || d.Status == diagnosis.Resolved {
+		return start
+	}
+
+	for _, e := range d.Evidence {
+		if HasDate(e.Time) && (!HasDate(start) || e.Time.Before(start.Time)) {
+			start = e.Time
+		}
+	}
+	return start
 }
 
 // startsUntimed reports whether the start of d is only a lower bound, because its first line has no timestamp.

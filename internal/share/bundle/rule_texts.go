@@ -65,6 +65,9 @@ func ruleSentences(set *rules.Set) []string {
 
 	for _, f := range set.FaultTexts() {
 		add(f.Causes.Get(), f.Title, f.Claim, f.Headline, f.ResolvedHeadline, f.Summary, f.ResolvedSummary)
+		for _, sign := range f.Signs {
+			add(nil, sign.Says, sign.SaysMany, sign.SaysUndone, sign.Label)
+		}
 	}
 	for _, r := range set.Reasons() {
 		add(r.Causes.Get(), r.Summary, r.Meaning.Get(), r.ResolvedMeaning)

@@ -7,6 +7,7 @@ func Placeholders() []fill.Reference {
 	return []fill.Reference{
 		signaturePlaceholders.Reference(), incidentPlaceholders.Reference(), cluePlaceholders.Reference(),
 		inferredPlaceholders.Reference(), rulePlaceholders.Reference(), labelPlaceholders.Reference(),
+		signPlaceholders.Reference(),
 	}
 }
 

@@ -6,8 +6,11 @@ import (
 	"sync"
 	"time"
 
+	"zlog/internal/base/generic"
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/dialreason"
 	"zlog/internal/data/event/dialstep"
 	"zlog/internal/input/inventory"
@@ -36,65 +39,81 @@ type onset struct {
 	identifiers func() map[string]bool // listIdentifiers, computed once
 }
 
-// findChanges records in g the restarts and the edits of the ten minutes before the incident, marks those that can have
-// caused it, and sets its known cause. Closeness in time alone marks none.
+// findChanges records in g the restarts and the edits of the ten minutes before the incident, and marks those that can
+// have caused it. Closeness in time alone marks none.
 func (n *network) findChanges(g *group) {
 	if g.start.IsZero() {
 		return
 	}
 
 	o := n.onsetOf(g)
-	for _, c := range n.changes().Between(g.start.Add(-lag), g.start.Add(event.Nearby)) {
-		switch {
-		case c.IsRoutine || o.isTooLate(&c):
-		case c.IsKnownCause:
-			isNewBurst := g.Cause == nil || c.Line.At.Sub(g.Cause.At) > event.Nearby
-			if isNewBurst && o.isProducedBy(&c) {
-				g.Cause = c.Line
-				g.CauseOn = n.namedIn(c.Line)
-			}
-		case c.IsNews() && g.start.Sub(c.Line.At) <= event.Related && o.isInScope(&c):
+	for _, c := range n.Dials.Changes().Between(g.start.Add(-lag), g.start.Add(event.Nearby)) {
+		if c.IsNews() && !o.isTooLate(&c) && g.start.Sub(c.Line.At) <= event.Related && o.isInScope(&c) {
 			g.Changes = append(g.Changes, finding.Change{
 				Line: c.Line, Description: c.Description, Related: o.canFollow(&c), IsEdit: c.Edit != nil,
 			})
 		}
 	}
-
 	g.LastEdits = o.lastEdits()
-	if g.Cause != nil && g.Lead().Of.Signature.StandsAlone() && n.Rules.Signature(g.Cause.Signature).IsBuiltin() {
-		g.Cause = nil
-	}
+	g.NewAddress = o.newAddress()
 }
 
-// lastEdits returns the edits and reloads, as the incident ended, that bear on what had failed.
+// lastEdits returns the edits and reloads, as the incident ended, that bear on what had failed. Without any, it returns
+// the last edit of the data model whose line does not say what it was about.
 func (o onset) lastEdits() (edits []finding.Change) {
 	from, to, ok := o.g.repairWindow()
 	if !ok {
 		return nil
 	}
 
-	for _, c := range o.changes().Between(from, to.Add(event.Simultaneous)) {
-		if c.IsNews() && !c.IsNewHost && o.canFollow(&c) {
-			edits = append(edits, finding.Change{Line: c.Line, Description: c.Description, Related: true})
+	var anonymous []finding.Change
+	for _, c := range o.Dials.Changes().Between(from, to.Add(event.Simultaneous)) {
+		edit := finding.Change{Line: c.Line, Description: c.Description, Related: true}
+		switch {
+		case !c.IsNews() || c.IsNewHost:
+		case o.canFollow(&c):
+			edits = append(edits, edit)
+		case c.Line.Capture(capture.Anonymous) != "" && o.mayFollowEdit():
+			anonymous = []finding.Change{edit}
 		}
+	}
+	if edits == nil {
+		return anonymous
 	}
 	return edits
 }
 
-// listChanges returns the changes that the history knows, and the lines whose signatures produce failures. A rule
-// matches each of them, so they are in excerpts and bundles too.
-func (n *network) listChanges() change.List {
-	var causes []change.Change
-	for _, sig := range n.Rules.Producers() {
-		var layers []string
-		for _, layer := range sig.Produces {
-			layers = append(layers, string(layer))
-		}
-		for _, m := range n.Of(sig.ID) {
-			causes = append(causes, change.Change{Line: m, Affects: layers, IsKnownCause: true})
+// mayFollowEdit reports whether the incident is of a kind that an edit of the data model can begin or end. No edit
+// causes a network error, or takes a node down.
+func (o onset) mayFollowEdit() bool {
+	lead := o.g.Lead()
+	return o.g.Fault == nil && lead.Class == "" && !lead.Own && !lead.IsFromHistory()
+}
+
+// newAddress returns the line in which a router advertises another address as the incident ends, or nil.
+func (o onset) newAddress() *event.Match {
+	from, to, ok := o.g.repairWindow()
+	if !ok || o.g.Lead().Layer.Depth() < diagnosis.LinkLayer.Depth() || o.g.Lead().Layer == diagnosis.BackendLayer {
+		return nil
+	}
+
+	for _, name := range textutil.SortedKeys(o.announcements()) {
+		for _, a := range o.announcements()[name] {
+			if a.since.Equal(a.At) && a.At.After(from) && !a.At.After(to) {
+				return a.Match
+			}
 		}
 	}
-	return change.NewList(n.Dials.Changes(), causes)
+
+	for _, node := range o.History.Nodes {
+		earlier := generic.Map(advertised(node, time.Time{}, from), addressOf)
+		for _, m := range advertised(node, from, to) {
+			if len(earlier) > 0 && !slices.Contains(earlier, addressOf(m)) {
+				return m
+			}
+		}
+	}
+	return nil
 }
 
 func (n *network) onsetOf(g *group) onset {
@@ -167,8 +186,7 @@ func (o onset) isTooLate(c *change.Change) bool {
 func (o onset) canFollow(c *change.Change) bool {
 	g := o.g
 	lead := o.g.Lead()
-	// An edit of the data model cannot cause a network error, or take a node down.
-	isOpen := g.Fault == nil && lead.Class == "" && !lead.Own && !lead.IsFromHistory()
+	isOpen := o.mayFollowEdit()
 
 	switch {
 	case g.Fault != nil && g.Fault.Trigger == c.Line: // the text of the fault describes it
@@ -203,31 +221,6 @@ func (o onset) workedAfter(c *change.Change) bool {
 	return slices.ContainsFunc(o.g.Services.Names(), func(service string) bool {
 		return o.Dials.WorkedOnlyBefore(service, c.Line.At.Add(event.Simultaneous), o.g.start, o.g.last)
 	})
-}
-
-// isProducedBy reports whether a suspect logged the known cause c, and the incident is a failure that it produces: a
-// process that is down, or rejected requests at some layer. An error of the network or the host has a different cause.
-func (o onset) isProducedBy(c *change.Change) bool {
-	g := o.g
-	lead := o.g.Lead()
-	isSelfEvident := lead.Of.IsConclusiveBug() || lead.Of.Signature == o.Rules.Signature(c.Line.Signature) ||
-		lead.Of.Trouble() != nil
-	isOwnEvidence := lead.Of.Kind == finding.Rule && slices.Contains(lead.Of.Rule.Evidence, c.Line.Signature)
-	if isSelfEvident || isOwnEvidence || lead.Displaced || !slices.Contains(o.suspects, c.Line.Node) {
-		return false
-	}
-
-	breaks := func(layer diagnosis.Layer) bool { return c.CanBreak(string(layer)) && o.concerns(c.Line, g) }
-	isDown := g.Fault != nil && slices.Contains([]string{"refusing", "down", "stopped"}, g.Fault.ID)
-	if isDown {
-		return breaks(diagnosis.ProcessLayer)
-	}
-	if g.Fault != nil && !g.Fault.IsShared {
-		return false
-	}
-
-	isRejection := lead.Class == "" && !lead.Own
-	return isRejection && breaks(lead.Layer)
 }
 
 // stoppedAtOnset reports whether the node's start at the given time completes a restart that began, with an orderly
@@ -267,7 +260,7 @@ func unlinkedSinceRestart(h *hypothesis) answer {
 
 // beganToHost asks whether the node began to host a failing service just before the incident.
 func beganToHost(h *hypothesis) answer {
-	changes := h.n.changes().Between(h.g.start.Add(-lag), h.g.start.Add(event.Simultaneous))
+	changes := h.n.Dials.Changes().Between(h.g.start.Add(-lag), h.g.start.Add(event.Simultaneous))
 	return h.ofEach(func(node string) answer {
 		for _, c := range slices.Backward(changes) {
 			fails := h.g.Lead().Targets[h.n.Inventory.Find(inventory.Service, c.Service)]

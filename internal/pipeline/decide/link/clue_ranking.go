@@ -103,7 +103,7 @@ func (r clueRanker) pointsOf(c finding.Clue) int {
 	case c.Kind == finding.DifferentStart:
 	case isKnown && c.Kind != finding.FirstTime: // most likely one more symptom
 		return 0
-	case isKnown && r.distance(c) > event.Nearby && r.isOftenHarmless(c.Line) && !r.namesIncident(c.Line):
+	case !r.namesIncident(c.Line) && (isKnown && r.isOftenHarmless(c.Line) || r.namesOtherNode(c.Line)):
 		return 0
 	case isKnown: // it has been judged, and was not found to be the cause
 		points--
@@ -121,12 +121,20 @@ func (r clueRanker) isOftenHarmless(line *event.Match) bool {
 
 // namesIncident reports whether the message of a line has one of r.names, other than that of its own node.
 func (r clueRanker) namesIncident(line *event.Match) bool {
+	return slices.ContainsFunc(r.namesIn(line), func(word string) bool { return r.names[word] })
+}
+
+// namesOtherNode reports whether the message of a line names a node other than its own.
+func (r clueRanker) namesOtherNode(line *event.Match) bool {
+	return slices.ContainsFunc(r.namesIn(line), func(word string) bool { return r.History.Node(word) != nil })
+}
+
+// namesIn returns the words in the message of a line that can be the name of something other than its own node.
+func (r clueRanker) namesIn(line *event.Match) []string {
 	words := strings.FieldsFunc(finding.Parse(line.Text).Msg, func(c rune) bool {
 		return !unicode.IsLetter(c) && !unicode.IsDigit(c) && !strings.ContainsRune("-_.", c)
 	})
-	return slices.ContainsFunc(words, func(word string) bool {
-		return r.names[word] && word != line.Node && !r.Rules.IsGenericName(word)
-	})
+	return slices.DeleteFunc(words, func(word string) bool { return word == line.Node || r.Rules.IsGenericName(word) })
 }
 
 // distance returns how far c is from the end of the incident at which it stands out.

@@ -1,0 +1,147 @@
+package e2e
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"zlog/e2e/zlogtest"
+	"zlog/internal/data/diagnosis"
+)
+
+// failingWiki is the log of a controller that has no terminator for wiki from 09:00. More entries can follow it.
+const failingWiki = "ctrl1: 07:00 controller-runs, 09:00..09:20/30s circuit-fails wiki"
+
+func TestSigns(t *testing.T) {
+	t.Parallel()
+	const (
+		removal     = "At 08:59:30, 30s before the first logged failure, ctrl1 logged the removal of 1 terminator"
+		stoppedHost = "; gw: 07:00 tunneler-starts gw er1, 07:00:10 hosts portal, 08:59:30 tunneler-stops"
+	)
+	for name, c := range map[string]struct{ logs, want, not string }{
+		"related": {failingWiki + ", 07:10 terminator-added wiki, 08:59:30 terminator-removed wiki",
+			"one was removed at 08:59:30.*" + removal + ".*has probably stopped", "What changed"},
+		"related and old": {failingWiki + ", 07:10 terminator-added wiki, 07:30 terminator-removed wiki",
+			"At 07:30:00, 1h30m before the first logged failure", "probably"},
+		"related to one of two": {
+			failingWiki + ", 09:00..09:20/30s circuit-fails crm, 07:10 terminator-added wiki, 08:59:30 terminator-removed wiki",
+			removal, "probably"},
+		"unknown": {failingWiki + ", 08:59:30 terminator-removed wiki",
+			removal + ".*What changed: zlog timeline --around 2026-11-22T09:00:00Z", "probably|one was removed"},
+		"unknown and old": {failingWiki + ", 07:30 terminator-removed wiki", "has no terminators", "removal"},
+		"unrelated": {failingWiki + ", 07:10 terminator-added crm, 08:59:30 terminator-removed crm",
+			"has no terminators", "removal"},
+		"undone": {failingWiki + ", 08:50 terminator-removed wiki, 08:56 terminator-added wiki",
+			"has no terminators", "removal"},
+		"another host restarts": {failingWiki + ", 08:59:30 terminator-removed crm, 09:00:10 terminator-added crm",
+			"has no terminators", "removal"},
+
+		"a tunneler that may be the host stops": {failingWiki + stoppedHost,
+			`a tunneler was stopped \(gw\).*1\. On gw, start the tunneler`, "probably"},
+		"it starts again in time": {failingWiki + stoppedHost + ", 08:59:40 tunneler-starts gw er1",
+			"has no terminators", "was stopped"},
+		"it hosts another service": {
+			failingWiki + ", 07:10 terminator-added portal, 07:10 terminator-added wiki" + stoppedHost,
+			"has no terminators", "was stopped"},
+
+		"the service appears": {
+			"anna: 07:00 tunneler-starts anna er1, 08:58 intercepts wiki, 09:00..09:20/30s no-terminator wiki",
+			`wiki was added to the services that anna can dial.*a\. If the hosting identity is missing`, "probably"},
+		"a service in use appears": {
+			"anna: 07:00 tunneler-starts anna er1, 08:58 intercepts wiki, 09:00..09:20/30s no-terminator wiki; " +
+				failingWiki + ", 07:10 terminator-added wiki",
+			"has no terminators", "was added"},
+
+		"another finding": {failingWiki + ", 08:59:59..09:20/20s identity-disabled gw",
+			"identity is disabled", "Other findings.*identity is disabled.*no terminators"},
+
+		"non-voters lose their leader": {
+			"ctrl2: 07:00 peer-connected ctrl1, 09:00 peer-leaves ctrl1, 09:00:03 abstains, 09:01 leaderless",
+			"ctrl2 lost the connection to ctrl1.*it has no vote", "only voter"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			_, out, _ := zlogtest.Run(t, "", writeEntries(t, c.logs))
+			zlogtest.CheckText(t, zlogtest.Unwrap(out), c.want, c.not)
+		})
+	}
+}
+
+func TestSigns_PastedList(t *testing.T) {
+	t.Parallel()
+	for state, list := range map[string]string{
+		"0/1 Pending": "NAME   READY   STATUS    RESTARTS   AGE\nziti-host-5d9c7b6f4d-x2k8q   0/1   Pending   0   14m\n",
+		"Exited": "CONTAINER ID   IMAGE   COMMAND   CREATED   STATUS   PORTS   NAMES\n" +
+			`3f1c2a9b7d10   openziti/ziti-host:1.7.4   "/run"   3 weeks ago   Exited (137) 9 minutes ago      gw-1` + "\n",
+	} {
+		logs := writeEntries(t, failingWiki)
+		writeBeside(t, logs, "list.txt", list)
+
+		_, out, _ := zlogtest.Run(t, "", logs)
+		zlogtest.CheckText(t, zlogtest.Unwrap(out), `could host services as "`+state, "Not read")
+	}
+}
+
+func TestSigns_KernelKillOfTunnelerIsNotTheControllers(t *testing.T) {
+	t.Parallel()
+	logs := writeEntries(t, "ctrl1: 07:00 controller-starts ctrl1, 09:30 controller-runs")
+	writeBeside(t, logs, "dmesg.txt", "[Sun Nov 22 09:00:00 2026] Out of memory: Killed process 812 (ziti-edge-tunne)\n")
+
+	_, out, _ := zlogtest.Run(t, "", logs)
+	zlogtest.CheckText(t, zlogtest.Unwrap(out), "^. Process was killed by the OOM killer.*22 Nov 09:00:00", "ctrl1 is|kills ziti-controller")
+}
+
+func TestSigns_UsersRules(t *testing.T) {
+	t.Parallel()
+	const signature = `signatures:
+  - {id: site-patch, title: Patching failed, meaning: M., when: [{msg: patch hook failed}], `
+	for rule, want := range map[string]string{
+		signature + `severity: info}
+network:
+  faults:
+    - id: site-patching
+      title: Patching
+      symptoms: [dial-nobody-hosts]
+      signs: [{see: [site-patch], from: -5m, to: 0s, says: '{when}, the patch hook failed.'}]
+      steps: [{repair: Finish the patching.}]`: `At 08:59:48, 12s before the first logged failure, the patch hook failed.*1\. Finish`,
+		signature + `severity: error, explains: [dial-service-no-terminators]}`: "^✘ Patching failed",
+	} {
+		logs := writeEntries(t, failingWiki)
+		writeBeside(t, logs, "patch.log", `{"level":"error","msg":"patch hook failed","time":"2026-11-22T08:59:48.000Z"}`+"\n")
+
+		_, out, errOut := zlogtest.Run(t, "", logs, "--rules", writeBeside(t, t.TempDir(), "site.yaml", rule))
+		zlogtest.CheckText(t, zlogtest.Unwrap(out+errOut), want, "")
+	}
+}
+
+func TestTimeline_AroundListsNewMessages(t *testing.T) {
+	t.Parallel()
+	logs := writeEntries(t, failingWiki+", 07:00..09:00/1m controller-runs, 08:59:30 terminator-removed wiki")
+
+	_, text, _ := zlogtest.Run(t, "", "timeline", "--around", "09:00", logs)
+	zlogtest.CheckText(t, zlogtest.Unwrap(text), "08:59:30.000 ctrl1: new: removed terminators.*✘.*no terminators", "apply log")
+	_, picture, _ := zlogtest.Run(t, "", "timeline", "--around", "09:00", "-o", "svg", logs)
+	zlogtest.CheckText(t, picture, "<text .*ctrl1: new: removed terminators", "")
+
+	var moments []diagnosis.Moment
+	_, out, _ := zlogtest.Run(t, "", "timeline", "--around", "09:00", "-o", "json", logs)
+	if err := json.Unmarshal([]byte(out), &moments); err != nil || !strings.HasPrefix(moments[0].What, "new: removed") {
+		t.Errorf("%v\n%s", err, out)
+	}
+
+	if code, _, errOut := zlogtest.Run(t, "", "timeline", "--around", "15:00", logs); code != 2 {
+		t.Errorf("a time outside the logs: exit status %d\n%s", code, errOut)
+	}
+}
+
+// writeBeside adds a file to a directory, and returns its path.
+func writeBeside(t *testing.T, dir, name, text string) string {
+	t.Helper()
+	path := filepath.Join(dir, name)
+	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
