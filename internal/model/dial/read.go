@@ -38,8 +38,7 @@ func Read(store *record.Store, writers []*nodes.Node, listed []Listed) *Lines {
 	readers := newReaders(store, writers)
 	recent := max(minRecentLines, maxRecentLines/max(1, len(readers)))
 	panics.Each(len(readers), len(readers), func() func(int) {
-		f := &folder{counted: map[sighting]bool{}, began: map[socket]time.Time{}}
-		return func(i int) { readers[i].read(f, recent) }
+		return func(i int) { readers[i].read(recent) }
 	})
 
 	lines := &Lines{newLogSet()}
@@ -92,7 +91,8 @@ func newReaders(store *record.Store, writers []*nodes.Node) (readers []*reader) 
 }
 
 // read reads all lines. Those that have text, and the recent last ones of each piece, are not folded.
-func (r *reader) read(f *folder, recent int) {
+func (r *reader) read(recent int) {
+	f := &folder{counted: map[sighting]bool{}, began: map[socket]time.Time{}}
 	for _, piece := range r.pieces {
 		r.kinds = nil
 		for line := range piece.Traced() {
