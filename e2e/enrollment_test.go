@@ -163,7 +163,7 @@ func TestEnrollment_ScriptKeepsRepairOfItsAttempt(t *testing.T) {
 
 func TestEnrollment_LaterLogin(t *testing.T) {
 	t.Parallel()
-	const login = "(128)[      200.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:504 on_event() " +
+	const login = "(128)[        2.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:504 on_event() " +
 		"ztx[/opt/openziti/etc/identities/laptop-17.json] context event : status is OK\n"
 	for fixture, c := range map[string]struct {
 		prefix     string

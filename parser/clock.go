@@ -16,6 +16,8 @@ type streamClock struct {
 	cSDK   relativeClock // for the C SDK, whose lines may be interleaved with pfxlog's
 	pid    int           // the process whose start cSDK was last anchored at
 	inRun  bool          // the process with that ID wrote the last record
+	writer int           // the process that wrote the last record with an uptime
+	steady steadyClock
 
 	east      time.Duration // the offset of the records' zone, if a wrapper with a zone has shown it
 	knowsEast bool

@@ -22,6 +22,17 @@ func (a *recordAssembler) followRun(st *stream, shape *lineShape, record []byte)
 		st.earlierRun = cmp.Or(clock.run(), st.earlierRun)
 	}
 	mayHaveRestarted := stepsBack && pid < diagnosis.MinDistinctPID // a restarted container gets the same low PID
+
+	// A process that has been up for long, and has not written here before, is that of another log. The dates before
+	// its lines say nothing about them.
+	isStranger := (pid != clock.writer || mayHaveRestarted) && (pid != clock.pid || !clock.inRun || mayHaveRestarted)
+	if isStranger && pid != 0 && shape.at.sec >= maxStartupSeconds && !shape.wall.hasDate() && clock.last.hasDate() {
+		a.pieces.cutBefore(st, clock.last.time(), clock.last.time())
+		clock = &st.clock
+		*clock = streamClock{}
+	}
+	clock.writer = pid
+
 	switch {
 	case shape.wall.hasDate():
 		clock.pid, clock.inRun = pid, true

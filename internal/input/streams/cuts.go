@@ -3,6 +3,8 @@ package streams
 import (
 	"slices"
 	"time"
+
+	"zlog/internal/data/event"
 )
 
 // minComparedRecords is the fewest records whose time range says anything about the period of a log.
@@ -101,7 +103,7 @@ func isRotationOf(p, previous *Piece) bool {
 func haveDifferentWriters(a, b *Piece) bool {
 	known := func(p *Piece) bool { return p.Process != "" && !p.Mixed }
 	processesDiffer := known(a) && known(b) && a.Process != b.Process
-	return processesDiffer || a.Wrapper != b.Wrapper
+	return processesDiffer || a.Wrapper != b.Wrapper || event.HasDate(a.Last) != event.HasDate(b.Last)
 }
 
 func overlapInTime(a, b *Piece) bool {
