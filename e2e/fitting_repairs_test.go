@@ -41,7 +41,7 @@ const lastingStart = `{"level":"info","msg":"starting ziti-controller","nodeId":
 {"level":"info","msg":"apply log with type *model.CreateIdentityWithEnrollmentsCmd","index":20,"time":"2026-03-04T08:35:00.000Z"}
 `
 
-// resetsOfOneIn returns a host's log of 120 connections, of which one in so many is reset.
+// resetsOfOneIn returns a host's log of 120 connections, of which one in so many is reset after an irregular delay.
 func resetsOfOneIn(n int, showsConnections bool) string {
 	var log strings.Builder
 	for i := range 120 {
@@ -51,7 +51,8 @@ func resetsOfOneIn(n int, showsConnections bool) string {
 				"incoming connection\n", 100+10*i, 4000+i)
 		}
 		if i%n == 0 {
-			fmt.Fprintf(&log, "(7)[%9d.000]    WARN ziti-sdk:conn_bridge.c:522 on_input() br[1.%d] err = -104\n", 101+10*i, i)
+			fmt.Fprintf(&log, "(7)[%9d.%03d]    WARN ziti-sdk:conn_bridge.c:522 on_input() br[1.%d] err = -104\n",
+				101+10*i, i*337%1000, i)
 		}
 	}
 	return log.String()

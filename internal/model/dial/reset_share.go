@@ -33,6 +33,9 @@ type ResetShare struct {
 
 	// Resets and Connections are those of the service whose share is too large or has risen, if there is one.
 	Resets, Connections int
+	// IsRegular is set if, whatever their share, resets keep coming about Delay after a connection to one service.
+	IsRegular bool
+	Delay     time.Duration
 }
 
 // A backendConn is the arrival of one connection for a backend server.
@@ -49,7 +52,14 @@ func (n *Network) ResetShareOf(lines []*event.Match) ResetShare {
 	if len(lines) == 0 || slices.ContainsFunc(lines, isOtherError) {
 		return ResetShare{}
 	}
-	return resetShare(n.arrivalsAt(lines[0].Node), occurrenceTimes(lines))
+
+	arrivals, resets := n.arrivalsAt(lines[0].Node), occurrenceTimes(lines)
+	share := resetShare(arrivals, resets)
+	if share.Resets == 0 {
+		share.Delay, share.IsRegular = regularDelay(arrivals, resets)
+		share.IsOrdinary = share.IsOrdinary && !share.IsRegular
+	}
+	return share
 }
 
 // arrivalsAt returns the connections that a hosting tunneler logged, in order.

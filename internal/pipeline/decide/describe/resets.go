@@ -2,6 +2,7 @@ package describe
 
 import (
 	"fmt"
+	"time"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
@@ -20,7 +21,12 @@ func noteResetShare(d *diagnosis.Diagnosis, c *finding.Linked) {
 	node := c.LastLine().Node
 	lines := generic.Filter(c.Scope.Of(c.Signature.ID), func(m *event.Match) bool { return m.Node == node })
 	note := "The share of a service's connections that broke is unknown."
-	if share := c.Scope.Dials.ResetShareOf(lines); share.Resets > 0 {
+	switch share := c.Scope.Dials.ResetShareOf(lines); {
+	case share.IsRegular && share.Delay < time.Second:
+		note = "Resets repeatedly followed a connection to one service within a second."
+	case share.IsRegular:
+		note = "Resets repeatedly followed a connection to one service by about " + textutil.Duration(share.Delay) + "."
+	case share.Resets > 0:
 		note = fmt.Sprintf("A reset closely followed %d of the %d connections to one service.",
 			share.Resets, share.Connections)
 	}

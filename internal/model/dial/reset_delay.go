@@ -1,0 +1,142 @@
+package dial
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"sort"
+	"time"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/event"
+)
+
+// A server that ends some connections with a reset does so whenever their requests are done. A broken server resets
+// them at once, and a timeout after a constant delay. Each reset is paired with the connections to one service before
+// it, and only at such a delay do many of the pairs agree.
+const (
+	minRegularResets = 10
+	promptDelay      = 50 * time.Millisecond
+	maxDelayJitter   = 5 * time.Second
+	maxRegularDelay  = 2 * time.Hour
+
+	resetsPerSample   = 60
+	maxResetSamples   = 8
+	maxPairedArrivals = 100 // for each reset and service
+)
+
+// regularDelay returns the delay after a connection at which resets keep coming, if there is one. Both lists are in
+// order.
+func regularDelay(arrivals []backendConn, resets []time.Time) (time.Duration, bool) {
+	services := groupConns(arrivals, func(a backendConn) string { return a.service })
+	stride := max(resetsPerSample, len(resets)/maxResetSamples)
+	for end := len(resets); end >= minRegularResets; end -= stride {
+		for _, own := range services {
+			if len(own) < minRegularResets {
+				continue
+			}
+			if delay, ok := pairDelays(own, resets[max(0, end-resetsPerSample):end]).regular(); ok {
+				return delay, true
+			}
+		}
+	}
+	return 0, false
+}
+
+// delays holds the time from each of some connections to each of some resets after it.
+type delays struct {
+	pairs     []delayedReset // by delay
+	resets    int
+	perSecond float64 // the rate of connections before a reset
+	isCoarse  bool    // the log has only whole seconds
+}
+
+type delayedReset struct {
+	delay time.Duration
+	reset int
+}
+
+func pairDelays(arrivals []backendConn, resets []time.Time) delays {
+	d := delays{resets: len(resets)}
+	wholeSeconds := 0
+	var span time.Duration
+	for i, at := range resets {
+		end := sort.Search(len(arrivals), func(k int) bool { return arrivals[k].at.After(at) })
+		var longest time.Duration
+		for _, a := range arrivals[max(0, end-maxPairedArrivals):end] {
+			if delay := at.Sub(a.at); delay <= maxRegularDelay {
+				d.pairs = append(d.pairs, delayedReset{delay, i})
+				wholeSeconds += generic.Btoi(delay%time.Second == 0)
+				longest = max(longest, delay)
+			}
+		}
+		span += longest
+	}
+
+	slices.SortFunc(d.pairs, func(a, b delayedReset) int { return cmp.Compare(a.delay, b.delay) })
+	d.isCoarse = 2*wholeSeconds > len(d.pairs) // the times of some repeated lines are estimated
+	d.perSecond = float64(len(d.pairs)) / max(1, span.Seconds())
+	return d
+}
+
+// regular returns the shortest delay on which too many resets agree for chance. Among frequent connections only an
+// exact delay stands out, so that is tried first.
+func (d delays) regular() (time.Duration, bool) {
+	for i, p := range d.pairs {
+		for _, width := range []time.Duration{promptDelay, min(p.delay/10, maxDelayJitter)} {
+			if count := d.agreeing(i, width); count > 0 {
+				return d.pairs[i+count/2].delay, !d.isEcho(i, width, count)
+			}
+		}
+	}
+	return 0, false
+}
+
+// agreeing returns how many resets have about the delay of pair i, or 0 if they are too few.
+func (d delays) agreeing(i int, width time.Duration) int {
+	delay, needed, covered := d.pairs[i].delay, d.resets/2, width
+	switch {
+	case d.isCoarse && delay <= event.Simultaneous: // irregular delays of a second or two look alike
+		needed, covered = d.resets*9/10, time.Second
+	case d.isCoarse:
+		width = max(width, time.Second)
+		covered = width + time.Second
+	case delay <= promptDelay && width == promptDelay:
+		needed = 0
+	}
+
+	needed = max(needed, minRegularResets)
+	chance := d.perSecond * covered.Seconds() // at most, even if the connections come on a schedule
+	if last := i + needed - 1; chance >= 1 || last >= len(d.pairs) || d.pairs[last].delay-delay > width {
+		return 0
+	}
+
+	count := d.countWithin(i, width)
+	if count < needed || surprise(count, d.resets, chance) <= math.Log(riseOdds*float64(len(d.pairs))) {
+		return 0
+	}
+	return count
+}
+
+// countWithin returns how many resets have a delay from that of pair i up to width more.
+func (d delays) countWithin(i int, width time.Duration) int {
+	var seen [resetsPerSample]bool
+	count := 0
+	for _, p := range d.pairs[i:] {
+		if p.delay-d.pairs[i].delay > width {
+			break
+		}
+		if !seen[p.reset] {
+			seen[p.reset] = true
+			count++
+		}
+	}
+	return count
+}
+
+// isEcho reports whether as many resets also follow a later connection closely. If connections come on a schedule,
+// resets with short, irregular delays follow the earlier ones by nearly the same time.
+func (d delays) isEcho(i int, width time.Duration, count int) bool {
+	isLong := d.pairs[i].delay >= resetDelay || d.pairs[i].delay-d.pairs[0].delay > event.Simultaneous
+	return isLong && d.countWithin(0, max(width, event.Simultaneous)) >= max(count, d.resets*9/10)
+}

@@ -1,0 +1,40 @@
+package dial
+
+import (
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"time"
+)
+
+func TestRegularDelay(t *testing.T) {
+	const ms = time.Millisecond
+	for name, c := range map[string]struct {
+		gap, delay, jitter, resolution time.Duration
+		oneIn                          int
+		want                           bool
+	}{
+		"at once":               {10 * time.Second, 2 * ms, 18 * ms, ms, 15, true},
+		"a timeout":             {7 * time.Second, time.Minute, 500 * ms, ms, 15, true},
+		"only a few":            {10 * time.Second, 2 * ms, 18 * ms, ms, 100, false},
+		"irregular":             {10 * time.Second, 300 * ms, 1700 * ms, ms, 8, false},
+		"irregular, in seconds": {10 * time.Second, 300 * ms, 1700 * ms, time.Second, 8, false},
+		"irregular and busy":    {300 * ms, 300 * ms, 1700 * ms, time.Second, 8, false},
+	} {
+		random := rand.New(rand.NewPCG(1, 2))
+		var arrivals []backendConn
+		var resets []time.Time
+		for i := range 600 {
+			at := time.Unix(1e9, 0).Add(time.Duration(i) * c.gap)
+			arrivals = append(arrivals, backendConn{at: at.Truncate(c.resolution)})
+			if i%c.oneIn == 0 {
+				resets = append(resets, at.Add(c.delay+time.Duration(random.Int64N(int64(c.jitter)))).Truncate(c.resolution))
+			}
+		}
+		slices.SortFunc(resets, time.Time.Compare)
+
+		if _, got := regularDelay(arrivals, resets); got != c.want {
+			t.Errorf("%s: regular = %v, want %v", name, got, c.want)
+		}
+	}
+}
