@@ -332,7 +332,7 @@ func DialedServices(w io.Writer, services []diagnosis.DialSummary, r *diagnosis.
 	}
 
 	if o.Quiet {
-		mark, head := dialedServicesHeadline(services)
+		mark, head := dialedServicesHeadline(services, r)
 		t.quietHeadline(mark, head, "")
 		return t.flush(w, o)
 	}
@@ -353,7 +353,7 @@ func DialedServices(w io.Writer, services []diagnosis.DialSummary, r *diagnosis.
 		t.wrapped(indentBy(0), `For the cause and next steps, add the name of a service after "zlog dial".`, dim)
 	}
 	if len(services) == 0 {
-		t.headline(summary.StatusInconclusive, noDialsHeadline, "")
+		t.headline(summary.StatusInconclusive, noServicesHeadline(r), "")
 		t.paragraph("Include the logs from the client, the routers, the controllers and the hosting tunneler.")
 	}
 	return t.flushWithSources(w)
@@ -390,10 +390,19 @@ func (t *textReport) dialRow(s *diagnosis.DialSummary) string {
 	return counts
 }
 
-const noDialsHeadline = "The logs show no dials"
+// noServicesHeadline is the headline if no line about a dial names its service.
+func noServicesHeadline(r *diagnosis.Result) string {
+	failed := 0
+	for i := range r.Diagnoses {
+		if impact := r.Diagnoses[i].Impact; impact != nil {
+			failed += impact.UntracedDials
+		}
+	}
+	return cmp.Or(strings.TrimSuffix(untracedNote(failed), "."), "The logs show no dials")
+}
 
 // dialedServicesHeadline sums up the list of services in one line, with the most serious symbol among them.
-func dialedServicesHeadline(services []diagnosis.DialSummary) (summary.Status, string) {
+func dialedServicesHeadline(services []diagnosis.DialSummary, r *diagnosis.Result) (summary.Status, string) {
 	const maxNamed = 3
 	for _, worst := range []struct {
 		mark summary.Status
@@ -419,7 +428,7 @@ func dialedServicesHeadline(services []diagnosis.DialSummary) (summary.Status, s
 	}
 
 	if len(services) == 0 {
-		return summary.StatusInconclusive, noDialsHeadline
+		return summary.StatusInconclusive, noServicesHeadline(r)
 	}
 	return summary.StatusHealthy, "Dials to " + textutil.Count(len(services), "service", "services") + " succeed"
 }

@@ -93,12 +93,6 @@ func (n *Network) lastOutcome(service string) *diagnosis.DialState {
 	}
 }
 
-// countUnnamedFailures counts the failed dials of clients whose service no log names.
-func (n *Network) countUnnamedFailures() int {
-	return countDials(slices.DeleteFunc(slices.Clone(n.outcomes("")),
-		func(o *observation) bool { return o.ok || o.service != "" || o.loggedBy != dialstep.Client }))
-}
-
 // PrecedingChanges returns the last changes before the dials of d began to fail.
 func (n *Network) PrecedingChanges(d *Dial) []diagnosis.Evidence {
 	out := []diagnosis.Evidence{}

@@ -39,7 +39,7 @@ func (n *Network) KeptFailing(from, to time.Time) (tallies []diagnosis.DialTally
 }
 
 // CountUntraced counts the failed dials that some nodes logged without a service within a period, apart from those
-// whose service another log may name.
+// whose service another log may name. If nodes is nil, all count.
 func (n *Network) CountUntraced(nodes map[string]bool, from, to time.Time) int {
 	var failures []*observation
 	named := map[string][]*observation{}
@@ -47,7 +47,7 @@ func (n *Network) CountUntraced(nodes map[string]bool, from, to time.Time) int {
 		if o.service != "" {
 			named[o.service] = append(named[o.service], o)
 		}
-		if o.service != "" || nodes[o.log.node.Name] {
+		if o.service != "" || nodes == nil || nodes[o.log.node.Name] {
 			failures = append(failures, o)
 		}
 	}
