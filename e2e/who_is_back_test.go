@@ -16,6 +16,19 @@ func TestWhoIsBack_AnswerNamesWhatIsLeft(t *testing.T) {
 			"09:00 router-disconnected er1", "09:00:02 router-disconnected er2", "09:20 router-accepted er1",
 		}, later...)}
 	}
+	const back = "09:21 router-accepted er2"
+	controller := func(lines ...string) []string {
+		return append([]string{"07:00 controller-starts ctrl1", "07:00 router-accepted er1", "07:01..10:30 controller-runs"}, lines...)
+	}
+	rejected := func(later string) map[string][]string {
+		return map[string][]string{"ctrl1": controller("09:00..09:20/20s router-is-unknown er2", later)}
+	}
+	noTerminator := func(later string) map[string][]string {
+		return map[string][]string{
+			"ctrl1": controller("07:00:02 terminator-created er1 wiki", "09:00..09:20 circuit-fails wiki", later),
+			"anna":  {"07:00 tunneler-starts anna er1", "09:00..09:20 no-terminator wiki", "07:05..10:30/5m tunneler-runs"},
+		}
+	}
 	hostsOf := func(server string, later ...string) map[string][]string {
 		log := []string{"07:00 tunneler-starts gw er1", "07:00 hosts wiki", "09:00..09:20 backend-error " + server + " connection_refused"}
 		return map[string][]string{
@@ -39,9 +52,19 @@ func TestWhoIsBack_AnswerNamesWhatIsLeft(t *testing.T) {
 	}{
 		{"all routers", routers("09:21 router-accepted er2"), "09:21:00 accepted new router connection .routerId=er2. ← the recovery", "but not for|No recovery"},
 		{"one of two routers", routers(), "er2", allClear + "|resolved"},
+		{"a router drops once", routers(back, "10:00 router-disconnected er2", "10:00:08 router-accepted er2"), allClear, "lost its"},
 		{
-			"a router drops again", routers("09:21 router-accepted er2", "10:00 router-disconnected er2", "10:00:08 router-accepted er2"),
-			"er2 lost its connection again at 10:00:00", allClear,
+			"a router drops twice", routers(back, "10:00..10:20/20m router-disconnected er2", "10:00:08..10:20:08/20m router-accepted er2"),
+			"er2 lost its connection again at 10:20:00, and reconnected at 10:20:08", allClear,
+		},
+		{"an unknown router is accepted", rejected("09:21 router-accepted er2"), allClear, "no proof"},
+		{"another router is accepted", rejected("09:21 router-accepted er3"), "no proof", allClear},
+		{"a terminator is created", noTerminator("09:21 terminator-created er1 wiki"), allClear, "but not for|no proof"},
+		{"another service gets a terminator", noTerminator("09:21 terminator-created er1 crm"), "^✘", allClear},
+		{"an idle standby", hosts("09:22..10:30/5m tunneler-runs"), "resolved.*No later dial is logged for gw-b", allClear},
+		{
+			"a standby fails after the other is back", hosts("09:21..09:40 backend-error 127.0.0.1 connection_refused", "09:42..10:30 tunneler-runs"),
+			"^✘", "No later dial",
 		},
 		{"the other router is deleted", routers("09:25 router-deleted er2"), "resolved.*Router er2 was deleted at 09:25:00", "but not for|No recovery"},
 		{"it may have been deleted to be enrolled again", routers("10:27 router-deleted er2"), "er2", allClear + "|resolved"},
@@ -51,7 +74,7 @@ func TestWhoIsBack_AnswerNamesWhatIsLeft(t *testing.T) {
 		{"a client that is stopped has left", cutOff(), "resolved.*gw-b was shut down", "^✘"},
 		{"both hosts", hosts("09:22..10:30 dial-arrives wiki"), "resolved.*A dial to wiki succeeded through gw-b at 09:22", "but not for|No recovery"},
 		{"one of two hosts", hosts(), "logged for gw-a, but not for gw-b", allClear + "|resolved"},
-		{"a standby of a shared server", hostsOf("wiki.test"), "resolved.*but not for gw-b", allClear},
+		{"a standby of a shared server", hostsOf("wiki.test"), "resolved.*No later dial is logged for gw-b", allClear},
 		{"a host resets its dials", hosts("09:22..10:30 dial-arrives wiki", "09:22:01..10:30:01 backend-resets"), "gw-b", allClear},
 	} {
 		t.Run(c.name, func(t *testing.T) {

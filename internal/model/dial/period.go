@@ -25,6 +25,7 @@ type Period struct {
 	Line event.Position // the first line with that error
 
 	isFresh bool // its failures have nothing to do with the earlier ones
+	votes   int  // how many dials failed with Error, even if only their host logged them
 }
 
 // An Error is the way in which some dials fail, according to the log that knows most about them.
@@ -96,6 +97,7 @@ func (l *ledger) periods(service string, starts []time.Time) (all []Period) {
 			p.Failures = tally
 			p.Error = part.deciding.errorOf()
 			p.isFresh = isFresh(part.start)
+			p.votes = part.votes[p.Error].total()
 			p.Line.Source, p.Line.Line = part.deciding.source, part.deciding.line
 			if after := &l.successes[part.end]; !after.first.IsZero() && (part.end < end || !recovered) {
 				p.Last = after.last

@@ -2,11 +2,14 @@ package dial
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 	"time"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/dialreason"
 )
 
 // A Doubt is why a dial that got through does not prove that its service works again.
@@ -18,6 +21,7 @@ const (
 	MayTimeOut         // the backend had been silent, and the host's log ends before this dial would time out
 	IsReset            // a backend connection broke after each of the last dials
 	OthersWorked       // dials to other ports or through other hosts succeeded throughout, and it may be one of them
+	OtherPort          // the later dials were to ports that had not failed
 )
 
 // minSelectiveFailures is how many dials must fail among successful ones to be more than stray.
@@ -35,6 +39,8 @@ type Proof struct {
 	Line  *event.Match // nil if no dial has succeeded since; its text is not kept
 	Doubt Doubt
 	Reset *event.Match // the last broken connection, if the doubt is IsReset
+	// UntriedPorts failed together with the port of Line, and have not been dialed since.
+	UntriedPorts []string
 }
 
 // Holds reports whether a dial has succeeded, and nothing casts doubt on it.
@@ -64,8 +70,63 @@ func (n *Network) ProofOf(service string, failed Failed) (p Proof) {
 		} else if !n.hasLeft(last) {
 			p.Doubt = OthersWorked
 		}
+	case last != nil:
+		n.comparePorts(&p, service, failed)
 	}
 	return p
+}
+
+// comparePorts makes p rest on a dial to a port that had failed, or on the port to which the service has moved.
+func (n *Network) comparePorts(p *Proof, service string, failed Failed) {
+	failures := map[string]int{} // by port
+	hosts := map[*processLog]bool{}
+	l := n.ledgerOf(service)
+	first := l.index(failed.From)
+	for _, f := range l.failures[first:max(first, l.index(failed.Last.Add(1)))] {
+		if f.isAtHost() && f.server != "" && (failed.Host == "" || f.log.node.Name == failed.Host) {
+			failures[portOf(f.server)] += f.count
+			hosts[f.log] = true
+		}
+	}
+	maps.DeleteFunc(failures, func(_ string, count int) bool { return count < minSelectiveFailures })
+	if len(failures) == 0 {
+		return
+	}
+
+	var like, other *observation
+	for _, o := range successfulDials(n.outcomes(service), failed.Last.Add(1), n.lastLine) {
+		port := portOf(o.server)
+		switch {
+		case !o.isAtHost(), failed.Host != "" && !hosts[o.log]:
+		case failures[port] > 0:
+			like = cmp.Or(like, o)
+			delete(failures, port)
+		case like == nil && (port == "" || !hosts[o.log] || portOf(o.log.hosts[o.service]) == port):
+			return
+		default:
+			other = cmp.Or(other, o)
+		}
+	}
+
+	switch {
+	case like != nil && other != nil && other.firstTime().Before(like.firstTime()):
+		p.Line = like.successLine()
+		fallthrough
+	case like != nil:
+		p.UntriedPorts = textutil.SortedKeys(failures)
+	case other != nil:
+		p.Doubt = OtherPort
+	}
+}
+
+// TerminatorAfter returns the line in which a service got the terminator that its dials had lacked until a time, or
+// nil. A host logs that it hosts a service before it has asked for one, so only a controller's line counts.
+func (n *Network) TerminatorAfter(service string, last time.Time) *event.Match {
+	l := n.ledgerOf(service)
+	if i := l.index(last.Add(1)); i == 0 || l.failures[i-1].reason != dialreason.NobodyHosts {
+		return nil
+	}
+	return n.NextTerminator(service, last)
 }
 
 // startOfFailures returns when the outage began that ends with a failed dial at a time. If no dial failed then, it

@@ -58,6 +58,8 @@ func (s Service) doubt(hist *history.History, since time.Time) *Doubt {
 		case proof.Doubt == dial.IsReset:
 			says := "A backend connection broke after each of the last dials to " + s.Name
 			return &Doubt{Service: s.Name, Line: proof.Reset, Says: says}
+		case proof.Doubt == dial.OtherPort:
+			return &Doubt{Service: s.Name, Line: proof.Line, Says: "A dial to another port of " + s.Name + " succeeded"}
 		case proof.Doubt == dial.OthersWorked:
 			says := "A dial to " + s.Name + " succeeded, but so did some during the failures"
 			return &Doubt{Service: s.Name, Line: proof.Line, Says: says}

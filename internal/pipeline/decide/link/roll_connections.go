@@ -48,9 +48,8 @@ func (n *network) rollOfConnections(g *group) (roll health.Roll) {
 		spans := node.Connections.After(g.start.Add(-together))
 		for _, s := range spans[:len(spans)-len(spans.After(g.last.Add(event.Simultaneous)))] {
 			isBystander := node.Kind() == diagnosis.Controller && !slices.Contains(names, s.Peer)
-			isOfLayer := slices.Contains(connectionsOfLayer[g.Lead().Layer], s.Kind)
 			endedBefore := !s.Until.IsZero() && s.Until.Before(g.start)
-			if s.State != connection.Down || !isOfLayer || isBystander || endedBefore {
+			if s.State != connection.Down || !isOfLayer(s, g.Lead().Layer) || isBystander || endedBefore {
 				continue
 			}
 
@@ -61,137 +60,133 @@ func (n *network) rollOfConnections(g *group) (roll health.Roll) {
 		}
 
 		for _, key := range keys {
-			roll = append(roll, n.returnAfterDrops(node, drops[key]))
+			roll = append(roll, n.returnOf(node, drops[key]...))
 		}
-		if len(keys) == 0 && g.Lead().Layer == diagnosis.LinkLayer {
-			roll = append(roll, n.rollOfFailedLinks(g, node)...)
+		if len(keys) == 0 && (g.Lead().Layer == diagnosis.LinkLayer || node.Kind() == diagnosis.Controller) {
+			roll = append(roll, n.rollOfAttempts(g, node)...)
 		}
 	}
 	return roll
 }
 
-// rollOfFirstConnections lists the nodes of the lead if they had never been connected, as before an enrollment or a
-// browser login, and one of them connected as its failures stopped.
-func (n *network) rollOfFirstConnections(g *group) (roll health.Roll) {
-	kinds := connectionsOfLayer[g.Lead().Layer]
-	for _, last := range lastLines(g.Lead().Lines, nodeOf) {
-		node := n.History.Node(last.Node)
-		if node == nil || node.Kind() == diagnosis.Controller {
-			continue
+// firstUp returns the line with which the first fitting one of some spans of a node came up, or nil.
+func (n *network) firstUp(node *nodes.Node, spans health.Spans, fits func(*health.Span) bool) *event.Match {
+	for _, s := range spans {
+		if s.State == connection.Up && s.Witness == "" && fits(s) {
+			return n.proofOfSpan(node, s)
 		}
-
-		e := health.Return{Name: node.Name}
-		for _, s := range node.Connections.After(last.LastAt.Add(-1)) {
-			isAtEnd := s.Time.Sub(event.Later(g.last, endOf(g.Lead()))) <= event.Nearby
-			isUp := s.State == connection.Up && s.Witness == ""
-			if e.Line == nil && isAtEnd && isUp && slices.Contains(kinds, s.Kind) {
-				e.Fate, e.Line = health.Back, n.proofOfSpan(node, s)
-			}
-		}
-		roll = append(roll, e)
 	}
-
-	if len(roll.With(health.Back)) == 0 {
-		return nil
-	}
-	return roll
+	return nil
 }
 
-// rollOfFailedLinks lists the links that a node failed to dial in g. One that was never up has no span.
-func (n *network) rollOfFailedLinks(g *group, node *nodes.Node) (roll health.Roll) {
+func isOfLayer(s *health.Span, layer diagnosis.Layer) bool {
+	return slices.Contains(connectionsOfLayer[layer], s.Kind)
+}
+
+// rollOfAttempts lists the connections that failed in g without having been up: the links that a router dialed, or the
+// routers that a controller rejected, once it has accepted one of them.
+func (n *network) rollOfAttempts(g *group, node *nodes.Node) (roll health.Roll) {
+	kind, failures := diagnosis.RouterLink, generic.Filter(g.Members, isLinkFailure)
+	if g.Lead().Layer != diagnosis.LinkLayer {
+		kind, failures = diagnosis.ControlChannel, g.Members[:1]
+	}
+
 	last := map[string]time.Time{}
-	for _, f := range generic.Filter(g.Members, isLinkFailure) {
+	for _, f := range failures {
 		for _, e := range generic.Filter(f.Edges, func(e finding.Edge) bool { return e.Observer.Name == node.Name }) {
 			last[e.Target.Name] = event.Later(last[e.Target.Name], e.Line.LastAt)
 		}
 	}
-
 	for _, peer := range textutil.SortedKeys(last) {
-		down := connection.Event{Key: connection.Key{Kind: diagnosis.RouterLink, Peer: peer}, Time: last[peer]}
+		down := connection.Event{Key: connection.Key{Kind: kind, Peer: peer}, Time: last[peer]}
 		roll = append(roll, n.returnOf(node, &health.Span{Event: down}))
+		roll[len(roll)-1].IsNeeded = false
+	}
+	if kind == diagnosis.ControlChannel {
+		return roll.IfAnyBack()
 	}
 	return roll
 }
 
-// returnAfterDrops returns what became of a connection that went down once or more. One that had come back before is
-// not back for good until it has stayed up for longer than it did then.
-func (n *network) returnAfterDrops(node *nodes.Node, drops health.Spans) health.Return {
-	last := drops[len(drops)-1]
-	e := n.returnOf(node, last)
-	if e.Fate != health.Back || len(drops) == 1 {
-		return e
-	}
-
-	if before := drops[len(drops)-2]; before.Recovery != nil {
-		_, end := n.Span(node.Name)
-		if event.Later(end, n.to).Sub(e.Line.At) < last.Time.Sub(before.Until) {
-			e.NoteRelapse(last.Time, e.Name+lostAgain)
-		}
-	}
-	return e
-}
-
-const lostAgain = " lost its connection again"
-
-// returnOf returns what became of a connection of a node after it was down.
-func (n *network) returnOf(node *nodes.Node, down *health.Span) health.Return {
+// returnOf returns what became of a connection of a node after it went down once or more.
+func (n *network) returnOf(node *nodes.Node, drops ...*health.Span) health.Return {
+	down := drops[len(drops)-1]
 	e := health.Return{Name: node.Name, IsNeeded: down.Kind == diagnosis.ControlChannel}
 	if node.Kind() == diagnosis.Controller {
 		e.Name = down.Peer
 	}
 
-	for _, s := range node.Connections.After(down.Time) {
-		hasOtherPeer := s.Peer != down.Peer && s.Peer != "" && down.Peer != ""
+	var relapses health.Spans
+	writer, spans := n.spansAfter(node, down)
+	for _, s := range spans {
 		switch {
-		case s.Kind != down.Kind || hasOtherPeer:
 		case e.Line == nil && s.State == connection.Up:
-			e.Fate, e.Line = health.Back, n.proofOfSpan(node, s)
+			e.Fate, e.Line = health.Back, n.proofOfSpan(writer, s)
 		case e.Line == nil && s.State == connection.Removed:
-			e.Fate, e.Line, e.Says = health.Retired, successOf(node, s), "The connection was removed"
-		case e.Line != nil && e.Fate != health.Retired && n.isRelapse(node, s, e.Line.At):
-			e.NoteRelapse(s.Time, e.Name+lostAgain)
+			e.Fate, e.Line, e.Says = health.Retired, successOf(writer, s), "The connection was removed"
+		case e.Fate == health.Back && s.Time.Sub(e.Line.At) <= event.Unrelated && n.isUnplannedLoss(writer, s):
+			relapses = append(relapses, s)
 		}
+	}
+
+	// One that had come back before is not back for good until it has stayed up for longer than it did then.
+	if before := drops[max(0, len(drops)-2)]; e.Fate == health.Back && before != down && before.Recovery != nil {
+		_, end := n.Span(node.Name)
+		isSingleDrop := len(drops) == 2 && isBriefDrop(down) && !isBriefDrop(before)
+		if !isSingleDrop && event.Later(end, n.to).Sub(e.Line.At) < down.Time.Sub(before.Until) {
+			e.NoteLoss(down)
+		}
+	}
+	if len(relapses) > 1 || len(relapses) == 1 && !isBriefDrop(relapses[0]) {
+		e.NoteLoss(relapses[len(relapses)-1])
 	}
 
 	if e.Line == nil && down.Until.IsZero() && !n.HidesSuccesses(node.Name) {
 		e.Fate = health.Missing
 	}
-	if peer := n.unlessRetired(health.Return{Name: down.Peer}, down.Time); e.Line == nil && peer.Line != nil {
+	if peer := n.unlessRetired(health.Return{Name: down.Peer}, down.Time, false); e.Line == nil && peer.Line != nil {
 		return peer
 	}
-	return n.unlessRetired(e, down.Time)
+	return n.unlessRetired(e, down.Time, false)
 }
 
-// isRelapse reports whether s is more than a dropped connection, soon after the connection was back, and no planned
-// stop of the peer explains it.
-func (n *network) isRelapse(node *nodes.Node, s *health.Span, back time.Time) bool {
-	if s.State != connection.Down || s.Time.Sub(back) > event.Unrelated {
-		return false
+// spansAfter returns the later spans of a connection that was down, and the node that logged them: the same one or, if
+// its log has none, the peer.
+func (n *network) spansAfter(node *nodes.Node, down *health.Span) (*nodes.Node, health.Spans) {
+	with := func(of *nodes.Node, peer string, after time.Time) health.Spans {
+		return generic.Filter(of.Connections.After(after), func(s *health.Span) bool {
+			return s.Kind == down.Kind && (s.Peer == peer || s.Peer == "" || peer == "")
+		})
 	}
 
+	own, peer := with(node, down.Peer, down.Time), n.History.Node(down.Peer)
+	if len(own) > 0 || peer == nil {
+		return node, own
+	}
+	return peer, with(peer, node.Name, event.Later(down.Time, down.Last))
+}
+
+func isBriefDrop(s *health.Span) bool {
+	return s.Recovery != nil && s.Until.Sub(s.Time) <= event.Nearby
+}
+
+// isUnplannedLoss reports whether s is more than a redial, and no planned stop of the peer explains it.
+func (n *network) isUnplannedLoss(node *nodes.Node, s *health.Span) bool {
 	maxReconnect := 10 * time.Second // a client waits for some seconds, whereas a router redials at once
 	if s.Kind == diagnosis.ControlChannel {
 		maxReconnect = event.Simultaneous
 	}
 	lasted := cmp.Or(s.Until, node.Last).Sub(s.Time)
 	isPlanned := n.History.PeriodsOf(s.Peer).At(s.Time.Add(event.Simultaneous)).State == diagnosis.MemberStopped
-	return (len(s.Attempts) > 1 || lasted > maxReconnect) && !isPlanned
+	return s.State == connection.Down && (len(s.Attempts) > 1 || lasted > maxReconnect) && !isPlanned
 }
 
 // proofOfSpan returns the line that best shows a connection of a node coming up. For a router's control channel, that
 // is the controller's, which names the router.
 func (n *network) proofOfSpan(node *nodes.Node, up *health.Span) *event.Match {
-	if up.Kind != diagnosis.ControlChannel || node.Kind() == diagnosis.Controller {
-		return successOf(node, up)
-	}
-
-	for _, name := range n.Inventory.Nodes().OfKind(inventory.Controller).Names() {
-		controller := n.History.Node(name)
-		if controller == nil {
-			continue
-		}
+	for _, controller := range n.History.Controllers() {
 		for _, s := range controller.Connections.After(up.Time.Add(-event.Simultaneous)) {
-			if s.Time.Sub(up.Time) > event.Simultaneous {
+			if up.Kind != diagnosis.ControlChannel || s.Time.Sub(up.Time) > event.Simultaneous {
 				break
 			}
 			if s.State == connection.Up && s.Peer == node.Name && s.Success != nil {
