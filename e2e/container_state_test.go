@@ -99,8 +99,8 @@ func TestContainerState_DescribedKills(t *testing.T) {
 	log := dockerLogLine("12:30:00", "starting edge")
 	for name, c := range map[string]struct{ pod, started, killed, log, want, not string }{
 		"slow kills":      {pod, "11:35", "12:00", log, "^✘.*restart count is 40.*helm", ""},
-		"up for longer":   {pod, "09:35", "10:00", log, "^● ", ""},
-		"one long run":    {pod, "01:00", "12:00", log, "^● ", ""},
+		"up for longer":   {pod, "09:35", "10:00", log, "^● .*the next kill.*helm", "No repair|Nothing is left"},
+		"hours apart":     {pod, "01:00", "12:00", log, "^✘.*restart count is 40.*helm", ""},
 		"an expired loop": {pod, "11:58", "12:00", "", "^● ", "assumed"},
 		"another pod":     {"postgres-0", "11:58", "12:00", log, "postgres-0", "critical · ctrl"},
 	} {

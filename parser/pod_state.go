@@ -21,6 +21,7 @@ type podDescription struct {
 
 var (
 	readyCondition = textutil.LazyRegexp(`^Ready +True$`)
+	failedPhase    = textutil.LazyRegexp(`^Status: +Failed$`)
 	noEvents       = textutil.LazyRegexp(`^Events: +<none>$`)
 	probeFailure   = textutil.LazyRegexp(`^(?:Readiness|Startup) probe `)
 	backOffEvent   = textutil.LazyRegexp(`^Back-off restarting failed container (\S+) in pod `)
@@ -40,6 +41,8 @@ func (a *recordAssembler) recordPodState(p []byte, info *lineInfo) {
 		recordPodEvent(pod, text, info)
 	case readyCondition().MatchString(text):
 		pod.IsReady = true
+	case failedPhase().MatchString(text):
+		pod.HasFailed = true
 	case noEvents().MatchString(text):
 		pod.HasNoEvents = true
 	default:

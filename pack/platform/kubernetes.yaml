@@ -131,7 +131,7 @@ signatures:
       - check: Look up the pod's memory limit.
         command: kubectl -n {.namespace} describe pod {.pod} | grep -A4 -i limits
         expect: a `memory` limit, unless the node itself ran out of memory.
-      - repair: >-
+      - prevent: >-
           Raise `resources.limits.memory`, and upgrade the release. Without a limit, give the node more memory instead.
           If memory use keeps growing, also upgrade OpenZiti.
         command: |-

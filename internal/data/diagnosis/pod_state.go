@@ -31,15 +31,16 @@ const (
 	minLoopRestarts = 3
 )
 
-// MaxRunBetweenKills is the longest run after which a kill continues a series.
-const MaxRunBetweenKills = 2 * time.Hour
+// maxLoopRun is the longest run after which an exit continues a series.
+const maxLoopRun = 24 * time.Hour
 
 // IsLoopingAt reports whether a running container is, at a time, only between two of a series of exits. The count of
 // restarts has no age, so the last run must be short, and the present one must not have lasted twice as long.
 func (c *ContainerState) IsLoopingAt(now time.Time) bool {
 	lastRun := c.Exit.Finished.Sub(c.Exit.Started)
-	return c.Restarts >= minLoopRestarts && lastRun <= MaxRunBetweenKills &&
-		now.Sub(c.RunningSince) < max(backOffReset, 2*lastRun)
+	lacksCount := c.Restarts == 0 && !c.Exit.Started.IsZero() // a filter has cut it from the description
+	isSeries := c.Restarts >= minLoopRestarts && lastRun <= maxLoopRun || lacksCount && c.WasBackedOff()
+	return isSeries && now.Sub(c.RunningSince) < max(backOffReset, 2*lastRun)
 }
 
 // WasBackedOff reports whether the last run was so short that, in a loop, the kubelet delayed the next with an event.

@@ -22,9 +22,11 @@ func (c *Collector) applyPodStates() {
 	}
 
 	outputs := map[string]*podOutput{}
+	readySince := readyDeployments(c.sources)
 	for i := range c.sources {
 		if source := &c.sources[i]; len(source.Pods) > 0 {
 			outputs[source.Name] = newPodOutput(source)
+			outputs[source.Name].readySince = readySince
 		}
 	}
 
@@ -37,6 +39,28 @@ func (c *Collector) applyPodStates() {
 	}
 }
 
+// A deployment is a namespace and the name that some pods in it share.
+type deployment struct{ namespace, name string }
+
+func deploymentOf(pod *diagnosis.PodLines) deployment {
+	return deployment{pod.Namespace, diagnosis.DeploymentOf(pod.Pod)}
+}
+
+// readyDeployments returns, for each deployment with a ready pod, when the latest of their containers started.
+func readyDeployments(sources []diagnosis.Source) map[deployment]time.Time {
+	since := map[deployment]time.Time{}
+	for i := range sources {
+		for _, pod := range sources[i].Pods {
+			for _, c := range pod.Containers {
+				if d := deploymentOf(&pod); pod.IsReady && d.name != "" {
+					since[d] = event.Later(since[d], c.RunningSince)
+				}
+			}
+		}
+	}
+	return since
+}
+
 // podOutput is what one source says about pods.
 type podOutput struct {
 	pods []diagnosis.PodLines
@@ -44,7 +68,8 @@ type podOutput struct {
 	isOver       map[int]bool
 	backOffSince map[int]time.Time
 	// isHealthy has the pods that a list shows to have been up for long. A description does not say when it was made.
-	isHealthy map[string]bool
+	isHealthy  map[string]bool
+	readySince map[deployment]time.Time // from all sources
 
 	lastExited *diagnosis.ContainerState // of the last match that was about an exit
 }
@@ -120,7 +145,16 @@ func (o *podOutput) apply(m *event.Match, st *Stream, end time.Time) bool {
 	}
 	pod := &o.pods[i]
 	k := sort.Search(len(pod.Containers), func(k int) bool { return pod.Containers[k].Last >= m.Line })
-	if k == len(pod.Containers) || pod.Containers[k].First > m.Line {
+	isOfContainer := k < len(pod.Containers) && pod.Containers[k].First <= m.Line
+
+	// Kubernetes keeps a failed pod beside its replacement. What ended it matters only if that is recent.
+	if since, isReplaced := o.readySince[deploymentOf(pod)]; pod.HasFailed && isReplaced {
+		isRecent := event.HasDate(end) && end.Sub(since) <= event.Unrelated
+		if !isRecent || isOfContainer && m.Line == pod.Containers[k].First {
+			return false
+		}
+	}
+	if !isOfContainer {
 		return true
 	}
 

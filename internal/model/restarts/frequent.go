@@ -17,6 +17,8 @@ import (
 const (
 	minFrequent    = 3
 	frequentWindow = time.Hour + event.Nearby
+	// settledAfter is how long the last process must run for the restarts before it to be no concern.
+	settledAfter = 24 * time.Hour
 )
 
 // A restart is the start of a process that replaced another.
@@ -48,7 +50,7 @@ func Frequent(n *nodes.Node, since time.Time) (diagnosis.Restarts, bool) {
 		out.InHour = max(out.InHour, i+1-first)
 		out.First.Time, out.Last.Time = all[0].at, all[len(all)-1].at
 		for _, one := range all[max(first, unexamined) : i+1] {
-			if !one.orderly && !one.unseen {
+			if !one.orderly && !one.unseen && n.Last.Sub(out.Last.Time) < settledAfter {
 				out.Abrupt++
 			}
 		}
