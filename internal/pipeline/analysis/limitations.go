@@ -14,6 +14,7 @@ import (
 	"zlog/internal/model/history"
 	"zlog/internal/model/nodes"
 	"zlog/parser"
+	"zlog/rules"
 )
 
 // maxUnfilteredWarnings is the most lines that an input of only warnings and errors may have before it is assumed to
@@ -43,17 +44,18 @@ func (sess *Session) filteredInputLimitations(sources []diagnosis.Source, h *his
 			Need:   "the controller's log",
 		}}
 	}
-	return filteredControllerLimitations(h)
+	return sess.filteredControllerLimitations(h)
 }
 
 // filteredControllerLimitations reports the controllers whose logs were filtered, although other logs were not.
-func filteredControllerLimitations(h *history.History) (all []diagnosis.Limitation) {
+// An idle controller logs nothing but the handshakes and logins that it rejects, so those show no filter.
+func (sess *Session) filteredControllerLimitations(h *history.History) (all []diagnosis.Limitation) {
 	for _, n := range h.Controllers() {
 		records := 0
 		for _, piece := range n.Pieces() {
 			records += piece.Records
 		}
-		if n.Quiet && records > maxUnfilteredWarnings {
+		if n.Quiet && records-sess.countRejections(n) > maxUnfilteredWarnings {
 			all = append(all, diagnosis.Limitation{
 				ID:     diagnosis.LogFiltered,
 				Reason: "the log from " + n.Name + " has only warnings and errors, so problems there may be missed",
@@ -62,6 +64,22 @@ func filteredControllerLimitations(h *history.History) (all []diagnosis.Limitati
 		}
 	}
 	return all
+}
+
+// countRejections returns how many records of a node are about a handshake or a login that it rejected.
+func (sess *Session) countRejections(n *nodes.Node) (count int) {
+	counted := map[event.Position]bool{}
+	for _, m := range n.Matches {
+		sig := sess.analyzer.Rules.Signature(m.Signature)
+		if sig == nil || counted[m.Position()] {
+			continue
+		}
+		if sig.LoggedBy == rules.Listener || sess.analyzer.Rules.LayerOf(sig) == diagnosis.APILayer {
+			counted[m.Position()] = true
+			count += m.Count
+		}
+	}
+	return count
 }
 
 // mostlyUnparsedLimitations reports input of which most lines were not parsed, naming the source if only one is
