@@ -8,9 +8,9 @@ from netgen.model import FOREVER, MINUTE
 from netgen.simulation import Simulation
 
 from .network import ONSET, RETURN, SmallNetwork
-from .subjects import BROKEN, OPEN, OUTCOMES, OWN, SUBJECTS, WELL, Backend, Client
+from .subjects import BROKEN, OPEN, OUTCOMES, OWN, SPECIAL, SUBJECTS, WELL, Backend, Client
 
-FAULTS = ["reassures", "alarms", "unproven", "disagrees"]
+FAULTS = ["reassures", "alarms", "unproven", "disagrees", "accuses"]
 
 
 @dataclasses.dataclass
@@ -25,6 +25,7 @@ class Case:
     says: dict[str, str] = dataclasses.field(default_factory=dict)  # by view
     grade: str = ""  # of the diagnosis
     headline: str = ""
+    accuses: bool = False  # the diagnosis says that something has not recovered, or has failed again
 
     def __str__(self) -> str:
         return f"{self.subject}-{self.outcome}-{self.traffic}-{self.count}-{self.restart}-{self.logs}"
@@ -32,7 +33,7 @@ class Case:
     @property
     def truth(self) -> str:
         """Return BROKEN or WELL if the given logs show that, and otherwise OPEN."""
-        truth = WELL if self.outcome in ("all", "twice", "retired") else BROKEN
+        truth = WELL if self.outcome in ("all", "twice", "retired", "blip", "early", "standby") else BROKEN
         shown = "retired" if self.outcome == "retired" else truth
         return truth if self.logs in SUBJECTS[self.subject].shown_by[shown] else OPEN
 
@@ -58,6 +59,10 @@ class Case:
             faults["alarms"] = saying[BROKEN]
             if self.outcome != "retired":
                 faults["unproven"] = ["diagnosis"] * (self.grade in ("no proof", "unknown"))
+            if self.outcome in ("all", "blip", "early"):
+                faults["accuses"] = ["diagnosis"] * self.accuses
+            if self.outcome == "standby":
+                faults["reassures"] = ["diagnosis"] * (self.grade in ("green", "all-clear"))
         return faults
 
 
@@ -68,9 +73,8 @@ def compose(case: Case, seed: str) -> tuple[SmallNetwork, list]:
     net = SmallNetwork(rng, kind.controllers, dial_gap)
     subject = kind(net)
     failing = rng.sample(subject.candidates(), case.count)
-    staying = {"none": case.count, "some": rng.randint(1, max(1, case.count - 1)), "stale": 1, "retired": 1}.get(
-        case.outcome, 0
-    )
+    some = rng.randint(1, max(1, case.count - 1))
+    staying = {"none": case.count, "some": some, "stale": 1, "retired": 1, "port": 1}.get(case.outcome, 0)
     for i, node in enumerate(failing):
         back = FOREVER if i < staying else net.start + RETURN + rng.uniform(0, MINUTE)
         subject.fail(node, net.start + ONSET + rng.uniform(0, 5), back)
@@ -84,6 +88,14 @@ def compose(case: Case, seed: str) -> tuple[SmallNetwork, list]:
     elif case.outcome == "blips":
         for before_end in (rng.uniform(20, 35) * MINUTE, rng.uniform(3, 6) * MINUTE):
             subject.fail(worst, net.end - before_end, net.end - before_end + 35)
+    elif case.outcome == "blip":
+        dropped = net.start + rng.uniform(60, 80) * MINUTE
+        subject.fail(worst, dropped, dropped + 5)
+    elif case.outcome == "standby":
+        subject.stop_dialing(worst, net.start + RETURN - MINUTE)
+    elif case.outcome == "port":
+        subject.stop_dialing(worst, net.start + RETURN)
+        subject.dial_other_port(worst, net.start + RETURN + MINUTE)
     elif case.outcome == "reset":
         subject.reset(worst)
     elif case.outcome == "retired":
@@ -100,9 +112,10 @@ def networks(seed: str, only: str):
     for name, kind in SUBJECTS.items():
         for outcome in kind.outcomes:
             rng = random.Random(f"{seed}/{name}/{outcome}")
-            counts = [n for n in kind.counts if n >= OUTCOMES[outcome]]
+            counts = [n for n in kind.counts if n >= (OUTCOMES | SPECIAL)[outcome]]
             counts, restarts = rng.sample(counts, len(counts)), rng.sample(["restart", "steady"], 2)
-            visible = [logs for logs in kind.shown_by[BROKEN] if logs in OWN or outcome not in ("stale", "reset")]
+            needs_own = outcome in ("stale", "reset", "early", "standby", "port")
+            visible = [logs for logs in kind.shown_by[BROKEN] if logs in OWN or not needs_own]
             for traffic, count, restart in zip(kind.dial_gaps, itertools.cycle(counts), restarts):
                 hidden = (
                     "controller" if (name, traffic) == ("link", "idle") else ""

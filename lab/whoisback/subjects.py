@@ -6,12 +6,15 @@ import incidents
 import outages
 from netgen import polling, render
 from netgen import statements as s
-from netgen.model import FOREVER, MINUTE, NO_ROUTE, REFUSED, TIMEOUT
+from netgen.extras import refused_hello
+from netgen.model import FOREVER, MINUTE, NO_ROUTE, REFUSED, TIMEOUT, bad_certificate
 
 from .network import SmallNetwork
 
 # Each outcome, with the fewest subjects that it needs.
 OUTCOMES = {"all": 1, "some": 2, "none": 1, "stale": 2, "relapse": 1, "twice": 1, "blips": 1, "reset": 1, "retired": 2}
+# Those that only some subjects have.
+SPECIAL = {"blip": 1, "early": 1, "standby": 2, "port": 1}
 LOGS = ["controller", "subjects", "all"]
 CENTRAL, OWN = ["controller", "all"], ["subjects", "all"]
 VIEWS = ["diagnosis", "dial", "state", "after"]
@@ -25,6 +28,7 @@ TRACE = f"""panic: {YAML_ERROR}
 goroutine 1 [running]:
 github.com/openziti/ziti/ziti/run.(*RouterAction).Run(0xc000a1e000, 0xc000b36c08, {{0xc000c2a0a0, 0x1, 0x2}})
 \tgithub.com/openziti/ziti/ziti/run/run_router.go:70 +0x8a5"""
+DNS_ANSWER = s.tunnel_cbs("INFO", "ziti_dns.c:566", "format_resp", "found record[100.64.0.3] for query[1:wiki.ziti]")
 PEER_REMOVED = s.raft("info", "raft.go", "(*Raft).startStopReplication", "removed peer, stopping replication")
 
 
@@ -64,11 +68,52 @@ class Subject:
 
 
 class Control(Subject):
+    outcomes = Subject.outcomes + ["blip", "early"]
     links = ("control-channel",)
 
     def fail(self, node, start, end):
         self.cut = "reset"  # a router notices silence only after 15 minutes
         self.block(node, "ctrl", start, end)
+
+
+class Rejected(Subject):
+    """Routers that were never connected, and that the controller does not know."""
+
+    outcomes = ["all", "some", "none"]
+    dial_gaps = {"idle": FOREVER}
+    views = ["diagnosis"]
+
+    def fail(self, node, start, end):
+        node.halt(self.net.start - MINUTE, start, "stop")
+        refusal = refused_hello(lambda *_: f"unknown/unenrolled router, routerId: {node.id}")
+        self.net.block(start, end, lambda dialer, _, name: dialer is node and name == "ctrl", refusal)
+
+
+class Expired(Subject):
+    """Routers that reconnect while the controller's certificate has expired."""
+
+    outcomes = ["all", "none", "early"]
+    views = ["diagnosis"]
+
+    def fail(self, node, start, end):
+        error = "certificate has expired or is not yet valid: current time {now} is after " + render.iso(start) + "Z"
+        self.error, self.cut = bad_certificate(error, "expired certificate"), "reset"
+        self.block(node, "ctrl", start, end)
+
+
+class Terminator(Subject):
+    """Hosts that are stopped. The controller and the routers only relay that their services have no terminators."""
+
+    outcomes = ["all", "some", "none"]
+    dial_gaps = {"busy": MINUTE}
+    shown_by = {BROKEN: CENTRAL, WELL: CENTRAL, "retired": CENTRAL}
+    views = ["diagnosis"]
+
+    def candidates(self):
+        return self.net.hosts[:3]
+
+    def fail(self, node, start, end):
+        node.halt(start, end, "stop")
 
 
 class Machine(Subject):
@@ -102,7 +147,7 @@ class Link(Subject):
 
 class Backend(Subject):
     # No line shows that a service is meant to go.
-    outcomes = [outcome for outcome in OUTCOMES if outcome not in ("blips", "retired")]
+    outcomes = [outcome for outcome in OUTCOMES if outcome not in ("blips", "retired")] + ["port"]
     dial_gaps = {"busy": MINUTE, "idle": 4 * MINUTE}
     shown_by = {BROKEN: LOGS, WELL: OWN, "retired": OWN}  # a controller does not log successful dials
     views = ["diagnosis", "dial", "after"]
@@ -122,9 +167,22 @@ class Backend(Subject):
 
         self.net.afterwards.append(write)
 
+    def stop_dialing(self, node, t: float):
+        """Let nobody dial a host from a time on, although its log continues."""
+        self.net.undialed[node] = t
+        for at in self.net.ticks(5 * MINUTE, t):
+            node.log(at, DNS_ANSWER)
+
+    def dial_other_port(self, node, t: float):
+        def write(_):
+            _, statement, text, fields = next(e for e in node.entries if e[1] is s.C_INCOMING)
+            node.entries.append((t, statement, text.replace(":8080]", ":22]"), fields))
+
+        self.net.afterwards.append(write)
+
 
 class Host(Backend):
-    outcomes = Backend.outcomes + ["retired"]
+    outcomes = [outcome for outcome in Backend.outcomes if outcome != "port"] + ["retired", "standby"]
 
     def __init__(self, net):
         super().__init__(net)
@@ -228,6 +286,5 @@ class Member(Subject):
         self.net.afterwards.append(write)
 
 
-SUBJECTS = {
-    kind.__name__.lower(): kind for kind in (Control, Machine, Config, Link, Host, Backend, Login, API, Edge, Member)
-}
+KINDS = (Control, Rejected, Expired, Terminator, Machine, Config, Link, Host, Backend, Login, API, Edge, Member)
+SUBJECTS = {kind.__name__.lower(): kind for kind in KINDS}

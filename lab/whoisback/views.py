@@ -10,6 +10,7 @@ from .cases import Case
 from .subjects import BROKEN, OPEN, SUBJECTS, WELL
 
 ALL_CLEAR = re.compile(r"nothing is left to repair|no repair is needed", re.IGNORECASE)
+ACCUSATION = re.compile(r"but not for|No recovery is logged|lost its connection again")
 
 
 class Zlog:
@@ -33,6 +34,7 @@ class Zlog:
         if not text:
             sys.exit(f"who-is-back: zlog printed nothing for {self.case}")
         self.case.headline = text[:150]
+        self.case.accuses = bool(ACCUSATION.search(opening))
         if text[0] == "✘":
             self.case.grade = "ongoing" if re.search(r"\bongoing\b", opening) else "unknown"
         elif text[0] == "?" or re.search(r"last (\d+ )?dials? to .{1,60} failed", text):
