@@ -1,0 +1,99 @@
+package e2e
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"zlog/e2e/zlogtest"
+)
+
+func TestEndings_LatestEvidenceDecides(t *testing.T) {
+	t.Parallel()
+	const allClear = "Nothing is left|No repair is needed"
+	for fixture, c := range map[string]struct{ want, lack string }{
+		"clock-set-back":            {"^✘.*ongoing since 6 Oct 09:40:30", allClear},
+		"controller-log-ends-early": {"^●", "No recovery"},
+		"fault-after-power-loss":    {"certificate signed.*since at least 8 Dec 17:50.*unreachable for 8h40m", "09:10:00 UTC"},
+		"filtered-rolling-upgrade":  {"seen 22 Nov", "ongoing"},
+		"host-returns-to-refusals":  {"^✘ Tunneler gw-dc1 cannot connect to the backend.*since 8 Dec 14:01", "has no terminators:"},
+		"hung-task":                 {"^✘ Process is blocked", "No problems"},
+		"idle-controller":           {"^✔", "only warnings"},
+		"old-manual-restarts":       {"^✔.*restarted 3 times", "cannot be ruled out"},
+		"one-server-of-five-resets": {"^✘.*within a second", "No problems"},
+		"other-port":                {"^✘", allClear},
+		"other-service-bound":       {"^✘.*no host config", "recovery is logged"},
+		"rare-service":              {"^●.*No later dial is logged for admin", allClear},
+		"replaced-pod":              {"^✔", "not running"},
+		"resets-after-a-minute":     {"^✘.*by about 1m", "No problems"},
+		"restarted-by-systemd":      {"has restarted", "no restart is logged"},
+		"router-only-relays":        {"^●.*A dial to wiki succeeded", "but not for"},
+		"start-refused":             {"^✘ systemd refuses", "No problems"},
+	} {
+		t.Run(fixture, func(t *testing.T) {
+			_, out, _ := zlogtest.Run(t, "", zlogtest.LogsIn(t, "testdata/endings/"+fixture)...)
+			zlogtest.CheckText(t, zlogtest.Unwrap(out), c.want, c.lack)
+		})
+	}
+}
+
+func TestEndings_JoinedLogsKeepAnOutageOpen(t *testing.T) {
+	t.Parallel()
+	var joined strings.Builder
+	for _, log := range zlogtest.LogsIn(t, "testdata/endings/undated-host") {
+		_, data := readLog(t, log)
+		joined.Write(data)
+	}
+
+	_, out, _ := zlogtest.Run(t, joined.String(), "diagnose")
+	zlogtest.CheckText(t, zlogtest.Unwrap(out), "^✘.*ongoing", "resolved")
+}
+
+func TestDial_CountsFailuresWithoutService(t *testing.T) {
+	t.Parallel()
+	logs := zlogtest.LogsIn(t, "testdata/endings/dials-without-service")
+	for _, command := range []string{"diagnose", "dial"} {
+		_, out, _ := zlogtest.Run(t, "", append([]string{command}, logs...)...)
+		zlogtest.CheckText(t, zlogtest.Unwrap(out), "At least 22 dials failed", "no dials")
+	}
+}
+
+// refusedDials returns the log of a host whose backend server refuses 20 dials of a service, from an hour on.
+func refusedDials(pid int, service string, hour int) string {
+	var log strings.Builder
+	for i := range 20 {
+		fmt.Fprintf(&log, "(%d)[2026-10-06T%02d:%02d:00.%03dZ]   ERROR tunnel-cbs:ziti_hosting.c:275 "+
+			"on_hosted_tcp_connector_connect() hosted_service[%s] client[anna] client_src_addr[tcp:100.64.0.1:%d]: "+
+			"connect to %[5]s.test:80 failed: connection refused\n", pid, hour, i, pid, service, 40000+i)
+	}
+	return log.String()
+}
+
+// A worker that read one host's log must not take the dials in the next for retries.
+func TestEndings_EachHostCountsItsOwnDials(t *testing.T) {
+	t.Parallel()
+	files := map[string]string{}
+	for pid := 101; pid <= 140; pid++ {
+		files[fmt.Sprintf("gw%d.log", pid)] = refusedDials(pid, "wiki", 9)
+	}
+
+	_, out, _ := zlogtest.Run(t, "", writeLogs(t, files))
+	zlogtest.CheckText(t, zlogtest.Unwrap(out), "at least 800", "")
+}
+
+func TestBaseline_HidesOnlyItsOwnServices(t *testing.T) {
+	t.Parallel()
+	logsOf := func(service string, hour int) string {
+		return writeLogs(t, map[string]string{"gw.log": refusedDials(101, service, hour)})
+	}
+	_, report, _ := zlogtest.Run(t, "", logsOf("wiki", 9), "-o", "json")
+	baseline := filepath.Join(writeLogs(t, map[string]string{"baseline.json": report}), "baseline.json")
+
+	for service, isShown := range map[string]bool{"wiki": false, "crm": true} {
+		_, out, _ := zlogtest.Run(t, "", logsOf(service, 11), "--baseline", baseline)
+		if strings.HasPrefix(out, "✘") != isShown {
+			t.Errorf("%s: want shown=%v, got:\n%s", service, isShown, out)
+		}
+	}
+}
