@@ -15,7 +15,8 @@ import (
 
 // rollOfHosts lists each host that failed to reach the backend server of a service, if that has several hosts.
 func (n *network) rollOfHosts(g *group) (roll health.Roll) {
-	failures := lastLines(g.Lead().Lines, func(m *event.Match) string { return m.Node + " " + m.Capture(capture.Service) })
+	key := func(m *event.Match) string { return m.Node + " " + m.Capture(capture.Service) }
+	failures := lastLines(g.Lead().Lines, key)
 	isShared := func(m *event.Match) bool { return n.Dials.IsOneOfSeveralHosts(m.Node, m.Capture(capture.Service)) }
 	if g.Lead().Layer != diagnosis.BackendLayer || !slices.ContainsFunc(failures, isShared) {
 		return nil
