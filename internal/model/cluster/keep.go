@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"slices"
 	"time"
 
 	"zlog/internal/base/generic"
@@ -18,6 +17,9 @@ const (
 	MoreMembers      Ground = "more-members"
 	Older            Ground = "older"
 	MoreWrites       Ground = "more-writes"
+
+	// UnknownOrigin is the doubt that a side may have imported the network's data, although no log shows that.
+	UnknownOrigin Ground = "unknown-origin"
 )
 
 // minAgeDifference is how much older a cluster must be for that to count. The controllers of one rollout are
@@ -86,10 +88,12 @@ func Choose(sides []Side) Choice {
 
 	first := choice.Claims[0]
 	isUnanimous := generic.Every(choice.Claims, func(c Claim) bool { return c.Side.Name == first.Side.Name })
-	switch {
+	switch doubts := unknownOrigins(sides, first.Side); {
 	case !isUnanimous:
-	case first.Side.IsUnused(), first.isCircumstantial() && mayHideImport(sides, first.Side):
+	case first.Side.IsUnused():
 		choice.Claims = nil
+	case len(doubts) > 0:
+		choice.Claims = append(choice.Claims, doubts...)
 	default:
 		choice.Keep = first.Side.Name
 	}
@@ -122,14 +126,14 @@ func sharedClaims(sides []Side) (claims []Claim) {
 	return claims
 }
 
-// isCircumstantial reports whether the claim would be outranked by an import.
-func (c Claim) isCircumstantial() bool {
-	return c.Ground == MoreMembers || c.Ground == Older || c.Ground == MoreWrites
-}
-
-// mayHideImport reports whether the logs begin after the bootstrap of a side other than the given one. A controller
-// that was just migrated has one member and few Raft entries, although it has all the data.
-func mayHideImport(sides []Side, kept Side) bool {
-	beginsLate := func(other Side) bool { return other.Name != kept.Name && other.Founded.IsZero() }
-	return slices.ContainsFunc(sides, beginsLate)
+// unknownOrigins returns a claim for each side but the kept one whose origin the logs do not show. A controller that was
+// just migrated has one member, no routers and few Raft entries, although it has all the data. An unseen import on the
+// kept side would only confirm the choice.
+func unknownOrigins(sides []Side, kept Side) (claims []Claim) {
+	for _, side := range sides {
+		if side.Name != kept.Name && !side.HasKnownOrigin() {
+			claims = append(claims, Claim{side, UnknownOrigin})
+		}
+	}
+	return claims
 }

@@ -14,7 +14,7 @@ func TestChoose_RanksEvidence(t *testing.T) {
 
 	// side returns a cluster of one that was bootstrapped just now, with some edits.
 	side := func(name string, edits ...func(*cluster.Side)) cluster.Side {
-		s := cluster.Side{Name: name, Members: 1, Founded: now, Since: now, Index: 10}
+		s := cluster.Side{Name: name, Members: 1, Founded: now, Since: now, Index: 10, BeganEmpty: true}
 		for _, edit := range edits {
 			edit(&s)
 		}
@@ -24,7 +24,7 @@ func TestChoose_RanksEvidence(t *testing.T) {
 	routers := func(s *cluster.Side) { s.Routers = 2 }
 	members := func(s *cluster.Side) { s.Members, s.Index = 3, 14 }
 	old := func(s *cluster.Side) { s.Founded, s.Since = yesterday, yesterday }
-	logBeginsLate := func(s *cluster.Side) { s.Founded = time.Time{} }
+	logBeginsLate := func(s *cluster.Side) { s.Founded, s.BeganEmpty = time.Time{}, false }
 	index := func(n int) func(*cluster.Side) { return func(s *cluster.Side) { s.Index = n } }
 	noLog := func(s *cluster.Side) { *s = cluster.Side{Name: s.Name} }
 
@@ -47,7 +47,10 @@ func TestChoose_RanksEvidence(t *testing.T) {
 		{"slightly more writes", side("a", index(47)), side("b", index(45)), "", ""},
 		{"members conflict with writes", side("a", members), side("b", index(90)), "", cluster.MoreMembers},
 		{"both are unused, and one is older", side("a", old), side("b"), "", ""},
-		{"a log that begins late may hide an import", side("a", index(90)), side("b", logBeginsLate, index(3)), "", ""},
+		{"a log that begins late may hide an import", side("a", index(90)), side("b", logBeginsLate, index(3)), "", cluster.UnknownOrigin},
+		{"it may match the other's import", side("a", imported), side("b", logBeginsLate), "", cluster.UnknownOrigin},
+		{"or conflict with its routers", side("a", routers), side("b", logBeginsLate), "", cluster.UnknownOrigin},
+		{"an import would only confirm the kept side", side("a", routers, logBeginsLate), side("b"), "a", cluster.ConnectedRouters},
 		{"the other log is missing", side("a", members, index(90)), side("b", noLog), "", ""},
 	} {
 		for _, sides := range [][]cluster.Side{{x.a, x.b}, {x.b, x.a}} {

@@ -26,15 +26,20 @@ type Side struct {
 	Founded  time.Time // when it was bootstrapped; zero if no log shows that
 	Since    time.Time // the earliest time at which it is known to have existed
 	Index    int       // the last Raft index that it applied; 0 if unknown
+
+	// BeganEmpty is set if a log shows its bootstrap and every entry from then until the meeting, and has no import.
+	BeganEmpty bool
 }
+
+// HasKnownOrigin reports whether the logs show where the side's data came from.
+func (s Side) HasKnownOrigin() bool { return s.BeganEmpty || !s.Imported.IsZero() }
 
 // Writes returns how many Raft entries the side applied beyond those of its initialization.
 func (s Side) Writes() int { return max(s.Index-initialIndex, 0) }
 
 // IsUnused reports whether the logs show the side's whole history, and nothing happened in it after its initialization.
 func (s Side) IsUnused() bool {
-	isLogged := !s.Founded.IsZero() && s.Index > 0
-	return isLogged && s.Imported.IsZero() && s.Routers == 0 && s.Members <= 1 && s.Writes() == 0
+	return s.BeganEmpty && s.Imported.IsZero() && s.Routers == 0 && s.Members <= 1 && s.Writes() == 0
 }
 
 // Sides returns the clusters of some controllers, given by name, ID or address, as they were just before a time. It
@@ -113,23 +118,54 @@ func (raft *Raft) membersApartFrom(n *nodes.Node, others []*nodes.Node, until ti
 
 // addOwnHistory adds to a side what one member's log shows about the Raft log that it had at a time.
 func (raft *Raft) addOwnHistory(side *Side, n *nodes.Node, until time.Time) {
-	since := event.Later(n.First, raft.GenerationAt(n.Name, until).raftLogFrom())
-	var founded time.Time
-	for _, m := range n.MatchesBetween(since, until) {
-		if m.Effect == effect.Founded {
-			founded = m.At
-		}
-	}
+	data := raft.GenerationAt(n.Name, until)
+	since := event.Later(n.First, data.raftLogFrom())
 
+	importsLater := false // or seems to, because its clock is ahead
 	for _, g := range raft.GenerationsAfter(n.Name, since.Add(-1)) {
-		if g.Origin == Imported && !g.From.After(until) && !raft.splitOffWith(n, g) {
+		switch {
+		case g.Origin != Imported || raft.splitOffWith(n, g):
+		case !g.From.After(until):
 			side.Imported = earliest(side.Imported, g.From)
+		case g.Emptied == data.Emptied:
+			importsLater = true
 		}
 	}
 
-	side.Index = max(side.Index, int(raft.lastIndexAt(n, until)))
+	// A log that ends long before the meeting is cut, or is in another time zone. Its age and its writes would mislead.
+	if until.Sub(n.Last) > event.Related {
+		return
+	}
+
+	var founded time.Time
+	ownEntries := uint64(1) // Raft does not log its own: the first configuration, each later one, and each election
+	for _, m := range n.MatchesBetween(since, until) {
+		switch m.Effect {
+		case effect.Founded:
+			founded = m.At
+		case effect.BecameLeader, effect.MembersChanged:
+			ownEntries++
+		}
+	}
+
+	index := raft.lastIndexAt(n, until)
+	showsAllEntries := index > 0 && countEntries(n, since, until)+ownEntries >= index
+	side.BeganEmpty = side.BeganEmpty || !founded.IsZero() && showsAllEntries && !importsLater
+	side.Index = max(side.Index, int(index))
 	side.Founded = earliest(side.Founded, founded)
 	side.Since = earliest(side.Since, event.Later(since, founded))
+}
+
+// countEntries returns how many different entries the log of n shows as applied in a period.
+func countEntries(n *nodes.Node, from, to time.Time) (count uint64) {
+	seen := map[uint64]bool{}
+	for when, entry := range n.Applied() {
+		if !when.Before(from) && !when.After(to) && !seen[entry.Index] {
+			seen[entry.Index] = true
+			count += 1 + uint64(entry.Omitted)
+		}
+	}
+	return count
 }
 
 // earliest returns the earlier of two times, of which a zero one is unknown.

@@ -78,6 +78,8 @@ func stateClaim(claim cluster.Claim, subject string, sides []cluster.Side) strin
 		return listNames(names) + textutil.Plural(len(names), " was", " were") + " new and nearly empty"
 	case cluster.MoreMembers:
 		return fmt.Sprintf("%s was in a cluster of %d", subject, side.Members)
+	case cluster.UnknownOrigin:
+		return "the origin of " + dataOf(subject) + " is unknown"
 	case cluster.Older:
 		return subject + " is older"
 	default:

@@ -108,7 +108,11 @@ func TestAddMembers(t *testing.T) {
 
 func TestDescribeSides(t *testing.T) {
 	side := func(name string, index int) string {
-		return fmt.Sprintf("started@%s 0 id=%[1]s; founded@%[1]s 1; applied@%[1]s 2 index=%d type=Create; peer-connected@%[1]s 5 peer=c1;", name, index)
+		log := fmt.Sprintf("started@%s 0 id=%[1]s; founded@%[1]s 1;", name)
+		for i := 2; i <= index; i++ {
+			log += fmt.Sprintf("applied@%s 2 index=%d type=Create;", name, i)
+		}
+		return log + fmt.Sprintf("peer-connected@%s 5 peer=c1;", name)
 	}
 	told := func(log string, options ...option) string {
 		c := linked("failed 5", append(options, withHistory(side("c1", 10)+log))...)
