@@ -55,9 +55,14 @@ func (n *network) savedEndpoint(g *group, d *destination) []finding.Circumstance
 }
 
 // isLeftBehind reports whether a controller may have moved away from d: it started after the failures began, and
-// another router then reached it.
+// another router then reached it, but none at the same host.
 func (n *network) isLeftBehind(g *group, d *destination) bool {
 	if d.layer != diagnosis.ControlLayer || g.Status == diagnosis.Resolved {
+		return false
+	}
+
+	reachedSameHost := func(router string) bool { return n.reachedHost(router, d, g.start) }
+	if slices.ContainsFunc(n.Inventory.Nodes().OfKind(inventory.Router).Names(), reachedSameHost) {
 		return false
 	}
 
@@ -67,6 +72,32 @@ func (n *network) isLeftBehind(g *group, d *destination) bool {
 			return s.Kind == diagnosis.ControlChannel && s.State == connection.Up && s.Peer != d.dialer
 		})
 	})
+}
+
+// reachedHost reports whether a router connected to a controller at the host of d, between a time and d. A reconnection
+// logs no address, and keeps that of the earlier connection or attempts.
+func (n *network) reachedHost(router string, d *destination, since time.Time) bool {
+	node := n.History.Node(router)
+	if node == nil {
+		return false
+	}
+
+	prefix := "tls:" + d.host + ":"
+	dialsHost := false
+	for _, s := range node.Connections {
+		if s.Kind != diagnosis.ControlChannel || s.Time.After(d.At) {
+			continue
+		}
+		if s.Instance != "" {
+			dialsHost = strings.HasPrefix(s.Instance, prefix)
+		} else if len(s.Attempts) > 0 {
+			dialsHost = strings.Contains(s.Attempts[0].Text, prefix)
+		}
+		if dialsHost && s.State == connection.Up && s.Time.After(since) {
+			return true
+		}
+	}
+	return false
 }
 
 // isGivenUpName reports whether the controller's certificate lacks the name of d, while a router has reached it by
