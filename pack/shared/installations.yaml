@@ -9,12 +9,14 @@ installations:
   # are for users' rules.
   targets:
     - {run-on: "the affected host|this host|its host|the host that wrote the line|this computer|the host of the program|where the program runs"}
-    - {component: controller, run-on: "(?:the|this) controller's (?:host|machine)|the controller(?: that logged the message)?", commands: 'ziti-controller|ziti agent (?:cluster|controller)|DATADIR|@pki |@set-(?:advertised-address|controller-sans|spiffe-id|root-issuer)|-chart-certificate|@back-up-secrets'}
+    - {component: controller, run-on: "(?:the|this) controller's (?:host|machine)|the controller(?: that logged the message)?", commands: 'ziti-controller|ziti agent (?:cluster|controller)|DATADIR|@pki |@set-(?:advertised-address|api-host|controller-sans|spiffe-id|root-issuer)|-chart-certificate|@back-up-secrets'}
     - {component: router, run-on: "the router(?:'s (?:host|machine))?", commands: 'ziti-router|@set-router-sans|@set-link-listener|@set-controller-endpoint|@restart-at-endpoint'}
     - {component: tunneler, run-on: "the (?:client|tunneler|tunneler's (?:host|machine)|client's machine)(?: \\(.*\\))?", commands: ziti-edge-tunnel|-Service ziti}
   local: "(?:the (?:client|device|host|zrok host|sharing host|dialing host|(?:tunneler|application)'s host|host that runs the \\w+|host with the PKI directory)(?: \\(.*\\))?)?"
-  # A dial's error travels from the host through the routers and the controller.
-  relayed: '\[r/|reason=|message\[|\[s/|creat\w+ circuit|circuit failed|connection with terminator|dial fabric|dial service'
+  # A dial's error travels from the host through the routers and the controller. The node that dials writes no file.
+  relayed: '\[r/|reason=|message\[|\[s/|creat\w+ circuit|circuit failed|connection with terminator|dial fabric|dial service|no space left|quota exceeded|read-only file system|input/output error'
+  # Only a controller has these databases, or answers with this code.
+  from-controller: '\b(?:write|read|sync|truncate) \S*(?:bbolt|ctrl|ctrl-ha|raft|ziti-controller/\S+)\.db: |\bUNHANDLED\b'
   packaged: '(?:systemctl|journalctl) [^;|&]*ziti|/var/lib/(?:private/)?ziti|/opt/openziti|sudo ziti-edge-tunnel |(?:^|&& |sudo )ziti agent |@(?:in-data|inside|df|show-mount|trace-path|check-(?:stored-)?pem|check-key|verify-chain|search-config|edit-config) |@show-(?:listeners|disk-latency)|@set-advertised-address|@set-link-listener|@change-'
   types:
     - id: package

@@ -98,8 +98,7 @@ func reporters(h *hypothesis) *finding.Fault {
 		for _, m := range f.Lines {
 			r := h.n.readings[m]
 			hasReason := r != nil && r.reason == f.Reason
-			// Every hop passes on the error of a dial.
-			if hasReason && (r.layer != diagnosis.DialLayer || !isOwn) {
+			if hasReason && (!isOwn || !h.n.relaysError(m)) {
 				fault.Place.Add(h.n.Inventory.Node(m.Node))
 			}
 		}
@@ -116,6 +115,13 @@ func reporters(h *hypothesis) *finding.Fault {
 		}
 	}
 	return nil
+}
+
+// relaysError reports whether the error in m may be another node's. Every hop passes on the error of a dial.
+func (n *network) relaysError(m *event.Match) bool {
+	kind := n.Inventory.Node(m.Node).Kind
+	isOtherKind := kind == inventory.Router || kind == inventory.Tunneler
+	return n.readings[m].layer == diagnosis.DialLayer || isOtherKind && n.Rules.IsControllerError(m.Text)
 }
 
 // rejecters suspects the controllers that reject routers.
