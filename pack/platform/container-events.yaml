@@ -55,6 +55,29 @@ signatures:
         expect: a STATUS of `Up`, with a time that keeps growing.
         run-on: the host
 
+  # Docker 24 and later clear the flag at each start (moby container/state.go), so the main process has survived.
+  - id: container-process-killed-for-memory
+    title: A process in a running container was OOM-killed
+    category: deployment
+    severity: warning
+    program: deployment
+    texts:
+      - 'container has status running (oomKilled=true exitCode=0 restarts=0'
+    capture:
+      last-status: {field: msg, regex: 'has status (\w+) '}
+    meaning: >-
+      The container reached its memory limit, or the host ran out of memory. Docker does not record when, or which process
+      the kernel killed. Its restart policy has not restarted the container.
+    steps:
+      - investigate: Find the process in the kernel log.
+        command: sudo journalctl _TRANSPORT=kernel | grep -i 'out of memory'
+        expect: a `Killed process` line with its name.
+        run-on: the host
+      - prevent: Raise the service's `mem_limit` in the Compose file, or add memory to the host.
+    samples:
+      match: ['{"level":"error","msg":"container has status running (oomKilled=true exitCode=0 restarts=0)"}']
+      no-match: ['{"level":"error","msg":"container has status running (oomKilled=true exitCode=0 restarts=3)"}']
+
   - id: container-killed
     title: Container was killed with SIGKILL (exit code 137)
     resolved-headline: Container was killed with SIGKILL (exit code 137) and has restarted
@@ -144,6 +167,39 @@ signatures:
     samples:
       match: ['{"level":"error","msg":"container has status exited (oomKilled=false exitCode=137 restarts=0)"}']
       no-match: ['{"level":"error","msg":"container has status running (oomKilled=false exitCode=0 restarts=3)"}']
+
+  - id: container-never-started
+    title: Container was created, but failed to start
+    category: deployment
+    severity: critical
+    symptom: true
+    program: deployment
+    operation: stay running
+    texts:
+      - 'container has status created (oomKilled=false %s)'
+    unless:
+      - {msg: 'exitCode=0 '}
+    capture:
+      last-status: {field: msg, regex: 'has status (\w+) '}
+    meaning: Docker could not start the process, so the container has no log.
+    causes:
+      - cause: A published port is taken, or a mount, a device or the command is missing.
+        check: read the error that Docker recorded.
+    steps:
+      - check: Read the error that Docker recorded.
+        command: docker inspect {.container} | @search Error
+        expect: the reason. Pass it to `zlog explain` for its repair.
+        run-on: the host
+      - repair: Correct that in the Compose file or on the host, and start the container.
+        command: docker compose up -d
+        run-on: the host, in the Compose file's directory
+      - confirm: Confirm that the container stays up.
+        command: docker ps -a
+        expect: a STATUS of `Up`, with a time that keeps growing.
+        run-on: the host
+    samples:
+      match: ['{"level":"error","msg":"container has status created (oomKilled=false exitCode=128 restarts=0)"}']
+      no-match: ['{"level":"error","msg":"container has status created (oomKilled=false exitCode=0 restarts=0)"}']
 
   - id: container-stopped
     title: Container was stopped

@@ -20,6 +20,7 @@ import (
 // container holds the fields of "docker container inspect" that are used. They stay in memory.
 type container struct {
 	ID, Name, Path string
+	Created        string
 	Args           []string
 	Config         struct {
 		Image, WorkingDir string
@@ -27,6 +28,7 @@ type container struct {
 		Labels            map[string]string
 	}
 	State struct {
+		Status                         string
 		Running, Restarting, OOMKilled bool
 		ExitCode                       int
 		FinishedAt                     string // empty in some engines until it has stopped
@@ -52,11 +54,14 @@ func (c *container) lastExit(program string) string {
 		return ""
 	}
 
-	status := "exited"
-	if state.Restarting {
+	status := "exited" // which Podman also calls stopped
+	switch {
+	case state.Restarting:
 		status = "restarting"
-	} else if state.Running {
+	case state.Running:
 		status = "running"
+	case state.Status == "dead", state.Status == "created":
+		status = state.Status
 	}
 	return fmt.Sprintf("container has status %s (oomKilled=%t exitCode=%d restarts=%d program=%s)",
 		status, state.OOMKilled, state.ExitCode, c.RestartCount, program)
@@ -148,6 +153,9 @@ func (h *host) containerInstance(engine, name string, c *container) *instance {
 	}}}
 
 	finished, _ := time.Parse(time.RFC3339Nano, c.State.FinishedAt)
+	if finished.IsZero() { // it has never exited
+		finished, _ = time.Parse(time.RFC3339Nano, c.Created)
+	}
 	if text := c.lastExit(in.program); text != "" && h.inWindow(finished) {
 		in.status = func(context.Context) (file, bool) {
 			return statusFile(in.dir, name, engine+" container inspect "+name, []statusLine{{finished, engine, text}})

@@ -69,6 +69,16 @@ func TestRun_OOMKilledQuickstartContainer(t *testing.T) {
 	}
 }
 
+func TestLastExit_KeepsDeadAndCreated(t *testing.T) {
+	for status, want := range map[string]string{"dead": "dead", "created": "created", "stopped": "exited"} {
+		var c container
+		c.State.Status, c.State.ExitCode = status, 128
+		if got := c.lastExit(router); !strings.HasPrefix(got, "container has status "+want+" ") {
+			t.Errorf("%s: got %q, want the status %s", status, got, want)
+		}
+	}
+}
+
 func TestProcess_ProgramAndConfigs(t *testing.T) {
 	env := map[string]string{"ZITI_HOME": "/persistent", "ZITI_CTRL_NAME": "c", "ZITI_ROUTER_NAME": "r"}
 	for _, test := range []struct{ image, command, program, configs string }{
