@@ -142,7 +142,8 @@ signatures:
       - cause: The tunneler is stopped, or you lack permission to use its socket (root or the `ziti` group on Linux).
         check: run `sudo systemctl status ziti-edge-tunnel`, or `Get-Service ziti` on Windows.
         if: {text: [connect]}
-      - cause: The command reached the tunneler, but the connection broke before the response arrived.
+      - id: taken
+        cause: The tunneler closed the pipe after it took the command, as it does if that command crashes it.
         check: its log stops at the same time.
         if: {text: [read from pipe]}
       - {id: windows, if: {text: [to pipe, from pipe]}} # only the Windows build prints these
@@ -161,10 +162,24 @@ signatures:
         command: '@start ziti-edge-tunnel'
         run-on: the client (Linux package)
         for: not windows
+      - check: >-
+          Before you retry, read the end of the tunneler's log, and look for ziti-edge-tunnel.crash.dmp beside it. Both are in
+          `logs\service` under the installation directory.
+        expect: no new dump and no restart. Otherwise, the command may have crashed the tunneler.
+        for: taken
       - check: Check that the tunneler is running, with `Get-Service ziti` in PowerShell.
-        for: windows
+        for: [windows, not taken]
       - repair: In an elevated PowerShell, run `Start-Service ziti` if it is stopped, and retry the command there.
-        for: windows
+        for: [windows, not taken]
+      - case: it crashed
+        repair: >-
+          Run `Start-Service ziti` in an elevated PowerShell. Upgrade the tunneler or correct the command's options before
+          you repeat it.
+        warning: each crash drops all connections through the tunneler.
+        for: taken
+      - case: otherwise
+        repair: Retry the command in an elevated PowerShell.
+        for: taken
       - confirm: Confirm that the tunneler now responds to the command.
 
   - id: create-config-not-written

@@ -215,9 +215,10 @@ signatures:
         repair: Configure port 1024 or higher.
         command: '@change-config'
         warning: do not change the port on an existing network; routers and clients would keep dialing the old one.
-      - repair: Start the service.
-        command: '@start {unit,.unit|the systemd unit, such as ziti-router}'
+      - repair: Restart the service, which may have kept running without that port.
+        command: '@restart {unit,.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
+        warning: restarting drops the connections on its other ports.
         for: any
       - confirm: Confirm that the service now listens on the port.
         command: '@show-port {.port}'

@@ -693,7 +693,7 @@ reasons:
       - case: nothing holds it
         repair: Look for two listeners with that port in the configuration, and change one.
         command: '@change-config'
-      - repair: Start the process that failed, unless it was the duplicate.
+      - repair: Restart the process that failed, which may still be running, unless it was the duplicate.
 
   - id: socket-file-in-use
     summary: socket file already exists

@@ -11,6 +11,7 @@ signatures:
     texts:
       - '[POST /enable][401] enableUnauthorized' # zrok, rest_client_zrok
       - 'the zrok service returned an error: [POST /enable][401] enableUnauthorized' # zrok/cmd/zrok2/enable.go
+      - 'the zrok service returned an error: %s(status 401)' # a status that the client does not list
     meaning: The zrok controller refused to create an environment. Nothing was changed locally.
     causes:
       - cause: The account token is mistyped or was regenerated, or the account has reached its environment limit.
@@ -19,7 +20,7 @@ signatures:
         check: look at the API endpoint in the error.
     steps:
       - repair: If the instance is self-hosted, set the API endpoint first (`zrok config set` before 2.0).
-        command: zrok2 config set apiEndpoint https://{.api|the hostname of the API endpoint}
+        command: zrok2 config set apiEndpoint {.apiurl|the URL of the API endpoint}
         run-on: the zrok host
       - check: In the zrok web console, copy the account token, and check whether the environment limit is reached.
       - repair: If the limit is reached, delete unused environments.
@@ -107,7 +108,7 @@ signatures:
           Install the latest client with the instance's major version, from https://github.com/openziti/zrok/releases.
         for: does-not-match
       - check: Check that the API is reachable.
-        command: '@curl -sSI -m 10 https://{.api|the hostname of the API endpoint}'
+        command: '@curl -sSI -m 10 {.apiurl|the URL of the API endpoint}'
         expect: an HTTP status line. A reset or a timeout means that the API is down or blocked.
         run-on: the zrok host
         for: not does-not-match
@@ -119,6 +120,19 @@ signatures:
         for: not does-not-match or connection-refused
       - case: the API responds only from another network
         repair: Allow its hostname in this network's firewall, proxy or antivirus software.
+        for: not does-not-match
+        risky: true
+      - case: you run the instance, and this client runs on its server
+        repair: Use the local address in the zrok controller's `endpoint` section, such as http://127.0.0.1:18080.
+        command: zrok2 config set apiEndpoint {.local-url|that URL}
+        run-on: the zrok host
+        if: {text: [no route to host, i/o timeout, timed out], not-text: [zrok.io]}
+        for: not does-not-match
+      - case: you run the instance, and it responds only on its server
+        repair: Open the API's port in the server's own firewall, and in its cloud provider's.
+        run-on: the zrok controller's host
+        warning: open only this port.
+        if: {text: [no route to host, i/o timeout, timed out], not-text: [zrok.io]}
         for: not does-not-match
         risky: true
       - case: it responds nowhere
@@ -355,6 +369,12 @@ signatures:
       - '[POST /share][401] shareUnauthorized' # zrok/rest_client_zrok
       - '[POST /share][409] shareConflict' # zrok/rest_client_zrok
       - '[DELETE /unshare][404] unshareNotFound' # zrok/rest_client_zrok
+      # A client that does not list the status prints it in the words of go-openapi.
+      - 'unable to create share: %s (status 401)'
+      - 'unable to create share: %s (status 409)'
+      - 'unable to create share: %s (status 422)'
+      - 'unable to create access: %s (status 401)'
+      - 'unable to create access: %s (status 404)'
     capture: [error]
     meaning: The zrok controller is reachable, so the network is not at fault.
     causes:
@@ -363,24 +383,24 @@ signatures:
           The request has a value that the instance does not accept, such as an invalid unique name or a newer backend
           mode.
         check: run `zrok2 version`.
-        if: {text: ['[422]', 422 unprocessable]}
+        if: {text: ['[422]', 422 unprocessable, status 422]}
       - id: unauthorized
         cause: >-
           Status 401 means that the account token or the environment was not accepted, or that the account has reached
           a limit.
         check: run `zrok2 overview`.
-        if: {text: ['[401]', Unauthorized]}
+        if: {text: ['[401]', Unauthorized, status 401]}
       - id: access-unauthorized
         cause: >-
           This account or environment is not authorized to access the share. A closed share requires an access grant.
         check: ask the share's owner.
-        if: {text: [accessUnauthorized]}
+        if: {text: [accessUnauthorized, create access…status 401]}
       - id: name-conflict
         cause: The name is taken or invalid or, in 2.x, the name or its namespace does not exist.
-        if: {text: ['[409]', Conflict]}
+        if: {text: ['[409]', Conflict, status 409]}
       - id: access-not-found
         cause: The share token does not exist, or the share has exceeded a limit.
-        if: {text: [accessNotFound]}
+        if: {text: [accessNotFound, create access…status 404]}
       - cause: The share was already deleted, or belongs to a different environment.
         if: {text: [unshareNotFound]}
       - cause: The share, name or environment in the request does not exist, or belongs to a different account.
@@ -586,12 +606,23 @@ signatures:
         expect: the instance where you have your account.
         run-on: the zrok host
       - check: Request that endpoint from another network.
-        command: '@curl -sSI -m 10 https://{.api|the hostname of the API endpoint}'
+        command: '@curl -sSI -m 10 {.apiurl|the URL of the API endpoint}'
         expect: an HTTP status line if the instance is up.
       - case: the endpoint is not your instance's
         repair: Correct it with `zrok2 config set apiEndpoint <url>`.
       - case: the API responds there
         repair: Allow its hostname in this network's firewall, proxy or antivirus software.
+        risky: true
+      - case: you run the instance, and this client runs on its server
+        repair: Use the local address in the zrok controller's `endpoint` section, such as http://127.0.0.1:18080.
+        command: zrok2 config set apiEndpoint {.local-url|that URL}
+        run-on: the zrok host
+        if: {text: [no route to host, i/o timeout, timed out], not-text: [zrok.io]}
+      - case: you run the instance, and it responds only on its server
+        repair: Open the API's port in the server's own firewall, and in its cloud provider's.
+        run-on: the zrok controller's host
+        warning: open only this port.
+        if: {text: [no route to host, i/o timeout, timed out], not-text: [zrok.io]}
         risky: true
       - case: otherwise
         repair: Start the zrok controller if you run the instance, or else contact its operator.
@@ -647,6 +678,7 @@ signatures:
     operation: share with zrok
     texts:
       - '[POST /share][404] shareNotFound' # zrok/rest_client_zrok/share (v1.1.11), until 1.1.11
+      - 'unable to create share: %s (status 404)' # a client that does not list the status
     capture: [error]
     meaning: >-
       Despite its name, `shareNotFound` means that the request refers to something that does not exist, usually a

@@ -11,6 +11,8 @@ signatures:
     texts:
       - '%s][500] %sInternalServerError' # zrok/rest_client_zrok
       - the zrok controller answered '500 internal server error' # zrok/cmd/zrok2/failure.go, after 2.0.4
+      - 'unable to create share: %s (status 500)' # a client that does not list the status
+      - 'unable to create access: %s (status 500)'
     meaning: The request reached the zrok controller and failed there.
     causes:
       - cause: The zrok instance is having an outage.
@@ -81,6 +83,33 @@ signatures:
         command: '@change-config'
         run-on: the host of the zrok service
       - confirm: Confirm that the zrok controller stays up, and that you can log in to its web console.
+
+  # zrok/endpoints/dynamicProxy/http.go logs only the error of ListenAndServe, and "started" in any case.
+  - id: zrok-frontend-listener-failed
+    title: zrok frontend's listener failed
+    category: zrok
+    severity: critical
+    program: zrok
+    operation: listen on a port
+    when:
+      - {func: '(*httpListener).Start.func', level: [error]}
+    capture:
+      error: msg
+    meaning: The frontend keeps running and logs that its listener started, but serves no public shares.
+    steps:
+      - repair: Correct `bind_address`, or the certificate and key under `tls`, as the error indicates.
+        recipe: inner-error
+      - repair: Restart the frontend, which does not retry.
+        command: '@restart {.unit|the systemd unit of the frontend, such as zrok2-frontend}'
+        run-on: the zrok frontend's host
+        warning: restart only the frontend whose listener failed, because a working one drops its visitors.
+        for: any
+      - confirm: Confirm that a share opens at its public URL.
+    samples:
+      match:
+        - '{"time":"2026-05-03T07:10:04.202Z","level":"ERROR","source":{"function":"github.com/openziti/zrok/v2/endpoints/dynamicProxy.(*httpListener).Start.func1","file":"/__w/zrok/zrok/endpoints/dynamicProxy/http.go","line":317},"msg":"tls: private key does not match public key"}'
+      no-match:
+        - '{"time":"2026-05-03T07:10:04.201Z","level":"INFO","source":{"function":"github.com/openziti/zrok/v2/endpoints/dynamicProxy.(*httpListener).Start","file":"/__w/zrok/zrok/endpoints/dynamicProxy/http.go","line":320},"msg":"started TLS listener"}'
 
   - id: zrok-agent-console-not-started
     title: zrok agent cannot open a port for its console

@@ -1,10 +1,10 @@
 # The statuses of zrok's API, for any message that wraps one. The paths tell it from OpenZiti's API, whose client words
-# its errors alike.
+# its errors alike. Older clients print no path for a status that they do not list, so there the command's own words do.
 version: 1
 
 clues:
   codes:
-    - pattern: '\[[A-Z]+ /(?:agent|account|(?:un)?access|(?:un)?share|(?:en|dis)able|detail|environments|members|metrics|sparklines|overview|frontend|namespace|organization|invite|regenerate|clientVersionCheck)[^\] ]*\](?:\[| \w+ \(status )(\d{3})'
+    - pattern: '(?:(?:zrok service returned an error|(?:unable to|error) \w+ (?:private |reserved )?(?:share|access|name|agent|environment|overview)\b(?: \(|:)).*swagger spec \(status |\[[A-Z]+ /(?:agent|account|(?:un)?access|(?:un)?share|(?:en|dis)able|detail|environments|members|metrics|sparklines|overview|frontend|namespace|organization|invite|regenerate|clientVersionCheck)[^\] ]*\](?:\[| \w+ \(status ))(\d{3})'
       rules:
         "400": zrok-status-invalid
         "401": zrok-status-unauthorized
@@ -12,6 +12,7 @@ clues:
         "409": zrok-status-conflict
         "422": zrok-status-invalid
         "429": rate-limited
+        "500": zrok-service-failed-inside
         "502": zrok-status-unavailable
         "503": zrok-status-unavailable
         "504": zrok-status-unavailable
