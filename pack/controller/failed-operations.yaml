@@ -23,14 +23,26 @@ diagnoses:
         headline: '{attempt.subject|The controller} was not initialized, because it is connected to an existing cluster'
         cause: The refusal prevented a second cluster. This controller must be added to the existing one instead.
       - {id: has-state, if: {text: [bootstrap only works on new clusters]}}
+      - {id: too-few-voters, if: {text: [init.edge…cluster has no leader]}} # `controller init`, before 1.4
     remedy:
-      - recipe: inner-error
+      - {recipe: inner-error, for: not too-few-voters}
+      - {recipe: recipe-add-first-voters, with: {node: '{attempt.subject}'}, for: too-few-voters}
+      - repair: Initialize the controller. The password needs at least five characters.
+        command: '@controller init "${ADMIN_USER:?a username}" "${ADMIN_PASSWORD:?a password}" "${ADMIN_NAME:?a display name}"'
+        run-on: '{attempt.subject|the first controller}'
+        warning: do not initialize more than one controller. Add the others uninitialized.
+        expect: success.
+        if: {unknown: attempt.live-cluster}
+        versions: <1.4
+        for: [any, not has-peers or has-state]
+        resumes: true
       - repair: Initialize the controller. The password needs at least five characters.
         command: '@cluster init "${ADMIN_USER:?a username}" "${ADMIN_PASSWORD:?a password}" "${ADMIN_NAME:?a display name}"'
         run-on: '{attempt.subject|the first controller}'
         warning: do not initialize more than one controller. Add the others uninitialized.
         expect: success. After a timeout, wait for the next step instead of repeating it.
         if: {unknown: attempt.live-cluster}
+        versions: '>=1.4'
         for: [any, not has-peers or has-state]
         resumes: true
       - repair: >-
@@ -42,7 +54,7 @@ diagnoses:
       - confirm: Confirm that the cluster exists.
         command: '@cluster list'
         run-on: '{attempt.subject|the first controller}'
-        expect: this controller as the only member and the leader.
+        expect: one leader, and this controller among the members.
         if: {unknown: attempt.live-cluster}
         for: not has-peers or has-state
         resumes: true
