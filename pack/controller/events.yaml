@@ -360,7 +360,9 @@ signatures:
         command: '@change-config'
         warning: archive old event files before deleting them. They may be your only usage records.
         for: not not-formatted or queue-full
-      - repair: Start the broker if it is down. Otherwise, raise the handler's `bufferSize` under `events` and restart.
+      - repair: >-
+          Start the broker if it is down. Otherwise, raise the handler's `bufferSize` (default 50, no maximum) under
+          `events` and restart.
         command: '@change-config'
         for: queue-full
       - repair: Report the message to OpenZiti, with its `error` field and the version.

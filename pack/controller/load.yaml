@@ -146,7 +146,7 @@ signatures:
           If short bursts still fail with CPU and disk to spare, raise the limit in the configuration, and restart the
           controllers one at a time. A cluster on 2.x, or on 1.6 from 1.6.15, uses `cluster.rateLimiter.maxSize` (default 250).
           Others use the top-level `commandRateLimiter.maxQueued` (default 100), which `command.rateLimiter` overrides
-          in 2.x.
+          in 2.x. Neither has a maximum.
         command: '@edit-config ziti-controller'
         for: not login
       - confirm: Confirm that the request that failed now succeeds under the usual load.
@@ -189,7 +189,9 @@ signatures:
       - case: the load is high
         repair: Add CPUs.
       - case: otherwise
-        repair: Raise `tls.rateLimiter.maxSize` (at most 10000) in the configuration, and restart the controller.
+        repair: >-
+          Raise `tls.rateLimiter.maxSize` (default 1000, or 2500 in 2.0; at most 10000) in the configuration, and restart
+          the controller.
         command: '@edit-config ziti-controller && @restart ziti-controller'
         run-on: the controller's host
         warning: restarting makes all of its clients and routers reconnect.
@@ -197,7 +199,7 @@ signatures:
       - confirm: Confirm that clients connect, and that the controller logs no more `Too many requests`.
       - prevent: >-
           Restart controllers at quiet times, because all their clients reconnect together. To shorten the backlog, add
-          CPUs or raise `tls.rateLimiter.maxSize`.
+          CPUs or raise `tls.rateLimiter.maxSize` (default 1000, or 2500 in 2.0; at most 10000).
         command: '@change-config'
         for: resolved
     samples:
@@ -274,8 +276,8 @@ signatures:
     steps:
       - recipe: recipe-relieve-writes
       - repair: >-
-          If the errors continue, raise the top-level `commandHandler.maxQueueSize` in each controller's configuration,
-          and restart them one at a time.
+          If the errors continue, raise the top-level `commandHandler.maxQueueSize` (default 250, or 1000 in 1.1; at most
+          65535) in each controller's configuration, and restart them one at a time.
         command: '@edit-config ziti-controller'
         run-on: the controller's host
       - confirm: Confirm that a write through a follower now succeeds under the usual load.
@@ -302,16 +304,17 @@ diagnoses:
       - case: only short bursts fail, with CPU and disk to spare
         if: {unknown: rejected.refused-login}
         repair: >-
-          Raise `commandRateLimiter.maxQueued` and, in a cluster, `commandHandler.maxQueueSize`. A cluster on 1.6 from
-          1.6.15 uses `cluster.rateLimiter.maxSize` instead of the first.
+          Raise `commandRateLimiter.maxQueued` (default 100, no maximum) and, in a cluster, `commandHandler.maxQueueSize`
+          (default 250, or 1000 in 1.1; at most 65535). A cluster on 1.6 from 1.6.15 uses `cluster.rateLimiter.maxSize`
+          (default 250, no maximum) instead of the first.
         command: '@edit-config ziti-controller'
         run-on: each controller's host
         versions: <2.0
       - case: only short bursts fail, with CPU and disk to spare
         if: {unknown: rejected.refused-login}
         repair: >-
-          Raise `cluster.rateLimiter.maxSize` and `cluster.commandHandler.maxQueueSize`, or
-          `command.rateLimiter.maxQueued` on a standalone controller.
+          Raise `cluster.rateLimiter.maxSize` (default 250, no maximum) and `cluster.commandHandler.maxQueueSize` (default
+          250, at most 65535). On a standalone controller, raise `command.rateLimiter.maxQueued` (default 100, no maximum).
         command: '@edit-config ziti-controller'
         run-on: each controller's host
         versions: '>=2.0'

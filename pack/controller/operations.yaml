@@ -503,7 +503,7 @@ signatures:
         command: '@agent set-log-level info --pid {.pid|the process ID}'
         run-on: the affected host
       - prevent: >-
-          If drops continue, raise `--log-queue-size` (default 4096), or set `--log-block-threshold info` to block
+          If drops continue, raise `--log-queue-size` (default 4096, no maximum), or set `--log-block-threshold info` to block
           instead of dropping `info` messages, which slows the process.
         command: '@change-unit'
         run-on: in the service's command line

@@ -127,7 +127,7 @@ recipes:
       - case: the controller is short of CPU, or its disk is slow
         repair: Stop other work on its host, or give it more CPU or a faster volume.
       - case: only short bursts fail, with CPU and disk to spare
-        repair: Raise `edge.authRateLimiter.maxSize`, and restart the controllers one at a time.
+        repair: Raise `edge.authRateLimiter.maxSize` (default 250, at most 1000), and restart the controllers one at a time.
         command: '@edit-config ziti-controller'
         run-on: each controller's host
         warning: restarting drops the controller's connections. Do not disable the limiter, which prevents an overload.

@@ -450,8 +450,8 @@ signatures:
         repair: Start it, or restore the route to it, so that the queue can drain.
       - case: otherwise
         repair: >-
-          Raise `xgressDialWorkerCount` (default 128) and `xgressDialQueueLength` (default 1000) under `forwarder:`, and
-          restart the router.
+          Raise `xgressDialWorkerCount` (default 128) and `xgressDialQueueLength` (default 1000) under `forwarder:`, each
+          to at most 10000, and restart the router.
         command: '@edit-config ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.

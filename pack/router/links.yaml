@@ -403,8 +403,8 @@ signatures:
         warning: routers that share no group lose their link, and restarting drops their connections.
       - case: otherwise
         repair: >-
-          Raise `forwarder.linkDialQueueLength` (default 1000) and `forwarder.linkDialWorkerCount` (default 32), then
-          restart the router.
+          Raise `forwarder.linkDialQueueLength` (default 1000) and `forwarder.linkDialWorkerCount` (default 32), each to
+          at most 10000. Then restart the router.
         command: '@edit-config ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
