@@ -24,7 +24,7 @@ func TestStepHosts_ServiceNameGetsKubectl(t *testing.T) {
 
 			steps := zlogtest.Remediation(t, writeLogs(t, logs))
 
-			zlogtest.CheckText(t, zlogtest.StepsText(steps), want, "docker")
+			zlogtest.CheckText(t, zlogtest.StepsText(steps), want, `\$ docker`)
 		})
 	}
 }

@@ -100,7 +100,8 @@ signatures:
       - The controller is using another controller's certificate files.
     remedy: >-
       Reissue the certificates with the same ID in `--client-name <id>` and `--spiffe-id controller/<id>`. Do not
-      change the ID of an existing cluster member.
+      change the ID of an existing cluster member. Turn off the automatic renewal of an image or package, which would
+      overwrite them.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -168,6 +169,7 @@ signatures:
     remedy: >-
       Before moving to a cluster, reissue the controller's certificates from the existing CA with `--spiffe-id
       spiffe://<domain>/controller/<id>` (CLI 1.2.1 or later). Append the generated domain to `additionalTrustDomains`.
+      Turn off the automatic renewal of an image or package, which would drop that ID.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:

@@ -56,10 +56,10 @@ recipes:
     title: Give a controller's client API and OIDC an address that clients can reach
     inline: true
     steps:
+      - recipe: recipe-add-controller-name
       - repair: >-
-          Choose the host and port at which clients reach the controller. If its certificate lacks that name, reissue it
-          first. Then put both in `edge.api.address`, and in the `address` of the `web` listener that serves
-          `edge-client`. Serve `edge-oidc` only there, and restart the controller.
+          Put the host and port at which clients reach the controller in `edge.api.address`, and in the `address` of the
+          `web` listener that serves `edge-client`. Serve `edge-oidc` only there, and restart the controller.
         command: '@advertise-api-address'
         run-on: the controller's host
         warning: >-
@@ -72,6 +72,4 @@ actions:
     command: "sudoedit /var/lib/ziti-controller/config.yml &&\nsudo systemctl restart ziti-controller"
     forms:
       - {in: docker, command: '@restart-reconfigured ziti-controller'}
-      - in: kubernetes
-        command: '@edit-values ziti-controller'
-        note: The values are `clientApi.advertisedHost` and `clientApi.advertisedPort`. cert-manager adds the name to the SANs.
+      - {in: kubernetes, command: '@set-api-host'}

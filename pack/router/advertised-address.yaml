@@ -4,7 +4,8 @@
 #   signs those (model/enrollment_mod_erott.go). In 1.1, only a router with an `edge` section does.
 # - The package passes that flag in ZITI_ARGS. The entrypoint of the image and the chart adds it if
 #   ZITI_AUTO_RENEW_CERTS is true, which is the default. Other installations may not, so the recipe tests the renewal.
-# - The chart replaces the pod when its config changes. By default, links use the edge listener's name.
+# - The chart replaces the pod when its config changes. From chart 1.0.11, links use the edge listener's name.
+# - The SANs are under `edge.csr`, unless a top-level `csr` replaces that block (env/config_edge.go).
 version: 1
 
 actions:
@@ -17,17 +18,18 @@ actions:
         note: Changing `ZITI_ROUTER_ADVERTISED_ADDRESS` does not edit an existing config. The Compose file must publish its port.
       - in: kubernetes
         command: '@set-values ziti-router --set "csr.sans.dns={{new-host|that name}}"'
-        note: This replaces the list, so include any names that the release already sets.
+        note: For an IP address, set `csr.sans.ip` instead. This replaces the list, so include the entries that it has.
 
   - name: advertise-router-name
     does: restart
-    args: [listener]
     command: "sudoedit /var/lib/ziti-router/config.yml &&\nsudo systemctl restart ziti-router"
     forms:
       - {in: docker, command: '@restart-reconfigured ziti-router'}
       - in: kubernetes
-        command: '@set-values ziti-router --set {listener}.advertisedHost={new-host|that name}'
-        note: An ingress or a load balancer must publish its `advertisedPort`.
+        command: '@set-values ziti-router --set edge.advertisedHost={new-host|that name}'
+        note: >-
+          Links follow this value from chart 1.0.11. If they have their own `linkListeners.transport.advertisedHost`, set
+          the value of each listener that you rename. An ingress or a load balancer must publish its `advertisedPort`.
 
 recipes:
   - id: recipe-rename-router
@@ -38,8 +40,8 @@ recipes:
       - If the router does not renew its certificate in step 2, use `zlog rules show recipe-enrol-router` for that step.
     steps:
       - do: >-
-          Add a name that {peers|its peers} can reach to `csr.sans.dns` (an IP address to `csr.sans.ip`), and restart the
-          router. Do not advertise it yet.
+          Add a name that {peers|its peers} can reach to `edge.csr.sans`, under `dns` or `ip`, and restart the router. Do
+          not advertise it yet.
         command: '@add-router-name'
         run-on: "{router|the router's host}"
         warning: each restart drops its connections.
@@ -50,14 +52,14 @@ recipes:
       - do: >-
           Put that name in `advertise` of the `edge` listener, and of a link listener that has the same old name. Restart
           the router again.
-        command: '@advertise-router-name edge'
+        command: '@advertise-router-name'
         run-on: "{router|the router's host}"
         warning: in 1.4 and later, the router exits if its certificate lacks the name.
         if: {unknown: link}
       - do: >-
           Put that name in `advertise` under `link.listeners`, and in an `edge` listener that has the same old name. Restart
           the router again.
-        command: '@advertise-router-name linkListeners.transport'
+        command: '@advertise-router-name'
         run-on: "{router|the router's host}"
         warning: in 1.4 and later, the router exits if its certificate lacks the name.
         if: {known: link}

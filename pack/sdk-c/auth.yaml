@@ -200,7 +200,7 @@ signatures:
     causes:
       - cause: The controller's `edge.api.sessionTimeout` is very short.
     steps:
-      - prevent: Raise `sessionTimeout` in the existing `edge.api` section of the config, and restart the controller.
+      - prevent: Raise `sessionTimeout` (default 30m, no maximum) in the existing `edge.api` section of the config, and restart the controller.
         command: '@edit-config ziti-controller'
         write: |
           edge:
@@ -695,7 +695,7 @@ signatures:
         repair: >-
           Under `web`, put `- binding: edge-oidc` on the client API's listener, with an `address` that clients can
           reach. Add a new name to the certificate first. Restart the controllers one at a time.
-        command: '@change-config'
+        command: '@change-config && @change-name'
         run-on: the controller's host
         warning: >-
           do not open the management port instead. The controller does not start unless `edge.api.address` matches an
@@ -705,7 +705,7 @@ signatures:
         repair: >-
           Restore its DNS record, or fix the client's resolver. If the name is wrong or internal, correct it in the
           `address` of that listener under `web`, once the certificate has the right one.
-        command: '@change-config'
+        command: '@change-config && @change-name'
         # Naming the errors keeps this plan. The reason's own would not move OIDC off an internal name.
         if: {text: [unknown node or service, temporary failure, no address]}
         for: dns-fails
@@ -719,5 +719,6 @@ signatures:
         risky: true
       - case: the controller returns 404
         repair: Point the client at the listener's `address`, or add its hostname to the server certificate's SANs.
+        command: '@change-name'
         for: not no-response
     see-also: '`using OIDC authentication method` precedes this error.'

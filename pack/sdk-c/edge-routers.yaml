@@ -90,7 +90,7 @@ signatures:
         warning: restarting drops the connections of every identity on this tunneler.
         for: not loopback
       - case: the router advertises a loopback address
-        repair: Add a name that clients can reach to `csr.sans`, renew the certificate, and then advertise that name.
+        repair: Add a name that clients can reach to `edge.csr.sans`, renew the certificate, and then advertise that name.
         command: zlog rules show recipe-rename-router
         with: {router: '{router}', peers: clients}
         warning: restarting drops its connections.

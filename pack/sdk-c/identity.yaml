@@ -407,7 +407,7 @@ signatures:
         if: {only-for: [package, docker, macos, windows]}
       - repair: >-
           Move the identity from its read-only Secret to the chart's volume. Save it as identity.json, and give the
-          release that file.
+          release that file. Charts before ziti-host 1.1.0 and ziti-edge-tunnel 1.2.0 have no volume.
         command: '@set-values ziti-edge-tunnel --set secret.existingSecretName= --set-file zitiIdentity=identity.json'
         run-on: the affected host
         for: container

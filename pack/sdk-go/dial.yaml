@@ -297,7 +297,7 @@ signatures:
         run-on: the affected host
         for: [connect-fails, not loopback]
       - case: the client and the router are on different hosts or in different containers
-        repair: Add a name that clients can reach to `csr.sans`, renew the certificate, and then advertise that name.
+        repair: Add a name that clients can reach to `edge.csr.sans`, renew the certificate, and then advertise that name.
         command: zlog rules show recipe-rename-router
         with: {router: '{router}', peers: clients}
         warning: restarting drops all connections through this router.
@@ -308,7 +308,7 @@ signatures:
         run-on: the router's host
         for: own-host
       - case: the address is wrong
-        repair: Add the right name to `csr.sans`, renew the certificate, and then advertise that name.
+        repair: Add the right name to `edge.csr.sans`, renew the certificate, and then advertise that name.
         command: zlog rules show recipe-rename-router
         with: {router: '{router}', peers: clients}
         warning: restarting drops all connections through this router.

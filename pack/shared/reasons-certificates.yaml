@@ -432,7 +432,8 @@ reasons:
         for: tls-fails
       - repair: >-
           Reissue the server's certificate with a validity of at most 825 days, its existing SANs plus the hostname,
-          and `serverAuth` usage.
+          and `serverAuth` usage. With Helm, set `cert.duration`, which is ten years by default.
+        command: '@change-name'
         run-on: the controller's host
         for: [not certificate-not-trusted, tls-fails]
       - repair: >-

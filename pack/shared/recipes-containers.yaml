@@ -19,6 +19,16 @@ actions:
       - {in: docker, omit: true, note: 'In a container, edit the configuration on its volume, which `docker inspect` lists.'}
       - {in: kubernetes, omit: true, note: "A pod's configuration comes from the release's values, so change those with `helm upgrade`."}
 
+  - name: change-name # an advertised name, which the certificate must have; only this one has a sentence for a host
+    forms:
+      - in: package
+        omit: true
+        note: For a controller's new name, turn off `ZITI_AUTO_RENEW_CERTS` (1.x) or the renewal timer (2.0), which drop it.
+      - in: docker
+        omit: true
+        note: For a controller's new name, turn off `ZITI_AUTO_RENEW_CERTS` in the Compose file, or the next start drops it.
+      - {in: kubernetes, omit: true, note: "To rename a controller, keep its old name under `dnsNames` in the release's values."}
+
   - name: change-file # any other file, such as a certificate, an identity or a trust store
     forms:
       - {in: docker, omit: true, note: 'In a container, the change lasts only on a volume or in a file mounted from the host.'}
@@ -95,7 +105,9 @@ actions:
     by-name: true
     forms:
       - {in: docker, command: '@recreate ziti-router'}
-      - {in: kubernetes, command: '@set-values ziti-router --set-string bootstrapEnv.ZITI_BOOTSTRAP_ENROLLMENT=true'}
+      - in: kubernetes
+        command: '@set-values ziti-router --set-string bootstrapEnv.ZITI_BOOTSTRAP_ENROLLMENT=true'
+        note: Charts before 1.3.0 ignore this value, so remove the variable from `env` there.
 
   - name: restart-with-files # after a certificate, key or CA bundle was changed
     does: restart
@@ -135,7 +147,7 @@ actions:
         command: |-
           kubectl -n {namespace|the namespace} create configmap extra-ca --from-file={ca|the PEM file of that CA} &&
           @edit-values {unit}
-        note: A change inside the pod would be lost, so merge these lines into the release's values.
+        note: A change inside the pod would be lost, so merge these lines into the release's values (chart 1.0.7 or later).
         expect: the status `deployed`.
         write: |-
           additionalVolumes:

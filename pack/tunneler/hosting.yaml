@@ -24,7 +24,7 @@ signatures:
         expect: none of type host.v1 or host.v2. Note the names of the others.
       - case: this identity should not host the service
         check: Find the policy that grants it Bind permission, and change that policy or the identity's role attributes.
-        command: ziti edge list identity service-policies {.identity}
+        command: ziti edge list identity service-policies {.identity} -j
         warning: changing the policy also affects every other identity and service that it covers.
       - case: otherwise
         repair: Add a host config.
