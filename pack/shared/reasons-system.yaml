@@ -291,7 +291,7 @@ reasons:
       - case: logs or other files that you no longer need fill the disk
         repair: Delete them.
         run-on: '{.at|the affected host}'
-        warning: never delete an identity file, a private key or a database.
+        warning: never delete an identity file, a private key or a .db file.
         if: {except-for: [controller]}
         risky: true
       - case: otherwise

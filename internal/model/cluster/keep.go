@@ -126,9 +126,9 @@ func sharedClaims(sides []Side) (claims []Claim) {
 	return claims
 }
 
-// unknownOrigins returns a claim for each side but the kept one whose origin the logs do not show. A controller that was
-// just migrated has one member, no routers and few Raft entries, although it has all the data. An unseen import on the
-// kept side would only confirm the choice.
+// unknownOrigins returns a claim for each side but the kept one whose origin the logs do not show. A controller that
+// was just migrated has one member, no routers and few Raft entries, although it has all the data. An unseen import on
+// the kept side would only confirm the choice.
 func unknownOrigins(sides []Side, kept Side) (claims []Claim) {
 	for _, side := range sides {
 		if side.Name != kept.Name && !side.HasKnownOrigin() {
