@@ -182,7 +182,7 @@ func subnetOf(a netip.Addr) netip.Prefix {
 func (r *Redactor) isAlias(s string) bool {
 	s = strings.TrimPrefix(s, "*")
 	if r.keepsPlatformNames && strings.HasPrefix(s, string(Host)+"-") {
-		s = strings.TrimSuffix(s, clusterSuffix)
+		s = s[:len(s)-len(genericSuffix(s))]
 	}
 
 	dash := len(s)

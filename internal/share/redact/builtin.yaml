@@ -45,6 +45,9 @@ patterns:
   - {class: secret, mode: secrets, regex: 'Set password for ''[^'']*'' \[([^\]]+)\]:'}
   - {class: secret, mode: secrets, regex: 'Set password for ''[^'']*''(?: \[[^\]]*\])?: +(\S+?)(?:(?:\\n)?"[ ,}]|"$|\s*(?m:$))'}
   - {class: user, regex: 'ssh-(?:rsa|ed25519|dss) [A-Za-z0-9+/=]+ (\S+@[\w.\-]+)'}
+  # A tunneler's message that a shipper has separated from its header.
+  - {class: identity, regex: ' client\[(\pL[^\[\]:"\\]*)\]'}
+  - {class: identity, regex: 'identity\[(\pL[^\[\]:"\\]*)\]'}
   # The C SDK's ziti_dump, which the Apple tunneler writes to its log, and hostnamectl.
   - {class: device, regex: '(?:Device|Machine) ID: +([\w\-]{8,})'}
   - {class: host, regex: 'Hostname: +([\w.\-]+)/'}

@@ -1,6 +1,7 @@
 package redact
 
 import (
+	"cmp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -9,7 +10,7 @@ import (
 // redactDomains replaces the DNS names in s. It requires a known top-level domain, which distinguishes them from
 // function and file names. If knownOnly is set, it replaces only names that already have an alias.
 func (r *Redactor) redactDomains(s string, knownOnly bool) string {
-	if strings.IndexByte(s, '.') < 0 && !strings.Contains(s, "ip-") {
+	if !strings.ContainsAny(s, ".-_") {
 		return s
 	}
 
@@ -58,14 +59,8 @@ func (r *Redactor) redactDomains(s string, knownOnly bool) string {
 }
 
 // leadingDomain returns name if it is a DNS name, or the DNS name with which the name of a file starts, as in
-// ctrl.example.com.chain.pem and ctrl.example.com-server.key. Otherwise it returns "".
+// ctrl.example.com.chain.pem and ip-10-0-3-41.log. Otherwise it returns "".
 func (r *Redactor) leadingDomain(name string) string {
-	if strings.IndexByte(name, '.') < 0 {
-		if isEC2Hostname(name) {
-			return name
-		}
-		return ""
-	}
 	if isDomain(name) {
 		if tld := lastLabel(name); ambiguousTLDs[tld] && !hostOnlyTLDs[tld] && r.isCommonCompound(name) &&
 			!strings.ContainsAny(name, "0123456789") {
@@ -73,7 +68,19 @@ func (r *Redactor) leadingDomain(name string) string {
 		}
 		return name
 	}
-	return r.domainOfFileName(name)
+	return cmp.Or(r.domainOfFileName(name), name[:spelledAddressEnd(name)])
+}
+
+// spelledAddressEnd returns the end of the last label of name that spells an address, or 0.
+func spelledAddressEnd(name string) int {
+	for end := len(name); end > 0; {
+		dot := strings.LastIndexByte(name[:end], '.')
+		if spellsAddress(name[dot+1 : end]) {
+			return end
+		}
+		end = dot
+	}
+	return 0
 }
 
 // domainOfFileName returns the longest DNS name that precedes a file extension in name, or "".
@@ -139,12 +146,23 @@ func labelRuneLen(s string) int {
 	return 0
 }
 
-// isEC2Hostname reports whether s is a default cloud hostname such as ip-10-0-0-5.
-func isEC2Hostname(s string) bool {
-	if !strings.HasPrefix(s, "ip-") || strings.Count(s, "-") != 4 {
+// spelledAddressPattern matches an IPv4 address within a label, as in ip-10-0-3-41, host-192-168-1-5 and ip-0a000329.
+// Other numbers are told from it by their range, and a date and time by the year before them.
+var spelledAddressPattern = newLazyRegexp(`(?i)^(?:\D|\d{1,3}\D)*?(?:` + strings.Join([]string{
+	`(?:(?:ip|ec2)[-_]\d|0?[1-9]\d|1\d\d|2[01]\d|22[0-3])(?:[-_](?:[01]?\d?\d|2[0-4]\d|25[0-5])){3}`,
+	`\bip-[0-9a-f]{8}`,
+}, "|") + `)(?:[-_]|$)`)
+
+// spellsAddress reports whether a label of a hostname contains an IP address, as the default names in most clouds do.
+func spellsAddress(label string) bool {
+	const minSeparators = 3
+	if !strings.HasPrefix(label, "ip-") && strings.Count(label, "-")+strings.Count(label, "_") < minSeparators {
 		return false
 	}
-	return strings.Trim(s[3:], "0123456789-") == "" && len(s) > 9
+	if ip, ok := parseIP(strings.ReplaceAll(strings.TrimPrefix(label, "ip-"), "-", ":")); ok {
+		return ip.IsGlobalUnicast() && strings.IndexByte(strings.TrimPrefix(label, "ip-"), '-') == len("fd00")
+	}
+	return spelledAddressPattern.get().MatchString(label)
 }
 
 // isDomain reports whether the dotted name s looks like a DNS name.

@@ -34,7 +34,11 @@ func (r *Redactor) appendJSONRecord(dst []byte, s string, begin, end, depth int)
 	for i := begin; i < end; i++ {
 		m := r.members[i]
 		field := r.lookupField(m.key)
-		if field.unknownName {
+		if field.unknownName && isGeneratedID(m.key) { // a map may be keyed by token
+			dst = append(dst, s[last:m.keyFrom+1]...)
+			dst = r.appendPrivate(dst, Word, m.key, depth)
+			last = m.keyTo - 1
+		} else if field.unknownName {
 			dst = append(dst, s[last:m.keyFrom]...)
 			dst = append(dst, r.redactMemberName(s[m.keyFrom:m.keyTo], m.key, depth)...)
 			last = m.keyTo
@@ -155,9 +159,11 @@ var recordHeaderKeys = newStringSet(`file func level time timestamp caller`)
 // holdsHeader is the fieldInfo.holds value that marks a record's time, level and source location.
 const holdsHeader = 0
 
-// genericKeys holds the names of the fields that may contain anything, including a password.
-var genericKeys = newStringSet(`value val values data input args arg env content payload raw text string query
-	filter option`)
+// idKeys holds the fields in which OpenZiti logs IDs and fingerprints, other than those with a name such as routerId.
+// In any other field, a value that looks random may be a password or a key.
+var idKeys = newStringSet(`id ids uid uuid ch channel circuit circuits link links nodes terminator terminators
+	duplicateof dest destination linkdest peer preferredpeer targetpeer sourcerouter conflictingidentity
+	existingidentity servicepolicies instance timeline kid kids fp fps givenfp givenfps`)
 
 // lookupField returns the fieldInfo for the named field of a record.
 func (r *Redactor) lookupField(name string) *fieldInfo {
@@ -165,8 +171,7 @@ func (r *Redactor) lookupField(name string) *fieldInfo {
 		return field
 	}
 
-	// By default, only generated IDs are kept.
-	field := &fieldInfo{name: strings.Clone(name), holds: holdsPrivate, class: ID}
+	field := &fieldInfo{name: strings.Clone(name), holds: holdsPrivate, class: Word}
 	normalized := normalizeKey(name)
 	class := r.classOf(name)
 	switch {
@@ -183,7 +188,7 @@ func (r *Redactor) lookupField(name string) *fieldInfo {
 		field.holds = holdsMessage
 	case class != "":
 		field.class = class
-	case strings.HasSuffix(normalized, "ids"), hasAnySuffix(name, "Id", "ID"), normalized == "id",
+	case idKeys[normalized], hasAnySuffix(name, "Id", "ID", "Ids", "IDs", "_ids"),
 		strings.Contains(normalized, "fingerprint"),
 		strings.HasSuffix(normalized, "id") && strings.ContainsAny(name, "-_ "):
 		field.class = ID
@@ -191,8 +196,6 @@ func (r *Redactor) lookupField(name string) *fieldInfo {
 		field.class = Path
 	case isAddressKey(name):
 		field.class = Host
-	case genericKeys[normalized]:
-		field.class = Word
 	case strings.HasSuffix(normalized, "name"):
 		field.class = Name
 	}
@@ -251,6 +254,8 @@ func (r *Redactor) appendFieldUncached(dst []byte, field *fieldInfo, v string, d
 		return append(dst, v...)
 	case field.holds == holdsHarmless:
 		return r.redactKnownInTail(r.appendPresumedHarmless(dst, v), len(dst))
+	case field.holds == holdsMessage && depth == 0 && startsTextRecord(v): // a shipper's record holds OpenZiti's
+		return r.appendFreeText(dst, r.redactEnclosedText(v, 0), depth)
 	case field.holds == holdsMessage:
 		return r.appendFreeText(dst, v, depth)
 	}

@@ -20,7 +20,15 @@ func (r *Redactor) appendRedacted(dst []byte, s string) []byte {
 	}
 
 	s = r.redactPrompt(s)
+	if r.mode >= Strict {
+		s = r.redactFieldNumbers(s)
+	}
+
 	at, header := findRecord(s)
+	if before := byteAt(s, at-1); before == '"' || before == '\'' { // msg="[ 0.512]  ERROR …" host=box
+		s = r.redactEnclosedRecords(s, 0)
+		at, header = findRecord(s)
+	}
 	// Any program may have written a tagged line.
 	if logcat, ok := format.CutLogcatHeader(s[max(at, 0):][:header.End]); ok && logcat.Tag != "" {
 		dst = append(dst, r.redactUntilStable(s[:at+header.End], 0)...)
@@ -43,7 +51,7 @@ func (r *Redactor) appendRedacted(dst []byte, s string) []byte {
 		return out
 	}
 
-	out := r.redactUntilStable(r.redactLabeledPhones(s), 0)
+	out := r.redactUntilStable(r.redactLabeledPhones(r.redactEnclosedRecords(s, 0)), 0)
 	out = r.redactUnknownWords(r.redactFreeNumbers(r.redactNumberedArguments(out)))
 	for i := 0; i < 3 && r.mode >= Strict; i++ { // replacing a word such as "build" can expose an address
 		next := r.redactUnknownWords(r.redactUntilStable(out, 0))

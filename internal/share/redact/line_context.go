@@ -13,6 +13,10 @@ func (t *batchLine) dependsOnPrevious() bool {
 // appendStreamLine appends the redacted line s. Listed secrets and tails are replaced last, so that they cannot take
 // away the key or command that marks another value.
 func (r *Redactor) appendStreamLine(dst []byte, t *batchLine, s string) []byte {
+	if !t.printed.isEmpty() && !t.inPEM {
+		return r.appendPrintedLine(dst, t, s)
+	}
+
 	for _, secret := range t.listedSecrets {
 		r.Declare(Secret, secret)
 	}

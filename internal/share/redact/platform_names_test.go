@@ -14,7 +14,15 @@ func TestPlatformNames(t *testing.T) {
 	}{
 		{name: "standard", mode: Standard, host: host, want: "host-1.svc.cluster.local on 127.0.0.11:53"},
 		{name: "strict", mode: Strict, host: host, want: "host-1 on net-1.ip-1:53"},
-		{name: "own cluster domain", mode: Standard, host: "billing.svc.zorvia.local", want: "host-1 on"},
+		{name: "own cluster domain", mode: Standard, host: "billing.svc.zorvia.local", want: "host-1.local on"},
+		{name: "private domain", mode: Standard, host: "billing.zorvia.internal", want: "host-1.internal on"},
+		{name: "capitals", mode: Standard, host: "BILLING.ZORVIA.LAN", want: "host-1.lan on"},
+		{name: "service", mode: Standard, host: "billing.zorvia.svc", want: "host-1.svc on"},
+		{name: "public domain", mode: Standard, host: "billing.internal.zorvia.com", want: "host-1 on"},
+		{name: "private domain at strict", mode: Strict, host: "billing.zorvia.internal", want: "host-1 on"},
+		{name: "listed suffix", mode: Standard, host: "billing.zorvia.corp", config: "names: [corp]", want: "host-1 on"},
+		{name: "map of a build that kept no suffix", mode: Standard, host: "billing.zorvia.internal",
+			want: "host-7.internal on", aliases: []Entry{{"host-7", Host, "billing.zorvia.internal"}}},
 		{name: "search domain", mode: Standard, host: host + ".zorvia.com", want: "host-1 on"},
 		{name: "alias in a name", mode: Standard, host: "host-4.zorvia.svc.cluster.local", want: "host-1.svc"},
 		{name: "listed domain", mode: Standard, host: host, config: "names: [cluster.local]", want: "-1 on"},
@@ -43,7 +51,7 @@ func TestPlatformNames(t *testing.T) {
 			line := `{"error":"dial tcp: lookup ` + c.host + ` on 127.0.0.11:53: no such host","level":"error","msg":"failed"}`
 			r.RedactText(line) // a value that is already known takes another path
 			got := r.RedactText(line)
-			if !strings.Contains(got, c.want) || strings.Contains(got, "zorvia") || strings.Contains(got, "billing") {
+			if !strings.Contains(got, c.want) || strings.Contains(strings.ToLower(got), "zorvia") || strings.Contains(got, "billing") {
 				t.Errorf("got %s, want %q and no names", got, c.want)
 			}
 			if again := r.RedactText(got); again != got {

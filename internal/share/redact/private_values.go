@@ -1,6 +1,7 @@
 package redact
 
 import (
+	"cmp"
 	"net/netip"
 	"strings"
 )
@@ -49,10 +50,13 @@ func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int
 	if isSeparatedMAC(v) || c == Device && isBareMAC(v) {
 		return append(dst, r.replaceValue(Device, v)...)
 	}
-	if mayBeID(c, v) && isGeneratedID(v) {
-		if r.mode >= Strict {
-			return append(dst, r.replaceValue(ID, v)...)
-		}
+	switch isID := c.mayBeID() || c == Word && r.knownIDs[v]; {
+	case !isID && c != Word, !isGeneratedID(v):
+	case !isID: // it stays a Word, so that a later line can still show that it is a secret
+		return append(dst, r.replaceValue(Word, v)...)
+	case r.mode >= Strict:
+		return append(dst, r.replaceValue(ID, v)...)
+	default:
 		return append(dst, r.redactBase64OrHex(v, depth)...) // an encoded name or address looks like an ID
 	}
 
@@ -75,6 +79,9 @@ func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int
 	if name, id, ok := strings.Cut(v, "/"); ok && couldBeNodeName(name) && couldBeNodeName(id) && depth <= maxDepth {
 		dst = r.appendPrivate(dst, c, name, depth+1)
 		dst = append(dst, '/')
+		if c == Word && len(name) == 1 { // l/ marks the ID of a link
+			c = cmp.Or(keywordClasses[name], c)
+		}
 		return r.appendPrivate(dst, c, id, depth+1)
 	}
 
@@ -82,16 +89,9 @@ func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int
 	return r.appendName(dst, c, v)
 }
 
-// mayBeID reports whether v can be an ID although its context gives it class c.
-func mayBeID(c Class, v string) bool {
-	if c.isPersonal() {
-		return false
-	}
-	switch c {
-	case Name, Host, Word, Device: // a chosen name can look as random as a short ID
-		return hasHashLength(v)
-	}
-	return true
+// mayBeID reports whether OpenZiti logs generated IDs where it logs values of class c.
+func (c Class) mayBeID() bool {
+	return c == ID || c == Fingerprint || c == Node || c == Router || c == Service
 }
 
 // beforeHost lists the prefixes that precede the host in a URL, a transport address or a network error.
@@ -324,10 +324,10 @@ func (r *Redactor) appendPath(dst []byte, v string) []byte {
 		switch {
 		case hasAnySuffix(v[:i], `Users\`, `Users\\`): // even if it is a common word, such as max
 			dst = append(dst, r.replaceValue(User, part)...)
-		case part == "", r.isAllowed(part), r.isAlias(part), isScalar(part), isGeneratedID(part),
+		case part == "", r.isAllowed(part), r.isAlias(part), isScalar(part), r.isIDInPath(v[:i], part),
 			!isHome && r.isKeptTerm(part):
 			dst = append(dst, part...)
-		case r.isCommonText(part):
+		case r.isCommonText(part) && !isJumble(part):
 			dst = append(dst, r.searchCommonText(part)...)
 		default:
 			c := Name

@@ -14,7 +14,7 @@ func isScalar(v string) bool {
 		return true
 	}
 	if hex, ok := strings.CutPrefix(strings.TrimPrefix(v, "+"), "0x"); ok { // a pointer or offset
-		return strings.Trim(hex, "0123456789abcdefABCDEF") == ""
+		return len(hex) <= 16 && strings.Trim(hex, "0123456789abcdefABCDEF") == ""
 	}
 	isGitCommit := len(v) == 8 && v[0] == 'g' && isLowerHexWithDigit(v[1:])
 	if isGitCommit {
@@ -162,9 +162,6 @@ var idCharKinds = func() (kinds [256]byte) {
 	return kinds
 }()
 
-// hasHashLength reports whether v is as long as a SHA-1 or SHA-256 hash in hex.
-func hasHashLength(v string) bool { return len(v) == 40 || len(v) == 64 }
-
 // isCommonCompound reports whether every part of word is a common word or a number, as in CreateCircuit,
 // pool.listener.link and edge-router-7.
 func (r *Redactor) isCommonCompound(word string) bool {
@@ -278,7 +275,7 @@ func (r *Redactor) isStateOrType(v string) bool {
 // searchCommonText replaces the addresses in v, which consists of common words and numbers, as https://10.0.0.1/keys
 // and login.example.com do.
 func (r *Redactor) searchCommonText(v string) string {
-	if !strings.ContainsAny(v, ".:-@") {
+	if !strings.ContainsAny(v, ".:-_@") {
 		return v
 	}
 	return r.redactAddresses(v, false)

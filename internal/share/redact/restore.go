@@ -50,8 +50,8 @@ func Restore(text string, entries []Entry) Restoration {
 		if strings.HasSuffix(text[:from], "/") { // an absolute path became /path-1
 			entry.Value = strings.TrimPrefix(entry.Value, "/")
 		}
-		if strings.HasSuffix(entry.Value, clusterSuffix) && strings.HasPrefix(text[to:], clusterSuffix) {
-			to += len(clusterSuffix)
+		if suffix := genericSuffix(entry.Value); strings.EqualFold(text[to:min(len(text), to+len(suffix))], suffix) {
+			to += len(suffix)
 		}
 		to += keptPodLength(entry.Value, text[to:])
 		if found && from >= sp.last {

@@ -19,6 +19,7 @@ type Stream struct {
 	afterSecretName bool   // the previous line named an environment variable that holds a secret
 	wrap            wrapState
 	numbers         numberContext
+	printed         printedSecrets
 	command         string                   // the lines so far of a command that continues, joined by spaces
 	listed          string                   // likewise for a command with one word on each line
 	describedIndent string                   // starts each word of that command, if kubectl describe printed it
@@ -67,6 +68,7 @@ func (s *Stream) rewind() {
 	s.afterSecretName = false
 	s.wrap = wrapState{}
 	s.numbers = numberContext{}
+	s.printed = printedSecrets{}
 	s.command = ""
 	s.bracketed = ""
 }
@@ -123,6 +125,7 @@ func (s *Stream) advance(line string, t *batchLine) string {
 		s.lineNumber++
 		s.afterSecretName = false
 		s.pendingKey = ""
+		s.printed.skipBlankLine()
 		t.verbatim = true
 		return ""
 	}
@@ -140,6 +143,7 @@ func (s *Stream) advance(line string, t *batchLine) string {
 	t.afterSecretName = s.afterSecretName
 	t.listedSecrets = append(s.findListedSecrets(text), s.numbers.findColumnSecrets(text)...)
 	t.command = s.continueCommand(text)
+	t.printed = s.printed.find(text)
 	s.afterSecretName = endsInSecretName(text)
 	s.pendingKey = s.r.trailingSensitiveKey(text)
 

@@ -197,7 +197,7 @@ func isJumble(word string) bool {
 			pieces++
 		}
 	}
-	isHash := len(word) >= 12 && isHex(word) && !unixTimePattern.get().MatchString(word)
+	isHash := len(word) >= 12 && isHex(strings.TrimPrefix(word, "0x")) && !unixTimePattern.get().MatchString(word)
 	isMixed := word != lowerASCII(word) && word != strings.ToUpper(word)
 	hasShortPieces := pieces >= 3 && letters <= 2*pieces
 	return isHash || isMixed && hasShortPieces

@@ -1,0 +1,47 @@
+package redact
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestPrintedSecrets(t *testing.T) {
+	const (
+		get     = "ops@jump:~$ kubectl -n ziti get secret login "
+		decoded = get + "-o jsonpath='{.data.db}' | base64 -d"
+		record  = `{"binding":"edge","error":"dial tcp 127.0.0.1:6262: connection refused","level":"error","msg":"failed"}`
+	)
+	for _, c := range []struct{ name, text, kept string }{
+		{"one value", decoded + "; echo\nsame old house\nops@jump:~$ ls\nfirst second", "first second"},
+		{"one common word", decoded + "\nhouse\n" + record, "connection refused"},
+		{"prompt on the same line", decoded + "\nold house!ops@jump:~$ kubectl get pods\nnothing here", "nothing here"},
+		{"zsh", "➜  ~ k get secret/login --template={{.data.db}} | base64 -D\nold-house%", "%"},
+		{"no prompt", "kubectl get secret login -o json | jq -r .data.db | base64 -d\nold-house", "jq -r"},
+		{"continued command", get + "\\\n>  -o go-template='{{index .data \"db\" | base64decode}}'\nold-house", "index"},
+		{"trace", "+ kubectl get secret login -o 'jsonpath={.data.db}'\n+ base64 -d\nold-house\n+ sleep 5\ndone", "done"},
+		{"variable", "$ PW=$(kubectl get secret login -o jsonpath={.data.db} | base64 -d)\n$ echo $PW\nold-house", "$PW"},
+		{"all values", get + "-o go-template='{{range $k,$v := .data}}{{$k}}: {{$v|base64decode}}{{end}}'\n" +
+			"db: old house\n\nlogin: new house\n\nThen it fails", "login: secret-2\n\nThen it fails"},
+		{"JSON", get + "-o json | jq '.data | map_values(@base64d)'\n{\n  \"db\": \"old house\"\n}", `"db": "secret-1"`},
+		{"plugin", "$ kubectl view-secret login --all\ndb='old-house'\nmode=new-house", "mode=secret-2"},
+		{"decoded later", get + "-o jsonpath={.data}\n{\"db\":\"b2xkLWhvdXNl\"}\n$ base64 -d file\nold-house", `{"db":`},
+		{"manifest", get + "-o yaml\ndata:\n  db: b2xkLWhvdXNl\nmetadata:\n  annotations:\n    applied: |\n" +
+			`      {"kind":"Secret","stringData":{"db":"new-house"}}` + "\n  name: login", "name: login"},
+		{"part of a manifest", get + "-o yaml | grep -e db: -e name:\n  db: b2xkLWhvdXNl\n  name: login", "name: login"},
+		{"table of another command", decoded + "; kubectl get pods\nold-house\nziti-router-0   0/1   Error   4", "Error"},
+		{"setting", get + "-o json | jq '.data | map_values(@base64d)'\n\"mode\": \"edge\",\n" + record, `"binding":"edge"`},
+		{"error", decoded + "\nError from server (NotFound): secrets \"login\" not found", "not found"},
+		{"certificate", decoded + " | openssl x509 -noout -enddate\nnotAfter=Jan  1 00:00:00 2027 GMT", "2027 GMT"},
+		{"keys", get + "-o json | jq -r '.data | keys[]'\nfirst-key", "first-key"},
+		{"names", "$ kubectl get secrets -o jsonpath='{.items[*].metadata.name}'\nfirst second", "first second"},
+		{"file", decoded + " > out.txt; ls\nfirst.txt", "first.txt"},
+		{"argument", "$ ziti edge login --ca <(kubectl get secret ca -o jsonpath={.data.ca})\nSaving it", "Saving it"},
+	} {
+		for _, mode := range []Mode{Secrets, Standard} {
+			got := strings.Join(redactLines(t, mode, strings.Split(c.text, "\n")), "\n")
+			if strings.Contains(got, "house") || strings.Contains(got, "b2xk") || !strings.Contains(got, c.kept) {
+				t.Errorf("%s at %s: got %q, want %q and no value", c.name, mode, got, c.kept)
+			}
+		}
+	}
+}
