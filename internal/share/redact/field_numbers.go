@@ -78,9 +78,12 @@ func isInString(value string) bool {
 // spares most lines the search for fields.
 func nextLongDigitRun(s string, from int) (start, end int) {
 	for start = from; start < len(s); start = end + 1 {
-		end = digitsEnd(s, start)
-		isFraction := end-start >= 4 && byteAt(s, start-1) == '.' && !followsSeconds(s, start)
-		if isFraction || end-start >= 9 && byteAt(s, start-1) != '.' {
+		if end = digitsEnd(s, start); end-start < 4 {
+			continue
+		}
+		isFraction := byteAt(s, start-1) == '.' && !followsSeconds(s, start)
+		isLong := end-start >= 9 && !isWordByte(byteAt(s, start-1)) && byteAt(s, start-1) != '.'
+		if (isFraction || isLong) && (!isWordByte(byteAt(s, end)) || lowerByte(s[end]) == 'e') {
 			return start, end
 		}
 	}

@@ -33,9 +33,10 @@ var (
 		`req|verify|storeutl|dgst|md5|sha\d+)|step|keytool|certtool|cfssl|wc|\w*sum|md5|pbcopy|xclip|clip|ziti|` +
 		`kubectl (?:apply|create|replace)|keys(?:_unsorted)?|length)\b)`)
 
-	// These match a selection of one value, of all values, and of the whole Secret or only other parts of it.
-	selectsValuePattern    = newLazyRegexp(`\.data(?:\.[\w"'\\\[]|\[\\?["'])|index \.data `)
-	selectsDataPattern     = newLazyRegexp(`\.data\b|view-secret|\bextract |\bbase64\b`)
+	// These match a selection of values without their keys, of values with them, and of the whole Secret.
+	selectsValuePattern = newLazyRegexp(`\.data(?:\.[\w"'\\\[]|\[\\?["'])|(?:index|range) \.data\b|` +
+		`\.data(?:\[\*?\]|\.\*)|\| *base64\b`)
+	selectsDataPattern     = newLazyRegexp(`\.data\b|view-secret|\bextract `)
 	selectsManifestPattern = newLazyRegexp(`(?:-o|--output)[ =]?["']?(?:json|k?yaml)\b`)
 
 	// capturePattern matches the start of a command up to a substitution, and captures the variable that it sets.
@@ -73,7 +74,7 @@ type printedSecrets struct {
 	output     secretOutput
 	unfinished string   // the lines so far of a command that continues
 	account    string   // the start of its prompt, which follows a value that has no newline
-	isWrapped  bool     // its line has a collector's prefix
+	writer     string   // see writerOf
 	hasValue   bool     // a value has been printed
 	afterBlank bool     // a blank line has followed that value
 	dataIndent int      // in a manifest, one more than the indentation of the current data; otherwise 0
@@ -87,8 +88,8 @@ func (p *printedSecrets) skipBlankLine() { p.afterBlank = p.hasValue }
 
 // find updates the state with line, and returns the values of a Secret in it.
 func (p *printedSecrets) find(line string) (found printedLine) {
-	isIdle := p.output == noValues && p.unfinished == "" && p.variables == nil
-	if isIdle && !strings.Contains(line, "secret") && !endsUnfinished(line) {
+	isIdle := p.output == noValues && p.unfinished == ""
+	if isIdle && !p.mayStartCommand(line) {
 		return found
 	}
 
@@ -108,7 +109,7 @@ func (p *printedSecrets) find(line string) (found printedLine) {
 
 	text := line[start:]
 	at := commandStart(text)
-	if m := readsSecretPattern.get().FindStringIndex(text); at < 0 && m != nil && !strings.HasPrefix(text, "{") {
+	if at < 0 && readsSecretPattern.get().MatchString(text) && !startsRecord(line) {
 		at = 0 // its prompt is unusual or missing
 	}
 	switch {
@@ -116,10 +117,23 @@ func (p *printedSecrets) find(line string) (found printedLine) {
 		found.values = p.findValues(line, start)
 	case text[0] != '+' || !filterPattern.get().MatchString(text[at:]):
 		p.account = strings.Clone(promptStartPattern.get().FindString(text[:at]))
-		p.isWrapped = payloadStart(line) > 0
+		p.writer = writerOf(line[:payloadStart(line)])
 		p.readCommand(text[at:])
 	}
 	return found
+}
+
+// mayStartCommand rules out most lines of a log cheaply.
+func (p *printedSecrets) mayStartCommand(line string) bool {
+	if strings.HasPrefix(line, "{") {
+		return false
+	}
+	return strings.Contains(line, "secret") || endsUnfinished(line) || p.variables != nil && strings.Contains(line, "$")
+}
+
+// writerOf returns a collector's prefix without its time and PID.
+func writerOf(prefix string) string {
+	return strings.Join(strings.FieldsFunc(prefix, isNotLetter), " ") + prefix[max(0, len(prefix)-1):]
 }
 
 // promptStartPattern matches the part of a prompt that a change of directory leaves as it is.
@@ -133,7 +147,7 @@ func endsUnfinished(line string) bool {
 
 // readCommand decides what the lines after command are.
 func (p *printedSecrets) readCommand(command string) {
-	*p = printedSecrets{account: p.account, isWrapped: p.isWrapped, variables: p.variables}
+	*p = printedSecrets{account: p.account, writer: p.writer, variables: p.variables}
 	if endsUnfinished(command) && len(command) < maxCommandBytes {
 		p.unfinished = strings.TrimRight(command, "\\^` ") + " "
 		return
@@ -187,10 +201,16 @@ func (p *printedSecrets) findValues(line string, start int) []span {
 	if p.output == noValues || text == "" || toolErrorPattern.get().MatchString(text) {
 		return nil
 	}
+	if writerOf(line[:start]) != p.writer { // another program's line
+		if p.writer == "" {
+			p.output = noValues
+		}
+		return nil
+	}
 
 	keyed := keyedValuePattern.get().FindStringSubmatch(text)
-	isProse := p.afterBlank && strings.Contains(text, " ") && (p.output == bareValues || keyed == nil)
-	if isProse || isLogLine(text) || start > 0 && !p.isWrapped {
+	isProse := p.afterBlank && keyed == nil && isUpper(text[0]) && strings.Contains(text, " ")
+	if isProse || isLogLine(text) {
 		p.output = noValues
 		return nil
 	}

@@ -30,6 +30,11 @@ func TestPrintedSecrets(t *testing.T) {
 		{"part of a manifest", get + "-o yaml | grep -e db: -e name:\n  db: b2xkLWhvdXNl\n  name: login", "name: login"},
 		{"table of another command", decoded + "; kubectl get pods\nold-house\nziti-router-0   0/1   Error   4", "Error"},
 		{"setting", get + "-o json | jq '.data | map_values(@base64d)'\n\"mode\": \"edge\",\n" + record, `"binding":"edge"`},
+		{"values without keys", get + "-o json | jq -r '.data[] | @base64d'\nadmin\nold-house=yes", "jq -r"},
+		{"other programs", "Oct 02 07:00:01 box sh[7]: + kubectl get secret a -o jsonpath={.data.db}\n" +
+			"Oct 02 07:00:02 box systemd[1]: Stopping it\nOct 02 07:00:02 box sh[9]: old-house", "Stopping it"},
+		{"logged command", "Oct 02 07:00:01 box sh[7]: try kubectl get secret a -o jsonpath={.data.db}\n" +
+			"Oct 02 07:00:02 box sh[7]: Stopping it", "Stopping it"},
 		{"error", decoded + "\nError from server (NotFound): secrets \"login\" not found", "not found"},
 		{"certificate", decoded + " | openssl x509 -noout -enddate\nnotAfter=Jan  1 00:00:00 2027 GMT", "2027 GMT"},
 		{"keys", get + "-o json | jq -r '.data | keys[]'\nfirst-key", "first-key"},

@@ -45,7 +45,7 @@ func isPublicScalar(c Class, v string) bool {
 // appendUnaliasedValue appends the redacted form of a non-empty private value that has no alias, based on its form.
 func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int) []byte {
 	if strings.Contains(v, "->") && !strings.ContainsAny(v, "{ ") && depth <= maxDepth {
-		return r.appendLinkKey(dst, v, depth+1)
+		return r.appendLinkKey(dst, c, v, depth+1)
 	}
 	if isSeparatedMAC(v) || c == Device && isBareMAC(v) {
 		return append(dst, r.replaceValue(Device, v)...)
@@ -179,8 +179,12 @@ func (r *Redactor) appendName(dst []byte, c Class, v string) []byte {
 
 // appendLinkKey appends a redacted link key, which contains the ID of the remote router:
 // default->tls:3waMmq7w7->default.
-func (r *Redactor) appendLinkKey(dst []byte, v string, depth int) []byte {
+func (r *Redactor) appendLinkKey(dst []byte, c Class, v string, depth int) []byte {
 	for i, part := range strings.Split(v, "->") {
+		class := Word
+		if c.mayBeID() {
+			class = ID
+		}
 		if i > 0 {
 			dst = append(dst, "->"...)
 		}
@@ -188,8 +192,9 @@ func (r *Redactor) appendLinkKey(dst []byte, v string, depth int) []byte {
 			dst = append(dst, scheme...)
 			dst = append(dst, ':')
 			part = id
+			class = ID
 		}
-		dst = r.appendPrivate(dst, ID, part, depth)
+		dst = r.appendPrivate(dst, class, part, depth)
 	}
 	return dst
 }

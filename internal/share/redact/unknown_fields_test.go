@@ -19,6 +19,7 @@ func TestUnknownFields_LoseRandomValues(t *testing.T) {
 		failedRecord + `"data":["VALUE"]}`,
 		failedRecord + `"keyName":"VALUE"}`,
 		failedRecord + `"profile":"VALUE"}`,
+		failedRecord + `"change":"old->VALUE"}`,
 		failedRecord + `"bids":"VALUE"}`,
 		failedRecord + `"config":"{Port:1 Key:VALUE}"}`,
 		failedRecord + `"uri":"/hooks/VALUE"}`,
