@@ -3,6 +3,7 @@ package redact
 import (
 	"strconv"
 	"strings"
+	"sync"
 )
 
 // In a typed command or in prose, a long number may be a password, a one-time code or a phone number. Like an unknown
@@ -82,7 +83,7 @@ func (r *Redactor) redactFreeNumbers(line string) string {
 
 	start := payloadStart(line)
 	text := line[start:]
-	isAboutCounts := holdsCounts(text) && commandStart(line) < 0
+	isAboutCounts := sync.OnceValue(func() bool { return holdsCounts(text) && commandStart(line) < 0 })
 
 	sp := splicer{src: text}
 	for _, m := range freeNumberPattern.findAll(text) {
@@ -92,7 +93,7 @@ func (r *Redactor) redactFreeNumbers(line string) string {
 			continue
 		}
 
-		isCount := isAboutCounts && strings.Trim(number, "0123456789 ") == ""
+		isCount := strings.Trim(number, "0123456789 ") == "" && isAboutCounts()
 		if isCount || isExplainedNumber(text[:from], number, text[to:]) {
 			continue
 		}
