@@ -46,9 +46,10 @@ var (
 	printsPattern = newLazyRegexp(`(?:^|[;&] *)(?:echo|printf|printenv) [^;&]*$`)
 
 	// toolErrorPattern matches what kubectl, its filters or the shell print in place of a value.
-	toolErrorPattern = newLazyRegexp(`^(?:[Ee]rror(?: from server| executing)\b|(?:[Ee]rror|Warning|panic|parse error|` +
-		`base64|jq|yq|sudo|-?(?:ba|z)?sh)(?: \(.*\))?: |Unable to connect to |The connection to the server |` +
-		`No resources found|Command '.*' not found|[EWI]\d{4} \d\d:|\^C$|-----(?:BEGIN|END) )`)
+	toolErrorPattern = newLazyRegexp(`^(?:[Ee]rror(?: from server| executing)\b|(?:[Ee]rror|Warning|panic|` +
+		`parse error|base64|jq|yq|sudo|-?(?:ba|z)?sh)(?: \(.*\))?: |Unable to connect to |` +
+		`The connection to the server |No resources found|Command '.*' not found|` +
+		`[EWI]\d{4} \d\d:|\^C$|-----(?:BEGIN|END) )`)
 
 	// keyedValuePattern captures the key and the value of a line of YAML, indented JSON or variables.
 	keyedValuePattern = newLazyRegexp(`^(?:- )?"?([\w.-]+)"?(?::$|: +|=\b|=[^=])`)
