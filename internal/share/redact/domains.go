@@ -153,6 +153,11 @@ var spelledAddressPattern = newLazyRegexp(`(?i)^(?:\D|\d{1,3}\D)*?(?:` + strings
 	`\bip-[0-9a-f]{8}`,
 }, "|") + `)(?:[-_]|$)`)
 
+// shortDatePattern matches a label whose first numbers are a date with a year of two digits, as in backup-26-11-22-14.
+var shortDatePattern = newLazyRegexp(`^\D+[23]\d[-_](?:0[1-9][-_]\d|1[0-2][-_][0-3]\d[-_][0-2]\d(?:[-_]|$))`)
+
+var hostPrefixPattern = newLazyRegexp(`(?i)^(?:ip|host|node)[-_]`)
+
 // spellsAddress reports whether a label of a hostname contains an IP address, as the default names in most clouds do.
 func spellsAddress(label string) bool {
 	const minSeparators = 3
@@ -162,7 +167,8 @@ func spellsAddress(label string) bool {
 	if ip, ok := parseIP(strings.ReplaceAll(strings.TrimPrefix(label, "ip-"), "-", ":")); ok {
 		return ip.IsGlobalUnicast() && strings.IndexByte(strings.TrimPrefix(label, "ip-"), '-') == len("fd00")
 	}
-	return spelledAddressPattern.get().MatchString(label)
+	isDate := shortDatePattern.get().MatchString(label) && !hostPrefixPattern.get().MatchString(label)
+	return spelledAddressPattern.get().MatchString(label) && !isDate
 }
 
 // isDomain reports whether the dotted name s looks like a DNS name.

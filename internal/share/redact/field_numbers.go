@@ -49,6 +49,12 @@ const numberListBytes = `0123456789.eE+-, []\"'`
 
 // replaceNumbers replaces the identifying numbers in the value sp.src[from:to]. quote is that of the value's key.
 func (r *Redactor) replaceNumbers(sp *splicer, from, to int, quote string) {
+	if at := strings.IndexByte(sp.src[from:to], '"'); quote == "" && at > 0 && isDigit(sp.src[from]) {
+		// The key is part of a string in a list, as in ["port:443",123456789].
+		text := strings.TrimRight(sp.src[from:from+at], `\`)
+		r.replaceNumbers(sp, from, from+len(text), "")
+		from, quote = from+at+1, sp.src[from+len(text):from+at+1]
+	}
 	for _, m := range identifyingNumberPattern.get().FindAllStringIndex(sp.src[from:to], -1) {
 		start, end := from+m[0], from+m[1]
 		number := sp.src[start:end]

@@ -13,6 +13,7 @@ func TestFieldNumbers_StrictReplacesThem(t *testing.T) {
 		failedRecord + `"discount":356938035}`,
 		failedRecord + `"lat":-48.356938,"lon":"11.356938"}`,
 		failedRecord + `"where":{"points":[[1.5,2],[48.356938, 11.356938]]}}`,
+		failedRecord + `"tags":["port:443",356938035]}`,
 		failedRecord + `"number":3.56938e+14,"other":0.356938}`,
 		`{"severity":"error","card":356938035}`,
 		toJSON(map[string]string{"log": failedRecord + `"imei":356938035}`}),

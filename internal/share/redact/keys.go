@@ -47,7 +47,7 @@ var secretKeyWords = strings.Fields(`passw passphrase secret apikey accesskey pr
 // secretKeys holds the field names that mark a secret only as an exact match.
 var secretKeys = newStringSet(`pwd pass otp totp sig signature xamzsignature auth pin seed salt nonce ztsession
 	xauth ott ottca erott csrf xsrf pgpass psk userpass hmac mfacode basicauth connectionstring dsn codeverifier
-	authcode totpcode otpcode passcode verificationcode onetimecode`)
+	pw aeskey hmackey authcode totpcode otpcode passcode verificationcode onetimecode`)
 
 // metadataSuffixes mark a field as describing a secret rather than holding it, as in tokenType or secretName.
 var metadataSuffixes = strings.Fields(`id type count name audience audiences expires expiresat expiry expiration

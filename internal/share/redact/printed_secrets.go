@@ -31,7 +31,7 @@ var (
 	// something else, such as the details of a certificate.
 	hidesValuesPattern = newLazyRegexp(`^[^;&]*(?:\s1?>>? *[^\s&]|\| *(?:sudo )?(?:openssl (?:x509|crl2pkcs7|pkcs7|` +
 		`req|verify|storeutl|dgst|md5|sha\d+)|step|keytool|certtool|cfssl|wc|\w*sum|md5|pbcopy|xclip|clip|ziti|` +
-		`kubectl (?:apply|create|replace)|keys(?:_unsorted)?|length)\b)`)
+		`docker login|kubectl (?:apply|create|replace)|keys(?:_unsorted)?|length)\b)`)
 
 	// These match a selection of values without their keys, of values with them, and of the whole Secret.
 	selectsValuePattern = newLazyRegexp(`\.data(?:\.[\w"'\\\[]|\[\\?["'])|(?:index|range) \.data\b|` +
@@ -43,7 +43,9 @@ var (
 	capturePattern = newLazyRegexp(`(?:(\w+)=)?["']?(?:[$<]\(|\x60)[^)\x60]*$`)
 	// filterPattern matches a later command of the same pipeline in a shell's trace.
 	filterPattern = newLazyRegexp(`^(?:base64|jq|yq|tr|cut|awk|grep|echo$)`)
-	printsPattern = newLazyRegexp(`(?:^|[;&] *)(?:echo|printf|printenv) [^;&]*$`)
+	// nextProgramPattern captures each program that runs after the first on one line.
+	nextProgramPattern = newLazyRegexp(`(?:;|&&) *([\w./-]+)`)
+	printsPattern      = newLazyRegexp(`(?:^|[;&] *)(?:echo|printf|printenv) [^;&]*$`)
 
 	// toolErrorPattern matches what kubectl, its filters or the shell print in place of a value.
 	toolErrorPattern = newLazyRegexp(`^(?:[Ee]rror(?: from server| executing)\b|(?:[Ee]rror|Warning|panic|` +
@@ -76,6 +78,8 @@ type printedSecrets struct {
 	unfinished string   // the lines so far of a command that continues
 	account    string   // the start of its prompt, which follows a value that has no newline
 	writer     string   // see writerOf
+	indent     int      // of the command. Instructions that only quote one go on further left.
+	isChained  bool     // another program prints after the values
 	hasValue   bool     // a value has been printed
 	afterBlank bool     // a blank line has followed that value
 	dataIndent int      // in a manifest, one more than the indentation of the current data; otherwise 0
@@ -119,6 +123,7 @@ func (p *printedSecrets) find(line string) (found printedLine) {
 	case text[0] != '+' || !filterPattern.get().MatchString(text[at:]):
 		p.account = strings.Clone(promptStartPattern.get().FindString(text[:at]))
 		p.writer = writerOf(line[:payloadStart(line)])
+		p.indent = len(text) - len(strings.TrimLeft(text, " "))
 		p.readCommand(text[at:])
 	}
 	return found
@@ -148,7 +153,7 @@ func endsUnfinished(line string) bool {
 
 // readCommand decides what the lines after command are.
 func (p *printedSecrets) readCommand(command string) {
-	*p = printedSecrets{account: p.account, writer: p.writer, variables: p.variables}
+	*p = printedSecrets{account: p.account, writer: p.writer, indent: p.indent, variables: p.variables}
 	if endsUnfinished(command) && len(command) < maxCommandBytes {
 		p.unfinished = strings.TrimRight(command, "\\^` ") + " "
 		return
@@ -169,6 +174,8 @@ func (p *printedSecrets) readCommand(command string) {
 		case outputOf(rest) == noValues:
 		case capture == nil, printsPattern.get().MatchString(before):
 			p.output = max(p.output, outputOf(rest))
+			p.isChained = slices.ContainsFunc(nextProgramPattern.get().FindAllStringSubmatch(rest, maxVariables),
+				func(m []string) bool { return m[1] != "echo" && m[1] != "printf" && m[1] != "done" })
 		case capture[1] != "":
 			p.variables = append(p.variables[max(0, len(p.variables)-maxVariables):], strings.Clone(capture[1]))
 			if isPrinted(capture[1]) && printsPattern.get().MatchString(command) {
@@ -211,7 +218,8 @@ func (p *printedSecrets) findValues(line string, start int) []span {
 
 	keyed := keyedValuePattern.get().FindStringSubmatch(text)
 	isProse := p.afterBlank && keyed == nil && isUpper(text[0]) && strings.Contains(text, " ")
-	if isProse || isLogLine(text) {
+	mayBeOver := p.isChained && p.hasValue && p.output == bareValues || from-start < p.indent
+	if isProse || mayBeOver && strings.Count(text, " ") > 1 || isLogLine(text) {
 		p.output = noValues
 		return nil
 	}
@@ -333,8 +341,8 @@ func (r *Redactor) appendPrintedLine(dst []byte, t *batchLine, s string) []byte 
 		}
 		r.countReplacement(Secret)
 		sp.replace(v.from, v.to, r.aliases.aliasFor(Secret, "value of a Kubernetes Secret"))
-		if r.learning { // a URL may have a password
-			r.redactSecretsOnly(value)
+		if r.learning { // a setting may have a name, and a URL a password
+			r.appendStreamLine(nil, &batchLine{}, value)
 		}
 	}
 

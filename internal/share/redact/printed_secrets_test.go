@@ -35,6 +35,9 @@ func TestPrintedSecrets(t *testing.T) {
 			"Oct 02 07:00:02 box systemd[1]: Stopping it\nOct 02 07:00:02 box sh[9]: old-house", "Stopping it"},
 		{"logged command", "Oct 02 07:00:01 box sh[7]: try kubectl get secret a -o jsonpath={.data.db}\n" +
 			"Oct 02 07:00:02 box sh[7]: Stopping it", "Stopping it"},
+		{"another program", decoded + "; echo; ziti edge enroll a.jwt\nold house\ndb: new-house\ntoken is expired", "expired"},
+		{"instructions", "Read it with:\n  kubectl get secret a -o jsonpath={.data.db}\nThen log in again", "log in again"},
+		{"login", decoded + " | docker login --password-stdin\nLogin Succeeded", "Succeeded"},
 		{"error", decoded + "\nError from server (NotFound): secrets \"login\" not found", "not found"},
 		{"certificate", decoded + " | openssl x509 -noout -enddate\nnotAfter=Jan  1 00:00:00 2027 GMT", "2027 GMT"},
 		{"keys", get + "-o json | jq -r '.data | keys[]'\nfirst-key", "first-key"},
@@ -48,5 +51,15 @@ func TestPrintedSecrets(t *testing.T) {
 				t.Errorf("%s at %s: got %q, want %q and no value", c.name, mode, got, c.kept)
 			}
 		}
+	}
+}
+
+func TestPrintedSecrets_NamesAreLearned(t *testing.T) {
+	got := redactLines(t, Standard, []string{
+		"$ kubectl get secret app -o jsonpath={.data.config} | base64 -d", "username: build-agent",
+		failedRecord + `"error":"no login for build-agent"}`,
+	})
+	if strings.Contains(got[2], "build-agent") {
+		t.Errorf("got %s", got[2])
 	}
 }

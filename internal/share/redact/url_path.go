@@ -27,7 +27,8 @@ func (r *Redactor) isIDInPath(before, part string) bool {
 	if !isGeneratedID(part) {
 		return false
 	}
-	isEntity := hasAnySuffix(before, "s/") && apiPathPattern.get().MatchString(before)
+	isEntity := hasAnySuffix(before, "s/") && apiPathPattern.get().MatchString(before) ||
+		before == "/services/" // the C SDK logs a path without the API's root
 	return isEntity || r.isKeptID(before, part)
 }
 
