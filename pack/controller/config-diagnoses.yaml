@@ -423,8 +423,12 @@ diagnoses:
       - confidence: certain
         steps:
           - {see: peer-dns, at: node, as: dial, where: {address: "!", docker-dns: ""}, times: 2}
-          # Docker and Kubernetes stop resolving the name of a container that has exited. If a member is known to run, a
-          # sign tells of its name.
+          # Docker and Kubernetes stop resolving the name of a container that has exited.
+          - {absent: fact:dialed-while-down, at: node, where: {address: $dial.address}, during: dial}
+      - confidence: certain
+        steps: # with Docker's resolver, only the peer's own log can exclude that
+          - {see: peer-dns, at: node, as: dial, where: {address: "!", docker-dns: "!"}, times: 2}
+          - {see: fact:link-down, at: node, where: {address: $dial.address, peer-state: "up|down"}, during: dial}
           - {absent: fact:dialed-while-down, at: node, where: {address: $dial.address}, during: dial}
 
   - id: advertise-address-changed
