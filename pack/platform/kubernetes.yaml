@@ -475,7 +475,8 @@ signatures:
         command: kubectl -n {.namespace} logs {.pod} --previous --tail 50
         expect: no error if the process was only slow. Pass any error to zlog for its repair.
       - prevent: >-
-          If the process was only slow, raise the probe's timeout or, in the same way, `resources.limits.cpu`.
+          If the process was only slow, raise the probe's timeout or, in the same way, `resources.limits.cpu`. The
+          default is 5 seconds for a router and 10 for a tunneler. Router charts before 1.4.0 ignore it.
         command: |-
           helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} \
             --version {.chart-version|the chart version} --reuse-values --set livenessProbe.timeoutSeconds={.seconds|a longer timeout in seconds}
