@@ -23,10 +23,14 @@ actions:
     forms:
       - in: package
         omit: true
-        note: For a controller's new name, turn off `ZITI_AUTO_RENEW_CERTS` (1.x) or the renewal timer (2.0), which drop it.
+        note: >-
+          Automatic renewal drops a name that you add to a controller's certificate. If you add one, turn off
+          `ZITI_AUTO_RENEW_CERTS` (1.x) or the renewal timer (2.0).
       - in: docker
         omit: true
-        note: For a controller's new name, turn off `ZITI_AUTO_RENEW_CERTS` in the Compose file, or the next start drops it.
+        note: >-
+          Automatic renewal drops a name that you add to a controller's certificate. If you add one, turn off
+          `ZITI_AUTO_RENEW_CERTS` in the Compose file.
       - {in: kubernetes, omit: true, note: "To rename a controller, keep its old name under `dnsNames` in the release's values."}
 
   - name: change-file # any other file, such as a certificate, an identity or a trust store
