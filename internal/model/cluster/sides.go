@@ -137,6 +137,14 @@ func (raft *Raft) addOwnHistory(side *Side, n *nodes.Node, until time.Time) {
 		return
 	}
 
+	// If the other side's clock is behind, the meeting seems to precede the first entry. This log's own line dates it.
+	if raft.lastIndexAt(n, until) == 0 {
+		later := n.MatchesBetween(until, until.Add(event.Related))
+		if i := slices.IndexFunc(later, func(m *event.Match) bool { return m.Effect == effect.MembersChanged }); i >= 0 {
+			until = later[i].At
+		}
+	}
+
 	var founded time.Time
 	ownEntries := uint64(1) // Raft does not log its own: the first configuration, each later one, and each election
 	for _, m := range n.MatchesBetween(since, until) {
