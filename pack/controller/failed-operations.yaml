@@ -26,6 +26,7 @@ diagnoses:
       - {id: too-few-voters, if: {text: [init.edge…cluster has no leader]}} # `controller init`, before 1.4
     remedy:
       - {recipe: inner-error, for: not too-few-voters}
+      - {recipe: inner-error, for: too-few-voters, versions: '>=1.2'}
       - {recipe: recipe-add-first-voters, with: {node: '{attempt.subject}'}, for: too-few-voters}
       - repair: Initialize the controller. The password needs at least five characters.
         command: '@controller init "${ADMIN_USER:?a username}" "${ADMIN_PASSWORD:?a password}" "${ADMIN_NAME:?a display name}"'

@@ -93,6 +93,7 @@ signatures:
     operation: listen on a port
     when:
       - {func: '(*httpListener).Start.func', level: [error]}
+    unless: [{msg: 'http: Server closed'}]
     capture:
       error: msg
     meaning: The frontend keeps running and logs that its listener started, but serves no public shares.
