@@ -28,6 +28,7 @@ type piece struct {
 	clock       streamClock
 	prefix      *prefixClock        // nil unless its records have prefixes without a zone
 	looseClock  event.TimestampKind // the best of the lines that are not records
+	lastLoose   timestamp           // of the last of them that has its own
 	program     programInfo
 	process     string // the first executable that was recognized
 	mixed       bool

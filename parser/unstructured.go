@@ -109,6 +109,11 @@ func (a *recordAssembler) emitLoose(
 	at := a.steadyTime(st, timestamp{}, a.timeOfPrefix(st, wrapperTime))
 	if at.clock == event.ClockNone {
 		at = st.clock.last
+		if info.isBoot && st.lastLoose.clock == at.clock && at.before(st.lastLoose) {
+			at = st.lastLoose
+		}
+	} else {
+		st.lastLoose = at
 	}
 	at = a.applyZone(st, at)
 	st.looseClock = max(st.looseClock, at.clock)
