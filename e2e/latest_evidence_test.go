@@ -97,3 +97,39 @@ func TestBaseline_HidesOnlyItsOwnServices(t *testing.T) {
 		}
 	}
 }
+
+func TestEndings_OtherUnitsMayStayDown(t *testing.T) {
+	t.Parallel()
+	_, router := readLog(t, zlogtest.LogsIn(t, "testdata/endings/start-refused")[0])
+	running, _, _ := strings.Cut(string(router), "2026-10-06T09:25:10")
+	for _, line := range []string{
+		"Dependency failed for ziti-backup.service - Back up the ziti database.",
+		"ziti-controller.service - OpenZiti Controller was skipped because of an unmet condition check (ConditionPathExists=/data).",
+		"ziti-router.service: Job network-online.target/start deleted to break ordering cycle starting with ziti-router.service/start",
+	} {
+		_, out, _ := zlogtest.Run(t, running+"2026-10-06T09:25:10.000000+00:00 edge1 systemd[1]: "+line+"\n", "diagnose")
+		zlogtest.CheckText(t, zlogtest.Unwrap(out), "^✔", "refuse")
+	}
+}
+
+func TestEndings_BackendMovesToAnotherPort(t *testing.T) {
+	t.Parallel()
+	var log strings.Builder
+	for i := range 50 {
+		port := 8080
+		if i >= 20 {
+			port = 8443
+		}
+		at := fmt.Sprintf("(101)[2026-10-06T09:%02d:00.000Z]", i)
+		dial := fmt.Sprintf("hosted_service[wiki] client[anna] client_src_addr[tcp:100.64.0.1:%d]", 40000+i)
+		fmt.Fprintf(&log, "%s    INFO tunnel-cbs:ziti_hosting.c:751 on_hosted_client_connect() %s "+
+			"dst_addr[tcp:wiki.test:%d]: incoming connection\n", at, dial, port)
+		if i < 20 {
+			fmt.Fprintf(&log, "%s   ERROR tunnel-cbs:ziti_hosting.c:275 on_hosted_tcp_connector_connect() %s: "+
+				"connect to wiki.test:%d failed: connection refused\n", at, dial, port)
+		}
+	}
+
+	_, out, _ := zlogtest.Run(t, log.String(), "diagnose")
+	zlogtest.CheckText(t, zlogtest.Unwrap(out), "^●.*port 8080", "ongoing|No repair is needed")
+}

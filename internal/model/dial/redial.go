@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/dialreason"
@@ -112,11 +113,25 @@ func (n *Network) comparePorts(p *Proof, service string, failed Failed) {
 	case like != nil && other != nil && other.firstTime().Before(like.firstTime()):
 		p.Line = like.successLine()
 		fallthrough
-	case like != nil:
+	case like != nil, other != nil && n.hasMovedTo(service, other):
 		p.UntriedPorts = textutil.SortedKeys(failures)
 	case other != nil:
 		p.Doubt = OtherPort
 	}
+}
+
+// hasMovedTo reports whether first is the first dial to its port, and many more have succeeded there since.
+func (n *Network) hasMovedTo(service string, first *observation) bool {
+	const minDials = 10
+	dials := generic.Filter(n.outcomes(service), func(o *observation) bool {
+		return o.isAtHost() && portOf(o.server) == portOf(first.server)
+	})
+	count := 0
+	for _, o := range successfulDials(dials, first.firstTime(), n.lastLine) {
+		count += o.dials
+	}
+	return count >= minDials && !dials[0].firstTime().Before(first.firstTime()) &&
+		dials[len(dials)-1].lastTime().Sub(first.firstTime()) > event.Related
 }
 
 // TerminatorAfter returns the line in which a service got the terminator that its dials had lacked until a time, or

@@ -83,7 +83,11 @@ func pairDelays(arrivals []backendConn, resets []time.Time) delays {
 // exact delay stands out, so that is tried first.
 func (d delays) regular() (time.Duration, bool) {
 	for i, p := range d.pairs {
-		for _, width := range []time.Duration{promptDelay, min(p.delay/10, maxDelayJitter)} {
+		exact := promptDelay
+		if p.delay > promptDelay {
+			exact = min(exact, p.delay/10)
+		}
+		for _, width := range []time.Duration{exact, min(p.delay/10, maxDelayJitter)} {
 			if count := d.agreeing(i, width); count > 0 {
 				return d.pairs[i+count/2].delay, !d.isEcho(i, width, count)
 			}
@@ -101,7 +105,7 @@ func (d delays) agreeing(i int, width time.Duration) int {
 	case d.isCoarse:
 		width = max(width, time.Second)
 		covered = width + time.Second
-	case delay <= promptDelay && width == promptDelay:
+	case delay <= promptDelay && width == promptDelay && !d.isTail(i):
 		needed = 0
 	}
 
@@ -116,6 +120,14 @@ func (d delays) agreeing(i int, width time.Duration) int {
 		return 0
 	}
 	return count
+}
+
+// isTail reports whether the prompt delays from pair i on are only the short end of a broad spread: a span four times
+// as long, just after them, has at least half as many.
+func (d delays) isTail(i int) bool {
+	const after = 4 * promptDelay
+	prompt := d.countWithin(i, promptDelay)
+	return 2*(d.countWithin(i, promptDelay+after)-prompt) >= prompt
 }
 
 // countWithin returns how many resets have a delay from that of pair i up to width more.

@@ -18,6 +18,8 @@ func TestRegularDelay(t *testing.T) {
 		"a timeout":             {7 * time.Second, time.Minute, 500 * ms, ms, 15, true},
 		"only a few":            {10 * time.Second, 2 * ms, 18 * ms, ms, 100, false},
 		"irregular":             {10 * time.Second, 300 * ms, 1700 * ms, ms, 8, false},
+		"short and irregular":   {10 * time.Second, 0, 250 * ms, ms, 8, false},
+		"a request's length":    {10 * time.Second, 160 * ms, 80 * ms, ms, 15, false},
 		"irregular, in seconds": {10 * time.Second, 300 * ms, 1700 * ms, time.Second, 8, false},
 		"irregular and busy":    {300 * ms, 300 * ms, 1700 * ms, time.Second, 8, false},
 	} {

@@ -162,6 +162,13 @@ func (o *podOutput) apply(m *event.Match, st *Stream, end time.Time) bool {
 	if container.HasSucceeded() {
 		return false
 	}
+	return o.applyToContainer(m, st, pod, container, end)
+}
+
+// applyToContainer is apply for a line about a container that has not succeeded.
+func (o *podOutput) applyToContainer(
+	m *event.Match, st *Stream, pod *diagnosis.PodLines, container *diagnosis.ContainerState, end time.Time,
+) bool {
 	if container.Exit.Line == 0 || m.Line < container.Exit.Line { // the line is about its present state
 		if !container.RunningSince.IsZero() && container != o.lastExited {
 			return false // a start matters only as the end of an exit
