@@ -284,14 +284,22 @@ func (r *Retries) findPeriodic(episodes []Outage) ([]Outage, time.Duration) {
 		}
 
 		isNew := run[0].From.Sub(r.Log.Begin) > 2*period
-		identical := !slices.ContainsFunc(run,
-			func(e Outage) bool { return len(e.Lines) != len(run[0].Lines) })
+		size := countTimed(run[0].Lines)
+		identical := !slices.ContainsFunc(run, func(e Outage) bool { return countTimed(e.Lines) != size })
 		// What is within the noise rate and has always been there is a probe or a poll, not a failing job.
 		if isNew || identical && r.Noise == nil {
 			return run, period
 		}
 	}
 	return nil, 0
+}
+
+// countTimed returns the number of lines whose times are known, whether or not their text was kept.
+func countTimed(lines []*event.Match) (n int) {
+	for _, m := range lines {
+		n += 1 + len(m.Repeats)
+	}
+	return n
 }
 
 // longestPeriodicRun returns the longest sequence of episodes that start one period apart, and the number of all
