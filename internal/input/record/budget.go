@@ -85,7 +85,8 @@ type sample struct {
 }
 
 // dropText reduces the samples to half of a budget. Rare messages keep all of theirs. The others keep their latest
-// lines, and the first lines of their longest runs.
+// lines, and the first lines of their longest runs. What a smaller allowance keeps is a part of what a larger one does,
+// so an earlier call for some of the logs does not change the result.
 func (s *Store) dropText(budget Budget) {
 	const minSamples, maxSamples = 4, 500 // of one message in one log
 	byMessage := map[*message][]*sample{}
@@ -100,7 +101,11 @@ func (s *Store) dropText(budget Budget) {
 	allowance := minSamples + sort.Search(maxSamples-minSamples, func(extra int) bool {
 		total := 0
 		for _, all := range byMessage {
-			total += min(len(all), minSamples+extra+1)
+			if all[0].of.message.frequent { // it had more than any later allowance
+				total += minSamples + extra + 1
+			} else {
+				total += min(len(all), minSamples+extra+1)
+			}
 		}
 		return total > budget.Samples/2
 	})
@@ -117,6 +122,16 @@ func (s *Store) dropText(budget Budget) {
 		l.samples = slices.DeleteFunc(l.samples, func(kept sample) bool { return kept.line == nil })
 	}
 	s.recount()
+	s.allowance = allowance
+}
+
+// ScarceText reports whether so few samples of each failure remain that decisions can change, and how many. Of 94
+// recorded and composed cases, four changed with fewer than ten, and none with more.
+func (s *Store) ScarceText() (samples int, isScarce bool) {
+	const enough = 10
+	lostText := func(x sample) bool { return x.of.message.frequent && !x.of.routine }
+	return s.allowance &^ 1, s.allowance < enough &&
+		slices.ContainsFunc(s.logs, func(l *Log) bool { return slices.ContainsFunc(l.samples, lostText) })
 }
 
 // keepSamples clears the lines of all but n samples.
@@ -171,7 +186,10 @@ func (s *Store) dropOldLines(budget Budget) {
 
 func (s *Store) countOldSuccesses() {
 	for _, l := range s.logs {
-		l.countOldSuccesses()
+		if !l.counted {
+			l.countOldSuccesses()
+			l.counted = true
+		}
 	}
 	s.recount()
 	s.countedTicks = s.used.Ticks

@@ -158,10 +158,7 @@ func stripPackages(kind string) string {
 
 // Fork returns an empty Collector for the matches of one source, which Merge later adds to c. Forks may be filled
 // concurrently with each other and with calls on c.
-// share is the source's part of the input, from 0 to 1.
-func (c *Collector) Fork(share float64) *Collector {
-	return NewCollector(c.Record.Fork(share))
-}
+func (c *Collector) Fork() *Collector { return NewCollector(c.Record.Fork()) }
 
 // Merge adds the matches of a fork as if they had been passed to c.Add. The fork must not be used afterwards.
 func (c *Collector) Merge(fork *Collector) {

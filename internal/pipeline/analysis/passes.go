@@ -114,6 +114,9 @@ func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, e
 	}
 
 	p.mergeHeld()
+	for sess := p.Session; sess != nil; sess = sess.trusted {
+		sess.History.Record.Finish()
+	}
 	return p, ctx.Err()
 }
 
