@@ -8,7 +8,6 @@ import (
 	"io"
 	"os"
 	"runtime"
-	"runtime/debug"
 	"slices"
 	"strings"
 
@@ -101,8 +100,7 @@ func (e *env) runTUI(
 	ctx, cancel := context.WithCancel(c.Context())
 	defer cancel()
 
-	// The TUI's budget for a 1 GB log is 300 MB. The limit leaves room for the runtime and stacks.
-	defer debug.SetMemoryLimit(debug.SetMemoryLimit(204 << 20))
+	defer keepHeapBelow(170 << 20)() // the budget for a 1 GB log is 300 MB, with the runtime and stacks
 	// Two extra threads keep key presses from waiting behind the log readers, because the OS preempts sooner than the
 	// Go scheduler. This halves the time from key press to redraw.
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(runtime.GOMAXPROCS(0) + 2))

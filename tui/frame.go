@@ -109,8 +109,14 @@ func (m *Model) headline() string {
 		head = "NEW: " + about.Headline
 		aside = about.Subtitle + " " + m.symbols.dot + " press 1 to open"
 		mark = about.Status
-	} else if a.Status == summary.StatusHealthy && (m.latest.Live || m.latest.Share < 1) {
+	} else if a.Status == summary.StatusHealthy && m.latest.Live {
 		head += " so far"
+	}
+	if m.latest.Share < 1 {
+		head = "Preliminary: " + head
+		if mark == summary.StatusHealthy || mark == summary.StatusResolved {
+			mark = summary.StatusInconclusive
+		}
 	}
 
 	sign, style := m.statusSymbol(mark)
@@ -232,6 +238,9 @@ func (m *Model) inputSizeText() string {
 
 // progressText describes the loading progress. It returns "" when loading is complete.
 func (m *Model) progressText() string {
+	if m.resultVersion > 0 && m.latest.Share < 1 {
+		return fmt.Sprintf("first %.0f%% analyzed", 100*m.latest.Share)
+	}
 	if len(m.latest.Loading) == 0 {
 		return ""
 	}
@@ -245,9 +254,6 @@ func (m *Model) progressText() string {
 	t := "reading " + summary.FormatBytes(done)
 	if known {
 		t = fmt.Sprintf("reading %d%% of %s", 100*done/max(total, 1), summary.FormatBytes(total))
-	}
-	if m.resultVersion > 0 && m.latest.Share < 1 {
-		t += fmt.Sprintf(", first %.0f%% analyzed", 100*m.latest.Share)
 	}
 	return t
 }
