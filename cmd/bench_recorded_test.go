@@ -14,8 +14,8 @@ import (
 )
 
 // BenchmarkRecorded runs zlog as a process on recordings of real controllers, extended to 40 MB. For comparison,
-// ripgrep counts the lines with the rules' texts, and jq and lnav filter for warnings and errors. jq also repeats a
-// search, and prints the values of a count.
+// ripgrep counts the lines with the rules' texts, and jq and lnav filter for warnings and errors. All three also repeat
+// the search for a phrase, and jq prints the values of a count.
 func BenchmarkRecorded(b *testing.B) {
 	bin, texts := buildZlog(b), writeLiterals(b, loadBuiltinRules(b))
 	commands := []struct {
@@ -27,6 +27,9 @@ func BenchmarkRecorded(b *testing.B) {
 		{"rg", []string{"rg", "-F", "-f", texts, "-c", "--no-mmap"}},
 		{"jq", []string{"jq", "-c", `select(.level == "warning" or .level == "error")`}},
 		{"search", []string{bin, "search", `"entering leader state"`}},
+		{"search-absent", []string{bin, "search", `"no such words"`}},
+		{"rg-search", []string{"rg", "-iF", "--no-mmap", "entering leader state"}},
+		{"lnav-search", []string{"lnav", "-n", "-c", ":filter-in entering leader state"}},
 		{"jq-search", []string{"jq", "-cR", `fromjson? | select(.msg | contains("entering leader state"))`}},
 		{"count", []string{bin, "search", "level=info", "--count-by", "func"}},
 		{"jq-count", []string{"jq", "-cR", `fromjson? | select(.level == "info") | .func`}},

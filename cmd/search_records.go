@@ -1,6 +1,7 @@
 package cmd
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -36,6 +37,10 @@ type jsonRecord struct {
 
 // printRecords prints some matches, which must be in order of time, with their neighbors.
 func (s *search) printRecords(ctx context.Context, q *query.Query, ids []uint32) error {
+	if s.flags.format == "raw" {
+		return s.printOriginals(ctx, ids)
+	}
+
 	keys := query.NewKeys(s.names)
 	style := recordStyle{match: q.Highlight}
 	style.color = s.flags.format == "text" && s.enableColorIfWanted(s.env.out)
@@ -57,6 +62,22 @@ func (s *search) printRecords(ctx context.Context, q *query.Query, ids []uint32)
 		}
 	}
 	return cmp.Or(ctx.Err(), s.out.Flush())
+}
+
+// printOriginals is printRecords for the lines as they are in the logs. The output escapes their controls.
+func (s *search) printOriginals(ctx context.Context, ids []uint32) error {
+	log := s.logs.Index()
+	for row := range s.context.Rows(log, ids) {
+		text, err := log.Original(row.ID)
+		if err = cmp.Or(err, ctx.Err()); err != nil {
+			return err
+		}
+
+		if _, err := s.out.Write(bytes.ReplaceAll(append(text, '\n'), []byte("\r\n"), []byte("\n"))); err != nil {
+			return err
+		}
+	}
+	return s.out.Flush()
 }
 
 // inBatches yields rows in slices that are long enough to be read efficiently.

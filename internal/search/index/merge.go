@@ -196,8 +196,9 @@ func (idx *Index) Row(id uint32) int {
 func (idx *Index) Next(row, step int, keep func(*event.Event) bool) int {
 	idx.mu.RLock()
 	defer idx.mu.RUnlock()
+	var h event.Event // it escapes, so all rows share it
 	for row += step; row >= 0 && row < idx.length; row += step {
-		h := idx.head(idx.idAtRow(row))
+		h = idx.head(idx.idAtRow(row))
 		if keep(&h) {
 			return row
 		}

@@ -58,6 +58,16 @@ func (idx *Index) ReadBatch(ids []uint32) []event.Event {
 	return out
 }
 
+// Original returns the lines of a record as its file has them, without the last newline.
+func (idx *Index) Original(id uint32) ([]byte, error) {
+	idx.mu.RLock()
+	f, r := idx.record(id)
+	from := int(r.line)
+	to := from + max(int(r.lines), f.long[r.line])
+	idx.mu.RUnlock()
+	return f.readLines(from, to)
+}
+
 // A wantedRecord is a record to load, with its position in the result.
 type wantedRecord struct {
 	position   int

@@ -48,6 +48,7 @@ func (idx *Index) Trim(keep Tail) (newIDs map[uint32]uint32) {
 			f.sourceLines = slices.Clone(f.sourceLines[before.count-f.count:])
 		}
 		maps.DeleteFunc(f.untimed, func(line uint32, _ bool) bool { return int(line) < f.firstLine })
+		maps.DeleteFunc(f.long, func(line uint32, _ int) bool { return int(line) < f.firstLine })
 	}
 
 	idx.Merge()

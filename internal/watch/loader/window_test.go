@@ -40,7 +40,7 @@ func followBatch(t *testing.T, path string, stdin io.Reader) *Batch {
 		cancel()
 		b.Close()
 	})
-	if err = errors.Join(err, b.Build(ctx, nil)); err != nil {
+	if err = errors.Join(err, b.Analyze(ctx), b.Build(ctx, nil)); err != nil {
 		t.Fatal(err)
 	}
 	return b
