@@ -11,6 +11,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 	"zlog/internal/search/query"
+	"zlog/parser"
 )
 
 // explainWait says why nothing is printed, if the input has not ended when patience runs out.
@@ -32,7 +33,14 @@ func (s *search) warnUnparsed(r *diagnosis.Result) {
 	if s.hasUnparsed == nil {
 		s.hasUnparsed = map[string]bool{}
 	}
-	for _, warning := range summary.UnparsedWarnings(r) {
+	warnings := summary.UnparsedWarnings(r)
+	for i := range r.Sources {
+		if name := r.Sources[i].Name; slices.Contains(r.Sources[i].Lost, parser.UnsplitList) {
+			warnings = append(warnings, summary.UnparsedWarning{Text: name + ": " + parser.UnsplitList, Logs: name})
+		}
+	}
+
+	for _, warning := range warnings {
 		if !s.hasUnparsed[warning.Logs] {
 			s.hasUnparsed[warning.Logs] = true
 			s.warn(warning.Text + "; the search may miss matches there")

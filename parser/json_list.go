@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 	"time"
 
 	"zlog/internal/base/textutil"
@@ -24,6 +23,10 @@ const maxJSONValueBytes = 64 << 20
 func isJSONList(head []byte) bool {
 	endsLineWithBrace := bytes.Contains(head, []byte("{\n")) || bytes.Contains(head, []byte("{\r\n"))
 	if endsLineWithBrace && trailingObjectStart().Match(head) {
+		return true
+	}
+
+	if hasValueWithList(head) {
 		return true
 	}
 
@@ -56,7 +59,8 @@ func isJSONList(head []byte) bool {
 // is truncated, or starts too late for isJSONList. Its first record must not pass for all of them.
 func isUnsplitList(line []byte, k wrapperKind) bool {
 	ignoresRest := k == wrapPrefix || k == wrapQuoted
-	return ignoresRest && line[0] == '{' && nestedList().Match(line)
+	isEntry := bytes.HasPrefix(line, []byte(entryStart)) || bytes.HasPrefix(line, []byte(lokiEntryStart))
+	return ignoresRest && line[0] == '{' && !isEntry && nestedList().Match(line)
 }
 
 // addUnsplitList counts a line for which isUnsplitList holds, and tells the user how to convert it.
@@ -65,10 +69,23 @@ func (a *recordAssembler) addUnsplitList(p []byte, shape *lineShape, info *lineI
 		return
 	}
 
-	const loss = "a JSON list of records was not read; convert it to one record per line with jq -c"
 	a.source.Unparsed++
-	if !slices.Contains(a.source.Lost, loss) {
-		a.recordLoss(time.Time{}, time.Time{}, loss)
+	a.noteUnsplitList()
+}
+
+// noteUnsplitString is addUnsplitList for the text of a string, if that has several records.
+func (a *recordAssembler) noteUnsplitString(text []byte) {
+	if records, _ := a.unwrapper.countRecordLines(unsafeString(text)); records == several {
+		a.noteUnsplitList()
+	}
+}
+
+// UnsplitList is the loss of the records in a JSON array or string that was taken for one line.
+const UnsplitList = "a JSON list of records was not read; convert it to one record per line with jq -rc"
+
+func (a *recordAssembler) noteUnsplitList() {
+	if !slices.Contains(a.source.Lost, UnsplitList) {
+		a.recordLoss(time.Time{}, time.Time{}, UnsplitList)
 	}
 }
 
@@ -99,11 +116,24 @@ type jsonListReader struct {
 	line       int // newlines read so far
 	openArrays int // number of open top-level arrays
 	text       []byte
+	probe      unwrapper
+
+	loki                  []lokiEntry
+	lokiBytes             int
+	lokiStreams, lokiLogs map[string]int // lokiEntry.log, by the labels of a stream and by those of its log
 }
 
 func newJSONListReader(name string, r io.Reader) *jsonListReader {
 	l := &jsonListReader{name: name, r: bufio.NewReaderSize(r, 64<<10)}
-	l.next = l.writeNextValue
+	l.lokiStreams = map[string]int{}
+	l.lokiLogs = map[string]int{}
+	l.next = func() error {
+		err := l.writeNextValue()
+		if err != nil || l.lokiBytes > maxJSONValueBytes {
+			l.writeLokiEntries()
+		}
+		return err
+	}
 	return l
 }
 
@@ -130,25 +160,39 @@ func (l *jsonListReader) writeNextValue() error {
 			if !l.opensArray() {
 				return l.copyTextLine(l.line)
 			}
+			if l.openArrays > 0 && l.opensRow() {
+				return l.writeValue()
+			}
 			_, _ = l.r.Discard(1)
 			l.openArrays++
 			continue
 		}
 
-		from := l.line
 		if err := l.r.UnreadByte(); err != nil {
 			return err
 		}
-		if c != '{' && (c != '"' || l.openArrays == 0) {
-			return l.copyTextLine(from)
+		isString := c == '"' && (l.openArrays > 0 || l.line == 0)
+		if c != '{' && !isString {
+			return l.copyTextLine(l.line)
 		}
-
-		if err := l.readValue(""); err != nil && !errors.Is(err, io.EOF) || len(l.text) == 0 {
-			return err
-		}
-		l.writeRecords(from)
-		return nil
+		return l.writeValue()
 	}
+}
+
+// writeValue outputs the records in the value that starts at the next byte.
+func (l *jsonListReader) writeValue() error {
+	from := l.line
+	if err := l.readValue(""); err != nil && !errors.Is(err, io.EOF) || len(l.text) == 0 {
+		return err
+	}
+	l.writeRecords(from)
+	return nil
+}
+
+// opensRow reports whether the next byte, a bracket, starts an array of strings, such as a time and a line.
+func (l *jsonListReader) opensRow() bool {
+	next, _ := l.r.Peek(64)
+	return bytes.HasPrefix(bytes.TrimLeft(next[1:], " \t\r\n"), []byte(`"`))
 }
 
 // opensArray reports whether the next byte, a bracket, starts an array of records rather than a pfxlog timestamp.
@@ -228,71 +272,4 @@ func (l *jsonListReader) writeRecords(line int) {
 		return
 	}
 	l.writeFlattened(line, gjson.ParseBytes(flat.Bytes()), "", 0)
-}
-
-// writeFlattened outputs v, or each element of the list of records that v contains. Elements are output together with
-// the fields around the list, which may name the node.
-func (l *jsonListReader) writeFlattened(line int, v gjson.Result, context string, depth int) {
-	var list gjson.Result
-	var rest string
-	if depth < maxDocumentDepth && v.IsObject() && !isRecordOrRecordList(v.Raw, true) {
-		list, rest = findRecordList(v, 0)
-	}
-
-	if !list.Exists() {
-		record := v.Raw
-		if context != "" {
-			record = `{"record":` + v.Raw + `,"around":[` + context + `]}`
-		} else if v.Type == gjson.String {
-			record = v.Str
-		}
-		l.writeRecord(line, []byte(record))
-		return
-	}
-
-	rest = strings.Trim(rest+","+context, ",")
-	list.ForEach(func(_, element gjson.Result) bool {
-		l.writeFlattened(line, element, rest, depth+1)
-		return true
-	})
-}
-
-// findRecordList returns the array in v whose elements hold records, and the other fields of v.
-func findRecordList(v gjson.Result, depth int) (list gjson.Result, rest string) {
-	var others []byte
-	v.ForEach(func(k, field gjson.Result) bool {
-		if !list.Exists() && field.IsArray() && isRecordOrRecordList(field.Raw, false) {
-			list = field
-			return true
-		}
-		if !list.Exists() && field.IsObject() && depth < maxDocumentDepth {
-			if inner, context := findRecordList(field, depth+1); inner.Exists() {
-				list = inner
-				if context != "" {
-					others = append(append(others, context...), ',')
-				}
-				return true
-			}
-		}
-		if len(field.Raw) < headBytes {
-			others = append(append(append(append(append(others, '{'), k.Raw...), ':'), field.Raw...), '}', ',')
-		}
-		return true
-	})
-	return list, string(bytes.TrimSuffix(others, []byte(",")))
-}
-
-// isRecordOrRecordList reports whether the JSON value raw contains log records. If direct is set, raw must be a record
-// itself; otherwise it must be an array that contains records.
-func isRecordOrRecordList(raw string, direct bool) bool {
-	var u unwrapper
-	defer u.release()
-	if direct {
-		keys, ok := u.scannerAt(0).fields(raw)
-		return ok && isRecord(keys, raw)
-	}
-
-	d := shipperDocument{u: &u, textRank: 1, nameRank: 1}
-	d.visitArray("", raw, 0)
-	return d.record != "" || d.hasRecordList
 }
