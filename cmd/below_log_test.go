@@ -28,8 +28,18 @@ var belowLog = map[string]bool{
 	bashPrompt + "ss -ltn | grep 1280\n" + bashPrompt:                                  false,
 	bashPrompt + "kubectl get rs\n" + setHeader + "ziti-router-5c8d   0   0   0   9d":  false,
 	bashPrompt + "kubectl get ds\nziti-host   3   2   2   2   2   <none>   9d":         false,
+	"[FAILED]":                                false,
+	"=== status ===\nActive: dead":            false,
+	"Thanks,\nTamsin\n\nConnection timed out": false,
 
-	`{"file":"github.com/openziti/ziti/contr`: true,
+	"=== end of controller log ===": true,
+	"[snip]":                        true,
+	"{code}":                        true,
+	"</pre></details>":              true,
+	"... (log truncated)":           true,
+	"--- 8< ---":                    true,
+	"Kind regards,\n\nTamsin Korvin\nPlatform & Network | Zorblat Inc.\nM: +44 20 7946 0000": true,
+	`{"file":"github.com/openziti/ziti/contr`:                                                true,
 	"Oct  7 14:0": true,
 	"^C\nlogout\nConnection to gate4 closed.":                                             true,
 	"The dial failed twice, but we see no error.\nThanks,\nTamsin":                        true,
@@ -75,5 +85,13 @@ func TestTextBelowLog_DecidesVerdictOfLogAndBundle(t *testing.T) {
 				t.Errorf("%s with %.100q: %s%s", filepath.Base(input), text, out, errOut)
 			}
 		}
+	}
+}
+
+func TestTextBelowLog_MayBeASignatureWithoutFarewell(t *testing.T) {
+	t.Parallel()
+	const text = "-- \nTamsin Korvin\nSenior SRE, Zorblat\ntkorvin@example.com | +1 555 010 0199\nwww.example.com\n"
+	if out, _, _ := zlog(t, hourlyLog()+text, "-q"); !strings.HasPrefix(out, "✔") {
+		t.Error(out)
 	}
 }

@@ -17,6 +17,15 @@ var (
 		`(?:Shared c|C)onnection to \S+ closed|-- .* --$|Defaulted container |Hint: |lines \d+-\d+|\(END\)|` +
 		`client_loop: |packet_write_wait: |Read from remote host |` +
 		`\[\d+\]\+ +Stopped |Script done|\S*[$#%>] *(?:\^C|exit|logout)?$|[^\pL\d]+$)`)
+	// marker matches the words or the tag with which a person ends a log: "=== end ===", "[snip]" or "{code}".
+	marker = textutil.LazyRegexp(`^\s*(?:(?:[-=*#~_+.…>]{2,}|[\[<{(#…]|/[*/])[^\pL\d"]*\pL[\pL\d ,.:/'_-]*` +
+		`(?:[-=*#~_+.…<]{2,}|[\]>})#…]|\*/)[^\pL\d]*|(?:</\w+>)+|[^\pL\d]*(?i:eof|snip|(?:log )?truncated|` +
+		`end(?: of [\w .-]+)?)[^\pL\d]*|[-\s]*(?:8<|>8)[-\s]*)$`)
+	// contactDetail matches a line of a signature with an email address, a phone number or a web site, redacted
+	// or not.
+	contactDetail = textutil.LazyRegexp(`^(?:[\pL ,.&'-]+[:|·•] *)*(?:(?:<?[\w.+-]+@[\w.-]+\.\pL+>?|` +
+		`\+\d[\d ().-]{6,}|\(?\d{3}\)?[ .-]\d{3}[ -]\d{4}|(?:https?://)?www\.[\w./-]+|` +
+		`(?:email|phone)-\d+)[ |·•,/]*(?:\pL+: *)?)+$`)
 	// recordStart matches the start of a record or of a collector's prefix, up to where a copy may have cut it.
 	recordStart = textutil.LazyRegexp(`^(?:[\[(<](?:[ \d]|p|$)|[\d/:T. -]+$|t(?:ime?|i)?$|time=|` +
 		`[A-Z][a-z]{2} [ \d]\d? ?(?:\d[\d:]*(?: |$)|$))`)
@@ -34,13 +43,13 @@ var (
 	personalWord = textutil.LazyRegexp(`(?i)(?:^| )(?:i|i'[a-z]+|we|we'[a-z]+|my|our|me|us|thanks|thank you|hi|` +
 		`regards|cheers|anyone|anybody|ideas?|users|customers?|colleagues?|yesterday|today|morning|afternoon|` +
 		`tonight|sometimes|attached|above|everything|nothing|fine|(?:the|these|full) logs?|^logs?|here|seems?|` +
-		`looks|think|happen(?:s|ed)?|night|week|weekend|since|around|appreciated|know|best|` +
+		`confidential|this e-?mail|intended recipient|looks|think|happen(?:s|ed)?|night|week|weekend|since|around|appreciated|know|best|` +
 		`(?:mon|tues|wednes|thurs|fri|satur|sun)day)[,.!?:]*(?: |$)`)
 	// setupDetail matches a line in which a person states what they run.
 	setupDetail = textutil.LazyRegexp(`(?i)^(?:\w+ )?(?:version|os|platform|environment): +[\w .()+/-]+$`)
 	// farewell matches the line before a signature, which has a name or a company on each line.
-	farewell  = textutil.LazyRegexp(`(?i)^(?:\w+ )?(?:thanks|thank you|regards|cheers|best)[,.!]?$`)
-	signature = textutil.LazyRegexp(`^[\pL\d,.'-]+(?: [\pL\d,.'-]+){0,3}$`)
+	farewell  = textutil.LazyRegexp(`(?i)^(?:\w+ )?(?:thanks|thank you|regards|cheers|best|sincerely)[,.!]?$`)
+	signature = textutil.LazyRegexp(`^(?:[\pL\d,.'()&@/|·•-]+(?: [\pL\d,.'()&@/|·•-]+){0,9}|https?://[\w.-]+/?)$`)
 	// question matches a question in plain words. Those of tools name an address or an option.
 	question = textutil.LazyRegexp(`^\pL[\w ,'’-]+\?`)
 	// plainWords matches a whole sentence, or else only words, with a capital or at least four of them.
@@ -76,7 +85,8 @@ func (a *recordAssembler) addUntypedOutput(p []byte, line int) {
 	}
 
 	text := string(p[:min(len(p), maxCommandBytes)])
-	if setupDetail().MatchString(text) && !failureWord().MatchString(text) {
+	isAside := setupDetail().MatchString(text) || marker().MatchString(text) || contactDetail().MatchString(text)
+	if isAside && !failureWord().MatchString(text) {
 		return
 	}
 	if !out.followProse(text, line) && (len(out.Lines) > 0 || !isPlainSentence(text)) {
@@ -129,6 +139,9 @@ func isDistinctOutput(p []byte) bool {
 	})
 }
 
+// maxSignatureGap is how far apart two lines of a signature may be, with blank lines or contact details between them.
+const maxSignatureGap = 3
+
 // followProse reports whether a person wrote a line: it has their words, or completes their sentence or greeting.
 func (out *commandOutput) followProse(text string, line int) bool {
 	text = text[len(proseMark().FindString(text)):]
@@ -139,7 +152,7 @@ func (out *commandOutput) followProse(text string, line int) bool {
 	isSignature := out.isSigning && !failureWord().MatchString(text) && signature().MatchString(text)
 	endsSentence := out.proseEnd != 0 && !strings.ContainsRune(".:!?", rune(out.proseEnd)) &&
 		text[0] >= 'a' && text[0] <= 'z' && plainWords().MatchString("A "+text)
-	isContinued := line == out.proseLine+1 && (isSignature || endsSentence)
+	isContinued := isSignature && line <= out.proseLine+maxSignatureGap || endsSentence && line == out.proseLine+1
 	if !isContinued && !personalWord().MatchString(text) && !question().MatchString(text) {
 		return false
 	}
