@@ -37,6 +37,8 @@ const (
 	containerUnsupported // an unsupported compression format
 	containerCpio
 	containerJournal // a binary systemd journal
+	containerEventLog
+	containerDocument // in a format other than zip
 )
 
 // unsupportedFormatMessages holds the error message for each container format that cannot be read.
@@ -44,6 +46,8 @@ var unsupportedFormatMessages = map[containerKind]string{
 	containerUnsupported: "unsupported compression (gzip, zstd, tar and zip are supported); unpack it first",
 	containerCpio:        "cpio archives are not supported; unpack it first",
 	containerJournal:     "binary systemd journal; export it with: journalctl -o json --all --file FILE > journal.json",
+	containerEventLog:    "binary Windows event log; save it as CSV in Event Viewer",
+	containerDocument:    documentRemedy,
 }
 
 func detectContainer(head []byte) containerKind {
@@ -57,6 +61,7 @@ func detectContainer(head []byte) containerKind {
 		return containerZip
 	case bytes.HasPrefix(head, []byte("\xfd7zXZ\x00")),
 		bytes.HasPrefix(head, []byte("BZh")) && len(head) > 3 && isDigit(head[3]),
+		bytes.HasPrefix(head, []byte("Rar!\x1a\x07")),
 		bytes.HasPrefix(head, []byte("7z\xbc\xaf\x27\x1c")),
 		bytes.HasPrefix(head, []byte("\x04\x22\x4d\x18")):
 		return containerUnsupported
@@ -65,6 +70,11 @@ func detectContainer(head []byte) containerKind {
 		return containerCpio
 	case bytes.HasPrefix(head, []byte("LPKSHHRH")):
 		return containerJournal
+	case bytes.HasPrefix(head, []byte("ElfFile\x00")):
+		return containerEventLog
+	case bytes.HasPrefix(head, []byte(`{\rtf1`)), bytes.HasPrefix(head, []byte("%PDF-")),
+		bytes.HasPrefix(head, []byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1")): // Word and Excel before 2007, and Outlook
+		return containerDocument
 	case isTar(head):
 		return containerTar
 	}
@@ -140,7 +150,7 @@ func (sr *sourceReader) detectAndRead(name string, r io.Reader, depth int) {
 		sr.readTar(name, peeker, depth+1)
 	case containerZip:
 		sr.readZip(name, peeker, depth+1)
-	case containerUnsupported, containerCpio, containerJournal:
+	case containerUnsupported, containerCpio, containerJournal, containerEventLog, containerDocument:
 		sr.fail(name, fmt.Errorf("%s: %s", name, unsupportedFormatMessages[kind]))
 	default:
 		sr.readLogOrEvidence(name, peeker)
@@ -173,12 +183,14 @@ func (sr *sourceReader) readDecompressed(name string, r io.Reader, depth int) {
 	}
 
 	// A file that the user named is always read, and so is a damaged one, whose error must be reported.
-	namedByUser := !sr.inDirectory && name == sr.root
 	damaged := err != nil && err != io.EOF
-	if namedByUser || damaged || !isOtherData(name, head) {
+	if sr.isNamedByUser(name) || damaged || !isOtherData(name, head) {
 		sr.detectAndRead(name, br, depth+1)
 	}
 }
+
+// isNamedByUser reports whether an input was given as an argument, rather than found in a directory or an archive.
+func (sr *sourceReader) isNamedByUser(name string) bool { return !sr.inDirectory && name == sr.root }
 
 // limitedDecompressor wraps a decompressor and fails when its output exceeds the size or ratio limit.
 //
@@ -371,6 +383,9 @@ func (sr *sourceReader) readMember(archive, name string, entry int, r io.Reader,
 
 	head, br = extendHead(name, head, br)
 	if !looksLikeLog(name, head) {
+		if err := checkSkipped(archive+"/"+name, name, head); err != nil {
+			sr.fail(archive+"/"+name, err)
+		}
 		return
 	}
 

@@ -21,7 +21,8 @@ import (
 //
 // Sources are returned in argument order, sorted by name within a directory or glob, and without duplicates. A
 // directory is searched recursively for files that look like logs; symlinks to directories are not followed. Each
-// unusable path yields an error without affecting the others. More than maxFiles files are rejected altogether.
+// unusable path, and each skipped one that may hold logs, yields an error without affecting the others. More than
+// maxFiles files are rejected altogether.
 func Expand(paths []string, stdin io.Reader, lim Limits) ([]*Source, []error) {
 	head := getBuffer()
 	defer putBuffer(head)
@@ -46,6 +47,7 @@ func Expand(paths []string, stdin io.Reader, lim Limits) ([]*Source, []error) {
 		}
 	}
 
+	expander.checkLinks()
 	lim.Calendar.addSources(expander.sources)
 	return expander.sources, expander.errs
 }
@@ -65,8 +67,9 @@ type pathExpander struct {
 	seen         map[string]bool
 	resolvedDirs map[string]string // cache of directory paths with symlinks resolved
 	workDir      func() (string, error)
-	head         []byte // buffer for the first bytes of a file
-	cachedBytes  int    // total size of the cached small files
+	head         []byte   // buffer for the first bytes of a file
+	cachedBytes  int      // total size of the cached small files
+	links        []string // those to directories, which were not followed
 	sources      []*Source
 	errs         []error
 }
@@ -114,6 +117,9 @@ func (e *pathExpander) addGlob(pattern string) error {
 		case err != nil:
 			continue
 		case info.IsDir() && isRecursive:
+			if entry, err := os.Lstat(match); err == nil && entry.Mode()&fs.ModeSymlink != 0 {
+				e.links = append(e.links, match)
+			}
 			continue
 		case info.IsDir():
 			err = e.addDirectory(match)
@@ -181,6 +187,7 @@ func (e *pathExpander) addDirectory(dir string) error {
 	root := e.canonicalPath(dir)
 	logs := len(e.sources)
 	errsBefore := len(e.errs)
+	linksBefore := len(e.links)
 	err := filepath.WalkDir(dir, func(name string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
@@ -191,7 +198,7 @@ func (e *pathExpander) addDirectory(dir string) error {
 				return fs.SkipDir
 			}
 			return nil
-		case entry.IsDir(), isExcludedName(entry.Name()):
+		case entry.IsDir(), isExcludedName(entry.Name()) && !mayBeMisnamedLog(entry.Name()):
 			return nil
 		case isSnapshotMetadata(filepath.ToSlash(name)), isSystemFile(name):
 			return nil
@@ -218,6 +225,9 @@ func (e *pathExpander) addDirectory(dir string) error {
 			}
 			return nil
 		}
+		if info.IsDir() {
+			e.links = append(e.links, name)
+		}
 
 		// An empty file is worth reporting only if it should have been a log.
 		isOfInterest := info.Size() > 0 || strings.Contains(strings.ToLower(entry.Name()), ".log")
@@ -238,10 +248,48 @@ func (e *pathExpander) addDirectory(dir string) error {
 		}
 	}
 
-	if !found && len(e.errs) == errsBefore {
+	if !found && len(e.errs) == errsBefore && len(e.links) == linksBefore {
 		return fmt.Errorf("%s: no logs in this directory", dir)
 	}
 	return nil
+}
+
+var errLinkSkipped = errors.New("links to directories are not followed; to read its logs, add it as an argument")
+
+// checkLinks adds an error for each link that was not followed, and leads to a log that is not among the sources.
+func (e *pathExpander) checkLinks() {
+	for _, link := range e.links {
+		target := e.canonicalPath(link)
+		below, err := filepath.Rel(target, e.canonicalPath(filepath.Dir(link)))
+		isLoop := err == nil && filepath.IsLocal(below)
+		if len(e.sources) == 0 || !isLoop && e.hasUnseenLog(target) {
+			e.errs = append(e.errs, &fs.PathError{Op: "read", Path: link, Err: errLinkSkipped})
+		}
+	}
+}
+
+// hasUnseenLog reports whether a directory may have a log that is not among the sources. It may be any size.
+func (e *pathExpander) hasUnseenLog(dir string) (found bool) {
+	left := 1000
+	_ = filepath.WalkDir(dir, func(name string, entry fs.DirEntry, err error) error {
+		switch left--; {
+		case err != nil, left < 0:
+			found = true
+		case name != dir && entry.IsDir() && isHiddenOrJournalStore(name, entry):
+			return fs.SkipDir
+		case e.seen[e.resolveSymlinks(name)]:
+			left++
+		case entry.Type().IsRegular():
+			found, _, _ = e.sniff(name)
+		case entry.Type()&fs.ModeSymlink != 0:
+			found = isLogName(strings.ToLower(entry.Name()))
+		}
+		if found {
+			return fs.SkipAll
+		}
+		return nil
+	})
+	return found
 }
 
 func isHiddenOrJournalStore(name string, d fs.DirEntry) bool {
@@ -255,6 +303,9 @@ func isHiddenOrJournalStore(name string, d fs.DirEntry) bool {
 func (e *pathExpander) addCandidate(f candidateFile) bool {
 	likely, opened, n := e.sniff(f.name)
 	if !likely {
+		if err := checkSkipped(f.name, filepath.Base(f.name), e.head[:n]); err != nil {
+			e.errs = append(e.errs, err)
+		}
 		return false
 	}
 	if !opened {

@@ -2,8 +2,13 @@ package parser
 
 import (
 	"bytes"
+	"errors"
+	"io/fs"
 	"path"
+	"slices"
 	"strings"
+
+	"zlog/internal/base/textutil"
 )
 
 // looksLikeLog reports whether a file found in a directory or an archive should be read, as a log or as evidence.
@@ -25,7 +30,9 @@ func looksLikeLog(name string, head []byte) bool {
 	switch container := detectContainer(head); {
 	case container == containerNone:
 	case container == containerZip: // office documents and Java archives are zips too
-		return strings.HasSuffix(strings.ToLower(name), ".zip")
+		return ext == ".zip" || slices.Contains(zippedDocumentTypes, ext)
+	case container == containerDocument: // most PDFs are manuals, and Windows Installer uses Word's old format
+		return slices.Contains([]string{".rtf", ".doc", ".xls", ".msg"}, ext) || logWord().MatchString(path.Base(name))
 	default:
 		return true
 	}
@@ -43,6 +50,40 @@ func looksLikeLog(name string, head []byte) bool {
 		return true
 	}
 	return hasRecordInAnyLayout(head)
+}
+
+// logWord matches the word in a name such as router-logs.pdf or RouterLog.pdf.
+var logWord = textutil.LazyRegexp(`(?:^|[^a-zA-Z])(?i:logs?)(?:[^a-zA-Z]|$)|[a-z]Logs?[^a-z]`)
+
+// checkSkipped returns an error if a file that looksLikeLog has rejected holds records nevertheless. name is its path
+// within the directory or archive, and shown the one to report.
+func checkSkipped(shown, name string, head []byte) error {
+	if !mayBeMisnamedLog(name) {
+		return nil
+	}
+	if head = ToUTF8(head); isBinary(head) || IsOwnOutput(head) || !hasTimedRecord(head) {
+		return nil
+	}
+	return &fs.PathError{Op: "read", Path: shown, Err: errMisnamedLog}
+}
+
+var errMisnamedLog = errors.New("skipped because of its name, but it has log records; rename it to end in .log, " +
+	"or move it elsewhere")
+
+// mayBeMisnamedLog reports whether a name that is not read can be that of a saved page, a note or an email.
+func mayBeMisnamedLog(name string) bool {
+	base := strings.ToLower(path.Base(name))
+	if isHiddenPath(name) || isSnapshotMetadata(name) || isSystemFile(name) || strings.HasPrefix(base, "readme") {
+		return false
+	}
+
+	switch path.Ext(base) {
+	case ".md", ".html":
+		return true
+	case ".yaml", ".yml": // a rule has samples
+		return false
+	}
+	return !isExcludedName(base)
 }
 
 // isHiddenPath reports whether an element of the path starts with a dot or is the metadata directory that macOS adds to

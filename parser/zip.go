@@ -28,8 +28,10 @@ func (sr *sourceReader) readZip(name string, r io.Reader, depth int) {
 		return
 	}
 	sr.raw.n = max(sr.raw.n, size)
-	if slices.ContainsFunc(z.File, func(f *zip.File) bool { return strings.HasPrefix(f.Name, "xl/") }) {
-		sr.fail(name, fmt.Errorf("%s: spreadsheets are not supported; save it as CSV", name))
+	if remedy := documentRemedyOf(z); remedy != "" {
+		if sr.isNamedByUser(name) || mayHoldLog(z) {
+			sr.fail(name, fmt.Errorf("%s: %s", name, remedy))
+		}
 		return
 	}
 	if len(z.File) > sr.opt.Limits.Entries {
