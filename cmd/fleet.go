@@ -13,6 +13,7 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/fileio"
 	"zlog/internal/watch/fleet"
 )
 
@@ -78,6 +79,12 @@ func (e *env) runFleet(ctx context.Context, flags *fleetFlags) error {
 
 	state := &fleet.State{}
 	if flags.resume != "" {
+		release, err := fileio.Claim(flags.resume)
+		if err != nil {
+			return fmt.Errorf("--resume: %w", err)
+		}
+		defer release()
+
 		if state, err = fleet.ReadState(flags.resume); err != nil {
 			return fmt.Errorf("--resume: %w", err)
 		}

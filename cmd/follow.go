@@ -72,6 +72,14 @@ func (e *env) runFollow(
 	}
 	e.setFollowOutputs(cfg, outs)
 
+	if flags.stateFile != "" {
+		release, err := fileio.Claim(flags.stateFile)
+		if err != nil {
+			return fmt.Errorf("--resume: %w", err)
+		}
+		defer release()
+	}
+
 	e.state.slowShutdown.Store(true) // before any input is open, so that a signal never cuts off saving the state
 	session, err := follow.NewSession(ctx, *cfg)
 	if err != nil {

@@ -8,6 +8,9 @@ import (
 	"syscall"
 )
 
+// noFollow is the flag that makes opening a link fail.
+const noFollow = syscall.O_NOFOLLOW
+
 // IsPrivate reports whether a file belongs to the current user, and no other user can write to it.
 func IsPrivate(info fs.FileInfo) bool {
 	stat, ok := info.Sys().(*syscall.Stat_t)
