@@ -160,6 +160,13 @@ type statusError struct {
 // Elasticsearch responds with status 400, and OpenSearch with 503 (MultiBucketConsumerService.java).
 func (e *statusError) exceedsBucketLimit() bool { return e.errorType == "too_many_buckets_exception" }
 
+// exceedsMessageSize reports whether a result was too large to pass between Loki's components. The status is 500:
+//
+//	rpc error: code = ResourceExhausted desc = grpc: received message larger than max (5066121 vs. 4194304)
+func (e *statusError) exceedsMessageSize() bool {
+	return strings.Contains(e.text, "message larger than max")
+}
+
 func (e *statusError) Error() string {
 	s := fmt.Sprintf("status %d", e.status)
 	switch {
@@ -218,7 +225,7 @@ func (e *statusError) isRetryable() bool {
 	case http.StatusNotImplemented:
 		return false
 	}
-	return e.status >= 500 && !e.exceedsBucketLimit()
+	return e.status >= 500 && !e.exceedsBucketLimit() && !e.exceedsMessageSize()
 }
 
 // isDialError reports whether err is a failure to connect to the server.

@@ -9,7 +9,9 @@ import (
 	"maps"
 	"net/http"
 	"net/url"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -31,7 +33,8 @@ import (
 type elastic struct {
 	c *client
 
-	noSequenceNumbers atomic.Bool // sorting by _seq_no has failed
+	noSequenceNumbers atomic.Bool  // sorting by _seq_no has failed
+	maxPageSize       atomic.Int64 // index.max_result_window, if the server has named a lower one
 
 	mu     sync.Mutex
 	fields map[string]fieldTypes // cached by first field name and query
@@ -281,8 +284,14 @@ func (e *elastic) Lines(ctx context.Context, sel Selection) ([]Line, error) {
 	}
 	var out []Line
 	for size := elasticPageSize; ; {
+		largest := int(cmp.Or(e.maxPageSize.Load(), elasticMaxPageSize))
+		size = min(size, largest)
 		query := boolQuery(e.filters(sel, label))
 		response, err := e.searchInWriteOrder(ctx, dict{"size": size, "query": query})
+		if allowed := resultWindowIn(err); 0 < allowed && allowed < size {
+			e.maxPageSize.Store(int64(allowed))
+			continue
+		}
 		if err != nil {
 			return out, err
 		}
@@ -306,17 +315,27 @@ func (e *elastic) Lines(ctx context.Context, sel Selection) ([]Line, error) {
 		case from > pageStart:
 			sel.Span.From = time.Unix(0, last)
 			size = elasticPageSize
-		case size < elasticMaxPageSize:
-			size = elasticMaxPageSize
+		case size < largest:
+			size = largest
 		default:
-			return out, fmt.Errorf(
-				"%w: more than %d lines at %s",
-				errTimestampOverflow,
-				elasticMaxPageSize,
-				formatNanos(last),
-			)
+			return out, fmt.Errorf("%w: more than %d lines at %s", errTimestampOverflow, largest, formatNanos(last))
 		}
 	}
+}
+
+// resultWindowError matches the error for a page size that is too high:
+//
+//	Result window is too large, from + size must be less than or equal to: [1000] but was [5000].
+var resultWindowError = regexp.MustCompile(`Result window is too large.*?\[(\d+)\]`)
+
+// resultWindowIn returns the page size that the server names in err, or 0.
+func resultWindowIn(err error) (size int) {
+	if rejected, ok := errors.AsType[*statusError](err); ok {
+		if m := resultWindowError.FindStringSubmatch(rejected.text); m != nil {
+			size, _ = strconv.Atoi(m[1])
+		}
+	}
+	return size
 }
 
 // sortByWriteOrder sorts documents by time, and then in the order in which they were written.

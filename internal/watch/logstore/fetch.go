@@ -173,7 +173,7 @@ func bucketWidth(s Span) time.Duration {
 type chunk struct {
 	span    Span
 	lines   int64
-	buckets []Bucket // those within span; nil for a part of a chunk that was split by time alone
+	buckets []Bucket // those within span or, if a chunk was split by time alone, within the whole chunk
 }
 
 // splitIntoChunks divides s into chunks of about maxLines lines each, according to the histogram. It never divides
@@ -295,6 +295,7 @@ func (r *fetchRun) fetchChunk(ctx context.Context, c chunk) chunkResult {
 	result := chunkResult{chunk: c}
 	sel := r.Sel
 	sel.Span = c.span
+	sel.counted = c.buckets
 	if r.timeouts.Load() >= maxTimeouts {
 		result.err = fmt.Errorf("skipped after %d consecutive requests timed out", maxTimeouts)
 		return result
@@ -327,7 +328,7 @@ func shouldSplit(err error) bool {
 		case http.StatusBadRequest:
 			return queryTooLarge.MatchString(rejected.text)
 		}
-		return false
+		return rejected.exceedsMessageSize()
 	}
 	return errors.Is(err, errResponseTooLarge) || errors.Is(err, errIncomplete) ||
 		errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, context.DeadlineExceeded)
@@ -339,8 +340,8 @@ var queryTooLarge = regexp.MustCompile(`limit|[Tt]oo many buckets|too big time r
 
 func (r *fetchRun) fetchHalves(ctx context.Context, c chunk) chunkResult {
 	mid := c.span.From.Add(c.span.To.Sub(c.span.From) / 2)
-	a := r.fetchChunk(ctx, chunk{span: Span{c.span.From, mid}, lines: c.lines / 2})
-	b := r.fetchChunk(ctx, chunk{span: Span{mid, c.span.To}, lines: c.lines / 2})
+	a := r.fetchChunk(ctx, chunk{span: Span{c.span.From, mid}, lines: c.lines / 2, buckets: c.buckets})
+	b := r.fetchChunk(ctx, chunk{span: Span{mid, c.span.To}, lines: c.lines / 2, buckets: c.buckets})
 	return chunkResult{chunk: c, lines: append(a.lines, b.lines...), err: cmp.Or(a.err, b.err)}
 }
 

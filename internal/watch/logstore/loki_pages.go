@@ -39,7 +39,7 @@ func streamPerTimestamp(sel Selection) string {
 func (lo *loki) fetchPages(ctx context.Context, sel Selection) (out []Line, err error) {
 	from, to := sel.Span.From.UnixNano(), sel.Span.To.UnixNano()
 	for from < to {
-		limit := lo.currentPageSize()
+		limit := min(lo.currentPageSize(), linesPerMessage(sel.counted))
 		lines, full, err := lo.fetchPage(ctx, sel, from, to, limit, "forward")
 		if lo.lowerPageSize(err, limit) {
 			continue
@@ -71,6 +71,24 @@ func (lo *loki) fetchPages(ctx context.Context, sel Selection) (out []Line, err 
 		from = next
 	}
 	return out, nil
+}
+
+// linesPerMessage returns how many lines fit in a response, even if they are those of the buckets with the longest ones.
+func linesPerMessage(buckets []Bucket) int {
+	const labelBytes = 100 // each timestamp is a stream
+	lineBytes := func(b Bucket) int64 { return b.Bytes/max(b.Count, 1) + labelBytes }
+	longestFirst := func(a, b Bucket) int { return cmp.Compare(lineBytes(b), lineBytes(a)) }
+
+	var lines int64
+	room := int64(lokiPageBytes)
+	for _, b := range slices.SortedFunc(slices.Values(buckets), longestFirst) {
+		if fit := room / lineBytes(b); fit < b.Count {
+			return max(int(lines+fit), lokiStableSortLen)
+		}
+		lines += b.Count
+		room -= b.Count * lineBytes(b)
+	}
+	return lokiPageSize
 }
 
 // fetchLinesAtTimestamp returns all lines at the timestamp at, when they fill a whole page. first is that page. It

@@ -51,6 +51,8 @@ type Selection struct {
 	Label string // the label or field that names the node
 	Node  string // empty for all nodes
 	Span  Span
+
+	counted []Bucket // the histogram of a span that includes Span; may be nil
 }
 
 // Bucket summarizes the lines of one node in one interval of a histogram.
