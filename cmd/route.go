@@ -41,7 +41,7 @@ func (e *env) prependInferredCommand(root *cobra.Command, args []string) ([]stri
 	}
 
 	switch {
-	case word == "" && e.wantsHelp(args):
+	case word == "" && e.wantsHelp(args) && !hasFlagOfDiagnose(root, args):
 		return args, nil
 	case word == "":
 		e.versionIfEmpty = slices.Equal(args, []string{"-v"})
@@ -86,6 +86,20 @@ func (e *env) wantsHelp(args []string) bool {
 		return true
 	}
 	return slices.ContainsFunc(args, func(a string) bool { return a == "-h" || a == "--help" || a == "--version" })
+}
+
+// hasFlagOfDiagnose reports whether arguments that ask for help have a flag that the root command lacks, such as -f.
+func hasFlagOfDiagnose(root *cobra.Command, args []string) bool {
+	return !slices.Contains(args, "--version") && slices.ContainsFunc(args, func(arg string) bool {
+		name, _, _ := strings.Cut(strings.TrimLeft(arg, "-"), "=")
+		switch {
+		case !strings.HasPrefix(arg, "-") || name == "" || name == "h" || name == "help" || name == "v":
+			return false
+		case strings.HasPrefix(arg, "--"):
+			return root.Flag(name) == nil
+		}
+		return root.PersistentFlags().ShorthandLookup(name[:1]) == nil
+	})
 }
 
 // firstPositional returns the index of the first argument that is neither a flag nor a flag's value. An unknown long

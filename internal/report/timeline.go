@@ -30,7 +30,7 @@ func Timeline(
 		return err
 	}
 
-	t := &timelineWriter{w: w, width: width, isRunning: isRunning, zone: o.Zone}
+	t := &timelineWriter{w: w, width: width, isRunning: isRunning, zone: o.Zone, zoneDoubt: o.ZoneDoubt}
 	if diagnosis.AssumesZoneOf(nil, all) {
 		t.zoneDoubt = timefmt.Assumed
 	}
