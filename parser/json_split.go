@@ -213,8 +213,8 @@ func (u *unwrapper) inspect(v gjson.Result) *shipperDocument {
 	return d
 }
 
-// hasValueWithList reports whether the start of an input has a JSON value with several records: the first value, which
-// may follow a command or HTTP headers, or a later line with a string of several lines.
+// hasValueWithList reports whether the start of an input has a JSON value with several records: the first value,
+// which may follow a command or HTTP headers, or a later line with a string of several lines.
 func hasValueWithList(head []byte) bool {
 	var u unwrapper
 	defer u.release()
@@ -234,8 +234,11 @@ func hasValueWithList(head []byte) bool {
 		}
 		rest = rest[len(line):]
 
-		// gjson tolerates a cut anywhere but in a string.
-		if opens && mayHoldList && u.countEntries(gjson.Parse(strings.TrimRight(string(value), `\`)+`"`), 0) == several {
+		if !opens || !mayHoldList {
+			continue
+		}
+		closed := strings.TrimRight(string(value), `\`) + `"` // gjson tolerates a cut anywhere but in a string
+		if u.countEntries(gjson.Parse(closed), 0) == several {
 			return json.Valid(value) || !bytes.HasSuffix(line, []byte("\n")) || len(value) > len(line)
 		}
 	}

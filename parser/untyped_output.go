@@ -43,7 +43,8 @@ var (
 	personalWord = textutil.LazyRegexp(`(?i)(?:^| )(?:i|i'[a-z]+|we|we'[a-z]+|my|our|me|us|thanks|thank you|hi|` +
 		`regards|cheers|anyone|anybody|ideas?|users|customers?|colleagues?|yesterday|today|morning|afternoon|` +
 		`tonight|sometimes|attached|above|everything|nothing|fine|(?:the|these|full) logs?|^logs?|here|seems?|` +
-		`confidential|this e-?mail|intended recipient|looks|think|happen(?:s|ed)?|night|week|weekend|since|around|appreciated|know|best|` +
+		`confidential|this e-?mail|intended recipient|` +
+		`looks|think|happen(?:s|ed)?|night|week|weekend|since|around|appreciated|know|best|` +
 		`(?:mon|tues|wednes|thurs|fri|satur|sun)day)[,.!?:]*(?: |$)`)
 	// setupDetail matches a line in which a person states what they run.
 	setupDetail = textutil.LazyRegexp(`(?i)^(?:\w+ )?(?:version|os|platform|environment): +[\w .()+/-]+$`)

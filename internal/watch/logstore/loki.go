@@ -33,7 +33,7 @@ type loki struct {
 // Values that stay within Loki's default limits, and the path of its API.
 const (
 	lokiPageSize  = 5000            // max_entries_limit_per_query
-	lokiPageBytes = 3 << 20         // beyond grpc_server_max_recv_msg_size, 4 MiB, no response arrives (grafana/loki#6568)
+	lokiPageBytes = 3 << 20         // beyond 4 MiB, no response arrives (grafana/loki#6568)
 	lokiMaxSpan   = 720 * time.Hour // max_query_length is 721 h
 	lokiMaxPoints = 10_000          // points per metric query; the limit is 11,000
 	lokiAPIPrefix = "/loki/api/v1/"

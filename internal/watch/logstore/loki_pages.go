@@ -73,7 +73,7 @@ func (lo *loki) fetchPages(ctx context.Context, sel Selection) (out []Line, err 
 	return out, nil
 }
 
-// linesPerMessage returns how many lines fit in a response, even if they are those of the buckets with the longest ones.
+// linesPerMessage returns how many lines fit in a response, even from the buckets with the longest ones.
 func linesPerMessage(buckets []Bucket) int {
 	const labelBytes = 100 // each timestamp is a stream
 	lineBytes := func(b Bucket) int64 { return b.Bytes/max(b.Count, 1) + labelBytes }
