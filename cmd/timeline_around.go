@@ -34,6 +34,9 @@ func (e *env) listChangesAround(c *cobra.Command, in *inputFlags, paths []string
 	if err != nil {
 		return err
 	}
+	if err := logs.Analyze(ctx); err != nil {
+		return err
+	}
 	if err := logs.Build(ctx, nil); err != nil {
 		return err
 	}
