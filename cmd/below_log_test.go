@@ -28,6 +28,8 @@ var belowLog = map[string]bool{
 	bashPrompt + "ss -ltn | grep 1280\n" + bashPrompt:                                  false,
 	bashPrompt + "kubectl get rs\n" + setHeader + "ziti-router-5c8d   0   0   0   9d":  false,
 	bashPrompt + "kubectl get ds\nziti-host   3   2   2   2   2   <none>   9d":         false,
+	"(core dumped)": false,
+	"Thanks,\nTamsin\n\nziti-router-0 0/1 Init 4 5m": false,
 	"[FAILED]":                                false,
 	"=== status ===\nActive: dead":            false,
 	"Thanks,\nTamsin\n\nConnection timed out": false,

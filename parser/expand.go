@@ -280,7 +280,10 @@ func (e *pathExpander) hasUnseenLog(dir string) (found bool) {
 		case e.seen[e.resolveSymlinks(name)]:
 			left++
 		case entry.Type().IsRegular():
-			found, _, _ = e.sniff(name)
+			isLikely, _, n := e.sniff(name) // it also accepts configurations, and any .txt file
+			head := e.head[:n]
+			found = isLikely && (strings.Contains(strings.ToLower(entry.Name()), ".log") ||
+				detectContainer(head) != containerNone || hasTimedRecord(ToUTF8(head)))
 		case entry.Type()&fs.ModeSymlink != 0:
 			found = isLogName(strings.ToLower(entry.Name()))
 		}

@@ -32,7 +32,8 @@ func looksLikeLog(name string, head []byte) bool {
 	case container == containerZip: // office documents and Java archives are zips too
 		return ext == ".zip" || slices.Contains(zippedDocumentTypes, ext)
 	case container == containerDocument: // most PDFs are manuals, and Windows Installer uses Word's old format
-		return slices.Contains([]string{".rtf", ".doc", ".xls", ".msg"}, ext) || logWord().MatchString(path.Base(name))
+		base := path.Base(name)
+		return logWord().MatchString(base) && !changeLog().MatchString(base) || hasLogTimes(head)
 	default:
 		return true
 	}
@@ -55,16 +56,31 @@ func looksLikeLog(name string, head []byte) bool {
 // logWord matches the word in a name such as router-logs.pdf or RouterLog.pdf.
 var logWord = textutil.LazyRegexp(`(?:^|[^a-zA-Z])(?i:logs?)(?:[^a-zA-Z]|$)|[a-z]Logs?[^a-z]`)
 
-// checkSkipped returns an error if a file that looksLikeLog has rejected holds records nevertheless. name is its path
-// within the directory or archive, and shown the one to report.
+var changeLog = textutil.LazyRegexp(`(?i)change[-_ ]?log`)
+
+// checkSkipped returns an error if a file that looksLikeLog has rejected is a log nevertheless. name is its path within
+// the directory or archive, and shown the one to report.
 func checkSkipped(shown, name string, head []byte) error {
 	if !mayBeMisnamedLog(name) {
 		return nil
 	}
-	if head = ToUTF8(head); isBinary(head) || IsOwnOutput(head) || !hasTimedRecord(head) {
+	if head = ToUTF8(head); isBinary(head) || IsOwnOutput(head) || !isMostlyRecords(head) {
 		return nil
 	}
 	return &fs.PathError{Op: "read", Path: shown, Err: errMisnamedLog}
+}
+
+// isMostlyRecords tells a log from a note that quotes a few of its lines.
+func isMostlyRecords(head []byte) bool {
+	const minRecords = 5
+	records, size := 0, 0
+	for line := range bytes.Lines(head) {
+		if hasTimedRecord(line) {
+			records++
+			size += len(line)
+		}
+	}
+	return records >= minRecords && 2*size >= len(head)
 }
 
 var errMisnamedLog = errors.New("skipped because of its name, but it has log records; rename it to end in .log, " +

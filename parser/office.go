@@ -41,15 +41,23 @@ func documentRemedyOf(z *zip.Reader) string {
 var (
 	xmlTag = textutil.LazyRegexp(`<[^>]*>`)
 	// logTime matches a time with seconds, or the time since a program's start: "[   12.345]".
-	logTime = textutil.LazyRegexp(`\d\d:\d\d:\d\d|\[\s*\d+\.\d{3}\]`)
+	logTime  = textutil.LazyRegexp(`\d\d:\d\d:\d\d|\[\s*\d+\.\d{3}\]`)
+	logLevel = textutil.LazyRegexp(`\b(?:INFO|WARN|WARNING|ERROR)\b|level\W`)
 )
+
+// hasLogTimes reports whether a text has several times, or one and a level.
+func hasLogTimes(text []byte) bool {
+	const several = 3
+	times := len(logTime().FindAllIndex(text, several))
+	return times == several || times > 0 && logLevel().Match(text)
+}
 
 // mayHoldLog reports whether the text of a document has the times of a log.
 func mayHoldLog(z *zip.Reader) bool {
 	const maxParts = 200
 	return slices.ContainsFunc(z.File[:min(len(z.File), maxParts)], func(f *zip.File) bool {
 		isProperties := strings.HasPrefix(f.Name, "docProps/") || f.Name == "meta.xml" || f.Name == "settings.xml"
-		return path.Ext(f.Name) == ".xml" && !isProperties && logTime().Match(xmlTag().ReplaceAll(readPart(f), nil))
+		return path.Ext(f.Name) == ".xml" && !isProperties && hasLogTimes(xmlTag().ReplaceAll(readPart(f), nil))
 	})
 }
 

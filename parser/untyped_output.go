@@ -21,6 +21,9 @@ var (
 	marker = textutil.LazyRegexp(`^\s*(?:(?:[-=*#~_+.…>]{2,}|[\[<{(#…]|/[*/])[^\pL\d"]*\pL[\pL\d ,.:/'_-]*` +
 		`(?:[-=*#~_+.…<]{2,}|[\]>})#…]|\*/)[^\pL\d]*|(?:</\w+>)+|[^\pL\d]*(?i:eof|snip|(?:log )?truncated|` +
 		`end(?: of [\w .-]+)?)[^\pL\d]*|[-\s]*(?:8<|>8)[-\s]*)$`)
+	// closingWord tells a marker from a remark in the same brackets, such as "(core dumped)".
+	closingWord = textutil.LazyRegexp(`(?i)\b(?:end|eof|snip|cut|trunc|code\W*$|noformat|logs?\b|omitted|more|lines|` +
+		`continue[sd]|redacted|removed|trimmed)|</|8<|>8`)
 	// contactDetail matches a line of a signature with an email address, a phone number or a web site, redacted
 	// or not.
 	contactDetail = textutil.LazyRegexp(`^(?:[\pL ,.&'-]+[:|·•] *)*(?:(?:<?[\w.+-]+@[\w.-]+\.\pL+>?|` +
@@ -51,6 +54,8 @@ var (
 	// farewell matches the line before a signature, which has a name or a company on each line.
 	farewell  = textutil.LazyRegexp(`(?i)^(?:\w+ )?(?:thanks|thank you|regards|cheers|best|sincerely)[,.!]?$`)
 	signature = textutil.LazyRegexp(`^(?:[\pL\d,.'()&@/|·•-]+(?: [\pL\d,.'()&@/|·•-]+){0,9}|https?://[\w.-]+/?)$`)
+	// readyCount matches the READY column in a pod's row, which has as few words as a signature.
+	readyCount = textutil.LazyRegexp(` \d+/\d+ `)
 	// question matches a question in plain words. Those of tools name an address or an option.
 	question = textutil.LazyRegexp(`^\pL[\w ,'’-]+\?`)
 	// plainWords matches a whole sentence, or else only words, with a capital or at least four of them.
@@ -86,7 +91,8 @@ func (a *recordAssembler) addUntypedOutput(p []byte, line int) {
 	}
 
 	text := string(p[:min(len(p), maxCommandBytes)])
-	isAside := setupDetail().MatchString(text) || marker().MatchString(text) || contactDetail().MatchString(text)
+	isMarker := marker().MatchString(text) && closingWord().MatchString(text)
+	isAside := isMarker || setupDetail().MatchString(text) || contactDetail().MatchString(text)
 	if isAside && !failureWord().MatchString(text) {
 		return
 	}
@@ -150,7 +156,8 @@ func (out *commandOutput) followProse(text string, line int) bool {
 		return false
 	}
 
-	isSignature := out.isSigning && !failureWord().MatchString(text) && signature().MatchString(text)
+	isSignature := out.isSigning && !failureWord().MatchString(text) && signature().MatchString(text) &&
+		!readyCount().MatchString(text)
 	endsSentence := out.proseEnd != 0 && !strings.ContainsRune(".:!?", rune(out.proseEnd)) &&
 		text[0] >= 'a' && text[0] <= 'z' && plainWords().MatchString("A "+text)
 	isContinued := isSignature && line <= out.proseLine+maxSignatureGap || endsSentence && line == out.proseLine+1
