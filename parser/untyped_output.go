@@ -21,9 +21,9 @@ var (
 	marker = textutil.LazyRegexp(`^\s*(?:(?:[-=*#~_+.…>]{2,}|[\[<{(#…]|/[*/])[^\pL\d"]*\pL[\pL\d ,.:/'_-]*` +
 		`(?:[-=*#~_+.…<]{2,}|[\]>})#…]|\*/)[^\pL\d]*|(?:</\w+>)+|[^\pL\d]*(?i:eof|snip|(?:log )?truncated|` +
 		`end(?: of [\w .-]+)?)[^\pL\d]*|[-\s]*(?:8<|>8)[-\s]*)$`)
-	// closingWord tells a marker from a remark in the same brackets, such as "(core dumped)".
+	// closingWord tells a marker from a remark in the same brackets, such as "(core dumped)". It may be redacted.
 	closingWord = textutil.LazyRegexp(`(?i)\b(?:end|eof|snip|cut|trunc|code\W*$|noformat|logs?\b|omitted|more|lines|` +
-		`continue[sd]|redacted|removed|trimmed)|</|8<|>8`)
+		`continue[sd]|redacted|removed|trimmed|word-\d)|</|8<|>8`)
 	// contactDetail matches a line of a signature with an email address, a phone number or a web site, redacted
 	// or not.
 	contactDetail = textutil.LazyRegexp(`^(?:[\pL ,.&'-]+[:|·•] *)*(?:(?:<?[\w.+-]+@[\w.-]+\.\pL+>?|` +

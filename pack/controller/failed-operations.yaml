@@ -26,7 +26,11 @@ diagnoses:
       - {id: too-few-voters, if: {text: [init.edge…cluster has no leader]}} # `controller init`, before 1.4
     remedy:
       - {recipe: inner-error, for: not too-few-voters}
-      - {recipe: inner-error, for: too-few-voters, versions: '>=1.2'}
+      - repair: If `cluster list` shows members that are not connected, start them, or restore the network to them.
+        command: '@start ziti-controller'
+        run-on: each missing member
+        versions: '>=1.2'
+        for: too-few-voters
       - {recipe: recipe-add-first-voters, with: {node: '{attempt.subject}'}, for: too-few-voters}
       - repair: Initialize the controller. The password needs at least five characters.
         command: '@controller init "${ADMIN_USER:?a username}" "${ADMIN_PASSWORD:?a password}" "${ADMIN_NAME:?a display name}"'

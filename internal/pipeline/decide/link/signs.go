@@ -157,7 +157,11 @@ func (s *signSearch) sight(
 	}
 
 	isState := sign.By == rules.ByAffected || sign.About != "" // which need not begin everywhere at once
-	isOfEvent := func(m *event.Match) bool { return m.At.Sub(seen.At).Abs() <= signBurst }
+	burst := signBurst
+	if cause.Producer != nil {
+		burst = event.Nearby
+	}
+	isOfEvent := func(m *event.Match) bool { return m.At.Sub(seen.At).Abs() <= burst }
 	seen.Lines = generic.Filter(lines, func(m *event.Match) bool { return isState || isOfEvent(m) })
 	slices.SortStableFunc(seen.Lines, func(a, b *event.Match) int {
 		return cmp.Or(generic.Btoi(isOfEvent(b))-generic.Btoi(isOfEvent(a)), event.ByTime(a, b))
