@@ -39,7 +39,7 @@ func (s Side) Writes() int { return max(s.Index-initialIndex, 0) }
 
 // IsUnused reports whether the logs show the side's whole history, and nothing happened in it after its initialization.
 func (s Side) IsUnused() bool {
-	return s.BeganEmpty && s.Imported.IsZero() && s.Routers == 0 && s.Members <= 1 && s.Writes() == 0
+	return s.BeganEmpty && s.Index > 0 && s.Imported.IsZero() && s.Routers == 0 && s.Members <= 1 && s.Writes() == 0
 }
 
 // Sides returns the clusters of some controllers, given by name, ID or address, as they were just before a time. It
@@ -137,31 +137,42 @@ func (raft *Raft) addOwnHistory(side *Side, n *nodes.Node, until time.Time) {
 		return
 	}
 
-	// If the other side's clock is behind, the meeting seems to precede the first entry. This log's own line dates it.
-	if raft.lastIndexAt(n, until) == 0 {
-		later := n.MatchesBetween(until, until.Add(event.Related))
-		if i := slices.IndexFunc(later, func(m *event.Match) bool { return m.Effect == effect.MembersChanged }); i >= 0 {
-			until = later[i].At
+	var founded time.Time
+	for _, m := range n.MatchesBetween(since, until) {
+		if m.Effect == effect.Founded {
+			founded = m.At
 		}
 	}
 
-	var founded time.Time
+	side.BeganEmpty = side.BeganEmpty || !importsLater && raft.showsEveryEntry(n, since, until)
+	side.Index = max(side.Index, int(raft.lastIndexAt(n, until)))
+	side.Founded = earliest(side.Founded, founded)
+	side.Since = earliest(side.Since, event.Later(since, founded))
+}
+
+// showsEveryEntry reports whether the log of n has a bootstrap since a time, and each entry from then until a meeting.
+func (raft *Raft) showsEveryEntry(n *nodes.Node, since, meeting time.Time) bool {
+	// If the other side's clock is behind, the meeting seems to precede the first entry. This log's own line dates it.
+	if raft.lastIndexAt(n, meeting) == 0 {
+		later := n.MatchesBetween(meeting, meeting.Add(event.Related))
+		if i := slices.IndexFunc(later, func(m *event.Match) bool { return m.Effect == effect.MembersChanged }); i >= 0 {
+			meeting = later[i].At
+		}
+	}
+
+	isFounded := false
 	ownEntries := uint64(1) // Raft does not log its own: the first configuration, each later one, and each election
-	for _, m := range n.MatchesBetween(since, until) {
+	for _, m := range n.MatchesBetween(since, meeting) {
 		switch m.Effect {
 		case effect.Founded:
-			founded = m.At
+			isFounded = true
 		case effect.BecameLeader, effect.MembersChanged:
 			ownEntries++
 		}
 	}
 
-	index := raft.lastIndexAt(n, until)
-	showsAllEntries := index > 0 && countEntries(n, since, until)+ownEntries >= index
-	side.BeganEmpty = side.BeganEmpty || !founded.IsZero() && showsAllEntries && !importsLater
-	side.Index = max(side.Index, int(index))
-	side.Founded = earliest(side.Founded, founded)
-	side.Since = earliest(side.Since, event.Later(since, founded))
+	index := raft.lastIndexAt(n, meeting)
+	return isFounded && index > 0 && countEntries(n, since, meeting)+ownEntries >= index
 }
 
 // countEntries returns how many different entries the log of n shows as applied in a period.
