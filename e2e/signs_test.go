@@ -48,7 +48,7 @@ func TestSigns(t *testing.T) {
 
 		"the service appears": {
 			"anna: 07:00 tunneler-starts anna er1, 08:58 intercepts wiki, 09:00..09:20/30s no-terminator wiki",
-			`wiki was added to the services that anna can dial.*a\. If the hosting identity is missing`, "probably"},
+			`wiki became available to dial on anna.*a\. If the hosting identity is missing`, "probably"},
 		"a service in use appears": {
 			"anna: 07:00 tunneler-starts anna er1, 08:58 intercepts wiki, 09:00..09:20/30s no-terminator wiki; " +
 				failingWiki + ", 07:10 terminator-added wiki",

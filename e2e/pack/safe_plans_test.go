@@ -64,6 +64,19 @@ func TestBootstrap_AddsVotersFirstOnlyInV11(t *testing.T) {
 	}
 }
 
+func TestBootstrap_AsksAboutEarlierDataBeforeInit(t *testing.T) {
+	t.Parallel()
+	const waits = "the controller has not been initialized, no default admin exists. Add this node to a cluster " +
+		"using 'ziti agent cluster add tls:ctrl1:6262' against an existing cluster member, or if this is the bootstrap " +
+		"node, run 'ziti agent cluster init' to configure the default admin and bootstrap the cluster"
+	log := zlogtest.GoLine("09:00:00", "info", "starting ziti-controller", "nodeId", "ctrl1", "version", "v1.6.8")
+	for minute := range 10 {
+		log += zlogtest.GoLine(fmt.Sprintf("09:0%d:05", minute), "warning", waits)
+	}
+	_, answer, _ := zlogtest.Run(t, log)
+	zlogtest.CheckText(t, answer, `If ctrl1 had data before.* agent cluster init "`, "")
+}
+
 func TestRelayedError_StepsRunWhereItArose(t *testing.T) {
 	t.Parallel()
 	const full = "write /var/lib/ziti-controller/bbolt.db: no space left on device"
@@ -77,6 +90,7 @@ func TestRelayedError_StepsRunWhereItArose(t *testing.T) {
 	for name, c := range map[string]struct{ log, want, not string }{
 		"a dial":      {dial(full), onController + `.*never delete the database`, ""},
 		"a disk":      {dial("write /persistent/raft/ctrl-ha.db: input/output error"), onController, ""},
+		"in Compose":  {dial("write /ziti-controller/bbolt.db: no space left on device"), `docker compose`, `journalctl -u`},
 		"no path":     {dial("no space left on device"), `On the host where the error arose`, `controller reported`},
 		"a bind":      {repeated("error", "error creating terminator", "error", full, "file", inRouter), onController, `disk of the router`},
 		"the CLI":     {"error: UNHANDLED - An unhandled error occurred: " + full + "\n", onController, ""},
@@ -115,6 +129,7 @@ func TestKeep_NeedsOriginOfDiscardedSide(t *testing.T) {
 		want          string
 	}{
 		"nothing is missing":       {"migrated-joins-cluster", "prod1-ctrl.log", shift(0), `steps keep prod2-ctrl's`},
+		"a clock is ahead":         {"migrated-joins-cluster", "prod1-ctrl.log", shift(30 * time.Second), `steps keep prod2-ctrl's`},
 		"an entry is missing":      {"migrated-joins-cluster", "prod1-ctrl.log", without(`"index":[56],.*apply log`), unsettled},
 		"the bootstrap is missing": {"migrated-joins-cluster", "prod1-ctrl.log", without(`bootstrap complete`), unsettled},
 		"the zones differ":         {"cluster-id-mismatch", "ctrl1.log", shift(330 * time.Minute), unsettled},
