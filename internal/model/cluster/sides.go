@@ -155,7 +155,8 @@ func (raft *Raft) showsEveryEntry(n *nodes.Node, since, meeting time.Time) bool 
 	// If the other side's clock is behind, the meeting seems to precede the first entry. This log's own line dates it.
 	if raft.lastIndexAt(n, meeting) == 0 {
 		later := n.MatchesBetween(meeting, meeting.Add(event.Related))
-		if i := slices.IndexFunc(later, func(m *event.Match) bool { return m.Effect == effect.MembersChanged }); i >= 0 {
+		isChange := func(m *event.Match) bool { return m.Effect == effect.MembersChanged }
+		if i := slices.IndexFunc(later, isChange); i >= 0 {
 			meeting = later[i].At
 		}
 	}
