@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"fmt"
 	"html"
 	"os"
 	"path/filepath"
@@ -105,6 +106,15 @@ func insertBelowItsStep(labels []string, label string) []string {
 	step := label[:strings.LastIndex(label, ".")+1]
 	at := len(labels)
 	for at > 0 && !strings.HasPrefix(labels[at-1]+".", step) {
+		at--
+	}
+
+	// An alternative may begin with such a branch, and go on in place.
+	part := func(s string) (n int) {
+		fmt.Sscanf(strings.TrimPrefix(s, step), "%d", &n)
+		return n
+	}
+	for step != "" && at > 0 && strings.HasPrefix(labels[at-1], step) && part(labels[at-1]) > part(label) {
 		at--
 	}
 	return slices.Insert(labels, at, label)

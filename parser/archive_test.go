@@ -125,7 +125,7 @@ func TestRead_ArchivesAndCompression(t *testing.T) {
 			[]string{"b.zip/a.log ? read b.zip/a.log: b.zip/a.log: decompresses to more than 1000 times its size; raise --max-ratio", "b.zip/b/ctrl2.log 1 "}},
 		"escaping paths, links and devices": {"b.tar", tarOf(t, archiveMember{name: "../x.log", text: oneRecord}, archiveMember{name: "/y.log", text: oneRecord}, archiveMember{name: "l.log", flag: tar.TypeSymlink}, archiveMember{name: "d", flag: tar.TypeChar}, two[0]), Limits{},
 			[]string{`b.tar/../x.log 0 b.tar: entry 1: "../x.log" has a path outside the archive`, "b.tar/y.log 1 ", `b.tar/l.log 0 b.tar: entry 3: "l.log" is a link, not a file`, `b.tar/d 0 b.tar: entry 4: "d" is a device, not a file`, "b.tar/b/ctrl2.log 1 "}},
-		"binary": {"x.log", bytes.Repeat([]byte{1, 2, 3, 0xff, 'a'}, 100), Limits{}, []string{"x.log 0 x.log: not a log: binary data"}},
+		"binary": {"x.log", bytes.Repeat([]byte{1, 2, 3, 0xff, 'a'}, 100), Limits{}, []string{"x.log 0 x.log: not a log: binary data; if it is UTF-16 text, convert it with: iconv -f UTF-16LE -t UTF-8"}},
 		"xz":     {"x.xz", []byte("\xfd7zXZ\x00abc"), Limits{}, []string{"x.xz 0 x.xz: unsupported compression (gzip, zstd, tar and zip are supported); unpack it first"}},
 	}
 

@@ -414,7 +414,7 @@ diagnoses:
       - cause: The file is unreadable, truncated or not valid JSON.
         check: parse it as the tunneler's user.
       - cause: The log was cut off during startup.
-        check: the full log would show `{quote:identity-loaded}`.
+        check: the full log would show that the identity was loaded.
     references: ["https://github.com/openziti/ziti-tunnel-sdk-c"]
     suppresses: [exits-silently-in-loop]
     resolved-by:

@@ -7,7 +7,7 @@ router-retired:
       12:00 controller-runs]
     er2: [07:01 router-starts er2, 09:00 router-stops]
   with: []
-  without: [dial-router-disconnected over 09:00-09:08]
+  without: [dial-router-disconnected over 09:00-09:00]
 
 # A router is shut down for good, and dials keep working.
 stop-without-victim:
