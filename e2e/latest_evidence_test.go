@@ -112,6 +112,81 @@ func TestEndings_OtherUnitsMayStayDown(t *testing.T) {
 	}
 }
 
+func TestEndings_RefusedUnitBesideAnotherProgram(t *testing.T) {
+	t.Parallel()
+	const refusal = "2026-10-06T09:00:05.000000+00:00 edge1 systemd[1]: Dependency failed for ziti-router.service - Router.\n"
+	tunneler := func(minute int) string {
+		return fmt.Sprintf("2026-10-06T09:%02d:05.000000+00:00 edge1 ziti-edge-tunnel[977]: (977)[%d.000]    INFO "+
+			"tunnel-sdk:ziti_tunnel.c:63 create_tunneler_ctx() Ziti Tunneler SDK (v1.18.7)\n", minute, 60*minute)
+	}
+	const start = "2026-10-06T09:01:00.000000+00:00 edge1 systemd[1]: Started ziti-edge-tunnel.service - Tunnel.\n"
+	for _, log := range []string{refusal + start + tunneler(1) + tunneler(50), tunneler(0) + refusal + tunneler(50)} {
+		_, out, _ := zlogtest.Run(t, log, "diagnose")
+		zlogtest.CheckText(t, zlogtest.Unwrap(out), "^✘ systemd refuses.*did not run ziti-router", "resolved")
+	}
+}
+
+func TestEndings_PodIsKilledEveryFewDays(t *testing.T) {
+	t.Parallel()
+	const log = `{"level":"info","msg":"starting ziti router","routerId":"er1","time":"2026-06-09T09:00:00.100Z"}
+{"level":"info","msg":"successfully connected to controller","time":"2026-06-11T09:00:01.100Z"}
+Name:             gateway-6c9f7d5b8-4xk2p
+Containers:
+  ziti-router:
+    Container ID:   containerd://86d3c3d18782
+    State:          Running
+      Started:      Tue, 09 Jun 2026 09:00:00 +0000
+    Last State:     Terminated
+      Reason:       OOMKilled
+      Exit Code:    137
+      Started:      Sat, 06 Jun 2026 09:00:00 +0000
+      Finished:     Tue, 09 Jun 2026 09:00:00 +0000
+    Restart Count:  `
+	for count, want := range map[string]string{"41": "^✘.*OOMKilled", "3": "^●.*OOMKilled"} {
+		_, out, _ := zlogtest.Run(t, log+count+"\n", "diagnose")
+		zlogtest.CheckText(t, zlogtest.Unwrap(out), want, "No problems|No repair")
+	}
+}
+
+func TestEndings_ServiceIsKilledEveryFewDays(t *testing.T) {
+	t.Parallel()
+	var log strings.Builder
+	for day := 10; day <= 19; day += 3 {
+		at := fmt.Sprintf("2026-06-%dT09:00:", day)
+		for _, line := range []string{"Main process exited, code=killed, status=9/KILL", "Failed with result 'oom-kill'."} {
+			fmt.Fprintf(&log, "%s00+00:00 er1 systemd[1]: ziti-router.service: %s\n", at, line)
+		}
+		fmt.Fprintf(&log, `%s05+00:00 er1 ziti[%d]: {"level":"info","msg":"starting ziti router","time":"%[1]s05Z"}`+"\n", at, day)
+	}
+	log.WriteString(`2026-06-20T09:00:00+00:00 er1 ziti[19]: {"level":"info","msg":"link already known","time":"2026-06-20T09:00:00Z"}` + "\n")
+
+	_, out, _ := zlogtest.Run(t, log.String(), "diagnose")
+	zlogtest.CheckText(t, zlogtest.Unwrap(out), "^✘.*OOM killer", "resolved")
+}
+
+func TestEndings_RestartWithoutItsStartupLine(t *testing.T) {
+	t.Parallel()
+	const dial = "tunnel-cbs:ziti_hosting.c:751 on_hosted_client_connect() hosted_service[wiki] client[anna] " +
+		"client_src_addr[tcp:100.64.0.1:%[2]d] dst_addr[tcp:wiki.test:80]: incoming connection\n"
+	failing := "(977)[0.000]    INFO ziti-sdk:utils.c:169 ziti_log_init() Ziti C SDK version 1.18.7 @gabc(HEAD) " +
+		"starting at (2026-12-08T09:00:00.000)\n"
+	for at := 600; at < 1500; at += 30 {
+		failing += fmt.Sprintf("(%d)[%d.000]    INFO "+dial+"(%[1]d)[%[2]d.002]   ERROR tunnel-cbs:ziti_hosting.c:275 "+
+			"on_hosted_tcp_connector_connect() hosted_service[wiki] client[anna] client_src_addr[tcp:100.64.0.1:%[2]d]: "+
+			"connect to wiki.test:80 failed: connection refused\n", 977, at)
+	}
+
+	// After a long uptime, the lines are those of another host's log.
+	for uptime, want := range map[int]string{180: "^●", 50_000: "^✘"} {
+		var later strings.Builder
+		for at := uptime; at < uptime+1800; at += 30 {
+			fmt.Fprintf(&later, "(%d)[%d.000]    INFO "+dial, 990, at)
+		}
+		_, out, _ := zlogtest.Run(t, failing+later.String(), "diagnose")
+		zlogtest.CheckText(t, zlogtest.Unwrap(out), want, "No problems")
+	}
+}
+
 func TestEndings_BackendMovesToAnotherPort(t *testing.T) {
 	t.Parallel()
 	var log strings.Builder

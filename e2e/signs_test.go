@@ -45,6 +45,9 @@ func TestSigns(t *testing.T) {
 		"it hosts another service": {
 			failingWiki + ", 07:10 terminator-added portal, 07:10 terminator-added wiki" + stoppedHost,
 			"has no terminators", "was stopped"},
+		"a host of other services is not missing": {
+			"anna: 07:00 tunneler-starts anna er1, 09:00..09:20/30s no-terminator wiki; gw: 07:00:10 hosts portal",
+			"has no terminators", "Missing"},
 
 		"the service appears": {
 			"anna: 07:00 tunneler-starts anna er1, 08:58 intercepts wiki, 09:00..09:20/30s no-terminator wiki",
@@ -90,7 +93,25 @@ func TestSigns_KernelKillOfTunnelerIsNotTheControllers(t *testing.T) {
 	writeBeside(t, logs, "dmesg.txt", "[Sun Nov 22 09:00:00 2026] Out of memory: Killed process 812 (ziti-edge-tunne)\n")
 
 	_, out, _ := zlogtest.Run(t, "", logs)
-	zlogtest.CheckText(t, zlogtest.Unwrap(out), "^. Process was killed by the OOM killer.*22 Nov 09:00:00", "ctrl1 is|kills ziti-controller")
+	zlogtest.CheckText(t, zlogtest.Unwrap(out), "^. Process was killed by the OOM killer.*22 Nov 09:00:00.*On the affected host",
+		"ctrl1 is|kills ziti-controller|node in dmesg")
+}
+
+func TestSigns_UnitStatusWithoutItsCommand(t *testing.T) {
+	t.Parallel()
+	for state, want := range map[string]string{
+		"active (running)":           "^✔",
+		"inactive (dead)":            `^\?.*systemctl status`,
+		"failed (Result: exit-code)": "^✘",
+	} {
+		logs := writeEntries(t, "er1: 07:00 router-starts er1, 09:30 router-runs")
+		writeBeside(t, logs, "status.txt", "● ziti-router.service - OpenZiti Router\n"+
+			"     Loaded: loaded (/lib/systemd/system/ziti-router.service; enabled)\n     Active: "+state+
+			" since Sun 2026-11-22 09:31:00 UTC; 2h ago\n")
+
+		_, out, _ := zlogtest.Run(t, "", logs)
+		zlogtest.CheckText(t, zlogtest.Unwrap(out), want, "Not read")
+	}
 }
 
 func TestSigns_UsersRules(t *testing.T) {

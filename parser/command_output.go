@@ -56,6 +56,22 @@ type commandOutput struct {
 	isSigning bool // a name may follow it
 }
 
+// commandOfHeader returns the command line whose output begins with p, if no command was pasted, or else p.
+func (a *recordAssembler) commandOfHeader(p []byte, info *lineInfo) []byte {
+	s := &a.session
+	if s.owns(info.line) && s.line != s.lastHeader {
+		return p
+	}
+
+	for _, k := range commandKinds() {
+		if k.header != nil && k.header.Match(p) {
+			s.lastHeader = info.line
+			return k.header.Expand([]byte("$ "), []byte(k.Implies), p, k.header.FindSubmatchIndex(p))
+		}
+	}
+	return p
+}
+
 // startOutput begins to follow the output of the command line that the session has just read.
 func (a *recordAssembler) startOutput(chain []invocation) {
 	s := &a.session

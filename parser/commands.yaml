@@ -13,6 +13,8 @@
 #   fault    matches a line that shows the opposite, whatever the other lines say
 #   resources  matches each healthy row of a table of Kubernetes resources other than pods
 #   lists    what such a command lists instead, as listings.yaml names it
+#   header   matches the first line of an output that was saved without its command
+#   implies  stands in for that command, with the header's groups; that of a list asks for only some programs
 #   exact    its options say what it acts on, so only a run with the same options is the same command
 #   labels   its output does not say what was asked, so rules see the command's words in the field `command-line`
 #   local    matches the commands that act where they run, so that a run on another host or container is no retry
@@ -94,6 +96,8 @@
 - command: 'kubectl (?:-.* )?get (?:-.* )?(?:\S+,)?(?:pods?|po|all)(?:[ ,/]|$)'
   shows: true
   lists: pods
+  header: '^(?:NAMESPACE +)?NAME +READY +STATUS +RESTARTS +AGE'
+  implies: kubectl get pods --selector unknown
   resources: &healthy-resource "^(?:NAME|NAMESPACE|LAST SEEN)\\s\
     |\\s(?:1/1|2/2|3/3|4/4|5/5|6/6|7/7|8/8|9/9)\\s\
     |^(?:[a-z]\\S* +){1,2}(?:0 +0 +0|1 +1 +1|2 +2 +2|3 +3 +3|4 +4 +4|5 +5 +5) +\\d+[smhdy]\
@@ -116,6 +120,8 @@
 - command: '(?:docker|podman)(?:[ -]compose| container)? (?:-.* )?ps\b|(?:docker|podman) container (?:ls|list)\b'
   shows: true
   lists: containers
+  header: '^(?:CONTAINER ID +IMAGE|NAME +IMAGE +COMMAND +SERVICE) '
+  implies: docker ps --filter name=unknown
 - command: 'systemctl (?:-\S+ )*is-(?:active|enabled)\b'
   shows: true
   healthy: '^(?:active|enabled)$'
@@ -124,6 +130,8 @@
   healthy: '^v?\d+\.\d+\.\d+\S*$'
 - command: 'systemctl (?:-\S+ )*status\b'
   shows: true
+  header: '^[●○×↻] ([\w@.-]+\.service) - '
+  implies: systemctl status $1
   healthy: '^\s*(?:[●*] \S+ - |Loaded: loaded |Active: active \(running\)|Process: .*status=0/SUCCESS|(?:Docs|Drop-In|Invocation|Main PID|Tasks|Memory|CPU|CGroup): |[├└]─)'
   proves: '^\s*Active: active \(running\)'
   fault: '^\s*Active: (?:failed|inactive|activating|deactivating)|^Unit \S+ could not be found'

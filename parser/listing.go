@@ -1,7 +1,6 @@
 package parser
 
 import (
-	"bytes"
 	"cmp"
 	_ "embed"
 	"regexp"
@@ -32,8 +31,7 @@ type listingForms struct {
 type listingForm struct {
 	Installation                  string
 	Row, Healthy, Finished, Other *regexp.Regexp
-	Partial, Header               *regexp.Regexp
-	Implies                       string
+	Partial                       *regexp.Regexp
 	Ended, Resource               *regexp.Regexp // may be nil
 }
 
@@ -48,21 +46,6 @@ var (
 	containerID   = textutil.LazyRegexp(`^[0-9a-f]{12,64}$`)
 	containerName = textutil.LazyRegexp(`^[a-zA-Z0-9][\w.-]+$`)
 )
-
-// commandOfHeader returns the command that prints a list, if p is its header and no command was pasted. Otherwise it
-// returns p.
-func (a *recordAssembler) commandOfHeader(p []byte, info *lineInfo) []byte {
-	mayBeHeader := bytes.HasPrefix(p, []byte("NAME")) || bytes.HasPrefix(p, []byte("CONTAINER ID"))
-	if !mayBeHeader || a.session.owns(info.line) {
-		return p
-	}
-	for _, form := range listings().Lists {
-		if form.Header != nil && form.Header.Match(p) {
-			return []byte(form.Implies)
-		}
-	}
-	return p
-}
 
 // startListing adds an empty listing to the source, if one of the commands that were just typed prints one.
 func (a *recordAssembler) startListing(chain []invocation) {

@@ -1,8 +1,6 @@
 # How to read a pasted list of containers or pods. commands.yaml says which commands print one.
 #
 #   installation  the type in pack/shared/installations.yaml whose programs it lists
-#   header        matches the first line of a list that was saved without its command
-#   implies       stands in for that command, and asks for only some programs, as that command may have
 #   row           matches a row, and captures its state
 #   healthy       matches the row of a program that is known to work
 #   finished      matches the row of a program that ended without an error, which is healthy for a task
@@ -13,8 +11,6 @@
 lists:
   containers:
     installation: docker
-    header: '^(?:CONTAINER ID +IMAGE|NAME +IMAGE +COMMAND +SERVICE) '
-    implies: $ docker ps --filter name=unknown
     row: '\s((?:Up|Exited|Created|Restarting|Paused|Dead|Removal)\b(?: \S+)*)'
     healthy: '\sUp (?:\d+|About an?) (?:minute|hour|day|week|month|year)s?(?: \(healthy\))?(?:\s\s|\t|$)'
     finished: '\sExited \(0\) '
@@ -22,8 +18,6 @@ lists:
     other: '^(?:NAMES?|CONTAINER ID)\s|^WARN\[|^Emulate Docker CLI|^```'
   pods:
     installation: kubernetes
-    header: '^(?:NAMESPACE +)?NAME +READY +STATUS +RESTARTS +AGE'
-    implies: $ kubectl get pods --selector unknown
     row: '\s(\d+/\d+ +[A-Z]\S+(?: +\d+ \(\S+ ago\))?)\s'
     # A pod in a crash loop is ready between its crashes, so its last restart must be ten minutes ago.
     healthy: '\s(?:1/1|2/2|3/3|4/4|5/5|6/6|7/7|8/8|9/9) +Running +\d+ +(?:\((?:\d\d+m|\d+[hdy])\w* ago\)|\d)'

@@ -55,11 +55,12 @@ type commandKind struct {
 	Concludes, Answers  bool
 	Local, Misnamed     string
 	File, Serves        string
+	Header, Implies     string
 	Selects, Token      []string
 	Same                map[string]string
 
 	command, success, failure, healthy, local, misnamed, file, serves *regexp.Regexp
-	proves, fault, resources, distinct                                *regexp.Regexp
+	proves, fault, resources, distinct, header                        *regexp.Regexp
 }
 
 var commandKinds = sync.OnceValue(func() (list []*commandKind) {
@@ -75,6 +76,7 @@ var commandKinds = sync.OnceValue(func() (list []*commandKind) {
 		k.fault = compileOptional(k.Fault)
 		k.resources = compileOptional(k.Resources)
 		k.distinct = compileOptional(k.Distinct)
+		k.header = compileOptional(k.Header)
 		k.local = compileOptional(k.Local)
 		k.misnamed = compileOptional(k.Misnamed)
 		k.file = compileOptional(k.File)
@@ -112,6 +114,7 @@ type terminalSession struct {
 
 	successes    int // the number of lines by which commands reported success
 	lastBlank    int // the last blank line
+	lastHeader   int // the last line that stood in for its command
 	firstWrapped int // the line of the first record that seemed to go on after a line break
 
 	listing    *invocation  // the command in the last command line that lists containers or pods, if any

@@ -151,7 +151,7 @@ func (a *recordAssembler) acceptsUnattributedLine(st *stream, ident []byte) bool
 		return false
 	}
 	hasPID := bytes.HasSuffix(ident, []byte("]")) // its writer has been judged; see ignores
-	return hasPID || !a.isBystander(st)
+	return hasPID || st.name == a.unwrapper.described.name || !a.isBystander(st)
 }
 
 // isBystander reports whether a host, pod or container has logged no records although others have. What Docker,

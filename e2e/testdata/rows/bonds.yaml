@@ -13,7 +13,7 @@ wrong-clock:
     er1:
       - 8769:00 router-starts er1
       - 8769:00..8772:00/1m control-fails ctrl1 x509:_certificate_has_expired_or_is_not_yet_valid
-  with: [router-cannot-reach-controller ongoing 09:01-, '> dial-router-disconnected ongoing 09:00-']
+  with: [router-cannot-reach-controller ongoing 09:00-, '> dial-router-disconnected ongoing 09:00-']
   without: [router-cannot-reach-controller ongoing 09:01-, dial-router-disconnected ongoing 09:00-]
 
 # A backend refuses a dial every three hours, and then one every minute.

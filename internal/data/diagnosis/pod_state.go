@@ -31,15 +31,17 @@ const (
 	minLoopRestarts = 3
 )
 
-// maxLoopRun is the longest run after which an exit continues a series.
-const maxLoopRun = 24 * time.Hour
+// loopRunPerRestart limits the run after which an exit continues a series. A few restarts may be old, or those of its
+// node, so three allow a day; forty allow two weeks.
+const loopRunPerRestart = 8 * time.Hour
 
 // IsLoopingAt reports whether a running container is, at a time, only between two of a series of exits. The count of
 // restarts has no age, so the last run must be short, and the present one must not have lasted twice as long.
 func (c *ContainerState) IsLoopingAt(now time.Time) bool {
 	lastRun := c.Exit.Finished.Sub(c.Exit.Started)
 	lacksCount := c.Restarts == 0 && !c.Exit.Started.IsZero() // a filter has cut it from the description
-	isSeries := c.Restarts >= minLoopRestarts && lastRun <= maxLoopRun || lacksCount && c.WasBackedOff()
+	isFrequent := c.Restarts >= minLoopRestarts && lastRun/time.Duration(c.Restarts) <= loopRunPerRestart
+	isSeries := isFrequent || lacksCount && c.WasBackedOff()
 	return isSeries && now.Sub(c.RunningSince) < max(backOffReset, 2*lastRun)
 }
 

@@ -99,7 +99,7 @@ var origins = table.New([]table.Row[inquiry, *origin]{
 			if q.mayHaveHostLog(q.Dial) {
 				return nil
 			}
-			if q.mayHostByName(q.Dial) {
+			if q.hasAnyHostLog(q.Dial) {
 				return &origin{why: q.Why}
 			}
 			return &origin{why: q.Why, missing: hostLogRequest(q.Dial)}

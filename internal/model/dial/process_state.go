@@ -114,11 +114,12 @@ func (l *processLog) dialed(d *Dial) bool {
 	return slices.ContainsFunc(d.all, func(o *observation) bool { return o.log == l && o.loggedBy == dialstep.Client })
 }
 
-// mayHostByName reports whether only the ID of the service of d is known, and there is the log of a host. That has only
-// names, so it may be the host of that service.
-func (n *Network) mayHostByName(d *Dial) bool {
-	isHost := func(l *processLog) bool { return l.steps[dialstep.Host] && len(l.hosts) == 0 && !l.intercepts }
-	return n.isBareID(d.Service) && slices.ContainsFunc(n.orderedLogs, isHost)
+// hasAnyHostLog reports whether there is the log of a process that hosts something, or was offered the service of d,
+// and is not its client. Whether it should host that service is unknown.
+func (n *Network) hasAnyHostLog(d *Dial) bool {
+	return slices.ContainsFunc(n.orderedLogs, func(l *processLog) bool {
+		return (l.isHost() || l.hasAccess[d.Service]) && l.intercepted[d.Service] == nil && !l.dialed(d)
+	})
 }
 
 // mayHaveHostLog reports whether one of the logs is, or could be, that of the tunneler that should host the service.

@@ -42,7 +42,7 @@ var transportAddress = textutil.LazyRegexp(`^[a-z]+:\S+:\d+$`)
 // meansOwnNodes reports whether a place, such as "the router's host", stands for the nodes of the finding.
 func (d *draft) meansOwnNodes(place string, kinds map[diagnosis.Kind]bool) bool {
 	if d.set.MeansAffectedNode(place) {
-		return len(d.Nodes) > 0
+		return len(d.Nodes) > 0 && !slices.ContainsFunc(d.Nodes, d.isPlatformOutput)
 	}
 	if len(d.Nodes) != 1 {
 		return false
@@ -64,6 +64,11 @@ func (d *draft) meansOwnNodes(place string, kinds map[diagnosis.Kind]bool) bool 
 		return len(kinds) == 1
 	}
 	return kind != diagnosis.Tunneler || !kinds[""] // the node may be the tunneler at the other end of the dial
+}
+
+// isPlatformOutput reports whether a name stands for output, such as that of dmesg, whose host is unknown.
+func (d *draft) isPlatformOutput(name string) bool {
+	return d.Finding != nil && d.Finding.Scope.IsPlatformOutput(name)
 }
 
 // relaysError reports whether the finding's node may only have passed its error on. A pasted message has no finding.
