@@ -120,9 +120,12 @@ func TestEndings_RefusedUnitBesideAnotherProgram(t *testing.T) {
 			"tunnel-sdk:ziti_tunnel.c:63 create_tunneler_ctx() Ziti Tunneler SDK (v1.18.7)\n", minute, 60*minute)
 	}
 	const start = "2026-10-06T09:01:00.000000+00:00 edge1 systemd[1]: Started ziti-edge-tunnel.service - Tunnel.\n"
-	for _, log := range []string{refusal + start + tunneler(1) + tunneler(50), tunneler(0) + refusal + tunneler(50)} {
+	before250 := strings.Replace(refusal, "ziti-router.service - ", "OpenZiti ", 1)
+	for _, log := range []string{
+		refusal + start + tunneler(1) + tunneler(50), tunneler(0) + refusal + tunneler(50), tunneler(0) + before250 + tunneler(50),
+	} {
 		_, out, _ := zlogtest.Run(t, log, "diagnose")
-		zlogtest.CheckText(t, zlogtest.Unwrap(out), "^✘ systemd refuses.*did not run ziti-router", "resolved")
+		zlogtest.CheckText(t, zlogtest.Unwrap(out), "^✘ systemd refuses.*ziti-router", "resolved")
 	}
 }
 
@@ -131,6 +134,7 @@ func TestEndings_PodIsKilledEveryFewDays(t *testing.T) {
 	const log = `{"level":"info","msg":"starting ziti router","routerId":"er1","time":"2026-06-09T09:00:00.100Z"}
 {"level":"info","msg":"successfully connected to controller","time":"2026-06-11T09:00:01.100Z"}
 Name:             gateway-6c9f7d5b8-4xk2p
+Start Time:       Sun, 01 Mar 2026 08:59:55 +0000
 Containers:
   ziti-router:
     Container ID:   containerd://86d3c3d18782
@@ -142,7 +146,7 @@ Containers:
       Started:      Sat, 06 Jun 2026 09:00:00 +0000
       Finished:     Tue, 09 Jun 2026 09:00:00 +0000
     Restart Count:  `
-	for count, want := range map[string]string{"41": "^✘.*OOMKilled", "3": "^●.*OOMKilled"} {
+	for count, want := range map[string]string{"41": "^✘.*OOMKilled", "3": "^●.*OOMKilled", "900": "^●.*OOMKilled"} {
 		_, out, _ := zlogtest.Run(t, log+count+"\n", "diagnose")
 		zlogtest.CheckText(t, zlogtest.Unwrap(out), want, "No problems|No repair")
 	}
@@ -164,7 +168,7 @@ func TestEndings_ServiceIsKilledEveryFewDays(t *testing.T) {
 	zlogtest.CheckText(t, zlogtest.Unwrap(out), "^✘.*OOM killer", "resolved")
 }
 
-func TestEndings_RestartWithoutItsStartupLine(t *testing.T) {
+func TestEndings_UndatedProcessProvesNoRecovery(t *testing.T) {
 	t.Parallel()
 	const dial = "tunnel-cbs:ziti_hosting.c:751 on_hosted_client_connect() hosted_service[wiki] client[anna] " +
 		"client_src_addr[tcp:100.64.0.1:%[2]d] dst_addr[tcp:wiki.test:80]: incoming connection\n"
@@ -176,8 +180,8 @@ func TestEndings_RestartWithoutItsStartupLine(t *testing.T) {
 			"connect to wiki.test:80 failed: connection refused\n", 977, at)
 	}
 
-	// After a long uptime, the lines are those of another host's log.
-	for uptime, want := range map[int]string{180: "^●", 50_000: "^✘"} {
+	// Only a process that has just started is a restart. The others are in another host's log.
+	for uptime, want := range map[int]string{10: "^●", 600: "^✘", 50_000: "^✘"} {
 		var later strings.Builder
 		for at := uptime; at < uptime+1800; at += 30 {
 			fmt.Fprintf(&later, "(%d)[%d.000]    INFO "+dial, 990, at)

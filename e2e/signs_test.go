@@ -45,9 +45,9 @@ func TestSigns(t *testing.T) {
 		"it hosts another service": {
 			failingWiki + ", 07:10 terminator-added portal, 07:10 terminator-added wiki" + stoppedHost,
 			"has no terminators", "was stopped"},
-		"a host of other services is not missing": {
+		"a host of other services may be the one": {
 			"anna: 07:00 tunneler-starts anna er1, 09:00..09:20/30s no-terminator wiki; gw: 07:00:10 hosts portal",
-			"has no terminators", "Missing"},
+			"Missing: .*hosts wiki, unless that is gw", "probably"},
 
 		"the service appears": {
 			"anna: 07:00 tunneler-starts anna er1, 08:58 intercepts wiki, 09:00..09:20/30s no-terminator wiki",

@@ -14,9 +14,10 @@ import (
 
 // podDescription is the position of the parser in the output of kubectl describe pod.
 type podDescription struct {
-	container string                   // the name above the last "Container ID:"
-	previous  string                   // the key of the previous line
-	exit      *diagnosis.ContainerExit // the one whose lines are being read, or nil
+	podStarted time.Time
+	container  string                   // the name above the last "Container ID:"
+	previous   string                   // the key of the previous line
+	exit       *diagnosis.ContainerExit // the one whose lines are being read, or nil
 }
 
 var (
@@ -80,8 +81,11 @@ func recordPodEvent(pod *diagnosis.PodLines, message string, info *lineInfo) {
 func (d *podDescription) add(pod *diagnosis.PodLines, text string, line int) {
 	key, value, _ := strings.Cut(text, ":")
 	value = strings.TrimSpace(value)
-	if key == "Container ID" {
+	switch key {
+	case "Container ID":
 		d.container = d.previous
+	case "Start Time":
+		d.podStarted, _ = time.Parse(time.RFC1123Z, value)
 	}
 	d.previous = key
 
@@ -89,8 +93,9 @@ func (d *podDescription) add(pod *diagnosis.PodLines, text string, line int) {
 	isDetail := key == "Last State" || key == "Reason"
 	beginsBlock := key == "State" || !isOpen && isDetail
 	if beginsBlock && len(pod.Containers) < maxUnstructuredLines {
-		pod.Containers = append(pod.Containers, diagnosis.ContainerState{Name: d.container, First: line})
-		*d = podDescription{}
+		state := diagnosis.ContainerState{Name: d.container, First: line, PodStarted: d.podStarted}
+		pod.Containers = append(pod.Containers, state)
+		*d = podDescription{podStarted: d.podStarted}
 	} else if !isOpen {
 		return
 	}

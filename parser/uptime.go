@@ -14,9 +14,6 @@ import (
 //	(9554)[        0.000]    INFO … ziti_log_init() Ziti C SDK version … starting at (2026-12-25T22:48:52.850)
 //	(9554)[      112.410]   ERROR …
 
-// maxLostSeconds is how much of a restarted process's run may be missing from a log that has the run before it.
-const maxLostSeconds = 3600
-
 // followRun keeps the clock of st on the run of the process that wrote a record without a date.
 func (a *recordAssembler) followRun(st *stream, shape *lineShape, record []byte) {
 	pid, clock := processID(record), &st.clock
@@ -27,10 +24,9 @@ func (a *recordAssembler) followRun(st *stream, shape *lineShape, record []byte)
 	mayHaveRestarted := stepsBack && pid < diagnosis.MinDistinctPID // a restarted container gets the same low PID
 
 	// A process that has been up for long, and has not written here before, is that of another log. The dates before
-	// its lines say nothing about them. A young one that follows an older one has replaced it.
+	// its lines say nothing about them. A restart logs its date at the level of any success.
 	isStranger := (pid != clock.writer || mayHaveRestarted) && (pid != clock.pid || !clock.inRun || mayHaveRestarted)
-	isYoung := shape.at.sec < maxStartupSeconds || stepsBack && shape.at.sec < maxLostSeconds
-	if isStranger && pid != 0 && !isYoung && !shape.wall.hasDate() && clock.last.hasDate() {
+	if isStranger && pid != 0 && shape.at.sec >= maxStartupSeconds && !shape.wall.hasDate() && clock.last.hasDate() {
 		a.pieces.cutBefore(st, clock.last.time(), clock.last.time())
 		clock = &st.clock
 		*clock = streamClock{}

@@ -10,7 +10,8 @@ import (
 // ContainerState is what Kubernetes reports about one container of a pod. Any part may be unknown.
 type ContainerState struct {
 	Name         string
-	First, Last  int       // its lines in a pod's description
+	First, Last  int // its lines in a pod's description
+	PodStarted   time.Time
 	RunningSince time.Time // zero unless it is running
 	IsTerminated bool      // it is neither running nor waiting to restart
 	Exit         ContainerExit
@@ -31,18 +32,23 @@ const (
 	minLoopRestarts = 3
 )
 
-// loopRunPerRestart limits the run after which an exit continues a series. A few restarts may be old, or those of its
-// node, so three allow a day; forty allow two weeks.
-const loopRunPerRestart = 8 * time.Hour
+// maxLoopRun is the longest run after which an exit continues a series, whenever the earlier restarts were.
+const maxLoopRun = 24 * time.Hour
 
 // IsLoopingAt reports whether a running container is, at a time, only between two of a series of exits. The count of
-// restarts has no age, so the last run must be short, and the present one must not have lasted twice as long.
+// restarts has no age, so the last run must be short or typical, and the present one not twice as long.
 func (c *ContainerState) IsLoopingAt(now time.Time) bool {
 	lastRun := c.Exit.Finished.Sub(c.Exit.Started)
 	lacksCount := c.Restarts == 0 && !c.Exit.Started.IsZero() // a filter has cut it from the description
-	isFrequent := c.Restarts >= minLoopRestarts && lastRun/time.Duration(c.Restarts) <= loopRunPerRestart
+	isFrequent := c.Restarts >= minLoopRestarts && (lastRun <= maxLoopRun || c.isTypicalRun(lastRun))
 	isSeries := isFrequent || lacksCount && c.WasBackedOff()
 	return isSeries && now.Sub(c.RunningSince) < max(backOffReset, 2*lastRun)
+}
+
+// isTypicalRun reports whether a run is within a factor of two of the mean of the earlier ones.
+func (c *ContainerState) isTypicalRun(run time.Duration) bool {
+	mean := c.Exit.Started.Sub(c.PodStarted) / time.Duration(c.Restarts-1)
+	return !c.PodStarted.IsZero() && run/2 <= mean && mean/2 <= run
 }
 
 // WasBackedOff reports whether the last run was so short that, in a loop, the kubelet delayed the next with an event.

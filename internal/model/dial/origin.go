@@ -99,10 +99,7 @@ var origins = table.New([]table.Row[inquiry, *origin]{
 			if q.mayHaveHostLog(q.Dial) {
 				return nil
 			}
-			if q.hasAnyHostLog(q.Dial) {
-				return &origin{why: q.Why}
-			}
-			return &origin{why: q.Why, missing: hostLogRequest(q.Dial)}
+			return &origin{why: q.Why, missing: q.requestHostLog(q.Dial)}
 		})},
 	// A client has failed to authenticate since 09:00, and its dials find no edge router.
 	{Name: "client-logged-out", Says: "The client has no edge router because it is not authenticated.",

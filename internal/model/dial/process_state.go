@@ -114,12 +114,27 @@ func (l *processLog) dialed(d *Dial) bool {
 	return slices.ContainsFunc(d.all, func(o *observation) bool { return o.log == l && o.loggedBy == dialstep.Client })
 }
 
-// hasAnyHostLog reports whether there is the log of a process that hosts something, or was offered the service of d,
-// and is not its client. Whether it should host that service is unknown.
-func (n *Network) hasAnyHostLog(d *Dial) bool {
-	return slices.ContainsFunc(n.orderedLogs, func(l *processLog) bool {
-		return (l.isHost() || l.hasAccess[d.Service]) && l.intercepted[d.Service] == nil && !l.dialed(d)
-	})
+// requestHostLog asks for the log of the host of d. A host of other services may be that host, and is named. It returns
+// "" if one of them was offered the service, or if the name of the service is unknown to compare.
+func (n *Network) requestHostLog(d *Dial) string {
+	var hosts []string
+	for _, l := range n.orderedLogs {
+		switch {
+		case l.intercepted[d.Service] != nil || l.dialed(d):
+		case l.hasAccess[d.Service] || l.isHost() && n.isBareID(d.Service):
+			return ""
+		case l.isHost():
+			hosts = append(hosts, l.node.Name)
+		}
+	}
+
+	switch len(hosts) {
+	case 0:
+		return hostLogRequest(d)
+	case 1:
+		return hostLogRequest(d) + ", unless that is " + hosts[0]
+	}
+	return hostLogRequest(d) + ", unless that is one of the supplied hosts"
 }
 
 // mayHaveHostLog reports whether one of the logs is, or could be, that of the tunneler that should host the service.

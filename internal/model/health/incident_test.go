@@ -131,7 +131,7 @@ func loopOf(crashes []time.Time) process.SlowLoop {
 			Ended: process.Ending{At: at, State: diagnosis.MemberCrashed},
 		})
 	}
-	return process.FindSlowLoop(all, crashes[0], crashes[len(crashes)-1])
+	return process.FindSlowLoop(all, crashes[0], crashes[len(crashes)-1], event.Nearby)
 }
 
 func TestIncident_AfterItsLeadEnded(t *testing.T) {

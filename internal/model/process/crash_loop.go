@@ -149,11 +149,11 @@ type SlowLoop struct {
 }
 
 // FindSlowLoop returns the loop that the crashes of some processes form during a failure, if they form one.
-func FindSlowLoop(all []*Lifetime, from, last time.Time) SlowLoop {
+func FindSlowLoop(all []*Lifetime, from, last time.Time, maxBurstPause time.Duration) SlowLoop {
 	crashes := crashesBetween(all, from.Add(-event.Nearby), last.Add(event.Nearby))
 	turns := 0
 	for i, at := range crashes {
-		if i == 0 || at.Sub(crashes[i-1]) > event.Nearby { // a burst of crashes is one turn
+		if i == 0 || at.Sub(crashes[i-1]) > maxBurstPause { // a burst of crashes is one turn
 			turns++
 		}
 	}
