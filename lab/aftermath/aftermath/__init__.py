@@ -1,1 +1,0 @@
-"""The generator and the checks of lab/aftermath/score."""

@@ -1,1 +1,0 @@
-"""The cases and the checks of lab/on-call/score."""

@@ -1,1 +1,0 @@
-"""The modules of who-is-back."""
