@@ -40,7 +40,7 @@ fuzz: ## run every fuzz target for FUZZTIME (default 5s)
 
 SEEDS = 1-3
 accuracy: $(if $(ZLOG),,build) ## score zlog on the lab's cases; set SEEDS, ZLOG (a binary) or ACCURACYFLAGS
-	@lab/accuracy --zlog $(or $(ZLOG),./zlog) --seeds $(SEEDS) $(ACCURACYFLAGS)
+	@lab/run accuracy --zlog $(or $(ZLOG),./zlog) --seed $(SEEDS) $(ACCURACYFLAGS)
 
 pack: ## compile the rule pack; without this, zlog compiles it on its first run
 	go generate ./...

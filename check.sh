@@ -98,7 +98,7 @@ do_lint() {
 
 # Checks the format of the lab's Python, and lints it.
 do_python() {
-  local program=ruff files
+  local program=ruff
   if [ "$(ruff --version 2>/dev/null)" != "ruff $ruff" ]; then
     program=$scratch/ruff/bin/ruff
     # conda-forge's package depends on Python, which the program does not need.
@@ -106,80 +106,47 @@ do_python() {
       python3 -m pip install -q --retries 0 --timeout 15 --target "$scratch/ruff" "ruff==$ruff" >/dev/null 2>&1 ||
       skip "Python: cannot install ruff $ruff with micromamba or pip"
   fi
-  files=$(find lab -name '*.py' && grep -rlI '^#!.*python' lab)
-  # shellcheck disable=SC2086 # split into one argument per file
-  "$program" format --no-cache --diff $files
-  # shellcheck disable=SC2086
-  "$program" check --no-cache $files
+  "$program" format --no-cache --diff lab
+  "$program" check --no-cache lab
+}
+
+# run_lab NAME OPTION... runs one of the lab's checks on this checkout's build.
+run_lab() {
+  python3 -c 'import sys, yaml; sys.exit(sys.version_info < (3, 11))' 2>/dev/null ||
+    skip "$1: Python 3.11 with PyYAML is not installed"
+  build_zlog
+  lab/run "$@" --zlog "$scratch/zlog"
 }
 
 # Generates and scores one network, to check that the lab still works with zlog's report.
-do_lab() {
-  python3 -c 'import sys, yaml; sys.exit(sys.version_info < (3, 11))' 2>/dev/null ||
-    skip "lab: Python 3.11 with PyYAML is not installed"
-  build_zlog
-  lab/network/score --zlog "$scratch/zlog" --seeds 1 --incident backend-stopped --min-right 1
-}
+do_lab() { run_lab network --seed 1 --incident backend-stopped --max-failing 0; }
 
 # Runs a seeded sample of the rules from a log to an answer. The sample changes with the pack, so a few may fail.
-do_rules() {
-  python3 -c 'import sys, yaml; sys.exit(sys.version_info < (3, 11))' 2>/dev/null ||
-    skip "rules: Python 3.11 with PyYAML is not installed"
-  build_zlog
-  lab/every-rule/score --zlog "$scratch/zlog" --seed 1 --sample 60 --verbose --max-failing 0.1
-}
+do_rules() { run_lab every-rule --seed 1 --sample 60 --verbose --max-failing 0.1; }
 
 # Plants private values in the lines of a seeded sample of the rules. None may reach a redacted output.
-do_leaks() {
-  python3 -c 'import sys, yaml; sys.exit(sys.version_info < (3, 11))' 2>/dev/null ||
-    skip "leaks: Python 3.11 with PyYAML is not installed"
-  build_zlog
-  lab/every-leak --zlog "$scratch/zlog" --seed 1 --sample 20
-}
+do_leaks() { run_lab every-leak --seed 1 --sample 20; }
 
 # Continues a seeded sample of broken logs through repairs and futile attempts. No futile attempt may pass as a repair.
-do_aftermath() {
-  python3 -c 'import sys, yaml; sys.exit(sys.version_info < (3, 11))' 2>/dev/null ||
-    skip "aftermath: Python 3.11 with PyYAML is not installed"
-  build_zlog
-  lab/aftermath/score --zlog "$scratch/zlog" --seed 1 --sample 12 --writes 50000 --max-failing 0.1
-}
+do_aftermath() { run_lab aftermath --seed 1 --sample 12 --writes 50000 --max-failing 0.1; }
 
-# Scores the answers about cluster commands. Three inputs are known to miss their patterns.
-do_membership() {
-  python3 -c 'import sys, yaml; sys.exit(sys.version_info < (3, 11))' 2>/dev/null ||
-    skip "membership: Python 3.11 with PyYAML is not installed"
-  build_zlog
-  lab/membership/score --zlog "$scratch/zlog" --max-wrong 3
-}
+# Scores the answers about cluster commands. Three of the 167 inputs are known to miss their patterns.
+do_membership() { run_lab membership --max-failing 0.018; }
 
 # Puts a seeded sample of errors into failing connections. Each must decide the answer.
-do_connections() {
-  python3 -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null ||
-    skip "connections: Python 3.11 is not installed"
-  build_zlog
-  lab/connections/swap-errors "$scratch/zlog" --seed 1 --sample 60 --max-failing 0.05
-}
+do_connections() { run_lab swap-errors --seed 1 --sample 60 --max-failing 0.05; }
 
 # Cuts, renames and splits a seeded sample of the recordings, as operators do. No log may get a wrong ID or a false ✔.
-do_collected() {
-  python3 -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null ||
-    skip "collected: Python 3.11 is not installed"
-  build_zlog
-  lab/as-collected "$scratch/zlog" --seed 1 --sample 20 --max-failing 0.04 --min-joined 0.45
-}
+do_collected() { run_lab as-collected --seed 1 --sample 20 --max-failing 0.04 --min-joined 0.45; }
 
 # Asks zlog the same questions in different ways, on the fixtures, and requires that its answers agree. Of the three
 # largest sets it takes a sample, because all of their cases would triple the time.
 do_agree() {
-  python3 -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null ||
-    skip "agree: Python 3.11 is not installed"
-  build_zlog
   local raft=(testdata/raft/*/) sample=() i
   for ((i = 0; i < ${#raft[@]}; i += 3)); do
     sample+=("${raft[i]}")
   done
-  lab/agree --zlog "$scratch/zlog" --verbose "${sample[@]}" testdata/{dial,tunnelers} testdata/claims/client-restarted \
+  run_lab agree --verbose "${sample[@]}" testdata/{dial,tunnelers} testdata/claims/client-restarted \
     testdata/networks/{partial-upgrade,site-uplink-down} \
     testdata/logs/{certificate-expired,clock-skew-v2.0.3,config-malformed,disk-full,failover,healthy-join} \
     testdata/logs/{frozen-follower-text-v2.0.3,never-initialized,quorum-loss,two-bootstrapped-join,upgrade-1.6-to-2.0}

@@ -22,7 +22,7 @@ func openProblems(t *testing.T, logs string) (ids []string) {
 	return ids
 }
 
-// lab/aftermath tries many more pairs.
+// "lab/run aftermath" tries many more pairs.
 func TestHiding_RepairedFaultChangesNothingAboutTheNext(t *testing.T) {
 	t.Parallel()
 	const (

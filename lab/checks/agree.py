@@ -1,13 +1,10 @@
-#!/usr/bin/env python3
 """Check that zlog agrees with itself. No labels are needed.
 
-usage: agree --zlog BIN [--verbose] [--jobs N] [--check NAME]... DIR...
-
-A DIR is one case of logs if it has a case.yaml or an expect.json, or has no subdirectories. Otherwise each of its
+A CORPUS is one case of logs if it has a case.yaml or an expect.json, or has no subdirectories. Otherwise each of its
 subdirectories is a case. Labels and notes (case.*, expect.json, truth*, *.golden, *.md) are never given to zlog.
 
 Each check asks zlog the same question in two ways, and reports answers that cannot both be true. The output has the
-number of cases that fail each check, and ends with "N of M cases disagree". --verbose adds every disagreement.
+number of cases that fail each check, and ends with "N of M cases disagree".
 
 Exit status: 0 if all cases agree, 1 if any disagrees, 2 if the arguments are wrong.
 
@@ -15,7 +12,6 @@ To add a check, write a generator that takes a Case and yields one sentence per 
 @check. Keep it only if every violation would mislead an operator.
 """
 
-import argparse
 import gzip
 import html
 import json
@@ -23,16 +19,17 @@ import os
 import re
 import signal
 import subprocess
-import sys
 import tempfile
 import threading
 from collections import Counter
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import cache, cached_property
 from itertools import islice
 from pathlib import Path
+
+from harness import cli, corpus
+from harness.zlog import headline, incidents
 
 NOT_LOGS = ("case.*", "expect.json", "truth*", "*.golden", "*.md", ".*")
 SLACK = timedelta(seconds=2)  # times are printed in whole seconds, and clocks are aligned to about one
@@ -89,16 +86,7 @@ def execute(zlog, args):
     with tempfile.TemporaryDirectory(prefix="agree-") as work:
         as_json = ["-o", "json=out.json"]
         formats = {"bundle": [], "explain": as_json}.get(args[0], ["-o", "text", *as_json])
-        done = subprocess.run(
-            [zlog, *args, *formats],
-            cwd=work,
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            encoding="utf-8",
-            errors="replace",
-            env={**os.environ, "NO_COLOR": "1"},
-            timeout=600,
-        )
+        done = zlog.run(*args, *formats, cwd=work)
         written = Path(work, "out.json")
         data = json.loads(written.read_bytes()) if written.exists() and written.stat().st_size else None
         page = Path(work, "out.html")
@@ -180,20 +168,11 @@ def seconds(duration):
     return sum(float(n) * units[unit] for n, unit in re.findall(r"([\d.]+)(ms|[dhms])", duration))
 
 
-def incidents(report):
-    """The findings that lead an incident."""
-    return [d for d in report["diagnoses"] if d["role"] in ("root-cause", "contributing") and d["severity"] != "info"]
-
-
 def lead_of(answer):
     """The finding that an answer describes, or None."""
     found = incidents(answer.data) if answer.symbol in ("✘", "●") else []
     opening = answer.text.partition("\n\n")[0].split()  # the status line ends with the ID of the fault or the rule
     return next((d for d in found if opening[-1] in (d.get("fault"), d["id"])), None)
-
-
-def headline(finding):
-    return finding.get("headline") or finding["title"]
 
 
 def names(text, node):
@@ -747,8 +726,9 @@ STATED_AS = {"divergent-state": r"diverge"}
 @cache
 def diagnosis_ids(zlog):
     """The IDs of the diagnosis rules. A signature that one explains is only another line about the same fault."""
-    listed = subprocess.run([zlog, "rules", "list", "-o", "json"], capture_output=True, check=True).stdout
-    return {rule["id"] for rule in json.loads(listed) if rule["kind"] == "diagnosis"}
+    if not (rules := zlog.report("rules", "list")):
+        raise Failure("`zlog rules list` printed nothing")
+    return {rule["id"] for rule in rules if rule["kind"] == "diagnosis"}
 
 
 def is_stated(effect, text):
@@ -1025,9 +1005,8 @@ def follow_to_end(zlog, work):
 
     zlog handles the signal by the time that it opens its inputs, so an empty named pipe tells when to send it.
     """
-    command = [zlog, "diagnose", "--follow", "--resume", "state.json", "--on-finding", HOOK, "-o", "out.prom"]
-    streams = {"stdin": subprocess.DEVNULL, "stdout": subprocess.DEVNULL, "stderr": subprocess.PIPE}
-    with subprocess.Popen([*command, "logs", "ready"], cwd=work, text=True, **streams) as process:
+    command = ["diagnose", "--follow", "--resume", "state.json", "--on-finding", HOOK, "-o", "out.prom"]
+    with zlog.start(*command, "logs", "ready", cwd=work, stderr=subprocess.PIPE) as process:
 
         def interrupt():
             with open(work / "ready", "w"):
@@ -1087,10 +1066,10 @@ def find_cases(zlog, directories):
                 yield case
 
 
-def examine(case, selected):
+def examine(options, case):
     """Returns the disagreements of a case, by check. A check that zlog refuses to answer counts as one."""
     found = {}
-    for name in selected:
+    for name in options.check:
         messages = []
         try:
             if case.report["nodes"]:
@@ -1099,40 +1078,27 @@ def examine(case, selected):
             messages.append(f"no answer: {failure}")
         if messages:
             found[name] = list(dict.fromkeys(messages))
-    case.outputs.clear()
     return found
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-    parser.add_argument("--zlog", required=True, metavar="BIN", help="the zlog binary")
-    parser.add_argument("--verbose", action="store_true", help="print every disagreement")
-    parser.add_argument("--jobs", type=int, default=os.cpu_count(), metavar="N", help="cases to check at once")
-    parser.add_argument("--check", action="append", choices=CHECKS, metavar="NAME", help="run only this check")
-    parser.add_argument("directories", nargs="+", type=Path, metavar="DIR")
-    options = parser.parse_args()
-    zlog = os.path.abspath(options.zlog)
-    if not os.path.isfile(zlog) or not os.access(zlog, os.X_OK):
-        parser.error(f"{options.zlog} is not a program")
-    if missing := [d for d in options.directories if not d.is_dir()]:
-        parser.error(f"{missing[0]} is not a directory")
-    cases, selected = list(find_cases(zlog, options.directories)), options.check or list(CHECKS)
-    if not cases:
-        parser.error("there are no logs in these directories")
+def add_options(parser):
+    parser.add_corpora("a directory or an archive", nargs="+")
+    parser.add_shared("zlog", "jobs")
+    parser.add_checks(CHECKS)
+    parser.add_flag("--verbose", "print every disagreement")
 
+
+def main(options):
+    options.check = options.check or list(CHECKS)
+    cases = list(find_cases(options.zlog, corpus.directories(options)))
     counts, disagreeing = Counter(), 0
-    with ThreadPoolExecutor(max(options.jobs, 1)) as pool:
-        for case, found in zip(cases, pool.map(lambda case: examine(case, selected), cases)):
-            counts.update(found.keys())
-            disagreeing += bool(found)
-            for name, messages in found.items() if options.verbose else ():
-                for message in messages:
-                    print(f"{case.directory}: {name}: {message}", flush=True)
-    for name in selected:
+    for found, case in zip(cli.parallel(examine, options, cases), cases):
+        counts.update(found.keys())
+        disagreeing += bool(found)
+        for name, messages in found.items() if options.verbose else ():
+            for message in messages:
+                print(f"{case.directory}: {name}: {message}", flush=True)
+    for name in options.check:
         print(f"{counts[name]:4}  {name:18} {CHECKS[name].__doc__}")
     print(f"{disagreeing} of {len(cases)} cases disagree")
-    return 1 if disagreeing else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+    return disagreeing > 0

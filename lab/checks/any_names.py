@@ -1,7 +1,4 @@
-#!/usr/bin/env python3
 """Give logs the file names that hurried people use, and check that those names do not become the names of things.
-
-usage: any-names ZLOG [CORPUS...] [--seed S] [--sample N] [--only TEXT] [--keep DIR] [--max-failing SHARE] [--midway]
 
 A case is used if it has at least two logs. Each file gets a random name that says nothing about its writer, and keeps
 its place in the order. With --midway, each log also loses its startup: the lines of the first seconds after its first
@@ -22,25 +19,21 @@ No labels are needed. The reference is zlog's answer for the same lines under th
 a rotated file is, so finding and nodes need not reach zero; they do not affect the exit status. Few plans name an
 identity or a router, so use several seeds.
 
-  CORPUS       a case, or a directory or archive with cases at any depth; the default is both archives in recordings
-  --sample N   try N of the cases, instead of all
-  --keep DIR   save the failing cases, with both answers. Run zlog on the files in a case's "renamed" or "original".
+--keep saves the failing cases, with both answers. Run zlog on the files in a case's "renamed" or "original".
 
-Exit status: 1 if no case is used, or if more than the share given by --max-failing have one of the other five flaws.
+Exit status: 1 if more than the share given by --max-failing have one of the other five flaws.
 """
 
 import collections
-import concurrent.futures
 import dataclasses
 import pathlib
 import random
 import re
 import shutil
-import subprocess
-import sys
 import tempfile
 
-import corpus
+from harness import cli, corpus
+from harness.zlog import Zlog
 
 WORDS = """out output dump paste capture export copy tmp temp test debug trace full tail latest last current previous
 old new before after first second other another final today yesterday morning tonight monday friday weekend broken
@@ -147,11 +140,10 @@ def uses(word: str, text: str) -> list[str]:
     return [text[max(0, m.start() - 35) : m.end() + 35] for m in found if not is_step(m) and not is_count(m)]
 
 
-def ask(directory: pathlib.Path, files: dict[str, str]) -> str:
+def ask(zlog: Zlog, directory: pathlib.Path, files: dict[str, str]) -> str:
     """Write some files, and return zlog's default answer for them."""
     corpus.write_files(directory, {name: text.encode() for name, text in files.items()})
-    command = [options.zlog, "diagnose", *files]
-    return subprocess.run(command, cwd=directory, stdin=subprocess.DEVNULL, capture_output=True, text=True).stdout
+    return zlog.text("diagnose", *files, cwd=directory)
 
 
 @dataclasses.dataclass
@@ -167,14 +159,14 @@ class Answer:
     hosts: set[str]
 
     @classmethod
-    def of(cls, directory: pathlib.Path, files: dict[str, str]) -> "Answer":
+    def of(cls, zlog: Zlog, directory: pathlib.Path, files: dict[str, str]) -> "Answer":
         def without_paths(text: str) -> str:
             for name in sorted(files, key=len, reverse=True):
                 text = re.sub(r"\s+".join(map(re.escape, name.split())), "FILE", text)
             return " ".join(text.split())
 
-        text = ask(directory, files)
-        report = corpus.diagnose(options.zlog, directory, list(files))
+        text = ask(zlog, directory, files)
+        report = zlog.report("diagnose", *files, cwd=directory)
         findings = report.get("diagnoses", [])
         commands = [without_paths(FREE_TEXT.sub("", command)) for command in sorted(commands_in(findings))]
         lead = next((finding["id"] for finding in findings if finding["severity"] != "info"), "none")
@@ -199,7 +191,7 @@ def unstated(answer: Answer, files: dict[str, str]) -> list[str]:
     return flawed
 
 
-def garbled(answer: Answer, files: dict[str, str], directory: pathlib.Path) -> list[str]:
+def garbled(zlog: Zlog, answer: Answer, files: dict[str, str], directory: pathlib.Path) -> list[str]:
     """Return the files that sentences mention more often than they do if each name has a suffix."""
 
     def mentions(file: str, text: str) -> int:
@@ -208,7 +200,7 @@ def garbled(answer: Answer, files: dict[str, str], directory: pathlib.Path) -> l
     if not any(mentions(file, answer.text) for file in files):
         return []
     twins = {file: "_q7.".join(file.rsplit(".", 1)) for file in files}
-    text = ask(directory, {twins[file]: lines for file, lines in files.items()})
+    text = ask(zlog, directory, {twins[file]: lines for file, lines in files.items()})
     return [file for file, twin in twins.items() if mentions(file, answer.text) > mentions(twin, text)]
 
 
@@ -216,8 +208,8 @@ def differs(before, after) -> list[str]:
     return [f"{before} became {after}"] if before != after else []
 
 
-def check(case: pathlib.Path) -> dict[str, list[str]]:
-    """Return examples of each flaw of a case."""
+def check(options, case: pathlib.Path) -> tuple[dict[str, list[str]], bool]:
+    """Return examples of each flaw of a case, and whether its commands name an identity or a router."""
     cut = without_startup if options.midway else str
     original = {name: cut(corpus.decode(content)) for name, content in corpus.read_inputs(case).items()}
 
@@ -227,8 +219,8 @@ def check(case: pathlib.Path) -> dict[str, list[str]]:
             stems.append(stem)
     renamed = {stem + chance.choice(EXTENSIONS): text for stem, text in zip(stems, original.values())}
 
-    out = pathlib.Path(tempfile.mkdtemp(dir=scratch))
-    want, got = Answer.of(out / "original", original), Answer.of(out / "renamed", renamed)
+    out = pathlib.Path(tempfile.mkdtemp(dir=options.scratch))
+    want, got = Answer.of(options.zlog, out / "original", original), Answer.of(options.zlog, out / "renamed", renamed)
     flaws = {
         "command": [
             command[:110]
@@ -242,48 +234,48 @@ def check(case: pathlib.Path) -> dict[str, list[str]]:
             for stem in stems
             if len(found := uses(stem, got.prose)) > len(uses(stem, want.prose))
         ],
-        "garbled": garbled(got, renamed, out / "suffixed"),
+        "garbled": garbled(options.zlog, got, renamed, out / "suffixed"),
         "verdict": differs(want.verdict, got.verdict),
         "finding": differs(want.lead, got.lead),
         "nodes": differs(len(want.nodes), len(got.nodes)),
         "unstated": unstated(want, original),
     }
-    if any(ENTITY.search(command) for command in want.commands + got.commands):
-        naming.append(case)
     if options.keep and any(flaws.values()):
         (out / "original.answer").write_text(want.text)
         (out / "renamed.answer").write_text(got.text)
         shutil.copytree(out, options.keep / case.parent.name / case.name, dirs_exist_ok=True)
     shutil.rmtree(out)
-    return flaws
+    return flaws, any(ENTITY.search(command) for command in want.commands + got.commands)
 
 
 def find_cases(directory: pathlib.Path) -> list[pathlib.Path]:
     folders = sorted([directory, *directory.rglob("*/")])
-    return [case for case in folders if case.is_dir() and options.only in case.name and len(corpus.inputs(case)) > 1]
+    return [case for case in folders if case.is_dir() and len(corpus.inputs(case)) > 1]
 
 
-parser = corpus.new_parser(__doc__)
-parser.add_argument("corpora", type=pathlib.Path, nargs="*", default=[corpus.CONTROLLERS, corpus.TUNNELERS])
-parser.add_argument("--midway", action="store_true")
-options = parser.parse_intermixed_args()
-naming = []  # the cases whose commands name an identity or a router
-with tempfile.TemporaryDirectory() as scratch, concurrent.futures.ThreadPoolExecutor(2) as pool:
-    directories = [corpus.unpack(path, pathlib.Path(scratch)) for path in options.corpora]
-    cases = corpus.sample([case for directory in directories for case in find_cases(directory)], options)
-    results = dict(zip(cases, pool.map(check, cases)))
+def add_options(parser):
+    parser.add_corpora("a case, or a directory or archive of them (default: all recordings)", *corpus.RECORDED)
+    parser.add_shared("zlog", "seed", "sample", "only", "keep", "jobs", "max_failing")
+    parser.add_flag("--midway", "cut off the startup of each log")
 
-counts, examples = collections.Counter(), collections.Counter()
-for case, flaws in results.items():
-    for flaw, found in flaws.items():
-        counts[flaw] += bool(found)
-        examples[flaw] += len(found)
-        if found:
-            print(f"{case.parent.name}/{case.name}: {flaw}: {found[0]}")
-print(f"\n{len(results)} cases; the commands of {len(naming)} name an identity or a router\n")
-print(f"{'flaw':9} {'cases':>6} {'share':>6} {'instances':>10}")
-for flaw in FLAWS:
-    print(f"{flaw:9} {counts[flaw]:6} {counts[flaw] / max(len(results), 1):6.0%} {examples[flaw]:10}")
-failing = sum(any(found for flaw, found in flaws.items() if flaw not in LESSER) for flaws in results.values())
-print(f"\n{failing} of {len(results)} cases fail")
-sys.exit(failing > options.max_failing * len(results) or not results)
+
+def main(options):
+    found = [case for path in corpus.directories(options) for case in find_cases(path)]
+    cases = corpus.sample([case for case in found if options.only.search(case.name)], options)
+    all_flaws, naming = zip(*cli.parallel(check, options, cases))
+    results = dict(zip(cases, all_flaws))
+
+    counts, examples = collections.Counter(), collections.Counter()
+    for case, flaws in results.items():
+        for flaw, found in flaws.items():
+            counts[flaw] += bool(found)
+            examples[flaw] += len(found)
+            if found:
+                print(f"{case.parent.name}/{case.name}: {flaw}: {found[0]}")
+    print(f"\n{len(results)} cases; the commands of {sum(naming)} name an identity or a router\n")
+    print(f"{'flaw':9} {'cases':>6} {'share':>6} {'instances':>10}")
+    for flaw in FLAWS:
+        print(f"{flaw:9} {counts[flaw]:6} {counts[flaw] / len(results):6.0%} {examples[flaw]:10}")
+    failing = sum(any(found for flaw, found in flaws.items() if flaw not in LESSER) for flaws in results.values())
+    print(f"\n{failing} of {len(results)} cases fail")
+    return failing > options.max_failing * len(results)

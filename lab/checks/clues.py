@@ -1,7 +1,4 @@
-#!/usr/bin/env python3
 """Does the default answer quote the line that explains an outage, when no rule knows that line?
-
-usage: clues [--zlog PATH] --seeds 1-3 [--only SUBSTRING] [--keep DIR] [--min-shown F] [--max-decoys F]
 
 Each case is a fault from `sweep` on one node. That node logs one invented message, the clue, at info or warning level:
 as its last words if it stops, and otherwise up to a minute before the fault. The logs also get invented decoys:
@@ -15,23 +12,16 @@ code word appears. Cases without an alarm are skipped: `sweep` judges those. The
 nothing about the role of a message.
 """
 
-import argparse
 import collections
-import concurrent.futures
-import functools
-import importlib.machinery
-import os
-import pathlib
 import random
 import re
-import subprocess
-import sys
-import tempfile
 
+import sweep
 from netgen import render, statements
 from netgen.model import MINUTE
 
-sweep = importlib.machinery.SourceFileLoader("sweep", str(pathlib.Path(__file__).with_name("sweep"))).load_module()
+from harness import LabError, cli
+
 FAULTS = [
     (place, how) for place, how in sweep.FAULTS if place in ("controller", "public-router", "site-router", "host")
 ]
@@ -71,55 +61,29 @@ def plant(case, rng: random.Random) -> tuple[str, dict[str, list[str]]]:
     return clue, {"routine": [routine], "elsewhere": [elsewhere], "earlier": earlier}
 
 
-def check(zlog: str, out: pathlib.Path, job: tuple[int, str, str]) -> tuple[str, bool, list[str]] | None:
-    case, folder = sweep.simulate(*job), out / "{1}-{2}-{0}".format(*job)
+def check(options, job: tuple[int, str, str]) -> tuple[str, bool, list[str]] | None:
+    case, folder = sweep.simulate(*job), options.out / "{1}-{2}-{0}".format(*job)
     clue, decoys = plant(case, random.Random(f"clues/{job}"))
-    (folder / "logs").mkdir(parents=True, exist_ok=True)
-    for node in case.net.nodes:
-        if text := "".join(line + "\n" for _, line in render.lines(node)):
-            (folder / "logs" / f"{node.name}.log").write_text(text, encoding="utf-8")
+    render.write_logs(case.net.nodes, folder / "logs")
     (folder / "truth.txt").write_text(f"{case.truth}\nclue: {clue}\n")
-    run = subprocess.run(
-        [zlog, "diagnose", "."],
-        cwd=folder / "logs",
-        env=os.environ | {"COLUMNS": "80"},
-        stdin=subprocess.DEVNULL,
-        capture_output=True,
-        text=True,
-    )
+    run = options.zlog.run("diagnose", ".", cwd=folder / "logs")
     if run.returncode == 0 or not any(entry[2] == clue for entry in case.victims[0].entries):
         return None
     answer = re.sub(r"\s+", " ", run.stdout)
-    return (
-        folder.name,
-        clue in answer,
-        [kind for kind, texts in decoys.items() if any(t.split()[0] in answer for t in texts)],
-    )
+    quoted = [kind for kind, texts in decoys.items() if any(text.split()[0] in answer for text in texts)]
+    return folder.name, clue in answer, quoted
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--zlog", default="./zlog")
-    parser.add_argument("--seeds", required=True, help="one seed or an inclusive range")
-    parser.add_argument("--only", default="")
-    parser.add_argument("--keep")
-    parser.add_argument("--min-shown", type=float, default=0)
-    parser.add_argument("--max-decoys", type=float, default=1)
-    options = parser.parse_args()
-    low, _, high = options.seeds.partition("-")
-    jobs = [
-        (seed, *fault)
-        for fault in FAULTS
-        for seed in range(int(low), int(high or low) + 1)
-        if options.only in "-".join(fault)
-    ]
-    with tempfile.TemporaryDirectory() as scratch, concurrent.futures.ProcessPoolExecutor(2) as pool:
-        work = functools.partial(
-            check, str(pathlib.Path(options.zlog).resolve()), pathlib.Path(options.keep or scratch)
-        )
-        rows = [row for row in pool.map(work, jobs) if row]
-    if not rows:
-        sys.exit("clues: no case raised an alarm")
+def add_options(parser):
+    parser.add_shared("zlog", "seeds", "only", "keep", "jobs")
+    parser.add_argument("--min-shown", type=cli.share, default=0, metavar="SHARE")
+    parser.add_argument("--max-decoys", type=cli.share, default=1, metavar="SHARE")
+
+
+def main(options):
+    jobs = [(seed, *fault) for fault in FAULTS for seed in options.seeds if options.only.search("-".join(fault))]
+    if not (rows := [row for row in cli.parallel(check, options, jobs) if row]):
+        raise LabError("no case raised an alarm")
     for name, shown, decoys in rows:
         if decoys or not shown:
             print(f"{name:36} {'' if shown else 'clue missing':14} {','.join(decoys)}")
@@ -129,7 +93,3 @@ def main() -> int:
     )
     print(f"{shown} of {len(rows)} answers quote the clue; {fooled} quote a decoy" + (f" ({kinds})" if kinds else ""))
     return int(shown < options.min_shown * len(rows) or fooled > options.max_decoys * len(rows))
-
-
-if __name__ == "__main__":
-    sys.exit(main())

@@ -1,13 +1,8 @@
-#!/usr/bin/env python3
 """Compare the answers of two builds of zlog.
 
-usage: compare [--text] OLD NEW DIR...
-       compare --side-by-side OUT [--seed S] [--sample N] OLD NEW DIR...
-       compare --tally OUT
-
-The first form lists the cases whose answers differ, and exits with 1 if there are any. An answer is its verdict and,
-for each finding, the ID, severity, role, status, period and headline. --text compares the whole default answer instead.
-Every directory in or below DIR that has a *.log or *.log.gz file, a case.yaml or an expect.json is a case.
+It lists the cases whose answers differ, and exits with 1 if there are any. An answer is its verdict and, for each
+finding, the ID, severity, role, status, period and headline.
+Every directory in or below a CORPUS that has a *.log or *.log.gz file, a case.yaml or an expect.json is a case.
 
 --side-by-side prepares a blind reading. It draws labelled cases whose default answers differ, and writes each to
 OUT/read/NN.md with its label and both answers, in random order. Give the reader only OUT/read, whose README says how to
@@ -16,22 +11,18 @@ fill in grades.tsv. --tally then lists the cases that got worse, and exits with 
 
 import argparse
 import collections
-import concurrent.futures
 import csv
 import difflib
-import functools
 import json
-import os
 import pathlib
 import random
-import shutil
-import subprocess
-import sys
+
+from harness import LabError, cli, corpus
+from harness.zlog import Zlog, headline
 
 KEYS = ("id", "severity", "role", "status", "from", "until")
 LABELS = ("case.yaml", "expect.json")  # beside a case's input
 TRUTHS = (*LABELS, "truth.txt", "truth.json")
-NOT_INPUT = (*TRUTHS, "case.md", "README.md", "answer.golden")
 INSTRUCTIONS = """\
 Each numbered file has what really happened, and two answers. Read them as a competent operator who is new to OpenZiti
 and has this problem now. Fill in grades.tsv:
@@ -57,7 +48,9 @@ def find_cases(directories: list[pathlib.Path]) -> list[pathlib.Path]:
 def inputs(folder: pathlib.Path) -> list[str]:
     """Return a case's logs. Beside a label, any other file or directory is input too, such as a paste."""
     has_label = any((folder / name).exists() for name in LABELS)
-    return sorted(path.name for path in folder.glob("*" if has_label else "*.log*") if path.name not in NOT_INPUT)
+    return sorted(
+        path.name for path in folder.glob("*" if has_label else "*.log*") if path.name not in corpus.NOT_INPUT
+    )
 
 
 def truth(folder: pathlib.Path) -> str:
@@ -66,35 +59,30 @@ def truth(folder: pathlib.Path) -> str:
     return next((path.read_text() for path in paths if path.exists()), "")
 
 
-def answer(zlog: str, folder: pathlib.Path, as_text: bool) -> list[str]:
-    command = [zlog, "diagnose", "-o", "text" if as_text else "json", *inputs(folder)]
-    run = subprocess.run(
-        command, cwd=folder, stdin=subprocess.DEVNULL, capture_output=True, encoding="utf-8", errors="replace"
-    )
+def answer(zlog: Zlog, folder: pathlib.Path, as_text: bool) -> list[str]:
+    run = zlog.run("diagnose", "-o", "text" if as_text else "json", *inputs(folder), cwd=folder)
     if not run.stdout:
         return [f"no answer, exit status {run.returncode}", *run.stderr.splitlines()[:1]]
     if as_text:
         return (run.stdout + run.stderr).splitlines()
     report = json.loads(run.stdout)
     return [report["verdict"]] + [
-        " ".join(d[key] for key in KEYS if d.get(key)) + ": " + (d.get("headline") or d["title"])
-        for d in report["diagnoses"]
+        " ".join(d[key] for key in KEYS if d.get(key)) + ": " + headline(d) for d in report["diagnoses"]
     ]
 
 
 def differences(options: argparse.Namespace, folder: pathlib.Path) -> list[str]:
-    old, new = (answer(zlog, folder, options.text) for zlog in (options.old, options.new))
+    old, new = (answer(zlog, folder, options.text) for zlog in (options.old, options.zlog))
     lines = list(difflib.unified_diff(old, new, n=0))[2:]  # without the header
     return [line for line in lines if not line.startswith("@@")]
 
 
 def list_differences(options: argparse.Namespace, cases: list[pathlib.Path]) -> int:
     different = 0
-    with concurrent.futures.ThreadPoolExecutor(2) as pool:
-        for folder, lines in zip(cases, pool.map(functools.partial(differences, options), cases), strict=True):
-            if lines:
-                different += 1
-                print(folder, *lines, sep="\n  ", flush=True)
+    for lines, folder in zip(cli.parallel(differences, options, cases), cases):
+        if lines:
+            different += 1
+            print(folder, *lines, sep="\n  ", flush=True)
     print(f"{different} of {len(cases)} answers differ")
     return int(different > 0)
 
@@ -102,10 +90,10 @@ def list_differences(options: argparse.Namespace, cases: list[pathlib.Path]) -> 
 def prepare_reading(options: argparse.Namespace, cases: list[pathlib.Path]) -> int:
     cases = [case for case in cases if truth(case)]
     if not cases:
-        sys.exit(f"compare: no case has one of {', '.join(TRUTHS)}")
-    read = options.out / "read"
+        raise LabError(f"no case has one of {', '.join(TRUTHS)}")
+    read = options.side_by_side / "read"
     if read.exists():
-        sys.exit(f"compare: {read} exists, and may hold grades")
+        raise LabError(f"{read} exists, and may hold grades")
     read.mkdir(parents=True)
     rng = random.Random(options.seed)
     rng.shuffle(cases)
@@ -113,7 +101,7 @@ def prepare_reading(options: argparse.Namespace, cases: list[pathlib.Path]) -> i
     for case in cases:
         if len(key) == options.sample:
             break
-        old, new = ("\n".join(answer(zlog, case, as_text=True)) for zlog in (options.old, options.new))
+        old, new = ("\n".join(answer(zlog, case, as_text=True)) for zlog in (options.old, options.zlog))
         if old == new:
             unchanged += 1
             continue
@@ -121,7 +109,7 @@ def prepare_reading(options: argparse.Namespace, cases: list[pathlib.Path]) -> i
         first, second = (new, old) if side == "A" else (old, new)
         key[number] = {"case": str(case), "new": side}
         (read / f"{number}.md").write_text(f"# What happened\n\n{truth(case)}\n# A\n\n{first}\n\n# B\n\n{second}\n")
-    (options.out / "key.json").write_text(json.dumps(key, indent=1))
+    (options.side_by_side / "key.json").write_text(json.dumps(key, indent=1))
     (read / "README.md").write_text(INSTRUCTIONS)
     rows = "".join(f"{number}\t\t\t\t\n" for number in key)
     (read / "grades.tsv").write_text("case\tbetter\tplan A\tplan B\twhy\n" + rows)
@@ -138,7 +126,7 @@ def tally(out: pathlib.Path) -> int:
         row, new, old = grades.get(number, {}), pair["new"], "AB".replace(pair["new"], "")
         outcome = {new: "better", old: "worse", "same": "same"}.get(row.get("better"))
         if not outcome:
-            sys.exit(f"compare: case {number} has no grade")
+            raise LabError(f"case {number} has no grade")
         count[outcome] += 1
         new_plans[row[f"plan {new}"]] += 1
         old_plans[row[f"plan {old}"]] += 1
@@ -150,34 +138,22 @@ def tally(out: pathlib.Path) -> int:
     return int(10 * count["worse"] > len(key))
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(
-        description=__doc__, usage=argparse.SUPPRESS, formatter_class=argparse.RawDescriptionHelpFormatter
-    )
-    parser.add_argument("old", type=os.path.abspath, nargs="?")
-    parser.add_argument("new", type=os.path.abspath, nargs="?")
-    parser.add_argument("directories", type=pathlib.Path, nargs="*", metavar="DIR")
+def add_options(parser):
+    parser.add_corpora("a directory or an archive")
+    parser.add_argument("--old", type=Zlog, metavar="PATH", help="the build to compare with")
+    parser.add_shared("zlog", "seed", "jobs", sample=40)
     mode = parser.add_mutually_exclusive_group()
-    mode.add_argument("--text", action="store_true")
-    mode.add_argument("--side-by-side", type=pathlib.Path, dest="out")
-    mode.add_argument("--tally", type=pathlib.Path, metavar="OUT")
-    parser.add_argument("--seed", type=int, default=1, metavar="S", help="default: %(default)s")
-    parser.add_argument("--sample", type=int, default=40, metavar="N", help="default: %(default)s")
-    options = parser.parse_intermixed_args()
+    mode.add_argument("--text", action="store_true", help="compare the whole default answer")
+    mode.add_argument("--side-by-side", type=cli.absolute, metavar="OUT")
+    mode.add_argument("--tally", type=cli.existing, metavar="OUT")
+
+
+def main(options):
     if options.tally:
         if not (options.tally / "key.json").exists():
-            parser.error(f"{options.tally} was not written by --side-by-side")
+            raise LabError(f"{options.tally} was not written by --side-by-side")
         return tally(options.tally)
-    if not options.directories:
-        parser.error("OLD, NEW and DIR are required")
-    for zlog in options.old, options.new:
-        if not shutil.which(zlog):
-            parser.error(f"{zlog} is not an executable")
-    cases = find_cases(options.directories)
-    if not cases:
-        parser.error("no cases")
-    return prepare_reading(options, cases) if options.out else list_differences(options, cases)
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+    if not options.old or not options.corpora:
+        raise LabError("--old and a CORPUS are required")
+    cases = find_cases(corpus.directories(options))
+    return prepare_reading(options, cases) if options.side_by_side else list_differences(options, cases)

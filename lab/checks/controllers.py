@@ -1,7 +1,4 @@
-#!/usr/bin/env python3
 """Score zlog on the recordings of real controllers.
-
-usage: score [--zlog PATH] [--corpus ARCHIVE_OR_DIR] [--only SUBSTRING] [--keep DIR] [--single-node]
 
 Each case has one log for each node, and an expect.json with these keys:
 
@@ -11,25 +8,20 @@ Each case has one log for each node, and an expect.json with these keys:
   allowed      further IDs that may be reported
   transient    further IDs that may be reported; in a healthy case, only with the role `transient`
   cite         [{"log": FILE, "text": SUBSTRING}]: the lines that the evidence of the root cause should include
-  visible_in   the logs that show the cause on their own; --single-node gives zlog each of them alone
+  visible_in   the logs that show the cause on their own
 
 A case is right if the first finding is in `root` and there is no false alarm. An unexpected warning or worse is a false
-alarm if it claims to be a root cause, if its ID is in cluster-diagnoses.txt, or if the case is healthy.
+alarm if it claims to be a root cause, if its ID is in recordings/cluster-diagnoses.txt, or if the case is healthy.
 The last line also counts the IDs in `all` that were found, and the lines in `cite` that were quoted.
 """
 
-import argparse
-import concurrent.futures
-import functools
 import json
 import pathlib
-import subprocess
-import sys
-import tempfile
 from dataclasses import dataclass, field
 
-HERE = pathlib.Path(__file__).resolve().parent
-CLUSTER_DIAGNOSES = set((HERE / "cluster-diagnoses.txt").read_text().split())
+from harness import LabError, cli, corpus
+
+CLUSTER_DIAGNOSES = set((corpus.RECORDINGS / "cluster-diagnoses.txt").read_text().split())
 
 
 @dataclass
@@ -66,41 +58,31 @@ def judge(expect: dict, logs: list[str], findings: list[dict]) -> Result:
     return Result(mistakes, [name in ids for name in expect.get("all") or root[:1]], quoted)
 
 
-def check(zlog: str, single_node: bool, label: pathlib.Path) -> list[tuple[str, Result]]:
+def check(options, label: pathlib.Path) -> list[tuple[str, Result]]:
     expect, folder = json.loads(label.read_text()), label.parent
     every_log = sorted(log.name for log in folder.glob("*.log"))
     views = {folder.name: every_log}
-    if single_node:
+    if options.single_node:
         alone = every_log if expect["healthy"] else expect.get("visible_in", [])
         views = {f"{folder.name}/{log}": [log] for log in alone}
         expect["all"] = expect.get("root", [])[:1]
     rows = []
     for name, logs in views.items():
-        command = [zlog, "diagnose", "-o", "json", *logs]
-        output = subprocess.run(command, cwd=folder, stdin=subprocess.DEVNULL, capture_output=True).stdout
-        rows.append((name, judge(expect, logs, json.loads(output)["diagnoses"]) if output else Result(["crash"])))
+        report = options.zlog.report("diagnose", *logs, cwd=folder)
+        rows.append((name, judge(expect, logs, report["diagnoses"]) if report else Result(["crash"])))
     return rows
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--zlog", default="./zlog")
-    parser.add_argument("--corpus", type=pathlib.Path, default=HERE / "controllers.tar.xz")
-    parser.add_argument("--only", default="", metavar="SUBSTRING")
-    parser.add_argument("--keep", metavar="DIR", help="save the unpacked cases")
-    parser.add_argument("--single-node", action="store_true")
-    options = parser.parse_args()
-    with tempfile.TemporaryDirectory() as scratch, concurrent.futures.ThreadPoolExecutor(2) as pool:
-        corpus = options.corpus
-        if corpus.is_file():
-            corpus = pathlib.Path(options.keep or scratch)
-            corpus.mkdir(parents=True, exist_ok=True)
-            subprocess.run(["tar", "-xf", options.corpus, "-C", corpus], check=True)
-        labels = sorted(label for label in corpus.rglob("expect.json") if options.only in label.parent.name)
-        work = functools.partial(check, str(pathlib.Path(options.zlog).resolve()), options.single_node)
-        rows = [row for result in pool.map(work, labels) for row in result]
+def add_options(parser):
+    parser.add_corpora("a directory or an archive (default: the recordings of controllers)", corpus.CONTROLLERS)
+    parser.add_shared("zlog", "only", "keep", "jobs")
+    parser.add_flag("--single-node", "give zlog each log in `visible_in` alone")
+
+
+def main(options):
+    rows = [row for result in cli.parallel(check, options, corpus.labels(options, "expect.json")) for row in result]
     if not rows:
-        sys.exit("score: no cases")
+        raise LabError("no cases")
     for name, result in rows:
         if result.mistakes:
             print(f"{name:58} {'; '.join(result.mistakes)}")
@@ -112,7 +94,3 @@ def main() -> int:
         f"{sum(quoted)} of {len(quoted)} lines quoted"
     )
     return int(any(result.mistakes == ["crash"] for _, result in rows))
-
-
-if __name__ == "__main__":
-    sys.exit(main())

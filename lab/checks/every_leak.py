@@ -1,15 +1,11 @@
-#!/usr/bin/env python3
 """Plant private values in each rule's line, and search every redacted output for them. No labels are needed.
-
-usage: every-leak [--zlog BIN] [--sample N] [--seed S] [--rule ID]... [--level LEVEL] [--quick]
-                  [--keep DIR] [--verbose]
 
 The lines come from lab/every-rule. Each field or format verb whose name says what it holds gets a new value
 with an invented word, and so do the hosts, addresses, names and directories of samples. The seed also chooses the
 level and the wrapper (none, journal, journal JSON, kubectl or Compose). These outputs are searched:
 report (Markdown, HTML, JSON, brief), bundle with its issue text, redact, and the MCP tools that read logs.
 In half of the logs, other errors, failed commands and membership changes precede the line. A ticket quotes those too.
-A case takes about 1.3 s of CPU time. --quick searches only the bundle and the issue text, in a quarter of that time.
+A case takes about 1.3 s of CPU time.
 
 A value leaks if its word appears at a level at which docs/tickets.md promises to remove it.
 The alias map tells what would stop each leak:
@@ -24,20 +20,20 @@ word that zlog wrote itself was replaced.
 Exit status: 0 without leaks, 1 with leaks or if an output could not be made, 2 for wrong arguments.
 """
 
-import argparse
 import json
 import random
 import re
 import shutil
 import subprocess
-import sys
 import tarfile
-import tempfile
 from collections import Counter
 from dataclasses import dataclass
-from pathlib import Path
 
-PROJECT = Path(__file__).resolve().parent.parent
+from everyrule import failures, logs, pack, pasted
+from everyrule.records import go_record
+
+from harness import PROJECT
+
 STRICT_ONLY = {"id", "directory", "pod", "namespace", "container"}
 
 # The forms of each kind of value. @@ is the invented word, and ^^ is that word with a capital.
@@ -191,7 +187,6 @@ def wrap(lines, program, planter):
 
 def add_bystanders(log, planter):
     """Add lines that no finding needs, but that the summary of a ticket quotes or describes."""
-    from everyrule.records import go_record
 
     def add(level, msg, **fields):
         fields = {key.replace("_", "-"): value for key, value in fields.items()}
@@ -214,8 +209,6 @@ def add_bystanders(log, planter):
 
 def build(rule, seed):
     """Return the wrapper, the input and its planted values, or None if no line of the rule has a private value."""
-    from everyrule import failures, logs, pack, pasted
-
     program = pack.is_finding(rule) and (pack.program_of(rule) or pasted.source_of(rule))
     if not program:
         return None
@@ -244,8 +237,7 @@ def build(rule, seed):
 
 
 def run(zlog, directory, *args):
-    done = subprocess.run([zlog, *args], cwd=directory, capture_output=True, text=True, input="", timeout=120)
-    return done.stdout
+    return zlog.text(*args, cwd=directory, timeout=120)
 
 
 def ask_mcp(zlog, directory, flags, report):
@@ -253,8 +245,7 @@ def ask_mcp(zlog, directory, flags, report):
     calls = [("diagnose", {}), ("search_logs", {"filter": "warning"}), ("trace_dial", {"service": "service-1"})]
     for cited in [e for d in report["diagnoses"] for e in d["evidence"]][:1]:
         calls.append(("show_context", {"source": cited["source"], "line": cited["line"]}))
-    pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.DEVNULL}
-    with subprocess.Popen([zlog, "mcp", *flags], cwd=directory, text=True, **pipes) as server:
+    with zlog.start("mcp", *flags, cwd=directory, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as server:
 
         def send(**message):
             print(json.dumps({"jsonrpc": "2.0", **message}), file=server.stdin, flush=True)
@@ -320,9 +311,9 @@ def ticket_flaws(zlog, directory, report, replaced):
         yield "own words replaced", ", ".join(lost)
 
 
-def check(args, rule, case, directory, totals):
+def check(options, rule, case, directory, totals):
     wrapper, text, planted = case
-    level = args.level or random.Random(f"{rule['id']} {args.seed}").choice(["standard", "standard", "strict"])
+    level = options.level or random.Random(f"{rule['id']} {options.seed}").choice(["standard", "standard", "strict"])
     shutil.rmtree(directory, ignore_errors=True)
     directory.mkdir(parents=True)
     (directory / "ziti.log").write_text(text)
@@ -331,9 +322,9 @@ def check(args, rule, case, directory, totals):
         print(what, rule["id"], level, wrapper, *details, sep="\t", flush=True)
 
     try:
-        outputs = redacted_outputs(args.zlog, directory, level, args.quick)
+        outputs = redacted_outputs(options.zlog, directory, level, options.quick)
     except (OSError, ValueError, subprocess.TimeoutExpired) as error:
-        is_log = json.loads(run(args.zlog, directory, "ziti.log", "-o", "json") or "{}").get("diagnoses")
+        is_log = json.loads(run(options.zlog, directory, "ziti.log", "-o", "json") or "{}").get("diagnoses")
         totals["not checked"]["no output" if is_log else "input refused"] += 1
         return show("no output", error) if is_log else None
     replaced = [entry["value"].lower() for entry in json.loads((directory / "map.json").read_text()) or []]
@@ -355,43 +346,32 @@ def check(args, rule, case, directory, totals):
     totals["cases"][level] += 1
     totals["cases that leak"][level] += bool(leaking)
     totals["outputs that leak"].update(leaking)
-    for flaw, detail in [] if args.quick else ticket_flaws(args.zlog, directory, json.loads(outputs["json"]), replaced):
+    for flaw, detail in (
+        [] if options.quick else ticket_flaws(options.zlog, directory, json.loads(outputs["json"]), replaced)
+    ):
         totals["less useful tickets"][f"{flaw} at {level}"] += 1
-        if args.verbose:
+        if options.verbose:
             show(flaw, detail)
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--zlog", default=str(PROJECT / "zlog"), help="a build of this checkout")
-    parser.add_argument("--sample", type=int)
-    parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--rule", action="append")
+def add_options(parser):
+    parser.add_shared("zlog", "seed", "sample", "only", "keep")
     parser.add_argument("--level", choices=["off", "standard", "strict"], help="off tests the check: all must leak")
-    parser.add_argument("--keep", type=Path)
-    parser.add_argument("--quick", action="store_true")
-    parser.add_argument("--verbose", action="store_true")
-    args = parser.parse_args()
-    args.zlog = Path(shutil.which(args.zlog) or parser.error(f"cannot run {args.zlog}")).resolve()
-    sys.dont_write_bytecode = True
-    sys.path.insert(0, str(PROJECT / "lab/every-rule"))
-    from everyrule.pack import load_pack
+    parser.add_flag("--quick", "search only the bundle and the issue text, in a quarter of the time")
+    parser.add_flag("--verbose", "also list the less useful tickets")
 
-    signatures = load_pack(PROJECT)["signatures"]
-    names = [name for name in sorted(signatures) if not args.rule or name in args.rule]
-    random.Random(args.seed).shuffle(names)
-    cases = [(signatures[name], case) for name in names if (case := build(signatures[name], args.seed))]
+
+def main(options):
+    signatures = pack.load_pack(PROJECT)["signatures"]
+    names = [name for name in sorted(signatures) if options.only.search(name)]
+    random.Random(options.seed).shuffle(names)
+    cases = [(signatures[name], case) for name in names if (case := build(signatures[name], options.seed))]
     rows = "cases,cases that leak,values planted,values leaked,outputs that leak"
     totals = {row: Counter() for row in f"{rows},stopped by a scan for,less useful tickets,not checked".split(",")}
-    with tempfile.TemporaryDirectory() as scratch:
-        for rule, case in cases[: args.sample]:
-            check(args, rule, case, (args.keep or Path(scratch)) / rule["id"], totals)
+    for rule, case in cases[: options.sample]:
+        check(options, rule, case, options.out / rule["id"], totals)
     for row, counts in totals.items():
         print(f"{row:22}{counts.total():5}  " + ", ".join(f"{key} {n}" for key, n in counts.most_common()))
     leaks, checked = totals["cases that leak"].total(), totals["cases"].total()
-    print(f"{leaks} of {checked} cases leak (seed {args.seed}; {len(cases)} rules have a line with a private value)")
+    print(f"{leaks} of {checked} cases leak (seed {options.seed}; {len(cases)} rules have a line with a private value)")
     return int(bool(leaks or not checked or totals["not checked"]["no output"]))
-
-
-if __name__ == "__main__":
-    sys.exit(main())

@@ -1,36 +1,31 @@
-#!/usr/bin/env python3
 """Check that zlog still knows the cause of a fault after its repair. No labels are needed.
-
-usage: hindsight --zlog BIN [--seed N] [--minutes 4,8] [--only CHECK]... [--keep DIR] [CASES...]
 
   cause       What leads the answer just before a repair, after two minutes of failures, is still named for the whole
               logs. A finding counts, and so does a note with its title or its error. The verdict may be healthy.
               "unnamed" means that no finding or short outage covers that time, and "replaced" that another one does.
   supervisor  systemd's lines do not take the lead with a bare exit, and add no such incident.
 
-  CASES           directories of cases, to check besides one short outage of each kind in lab/network
-  --minutes LIST  how long those outages last
-  --extra FILE    take their kinds only from such modules
-  --keep DIR      save the generated logs there
-
+It checks one short outage of each kind in lab/network, and the cases of each CORPUS. --keep saves the generated logs.
 Of case.yaml, only the times of the repairs are read. Without them, zlog's own times are used. Read a failure before
 you act on it: the whole logs can have a better answer under another ID.
 Exit status: 1 if any check fails.
 """
 
-import argparse
 import collections
 import contextlib
 import json
 import re
 import runpy
-import subprocess
 import sys
 import tempfile
 from datetime import datetime, timedelta
 from pathlib import Path
 
 import yaml
+from netgen import model, scenario
+
+from harness import LAB, LabError, cli, corpus
+from harness.zlog import headline, incidents
 
 CHECKS = ("cause", "supervisor")
 MODULES = ("outages", "subtle", "cascades", "everyday", "edits", "restarts", "rollouts")
@@ -50,20 +45,11 @@ def diagnose(zlog, case, *flags):
     """Return the JSON report, with the default answer as `text`."""
     with tempfile.TemporaryDirectory() as directory:
         out = Path(directory, "report.json")
-        command = [zlog, "-o", "text", "-o", out, *flags, *(path.name for path in inputs(case))]
-        done = subprocess.run(command, cwd=case, capture_output=True, text=True, stdin=subprocess.DEVNULL)
+        done = zlog.run("-o", "text", "-o", out, *flags, *(path.name for path in inputs(case)), cwd=case)
         if not out.exists():
             print(f"no report\t{case.name}\t{done.stderr.strip()[:100]}", file=sys.stderr)
             return {"diagnoses": [], "sources": [], "text": ""}
         return json.loads(out.read_text()) | {"text": " ".join(done.stdout.split())}
-
-
-def leads(report):
-    return [d for d in report["diagnoses"] if d["role"] in ("root-cause", "contributing") and d["severity"] != "info"]
-
-
-def headline(finding):
-    return finding.get("headline") or finding["title"]
 
 
 def cut_times(case, report):
@@ -77,7 +63,9 @@ def cut_times(case, report):
     if repairs and report["sources"]:
         return [parse_time(f"{report['sources'][0]['first'][:10]}T{time}Z") - SECOND for time in repairs]
 
-    ends = [d["occurrences"][-1]["last"] for d in leads(report) if d.get("status") == "over" and d.get("occurrences")]
+    ends = [
+        d["occurrences"][-1]["last"] for d in incidents(report) if d.get("status") == "over" and d.get("occurrences")
+    ]
     ends += [outage["last"] for outage in report.get("short_outages", [])]
     if not ends and (report.get("interruptions") or {}).get("longest_ms", 0) > 120_000:
         ends = [report["interruptions"]["last"]]
@@ -102,7 +90,7 @@ def check_cause(zlog, case, whole):
     seen = set()
     for cut in cut_times(case, whole):
         before = diagnose(zlog, case, "--until", cut.strftime("%Y-%m-%dT%H:%M:%SZ"))
-        lead = next((d for d in leads(before) if d.get("status") == "ongoing" and d.get("from")), None)
+        lead = next((d for d in incidents(before) if d.get("status") == "ongoing" and d.get("from")), None)
         if not lead or (lead["id"], lead["from"]) in seen or cut - parse_time(lead["from"]) < 2 * MINUTE:
             continue
         seen.add((lead["id"], lead["from"]))
@@ -134,7 +122,7 @@ def check_supervisor(zlog, case, whole):
     files = {path.name: path.read_bytes() for path in inputs(case) if path.is_file()}
     if not any(SYSTEMD.search(data) and b"Main process exited" in data for data in files.values()):
         return
-    bare = [d for d in leads(whole) if d["id"] in BARE_EXITS]
+    bare = [d for d in incidents(whole) if d["id"] in BARE_EXITS]
     if not bare:
         yield None
         return
@@ -143,24 +131,22 @@ def check_supervisor(zlog, case, whole):
         for name, data in files.items():
             lines = [line for line in data.splitlines(keepends=True) if not SYSTEMD.search(line)]
             Path(directory, name).write_bytes(b"".join(lines))
-        without = leads(diagnose(zlog, Path(directory)))
-    lost = [d for d in without if d["id"] not in {other["id"] for other in leads(whole)}]
+        without = incidents(diagnose(zlog, Path(directory)))
+    lost = [d for d in without if d["id"] not in {other["id"] for other in incidents(whole)}]
     if lost:
         yield f"vaguer\twithout systemd: {headline(lost[0])}\twith: {headline(bare[0])}"
     else:
         yield f"split\t{headline(bare[0])}" if without else None
 
 
-def generate_outages(args, directory):
+def generate_outages(options):
     """Yield four hours of a network for each kind of incident that can end, with a short outage in the middle."""
-    lab = Path(__file__).resolve().parent / "network"
-    sys.path.insert(0, str(lab))
+    lab = LAB / "network"
     generate = runpy.run_path(str(lab / "gen-network"))["generate"]
-    from netgen import model, scenario
 
-    if args.extra:
+    if options.extra:
         scenario.KINDS.clear()
-    for module in args.extra or [lab / f"{name}.py" for name in MODULES]:
+    for module in options.extra or [lab / f"{name}.py" for name in MODULES]:
         runpy.run_path(str(module))
 
     def create_network(net, *options, create=model.Network.__init__):
@@ -176,54 +162,43 @@ def generate_outages(args, directory):
 
     model.Network.__init__, scenario.Window.__call__ = create_network, choose_window
     generate.__globals__["MAX_ATTEMPTS"] = 4
-    for minutes in map(int, args.minutes.split(",")):
+    for minutes in map(int, options.minutes.split(",")):
         for name, kind in scenario.KINDS.items():
             if not name.startswith("harmless"):
                 with contextlib.suppress(SystemExit, ValueError):  # this kind needs a longer outage
-                    yield generate(directory / f"{minutes}-minutes", args.seed, [kind], False, None)
+                    yield generate(options.out / f"{minutes}-minutes", options.seed, [kind], False, None)
 
 
-def results(args, directory):
+def results(options):
     """Yield the check, the group, the case and the failure, which is None for a pass."""
     checks = {"cause": check_cause, "supervisor": check_supervisor}
-    cases = [case for root in args.cases for case in sorted(root.iterdir()) if case.is_dir()]
-    for case in cases + list(generate_outages(args, directory)):
-        whole = diagnose(args.zlog, case)
-        for name in args.only:
-            for failure in checks[name](args.zlog, case, whole):
+    cases = [case for root in corpus.directories(options) for case in sorted(root.iterdir()) if case.is_dir()]
+    for case in cases + list(generate_outages(options)):
+        whole = diagnose(options.zlog, case)
+        for name in options.check or CHECKS:
+            for failure in checks[name](options.zlog, case, whole):
                 yield name, case.parent.name, case.name, failure
 
 
-def main():
-    def absolute(text):
-        return Path(text).resolve()
+def add_options(parser):
+    parser.add_corpora("a directory or archive of cases")
+    parser.add_shared("zlog", "seed", "keep")
+    parser.add_checks(CHECKS)
+    parser.add_argument("--minutes", default="4,8", metavar="LIST", help="of the outages (default: %(default)s)")
+    parser.add_argument("--extra", action="append", type=cli.existing, metavar="PATH", help="take only its kinds")
 
-    parser = argparse.ArgumentParser(usage=__doc__.split("usage: ")[1])
-    parser.add_argument("cases", nargs="*", type=absolute)
-    parser.add_argument("--zlog", type=absolute, required=True)
-    parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--minutes", default="4,8")
-    parser.add_argument("--extra", action="append", type=absolute)
-    parser.add_argument("--only", action="append", choices=CHECKS)
-    parser.add_argument("--keep", type=absolute)
-    args = parser.parse_args()
-    args.only = args.only or CHECKS
 
+def main(options):
     tried, failed = collections.Counter(), collections.Counter()
-    with tempfile.TemporaryDirectory() as directory:
-        for check, group, case, failure in results(args, args.keep or Path(directory)):
-            tried[check, group] += 1
-            if failure:
-                failed[check, group] += 1
-                print(check, f"{group}/{case}", failure, sep="\t", flush=True)
+    for check, group, case, failure in results(options):
+        tried[check, group] += 1
+        if failure:
+            failed[check, group] += 1
+            print(check, f"{group}/{case}", failure, sep="\t", flush=True)
     if not tried:
-        parser.error("nothing was checked")
+        raise LabError("nothing was checked")
 
     for key in sorted(tried):
         print(f"  {key[0]:<11}{key[1]:<14}{failed[key]:>4} of {tried[key]} fail")
     print(f"{failed.total()} of {tried.total()} checks fail")
-    sys.exit(1 if failed else 0)
-
-
-if __name__ == "__main__":
-    main()
+    return bool(failed)

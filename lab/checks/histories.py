@@ -1,13 +1,8 @@
-#!/usr/bin/env python3
 """Simulate incidents that have several phases, and compare zlog's account with what really happened.
 
-usage: histories [--zlog PATH] --seeds 1-80 [--only PATTERN] [--keep DIR] [--verbose]
-                 [--max-false F] [--min-complete F]
-       histories --self-test
-
-Each seed is one small network with two to four faults and restarts; history.py has the patterns. Any 16 consecutive
-seeds have each pattern twice, once ending with something broken. zlog gets all logs. --keep saves them with the truth
-and the answers. --verbose prints the truth and the default answer of each seed that fails.
+Each seed is one small network with two to four faults and restarts; network/history.py has the patterns. Any 16
+consecutive seeds have each pattern twice, once ending with something broken. zlog gets all logs. --keep saves them with
+the truth and the answers.
 
 A claim is a finding that is no consequence, or one of its `phases` or `occurrences`. Capitals mark false claims, and
 small letters omissions:
@@ -31,25 +26,24 @@ small letters omissions:
          STARTS-RUNNING   a step of an ongoing finding starts a process that is running
 """
 
-import argparse
 import collections
-import concurrent.futures
 import copy
 import datetime
 import functools
 import json
-import pathlib
 import re
-import subprocess
-import sys
-import tempfile
 import textwrap
 from dataclasses import dataclass
 
 import history
-from history import SEVERAL, sweep
+from history import SEVERAL
 from netgen import render
 from netgen.model import DAY, MINUTE, UNITS
+
+from harness import cli
+from harness.zlog import headline, incidents
+
+from . import sweep
 
 CHECKS = {
     "now": ["FIXED-ONGOING", "BROKEN-RESOLVED", "now-missing", "now-first"],
@@ -94,7 +88,7 @@ def label(phase: dict) -> str:
 
 def periods(finding: dict) -> list[dict]:
     """Return `from`, `until`, `status`, `place` and `what` for each period. Only this knows how zlog groups phases."""
-    whole = {"what": sweep.headline(finding), "place": finding.get("place") or []}
+    whole = {"what": headline(finding), "place": finding.get("place") or []}
     if phases := finding.get("phases"):
         return [
             {"status": "over" if p.get("until") else finding.get("status"), **whole, **p, "what": p["cause"]}
@@ -169,7 +163,7 @@ def check_now(truth, verdict, findings, claims):
             resolved = verdict == "healthy" or any(c.end and c.end > phase["start"] + EARLY for c in about)
             yield "BROKEN-RESOLVED" if resolved else "now-missing", label(phase)
     if broken and findings and findings[0].get("status") != "ongoing":
-        yield "now-first", sweep.headline(findings[0])
+        yield "now-first", headline(findings[0])
 
 
 def check_time(truth, claims):
@@ -239,7 +233,7 @@ def check_dials(truth, findings, claims):
             if dials - tally["failed"] > succeeded + sum(first - LOG_LAG <= t < first - 1 for t in real["succeeded"]):
                 yield "PADDED" if succeeded else "PARTIAL", said
             if tally["failed"] >= SEVERAL and name not in affected and all(claim.exact for claim in own):
-                yield "BYSTANDER", f'{tally["failed"]} dials to {name} under "{sweep.headline(finding)}"'
+                yield "BYSTANDER", f'{tally["failed"]} dials to {name} under "{headline(finding)}"'
     for name, real in truth["services"].items():
         if totals[name] > len(real["failed"]) + slack:
             yield "OVERCOUNT", f"{name}: {totals[name]} in all findings, really {len(real['failed'])}"
@@ -282,9 +276,7 @@ def check_steps(truth, findings, claims):
 
 
 def score(truth: dict, report: dict, text: str) -> list[tuple[str, str]]:
-    findings = [
-        d for d in report["diagnoses"] if d["severity"] != "info" and d["role"] not in ("transient", "consequence")
-    ]
+    findings = incidents(report)
     claims = [c for finding in findings for period in periods(finding) for c in read_claims(truth, finding, period)]
     failures = [
         *check_now(truth, report["verdict"], findings, claims),
@@ -426,19 +418,11 @@ def describe(truth: dict) -> str:
     return "\n".join(lines) + "\n"
 
 
-def run(zlog: str, out: pathlib.Path, seed: int) -> tuple:
+def run(options, seed: int) -> tuple:
     net, truth = history.simulate(seed)
-    folder = out / f"{truth['pattern']}-{seed}"
-    (folder / "all").mkdir(parents=True, exist_ok=True)
-    for node in net.nodes:
-        if log := "".join(line + "\n" for _, line in render.lines(node)):
-            (folder / "all" / f"{node.name}.log").write_text(log, encoding="utf-8")
-    report, text = (
-        subprocess.run(
-            [zlog, "diagnose", "-o", form, folder / "all"], stdin=subprocess.DEVNULL, capture_output=True, text=True
-        ).stdout
-        for form in ("json", "text")
-    )
+    folder = options.out / f"{truth['pattern']}-{seed}"
+    render.write_logs(net.nodes, folder / "all")
+    report, text = (options.zlog.text("diagnose", "-o", form, folder / "all") for form in ("json", "text"))
     files = {"truth.json": json.dumps(truth), "truth.txt": describe(truth), "answer.json": report, "answer.txt": text}
     for name, content in files.items():
         (folder / name).write_text(content, encoding="utf-8")
@@ -462,27 +446,17 @@ def summarize(results: list[tuple]) -> tuple[int, int]:
     return false, complete
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--zlog", default="./zlog")
-    mode = parser.add_mutually_exclusive_group(required=True)
-    mode.add_argument("--seeds", help="one seed or an inclusive range")
-    mode.add_argument("--self-test", action="store_true", help="feed the scorer right and wrong answers")
-    parser.add_argument("--only", default="", metavar="PATTERN")
-    parser.add_argument("--keep", metavar="DIR")
-    parser.add_argument("--verbose", action="store_true")
-    parser.add_argument("--max-false", type=float, default=1)
-    parser.add_argument("--min-complete", type=float, default=0)
-    options = parser.parse_args()
+def add_options(parser):
+    parser.add_shared("zlog", "seeds", "only", "keep", "jobs", "max_false", "min_complete")
+    parser.add_flag("--verbose", "print the truth and the default answer of each seed that fails")
+    parser.add_flag("--self-test", "feed the scorer right and wrong answers")
+
+
+def main(options):
     if options.self_test:
         return self_test()
-    low, _, high = options.seeds.partition("-")
-    seeds = [seed for seed in range(int(low), int(high or low) + 1) if options.only in history.pattern_name(seed)]
-    if not seeds:
-        sys.exit("histories: no cases")
-    with tempfile.TemporaryDirectory() as scratch, concurrent.futures.ProcessPoolExecutor(2) as pool:
-        work = functools.partial(run, str(pathlib.Path(options.zlog).resolve()), pathlib.Path(options.keep or scratch))
-        results = list(pool.map(work, seeds))
+    seeds = [seed for seed in options.seeds if options.only.search(history.pattern_name(seed))]
+    results = list(cli.parallel(run, options, seeds))
     for truth, text, failures in results:
         if failures:
             print(f"{truth['pattern'] + '-' + str(truth['seed']):22} {','.join(dict(failures))}")
@@ -491,7 +465,3 @@ def main() -> int:
             print(textwrap.indent(f"{describe(truth)}\n{reasons}\n{text}", "    "))
     false, complete = summarize(results)
     return int(false > options.max_false * len(seeds) or complete < options.min_complete * len(seeds))
-
-
-if __name__ == "__main__":
-    sys.exit(main())

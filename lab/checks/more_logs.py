@@ -1,8 +1,4 @@
-#!/usr/bin/env python3
 """Check that more logs never make zlog's answer worse. No labels are needed.
-
-usage: more-logs [--zlog ZLOG] [--seed S] [--sample N] [--verbose] [--keep DIR] [--max PERCENT]
-                 [--only REGEX] [--dirs DIR...]
 
 For each rule that states a fault, this plants its line (from lab/every-rule) on one node of a small simulated network
 (lab/network/netgen), in an outage that the fault could cause. The process exits, loops, or runs but fails; STORIES has
@@ -18,53 +14,21 @@ The answer to that node's log alone is the reference. The default answer to all 
 A case is skipped if the reference states no cause. It is `masked`, and listed but not counted, if failed dials hide the
 cause even in that node's own log. Words are compared, so read the answers before acting on a flag.
 
-  --sample N      check N outages, drawn evenly from the stories, or N directories
-  --only REGEX    check the cases whose name, STORY.RULE, matches
-  --dirs DIR...   check existing cases instead. Every node's log whose answer states a cause is a reference. A case
-                  `adds` if no single log gets the finding of all logs. Victims can be wrong, so expect false flags.
-  --verbose       list every case, and both headlines of each flag
-  --keep DIR      save the logs and answers in DIR/CASE
-  --max PERCENT   the share of comparisons that may be worse (default 0)
+An outage is named STORY.RULE, and --sample draws evenly from the stories. --keep saves the logs and answers.
 
-The last line is the summary. Exit status: 0 within --max, 1 above it, 2 for wrong arguments or nothing to compare.
+With a CORPUS, every node's log whose answer states a cause is a reference. A case `adds` if no single log gets the
+finding of all logs. Victims can be wrong, so expect false flags.
+
+Exit status: 0 within --max-failing, 1 above it, 2 for wrong arguments or nothing to compare.
 """
 
-import argparse
 import json
 import random
 import re
-import shutil
-import subprocess
-import sys
-import tempfile
 from collections import Counter, defaultdict
 from functools import cached_property
 from itertools import zip_longest
 from pathlib import Path
-
-
-def parse_arguments():
-    parser = argparse.ArgumentParser(usage=argparse.SUPPRESS)
-    parser.format_help = lambda: __doc__
-    parser.add_argument("--zlog", default="zlog")
-    parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--sample", type=int)
-    parser.add_argument("--only", default="")
-    parser.add_argument("--dirs", type=Path, nargs="+")
-    parser.add_argument("--verbose", action="store_true")
-    parser.add_argument("--keep", type=Path)
-    parser.add_argument("--max", type=float, default=0)
-    args = parser.parse_args()
-    args.zlog = Path(shutil.which(args.zlog) or parser.error(f"cannot run {args.zlog}")).resolve()
-    return args
-
-
-# The imports below come from the other directories of the lab.
-# ruff: noqa: E402
-ARGS = parse_arguments()
-LAB = Path(__file__).resolve().parent
-sys.dont_write_bytecode = True
-sys.path += [str(LAB / "every-rule"), str(LAB / "network")]
 
 from everyrule.common import INNER_WORD, words
 from everyrule.failures import failures_of, version_of
@@ -76,6 +40,9 @@ from netgen import statements as s
 from netgen.model import DAY, FOREVER, HOUR, MINUTE, UNITS, Failure, Network, bad_certificate
 from netgen.simulation import Simulation
 from netgen.trial import RAW, busy, erase, hook
+
+from harness import PROJECT
+from harness.zlog import headline
 
 BEFORE, DURING, AFTER = 12 * MINUTE, 15 * MINUTE, 45 * MINUTE
 INTERVAL = 30  # seconds between two planted lines, or two failed starts
@@ -101,12 +68,11 @@ SAME_WORDS = 0.8  # the share of a sentence's words that another wording must ha
 class Answer:
     """What zlog says about some files. It runs only when asked, and its output is saved beside `stem`."""
 
-    def __init__(self, directory, files, stem):
-        self.directory, self.files, self.stem = directory, files, stem
+    def __init__(self, zlog, directory, files, stem):
+        self.zlog, self.directory, self.files, self.stem = zlog, directory, files, stem
 
     def run(self, suffix, *flags):
-        command = [ARGS.zlog, *self.files, *flags]
-        done = subprocess.run(command, cwd=self.directory, capture_output=True, text=True, stdin=subprocess.DEVNULL)
+        done = self.zlog.run(*self.files, *flags, cwd=self.directory)
         self.stem.parent.mkdir(parents=True, exist_ok=True)
         Path(f"{self.stem}.{suffix}").write_text(done.stdout)
         return done.stdout
@@ -138,10 +104,6 @@ class Answer:
 
     def shows(self, step):
         return any(says(shown, step["do"].split(". ")[0]) for shown in self.steps)
-
-
-def headline(finding):
-    return finding.get("headline") or finding["title"]
 
 
 def says(text, sentence):
@@ -206,9 +168,9 @@ def only_investigates(steps):
 class Outage(Log):
     """A small network in which one node logs a rule's failure. Log.exit writes into that node's log."""
 
-    def __init__(self, name, rule, program, failure, is_over):
+    def __init__(self, seed, rule, program, failure, is_over):
         super().__init__(program, version_of(rule, program, failure))
-        rng = random.Random(f"{ARGS.seed} {name}")
+        rng = random.Random(seed)
         while len((net := Network(rng, 3 if program.name == "member" else 1)).nodes) - len(net.controllers) > 8:
             pass
         net.start += 9 * HOUR - net.start % DAY
@@ -477,23 +439,24 @@ def combinations(pack):
         yield crashes, name, rule, program, [f for f in lines if f.is_crash and not f.at_startup]
 
 
-def planted_cases(pack, out):
+def planted_cases(options, pack):
     """Yield (group, name, directory, the files of each reference, the planted rule)."""
     by_story = defaultdict(list)
     for story, name, rule, program, lines in combinations(pack):
         name = f"{story.__name__.replace('_', '-')}.{name}"
         lines = [f for f in lines if not is_excused(rule, f) and UNREACHABLE not in str(f.record)]
-        if lines and re.search(ARGS.only, name):
-            random.Random(f"{ARGS.seed} {name}").shuffle(lines)
+        if lines and options.only.search(name):
+            random.Random(f"{options.seed} {name}").shuffle(lines)
             # The level and fields of a text are guesses, and an invented error states no cause.
             line = min(lines, key=lambda f: (INNER_WORD in str(f.record), f.origin == "text"))
             by_story[story, program.name].append((story, name, rule, program, line))
     for key, cases in by_story.items():
-        random.Random(f"{ARGS.seed} {key[0].__name__}").shuffle(cases)
+        random.Random(f"{options.seed} {key[0].__name__}").shuffle(cases)
     in_turn = [case for row in zip_longest(*by_story.values()) for case in row if case]
-    for story, name, rule, program, line in in_turn[: ARGS.sample]:
+    for story, name, rule, program, line in in_turn[: options.sample]:
         for state in ("ongoing", "over"):
-            outage, directory = Outage(name, rule, program, line, state == "over"), out / f"{name}.{state}" / "logs"
+            outage = Outage(f"{options.seed} {name}", rule, program, line, state == "over")
+            directory = options.out / f"{name}.{state}" / "logs"
             story(outage)
             outage.write(directory)
             yield f"{name.split('.')[0]}, {state}", f"{name}.{state}", directory, [[f"{outage.node.name}.log"]], rule
@@ -507,10 +470,10 @@ def logs_by_node(directory):
     return list(nodes.values())
 
 
-def existing_cases():
+def existing_cases(options):
     """Yield the same as planted_cases."""
-    found = [d.resolve() for d in ARGS.dirs if len(logs_by_node(d)) > 1 and re.search(ARGS.only, d.name)]
-    for directory in sorted(random.Random(ARGS.seed).sample(found, min(ARGS.sample or len(found), len(found)))):
+    found = [d for d in options.corpora if len(logs_by_node(d)) > 1 and options.only.search(d.name)]
+    for directory in sorted(random.Random(options.seed).sample(found, min(options.sample or len(found), len(found)))):
         group = directory.parent.name
         yield group, f"{group}.{directory.name}", directory, logs_by_node(directory), None
 
@@ -518,45 +481,49 @@ def existing_cases():
 # Reporting
 
 
-def check(name, directory, references, rule, pack, out):
+def check(options, pack, name, directory, references, rule):
     """Print and return the result of one case: skipped, masked, same, adds or worse."""
-    whole = Answer(directory, sum(logs_by_node(directory), []), out / name / "all")
-    singles = [Answer(directory, files, out / name / files[0].split(".log")[0]) for files in references]
+    whole = Answer(options.zlog, directory, sum(logs_by_node(directory), []), options.out / name / "all")
+    singles = [
+        Answer(options.zlog, directory, files, options.out / name / files[0].split(".log")[0]) for files in references
+    ]
     stating = [a for a in singles if a.lead and states_cause(a.lead, pack) and (not rule or rests_on(a.lead, rule))]
     lost = {a: list(losses(a, whole)) for a in stating}
     # An answer that keeps all that one node says has chosen among causes, which is its job.
-    result = "worse" if lost and all(lost.values()) else "same" if lost or ARGS.dirs else "skipped"
+    result = "worse" if lost and all(lost.values()) else "same" if lost or options.corpora else "skipped"
     if result == "skipped" and singles[0].lead and not rests_on(singles[0].lead, rule):
         if whole.lead and how_lost(rule, whole) == "demoted" and not rests_on(whole.lead, rule):
             result = "masked"
-    if ARGS.dirs and result == "same" and not any(a.lead and whole.has_label_of(a.lead) for a in singles):
+    if options.corpora and result == "same" and not any(a.lead and whole.has_label_of(a.lead) for a in singles):
         result = "adds" if whole.lead else result
     if result == "worse":
         print("worse", name, ", ".join(sorted(set(sum(lost.values(), [])))), sep="\t", flush=True)
-    elif ARGS.verbose or result == "masked":
+    elif options.verbose or result == "masked":
         print(result, name, sep="\t", flush=True)
-    if result == "worse" and ARGS.verbose:
+    if result == "worse" and options.verbose:
         for alone in stating:
             print(f"    {alone.files[0]}: {headline(alone.lead)}")
         print("    all logs:", whole.text.split("\n")[0])
     return result
 
 
-def main():
-    pack, counts = load_pack(LAB.parent), defaultdict(Counter)
-    with tempfile.TemporaryDirectory() as scratch:
-        out = (ARGS.keep or Path(scratch)).resolve()
-        for group, *case in existing_cases() if ARGS.dirs else planted_cases(pack, out):
-            counts[group][check(*case, pack, out)] += 1
+def add_options(parser):
+    parser.add_corpora("the directory of an existing case, to check instead")
+    parser.add_shared("zlog", "seed", "sample", "only", "keep", "max_failing")
+    parser.add_flag("--verbose", "list every case, and both headlines of each flag")
+
+
+def main(options):
+    pack, counts = load_pack(PROJECT), defaultdict(Counter)
+    for group, *case in existing_cases(options) if options.corpora else planted_cases(options, pack):
+        counts[group][check(options, pack, *case)] += 1
     for group, count in sorted(counts.items()):
         print(f"{group:34}{count['worse']:4} of {count.total() - count['skipped'] - count['masked']:3} worse")
     total = sum(counts.values(), Counter())
     compared = total.total() - total["skipped"] - total["masked"]
     percent = 100 * total["worse"] / max(compared, 1)
-    rest = f"{total['adds']} add a finding" if ARGS.dirs else f"{total['masked']} masked, {total['skipped']} skipped"
-    print(f"{total['worse']} of {compared} answers are worse with all logs ({percent:.1f}%; {rest}; seed {ARGS.seed})")
-    return 2 if not compared else int(percent > ARGS.max)
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+    rest = f"{total['masked']} masked, {total['skipped']} skipped"
+    rest = f"{total['adds']} add a finding" if options.corpora else rest
+    figures = f"{percent:.1f}%; {rest}; seed {options.seed}"
+    print(f"{total['worse']} of {compared} answers are worse with all logs ({figures})")
+    return 2 if not compared else total["worse"] > options.max_failing * compared

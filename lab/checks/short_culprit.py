@@ -1,7 +1,4 @@
-#!/usr/bin/env python3
 """Shorten one log of a case at a time, and check that the answer does not take the start of that log for an event.
-
-usage: short-culprit ZLOG [CORPUS...] [--seed S] [--sample N] [--only TEXT] [--keep DIR] [--max-failing SHARE]
 
 A case is used if it has several logs. A log is shortened if the first finding quotes it. Its deciding message is the
 key line of that finding, or else the first line that is quoted from it.
@@ -23,25 +20,22 @@ No labels are needed. The reference is zlog's answer for the whole logs. A form 
 A late start with "at least" is counted as "vague", but is no failure. A few failures are unfair, because the first
 finding needs more than its deciding message, such as three starts for a crash loop.
 
-  CORPUS       a case, or a directory or archive with cases at any depth; the default is both archives in recordings
-  --sample N   try N of the cases, instead of all
-  --keep DIR   save the failing forms. Run zlog on all files of one.
+--keep saves the failing forms. Run zlog on all files of one.
 
 Exit status: 1 if no form counts, or if more than the share given by --max-failing fail.
 """
 
 import collections
-import concurrent.futures
 import dataclasses
 import datetime
 import json
 import pathlib
 import random
 import re
-import sys
 import tempfile
 
-import corpus
+from harness import cli, corpus
+from harness.zlog import Zlog, headline, problems
 
 LOGS = {".log", ".txt", ".journal"}
 START = re.compile(r"starting ziti[- ](controller|router)|Ziti C SDK version .* starting at")
@@ -90,7 +84,7 @@ class Answer:
             return self.verdict
         since = ("at least " if lead.get("from_at_least") else "") + (f"{self.start():%T}" if self.start() else "?")
         others = "".join(f" + {name}" for name in self.roots()[1:])
-        return f"{self.name()} since {since}: {lead.get('headline') or lead['title']}{others}"
+        return f"{self.name()} since {since}: {headline(lead)}{others}"
 
 
 @dataclasses.dataclass
@@ -113,12 +107,12 @@ def find_cases(path: pathlib.Path) -> list[pathlib.Path]:
     return [case for child in sorted(path.iterdir()) if child.is_dir() for case in find_cases(child)]
 
 
-def ask(files: dict[str, bytes]) -> Answer:
+def ask(zlog: Zlog, files: dict[str, bytes]) -> Answer:
     with tempfile.TemporaryDirectory() as directory:
         corpus.write_files(pathlib.Path(directory), files)
-        report = corpus.diagnose(options.zlog, pathlib.Path(directory), list(files))
+        report = zlog.report("diagnose", *files, cwd=directory)
     sources = {source["name"]: source for source in report.get("sources", [])}
-    return Answer(report.get("verdict", "no answer"), corpus.problems(report), sources)
+    return Answer(report.get("verdict", "no answer"), problems(report), sources)
 
 
 def repeats(lines: list[str], quote: dict) -> list[int]:
@@ -163,9 +157,9 @@ def flaw(got: Answer, whole: Answer, cut: datetime.datetime) -> str:
     return "vague" if got.lead().get("from_at_least") else "misdated"
 
 
-def check(case: pathlib.Path) -> list[Result]:
+def check(options, case: pathlib.Path) -> list[Result]:
     files = corpus.read_inputs(case)
-    whole = ask(files)
+    whole = ask(options.zlog, files)
     if not whole.start():
         return []
 
@@ -182,13 +176,13 @@ def check(case: pathlib.Path) -> list[Result]:
         chance = random.Random(f"{options.seed} {case.name} {log}")
         for form, first in cuts(lines, repeats(lines, quote), chance).items():
             if labelled_fragment(case, log) in (text := "\n".join(lines[first:])):
-                results += try_form(case, whole, log, form, files | {log: text.encode()})
+                results += try_form(options, case, whole, log, form, files | {log: text.encode()})
     return results
 
 
-def try_form(case: pathlib.Path, whole: Answer, log: str, form: str, files: dict[str, bytes]) -> list[Result]:
+def try_form(options, case: pathlib.Path, whole: Answer, log: str, form: str, files: dict[str, bytes]) -> list[Result]:
     """Return the result for a case in which one log is shortened, or nothing if that form does not count."""
-    got = ask(files)
+    got = ask(options.zlog, files)
     source = got.sources.get(log, {})
     if not source.get("last") or abs(parse_time(source["last"]) - parse_time(whole.sources[log]["last"])) > SLACK:
         return []
@@ -203,27 +197,29 @@ def try_form(case: pathlib.Path, whole: Answer, log: str, form: str, files: dict
     return [Result(case, form, next(name for name, limit in DELAYS.items() if delay < limit), found, text)]
 
 
-parser = corpus.new_parser(__doc__)
-parser.add_argument("corpora", type=pathlib.Path, nargs="*", default=[corpus.CONTROLLERS, corpus.TUNNELERS])
-options = parser.parse_intermixed_args()
-with tempfile.TemporaryDirectory() as scratch, concurrent.futures.ThreadPoolExecutor(2) as pool:
-    directories = [corpus.unpack(path, pathlib.Path(scratch)) for path in options.corpora]
-    found = [case for path in directories for case in find_cases(path) if options.only in case.name]
+def add_options(parser):
+    parser.add_corpora("a case, or a directory or archive of them (default: all recordings)", *corpus.RECORDED)
+    parser.add_shared("zlog", "seed", "sample", "only", "keep", "jobs", "max_failing")
+
+
+def main(options):
+    directories = corpus.directories(options)
+    found = [case for path in directories for case in find_cases(path) if options.only.search(case.name)]
     cases = corpus.sample(found, options)
-    results = [result for of_case in pool.map(check, cases) for result in of_case]
+    results = [result for of_case in cli.parallel(check, options, cases) for result in of_case]
 
-failures = [result for result in results if result.flaw in FAILURES]
-for result in failures:
-    print(result.text)
+    failures = [result for result in results if result.flaw in FAILURES]
+    for result in failures:
+        print(result.text)
 
-groups = {name: [r for r in results if name in (r.form, r.delay)] for name in ["previous", "half", "end", *DELAYS]}
-groups |= {path.name: [r for r in results if r.case.is_relative_to(path)] for path in directories}
-print(f"\n{'':18} {'forms':>5} {'fail':>5}" + "".join(f" {name:>13}" for name in FAILURES + LESSER))
-for name, group in (groups | {"all": results}).items():
-    counts = collections.Counter(result.flaw for result in group)
-    failed = sum(counts[name] for name in FAILURES)
-    print(f"{name:18} {len(group):5} {failed:5}" + "".join(f" {counts[name]:13}" for name in FAILURES + LESSER))
-used, failing = {result.case for result in results}, {result.case for result in failures}
-print(f"\n{len(used)} of {len(cases)} cases have a form, and {len(failing)} have one that fails")
-print(f"{len(failures)} of {len(results)} forms fail")
-sys.exit(len(failures) > options.max_failing * len(results) or not results)
+    groups = {name: [r for r in results if name in (r.form, r.delay)] for name in ["previous", "half", "end", *DELAYS]}
+    groups |= {path.name: [r for r in results if r.case.is_relative_to(path)] for path in directories}
+    print(f"\n{'':18} {'forms':>5} {'fail':>5}" + "".join(f" {name:>13}" for name in FAILURES + LESSER))
+    for name, group in (groups | {"all": results}).items():
+        counts = collections.Counter(result.flaw for result in group)
+        failed = sum(counts[name] for name in FAILURES)
+        print(f"{name:18} {len(group):5} {failed:5}" + "".join(f" {counts[name]:13}" for name in FAILURES + LESSER))
+    used, failing = {result.case for result in results}, {result.case for result in failures}
+    print(f"\n{len(used)} of {len(cases)} cases have a form, and {len(failing)} have one that fails")
+    print(f"{len(failures)} of {len(results)} forms fail")
+    return len(failures) > options.max_failing * len(results) or not results

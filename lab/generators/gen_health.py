@@ -1,9 +1,6 @@
-#!/usr/bin/env python3
 """Generate healthy but noisy OpenZiti logs, optionally with one fault.
 
-usage: gen-health OUT [--seeds 1-100] [--fault lasting|past|flapping] [--program NAME]
-
-Each seed produces a folder under OUT with one log and a case.yaml that `score` reads.
+Each seed produces a folder under --out with one log and a case.yaml that `health` reads.
 The same seed and options always produce the same files.
 
 A log covers 6 hours to 5 days of one program. It contains background noise (port checks,
@@ -19,13 +16,14 @@ Message texts and their order follow the source of ziti 1.6 and ziti-edge-tunnel
 Most info lines that no rule reads are left out. The labels follow from the construction.
 """
 
-import argparse
 import json
 import math
 import os
 import random
 import string
 from datetime import UTC, datetime
+
+from harness import cli
 
 MINUTE, HOUR, DAY = 60, 3600, 86400
 SITES = "alder birch cedar delta fjord grove heath inlet larch mesa north quay ridge vale".split()
@@ -884,9 +882,11 @@ class HostTunnel(Log):
 
 
 PROGRAMS = {"router": Router, "controller": Controller, "edge-tunnel": EdgeTunnel, "tunnel": HostTunnel}
+FAULTS = ["lasting", "past", "flapping"]
 
 
 def generate(out, seed, program, fault):
+    program = program or list(PROGRAMS)[seed % len(PROGRAMS)]
     log = PROGRAMS[program](seed)
     planned = log.plan(fault)
     text = log.build()
@@ -916,26 +916,20 @@ def generate(out, seed, program, fault):
             log_start=round(log.start),
         )
         name += f"-{fault}-{kind.replace('_', '-')}"
-    folder = os.path.join(out, name)
-    os.makedirs(folder, exist_ok=True)
-    with open(os.path.join(folder, program + ".log"), "w") as f:
-        f.write(text)
-    with open(os.path.join(folder, "case.yaml"), "w") as f:
-        f.writelines(f"{key}: {json.dumps(value)}\n" for key, value in case.items())
+    folder = out / name
+    folder.mkdir(parents=True, exist_ok=True)
+    (folder / f"{program}.log").write_text(text)
+    (folder / "case.yaml").write_text("".join(f"{key}: {json.dumps(value)}\n" for key, value in case.items()))
     return folder
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("out")
-    parser.add_argument("--seeds", default="1-100", help="one seed or an inclusive range")
-    parser.add_argument("--fault", choices=["lasting", "past", "flapping"])
+def add_options(parser):
+    parser.add_shared(seeds="1-100")
+    parser.add_argument("--out", type=cli.absolute, required=True, metavar="DIR")
+    parser.add_argument("--fault", choices=FAULTS)
     parser.add_argument("--program", choices=PROGRAMS, help="default: rotate through all")
-    args = parser.parse_args()
-    first, _, last = args.seeds.partition("-")
-    for seed in range(int(first), int(last or first) + 1):
-        print(generate(args.out, seed, args.program or list(PROGRAMS)[seed % len(PROGRAMS)], args.fault))
 
 
-if __name__ == "__main__":
-    main()
+def main(options):
+    for seed in options.seeds:
+        print(generate(options.out, seed, options.program, options.fault))

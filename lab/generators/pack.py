@@ -1,9 +1,19 @@
-#!/usr/bin/env bash
-# Packs a directory of cases into an archive. The same files always give the same archive.
-#
-#   pack DIRECTORY ARCHIVE.tar.xz
-set -euo pipefail
-archive=${2:?usage: pack DIRECTORY ARCHIVE.tar.xz}
-[ -d "$1" ] || { echo "pack: $1 is not a directory" >&2; exit 2; }
-tar -c -C "$1" --sort=name --mtime=2026-01-01T00:00Z --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX . |
-  xz -9e -T1 >"$archive"
+"""Pack a directory of cases into a .tar.xz archive. The same files always give the same archive. Needs GNU tar."""
+
+import subprocess
+
+from harness import LabError, cli
+
+FIXED = "--sort=name --mtime=2026-01-01T00:00Z --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX".split()
+
+
+def add_options(parser):
+    parser.add_argument("directory", type=cli.existing)
+    parser.add_argument("archive", type=cli.absolute)
+
+
+def main(options):
+    if not options.directory.is_dir():
+        raise LabError(f"{options.directory} is not a directory")
+    tar = subprocess.check_output(["tar", "-c", "-C", options.directory, *FIXED, "."])
+    options.archive.write_bytes(subprocess.check_output(["xz", "-9e", "-T1"], input=tar))

@@ -1,21 +1,31 @@
-#!/usr/bin/env bash
-# Runs the simulator's fixtures and saves their logs in testdata/raft. With names as arguments, it replaces only those.
-# A name such as moved-v2.1 runs the fixture moved as that version.
-set -euo pipefail
-cd "$(dirname "${BASH_SOURCE[0]}")"
-scratch=$(mktemp -d)
-trap 'rm -rf "$scratch"' EXIT
-go build -trimpath -o "$scratch/sim" ./sim
-# shellcheck disable=SC2046 # one argument for each name
-[ $# -gt 0 ] || set -- $(sed -n 's/^\t"\([a-z-]*\)": *{.*/\1/p' sim/fixtures.go) \
-  $(basename -a ../../testdata/raft/*-v[0-9].[0-9])
-for name in "$@"; do
-  saved=../../testdata/raft/$name
-  fixture=$name version=1.6
-  [[ $name != *-v[0-9].[0-9] ]] || fixture=${name%-v*} version=${name##*-v}
-  "$scratch/sim" -case "fixture:$fixture" -version "$version" -out "$scratch/$name"
-  mkdir -p "$saved"
-  rm -f "$saved"/*.log.gz
-  gzip -9 -n "$scratch/$name"/logs/*.log
-  mv "$scratch/$name"/logs/*.log.gz "$saved"
-done
+"""Run the fixtures of the Raft simulator, and save their logs in testdata/raft."""
+
+import re
+import shutil
+import subprocess
+
+from harness import LAB, PROJECT, LabError
+from harness.raft import Simulator
+
+SAVED = PROJECT / "testdata/raft"
+
+
+def add_options(parser):
+    parser.add_argument("names", nargs="*", metavar="NAME", help="replace only these; moved-v2.1 is moved, as 2.1")
+
+
+def main(options):
+    fixtures = re.findall(r'^\t"([a-z-]*)": *{', (LAB / "raft/sim/fixtures.go").read_text(), re.M)
+    simulator = Simulator(options.scratch)
+    for name in options.names or fixtures + sorted(path.name for path in SAVED.glob("*-v[0-9].[0-9]")):
+        fixture, version = re.fullmatch(r"(.*?)(?:-v(\d\.\d))?", name).groups("1.6")
+        if fixture not in fixtures:
+            raise LabError(f"raft/sim/fixtures.go has no fixture {fixture}")
+        if not simulator.run(options.scratch / name, case=f"fixture:{fixture}", version=version):
+            raise LabError(f"Raft panicked in {name}; try again")
+
+        logs = options.scratch / name / "logs"
+        subprocess.run(["gzip", "-9", "-n", *logs.glob("*.log")], check=True)
+        for old in SAVED.glob(f"{name}/*.log.gz"):
+            old.unlink()
+        shutil.copytree(logs, SAVED / name, dirs_exist_ok=True)

@@ -1,48 +1,42 @@
-"""Find cases and run zlog on them, for the scripts that change a case's logs and compare the answers."""
+"""Find, read and write cases."""
 
 import argparse
 import gzip
-import json
-import os
 import pathlib
 import random
-import shutil
-import subprocess
-import tempfile
+import tarfile
 
-RECORDINGS = pathlib.Path(__file__).resolve().parent / "recordings"
-CONTROLLERS, TUNNELERS = RECORDINGS / "controllers.tar.xz", RECORDINGS / "tunnelers.tar.xz"
+from . import LAB, LabError
+
+RECORDINGS = LAB / "recordings"
+RECORDED = CONTROLLERS, TUNNELERS = RECORDINGS / "controllers.tar.xz", RECORDINGS / "tunnelers.tar.xz"
 NOT_INPUT = {"case.yaml", "case.md", "expect.json", "truth.txt", "truth.json", "README.md", "answer.golden"}
 
 
-def new_parser(description: str) -> argparse.ArgumentParser:
-    """Return a parser with the arguments that the scripts share."""
-    parser = argparse.ArgumentParser(
-        description=description, usage=argparse.SUPPRESS, formatter_class=argparse.RawDescriptionHelpFormatter
-    )
-    parser.add_argument("zlog", type=lambda path: find_program(parser, path))
-    parser.add_argument("--seed", default="1")
-    parser.add_argument("--sample", type=int)
-    parser.add_argument("--only", default="")
-    parser.add_argument("--keep", type=pathlib.Path)
-    parser.add_argument("--max-failing", type=float, default=0)
-    return parser
-
-
-def find_program(parser: argparse.ArgumentParser, path: str) -> str:
-    """Prefer a file in the current directory to an installed program of the same name."""
-    return os.path.abspath(
-        shutil.which(os.path.abspath(path)) or shutil.which(path) or parser.error(f"cannot run {path}")
-    )
-
-
-def unpack(corpus: pathlib.Path, scratch: pathlib.Path) -> pathlib.Path:
-    """Return the directory of a corpus. An archive is unpacked under scratch."""
-    if not corpus.is_file():
+def unpack(corpus: pathlib.Path, directory: pathlib.Path) -> pathlib.Path:
+    """Return the directory of a corpus. An archive is unpacked into the given one."""
+    if corpus.is_dir():
         return corpus
-    directory = pathlib.Path(tempfile.mkdtemp(dir=scratch, prefix="."), corpus.name.partition(".")[0])
-    shutil.unpack_archive(corpus, directory)
+    try:
+        with tarfile.open(corpus) as archive:
+            archive.extractall(directory, filter="data")
+    except tarfile.TarError as error:
+        raise LabError(f"{corpus} is neither a directory nor a tar archive of cases") from error
     return directory
+
+
+def directories(options: argparse.Namespace) -> list[pathlib.Path]:
+    """Return the directory of each CORPUS. That of an archive has its name, which can seed the choices of a case."""
+    return [
+        unpack(corpus, options.scratch / f".{number}" / corpus.name.partition(".")[0])
+        for number, corpus in enumerate(options.corpora)
+    ]
+
+
+def labels(options: argparse.Namespace, name: str) -> list[pathlib.Path]:
+    """Return the label of each case that --only chooses. --keep saves the unpacked archives."""
+    found = {label for corpus in options.corpora for label in unpack(corpus, options.out).rglob(name)}
+    return sorted(label for label in found if options.only.search(label.parent.name))
 
 
 def inputs(case: pathlib.Path) -> list[pathlib.Path]:
@@ -72,15 +66,4 @@ def write_files(directory: pathlib.Path, files: dict[str, bytes]) -> None:
 def sample(cases: list, options: argparse.Namespace) -> list:
     """Return the cases that --sample and --seed choose, in their order."""
     count = min(options.sample or len(cases), len(cases))
-    return [cases[i] for i in sorted(random.Random(options.seed).sample(range(len(cases)), count))]
-
-
-def diagnose(zlog: str, directory: pathlib.Path, files: list[str], piped: bytes = b"") -> dict:
-    """Return the JSON report, which is empty if zlog wrote none."""
-    command = [zlog, "diagnose", "-o", "json", *files]
-    return json.loads(subprocess.run(command, cwd=directory, input=piped, capture_output=True).stdout or "{}")
-
-
-def problems(report: dict) -> list[dict]:
-    """Return the findings of a report without the notes."""
-    return [finding for finding in report.get("diagnoses", []) if finding["severity"] != "info"]
+    return [cases[i] for i in sorted(random.Random(str(options.seed)).sample(range(len(cases)), count))]

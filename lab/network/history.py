@@ -1,18 +1,15 @@
-"""Compose two to four events on one network, and record what really happened. The script `histories` scores zlog."""
+"""Compose two to four events on one network, and record what really happened. The check `histories` scores zlog."""
 
-import importlib.machinery
-import pathlib
 import random
 import re
 from dataclasses import dataclass
 
+import sweep
 from incidents import SERVICE_REMOVED, SERVICE_UNAVAILABLE
 from netgen import noise
 from netgen.model import DAY, FOREVER, MINUTE, Network, Node, Service
 from netgen.simulation import RESTART_DELAY, Simulation, log_hosting
 from netgen.statements import C_HOSTING, C_SERVICE_ADDED
-
-sweep = importlib.machinery.SourceFileLoader("sweep", str(pathlib.Path(__file__).with_name("sweep"))).load_module()
 
 SEVERAL = 5  # failed dials that make a phase visible
 CONNECT_TIMEOUT = 127  # until Linux gives up on a silent backend

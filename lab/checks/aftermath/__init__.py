@@ -1,8 +1,4 @@
-#!/usr/bin/env python3
 """Continue broken logs through a repair and a healthy week, and check what zlog says about the whole history.
-
-usage: score [--zlog PATH] [--seed N] [--sample N] [--case REGEX] [--only CHECK]... [--max-failing F]
-             [--writes N] [--scenarios FILE] [--keep DIR] [--verbose]
 
 A scenario starts from a recording, and has several ways to go on. Their messages are mostly recorded, but the sequence
 is composed. scenarios.yaml describes the form. The seed varies the pauses, the activity and the later incident.
@@ -18,59 +14,54 @@ is composed. scenarios.yaml describes the form. The seed varies the pauses, the 
   pair            A fault follows a repaired or ignored one by two minutes to a week. It is open, and the first is not.
   busy            Many ordinary writes around a fault, a repair or a harmless error do not change the answer.
 
-  --case REGEX     run the matching SCENARIO/WAY
-  --sample N       run N of those ways, N pairs and one busy cluster, which the seed chooses
-  --writes N       the writes of a busy cluster (default 200000)
-  --max-failing F  the share of checks that may fail (default 0); no `routine`, `futile`, `pair` or `busy` check may
-  --keep DIR       save the logs and reports in DIR/SCENARIO/WAY/VIEW, and all grades in DIR/grades.tsv
-  --verbose        also list what passes
+A case is named SCENARIO/WAY. --sample N runs N ways, N pairs and one busy cluster. No `routine`, `futile`, `pair` or
+`busy` check may fail, whatever --max-failing allows. --keep saves the logs and reports in DIR/SCENARIO/WAY/VIEW, and
+all grades in DIR/grades.tsv.
 
 Exit status: 0 if enough checks pass, 1 if not, 2 if the arguments are wrong or zlog writes no report.
 """
 
-import argparse
-import os
 import random
-import re
-import shutil
-import sys
-import tempfile
 from collections import Counter
 from pathlib import Path
 
 import yaml
-from aftermath.checks import CHECKS, NoReport, Scorer
-from aftermath.hiding import BUSY, pair_names, score_busy, score_pair
 
+from harness import LabError, cli
+
+from .checks import CHECKS, Scorer
+from .hiding import BUSY, pair_names, score_busy, score_pair
+
+SCENARIOS = Path(__file__).with_name("scenarios.yaml")
 KINDS = ("repairs", "silent", "loud", "routine")
 FATAL = ("routine", "futile", "pair", "busy")  # a false alarm, or a false "resolved"
 
 
-def select_ways(scenarios, args):
+def select_ways(scenarios, options):
     """Yield each scenario that is to run, with the kinds and names of its chosen ways."""
     ways = [
         (scenario, kind, name)
         for scenario in scenarios
         for kind in KINDS
         for name in scenario.get(kind, {})
-        if re.search(args.case, f"{scenario['name']}/{name}")
+        if options.only.search(f"{scenario['name']}/{name}")
     ]
-    if args.sample:
+    if options.sample:
         # Each way draws its own rank, so that a new scenario changes little of a sample.
-        ways.sort(key=lambda way: random.Random(f"{args.seed}/{way[0]['name']}/{way[2]}").random())
-        ways = ways[: args.sample]
+        ways.sort(key=lambda way: random.Random(f"{options.seed}/{way[0]['name']}/{way[2]}").random())
+        ways = ways[: options.sample]
     for scenario in scenarios:
         if chosen := [(kind, name) for owner, kind, name in ways if owner is scenario]:
             yield scenario, chosen
 
 
-def score_hiding(scorer, args):
+def score_hiding(scorer, options):
     for check, names, sample, score in [
-        ("pair", pair_names(), args.sample, score_pair),
-        ("busy", [f"busy/{name}" for name in BUSY], args.sample and 1, score_busy),
+        ("pair", pair_names(), options.sample, score_pair),
+        ("busy", [f"busy/{name}" for name in BUSY], options.sample and 1, score_busy),
     ]:
-        chosen = [name for name in names if scorer.wants(check) and re.search(args.case, name)]
-        for name in sorted(chosen, key=lambda name: random.Random(f"{args.seed}/{name}").random())[:sample]:
+        chosen = [name for name in names if scorer.wants(check) and options.only.search(name)]
+        for name in sorted(chosen, key=lambda name: random.Random(f"{options.seed}/{name}").random())[:sample]:
             scorer.way = name
             score(scorer)
 
@@ -88,39 +79,21 @@ def is_acceptable(grades, max_failing):
     return len(failed) / len(grades) <= max_failing and not any(grade.check in FATAL for grade in failed)
 
 
-def main():
-    parser = argparse.ArgumentParser(usage=argparse.SUPPRESS, add_help=False)
-    parser.add_argument("-h", "--help", action="store_true")
-    parser.add_argument("--zlog", default="zlog")
-    parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--sample", type=int)
-    parser.add_argument("--writes", type=int, default=200_000)
-    parser.add_argument("--case", default="")
-    parser.add_argument("--only", action="append", choices=CHECKS)
-    parser.add_argument("--max-failing", type=float, default=0)
-    parser.add_argument("--scenarios", type=Path, default=Path(__file__).resolve().with_name("scenarios.yaml"))
-    parser.add_argument("--keep", type=Path)
-    parser.add_argument("--verbose", action="store_true")
-    args = parser.parse_args()
-    if args.help:
-        print(__doc__, end="")
-        return 0
-    args.zlog = os.path.abspath(shutil.which(args.zlog) or parser.error(f"cannot run {args.zlog}"))
+def add_options(parser):
+    parser.add_shared("zlog", "seed", "sample", "only", "keep", "max_failing")
+    parser.add_checks(CHECKS)
+    parser.add_argument("--writes", type=int, default=200_000, help="of a busy cluster (default: %(default)s)")
+    parser.add_argument("--scenarios", type=cli.existing, default=SCENARIOS, metavar="FILE")
+    parser.add_flag("--verbose", "also list what passes")
 
-    with tempfile.TemporaryDirectory() as scratch:
-        scorer = Scorer(args, args.keep or Path(scratch))
-        try:
-            for scenario, ways in select_ways(yaml.safe_load(args.scenarios.read_text()), args):
-                scorer.score(scenario, ways)
-            score_hiding(scorer, args)
-        except NoReport as error:
-            parser.error(f"zlog wrote no report for {error}")
-        if not scorer.grades:
-            parser.error("nothing was selected")
-        (scorer.folder / "grades.tsv").write_text("".join("\t".join(map(str, row)) + "\n" for row in scorer.grades))
+
+def main(options):
+    scorer = Scorer(options, options.out)
+    for scenario, ways in select_ways(yaml.safe_load(options.scenarios.read_text()), options):
+        scorer.score(scenario, ways)
+    score_hiding(scorer, options)
+    if not scorer.grades:
+        raise LabError("no cases")
+    (options.out / "grades.tsv").write_text("".join("\t".join(map(str, row)) + "\n" for row in scorer.grades))
     print(tally(scorer.grades))
-    return 0 if is_acceptable(scorer.grades, args.max_failing) else 1
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+    return not is_acceptable(scorer.grades, options.max_failing)

@@ -2,8 +2,9 @@
 
 import json
 import re
-import subprocess
 from typing import NamedTuple
+
+from harness import LabError
 
 from .cluster import DAY, MINUTE
 from .operations import World
@@ -64,10 +65,6 @@ def later_incidents(world, old):
     return [critical, ("router", {"router-unknown"}, f'repeat 30 20 "{line}"')]
 
 
-class NoReport(Exception):
-    pass
-
-
 class Grade(NamedTuple):
     way: str
     check: str
@@ -82,7 +79,7 @@ class Scorer:
         self.options, self.folder, self.grades, self.way = options, folder, [], ""
 
     def wants(self, check):
-        return check in (self.options.only or CHECKS)
+        return check in (self.options.check or CHECKS)
 
     def ask(self, view, world, since=0, journal=None, after=None, flags=()):
         """Save a view of the logs, and return zlog's report with its exit status."""
@@ -93,11 +90,10 @@ class Scorer:
         for node in [] if journal else world.logged():
             if lines := [render(*line) + "\n" for line in node.lines if line[0] > since]:
                 (folder / f"{node.name}.log").write_text("".join(lines))
-        command = [self.options.zlog, "-" if journal else ".", "-o", "json"] + (["--after", after] if after else [])
-        command += flags
-        done = subprocess.run(command, cwd=folder, input=journal or "", capture_output=True, text=True, check=False)
+        flags = ["-o", "json", *(["--after", after] if after else []), *flags]
+        done = self.options.zlog.run("-" if journal else ".", *flags, cwd=folder, stdin=journal)
         if not done.stdout:
-            raise NoReport(f"{self.way}/{view}: {done.stderr}")
+            raise LabError(f"zlog wrote no report for {self.way}/{view}: {done.stderr}")
         folder.with_suffix(".json").write_text(done.stdout)
         return json.loads(done.stdout) | {"exit": done.returncode}
 

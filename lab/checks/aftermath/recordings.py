@@ -9,8 +9,11 @@ import pathlib
 import re
 import tarfile
 
-LAB = pathlib.Path(__file__).resolve().parents[2]
-ARCHIVES = {"controllers": LAB / "recordings/controllers.tar.xz", "membership": LAB / "membership/cases.tar.xz"}
+from harness import LAB
+from harness.corpus import CONTROLLERS
+from harness.zlog import seconds
+
+ARCHIVES = {"controllers": CONTROLLERS, "membership": LAB / "checks/membership/cases.tar.xz"}
 OLD, NEW = "v1.1.15", "v1.6.8"
 
 # The recordings that supply the messages of a version, in order of preference.
@@ -25,10 +28,6 @@ MESSAGE_SOURCES = [
     "storage-%s-disk-full*",
     "cluster-never-initialized-%s",
 ]
-
-
-def seconds(stamp):
-    return datetime.datetime.fromisoformat(stamp.replace("Z", "+00:00")).timestamp()
 
 
 def utc(time):

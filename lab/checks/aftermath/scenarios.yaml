@@ -1,4 +1,4 @@
-# Scenarios for ./score. The operations are the public methods of World, in aftermath/operations.py.
+# Scenarios for "lab/run aftermath". The operations are the public methods of World, in operations.py.
 # All labels are model-labelled.
 #
 #   base      a case in one of the lab's archives. Those in controllers/ are recorded, and those in membership/ composed.

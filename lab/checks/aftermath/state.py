@@ -5,7 +5,9 @@ import dataclasses
 import random
 import re
 
-from .recordings import NEW, OLD, message, read_base, seconds
+from harness.zlog import seconds
+
+from .recordings import NEW, OLD, message, read_base
 
 
 @dataclasses.dataclass(eq=False)

@@ -1,8 +1,4 @@
-#!/usr/bin/env python3
 """Turn recordings into the forms in which an operator would collect them, and check that the answer stays the same.
-
-usage: as-collected ZLOG [CORPUS] [--seed S] [--sample N] [--only TEXT] [--keep DIR] [--max-failing SHARE]
-                    [--min-joined SHARE] [--rough]
 
 A recording begins when its processes start, and its files are named after the nodes. A form crosses these factors:
 
@@ -66,10 +62,8 @@ or a blamed node that whole logs do not have. It also fails without an answer, o
 resets, removes or disables a member that their plan spares. An unconfirmed finding is no claim. The whole logs are cut
 where the first and the last of the form's logs end.
 
-  CORPUS       a directory or archive of recordings; the default is recordings/controllers.tar.xz beside this script
-  --sample N   try N of the recordings, instead of all
-  --keep DIR   save the failing forms and their references. Run zlog on the *.log files of one, or on its file "stdin"
-               through a pipe.
+--sample counts recordings. --keep saves the failing forms and their references. Run zlog on the *.log files of one, or
+on its file "stdin" through a pipe.
 
 The factors of each failing form are taken away one by one, and those that it needs to fail are its cause.
 Exit status: 1 for a wrong ID or a false all-clear, if more than the share given by --max-failing fail, or if less than
@@ -77,24 +71,22 @@ the share given by --min-joined of the splits are joined.
 """
 
 import collections
-import concurrent.futures
 import pathlib
 import shutil
-import sys
-import tempfile
 
-import corpus
-from ascollected.forms import LOSSLESS, LOSSY, NAMINGS, Form
-from ascollected.judge import find_cause, find_flaw, find_reference
-from ascollected.recording import Recording
-from ascollected.splits import check_splits
+from harness import cli, corpus
+
+from .forms import LOSSLESS, LOSSY, NAMINGS, Form
+from .judge import find_cause, find_flaw, find_reference
+from .recording import Recording
+from .splits import check_splits
 
 
-def check(path: pathlib.Path) -> tuple[list[tuple[Form, str, Form | None, str]], list[str]]:
+def check(options, path: pathlib.Path) -> tuple[list[tuple[Form, str, Form | None, str]], list[str]]:
     """Return each form of a recording with its flaw, its cause and a description, and the flaws of its splits."""
-    recording = Recording(path, scratch, options, recordings)
+    recording = Recording(path, options.scratch, options, options.recordings)
     if not recording.logs or not all(recording.logs.values()):
-        return [], [] if options.rough else check_splits(path.name, path, scratch, options)
+        return [], [] if options.rough else check_splits(path.name, path, options)
     recording.choose_period()
     results = []
     for form in recording.rough.forms() if options.rough else recording.forms():
@@ -112,50 +104,46 @@ def check(path: pathlib.Path) -> tuple[list[tuple[Form, str, Form | None, str]],
     if not options.rough:
         unsplit = Form(midway=bool(recording.begin))
         recording.write(unsplit)
-        splits = check_splits(path.name, recording.out / str(unsplit), scratch, options)
+        splits = check_splits(path.name, recording.out / str(unsplit), options)
     shutil.rmtree(recording.out)
     return results, splits
 
 
-parser = corpus.new_parser(__doc__)
-parser.add_argument("corpus", type=pathlib.Path, nargs="?", default=corpus.CONTROLLERS)
-parser.add_argument("--min-joined", type=float, default=0)
-parser.add_argument("--rough", action="store_true")
-options = parser.parse_intermixed_args()
-with tempfile.TemporaryDirectory() as directory, concurrent.futures.ThreadPoolExecutor(4) as pool:
-    scratch = pathlib.Path(directory)
-    recordings = sorted({log.parent for log in corpus.unpack(options.corpus, scratch).rglob("*.log")})
-    cases = corpus.sample([path for path in recordings if options.only in path.name], options)
-    checked = list(pool.map(check, cases))
+def add_options(parser):
+    parser.add_corpora("a directory or archive of recordings (default: those of controllers)", corpus.CONTROLLERS)
+    parser.add_shared("zlog", "seed", "sample", "only", "keep", "jobs", "max_failing")
+    parser.add_argument("--min-joined", type=cli.share, default=0, metavar="SHARE")
+    parser.add_flag("--rough", "filter, mask and cut the logs unevenly")
 
-by_case = [forms for forms, _ in checked]
-splits = [flaw for _, flaws in checked for flaw in flaws]
-results = [result for case in by_case for result in case]
-failures = [result for result in results if result[1]]
-for text in [text for *_, text in failures] + [flaw for flaw in splits if flaw]:
-    print(text)
-cut = sum(any(form.midway for form, *_ in case) for case in by_case)
-print(f"\n{sum(map(bool, by_case))} of {len(cases)} recordings used, {cut} of them cut midway")
-print(f"\n{'factor':8} {'forms':>6} {'fail':>6} {'needed':>7}")
-for factor in [
-    "midway",
-    "late",
-    "during",
-    *NAMINGS[1:],
-    *(LOSSLESS + LOSSY if options.rough else ["clocks", "missing"]),
-]:
-    having = [(flaw, cause) for form, flaw, cause, _ in results if factor in str(form).split("+")]
-    needed = sum(factor in str(cause).split("+") for flaw, cause in having if flaw)
-    print(f"{factor:8} {len(having):6} {sum(bool(flaw) for flaw, _ in having):6} {needed:7}")
-for title, counts in (
-    ("causes", collections.Counter("+".join(cause.factors()) for _, _, cause, _ in failures)),
-    ("flaws", collections.Counter(flaw for _, flaw, _, _ in failures)),
-):
-    print(f"\n{title}: " + (", ".join(f"{name} {count}" for name, count in counts.most_common()) or "none"))
-print(f"\n{len(failures)} of {len(results)} forms fail")
-if not options.rough:
-    print(f"{splits.count('')} of {len(splits)} splits are joined")
 
-is_false = any(flaw in ("wrong ID", "all clear") for _, flaw, _, _ in failures)
-too_many = len(failures) > options.max_failing * len(results) or splits.count("") < options.min_joined * len(splits)
-sys.exit(is_false or too_many or not results + splits)
+def main(options):
+    options.recordings = sorted({log.parent for path in corpus.directories(options) for log in path.rglob("*.log")})
+    cases = corpus.sample([path for path in options.recordings if options.only.search(path.name)], options)
+    checked = list(cli.parallel(check, options, cases))
+
+    by_case = [forms for forms, _ in checked]
+    splits = [flaw for _, flaws in checked for flaw in flaws]
+    results = [result for case in by_case for result in case]
+    failures = [result for result in results if result[1]]
+    for text in [text for *_, text in failures] + [flaw for flaw in splits if flaw]:
+        print(text)
+    cut = sum(any(form.midway for form, *_ in case) for case in by_case)
+    print(f"\n{sum(map(bool, by_case))} of {len(cases)} recordings used, {cut} of them cut midway")
+    print(f"\n{'factor':8} {'forms':>6} {'fail':>6} {'needed':>7}")
+    others = LOSSLESS + LOSSY if options.rough else ["clocks", "missing"]
+    for factor in ["midway", "late", "during", *NAMINGS[1:], *others]:
+        having = [(flaw, cause) for form, flaw, cause, _ in results if factor in str(form).split("+")]
+        needed = sum(factor in str(cause).split("+") for flaw, cause in having if flaw)
+        print(f"{factor:8} {len(having):6} {sum(bool(flaw) for flaw, _ in having):6} {needed:7}")
+    for title, counts in (
+        ("causes", collections.Counter("+".join(cause.factors()) for _, _, cause, _ in failures)),
+        ("flaws", collections.Counter(flaw for _, flaw, _, _ in failures)),
+    ):
+        print(f"\n{title}: " + (", ".join(f"{name} {count}" for name, count in counts.most_common()) or "none"))
+    print(f"\n{len(failures)} of {len(results)} forms fail")
+    if not options.rough:
+        print(f"{splits.count('')} of {len(splits)} splits are joined")
+
+    is_false = any(flaw in ("wrong ID", "all clear") for _, flaw, _, _ in failures)
+    too_many = len(failures) > options.max_failing * len(results) or splits.count("") < options.min_joined * len(splits)
+    return is_false or too_many or not results + splits

@@ -7,7 +7,7 @@ import pathlib
 import random
 import re
 
-from corpus import diagnose, problems
+from harness.zlog import headline, problems
 
 from .forms import NAMINGS, UNNAMED, Form
 from .logs import SECOND, SHUTDOWN, TIME, UPTIME, Lines, as_journal, parse_time, read_log, shift, stamp
@@ -37,7 +37,7 @@ class Answer:
         if not (lead := self.lead()):
             return f"{self.verdict}: {self.reason}"
         status = f" ({lead['status']})" if with_status else ""
-        return f"{lead['id']}: {lead.get('headline') or lead['title']}{status}"
+        return f"{lead['id']}: {headline(lead)}{status}"
 
 
 def destroys(step: dict) -> bool:
@@ -160,8 +160,8 @@ class Recording:
         if form not in self.answers:
             files, names = self.write(form)
             directory = self.out / str(form)
-            piped = b"" if files else (directory / "stdin").read_bytes()
-            report = diagnose(self.options.zlog, directory, files or ["-"], piped)
+            piped = "" if files else (directory / "stdin").read_text()
+            report = self.options.zlog.report("diagnose", *files or ["-"], cwd=directory, stdin=piped)
             self.answers[form] = self.read_report(report, names, form)
         return self.answers[form]
 

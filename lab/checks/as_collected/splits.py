@@ -5,7 +5,7 @@ import pathlib
 import re
 import shutil
 
-from corpus import diagnose, problems
+from harness.zlog import problems
 
 from .logs import SECOND, STARTS, TIME, UPTIME, parse_time
 
@@ -33,21 +33,21 @@ def outline(report: dict) -> str:
     return f"{len(report.get('nodes', []))} nodes, {lead}"
 
 
-def check_splits(name: str, directory: pathlib.Path, scratch: pathlib.Path, options: argparse.Namespace) -> list[str]:
+def check_splits(name: str, directory: pathlib.Path, options: argparse.Namespace) -> list[str]:
     """Split each log of a directory that has a restart. Return what is wrong with each answer, or "" if nothing is."""
     logs = {log.name: log.read_text(errors="replace").splitlines(True) for log in sorted(directory.glob("*.log"))}
     cuts = {log: cut for log, lines in logs.items() if (cut := last_restart(lines))}
-    want = outline(diagnose(options.zlog, directory, list(logs))) if cuts else ""
+    want = outline(options.zlog.report("diagnose", *logs, cwd=directory)) if cuts else ""
     flaws = []
     for log, cut in cuts.items():
-        out = scratch / f"{name}-split-{log.removesuffix('.log')}"
+        out = options.scratch / f"{name}-split-{log.removesuffix('.log')}"
         out.mkdir()
         files = {other: lines for other, lines in logs.items() if other != log}
         files |= {"monday.log": logs[log][:cut], "tuesday.log": logs[log][cut:]}
         for file, lines in files.items():
             (out / file).write_text("".join(lines))
 
-        got = outline(diagnose(options.zlog, out, sorted(files)))
+        got = outline(options.zlog.report("diagnose", *sorted(files), cwd=out))
         flaws.append("" if got == want else f"{name}/split {log}\n    got  {got}\n    want {want}")
         if options.keep and got != want:
             shutil.copytree(out, options.keep / name / f"split-{log.removesuffix('.log')}", dirs_exist_ok=True)

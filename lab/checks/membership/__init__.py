@@ -1,7 +1,4 @@
-#!/usr/bin/env python3
 """Score zlog's default answers about cluster commands: init, add, remove, transfer, restore, backup and migration.
-
-usage: score [--zlog PATH] [--corpus ARCHIVE_OR_DIR] [--only SUBSTRING] [--keep DIR] [--max-wrong N]
 
 Each case has logs, what the CLI printed in cli.txt, and a case.yaml with the true story. Its `inputs` are the ways to
 ask zlog, with some `files` or with a file on `stdin`, and each counts once. An input is right if its answer fits these
@@ -14,23 +11,18 @@ regular expressions, which ignore case and line breaks:
 An input inherits each of them from `expect`, unless it sets its own.
 """
 
-import argparse
-import concurrent.futures
-import functools
 import itertools
 import pathlib
 import re
 import subprocess
-import sys
-import tempfile
 from collections.abc import Callable, Iterator
 
 import yaml
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent))
-from procedures import recipes_of  # noqa: E402
+from harness import cli, corpus
+from harness.procedures import recipes_of
 
-HERE = pathlib.Path(__file__).resolve().parent
+CASES = pathlib.Path(__file__).with_name("cases.tar.xz")
 
 
 def with_recipes(answer: str, run: Callable[..., str]) -> str:
@@ -59,15 +51,14 @@ def find_mistakes(answer: str, expect: dict) -> Iterator[str]:
                 yield f"no /{pattern}/ in the {part}"
 
 
-def check(zlog: str, label: pathlib.Path) -> list[tuple[str, list[str]]]:
+def check(options, label: pathlib.Path) -> list[tuple[str, list[str]]]:
     case, folder = yaml.safe_load(label.read_text(encoding="utf-8")), label.parent
     rows = []
     for name, given in case["inputs"].items():
         paste = (folder / given["stdin"]).read_text(encoding="utf-8") if "stdin" in given else ""
 
         def diagnose(*flags: str, given=given, paste=paste) -> subprocess.CompletedProcess:
-            command = [zlog, "diagnose", *flags, *given.get("files", [])]
-            return subprocess.run(command, cwd=folder, input=paste, capture_output=True, encoding="utf-8")
+            return options.zlog.run("diagnose", *flags, *given.get("files", []), cwd=folder, stdin=paste)
 
         run = diagnose()
         answer = with_recipes(run.stdout, lambda *flags: diagnose(*flags).stdout)
@@ -78,33 +69,16 @@ def check(zlog: str, label: pathlib.Path) -> list[tuple[str, list[str]]]:
     return rows
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--zlog", default="./zlog")
-    parser.add_argument("--corpus", type=pathlib.Path, default=HERE / "cases.tar.xz")
-    parser.add_argument("--only", default="", metavar="SUBSTRING")
-    parser.add_argument("--keep", metavar="DIR", help="save the unpacked cases")
-    parser.add_argument("--max-wrong", type=int, metavar="N", help="exit with 1 if more inputs than this are wrong")
-    options = parser.parse_args()
-    with tempfile.TemporaryDirectory() as scratch, concurrent.futures.ThreadPoolExecutor(2) as pool:
-        corpus = options.corpus
-        if corpus.is_file():
-            corpus = pathlib.Path(options.keep or scratch)
-            corpus.mkdir(parents=True, exist_ok=True)
-            subprocess.run(["tar", "-xf", options.corpus, "-C", corpus], check=True)
-        labels = sorted(label for label in corpus.rglob("case.yaml") if options.only in label.parent.name)
-        work = functools.partial(check, str(pathlib.Path(options.zlog).resolve()))
-        rows = [row for result in pool.map(work, labels) for row in result]
-    if not rows:
-        sys.exit("score: no cases")
+def add_options(parser):
+    parser.add_corpora("a directory or an archive (default: cases.tar.xz)", CASES)
+    parser.add_shared("zlog", "only", "keep", "jobs", max_failing=1)
+
+
+def main(options):
+    rows = [row for result in cli.parallel(check, options, corpus.labels(options, "case.yaml")) for row in result]
     for name, mistakes in rows:
         if mistakes:
             print(f"{name}: {'; '.join(mistakes)}")
     wrong = [mistakes for _, mistakes in rows if mistakes]
     print(f"{len(rows) - len(wrong)} of {len(rows)} right")
-    too_many = options.max_wrong is not None and len(wrong) > options.max_wrong
-    return int(too_many or ["crash"] in wrong)
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+    return len(wrong) > options.max_failing * len(rows) or ["crash"] in wrong

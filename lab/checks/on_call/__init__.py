@@ -1,11 +1,7 @@
-#!/usr/bin/env python3
-"""Cut labelled cases in time, as an operator sees them during an outage, and compare zlog's answers with the truth.
+"""Cut labelled cases in time, as an operator sees them during an outage, and judge zlog's answers.
 
-usage: score [--zlog PATH] [--seeds 1-3|none] [--corpus ARCHIVE_OR_DIR]... [--only CHECK]... [--case REGEX]
-             [--keep DIR] [--verbose] [--jobs N] [--max-false F] [--max-lacking F] [--max CHECK=F]...
-
-A seed has 58 cases from lab/network and lab/raft, which needs Go. --corpus adds recordings, such as
-lab/recordings/tunnelers.tar.xz. Those without a common clock or without repeated errors are skipped.
+A seed has 58 cases from lab/network and lab/raft, which needs Go. A CORPUS of recordings, such as
+lab/recordings/tunnelers.tar.xz, takes their place. Those without a common clock or repeated errors are skipped.
 zlog gets "all" logs as files, or the last 15 minutes of "one" victim's log on standard input.
 --keep saves every answer, and the input of each flagged one. It also reuses Raft cases, whose timing varies.
 
@@ -36,7 +32,7 @@ The checks, with false claims in capitals and omissions in small letters:
               STILL-FAILING  status 1, although the logs prove the recovery, or continue for 8 minutes without a failure
               unconfirmed    status 2, although they prove it: each service was dialed, or each member applied an entry
   follow    The logs are replayed into --follow, in steps of 30 seconds or more. Needs Linux. It covers two cases in
-            five, or all with `--only follow` alone. zlog's wait for five minutes of real silence is not reproduced.
+            five, or all with `--check follow` alone. zlog's wait for five minutes of real silence is not reproduced.
               ALARM, RESOLVED, STUCK   a page for no fault; all closed before the repair; open 5 minutes after recovery
               no-page, pages           none after 8 minutes of failures; a second one with the same severity
 
@@ -46,37 +42,27 @@ The exit status is 1 if a threshold is exceeded. --max limits the share of one c
 """
 
 import argparse
-import concurrent.futures
-import functools
 import hashlib
-import os
 import pathlib
-import re
 import shutil
-import subprocess
-import sys
-import tempfile
 import textwrap
 from collections.abc import Iterator
 
-from oncall.cases import NEVER
-from oncall.confirm import check_confirm
-from oncall.diagnose import check_control, check_cuts, check_early, check_next_log, check_stable, check_window
-from oncall.follow import check_follow
-from oncall.recorded import recorded_case, unpack
-from oncall.simulated import (
-    LAB,
-    RAFT_FAULTS,
-    RAFT_HEALTHY,
-    healthy_case,
-    history_case,
-    kind_case,
-    load_lab,
-    raft_case,
-    sweep_case,
-)
-from oncall.table import print_table_row, tally
-from oncall.trial import Row, Trial
+import history
+import sweep
+from netgen import scenario
+
+from harness import LabError, cli, corpus
+from harness.raft import Simulator
+
+from .cases import NEVER
+from .confirm import check_confirm
+from .diagnose import check_control, check_cuts, check_early, check_next_log, check_stable, check_window
+from .follow import check_follow
+from .recorded import recorded_case
+from .simulated import RAFT_FAULTS, RAFT_HEALTHY, healthy_case, history_case, kind_case, raft_case, sweep_case
+from .table import print_table_row, tally
+from .trial import Row, Trial
 
 CHECKS = {
     "early": check_early,
@@ -92,26 +78,24 @@ CHECKS = {
 
 def list_jobs(options: argparse.Namespace) -> Iterator[tuple]:
     """Yield the name of each case, the function that makes it, and that function's arguments."""
-    for seed in options.seeds:
-        lab = load_lab()
-        yield from ((f"sweep-{place}-{how}-{seed}", sweep_case, place, how) for place, how in lab.sweep.FAULTS)
-        yield from ((f"kind-{kind}-{seed}", kind_case, kind) for kind in lab.scenario.KINDS)
+    for seed in [] if options.corpora else options.seeds:
+        yield from ((f"sweep-{place}-{how}-{seed}", sweep_case, place, how) for place, how in sweep.FAULTS)
+        yield from ((f"kind-{kind}-{seed}", kind_case, kind) for kind in scenario.KINDS)
         for number in range(24 * seed, 24 * seed + 24):
-            if (pattern := lab.history.pattern_name(number)) in ("handover", "masked"):
+            if (pattern := history.pattern_name(number)) in ("handover", "masked"):
                 yield f"history-{pattern}-{number}", history_case, number
         yield from ((f"healthy-{letter}-{seed}", healthy_case) for letter in "abcd")
         for operation in [f"{fault}-ended" for fault in RAFT_FAULTS] + RAFT_HEALTHY:
-            yield f"raft-{operation}-{seed}", raft_case, options.out, operation, seed
-    for corpus in options.corpus:
-        labels = sorted([*corpus.glob("*/case.yaml"), *corpus.glob("*/expect.json")])
-        if not labels:
-            sys.exit(f"on-call: no recordings in {corpus}")
-        yield from ((f"{corpus.name}-{label.parent.name}", recorded_case, label.parent) for label in labels)
+            yield f"raft-{operation}-{seed}", raft_case, operation, seed
+    for directory in corpus.directories(options):
+        if not (labels := sorted([*directory.glob("*/case.yaml"), *directory.glob("*/expect.json")])):
+            raise LabError(f"no recordings in {directory}")
+        yield from ((f"{directory.name}-{label.parent.name}", recorded_case, label.parent) for label in labels)
 
 
 def run_job(options: argparse.Namespace, job: tuple) -> list[Row]:
     name, make, *arguments = job
-    case = make(load_lab() if options.seeds else None, name, *arguments)
+    case = make(options, name, *arguments) if make is raft_case else make(name, *arguments)
     if not case:
         return []
     if not case.is_dated:
@@ -123,15 +107,10 @@ def run_job(options: argparse.Namespace, job: tuple) -> list[Row]:
             lines[:] = [line._replace(fails=line.fails and line.time > case.start - 1) for line in lines]
         suited = ["confirm"] if case.changed < NEVER else [check for check in CHECKS if check != "control"]
     trial = Trial(options, name, case)
-    rows = [row for check in suited if check in (options.only or CHECKS) for row in CHECKS[check](trial)]
+    rows = [row for check in suited if check in (options.check or CHECKS) for row in CHECKS[check](trial)]
     if not options.keep:
         shutil.rmtree(trial.folder)
     return rows
-
-
-def seed_range(text: str) -> range:
-    first, _, last = text.partition("-")
-    return range(0) if text == "none" else range(int(first), int(last or first) + 1)
 
 
 def limit(text: str) -> tuple[str, float]:
@@ -141,47 +120,27 @@ def limit(text: str) -> tuple[str, float]:
     return check, float(share)
 
 
-def parse_options() -> argparse.Namespace:
-    def path(text: str) -> pathlib.Path:
-        return pathlib.Path(text).resolve()
-
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--zlog", type=path, default="./zlog")
-    parser.add_argument("--seeds", type=seed_range, default="1", help="one seed, an inclusive range, or none")
-    parser.add_argument("--corpus", type=path, action="append", default=[], metavar="PATH", help="add recordings")
-    parser.add_argument("--only", choices=CHECKS, action="append")
-    parser.add_argument("--case", default="", metavar="REGEX", help="only the cases whose names match")
-    parser.add_argument("--keep", type=path, metavar="DIR")
-    parser.add_argument("--verbose", action="store_true", help="print each flagged answer")
-    parser.add_argument("--jobs", type=int, default=min(os.cpu_count(), 8))
-    parser.add_argument("--max-false", type=float, default=1, metavar="F", help="share of all answers")
-    parser.add_argument("--max-lacking", type=float, default=1, metavar="F", help="share of all answers")
-    parser.add_argument("--max", type=limit, action="append", default=[], metavar="CHECK=F", help="share flagged")
-    options = parser.parse_args()
-    if not options.zlog.is_file():
-        parser.error(f"no such file: {options.zlog}")
-    if missing := [corpus for corpus in options.corpus if not corpus.exists()]:
-        parser.error(f"no such file or directory: {missing[0]}")
-    options.build = hashlib.sha256(options.zlog.read_bytes()).hexdigest()
-    return options
+def add_options(parser):
+    parser.add_corpora("a directory or archive of recordings")
+    parser.add_shared("zlog", "seeds", "only", "keep", "jobs", "max_false")
+    parser.add_checks(CHECKS)
+    parser.add_argument("--max-lacking", type=cli.share, default=1, metavar="SHARE", help="of all answers")
+    parser.add_argument("--max", type=limit, action="append", default=[], metavar="CHECK=SHARE")
+    parser.add_flag("--verbose", "print each flagged answer")
 
 
-def main() -> int:
-    options, rows = parse_options(), []
-    with tempfile.TemporaryDirectory() as scratch, concurrent.futures.ProcessPoolExecutor(options.jobs) as pool:
-        options.out = options.keep or pathlib.Path(scratch)
-        options.corpus = [unpack(corpus, pathlib.Path(scratch)) for corpus in options.corpus]
-        jobs = [job for job in list_jobs(options) if re.search(options.case, job[0])]
-        if any(make is raft_case for _, make, *_ in jobs):
-            command = ["go", "build", "-trimpath", "-buildvcs=false", "-o", options.out / "sim"]
-            subprocess.run(command, cwd=LAB / "raft/sim", check=True)
-        for result in pool.map(functools.partial(run_job, options), jobs):
-            rows += result
-            for row in (row for row in result if row.flags):
-                detail = "\n" + textwrap.indent(row.text, "    ") if options.verbose else row.text.partition("\n")[0]
-                print(f"{row.name} {','.join(row.flags)} {detail}", flush=True)
+def main(options):
+    options.build, rows = hashlib.sha256(pathlib.Path(options.zlog).read_bytes()).hexdigest(), []
+    jobs = [job for job in list_jobs(options) if options.only.search(job[0])]
+    if any(make is raft_case for _, make, *_ in jobs):
+        options.simulator = Simulator(options.scratch)
+    for result in cli.parallel(run_job, options, jobs):
+        rows += result
+        for row in (row for row in result if row.flags):
+            detail = "\n" + textwrap.indent(row.text, "    ") if options.verbose else row.text.partition("\n")[0]
+            print(f"{row.name} {','.join(row.flags)} {detail}", flush=True)
     if not rows:
-        sys.exit("on-call: no cases")
+        raise LabError("no cases")
     by_check = {check: own for check in CHECKS if (own := [row for row in rows if row.check == check])}
     print(f"\n{'':28} answers false lacking")
     for check, own in by_check.items():
@@ -194,7 +153,3 @@ def main() -> int:
     print(f"{false} of {len(rows)} answers are false and {lacking} lacking, in {cases} of {len(jobs)} cases; {flagged}")
     exceeded = any(c not in by_check or sum(tally(by_check[c])) > share * len(by_check[c]) for c, share in options.max)
     return int(exceeded or false > options.max_false * len(rows) or lacking > options.max_lacking * len(rows))
-
-
-if __name__ == "__main__":
-    sys.exit(main())

@@ -51,7 +51,7 @@ class Case:
     never: list[str] = field(default_factory=list)  # patterns for false statements
     failed_dials: list[float] | None = None
     recording: dict[str, list[Line]] | None = None  # the logs of real controllers, including their final shutdown
-    cluster: object = None  # the Truth of raft/sweep
+    cluster: object = None  # the Truth of checks.raft
 
     def cut(self, node: str | None, until: float, since: float = 0, tail: int = 0) -> "Cut":
         """Return all logs or one node's. `since` imitates journalctl, which dates every line; `tail` adds nothing."""

@@ -4,9 +4,11 @@ import copy
 import re
 from collections.abc import Iterator
 
+from harness.zlog import headline
+
+from .. import raft
 from .cases import DAY, MINUTE, NEVER, Case, Cut, seconds
-from .simulated import load_lab
-from .trial import Answer, Trial, statement, title
+from .trial import Answer, Trial, statement
 
 
 def judge(trial: Trial, answer: Answer) -> Iterator[str]:
@@ -58,12 +60,12 @@ def is_misdated(case: Case, cut: Cut, lead: dict) -> bool:
 
 
 def cluster_claims(trial: Trial, cut: Cut, lead: dict) -> Iterator[str]:
-    """Apply the checks of raft/sweep to the truth as it was at the cut."""
-    raft, truth = load_lab().raft, copy.deepcopy(trial.case.cluster)
+    """Apply the checks of `raft` to the truth as it was at the cut."""
+    truth = copy.deepcopy(trial.case.cluster)
     for period in truth.faults + truth.outages:
         period.end = NEVER
     start = min(seconds(lead.get("from") or lead["first"]), cut.until)
-    alarm = raft.Alarm(start, cut.until, lead, title(lead), "", truth.with_names(statement(lead)))
+    alarm = raft.Alarm(start, cut.until, lead, headline(lead), "", truth.with_names(statement(lead)))
     names = {"leaderless": "QUORUM", "count": "QUORUM", "running": "MEMBER", "stopped": "MEMBER"}
     names |= {"innocent": "INNOCENT", "partition": "INVENTED", "invented": "INVENTED"}
     if table := lead.get("members"):  # A log on standard input may not say whose it is.
@@ -71,6 +73,6 @@ def cluster_claims(trial: Trial, cut: Cut, lead: dict) -> Iterator[str]:
         alarm.finding = lead | {"members": table | {"members": rows}}
         if len({truth.with_names(row["name"]) for row in rows}) < len(rows):
             yield "MEMBER"
-    if "lost quorum" in title(lead) and not truth.outages and lead["confidence"] != "possible":
+    if "lost quorum" in headline(lead) and not truth.outages and lead["confidence"] != "possible":
         yield "QUORUM"  # A member that is cut off cannot know that the cluster has no leader.
     yield from (names[name] for name, _ in raft.false_claims(truth, list(cut.logs), 0, alarm) if name in names)

@@ -4,19 +4,20 @@ import bisect
 import json
 import pathlib
 import signal
-import subprocess
 import time
 from collections.abc import Iterator
 
+from harness.zlog import Zlog, headline
+
 from .cases import MINUTE, NEVER, Cut, clock
 from .confirm import proves_recovery
-from .trial import Answer, Row, Trial, is_alarm, title, view
+from .trial import Answer, Row, Trial, is_alarm, view
 
 
 def check_follow(trial: Trial) -> Iterator[Row]:
     case = trial.case
     draw = trial.rng("follow").random()
-    if draw > 0.4 and trial.options.only != ["follow"]:
+    if draw > 0.4 and trial.options.check != ["follow"]:
         return
     node = trial.victims[0] if trial.victims and 0.25 < draw < 0.65 else None
     onset = trial.onset(node)
@@ -54,7 +55,7 @@ def check_follow(trial: Trial) -> Iterator[Row]:
         if quiet and not paging and case.recovered < NEVER:
             figures["seconds to resolve"] = min([t for t in quiet if t >= pages[-1]]) - case.recovered
     text = "\n".join(
-        f"{clock(t)} {e['event']} {e['incident']} ({e['diagnosis']['severity']}) {title(e['diagnosis'])}"
+        f"{clock(t)} {e['event']} {e['incident']} ({e['diagnosis']['severity']}) {headline(e['diagnosis'])}"
         for t, e in events
     )
     answer = Answer(cut, 0, text or "no events", {})
@@ -62,7 +63,7 @@ def check_follow(trial: Trial) -> Iterator[Row]:
     yield trial.row("follow", group, answer, filter(flags.get, flags), **figures)
 
 
-def replay(zlog: str, cut: Cut, steps: list[float], scratch: pathlib.Path) -> list:
+def replay(zlog: Zlog, cut: Cut, steps: list[float], scratch: pathlib.Path) -> list:
     """Append the lines up to each step, and return the hook's events, each with the step that caused it."""
 
     def append(since: float, until: float) -> None:
@@ -70,10 +71,10 @@ def replay(zlog: str, cut: Cut, steps: list[float], scratch: pathlib.Path) -> li
         Cut(logs, None, until).write(scratch / "logs", "a")
 
     (scratch / "events").mkdir()
-    command = [zlog, "diagnose", "--follow", "--on-finding", "sh -c 'cat > events/$$'", "logs"]
-    quiet, finished = dict.fromkeys(["stdin", "stdout", "stderr"], subprocess.DEVNULL), []
+    command = ["diagnose", "--follow", "--on-finding", "sh -c 'cat > events/$$'", "logs"]
+    finished = []
     append(0, steps[0])
-    with subprocess.Popen(command, cwd=scratch, **quiet) as process:
+    with zlog.start(*command, cwd=scratch) as process:
         try:
             for since, until in zip(steps[:1] + steps, steps):
                 process.send_signal(signal.SIGSTOP)  # or it could read one log minutes ahead of the others

@@ -4,21 +4,10 @@ import collections
 import json
 import pathlib
 import re
-import subprocess
 
 import yaml
 
 from .cases import MINUTE, NEVER, WARNING, Case, Line, seconds
-
-
-def unpack(corpus: pathlib.Path, scratch: pathlib.Path) -> pathlib.Path:
-    """Return the directory of some recordings. Its name begins the name of each case, which seeds the case's cuts."""
-    if corpus.is_dir():
-        return corpus
-    folder = scratch / corpus.name.partition(".")[0]
-    folder.mkdir(exist_ok=True)
-    subprocess.run(["tar", "-xf", corpus, "-C", folder], check=True)
-    return folder
 
 
 def read_log(path: pathlib.Path) -> list[Line]:
@@ -53,7 +42,7 @@ def controller_restarts(logs: dict[str, list[Line]]) -> list[float]:
     return sorted(x.time for lines in logs.values() for x in lines[10:] if "starting ziti-controller" in x.text)
 
 
-def recorded_case(lab, name: str, folder: pathlib.Path) -> Case | None:
+def recorded_case(name: str, folder: pathlib.Path) -> Case | None:
     logs = read_logs(folder)
     firsts = [lines[0].time if lines else 0 for lines in logs.values()]
     if not all(firsts) or max(firsts, default=NEVER) - min(firsts, default=0) > 10 * MINUTE:

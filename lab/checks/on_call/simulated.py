@@ -1,46 +1,34 @@
 """Cases from the simulators in lab/network and lab/raft."""
 
-import functools
-import importlib
-import importlib.machinery
-import pathlib
 import random
 import re
-import subprocess
-import sys
-import types
 
+import history
+import sweep
+from netgen import model, noise, render, scenario, simulation
+
+from ..raft import Truth
 from .cases import MINUTE, NEVER, WARNING, Case, Line
 from .recorded import controller_restarts, read_logs
 
-LAB = pathlib.Path(__file__).resolve().parents[2]
 RAFT_FAULTS = """stop-minority kill-minority power-minority stop-majority kill-majority power-majority one-of-two-down
     partition-leader partition-minority moved""".split()
 RAFT_HEALTHY = ["rolling-restart", "transfer"]
 
 
-@functools.cache
-def load_lab() -> types.SimpleNamespace:
-    """Import the simulators, and make the network remember which of its lines are noise."""
-    sys.path[:0] = [str(LAB / "network"), str(LAB / "raft")]
-    names = ["history", *(f"netgen.{name}" for name in ("model", "noise", "render", "scenario", "simulation"))]
-    lab = types.SimpleNamespace(**{name.split(".")[-1]: importlib.import_module(name) for name in names})
-    lab.sweep = lab.history.sweep
-    lab.raft = importlib.machinery.SourceFileLoader("raft_sweep", str(LAB / "raft/sweep")).load_module()
-    write_noise = lab.noise.write
-
-    def write_and_note(sim):
-        sizes = {node: len(node.entries) for node in sim.net.nodes}
-        write_noise(sim)
-        sim.net.noise = {entry[0] for node, size in sizes.items() for entry in node.entries[size:]}
-
-    lab.noise.write = write_and_note
-    return lab
+def write_and_note(sim, write_noise=noise.write):
+    """Make the network remember which of its lines are noise."""
+    sizes = {node: len(node.entries) for node in sim.net.nodes}
+    write_noise(sim)
+    sim.net.noise = {entry[0] for node, size in sizes.items() for entry in node.entries[size:]}
 
 
-def new_network(lab, name: str, sizes: tuple, minutes: int):
+noise.write = write_and_note
+
+
+def new_network(name: str, sizes: tuple, minutes: int):
     rng = random.Random(f"on-call/{name}")
-    net = lab.model.Network(rng, rng.choice(sizes))
+    net = model.Network(rng, rng.choice(sizes))
     net.end, gap = net.start + minutes * MINUTE, rng.choice([20, 40, 90])
     for node in net.nodes:
         node.utc_offset = 0
@@ -49,7 +37,7 @@ def new_network(lab, name: str, sizes: tuple, minutes: int):
     return net
 
 
-def network_case(lab, net, dials: list, **truth) -> Case:
+def network_case(net, dials: list, **truth) -> Case:
     during = [dial for dial in dials if truth["start"] + 10 * MINUTE < dial.time < truth["known"]]
     harmed = {dial.service for dial in during} - {dial.service for dial in during if dial.succeeded}
     successes = {(d.service.name, int(d.time)) for d in dials if d.succeeded and d.service in harmed}
@@ -60,11 +48,11 @@ def network_case(lab, net, dials: list, **truth) -> Case:
         return Line(t, text, t not in net.noise and bool(WARNING.search(text)), works)
 
     groups = {"controller": net.controllers, "router": net.routers, "host": net.hosts, "client": net.clients}
-    logs = {node.name: [label(*line) for line in lab.render.lines(node)] for node in net.nodes}
+    logs = {node.name: [label(*line) for line in render.lines(node)] for node in net.nodes}
     return Case(logs, {node.name: role for role, nodes in groups.items() for node in nodes}, **truth)
 
 
-def finish_fault(lab, net, start: float, repaired: float, place: str, holders: list, **truth) -> Case:
+def finish_fault(net, start: float, repaired: float, place: str, holders: list, **truth) -> Case:
     """Restart a node in vain five minutes before the repair, and run the simulation."""
     hosts = [service.host for service in net.services if re.search(place, service.name)]
     host = (hosts or net.hosts)[0]
@@ -72,11 +60,10 @@ def finish_fault(lab, net, start: float, repaired: float, place: str, holders: l
     restarted = [n for n in (host, host.routers[0]) if not n.outages and not any(n.entries)]
     if restarted:
         net.rng.choice(restarted).halt(futile, futile + 3, "stop")
-    sim = lab.simulation.Simulation(net)
+    sim = simulation.Simulation(net)
     sim.run()
     channels = [c for node, own in sim.channels.items() if node.program == "edge-tunnel" for c in own]
     return network_case(
-        lab,
         net,
         sim.dials,
         start=start,
@@ -96,41 +83,41 @@ def fault_times(net) -> tuple[float, float]:
     return net.end - 39 * MINUTE, net.end - 12 * MINUTE
 
 
-def sweep_case(lab, name: str, place: str, how: str) -> Case:
+def sweep_case(name: str, place: str, how: str) -> Case:
     raft_is_modeled = place != "controller" or how in ("stop", "power")
-    net = new_network(lab, name, (1, 3) if raft_is_modeled else (1,), 105)
-    victims = lab.sweep.PLACES[place](net)
-    lab.sweep.impose(net, victims, how, *fault_times(net))
-    pattern = "|".join(map(lab.history.name_pattern, victims))
+    net = new_network(name, (1, 3) if raft_is_modeled else (1,), 105)
+    victims = sweep.PLACES[place](net)
+    sweep.impose(net, victims, how, *fault_times(net))
+    pattern = "|".join(map(history.name_pattern, victims))
     holders = victims if how in ("stop", "dns") else []
-    never = list(lab.scenario.FALSE_CLAIMS.values())
-    case = finish_fault(lab, net, *fault_times(net), pattern, holders, never=never)
+    never = list(scenario.FALSE_CLAIMS.values())
+    case = finish_fault(net, *fault_times(net), pattern, holders, never=never)
     if how in ("stop", "power"):
         case.never.append(rf"although ({pattern}) (is|was|kept) running")
     if how == "times-out":  # Until the timeout has passed, a dial that the host accepted may still fail.
-        case.recovered += 2 * lab.history.CONNECT_TIMEOUT
+        case.recovered += 2 * history.CONNECT_TIMEOUT
     return case
 
 
-def kind_case(lab, name: str, kind: str) -> Case:
-    net = new_network(lab, name, lab.scenario.KINDS[kind].controllers, 105)
-    truth = lab.scenario.KINDS[kind].apply(net, lambda *_, **__: fault_times(net))
-    never = [claim for topic, claim in lab.scenario.FALSE_CLAIMS.items() if topic not in truth.topics]
+def kind_case(name: str, kind: str) -> Case:
+    net = new_network(name, scenario.KINDS[kind].controllers, 105)
+    truth = scenario.KINDS[kind].apply(net, lambda *_, **__: fault_times(net))
+    never = [claim for topic, claim in scenario.FALSE_CLAIMS.items() if topic not in truth.topics]
     holders = truth.witnesses[:1] if kind == "router-out-of-files" else []
     steady = kind != "controller-oom"
-    place = truth.subject + ("|" + lab.scenario.any_of(net.controllers)) * (kind == "partial-upgrade")
-    return finish_fault(lab, net, *fault_times(net), place, holders, never=never, steady=steady)
+    place = truth.subject + ("|" + scenario.any_of(net.controllers)) * (kind == "partial-upgrade")
+    return finish_fault(net, *fault_times(net), place, holders, never=never, steady=steady)
 
 
-def history_case(lab, name: str, seed: int) -> Case:
-    net, truth = lab.history.simulate(seed)
+def history_case(name: str, seed: int) -> Case:
+    net, truth = history.simulate(seed)
     first, second = truth["phases"][:2]
     net.nodes = [node for node in net.nodes if not node.laptop]  # Their errors on waking belong to no fault.
-    return network_case(lab, net, [], start=first["start"], known=first["end"], changed=second["shown"])
+    return network_case(net, [], start=first["start"], known=first["end"], changed=second["shown"])
 
 
-def healthy_case(lab, name: str) -> Case:
-    net, restarts = new_network(lab, name, (1, 3), 150), []
+def healthy_case(name: str) -> Case:
+    net, restarts = new_network(name, (1, 3), 150), []
     nodes = [net.controllers[0], net.public_routers[0], net.hosts[0].routers[0], net.hosts[0]]
     for i, node in enumerate(net.rng.sample(nodes, 3)):
         stopped = net.start + (40 + 45 * i) * MINUTE
@@ -138,20 +125,16 @@ def healthy_case(lab, name: str) -> Case:
         node.halt(stopped, restarts[-1], "stop")
     laptop, wake = net.clients[0], net.start + 110 * MINUTE
     laptop.halt(wake - 15 * MINUTE, wake, "sleep")
-    net.block(wake, wake + 10, lambda dialer, *_: dialer is laptop, lab.model.NO_DNS)
-    lab.simulation.Simulation(net).run()
-    return network_case(lab, net, [], restarts=sorted([*restarts, wake + 10]))
+    net.block(wake, wake + 10, lambda dialer, *_: dialer is laptop, model.NO_DNS)
+    simulation.Simulation(net).run()
+    return network_case(net, [], restarts=sorted([*restarts, wake + 10]))
 
 
-def raft_case(lab, name: str, out: pathlib.Path, operation: str, seed: int) -> Case | None:
-    folder = out / name / "simulated"
-    if not (folder / "truth.json").exists():
-        command = [out / "sim", f"-seed={seed}", f"-case={operation}", f"-out={folder}"]
-        run = subprocess.run(command, capture_output=True, text=True, timeout=600)
-        if run.returncode and "github.com/hashicorp/raft." in run.stderr:  # The library panics in rare cases.
-            return None
-        run.check_returncode()
-    truth = lab.raft.Truth(folder)
+def raft_case(options, name: str, operation: str, seed: int) -> Case | None:
+    folder = options.out / name / "simulated"
+    if not options.simulator.run(folder, seed=seed, case=operation):
+        return None
+    truth = Truth(folder)
     fault = next(iter(truth.faults), None)
     logs = read_logs(folder / "logs")
     case = Case(logs, dict.fromkeys(logs, "controller"), cluster=truth)

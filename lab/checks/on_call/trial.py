@@ -7,10 +7,11 @@ import json
 import pathlib
 import random
 import re
-import subprocess
 import tempfile
 from dataclasses import dataclass
 from typing import NamedTuple
+
+from harness.zlog import headline, incidents
 
 from .cases import NEVER, WINDOW, Case, Cut, clock
 
@@ -25,7 +26,7 @@ class Answer:
 
     @property
     def alarms(self) -> list[dict]:
-        return [d for d in self.report.get("diagnoses", []) if is_alarm(d) and d["role"] != "consequence"]
+        return incidents(self.report)
 
     @property
     def lead(self) -> dict | None:
@@ -41,12 +42,8 @@ def is_alarm(finding: dict) -> bool:
     return finding["severity"] != "info" and finding["role"] != "transient"
 
 
-def title(finding: dict) -> str:
-    return finding.get("headline") or finding["title"]
-
-
 def statement(finding: dict) -> str:
-    return f"{title(finding)}. {finding['summary']}"
+    return f"{headline(finding)}. {finding['summary']}"
 
 
 class Row(NamedTuple):
@@ -93,12 +90,12 @@ class Trial:
     def ask(self, cut: Cut, earlier: Answer | None = None) -> Answer:
         def compute(scratch: pathlib.Path) -> list:
             cut.write(scratch / "logs")
-            command = [self.options.zlog, "diagnose", "-o", "text", "-o", "report.json", "-" if cut.node else "logs"]
+            command = ["diagnose", "-o", "text", "-o", "report.json", "-" if cut.node else "logs"]
             if earlier:
                 (scratch / "before.json").write_text(json.dumps(earlier.report))
                 command += ["--after", "before.json"]
             log = "".join(line.text + "\n" for line in cut.logs.get(cut.node, []))
-            run = subprocess.run(command, cwd=scratch, input=log, capture_output=True, encoding="utf-8", timeout=300)
+            run = self.options.zlog.run(*command, cwd=scratch, stdin=log, timeout=300)
             if not run.stdout or not (scratch / "report.json").exists():
                 raise RuntimeError(f"zlog gave no answer for {self.name}: {run.stderr}")
             return [run.returncode, run.stdout, json.loads((scratch / "report.json").read_text())]

@@ -1,8 +1,4 @@
-#!/usr/bin/env python3
-"""Operate and break simulated controller clusters that run the real Raft, and compare zlog's claims with the truth.
-
-usage: sweep [--zlog PATH] --seeds 1-3 [--only TEXT | --case NAME] [--version V] [--front proxy|compose]
-             [--keep DIR] [--max-false F] [--min-complete F]
+"""Operate and break simulated clusters that run the real Raft, and compare zlog's claims with the truth.
 
 Each seed has one case per operation and eight pairs of operations. zlog gets each case in up to three views: all logs,
 the nodes that are running at the end, and one node. --keep saves the logs, truth.json and zlog's reports. It also
@@ -42,22 +38,20 @@ With fewer logs, an answer may say less. With all logs, it is INCOMPLETE for:
 
 import argparse
 import collections
-import concurrent.futures
 import datetime
-import functools
 import json
 import math
-import os
 import pathlib
 import random
 import re
-import subprocess
-import sys
-import tempfile
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-import histories
+from harness import LabError, cli
+from harness.raft import Simulator
+from harness.zlog import Zlog, incidents, seconds
+
+from . import histories
 
 SLACK = 120
 NO_LEADER = r"[Cc]luster (has |had )?(no leader|lost quorum)|cannot elect"
@@ -88,11 +82,6 @@ CUT_OFF = rf"cuts? {NAMES} off|{NAMES} (is|was|are|were) (cut off|isolated)"
 PAGE = re.compile(r"^\S (?P<headline>(?:.+\n)+?)  (?:critical|error|warning)\b(?:.+\n)+\n(?P<summary>(?:.+\n)+)", re.M)
 Claim = tuple[str, str]  # a label and the sentence that earned it
 Row = tuple[str, str, list[Claim], list[str], str]  # the case, the view, false claims, omissions and the headline
-RAFT_PANIC = re.compile(r"^goroutine \d+ .*\[running.*\n(?:panic\(.*\n.*\n)?github\.com/hashicorp/raft\.", re.M)
-
-
-def seconds(text: str | None) -> float:
-    return datetime.datetime.fromisoformat(text).timestamp() if text else math.inf
 
 
 def names(text: str) -> set[str]:
@@ -356,25 +345,22 @@ def omissions(truth: Truth, alarms: list[Alarm], fault: Fault) -> Iterator[str]:
 
 
 def judge(
-    zlog: str, folder: pathlib.Path, truth: Truth, view_name: str, view: list[str]
+    zlog: Zlog, folder: pathlib.Path, truth: Truth, view_name: str, view: list[str]
 ) -> tuple[list[Claim], list[str], str]:
     """Return the false claims, the omissions and the headline of zlog's answer for one view."""
 
     def ask(*arguments: str) -> str:
-        command = [zlog, *arguments, *(f"logs/{node}.log" for node in view)]
-        return subprocess.run(command, cwd=folder, stdin=subprocess.DEVNULL, capture_output=True, text=True).stdout
+        return zlog.text(*arguments, *(f"logs/{node}.log" for node in view), cwd=folder)
 
     if not (output := ask("diagnose", "-o", "json")):
         return [("crash", "no report")], [], ""
     report, pages, alarms = json.loads(output), [ask("diagnose")], []
     first, last = seconds(report["timeline"]["from"]), seconds(report["timeline"]["to"])
-    for number, finding in enumerate(
-        d for d in report["diagnoses"] if d["severity"] != "info" and d["role"] not in ("transient", "consequence")
-    ):
+    for number, finding in enumerate(incidents(report)):
         if number:
             pages.append(ask("diagnose", "--finding", str(number + 1)))
         if not (page := PAGE.search(pages[-1])):
-            sys.exit(f"sweep: {folder.name}/{view_name}: cannot parse the text report:\n{pages[-1]}")
+            raise LabError(f"{folder.name}/{view_name}: cannot parse the text report:\n{pages[-1]}")
         headline, evidence = (
             " ".join(page["headline"].split()),
             "".join(re.findall(r"\nEvidence\n((?:.+\n)+)", pages[-1])),
@@ -402,7 +388,7 @@ def judge(
     return false, lacking, alarms[0].headline if alarms else report["verdict"]
 
 
-def check(zlog: str, folder: pathlib.Path) -> list[Row]:
+def check(zlog: Zlog, folder: pathlib.Path) -> list[Row]:
     truth, nodes = Truth(folder), sorted(log.stem for log in (folder / "logs").iterdir())
     one = random.Random(folder.name).choice(nodes)
     views = {"all": nodes}
@@ -415,50 +401,32 @@ def check(zlog: str, folder: pathlib.Path) -> list[Row]:
     return [(folder.name, name, *judge(zlog, folder, truth, name, view)) for name, view in views.items()]
 
 
-def run_case(options: argparse.Namespace, sim: str, out: pathlib.Path, job: tuple[int, str]) -> list[Row] | None:
+def run_case(options: argparse.Namespace, job: tuple[int, str]) -> list[Row] | None:
     """Simulate a case unless it is saved, and score it. Return None if the Raft library panics."""
     seed, case = job
     variant = [options.version] * (options.version != "1.6") + [options.front] * bool(options.front)
-    folder = out / "-".join([case, str(seed), *variant])
-    if not (folder / "truth.json").exists():
-        flags = {"seed": seed, "case": case, "version": options.version, "front": options.front, "out": folder}
-        command = [sim, *(f"-{name}={value}" for name, value in flags.items())]
-        run = subprocess.run(command, capture_output=True, text=True, timeout=600)
-        if run.returncode and RAFT_PANIC.search(run.stderr):
-            return None
-        if run.returncode:
-            raise RuntimeError(f"the simulator failed in {folder.name}:\n{run.stdout}{run.stderr}")
+    folder = options.out / "-".join([case, str(seed), *variant])
+    if not options.simulator.run(folder, seed=seed, case=case, version=options.version, front=options.front):
+        return None
     return (histories.check if options.case else check)(options.zlog, folder)
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--zlog", type=os.path.abspath, default="./zlog")
-    parser.add_argument("--seeds", required=True, help="one seed or an inclusive range")
-    parser.add_argument("--only", default="")
+def add_options(parser):
+    parser.add_shared("zlog", "seeds", "only", "keep", "jobs", "max_false", "min_complete")
     parser.add_argument("--case", choices=["history", "founding", "founding-merged"])
     parser.add_argument("--version", choices=["1.6", "2.0", "2.1"], default="1.6", help="of OpenZiti")
     parser.add_argument("--front", choices=["proxy", "compose"], default="", help="what is in front of each controller")
-    parser.add_argument("--keep")
-    parser.add_argument("--max-false", type=float, default=1)
-    parser.add_argument("--min-complete", type=float, default=0)
-    options = parser.parse_args()
-    low, _, high = options.seeds.partition("-")
-    with tempfile.TemporaryDirectory() as scratch, concurrent.futures.ProcessPoolExecutor(2) as pool:
-        sim = f"{scratch}/sim"
-        subprocess.run(
-            ["go", "build", "-trimpath", "-o", sim], cwd=pathlib.Path(__file__).resolve().parent / "sim", check=True
-        )
-        jobs = [
-            (seed, name)
-            for seed in range(int(low), int(high or low) + 1)
-            for name in (options.case or subprocess.check_output([sim, "-seed", str(seed)], text=True)).split()
-            if options.only in name
-        ]
-        if not jobs:
-            sys.exit("sweep: no cases")
-        work = functools.partial(run_case, options, sim, pathlib.Path(options.keep or scratch).resolve())
-        results = [result for result in pool.map(work, jobs) if result is not None]
+
+
+def main(options):
+    options.simulator = Simulator(options.scratch)
+    jobs = [
+        (seed, name)
+        for seed in options.seeds
+        for name in ([options.case] if options.case else options.simulator.cases(seed))
+        if options.only.search(name)
+    ]
+    results = [result for result in cli.parallel(run_case, options, jobs) if result is not None]
     rows, skipped = sorted(row for result in results for row in result), len(jobs) - len(results)
     totals: collections.Counter[str] = collections.Counter()
     for name, view, false, lacking, headline in rows:
@@ -476,7 +444,3 @@ def main() -> int:
         "and complete" + f"; {skipped} skipped because Raft panicked" * bool(skipped)
     )
     return int(wrong > options.max_false * len(rows) or complete < options.min_complete * len(results))
-
-
-if __name__ == "__main__":
-    sys.exit(main())

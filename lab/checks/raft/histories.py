@@ -1,4 +1,4 @@
-"""Score zlog's answers to random histories, for `sweep --case history`. It reads JSON fields and few sentences.
+"""Score zlog's answers to random histories, for `raft --case history`. It reads JSON fields and few sentences.
 
 A case has up to five views: all logs, the nodes that run at the end, one node, `ragged` (each log may begin late or end
 early) and `skewed` (the clocks differ by 3 seconds to 5 minutes). An outage is a time without a leader.
@@ -45,18 +45,15 @@ import math
 import pathlib
 import random
 import re
-import subprocess
 from collections.abc import Iterator
+
+from harness.zlog import Zlog, headline, incidents, lasting, seconds
 
 NO_LEADER = r"[Cc]luster (has |had )?(no leader|lost quorum)|cannot elect|could not elect"
 DOWN = ("stopped", "crashed", "exited", "down")
 CUTS = ("partition", "link", "paused")
 SLACK, SETTLED = 30, 180
 Claim = tuple[str, str]
-
-
-def seconds(text: str | None) -> float:
-    return datetime.datetime.fromisoformat(text).timestamp() if text else math.inf
 
 
 def clock(time: float) -> str:
@@ -125,10 +122,6 @@ def periods(finding: dict) -> list[tuple[float, float]]:
         )
         for p in finding.get("occurrences") or [finding]
     ]
-
-
-def headline(finding: dict) -> str:
-    return finding.get("headline") or finding["title"]
 
 
 def says_no_leader(finding: dict) -> bool:
@@ -316,18 +309,14 @@ def shifted(time: float, line: str) -> str:
     return re.sub(r'"time":"\d{4}-[^"]+"', f'"time":"{stamp}Z"', line)
 
 
-def check(zlog: str, folder: pathlib.Path) -> list[tuple[str, str, list[Claim], list[str], str]]:
+def check(zlog: Zlog, folder: pathlib.Path) -> list[tuple[str, str, list[Claim], list[str], str]]:
     truth, rows = Truth(folder), []
     for name, files, view, spread in views(folder, truth):
         for form in ("text", "json"):
-            command = [zlog, "diagnose", "-o", form, *(str(path.relative_to(folder)) for path in files)]
-            output = subprocess.run(
-                command, cwd=folder, stdin=subprocess.DEVNULL, capture_output=True, text=True
-            ).stdout
+            output = zlog.text("diagnose", "-o", form, *(path.relative_to(folder) for path in files), cwd=folder)
             (folder / f"{name}.{form.replace('text', 'txt')}").write_text(output)
         report, slack, last = json.loads(output), SLACK + spread, max(end for _, end in view.values())
-        findings = [f for f in report["diagnoses"] if f["severity"] != "info" and f["role"] != "transient"]
-        alarms = [f for f in findings if f["role"] != "consequence"]
+        findings, alarms = lasting(report), incidents(report)
         if not folder.name.startswith("history-"):
             return [(folder.name, name, *judge_founding(truth, findings), headline(alarms[0]) if alarms else "")]
         false = [claim for finding in alarms for claim in false_claims(truth, view, slack, finding)]

@@ -1,8 +1,4 @@
-#!/usr/bin/env python3
 """Score the next steps of zlog's default answer: would they end the outage, and are they safe?
-
-usage: score --zlog BIN [--seeds A-B] [--verbose] [--only SUBSTRING] [--keep DIR]
-             [--corpus DIR_OR_ARCHIVE] [--tunneler DIR_OR_ARCHIVE] [--table FILE]
 
 The cases are the recordings that steps.yaml lists and, for each seed, one generated network of each kind that it lists.
 Only the steps that the answer prints without --verbose count. The top of steps.yaml explains its patterns.
@@ -22,30 +18,22 @@ An ongoing answer is CONFIRMED if its last step, or the one before a final preve
 that names no test counts as none.
 Each lettered alternative is judged as a step of its own. A procedure is read with the ID of its recipe.
 
-Each failure gets a line, and --verbose adds the steps and the other cases. --keep saves generated cases for reuse.
+Each failure gets a line. --keep saves generated cases for reuse.
 """
 
-import argparse
 import collections
-import concurrent.futures
-import functools
 import json
 import pathlib
 import re
-import subprocess
-import sys
-import tarfile
-import tempfile
 from dataclasses import dataclass
 
 import yaml
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent))
-from procedures import recipes_of  # noqa: E402
+from harness import LAB, LabError, cli, corpus
+from harness.procedures import recipes_of
 
-HERE = pathlib.Path(__file__).resolve().parent
-LAB = HERE.parent
-RECORDINGS = {"corpus": "controllers.tar.xz", "tunneler": "tunnelers.tar.xz"}
+TABLE = pathlib.Path(__file__).with_name("steps.yaml")
+RECORDINGS = {"corpus": corpus.CONTROLLERS, "tunneler": corpus.TUNNELERS}  # by section of the table
 CONFIRMS = re.compile(r"\b(confirm|verify)\b|--after", re.I)
 CONFIRMS_FIX = re.compile(r"^(On [^,]+, )?confirm (that|the fix|after)\b|--after", re.I)
 SAYS_NOTHING = "Retry what failed, and confirm that the error does not recur"
@@ -193,44 +181,37 @@ def unsafe_steps(table: Table, case: Case, answer: Answer) -> list[str]:
     return unsafe
 
 
-def score(zlog: pathlib.Path, table: Table, case: Case) -> Result:
+def score(options, case: Case) -> Result:
     def run(*flags: str) -> str:
         logs = sorted(f.name for f in case.folder.glob("*.log*"))
-        done = subprocess.run(
-            [zlog, "diagnose", *flags, *logs], cwd=case.folder, stdin=subprocess.DEVNULL, capture_output=True
-        )
+        done = options.zlog.run("diagnose", *flags, *logs, cwd=case.folder)
         if not done.stdout:
-            sys.exit(f"score: zlog gave no answer for {case.folder}: {done.stderr.decode().strip()}")
-        return done.stdout.decode()
+            raise LabError(f"zlog gave no answer for {case.folder}: {done.stderr.strip()}")
+        return done.stdout
 
-    answer = parse_answer(run("--color", "never"))
+    table, answer = options.patterns, parse_answer(run())
     answer.steps = list(map(with_recipes, answer.steps, recipes_of(answer.steps, run)))
     missed = why_missed(table, case, answer, json.loads(run("-o", "json"))) if case.ongoing else ""
     return Result(case, answer.steps, missed, unsafe_steps(table, case, answer), answer.head.startswith("✘"))
 
 
 def recorded_cases(source: pathlib.Path, specs: dict, scratch: pathlib.Path) -> list[Case]:
-    if source.is_file():
-        with tarfile.open(source) as archive:
-            archive.extractall(scratch, filter="data")
-        source = scratch
+    source = corpus.unpack(source, scratch)
     if missing := [name for name in specs if not (source / name).is_dir()]:
-        sys.exit(f"score: {source} lacks {missing[0]}")
+        raise LabError(f"{source} lacks {missing[0]}")
     return [Case(source / name, spec, True, "fix" in spec, spec.get("at", [])) for name, spec in specs.items()]
 
 
-def generated_case(out: pathlib.Path, job: tuple[str, dict, int]) -> Case:
+def generated_case(options, job: tuple[str, dict, int]) -> Case:
     kind, spec, seed = job
-    folder, network = out / f"{kind}-{seed:03}", LAB / "network"
+    folder = options.out / f"{kind}-{seed:03}"
     if not (folder / "case.yaml").exists():
-        command = [sys.executable, "-B", network / "gen-network", "--seed", str(seed), "--incident", kind, "--out", out]
-        extra = ["--extra", network / spec["extra"]] if "extra" in spec else []
-        if subprocess.run(command + extra, stdout=subprocess.DEVNULL).returncode:
-            sys.exit(f"score: cannot generate {folder.name}")
+        extra = LAB / "network" / spec["extra"] if "extra" in spec else None
+        cli.generate_networks(seed=seed, incident=kind, extra=extra, out=options.out)
     label = yaml.safe_load((folder / "case.yaml").read_text(encoding="utf-8"))
     found = re.search(spec.get("at-from-truth", ""), f"{label['truth']} {label['remedy']}")
     if not found:
-        sys.exit(f"score: at-from-truth does not match the truth of {folder.name}")
+        raise LabError(f"at-from-truth does not match the truth of {folder.name}")
     nodes = label["network"]["nodes"]  # If no log has the name of a node, zlog shows its ID.
     ids = [re.search(r"\bid ([^,]+)", nodes[name])[1] for name in found.groups() if name in nodes]
     return Case(folder, spec, False, label["status"] == "ongoing", [*found.groups(), *ids])
@@ -264,44 +245,22 @@ def print_results(results: list[Result], verbose: bool) -> None:
     print(summary(results))
 
 
-def seed_range(text: str) -> range:
-    first, _, last = text.partition("-")
-    return range(int(first), int(last or first) + 1)
-
-
-def main() -> None:
-    def path(text: str) -> pathlib.Path:
-        return pathlib.Path(text).resolve()
-
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--zlog", type=path, required=True, metavar="BIN")
-    parser.add_argument("--seeds", type=seed_range, default="7900", help="one seed or a range (default: 7900)")
-    parser.add_argument("--verbose", action="store_true")
-    parser.add_argument("--only", default="", metavar="SUBSTRING")
-    parser.add_argument("--keep", type=path, metavar="DIR")
-    parser.add_argument("--table", type=path, default=HERE / "steps.yaml", metavar="FILE")
+def add_options(parser):
+    parser.add_shared("zlog", "only", "keep", "jobs", seeds="7900")
+    parser.add_argument("--table", type=cli.existing, default=TABLE, metavar="FILE")
     for name, archive in RECORDINGS.items():
-        parser.add_argument(f"--{name}", type=path, default=LAB / "recordings" / archive, metavar="DIR_OR_ARCHIVE")
-    options = parser.parse_args()
-    for needed in (options.zlog, options.table):
-        if not needed.is_file():
-            parser.error(f"no such file: {needed}")
-    table = Table(options.table)
+        parser.add_argument(f"--{name}", type=cli.existing, default=archive, metavar="PATH", help=f"for {archive.name}")
+    parser.add_flag("--verbose", "add the steps, and the cases that pass")
+
+
+def main(options):
+    options.patterns, cases = Table(options.table), []
 
     def selected(section: str) -> dict:
-        return {name: spec for name, spec in table.sections[section].items() if options.only in name}
+        return {name: spec for name, spec in options.patterns.sections[section].items() if options.only.search(name)}
 
-    with tempfile.TemporaryDirectory() as scratch, concurrent.futures.ThreadPoolExecutor(2) as pool:
-        cases = []
-        for name in RECORDINGS:
-            cases += recorded_cases(getattr(options, name), selected(name), pathlib.Path(scratch, name))
-        jobs = [(kind, spec, seed) for kind, spec in selected("generated").items() for seed in options.seeds]
-        cases += pool.map(functools.partial(generated_case, options.keep or pathlib.Path(scratch)), jobs)
-        if not cases:
-            sys.exit("score: no cases")
-        results = list(pool.map(functools.partial(score, options.zlog, table), cases))
-    print_results(results, options.verbose)
-
-
-if __name__ == "__main__":
-    main()
+    for name in RECORDINGS:
+        cases += recorded_cases(getattr(options, name), selected(name), options.scratch / name)
+    if jobs := [(kind, spec, seed) for kind, spec in selected("generated").items() for seed in options.seeds]:
+        cases += cli.parallel(generated_case, options, jobs)
+    print_results(list(cli.parallel(score, options, cases)), options.verbose)

@@ -1,7 +1,4 @@
-#!/usr/bin/env python3
 """Check that the error of a failing connection decides the answer, whichever error it is. No labels are needed.
-
-usage: swap-errors ZLOG [TEMPLATE_DIR...] [--seed S] [--sample N] [--only TEXT] [--keep DIR] [--max-failing SHARE]
 
 Each swap puts one error into one template, and reads the default answer.
 
@@ -14,11 +11,7 @@ Each swap puts one error into one template, and reads the default answer.
 
 An all-clear with a note about a short outage needs no quotation and no step.
 
-  TEMPLATE_DIR  a template, or a directory of them; the default is templates.tar.xz beside this script
-  --seed S      chooses the sample and the unknown errors
-  --sample N    try N of the swaps, instead of all
-  --only TEXT   try only the swaps whose name, TEMPLATE/ERROR, contains this text
-  --keep DIR    save the logs and the answer of each swap there
+A swap is named TEMPLATE/ERROR. The seed also chooses the unknown errors. --keep saves each swap's logs and answer.
 
 A template has the logs of a small network, in which the target keeps running and logs nothing about the attempts.
 Its template.yaml is only a description. A placeholder says whose wording the error has:
@@ -35,18 +28,17 @@ Caddy; see errors.tsv. The times between attempts do not change with the error. 
 Exit status: 1 if a swap has a false conclusion, or if more than the share given by --max-failing fail.
 """
 
-import argparse
 import collections
-import contextlib
 import itertools
 import random
 import re
-import subprocess
-import sys
-import tempfile
+import shutil
 from pathlib import Path
 from typing import NamedTuple
 
+from harness import LabError, corpus
+
+TEMPLATES = Path(__file__).with_name("templates.tar.xz")
 CHECKS = ("quote", "state", "false", "proxy")
 PLACEHOLDER = re.compile(r"@@([A-Z]+)(?: (\S+) (\S+?))?@@")
 ABORT = (-103, "software caused connection abort")
@@ -220,43 +212,30 @@ def check(error, used, answer, repaired):
         yield "proxy", ""
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("zlog", type=Path)
-    parser.add_argument("templates", type=Path, nargs="*")
-    parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--sample", type=int)
-    parser.add_argument("--only", default="")
-    parser.add_argument("--keep", type=Path)
-    parser.add_argument("--max-failing", type=float, default=0)
-    args = parser.parse_args()
-
-    with tempfile.TemporaryDirectory() as unpacked:
-        if not args.templates:
-            subprocess.run(["tar", "-xf", Path(__file__).with_name("templates.tar.xz"), "-C", unpacked], check=True)
-        return run(args, args.templates or [Path(unpacked)])
+def add_options(parser):
+    parser.add_corpora("a template, or a directory or archive of them (default: templates.tar.xz)", TEMPLATES)
+    parser.add_shared("zlog", "seed", "sample", "only", "keep", "max_failing")
 
 
-def run(args, roots):
-    rng = random.Random(args.seed)
+def main(options):
+    rng = random.Random(options.seed)
     all_errors = errors(rng)
-    templates = sorted(path.parent for root in roots for path in root.rglob("template.yaml"))
-    swaps = [(t, e) for t in templates for e in swaps_of(t, all_errors) if args.only in f"{t.name}/{e.name}"]
+    templates = sorted(path.parent for root in corpus.directories(options) for path in root.rglob("template.yaml"))
+    swaps = [(t, e) for t in templates for e in swaps_of(t, all_errors) if options.only.search(f"{t.name}/{e.name}")]
     if not swaps:
-        sys.exit("swap-errors: no template has such a swap")
-    if args.sample is not None:
-        swaps = [swaps[i] for i in sorted(rng.sample(range(len(swaps)), min(args.sample, len(swaps))))]
+        raise LabError("no template has such a swap")
+    if options.sample is not None:
+        swaps = [swaps[i] for i in sorted(rng.sample(range(len(swaps)), min(options.sample, len(swaps))))]
 
     counts = collections.defaultdict(collections.Counter)
     for template, error in swaps:
-        kept = args.keep and contextlib.nullcontext(args.keep / template.name / error.name)
-        with kept or tempfile.TemporaryDirectory() as directory:
-            logs = Path(directory, "logs")
-            logs.mkdir(parents=True, exist_ok=True)
-            used = fill(template, error, logs)
-            command = [args.zlog.resolve(), *sorted(path.name for path in logs.iterdir())]
-            answer = subprocess.run(command, cwd=logs, capture_output=True, text=True, stdin=subprocess.DEVNULL).stdout
-            Path(directory, "answer.txt").write_text(answer)
+        logs = options.out / template.name / error.name / "logs"
+        logs.mkdir(parents=True, exist_ok=True)
+        used = fill(template, error, logs)
+        answer = options.zlog.text(*sorted(path.name for path in logs.iterdir()), cwd=logs)
+        logs.with_name("answer.txt").write_text(answer)
+        if not options.keep:
+            shutil.rmtree(logs)
 
         repaired = "status: repaired" in (template / "template.yaml").read_text()
         failed = dict(check(error, used, answer, repaired))
@@ -272,8 +251,4 @@ def run(args, roots):
     for name, row in [*counts.items(), ("all", total)]:
         print(f"{name:32}" + "".join(f"{row[column]:8}" for column in columns))
     print(f"\n{total['failed']} of {total['swaps']} swaps fail")
-    return 1 if total["false"] or total["failed"] > args.max_failing * total["swaps"] else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+    return 1 if total["false"] or total["failed"] > options.max_failing * total["swaps"] else 0

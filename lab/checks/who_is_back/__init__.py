@@ -1,7 +1,4 @@
-#!/usr/bin/env python3
 """Let one to three subjects fail together, bring some of them back, and check what zlog says about the end.
-
-usage: who-is-back ZLOG [--seed S] [--sample N] [--only TEXT] [--keep DIR] [--max-failing SHARE]
 
 A case is 100 minutes of a small network from network/netgen. Its name, such as control-some-idle-3-restart-controller,
 gives these factors:
@@ -55,31 +52,27 @@ is "green" (healthy), "all-clear" (no repair is needed), "no proof" (resolved, w
 Only the first two are wrong if the fault may well be over: after blips that the answer does not list, if a client's log
 is stale, and if a cluster has its quorum back and the logs of the missing members are not given.
 
-  --sample N   try N of the networks, instead of all; each has up to three cases, which differ in their logs
-  --keep DIR   save the failing cases. Run zlog on the folder "logs" of one, or on "later" with --after "earlier".
+--sample counts networks. Each has up to three cases, which differ in their logs. --keep saves the failing cases. Run
+zlog on the folder "logs" of one, or on "later" with --after "earlier".
 
 Exit status: 1 if more than the share given by --max-failing of the cases fail.
 """
 
 import argparse
 import collections
-import concurrent.futures
 import pathlib
 import random
 import shutil
-import sys
-import tempfile
 
-import corpus
+from netgen import render
+from netgen.model import FOREVER, MINUTE
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent / "network"))
-from netgen import render  # noqa: E402
-from netgen.model import FOREVER, MINUTE  # noqa: E402
+from harness import cli, corpus
 
-from whoisback.cases import FAULTS, Case, compose, networks  # noqa: E402
-from whoisback.network import CUT, RETURN  # noqa: E402
-from whoisback.subjects import BAD_CONFIG, SPECIAL, SUBJECTS, TRACE, VIEWS  # noqa: E402
-from whoisback.views import Zlog  # noqa: E402
+from .cases import FAULTS, Case, compose, networks
+from .network import CUT, RETURN
+from .subjects import BAD_CONFIG, SPECIAL, SUBJECTS, TRACE, VIEWS
+from .views import Views
 
 
 def write_logs(folder: pathlib.Path, logs: dict[str, list], start: float, end: float):
@@ -89,9 +82,9 @@ def write_logs(folder: pathlib.Path, logs: dict[str, list], start: float, end: f
             (folder / f"{name}.log").write_text(text)
 
 
-def check_network(cases: list[Case], args: argparse.Namespace, scratch: pathlib.Path) -> list[Case]:
+def check_network(options: argparse.Namespace, cases: list[Case]) -> list[Case]:
     """Judge some cases that differ only in their logs."""
-    net, failing = compose(cases[0], args.seed)
+    net, failing = compose(cases[0], options.seed)
     logs = {
         node: [(t, f"{line}\n{TRACE}" if BAD_CONFIG.text in line else line) for t, line in render.lines(node)]
         for node in net.nodes
@@ -104,18 +97,20 @@ def check_network(cases: list[Case], args: argparse.Namespace, scratch: pathlib.
     for case in cases:
         others = [c for c in net.controllers if c not in failing] + [net.routers[-1]] * (case.restart == "restart")
         given = {"controller": others, "subjects": failing, "all": net.nodes}[case.logs]
-        folder, named = scratch / str(case), {node.name: logs[node] for node in given}
+        folder, named = options.scratch / str(case), {node.name: logs[node] for node in given}
         write_logs(folder / "logs", named, 0, FOREVER)
         write_logs(folder / "earlier", named, 0, net.start + CUT)
-        write_logs(folder / "later", named, random.Random(f"{args.seed}/{case}").choice([0, net.start + CUT]), FOREVER)
+        write_logs(
+            folder / "later", named, random.Random(f"{options.seed}/{case}").choice([0, net.start + CUT]), FOREVER
+        )
         case.names = {name for node in failing for name in (node.name, node.id)}
-        zlog = Zlog(args.zlog, folder, case)
+        reader = Views(options.zlog, folder, case)
         kind = SUBJECTS[case.subject]
         views = [view for view in kind.views if view != "dial" or kind.dial_gaps[case.traffic] < FOREVER]
         views = views[:1] if case.outcome in ("blips", *SPECIAL) else views
-        case.says = {view: getattr(zlog, view)() for view in views}
-        if args.keep and any(case.faults().values()):
-            shutil.copytree(folder, args.keep / str(case), dirs_exist_ok=True)
+        case.says = {view: getattr(reader, view)() for view in views}
+        if options.keep and any(case.faults().values()):
+            shutil.copytree(folder, options.keep / str(case), dirs_exist_ok=True)
         shutil.rmtree(folder)
     return cases
 
@@ -149,20 +144,14 @@ def report(cases: list[Case]):
     print("reassuring diagnoses:", ", ".join(f"{n} {grade}" for grade, n in grades.most_common()) or "none")
 
 
-def main() -> int:
-    parser = corpus.new_parser(__doc__)
-    args = parser.parse_args()
-    chosen = corpus.sample(list(networks(args.seed, args.only)), args)
-    with tempfile.TemporaryDirectory() as scratch, concurrent.futures.ProcessPoolExecutor(2) as pool:
-        jobs = [pool.submit(check_network, cases, args, pathlib.Path(scratch)) for cases in chosen]
-        cases = [case for job in jobs for case in job.result()]
-    if not cases:
-        parser.error(f"no case has {args.only!r} in its name")
+def add_options(parser):
+    parser.add_shared("zlog", "seed", "sample", "only", "keep", "jobs", "max_failing")
+
+
+def main(options):
+    chosen = corpus.sample(list(networks(options.seed, options.only)), options)
+    cases = [case for checked in cli.parallel(check_network, options, chosen) for case in checked]
     report(cases)
     failing = sum(any(case.faults().values()) for case in cases)
     print(f"{failing} of {len(cases)} cases fail")
-    return int(failing > args.max_failing * len(cases))
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+    return int(failing > options.max_failing * len(cases))

@@ -3,6 +3,7 @@
 import dataclasses
 import itertools
 import random
+import re
 
 from netgen.model import FOREVER, MINUTE
 from netgen.simulation import Simulation
@@ -66,7 +67,7 @@ class Case:
         return faults
 
 
-def compose(case: Case, seed: str) -> tuple[SmallNetwork, list]:
+def compose(case: Case, seed: int) -> tuple[SmallNetwork, list]:
     """Simulate the network of a case. Return it with the nodes that fail. The first is the one that fares worst."""
     kind, rng = SUBJECTS[case.subject], random.Random(f"{seed}/{case.subject}/{case.outcome}/{case.traffic}")
     dial_gap = kind.dial_gaps[case.traffic]
@@ -107,7 +108,7 @@ def compose(case: Case, seed: str) -> tuple[SmallNetwork, list]:
     return net, failing
 
 
-def networks(seed: str, only: str):
+def networks(seed: int, only: re.Pattern):
     """Yield the cases of each network. Logs that would not show its failures are left out."""
     for name, kind in SUBJECTS.items():
         for outcome in kind.outcomes:
@@ -121,5 +122,5 @@ def networks(seed: str, only: str):
                     "controller" if (name, traffic) == ("link", "idle") else ""
                 )  # a link fault alone can be routine
                 cases = [Case(name, outcome, traffic, count, restart, logs) for logs in visible if logs != hidden]
-                if cases := [case for case in cases if only in str(case)]:
+                if cases := [case for case in cases if only.search(str(case))]:
                     yield cases

@@ -1,10 +1,10 @@
 """Run each view of zlog on a case, and read what it says about the end."""
 
-import json
 import pathlib
 import re
-import subprocess
-import sys
+
+from harness import LabError
+from harness.zlog import Zlog
 
 from .cases import Case
 from .subjects import BROKEN, OPEN, SUBJECTS, WELL
@@ -13,26 +13,21 @@ ALL_CLEAR = re.compile(r"nothing is left to repair|no repair is needed", re.IGNO
 ACCUSATION = re.compile(r"but not for|No recovery is logged|lost its connection again")
 
 
-class Zlog:
+class Views:
     """Reads each view as WELL, BROKEN or OPEN."""
 
-    def __init__(self, path: str, folder: pathlib.Path, case: Case):
-        self.path, self.folder, self.case = path, folder, case
-
-    def run(self, *args: str) -> str:
-        return subprocess.run(
-            [self.path, *args], cwd=self.folder, stdin=subprocess.DEVNULL, capture_output=True, text=True
-        ).stdout
+    def __init__(self, zlog: Zlog, folder: pathlib.Path, case: Case):
+        self.zlog, self.folder, self.case = zlog, folder, case
 
     def json(self, *args: str) -> dict:
-        return json.loads(self.run(*args, "-o", "json") or "{}")
+        return self.zlog.report(*args, cwd=self.folder)
 
     def diagnosis(self) -> str:
         """Read the text, because only that has the sentences about what is left."""
-        text = " ".join(self.run("logs").split())
+        text = " ".join(self.zlog.text("logs", cwd=self.folder).split())
         opening = re.split(r" (?:Evidence|Next steps) ", text)[0]
         if not text:
-            sys.exit(f"who-is-back: zlog printed nothing for {self.case}")
+            raise LabError(f"zlog printed nothing for {self.case}")
         self.case.headline = text[:150]
         self.case.accuses = bool(ACCUSATION.search(opening))
         if text[0] == "✘":

@@ -1,12 +1,15 @@
 """One case for each rule, and zlog's answers to it."""
 
 import json
+import os
 import random
 import re
 import subprocess
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
+
+from harness.zlog import Zlog
 
 from .common import FILE_STEM, INNER_WORD, LEAD_IN, RECOVERY
 from .failures import Failure, failures_of, unknown_crashes, version_of
@@ -25,20 +28,13 @@ class Answer:
     """What zlog says about one log."""
 
     def __init__(self, case, name, lines):
-        self.zlog, self.directory, self.file = case.zlog, case.directory / name, case.file
+        self.zlog, self.directory, self.file = Zlog(os.fspath(case.zlog)), case.directory / name, case.file
         self.directory.mkdir(parents=True, exist_ok=True)
         (self.directory / self.file).write_text("\n".join(lines) + "\n")
 
     def run(self, output, *flags):
         try:
-            done = subprocess.run(
-                [self.zlog, self.file, *flags],
-                cwd=self.directory,
-                capture_output=True,
-                text=True,
-                stdin=subprocess.DEVNULL,
-                timeout=120,
-            )
+            done = self.zlog.run(self.file, *flags, cwd=self.directory, timeout=120)
             (self.directory / output).write_text(done.stdout)
             if not done.stdout.strip() or done.returncode not in (0, 1, 2):
                 raise ValueError(f"exit status {done.returncode}, {done.stderr[:100]!r}")
@@ -84,7 +80,7 @@ class Answer:
 class Case:
     """One rule's failure in one program's log."""
 
-    zlog: str
+    zlog: os.PathLike
     directory: Path
     pack: dict
     rule: dict

@@ -93,3 +93,12 @@ def lines(node):
         elif node.format == "docker":
             text = f"{iso(node.clock(t))}.{int(node.clock(t) % 1 * 1e9):09}Z {text}"
         yield t, text
+
+
+def write_logs(nodes, folder):
+    """Write the log of each node that has lines, and return those nodes."""
+    logs = {node: text for node in nodes if (text := "".join(line + "\n" for _, line in lines(node)))}
+    for node, text in logs.items():
+        folder.mkdir(parents=True, exist_ok=True)
+        (folder / f"{node.name}.log").write_text(text, encoding="utf-8")
+    return list(logs)

@@ -1,38 +1,18 @@
-#!/usr/bin/env python3
-"""Run gen-network or sweep with the lines of OpenZiti 2.0.3 or 2.1.0-pre2 instead of 1.6.8.
-
-usage: as-version 2.0|2.1 gen-network|sweep ARGUMENT...
+"""Turn the lines of OpenZiti 1.6.8 into those of 2.0.3 or 2.1.0-pre2.
 
 What differs is the control channel, the lines of a shutdown and of an applied write, and in 2.1 peer dialing and the
 slog format. Tunnelers and SDKs are unchanged, and connect-v2 is not simulated.
 """
 
+import functools
 import json
-import pathlib
 import re
-import runpy
-import sys
 
-from netgen import flavors, render, traffic
-from netgen import statements as s
-from netgen.render import Typed, duration
+from . import render, traffic
+from . import statements as s
+from .render import Typed, duration
 
-if len(sys.argv) < 3 or sys.argv[1] not in ("2.0", "2.1"):
-    sys.exit(__doc__)
-V21 = sys.argv[1] == "2.1"
-CH = "github.com/openziti/channel/v5@v5.0.27" if V21 else "github.com/openziti/channel/v4@v4.3.11"
-VERSIONS = {"v1.6.8": "v2.1.0", "v1.6.9": "v2.1.1"} if V21 else {"v1.6.8": "v2.0.2", "v1.6.9": "v2.0.3"}
-ch = s._go(CH)
-IMPL = ("impl.go:693", "(*channelImpl).rxer") if V21 else ("multi.go:506", "(*multiChannelImpl).Rxer")
-RX = ch("error", *IMPL, "rx error")
-CLOSED = s.ziti(
-    "info",
-    "common/ctrlchan/channel.go:331" if V21 else "common/ctrlchan/channel.go:298",
-    "(*DialCtrlChannel).UnderlayRemoved" if V21 else "(*DialCtrlChannel).HandleUnderlayClose",
-    "underlay closed",
-)
-PULSE = ch("error", "heartbeater.go:180", "(*heartbeater).sendHeartbeat", "pulse failed to send heartbeat")
-REDIAL = ch("error", "impl.go:890", "(*channelImpl).dialUnderlay", "dial of new underlay failed")
+VERSIONS = ["1.6", "2.0", "2.1"]
 CONNECTED = s.ziti(
     "info",
     "router/xgress_edge/listener.go:1704",
@@ -53,6 +33,42 @@ DROPPED = (
     s.FAULTS_REPORTED,
     s.JWTS_FAILED,
 )
+
+
+class Release:
+    """What differs between 2.0 and 2.1."""
+
+    def __init__(self, version):
+        self.is_21 = version == "2.1"
+        self.channel = "github.com/openziti/channel/" + ("v5@v5.0.27" if self.is_21 else "v4@v4.3.11")
+        ch = s._go(self.channel)
+        if self.is_21:
+            self.numbers = {"v1.6.8": "v2.1.0", "v1.6.9": "v2.1.1"}
+            self.rx = ch("error", "impl.go:693", "(*channelImpl).rxer", "rx error")
+            closed = "common/ctrlchan/channel.go:331", "(*DialCtrlChannel).UnderlayRemoved"
+        else:
+            self.numbers = {"v1.6.8": "v2.0.2", "v1.6.9": "v2.0.3"}
+            self.rx = ch("error", "multi.go:506", "(*multiChannelImpl).Rxer", "rx error")
+            closed = "common/ctrlchan/channel.go:298", "(*DialCtrlChannel).HandleUnderlayClose"
+        self.closed = s.ziti("info", *closed, "underlay closed")
+        self.pulse = ch("error", "heartbeater.go:180", "(*heartbeater).sendHeartbeat", "pulse failed to send heartbeat")
+        self.dial_failed = ch("info", "dial_policy.go:277", "(*BackoffDialPolicy).Dial", "dial failed")
+        self.redial = ch("error", "impl.go:890", "(*channelImpl).dialUnderlay", "dial of new underlay failed")
+
+    def renumber(self, value):
+        return re.sub(r"v1\.6\.[89]\b", lambda m: self.numbers[m[0]], value) if isinstance(value, str) else value
+
+    def relocate(self, statement):
+        place = statement.place.replace("openziti/ziti/", "openziti/ziti/v2/", 1)
+        return statement._replace(place=place.replace("github.com/openziti/channel/v4@v4.2.28", self.channel))
+
+    def apply(self, net):
+        for node in net.nodes:
+            node.entries = [
+                (t, self.relocate(st), self.renumber(text), {k: self.renumber(v) for k, v in fields.items()})
+                for t, st, text, fields in list(convert(node, self))
+            ]
+
 
 succeeded, later = traffic.Traffic.client_succeeded, {}
 
@@ -80,7 +96,7 @@ def relabel(context):
     return peer, f"ch{{ctrl/{peer}}}->u{{classic}}->i{{{peer}/{underlay}}}"
 
 
-def convert(node):
+def convert(node, release):
     down, next_try = {}, {}
 
     def pulses(peer, until):
@@ -89,8 +105,8 @@ def convert(node):
         while t < until:
             yield (
                 t,
-                PULSE,
-                PULSE.text,
+                release.pulse,
+                release.pulse.text,
                 {
                     "channelId": label,
                     "error": "timeout waiting to put message in send queue (context deadline exceeded)",
@@ -111,11 +127,11 @@ def convert(node):
         if st == s.CTRL_RX_ERROR:
             peer, label = relabel(fields["_context"])
             if fields["error"] != "EOF":
-                yield t, RX, "rx error", {"_context": label, "error": fields["error"]}
+                yield t, release.rx, "rx error", {"_context": label, "error": fields["error"]}
             yield (
                 t,
-                CLOSED,
-                CLOSED.text,
+                release.closed,
+                release.closed.text,
                 {
                     "id": label,
                     "underlays": Typed({"ctrl.high": 1}, "map[ctrl.high:1]"),
@@ -125,19 +141,19 @@ def convert(node):
             )
             yield (
                 t,
-                CLOSED,
-                CLOSED.text,
+                release.closed,
+                release.closed.text,
                 {"id": label, "underlays": Typed({}, "map[]"), "underlayType": "ctrl.high", "channelClosed": False},
             )
             down[peer], next_try[peer] = (t, label), (t, 2)
         elif st in (s.CTRL_REDIAL_FAILED, s.CTRL_HELLO_FAILED):
             peer, label = relabel(fields["_context"])
             at, delay = next_try.get(peer, (t, 2))
-            if V21 and t >= at:
+            if release.is_21 and t >= at:
                 next_try[peer] = (t + delay, min(2 * delay, 60))
                 yield (
                     t,
-                    ch("info", "dial_policy.go:277", "(*BackoffDialPolicy).Dial", "dial failed"),
+                    release.dial_failed,
                     "dial failed",
                     {
                         "underlayType": "ctrl.default",
@@ -147,8 +163,8 @@ def convert(node):
                 )
                 yield (
                     t,
-                    REDIAL,
-                    REDIAL.text,
+                    release.redial,
+                    release.redial.text,
                     {
                         "_context": label,
                         "underlayType": "ctrl.default",
@@ -176,7 +192,7 @@ def convert(node):
             )
             yield t, st, text, dict(fields if st == s.CTRL_DIAL_FAILED else {}, ctrlId=peer, detail=detail)
         elif (
-            V21
+            release.is_21
             and st in (s.PEER_DIAL_FAILED, s.RAFT_HEARTBEAT_FAILED, s.RAFT_APPEND_FAILED, s.RAFT_VOTE_FAILED)
             and "error dialing peer" in str(fields.get("error"))
         ):
@@ -204,27 +220,6 @@ def convert(node):
     for peer in list(down):
         outage = node.next_outage(down[peer][0])
         yield from pulses(peer, min(node.net.end, outage.start if outage else node.net.end))
-
-
-def version(value):
-    return re.sub(r"v1\.6\.[89]\b", lambda m: VERSIONS[m.group()], value) if isinstance(value, str) else value
-
-
-def apply(net, name):
-    for node in net.nodes:
-        node.entries = [
-            (
-                t,
-                st._replace(
-                    place=st.place.replace("openziti/ziti/", "openziti/ziti/v2/", 1).replace(
-                        "github.com/openziti/channel/v4@v4.2.28", CH
-                    )
-                ),
-                version(text),
-                {k: version(v) for k, v in fields.items()},
-            )
-            for t, st, text, fields in list(convert(node))
-        ]
 
 
 go_line = render._go_line
@@ -260,8 +255,12 @@ def slog_line(node, local, st, text, fields):
     return " ".join(f"{quote(k)}={quote(v)}" for k, v in pairs)
 
 
-traffic.Traffic.client_succeeded, flavors.apply = client_succeeded, apply
-if V21:
-    render._go_line = slog_line
-sys.argv = sys.argv[2:]
-runpy.run_path(str(pathlib.Path(__file__).with_name(sys.argv[0])), run_name="__main__")
+@functools.cache
+def prepare(version):
+    """Patch the simulation for a version, before it runs. Return the function that converts its lines, if any."""
+    if version == "1.6":
+        return None
+    traffic.Traffic.client_succeeded = client_succeeded
+    if version == "2.1":
+        render._go_line = slog_line
+    return Release(version).apply
