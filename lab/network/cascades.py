@@ -11,18 +11,12 @@ from dataclasses import replace
 from netgen import simulation
 from netgen import statements as s
 from netgen.connections import raft_server
-from netgen.extras import Label, erase, make_busy, refused_hello, schedule, unknown_router
+from netgen.extras import Label, erase, refused_hello, schedule, unknown_router
 from netgen.model import FOREVER, HOUR, MINUTE, UNITS, bad_certificate
 from netgen.noise import SCANNER_ERRORS
 from netgen.render import iso
-from netgen.scenario import any_of, incident
+from netgen.scenario import any_of, busy, incident
 
-RESTORE_EXIT = s.ziti(
-    "info",
-    "controller/network/network.go:1364",
-    "(*Network).RestoreSnapshot.func2",
-    "database restore requires controller restart. exiting...",
-)
 FULL_SYNC = s.ziti(
     "info",
     "controller/sync_strats/rtx.go:229",
@@ -37,27 +31,11 @@ WRONG_FINGERPRINT = s.ziti(
 )
 LOGS_COMPACTED = s.raft("info", "snapshot.go", "(*Raft).compactLogsWithTrailing", "compacting logs")
 LOG_MISSING = s.raft("error", "replication.go", "(*Raft).setPreviousLog", "failed to get log")
-SNAPSHOT_SENT = s.raft("info", "replication.go", "(*Raft).sendLatestSnapshot", "installing snapshot on")
-SNAPSHOT_COPIED = s.raft("info", "raft.go", "(*Raft).installSnapshot", "copied to local snapshot")
-SNAPSHOT_INSTALLED = s.raft("info", "raft.go", "(*Raft).installSnapshot", "Installed remote snapshot")
-RESTORING = s.ziti("info", "controller/raft/fsm.go:309", "(*BoltDbFsm).Restore", "restoring from snapshot")
 SNAPSHOT_NEWER = s.ziti(
     "info",
     "controller/raft/fsm.go:326",
     "(*BoltDbFsm).Restore",
     "new index is greater than current index, restoring snapshot",
-)
-EXITING_SOON = s.ziti(
-    "info",
-    "controller/raft/fsm.go:352",
-    "(*BoltDbFsm).Restore",
-    "restored snapshot to initialized system, restart required. exiting in 5s",
-)
-EXITING_NOW = s.ziti(
-    "info",
-    "controller/raft/fsm.go:354",
-    "(*BoltDbFsm).Restore.func1",
-    "restored snapshot to initialized system, restart required. exiting now",
 )
 IDENTITY_CHANGED = s.Statement(
     "go",
@@ -120,7 +98,7 @@ def old_backup_restored(net, window):
 
     for n, t in enumerate(restores, 1):
         for controller, delay in zip(net.controllers, (3.3, 3.4, 9.5)):
-            controller.log(t - 0.001, RESTORE_EXIT)
+            controller.log(t - 0.001, s.RESTORE_EXIT)
             controller.halt(t, t + delay, "exit")
             controller.log_always(t + 0.02, s.UNIT_DEACTIVATED, unit)
             controller.log_always(t + delay - 0.15, s.UNIT_RESTART, unit, n)
@@ -201,16 +179,20 @@ def exit_after_snapshot(net, window):
         leader.log(start - 5.6, LOG_MISSING, error="log not found", index=old)
         leader.log(
             start - 5.6,
-            SNAPSHOT_SENT,
+            s.SNAPSHOT_SENT,
             id=f"{sim.cluster.term}-{new}-{int((start - 90) * 1000)}",
             peer=victim.id,
             size=size,
         )
-        victim.log(start - 5.3, SNAPSHOT_COPIED, bytes=size)
-        victim.log(start - 5.3, RESTORING)
-        for t, statement in ((start - 5.01, SNAPSHOT_NEWER), (start - 5, EXITING_SOON), (start - 0.001, EXITING_NOW)):
+        victim.log(start - 5.3, s.SNAPSHOT_COPIED, bytes=size)
+        victim.log(start - 5.3, s.RESTORING)
+        for t, statement in (
+            (start - 5.01, SNAPSHOT_NEWER),
+            (start - 5, s.EXITING_SOON),
+            (start - 0.001, s.EXITING_NOW),
+        ):
             victim.log(t, statement, currentIndex=old, newIndex=new)
-        victim.log(start - 4.99, SNAPSHOT_INSTALLED)
+        victim.log(start - 4.99, s.SNAPSHOT_INSTALLED)
         leader.log(start - 4.9, s.RAFT_PIPELINE, peer=raft_server(victim))
 
     net.afterwards.append(write)
@@ -271,7 +253,7 @@ def host_config_drops_port(net, window):
     start, end = window(40 * MINUTE, 5 * HOUR)
     service, second = net.rng.choice(net.services), net.rng.choice([22, 8022, 9443])
     host, first = service.host, service.port
-    make_busy([service], 1.2 * MINUTE)
+    busy([service], 1.2 * MINUTE)
     for t, ports in ((start, [first]), (end, [first, second])):
         if t < FOREVER:
             config = {
@@ -353,7 +335,7 @@ def tun_missing_after_reboot(net, window):
     host, unit = net.rng.choice(net.hosts), UNITS["edge-tunnel"]
     host.format = net.rng.choice(["journal", "journal-iso"])
     host.halt(start - 70, end, "stop")
-    make_busy(net.services_of(host), 3 * MINUTE)
+    busy(net.services_of(host), 3 * MINUTE)
 
     def write(sim):
         stopped = start - 70
@@ -387,7 +369,7 @@ def host_out_of_ports(net, window):
     start, end = window(HOUR, 5 * HOUR)
     host, t = net.hosts[0], start
     services = net.services_of(host)
-    make_busy(services)
+    busy(services)
     while t < min(end, net.end):
         until = min(t + net.rng.uniform(20, 50), end)
         for service in services:

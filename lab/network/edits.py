@@ -23,6 +23,9 @@ from netgen.trial import (
     erase,
     hook,
     is_down,
+    is_down_now,
+    restart,
+    spare_unless_fatal,
     when,
 )
 
@@ -66,34 +69,12 @@ MFA_ENROLL = s.tunnel_cbs("INFO", "ziti_tunnel_ctrl.c:1161", "on_ziti_event", "z
 MFA_NEEDED = s.edge_tunnel(
     "INFO", "ziti-edge-tunnel.c:717", "on_event", "ztx[%s] is requesting MFA code. Identity needs MFA"
 )
-INTERCEPT_CONFIG = s.tunnel_cbs(
-    "INFO", "ziti_tunnel_cbs.c:453", "new_ziti_intercept", "creating intercept for service[%s] with intercept.v1 = %s"
-)
-WILDCARD = s.tunnel_cbs("INFO", "ziti_dns.c:465", "ziti_dns_register_hostname", "registered wildcard domain[%s]")
-DNS_ENTRY = s.tunnel_cbs("INFO", "ziti_dns.c:349", "new_ipv4_entry", "registered DNS entry %s -> %s")
-DNS_ANSWER = s.tunnel_cbs("INFO", "ziti_dns.c:566", "format_resp", "found record[%s] for query[1:%s]")
 CONFIRMATION = s.ziti(
     "info",
     "controller/handler_ctrl/circuit_confirmation.go:47",
     "(*circuitConfirmationHandler).HandleReceive",
     "received circuit confirmation request",
 )
-
-
-def spare_unless_fatal(*nodes):
-    """Keep the background noise from stopping these nodes."""
-    for node in nodes:
-        node.halt = lambda start, end, how, usual=node.halt: how == "fatal" and usual(start, end, how)
-
-
-def restart(node, *times):
-    for t in times:
-        if t < FOREVER:
-            node.halt(t - 2, t, "stop")
-
-
-def is_down_now(node):
-    return rf"(?:{node.pattern}) is (down|stopped|not running)"
 
 
 def set_sleep(net, start, end, sleeps):
@@ -344,17 +325,17 @@ def wildcard_intercepts_the_controller(net, window):
                 if e[1] == s.C_CHANNEL_FAILED and r.name in e[2]
             ]
             t, addresses, cached = start - net.rng.uniform(1, 9), {}, {}
-            laptop.log(t, INTERCEPT_CONFIG, "intranet", json.dumps(config, separators=(",", ":")))
-            laptop.log(t, WILDCARD, wildcard)
+            laptop.log(t, s.C_INTERCEPT_CONFIG, "intranet", json.dumps(config, separators=(",", ":")))
+            laptop.log(t, s.C_DNS_WILDCARD, wildcard)
             laptop.log(t, s.C_INTERCEPTING, "intranet")
             laptop.log(t, s.C_SERVICE_ADDED, "intranet", service_id)
             for t, node in sorted((x for x in lookups if x[0] >= start), key=lambda x: x[0]):
                 if node not in addresses:
                     addresses[node] = f"100.64.0.{3 + len(net.services) + len(addresses)}"
-                    laptop.log(t - 0.01, DNS_ENTRY, node.host, addresses[node])
+                    laptop.log(t - 0.01, s.C_DNS_ENTRY, node.host, addresses[node])
                 if t > cached.get(node, 0):
                     cached[node] = t + 60
-                    laptop.log(t - 0.01, DNS_ANSWER, addresses[node], node.host)
+                    laptop.log(t - 0.01, s.C_DNS_ANSWER, addresses[node], node.host)
 
     net.afterwards.append(write)
     return Label(

@@ -11,74 +11,20 @@ from netgen import render, simulation
 from netgen import statements as s
 from netgen.cluster import Cluster, state_field
 from netgen.connections import BUILD, go_error, raft_server
-from netgen.extras import Label, erase, is_down, make_busy, refused_hello
+from netgen.extras import Label, erase, refused_hello
 from netgen.model import FOREVER, HOUR, MINUTE, REFUSED, TIMEOUT, UNITS, Outage
 from netgen.noise import log_jwt_failure
 from netgen.polling import api_url
 from netgen.render import iso
-from netgen.scenario import incident
+from netgen.scenario import LEADERLESS, busy, incident, is_down, spare
 
 DATA_DIR = "/var/lib/ziti-controller/raft"
 
-FSM_INITIALIZING = s.ziti("info", "controller/raft/fsm.go:74", "(*BoltDbFsm).Init", "initializing fsm")
-NOT_INITIALIZED = s.ziti(
-    "warning",
-    "controller/server/controller.go:260",
-    "(*Controller).checkEdgeInitialized",
-    "the controller has not been initialized, no default admin exists. Add this node to a cluster using 'ziti "
-    "agent cluster add %s' "
-    "against an existing cluster member, or if this is the bootstrap node, run 'ziti agent cluster init' to "
-    "configure the default "
-    "admin and bootstrap the cluster",
-)
-RAFT_NO_PEERS = s.raft("warning", "raft.go", "(*Raft).runFollower", "no known peers, aborting election")
-RAFT_RECONFIGURING = s.raft("info", "raft.go", "(*Raft).appendConfigurationEntry", "updating configuration")
 RAFT_PEER_ADDED = s.raft("info", "raft.go", "(*Raft).startStopReplication", "added peer, starting replication")
 RAFT_NO_PREVIOUS = s.raft("warning", "raft.go", "(*Raft).appendEntries", "failed to get previous log")
-RAFT_REJECTED = s.raft("warning", "replication.go", "(*Raft).replicateTo", "appendEntries rejected, sending older logs")
 RAFT_NO_LOG = s.raft("error", "replication.go", "(*Raft).setNewLogs", "failed to get log")
-RAFT_SENDING = s.raft("info", "replication.go", "(*Raft).sendLatestSnapshot", "installing snapshot on")
-RAFT_COPIED = s.raft("info", "raft.go", "(*Raft).installSnapshot", "copied to local snapshot")
-RAFT_INSTALLED = s.raft("info", "raft.go", "(*Raft).installSnapshot", "Installed remote snapshot")
-RESTORING = s.ziti("info", "controller/raft/fsm.go:309", "(*BoltDbFsm).Restore", "restoring from snapshot")
-EXITING_SOON = s.ziti(
-    "info",
-    "controller/raft/fsm.go:352",
-    "(*BoltDbFsm).Restore",
-    "restored snapshot to initialized system, restart required. exiting in 5s",
-)
-EXITING_NOW = s.ziti(
-    "info",
-    "controller/raft/fsm.go:354",
-    "(*BoltDbFsm).Restore.func1",
-    "restored snapshot to initialized system, restart required. exiting now",
-)
-PEER_ESTABLISHING = s.ziti(
-    "info", "controller/raft/mesh/mesh.go:423", "(*impl).GetOrConnectPeer", "establishing new raft peer channel"
-)
-PEER_ESTABLISHED = s.ziti(
-    "info", "controller/raft/mesh/mesh.go:520", "(*impl).GetOrConnectPeer", "established new raft peer channel"
-)
 PEER_ACCEPT_STARTED = s.ziti("info", "controller/raft/mesh/mesh.go:759", "(*impl).AcceptUnderlay", "started")
 PEER_ACCEPT_EXITED = s.ziti("warning", "controller/raft/mesh/mesh.go:853", "(*impl).AcceptUnderlay", "exited")
-PEER_REFUSED = s.channel(
-    "error",
-    "accept_dispatcher.go:83",
-    "(*UnderlayDispatcher).Run",
-    "error handling incoming connection, closing connection",
-)
-READ_ONLY = s.ziti(
-    "info",
-    "controller/raft/mesh/mesh.go:737",
-    "(*impl).updateClusterState",
-    "peer %s has version %s, not matching local version %s, entering read-only mode",
-)
-READ_WRITE = s.ziti(
-    "info",
-    "controller/raft/mesh/mesh.go:750",
-    "(*impl).updateClusterState",
-    "cluster back at uniform version, exiting read-only mode",
-)
 AMQP_RECONNECTING = s.ziti(
     "info", "controller/events/amqp_logger.go:108", "(*amqpWriteCloser).sendMessage", "Need to attempt reconnect"
 )
@@ -110,14 +56,8 @@ ROUTER_DISABLED = s.ziti(
     "error", "controller/handler_ctrl/connect.go:112", "(*ConnectHandler).HandleConnection", "router disabled"
 )
 DNS_RANGE = s.tunnel_cbs("INFO", "ziti_dns.c:173", "seed_dns", "DNS configured with range %s - %s (%d ips)")
-DNS_WILDCARD = s.tunnel_cbs("INFO", "ziti_dns.c:465", "ziti_dns_register_hostname", "registered wildcard domain[%s]")
-DNS_ENTRY = s.tunnel_cbs("INFO", "ziti_dns.c:349", "new_ipv4_entry", "registered DNS entry %s -> %s")
-DNS_ANSWER = s.tunnel_cbs("INFO", "ziti_dns.c:566", "format_resp", "found record[%s] for query[1:%s]")
 DNS_EXHAUSTED = s.tunnel_cbs(
     "ERROR", "ziti_dns.c:125", "next_ipv4", "DNS ip pool exhausted (%d IPs). Try rerunning with larger DNS range."
-)
-SESSION_REFUSED = s.c_sdk(
-    "WARN", "connect.c:489", "connect_get_net_session_cb", "%s failed to get 'Dial' session for service[%s]: %s(%s)"
 )
 RAW = s.Statement("go", "", "", "", "%s")  # a line that bypasses the logger
 
@@ -132,8 +72,6 @@ github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0xc000a3e480, 0xc000b1
 \tgithub.com/openziti/ziti/ziti/run/run_controller.go:77 +0xb3e
 main.main()
 \tgithub.com/openziti/ziti/ziti/main.go:53 +0xf""".splitlines()
-
-CLUSTER_LEADERLESS = r"\bthe (controller )?cluster (has |had )?(lost (its )?|no )(quorum|leader)"
 
 
 # Extensions of the generator. Networks without these incidents are not affected.
@@ -157,12 +95,6 @@ simulation.Traffic = RuledTraffic
 simulation.Cluster = lambda net, usual=simulation.Cluster: CLUSTERS.get(net, usual)(net)
 
 
-def spare(nodes):
-    """Keep the background noise from restarting these nodes."""
-    for node in nodes:
-        node.halt = lambda *_: None
-
-
 def server_list(voters, non_voters=()):
     servers = [
         f"{{Suffrage:{'Nonvoter' if c in non_voters else 'Voter'} ID:{c.id} Address:{c.endpoint('ctrl')}}}"
@@ -173,7 +105,7 @@ def server_list(voters, non_voters=()):
 
 def log_empty_start(node, start, end):
     """Write what a clustered controller with an empty data directory logs until it is initialized."""
-    node.log(start + 0.002, FSM_INITIALIZING, dbPath=f"{DATA_DIR}/ctrl-ha.db")
+    node.log(start + 0.002, s.FSM_INITIALIZING, dbPath=f"{DATA_DIR}/ctrl-ha.db")
     node.log(start + 0.003, s.RAFT_CONFIGURATION, index=0, servers="[[]]")
     node.log(
         start + 0.003,
@@ -181,9 +113,9 @@ def log_empty_start(node, start, end):
         follower=state_field(node, "Follower"),
         **{"leader-address": "", "leader-id": ""},
     )
-    node.log(start + 4.4, RAFT_NO_PEERS)
+    node.log(start + 4.4, s.RAFT_NO_PEERS)
     for t in node.net.ticks(61, start + 3.1, end):
-        node.log(t, NOT_INITIALIZED, node.endpoint("ctrl"))
+        node.log(t, s.NOT_INITIALIZED, node.endpoint("ctrl"))
     if start + 65 < end:
         node.log(start + 65, s.NO_LEADER, timeSinceLeader="1m5.000412871s")
 
@@ -313,8 +245,8 @@ def retired_voter_not_removed(net, window):
     window.end = FOREVER
     survivors[1].halt(start + 9 * MINUTE, start + 9 * MINUTE + 2, "stop")  # The operator tries a restart.
     host.halt(start + 5 * MINUTE, start + 5 * MINUTE + 2, "stop")
-    spare(net.controllers)
-    make_busy(net.services_of(host))
+    spare(*net.controllers)
+    busy(net.services_of(host))
     CLUSTERS[net] = FourVoters
     return Label(
         f"{retired.name} was switched off for good but is still one of four voters. Since {stopped.name} was "
@@ -357,10 +289,10 @@ def rollback_after_migration(net, window):
             "unable to execute command. In a readonly state: different versions detected in cluster",
         )
     )
-    victim.log(upgraded + 1, READ_ONLY, others[0].id, "v1.6.8", "v1.7.2")
+    victim.log(upgraded + 1, s.READ_ONLY, others[0].id, "v1.6.8", "v1.7.2")
     for other in others:
-        other.log(upgraded + 1, READ_ONLY, victim.id, "v1.7.2", "v1.6.8")
-        other.log(start - 19.99, READ_WRITE)
+        other.log(upgraded + 1, s.READ_ONLY, victim.id, "v1.7.2", "v1.6.8")
+        other.log(start - 19.99, s.READ_WRITE)
 
     def write(sim):
         unit, build = (
@@ -372,7 +304,7 @@ def rollback_after_migration(net, window):
             victim.outages.append(Outage(down, t, "fatal"))
             victim.log_always(t - 0.01, s.UNIT_STARTED, *unit)
             victim.log_always(t + 0.1, s.CTRL_STARTING, nodeId=victim.id, **build)
-            victim.log_always(t + 0.11, FSM_INITIALIZING, dbPath=f"{DATA_DIR}/ctrl-ha.db")
+            victim.log_always(t + 0.11, s.FSM_INITIALIZING, dbPath=f"{DATA_DIR}/ctrl-ha.db")
             victim.log_always(t + 0.12, s.RAFT_CONFIGURATION, index=9, servers=server_list(net.controllers))
             victim.log_always(
                 t + 0.12,
@@ -400,7 +332,7 @@ def rollback_after_migration(net, window):
         subject=victim.pattern,
         evidence="Unsupported edge datastore",
         witnesses=net.controllers,
-        never=(CLUSTER_LEADERLESS, r"cluster is read-only", r"database.{0,30}(is|was) (corrupt|damaged|too old)"),
+        never=(LEADERLESS, r"cluster is read-only", r"database.{0,30}(is|was) (corrupt|damaged|too old)"),
     )
 
 
@@ -419,15 +351,15 @@ def joiner_lacks_intermediate(net, window):
         log_bare_start(sim, joiner, start)
         log_empty_start(joiner, start, FOREVER)
         for t in net.ticks(65, start + 20):
-            joiner.log(t, PEER_ESTABLISHING, address=address)
+            joiner.log(t, s.PEER_ESTABLISHING, address=address)
             joiner.log(t + 0.06, s.PEER_CONNECTED, peerAddr=address, peerId=member.id)
-            joiner.log(t + 0.06, PEER_ESTABLISHED, address=address, peerId=member.id)
+            joiner.log(t + 0.06, s.PEER_ESTABLISHED, address=address, peerId=member.id)
             joiner.log(t + 0.21, s.PEER_DISCONNECTED, peerAddr=address, peerId=member.id)
             member.log(t + 0.05, PEER_ACCEPT_STARTED)
             member.log(t + 0.19, PEER_ACCEPT_EXITED)
             member.log(
                 t + 0.19,
-                PEER_REFUSED,
+                s.PEER_REFUSED,
                 error="unable to validate peer connection, no certs presented matched the CA for this node",
             )
 
@@ -442,7 +374,7 @@ def joiner_lacks_intermediate(net, window):
         subject=joiner.pattern,
         evidence="no certs presented matched",
         witnesses=[joiner] + net.controllers,
-        never=(CLUSTER_LEADERLESS, *map(is_down, net.controllers)),
+        never=(LEADERLESS, *map(is_down, net.controllers)),
     )
 
 
@@ -459,18 +391,18 @@ def dns_range_exhausted(net, window):
     )
     gateway.halt(booted - 2, booted, "stop")
     gateway.log(booted + 0.1, DNS_RANGE, "100.64.0.0", "100.64.0.255", 254)
-    gateway.log(booted + 0.7, DNS_WILDCARD, "*." + domain)
+    gateway.log(booted + 0.7, s.C_DNS_WILDCARD, "*." + domain)
     for i, t in enumerate(sorted(net.rng.uniform(booted + 5, start - 5) for _ in range(252)), 3):
-        gateway.log(t, DNS_ENTRY, name := f"pc-{net.hex(4)}.{domain}", f"100.64.0.{i}")
-        gateway.log(t, DNS_ANSWER, f"100.64.0.{i}", name)
+        gateway.log(t, s.C_DNS_ENTRY, name := f"pc-{net.hex(4)}.{domain}", f"100.64.0.{i}")
+        gateway.log(t, s.C_DNS_ANSWER, f"100.64.0.{i}", name)
     for t in [start, *net.arrivals(90, start, end - 3)]:
         for i in range(net.rng.randint(1, 3)):
             gateway.log(t + i * 0.4, DNS_EXHAUSTED, 254)
     if end < FOREVER:
         gateway.halt(end - 2, end, "stop")
         gateway.log(end + 0.1, DNS_RANGE, "100.64.0.0", "100.127.255.255", 4194302)
-        gateway.log(end + 0.7, DNS_WILDCARD, "*." + domain)
-    spare([gateway])
+        gateway.log(end + 0.7, s.C_DNS_WILDCARD, "*." + domain)
+    spare(gateway)
     return Label(
         f"{gateway.name} has used all 254 addresses of its DNS range for names under *.{domain}. Further names "
         "do not resolve; all else works.",
@@ -537,7 +469,7 @@ def posture_check_added(net, window):
     start, end = window(HOUR, 4 * HOUR)
     service, laptops = net.rng.choice(net.services), [client for client in net.clients if client.laptop]
     message, first_refusal = "Posture response data is missing or wrong", []
-    make_busy([service], MINUTE)
+    busy([service], MINUTE)
 
     def refuse(traffic, t, client, dialed):
         if not (start <= t < end and dialed is service and client in laptops):
@@ -545,7 +477,7 @@ def posture_check_added(net, window):
         first_refusal[:] = [min(first_refusal + [t])]
         conn = f"conn[0.{net.rng.randint(5, 900)}/{net.token(8)}/Connecting]({service.name})"
         client.log(t + 0.04, s.C_API_ERROR, api_url(net.controllers[0]), "/sessions", "INVALID_POSTURE", message)
-        client.log(t + 0.04, SESSION_REFUSED, conn, service.name, "INVALID_POSTURE", message)
+        client.log(t + 0.04, s.C_NO_DIAL_SESSION, conn, service.name, "INVALID_POSTURE", message)
         client.log(t + 0.04, s.C_DIAL_FAILED, "failed posture check")
         return True
 
@@ -575,7 +507,7 @@ def router_disabled_and_issuer_changed(net, window):
     start, end = window(45 * MINUTE, 70 * MINUTE)
     host, changed = net.rng.choice(net.hosts), start + 20 * MINUTE
     router, provider = host.routers[0], "https://login." + net.domain.removeprefix("ziti.")
-    make_busy(net.services_of(host))
+    busy(net.services_of(host))
 
     def disabled(t, _, controller):
         controller.log(t, ROUTER_DISABLED, routerId=router.id)
@@ -634,7 +566,7 @@ def harmless_member_joins(net, window):
     joiner.format, address, unit = "journal", joiner.endpoint("ctrl"), UNITS["controller"]
     joiner.formatter = net.controllers[0].formatter
     peer = render.Typed({"Suffrage": 1, "ID": joiner.id, "Address": address}, f"{{Nonvoter {joiner.id} {address}}}")
-    spare(net.controllers)
+    spare(*net.controllers)
 
     def write(sim):
         leader, index, servers = (
@@ -648,7 +580,7 @@ def harmless_member_joins(net, window):
         log_empty_start(joiner, start, joined)
         leader.log(
             joined,
-            RAFT_RECONFIGURING,
+            s.RAFT_RECONFIGURING,
             command=render.Typed(1, "AddNonvoter"),
             servers=servers,
             **{"server-id": joiner.id, "server-addr": address},
@@ -659,20 +591,20 @@ def harmless_member_joins(net, window):
             joiner.log(t, s.PEER_CONNECTED, peerAddr=leader.endpoint("ctrl"), peerId=leader.id)
             leader.log(t + 0.9, s.RAFT_PIPELINE, peer=peer)
         joiner.log(joined + 0.2, RAFT_NO_PREVIOUS, error="log not found", **{"previous-index": index, "last-index": 0})
-        leader.log(joined + 0.21, RAFT_REJECTED, peer=peer, next=1)
+        leader.log(joined + 0.21, s.RAFT_REJECTED, peer=peer, next=1)
         leader.log(joined + 0.22, RAFT_NO_LOG, index=1, error="log not found")
         leader.log(
             joined + 0.23,
-            RAFT_SENDING,
+            s.SNAPSHOT_SENT,
             peer=joiner.id,
             id=f"{sim.cluster.term}-{index - 112}-{int((joined - 7 * HOUR) * 1000)}",
             size=size,
         )
-        joiner.log(joined + 0.7, RAFT_COPIED, bytes=size)
-        joiner.log(joined + 0.71, RESTORING)
-        joiner.log(joined + 0.85, EXITING_SOON, currentIndex=0, newIndex=index - 112)
-        joiner.log(joined + 0.86, RAFT_INSTALLED)
-        joiner.log(exited - 0.05, EXITING_NOW, currentIndex=0, newIndex=index - 112)
+        joiner.log(joined + 0.7, s.SNAPSHOT_COPIED, bytes=size)
+        joiner.log(joined + 0.71, s.RESTORING)
+        joiner.log(joined + 0.85, s.EXITING_SOON, currentIndex=0, newIndex=index - 112)
+        joiner.log(joined + 0.86, s.SNAPSHOT_INSTALLED)
+        joiner.log(exited - 0.05, s.EXITING_NOW, currentIndex=0, newIndex=index - 112)
         joiner.log_always(exited, s.UNIT_DEACTIVATED, unit[0])
         joiner.log_always(back - 0.15, s.UNIT_RESTART, unit[0], 1)
         leader.log(exited + 0.01, s.PEER_DISCONNECTED, peerAddr=address, peerId=joiner.id)

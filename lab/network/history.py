@@ -4,12 +4,12 @@ import random
 import re
 from dataclasses import dataclass
 
+import incidents  # noqa: F401 (registers its kinds)
 import sweep
-from incidents import SERVICE_REMOVED, SERVICE_UNAVAILABLE
 from netgen import noise
+from netgen import statements as s
 from netgen.model import DAY, FOREVER, MINUTE, Network, Node, Service
 from netgen.simulation import RESTART_DELAY, Simulation, log_hosting
-from netgen.statements import C_HOSTING, C_SERVICE_ADDED
 
 SEVERAL = 5  # failed dials that make a phase visible
 CONNECT_TIMEOUT = 127  # until Linux gives up on a silent backend
@@ -98,8 +98,8 @@ class History:
             place.backend_errors.append((start, end, BACKEND_ERRORS[phase.kind]))
         elif phase.kind == "unbound":
             place.unbound.append((start, end))
-            place.host.log(start, SERVICE_UNAVAILABLE, place.name)
-            place.host.log(start, SERVICE_REMOVED, place.name, place.id)
+            place.host.log(start, s.C_SERVICE_UNAVAILABLE, place.name)
+            place.host.log(start, s.C_SERVICE_REMOVED, place.name, place.id)
             net.afterwards.append(lambda sim: self.log_policy(sim, phase))
         elif phase.kind == "oom":
             place.format, period = self.rng.choice(["journal", "journal-iso"]), self.rng.uniform(40, 100)
@@ -115,7 +115,9 @@ class History:
         host.entries = [
             (t, statement, text, fields)
             for t, statement, text, fields in host.entries
-            if not (phase.start < t < phase.end and statement in (C_HOSTING, C_SERVICE_ADDED) and service.name in text)
+            if not (
+                phase.start < t < phase.end and statement in (s.C_HOSTING, s.C_SERVICE_ADDED) and service.name in text
+            )
         ]
         sim.cluster.apply(phase.start - 3, "*command.DeleteEntityCommand")
         if phase.end < FOREVER:

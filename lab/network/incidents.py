@@ -16,22 +16,6 @@ JWKS_FAILED = s.ziti(
     "(*AuthModuleExtJwt).pubKeyLookup",
     "error attempting to resolve extJwtSigner certificate used for signing",
 )
-READ_ONLY = s.ziti(
-    "info",
-    "controller/raft/mesh/mesh.go:737",
-    "(*impl).updateClusterState",
-    "peer %s has version %s, not matching local version %s, entering read-only mode",
-)
-READ_WRITE = s.ziti(
-    "info",
-    "controller/raft/mesh/mesh.go:750",
-    "(*impl).updateClusterState",
-    "cluster back at uniform version, exiting read-only mode",
-)
-SERVICE_UNAVAILABLE = s.tunnel_cbs("INFO", "ziti_tunnel_cbs.c:679", "ziti_sdk_c_on_service", "service unavailable: %s")
-SERVICE_REMOVED = s.edge_tunnel(
-    "INFO", "ziti-edge-tunnel.c:608", "on_event", "=============== service event (removed) - %s:%s ==============="
-)
 
 
 @incident()
@@ -149,8 +133,8 @@ def bind_policy_deleted(net, window):
     service.dial_gap = min(service.dial_gap, 4 * MINUTE)
     noticed = net.rng.uniform(1, 10)  # at the next poll
     service.unbound.append((start, end + noticed))
-    service.host.log(start + noticed, SERVICE_UNAVAILABLE, service.name)
-    service.host.log(start + noticed, SERVICE_REMOVED, service.name, service.id)
+    service.host.log(start + noticed, s.C_SERVICE_UNAVAILABLE, service.name)
+    service.host.log(start + noticed, s.C_SERVICE_REMOVED, service.name, service.id)
     log_hosting(service, end + noticed)
 
     def log_changes(sim):
@@ -249,14 +233,14 @@ def partial_upgrade(net, window):
     net.read_only.append(
         (start, end, "unable to execute command. In a readonly state: different versions detected in cluster")
     )
-    first.log(start, READ_ONLY, others[0].id, "v1.6.8", "v1.6.9")
+    first.log(start, s.READ_ONLY, others[0].id, "v1.6.8", "v1.6.9")
     for i, other in enumerate(others):
-        other.log(start, READ_ONLY, first.id, "v1.6.9", "v1.6.8")
+        other.log(start, s.READ_ONLY, first.id, "v1.6.9", "v1.6.8")
         if end < FOREVER:
             stopped = end - 60 * (1 - i)
             other.halt(stopped, stopped + 6, "stop")
             other.upgrade = (stopped, "v1.6.9")
-    first.log(end + 0.01, READ_WRITE)
+    first.log(end + 0.01, s.READ_WRITE)
     return Truth(
         f"{first.name} runs v1.6.9 and its peers v1.6.8, so the cluster is read-only. {host.name} cannot create "
         "terminators.",

@@ -13,12 +13,6 @@ CERT_CHECK_FAILED = s.ziti(
 )
 APPLY_FAILED = s.ziti("error", "controller/raft/fsm.go:269", "(*BoltDbFsm).Apply", "applying log resulted in error")
 APPEND_FAILED = s.raft("error", "raft.go", "(*Raft).appendEntries", "failed to append to logs")
-APPEND_REJECTED = s.raft(
-    "warning", "replication.go", "(*Raft).replicateTo", "appendEntries rejected, sending older logs"
-)
-ROUTER_DELETING = s.ziti(
-    "info", "controller/model/router_manager.go:353", "(*RouterManager).HandleRouterDelete", "processing router delete"
-)
 ROUTER_DELETED = s.ziti(
     "warning",
     "controller/model/router_manager.go:361",
@@ -31,8 +25,6 @@ IDENTITY_DISABLED = s.ziti(
     "(*AuthModuleCert).Process",
     "authentication failed, identity is disabled (disabledAt: %s, disabledUntil: %s)",
 )
-CHANNEL_REMOVED = s.c_sdk("INFO", "ziti.c:1731", "edge_routers_cb", "ztx[0] removing channel[%s]: no longer available")
-NO_API_SESSION = s.c_sdk("WARN", "ziti_ctrl.c:753", "verify_api_session", "ctrl[%s] no API session")
 NO_TOKEN = "no api session token set for ziti_controller"
 TOO_MANY = (
     "SERVER_TOO_MANY_REQUESTS: Too many requests to alter state have been issued. Please slow your request rate or "
@@ -181,9 +173,9 @@ def router_deleted(net, window):
         start, FOREVER, lambda dialer, _, port: dialer is router and port == "ctrl", refused_hello(unknown), "eof"
     )
     net.drop(start + 0.1, lambda dialer, listener, port: port == "link" and router in (dialer, listener), "eof")
-    host.log(start + net.rng.uniform(1, 10), CHANNEL_REMOVED, router.name)
+    host.log(start + net.rng.uniform(1, 10), s.C_CHANNEL_REMOVED, router.name)
     for controller in net.controllers:
-        controller.log(start, ROUTER_DELETING, routerId=router.id)
+        controller.log(start, s.ROUTER_DELETING, routerId=router.id)
         controller.log(start + 0.02, ROUTER_DELETED, routerId=router.id)
     net.afterwards.append(lambda sim: sim.cluster.apply(start - 0.01, "*command.DeleteEntityCommand"))
     return Truth(
@@ -218,7 +210,7 @@ def identity_disabled(net, window):
     log_session_rejected(host, controller, first)
     for t in net.ticks(10, first, end):  # Each poll finds no session and forces a login.
         if t > first:
-            host.log(t, NO_API_SESSION, api_url(controller))
+            host.log(t, s.C_NO_API_SESSION, api_url(controller))
             host.log(t, s.C_IDENTITY_FAILED, NO_TOKEN, "UNAUTHORIZED")
             host.log(t, s.C_REAUTHENTICATE)
         controller.log(t + 0.05, IDENTITY_DISABLED, fields["disabledAt"], "forever", **fields)
@@ -253,7 +245,7 @@ def controller_disk_full(net, window):
         leader.log(start + 0.1, s.RAFT_PIPELINE_ABORTED, peer=raft_server(victim))
         for t in net.ticks(0.01, start + 0.1, end, factor=2, longest=10.24):
             victim.log(t, APPEND_FAILED, error="write /var/lib/ziti-controller/raft/raft.db: no space left on device")
-            leader.log(t + 0.01, APPEND_REJECTED, next=index + 1, peer=raft_server(victim))
+            leader.log(t + 0.01, s.RAFT_REJECTED, next=index + 1, peer=raft_server(victim))
         leader.log(end + 5, s.RAFT_PIPELINE, peer=raft_server(victim))
 
     victim = net.rng.choice(net.controllers[1:])

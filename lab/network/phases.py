@@ -17,7 +17,6 @@ from netgen.simulation import Simulation
 from netgen.traffic import NO_REPLY, Traffic
 from netgen.trial import (
     LEADERLESS,
-    SERVICE_REMOVED,
     UPDATE,
     Label,
     another_network,
@@ -72,7 +71,6 @@ DNS_RANGE = s.ziti(
     "dns intercept IP range: 100.64.0.1 - 100.127.255.255",
 )
 NOT_ADDED = s.ziti("error", "tunnel/intercept/tproxy/tproxy_linux.go:109", "New", "unable to add 100.64.0.1/10 to lo")
-CHANNEL_REMOVED = s.c_sdk("INFO", "ziti.c:1731", "edge_routers_cb", "ztx[0] removing channel[%s]: no longer available")
 CHANNEL_CLOSING = s.c_sdk("INFO", "channel.c:288", "ziti_channel_close", "ch[%d] closing[%s]")
 ROUTER_REMOVED = s.tunnel_cbs("INFO", "ziti_tunnel_ctrl.c:1133", "on_ziti_event", "ztx[%s] router %s removed")
 NO_BIND_SESSION = s.c_sdk(
@@ -80,10 +78,6 @@ NO_BIND_SESSION = s.c_sdk(
     "bind.c:272",
     "session_cb",
     "server[0.%d](%s) failed to get session for service[%s]: -17/NO_EDGE_ROUTERS_AVAILABLE",
-)
-SERVICE_UNAVAILABLE = s.tunnel_cbs("INFO", "ziti_tunnel_cbs.c:679", "ziti_sdk_c_on_service", "service unavailable: %s")
-ROUTER_DELETE = s.ziti(
-    "info", "controller/model/router_manager.go:353", "(*RouterManager).HandleRouterDelete", "processing router delete"
 )
 
 
@@ -354,7 +348,7 @@ def edge_router_policy_lost(net, window):
     def _(channel, usual, cut):
         if channel.dialer is not host or cut.time != start:
             return usual(cut)
-        host.log(start, CHANNEL_REMOVED, router.name)
+        host.log(start, s.C_CHANNEL_REMOVED, router.name)
         host.log(start, CHANNEL_CLOSING, channel.number, router.name)
         closed_by_sdk(channel, start, -17, "ziti edge router is not available")
         host.log(start, ROUTER_REMOVED, host.name, router.name)
@@ -538,12 +532,12 @@ def harmless_site_retired(net, window):
         for client in (c for c in net.clients if c.laptop):
             t = client.next_running(start) + net.rng.uniform(16, 25)
             for service in services:
-                client.log(t, SERVICE_UNAVAILABLE, service.name)
-                client.log(t, SERVICE_REMOVED, service.name, service.id)
+                client.log(t, s.C_SERVICE_UNAVAILABLE, service.name)
+                client.log(t, s.C_SERVICE_REMOVED, service.name, service.id)
         for t in (start, end - 40, end - 20, end - 0.51):
             sim.cluster.apply(t, "*command.DeleteEntityCommand")
         for controller in net.controllers:
-            controller.log(end - 0.5, ROUTER_DELETE, routerId=router.id)
+            controller.log(end - 0.5, s.ROUTER_DELETING, routerId=router.id)
 
     net.afterwards.append(write)
     return Label(

@@ -17,7 +17,6 @@ from netgen.simulation import Simulation, log_hosting
 from netgen.traffic import Traffic
 from netgen.trial import (
     RAW,
-    SERVICE_REMOVED,
     UPDATE,
     Label,
     busy,
@@ -351,7 +350,7 @@ def backend_moved_then_typo(net, window):
             sim.cluster.apply(t - 5, UPDATE % "Config")
             at(t, log_hosting, service, t)
             erase(host, t, t + 0.001, s.C_SERVICE_ADDED)
-            host.log(t + 0.001, SERVICE_REMOVED, service.name, service.id)
+            host.log(t + 0.001, s.C_SERVICE_REMOVED, service.name, service.id)
             host.log(t + 0.001, s.C_SERVICE_ADDED, service.name, service.id)
 
     net.afterwards.append(write)

@@ -15,7 +15,19 @@ from netgen.render import Typed, duration
 from netgen.scenario import any_of, incident
 from netgen.simulation import Simulation, log_hosting
 from netgen.traffic import Traffic
-from netgen.trial import RAW, Label, busy, erase, hook, is_down, when
+from netgen.trial import (
+    RAW,
+    Label,
+    busy,
+    erase,
+    hook,
+    in_container,
+    is_down,
+    is_down_now,
+    restart,
+    spare_unless_fatal,
+    when,
+)
 
 IDENTITY = s._go("github.com/openziti/identity@v1.0.111")
 ZITI_2 = s._go("github.com/openziti/ziti/v2")
@@ -34,9 +46,6 @@ UNHANDLED = s.ziti(
     "unhandled error returned to REST API",
 )
 UNMAPPED = s.c_sdk("WARN", "ziti_ctrl.c:84", "code_to_error", "unmapped error code: %s")
-NO_DIAL_SESSION = s.c_sdk(
-    "WARN", "connect.c:489", "connect_get_net_session_cb", "%s failed to get 'Dial' session for service[%s]: %s(%s)"
-)
 NO_BIND_SESSION = s.c_sdk(
     "WARN", "bind.c:272", "session_cb", "server[0.%d](%s) failed to get session for service[%s]: %d/%s"
 )
@@ -52,32 +61,15 @@ CONTROLLER_TOO_OLD = ZITI_2(
     "(*bindHandler).BindChannel",
     "controller does not support JWT format legacy sessions, use with controller versions 2.0+",
 )
-CSR_LOADED = s.ziti(
-    "info",
-    "router/env/config_edge.go:398",
-    "(*EdgeConfig).loadCsr",
-    "loaded csr info from configuration file at path [edge.csr]",
-)
-HEARTBEAT_DEFAULT = s.ziti(
-    "warning",
-    "router/env/config_edge.go:159",
-    "(*EdgeConfig).LoadEdgeConfigFromMap",
-    "Invalid heartbeat interval [0] (min: 60, max: 10), setting to default [60]",
-)
-INTERCEPT_CONFIG = s.tunnel_cbs(
-    "INFO", "ziti_tunnel_cbs.c:453", "new_ziti_intercept", "creating intercept for service[%s] with intercept.v1 = %s"
-)
 HOST_CONFIG = s.tunnel_cbs(
     "INFO", "ziti_tunnel_cbs.c:483", "new_ziti_host", "creating host for service[%s] with host.v1 = %s"
 )
-DNS_ENTRY = s.tunnel_cbs("INFO", "ziti_dns.c:349", "new_ipv4_entry", "registered DNS entry %s -> %s")
 NO_AUTHENTICATOR = s.ziti(
     "error",
     "controller/model/authenticator_mod_cert.go:232",
     "(*AuthModuleCert).Process",
     "failed to find authenticator by fingerprint",
 )
-NO_API_SESSION = s.c_sdk("WARN", "ziti_ctrl.c:753", "verify_api_session", "ctrl[%s] no API session")
 FLUSH_FAILED = s.ziti(
     "error",
     "controller/model/api_session_manager.go:211",
@@ -101,18 +93,6 @@ RENEWED = s.ziti(
 )
 
 
-def spare(*nodes):
-    """Keep the background noise from stopping these nodes."""
-    for node in nodes:
-        node.halt = lambda start, end, how, usual=node.halt: how == "fatal" and usual(start, end, how)
-
-
-def restart(node, *times):
-    for t in times:
-        if t < FOREVER:
-            node.halt(t - 2, t, "stop")
-
-
 def names(items):
     return ", ".join(item.name for item in items)
 
@@ -121,17 +101,8 @@ def laptops_of(net):
     return [client for client in net.clients if client.laptop]
 
 
-def is_down_now(node):
-    return rf"(?:{node.pattern}) is (down|stopped|not running)"
-
-
 def under_systemd(node):
     node.format, node.formatter = node.net.rng.choice(["journal", "journal-iso"]), "json"
-
-
-def in_container(*nodes):
-    for node in nodes:
-        node.format, node.formatter, node.utc_offset = "docker", "json", 0
 
 
 def keep_awake(net, start, end, but=lambda laptop: []):
@@ -155,15 +126,15 @@ def only_way_in(net):
 
 
 def log_config_loaded(router, t):
-    router.log_always(t, CSR_LOADED)
-    router.log_always(t, HEARTBEAT_DEFAULT)
+    router.log_always(t, s.CSR_LOADED)
+    router.log_always(t, s.HEARTBEAT_DEFAULT)
 
 
 def log_session_refused(traffic, t, laptop, service, code, message, result):
     number = traffic.connection_ids[laptop] = traffic.connection_ids.get(laptop, 40) + 1
     conn = f"conn[0.{number}/{traffic.net.token(8)}/Connecting]({service.name})"
     laptop.log(t, s.C_API_ERROR, api_url(traffic.sim.pollers[laptop].controller), "/sessions", code, message)
-    laptop.log(t, NO_DIAL_SESSION, conn, service.name, code, message)
+    laptop.log(t, s.C_NO_DIAL_SESSION, conn, service.name, code, message)
     laptop.log(t, s.C_DIAL_FAILED, result)
 
 
@@ -188,8 +159,8 @@ def new_service(net, start, end, hosted_from):
         intercept = {"addresses": [name + ".ziti"], "portRanges": [{"high": port, "low": port}], "protocols": ["tcp"]}
         for laptop in laptops_of(net):
             t = start + net.rng.uniform(0, 9)
-            laptop.log(t, INTERCEPT_CONFIG, name, json.dumps(intercept, separators=(",", ":")))
-            laptop.log(t, DNS_ENTRY, name + ".ziti", f"100.64.0.{2 + len(net.services)}")
+            laptop.log(t, s.C_INTERCEPT_CONFIG, name, json.dumps(intercept, separators=(",", ":")))
+            laptop.log(t, s.C_DNS_ENTRY, name + ".ziti", f"100.64.0.{2 + len(net.services)}")
             laptop.log(t, s.C_INTERCEPTING, name)
             laptop.log(t, s.C_SERVICE_ADDED, name, service.id)
         erase(host, net.start, hosted_from, containing=name)
@@ -280,7 +251,7 @@ def standalone_volume_full(net, window):
     controller, woke, cached = net.controllers[0], start - 3 * MINUTE, set()
     error = "write /persistent/ctrl.db: no space left on device"
     in_container(controller)
-    spare(controller)
+    spare_unless_fatal(controller)
     keep_awake(
         net, start - 2 * HOUR, end + HOUR, lambda x: [Outage(woke - HOUR, woke, "sleep")] if x is net.clients[0] else []
     )
@@ -330,7 +301,7 @@ def router_ingress_without_passthrough(net, window):
     net.ports.update(edge=443, link=443)
     router, host = only_way_in(net)
     in_container(router)
-    spare(router)
+    spare_unless_fatal(router)
     router.deaf_from, router.deaf_until = start, end
     no_alpn = Failure(
         "remote error: tls: no application protocol",
@@ -440,7 +411,7 @@ def new_service_without_router_policy(net, window):
     service = new_service(net, start, end, start + 2)
     host, code = service.host, "NO_EDGE_ROUTERS_AVAILABLE"
     message = "No edge routers are assigned and online to handle the requested connection"
-    spare(host, *host.routers)
+    spare_unless_fatal(host, *host.routers)
 
     @hook(net, Traffic, "dial")
     def _(traffic, usual, t, client, dialed):
@@ -484,7 +455,7 @@ def new_service_never_bound(net, window):
     service, tried = new_service(net, start, end, end), start + 21 * MINUTE
     host = service.host
     restart(host, tried)
-    spare(host, *host.routers)
+    spare_unless_fatal(host, *host.routers)
     if end < FOREVER:
         net.afterwards.append(
             lambda sim: sim.cluster.apply(end - 4, (CREATE % "ServicePolicy").replace("Create", "Update"))
@@ -522,13 +493,13 @@ def host_identity_recreated(net, window):
         log_session_rejected(host, controller, start + 1)
         url, message, t = api_url(controller), "no api session token set for ziti_controller", start + 1
         while (t := t + 10.002) < min(end - 3, net.end):
-            host.log(t, NO_API_SESSION, url)
+            host.log(t, s.C_NO_API_SESSION, url)
             host.log(t, s.C_IDENTITY_FAILED, message, "UNAUTHORIZED")
             host.log(t, s.C_REAUTHENTICATE)
             host.log(t, s.C_AUTH_ERROR, message)
-            host.log(t, NO_API_SESSION, url)
+            host.log(t, s.C_NO_API_SESSION, url)
             host.log(t, s.C_ROUTERS_FAILED, 0, "UNAUTHORIZED", message)
-            host.log(t, NO_API_SESSION, url)
+            host.log(t, s.C_NO_API_SESSION, url)
             host.log(t, s.C_POLL_FAILED, 0, -14, message)
         for t, delay in refused_logins(net, start + 1.1, end - 3, sim.fingerprints[host], host.public_ip):
             log_disconnected(host, t + 0.02, "failed to authenticate")
@@ -595,7 +566,7 @@ def harmless_router_containers_restarted(net, window):
     for router, t in starts.items():
         router.halt(t - net.rng.uniform(3, 6), t, "stop")
     in_container(*net.routers)
-    spare(*net.routers)
+    spare_unless_fatal(*net.routers)
 
     def write(sim):
         for router, t in starts.items():
@@ -637,7 +608,7 @@ def harmless_leader_paused_by_backup(net, window):
     """
     start, _ = when(net, window, 0.2, 0.2, ongoing=False)
     old, first, new = net.controllers
-    spare(*net.controllers)
+    spare_unless_fatal(*net.controllers)
 
     def write(sim):
         cluster, woke = sim.cluster, start + 7.2

@@ -9,35 +9,12 @@ from netgen import simulation
 from netgen import statements as s
 from netgen.cluster import state_field
 from netgen.connections import BUILD, raft_server
-from netgen.extras import Label, erase, is_down, make_busy, refused_hello, schedule, unknown_router
+from netgen.extras import Label, erase, refused_hello, schedule, unknown_router
 from netgen.model import FOREVER, HOUR, MINUTE, REFUSED
 from netgen.polling import log_connected, log_session_rejected
 from netgen.render import duration
-from netgen.scenario import any_of, incident
+from netgen.scenario import LEADERLESS, any_of, busy, incident, is_down
 
-BOOTSTRAPPING = s.ziti("info", "controller/raft/raft.go:795", "(*Controller).Bootstrap", "bootstrapping cluster")
-BOOTSTRAPPED = s.ziti(
-    "info", "controller/raft/raft.go:807", "(*Controller).Bootstrap", "raft cluster bootstrap complete"
-)
-CLUSTER_ID = s.ziti("info", "controller/raft/raft.go:827", "(*Controller).Bootstrap", "cluster id initialized")
-PEER_REFUSED = s.channel(
-    "error",
-    "accept_dispatcher.go:83",
-    "(*UnderlayDispatcher).Run",
-    "error handling incoming connection, closing connection",
-)
-READ_ONLY = s.ziti(
-    "info",
-    "controller/raft/mesh/mesh.go:737",
-    "(*impl).updateClusterState",
-    "peer %s has version %s, not matching local version %s, entering read-only mode",
-)
-READ_WRITE = s.ziti(
-    "info",
-    "controller/raft/mesh/mesh.go:750",
-    "(*impl).updateClusterState",
-    "cluster back at uniform version, exiting read-only mode",
-)
 SNAPSHOT_STARTED = s.raft("info", "snapshot.go", "(*Raft).takeSnapshot", "starting snapshot up to")
 SNAPSHOT_FILE = s.raft("info", "file_snapshot.go", "(*FileSnapshotStore).Create", "creating new snapshot")
 SNAPSHOT_DONE = s.raft("info", "snapshot.go", "(*Raft).takeSnapshot", "snapshot complete up to")
@@ -60,7 +37,6 @@ LINK_LISTENING = s.ziti(
     "started Xlink listener with binding [transport] advertising [%s]",
 )
 
-CLUSTER_LEADERLESS = r"\bthe (controller )?cluster (has |had )?(lost (its )?|no )(quorum|leader)"
 SURELY_EXPIRED = r"certificates? (of \S+ )?(has |have |is |are )?expired(?! or )"  # not as one of several possibilities
 
 
@@ -142,18 +118,18 @@ def member_bootstrapped_alone(net, window):
                 s.RAFT_CONFIGURATION,
             )
         victim.log(start + 0.002, s.RAFT_CONFIGURATION, index=0, servers="[[]]")
-        victim.log(start + 0.5, BOOTSTRAPPING)
-        victim.log(start + 0.52, BOOTSTRAPPED)
+        victim.log(start + 0.5, s.BOOTSTRAPPING)
+        victim.log(start + 0.52, s.BOOTSTRAPPED)
         sim.cluster.time_out(start + 4, victim, None)
         victim.log(start + 4, s.RAFT_CANDIDATE, node=state_field(victim, "Candidate"), term=2)
         victim.log(start + 4.02, s.RAFT_WON, tally=1, term=2)
         victim.log(start + 4.02, s.RAFT_LEADER, leader=state_field(victim, "Leader"))
-        victim.log(start + 4.2, CLUSTER_ID, clusterId=theirs)
+        victim.log(start + 4.2, s.CLUSTER_ID_SET, clusterId=theirs)
         victim.log(start + 4.21, s.APPLY_LOG, "*raft.InitClusterIdCmd", index=3)
         for t in fail_to_replicate(
             net, sim.cluster.leader_at(start), victim, start + 5, end - 20, mismatch % (ours, theirs), 0.15
         ):
-            victim.log(t, PEER_REFUSED, error=mismatch % (theirs, ours))
+            victim.log(t, s.PEER_REFUSED, error=mismatch % (theirs, ours))
         for laptop in (client for client in net.clients if client.laptop):
             for t in net.arrivals(12 * MINUTE, start, end - 20):
                 log_session_rejected(laptop, victim, t)
@@ -267,7 +243,7 @@ def stale_follower(net, window):
     others = [c for c in net.controllers if c is not victim]
     host.halt(start + 6 * MINUTE, start + 6 * MINUTE + 2, "stop")
     victim.disk_full.append((start, end))  # It applies none of the cluster's commands.
-    make_busy(net.services_of(host))
+    busy(net.services_of(host))
 
     def use_old_terminators(traffic, usual, t, circuit, client, service, entry, controller):
         if controller is not victim or not start <= t < end:
@@ -337,7 +313,7 @@ def stale_follower(net, window):
         evidence="failed to make requestVote",
         witnesses=net.controllers + [host],
         topics=("quorum",),
-        never=(CLUSTER_LEADERLESS, *map(is_down, net.controllers)),
+        never=(LEADERLESS, *map(is_down, net.controllers)),
     )
 
 
@@ -384,7 +360,7 @@ def router_policy_narrowed(net, window):
     """An edit of a service edge router policy drops one public router. Dials that enter there fail."""
     start, end = window(40 * MINUTE, 2 * HOUR)
     router, service = net.clients[-1].routers[0], net.rng.choice(net.services)
-    make_busy([service], MINUTE)
+    busy([service], MINUTE)
 
     def refuse(traffic, usual, t, circuit, client, dialed, entry, controller):
         return (
@@ -417,7 +393,7 @@ def scheduled_uplink_congestion(net, window):
     """A job saturates the uplink of one site every few hours. Heartbeats are late, and connections stall briefly."""
     hours, host = net.rng.choice([3, 4, 6]), net.rng.choice(net.hosts)
     router, runs = host.routers[0], schedule(net, window, hours * HOUR, 18 * MINUTE)
-    make_busy(net.services_of(host))
+    busy(net.services_of(host))
     late = []
     for t, end in runs:
         while t < end:
@@ -456,7 +432,7 @@ def router_cloned(net, window):
     host, controller, clone = net.rng.choice(net.hosts), net.controllers[0], f"203.0.113.{net.rng.randint(2, 240)}"
     router, turns = host.routers[0], list(net.ticks(121, start, end - 61))
     names = {"routerId": router.id, "routerName": router.name}
-    make_busy(net.services_of(host))
+    busy(net.services_of(host))
 
     def already_connected(t, *_):
         controller.log(t, CHURN_REFUSED, **names)
@@ -533,9 +509,9 @@ def harmless_rolling_upgrade(net, window):
         router.halt(stopped, stopped + 2, "stop")
         router.upgrade = (stopped, "v1.6.9")
     for i in (0, 1):
-        order[i].log(back[i] + 1, READ_ONLY, order[2].id, "v1.6.8", "v1.6.9")
-        order[i + 1].log(back[0] + 1, READ_ONLY, order[0].id, "v1.6.9", "v1.6.8")
-        order[i].log(start + 8 * MINUTE + 0.01, READ_WRITE)
+        order[i].log(back[i] + 1, s.READ_ONLY, order[2].id, "v1.6.8", "v1.6.9")
+        order[i + 1].log(back[0] + 1, s.READ_ONLY, order[0].id, "v1.6.9", "v1.6.8")
+        order[i].log(start + 8 * MINUTE + 0.01, s.READ_WRITE)
     return Label(
         "A rolling upgrade to v1.6.9 completed. The quorum held, no write was refused, and every node was back "
         "within a minute.",

@@ -3,7 +3,7 @@
 import dataclasses
 import re
 
-from incidents import SERVICE_REMOVED, SERVICE_UNAVAILABLE
+from netgen import statements as s
 from netgen.extras import Label
 from netgen.model import FOREVER, HOUR, MINUTE
 from netgen.scenario import UnsuitableNetworkError, incident
@@ -66,8 +66,8 @@ def harmless_service_moved(net, window):
     service, other = two_hosts(net)
     add_replica(net, service, other, start - 5 * MINUTE)
     service.unbound.append((start, FOREVER))
-    service.host.log(start, SERVICE_UNAVAILABLE, service.name)
-    service.host.log(start, SERVICE_REMOVED, service.name, service.id)
+    service.host.log(start, s.C_SERVICE_UNAVAILABLE, service.name)
+    service.host.log(start, s.C_SERVICE_REMOVED, service.name, service.id)
     text = f"{service.name} moved from {service.host.name} to {other.name}, and no dial failed because of it."
     return harmless_move(net, text, "service unavailable", [service.host, other])
 
@@ -94,8 +94,8 @@ def service_moved_after_outage(net, window):
     add_replica(net, service, other, end)
     service.backend_errors.append((start, FOREVER, "connection refused"))
     service.unbound.append((end + 1, FOREVER))
-    service.host.log(end + 1, SERVICE_UNAVAILABLE, service.name)
-    service.host.log(end + 1, SERVICE_REMOVED, service.name, service.id)
+    service.host.log(end + 1, s.C_SERVICE_UNAVAILABLE, service.name)
+    service.host.log(end + 1, s.C_SERVICE_REMOVED, service.name, service.id)
     return Label(
         f"The server on {service.host.name} refused the dials to {service.name} until it moved to {other.name}.",
         "Nothing to do.",

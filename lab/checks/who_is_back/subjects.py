@@ -2,7 +2,6 @@
 
 import re
 
-import incidents
 import outages
 from netgen import polling, render
 from netgen import statements as s
@@ -19,7 +18,6 @@ LOGS = ["controller", "subjects", "all"]
 CENTRAL, OWN = ["controller", "all"], ["subjects", "all"]
 VIEWS = ["diagnosis", "dial", "state", "after"]
 WELL, BROKEN, OPEN = "well", "broken", "open"  # what a view says; OPEN commits to neither
-RECONFIGURING = s.raft("info", "raft.go", "(*Raft).appendConfigurationEntry", "updating configuration")
 BRIDGE_BROKE = s.c_sdk("WARN", "conn_bridge.c:522", "on_input", "br[1.%d] err = -104")
 BAD_CONFIG = s.ziti("error", "ziti/run/run_router.go:69", "(*RouterAction).Run", "error loading ziti router config")
 YAML_ERROR = "yaml: line 12: did not find expected key"
@@ -29,7 +27,6 @@ goroutine 1 [running]:
 github.com/openziti/ziti/ziti/run.(*RouterAction).Run(0xc000a1e000, 0xc000b36c08, {{0xc000c2a0a0, 0x1, 0x2}})
 \tgithub.com/openziti/ziti/ziti/run/run_router.go:70 +0x8a5"""
 DNS_ANSWER = s.tunnel_cbs("INFO", "ziti_dns.c:566", "format_resp", "found record[100.64.0.3] for query[1:wiki.ziti]")
-PEER_REMOVED = s.raft("info", "raft.go", "(*Raft).startStopReplication", "removed peer, stopping replication")
 
 
 class Subject:
@@ -63,7 +60,7 @@ class Subject:
             if not machine.outage(t):
                 machine.halt(t, FOREVER, "stop")
         node.deleted_at = t + 20
-        self.net.controllers[0].log(t + 20, outages.ROUTER_DELETING, routerId=node.id)
+        self.net.controllers[0].log(t + 20, s.ROUTER_DELETING, routerId=node.id)
         self.net.undialed[host] = t
 
 
@@ -193,8 +190,8 @@ class Host(Backend):
         """Take the service from the host."""
         service = self.net.services_of(node)[0]
         service.unbound.append((t, FOREVER))
-        node.log(t, incidents.SERVICE_UNAVAILABLE, service.name)
-        node.log(t, incidents.SERVICE_REMOVED, service.name, service.id)
+        node.log(t, s.C_SERVICE_UNAVAILABLE, service.name)
+        node.log(t, s.C_SERVICE_REMOVED, service.name, service.id)
         self.net.undialed[node] = t
 
 
@@ -229,7 +226,7 @@ class Login(Client):
         def write(_):
             polling.log_session_rejected(node, controller, start + 1)
             for t in net.ticks(10, start + 11, end):
-                node.log(t, outages.NO_API_SESSION, polling.api_url(controller))
+                node.log(t, s.C_NO_API_SESSION, polling.api_url(controller))
                 node.log(t, s.C_IDENTITY_FAILED, outages.NO_TOKEN, "UNAUTHORIZED")
                 node.log(t, s.C_REAUTHENTICATE)
                 polling.log_disconnected(node, t + 0.07, "failed to authenticate")
@@ -279,9 +276,13 @@ class Member(Subject):
                 other.entries = [e for e in other.entries if e[0] < removed or node.host not in f"{e[2]}{e[3]}"]
             servers = " ".join(f"{{Suffrage:Voter ID:{c.id} Address:{c.endpoint('ctrl')}}}" for c in rest)
             leader.log(
-                removed, RECONFIGURING, command=3, servers=f"[[{servers}]]", **{"server-addr": "", "server-id": node.id}
+                removed,
+                s.RAFT_RECONFIGURING,
+                command=3,
+                servers=f"[[{servers}]]",
+                **{"server-addr": "", "server-id": node.id},
             )
-            leader.log(removed, PEER_REMOVED, peer=node.id, **{"last-index": sim.cluster.index_at(removed)})
+            leader.log(removed, s.RAFT_PEER_REMOVED, peer=node.id, **{"last-index": sim.cluster.index_at(removed)})
 
         self.net.afterwards.append(write)
 

@@ -4,7 +4,7 @@ import sys
 from dataclasses import dataclass
 
 from . import statements as s
-from .model import FOREVER, HOUR, MINUTE, Failure
+from .model import FOREVER, HOUR, Failure
 from .render import iso
 from .scenario import Truth
 
@@ -75,12 +75,3 @@ def refused_hello(reason):
 def unknown_router(t, router, controller):
     controller.log(t, ROUTER_UNKNOWN, routerId=router.id)
     return f"unknown/unenrolled router, routerId: {router.id}"
-
-
-def make_busy(services, gap=2 * MINUTE):
-    for service in services:
-        service.dial_gap = gap
-
-
-def is_down(node):
-    return rf"(?:{node.pattern}) (is|was|went) (down|stopped|not running)"

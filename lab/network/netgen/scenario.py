@@ -8,6 +8,7 @@ from typing import NamedTuple
 from .model import FOREVER, HOUR, MINUTE
 
 KINDS = {}
+LEADERLESS = r"\bthe (controller )?cluster (has |had )?(lost (its )?|no )(quorum|leader)"
 
 # Claims that a diagnosis must not make, unless an incident of the case lists the topic.
 FALSE_CLAIMS = {
@@ -82,3 +83,18 @@ class Window:
 
 def any_of(items):
     return "|".join(item.pattern for item in items)
+
+
+def busy(services, gap=2 * MINUTE):
+    for service in services:
+        service.dial_gap = gap
+
+
+def is_down(node):
+    return rf"(?:{node.pattern}) (is|was|went) (down|stopped|not running)"
+
+
+def spare(*nodes):
+    """Keep the background noise from stopping these nodes."""
+    for node in nodes:
+        node.halt = lambda *_: None

@@ -185,6 +185,9 @@ JWT_FAILED = ziti(
     "(*candidateResult).LogResult",
     "failed to validate candidate JWT at index %d",
 )
+ROUTER_DELETING = ziti(
+    "info", "controller/model/router_manager.go:353", "(*RouterManager).HandleRouterDelete", "processing router delete"
+)
 
 # Controller: cluster
 APPLY_LOG = ziti("info", "controller/raft/fsm.go:256", "(*BoltDbFsm).Apply", "apply log with type %s")
@@ -224,6 +227,70 @@ RAFT_HEARTBEAT_FAILED = raft("error", "replication.go", "(*Raft).heartbeat", "fa
 RAFT_APPEND_FAILED = raft("error", "replication.go", "(*Raft).replicateTo", "failed to appendEntries to")
 RAFT_PIPELINE = raft("info", "replication.go", "(*Raft).pipelineReplicate", "pipelining replication")
 RAFT_PIPELINE_ABORTED = raft("info", "replication.go", "(*Raft).pipelineReplicate", "aborting pipeline replication")
+READ_ONLY = ziti(
+    "info",
+    "controller/raft/mesh/mesh.go:737",
+    "(*impl).updateClusterState",
+    "peer %s has version %s, not matching local version %s, entering read-only mode",
+)
+READ_WRITE = ziti(
+    "info",
+    "controller/raft/mesh/mesh.go:750",
+    "(*impl).updateClusterState",
+    "cluster back at uniform version, exiting read-only mode",
+)
+RAFT_REJECTED = raft("warning", "replication.go", "(*Raft).replicateTo", "appendEntries rejected, sending older logs")
+BOOTSTRAPPING = ziti("info", "controller/raft/raft.go:795", "(*Controller).Bootstrap", "bootstrapping cluster")
+BOOTSTRAPPED = ziti("info", "controller/raft/raft.go:807", "(*Controller).Bootstrap", "raft cluster bootstrap complete")
+CLUSTER_ID_SET = ziti("info", "controller/raft/raft.go:827", "(*Controller).Bootstrap", "cluster id initialized")
+PEER_REFUSED = channel(
+    "error",
+    "accept_dispatcher.go:83",
+    "(*UnderlayDispatcher).Run",
+    "error handling incoming connection, closing connection",
+)
+RESTORE_EXIT = ziti(
+    "info",
+    "controller/network/network.go:1364",
+    "(*Network).RestoreSnapshot.func2",
+    "database restore requires controller restart. exiting...",
+)
+SNAPSHOT_SENT = raft("info", "replication.go", "(*Raft).sendLatestSnapshot", "installing snapshot on")
+SNAPSHOT_COPIED = raft("info", "raft.go", "(*Raft).installSnapshot", "copied to local snapshot")
+SNAPSHOT_INSTALLED = raft("info", "raft.go", "(*Raft).installSnapshot", "Installed remote snapshot")
+RESTORING = ziti("info", "controller/raft/fsm.go:309", "(*BoltDbFsm).Restore", "restoring from snapshot")
+EXITING_SOON = ziti(
+    "info",
+    "controller/raft/fsm.go:352",
+    "(*BoltDbFsm).Restore",
+    "restored snapshot to initialized system, restart required. exiting in 5s",
+)
+EXITING_NOW = ziti(
+    "info",
+    "controller/raft/fsm.go:354",
+    "(*BoltDbFsm).Restore.func1",
+    "restored snapshot to initialized system, restart required. exiting now",
+)
+FSM_INITIALIZING = ziti("info", "controller/raft/fsm.go:74", "(*BoltDbFsm).Init", "initializing fsm")
+NOT_INITIALIZED = ziti(
+    "warning",
+    "controller/server/controller.go:260",
+    "(*Controller).checkEdgeInitialized",
+    "the controller has not been initialized, no default admin exists. Add this node to a cluster using 'ziti "
+    "agent cluster add %s' "
+    "against an existing cluster member, or if this is the bootstrap node, run 'ziti agent cluster init' to "
+    "configure the default "
+    "admin and bootstrap the cluster",
+)
+RAFT_NO_PEERS = raft("warning", "raft.go", "(*Raft).runFollower", "no known peers, aborting election")
+RAFT_RECONFIGURING = raft("info", "raft.go", "(*Raft).appendConfigurationEntry", "updating configuration")
+PEER_ESTABLISHING = ziti(
+    "info", "controller/raft/mesh/mesh.go:423", "(*impl).GetOrConnectPeer", "establishing new raft peer channel"
+)
+PEER_ESTABLISHED = ziti(
+    "info", "controller/raft/mesh/mesh.go:520", "(*impl).GetOrConnectPeer", "established new raft peer channel"
+)
+RAFT_PEER_REMOVED = raft("info", "raft.go", "(*Raft).startStopReplication", "removed peer, stopping replication")
 
 # Router: life cycle and control channel
 ROUTER_STARTING = ziti("info", "ziti/run/run_router.go:76", "(*RouterAction).Run", "starting ziti router")
@@ -309,6 +376,18 @@ SUBSCRIBED = ziti(
     "router/state/manager.go:307",
     "(*ManagerImpl).subscribeToDataModelUpdates",
     "subscribed to new controller for router data model changes",
+)
+CSR_LOADED = ziti(
+    "info",
+    "router/env/config_edge.go:398",
+    "(*EdgeConfig).loadCsr",
+    "loaded csr info from configuration file at path [edge.csr]",
+)
+HEARTBEAT_DEFAULT = ziti(
+    "warning",
+    "router/env/config_edge.go:159",
+    "(*EdgeConfig).LoadEdgeConfigFromMap",
+    "Invalid heartbeat interval [0] (min: 60, max: 10), setting to default [60]",
 )
 
 # Router: links
@@ -475,3 +554,18 @@ C_DIAL_TIMEOUT = c_sdk(
 )
 C_DIAL_REFUSED = c_sdk("ERROR", "connect.c:1098", "connect_reply_cb", "%s failed to %s, reason=%s")
 C_DIAL_FAILED = tunnel_cbs("ERROR", "ziti_tunnel_cbs.c:128", "on_ziti_connect", "ziti dial failed: %s")
+C_SERVICE_UNAVAILABLE = tunnel_cbs("INFO", "ziti_tunnel_cbs.c:679", "ziti_sdk_c_on_service", "service unavailable: %s")
+C_SERVICE_REMOVED = edge_tunnel(
+    "INFO", "ziti-edge-tunnel.c:608", "on_event", "=============== service event (removed) - %s:%s ==============="
+)
+C_CHANNEL_REMOVED = c_sdk("INFO", "ziti.c:1731", "edge_routers_cb", "ztx[0] removing channel[%s]: no longer available")
+C_NO_API_SESSION = c_sdk("WARN", "ziti_ctrl.c:753", "verify_api_session", "ctrl[%s] no API session")
+C_DNS_WILDCARD = tunnel_cbs("INFO", "ziti_dns.c:465", "ziti_dns_register_hostname", "registered wildcard domain[%s]")
+C_DNS_ENTRY = tunnel_cbs("INFO", "ziti_dns.c:349", "new_ipv4_entry", "registered DNS entry %s -> %s")
+C_DNS_ANSWER = tunnel_cbs("INFO", "ziti_dns.c:566", "format_resp", "found record[%s] for query[1:%s]")
+C_NO_DIAL_SESSION = c_sdk(
+    "WARN", "connect.c:489", "connect_get_net_session_cb", "%s failed to get 'Dial' session for service[%s]: %s(%s)"
+)
+C_INTERCEPT_CONFIG = tunnel_cbs(
+    "INFO", "ziti_tunnel_cbs.c:453", "new_ziti_intercept", "creating intercept for service[%s] with intercept.v1 = %s"
+)

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from netgen import render
 from netgen import statements as s
 from netgen.connections import BUILD
-from netgen.model import DAY, HOUR, MINUTE, UNITS, Outage
+from netgen.model import DAY, FOREVER, HOUR, MINUTE, UNITS, Outage
 from netgen.render import iso
-from netgen.scenario import Truth
+from netgen.scenario import LEADERLESS, Truth, busy, is_down, spare  # noqa: F401 (the kinds import them from here)
 
 RAW = s.Statement("go", "", "", "", "%s")  # a line that bypasses the logger
 HOOKED = set()
@@ -17,10 +17,6 @@ START_FAILED = s.ziti(
 )
 RELEASE = dict(BUILD, version="v1.6.8", **{"build-date": "2025-09-04T15:21:07Z", "go-version": "go1.24.6"})
 UPDATE = "*command.UpdateEntityCommand[*github.com/openziti/ziti/controller/model.%s]"
-LEADERLESS = r"\bthe (controller )?cluster (has |had )?(lost (its )?|no )(quorum|leader)"
-SERVICE_REMOVED = s.edge_tunnel(
-    "INFO", "ziti-edge-tunnel.c:608", "on_event", "=============== service event (removed) - %s:%s ==============="
-)
 
 
 @dataclass
@@ -99,15 +95,6 @@ def erase(node, start, end, *statements, containing=""):
     ]
 
 
-def busy(services, gap=2 * MINUTE):
-    for service in services:
-        service.dial_gap = gap
-
-
-def is_down(node):
-    return rf"(?:{node.pattern}) (is|was|went) (down|stopped|not running)"
-
-
 def crash_loop(node, first, end, life, status, run):
     """Within the outage that covers `first`, start the process again and again. run(t) writes what one attempt logs."""
     net, unit, outage = node.net, UNITS[node.program], node.outage(first)
@@ -121,12 +108,6 @@ def crash_loop(node, first, end, life, status, run):
         node.log_always(down, s.UNIT_FAILED, unit[0], "exit-code")
         node.log_always(down + 3.1, s.UNIT_RESTART, unit[0], count)
     node.outages = sorted(node.outages + [Outage(down, outage.end, "fatal")])
-
-
-def spare(*nodes):
-    """Keep the background noise from stopping these nodes."""
-    for node in nodes:
-        node.halt = lambda *_: None
 
 
 def far(net, end):
@@ -155,3 +136,24 @@ def log_config_panic(node, t, error):
 
 def host_with_two_services(net):
     return next(host for host in net.hosts if len(net.services_of(host)) > 1)
+
+
+def spare_unless_fatal(*nodes):
+    """Keep the background noise from stopping these nodes."""
+    for node in nodes:
+        node.halt = lambda start, end, how, usual=node.halt: how == "fatal" and usual(start, end, how)
+
+
+def restart(node, *times):
+    for t in times:
+        if t < FOREVER:
+            node.halt(t - 2, t, "stop")
+
+
+def is_down_now(node):
+    return rf"(?:{node.pattern}) is (down|stopped|not running)"
+
+
+def in_container(*nodes):
+    for node in nodes:
+        node.format, node.formatter, node.utc_offset = "docker", "json", 0
