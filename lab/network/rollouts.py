@@ -29,16 +29,14 @@ from netgen.trial import (
     when,
 )
 
-IDENTITY = s._go("github.com/openziti/identity@v1.0.111")
 ZITI_2 = s._go("github.com/openziti/ziti/v2")
 CREATE = "*command.CreateEntityCommand[*github.com/openziti/ziti/controller/model.%s]"
-FILE_CHANGED = IDENTITY(
+FILE_CHANGED = s.identity(
     "info",
     "identity_watcher.go:65",
     "(*ID).startWatching.func1",
     'identity file watcher received event, queuing reload: WRITE         "%s"',
 )
-RELOADING = IDENTITY("info", "identity.go:635", "(*ID).queueReload.func1", "reloading identity configuration")
 UNHANDLED = s.ziti(
     "error",
     "controller/api/responder.go:133",
@@ -209,7 +207,7 @@ def certificates_renewed_without_restart(net, window):
     for i, controller in enumerate(net.controllers):
         for j, file in enumerate(("server", "server", "client", "client")):
             controller.log(start + 4 * i + 0.1 * j, FILE_CHANGED, f"pki/{controller.name}/certs/{file}.chain.pem")
-        controller.log(start + 4 * i + 1, RELOADING)
+        controller.log(start + 4 * i + 1, s.RELOADING)
         restart(controller, end - 60 + 30 * i)
 
     @hook(net, Traffic, "create_circuit")
@@ -581,7 +579,7 @@ def harmless_router_containers_restarted(net, window):
                 router.log(t + 0.66, FILE_CHANGED, "/ziti-router/" + file)
             router.log(t + 0.68, RENEWED, channel="ctrl", fingerprint=sim.fingerprints[controller], newFingerprint=new)
             router.log(t + 0.68, RENEWAL_DUE, f"8591h59m59.{net.rng.randint(10**8, 10**9 - 1)}s")
-            router.log(t + 1.66, RELOADING)
+            router.log(t + 1.66, s.RELOADING)
             for logged, _, _, fields in controller.entries:
                 if logged > t + 1 and fields.get("routerFingerprint") == old:
                     fields["routerFingerprint"] = new

@@ -5,7 +5,8 @@ gives these factors:
 
   subject  control     routers cannot reach the controller
            rejected    the controller does not know some new routers
-           expired     routers reject the controller's expired certificate
+           expired     routers lose their connections, and reject the controller's expired certificate
+           restarted   routers are restarted, and reject it
            terminator  hosting tunnelers are stopped
            machine     the machines of routers lose power
            config      routers exit at every start
@@ -14,6 +15,7 @@ gives these factors:
            backend     the servers of several services refuse connections
            login       the identities of clients are disabled
            api         clients cannot reach the controller's API
+           reloaded    clients reject its expired certificate from their first lines on, until it is reloaded
            edge        clients cannot reach any edge router
            member      one or two of three controllers are killed
   outcome  all         all are back after 20 minutes
@@ -35,6 +37,7 @@ gives these factors:
   restart  an unrelated router is restarted just before the failures, or the network is steady
   logs     controller  the controllers that were not killed, and the router that was restarted
            subjects    the nodes that fail
+           servers     every node but the clients, if hosts are stopped
            all         every node
 
 Subject, outcome, traffic and logs are crossed in full, and the seed deals out the counts and restarts. The first three
@@ -84,6 +87,7 @@ def write_logs(folder: pathlib.Path, logs: dict[str, list], start: float, end: f
 
 def check_network(options: argparse.Namespace, cases: list[Case]) -> list[Case]:
     """Judge some cases that differ only in their logs."""
+    kind = SUBJECTS[cases[0].subject]
     net, failing = compose(cases[0], options.seed)
     logs = {
         node: [(t, f"{line}\n{TRACE}" if BAD_CONFIG.text in line else line) for t, line in render.lines(node)]
@@ -96,16 +100,16 @@ def check_network(options: argparse.Namespace, cases: list[Case]) -> list[Case]:
         logs[controller] = [(t, line) for t, line in logs[controller] if t < net.start + RETURN]
     for case in cases:
         others = [c for c in net.controllers if c not in failing] + [net.routers[-1]] * (case.restart == "restart")
-        given = {"controller": others, "subjects": failing, "all": net.nodes}[case.logs]
+        servers = [node for node in net.nodes if node not in net.clients]
+        given = {"controller": others, "subjects": failing, "servers": servers, "all": net.nodes}[case.logs]
         folder, named = options.scratch / str(case), {node.name: logs[node] for node in given}
-        write_logs(folder / "logs", named, 0, FOREVER)
+        write_logs(folder / "logs", named, net.start + kind.logs_begin, FOREVER)
         write_logs(folder / "earlier", named, 0, net.start + CUT)
         write_logs(
             folder / "later", named, random.Random(f"{options.seed}/{case}").choice([0, net.start + CUT]), FOREVER
         )
         case.names = {name for node in failing for name in (node.name, node.id)}
         reader = Views(options.zlog, folder, case)
-        kind = SUBJECTS[case.subject]
         views = [view for view in kind.views if view != "dial" or kind.dial_gaps[case.traffic] < FOREVER]
         views = views[:1] if case.outcome in ("blips", *SPECIAL) else views
         case.says = {view: getattr(reader, view)() for view in views}

@@ -35,6 +35,13 @@ class SmallNetwork(Network):
             node.utc_offset, node.formatter = 0, "json"
             node.format = "journal-iso" if node.program == "edge-tunnel" else "plain"
 
+    def add_router(self, name: str):
+        """Add a router without links or clients."""
+        router = self._add("router", name)
+        router.utc_offset, router.formatter, router.format = 0, "json", "plain"
+        self.routers.insert(-1, router)  # the last one is never affected
+        return router
+
 
 def write_noise(sim: Simulation):
     """Keep the logs of controllers and routers going, without failures of their own."""

@@ -5,10 +5,11 @@ import re
 import outages
 from netgen import polling, render
 from netgen import statements as s
-from netgen.extras import refused_hello
+from netgen.connections import log_alert
+from netgen.extras import erase, refused_hello, unknown_router
 from netgen.model import FOREVER, MINUTE, NO_ROUTE, REFUSED, TIMEOUT, bad_certificate
 
-from .network import SmallNetwork
+from .network import ONSET, RETURN, SmallNetwork
 
 # Each outcome, with the fewest subjects that it needs.
 OUTCOMES = {"all": 1, "some": 2, "none": 1, "stale": 2, "relapse": 1, "twice": 1, "blips": 1, "reset": 1, "retired": 2}
@@ -29,6 +30,11 @@ github.com/openziti/ziti/ziti/run.(*RouterAction).Run(0xc000a1e000, 0xc000b36c08
 DNS_ANSWER = s.tunnel_cbs("INFO", "ziti_dns.c:566", "format_resp", "found record[100.64.0.3] for query[1:wiki.ziti]")
 
 
+def expired_certificate(since: float):
+    error = "certificate has expired or is not yet valid: current time {now} is after " + render.iso(since) + "Z"
+    return bad_certificate(error, "expired certificate")
+
+
 class Subject:
     """A kind of subject. shown_by says which logs show that one is still broken, is back, or was retired."""
 
@@ -38,6 +44,7 @@ class Subject:
     dial_gaps = {"busy": MINUTE, "idle": FOREVER}
     shown_by = {BROKEN: LOGS, WELL: LOGS, "retired": CENTRAL}
     views = VIEWS
+    logs_begin = 0  # seconds into the case
     links = ()  # the kinds of connection in zlog state that are about it
 
     def __init__(self, net: SmallNetwork):
@@ -74,16 +81,19 @@ class Control(Subject):
 
 
 class Rejected(Subject):
-    """Routers that were never connected, and that the controller does not know."""
+    """New routers, on which nothing depends yet, and which the controller does not know."""
 
     outcomes = ["all", "some", "none"]
     dial_gaps = {"idle": FOREVER}
     views = ["diagnosis"]
 
+    def candidates(self):
+        return [self.net.add_router(name) for name in ("er-oslo", "er-bari", "er-cork")]
+
     def fail(self, node, start, end):
-        node.halt(self.net.start - MINUTE, start, "stop")
-        refusal = refused_hello(lambda *_: f"unknown/unenrolled router, routerId: {node.id}")
-        self.net.block(start, end, lambda dialer, _, name: dialer is node and name == "ctrl", refusal)
+        node.halt(self.net.start - MINUTE / 2, start, "stop")  # every node is connected a minute before the logs begin
+        self.error, self.cut = refused_hello(unknown_router), None
+        self.block(node, "ctrl", start, end)
 
 
 class Expired(Subject):
@@ -93,9 +103,27 @@ class Expired(Subject):
     views = ["diagnosis"]
 
     def fail(self, node, start, end):
-        error = "certificate has expired or is not yet valid: current time {now} is after " + render.iso(start) + "Z"
-        self.error, self.cut = bad_certificate(error, "expired certificate"), "reset"
+        self.error, self.cut = expired_certificate(start), "reset"
         self.block(node, "ctrl", start, end)
+
+
+class Restarted(Subject):
+    """Routers that are restarted while the controller's certificate has expired, so they never lose a connection."""
+
+    outcomes = Expired.outcomes
+    shown_by = {BROKEN: LOGS, WELL: OWN}  # the controller does not know who rejected it
+    views = ["diagnosis"]
+
+    def fail(self, node, start, end):
+        net, expired = self.net, start - 4 * MINUTE
+        self.error, self.cut = expired_certificate(expired), None
+        if not net.blocks:  # Only a tunneler's alert tells the controller why. Nobody has the log of this one.
+            for t in net.ticks(40, expired, net.start + RETURN if end < FOREVER else net.end):
+                log_alert(self.error, net.stranger, net.controllers[0], "api", t)
+        node.halt(start, start + 2, "stop")
+        self.block(node, "ctrl", start, end)
+        # Then only "successfully connected" shows the return, and that line lacks the controller's ID.
+        net.afterwards.append(lambda _: erase(node, start, FOREVER, s.LINKS_RESENT, s.HOSTING_RESUMED))
 
 
 class Terminator(Subject):
@@ -103,7 +131,7 @@ class Terminator(Subject):
 
     outcomes = ["all", "some", "none"]
     dial_gaps = {"busy": MINUTE}
-    shown_by = {BROKEN: CENTRAL, WELL: CENTRAL, "retired": CENTRAL}
+    shown_by = dict.fromkeys([BROKEN, WELL], [*CENTRAL, "servers"])
     views = ["diagnosis"]
 
     def candidates(self):
@@ -244,6 +272,21 @@ class API(Client):
         self.block(node, "api", start, end)
 
 
+class Reloaded(Client):
+    """Clients whose logs begin while they reject the controller's expired certificate, which is then reloaded."""
+
+    outcomes = ["all", "none"]
+    views = ["diagnosis"]
+    logs_begin = ONSET + 10 * MINUTE
+
+    def fail(self, node, start, end):
+        reloaded = self.net.start + RETURN if end < FOREVER else FOREVER
+        self.error, self.cut = expired_certificate(self.net.start + ONSET), "reset"
+        if not self.net.blocks:
+            self.net.controllers[0].log(reloaded, s.RELOADING)
+        self.block(node, "api", start, reloaded)
+
+
 class Edge(Client):
     links = ("edge-router",)
 
@@ -287,5 +330,6 @@ class Member(Subject):
         self.net.afterwards.append(write)
 
 
-KINDS = (Control, Rejected, Expired, Terminator, Machine, Config, Link, Host, Backend, Login, API, Edge, Member)
+KINDS = [Control, Rejected, Expired, Restarted, Terminator, Machine, Config, Link]
+KINDS += [Host, Backend, Login, API, Reloaded, Edge, Member]
 SUBJECTS = {kind.__name__.lower(): kind for kind in KINDS}

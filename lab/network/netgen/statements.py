@@ -30,6 +30,7 @@ def systemd(text):
 ziti = _go("github.com/openziti/ziti")
 channel = _go("github.com/openziti/channel/v4@v4.2.28")
 transport = _go("github.com/openziti/transport/v2@v2.0.188")
+identity = _go("github.com/openziti/identity@v1.0.111")
 xweb = _go("github.com/openziti/xweb/v2@v2.3.4")
 go_sdk = _go("github.com/openziti/sdk-golang@v1.2.3")
 raft = _go("github.com/hashicorp/raft@v1.7.3")
@@ -63,6 +64,7 @@ DEADLINE_NOT_CLEARED = channel(
 )
 RX_ERROR = channel("error", "impl.go:331", "(*channelImpl).rxer", "rx error")
 MULTI_RX_ERROR = channel("error", "multi.go:506", "(*multiChannelImpl).Rxer", "rx error")
+RELOADING = identity("info", "identity.go:635", "(*ID).queueReload.func1", "reloading identity configuration")
 
 # Controller: life cycle
 CTRL_STARTING = ziti("info", "ziti/run/run_controller.go:73", "(*ControllerAction).Run", "starting ziti-controller")
