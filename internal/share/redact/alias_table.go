@@ -67,9 +67,8 @@ func (t *aliasTable) aliasFor(c Class, text string) string {
 // insertion.
 func (t *aliasTable) findOrInsert(c Class, text string) *aliasEntry {
 	if v := t.find(text); v != nil {
-		if t.learning && c == Secret && v.class == Word && !v.written {
-			// A later line shows that an unknown word is a secret, which must be counted and never restored.
-			return t.insert(aliasEntry{text: v.text, class: Secret})
+		if t.refines(c, v) {
+			return t.insert(aliasEntry{text: v.text, class: c})
 		}
 		return v
 	}
@@ -77,6 +76,15 @@ func (t *aliasTable) findOrInsert(c Class, text string) *aliasEntry {
 		text = t.copyToArena(text)
 	}
 	return t.insert(aliasEntry{text: text, class: c})
+}
+
+// refines reports whether a later line that gives v class c shows what an unknown word is. A secret must be counted and
+// never restored, and a name that looks random must not be kept as an ID.
+func (t *aliasTable) refines(c Class, v *aliasEntry) bool {
+	if !t.learning || v.class != Word || v.written {
+		return false
+	}
+	return c == Secret || c != Word && isGeneratedID(v.text)
 }
 
 // copyToArena returns a copy of text that is stored in the table's arena.

@@ -17,12 +17,12 @@ func (r *Redactor) appendPrivate(dst []byte, c Class, v string, depth int) []byt
 	case c == Secret:
 		return append(dst, r.replaceValue(Secret, v)...)
 	case r.learning && r.mode < Strict && c == ID && isGeneratedID(v) && !isSeparatedMAC(v):
-		return append(dst, r.redactBase64OrHex(v, depth)...) // a generated ID is not worth learning
+		return r.appendKeptID(dst, v, depth)
 	case r.isAllowed(v):
 		return append(dst, v...)
 	}
 
-	if known := r.aliases.find(v); known != nil && known.class.minMode() <= r.mode {
+	if known := r.aliases.find(v); known != nil && known.class.minMode() <= r.mode && !r.aliases.refines(c, known) {
 		r.countReplacement(known.class)
 		r.indexForFreeTextSearch(known)
 		return append(append(dst, r.aliases.useAlias(known)...), r.keptSuffix(known)...)
@@ -57,7 +57,7 @@ func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int
 	case r.mode >= Strict:
 		return append(dst, r.replaceValue(ID, v)...)
 	default:
-		return append(dst, r.redactBase64OrHex(v, depth)...) // an encoded name or address looks like an ID
+		return r.appendKeptID(dst, v, depth)
 	}
 
 	isGuess := c == Word || c == ID // nothing but its position makes v a name
@@ -87,6 +87,14 @@ func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int
 
 	r.learnHostOf(v)
 	return r.appendName(dst, c, v)
+}
+
+// appendKeptID appends a generated ID, which needs no alias.
+func (r *Redactor) appendKeptID(dst []byte, v string, depth int) []byte {
+	if r.learning && r.mode == Standard {
+		r.seenIDs.add(v)
+	}
+	return append(dst, r.redactBase64OrHex(v, depth)...) // an encoded name or address looks like an ID
 }
 
 // mayBeID reports whether OpenZiti logs generated IDs where it logs values of class c.

@@ -30,7 +30,11 @@ func (r *Redactor) redactWords(s string, isTechnical func(s string, from, to int
 		}
 		stays := r.mode < Strict && (r.isKeptID(s[:from], word) || r.isKeptByUser(s, from, to) ||
 			isMonthOfLine(s, from, to) || isPublic() && !r.hasNameWord(word))
-		if !stays {
+		switch {
+		case stays:
+		case isGeneratedID(word) && endsInSecretID(s[:from]): // even if another line has it as an ID
+			sp.replace(from, to, r.replaceValue(Secret, word))
+		default:
 			sp.replace(from, to, r.replaceValue(wordClass(word), word))
 		}
 	}
