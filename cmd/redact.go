@@ -28,8 +28,9 @@ func redactCommand(e *env) *cobra.Command {
 		Short: "Remove secrets, addresses and names from logs",
 		Long: `Copy logs to a directory, replacing secrets, addresses, hostnames and other names with aliases such as
 host-2 and router-1. A value gets the same alias in every file, and line numbers are preserved, so the copies produce
-the same diagnosis. Lines longer than 1 MiB are replaced with a notice. Files that are neither logs nor evidence are
-left out; if the whole input is one such file, it is copied with a warning.
+the same diagnosis. Lines longer than 1 MiB are replaced with a notice. Most tables of the ziti CLI are left out; use
+zlog bundle for those. Files that are neither logs nor evidence are left out too; if the whole input is one such file,
+it is copied with a warning.
 
 With --restore, print a reply, from files or standard input, with the real names from --map in place of its aliases.`,
 		Example: `  zlog redact ctrl1.log ctrl2.log ctrl3.log -o redacted/

@@ -27,6 +27,7 @@ func Scrub(kind Kind, data []byte) ([]byte, error) {
 
 	canCopy, _ := kind.CanCopy()
 	var out []byte
+	var commands []string // the lines that printed a member list
 	line := 1
 	for _, p := range partsOf("", kind, data).parts {
 		// What cannot be redacted, such as a certificate, is not copied along with other parts.
@@ -46,7 +47,11 @@ func Scrub(kind Kind, data []byte) ([]byte, error) {
 		}
 		if kind != KindCertificates {
 			gap := p.Line - line - countLines(out[start:])
-			if start > 0 && (gap > 0 || p.kind == KindConfig) {
+			if p.command.entity == memberEntity && gap > 0 {
+				commands = append(commands, p.command.line)
+				out = append(out, p.command.scrubbed(slices.Index(commands, p.command.line)+1)...)
+				gap--
+			} else if start > 0 && (gap > 0 || p.kind == KindConfig) {
 				out = append(out, "---\n"...)
 				gap--
 			}
@@ -57,6 +62,16 @@ func Scrub(kind Kind, data []byte) ([]byte, error) {
 		line += countLines(out[start:])
 	}
 	return out, nil
+}
+
+// scrubbed returns a line in place of the command that printed a member list. It keeps whose list that is, and a number
+// that is the same if the command was repeated. The prompt and the other arguments may be private.
+func (c command) scrubbed(number int) string {
+	selector := ""
+	if c.controller != "" {
+		selector = " --app-id " + c.controller
+	}
+	return fmt.Sprintf("$ ziti agent cluster list%s # %d\n", selector, number)
 }
 
 // keepAll scrubs a kind that has no place for a secret.
