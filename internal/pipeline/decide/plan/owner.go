@@ -62,8 +62,21 @@ func (d *draft) leadWithCircumstances() {
 	case d.literalBranchIn(steps) >= 0: // that branch has the other steps
 		d.replace(steps)
 	default:
-		d.prepend(append(steps, d.recipeSteps("recipe-stop-if-repaired", nil)...)...)
+		d.prepend(d.withStopIfRepaired(steps)...)
 	}
+}
+
+// withStopIfRepaired ends some repairs with a test of whether they have helped. It is a step of its own only if the
+// last of them cannot have it as its result.
+func (d *draft) withStopIfRepaired(steps []diagnosis.Step) []diagnosis.Step {
+	test := d.recipeSteps("recipe-stop-if-repaired", nil)
+	last := &steps[len(steps)-1]
+	isPlain := last.Case == "" && last.Expect == "" && last.Recipe == nil && last.RefersTo == ""
+	if len(test) != 1 || !isPlain || last.Purpose == diagnosis.ToPrevent {
+		return append(steps, test...)
+	}
+	last.Expect = test[0].Expect
+	return steps
 }
 
 // withOwnResumption adds to another rule's repair the steps with which the finding repeats its failed operation.
