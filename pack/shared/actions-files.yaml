@@ -82,6 +82,14 @@ actions:
       - {in: docker, command: '@in-data df {options}'}
       - {in: kubernetes, command: '@inside df {options}'}
 
+  - name: du
+    args: [directory]
+    command: 'sudo du -xhH --max-depth=2 {directory}'
+    also: [macos]
+    forms:
+      - {in: docker, command: '@in-data du -xhH --max-depth=2 {directory}'}
+      - {in: kubernetes, command: '@inside du -xhH --max-depth=2 {directory}'}
+
   - name: show-mount
     args: [path]
     command: 'sudo findmnt -T {path}' # a 1.x package's data is below /var/lib/private

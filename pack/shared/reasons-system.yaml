@@ -274,7 +274,7 @@ reasons:
         command: |-
           @df -h {.dir,.path}
           @df -i {.dir,.path}
-          sudo du -xhH --max-depth=2 {.dir|the directory} | sort -h | tail -15
+          @du {.dir|the directory} | sort -h | tail -15
         expect: >-
           100% of the space or the inodes in use. Otherwise, a disk quota is exhausted. Without a path, `df -h` lists
           every file system.
@@ -284,8 +284,8 @@ reasons:
         command: sudo journalctl --vacuum-size=500M
         run-on: '{.at|the affected host}'
         warning: >-
-          never delete the database or the Raft directory. This command deletes the oldest journal entries, so first
-          export any that you need.
+          never delete the database or the Raft directory. Trimming deletes the oldest log entries, so first export
+          any that you need.
         if: {only-for: [controller]}
         risky: true
       - case: logs or other files that you no longer need fill the disk
