@@ -27,6 +27,7 @@ func TestRename_KeepsOldNameAndNewCertificate(t *testing.T) {
 	const pinned = `dnsNames: \[<any old name>\] ctrlPlane: advertisedHost: .* advertisedPort: `
 	for _, c := range []struct{ rule, installation, want, not string }{
 		{"recipe-advertise-api-address", "kubernetes", pinned, `pki create|recipe-controller-certificate`},
+		{"recipe-advertise-api-address", "kubernetes", `routers and members share.*publish the old port`, ""},
 		{"recipe-correct-token-address", "kubernetes", pinned, `--set clientApi`},
 		{"recipe-advertise-api-address", "docker", `keep the old name.*recipe-controller-certificate.*edge\.api\.address`, ""},
 		{"recipe-correct-token-address", "package", `recipe-controller-certificate.*edge\.api\.address`, ""},
@@ -52,7 +53,7 @@ func TestBootstrap_AddsVotersFirstOnlyInV11(t *testing.T) {
 	for _, c := range []struct{ version, end, want, not string }{
 		{"v1.1.15", "", votersFirst, ""},
 		{"v1.1.15", failedInit, votersFirst, `agent cluster init|controllers that are down`},
-		{"v1.3.3", failedInit, `start them.* controller init `, `minClusterSize`},
+		{"v1.3.3", failedInit, `cluster list.*start them.*do not remove.* controller init `, `minClusterSize`},
 		{"v1.3.3", "", `controller init .* cluster add `, `minClusterSize`},
 	} {
 		log := zlogtest.GoLine("09:00:00", "info", "starting ziti-controller", "nodeId", "ctrl1", "version", c.version)

@@ -26,9 +26,16 @@ diagnoses:
       - {id: too-few-voters, if: {text: [init.edge…cluster has no leader]}} # `controller init`, before 1.4
     remedy:
       - {recipe: inner-error, for: not too-few-voters}
-      - repair: If `cluster list` shows members that are not connected, start them, or restore the network to them.
+      - check: Find the disconnected controllers.
+        command: '@cluster list'
+        expect: false under Connected for each. A leader needs more than half of the voters.
+        run-on: '{attempt.subject|the first controller}'
+        versions: '>=1.2'
+        for: too-few-voters
+      - repair: If members are not connected, start them, or restore the network to them.
         command: '@start ziti-controller'
         run-on: each missing member
+        warning: do not remove or initialize those members; either makes the outage worse.
         versions: '>=1.2'
         for: too-few-voters
       - {recipe: recipe-add-first-voters, with: {node: '{attempt.subject}'}, for: too-few-voters}
