@@ -82,8 +82,14 @@ func (e *env) traceDiagnosis(
 
 func (e *env) traceSignature(ctx context.Context, a *analysis.Analyzer, id string, sources []*parser.Source) error {
 	inspection := a.Rules.Inspect(id)
+	opt := parser.Options{Limits: a.Limits}
+	if !a.Rules.Signature(id).IsBuiltin() {
+		opt.IncludeUnstructured = true
+		opt.WriterFilter = parser.AllWriters()
+	}
+
 	for _, s := range sources {
-		for _, result := range s.Read(ctx, parser.Options{Limits: a.Limits}, inspection.Add) {
+		for _, result := range s.Read(ctx, opt, inspection.Add) {
 			if result.Error != "" {
 				fmt.Fprintf(e.err, "zlog: %s\n", result.Error)
 				e.exitCode = exitError

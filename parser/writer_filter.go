@@ -24,6 +24,11 @@ type WriterFilter struct {
 	common  map[writerKey]bool // the writers whose names or lines show a common program
 }
 
+// AllWriters returns a filter that ignores no line, for a reader that applies only the user's signatures.
+func AllWriters() *WriterFilter {
+	return &WriterFilter{Wants: func(*event.Event) bool { return true }}
+}
+
 // ownership says whose a writer is.
 type ownership uint8
 

@@ -23,8 +23,7 @@ func (m *Matcher) matchIgnoringCase(e *event.Event, n int) int {
 
 	for _, sig := range m.set.caseless {
 		m.testedRaw = m.testedRaw || sig.testsRaw
-		isMatched := slices.ContainsFunc(m.matches[:n], func(o event.Match) bool { return o.Signature == sig.ID })
-		if !isMatched && sig.holds(&lower) && !anyHolds(sig.Unless, e) {
+		if !m.hasMatched(sig, n) && sig.testsFieldsOf(e) && sig.holds(&lower) && !anyHolds(sig.Unless, e) {
 			n = m.add(sig, 0, e, n)
 		}
 	}

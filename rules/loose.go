@@ -16,6 +16,8 @@ import (
 //	Does anybody know whether no route to host has to do with it?                does not match
 //
 // As in a record, a text may end inside a word: "Killed process %s (ziti" matches the kill of ziti-edge-tunne.
+//
+// A user who writes a signature for such a line knows what it is, so none of this restricts their signatures.
 
 // The characters that may precede and follow a standalone message: the end of a log prefix or a path, and the rest of
 // an error chain.
@@ -29,17 +31,49 @@ const minStandaloneTextLen = 18
 
 // matchNonRecordText matches text that is not a log record and returns the number of matches.
 func (m *Matcher) matchNonRecordText(e *event.Event) int {
-	if e.Command() != "" { // so it is nobody's notes
-		return m.matchRecord(e)
-	}
-	if !strings.Contains(e.Text, "\n") {
-		return m.matchTexts(e, 0)
+	if e.Command() == "" && strings.Contains(e.Text, "\n") {
+		whole := *e // undo a terminal's line wrapping
+		whole.Text = strings.Join(strings.Fields(e.Text), " ")
+		whole.Msg = whole.Text
+		whole.Marked = false
+		e = &whole
 	}
 
-	whole := *e // undo a terminal's line wrapping
-	whole.Text = strings.Join(strings.Fields(e.Text), " ")
-	whole.Msg = whole.Text
-	return m.matchTexts(&whole, 0)
+	switch {
+	case m.set.hasUserSignatures:
+		return m.matchUserText(e, m.matchRecord(e))
+	case e.Command() != "":
+		return m.matchRecord(e)
+	}
+	return m.matchTexts(e, 0)
+}
+
+// testsFieldsOf reports whether the conditions of sig apply to e. A command's output is nobody's notes.
+func (sig *Signature) testsFieldsOf(e *event.Event) bool {
+	return !e.Loose || !sig.builtin || e.Command() != ""
+}
+
+// matchUserText adds the user's signature with the longest text that occurs anywhere in e. n is the number of matches
+// so far, and the result is the new number.
+func (m *Matcher) matchUserText(e *event.Event, n int) int {
+	var best *messagePattern
+	m.found = m.set.messages().texts.Find(e.Msg, m.found[:0])
+	for _, h := range m.found {
+		p := m.pattern(h.Owner)
+		isCandidate := !m.set.Signatures[p.signature].builtin && (!p.generic || n == 0)
+		if isCandidate && containsParts(e.Msg, p.parts, false) && (best == nil || p.size > best.size) {
+			best = p
+		}
+	}
+	if best == nil {
+		return n
+	}
+
+	sig := m.set.Signatures[best.signature]
+	if m.hasMatched(sig, n) || anyHolds(sig.Unless, e) || !strings.Contains(e.Text, best.panic) {
+		return n
+	}
+	return m.add(sig, -1-best.index, e, n)
 }
 
 // standsAlone reports whether the message occurs on its own in text that is not a log record.

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -21,12 +22,18 @@ type SampleResult struct {
 }
 
 // RunSamples parses and matches the samples of the signatures that files define, or of all signatures if files is nil.
-// unfiltered, which may be nil, parses without the prefilter, to explain why a line was skipped.
+// unfiltered, which may be nil, skips no line. It explains why read skipped one, and reads the samples of the user's
+// signatures, which apply to any program.
 func (s *Set) RunSamples(read, unfiltered ParseFunc, files map[string]bool) []SampleResult {
 	var out []SampleResult
 	for _, sig := range s.Signatures {
 		if files != nil && !sig.definedIn(files) {
 			continue
+		}
+
+		read := read
+		if !sig.builtin && unfiltered != nil {
+			read = unfiltered
 		}
 
 		for _, text := range sig.Samples.Get().Match {
@@ -89,7 +96,7 @@ func (s *Set) checkSample(sig *Signature, text string, read, unfiltered ParseFun
 	case events > 0:
 		return near
 	case unfiltered != nil: // the prefilter may have skipped the line
-		return s.checkSample(sig, text, unfiltered, nil, true)
+		return cmp.Or(s.checkSample(sig, text, unfiltered, nil, true), "the conditions hold, but the line is skipped")
 	}
 	return "the line is not in a supported log format"
 }

@@ -10,7 +10,7 @@ import (
 // UserRuleFilter returns a function that reports whether a signature that the user added matches an event. It returns
 // nil if there is no such signature.
 func (s *Set) UserRuleFilter() func(*event.Event) bool {
-	if !slices.ContainsFunc(s.Signatures, func(sig *Signature) bool { return !sig.builtin }) {
+	if !s.hasUserSignatures {
 		return nil
 	}
 	return func(e *event.Event) bool {

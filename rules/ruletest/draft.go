@@ -59,15 +59,16 @@ func findRecord(ctx context.Context, sources []*parser.Source, line int) (*event
 		}
 	}
 
+	opt := parser.Options{IncludeUnstructured: true, WriterFilter: parser.AllWriters()}
 	for _, s := range sources {
-		for _, result := range s.Read(ctx, parser.Options{}, visit) {
+		for _, result := range s.Read(ctx, opt, visit) {
 			if result.Error != "" {
 				return nil, nil, errors.New(result.Error)
 			}
 		}
 	}
 	if record == nil {
-		return nil, nil, errors.New("there is no log record at this line")
+		return nil, nil, errors.New("there is no message at this line")
 	}
 	return record, others, nil
 }

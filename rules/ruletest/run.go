@@ -71,8 +71,8 @@ func Run(ctx context.Context, set *rules.Set, files []string) (*Report, error) {
 	return report, nil
 }
 
-// NewParseFunc returns a rules.ParseFunc that uses the real parser. If set is not nil, it also applies the set's
-// prefilter.
+// NewParseFunc returns a rules.ParseFunc that uses the real parser and the prefilter of set. If set is nil, it skips no
+// line, not even another program's.
 func NewParseFunc(ctx context.Context, set *rules.Set) rules.ParseFunc {
 	opt := parser.Options{IncludeUnstructured: true}
 	if set != nil {
@@ -81,6 +81,10 @@ func NewParseFunc(ctx context.Context, set *rules.Set) rules.ParseFunc {
 		opt.FilterMarksWarnings = true
 	}
 	return func(text string, emit func(*event.Event)) {
+		opt := opt
+		if set == nil {
+			opt.WriterFilter = parser.AllWriters()
+		}
 		sources, _ := parser.Expand([]string{"-"}, strings.NewReader(text), parser.DefaultLimits())
 		for _, s := range sources {
 			s.Read(ctx, opt, emit)
