@@ -105,8 +105,11 @@ func (e *env) printChanges(r *diagnosis.Result, moments []diagnosis.Moment, form
 	if e.verbose {
 		moments = report.CiteMoments(r, moments)
 	}
-	if format == "svg" {
+	switch format {
+	case "svg":
 		return report.MomentsSVG(e.out, moments, opt)
+	case "markdown":
+		return report.TimelineMarkdown(e.out, r, nil, moments, opt)
 	}
 	return report.Timeline(e.out, nil, moments, nil, opt)
 }

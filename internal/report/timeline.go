@@ -15,6 +15,13 @@ import (
 
 const stampWidth = len(timefmt.Milli)
 
+const noEvents = "No events found."
+
+// incidentMarks precede the start and the end of an incident.
+var incidentMarks = map[diagnosis.MomentKind]string{
+	diagnosis.IncidentStarted: "✘ ", diagnosis.IncidentResolved: "✔ ",
+}
+
 // minColumnWidth is the narrowest node column that is still readable.
 const minColumnWidth = 14
 
@@ -26,7 +33,7 @@ func Timeline(
 ) error {
 	width := o.Width
 	if len(moments) == 0 {
-		_, err := fmt.Fprintln(w, "No events found.")
+		_, err := fmt.Fprintln(w, noEvents)
 		return err
 	}
 
@@ -34,12 +41,8 @@ func Timeline(
 	if diagnosis.AssumesZoneOf(nil, all) {
 		t.zoneDoubt = timefmt.Assumed
 	}
-	var uncompared []string
 	for _, n := range all {
 		t.nodes = append(t.nodes, n.Name)
-		if !n.ClockCompared() {
-			uncompared = append(uncompared, textutil.Escape(n.Name))
-		}
 	}
 
 	t.columnWidth = min((width-stampWidth-2*len(all))/max(len(all), 1), 46)
@@ -49,23 +52,35 @@ func Timeline(
 		t.writeColumns(moments)
 	}
 
+	for _, note := range timelineNotes(all, moments) {
+		writeHanging(w, "", note, width)
+	}
+	return nil
+}
+
+// timelineNotes says how far the times of the events can be trusted.
+func timelineNotes(all []diagnosis.Node, moments []diagnosis.Moment) (notes []string) {
+	var uncompared []string
 	for _, n := range all {
+		name := textutil.Escape(n.Name)
+		if !n.ClockCompared() {
+			uncompared = append(uncompared, name)
+		}
 		if n.HasEstimatedDates() {
-			writeHanging(w, "", fmt.Sprintf("Times from %s are estimated, because its log has no dates.",
-				textutil.Escape(n.Name)), width)
+			notes = append(notes, fmt.Sprintf("Times from %s are estimated, because its log has no dates.", name))
 		} else if offset := time.Duration(n.ClockOffsetMS) * time.Millisecond; offset != 0 {
-			writeHanging(w, "", fmt.Sprintf("Times from %s are corrected for a clock offset of %s.",
-				textutil.Escape(n.Name), offset), width)
+			notes = append(notes, fmt.Sprintf("Times from %s are corrected for a clock offset of %s.", name, offset))
 		}
 	}
+
 	if diagnosis.AnyMerged(moments) {
-		writeHanging(w, "", "An event that several nodes logged is shown once, at its earliest time.", width)
+		notes = append(notes, "An event that several nodes logged is shown once, at its earliest time.")
 	}
 	if len(uncompared) > 0 && len(all) > 1 {
 		hosts := strings.Join(diagnosis.AllInSentence(all, uncompared), ", ")
-		writeHanging(w, "", "Times are not corrected for clock skew on "+hosts+".", width)
+		notes = append(notes, "Times are not corrected for clock skew on "+hosts+".")
 	}
-	return nil
+	return notes
 }
 
 // timelineWriter holds the state of Timeline while it writes.
@@ -119,14 +134,8 @@ func (t *timelineWriter) writeList(moments []diagnosis.Moment) {
 
 // writeFullWidthEvent writes an event across the full width.
 func (t *timelineWriter) writeFullWidthEvent(m *diagnosis.Moment) {
-	lead := t.stamp(m) + "  "
+	lead := t.stamp(m) + "  " + incidentMarks[m.Kind]
 	text := eventText(m)
-	switch m.Kind {
-	case diagnosis.IncidentStarted:
-		lead += "✘ "
-	case diagnosis.IncidentResolved:
-		lead += "✔ "
-	}
 
 	unnamed := func(node string) bool { return !namesNode(text, node) }
 	switch {
