@@ -26,7 +26,7 @@ var restrictedImports = map[string]map[string]string{
 	"net/url":   {"internal/share/redact": "parsing only", "internal/report": "parsing only", "internal/watch/logstore": "store URLs"},
 	"net":       {"internal/watch/logstore": "dials the store that --from names"},
 	"net/http":  {"internal/watch/logstore": "queries the store that --from names"},
-	"net/netip": {"cmd": "recognizes loopback addresses", "internal/share/redact": "parsing only", "internal/input/evidence": "compares IP SANs", "internal/input/inventory": "parsing only", "internal/model/cluster": "parsing only", "internal/model/dial": "parsing only", "internal/model/status": "parsing only", "internal/pipeline/decide/describe": "recognizes loopback addresses"},
+	"net/netip": {"cmd": "recognizes loopback addresses", "internal/share/redact": "parsing only", "internal/share/bundle": "parsing only", "internal/input/evidence": "compares IP SANs", "internal/input/inventory": "parsing only", "internal/model/cluster": "parsing only", "internal/model/dial": "parsing only", "internal/model/status": "parsing only", "internal/pipeline/decide/describe": "recognizes loopback addresses"},
 }
 
 // Networking, process execution, plugins, cgo and unsafe may be imported only where restrictedImports allows it.

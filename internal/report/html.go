@@ -228,12 +228,12 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 	}
 
 	found := mainFindings(r, a)
+	inHeader := cite.KeyEvidence(a)
 	page := func(d *diagnosis.Diagnosis) pageDiagnosis {
 		finding := pageDiagnosis{
 			Diagnosis: *d, Ref: anchorOf(r, d), Heading: summary.Title(d), When: summary.WhenInZone(r, a.Clock, d),
 			Why: summary.ForFinding(r, d).Cause, ImpactText: a.FullImpact(r, d),
 			Rule: summary.DescribeRule(d), Actions: summary.Actions(d),
-			Details: slices.Concat(summary.Causes(d), cite.Reasoning(d), summary.Background(d)),
 		}
 		if d.ExplainedBy != "" {
 			finding.Nodes = summary.NodesWithLines(d)
@@ -246,7 +246,10 @@ func (h *htmlPage) addDiagnoses(p Page, r *diagnosis.Result, a *summary.Answer, 
 			finding.Actions = slices.DeleteFunc(finding.Actions, isInHeader)
 		}
 
-		for j, e := range cite.FullEvidence(evidence) {
+		quotes := cite.FullEvidence(evidence)
+		reasoning := cite.Reasoning(d, slices.Concat(inHeader, quotes)...)
+		finding.Details = slices.Concat(summary.Causes(d), reasoning, summary.Background(d))
+		for j, e := range quotes {
 			pe := pageEvidence{Quote: e, Ref: fmt.Sprintf("%se%d", finding.Ref, j+1)}
 			for _, l := range contexts[lineKey(e.Source, e.Line)] {
 				pe.Context = append(pe.Context, diagnosis.ContextLine{Number: l.Number, Text: sanitize(l.Text)})

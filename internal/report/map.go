@@ -7,13 +7,21 @@ import (
 	"zlog/internal/report/netmap"
 )
 
-// newPageMap lays out the map of the incident that d leads. It returns nil if there is none.
+// newPageMap lays out the map of the incident that d leads. It returns nil if there is none, or if it shows no
+// failure.
 func newPageMap(r *diagnosis.Result, d *diagnosis.Diagnosis) *netmap.Picture {
 	m := mapOf(r, d)
-	if m == nil {
+	if m == nil || !showsFailure(m) {
 		return nil
 	}
 	return netmap.Draw(m, nodeNotes(r, d), d.Past())
+}
+
+// showsFailure reports whether m marks the place of a fault, or an element whose own operations fail.
+func showsFailure(m *diagnosis.IncidentMap) bool {
+	isFailing := func(e diagnosis.MapElement) bool { return e.State.Rank() >= diagnosis.MapAffected.Rank() }
+	hasFailed := func(c diagnosis.MapConnection) bool { return c.State == diagnosis.MapFailed }
+	return slices.ContainsFunc(m.Elements, isFailing) || slices.ContainsFunc(m.Connections, hasFailed)
 }
 
 // mapOf returns the map of d. A failed check has none of its own, and takes that of the incident that it explains.

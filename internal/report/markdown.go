@@ -66,7 +66,9 @@ func buildMarkdown(r *diagnosis.Result) *markdownBuilder {
 				m.writeSections(about.RecommendedPlan(otherPlans))
 			}
 			m.writeSections(summary.Causes(d), summary.Background(d))
-			if reasoning := m.cite.Reasoning(d); len(reasoning) > 0 {
+			lines, _ := m.selectEvidence(d, mdMaxEvidence)
+			quoted := slices.Concat(m.quoted, m.cite.FullEvidence(lines))
+			if reasoning := m.cite.Reasoning(d, quoted...); len(reasoning) > 0 {
 				m.writeCollapsed("How zlog reached this answer", func() { m.writeSections(reasoning) })
 			}
 			m.writeEvidence(d, mdMaxEvidence)
@@ -386,10 +388,15 @@ func (m *markdownBuilder) writeItems(s summary.Section) {
 	}
 }
 
-// writeEvidence writes whole records of d. Those that the opening shortens are the first to get a place.
-func (m *markdownBuilder) writeEvidence(d *diagnosis.Diagnosis, limit int) {
+// selectEvidence returns at most limit lines of d. Those that the opening shortens are the first to get a place.
+func (m *markdownBuilder) selectEvidence(d *diagnosis.Diagnosis, limit int) (lines []diagnosis.Evidence, note string) {
 	others := slices.DeleteFunc(slices.Clone(d.Evidence), m.isQuoted)
-	lines, note := summary.Limit(append(generic.Filter(d.Evidence, m.isQuoted), others...), limit, "lines of evidence")
+	return summary.Limit(append(generic.Filter(d.Evidence, m.isQuoted), others...), limit, "lines of evidence")
+}
+
+// writeEvidence writes whole records of d.
+func (m *markdownBuilder) writeEvidence(d *diagnosis.Diagnosis, limit int) {
+	lines, note := m.selectEvidence(d, limit)
 	if len(lines) == 0 {
 		return
 	}

@@ -17,7 +17,11 @@ func (s *ranking) observe() *diagnosis.Observations {
 	o.States = s.observeStates(o) // a node that logged only echoes is involved too
 
 	isEcho := newEchoes(s.outcome.Rules, report.OpeningQuotes(s.outcome.Result)).includes
-	o.Messages = s.observeMessages(slices.DeleteFunc(slices.Clone(s.groups[recognized]), isEcho))
+	known := slices.DeleteFunc(slices.Clone(s.groups[recognized]), isEcho)
+	o.Messages = s.observeMessages(known)
+	withScanners := len(o.Messages.Entries) + o.Messages.Omitted
+	o.Messages = s.observeMessages(slices.DeleteFunc(known, s.isFromScanners))
+	o.Messages.Omitted = withScanners - len(o.Messages.Entries)
 	return o
 }
 
