@@ -57,7 +57,7 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 	if !a.emitUnstructured {
 		return
 	}
-	if !relevant && !a.acceptsUnattributedLine(st, ident) {
+	if !relevant && !a.acceptsUnattributedLine(st, ident) && !a.isWantedText(p, info) {
 		a.addUnrelated(st, p, ident, wrapperTime, info)
 		return
 	}
@@ -152,6 +152,11 @@ func (a *recordAssembler) acceptsUnattributedLine(st *stream, ident []byte) bool
 	}
 	hasPID := bytes.HasSuffix(ident, []byte("]")) // its writer has been judged; see ignores
 	return hasPID || st.name == a.unwrapper.described.name || !a.isBystander(st)
+}
+
+// isWantedText asks WriterFilter.Wants about an unstructured line.
+func (a *recordAssembler) isWantedText(p []byte, info *lineInfo) bool {
+	return a.isWantedAnyway(&unwrappedLine{payload: p}, &lineShape{kind: kindUnknown}, info)
 }
 
 // isBystander reports whether a host, pod or container has logged no records although others have. What Docker,
