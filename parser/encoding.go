@@ -17,6 +17,9 @@ func NewUTF8Reader(r io.Reader) io.Reader {
 
 // ToUTF8 is NewUTF8Reader for text in memory.
 func ToUTF8(text []byte) []byte {
+	if len(text) == 0 || text[0] < 0xef { // no byte order mark starts lower
+		return text
+	}
 	text, _ = io.ReadAll(NewUTF8Reader(bytes.NewReader(text))) // neither reader fails
 	return text
 }
