@@ -36,10 +36,16 @@ func nightlyFailures(service string, nights int) string {
 	return b.String()
 }
 
-func analyzeWithin(t *testing.T, samples int, path string) *analysis.Outcome {
+func budgetOf(samples, runs int) record.Budget {
+	budget := record.BatchBudget
+	budget.Samples = samples
+	budget.Runs = runs
+	return budget
+}
+
+func analyzeWithin(t *testing.T, budget record.Budget, path string) *analysis.Outcome {
 	t.Helper()
-	a := &analysis.Analyzer{Rules: loadBuiltinRules(t), Limits: parser.DefaultLimits(), Budget: record.BatchBudget}
-	a.Budget.Samples = samples
+	a := &analysis.Analyzer{Rules: loadBuiltinRules(t), Limits: parser.DefaultLimits(), Budget: budget}
 	sources, _ := parser.Expand([]string{path}, nil, a.Limits)
 	o, err := a.Analyze(t.Context(), sources, nil)
 	must(t, err)
@@ -65,18 +71,26 @@ func TestBudget_ContainerDoesNotChangeWhatIsKept(t *testing.T) {
 	}
 	must(t, members.Close())
 
-	kept := func(path string) (lines []string) {
-		for _, m := range analyzeWithin(t, 400, path).History.Matches {
-			lines = append(lines, fmt.Sprint(m.Node, m.Line, m.Count, m.Like == nil))
+	kept := func(budget record.Budget, path string) (lines []string) {
+		o := analyzeWithin(t, budget, path)
+		for _, m := range o.History.Matches {
+			lines = append(lines, fmt.Sprint(m.Node, m.Line, m.Count, m.Like == nil, m.Seq))
 		}
-		return slices.Sorted(slices.Values(lines))
+		for _, n := range o.Result.Nodes {
+			lines = append(lines, n.Name)
+		}
+		return append(lines, decisions(o.Result))
 	}
 
-	want := kept(writeSearchLogs(t, plain...))
-	for _, path := range []string{writeSearchLogs(t, zipped...), writeSearchLogs(t, "logs.tar", archive.String())} {
-		if got := kept(path); len(want) == 0 || !slices.Equal(got, want) {
-			entries, _ := os.ReadDir(path)
-			t.Errorf("%s has other lines than the directory: %d instead of %d", entries[0].Name(), len(got), len(want))
+	for _, runs := range []int{10_000, 400, 200, 60} {
+		budget := budgetOf(400, runs)
+		want := kept(budget, writeSearchLogs(t, plain...))
+		for _, path := range []string{writeSearchLogs(t, zipped...), writeSearchLogs(t, "logs.tar", archive.String())} {
+			if got := kept(budget, path); len(want) < 50 || !slices.Equal(got, want) {
+				entries, _ := os.ReadDir(path)
+				t.Errorf("with %d runs, %s has other lines than the directory: %d instead of %d",
+					runs, entries[0].Name(), len(got), len(want))
+			}
 		}
 	}
 }
@@ -84,13 +98,13 @@ func TestBudget_ContainerDoesNotChangeWhatIsKept(t *testing.T) {
 func TestBudget_KeepsNightlyFailureAndSaysWhenTextIsScarce(t *testing.T) {
 	t.Parallel()
 	path := filepath.Join(writeSearchLogs(t, "host.log", nightlyFailures("backup", 100)), "host.log")
-	whole := analyzeWithin(t, 10_000, path).Result
+	whole := analyzeWithin(t, record.BatchBudget, path).Result
 	if whole.Verdict != diagnosis.Problem {
 		t.Fatalf("the verdict is %s", whole.Verdict)
 	}
 
 	for samples, isScarce := range map[int]bool{100: false, 10: true} {
-		r := analyzeWithin(t, samples, path).Result
+		r := analyzeWithin(t, budgetOf(samples, 10_000), path).Result
 		if got, want := decisions(r), decisions(whole); got != want {
 			t.Errorf("with %d samples:\n%s\nwant:\n%s", samples, got, want)
 		}

@@ -3,7 +3,6 @@ package record
 import (
 	"cmp"
 	"maps"
-	"math"
 	"slices"
 	"sort"
 
@@ -101,11 +100,7 @@ func (s *Store) dropText(budget Budget) {
 	allowance := minSamples + sort.Search(maxSamples-minSamples, func(extra int) bool {
 		total := 0
 		for _, all := range byMessage {
-			if all[0].of.message.frequent { // it had more than any later allowance
-				total += minSamples + extra + 1
-			} else {
-				total += min(len(all), minSamples+extra+1)
-			}
+			total += min(all[0].of.message.sampled, minSamples+extra+1)
 		}
 		return total > budget.Samples/2
 	})
@@ -162,24 +157,25 @@ func (s *Store) recount() {
 	}
 }
 
-// dropOldLines reduces the ticks, runs and series to three quarters of a budget.
+// dropOldLines fits the ticks, runs and series into a budget, by lowering the part of it that one log may use. That
+// part has fixed levels, and a log is cut in fixed steps, so an earlier call for some of the logs makes only cuts that
+// a call for all of them would make too.
 func (s *Store) dropOldLines(budget Budget) {
-	const target = 0.75
-	if s.used.Ticks > budget.Ticks {
-		s.countOldSuccesses()
-	}
-
-	for before := math.Inf(1); s.used.load(budget) > target && s.used.load(budget) < before; s.recount() {
-		before = s.used.load(budget)
-		largest := 0.0
+	s.countOldSuccesses()
+	for level := 1.0; s.used.load(budget) > 1; level *= 0.75 {
+		var irreducible Budget
 		for _, l := range s.logs {
-			largest = max(largest, l.usage().load(budget))
+			for l.usage().load(budget) > level {
+				if !s.giveUp(l) {
+					irreducible = irreducible.Plus(l.usage())
+					break
+				}
+			}
 		}
 
-		for _, l := range s.logs {
-			if l.usage().load(budget) > largest/2 {
-				s.giveUp(l, l.ticks.length/4)
-			}
+		s.recount()
+		if irreducible.load(budget) > 1 {
+			return
 		}
 	}
 }
@@ -223,8 +219,9 @@ func (l *Log) countOldSuccesses() {
 	l.removeEmptyTicks()
 }
 
-// giveUp drops the first n ticks of a log, except those that are held or still define the state of its node.
-func (s *Store) giveUp(l *Log, n int) {
+// giveUp drops the oldest quarter of a log's ticks, and reports whether it could drop any. It passes over those that
+// are held or still define the state of its node, but never reaches the latest quarter.
+func (s *Store) giveUp(l *Log) bool {
 	keys := make([]string, len(l.series))
 	for i, of := range l.series {
 		keys[i] = of.stateKey()
@@ -238,9 +235,9 @@ func (s *Store) giveUp(l *Log, n int) {
 	}
 
 	const maxKept = 2000
-	kept := 0
-	for _, t := range l.ticks.all {
-		if n == 0 {
+	kept, dropped := 0, 0
+	for i, t := range l.ticks.all {
+		if dropped == l.ticks.length/4 || i >= l.ticks.length*3/4 {
 			break
 		}
 		if kept < maxKept && latest[keys[t.series]] == t || s.Holds(l.Source, int(t.line)) {
@@ -250,20 +247,22 @@ func (s *Store) giveUp(l *Log, n int) {
 		l.UnobservedUntil = event.Later(l.UnobservedUntil, t.time().Add(t.duration()))
 		l.Truncated = true
 		t.count = 0
-		n--
+		dropped++
 	}
 	l.removeEmptyTicks()
+	if !s.merging {
+		l.removeOrphanedSamples()
+	}
+	return dropped > 0
 }
 
-// removeEmptyTicks removes the ticks without lines, with their samples, and the series without ticks.
+// removeEmptyTicks removes the ticks without lines, and the series without ticks.
 func (l *Log) removeEmptyTicks() {
 	ticks := l.ticks
 	all := l.series
-	samples := l.samples
 
 	l.ticks = tickList{}
 	l.series = nil
-	l.samples = nil
 	l.runs = 0
 	for _, of := range all {
 		of.last = nil
@@ -271,12 +270,6 @@ func (l *Log) removeEmptyTicks() {
 	}
 
 	for _, t := range ticks.all {
-		if len(samples) > 0 && samples[0].seq == t.seq {
-			if t.count > 0 {
-				l.samples = append(l.samples, samples[0])
-			}
-			samples = samples[1:]
-		}
 		if t.count == 0 {
 			continue
 		}
@@ -295,4 +288,15 @@ func (l *Log) removeEmptyTicks() {
 	}
 
 	maps.DeleteFunc(l.byKey, func(_ string, of *series) bool { return of.last == nil })
+}
+
+// removeOrphanedSamples removes the samples whose ticks were given up.
+func (l *Log) removeOrphanedSamples() {
+	var kept []sample
+	for line := range l.lines(func(role) bool { return true }) {
+		if line.HasText() {
+			kept = append(kept, *line.own)
+		}
+	}
+	l.samples = kept
 }

@@ -21,7 +21,7 @@ type Line struct {
 
 	log  *Log
 	tick *tick
-	own  []*event.Match // nil if its text was dropped
+	own  *sample        // nil if its text was dropped
 	like []*event.Match // the nearest earlier line of its series that has its text
 }
 
@@ -33,7 +33,7 @@ func (line *Line) HasText() bool { return line.own != nil }
 func (line *Line) Match(i int) *event.Match {
 	var m *event.Match
 	if line.own != nil {
-		m = line.own[i]
+		m = line.own.line[i]
 	} else {
 		borrowed := *line.like[i]
 		m = &borrowed
@@ -88,11 +88,13 @@ func (l *Log) lines(wanted func(role) bool) iter.Seq[*Line] {
 		line := Line{log: l}
 		for i, t := range l.ticks.all {
 			of := l.series[t.series]
-			var own []*event.Match
-			if len(samples) > 0 && samples[0].seq == t.seq {
-				own = samples[0].line
+			for len(samples) > 0 && samples[0].seq < t.seq {
 				samples = samples[1:]
-				quoted[t.series] = own
+			}
+			var own *sample
+			if len(samples) > 0 && samples[0].seq == t.seq {
+				own = &samples[0]
+				quoted[t.series] = own.line
 			}
 			if !wanted(of.role) {
 				continue

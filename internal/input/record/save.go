@@ -39,7 +39,9 @@ func (l *Log) Save() (out Saved) {
 	}
 	for line := range l.lines(func(role) bool { return true }) {
 		t := line.tick
-		out.Matches = append(out.Matches, line.own...)
+		if line.HasText() {
+			out.Matches = append(out.Matches, line.own.line...)
+		}
 		out.Ticks = append(out.Ticks,
 			SavedTick{t.series, t.at, t.line, t.count - 1, t.span, t.silence, t.circuit, line.own != nil})
 	}
