@@ -67,11 +67,19 @@ func (s *search) printRecords(ctx context.Context, q *query.Query, ids []uint32)
 // printOriginals is printRecords for the lines as they are in the logs. The output escapes their controls.
 func (s *search) printOriginals(ctx context.Context, ids []uint32) error {
 	log := s.logs.Index()
+	var last event.Event
 	for row := range s.context.Rows(log, ids) {
 		text, err := log.Original(row.ID)
 		if err = cmp.Or(err, ctx.Err()); err != nil {
 			return err
 		}
+
+		head := log.Head(row.ID)
+		if head.Source == last.Source && head.Line == last.Line && string(text) == last.Text {
+			continue // a shipper's message can hold several records
+		}
+		last = head
+		last.Text = string(text)
 
 		if _, err := s.out.Write(bytes.ReplaceAll(append(text, '\n'), []byte("\r\n"), []byte("\n"))); err != nil {
 			return err

@@ -8,9 +8,11 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 
 	"github.com/tidwall/gjson"
 )
@@ -70,22 +72,34 @@ func (a *recordAssembler) addUnsplitList(p []byte, shape *lineShape, info *lineI
 	}
 
 	a.source.Unparsed++
-	a.noteUnsplitList()
-}
-
-// noteUnsplitString is addUnsplitList for the text of a string, if that has several records.
-func (a *recordAssembler) noteUnsplitString(text []byte) {
-	if records, _ := a.unwrapper.countRecordLines(unsafeString(text)); records == several {
-		a.noteUnsplitList()
+	if !slices.Contains(a.source.Lost, UnsplitList) {
+		a.recordLoss(time.Time{}, time.Time{}, UnsplitList)
 	}
 }
 
-// UnsplitList is the loss of the records in a JSON array or string that was taken for one line.
+// UnsplitList is the loss of the records in a JSON array that was taken for one line.
 const UnsplitList = "a JSON list of records was not read; convert it to one record per line with jq -rc"
 
-func (a *recordAssembler) noteUnsplitList() {
-	if !slices.Contains(a.source.Lost, UnsplitList) {
-		a.recordLoss(time.Time{}, time.Time{}, UnsplitList)
+// addEachLine adds the lines of a decoded string with several records, which starts too late for isJSONList. They share
+// one physical line, which is counted as the first of them.
+func (a *recordAssembler) addEachLine(w *unwrappedLine, k wrapperKind, info *lineInfo) {
+	var counted diagnosis.Source
+	for i, text := range strings.Split(strings.TrimSpace(string(w.payload)), "\n") {
+		part, partInfo := *w, *info
+		part.payload = []byte(strings.TrimSuffix(text, "\r"))
+		var shape lineShape
+		a.unwrapper.unwrapNested(&part, k, &shape)
+		if i > 0 && shape.kind != kindJSON && shape.kind != kindText {
+			partInfo.lines = 0 // it does not lengthen the record that it continues
+		}
+		a.addOwnUnwrapped(&part, k, &shape, &partInfo)
+
+		s := &a.source
+		if i == 0 {
+			counted = *s
+		}
+		s.Events, s.Continuation = counted.Events, counted.Continuation
+		s.Blank, s.Unparsed = counted.Blank, counted.Unparsed
 	}
 }
 

@@ -96,17 +96,35 @@ func TestRead_LokiDatesLinesAndKeepsHostsApart(t *testing.T) {
 	}
 }
 
-func TestRead_LateStringOfRecordsIsALoss(t *testing.T) {
+func TestRead_LateStringOfRecordsIsSplit(t *testing.T) {
 	shipped := func(text string) string { return `{"host":"gw1","message":` + quoteJSON(text) + "}\n" }
-	start := strings.Repeat(shipped(undatedLine(1)), headBytes/50)
+	const before = headBytes / 50
+	start := strings.Repeat(shipped(undatedLine(1)), before)
+	asJSON := func(n int) string {
+		return fmt.Sprintf(`{"level":"info","msg":"step %d","time":"2026-03-04T09:00:0%d.000Z"}`, n, n)
+	}
+	const prefix = "Mar 04 09:00:00 gw1 ziti[81]: "
 
-	for text, isLoss := range map[string]bool{
-		undatedLine(2) + "\n" + undatedLine(3):                                         true,
-		undatedLine(2) + "\n  with details":                                            false,
-		"panic: nil map\n\ngoroutine 1 [running]:\nmain.main()\n\t/src/main.go:1 +0x1": false,
+	for text, want := range map[string]string{
+		undatedLine(2) + "\n" + undatedLine(3):                   `["step 2" "step 3"]`,
+		undatedLine(2) + "\r\n" + undatedLine(3) + "\r\n":        `["step 2" "step 3"]`,
+		undatedLine(2) + "\n  with details\n" + undatedLine(3):   `["step 2\n  with details" "step 3"]`,
+		undatedLine(2) + "\n  with details":                      `["step 2\n  with details"]`,
+		asJSON(2) + "\n" + asJSON(3):                             `["step 2" "step 3"]`,
+		prefix + undatedLine(2) + "\n" + prefix + undatedLine(3): `["step 2" "step 3"]`,
 	} {
-		if _, source := readText(t, start+shipped(text), Options{}); slices.Contains(source.Lost, UnsplitList) != isLoss {
-			t.Errorf("%q: lost %q", text, source.Lost)
+		events, source := readText(t, start+shipped(text), Options{})
+		var got []string
+		for _, e := range events {
+			if e.Line == before+1 && e.Lines == 1 {
+				got = append(got, e.Msg)
+			}
+		}
+		if fmt.Sprintf("%q", got) != want {
+			t.Errorf("%q: the last line has %q, want %s", text, got, want)
+		}
+		if counted := source.Events + source.Continuation + source.Blank + source.Unparsed; counted != before+1 || source.Lost != nil {
+			t.Errorf("%q: counted %d of %d lines, and lost %q", text, counted, before+1, source.Lost)
 		}
 	}
 }

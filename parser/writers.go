@@ -252,9 +252,6 @@ func (a *recordAssembler) ignores(w *writer, line *unwrappedLine, shape *lineSha
 	if sign == event.ProofOfZiti && w.owner == undecided {
 		a.writers.claim(w, line.unit)
 	}
-	if line.decoded && w.owner == ownedByZiti {
-		a.noteUnsplitString(line.payload)
-	}
 	isInWantedRecord := w.record != nil && a.continuesWantedRecord(w, line, shape, info)
 
 	switch {

@@ -72,6 +72,7 @@ func (idx *Index) Original(id uint32) ([]byte, error) {
 type wantedRecord struct {
 	position   int
 	from, to   int   // its zero-based lines, without to
+	earlier    int   // how many records start on its line before it
 	start, end int64 // the offsets of the checkpoints around them
 }
 
@@ -83,6 +84,7 @@ func (idx *Index) load(ids []uint32, positions []int, out []event.Event) {
 		f, r := idx.record(ids[p])
 		w := wantedRecord{position: p, from: int(r.line), to: int(r.line) + int(r.lines)}
 		w.start, w.end = f.blockOf(w.from, w.to)
+		w.earlier = f.earlierOnLine(ids[p])
 		byFile[f] = append(byFile[f], w)
 	}
 	idx.mu.RUnlock()
@@ -99,6 +101,19 @@ func (idx *Index) load(ids []uint32, positions []int, out []event.Event) {
 			wanted = wanted[n:]
 		}
 	}
+}
+
+// earlierOnLine returns how many records precede one on its line, as in a shipper's message with several records. The
+// caller must hold the index's lock.
+func (f *File) earlierOnLine(id uint32) (n int) {
+	_, own := f.index.record(id)
+	for i := f.index.chunks[id>>chunkBits].first + int(id&(chunkSize-1)); i > 0; i-- {
+		if _, r := f.index.record(f.id(i - 1)); r.line != own.line {
+			break
+		}
+		n++
+	}
+	return n
 }
 
 func (f *File) firstLineOf(id uint32) int {
@@ -118,6 +133,9 @@ func (f *File) loadEvents(ids []uint32, wanted []wantedRecord, out []event.Event
 			line := e.Line - 1 + from
 			i := sort.Search(len(wanted), func(i int) bool { return wanted[i].from >= line })
 			for ; i < len(wanted) && wanted[i].from == line; i++ {
+				if wanted[i].earlier--; wanted[i].earlier != -1 {
+					continue
+				}
 				out[wanted[i].position] = *e
 				out[wanted[i].position].Fields = append([]event.Field(nil), e.Fields...)
 			}

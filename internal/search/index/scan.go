@@ -157,11 +157,18 @@ func (s *fileSearcher) run(ctx context.Context) error {
 	return nil
 }
 
-// addToBatch adds a record whose line has matched.
-func (s *fileSearcher) addToBatch(id uint32, line []byte) {
-	s.batch = append(s.batch, id)
-	if s.confirm != nil {
-		s.batchLines = append(s.batchLines, bytes.Clone(line))
+// addToBatch adds the current record, whose line has matched, and any others that start on the same line.
+func (s *fileSearcher) addToBatch(line []byte) {
+	s.decided = true
+	first := s.next - 1 - s.f.earlierOnLine(s.ids[s.next-1])
+	for _, id := range s.ids[max(0, first):s.next] {
+		if !s.keeps(id) {
+			continue
+		}
+		s.batch = append(s.batch, id)
+		if s.confirm != nil {
+			s.batchLines = append(s.batchLines, bytes.Clone(line))
+		}
 	}
 }
 
@@ -251,10 +258,7 @@ func (s *fileSearcher) addCurrentRecord(line []byte) {
 	if r.lines < 255 && s.line >= int(r.line)+int(r.lines) {
 		return
 	}
-	s.decided = true
-	if s.keeps(id) {
-		s.addToBatch(id, line)
-	}
+	s.addToBatch(line)
 }
 
 // keeps reports whether s.keep accepts a record. The caller must hold the index's lock.
@@ -288,7 +292,7 @@ func (s *fileSearcher) matchLines(b []byte) {
 				break
 			}
 			s.next++
-			s.decided = !s.keeps(id)
+			s.decided = !s.keeps(id) && s.f.earlierOnLine(id) == 0
 			s.recordEnd = int(r.line) + int(r.lines)
 			if r.lines == 255 {
 				s.recordEnd = 1 << 62
@@ -300,8 +304,7 @@ func (s *fileSearcher) matchLines(b []byte) {
 			continue
 		}
 		if s.match(line) {
-			s.decided = true
-			s.addToBatch(s.ids[s.next-1], line)
+			s.addToBatch(line)
 		}
 	}
 }

@@ -113,7 +113,9 @@ func newLoader(opt Options) *Loader {
 
 func (l *Loader) newIndex() *index.Index {
 	return index.New(func(chunk io.Reader, emit func(*event.Event)) {
-		l.read(context.Background(), "", chunk, l.indexOptions(), emit)
+		opt := l.indexOptions()
+		opt.KeepLayout = true
+		l.read(context.Background(), "", chunk, opt, emit)
 	})
 }
 
