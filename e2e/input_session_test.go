@@ -114,3 +114,11 @@ func TestWinston_OtherProgramsAreNotBrowZer(t *testing.T) {
 		t.Errorf("%d records, want none", r.Sources[0].Events)
 	}
 }
+
+func TestSession_CommandBelowLogIsNotTheNode(t *testing.T) {
+	t.Parallel()
+	paste := zlogtest.GoLine("10:20:03", "info", "starting ziti router") + "$ ziti edge list services\n" +
+		"error: unable to list entities at https://ctrl:1280/edge/management/v1/services: the gadget is stuck\n"
+	_, out, _ := zlogtest.Run(t, paste, "diagnose")
+	zlogtest.CheckText(t, zlogtest.Unwrap(out), "ziti command", "Router (exited|logged)")
+}

@@ -65,6 +65,11 @@ func TestSigns(t *testing.T) {
 				"09:00..09:20/30s router-dials ctrl1 dial_tcp:_lookup_ctrl1_on_127.0.0.11:53:_no_such_host",
 			`only while that runs.*a\. If the container ctrl1 is stopped`, "probably"},
 
+		"a lookup that times out says nothing about a container": {
+			"er1: 07:00 router-starts er1, 07:00:01 router-reaches ctrl1, " +
+				"09:00..09:20/30s router-dials ctrl1 dial_tcp:_lookup_ctrl1_on_127.0.0.11:53:_i/o_timeout",
+			"DNS", "only while that runs"},
+
 		"non-voters lose their leader": {
 			"ctrl2: 07:00 peer-connected ctrl1, 09:00 peer-leaves ctrl1, 09:00:03 abstains, 09:01 leaderless",
 			"ctrl2 lost the connection to ctrl1.*it has no vote", "only voter"},

@@ -25,25 +25,26 @@ func unroutableDials(lines ...string) string {
 
 func TestTicket_OmitsOnlyScanners(t *testing.T) {
 	t.Parallel()
-	const failure = "remote error: tls: bad certificate"
+	const probe, rejection = "tls: first record does not look like a TLS handshake", "remote error: tls: bad certificate"
 	for name, c := range map[string]struct {
-		minute   int
-		clients  string
-		isListed bool
+		minute           int
+		failure, clients string
+		isListed         bool
 	}{
-		"strangers":          {10, "203.0.113.1 203.0.113.2 203.0.113.3 203.0.113.3", false},
-		"one client retries": {10, "203.0.113.1 203.0.113.1 203.0.113.1 203.0.113.1", true},
-		"a private address":  {10, "203.0.113.1 10.0.0.7", true},
-		"at the onset":       {0, "203.0.113.1 203.0.113.2", true},
+		"strangers":                    {10, probe, "203.0.113.1 203.0.113.2 203.0.113.3 203.0.113.3", false},
+		"one client retries":           {10, probe, "203.0.113.1 203.0.113.1 203.0.113.1 203.0.113.1", true},
+		"a private address":            {10, probe, "203.0.113.1 10.0.0.7", true},
+		"clients reject a certificate": {10, rejection, "203.0.113.1 203.0.113.2", true},
+		"at the onset":                 {0, probe, "203.0.113.1 203.0.113.2", true},
 	} {
 		var lines []string
 		for i, client := range strings.Fields(c.clients) {
 			lines = append(lines, zlogtest.GoLine(fmt.Sprintf("10:%02d:10", c.minute+4*i), "error", "handshake failed",
-				"error", failure, "remote", fmt.Sprintf("%s:4100%d", client, i)))
+				"error", c.failure, "remote", fmt.Sprintf("%s:4100%d", client, i)))
 		}
 		_, out, _ := zlogtest.Run(t, unroutableDials(lines...), "report", "-o", "markdown")
 		opening, _, _ := strings.Cut(out, "Full report")
-		if strings.Contains(opening, failure) != c.isListed {
+		if strings.Contains(opening, c.failure) != c.isListed {
 			t.Errorf("%s: want the handshake listed: %v\n%s", name, c.isListed, opening)
 		}
 	}

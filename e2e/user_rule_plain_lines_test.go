@@ -84,3 +84,17 @@ func TestUserRule_LeavesBuiltinRulesStrict(t *testing.T) {
 	_, out, _ := zlogtest.Run(t, log, "--rules", file, "-o", "json")
 	zlogtest.CheckText(t, out, `"site-note"`, "dial-service-no-terminators")
 }
+
+func TestUserRule_OfOneProgramSkipsOtherWriters(t *testing.T) {
+	t.Parallel()
+	const journal = "2026-04-02T10:20:03+0000 gw "
+	log := journal + "ziti[7]: " + zlogtest.GoLine("10:20:03", "info", "starting ziti router") +
+		journal + "sshd[9]: error: kex_exchange_identification: read: Connection reset by peer\n"
+	for program, isReported := range map[string]bool{"router": false, "deployment": true} {
+		file := writeLog(t, "site.yaml", "version: 1\nsignatures:\n  - {id: site-reset, title: Reset, severity: error, "+
+			"meaning: A peer reset a connection., when: [{msg: reset by peer}], program: "+program+"}\n")
+		if _, out, errOut := zlogtest.Run(t, log, "--rules", file); strings.Contains(out, "site-reset") != isReported {
+			t.Errorf("program %s:\n%s%s", program, out, errOut)
+		}
+	}
+}

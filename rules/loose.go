@@ -50,7 +50,12 @@ func (m *Matcher) matchNonRecordText(e *event.Event) int {
 
 // testsFieldsOf reports whether the conditions of sig apply to e. A command's output is nobody's notes.
 func (sig *Signature) testsFieldsOf(e *event.Event) bool {
-	return !e.Loose || !sig.builtin || e.Command() != ""
+	return !e.Loose || sig.matchesAnyWriter() || e.Command() != ""
+}
+
+// matchesAnyWriter reports whether sig is a user's rule that is not limited to one of OpenZiti's programs.
+func (sig *Signature) matchesAnyWriter() bool {
+	return !sig.builtin && (sig.Program == "" || sig.Program == "deployment")
 }
 
 // matchUserText adds the user's signature with the longest text that occurs anywhere in e. n is the number of matches
@@ -60,7 +65,7 @@ func (m *Matcher) matchUserText(e *event.Event, n int) int {
 	m.found = m.set.messages().texts.Find(e.Msg, m.found[:0])
 	for _, h := range m.found {
 		p := m.pattern(h.Owner)
-		isCandidate := !m.set.Signatures[p.signature].builtin && (!p.generic || n == 0)
+		isCandidate := m.set.Signatures[p.signature].matchesAnyWriter() && (!p.generic || n == 0)
 		if isCandidate && containsParts(e.Msg, p.parts, false) && (best == nil || p.size > best.size) {
 			best = p
 		}

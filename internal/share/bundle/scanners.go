@@ -23,7 +23,8 @@ func (s *ranking) isFromScanners(g *messageGroup) bool {
 	for _, m := range g.handshakes {
 		client := clientOf(m.Quotable().Text)
 		attempts[client] += m.Count
-		if !s.isStranger(client) || attempts[client] > rareCount || m.At.Sub(s.incident).Abs() <= event.Nearby {
+		mayBeClient := attempts[client] > rareCount || s.isCertificateError(m.Quotable().Text)
+		if !s.isStranger(client) || mayBeClient || m.At.Sub(s.incident).Abs() <= event.Nearby {
 			return false
 		}
 	}
@@ -49,9 +50,13 @@ func (s *ranking) isLoggedByListener(signature string) bool {
 // isAboutHandshakes reports whether d is a problem that quotes a failed handshake or a certificate error.
 func (s *ranking) isAboutHandshakes(d diagnosis.Diagnosis) bool {
 	return d.Alarming() && slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool {
-		reason := s.outcome.Rules.InnermostReason(e.Text)
-		return s.isLoggedByListener(e.Signature) || reason != nil && reason.Class == rules.Trust
+		return s.isLoggedByListener(e.Signature) || s.isCertificateError(e.Text)
 	})
+}
+
+func (s *ranking) isCertificateError(text string) bool {
+	reason := s.outcome.Rules.InnermostReason(text)
+	return reason != nil && reason.Class == rules.Trust
 }
 
 // isStranger reports whether an address is public and belongs to no known node.
