@@ -9,8 +9,8 @@ import (
 
 // A Rule is the part of a row that a user sees.
 type Rule struct {
-	Name string `json:"rule"` // unique among all tables
-	Says string `json:"says"` // one sentence for an operator
+	Name string `json:"rule" text:"rule"` // unique among all tables
+	Says string `json:"says" text:"rule"` // one sentence for an operator
 }
 
 // AddTo appends r to a list, unless r is zero or the list has it.

@@ -8,15 +8,15 @@ type Claim struct {
 	Kind ClaimKind `json:"kind"`
 	// Nodes has one node or, for SeparateData, one of each side. A controller without a log is given by its ID or
 	// address, and one that no line identifies is left out.
-	Nodes []string `json:"nodes,omitempty"`
+	Nodes []string `json:"nodes,omitempty" text:"node"`
 
 	// For Rejected, the connections that failed: those to the controller, and those from it.
 	Inbound  bool `json:"inbound,omitempty"`
 	Outbound bool `json:"outbound,omitempty"`
 	// For SeparateData, the ID of the other side's cluster, if the sides reject each other for their cluster IDs.
-	ClusterID string `json:"cluster_id,omitempty"`
+	ClusterID string `json:"cluster_id,omitempty" text:"id"`
 	// For Unreachable, the controller whose dials failed.
-	Dialer string `json:"dialer,omitempty"`
+	Dialer string `json:"dialer,omitempty" text:"node"`
 	// For MissingEntries and DropsWrites, the Raft index that the controller has to reach, if that is known.
 	Index uint64 `json:"index,omitempty"`
 }

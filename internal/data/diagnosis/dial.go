@@ -29,7 +29,7 @@ const (
 
 // DialSummary is the state of a service, and a row in the list of dialed services.
 type DialSummary struct {
-	Service          string     `json:"service"`
+	Service          string     `json:"service" text:"log"`
 	Status           DialStatus `json:"status"`
 	Dials            int        `json:"dials"`
 	Failed           int        `json:"failed"`
@@ -43,34 +43,34 @@ type DialSummary struct {
 	// UntracedDials counts the failed dials whose lines name no service, and which may have been for this one.
 	UntracedDials int `json:"untraced_dials,omitempty"`
 
-	Tally   DialTally `json:"-"` // of the current incident
-	Blocked string    `json:"-"` // the client that cannot dial, although no dial has failed
-	Offline string    `json:"-"` // the client or host that has gone offline since the last dial
+	Tally   DialTally `json:"-"`             // of the current incident
+	Blocked string    `json:"-" text:"node"` // the client that cannot dial, although no dial has failed
+	Offline string    `json:"-" text:"node"` // the client or host that has gone offline since the last dial
 }
 
 // Dial reports on the dials of one service, and the step at which they fail.
 type Dial struct {
-	Schema string `json:"schema"`
+	Schema string `json:"schema" text:"fixed"`
 	DialSummary
-	ServiceID string `json:"service_id,omitempty"`
+	ServiceID string `json:"service_id,omitempty" text:"log"`
 	// Unknown is set if no input mentions the service. Suggestion is then a known service with a similar name, if any.
 	Unknown    bool   `json:"unknown,omitempty"`
-	Suggestion string `json:"suggestion,omitempty"`
+	Suggestion string `json:"suggestion,omitempty" text:"log"`
 
 	Among int  `json:"among"` // IncidentDials, which this document has even if it is 0
 	First Time `json:"first"` // of the current incident, or of all dials if there is none
 	Last  Time `json:"last"`
 	// Client is set if only its dials count. Others then says how those of the other clients last went.
-	Client string     `json:"client,omitempty"`
+	Client string     `json:"client,omitempty" text:"node,key"`
 	Others *DialState `json:"others,omitempty"`
 
-	Why       string     `json:"why,omitempty"`  // the ID of the reason
-	Affected  string     `json:"whom,omitempty"` // a sentence on who is affected, if not everyone is
+	Why       string     `json:"why,omitempty" text:"fixed"`  // the ID of the reason
+	Affected  string     `json:"whom,omitempty" text:"prose"` // a sentence on who is affected, if not everyone is
 	Steps     []DialStep `json:"steps"`
 	Path      []Hop      `json:"path"`
 	Evidence  []Evidence `json:"evidence"`
-	Missing   []string   `json:"missing"` // logs that would narrow down the cause
-	Changed   []Evidence `json:"changed"` // changes between the last success and the first failure
+	Missing   []string   `json:"missing" text:"prose"` // logs that would narrow down the cause
+	Changed   []Evidence `json:"changed"`              // changes between the last success and the first failure
 	Diagnosis *Diagnosis `json:"diagnosis"`
 	// Incident is the finding that leads the incident behind the failures, if that is not Diagnosis.
 	Incident *Diagnosis `json:"incident,omitempty"`
@@ -129,7 +129,7 @@ func (r *Result) TracedIn(lead *Diagnosis, service string) *Diagnosis {
 type DialStep struct {
 	Step     dialstep.Step `json:"step"`
 	State    StepState     `json:"state"`
-	Node     string        `json:"node"`
+	Node     string        `json:"node" text:"node"`
 	Evidence []Evidence    `json:"evidence"`
 }
 
@@ -145,8 +145,8 @@ const (
 
 // Hop is a component on the path of a dial.
 type Hop struct {
-	Role  string    `json:"role"` // client, router, controller, link, host or server
-	Node  string    `json:"node"` // its name, or the address of a server; "" if unknown
+	Role  string    `json:"role" text:"fixed"` // client, router, controller, link, host or server
+	Node  string    `json:"node" text:"node"`  // its name, or the address of a server; "" if unknown
 	State StepState `json:"state"`
 
 	Nameless bool `json:"-" clone:"keep"` // Node is only the name of a file; see Node.Nameless
@@ -154,12 +154,12 @@ type Hop struct {
 
 // DialIncident describes the failing dials behind a finding.
 type DialIncident struct {
-	Service  string   `json:"service"`
-	Services []string `json:"services,omitempty"` // Service and the others that fail in the same way
+	Service  string   `json:"service" text:"log"`
+	Services []string `json:"services,omitempty" text:"log"` // Service and the others that fail in the same way
 	Failed   int      `json:"failed"`
 	Dials    int      `json:"dials"` // from the first failure to the last
 	Path     []Hop    `json:"path"`
-	Missing  []string `json:"missing,omitempty"` // logs that would narrow down the cause
+	Missing  []string `json:"missing,omitempty" text:"prose"` // logs that would narrow down the cause
 
 	OneClient bool         `json:"-" clone:"keep"` // its fact says that only one client fails
 	DecidedBy []table.Rule `json:"-" clone:"drop"` // the rows that reported the failures and found their origin

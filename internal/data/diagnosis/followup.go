@@ -5,7 +5,7 @@ const FollowUpSchema = "zlog.followup/v1"
 
 // FollowUp compares the findings of an earlier report with later logs, for --after.
 type FollowUp struct {
-	Schema   string            `json:"schema"`
+	Schema   string            `json:"schema" text:"fixed"`
 	Earlier  Time              `json:"earlier"` // the end of the earlier report's logs
 	Until    Time              `json:"until"`   // the end of the later logs
 	Findings []FollowUpFinding `json:"findings"`
@@ -16,13 +16,13 @@ type FollowUp struct {
 
 // FollowUpFinding is one finding and its status in the later logs.
 type FollowUpFinding struct {
-	ID     string         `json:"id"`
-	Title  string         `json:"title"`
-	Nodes  []string       `json:"nodes"`
+	ID     string         `json:"id" text:"fixed"`
+	Title  string         `json:"title" text:"prose,sentence"`
+	Nodes  []string       `json:"nodes" text:"node"`
 	Status FollowUpStatus `json:"fate"`
-	Line   *Evidence      `json:"line,omitempty"`  // the line that shows the status
-	Wait   string         `json:"wait,omitempty"`  // if it is too early to tell, what to wait for
-	Basis  string         `json:"basis,omitempty"` // why it is resolved, if no single line shows that
+	Line   *Evidence      `json:"line,omitempty"`               // the line that shows the status
+	Wait   string         `json:"wait,omitempty" text:"prose"`  // if it is too early to tell, what to wait for
+	Basis  string         `json:"basis,omitempty" text:"prose"` // why it is resolved, if no single line shows that
 }
 
 // FollowUpStatus is the status of an earlier finding in later logs.

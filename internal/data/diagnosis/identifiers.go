@@ -11,12 +11,12 @@ import (
 // Identifiers tell apart controllers that have no lasting ID. Their names cannot, because every default installation
 // has the same files and containers.
 type Identifiers struct {
-	Host string `json:"host,omitempty"` // as the journal or syslog names it
+	Host string `json:"host,omitempty" text:"log"` // as the journal or syslog names it
 
 	// These are set only if the log has the ID of a run. Such a controller is the only one of its network, and its
 	// routers all reconnect after a start.
-	TrustDomains []string `json:"trust_domains,omitempty"` // those generated from its root CA
-	Routers      []string `json:"routers,omitempty"`       // the IDs of the first that connected
+	TrustDomains []string `json:"trust_domains,omitempty" text:"log"` // those generated from its root CA
+	Routers      []string `json:"routers,omitempty" text:"log"`       // the IDs of the first that connected
 }
 
 // ShowStandalone reports whether a belongs to a controller that is the only one of its network.

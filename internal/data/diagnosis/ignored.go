@@ -32,8 +32,8 @@ func (s LineSet) Has(line int) bool {
 
 // UnfamiliarWriter is a program that zlog does not know and has ignored, although rules match its errors.
 type UnfamiliarWriter struct {
-	Name   string `json:"name"`   // its syslog tag, container or pod; "" for the source itself
-	Errors int    `json:"errors"` // the warnings, errors and crashes that rules match
+	Name   string `json:"name" text:"log"` // its syslog tag, container or pod; "" for the source itself
+	Errors int    `json:"errors"`          // the warnings, errors and crashes that rules match
 	// MayBeZiti is set if it repeats an error of the Go SDK, or crashed in a library that OpenZiti uses.
 	MayBeZiti bool `json:"may_be_openziti"`
 

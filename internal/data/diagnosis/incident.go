@@ -22,12 +22,12 @@ const (
 
 // Impact is who and what an incident affects, as far as the logs show.
 type Impact struct {
-	Statement  string   `json:"statement,omitempty"`
-	Services   []string `json:"services,omitempty"`   // whose dials or binds fail
-	Clients    []string `json:"clients,omitempty"`    // whose dials or API requests fail
-	Operations []string `json:"operations,omitempty"` // that fail, such as "establish a link"
-	Routers    []string `json:"routers,omitempty"`    // the edge routers that the affected clients kept
-	Redundant  bool     `json:"redundant,omitempty"`  // dials kept working
+	Statement  string   `json:"statement,omitempty" text:"prose,sentence"`
+	Services   []string `json:"services,omitempty" text:"log"`     // whose dials or binds fail
+	Clients    []string `json:"clients,omitempty" text:"node"`     // whose dials or API requests fail
+	Operations []string `json:"operations,omitempty" text:"fixed"` // that fail, such as "establish a link"
+	Routers    []string `json:"routers,omitempty" text:"log,key"`  // the edge routers that the affected clients kept
+	Redundant  bool     `json:"redundant,omitempty"`               // dials kept working
 
 	Dials []DialTally `json:"dials,omitempty"` // for each of Services with failed dials in the logs
 	// UntracedDials counts the other failed dials, whose lines name no service.
@@ -37,12 +37,12 @@ type Impact struct {
 	// FailedAtOnset is set if dials kept working, except in the first minute.
 	FailedAtOnset bool `json:"-" clone:"keep"`
 	// Offline lists the tunnelers that got through the start of the incident, but can no longer dial or host services.
-	Offline []string `json:"-" clone:"drop"`
+	Offline []string `json:"-" clone:"drop" text:"log,name"`
 }
 
 // A DialTally counts the dials during an incident whose lines name one service. There may have been more.
 type DialTally struct {
-	Service string `json:"service"`
+	Service string `json:"service" text:"log"`
 	First   Time   `json:"first"` // the times of the first and last failures
 	Last    Time   `json:"last"`
 	Failed  int    `json:"failed"`
@@ -83,8 +83,8 @@ func (i *Impact) Total() (sum DialTally) {
 
 // A Disconnection is a controller or router that other nodes lost.
 type Disconnection struct {
-	Peer  string   `json:"peer"`
-	Nodes []string `json:"nodes"`
+	Peer  string   `json:"peer" text:"log,name"`
+	Nodes []string `json:"nodes" text:"log,name"`
 	Since Time     `json:"since"` // when the last of Nodes lost it
 }
 
@@ -97,10 +97,10 @@ func (d *Diagnosis) IsOutage() bool {
 type ShortOutage struct {
 	First     Time     `json:"first"` // the times of the first and last failed dials or, without any, attempts
 	Last      Time     `json:"last"`
-	Failed    int      `json:"failed"`            // dials
-	Nodes     []string `json:"nodes"`             // those that logged the signature
-	Signature string   `json:"signature"`         // of the error in that period that is closest to a cause
-	Because   string   `json:"because,omitempty"` // its underlying error, if that is known
+	Failed    int      `json:"failed"`                        // dials
+	Nodes     []string `json:"nodes" text:"node"`             // those that logged the signature
+	Signature string   `json:"signature" text:"fixed"`        // of the error in that period that is closest to a cause
+	Because   string   `json:"because,omitempty" text:"rule"` // its underlying error, if that is known
 }
 
 // Interruptions summarizes the failures that were too brief or too few to be findings. Failures that overlap in time
@@ -110,7 +110,7 @@ type Interruptions struct {
 	LongestMS  int64    `json:"longest_ms"`
 	First      Time     `json:"first"`
 	Last       Time     `json:"last"`
-	Signatures []string `json:"signatures"`
+	Signatures []string `json:"signatures" text:"fixed"`
 	// Unrecovered is the last failure after which the logs end too soon to show a recovery, if there is one.
 	Unrecovered Time `json:"unrecovered,omitzero"`
 }

@@ -11,11 +11,11 @@ type IncidentMap struct {
 
 // MapElement is a node, a service, or a server outside the network that has a part in an incident.
 type MapElement struct {
-	Name   string   `json:"name"` // its ID or address if the name is unknown
+	Name   string   `json:"name" text:"log,name"` // its ID or address if the name is unknown
 	Role   MapRole  `json:"role"`
 	State  MapState `json:"state"`
 	Logged bool     `json:"has_log,omitempty"`
-	Error  string   `json:"error,omitempty"` // a summary of what fails there, if it is known
+	Error  string   `json:"error,omitempty" text:"rule"` // a summary of what fails there, if it is known
 }
 
 // MapConnection is a connection or dependency between two elements.
@@ -24,7 +24,7 @@ type MapConnection struct {
 	To    int            `json:"to"`
 	Kind  ConnectionKind `json:"kind"`
 	State MapState       `json:"state"`
-	Error string         `json:"error,omitempty"` // a summary of its error, if it is known
+	Error string         `json:"error,omitempty" text:"rule"` // a summary of its error, if it is known
 }
 
 // MapGroup is a number of elements with the same role.

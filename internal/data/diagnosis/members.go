@@ -6,18 +6,18 @@ type MemberTable struct {
 	Members []Member `json:"members"`
 	// Listed is set if a log lists the members. Otherwise they are those that single lines show, and there may be more.
 	Listed    bool   `json:"listed"`
-	Voters    int    `json:"voters"`              // 0 unless Listed
-	Quorum    int    `json:"quorum"`              // 0 unless Listed
-	Leader    string `json:"leader,omitempty"`    // empty if there is none, or no log names it
-	LastWrite Time   `json:"last_write,omitzero"` // when any member last applied a Raft entry
+	Voters    int    `json:"voters"`                       // 0 unless Listed
+	Quorum    int    `json:"quorum"`                       // 0 unless Listed
+	Leader    string `json:"leader,omitempty" text:"node"` // empty if there is none, or no log names it
+	LastWrite Time   `json:"last_write,omitzero"`          // when any member last applied a Raft entry
 	// BeforeShutdown is set if a member that is running in the table was stopped before the logs end.
 	BeforeShutdown bool `json:"before_shutdown,omitempty"`
 }
 
 // A Member is one row of a MemberTable.
 type Member struct {
-	Name     string      `json:"name"`
-	Address  string      `json:"address"`
+	Name     string      `json:"name" text:"node"`
+	Address  string      `json:"address" text:"log"`
 	Suffrage Suffrage    `json:"suffrage"`
 	State    MemberState `json:"state"`
 	Since    Time        `json:"since,omitzero"`
@@ -29,9 +29,9 @@ type Member struct {
 	MayBeLogged   bool   `json:"-" clone:"keep"` // a log that shows no Raft ID may be its own
 	Leaderless    bool   `json:"leaderless,omitempty"`
 	Uninitialized bool   `json:"uninitialized,omitempty"`
-	NewAddress    string `json:"new_address,omitempty"` // where it runs, if that is not Address
+	NewAddress    string `json:"new_address,omitempty" text:"log"` // where it runs, if that is not Address
 	// UnreachableFrom lists the members that fail to reach it although it is running.
-	UnreachableFrom []string   `json:"unreachable_from,omitempty"`
+	UnreachableFrom []string   `json:"unreachable_from,omitempty" text:"node"`
 	CrashLoop       *CrashLoop `json:"crash_loop,omitempty"`
 }
 
@@ -41,7 +41,7 @@ type CrashLoop struct {
 	Since  Time   `json:"since"` // the first crash
 	Last   Time   `json:"last"`
 	Count  int    `json:"count"`
-	Reason string `json:"reason,omitempty"` // the error of the last crash, as logged
+	Reason string `json:"reason,omitempty" text:"log"` // the error of the last crash, as logged
 }
 
 // Suffrage tells whether a member votes. It is empty if the logs do not show that.
@@ -78,7 +78,7 @@ func (s MemberState) IsAway() bool { return s != MemberRunning && s != MemberUnk
 
 // A Membership is the state of one cluster at the end of the logs, and the changes that led to it.
 type Membership struct {
-	Cluster string             `json:"cluster,omitempty"` // a name in Result.Clusters
+	Cluster string             `json:"cluster,omitempty" text:"node,key"` // a name in Result.Clusters
 	Table   MemberTable        `json:"table"`
 	Changes []MembershipChange `json:"changes"`
 }
@@ -87,9 +87,9 @@ type Membership struct {
 type MembershipChange struct {
 	Time     Time       `json:"time"`
 	Kind     ChangeKind `json:"kind"`
-	Member   string     `json:"member"`
-	Suffrage Suffrage   `json:"suffrage,omitempty"` // after the change
-	Address  string     `json:"address,omitempty"`  // after the change
+	Member   string     `json:"member" text:"node"`
+	Suffrage Suffrage   `json:"suffrage,omitempty"`           // after the change
+	Address  string     `json:"address,omitempty" text:"log"` // after the change
 }
 
 // ChangeKind is the type of a MembershipChange.

@@ -24,18 +24,18 @@ type Observation struct {
 	First  Time   `json:"first,omitzero"` // of a message, if it was also logged before the cited line
 	Last   Time   `json:"last,omitzero"`
 	Count  int    `json:"count,omitempty"`
-	Node   string `json:"node,omitempty"` // one or more names, separated by ", "
-	What   string `json:"what,omitempty"`
-	Source string `json:"source,omitempty"`
+	Node   string `json:"node,omitempty" text:"node"` // one or more names, separated by ", "
+	What   string `json:"what,omitempty" text:"prose"`
+	Source string `json:"source,omitempty" text:"file"`
 	Line   int    `json:"line,omitempty"`
-	Level  string `json:"level,omitempty"` // of Text; empty for plain text
-	Text   string `json:"text,omitempty"`  // the record, if it is quoted
+	Level  string `json:"level,omitempty" text:"fixed"` // of Text; empty for plain text
+	Text   string `json:"text,omitempty" text:"record"` // the record, if it is quoted
 }
 
 // An AddressOwner has the alias of a host or an IP address, and the nodes that have or had that address.
 type AddressOwner struct {
-	Alias string   `json:"alias"`
-	Nodes []string `json:"nodes"`
+	Alias string   `json:"alias" text:"log"`
+	Nodes []string `json:"nodes" text:"node"`
 }
 
 // Cited returns the observations that cite a line. o may be nil.

@@ -5,14 +5,14 @@ import "fmt"
 // Check is the result of one preflight check.
 type Check struct {
 	Name   CheckName `json:"name"`
-	State  string    `json:"state"` // CheckOK, CheckProblem or CheckUnknown
-	Label  string    `json:"says"`
-	Remedy string    `json:"remedy"` // Steps as plain text
-	Source string    `json:"source"`
+	State  string    `json:"state" text:"fixed"` // CheckOK, CheckProblem or CheckUnknown
+	Label  string    `json:"says" text:"prose"`
+	Remedy string    `json:"remedy" text:"prose,key"` // Steps as plain text
+	Source string    `json:"source" text:"file"`
 	Line   int       `json:"line"`
 	Steps  []Step    `json:"steps,omitempty"`
 
-	Recipe string `json:"-"` // the ID of the recipe in the pack that supplies Steps
+	Recipe string `json:"-" text:"fixed"` // the ID of the recipe in the pack that supplies Steps
 }
 
 // The states of a check.
@@ -61,11 +61,12 @@ func (n CheckName) Unknown(recipe, format string, args ...any) Check {
 // Preflight reports whether a controller can safely join a cluster.
 type Preflight struct {
 	Checks []Check `json:"checks"`
-	Joiner string  `json:"joiner"` // the joining controller; "" if it could not be determined
+	Joiner string  `json:"joiner" text:"node"` // the joining controller; "" if it could not be determined
 
 	// CheckedAt is set if certificate dates were compared with the current time, because the input has no time.
-	CheckedAt Time     `json:"checked_at,omitzero"`
-	Notices   []string `json:"notices,omitempty"` // about input that was unreadable or deliberately skipped
+	CheckedAt Time `json:"checked_at,omitzero"`
+	// Notices are about input that was unreadable or deliberately skipped.
+	Notices []string `json:"notices,omitempty" text:"prose"`
 }
 
 // Count returns the number of checks in a state.

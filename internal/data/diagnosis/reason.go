@@ -82,6 +82,6 @@ func (r *Result) CountUnexplained() (n int) {
 
 // A Stop is an orderly shutdown after which a node's log shows no start.
 type Stop struct {
-	Node string `json:"node"`
+	Node string `json:"node" text:"node"`
 	At   Time   `json:"at"`
 }

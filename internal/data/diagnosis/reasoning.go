@@ -5,9 +5,9 @@ import "cmp"
 // An Argument is one step of the reasoning behind a finding.
 type Argument struct {
 	Kind ArgumentKind `json:"kind"`
-	Text string       `json:"text"`
+	Text string       `json:"text" text:"prose,sentence"`
 	// The line that shows it, if one does.
-	Source string `json:"source,omitempty"`
+	Source string `json:"source,omitempty" text:"file"`
 	Line   int    `json:"line,omitempty"`
 }
 

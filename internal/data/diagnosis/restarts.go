@@ -2,7 +2,7 @@ package diagnosis
 
 // Restarts counts the restarts of a node that restarted three or more times within an hour.
 type Restarts struct {
-	Node   string `json:"node"`
+	Node   string `json:"node" text:"node"`
 	Count  int    `json:"count"`   // all of them, from First to Last
 	InHour int    `json:"in_hour"` // the most within one hour
 	// Abrupt counts those that followed no orderly shutdown, among three or more within an hour.

@@ -2,9 +2,10 @@ package diagnosis
 
 // RunOn is where a step is performed. Step.Machine is rendered from it.
 type RunOn struct {
-	Place  string   // one host or several, as the reader sees them: "ctrl2 and ctrl3", "the leader"
-	Hosts  []string `clone:"drop"` // each host in Place: the name of a node, or else a rule's words for it
-	Manner string   `clone:"drop"` // such as "as root"; may be empty
+	// Place is one host or several, as the reader sees them: "ctrl2 and ctrl3", "the leader".
+	Place  string   `text:"rule"`
+	Hosts  []string `clone:"drop" text:"rule"` // each host in Place: the name of a node, or else a rule's words for it
+	Manner string   `clone:"drop" text:"rule"` // such as "as root"; may be empty
 }
 
 // String returns the place and the manner: "ctrl2 and ctrl3, as root".

@@ -2,22 +2,23 @@ package diagnosis
 
 // State is what the logs show about a node at a given time.
 type State struct {
-	Node      string `json:"node"`
+	Node      string `json:"node" text:"node"`
 	Kind      Kind   `json:"kind"`
 	Raft      bool   `json:"raft"` // the node runs Raft; Term, Voter and Index apply only if it does
-	ID        string `json:"id"`
-	Address   string `json:"address"`
-	Version   string `json:"version"`
-	ClusterID string `json:"cluster_id"`
-	Role      string `json:"role"`   // leader, follower, candidate, waiting, starting, running, stopped, gone, unknown
-	Term      string `json:"term"`   // the latest in its log; "" if there is none
-	Voter     string `json:"voter"`  // yes, no, unknown
-	Index     uint64 `json:"index"`  // the last Raft index it is known to have applied; 0 if there is none
-	Certainty string `json:"sure"`   // known (from its own log), inferred (from other logs), unknown
-	Why       string `json:"why"`    // the basis for Role
-	Links     []Link `json:"links"`  // its connections, according to its own log
-	Since     Time   `json:"since"`  // when it assumed the role
-	Source    string `json:"source"` // the line that shows the role
+	ID        string `json:"id" text:"log"`
+	Address   string `json:"address" text:"log"`
+	Version   string `json:"version" text:"log"`
+	ClusterID string `json:"cluster_id" text:"log"`
+	// Role is leader, follower, candidate, waiting, starting, running, stopped, gone or unknown.
+	Role      string `json:"role" text:"fixed"`
+	Term      string `json:"term" text:"log"`    // the latest in its log; "" if there is none
+	Voter     string `json:"voter" text:"fixed"` // yes, no, unknown
+	Index     uint64 `json:"index"`              // the last Raft index it is known to have applied; 0 if there is none
+	Certainty string `json:"sure" text:"fixed"`  // known (from its own log), inferred (from other logs), unknown
+	Why       string `json:"why" text:"prose"`   // the basis for Role
+	Links     []Link `json:"links"`              // its connections, according to its own log
+	Since     Time   `json:"since"`              // when it assumed the role
+	Source    string `json:"source" text:"file"` // the line that shows the role
 	Line      int    `json:"line"`
 
 	CrashLoop *CrashLoop     `json:"crash_loop,omitempty"` // set while it is in one
@@ -40,9 +41,9 @@ func (s *State) RoleName() string {
 // Link is the state of one of a node's connections.
 type Link struct {
 	Kind LinkKind `json:"kind"`
-	Peer string   `json:"peer"` // the node or service at the other end; "" if the log does not name it
-	Up   string   `json:"up"`   // yes, no, unknown
-	Why  string   `json:"why"`
+	Peer string   `json:"peer" text:"node"` // the node or service at the other end; "" if the log does not name it
+	Up   string   `json:"up" text:"fixed"`  // yes, no, unknown
+	Why  string   `json:"why" text:"prose"`
 
 	// Lost is when it went down, if it has not been seen up since. Up is then no, or unknown if it may have recovered.
 	Lost Time `json:"lost,omitzero"`

@@ -13,55 +13,66 @@ import (
 // Step is one remediation step. It must never be shown without its host, versions and warning, so its methods format
 // those for every output.
 type Step struct {
-	Number   string     `json:"number,omitempty"` // as every view shows it: "3", "2b" or "3.1"; see NumberSteps
-	Do       string     `json:"do"`
-	Command  string     `json:"command"`
-	Machine  string     `json:"machine,omitempty"` // where to run it, such as "the leader's host"; may be empty
-	Danger   string     `json:"danger"`            // a warning about what could be lost; may be empty
-	Versions string     `json:"versions"`          // the OpenZiti versions it applies to, such as ">=1.2"
-	Impact   StepImpact `json:"takes,omitempty"`   // its impact on a cluster member, if any
-	Member   string     `json:"member,omitempty"`  // the affected node or member ID; "" for the finding's nodes
-	Purpose  Purpose    `json:"purpose,omitempty"` // what it is for; "" if its rule does not say
-	Case     string     `json:"case,omitempty"`    // the alternative that it belongs to; see WithCase
-	Write    string     `json:"write,omitempty"`   // lines to put in a file
-	Expect   string     `json:"expect,omitempty"`  // the result, and what another result means
-	Next     string     `json:"next,omitempty"`    // a sentence on where to continue, unless that is the following step
+	// Number is as every view shows it: "3", "2b" or "3.1"; see NumberSteps.
+	Number  string `json:"number,omitempty" text:"fixed"`
+	Do      string `json:"do" text:"rule,sentence"`
+	Command string `json:"command" text:"command"`
+	// Machine is where to run it, such as "the leader's host"; may be empty.
+	Machine  string     `json:"machine,omitempty" text:"rule"`
+	Danger   string     `json:"danger" text:"rule"`    // a warning about what could be lost; may be empty
+	Versions string     `json:"versions" text:"fixed"` // the OpenZiti versions it applies to, such as ">=1.2"
+	Impact   StepImpact `json:"takes,omitempty"`       // its impact on a cluster member, if any
+	// Member is the affected node or member ID; "" for the finding's nodes.
+	Member  string  `json:"member,omitempty" text:"node"`
+	Purpose Purpose `json:"purpose,omitempty"`               // what it is for; "" if its rule does not say
+	Case    string  `json:"case,omitempty" text:"rule"`      // the alternative that it belongs to; see WithCase
+	Write   string  `json:"write,omitempty" text:"rule,key"` // lines to put in a file
+	Expect  string  `json:"expect,omitempty" text:"rule"`    // the result, and what another result means
+	// Next is a sentence on where to continue, unless that is the following step.
+	Next string `json:"next,omitempty" text:"fixed"`
 	// AssumesPackage is set if Command is for the Linux package only because the installation is unknown.
 	AssumesPackage bool `json:"assumes_package,omitempty"`
 	// AssumesInstallation is the type that Command is for, such as docker, if the logs show only that it is one of
 	// several.
-	AssumesInstallation string `json:"assumes_installation,omitempty"`
+	AssumesInstallation string `json:"assumes_installation,omitempty" text:"fixed"`
 	// Target is the node that Command was adapted to, if it acts on exactly one.
-	Target string `json:"-" clone:"drop"`
+	Target string `json:"-" clone:"drop" text:"node,key"`
 
-	RunOn    RunOn  `json:"-" clone:"keep"` // the parts of Machine; see SetRunOn
-	Script   string `json:"-" clone:"drop"` // Command with its named actions, until adapted to an installation
+	RunOn RunOn `json:"-" clone:"keep"` // the parts of Machine; see SetRunOn
+	// Script is Command with its named actions, until adapted to an installation.
+	Script   string `json:"-" clone:"drop" text:"command"`
 	ReadOnly bool   `json:"-" clone:"keep"` // its command only looks
 	// What a summary shows in place of a whole recipe or a last resort: an instruction and a warning, if any.
-	Summary, Risk string `json:"-" clone:"keep"`
-	RecipeCase    string `json:"-" clone:"drop"` // the alternative that its whole recipe belongs to
-	Setup         bool   `json:"-" clone:"drop"` // it is from a recipe that is marked once
-	OpenPlatform  bool   `json:"-" clone:"drop"` // it is for some platforms only, and the platform is unknown
-	Risky         bool   `json:"-" clone:"drop"` // it widens access, grants privileges or deletes something
-	AsksRunning   bool   `json:"-" clone:"drop"` // it finds out whether the process on Machine is running
-	StartsStopped bool   `json:"-" clone:"drop"` // it starts the process on Machine, if that has stopped
-	AppliesRepair bool   `json:"-" clone:"drop"` // it only starts or restarts a process, as any repair requires
-	Resumes       bool   `json:"-" clone:"drop"` // it repeats an operation that had failed, or confirms that
-	ForInnerError bool   `json:"-" clone:"drop"` // it holds the place of the steps for the error that a line wraps
-	Introduces    bool   `json:"-" clone:"keep"` // it has the instruction and the warning for a recipe that follows
-	Conditional   bool   `json:"-" clone:"keep"` // Do opens with a condition that the reader must test
-	Recommended   bool   `json:"-" clone:"keep"` // Do says that its alternative is the one to choose
-	Retry         string `json:"-" clone:"keep"` // the part of Do that remains if its command cannot compare the logs
+	Summary    string `json:"-" clone:"keep" text:"rule,sentence"`
+	Risk       string `json:"-" clone:"keep" text:"rule"`
+	RecipeCase string `json:"-" clone:"drop" text:"rule"` // the alternative that its whole recipe belongs to
+
+	Setup         bool `json:"-" clone:"drop"` // it is from a recipe that is marked once
+	OpenPlatform  bool `json:"-" clone:"drop"` // it is for some platforms only, and the platform is unknown
+	Risky         bool `json:"-" clone:"drop"` // it widens access, grants privileges or deletes something
+	AsksRunning   bool `json:"-" clone:"drop"` // it finds out whether the process on Machine is running
+	StartsStopped bool `json:"-" clone:"drop"` // it starts the process on Machine, if that has stopped
+	AppliesRepair bool `json:"-" clone:"drop"` // it only starts or restarts a process, as any repair requires
+	Resumes       bool `json:"-" clone:"drop"` // it repeats an operation that had failed, or confirms that
+	ForInnerError bool `json:"-" clone:"drop"` // it holds the place of the steps for the error that a line wraps
+	Introduces    bool `json:"-" clone:"keep"` // it has the instruction and the warning for a recipe that follows
+	Conditional   bool `json:"-" clone:"keep"` // Do opens with a condition that the reader must test
+	Recommended   bool `json:"-" clone:"keep"` // Do says that its alternative is the one to choose
+
+	// Retry is the part of Do that remains if its command cannot compare the logs.
+	Retry string `json:"-" clone:"keep" text:"rule,sentence"`
 
 	// Lookup says how to find a name that Command lacks, until the plan is complete.
-	Lookup string `json:"-" clone:"drop"`
+	Lookup string `json:"-" clone:"drop" text:"log"`
 
-	Does     CommandKind `json:"-" clone:"keep"` // what its command does
-	Shell    Shell       `json:"-" clone:"keep"` // the shell that runs its command
-	RefersTo string      `json:"-" clone:"keep"` // the ID of the rule or recipe that its command only prints
-	Upgrades Upgrade     `json:"-" clone:"drop"` // the nodes that it upgrades, if any
+	Does  CommandKind `json:"-" clone:"keep"` // what its command does
+	Shell Shell       `json:"-" clone:"keep"` // the shell that runs its command
+	// RefersTo is the ID of the rule or recipe that its command only prints.
+	RefersTo string  `json:"-" clone:"keep" text:"fixed"`
+	Upgrades Upgrade `json:"-" clone:"drop"` // the nodes that it upgrades, if any
 
-	UpgradesTo string `json:"-" clone:"drop"` // the version that it installs, "latest", or "" if it does not say
+	// UpgradesTo is the version that it installs, "latest", or "" if it does not say.
+	UpgradesTo string `json:"-" clone:"drop" text:"log"`
 
 	// The values for the recipe that it refers to, and for the one that it belongs to, until the plan is complete.
 	Arguments, RecipeArguments []RecipeArgument `json:"-" clone:"drop"`
@@ -77,11 +88,12 @@ type Step struct {
 // An Outline relates a step to the procedures of its plan.
 type Outline struct {
 	Level        int    // how many steps it is a part of
-	OwnCase      string // of a part, its Case among the other parts; see InProcedure
+	OwnCase      string `text:"rule"` // of a part, its Case among the other parts; see InProcedure
 	IsOptional   bool   // its parts are followed only under a condition that it states
-	PartsWarning string // what is at stake in its parts, for a view that omits them
-	PartsCommand string `clone:"drop"` // the command that prints its parts, for such a view; it has private paths
-	Mark         string // identifies it in that command, after MarkSeparator
+	PartsWarning string `text:"rule"` // what is at stake in its parts, for a view that omits them
+	// PartsCommand is the command that prints its parts, for such a view; it has private paths.
+	PartsCommand string `clone:"drop" text:"log"`
+	Mark         string `text:"log"` // identifies it in that command, after MarkSeparator
 	Procedure    int    // identifies the procedure in its parts, if another step may point to them
 	SameAs       int    // the Procedure that it points to, instead of having parts
 	Replaces     Scope  // what a reader who follows it must skip
@@ -121,8 +133,8 @@ func (p Purpose) Looks() bool { return p == ToCheck || p == ToInvestigate || p =
 
 // Recipe identifies a procedure that "zlog rules show" prints.
 type Recipe struct {
-	ID    string `json:"id"`
-	Title string `json:"title"`
+	ID    string `json:"id" text:"fixed"`
+	Title string `json:"title" text:"rule,sentence"`
 }
 
 var releaseVersion = textutil.LazyRegexp(`^v?(\d+\.\d+\.\d+(?:-[a-z]+\d+)?)$`)

@@ -9,10 +9,10 @@ import (
 
 // A Subject is a node, a client, a service or a circuit that the user can ask about.
 type Subject struct {
-	Kind    string
-	Name    string
-	IDs     []string // the opaque identifiers, for which Name can be shown
-	Aliases []string // its other names and its addresses
+	Kind    string   `text:"fixed"`
+	Name    string   `text:"node"`
+	IDs     []string `text:"log"`     // the opaque identifiers, for which Name can be shown
+	Aliases []string `text:"log,key"` // its other names and its addresses
 	Logged  bool     // its log was provided, and Name is the name of its node
 }
 

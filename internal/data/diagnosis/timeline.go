@@ -57,7 +57,7 @@ func (t *Timeline) StartAt(from time.Time) {
 // Lane is the timeline of one node. Its process spans do not overlap each other, and neither do its Raft spans. A node
 // that has no log has a lane only if it is involved in an incident, with one span in the state unseen.
 type Lane struct {
-	Node      string         `json:"node"`
+	Node      string         `json:"node" text:"node"`
 	Spans     []Span         `json:"spans"`
 	Links     []DownLink     `json:"links"`               // the periods in which the node could not reach a peer
 	Incidents []IncidentSpan `json:"incidents,omitempty"` // the incidents that it was involved in, in time order
@@ -103,18 +103,19 @@ type Span struct {
 	From  Time      `json:"from"`
 	To    Time      `json:"to"`
 	State LaneState `json:"state"`
-	Term  string    `json:"term"` // a leader's term, or "" if its log does not show it
-	Why   string    `json:"why"`  // describes the event that starts or ends the span
+	Term  string    `json:"term" text:"number"` // a leader's term, or "" if its log does not show it
+	Why   string    `json:"why" text:"prose"`   // describes the event that starts or ends the span
 }
 
 // DownLink is a span in which a node could not reach a peer.
 type DownLink struct {
 	From Time   `json:"from"`
 	To   Time   `json:"to"`
-	Peer string `json:"peer"`
-	Why  string `json:"why"` // refused, timeout, missed; closed for the connections of routers and tunnelers
+	Peer string `json:"peer" text:"node"`
+	// Why is refused, timeout or missed, or closed for the connections of routers and tunnelers.
+	Why string `json:"why" text:"fixed,phrase"`
 	// Errors lists the errors of the failed dials, the most frequent first.
-	Errors string `json:"errors,omitempty"`
+	Errors string `json:"errors,omitempty" text:"log"`
 
 	// Incident is the finding that accounts for the loss, if any.
 	Incident FindingID `json:"incident,omitempty"`

@@ -3,6 +3,8 @@ package redact
 import (
 	"strings"
 	"testing"
+
+	"zlog/internal/data/diagnosis"
 )
 
 func TestAppendPath_StrictReplacesTheWholeDirectory(t *testing.T) {
@@ -15,7 +17,7 @@ func TestAppendPath_StrictReplacesTheWholeDirectory(t *testing.T) {
 			path := "/srv/ziti/m" + odd + "qzxa/a.pem"
 
 			got := string(r.appendPath(nil, path))
-			sentence := r.redactOwnText("It could not read "+path, asProse)
+			sentence := r.redactOwnText("It could not read "+path, diagnosis.ProseText)
 
 			if strings.Contains(got, "qzxa") || sentence != "It could not read "+got {
 				t.Errorf("got %s, and the sentence %q", got, sentence)

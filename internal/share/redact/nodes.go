@@ -112,7 +112,7 @@ func (r *Redactor) redactWordNodes(s string) string {
 		}
 		previous := strings.ToLower(strings.TrimSpace(s[start:from]))
 		isOwn := determiners[previous] || previous != "" && r.ruleSentences.contains(s[start:end])
-		if r.ownText == asCommand {
+		if r.ownText == diagnosis.CommandText {
 			isOwn = r.isWordOfCommand(s, from, to)
 		}
 		if !isOwn {

@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 )
 
 // In a sentence or command that zlog wrote, only the values that were filled in are private. Two things could harm the
@@ -45,18 +46,18 @@ func (r *Redactor) KeepCommands(load func() []string) { r.ruleCommands = newRule
 func (r *Redactor) KeepSentences(load func() []string) { r.ruleSentences = newRuleTexts(load) }
 
 // redactOwnText redacts the values in a sentence or command that zlog wrote.
-func (r *Redactor) redactOwnText(s string, treatment fieldTreatment) string {
-	r.ownText = treatment
-	defer func() { r.ownText = asText }()
+func (r *Redactor) redactOwnText(s string, kind diagnosis.TextKind) string {
+	r.ownText = kind
+	defer func() { r.ownText = diagnosis.LogText }()
 
 	s = r.redactDerivedNames(s)
-	switch treatment {
-	case asCommand:
+	switch kind {
+	case diagnosis.CommandText:
 		s = r.redactCommand(s)
-	case asRuleText:
+	case diagnosis.RuleText:
 		s = r.RedactKnown(s)
 	default:
-		s = dropRepeatedKinds(r.redactLearnedWords(r.searchProse(s, treatment)))
+		s = dropRepeatedKinds(r.redactLearnedWords(r.searchProse(s, kind)))
 	}
 	s = r.redactWordNodes(r.redactFragments(s))
 	if !strings.Contains(s, "secret-") { // zlog's own commands have ampersands and quotes too
@@ -66,10 +67,10 @@ func (r *Redactor) redactOwnText(s string, treatment fieldTreatment) string {
 }
 
 // searchProse applies the patterns for logs to a sentence that may quote one. See isOwnMatch.
-func (r *Redactor) searchProse(s string, t fieldTreatment) string {
+func (r *Redactor) searchProse(s string, t diagnosis.TextKind) string {
 	r.searchingProse = true
 	defer func() { r.searchingProse = false }()
-	if t == asQuoting {
+	if t == diagnosis.QuotingText {
 		return r.RedactKnown(r.redactSecretsOnly(s))
 	}
 	return r.redactUntilStable(r.redactPEM(s), 0)
@@ -102,9 +103,9 @@ func (r *Redactor) isOwnMatch(text string) bool {
 // isOwnWord reports whether s[from:to] was written by a rule rather than filled in.
 func (r *Redactor) isOwnWord(s string, from, to int) bool {
 	switch r.ownText {
-	case asText:
+	case diagnosis.LogText:
 		return false
-	case asCommand:
+	case diagnosis.CommandText:
 		return r.isWordOfCommand(s, from, to)
 	}
 	return r.isWordOfSentence(s, from, to)
