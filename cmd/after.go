@@ -150,7 +150,7 @@ func (e *env) analyzeEarlierLogs(c *cobra.Command, in inputFlags, paths, newer [
 	if readNothing(o.Result) {
 		return nil, errors.New("not a zlog JSON report or bundle, and it has no log records")
 	}
-	return o.Result, nil
+	return o.Result.WithDisplayText(), nil // as in a saved report
 }
 
 // isAtOrBelow reports whether path is dir, or inside it.

@@ -34,8 +34,9 @@ func (e *env) completeNodes(
 	c *cobra.Command, args []string, typed string,
 ) ([]cobra.Completion, cobra.ShellCompDirective) {
 	return e.completeNames(c, args, typed, func(o *analysis.Outcome) []string {
-		return slices.Concat(generic.Map(o.Result.Nodes, func(n diagnosis.Node) string { return n.Name }),
+		names := slices.Concat(generic.Map(o.Result.Nodes, func(n diagnosis.Node) string { return n.Name }),
 			generic.Map(o.Network.Clients(), func(s diagnosis.Subject) string { return s.Name }))
+		return diagnosis.ForPrograms(names)
 	}), cobra.ShellCompDirectiveNoFileComp
 }
 

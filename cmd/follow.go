@@ -104,7 +104,8 @@ func (e *env) runFollow(
 		switch {
 		case out.file == "" && printErr != nil:
 		case out == output{format: "json"}:
-			errs = append(errs, report.EncodeJSON(e.out, map[string]any{"event": "end", "report": outcome.Result}, ""))
+			end := map[string]any{"event": "end", "report": outcome.Result.WithDisplayText()}
+			errs = append(errs, report.EncodeJSON(e.out, end, ""))
 		default:
 			errs = append(errs, e.writeReports([]output{out}, outcome.Result))
 		}

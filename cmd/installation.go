@@ -73,7 +73,7 @@ func validateInstalledNodes(given rules.GivenInstallations, o *analysis.Outcome)
 	for _, name := range textutil.SortedKeys(given.ByNode) {
 		if len(names) > 0 && !slices.Contains(names, cmp.Or(o.History.Inventory.NodeName(name), name)) {
 			return fmt.Errorf("--installation %s=%s: no such node; these logs contain %s",
-				name, given.ByNode[name].ID(), strings.Join(names, ", "))
+				name, given.ByNode[name].ID(), diagnosis.Unmarked(strings.Join(names, ", ")))
 		}
 	}
 	return nil

@@ -18,6 +18,7 @@ func renameDescriptorSources(r *diagnosis.Result) {
 	names := map[string]string{}
 	var taken []string
 	for _, s := range r.Sources {
+		s.Node = diagnosis.Unmarked(s.Node)
 		identified := s.Node != "" && !strings.HasSuffix(s.Name, "/"+s.Node)
 		if processSubstitutionPath.MatchString(s.Name) && identified && !slices.Contains(taken, s.Node) {
 			names[s.Name] = s.Node

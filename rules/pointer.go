@@ -19,7 +19,7 @@ const (
 // for each unknown part that decides the recipe's steps. The flags that the step's rule wrote take precedence.
 func (s *Set) CompletePointer(st *diagnosis.Step, target Target) {
 	steps := s.Procedure(s.Recipe(st.RefersTo), target).Steps
-	addFlag(st, NodeFlag, fill.ShellQuote(target.Node))
+	addFlag(st, NodeFlag, fill.ShellQuote(diagnosis.Unmarked(target.Node)))
 
 	addFlag(st, VersionFlag, fill.ShellQuote(target.Version))
 	if diagnosis.BranchesByVersion(steps) && addFlag(st, VersionFlag, "<version>") {

@@ -294,7 +294,7 @@ func (l *LineContext) fillSteps(unfilled []diagnosis.Step, value fill.ValueFunc)
 	}
 	inSummary := func(name string) string {
 		if v := value(name); l.set.IsGenericName(v) {
-			return "this " + v
+			return "this " + diagnosis.Unmarked(v)
 		}
 		return inProse(name)
 	}

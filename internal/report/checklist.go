@@ -45,6 +45,7 @@ func Checklist(r *diagnosis.Result) []diagnosis.ChecklistItem {
 		panic(err) // the file is embedded
 	}
 
+	r = diagnosis.ForPrograms(r)
 	lead := &diagnosis.Diagnosis{}
 	if found := summary.Findings(r); len(found) > 0 {
 		lead = found[0]

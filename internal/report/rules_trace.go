@@ -17,6 +17,7 @@ import (
 
 // DiagnosisTrace writes why a diagnosis is or is not in r, and how each step of its variants was evaluated.
 func DiagnosisTrace(w io.Writer, set *rules.Set, trace *solve.Trace, r *diagnosis.Result, o TextOptions) error {
+	r = diagnosis.ForPrograms(r)
 	tw := newTermWriter(o)
 	tw.ruleTitle(trace.Diagnosis.Title, trace.Diagnosis.ID, "diagnosis")
 	tw.ruleText(traceOutcome(set, trace, r))
@@ -38,6 +39,7 @@ func DiagnosisTrace(w io.Writer, set *rules.Set, trace *solve.Trace, r *diagnosi
 
 // FaultTrace writes how the explanations of each incident in r were tested, after whether one has the named fault.
 func FaultTrace(w io.Writer, fault string, r *diagnosis.Result, o TextOptions) error {
+	r = diagnosis.ForPrograms(r)
 	tw := newTermWriter(o)
 	hasFault := tw.tracedReasoning(r, fault)
 	if !hasFault {
@@ -127,7 +129,7 @@ func (tw *termWriter) tracedStep(s *solve.ClauseTrace) {
 
 	tw.wrapped(mark, text, plain)
 	if s.Why != "" {
-		tw.wrapped(indentBy(6), s.Why, plain)
+		tw.wrapped(indentBy(6), diagnosis.Unmarked(s.Why), plain)
 	}
 
 	for _, m := range s.Matches {
@@ -136,14 +138,14 @@ func (tw *termWriter) tracedStep(s *solve.ClauseTrace) {
 	for _, miss := range s.Misses {
 		tw.tracedMatch(miss.Match)
 		for _, why := range miss.Why {
-			tw.wrapped(span{"        Rejected: ", plain}, why, plain)
+			tw.wrapped(span{"        Rejected: ", plain}, diagnosis.Unmarked(why), plain)
 		}
 	}
 }
 
 // tracedMatch writes the location of a match and its message. For a fact, it writes the captured values.
 func (tw *termWriter) tracedMatch(m *event.Match) {
-	where := m.Node
+	where := diagnosis.Unmarked(m.Node)
 	if !m.At.IsZero() {
 		where += " " + m.At.UTC().Format("2006-01-02T15:04:05.000Z")
 	}
@@ -158,7 +160,7 @@ func (tw *termWriter) tracedMatch(m *event.Match) {
 	if _, isFact := m.Fact(); isFact {
 		text = m.Signature
 		for _, c := range m.Captures {
-			text += " " + c.Key + "=" + c.Value
+			text += " " + c.Key + "=" + diagnosis.Unmarked(c.Value)
 		}
 	}
 	tw.writeLocationAndMessage(6, strings.TrimSpace(where), text)

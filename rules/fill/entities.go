@@ -112,11 +112,10 @@ func CommandFor(command string, value ValueFunc, known KnownFunc) (filled string
 		if v, isChosen := chosen[name]; isChosen {
 			return v
 		}
-		v := value(name)
-		if v != "" && known(NoEntity, name, v) == (Known{}) {
-			return ""
+		if v := value(name); v != "" {
+			return known(NoEntity, name, v).Name
 		}
-		return v
+		return ""
 	}
 
 	var b strings.Builder

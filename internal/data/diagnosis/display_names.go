@@ -10,6 +10,9 @@ import (
 	"zlog/internal/base/textutil"
 )
 
+// DefaultControllerID is the name in the client certificate of several installations.
+const DefaultControllerID = "client"
+
 // theController is what a controller is called if the input shows no name for it.
 const theController = "the controller"
 
@@ -36,7 +39,7 @@ var (
 		`errors?|warnings?|info|debug|std(?:err|out))$`)
 
 	// certificateNames are the names in default client certificates, which a standalone controller takes as its ID.
-	certificateNames = []string{"client", strings.TrimSpace(RunIDPrefix)}
+	certificateNames = []string{DefaultControllerID, strings.TrimSpace(RunIDPrefix)}
 	// toolNames are the names of files that hold the output of commands, and say nothing about whose it is.
 	toolNames = []string{"terminal", "kubectl"}
 )
@@ -75,18 +78,26 @@ func (n *Node) HasDefaultID() bool {
 	return n.Address == "" && (slices.Contains(certificateNames, n.ID) || chartID().MatchString(n.ID))
 }
 
-// DisplayNames maps the default or accidental names of nodes to what text for people calls them.
+// DisplayNames maps the default or accidental names of nodes, without marks, to what text for people calls them.
 type DisplayNames map[string]string
 
 // Of returns what text for people calls a node.
-func (names DisplayNames) Of(node string) string { return cmp.Or(names[node], node) }
+func (names DisplayNames) Of(node string) string {
+	return cmp.Or(names[Unmarked(node)], Unmarked(node))
+}
 
 // DisplayNames returns the display names of the nodes of r. No two nodes share one. The names come only from r, so
 // those of a redacted result are redacted too.
 func (r *Result) DisplayNames() DisplayNames {
+	nodes := slices.Clone(r.Nodes)
+	for i := range nodes {
+		nodes[i].Name = Unmarked(nodes[i].Name)
+	}
+
 	options := map[string][]string{}
 	for i := range r.Diagnoses { // a node whose log was not provided
 		for _, name := range r.Diagnoses[i].Place {
+			name = Unmarked(name)
 			options[name] = nil
 			if chartID().MatchString(name) {
 				options[name] = []string{ShortName(name)}
@@ -96,18 +107,18 @@ func (r *Result) DisplayNames() DisplayNames {
 	isWanted := map[string]bool{} // by a node that has a name, or by a member without a log
 	for _, cluster := range r.Memberships {
 		for _, m := range cluster.Table.Members {
-			isWanted[m.Name] = true
+			isWanted[Unmarked(m.Name)] = true
 		}
 	}
-	for i := range r.Nodes {
-		n := &r.Nodes[i]
+	for i := range nodes {
+		n := &nodes[i]
 		options[n.Name] = r.betterNames(n)
 		for _, option := range options[n.Name] {
 			isWanted[option] = isWanted[option] || !n.Unnamed
 		}
 	}
-	for i := range r.Nodes {
-		if n := &r.Nodes[i]; n.Unnamed { // it can always fall back on its file
+	for i := range nodes {
+		if n := &nodes[i]; n.Unnamed { // it can always fall back on its file
 			options[n.Name] = slices.DeleteFunc(options[n.Name], func(option string) bool { return isWanted[option] })
 		}
 	}
@@ -199,6 +210,6 @@ func (r *Result) onlyHost(n *Node) string {
 
 func (r *Result) sharesFirstSource(n *Node) bool {
 	return len(n.Sources) > 0 && slices.ContainsFunc(r.Nodes, func(other Node) bool {
-		return other.Name != n.Name && slices.Contains(other.Sources, n.Sources[0])
+		return Unmarked(other.Name) != n.Name && slices.Contains(other.Sources, n.Sources[0])
 	})
 }

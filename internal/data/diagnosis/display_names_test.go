@@ -43,20 +43,20 @@ func TestDisplayNames(t *testing.T) {
 }
 
 func TestForPeople_Sentences(t *testing.T) {
-	r := &diagnosis.Result{Nodes: []diagnosis.Node{loggedIn(chartID, chartID, "a.log"), loggedIn("client", "client", "-")}}
+	r := &diagnosis.Result{Nodes: []diagnosis.Node{loggedIn(chartID, chartID, "a.log"), loggedIn(marked("client†"), "client", "-")}}
 	for text, want := range map[string]string{
 		chartID + "'s disk is full.":            "hub's disk is full.",
 		"Read " + chartID + ".log.":             "",
 		`It logged "` + chartID + `".`:          "",
-		"Controller client is out of memory.":   "The controller is out of memory.",
-		"Dials to client failed.":               "Dials to the controller failed.",
+		"Controller client† is out of memory.":  "The controller is out of memory.",
+		"Dials to client† failed.":              "Dials to the controller failed.",
 		"The client cannot authenticate.":       "",
 		"Check the SANs of client certificates": "",
 	} {
 		if want == "" {
 			want = text
 		}
-		if got := diagnosis.ForPeople(r, diagnosis.Diagnosis{Summary: text}).Summary; got != want {
+		if got := diagnosis.ForPeople(r, diagnosis.Diagnosis{Summary: marked(text)}).Summary; got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
@@ -83,8 +83,7 @@ func TestForPeople_KeepsCommandsAndKeys(t *testing.T) {
 }
 
 func TestDisplayNames_LeaveAMemberItsName(t *testing.T) {
-	west := diagnosis.Node{Name: "west", Kind: diagnosis.Controller, Sources: []string{"west.log"}}
-	west.MarkUnnamed()
+	west := unnamed("west", diagnosis.Controller, "west.log")
 	r := &diagnosis.Result{
 		Nodes:       []diagnosis.Node{west},
 		Sources:     []diagnosis.Source{{Name: "west.log", Streams: []diagnosis.Stream{{Host: "c1", Kind: diagnosis.Controller}}}},

@@ -3,14 +3,10 @@ package diagnosis
 import (
 	"reflect"
 	"slices"
-	"strings"
 	"time"
 
 	"zlog/internal/base/timefmt"
 )
-
-// timedTextFields are the fields, besides textFields, whose sentences can have a time.
-var timedTextFields = strings.Fields(`Affected Basis Because Wait`)
 
 // In returns r for a reader in a zone. ForPeople then converts the times in its sentences. It does not modify r.
 func (r *Result) In(zone timefmt.Zone) *Result {
@@ -51,8 +47,8 @@ func inZoneOf[T any](r *Result, v T) T {
 		return v
 	}
 
-	rewriteCopy(reflect.ValueOf(&v).Elem(), "", nil, func(s, field string, owners []reflect.Value) string {
-		if !slices.Contains(textFields, field) && !slices.Contains(timedTextFields, field) {
+	return rewritten(v, func(s string, form TextForm, owners []reflect.Value) string {
+		if form < PhraseForm {
 			return s
 		}
 		return r.Zone.Convert(s, func() (context timefmt.Context) {
@@ -65,7 +61,6 @@ func inZoneOf[T any](r *Result, v T) T {
 			return context
 		})
 	})
-	return v
 }
 
 // addToContext adds the times and the log text in v.

@@ -63,7 +63,7 @@ func (n *Node) LaterRunIn(later []Node) string {
 	}
 
 	earlierName, _, _ := strings.Cut(n.Name, " (")
-	if laterName, _, _ := strings.Cut(runs[0].Name, " ("); laterName != earlierName {
+	if laterName, _, _ := strings.Cut(Unmarked(runs[0].Name), " ("); laterName != earlierName {
 		return ""
 	}
 	return runs[0].Name

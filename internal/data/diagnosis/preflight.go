@@ -6,7 +6,7 @@ import "fmt"
 type Check struct {
 	Name   CheckName `json:"name"`
 	State  string    `json:"state" text:"fixed"` // CheckOK, CheckProblem or CheckUnknown
-	Label  string    `json:"says" text:"prose"`
+	Label  string    `json:"says" text:"prose,sentence"`
 	Remedy string    `json:"remedy" text:"prose,key"` // Steps as plain text
 	Source string    `json:"source" text:"file"`
 	Line   int       `json:"line"`

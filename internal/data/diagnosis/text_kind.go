@@ -12,7 +12,7 @@ type TextKind uint8
 
 // The kinds, in the order of kindTags.
 const (
-	LogText     TextKind = iota // anything from the logs; also the kind of a field without a valid tag, which cannot leak
+	LogText     TextKind = iota // anything from the logs; also the kind of a field without a valid tag
 	FixedText                   // written by zlog or a rule, never taken from the logs
 	NodeText                    // the name of a node or cluster
 	FileText                    // a file name
@@ -58,4 +58,51 @@ func TextOf(f reflect.StructField) (kind TextKind, form TextForm, isDeclared boo
 		return TextKind(k), TextForm(i), true
 	}
 	return TextKind(k), impliedForms[TextKind(k)], true
+}
+
+// An edit returns the new text of a field, given the structs that contain it, outermost first.
+type edit func(s string, form TextForm, owners []reflect.Value) string
+
+// rewritten returns a copy of v in which each string that is not Verbatim is edited. One outside any struct is a name.
+func rewritten[T any](v T, change edit) T {
+	rewrite(reflect.ValueOf(&v).Elem(), NameForm, nil, change)
+	return v
+}
+
+// rewrite replaces v, which is or belongs to a field of the last owner, by a copy with edited strings.
+func rewrite(v reflect.Value, form TextForm, owners []reflect.Value, change edit) {
+	switch v.Kind() {
+	case reflect.String:
+		if form != Verbatim && v.Len() > 0 {
+			v.SetString(change(v.String(), form, owners))
+		}
+	case reflect.Pointer, reflect.Interface:
+		if v.IsNil() {
+			return
+		}
+		target := reflect.New(v.Elem().Type())
+		target.Elem().Set(v.Elem())
+		rewrite(target.Elem(), form, owners, change)
+		if v.Kind() == reflect.Interface {
+			target = target.Elem()
+		}
+		v.Set(target)
+	case reflect.Slice:
+		if v.Len() > 0 {
+			v.Set(reflect.AppendSlice(reflect.MakeSlice(v.Type(), 0, v.Len()), v))
+		}
+		for i := range v.Len() {
+			rewrite(v.Index(i), form, owners, change)
+		}
+	case reflect.Struct:
+		owners = append(owners, v)
+		for i := range v.NumField() {
+			f := v.Type().Field(i)
+			_, form, _ := TextOf(f)
+			isUnseen := form == Verbatim && f.Tag.Get("clone") == "drop" // such as the streams of a source
+			if f.IsExported() && !isUnseen {
+				rewrite(v.Field(i), form, owners, change)
+			}
+		}
+	}
 }

@@ -45,14 +45,6 @@ func SaysRole(name string, kind Kind) bool {
 	return false
 }
 
-// MarkUnnamed records that the name of n is only that of a file, and does not say what it names.
-func (n *Node) MarkUnnamed() {
-	n.Unnamed = true
-	if isOrdinary(n.Name) {
-		n.Word = OrdinaryWord(n.Name)
-	}
-}
-
 const (
 	standardInput = "standard input"
 	// filePrefix precedes a file without an extension, which would not be recognized as one.

@@ -3,16 +3,18 @@ package diagnosis_test
 import (
 	"cmp"
 	"maps"
+	"strings"
 	"testing"
 
 	"zlog/internal/data/diagnosis"
 )
 
 func unnamed(name string, kind diagnosis.Kind, source string) diagnosis.Node {
-	n := diagnosis.Node{Name: name, Kind: kind, Sources: []string{source}}
-	n.MarkUnnamed()
-	return n
+	return diagnosis.Node{Name: name + diagnosis.NameMark, Kind: kind, Sources: []string{source}, Unnamed: true}
 }
+
+// marked returns text with the mark in place of each †.
+func marked(text string) string { return strings.ReplaceAll(text, "†", diagnosis.NameMark) }
 
 func TestSaysRole(t *testing.T) {
 	for _, c := range []struct {
@@ -71,28 +73,32 @@ func TestForPeople_UnnamedNodes(t *testing.T) {
 	}
 
 	for text, want := range map[string]string{
-		"before lost its links.":                "The router in before.txt lost its links.",
-		"Router last cannot listen":             "The router in last.txt cannot listen",
-		"Confirm that share connects.":          "Confirm that the router in share.txt connects.",
-		"Dials through edge router pod2 fail.":  "Dials through the edge router in pod2.txt fail.",
-		"The log of 2 has none of them.":        "The log of the router in 2.txt has none of them.",
-		"Routers er1 and before are offline.":   "Routers er1 and before.txt are offline.",
-		"Links from er1 and last to it failed.": "Links from er1 and the router in last.txt to it failed.",
-		"It failed on er1, last at 10:40.":      "",
-		"The cluster lost quorum.":              "",
-		"Back it up before you restart.":        "",
-		"Only 2 of 3 voters are up.":            "",
-		"If that share is stale, delete it.":    "",
-		"Edit the file, and restart.":           "",
-		"Service pod2 has no terminators":       "",
+		"before† lost its links.":                     "The router in before.txt lost its links.",
+		"Router last† cannot listen":                  "The router in last.txt cannot listen",
+		"Confirm that share† connects.":               "Confirm that the router in share.txt connects.",
+		"Dials through edge router pod2† fail.":       "Dials through the edge router in pod2.txt fail.",
+		"The log of 2† has none of them.":             "The log of the router in 2.txt has none of them.",
+		"Routers er1 and before† are offline.":        "Routers er1 and before.txt are offline.",
+		"Links from er1 and last† to it failed.":      "Links from er1 and the router in last.txt to it failed.",
+		"The log from before† before 10:40.":          "The log from the router in before.txt before 10:40.",
+		"SDK application last† failed.":               "The SDK application in last.txt failed.",
+		"It joined last†'s cluster.":                  "It joined last.txt's cluster.",
+		"Read last†.log, or run `zlog --node last†`.": "Read last.log, or run `zlog --node last`.",
+		"It failed on er1, last at 10:40.":            "",
+		"The cluster lost quorum.":                    "",
+		"Back it up before you restart.":              "",
+		"Only 2 of 3 voters are up.":                  "",
+		"If that share is stale, delete it.":          "",
+		"Edit the file, and restart.":                 "",
+		"Service pod2 has no terminators":             "",
 	} {
 		want = cmp.Or(want, text)
-		if got := diagnosis.ForPeople(r, diagnosis.Diagnosis{Summary: text}).Summary; got != want {
+		if got := diagnosis.ForPeople(r, diagnosis.Diagnosis{Summary: marked(text)}).Summary; got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 
-	step := diagnosis.ForPeople(r, diagnosis.Step{Machine: "last, as root"})
+	step := diagnosis.ForPeople(r, diagnosis.Step{Machine: marked("last†, as root")})
 	if step.Machine != "the router in last.txt, as root" {
 		t.Errorf("the step is run on %q", step.Machine)
 	}

@@ -14,7 +14,7 @@ func (m Member) keys() []memberKey { return []memberKey{{address: m.Address}, {i
 
 // memberKey returns the key of the rows that describe the node. The second result is false if no row can.
 func (n *Node) memberKey() (memberKey, bool) {
-	key := memberKey{id: cmp.Or(n.ID, n.Name)}
+	key := memberKey{id: cmp.Or(n.ID, diagnosis.Unmarked(n.Name))}
 	if n.Advertise.Value != "" && !n.Advertise.usesEnvVar() {
 		key = memberKey{address: n.Advertise.Value}
 	}

@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"errors"
 	"slices"
+
+	"zlog/internal/data/diagnosis"
 )
 
 // summarySchema identifies the reduced form of a Set that a bundle contains.
@@ -45,7 +47,7 @@ type AliasFuncs struct {
 func (r *Report) Names() []string {
 	var names []string
 	for _, n := range r.Nodes {
-		names = append(names, n.Name)
+		names = append(names, diagnosis.Unmarked(n.Name))
 		if n.Clustered() {
 			names = append(names, n.ID)
 		}

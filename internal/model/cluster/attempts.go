@@ -280,7 +280,7 @@ func (raft *Raft) controllerOn(host string) (found *nodes.Node) {
 	label, _, _ := strings.Cut(host, ".")
 	for _, n := range raft.controllers() {
 		own, _ := fill.SplitEndpoint(n.Address)
-		isNamedSo := n.Address == "" && strings.EqualFold(n.Name, label)
+		isNamedSo := n.Address == "" && strings.EqualFold(diagnosis.Unmarked(n.Name), label)
 		waitsThere := strings.EqualFold(own, host) && !raft.tookPart(n)
 		if !isNamedSo && !waitsThere {
 			continue

@@ -8,25 +8,54 @@ import (
 	"zlog/internal/model/nodes"
 )
 
-// describeName tells the views whether the name of n needs a better one. That of a file does, unless it says what it
-// names, or the lines have it too.
+// markNames marks the names that the views may replace, before any match or fact has them.
+func (b *builder) markNames(all []*nodes.Node) {
+	for _, n := range all {
+		origin := n.NameOrigin()
+		hasBetterName := origin == nodes.FromIdentityFile && n.StatedName() != ""
+		isAccidental := origin < nodes.FromHost && (hasBetterName || !diagnosis.SaysRole(n.Name, n.Kind()))
+		isDefault := n.Name == diagnosis.DefaultControllerID && n.Name == n.ID
+		n.SetMark((isAccidental || isDefault) && n.Name != diagnosis.ThisNode && !b.logged[n.Name])
+	}
+}
+
+// findLoggedNames notes the marked names that have turned out to be in the lines, and reports whether there are any.
+// Such a name ties other lines to its node, and so must equal the word in them.
+func (b *builder) findLoggedNames(hist *History) bool {
+	known := len(b.logged)
+	for _, n := range hist.Nodes {
+		name := diagnosis.Unmarked(n.Name)
+		isDefault := name == n.ID && n.Address == ""
+		if name != n.Name && !isDefault && !hist.hasAccidentalName(n) {
+			b.logged[name] = true
+		}
+	}
+	return len(b.logged) > known
+}
+
+// hasAccidentalName reports whether the name of n is only that of a file, and no line gives it to a node.
+func (hist *History) hasAccidentalName(n *nodes.Node) bool {
+	name := diagnosis.Unmarked(n.Name)
+	return n.NameOrigin() < nodes.FromHost && name != diagnosis.ThisNode && !hist.mentions(name)
+}
+
+// describeName tells the views whether the name of n needs a better one. An accidental name does, unless it says what
+// it names.
 func (hist *History) describeName(view *diagnosis.Node, n *nodes.Node) {
-	origin := n.NameOrigin()
-	if origin >= nodes.FromHost || n.Name == diagnosis.ThisNode || hist.mentions(n.Name) {
+	if !hist.hasAccidentalName(n) {
 		return
 	}
 
-	saysRole := diagnosis.SaysRole(n.Name, view.Kind)
-	if hist.Dials != nil && hist.Dials.NamesService(n.Name) || hist.Inventory.Find(inventory.Service, n.Name) != nil {
+	name, origin := diagnosis.Unmarked(n.Name), n.NameOrigin()
+	saysRole := diagnosis.SaysRole(name, view.Kind)
+	if hist.Dials != nil && hist.Dials.NamesService(name) || hist.Inventory.Find(inventory.Service, name) != nil {
 		view.NamedLikeService = !saysRole && origin == nodes.FromLogFile
 		return
 	}
 	if !saysRole || origin == nodes.FromIdentityFile {
 		view.DisplayName = n.StatedName()
 	}
-	if !saysRole {
-		view.MarkUnnamed()
-	}
+	view.Unnamed = !saysRole
 }
 
 func (hist *History) mentions(name string) bool {

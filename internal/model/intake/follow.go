@@ -5,7 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/input/record"
 	"zlog/internal/input/streams"
 )
@@ -105,6 +107,8 @@ func (c *Collector) Save() Saved {
 	for _, s := range c.order {
 		v := SavedStream{Source: s.Key.Source, Name: s.Key.Stream, First: s.First, Last: s.Last}
 		v.Saved = c.Record.Log(s.Key).Save()
+		v.Series = generic.Map(v.Series, withoutMarks)
+		v.Matches = withoutMarks(v.Matches)
 		for _, a := range c.thinned(s, savedQuota) {
 			kind := c.commandNames[a.Kind]
 			v.Applied = append(v.Applied, SavedApply{a.Index, kind, a.At(), a.Line, a.Omitted, a.follows})
@@ -120,6 +124,19 @@ func (c *Collector) Save() Saved {
 		}
 	}
 	return out
+}
+
+// withoutMarks returns matches with the names that a stored file has for their nodes.
+func withoutMarks(matches []*event.Match) []*event.Match {
+	matches = slices.Clone(matches)
+	for i, m := range matches {
+		if m != nil && m.Node != diagnosis.Unmarked(m.Node) {
+			stored := *m
+			stored.Node = diagnosis.Unmarked(m.Node)
+			matches[i] = &stored
+		}
+	}
+	return matches
 }
 
 // Restore loads saved contents into an empty Collector.

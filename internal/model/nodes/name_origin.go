@@ -72,7 +72,7 @@ func (n *Node) StatedName() string {
 
 // NameOrigin returns the best origin of the name of n.
 func (n *Node) NameOrigin() Origin {
-	if n.Name == n.ID || n.given.Text == n.StatedName() {
+	if diagnosis.Unmarked(n.Name) == n.ID || n.given.Text == n.StatedName() {
 		return Stated
 	}
 	if slices.ContainsFunc(n.Addresses, func(address string) bool { return isHostOf(n.given.Text, address) }) {
@@ -83,7 +83,8 @@ func (n *Node) NameOrigin() Origin {
 
 // HasMadeUpName reports whether zlog made up the name of n, as "ziti-host-1 (vm-nas.log)" to tell it from a namesake.
 func (n *Node) HasMadeUpName() bool {
-	isQualified := n.given.Text != "" && n.Name != n.given.Text
-	isRenamed := n.isMisnamed && n.Name != n.ID
+	name := diagnosis.Unmarked(n.Name)
+	isQualified := n.given.Text != "" && name != n.given.Text
+	isRenamed := n.isMisnamed && name != n.ID
 	return isQualified || isRenamed || n.Name == diagnosis.ThisNode
 }

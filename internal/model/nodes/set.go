@@ -177,8 +177,13 @@ func (s *Set) EndOf(node string) time.Time {
 // Begin returns the time of the first line in any log.
 func (s *Set) Begin() time.Time { return s.begin }
 
-// Node returns the node with the given name, or nil.
-func (s *Set) Node(name string) *Node { return s.byName[name] }
+// Node returns the node with the given name, which may lack its mark, or nil.
+func (s *Set) Node(name string) *Node {
+	if n := s.byName[name]; n != nil {
+		return n
+	}
+	return s.byName[name+diagnosis.NameMark]
+}
 
 // Source returns the summary of a source, or nil.
 func (s *Set) Source(name string) *diagnosis.Source { return s.sourcesByName[name] }

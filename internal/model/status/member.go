@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/health"
@@ -109,7 +110,8 @@ func (m Member) isPeerOf(span *health.Span) bool {
 	if span.Peer == m.Name || span.Instance == m.Name {
 		return true
 	}
-	return strings.HasSuffix(span.Peer, ":"+m.Name) || isHostOfPeer(m.Name, span)
+	host := diagnosis.Unmarked(m.Name)
+	return strings.HasSuffix(span.Peer, ":"+host) || isHostOfPeer(host, span)
 }
 
 // ownState returns what the log of a member shows after since. Only a leader with a quorum can make it apply an entry.

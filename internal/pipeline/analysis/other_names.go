@@ -1,6 +1,7 @@
 package analysis
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -29,7 +30,7 @@ func addOtherNames(hist *history.History, res *diagnosis.Result) {
 		add(hist.NodeOf(p.Source, p.ID), slices.Concat(names, generic.Map(names, diagnosis.ShortName))...)
 	}
 	for node, name := range res.DisplayNames() {
-		owners[name] = []string{node}
+		owners[name] = []string{cmp.Or(hist.Inventory.NodeName(node), node)}
 	}
 
 	for name, nodes := range owners {

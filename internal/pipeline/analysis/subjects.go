@@ -9,7 +9,8 @@ import (
 	"zlog/internal/input/inventory"
 )
 
-// Subjects returns the nodes, clients and services that the logs mention, with all their identifiers.
+// Subjects returns the nodes, clients and services that the logs mention, with all their identifiers. Those are
+// for searching the logs, and so have no marks.
 func (o *Outcome) Subjects() []diagnosis.Subject {
 	all := o.History.Inventory.Subjects()
 	for _, client := range o.Network.Clients() {
@@ -26,6 +27,7 @@ func (o *Outcome) Subjects() []diagnosis.Subject {
 		all[i].Compact()
 	}
 
+	all = diagnosis.ForPrograms(all)
 	o.addAddresses(all)
 	return all
 }
@@ -49,7 +51,7 @@ func (o *Outcome) addAddresses(all []diagnosis.Subject) {
 	}
 
 	for _, l := range o.record.Logs() {
-		writer := o.History.NodeOf(l.Source, l.Stream)
+		writer := diagnosis.Unmarked(o.History.NodeOf(l.Source, l.Stream))
 		for text := range l.Texts {
 			for _, ref := range o.Rules.Identifiers(text) {
 				address := cmp.Or(ref.IP, ref.Host)

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/model/history"
 	"zlog/internal/model/nodes"
 	"zlog/parser"
@@ -52,7 +53,7 @@ func findZonedNode(h *history.History, name string) (*nodes.Node, error) {
 	if n == nil {
 		var names []string
 		for _, n := range h.Nodes {
-			names = append(names, n.Name)
+			names = append(names, diagnosis.Unmarked(n.Name))
 		}
 		slices.Sort(names)
 		return nil, fmt.Errorf("no such node; these logs contain %s", strings.Join(names, ", "))

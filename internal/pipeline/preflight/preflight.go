@@ -44,7 +44,7 @@ func Run(o *analysis.Outcome, name string) (*diagnosis.Preflight, error) {
 		result.Checks = checkJoiner(o, joiner)
 	case name != "":
 		return nil, fmt.Errorf("--joiner %s: no such node; the input has %s", name,
-			cmp.Or(textutil.And(controllers(o)), "no controller"))
+			cmp.Or(diagnosis.Unmarked(textutil.And(controllers(o))), "no controller"))
 	default:
 		result.Checks = []diagnosis.Check{checkWithoutJoiner(o)}
 	}

@@ -114,8 +114,9 @@ func NamesIn(r *diagnosis.Result, subjects []diagnosis.Subject, set *rules.Set) 
 	n := Names{Subjects: subjects, Rules: set, Zone: r.Zone, otherNames: map[string][]string{}}
 	n.displayNames = r.DisplayNames()
 	for i := range r.Nodes {
-		n.Nodes = append(n.Nodes, r.Nodes[i].Name)
-		n.otherNames[r.Nodes[i].Name] = r.Nodes[i].OtherNames
+		name := diagnosis.Unmarked(r.Nodes[i].Name)
+		n.Nodes = append(n.Nodes, name)
+		n.otherNames[name] = r.Nodes[i].OtherNames
 	}
 
 	for i := range r.Sources {

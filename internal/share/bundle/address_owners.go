@@ -18,7 +18,7 @@ func (r *Report) addressOwners() (all []diagnosis.AddressOwner) {
 	owners := map[string][]string{}
 	add := func(node, address string) {
 		alias := r.Redactor.AliasOfHost(address)
-		if alias == "" || r.Redactor.AliasOfHost(node) == alias { // the address is its only name
+		if alias == "" || r.Redactor.AliasOfHost(diagnosis.Unmarked(node)) == alias { // the address is its only name
 			return
 		}
 		if name := r.Redactor.Alias(redact.Node, node); !slices.Contains(owners[alias], name) {

@@ -23,7 +23,8 @@ func (r *Report) evidenceSummary() []byte {
 	})
 	return r.outcome.Evidence.RedactedJSON(leftOut, ev.AliasFuncs{
 		File: r.logName, Text: r.Redactor.RedactText,
-		Node: as(redact.Node), Host: as(redact.Host), Service: as(redact.Service), Router: as(redact.Router),
+		Node: func(name string) string { return r.Redactor.Alias(redact.Node, diagnosis.Unmarked(name)) },
+		Host: as(redact.Host), Service: as(redact.Service), Router: as(redact.Router),
 		Identity: as(redact.Identity), Name: as(redact.Name), ID: as(redact.ID), Fingerprint: as(redact.Fingerprint),
 	})
 }

@@ -90,14 +90,15 @@ func newReport(in Input, o *analysis.Outcome, redactor *redact.Redactor, scope S
 	res.RestoreLineNumbers() // a log with its newest line first is read, and copied, from its end
 	dir := commonDir(in.Open())
 
+	unmarked := diagnosis.ForPrograms(res)
 	redactor.KeepNodeNames(o.Evidence.Names()...)
-	redactor.DeclareNodes(res, dir)
+	redactor.DeclareNodes(unmarked, dir)
 	for _, n := range o.History.Nodes {
 		redactor.DeclareRuns(n.RunIDs())
 	}
-	redactor.DeclareEntities(o.Entities())
+	redactor.DeclareEntities(diagnosis.ForPrograms(o.Entities()))
 	declareEntityNames(o.Evidence, redactor)
-	redactor.DeclareAffected(res)
+	redactor.DeclareAffected(unmarked)
 	redactor.DeclareLabels(o.Result, o.Rules.NamesInLabel) // the clone has no labels
 
 	set := o.Rules // the redactor must not keep all of o alive

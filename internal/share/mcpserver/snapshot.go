@@ -54,7 +54,8 @@ func (s *snapshot) load(ctx context.Context, opts Options) (err error) {
 		return err
 	})
 	if err != nil || len(files) == 0 {
-		problems := append([]string{"no log lines could be read"}, summary.ForResult(s.original).Limitations...)
+		limitations := summary.ForResult(s.original.ForPeople()).Limitations
+		problems := append([]string{"no log lines could be read"}, limitations...)
 		return cmp.Or(err, errors.New(strings.Join(problems, "; ")))
 	}
 
@@ -65,10 +66,10 @@ func (s *snapshot) load(ctx context.Context, opts Options) (err error) {
 		return err
 	}
 
-	s.result = o.Result
-	s.entities = o.Entities()
+	o.Result.RenameSources(s.relative)
+	s.result = o.Result.WithDisplayText()
+	s.entities = diagnosis.ForPrograms(o.Entities())
 	s.subjects = o.Subjects()
-	s.result.RenameSources(s.relative)
 	if err := s.buildIndex(ctx, o); err != nil {
 		return err
 	}
@@ -95,7 +96,8 @@ func (s *snapshot) buildIndex(ctx context.Context, o *analysis.Outcome) error {
 		name := s.relative(src.Name)
 		noteNode := func(e *event.Event) {
 			if _, ok := nodes[[2]string{name, e.Stream}]; !ok {
-				nodes[[2]string{name, strings.Clone(e.Stream)}] = o.History.NodeOf(src.Name, e.Stream)
+				node := diagnosis.Unmarked(o.History.NodeOf(src.Name, e.Stream))
+				nodes[[2]string{name, strings.Clone(e.Stream)}] = node
 			}
 			e.Source = name
 		}

@@ -95,7 +95,7 @@ func (c *Cluster) summarize(r *diagnosis.Result, zone timefmt.Zone) {
 	}
 
 	for i := range r.Nodes {
-		c.Nodes = append(c.Nodes, r.Nodes[i].Name)
+		c.Nodes = append(c.Nodes, diagnosis.Unmarked(r.Nodes[i].Name))
 	}
 	for i := range r.Sources {
 		c.Fetched += int64(r.Sources[i].Lines)

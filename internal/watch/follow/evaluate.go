@@ -29,7 +29,10 @@ func (s *Session) evaluate() {
 	if isLive := !s.evaluatedAt.IsZero() && !s.stopping; isLive {
 		s.ledger.laggingSince = laggingSince(result.Sources)
 	}
-	events, recheckAfter := s.ledger.Observe(result.Diagnoses, s.resolution, start)
+	s.ledger.names = result.DisplayNames()
+	s.ledger.shownNodes = result.ForPeople().Nodes
+	// An incident outlasts the names of one evaluation, and is stored and sent to programs.
+	events, recheckAfter := s.ledger.Observe(result.WithDisplayText().Diagnoses, s.resolution, start)
 	s.recheckAfter = recheckAfter
 
 	if s.cfg.Observe != nil {
@@ -74,7 +77,7 @@ func (s *Session) resolution(d *diagnosis.Diagnosis) string {
 			if source == "-" {
 				source = "stdin"
 			}
-			return fmt.Sprintf("%s on %s (%s:%d)", recovered, e.Node, source, e.Line)
+			return fmt.Sprintf("%s on %s (%s:%d)", recovered, s.ledger.mention(e.Node), source, e.Line)
 		}
 	}
 	return recovered

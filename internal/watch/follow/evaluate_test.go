@@ -23,7 +23,7 @@ func TestSession_Resolution(t *testing.T) {
 		{"silence proves nothing", "", diagnosis.Diagnosis{Status: diagnosis.UnknownStatus, Evidence: []diagnosis.Evidence{line}}, 24 * time.Hour},
 		{"transient", "recovered automatically", diagnosis.Diagnosis{Role: diagnosis.Transient, Status: diagnosis.Resolved, Until: at}, 0},
 	} {
-		s := &Session{logTime: back.Add(x.after)}
+		s := &Session{ledger: NewLedger(), logTime: back.Add(x.after)}
 		if got := s.resolution(&x.d); got != x.want {
 			t.Errorf("%s: resolution %q, want %q", x.name, got, x.want)
 		}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/base/timefmt"
 	"zlog/internal/data/diagnosis"
@@ -24,7 +25,7 @@ const (
 // Event is a change in the state of an incident. For an update or a resolution, Why describes the change.
 type Event struct {
 	Event string `json:"event"`
-	Why   string `json:"why,omitempty"`
+	Why   string `json:"why,omitempty" text:"prose"`
 	// Diagnosis is the current finding, but has the ID with which the incident was opened.
 	Diagnosis diagnosis.Diagnosis `json:"diagnosis"`
 	// Incident is that ID, with a suffix such as ":2" if another open incident had it already.
@@ -56,6 +57,10 @@ const retractionDelay = 250 * time.Millisecond
 //	events       O     U     R          O      R
 type Ledger struct {
 	Incidents map[string]*Incident `json:"incidents"` // under unique names, which mean nothing
+
+	// The nodes of the current evaluation, as people see them.
+	names      diagnosis.DisplayNames
+	shownNodes []diagnosis.Node
 
 	waiting map[string]silence // provisional diagnoses that have not been reported, by ID and subject
 	// laggingSince is where the log that is furthest behind ends. It is zero if there is none to wait for.
@@ -117,7 +122,7 @@ func (l *Ledger) Observe(
 			if incident != nil {
 				events = append(events, incident.event(Open, "", d))
 			}
-		} else if changes := incident.describeChanges(d); incident.isNews(changes, d) {
+		} else if changes := incident.describeChanges(d, l.mention); incident.isNews(changes, d) {
 			textutil.AppendUnique(&incident.reported, changes)
 			events = append(events, incident.event(Update, changes, d))
 			incident.update(d)
@@ -228,6 +233,11 @@ func (l *Ledger) reminders(events []Event) (updates []Event) {
 		}
 	}
 	return updates
+}
+
+// mention returns what the Why of an event calls a node.
+func (l *Ledger) mention(node string) string {
+	return diagnosis.InSentence(l.shownNodes, l.names.Of(node))
 }
 
 // AnyOpen reports whether any incident is open.
@@ -399,7 +409,7 @@ func (inc *Incident) update(d *diagnosis.Diagnosis) {
 }
 
 // describeChanges describes the changes to a finding that an operator may act on. It returns "" if there are none.
-func (inc *Incident) describeChanges(d *diagnosis.Diagnosis) string {
+func (inc *Incident) describeChanges(d *diagnosis.Diagnosis, mention func(string) string) string {
 	const maxNamed = 3
 	was := &inc.Last
 	var why []string
@@ -411,7 +421,7 @@ func (inc *Incident) describeChanges(d *diagnosis.Diagnosis) string {
 	known := slices.Concat(inc.Affected, affected(was)) // an earlier version did not save Affected
 	fresh := slices.DeleteFunc(affected(d), func(name string) bool { return slices.Contains(known, name) })
 	if len(fresh) > 0 {
-		why = append(why, "also affects "+textutil.AndAtMost(fresh, maxNamed, "others"))
+		why = append(why, "also affects "+textutil.AndAtMost(generic.Map(fresh, mention), maxNamed, "others"))
 	}
 
 	if d.Severity != was.Severity {

@@ -54,7 +54,7 @@ func cachedNodeNames(st *nodes.Set) func(source, stream string) string {
 		k := [2]string{source, stream}
 		name, ok := known[k]
 		if !ok {
-			name = st.NodeOf(source, stream)
+			name = diagnosis.Unmarked(st.NodeOf(source, stream))
 			if name == "" {
 				name = diagnosis.StreamHost(stream)
 			}

@@ -1,6 +1,7 @@
 package loader
 
 import (
+	"slices"
 	"time"
 
 	"zlog/internal/base/timefmt"
@@ -35,7 +36,8 @@ func (u Update) ForPeople(zone timefmt.Zone) Update {
 		return u
 	}
 	names := u.Result.DisplayNames()
-	if len(names) == 0 && zone == timefmt.UTC {
+	isMarked := func(n diagnosis.Node) bool { return n.Name != diagnosis.Unmarked(n.Name) }
+	if len(names) == 0 && zone == timefmt.UTC && !slices.ContainsFunc(u.Result.Nodes, isMarked) {
 		return u
 	}
 

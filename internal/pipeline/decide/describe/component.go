@@ -28,7 +28,7 @@ func identifyComponent(set *rules.Set, nodes []diagnosis.Node, node, program, te
 	}
 
 	who.noun = set.ComponentNoun(kind, program, text)
-	if who.node == who.noun {
+	if diagnosis.Unmarked(who.node) == who.noun {
 		who.node = ""
 	}
 	return who

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/fact"
 	"zlog/internal/input/inventory"
@@ -23,8 +24,10 @@ func (c *Linked) KnownAs(entity fill.Entity, placeholder, value string) (fill.Kn
 	case entity == fill.Service: // a file may be named after one
 		name, isID := c.Scope.Dials.ServiceWithID(value)
 		return fill.Known{Name: name, ID: value}, isID
+	case entity == fill.NoEntity && isNode && n.HasMadeUpName():
+		return fill.Known{}, true
 	case entity == fill.NoEntity:
-		return fill.Known{}, isNode && n.HasMadeUpName()
+		return fill.Known{Name: diagnosis.Unmarked(value)}, isNode
 	case !isNode:
 		return c.routerWithoutName(entity, value)
 	case entity == fill.Member && n.ID != "":

@@ -8,6 +8,7 @@ import (
 	"unicode"
 
 	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
@@ -134,7 +135,8 @@ func (r clueRanker) namesIn(line *event.Match) []string {
 	words := strings.FieldsFunc(finding.Parse(line.Text).Msg, func(c rune) bool {
 		return !unicode.IsLetter(c) && !unicode.IsDigit(c) && !strings.ContainsRune("-_.", c)
 	})
-	return slices.DeleteFunc(words, func(word string) bool { return word == line.Node || r.Rules.IsGenericName(word) })
+	own := diagnosis.Unmarked(line.Node)
+	return slices.DeleteFunc(words, func(word string) bool { return word == own || r.Rules.IsGenericName(word) })
 }
 
 // distance returns how far c is from the end of the incident at which it stands out.

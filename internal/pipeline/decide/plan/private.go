@@ -123,8 +123,8 @@ func NameInput(d *diagnosis.Diagnosis, in Input) {
 // first sentence counts, because the later ones may ask for a flag that the next run has.
 func markOf(d *diagnosis.Diagnosis, st diagnosis.Step) string {
 	sentence, _, _ := strings.Cut(st.Do+" ", ". ")
-	identity := fmt.Append(nil, d.ID, d.Nodes, st.RunOn.Place, sentence)
-	return fmt.Sprintf("%04x", uint16(crc32.ChecksumIEEE(identity)))
+	identity := diagnosis.Unmarked(fmt.Sprint(d.ID, d.Nodes, st.RunOn.Place, sentence))
+	return fmt.Sprintf("%04x", uint16(crc32.ChecksumIEEE([]byte(identity))))
 }
 
 // partsCommand returns the command that prints steps[i] with its parts, or "" if its number may not select them.

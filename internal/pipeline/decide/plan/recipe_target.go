@@ -74,7 +74,7 @@ func (a *stepAdapter) nodeArgument(reference diagnosis.Step, about []string) str
 // only named after its file.
 func (a *stepAdapter) canName(n diagnosis.Node) bool {
 	isNamedAfterFile := n.ID == "" && len(a.nodes) == 1
-	return n.Kind == diagnosis.Controller && !isNamedAfterFile && rules.IsPlainName(n.Name)
+	return n.Kind == diagnosis.Controller && !isNamedAfterFile && rules.IsPlainName(diagnosis.Unmarked(n.Name))
 }
 
 func (a *stepAdapter) nodesNamed(name string) []diagnosis.Node {
