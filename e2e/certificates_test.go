@@ -194,7 +194,7 @@ func TestCertificates_Reload(t *testing.T) {
 		logs["node2"] = runningAs(program, reload(clock))
 		return logs
 	}
-	const blame = "node2's certificate was renewed"
+	const blame = "the certificate of node2 was renewed"
 
 	checkCertificateCases(t, map[string]certificateCase{
 		"fails":                  {logs: onController(failed("09:00:00")), want: "^✘.*chown.*estart the process"},

@@ -79,7 +79,7 @@ func TestDisplayNames_MCP(t *testing.T) {
 
 	evidence := a.call("diagnose", "{}").Findings[0].Evidence
 
-	zlogtest.CheckText(t, a.transcript.String(), chartName+"'s disk is full", chartID+"'s")
+	zlogtest.CheckText(t, a.transcript.String(), chartName+" has a full disk", chartID+" has")
 	if evidence[0].Node != chartID {
 		t.Errorf("the evidence is from %q", evidence[0].Node)
 	}
@@ -93,6 +93,6 @@ func TestDisplayNames_AreRedacted(t *testing.T) {
 	a.call("diagnose", "{}")
 	_, report, _ := zlogtest.Run(t, "", "report", "--level=strict", "-o", "markdown", log)
 
-	zlogtest.CheckText(t, a.transcript.String(), "disk is full", "quillfeather")
-	zlogtest.CheckText(t, report, "disk is full", "quillfeather")
+	zlogtest.CheckText(t, a.transcript.String(), "has a full disk", "quillfeather")
+	zlogtest.CheckText(t, report, "has a full disk", "quillfeather")
 }

@@ -164,7 +164,7 @@ func TestOwnValues_OnlyFileIsNotAHost(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, out, _ := zlogtest.Run(t, "", file)
-	checkAnswer(t, strings.ReplaceAll(out, "ticket77.txt", ""), "Controller's disk is full", "!ticket77")
+	checkAnswer(t, strings.ReplaceAll(out, "ticket77.txt", ""), "Controller has a full disk", "!ticket77")
 	if got := zlogtest.Diagnose(t, "", file).Nodes[0].Name; got != "ticket77" {
 		t.Errorf("the node is %q, which filters and baselines would not find", got)
 	}

@@ -326,7 +326,7 @@ func TestStatements_KillAfterFullDisk(t *testing.T) {
 	}
 
 	checkRefutations(t, []refutation{
-		{"during the errors", restartsAt(sevenAM + 305), "disk was full", "2 earlier incidents"},
+		{"during the errors", restartsAt(sevenAM + 305), "had a full disk", "2 earlier incidents"},
 		{"hours later", restartsAt(tenAM + 5), "2 earlier incidents.*without logging a shutdown", ""},
 	})
 }

@@ -270,7 +270,7 @@ func TestRollback_OnlyForCrashesThatBeganWithUpgrade(t *testing.T) {
 			name: "a full disk",
 			log: versionLog(strings.ReplaceAll(string(upgraded.keepsCrashing("08", "v2.0.3")),
 				"runtime error: index out of range [3] with length 3", "write /data/ctrl.db: no space left on device")),
-			want: `disk is full`, not: `roll it back`,
+			want: `has a full disk`, not: `roll it back`,
 		},
 		{name: "hours later", log: upgraded.keepsCrashing("12", "v2.0.3"), want: `panicked`, not: `roll it back`},
 		{name: "one crash", log: upgraded.panics("boom"), want: `panicked`, not: `roll it back`},

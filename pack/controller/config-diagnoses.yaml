@@ -539,7 +539,7 @@ diagnoses:
       - name: running but unreachable at the stored address
         confidence: likely
         summary: >-
-          {change.member} is running, but {node}'s connections to its stored address, {change.old}, were refused for
+          {change.member} is running, but connections from {node} to its stored address, {change.old}, were refused for
           at least {change.for}.
         steps:
           - {see: fact:address-left, at: node, as: change}

@@ -303,8 +303,8 @@ diagnoses:
   - id: database-corrupt
     title: Controller database is corrupt
     layer: process
-    headline: "{node}'s database is corrupt"
-    resolved-headline: "{node}'s database was corrupt"
+    headline: "{node} has a corrupt database"
+    resolved-headline: "{node} had a corrupt database"
     kind: fault
     severity: critical
     summary: '{node} found corrupt pages in its database file. The damage is on disk, so a restart does not repair it.'
@@ -367,8 +367,8 @@ diagnoses:
   - id: database-locked
     title: Controller's data directory is locked by another process
     layer: process
-    headline: "{node}'s database is locked by another process"
-    resolved-headline: "{node}'s database was locked by another process"
+    headline: "The database of {node} is locked by another process"
+    resolved-headline: "The database of {node} was locked by another process"
     kind: fault
     severity: error
     summary: '{node} could not open its storage at startup because another process holds the lock.'
@@ -427,7 +427,7 @@ diagnoses:
     when:
       - {confidence: certain, steps: [{see: db-lock-timeout, at: node, as: lock}]}
       - confidence: likely
-        headline: "{node}'s startup is stuck, probably because another process has locked its database"
+        headline: "{node} is stuck at startup, probably because another process has locked its database"
         summary: '{node} logged nothing after it began to start. That is how it waits for a lock on its storage.'
         steps: [{see: fact:start-stuck, at: node}]
 

@@ -76,8 +76,8 @@ diagnoses:
           - {absent: start-controller, at: renewed, after: reload, before: rejected}
       - name: rejected by routers
         confidence: likely
-        headline: "Routers reject new tokens (public key not found): {renewed}'s certificate was renewed without a restart"
-        resolved-headline: "Routers rejected new tokens (public key not found): {renewed}'s certificate was renewed without a restart"
+        headline: "Routers reject new tokens (public key not found): the certificate of {renewed} was renewed without a restart"
+        resolved-headline: "Routers rejected new tokens (public key not found): the certificate of {renewed} was renewed without a restart"
         blame: [renewed]
         starts-at: rejected
         steps:

@@ -258,13 +258,14 @@ diagnoses:
     kind: fault
     severity: critical
     summary: >-
-      {node}'s certificate has no URI SAN of the form `spiffe://<trust domain>/controller/<id>` as its only SPIFFE ID.
+      The certificate of {node} has no URI SAN of the form `spiffe://<trust domain>/controller/<id>` as its only
+      SPIFFE ID.
     cause: >-
       A clustered controller is identified by that URI; without it, the controller fails to start or is rejected by
       its peers.
     resolved-summary: >-
-      {node}'s certificate had no URI SAN of the form `spiffe://<trust domain>/controller/<id>` as its only SPIFFE ID,
-      which a clustered controller needs.
+      The certificate of {node} had no URI SAN of the form `spiffe://<trust domain>/controller/<id>` as its only
+      SPIFFE ID, which a clustered controller needs.
     remedy:
       - check: Look for the SPIFFE ID in `identity.server_cert` and `identity.cert`, and then in earlier copies.
         command: '@check-stored-pem "${CERT:?a certificate file}" x509 -noout -enddate -ext subjectAltName'

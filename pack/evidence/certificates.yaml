@@ -37,7 +37,7 @@ diagnoses:
 
   - id: certificate-file-expired
     title: A certificate has expired
-    headline: "{f.node}'s {f.role} certificate has expired"
+    headline: "The {f.role} certificate of {f.node} has expired"
     kind: fault
     severity: critical
     summary: >-
@@ -57,13 +57,13 @@ diagnoses:
         warning: Do not give the CA a new key. Every router and identity enrolled under it would have to re-enroll.
         for: role-ca
       - case: the controller's package, image or chart issued it
-        repair: Renew {f.node}'s certificate.
+        repair: Renew the certificate of {f.node}.
         command: zlog rules show recipe-renew-certificates
         with: {node: '{f.node}'}
         warning: Keep the same root CA, SANs and SPIFFE ID, or peers will reject the new certificate.
         for: not kind-router
       - case: you issued it for a controller
-        repair: Reissue {f.node}'s certificate.
+        repair: Reissue the certificate of {f.node}.
         command: zlog rules show recipe-controller-certificate
         with: {node: '{f.node}'}
         warning: Keep the same root CA, SANs and SPIFFE ID, or peers will reject the new certificate.
@@ -88,15 +88,15 @@ diagnoses:
       - confidence: certain
         steps: [{see: "fact:certificate-file-expired", as: f, where: {role: "!CA"}}]
       - confidence: certain
-        headline: "A CA certificate in {f.node}'s chain has expired"
+        headline: "A CA certificate in the chain of {f.node} has expired"
         summary: >-
-          The CA certificate "{f.subject}" in {f.file} expired on {f.date}, before {f.when} ({f.time}). {f.node}'s
-          chain depends on this intermediate or root.
+          The CA certificate "{f.subject}" in {f.file} expired on {f.date}, before {f.when} ({f.time}). The chain of
+          {f.node} depends on this intermediate or root.
         steps: [{see: "fact:certificate-file-expired", as: f, where: {role: CA}}]
 
   - id: certificate-file-not-yet-valid
     title: A certificate is not yet valid
-    headline: "{f.node}'s {f.role} certificate is not yet valid"
+    headline: "The {f.role} certificate of {f.node} is not yet valid"
     kind: fault
     severity: error
     summary: >-
@@ -155,14 +155,14 @@ diagnoses:
     evidence: [no-spiffe-peer, no-spiffe-self, spiffe-bad-path, spiffe-subject-mismatch]
     when:
       - confidence: certain
-        headline: "{f.node}'s {f.role} certificate is missing its SPIFFE ID"
+        headline: "The {f.role} certificate of {f.node} is missing its SPIFFE ID"
         steps: [{see: "fact:certificate-file-spiffe-id-invalid", as: f, where: {problem: missing}}]
       - confidence: certain
-        headline: "{f.node}'s {f.role} certificate has a malformed SPIFFE ID"
+        headline: "The {f.role} certificate of {f.node} has a malformed SPIFFE ID"
         summary: "The {f.role} certificate of {f.node} in {f.file} has {f.spiffe}, which is not a single controller SPIFFE ID."
         steps: [{see: "fact:certificate-file-spiffe-id-invalid", as: f, where: {problem: malformed}}]
       - confidence: certain
-        headline: "{f.node}'s SPIFFE ID does not match its common name"
+        headline: "The SPIFFE ID of {f.node} does not match its common name"
         summary: >-
           The {f.role} certificate of {f.node} in {f.file} has the SPIFFE ID {f.spiffe}, which does not match the common
           name of its identity.cert, {f.id}.
@@ -170,7 +170,7 @@ diagnoses:
 
   - id: certificate-chain-untrusted
     title: A certificate chain does not lead to a trusted CA
-    headline: "{f.node}'s {f.role} certificate is not trusted by {f.verifiers}"
+    headline: "The {f.role} certificate of {f.node} is not trusted by {f.verifiers}"
     kind: fault
     severity: critical
     summary: >-

@@ -109,7 +109,7 @@ diagnoses:
 
   - id: cluster-setting-missing
     title: A setting that clustered controllers require is missing
-    headline: "{f.node}'s configuration is missing {f.settings}"
+    headline: "The configuration of {f.node} is missing {f.settings}"
     kind: fault
     severity: critical
     summary: "{f.config} has a {f.section} section but does not set {f.missing}, so {f.node} cannot start."

@@ -4,7 +4,7 @@ version: 1
 diagnoses:
   - id: router-fingerprint-differs
     title: A router's client certificate does not match its enrolled fingerprint
-    headline: "Router {f.router}'s certificate does not match its enrolled fingerprint"
+    headline: "The certificate of router {f.router} does not match its enrolled fingerprint"
     kind: fault
     severity: error
     summary: >-

@@ -26,8 +26,8 @@ recipes:
       - check: Find out who answers at that address.
         command: '@inspect-certificate {host|the hostname} {port|the port}'
         expect: >-
-          another server's certificate, or none. If it is {peer|the peer}'s, and no proxy has a copy, run zlog again
-          with that node's unfiltered log.
+          another server's certificate, or none. If it is that of {peer|the peer}, and no proxy has a copy, run zlog
+          again with that node's unfiltered log.
         run-on: '{at|the affected host}'
         if: {unknown: inferred}
       - check: Find out who answers at that address.

@@ -17,7 +17,7 @@ import (
 func (c *Report) clockJumpLimitations() []diagnosis.Limitation {
 	var backward, forward []diagnosis.Limitation
 	for _, n := range c.set.Nodes {
-		need := "the clock history of " + n.Name + "'s host (timedatectl and the NTP service log)"
+		need := "the clock history of the host of " + n.Name + " (timedatectl and the NTP service log)"
 		if before, after := n.FindBackwardJump(); after != nil {
 			reason := fmt.Sprintf("timestamps in the log from %s go back from %s to %s at line %d without a restart, "+
 				"so the order of nearby events is uncertain. The clock may have been set back, or two logs may have "+

@@ -93,7 +93,7 @@ func dataOf(name string) string {
 	if strings.Contains(name, ":") {
 		return "the data of the controller at " + name
 	}
-	return name + "'s data"
+	return "the data of " + name
 }
 
 // describeRemovals says which of some sides were removed from the cluster after c began.
