@@ -62,13 +62,13 @@ func (e *env) listChangesAround(c *cobra.Command, in *inputFlags, paths []string
 	moments := momentsOf(changes, logs)
 	if in.node != "" {
 		i := slices.IndexFunc(r.Nodes, func(n diagnosis.Node) bool {
-			return n.Name == in.node || slices.Contains(n.OtherNames, in.node)
+			return diagnosis.Unmarked(n.Name) == in.node || slices.Contains(n.OtherNames, in.node)
 		})
 		if i < 0 {
 			return fmt.Errorf("--node %s: no such node", in.node)
 		}
 		moments = slices.DeleteFunc(moments, func(m diagnosis.Moment) bool {
-			return !slices.Contains(strings.Split(m.Node, ", "), r.Nodes[i].Name)
+			return !slices.Contains(strings.Split(m.Node, ", "), diagnosis.Unmarked(r.Nodes[i].Name))
 		})
 	}
 	return e.writeOutputs(outs, func(format string) error { return e.printChanges(r, moments, format) })

@@ -84,7 +84,7 @@ func (d *draft) withoutFileName(on diagnosis.RunOn) diagnosis.RunOn {
 	case i >= 0 && d.nodes[i].Nameless, len(d.nodes) < 2 && d.set.MeansAffectedNode(on.Place):
 		return diagnosis.RunOn{Manner: on.Manner}
 	case i >= 0 && d.set.IsGenericName(on.Place) && !d.nodes[i].HasDefaultID(): // the controller "client" is no client
-		return diagnosis.RunOn{Place: "the " + on.Place, Manner: on.Manner}
+		return diagnosis.RunOn{Place: "the " + diagnosis.Unmarked(on.Place), Manner: on.Manner}
 	}
 	return on
 }
