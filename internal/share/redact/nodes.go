@@ -29,7 +29,7 @@ func (r *Redactor) DeclareNodes(res *diagnosis.Result, dir string) {
 		r.knownIDs[n.ID] = true
 		r.knownIDs[n.ClusterID] = true
 		if r.mode >= Strict && r.isChosenWord(&n) {
-			r.wordNodes[n.Name] = true
+			r.wordNodes[n.Name] = !n.Unnamed // else its mark shows where a sentence has it
 		}
 		if !isServer(&n) {
 			continue
@@ -92,7 +92,7 @@ var logWords = newStringSet(`a log logs journal stdin stdout stderr output error
 // determiners precede a noun, but not a name. The last is that of a possessive.
 var determiners = newStringSet(`a an the its their no this each every another s`)
 
-// redactWordNodes replaces the names of wordNodes in s, a sentence of a result. It keeps such a word after a
+// redactWordNodes replaces the unmarked names of wordNodes in s, a sentence of a result. It keeps such a word after a
 // determiner, and where a rule has it between the same words.
 func (r *Redactor) redactWordNodes(s string) string {
 	if len(r.wordNodes) == 0 {
@@ -102,7 +102,8 @@ func (r *Redactor) redactWordNodes(s string) string {
 	sp := splicer{src: s}
 	for _, m := range derivedNamePattern.findAll(s) {
 		from, to := m[0], m[1]
-		if !r.wordNodes[s[from:to]] {
+		isUnmarked, isNode := r.wordNodes[s[from:to]]
+		if !isNode || !isUnmarked && r.ownText != diagnosis.LogText && r.ownText != diagnosis.CommandText {
 			continue
 		}
 
