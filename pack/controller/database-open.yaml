@@ -389,7 +389,7 @@ diagnoses:
         if: {unknown: lock.path}
       - repair: >-
           Stop the lock's holder if it is a leftover, or let it finish if it is a backup. If it is the working
-          controller, skip this command, and disable whatever starts the second one.
+          controller, leave it running, and disable whatever starts the second one.
         command: sudo kill "${PID:?its PID}"
         run-on: '{node}'
         warning: do not stop the controller that is serving the network, and do not use `kill -9`.
