@@ -82,13 +82,15 @@ func (s *snapshot) relative(name string) string {
 
 func (s *snapshot) buildIndex(ctx context.Context, o *analysis.Outcome) error {
 	options := parser.Options{Limits: s.analyzer.Limits, IncludeUnstructured: true}
-	parse := func(ctx context.Context, name string, r io.Reader, emit func(*event.Event)) {
+	parse := func(ctx context.Context, name string, r io.Reader, options parser.Options, emit func(*event.Event)) {
 		sources, _ := parser.Expand([]string{"-"}, r, options.Limits)
 		sources[0].Name = name
 		sources[0].Read(ctx, options, emit)
 	}
 	s.index = index.New(func(chunk io.Reader, emit func(*event.Event)) {
-		parse(context.Background(), "-", chunk, emit)
+		asIndexed := options
+		asIndexed.KeepLayout = true
+		parse(context.Background(), "-", chunk, asIndexed, emit)
 	})
 
 	nodes := map[[2]string]string{} // by source and stream
@@ -107,7 +109,7 @@ func (s *snapshot) buildIndex(ctx context.Context, o *analysis.Outcome) error {
 			if err != nil {
 				return err
 			}
-			parse(ctx, src.Name, f.Reader(src.Size()), func(e *event.Event) {
+			parse(ctx, src.Name, f.Reader(src.Size()), options, func(e *event.Event) {
 				noteNode(e)
 				f.Add(e, 0)
 			})
