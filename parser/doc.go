@@ -11,6 +11,16 @@
 //
 // The package knows formats and wrappers, but not what any message means.
 //
+// A source is one input: a file, an archive member or standard input. A stream is the lines in a source that one
+// program wrote on one host, in order of time.
+//
+// It owns these facts:
+//
+//   - How a journal's prefixes differ from its records: Stream.Prefix (prefix_clock.go).
+//   - Whether a clock was set back within a run: Source.Gaps (set_back.go).
+//   - Whether a line is OpenZiti's or another program's: Source.Ignored and Source.Unfamiliar (writer_filter.go).
+//   - Whether pasted output is understood: Source.UnreadOutputs (command_output.go, untyped_output.go).
+//
 // # Files
 //
 //   - Entry points, for whole, growing and raw input: parser.go, source.go, live.go, raw.go.

@@ -1,4 +1,6 @@
 // Package change keeps the restarts, reloads and edits that the logs report, and finds those that precede a failure.
+//
+// It owns which of them are routine. Others read them from dial.Network.Changes.
 package change
 
 import (

@@ -1,5 +1,7 @@
 // Package clock puts the logs of different hosts on a common clock. It compares events that two of them logged to find
 // offsets, time zones and jumps.
+//
+// It owns whether a zone is stated or assumed: Node.ZoneBasis (time_zone.go).
 package clock
 
 import (

@@ -5,6 +5,25 @@
 // The roster has the configurations and what each log shows about each member. The table in situations.go counts the
 // voters in every snapshot, so that the view of one node is never taken for the state of the cluster. The other files
 // compare the members' Raft logs and leadership terms.
+//
+// It uses these terms:
+//
+//   - A generation is a period in which a controller keeps one set of data.
+//   - A seat is a member's entry in one Raft configuration: its address, and whether it votes.
+//   - A disruption is one occurrence of a situation, such as a lost quorum, from its start to its end.
+//   - A side is one of several separately bootstrapped clusters, as it was before it met the others.
+//
+// It owns these facts:
+//
+//   - The members and the leader at a time: History.At.
+//   - When each node was leader: History.Tenures (tenures.go).
+//   - When a cluster had no leader, and which voters were missing: History.DisruptionIn (situations.go).
+//   - Whether the others have a leader while a member has none: Snapshot.HasLeader (minority.go).
+//   - Whether a member was away before its log began: Status.WasAwayAlready (log_start.go).
+//   - When a controller stalled: History.PeriodsOf (stalls.go).
+//   - Which cluster commands failed, and whether they later succeeded: Judged.Attempt (attempts.go).
+//   - When a controller's data began, and whether by init, join or import: History.GenerationAt (origins.go).
+//   - Which of two clusters has the data to keep: Judged.Choice (keep.go, unseen_side.go).
 package cluster
 
 import (

@@ -1,4 +1,10 @@
 // Package coverage finds what the logs do not show: gaps, members without a log, and times that cannot be trusted.
+//
+// It owns these facts:
+//
+//   - Whether a process ran on after its last line: ExitInGap and Set.MissesRenewal (gaps.go, with cluster/peer_view.go
+//     and nodes/missing_exit.go).
+//   - Whether the logs cover an absent clause: Judged.UncoveredAbsence (uncovered.go).
 package coverage
 
 import (

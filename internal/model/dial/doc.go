@@ -30,4 +30,12 @@
 //   - A route is the dials to one service, from one client or from all.
 //   - The common clock is the time to which all logs are converted. A log without dates is unplaced if package clock
 //     could not put it on that clock. Its times can then be compared only with each other.
+//
+// It owns these facts:
+//
+//   - When a service worked or failed, and how many dials did: Network.Periods, Tally and RecoveryOf (period.go).
+//   - Whether a dial proves a recovery: Network.ProofOf (redial.go).
+//   - Whether backend resets are ordinary: Network.ResetShareOf (reset_share.go, reset_delay.go).
+//   - Whether a failed login got no response: the capture unanswered (unanswered_login.go).
+//   - Where one fault of a service ends and the next begins: Conclusions.SeparateOutages (phase.go).
 package dial

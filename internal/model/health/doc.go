@@ -18,4 +18,11 @@
 //   - A Pool is the failed dials of one service, router or client, of which each node may have seen only a few.
 //   - A Span is a period in which one connection was up or down.
 //   - A Course is the times and the status that a finding reports.
+//
+// It owns these facts:
+//
+//   - When a connection was up: Node.Connections and History.RaftSpans (Replay).
+//   - The status of an incident: Diagnosis.Status. Package judge supplies the failures and successes of one candidate,
+//     and package link groups the outages. Only judge/rule.go, for a cluster's disruption, and divide/failures.go, for
+//     the part before a cut, set the status of an occurrence themselves.
 package health

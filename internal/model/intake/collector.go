@@ -1,5 +1,11 @@
 // Package intake collects the matches and the applied Raft entries of each stream while logs are read. It is the only
 // part of the history that changes as lines arrive, and the only one that is saved in a state file.
+//
+// It owns these facts:
+//
+//   - When a described container exited, and whether it has recovered: the captures looping and running
+//     (pod_states.go), which judge/platform_state.go applies.
+//   - Whether a log was filtered to errors: Node.Quiet (levels.go).
 package intake
 
 import (

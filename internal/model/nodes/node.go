@@ -1,6 +1,18 @@
 // Package nodes decides which controller, router or client wrote each stream, names them, and orders their lines.
 //
 //	streams ─► Group ─► AlignClocks ─► Identify ─► MergeSuccessors ─► NewSet ─► Set
+//
+// It owns these facts:
+//
+//   - A node's name, clock and order of files, and which logs are its old and new containers: Node.
+//   - Where its name came from: NameOrigin and StatedName (name_origin.go).
+//   - Its state and role at any time, the line that shows them, and how sure they are: History.PeriodsOf (periods.go),
+//     which package cluster completes for controllers.
+//   - Whether a failure may be older than its log: Linked.PredatesLogs (log_start.go).
+//   - Its version changes, migrations and snapshots: Node.VersionChanges (version_changes.go).
+//   - Which router wrote a log that lacks its ID: Node.RouterID (identifiers.go, router_ties.go, router_rivals.go).
+//   - Which host of a copied router is rejected: Inventory.Find (router_copies.go).
+//   - Which Raft addresses identify no member: Inventory.IsShared (shared_addresses.go).
 package nodes
 
 import (

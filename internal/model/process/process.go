@@ -1,5 +1,12 @@
 // Package process divides the log of one node into the lifetimes of its processes, and tells how each exited. It also
 // defines the periods of a node, which packages nodes and cluster build from them.
+//
+// It owns when a process started and how it ended, and its crash loops: Node.Lifetimes and Result.Crashes. Package
+// nodes dates the exits (exits.go).
+//
+// A period is a time in which the state of a node does not change. Its Basis is a line of the node or its supervisor,
+// an inference, or none. Silence proves nothing: after its last line a node is only last seen running, and between that
+// line and a later start its state is unknown.
 package process
 
 import (

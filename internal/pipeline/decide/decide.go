@@ -5,6 +5,13 @@
 //	    └────────── divide ◄─────────┘ at most once
 //
 // Each stage is a package in this directory, and package finding has the types that they exchange.
+//
+// If divide finds independent subjects in the incidents of the first pass, linkBySubject lists and judges the
+// candidates of each subject apart, and links them all again. It keeps the first result if no subject is a problem on
+// its own, or if the parts repeat one fault.
+//
+// The user's filters apply between plan and assess, where a hidden finding excuses only its own subjects. A stage may
+// search rendered prose to avoid a repetition, but takes no status, host or condition from it.
 package decide
 
 import (

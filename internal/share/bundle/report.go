@@ -4,6 +4,8 @@
 //	Input + analysis.Outcome ─► Redact ─► Report ─► Build ─► Archive ─► Reader ─► Verify
 //	                                      Report ─► WriteSnapshot
 //	Input + analysis.Outcome ─► CopyLogs
+//
+// It owns what a ticket shows regardless of the diagnosis: Result.Observations (observations.go).
 package bundle
 
 import (

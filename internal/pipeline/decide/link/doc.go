@@ -27,4 +27,14 @@
 //     neither an error nor a target, and on demand if it shows only when a client makes a request.
 //   - A failure is displaced if its timestamps lie far outside the period that most logs cover, as with a wrong clock.
 //   - A failure is from the history if a rule concluded it from the logs of all controllers, as with a lost quorum.
+//
+// It owns these facts:
+//
+//   - Whether the lines of a failure state its cause: Failure.StatesCause (stated_cause.go).
+//   - The error that speaks for a failing connection, and who answered it: Fault.Edges and Incident.OwnHandshake
+//     (routes.go, answerer.go).
+//   - The edge address that a router advertised in its last earlier hello: Edge.Host and Edge.Port (advertised.go).
+//   - Which events are signs of a cause, and whether each is related: Linked.SignedCauses (signs.go, sign_ties.go).
+//   - The place of a fault: Incident.Place (place.go).
+//   - What failed in an incident, and whether each is back: Incident.Recoveries (recoveries.go).
 package link

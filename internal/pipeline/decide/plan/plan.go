@@ -1,6 +1,22 @@
 // Package plan gives each described finding its steps. One rule owns a plan (owner.go), and package rules expands its
 // steps. The edits in edits.go then fit them to the incident, and also finish steps that belong to no finding
 // (alone.go). private.go has the values that a command fills in afterward.
+//
+// rules/owner.go chooses between a signature and the reason for its inner error, and owner.go between that and a
+// settled cause, a schedule, a trigger, a fault or a bug. rules.HandOver keeps the former owner's restore, start and
+// confirmation if the new one lacks them, and the recipe that repeats the failed operation.
+//
+// Each row of edits.go names its uses, so a new edit is one row. The edits add only general steps, such as a restore,
+// an upgrade or a missing confirmation (confirm.go). They decide from what a command does (Step.Calls), and about a
+// procedure as a whole, and read the words of a step only to avoid a repetition. Only a recipe that is shown alone is
+// finished elsewhere, by rules.Set.Procedure. absence.go makes a finding unconfirmed if its steps discard something and
+// it rests on a line's absence from a short or filtered log.
+//
+// Near the end, parts.go puts a procedure's steps below it, as parts of the same flat list. Read a step's hosts from
+// Step.RunOn. Redaction does not know collected paths or the names of pods and containers, so private.go adds them
+// last, and only to a result that is not shared.
+//
+// The package also owns how a node is installed: Node.Installation and Node.Tool (detect_installation.go).
 package plan
 
 import (
