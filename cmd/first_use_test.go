@@ -72,8 +72,10 @@ func TestFirstUse_ReportPrintsMarkdown(t *testing.T) {
 func TestFirstUse_EditedRulesFile(t *testing.T) {
 	data, err := fs.ReadFile(builtinPack, "rules.yaml")
 	must(t, err)
-	example := regexp.MustCompile(`\n#  - id:.*(\n#   .*)+`).FindString(string(data))
-	edited := strings.Replace(string(data), "\nsignatures:", "\nsignatures:"+strings.ReplaceAll(example, "\n#", "\n"), 1)
+	readme, err := os.ReadFile("../README.md")
+	must(t, err)
+	example := regexp.MustCompile("(?s)```yaml\n(version: 1\nsignatures:(.*?))```").FindStringSubmatch(string(readme))
+	edited := strings.Replace(string(data), "\nsignatures:", "\nsignatures:"+example[2], 1)
 	const line = `{"level":"error","msg":"audit sink rejected batch"}` + "\n"
 	dir := t.TempDir()
 	t.Chdir(dir)
@@ -88,6 +90,12 @@ func TestFirstUse_EditedRulesFile(t *testing.T) {
 		if code != 1 || errOut != "" || !strings.Contains(out, "Audit sink is full") {
 			t.Errorf("%s: exit %d\n%s%s", path, code, out, errOut)
 		}
+	}
+
+	t.Chdir(t.TempDir())
+	must(t, os.WriteFile("zlog.rules.yaml", []byte(example[1]), 0o600))
+	if out, errOut, _ := zlog(t, line, "diagnose"); !strings.Contains(out, "Audit sink is full") {
+		t.Errorf("the README's rule needs a flag:\n%s%s", out, errOut)
 	}
 }
 

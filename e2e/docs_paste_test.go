@@ -18,7 +18,7 @@ import (
 // A console block must show what its command prints.
 func TestDocs_GuidesCanBePasted(t *testing.T) {
 	zlogtest.SkipIfShort(t)
-	for _, page := range []string{"docs/on-call.md", "docs/answers.md", "docs/cluster.md"} {
+	for _, page := range []string{"docs/on-call.md", "docs/answers.md", "docs/cluster.md", "docs/postmortem.md"} {
 		t.Run(page, func(t *testing.T) {
 			text := readText(t, page)
 			blocks := fence.FindAllStringSubmatch(text, -1)
