@@ -77,7 +77,7 @@ func (e *env) runFleet(ctx context.Context, flags *fleetFlags) error {
 		return err
 	}
 
-	state := &fleet.State{}
+	state := &fleet.ReportedConditions{}
 	if flags.resume != "" {
 		release, err := fileio.Claim(flags.resume)
 		if err != nil {

@@ -63,7 +63,7 @@ Texts are searched for in Go, C, shell scripts and Helm templates, except tests 
 }
 
 func (e *env) printDrift(r *drift.Report, compare, all bool) error {
-	totals := map[drift.State]int{}
+	totals := map[drift.Presence]int{}
 	for _, t := range r.Texts {
 		totals[t.State]++
 		if t.State != drift.Gone && !all {

@@ -19,7 +19,7 @@ func TestTimelineAndState_Golden(t *testing.T) {
 			_, _, u := loadTUI(t, false, nil, screenLogs(t, name)...)
 			var b strings.Builder
 			isRunning := func(node string, at time.Time) bool {
-				return slices.ContainsFunc(u.States(at), func(s diagnosis.State) bool {
+				return slices.ContainsFunc(u.States(at), func(s diagnosis.NodeState) bool {
 					return s.Node == node && !slices.Contains([]string{"stopped", "gone", "unknown"}, s.Role)
 				})
 			}

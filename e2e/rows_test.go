@@ -45,7 +45,7 @@ func readRowFile[T any](t *testing.T, name string) (all map[string]T) {
 func TestRows_EachChangesItsFixture(t *testing.T) {
 	messages := readRowFile[string](t, "messages")
 	fixtures := map[string]rowFixture{}
-	for _, name := range []string{"alarms", "bursts", "endings", "origins", "bonds", "stops", "refutations"} {
+	for _, name := range []string{"alarms", "bursts", "endings", "origins", "causal_pairs", "stops", "refutations"} {
 		maps.Copy(fixtures, readRowFile[rowFixture](t, name))
 	}
 	for _, row := range table.Names() {

@@ -15,14 +15,14 @@ import (
 // views holds what each view shows for one fixture.
 type views struct {
 	*diagnosis.Result
-	states []diagnosis.State // when the logs end
+	states []diagnosis.NodeState // when the logs end
 	events []diagnosis.Moment
 }
 
 func loadViews(t *testing.T, dir string) *views {
 	t.Helper()
 	logs := zlogtest.LogsIn(t, dir)
-	_, state := runJSON[struct{ Nodes []diagnosis.State }](t, append([]string{"state"}, logs...)...)
+	_, state := runJSON[struct{ Nodes []diagnosis.NodeState }](t, append([]string{"state"}, logs...)...)
 	_, events := runJSON[[]diagnosis.Moment](t, append([]string{"timeline"}, logs...)...)
 	return &views{zlogtest.Diagnose(t, "", logs...), state.Nodes, events}
 }
@@ -43,7 +43,7 @@ func (v *views) isOngoing(id diagnosis.FindingID) bool {
 }
 
 func (v *views) isStopped(node string) bool {
-	return slices.ContainsFunc(v.states, func(s diagnosis.State) bool {
+	return slices.ContainsFunc(v.states, func(s diagnosis.NodeState) bool {
 		return s.Node == node && (s.Role == "stopped" || s.Role == "gone")
 	})
 }

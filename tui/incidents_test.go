@@ -153,7 +153,7 @@ func TestOccurrences_ShowTheirOwnErrors(t *testing.T) {
 }
 
 func TestLaneRole_AgreesWithTheLane(t *testing.T) {
-	s := &diagnosis.State{Role: "running", Links: []diagnosis.Link{{Peer: "er", Up: "no", Lost: sampleTime(10)}}}
+	s := &diagnosis.NodeState{Role: "running", Links: []diagnosis.Link{{Peer: "er", Up: "no", Lost: sampleTime(10)}}}
 	for want, cuts := range map[string][]diagnosis.DownLink{
 		"running":           {{Peer: "er", From: sampleTime(1), To: sampleTime(2)}},
 		"1 connection down": {{Peer: "er", From: sampleTime(10), To: sampleTime(20)}},

@@ -13,7 +13,7 @@ const (
 	laneIncident diagnosis.LaneState = "incident"
 )
 
-// The values of diagnosis.State.Role that are drawn like the states of a lane. A leader's role is diagnosis.LaneLeader.
+// The values of diagnosis.NodeState.Role that are drawn like the states of a lane. A leader has diagnosis.LaneLeader.
 const (
 	roleStarting  diagnosis.LaneState = "starting"
 	roleWaiting   diagnosis.LaneState = "waiting"

@@ -63,7 +63,7 @@ type Model struct {
 	cachedNames     map[string]string // by ID
 	survey          *loader.Survey
 	unusualGap      time.Duration // 0 until it is computed
-	cachedStates    []diagnosis.State
+	cachedStates    []diagnosis.NodeState
 	statesTime      time.Time
 	statesVersion   int
 	lastMeaning     *Meaning

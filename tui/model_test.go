@@ -191,8 +191,8 @@ func newTestScreen(t *testing.T, w, h int) *testScreen {
 		CircuitIn: func(string) string { return "" },
 		Dials:     func(*diagnosis.Subject) []diagnosis.DialRun { return nil },
 		Changes:   func(_, _ time.Time) []diagnosis.Moment { return nil },
-		States: func(time.Time) []diagnosis.State {
-			return []diagnosis.State{{Node: "ctrl1", Role: "leader", Certainty: "known", Why: "it says so", Source: "logs/ctrl1.log", Line: 6}}
+		States: func(time.Time) []diagnosis.NodeState {
+			return []diagnosis.NodeState{{Node: "ctrl1", Role: "leader", Certainty: "known", Why: "it says so", Source: "logs/ctrl1.log", Line: 6}}
 		}}})
 	return s
 }

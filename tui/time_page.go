@@ -259,11 +259,11 @@ func (p *timePage) openSelected(m *Model) tea.Cmd {
 }
 
 // rankedStates returns the state of each node that has a lane at the cursor time, in the order of the lanes.
-func (m *Model) rankedStates() []diagnosis.State {
-	var out []diagnosis.State
+func (m *Model) rankedStates() []diagnosis.NodeState {
+	var out []diagnosis.NodeState
 	states := m.nodeStatesAtCursor()
 	for _, l := range m.answer.lanes {
-		if i := slices.IndexFunc(states, func(s diagnosis.State) bool { return s.Node == l.Node }); i >= 0 {
+		if i := slices.IndexFunc(states, func(s diagnosis.NodeState) bool { return s.Node == l.Node }); i >= 0 {
 			out = append(out, states[i])
 		}
 	}
@@ -275,7 +275,7 @@ func (m *Model) rankedStates() []diagnosis.State {
 func (m *Model) nodeStateTable(w, h int) []string {
 	all := m.rankedStates()
 	if lanes := chooseLanes(m.answer.lanes, m.laneRoom()); len(all)+2 > h {
-		all = slices.DeleteFunc(all, func(s diagnosis.State) bool {
+		all = slices.DeleteFunc(all, func(s diagnosis.NodeState) bool {
 			return !slices.ContainsFunc(lanes, func(l rankedLane) bool { return l.Node == s.Node })
 		})
 	}
@@ -304,7 +304,7 @@ func (m *Model) nodeStateTable(w, h int) []string {
 }
 
 // tableRole is like roleText, but calls a node degraded if its lane does.
-func (m *Model) tableRole(s *diagnosis.State) string {
+func (m *Model) tableRole(s *diagnosis.NodeState) string {
 	for _, l := range m.answer.lanes {
 		if l.Node == s.Node && laneRole(s, l.Links, narrowRoleWidth) == degraded {
 			return degraded
@@ -314,7 +314,7 @@ func (m *Model) tableRole(s *diagnosis.State) string {
 }
 
 // roleText returns a node's role, with its Raft term if that is known.
-func roleText(s *diagnosis.State) string {
+func roleText(s *diagnosis.NodeState) string {
 	if s.Term != "" && s.Role != "stopped" && s.Role != "gone" {
 		return s.Role + ", term " + sanitize(s.Term)
 	}
@@ -322,7 +322,7 @@ func roleText(s *diagnosis.State) string {
 }
 
 // stateFacts describes a node's state, most important first: what is down, any doubt about its role, then what is up.
-func stateFacts(s *diagnosis.State) []string {
+func stateFacts(s *diagnosis.NodeState) []string {
 	var down, up []string
 	for _, l := range mergeLinks(s.Links) {
 		switch {
@@ -369,6 +369,6 @@ func (m *Model) cursorTimeText() string {
 }
 
 // stateText describes a node's state in one sentence, for plain mode.
-func stateText(s *diagnosis.State) string {
+func stateText(s *diagnosis.NodeState) string {
 	return sanitize(s.Node+": "+strings.Join(append([]string{roleText(s)}, stateFacts(s)...), "; ")) + "."
 }

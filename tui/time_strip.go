@@ -281,7 +281,7 @@ const degraded = "degraded"
 
 // laneRole describes a node's state beside its lane, in a column of w cells. Like the lane, whose lost connections are
 // in cuts, it leaves out a connection that is down only because the peer has failed.
-func laneRole(s *diagnosis.State, cuts []diagnosis.DownLink, w int) string {
+func laneRole(s *diagnosis.NodeState, cuts []diagnosis.DownLink, w int) string {
 	down := 0
 	for _, l := range s.Links {
 		drawn := func(k diagnosis.DownLink) bool {
@@ -304,7 +304,7 @@ func laneRole(s *diagnosis.State, cuts []diagnosis.DownLink, w int) string {
 }
 
 // nodeStatesAtCursor returns the state of each node at the cursor time. The last answer is cached.
-func (m *Model) nodeStatesAtCursor() []diagnosis.State {
+func (m *Model) nodeStatesAtCursor() []diagnosis.NodeState {
 	if m.latest.States == nil {
 		return nil
 	}

@@ -16,7 +16,7 @@ import (
 
 // States writes a table of each node's state at time at, followed by the evidence for that state and the node's
 // incidents and connections. begin and end are the time range of the logs.
-func States(w io.Writer, states []diagnosis.State, at, begin, end time.Time, o TextOptions) error {
+func States(w io.Writer, states []diagnosis.NodeState, at, begin, end time.Time, o TextOptions) error {
 	format := func(t time.Time) string { return o.Zone.Timestamp(t, timefmt.Milli) }
 
 	zone := ""
@@ -51,7 +51,7 @@ func States(w io.Writer, states []diagnosis.State, at, begin, end time.Time, o T
 
 // writeStateNotes writes the evidence for a state, and the node's incidents and connections. That a node logs is no
 // news if the table shows it running.
-func writeStateNotes(w io.Writer, s *diagnosis.State, at time.Time, o TextOptions) {
+func writeStateNotes(w io.Writer, s *diagnosis.NodeState, at time.Time, o TextOptions) {
 	width := o.Width
 	var details strings.Builder
 	for _, in := range s.Incidents {
@@ -99,7 +99,7 @@ func describeLink(l diagnosis.Link) string {
 }
 
 // stateTable returns the header and a row per node. Columns that are empty for every node are omitted.
-func stateTable(states []diagnosis.State) [][]string {
+func stateTable(states []diagnosis.NodeState) [][]string {
 	rows := [][]string{{"NODE", "TYPE", "STATE", "VOTER", "TERM", "INDEX", "VERSION", "ADDRESS"}}
 	for _, s := range states {
 		var kind, voter, index string

@@ -55,7 +55,7 @@ func CiteMoments(r *diagnosis.Result, moments []diagnosis.Moment) []diagnosis.Mo
 }
 
 // StateHeadline writes the nodes in each role on one line: "leader: ctrl1 · follower: ctrl2, ctrl3".
-func StateHeadline(w io.Writer, states []diagnosis.State, o TextOptions) error {
+func StateHeadline(w io.Writer, states []diagnosis.NodeState, o TextOptions) error {
 	nodes := map[string][]string{}
 	var roles []string
 	for i := range states {
@@ -80,7 +80,7 @@ func StateHeadline(w io.Writer, states []diagnosis.State, o TextOptions) error {
 }
 
 // StateDetails writes what States omits about each node, below its output.
-func StateDetails(w io.Writer, states []diagnosis.State, r *diagnosis.Result, o TextOptions) error {
+func StateDetails(w io.Writer, states []diagnosis.NodeState, r *diagnosis.Result, o TextOptions) error {
 	t := newTextReport(r, o)
 	t.started = true
 	for i := range states {

@@ -24,7 +24,7 @@ type occurrence struct {
 	places  []Location
 }
 
-func (o occurrence) state() State {
+func (o occurrence) state() Presence {
 	switch {
 	case o.whole:
 		return Found

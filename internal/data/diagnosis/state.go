@@ -1,7 +1,7 @@
 package diagnosis
 
-// State is what the logs show about a node at a given time.
-type State struct {
+// NodeState is what the logs show about a node at a given time.
+type NodeState struct {
 	Node      string `json:"node" text:"node"`
 	Kind      Kind   `json:"kind"`
 	Raft      bool   `json:"raft"` // the node runs Raft; Term, Voter and Index apply only if it does
@@ -26,7 +26,7 @@ type State struct {
 }
 
 // RoleName returns Role as it is shown to users.
-func (s *State) RoleName() string {
+func (s *NodeState) RoleName() string {
 	switch {
 	case s.Role == "gone" && s.CrashLoop != nil:
 		return "crash loop"

@@ -30,7 +30,7 @@ func TestTextOf_EveryStringDeclaresItsKind(t *testing.T) {
 		}
 	}
 
-	for _, document := range []any{Result{}, Dial{}, State{}, FollowUp{}, Preflight{}, Entity{}, Subject{}} {
+	for _, document := range []any{Result{}, Dial{}, NodeState{}, FollowUp{}, Preflight{}, Entity{}, Subject{}} {
 		check(reflect.TypeOf(document))
 	}
 }

@@ -104,7 +104,7 @@ type Report struct {
 	Outcomes []Outcome
 	Nodes    []*Node
 	Skipped  []Skip
-	State    *State // what the output of the ziti CLI shows
+	State    *LiveNetwork // what the output of the ziti CLI shows
 	Expiries []Expiry
 	// Subjects has the names in the rows that a skip is about, possibly repeated.
 	Subjects map[Skip][]string
@@ -178,12 +178,12 @@ func (s *Set) Check(logs Logs, now func() time.Time) *Report {
 
 // RanAnyCheck reports whether any check ran. Those on lists and clients have an outcome only if they fail.
 func (r *Report) RanAnyCheck() bool {
-	s := r.State
-	hasOnlineRouter := s.whole(routerEntity) != nil && s.AnyRouterOnline().Truth == logic.Yes
+	n := r.State
+	hasOnlineRouter := n.whole(routerEntity) != nil && n.AnyRouterOnline().Truth == logic.Yes
 	// Only a list of terminators shows whether an offline router matters.
-	routersWork := hasOnlineRouter && (len(r.offlineRouters()) == 0 || len(s.ofService) > 0)
-	linksWork := s.whole(linkEntity) != nil && len(s.links) > 0
-	return routersWork || linksWork || s.whole(validationEntity) != nil || len(r.clients)+len(r.set.clients) > 0 ||
+	routersWork := hasOnlineRouter && (len(r.offlineRouters()) == 0 || len(n.ofService) > 0)
+	linksWork := n.whole(linkEntity) != nil && len(n.links) > 0
+	return routersWork || linksWork || n.whole(validationEntity) != nil || len(r.clients)+len(r.set.clients) > 0 ||
 		len(r.Outcomes) > 0
 }
 

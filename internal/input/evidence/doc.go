@@ -3,8 +3,8 @@
 //
 // Detect recognizes a file by its content, Set.Add parses it, and Set.Check returns one Outcome for each check that
 // had the input it needs. A check that lacks input has a Skip instead: missing evidence is unknown, never faulty. The
-// wording of both is in pack/evidence. The table in kinds.go declares each kind of file, and State answers questions
-// about the output of the ziti CLI.
+// wording of both is in pack/evidence. The table in kinds.go declares each kind of file, and LiveNetwork answers
+// questions about the output of the ziti CLI.
 //
 // A Set keeps only the values that the checks use, so a secret in a file cannot reach a report through it.
 //

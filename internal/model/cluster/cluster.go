@@ -1,6 +1,6 @@
 // Package cluster reconstructs the Raft history of a set of nodes, and adds its conclusions as facts.
 //
-//	log lines ─► roster ─► a Snapshot for any moment ─► situations ─► Troubles ─► facts
+//	log lines ─► roster ─► a Snapshot for any moment ─► situations ─► Disruptions ─► facts
 //
 // The roster has the configurations and what each log shows about each member. The table in situations.go counts the
 // voters in every snapshot, so that the view of one node is never taken for the state of the cluster. The other files
@@ -128,7 +128,7 @@ func (raft *Raft) AddFacts() {
 		raft.addParticipationFacts(n)
 	}
 
-	raft.roster.addTroubleFacts()
+	raft.roster.addDisruptionFacts()
 	raft.roster.addLeaderlessFacts()
 	raft.addLeadershipFacts()
 	raft.addLinkFacts()

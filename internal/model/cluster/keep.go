@@ -6,29 +6,29 @@ import (
 	"zlog/internal/base/generic"
 )
 
-// A Ground is a reason to keep the data of one side.
-type Ground string
+// A KeepReason is a reason to keep the data of one side.
+type KeepReason string
 
-// The grounds.
+// The reasons.
 const (
-	ImportedDatabase Ground = "imported-database"
-	ConnectedRouters Ground = "connected-routers"
-	OthersUnused     Ground = "others-unused"
-	MoreMembers      Ground = "more-members"
-	Older            Ground = "older"
-	MoreWrites       Ground = "more-writes"
+	ImportedDatabase KeepReason = "imported-database"
+	ConnectedRouters KeepReason = "connected-routers"
+	OthersUnused     KeepReason = "others-unused"
+	MoreMembers      KeepReason = "more-members"
+	Older            KeepReason = "older"
+	MoreWrites       KeepReason = "more-writes"
 
 	// UnknownOrigin is the doubt that a side may have imported the network's data, although no log shows that.
-	UnknownOrigin Ground = "unknown-origin"
+	UnknownOrigin KeepReason = "unknown-origin"
 )
 
 // minAgeDifference is how much older a cluster must be for that to count. The controllers of one rollout are
 // initialized minutes apart, in any order.
 const minAgeDifference = time.Hour
 
-// A preference says on which ground one side is more likely than another to have the network's data.
+// A preference says for which reason one side is more likely than another to have the network's data.
 type preference struct {
-	ground   Ground
+	reason   KeepReason
 	outranks func(side, other Side) bool
 }
 
@@ -55,8 +55,8 @@ func isOlder(side, other Side) bool {
 
 // A Claim is one piece of evidence that a side has the network's data.
 type Claim struct {
-	Side   Side
-	Ground Ground
+	Side       Side
+	KeepReason KeepReason
 }
 
 // A Choice says which of several separately bootstrapped clusters has the data to keep.
@@ -100,13 +100,13 @@ func Choose(sides []Side) Choice {
 	return choice
 }
 
-// claimsOf returns the claims of the sides that outrank all others on one of some grounds.
+// claimsOf returns the claims of the sides that outrank all others for one of some reasons.
 func claimsOf(sides []Side, evidence []preference) (claims []Claim) {
 	for _, p := range evidence {
 		for _, side := range sides {
 			outranked := func(other Side) bool { return other.Name == side.Name || p.outranks(side, other) }
 			if generic.Every(sides, outranked) {
-				claims = append(claims, Claim{side, p.ground})
+				claims = append(claims, Claim{side, p.reason})
 			}
 		}
 	}

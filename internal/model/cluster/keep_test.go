@@ -32,7 +32,7 @@ func TestChoose_RanksEvidence(t *testing.T) {
 		name   string
 		a, b   cluster.Side
 		keep   string
-		ground cluster.Ground
+		reason cluster.KeepReason
 	}{
 		{"an import outranks members, age and writes", side("a", imported), side("b", members, old, index(900)), "a", cluster.ImportedDatabase},
 		{"routers outrank them too", side("a", routers), side("b", members, old, index(900)), "a", cluster.ConnectedRouters},
@@ -56,10 +56,10 @@ func TestChoose_RanksEvidence(t *testing.T) {
 		for _, sides := range [][]cluster.Side{{x.a, x.b}, {x.b, x.a}} {
 			choice := cluster.Choose(sides)
 
-			hasGround := slices.ContainsFunc(choice.Claims, func(c cluster.Claim) bool { return c.Ground == x.ground })
-			if choice.Keep != x.keep || hasGround != (x.ground != "") || x.ground == "" && len(choice.Claims) > 0 {
+			hasGround := slices.ContainsFunc(choice.Claims, func(c cluster.Claim) bool { return c.KeepReason == x.reason })
+			if choice.Keep != x.keep || hasGround != (x.reason != "") || x.reason == "" && len(choice.Claims) > 0 {
 				t.Errorf("%s, %s first: keeps %q for %v, want %q for %q",
-					x.name, sides[0].Name, choice.Keep, choice.Claims, x.keep, x.ground)
+					x.name, sides[0].Name, choice.Keep, choice.Claims, x.keep, x.reason)
 			}
 		}
 	}

@@ -27,22 +27,22 @@ func (st *Status) WasAwayAlready() bool {
 }
 
 // PredatesLogs reports whether t was under way when the log that shows it begins.
-func (t *Trouble) PredatesLogs() bool {
+func (d *Disruption) PredatesLogs() bool {
 	switch {
-	case t.Removed != nil || len(t.Members) == 0:
+	case d.Removed != nil || len(d.Members) == 0:
 		return false
-	case t.Witness != nil:
-		return t.LastLost().WasAwayAlready()
-	case t.Subject != nil && t.Subject.State.IsAway():
-		return t.Subject.WasAwayAlready()
+	case d.Witness != nil:
+		return d.LastLost().WasAwayAlready()
+	case d.Subject != nil && d.Subject.State.IsAway():
+		return d.Subject.WasAwayAlready()
 	}
 	return false
 }
 
 // joinAtLogStart makes the absence of a member part of the partition that its log shows from its first line. Until that
 // line, the member only seemed to be away.
-func joinAtLogStart(all []*Trouble) []*Trouble {
-	return slices.DeleteFunc(slices.Clone(all), func(away *Trouble) bool {
+func joinAtLogStart(all []*Disruption) []*Disruption {
+	return slices.DeleteFunc(slices.Clone(all), func(away *Disruption) bool {
 		if away.situation.name != "member-away" || away.Subject.State != diagnosis.MemberSilent {
 			return false
 		}
@@ -51,11 +51,11 @@ func joinAtLogStart(all []*Trouble) []*Trouble {
 			return false
 		}
 
-		for _, t := range all {
-			isCutOff := t.situation.name == "partition" && slices.Contains(Names(t.Members), away.Subject.Name)
+		for _, d := range all {
+			isCutOff := d.situation.name == "partition" && slices.Contains(Names(d.Members), away.Subject.Name)
 			// A member that starts as its log begins was down until then, which is another fault.
-			if isCutOff && away.End().After(t.From) && node.MissesOnset(t.From, event.Nearby) {
-				t.From = event.Earlier(t.From, away.From)
+			if isCutOff && away.End().After(d.From) && node.MissesOnset(d.From, event.Nearby) {
+				d.From = event.Earlier(d.From, away.From)
 				return true
 			}
 		}

@@ -15,14 +15,14 @@ import (
 
 // findLostQuorum counts the voters from the side of each member without a leader, and blames as few as it can. A voter
 // that is cut off counts only if the logs show every member, because it may otherwise have a leader on its side.
-func findLostQuorum(s *Snapshot, _ []*Status) []*Trouble {
+func findLostQuorum(s *Snapshot, _ []*Status) []*Disruption {
 	if s.HasLeader() {
 		return nil
 	}
 
 	voters := s.Voters()
 	seesAll := s.showsAllMembers()
-	var t *Trouble
+	var d *Disruption
 	canElect := false
 	for _, witness := range s.witnesses {
 		if !witness.HasLog || !witness.IsProven() || !witness.Leaderless {
@@ -36,47 +36,47 @@ func findLostQuorum(s *Snapshot, _ []*Status) []*Trouble {
 		if !isTooFew && !isHopeless && slices.Contains(voters, witness) {
 			canElect = true
 		}
-		if isTooFew && (t == nil || len(missing) < len(t.Members)) {
-			t = &Trouble{Witness: witness, Members: missing}
+		if isTooFew && (d == nil || len(missing) < len(d.Members)) {
+			d = &Disruption{Witness: witness, Members: missing}
 		}
 	}
 
-	if t == nil {
+	if d == nil {
 		return findUnwitnessedLoss(s)
 	}
-	if canElect && slices.ContainsFunc(t.Members, t.isSevered) { // the other side is holding an election
+	if canElect && slices.ContainsFunc(d.Members, d.isSevered) { // the other side is holding an election
 		return nil
 	}
 
-	if generic.Every(t.Members, t.isSevered) {
-		t.Others = generic.Filter(voters, func(st *Status) bool { return !slices.Contains(t.Members, st) })
+	if generic.Every(d.Members, d.isSevered) {
+		d.Others = generic.Filter(voters, func(st *Status) bool { return !slices.Contains(d.Members, st) })
 	}
-	t.IsOneSided = s.mayHaveUnseenLeader()
-	return []*Trouble{t}
+	d.IsOneSided = s.mayHaveUnseenLeader()
+	return []*Disruption{d}
 }
 
 // decisiveRemoval returns the voter whose removal cost the quorum, given the first snapshot of the loss t, or nil. Of
 // three voters, ctrl3 is stopped at 10:00 and the others carry on, until ctrl2 is removed at 10:05.
-func (r *roster) decisiveRemoval(t *Trouble) *Status {
-	if t.Witness == nil || len(t.Members) == 0 || len(t.candidates) > 0 {
+func (r *roster) decisiveRemoval(d *Disruption) *Status {
+	if d.Witness == nil || len(d.Members) == 0 || len(d.candidates) > 0 {
 		return nil
 	}
 
-	formerVoters := len(t.Snapshot.Voters()) + 1
-	if formerVoters-len(t.Members) < Quorum(formerVoters) {
+	formerVoters := len(d.Snapshot.Voters()) + 1
+	if formerVoters-len(d.Members) < Quorum(formerVoters) {
 		return nil
 	}
 
-	for _, st := range t.Snapshot.Outsiders {
-		if st.Removal == nil || t.Snapshot.At.Sub(st.Removal.At) > event.Nearby {
+	for _, st := range d.Snapshot.Outsiders {
+		if st.Removal == nil || d.Snapshot.At.Sub(st.Removal.At) > event.Nearby {
 			continue
 		}
 
 		before := r.snapshotAt(st.Removal.At.Add(-time.Millisecond))
 		then := before.Find(st.Name)
 		wasVoting := slices.Contains(before.Members, then) && then.MayVote() && !then.State.IsAway()
-		wasWorking := wasVoting && !r.wasFailingAtRemoval(st, t.Snapshot.Members)
-		if wasWorking && before.HasLeader() && st.Removal.At.After(t.LastLost().lostAt()) {
+		wasWorking := wasVoting && !r.wasFailingAtRemoval(st, d.Snapshot.Members)
+		if wasWorking && before.HasLeader() && st.Removal.At.After(d.LastLost().lostAt()) {
 			removed := *then
 			removed.Removal = st.Removal
 			return &removed
@@ -153,30 +153,30 @@ func (s *Snapshot) mayFollowUnseenLeader(st *Status) bool {
 // findUnwitnessedLoss counts the voters while no log shows one running. Both voters are killed at 10:00 and restarted
 // at 10:06, so neither logs that it has no leader. If the last to go was stopped, the cluster was shut down on purpose,
 // unless another controller keeps dialing it. If it is back within a minute, the crash is the finding.
-func findUnwitnessedLoss(s *Snapshot) []*Trouble {
+func findUnwitnessedLoss(s *Snapshot) []*Disruption {
 	voters := s.Voters()
-	t := &Trouble{Members: generic.Filter(voters, func(st *Status) bool { return st.State.IsDown() })}
-	isTooFew := len(voters) > 1 && len(voters)-len(t.Members) < Quorum(len(voters))
+	d := &Disruption{Members: generic.Filter(voters, func(st *Status) bool { return st.State.IsDown() })}
+	isTooFew := len(voters) > 1 && len(voters)-len(d.Members) < Quorum(len(voters))
 	canWitness := func(st *Status) bool { return st.IsProven() || st.Leaderless }
 	if !s.Listed || !isTooFew || slices.ContainsFunc(voters, canWitness) {
 		return nil
 	}
 
-	t.Witness = t.LastLost()
-	isAwaited := slices.ContainsFunc(t.Witness.failures, func(f *failure) bool {
-		return f.latest.LastAt.Sub(t.Witness.Since) >= minAbsence
+	d.Witness = d.LastLost()
+	isAwaited := slices.ContainsFunc(d.Witness.failures, func(f *failure) bool {
+		return f.latest.LastAt.Sub(d.Witness.Since) >= minAbsence
 	})
-	staysDown := t.Witness.member.periods.At(t.Witness.Since.Add(maxColdStart)).AwaySince.Equal(t.Witness.AwaySince)
-	isOnPurpose := t.Witness.State == diagnosis.MemberStopped && !isAwaited
-	if !t.Witness.HasLog || !staysDown || isOnPurpose {
+	staysDown := d.Witness.member.periods.At(d.Witness.Since.Add(maxColdStart)).AwaySince.Equal(d.Witness.AwaySince)
+	isOnPurpose := d.Witness.State == diagnosis.MemberStopped && !isAwaited
+	if !d.Witness.HasLog || !staysDown || isOnPurpose {
 		return nil
 	}
-	return []*Trouble{t}
+	return []*Disruption{d}
 }
 
 // findFailedElections returns a period without a leader that the count of voters does not explain. It needs the log of
 // every member that runs, because any other could be the leader.
-func findFailedElections(s *Snapshot, open []*Status) []*Trouble {
+func findFailedElections(s *Snapshot, open []*Status) []*Disruption {
 	if s.HasLeader() || !s.showsAllMembers() {
 		return nil
 	}
@@ -192,16 +192,16 @@ func findFailedElections(s *Snapshot, open []*Status) []*Trouble {
 	}
 
 	away := generic.Filter(voters, func(st *Status) bool { return st.State.IsAway() })
-	return []*Trouble{{Witness: candidates[0], Members: away, candidates: candidates}}
+	return []*Disruption{{Witness: candidates[0], Members: away, candidates: candidates}}
 }
 
-func hasLeaderAgain(s *Snapshot, t *Trouble) bool {
-	witness := s.Find(t.Witness.Name) // a voter that has just started is not yet known to lack a leader
+func hasLeaderAgain(s *Snapshot, d *Disruption) bool {
+	witness := s.Find(d.Witness.Name) // a voter that has just started is not yet known to lack a leader
 	isStillSeeking := witness.IsProven() && witness.Leaderless
 	leader := s.Find(s.Leader)
-	wasElected := leader != nil && leader.IsProven() && !leader.Role.Since.Before(t.Last)
+	wasElected := leader != nil && leader.IsProven() && !leader.Role.Since.Before(d.Last)
 	isImplied := s.HasLeader() && !isStillSeeking && !s.restsOnFreshStarts()
-	return isImplied || wasElected || !s.LastWrite.Before(t.Last)
+	return isImplied || wasElected || !s.LastWrite.Before(d.Last)
 }
 
 // restsOnFreshStarts reports whether every voter that seems to have a leader started so late that the logs end before
@@ -222,14 +222,14 @@ func (s *Snapshot) restsOnFreshStarts() bool {
 
 // isLastingLoss rules out an election, and the start of a stopped cluster, whose first member waits for the others.
 // After a restore, all members exit to load the snapshot.
-func isLastingLoss(t *Trouble) bool {
-	started := t.Witness.Since
-	before := t.Witness.member.periods.At(started.Add(-1)).State
+func isLastingLoss(d *Disruption) bool {
+	started := d.Witness.Since
+	before := d.Witness.member.periods.At(started.Add(-1)).State
 	wasStopped := before == diagnosis.MemberStopped || before == diagnosis.MemberExited
-	isColdStart := wasStopped && !t.first.Before(started) && t.IsOver() && t.Until.Sub(started) <= maxColdStart
+	isColdStart := wasStopped && !d.first.Before(started) && d.IsOver() && d.Until.Sub(started) <= maxColdStart
 
-	if !t.Snapshot.Listed { // an unseen voter may be about to win
-		return t.held >= raftlog.MaxListenDelay && !isColdStart
+	if !d.Snapshot.Listed { // an unseen voter may be about to win
+		return d.held >= raftlog.MaxListenDelay && !isColdStart
 	}
-	return t.Last.Sub(t.From) >= minOutage && !isColdStart
+	return d.Last.Sub(d.From) >= minOutage && !isColdStart
 }

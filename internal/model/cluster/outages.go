@@ -168,7 +168,7 @@ func hasConcurrentOutage(all []*Outage, a, b string, o *Outage) bool {
 }
 
 // raftStates holds what a line says about the connection to the member that it names.
-var raftStates = map[effect.Effect]connection.State{
+var raftStates = map[effect.Effect]connection.Status{
 	effect.ContactMissed: connection.Failed, effect.Unreachable: connection.Failed,
 	effect.PeerDisconnected: connection.Down,
 	effect.PeerConnected:    connection.Up, effect.Replicating: connection.Up, effect.BecameFollower: connection.Up,

@@ -11,16 +11,16 @@ import (
 	"zlog/internal/model/raftlog"
 )
 
-// A situation is one kind of trouble that a snapshot can show.
+// A situation is one kind of disruption that a snapshot can show.
 type situation struct {
 	name string
 	// find returns the instances in a snapshot. open has the members that no earlier situation accounts for.
-	find func(s *Snapshot, open []*Status) []*Trouble
+	find func(s *Snapshot, open []*Status) []*Disruption
 	// isOver reports whether a snapshot shows that an instance has ended. It must not mistake missing news for that.
-	isOver func(s *Snapshot, t *Trouble) bool
+	isOver func(s *Snapshot, d *Disruption) bool
 	// matters reports whether an instance is more than a routine event.
-	matters func(t *Trouble) bool
-	report  func(r *roster, t *Trouble) // adds its facts
+	matters func(d *Disruption) bool
+	report  func(r *roster, d *Disruption) // adds its facts
 }
 
 // situations are tried in this order at every moment of the logs. Each accounts for the members that it names, which
@@ -66,61 +66,61 @@ const (
 	maxColdStart = time.Minute
 )
 
-func lasts(limit time.Duration) func(*Trouble) bool {
-	return func(t *Trouble) bool { return t.held >= limit }
+func lasts(limit time.Duration) func(*Disruption) bool {
+	return func(d *Disruption) bool { return d.held >= limit }
 }
 
-func isUnfinishedOrLasts(limit time.Duration) func(*Trouble) bool {
-	return func(t *Trouble) bool { return !t.IsOver() || t.held >= limit }
+func isUnfinishedOrLasts(limit time.Duration) func(*Disruption) bool {
+	return func(d *Disruption) bool { return !d.IsOver() || d.held >= limit }
 }
 
 // each returns one instance for each member for which holds is true.
-func each(members []*Status, holds func(*Status) bool) (all []*Trouble) {
+func each(members []*Status, holds func(*Status) bool) (all []*Disruption) {
 	for _, st := range generic.Filter(members, holds) {
-		all = append(all, &Trouble{Subject: st, Members: []*Status{st}})
+		all = append(all, &Disruption{Subject: st, Members: []*Status{st}})
 	}
 	return all
 }
 
-func findRemoved(s *Snapshot, _ []*Status) []*Trouble {
+func findRemoved(s *Snapshot, _ []*Status) []*Disruption {
 	return each(s.Outsiders, func(st *Status) bool {
 		return st.Removal != nil && st.HasLog && st.IsProven() && !st.Uninitialized
 	})
 }
 
-func hasLeftOrReturned(s *Snapshot, t *Trouble) bool {
-	st := s.Find(t.Subject.Name)
+func hasLeftOrReturned(s *Snapshot, d *Disruption) bool {
+	st := s.Find(d.Subject.Name)
 	return st.Removal == nil || st.State.IsAway() || st.Uninitialized
 }
 
 // outlivesItsRemoval reports whether a removed member ran for as long as the logs go, or until the whole cluster
 // stopped.
-func outlivesItsRemoval(t *Trouble) bool {
-	if t.held < removedGrace {
+func outlivesItsRemoval(d *Disruption) bool {
+	if d.held < removedGrace {
 		return false
 	}
-	if !t.IsOver() {
+	if !d.IsOver() {
 		return true
 	}
 
 	ranOn := func(st *Status) bool {
-		return !st.member.periods.At(t.Until.Add(event.Simultaneous)).State.IsDown()
+		return !st.member.periods.At(d.Until.Add(event.Simultaneous)).State.IsDown()
 	}
-	withLogs := generic.Filter(t.Snapshot.Members, func(st *Status) bool { return st.HasLog })
+	withLogs := generic.Filter(d.Snapshot.Members, func(st *Status) bool { return st.HasLog })
 	clusterStopped := len(withLogs) > 0 && !slices.ContainsFunc(withLogs, ranOn)
 	return clusterStopped
 }
 
-func findMoved(_ *Snapshot, open []*Status) []*Trouble {
+func findMoved(_ *Snapshot, open []*Status) []*Disruption {
 	return each(open, func(st *Status) bool { return st.NewAddress != "" })
 }
 
-func isReachableAtItsAddress(s *Snapshot, t *Trouble) bool {
-	st := s.Find(t.Subject.Name)
-	return st.Removal != nil || st.NewAddress == "" && isWell(st, t)
+func isReachableAtItsAddress(s *Snapshot, d *Disruption) bool {
+	st := s.Find(d.Subject.Name)
+	return st.Removal != nil || st.NewAddress == "" && isWell(st, d)
 }
 
-func findNotListening(s *Snapshot, open []*Status) []*Trouble {
+func findNotListening(s *Snapshot, open []*Status) []*Disruption {
 	return each(open, func(st *Status) bool {
 		wasReached := st.member.heardBetween(time.Time{}, s.At) // or else its address never worked
 		keepsRefusing := func(f *failure) bool { return st.refusalWhileRunning(f) >= raftlog.MaxListenDelay }
@@ -142,21 +142,21 @@ func (st *Status) refusalWhileRunning(f *failure) time.Duration {
 }
 
 // isWell reports whether there is news, since t last held, that a member runs, has a leader and can be reached.
-func isWell(st *Status, t *Trouble) bool {
-	isRecent := st.IsProven() || st.State == diagnosis.MemberRunning && !st.LastSeen.Before(t.Last)
+func isWell(st *Status, d *Disruption) bool {
+	isRecent := st.IsProven() || st.State == diagnosis.MemberRunning && !st.LastSeen.Before(d.Last)
 	return isRecent && !st.Leaderless && len(st.failures) == 0 && !st.isMissedUnderAnyID()
 }
 
-func areAllWell(s *Snapshot, t *Trouble) bool {
-	return !slices.ContainsFunc(t.Members, func(then *Status) bool {
+func areAllWell(s *Snapshot, d *Disruption) bool {
+	return !slices.ContainsFunc(d.Members, func(then *Status) bool {
 		st := s.Find(then.Name)
-		return st.Removal == nil && !isWell(st, t)
+		return st.Removal == nil && !isWell(st, d)
 	})
 }
 
 // findPartition returns the voters on the far side of the broken connections: those without a leader if the others have
 // one, and otherwise the smaller side.
-func findPartition(s *Snapshot, open []*Status) []*Trouble {
+func findPartition(s *Snapshot, open []*Status) []*Disruption {
 	if !s.HasLeader() && s.showsAllMembers() { // that is an election, or a lost quorum
 		return nil
 	}
@@ -182,35 +182,35 @@ func findPartition(s *Snapshot, open []*Status) []*Trouble {
 		return nil
 	}
 
-	t := &Trouble{Members: generic.Filter(ends, func(st *Status) bool { return st.Leaderless })}
-	if !s.HasLeader() || len(t.Members) == 0 { // the first one stands for its side
-		t.Members = generic.Filter(ends, func(st *Status) bool { return !isSevered(st, ends[0]) })
+	d := &Disruption{Members: generic.Filter(ends, func(st *Status) bool { return st.Leaderless })}
+	if !s.HasLeader() || len(d.Members) == 0 { // the first one stands for its side
+		d.Members = generic.Filter(ends, func(st *Status) bool { return !isSevered(st, ends[0]) })
 	}
-	t.Others = generic.Filter(ends, func(st *Status) bool { return !slices.Contains(t.Members, st) })
+	d.Others = generic.Filter(ends, func(st *Status) bool { return !slices.Contains(d.Members, st) })
 
 	leads := func(st *Status) bool { return st.Name == s.Leader }
 	mayHideLeader := func(st *Status) bool { return leads(st) || st.member.isUnmatched && st.hasLeader() }
-	isLargerSide := len(t.Members) > len(t.Others) && !slices.ContainsFunc(t.Others, mayHideLeader)
-	if len(t.Others) > 0 && (isLargerSide || slices.ContainsFunc(t.Members, leads)) {
-		t.Members, t.Others = t.Others, t.Members
+	isLargerSide := len(d.Members) > len(d.Others) && !slices.ContainsFunc(d.Others, mayHideLeader)
+	if len(d.Others) > 0 && (isLargerSide || slices.ContainsFunc(d.Members, leads)) {
+		d.Members, d.Others = d.Others, d.Members
 	}
 
-	t.IsPartial = slices.ContainsFunc(t.Members, func(st *Status) bool { return reachesOtherSide(s, st, t.Members) })
-	if len(t.Others) == 0 { // only members without a leader miss each other
+	d.IsPartial = slices.ContainsFunc(d.Members, func(st *Status) bool { return reachesOtherSide(s, st, d.Members) })
+	if len(d.Others) == 0 { // only members without a leader miss each other
 		return nil
 	}
-	return []*Trouble{t}
+	return []*Disruption{d}
 }
 
 // mayHaveMoved reports whether a change of address before the logs would look the same as the partition t: one member
 // has been unreachable since its log began, none of its own dials fails, and no line shows where it listens.
-func (t *Trouble) mayHaveMoved() bool {
-	st := t.Members[0]
-	if len(t.Members) > 1 || !st.HasLog || len(st.member.announcements) > 0 || !t.Snapshot.HasLeader() {
+func (d *Disruption) mayHaveMoved() bool {
+	st := d.Members[0]
+	if len(d.Members) > 1 || !st.HasLog || len(st.member.announcements) > 0 || !d.Snapshot.HasLeader() {
 		return false
 	}
-	failsToDial := slices.ContainsFunc(t.Snapshot.Members, func(o *Status) bool { return o.failureBy(st) != nil })
-	return !failsToDial && t.From.Sub(st.member.node.First) < event.Nearby
+	failsToDial := slices.ContainsFunc(d.Snapshot.Members, func(o *Status) bool { return o.failureBy(st) != nil })
+	return !failsToDial && d.From.Sub(st.member.node.First) < event.Nearby
 }
 
 // reachesOtherSide reports whether a member that is cut off still reaches a voter outside its side: that voter rejects
@@ -237,7 +237,7 @@ func reachesOtherSide(s *Snapshot, st *Status, side []*Status) bool {
 
 // findAbsent returns the members that another one is trying to reach in vain. That includes a running non-voter,
 // without which the cluster is whole.
-func findAbsent(s *Snapshot, open []*Status) []*Trouble {
+func findAbsent(s *Snapshot, open []*Status) []*Disruption {
 	away := generic.Filter(open, func(st *Status) bool {
 		isCutOff := !st.MayVote() && slices.ContainsFunc(st.failures, func(f *failure) bool {
 			return f.isSilence() && !s.Find(f.by.name).Leaderless // in 2.1, a member that is cut off dials them all
@@ -256,20 +256,20 @@ func findAbsent(s *Snapshot, open []*Status) []*Trouble {
 	})
 
 	all := each(away, func(*Status) bool { return true })
-	for _, t := range all {
-		t.Members = away
+	for _, d := range all {
+		d.Members = away
 	}
 	return all
 }
 
-func isBack(s *Snapshot, t *Trouble) bool {
-	st := s.Find(t.Subject.Name)
-	isRecent := st.IsProven() || st.State == diagnosis.MemberRunning && !st.LastSeen.Before(t.Last)
+func isBack(s *Snapshot, d *Disruption) bool {
+	st := s.Find(d.Subject.Name)
+	isRecent := st.IsProven() || st.State == diagnosis.MemberRunning && !st.LastSeen.Before(d.Last)
 	return st.Removal != nil || isRecent && !s.isMissed(st)
 }
 
-func isLastingAbsence(t *Trouble) bool {
-	wasPlanned := t.Subject.State == diagnosis.MemberStopped && t.IsOver()
-	wasPaused := t.Subject.member.wasPausedAt(t.Snapshot.At)
-	return (t.held >= minAbsence || wasPaused) && !wasPlanned
+func isLastingAbsence(d *Disruption) bool {
+	wasPlanned := d.Subject.State == diagnosis.MemberStopped && d.IsOver()
+	wasPaused := d.Subject.member.wasPausedAt(d.Snapshot.At)
+	return (d.held >= minAbsence || wasPaused) && !wasPlanned
 }

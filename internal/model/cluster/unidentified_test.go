@@ -33,13 +33,13 @@ func TestUnmatchedLogs_ShowPartition(t *testing.T) {
 		{"two of five", slices.Concat(leader("c4", "c5"), cutOff("x", "c1", "c2", "c3"), cutOff("y", "c1", "c2", "c3")), []string{"x", "y"}},
 	} {
 		hist := logtest.Build(x.lines...)
-		trouble := hist.TroubleIn(hist.Facts)
-		if trouble == nil || logtest.FactNodes(hist, "partition") == "" {
+		disruption := hist.DisruptionIn(hist.Facts)
+		if disruption == nil || logtest.FactNodes(hist, "partition") == "" {
 			t.Errorf("%s: no partition", x.name)
 			continue
 		}
-		if got := cluster.Names(trouble.Members); !slices.Equal(got, x.want) || trouble.IsOver() {
-			t.Errorf("%s: cut off %v, over %t; want %v", x.name, got, trouble.IsOver(), x.want)
+		if got := cluster.Names(disruption.Members); !slices.Equal(got, x.want) || disruption.IsOver() {
+			t.Errorf("%s: cut off %v, over %t; want %v", x.name, got, disruption.IsOver(), x.want)
 		}
 		if away := logtest.FactNodes(hist, "member-away"); away != "" {
 			t.Errorf("%s: %s also reports a member as away", x.name, away)

@@ -116,13 +116,13 @@ func (o *observation) awaitsHostTimeout() bool {
 func (o *observation) isAbortedAtBackend() bool { return o.isAbort && o.step == dialstep.Server }
 
 // hangsAtBackend reports whether clients keep aborting dials whose host is waiting for the backend server.
-func (q inquiry) hangsAtBackend() bool {
+func (a serviceAnalysis) hangsAtBackend() bool {
 	const minAttempts = 3
-	aborts := generic.Filter(q.decisive, (*observation).isAbortedAtBackend)
+	aborts := generic.Filter(a.decisive, (*observation).isAbortedAtBackend)
 	if len(health.AttemptsAt(timesOf(aborts, false))) < minAttempts {
 		return false
 	}
-	return q.lastLine.Sub(q.lastFailure().lastTime()) <= health.RetryGap
+	return a.lastLine.Sub(a.lastFailure().lastTime()) <= health.RetryGap
 }
 
 // IsProvisional reports whether a fact is about aborted dials that have not yet failed for as long as an outage must.

@@ -80,7 +80,7 @@ func TestRecovery_ManySuccessesEndIntermittentAborts(t *testing.T) {
 		}
 		n := withAnna(end, lines...)
 		e := &health.Outage{From: second(10), Last: second(200)}
-		for _, f := range n.ledgerOf("").failures {
+		for _, f := range n.outcomeLogOf("").failures {
 			e.Lines = append(e.Lines, n.cite(f.match))
 		}
 		if got := !n.Recovery(e).IsZero(); got != want {

@@ -11,27 +11,27 @@ import (
 // alarms decides whether the dials of a service that are failing at the end of the logs are an outage. A failed dial
 // usually succeeds when it is retried, so failures that no row applies to are traced only by "zlog
 // dial". The table health.alarms still judges their lines.
-var alarms = table.New([]table.Row[inquiry, bool]{
+var alarms = table.New([]table.Row[serviceAnalysis, bool]{
 	// Circuit events report NO_TERMINATORS at 09:00:00, 09:00:10 and 09:00:20.
 	{Name: "circuits-keep-failing", Says: "Circuit events show that the last three circuits failed with one cause.",
-		Try: func(q inquiry) (bool, bool) { return true, q.Dial.captures[capture.Cause] != "" }},
+		Try: func(a serviceAnalysis) (bool, bool) { return true, a.Dial.captures[capture.Cause] != "" }},
 	// A client's dials fail at 09:00, 09:03 and 09:06, and its log ends at 09:10.
 	{Name: "service-stays-down", Says: "Dials of the service failed for five minutes, and none has succeeded since.",
-		Try: func(q inquiry) (bool, bool) { return true, q.persists() }},
+		Try: func(a serviceAnalysis) (bool, bool) { return true, a.persists() }},
 	// Dials arrive at their host at 09:00:00, 09:00:10 and 09:00:20, and the client aborts each 40 seconds later.
 	{Name: "dials-hang-at-host", Says: "Three dials in a row reached their host and got no answer, as the logs end.",
-		Try: func(q inquiry) (bool, bool) { return true, q.hangsAtBackend() }},
+		Try: func(a serviceAnalysis) (bool, bool) { return true, a.hangsAtBackend() }},
 })
 
 // persists reports whether the logged failures have lasted for minutes, and are recent enough to be current.
-func (q inquiry) persists() bool {
-	if !slices.ContainsFunc(q.failing, func(o *observation) bool { return !o.isEvent }) {
+func (a serviceAnalysis) persists() bool {
+	if !slices.ContainsFunc(a.failing, func(o *observation) bool { return !o.isEvent }) {
 		return false
 	}
 
-	last := q.lastFailure()
-	s := q.seriesOf(q.failing)
-	s.End = q.around.EndOf("")
-	logEnd := q.around.EndOf(last.log.node.Name)
-	return s.Persists(health.Outage{From: q.Since(), Last: last.lastTime()}, logEnd)
+	last := a.lastFailure()
+	s := a.seriesOf(a.failing)
+	s.End = a.around.EndOf("")
+	logEnd := a.around.EndOf(last.log.node.Name)
+	return s.Persists(health.Outage{From: a.Since(), Last: last.lastTime()}, logEnd)
 }

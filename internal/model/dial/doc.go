@@ -26,7 +26,8 @@
 //   - A reason is the pack's word for why a step failed, such as "nobody-hosts" for a service without terminators.
 //   - Old observations of one kind are folded into a run, which keeps only the time of each dial.
 //   - An observation is superseded if another shows that the dial ended differently, as when a retry succeeds.
-//   - A ledger holds the other observations of a service in order of time. Its periods and all tallies come from it.
+//   - An outcomeLog holds the other observations of a service in order of time.
+//     Its periods and all tallies come from it.
 //   - A route is the dials to one service, from one client or from all.
 //   - The common clock is the time to which all logs are converted. A log without dates is unplaced if package clock
 //     could not put it on that clock. Its times can then be compared only with each other.

@@ -44,7 +44,7 @@ func (n *Network) Conclude() *Conclusions {
 		groups := map[string][]*Dial{}
 		var order []string
 		for _, d := range n.AnalyzeAllServices() {
-			isOutage, row := alarms.Decide(inquiry{n, d})
+			isOutage, row := alarms.Decide(serviceAnalysis{n, d})
 			if !isOutage || !d.hasKnownReason() {
 				continue
 			}
@@ -147,7 +147,7 @@ func (c *Conclusions) addDialFailsFact(group []*Dial) {
 
 	c.Facts = append(c.Facts, dialFails)
 	c.incidents[dialFails] = &about
-	if q := (inquiry{n, first}); q.hangsAtBackend() && !q.persists() {
+	if a := (serviceAnalysis{n, first}); a.hangsAtBackend() && !a.persists() {
 		c.provisional = append(c.provisional, dialFails)
 	}
 }

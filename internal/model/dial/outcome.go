@@ -108,7 +108,7 @@ type arrival struct {
 // supersedeUnanswered discards the arrivals that other nodes may have given up on. The host logs no error for them if
 // its backend server answers late, or if the log ends first. observations are those of one service.
 func supersedeUnanswered(observations []*observation) {
-	timeouts := newLedger(slices.DeleteFunc(slices.Clone(observations), func(o *observation) bool {
+	timeouts := newOutcomeLog(slices.DeleteFunc(slices.Clone(observations), func(o *observation) bool {
 		return o.ok || o.superseded || o.firstTime().IsZero() || !o.isTimeout() || o.arrival != nil
 	}))
 	arrivals := arrivalsBefore(timeouts, observations)
@@ -157,7 +157,7 @@ func supersedeUnanswered(observations []*observation) {
 }
 
 // arrivalsBefore returns the arrivals among some observations that one of some timeouts follows, in order.
-func arrivalsBefore(timeouts *ledger, observations []*observation) (arrivals []arrival) {
+func arrivalsBefore(timeouts *outcomeLog, observations []*observation) (arrivals []arrival) {
 	seen := sightings{}
 	for _, o := range observations {
 		if len(timeouts.failures) == 0 || !o.isArrival() || o.firstTime().IsZero() {

@@ -75,7 +75,7 @@ func (n *Network) outageStart(service string, at time.Time) time.Time {
 
 // periods divides the dials of a service into periods. starts are the times, in order, of the failures that have
 // nothing to do with those before them.
-func (l *ledger) periods(service string, starts []time.Time) (all []Period) {
+func (l *outcomeLog) periods(service string, starts []time.Time) (all []Period) {
 	isFresh := func(i int) bool {
 		_, found := slices.BinarySearchFunc(starts, l.failures[i].at, time.Time.Compare)
 		return found && (i == 0 || l.failures[i-1].at.Before(l.failures[i].at))
@@ -116,7 +116,7 @@ func (l *ledger) periods(service string, starts []time.Time) (all []Period) {
 
 // endOfOutage returns the position after the last failure of the outage that begins at start, and whether the successes
 // there prove a recovery.
-func (l *ledger) endOfOutage(start int, isFresh func(int) bool) (end int, recovered bool) {
+func (l *outcomeLog) endOfOutage(start int, isFresh func(int) bool) (end int, recovered bool) {
 	var failed, succeeded dialCount
 	var worked time.Time // the last success during the outage
 	for end = start + 1; ; end++ {
@@ -155,7 +155,7 @@ func areLateFailures(resumed, last, lastSuccess time.Time) bool {
 }
 
 // hasOnlyLateTimeoutsFrom reports whether all failures from position i on are late, and are timeouts.
-func (l *ledger) hasOnlyLateTimeoutsFrom(i int) bool {
+func (l *outcomeLog) hasOnlyLateTimeoutsFrom(i int) bool {
 	end := len(l.failures)
 	if !areLateFailures(l.successes[i].first, l.failures[end-1].at, l.successes[end].last) {
 		return false
@@ -171,22 +171,22 @@ func isRecovery(failed, succeeded, inARow int) bool {
 	return inARow > 1 && math.Pow(successRate, float64(inARow)) < chance
 }
 
-// A phase is some consecutive failures of a ledger that have one deciding error.
+// A phase is some consecutive failures of an outcomeLog that have one deciding error.
 type phase struct {
 	start, end int
 	deciding   *observation // the first line with that error
-	votes      map[Error]*vote
+	votes      map[Error]*errorCount
 }
 
-// A vote counts the dials that failed with one error.
-type vote struct {
+// An errorCount counts the dials that failed with one error.
+type errorCount struct {
 	dialCount
 	first *observation
 }
 
 // phases divides the failures from start up to end where one error gives way to another. Errors that alternate belong
 // to one phase, and so does an error of too few dials to show a change.
-func (l *ledger) phases(start, end int) (all []*phase) {
+func (l *outcomeLog) phases(start, end int) (all []*phase) {
 	const minDials = 3
 	telling := l.telling(start, end)
 
@@ -203,7 +203,7 @@ func (l *ledger) phases(start, end int) (all []*phase) {
 	}
 
 	for k := 0; k < len(telling); {
-		p := &phase{start: telling[k], votes: map[Error]*vote{}}
+		p := &phase{start: telling[k], votes: map[Error]*errorCount{}}
 		// Sparse dials leave long pauses, so a phase also takes the lines that follow with its first error.
 		first := l.failures[p.start].errorOf()
 		for until := k; k < len(telling) && (k <= until || l.failures[telling[k]].errorOf() == first); k++ {
@@ -250,7 +250,7 @@ func hasPaused(gap time.Duration, others int) bool {
 
 // telling returns the positions of the failures, from start up to end, that say most about their dials: those that name
 // a step, and the others unless such a line is near.
-func (l *ledger) telling(start, end int) (positions []int) {
+func (l *outcomeLog) telling(start, end int) (positions []int) {
 	var precise []time.Time
 	var prompt time.Time // the last failure at the backend server that its host logged at once
 	for _, f := range l.failures[start:end] {
@@ -276,10 +276,10 @@ func (l *ledger) telling(start, end int) (positions []int) {
 }
 
 // voteFor returns the vote for the error of o.
-func (p *phase) voteFor(o *observation) *vote {
+func (p *phase) voteFor(o *observation) *errorCount {
 	e := o.errorOf()
 	if p.votes[e] == nil {
-		p.votes[e] = &vote{first: o}
+		p.votes[e] = &errorCount{first: o}
 	}
 	return p.votes[e]
 }
@@ -296,12 +296,12 @@ func (p *phase) merge(other *phase) {
 // decide sets the deciding error of p, and returns how many dials failed with it. An error that names its step beats
 // one that does not. Then the number of dials decides, and then the node that is closest to the backend server.
 func (p *phase) decide() int {
-	rank := func(v *vote) []int {
+	rank := func(v *errorCount) []int {
 		return []int{min(0, v.first.step.Index()), v.total(), v.first.loggedBy.Index(),
 			-v.first.log.order, -v.first.seq}
 	}
 	best := slices.MaxFunc(slices.Collect(maps.Values(p.votes)),
-		func(a, b *vote) int { return slices.Compare(rank(a), rank(b)) })
+		func(a, b *errorCount) int { return slices.Compare(rank(a), rank(b)) })
 	p.deciding = best.first
 	return best.total()
 }

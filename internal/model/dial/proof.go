@@ -38,7 +38,7 @@ func (o *observation) successLine() *event.Match {
 
 // LastFailure returns the line of the last failed dial of a service, or nil.
 func (n *Network) LastFailure(service string) *event.Match {
-	failures := n.ledgerOf(service).failures
+	failures := n.outcomeLogOf(service).failures
 	if len(failures) == 0 {
 		return nil
 	}

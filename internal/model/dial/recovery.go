@@ -85,7 +85,7 @@ type ServiceRecovery struct {
 func (n *Network) RecoveryOf(service string, from, last time.Time) (rec ServiceRecovery) {
 	reason := ""
 	r := route{service: n.names.Services.Name(service)}
-	l := n.ledgerOf(service)
+	l := n.outcomeLogOf(service)
 	if i := l.index(last.Add(1)); i > 0 {
 		f := l.failures[i-1]
 		reason = f.reason
@@ -123,7 +123,7 @@ func (n *Network) RecoveryOf(service string, from, last time.Time) (rec ServiceR
 // leftBackendFailing reports whether the last dial of a period to reach the backend server failed there. The terminator
 // that a restarted host gets back does not repair that.
 func (n *Network) leftBackendFailing(service string, from, last time.Time) bool {
-	l := n.ledgerOf(service)
+	l := n.outcomeLogOf(service)
 	for i := l.index(last.Add(1)) - 1; i >= 0 && !l.failures[i].at.Before(from); i-- {
 		if f := l.failures[i]; f.reach() == ReachedHost {
 			successes := n.successesOn(route{service: n.names.Services.Name(service)})

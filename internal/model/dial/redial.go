@@ -81,7 +81,7 @@ func (n *Network) ProofOf(service string, failed Failed) (p Proof) {
 func (n *Network) comparePorts(p *Proof, service string, failed Failed) {
 	failures := map[string]int{} // by port
 	hosts := map[*processLog]bool{}
-	l := n.ledgerOf(service)
+	l := n.outcomeLogOf(service)
 	first := l.index(failed.From)
 	for _, f := range l.failures[first:max(first, l.index(failed.Last.Add(1)))] {
 		if f.isAtHost() && f.server != "" && (failed.Host == "" || f.log.node.Name == failed.Host) {
@@ -137,7 +137,7 @@ func (n *Network) hasMovedTo(service string, first *observation) bool {
 // TerminatorAfter returns the line in which a service got the terminator that its dials had lacked until a time, or
 // nil. A host logs that it hosts a service before it has asked for one, so only a controller's line counts.
 func (n *Network) TerminatorAfter(service string, last time.Time) *event.Match {
-	l := n.ledgerOf(service)
+	l := n.outcomeLogOf(service)
 	if i := l.index(last.Add(1)); i == 0 || l.failures[i-1].reason != dialreason.NobodyHosts {
 		return nil
 	}
@@ -193,7 +193,7 @@ func (n *Network) hasLeft(failure *observation) bool {
 // lastFailureAtBackend returns the last of some failed dials that reached a host, preferably as that host logged it.
 // It returns nil if none did.
 func (n *Network) lastFailureAtBackend(service string, failed Failed) (last *observation) {
-	l := n.ledgerOf(service)
+	l := n.outcomeLogOf(service)
 	first := l.index(failed.From)
 	for _, f := range slices.Backward(l.failures[first:max(first, l.index(failed.Last.Add(1)))]) {
 		switch {

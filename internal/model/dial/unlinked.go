@@ -35,7 +35,7 @@ func (n *Network) UnlinkingRestart(from, to time.Time) *event.Match {
 			if !last.isComparableWith(l) {
 				continue
 			}
-			if start := (inquiry{n, d}).unlinkingStart(l, last.lastTime()); start != nil {
+			if start := (serviceAnalysis{n, d}).unlinkingStart(l, last.lastTime()); start != nil {
 				return n.cite(start)
 			}
 		}
@@ -46,7 +46,7 @@ func (n *Network) UnlinkingRestart(from, to time.Time) *event.Match {
 // unlinkingStart returns the line about the start of the router process that ran at a time, if the failures began with
 // that restart, and the router had a link until then and none since. It returns nil if some router tried to establish
 // such a link, because its error says more, or if the former peers were offline.
-func (q inquiry) unlinkingStart(l *processLog, at time.Time) *event.Match {
+func (a serviceAnalysis) unlinkingStart(l *processLog, at time.Time) *event.Match {
 	current := l.node.Periods.At(at).Process
 	i := slices.Index(l.node.Lifetimes, current)
 	if i < 1 || at.Sub(current.From) < minIncidentDuration {
@@ -54,30 +54,30 @@ func (q inquiry) unlinkingStart(l *processLog, at time.Time) *event.Match {
 	}
 	previous := l.node.Lifetimes[i-1]
 	start := current.StartLine()
-	if start == nil || q.logOf(start) == nil || q.Since().Before(previous.To.Add(-maxLogDelay)) {
+	if start == nil || a.logOf(start) == nil || a.Since().Before(previous.To.Add(-maxLogDelay)) {
 		return nil
 	}
 
 	workedSince := func(p Period) bool { return !p.IsFailing() && p.Last.After(current.From) && p.From.Before(at) }
 	services := map[string]bool{}
-	for _, o := range q.failing {
+	for _, o := range a.failing {
 		services[o.service] = true
 	}
 	for service := range services {
-		if slices.ContainsFunc(q.Periods(service), workedSince) {
+		if slices.ContainsFunc(a.Periods(service), workedSince) {
 			return nil
 		}
 	}
 
 	isOnline := func(peer string) bool {
-		name := q.routers.Name(peer)
-		return !q.outageOf(q.Dial, name, q.logsOfRouter(name)).offline()
+		name := a.routers.Name(peer)
+		return !a.outageOf(a.Dial, name, a.logsOfRouter(name)).offline()
 	}
-	if !slices.ContainsFunc(q.linkPeersAtExit(l.node.Name, previous), isOnline) {
+	if !slices.ContainsFunc(a.linkPeersAtExit(l.node.Name, previous), isOnline) {
 		return nil
 	}
 
-	for node, all := range q.around.Connections {
+	for node, all := range a.around.Connections {
 		if slices.ContainsFunc(all, func(s *health.Span) bool {
 			return peerOfLink(s, node, l.node.Name) != "" && showsLinkActivity(s, previous.To, current.From, at)
 		}) {

@@ -14,12 +14,12 @@ import (
 // A Span is a period in which one connection of a node stayed up, down or removed. It embeds the event that began it.
 type Span struct {
 	connection.Event
-	Previous connection.State // "" for the first span of a process
-	Last     time.Time        // of the last line that shows this state
-	Until    time.Time        // when the next span began or the process exited; zero if neither is logged
-	Recovery *Span            // the next span, if the connection came up
-	Attempts []*event.Match   // the failed attempts to connect
-	Witness  string           // the node that logged the change, if the connection is another node's
+	Previous connection.Status // "" for the first span of a process
+	Last     time.Time         // of the last line that shows this state
+	Until    time.Time         // when the next span began or the process exited; zero if neither is logged
+	Recovery *Span             // the next span, if the connection came up
+	Attempts []*event.Match    // the failed attempts to connect
+	Witness  string            // the node that logged the change, if the connection is another node's
 }
 
 // Spans are those of one node, in order of their start.

@@ -53,7 +53,7 @@ func replayLog(log string) Spans {
 			continue
 		}
 		events = append(events, connection.Event{
-			Key: connection.Key{Kind: diagnosis.LinkKind(f[1]), Peer: f[3]}, State: connection.State(f[2]),
+			Key: connection.Key{Kind: diagnosis.LinkKind(f[1]), Peer: f[3]}, State: connection.Status(f[2]),
 			Instance: f[4], Time: at, Match: &event.Match{},
 		})
 	}

@@ -34,8 +34,8 @@ func (r *Refutation) AsFact() *event.Match {
 	}
 }
 
-// An inquiry asks what refutes a claim about one of its controllers, from the last sign of the fault on.
-type inquiry struct {
+// A claimCheck asks what refutes a claim about one of its controllers, from the last sign of the fault on.
+type claimCheck struct {
 	diagnosis.Claim
 	hist  *history.History // of one cluster
 	name  string
@@ -44,66 +44,66 @@ type inquiry struct {
 
 // refutations has the ways in which a claim ends. The earliest evidence of any row counts. docs/design/claims.md
 // explains them.
-var refutations = table.New([]table.Row[inquiry, *Refutation]{
+var refutations = table.New([]table.Row[claimCheck, *Refutation]{
 	// A controller exits at 09:00 because its port is taken, and completes its startup at 09:10.
 	{Name: "started-again", Says: "It ended when a later process completed its startup.",
-		Try: refutes(inquiry.goodStart, diagnosis.CannotStart)},
+		Try: refutes(claimCheck.goodStart, diagnosis.CannotStart)},
 	// A controller crashes three times by 09:02, and the process that starts at 09:05 still runs at 09:15.
 	{Name: "stayed-up", Says: "It ended with the start of a process that stayed up for ten minutes.",
-		Try: refutes(inquiry.longRun, diagnosis.KeepsExiting)},
+		Try: refutes(claimCheck.longRun, diagnosis.KeepsExiting)},
 	// A controller that had skipped a write starts empty at 09:30, and a leader sends it the data at 09:31.
 	{Name: "data-replaced", Says: "It ended when the controller's data was replaced.",
-		Try: refutes(inquiry.replacement, diagnosis.NoData, diagnosis.MissingEntries, diagnosis.DropsWrites,
+		Try: refutes(claimCheck.replacement, diagnosis.NoData, diagnosis.MissingEntries, diagnosis.DropsWrites,
 			diagnosis.WrongData, diagnosis.DoubtfulData, diagnosis.CannotServe, diagnosis.CannotWrite,
 			diagnosis.CorruptData)},
 	// A controller starts without its volume at 09:00, and with it at 09:10.
 	{Name: "data-returned", Says: "It ended when the controller started with its earlier data.",
-		Try: refutes(inquiry.returnOfData, diagnosis.NoData, diagnosis.MissingEntries)},
+		Try: refutes(claimCheck.returnOfData, diagnosis.NoData, diagnosis.MissingEntries)},
 	// A member starts from an older copy of its data at 09:00, and the leader replicates to it at 09:01.
 	{Name: "caught-up", Says: "It ended when a leader sent the controller the missing entries.",
-		Try: refutes(inquiry.catchUp, diagnosis.MissingEntries)},
+		Try: refutes(claimCheck.catchUp, diagnosis.MissingEntries)},
 	// A restore at 09:00 leaves the database at index 900, and the controller applies entry 901 at 11:00.
 	{Name: "index-passed", Says: "It ended when the Raft log passed the index in the database.",
-		Try: refutes(inquiry.passedIndex, diagnosis.DropsWrites)},
+		Try: refutes(claimCheck.passedIndex, diagnosis.DropsWrites)},
 	// A database is corrupt at 09:00, and a process opens the copy that replaced it at 09:30.
 	{Name: "serves-again", Says: "It ended when a later process opened its data and served.",
-		Try: refutes(inquiry.startWithData, diagnosis.CannotServe, diagnosis.CorruptData)},
+		Try: refutes(claimCheck.startWithData, diagnosis.CannotServe, diagnosis.CorruptData)},
 	// A disk is full until 09:00, and the same process applies a Raft entry at 09:20.
 	{Name: "stores-again", Says: "It ended when the controller stored changes again.",
-		Try: refutes(inquiry.storedChange, diagnosis.CannotWrite)},
+		Try: refutes(claimCheck.storedChange, diagnosis.CannotWrite)},
 	// Two controllers have had different data since 09:00, and one of them rejoins empty at 09:30.
 	{Name: "one-side-remains", Says: "It ended when only one of the two sets of data was still in use.",
-		Try: refutes(inquiry.endOfSide, diagnosis.SeparateData)},
+		Try: refutes(claimCheck.endOfSide, diagnosis.SeparateData)},
 	// A controller rejects a peer's cluster ID at 09:00, and accepts that peer at 09:30.
 	{Name: "cluster-id-gone", Says: "It ended when the peer no longer had the cluster ID that was rejected.",
-		Try: refutes(inquiry.endOfClusterID, diagnosis.SeparateData)},
+		Try: refutes(claimCheck.endOfClusterID, diagnosis.SeparateData)},
 	// A member's name does not resolve until 09:00, and it connects to the leader at 09:01.
 	{Name: "reached-again", Says: "It ended when a peer had a connection to the controller again.",
-		Try: refutes(inquiry.contact, diagnosis.Unreachable)},
+		Try: refutes(claimCheck.contact, diagnosis.Unreachable)},
 	// Dials to a controller fail on its expired certificate until 09:00, and one succeeds at 09:30.
 	{Name: "handshake-succeeded", Says: "It ended with a new connection in the direction that had failed.",
-		Try: refutes(inquiry.handshake, diagnosis.Rejected)},
+		Try: refutes(claimCheck.handshake, diagnosis.Rejected)},
 	// A second controller takes a member's seat at 09:00. By 09:30 it has stopped, and the first is a member again.
 	{Name: "id-unique", Says: "It ended when only one controller used the ID, and the cluster listed that one.",
-		Try: refutes(inquiry.uniqueID, diagnosis.SharedID)},
+		Try: refutes(claimCheck.uniqueID, diagnosis.SharedID)},
 	// A router's certificate has expired. It is re-enrolled, and starts and connects at 09:30.
 	{Name: "router-admitted", Says: "It ended when a later process of the router connected to a controller.",
-		Try: refutes(inquiry.admission, diagnosis.LockedOut)},
+		Try: refutes(claimCheck.admission, diagnosis.LockedOut)},
 	// A broken member is stopped and removed at 09:30, and a new one joins at 09:35.
 	{Name: "member-retired", Says: "It ended when the controller was retired, and the cluster carried on without it.",
-		Try: refutes(inquiry.retirement, diagnosis.CannotStart, diagnosis.KeepsExiting, diagnosis.CannotServe,
+		Try: refutes(claimCheck.retirement, diagnosis.CannotStart, diagnosis.KeepsExiting, diagnosis.CannotServe,
 			diagnosis.CannotWrite, diagnosis.Rejected, diagnosis.Unreachable, diagnosis.SharedID, diagnosis.NoData,
 			diagnosis.MissingEntries, diagnosis.DropsWrites, diagnosis.WrongData, diagnosis.DoubtfulData,
 			diagnosis.CorruptData)},
 })
 
 // refutes returns a row that applies find to some kinds of claim.
-func refutes(find func(inquiry) *Refutation, kinds ...diagnosis.ClaimKind) func(inquiry) (*Refutation, bool) {
-	return func(q inquiry) (*Refutation, bool) {
-		if !slices.Contains(kinds, q.Kind) {
+func refutes(find func(claimCheck) *Refutation, kinds ...diagnosis.ClaimKind) func(claimCheck) (*Refutation, bool) {
+	return func(c claimCheck) (*Refutation, bool) {
+		if !slices.Contains(kinds, c.Kind) {
 			return nil, false
 		}
-		r := find(q)
+		r := find(c)
 		return r, r != nil && len(r.Lines) > 0
 	}
 }
@@ -112,7 +112,7 @@ func refutes(find func(inquiry) *Refutation, kinds ...diagnosis.ClaimKind) func(
 func Refute(hist *history.History, claim diagnosis.Claim, since time.Time) (first *Refutation) {
 	for _, part := range hist.Parts() {
 		for _, given := range claim.Nodes {
-			for r, row := range refutations.All(inquiry{claim, part.History, part.MemberName(given), since}) {
+			for r, row := range refutations.All(claimCheck{claim, part.History, part.MemberName(given), since}) {
 				r.DecidedBy = row
 				first = earlier(first, r)
 			}
@@ -233,13 +233,13 @@ func Awaited(claim diagnosis.Claim) string {
 }
 
 // shownBy returns a refutation at a time, with those of lines that are not nil. what follows the controller's name.
-func (q inquiry) shownBy(at time.Time, what string, lines ...*event.Match) *Refutation {
+func (c claimCheck) shownBy(at time.Time, what string, lines ...*event.Match) *Refutation {
 	lines = slices.DeleteFunc(lines, func(m *event.Match) bool { return m == nil })
-	name := q.name
-	if n := q.hist.Node(name); n != nil && n.Nameless {
+	name := c.name
+	if n := c.hist.Node(name); n != nil && n.Nameless {
 		name = diagnosis.ThisNode
 	}
-	return &Refutation{At: at, Lines: lines, Node: q.name, Says: name + " " + what}
+	return &Refutation{At: at, Lines: lines, Node: c.name, Says: name + " " + what}
 }
 
 func (r *Refutation) noted(note string) *Refutation {

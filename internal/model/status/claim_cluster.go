@@ -14,20 +14,20 @@ import (
 const catchesUp = "it joins with an empty Raft log"
 
 // replacement returns when the controller first got other data. An initialization gives it none.
-func (q inquiry) replacement() *Refutation {
-	later := q.hist.GenerationsAfter(q.name, q.since)
+func (c claimCheck) replacement() *Refutation {
+	later := c.hist.GenerationsAfter(c.name, c.since)
 	for i, g := range later {
 		isUndone := i+1 < len(later) && later[i+1].Origin == cluster.Returned
 		switch {
-		case isUndone, g.Origin == cluster.Joined && q.lostNetworkBy(g.From):
-		case g.Origin == cluster.Joined && q.Kind.IsLoss():
-			return q.shownByJoin(g, "received the cluster's data", nil)
+		case isUndone, g.Origin == cluster.Joined && c.lostNetworkBy(g.From):
+		case g.Origin == cluster.Joined && c.Kind.IsLoss():
+			return c.shownByJoin(g, "received the cluster's data", nil)
 		case g.Origin == cluster.Joined && !g.KeptDatabase:
-			return q.shownByJoin(g, "was reset and rejoined", g.Emptied)
-		case g.Origin == cluster.Imported && (q.Kind != diagnosis.SeparateData || q.reachedBothSides(g)):
-			return q.shownBy(g.From, "imported a database", g.Line)
-		case g.Origin == cluster.Standalone && q.IsAboutData() && !q.isAboutStandalone():
-			return q.shownBy(g.From, "returned to its standalone database", g.Line)
+			return c.shownByJoin(g, "was reset and rejoined", g.Emptied)
+		case g.Origin == cluster.Imported && (c.Kind != diagnosis.SeparateData || c.reachedBothSides(g)):
+			return c.shownBy(g.From, "imported a database", g.Line)
+		case g.Origin == cluster.Standalone && c.IsAboutData() && !c.isAboutStandalone():
+			return c.shownBy(g.From, "returned to its standalone database", g.Line)
 		}
 	}
 	return nil
@@ -35,131 +35,131 @@ func (q inquiry) replacement() *Refutation {
 
 // shownByJoin returns the refutation by the join that began g. The first sign of a join is often "log not found", so
 // it quotes a success that follows, if there is one. reset may be nil.
-func (q inquiry) shownByJoin(g cluster.Generation, what string, reset *event.Match) *Refutation {
-	successes := []*event.Match{q.hist.NextReplicationTo(q.name, g.From), q.hist.NextEntry(q.name, g.From, 0)}
+func (c claimCheck) shownByJoin(g cluster.Generation, what string, reset *event.Match) *Refutation {
+	successes := []*event.Match{c.hist.NextReplicationTo(c.name, g.From), c.hist.NextEntry(c.name, g.From, 0)}
 	for _, success := range successes {
 		if g.Line.Effect == effect.LogShort && success != nil && success.At.Sub(g.From) <= event.Related {
-			return q.shownBy(g.From, what, success, reset)
+			return c.shownBy(g.From, what, success, reset)
 		}
 	}
-	return q.shownBy(g.From, what, g.Line, reset).noted(catchesUp)
+	return c.shownBy(g.From, what, g.Line, reset).noted(catchesUp)
 }
 
 // isAboutStandalone reports whether the fault is in the standalone database itself.
-func (q inquiry) isAboutStandalone() bool {
-	if q.Kind == diagnosis.CorruptData {
-		return !q.hist.RunsRaft(q.name, q.since)
+func (c claimCheck) isAboutStandalone() bool {
+	if c.Kind == diagnosis.CorruptData {
+		return !c.hist.RunsRaft(c.name, c.since)
 	}
-	return q.Kind == diagnosis.NoData && q.hist.StandaloneDataLoss(q.name, q.since) != nil
+	return c.Kind == diagnosis.NoData && c.hist.StandaloneDataLoss(c.name, c.since) != nil
 }
 
 // lostNetworkBy reports whether the claim is about a network that an empty one had replaced by a time. Neither a join
 // nor a retirement brings it back.
-func (q inquiry) lostNetworkBy(at time.Time) bool {
-	isAboutLoss := q.Kind.IsLoss() || q.Kind == diagnosis.CannotServe || q.Kind == diagnosis.CorruptData
-	return isAboutLoss && q.hist.LostNetworkBy(q.name, q.since, at)
+func (c claimCheck) lostNetworkBy(at time.Time) bool {
+	isAboutLoss := c.Kind.IsLoss() || c.Kind == diagnosis.CannotServe || c.Kind == diagnosis.CorruptData
+	return isAboutLoss && c.hist.LostNetworkBy(c.name, c.since, at)
 }
 
 // reachedBothSides reports whether both controllers applied an import as members of one cluster. A restore of one side
 // is only the first half of a repair.
-func (q inquiry) reachedBothSides(imported cluster.Generation) bool {
-	later := q.hist.GenerationsAfter(q.otherSide(), q.since)
+func (c claimCheck) reachedBothSides(imported cluster.Generation) bool {
+	later := c.hist.GenerationsAfter(c.otherSide(), c.since)
 	return slices.ContainsFunc(later, func(g cluster.Generation) bool {
 		return g.Origin == cluster.Imported && g.From.Sub(imported.From).Abs() <= event.Simultaneous
 	})
 }
 
 // otherSide returns the name of the claim's other controller, or "".
-func (q inquiry) otherSide() string {
-	for _, given := range q.Nodes {
-		if name := q.hist.MemberName(given); name != q.name {
+func (c claimCheck) otherSide() string {
+	for _, given := range c.Nodes {
+		if name := c.hist.MemberName(given); name != c.name {
 			return name
 		}
 	}
 	return ""
 }
 
-func (q inquiry) returnOfData() *Refutation {
-	for _, g := range q.hist.GenerationsAfter(q.name, q.since) {
-		if g.Origin == cluster.Returned && q.hist.RunsRaft(q.name, g.From.Add(-1)) {
-			return q.shownBy(g.From, "started with its earlier data", g.Line)
+func (c claimCheck) returnOfData() *Refutation {
+	for _, g := range c.hist.GenerationsAfter(c.name, c.since) {
+		if g.Origin == cluster.Returned && c.hist.RunsRaft(c.name, g.From.Add(-1)) {
+			return c.shownBy(g.From, "started with its earlier data", g.Line)
 		}
 	}
-	return earlier(q.returnOfDatabase(), q.returnAfterInitialization())
+	return earlier(c.returnOfDatabase(), c.returnAfterInitialization())
 }
 
 // returnAfterInitialization serves a log that does not show the earlier members or index, as that of a cluster of one
 // may not. A router of the earlier network proves the data, unless the controller has rejoined or imported meanwhile.
-func (q inquiry) returnAfterInitialization() *Refutation {
-	data := q.hist.GenerationAt(q.name, q.since.Add(event.Simultaneous))
+func (c claimCheck) returnAfterInitialization() *Refutation {
+	data := c.hist.GenerationAt(c.name, c.since.Add(event.Simultaneous))
 	if data.Origin != cluster.Initialized {
 		return nil
 	}
 
-	restored := q.runsWithRoutersFrom(data.Emptied)
-	for l := range q.laterRuns() {
-		if restored[l] && q.hist.GenerationAt(q.name, l.To) == data {
-			return q.shownBy(l.From, "started with its earlier data", l.Start)
+	restored := c.runsWithRoutersFrom(data.Emptied)
+	for l := range c.laterRuns() {
+		if restored[l] && c.hist.GenerationAt(c.name, l.To) == data {
+			return c.shownBy(l.From, "started with its earlier data", l.Start)
 		}
 	}
 	return nil
 }
 
 // catchUp returns the first sign that the controller receives a leader's entries into the Raft log that lacked them.
-func (q inquiry) catchUp() (first *Refutation) {
-	for _, line := range []*event.Match{q.hist.NextReplicationTo(q.name, q.since), q.nextEntryOfSameData()} {
-		if line == nil || q.lostNetworkBy(line.At) || !q.hasSameDataAt(line.At) {
+func (c claimCheck) catchUp() (first *Refutation) {
+	for _, line := range []*event.Match{c.hist.NextReplicationTo(c.name, c.since), c.nextEntryOfSameData()} {
+		if line == nil || c.lostNetworkBy(line.At) || !c.hasSameDataAt(line.At) {
 			continue
 		}
-		if q.hist.PeriodsOf(q.name).At(line.At).Role.Name != process.Leader { // a leader only reuses the lost indexes
-			first = earlier(first, q.shownBy(line.At, "received the missing entries", line))
+		if c.hist.PeriodsOf(c.name).At(line.At).Role.Name != process.Leader { // a leader only reuses the lost indexes
+			first = earlier(first, c.shownBy(line.At, "received the missing entries", line))
 		}
 	}
 	return first
 }
 
 // passedIndex relies on a controller not logging the entries that it skips.
-func (q inquiry) passedIndex() *Refutation {
-	line := q.nextEntryOfSameData()
+func (c claimCheck) passedIndex() *Refutation {
+	line := c.nextEntryOfSameData()
 	if line == nil {
 		return nil
 	}
-	return q.shownBy(line.At, "stored changes again", line)
+	return c.shownBy(line.At, "stored changes again", line)
 }
 
 // nextEntryOfSameData returns the first entry with which the controller reached the claim's index, or nil if there is
 // none or the controller had other data by then.
-func (q inquiry) nextEntryOfSameData() *event.Match {
-	line := q.hist.NextEntry(q.name, q.since.Add(1), q.Index)
-	if line == nil || q.Index == 0 || !q.hasSameDataAt(line.At) {
+func (c claimCheck) nextEntryOfSameData() *event.Match {
+	line := c.hist.NextEntry(c.name, c.since.Add(1), c.Index)
+	if line == nil || c.Index == 0 || !c.hasSameDataAt(line.At) {
 		return nil
 	}
 	return line
 }
 
-func (q inquiry) hasSameDataAt(at time.Time) bool {
-	return q.hist.GenerationAt(q.name, at) == q.hist.GenerationAt(q.name, q.since)
+func (c claimCheck) hasSameDataAt(at time.Time) bool {
+	return c.hist.GenerationAt(c.name, at) == c.hist.GenerationAt(c.name, c.since)
 }
 
 // endOfClusterID serves logs that show no reset of a side, or that identify a side only by its cluster ID. Controllers
 // that compare cluster IDs connect only if those are equal, or if one controller is empty.
-func (q inquiry) endOfClusterID() *Refutation {
-	if q.ClusterID == "" {
+func (c claimCheck) endOfClusterID() *Refutation {
+	if c.ClusterID == "" {
 		return nil
 	}
 
-	other := q.otherSide()
+	other := c.otherSide()
 	if other == "" {
-		q.name = q.hist.FormerMemberOf(q.ClusterID, q.since)
-		return q.replacement()
+		c.name = c.hist.FormerMemberOf(c.ClusterID, c.since)
+		return c.replacement()
 	}
 
-	for h := range q.hist.Handshakes(q.since) {
-		isBetweenSides := h.Line.Node == q.name && h.Joins(q.name, other)
+	for h := range c.hist.Handshakes(c.since) {
+		isBetweenSides := h.Line.Node == c.name && h.Joins(c.name, other)
 		// A logged reset is left to endOfSide, which also waits for the join.
-		isResetLogged := !q.hasSameDataAt(h.Line.At) || len(q.hist.GenerationsAfter(other, q.since)) > 0
+		isResetLogged := !c.hasSameDataAt(h.Line.At) || len(c.hist.GenerationsAfter(other, c.since)) > 0
 		if isBetweenSides && !isResetLogged {
-			return q.shownBy(h.Line.At, "accepted "+other+" as a peer", h.Line)
+			return c.shownBy(h.Line.At, "accepted "+other+" as a peer", h.Line)
 		}
 	}
 	return nil
@@ -167,17 +167,17 @@ func (q inquiry) endOfClusterID() *Refutation {
 
 // endOfSide returns when the controller gave up its data. The other members of its own cluster must have done so too,
 // or it may have received the same data again.
-func (q inquiry) endOfSide() *Refutation {
-	last := earlier(q.replacement(), q.retirement())
-	if back := q.returnOfData(); back != nil && q.hist.GenerationAt(q.name, back.At.Add(-1)).Origin != cluster.Empty {
+func (c claimCheck) endOfSide() *Refutation {
+	last := earlier(c.replacement(), c.retirement())
+	if back := c.returnOfData(); back != nil && c.hist.GenerationAt(c.name, back.At.Add(-1)).Origin != cluster.Empty {
 		return earlier(last, back) // it has dropped the cluster that it initialized
 	}
 	if last == nil {
 		return nil
 	}
 
-	for _, name := range q.hist.Companions(q.name, q.otherSide(), q.since) {
-		companion := q
+	for _, name := range c.hist.Companions(c.name, c.otherSide(), c.since) {
+		companion := c
 		companion.name = name
 		r := companion.replacement()
 		if r == nil {
@@ -192,13 +192,13 @@ func (q inquiry) endOfSide() *Refutation {
 
 // handshake returns the first new connection in a direction that failed. Applied entries prove nothing, since they also
 // arrive over a connection from before the fault, or over one in the other direction.
-func (q inquiry) handshake() *Refutation {
-	for h := range q.hist.Handshakes(q.since) {
+func (c claimCheck) handshake() *Refutation {
+	for h := range c.hist.Handshakes(c.since) {
 		switch {
-		case q.Inbound && h.To == q.name:
-			return q.shownBy(h.Line.At, "accepted a new connection from a peer", h.Line)
-		case q.Outbound && h.From == q.name:
-			return q.shownBy(h.Line.At, "opened a new connection to a peer", h.Line)
+		case c.Inbound && h.To == c.name:
+			return c.shownBy(h.Line.At, "accepted a new connection from a peer", h.Line)
+		case c.Outbound && h.From == c.name:
+			return c.shownBy(h.Line.At, "opened a new connection to a peer", h.Line)
 		}
 	}
 	return nil
@@ -206,35 +206,35 @@ func (q inquiry) handshake() *Refutation {
 
 // contact returns the dialer's first connection with the controller, which Raft uses in either direction, or the first
 // replication to the controller. Followers do not dial each other, so that may come from a later leader.
-func (q inquiry) contact() (first *Refutation) {
+func (c claimCheck) contact() (first *Refutation) {
 	const connected = "was connected again"
-	if line := q.hist.NextReplicationTo(q.name, q.since); line != nil {
-		first = q.shownBy(line.At, connected, line)
+	if line := c.hist.NextReplicationTo(c.name, c.since); line != nil {
+		first = c.shownBy(line.At, connected, line)
 	}
 
-	for h := range q.hist.Handshakes(q.since) {
-		if h.Joins(q.name, q.Dialer) {
-			return earlier(first, q.shownBy(h.Line.At, connected, h.Line))
+	for h := range c.hist.Handshakes(c.since) {
+		if h.Joins(c.name, c.Dialer) {
+			return earlier(first, c.shownBy(h.Line.At, connected, h.Line))
 		}
 	}
 	return first
 }
 
-func (q inquiry) uniqueID() *Refutation {
-	line := q.hist.EndOfSharedID(q.Nodes[0], q.since)
+func (c claimCheck) uniqueID() *Refutation {
+	line := c.hist.EndOfSharedID(c.Nodes[0], c.since)
 	if line == nil {
 		return nil
 	}
-	return q.shownBy(line.At, "no longer shared its ID", line)
+	return c.shownBy(line.At, "no longer shared its ID", line)
 }
 
-func (q inquiry) retirement() *Refutation {
-	at, line := q.hist.Retirement(q.name, q.since)
-	if line == nil || q.lostNetworkBy(q.hist.End()) {
+func (c claimCheck) retirement() *Refutation {
+	at, line := c.hist.Retirement(c.name, c.since)
+	if line == nil || c.lostNetworkBy(c.hist.End()) {
 		return nil
 	}
 
-	r := q.shownBy(at, "was retired", line).noted("the retirement")
+	r := c.shownBy(at, "was retired", line).noted("the retirement")
 	r.IsRetirement = true
 	return r
 }

@@ -17,12 +17,12 @@ import (
 
 // laterRuns yields the later processes of the controller that completed their startup, each with the line that shows
 // that, if there is one.
-func (q inquiry) laterRuns() iter.Seq2[*process.Lifetime, *event.Match] {
-	n := q.hist.Controller(q.name)
+func (c claimCheck) laterRuns() iter.Seq2[*process.Lifetime, *event.Match] {
+	n := c.hist.Controller(c.name)
 	return func(yield func(*process.Lifetime, *event.Match) bool) {
-		for _, l := range n.StartedBetween(q.since, nodes.Never) {
+		for _, l := range n.StartedBetween(c.since, nodes.Never) {
 			line, cameUp := n.CameUp(l)
-			if !cameUp && (l.Start == nil || !ranWell(q.hist, n, l)) {
+			if !cameUp && (l.Start == nil || !ranWell(c.hist, n, l)) {
 				continue
 			}
 			if !yield(l, line) {
@@ -32,33 +32,33 @@ func (q inquiry) laterRuns() iter.Seq2[*process.Lifetime, *event.Match] {
 	}
 }
 
-func (q inquiry) goodStart() *Refutation {
-	for l, line := range q.laterRuns() {
-		return q.shownBy(l.From, "started normally", l.Start, line)
+func (c claimCheck) goodStart() *Refutation {
+	for l, line := range c.laterRuns() {
+		return c.shownBy(l.From, "started normally", l.Start, line)
 	}
 	return nil
 }
 
-func (q inquiry) longRun() *Refutation {
-	for l, line := range q.laterRuns() {
+func (c claimCheck) longRun() *Refutation {
+	for l, line := range c.laterRuns() {
 		if l.To.Sub(l.From) >= event.Related {
-			return q.shownBy(l.From, "started and stayed up", l.Start, line)
+			return c.shownBy(l.From, "started and stayed up", l.Start, line)
 		}
 	}
 	return nil
 }
 
 // startWithData is goodStart for a process that has data to serve. One that waits empty is halfway through a repair.
-func (q inquiry) startWithData() *Refutation {
+func (c claimCheck) startWithData() *Refutation {
 	var lost *event.Match
-	if q.Kind != diagnosis.CannotWrite {
-		lost = q.hist.StandaloneDataLoss(q.name, q.since)
+	if c.Kind != diagnosis.CannotWrite {
+		lost = c.hist.StandaloneDataLoss(c.name, c.since)
 	}
-	restored := q.runsWithRoutersFrom(lost)
+	restored := c.runsWithRoutersFrom(lost)
 
-	for l, line := range q.laterRuns() {
-		data := q.hist.GenerationAt(q.name, l.To)
-		if continuesLoop(q.hist.Controller(q.name), l) || q.waitsForData(l, data) || q.mayHaveLostNetwork(data) {
+	for l, line := range c.laterRuns() {
+		data := c.hist.GenerationAt(c.name, l.To)
+		if continuesLoop(c.hist.Controller(c.name), l) || c.waitsForData(l, data) || c.mayHaveLostNetwork(data) {
 			continue
 		}
 		isRestored := restored[l] && l.From.After(lost.At)
@@ -66,10 +66,10 @@ func (q inquiry) startWithData() *Refutation {
 			continue
 		}
 		if data.From.After(l.From) && l.Blank != nil {
-			return q.shownBy(data.From, "started again without its old data", data.Line, l.Blank)
+			return c.shownBy(data.From, "started again without its old data", data.Line, l.Blank)
 		}
-		if q.Kind != diagnosis.CorruptData {
-			return q.shownBy(l.From, "started normally", l.Start, line)
+		if c.Kind != diagnosis.CorruptData {
+			return c.shownBy(l.From, "started normally", l.Start, line)
 		}
 	}
 	return nil
@@ -77,11 +77,11 @@ func (q inquiry) startWithData() *Refutation {
 
 // waitsForData reports whether a process ended without the network's data. A log without Raft's own lines shows that
 // only by the warning that the controller is uninitialized.
-func (q inquiry) waitsForData(l *process.Lifetime, data cluster.Generation) bool {
+func (c claimCheck) waitsForData(l *process.Lifetime, data cluster.Generation) bool {
 	if data.Origin != cluster.Unlogged {
 		return data.Origin == cluster.Empty
 	}
-	return q.hist.PeriodsOf(q.name).At(l.To).Role.Name == process.Waiting
+	return c.hist.PeriodsOf(c.name).At(l.To).Role.Name == process.Waiting
 }
 
 // wasStarting reports whether the process that failed at a time had not completed its startup.
@@ -100,11 +100,11 @@ func wasStarting(n *nodes.Node, at time.Time) bool {
 }
 
 // returnOfDatabase returns the first start of a standalone controller with the data that it had lost.
-func (q inquiry) returnOfDatabase() *Refutation {
-	restored := q.runsWithRoutersFrom(q.hist.StandaloneDataLoss(q.name, q.since))
-	for l := range q.laterRuns() {
+func (c claimCheck) returnOfDatabase() *Refutation {
+	restored := c.runsWithRoutersFrom(c.hist.StandaloneDataLoss(c.name, c.since))
+	for l := range c.laterRuns() {
 		if restored[l] {
-			return q.shownBy(l.From, "started with its earlier data", l.Start)
+			return c.shownBy(l.From, "started with its earlier data", l.Start)
 		}
 	}
 	return nil
@@ -120,8 +120,8 @@ func NewDatabase(hist *history.History, name string, since time.Time, routers []
 			hasRestarted := l != nil && l.From.Sub(loss.At) > event.Nearby
 			return hasRestarted && e.AdmitsRouter() && slices.Contains(routers, e.Peer)
 		}
-		q := inquiry{hist: hist, name: name, since: loss.At}
-		if q.returnOfDatabase() == nil && !slices.ContainsFunc(n.ConnectionEvents, admitsEarlierRouter) {
+		c := claimCheck{hist: hist, name: name, since: loss.At}
+		if c.returnOfDatabase() == nil && !slices.ContainsFunc(n.ConnectionEvents, admitsEarlierRouter) {
 			return loss
 		}
 	}
@@ -130,12 +130,12 @@ func NewDatabase(hist *history.History, name string, since time.Time, routers []
 
 // runsWithRoutersFrom returns the processes that admitted a router from before a loss of data, which may be nil. No
 // line says that a backup has replaced the empty database, but only the backup has that router's ID.
-func (q inquiry) runsWithRoutersFrom(loss *event.Match) map[*process.Lifetime]bool {
+func (c claimCheck) runsWithRoutersFrom(loss *event.Match) map[*process.Lifetime]bool {
 	if loss == nil {
 		return nil
 	}
 
-	n := q.hist.Controller(q.name)
+	n := c.hist.Controller(c.name)
 	known := map[string]bool{}
 	rejectedAt := map[string]time.Time{} // by a database without the router's ID, which an earlier one must have issued
 	for _, m := range slices.Backward(n.MatchesBetween(loss.At, nodes.Never)) {
@@ -167,40 +167,40 @@ func (q inquiry) runsWithRoutersFrom(loss *event.Match) map[*process.Lifetime]bo
 
 // mayHaveLostNetwork reports whether the controller's data is an empty network from after the fault, and no finding of
 // its own says so: another controller was initialized, or the logs begin too late to show what this one replaced.
-func (q inquiry) mayHaveLostNetwork(data cluster.Generation) bool {
+func (c claimCheck) mayHaveLostNetwork(data cluster.Generation) bool {
 	if data.Origin == cluster.Joined {
-		return q.lostNetworkBy(data.From)
+		return c.lostNetworkBy(data.From)
 	}
-	return data.Origin == cluster.Initialized && q.hist.Controller(q.name).First.After(q.since)
+	return data.Origin == cluster.Initialized && c.hist.Controller(c.name).First.After(c.since)
 }
 
 // storedChange returns the first sign that the controller can write. A nearly full disk still takes some writes, so
 // those of the process that failed count only after ten minutes without an error.
-func (q inquiry) storedChange() (first *Refutation) {
+func (c claimCheck) storedChange() (first *Refutation) {
 	const stored = "stored changes again"
-	if line := q.hist.NextReplicationTo(q.name, q.since); line != nil {
-		first = q.shownBy(line.At, stored, line)
+	if line := c.hist.NextReplicationTo(c.name, c.since); line != nil {
+		first = c.shownBy(line.At, stored, line)
 	}
 
-	from := q.since.Add(event.Related)
-	if start := q.startWithData(); start != nil {
-		if !q.hist.RunsRaft(q.name, start.At) { // a standalone controller logs no changes
+	from := c.since.Add(event.Related)
+	if start := c.startWithData(); start != nil {
+		if !c.hist.RunsRaft(c.name, start.At) { // a standalone controller logs no changes
 			return start
 		}
 		from = event.Earlier(from, start.At)
 	}
 
-	line := q.hist.NextEntry(q.name, from, 0)
-	if line == nil || q.mayHaveLostNetwork(q.hist.GenerationAt(q.name, line.At)) {
+	line := c.hist.NextEntry(c.name, from, 0)
+	if line == nil || c.mayHaveLostNetwork(c.hist.GenerationAt(c.name, line.At)) {
 		return first
 	}
-	return earlier(first, q.shownBy(line.At, stored, line))
+	return earlier(first, c.shownBy(line.At, stored, line))
 }
 
 // admission returns the first control channel of a later process of the router. An older controller may still accept
 // the process that logged the fault.
-func (q inquiry) admission() *Refutation {
-	n, start := q.hist.Node(q.name), q.hist.NextStart(q.name, q.since)
+func (c claimCheck) admission() *Refutation {
+	n, start := c.hist.Node(c.name), c.hist.NextStart(c.name, c.since)
 	if n == nil || start.IsZero() {
 		return nil
 	}
@@ -208,7 +208,7 @@ func (q inquiry) admission() *Refutation {
 	for _, e := range n.ConnectionEvents {
 		at := e.Time.Add(-n.Offset)
 		if e.Kind == diagnosis.ControlChannel && e.State == connection.Up && !at.Before(start) {
-			return q.shownBy(at, "restarted and connected to a controller", n.LifetimeAt(at).StartLine())
+			return c.shownBy(at, "restarted and connected to a controller", n.LifetimeAt(at).StartLine())
 		}
 	}
 	return nil

@@ -33,7 +33,7 @@ func ControlChannels(hist *history.History, name string) (all []Subject) {
 	return all
 }
 
-func (c Connection) stateIn(hist *history.History, since time.Time) State {
+func (c Connection) stateIn(hist *history.History, since time.Time) Assessment {
 	return indexedConnection{c, peerIndexes{}}.stateIn(hist, since)
 }
 
@@ -43,7 +43,7 @@ type indexedConnection struct {
 	indexes peerIndexes
 }
 
-func (c indexedConnection) stateIn(hist *history.History, since time.Time) State {
+func (c indexedConnection) stateIn(hist *history.History, since time.Time) Assessment {
 	state := later(c.seenBy(hist, c.From, c.To, since), c.seenBy(hist, c.To, c.From, since))
 	switch {
 	case state.Condition == Failing:
@@ -57,10 +57,10 @@ func (c indexedConnection) stateIn(hist *history.History, since time.Time) State
 }
 
 // seenBy returns the state of the connection according to the log of one of its ends.
-func (c indexedConnection) seenBy(hist *history.History, name, peer string, since time.Time) State {
+func (c indexedConnection) seenBy(hist *history.History, name, peer string, since time.Time) Assessment {
 	node := hist.Node(name)
 	if node == nil {
-		return State{}
+		return Assessment{}
 	}
 
 	keys := keysOfNode(hist.Inventory, peer)
@@ -70,17 +70,17 @@ func (c indexedConnection) seenBy(hist *history.History, name, peer string, sinc
 
 	span := c.indexes.of(node, c.Kind).lastSpan(hist.Inventory, keys)
 	if span == nil {
-		return State{}
+		return Assessment{}
 	}
 	return stateOfSpan(hist, name, span, since)
 }
 
 // stateOfSpan returns what the last span of a connection in the log of a node shows after since.
-func stateOfSpan(hist *history.History, node string, span *health.Span, since time.Time) State {
+func stateOfSpan(hist *history.History, node string, span *health.Span, since time.Time) Assessment {
 	line := lineAt(hist, node, span.Source, span.Line, span.Time)
 	if m := span.Match; m != nil {
 		if m.InShutdown { // a process that is stopped closes its connections
-			return State{}
+			return Assessment{}
 		}
 		line.Source = m.Source
 		line.Line = m.Line
@@ -91,10 +91,10 @@ func stateOfSpan(hist *history.History, node string, span *health.Span, since ti
 
 	switch {
 	case span.State == connection.Up && span.Time.After(since):
-		return State{Condition: Working, Line: line}
+		return Assessment{Condition: Working, Line: line}
 	case span.State == connection.Down && span.Last.After(since) && span.Until.IsZero():
 		line.LastAt = span.Last
-		return State{Condition: Failing, Line: line}
+		return Assessment{Condition: Failing, Line: line}
 	}
-	return State{}
+	return Assessment{}
 }

@@ -15,7 +15,7 @@ type Host struct {
 	Services []Service
 }
 
-func (h Host) stateIn(hist *history.History, since time.Time) (state State) {
+func (h Host) stateIn(hist *history.History, since time.Time) (state Assessment) {
 	for _, s := range h.Services {
 		failed := dial.Failed{Last: since, Host: h.Node, TimedOut: s.TimedOut}
 		if failure := hist.Dials.LastFailure(s.Name); failure != nil && failure.Node == h.Node {
@@ -23,15 +23,16 @@ func (h Host) stateIn(hist *history.History, since time.Time) (state State) {
 		}
 
 		if proof := hist.Dials.ProofOf(s.Name, failed); proof.Holds() {
-			state = later(state, State{Working, proof.Line, "A dial to " + s.Name + " succeeded through " + h.Node})
+			says := "A dial to " + s.Name + " succeeded through " + h.Node
+			state = later(state, Assessment{Working, proof.Line, says})
 		} else if line := hist.Dials.Withdrawal(h.Node, s.Name); line != nil && line.At.After(since) {
-			state = later(state, State{Working, line, h.Node + " stopped hosting " + s.Name})
+			state = later(state, Assessment{Working, line, h.Node + " stopped hosting " + s.Name})
 		}
 	}
 
 	if n := hist.Node(h.Node); state.Line == nil && n != nil && n.LastLifetime() != nil {
 		if stop := n.LastLifetime().Shutdown; stop != nil && stop.At.After(since) {
-			return State{Working, stop, h.Node + " was shut down"}
+			return Assessment{Working, stop, h.Node + " was shut down"}
 		}
 	}
 	return state

@@ -25,14 +25,14 @@ type Member struct {
 	HadData bool
 }
 
-func (m Member) stateIn(hist *history.History, since time.Time) State {
+func (m Member) stateIn(hist *history.History, since time.Time) Assessment {
 	if removal := hist.Removal(m.Name); removal != nil && removal.At.After(since) && !m.NeedsPeer {
-		return State{Working, removal, m.Name + " was removed from the cluster"}
+		return Assessment{Working, removal, m.Name + " was removed from the cluster"}
 	}
 
 	state := m.loggedState(hist, since)
 	if state.Condition == Working && m.StartedOver(hist, since) {
-		return State{}
+		return Assessment{}
 	}
 	return state
 }
@@ -45,8 +45,8 @@ func (m Member) StartedOver(hist *history.History, failure time.Time) bool {
 }
 
 // loggedState returns the state of the member according to its own log and those of its peers.
-func (m Member) loggedState(hist *history.History, since time.Time) State {
-	var seen State // by the other members
+func (m Member) loggedState(hist *history.History, since time.Time) Assessment {
+	var seen Assessment // by the other members
 	lastFailure := since
 	for _, peer := range hist.Nodes {
 		state := m.seenBy(hist, peer, since)
@@ -59,7 +59,7 @@ func (m Member) loggedState(hist *history.History, since time.Time) State {
 
 	since = lastFailure
 	if seen.Condition == Working && seen.Line.LastAt.Before(since) {
-		seen = State{}
+		seen = Assessment{}
 	}
 	if seen.Condition == Failing {
 		since = event.Later(since, seen.Line.LastAt)
@@ -86,13 +86,13 @@ func (m Member) loggedState(hist *history.History, since time.Time) State {
 }
 
 // seenBy returns the state of the member according to the log of a peer.
-func (m Member) seenBy(hist *history.History, peer *nodes.Node, since time.Time) State {
+func (m Member) seenBy(hist *history.History, peer *nodes.Node, since time.Time) Assessment {
 	for _, span := range slices.Backward(hist.RaftSpans(peer)) {
 		if m.isPeerOf(span) {
 			return stateOfSpan(hist, peer.Name, span, since)
 		}
 	}
-	return State{}
+	return Assessment{}
 }
 
 // hasFollowedSince reports whether a controller became a working follower from about a time on. Only candidates and
@@ -115,7 +115,7 @@ func (m Member) isPeerOf(span *health.Span) bool {
 }
 
 // ownState returns what the log of a member shows after since. Only a leader with a quorum can make it apply an entry.
-func ownState(hist *history.History, n *nodes.Node, since time.Time) State {
+func ownState(hist *history.History, n *nodes.Node, since time.Time) Assessment {
 	var failure *event.Match
 	for _, m := range n.MatchesBetween(since, nodes.Never) {
 		if raftlog.ShowsNoLeader(m) && !m.InShutdown {
@@ -124,7 +124,7 @@ func ownState(hist *history.History, n *nodes.Node, since time.Time) State {
 	}
 
 	if l := n.LastLifetime(); l != nil && l.CrashLine() != nil && l.CrashLine().LastAt.After(since) {
-		return State{Failing, l.CrashLine(), n.Name + " exited abnormally"}
+		return Assessment{Failing, l.CrashLine(), n.Name + " exited abnormally"}
 	}
 
 	since = event.Later(since, cmp.Or(failure, &event.Match{}).LastAt)
@@ -132,13 +132,13 @@ func ownState(hist *history.History, n *nodes.Node, since time.Time) State {
 		for _, entry := range stream.Applied {
 			if at := entry.At().Add(-n.Offset); at.After(since) {
 				line := lineAt(hist, n.Name, stream.Key.Source, entry.Line, at)
-				return State{Working, line, n.Name + " applied a Raft entry"}
+				return Assessment{Working, line, n.Name + " applied a Raft entry"}
 			}
 		}
 	}
 
 	if member := hist.Now().Find(n.Name); failure != nil && member != nil && member.Leaderless {
-		return State{Failing, failure, n.Name + " has no leader"}
+		return Assessment{Failing, failure, n.Name + " has no leader"}
 	}
-	return State{}
+	return Assessment{}
 }

@@ -19,31 +19,31 @@ import (
 // A Process is the program of a node. It works again once a later process stays up and does its work.
 type Process struct{ Node string }
 
-func (p Process) stateIn(hist *history.History, since time.Time) State {
+func (p Process) stateIn(hist *history.History, since time.Time) Assessment {
 	n := hist.Node(p.Node)
 	if n == nil || n.LastLifetime() == nil {
-		return State{}
+		return Assessment{}
 	}
 
 	last := n.LastLifetime()
 	if crash := last.CrashLine(); crash != nil && crash.LastAt.After(since) {
-		return State{Failing, crash, p.Node + " exited abnormally"}
+		return Assessment{Failing, crash, p.Node + " exited abnormally"}
 	}
 
 	// Every turn of a crash loop logs a start.
 	if loop := last.Loop; loop != nil && loop.Until.IsZero() && loop.Last.After(since) {
 		if line := cmp.Or(loop.Line, last.StartLine()); line != nil {
-			return State{Failing, line, p.Node + " keeps exiting"}
+			return Assessment{Failing, line, p.Node + " keeps exiting"}
 		}
 	}
 
 	if start := last.StartLine(); start != nil && start.At.After(since) && ranWell(hist, n, last) {
 		if awaitsNextKill(hist, n, since) {
-			return State{}
+			return Assessment{}
 		}
-		return State{Working, start, p.Node + " started, stayed up and did its work"}
+		return Assessment{Working, start, p.Node + " started, stayed up and did its work"}
 	}
-	return State{}
+	return Assessment{}
 }
 
 // awaitsNextKill reports whether a router has exited without a shutdown since a time, and its last process has yet to

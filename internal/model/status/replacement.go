@@ -12,15 +12,15 @@ import (
 // identity is off, and until a login fails again.
 type Replacement struct{ Node string }
 
-func (r Replacement) stateIn(hist *history.History, since time.Time) State {
+func (r Replacement) stateIn(hist *history.History, since time.Time) Assessment {
 	n := hist.Node(r.Node)
 	if n == nil || !slices.ContainsFunc(n.IdentityReplacements, since.Before) {
-		return State{}
+		return Assessment{}
 	}
 
 	logins := n.Connections.OfKind(diagnosis.Authentication)
 	if len(logins) == 0 || !logins[len(logins)-1].Replaces {
-		return State{}
+		return Assessment{}
 	}
 	state := stateOfSpan(hist, r.Node, logins[len(logins)-1], since)
 	state.Says = r.Node + " replaced its failing identity"

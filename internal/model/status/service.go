@@ -29,7 +29,7 @@ func Dialed(hist *history.History) dial.WorksFunc {
 	}
 }
 
-func (s Service) stateIn(hist *history.History, since time.Time) (state State) {
+func (s Service) stateIn(hist *history.History, since time.Time) (state Assessment) {
 	if len(s.Clients) == 0 {
 		return s.stateFor(hist, nil, since)
 	}
@@ -50,13 +50,13 @@ func (s Service) stateIn(hist *history.History, since time.Time) (state State) {
 }
 
 // stateFor returns the state of the service for one client, or for all if client is nil.
-func (s Service) stateFor(hist *history.History, client *diagnosis.Subject, since time.Time) State {
+func (s Service) stateFor(hist *history.History, client *diagnosis.Subject, since time.Time) Assessment {
 	dials := hist.Dials.Select(client, time.Time{})
 	failure := dials.LastFailure(s.Name)
 	hasFailed := failure != nil && failure.LastAt.After(since)
 	proof := s.proof(dials, since)
 	if proof.Holds() {
-		return State{Working, proof.Line, "A dial to " + s.Name + " succeeded"}
+		return Assessment{Working, proof.Line, "A dial to " + s.Name + " succeeded"}
 	}
 	if hasFailed {
 		since = failure.LastAt
@@ -65,12 +65,12 @@ func (s Service) stateFor(hist *history.History, client *diagnosis.Subject, sinc
 	recovery := dials.RecoveryOf(s.Name, since, since)
 	needsOnlyHost := !recovery.At.Equal(recovery.Dialed) || s.LackedHost && !hasFailed
 	if line := dials.NextTerminator(s.Name, since); line != nil && needsOnlyHost && !s.NeedsDial {
-		return State{Working, line, "Service " + s.Name + " got a terminator"}
+		return Assessment{Working, line, "Service " + s.Name + " got a terminator"}
 	}
 	if hasFailed && proof.Line == nil {
-		return State{Failing, failure, "A dial to " + s.Name + " failed"}
+		return Assessment{Failing, failure, "A dial to " + s.Name + " failed"}
 	}
-	return State{}
+	return Assessment{}
 }
 
 // proof returns the first successful dial after since and after the last failure.

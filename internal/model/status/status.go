@@ -12,7 +12,7 @@ import (
 
 // A Subject is something that can work or fail: a Service, a Host, a Connection, a Process, a Tunneler or a Member.
 type Subject interface {
-	stateIn(hist *history.History, since time.Time) State
+	stateIn(hist *history.History, since time.Time) Assessment
 }
 
 // A Condition is how a subject is at the end of the logs.
@@ -25,8 +25,8 @@ const (
 	Failing
 )
 
-// A State is the condition of a subject, and the line that shows it.
-type State struct {
+// An Assessment is the condition of a subject, and the line that shows it.
+type Assessment struct {
 	Condition
 	// Line is the first proof of a recovery, or the last failure. It is nil if the condition is unknown. The text of
 	// most successes is not kept.
@@ -36,8 +36,8 @@ type State struct {
 
 // Of returns the state of a subject at the end of the logs. Only the lines after since count, so that a success before
 // a known failure proves nothing.
-func Of(hist *history.History, s Subject, since time.Time) State {
-	var latest State
+func Of(hist *history.History, s Subject, since time.Time) Assessment {
+	var latest Assessment
 	for _, part := range hist.Parts() {
 		latest = later(latest, s.stateIn(part.History, since))
 	}
@@ -46,7 +46,7 @@ func Of(hist *history.History, s Subject, since time.Time) State {
 
 // A Tally is the states of several subjects.
 type Tally struct {
-	Working, Failing []State
+	Working, Failing []Assessment
 	Unknown          []Subject
 }
 
@@ -75,7 +75,7 @@ func OfAll(hist *history.History, subjects []Subject, since time.Time) (t Tally)
 func (t Tally) AllWork() bool { return len(t.Working) > 0 && len(t.Failing)+len(t.Unknown) == 0 }
 
 // later returns the state whose line is the more recent.
-func later(a, b State) State {
+func later(a, b Assessment) Assessment {
 	if a.Line == nil || b.Line != nil && b.Line.LastAt.After(a.Line.LastAt) {
 		return b
 	}

@@ -28,10 +28,10 @@ func Offline(hist *history.History) dial.OfflineFunc {
 	}
 }
 
-func (t Tunneler) stateIn(hist *history.History, since time.Time) State {
+func (t Tunneler) stateIn(hist *history.History, since time.Time) Assessment {
 	n := hist.Node(t.Node)
 	if n == nil || n.Kind() != diagnosis.Tunneler || n.LastLifetime() == nil {
-		return State{}
+		return Assessment{}
 	}
 	if exit := Process(t).stateIn(hist, since); exit.Condition == Failing {
 		return exit
@@ -41,12 +41,12 @@ func (t Tunneler) stateIn(hist *history.History, since time.Time) State {
 	if AwaitsController(n) {
 		isFailure := func(m *event.Match) bool { return m.Level >= event.LevelWarning && m.LastAt.After(since) }
 		if !slices.ContainsFunc(n.MatchesBetween(l.From, nodes.Never), isFailure) { // it has only just started
-			return State{}
+			return Assessment{}
 		}
-		return State{Failing, l.StartLine(), t.Node + " has not authenticated since it last started"}
+		return Assessment{Failing, l.StartLine(), t.Node + " has not authenticated since it last started"}
 	}
 
-	var lost State
+	var lost Assessment
 	for _, span := range n.Connections.After(l.From.Add(-1)).OfKind(diagnosis.EdgeRouter) {
 		if !span.Until.IsZero() {
 			continue
@@ -62,7 +62,7 @@ func (t Tunneler) stateIn(hist *history.History, since time.Time) State {
 
 	// Without its startup, or without info lines, the log may not show every router that it has.
 	if lost.Condition != Failing || l.StartLine() == nil || n.Quiet {
-		return State{}
+		return Assessment{}
 	}
 	lost.Says = t.Node + " has lost all of its edge routers"
 	return lost

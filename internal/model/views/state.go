@@ -16,8 +16,8 @@ import (
 
 // StatesAt returns the state of every node at a time on the common clock. It includes cluster members whose logs are
 // missing.
-func (v *Views) StatesAt(at time.Time) []diagnosis.State {
-	var out []diagnosis.State
+func (v *Views) StatesAt(at time.Time) []diagnosis.NodeState {
+	var out []diagnosis.NodeState
 	for _, p := range v.parts {
 		out = append(out, p.StatesAt(at)...)
 	}
@@ -27,7 +27,7 @@ func (v *Views) StatesAt(at time.Time) []diagnosis.State {
 
 	snapshot := v.At(at)
 	for _, n := range v.Nodes {
-		st := diagnosis.State{
+		st := diagnosis.NodeState{
 			Node: n.Name, Kind: n.Kind(), Raft: v.runsRaft(n), ID: n.ID, Address: n.Address, ClusterID: n.ClusterID,
 			Version: n.VersionAt(at), Index: n.AppliedIndexAt(at),
 		}
@@ -39,7 +39,9 @@ func (v *Views) StatesAt(at time.Time) []diagnosis.State {
 
 	for _, mb := range slices.Concat(snapshot.Members, snapshot.Outsiders) {
 		if !mb.HasLog && (mb.Removal != nil || slices.Contains(snapshot.Members, mb)) {
-			st := diagnosis.State{Node: mb.Name, Kind: diagnosis.Controller, Raft: true, ID: mb.ID, Address: mb.Address}
+			st := diagnosis.NodeState{
+				Node: mb.Name, Kind: diagnosis.Controller, Raft: true, ID: mb.ID, Address: mb.Address,
+			}
 			describePeriod(&st, mb.Period, nil, at)
 			noteRemoval(&st, mb, at)
 			out = append(out, st)
@@ -69,7 +71,7 @@ func (v *Views) StatesAt(at time.Time) []diagnosis.State {
 	return out
 }
 
-func isDown(st *diagnosis.State) bool { return st.Role == "gone" || st.Role == "stopped" }
+func isDown(st *diagnosis.NodeState) bool { return st.Role == "gone" || st.Role == "stopped" }
 
 // runsRaft reports whether the logs show that n is a clustered controller.
 func (v *Views) runsRaft(n *nodes.Node) bool {
@@ -107,7 +109,7 @@ func voterStatus(s *cluster.Snapshot, node string) string {
 }
 
 // raftLinksAt returns a controller's view of its connections to the other clustered controllers in all.
-func (v *Views) raftLinksAt(st *diagnosis.State, at time.Time, all []diagnosis.State) []diagnosis.Link {
+func (v *Views) raftLinksAt(st *diagnosis.NodeState, at time.Time, all []diagnosis.NodeState) []diagnosis.Link {
 	var links []diagnosis.Link
 	n := v.Node(st.Node)
 	for i := range all {
@@ -129,7 +131,7 @@ func (v *Views) raftLinksAt(st *diagnosis.State, at time.Time, all []diagnosis.S
 }
 
 // describeRaftLink sets the state of n's link to peer at a time.
-func (v *Views) describeRaftLink(n *nodes.Node, link *diagnosis.Link, peer *diagnosis.State, at time.Time) {
+func (v *Views) describeRaftLink(n *nodes.Node, link *diagnosis.Link, peer *diagnosis.NodeState, at time.Time) {
 	if run := n.LifetimeAt(at); run != nil && run.LastStartupLine != nil {
 		link.Why = "not logged since the process started"
 	}

@@ -24,7 +24,7 @@ var certainties = map[process.Basis]string{
 const maxIdle = 7 * 24 * time.Hour
 
 // describePeriod puts into words the period of a node that includes a time. n is nil if its log was not provided.
-func describePeriod(st *diagnosis.State, p process.Period, n *nodes.Node, at time.Time) {
+func describePeriod(st *diagnosis.NodeState, p process.Period, n *nodes.Node, at time.Time) {
 	st.Certainty = certainties[p.Basis]
 	st.Since.Time = p.Since
 	st.CrashLoop = p.CrashLoopAt(at)
@@ -61,7 +61,7 @@ func describePeriod(st *diagnosis.State, p process.Period, n *nodes.Node, at tim
 }
 
 // describeRunning sets the role of a node that runs, or that ran when it was last seen.
-func describeRunning(st *diagnosis.State, p process.Period, at time.Time) {
+func describeRunning(st *diagnosis.NodeState, p process.Period, at time.Time) {
 	role := p.Role
 	st.Role = string(cmp.Or(role.Name, "running"))
 	st.Term = role.Term
@@ -220,7 +220,7 @@ func timePhrase(line *event.Match, t, now time.Time) string {
 }
 
 // noteRemoval explains the state of a former member by its removal, unless the state has a better explanation.
-func noteRemoval(st *diagnosis.State, member *cluster.Status, at time.Time) {
+func noteRemoval(st *diagnosis.NodeState, member *cluster.Status, at time.Time) {
 	if member == nil || member.Removal == nil {
 		return
 	}
@@ -240,7 +240,7 @@ func noteRemoval(st *diagnosis.State, member *cluster.Status, at time.Time) {
 }
 
 // noteGap casts doubt on a state if the node's log has a hole between the line that shows it and a time.
-func noteGap(st *diagnosis.State, n *nodes.Node, at time.Time) {
+func noteGap(st *diagnosis.NodeState, n *nodes.Node, at time.Time) {
 	p := n.Periods.At(at)
 	confirmed := cmp.Or(p.Role.Line, p.Line, &event.Match{}).At
 	for _, g := range n.Gaps {

@@ -56,7 +56,7 @@ type Input struct {
 // Run fills in the findings and the verdict of r, which has the sources, nodes and unrecognized messages. It returns
 // the problems that the user's filters removed.
 func Run(in Input, r *diagnosis.Result) assess.Hidden {
-	d := &decision{Input: in, result: r, ledger: judge.Ledger{}}
+	d := &decision{Input: in, result: r, dispositions: judge.Dispositions{}}
 	d.listCandidates()
 	d.judge()
 	d.link() // also ranks and divides
@@ -81,7 +81,7 @@ type decision struct {
 	undecided     []diagnosis.Limitation // the rules that the logs can neither confirm nor refute
 	report        *evidence.Report
 	checks        []*finding.Candidate // the failed checks in report
-	ledger        judge.Ledger
+	dispositions  judge.Dispositions
 	linked        link.Result
 	found         []*finding.Linked // with their causes settled
 	interruptions *diagnosis.Interruptions
@@ -124,8 +124,8 @@ func (d *decision) judge() {
 			Scope: c.scope, Client: d.Client, Unsettled: result.Unsettled, HasRoutine: result.HasRoutine,
 		}
 
-		for id, disposition := range result.Ledger {
-			d.ledger.Note(id, disposition)
+		for id, disposition := range result.Dispositions {
+			d.dispositions.Note(id, disposition)
 		}
 	}
 }
@@ -137,7 +137,7 @@ func (d *decision) link() {
 		interruptions := d.linked.Brief[c.scope]
 		c.brief = append(c.brief, interruptions...)
 		c.open.Unsettled = append(c.open.Unsettled, interruptions...)
-		d.ledger.NoteBrief(c.brief)
+		d.dispositions.NoteBrief(c.brief)
 	}
 }
 
@@ -163,7 +163,7 @@ func (d *decision) describeAndPlan() {
 
 	r.Signatures = describe.Signatures(r, d.Clusters, d.found)
 	for _, s := range r.OtherMessages() {
-		s.Disposition = cmp.Or(d.ledger[s.ID], diagnosis.Harmless) // a signature that says more took its lines
+		s.Disposition = cmp.Or(d.dispositions[s.ID], diagnosis.Harmless) // a signature that says more took its lines
 	}
 }
 

@@ -24,7 +24,7 @@ type incident struct {
 	sequels []*diagnosis.Diagnosis // the current incidents that continue it
 	since   time.Time              // its last failure, in either report
 	repeat  *event.Match           // the last of its messages after the earlier report, or nil
-	state   status.State           // of its subjects, after since
+	state   status.Assessment      // of its subjects, after since
 	lacking []status.Subject       // the subjects that no line shows to work
 }
 

@@ -25,7 +25,7 @@ func (s *ranking) observeStates(o *diagnosis.Observations) diagnosis.Observation
 		involved = append(involved, strings.Split(e.Node, ", ")...)
 	}
 
-	states := map[string]diagnosis.State{}
+	states := map[string]diagnosis.NodeState{}
 	for _, st := range s.outcome.Views.StatesAt(s.outcome.History.End()) {
 		states[st.Node] = st
 	}
@@ -44,7 +44,7 @@ func (s *ranking) observeStates(o *diagnosis.Observations) diagnosis.Observation
 }
 
 // describeState returns the role of a node and the state of its connections, the lost ones first.
-func (s *ranking) describeState(st *diagnosis.State) string {
+func (s *ranking) describeState(st *diagnosis.NodeState) string {
 	if st.Role == "gone" || st.Role == "stopped" {
 		return st.Why
 	}

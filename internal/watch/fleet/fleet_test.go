@@ -70,15 +70,15 @@ func TestState_ReportsEachConditionOnce(t *testing.T) {
 		{full, true}, {full, false}, {withFindings("disk-full", "quorum-loss"), true}, {full, false},
 		{unreadable, true}, {unreadable, false}, {full, false}, {healthy, false}, {full, true},
 	} {
-		s, err := ReadState(file)
+		r, err := ReadState(file)
 		if err != nil {
 			t.Fatal(err)
 		}
 		clusters := []Cluster{run.cluster}
-		if got := len(s.MarkNew(clusters)) > 0; got != run.isNew {
+		if got := len(r.MarkNew(clusters)) > 0; got != run.isNew {
 			t.Errorf("run %d: new = %v, want %v", i+1, got, run.isNew)
 		}
-		if err := s.Save(file, clusters); err != nil {
+		if err := r.Save(file, clusters); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -110,7 +110,7 @@ func TestShard_EachClusterHasOneWorker(t *testing.T) {
 
 func TestState_AnotherServiceIsNew(t *testing.T) {
 	for recorded, want := range map[string]bool{"refuses": false, "refuses,refuses crm": true, "refuses,refuses wiki": false} {
-		state := &State{Clusters: map[string][]string{"east": strings.Split(recorded, ",")}}
+		state := &ReportedConditions{Clusters: map[string][]string{"east": strings.Split(recorded, ",")}}
 		clusters := []Cluster{{Name: "east", mark: summary.StatusProblem, findings: []string{"refuses", "refuses wiki"}}}
 		if got := len(state.MarkNew(clusters)) > 0; got != want {
 			t.Errorf("after %q: new = %v", recorded, got)
@@ -119,11 +119,11 @@ func TestState_AnotherServiceIsNew(t *testing.T) {
 }
 
 func TestState_RenamedRuleIsNotNew(t *testing.T) {
-	s := &State{Clusters: map[string][]string{"a": {"old", "unknown"}}}
-	s.RenameIDs(func(id string) []string { return map[string][]string{"old": {"one", "two"}}[id] })
+	r := &ReportedConditions{Clusters: map[string][]string{"a": {"old", "unknown"}}}
+	r.RenameIDs(func(id string) []string { return map[string][]string{"old": {"one", "two"}}[id] })
 
 	clusters := []Cluster{{Name: "a", mark: summary.StatusProblem, findings: []string{"two", "unknown"}}}
-	if changed := s.MarkNew(clusters); len(changed) > 0 {
+	if changed := r.MarkNew(clusters); len(changed) > 0 {
 		t.Errorf("new: %+v", changed)
 	}
 }

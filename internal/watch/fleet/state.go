@@ -28,30 +28,30 @@ const (
 // serviceSeparator precedes the service in a condition such as "dial-server-refuses wiki".
 const serviceSeparator = " "
 
-// State records the conditions that earlier runs have reported for each cluster. A condition that disappears is
-// forgotten, so it is reported again if it returns.
-type State struct {
+// ReportedConditions records the conditions that earlier runs have reported for each cluster. A condition that
+// disappears is forgotten, so it is reported again if it returns.
+type ReportedConditions struct {
 	Schema   string              `json:"schema"`
 	Clusters map[string][]string `json:"clusters"`
 }
 
 // ReadState reads a state file. A file that does not exist yields an empty State.
-func ReadState(name string) (*State, error) {
-	s := &State{}
+func ReadState(name string) (*ReportedConditions, error) {
+	r := &ReportedConditions{}
 	data, err := fileio.ReadText(name, maxStateBytes)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 	case err != nil:
 		return nil, err
-	case json.Unmarshal(data, s) != nil || s.Schema != stateSchema:
+	case json.Unmarshal(data, r) != nil || r.Schema != stateSchema:
 		return nil, fmt.Errorf("%s is not a zlog fleet state file; remove it or use another path", name)
 	}
-	return s, nil
+	return r, nil
 }
 
 // RenameIDs replaces each recorded rule ID with the IDs that current returns for it, if there are any.
-func (s *State) RenameIDs(current func(id string) []string) {
-	for cluster, conditions := range s.Clusters {
+func (r *ReportedConditions) RenameIDs(current func(id string) []string) {
+	for cluster, conditions := range r.Clusters {
 		var renamed []string
 		for _, condition := range conditions {
 			id, _, _ := strings.Cut(condition, serviceSeparator)
@@ -61,18 +61,18 @@ func (s *State) RenameIDs(current func(id string) []string) {
 			}
 			renamed = append(renamed, generic.Map(ids, func(now string) string { return now + condition[len(id):] })...)
 		}
-		s.Clusters[cluster] = renamed
+		r.Clusters[cluster] = renamed
 	}
 }
 
 // MarkNew sets New for each cluster with a condition that s does not record, and returns those clusters.
-func (s *State) MarkNew(clusters []Cluster) []Cluster {
+func (r *ReportedConditions) MarkNew(clusters []Cluster) []Cluster {
 	var changed []Cluster
 	for i := range clusters {
 		c := &clusters[i]
 		c.New = slices.ContainsFunc(c.reportableConditionIDs(), func(condition string) bool {
 			id, service, _ := strings.Cut(condition, serviceSeparator)
-			return !s.records(c.Name, id, service)
+			return !r.records(c.Name, id, service)
 		})
 		if c.New {
 			changed = append(changed, *c)
@@ -83,8 +83,8 @@ func (s *State) MarkNew(clusters []Cluster) []Cluster {
 
 // records reports whether a rule was reported for a cluster and, unless it is "", for a service. Earlier versions
 // recorded no services, so their entries stand for all.
-func (s *State) records(cluster, id, service string) bool {
-	known := s.Clusters[cluster]
+func (r *ReportedConditions) records(cluster, id, service string) bool {
+	known := r.Clusters[cluster]
 	prefix := id + serviceSeparator
 	if service != "" && slices.ContainsFunc(known, func(c string) bool { return strings.HasPrefix(c, prefix) }) {
 		return slices.Contains(known, prefix+service)
@@ -94,13 +94,13 @@ func (s *State) records(cluster, id, service string) bool {
 
 // Save writes the state that results from reporting clusters. A cluster whose logs are unavailable keeps its earlier
 // findings, because nothing shows that they have been resolved.
-func (s *State) Save(name string, clusters []Cluster) error {
-	next := State{stateSchema, map[string][]string{}}
+func (r *ReportedConditions) Save(name string, clusters []Cluster) error {
+	next := ReportedConditions{stateSchema, map[string][]string{}}
 	for i := range clusters {
 		c := &clusters[i]
 		ids := c.reportableConditionIDs()
 		if c.Error != "" || c.Silent != nil {
-			for _, id := range s.Clusters[c.Name] {
+			for _, id := range r.Clusters[c.Name] {
 				if id != conditionSilent && id != conditionNotAssessable && !slices.Contains(ids, id) {
 					ids = append(ids, id)
 				}

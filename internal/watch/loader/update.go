@@ -11,13 +11,13 @@ import (
 
 // Update is a snapshot of the loading and analysis state. Each Update replaces the previous one.
 type Update struct {
-	Serial  int                                  // higher in a later snapshot
-	Result  *diagnosis.Result                    // nil until the first analysis finishes
-	Share   float64                              // fraction of the input that Result is based on
-	Loading []Progress                           // sources that are still being read
-	Live    bool                                 // more lines may arrive
-	Events  []diagnosis.Moment                   // all events, in time order
-	States  func(at time.Time) []diagnosis.State // returns each node's state at a given time
+	Serial  int                                      // higher in a later snapshot
+	Result  *diagnosis.Result                        // nil until the first analysis finishes
+	Share   float64                                  // fraction of the input that Result is based on
+	Loading []Progress                               // sources that are still being read
+	Live    bool                                     // more lines may arrive
+	Events  []diagnosis.Moment                       // all events, in time order
+	States  func(at time.Time) []diagnosis.NodeState // returns each node's state at a given time
 	NodeOf  func(source, stream string) string
 	Err     error // why loading failed
 
@@ -47,7 +47,7 @@ func (u Update) ForPeople(zone timefmt.Zone) Update {
 	shown.Events = diagnosis.ForPeople(u.Result, u.Events)
 	shown.NodeOf = func(source, stream string) string { return names.Of(u.NodeOf(source, stream)) }
 	if u.States != nil {
-		shown.States = func(at time.Time) []diagnosis.State { return diagnosis.ForPeople(u.Result, u.States(at)) }
+		shown.States = func(at time.Time) []diagnosis.NodeState { return diagnosis.ForPeople(u.Result, u.States(at)) }
 	}
 	shown.Changes = func(from, to time.Time) []diagnosis.Moment {
 		return diagnosis.ForPeople(u.Result, u.Changes(from, to))

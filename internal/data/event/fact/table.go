@@ -12,8 +12,8 @@ var (
 	exit       = oneOf("how", "clean panic crash aborted snapshot none log-end unseen")
 	succession = slices.Concat(values("term leader from"),
 		oneOf("how", "stepped-down stopped gone newer log-end unseen"))
-	trouble   = slices.Concat(values("trouble for"), oneOf("over", "yes no"))
-	shortfall = slices.Concat(
+	disruption = slices.Concat(values("trouble for"), oneOf("over", "yes no"))
+	shortfall  = slices.Concat(
 		values("voters gone need refused address members unreachable hung start start-first start-later spare"),
 		values("exited removed"),
 		oneOf("one-sided", "yes"), oneOf("merely-stopped", "yes"), oneOf("all-stopped", "yes"),
@@ -66,20 +66,20 @@ var (
 
 	LeaderFound = declare("leader-found", "A node had a leader again")
 
-	QuorumLost = declare("quorum-lost", "Too many voters were down to elect a leader", trouble, shortfall)
+	QuorumLost = declare("quorum-lost", "Too many voters were down to elect a leader", disruption, shortfall)
 
 	QuorumUnreachable = declare("quorum-unreachable",
-		"Too many voters were missing, and some are not known to have been down", trouble, shortfall)
+		"Too many voters were missing, and some are not known to have been down", disruption, shortfall)
 
 	ElectionsFailed = declare("elections-failed",
-		"Enough voters ran, but elected no leader for two minutes", trouble,
+		"Enough voters ran, but elected no leader for two minutes", disruption,
 		values("voters need candidates away"))
 
-	Partition = declare("partition", "Running voters could not reach each other", trouble,
+	Partition = declare("partition", "Running voters could not reach each other", disruption,
 		values("members others member member-address peer address"), oneOf("scope", "one all inbound"),
 		oneOf("leader", "yes no unknown"))
 
-	MemberAway = declare("member-away", "A member was missing while the others carried on", trouble,
+	MemberAway = declare("member-away", "A member was missing while the others carried on", disruption,
 		values("member id address witness start unreachable"),
 		oneOf("state", "unknown running stalled stopped crashed exited down unreachable"),
 		oneOf("suffrage", "voter non-voter"), oneOf("logged", "yes no"), oneOf("leader", "yes no"),
@@ -103,11 +103,11 @@ var (
 	MemberReplaced = declare("member-replaced",
 		"An ID was added at a new address while the old one was in use", values("member old new"))
 
-	AddressChanged = declare("address-changed", "A member returned at another address", trouble, seat,
+	AddressChanged = declare("address-changed", "A member returned at another address", disruption, seat,
 		values("new leader"))
 
 	AddressLeft = declare("address-left", "A running member no longer listens at its address",
-		trouble, seat)
+		disruption, seat)
 
 	HistoryConflict = declare("history-conflict", "Peers applied different commands at one index",
 		values("index other"))
@@ -153,7 +153,7 @@ var (
 		values("offset pairs line"))
 
 	RemovedRunning = declare("removed-running", "A removed member kept running for at least 30 seconds",
-		trouble, values("id address"))
+		disruption, values("id address"))
 
 	NeverMet = declare("never-met",
 		"A controller bootstrapped a cluster and stayed alone, while the other logs are from another cluster",

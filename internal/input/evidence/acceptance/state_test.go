@@ -56,18 +56,18 @@ const (
 
 const allValid = "$ ziti fabric validate terminators\nstarted validation of 2 terminators\n$\n"
 
-type question func(*evidence.State) evidence.Answer
+type question func(*evidence.LiveNetwork) evidence.Answer
 
-func ask1(method func(*evidence.State, string) evidence.Answer, a string) question {
-	return func(s *evidence.State) evidence.Answer { return method(s, a) }
+func ask1(method func(*evidence.LiveNetwork, string) evidence.Answer, a string) question {
+	return func(n *evidence.LiveNetwork) evidence.Answer { return method(n, a) }
 }
 
-func ask2(method func(*evidence.State, string, string) evidence.Answer, a, b string) question {
-	return func(s *evidence.State) evidence.Answer { return method(s, a, b) }
+func ask2(method func(*evidence.LiveNetwork, string, string) evidence.Answer, a, b string) question {
+	return func(n *evidence.LiveNetwork) evidence.Answer { return method(n, a, b) }
 }
 
 func TestState_Answers(t *testing.T) {
-	type state = evidence.State
+	type state = evidence.LiveNetwork
 	hosted := func(service string) question { return ask1((*state).HasTerminator, service) }
 	hasHost := ask1((*state).HasHostConfig, wiki)
 	allows := func(port int) question { return func(s *state) evidence.Answer { return s.AllowsPort(orders, port) } }
@@ -167,9 +167,9 @@ func TestState_CitesHostConfig(t *testing.T) {
 func TestTables_WrappedAtAnyWidth(t *testing.T) {
 	text := "$ ziti edge list terminators\n" + cli("terminators.txt", "edge-routers-offline.txt", "links.txt", "advisor-no-access.txt", "advisor-routers-offline.txt")
 	for width := 50; width < 200; width++ {
-		s := checkText(t, wrapAt(width, text)).State
-		got := []logic.Truth{s.HasTerminator(orders).Truth, s.Linked("er-bilby", "er-dunnart").Truth,
-			s.HasTerminator("crm").Truth, s.RouterOnline("er-dunnart").Truth, s.ShareOnlineRouter(laptop, wiki).Truth}
+		n := checkText(t, wrapAt(width, text)).State
+		got := []logic.Truth{n.HasTerminator(orders).Truth, n.Linked("er-bilby", "er-dunnart").Truth,
+			n.HasTerminator("crm").Truth, n.RouterOnline("er-dunnart").Truth, n.ShareOnlineRouter(laptop, wiki).Truth}
 		if !slices.Equal(got, []logic.Truth{logic.Yes, logic.Yes, logic.No, logic.No, logic.No}) {
 			t.Errorf("width %d: %v", width, got)
 		}
@@ -236,11 +236,11 @@ func TestCLIOutput_Findings(t *testing.T) {
 // Output that is cut off anywhere may leave a question open, but never gives the opposite answer.
 func TestCLIOutput_TruncatedProvesNoAbsence(t *testing.T) {
 	questions := map[string]question{
-		"terminators.txt":     ask1((*evidence.State).HasTerminator, orders),
-		"links.txt":           ask2((*evidence.State).Linked, "er-bilby", "er-dunnart"),
-		"routers-of-pair.txt": ask1((*evidence.State).ServiceHasRouter, wiki),
-		"advisor.txt":         ask2((*evidence.State).CanBind, "gw-dibbler", orders),
-		"service-configs.txt": ask1((*evidence.State).HasHostConfig, wiki),
+		"terminators.txt":     ask1((*evidence.LiveNetwork).HasTerminator, orders),
+		"links.txt":           ask2((*evidence.LiveNetwork).Linked, "er-bilby", "er-dunnart"),
+		"routers-of-pair.txt": ask1((*evidence.LiveNetwork).ServiceHasRouter, wiki),
+		"advisor.txt":         ask2((*evidence.LiveNetwork).CanBind, "gw-dibbler", orders),
+		"service-configs.txt": ask1((*evidence.LiveNetwork).HasHostConfig, wiki),
 	}
 	for name, ask := range testscope.SampleMap(t, questions, 1) {
 		text := []byte(cli(name))

@@ -69,7 +69,7 @@ func stateClaim(claim cluster.Claim, subject string, sides []cluster.Side) strin
 		indexes = append(indexes, textutil.Thousands(other.Index))
 	}
 
-	switch claim.Ground {
+	switch claim.KeepReason {
 	case cluster.ImportedDatabase:
 		return subject + " imported a database"
 	case cluster.ConnectedRouters:

@@ -17,7 +17,7 @@ import (
 // addMembers gives a finding about the cluster its member table. A finding about one controller's process gets the
 // table and the count if a member is missing at the time.
 func addMembers(d *diagnosis.Diagnosis, c *finding.Linked) {
-	if t := c.Trouble(); t != nil {
+	if t := c.Disruption(); t != nil {
 		d.Members = t.Snapshot.Table()
 		markLosses(d, t)
 		return
@@ -48,7 +48,7 @@ func addMembers(d *diagnosis.Diagnosis, c *finding.Linked) {
 }
 
 // markLosses points out the lines that show since when each member has been missing.
-func markLosses(d *diagnosis.Diagnosis, t *cluster.Trouble) {
+func markLosses(d *diagnosis.Diagnosis, t *cluster.Disruption) {
 	mark := func(line *event.Match, note string) {
 		i := slices.IndexFunc(d.Evidence, func(e diagnosis.Evidence) bool {
 			return e.Source == line.Source && e.Line == line.Quotable().Line
@@ -74,46 +74,46 @@ func markLosses(d *diagnosis.Diagnosis, t *cluster.Trouble) {
 	}
 }
 
-// missingMembers says which members of the trouble of c are missing, and in what state.
+// missingMembers says which members of the disruption of c are missing, and in what state.
 func missingMembers(c *finding.Linked) string {
-	t := c.Trouble()
-	if t == nil {
+	d := c.Disruption()
+	if d == nil {
 		return ""
 	}
 
-	missing := describeMissing(t.Members, c.Status == diagnosis.Resolved)
-	if t.Removed != nil {
-		return fmt.Sprintf("%s was removed, and %s", t.Removed.Name, missing)
+	missing := describeMissing(d.Members, c.Status == diagnosis.Resolved)
+	if d.Removed != nil {
+		return fmt.Sprintf("%s was removed, and %s", d.Removed.Name, missing)
 	}
 	return missing
 }
 
-// memberLosses says when and how each member of the trouble of c was lost.
+// memberLosses says when and how each member of the disruption of c was lost.
 func memberLosses(c *finding.Linked) string {
-	t := c.Trouble()
-	if t == nil {
+	d := c.Disruption()
+	if d == nil {
 		return ""
 	}
 
-	losses := describeLosses(t, c.Scope.History.Begin(), c.Status == diagnosis.Resolved)
-	if t.Removed != nil {
+	losses := describeLosses(d, c.Scope.History.Begin(), c.Status == diagnosis.Resolved)
+	if d.Removed != nil {
 		return fmt.Sprintf("%s The others kept quorum until the working voter %s was removed at %s.",
-			losses, t.Removed.Name, t.From.UTC().Format(time.RFC3339))
+			losses, d.Removed.Name, d.From.UTC().Format(time.RFC3339))
 	}
 	return losses
 }
 
-// voterCount compares the voters that are left in the trouble of c with the quorum.
+// voterCount compares the voters that are left in the disruption of c with the quorum.
 func voterCount(c *finding.Linked) string {
-	t := c.Trouble()
+	d := c.Disruption()
 	past := c.Status == diagnosis.Resolved
 	switch {
-	case t == nil:
+	case d == nil:
 		return ""
-	case t.Witness != nil:
-		return describeShortfall(t, past)
-	case t.Snapshot.HasLeader():
-		return describeMargin(t.Snapshot, past, t.Members...)
+	case d.Witness != nil:
+		return describeShortfall(d, past)
+	case d.Snapshot.HasLeader():
+		return describeMargin(d.Snapshot, past, d.Members...)
 	}
 	return "The logs do not show whether the other members have a leader."
 }
@@ -159,9 +159,9 @@ var lossClauses = map[diagnosis.MemberState]string{
 }
 
 // describeLosses tells how each member was lost, in order. Those that went in the same second share a clause.
-func describeLosses(t *cluster.Trouble, logsBegin time.Time, past bool) string {
-	members := t.Members
-	at := t.Snapshot.At
+func describeLosses(d *cluster.Disruption, logsBegin time.Time, past bool) string {
+	members := d.Members
+	at := d.Snapshot.At
 	lost := slices.DeleteFunc(slices.Clone(members), func(st *cluster.Status) bool { return !st.State.IsAway() })
 	slices.SortStableFunc(lost, func(a, b *cluster.Status) int { return a.Since.Compare(b.Since) })
 
@@ -232,15 +232,15 @@ func wereLostAlike(a, b *cluster.Status, at time.Time) bool {
 }
 
 // describeShortfall counts the voters of a cluster that has too few.
-func describeShortfall(t *cluster.Trouble, past bool) string {
-	voters := len(t.Snapshot.Voters())
-	missing := len(t.Members)
+func describeShortfall(d *cluster.Disruption, past bool) string {
+	voters := len(d.Snapshot.Voters())
+	missing := len(d.Members)
 	switch {
-	case voters == 1 && t.Snapshot.Listed:
-		return fmt.Sprintf("%s %s the only voter.", t.Members[0].Name, be(1, past))
+	case voters == 1 && d.Snapshot.Listed:
+		return fmt.Sprintf("%s %s the only voter.", d.Members[0].Name, be(1, past))
 	case voters == 1:
-		return fmt.Sprintf("%s is the only voter that the logs show.", t.Members[0].Name)
-	case t.Snapshot.Listed:
+		return fmt.Sprintf("%s is the only voter that the logs show.", d.Members[0].Name)
+	case d.Snapshot.Listed:
 		return fmt.Sprintf("%d of %d voters %s missing, and quorum requires %d.",
 			missing, voters, be(missing, past), cluster.Quorum(voters))
 	}

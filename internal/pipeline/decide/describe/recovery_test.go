@@ -9,26 +9,26 @@ import (
 )
 
 func TestTellReturns(t *testing.T) {
-	told := func(roll ...health.Return) diagnosis.Diagnosis {
+	told := func(recoveries ...health.Recovery) diagnosis.Diagnosis {
 		c := linked("failed 0", incident(), resolved)
-		c.Incident.Roll = roll
+		c.Incident.Recoveries = recoveries
 		d := diagnosis.Diagnosis{Status: c.Status}
-		tellReturns(&d, c)
+		tellRecoveries(&d, c)
 		return d
 	}
-	ending := func(roll ...health.Return) string {
-		d := told(roll...)
+	ending := func(recoveries ...health.Recovery) string {
+		d := told(recoveries...)
 		return show(d.RecoveryIsProven, d.HasLooseEnds, d.Aside)
 	}
-	back := func(name string, at float64) health.Return {
-		return health.Return{Name: name, Fate: health.Back, Line: &event.Match{At: minute(at)}, Says: name + " is back"}
+	back := func(name string, at float64) health.Recovery {
+		return health.Recovery{Name: name, Status: health.Back, Line: &event.Match{At: minute(at)}, Says: name + " is back"}
 	}
-	missing := health.Return{Name: "r2", Fate: health.Missing}
+	missing := health.Recovery{Name: "r2", Status: health.Missing}
 	retired := back("r2", 6)
-	retired.Fate, retired.Says = health.Retired, "r2 was deleted"
+	retired.Status, retired.Says = health.Retired, "r2 was deleted"
 	relapsed := back("r2", 6)
 	relapsed.NoteRelapse(minute(8), "r2 dropped again")
-	logged := health.Return{Name: "r1", Fate: health.Back, Line: linked("failed 0; up 5 | connected").Scope.Of("up")[0]}
+	logged := health.Recovery{Name: "r1", Status: health.Back, Line: linked("failed 0; up 5 | connected").Scope.Of("up")[0]}
 
 	check(t, []row{
 		{"the last return is the proof", ending(back("r1", 7), back("r2", 6)), show(true, false, "r1 is back at 19:07:00.")},

@@ -97,10 +97,10 @@ func (q question) holdsForEachHost(passes func(name string) bool) bool {
 
 // isListedAsRunning reports whether the finding's member table shows a host as running, by its own log.
 func (q question) isListedAsRunning(name string) bool {
-	if q.Trouble() == nil {
+	if q.Disruption() == nil {
 		return false
 	}
-	st := q.Trouble().Snapshot.Find(name)
+	st := q.Disruption().Snapshot.Find(name)
 	return st != nil && st.HasLog && st.State == diagnosis.MemberRunning
 }
 

@@ -13,8 +13,8 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 )
 
-// A respite is the time from the proven recovery of an operation to its next failure.
-type respite struct{ from, until time.Time }
+// A workingInterval is the time from the proven recovery of an operation to its next failure.
+type workingInterval struct{ from, until time.Time }
 
 // A Cutter cuts the candidates of one cluster into failures.
 type Cutter struct {
@@ -53,7 +53,7 @@ func (cut Cutter) AtPauses(c *finding.Linked) []*finding.Failure {
 
 		end, margin := f.Last, finding.Lag
 		switch {
-		case c.Trouble() != nil: // the history of the cluster shows exactly when each occurrence ended
+		case c.Disruption() != nil: // the history of the cluster shows exactly when each occurrence ended
 			end, margin = o.End(), 0
 		case f.HasRecovered() && o.Until.Sub(f.Last) < finding.Lag:
 			end, margin = o.Until.Time, dial.MinRecovery/2
@@ -82,15 +82,15 @@ func (cut Cutter) AtPauses(c *finding.Linked) []*finding.Failure {
 // no success of their own, so they would join a fault and its relapse into one incident. The failures of each candidate
 // must be adjacent and in order.
 func (cut Cutter) AtRelapses(all []*finding.Failure) (out []*finding.Failure) {
-	var respites []respite
+	var intervals []workingInterval
 	for i := 1; i < len(all); i++ {
 		f, next := all[i-1], all[i]
 		returnsSoon := f.Of == next.Of && next.Start.Sub(f.Last) <= 2*finding.Lag
 		if returnsSoon && f.HasRecovered() {
-			respites = append(respites, respite{f.LastOccurrence().Until.Time, next.Start})
+			intervals = append(intervals, workingInterval{f.LastOccurrence().Until.Time, next.Start})
 		}
 	}
-	slices.SortFunc(respites, func(a, b respite) int { return a.from.Compare(b.from) })
+	slices.SortFunc(intervals, func(a, b workingInterval) int { return a.from.Compare(b.from) })
 
 	for _, f := range all {
 		if f.IsFromHistory() { // the history has dated it exactly
@@ -98,13 +98,13 @@ func (cut Cutter) AtRelapses(all []*finding.Failure) (out []*finding.Failure) {
 			continue
 		}
 
-		i := sort.Search(len(respites), func(i int) bool { return respites[i].from.After(f.Start) })
+		i := sort.Search(len(intervals), func(i int) bool { return intervals[i].from.After(f.Start) })
 		var attempts []time.Time
-		for ; i < len(respites) && respites[i].from.Before(f.Last); i++ {
+		for ; i < len(intervals) && intervals[i].from.Before(f.Last); i++ {
 			if attempts == nil {
 				attempts = health.Attempts(f.Lines)
 			}
-			if before, after := cut.splitAt(f, attempts, respites[i]); after != nil {
+			if before, after := cut.splitAt(f, attempts, intervals[i]); after != nil {
 				out = append(out, before)
 				f = after
 				attempts = nil
@@ -115,8 +115,10 @@ func (cut Cutter) AtRelapses(all []*finding.Failure) (out []*finding.Failure) {
 	return out
 }
 
-// splitAt returns the parts of f before and after a respite, or nil if its attempts did not pause during it.
-func (cut Cutter) splitAt(f *finding.Failure, attempts []time.Time, r respite) (before, after *finding.Failure) {
+// splitAt returns the parts of f before and after a workingInterval, or nil if its attempts did not pause during it.
+func (cut Cutter) splitAt(
+	f *finding.Failure, attempts []time.Time, r workingInterval,
+) (before, after *finding.Failure) {
 	i := sort.Search(len(attempts), func(i int) bool { return attempts[i].Sub(r.from) > finding.Together })
 	if i == 0 || i == len(attempts) || r.until.Sub(attempts[i]) > event.Nearby {
 		return nil, nil

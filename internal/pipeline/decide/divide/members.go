@@ -15,10 +15,10 @@ import (
 	"zlog/rules/solve"
 )
 
-// byTrouble divides the findings that report several kinds of trouble in a cluster.
-func (d *division) byTrouble() (all []Subject) {
+// byDisruption divides the findings that report several kinds of disruption in a cluster.
+func (d *division) byDisruption() (all []Subject) {
 	for _, c := range finding.OfKind(d.found, finding.Rule) {
-		all = append(all, troubleSubjects(c, d.found)...)
+		all = append(all, disruptionSubjects(c, d.found)...)
 	}
 	return all
 }
@@ -31,13 +31,13 @@ func (d *division) byRecoveredMembers() (all []Subject) {
 	return all
 }
 
-// troubleSubjects returns a subject for each kind of trouble that c reports, except the one that lasts longest into the
-// logs. A finding has one headline and one member table.
-func troubleSubjects(c *finding.Linked, found []*finding.Linked) (all []Subject) {
-	troubles := c.Troubles()
-	var kinds []*cluster.Trouble // the last of each kind
-	for _, t := range troubles {
-		kinds = append(slices.DeleteFunc(kinds, t.IsRelapseOf), t)
+// disruptionSubjects returns a subject for each kind of disruption that c reports, except the one that lasts longest
+// into the logs. A finding has one headline and one member table.
+func disruptionSubjects(c *finding.Linked, found []*finding.Linked) (all []Subject) {
+	disruptions := c.Disruptions()
+	var kinds []*cluster.Disruption // the last of each kind
+	for _, d := range disruptions {
+		kinds = append(slices.DeleteFunc(kinds, d.IsRelapseOf), d)
 	}
 	if !isDivisible(len(kinds)) {
 		return nil
@@ -45,9 +45,9 @@ func troubleSubjects(c *finding.Linked, found []*finding.Linked) (all []Subject)
 
 	for _, kind := range kinds[:len(kinds)-1] {
 		if kind.Subject != nil && kind.End().After(kinds[len(kinds)-1].From) {
-			continue // members that are in trouble together are told together
+			continue // members that fail together are told together
 		}
-		own := withoutOtherTroubles(c, found, linesDuring(c, generic.Filter(troubles, kind.IsRelapseOf)))
+		own := withoutOtherDisruptions(c, found, linesDuring(c, generic.Filter(disruptions, kind.IsRelapseOf)))
 		name := textutil.And(cluster.Names(kind.Members)) + " from " + kind.From.UTC().Format(time.RFC3339)
 		all = append(all, memberSubject(c, name, own))
 	}
@@ -76,10 +76,10 @@ func recoveredSubjects(c *finding.Linked) []Subject {
 	return []Subject{memberSubject(c, textutil.And(slices.Compact(names)), lines)}
 }
 
-// linesDuring returns the facts that report some troubles of c, and the warnings and errors during them. It includes
+// linesDuring returns the facts that report some disruptions of c, and the warnings and errors during them. It includes
 // the facts of the rules that c includes, such as the crash behind a loss of quorum. Unlike assignLines, it goes by
-// time alone, because trouble in a cluster can affect every node and service.
-func linesDuring(c *finding.Linked, troubles []*cluster.Trouble) []*event.Match {
+// time alone, because a disruption in a cluster can affect every node and service.
+func linesDuring(c *finding.Linked, disruptions []*cluster.Disruption) []*event.Match {
 	s := c.Scope
 	lines := failureLines(s)
 	for _, id := range c.Rule.Includes {
@@ -90,21 +90,24 @@ func linesDuring(c *finding.Linked, troubles []*cluster.Trouble) []*event.Match 
 	}
 
 	lines = generic.Filter(lines, func(m *event.Match) bool {
-		i := sort.Search(len(troubles), func(i int) bool { return m.LastAt.Sub(troubles[i].End()) <= event.Nearby })
-		return i < len(troubles) && troubles[i].From.Sub(m.At) <= event.Nearby
+		i := sort.Search(len(disruptions), func(i int) bool {
+			return m.LastAt.Sub(disruptions[i].End()) <= event.Nearby
+		})
+		return i < len(disruptions) && disruptions[i].From.Sub(m.At) <= event.Nearby
 	})
 
 	return append(lines, generic.Filter(c.Facts(), func(fact *event.Match) bool {
-		t := s.History.TroubleOf(fact)
-		return t != nil && t.IsRelapseOf(troubles[0])
+		d := s.History.DisruptionOf(fact)
+		return d != nil && d.IsRelapseOf(disruptions[0])
 	})...)
 }
 
-// withoutOtherTroubles returns lines without those that only the finding of another trouble accounts for. A member is
-// away for an hour, and meanwhile quorum is lost for a minute: the leader's stepping down belongs to that loss.
-func withoutOtherTroubles(c *finding.Linked, found []*finding.Linked, lines []*event.Match) []*event.Match {
+// withoutOtherDisruptions returns lines without those that only the finding of another disruption accounts for. A
+// member is away for an hour, and meanwhile quorum is lost for a minute: the leader's stepping down belongs to that
+// loss.
+func withoutOtherDisruptions(c *finding.Linked, found []*finding.Linked, lines []*event.Match) []*event.Match {
 	others := generic.Filter(found, func(o *finding.Linked) bool {
-		return o.Kind == finding.Rule && o.Trouble() != nil
+		return o.Kind == finding.Rule && o.Disruption() != nil
 	})
 	return slices.DeleteFunc(lines, func(m *event.Match) bool {
 		accountsFor := func(o *finding.Linked) bool {

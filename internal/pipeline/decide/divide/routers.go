@@ -15,13 +15,13 @@ import (
 	"zlog/rules"
 )
 
-// A wave is the routers that failed at about the same time, and the tunnelers that lost their controller at that time.
-type wave struct {
+// A batch is the routers that failed at about the same time, and the tunnelers that lost their controller at that time.
+type batch struct {
 	onset time.Time
 	nodes inventory.Set
 }
 
-// byRouter divides the incidents that have several waves. Routers that failed long apart have only their messages in
+// byRouter divides the incidents that have several batches. Routers that failed long apart have only their messages in
 // common.
 func (d *division) byRouter() (all []Subject) {
 	for _, inc := range d.whole {
@@ -30,17 +30,17 @@ func (d *division) byRouter() (all []Subject) {
 			continue
 		}
 
-		waves := wavesOf(d.Scope, inc)
-		if !isDivisible(len(waves)) || failAlike(inc) {
+		batches := batchesOf(d.Scope, inc)
+		if !isDivisible(len(batches)) || failAlike(inc) {
 			continue
 		}
 
-		outages := make([]dial.Outage, len(waves))
-		for i, w := range waves {
-			outages[i] = w.outageIn(inc)
+		outages := make([]dial.Outage, len(batches))
+		for i, b := range batches {
+			outages[i] = b.outageIn(inc)
 		}
 		for i, subject := range d.subjectsOf(outages) {
-			subject.Name = strings.Join(waves[i].nodes.OfKind(inventory.Router).Names(), ", ")
+			subject.Name = strings.Join(batches[i].nodes.OfKind(inventory.Router).Names(), ", ")
 			all = append(all, subject)
 		}
 	}
@@ -48,7 +48,7 @@ func (d *division) byRouter() (all []Subject) {
 }
 
 // failAlike reports whether the nodes of an incident all get the same error from one target, and no fault is known that
-// could tell them apart. Each wave would only repeat the headline of the first.
+// could tell them apart. Each batch would only repeat the headline of the first.
 func failAlike(inc *finding.Incident) bool {
 	lead := inc.Lead()
 	if inc.Fault != nil || len(lead.Targets) != 1 {
@@ -60,19 +60,19 @@ func failAlike(inc *finding.Incident) bool {
 }
 
 // outageIn returns the part of an incident that concerns the nodes of w and the services that depend on them.
-func (w wave) outageIn(inc *finding.Incident) dial.Outage {
-	o := dial.Outage{From: w.onset, Last: inc.End(), Nodes: w.nodes.Names()}
+func (b batch) outageIn(inc *finding.Incident) dial.Outage {
+	o := dial.Outage{From: b.onset, Last: inc.End(), Nodes: b.nodes.Names()}
 	for _, service := range inc.Services.Sorted() {
-		if inventory.NewSet(service).WithProviders().Intersects(w.nodes) {
+		if inventory.NewSet(service).WithProviders().Intersects(b.nodes) {
 			o.Services = append(o.Services, service.Name)
 		}
 	}
 	return o
 }
 
-// wavesOf returns, in order, the waves of an incident. A router counts only if it stayed disconnected for ten minutes,
-// or until the logs end more than a minute later. Before that, it may only be restarting.
-func wavesOf(s *finding.Scope, inc *finding.Incident) (waves []wave) {
+// batchesOf returns, in order, the batches of an incident. A router counts only if it stayed disconnected for ten
+// minutes, or until the logs end more than a minute later. Before that, it may only be restarting.
+func batchesOf(s *finding.Scope, inc *finding.Incident) (batches []batch) {
 	onset := map[*inventory.Entity]time.Time{}
 	for _, f := range inc.Members {
 		for _, e := range f.Edges {
@@ -100,19 +100,19 @@ func wavesOf(s *finding.Scope, inc *finding.Incident) (waves []wave) {
 	slices.SortStableFunc(routers, func(a, b *inventory.Entity) int { return onset[a].Compare(onset[b]) })
 	for i, router := range routers {
 		if i == 0 || onset[router].Sub(onset[routers[i-1]]) > finding.Lag {
-			waves = append(waves, wave{onset[router], inventory.Set{}})
+			batches = append(batches, batch{onset[router], inventory.Set{}})
 		}
-		waves[len(waves)-1].nodes.Add(router)
+		batches[len(batches)-1].nodes.Add(router)
 	}
 
 	for tunneler := range nodes.OfKind(inventory.Tunneler) {
-		for _, w := range waves {
+		for _, w := range batches {
 			if onset[tunneler].Sub(w.onset).Abs() <= event.Related {
 				w.nodes.Add(tunneler)
 			}
 		}
 	}
-	return waves
+	return batches
 }
 
 // showsDisconnect reports whether e shows that node, one of its ends, is disconnected. A failing connection to a

@@ -31,7 +31,7 @@ type division struct {
 // cluster. A line belongs to the first subject that has it.
 var finders = []func(*division) []Subject{
 	// ctrl2 is away from 09:00 to 09:10, and ctrl3 from 11:00 on.
-	(*division).byTrouble,
+	(*division).byDisruption,
 	// ctrl2 and ctrl3 crash, and only ctrl2 comes back.
 	(*division).byRecoveredMembers,
 	// A host is stopped at 09:00 and started at 09:30, and from then on its backend refuses every dial.

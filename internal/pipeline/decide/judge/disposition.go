@@ -12,8 +12,8 @@ import (
 	"zlog/rules"
 )
 
-// A Ledger records, by signature ID, why the warnings and errors of that signature are not reported as a finding.
-type Ledger map[string]diagnosis.Disposition
+// Dispositions records, by signature ID, why the warnings and errors of that signature are not reported as a finding.
+type Dispositions map[string]diagnosis.Disposition
 
 // seriousness orders the dispositions. A signature gets the most serious one that any of its lines has.
 var seriousness = []diagnosis.Disposition{
@@ -21,7 +21,7 @@ var seriousness = []diagnosis.Disposition{
 }
 
 // Note records the disposition of some lines of a signature.
-func (l Ledger) Note(id string, d diagnosis.Disposition) {
+func (l Dispositions) Note(id string, d diagnosis.Disposition) {
 	if slices.Index(seriousness, d) > slices.Index(seriousness, l[id]) {
 		l[id] = d
 	}
@@ -29,7 +29,7 @@ func (l Ledger) Note(id string, d diagnosis.Disposition) {
 
 // NoteBrief records the disposition of the lines in some interruptions: recovered if a recovery was logged, and
 // otherwise isolated.
-func (l Ledger) NoteBrief(brief []health.Outage) {
+func (l Dispositions) NoteBrief(brief []health.Outage) {
 	for _, e := range brief {
 		d := diagnosis.Isolated
 		if e.End.IsRecovery() {
@@ -45,7 +45,7 @@ func (l Ledger) NoteBrief(brief []health.Outage) {
 // accounts for. A rule that calls an error harmless means a few occurrences, so the error is unexplained instead if
 // most of its lines belong to one run that began during the log and lasted for minutes.
 func (j *judge) noteDismissed(c *finding.Judged, lines []*event.Match) {
-	j.Ledger.Note(c.ID, diagnosis.Harmless)
+	j.Dispositions.Note(c.ID, diagnosis.Harmless)
 	if c.Signature.IsFinding() || c.Signature.Severity.Rank() < diagnosis.Error.Rank() {
 		return
 	}
@@ -59,7 +59,7 @@ func (j *judge) noteDismissed(c *finding.Judged, lines []*event.Match) {
 
 		begin, _ := j.Span(node)
 		if run := runs.Lasting; run.IsNew(begin) && 2*run.Count > len(attempts) && !j.isDuringBriefLoss(node, run) {
-			j.Ledger.Note(c.ID, diagnosis.Unexplained)
+			j.Dispositions.Note(c.ID, diagnosis.Unexplained)
 		}
 	}
 }
@@ -102,7 +102,7 @@ func (j *judge) noteOpenRejections(c *finding.Judged, lines []*event.Match) {
 
 		isNew := run.IsNew(begin) && 2*len(e.Lines) > len(own)
 		if isNew && end.Sub(e.Last) <= health.DefaultLimit && generic.Every(e.Lines, isRejection) {
-			j.Ledger.Note(c.ID, diagnosis.Unexplained)
+			j.Dispositions.Note(c.ID, diagnosis.Unexplained)
 		}
 	}
 }
@@ -120,7 +120,7 @@ func (j *judge) noteOpenElection(c *finding.Judged, lines []*event.Match) {
 		switch lasted := e.Last.Sub(e.From); {
 		case j.History.End().Sub(e.Last) > event.Nearby:
 		case lasted > health.DefaultLimit:
-			j.Ledger.Note(c.ID, diagnosis.Unexplained)
+			j.Dispositions.Note(c.ID, diagnosis.Unexplained)
 		case lasted >= event.Nearby:
 			j.Unsettled = append(j.Unsettled, e)
 		}

@@ -53,7 +53,7 @@ func (j *judge) reportedInstead(c *finding.Judged, signatures []*finding.Judged)
 		// Copies, because the signature is judged again with the others.
 		trial := *j
 		own := *s
-		trial.Result = Result{Ledger: Ledger{}}
+		trial.Result = Result{Dispositions: Dispositions{}}
 		if !trial.judgeSignature(&own, own.Lines, true) || own.Status == diagnosis.Resolved {
 			continue
 		}

@@ -84,13 +84,13 @@ func interceptedDialer(h *hypothesis) *finding.Fault {
 // miss other members too.
 func isUnexplained(h *hypothesis) answer {
 	lead := h.g.Lead()
-	if lead.Own || lead.Account || h.n.isDefect(h.Edges[0].Reason) {
+	if lead.Own || lead.StatesCause || h.n.isDefect(h.Edges[0].Reason) {
 		return no
 	}
 
-	if t := lead.Of.Trouble(); t != nil {
+	if d := lead.Of.Disruption(); d != nil {
 		involved := inventory.Union(h.Place, h.Others).Names()
-		return plainly(generic.Every(t.Members, func(st *cluster.Status) bool {
+		return plainly(generic.Every(d.Members, func(st *cluster.Status) bool {
 			return slices.Contains(involved, st.Name) && st.NewAddress == "" && st.Removal == nil
 		}))
 	}
@@ -145,7 +145,7 @@ func lacksAdvice(h *hypothesis) answer {
 	e, lead, text := h.Edges[0], h.g.Lead(), h.n.Rules.FaultText(h.ID)
 	isListed := e.Reason != nil && slices.Contains(slices.Concat(text.Reasons, text.DefersTo), e.Reason.ID)
 	isOnlyListed := isListed && e.Class == "" && !pointsToPeer(e.Reason)
-	if isOnlyListed && lead.Of.Kind == finding.Signature && !lead.Own && !lead.Account {
+	if isOnlyListed && lead.Of.Kind == finding.Signature && !lead.Own && !lead.StatesCause {
 		return yes
 	}
 	return hidesAttempts(h)
@@ -156,7 +156,7 @@ func hidesAttempts(h *hypothesis) answer {
 	lead := h.g.Lead()
 	isAttempt := func(m *event.Match) bool { return h.n.readings[m] != nil && h.n.asAttempt(m) != nil }
 	switch {
-	case lead.Own || lead.Account:
+	case lead.Own || lead.StatesCause:
 		return no
 	case lead.Of.Kind == finding.Rule && len(lead.Of.Facts()) == 0 && !lead.Of.Symptom: // its lines name a cause
 		return no

@@ -24,8 +24,9 @@ func blocksAttempt(cause, effect *finding.Linked) bool {
 	isOngoing := cause.Status != diagnosis.Resolved
 	switch {
 	case attempt.Capture(capture.NeedsLeader) != "":
-		return isOngoing && cause.Trouble() != nil && cause.Severity == diagnosis.Critical
-	case isEchoOf(cause, effect):
+		return isOngoing && cause.Disruption() != nil &&
+			cause.Severity == diagnosis.Critical
+	case isDuringAttemptsOf(cause, effect):
 		return saysMoreThanAttempt(cause, effect)
 	}
 	if !isOngoing || !hasVagueError(effect) {
@@ -42,7 +43,7 @@ func rejectsUndatedWrite(cause, write *finding.Linked) bool {
 		return false
 	}
 
-	lacksLeader := cause.Status == diagnosis.Ongoing && cause.Trouble() != nil && cause.Severity == diagnosis.Critical
+	lacksLeader := cause.Status == diagnosis.Ongoing && cause.Disruption() != nil && cause.Severity == diagnosis.Critical
 	return lacksLeader &&
 		slices.ContainsFunc(cause.AllLines(), func(m *event.Match) bool { return m.Signature == write.ID })
 }
@@ -109,16 +110,18 @@ func isIndependentAttempt(c *finding.Linked) bool {
 // isTyped reports whether a command in a terminal session printed the last line of c.
 func isTyped(c *finding.Linked) bool { return judge.IsCommandOutput(c.Scope, c.LastLine()) }
 
-// absorbsEcho holds if cause is a failed operation, and effect is only how the same attempts appear in other lines.
-func absorbsEcho(cause, effect *finding.Linked) bool {
-	if cause.Attempt() == nil || effect.Attempt() != nil || !isEchoOf(effect, cause) {
+// coversAttemptLines holds if cause is a failed operation, and effect is only how the same attempts appear in other
+// lines.
+func coversAttemptLines(cause, effect *finding.Linked) bool {
+	if cause.Attempt() == nil || effect.Attempt() != nil || !isDuringAttemptsOf(effect, cause) {
 		return false
 	}
 	return !slices.Contains(effect.Explains, cause.ID) && !isBroaderThan(effect, cause)
 }
 
-// isEchoOf reports whether every line of c was logged during one of the attempts that another finding reports.
-func isEchoOf(c, attempts *finding.Linked) bool {
+// isDuringAttemptsOf reports whether every line of c was logged during one of the attempts that another finding
+// reports.
+func isDuringAttemptsOf(c, attempts *finding.Linked) bool {
 	if len(c.Lines) == 0 || c.Kind == finding.Check {
 		return false
 	}
@@ -173,8 +176,8 @@ func keepsSubjectDown(c *finding.Linked, attempt *event.Match) bool {
 // missesSubject reports whether c is the absence of the member that an attempt is about. The error of a transfer names
 // no member, so any missing one may be meant.
 func missesSubject(c *finding.Linked, attempt *event.Match) bool {
-	trouble := c.Trouble()
-	if trouble == nil || trouble.From.After(attempt.LastAt) {
+	disruption := c.Disruption()
+	if disruption == nil || disruption.From.After(attempt.LastAt) {
 		return false
 	}
 
@@ -182,5 +185,5 @@ func missesSubject(c *finding.Linked, attempt *event.Match) bool {
 	if subject == "" {
 		return attempt.Capture(capture.Action) == "transfer"
 	}
-	return slices.Contains(cluster.Names(trouble.Members), subject)
+	return slices.Contains(cluster.Names(disruption.Members), subject)
 }

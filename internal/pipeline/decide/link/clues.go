@@ -54,7 +54,7 @@ func (n *network) findClues(g *group) {
 	var found []finding.Clue
 	for _, node := range n.History.Nodes {
 		s := n.search(g, node.Name)
-		found = slices.Concat(found, s.lastWords(), s.differentStart(), s.firstTimes(), s.missingAtStart())
+		found = slices.Concat(found, s.lastUnusualLine(), s.differentStart(), s.firstTimes(), s.missingAtStart())
 	}
 
 	g.Involved = r.involved
@@ -127,8 +127,8 @@ func (s search) baselineOf(a *survey.Appearance) time.Duration {
 	return a.Line.At.Sub(event.Later(s.log.Begin, s.node.First))
 }
 
-// lastWords returns the last unusual line of a process that ended as the incident began.
-func (s search) lastWords() []finding.Clue {
+// lastUnusualLine returns the last unusual line of a process that ended as the incident began.
+func (s search) lastUnusualLine() []finding.Clue {
 	end := s.endNearOnset()
 	if end.IsZero() {
 		return nil

@@ -60,8 +60,8 @@ func TestKeepsMembersDown(t *testing.T) {
 	const away = "; z raft 10-30 c1> history fact=member-away; c1 boots 0; c1 leads 0.1; c2 boots 0; c2 crashes 10; c1 misses 10.1-30 c2"
 	check(t, func(s *scenario) any {
 		all := s.failures()
-		b := bond{cause: all[0], effect: all[1], causes: newGroup(all[0])}
-		return words(b.keepsMembersDown(), joined(all[1].Targets), joined(s.net.findPlace(newGroup(all[1]))))
+		p := causalPair{cause: all[0], effect: all[1], causes: newGroup(all[0])}
+		return words(p.keepsMembersDown(), joined(all[1].Targets), joined(s.net.findPlace(newGroup(all[1]))))
 	}, []row{
 		{"a fault of the missing member's process", "a process 10 c2>" + away, "true c2 c2"},
 		{"of another member's", "a process 10 c1>" + away, "false c2 c2"},

@@ -6,8 +6,9 @@
 // steps for each cluster (incident.go):
 //
 //  1. Have package divide cut each candidate into failures, and find their nodes and errors (failure.go).
-//  2. Group the failures into incidents (group.go, with the table in bonds.go), and choose each lead (precedence.go).
-//     Failed dials that outlast their cause move to another incident that was then under way (handover.go).
+//  2. Group the failures into incidents (group.go, with the table in causal_pairs.go), and choose each lead
+//     (precedence.go). Failed dials that outlast their cause move to another incident that was then under way
+//     (reassign_dials.go).
 //  3. Find the fault behind each incident (blame.go, with the table in explanations.go), and its place (place.go).
 //  4. Find its impact (impact.go), its times and status (date.go), its clues (clues.go) and its map (map.go).
 //

@@ -19,15 +19,15 @@ type group struct {
 	finding.Incident
 	start, last time.Time
 	onsets      []time.Time   // of its failures, in order; dials fail for any cause, so they count only as the lead
-	firstEnd    time.Time     // what end returned when the group was formed, for the bonds of every pair
+	firstEnd    time.Time     // what end returned when the group was formed, for the strength of every pair
 	lastTurn    *group        // the last incident of its schedule; nil without a schedule
 	core        inventory.Set // the nodes and services that its earliest layers are about
 	reach       inventory.Set // core, and the nodes that the core depends on
 
 	related []*finding.Linked // those of its candidates that a relation has linked to another
 
-	number int        // identifies the group during one call of merge
-	bonds  []strength // how strongly each other group explains this group, by number
+	number        int        // identifies the group during one call of merge
+	groupingTable []strength // how strongly each other group explains this group, by number
 }
 
 // newGroup returns the group of some failures, with its lead first. The lead is the first failure in precedence that
@@ -162,11 +162,11 @@ func groupFailures(all []*finding.Failure) []*group {
 }
 
 // merge joins each group to the group that explains it best, and returns those that remain. It exhausts the stronger
-// bonds before it tries weaker ones, and starts again after any change, because a merged group can explain more.
+// ties before it tries weaker ones, and starts again after any change, because a merged group can explain more.
 func merge(groups []*group) []*group {
 	for i, g := range groups {
 		g.number = i
-		g.bonds = nil
+		g.groupingTable = nil
 	}
 	next := len(groups)
 
@@ -177,7 +177,7 @@ func merge(groups []*group) []*group {
 			best := -1
 			strongest := threshold - 1
 			for c, cause := range groups[:e] {
-				// Few pairs have the strongest bond, and the next leaves few groups, so most pairs are never weighed.
+				// Few pairs have the strongest tie, and the next leaves few groups, so most pairs are never weighed.
 				if threshold == byOrigin && !cause.hasOriginOf(groups[e]) {
 					continue
 				}
@@ -217,23 +217,23 @@ func (g *group) beganAtBackendWith(effects, rival *group) bool {
 
 // explainsCached is explains for merge, which asks about most pairs many times.
 func (g *group) explainsCached(effects *group) strength {
-	for len(effects.bonds) <= g.number {
-		effects.bonds = append(effects.bonds, undecided)
+	for len(effects.groupingTable) <= g.number {
+		effects.groupingTable = append(effects.groupingTable, undecided)
 	}
-	if effects.bonds[g.number] == undecided {
-		effects.bonds[g.number], _ = g.explains(effects)
+	if effects.groupingTable[g.number] == undecided {
+		effects.groupingTable[g.number], _ = g.explains(effects)
 	}
-	return effects.bonds[g.number]
+	return effects.groupingTable[g.number]
 }
 
 // midpoint returns the time halfway between the first and the last failure of g.
 func (g *group) midpoint() time.Time { return g.start.Add(g.last.Sub(g.start) / 2) }
 
 // beginsAfter reports whether g began too long after the end of an earlier group to continue it. A proven recovery
-// leaves less room than a pause, and the history of the cluster proves the end of even a short trouble.
+// leaves less room than a pause, and the history of the cluster proves the end of even a short disruption.
 func (g *group) beginsAfter(end time.Time, earlier *group) bool {
 	pause := g.start.Sub(end)
-	if lead := earlier.Lead(); lead.HasRecovered() || lead.Of.Trouble() != nil {
+	if lead := earlier.Lead(); lead.HasRecovered() || lead.Of.Disruption() != nil {
 		return pause > dial.MinRecovery
 	}
 	return pause > lag

@@ -180,7 +180,7 @@ func TestGroupFailures(t *testing.T) {
 func TestHandOver(t *testing.T) {
 	const first = "a control 10 r1> resolved=20; z dial 10,19,30,40 t1> symptom op=dial"
 	check(t, func(s *scenario) any {
-		return list(s.net.handOver(groupFailures(s.failures())), func(g *group) string {
+		return list(s.net.reassignDials(groupFailures(s.failures())), func(g *group) string {
 			return words(describeGroups([]*group{g}), period(g.start, g.last))
 		})
 	}, []row{
@@ -199,8 +199,8 @@ func TestDropBystanders(t *testing.T) {
 		return g
 	}
 	alone, elsewhere, atHost := at(router), at(router), at(host)
-	dropBystanders([]*group{alone})
-	dropBystanders([]*group{elsewhere, atHost})
+	dropUnrelatedServices([]*group{alone})
+	dropUnrelatedServices([]*group{elsewhere, atHost})
 	if len(alone.Services) != 1 || len(elsewhere.Services) != 0 || len(atHost.Services) != 1 {
 		t.Errorf("services: %v alone, %v elsewhere, %v at the host", alone.Services.Names(), elsewhere.Services.Names(), atHost.Services.Names())
 	}

@@ -31,7 +31,7 @@ func Run(judged []*finding.Judged) Result {
 	}
 
 	found := slices.Clone(all)
-	for _, a := range absorptions {
+	for _, a := range attemptCoverages {
 		found = a.apply(found)
 	}
 	for _, r := range relations {
@@ -77,7 +77,7 @@ func Run(judged []*finding.Judged) Result {
 	for _, c := range out.Found {
 		c.Place = namePlace(c)
 	}
-	markOvertaken(out.Found)
+	markOutranked(out.Found)
 	assignRoles(out.Found)
 	locateOutage(out.Found)
 	out.Dropped = slices.DeleteFunc(slices.Clone(all),

@@ -26,7 +26,7 @@ const lostFiles = "lost-files"
 // Its edges are the rejections of its CA.
 func restartedController(h *hypothesis) *finding.Fault {
 	lead := h.g.Lead()
-	if lead.Own || lead.Account && lead.Class != "" {
+	if lead.Own || lead.StatesCause && lead.Class != "" {
 		return nil
 	}
 

@@ -57,7 +57,7 @@ func (s *signSearch) relateIncident(o *group) logic.Truth {
 func (s *signSearch) isProducedBy(sig *rules.Signature, m *event.Match) bool {
 	g := s.g
 	lead := g.Lead()
-	isSelfEvident := lead.Of.IsConclusiveBug() || lead.Of.Signature == sig || lead.Of.Trouble() != nil
+	isSelfEvident := lead.Of.IsConclusiveBug() || lead.Of.Signature == sig || lead.Of.Disruption() != nil
 	isOwnEvidence := lead.Of.Kind == finding.Rule && slices.Contains(lead.Of.Rule.Evidence, sig.ID)
 	if isSelfEvident || isOwnEvidence || lead.Displaced || !slices.Contains(s.suspectsOf(g), m.Node) {
 		return false

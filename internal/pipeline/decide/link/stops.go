@@ -48,7 +48,7 @@ var harmlessStops = table.New([]table.Row[suspectedStop, bool]{
 // dropHarmlessStops returns the incidents without the orderly stops that no client suffered from. The answer still
 // names each node whose log ends with a shutdown.
 func (n *network) dropHarmlessStops(all []*group) []*group {
-	harmful := generic.Filter(all, (*group).hasVictims)
+	harmful := generic.Filter(all, (*group).hasImpact)
 	return generic.Filter(all, func(g *group) bool {
 		mayFollow := func(o *group) bool {
 			return o == g || !o.start.Before(g.start.Add(-event.Nearby)) && o.start.Before(g.resolvedAt())
@@ -58,8 +58,8 @@ func (n *network) dropHarmlessStops(all []*group) []*group {
 	})
 }
 
-// hasVictims reports whether requests failed in g, or a tunneler was left without an edge router.
-func (g *group) hasVictims() bool {
+// hasImpact reports whether requests failed in g, or a tunneler was left without an edge router.
+func (g *group) hasImpact() bool {
 	return len(g.Stranded) > 0 || slices.ContainsFunc(g.Members, func(f *finding.Failure) bool { return f.OnDemand })
 }
 

@@ -15,7 +15,7 @@ func (d *draft) resumeOperations() {
 		return
 	}
 
-	if t := d.Finding.Trouble(); t != nil && t.Removed != nil {
+	if t := d.Finding.Disruption(); t != nil && t.Removed != nil {
 		return // the commands that failed were meant to undo that removal, which the plan does
 	}
 

@@ -13,14 +13,14 @@ const hostedFault, partlyHostedFault = "terminator-listed-now", "terminator-stil
 // recoveries ask whether the output shows the very thing that the failing lines miss. The symptoms of each fault are
 // the rules about that thing, and its text tells the user to retry.
 var recoveries = []listTest{
-	{fault: "router-available-now", ask: ofPair((*evidence.State).ShareOnlineRouter)},
-	{fault: "access-granted-now", ask: (*inquiry).hasAccess},
-	{fault: hostedFault, ask: (*inquiry).hasUsableTerminator},
-	{fault: "port-allowed-now", ask: (*inquiry).allowsRejectedPorts},
+	{fault: "router-available-now", ask: ofPair((*evidence.LiveNetwork).ShareOnlineRouter)},
+	{fault: "access-granted-now", ask: (*causeQuery).hasAccess},
+	{fault: hostedFault, ask: (*causeQuery).hasUsableTerminator},
+	{fault: "port-allowed-now", ask: (*causeQuery).allowsRejectedPorts},
 }
 
 // findRecovery returns what the output shows to have changed since the failures, or nil.
-func (q *inquiry) findRecovery() *finding.Settlement {
+func (q *causeQuery) findRecovery() *finding.Settlement {
 	for _, t := range recoveries {
 		if !isSymptomOfFault(q.c, t.fault) {
 			continue
@@ -41,7 +41,7 @@ func (q *inquiry) findRecovery() *finding.Settlement {
 }
 
 // hasUsableTerminator does not count a terminator that has an instance ID, or whose router is listed as offline.
-func (q *inquiry) hasUsableTerminator(service string) reply {
+func (q *causeQuery) hasUsableTerminator(service string) reply {
 	a := q.state.HasTerminator(service)
 	for _, t := range q.state.Terminators(service) {
 		if t.Instance != nil && *t.Instance == "" && q.state.RouterOnline(t.RouterName).Truth != logic.No {

@@ -36,7 +36,7 @@ func Run(found []*finding.Linked, report *evidence.Report) []*finding.Linked {
 			continue
 		}
 
-		q := newInquiry(c, state)
+		q := newCauseQuery(c, state)
 		c.Settled = q.settle()
 		if len(c.Settled) > 0 && c.Settled[0].Confirmed {
 			routersTold = routersTold || c.Settled[0].Cause == rules.RouterOffline
@@ -70,29 +70,29 @@ func Run(found []*finding.Linked, report *evidence.Report) []*finding.Linked {
 type listTest struct {
 	cause rules.SharedCause
 	fault string
-	ask   func(q *inquiry, service string) reply
+	ask   func(q *causeQuery, service string) reply
 }
 
 // listTests are in the order in which the controller needs these things. The first test of a cause that fails confirms
 // it. It is refuted if its last test passes.
 var listTests = []listTest{
-	{rules.NoServicePolicy, "bind-policy-missing", (*inquiry).hasAnyHost},
-	{rules.NoServicePolicy, "service-policy-missing", (*inquiry).hasAccess},
-	{rules.NoRouterPolicy, "edge-router-policy-missing", ofIdentity((*evidence.State).IdentityHasRouter)},
-	{rules.NoRouterPolicy, "service-router-policy-missing", func(q *inquiry, service string) reply {
+	{rules.NoServicePolicy, "bind-policy-missing", (*causeQuery).hasAnyHost},
+	{rules.NoServicePolicy, "service-policy-missing", (*causeQuery).hasAccess},
+	{rules.NoRouterPolicy, "edge-router-policy-missing", ofIdentity((*evidence.LiveNetwork).IdentityHasRouter)},
+	{rules.NoRouterPolicy, "service-router-policy-missing", func(q *causeQuery, service string) reply {
 		return reply{Answer: q.state.ServiceHasRouter(service)}
 	}},
-	{rules.NoRouterPolicy, "router-policies-disjoint", ofPair((*evidence.State).ShareRouter)},
-	{rules.RouterOffline, "", (*inquiry).areNamedRoutersOnline},
-	{rules.RouterOffline, "allowed-routers-offline", (*inquiry).hasOnlineRouter},
-	{rules.NoHostConfig, "host-config-missing", (*inquiry).hasHostConfig},
-	{rules.PortNotAllowed, portFault, (*inquiry).allowsRejectedPorts},
-	{rules.NoTerminator, "instance-id-unused", (*inquiry).usesInstances},
-	{rules.NoTerminator, "instance-not-bound", (*inquiry).hasInstance},
-	{rules.NoTerminator, "terminator-missing", func(q *inquiry, service string) reply {
+	{rules.NoRouterPolicy, "router-policies-disjoint", ofPair((*evidence.LiveNetwork).ShareRouter)},
+	{rules.RouterOffline, "", (*causeQuery).areNamedRoutersOnline},
+	{rules.RouterOffline, "allowed-routers-offline", (*causeQuery).hasOnlineRouter},
+	{rules.NoHostConfig, "host-config-missing", (*causeQuery).hasHostConfig},
+	{rules.PortNotAllowed, portFault, (*causeQuery).allowsRejectedPorts},
+	{rules.NoTerminator, "instance-id-unused", (*causeQuery).usesInstances},
+	{rules.NoTerminator, "instance-not-bound", (*causeQuery).hasInstance},
+	{rules.NoTerminator, "terminator-missing", func(q *causeQuery, service string) reply {
 		return reply{Answer: q.state.HasTerminator(service)}
 	}},
-	{rules.NoLink, "link-missing", (*inquiry).areLinked},
+	{rules.NoLink, "link-missing", (*causeQuery).areLinked},
 }
 
 // A reply is an answer, and the identities, instance IDs or ports that it is about.
@@ -101,10 +101,10 @@ type reply struct {
 	about []string
 }
 
-// An inquiry puts the questions of one finding to the output.
-type inquiry struct {
+// A causeQuery puts the questions of one finding to the output.
+type causeQuery struct {
 	c     *finding.Linked
-	state *evidence.State
+	state *evidence.LiveNetwork
 
 	services  []string
 	aboutHost bool     // the questions are about the identity that hosts the services, and not about a client
@@ -127,13 +127,13 @@ func isSymptomOfFault(c *finding.Linked, fault string) bool {
 	return text != nil && slices.Contains(text.Symptoms, c.ID)
 }
 
-func newInquiry(c *finding.Linked, state *evidence.State) *inquiry {
+func newCauseQuery(c *finding.Linked, state *evidence.LiveNetwork) *causeQuery {
 	lead := c.Incident.Lead()
 	services := inventory.Union(lead.Targets.OfKind(inventory.Service), c.Incident.Services)
 	hosts := services.WithProviders().OfKind(inventory.Tunneler)
 	observers := lead.Observers.OfKind(inventory.Tunneler)
 
-	q := &inquiry{c: c, state: state, services: services.Names()}
+	q := &causeQuery{c: c, state: state, services: services.Names()}
 	q.routers = lead.Targets.OfKind(inventory.Router).Names()
 	q.aboutHost = isSymptomOfFault(c, hostsFault) || len(observers) > 0 && len(observers.Without(hosts)) == 0
 	q.names = inventory.Union(observers, c.Incident.Dialers).Names()
@@ -150,7 +150,7 @@ func newInquiry(c *finding.Linked, state *evidence.State) *inquiry {
 }
 
 // value returns a capture of the finding's last line or, for a diagnosis, of the fact that it rests on.
-func (q *inquiry) value(name string) string {
+func (q *causeQuery) value(name string) string {
 	if facts := q.c.Facts(); len(facts) > 0 {
 		return facts[len(facts)-1].Capture(name)
 	}
@@ -161,7 +161,7 @@ func (q *inquiry) value(name string) string {
 }
 
 // settle runs the tests of the causes to which the finding's steps refer. Only the first confirmed cause is told.
-func (q *inquiry) settle() (all []finding.Settlement) {
+func (q *causeQuery) settle() (all []finding.Settlement) {
 	var steps []rules.RemediationStep
 	if q.c.Kind == finding.Rule {
 		steps = q.c.Rule.Remedy.Get()
@@ -198,7 +198,7 @@ func (q *inquiry) settle() (all []finding.Settlement) {
 
 // run returns the result of a test for the first service that fails it, or else for the first that passes, or nil. The
 // services of an incident fail for one reason, so the user need not ask about them all.
-func (q *inquiry) run(t listTest) (result *finding.Settlement) {
+func (q *causeQuery) run(t listTest) (result *finding.Settlement) {
 	services := q.services
 	if len(services) == 0 {
 		services = []string{""} // some tests need only the identity
@@ -221,7 +221,7 @@ func (q *inquiry) run(t listTest) (result *finding.Settlement) {
 }
 
 // values returns the placeholders of a fault's text.
-func (q *inquiry) values(service string, about []string) map[string]string {
+func (q *causeQuery) values(service string, about []string) map[string]string {
 	values := map[string]string{
 		"service": q.state.ServiceName(service), "names": textutil.AndAtMost(about, maxBlamed, "others"),
 		"access": "Dial", "verb": "dial", "routers": textutil.And(q.routers),
@@ -251,7 +251,7 @@ func (q *inquiry) values(service string, about []string) map[string]string {
 const maxBlamed = 3
 
 // namedIdentities returns the identities that both the logs and the output name.
-func (q *inquiry) namedIdentities(service string) []string {
+func (q *causeQuery) namedIdentities(service string) []string {
 	return generic.Filter(q.names, func(name string) bool {
 		return q.state.IdentityHasRouter(name).Truth != logic.Unknown ||
 			q.state.CanDial(name, service).Truth != logic.Unknown
@@ -260,7 +260,7 @@ func (q *inquiry) namedIdentities(service string) []string {
 
 // identities returns those that the questions about a service concern: the ones that the logs name, or else the
 // service's hosts. mayLackHosts reports that the service may have hosts that the output does not show.
-func (q *inquiry) identities(service string) (names []string, mayLackHosts bool) {
+func (q *causeQuery) identities(service string) (names []string, mayLackHosts bool) {
 	names = q.namedIdentities(service)
 	if len(names) > 0 || !q.aboutHost {
 		return names, false
@@ -277,7 +277,7 @@ func (q *inquiry) identities(service string) (names []string, mayLackHosts bool)
 
 // askEach puts a question about each identity. It fails if all of them fail. One host is enough for it to pass, but a
 // client's success says nothing about the other clients.
-func (q *inquiry) askEach(service string, ask func(identity string) evidence.Answer) reply {
+func (q *causeQuery) askEach(service string, ask func(identity string) evidence.Answer) reply {
 	by := map[logic.Truth]reply{}
 	identities, mayLackHosts := q.identities(service)
 	for _, identity := range identities {
@@ -299,33 +299,35 @@ func (q *inquiry) askEach(service string, ask func(identity string) evidence.Ans
 	return reply{}
 }
 
-func ofIdentity(ask func(*evidence.State, string) evidence.Answer) func(*inquiry, string) reply {
-	return func(q *inquiry, service string) reply {
+func ofIdentity(ask func(*evidence.LiveNetwork, string) evidence.Answer) func(*causeQuery, string) reply {
+	return func(q *causeQuery, service string) reply {
 		return q.askEach(service, func(identity string) evidence.Answer { return ask(q.state, identity) })
 	}
 }
 
-func ofPair(ask func(s *evidence.State, identity, service string) evidence.Answer) func(*inquiry, string) reply {
-	return func(q *inquiry, service string) reply {
+func ofPair(
+	ask func(n *evidence.LiveNetwork, identity, service string) evidence.Answer,
+) func(*causeQuery, string) reply {
+	return func(q *causeQuery, service string) reply {
 		return q.askEach(service, func(identity string) evidence.Answer { return ask(q.state, identity, service) })
 	}
 }
 
-func (q *inquiry) hasAnyHost(service string) reply {
+func (q *causeQuery) hasAnyHost(service string) reply {
 	if hosts, _ := q.identities(service); !q.aboutHost || len(hosts) > 0 {
 		return reply{}
 	}
 	return reply{q.state.HasBinder(service), q.names}
 }
 
-func (q *inquiry) hasAccess(service string) reply {
+func (q *causeQuery) hasAccess(service string) reply {
 	if q.aboutHost {
-		return ofPair((*evidence.State).CanBind)(q, service)
+		return ofPair((*evidence.LiveNetwork).CanBind)(q, service)
 	}
-	return ofPair((*evidence.State).CanDial)(q, service)
+	return ofPair((*evidence.LiveNetwork).CanDial)(q, service)
 }
 
-func (q *inquiry) areNamedRoutersOnline(string) (r reply) {
+func (q *causeQuery) areNamedRoutersOnline(string) (r reply) {
 	for _, router := range q.routers {
 		a := q.state.RouterOnline(router)
 		if a.Truth != logic.No {
@@ -338,11 +340,11 @@ func (q *inquiry) areNamedRoutersOnline(string) (r reply) {
 }
 
 // hasOnlineRouter leaves an identity without routers to the tests of its policies.
-func (q *inquiry) hasOnlineRouter(service string) reply {
-	if ofPair((*evidence.State).ShareRouter)(q, service).Truth == logic.No {
+func (q *causeQuery) hasOnlineRouter(service string) reply {
+	if ofPair((*evidence.LiveNetwork).ShareRouter)(q, service).Truth == logic.No {
 		return reply{}
 	}
-	if r := ofPair((*evidence.State).ShareOnlineRouter)(q, service); r.Truth != logic.Unknown {
+	if r := ofPair((*evidence.LiveNetwork).ShareOnlineRouter)(q, service); r.Truth != logic.Unknown {
 		return r
 	}
 	if a := q.state.AnyRouterOnline(); a.Truth == logic.No && len(q.routers) == 0 {
@@ -355,7 +357,7 @@ func (q *inquiry) hasOnlineRouter(service string) reply {
 }
 
 // hasHostConfig does not fail for a service with a terminator, whose host may be an application that needs no config.
-func (q *inquiry) hasHostConfig(service string) reply {
+func (q *causeQuery) hasHostConfig(service string) reply {
 	a := q.state.HasHostConfig(service)
 	if a.Truth == logic.No && q.state.HasTerminator(service).Truth == logic.Yes {
 		return reply{}
@@ -364,7 +366,7 @@ func (q *inquiry) hasHostConfig(service string) reply {
 }
 
 // allowsRejectedPorts asks only about the ports that the failing lines name for the service.
-func (q *inquiry) allowsRejectedPorts(service string) reply {
+func (q *causeQuery) allowsRejectedPorts(service string) reply {
 	if q.state.HasHostConfig(service).Truth != logic.Yes {
 		return reply{}
 	}
@@ -382,7 +384,7 @@ func (q *inquiry) allowsRejectedPorts(service string) reply {
 }
 
 // rejectedPorts returns the ports that the hosts of a service rejected during the incident, in order.
-func (q *inquiry) rejectedPorts(service string) []int {
+func (q *causeQuery) rejectedPorts(service string) []int {
 	text := q.c.Scope.Rules.FaultText(portFault)
 	if text == nil {
 		return nil
@@ -402,7 +404,7 @@ func (q *inquiry) rejectedPorts(service string) []int {
 	return slices.Sorted(maps.Keys(ports))
 }
 
-func (q *inquiry) hasInstance(service string) reply {
+func (q *causeQuery) hasInstance(service string) reply {
 	if q.instance == nil {
 		return reply{}
 	}
@@ -411,14 +413,14 @@ func (q *inquiry) hasInstance(service string) reply {
 }
 
 // usesInstances fails if only one of the two sides uses instance IDs at all.
-func (q *inquiry) usesInstances(service string) reply {
+func (q *causeQuery) usesInstances(service string) reply {
 	if r := q.hasInstance(service); r.Truth == logic.No && (*q.instance == "" || len(r.about) == 0) {
 		return r
 	}
 	return reply{}
 }
 
-func (q *inquiry) areLinked(string) reply {
+func (q *causeQuery) areLinked(string) reply {
 	ends := q.routers
 	if observers := q.c.Incident.Lead().Observers.OfKind(inventory.Router); len(ends) == 1 && len(observers) == 1 {
 		ends = append(observers.Names(), ends...)

@@ -13,8 +13,8 @@ import (
 	"zlog/internal/model/status"
 )
 
-// rollOfHosts lists each host that failed to reach the backend server of a service, if that has several hosts.
-func (n *network) rollOfHosts(g *group) (roll health.Roll) {
+// hostRecoveries lists each host that failed to reach the backend server of a service, if that has several hosts.
+func (n *network) hostRecoveries(g *group) (recoveries health.Recoveries) {
 	key := func(m *event.Match) string { return m.Node + " " + m.Capture(capture.Service) }
 	failures := lastLines(g.Lead().Lines, key)
 	isShared := func(m *event.Match) bool { return n.Dials.IsOneOfSeveralHosts(m.Node, m.Capture(capture.Service)) }
@@ -24,21 +24,21 @@ func (n *network) rollOfHosts(g *group) (roll health.Roll) {
 
 	for _, last := range failures {
 		host, service := last.Node, last.Capture(capture.Service)
-		e := n.returnOfDials(host, service, dial.Failed{From: g.start, Last: last.LastAt, Host: host}, last)
+		e := n.recoveryOfDials(host, service, dial.Failed{From: g.start, Last: last.LastAt, Host: host}, last)
 		e.IsNeeded = true
 		if address, port := n.Rules.AddressIn(last.Text); address != "" && !inventory.IsLoopback(address) {
 			e.Server = address + ":" + port
 		}
 		if line := n.Dials.Withdrawal(host, service); e.Line == nil && line != nil && line.At.After(g.start) {
-			e.Fate, e.Line, e.Says = health.Retired, line, host+" stopped hosting "+service
+			e.Status, e.Line, e.Says = health.Retired, line, host+" stopped hosting "+service
 		}
-		roll = append(roll, n.unlessRetired(e, last.LastAt, true))
+		recoveries = append(recoveries, n.unlessRetired(e, last.LastAt, true))
 	}
-	return roll.WithUntried()
+	return recoveries.WithUntried()
 }
 
-// rollOfServices lists the services whose dials failed, and any of their ports that nobody has dialed again.
-func (n *network) rollOfServices(g *group) (roll health.Roll) {
+// serviceRecoveries lists the services whose dials failed, and any of their ports that nobody has dialed again.
+func (n *network) serviceRecoveries(g *group) (recoveries health.Recoveries) {
 	services := g.Services.Names()
 	if g.Lead().Layer == diagnosis.BackendLayer {
 		services = slices.Compact(slices.Sorted(slices.Values(append(n.Dials.ServicesOf(g.Lead().Lines), services...))))
@@ -51,9 +51,9 @@ func (n *network) rollOfServices(g *group) (roll health.Roll) {
 		}
 
 		failed := dial.Failed{From: tally.First.Time, Last: tally.Last.Time}
-		e := n.returnOfDials(service, service, failed, n.Dials.LastFailure(service))
+		e := n.recoveryOfDials(service, service, failed, n.Dials.LastFailure(service))
 		if e.Repair = n.Dials.TerminatorAfter(service, failed.Last); e.Line == nil && e.Repair != nil {
-			e.Fate, e.Line, e.Says = health.Back, e.Repair, "Service "+service+" got a terminator"
+			e.Status, e.Line, e.Says = health.Back, e.Repair, "Service "+service+" got a terminator"
 		}
 
 		// Too few dials may have failed again to be an incident of their own.
@@ -61,23 +61,25 @@ func (n *network) rollOfServices(g *group) (roll health.Roll) {
 		if state := status.Of(n.History, status.Service{Name: service}, after); state.Condition == status.Failing {
 			e.NoteRelapse(state.Line.LastAt, "The last dial to "+service+" failed again")
 		}
-		roll = append(roll, e)
+		recoveries = append(recoveries, e)
 		for _, port := range n.Dials.ProofOf(service, failed).UntriedPorts {
-			roll = append(roll, health.Return{Name: "port " + port + " of " + service, Fate: health.Untried})
+			name := "port " + port + " of " + service
+			recoveries = append(recoveries, health.Recovery{Name: name, Status: health.Untried})
 		}
 	}
 
 	// Each service has its own backend server. If no dial at all has succeeded, the logs may not show successes.
-	showsSuccesses := len(roll.With(health.Back, health.Relapsed)) > 0
-	for i := range roll {
-		roll[i].IsNeeded = g.Lead().Layer == diagnosis.BackendLayer && (showsSuccesses || roll[i].IsNeeded)
+	showsSuccesses := len(recoveries.With(health.Back, health.Relapsed)) > 0
+	for i := range recoveries {
+		recoveries[i].IsNeeded = g.Lead().Layer == diagnosis.BackendLayer && (showsSuccesses || recoveries[i].IsNeeded)
 	}
-	return roll.WithUntried()
+	return recoveries.WithUntried()
 }
 
-// returnOfDials returns what became of a service, or of one of its hosts, after some failed dials. last is their line.
-func (n *network) returnOfDials(name, service string, failed dial.Failed, last *event.Match) health.Return {
-	e := health.Return{Name: name, Says: "A dial to " + service + " succeeded"}
+// recoveryOfDials returns what became of a service, or of one of its hosts, after some failed dials. last is their
+// line.
+func (n *network) recoveryOfDials(name, service string, failed dial.Failed, last *event.Match) health.Recovery {
+	e := health.Recovery{Name: name, Says: "A dial to " + service + " succeeded"}
 	if failed.Host != "" {
 		e.Says += " through " + failed.Host
 	}
@@ -85,9 +87,9 @@ func (n *network) returnOfDials(name, service string, failed dial.Failed, last *
 	proof := n.Dials.ProofOf(service, failed)
 	switch {
 	case proof.Holds():
-		e.Fate, e.Line = health.Back, proof.Line
+		e.Status, e.Line = health.Back, proof.Line
 	case failed.Last.After(failed.From):
-		e.Fate, e.IsNeeded = health.Missing, proof.Doubt == dial.OtherPort
+		e.Status, e.IsNeeded = health.Missing, proof.Doubt == dial.OtherPort
 	}
 
 	// The end of a log that stops during the failures does not show that the dials stopped too.

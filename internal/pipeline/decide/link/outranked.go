@@ -9,9 +9,9 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 )
 
-// markOvertaken marks the findings that have to rank below a current problem: a loss of data that preceded it, and a
+// markOutranked marks the findings that have to rank below a current problem: a loss of data that preceded it, and a
 // few failed dials of a client whose connection keeps being cut.
-func markOvertaken(all []*finding.Linked) {
+func markOutranked(all []*finding.Linked) {
 	for _, c := range all {
 		c.Overtaken = slices.ContainsFunc(all, func(later *finding.Linked) bool {
 			isCurrent := later.Status == diagnosis.Ongoing || later.IsExit() && later.Status != diagnosis.Resolved

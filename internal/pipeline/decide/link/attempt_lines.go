@@ -12,15 +12,15 @@ import (
 	"zlog/rules"
 )
 
-// An absorption is one way in which the signature of a failed attempt speaks for the attempt's other lines.
-type absorption struct {
+// An attemptCoverage is one way in which the signature of a failed attempt speaks for the attempt's other lines.
+type attemptCoverage struct {
 	holds func(lead, part *finding.Linked) bool
 	// inform tells the lead why it failed, given the part's line directly before its own.
 	inform func(lead, part *finding.Linked, m *event.Match)
 }
 
-// absorptions are applied in this order, so that a script gets the line that leads the attempt which it ran.
-var absorptions = []absorption{
+// attemptCoverages are applied in this order, so that a script gets the line that leads the attempt which it ran.
+var attemptCoverages = []attemptCoverage{
 	// An enrollment logs "no controllers are online" and "failed to fetch CA bundle". No client is left to retry.
 	{
 		holds: func(lead, part *finding.Linked) bool { return lead.Scope.Rules.IsEcho(part.ID, lead.Signature) },
@@ -41,7 +41,7 @@ var absorptions = []absorption{
 }
 
 // apply returns the candidates, except those whose every line belongs to an attempt that another one reports.
-func (a *absorption) apply(all []*finding.Linked) []*finding.Linked {
+func (a *attemptCoverage) apply(all []*finding.Linked) []*finding.Linked {
 	failures := generic.Filter(finding.OfKind(all, finding.Signature),
 		func(c *finding.Linked) bool { return c.Severity.Rank() >= diagnosis.Error.Rank() })
 
@@ -80,7 +80,7 @@ func idsOf(part *finding.Linked) []string {
 }
 
 // passReason gives lead the reason for its last attempt, if only part has logged it.
-func (a *absorption) passReason(lead, part *finding.Linked) {
+func (a *attemptCoverage) passReason(lead, part *finding.Linked) {
 	if lead.Reason != nil || lead.Preceding != nil && part.Symptom {
 		return
 	}

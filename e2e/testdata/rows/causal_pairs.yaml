@@ -1,4 +1,4 @@
-# A fixture for each row of internal/pipeline/decide/link/bonds.go. See README.md.
+# A fixture for each row of internal/pipeline/decide/link/causal_pairs.go. See README.md.
 
 # A router's clock is a year ahead, and the controller logs its loss today.
 wrong-clock:

@@ -11,9 +11,9 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 )
 
-// isAccount reports whether the lines of f state why something fails. They do if they name a bug or a fault of their
+// statesCause reports whether the lines of f state why something fails. They do if they name a bug or a fault of their
 // own node, or if their rule declares it.
-func isAccount(f *finding.Failure) bool {
+func statesCause(f *finding.Failure) bool {
 	switch c := f.Of; {
 	case c.IsConclusiveBug():
 		return true
@@ -27,7 +27,7 @@ func isAccount(f *finding.Failure) bool {
 }
 
 // isRejection reports whether f is an account of why one end of a connection does not accept the other.
-func isRejection(f *finding.Failure) bool { return f.Account && !f.Own && !f.Of.IsConclusiveBug() }
+func isRejection(f *finding.Failure) bool { return f.StatesCause && !f.Own && !f.Of.IsConclusiveBug() }
 
 // involves reports whether a rejection is about all of some nodes, which have failed since a time. A controller is a
 // party to too many connections to count. If it does not log which router it rejects, only the onset can tell.
@@ -48,12 +48,12 @@ func rejectsExitingRouter(f, exit *finding.Failure) bool {
 	return involves(f, exit.Observers, exit.Start) && f.Start.Sub(exit.Start) <= event.Nearby
 }
 
-// keepAccount drops a fault that was inferred from failing connections, if the lead of g states why they fail. By then
-// the fault has grouped and dated the incident. It leaves only its place.
-func (g *group) keepAccount() {
+// keepStatedCause drops a fault that was inferred from failing connections, if the lead of g states why they fail. By
+// then the fault has grouped and dated the incident. It leaves only its place.
+func (g *group) keepStatedCause() {
 	lead := g.Lead()
 	fault := g.Fault
-	if !lead.Account || fault == nil || fault.Reason != nil || len(fault.Edges) == 0 {
+	if !lead.StatesCause || fault == nil || fault.Reason != nil || len(fault.Edges) == 0 {
 		return
 	}
 

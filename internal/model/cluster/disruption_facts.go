@@ -15,49 +15,49 @@ import (
 	"zlog/internal/model/nodes"
 )
 
-// addTroubleFacts adds a fact for each trouble in the history, and the fact recovered for each that has ended.
-func (r *roster) addTroubleFacts() {
-	r.troubles = map[*event.Match]*Trouble{}
-	found := r.findTroubles(situations)
-	r.leaderless = generic.Filter(found, func(t *Trouble) bool { return t.Witness != nil })
-	for _, t := range found {
-		t.situation.report(r, t)
+// addDisruptionFacts adds a fact for each disruption in the history, and the fact recovered for each that has ended.
+func (r *roster) addDisruptionFacts() {
+	r.disruptions = map[*event.Match]*Disruption{}
+	found := r.findDisruptions(situations)
+	r.leaderless = generic.Filter(found, func(d *Disruption) bool { return d.Witness != nil })
+	for _, d := range found {
+		d.situation.report(r, d)
 	}
 }
 
 // keptLeader reports whether the cluster had a leader in the snapshot of t. If t is over, quorum must never have been
 // lost during it. Otherwise enough voters must be left at the end of the logs, unless the whole cluster was stopped.
-func (r *roster) keptLeader(t *Trouble) bool {
-	if !t.IsOver() {
+func (r *roster) keptLeader(d *Disruption) bool {
+	if !d.IsOver() {
 		voters := generic.Filter(r.snapshotAt(r.set.End()).Members, (*Status).MayVote)
 		left := len(generic.Filter(voters, func(st *Status) bool { // nobody may be left to miss the subject
-			return !st.State.IsAway() && st.member != t.Subject.member
+			return !st.State.IsAway() && st.member != d.Subject.member
 		}))
-		return t.Snapshot.HasLeader() && (left == 0 || left >= Quorum(len(voters)))
+		return d.Snapshot.HasLeader() && (left == 0 || left >= Quorum(len(voters)))
 	}
 
-	i := sort.Search(len(r.leaderless), func(i int) bool { return r.leaderless[i].End().After(t.From) })
-	return t.Snapshot.HasLeader() && (i == len(r.leaderless) || !r.leaderless[i].From.Before(t.Until))
+	i := sort.Search(len(r.leaderless), func(i int) bool { return r.leaderless[i].End().After(d.From) })
+	return d.Snapshot.HasLeader() && (i == len(r.leaderless) || !r.leaderless[i].From.Before(d.Until))
 }
 
 // addFact adds the fact that reports t at a node. captures alternate between names and values.
 func (r *roster) addFact(
-	t *Trouble, kind *fact.Fact, at *member, because []*event.Match, captures ...string,
+	d *Disruption, kind *fact.Fact, at *member, because []*event.Match, captures ...string,
 ) *event.Match {
-	key := t.situation.name
-	if t.Subject != nil {
-		key += " " + t.Subject.Name
+	key := d.situation.name
+	if d.Subject != nil {
+		key += " " + d.Subject.Name
 	}
-	if t.IsOver() {
-		r.set.AddFact(fact.Recovered, at.name, t.Until, nodes.Fields("trouble", key), r.recoveryAt(t.Until))
+	if d.IsOver() {
+		r.set.AddFact(fact.Recovered, at.name, d.Until, nodes.Fields("trouble", key), r.recoveryAt(d.Until))
 	}
 
-	length := textutil.ParsableDuration(cmp.Or(t.Until, t.Last).Sub(t.From))
-	common := []string{"for", length, "trouble", key, "over", yesOrNo(t.IsOver())}
+	length := textutil.ParsableDuration(cmp.Or(d.Until, d.Last).Sub(d.From))
+	common := []string{"for", length, "trouble", key, "over", yesOrNo(d.IsOver())}
 	fields := nodes.Fields(slices.Concat(captures, common)...)
-	f := r.set.AddFact(kind, at.name, t.From, fields, because...)
-	nodes.ExtendFact(f, t.LastShown())
-	r.troubles[f] = t
+	f := r.set.AddFact(kind, at.name, d.From, fields, because...)
+	nodes.ExtendFact(f, d.LastShown())
+	r.disruptions[f] = d
 	return f
 }
 
@@ -111,38 +111,38 @@ func leaderlessProofOf(at time.Time, members ...*Status) (lines []*event.Match) 
 	return lines
 }
 
-func (r *roster) reportRemoved(t *Trouble) {
-	st := t.Subject
+func (r *roster) reportRemoved(d *Disruption) {
+	st := d.Subject
 	if r.set.HasConcurrentDuplicate(st.member.node) {
 		return
 	}
 
-	because := slices.Concat([]*event.Match{st.Removal}, leaderlessProofOf(t.Snapshot.At, st))
-	r.addFact(t, fact.RemovedRunning, st.member, because, "id", st.ID, "address", st.Address)
+	because := slices.Concat([]*event.Match{st.Removal}, leaderlessProofOf(d.Snapshot.At, st))
+	r.addFact(d, fact.RemovedRunning, st.member, because, "id", st.ID, "address", st.Address)
 }
 
-func (r *roster) reportMoved(t *Trouble) {
-	st := t.Subject
-	r.addFact(t, fact.AddressChanged, r.reporterOf(st), slices.Concat([]*event.Match{st.announcement}, proofOf(st)),
-		append(r.seatCaptures(t), "new", st.NewAddress, "leader", t.Snapshot.Leader)...)
+func (r *roster) reportMoved(d *Disruption) {
+	st := d.Subject
+	r.addFact(d, fact.AddressChanged, r.reporterOf(st), slices.Concat([]*event.Match{st.announcement}, proofOf(st)),
+		append(r.seatCaptures(d), "new", st.NewAddress, "leader", d.Snapshot.Leader)...)
 }
 
-func (r *roster) reportNotListening(t *Trouble) {
-	st := t.Subject
-	r.addFact(t, fact.AddressLeft, st.failures[0].by, proofOf(st), r.seatCaptures(t)...)
+func (r *roster) reportNotListening(d *Disruption) {
+	st := d.Subject
+	r.addFact(d, fact.AddressLeft, st.failures[0].by, proofOf(st), r.seatCaptures(d)...)
 }
 
 // seatCaptures returns what the steps need to know to add the subject of t again. OpenZiti removes a member before it
 // adds it, so another voter must lead, and the others cannot elect one unless they are a majority.
-func (r *roster) seatCaptures(t *Trouble) []string {
-	st := t.Subject
-	s := t.Snapshot
+func (r *roster) seatCaptures(d *Disruption) []string {
+	st := d.Subject
+	s := d.Snapshot
 	captures := []string{"member", st.Name, "old", st.Address}
 	if st.Suffrage != "" {
 		captures = append(captures, "voter", strconv.FormatBool(st.Suffrage == diagnosis.Voter))
 	}
 
-	if loss := r.lostQuorum(); loss != nil && !t.IsOver() && st.MayVote() && s.Leader != st.Name {
+	if loss := r.lostQuorum(); loss != nil && !d.IsOver() && st.MayVote() && s.Leader != st.Name {
 		return append(captures, displacedCaptures(st, loss.Snapshot)...)
 	}
 	if !st.MayVote() {
@@ -182,56 +182,56 @@ func displacedCaptures(subject *Status, s *Snapshot) []string {
 	}
 }
 
-func (r *roster) reportPartition(t *Trouble) {
+func (r *roster) reportPartition(d *Disruption) {
 	scope := "all"
-	if t.IsPartial {
+	if d.IsPartial {
 		scope = "one"
-	} else if t.mayHaveMoved() {
+	} else if d.mayHaveMoved() {
 		scope = "inbound"
 	}
 
 	leader := "unknown"
-	if t.Snapshot.HasLeader() {
+	if d.Snapshot.HasLeader() {
 		leader = "yes"
-	} else if t.Snapshot.showsAllMembers() {
+	} else if d.Snapshot.showsAllMembers() {
 		leader = "no"
 	}
 
-	first, peer := t.Members[0], t.Others[0]
+	first, peer := d.Members[0], d.Others[0]
 	reporter := r.reporterOf(first)
 	if scope == "inbound" { // the direction to test is the one that fails
 		first, peer = peer, first
 	}
-	peer = t.Snapshot.seatToTest(peer)
+	peer = d.Snapshot.seatToTest(peer)
 
-	because := slices.Concat(proofOf(t.Members...), proofOf(t.Others...),
-		leaderlessProofOf(t.Snapshot.At, t.Members...))
-	f := r.addFact(t, fact.Partition, reporter, because, "scope", scope,
+	because := slices.Concat(proofOf(d.Members...), proofOf(d.Others...),
+		leaderlessProofOf(d.Snapshot.At, d.Members...))
+	f := r.addFact(d, fact.Partition, reporter, because, "scope", scope,
 		"leader", leader, "member", first.Name, "member-address", first.Address,
 		"peer", peer.Name, "address", peer.Address)
-	groups{"members": t.Members, "others": t.Others}.addTo(f)
+	groups{"members": d.Members, "others": d.Others}.addTo(f)
 }
 
 // reportLostQuorum adds the fact quorum-lost if voters that are known to be down are enough to explain the loss, and
 // otherwise quorum-unreachable. If all missing voters are running, it adds the fact partition instead.
-func (r *roster) reportLostQuorum(t *Trouble) {
-	if len(t.Others) > 0 {
-		r.reportPartition(t)
+func (r *roster) reportLostQuorum(d *Disruption) {
+	if len(d.Others) > 0 {
+		r.reportPartition(d)
 		return
 	}
 
-	voters := len(t.Snapshot.Voters())
-	need := Quorum(voters) - (voters - len(t.Members))
+	voters := len(d.Snapshot.Voters())
+	need := Quorum(voters) - (voters - len(d.Members))
 
 	// The last to go is the most likely to come back, and one that was merely stopped even more so.
-	down := generic.Filter(t.Members, func(st *Status) bool { return st.State.IsDown() })
+	down := generic.Filter(d.Members, func(st *Status) bool { return st.State.IsDown() })
 	slices.SortStableFunc(down, func(a, b *Status) int {
 		stoppedFirst := generic.Btoi(b.State == diagnosis.MemberStopped) -
 			generic.Btoi(a.State == diagnosis.MemberStopped)
 		return cmp.Or(stoppedFirst, b.Since.Compare(a.Since))
 	})
-	hung := generic.Filter(t.Members, func(st *Status) bool { return st.State == diagnosis.MemberStalled })
-	unreachable := generic.Filter(t.Members, func(st *Status) bool {
+	hung := generic.Filter(d.Members, func(st *Status) bool { return st.State == diagnosis.MemberStalled })
+	unreachable := generic.Filter(d.Members, func(st *Status) bool {
 		return !st.State.IsDown() && st.State != diagnosis.MemberStalled
 	})
 
@@ -241,11 +241,11 @@ func (r *roster) reportLostQuorum(t *Trouble) {
 	}
 
 	captures := []string{
-		"voters", strconv.Itoa(voters), "gone", strconv.Itoa(len(t.Members)), "need", strconv.Itoa(Quorum(voters)),
+		"voters", strconv.Itoa(voters), "gone", strconv.Itoa(len(d.Members)), "need", strconv.Itoa(Quorum(voters)),
 		"refused", strconv.Itoa(len(down)),
 	}
-	missing := groups{"members": t.Members, "unreachable": unreachable, "hung": hung}
-	if t.IsOneSided {
+	missing := groups{"members": d.Members, "unreachable": unreachable, "hung": hung}
+	if d.IsOneSided {
 		captures = append(captures, "one-sided", "yes")
 	}
 	if len(unreachable) > 0 {
@@ -255,7 +255,7 @@ func (r *roster) reportLostQuorum(t *Trouble) {
 		captures = append(captures, "too-few-voters", "yes")
 	}
 	isStopped := func(st *Status) bool { return st.State == diagnosis.MemberStopped }
-	if len(down) > 0 && generic.Every(t.Members, isStopped) {
+	if len(down) > 0 && generic.Every(d.Members, isStopped) {
 		captures = append(captures, "all-stopped", "yes")
 	}
 
@@ -273,12 +273,12 @@ func (r *roster) reportLostQuorum(t *Trouble) {
 		missing["start-first"] = down
 	}
 
-	because := slices.Concat(leaderlessProofOf(t.Snapshot.At, t.Witness), proofOf(t.Members...))
-	if t.Removed != nil {
-		because = append(because, t.Removed.Removal)
-		captures = append(captures, r.returnCaptures(t.Removed)...)
+	because := slices.Concat(leaderlessProofOf(d.Snapshot.At, d.Witness), proofOf(d.Members...))
+	if d.Removed != nil {
+		because = append(because, d.Removed.Removal)
+		captures = append(captures, r.returnCaptures(d.Removed)...)
 	}
-	missing.addTo(r.addFact(t, kind, t.Witness.member, because, captures...))
+	missing.addTo(r.addFact(d, kind, d.Witness.member, because, captures...))
 }
 
 // returnCaptures returns what the steps need to add a removed voter back. It returns nothing if the voter is a member
@@ -291,27 +291,27 @@ func (r *roster) returnCaptures(removed *Status) []string {
 	return []string{"removed", removed.Name}
 }
 
-func (r *roster) reportFailedElections(t *Trouble) {
-	voters := len(t.Snapshot.Voters())
-	because := slices.Concat(leaderlessProofOf(t.Snapshot.At, t.candidates...), proofOf(t.Members...))
-	f := r.addFact(t, fact.ElectionsFailed, t.Witness.member, because,
+func (r *roster) reportFailedElections(d *Disruption) {
+	voters := len(d.Snapshot.Voters())
+	because := slices.Concat(leaderlessProofOf(d.Snapshot.At, d.candidates...), proofOf(d.Members...))
+	f := r.addFact(d, fact.ElectionsFailed, d.Witness.member, because,
 		"voters", strconv.Itoa(voters), "need", strconv.Itoa(Quorum(voters)))
-	groups{"away": t.Members, "candidates": t.candidates}.addTo(f)
+	groups{"away": d.Members, "candidates": d.candidates}.addTo(f)
 }
 
-func (r *roster) reportAbsence(t *Trouble) {
-	st := t.Subject
+func (r *roster) reportAbsence(d *Disruption) {
+	st := d.Subject
 	witness := r.reporterOf(st)
 	if len(st.failures) > 0 {
 		witness = st.failures[0].by
 	}
 
-	down := generic.Filter(t.Members, func(st *Status) bool { return st.State.IsDown() })
-	unreachable := generic.Filter(t.Members, func(st *Status) bool { return !st.State.IsDown() })
-	f := r.addFact(t, fact.MemberAway, r.reporterOf(st), proofOf(st),
+	down := generic.Filter(d.Members, func(st *Status) bool { return st.State.IsDown() })
+	unreachable := generic.Filter(d.Members, func(st *Status) bool { return !st.State.IsDown() })
+	f := r.addFact(d, fact.MemberAway, r.reporterOf(st), proofOf(st),
 		"member", st.Name, "id", st.ID, "address", st.Address, "state", string(st.State),
 		"suffrage", string(st.Suffrage), "logged", yesOrNo(st.HasLog), "witness", witness.name,
-		"leader", yesOrNo(r.keptLeader(t)), "removed", yesOrNo(t.IsOver() && r.removalOf(st.member, t.Until) != nil))
+		"leader", yesOrNo(r.keptLeader(d)), "removed", yesOrNo(d.IsOver() && r.removalOf(st.member, d.Until) != nil))
 	groups{"start": down, "unreachable": unreachable}.addTo(f)
 }
 

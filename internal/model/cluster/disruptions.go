@@ -12,8 +12,8 @@ import (
 	"zlog/internal/model/raftlog"
 )
 
-// A Trouble is one instance of a situation, from its start to its end.
-type Trouble struct {
+// A Disruption is one instance of a situation, from its start to its end.
+type Disruption struct {
 	// The moment that describes it: the latest state that lasted, or for one that is over, the longest.
 	Snapshot *Snapshot
 	Subject  *Status   // the member that it is about; nil if it is about the cluster
@@ -36,44 +36,44 @@ type Trouble struct {
 }
 
 // IsOver reports whether the logs show that t has ended.
-func (t *Trouble) IsOver() bool { return !t.Until.IsZero() }
+func (d *Disruption) IsOver() bool { return !d.Until.IsZero() }
 
 // End returns when t ended, or a time after all logs.
-func (t *Trouble) End() time.Time { return cmp.Or(t.Until, nodes.Never) }
+func (d *Disruption) End() time.Time { return cmp.Or(d.Until, nodes.Never) }
 
 // LastShown returns the last time at which the history shows t.
-func (t *Trouble) LastShown() time.Time {
-	if t.IsOver() {
-		return event.Later(t.From, event.Earlier(t.Last, t.Until.Add(-time.Millisecond)))
+func (d *Disruption) LastShown() time.Time {
+	if d.IsOver() {
+		return event.Later(d.From, event.Earlier(d.Last, d.Until.Add(-time.Millisecond)))
 	}
-	return t.Last
+	return d.Last
 }
 
-// IsRelapseOf reports whether t and another trouble are the same situation of the same members.
-func (t *Trouble) IsRelapseOf(o *Trouble) bool {
-	return t.situation == o.situation && slices.Equal(Names(t.Members), Names(o.Members))
+// IsRelapseOf reports whether d and another disruption are the same situation of the same members.
+func (d *Disruption) IsRelapseOf(o *Disruption) bool {
+	return d.situation == o.situation && slices.Equal(Names(d.Members), Names(o.Members))
 }
 
-// TroubleIn returns the trouble that the first of some facts reports, or nil.
-func (raft *Raft) TroubleIn(evidence []*event.Match) *Trouble {
+// DisruptionIn returns the disruption that the first of some facts reports, or nil.
+func (raft *Raft) DisruptionIn(evidence []*event.Match) *Disruption {
 	for _, m := range evidence {
-		if t := raft.TroubleOf(m); t != nil {
-			return t
+		if d := raft.DisruptionOf(m); d != nil {
+			return d
 		}
 	}
 	return nil
 }
 
-// TroubleOf returns the trouble that a fact reports, or nil.
-func (raft *Raft) TroubleOf(fact *event.Match) *Trouble { return raft.roster.troubles[fact] }
+// DisruptionOf returns the disruption that a fact reports, or nil.
+func (raft *Raft) DisruptionOf(fact *event.Match) *Disruption { return raft.roster.disruptions[fact] }
 
-// LostQuorum returns the trouble that leaves the cluster without a leader at the end of the logs, or nil.
-func (raft *Raft) LostQuorum() *Trouble { return raft.roster.lostQuorum() }
+// LostQuorum returns the disruption that leaves the cluster without a leader at the end of the logs, or nil.
+func (raft *Raft) LostQuorum() *Disruption { return raft.roster.lostQuorum() }
 
-func (r *roster) lostQuorum() *Trouble {
-	for _, t := range r.leaderless {
-		if !t.IsOver() && !t.IsOneSided {
-			return t
+func (r *roster) lostQuorum() *Disruption {
+	for _, d := range r.leaderless {
+		if !d.IsOver() && !d.IsOneSided {
+			return d
 		}
 	}
 	return nil
@@ -81,15 +81,16 @@ func (r *roster) lostQuorum() *Trouble {
 
 // A tracker follows one situation of one subject through consecutive snapshots.
 type tracker struct {
-	*Trouble
-	current       *Trouble // in the latest snapshot that showed it
+	*Disruption
+	current       *Disruption // in the latest snapshot that showed it
 	stretch       time.Duration
-	longest, late *Trouble // the first snapshots of the longest stretch, and of the last one that lasted
+	longest, late *Disruption // the first snapshots of the longest stretch, and of the last one that lasted
 	longestFor    time.Duration
 }
 
-// findTroubles applies the situations to every moment at which anything changed, and returns the instances that matter.
-func (r *roster) findTroubles(table []situation) (found []*Trouble) {
+// findDisruptions applies the situations to every moment at which anything changed, and returns the instances that
+// matter.
+func (r *roster) findDisruptions(table []situation) (found []*Disruption) {
 	type key struct {
 		situation *situation
 		subject   *member
@@ -105,176 +106,176 @@ func (r *roster) findTroubles(table []situation) (found []*Trouble) {
 		seen := map[*tracker]bool{}
 
 		for row := range table {
-			for _, t := range table[row].find(snapshot, open) {
-				t.Snapshot = snapshot
-				t.situation = &table[row]
-				k := key{situation: t.situation}
-				if t.Subject != nil {
-					k.subject = t.Subject.member
+			for _, d := range table[row].find(snapshot, open) {
+				d.Snapshot = snapshot
+				d.situation = &table[row]
+				k := key{situation: d.situation}
+				if d.Subject != nil {
+					k.subject = d.Subject.member
 				}
 
 				if active[k] == nil || active[k].IsOver() && at.Sub(active[k].Until) > maxElectionPause {
-					active[k] = r.newTracker(t)
+					active[k] = r.newTracker(d)
 					all = append(all, active[k])
 				}
-				active[k].add(t, next)
+				active[k].add(d, next)
 				seen[active[k]] = true
-				open = generic.Filter(open, func(st *Status) bool { return !t.involves(st) })
+				open = generic.Filter(open, func(st *Status) bool { return !d.involves(st) })
 			}
 		}
 
 		for _, tr := range active {
-			if !seen[tr] && !tr.IsOver() && tr.situation.isOver(snapshot, tr.Trouble) {
+			if !seen[tr] && !tr.IsOver() && tr.situation.isOver(snapshot, tr.Disruption) {
 				tr.Until = at
 			}
 		}
 	}
 
 	for _, tr := range all {
-		if t := tr.result(); t.situation.matters(t) {
-			found = append(found, t)
+		if d := tr.result(); d.situation.matters(d) {
+			found = append(found, d)
 		}
 	}
 	found = joinAtLogStart(found)
-	return slices.DeleteFunc(slices.Clone(found), func(t *Trouble) bool {
-		return t.isPartOfLostQuorum(found) || slices.ContainsFunc(found, t.awaitsQuorumToReturn)
+	return slices.DeleteFunc(slices.Clone(found), func(d *Disruption) bool {
+		return d.isPartOfLostQuorum(found) || slices.ContainsFunc(found, d.awaitsQuorumToReturn)
 	})
 }
 
 // involves reports whether t is about a member, or about an unmatched log that may be its own.
-func (t *Trouble) involves(st *Status) bool {
+func (d *Disruption) involves(st *Status) bool {
 	isSame := func(o *Status) bool { return o.mayBe(st) }
-	return slices.ContainsFunc(t.Members, isSame) || slices.ContainsFunc(t.Others, isSame)
+	return slices.ContainsFunc(d.Members, isSame) || slices.ContainsFunc(d.Others, isSame)
 }
 
-func (r *roster) newTracker(first *Trouble) *tracker {
-	t := *first
-	t.first = first.Snapshot.At
-	t.From = first.onset()
-	if t.Removed = r.decisiveRemoval(first); t.Removed != nil {
-		t.From = t.Removed.Removal.At
+func (r *roster) newTracker(first *Disruption) *tracker {
+	d := *first
+	d.first = first.Snapshot.At
+	d.From = first.onset()
+	if d.Removed = r.decisiveRemoval(first); d.Removed != nil {
+		d.From = d.Removed.Removal.At
 	}
-	return &tracker{Trouble: &t}
+	return &tracker{Disruption: &d}
 }
 
 // add records that a snapshot shows t, and that nothing changes until next.
-func (tr *tracker) add(t *Trouble, next time.Time) {
-	if tr.current == nil || !tr.current.isLike(t) {
-		tr.current = t
+func (tr *tracker) add(d *Disruption, next time.Time) {
+	if tr.current == nil || !tr.current.isLike(d) {
+		tr.current = d
 		tr.stretch = 0
 	}
 
-	length := next.Sub(t.Snapshot.At)
+	length := next.Sub(d.Snapshot.At)
 	tr.held += length
 	tr.stretch += length
 	tr.Last = next
 	tr.Until = time.Time{}
 
 	if tr.stretch >= tr.longestFor {
-		tr.longest = t
+		tr.longest = d
 		tr.longestFor = tr.stretch
-		tr.Members = t.Members
-		tr.Subject = t.Subject
+		tr.Members = d.Members
+		tr.Subject = d.Subject
 	}
 	if tr.stretch >= event.Nearby { // the logs end at different times, so their last seconds mislead
-		tr.late = t
+		tr.late = d
 	}
 }
 
-// result returns the trouble with the snapshot that describes it.
-func (tr *tracker) result() *Trouble {
-	t := *tr.longest
+// result returns the disruption with the snapshot that describes it.
+func (tr *tracker) result() *Disruption {
+	d := *tr.longest
 	if tr.late != nil && !tr.IsOver() {
-		t = *tr.late
+		d = *tr.late
 	}
 
-	t.From = tr.From
-	t.Last = tr.Last
-	t.Until = tr.Until
-	t.Removed = tr.Removed
-	t.first = tr.first
-	t.held = tr.held
-	return &t
+	d.From = tr.From
+	d.Last = tr.Last
+	d.Until = tr.Until
+	d.Removed = tr.Removed
+	d.first = tr.first
+	d.held = tr.held
+	return &d
 }
 
 // isLike reports whether two snapshots show a situation with the same members in the same states.
-func (t *Trouble) isLike(o *Trouble) bool {
-	if t.IsPartial != o.IsPartial || t.IsOneSided != o.IsOneSided {
+func (d *Disruption) isLike(o *Disruption) bool {
+	if d.IsPartial != o.IsPartial || d.IsOneSided != o.IsOneSided {
 		return false
 	}
 
 	same := func(a, b *Status) bool { return a.member == b.member && a.State == b.State }
-	hasSameMembers := slices.EqualFunc(t.Members, o.Members, same) && slices.EqualFunc(t.Others, o.Others, same) &&
-		slices.EqualFunc(t.candidates, o.candidates, same)
-	return hasSameMembers && t.Snapshot.HasLeader() == o.Snapshot.HasLeader()
+	hasSameMembers := slices.EqualFunc(d.Members, o.Members, same) && slices.EqualFunc(d.Others, o.Others, same) &&
+		slices.EqualFunc(d.candidates, o.candidates, same)
+	return hasSameMembers && d.Snapshot.HasLeader() == o.Snapshot.HasLeader()
 }
 
 // onset returns when t began. Raft takes some seconds to notice that a member is gone, so that is when the last of the
 // members at fault was lost, unless that was long ago.
-func (t *Trouble) onset() time.Time {
+func (d *Disruption) onset() time.Time {
 	var lost time.Time
 	switch {
-	case t.Subject != nil && t.Subject.State.IsAway():
-		return t.Subject.AwaySince
-	case t.Witness != nil && len(t.Members) > 0:
-		lost = t.LastLost().lostAt()
+	case d.Subject != nil && d.Subject.State.IsAway():
+		return d.Subject.AwaySince
+	case d.Witness != nil && len(d.Members) > 0:
+		lost = d.LastLost().lostAt()
 		// Nothing dates the loss of a member that runs, and a cut is noticed only when a dial has timed out.
-		isOld := t.Snapshot.At.Sub(lost) > event.Nearby
-		if t.LastLost().IsProven() || isOld && slices.ContainsFunc(t.Members, t.isSevered) {
-			lost = event.Later(lost, t.Witness.Role.Since)
+		isOld := d.Snapshot.At.Sub(lost) > event.Nearby
+		if d.LastLost().IsProven() || isOld && slices.ContainsFunc(d.Members, d.isSevered) {
+			lost = event.Later(lost, d.Witness.Role.Since)
 		}
 	}
 
-	if t.Snapshot.At.Sub(lost) > event.Nearby {
-		return t.Snapshot.At
+	if d.Snapshot.At.Sub(lost) > event.Nearby {
+		return d.Snapshot.At
 	}
 	return lost
 }
 
 // isSevered reports whether a member is cut off from the witness of the lost quorum t.
-func (t *Trouble) isSevered(st *Status) bool { return st.isSeveredFrom(t.Witness) }
+func (d *Disruption) isSevered(st *Status) bool { return st.isSeveredFrom(d.Witness) }
 
 // LastLost returns the member at fault that was the last to go.
-func (t *Trouble) LastLost() *Status {
-	return slices.MaxFunc(t.Members, func(a, b *Status) int { return a.lostAt().Compare(b.lostAt()) })
+func (d *Disruption) LastLost() *Status {
+	return slices.MaxFunc(d.Members, func(a, b *Status) int { return a.lostAt().Compare(b.lostAt()) })
 }
 
 // lostAt returns when a member that is away was lost, or when one that cannot be reached was started.
 func (st *Status) lostAt() time.Time { return cmp.Or(st.AwaySince, st.Since) }
 
-// isPartOfLostQuorum reports whether a loss of quorum among some troubles tells t too. It tells the absence or the
+// isPartOfLostQuorum reports whether a loss of quorum among some disruptions tells d too. It tells the absence or the
 // partition of voters that it counts as missing, unless that goes on long after quorum has returned. While it lasts, it
 // also takes the place of one that has not ended, whose account of the cluster would be out of date.
-func (t *Trouble) isPartOfLostQuorum(all []*Trouble) bool {
-	isAbsence := t.situation.name == "member-away"
-	lost := t.Members
+func (d *Disruption) isPartOfLostQuorum(all []*Disruption) bool {
+	isAbsence := d.situation.name == "member-away"
+	lost := d.Members
 	if isAbsence {
-		lost = []*Status{t.Subject}
+		lost = []*Status{d.Subject}
 	}
 
-	return (isAbsence || t.situation.name == "partition") && slices.ContainsFunc(all, func(q *Trouble) bool {
+	return (isAbsence || d.situation.name == "partition") && slices.ContainsFunc(all, func(q *Disruption) bool {
 		isMissing := func(name string) bool { return slices.Contains(Names(q.Members), name) }
 		switch {
 		case q.Witness == nil:
 			return false
-		case !q.IsOver() && !t.IsOver() && t.Last.Sub(q.first) <= event.Nearby:
+		case !q.IsOver() && !d.IsOver() && d.Last.Sub(q.first) <= event.Nearby:
 			return true
-		case !generic.Every(Names(lost), isMissing) || !t.End().After(q.From):
+		case !generic.Every(Names(lost), isMissing) || !d.End().After(q.From):
 			return false
-		case !isAbsence && q.From.Sub(t.From) > event.Related/2: // the partition had been an outage of its own
+		case !isAbsence && q.From.Sub(d.From) > event.Related/2: // the partition had been an outage of its own
 			return false
 		}
-		return !q.IsOver() || t.From.Before(q.Until) && t.End().Sub(q.Until) <= event.Related/2
+		return !q.IsOver() || d.From.Before(q.Until) && d.End().Sub(q.Until) <= event.Related/2
 	})
 }
 
 // awaitsQuorumToReturn reports whether t is about a removed member that still runs, and its removal caused the ongoing
 // loss of quorum q. The member cannot be added back until q ends, and should not be stopped meanwhile.
-func (t *Trouble) awaitsQuorumToReturn(q *Trouble) bool {
-	if t.situation.name != "removed-running" || q.Removed == nil || q.IsOver() {
+func (d *Disruption) awaitsQuorumToReturn(q *Disruption) bool {
+	if d.situation.name != "removed-running" || q.Removed == nil || q.IsOver() {
 		return false
 	}
-	return q.Removed.Removal == t.Subject.Removal
+	return q.Removed.Removal == d.Subject.Removal
 }
 
 // momentsOfChange returns the times at which a snapshot can differ from the one before, and the end of the logs.

@@ -7,8 +7,8 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 )
 
-// handOver moves the failed dials that outlast the cause of their own incident to another that was then under way.
-func (n *network) handOver(groups []*group) []*group {
+// reassignDials moves the failed dials that outlast the cause of their own incident to another that was then under way.
+func (n *network) reassignDials(groups []*group) []*group {
 	for i, g := range groups {
 		kept := slices.Clone(g.Members)
 		isCut := false
@@ -34,9 +34,9 @@ func (n *network) handOver(groups []*group) []*group {
 	return groups
 }
 
-// dropBystanders removes from the impact of each incident the services that another one accounts for, and whose hosts
-// and routers it does not involve.
-func dropBystanders(groups []*group) {
+// dropUnrelatedServices removes from the impact of each incident the services that another one accounts for, and whose
+// hosts and routers it does not involve.
+func dropUnrelatedServices(groups []*group) {
 	for _, g := range groups {
 		if len(g.core.OfKind(inventory.Controller)) > 0 && len(g.core.OfKind(inventory.Router)) == 0 {
 			continue

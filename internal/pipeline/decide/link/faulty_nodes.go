@@ -15,10 +15,10 @@ type pair struct {
 	class    rules.Class
 }
 
-// culprits returns a small set of nodes such that every failing connection has one of them at an end. It repeatedly
+// faultyNodes returns a small set of nodes such that every failing connection has one of them at an end. It repeatedly
 // picks the node with the highest suspicion. Routers and tunnelers can use any controller, so for their connections all
 // controllers count as one node.
-func (n *network) culprits(edges []finding.Edge) inventory.Set {
+func (n *network) faultyNodes(edges []finding.Edge) inventory.Set {
 	pooled := func(e, other *inventory.Entity) *inventory.Entity {
 		if e.Kind == inventory.Controller && other.Kind != inventory.Controller {
 			return nil
@@ -39,7 +39,7 @@ func (n *network) culprits(edges []finding.Edge) inventory.Set {
 		best := suspects[0]
 		highest := -1.0
 		for _, e := range suspects {
-			if s := n.suspicion(e, left); s > highest {
+			if s := n.failingPeerScore(e, left); s > highest {
 				best = e
 				highest = s
 			}
@@ -65,10 +65,10 @@ func blamedClass(e finding.Edge) rules.Class {
 	return e.Class
 }
 
-// suspicion scores the node e by the number of peers with which its connections in left fail. A refused connection
-// counts only against its target, and a target wins a tie. The controllers, for which e is nil, score less the more
-// routers and tunnelers use them without failures.
-func (n *network) suspicion(e *inventory.Entity, left map[pair]bool) float64 {
+// failingPeerScore scores the node e by the number of peers with which its connections in left fail. A refused
+// connection counts only against its target, and a target wins a tie. The controllers, for which e is nil, score less
+// the more routers and tunnelers use them without failures.
+func (n *network) failingPeerScore(e *inventory.Entity, left map[pair]bool) float64 {
 	peers := map[*inventory.Entity]bool{}
 	targeted := false
 	for p := range left {

@@ -9,8 +9,9 @@ import (
 	"zlog/internal/data/event"
 )
 
-// A ledger holds the outcomes of some dials in order of time. The periods of a service and every tally come from it.
-type ledger struct {
+// An outcomeLog holds the outcomes of some dials in order of time. The periods of a service and every tally come from
+// it.
+type outcomeLog struct {
 	failures []failure
 	// successes[i] sums up the successful dials just before failures[i]. The last element has those after all failures.
 	successes []successes
@@ -43,9 +44,9 @@ type successes struct {
 // canEnd reports whether the successes say anything about the failure before them.
 func (s *successes) canEnd(f failure) bool { return !s.first.IsZero() && (s.readmits || !f.isDenial()) }
 
-// newLedger returns the ledger of some outcomes.
-func newLedger(outcomes []*observation) *ledger {
-	l := &ledger{}
+// newOutcomeLog returns the outcomeLog of some outcomes.
+func newOutcomeLog(outcomes []*observation) *outcomeLog {
+	l := &outcomeLog{}
 	seen := sightings{}
 	for _, o := range outcomes {
 		if o.dials > len(o.repeats)+1 {
@@ -96,12 +97,12 @@ func (o *observation) eachDial(seen sightings, yield func(at time.Time, count in
 }
 
 // index returns the position of the first failure that is not before a time.
-func (l *ledger) index(at time.Time) int {
+func (l *outcomeLog) index(at time.Time) int {
 	return sort.Search(len(l.failures), func(i int) bool { return !l.failures[i].at.Before(at) })
 }
 
 // tally counts the failures from i up to but not including end, and the dials from the first of them to the last.
-func (l *ledger) tally(i, end int) (tally diagnosis.DialTally) {
+func (l *outcomeLog) tally(i, end int) (tally diagnosis.DialTally) {
 	if i >= end {
 		return tally
 	}
@@ -128,19 +129,19 @@ func (l *ledger) tally(i, end int) (tally diagnosis.DialTally) {
 	return tally
 }
 
-// ledgerOf returns the ledger of a service. The empty service stands for all.
-func (n *Network) ledgerOf(service string) *ledger {
+// outcomeLogOf returns the outcomeLog of a service. The empty service stands for all.
+func (n *Network) outcomeLogOf(service string) *outcomeLog {
 	service = n.names.Services.Name(service)
-	if n.ledgers[service] == nil {
-		n.ledgers[service] = newLedger(n.outcomes(service))
+	if n.outcomeLogs[service] == nil {
+		n.outcomeLogs[service] = newOutcomeLog(n.outcomes(service))
 	}
-	return n.ledgers[service]
+	return n.outcomeLogs[service]
 }
 
 // Tally counts the dials of a service that failed between two times, and all dials from the first of them to the last.
 // A dial that several nodes logged counts once. An empty service stands for all.
 func (n *Network) Tally(service string, from, to time.Time) diagnosis.DialTally {
-	l := n.ledgerOf(service)
+	l := n.outcomeLogOf(service)
 	tally := l.tally(l.index(from), l.index(to.Add(1)))
 	tally.Service = service
 	return tally

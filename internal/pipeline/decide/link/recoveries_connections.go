@@ -28,8 +28,8 @@ var connectionsOfLayer = map[diagnosis.Layer][]diagnosis.LinkKind{
 	diagnosis.BindLayer:    {diagnosis.HostedService},
 }
 
-// rollOfConnections lists the connections of the lead's layer that went down during g, on the nodes that log g.
-func (n *network) rollOfConnections(g *group) (roll health.Roll) {
+// connectionRecoveries lists the connections of the lead's layer that went down during g, on the nodes that log g.
+func (n *network) connectionRecoveries(g *group) (recoveries health.Recoveries) {
 	observers, involved := inventory.Set{}, inventory.Set{}
 	for _, f := range g.Members {
 		maps.Copy(observers, f.Observers)
@@ -60,13 +60,13 @@ func (n *network) rollOfConnections(g *group) (roll health.Roll) {
 		}
 
 		for _, key := range keys {
-			roll = append(roll, n.returnOf(node, drops[key]...))
+			recoveries = append(recoveries, n.recoveryOf(node, drops[key]...))
 		}
 		if len(keys) == 0 && (g.Lead().Layer == diagnosis.LinkLayer || node.Kind() == diagnosis.Controller) {
-			roll = append(roll, n.rollOfAttempts(g, node)...)
+			recoveries = append(recoveries, n.attemptRecoveries(g, node)...)
 		}
 	}
-	return roll
+	return recoveries
 }
 
 // firstUp returns the line with which the first fitting one of some spans of a node came up, or nil.
@@ -83,9 +83,9 @@ func isOfLayer(s *health.Span, layer diagnosis.Layer) bool {
 	return slices.Contains(connectionsOfLayer[layer], s.Kind)
 }
 
-// rollOfAttempts lists the connections that failed in g without having been up: the links that a router dialed, or the
-// routers that a controller rejected, once it has accepted one of them.
-func (n *network) rollOfAttempts(g *group, node *nodes.Node) (roll health.Roll) {
+// attemptRecoveries lists the connections that failed in g without having been up: the links that a router dialed, or
+// the routers that a controller rejected, once it has accepted one of them.
+func (n *network) attemptRecoveries(g *group, node *nodes.Node) (recoveries health.Recoveries) {
 	kind, failures := diagnosis.RouterLink, generic.Filter(g.Members, isLinkFailure)
 	if g.Lead().Layer != diagnosis.LinkLayer {
 		kind, failures = diagnosis.ControlChannel, g.Members[:1]
@@ -99,19 +99,19 @@ func (n *network) rollOfAttempts(g *group, node *nodes.Node) (roll health.Roll) 
 	}
 	for _, peer := range textutil.SortedKeys(last) {
 		down := connection.Event{Key: connection.Key{Kind: kind, Peer: peer}, Time: last[peer]}
-		roll = append(roll, n.returnOf(node, &health.Span{Event: down}))
-		roll[len(roll)-1].IsNeeded = false
+		recoveries = append(recoveries, n.recoveryOf(node, &health.Span{Event: down}))
+		recoveries[len(recoveries)-1].IsNeeded = false
 	}
 	if kind == diagnosis.ControlChannel {
-		return roll.IfAnyBack()
+		return recoveries.IfAnyBack()
 	}
-	return roll
+	return recoveries
 }
 
-// returnOf returns what became of a connection of a node after it went down once or more.
-func (n *network) returnOf(node *nodes.Node, drops ...*health.Span) health.Return {
+// recoveryOf returns what became of a connection of a node after it went down once or more.
+func (n *network) recoveryOf(node *nodes.Node, drops ...*health.Span) health.Recovery {
 	down := drops[len(drops)-1]
-	e := health.Return{Name: node.Name, IsNeeded: down.Kind == diagnosis.ControlChannel}
+	e := health.Recovery{Name: node.Name, IsNeeded: down.Kind == diagnosis.ControlChannel}
 	if node.Kind() == diagnosis.Controller {
 		e.Name = down.Peer
 	}
@@ -121,16 +121,16 @@ func (n *network) returnOf(node *nodes.Node, drops ...*health.Span) health.Retur
 	for _, s := range spans {
 		switch {
 		case e.Line == nil && s.State == connection.Up:
-			e.Fate, e.Line = health.Back, n.proofOfSpan(writer, s)
+			e.Status, e.Line = health.Back, n.proofOfSpan(writer, s)
 		case e.Line == nil && s.State == connection.Removed:
-			e.Fate, e.Line, e.Says = health.Retired, successOf(writer, s), "The connection was removed"
-		case e.Fate == health.Back && s.Time.Sub(e.Line.At) <= event.Unrelated && n.isUnplannedLoss(writer, s):
+			e.Status, e.Line, e.Says = health.Retired, successOf(writer, s), "The connection was removed"
+		case e.Status == health.Back && s.Time.Sub(e.Line.At) <= event.Unrelated && n.isUnplannedLoss(writer, s):
 			relapses = append(relapses, s)
 		}
 	}
 
 	// One that had come back before is not back for good until it has stayed up for longer than it did then.
-	if before := drops[max(0, len(drops)-2)]; e.Fate == health.Back && before != down && before.Recovery != nil {
+	if before := drops[max(0, len(drops)-2)]; e.Status == health.Back && before != down && before.Recovery != nil {
 		_, end := n.Span(node.Name)
 		isSingleDrop := len(drops) == 2 && isBriefDrop(down) && !isBriefDrop(before)
 		if !isSingleDrop && event.Later(end, n.to).Sub(e.Line.At) < down.Time.Sub(before.Until) {
@@ -142,9 +142,9 @@ func (n *network) returnOf(node *nodes.Node, drops ...*health.Span) health.Retur
 	}
 
 	if e.Line == nil && down.Until.IsZero() && !n.HidesSuccesses(node.Name) {
-		e.Fate = health.Missing
+		e.Status = health.Missing
 	}
-	if peer := n.unlessRetired(health.Return{Name: down.Peer}, down.Time, false); e.Line == nil && peer.Line != nil {
+	if peer := n.unlessRetired(health.Recovery{Name: down.Peer}, down.Time, false); e.Line == nil && peer.Line != nil {
 		return peer
 	}
 	return n.unlessRetired(e, down.Time, false)

@@ -20,33 +20,33 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 )
 
-// callRoll lists what failed at the cause of g. For each, the latest evidence about the same operation decides what
-// became of it, from whichever log. The list has the first kind of subject that g has, from the closest to the cause to
-// the farthest, and the services that failed again.
-func (n *network) callRoll(g *group) (roll health.Roll) {
-	for _, list := range []func(*group) health.Roll{
-		n.rollOfProcesses, n.rollOfMembers, n.rollOfConnections, n.rollOfHosts,
+// listRecoveries lists what failed at the cause of g. For each, the latest evidence about the same operation decides
+// what became of it, from whichever log. The list has the first kind of subject that g has, from the closest to the
+// cause to the farthest, and the services that failed again.
+func (n *network) listRecoveries(g *group) (recoveries health.Recoveries) {
+	for _, list := range []func(*group) health.Recoveries{
+		n.processRecoveries, n.memberRecoveries, n.connectionRecoveries, n.hostRecoveries,
 	} {
-		if roll = list(g); len(roll) > 0 {
+		if recoveries = list(g); len(recoveries) > 0 {
 			break
 		}
 	}
 
-	services := n.rollOfServices(g)
+	services := n.serviceRecoveries(g)
 	needsDial := g.Lead().Layer == diagnosis.BackendLayer && len(services) > 0
 	hasDial := g.Lead().Layer == diagnosis.DialLayer && len(services.With(health.Back)) > 0
-	if len(roll) == 0 && !needsDial && !hasDial {
-		roll = n.rollOfOperations(g)
+	if len(recoveries) == 0 && !needsDial && !hasDial {
+		recoveries = n.operationRecoveries(g)
 	}
 
-	isSilent := len(roll.With(health.Unseen)) == len(roll)
+	isSilent := len(recoveries.With(health.Unseen)) == len(recoveries)
 	switch line := n.recoveryByRule(g); {
 	case isSilent && line != nil && !needsDial && !hasDial:
-		roll = health.Roll{{Name: line.Node, Fate: health.Back, Line: line}}
-	case len(roll) == 0, isSilent && services.IsComplete():
+		recoveries = health.Recoveries{{Name: line.Node, Status: health.Back, Line: line}}
+	case len(recoveries) == 0, isSilent && services.IsComplete():
 		return services
 	}
-	return append(roll, services.With(health.Relapsed)...)
+	return append(recoveries, services.With(health.Relapsed)...)
 }
 
 // recoveryByRule returns the line with which the rule or the claim of the lead ended g, or nil. A start is no proof,
@@ -80,8 +80,9 @@ func lastLines(lines []*event.Match, key func(*event.Match) string) []*event.Mat
 
 func nodeOf(m *event.Match) string { return m.Node }
 
-// rollOfProcesses lists the processes that exited. A start is no proof, because every turn of a restart loop logs one.
-func (n *network) rollOfProcesses(g *group) (roll health.Roll) {
+// processRecoveries lists the processes that exited. A start is no proof, because every turn of a restart loop logs
+// one.
+func (n *network) processRecoveries(g *group) (recoveries health.Recoveries) {
 	lead := g.Lead()
 	if !lead.Of.IsExit() && lead.Layer != diagnosis.ProcessLayer {
 		return nil
@@ -93,17 +94,17 @@ func (n *network) rollOfProcesses(g *group) (roll health.Roll) {
 			continue
 		}
 
-		e := health.Return{Name: node.Name, IsNeeded: !isClient(node)}
+		e := health.Recovery{Name: node.Name, IsNeeded: !isClient(node)}
 		failed := event.Earlier(last.LastAt, endOf(lead)) // a rule also quotes later lines
 		if e.Line = cmp.Or(n.laterSuccess(g, last), n.firstWork(node, failed)); e.Line != nil {
-			e.Fate = health.Back
+			e.Status = health.Back
 			n.noteAbsence(&e, e.Line.At)
 		} else if n.hasStayedDown(node, g.start, failed) {
-			e.Fate = health.Missing
+			e.Status = health.Missing
 		}
-		roll = append(roll, n.unlessRetired(e, failed, false))
+		recoveries = append(recoveries, n.unlessRetired(e, failed, false))
 	}
-	return roll
+	return recoveries
 }
 
 // hasStayedDown reports whether a process that was failing from start to failed is down at the end, and has not run in
@@ -142,32 +143,32 @@ func (n *network) firstWork(node *nodes.Node, after time.Time) *event.Match {
 	return n.firstUp(node, n.History.RaftSpans(node).After(after), func(s *health.Span) bool { return isFresh(s.Time) })
 }
 
-// rollOfMembers lists the members that a cluster missed. The history of the cluster decides the status, so none is
+// memberRecoveries lists the members that a cluster missed. The history of the cluster decides the status, so none is
 // needed: a quorum can be back without them.
-func (n *network) rollOfMembers(g *group) (roll health.Roll) {
-	trouble := g.Lead().Of.Trouble()
-	if trouble == nil {
+func (n *network) memberRecoveries(g *group) (recoveries health.Recoveries) {
+	disruption := g.Lead().Of.Disruption()
+	if disruption == nil {
 		return nil
 	}
 
-	for _, name := range cluster.Names(trouble.Members) {
-		e := health.Return{Name: name}
+	for _, name := range cluster.Names(disruption.Members) {
+		e := health.Recovery{Name: name}
 		if state := status.Of(n.History, status.Member{Name: name}, g.start); state.Condition == status.Working {
 			e.Line, e.Says = state.Line, state.Says
 		} else if node := n.History.Node(name); node != nil && state.Condition == status.Unknown {
 			e.Line = n.firstWork(node, g.Lead().Start) // an idle cluster applies no entries
 		}
 		if e.Line != nil {
-			e.Fate = health.Back
+			e.Status = health.Back
 			n.noteAbsence(&e, endOf(g.Lead()))
 		}
-		roll = append(roll, e)
+		recoveries = append(recoveries, e)
 	}
-	return roll
+	return recoveries
 }
 
 // noteAbsence records in e if its node, which was back at a time, was soon away again without an orderly stop.
-func (n *network) noteAbsence(e *health.Return, back time.Time) {
+func (n *network) noteAbsence(e *health.Recovery, back time.Time) {
 	for _, p := range n.History.PeriodsOf(e.Name) {
 		isUnplanned := p.State.IsAway() && p.State != diagnosis.MemberStopped && p.State != diagnosis.MemberExited
 		if isUnplanned && p.AwaySince.After(back) && p.AwaySince.Sub(back) <= event.Unrelated {
@@ -178,7 +179,7 @@ func (n *network) noteAbsence(e *health.Return, back time.Time) {
 
 // unlessRetired returns e, or else that its node is gone for good: a router that was deleted well after it failed, or a
 // client that was shut down. Stopping a host brings no service back, unless other hosts take its dials.
-func (n *network) unlessRetired(e health.Return, failed time.Time, hasStandIn bool) health.Return {
+func (n *network) unlessRetired(e health.Recovery, failed time.Time, hasStandIn bool) health.Recovery {
 	if e.Line != nil || e.Name == "" {
 		return e
 	}
@@ -187,7 +188,7 @@ func (n *network) unlessRetired(e health.Return, failed time.Time, hasStandIn bo
 	for _, m := range n.OfEffect(effect.RouterDeleted) {
 		isOwn := router != nil && router == n.Inventory.Find(inventory.Router, m.Capture(capture.RouterIDField))
 		if isOwn && m.At.Sub(failed) > event.Simultaneous {
-			e.Fate, e.Line, e.Says = health.Retired, m, "Router "+e.Name+" was deleted"
+			e.Status, e.Line, e.Says = health.Retired, m, "Router "+e.Name+" was deleted"
 			e.IsNeeded, e.MayBeReplaced = true, true
 		}
 	}
@@ -195,15 +196,15 @@ func (n *network) unlessRetired(e health.Return, failed time.Time, hasStandIn bo
 	node := n.History.Node(e.Name)
 	if node != nil && isClient(node) && node.LastLifetime() != nil && (hasStandIn || !n.Dials.IsHost(e.Name)) {
 		if stop := node.LastLifetime().Shutdown; stop != nil && stop.At.After(failed) {
-			e.Fate, e.Line, e.Says = health.Retired, stop, e.Name+" was shut down"
+			e.Status, e.Line, e.Says = health.Retired, stop, e.Name+" was shut down"
 		}
 	}
 	return e
 }
 
-// rollOfOperations lists the nodes of the lead, if one of them later connected or succeeded in the same operation. It
-// leaves out those that only relayed the failure of another's dial, bind or handshake.
-func (n *network) rollOfOperations(g *group) (roll health.Roll) {
+// operationRecoveries lists the nodes of the lead, if one of them later connected or succeeded in the same operation.
+// It leaves out those that only relayed the failure of another's dial, bind or handshake.
+func (n *network) operationRecoveries(g *group) (recoveries health.Recoveries) {
 	lead, lines := g.Lead(), g.Lead().Lines
 	for _, f := range g.Members[1:] {
 		if len(lead.Alerts) > 0 && f.Layer.IsConnection() { // the peers that rejected a certificate
@@ -224,14 +225,14 @@ func (n *network) rollOfOperations(g *group) (roll health.Roll) {
 
 		switch {
 		case line != nil:
-			roll = append(roll, health.Return{Name: last.Node, Fate: health.Back, Line: line})
+			recoveries = append(recoveries, health.Recovery{Name: last.Node, Status: health.Back, Line: line})
 		case lead.Layer == diagnosis.BindLayer && !n.Dials.IsHost(last.Node):
 		case lead.Layer == diagnosis.DialLayer && !isClient(node):
 		case len(lead.Alerts) == 0 || last.Node != lead.Alerts[0].Node:
-			roll = append(roll, health.Return{Name: last.Node})
+			recoveries = append(recoveries, health.Recovery{Name: last.Node})
 		}
 	}
-	return roll.IfAnyBack()
+	return recoveries.IfAnyBack()
 }
 
 // laterSuccess returns the first line after a failure in which its node succeeded in the same operation, with the same
