@@ -1,4 +1,4 @@
-# The rows of internal/model/status/claim.go. e2e/claims_test.go has their near misses.
+# The rows of internal/model/status/claim.go. e2e/ending_claims_test.go has their near misses.
 started-again:
   logs:
     ctrl1: [09:00 controller-starts ctrl1, 09:00:01 controller-port-in-use, 09:10 starts-alone ctrl1, 09:11..09:30 controller-runs]

@@ -24,7 +24,7 @@ import (
 
 // An exported signature must match the same samples as zlog does. This file evaluates Sigma rules and Elasticsearch
 // queries with small interpreters that follow their specifications. LogsQL and LogQL are tested against real servers in
-// export_stores_test.go.
+// rules_export_stores_test.go.
 
 // sample is a log line with the IDs of the signatures that match it.
 type sample struct {
