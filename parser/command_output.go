@@ -3,6 +3,7 @@ package parser
 import (
 	"bytes"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -240,7 +241,8 @@ func (k *commandKind) judges(p []byte) bool {
 }
 
 func (k *commandKind) isHealthy(p []byte) bool {
-	return k.healthy != nil && k.healthy.Match(p) || k.resources != nil && k.resources.Match(p)
+	matches := func(re *regexp.Regexp) bool { return re != nil && re.Match(p) }
+	return matches(k.healthy) || matches(k.resources)
 }
 
 // nameOfCommandLine returns the program of the first known command in a line, or else of its first command, with the

@@ -69,8 +69,8 @@ func (a *recordAssembler) followWallClock(st *stream, uptime, wall timestamp) {
 	c := &st.clock.steady
 	ran, moved := uptime.since(c.uptime), wall.since(c.wall)
 	// Containers have the same low ID, and the log of one may follow that of another.
-	isSameRun := c.pid == c.lastPID && c.wall.hasDate() && ran >= 0 &&
-		(c.pid >= diagnosis.MinDistinctPID || c.pid != 0 && ran <= event.Related)
+	isDistinct := c.pid >= diagnosis.MinDistinctPID || c.pid != 0 && ran <= event.Related
+	isSameRun := c.pid == c.lastPID && c.wall.hasDate() && ran >= 0 && isDistinct
 	c.lastPID, c.wall, c.uptime = c.pid, wall, uptime
 
 	step := diagnosis.SetBack{From: st.firstLine, Until: a.source.Lines, At: wall.time(), By: ran - moved}

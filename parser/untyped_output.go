@@ -160,7 +160,8 @@ func (out *commandOutput) followProse(text string, line int) bool {
 		!readyCount().MatchString(text)
 	endsSentence := out.proseEnd != 0 && !strings.ContainsRune(".:!?", rune(out.proseEnd)) &&
 		text[0] >= 'a' && text[0] <= 'z' && plainWords().MatchString("A "+text)
-	isContinued := isSignature && line <= out.proseLine+maxSignatureGap || endsSentence && line == out.proseLine+1
+	continuesSignature := isSignature && line <= out.proseLine+maxSignatureGap
+	isContinued := continuesSignature || endsSentence && line == out.proseLine+1
 	if !isContinued && !personalWord().MatchString(text) && !question().MatchString(text) {
 		return false
 	}

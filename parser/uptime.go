@@ -25,7 +25,8 @@ func (a *recordAssembler) followRun(st *stream, shape *lineShape, record []byte)
 
 	// A process that has been up for long, and has not written here before, is that of another log. The dates before
 	// its lines say nothing about them. A restart logs its date at the level of any success.
-	isStranger := (pid != clock.writer || mayHaveRestarted) && (pid != clock.pid || !clock.inRun || mayHaveRestarted)
+	hasWrittenHere := pid == clock.writer || pid == clock.pid && clock.inRun
+	isStranger := !hasWrittenHere || mayHaveRestarted
 	if isStranger && pid != 0 && shape.at.sec >= maxStartupSeconds && !shape.wall.hasDate() && clock.last.hasDate() {
 		a.pieces.cutBefore(st, clock.last.time(), clock.last.time())
 		clock = &st.clock

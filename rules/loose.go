@@ -66,7 +66,8 @@ func (m *Matcher) matchUserText(e *event.Event, n int) int {
 	for _, h := range m.found {
 		p := m.pattern(h.Owner)
 		isCandidate := m.set.Signatures[p.signature].matchesAnyWriter() && (!p.generic || n == 0)
-		if isCandidate && containsParts(e.Msg, p.parts, false) && (best == nil || p.size > best.size) {
+		isLongest := best == nil || p.size > best.size
+		if isCandidate && isLongest && containsParts(e.Msg, p.parts, false) {
 			best = p
 		}
 	}

@@ -31,7 +31,7 @@ func SplitCommand(line string) ([]string, error) {
 		case quote == 0 && (r == '\'' || r == '"'):
 			quote = r
 			inArg = true
-		case quote == 0 && (r == ' ' || r == '\t' || r == '\n'):
+		case quote == 0 && strings.ContainsRune(" \t\n", r):
 			if inArg {
 				args = append(args, arg.String())
 				arg.Reset()

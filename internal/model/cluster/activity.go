@@ -20,7 +20,9 @@ type Handshake struct {
 
 // Joins reports whether h is between the controllers a and b, in either direction.
 func (h Handshake) Joins(a, b string) bool {
-	return h.From == a && h.To == b || h.From == b && h.To == a
+	isFromA := h.From == a && h.To == b
+	isFromB := h.From == b && h.To == a
+	return isFromA || isFromB
 }
 
 // Handshakes yields the connections that were opened after a time. Both ends log that a peer connected, but only the

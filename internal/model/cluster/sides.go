@@ -39,7 +39,8 @@ func (s Side) Writes() int { return max(s.Index-initialIndex, 0) }
 
 // IsUnused reports whether the logs show the side's whole history, and nothing happened in it after its initialization.
 func (s Side) IsUnused() bool {
-	return s.BeganEmpty && s.Index > 0 && s.Imported.IsZero() && s.Routers == 0 && s.Members <= 1 && s.Writes() == 0
+	isAlone := s.Routers == 0 && s.Members <= 1
+	return s.BeganEmpty && s.Index > 0 && s.Imported.IsZero() && isAlone && s.Writes() == 0
 }
 
 // Sides returns the clusters of some controllers, given by name, ID or address, as they were just before a time. It

@@ -84,7 +84,8 @@ func (n *Network) comparePorts(p *Proof, service string, failed Failed) {
 	l := n.outcomeLogOf(service)
 	first := l.index(failed.From)
 	for _, f := range l.failures[first:max(first, l.index(failed.Last.Add(1)))] {
-		if f.isAtHost() && f.server != "" && (failed.Host == "" || f.log.node.Name == failed.Host) {
+		namesServer := f.isAtHost() && f.server != ""
+		if namesServer && (failed.Host == "" || f.log.node.Name == failed.Host) {
 			failures[portOf(f.server)] += f.count
 			hosts[f.log] = true
 		}

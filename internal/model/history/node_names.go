@@ -15,7 +15,8 @@ func (b *builder) markNames(all []*nodes.Node) {
 		hasBetterName := origin == nodes.FromIdentityFile && n.StatedName() != ""
 		isAccidental := origin < nodes.FromHost && (hasBetterName || !diagnosis.SaysRole(n.Name, n.Kind()))
 		isDefault := n.Name == diagnosis.DefaultControllerID && n.Name == n.ID
-		n.SetMark((isAccidental || isDefault) && n.Name != diagnosis.ThisNode && !b.logged[n.Name])
+		mayBeWord := isAccidental || isDefault
+		n.SetMark(mayBeWord && n.Name != diagnosis.ThisNode && !b.logged[n.Name])
 	}
 }
 

@@ -235,7 +235,8 @@ func (r *Redactor) Map() []Entry {
 	out := []Entry{}
 	for _, ids := range []bool{true, false} { // a reader that keeps one value per alias ends up with the name
 		for _, v := range r.aliases.entries {
-			if (v.written || writtenForID[v.alias]) && v.isID == ids && !v.isKeptName {
+			isUsed := v.written || writtenForID[v.alias]
+			if isUsed && v.isID == ids && !v.isKeptName {
 				out = append(out, Entry{Token: v.alias, Class: v.class, Value: v.text})
 			}
 		}

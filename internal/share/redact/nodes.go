@@ -103,7 +103,8 @@ func (r *Redactor) redactWordNodes(s string) string {
 	for _, m := range derivedNamePattern.findAll(s) {
 		from, to := m[0], m[1]
 		isUnmarked, isNode := r.wordNodes[s[from:to]]
-		if !isNode || !isUnmarked && r.ownText != diagnosis.LogText && r.ownText != diagnosis.CommandText {
+		hasNoMarks := r.ownText == diagnosis.LogText || r.ownText == diagnosis.CommandText
+		if !isNode || !isUnmarked && !hasNoMarks {
 			continue
 		}
 

@@ -40,7 +40,8 @@ func (r *Redactor) keptSuffix(v *aliasEntry) string {
 // "corp" in CORP\anna.
 func (r *Redactor) hasPrivateLabel(suffix string) bool {
 	v := r.aliases.find(lastLabel(suffix))
-	return v != nil && v.searchable && !v.matchCase || r.isListedIn(suffix)
+	isKnownValue := v != nil && v.searchable && !v.matchCase
+	return isKnownValue || r.isListedIn(suffix)
 }
 
 // isListedIn reports whether s, which is in lowercase, contains a name that a configuration lists.

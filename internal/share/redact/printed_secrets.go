@@ -134,7 +134,8 @@ func (p *printedSecrets) mayStartCommand(line string) bool {
 	if strings.HasPrefix(line, "{") {
 		return false
 	}
-	return strings.Contains(line, "secret") || endsUnfinished(line) || p.variables != nil && strings.Contains(line, "$")
+	mayUseVariable := p.variables != nil && strings.Contains(line, "$")
+	return strings.Contains(line, "secret") || endsUnfinished(line) || mayUseVariable
 }
 
 // writerOf returns a collector's prefix without its time and PID.
@@ -218,7 +219,8 @@ func (p *printedSecrets) findValues(line string, start int) []span {
 
 	keyed := keyedValuePattern.get().FindStringSubmatch(text)
 	isProse := p.afterBlank && keyed == nil && isUpper(text[0]) && strings.Contains(text, " ")
-	mayBeOver := p.isChained && p.hasValue && p.output == bareValues || from-start < p.indent
+	hasItsValue := p.isChained && p.hasValue && p.output == bareValues
+	mayBeOver := hasItsValue || from-start < p.indent
 	if isProse || mayBeOver && strings.Count(text, " ") > 1 || isLogLine(text) {
 		p.output = noValues
 		return nil

@@ -43,7 +43,8 @@ func rejectsUndatedWrite(cause, write *finding.Linked) bool {
 		return false
 	}
 
-	lacksLeader := cause.Status == diagnosis.Ongoing && cause.Disruption() != nil && cause.Severity == diagnosis.Critical
+	lacksLeader := cause.Status == diagnosis.Ongoing && cause.Disruption() != nil &&
+		cause.Severity == diagnosis.Critical
 	return lacksLeader &&
 		slices.ContainsFunc(cause.AllLines(), func(m *event.Match) bool { return m.Signature == write.ID })
 }

@@ -194,7 +194,8 @@ func (n *network) unlessRetired(e health.Recovery, failed time.Time, hasStandIn 
 	}
 
 	node := n.History.Node(e.Name)
-	if node != nil && isClient(node) && node.LastLifetime() != nil && (hasStandIn || !n.Dials.IsHost(e.Name)) {
+	isLoggedClient := node != nil && isClient(node) && node.LastLifetime() != nil
+	if isLoggedClient && (hasStandIn || !n.Dials.IsHost(e.Name)) {
 		if stop := node.LastLifetime().Shutdown; stop != nil && stop.At.After(failed) {
 			e.Status, e.Line, e.Says = health.Retired, stop, e.Name+" was shut down"
 		}
@@ -213,7 +214,8 @@ func (n *network) operationRecoveries(g *group) (recoveries health.Recoveries) {
 	}
 	connectsAtEnd := func(s *health.Span) bool {
 		isAtEnd := s.Time.Sub(event.Later(g.last, endOf(lead))) <= event.Nearby
-		return isAtEnd && isOfLayer(s, lead.Layer) && (s.Kind != diagnosis.HostedService || g.mayConcern(s.Peer))
+		isLikeLead := isAtEnd && isOfLayer(s, lead.Layer)
+		return isLikeLead && (s.Kind != diagnosis.HostedService || g.mayConcern(s.Peer))
 	}
 
 	for _, last := range lastLines(lines, nodeOf) {

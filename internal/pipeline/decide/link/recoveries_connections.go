@@ -155,7 +155,8 @@ func (n *network) recoveryOf(node *nodes.Node, drops ...*health.Span) health.Rec
 func (n *network) spansAfter(node *nodes.Node, down *health.Span) (*nodes.Node, health.Spans) {
 	with := func(of *nodes.Node, peer string, after time.Time) health.Spans {
 		return generic.Filter(of.Connections.After(after), func(s *health.Span) bool {
-			return s.Kind == down.Kind && (s.Peer == peer || s.Peer == "" || peer == "")
+			mayBeSamePeer := s.Peer == peer || s.Peer == "" || peer == ""
+			return s.Kind == down.Kind && mayBeSamePeer
 		})
 	}
 
@@ -178,7 +179,8 @@ func (n *network) isUnplannedLoss(node *nodes.Node, s *health.Span) bool {
 	}
 	lasted := cmp.Or(s.Until, node.Last).Sub(s.Time)
 	isPlanned := n.History.PeriodsOf(s.Peer).At(s.Time.Add(event.Simultaneous)).State == diagnosis.MemberStopped
-	return s.State == connection.Down && (len(s.Attempts) > 1 || lasted > maxReconnect) && !isPlanned
+	isBrief := len(s.Attempts) <= 1 && lasted <= maxReconnect
+	return s.State == connection.Down && !isBrief && !isPlanned
 }
 
 // proofOfSpan returns the line that best shows a connection of a node coming up. For a router's control channel, that

@@ -105,7 +105,8 @@ func (s *signSearch) isAffected(id string) logic.Truth {
 func (s *signSearch) hostsFailingService(node string) logic.Truth {
 	hosted, isClient := s.logs.Dials.HostedBy(node)
 	kind := s.logs.Node(node).Kind
-	if kind == diagnosis.Controller || kind == diagnosis.Router || len(hosted) == 0 && isClient {
+	isServer := kind == diagnosis.Controller || kind == diagnosis.Router
+	if isServer || len(hosted) == 0 && isClient {
 		return logic.No
 	}
 	return s.hasFailing(hosted, false)

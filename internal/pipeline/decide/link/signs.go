@@ -140,8 +140,8 @@ func (s *signSearch) sight(
 		if related == logic.No && len(lines) == 0 && !isEarly {
 			best = related
 		}
-		needsTie := isEarly || sign.OnlyRelated
-		if related == logic.No || needsTie && related != logic.Yes || s.isRuledOut(sign, m, related) {
+		lacksTie := (isEarly || sign.OnlyRelated) && related != logic.Yes
+		if related == logic.No || lacksTie || s.isRuledOut(sign, m, related) {
 			continue
 		}
 
@@ -151,7 +151,8 @@ func (s *signSearch) sight(
 
 		lines = append(lines, m)
 		isLater := m.At.After(seen.At) && sign.About != rules.RunningPeer // attempts repeat, so the first counts
-		if len(lines) == 1 || related > best || related == best && isLater {
+		isBetter := related > best || related == best && isLater
+		if len(lines) == 1 || isBetter {
 			seen.At, best = m.At, related
 		}
 	}
@@ -252,7 +253,8 @@ func (s *signSearch) isRuledOut(sign *rules.Sign, m *event.Match, related logic.
 	if undo := s.undoOf(sign, m); undo != nil && !undo.At.After(s.g.start) || s.workedSince(m.LastAt) {
 		return true
 	}
-	return s.isRebound(sign, m, related) || related != logic.Yes && s.g.start.Sub(m.At) > event.Nearby && s.isRoutine(m)
+	isEarlyAndUntied := related != logic.Yes && s.g.start.Sub(m.At) > event.Nearby
+	return s.isRebound(sign, m, related) || isEarlyAndUntied && s.isRoutine(m)
 }
 
 // isRoutine reports whether the node of m logged such lines throughout the preceding day.
@@ -276,7 +278,8 @@ func (s *signSearch) undoOf(sign *rules.Sign, m *event.Match) (first *event.Matc
 	}
 
 	for _, o := range s.linesAround(sign.UndoneBy, m.LastAt) {
-		if o.LastAt.After(m.LastAt) && (first == nil || o.At.Before(first.At)) && undoes(o) {
+		isEarliest := first == nil || o.At.Before(first.At)
+		if o.LastAt.After(m.LastAt) && isEarliest && undoes(o) {
 			first = o
 		}
 	}

@@ -42,7 +42,8 @@ func fitNodeVersion(steps []diagnosis.Step, s *finding.Scope, node string) []dia
 
 	out := steps[:0:0]
 	for i, st := range steps {
-		if st.Versions != "" && (n.Kind == diagnosis.Controller || showsVersion && st.Recipe == nil) {
+		knowsVersion := n.Kind == diagnosis.Controller || showsVersion && st.Recipe == nil
+		if st.Versions != "" && knowsVersion {
 			out = append(out, fitVersions(steps[i:i+1], []rules.VersionRange{s.PossibleVersions(node)})...)
 		} else {
 			out = append(out, st)
