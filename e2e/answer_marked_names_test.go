@@ -35,6 +35,7 @@ func TestMarkedNames_ReachNoOutput(t *testing.T) {
 		"diagnose --zone other=UTC", "diagnose --zone NAME=UTC", "timeline --around 08:00 --node NAME",
 		"rules trace disk-full", "report --level off", "report --level secrets -o markdown",
 		"report --level standard -o json", "report --level strict -o json", "report --level strict -o html",
+		"report -o brief", "report --level off -o brief", "timeline -o markdown",
 	}
 	for _, format := range strings.Fields("json html markdown sarif junit prometheus svg") {
 		commands = append(commands, "diagnose -o "+format)

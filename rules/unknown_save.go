@@ -3,7 +3,9 @@ package rules
 import (
 	"slices"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 )
 
 // SavedUnknowns is the serializable form of Unknowns.
@@ -28,7 +30,11 @@ func (u *Unknowns) Save() SavedUnknowns {
 			places = append(places, [2]string{p.source, p.stream})
 		}
 		slices.SortFunc(places, func(a, b [2]string) int { return slices.Compare(a[:], b[:]) })
-		out.Groups = append(out.Groups, savedGroup{*g, g.stream, places})
+
+		saved := savedGroup{*g, g.stream, places}
+		saved.Group.Node = diagnosis.Unmarked(g.Node)
+		saved.Group.Nodes = generic.Map(g.Nodes, diagnosis.Unmarked)
+		out.Groups = append(out.Groups, saved)
 	}
 	return out
 }

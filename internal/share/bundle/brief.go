@@ -63,7 +63,8 @@ func Brief(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redacto
 		*list = take(len(sections[i]))
 	}
 
-	brief.Entities = slices.DeleteFunc(o.Entities(), func(e diagnosis.Entity) bool { return !e.Involved })
+	entities := diagnosis.ForPrograms(o.Entities())
+	brief.Entities = slices.DeleteFunc(entities, func(e diagnosis.Entity) bool { return !e.Involved })
 	r.RedactEntities(brief.Entities)
 	brief.Working = r.RedactServiceNames(workingServices(o))
 	return brief, nil
