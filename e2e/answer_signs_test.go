@@ -70,6 +70,13 @@ func TestSigns(t *testing.T) {
 				"09:00..09:20/30s router-dials ctrl1 dial_tcp:_lookup_ctrl1_on_127.0.0.11:53:_i/o_timeout",
 			"DNS", "only while that runs"},
 
+		"the new terminator is removed again": {
+			failingWiki + ", 09:20:20 terminator-added wiki, 09:20:40 terminator-removed wiki, 11:00 controller-runs",
+			"lost its last terminator again at 09:20:40", "No repair is needed"},
+		"it is replaced": {
+			failingWiki + ", 09:20:20 terminator-added wiki, 09:30 terminator-removed wiki, 09:31 terminator-added wiki",
+			"resolved", "lost its last"},
+
 		"non-voters lose their leader": {
 			"ctrl2: 07:00 peer-connected ctrl1, 09:00 peer-leaves ctrl1, 09:00:03 abstains, 09:01 leaderless",
 			"ctrl2 lost the connection to ctrl1.*it has no vote", "only voter"},

@@ -212,3 +212,15 @@ func TestEndings_BackendMovesToAnotherPort(t *testing.T) {
 	_, out, _ := zlogtest.Run(t, log.String(), "diagnose")
 	zlogtest.CheckText(t, zlogtest.Unwrap(out), "^●.*port 8080", "ongoing|No repair is needed")
 }
+
+func TestEndings_OldHungTaskJoinedToLog(t *testing.T) {
+	t.Parallel()
+	var paste strings.Builder
+	for minute := 10; minute < 16; minute += 2 {
+		fmt.Fprintf(&paste, "[Sat Nov 21 02:%d:40 2026] INFO: task ziti:640 blocked for more than 120 seconds.\n", minute)
+	}
+	paste.WriteString(`2026-12-01T09:00:00+00:00 er1 ziti[9]: {"level":"info","msg":"link already known","time":"2026-12-01T09:00:00Z"}` + "\n")
+
+	_, out, _ := zlogtest.Run(t, paste.String(), "diagnose")
+	zlogtest.CheckText(t, zlogtest.Unwrap(out), "^●.*hung task", "ongoing")
+}

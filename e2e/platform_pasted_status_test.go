@@ -34,8 +34,10 @@ func TestPaste_EveryOpenZitiPodMustBeHealthy(t *testing.T) {
 	t.Parallel()
 	for row, want := range map[string]evidence.Reason{
 		routerPod + "2/2   Running   0   6d":                         "",
+		routerPod + "1/1   Running   41 (3d ago)   9d":               "",
 		routerPod + "1/1   Running   3 (2d4h ago)   6d":              "",
 		routerPod + "1/1   Running   3 (41s ago)   6d":               evidence.ListedNotHealthy,
+		routerPod + "1/1   Running   41 (3h ago)   9d":               evidence.ListedNotHealthy,
 		routerPod + "1/2   Running   0   6d":                         evidence.ListedNotHealthy,
 		routerPod + "0/1   Pending   0   42m":                        evidence.ListedNotHealthy,
 		routerPod + "0/1   Init:0/1   0   42m":                       evidence.ListedNotHealthy,

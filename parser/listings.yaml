@@ -19,8 +19,9 @@ lists:
   pods:
     installation: kubernetes
     row: '\s(\d+/\d+ +[A-Z]\S+(?: +\d+ \(\S+ ago\))?)\s'
-    # A pod in a crash loop is ready between its crashes, so its last restart must be ten minutes ago.
-    healthy: '\s(?:1/1|2/2|3/3|4/4|5/5|6/6|7/7|8/8|9/9) +Running +\d+ +(?:\((?:\d\d+m|\d+[hdy])\w* ago\)|\d)'
+    # A pod in a crash loop is ready between its crashes, so its last restart must be ten minutes ago, or two days
+    # if it has had ten.
+    healthy: '\s(?:1/1|2/2|3/3|4/4|5/5|6/6|7/7|8/8|9/9) +Running +(?:\d +\((?:\d\d+m|\d+h)\w* ago\)|\d+ +(?:\(\d+[dy]\w* ago\)|\d))'
     finished: '\sCompleted\s'
     ended: '\s(?:Completed +0|Evicted|Terminating|ContainerStatusUnknown)\s'
     partial: ' (?:-l|--selector|--field-selector)| (?:pods?|po)[ /][a-z0-9]'

@@ -65,15 +65,21 @@ func (c *Collector) placeStreams(plan *streams.Plan) []*Stream {
 		}
 	}
 
-	hasRecords := map[string]bool{}
+	sources := map[string]*diagnosis.Source{}
 	for i := range c.sources {
-		hasRecords[c.sources[i].Name] = c.sources[i].Events > 0
+		sources[c.sources[i].Name] = &c.sources[i]
 	}
 	for _, st := range c.order {
-		records, known := hasRecords[st.Key.Source]
-		st.Supervisor = known && !records
+		source := sources[st.Key.Source]
+		st.Supervisor = source != nil && source.Events == 0
 		st.Pieces = []*streams.Piece{plan.Piece(st.Key.Source, st.Key.Stream)}
 		c.extendToPiece(st)
+
+		// Output such as that of dmesg was collected with the log that it is joined to, and so covers as long.
+		isOutput := source != nil && st.Pieces[0].Records == 0 && st.Pieces[0].Host == ""
+		if isOutput && event.HasDate(st.Last) && !st.Continues {
+			st.Last = event.Later(st.Last, source.Last.Time)
+		}
 	}
 
 	panics.Each(len(c.order), len(c.order), func() func(int) {

@@ -142,16 +142,3 @@ func (s *signSearch) hasFailing(services []string, areIDs bool) logic.Truth {
 	}
 	return related
 }
-
-// ownerOf returns the ID of the service of a terminator, or "".
-func (s *signSearch) ownerOf(terminator string) string {
-	if s.serviceOf == nil {
-		s.serviceOf = map[string]string{}
-		for _, m := range s.logs.Matches {
-			if id := m.Capture(capture.Terminator); id != "" && m.Capture(capture.ServiceID) != "" {
-				s.serviceOf[id] = m.Capture(capture.ServiceID)
-			}
-		}
-	}
-	return s.serviceOf[terminator]
-}

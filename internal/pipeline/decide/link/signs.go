@@ -32,11 +32,10 @@ const (
 // A signSearch looks for the signs that bear on one incident.
 type signSearch struct {
 	*network
-	g         *group
-	services  inventory.Set  // those that fail
-	logs      *finding.Scope // of all subjects
-	others    []*group
-	serviceOf map[string]string // the ID of each terminator's service; see ownerOf
+	g        *group
+	services inventory.Set  // those that fail
+	logs     *finding.Scope // of all subjects
+	others   []*group
 }
 
 // findSigns records in g the causes whose signs are in the logs. A line is related to the failure, unrelated, or not
