@@ -37,7 +37,7 @@ type series struct {
 const (
 	maxTicksPerMinute = 12 // of one series; further lines are only counted
 	// maxCountedSamples is how many lines of a message in one log keep their text, if only their number matters.
-	maxCountedSamples = 100
+	maxCountedSamples = 1000
 	// maxRunPause is the longest pause within a run, and that between two retries of one failure.
 	maxRunPause = 2 * time.Minute
 	// maxDetailedSeries is how many series of one message differ in details such as a port number or a session ID.
