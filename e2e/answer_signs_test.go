@@ -183,3 +183,14 @@ func writeBeside(t *testing.T, dir, name, text string) string {
 	}
 	return path
 }
+
+func TestState_NonVoterOnlyOnceItSaysSo(t *testing.T) {
+	t.Parallel()
+	logs := writeEntries(t, "ctrl2: 07:00 peer-connected ctrl1, 07:30 controller-runs, 09:00 peer-leaves ctrl1, 09:00:03 abstains, 09:01 leaderless")
+	for at, want := range map[string]bool{"08:00": false, "09:00:30": true} {
+		_, out, _ := zlogtest.Run(t, "", "state", "--at", at, logs)
+		if zlogtest.Matches(`(?m)^ctrl2 .* no `, out) != want {
+			t.Errorf("at %s:\n%s", at, out)
+		}
+	}
+}
