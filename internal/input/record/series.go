@@ -32,6 +32,9 @@ type series struct {
 	runStart              int64
 	runLength             *int // in ticks; shared with the samples of the run
 	startups, transitions int  // the log's counts when the last tick was added
+
+	// repeatsDials is set if its lines are also successful dials, whose own series has their times.
+	repeatsDials bool
 }
 
 const (
@@ -154,7 +157,7 @@ func (l *Log) countInLastTick(of *series, at time.Time) bool {
 	of.minuteTicks++
 
 	repeatsInRestartLoop := l.startupFolded && !isStartup && of.minuteTicks > 1
-	floods := of.minuteTicks > maxTicksPerMinute || repeatsInRestartLoop
+	floods := of.minuteTicks > maxTicksPerMinute || repeatsInRestartLoop || of.repeatsDials
 	counted := floods && of.last != nil && of.last.absorb(&tick{at: at.UnixMicro(), count: 1})
 	if isStartup {
 		l.startupFolded = counted

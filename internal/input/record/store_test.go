@@ -139,3 +139,27 @@ func TestStore_FloodDoesNotAbsorbAnotherMessage(t *testing.T) {
 		t.Errorf("got %v lines of the two messages, want 90 and 10", counts)
 	}
 }
+
+func TestStore_SecondRuleForADialIsOnlyCounted(t *testing.T) {
+	s := New(onlyCounted{}, Budget{Samples: 1000, Series: 100, Runs: 1000, Ticks: 1000})
+	for i := range 40 {
+		m := event.Match{Source: "r.log", Line: i + 1, Count: 1, LoggedAt: start.Add(time.Duration(i) * 3 * time.Minute)}
+		other, dial := m, m
+		other.Signature = "dialed"
+		dial.Signature, dial.Effect, dial.Captures = "sent", effect.Dial, []event.Field{{Key: "went", Value: "ok"}}
+		s.Add(&other)
+		s.Add(&dial)
+	}
+
+	matches, count := s.Logs()[0].Matches(), 0
+	for _, m := range matches {
+		count += m.Count
+	}
+	if len(matches) != 2 || count != 40 {
+		t.Errorf("%d matches count %d lines, want one for each hour and 40", len(matches), count)
+	}
+}
+
+type onlyCounted struct{ defaultTraits }
+
+func (onlyCounted) IsOnlyCounted(string) bool { return true }
