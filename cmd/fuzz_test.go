@@ -41,7 +41,7 @@ func FuzzDiagnose(f *testing.F) {
 		a := &analysis.Analyzer{Rules: set, Limits: parser.DefaultLimits()}
 		piped := analyzeWith(t, a, []string{"-"}, text)
 		stem := diagnosis.ThisNode // the file gives its node the name that the pipe does
-		if slices.ContainsFunc(piped.Result.Nodes, func(n diagnosis.Node) bool { return n.Name == "stdin" }) {
+		if slices.ContainsFunc(piped.Result.Nodes, func(n diagnosis.Node) bool { return diagnosis.Unmarked(n.Name) == "stdin" }) {
 			stem = "stdin"
 		}
 		name := filepath.Join(t.TempDir(), stem+".log")

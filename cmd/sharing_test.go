@@ -78,7 +78,7 @@ func TestRedact_PreservesDiagnoses(t *testing.T) {
 				return sources
 			}}
 			original := analyzeFiles(t, []string{dir})
-			want := normalize(diagnosisOutline(original.Result))
+			want := normalize(diagnosis.Unmarked(diagnosisOutline(original.Result)))
 
 			for _, level := range []redact.Mode{redact.Secrets, redact.Standard, redact.Strict} {
 				r, err := bundle.NewRedactor(builtinPack, bundle.RedactOptions{Level: level})
@@ -87,7 +87,7 @@ func TestRedact_PreservesDiagnoses(t *testing.T) {
 				_, err = bundle.CopyLogs(t.Context(), in, original, r, bundle.CopyOptions{Dir: copies})
 				must(t, err)
 
-				outline := diagnosisOutline(analyzeFiles(t, []string{copies}).Result)
+				outline := diagnosis.Unmarked(diagnosisOutline(analyzeFiles(t, []string{copies}).Result))
 				if got := normalize(redact.Restore(outline, r.Map()).Text); got != want {
 					t.Errorf("level %s: want\n%s\ngot\n%s", level, want, got)
 				}

@@ -68,7 +68,7 @@ func TestMarkedNames_ReachNoBundleOrAssistant(t *testing.T) {
 
 		a := connect(t, zlogPath(t), "--level=off", logs)
 		a.call("diagnose", "{}")
-		a.call("search_logs", `{"filter":"node=`+name+`"}`)
+		a.call("search_logs", `{"filter":"node=%s"}`, name)
 		zlogtest.CheckText(t, a.transcript.String(), `"node":"`+name+`"`, anyMark)
 	}
 }

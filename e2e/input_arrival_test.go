@@ -152,7 +152,7 @@ var arrivalForms = map[string]func(r *rand.Rand, logs []*wholeLog, files map[str
 }
 
 // fileInName matches what tells two processes with one ID apart, which depends on the form.
-var fileInName = regexp.MustCompile(` \([^()]*\)('s|\])`)
+var fileInName = regexp.MustCompile(` \([^()]*\)('s|\]| is stuck)`)
 
 // describeIncidents returns the cause, status, times and place of each incident in r. The place is left out if names is
 // not set.

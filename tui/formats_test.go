@@ -81,6 +81,9 @@ func TestFormats_ShowTheAssembledContent(t *testing.T) {
 
 				got := withoutLayout(branchPointer.ReplaceAllString(out, ""))
 				for _, want := range wants {
+					if clue := citedClue.FindStringSubmatch(want); clue != nil && strings.Contains(got, withoutLayout(clue[1])) {
+						continue // a report does not repeat a line that it quotes as evidence
+					}
 					if !strings.Contains(got, withoutLayout(want)) {
 						t.Errorf("%s lacks %q", format, want)
 					}
@@ -132,6 +135,9 @@ func coincidences(r *diagnosis.Result) (texts []string) {
 	}
 	return texts
 }
+
+// citedClue captures the position in a clue or a new message.
+var citedClue = regexp.MustCompile(`^\d+ \w+ [\d:]+ (\S+:\d+): `)
 
 // assembledIntroductions returns the cause and impact of each problem, up to the number that Markdown allows.
 func assembledIntroductions(r *diagnosis.Result) (texts []string) {

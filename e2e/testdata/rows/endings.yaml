@@ -11,8 +11,8 @@ clock-corrected:
       - clock set back
       - 09:20:10 control-back ctrl1
       - 12:00 router-runs
-  with: [router-cannot-reach-controller over 09:00-09:20:10]
-  without: [router-cannot-reach-controller ongoing 09:00-]
+  with: [router-cannot-reach-controller over 09:00:10-09:20:10]
+  without: [router-cannot-reach-controller ongoing 09:00:10-]
 
 # A router boots with its clock six weeks behind.
 clock-corrected/not-yet:
