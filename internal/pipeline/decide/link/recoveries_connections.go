@@ -137,8 +137,12 @@ func (n *network) recoveryOf(node *nodes.Node, drops ...*health.Span) health.Rec
 			e.NoteLoss(down)
 		}
 	}
-	if len(relapses) > 1 || len(relapses) == 1 && !isBriefDrop(relapses[0]) {
+	if len(relapses) > 0 {
+		isSingleDrop := e.Status == health.Back && len(relapses) == 1 && isBriefDrop(relapses[0])
 		e.NoteLoss(relapses[len(relapses)-1])
+		if isSingleDrop {
+			e.Status = health.Back // see withRepeatedDrops
+		}
 	}
 
 	if e.Line == nil && down.Until.IsZero() && !n.HidesSuccesses(node.Name) {
@@ -148,6 +152,19 @@ func (n *network) recoveryOf(node *nodes.Node, drops ...*health.Span) health.Rec
 		return peer
 	}
 	return n.unlessRetired(e, down.Time, false)
+}
+
+// withRepeatedDrops marks as relapsed the connections that each dropped once, if they did so at different times.
+func withRepeatedDrops(all health.Recoveries) health.Recoveries {
+	for i := range all {
+		isAnotherDrop := func(o health.Recovery) bool {
+			return !o.Relapse.IsZero() && all[i].Relapse.Sub(o.Relapse) > event.Nearby
+		}
+		if all[i].Status == health.Back && !all[i].Relapse.IsZero() && slices.ContainsFunc(all, isAnotherDrop) {
+			all[i].Status = health.Relapsed
+		}
+	}
+	return all
 }
 
 // spansAfter returns the later spans of a connection that was down, and the node that logged them: the same one or, if
