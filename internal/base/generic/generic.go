@@ -29,3 +29,17 @@ func Btoi(b bool) int {
 	}
 	return 0
 }
+
+// Group splits a list into the elements with the same key, in the order in which the keys first appear.
+func Group[T any, K comparable](list []T, key func(T) K) (groups [][]T) {
+	index := map[K]int{}
+	for _, element := range list {
+		k := key(element)
+		if _, isKnown := index[k]; !isKnown {
+			index[k] = len(groups)
+			groups = append(groups, nil)
+		}
+		groups[index[k]] = append(groups[index[k]], element)
+	}
+	return groups
+}

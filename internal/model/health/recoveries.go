@@ -53,6 +53,7 @@ func (e *Recovery) NoteRelapse(at time.Time, says string) {
 // NoteLoss records that e, which was back, lost its connection again.
 func (e *Recovery) NoteLoss(down *Span) {
 	e.NoteRelapse(down.Time, e.Name+" lost its connection again")
+	e.Regained = time.Time{}
 	if down.Recovery != nil {
 		e.Regained = down.Until
 	}

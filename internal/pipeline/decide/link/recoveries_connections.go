@@ -2,7 +2,6 @@ package link
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"time"
 
@@ -32,7 +31,7 @@ var connectionsOfLayer = map[diagnosis.Layer][]diagnosis.LinkKind{
 func (n *network) connectionRecoveries(g *group) (recoveries health.Recoveries) {
 	observers, involved := inventory.Set{}, inventory.Set{}
 	for _, f := range g.Members {
-		maps.Copy(observers, f.Observers)
+		observers = inventory.Union(observers, f.Observers)
 		involved = inventory.Union(involved, f.Observers, f.Targets)
 	}
 
@@ -43,26 +42,18 @@ func (n *network) connectionRecoveries(g *group) (recoveries health.Recoveries) 
 			continue
 		}
 
-		drops := map[connection.Key]health.Spans{}
-		var keys []connection.Key
 		spans := node.Connections.After(g.start.Add(-together))
-		for _, s := range spans[:len(spans)-len(spans.After(g.last.Add(event.Simultaneous)))] {
+		spans = spans[:len(spans)-len(spans.After(g.last.Add(event.Simultaneous)))]
+		drops := generic.Filter(spans, func(s *health.Span) bool {
 			isBystander := node.Kind() == diagnosis.Controller && !slices.Contains(names, s.Peer)
 			endedBefore := !s.Until.IsZero() && s.Until.Before(g.start)
-			if s.State != connection.Down || !isOfLayer(s, g.Lead().Layer) || isBystander || endedBefore {
-				continue
-			}
+			return s.State == connection.Down && isOfLayer(s, g.Lead().Layer) && !isBystander && !endedBefore
+		})
 
-			if drops[s.Key] == nil {
-				keys = append(keys, s.Key)
-			}
-			drops[s.Key] = append(drops[s.Key], s)
+		for _, ofOne := range generic.Group(drops, func(s *health.Span) connection.Key { return s.Key }) {
+			recoveries = append(recoveries, n.recoveryOf(node, ofOne...))
 		}
-
-		for _, key := range keys {
-			recoveries = append(recoveries, n.recoveryOf(node, drops[key]...))
-		}
-		if len(keys) == 0 && (g.Lead().Layer == diagnosis.LinkLayer || node.Kind() == diagnosis.Controller) {
+		if len(drops) == 0 && (g.Lead().Layer == diagnosis.LinkLayer || node.Kind() == diagnosis.Controller) {
 			recoveries = append(recoveries, n.attemptRecoveries(g, node)...)
 		}
 	}
@@ -116,7 +107,6 @@ func (n *network) recoveryOf(node *nodes.Node, drops ...*health.Span) health.Rec
 		e.Name = down.Peer
 	}
 
-	var relapses health.Spans
 	writer, spans := n.spansAfter(node, down)
 	for _, s := range spans {
 		switch {
@@ -124,8 +114,8 @@ func (n *network) recoveryOf(node *nodes.Node, drops ...*health.Span) health.Rec
 			e.Status, e.Line = health.Back, n.proofOfSpan(writer, s)
 		case e.Line == nil && s.State == connection.Removed:
 			e.Status, e.Line, e.Says = health.Retired, successOf(writer, s), "The connection was removed"
-		case e.Status == health.Back && s.Time.Sub(e.Line.At) <= event.Unrelated && n.isUnplannedLoss(writer, s):
-			relapses = append(relapses, s)
+		case e.Line != nil && e.Status != health.Retired && n.isRelapse(writer, s, e.Line.At):
+			e.NoteLoss(s)
 		}
 	}
 
@@ -137,13 +127,6 @@ func (n *network) recoveryOf(node *nodes.Node, drops ...*health.Span) health.Rec
 			e.NoteLoss(down)
 		}
 	}
-	if len(relapses) > 0 {
-		isSingleDrop := e.Status == health.Back && len(relapses) == 1 && isBriefDrop(relapses[0])
-		e.NoteLoss(relapses[len(relapses)-1])
-		if isSingleDrop {
-			e.Status = health.Back // see withRepeatedDrops
-		}
-	}
 
 	if e.Line == nil && down.Until.IsZero() && !n.HidesSuccesses(node.Name) {
 		e.Status = health.Missing
@@ -152,19 +135,6 @@ func (n *network) recoveryOf(node *nodes.Node, drops ...*health.Span) health.Rec
 		return peer
 	}
 	return n.unlessRetired(e, down.Time, false)
-}
-
-// withRepeatedDrops marks as relapsed the connections that each dropped once, if they did so at different times.
-func withRepeatedDrops(all health.Recoveries) health.Recoveries {
-	for i := range all {
-		isAnotherDrop := func(o health.Recovery) bool {
-			return !o.Relapse.IsZero() && all[i].Relapse.Sub(o.Relapse) > event.Nearby
-		}
-		if all[i].Status == health.Back && !all[i].Relapse.IsZero() && slices.ContainsFunc(all, isAnotherDrop) {
-			all[i].Status = health.Relapsed
-		}
-	}
-	return all
 }
 
 // spansAfter returns the later spans of a connection that was down, and the node that logged them: the same one or, if
@@ -188,16 +158,23 @@ func isBriefDrop(s *health.Span) bool {
 	return s.Recovery != nil && s.Until.Sub(s.Time) <= event.Nearby
 }
 
-// isUnplannedLoss reports whether s is more than a redial, and no planned stop of the peer explains it.
-func (n *network) isUnplannedLoss(node *nodes.Node, s *health.Span) bool {
+// isRelapse reports whether s loses a connection that a node had back at some time. A redial does not, nor a planned
+// stop of the peer, nor a brief drop if the node had no other.
+func (n *network) isRelapse(node *nodes.Node, s *health.Span, back time.Time) bool {
 	maxReconnect := 10 * time.Second // a client waits for some seconds, whereas a router redials at once
 	if s.Kind == diagnosis.ControlChannel {
 		maxReconnect = event.Simultaneous
 	}
-	lasted := cmp.Or(s.Until, node.Last).Sub(s.Time)
+	isRedial := len(s.Attempts) <= 1 && cmp.Or(s.Until, node.Last).Sub(s.Time) <= maxReconnect
 	isPlanned := n.History.PeriodsOf(s.Peer).At(s.Time.Add(event.Simultaneous)).State == diagnosis.MemberStopped
-	isBrief := len(s.Attempts) <= 1 && lasted <= maxReconnect
-	return s.State == connection.Down && !isBrief && !isPlanned
+	if s.State != connection.Down || s.Time.Sub(back) > event.Unrelated || isRedial || isPlanned {
+		return false
+	}
+
+	return !isBriefDrop(s) || slices.ContainsFunc(node.Connections.After(back), func(o *health.Span) bool {
+		isOwn := o.Kind == s.Kind && (o.Peer == s.Peer || node.Kind() != diagnosis.Controller)
+		return isOwn && o.State == connection.Down && o.Time.Sub(s.Time).Abs() > event.Nearby
+	})
 }
 
 // proofOfSpan returns the line that best shows a connection of a node coming up. For a router's control channel, that
