@@ -16,7 +16,8 @@ import (
 // it, and only at such a delay do many of the pairs agree.
 const (
 	minRegularResets = 10
-	promptDelay      = 50 * time.Millisecond
+	promptDelay      = 20 * time.Millisecond // a fast server can have answered a request soon after
+	maxExactJitter   = 50 * time.Millisecond
 	maxDelayJitter   = 5 * time.Second
 	maxRegularDelay  = 2 * time.Hour
 
@@ -28,7 +29,7 @@ const (
 // regularDelay returns the delay after a connection at which resets keep coming, if there is one. Both lists are in
 // order.
 func regularDelay(arrivals []backendConn, resets []time.Time) (time.Duration, bool) {
-	services := groupConns(arrivals, func(a backendConn) string { return a.service })
+	services := generic.Group(arrivals, func(a backendConn) string { return a.service })
 	stride := max(resetsPerSample, len(resets)/maxResetSamples)
 	for end := len(resets); end >= minRegularResets; end -= stride {
 		for _, own := range services {
@@ -83,10 +84,7 @@ func pairDelays(arrivals []backendConn, resets []time.Time) delays {
 // exact delay stands out, so that is tried first.
 func (d delays) regular() (time.Duration, bool) {
 	for i, p := range d.pairs {
-		exact := promptDelay
-		if p.delay > promptDelay {
-			exact = min(exact, p.delay/10)
-		}
+		exact := max(promptDelay-p.delay, min(p.delay/10, maxExactJitter))
 		for _, width := range []time.Duration{exact, min(p.delay/10, maxDelayJitter)} {
 			if count := d.agreeing(i, width); count > 0 {
 				return d.pairs[i+count/2].delay, !d.isEcho(i, width, count)
@@ -101,11 +99,11 @@ func (d delays) agreeing(i int, width time.Duration) int {
 	delay, needed, covered := d.pairs[i].delay, d.resets/2, width
 	switch {
 	case d.isCoarse && delay <= event.Simultaneous: // irregular delays of a second or two look alike
-		needed, covered = d.resets*9/10, time.Second
+		needed, covered = d.resets*19/20, time.Second
 	case d.isCoarse:
 		width = max(width, time.Second)
 		covered = width + time.Second
-	case delay <= promptDelay && width == promptDelay && !d.isTail(i):
+	case delay+width == promptDelay && !d.isTail(i, width):
 		needed = 0
 	}
 
@@ -124,10 +122,10 @@ func (d delays) agreeing(i int, width time.Duration) int {
 
 // isTail reports whether the prompt delays from pair i on are only the short end of a broad spread: a span four times
 // as long, just after them, has at least half as many.
-func (d delays) isTail(i int) bool {
+func (d delays) isTail(i int, width time.Duration) bool {
 	const after = 4 * promptDelay
-	prompt := d.countWithin(i, promptDelay)
-	return 2*(d.countWithin(i, promptDelay+after)-prompt) >= prompt
+	prompt := d.countWithin(i, width)
+	return 2*(d.countWithin(i, width+after)-prompt) >= prompt
 }
 
 // countWithin returns how many resets have a delay from that of pair i up to width more.

@@ -20,6 +20,7 @@ func TestRegularDelay(t *testing.T) {
 		"irregular":             {10 * time.Second, 300 * ms, 1700 * ms, ms, 8, false},
 		"short and irregular":   {10 * time.Second, 0, 250 * ms, ms, 8, false},
 		"a request's length":    {10 * time.Second, 160 * ms, 80 * ms, ms, 15, false},
+		"a fast request's":      {10 * time.Second, 20 * ms, 50 * ms, ms, 15, false},
 		"irregular, in seconds": {10 * time.Second, 300 * ms, 1700 * ms, time.Second, 8, false},
 		"irregular and busy":    {300 * ms, 300 * ms, 1700 * ms, time.Second, 8, false},
 	} {

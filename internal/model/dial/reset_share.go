@@ -1,11 +1,11 @@
 package dial
 
 import (
-	"maps"
 	"math"
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 )
@@ -112,7 +112,7 @@ func resetShare(arrivals []backendConn, resets []time.Time) (share ResetShare) {
 
 	perSecond := float64(len(resets)) / max(1, arrivals[len(arrivals)-1].at.Sub(arrivals[0].at).Seconds())
 	isOrdinary, isClear := true, true
-	for _, own := range groupConns(arrivals, func(a backendConn) string { return a.service }) {
+	for _, own := range generic.Group(arrivals, func(a backendConn) string { return a.service }) {
 		count := countResets(own)
 		switch {
 		case isLargeShare(own) || hasRise(own):
@@ -126,7 +126,7 @@ func resetShare(arrivals []backendConn, resets []time.Time) (share ResetShare) {
 			isOrdinary = false
 		}
 
-		for _, ofClient := range groupConns(own, func(a backendConn) string { return a.client }) {
+		for _, ofClient := range generic.Group(own, func(a backendConn) string { return a.client }) {
 			isOrdinary = isOrdinary && (len(ofClient) <= latestSampled || !mayAllBeReset(ofClient, resets))
 		}
 	}
@@ -135,18 +135,6 @@ func resetShare(arrivals []backendConn, resets []time.Time) (share ResetShare) {
 	}
 	share.IsOrdinary = isOrdinary
 	return share
-}
-
-// groupConns splits some arrivals by a key, in the order of the keys.
-func groupConns(arrivals []backendConn, key func(backendConn) string) (groups [][]backendConn) {
-	byKey := map[string][]backendConn{}
-	for _, a := range arrivals {
-		byKey[key(a)] = append(byKey[key(a)], a)
-	}
-	for _, k := range slices.Sorted(maps.Keys(byKey)) {
-		groups = append(groups, byKey[k])
-	}
-	return groups
 }
 
 func isLargeShare(arrivals []backendConn) bool {
