@@ -155,17 +155,19 @@ Containers:
 func TestEndings_ServiceIsKilledEveryFewDays(t *testing.T) {
 	t.Parallel()
 	var log strings.Builder
-	for day := 10; day <= 19; day += 3 {
-		at := fmt.Sprintf("2026-06-%dT09:00:", day)
+	for day := 4; day <= 19; day += 5 {
+		at := fmt.Sprintf("2026-06-%02dT09:00:", day)
 		for _, line := range []string{"Main process exited, code=killed, status=9/KILL", "Failed with result 'oom-kill'."} {
 			fmt.Fprintf(&log, "%s00+00:00 er1 systemd[1]: ziti-router.service: %s\n", at, line)
 		}
 		fmt.Fprintf(&log, `%s05+00:00 er1 ziti[%d]: {"level":"info","msg":"starting ziti router","time":"%[1]s05Z"}`+"\n", at, day)
 	}
-	log.WriteString(`2026-06-20T09:00:00+00:00 er1 ziti[19]: {"level":"info","msg":"link already known","time":"2026-06-20T09:00:00Z"}` + "\n")
 
-	_, out, _ := zlogtest.Run(t, log.String(), "diagnose")
-	zlogtest.CheckText(t, zlogtest.Unwrap(out), "^✘.*OOM killer", "resolved")
+	const last = `2026-06-%[1]dT09:00:00+00:00 er1 ziti[19]: {"level":"info","msg":"link already known","time":"2026-06-%[1]dT09:00:00Z"}` + "\n"
+	for day, want := range map[int]string{20: "^✘.*OOM killer", 27: "^●.*OOM killer.*Add memory"} {
+		_, out, _ := zlogtest.Run(t, log.String()+fmt.Sprintf(last, day), "diagnose")
+		zlogtest.CheckText(t, zlogtest.Unwrap(out), want, "No repair")
+	}
 }
 
 func TestEndings_UndatedProcessProvesNoRecovery(t *testing.T) {

@@ -137,8 +137,12 @@ func (p Period) CrashLoopAt(at time.Time) *diagnosis.CrashLoop {
 	}
 }
 
-// maxMissedTurns is how many of its usual intervals must pass without a crash before a slow loop is over.
-const maxMissedTurns = 2.5
+// A slow loop is over after maxMissedTurns of its usual intervals without a crash. After maxQuiet, another crash may
+// well follow, but it is no current outage.
+const (
+	maxMissedTurns = 2.5
+	maxQuiet       = 7 * 24 * time.Hour
+)
 
 // A SlowLoop is a series of crashes that may be too far apart for a CrashLoop. The node recovers at every turn, so only
 // a failure that recurs with them shows that they belong together. The zero value is no loop.
@@ -167,7 +171,7 @@ func FindSlowLoop(all []*Lifetime, from, last time.Time, maxBurstPause time.Dura
 
 // MayContinueAfter reports whether the next crash is not yet overdue after some time without a failure.
 func (s SlowLoop) MayContinueAfter(quiet time.Duration) bool {
-	return s.Count > 0 && float64(quiet) < maxMissedTurns*float64(s.Interval)
+	return s.Count > 0 && quiet < maxQuiet && float64(quiet) < maxMissedTurns*float64(s.Interval)
 }
 
 // crashesBetween returns the times at which processes crashed in a period.
