@@ -220,7 +220,7 @@ func (n *network) operationRecoveries(g *group) (recoveries health.Recoveries) {
 
 	for _, last := range lastLines(lines, nodeOf) {
 		node := cmp.Or(n.History.Node(last.Node), &nodes.Node{})
-		line := n.laterSuccess(g, last)
+		line := cmp.Or(n.laterSuccess(g, last), leaderAfter(lead, node, last))
 		if node.Kind() != diagnosis.Controller {
 			line = cmp.Or(n.firstUp(node, node.Connections.After(last.LastAt.Add(-1)), connectsAtEnd), line)
 		}
