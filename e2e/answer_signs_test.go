@@ -19,7 +19,12 @@ func TestSigns(t *testing.T) {
 	const (
 		removal     = "At 08:59:30, 30s before the first logged failure, ctrl1 logged the removal of 1 terminator"
 		stoppedHost = "; gw: 07:00 tunneler-starts gw er1, 07:00:10 hosts portal, 08:59:30 tunneler-stops"
+		leaderless  = "ctrl2: 07:00 peer-connected ctrl1, 09:00 peer-leaves ctrl1, 09:00:03 abstains, 09:02..09:20/30s write-refused"
 	)
+	lookups := func(from string) string {
+		return "er1: 07:00 router-starts er1, 07:00:01 router-reaches ctrl1, " +
+			from + "..09:20/30s router-dials ctrl1 dial_tcp:_lookup_ctrl1_on_127.0.0.11:53:_no_such_host"
+	}
 	for name, c := range map[string]struct{ logs, want, not string }{
 		"related": {failingWiki + ", 07:10 terminator-added wiki, 08:59:30 terminator-removed wiki",
 			"one was removed at 08:59:30.*" + removal + ".*has probably stopped", "What changed"},
@@ -80,6 +85,11 @@ func TestSigns(t *testing.T) {
 		"non-voters lose their leader": {
 			"ctrl2: 07:00 peer-connected ctrl1, 09:00 peer-leaves ctrl1, 09:00:03 abstains, 09:01 leaderless",
 			"ctrl2 lost the connection to ctrl1.*it has no vote", "only voter"},
+		"their leader's name goes with it": {
+			leaderless + "; " + lookups("09:00"), "^✘ [^·]*no leader.*lookup ctrl1", "cannot resolve"},
+		"the name had gone long before": {leaderless + "; " + lookups("08:52"), "cannot resolve", "^$"},
+		"the leader returns": {
+			leaderless + ", 09:21 peer-connected ctrl1, 09:22..10:00 controller-runs", "09:22:00 apply log.*the recovery", "no proof"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -104,6 +114,19 @@ func TestSigns_PastedList(t *testing.T) {
 	}
 }
 
+func TestSigns_ListedPodOfBackend(t *testing.T) {
+	t.Parallel()
+	for pod, want := range map[string]string{"wiki": `^\?.*wiki-5d9c7b6f4d-x2k8q: 0/1 CrashLoopBackOff`, "billing": "^✔"} {
+		logs := writeEntries(t, "gw: 07:00 tunneler-starts gw er1, 07:00:10 hosts wiki, 07:01..09:00 dial-arrives wiki")
+		writeBeside(t, logs, "pods.txt", "NAME   READY   STATUS    RESTARTS   AGE\n"+
+			"ziti-host-889b5f9c7-mbv7f   1/1   Running   0   5d\n"+
+			pod+"-5d9c7b6f4d-x2k8q   0/1   CrashLoopBackOff   9 (1m ago)   30m\n")
+
+		_, out, _ := zlogtest.Run(t, "", logs)
+		zlogtest.CheckText(t, zlogtest.Unwrap(out), want, "Not read")
+	}
+}
+
 func TestSigns_KernelKillOfTunnelerIsNotTheControllers(t *testing.T) {
 	t.Parallel()
 	logs := writeEntries(t, "ctrl1: 07:00 controller-starts ctrl1, 09:30 controller-runs")
@@ -112,6 +135,11 @@ func TestSigns_KernelKillOfTunnelerIsNotTheControllers(t *testing.T) {
 	_, out, _ := zlogtest.Run(t, "", logs)
 	zlogtest.CheckText(t, zlogtest.Unwrap(out), "^. Process was killed by the OOM killer.*22 Nov 09:00:00.*On the affected host",
 		"ctrl1 is|kills ziti-controller|node in dmesg")
+
+	_, out, _ = zlogtest.Run(t, "", "state", logs)
+	zlogtest.CheckText(t, out, "ctrl1", "dmesg")
+	_, out, _ = zlogtest.Run(t, "", "report", "-o", "markdown", logs)
+	zlogtest.CheckText(t, out, "OOM killer", "dmesg.txt: running|not logged: dmesg|already running")
 }
 
 func TestSigns_UnitStatusWithoutItsCommand(t *testing.T) {

@@ -42,7 +42,7 @@ func versionGroups(nodes []diagnosis.Node) []string {
 	groups := map[string][]string{}
 	var lines, unknown []string
 	for _, n := range nodes {
-		if n.Version == "" && n.Name == diagnosis.ThisNode {
+		if n.Version == "" && (n.Name == diagnosis.ThisNode || n.Unnamed && n.Kind == diagnosis.UnknownKind) {
 			continue
 		}
 		if n.Version == "" {

@@ -33,8 +33,9 @@ func (c *Report) findGaps() {
 			continue
 		}
 
-		comparableTimes := !n.Last.IsZero() && event.HasDate(n.First) == event.HasDate(begin) &&
-			event.HasDate(n.Last) == event.HasDate(end)
+		// A platform logs only when something happens, so the ends of its output say nothing.
+		comparableTimes := !n.IsPlatformOutput() && !n.Last.IsZero() &&
+			event.HasDate(n.First) == event.HasDate(begin) && event.HasDate(n.Last) == event.HasDate(end)
 		startupMissing := comparableTimes && startsMidProcess(n) && canRecognizeStartup(n)
 		if startupMissing && n.Lifetimes[0].FirstLine == nil && n.First.Sub(begin) > longSilence {
 			n.Gaps = append(n.Gaps, nodes.Gap{Kind: nodes.GapLate, Node: n, From: begin, To: n.First})

@@ -40,6 +40,13 @@ func (hist *History) hasAccidentalName(n *nodes.Node) bool {
 	return n.NameOrigin() < nodes.FromHost && name != diagnosis.ThisNode && !hist.mentions(name)
 }
 
+// IsPlatformOutput reports whether a name stands for output, such as that of dmesg, whose node is unknown.
+func (hist *History) IsPlatformOutput(name string) bool {
+	n := hist.Node(name)
+	return n != nil && n.IsPlatformOutput() && hist.hasAccidentalName(n) &&
+		!diagnosis.SaysRole(diagnosis.Unmarked(n.Name), n.Kind())
+}
+
 // describeName tells the views whether the name of n needs a better one. An accidental name does, unless it says what
 // it names.
 func (hist *History) describeName(view *diagnosis.Node, n *nodes.Node) {

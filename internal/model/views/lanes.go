@@ -92,7 +92,9 @@ func backdate(links []diagnosis.DownLink, other diagnosis.DownLink) {
 func (v *Views) fillLanes(laneOf func(node string) *diagnosis.Lane) {
 	for _, n := range v.Nodes {
 		l := laneOf(n.Name)
-		l.Spans = append(l.Spans, v.processSpans(n)...)
+		if !v.IsPlatformOutput(n.Name) {
+			l.Spans = append(l.Spans, v.processSpans(n)...)
+		}
 		l.Spans = append(l.Spans, v.roleSpans(n.Name)...)
 	}
 

@@ -27,6 +27,10 @@ func (v *Views) StatesAt(at time.Time) []diagnosis.NodeState {
 
 	snapshot := v.At(at)
 	for _, n := range v.Nodes {
+		if v.IsPlatformOutput(n.Name) {
+			continue
+		}
+
 		st := diagnosis.NodeState{
 			Node: n.Name, Kind: n.Kind(), Raft: v.runsRaft(n), ID: n.ID, Address: n.Address, ClusterID: n.ClusterID,
 			Version: n.VersionAt(at), Index: n.AppliedIndexAt(at),

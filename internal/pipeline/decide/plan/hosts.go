@@ -68,7 +68,7 @@ func (d *draft) meansOwnNodes(place string, kinds map[diagnosis.Kind]bool) bool 
 
 // isPlatformOutput reports whether a name stands for output, such as that of dmesg, whose host is unknown.
 func (d *draft) isPlatformOutput(name string) bool {
-	return d.Finding != nil && d.Finding.Scope.IsPlatformOutput(name)
+	return d.Finding != nil && d.Finding.Scope.History.IsPlatformOutput(name)
 }
 
 // relaysError reports whether the finding's node may only have passed its error on. A pasted message has no finding.
