@@ -14,6 +14,9 @@ import (
 // anyMark matches diagnosis.NameMark, also as an output would escape it.
 const anyMark = `(?i)\x1d|\\x1d|\\u001d|%1d|\x{fffd}`
 
+// repeatedRole matches the result of a sentence that gives a name its role without diagnosis.WithRole.
+const repeatedRole = `(?:controller|router|tunneler|client)s?\s+the\s+(?:controller|\w+\s+in)\s`
+
 // markedInputs returns logs of which a node has a marked name, by that name.
 func markedInputs(t *testing.T) map[string]string {
 	t.Helper()
@@ -46,7 +49,7 @@ func TestMarkedNames_ReachNoOutput(t *testing.T) {
 			args := strings.Fields(strings.NewReplacer("NAME", name, "LOGS", logs).Replace(command))
 			_, out, errOut := zlogtest.Run(t, "", append(args, logs)...)
 			isMisused := zlogtest.Matches(`unknown (?:flag|command)|`+name+`: no such node`, errOut)
-			if all := out + errOut; all == "" || isMisused || zlogtest.Matches(anyMark, all) {
+			if all := out + errOut; all == "" || isMisused || zlogtest.Matches(anyMark+"|"+repeatedRole, all) {
 				t.Errorf("zlog %s, with node %s:\n%s", command, name, all)
 			}
 		}
@@ -84,6 +87,12 @@ func TestMarkedNames_Follow(t *testing.T) {
 	zlogtest.CheckText(t, text, "OPEN .* · the controller · ", anyMark)
 	zlogtest.CheckText(t, events, `"event":"open".*"nodes":\["client"\]`, anyMark)
 	zlogtest.CheckText(t, readText(t, state), `"nodes":\["client"\]`, anyMark)
+}
+
+func TestMarkedNames_DefaultIDOfSeveralWords(t *testing.T) {
+	t.Parallel()
+	_, out, _ := zlogtest.Run(t, stockInstallations["helm"].fullDisk("NetFoundry Inc. Client"), "--verbose")
+	zlogtest.CheckText(t, zlogtest.Unwrap(out), "✘ The controller ", "(?i)"+repeatedRole)
 }
 
 func TestMarkedNames_SavedReportStillApplies(t *testing.T) {

@@ -66,9 +66,9 @@ func packTexts(t *testing.T, visit func(key, text string)) {
 		}
 	}
 
-	pack := os.DirFS("../../pack")
-	files, _ := fs.Glob(pack, "*/*.yaml")
-	for _, file := range files {
+	pack := os.DirFS("../..")
+	files, _ := fs.Glob(pack, "pack/*/*.yaml")
+	for _, file := range append(files, "rules.yaml") {
 		var doc yaml.Node
 		data, err := fs.ReadFile(pack, file)
 		if err == nil {

@@ -8,6 +8,7 @@ import (
 	"unicode"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 )
 
 // Substitute replaces each placeholder in text with the result of value, which receives the placeholder's names as
@@ -78,19 +79,38 @@ func readableDuration(logged string) string {
 // Prose replaces the placeholders in prose. An unknown value becomes its fallback text or else <name>. A code span with
 // several words may be pasted as a command, so a value in it is quoted, and counts as unknown if it cannot be.
 func Prose(text string, value ValueFunc) string {
-	rest, before := text, ""
-	return strings.TrimSpace(ReplacePlaceholders(text, func(p, name, words string) string {
-		skipped, after, _ := strings.Cut(rest, p)
-		rest = after
+	var out, before string // before lacks the values
+	last := 0
+	for p := range placeholders(text) {
+		skipped := text[last:p.start]
 		before += skipped
+		last = p.end
 
-		v := value.First(name)
+		v := value.First(p.Names)
 		if strings.Count(before, "`")%2 == 1 && strings.Contains(before[strings.LastIndexByte(before, '`'):], " ") {
 			v = ShellQuote(v)
 		}
-		return cmp.Or(v, FallbackText(name, words))
-	}))
+		if strings.Contains(v, diagnosis.NameMark) {
+			if role := roleAtEnd().FindString(skipped); role != "" {
+				skipped, v = strings.TrimSuffix(skipped, role), diagnosis.WithRole(strings.TrimSpace(role), v)
+			} else if listAtEnd().MatchString(before) || strings.HasPrefix(text[last:], "'s") {
+				v = diagnosis.Bare(v)
+			}
+		}
+		out += skipped + cmp.Or(v, FallbackText(p.Names, p.Fallback))
+	}
+	return strings.TrimSpace(out + text[last:])
 }
+
+// roles is the pattern for the words by which a rule says what a node is.
+const roles = `(?:(?:edge|hosting|initiating|terminating|SDK|zrok) )?` +
+	`(?:controller|router|tunneler|client|process|application|node|member|(?:non-)?voter|leader|peer|host|identity)`
+
+// The words before a placeholder choose the form of a name: "Router {node}", "routers {a} and {b}" or "({nodes})".
+var (
+	roleAtEnd = textutil.LazyRegexp(`(?i)\b(?:the |its )?` + roles + ` $`)
+	listAtEnd = textutil.LazyRegexp(`(?i)(?:\b` + roles + `s |\()(?:,? and |, )*$`)
+)
 
 // General returns prose as it reads without a log line: each placeholder becomes its fallback text or else <name>.
 func General(text string) string { return Prose(text, func(string) string { return "" }) }

@@ -10,9 +10,6 @@ import (
 	"zlog/internal/base/textutil"
 )
 
-// DefaultControllerID is the name in the client certificate of several installations.
-const DefaultControllerID = "client"
-
 // theController is what a controller is called if the input shows no name for it.
 const theController = "the controller"
 
@@ -39,7 +36,7 @@ var (
 		`errors?|warnings?|info|debug|std(?:err|out))$`)
 
 	// certificateNames are the names in default client certificates, which a standalone controller takes as its ID.
-	certificateNames = []string{DefaultControllerID, strings.TrimSpace(RunIDPrefix)}
+	certificateNames = []string{"client", strings.TrimSpace(RunIDPrefix)}
 	// toolNames are the names of files that hold the output of commands, and say nothing about whose it is.
 	toolNames = []string{"terminal", "kubectl"}
 )
@@ -76,6 +73,12 @@ func ShortName(name string) string {
 // HasDefaultID reports whether the ID of n is that of a certificate which its installation generated.
 func (n *Node) HasDefaultID() bool {
 	return n.Address == "" && (slices.Contains(certificateNames, n.ID) || chartID().MatchString(n.ID))
+}
+
+// IsDefaultName reports whether an installation gave a node its name, which a view may replace by a file or a role.
+func IsDefaultName(name, id string) bool {
+	base, _, isQualified := strings.Cut(name, " (")
+	return base == id && slices.Contains(certificateNames, id) || isQualified && stockName().MatchString(base)
 }
 
 // DisplayNames maps the default or accidental names of nodes, without marks, to what text for people calls them.

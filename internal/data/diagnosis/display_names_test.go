@@ -45,13 +45,14 @@ func TestDisplayNames(t *testing.T) {
 func TestForPeople_Sentences(t *testing.T) {
 	r := &diagnosis.Result{Nodes: []diagnosis.Node{loggedIn(chartID, chartID, "a.log"), loggedIn(marked("client†"), "client", "-")}}
 	for text, want := range map[string]string{
-		chartID + "'s disk is full.":            "hub's disk is full.",
-		"Read " + chartID + ".log.":             "",
-		`It logged "` + chartID + `".`:          "",
-		"Controller client† is out of memory.":  "The controller is out of memory.",
-		"Dials to client† failed.":              "Dials to the controller failed.",
-		"The client cannot authenticate.":       "",
-		"Check the SANs of client certificates": "",
+		chartID + "'s disk is full.":              "hub's disk is full.",
+		"Read " + chartID + ".log.":               "",
+		"It has the ID " + chartID + ".":          "",
+		`It logged "` + chartID + `".`:            "",
+		"†Controller †client†† is out of memory.": "The controller is out of memory.",
+		"Dials to client† failed.":                "Dials to the controller failed.",
+		"The client cannot authenticate.":         "",
+		"Check the SANs of client certificates":   "",
 	} {
 		if want == "" {
 			want = text

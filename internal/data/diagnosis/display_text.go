@@ -2,16 +2,15 @@ package diagnosis
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"reflect"
 	"regexp"
 	"slices"
 	"strings"
-	"unicode"
 	"unicode/utf8"
 
 	"zlog/internal/base/generic"
-	"zlog/internal/base/textutil"
 )
 
 // A renamer puts display names in the fields of a value.
@@ -19,7 +18,7 @@ type renamer struct {
 	names       DisplayNames
 	inSentences DisplayNames      // those names, and the files of the nodes that are named like a service
 	roles       map[string]string // by display name, if that is a file
-	mention     *regexp.Regexp    // a quotation, or one of the names
+	mention     *regexp.Regexp    // see mentionOf
 	keepsKeys   bool              // only sentences get display names
 }
 
@@ -64,25 +63,21 @@ func rename[T any](r *Result, names DisplayNames, keepsKeys bool, v T) T {
 		}
 	}
 
-	alternatives := []string{`"[^"]*"`, "`[^`]*`"}
+	var alternatives []string
 	for _, name := range generic.Filter(longestFirst(rn.inSentences), utf8.ValidString) {
-		pattern := regexp.QuoteMeta(name) + NameMark
-		if names[name] != "" && !isWordOrNumber(name) { // such as that of a pod, which is a name even without a mark
-			pattern += "?"
+		marks := NameMark + "+"
+		if base, _, _ := strings.Cut(name, " ("); ShortName(base) != base { // a generated name is never a word
+			marks = NameMark + "*"
 		}
-		alternatives = append(alternatives, pattern)
+		alternatives = append(alternatives, regexp.QuoteMeta(name)+marks)
 	}
-	rn.mention = regexp.MustCompile(strings.Join(alternatives, "|"))
+	rn.mention = regexp.MustCompile(fmt.Sprintf(mentionOf, strings.Join(alternatives, "|")))
 	return rewritten(v, rn.inField)
 }
 
 func longestFirst(names map[string]string) []string {
 	byLength := func(a, b string) int { return cmp.Or(len(b)-len(a), cmp.Compare(a, b)) }
 	return slices.SortedFunc(maps.Keys(names), byLength)
-}
-
-func isWordOrNumber(name string) bool {
-	return strings.TrimFunc(name, unicode.IsLetter) == "" || strings.TrimFunc(name, unicode.IsDigit) == ""
 }
 
 func (rn renamer) inField(s string, form TextForm, _ []reflect.Value) string {
@@ -97,62 +92,42 @@ func (rn renamer) inField(s string, form TextForm, _ []reflect.Value) string {
 	return strings.Join(generic.Map(strings.Split(s, ", "), rn.names.Of), ", ") // a Moment can have several nodes
 }
 
-var (
-	// A name stays inside a longer name or a path, and where a sentence needs a pod, an ID or a file.
-	joinsBefore = textutil.LazyRegexp(`(?:[\w./:=@-]|\b(?:[Pp]od|[Cc]ontainer|ID|[Ss]ervice|file) )$`)
-	joinsAfter  = textutil.LazyRegexp(`^(?:[\w/@-]|[.:,]\w)`)
-
-	endsWithController = textutil.LazyRegexp(`(?:\b[Tt]he )?\b[Cc]ontroller $`)
-	// endsWithRole has the groups for an article and a role.
-	endsWithRole = textutil.LazyRegexp(`(?i)\b(?:(the|its) )?` +
-		`((?:(?:edge|hosting|initiating|terminating|SDK|zrok|ziti) )?` +
-		`(?:controller|router|tunneler|client|process|application|command|node|member|voter|leader|peer)) $`)
-	// A list that follows its role, or stands in parentheses, has only files.
-	endsInList = textutil.LazyRegexp(
-		`(?:\b(?i:controllers|routers|tunnelers|clients|members|voters) |\()(?:[^\s()]+(?:,| and) )*$`)
-)
-
-// contextBytes is how much text before a name those patterns need.
-const contextBytes = 60
+// mentionOf is the pattern for a quotation or one of some names. The groups are the role from WithRole and the name,
+// between two that show the name to be part of a longer name or a path, or that of a pod or an ID.
+const mentionOf = `"[^"]*"|` + "`[^`]*`|" + `([\w./:=@-]|\b(?:[Pp]od|[Cc]ontainer|ID) )??` +
+	`(?:` + NameMark + `(\w[\w -]*) ` + NameMark + `)?(%s)([\w/@-]|[.:,]\w)?`
 
 // inText replaces the names of nodes in some sentences, or in a part of one.
 func (rn renamer) inText(s string, isSentence bool) string {
 	var out strings.Builder
 	done := 0
-	for _, span := range rn.mention.FindAllStringIndex(s, -1) {
-		display := rn.inSentences[Unmarked(s[span[0]:span[1]])]
-		before, after := s[max(0, span[0]-contextBytes):span[0]], s[span[1]:]
-		if display == "" || joinsBefore().MatchString(before) || joinsAfter().MatchString(after) {
+	for _, at := range rn.mention.FindAllStringSubmatchIndex(s, -1) {
+		group := func(i int) string { return s[max(at[2*i], 0):max(at[2*i+1], 0)] }
+		if group(3) == "" || group(1)+group(4) != "" {
 			continue
 		}
 
-		words, replaced := rn.phrase(display, s[max(done, span[0]-contextBytes):span[0]], before, after)
-		start := span[0] - replaced
-		opens := start == 0 && isSentence || strings.HasSuffix(s[:start], ". ")
-		if opens && (words != display || display == theController) {
-			words = textutil.Capitalize(words)
+		words := rn.phrase(group(2), group(3))
+		if at[0] == 0 && isSentence || strings.HasSuffix(s[:at[0]], ". ") {
+			words = CapitalizeRole(words)
 		}
-		out.WriteString(s[done:start] + words)
-		done = span[1]
+		out.WriteString(s[done:at[0]] + words)
+		done = at[1]
 	}
 	return out.String() + s[done:]
 }
 
-// phrase returns the words for a display name, and how much of the unchanged text before it they replace: "Router
-// before" becomes "The router in before.txt". A possessive, which a user's rule may have, follows the file alone.
-func (rn renamer) phrase(display, unchanged, before, after string) (words string, replaced int) {
-	role := rn.roles[display]
-	switch {
+// phrase returns the words for a name with its marks, and for the role that it was given, which may be "".
+func (rn renamer) phrase(role, name string) string {
+	display := rn.inSentences[Unmarked(name)]
+	switch kind := rn.roles[display]; {
 	case display == theController:
-		return display, len(endsWithController().FindString(unchanged))
-	case role == "" || endsInList().MatchString(before) || strings.HasPrefix(after, "'s"):
-		return display, 0
+		return display
+	case kind != "" && role != "":
+		role = strings.NewReplacer("the ", "", "its ", "", "sdk", "SDK").Replace(strings.ToLower(role))
+		return writerIn(role, display)
+	case kind != "" && strings.Count(name, NameMark) == 1:
+		return writerIn(kind, display)
 	}
-
-	if found := endsWithRole().FindStringSubmatch(unchanged); found != nil {
-		role = strings.Replace(strings.ToLower(found[2]), "sdk", "SDK", 1)
-		words = strings.TrimPrefix(writerIn(role, display), "the")
-		return cmp.Or(found[1], "the") + words, len(found[0])
-	}
-	return writerIn(role, display), 0
+	return strings.TrimSpace(role + " " + display)
 }

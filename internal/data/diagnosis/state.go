@@ -91,7 +91,7 @@ func (l Link) Describe() string {
 	case l.Kind == RouterLink:
 		return "link" + to + state
 	case l.Kind == EdgeRouter:
-		return "connection to edge router " + l.Peer + state
+		return "connection to " + WithRole("edge router", l.Peer) + state
 	}
 	return "connection" + to + state
 }

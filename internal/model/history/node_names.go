@@ -14,9 +14,8 @@ func (b *builder) markNames(all []*nodes.Node) {
 		origin := n.NameOrigin()
 		hasBetterName := origin == nodes.FromIdentityFile && n.StatedName() != ""
 		isAccidental := origin < nodes.FromHost && (hasBetterName || !diagnosis.SaysRole(n.Name, n.Kind()))
-		isDefault := n.Name == diagnosis.DefaultControllerID && n.Name == n.ID
-		mayBeWord := isAccidental || isDefault
-		n.SetMark(mayBeWord && n.Name != diagnosis.ThisNode && !b.logged[n.Name])
+		mayBeReplaced := isAccidental || diagnosis.IsDefaultName(n.Name, n.ID)
+		n.SetMark(mayBeReplaced && n.Name != diagnosis.ThisNode && !b.logged[n.Name])
 	}
 }
 
@@ -26,7 +25,7 @@ func (b *builder) findLoggedNames(hist *History) bool {
 	known := len(b.logged)
 	for _, n := range hist.Nodes {
 		name := diagnosis.Unmarked(n.Name)
-		isDefault := name == n.ID && n.Address == ""
+		isDefault := diagnosis.IsDefaultName(name, n.ID) && n.Address == ""
 		if name != n.Name && !isDefault && !hist.hasAccidentalName(n) {
 			b.logged[name] = true
 		}

@@ -36,7 +36,7 @@ func identifyComponent(set *rules.Set, nodes []diagnosis.Node, node, program, te
 
 // headlineSubject names the component at the start of a headline: "Router er1", "Router".
 func (c component) headlineSubject() string {
-	return strings.TrimSpace(rules.Capitalize(cmp.Or(c.noun, "process")) + " " + c.node)
+	return strings.TrimSpace(diagnosis.WithRole(rules.Capitalize(cmp.Or(c.noun, "process")), c.node))
 }
 
 // sentenceSubject names the component at the start of a sentence: "Router er1", "The router".

@@ -98,7 +98,7 @@ func memberLosses(c *finding.Linked) string {
 	losses := describeLosses(d, c.Scope.History.Begin(), c.Status == diagnosis.Resolved)
 	if d.Removed != nil {
 		return fmt.Sprintf("%s The others kept quorum until the working voter %s was removed at %s.",
-			losses, d.Removed.Name, d.From.UTC().Format(time.RFC3339))
+			losses, diagnosis.Bare(d.Removed.Name), d.From.UTC().Format(time.RFC3339))
 	}
 	return losses
 }

@@ -209,7 +209,8 @@ func servedSince(h *hypothesis) answer {
 		precedesRejections := len(h.Edges) == 0 || s.Time.Before(h.Edges[0].Line.At)
 		isOutside := precedesRejections || h.g.isOngoing() && s.Time.After(last)
 		if s.Kind == diagnosis.ControlChannel && s.State == connection.Up && isOutside {
-			return yes.because(nil, "%s had accepted router %s since its start", names(h.Place), s.Peer)
+			return yes.because(nil, "%s had accepted %s since its start", names(h.Place),
+				diagnosis.WithRole("router", s.Peer))
 		}
 	}
 	return answer{}
@@ -283,7 +284,7 @@ func wasEnrolled(h *hypothesis) answer {
 			isAway := s.State == connection.Down && (s.Until.IsZero() || s.Until.After(lead.Last))
 			hasOwnLog := s.Peer != router.Name && h.n.History.Node(s.Peer) != nil
 			if isControl(s) && isAway && !hasOwnLog && lead.Of.Count >= minAttempts {
-				return yes.because(s.Match, "%s had lost router %s just before", c.Name, s.Peer)
+				return yes.because(s.Match, "%s had lost %s just before", c.Name, diagnosis.WithRole("router", s.Peer))
 			}
 		}
 	}
