@@ -21,9 +21,9 @@ func TestSigns(t *testing.T) {
 		stoppedHost = "; gw: 07:00 tunneler-starts gw er1, 07:00:10 hosts portal, 08:59:30 tunneler-stops"
 		leaderless  = "ctrl2: 07:00 peer-connected ctrl1, 09:00 peer-leaves ctrl1, 09:00:03 abstains, 09:02..09:20/30s write-refused"
 	)
-	lookups := func(from string) string {
-		return "er1: 07:00 router-starts er1, 07:00:01 router-reaches ctrl1, " +
-			from + "..09:20/30s router-dials ctrl1 dial_tcp:_lookup_ctrl1_on_127.0.0.11:53:_no_such_host"
+	lookups := func(times, failure string) string {
+		return "er1: 07:00 router-starts er1, 07:00:01 router-reaches ctrl1.test, " +
+			times + "/30s router-dials ctrl1.test dial_tcp:_lookup_ctrl1.test_on_127.0.0.11:53:_" + failure
 	}
 	for name, c := range map[string]struct{ logs, want, not string }{
 		"related": {failingWiki + ", 07:10 terminator-added wiki, 08:59:30 terminator-removed wiki",
@@ -78,6 +78,11 @@ func TestSigns(t *testing.T) {
 		"the new terminator is removed again": {
 			failingWiki + ", 09:20:20 terminator-added wiki, 09:20:40 terminator-removed wiki, 11:00 controller-runs",
 			"lost its last terminator again at 09:20:40", "No repair is needed"},
+		"it is removed hours later": {
+			failingWiki + ", 09:20:20 terminator-added wiki, 12:00 terminator-removed wiki", "the recovery", "lost its last"},
+		"dials succeed without it": {
+			failingWiki + ", 09:20:20 terminator-added wiki, 10:00 terminator-removed wiki; gw: 09:20:20 hosts wiki, 09:21..11:00 dial-arrives wiki",
+			"resolved", "lost its last"},
 		"it is replaced": {
 			failingWiki + ", 09:20:20 terminator-added wiki, 09:30 terminator-removed wiki, 09:31 terminator-added wiki",
 			"resolved", "lost its last"},
@@ -86,8 +91,11 @@ func TestSigns(t *testing.T) {
 			"ctrl2: 07:00 peer-connected ctrl1, 09:00 peer-leaves ctrl1, 09:00:03 abstains, 09:01 leaderless",
 			"ctrl2 lost the connection to ctrl1.*it has no vote", "only voter"},
 		"their leader's name goes with it": {
-			leaderless + "; " + lookups("09:00"), "^✘ [^·]*no leader.*lookup ctrl1", "cannot resolve"},
-		"the name had gone long before": {leaderless + "; " + lookups("08:52"), "cannot resolve", "^$"},
+			leaderless + "; " + lookups("09:00..09:20", "no_such_host"), "^✘ [^·]*no leader.*lookup ctrl1", "cannot resolve"},
+		"the name had gone long before": {leaderless + "; " + lookups("08:52..09:20", "no_such_host"), "cannot resolve", "^$"},
+		"its lookups time out":          {leaderless + "; " + lookups("09:00..09:20", "i/o_timeout"), "^✘ [^·]*cannot resolve", "^$"},
+		"its lookups fail under a new leader": {
+			leaderless + ", 09:21..11:00 controller-runs; " + lookups("09:00..11:00", "no_such_host"), "^✘ [^·]*cannot resolve", "^$"},
 		"the leader returns": {
 			leaderless + ", 09:21 peer-connected ctrl1, 09:22..10:00 controller-runs", "09:22:00 apply log.*the recovery", "no proof"},
 	} {
@@ -116,7 +124,7 @@ func TestSigns_PastedList(t *testing.T) {
 
 func TestSigns_ListedPodOfBackend(t *testing.T) {
 	t.Parallel()
-	for pod, want := range map[string]string{"wiki": `^\?.*wiki-5d9c7b6f4d-x2k8q: 0/1 CrashLoopBackOff`, "billing": "^✔"} {
+	for pod, want := range map[string]string{"wiki": `^\?.*wiki-5d9c7b6f4d-x2k8q: 0/1 CrashLoopBackOff`, "wiki-docs": "^✔"} {
 		logs := writeEntries(t, "gw: 07:00 tunneler-starts gw er1, 07:00:10 hosts wiki, 07:01..09:00 dial-arrives wiki")
 		writeBeside(t, logs, "pods.txt", "NAME   READY   STATUS    RESTARTS   AGE\n"+
 			"ziti-host-889b5f9c7-mbv7f   1/1   Running   0   5d\n"+

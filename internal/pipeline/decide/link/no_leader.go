@@ -2,9 +2,12 @@ package link
 
 import (
 	"slices"
+	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/raftlog"
@@ -15,21 +18,34 @@ import (
 // lacksLeader reports whether the requests of f fail because the cluster has no leader.
 func lacksLeader(f *finding.Failure) bool { return f.Reason != nil && f.Reason.ID == "no-leader" }
 
-// lostLeaderWithName reports whether f is the lack of a leader, on a controller that lost a peer just as a router began
-// to fail to resolve a controller's name. A stopped container has no name, and no router can cost a cluster its leader.
+// lostLeaderWithName reports whether f is the lack of a leader, on a controller that lost a peer just as routers ceased
+// to find that peer's name. A stopped container has no name, and no router can cost a cluster its leader. A lookup that
+// times out, or that still fails under a new leader, is a fault of its own.
 func lostLeaderWithName(f, lookup *finding.Failure) bool {
-	if !lacksLeader(f) || lookup.Layer != diagnosis.ControlLayer || lookup.Class != rules.DNS {
+	if !lacksLeader(f) || lookup.Layer != diagnosis.ControlLayer || lookup.Class != rules.DNS || len(lookup.Edges) == 0 {
 		return false
 	}
-	return slices.ContainsFunc(f.Of.Scope.OfEffect(effect.PeerDisconnected), func(m *event.Match) bool {
+
+	scope := f.Of.Scope
+	losses := generic.Filter(scope.OfEffect(effect.PeerDisconnected), func(m *event.Match) bool {
 		return m.At.Sub(lookup.Start).Abs() <= event.Nearby && slices.Contains(f.Observers.Names(), m.Node)
 	})
+	isOfLostPeer := func(e finding.Edge) bool {
+		return !isTimeout(e.Line) && slices.ContainsFunc(losses, func(m *event.Match) bool {
+			return m.Capture(capture.Peer) == e.Host || strings.Contains(m.Capture(capture.Address), ":"+e.Host+":")
+		})
+	}
+	hasLeaderMeanwhile := func(last *event.Match) bool {
+		line := leaderAfter(f, scope.History.Node(last.Node), last)
+		return line != nil && lookup.Last.Sub(line.At) > event.Nearby
+	}
+	return generic.Every(lookup.Edges, isOfLostPeer) && !slices.ContainsFunc(lastLines(f.Lines, nodeOf), hasLeaderMeanwhile)
 }
 
 // leaderAfter returns the first line after a failure of f in which its node has the leader that it lacked, or nil. Only
 // a leader commits the entries that a member applies.
 func leaderAfter(f *finding.Failure, node *nodes.Node, failure *event.Match) *event.Match {
-	if !lacksLeader(f) {
+	if !lacksLeader(f) || node == nil {
 		return nil
 	}
 	for _, m := range node.MatchesBetween(failure.LastAt.Add(event.Simultaneous), nodes.Never) {

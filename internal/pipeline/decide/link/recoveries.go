@@ -188,7 +188,7 @@ func (n *network) unlessRetired(e health.Recovery, failed time.Time, hasStandIn 
 	for _, m := range n.OfEffect(effect.RouterDeleted) {
 		isOwn := router != nil && router == n.Inventory.Find(inventory.Router, m.Capture(capture.RouterIDField))
 		if isOwn && m.At.Sub(failed) > event.Simultaneous {
-			e.Status, e.Line, e.Says = health.Retired, m, "Router "+e.Name+" was deleted"
+			e.Status, e.Line, e.Says = health.Retired, m, diagnosis.WithRole("Router", e.Name)+" was deleted"
 			e.IsNeeded, e.MayBeReplaced = true, true
 		}
 	}

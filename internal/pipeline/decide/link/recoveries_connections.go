@@ -173,7 +173,8 @@ func (n *network) isRelapse(node *nodes.Node, s *health.Span, back time.Time) bo
 
 	return !isBriefDrop(s) || slices.ContainsFunc(node.Connections.After(back), func(o *health.Span) bool {
 		isOwn := o.Kind == s.Kind && (o.Peer == s.Peer || node.Kind() != diagnosis.Controller)
-		return isOwn && o.State == connection.Down && o.Time.Sub(s.Time).Abs() > event.Nearby
+		isApart := o.Time.Sub(s.Time).Abs() > event.Nearby && o.Time.Sub(back) <= event.Unrelated
+		return isOwn && isApart && o.State == connection.Down
 	})
 }
 

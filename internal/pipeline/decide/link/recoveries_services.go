@@ -55,10 +55,8 @@ func (n *network) serviceRecoveries(g *group) (recoveries health.Recoveries) {
 		if e.Repair = n.Dials.TerminatorAfter(service, failed.Last); e.Line == nil && e.Repair != nil {
 			e.Status, e.Line, e.Says = health.Back, e.Repair, "Service "+service+" got a terminator"
 		}
-		if e.Repair != nil {
-			if at := n.terminators().emptiedAt[e.Repair.Capture(capture.ServiceID)]; at.After(e.Line.At) {
-				e.NoteRelapse(at, "Service "+service+" lost its last terminator again")
-			}
+		if at := n.emptiedAgain(service, e.Repair); !at.IsZero() {
+			e.NoteRelapse(at, "Service "+service+" lost its last terminator again")
 		}
 
 		// Too few dials may have failed again to be an incident of their own.

@@ -1,8 +1,10 @@
 package link
 
 import (
+	"slices"
 	"time"
 
+	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/pipeline/decide/finding"
 )
@@ -44,3 +46,18 @@ func (n *network) terminators() *terminatorIndex {
 
 // ownerOf returns the ID of the service of a terminator, or "".
 func (n *network) ownerOf(terminator string) string { return n.terminators().serviceOf[terminator] }
+
+// emptiedAgain returns when a service lost its last terminator, if that was soon after a repair and no dial has
+// succeeded since. The repair may be nil.
+func (n *network) emptiedAgain(service string, repair *event.Match) time.Time {
+	if repair == nil {
+		return time.Time{}
+	}
+
+	at := n.terminators().emptiedAt[repair.Capture(capture.ServiceID)]
+	isSoon := at.After(repair.At) && at.Sub(repair.At) <= event.Unrelated
+	if !isSoon || slices.ContainsFunc(n.Dials.Successes(service, at, at.Add(event.Nearby)), at.Add(event.Nearby).Before) {
+		return time.Time{}
+	}
+	return at
+}
