@@ -38,6 +38,7 @@ func TestPaste_EveryOpenZitiPodMustBeHealthy(t *testing.T) {
 		routerPod + "1/1   Running   3 (2d4h ago)   6d":              "",
 		routerPod + "1/1   Running   3 (41s ago)   6d":               evidence.ListedNotHealthy,
 		routerPod + "1/1   Running   13 (26h ago)   412d":            "",
+		routerPod + "1/1   Running   24 (12m ago)   143d":            evidence.ListedNotHealthy,
 		routerPod + "1/1   Running   41 (3h ago)   9d":               evidence.ListedNotHealthy,
 		routerPod + "1/2   Running   0   6d":                         evidence.ListedNotHealthy,
 		routerPod + "0/1   Pending   0   42m":                        evidence.ListedNotHealthy,
