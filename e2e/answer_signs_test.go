@@ -96,6 +96,11 @@ func TestSigns(t *testing.T) {
 		"its lookups time out":          {leaderless + "; " + lookups("09:00..09:20", "i/o_timeout"), "^✘ [^·]*cannot resolve", "^$"},
 		"its lookups fail under a new leader": {
 			leaderless + ", 09:21..11:00 controller-runs; " + lookups("09:00..11:00", "no_such_host"), "^✘ [^·]*cannot resolve", "^$"},
+		"its resolver fails": {
+			leaderless + "; " + strings.ReplaceAll(lookups("09:00..09:20", "server_misbehaving"), "127.0.0.11", "192.0.2.53"),
+			"^✘ [^·]*cannot resolve", "^$"},
+		"a new leader does not last": {
+			leaderless + ", 09:21 elected, 09:22..10:00 campaigns", "no leader", "the recovery|Nothing is left"},
 		"the leader returns": {
 			leaderless + ", 09:21 peer-connected ctrl1, 09:22..10:00 controller-runs", "09:22:00 apply log.*the recovery", "no proof"},
 	} {

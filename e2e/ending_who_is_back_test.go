@@ -63,9 +63,9 @@ func TestWhoIsBack_AnswerNamesWhatIsLeft(t *testing.T) {
 			"er2 lost its connection again at 10:00:00", allClear,
 		},
 		{
-			"another router redials",
-			routers(back, "09:40 router-disconnected er1", "09:40:01 router-accepted er1", "10:00 router-disconnected er2", "10:00:08 router-accepted er2"),
-			allClear, "lost its",
+			"each router drops once",
+			routers(back, "09:40 router-disconnected er1", "09:40:40 router-accepted er1", "10:00 router-disconnected er2", "10:00:40 router-accepted er2"),
+			"er2 lost its connection again at 10:00:00", allClear,
 		},
 		{"an unknown router is accepted", rejected("09:21 router-accepted er2"), allClear, "no proof"},
 		{"another router is accepted", rejected("09:21 router-accepted er3"), "no proof", allClear},

@@ -34,6 +34,10 @@ type Recovery struct {
 	Relapse     time.Time
 	RelapseSays string
 	Regained    time.Time // when it was back after that, if it was
+	// Drops has the times at which its connection dropped soon after its return, even for a redial. BriefDrop is the
+	// last that was more than a redial, but no relapse by itself.
+	Drops     []time.Time
+	BriefDrop *Span
 	// IdleSince is its last failed dial, if a log continues without another.
 	IdleSince time.Time
 	Server    string // the address of its backend server, if other hosts can share that
@@ -88,6 +92,19 @@ func (r Recoveries) WithUntried() Recoveries {
 		}
 		if e.Status == Missing && slices.ContainsFunc(back, vouches) {
 			e.Status = Untried
+		}
+	}
+	return r
+}
+
+// WithRepeatedDrops takes the brief drops in r for relapses, unless all of its drops were one event.
+func (r Recoveries) WithRepeatedDrops() Recoveries {
+	drops := slices.Concat(generic.Map(r, func(e Recovery) []time.Time { return e.Drops })...)
+	slices.SortFunc(drops, time.Time.Compare)
+	for i, e := range r {
+		isLatest := e.BriefDrop != nil && e.BriefDrop.Time.After(e.Relapse)
+		if isLatest && drops[len(drops)-1].Sub(drops[0]) > event.Nearby {
+			r[i].NoteLoss(e.BriefDrop)
 		}
 	}
 	return r

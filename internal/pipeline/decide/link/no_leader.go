@@ -1,6 +1,7 @@
 package link
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -19,8 +20,8 @@ import (
 func lacksLeader(f *finding.Failure) bool { return f.Reason != nil && f.Reason.ID == "no-leader" }
 
 // lostLeaderWithName reports whether f is the lack of a leader, on a controller that lost a peer just as routers ceased
-// to find that peer's name. A stopped container has no name, and no router can cost a cluster its leader. A lookup that
-// times out, or that still fails under a new leader, is a fault of its own.
+// to find that peer's name. A stopped container has no name, and no router can cost a cluster its leader. A resolver
+// that fails, or a name that is still missing under a new leader, is a fault of its own.
 func lostLeaderWithName(f, lookup *finding.Failure) bool {
 	if !lacksLeader(f) || lookup.Layer != diagnosis.ControlLayer || lookup.Class != rules.DNS || len(lookup.Edges) == 0 {
 		return false
@@ -31,7 +32,10 @@ func lostLeaderWithName(f, lookup *finding.Failure) bool {
 		return m.At.Sub(lookup.Start).Abs() <= event.Nearby && slices.Contains(f.Observers.Names(), m.Node)
 	})
 	isOfLostPeer := func(e finding.Edge) bool {
-		return !isTimeout(e.Line) && slices.ContainsFunc(losses, func(m *event.Match) bool {
+		// Docker passes an unknown name on, and so may answer with the error of another resolver.
+		isOfDocker := scope.Rules.ValueIn("resolver", e.Line.Text) == dockerDNS && !isTimeout(e.Line)
+		isUnknown := e.Reason != nil && e.Reason.ID == "no-such-host"
+		return (isUnknown || isOfDocker) && slices.ContainsFunc(losses, func(m *event.Match) bool {
 			return m.Capture(capture.Peer) == e.Host || strings.Contains(m.Capture(capture.Address), ":"+e.Host+":")
 		})
 	}
@@ -42,16 +46,21 @@ func lostLeaderWithName(f, lookup *finding.Failure) bool {
 	return generic.Every(lookup.Edges, isOfLostPeer) && !slices.ContainsFunc(lastLines(f.Lines, nodeOf), hasLeaderMeanwhile)
 }
 
-// leaderAfter returns the first line after a failure of f in which its node has the leader that it lacked, or nil. Only
-// a leader commits the entries that a member applies.
-func leaderAfter(f *finding.Failure, node *nodes.Node, failure *event.Match) *event.Match {
+// leaderAfter returns the line after a failure of f from which its node has the leader that it lacked, or nil. Only a
+// leader commits the entries that a member applies.
+func leaderAfter(f *finding.Failure, node *nodes.Node, failure *event.Match) (first *event.Match) {
 	if !lacksLeader(f) || node == nil {
 		return nil
 	}
 	for _, m := range node.MatchesBetween(failure.LastAt.Add(event.Simultaneous), nodes.Never) {
-		if raftlog.FollowsLeader(m) || m.Effect == effect.BecameLeader || m.Effect == effect.Applied {
-			return m
+		switch {
+		case raftlog.FollowsLeader(m), m.Effect == effect.BecameLeader, m.Effect == effect.Applied:
+			first = cmp.Or(first, m)
+		case slices.Contains(leaderLosses, m.Effect):
+			first = nil
 		}
 	}
-	return nil
+	return first
 }
+
+var leaderLosses = []effect.Effect{effect.BecameCandidate, effect.Abstained, effect.LostLeader, effect.SteppedDown}

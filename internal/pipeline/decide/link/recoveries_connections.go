@@ -57,7 +57,7 @@ func (n *network) connectionRecoveries(g *group) (recoveries health.Recoveries) 
 			recoveries = append(recoveries, n.attemptRecoveries(g, node)...)
 		}
 	}
-	return recoveries
+	return recoveries.WithRepeatedDrops()
 }
 
 // firstUp returns the line with which the first fitting one of some spans of a node came up, or nil.
@@ -114,8 +114,8 @@ func (n *network) recoveryOf(node *nodes.Node, drops ...*health.Span) health.Rec
 			e.Status, e.Line = health.Back, n.proofOfSpan(writer, s)
 		case e.Line == nil && s.State == connection.Removed:
 			e.Status, e.Line, e.Says = health.Retired, successOf(writer, s), "The connection was removed"
-		case e.Line != nil && e.Status != health.Retired && n.isRelapse(writer, s, e.Line.At):
-			e.NoteLoss(s)
+		case e.Line != nil && e.Status != health.Retired && s.Time.Sub(e.Line.At) <= event.Unrelated:
+			n.noteDrop(&e, writer, s)
 		}
 	}
 
@@ -158,24 +158,26 @@ func isBriefDrop(s *health.Span) bool {
 	return s.Recovery != nil && s.Until.Sub(s.Time) <= event.Nearby
 }
 
-// isRelapse reports whether s loses a connection that a node had back at some time. A redial does not, nor a planned
-// stop of the peer, nor a brief drop if the node had no other.
-func (n *network) isRelapse(node *nodes.Node, s *health.Span, back time.Time) bool {
-	maxReconnect := 10 * time.Second // a client waits for some seconds, whereas a router redials at once
-	if s.Kind == diagnosis.ControlChannel {
-		maxReconnect = event.Simultaneous
-	}
-	isRedial := len(s.Attempts) <= 1 && cmp.Or(s.Until, node.Last).Sub(s.Time) <= maxReconnect
+// noteDrop records in e if s loses its connection again, and no planned stop of the peer explains that. A redial is no
+// relapse, and neither is a brief drop by itself.
+func (n *network) noteDrop(e *health.Recovery, node *nodes.Node, s *health.Span) {
 	isPlanned := n.History.PeriodsOf(s.Peer).At(s.Time.Add(event.Simultaneous)).State == diagnosis.MemberStopped
-	if s.State != connection.Down || s.Time.Sub(back) > event.Unrelated || isRedial || isPlanned {
-		return false
+	if s.State != connection.Down || isPlanned {
+		return
 	}
 
-	return !isBriefDrop(s) || slices.ContainsFunc(node.Connections.After(back), func(o *health.Span) bool {
-		isOwn := o.Kind == s.Kind && (o.Peer == s.Peer || node.Kind() != diagnosis.Controller)
-		isApart := o.Time.Sub(s.Time).Abs() > event.Nearby && o.Time.Sub(back) <= event.Unrelated
-		return isOwn && isApart && o.State == connection.Down
-	})
+	maxRedial := 10 * time.Second // a client waits for some seconds, whereas a router redials at once
+	if s.Kind == diagnosis.ControlChannel {
+		maxRedial = event.Simultaneous
+	}
+	e.Drops = append(e.Drops, s.Time)
+	switch {
+	case len(s.Attempts) <= 1 && cmp.Or(s.Until, node.Last).Sub(s.Time) <= maxRedial:
+	case isBriefDrop(s):
+		e.BriefDrop = s
+	default:
+		e.NoteLoss(s)
+	}
 }
 
 // proofOfSpan returns the line that best shows a connection of a node coming up. For a router's control channel, that
