@@ -42,7 +42,8 @@ func versionGroups(nodes []diagnosis.Node) []string {
 	groups := map[string][]string{}
 	var lines, unknown []string
 	for _, n := range nodes {
-		if n.Version == "" && (n.Name == diagnosis.ThisNode || n.Unnamed && n.Kind == diagnosis.UnknownKind) {
+		showsNoProcess := n.Unnamed && n.Kind == diagnosis.UnknownKind && n.State == diagnosis.MemberUnknown
+		if n.Version == "" && (n.Name == diagnosis.ThisNode || showsNoProcess) {
 			continue
 		}
 		if n.Version == "" {

@@ -104,11 +104,11 @@ func Prose(text string, value ValueFunc) string {
 
 // roles is the pattern for the words by which a rule says what a node is.
 const roles = `(?:(?:edge|hosting|initiating|terminating|SDK|zrok) )?` +
-	`(?:controller|router|tunneler|client|process|application|node|member|(?:non-)?voter|leader|peer|host|identity)`
+	`(?:controller|router|tunneler|client|process|application|command|node|member|(?:non-)?voter|leader|peer|host|identity)`
 
 // The words before a placeholder choose the form of a name: "Router {node}", "routers {a} and {b}" or "({nodes})".
 var (
-	roleAtEnd = textutil.LazyRegexp(`(?i)\b(?:the |its )?` + roles + ` $`)
+	roleAtEnd = textutil.LazyRegexp(`(?i)\b(?:(?:the|its) (?:[\w-]+ )?)?` + roles + ` $`)
 	listAtEnd = textutil.LazyRegexp(`(?i)(?:\b` + roles + `s |\()(?:,? and |, )*$`)
 )
 

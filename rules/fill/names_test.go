@@ -26,13 +26,14 @@ func asRead(template string) string {
 
 func TestProse_FormsOfAFileName(t *testing.T) {
 	for template, want := range map[string]string{
-		"{node} stopped.":                      "The router in before.txt stopped.",
-		"Router {node} and router {id} failed": "The router in before.txt and router er1 failed",
-		"Restart the edge router {node}.":      "Restart the edge router in before.txt.",
-		"Routers {id} and {node} are down.":    "Routers er1 and before.txt are down.",
-		"A router stopped ({nodes}).":          "A router stopped (before.txt).",
-		"{node}'s disk is full.":               "before.txt's disk is full.",
-		"Read {node}.log, or pod {node}.":      "Read before.log, or pod before.",
+		"{node} stopped.":                       "The router in before.txt stopped.",
+		"Router {node} and router {id} failed":  "The router in before.txt and router er1 failed",
+		"Restart the edge router {node}.":       "Restart the edge router in before.txt.",
+		"Why? {node} is the old router {node}.": "Why? The router in before.txt is the old router in before.txt.",
+		"Routers {id} and {node} are down.":     "Routers er1 and before.txt are down.",
+		"A router stopped ({nodes}).":           "A router stopped (before.txt).",
+		"{node}'s disk is full.":                "before.txt's disk is full.",
+		"Read {node}.log, or pod {node}.":       "Read before.log, or pod before.",
 	} {
 		if got := asRead(template); got != want {
 			t.Errorf("%s: got %q, want %q", template, got, want)

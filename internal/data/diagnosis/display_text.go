@@ -93,8 +93,8 @@ func (rn renamer) inField(s string, form TextForm, _ []reflect.Value) string {
 }
 
 // mentionOf is the pattern for a quotation or one of some names. The groups are the role from WithRole and the name,
-// between two that show the name to be part of a longer name or a path, or that of a pod or an ID.
-const mentionOf = `"[^"]*"|` + "`[^`]*`|" + `([\w./:=@-]|\b(?:[Pp]od|[Cc]ontainer|ID) )??` +
+// between two that show the name to be part of a longer name or a path, or that of a pod, a service or a file.
+const mentionOf = `"[^"]*"|` + "`[^`]*`|" + `([\w./:=@-]|\b(?:[Pp]od|[Cc]ontainer|ID|[Ss]ervice|file) )??` +
 	`(?:` + NameMark + `(\w[\w -]*) ` + NameMark + `)?(%s)([\w/@-]|[.:,]\w)?`
 
 // inText replaces the names of nodes in some sentences, or in a part of one.
@@ -108,7 +108,7 @@ func (rn renamer) inText(s string, isSentence bool) string {
 		}
 
 		words := rn.phrase(group(2), group(3))
-		if at[0] == 0 && isSentence || strings.HasSuffix(s[:at[0]], ". ") {
+		if at[0] == 0 && isSentence || strings.HasSuffix(s[:at[0]], ". ") || strings.HasSuffix(s[:at[0]], "? ") {
 			words = CapitalizeRole(words)
 		}
 		out.WriteString(s[done:at[0]] + words)
