@@ -1,6 +1,7 @@
 package health
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -97,13 +98,22 @@ func (r Recoveries) WithUntried() Recoveries {
 	return r
 }
 
-// WithRepeatedDrops takes the brief drops in r for relapses, unless all of its drops were one event.
+// WithRepeatedDrops takes a brief drop for a relapse if its connection dropped at another time too, or if another
+// entry of r has a brief drop at another time.
 func (r Recoveries) WithRepeatedDrops() Recoveries {
-	drops := slices.Concat(generic.Map(r, func(e Recovery) []time.Time { return e.Drops })...)
-	slices.SortFunc(drops, time.Time.Compare)
+	var first, last time.Time
+	for _, e := range r {
+		if e.BriefDrop != nil {
+			first = event.Earlier(cmp.Or(first, e.BriefDrop.Time), e.BriefDrop.Time)
+			last = event.Later(last, e.BriefDrop.Time)
+		}
+	}
+
 	for i, e := range r {
-		isLatest := e.BriefDrop != nil && e.BriefDrop.Time.After(e.Relapse)
-		if isLatest && drops[len(drops)-1].Sub(drops[0]) > event.Nearby {
+		if e.BriefDrop == nil || e.Relapse.After(e.BriefDrop.Time) {
+			continue
+		}
+		if max(last.Sub(first), e.Drops[len(e.Drops)-1].Sub(e.Drops[0])) > event.Nearby {
 			r[i].NoteLoss(e.BriefDrop)
 		}
 	}

@@ -23,7 +23,7 @@ func lacksLeader(f *finding.Failure) bool { return f.Reason != nil && f.Reason.I
 // to find that peer's name. A stopped container has no name, and no router can cost a cluster its leader. A resolver
 // that fails, or a name that is still missing under a new leader, is a fault of its own.
 func lostLeaderWithName(f, lookup *finding.Failure) bool {
-	if !lacksLeader(f) || lookup.Layer != diagnosis.ControlLayer || lookup.Class != rules.DNS || len(lookup.Edges) == 0 {
+	if !lacksLeader(f) || lookup.Layer != diagnosis.ControlLayer || lookup.Class != rules.DNS {
 		return false
 	}
 
@@ -33,9 +33,9 @@ func lostLeaderWithName(f, lookup *finding.Failure) bool {
 	})
 	isOfLostPeer := func(e finding.Edge) bool {
 		// Docker passes an unknown name on, and so may answer with the error of another resolver.
-		isOfDocker := scope.Rules.ValueIn("resolver", e.Line.Text) == dockerDNS && !isTimeout(e.Line)
-		isUnknown := e.Reason != nil && e.Reason.ID == "no-such-host"
-		return (isUnknown || isOfDocker) && slices.ContainsFunc(losses, func(m *event.Match) bool {
+		d := destination{Match: e.Line, class: e.Class, host: e.Host, resolver: scope.Rules.ValueIn("resolver", e.Line.Text)}
+		isUnknown := d.isUnknownToDocker() || e.Reason != nil && e.Reason.ID == "no-such-host"
+		return isUnknown && slices.ContainsFunc(losses, func(m *event.Match) bool {
 			return m.Capture(capture.Peer) == e.Host || strings.Contains(m.Capture(capture.Address), ":"+e.Host+":")
 		})
 	}
@@ -43,7 +43,8 @@ func lostLeaderWithName(f, lookup *finding.Failure) bool {
 		line := leaderAfter(f, scope.History.Node(last.Node), last)
 		return line != nil && lookup.Last.Sub(line.At) > event.Nearby
 	}
-	return generic.Every(lookup.Edges, isOfLostPeer) && !slices.ContainsFunc(lastLines(f.Lines, nodeOf), hasLeaderMeanwhile)
+	areOfLostPeers := len(lookup.Edges) > 0 && generic.Every(lookup.Edges, isOfLostPeer)
+	return areOfLostPeers && !slices.ContainsFunc(lastLines(f.Lines, nodeOf), hasLeaderMeanwhile)
 }
 
 // leaderAfter returns the line after a failure of f from which its node has the leader that it lacked, or nil. Only a
@@ -56,6 +57,8 @@ func leaderAfter(f *finding.Failure, node *nodes.Node, failure *event.Match) (fi
 		switch {
 		case raftlog.FollowsLeader(m), m.Effect == effect.BecameLeader, m.Effect == effect.Applied:
 			first = cmp.Or(first, m)
+		case first != nil && m.At.Sub(first.At) > event.Related: // a later loss is another incident
+			return first
 		case slices.Contains(leaderLosses, m.Effect):
 			first = nil
 		}

@@ -56,7 +56,8 @@ func (n *network) emptiedAgain(service string, repair *event.Match) time.Time {
 
 	at := n.terminators().emptiedAt[repair.Capture(capture.ServiceID)]
 	isSoon := at.After(repair.At) && at.Sub(repair.At) <= event.Unrelated
-	if !isSoon || slices.ContainsFunc(n.Dials.Successes(service, at, at.Add(event.Nearby)), at.Add(event.Nearby).Before) {
+	settled := at.Add(event.Nearby)
+	if !isSoon || slices.ContainsFunc(n.Dials.Successes(service, at, settled), settled.Before) {
 		return time.Time{}
 	}
 	return at
