@@ -47,7 +47,7 @@ func TestFirstUse_CopyOfRulesFileKeepsIncludedVariants(t *testing.T) {
 	must(t, err)
 	const include = "- include: two-bootstraps-in-raft-history"
 	for edit, want := range map[string]string{
-		include:                               "ctrl2 joined the cluster of ctrl1",
+		include:                               "ctrl2 joined ctrl1's cluster",
 		include + "s":                         `did you mean "two-bootstraps-in-raft-history"?`,
 		include + "\n        severity: error": "include cannot be combined",
 	} {

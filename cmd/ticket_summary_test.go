@@ -153,7 +153,7 @@ func TestTicket_MarkdownHasOnlyTheRecommendedProcedure(t *testing.T) {
 	dir := demoWith(t, "")
 	markdown, _, _ := zlog(t, "", "report", dir, "-o", "markdown")
 	checkTexts(t, "Markdown", markdown, []string{
-		"**b.** To keep the data of ctrl3", "(30 steps, which the HTML report and `zlog --verbose` list)",
+		"**b.** To keep ctrl3's data", "(30 steps, which the HTML report and `zlog --verbose` list)",
 		"Afterward, skip to step 4.", "**Warning:** anything that exists only on the other controllers will be lost",
 		"**3.13**", "\n4. Export fresh logs", `"msg":"failed to get previous log"`,
 	}, []string{"2b.1", "init-from-db", "| ctrl1.log:13 | 20:11:14 |", "Confirm that the restart was planned", "Ruled out"})

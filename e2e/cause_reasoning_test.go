@@ -253,7 +253,7 @@ func TestReasoning_ResetNamesItsTargetOrIsWithheld(t *testing.T) {
 			zlogtest.GoLine(mismatchAt, "error", "error handling incoming connection, closing connection",
 				"error", "local cluster id 1a-1 doesn't match peer cluster id 2b-2")})
 		steps := fmt.Sprint(d.Remediation)
-		if strings.Contains(steps, "Reset ctrl2") != want || strings.Contains(steps, "To keep the data of the rejected peer") == want {
+		if strings.Contains(steps, "Reset ctrl2") != want || strings.Contains(steps, "To keep the rejected peer's data") == want {
 			t.Errorf("mismatch at %s: %s: %s", mismatchAt, d.ID, steps)
 		}
 	}

@@ -15,9 +15,9 @@ func TestCluster_SeparateBootstraps(t *testing.T) {
 	t.Parallel()
 	const joined = "two-bootstrapped-clusters-joined"
 	for _, x := range []struct{ name, want, says string }{
-		{"mismatch-rejected", "cluster-id-mismatch ongoing", "keep the data of ctrl2"},
+		{"mismatch-rejected", "cluster-id-mismatch ongoing", "keep ctrl2's data"},
 		{"mismatch-repaired", "cluster-id-mismatch over", ""},
-		{"joined-never-reset", joined + " ongoing", "keep the data of ctrl1, because it had more writes"},
+		{"joined-never-reset", joined + " ongoing", "keep ctrl1's data, because it had more writes"},
 		{"joined-repaired", joined + " over", ""},
 		{"joined-three", joined + " ongoing", "do not show whose data to keep"},
 		{"joined-without-leader", joined + " ongoing", ""},

@@ -62,14 +62,14 @@ func TestSides_DataDecidesWhateverTheNamesAndOrder(t *testing.T) {
 func checkKeeps(t *testing.T, r *diagnosis.Result, keep, other string) {
 	t.Helper()
 	d := r.Diagnoses[0]
-	if !strings.Contains(d.Summary, "The steps keep the data of "+keep+", because") {
+	if !strings.Contains(d.Summary, "The steps keep "+keep+"'s data, because") {
 		t.Fatalf("%s does not keep %s: %s", d.ID, keep, d.Summary)
 	}
 
 	steps := d.Remediation
 	comparison := slices.IndexFunc(steps, func(st diagnosis.Step) bool { return strings.Contains(st.Command, "zlog compare") })
 	choice := slices.IndexFunc(steps, func(st diagnosis.Step) bool { return strings.HasPrefix(st.Case, "to keep ") })
-	if comparison < 0 || choice < comparison || steps[choice].Case != "to keep the data of "+keep {
+	if comparison < 0 || choice < comparison || steps[choice].Case != "to keep "+keep+"'s data" {
 		t.Fatalf("%s: the comparison is step %d, and the choice of %s is step %d", d.ID, comparison, keep, choice)
 	}
 
@@ -79,7 +79,7 @@ func checkKeeps(t *testing.T, r *diagnosis.Result, keep, other string) {
 	})
 	resets := map[string]bool{}
 	for _, st := range steps {
-		if st.Impact == diagnosis.ImpactReset && st.Case != "to keep the data of "+other {
+		if st.Impact == diagnosis.ImpactReset && st.Case != "to keep "+other+"'s data" {
 			resets[st.Member] = true
 		}
 		if strings.Contains(st.Danger, "The logs show that") && strings.Contains(st.Danger, "all of its changes") {

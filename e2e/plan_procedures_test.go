@@ -172,7 +172,7 @@ func checkNumbers(t *testing.T, plan []diagnosis.Step, brief, verbose, markdown 
 
 func TestPlans_NoPathResetsBothClusters(t *testing.T) {
 	t.Parallel()
-	keeps, checked := regexp.MustCompile(`^to keep the data of (\S+)$`), 0
+	keeps, checked := regexp.MustCompile(`^to keep (\S+)'s data$`), 0
 	for dir, args := range fixtureArguments(t) {
 		if !zlogtest.AnalyzeOnce(t, args...).Mentions(`"to keep `) {
 			continue

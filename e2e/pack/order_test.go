@@ -130,7 +130,7 @@ func TestPackOrder_ThreeBootstrappedControllers(t *testing.T) {
 		}
 	}
 	zlogtest.CheckText(t, zlogtest.StepsText(steps[:first]), `hostname of ctrl2`, "")
-	zlogtest.CheckText(t, zlogtest.StepsText(steps[first:]), `To keep the data of ctrl3, reset ctrl2 too.*To keep the data of ctrl1`, `is not a voter|Reset ctrl2 too`)
+	zlogtest.CheckText(t, zlogtest.StepsText(steps[first:]), `To keep ctrl3's data, reset ctrl2 too.*To keep ctrl1's data`, `is not a voter|Reset ctrl2 too`)
 }
 
 // Only the log of the moved member, ctrl3, has the startup that shows the 1.x package.

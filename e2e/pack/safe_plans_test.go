@@ -129,8 +129,8 @@ func TestKeep_NeedsOriginOfDiscardedSide(t *testing.T) {
 		edit          func(string) string
 		want          string
 	}{
-		"nothing is missing":       {"migrated-joins-cluster", "prod1-ctrl.log", shift(0), `steps keep the data of prod2-ctrl`},
-		"a clock is ahead":         {"migrated-joins-cluster", "prod1-ctrl.log", shift(30 * time.Second), `steps keep the data of prod2-ctrl`},
+		"nothing is missing":       {"migrated-joins-cluster", "prod1-ctrl.log", shift(0), `steps keep prod2-ctrl's data`},
+		"a clock is ahead":         {"migrated-joins-cluster", "prod1-ctrl.log", shift(30 * time.Second), `steps keep prod2-ctrl's data`},
 		"an entry is missing":      {"migrated-joins-cluster", "prod1-ctrl.log", without(`"index":[56],.*apply log`), unsettled},
 		"the bootstrap is missing": {"migrated-joins-cluster", "prod1-ctrl.log", without(`bootstrap complete`), unsettled},
 		"the zones differ":         {"cluster-id-mismatch", "ctrl1.log", shift(330 * time.Minute), unsettled},

@@ -141,8 +141,8 @@ func (c separateClusters) procedure(in installedAs) []wantedStep {
 	step(true, "", "compare their data", `^ziti edge login 127\.[\d.]+\.1:\S+ -i `+c.keep+
 		` && ziti edge login 127\.[\d.]+\.2:\S+ -i `+c.reset+` && zlog compare `+c.keep+" "+c.reset+"$")
 	step(true, "", "^Weigh the differences", "^$")
-	step(true, "", "^To keep the data of "+c.keep+", continue", "^$")
-	step(true, "", "^To keep the data of "+c.reset+", (restore|reset) ", "^$")
+	step(true, "", "^To keep "+c.keep+"'s data, continue", "^$")
+	step(true, "", "^To keep "+c.reset+"'s data, (restore|reset) ", "^$")
 
 	step(c.ending == member, c.keep, "leader", in.agent+" cluster list")
 	step(c.ending == member, c.keep, "", in.agent+" cluster remove "+c.reset+" ")

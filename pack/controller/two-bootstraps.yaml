@@ -26,7 +26,7 @@ variants:
           - {maybe: [fact:history-conflict]}
       - name: seen from the joining controller
         summary: >-
-          {joiner} bootstrapped its own Raft cluster before it was added to that of {absorbed.leader}.
+          {joiner} bootstrapped its own Raft cluster before it was added to {absorbed.leader}'s.
         confidence: likely
         blame: [joiner]
         starts-at: absorbed

@@ -52,10 +52,10 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      {dial.host|The hosting tunneler}, which hosts {dial.services}, was stopped at
+      The tunneler {dial.host|on the hosting side}, which hosts {dial.services}, was stopped at
       {dial.stopped|an unknown time} and has logged no restart. {dial.whom}
     resolved-summary: >-
-      {dial.host|The hosting tunneler}, which hosts {dial.services}, was stopped at {dial.stopped|an
+      The tunneler {dial.host|on the hosting side}, which hosts {dial.services}, was stopped at {dial.stopped|an
       unknown time}. Dials failed until the service was hosted again.
     cause: Without a terminator, the controller cannot create circuits.
     remedy:

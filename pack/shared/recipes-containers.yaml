@@ -25,12 +25,12 @@ actions:
         omit: true
         note: >-
           Automatic renewal drops a name that you add to a controller's certificate. If you add one, turn off
-          `ZITI_AUTO_RENEW_CERTS` (1.x) or the renewal timer (2.0).
+          `ZITI_AUTO_RENEW_CERTS` (1.x) or the renewal timer (2.0), and renew it yourself before it expires.
       - in: docker
         omit: true
         note: >-
           Automatic renewal drops a name that you add to a controller's certificate. If you add one, turn off
-          `ZITI_AUTO_RENEW_CERTS` in the Compose file.
+          `ZITI_AUTO_RENEW_CERTS` in the Compose file, and renew it yourself before it expires.
       - {in: kubernetes, omit: true, note: "To rename a controller, keep its old name under `dnsNames` in the release's values."}
 
   - name: change-file # any other file, such as a certificate, an identity or a trust store

@@ -104,7 +104,8 @@ func Prose(text string, value ValueFunc) string {
 
 // roles is the pattern for the words by which a rule says what a node is.
 const roles = `(?:(?:edge|hosting|initiating|terminating|SDK|zrok) )?` +
-	`(?:controller|router|tunneler|client|process|application|command|node|member|(?:non-)?voter|leader|peer|host|identity)`
+	`(?:controller|router|tunneler|client|process|application|command|node|` +
+	`member|(?:non-)?voter|leader|peer|host|identity)`
 
 // The words before a placeholder choose the form of a name: "Router {node}", "routers {a} and {b}" or "({nodes})".
 var (

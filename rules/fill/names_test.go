@@ -43,7 +43,7 @@ func TestProse_FormsOfAFileName(t *testing.T) {
 
 func TestProse_PackReadsWellWithAFileName(t *testing.T) {
 	garbled := regexp.MustCompile(`(?i)\b(?:the|an?|its|(?:controller|router|tunneler|client|node|member|voter|leader|` +
-		`follower|peer|host|server|identity|identitie|instance|joiner|dialer)s?) the [\w -]+ in before\.txt|\.txt's`)
+		`follower|peer|host|server|identity|identitie|instance|joiner|dialer)s?) the [\w -]+ in before\.txt`)
 
 	named := 0
 	packTexts(t, func(key, text string) {

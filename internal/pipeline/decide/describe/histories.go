@@ -93,7 +93,7 @@ func dataOf(name string) string {
 	if strings.Contains(name, ":") {
 		return "the data of the controller at " + name
 	}
-	return "the data of " + name
+	return diagnosis.Bare(name) + "'s data"
 }
 
 // describeRemovals says which of some sides were removed from the cluster after c began.

@@ -120,9 +120,9 @@ func TestDescribeSides(t *testing.T) {
 		return describeSides(c)
 	}
 	check(t, []row{
-		{"the other side is unused", told(side("c2", 40)), "The steps keep the data of c2, because c1 was new and nearly empty."},
+		{"the other side is unused", told(side("c2", 40)), "The steps keep c2's data, because c1 was new and nearly empty."},
 		{"neither was used", told(side("c2", 10)), "The logs do not show whose data to keep."},
-		{"an imported database", told(side("c2", 3) + "applied+snapshot-applied@c2 3 index=4 type=SyncSnapshotCommand"), "The steps keep the data of c2, because it imported a database."},
+		{"an imported database", told(side("c2", 3) + "applied+snapshot-applied@c2 3 index=4 type=SyncSnapshotCommand"), "The steps keep c2's data, because it imported a database."},
 		{"several controllers must be reset", mentioned(told(side("c2", 40) + side("c3", 10))), "c2 c1 c3 c1 c3"},
 		{"a side that has lost its leader since", mentioned(told(side("c2", 10) + "became-candidate@c2 9 20 1")), "c2 19:09"},
 		{"nothing is left to decide", told(side("c2", 40), resolved), ""},
