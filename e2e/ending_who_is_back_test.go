@@ -72,6 +72,12 @@ func TestWhoIsBack_AnswerNamesWhatIsLeft(t *testing.T) {
 			routers(back, "09:40 router-disconnected er1", "09:40:01 router-accepted er1", "10:00 router-disconnected er2", "10:00:08 router-accepted er2"),
 			allClear, "lost its",
 		},
+		{
+			"another router keeps redialing",
+			routers(back, "09:30..09:50/10m router-disconnected er1", "09:30:01..09:50:01/10m router-accepted er1",
+				"10:00 router-disconnected er2", "10:00:08 router-accepted er2"),
+			"er2 lost its connection again at 10:00:00", allClear,
+		},
 		{"an unknown router is accepted", rejected("09:21 router-accepted er2"), allClear, "no proof"},
 		{"another router is accepted", rejected("09:21 router-accepted er3"), "no proof", allClear},
 		{"a terminator is created", noTerminator("09:21 terminator-created er1 wiki"), allClear, "but not for|no proof"},

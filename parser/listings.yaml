@@ -20,8 +20,8 @@ lists:
     installation: kubernetes
     row: '\s(\d+/\d+ +[A-Z]\S+(?: +\d+ \(\S+ ago\))?)\s'
     # A pod in a crash loop is ready between its crashes, so its last restart must be ten minutes ago, or two days
-    # if it has had ten. Twenty hours suffice for fewer than twenty in 300 days, as a node's reboots give.
-    healthy: '\s(?:1/1|2/2|3/3|4/4|5/5|6/6|7/7|8/8|9/9) +Running +(?:\d +\((?:\d\d+m|\d+h)\w* ago\)|1\d +\([2-4]\dh ago\) +(?:[3-9]\d\dd|\d+y)|\d+ +(?:\(\d+[dy]\w* ago\)|\d))'
+    # if it has had ten. Twenty hours suffice for fewer than twenty in 200 days, as a node's reboots give.
+    healthy: '\s(?:1/1|2/2|3/3|4/4|5/5|6/6|7/7|8/8|9/9) +Running +(?:\d +\((?:\d\d+m|\d+h)\w* ago\)|1\d +\([2-4]\dh ago\) +(?:[2-9]\d\dd|\d+y)|\d+ +(?:\(\d+[dy]\w* ago\)|\d))'
     finished: '\sCompleted\s'
     ended: '\s(?:Completed +0|Evicted|Terminating|ContainerStatusUnknown)\s'
     partial: ' (?:-l|--selector|--field-selector)| (?:pods?|po)[ /][a-z0-9]'

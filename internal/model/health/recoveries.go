@@ -1,7 +1,6 @@
 package health
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -98,22 +97,20 @@ func (r Recoveries) WithUntried() Recoveries {
 	return r
 }
 
-// WithRepeatedDrops takes a brief drop for a relapse if its connection dropped at another time too, or if another
-// entry of r has a brief drop at another time.
+// WithRepeatedDrops takes the brief drops in r for relapses if they came at different times, or if one of its
+// connections dropped more than once.
 func (r Recoveries) WithRepeatedDrops() Recoveries {
-	var first, last time.Time
+	var drops []time.Time
 	for _, e := range r {
-		if e.BriefDrop != nil {
-			first = event.Earlier(cmp.Or(first, e.BriefDrop.Time), e.BriefDrop.Time)
-			last = event.Later(last, e.BriefDrop.Time)
+		if e.BriefDrop != nil || len(e.Drops) > 1 {
+			drops = append(drops, e.Drops...)
 		}
 	}
+	slices.SortFunc(drops, time.Time.Compare)
 
 	for i, e := range r {
-		if e.BriefDrop == nil || e.Relapse.After(e.BriefDrop.Time) {
-			continue
-		}
-		if max(last.Sub(first), e.Drops[len(e.Drops)-1].Sub(e.Drops[0])) > event.Nearby {
+		isLatest := e.BriefDrop != nil && e.BriefDrop.Time.After(e.Relapse)
+		if isLatest && drops[len(drops)-1].Sub(drops[0]) > event.Nearby {
 			r[i].NoteLoss(e.BriefDrop)
 		}
 	}

@@ -33,7 +33,8 @@ func lostLeaderWithName(f, lookup *finding.Failure) bool {
 	})
 	isOfLostPeer := func(e finding.Edge) bool {
 		// Docker passes an unknown name on, and so may answer with the error of another resolver.
-		d := destination{Match: e.Line, class: e.Class, host: e.Host, resolver: scope.Rules.ValueIn("resolver", e.Line.Text)}
+		resolver := scope.Rules.ValueIn("resolver", e.Line.Text)
+		d := destination{Match: e.Line, class: e.Class, host: e.Host, resolver: resolver}
 		isUnknown := d.isUnknownToDocker() || e.Reason != nil && e.Reason.ID == "no-such-host"
 		return isUnknown && slices.ContainsFunc(losses, func(m *event.Match) bool {
 			return m.Capture(capture.Peer) == e.Host || strings.Contains(m.Capture(capture.Address), ":"+e.Host+":")
@@ -47,23 +48,27 @@ func lostLeaderWithName(f, lookup *finding.Failure) bool {
 	return areOfLostPeers && !slices.ContainsFunc(lastLines(f.Lines, nodeOf), hasLeaderMeanwhile)
 }
 
-// leaderAfter returns the line after a failure of f from which its node has the leader that it lacked, or nil. Only a
-// leader commits the entries that a member applies.
-func leaderAfter(f *finding.Failure, node *nodes.Node, failure *event.Match) (first *event.Match) {
+// leaderAfter returns the line after a failure of f from which its node has the leader that it lacked, or nil if its
+// log ends without one. Only a leader commits the entries that a member applies.
+func leaderAfter(f *finding.Failure, node *nodes.Node, failure *event.Match) *event.Match {
 	if !lacksLeader(f) || node == nil {
 		return nil
 	}
+
+	var first, current *event.Match
 	for _, m := range node.MatchesBetween(failure.LastAt.Add(event.Simultaneous), nodes.Never) {
 		switch {
 		case raftlog.FollowsLeader(m), m.Effect == effect.BecameLeader, m.Effect == effect.Applied:
 			first = cmp.Or(first, m)
-		case first != nil && m.At.Sub(first.At) > event.Related: // a later loss is another incident
-			return first
+			current = first
 		case slices.Contains(leaderLosses, m.Effect):
-			first = nil
+			current = nil
+			if first != nil && m.At.Sub(first.At) <= event.Related { // a later loss is another election
+				first = nil
+			}
 		}
 	}
-	return first
+	return current
 }
 
 var leaderLosses = []effect.Effect{effect.BecameCandidate, effect.Abstained, effect.LostLeader, effect.SteppedDown}
