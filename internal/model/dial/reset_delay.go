@@ -16,8 +16,8 @@ import (
 // it, and only at such a delay do many of the pairs agree.
 const (
 	minRegularResets = 10
-	instantDelay     = 20 * time.Millisecond
-	promptDelay      = 50 * time.Millisecond
+	promptDelay      = 20 * time.Millisecond // a fast server can have answered a request soon after
+	maxExactJitter   = 50 * time.Millisecond
 	maxDelayJitter   = 5 * time.Second
 	maxRegularDelay  = 2 * time.Hour
 
@@ -84,8 +84,8 @@ func pairDelays(arrivals []backendConn, resets []time.Time) delays {
 // exact delay stands out, so that is tried first.
 func (d delays) regular() (time.Duration, bool) {
 	for i, p := range d.pairs {
-		exact := max(promptDelay-p.delay, min(p.delay/10, promptDelay))
-		for _, width := range []time.Duration{instantDelay - p.delay, exact, min(p.delay/10, maxDelayJitter)} {
+		exact := max(promptDelay-p.delay, min(p.delay/10, maxExactJitter))
+		for _, width := range []time.Duration{exact, min(p.delay/10, maxDelayJitter)} {
 			if count := d.agreeing(i, width); count > 0 {
 				return d.pairs[i+count/2].delay, !d.isEcho(i, width, count)
 			}
@@ -96,10 +96,6 @@ func (d delays) regular() (time.Duration, bool) {
 
 // agreeing returns how many resets have about the delay of pair i, or 0 if they are too few.
 func (d delays) agreeing(i int, width time.Duration) int {
-	if width < 0 {
-		return 0
-	}
-
 	delay, needed, covered := d.pairs[i].delay, d.resets/2, width
 	switch {
 	case d.isCoarse && delay <= event.Simultaneous: // irregular delays of a second or two look alike
@@ -107,12 +103,7 @@ func (d delays) agreeing(i int, width time.Duration) int {
 	case d.isCoarse:
 		width = max(width, time.Second)
 		covered = width + time.Second
-	case delay+width == instantDelay && !d.isTail(i, width, 2):
-		needed = 0
-	case delay+width == promptDelay:
-		if d.isTail(i, width, 10) { // a fast server may have answered by then
-			return 0
-		}
+	case delay+width == promptDelay && !d.isTail(i, width):
 		needed = 0
 	}
 
@@ -130,11 +121,11 @@ func (d delays) agreeing(i int, width time.Duration) int {
 }
 
 // isTail reports whether the prompt delays from pair i on are only the short end of a broad spread: a span four times
-// as long, just after them, has at least one for every n of them.
-func (d delays) isTail(i int, width time.Duration, n int) bool {
-	after := 4 * (d.pairs[i].delay + width)
+// as long, just after them, has at least half as many.
+func (d delays) isTail(i int, width time.Duration) bool {
+	const after = 4 * promptDelay
 	prompt := d.countWithin(i, width)
-	return n*(d.countWithin(i, width+after)-prompt) >= prompt
+	return 2*(d.countWithin(i, width+after)-prompt) >= prompt
 }
 
 // countWithin returns how many resets have a delay from that of pair i up to width more.

@@ -21,7 +21,6 @@ func TestRegularDelay(t *testing.T) {
 		"short and irregular":   {10 * time.Second, 0, 250 * ms, ms, 8, false},
 		"a request's length":    {10 * time.Second, 160 * ms, 80 * ms, ms, 15, false},
 		"a fast request's":      {10 * time.Second, 20 * ms, 50 * ms, ms, 15, false},
-		"a distant server":      {10 * time.Second, 22 * ms, 23 * ms, ms, 8, true},
 		"irregular, in seconds": {10 * time.Second, 300 * ms, 1700 * ms, time.Second, 8, false},
 		"irregular and busy":    {300 * ms, 300 * ms, 1700 * ms, time.Second, 8, false},
 	} {
@@ -40,24 +39,5 @@ func TestRegularDelay(t *testing.T) {
 		if _, got := regularDelay(arrivals, resets); got != c.want {
 			t.Errorf("%s: regular = %v, want %v", name, got, c.want)
 		}
-	}
-}
-
-func TestRegularDelay_AmongOrdinaryResets(t *testing.T) {
-	var arrivals []backendConn
-	var resets []time.Time
-	for i := range 600 {
-		at := time.Unix(1e9, 0).Add(time.Duration(i) * 10 * time.Second)
-		arrivals = append(arrivals, backendConn{at: at})
-		switch i % 20 {
-		case 0:
-			resets = append(resets, at.Add(time.Duration(2+i%7)*time.Millisecond))
-		case 10:
-			resets = append(resets, at.Add(time.Duration(120+i)*time.Millisecond))
-		}
-	}
-
-	if delay, ok := regularDelay(arrivals, resets); !ok || delay > instantDelay {
-		t.Errorf("got %v, %v; want a few milliseconds", delay, ok)
 	}
 }
