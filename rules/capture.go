@@ -139,6 +139,11 @@ func readExtractor(d *decoder, n *yaml.Node) (Extractor, bool) {
 	return e, true
 }
 
+// CapturedIn returns the value that a shared capture of the field "text" finds in a line, or "".
+func (s *Set) CapturedIn(name, text string) string {
+	return (&Capture{From: s.shared[name]}).extract(&event.Event{Text: text})
+}
+
 // extract returns the captured value, or "" if e has none.
 func (c *Capture) extract(e *event.Event) string {
 	for i := range c.From {

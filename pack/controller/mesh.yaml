@@ -354,8 +354,7 @@ signatures:
       peer: {shared: peer}
       address: {shared: address}
       why: {text: name}
-      # How Docker answers for a stopped container. It passes a bare name on, and that resolver may fail.
-      docker-dns: {field: text, regex: '( on 127\.0\.0\.11:53: no such host|lookup [^\s.]+ on 127\.0\.0\.11:53: server misb)'}
+      docker-dns: {shared: docker-dns}
     meaning: >-
       DNS resolution failed for a member's advertise address. Raft stores that address, so a renamed host keeps its
       old name in the member list.

@@ -5,6 +5,8 @@ captures:
   peer: [peerId, peer.ID, target.ID, server-id, {field: peer, regex: '^\{\w+ (\S+) \S+\}$'}, {field: target, regex: '^\{\w+ (\S+) \S+\}$'}, {field: peer, regex: '^([^{}: ]+)$'}]
   address: [address, peerAddr, peer.Address, target.Address, {field: error, regex: 'dialing peer (\S+?): '}, {field: error, regex: 'unable to dial (\S+?): '}, {field: msg, regex: 'unable to dial (\S+?): '}, {field: peer, regex: '((?:tls|tcp|dtls|ws|wss|transport):[^\s}]+)'}, {field: target, regex: '((?:tls|tcp|dtls|ws|wss|transport):[^\s}]+)'}]
   suffrage: [peer.Suffrage, target.Suffrage, {field: peer, regex: '^\{(\w+) \S+ \S+\}$'}, {field: target, regex: '^\{(\w+) \S+ \S+\}$'}]
+  # How Docker answers for a stopped container. It passes a bare name on, and that resolver may fail.
+  docker-dns: [{field: text, regex: '( on 127\.0\.0\.11:53: no such host|lookup [^\s.]+ on 127\.0\.0\.11:53: server misb)'}]
   management-api: [{field: text, regex: '\bhttps://([\w.:-]+)/(?:edge/management|fabric)/v1\b'}] # that the CLI called
   crash: # the innermost OpenZiti functions in a stack trace, skipping the code that recovered the panic but no unnamed frame
     - {field: frames, regex: '(?s)^(?:(?:.*\n)?(?:panic|runtime\.[^\n]*)\n)?(?:[^?\n][^\n]*\n)*?(github\.com/(?:openziti|netfoundry)/[^\n]+(?:\ngithub\.com/(?:openziti|netfoundry)/[^\n]+)?)'}

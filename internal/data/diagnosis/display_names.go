@@ -15,10 +15,12 @@ const theController = "the controller"
 
 var (
 	// podName matches the name of a pod in a Kubernetes deployment: the deployment name, a template hash and a random
-	// suffix, the last two without vowels. A replacement pod has a new name but is the same node.
+	// suffix, the last two without vowels, unless a long hash is in hex. A replacement pod has a new name but is the
+	// same node.
 	//
 	//	ziti-router-6c9f7d5b8-4xk2p
-	podName = textutil.LazyRegexp(`^(.+)-[b-df-hj-np-tv-xz24-9]{6,10}-[b-df-hj-np-tv-xz24-9]{5}$`)
+	podName = textutil.LazyRegexp(
+		`^(.+)-(?:[b-df-hj-np-tv-xz24-9]{6,10}-[b-df-hj-np-tv-xz24-9]{5}|[0-9a-f]{9,10}-[a-z0-9]{5})$`)
 	// chartID matches the ID that the Helm chart gives a standalone controller.
 	//
 	//	ziti-controller1-ctrl-plane-client-identity

@@ -174,7 +174,7 @@ func endsAsCandidate(n *nodes.Node) bool {
 		if m.Effect == effect.BecameCandidate {
 			return true
 		}
-		if m.Effect == effect.BecameLeader || m.Effect == effect.SeesLeader || raftlog.FollowsLeader(m) {
+		if raftlog.GainsLeader(m) || m.Effect == effect.SeesLeader {
 			break
 		}
 	}

@@ -226,7 +226,7 @@ func (raft *Raft) reconnectedWithin(n *nodes.Node, resumed *event.Match, limit t
 		if !in(o) {
 			return false
 		}
-		return raftlog.FollowsLeader(o) || o.Effect == effect.BecameLeader || o.Effect == effect.PeerConnected
+		return raftlog.GainsLeader(o) || o.Effect == effect.PeerConnected
 	}) || slices.ContainsFunc(raft.set.MentionsOf(n), func(o *event.Match) bool {
 		return in(o) && o.Effect == effect.Replicating && raft.set.FindNode(o.Capture(capture.Peer), "") == n
 	})

@@ -69,6 +69,9 @@ func ShowsPeerContact(m *event.Match) bool {
 	return m.Effect == effect.PeerConnected || m.Effect == effect.Replicating
 }
 
+// GainsLeader reports whether m shows that its writer became the leader or began to follow one.
+func GainsLeader(m *event.Match) bool { return m.Effect == effect.BecameLeader || FollowsLeader(m) }
+
 // FollowsLeader reports whether m shows that its writer began to follow a leader, and names that leader.
 func FollowsLeader(m *event.Match) bool {
 	return m.Effect == effect.BecameFollower && m.Capture(capture.Leader) != ""

@@ -170,7 +170,7 @@ func hidesAttempts(h *hypothesis) answer {
 // container.
 func failsAsIfStopped(h *hypothesis) answer {
 	e := h.Edges[0]
-	return plainly(e.Class == rules.Refused || h.n.Rules.ValueIn("resolver", e.Line.Text) == dockerDNS)
+	return plainly(e.Class == rules.Refused || isUnknownToDocker(h.n.Rules, e.Line))
 }
 
 // failWithoutTimeout asks whether the attempts at the layer of the lead fail with an error other than silence, which a

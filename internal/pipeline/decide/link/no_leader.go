@@ -32,10 +32,7 @@ func lostLeaderWithName(f, lookup *finding.Failure) bool {
 		return m.At.Sub(lookup.Start).Abs() <= event.Nearby && slices.Contains(f.Observers.Names(), m.Node)
 	})
 	isOfLostPeer := func(e finding.Edge) bool {
-		// Docker passes an unknown name on, and so may answer with the error of another resolver.
-		resolver := scope.Rules.ValueIn("resolver", e.Line.Text)
-		d := destination{Match: e.Line, class: e.Class, host: e.Host, resolver: resolver}
-		isUnknown := d.isUnknownToDocker() || e.Reason != nil && e.Reason.ID == "no-such-host"
+		isUnknown := isUnknownToDocker(scope.Rules, e.Line) || e.Reason != nil && e.Reason.ID == "no-such-host"
 		return isUnknown && slices.ContainsFunc(losses, func(m *event.Match) bool {
 			return m.Capture(capture.Peer) == e.Host || strings.Contains(m.Capture(capture.Address), ":"+e.Host+":")
 		})
@@ -58,7 +55,7 @@ func leaderAfter(f *finding.Failure, node *nodes.Node, failure *event.Match) *ev
 	var first, current *event.Match
 	for _, m := range node.MatchesBetween(failure.LastAt.Add(event.Simultaneous), nodes.Never) {
 		switch {
-		case raftlog.FollowsLeader(m), m.Effect == effect.BecameLeader, m.Effect == effect.Applied:
+		case raftlog.GainsLeader(m), m.Effect == effect.Applied:
 			first = cmp.Or(first, m)
 			current = first
 		case slices.Contains(leaderLosses, m.Effect):

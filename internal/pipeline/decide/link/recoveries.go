@@ -136,7 +136,7 @@ func (n *network) firstWork(node *nodes.Node, after time.Time) *event.Match {
 		return line
 	}
 	for _, m := range node.MatchesBetween(after, nodes.Never) {
-		if (raftlog.FollowsLeader(m) || m.Effect == effect.BecameLeader) && isFresh(m.At) {
+		if raftlog.GainsLeader(m) && isFresh(m.At) {
 			return m.Quotable()
 		}
 	}
