@@ -50,6 +50,7 @@ type commandOutput struct {
 	isProven   bool           // one of its lines shows that what was asked about works
 	hasFault   bool           // one of its lines shows the opposite
 
+	unit     string         // the one of OpenZiti's that systemctl is describing, or ""
 	idleSets map[string]int // by deployment, a row of a ReplicaSet without pods; 0 if another one has pods
 
 	proseLine int  // the last line that a person wrote
@@ -118,6 +119,7 @@ func (a *recordAssembler) addToOutput(p []byte, shape *lineShape, wrapperTime ti
 		a.endOutputAtLog()
 	default:
 		out.add(p, info.line)
+		a.addUnitState(out, p, info.line)
 	}
 }
 
@@ -292,6 +294,7 @@ func (sr *sourceReader) addSession(file *EvidenceFile) {
 	for i := range trial.sources {
 		read := &trial.sources[i]
 		file.Listings = append(file.Listings, read.Listings...)
+		file.Units = append(file.Units, read.Units...)
 		file.UnreadOutputs = append(file.UnreadOutputs, slices.DeleteFunc(read.UnreadOutputs, isEvidence)...)
 	}
 }

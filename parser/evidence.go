@@ -25,6 +25,7 @@ type EvidenceFile struct {
 
 	// These are from the other commands in a terminal session; see diagnosis.Source.
 	Listings      []diagnosis.Listing
+	Units         []diagnosis.ListedProgram
 	UnreadOutputs []diagnosis.UnreadOutput
 }
 

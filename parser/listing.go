@@ -22,7 +22,8 @@ var listingsYAML []byte
 type listingForms struct {
 	Lists                                  map[string]listingForm
 	Certain, Foreign, Likely, Common, Task *regexp.Regexp
-	Filter                                 *regexp.Regexp
+	Filter, Unit                           *regexp.Regexp
+	UnitState                              *regexp.Regexp `yaml:"unit-state"`
 	BroadFilter                            *regexp.Regexp `yaml:"broad-filter"`
 	InverseFilter                          *regexp.Regexp `yaml:"inverse-filter"`
 	Kinds                                  map[string]*regexp.Regexp
@@ -111,6 +112,24 @@ func (a *recordAssembler) addToListing(p []byte, shape *lineShape, info *lineInf
 	}
 }
 
+// addUnitState notes the state of one of OpenZiti's units, if a line of out has it. Its last state on a host counts.
+func (a *recordAssembler) addUnitState(out *commandOutput, p []byte, line int) {
+	if loaded := listings().Unit.FindSubmatch(p); loaded != nil {
+		out.unit = string(loaded[1])
+	}
+	state := listings().UnitState.FindSubmatch(p)
+	if state == nil || out.unit == "" || len(a.source.Units) == maxCommands {
+		return
+	}
+
+	unit := diagnosis.ListedProgram{
+		Line: line, Name: a.session.host + " " + out.unit, State: string(state[1]), IsOpenZiti: true,
+		IsHealthy: string(state[1]) == "active", Kinds: listings().kindsOf(out.unit),
+	}
+	isSame := func(earlier diagnosis.ListedProgram) bool { return earlier.Name == unit.Name }
+	a.source.Units = append(slices.DeleteFunc(a.source.Units, isSame), unit)
+}
+
 // isHarmlessBesideListing reports whether another command in the line of the listing prints p if nothing is wrong.
 func (s *terminalSession) isHarmlessBesideListing(p []byte) bool {
 	isHealthy := func(c invocation) bool { return c.kind.isHealthy(p) }
@@ -139,12 +158,19 @@ func (f listingForms) readRow(form listingForm, text string, pod podRef, namespa
 	row.HasEnded = form.Ended != nil && form.Ended.MatchString(text)
 	hasFinished := form.Finished.MatchString(text) && f.Task.MatchString(row.Name)
 	row.IsHealthy = form.Healthy.MatchString(text) || hasFinished
-	for _, kind := range textutil.SortedKeys(f.Kinds) {
-		if row.IsOpenZiti && !hasFinished && f.Kinds[kind].MatchString(about) {
-			row.Kinds = append(row.Kinds, diagnosis.Kind(kind))
-		}
+	if row.IsOpenZiti && !hasFinished {
+		row.Kinds = f.kindsOf(about)
 	}
 	return row
+}
+
+func (f listingForms) kindsOf(text string) (kinds []diagnosis.Kind) {
+	for _, kind := range textutil.SortedKeys(f.Kinds) {
+		if f.Kinds[kind].MatchString(text) {
+			kinds = append(kinds, diagnosis.Kind(kind))
+		}
+	}
+	return kinds
 }
 
 // identifyContainer returns the ID, the name and the image in a row. docker ps has the name last, and Compose has it

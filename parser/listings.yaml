@@ -45,6 +45,10 @@ common: '(?i)controller'
 # The names of containers and pods that are meant to finish. Those of a CronJob have its time.
 task: '(?i)(?:^|[-_])(?:init|chown|wait|login|setup|bootstrap|enroll|job|hook|install|migrate|migration|backup|snapshot|test|\d{8})(?:[-_]|$)'
 
+# The two lines of systemctl status that name an enabled unit and say whether it runs. A failure has a signature instead.
+unit: '^\s*Loaded: (?:loaded \(\S*/(ziti-(?:controller|router|edge-tunnel)(?:@|-?\d+)?)\.service; enabled)?'
+unit-state: '^\s*Active: (active|inactive.*)'
+
 # The programs that a row may run.
 kinds:
   controller: '(?i)controller|ctrl|quickstart'

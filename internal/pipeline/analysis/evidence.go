@@ -21,6 +21,7 @@ func (sess *Session) addEvidence(file parser.EvidenceFile) {
 
 	source := diagnosis.Source{Name: file.Name, Format: string(file.Kind), Evidence: true, Bytes: int64(len(file.Data))}
 	source.Listings = file.Listings
+	source.Units = file.Units
 	source.UnreadOutputs = file.UnreadOutputs
 	if file.Err == nil {
 		file.Err = sess.evidence.Add(file.Name, file.Kind, file.Data)

@@ -213,12 +213,15 @@ var upOrLongAgo = textutil.LazyRegexp(`^Up |(?:day|week|month|year)s? ago`)
 // has no time, so it says nothing about an incident that is over.
 func (s *signSearch) listedState(kind diagnosis.Kind) string {
 	for i := 0; s.g.Status != diagnosis.Resolved && i < len(s.logs.Sources); i++ {
+		rows := slices.Clone(s.logs.Sources[i].Units)
 		for _, list := range s.logs.Sources[i].Listings {
-			for _, row := range list.Rows {
-				isBroken := !row.IsHealthy && !row.HasEnded && !upOrLongAgo().MatchString(row.State)
-				if isBroken && row.IsOpenZiti && !row.IsUncertain && slices.Contains(row.Kinds, kind) {
-					return row.State
-				}
+			rows = append(rows, list.Rows...)
+		}
+
+		for _, row := range rows {
+			isBroken := !row.IsHealthy && !row.HasEnded && !upOrLongAgo().MatchString(row.State)
+			if isBroken && row.IsOpenZiti && !row.IsUncertain && slices.Contains(row.Kinds, kind) {
+				return row.State
 			}
 		}
 	}
