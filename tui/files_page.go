@@ -111,7 +111,7 @@ func (p *filesPage) drawDetails(m *Model, w int) []string {
 		}
 	}
 	text.addParagraph("Logs", sources.Caption, plain)
-	for i, n := range m.result.Nodes {
+	for i, n := range diagnosis.WithoutOutputs(m.result.Nodes) {
 		if slices.Contains(n.Sources, m.result.Sources[p.cur].Name) {
 			text.addParagraph("State", describeRow(nodes, nodes.Rows[i]), plain)
 		}

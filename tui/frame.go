@@ -225,7 +225,7 @@ func (m *Model) inputSizeText() string {
 			failed++
 		}
 	}
-	t := plural(len(m.result.Nodes), "node")
+	t := plural(len(diagnosis.WithoutOutputs(m.result.Nodes)), "node")
 	if len(m.result.Timeline.Lanes) > len(m.result.Nodes) { // an involved node has a lane even without a log
 		t = "logs of " + t
 	}

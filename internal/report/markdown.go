@@ -412,12 +412,13 @@ func (m *markdownBuilder) writeEvidence(d *diagnosis.Diagnosis, limit int) {
 
 // writeAppendices writes what follows the findings. The known messages are last, so that they are the first to be cut.
 func (m *markdownBuilder) writeAppendices(r *diagnosis.Result, lead *diagnosis.Diagnosis) {
-	nodes := r.Nodes
+	nodes := diagnosis.WithoutOutputs(r.Nodes)
+	total := len(nodes)
 	if len(nodes) > mdMaxRows && lead != nil {
 		nodes = centralNodes(r, lead)
 	}
 
-	m.writeTable(summary.NodeTable(nodes).Limit(mdMaxRows, len(r.Nodes)))
+	m.writeTable(summary.NodeTable(nodes).Limit(mdMaxRows, total))
 	m.writeEvents()
 	m.writeMessages(m.cite.UnrecognizedMessages())
 	if missing := summary.MissingData(r); len(missing) > 0 {

@@ -33,7 +33,16 @@ func (r *Result) ForPeople() *Result {
 }
 
 // WithDisplayText is ForPeople for a program that finds nodes by their names. The other fields are as in ForPrograms.
-func (r *Result) WithDisplayText() *Result { return r.renamed(true) }
+func (r *Result) WithDisplayText() *Result {
+	out := *r.renamed(true)
+	out.Nodes = WithoutOutputs(out.Nodes)
+	return &out
+}
+
+// WithoutOutputs returns a copy of nodes without those that only stand for the platform's output.
+func WithoutOutputs(nodes []Node) []Node {
+	return slices.DeleteFunc(slices.Clone(nodes), func(n Node) bool { return n.IsOutput })
+}
 
 // ForPeople returns v, which describes the nodes of r, with their display names and in its zone. It does not modify v.
 func ForPeople[T any](r *Result, v T) T { return rename(r, r.DisplayNames(), false, inZoneOf(r, v)) }

@@ -42,8 +42,13 @@ func (hist *History) hasAccidentalName(n *nodes.Node) bool {
 // IsPlatformOutput reports whether a name stands for output, such as that of dmesg, whose node is unknown.
 func (hist *History) IsPlatformOutput(name string) bool {
 	n := hist.Node(name)
-	return n != nil && n.IsPlatformOutput() && hist.hasAccidentalName(n) &&
-		!diagnosis.SaysRole(diagnosis.Unmarked(n.Name), n.Kind())
+	if n == nil || !n.IsPlatformOutput() {
+		return false
+	}
+
+	name = diagnosis.Unmarked(name)
+	isNameless := name == diagnosis.ThisNode || hist.hasAccidentalName(n)
+	return isNameless && !diagnosis.SaysRole(name, n.Kind())
 }
 
 // describeName tells the views whether the name of n needs a better one. An accidental name does, unless it says what

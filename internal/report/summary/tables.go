@@ -55,6 +55,7 @@ func NodeTable(nodes []diagnosis.Node) Table {
 		{Name: "Node"}, {Name: "Last logged state"}, {Name: "Address"}, {Name: "Version"},
 		{Name: "Starts", Numeric: true}, {Name: "Clock offset"}, {Name: "Cluster ID"},
 	}}
+	nodes = diagnosis.WithoutOutputs(nodes)
 	for _, n := range nodes {
 		state := cmp.Or(n.DescribeState(), "none")
 		offset := "not compared"
