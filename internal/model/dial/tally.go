@@ -182,6 +182,17 @@ func (n *Network) HostSuccesses(node, service string, end time.Time) (times []ti
 	return timesOf(all, true), logged
 }
 
+// SuccessesOn returns the sorted times at which a node logged its part of a dial as successful.
+func (n *Network) SuccessesOn(node string) []time.Time {
+	var all []*observation
+	for _, l := range n.orderedLogs {
+		if l.node.Name == node {
+			all = append(all, l.observations...)
+		}
+	}
+	return timesOf(all, true)
+}
+
 // ServicesCutOff returns the services with at least three dials, within a period, that failed on one of some nodes
 // because a connection was down. The line about such a dial often leaves the service to another log. If linksDown is
 // set, a dial that found no path counts on any node.

@@ -192,6 +192,8 @@ func (o *podOutput) applyToContainer(
 	if pod.Pod == "" || ownPodName().MatchString(pod.Pod+" "+container.Name) {
 		o.lastExited = container
 		st.date(m, exit.Finished)
+	} else if pod.IsReady {
+		addCapture(m, capture.OtherPod, "yes")
 	}
 	addCapture(m, capture.Pod, pod.Pod)
 	if len(pod.Containers) > 1 {

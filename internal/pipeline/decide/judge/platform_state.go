@@ -5,12 +5,15 @@ import (
 	"time"
 
 	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
+	"zlog/internal/input/streams"
+	"zlog/internal/pipeline/decide/finding"
 )
 
 // withPlatformState corrects the successes around the last exit of a container by its present state.
-func withPlatformState(successes []time.Time, exit *event.Match) []time.Time {
+func (j *judge) withPlatformState(successes []time.Time, exit *event.Match) []time.Time {
 	// Kubernetes keeps the logs of only two runs, so the history cannot show a loop that it counts.
 	if exit.Capture(capture.Looping) != "" {
 		return generic.Filter(successes, func(at time.Time) bool { return at.Before(exit.LastAt) })
@@ -18,9 +21,47 @@ func withPlatformState(successes []time.Time, exit *event.Match) []time.Time {
 
 	// The start may have been rotated out of the log, or precede the collected period.
 	restarted := exit.LastAt.Add(1)
-	if exit.Capture(capture.Running) != "" && !anyBetween(successes, restarted, restarted.Add(event.Unrelated)) {
+	runsAgain := exit.Capture(capture.Running) != "" || j.longPrecedesLog(exit)
+	if runsAgain && !anyBetween(successes, restarted, restarted.Add(event.Unrelated)) {
 		i, _ := slices.BinarySearchFunc(successes, restarted, time.Time.Compare)
 		return slices.Insert(slices.Clone(successes), i, restarted)
 	}
 	return successes
+}
+
+// weighPlatformOutput lowers some findings that rest on the platform's output, if the logs show nothing that they could
+// have caused. Another program's pod that is ready again is only noted, and a stall without a date is left open.
+func (j *judge) weighPlatformOutput(found []*finding.Judged) {
+	isOfOtherPod := func(m *event.Match) bool { return m.Capture(capture.OtherPod) != "" }
+	isWeak := func(m *event.Match) bool { return isOfOtherPod(m) || isStall(m) && m.At.IsZero() }
+	isStrong := func(c *finding.Judged) bool { return len(c.Lines) == 0 || !generic.Every(c.Lines, isWeak) }
+	problems := generic.Filter(found, func(c *finding.Judged) bool { return c.IsProblem() && c.Kind != finding.Doubt })
+	if !event.HasDate(j.History.End()) || slices.ContainsFunc(problems, isStrong) {
+		return
+	}
+
+	for _, c := range problems {
+		if isOfOtherPod(c.Lines[0]) {
+			c.Transient = true
+			c.Severity = diagnosis.Info
+			c.EndOccurrences()
+		} else {
+			*c = *Doubt(c.Scope, c.Lines)
+		}
+	}
+}
+
+// longPrecedesLog reports whether m is a kill that dmesg remembers from days before the first record of its node. The
+// process ran again by then, and nothing shows for how long it was down.
+func (j *judge) longPrecedesLog(m *event.Match) bool {
+	const minAge = 24 * time.Hour // more than any difference between time zones
+	n := j.History.Node(m.Node)
+	if n == nil || n.IsPlatformOutput() || m.Capture(capture.Killed) == "" || !event.HasDate(m.LoggedAt) {
+		return false
+	}
+
+	return generic.Every(n.Pieces(), func(p *streams.Piece) bool {
+		first, _ := p.RecordSpan()
+		return p.Records == 0 || first.Sub(m.LastLoggedAt) > minAge
+	})
 }

@@ -41,7 +41,7 @@ func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged 
 			continue
 		}
 
-		lines = j.withoutOrdinaryResets(c.Signature, lines)
+		lines = j.withoutOthersStalls(j.withoutOrdinaryResets(c.Signature, lines))
 		judgedLines[c] = lines
 		isReportable := c.Signature.IsFinding() || c.FailedCommand
 		if isReportable && j.judgeSignature(c, lines, !c.FailedCommand) {
@@ -219,7 +219,7 @@ func (j *judge) addFatal(p *problems, c *finding.Judged, ms []*event.Match) {
 		isObservable = isObservable || isOfStartup && len(successes) > 0
 	}
 
-	successes = withPlatformState(successes, ms[len(ms)-1])
+	successes = j.withPlatformState(successes, ms[len(ms)-1])
 	_, end := j.Span(ms[0].Node)
 	p.occurrences = append(p.occurrences,
 		health.PersistentOccurrences(health.Failures(ms), successes, isObservable, end))
