@@ -1,0 +1,70 @@
+package dial
+
+import (
+	"slices"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
+)
+
+// UndatedSuccesses are the last dials of a process whose lines cannot be put on the common clock.
+type UndatedSuccesses struct {
+	Dials    int
+	Services []string
+	// MayBeRestartOf is the node whose failures they follow, unless only one of the two processes hosts services.
+	MayBeRestartOf string
+}
+
+// UndatedSuccessesBelow returns the successes with which an undated log ends, if it continues a file below some
+// failures. Only the given services count, if there are any.
+func (n *Network) UndatedSuccessesBelow(failures []*event.Match, services []string) UndatedSuccesses {
+	for _, l := range n.orderedLogs {
+		piece := l.node.Streams[0].Pieces[0]
+		if !l.node.IsUnplaced || piece.Cut == nil {
+			continue
+		}
+
+		inFile := generic.Filter(failures, func(m *event.Match) bool { return m.Source == piece.Source })
+		above := slices.IndexFunc(inFile, func(m *event.Match) bool { return m.Stream == piece.Cut.After })
+		failsAgain := slices.ContainsFunc(inFile, func(m *event.Match) bool {
+			isOwnDial := m.Node == l.node.Name && len(services) > 0 // lastSuccesses weighs those
+			return m.Line >= piece.FirstLine && !isOwnDial
+		})
+		if above < 0 || failsAgain {
+			continue
+		}
+
+		if later := l.lastSuccesses(services); later.Dials > 0 {
+			if node := inFile[above].Node; n.IsHost(node) == n.IsHost(l.node.Name) {
+				later.MayBeRestartOf = node
+			}
+			return later
+		}
+	}
+	return UndatedSuccesses{}
+}
+
+// lastSuccesses returns the dials to some services, or to all, since the last failure in l, unless they may be chance.
+func (l *processLog) lastSuccesses(services []string) (last UndatedSuccesses) {
+	failed, between := 0, 0
+	for _, o := range l.observations {
+		switch {
+		case o.superseded || o.service == "" || len(services) > 0 && !slices.Contains(services, o.service):
+		case o.ok:
+			last.Dials += o.dials
+			textutil.AppendUnique(&last.Services, o.service)
+		default:
+			if failed > 0 {
+				between += last.Dials
+			}
+			failed += max(1, o.dials)
+			last = UndatedSuccesses{}
+		}
+	}
+
+	if failed > 0 && !isRecovery(failed, between, last.Dials) {
+		return UndatedSuccesses{}
+	}
+	return last
+}
