@@ -27,6 +27,7 @@ type stream struct {
 	lastUsed  int                              // number of the stream's most recent line
 	processes map[string]*hostProcess          // by name and process ID
 	killed    struct{ pid, executable string } // the last process that the kernel killed
+	starts    map[int]timestamp                // by process ID; see refine
 	machine   *journalHost                     // nil until a wrapper's time lacks a zone
 
 	held          bool // a record is waiting for continuation lines
@@ -49,6 +50,7 @@ type stream struct {
 	at            timestamp
 	untimed       bool // at is the time of an earlier record
 	silence       time.Duration
+	refinement    event.Refinement
 
 	goroutines goroutineCounter // of the held dump
 
@@ -61,6 +63,7 @@ type stream struct {
 func (st *stream) hold(shape *lineShape, text, ident []byte, info *lineInfo) {
 	st.held = true
 	st.emitted = false
+	st.refinement = 0
 	st.kind = shape.kind
 	st.format = shape.textFormat
 	st.text = append(st.text[:0], text...)
@@ -182,6 +185,7 @@ func (st *stream) fillEvent(ev *event.Event, source string, reuseBuffers bool) {
 	ev.Cut = st.cutBytes
 	ev.Time = st.at.time()
 	ev.Clock = st.at.clock
+	ev.Refinement = st.refinement
 	ev.Untimed = st.untimed
 	ev.Silence = st.silence
 	ev.Fields = fields

@@ -50,6 +50,22 @@ func (a *recordAssembler) followRun(st *stream, shape *lineShape, record []byte)
 	}
 }
 
+// refine returns the refinement of the held record, which has both an uptime and the time of a wrapper.
+func (st *stream) refine(pid int, uptime timestamp) event.Refinement {
+	const maxProcesses = 64
+	if st.starts == nil || len(st.starts) > maxProcesses {
+		st.starts = map[int]timestamp{}
+	}
+
+	start := st.at.addSeconds(-uptime.sec).minus(time.Duration(uptime.nsec))
+	refinement := st.starts[pid].since(start)
+	if refinement.Abs() > maxWrapperDelay { // a new process, or a step of the clock
+		st.starts[pid] = start
+		return 0
+	}
+	return event.Refinement(refinement.Milliseconds())
+}
+
 // run returns the state of the process at the last record, if its start is known.
 func (sc *streamClock) run() diagnosis.Run {
 	if !sc.inRun {

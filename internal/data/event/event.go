@@ -23,23 +23,31 @@ const (
 	ClockZoned                      // a date and time with a zone: logrus text, the event stream, most wrappers
 )
 
+// A Refinement is the number of milliseconds by which the uptime in a record puts it after the time of its wrapper,
+// which may have only whole seconds. Refined times serve only to measure the delay between two records of one process.
+type Refinement int16
+
+// Apply returns the refined time.
+func (s Refinement) Apply(t time.Time) time.Time { return t.Add(time.Duration(s) * time.Millisecond) }
+
 // Event is one parsed record: a log line, or a multi-line panic or goroutine dump.
 //
 // An Event passed to a callback is valid only during the call. Its strings may be retained unless the parser was
 // configured to reuse its buffers (see parser.Options).
 type Event struct {
-	Source string    // the input's display name, e.g. "ctrl1.log" or "bundle.tgz/ctrl1.log"
-	Line   int       // number of the record's first line in Source, starting at 1
-	Lines  int       // number of lines in the record, at least 1
-	Stream string    // the ID of its diagnosis.Stream, which starts with its host; may be empty
-	Time   time.Time // zero if the record has no timestamp; see Clock
-	Clock  TimestampKind
-	Level  Level
-	Msg    string
-	Func   string // the function that logged the record, if printed
-	File   string // the source file that logged the record, if printed
-	Fields []Field
-	Text   string // the raw record without its wrapper, truncated to 1 MiB
+	Source     string    // the input's display name, e.g. "ctrl1.log" or "bundle.tgz/ctrl1.log"
+	Line       int       // number of the record's first line in Source, starting at 1
+	Lines      int       // number of lines in the record, at least 1
+	Stream     string    // the ID of its diagnosis.Stream, which starts with its host; may be empty
+	Time       time.Time // zero if the record has no timestamp; see Clock
+	Clock      TimestampKind
+	Refinement Refinement
+	Level      Level
+	Msg        string
+	Func       string // the function that logged the record, if printed
+	File       string // the source file that logged the record, if printed
+	Fields     []Field
+	Text       string // the raw record without its wrapper, truncated to 1 MiB
 	// Silence is the time since the previous record of the same source and stream. It is zero unless the pause is long
 	// enough to report (see parser.Options).
 	Silence time.Duration

@@ -12,18 +12,19 @@ import (
 // Match is an event that a signature matched, or a fact derived from the cluster's history. It outlives the Event, and
 // keeps only the captured values and a copy of the line for use as evidence.
 type Match struct {
-	Signature string        // a signature ID, or "fact:" followed by the name of a fact
-	Effect    effect.Effect // the change in cluster state, if any
-	Captures  []Field
-	Source    string
-	Line      int
-	Stream    string
-	Node      string    // the node's name; empty until the cluster's history is built
-	LoggedAt  time.Time `json:"Time"` // by the node's clock; the first occurrence if Count > 1
-	At        time.Time // LoggedAt corrected for the node's estimated clock offset; set with Node
-	Clock     TimestampKind
-	Level     Level
-	Untimed   bool `json:",omitempty"` // see Event.Untimed
+	Signature  string        // a signature ID, or "fact:" followed by the name of a fact
+	Effect     effect.Effect // the change in cluster state, if any
+	Captures   []Field
+	Source     string
+	Line       int
+	Stream     string
+	Node       string    // the node's name; empty until the cluster's history is built
+	LoggedAt   time.Time `json:"Time"` // by the node's clock; the first occurrence if Count > 1
+	At         time.Time // LoggedAt corrected for the node's estimated clock offset; set with Node
+	Clock      TimestampKind
+	Level      Level
+	Refinement Refinement `json:"-"`          // of the first occurrence
+	Untimed    bool       `json:",omitempty"` // see Event.Untimed
 	// InShutdown is set if its process had begun to shut down. What it closes then is no recovery.
 	InShutdown bool `json:"-"`
 	// Wording tells apart the texts and conditions of the signature, so that only repeats of one are counted together.
@@ -55,6 +56,7 @@ type Match struct {
 type Repeat struct {
 	After, Span time.Duration // from the match to the first of them, and from there to the last
 	Line, Count int32
+	Refinement  Refinement
 }
 
 // Quotable returns the line whose text m has.
@@ -92,6 +94,7 @@ func (m *Match) AppendSplit(parts []*Match, times []time.Time) []*Match {
 			rest.Repeats = nil
 			rest.LoggedAt, rest.At = m.LoggedAt.Add(r.After), at
 			rest.Line = int(r.Line)
+			rest.Refinement = r.Refinement
 			rest.Like = m.Quotable()
 
 			parts = append(parts[:len(parts)-1], &head, &rest)

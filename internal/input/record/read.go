@@ -10,14 +10,15 @@ import (
 // A Line is a recorded line, or a counted run of lines.
 type Line struct {
 	// Model has its signatures and the captures of its subject. It is the same for all lines of a series.
-	Model   []*event.Match
-	Series  int // numbers the series of its log from 0
-	Time    time.Time
-	Span    time.Duration // until the last of them
-	Number  int
-	Count   int
-	Later   int    // the number of Lines after it in its log, traced or not
-	Circuit uint64 // see CircuitKey
+	Model      []*event.Match
+	Series     int // numbers the series of its log from 0
+	Time       time.Time
+	Span       time.Duration // until the last of them
+	Refinement event.Refinement
+	Number     int
+	Count      int
+	Later      int    // the number of Lines after it in its log, traced or not
+	Circuit    uint64 // see CircuitKey
 
 	log  *Log
 	tick *tick
@@ -44,6 +45,7 @@ func (line *Line) Match(i int) *event.Match {
 		m.Seq = line.log.seqBase + int(line.tick.seq) + i
 		m.Silence = time.Duration(line.tick.silence) * time.Millisecond
 	}
+	m.Refinement = line.Refinement
 	m.Count = line.Count
 	m.LastLoggedAt = m.LoggedAt.Add(line.Span)
 	m.Repeats = nil
@@ -73,7 +75,7 @@ func (l *Log) Matches() []*event.Match {
 			if l.series[line.tick.series].role != counted {
 				m.Repeats = append(m.Repeats, event.Repeat{
 					After: line.Time.Sub(m.LoggedAt), Span: line.Span, Line: int32(line.Number),
-					Count: int32(line.Count),
+					Count: int32(line.Count), Refinement: line.Refinement,
 				})
 			}
 		}
@@ -106,6 +108,7 @@ func (l *Log) lines(wanted func(role) bool) iter.Seq[*Line] {
 			line.like = quoted[t.series]
 			line.Time = t.time()
 			line.Span = t.duration()
+			line.Refinement = t.refinement
 			line.Circuit = t.circuit
 			line.Number = int(t.line)
 			line.Count = int(t.count)

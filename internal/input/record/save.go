@@ -19,14 +19,15 @@ type Saved struct {
 
 // SavedTick is the serializable form of a line.
 type SavedTick struct {
-	Series  uint32 `json:"s"`
-	At      int64  `json:"t"`
-	Line    uint32 `json:"l"`
-	Repeats uint16 `json:"n,omitempty"`
-	Span    int32  `json:"d,omitempty"`
-	Silence uint32 `json:"q,omitempty"`
-	Circuit uint64 `json:"c,omitempty,string"`
-	Sample  bool   `json:"m,omitempty"` // the next of Saved.Matches are its own
+	Series     uint32           `json:"s"`
+	At         int64            `json:"t"`
+	Line       uint32           `json:"l"`
+	Repeats    uint16           `json:"n,omitempty"`
+	Span       int32            `json:"d,omitempty"`
+	Silence    uint32           `json:"q,omitempty"`
+	Circuit    uint64           `json:"c,omitempty,string"`
+	Refinement event.Refinement `json:"u,omitempty"`
+	Sample     bool             `json:"m,omitempty"` // the next of Saved.Matches are its own
 }
 
 // Save returns the contents of a log, which may be nil.
@@ -43,7 +44,7 @@ func (l *Log) Save() (out Saved) {
 			out.Matches = append(out.Matches, line.own.line...)
 		}
 		out.Ticks = append(out.Ticks,
-			SavedTick{t.series, t.at, t.line, t.count - 1, t.span, t.silence, t.circuit, line.own != nil})
+			SavedTick{t.series, t.at, t.line, t.count - 1, t.span, t.silence, t.circuit, t.refinement, line.own != nil})
 	}
 	return out
 }
@@ -103,6 +104,7 @@ func (s *Store) Restore(key streams.Key, saved Saved) error {
 		}
 		s.addTick(l, s.seriesOf(l, saved.Series[t.Series]), tick{
 			at: t.At, line: t.Line, count: t.Repeats + 1, span: t.Span, silence: t.Silence, circuit: t.Circuit,
+			refinement: t.Refinement,
 		}, own)
 	}
 	return nil

@@ -13,15 +13,16 @@ import (
 
 // A tick is one line of a series, or several in quick succession. It has no pointers for the garbage collector to scan.
 type tick struct {
-	at        int64  // Unix microseconds, on the clock of the log
-	circuit   uint64 // see CircuitKey
-	seq       uint32
-	line      uint32
-	series    uint32
-	span      int32  // milliseconds until its last line
-	silence   uint32 // milliseconds; see event.Event.Silence
-	count     uint16
-	startsRun bool
+	at         int64  // Unix microseconds, on the clock of the log
+	circuit    uint64 // see CircuitKey
+	seq        uint32
+	line       uint32
+	series     uint32
+	span       int32  // milliseconds until its last line
+	silence    uint32 // milliseconds; see event.Event.Silence
+	count      uint16
+	refinement event.Refinement
+	startsRun  bool
 }
 
 // maxSpan is the longest time that one tick covers.
@@ -29,7 +30,7 @@ const maxSpan = time.Hour
 
 func newTick(m *event.Match) tick {
 	return tick{
-		at: m.LoggedAt.UnixMicro(), line: uint32(m.Line), count: 1, circuit: CircuitKey(m),
+		at: m.LoggedAt.UnixMicro(), line: uint32(m.Line), count: 1, circuit: CircuitKey(m), refinement: m.Refinement,
 		silence: uint32(min(m.Silence.Milliseconds(), math.MaxUint32)),
 	}
 }

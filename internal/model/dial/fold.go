@@ -147,6 +147,9 @@ func (f *folder) fold(o *observation) bool {
 			run.repeats = slices.Grow(run.repeats, len(run.repeats))
 		}
 		run.repeats = append(run.repeats, after)
+		if o.isArrival() {
+			run.refinements = append(run.refinements, o.refinement)
+		}
 	}
 	if m := run.match; m != nil {
 		m.Count += o.match.Count

@@ -38,6 +38,9 @@ type observation struct {
 	repeats      []time.Duration // from the first dial to each later one
 	dials        int             // how many dials the observation stands for
 	span         time.Duration   // from the first dial to the last
+
+	refinement  event.Refinement   // of the line that it was read from
+	refinements []event.Refinement // of the last dials of a run of arrivals
 }
 
 // A kind holds what the observations share whose lines differ only in their time and their circuit.
@@ -72,6 +75,7 @@ func (r *reader) observe(o *observation, line *record.Line, i int) {
 	o.line = line.Number
 	o.seq = l.observed
 	o.time = line.Time
+	o.refinement = line.Refinement
 	if o.loggedBy == dialstep.Host || o.isAbort {
 		o.socket = line.Circuit
 	} else {
@@ -138,6 +142,14 @@ func (o *observation) firstTime() time.Time {
 		return o.time
 	}
 	return o.log.commonTime(o.time)
+}
+
+// refinementOf returns the refinement of the ith time of the arrival o, which may be only the later part of its run.
+func (o *observation) refinementOf(i int) event.Refinement {
+	if later := len(o.repeats) - i; later < len(o.refinements) {
+		return o.refinements[len(o.refinements)-1-later]
+	}
+	return o.refinement
 }
 
 // isComparableWith reports whether o has a time that can be compared with those in l.

@@ -176,10 +176,14 @@ func arrivalsBefore(timeouts *outcomeLog, observations []*observation) (arrivals
 // discard removes the dials at some times from o, and supersedes o if none is left.
 func (o *observation) discard(times []time.Time) {
 	slices.SortFunc(times, time.Time.Compare)
-	kept := slices.DeleteFunc(o.appendTimes(nil, o.firstTime()), func(at time.Time) bool {
-		_, found := slices.BinarySearchFunc(times, at, time.Time.Compare)
-		return found
-	})
+	var kept []time.Time
+	var refinements []event.Refinement
+	for i, at := range o.appendTimes(nil, o.firstTime()) {
+		if _, found := slices.BinarySearchFunc(times, at, time.Time.Compare); !found {
+			kept = append(kept, at)
+			refinements = append(refinements, o.refinementOf(i))
+		}
+	}
 	if len(kept) == 0 {
 		o.superseded = true
 		return
@@ -188,6 +192,7 @@ func (o *observation) discard(times []time.Time) {
 	o.dials -= len(o.repeats) + 1 - len(kept)
 	o.time = o.time.Add(kept[0].Sub(o.firstTime()))
 	o.span = kept[len(kept)-1].Sub(kept[0])
+	o.refinements = refinements
 	o.repeats = o.repeats[:0]
 	for _, at := range kept[1:] {
 		o.repeats = append(o.repeats, at.Sub(kept[0]))

@@ -17,6 +17,7 @@ import (
 const (
 	minRegularResets = 10
 	promptDelay      = 20 * time.Millisecond // a fast server can have answered a request soon after
+	quickDelay       = 5 * promptDelay
 	maxExactJitter   = 50 * time.Millisecond
 	maxDelayJitter   = 5 * time.Second
 	maxRegularDelay  = 2 * time.Hour
@@ -49,7 +50,7 @@ type delays struct {
 	pairs     []delayedReset // by delay
 	resets    int
 	perSecond float64 // the rate of connections before a reset
-	isCoarse  bool    // the log has only whole seconds
+	isCoarse  bool    // the log has only whole seconds, and no uptimes
 }
 
 type delayedReset struct {
@@ -123,7 +124,7 @@ func (d delays) agreeing(i int, width time.Duration) int {
 // isTail reports whether the prompt delays from pair i on are only the short end of a broad spread: a span four times
 // as long, just after them, has at least half as many.
 func (d delays) isTail(i int, width time.Duration) bool {
-	const after = 4 * promptDelay
+	const after = quickDelay - promptDelay
 	prompt := d.countWithin(i, width)
 	return 2*(d.countWithin(i, width+after)-prompt) >= prompt
 }

@@ -62,7 +62,23 @@ func (n *Network) ResetShareOf(lines []*event.Match) ResetShare {
 	return share
 }
 
-// arrivalsAt returns the connections that a hosting tunneler logged, in order.
+// QuickResets counts the resets among some lines of one node, and its connections, from a time on. It returns zeros
+// unless many resets come so soon after a connection that a fast server cannot be told from a broken one.
+func (n *Network) QuickResets(lines []*event.Match, since time.Time) (resets, connections int) {
+	times := occurrenceTimes(generic.Filter(lines, func(m *event.Match) bool { return m.Capture(capture.Reset) != "" }))
+	times = slices.DeleteFunc(times, since.After)
+	if len(times) < minRegularResets {
+		return 0, 0
+	}
+
+	arrivals := slices.DeleteFunc(n.arrivalsAt(lines[0].Node), func(a backendConn) bool { return a.at.Before(since) })
+	if slow := markResets(arrivals, times, quickDelay); 2*slow > len(times) {
+		return 0, 0
+	}
+	return len(times), len(arrivals)
+}
+
+// arrivalsAt returns the connections that a hosting tunneler logged, in order of their refined times.
 func (n *Network) arrivalsAt(node string) (all []backendConn) {
 	for _, l := range n.orderedLogs {
 		if l.node.Name != node {
@@ -72,8 +88,8 @@ func (n *Network) arrivalsAt(node string) (all []backendConn) {
 			if !o.isArrival() || o.superseded || o.time.IsZero() {
 				continue
 			}
-			for _, at := range o.appendTimes(nil, o.firstTime()) {
-				all = append(all, backendConn{at: at, service: o.service, client: o.client})
+			for i, at := range o.appendTimes(nil, o.firstTime()) {
+				all = append(all, backendConn{at: o.refinementOf(i).Apply(at), service: o.service, client: o.client})
 			}
 		}
 	}
@@ -81,8 +97,8 @@ func (n *Network) arrivalsAt(node string) (all []backendConn) {
 	return all
 }
 
-// occurrenceTimes returns a time for each occurrence of some lines, in order. Those of which only the first and the
-// last time were kept are spread evenly.
+// occurrenceTimes returns a refined time for each occurrence of some lines, in order. Those of which only the first and
+// the last time were kept are spread evenly.
 func occurrenceTimes(lines []*event.Match) (times []time.Time) {
 	spread := func(from time.Time, span time.Duration, count int) {
 		for i := range count {
@@ -93,11 +109,11 @@ func occurrenceTimes(lines []*event.Match) (times []time.Time) {
 	for _, m := range lines {
 		count, span := m.Count, m.LastAt.Sub(m.At)
 		for _, r := range m.Repeats {
-			spread(m.At.Add(r.After), r.Span, int(r.Count))
+			spread(r.Refinement.Apply(m.At.Add(r.After)), r.Span, int(r.Count))
 			count -= int(r.Count)
 			span = min(span, r.After)
 		}
-		spread(m.At, span, count)
+		spread(m.Refinement.Apply(m.At), span, count)
 	}
 	slices.SortFunc(times, time.Time.Compare)
 	return times

@@ -81,6 +81,12 @@ func (a *Answer) openFailureNotes(r *diagnosis.Result) (out []string) {
 	const minRepeats = 10
 	out = a.unrecoveredNote(r)
 	out = append(out, a.disconnectionNote(r)...)
+	for _, s := range r.Signatures {
+		if s.Resets > 0 {
+			out = append(out, fmt.Sprintf("Backend servers reset %s of %s connections, and the logs do not show "+
+				"whether they had responded first.", textutil.Thousands(s.Resets), textutil.Thousands(s.Connections)))
+		}
+	}
 
 	for _, u := range r.Unrecognized {
 		if u.Count >= minRepeats && !u.First.IsZero() && a.Unrecognized == nil {

@@ -32,3 +32,18 @@ func noteResetShare(d *diagnosis.Diagnosis, c *finding.Linked) {
 	}
 	d.Summary = textutil.AppendSentence(d.Summary, note)
 }
+
+// countQuickResets sets the Resets and Connections of a signature about broken backend connections.
+func countQuickResets(tally *diagnosis.Signature, scopes []*finding.Scope) {
+	for _, s := range scopes {
+		lines := s.Of(tally.ID)
+		if len(lines) == 0 || lines[0].Effect != effect.BackendBroke {
+			continue
+		}
+		for _, own := range generic.Group(lines, func(m *event.Match) string { return m.Node }) {
+			resets, connections := s.Dials.QuickResets(own, s.Since)
+			tally.Resets += resets
+			tally.Connections += connections
+		}
+	}
+}
