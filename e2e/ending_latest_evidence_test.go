@@ -183,7 +183,7 @@ func TestEndings_UndatedProcessProvesNoRecovery(t *testing.T) {
 	}
 
 	// Only a process that has just started is a restart. The others are in another host's log.
-	for uptime, want := range map[int]string{10: "^●", 600: "^✘", 50_000: "^✘"} {
+	for uptime, want := range map[int]string{10: "^●", 180: "^●", 600: "^✘", 50_000: "^✘"} {
 		var later strings.Builder
 		for at := uptime; at < uptime+1800; at += 30 {
 			fmt.Fprintf(&later, "(%d)[%d.000]    INFO "+dial, 990, at)

@@ -14,6 +14,10 @@ import (
 //	(9554)[        0.000]    INFO … ziti_log_init() Ziti C SDK version … starting at (2026-12-25T22:48:52.850)
 //	(9554)[      112.410]   ERROR …
 
+// maxLostStartSeconds is the uptime up to which a new process is a restart whose first lines were lost, as in a burst
+// that the journal suppresses. Another host's log hardly ever begins so soon after its start without including it.
+const maxLostStartSeconds = 300
+
 // followRun keeps the clock of st on the run of the process that wrote a record without a date.
 func (a *recordAssembler) followRun(st *stream, shape *lineShape, record []byte) {
 	pid, clock := processID(record), &st.clock
@@ -27,7 +31,7 @@ func (a *recordAssembler) followRun(st *stream, shape *lineShape, record []byte)
 	// its lines say nothing about them. A restart logs its date at the level of any success.
 	hasWrittenHere := pid == clock.writer || pid == clock.pid && clock.inRun
 	isStranger := !hasWrittenHere || mayHaveRestarted
-	if isStranger && pid != 0 && shape.at.sec >= maxStartupSeconds && !shape.wall.hasDate() && clock.last.hasDate() {
+	if isStranger && pid != 0 && shape.at.sec >= maxLostStartSeconds && !shape.wall.hasDate() && clock.last.hasDate() {
 		a.pieces.cutBefore(st, clock.last.time(), clock.last.time())
 		clock = &st.clock
 		*clock = streamClock{}
