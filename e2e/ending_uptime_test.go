@@ -93,6 +93,9 @@ func TestEndings_UndatedSuccessesAreStated(t *testing.T) {
 			"hosted_service[wiki] client[anna] client_src_addr[tcp:100.64.0.1:%d]: connect to wiki.test:80 failed: "+
 			"connection refused", port))
 	}
+	areReset := func(port int) []string {
+		return append(works(port), "   WARN ziti-sdk:conn_bridge.c:357 on_input() br[1.23] err = -104")
+	}
 	findsNoHost := func(port int) []string {
 		return []string{fmt.Sprintf("  ERROR ziti-sdk:connect.c:1066 connect_reply_cb() conn[1.%d/lb_6THGZ/Connecting](wiki) "+
 			"failed to connect, reason=service 5WqOLJxjCu7gbBVlDQdrsW has no terminators", port)}
@@ -101,14 +104,16 @@ func TestEndings_UndatedSuccessesAreStated(t *testing.T) {
 	const stated, restart = "end with 40 successful dials to wiki. ", "This is a recovery if that process is .* after a restart"
 	host, client := start(977, 9)+repeat(977, 600, 30, fails), start(977, 9)+repeat(977, 600, 30, findsNoHost)
 	for name, c := range map[string]struct{ log, want, lack string }{
-		"a host":           {host + repeat(990, 400, 40, works), stated + restart, "resolved"},
-		"a late repair":    {host + repeat(990, 400, 10, fails) + repeat(990, 900, 40, works), stated + restart, "resolved"},
-		"below a client":   {client + repeat(990, 400, 40, works), stated + "Those lines may be older", restart},
-		"another service":  {host + repeat(990, 400, 40, otherWorks), "", "undated"},
-		"a relapse":        {host + repeat(990, 400, 40, works) + repeat(990, 1800, 10, fails), "", "undated"},
-		"a lucky dial":     {host + repeat(990, 400, 10, fails) + repeat(990, 900, 1, works), "", "undated"},
-		"a dated relapse":  {host + repeat(990, 400, 40, works) + start(1100, 12) + repeat(1100, 30, 30, fails), "", "undated"},
-		"above the outage": {repeat(990, 400, 40, works) + host, "", "undated"},
+		"a host":                    {host + repeat(990, 400, 40, works), stated + restart, "resolved"},
+		"a late repair":             {host + repeat(990, 400, 10, fails) + repeat(990, 900, 40, works), stated + restart, "resolved"},
+		"below a client":            {client + repeat(990, 400, 40, works), stated + "Those lines may be older", restart},
+		"another service":           {host + repeat(990, 400, 40, otherWorks), "", "undated"},
+		"a relapse":                 {host + repeat(990, 400, 40, works) + repeat(990, 1800, 10, fails), "", "undated"},
+		"a lucky dial":              {host + repeat(990, 400, 10, fails) + repeat(990, 900, 1, works), "", "undated"},
+		"a dated relapse":           {host + repeat(990, 400, 40, works) + start(1100, 12) + repeat(1100, 30, 30, fails), "", "undated"},
+		"dials that may be pending": {host + repeat(990, 400, 2, works), "", "undated"},
+		"dials that are reset":      {host + repeat(990, 400, 40, areReset), "", "successful dials"},
+		"above the outage":          {repeat(990, 400, 40, works) + host, "", "undated"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, out, _ := zlogtest.Run(t, c.log, "diagnose")

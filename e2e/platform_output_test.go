@@ -3,6 +3,8 @@ package e2e
 import (
 	"fmt"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -32,12 +34,21 @@ func TestPlatformOutput_IsNoNode(t *testing.T) {
 	}
 }
 
+func TestPlatformOutput_DmesgNamedAfterItsNode(t *testing.T) {
+	t.Parallel()
+	logs := writeEntries(t, "ctrl1: 07:00 controller-starts ctrl1, 09:30 controller-runs; er1: 07:00 router-starts er1")
+	writeBeside(t, logs, "ctrl1-dmesg.txt", "[Sun Nov 22 09:00:00 2026] "+kernelKill)
+
+	_, out, _ := zlogtest.Run(t, "", logs)
+	zlogtest.CheckText(t, zlogtest.Unwrap(out), "^✘ Controller ctrl1 ran out of memory", "")
+}
+
 func TestPlatformOutput_KillOfDmesg(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct{ at, want, not string }{
 		"days before the log": {"Tue Nov 10 09:00:00", "^●.*resolved · 10 Nov 09:00:00 UTC", " to 22 Nov"},
 		"just before it":      {"Sun Nov 22 06:00:00", "^●.*06:00:00 to 07:00:00", ""},
-		"once within it":      {"Sun Nov 22 09:00:00", "^✘ Process was killed.*seen once", "is running out"},
+		"once within it":      {"Sun Nov 22 09:00:00", "^✘ .* ran out of memory.*seen once", "is running out"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			logs := writeEntries(t, "ctrl1: 07:00 controller-starts ctrl1, 09:30 controller-runs")
@@ -51,27 +62,41 @@ func TestPlatformOutput_KillOfDmesg(t *testing.T) {
 
 func TestPlatformOutput_HungTask(t *testing.T) {
 	t.Parallel()
-	var dated, undated strings.Builder
-	for i := 1; i <= 5; i++ {
-		report := fmt.Sprintf("INFO: task ziti-edge-tunne:640 blocked for more than %d seconds.\n", 122*i)
-		fmt.Fprintf(&dated, "[Sun Nov 22 09:%02d:30 2026] %s", 2*i, report)
-		fmt.Fprintf(&undated, "[ %d.114455] %s", 1000+122*i, report)
+	reports := func(format string, first, count int) (text string) {
+		for i := range count {
+			text += fmt.Sprintf(format+"INFO: task ziti-edge-tunne:640 blocked for more than %d seconds.\n", first+2*i, 122*(i+1))
+		}
+		return text
 	}
+	const inJournal, dated, undated = "2026-11-22T09:%02d:30+0000 gw kernel: ", "[Sun Nov 22 09:%02d:30 2026] ", "[ 10%02d.114455] "
+	dials := func(from, to int) (text string) {
+		for minute := from; minute <= to; minute++ {
+			text += fmt.Sprintf("2026-11-22T%02d:%02d:00+0000 gw ziti-edge-tunnel[640]: ", 8+minute/60, minute%60) +
+				uptimeLine(640, minute*60_000, hostedDial("wiki", 30_000+minute))
+		}
+		return text
+	}
+	journal := func(parts ...string) map[string]string {
+		lines := slices.Sorted(strings.Lines(strings.Join(parts, "")))
+		return map[string]string{"gw.log": strings.Join(lines, "")}
+	}
+	beside := func(dmesg, log string) map[string]string { return map[string]string{"dmesg.txt": dmesg, "gw.log": log} }
 
-	for name, c := range map[string]struct{ dmesg, dials, want string }{
-		"the process falls silent": {dated.String(), "07:01..09:00 dial-arrives wiki", "^✘.*hung task.*ongoing"},
-		"it works meanwhile":       {dated.String(), "07:01..09:11 dial-arrives wiki", "^✔"},
-		"it works again": {dated.String(), "07:01..09:00 dial-arrives wiki, 09:12..09:20 dial-arrives wiki",
-			"^●.*09:02:30 to 09:12:00"},
-		"the time is unknown": {undated.String(), "07:01..09:00 dial-arrives wiki", `^\?.*hung task.*dmesg -T`},
+	for name, c := range map[string]struct {
+		files     map[string]string
+		want, not string
+	}{
+		"the process falls silent": {journal(dials(0, 60), reports(inJournal, 2, 5)), "^✘.*hung task.*ongoing", ""},
+		"it works meanwhile":       {journal(dials(0, 71), reports(inJournal, 2, 5)), "^✔", ""},
+		"it works again":           {journal(dials(0, 60), reports(inJournal, 2, 5), dials(72, 80)), "^●.*09:02:30 to 09:12:00", ""},
+		"it hangs again": {journal(dials(0, 60), reports(inJournal, 2, 5), dials(71, 71), reports(inJournal, 13, 3)),
+			"^✘.*hung task.*ongoing", ""},
+		"dmesg may be in another zone": {beside(reports(dated, 2, 5), dials(0, 71)), "hung task.*unconfirmed", "ongoing"},
+		"it goes on for a day":         {beside(reports(undated, 2, 2)+"[88000.120000] eth0: link up\n", dials(0, 60)), "^✔", ""},
+		"it has stopped reporting":     {beside(reports(undated, 2, 10)+"[88000.120000] eth0: link up\n", dials(0, 60)), "^✘", ""},
+		"dmesg has no dates":           {beside(reports(undated, 2, 5), dials(0, 60)), "hung task.*unconfirmed", "ongoing"},
 	} {
-		t.Run(name, func(t *testing.T) {
-			logs := writeEntries(t, hostOfWiki+c.dials)
-			writeBeside(t, logs, "dmesg.txt", c.dmesg)
-
-			_, out, _ := zlogtest.Run(t, "", logs)
-			zlogtest.CheckText(t, zlogtest.Unwrap(out), c.want, "")
-		})
+		t.Run(name, func(t *testing.T) { zlogtest.CheckText(t, answerToFiles(t, c.files), c.want, c.not) })
 	}
 }
 
@@ -91,12 +116,13 @@ func TestPlatformOutput_StoppedUnitIsASign(t *testing.T) {
 		output string
 		isSign bool
 	}{
-		"without its command": {stopped, true},
-		"with its command":    {command + stopped, true},
-		"started again":       {command + stopped + command + status("ziti-edge-tunnel", "enabled", "active (running)"), false},
-		"not in use":          {status("ziti-router", "disabled", "inactive (dead)"), false},
-		"a one-shot unit":     {status("ziti-router-cert-renewal", "enabled", dead), false},
-		"a controller":        {status("ziti-controller", "enabled", dead), false},
+		"without its command":  {stopped, true},
+		"with its command":     {command + stopped, true},
+		"started again":        {command + stopped + command + status("ziti-edge-tunnel", "enabled", "active (running)"), false},
+		"started by a command": {command + stopped + "$ sudo systemctl start ziti-edge-tunnel\n", false},
+		"not in use":           {status("ziti-router", "disabled", "inactive (dead)"), false},
+		"a one-shot unit":      {status("ziti-router-cert-renewal", "enabled", dead), false},
+		"a controller":         {status("ziti-controller", "enabled", dead), false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			logs := writeEntries(t, failingWiki)
@@ -116,13 +142,15 @@ func TestPlatformOutput_PodOfOtherProgram(t *testing.T) {
 	killed := strings.NewReplacer("Reason:       Error", "Reason:       OOMKilled", "Code:    1", "Code:    137",
 		"ziti-router1-889b5f9c7-mbv7f", "postgres-0", "ziti-router", "postgres", "False", "True").Replace(quiet)
 
-	for name, c := range map[string]struct{ logs, want string }{
-		"beside a healthy log": {hostOfWiki + "07:01..09:00 dial-arrives wiki", "^✔.*In postgres-0, .*memory limit"},
-		"beside a failure":     {failingWiki, "^✘.*OOMKilled"},
+	const healthy = hostOfWiki + "07:01..09:00 dial-arrives wiki"
+	for name, c := range map[string]struct{ logs, image, want string }{
+		"beside a healthy log": {healthy, "postgres:16", "^✔.*In postgres-0, .*memory limit"},
+		"beside a failure":     {failingWiki, "postgres:16", "^✘.*OOMKilled"},
+		"with another image":   {healthy, "registry.test/zet:1", "^✘.*OOMKilled"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			logs := writeEntries(t, c.logs)
-			writeBeside(t, logs, "describe.txt", killed)
+			writeBeside(t, logs, "describe.txt", regexp.MustCompile(`Image: .*`).ReplaceAllString(killed, "Image: "+c.image))
 
 			_, out, _ := zlogtest.Run(t, "", logs)
 			zlogtest.CheckText(t, zlogtest.Unwrap(out), c.want, "")

@@ -78,6 +78,9 @@ func (a *recordAssembler) commandOfHeader(p []byte, info *lineInfo) []byte {
 func (a *recordAssembler) startOutput(chain []invocation) {
 	s := &a.session
 	s.output = nil
+	if listings().UnitStart.MatchString(s.text) {
+		a.source.Units = nil
+	}
 	if s.open || strings.TrimSpace(s.text) == "" {
 		return
 	}

@@ -24,6 +24,7 @@ type listingForms struct {
 	Certain, Foreign, Likely, Common, Task *regexp.Regexp
 	Filter, Unit                           *regexp.Regexp
 	UnitState                              *regexp.Regexp `yaml:"unit-state"`
+	UnitStart                              *regexp.Regexp `yaml:"unit-start"`
 	BroadFilter                            *regexp.Regexp `yaml:"broad-filter"`
 	InverseFilter                          *regexp.Regexp `yaml:"inverse-filter"`
 	Kinds                                  map[string]*regexp.Regexp
@@ -112,7 +113,7 @@ func (a *recordAssembler) addToListing(p []byte, shape *lineShape, info *lineInf
 	}
 }
 
-// addUnitState notes the state of one of OpenZiti's units, if a line of out has it. Its last state on a host counts.
+// addUnitState notes the state of one of OpenZiti's units, if a line of out has it.
 func (a *recordAssembler) addUnitState(out *commandOutput, p []byte, line int) {
 	if loaded := listings().Unit.FindSubmatch(p); loaded != nil {
 		out.unit = string(loaded[1])
@@ -123,11 +124,10 @@ func (a *recordAssembler) addUnitState(out *commandOutput, p []byte, line int) {
 	}
 
 	unit := diagnosis.ListedProgram{
-		Line: line, Name: a.session.host + " " + out.unit, State: string(state[1]), IsOpenZiti: true,
+		Line: line, Name: out.unit, State: string(state[1]), IsOpenZiti: true,
 		IsHealthy: string(state[1]) == "active", Kinds: listings().kindsOf(out.unit),
 	}
-	isSame := func(earlier diagnosis.ListedProgram) bool { return earlier.Name == unit.Name }
-	a.source.Units = append(slices.DeleteFunc(a.source.Units, isSame), unit)
+	a.source.Units = append(a.source.Units, unit)
 }
 
 // isHarmlessBesideListing reports whether another command in the line of the listing prints p if nothing is wrong.
@@ -149,8 +149,7 @@ func (f listingForms) readRow(form listingForm, text string, pod podRef, namespa
 	isInOwnNamespace := f.suggestsOpenZiti(namespace) || f.suggestsOpenZiti(pod.namespace)
 	row.IsOpenZiti = f.suggestsOpenZiti(about) || isInOwnNamespace && !f.Foreign.MatchString(about)
 	if pod.name == "" {
-		hasForeignImage := f.Foreign.MatchString(image) && !f.Likely.MatchString(image)
-		row.IsUncertain = !row.IsOpenZiti && !hasForeignImage
+		row.IsUncertain = !row.IsOpenZiti && !f.isForeignImage(image)
 	} else if row.IsOpenZiti && row.Namespace != "" {
 		row.IsUncertain = !f.Likely.MatchString(f.Common.ReplaceAllString(row.Namespace+" "+pod.name, ""))
 	}
@@ -194,4 +193,8 @@ func identifyContainer(form listingForm, text string) (id, name, image string) {
 
 func (f listingForms) suggestsOpenZiti(text string) bool {
 	return f.Certain.MatchString(text) || f.Likely.MatchString(text) && !f.Foreign.MatchString(text)
+}
+
+func (f listingForms) isForeignImage(image string) bool {
+	return f.Foreign.MatchString(image) && !f.Likely.MatchString(image)
 }

@@ -48,6 +48,8 @@ task: '(?i)(?:^|[-_])(?:init|chown|wait|login|setup|bootstrap|enroll|job|hook|in
 # The two lines of systemctl status that name an enabled unit and say whether it runs. A failure has a signature instead.
 unit: '^\s*Loaded: (?:loaded \(\S*/(ziti-(?:controller|router|edge-tunnel)(?:@|-?\d+)?)\.service; enabled)?'
 unit-state: '^\s*Active: (active|inactive.*)'
+# A command that outdates them.
+unit-start: 'systemctl (?:-\S+ )*(?:start|restart|enable) '
 
 # The programs that a row may run.
 kinds:

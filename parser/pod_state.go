@@ -42,6 +42,11 @@ func (a *recordAssembler) recordPodState(p []byte, info *lineInfo) {
 		recordPodEvent(pod, text, info)
 	case readyCondition().MatchString(text):
 		pod.IsReady = true
+	case strings.HasPrefix(text, "Image: "):
+		isForeign := listings().isForeignImage(text)
+		pod.HasForeignImage = pod.HasForeignImage || isForeign
+		pod.HasOtherImage = pod.HasOtherImage || !isForeign
+		a.description.add(pod, text, info.line)
 	case failedPhase().MatchString(text):
 		pod.HasFailed = true
 	case noEvents().MatchString(text):

@@ -6,6 +6,7 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
 )
 
 // UndatedSuccesses are the last dials of a process whose lines cannot be put on the common clock.
@@ -31,7 +32,8 @@ func (n *Network) UndatedSuccessesBelow(failures []*event.Match, services []stri
 			isOwnDial := m.Node == l.node.Name && len(services) > 0 // lastSuccesses weighs those
 			return m.Line >= piece.FirstLine && !isOwnDial
 		})
-		if above < 0 || failsAgain {
+		isBroken := func(m *event.Match) bool { return m.Effect == effect.BackendBroke }
+		if above < 0 || failsAgain || slices.ContainsFunc(l.node.Matches, isBroken) {
 			continue
 		}
 
@@ -63,7 +65,8 @@ func (l *processLog) lastSuccesses(services []string) (last UndatedSuccesses) {
 		}
 	}
 
-	if failed > 0 && !isRecovery(failed, between, last.Dials) {
+	const minDials = 5 // the last few may be pending
+	if last.Dials < minDials || failed > 0 && !isRecovery(failed, between, last.Dials) {
 		return UndatedSuccesses{}
 	}
 	return last

@@ -7,7 +7,6 @@ import (
 
 	"zlog/internal/base/generic"
 	"zlog/internal/base/panics"
-	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/streams"
@@ -90,7 +89,9 @@ func (c *Collector) placeStreams(plan *streams.Plan) []*Stream {
 			if l := c.Record.Log(st.Pieces[0].Key); l != nil {
 				st.Matches = l.Matches()
 				st.First = event.Later(st.First, l.UnobservedUntil)
-				st.Supervisor = st.Supervisor || st.isDmesg(sources[st.Key.Source])
+				source := sources[st.Key.Source]
+				isPasted := source != nil && source.Format == diagnosis.FormatPlainText // its lines count as records
+				st.Supervisor = st.Supervisor || isPasted && st.IsDmesg()
 			}
 		}
 	})
@@ -114,14 +115,9 @@ func (c *Collector) placeStreams(plan *streams.Plan) []*Stream {
 	return all
 }
 
-// dmesgPrefix matches the start of a line of dmesg, with or without -T.
-var dmesgPrefix = textutil.LazyRegexp(`^\[(?: *\d+\.\d{6}|\w{3} \w{3} +\d+ [\d:]{8} \d{4})\] `)
-
-// isDmesg reports whether s is pasted text, which counts as records, and only lines of the kernel were recognized.
-func (s *Stream) isDmesg(source *diagnosis.Source) bool {
-	isOfKernel := func(m *event.Match) bool { return dmesgPrefix().MatchString(m.Text) }
-	isPasted := source != nil && source.Format == diagnosis.FormatPlainText
-	return isPasted && len(s.Matches) > 0 && generic.Every(s.Matches, isOfKernel)
+// IsDmesg reports whether only lines of dmesg were recognized in s.
+func (s *Stream) IsDmesg() bool {
+	return len(s.Matches) > 0 && generic.Every(s.Matches, (*event.Match).IsOfDmesg)
 }
 
 // extendToPiece widens the time range of a stream, since a log usually extends beyond its first and last matches.

@@ -21,7 +21,8 @@ func (j *judge) withPlatformState(successes []time.Time, exit *event.Match) []ti
 
 	// The start may have been rotated out of the log, or precede the collected period.
 	restarted := exit.LastAt.Add(1)
-	runsAgain := exit.Capture(capture.Running) != "" || j.longPrecedesLog(exit)
+	startsLater := len(successes) > 0 && successes[len(successes)-1].After(restarted)
+	runsAgain := exit.Capture(capture.Running) != "" || startsLater && j.longPrecedesLog(exit)
 	if runsAgain && !anyBetween(successes, restarted, restarted.Add(event.Unrelated)) {
 		i, _ := slices.BinarySearchFunc(successes, restarted, time.Time.Compare)
 		return slices.Insert(slices.Clone(successes), i, restarted)
@@ -29,30 +30,25 @@ func (j *judge) withPlatformState(successes []time.Time, exit *event.Match) []ti
 	return successes
 }
 
-// weighPlatformOutput lowers some findings that rest on the platform's output, if the logs show nothing that they could
-// have caused. Another program's pod that is ready again is only noted, and a stall without a date is left open.
-func (j *judge) weighPlatformOutput(found []*finding.Judged) {
+// excuseOtherPods lowers the findings about past exits of other programs' pods, which are ready again, if the logs show
+// nothing that they could have caused.
+func (j *judge) excuseOtherPods(found []*finding.Judged) {
 	isOfOtherPod := func(m *event.Match) bool { return m.Capture(capture.OtherPod) != "" }
-	isWeak := func(m *event.Match) bool { return isOfOtherPod(m) || isStall(m) && m.At.IsZero() }
-	isStrong := func(c *finding.Judged) bool { return len(c.Lines) == 0 || !generic.Every(c.Lines, isWeak) }
-	problems := generic.Filter(found, func(c *finding.Judged) bool { return c.IsProblem() && c.Kind != finding.Doubt })
-	if !event.HasDate(j.History.End()) || slices.ContainsFunc(problems, isStrong) {
+	concernsZiti := func(c *finding.Judged) bool { return len(c.Lines) == 0 || !generic.Every(c.Lines, isOfOtherPod) }
+	problems := generic.Filter(found, (*finding.Judged).IsProblem)
+	if !event.HasDate(j.History.End()) || slices.ContainsFunc(problems, concernsZiti) {
 		return
 	}
 
 	for _, c := range problems {
-		if isOfOtherPod(c.Lines[0]) {
-			c.Transient = true
-			c.Severity = diagnosis.Info
-			c.EndOccurrences()
-		} else {
-			*c = *Doubt(c.Scope, c.Lines)
-		}
+		c.Transient = true
+		c.Severity = diagnosis.Info
+		c.EndOccurrences()
 	}
 }
 
-// longPrecedesLog reports whether m is a kill that dmesg remembers from days before the first record of its node. The
-// process ran again by then, and nothing shows for how long it was down.
+// longPrecedesLog reports whether m is a kill that dmesg remembers from days before the first record of its node.
+// Nothing then shows for how long the process was down.
 func (j *judge) longPrecedesLog(m *event.Match) bool {
 	const minAge = 24 * time.Hour // more than any difference between time zones
 	n := j.History.Node(m.Node)

@@ -212,17 +212,24 @@ var upOrLongAgo = textutil.LazyRegexp(`^Up |(?:day|week|month|year)s? ago`)
 // listedState returns the state of the first program of some kind that a pasted list shows not to work, or "". A list
 // has no time, so it says nothing about an incident that is over.
 func (s *signSearch) listedState(kind diagnosis.Kind) string {
+	var rows, units []diagnosis.ListedProgram
 	for i := 0; s.g.Status != diagnosis.Resolved && i < len(s.logs.Sources); i++ {
-		rows := slices.Clone(s.logs.Sources[i].Units)
+		units = append(units, s.logs.Sources[i].Units...)
 		for _, list := range s.logs.Sources[i].Listings {
 			rows = append(rows, list.Rows...)
 		}
+	}
 
-		for _, row := range rows {
-			isBroken := !row.IsHealthy && !row.HasEnded && !upOrLongAgo().MatchString(row.State)
-			if isBroken && row.IsOpenZiti && !row.IsUncertain && slices.Contains(row.Kinds, kind) {
-				return row.State
-			}
+	runs := map[string]bool{} // any status may be the later one
+	for _, unit := range units {
+		runs[unit.Name] = runs[unit.Name] || unit.IsHealthy
+	}
+	rows = append(rows, slices.DeleteFunc(units, func(unit diagnosis.ListedProgram) bool { return runs[unit.Name] })...)
+
+	for _, row := range rows {
+		isBroken := !row.IsHealthy && !row.HasEnded && !upOrLongAgo().MatchString(row.State)
+		if isBroken && row.IsOpenZiti && !row.IsUncertain && slices.Contains(row.Kinds, kind) {
+			return row.State
 		}
 	}
 	return ""
