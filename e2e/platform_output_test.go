@@ -20,27 +20,18 @@ func TestPlatformOutput_IsNoNode(t *testing.T) {
 	t.Parallel()
 	const dmesg = "[Sun Nov 22 09:00:00 2026] Out of memory: Killed process 812 (ziti-edge-tunne)\n"
 	logs := writeEntries(t, "ctrl1: 07:00 controller-starts ctrl1, 09:30 controller-runs")
-	writeBeside(t, logs, "dmesg.txt", dmesg)
+	writeBeside(t, logs, "controller-dmesg.txt", dmesg)
 
-	for _, path := range []string{logs, filepath.Join(logs, "dmesg.txt"), "-"} {
+	for _, path := range []string{logs, filepath.Join(logs, "controller-dmesg.txt"), "-"} {
 		_, out, _ := zlogtest.Run(t, dmesg, "state", path)
 		zlogtest.CheckText(t, out, "State at", "dmesg|this node")
 		_, out, _ = zlogtest.Run(t, dmesg, "timeline", path)
-		zlogtest.CheckText(t, out, "OOM killer", `TIME +(ctrl1 +)?(dmesg|this node)`)
+		zlogtest.CheckText(t, out, "OOM killer", `TIME +(ctrl1 +)?(controller-dmesg|this node)`)
 		_, out, _ = zlogtest.Run(t, dmesg, "-o", "json", path)
-		zlogtest.CheckText(t, out, "host-out-of-memory", `"name": "(dmesg|this node)",\s+"id"`)
+		zlogtest.CheckText(t, out, "host-out-of-memory", `"name": "(controller-dmesg|this node)",\s+"id"`)
 		_, out, _ = zlogtest.Run(t, dmesg, "--verbose", path)
 		zlogtest.CheckText(t, out, "OOM killer", `(dmesg.txt|this node) +none`)
 	}
-}
-
-func TestPlatformOutput_DmesgNamedAfterItsNode(t *testing.T) {
-	t.Parallel()
-	logs := writeEntries(t, "ctrl1: 07:00 controller-starts ctrl1, 09:30 controller-runs; er1: 07:00 router-starts er1")
-	writeBeside(t, logs, "ctrl1-dmesg.txt", "[Sun Nov 22 09:00:00 2026] "+kernelKill)
-
-	_, out, _ := zlogtest.Run(t, "", logs)
-	zlogtest.CheckText(t, zlogtest.Unwrap(out), "^✘ Controller ctrl1 ran out of memory", "")
 }
 
 func TestPlatformOutput_KillOfDmesg(t *testing.T) {
@@ -48,7 +39,8 @@ func TestPlatformOutput_KillOfDmesg(t *testing.T) {
 	for name, c := range map[string]struct{ at, want, not string }{
 		"days before the log": {"Tue Nov 10 09:00:00", "^●.*resolved · 10 Nov 09:00:00 UTC", " to 22 Nov"},
 		"just before it":      {"Sun Nov 22 06:00:00", "^●.*06:00:00 to 07:00:00", ""},
-		"once within it":      {"Sun Nov 22 09:00:00", "^✘ .* ran out of memory.*seen once", "is running out"},
+		"once within it":      {"Sun Nov 22 09:00:00", "^✘ Process was killed.*seen once", ""},
+		"once at its end":     {"Sun Nov 22 09:30:20", "^✘ Controller ctrl1 ran out of memory.*seen once", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			logs := writeEntries(t, "ctrl1: 07:00 controller-starts ctrl1, 09:30 controller-runs")
@@ -92,9 +84,10 @@ func TestPlatformOutput_HungTask(t *testing.T) {
 		"it hangs again": {journal(dials(0, 60), reports(inJournal, 2, 5), dials(71, 71), reports(inJournal, 13, 3)),
 			"^✘.*hung task.*ongoing", ""},
 		"dmesg may be in another zone": {beside(reports(dated, 2, 5), dials(0, 71)), "hung task.*unconfirmed", "ongoing"},
-		"it goes on for a day":         {beside(reports(undated, 2, 2)+"[88000.120000] eth0: link up\n", dials(0, 60)), "^✔", ""},
-		"it has stopped reporting":     {beside(reports(undated, 2, 10)+"[88000.120000] eth0: link up\n", dials(0, 60)), "^✘", ""},
-		"dmesg has no dates":           {beside(reports(undated, 2, 5), dials(0, 60)), "hung task.*unconfirmed", "ongoing"},
+		"another program is blocked": {
+			journal(dials(0, 71), strings.ReplaceAll(reports(inJournal, 2, 5), "ziti-edge-tunne", "ziti")),
+			"hung task.*unconfirmed", "ongoing"},
+		"dmesg has no dates": {beside(reports(undated, 2, 5), dials(0, 60)), "hung task.*unconfirmed", "ongoing"},
 	} {
 		t.Run(name, func(t *testing.T) { zlogtest.CheckText(t, answerToFiles(t, c.files), c.want, c.not) })
 	}
@@ -140,13 +133,16 @@ func TestPlatformOutput_PodOfOtherProgram(t *testing.T) {
 	t.Parallel()
 	quiet, _, _ := strings.Cut(platformFixture(t, "pod-crash-loop/describe.log"), "Events:")
 	killed := strings.NewReplacer("Reason:       Error", "Reason:       OOMKilled", "Code:    1", "Code:    137",
-		"ziti-router1-889b5f9c7-mbv7f", "postgres-0", "ziti-router", "postgres", "False", "True").Replace(quiet)
+		"ziti-router1-889b5f9c7-mbv7f", "postgres-0", "ziti-router", "postgres", "False", "True",
+		"Mon, 04 Jan 2027 20:", "Sun, 22 Nov 2026 08:").Replace(quiet)
 
 	const healthy = hostOfWiki + "07:01..09:00 dial-arrives wiki"
 	for name, c := range map[string]struct{ logs, image, want string }{
-		"beside a healthy log": {healthy, "postgres:16", "^✔.*In postgres-0, .*memory limit"},
-		"beside a failure":     {failingWiki, "postgres:16", "^✘.*OOMKilled"},
-		"with another image":   {healthy, "registry.test/zet:1", "^✘.*OOMKilled"},
+		"beside a healthy log":  {healthy, "postgres:16", "^✔.*In postgres-0, .*memory limit"},
+		"beside a failure":      {failingWiki, "postgres:16", "^✘.*OOMKilled"},
+		"with another image":    {healthy, "registry.test/zet:1-alpine", "^✘.*OOMKilled"},
+		"after the log":         {hostOfWiki + "07:01..08:00 dial-arrives wiki", "postgres:16", "^✘.*OOMKilled"},
+		"beside a short outage": {healthy + ", 08:27:10..08:27:50/20s backend-fails wiki connection_refused", "postgres:16", "^✘.*OOMKilled"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			logs := writeEntries(t, c.logs)

@@ -49,7 +49,7 @@ task: '(?i)(?:^|[-_])(?:init|chown|wait|login|setup|bootstrap|enroll|job|hook|in
 unit: '^\s*Loaded: (?:loaded \(\S*/(ziti-(?:controller|router|edge-tunnel)(?:@|-?\d+)?)\.service; enabled)?'
 unit-state: '^\s*Active: (active|inactive.*)'
 # A command that outdates them.
-unit-start: 'systemctl (?:-\S+ )*(?:start|restart|enable) '
+unit-start: 'systemctl (?:-\S+ )*(?:start|restart|enable) .*ziti|service ziti\S+ (?:re)?start'
 
 # The programs that a row may run.
 kinds:

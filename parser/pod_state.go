@@ -1,6 +1,7 @@
 package parser
 
 import (
+	"path"
 	"strconv"
 	"strings"
 	"time"
@@ -43,7 +44,8 @@ func (a *recordAssembler) recordPodState(p []byte, info *lineInfo) {
 	case readyCondition().MatchString(text):
 		pod.IsReady = true
 	case strings.HasPrefix(text, "Image: "):
-		isForeign := listings().isForeignImage(text)
+		name, _, _ := strings.Cut(path.Base(strings.TrimPrefix(text, "Image: ")), ":") // a tag may name a base image
+		isForeign := listings().isForeignImage(name) && !listings().Likely.MatchString(text)
 		pod.HasForeignImage = pod.HasForeignImage || isForeign
 		pod.HasOtherImage = pod.HasOtherImage || !isForeign
 		a.description.add(pod, text, info.line)

@@ -55,7 +55,8 @@ func Checklist(r *diagnosis.Result) []diagnosis.ChecklistItem {
 	items := slices.Concat(advice.missingLogs(r, lead), incompleteLogs(r, lead, nodes))
 	if len(items) == 0 {
 		items = append(items, diagnosis.ChecklistItem{
-			What: "logs", State: "present", Label: textutil.Count(len(diagnosis.WithoutOutputs(r.Nodes)), "node", "nodes"),
+			What: "logs", State: "present",
+			Label: textutil.Count(len(diagnosis.WithoutOutputs(r.Nodes)), "node", "nodes"),
 		})
 	}
 

@@ -192,7 +192,7 @@ func (o *podOutput) applyToContainer(
 	if pod.Pod == "" || ownPodName().MatchString(pod.Pod+" "+container.Name) {
 		o.lastExited = container
 		st.date(m, exit.Finished)
-	} else if pod.IsReady && pod.HasForeignImage && !pod.HasOtherImage {
+	} else if pod.IsReady && pod.HasForeignImage && !pod.HasOtherImage && exit.Finished.Before(end) {
 		addCapture(m, capture.OtherPod, "yes")
 	}
 	addCapture(m, capture.Pod, pod.Pod)

@@ -36,7 +36,7 @@ func (j *judge) excuseOtherPods(found []*finding.Judged) {
 	isOfOtherPod := func(m *event.Match) bool { return m.Capture(capture.OtherPod) != "" }
 	concernsZiti := func(c *finding.Judged) bool { return len(c.Lines) == 0 || !generic.Every(c.Lines, isOfOtherPod) }
 	problems := generic.Filter(found, (*finding.Judged).IsProblem)
-	if !event.HasDate(j.History.End()) || slices.ContainsFunc(problems, concernsZiti) {
+	if len(j.Brief)+len(j.Unsettled) > 0 || slices.ContainsFunc(problems, concernsZiti) {
 		return
 	}
 

@@ -41,7 +41,7 @@ func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged 
 			continue
 		}
 
-		lines = j.withoutHarmlessStalls(j.withoutOrdinaryResets(c.Signature, lines))
+		lines = j.withoutOthersStalls(j.withoutOrdinaryResets(c.Signature, lines))
 		judgedLines[c] = lines
 		isReportable := c.Signature.IsFinding() || c.FailedCommand
 		if isReportable && j.judgeSignature(c, lines, !c.FailedCommand) {

@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/input/streams"
 	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
 )
@@ -20,69 +21,69 @@ import (
 // isStall reports whether m is the kernel's report of a blocked task.
 func isStall(m *event.Match) bool { return m.Capture(capture.Blocked) != "" }
 
-// isStallInJournal reports whether m is also on the clock of its node's log. dmesg -T has local times, which drift.
-func isStallInJournal(m *event.Match) bool { return isStall(m) && !m.IsOfDmesg() }
-
-// withoutHarmlessStalls drops the reports in a journal during which their node worked, and those that are long over.
-func (j *judge) withoutHarmlessStalls(lines []*event.Match) []*event.Match {
+// withoutOthersStalls drops the reports during which every process that they may be about worked.
+func (j *judge) withoutOthersStalls(lines []*event.Match) []*event.Match {
 	if len(lines) == 0 || !isStall(lines[0]) {
 		return lines
 	}
 
-	isOthers := j.stallsDuringWork(lines)
-	isOver := j.reportsStopped(lines)
-	return slices.DeleteFunc(slices.Clone(lines), func(m *event.Match) bool {
-		return isOver || isOthers[m] && !m.IsOfDmesg()
-	})
+	isOthers := j.stallsDuringWork(lines, j.mayBeStalled)
+	return slices.DeleteFunc(slices.Clone(lines), func(m *event.Match) bool { return isOthers[m] })
 }
 
-// reportsStopped reports whether an undated dmesg goes on for an hour after a few reports. After ten, the kernel stops
-// reporting even if the task stays blocked.
-func (j *judge) reportsStopped(lines []*event.Match) bool {
-	const maxReports = 4
-	count := 0
-	return generic.Every(lines, func(m *event.Match) bool {
-		count += m.Count
-		at := event.KernelUptime(m.Text)
-		goesOn := func(s diagnosis.Source) bool { return s.Name == m.Source && s.KernelUptime-at > time.Hour }
-		return count <= maxReports && at > 0 && slices.ContainsFunc(j.Sources, goesOn)
-	})
-}
-
-// limitToDatedStalls doubts a current stall that dmesg reports without a date, or at a time when its node worked.
+// limitToDatedStalls doubts a current stall that has no date, or at whose time its node worked.
 func (j *judge) limitToDatedStalls(c *finding.Judged) {
 	if len(c.Lines) == 0 || !isStall(c.Lines[0]) || c.Status == diagnosis.Resolved || !event.HasDate(j.History.End()) {
 		return
 	}
 
-	isOthers := j.stallsDuringWork(c.Lines)
-	if generic.Every(c.Lines, func(m *event.Match) bool { return m.At.IsZero() || isOthers[m] }) {
+	worked := j.stallsDuringWork(c.Lines, func(m *event.Match) []string { return []string{m.Node} })
+	if generic.Every(c.Lines, func(m *event.Match) bool { return m.At.IsZero() || worked[m] }) {
 		c.Confidence = diagnosis.Possible
 		c.Doubt()
 	}
 }
 
-// stallsDuringWork returns the reports of each stall in whose second half the node worked.
-func (j *judge) stallsDuringWork(lines []*event.Match) map[*event.Match]bool {
+// mayBeStalled returns the nodes in the journal of m that run the blocked executable. It returns none for dmesg, whose
+// local times cannot be compared with those of a log.
+func (j *judge) mayBeStalled(m *event.Match) (names []string) {
+	if m.IsOfDmesg() {
+		return nil
+	}
+
+	isOnHost := func(p *streams.Piece) bool { return p.Source == m.Source && p.Host == diagnosis.StreamHost(m.Stream) }
+	for _, n := range j.History.Nodes {
+		isTunneler := n.Kind() == diagnosis.Tunneler
+		if isTunneler == (m.Capture(capture.BlockedTunneler) != "") && slices.ContainsFunc(n.Pieces(), isOnHost) {
+			names = append(names, n.Name)
+		}
+	}
+	return names
+}
+
+// stallsDuringWork returns the reports of each stall in whose second half all of some nodes worked.
+func (j *judge) stallsDuringWork(lines []*event.Match, nodesOf func(*event.Match) []string) map[*event.Match]bool {
 	const minHalf = 100 * time.Second // older kernels always report 120 seconds
 	during := map[*event.Match]bool{}
-	for node, own := range groupByNode(lines) {
-		work := j.workTimes(node)
+	for _, own := range groupByNode(lines) {
+		work := generic.Map(nodesOf(own[0]), j.workTimes)
 		for _, run := range health.SplitAtGaps(health.Failures(own), health.DefaultLimit) {
 			stall := health.Merge(run)
 			seconds, _ := strconv.Atoi(stall.Lines[len(stall.Lines)-1].Capture(capture.Blocked))
 			half := max(minHalf, time.Duration(seconds)*time.Second/2)
+			worked := func(times []time.Time) bool { return anyBetween(times, stall.Last.Add(-half), stall.Last) }
 			for _, m := range stall.Lines {
-				during[m] = anyBetween(work, stall.Last.Add(-half), stall.Last)
+				during[m] = len(work) > 0 && generic.Every(work, worked)
 			}
 		}
 	}
 	return during
 }
 
-// workTimes returns the times, in order, at which a node served a dial or applied a Raft entry.
+// workTimes returns the times, in order, at which a controller applied a Raft entry, or another node served a dial.
 func (j *judge) workTimes(node string) []time.Time {
-	times := slices.Concat(j.Dials.SuccessesOn(node), j.Times([]string{"effect:" + string(effect.Applied)}, nil)[node])
-	slices.SortFunc(times, time.Time.Compare)
-	return times
+	if j.Node(node).Kind == diagnosis.Controller {
+		return j.Times([]string{"effect:" + string(effect.Applied)}, nil)[node]
+	}
+	return j.Dials.SuccessesOn(node)
 }
