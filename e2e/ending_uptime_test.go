@@ -50,9 +50,9 @@ func TestEndings_UptimeTimesResetsInAJournal(t *testing.T) {
 		dials, processes, from, to int
 		want, lack                 string
 	}{
-		"a fast server":          {320, 1, 22, 70, "^✔.*reset 20 of 320 connections", "✘"},
-		"two tunnelers":          {320, 2, 22, 70, "^✔.*reset 20 of 320 connections", "✘"},
-		"beyond the recent ones": {24_000, 1, 22, 70, "^✔.*reset 1,500 of 24,000 connections", "✘"},
+		"a fast server":          {320, 1, 22, 70, "^✔.*reset 20 of one host's 320 connections", "✘"},
+		"two tunnelers":          {320, 2, 22, 70, "^✔.*reset 20 of one host's 320 connections", "✘"},
+		"beyond the recent ones": {24_000, 1, 22, 70, "^✔.*reset 1,500 of one host's 24,000 connections", "✘"},
 		"slow requests":          {320, 1, 300, 2000, "^✔", "reset"},
 		"a broken server":        {320, 1, 2, 10, "^✘.*within a second", "No problems"},
 		"a short timeout":        {320, 1, 1490, 1520, "^✘.*by about", "No problems"},
@@ -111,7 +111,7 @@ func TestEndings_UndatedSuccessesAreStated(t *testing.T) {
 		"a relapse":                 {host + repeat(990, 400, 40, works) + repeat(990, 1800, 10, fails), "", "undated"},
 		"a lucky dial":              {host + repeat(990, 400, 10, fails) + repeat(990, 900, 1, works), "", "undated"},
 		"a dated relapse":           {host + repeat(990, 400, 40, works) + start(1100, 12) + repeat(1100, 30, 30, fails), "", "undated"},
-		"dials that may be pending": {host + repeat(990, 400, 2, works), "", "undated"},
+		"dials that may be pending": {host + repeat(990, 400, 5, works), "", "undated"},
 		"dials that are reset":      {host + repeat(990, 400, 40, areReset), "", "successful dials"},
 		"above the outage":          {repeat(990, 400, 40, works) + host, "", "undated"},
 	} {

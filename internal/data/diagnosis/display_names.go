@@ -20,7 +20,7 @@ var (
 	//
 	//	ziti-router-6c9f7d5b8-4xk2p
 	podName = textutil.LazyRegexp(
-		`^(.+)-(?:[b-df-hj-np-tv-xz24-9]{6,10}-[b-df-hj-np-tv-xz24-9]{5}|[0-9a-f]{9,10}-[a-z0-9]{5})$`)
+		`^(.+)-(?:[b-df-hj-np-tv-xz24-9]{6,10}-[b-df-hj-np-tv-xz24-9]{5}|([0-9a-f]{9,10})-[a-z0-9]{5})$`)
 	// chartID matches the ID that the Helm chart gives a standalone controller.
 	//
 	//	ziti-controller1-ctrl-plane-client-identity
@@ -48,10 +48,12 @@ func DeploymentOf(name string) string {
 	if n := len(name) - 6; n < 0 || name[n] != '-' { // fast path
 		return ""
 	}
-	if found := podName().FindStringSubmatch(name); found != nil {
-		return found[1]
+
+	found := podName().FindStringSubmatch(name)
+	if found == nil || found[2] != "" && !strings.ContainsAny(found[2], "abcdef") { // that is a timestamp
+		return ""
 	}
-	return ""
+	return found[1]
 }
 
 // ShortName returns the deployment or Compose service in a generated name. Any other name is returned unchanged.

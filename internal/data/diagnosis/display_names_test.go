@@ -94,3 +94,17 @@ func TestDisplayNames_LeaveAMemberItsName(t *testing.T) {
 		t.Errorf("the writer of west.log is called %s, like the member without a log", got)
 	}
 }
+
+func TestDeploymentOf(t *testing.T) {
+	t.Parallel()
+	for name, want := range map[string]string{
+		"ziti-router-6c9f7d5b8-4xk2p": "ziti-router",
+		"wiki-789b5f1c7-abv7f":        "wiki",
+		"wiki-backup-agent":           "",
+		"tunnel-2026112209-paris":     "",
+	} {
+		if got := diagnosis.DeploymentOf(name); got != want {
+			t.Errorf("DeploymentOf(%q) = %q, want %q", name, got, want)
+		}
+	}
+}

@@ -2,6 +2,7 @@ package dial
 
 import (
 	"slices"
+	"time"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
@@ -50,10 +51,15 @@ func (n *Network) UndatedSuccessesBelow(failures []*event.Match, services []stri
 // lastSuccesses returns the dials to some services, or to all, since the last failure in l, unless they may be chance.
 func (l *processLog) lastSuccesses(services []string) (last UndatedSuccesses) {
 	failed, between := 0, 0
+	var from, to time.Time
 	for _, o := range l.observations {
 		switch {
 		case o.superseded || o.service == "" || len(services) > 0 && !slices.Contains(services, o.service):
 		case o.ok:
+			if last.Dials == 0 {
+				from = o.time
+			}
+			to = event.Later(to, o.time.Add(o.span))
 			last.Dials += o.dials
 			textutil.AppendUnique(&last.Services, o.service)
 		default:
@@ -65,8 +71,8 @@ func (l *processLog) lastSuccesses(services []string) (last UndatedSuccesses) {
 		}
 	}
 
-	const minDials = 5 // the last few may be pending
-	if last.Dials < minDials || failed > 0 && !isRecovery(failed, between, last.Dials) {
+	const maxPending = 3 * time.Minute // longer than Linux takes to give up a connection
+	if to.Sub(from) <= maxPending || failed > 0 && !isRecovery(failed, between, last.Dials) {
 		return UndatedSuccesses{}
 	}
 	return last

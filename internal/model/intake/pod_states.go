@@ -132,6 +132,9 @@ func isLater(a, b diagnosis.PodEvent) bool { return a.Age < b.Age || a.Age == b.
 // to explain whatever failed at that time.
 var ownPodName = textutil.LazyRegexp(`ziti|ctrl|controller|router|tunnel`)
 
+// minSettled is how long a container must run for Kubernetes to reset its back-off.
+const minSettled = 10 * time.Minute
+
 // apply completes a match of st, and reports whether to keep it. end is the end of all logs.
 func (o *podOutput) apply(m *event.Match, st *Stream, end time.Time) bool {
 	if o.isOver[m.Line] {
@@ -192,7 +195,7 @@ func (o *podOutput) applyToContainer(
 	if pod.Pod == "" || ownPodName().MatchString(pod.Pod+" "+container.Name) {
 		o.lastExited = container
 		st.date(m, exit.Finished)
-	} else if pod.IsReady && pod.HasForeignImage && !pod.HasOtherImage && exit.Finished.Before(end) {
+	} else if pod.IsReady && pod.HasForeignImage && !pod.HasOtherImage && end.Sub(exit.Finished) > minSettled {
 		addCapture(m, capture.OtherPod, "yes")
 	}
 	addCapture(m, capture.Pod, pod.Pod)

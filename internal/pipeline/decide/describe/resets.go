@@ -41,9 +41,9 @@ func countQuickResets(tally *diagnosis.Signature, scopes []*finding.Scope) {
 			continue
 		}
 		for _, own := range generic.Group(lines, func(m *event.Match) string { return m.Node }) {
-			resets, connections := s.Dials.QuickResets(own, s.Since)
-			tally.Resets += resets
-			tally.Connections += connections
+			if resets, connections := s.Dials.QuickResets(own, s.Since); resets > tally.Resets {
+				tally.Resets, tally.Connections = resets, connections
+			}
 		}
 	}
 }

@@ -44,14 +44,15 @@ func (j *judge) limitToDatedStalls(c *finding.Judged) {
 	}
 }
 
-// mayBeStalled returns the nodes in the journal of m that run the blocked executable. It returns none for dmesg, whose
+// mayBeStalled returns the nodes on the host of m that run the blocked executable. It returns none for dmesg, whose
 // local times cannot be compared with those of a log.
 func (j *judge) mayBeStalled(m *event.Match) (names []string) {
 	if m.IsOfDmesg() {
 		return nil
 	}
 
-	isOnHost := func(p *streams.Piece) bool { return p.Source == m.Source && p.Host == diagnosis.StreamHost(m.Stream) }
+	host := diagnosis.StreamHost(m.Stream)
+	isOnHost := func(p *streams.Piece) bool { return p.Host == host && (host != "" || p.Source == m.Source) }
 	for _, n := range j.History.Nodes {
 		isTunneler := n.Kind() == diagnosis.Tunneler
 		if isTunneler == (m.Capture(capture.BlockedTunneler) != "") && slices.ContainsFunc(n.Pieces(), isOnHost) {
