@@ -14,7 +14,7 @@ type Budget struct {
 	Samples int // about 1 kB each
 	Series  int // likewise
 	Runs    int // about 400 bytes each, while the lines are analyzed
-	Ticks   int // 48 bytes each; beyond half of them, old successful dials are only counted
+	Ticks   int // 40 bytes each; beyond half of them, old successful dials are only counted
 }
 
 // The budgets for analyzing logs once, and for doing so whenever they grow.

@@ -62,7 +62,7 @@ func (l *Log) Matches() []*event.Match {
 	ends := make([]int, len(l.series)) // for each series, the index after its latest matches
 	for line := range l.lines(func(r role) bool { return !r.isTraced() }) {
 		end := &ends[line.tick.series]
-		if line.own != nil || line.tick.startsRun || *end == 0 {
+		if line.own != nil || line.tick.startsRun() || *end == 0 {
 			for i := range line.Model {
 				all = append(all, line.Match(i))
 			}
@@ -108,7 +108,7 @@ func (l *Log) lines(wanted func(role) bool) iter.Seq[*Line] {
 			line.like = quoted[t.series]
 			line.Time = t.time()
 			line.Span = t.duration()
-			line.Refinement = t.refinement
+			line.Refinement = t.refinement()
 			line.Circuit = t.circuit
 			line.Number = int(t.line)
 			line.Count = int(t.count)

@@ -44,7 +44,7 @@ func (l *Log) Save() (out Saved) {
 			out.Matches = append(out.Matches, line.own.line...)
 		}
 		out.Ticks = append(out.Ticks,
-			SavedTick{t.series, t.at, t.line, t.count - 1, t.span, t.silence, t.circuit, t.refinement, line.own != nil})
+			SavedTick{t.series, t.at, t.line, t.count - 1, t.span, t.silence, t.circuit, t.refinement(), line.own != nil})
 	}
 	return out
 }
@@ -104,7 +104,7 @@ func (s *Store) Restore(key streams.Key, saved Saved) error {
 		}
 		s.addTick(l, s.seriesOf(l, saved.Series[t.Series]), tick{
 			at: t.At, line: t.Line, count: t.Repeats + 1, span: t.Span, silence: t.Silence, circuit: t.Circuit,
-			refinement: t.Refinement,
+			packed: 2 * int16(t.Refinement),
 		}, own)
 	}
 	return nil

@@ -193,4 +193,4 @@ func (l *Log) startsRun(of *series, t *tick) bool {
 }
 
 // needsMatch reports whether a tick of the series counts toward Budget.Runs.
-func (of *series) needsMatch(t *tick) bool { return t.startsRun && of.role != dialSuccess }
+func (of *series) needsMatch(t *tick) bool { return t.startsRun() && of.role != dialSuccess }

@@ -13,24 +13,27 @@ import (
 
 // A tick is one line of a series, or several in quick succession. It has no pointers for the garbage collector to scan.
 type tick struct {
-	at         int64  // Unix microseconds, on the clock of the log
-	circuit    uint64 // see CircuitKey
-	seq        uint32
-	line       uint32
-	series     uint32
-	span       int32  // milliseconds until its last line
-	silence    uint32 // milliseconds; see event.Event.Silence
-	count      uint16
-	refinement event.Refinement
-	startsRun  bool
+	at      int64  // Unix microseconds, on the clock of the log
+	circuit uint64 // see CircuitKey
+	seq     uint32
+	line    uint32
+	series  uint32
+	span    int32  // milliseconds until its last line
+	silence uint32 // milliseconds; see event.Event.Silence
+	count   uint16
+	packed  int16 // twice its refinement, plus 1 if it starts a run; a field for each would take eight more bytes
 }
+
+func (t *tick) refinement() event.Refinement { return event.Refinement(t.packed >> 1) }
+func (t *tick) startsRun() bool              { return t.packed&1 != 0 }
 
 // maxSpan is the longest time that one tick covers.
 const maxSpan = time.Hour
 
 func newTick(m *event.Match) tick {
 	return tick{
-		at: m.LoggedAt.UnixMicro(), line: uint32(m.Line), count: 1, circuit: CircuitKey(m), refinement: m.Refinement,
+		at: m.LoggedAt.UnixMicro(), line: uint32(m.Line), count: 1, circuit: CircuitKey(m),
+		packed:  2 * int16(m.Refinement),
 		silence: uint32(min(m.Silence.Milliseconds(), math.MaxUint32)),
 	}
 }
