@@ -80,6 +80,7 @@ func TestPlatformOutput_HungTask(t *testing.T) {
 	}{
 		"the process falls silent": {journal(dials(0, 60), reports(inJournal, 2, 5)), "^✘.*hung task.*ongoing", ""},
 		"it works meanwhile":       {journal(dials(0, 71), reports(inJournal, 2, 5)), "^✔", ""},
+		"it does so in syslog":     {journal(dials(0, 71), reports(inJournal+"[ 1208.114455] ", 2, 5)), "^✔", ""},
 		"it works again":           {journal(dials(0, 60), reports(inJournal, 2, 5), dials(72, 80)), "^●.*09:02:30 to 09:12:00", ""},
 		"it hangs again": {journal(dials(0, 60), reports(inJournal, 2, 5), dials(71, 71), reports(inJournal, 13, 3)),
 			"^✘.*hung task.*ongoing", ""},

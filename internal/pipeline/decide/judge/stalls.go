@@ -47,11 +47,11 @@ func (j *judge) limitToDatedStalls(c *finding.Judged) {
 // mayBeStalled returns the nodes on the host of m that run the blocked executable. It returns none for dmesg, whose
 // local times cannot be compared with those of a log.
 func (j *judge) mayBeStalled(m *event.Match) (names []string) {
-	if m.IsOfDmesg() {
+	host := diagnosis.StreamHost(m.Stream)
+	if host == "" && m.IsOfDmesg() { // syslog keeps that prefix behind its own
 		return nil
 	}
 
-	host := diagnosis.StreamHost(m.Stream)
 	isOnHost := func(p *streams.Piece) bool { return p.Host == host && (host != "" || p.Source == m.Source) }
 	for _, n := range j.History.Nodes {
 		isTunneler := n.Kind() == diagnosis.Tunneler
