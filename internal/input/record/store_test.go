@@ -155,8 +155,8 @@ func TestStore_SecondRuleForADialIsOnlyCounted(t *testing.T) {
 	for _, m := range matches {
 		count += m.Count
 	}
-	if len(matches) != 2 || count != 40 {
-		t.Errorf("%d matches count %d lines, want one for each hour and 40", len(matches), count)
+	if len(matches) != 1 || count != 40 {
+		t.Errorf("%d matches count %d lines, want 1 and 40", len(matches), count)
 	}
 }
 
