@@ -281,6 +281,10 @@ func TestSignatures(t *testing.T) {
 	}
 	ranged := linked("failed 1 5 1; failed; failed 6 effect="+string(effect.Applied), func(c *finding.Linked) { c.Scope.Since = minute(4) })
 	quorum := linked("failed 5; notice 5; up 5 500 100", asRule("quorum"), occurring(5), resolved)
+	beginsInside := linked("failed 5; up 5", asRule("quorum"), occurring(5), resolved, func(c *finding.Linked) {
+		run := c.Scope.Of("up")[0]
+		run.Count, run.LastAt = 100, minute(500)
+	})
 	check(t, []row{
 		{"by severity and ID", each(Signatures(&diagnosis.Result{}, list(newScope("edit 0; vague 1; failed 2")), nil), func(s diagnosis.Signature) any { return s.ID }), "[failed vague edit]"},
 		{"lines in the range or without a time", entry("failed", ranged).Count, 3},
@@ -293,6 +297,7 @@ func TestSignatures(t *testing.T) {
 		{"it is not from a script", entry("failed", quorum).FromScript, false},
 		{"mostly during an incident", entry("notice", quorum).InIncident, true},
 		{"mostly outside", entry("up", quorum).InIncident, false},
+		{"a run that only begins inside", entry("up", beginsInside).InIncident, false},
 		{"a reported bug", entry("bug", linked("bug 0")).Title, "Failure"},
 		{"an unreported one", entry("bug", linked("failed 0; bug 1")).Title, "Resembles a known bug: Failure"},
 		{"covered by a quoted signature", entry("vague", linked("failed+vague 0")).Covered, true},
