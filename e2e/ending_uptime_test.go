@@ -103,6 +103,7 @@ func TestEndings_UndatedSuccessesAreStated(t *testing.T) {
 
 	const stated, restart = "end with 40 successful dials to wiki. ", "This is a recovery if that process is .* after a restart"
 	host, client := start(977, 9)+repeat(977, 600, 30, fails), start(977, 9)+repeat(977, 600, 30, findsNoHost)
+	timedOut := strings.ReplaceAll(host, "connection refused", "connection timed out")
 	for name, c := range map[string]struct{ log, want, lack string }{
 		"a host":                    {host + repeat(990, 400, 40, works), stated + restart, "resolved"},
 		"a late repair":             {host + repeat(990, 400, 10, fails) + repeat(990, 900, 40, works), stated + restart, "resolved"},
@@ -111,7 +112,8 @@ func TestEndings_UndatedSuccessesAreStated(t *testing.T) {
 		"a relapse":                 {host + repeat(990, 400, 40, works) + repeat(990, 1800, 10, fails), "", "undated"},
 		"a lucky dial":              {host + repeat(990, 400, 10, fails) + repeat(990, 900, 1, works), "", "undated"},
 		"a dated relapse":           {host + repeat(990, 400, 40, works) + start(1100, 12) + repeat(1100, 30, 30, fails), "", "undated"},
-		"dials that may be pending": {host + repeat(990, 400, 5, works), "", "undated"},
+		"a few dials":               {host + repeat(990, 400, 5, works), "end with 5 successful dials", "resolved"},
+		"dials that may be pending": {timedOut + repeat(990, 400, 5, works), "", "undated"},
 		"dials that are reset":      {host + repeat(990, 400, 40, areReset), "", "successful dials"},
 		"above the outage":          {repeat(990, 400, 40, works) + host, "", "undated"},
 	} {

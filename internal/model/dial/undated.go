@@ -7,6 +7,7 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/dialstep"
 	"zlog/internal/data/event/effect"
 )
 
@@ -38,8 +39,9 @@ func (n *Network) UndatedSuccessesBelow(failures []*event.Match, services []stri
 			continue
 		}
 
-		if later := l.lastSuccesses(services); later.Dials > 0 {
-			if node := inFile[above].Node; n.IsHost(node) == n.IsHost(l.node.Name) {
+		node := inFile[above].Node
+		if later := l.lastSuccesses(services, n.pendingAfterFailuresOf(node)); later.Dials > 0 {
+			if n.IsHost(node) == n.IsHost(l.node.Name) {
 				later.MayBeRestartOf = node
 			}
 			return later
@@ -48,8 +50,22 @@ func (n *Network) UndatedSuccessesBelow(failures []*event.Match, services []stri
 	return UndatedSuccesses{}
 }
 
-// lastSuccesses returns the dials to some services, or to all, since the last failure in l, unless they may be chance.
-func (l *processLog) lastSuccesses(services []string) (last UndatedSuccesses) {
+// pendingAfterFailuresOf returns how long a dial can take to fail in the way that the last one did on a host.
+func (n *Network) pendingAfterFailuresOf(node string) time.Duration {
+	pending := connectTimeout
+	for _, l := range generic.Filter(n.orderedLogs, func(l *processLog) bool { return l.node.Name == node }) {
+		for _, o := range l.observations {
+			if !o.ok && o.loggedBy == dialstep.Host {
+				pending = o.latestError()
+			}
+		}
+	}
+	return pending
+}
+
+// lastSuccesses returns the dials to some services, or to all, since the last failure in l, unless they may be chance
+// or all still pending.
+func (l *processLog) lastSuccesses(services []string, pending time.Duration) (last UndatedSuccesses) {
 	failed, between := 0, 0
 	var from, to time.Time
 	for _, o := range l.observations {
@@ -67,12 +83,12 @@ func (l *processLog) lastSuccesses(services []string) (last UndatedSuccesses) {
 				between += last.Dials
 			}
 			failed += max(1, o.dials)
+			pending = max(pending, o.latestError())
 			last = UndatedSuccesses{}
 		}
 	}
 
-	const maxPending = 3 * time.Minute // longer than Linux takes to give up a connection
-	if to.Sub(from) <= maxPending || failed > 0 && !isRecovery(failed, between, last.Dials) {
+	if to.Sub(from) <= pending || failed > 0 && !isRecovery(failed, between, last.Dials) {
 		return UndatedSuccesses{}
 	}
 	return last
