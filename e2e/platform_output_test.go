@@ -68,6 +68,16 @@ func TestPlatformOutput_HungTask(t *testing.T) {
 		}
 		return text
 	}
+	logged := func(minute int, text string) string {
+		return fmt.Sprintf("2026-11-22T09:%02d:00+0000 gw ziti-edge-tunnel[640]: ", minute) +
+			uptimeLine(640, (60+minute)*60_000, text)
+	}
+	routine := logged(9, "   INFO tunnel-cbs:ziti_tunnel_ctrl.c:921 on_service() starting intercepting for service[db]")
+	var refusals string
+	for minute := 1; minute <= 20; minute++ {
+		refusals += logged(minute, "  ERROR tunnel-cbs:ziti_hosting.c:275 on_hosted_tcp_connector_connect() "+
+			"hosted_service[wiki] client[anna]: connect to wiki.test:80 failed: connection refused")
+	}
 	journal := func(parts ...string) map[string]string {
 		lines := slices.Sorted(strings.Lines(strings.Join(parts, "")))
 		return map[string]string{"gw.log": strings.Join(lines, "")}
@@ -84,11 +94,19 @@ func TestPlatformOutput_HungTask(t *testing.T) {
 		"it works again":           {journal(dials(0, 60), reports(inJournal, 2, 5), dials(72, 80)), "^●.*09:02:30 to 09:12:00", ""},
 		"it hangs again": {journal(dials(0, 60), reports(inJournal, 2, 5), dials(71, 71), reports(inJournal, 13, 3)),
 			"^✘.*hung task.*ongoing", ""},
-		"dmesg may be in another zone": {beside(reports(dated, 2, 5), dials(0, 71)), "hung task.*unconfirmed", "ongoing"},
+		"dmesg may be in another zone": {beside(reports(dated, 2, 5), dials(0, 71)), `^\?.*hung task`, ""},
 		"another program is blocked": {
 			journal(dials(0, 71), strings.ReplaceAll(reports(inJournal, 2, 5), "ziti-edge-tunne", "ziti")),
-			"hung task.*unconfirmed", "ongoing"},
-		"dmesg has no dates": {beside(reports(undated, 2, 5), dials(0, 60)), "hung task.*unconfirmed", "ongoing"},
+			`^\?.*hung task`, ""},
+		"it only logs meanwhile": {journal(dials(0, 60), reports(inJournal, 2, 5), routine), `^\?.*hung task`, ""},
+		"dmesg has no dates":     {beside(reports(undated, 2, 5), dials(0, 60)), `^\?.*hung task.*without a date`, ""},
+		"and dials fail": {
+			beside(reports(undated, 2, 5), dials(0, 60)+refusals), "hung task", `^\?`},
+		"the kernel's journal is apart": {
+			map[string]string{
+				"kernel.log": reports(inJournal, 2, 5), "tunneler.log": dials(0, 60) + dials(72, 80),
+				"other.log": strings.ReplaceAll(dials(0, 80), " gw ", " gw2 "),
+			}, "^●.*09:02:30 to 09:12:00", ""},
 	} {
 		t.Run(name, func(t *testing.T) { zlogtest.CheckText(t, answerToFiles(t, c.files), c.want, c.not) })
 	}

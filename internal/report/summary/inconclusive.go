@@ -218,10 +218,13 @@ func (a *Answer) describeUnknownErrors(r *diagnosis.Result) {
 	a.Unrecognized = r.Unrecognized
 	for _, s := range r.Signatures {
 		if s.Disposition == diagnosis.Unexplained {
-			a.Headline = "Repeated errors: " + s.Title
-			a.Explanation = fmt.Sprintf("This message was logged %s times, from %s. "+
-				"Run `zlog rules show %s` for its possible causes.",
-				textutil.Thousands(s.Count), a.Clock.period(s.First, s.Last), s.ID)
+			a.Headline = textutil.Plural(s.Count, "Unexplained error: ", "Repeated errors: ") + s.Title
+			when := "without a date"
+			if period := a.Clock.period(s.First, s.Last); period != "" {
+				when = textutil.Plural(s.Count, "at ", "from ") + period
+			}
+			a.Explanation = fmt.Sprintf("This message was logged %s, %s. Run `zlog rules show %s` for its possible causes.",
+				textutil.Count(s.Count, "time", "times"), when, s.ID)
 			a.Notes = a.eventNotes(r)
 			return
 		}

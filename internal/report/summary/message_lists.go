@@ -103,7 +103,7 @@ var dispositionReasons = map[diagnosis.Disposition]string{
 	diagnosis.Harmless:    "Harmless here.",
 	diagnosis.Recovered:   "Recovered: a success or a restart followed soon after each failure.",
 	diagnosis.Isolated:    "Isolated: it was logged only briefly, although no recovery is logged.",
-	diagnosis.Unexplained: "Unexplained: it began during the log and repeated for minutes.",
+	diagnosis.Unexplained: "Unexplained: no cause or recovery is logged.",
 }
 
 func (c *Citer) describeSignature(s *diagnosis.Signature) MessageType {

@@ -10,7 +10,6 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
-	"zlog/internal/input/streams"
 	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
 )
@@ -27,47 +26,53 @@ func (j *judge) withoutOthersStalls(lines []*event.Match) []*event.Match {
 		return lines
 	}
 
-	isOthers := j.stallsDuringWork(lines, j.mayBeStalled)
+	isOthers := stallsDuring(lines,
+		func(m *event.Match) [][]time.Time { return generic.Map(j.mayBeStalled(m), j.workTimes) })
 	return slices.DeleteFunc(slices.Clone(lines), func(m *event.Match) bool { return isOthers[m] })
 }
 
-// limitToDatedStalls doubts a current stall that has no date, or at whose time its node worked.
-func (j *judge) limitToDatedStalls(c *finding.Judged) {
-	if len(c.Lines) == 0 || !isStall(c.Lines[0]) || c.Status == diagnosis.Resolved || !event.HasDate(j.History.End()) {
-		return
+// doubtStalls doubts a current stall that has no date, or during which its node carried on. If nothing else has failed,
+// it returns found without the stall, which then only withholds the all-clear.
+func (j *judge) doubtStalls(found []*finding.Judged) []*finding.Judged {
+	i := slices.IndexFunc(found, func(c *finding.Judged) bool {
+		return c.Kind == finding.Signature && len(c.Lines) > 0 && isStall(c.Lines[0])
+	})
+	if i < 0 || found[i].Status == diagnosis.Resolved || !event.HasDate(j.History.End()) {
+		return found
 	}
 
-	worked := j.stallsDuringWork(c.Lines, func(m *event.Match) []string { return []string{m.Node} })
-	if generic.Every(c.Lines, func(m *event.Match) bool { return m.At.IsZero() || worked[m] }) {
-		c.Confidence = diagnosis.Possible
-		c.Doubt()
+	c := found[i]
+	carriedOn := stallsDuring(c.Lines, func(m *event.Match) [][]time.Time { return [][]time.Time{j.routineTimes(m)} })
+	if !generic.Every(c.Lines, func(m *event.Match) bool { return m.At.IsZero() || carriedOn[m] }) {
+		return found
 	}
+
+	if len(generic.Filter(found, (*finding.Judged).IsProblem)) == 1 {
+		j.Dispositions.Note(c.ID, diagnosis.Unexplained)
+		return slices.Delete(found, i, i+1)
+	}
+	c.Confidence = diagnosis.Possible
+	c.Doubt()
+	return found
 }
 
-// mayBeStalled returns the nodes on the host of m that run the blocked executable. It returns none for dmesg, whose
-// local times cannot be compared with those of a log.
+// mayBeStalled returns the nodes that a report may be about.
 func (j *judge) mayBeStalled(m *event.Match) (names []string) {
-	host := diagnosis.StreamHost(m.Stream)
-	if host == "" && m.IsOfDmesg() { // syslog keeps that prefix behind its own
-		return nil
-	}
-
-	isOnHost := func(p *streams.Piece) bool { return p.Host == host && (host != "" || p.Source == m.Source) }
 	for _, n := range j.History.Nodes {
-		isTunneler := n.Kind() == diagnosis.Tunneler
-		if isTunneler == (m.Capture(capture.BlockedTunneler) != "") && slices.ContainsFunc(n.Pieces(), isOnHost) {
+		if n.MayBeStalled(m) {
 			names = append(names, n.Name)
 		}
 	}
 	return names
 }
 
-// stallsDuringWork returns the reports of each stall in whose second half all of some nodes worked.
-func (j *judge) stallsDuringWork(lines []*event.Match, nodesOf func(*event.Match) []string) map[*event.Match]bool {
+// stallsDuring returns the reports of each stall in whose second half each of some nodes was active. activity returns
+// the sorted times of each such node.
+func stallsDuring(lines []*event.Match, activity func(*event.Match) [][]time.Time) map[*event.Match]bool {
 	const minHalf = 100 * time.Second // older kernels always report 120 seconds
 	during := map[*event.Match]bool{}
 	for _, own := range groupByNode(lines) {
-		work := generic.Map(nodesOf(own[0]), j.workTimes)
+		work := activity(own[0])
 		for _, run := range health.SplitAtGaps(health.Failures(own), health.DefaultLimit) {
 			stall := health.Merge(run)
 			seconds, _ := strconv.Atoi(stall.Lines[len(stall.Lines)-1].Capture(capture.Blocked))
@@ -87,4 +92,17 @@ func (j *judge) workTimes(node string) []time.Time {
 		return j.Times([]string{"effect:" + string(effect.Applied)}, nil)[node]
 	}
 	return j.Dials.SuccessesOn(node)
+}
+
+// routineTimes returns the times, in order, at which the node of a report worked or logged an info line. A controller
+// whose disk hangs can still serve reads, so such lines do not prove that it works.
+func (j *judge) routineTimes(report *event.Match) []time.Time {
+	times := slices.Clone(j.workTimes(report.Node))
+	for _, m := range j.Matches {
+		if m.Node == report.Node && m.Level == event.LevelInfo && !isStall(m) {
+			times = append(times, m.At, m.LastAt)
+		}
+	}
+	slices.SortFunc(times, time.Time.Compare)
+	return times
 }
