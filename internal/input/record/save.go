@@ -43,8 +43,9 @@ func (l *Log) Save() (out Saved) {
 		if line.HasText() {
 			out.Matches = append(out.Matches, line.own.line...)
 		}
-		out.Ticks = append(out.Ticks,
-			SavedTick{t.series, t.at, t.line, t.count - 1, t.span, t.silence, t.circuit, t.refinement(), line.own != nil})
+		out.Ticks = append(out.Ticks, SavedTick{
+			t.series, t.at, t.line, t.count - 1, t.span, t.silence, t.circuit, t.refinement(), line.own != nil,
+		})
 	}
 	return out
 }

@@ -84,7 +84,8 @@ func (a *Answer) openFailureNotes(r *diagnosis.Result) (out []string) {
 	for _, s := range r.Signatures {
 		if s.Resets > 0 {
 			out = append(out, fmt.Sprintf("Backend servers reset %s of one host's %s connections, and the logs do "+
-				"not show whether they had responded first.", textutil.Thousands(s.Resets), textutil.Thousands(s.Connections)))
+				"not show whether they had responded first.",
+				textutil.Thousands(s.Resets), textutil.Thousands(s.Connections)))
 		}
 	}
 
