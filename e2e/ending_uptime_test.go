@@ -114,6 +114,7 @@ func TestEndings_UndatedSuccessesAreStated(t *testing.T) {
 		"a dated relapse":           {host + repeat(990, 400, 40, works) + start(1100, 12) + repeat(1100, 30, 30, fails), "", "undated"},
 		"a few dials":               {host + repeat(990, 400, 5, works), "end with 5 successful dials", "resolved"},
 		"dials that may be pending": {timedOut + repeat(990, 400, 5, works), "", "undated"},
+		"a refusal after timeouts":  {timedOut + repeat(977, 1500, 1, fails) + repeat(990, 400, 5, works), "", "undated"},
 		"dials that are reset":      {host + repeat(990, 400, 40, areReset), "", "successful dials"},
 		"above the outage":          {repeat(990, 400, 40, works) + host, "", "undated"},
 	} {

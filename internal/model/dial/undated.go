@@ -1,6 +1,7 @@
 package dial
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -50,17 +51,17 @@ func (n *Network) UndatedSuccessesBelow(failures []*event.Match, services []stri
 	return UndatedSuccesses{}
 }
 
-// pendingAfterFailuresOf returns how long a dial can take to fail in the way that the last one did on a host.
+// pendingAfterFailuresOf returns how long a dial can take to fail in the slowest way that one did on a host.
 func (n *Network) pendingAfterFailuresOf(node string) time.Duration {
-	pending := connectTimeout
+	var pending time.Duration
 	for _, l := range generic.Filter(n.orderedLogs, func(l *processLog) bool { return l.node.Name == node }) {
 		for _, o := range l.observations {
 			if !o.ok && o.loggedBy == dialstep.Host {
-				pending = o.latestError()
+				pending = max(pending, o.latestError())
 			}
 		}
 	}
-	return pending
+	return cmp.Or(pending, connectTimeout)
 }
 
 // lastSuccesses returns the dials to some services, or to all, since the last failure in l, unless they may be chance
