@@ -73,6 +73,7 @@ func TestPlatformOutput_HungTask(t *testing.T) {
 			uptimeLine(640, (60+minute)*60_000, text)
 	}
 	routine := logged(9, "   INFO tunnel-cbs:ziti_tunnel_ctrl.c:921 on_service() starting intercepting for service[db]")
+	shutdown := logged(9, "   INFO ziti-edge-tunnel:ziti-edge-tunnel.c:2212 on_exit_signal() received signal: Terminated")
 	var refusals string
 	for minute := 1; minute <= 20; minute++ {
 		refusals += logged(minute, "  ERROR tunnel-cbs:ziti_hosting.c:275 on_hosted_tcp_connector_connect() "+
@@ -102,11 +103,21 @@ func TestPlatformOutput_HungTask(t *testing.T) {
 		"dmesg has no dates":     {beside(reports(undated, 2, 5), dials(0, 60)), `^\?.*hung task.*without a date`, ""},
 		"and dials fail": {
 			beside(reports(undated, 2, 5), dials(0, 60)+refusals), "hung task", `^\?`},
+		"and dials have failed": {
+			beside(reports(undated, 2, 5), dials(0, 60)+refusals+dials(81, 120)), "^●.*refused.*unexplained", ""},
+		"local times make it look old": {
+			beside(strings.ReplaceAll(reports(dated, 2, 5), " 09:", " 08:"), dials(0, 200)), `^\?.*hung task`, ""},
+		"it only shuts down": {journal(dials(0, 60), reports(inJournal, 2, 5), shutdown), "^✘.*hung task", ""},
 		"the kernel's journal is apart": {
 			map[string]string{
 				"kernel.log": reports(inJournal, 2, 5), "tunneler.log": dials(0, 60) + dials(72, 80),
 				"other.log": strings.ReplaceAll(dials(0, 80), " gw ", " gw2 "),
 			}, "^●.*09:02:30 to 09:12:00", ""},
+		"and has another program's kill": {
+			map[string]string{
+				"kernel.log":   reports(inJournal, 2, 5) + fmt.Sprintf(inJournal, 11) + kernelKill,
+				"tunneler.log": dials(0, 60) + dials(72, 80), "other.log": strings.ReplaceAll(dials(0, 80), " gw ", " gw2 "),
+			}, "^✘.*OOM killer", "kills ziti-edge-tunnel"},
 	} {
 		t.Run(name, func(t *testing.T) { zlogtest.CheckText(t, answerToFiles(t, c.files), c.want, c.not) })
 	}

@@ -223,8 +223,8 @@ func (a *Answer) describeUnknownErrors(r *diagnosis.Result) {
 			if period := a.Clock.period(s.First, s.Last); period != "" {
 				when = textutil.Plural(s.Count, "at ", "from ") + period
 			}
-			a.Explanation = fmt.Sprintf("This message was logged %s, %s. Run `zlog rules show %s` for its possible causes.",
-				textutil.Count(s.Count, "time", "times"), when, s.ID)
+			a.Explanation = fmt.Sprintf("This message was logged %s, %s. Run `zlog rules show %s` for what to check.",
+				textutil.Plural(s.Count, "once", textutil.Thousands(s.Count)+" times"), when, s.ID)
 			a.Notes = a.eventNotes(r)
 			return
 		}

@@ -31,23 +31,28 @@ func (j *judge) withoutOthersStalls(lines []*event.Match) []*event.Match {
 	return slices.DeleteFunc(slices.Clone(lines), func(m *event.Match) bool { return isOthers[m] })
 }
 
-// doubtStalls doubts a current stall that has no date, or during which its node carried on. If nothing else has failed,
-// it returns found without the stall, which then only withholds the all-clear.
+// doubtStalls doubts a stall that has no date, or during which its node carried on. If nothing else still
+// fails, it returns found without the stall, which then only withholds the all-clear.
 func (j *judge) doubtStalls(found []*finding.Judged) []*finding.Judged {
 	i := slices.IndexFunc(found, func(c *finding.Judged) bool {
 		return c.Kind == finding.Signature && len(c.Lines) > 0 && isStall(c.Lines[0])
 	})
-	if i < 0 || found[i].Status == diagnosis.Resolved || !event.HasDate(j.History.End()) {
+	if i < 0 || !event.HasDate(j.History.End()) {
 		return found
 	}
 
 	c := found[i]
+	if c.Status == diagnosis.Resolved && !c.Lines[0].IsOfDmesg() { // local times can make a current stall look old
+		return found
+	}
+
 	carriedOn := stallsDuring(c.Lines, func(m *event.Match) [][]time.Time { return [][]time.Time{j.routineTimes(m)} })
 	if !generic.Every(c.Lines, func(m *event.Match) bool { return m.At.IsZero() || carriedOn[m] }) {
 		return found
 	}
 
-	if len(generic.Filter(found, (*finding.Judged).IsProblem)) == 1 {
+	stillFails := func(o *finding.Judged) bool { return o != c && o.IsProblem() && o.Status != diagnosis.Resolved }
+	if !slices.ContainsFunc(found, stillFails) {
 		j.Dispositions.Note(c.ID, diagnosis.Unexplained)
 		return slices.Delete(found, i, i+1)
 	}
@@ -99,7 +104,7 @@ func (j *judge) workTimes(node string) []time.Time {
 func (j *judge) routineTimes(report *event.Match) []time.Time {
 	times := slices.Clone(j.workTimes(report.Node))
 	for _, m := range j.Matches {
-		if m.Node == report.Node && m.Level == event.LevelInfo && !isStall(m) {
+		if m.Node == report.Node && m.Level == event.LevelInfo && m.Effect == "" && !m.InShutdown && !isStall(m) {
 			times = append(times, m.At, m.LastAt)
 		}
 	}
