@@ -251,3 +251,24 @@ func TestKeep_TimeZoneHidesNoImport(t *testing.T) {
 	answer := zlogtest.AnalyzeOnce(t, "e2e/testdata/causes/imports-in-two-zones").Answer
 	zlogtest.CheckText(t, answer, `do not settle whose data to keep`, `recommended`)
 }
+
+func TestPlans_HelmRenamesOnlyALinkListenerWithItsOwnName(t *testing.T) {
+	t.Parallel()
+	const failure = `{"error":"error dialing outgoing link [l/l1@1]: error dialing payload channel for [l/l1]: dial tcp: ` +
+		`lookup %s on 10.43.0.10:53: no such host","key":"default->tls:hub->default","level":"error","linkId":"l1",` +
+		`"file":"github.com/openziti/ziti/router/link/link_registry.go:558","msg":"error dialing link",` +
+		`"time":"2026-12-02T09:%02d:00.000Z"}` + "\n"
+	const link, edge = `--set linkListeners\.transport\.advertisedHost=`, `--set edge\.advertisedHost=`
+
+	for host, c := range map[string]struct{ want, not string }{
+		"hub-transport.ziti.svc": {link, edge},
+		"hub-edge.ziti.svc":      {edge, link},
+	} {
+		var log strings.Builder
+		for minute := range 30 {
+			fmt.Fprintf(&log, failure, host, minute)
+		}
+		_, out, _ := zlogtest.Run(t, log.String(), "diagnose", "--installation", "kubernetes")
+		zlogtest.CheckText(t, out, c.want, c.not)
+	}
+}

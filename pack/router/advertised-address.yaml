@@ -31,6 +31,15 @@ actions:
           Links follow this value from chart 1.0.11. If they have their own `linkListeners.transport.advertisedHost`, set
           the value of each listener that you rename. An ingress or a load balancer must publish its `advertisedPort`.
 
+  - name: advertise-link-name
+    does: restart
+    command: "sudoedit /var/lib/ziti-router/config.yml &&\nsudo systemctl restart ziti-router"
+    forms:
+      - {in: docker, command: '@restart-reconfigured ziti-router'}
+      - in: kubernetes
+        command: '@set-values ziti-router --set linkListeners.transport.advertisedHost={new-host|that name}'
+        note: An ingress or a load balancer must publish its `advertisedPort`.
+
 recipes:
   - id: recipe-rename-router
     title: Give a router another advertised name
@@ -62,4 +71,10 @@ recipes:
         command: '@advertise-router-name'
         run-on: "{router|the router's host}"
         warning: in 1.4 and later, the router exits if its certificate lacks the name.
-        if: {known: link}
+        if: {known: link, not-text: [-transport.]}
+      # The Helm chart and its examples give a link listener such a name if it has one of its own.
+      - do: Put that name in `advertise` under `link.listeners`. Restart the router again.
+        command: '@advertise-link-name'
+        run-on: "{router|the router's host}"
+        warning: in 1.4 and later, the router exits if its certificate lacks the name.
+        if: {known: link, text: [-transport.]}
