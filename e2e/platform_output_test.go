@@ -107,6 +107,10 @@ func TestPlatformOutput_HungTask(t *testing.T) {
 			beside(reports(undated, 2, 5), dials(0, 60)+refusals+dials(81, 120)), "^●.*refused.*unexplained", ""},
 		"local times make it look old": {
 			beside(strings.ReplaceAll(reports(dated, 2, 5), " 09:", " 08:"), dials(0, 200)), `^\?.*hung task`, ""},
+		"it works again soon": {journal(dials(0, 60), reports(inJournal, 2, 3), dials(68, 80)), "^●.*09:02:30 to 09:08:00", ""},
+		"it keeps stalling": {
+			journal(dials(0, 60), reports(inJournal, 2, 1), dials(63, 80), reports(inJournal, 22, 1), dials(83, 100),
+				reports(inJournal, 42, 1), dials(103, 104)), "^✘.*hung task.*ongoing", ""},
 		"it only shuts down": {journal(dials(0, 60), reports(inJournal, 2, 5), shutdown), "^✘.*hung task", ""},
 		"the kernel's journal is apart": {
 			map[string]string{

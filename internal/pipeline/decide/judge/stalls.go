@@ -20,6 +20,12 @@ import (
 // isStall reports whether m is the kernel's report of a blocked task.
 func isStall(m *event.Match) bool { return m.Capture(capture.Blocked) != "" }
 
+// isSingleStall reports whether lines are the reports of one stall. If stalls keep returning, the work between them is
+// no recovery.
+func isSingleStall(lines []*event.Match) bool {
+	return isStall(lines[0]) && len(health.SplitAtGaps(health.Failures(lines), health.DefaultLimit)) == 1
+}
+
 // withoutOthersStalls drops the reports during which every process that they may be about worked.
 func (j *judge) withoutOthersStalls(lines []*event.Match) []*event.Match {
 	if len(lines) == 0 || !isStall(lines[0]) {
