@@ -2,7 +2,7 @@
 #
 #   docker build -f Containerfile -t zlog .
 #   docker logs ziti-controller 2>&1 | docker run -i --rm zlog
-FROM docker.io/library/golang:1.26 AS build
+FROM docker.io/library/golang:1.27 AS build
 WORKDIR /src
 COPY . .
 # zlog needs /tmp to buffer standard input that it reads twice, and the CA certificates to connect to log stores.

@@ -15,12 +15,12 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 
 # Tool versions are pinned. Go verifies its modules against the checksum database.
-golangci=2.12.2
-govulncheck=golang.org/x/vuln/cmd/govulncheck@v1.9.0
-nfpm=github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.45.2
-axe=axe-core@4.14.1
+golangci=2.16.0
+govulncheck=golang.org/x/vuln/cmd/govulncheck@v1.11.0
+nfpm=github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.49.2
+axe=axe-core@4.14.2
 ruff=0.16.9
-victorialogs=github.com/VictoriaMetrics/VictoriaLogs/app/victoria-logs@v1.52.2
+victorialogs=github.com/VictoriaMetrics/VictoriaLogs/app/victoria-logs@v1.52.5
 
 source_steps=(format modules vet lint python lab rules leaks agree aftermath membership connections collected)
 release_steps=(stores kubernetes logql metrics page cross bench vulnerabilities)
@@ -86,9 +86,8 @@ do_modules() {
 }
 
 do_lint() {
-  # Compiling the linter takes minutes, so prefer conda-forge's build.
-  micromamba create -q -y --no-deps -p "$scratch/lint" -c conda-forge "golangci-lint=$golangci" >/dev/null 2>&1 </dev/null ||
-    GOBIN=$scratch/lint/bin go install "github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v$golangci"
+  # A linter cannot read code for a newer Go than the one that compiled it.
+  GOBIN=$scratch/lint/bin go install "github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v$golangci"
   export GOMEMLIMIT=6GiB # the linters keep a large heap
   # Cached results name the files of the checkout that produced them. If it is gone, their nolint comments are missed.
   export GOLANGCI_LINT_CACHE=$scratch/lint-cache

@@ -200,7 +200,7 @@ func TestBundleVerify_RejectsMalformedArchives(t *testing.T) {
 
 	archive := func(heads ...tar.Header) []byte {
 		var b bytes.Buffer
-		z := gzip.NewWriter(&b)
+		z, _ := gzip.NewWriterLevel(&b, gzip.BestCompression)
 		w := tar.NewWriter(z)
 		for _, h := range heads {
 			if err := w.WriteHeader(&h); err != nil {

@@ -66,7 +66,7 @@ func newBuildInfo(release string, settings []debug.BuildSetting) buildInfo {
 	return b
 }
 
-// String returns a line such as "zlog v0.1.0 (commit 0123456789ab, go1.26.8, linux/amd64)".
+// String returns a line such as "zlog v0.1.0 (commit 0123456789ab, go1.27.5, linux/amd64)".
 func (b buildInfo) String() string {
 	parts := []string{b.Go, b.Platform}
 	if b.Commit != "" {

@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/charmbracelet/x/vt"
+	"charm.land/cvt"
 	"github.com/creack/pty"
 	"golang.org/x/term"
 
@@ -33,7 +33,7 @@ type terminalSession struct {
 
 	mu          sync.Mutex
 	out         bytes.Buffer
-	screen      *vt.Emulator // renders the output
+	screen      *cvt.Emulator // renders the output
 	outputReady chan struct{}
 	closed      chan struct{}
 }
@@ -56,7 +56,7 @@ func startTerminalOfType(t *testing.T, kind string, w, h uint16, stdin *os.File,
 	if err != nil {
 		t.Skipf("NO TERMINAL WAS TESTED: %v", err)
 	}
-	s := &terminalSession{t: t, master: master, slave: slave, dir: t.TempDir(), screen: vt.NewEmulator(int(w), int(h)), outputReady: make(chan struct{}, 1), closed: make(chan struct{})}
+	s := &terminalSession{t: t, master: master, slave: slave, dir: t.TempDir(), screen: cvt.NewEmulator(int(w), int(h)), outputReady: make(chan struct{}, 1), closed: make(chan struct{})}
 	if err := pty.Setsize(master, &pty.Winsize{Rows: h, Cols: w}); err != nil {
 		t.Fatal(err)
 	}

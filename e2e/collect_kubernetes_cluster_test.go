@@ -25,7 +25,7 @@ import (
 	"testing"
 	"time"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // The contexts of a kubeCluster's kubeconfig. The reader has no permissions until a test grants some.

@@ -15,7 +15,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 
 	"zlog/e2e/zlogtest"
 	"zlog/internal/base/testscope"

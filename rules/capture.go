@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sort"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 
 	"zlog/internal/base/fastre"
 	"zlog/internal/data/event"

@@ -5,7 +5,7 @@ import (
 	_ "embed" // for former_operations.yaml
 	"sync"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // A spellingNormalizer replaces values that rule files may spell in more than one way with the spelling that zlog uses

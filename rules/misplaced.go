@@ -3,7 +3,7 @@ package rules
 import (
 	"reflect"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // isMisplacedSignature reports whether an entry under "diagnoses" is a signature, as when one is appended to

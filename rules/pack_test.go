@@ -7,7 +7,7 @@ import (
 	"sync"
 	"testing"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // loadPack returns the built-in rules. Tests share the set and must not modify it.

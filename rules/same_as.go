@@ -3,7 +3,7 @@ package rules
 import (
 	"cmp"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // originals holds, by ID, each signature that a same-as key names, as it was before any override.

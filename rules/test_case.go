@@ -3,7 +3,7 @@ package rules
 import (
 	"path"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"

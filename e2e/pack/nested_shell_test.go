@@ -70,11 +70,11 @@ func TestPackCommands_PassValuesToNestedShellAsArguments(t *testing.T) {
 func TestHasValueInNestedScript(t *testing.T) {
 	t.Parallel()
 	for command, want := range map[string]bool{
-		`sudo sh -c 'ls ` + plainValue + `'`:                        true,
-		`sudo sh -c 'ls '"${DIR:?the directory}"`:                   true,
-		`sudo sh -c 'ls "${DIR:?the directory}"'`:                   true,
-		`true && /bin/bash -ec "ls $DIR"`:                           true,
-		`docker compose run --entrypoint sh ctrl1 -c "ls ${DIR:?}"`: true,
+		`sudo sh -c 'ls ` + plainValue + `'`:                                                                    true,
+		`sudo sh -c 'ls '"${DIR:?the directory}"`:                                                               true,
+		`sudo sh -c 'ls "${DIR:?the directory}"'`:                                                               true,
+		`true && /bin/bash -ec "ls $DIR"`:                                                                       true,
+		`docker compose run --entrypoint sh ctrl1 -c "ls ${DIR:?}"`:                                             true,
 		`kubectl run x --overrides='{"spec":{"containers":[{"command":["sh","-c","ls ` + plainValue + `"]}]}}'`: true,
 
 		`sudo sh -c 'ls "$1"' sh "${DIR:?the directory}"`:            false,

@@ -11,20 +11,34 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	source "github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
+	renderer "github.com/yuin/goldmark/v2/renderer/html"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
 
+func parseMarkdown(src []byte) ast.Node {
+	return parser.New(parser.WithExtensions(extension.NewGFMParser())).Parse(src)
+}
+
+// markdownAsHTML renders src as GitHub does.
+func markdownAsHTML(t *testing.T, src []byte) string {
+	t.Helper()
+	var b bytes.Buffer
+	r := renderer.New(renderer.WithExtensions(extension.NewGFMHTMLRenderer()))
+	if err := r.Render(&b, src, parseMarkdown(src)); err != nil {
+		t.Fatal(err)
+	}
+	return b.String()
+}
+
 // markdownStructure parses src and returns the number of nodes of each kind, and all raw HTML in it.
 func markdownStructure(t *testing.T, src []byte) (map[string]int, []string) {
 	t.Helper()
-	md := goldmark.New(goldmark.WithExtensions(extension.GFM))
-	doc := md.Parser().Parse(source.NewReader(src))
+	doc := parseMarkdown(src)
 
 	kinds := map[string]int{}
 	var html []string
@@ -35,18 +49,11 @@ func markdownStructure(t *testing.T, src []byte) (map[string]int, []string) {
 		kinds[n.Kind().String()]++
 		switch h := n.(type) {
 		case *ast.HTMLBlock:
-			for i := range h.Lines().Len() {
-				l := h.Lines().At(i)
-				html = append(html, strings.TrimSpace(string(l.Value(src))))
-			}
-			if h.HasClosure() {
-				html = append(html, strings.TrimSpace(string(h.ClosureLine.Value(src))))
+			for line := range strings.Lines(h.Value.Str(src)) {
+				html = append(html, strings.TrimSpace(line))
 			}
 		case *ast.RawHTML:
-			for i := range h.Segments.Len() {
-				s := h.Segments.At(i)
-				html = append(html, string(s.Value(src)))
-			}
+			html = append(html, h.Value.Str(src))
 		}
 		return ast.WalkContinue, nil
 	})
@@ -175,11 +182,8 @@ func TestJUnit(t *testing.T) {
 
 // GitHub notifies the users that a comment mentions, and adds a backlink to the issues that it mentions.
 func TestMarkdown_NoMentions(t *testing.T) {
-	var b bytes.Buffer
-	if err := goldmark.New(goldmark.WithExtensions(extension.GFM)).Convert(renderMarkdown(t, hostileResult()), &b); err != nil {
-		t.Fatal(err)
-	}
-	text := regexp.MustCompile(`(?s)<(code|pre)\b.*?</(code|pre)>`).ReplaceAllString(b.String(), "")
+	page := markdownAsHTML(t, renderMarkdown(t, hostileResult()))
+	text := regexp.MustCompile(`(?s)<(code|pre)\b.*?</(code|pre)>`).ReplaceAllString(page, "")
 	if !strings.Contains(text, "someone") {
 		t.Fatal("the probe that mentions someone is not in the report")
 	}
@@ -194,15 +198,12 @@ func TestMarkdown_StepsStayInOneList(t *testing.T) {
 	for range 12 {
 		d.Remediation = append(d.Remediation, diagnosis.Step{Do: "Check `a_b`.", Danger: "Data loss.", Command: "true"})
 	}
-	var b bytes.Buffer
 	r := &diagnosis.Result{Verdict: diagnosis.Problem, Diagnoses: []diagnosis.Diagnosis{d}}
-	if err := goldmark.Convert(renderMarkdown(t, r), &b); err != nil {
-		t.Fatal(err)
-	}
+	page := markdownAsHTML(t, renderMarkdown(t, r))
 	const item = "<li>\n<p>Check <code>a_b</code>.</p>\n<p><strong>Warning:</strong> Data loss.</p>\n" +
 		"<pre><code class=\"language-sh\">true\n</code></pre>\n</li>\n"
-	if !strings.Contains(b.String(), "<ol>\n"+strings.Repeat(item, 12)+"</ol>") {
-		t.Errorf("the steps are not one list of 12 complete items:\n%s", b.String())
+	if !strings.Contains(page, "<ol>\n"+strings.Repeat(item, 12)+"</ol>") {
+		t.Errorf("the steps are not one list of 12 complete items:\n%s", page)
 	}
 }
 

@@ -4,7 +4,9 @@ package export
 import (
 	"strings"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
+
+	"zlog/internal/base/yamlout"
 )
 
 // alertWriter returns a writer for Prometheus-style rule files, as read by vmalert and the Loki ruler. It writes one
@@ -38,7 +40,7 @@ func (o *Options) writeAlerts(
 		}
 		rules.Content = append(rules.Content, o.alert(rule, query(o, rule)))
 	}
-	return encodeDocuments(yamlMap("groups", yamlList(groups...)))
+	return yamlout.Encode(yamlMap("groups", yamlList(groups...)))
 }
 
 func (o *Options) alert(rule *exportedRule, query string) *yaml.Node {

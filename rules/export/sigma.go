@@ -9,9 +9,10 @@ import (
 	"strings"
 	"unicode"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 
 	"zlog/internal/base/generic"
+	"zlog/internal/base/yamlout"
 	"zlog/rules"
 )
 
@@ -83,7 +84,7 @@ func writeSigma(opts *Options, exported []*exportedRule) ([]byte, error) {
 		}
 		docs = append(docs, opts.sigmaCorrelation(rule, rules))
 	}
-	return encodeDocuments(docs...)
+	return yamlout.Encode(docs...)
 }
 
 // uuidFromName returns a name-based UUID (RFC 9562, version 8).

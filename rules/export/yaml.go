@@ -1,9 +1,7 @@
 package export
 
 import (
-	"bytes"
-
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 
 	"zlog/internal/base/generic"
 )
@@ -26,20 +24,6 @@ func yamlMap(pairs ...any) *yaml.Node {
 
 // yamlStrings returns a sequence node of strings.
 func yamlStrings(texts []string) *yaml.Node { return yamlList(generic.Map(texts, yamlString)...) }
-
-// encodeDocuments encodes roots as a stream of YAML documents.
-func encodeDocuments(roots ...*yaml.Node) ([]byte, error) {
-	var b bytes.Buffer
-	enc := yaml.NewEncoder(&b)
-	enc.SetIndent(2)
-	for _, r := range roots {
-		if err := enc.Encode(r); err != nil {
-			return nil, err
-		}
-	}
-	err := enc.Close()
-	return b.Bytes(), err
-}
 
 func yamlList(of ...*yaml.Node) *yaml.Node { return &yaml.Node{Kind: yaml.SequenceNode, Content: of} }
 

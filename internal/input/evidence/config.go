@@ -1,14 +1,14 @@
 package evidence
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -346,22 +346,33 @@ type yamlNode struct {
 	line int
 }
 
-// yamlError matches an error up to the first quoted word, which could be a secret. Quoted punctuation is kept.
-var yamlError = textutil.LazyRegexp(`^yaml: (?:line (\d+): )?((?:[^'"\x60\n]|'\W')*)`)
+// beforeQuotedWord matches a message up to its first quoted word, which could be a secret. Quoted punctuation is kept.
+var beforeQuotedWord = textutil.LazyRegexp(`^(?:[^'"\x60\n]|'\W')*`)
+
+// syntaxError converts the error that the YAML library returned for data.
+func syntaxError(data []byte, err error) error {
+	cause, ok := errors.AsType[*yaml.LoadError](err)
+	if !ok {
+		return errors.New("invalid YAML")
+	}
+
+	line := cause.Mark.Line
+	if last := 1 + bytes.Count(bytes.TrimRight(data, "\r\n"), []byte("\n")); line > last { // something was left open
+		line = min(cmp.Or(cause.ContextMark.Line, last), last)
+	}
+
+	message := "invalid YAML: " + strings.TrimSpace(beforeQuotedWord().FindString(cause.Message))
+	if line == 0 {
+		return errors.New(message)
+	}
+	return &lineError{line, message}
+}
 
 // parseYAML returns the top-level mapping of a document. Its errors never quote the document.
 func parseYAML(data []byte) (*yaml.Node, error) {
 	var doc yaml.Node
 	if err := yaml.Unmarshal(data, &doc); err != nil {
-		parts := yamlError().FindStringSubmatch(err.Error())
-		if parts == nil {
-			return nil, errors.New("invalid YAML")
-		}
-		message := "invalid YAML: " + strings.TrimSpace(parts[2])
-		if line, err := strconv.Atoi(parts[1]); err == nil {
-			return nil, &lineError{line, message}
-		}
-		return nil, errors.New(message)
+		return nil, syntaxError(data, err)
 	}
 	if len(doc.Content) == 0 || doc.Content[0].Kind != yaml.MappingNode {
 		return nil, ErrUnrelated

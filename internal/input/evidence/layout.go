@@ -11,7 +11,7 @@ import (
 	"zlog/internal/input/streams"
 
 	"github.com/bmatcuk/doublestar/v4"
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 //go:embed layouts.yaml

@@ -5,7 +5,7 @@ import (
 
 	"zlog/internal/base/textutil"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 var (

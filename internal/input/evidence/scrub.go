@@ -7,9 +7,10 @@ import (
 	"strings"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/base/yamlout"
 
 	"github.com/tidwall/gjson"
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // secretPlaceholder is the placeholder text that replaces a secret in a scrubbed file.
@@ -106,14 +107,12 @@ func scrubConfig(data []byte) ([]byte, error) {
 	}
 
 	scrubNode(root, "", false)
-	var encoded bytes.Buffer
-	encoder := yaml.NewEncoder(&encoded)
-	encoder.SetIndent(2)
-	if err := encoder.Encode(root); err != nil {
+	encoded, err := yamlout.Encode(root)
+	if err != nil {
 		return nil, fmt.Errorf("encode YAML: %w", err)
 	}
 
-	copied, err := parseYAML(encoded.Bytes())
+	copied, err := parseYAML(encoded)
 	if err != nil {
 		return nil, err
 	}
@@ -124,7 +123,7 @@ func scrubConfig(data []byte) ([]byte, error) {
 	var out []byte
 	number := 0
 	written := 0
-	for line := range bytes.Lines(encoded.Bytes()) {
+	for line := range bytes.Lines(encoded) {
 		number++
 		for written++; written < original[number]; written++ {
 			out = append(out, '\n')
